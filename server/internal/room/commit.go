@@ -335,6 +335,7 @@ func (l *Live) append(b batch) error {
 // this batch is dropped first, so that he gets nothing decided after that.
 func (l *Live) publish(b batch) {
 	l.state = b.state
+	l.durable.set(b.state)
 	l.edition = l.opt.editions.Add(1)
 	l.saver.unsaved += len(b.entries)
 	l.opt.Stats.Events.Add(int64(len(b.entries)))

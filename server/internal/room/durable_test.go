@@ -44,6 +44,34 @@ func TestNothingIsSeenBeforeItIsDurable(t *testing.T) { // [C5]
 	})
 }
 
+// While a commit waits, pages are read on, by the rights that are durable; the new ones
+// count from its answer on.
+func TestReadingWaitsForNoCommit(t *testing.T) { // [C5] [A1]
+	inRoom(t, func(t *testing.T, p *place) {
+		p.opened()
+		reads := func() [4]bool {
+			ctx, cancel := context.WithTimeout(context.Background(), time.Millisecond)
+			defer cancel()
+			_, page, err := p.hall.MayRead(ctx, "member", "m1", "i1", hash("a"))
+			must(t, err)
+			_, search, err := p.hall.Readable(ctx, "member", "m1", "i1", "")
+			must(t, err)
+			_, home, err := p.hall.Drawn(ctx, "member", "m1", "i1", hash("a"))
+			must(t, err)
+			seen, _, err := p.hall.Seen(ctx, "member", "m1")
+			must(t, err)
+			return [4]bool{page, search, home, len(seen.Contents["i1"].Documents) > 0}
+		}
+		release := p.log.hold()
+		answer := p.send(p.key("desk"), "m1", meeting.SetAudience{ID: "i1", Restricted: true, Audience: []meeting.PersonID{"head"}})
+		synctest.Wait()
+		same(t, "while it is written", reads(), [4]bool{true, true, true, true})
+		release()
+		same(t, "refusal", (<-answer).Code, "")
+		same(t, "once it is answered", reads(), [4]bool{})
+	})
+}
+
 func TestWhatCannotBeKeptHasNotHappened(t *testing.T) { // [C6]
 	for name, c := range map[string]struct {
 		fail func(p *place)

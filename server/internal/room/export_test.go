@@ -34,7 +34,7 @@ func (h *Hall) LetGo() {
 func (l *Live) letGoNow() (again bool) {
 	rests := false
 	err := l.ask(context.Background(), func() {
-		l.rest.asked = false
+		l.rest.asked.Store(false)
 		rests = l.mayRest()
 	})
 	if err != nil || !rests {

@@ -16,13 +16,14 @@ import (
 // goroutine.
 type Frame struct {
 	weight  int64
+	ready   bool
 	content func() (data []byte, prepared any)
 }
 
 // NewFrame is an encoded message. It is for one reader alone, unless it was
 // prepared for many.
 func NewFrame(data []byte, prepared any) *Frame {
-	f := &Frame{content: func() ([]byte, any) { return data, prepared }}
+	f := &Frame{ready: true, content: func() ([]byte, any) { return data, prepared }}
 	if prepared == nil {
 		f.weight = int64(len(data))
 	}
@@ -31,6 +32,9 @@ func NewFrame(data []byte, prepared any) *Frame {
 
 // Content is the encoded message, and what Options.Prepare made of it.
 func (f *Frame) Content() (data []byte, prepared any) { return f.content() }
+
+// Ready reports whether it was encoded when it was made: then Content never waits.
+func (f *Frame) Ready() bool { return f.ready }
 
 // Weight is the memory that the frame takes for each reader in whose queue it
 // is, as far as that was known when it was made. It never changes.

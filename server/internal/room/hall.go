@@ -440,52 +440,10 @@ func (h *Hall) View(ctx context.Context, person, id string) ([]protocol.StreamVi
 
 // view lists the streams, and what encodes the snapshot of each.
 func (l *Live) view(person string) (out []protocol.StreamView, snapshots []func() ([]byte, error)) {
-	names := []protocol.StreamName{{Meeting: l.id}}
-	for _, item := range l.state.Agenda {
-		names = append(names, protocol.StreamName{Meeting: l.id, Item: string(item)})
-	}
-	names = append(names, protocol.StreamName{Meeting: l.id, Person: person}, protocol.StreamName{Meeting: l.id, Desk: true})
-	for _, item := range l.state.Agenda {
-		names = append(names, protocol.StreamName{Meeting: l.id, Item: string(item), Desk: true})
-	}
-	for _, n := range names {
-		if !l.mayRead(meeting.PersonID(person), n) {
-			continue
-		}
+	for _, n := range streamsFor(l.state, l.id, meeting.PersonID(person)) {
 		f := l.feed(n.String())
 		out = append(out, protocol.StreamView{Stream: f.name, Epoch: l.epoch.Name(), Seq: f.seq})
 		snapshots = append(snapshots, f.kept(l.snapshotOf(f.name)))
 	}
 	return out, snapshots
-}
-
-// MayRead reports whether a person may read a document's content: it is a
-// version of a document of an item whose audience he is in, or was handed in for
-// one by him or to him.
-func (h *Hall) MayRead(ctx context.Context, person, id, item, hash string) (name string, ok bool, err error) {
-	var found meeting.Version
-	err = h.read(ctx, id, func(l *Live) {
-		if l.state.MaySee(meeting.PersonID(person), meeting.ItemID(item)) {
-			found = versionOf(l.state.Contents[meeting.ItemID(item)], hash)
-		}
-		if p, ok := l.state.PaperFor(meeting.PersonID(person), meeting.ItemID(item), hash); ok && found.Hash == "" {
-			found = meeting.Version{Hash: p.Hash, Name: p.Name}
-		}
-	})
-	if err != nil {
-		return "", false, err
-	}
-	return found.Name, found.Hash != "", nil
-}
-
-// versionOf finds the newest version with a content, by its hash.
-func versionOf(c meeting.Content, hash string) (out meeting.Version) {
-	for _, d := range c.Documents {
-		for _, v := range d.Versions {
-			if v.Hash == hash {
-				out = v
-			}
-		}
-	}
-	return out
 }

@@ -3,6 +3,7 @@ package room
 import (
 	"context"
 	"errors"
+	"sync/atomic"
 	"time"
 
 	"phonghop/shared/meeting"
@@ -22,13 +23,13 @@ var errLetGo = errors.New("the meeting was let go")
 // rest knows whether a meeting is needed.
 type rest struct {
 	timer *time.Timer
-	asked bool // since the last look
+	asked atomic.Bool // since the last look; set from any goroutine
 }
 
 // mayRest reports whether nobody follows the meeting, and nothing of it is under
 // way that a start would not find again.
 func (l *Live) mayRest() bool {
-	if l.rest.asked || due(l.state) || len(l.teller.busy)+len(l.teller.closed) > 0 || l.saver.busy != nil {
+	if l.rest.asked.Swap(false) || due(l.state) || len(l.teller.busy)+len(l.teller.closed) > 0 || l.saver.busy != nil {
 		return false
 	}
 	for _, f := range l.feeds {
@@ -50,7 +51,6 @@ func (l *Live) mayRest() bool {
 // never waits for who is about to ask something.
 func (l *Live) letGo() bool {
 	may := l.mayRest()
-	l.rest.asked = false
 	l.rest.timer.Reset(restLook)
 	if !may || !l.gate.TryLock() {
 		return false

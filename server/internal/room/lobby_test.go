@@ -107,7 +107,7 @@ func TestWhoeverAskedMayLeave(t *testing.T) {
 		done := make(chan error, 3)
 		go func() { done <- p.hall.Lobby().Do(ctx, owner, person("new", true)) }()
 		go func() { _, err := p.hall.View(ctx, "head", "m1"); done <- err }()
-		go func() { _, _, err := p.hall.MayRead(ctx, "head", "m1", "i1", hash("a")); done <- err }()
+		go func() { _, _, err := p.hall.Sheet(ctx, "head", "m1", "i1", "d1"); done <- err }()
 		for range 3 {
 			if err := <-done; !errors.Is(err, context.DeadlineExceeded) {
 				t.Errorf("%v", err)

@@ -37,6 +37,8 @@ type Live struct {
 	quit   chan struct{}
 	done   chan struct{}
 
+	durable durable
+
 	// Everything below belongs to the goroutine.
 	epoch    *Epoch
 	state    meeting.State
@@ -104,20 +106,7 @@ func (l *Live) restore(saved Saved) error {
 			return fmt.Errorf("snapshot of unknown stream %q", s.Stream)
 		}
 		var err error
-		if name.Person != "" {
-			l.state, err = l.state.RestoreBox(meeting.PersonID(name.Person), s.State)
-		} else if name.Desk {
-			l.state, err = l.state.RestoreDesk(meeting.ItemID(name.Item), s.State)
-		} else if sealed {
-			l.state, err = l.state.RestoreSealed(meeting.ItemID(name.Item), s.State)
-		} else if name.Document != "" {
-			l.state, err = l.state.RestoreLayer(sheetOf(name), s.State)
-		} else if name.Item == "" {
-			l.state, err = l.state.RestoreMeeting(s.State)
-		} else {
-			l.state, err = l.state.RestoreItem(meeting.ItemID(name.Item), s.State)
-		}
-		if err != nil {
+		if l.state, err = restored(l.state, name, sealed, s.State); err != nil {
 			return fmt.Errorf("snapshot of %s: %w", s.Stream, err)
 		}
 		f := newFeed(s.Stream, l.epoch, s.Seq)
@@ -137,6 +126,7 @@ func (l *Live) restore(saved Saved) error {
 		l.state = meeting.Apply(l.state, event)
 		l.remember(f, e, event)
 	}
+	l.durable.set(l.state)
 	l.saver.unsaved = len(saved.Entries)
 	l.lastAt = latest(l.lastAt, saved.Last)
 	return nil
@@ -217,7 +207,7 @@ func (l *Live) run() {
 
 // drain handles what waits now, as one group.
 func (l *Live) drain(first request) {
-	l.rest.asked = true
+	l.rest.asked.Store(true)
 	l.lookAtScreens()
 	first.handle(l)
 	for range batchSize - 1 {

@@ -60,35 +60,31 @@ type Drawn struct {
 // Drawn gives what is written for all to see on a file of an item; ok is false
 // when it is not for the person.
 func (h *Hall) Drawn(ctx context.Context, person, id, item, hash string) (out Drawn, ok bool, err error) {
-	found := Drawn{Versions: map[meeting.DocumentID]int{}, Files: map[meeting.DocumentID]map[int]string{}, Strokes: map[meeting.DocumentID][]ink.Stroke{}, Names: map[string]string{}}
+	s, err := h.state(ctx, id)
 	who := meeting.PersonID(person)
-	err = h.read(ctx, id, func(l *Live) {
-		if !l.state.MaySee(who, meeting.ItemID(item)) {
-			return
-		}
-		for _, d := range l.state.Contents[meeting.ItemID(item)].Documents {
-			files := map[int]string{}
-			for _, v := range d.Versions {
-				files[v.Number] = v.Hash
-				if v.Hash == hash {
-					found.Versions[d.ID] = v.Number
-				}
-			}
-			if found.Versions[d.ID] == 0 {
-				continue
-			}
-			found.Documents, found.Files[d.ID] = append(found.Documents, d.ID), files
-			layer := l.state.Layers[meeting.Sheet{Item: meeting.ItemID(item), Document: d.ID}]
-			if !layer.Hidden || l.state.MayChair(who) {
-				found.Strokes[d.ID] = layer.Page(0)
-			}
-		}
-		for id, p := range l.state.People {
-			found.Names[string(id)] = p.Name
-		}
-	})
-	if err != nil {
+	if err != nil || !s.MaySee(who, meeting.ItemID(item)) {
 		return Drawn{}, false, err
 	}
-	return found, len(found.Documents) > 0, nil
+	out = Drawn{Versions: map[meeting.DocumentID]int{}, Files: map[meeting.DocumentID]map[int]string{}, Strokes: map[meeting.DocumentID][]ink.Stroke{}, Names: map[string]string{}}
+	for _, d := range s.Contents[meeting.ItemID(item)].Documents {
+		files := map[int]string{}
+		for _, v := range d.Versions {
+			files[v.Number] = v.Hash
+			if v.Hash == hash {
+				out.Versions[d.ID] = v.Number
+			}
+		}
+		if out.Versions[d.ID] == 0 {
+			continue
+		}
+		out.Documents, out.Files[d.ID] = append(out.Documents, d.ID), files
+		layer := s.Layers[meeting.Sheet{Item: meeting.ItemID(item), Document: d.ID}]
+		if !layer.Hidden || s.MayChair(who) {
+			out.Strokes[d.ID] = layer.Page(0)
+		}
+	}
+	for id, p := range s.People {
+		out.Names[string(id)] = p.Name
+	}
+	return out, len(out.Documents) > 0, nil
 }

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 
 	"phonghop/shared/meeting"
+	"phonghop/shared/protocol"
 )
 
 // Snapshots are a cache: the log has everything. They are encoded and stored
@@ -142,4 +143,21 @@ func snapshotOf(s meeting.State, stream string) ([]byte, error) {
 		return s.Snapshot()
 	}
 	return s.ItemSnapshot(meeting.ItemID(name.Item))
+}
+
+// restored is a meeting with the snapshot of one of its streams in it.
+func restored(s meeting.State, name protocol.StreamName, sealed bool, snapshot []byte) (meeting.State, error) {
+	switch {
+	case name.Person != "":
+		return s.RestoreBox(meeting.PersonID(name.Person), snapshot)
+	case name.Desk:
+		return s.RestoreDesk(meeting.ItemID(name.Item), snapshot)
+	case sealed:
+		return s.RestoreSealed(meeting.ItemID(name.Item), snapshot)
+	case name.Document != "":
+		return s.RestoreLayer(sheetOf(name), snapshot)
+	case name.Item == "":
+		return s.RestoreMeeting(snapshot)
+	}
+	return s.RestoreItem(meeting.ItemID(name.Item), snapshot)
 }

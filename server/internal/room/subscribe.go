@@ -2,6 +2,7 @@ package room
 
 import (
 	"log/slog"
+	"slices"
 
 	"phonghop/shared/meeting"
 	"phonghop/shared/protocol"
@@ -21,10 +22,10 @@ func (s *subscribe) handle(l *Live) {
 	// What is decided and not yet durable comes as events, as to all others: a
 	// crowd that joins has no commit of its own for each of its streams. Only who
 	// may not read the stream yet waits for what was decided before he asked.
-	if !l.mayRead(who, s.name) {
+	if !mayRead(l.state, who, s.name) {
 		l.commit()
 	}
-	if !l.mayRead(who, s.name) {
+	if !mayRead(l.state, who, s.name) {
 		s.tell(refusedStream(stream, protocol.CodeNotFound))
 		return
 	}
@@ -60,20 +61,33 @@ func ofItem(name protocol.StreamName) bool {
 	return name.Item != "" && name.Document == "" && !name.Desk
 }
 
-func (l *Live) mayRead(who meeting.PersonID, name protocol.StreamName) bool {
+func mayRead(s meeting.State, who meeting.PersonID, name protocol.StreamName) bool {
 	switch {
 	case name.Private:
 		return false // the meeting knows nobody's notes
 	case name.Person != "":
-		return l.state.MaySeeBox(who, meeting.PersonID(name.Person))
+		return s.MaySeeBox(who, meeting.PersonID(name.Person))
 	case name.Desk:
-		return l.state.MaySeeDesk(who, meeting.ItemID(name.Item))
+		return s.MaySeeDesk(who, meeting.ItemID(name.Item))
 	case name.Item == "":
-		return l.state.MaySeeMeeting(who)
-	case name.Document != "" && !l.state.HasSheet(sheetOf(name)):
+		return s.MaySeeMeeting(who)
+	case name.Document != "" && !s.HasSheet(sheetOf(name)):
 		return false
 	}
-	return l.state.MaySee(who, meeting.ItemID(name.Item))
+	return s.MaySee(who, meeting.ItemID(name.Item))
+}
+
+// streamsFor are those of a meeting that somebody may read, without the layers.
+func streamsFor(s meeting.State, id string, who meeting.PersonID) []protocol.StreamName {
+	names := []protocol.StreamName{{Meeting: id}}
+	for _, item := range s.Agenda {
+		names = append(names, protocol.StreamName{Meeting: id, Item: string(item)})
+	}
+	names = append(names, protocol.StreamName{Meeting: id, Person: string(who)}, protocol.StreamName{Meeting: id, Desk: true})
+	for _, item := range s.Agenda {
+		names = append(names, protocol.StreamName{Meeting: id, Item: string(item), Desk: true})
+	}
+	return slices.DeleteFunc(names, func(n protocol.StreamName) bool { return !mayRead(s, who, n) })
 }
 
 // unsubscribe takes a reader off one stream, or off all of them.
@@ -102,7 +116,7 @@ func (l *Live) dropExcluded() {
 		name, _ := protocol.ParseStream(stream)
 		var fr *Frame
 		for r := range f.readers {
-			if l.mayRead(meeting.PersonID(r.Person()), name) {
+			if mayRead(l.state, meeting.PersonID(r.Person()), name) {
 				continue
 			}
 			if fr == nil {

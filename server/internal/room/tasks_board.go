@@ -77,15 +77,13 @@ func (t *Tasks) Board(ctx context.Context, who roster.PersonID, look Look) ([]ta
 
 // public reports whether something came out of what everybody in a meeting of this
 // kind saw.
-func (h *Hall) public(ctx context.Context, of task.Source, kind string) (is bool) {
+func (h *Hall) public(ctx context.Context, of task.Source, kind string) bool {
 	if of.Meeting == "" {
 		return false
 	}
-	err := h.read(ctx, of.Meeting, func(l *Live) {
-		item, there := l.state.Items[of.Item]
-		is = l.state.Kind == kind && (of.Item == "" || there && !item.Restricted)
-	})
-	return is && err == nil
+	s, err := h.state(ctx, of.Meeting)
+	item, there := s.Items[of.Item]
+	return err == nil && s.Exists() && s.Kind == kind && (of.Item == "" || there && !item.Restricted)
 }
 
 // readAtOnce is how many lines one goroutine reads: those of a whole city are many.

@@ -119,10 +119,8 @@ func (h *Hall) seesSource(ctx context.Context, who roster.PersonID, of task.Sour
 	if of.Meeting == "" {
 		return nil
 	}
-	sees := false
-	err := h.read(ctx, of.Meeting, func(l *Live) {
-		sees = l.state.MaySeeMeeting(who) && (of.Item == "" || l.state.MaySee(who, of.Item))
-	})
+	s, err := h.state(ctx, of.Meeting)
+	sees := s.MaySeeMeeting(who) && (of.Item == "" || s.MaySee(who, of.Item))
 	if err == nil && !sees {
 		err = &meeting.Refusal{Code: meeting.NotFound, What: "source"}
 	}

@@ -3,7 +3,6 @@ package web
 import (
 	"context"
 	"crypto/rand"
-	"fmt"
 	"net/http"
 	"strconv"
 	"strings"
@@ -137,31 +136,11 @@ func (s *Server) plainMeetings(w http.ResponseWriter, r *http.Request, who calle
 
 // seen is a meeting as far as somebody may see it.
 func (s *Server) seen(ctx context.Context, who caller, id string) (meeting.State, error) {
-	var state meeting.State
-	streams, err := s.Hall.View(ctx, who.id(), id)
-	if err != nil {
-		return state, err
+	state, ok, err := s.Hall.Seen(ctx, who.id(), id)
+	if err == nil && !ok {
+		err = errNotFound
 	}
-	if len(streams) == 0 {
-		return state, errNotFound
-	}
-	for _, v := range streams {
-		name, ok := protocol.ParseStream(v.Stream)
-		switch {
-		case !ok || name.Meeting != id || name.Person != "":
-			continue
-		case name.Desk:
-			state, err = state.RestoreDesk(meeting.ItemID(name.Item), v.Snapshot)
-		case name.Item == "":
-			state, err = state.RestoreMeeting(v.Snapshot)
-		default:
-			state, err = state.RestoreItem(meeting.ItemID(name.Item), v.Snapshot)
-		}
-		if err != nil {
-			return state, fmt.Errorf("restore %s: %w", v.Stream, err)
-		}
-	}
-	return state, nil
+	return state, err
 }
 
 type plainAgendaData struct {
