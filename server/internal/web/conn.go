@@ -1,6 +1,7 @@
 package web
 
 import (
+	"context"
 	"encoding/json"
 	"sync"
 	"sync/atomic"
@@ -27,8 +28,8 @@ const (
 // maxProgram bounds a client program's name and version, in runes: a longer one is not remembered.
 const maxProgram = 80
 
-// conn is one socket: what is to be sent waits in its queue, and a goroutine
-// writes it. It implements room.Reader.
+// conn is one socket: what is to be sent waits in its queue, until one of the
+// senders writes it. It implements room.Reader.
 type conn struct {
 	ws       *websocket.Conn
 	person   string
@@ -42,21 +43,30 @@ type conn struct {
 	quiet    chan struct{} // closed when nothing more is read
 	gone     chan struct{} // closed when nothing of the socket is left
 	share    *share        // of the person; from the join on
+	senders  *senders      // from the join on
+	flush    func()        // c.write
 
-	queue   chan *room.Frame
 	waiting atomic.Int64 // bytes in the queue that are for this socket alone
 
-	once sync.Once
-	code int           // the close code; set before stop is closed
-	stop chan struct{} // closed when the socket is to end
-	done chan struct{} // closed when the writer has ended
+	mu      sync.Mutex
+	queue   fifo[*room.Frame]
+	pinging bool // a ping is due
+	busy    bool // the senders know of it; one at most writes
+	code    int  // the close code; not 0: the socket is to end
+
+	ctx  context.Context // ends when the socket is to
+	stop context.CancelFunc
+	done chan struct{} // closed when nothing more is written
 }
 
 func newConn(ws *websocket.Conn, who caller, now func() time.Time) *conn {
-	return &conn{
+	c := &conn{
 		ws: ws, person: who.id(), session: who.session.ID, expires: who.session.Expires, now: now,
-		queue: make(chan *room.Frame, protocol.Queue), stop: make(chan struct{}), done: make(chan struct{}), gone: make(chan struct{}), quiet: make(chan struct{}),
+		done: make(chan struct{}), gone: make(chan struct{}), quiet: make(chan struct{}),
 	}
+	c.ctx, c.stop = context.WithCancel(context.Background())
+	c.flush = c.write
+	return c
 }
 
 // introduce notes by what program somebody is here.
@@ -81,23 +91,27 @@ func (c *conn) Revision() int { return c.revision }
 // has too much waiting, is closed: the client connects again and goes on from
 // where it is. What waits first is taken whatever its size.
 func (c *conn) Deliver(f *room.Frame) {
-	select {
-	case <-c.stop:
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.code != 0 {
 		return // it would never be sent
-	default:
 	}
-	n := f.Weight()
+	n, before := f.Weight(), c.queue.len()
 	c.waiting.Add(n)
-	if c.share.waiting.Add(n) > maxWaiting && n > 0 && len(c.queue) > 0 {
+	if c.share.waiting.Add(n) > maxWaiting && n > 0 && before > 0 || before >= protocol.Queue {
 		c.sent(f)
-		c.end(protocol.CloseSlow)
+		c.ending(protocol.CloseSlow)
 		return
 	}
-	select {
-	case c.queue <- f:
-	default:
-		c.sent(f)
-		c.end(protocol.CloseSlow)
+	c.queue.push(f)
+	c.wake()
+}
+
+// wake has a sender look at the socket. The caller holds the lock.
+func (c *conn) wake() {
+	if !c.busy {
+		c.busy = true
+		c.senders.add(c.flush)
 	}
 }
 
@@ -120,43 +134,91 @@ func (c *conn) Send(m protocol.Message) {
 
 // end lets the socket end with a close code, soon. The first code counts.
 func (c *conn) end(code int) {
-	c.once.Do(func() {
-		c.code = code
-		close(c.stop)
-		// A write that hangs on a full line ends now.
-		_ = c.ws.NetConn().SetWriteDeadline(time.Now().Add(closeWithin))
-	})
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.ending(code)
 }
 
-// write sends what is delivered until the socket ends.
+// ending is end for who holds the lock.
+func (c *conn) ending(code int) {
+	if c.code != 0 {
+		return
+	}
+	c.code = code
+	c.stop()
+	// A write that hangs on a full line ends now.
+	_ = c.ws.NetConn().SetWriteDeadline(time.Now().Add(closeWithin))
+	c.wake()
+}
+
+// ping asks the peer for a sign of life again and again, until the socket ends. That
+// it does with its session.
+func (c *conn) ping() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	var again *time.Timer
+	again = time.AfterFunc(protocol.PingEvery, func() {
+		if c.now().After(c.expires) {
+			c.end(protocol.CloseSignIn)
+		}
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if c.code == 0 {
+			c.pinging = true
+			c.wake()
+			again.Reset(protocol.PingEvery)
+		}
+	})
+	context.AfterFunc(c.ctx, func() { again.Stop() })
+}
+
+// write sends what waits. If the socket is to end, it is the last to do so.
 func (c *conn) write() {
-	defer close(c.done)
-	defer func() { _ = c.ws.Close() }()
-	ping := time.NewTicker(protocol.PingEvery)
-	defer ping.Stop()
+	l, _ := c.ws.NetConn().(*line)
 	for {
-		select {
-		case <-c.stop:
+		f, more, ended := c.take()
+		l.more.Store(more)
+		var err error
+		switch {
+		case ended:
 			c.bye()
+			_ = c.ws.Close()
+			close(c.done)
 			return
-		case f := <-c.queue:
-			err := c.send(f)
+		case f == nil:
+			return
+		case f == aPing:
+			err = c.ws.WriteControl(websocket.PingMessage, nil, time.Now().Add(writeWithin))
+		default:
+			err = c.send(f)
 			c.sent(f)
-			if err != nil {
-				c.end(websocket.CloseGoingAway)
-				return
-			}
-		case <-ping.C:
-			if c.now().After(c.expires) {
-				c.end(protocol.CloseSignIn)
-				continue
-			}
-			if c.ws.WriteControl(websocket.PingMessage, nil, time.Now().Add(writeWithin)) != nil {
-				c.end(websocket.CloseGoingAway)
-				return
-			}
+		}
+		if err != nil {
+			c.end(websocket.CloseGoingAway)
 		}
 	}
+}
+
+// aPing stands for one among the frames.
+var aPing = new(room.Frame)
+
+// take gives what is to be written next, a ping before all else, and whether more can
+// follow at once. With nil and not ended, the next Deliver calls another sender.
+func (c *conn) take() (f *room.Frame, more, ended bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	switch {
+	case c.code != 0:
+		return nil, false, true
+	case c.pinging:
+		c.pinging = false
+		return aPing, false, false
+	case c.queue.len() == 0:
+		c.busy = false
+		return nil, false, false
+	}
+	f = c.queue.pop()
+	return f, c.queue.len() > 0 && c.queue.all[0].Ready(), false
 }
 
 func (c *conn) send(f *room.Frame) error {

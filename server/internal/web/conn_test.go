@@ -1,9 +1,14 @@
 package web
 
 import (
+	"bufio"
+	"bytes"
+	"errors"
+	"net"
 	"net/http"
 	"net/http/httptest"
-	"strings"
+	"strconv"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -16,39 +21,163 @@ import (
 	"phonghop/shared/roster"
 )
 
-// unread is a socket of a hub whose queue nobody empties.
-func unread(t *testing.T, h *hub, person string) *conn {
+// piped is a socket of a hub over a line that holds nothing: a write waits until the peer reads.
+type piped struct {
+	*conn
+	peer   *websocket.Conn
+	writes *atomic.Int64 // to the line, since it is a socket
+}
+
+// taken is a response whose connection can be taken over.
+type taken struct {
+	http.ResponseWriter
+	net.Conn
+	in     *bufio.Reader
+	writes *atomic.Int64
+}
+
+func (w taken) Write(p []byte) (int, error) {
+	w.writes.Add(1)
+	return w.Conn.Write(p)
+}
+
+func (w taken) Hijack() (net.Conn, *bufio.ReadWriter, error) {
+	return w, bufio.NewReadWriter(w.in, bufio.NewWriter(w)), nil
+}
+
+// pipe connects somebody whose session lasts for an hour.
+func pipe(t *testing.T, h *hub, person string) piped {
 	t.Helper()
-	got := make(chan *websocket.Conn, 1)
-	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		ws, err := upgrader.Upgrade(w, r, nil)
-		if err != nil {
-			t.Error(err)
+	here, there := net.Pipe()
+	p, dialed := piped{writes: new(atomic.Int64)}, make(chan error)
+	go func() {
+		d := websocket.Dialer{NetDial: func(_, _ string) (net.Conn, error) { return there, nil }}
+		peer, resp, err := d.Dial("ws://room/", nil)
+		if p.peer = peer; err == nil {
+			err = resp.Body.Close()
 		}
-		got <- ws
-	}))
-	t.Cleanup(s.Close)
-	peer, resp, err := websocket.DefaultDialer.Dial("ws"+strings.TrimPrefix(s.URL, "http"), nil)
+		dialed <- err
+	}()
+	in := bufio.NewReader(here)
+	r, err := http.ReadRequest(in)
 	if err != nil {
 		t.Fatal(err)
 	}
-	_ = resp.Body.Close()
-	ws := <-got
-	t.Cleanup(func() { _, _ = peer.Close(), ws.Close() })
-	c := newConn(ws, caller{person: roster.Person{ID: roster.PersonID(person)}, session: account.Session{Expires: time.Now().Add(time.Hour)}}, time.Now)
-	if code := h.join(c); code != 0 {
+	ws, err := upgrade(taken{httptest.NewRecorder(), here, in, p.writes}, r)
+	if err = errors.Join(err, <-dialed); err != nil {
+		t.Fatal(err)
+	}
+	p.writes.Store(0)
+	p.conn = newConn(ws, caller{person: roster.Person{ID: roster.PersonID(person)}, session: account.Session{Expires: time.Now().Add(time.Hour)}}, time.Now)
+	if code := h.join(p.conn); code != 0 {
 		t.Fatal(code)
 	}
+	t.Cleanup(func() {
+		_ = there.Close()
+		p.end(websocket.CloseGoingAway)
+	})
+	return p
+}
+
+// unread is a socket of a hub whose queue nobody empties.
+func unread(t *testing.T, h *hub, person string) *conn {
+	t.Helper()
+	c := pipe(t, h, person).conn
+	c.busy = true
 	return c
 }
 
-func (c *conn) ended() bool {
-	select {
-	case <-c.stop:
-		return true
-	default:
-		return false
+func (c *conn) ended() bool { return c.ctx.Err() != nil }
+
+// say delivers numbered messages.
+func (p piped) say(from, to int) {
+	for i := from; i < to; i++ {
+		p.Deliver(room.NewFrame([]byte(strconv.Itoa(i)), nil))
 	}
+}
+
+// hears reads them.
+func (p piped) hears(t *testing.T, from, to int) {
+	t.Helper()
+	for i := from; i < to; i++ {
+		if _, got, err := p.peer.ReadMessage(); err != nil || string(got) != strconv.Itoa(i) {
+			t.Fatalf("for message %d came %.20q, %v", i, got, err)
+		}
+	}
+}
+
+func TestFullLinesHoldUpNobody(t *testing.T) { // [R7]
+	synctest.Test(t, func(t *testing.T) {
+		h := newHub(1000)
+		var all []piped
+		for i := range 200 {
+			all = append(all, pipe(t, h, strconv.Itoa(i)))
+		}
+		began := time.Now()
+		for _, p := range all {
+			p.say(0, 3)
+		}
+		last := all[len(all)-1] // nobody before him reads
+		if last.hears(t, 0, 3); time.Since(began) > 0 {
+			t.Errorf("he waited for %s", time.Since(began))
+		}
+		time.Sleep(writeWithin + closeWithin)
+		synctest.Wait()
+		for i, p := range all {
+			if p.ended() == (p == last) {
+				t.Errorf("socket %d has ended: %v", i, p.ended())
+			}
+		}
+	})
+}
+
+func TestWhatWaitsLeavesInOneWrite(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := pipe(t, newHub(1), "one")
+		p.say(0, 1)
+		synctest.Wait() // that one is on the line
+		p.say(1, 100)
+		if p.hears(t, 0, 100); p.writes.Load() != 2 {
+			t.Errorf("%d writes", p.writes.Load())
+		}
+	})
+}
+
+// What is longer than a line holds keeps its place among the rest.
+func TestLongMessagesKeepTheirPlace(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := pipe(t, newHub(1), "one")
+		p.say(0, 1)
+		synctest.Wait()
+		long := bytes.Repeat([]byte("họp "), lineHolds)
+		p.say(1, 5)
+		p.Deliver(room.NewFrame(long, nil))
+		p.Deliver(room.NewFrame(long, Prepare(long)))
+		p.say(5, 9)
+		p.hears(t, 0, 5)
+		for range 2 {
+			if _, got, err := p.peer.ReadMessage(); err != nil || !bytes.Equal(got, long) {
+				t.Fatalf("%d bytes, %v", len(got), err)
+			}
+		}
+		p.hears(t, 5, 9)
+	})
+}
+
+func TestASocketIsPingedUntilItsSessionEnds(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p, pings, began := pipe(t, newHub(1), "one"), 0, time.Now()
+		p.peer.SetPingHandler(func(string) error { pings++; return nil })
+		p.ping()
+		_, _, err := p.peer.ReadMessage()
+		if !websocket.IsCloseError(err, protocol.CloseSignIn) || time.Since(began) > time.Hour+2*protocol.PingEvery {
+			t.Errorf("after %s: %v", time.Since(began), err)
+		}
+		if want := int(time.Hour / protocol.PingEvery); pings != want {
+			t.Errorf("%d pings, not %d", pings, want)
+		}
+		<-p.done
+	})
 }
 
 // Whoever asks for much and reads nothing costs the server a bounded memory,
@@ -86,7 +215,7 @@ func TestWhatWaitsIsBounded(t *testing.T) {
 	}
 	h.leave(two)
 	for range fits {
-		one.sent(<-one.queue)
+		one.sent(one.queue.pop())
 	}
 	if fill(one, 1); one.ended() {
 		t.Error("what was sent and what has gone still counts")
@@ -97,23 +226,23 @@ func TestWhatWaitsIsBounded(t *testing.T) {
 // that the meeting has time for the others.
 func TestStreamsAreAskedForSlowly(t *testing.T) { // [L2]
 	synctest.Test(t, func(t *testing.T) {
-		c := newConn(nil, caller{}, time.Now)
-		c.share = &share{}
+		p := pipe(t, newHub(1), "one")
 		answered, all := 0, make(chan struct{})
 		go func() {
 			defer close(all)
-			for range c.queue {
+			for _, _, err := p.peer.ReadMessage(); err == nil; _, _, err = p.peer.ReadMessage() {
 				answered++
 			}
 		}()
-		d, began := newDialogue(&Server{}, c), time.Now()
+		d, began := newDialogue(&Server{}, p.conn), time.Now()
 		if err := d.subscribe(t.Context(), make([]protocol.Position, protocol.MaxStreams)); err != nil || time.Since(began) > 0 {
 			t.Errorf("the first streams took %s: %v", time.Since(began), err)
 		}
 		if err := d.subscribe(t.Context(), make([]protocol.Position, 10*messagesPerSecond)); err != nil || time.Since(began) < 9*time.Second {
 			t.Errorf("more took %s: %v", time.Since(began), err)
 		}
-		close(c.queue)
+		synctest.Wait()
+		_ = p.peer.Close()
 		if <-all; answered != protocol.MaxStreams+10*messagesPerSecond {
 			t.Errorf("%d answers", answered)
 		}

@@ -24,8 +24,9 @@ type share struct {
 
 // hub knows the open sockets.
 type hub struct {
-	most int
-	wait sync.WaitGroup
+	most    int
+	wait    sync.WaitGroup
+	senders senders
 
 	mu       sync.Mutex
 	closed   bool
@@ -57,7 +58,7 @@ func (h *hub) join(c *conn) (code int) {
 	}
 	h.conns[c] = struct{}{}
 	mine.sockets++
-	c.share = mine
+	c.share, c.senders = mine, &h.senders
 	h.wait.Add(1)
 	return 0
 }

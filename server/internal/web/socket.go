@@ -40,7 +40,7 @@ var upgrader = websocket.Upgrader{
 func upgrade(w http.ResponseWriter, r *http.Request) (*websocket.Conn, error) {
 	u := upgrader
 	u.EnableCompression = r.Header.Get("Origin") == ""
-	ws, err := u.Upgrade(w, r, nil)
+	ws, err := u.Upgrade(lined{w}, r, nil)
 	if err == nil {
 		ws.EnableWriteCompression(false) // but for what is compressed once for many
 	}
@@ -75,7 +75,7 @@ func (s *Server) socket(w http.ResponseWriter, r *http.Request) {
 	c.agent, c.page = r.UserAgent(), r.Header.Get("Origin") != ""
 	defer s.hub.leave(c)
 	defer s.left(c)
-	go c.write()
+	c.ping()
 	// Signed out, or taken off the room, between the check and the join: nobody
 	// has told this socket.
 	session, err := s.Accounts.Check(r.Context(), who.token)
@@ -128,15 +128,7 @@ func (s *Server) socketCaller(r *http.Request) (caller, error) {
 
 // converse reads from a socket until it ends.
 func (s *Server) converse(c *conn) {
-	ctx, cancel := context.WithCancel(context.Background())
-	defer cancel()
-	go func() { // so that nothing waits for a socket that ends
-		select {
-		case <-c.stop:
-			cancel()
-		case <-ctx.Done():
-		}
-	}()
+	ctx := c.ctx // so that nothing waits for a socket that ends
 	d := newDialogue(s, c)
 	limit := rate.NewLimiter(messagesPerSecond, messagesAtOnce)
 	c.ws.SetPongHandler(func(string) error { return c.listen() })

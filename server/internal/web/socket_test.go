@@ -84,7 +84,8 @@ func TestSocketsEndWithTheirEpoch(t *testing.T) { // [R1]
 	d := signedIn(t, r, servertest.Delegate)
 	first := d.connect(at).until(protocol.TypeStream)
 	at.Epoch, at.Seq = first.Epoch, first.Seq+1
-	ahead := d.connect(at)
+	ahead := d.connect() // the end would overtake a welcome that has not left yet
+	ahead.say(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{at}})
 	for _, s := range []*socket{other, ahead} {
 		if code := s.closed(); code != protocol.CloseRestart {
 			t.Errorf("closed with %d", code)

@@ -1,0 +1,60 @@
+package web
+
+import "sync"
+
+// senders write to the sockets for which something waits. A few goroutines do that for
+// a thousand: waking one for each costs about as much as the writing. Yet no socket
+// waits for another, whose line may be full: as long as one is left, a goroutine is
+// on its way that has none.
+type senders struct {
+	mu      sync.Mutex
+	waiting fifo[func()]
+	coming  bool // a goroutine was started, and has taken nothing yet
+}
+
+// add has send called soon, and never waits.
+func (s *senders) add(send func()) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.waiting.push(send)
+	s.call()
+}
+
+// call starts a goroutine, if one is needed. The caller holds the lock.
+func (s *senders) call() {
+	if !s.coming && s.waiting.len() > 0 {
+		s.coming = true
+		go s.run()
+	}
+}
+
+func (s *senders) run() {
+	s.mu.Lock()
+	s.coming = false
+	for s.waiting.len() > 0 {
+		send := s.waiting.pop()
+		s.call()
+		s.mu.Unlock()
+		send()
+		s.mu.Lock()
+	}
+	s.mu.Unlock()
+}
+
+// fifo is a queue that grows as needed. The zero value is empty.
+type fifo[T any] struct{ all []T }
+
+func (q *fifo[T]) len() int { return len(q.all) }
+
+func (q *fifo[T]) push(v T) { q.all = append(q.all, v) }
+
+// pop takes the oldest out; there must be one.
+func (q *fifo[T]) pop() (v T) {
+	v, q.all[0] = q.all[0], v
+	if len(q.all) == 1 {
+		q.all = q.all[:0:1] // the next one finds its place made
+	} else {
+		q.all = q.all[1:]
+	}
+	return v
+}
