@@ -2,12 +2,17 @@ package cluster
 
 import (
 	"context"
+	"errors"
 	"net"
+	"sync"
+	"sync/atomic"
+	"syscall"
 	"time"
 )
 
 // While the database is away, nobody can take a room, and people go on reading. If it
 // is away for one server alone, the others have taken that one's rooms: so it asks them.
+// One that reaches none of their machines takes it that they have.
 
 const (
 	// question stands in the place of a room's name: does that server reach the register?
@@ -37,7 +42,7 @@ func (h *Host) wonder(ctx context.Context) {
 	h.all.Go(func() {
 		defer h.asking.Store(false)
 		began := time.Now()
-		alone := h.othersSee(ctx)
+		alone := h.cutOff(ctx)
 		h.mu.Lock()
 		defer h.mu.Unlock()
 		switch {
@@ -52,30 +57,39 @@ func (h *Host) wonder(ctx context.Context) {
 	})
 }
 
-// othersSee asks the others whether the register answers them.
-func (h *Host) othersSee(ctx context.Context) bool {
+// cutOff asks the others whether the register answers them.
+func (h *Host) cutOff(ctx context.Context) bool {
 	h.mu.Lock()
 	others, secret := h.others, h.secret
 	h.mu.Unlock()
+	var all sync.WaitGroup
+	var reached, answered atomic.Bool
 	for _, s := range others {
-		if h.ask(ctx, s.Address, secret) {
-			return true
-		}
+		all.Go(func() {
+			ctx, cancel := context.WithTimeout(ctx, leadWithin)
+			defer cancel()
+			there, err := h.dial(ctx, s.Address)
+			if err == nil || errors.Is(err, syscall.ECONNREFUSED) { // then it does not run, and has no room
+				reached.Store(true)
+			}
+			if err == nil && seesRegister(there, secret) {
+				answered.Store(true)
+			}
+		})
 	}
-	return false
+	all.Wait()
+	return answered.Load() || len(others) > 0 && !reached.Load()
 }
 
-func (h *Host) ask(ctx context.Context, other, secret string) bool {
-	ctx, cancel := context.WithTimeout(ctx, answerWithin)
-	defer cancel()
-	there, err := h.dial(ctx, other)
-	if err != nil || introduce(secret, there, there, question) != nil {
+// seesRegister asks another server, and closes the connection to it.
+func seesRegister(there net.Conn, secret string) bool {
+	if introduce(secret, there, there, question) != nil {
 		return false
 	}
 	defer func() { _ = there.Close() }() // it has answered
 	var answer [1]byte
 	_ = there.SetReadDeadline(time.Now().Add(answerWithin)) // else the read fails
-	_, err = there.Read(answer[:])
+	_, err := there.Read(answer[:])
 	return err == nil && answer[0] == sees
 }
 
@@ -103,7 +117,7 @@ func (h *Host) answer(ctx context.Context, c net.Conn) {
 // ports are closed until the register answers again.
 func (h *Host) withdraw() {
 	if len(h.ports) > 0 {
-		h.Log.Error("this server does not reach the database, and others do: its rooms have another server now. Look at its network")
+		h.Log.Error("this server is cut off from the database: it leaves its rooms to the others. Look at its network")
 	}
 	for _, r := range h.open {
 		r.speech.end()

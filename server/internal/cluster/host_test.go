@@ -135,6 +135,11 @@ func TestRegisterAway(t *testing.T) {
 // A server that alone does not reach the database tells nobody anything old, and has
 // devices go elsewhere until it does.
 func TestCutOffAlone(t *testing.T) {
+	t.Run("from the database", func(t *testing.T) { cutOff(t, false) })
+	t.Run("from the others, too", func(t *testing.T) { cutOff(t, true) })
+}
+
+func cutOff(t *testing.T, apart bool) {
 	inWorld(t, 2, func(t *testing.T, w *world, start starter) {
 		a, b := start(1, noisy), start(2, noisy)
 		time.Sleep(5 * time.Second)
@@ -144,6 +149,7 @@ func TestCutOffAlone(t *testing.T) {
 			t.Fatalf("%q answers", who)
 		}
 		a.register.cut.Store(true)
+		a.apart.Store(apart)
 		time.Sleep(3 * time.Second)
 		if who := d.ask(); who != "" {
 			t.Errorf("%q still answers", who)
@@ -157,9 +163,26 @@ func TestCutOffAlone(t *testing.T) {
 			_ = c.Close()
 		}
 		a.register.cut.Store(false)
+		a.apart.Store(false)
 		time.Sleep(3 * time.Second)
 		if who := w.find(1, room); who != b.Address {
 			t.Errorf("afterwards %q answers", who)
+		}
+	})
+}
+
+// Where the only other server has died with the database, nobody has taken a room: people go on reading.
+func TestRegisterAndTheOtherAway(t *testing.T) {
+	inWorld(t, 2, func(t *testing.T, w *world, start starter) {
+		a, b := start(1, noisy), start(2, noisy)
+		time.Sleep(5 * time.Second)
+		room, _ := strconv.Atoi(a.Rooms()[0][1:])
+		d := w.come(1, room)
+		w.set(true)
+		_ = b.Inner.Close()
+		time.Sleep(20 * time.Second)
+		if who := d.ask(); who != a.Address {
+			t.Errorf("%q answers", who)
 		}
 	})
 }

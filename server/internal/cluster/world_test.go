@@ -5,13 +5,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"log/slog"
 	"net"
 	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -172,7 +172,7 @@ func (w *world) dial(_ context.Context, to string) (net.Conn, error) {
 	l := w.wires[to]
 	w.mu.Unlock()
 	if l == nil {
-		return nil, io.ErrUnexpectedEOF
+		return nil, syscall.ECONNREFUSED
 	}
 	near, far := net.Pipe()
 	from := at("10.1.1.1:5000")
@@ -180,7 +180,7 @@ func (w *world) dial(_ context.Context, to string) (net.Conn, error) {
 	case l.come <- end{far, at(to), from}:
 		return end{near, from, at(to)}, nil
 	case <-l.closed:
-		return nil, io.ErrUnexpectedEOF
+		return nil, syscall.ECONNREFUSED
 	}
 }
 
@@ -190,8 +190,9 @@ type server struct {
 	register *register
 	run      func() error // waits for its end
 	end      context.CancelFunc
-	broken   string // how the rooms begin that it cannot open; "": it can open all
-	noisy    bool   // somebody is in each of its rooms
+	broken   string      // how the rooms begin that it cannot open; "": it can open all
+	apart    atomic.Bool // it reaches no other server
+	noisy    bool        // somebody is in each of its rooms
 }
 
 func (w *world) start(number int, change ...func(*server)) *server {
@@ -213,7 +214,13 @@ func (w *world) start(number int, change ...func(*server)) *server {
 			return &house{s, r.Name, l}, nil
 		},
 	})
-	s.dial = w.dial
+	s.dial = func(ctx context.Context, to string) (net.Conn, error) {
+		if s.apart.Load() {
+			<-ctx.Done()
+			return nil, ctx.Err()
+		}
+		return w.dial(ctx, to)
+	}
 	ctx, cancel := context.WithCancel(w.t.Context())
 	s.end = cancel
 	ended := make(chan error, 1)
