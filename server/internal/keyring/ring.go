@@ -74,6 +74,7 @@ type held struct {
 	key   Key
 	since time.Time
 	named bool          // the room's database has named it
+	made  bool          // by this server
 	all   chan struct{} // closed when every server that lives has had it
 	once  sync.Once
 }
@@ -121,7 +122,7 @@ func (r *Ring) New(ctx context.Context, room string) (name string, k Key, err er
 	if err := r.folder.keep(name, k); err != nil {
 		return "", Key{}, errors.Join(err, r.folder.destroy(name))
 	}
-	h := r.hold(name, k)
+	h := r.hold(name, k, true)
 	ctx, cancel := context.WithTimeout(ctx, allWithin)
 	defer cancel()
 	select {
@@ -132,12 +133,12 @@ func (r *Ring) New(ctx context.Context, room string) (name string, k Key, err er
 	}
 }
 
-func (r *Ring) hold(name string, k Key) *held {
+func (r *Ring) hold(name string, k Key, made bool) *held {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	h := r.keys[name]
 	if h == nil {
-		h = &held{key: k, since: time.Now(), all: make(chan struct{})}
+		h = &held{key: k, since: time.Now(), made: made, all: make(chan struct{})}
 		r.keys[name] = h
 		close(r.came)
 		r.came = make(chan struct{})

@@ -117,7 +117,7 @@ type server struct {
 	end    func()
 }
 
-func start(t *testing.T, b *board, folder string) *server {
+func start(t *testing.T, b keyring.Board, folder string) *server {
 	t.Helper()
 	r, err := keyring.Open(folder, b, slog.New(slog.DiscardHandler))
 	if err != nil {
@@ -204,6 +204,42 @@ func TestServersShareKeys(t *testing.T) {
 			t.Errorf("%d copies are left, or a key stood on the board", len(b.copies))
 		}
 	})
+}
+
+// Who gets a key when its vote is over already cannot tell that from one that is to come. He gives
+// it to nobody.
+func TestKeyOfAVoteThatWasMissed(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := newBoard()
+		first := start(t, b, t.TempDir())
+		name, _ := newKey(t, first)
+		b.name(name)
+		time.Sleep(soon)
+		slow := &standing{b, make(chan struct{})}
+		late := start(t, slow, t.TempDir())
+		time.Sleep(soon) // a copy waits for him
+		b.name()
+		time.Sleep(soon)
+		close(slow.on)
+		time.Sleep(soon)
+		first.hasNone(t, name)
+		time.Sleep(10 * time.Minute)
+		for _, s := range []*server{first, late} {
+			s.hasNone(t, name)
+			s.end()
+		}
+	})
+}
+
+// standing is the board of a server that stands still after its first look at it.
+type standing struct {
+	*board
+	on chan struct{}
+}
+
+func (s *standing) Wait(ctx context.Context) {
+	<-s.on
+	s.board.Wait(ctx)
 }
 
 // A key that no vote came for is destroyed, but not before that can be.

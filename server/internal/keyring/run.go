@@ -104,7 +104,7 @@ func (r *Ring) take(copies []Copy) (put, drop []Copy, err error) {
 			if err := r.folder.keep(c.Key, k); err != nil {
 				r.log.Error("a secret vote goes on here if its server dies, but not after a power cut of all", "err", err)
 			}
-			r.hold(c.Key, k)
+			r.hold(c.Key, k, false)
 		}
 		put = append(put, Copy{Key: c.Key, Server: r.id})
 	}
@@ -164,6 +164,8 @@ func (r *Ring) give(servers []Server, copies []Copy) (put []Copy, err error) {
 				continue
 			case given:
 				all = all && len(c.Closed) == 0
+				continue
+			case !h.named && !h.made: // its vote may be over, and the others have destroyed it
 				continue
 			}
 			all = false
