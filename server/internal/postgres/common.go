@@ -129,7 +129,11 @@ func (c *Common) carry(ctx context.Context, p roster.Person) (ours bool, err err
 	}
 	from := SchemaOf(c.room)
 	err = c.change(ctx, p.ID, func(ctx context.Context, tx pgx.Tx) (err error) {
-		if ours, err = c.claim(ctx, tx, p.ID); err != nil || !ours {
+		if ours, err = c.claim(ctx, tx, p.ID); err != nil {
+			return err
+		}
+		if !ours {
+			_, err = tx.Exec(ctx, `INSERT INTO meant VALUES ($1, $2, 0) ON CONFLICT DO NOTHING`, c.room, p.ID)
 			return err
 		}
 		var all pgx.Batch

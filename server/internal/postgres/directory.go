@@ -26,12 +26,15 @@ func (c *Common) Home(ctx context.Context, person roster.PersonID) (title string
 	return title, others, nil
 }
 
+// noNamesake is true of a person p by whose id the room $2 has meant nobody else.
+const noNamesake = `NOT EXISTS (SELECT FROM meant m WHERE m.room = $2 AND m.id = p.id AND m.number <> p.number)`
+
 // Welcome lets another room's person in here, and returns him as that knows him; false:
-// there is nobody.
+// there is nobody, or he would get what somebody else had here under his id.
 func (c *Common) Welcome(ctx context.Context, person roster.PersonID) (p roster.Person, ok bool, err error) {
 	err = c.change(ctx, person, func(ctx context.Context, tx pgx.Tx) error {
 		var known string
-		err := tx.QueryRow(ctx, `SELECT body FROM person WHERE id = $1 AND body <> '' FOR UPDATE`, person).Scan(&known)
+		err := tx.QueryRow(ctx, `SELECT body FROM person p WHERE id = $1 AND body <> '' AND `+noNamesake+` FOR UPDATE`, person, c.room).Scan(&known)
 		if errors.Is(err, pgx.ErrNoRows) {
 			return nil
 		}
@@ -55,8 +58,8 @@ func (c *Common) Welcome(ctx context.Context, person roster.PersonID) (p roster.
 func (c *Common) Find(ctx context.Context, words []string) ([]protocol.DirectoryPerson, error) {
 	type row struct{ known, room string }
 	rows, _ := c.pool.Query(ctx, `SELECT p.body, coalesce(r.title, '') FROM person p LEFT JOIN room r ON r.name = p.room
-		WHERE NOT EXISTS (SELECT FROM unnest($1::text[]) word WHERE strpos(p.words, ' ' || word) = 0) AND p.body <> '' AND p.body::jsonb->>'kind' <> $2
-		ORDER BY p.words COLLATE "C", p.id LIMIT $3`, words, roster.KindProjector, protocol.MaxDirectory)
+		WHERE NOT EXISTS (SELECT FROM unnest($1::text[]) word WHERE strpos(p.words, ' ' || word) = 0) AND p.body <> '' AND p.body::jsonb->>'kind' <> $3
+		AND `+noNamesake+` ORDER BY p.words COLLATE "C", p.id LIMIT $4`, words, c.room, roster.KindProjector, protocol.MaxDirectory)
 	var out []protocol.DirectoryPerson
 	err := each(rows, func(r *row) []any { return []any{&r.known, &r.room} }, func(r row) error {
 		found := protocol.DirectoryPerson{Room: r.room}

@@ -84,15 +84,6 @@ func (d *directory) Bring(ctx context.Context, state roster.State) error {
 	return err
 }
 
-// Welcome implements web.Directory. Who had his id here before is gone.
-func (d *directory) Welcome(ctx context.Context, person roster.PersonID) (roster.Person, bool, error) {
-	p, ok, err := d.Common.Welcome(ctx, person)
-	if ok {
-		d.strangers.Delete(person)
-	}
-	return p, ok, err
-}
-
 // Stranger implements web.Directory.
 func (d *directory) Stranger(person roster.PersonID) bool {
 	_, is := d.strangers.Load(person)
@@ -194,7 +185,7 @@ func (f *Folder) followHomes(ctx context.Context) error {
 	}
 	for _, p := range guests {
 		here, ok := f.Hall.Lobby().State().People[p.ID]
-		p.Order, p.Desk = here.Order, here.Desk
+		p.Order, p.Desk, p.Kind = here.Order, here.Desk, here.Kind // what he may do here is this room's matter
 		if !ok || p == here || f.directory.Stranger(p.ID) {
 			continue
 		}

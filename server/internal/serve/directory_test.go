@@ -182,7 +182,7 @@ func TestOnePersonOfTwoRooms(t *testing.T) {
 		t.Errorf("contacts are %+v", reached)
 	}
 	b.keepsHandsOff(lam)
-	lam.Position = "Chủ tịch"
+	lam.Position, lam.Kind = "Chủ tịch", roster.KindProjector
 	a.want(http.StatusOK, "", a.desk, "PUT", "/v1/people/p-lam", lam, nil)
 	a.want(http.StatusNoContent, "", a.desk, "PUT", "/v1/people/p-lam/pin", protocol.NewPIN{New: "730591"}, nil)
 	for { // until the other room has noticed
@@ -197,10 +197,38 @@ func TestOnePersonOfTwoRooms(t *testing.T) {
 	for !strings.Contains(string(mustJSON(t, room.People)), "Chủ tịch") {
 		b.want(http.StatusOK, "", "", "GET", "/v1/room", nil, &room)
 	}
+	if strings.Contains(string(mustJSON(t, room.People)), string(roster.KindProjector)) {
+		t.Errorf("another room has made him a big screen of this one, which sees all its meetings: %+v", room.People)
+	}
+}
+
+// An id that nobody has any more is given again. What a room has of who had it first is not for the next.
+func TestAnIdThatIsGivenAgain(t *testing.T) {
+	all := openHouses(t, "a", "b")
+	a, b := all[0], all[1]
+	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
+	a.want(http.StatusCreated, "", a.desk, "POST", "/v1/people", protocol.NewPerson{Person: lam, PIN: pin}, nil)
+	for range 2 { // the same one may come back
+		b.want(http.StatusCreated, "", b.desk, "POST", "/v1/people", protocol.NewPerson{Person: lam}, nil)
+		b.want(http.StatusNoContent, "", b.desk, "DELETE", "/v1/people/p-lam", nil, nil)
+	}
+	a.want(http.StatusNoContent, "", a.desk, "DELETE", "/v1/people/p-lam", nil, nil)
+	a.want(http.StatusCreated, "", a.desk, "POST", "/v1/people", protocol.NewPerson{Person: lam, PIN: pin}, nil)
+	b.hasNoPlaceFor("p-lam", "lam")
+}
+
+// hasNoPlaceFor checks that somebody of another room is neither offered nor let in.
+func (h *house) hasNoPlaceFor(id roster.PersonID, name string) {
+	h.t.Helper()
+	var found protocol.Directory
+	if h.want(http.StatusOK, "", h.desk, "GET", "/v1/directory?q="+name, nil, &found); len(found.People) > 0 {
+		h.t.Errorf("offered are %+v", found.People)
+	}
+	h.want(http.StatusNotFound, protocol.CodeNotFound, h.desk, "POST", "/v1/people", protocol.NewPerson{Person: roster.Person{ID: id}}, nil)
 }
 
 // A room that had a server of its own has somebody with the id of another room's person.
-// When that one is taken in in his place, he signs in with the PIN that he has.
+// That one never gets his meetings and notes, also after he was taken off.
 func TestAnIdOfTwoPeople(t *testing.T) {
 	url, folder, log := pgtest.Start(t).Database(t), t.TempDir(), slog.New(slog.DiscardHandler)
 	register, err := postgres.OpenRegister(t.Context(), url)
@@ -244,8 +272,7 @@ func TestAnIdOfTwoPeople(t *testing.T) {
 	const two = "tran-thu-van"
 	h.want(http.StatusUnauthorized, "wrong_pin", "", "POST", "/v1/sessions", protocol.SignIn{Person: two, PIN: pin, Device: protocol.Device{ID: "d"}}, nil)
 	h.want(http.StatusNoContent, "", h.desk, "DELETE", "/v1/people/"+two, nil, nil)
-	h.want(http.StatusCreated, "", h.desk, "POST", "/v1/people", protocol.NewPerson{Person: roster.Person{ID: two}}, nil)
-	h.signIn(two)
+	h.hasNoPlaceFor(two, "van")
 }
 
 // Who takes part in a meeting of another room sees it in his own, as long as it is not
@@ -311,7 +338,9 @@ func (h *house) keepsHandsOff(guest roster.Person) {
 	}
 	var his protocol.Devices
 	h.want(http.StatusOK, "", h.desk, "GET", path+"/devices", nil, &his)
-	h.want(http.StatusForbidden, protocol.CodeOtherRoom, h.desk, "DELETE", path+"/devices/"+his.Devices[0].ID, nil, nil)
+	for _, what := range []string{"", "/sign-in"} {
+		h.want(http.StatusForbidden, protocol.CodeOtherRoom, h.desk, "DELETE", path+"/devices/"+his.Devices[0].ID+what, nil, nil)
+	}
 	guest.Order = 99
 	h.want(http.StatusOK, "", h.desk, "PUT", path, guest, nil)
 }

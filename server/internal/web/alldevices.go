@@ -68,6 +68,9 @@ func lastOf(d protocol.DeviceState) time.Time {
 // stays there for him, as when his time has run out.
 func (s *Server) signOutDevice(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
 	p, err := s.personOf(r, who)
+	if err == nil {
+		err = s.ours(r, p.ID) // a sign-in holds in all rooms
+	}
 	if err != nil {
 		return 0, nil, err
 	}
