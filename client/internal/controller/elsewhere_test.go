@@ -85,6 +85,30 @@ func TestTakenOffAnotherRoom(t *testing.T) {
 	t.Errorf("he is at stage %s", d.Stage())
 }
 
+// A lost device drops what it has of the other rooms, also where that came by another sign-in.
+func TestALostDeviceDropsAllRooms(t *testing.T) {
+	province := servertest.New(t)
+	ward := province.Beside()
+	desk, office, d := start(t, t.TempDir()), start(t, t.TempDir()), start(t, t.TempDir())
+	desk.enter(ward, servertest.Secretary, false)
+	id := invite(desk)
+	d.enter(ward, servertest.Delegate, false)
+	area := d.Stay().Area
+	d.until("the meeting", func() bool { return len(d.Meeting(id).Items) == 1 && session.Keeps(area, id) })
+	d.LeaveRoom()
+	d.enter(province, servertest.Delegate, false)
+	office.enter(province, servertest.Secretary, false)
+	for _, lost := range devicesOf(t, office) {
+		told := make(chan string, 1)
+		office.LoseDevice(servertest.Delegate, lost.ID, func(code string) { told <- code })
+		office.ok(<-told)
+	}
+	d.until("signed out", func() bool { return d.Stage() == device.StageSignIn })
+	if area.Refresh(); len(area.Records("")) != 0 {
+		t.Errorf("of the other room there is still %v", area.Records(""))
+	}
+}
+
 // An imposter at the other room's port gets no sign-in.
 func TestAnotherKeyElsewhereGetsNothing(t *testing.T) {
 	province := servertest.New(t)

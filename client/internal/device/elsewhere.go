@@ -89,7 +89,7 @@ func beside(base string, port uint16) (string, error) {
 
 // leaveBeside ends on this device a sign-in that has ended in one room for the
 // other rooms, too, and wipes what it has of them.
-func (c *Device) leaveBeside(in *Stay, wipe func(r knownRoom) error) (err error) {
+func (c *Device) leaveBeside(in *Stay) (err error) {
 	token := in.Session.Server().Token()
 	c.mu.Lock()
 	var others []knownRoom
@@ -104,9 +104,40 @@ func (c *Device) leaveBeside(in *Stay, wipe func(r knownRoom) error) (err error)
 	}
 	c.mu.Unlock()
 	for _, r := range others {
-		err = errors.Join(err, wipe(r))
+		err = errors.Join(err, c.wipeSent(r))
 	}
 	return err
+}
+
+// loseBeside removes all that a person has of the other rooms at a room's host, whichever
+// sign-in has brought it: the device was reported lost.
+func (c *Device) loseBeside(room knownRoom) (err error) {
+	c.mu.Lock()
+	var others []knownRoom
+	for i, r := range c.rooms {
+		if hostOf(r.Address) != hostOf(room.Address) || same(r, room.ID, room.Key) {
+			continue
+		}
+		if others = append(others, r); r.Person.ID == room.Person.ID {
+			c.rooms[i].Token = ""
+		}
+	}
+	if len(others) > 0 {
+		c.keepRooms()
+	}
+	c.mu.Unlock()
+	for _, r := range others {
+		err = errors.Join(err, c.area(r, room.Person.ID).Wipe())
+	}
+	return err
+}
+
+// hostOf is the host of an address, or the address where it has none.
+func hostOf(base string) string {
+	if u, err := url.Parse(base); err == nil && u.Hostname() != "" {
+		return u.Hostname()
+	}
+	return base
 }
 
 // wipeSent removes what a person has of a room on the device, but for what nobody

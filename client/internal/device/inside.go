@@ -181,12 +181,12 @@ func (c *Device) signedOut(in *Stay, wipe string, here bool) {
 	elsewhere, lost := c.leftElsewhere(room)
 	switch {
 	case lost || wipe == protocol.WipeAll:
-		_ = errors.Join(c.wipeAll(room), c.leaveBeside(in, c.wipeAll))
+		_ = errors.Join(c.wipeAll(room), c.loseBeside(room))
 		room.Lost = true
 	case here:
 		_ = c.wipeSent(room)
 	case elsewhere || wipe != "": // as the other tab did; this one may have kept something since
-		_ = errors.Join(c.wipeSent(room), c.leaveBeside(in, c.wipeSent))
+		_ = errors.Join(c.wipeSent(room), c.leaveBeside(in))
 	}
 	if !elsewhere {
 		c.forgetSignIn(room)

@@ -251,7 +251,7 @@ func (c *Device) SignOut() {
 		return
 	}
 	c.leave(in)
-	if err := errors.Join(c.wipeSent(in.room), c.leaveBeside(in, c.wipeSent)); err != nil {
+	if err := errors.Join(c.wipeSent(in.room), c.leaveBeside(in)); err != nil {
 		c.Tell(Notice{Code: session.CodeOther})
 	}
 	room := in.room
