@@ -122,7 +122,7 @@ func (f *Folder) meetOthers(ctx context.Context, log *slog.Logger) error {
 	}
 	for id, p := range people.People {
 		if f.directory.Stranger(id) {
-			log.Error("somebody cannot sign in here: a person of another room has his id. Take him off the room's people, and add him anew", "person", p.Name)
+			log.Error("somebody cannot sign in here: a person of another room has his id. Take him off the room's people, and add him anew with a PIN", "person", p.Name)
 		}
 	}
 	return nil
