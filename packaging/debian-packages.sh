@@ -75,6 +75,10 @@ group_browser() {
     need firefox-esr has_firefox
     need webkit2gtk-driver has WebKitWebDriver
     need xvfb has Xvfb
+    need libgl1-mesa-dri has_software_gl
+    need libegl1 has_library libEGL.so.1
+    need libegl-mesa0 has_library libEGL_mesa.so.0
+    need libgles2 has_library libGLESv2.so.2
 }
 
 group_office() {
@@ -111,6 +115,10 @@ group_typing() {
     need ibus-unikey [ -e /usr/share/ibus/component/unikey.xml ]
     need fcitx5 has fcitx5
     need fcitx5-unikey [ -e /usr/share/fcitx5/addon/unikey.conf ]
+}
+
+has_library() { # has_library NAME
+    ls /usr/lib/*/"$1" || ls /usr/lib64/"$1" || ls /usr/lib/"$1"
 }
 
 has_postgresql() {

@@ -21,6 +21,7 @@ type demoCommand struct {
 	Files    string    `help:"An S3 store for the documents, see serve." placeholder:"URL" env:"PHONGHOP_FILES"`
 	Day      time.Time `help:"The day of the sample meeting; today if not given." format:"2006-01-02" placeholder:"YYYY-MM-DD"`
 	JSON     bool      `help:"Print the people as JSON."`
+	Prepared bool      `help:"Read and draw the pages of its papers now, which the server does otherwise after its start."`
 }
 
 var errHasRoom = errors.New("this data folder has a room already: the sample needs a new one")
@@ -39,6 +40,9 @@ func (c demoCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (
 		return errHasRoom
 	}
 	people, err := sample.Fill(ctx, f.Stack, c.Day)
+	if err == nil && c.Prepared {
+		err = f.Documents.Settled(ctx)
+	}
 	if err != nil {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -85,16 +86,31 @@ func started(t testing.TB, program string, more ...chromedp.ExecAllocatorOption)
 	return startedIn(t, program, t.TempDir(), more...)
 }
 
+// graphics are made by the processor: by Mesa where the machine has it, which needs a third of
+// the time of the browser's own way.
+func graphics() []chromedp.ExecAllocatorOption {
+	if mesa, _ := filepath.Glob("/usr/lib/*/libEGL_mesa.so.0"); len(mesa) == 0 {
+		return []chromedp.ExecAllocatorOption{chromedp.Flag("use-gl", "angle"), chromedp.Flag("use-angle", "swiftshader"), chromedp.Flag("enable-unsafe-swiftshader", true)}
+	}
+	return []chromedp.ExecAllocatorOption{
+		chromedp.Flag("use-gl", "angle"), chromedp.Flag("use-angle", "gl-egl"), chromedp.Flag("ignore-gpu-blocklist", true),
+		chromedp.Flag("disable-gpu-compositing", true), chromedp.Flag("disable-gpu-rasterization", true),
+		chromedp.Env("EGL_PLATFORM=surfaceless", "LIBGL_ALWAYS_SOFTWARE=1", "LP_NUM_THREADS=0"),
+	}
+}
+
 // startedIn starts a browser in a folder, where it finds what it kept before.
 func startedIn(t testing.TB, program, folder string, more ...chromedp.ExecAllocatorOption) (ctx context.Context, end func()) {
 	t.Helper()
-	allocator, stop := chromedp.NewExecAllocator(context.Background(), append([]chromedp.ExecAllocatorOption{
+	allocator, stop := chromedp.NewExecAllocator(context.Background(), slices.Concat([]chromedp.ExecAllocatorOption{
 		chromedp.ExecPath(program), chromedp.NoSandbox, chromedp.Headless, chromedp.NoFirstRun, chromedp.NoDefaultBrowserCheck,
-		chromedp.Flag("use-gl", "angle"), chromedp.Flag("use-angle", "swiftshader"), chromedp.Flag("enable-unsafe-swiftshader", true),
 		chromedp.Flag("hide-scrollbars", true), chromedp.Flag("disable-background-timer-throttling", true),
 		chromedp.Flag("disable-backgrounding-occluded-windows", true), chromedp.Flag("disable-renderer-backgrounding", true),
 		chromedp.UserDataDir(folder), chromedp.WSURLReadTimeout(2 * time.Minute),
-	}, more...)...)
+		// What a browser does for its own sake: updates, and windows of its own that nobody opens here.
+		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true), chromedp.Flag("disable-extensions", true),
+		chromedp.Flag("disable-features", "WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI,Translate,OptimizationHints,SpareRendererForSitePerProcess"),
+	}, graphics(), more)...)
 	ctx, cancel := chromedp.NewContext(allocator)
 	end = sync.OnceFunc(func() {
 		if err := chromedp.Cancel(ctx); err != nil { // asks the browser to end and waits for it
@@ -341,6 +357,7 @@ func (b *tablet) led(to func() bool) bool {
 		}
 		time.Sleep(pause(from))
 	}
+	b.t.Logf("nothing came of it within %v", again)
 	return false
 }
 
@@ -374,6 +391,33 @@ func (b *tablet) doubleTap(x, y float64) {
 		if err := <-errs; err != nil {
 			b.t.Fatalf("tap twice: %v", err)
 		}
+	}
+}
+
+// swipe moves a finger across the screen and lets it go. Each step says when it was made, so that
+// it is as quick however long a busy page takes to accept the one before.
+func (b *tablet) swipe(from, to point) {
+	b.t.Helper()
+	const steps = 4
+	if b.ctx == nil { // the other browsers take a time for each touch themselves
+		b.drag(steps, [2]point{from, to})
+		return
+	}
+	id, began := 0.0, time.Now()
+	for i := range steps + 2 {
+		part := float64(i) / steps
+		p := input.DispatchTouchEventParams{
+			Type: input.DispatchTouchEventTypeTouchMove, Timestamp: input.TimeSinceEpoch(began.Add(time.Duration(i)*16*time.Millisecond).UnixMicro()) / 1e6,
+			TouchPoints: []*input.TouchPoint{{X: from.x + (to.x-from.x)*part, Y: from.y + (to.y-from.y)*part, ID: &id}},
+		}
+		switch i {
+		case 0:
+			p.Type = input.DispatchTouchEventTypeTouchStart
+		case steps + 1:
+			p.Type, p.TouchPoints = input.DispatchTouchEventTypeTouchEnd, p.TouchPoints[:0]
+		}
+		send(b, input.DispatchTouchEvent, p)
+		time.Sleep(16 * time.Millisecond)
 	}
 }
 

@@ -83,7 +83,7 @@ func TestMain(m *testing.M) {
 		if err != nil {
 			return nil, err
 		}
-		return exec.Command(program, "demo", "--data", filepath.Join(made.folder, "data"), "--json").Output() //nolint:gosec // the program that was just built
+		return exec.Command(program, "demo", "--data", filepath.Join(made.folder, "data"), "--json", "--prepared").Output() //nolint:gosec // the program that was just built
 	})
 	code := m.Run()
 	_ = os.RemoveAll(made.folder)

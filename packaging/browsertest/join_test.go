@@ -191,7 +191,7 @@ func (b *tablet) swipes(all pages, number int) (at box) {
 	b.until("a finger turns the page", func() bool {
 		var n int
 		if n, at = b.shown(all); n == number-1 {
-			b.drag(4, [2]point{{float64(b.wide) * 0.7, middle}, {float64(b.wide) * 0.3, middle + 6}})
+			b.swipe(point{float64(b.wide) * 0.7, middle}, point{float64(b.wide) * 0.3, middle + 6})
 			return b.led(func() bool { n, at = b.shown(all); return n == number })
 		}
 		return n == number

@@ -63,11 +63,12 @@ type Seat struct {
 	Keyboard Keyboard
 }
 
-// Fill makes the sample's data folder and learns everybody's PIN.
-func (h *House) Fill(ctx context.Context) error {
+// Fill makes the sample's data folder and learns everybody's PIN; more are further words
+// of the command line.
+func (h *House) Fill(ctx context.Context, more ...string) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*h.Within)
 	defer cancel()
-	cmd := command(ctx, filepath.Join(h.Programs, "phonghop-server"), "demo", "--data", h.Data(), "--json")
+	cmd := command(ctx, filepath.Join(h.Programs, "phonghop-server"), append([]string{"demo", "--data", h.Data(), "--json"}, more...)...)
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	if err != nil {

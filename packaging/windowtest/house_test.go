@@ -90,7 +90,7 @@ func furnish(t testing.TB, h *stage.House) []stage.Person {
 	defer made.room.Unlock()
 	sample := &stage.House{Dir: made.folder, Programs: h.Programs, Within: within, People: made.people}
 	if made.people == nil {
-		if err := sample.Fill(t.Context()); err != nil {
+		if err := sample.Fill(t.Context(), "--prepared"); err != nil {
 			t.Fatal(err)
 		}
 		made.people = sample.People
