@@ -27,7 +27,7 @@ import (
 type swap map[string]string
 
 // put has a file of the project be another one.
-func (s swap) put(t *testing.T, place, other string) {
+func (s swap) put(t testing.TB, place, other string) {
 	t.Helper()
 	from, err := filepath.Abs(filepath.Join("..", "..", place))
 	if err != nil {
@@ -37,7 +37,7 @@ func (s swap) put(t *testing.T, place, other string) {
 }
 
 // flag is what tells the compiler of it.
-func (s swap) flag(t *testing.T) string {
+func (s swap) flag(t testing.TB) string {
 	t.Helper()
 	data, err := json.Marshal(map[string]swap{"Replace": s})
 	if err != nil {
@@ -51,7 +51,7 @@ func (s swap) flag(t *testing.T) string {
 }
 
 // server builds a server of the swapped sources.
-func (s swap) server(t *testing.T) (program string) {
+func (s swap) server(t testing.TB) (program string) {
 	t.Helper()
 	program = filepath.Join(t.TempDir(), "phonghop-server")
 	cmd := exec.Command("go", "build", "-trimpath", s.flag(t), "-o", program, "phonghop/server") //nolint:gosec // a fixed program
@@ -63,7 +63,7 @@ func (s swap) server(t *testing.T) (program string) {
 }
 
 // clientFrom takes the client for browsers from a folder.
-func (s swap) clientFrom(t *testing.T, folder string) {
+func (s swap) clientFrom(t testing.TB, folder string) {
 	t.Helper()
 	for _, name := range []string{"phonghop.wasm.br", "phonghop.wasm.gz", "wasm_exec.js", "built.json"} {
 		s.put(t, "server/internal/browser/files/"+name, filepath.Join(folder, name))

@@ -2,6 +2,9 @@ package browsertest
 
 import (
 	"context"
+	"os"
+	"os/exec"
+	"path/filepath"
 	"slices"
 	"testing"
 	"time"
@@ -60,6 +63,43 @@ func BenchmarkVisits(b *testing.B) {
 			h.show(1)
 		})
 	}
+}
+
+// A slow device's first visit, beside that of an empty window of the toolkit as it comes,
+// from the same server's page in the same browser.
+func BenchmarkFirstVisit(b *testing.B) {
+	ours := open(b)
+	b.Setenv("PHONGHOP_SERVER_PROGRAM", emptyServer(b))
+	empty := open(b)
+	for b.Loop() {
+		took := map[*house][]float64{}
+		for _, h := range slices.Repeat([]*house{ours, empty}, browsers) {
+			alone(b, h, func(browser context.Context) {
+				t := tab(b, browser, portrait)
+				send(t, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: 4})
+				took[h] = append(took[h], t.visited(h))
+			})
+		}
+		b.ReportMetric(middle(took[empty]), "ms-empty")
+		report(b, middle(took[ours]), "ms", 1.5*middle(took[empty]))
+	}
+}
+
+// emptyServer builds a server whose client is an empty window.
+func emptyServer(b *testing.B) (program string) {
+	b.Helper()
+	wasm, folder := filepath.Join(b.TempDir(), "empty.wasm"), b.TempDir()
+	build := exec.Command("go", "build", "-trimpath", "-tags", "no_emoji,no_metadata", "-ldflags", "-s -w", "-o", wasm, "./testdata/empty") //nolint:gosec // a fixed program
+	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
+	pack := exec.Command("go", "run", "../browser", "-quality", "5", wasm, filepath.Join(embedded, "wasm_exec.js"), folder) //nolint:gosec // likewise
+	for _, cmd := range []*exec.Cmd{build, pack} {
+		if out, err := cmd.CombinedOutput(); err != nil {
+			b.Fatalf("%s: %v\n%s", cmd, err, out)
+		}
+	}
+	s := swap{}
+	s.clientFrom(b, folder)
+	return s.server(b)
 }
 
 // browsers is of how many browsers a time is the middle.

@@ -1,12 +1,14 @@
 //go:build ignore
 
-// Inserts rows into a new SQLite database in groups, each of them durable, and
-// prints how many milliseconds all took: the least that keeping them can cost.
-// It is built in a module of its own.
+// Inserts what ballots leave into a new SQLite database in groups, each of them durable,
+// and prints how many milliseconds all took: the least that keeping them can cost. First
+// as an event and a receipt each, with the keys by which a room finds them; then as
+// one row of as many bytes, without a key. It is built in a module of its own.
 package main
 
 import (
 	"bytes"
+	"crypto/rand"
 	"database/sql"
 	"fmt"
 	"log"
@@ -18,28 +20,52 @@ import (
 	_ "modernc.org/sqlite"
 )
 
+const tables = `
+CREATE TABLE entry (id INTEGER PRIMARY KEY, stream, seq, command, at, by, body, hash, UNIQUE (stream, seq));
+CREATE TABLE receipt (owner, person, client, command, positions, PRIMARY KEY (owner, person, client, command)) WITHOUT ROWID;
+CREATE TABLE bare (id INTEGER PRIMARY KEY, body BLOB)`
+
 func main() {
-	rows, _ := strconv.Atoi(os.Args[2])
-	size, _ := strconv.Atoi(os.Args[3])
-	group, _ := strconv.Atoi(os.Args[4])
+	ballots, _ := strconv.Atoi(os.Args[2])
+	people, _ := strconv.Atoi(os.Args[3])
 	db, err := sql.Open("sqlite", filepath.Join(os.Args[1], "rows.db")+"?_txlock=immediate&_pragma=journal_mode(WAL)&_pragma=synchronous(FULL)")
 	check(err)
 	db.SetMaxOpenConns(1)
-	_, err = db.Exec("CREATE TABLE entry (id INTEGER PRIMARY KEY, body BLOB)")
+	_, err = db.Exec(tables)
 	check(err)
-	insert, err := db.Prepare("INSERT INTO entry (body) VALUES (?)")
-	check(err)
-	row, at := bytes.Repeat([]byte("x"), size), time.Now()
-	for done := 0; done < rows; done += group {
+	ids := make([]string, ballots)
+	for i := range ids {
+		ids[i] = rand.Text() + "-123456789" // as long as a UUID
+	}
+	some := bytes.Repeat([]byte("x"), 400)
+	answer := string(some[:90])
+	same := insert(db, ballots, people, map[string]func(int) []any{
+		"INSERT INTO entry (stream, seq, command, at, by, body, hash) VALUES (?, ?, ?, ?, ?, ?, ?)": func(i int) []any {
+			return []any{i / people, i % people, ids[i], 1_800_000_000_000, ids[i%people], some[:120], some[:32]}
+		},
+		"INSERT INTO receipt VALUES (1, ?, ?, ?, ?)": func(i int) []any { return []any{ids[i%people], ids[i%people], ids[i], answer} },
+	})
+	bare := insert(db, ballots, people, map[string]func(int) []any{"INSERT INTO bare (body) VALUES (?)": func(int) []any { return []any{some} }})
+	fmt.Println(same, bare)
+}
+
+// insert runs each statement so often, and says in how many milliseconds.
+func insert(db *sql.DB, count, group int, rows map[string]func(int) []any) float64 {
+	at := time.Now()
+	for done := 0; done < count; done += group {
 		tx, err := db.Begin()
 		check(err)
-		for range group {
-			_, err = tx.Stmt(insert).Exec(row)
+		for text, row := range rows {
+			s, err := tx.Prepare(text)
 			check(err)
+			for i := range group {
+				_, err = s.Exec(row(done + i)...)
+				check(err)
+			}
 		}
 		check(tx.Commit())
 	}
-	fmt.Println(float64(time.Since(at)) / float64(time.Millisecond))
+	return float64(time.Since(at)) / float64(time.Millisecond)
 }
 
 func check(err error) {

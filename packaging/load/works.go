@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"phonghop/shared/floor"
@@ -283,18 +282,22 @@ func (r *run) ballots(ctx context.Context) ([]Row, error) {
 	if !r.have["sqlite"] {
 		return []Row{row(work, millis(took), "nothing", Figure{}, 0)}, nil
 	}
-	least, err := r.theirs.insert(ctx, count, r.devices)
-	return []Row{row(work, millis(took), fmt.Sprintf("SQLite, the same rows in %d commits", votes), least, 5)}, err
+	same, bare, err := r.theirs.insert(ctx, count, r.devices)
+	return []Row{
+		row(work, millis(took), fmt.Sprintf("SQLite, the same rows with their keys in %d commits", votes), same, 5),
+		row(work, millis(took), "SQLite, as many bytes without keys", bare, 0),
+	}, err
 }
 
-// insert has SQLite keep rows of the length of a ballot's event and receipt.
-func (t *theirs) insert(ctx context.Context, rows, group int) (Figure, error) {
+// insert has SQLite keep the events and receipts of so many ballots, and then as many
+// bytes in rows without keys.
+func (t *theirs) insert(ctx context.Context, ballots, people int) (same, bare Figure, err error) {
 	folder := filepath.Join(t.dir, "sqlite")
 	defer func() { _ = os.Remove(filepath.Join(folder, "rows.db")) }()
-	out, err := exec.CommandContext(ctx, filepath.Join(folder, "peer"), folder, strconv.Itoa(rows), "400", strconv.Itoa(group)).Output() //nolint:gosec // what was built here
-	if err != nil {
-		return Figure{}, err
+	out, err := exec.CommandContext(ctx, filepath.Join(folder, "peer"), folder, strconv.Itoa(ballots), strconv.Itoa(people)).Output() //nolint:gosec // what was built here
+	same.Unit, bare.Unit = "ms", "ms"
+	if err == nil {
+		_, err = fmt.Sscan(string(out), &same.Value, &bare.Value)
 	}
-	ms, err := strconv.ParseFloat(strings.TrimSpace(string(out)), 64)
-	return Figure{ms, "ms"}, err
+	return same, bare, err
 }
