@@ -67,6 +67,28 @@ func TestManyBallotsAreFewMessages(t *testing.T) { // [S3a] [C5]
 	}
 }
 
+// The larger the hall, the less often it hears of ballots, and none of them late by more than a moment.
+func TestALargeHallHearsOfBallotsLessOften(t *testing.T) { // [S3a]
+	inRoom(t, func(t *testing.T, p *place) {
+		people := p.crowded(100)
+		p.ask(poll.Live, nil)
+		var r *reader
+		for range 1000 {
+			r = &reader{who: "member", revision: protocol.Revision}
+			p.subscribe(r, protocol.Position{Stream: "item/m1/i1"})
+		}
+		r.take(t)
+		for _, who := range people {
+			p.cast(who, 0)
+			time.Sleep(10 * time.Millisecond)
+		}
+		time.Sleep(201 * time.Millisecond)
+		if got := withoutPresence(r.take(t)); len(got) > 7 || len(events(got)) != len(people) {
+			t.Errorf("%d ballots of a second came in %d messages", len(events(got)), len(got))
+		}
+	})
+}
+
 // Who comes while ballots are still to be told misses none.
 func TestWhoComesBetweenBallots(t *testing.T) { // [S3] [R3]
 	inRoom(t, func(t *testing.T, p *place) {

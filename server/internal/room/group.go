@@ -45,6 +45,18 @@ func (g *group) add(f *feed, e Entry, event meeting.Event) {
 // others would not find room in what waits for one device.
 const ballotsEvery = 50 * time.Millisecond
 
+// ballotsEach is how long that is for each reader, where there are many: 5,000 messages a
+// second are enough for the server and for the hall's Wi-Fi.
+const ballotsEach = 200 * time.Microsecond
+
+// pause is how long after a group nobody is told of more ballots.
+func (g *group) pause() time.Duration {
+	if g.feed == nil {
+		return ballotsEvery
+	}
+	return max(ballotsEvery, time.Duration(len(g.feed.readers))*ballotsEach)
+}
+
 // unheard are ballots, durable and answered, of which only the voters have heard:
 // where a thousand vote within some seconds, a message to each device for each
 // ballot would keep everybody waiting, the voters too. Whatever else happens is
@@ -77,7 +89,7 @@ func (l *Live) tellBallots(g group, now []meeting.Event) {
 	if !l.unheard.armed {
 		l.tell(g, nil)
 		l.unheard.armed = true
-		l.unheard.timer.Reset(ballotsEvery)
+		l.unheard.timer.Reset(g.pause())
 		return
 	}
 	voters := map[string]bool{}
@@ -98,8 +110,8 @@ func (l *Live) catchUp() {
 // ballotsDue is called some time after ballots were told.
 func (l *Live) ballotsDue() {
 	if l.unheard.armed = len(l.unheard.events) > 0; l.unheard.armed {
+		l.unheard.timer.Reset(l.unheard.pause())
 		l.catchUp()
-		l.unheard.timer.Reset(ballotsEvery)
 	}
 }
 

@@ -51,7 +51,8 @@ type conn struct {
 	mu      sync.Mutex
 	queue   fifo[*room.Frame]
 	pinging bool // a ping is due
-	busy    bool // the senders know of it; one at most writes
+	called  bool // a sender will come
+	writing bool // one is here, and no other writes
 	code    int  // the close code; not 0: the socket is to end
 
 	ctx  context.Context // ends when the socket is to
@@ -90,7 +91,11 @@ func (c *conn) Revision() int { return c.revision }
 // Deliver implements room.Reader. A socket whose queue is full, or whose person
 // has too much waiting, is closed: the client connects again and goes on from
 // where it is. What waits first is taken whatever its size.
-func (c *conn) Deliver(f *room.Frame) {
+func (c *conn) Deliver(f *room.Frame) { c.deliver(f, false) }
+
+// deliver queues a frame. With an urgent one the socket does not wait for its turn among
+// all to whom something is being told.
+func (c *conn) deliver(f *room.Frame, urgent bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.code != 0 {
@@ -104,14 +109,14 @@ func (c *conn) Deliver(f *room.Frame) {
 		return
 	}
 	c.queue.push(f)
-	c.wake()
+	c.wake(urgent)
 }
 
 // wake has a sender look at the socket. The caller holds the lock.
-func (c *conn) wake() {
-	if !c.busy {
-		c.busy = true
-		c.senders.add(c.flush)
+func (c *conn) wake(urgent bool) {
+	if !c.writing && (!c.called || urgent) {
+		c.called = true
+		c.senders.add(c.flush, urgent)
 	}
 }
 
@@ -122,14 +127,14 @@ func (c *conn) sent(f *room.Frame) {
 	c.share.waiting.Add(-n)
 }
 
-// Send implements notebook.Reader: a message for this socket.
+// Send implements notebook.Reader: a message for this socket, for which somebody waits.
 func (c *conn) Send(m protocol.Message) {
 	data, err := json.Marshal(m)
 	if err != nil {
 		c.end(websocket.CloseInternalServerErr) // of a body that is no JSON, which nothing here makes
 		return
 	}
-	c.Deliver(room.NewFrame(data, nil))
+	c.deliver(room.NewFrame(data, nil), true)
 }
 
 // end lets the socket end with a close code, soon. The first code counts.
@@ -148,7 +153,7 @@ func (c *conn) ending(code int) {
 	c.stop()
 	// A write that hangs on a full line ends now.
 	_ = c.ws.NetConn().SetWriteDeadline(time.Now().Add(closeWithin))
-	c.wake()
+	c.wake(false)
 }
 
 // ping asks the peer for a sign of life again and again, until the socket ends. That
@@ -165,7 +170,7 @@ func (c *conn) ping() {
 		defer c.mu.Unlock()
 		if c.code == 0 {
 			c.pinging = true
-			c.wake()
+			c.wake(false)
 			again.Reset(protocol.PingEvery)
 		}
 	})
@@ -174,6 +179,9 @@ func (c *conn) ping() {
 
 // write sends what waits. If the socket is to end, it is the last to do so.
 func (c *conn) write() {
+	if !c.begin() {
+		return
+	}
 	l, _ := c.ws.NetConn().(*line)
 	for {
 		f, more, ended := c.take()
@@ -199,6 +207,17 @@ func (c *conn) write() {
 	}
 }
 
+// begin gives the socket to the first of the senders that were called for it.
+func (c *conn) begin() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	first := c.called
+	if first {
+		c.called, c.writing = false, true
+	}
+	return first
+}
+
 // aPing stands for one among the frames.
 var aPing = new(room.Frame)
 
@@ -214,7 +233,7 @@ func (c *conn) take() (f *room.Frame, more, ended bool) {
 		c.pinging = false
 		return aPing, false, false
 	case c.queue.len() == 0:
-		c.busy = false
+		c.writing = false
 		return nil, false, false
 	}
 	f = c.queue.pop()

@@ -83,7 +83,7 @@ func pipe(t *testing.T, h *hub, person string) piped {
 func unread(t *testing.T, h *hub, person string) *conn {
 	t.Helper()
 	c := pipe(t, h, person).conn
-	c.busy = true
+	c.writing = true
 	return c
 }
 
@@ -127,6 +127,28 @@ func TestFullLinesHoldUpNobody(t *testing.T) { // [R7]
 			if p.ended() == (p == last) {
 				t.Errorf("socket %d has ended: %v", i, p.ended())
 			}
+		}
+	})
+}
+
+// Who has voted is answered while a thousand are still being told of those before him.
+func TestAnAnswerGoesFirst(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		h := newHub(2)
+		other, voter := pipe(t, h, "other"), pipe(t, h, "voter")
+		h.senders.coming = true // and has not begun
+		other.say(0, 1)
+		voter.say(0, 1)
+		voter.Send(protocol.Message{Type: protocol.TypeDone})
+		go h.senders.next().pop()()
+		voter.hears(t, 0, 1)
+		if _, got, err := voter.peer.ReadMessage(); err != nil || !bytes.Contains(got, []byte(protocol.TypeDone)) || other.writes.Load() > 0 {
+			t.Errorf("%s, %v, after %d writes to the other", got, err, other.writes.Load())
+		}
+		go h.senders.run()
+		other.hears(t, 0, 1)
+		if synctest.Wait(); voter.writes.Load() != 1 {
+			t.Errorf("%d writes to the voter", voter.writes.Load())
 		}
 	})
 }

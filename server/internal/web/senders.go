@@ -8,21 +8,37 @@ import "sync"
 // on its way that has none.
 type senders struct {
 	mu      sync.Mutex
+	urgent  fifo[func()] // go before the others
 	waiting fifo[func()]
 	coming  bool // a goroutine was started, and has taken nothing yet
 }
 
 // add has send called soon, and never waits.
-func (s *senders) add(send func()) {
+func (s *senders) add(send func(), urgent bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.waiting.push(send)
+	if urgent {
+		s.urgent.push(send)
+	} else {
+		s.waiting.push(send)
+	}
 	s.call()
+}
+
+// next is the queue whose turn it is; nil where nothing waits. The caller holds the lock.
+func (s *senders) next() *fifo[func()] {
+	switch {
+	case s.urgent.len() > 0:
+		return &s.urgent
+	case s.waiting.len() > 0:
+		return &s.waiting
+	}
+	return nil
 }
 
 // call starts a goroutine, if one is needed. The caller holds the lock.
 func (s *senders) call() {
-	if !s.coming && s.waiting.len() > 0 {
+	if !s.coming && s.next() != nil {
 		s.coming = true
 		go s.run()
 	}
@@ -31,8 +47,8 @@ func (s *senders) call() {
 func (s *senders) run() {
 	s.mu.Lock()
 	s.coming = false
-	for s.waiting.len() > 0 {
-		send := s.waiting.pop()
+	for q := s.next(); q != nil; q = s.next() {
+		send := q.pop()
 		s.call()
 		s.mu.Unlock()
 		send()
