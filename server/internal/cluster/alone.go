@@ -2,11 +2,9 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"net"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"time"
 )
 
@@ -69,7 +67,7 @@ func (h *Host) cutOff(ctx context.Context) bool {
 			ctx, cancel := context.WithTimeout(ctx, leadWithin)
 			defer cancel()
 			there, err := h.dial(ctx, s.Address)
-			if err == nil || errors.Is(err, syscall.ECONNREFUSED) { // then it does not run, and has no room
+			if err == nil || nobodyThere(err) { // who does not run has taken no room
 				reached.Store(true)
 			}
 			if err == nil && seesRegister(there, secret) {

@@ -107,6 +107,25 @@ func TestStandsStillForAMoment(t *testing.T) {
 	})
 }
 
+// A program that is gone from a machine that answers is not waited for as one that may only be slow. One
+// that lives keeps its rooms, whatever stands before its port.
+func TestKilled(t *testing.T) {
+	inWorld(t, 4, func(t *testing.T, w *world, start starter) {
+		a, b := start(1, noisy), start(2, noisy)
+		time.Sleep(5 * time.Second)
+		_ = a.Inner.Close()
+		time.Sleep(5 * time.Second)
+		if len(b.Rooms()) != 2 {
+			t.Fatalf("the other one has %v", b.Rooms())
+		}
+		defer a.register.stand()()
+		time.Sleep(3*beatEvery + lookAgain)
+		if len(b.Rooms()) != 4 {
+			t.Errorf("the other one has %v", b.Rooms())
+		}
+	})
+}
+
 // While the database is away, people go on reading; afterwards all is as before.
 func TestRegisterAway(t *testing.T) {
 	inWorld(t, 5, func(t *testing.T, w *world, start starter) {

@@ -9,6 +9,7 @@ import (
 	"io"
 	"net"
 	"sync"
+	"syscall"
 	"time"
 
 	"github.com/pires/go-proxyproto"
@@ -39,6 +40,9 @@ func dialServer(ctx context.Context, to string) (net.Conn, error) {
 	var d net.Dialer
 	return d.DialContext(ctx, "tcp", to)
 }
+
+// nobodyThere says of an error of dialing that the machine answers, and no server runs on it.
+func nobodyThere(err error) bool { return errors.Is(err, syscall.ECONNREFUSED) }
 
 // introduce tells another server whom it is led, and to which room. Where that fails,
 // the connection there is closed, and nothing was read of the device.

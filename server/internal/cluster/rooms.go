@@ -29,6 +29,7 @@ func (h *Host) follow(ctx context.Context) {
 	var w watch
 	for v := range h.views {
 		w.look(v, time.Now())
+		h.knock(ctx, &w)
 		h.meet(&w, v)
 		h.ownPorts(ctx, v.Rooms)
 		for _, r := range v.Rooms {
@@ -53,6 +54,21 @@ func (h *Host) follow(ctx context.Context) {
 				defer h.moving.Store(false)
 				h.moveOne()
 			}()
+		}
+	}
+}
+
+// knock finds out which of the late servers do not run any more: their machines say so,
+// and nobody has to wait for what they might still say.
+func (h *Host) knock(ctx context.Context, w *watch) {
+	for _, address := range w.late() {
+		ctx, cancel := context.WithTimeout(ctx, lookAgain)
+		there, err := h.dial(ctx, address)
+		cancel()
+		if err == nil {
+			_ = there.Close() // it is there, and slow
+		} else if nobodyThere(err) {
+			w.gone(address)
 		}
 	}
 }

@@ -80,6 +80,23 @@ func (w *watch) look(v View, now time.Time) {
 	}
 }
 
+// late are the addresses of servers that have missed two beats, and are not dead for it yet.
+func (w *watch) late() (all []string) {
+	for address, h := range w.heard {
+		if h.quiet > beatEvery*3/2 && h.quiet < deadAfter {
+			all = append(all, address)
+		}
+	}
+	return all
+}
+
+// gone takes the server at an address for dead, until it is heard again.
+func (w *watch) gone(address string) {
+	h := w.heard[address]
+	h.quiet = deadAfter
+	w.heard[address] = h
+}
+
 // lives says whether a server can have a room.
 func (w *watch) lives(id string) bool {
 	h, ok := w.heard[addressOf(id)]
