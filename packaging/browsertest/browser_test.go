@@ -399,16 +399,24 @@ func (b *tablet) doubleTap(x, y float64) {
 func (b *tablet) swipe(from, to point) {
 	b.t.Helper()
 	const steps = 4
-	if b.ctx == nil { // the other browsers take a time for each touch themselves
-		b.drag(steps, [2]point{from, to})
+	at := func(step int) point {
+		part := float64(step) / steps
+		return point{from.x + (to.x-from.x)*part, from.y + (to.y-from.y)*part}
+	}
+	if f, ok := b.engine.(*firefox); ok { // which takes the times itself: it gets all steps at once
+		all := pointerSteps(input.DispatchTouchEventTypeTouchStart, from)
+		for i := range steps {
+			all = append(all, pointerSteps(input.DispatchTouchEventTypeTouchMove, at(i+1))...)
+		}
+		all = append(all, pointerSteps(input.DispatchTouchEventTypeTouchEnd, to)...)
+		b.drive("swipe", func(ctx context.Context) error { return f.act(ctx, []any{finger(0, all)}) })
 		return
 	}
 	id, began := 0.0, time.Now()
 	for i := range steps + 2 {
-		part := float64(i) / steps
 		p := input.DispatchTouchEventParams{
 			Type: input.DispatchTouchEventTypeTouchMove, Timestamp: input.TimeSinceEpoch(began.Add(time.Duration(i)*16*time.Millisecond).UnixMicro()) / 1e6,
-			TouchPoints: []*input.TouchPoint{{X: from.x + (to.x-from.x)*part, Y: from.y + (to.y-from.y)*part, ID: &id}},
+			TouchPoints: []*input.TouchPoint{{X: at(i).x, Y: at(i).y, ID: &id}},
 		}
 		switch i {
 		case 0:

@@ -108,9 +108,13 @@ func pointerSteps(kind input.DispatchTouchEventType, at point) []map[string]any 
 
 func fingerActions(kind input.DispatchTouchEventType, at []point) (all []any) {
 	for i, p := range at {
-		all = append(all, source("pointer", "finger"+strconv.Itoa(i), map[string]any{"parameters": map[string]any{"pointerType": "touch"}}, pointerSteps(kind, p)...))
+		all = append(all, finger(i, pointerSteps(kind, p)))
 	}
 	return all
+}
+
+func finger(number int, steps []map[string]any) map[string]any {
+	return source("pointer", "finger"+strconv.Itoa(number), map[string]any{"parameters": map[string]any{"pointerType": "touch"}}, steps...)
 }
 
 // webdriverKeys are the keys that have no letter, as WebDriver names them.

@@ -5,8 +5,10 @@ import "testing"
 // A delegate's way in the browsers that are not Chromium: signing in, reading
 // along, leafing, and coming back after the page was loaded anew. Two fingers
 // that leave the glass together leave nothing behind.
+//
+// It runs alone: these browsers cannot be told when a touch was made, and beside
+// others a swipe comes in too slow to be one.
 func TestOtherBrowsers(t *testing.T) {
-	t.Parallel()
 	h := open(t)
 	h.chair()
 	h.begin()
