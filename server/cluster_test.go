@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"runtime"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -103,5 +104,10 @@ func TestTheOtherServerGoesOn(t *testing.T) {
 	var view protocol.MeetingView
 	if status, err := b.call("GET", "/v1/meetings/m", nil, &view); status != http.StatusOK || view.Streams[0].Seq != last {
 		t.Errorf("the meeting is at %d, and %d was answered last (%v)", view.Streams[0].Seq, last, err)
+	}
+	for room, want := range map[string]string{"xa_1": "as they were written", "xa_2": "no such room", "": "--room"} {
+		if said, err := command(t, "verify-log", "--room="+room).CombinedOutput(); !strings.Contains(string(said), want) || (err == nil) != (room == "xa_1") {
+			t.Errorf("the log of %q: %v\n%s", room, err, said)
+		}
 	}
 }

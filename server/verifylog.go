@@ -16,6 +16,7 @@ import (
 type verifyLogCommand struct {
 	Data     string   `help:"The data folder, also of a running server." type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
 	Database string   `help:"The room's PostgreSQL database, see serve." placeholder:"URL" env:"PHONGHOP_DATABASE"`
+	Room     string   `help:"Which of its rooms, where it has many: the name that add-room was given." placeholder:"NAME"`
 	Seen     []string `help:"A head that was noted earlier, from this command or from an exported list: is the log that it names still there?" placeholder:"HEAD"`
 	File     string   `arg:"" optional:"" help:"A backup, instead of the data folder." type:"existingfile"`
 }
@@ -34,7 +35,7 @@ func (c verifyLogCommand) Run(ctx context.Context, out io.Writer) error {
 	case c.File != "":
 		err = backup.WithDatabase(ctx, c.File, verify)
 	case c.Database != "":
-		found, err = postgres.VerifyChains(ctx, c.Database, c.Seen)
+		found, err = postgres.VerifyChains(ctx, c.Database, c.Room, c.Seen)
 	case c.Data != "":
 		err = verify(filepath.Join(c.Data, sqlite.FileName))
 	default:

@@ -90,7 +90,7 @@ func TestDatabaseKilled(t *testing.T) {
 		}
 		total += written[i]
 	}
-	found, err := postgres.VerifyChains(t.Context(), address, nil)
+	found, err := postgres.VerifyChains(t.Context(), address, "", nil)
 	if err != nil || found.Events.Broken != nil || found.Events.Lines != int(total) {
 		t.Errorf("the chain: %+v, %v, want %d lines", found.Events, err, total)
 	}

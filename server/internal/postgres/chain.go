@@ -12,19 +12,15 @@ import (
 )
 
 // VerifyChains reads the logs of the room in a database, also while a server uses
-// it. Seen are heads that somebody has noted.
-func VerifyChains(ctx context.Context, url string, seen []string) (out kept.Chains, err error) {
+// it. Where it has many, room names one, as AddRoom did. Seen are heads that somebody has noted.
+func VerifyChains(ctx context.Context, url, room string, seen []string) (out kept.Chains, err error) {
 	conn, err := pgx.Connect(ctx, url)
 	if err != nil {
 		return out, fmt.Errorf("open the database: %w", err)
 	}
 	defer func() { err = errors.Join(err, conn.Close(context.WithoutCancel(ctx))) }()
-	known, err := ofRoom.recognise(ctx, conn)
-	if err != nil {
+	if err := visit(ctx, conn, room); err != nil {
 		return out, err
-	}
-	if len(known) == 0 {
-		return out, errors.New("there is no room in this database")
 	}
 	// Both of one moment.
 	err = pgx.BeginTxFunc(ctx, conn, pgx.TxOptions{IsoLevel: pgx.RepeatableRead, AccessMode: pgx.ReadOnly}, func(tx pgx.Tx) (err error) {
@@ -37,6 +33,25 @@ func VerifyChains(ctx context.Context, url string, seen []string) (out kept.Chai
 		return nil
 	})
 	return out, err
+}
+
+// visit has a connection read a room's tables.
+func visit(ctx context.Context, conn *pgx.Conn, room string) error {
+	var many bool
+	err := conn.QueryRow(ctx, `SELECT to_regclass($1) IS NOT NULL`, registerSchema+".room").Scan(&many)
+	if err == nil && room != "" {
+		_, err = conn.Exec(ctx, `SET search_path = `+pgx.Identifier{SchemaOf(room)}.Sanitize())
+	} else if many {
+		err = errors.New("this database has many rooms: say which, by --room and the name that add-room was given")
+	}
+	if err != nil {
+		return err
+	}
+	known, err := ofRoom.recognise(ctx, conn)
+	if err == nil && len(known) == 0 {
+		err = errors.New("there is no such room in this database")
+	}
+	return err
 }
 
 func verifyEvents(ctx context.Context, tx pgx.Tx, seen []string) (kept.Chain, error) {

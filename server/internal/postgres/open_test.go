@@ -161,7 +161,7 @@ func TestChainNamesWhatWasChanged(t *testing.T) {
 			}
 		}
 		server.Alter(t, address, statement)
-		found, err := postgres.VerifyChains(t.Context(), address, nil)
+		found, err := postgres.VerifyChains(t.Context(), address, "", nil)
 		if err != nil {
 			t.Fatal(err)
 		}

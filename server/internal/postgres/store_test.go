@@ -77,12 +77,12 @@ func TestChainOfSignIns(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	found, err := postgres.VerifyChains(t.Context(), address, []string{head})
+	found, err := postgres.VerifyChains(t.Context(), address, "", []string{head})
 	if got := found.SignIns; err != nil || got.Broken != nil || got.Lines != 5 || got.Head != head || got.Seen[head] != 5 {
 		t.Errorf("%+v, %v", got, err)
 	}
 	server.Alter(t, address, `UPDATE sign_in SET person = 'p2' WHERE id = 4`)
-	found, err = postgres.VerifyChains(t.Context(), address, nil)
+	found, err = postgres.VerifyChains(t.Context(), address, "", nil)
 	if got := found.SignIns.Broken; err != nil || got == nil || got.Line != 3 {
 		t.Errorf("%+v, %v", got, err)
 	}

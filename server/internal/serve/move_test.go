@@ -88,7 +88,7 @@ func TestMove(t *testing.T) {
 	if again, err := serve.OpenFolder(t.Context(), folder, quiet); !errors.Is(err, postgres.ErrElsewhere) {
 		t.Errorf("the old folder: %v, %v", again, err)
 	}
-	if found, err := postgres.VerifyChains(t.Context(), url+"&search_path="+postgres.SchemaOf("old"), nil); err != nil || found.Events.Broken != nil || found.Events.Lines == 0 {
+	if found, err := postgres.VerifyChains(t.Context(), url, "old", nil); err != nil || found.Events.Broken != nil || found.Events.Lines == 0 {
 		t.Errorf("the chain: %+v, %v", found, err)
 	}
 }
