@@ -109,13 +109,14 @@ func (c *Device) leaveBeside(in *Stay) (err error) {
 	return err
 }
 
-// loseBeside removes all that a person has of the other rooms at a room's host, whichever
-// sign-in has brought it: the device was reported lost.
-func (c *Device) loseBeside(room knownRoom) (err error) {
+// loseBeside removes all that a person has of the installation's other rooms: the device
+// was reported lost. They have the same sign-in, or the same host; either may have changed.
+func (c *Device) loseBeside(room knownRoom, token string) (err error) {
 	c.mu.Lock()
 	var others []knownRoom
 	for i, r := range c.rooms {
-		if hostOf(r.Address) != hostOf(room.Address) || same(r, room.ID, room.Key) {
+		near := token != "" && r.Token == token || hostOf(r.Address) == hostOf(room.Address)
+		if !near || same(r, room.ID, room.Key) {
 			continue
 		}
 		if others = append(others, r); r.Person.ID == room.Person.ID {

@@ -181,7 +181,7 @@ func (c *Device) signedOut(in *Stay, wipe string, here bool) {
 	elsewhere, lost := c.leftElsewhere(room)
 	switch {
 	case lost || wipe == protocol.WipeAll:
-		_ = errors.Join(c.wipeAll(room), c.loseBeside(room))
+		_ = errors.Join(c.wipeAll(room), c.loseBeside(room, in.Session.Server().Token()))
 		room.Lost = true
 	case here:
 		_ = c.wipeSent(room)
