@@ -86,8 +86,8 @@ func started(t testing.TB, program string, more ...chromedp.ExecAllocatorOption)
 	return startedIn(t, program, t.TempDir(), more...)
 }
 
-// graphics are made by the processor: by Mesa where the machine has it, which needs a third of
-// the time of the browser's own way.
+// graphics are made by the processor: by Mesa where the machine has it, which is quicker
+// than the browser's own way.
 func graphics() []chromedp.ExecAllocatorOption {
 	if mesa, _ := filepath.Glob("/usr/lib/*/libEGL_mesa.so.0"); len(mesa) == 0 {
 		return []chromedp.ExecAllocatorOption{chromedp.Flag("use-gl", "angle"), chromedp.Flag("use-angle", "swiftshader"), chromedp.Flag("enable-unsafe-swiftshader", true)}

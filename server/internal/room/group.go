@@ -45,8 +45,8 @@ func (g *group) add(f *feed, e Entry, event meeting.Event) {
 // others would not find room in what waits for one device.
 const ballotsEvery = 50 * time.Millisecond
 
-// ballotsEach is how long that is for each reader, where there are many: 5,000 messages a
-// second are enough for the server and for the hall's Wi-Fi.
+// ballotsEach is how long that is for each reader, where there are many: a hall of any
+// size is sent 5,000 such messages a second at most.
 const ballotsEach = 200 * time.Microsecond
 
 // pause is how long after a group nobody is told of more ballots.

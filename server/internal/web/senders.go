@@ -3,7 +3,7 @@ package web
 import "sync"
 
 // senders write to the sockets for which something waits. A few goroutines do that for
-// a thousand: waking one for each costs about as much as the writing. Yet no socket
+// a thousand: one for each would take its memory, and have to be woken. Yet no socket
 // waits for another, whose line may be full: as long as one is left, a goroutine is
 // on its way that has none.
 type senders struct {
