@@ -249,6 +249,7 @@ func states(t *testing.T) []state {
 			return f
 		}, layout(widget.TwoPages), fyne.NewSize(1280, 800), func(s *stand) {
 			r := newReader(s.Shell, "m")
+			r.toldWall = true // what it says would go by itself, after a while
 			s.push(r)
 			r.fit(widget.FitPage)
 		}},

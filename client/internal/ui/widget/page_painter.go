@@ -5,12 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"image"
+	imagedraw "image/draw"
 	"math"
 	"runtime"
 	"sync"
 	"time"
-
-	ximage "golang.org/x/image/draw"
 
 	"phonghop/client/internal/breath"
 )
@@ -243,9 +242,7 @@ func (p *pagePainter) whole(plan pagePlan, width int) (painted, error) {
 	if err != nil {
 		return painted{}, err
 	}
-	b := img.Bounds()
-	kx, ky := float64(b.Dx())/float64(plan.w), float64(b.Dy())/float64(plan.h)
-	scaled, ok := scaleRegion(img, plan.region, kx, ky, b.Min, p.goesOn(plan.page))
+	scaled, ok := scaleRegion(img, plan, func() func() bool { return p.goesOn(plan.page) })
 	if !ok {
 		return painted{}, context.Canceled
 	}
@@ -284,13 +281,17 @@ func (p *pagePainter) picture(k pictureKey) (*image.RGBA, error) {
 	return img, nil
 }
 
-// scaleRegion paints the part of a page from a picture that is kx, ky times as large as the page in the plan and whose page
-// begins at origin. It is false where goOn said no.
-func scaleRegion(src *image.RGBA, region image.Rectangle, kx, ky float64, origin image.Point, goOn func() bool) (*image.RGBA, bool) {
+// scaleRegion paints a plan's part of a page from a picture of all of it. It is false where goOn said no (see paintFrom).
+func scaleRegion(src *image.RGBA, plan pagePlan, goOn func() func() bool) (*image.RGBA, bool) {
+	region, origin := plan.region, src.Rect.Min
 	dst := image.NewRGBA(image.Rect(0, 0, region.Dx(), region.Dy()))
-	if kx == 1 && ky == 1 {
-		ximage.Draw(dst, dst.Bounds(), src, region.Min.Add(origin), ximage.Src)
+	kx, ky := float64(src.Rect.Dx())/float64(plan.w), float64(src.Rect.Dy())/float64(plan.h)
+	switch {
+	case kx == 1 && ky == 1:
+		imagedraw.Draw(dst, dst.Bounds(), src, region.Min.Add(origin), imagedraw.Src)
 		return dst, true
+	case runtime.GOOS != "js":
+		return dst, paintFrom(wholeSheet{src}, plan, region, dst, region.Min, goOn)
 	}
 	// Whole pixels of the picture go to whole pixels of dst: at most half a pixel of stretching over the whole region.
 	from := image.Rect(int(float64(region.Min.X)*kx), int(float64(region.Min.Y)*ky),
@@ -298,11 +299,7 @@ func scaleRegion(src *image.RGBA, region image.Rectangle, kx, ky float64, origin
 	local := from.Sub(origin)
 	to := image.Rect(nearestInt(float64(local.Min.X)/kx), nearestInt(float64(local.Min.Y)/ky),
 		nearestInt(float64(local.Max.X)/kx), nearestInt(float64(local.Max.Y)/ky)).Sub(region.Min)
-	if runtime.GOOS == "js" {
-		return dst, scaleLines(dst, to, src, from, goOn)
-	}
-	ximage.CatmullRom.Scale(dst, to, src, from, ximage.Src, nil)
-	return dst, true
+	return dst, scaleLines(dst, to, src, from, goOn())
 }
 
 func nearestInt(v float64) int { return int(math.Round(v)) }

@@ -147,3 +147,22 @@ func TestPaintingEndsWhenItIsTold(t *testing.T) {
 		t.Errorf("it asked after %d of 400 lines", n)
 	}
 }
+
+// BenchmarkWholePage scales a page as an app does when somebody turns to it, against the library's way in the same run.
+func BenchmarkWholePage(b *testing.B) {
+	src := noise(1600, 2263)
+	plan := pagePlan{page: 1, w: 1100, h: 1556, region: image.Rect(0, 0, 1100, 1556)}
+	var library float64
+	b.Run("library", func(b *testing.B) {
+		for b.Loop() {
+			ximage.CatmullRom.Scale(image.NewRGBA(plan.region), plan.region, src, src.Rect, ximage.Src, nil)
+		}
+		library = float64(b.Elapsed()) / float64(b.N)
+	})
+	b.Run("ours", func(b *testing.B) {
+		for b.Loop() {
+			scaleRegion(src, plan, ever)
+		}
+		b.ReportMetric(float64(b.Elapsed())/float64(b.N)/library, "x-library")
+	})
+}
