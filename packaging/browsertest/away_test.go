@@ -46,7 +46,7 @@ func TestATabThatWasPutAway(t *testing.T) {
 // anew without it.
 func TestSearchingWithoutTheNetwork(t *testing.T) {
 	t.Parallel()
-	h := open(t)
+	h := openFull(t)
 	h.chair()
 	h.begin()
 	all := h.pages()

@@ -27,6 +27,8 @@ import (
 
 	"github.com/google/uuid"
 
+	"phonghop/packaging/stage"
+	"phonghop/shared/discovery"
 	"phonghop/shared/meeting"
 	"phonghop/shared/pin"
 	"phonghop/shared/protocol"
@@ -121,9 +123,24 @@ func serverProgram() (string, error) {
 	return made.server()
 }
 
-// open starts a server with the sample meeting on a free port; more are
-// further words of its command line.
+// open is openFull with the papers of the first item alone.
 func open(t testing.TB, more ...string) *house {
+	t.Helper()
+	h := openFull(t, more...)
+	at, err := discovery.ParseAddress(h.url)
+	if err == nil {
+		p := h.who("secretary")
+		err = stage.Enter(at).KeepFirstPapers(t.Context(), stage.Person{ID: p.ID, PIN: p.PIN})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return h
+}
+
+// openFull starts a server with the sample meeting on a free port; more are
+// further words of its command line.
+func openFull(t testing.TB, more ...string) *house {
 	t.Helper()
 	folder := t.TempDir()
 	program := build(t)

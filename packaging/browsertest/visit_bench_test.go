@@ -19,7 +19,7 @@ import (
 // device is this machine with a thread of a quarter of its pace. The times are
 // the middle of some browsers, each at rest and alone before it is visited.
 func BenchmarkVisits(b *testing.B) {
-	h := open(b)
+	h := openFull(b)
 	h.chair()
 	h.begin()
 	all := h.pages()
@@ -68,9 +68,9 @@ func BenchmarkVisits(b *testing.B) {
 // A slow device's first visit, beside that of an empty window of the toolkit as it comes,
 // from the same server's page in the same browser.
 func BenchmarkFirstVisit(b *testing.B) {
-	ours := open(b)
+	ours := openFull(b)
 	b.Setenv("PHONGHOP_SERVER_PROGRAM", emptyServer(b))
-	empty := open(b)
+	empty := openFull(b)
 	for b.Loop() {
 		took := map[*house][]float64{}
 		for _, h := range slices.Repeat([]*house{ours, empty}, browsers) {

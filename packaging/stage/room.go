@@ -179,6 +179,32 @@ func (r *Room) DoAll(ctx context.Context, id string, all ...meeting.Command) err
 	return nil
 }
 
+// KeepFirstPapers has the secretary take all documents out of the meeting that waits, but those of its first item. Each device
+// fetches all that there are, some hundred pages, which takes longer than most of what is tried with it.
+func (r *Room) KeepFirstPapers(ctx context.Context, secretary Person) error {
+	r = r.Another()
+	defer r.http.CloseIdleConnections()
+	if err := r.SignIn(ctx, secretary); err != nil {
+		return err
+	}
+	id, err := r.Ready(ctx)
+	if err != nil {
+		return err
+	}
+	s, err := r.State(ctx, id)
+	if err != nil {
+		return err
+	}
+	for _, item := range s.Agenda[1:] {
+		for _, d := range s.Contents[item].Documents {
+			if err := r.Do(ctx, id, meeting.RemoveDocument{Item: item, Document: d.ID}); err != nil {
+				return err
+			}
+		}
+	}
+	return r.Call(ctx, http.MethodDelete, "/v1/sessions/current", nil, nil)
+}
+
 // Followers hears how many people follow the presenter of an item.
 type Followers struct {
 	ws    *websocket.Conn

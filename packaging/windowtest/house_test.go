@@ -18,9 +18,23 @@ import (
 // within is how long one step may take: generous, for slow machines.
 const within = 90 * time.Second
 
-// open fills a room with the sample and starts its server, or skips the test
-// where there is nothing to show windows on.
+// open is openFull with the papers of the first item alone.
 func open(t testing.TB) *stage.House {
+	t.Helper()
+	h := openFull(t)
+	secretary, err := h.Who(stage.Seat{Role: "secretary"})
+	if err == nil {
+		err = h.Room.KeepFirstPapers(t.Context(), secretary)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return h
+}
+
+// openFull fills a room with the sample and starts its server, or skips the test
+// where there is nothing to show windows on.
+func openFull(t testing.TB) *stage.House {
 	t.Helper()
 	if testing.Short() {
 		t.Skip("whole windows take minutes")

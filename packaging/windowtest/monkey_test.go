@@ -32,7 +32,7 @@ type monkey struct {
 // meeting: nothing ends, nothing hangs.
 func TestMonkey(t *testing.T) {
 	t.Parallel()
-	h := open(t)
+	h := openFull(t)
 	var monkeys []*monkey
 	for i, s := range []stage.Seat{
 		{Name: "chair", Role: "chair", Width: 1280, Height: 800},

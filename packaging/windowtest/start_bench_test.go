@@ -24,7 +24,7 @@ const startLimit = 2 * time.Second
 // the button can be seen, and what the tools take for it is in the time, as is
 // what else the machine does.
 func BenchmarkStart(b *testing.B) {
-	h := open(b)
+	h := openFull(b)
 	if err := present(b.Context(), h); err != nil {
 		b.Fatal(err)
 	}

@@ -12,6 +12,7 @@ import (
 	"os"
 	"strconv"
 	"strings"
+	"sync"
 
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/export"
@@ -135,16 +136,34 @@ func (Renderer) Draw(_ context.Context, file string, page, width int, tile docum
 	if !tile.Empty() {
 		w, h = tile.W, tile.H
 	}
-	shade := uint8(page % 200) //nolint:gosec // below 200
-	img := image.NewPaletted(image.Rect(0, 0, w, h), color.Palette{color.Gray{Y: shade}, color.White})
-	if strings.HasPrefix(title, Dense) {
-		speckle(img, page)
+	data, err := sheet{w, h, page, strings.HasPrefix(title, Dense)}.encoded()
+	return document.Picture{ContentType: "image/png", Width: w, Height: h, Data: data}, err
+}
+
+// sheet is all that makes one picture differ from another.
+type sheet struct {
+	w, h, page int
+	dense      bool
+}
+
+// sheets are the pictures that were made: most tests ask for the same ones.
+var sheets sync.Map
+
+func (s sheet) encoded() ([]byte, error) {
+	if data, ok := sheets.Load(s); ok {
+		return bytes.Clone(data.([]byte)), nil
+	}
+	shade := uint8(s.page % 200) //nolint:gosec // below 200
+	img := image.NewPaletted(image.Rect(0, 0, s.w, s.h), color.Palette{color.Gray{Y: shade}, color.White})
+	if s.dense {
+		speckle(img, s.page)
 	}
 	var out bytes.Buffer
 	if err := png.Encode(&out, img); err != nil {
-		return document.Picture{}, err
+		return nil, err
 	}
-	return document.Picture{ContentType: "image/png", Width: w, Height: h, Data: out.Bytes()}, nil
+	sheets.Store(s, bytes.Clone(out.Bytes()))
+	return out.Bytes(), nil
 }
 
 // speckle fills a quarter of a page with what no packing makes smaller.

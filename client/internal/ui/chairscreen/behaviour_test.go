@@ -11,6 +11,7 @@ import (
 
 	"phonghop/client/internal/running"
 	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/client/internal/ui/widget"
 	"phonghop/client/internal/ui/words"
 	"phonghop/shared/meeting"
@@ -78,8 +79,7 @@ func openCard(t *testing.T, c fyne.Canvas, title string) {
 // on runs f with a console on a canvas, in a bubble with a clock of its own.
 func on(t *testing.T, view running.ChairView, f func(t *testing.T, r *room, s *Screen, c fyne.Canvas)) {
 	synctest.Test(t, func(t *testing.T) {
-		app := test.NewTempApp(t)
-		theme.Apply(app, theme.Options{Mode: theme.Light})
+		uitest.App(theme.Options{Mode: theme.Light})
 		r := &room{view: view}
 		s := New(r, "m", Leads{})
 		defer s.Close()
@@ -293,8 +293,7 @@ func TestPagesLeave(t *testing.T) {
 
 // Reading leads to the item; the way back leads out.
 func TestLeads(t *testing.T) {
-	app := test.NewTempApp(t)
-	theme.Apply(app, theme.Options{})
+	uitest.App(theme.Options{})
 	left, read := 0, meeting.ItemID("")
 	s := New(&room{view: sitting()}, "m", Leads{OnLeave: func() { left++ }, OnRead: func(i meeting.ItemID) { read = i }})
 	defer s.Close()

@@ -14,8 +14,7 @@ import (
 
 func show(t *testing.T, r *room, leads Leads, o theme.Options, size fyne.Size) (*Screen, fyne.Canvas) {
 	t.Helper()
-	app := test.NewTempApp(t)
-	theme.Apply(app, o)
+	uitest.App(o)
 	s := New(r, "m", leads)
 	t.Cleanup(s.Close)
 	w := test.NewTempWindow(t, s.Object())

@@ -37,8 +37,7 @@ func sized(t *testing.T, id string, view preparing.DeskView, size fyne.Size, f f
 	synctest.Test(t, func(t *testing.T) {
 		restore := mainthread.Replace(inTurn)
 		defer restore()
-		app := test.NewTempApp(t)
-		theme.Apply(app, theme.Options{Mode: theme.Light})
+		uitest.App(theme.Options{Mode: theme.Light})
 		r := newRoom(view)
 		s := New(r, id, shelf{[]preparing.File{{Name: "Báo cáo.pdf"}, {Name: "Phụ lục.pdf"}}}, Leads{})
 		s.now = func() time.Time { return starts.AddDate(0, 0, 1) }

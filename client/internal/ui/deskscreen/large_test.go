@@ -59,7 +59,7 @@ func TestAHugeMeeting(t *testing.T) {
 
 // Before the desk has a width no row is measured: two hundred long titles would be broken letter by letter, for nothing.
 func TestNothingIsMeasuredWithoutAWidth(t *testing.T) {
-	theme.Apply(test.NewTempApp(t), theme.Options{Mode: theme.Light})
+	uitest.App(theme.Options{Mode: theme.Light})
 	s := New(newRoom(huge()), "m", shelf{}, Leads{})
 	defer s.Close()
 	if n := len(s.desk.tree.highs); n != 0 {
@@ -91,8 +91,7 @@ func stands(b *testing.B, name string, limit time.Duration, step func(n int)) {
 // BenchmarkHugeMeeting measures the steps after which a person waits for the screen, drawing not counted.
 func BenchmarkHugeMeeting(b *testing.B) {
 	defer mainthread.Replace(func(f func()) { f() })()
-	app := test.NewTempApp(b)
-	theme.Apply(app, theme.Options{Mode: theme.Light})
+	uitest.App(theme.Options{Mode: theme.Light})
 	widget.NewText("Ặ", widget.StyleBody).NaturalWidth() // the fonts are read once, before any meeting is opened
 	r := newRoom(huge())
 	open := func() (*Screen, fyne.Window) {
@@ -139,8 +138,7 @@ func BenchmarkHugeMeeting(b *testing.B) {
 // BenchmarkManyFiles measures the page on which 500 files get their items: how long it takes until it is there, and to scroll.
 func BenchmarkManyFiles(b *testing.B) {
 	defer mainthread.Replace(func(f func()) { f() })()
-	app := test.NewTempApp(b)
-	theme.Apply(app, theme.Options{Mode: theme.Light})
+	uitest.App(theme.Options{Mode: theme.Light})
 	s := New(newRoom(huge()), "m", shelf{}, Leads{})
 	defer s.Close()
 	w := test.NewWindow(nil)

@@ -66,7 +66,7 @@ func well() *room {
 // showMachine shows the page of the server and its devices.
 func showMachine(t *testing.T, r *room, o theme.Options, size fyne.Size) (*Screen, fyne.Canvas) {
 	t.Helper()
-	theme.Apply(test.NewTempApp(t), o)
+	uitest.App(o)
 	s := NewMachine(r, Leads{})
 	t.Cleanup(s.Close)
 	w := test.NewTempWindow(t, s.Object())

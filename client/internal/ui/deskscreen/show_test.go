@@ -9,6 +9,7 @@ import (
 
 	"phonghop/client/internal/preparing"
 	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/client/internal/ui/widget"
 	"phonghop/shared/meeting"
 )
@@ -18,8 +19,7 @@ func itemID(s string) meeting.ItemID { return meeting.ItemID(s) }
 // show puts a desk on a canvas.
 func show(t *testing.T, r *room, id string, o theme.Options, size fyne.Size) (*Screen, fyne.Canvas) {
 	t.Helper()
-	app := test.NewTempApp(t)
-	theme.Apply(app, o)
+	uitest.App(o)
 	s := New(r, id, shelf{[]preparing.File{{Name: "Báo cáo.pdf", Size: 1000}, {Name: "Phụ lục.pdf", Size: 2000}}}, Leads{})
 	s.now = func() time.Time { return starts.AddDate(0, 0, 1) }
 	t.Cleanup(s.Close)

@@ -111,7 +111,7 @@ func quiet() speaking.FloorView {
 
 func show(t *testing.T, r *room, o theme.Options, size fyne.Size) (*Chair, fyne.Canvas) {
 	t.Helper()
-	theme.Apply(test.NewTempApp(t), o)
+	uitest.App(o)
 	c := NewChair(r, "m")
 	stack := pane.NewStack(widget.NewScroll(widget.Inset(16, 16, widget.Column(0, c.Object()))))
 	c.Attach(stack)

@@ -78,8 +78,7 @@ type desk struct {
 
 func newDesk(t testing.TB, size fyne.Size) *desk {
 	t.Helper()
-	app := test.NewApp()
-	theme.Apply(app, theme.Options{Mode: theme.Light})
+	uitest.App(theme.Options{Mode: theme.Light})
 	d := &desk{t: t, queue: make(chan func(), 4096), page: widget.NewPageView()}
 	restore := mainthread.Replace(func(f func()) { d.queue <- f })
 	d.model = writing.InkView{Me: "me", Target: writing.InkTarget{Sheet: meeting.Sheet{Item: "i", Document: "d"}, Page: 1, Version: 1},

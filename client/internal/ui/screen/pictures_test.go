@@ -34,7 +34,7 @@ type stand struct {
 
 func newStand(t *testing.T, f *fake, o Options, size fyne.Size) *stand {
 	t.Helper()
-	app := test.NewTempApp(t)
+	uitest.App(theme.Options{Mode: o.Preferences.Mode}) // the shell takes on the rest
 	s := &stand{t: t, fake: f, queue: make(chan func(), 4096)}
 	restore := mainthread.Replace(func(f func()) { s.queue <- f })
 	w := test.NewTempWindow(t, nil)
@@ -45,7 +45,6 @@ func newStand(t *testing.T, f *fake, o Options, size fyne.Size) *stand {
 		s.Close()
 		restore()
 		words.Use(words.Vietnamese)
-		theme.Apply(app, theme.Options{})
 	})
 	return s
 }
@@ -103,6 +102,8 @@ func (s *stand) looksLike(name string) {
 		s.t.Fatal(err)
 	}
 	want := plain(decoded)
+	for s.run(0) { // a photograph takes longer than all that waits
+	}
 	for deadline := time.Now().Add(time.Minute); s.loading() || !same(s.window.Canvas().Capture(), want); {
 		if time.Now().After(deadline) {
 			test.AssertImageMatches(s.t, name+".png", s.window.Canvas().Capture())

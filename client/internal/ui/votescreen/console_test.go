@@ -154,7 +154,7 @@ func votes(rows ...voting.VoteRow) voting.VotesView {
 
 func showChair(t *testing.T, o *office, opt theme.Options, size fyne.Size, save Saver) (*Chair, fyne.Canvas) {
 	t.Helper()
-	theme.Apply(test.NewTempApp(t), opt)
+	uitest.App(opt)
 	c := NewChair(o, "m", save)
 	t.Cleanup(c.Close)
 	w := chairWindow(t, c, size)
@@ -174,7 +174,7 @@ func chairWindow(t testing.TB, c *Chair, size fyne.Size) fyne.Window {
 
 func showDesk(t *testing.T, o *office, opt theme.Options, size fyne.Size) (*Desk, fyne.Canvas) {
 	t.Helper()
-	theme.Apply(test.NewTempApp(t), opt)
+	uitest.App(opt)
 	d := NewDesk(o, nil)
 	t.Cleanup(d.Close)
 	stack := pane.NewStack(widget.NewScroll(widget.Inset(16, 16, widget.Column(12, d.Object()))))

@@ -206,7 +206,7 @@ func down(canvas fyne.Canvas, by float32) {
 // worst, "show/limit" and "turn/limit" the medians by the limit.
 func BenchmarkThousandNames(b *testing.B) {
 	row := thousand(1000)
-	theme.Apply(test.NewTempApp(b), light)
+	uitest.App(light)
 	var show, turn []time.Duration
 	for b.Loop() {
 		c := NewChair(&office{view: votes(row)}, "m", nil)

@@ -31,7 +31,7 @@ var (
 // showBallot lays a ballot over a page of text.
 func showBallot(t *testing.T, d *fake, o theme.Options, size fyne.Size) (*Ballot, fyne.Canvas) {
 	t.Helper()
-	theme.Apply(test.NewTempApp(t), o)
+	uitest.App(o)
 	b := NewBallot(d)
 	page := widget.Inset(24, 24, widget.NewText(strings.Repeat("Trang tài liệu đang đọc. ", 60), widget.StyleBody))
 	w := test.NewTempWindow(t, container.NewStack(container.NewClip(page), b.Object()))
@@ -137,7 +137,7 @@ func TestProjectorPictures(t *testing.T) {
 		t.Run(p.name, func(t *testing.T) {
 			words.Use(p.language)
 			defer words.Use(words.Vietnamese)
-			theme.Apply(test.NewTempApp(t), theme.Options{Mode: theme.Light, Scale: p.scale})
+			uitest.App(theme.Options{Mode: theme.Light, Scale: p.scale})
 			w := test.NewTempWindow(t, OnProjector(p.view, 0))
 			w.SetPadded(false)
 			w.Resize(p.size)

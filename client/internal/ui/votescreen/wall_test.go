@@ -8,7 +8,6 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/ui/theme"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/client/internal/voting"
 	"phonghop/shared/meeting"
@@ -18,7 +17,7 @@ import (
 // seenOnWall gives all words that a wall shows while its turns go by.
 func seenOnWall(t *testing.T, v voting.VoteShown, turns int) map[string]bool {
 	t.Helper()
-	theme.Apply(test.NewTempApp(t), light)
+	uitest.App(light)
 	seen := map[string]bool{}
 	for turn := range turns {
 		w := test.NewTempWindow(t, OnProjector(v, turn))
