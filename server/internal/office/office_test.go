@@ -383,15 +383,21 @@ func TestNothingRunsOnAfterTheEnd(t *testing.T) {
 	c := open(t)
 	for _, bars := range cages(c) {
 		c.cage.bars = bars
-		ctx, cancel := context.WithTimeout(t.Context(), time.Second/2)
-		err := c.Convert(ctx, letter(t, strings.Repeat(paragraph(plain("Nội dung")), 20_000)), none(t))
-		cancel()
-		if err == nil {
-			t.Fatal("done within half a second")
-		}
 		running := func() string {
 			out, _ := exec.CommandContext(t.Context(), "pgrep", "-f", c.dir).Output() // fails where there is none
 			return string(out)
+		}
+		ctx, cancel := context.WithCancel(t.Context())
+		go func() { // once there is something to end
+			for ctx.Err() == nil && running() == "" {
+				time.Sleep(10 * time.Millisecond)
+			}
+			cancel()
+		}()
+		err := c.Convert(ctx, letter(t, strings.Repeat(paragraph(plain("Nội dung")), 2000)), none(t))
+		cancel()
+		if !errors.Is(err, context.Canceled) {
+			t.Fatalf("it was not ended, but: %v", err)
 		}
 		for until := time.Now().Add(10 * time.Second); running() != "" && time.Now().Before(until); { // what is killed takes a moment to be gone
 			time.Sleep(10 * time.Millisecond)

@@ -9,7 +9,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -189,10 +188,6 @@ func (c *Converter) Close() {
 	}
 }
 
-// aDay is what may show the day of the conversion, where no text of it is kept:
-// such a file needs a LibreOffice that is started on the day of its last saving.
-var aDay = regexp.MustCompile(`\b(DATE|TIME|TODAY|NOW)\b|(SAVE|CREATE|PRINT)DATE|"datetime|(?i:date|time)\s*\\`)
-
 // watched has the edits of a file tell whether it may ask for the day.
 func (r *run) watched(edit func(string) func([]byte) []byte) func(string) func([]byte) []byte {
 	r.dated = !slices.Contains([]kind{docx, xlsx, pptx}, r.kind)
@@ -203,7 +198,7 @@ func (r *run) watched(edit func(string) func([]byte) []byte) func(string) func([
 		}
 		return func(data []byte) []byte {
 			data = one(data)
-			r.dated = r.dated || aDay.Match(data)
+			r.dated = r.dated || asksForTheDay(data)
 			return data
 		}
 	}
