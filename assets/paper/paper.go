@@ -91,7 +91,6 @@ func New(opt Options) *Doc {
 	pdf.SetCellMargin(0)
 	pdf.SetAutoPageBreak(false, 0)
 	d := &Doc{pdf: pdf, meter: newMeter(), opt: opt, family: "tinos"}
-	addFonts(pdf)
 	if opt.Sans {
 		d.family = "noto"
 	}
@@ -121,13 +120,18 @@ func orientation(landscape bool) string {
 	return "P"
 }
 
-func addFonts(pdf *fpdf.Fpdf) {
-	pdf.AddUTF8FontFromBytes("tinos", "", fonts.TinosRegular)
-	pdf.AddUTF8FontFromBytes("tinos", "B", fonts.TinosBold)
-	pdf.AddUTF8FontFromBytes("tinos", "I", fonts.TinosItalic)
-	pdf.AddUTF8FontFromBytes("tinos", "BI", fonts.TinosBoldItalic)
-	pdf.AddUTF8FontFromBytes("noto", "", fonts.NotoSansRegular)
-	pdf.AddUTF8FontFromBytes("noto", "B", fonts.NotoSansBold)
+// faces are the fonts by family and style.
+var faces = map[[2]string][]byte{
+	{"tinos", ""}: fonts.TinosRegular, {"tinos", "B"}: fonts.TinosBold, {"tinos", "I"}: fonts.TinosItalic, {"tinos", "BI"}: fonts.TinosBoldItalic,
+	{"noto", ""}: fonts.NotoSansRegular, {"noto", "B"}: fonts.NotoSansBold,
+}
+
+// useFont sets a font, which is read when it is first used: that takes longer than most papers do. The writer knows those that it has.
+func useFont(pdf *fpdf.Fpdf, family, style string, size float64) {
+	if data, ok := faces[[2]string{family, style}]; ok {
+		pdf.AddUTF8FontFromBytes(family, style, data)
+	}
+	pdf.SetFont(family, style, size)
 }
 
 // Background sets what is drawn first on every page that begins from now on.
@@ -266,7 +270,7 @@ func (d *Doc) fail(format string, args ...any) {
 }
 
 func (d *Doc) setFont(style string, size float64) {
-	d.pdf.SetFont(d.family, d.drawn(style), size)
+	useFont(d.pdf, d.family, d.drawn(style), size)
 }
 
 // drawn is the style that is really used: Noto Sans comes without italics.

@@ -16,9 +16,7 @@ type meter struct {
 type meterKey struct{ family, style, text string }
 
 func newMeter() *meter {
-	pdf := fpdf.New("P", "mm", "A4", "")
-	addFonts(pdf)
-	return &meter{pdf: pdf, known: map[meterKey]float64{}}
+	return &meter{pdf: fpdf.New("P", "mm", "A4", ""), known: map[meterKey]float64{}}
 }
 
 // width returns the width of text in millimetres.
@@ -26,7 +24,7 @@ func (m *meter) width(family, style, text string, size float64) float64 {
 	key := meterKey{family, style, text}
 	unit, ok := m.known[key]
 	if !ok {
-		m.pdf.SetFont(family, style, 10)
+		useFont(m.pdf, family, style, 10)
 		unit = float64(m.pdf.GetStringSymbolWidth(text)) / 1000
 		m.known[key] = unit
 	}
