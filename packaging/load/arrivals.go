@@ -19,7 +19,7 @@ import (
 // and takes none from those who are there.
 type arrivals struct {
 	At      string        `json:"at"`
-	Meeting string        `json:"meeting"`
+	Meeting string        `json:"meeting"` // "": the server is the bare one
 	Over    time.Duration `json:"over"`
 	People  []comer       `json:"people"`
 }
@@ -35,9 +35,16 @@ type arrived struct {
 	Err  string        `json:"err,omitempty"`
 }
 
-// arrivals has the first n people come within a time, and tells how long it took
+func (a arrived) result() (time.Duration, error) {
+	if a.Err != "" {
+		return 0, errors.New(a.Err)
+	}
+	return a.Took, nil
+}
+
+// arrivals has everybody come as the order says, and tells how long it took
 // until the last of them had the meeting. Until leave is called they stay.
-func (r *run) arrivals(ctx context.Context, id string, n int, over time.Duration) (done <-chan arrived, leave func(), err error) {
+func (r *run) arrivals(ctx context.Context, order arrivals) (done <-chan arrived, leave func(), err error) {
 	program, err := os.Executable()
 	if err != nil {
 		return nil, nil, err
@@ -60,8 +67,7 @@ func (r *run) arrivals(ctx context.Context, id string, n int, over time.Duration
 		return nil, nil, err
 	}
 	leave = func() { _, _ = in.Close(), cmd.Wait() }
-	order := arrivals{At: r.crowd.office.At.URL(), Meeting: id, Over: over}
-	for _, p := range r.crowd.people[:n] {
+	for _, p := range r.crowd.people[:r.devices] {
 		order.People = append(order.People, comer{p.id, p.token})
 	}
 	if err := json.NewEncoder(in).Encode(order); err != nil {

@@ -40,6 +40,9 @@ func serveBare(address, folder string) error {
 
 // ServeHTTP implements http.Handler.
 func (f *fanOut) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if !websocket.IsWebSocketUpgrade(r) {
+		return // an answer with nothing in it
+	}
 	up := websocket.Upgrader{ReadBufferSize: 4 << 10, WriteBufferSize: 4 << 10}
 	ws, err := up.Upgrade(w, r, nil)
 	if err != nil {

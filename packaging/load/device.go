@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"strings"
 	"time"
@@ -30,9 +31,7 @@ type device struct {
 	ended   chan error
 }
 
-// connect opens a socket that follows streams from their beginning.
-// Everything that comes is given to hear, if there is one.
-func (c *crowd) connect(ctx context.Context, p person, hear func([]byte), streams ...string) (*device, error) {
+func (c *crowd) dial(ctx context.Context, p person) (*websocket.Conn, error) {
 	d := websocket.Dialer{TLSClientConfig: pin.ClientConfig(c.key), HandshakeTimeout: within, EnableCompression: true}
 	ws, resp, err := d.DialContext(ctx, strings.Replace(c.office.At.URL(), "https:", "wss:", 1)+"/v1/socket", http.Header{"Authorization": {"Bearer " + p.token}})
 	if err != nil {
@@ -40,6 +39,16 @@ func (c *crowd) connect(ctx context.Context, p person, hear func([]byte), stream
 	}
 	_ = resp.Body.Close()
 	ws.EnableWriteCompression(false)
+	return ws, nil
+}
+
+// connect opens a socket that follows streams from their beginning.
+// Everything that comes is given to hear, if there is one.
+func (c *crowd) connect(ctx context.Context, p person, hear func([]byte), streams ...string) (*device, error) {
+	ws, err := c.dial(ctx, p)
+	if err != nil {
+		return nil, err
+	}
 	hello := protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Revision: protocol.Revision, Client: cmp.Or(p.client, uuid.NewString()), Program: "load"}
 	for _, s := range streams {
 		hello.Streams = append(hello.Streams, protocol.Position{Stream: s})
@@ -58,9 +67,27 @@ func is(data []byte, kind string) bool {
 	return bytes.HasPrefix(data, []byte(`{"type":"`+kind+`"`))
 }
 
+// head is how much of a stream's first message tells what it is.
+const head = 200
+
+// read takes the next message. Of a snapshot that nobody looks at only the head is
+// unpacked: a real device does the rest with a processor of its own.
+func (d *device) read(whole bool) ([]byte, error) {
+	_, r, err := d.ws.NextReader()
+	if err != nil {
+		return nil, err
+	}
+	data, err := io.ReadAll(io.LimitReader(r, head))
+	if err != nil || len(data) < head || !whole && is(data, protocol.TypeStream) {
+		return data, err
+	}
+	rest, err := io.ReadAll(r)
+	return append(data, rest...), err
+}
+
 func (d *device) listen(hear func([]byte), waits int) error {
 	for {
-		_, data, err := d.ws.ReadMessage()
+		data, err := d.read(hear != nil)
 		if err != nil {
 			return err
 		}
@@ -68,7 +95,7 @@ func (d *device) listen(hear func([]byte), waits int) error {
 		case is(data, protocol.TypeWelcome) && waits == 0:
 			close(d.ready)
 		case is(data, protocol.TypeStream):
-			if bytes.Contains(data[:min(len(data), 200)], []byte(`"code":`)) {
+			if bytes.Contains(data[:min(len(data), head)], []byte(`"code":`)) {
 				return fmt.Errorf("refused: %s", data)
 			}
 			if waits--; waits == 0 {
@@ -138,18 +165,37 @@ func (d *device) do(stream string, c meeting.Command) (time.Duration, error) {
 func (d *device) close() { _ = d.ws.Close() }
 
 // arrive does what an app does that comes to a meeting for the first time: it
-// asks which room this is and which meetings there are, and follows one.
+// asks which room this is and which meetings there are, and follows one. Without
+// a meeting it makes the same connections to the bare server.
 func (c *crowd) arrive(ctx context.Context, p person, id string, hear func([]byte)) (*device, error) {
-	web := &http.Client{Transport: &http.Transport{TLSClientConfig: pin.ClientConfig(c.key)}}
+	web := &http.Client{Transport: leftPacked{&http.Transport{TLSClientConfig: pin.ClientConfig(c.key)}}}
 	defer web.CloseIdleConnections()
 	for _, path := range []string{"/v1/room", "/v1/meetings"} {
 		if _, err := c.ask(ctx, web, p, http.MethodGet, path, nil); err != nil {
 			return nil, err
 		}
 	}
+	if id == "" {
+		ws, err := c.dial(ctx, p)
+		if err != nil {
+			return nil, err
+		}
+		_, _, err = ws.ReadMessage()
+		return &device{ws: ws}, err
+	}
 	d, err := c.connect(ctx, p, hear, "room", protocol.MeetingStream(id), protocol.ItemStream(id, theItem), "person/"+id)
 	if err != nil {
 		return nil, err
 	}
 	return d, d.current()
+}
+
+// leftPacked asks for packed answers, as an app does, and leaves them so.
+type leftPacked struct{ *http.Transport }
+
+// RoundTrip implements http.RoundTripper.
+func (t leftPacked) RoundTrip(r *http.Request) (*http.Response, error) {
+	r = r.Clone(r.Context())
+	r.Header.Set("Accept-Encoding", "gzip")
+	return t.Transport.RoundTrip(r)
 }

@@ -36,7 +36,10 @@ func TestAFullRoom(t *testing.T) {
 		name string
 		do   func(context.Context) ([]Row, error)
 		rows int
-	}{{"ballots", r.ballots, 1}, {"long", r.long, 1}, {"wishes and votes", func(ctx context.Context) ([]Row, error) { return tellThem(ctx, r) }, 2}} {
+	}{{"ballots", r.ballots, 1}, {"long", func(ctx context.Context) ([]Row, error) {
+		took, err := r.strokes(ctx)
+		return []Row{{Ours: millis(took.at(1))}}, err
+	}, 1}, {"wishes and votes", func(ctx context.Context) ([]Row, error) { return tellThem(ctx, r) }, 2}} {
 		rows, err := w.do(ctx)
 		if err != nil {
 			t.Fatalf("%s: %v", w.name, err)

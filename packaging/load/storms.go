@@ -19,6 +19,10 @@ import (
 func (r *run) storm(ctx context.Context) ([]Row, error) {
 	const over = 3 * time.Second
 	here := min(50, r.devices)
+	least, err := r.leastArrival(ctx, over)
+	if err != nil {
+		return nil, err
+	}
 	id, err := r.crowd.meet(ctx, r.devices)
 	if err != nil {
 		return nil, err
@@ -34,7 +38,7 @@ func (r *run) storm(ctx context.Context) ([]Row, error) {
 	rest := early.took
 	early.took = nil
 	r.say("%d devices arrive within %v", r.devices, over)
-	arrived, leave, err := r.arrivals(ctx, id, r.devices, over)
+	arrived, leave, err := r.arrivals(ctx, arrivals{At: r.crowd.office.At.URL(), Meeting: id, Over: over})
 	if err != nil {
 		return nil, err
 	}
@@ -42,14 +46,14 @@ func (r *run) storm(ctx context.Context) ([]Row, error) {
 	for {
 		select {
 		case all := <-arrived:
-			if all.Err != "" {
-				return nil, errors.New(all.Err)
-			}
+			took, err := all.result()
+			work := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting", r.devices)
 			return []Row{
-				row(fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting", r.devices), millis(all.Took), "their arrival", millis(over), 1.2),
+				row(work, millis(took), "their arrival", millis(over), 1.2),
+				row(work, millis(took), "their connections to a bare server", millis(least), 0),
 				row("a page turn while they arrive: median", millis(early.took.at(0.5)), "at rest", millis(rest.at(0.5)), 0),
 				row("a page turn while they arrive: 99 of 100", millis(early.took.at(0.99)), "at rest", millis(rest.at(0.99)), 5),
-			}, nil
+			}, err
 		case <-time.After(20 * time.Millisecond):
 			if err := inTurn([]*fan{early}, 1); err != nil {
 				return nil, err
@@ -154,9 +158,26 @@ func (r *run) fill(ctx context.Context, id string) error {
 	return write(writers, protocol.InkStream(id, theItem, theDocument), r.devices)
 }
 
-// long is a meeting that has gone on for days: strokes that are added where there
-// are 20,000 on two documents, one after the other and by each person in turn.
+// long is a meeting that has gone on for days.
 func (r *run) long(ctx context.Context) ([]Row, error) {
+	took, err := r.strokes(ctx)
+	if err != nil {
+		return nil, err
+	}
+	least, err := r.leastTimes(ctx, len(took))
+	if err != nil {
+		return nil, err
+	}
+	work := fmt.Sprintf("a command in a meeting with %d strokes: 999 of 1,000", 20*r.devices)
+	return []Row{
+		row(work, millis(took.at(0.999)), "median", millis(took.at(0.5)), 3),
+		row(work, millis(took.at(0.999)), "one durable write and its answer: 999 of 1,000", millis(least.at(0.999)), 0),
+	}, nil
+}
+
+// strokes are added where there are 20,000 on two documents, one after the other and
+// by each person in turn.
+func (r *run) strokes(ctx context.Context) (times, error) {
 	half, commands, writers := 10*r.devices, 10*r.rounds, min(100, r.devices)
 	id, err := r.crowd.meet(ctx, writers)
 	if err != nil {
@@ -185,7 +206,7 @@ func (r *run) long(ctx context.Context) ([]Row, error) {
 		}
 		took = append(took, t)
 	}
-	return []Row{row(fmt.Sprintf("a command in a meeting with %d strokes: 999 of 1,000", 2*half), millis(took.at(0.999)), "median", millis(took.at(0.5)), 3)}, nil
+	return took, nil
 }
 
 // errNotOurs is told of a server that somebody else has started.

@@ -47,6 +47,10 @@ var works = []work{
 // turns is a page turned before a small room and before all: from the tap until the last
 // device has it. And what a device takes of the server's memory.
 func (r *run) turns(ctx context.Context) (rows []Row, err error) {
+	least, err := r.leastCost(ctx)
+	if err != nil {
+		return nil, err
+	}
 	for _, n := range slices.Compact([]int{min(100, r.devices), r.devices}) {
 		id, err := r.crowd.meet(ctx, n)
 		if err != nil {
@@ -56,7 +60,11 @@ func (r *run) turns(ctx context.Context) (rows []Row, err error) {
 		if err != nil {
 			return rows, err
 		}
-		rows = append(rows, row(fmt.Sprintf("processor time of a page turn with %d participants, nobody connected", n), cost, "goal", Figure{0.3, "ms"}, 1))
+		work := fmt.Sprintf("processor time of a page turn with %d participants, nobody connected", n)
+		rows = append(rows, row(work, cost, "goal", Figure{0.3, "ms"}, 1))
+		if least.Value > 0 { // where the system tells
+			rows = append(rows, row(work, cost, "one durable write and its answer", least, 0))
+		}
 		ours, err := r.weighed(ctx, id, n)
 		if err != nil {
 			return rows, err

@@ -112,10 +112,12 @@ func (s *Server) roomInfo(w http.ResponseWriter, r *http.Request) (int, any, err
 	h := w.Header()
 	h.Set("Content-Type", "application/json")
 	h.Set("Vary", "Accept-Encoding")
-	body := slices.Concat(head, end.plain)
+	var body []byte
 	if takesGzip(r) {
 		h.Set("Content-Encoding", "gzip")
 		body = end.gzip(head)
+	} else {
+		body = slices.Concat(head, end.plain)
 	}
 	h.Set("Content-Length", strconv.Itoa(len(body)))
 	w.WriteHeader(http.StatusOK)
