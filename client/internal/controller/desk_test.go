@@ -51,7 +51,10 @@ func TestACutUploadArrivesWhole(t *testing.T) {
 		}
 		return io.NopCloser(&cutting{bytes.NewReader(body), left, r.Cut}), nil
 	}})
-	desk.until("attached", func() bool { v := desk.Desk(id); return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 0 })
+	desk.until("attached", func() bool {
+		v := desk.Desk(id)
+		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 0 && v.Status.Pending == 0
+	})
 	if d := desk.Desk(id).Items[0].Documents[0]; d.Pages != 30 || opened < 2 {
 		t.Errorf("%d pages after %d tries", d.Pages, opened)
 	}
@@ -70,7 +73,8 @@ func TestWhatWasRemovedComesBack(t *testing.T) {
 	desk.ok(code)
 	desk.AttachFile(id, child, pdf("Tờ trình", 2))
 	desk.AttachFile(id, child, pdf("Phụ lục", 3))
-	desk.until("attached", func() bool { v := desk.Desk(id); return len(v.Items[1].Documents) == 2 })
+	// For good: what is only foreseen of a new item is not shown while its stream is on the way.
+	desk.until("attached", func() bool { v := desk.Desk(id); return len(v.Items[1].Documents) == 2 && v.Status.Pending == 0 })
 	doc := desk.Desk(id).Items[1].Documents[0]
 	desk.ReplaceFile(id, child, doc.ID, pdf("Tờ trình sửa", 4))
 	desk.until("replaced", func() bool { return desk.Desk(id).Items[1].Documents[0].Version == 2 })

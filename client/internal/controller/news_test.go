@@ -29,7 +29,7 @@ func TestNewsAreTheSameOnAllDevices(t *testing.T) {
 	id := invite(desk)
 	item := desk.Desk(id).Items[0].ID
 	desk.AttachFile(id, item, pdf("Tờ trình", 8))
-	desk.until("the document", func() bool { return len(desk.Desk(id).Items[0].Documents) == 1 })
+	desk.until("the document", func() bool { v := desk.Desk(id); return len(v.Items[0].Documents) == 1 && v.Status.Pending == 0 })
 	tablet, phone := start(t, t.TempDir()), start(t, t.TempDir())
 	for _, d := range []*tester{tablet, phone} {
 		d.enter(r, servertest.Delegate, false)
