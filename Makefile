@@ -30,7 +30,6 @@ TOOLS       := $(if $(XDG_CACHE_HOME),$(XDG_CACHE_HOME)/phonghop,$(CURDIR)/.cach
 GOLANGCI    := $(TOOLS)/golangci-lint-v2.15.0
 GOVULNCHECK := $(TOOLS)/govulncheck-v1.9.0
 NFPM        := $(TOOLS)/nfpm-v2.48.0
-export GOLANGCI_LINT_CACHE ?= $(CURDIR)/.cache/golangci-lint
 
 # A copy of the vulnerability database, as a folder or an address; without one
 # https://vuln.go.dev is asked.
@@ -98,13 +97,15 @@ test: build-packages ## all tests, but for real browsers and windows
 # What others wrote and what only computes is not watched: drawing letters, compiling pdfium and SQLite's C take up to fifty times as long
 # otherwise. Whatever calls them is. Nothing here may use sync.Map, sync.OnceValue or atomic.Pointer: the linker takes one copy of such code for
 # the whole program, and an unwatched one has the detector report races everywhere.
-WAZEVO    := github.com/tetratelabs/wazero/internal/engine/wazevo
-UNWATCHED := $(WAZEVO)/backend/... $(WAZEVO)/frontend $(WAZEVO)/ssa modernc.org/sqlite/lib golang.org/x/image/... \
-	github.com/go-text/typesetting/... github.com/srwiley/... compress/... image/...
+WAZERO    := github.com/tetratelabs/wazero/internal
+WAZEVO    := $(WAZERO)/engine/wazevo
+UNWATCHED := $(WAZEVO)/backend/... $(WAZEVO)/frontend $(WAZEVO)/ssa $(WAZERO)/wasm $(WAZERO)/leb128 modernc.org/sqlite/lib golang.org/x/image/... \
+	github.com/go-text/typesetting/... github.com/srwiley/... compress/... image/... codeberg.org/go-pdf/fpdf golang.org/x/crypto/argon2
 
 .PHONY: race
-race: build-packages ## the same with the race detector
-	$(GO) test -race $(UNWATCHED:%='-gcflags=%=-race=false') -timeout 30m $(TESTFLAGS) $(TESTED)
+race: build-packages ## the same with the race detector, but for packages that have one goroutine
+	$(GO) test -race $(UNWATCHED:%='-gcflags=%=-race=false') -timeout 30m $(TESTFLAGS) \
+		$$($(GO) list ./... | grep -v $(SLOW) | grep -vxF "$$(GO='$(GO)' packaging/unshared.sh)")
 	$(UNTRIED)
 
 .PHONY: window-test

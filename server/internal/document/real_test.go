@@ -8,7 +8,6 @@ import (
 	"image/png"
 	"math/rand/v2"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -18,23 +17,14 @@ import (
 	"phonghop/server/internal/blob"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/pdf"
+	"phonghop/server/internal/pdf/pdftest"
 )
-
-var compiled string // pdfium's compiled code, for all tests of one run
 
 func TestMain(m *testing.M) {
 	if pdf.IsWorker(os.Args) {
 		os.Exit(pdf.WorkerMain())
 	}
-	dir, err := os.MkdirTemp("", "document-test")
-	if err != nil {
-		fmt.Fprintln(os.Stderr, err)
-		os.Exit(1)
-	}
-	compiled = filepath.Join(dir, "wasm")
-	code := m.Run()
-	_ = os.RemoveAll(dir)
-	os.Exit(code)
+	os.Exit(m.Run())
 }
 
 // newReal makes a service that draws with pdfium.
@@ -44,7 +34,7 @@ func newReal(t testing.TB) *document.Service {
 	if err != nil {
 		t.Fatal(err)
 	}
-	pool, err := pdf.NewPool(pdf.Config{CacheDir: compiled, StartTimeout: 15 * time.Minute}) // the race detector compiles slowly
+	pool, err := pdf.NewPool(pdf.Config{CacheDir: pdftest.Compiled(), StartTimeout: 15 * time.Minute}) // the race detector compiles slowly
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,15 +5,15 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"runtime"
 	"testing"
 	"time"
 
 	"codeberg.org/go-pdf/fpdf"
+
+	"phonghop/server/internal/pdf/pdftest"
 )
 
-// cacheDir keeps pdfium's compiled code for all tests of one run.
-var cacheDir string
+var cacheDir = pdftest.Compiled()
 
 func TestMain(m *testing.M) {
 	if IsWorker(os.Args) {
@@ -22,15 +22,7 @@ func TestMain(m *testing.M) {
 	if len(os.Args) == 2 && os.Args[1] == stubArg {
 		os.Exit(stubWorker())
 	}
-	dir, err := os.MkdirTemp("", "pdf-test")
-	if err != nil {
-		fmt.Fprintln(os.Stderr, err)
-		os.Exit(1)
-	}
-	cacheDir = filepath.Join(dir, "wasm")
-	code := m.Run()
-	_ = os.RemoveAll(dir)
-	os.Exit(code)
+	os.Exit(m.Run())
 }
 
 // newPool makes a pool that ends with the test.
@@ -90,8 +82,7 @@ func corpus(t testing.TB) []string {
 	t.Helper()
 	dir := os.Getenv("PHONGHOP_CORPUS")
 	if dir == "" {
-		_, here, _, _ := runtime.Caller(0)
-		dir = filepath.Join(filepath.Dir(here), "../../../../shared/corpus/pdfjs")
+		dir = "../../../../shared/corpus/pdfjs"
 	}
 	files, err := filepath.Glob(filepath.Join(dir, "*.pdf"))
 	if err != nil {

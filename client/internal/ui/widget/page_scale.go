@@ -164,7 +164,10 @@ func (p *bandPainter) line(y int, out []byte) {
 	mix(rows, p.down.weights[y*n:(y+1)*n], out)
 }
 
-// mix adds up rows by their weights.
+// mix adds up rows by their weights. It is too slow under the race detector, and has a line of the picture to itself.
+//
+//go:norace
+//go:nocheckptr
 func mix(rows [][]uint32, weights []int32, out []byte) {
 	for x, c := range rows[0] {
 		flat := true
@@ -213,7 +216,10 @@ func (p *bandPainter) scaled(y int) scaledRow {
 	return *r
 }
 
-// squeeze scales the row at hand to the part's width.
+// squeeze scales the row at hand to the part's width, in memory that is one goroutine's.
+//
+//go:norace
+//go:nocheckptr
 func (p *bandPainter) squeeze(out []uint32) {
 	n := p.across.taps
 	for x := range out {
