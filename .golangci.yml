@@ -3,7 +3,7 @@
 version: "2"
 
 run:
-  timeout: 20m
+  timeout: 70m # where it runs behind everything else
 
 linters:
   default: none

@@ -97,9 +97,8 @@ test: build-packages ## all tests, but for real browsers and windows
 # What others wrote and what only computes is not watched: drawing letters, compiling pdfium and SQLite's C take up to fifty times as long
 # otherwise. Whatever calls them is. Nothing here may use sync.Map, sync.OnceValue or atomic.Pointer: the linker takes one copy of such code for
 # the whole program, and an unwatched one has the detector report races everywhere.
-WAZERO    := github.com/tetratelabs/wazero/internal
-WAZEVO    := $(WAZERO)/engine/wazevo
-UNWATCHED := $(WAZEVO)/backend/... $(WAZEVO)/frontend $(WAZEVO)/ssa $(WAZERO)/wasm $(WAZERO)/leb128 modernc.org/sqlite/lib golang.org/x/image/... \
+WAZEVO    := github.com/tetratelabs/wazero/internal/engine/wazevo
+UNWATCHED := $(WAZEVO)/backend/... $(WAZEVO)/frontend $(WAZEVO)/ssa modernc.org/sqlite/lib golang.org/x/image/... \
 	github.com/go-text/typesetting/... github.com/srwiley/... compress/... image/... codeberg.org/go-pdf/fpdf golang.org/x/crypto/argon2
 
 .PHONY: race

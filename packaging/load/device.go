@@ -87,7 +87,7 @@ func (d *device) read(whole bool) ([]byte, error) {
 
 func (d *device) listen(hear func([]byte), waits int) error {
 	for {
-		data, err := d.read(hear != nil)
+		data, err := d.read(hear != nil || waits == 1) // with the last one, all have come whole
 		if err != nil {
 			return err
 		}

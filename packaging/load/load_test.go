@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"reflect"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -16,6 +17,15 @@ import (
 	"phonghop/shared/discovery"
 	"phonghop/shared/protocol"
 )
+
+// The bare server and those who arrive are this program once more.
+func TestMain(m *testing.M) {
+	if len(os.Args) > 1 && (os.Args[1] == "-bare" || os.Args[1] == "-arrive") {
+		main()
+		return
+	}
+	os.Exit(m.Run())
+}
 
 // A whole room is filled, and everything that the works are made of is done in
 // it: so the generator speaks the protocol as it is.
@@ -31,15 +41,17 @@ func TestAFullRoom(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.paper = func() ([]byte, error) { return servertest.PDF("Tờ trình", pages), nil }
-	r := &run{crowd: c, devices: 3, rounds: 3, say: t.Logf}
+	house := &stage.House{Dir: t.TempDir(), Within: within}
+	defer house.End()
+	r := &run{crowd: c, theirs: &theirs{dir: house.Dir, house: house}, devices: 3, rounds: 3, say: t.Logf}
+	if err := r.theirs.certify(); err != nil {
+		t.Fatal(err)
+	}
 	for _, w := range []struct {
 		name string
 		do   func(context.Context) ([]Row, error)
 		rows int
-	}{{"ballots", r.ballots, 1}, {"long", func(ctx context.Context) ([]Row, error) {
-		took, err := r.strokes(ctx)
-		return []Row{{Ours: millis(took.at(1))}}, err
-	}, 1}, {"wishes and votes", func(ctx context.Context) ([]Row, error) { return tellThem(ctx, r) }, 2}} {
+	}{{"ballots", r.ballots, 1}, {"long", r.long, 2}, {"storm", r.storm, 4}, {"wishes and votes", func(ctx context.Context) ([]Row, error) { return tellThem(ctx, r) }, 2}} {
 		rows, err := w.do(ctx)
 		if err != nil {
 			t.Fatalf("%s: %v", w.name, err)

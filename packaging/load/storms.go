@@ -164,15 +164,13 @@ func (r *run) long(ctx context.Context) ([]Row, error) {
 	if err != nil {
 		return nil, err
 	}
+	work := fmt.Sprintf("a command in a meeting with %d strokes: 999 of 1,000", 20*r.devices)
+	rows := []Row{row(work, millis(took.at(0.999)), "median", millis(took.at(0.5)), 3)}
 	least, err := r.leastTimes(ctx, len(took))
 	if err != nil {
-		return nil, err
+		return rows, err
 	}
-	work := fmt.Sprintf("a command in a meeting with %d strokes: 999 of 1,000", 20*r.devices)
-	return []Row{
-		row(work, millis(took.at(0.999)), "median", millis(took.at(0.5)), 3),
-		row(work, millis(took.at(0.999)), "one durable write and its answer: 999 of 1,000", millis(least.at(0.999)), 0),
-	}, nil
+	return append(rows, row(work, millis(took.at(0.999)), "one durable write and its answer: 999 of 1,000", millis(least.at(0.999)), 0)), nil
 }
 
 // strokes are added where there are 20,000 on two documents, one after the other and

@@ -383,13 +383,14 @@ func TestNothingRunsOnAfterTheEnd(t *testing.T) {
 	c := open(t)
 	for _, bars := range cages(c) {
 		c.cage.bars = bars
-		running := func() string {
-			out, _ := exec.CommandContext(t.Context(), "pgrep", "-f", c.dir).Output() // fails where there is none
+		find := func(pattern string) string {
+			out, _ := exec.CommandContext(t.Context(), "pgrep", "-f", pattern).Output() // fails where there is none
 			return string(out)
 		}
+		running := func() string { return find(c.dir) }
 		ctx, cancel := context.WithCancel(t.Context())
-		go func() { // once there is something to end
-			for ctx.Err() == nil && running() == "" {
+		go func() { // once the program itself runs, which is a grandchild
+			for ctx.Err() == nil && find(`^\S*soffice\.bin .*`+c.dir) == "" {
 				time.Sleep(10 * time.Millisecond)
 			}
 			cancel()

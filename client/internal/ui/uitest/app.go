@@ -10,7 +10,7 @@ import (
 )
 
 // App gives a test the toolkit's app in a look, with no window of another test. The toolkit's own way reads its fonts anew for each test and
-// each look, which takes longer than most tests do; ours are the same in every look.
+// each look, which takes longer than most tests do; ours are the same in every look. The look stays until it is called again.
 func App(o theme.Options) fyne.App {
 	// The toolkit's app begins with one window, which stays empty.
 	if fyne.CurrentApp() != fyne.App(kept) || len(kept.Driver().AllWindows()) != 1 {
