@@ -51,7 +51,7 @@ func TestAFullRoom(t *testing.T) {
 		name string
 		do   func(context.Context) ([]Row, error)
 		rows int
-	}{{"ballots", r.ballots, 1}, {"long", r.long, 2}, {"storm", r.storm, 4}, {"wishes and votes", func(ctx context.Context) ([]Row, error) { return tellThem(ctx, r) }, 2}} {
+	}{{"storm", r.storm, 4}, {"ballots", r.ballots, 1}, {"long", r.long, 2}, {"wishes and votes", func(ctx context.Context) ([]Row, error) { return tellThem(ctx, r) }, 2}} {
 		rows, err := w.do(ctx)
 		if err != nil {
 			t.Fatalf("%s: %v", w.name, err)

@@ -19,11 +19,11 @@ import (
 func (r *run) storm(ctx context.Context) ([]Row, error) {
 	const over = 3 * time.Second
 	here := min(50, r.devices)
-	least, err := r.leastArrival(ctx, over)
+	id, err := r.crowd.meet(ctx, r.devices)
 	if err != nil {
 		return nil, err
 	}
-	id, err := r.crowd.meet(ctx, r.devices)
+	least, err := r.leastArrival(ctx, over)
 	if err != nil {
 		return nil, err
 	}
