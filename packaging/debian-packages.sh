@@ -71,6 +71,7 @@ group_bench() {
 
 group_browser() {
     need chromium has_chromium
+    need chromium-headless-shell has chromium-headless-shell
     need libnss3-tools has certutil
     need firefox-esr has_firefox
     need webkit2gtk-driver has WebKitWebDriver

@@ -71,11 +71,35 @@ func chromium(t testing.TB) string {
 	return ""
 }
 
+// shell is Chromium without its own windows and services where the machine has that, which starts in a third of the time.
+func shell(t testing.TB) string {
+	t.Helper()
+	whole := chromium(t)
+	if path, err := exec.LookPath("chromium-headless-shell"); err == nil {
+		return path
+	}
+	return whole
+}
+
+// modest has the client compiled once, and not what runs often a second time: a test is over before that pays.
+var modest = []chromedp.ExecAllocatorOption{chromedp.Flag("js-flags", "--liftoff-only")}
+
 // browse starts a browser of its own, which trusts the house's key and ends
 // with the test.
 func browse(t testing.TB, h *house) context.Context {
 	t.Helper()
-	ctx, end := started(t, chromium(t), chromedp.Flag("ignore-certificate-errors-spki-list", h.key()))
+	return trusting(t, h, shell(t), modest...)
+}
+
+// browseWhole is browse with the browser as people have it: for their whole way, and for what is measured.
+func browseWhole(t testing.TB, h *house) context.Context {
+	t.Helper()
+	return trusting(t, h, chromium(t))
+}
+
+func trusting(t testing.TB, h *house, program string, more ...chromedp.ExecAllocatorOption) context.Context {
+	t.Helper()
+	ctx, end := started(t, program, append(slices.Clone(more), chromedp.Flag("ignore-certificate-errors-spki-list", h.key()))...)
 	t.Cleanup(end)
 	return ctx
 }

@@ -3,5 +3,5 @@
 // or the client for browsers was not built.
 //
 // PHONGHOP_PICTURES names a folder for pictures of what was seen;
-// PHONGHOP_SERVER_PROGRAM a server that is built already.
+// PHONGHOP_SERVER_PROGRAM a server that is built already; PHONGHOP_STOCK see stock.Open.
 package browsertest

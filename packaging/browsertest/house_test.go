@@ -8,7 +8,6 @@ import (
 	"crypto/tls"
 	"encoding/base64"
 	"encoding/json"
-	"fmt"
 	"image"
 	_ "image/jpeg" // pages come as one of these
 	_ "image/png"
@@ -28,16 +27,13 @@ import (
 	"github.com/google/uuid"
 
 	"phonghop/packaging/stage"
-	"phonghop/shared/discovery"
+	"phonghop/packaging/stock"
 	"phonghop/shared/meeting"
 	"phonghop/shared/pin"
 	"phonghop/shared/protocol"
 )
 
-// person is somebody of the sample meeting.
-type person struct {
-	ID, Name, Role, PIN string
-}
+type person = stage.Person
 
 // house is a whole server with the sample meeting, as a process of its own.
 type house struct {
@@ -60,46 +56,17 @@ type house struct {
 // embedded is where the built client for browsers lies.
 var embedded = filepath.Join("..", "..", "server", "internal", "browser", "files")
 
-// made is what the tests share, each made once: programs, and a room with the
-// sample meeting, of which every house has a copy.
-var made struct {
-	folder        string
-	server, sight func() (program string, err error)
-	sample        func() (people []byte, err error)
-	pages         sync.Mutex // that were drawn for the sample's papers
-}
+// made is what the tests share.
+var made *stock.Stock
 
 func TestMain(m *testing.M) {
 	var err error
-	if made.folder, err = os.MkdirTemp("", "browsertest-"); err != nil {
+	if made, err = stock.Open(); err != nil {
 		panic(err)
 	}
-	made.server = sync.OnceValues(func() (string, error) {
-		return compiled("phonghop-server", "phonghop/server", "CGO_ENABLED=0")
-	})
-	made.sight = sync.OnceValues(func() (string, error) {
-		return compiled("phonghop", "phonghop/client", "CGO_ENABLED=1", "-tags", "sight")
-	})
-	made.sample = sync.OnceValues(func() ([]byte, error) {
-		program, err := serverProgram()
-		if err != nil {
-			return nil, err
-		}
-		return exec.Command(program, "demo", "--data", filepath.Join(made.folder, "data"), "--json", "--prepared").Output() //nolint:gosec // the program that was just built
-	})
 	code := m.Run()
-	_ = os.RemoveAll(made.folder)
+	_ = made.Close()
 	os.Exit(code)
-}
-
-func compiled(name, of, env string, flags ...string) (program string, err error) {
-	program = filepath.Join(made.folder, name)
-	cmd := exec.Command("go", append(append([]string{"build", "-trimpath", "-o", program}, flags...), of)...) //nolint:gosec // the project's own programs
-	cmd.Env = append(os.Environ(), env)
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("build %s: %w\n%s", of, err, out)
-	}
-	return program, nil
 }
 
 // build makes the server's program with the client for browsers in it, or
@@ -120,50 +87,36 @@ func serverProgram() (string, error) {
 	if ready := os.Getenv("PHONGHOP_SERVER_PROGRAM"); ready != "" {
 		return ready, nil
 	}
-	return made.server()
+	return made.Server()
 }
 
-// open is openFull with the papers of the first item alone.
 func open(t testing.TB, more ...string) *house {
 	t.Helper()
-	h := openFull(t, more...)
-	at, err := discovery.ParseAddress(h.url)
-	if err == nil {
-		p := h.who("secretary")
-		err = stage.Enter(at).KeepFirstPapers(t.Context(), stage.Person{ID: p.ID, PIN: p.PIN})
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	return h
+	return openWith(t, stock.OnePaper, more)
 }
 
-// openFull starts a server with the sample meeting on a free port; more are
+func openFull(t testing.TB) *house {
+	t.Helper()
+	return openWith(t, stock.AllPapers, nil)
+}
+
+// openWith starts a server with the sample meeting on a free port; more are
 // further words of its command line.
-func openFull(t testing.TB, more ...string) *house {
+func openWith(t testing.TB, papers stock.Papers, more []string) *house {
 	t.Helper()
 	folder := t.TempDir()
 	program := build(t)
 	h := &house{t: t, folder: folder, client: uuid.NewString()}
-	people, err := made.sample()
-	if err != nil {
+	data := filepath.Join(folder, "data")
+	var err error
+	if h.people, err = made.Furnish(t.Context(), papers, data); err != nil {
 		t.Fatalf("fill the sample: %v", err)
 	}
-	copied := func(from, to string) {
-		made.pages.Lock()
-		defer made.pages.Unlock()
-		if out, err := exec.Command("cp", "-a", from, to).CombinedOutput(); err != nil { //nolint:gosec // folders of this test
-			t.Errorf("copy %s: %v\n%s", from, err, out)
-		}
-	}
-	copied(filepath.Join(made.folder, "data"), folder)
-	// What was drawn for this test need not be drawn for the next.
 	t.Cleanup(func() {
-		copied(filepath.Join(folder, "data", "cache", "pages"), filepath.Join(made.folder, "data", "cache"))
+		if err := made.KeepPages(papers, data); err != nil {
+			t.Error(err)
+		}
 	})
-	if err := json.Unmarshal(people, &h.people); err != nil {
-		t.Fatal(err)
-	}
 	h.serve(program, more)
 	h.wire = strung(t, strings.TrimPrefix(h.url, "https://"))
 	h.front = "https://" + h.wire.Addr().String()
@@ -334,7 +287,7 @@ func (h *house) state() meeting.State {
 	return s
 }
 
-// begin opens the meeting; the chair shows the first page of the first long
+// begin opens the meeting; the chair shows the first page of the first
 // document.
 func (h *house) begin() {
 	h.t.Helper()

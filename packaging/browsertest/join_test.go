@@ -153,7 +153,7 @@ func TestADelegateWithATablet(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			h.t = t
 			h.show(1)
-			b := tab(t, browse(t, h), d)
+			b := tab(t, browseWhole(t, h), d)
 			b.do("open the link of the QR code", chromedp.Navigate(h.front+"/join?fp=x&id=y"))
 			b.do("go into the room", chromedp.Click(chromedp.CSS("a.go")))
 			b.shownUp()

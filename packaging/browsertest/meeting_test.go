@@ -75,10 +75,7 @@ func sightClient(t *testing.T) (folder string) {
 			t.Skipf("%s is missing: packaging/debian-packages.sh demo installs it", tool)
 		}
 	}
-	if ready := os.Getenv("PHONGHOP_SIGHT_PROGRAMS"); ready != "" {
-		return ready
-	}
-	program, err := made.sight()
+	program, err := made.Client()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,7 +17,7 @@ const (
 // presenter has left.
 func TestASlowLink(t *testing.T) {
 	t.Parallel()
-	h := open(t)
+	h := openFull(t)
 	h.chair()
 	h.begin()
 	all := h.pages()

@@ -77,9 +77,9 @@ func answers() http.Handler {
 // to pass. What is no file of the page is asked of the server's other part.
 func testedInAPage(t *testing.T, tested string, other http.Handler, least int, arguments ...string) {
 	t.Helper()
-	program := chromium(t)
+	program := shell(t)
 	folder := t.TempDir()
-	build := exec.Command("go", "test", "-c", "-o", filepath.Join(folder, "test.wasm"), tested)
+	build := exec.Command("go", "test", "-c", "-vet=off", "-o", filepath.Join(folder, "test.wasm"), tested)
 	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("build the tests: %v\n%s", err, out)
@@ -115,7 +115,7 @@ func inAPage(t *testing.T, program string, page http.Handler, least int) {
 	t.Helper()
 	server := httptest.NewServer(page)
 	t.Cleanup(server.Close)
-	ctx, end := started(t, program)
+	ctx, end := started(t, program, modest...)
 	t.Cleanup(end)
 	tab, cancel := chromedp.NewContext(ctx)
 	t.Cleanup(cancel)

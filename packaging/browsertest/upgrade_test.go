@@ -21,6 +21,8 @@ import (
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/cdproto/serviceworker"
 	"github.com/chromedp/chromedp"
+
+	"phonghop/packaging/stock"
 )
 
 // swap says which files of the sources are others in a build, by their places.
@@ -54,7 +56,7 @@ func (s swap) flag(t testing.TB) string {
 func (s swap) server(t testing.TB) (program string) {
 	t.Helper()
 	program = filepath.Join(t.TempDir(), "phonghop-server")
-	cmd := exec.Command("go", "build", "-trimpath", s.flag(t), "-o", program, "phonghop/server") //nolint:gosec // a fixed program
+	cmd := exec.Command("go", "build", "-trimpath", stock.Quickly, s.flag(t), "-o", program, "phonghop/server") //nolint:gosec // a fixed program
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("build another server: %v\n%s", err, out)

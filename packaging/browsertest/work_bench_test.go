@@ -102,11 +102,11 @@ func (h *house) possible(b *testing.B, t *tablet) (page, frame float64) {
 // takes in the same browser.
 func reading(b *testing.B) (h *house, all pages, t *tablet, page, frame float64) {
 	b.Helper()
-	h = open(b)
+	h = openFull(b)
 	h.chair()
 	h.begin()
 	all = h.pages()
-	t = tab(b, browse(b, h), portrait)
+	t = tab(b, browseWhole(b, h), portrait)
 	page, frame = h.possible(b, t)
 	t.before(recorder)
 	t.visit(h.front + "/")

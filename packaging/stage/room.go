@@ -43,27 +43,26 @@ func newRoom(at discovery.Address) *Room {
 	return r
 }
 
-// Enter is the room that answers at an address, whatever its key.
-func Enter(at discovery.Address) *Room { return newRoom(at) }
-
 // Another is the same room for somebody else, who is to sign in.
 func (r *Room) Another() *Room { return newRoom(r.At) }
 
-// Call makes one request with JSON in and out; either may be nil.
-func (r *Room) Call(ctx context.Context, method, path string, in, out any) error {
-	var body io.Reader
-	if in != nil {
-		b, err := json.Marshal(in)
-		if err != nil {
+// Call makes one request with JSON in and out; either may be nil. A file is given as []byte, and taken as *[]byte.
+func (r *Room) Call(ctx context.Context, method, path string, in, out any) (err error) {
+	kind := "application/pdf"
+	sent, file := in.([]byte)
+	if !file {
+		kind = "application/json"
+	}
+	if !file && in != nil {
+		if sent, err = json.Marshal(in); err != nil {
 			return err
 		}
-		body = bytes.NewReader(b)
 	}
-	req, err := http.NewRequestWithContext(ctx, method, r.At.URL()+path, body)
+	req, err := http.NewRequestWithContext(ctx, method, r.At.URL()+path, bytes.NewReader(sent))
 	if err != nil {
 		return err
 	}
-	req.Header.Set("Content-Type", "application/json")
+	req.Header.Set("Content-Type", kind)
 	req.Header.Set("Accept-Language", "en")
 	if r.token != "" {
 		req.Header.Set("Authorization", "Bearer "+r.token)
@@ -84,10 +83,14 @@ func (r *Room) Call(ctx context.Context, method, path string, in, out any) error
 		}
 		return fmt.Errorf("%s %s: %s", method, path, res.Status)
 	}
-	if out == nil {
-		return nil
+	switch out := out.(type) {
+	case nil:
+	case *[]byte:
+		*out = answer
+	default:
+		err = json.Unmarshal(answer, out)
 	}
-	return json.Unmarshal(answer, out)
+	return err
 }
 
 // SignIn signs a person in, on a device of the play's own.
@@ -177,32 +180,6 @@ func (r *Room) DoAll(ctx context.Context, id string, all ...meeting.Command) err
 		}
 	}
 	return nil
-}
-
-// KeepFirstPapers has the secretary take all documents out of the meeting that waits, but those of its first item. Each device
-// fetches all that there are, some hundred pages, which takes longer than most of what is tried with it.
-func (r *Room) KeepFirstPapers(ctx context.Context, secretary Person) error {
-	r = r.Another()
-	defer r.http.CloseIdleConnections()
-	if err := r.SignIn(ctx, secretary); err != nil {
-		return err
-	}
-	id, err := r.Ready(ctx)
-	if err != nil {
-		return err
-	}
-	s, err := r.State(ctx, id)
-	if err != nil {
-		return err
-	}
-	for _, item := range s.Agenda[1:] {
-		for _, d := range s.Contents[item].Documents {
-			if err := r.Do(ctx, id, meeting.RemoveDocument{Item: item, Document: d.ID}); err != nil {
-				return err
-			}
-		}
-	}
-	return r.Call(ctx, http.MethodDelete, "/v1/sessions/current", nil, nil)
 }
 
 // Followers hears how many people follow the presenter of an item.
