@@ -73,7 +73,7 @@ browser-test: browser ## the client in a real Chromium, by fingers and keys, and
 .PHONY: mobile-test
 mobile-test: build-packages ## the client of tablets, in the toolkit's simulation on this machine
 	$(GO) vet -tags mobile,migrated_fynedo ./client/...
-	$(GO) build -tags mobile,migrated_fynedo -o /dev/null ./client
+	$(GO) build -tags mobile,migrated_fynedo -ldflags=-w -o /dev/null ./client
 	$(GO) test -vet=off -tags mobile,migrated_fynedo -timeout 40m ./client ./client/internal/pointer ./client/internal/ui/...
 
 .PHONY: client-program
@@ -103,7 +103,7 @@ UNWATCHED := $(WAZEVO)/backend/... $(WAZEVO)/frontend $(WAZEVO)/ssa modernc.org/
 
 .PHONY: race
 race: build-packages ## the same with the race detector, but for packages that have one goroutine
-	$(GO) test -race $(UNWATCHED:%='-gcflags=%=-race=false') -timeout 30m $(TESTFLAGS) \
+	$(GO) test -race $(UNWATCHED:%='-gcflags=%=-race=false') -gcflags=modernc.org/libc=-d=checkptr=0 -timeout 30m $(TESTFLAGS) \
 		$$($(GO) list ./... | grep -v $(SLOW) | grep -vxF "$$(GO='$(GO)' packaging/unshared.sh)")
 	$(UNTRIED)
 

@@ -15,9 +15,9 @@ packaging/debian-packages.sh $groups
 
 echo "demo: building the server, the client and the play (the first time takes some minutes)"
 programs=bin
-CGO_ENABLED=0 $go build -trimpath -o "$programs/phonghop-server" ./server
-GO=$go packaging/client.sh "$programs/phonghop" -trimpath
-$go build -trimpath -o "$programs/phonghop-demo" ./packaging/demo
+CGO_ENABLED=0 $go build -trimpath -ldflags=-w -o "$programs/phonghop-server" ./server
+GO=$go packaging/client.sh "$programs/phonghop" -trimpath -ldflags=-w
+$go build -trimpath -ldflags=-w -o "$programs/phonghop-demo" ./packaging/demo
 
 # Times are shown in the machine's zone; where nobody looks, it is that of the
 # sample. Go brings its own list of zones.

@@ -2,6 +2,7 @@ package paper
 
 import (
 	"strings"
+	"sync"
 
 	"codeberg.org/go-pdf/fpdf"
 )
@@ -9,14 +10,30 @@ import (
 // meter measures text without touching the pages. Widths of words are kept:
 // a long table repeats the same words thousands of times.
 type meter struct {
-	pdf   *fpdf.Fpdf
 	known map[meterKey]float64
 }
 
 type meterKey struct{ family, style, text string }
 
 func newMeter() *meter {
-	return &meter{pdf: fpdf.New("P", "mm", "A4", ""), known: map[meterKey]float64{}}
+	return &meter{known: map[meterKey]float64{}}
+}
+
+// ruler has the fonts for all meters: reading one takes longer than most papers do.
+var ruler struct {
+	sync.Mutex
+	pdf *fpdf.Fpdf
+}
+
+// ems is the width of a text in sizes of its type.
+func ems(family, style, text string) float64 {
+	ruler.Lock()
+	defer ruler.Unlock()
+	if ruler.pdf == nil || ruler.pdf.Err() { // what went wrong for one paper is not held against the next
+		ruler.pdf = fpdf.New("P", "mm", "A4", "")
+	}
+	useFont(ruler.pdf, family, style, 10)
+	return float64(ruler.pdf.GetStringSymbolWidth(text)) / 1000
 }
 
 // width returns the width of text in millimetres.
@@ -24,8 +41,7 @@ func (m *meter) width(family, style, text string, size float64) float64 {
 	key := meterKey{family, style, text}
 	unit, ok := m.known[key]
 	if !ok {
-		useFont(m.pdf, family, style, 10)
-		unit = float64(m.pdf.GetStringSymbolWidth(text)) / 1000
+		unit = ems(family, style, text)
 		m.known[key] = unit
 	}
 	return unit * size / pointsPerMM

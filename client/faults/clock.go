@@ -69,7 +69,7 @@ func buildServer(ctx context.Context, dir string) (program string, c *clock, err
 		return "", nil, err
 	}
 	program = filepath.Join(dir, "phonghop-server")
-	build := exec.CommandContext(ctx, "go", "build", "-overlay", list, "-o", program, "./server") //nolint:gosec // a folder of its own
+	build := exec.CommandContext(ctx, "go", "build", "-ldflags=-w", "-overlay", list, "-o", program, "./server") //nolint:gosec // a folder of its own
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := build.CombinedOutput(); err != nil {
 		return "", nil, fmt.Errorf("build the server: %w\n%s", err, out)

@@ -4,7 +4,11 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"runtime/debug"
+	"slices"
+	"sync"
 	"testing"
 	"time"
 
@@ -22,14 +26,43 @@ func TestMain(m *testing.M) {
 	if len(os.Args) == 2 && os.Args[1] == stubArg {
 		os.Exit(stubWorker())
 	}
-	os.Exit(m.Run())
+	folder, err := os.MkdirTemp("", "worker-")
+	if err != nil {
+		panic(err)
+	}
+	worker = sync.OnceValues(func() ([]string, error) { return unwatched(folder) })
+	code := m.Run()
+	_ = os.RemoveAll(folder)
+	os.Exit(code)
+}
+
+// worker starts the workers of tests; nil is this program.
+var worker func() ([]string, error)
+
+// unwatched builds a worker where this program has the race detector, with which each takes seconds to start. A worker serves one
+// call at a time; the tests of the documents' service and of the whole server have theirs watched.
+func unwatched(folder string) ([]string, error) {
+	info, _ := debug.ReadBuildInfo()
+	if info == nil || !slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
+		return nil, nil
+	}
+	program := filepath.Join(folder, "worker.exe")
+	build := exec.Command("go", "build", "-trimpath", "-race=false", "-ldflags=-w", "-o", program, "./pdftest/worker") //nolint:gosec // a fixed program
+	build.Env = append(os.Environ(), "CGO_ENABLED=0")
+	if out, err := build.CombinedOutput(); err != nil {
+		return nil, fmt.Errorf("build a worker: %w\n%s", err, out)
+	}
+	return []string{program}, nil
 }
 
 // newPool makes a pool that ends with the test.
 func newPool(t testing.TB, change func(*Config)) *Pool {
 	t.Helper()
-	// With the race detector, the first start compiles for more than a minute.
-	config := Config{CacheDir: cacheDir, Timeout: time.Minute, StartTimeout: 15 * time.Minute}
+	command, err := worker()
+	if err != nil {
+		t.Fatal(err)
+	}
+	config := Config{Command: command, CacheDir: cacheDir, Timeout: time.Minute, StartTimeout: 15 * time.Minute}
 	if change != nil {
 		change(&config)
 	}
