@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"phonghop/server/internal/blob/s3/s3test"
+	"phonghop/server/internal/pdf/pdftest"
 	"phonghop/server/internal/serve"
 )
 
@@ -19,6 +20,9 @@ func TestDocumentsInS3(t *testing.T) {
 	store, dir := s3test.New(t), filepath.Join(t.TempDir(), "data")
 	open := func(files string) (*serve.Folder, error) {
 		return serve.Open(t.Context(), serve.Place{Folder: dir, Files: files}, slog.New(slog.DiscardHandler))
+	}
+	if compiled := pdftest.Compiled(); os.MkdirAll(compiled, 0o700) == nil && os.MkdirAll(filepath.Join(dir, "cache"), 0o700) == nil {
+		_ = os.Symlink(compiled, filepath.Join(dir, "cache", "code")) // else it is compiled anew
 	}
 	f, err := open(store.Address)
 	if err != nil {

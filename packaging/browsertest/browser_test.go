@@ -29,6 +29,7 @@ type tablet struct {
 	t      testing.TB
 	engine engine
 	ctx    context.Context // of Chromium's tab; nil in other browsers
+	spells bool            // a name is composed letter by letter, as in other browsers, and not put in at once
 
 	mu    sync.Mutex
 	said  []string

@@ -117,7 +117,11 @@ func (b *tablet) signIn(p person) {
 	b.until("the field for the name is there", func() bool {
 		return b.tapField() && open()
 	})
-	b.write(p.Name)
+	if b.ctx == nil || b.spells {
+		b.write(p.Name)
+	} else { // each letter is a frame
+		send(b, input.InsertText, input.InsertTextParams{Text: p.Name})
+	}
 	b.until("the name stands in the field", func() bool { return value[string](b, `document.getElementById("keyboard").value`) == p.Name })
 	below := value[float64](b, `document.getElementById("keyboard").getBoundingClientRect().bottom`)
 	b.keep("name")
@@ -154,6 +158,7 @@ func TestADelegateWithATablet(t *testing.T) {
 			h.t = t
 			h.show(1)
 			b := tab(t, browseWhole(t, h), d)
+			b.spells = true
 			b.do("open the link of the QR code", chromedp.Navigate(h.front+"/join?fp=x&id=y"))
 			b.do("go into the room", chromedp.Click(chromedp.CSS("a.go")))
 			b.shownUp()

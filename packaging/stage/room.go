@@ -43,6 +43,9 @@ func newRoom(at discovery.Address) *Room {
 	return r
 }
 
+// Enter is the room that answers at an address, whatever its key.
+func Enter(at discovery.Address) *Room { return newRoom(at) }
+
 // Another is the same room for somebody else, who is to sign in.
 func (r *Room) Another() *Room { return newRoom(r.At) }
 

@@ -87,6 +87,7 @@ func barsOf(dir string, walls []string) []string {
 	bars := append([]string{path, "--die-with-parent", "--dev", "/dev", "--tmpfs", "/tmp"}, walls...)
 	for _, seen := range []string{
 		"/usr", "/bin", "/lib", "/lib64", "/opt", "/etc/alternatives", "/etc/fonts", "/etc/ld.so.cache", "/etc/libreoffice", "/etc/passwd", "/var/lib/libreoffice",
+		"/var/cache/fontconfig",
 	} {
 		bars = append(bars, "--ro-bind-try", seen, seen)
 	}

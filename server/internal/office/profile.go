@@ -34,10 +34,11 @@ func writeProfile(dir string) error {
 // fontRules give documents the project's own families in the place of those that
 // offices use and the system may lack. Free ones that are as wide, letter by
 // letter, but have no Vietnamese letters are kept out: a word would be drawn in two.
+// What the system knows of its fonts already is read, and not found out again.
 const fontRules = `<?xml version="1.0"?>
 <!DOCTYPE fontconfig SYSTEM "urn:fontconfig:fonts.dtd">
 <fontconfig>
-<dir>%s</dir><dir>/usr/share/fonts</dir><dir>/usr/local/share/fonts</dir><cachedir>%s</cachedir>
+<dir>%s</dir><dir>/usr/share/fonts</dir><dir>/usr/local/share/fonts</dir><cachedir>%s</cachedir><cachedir>/var/cache/fontconfig</cachedir>
 <selectfont><rejectfont>
 <pattern><patelt name="family"><string>Liberation Serif</string></patelt></pattern>
 <pattern><patelt name="family"><string>Liberation Sans</string></patelt></pattern>

@@ -252,8 +252,8 @@ func unlike(a, b image.Image) float64 {
 }
 
 func at(m image.Image, x, y int) [3]int {
-	r, g, b, _ := m.At(x, y).RGBA()
-	return [3]int{int(r >> 8), int(g >> 8), int(b >> 8)}
+	c := m.(image.RGBA64Image).RGBA64At(x, y) // all that are decoded are, and it allocates nothing
+	return [3]int{int(c.R >> 8), int(c.G >> 8), int(c.B >> 8)}
 }
 
 func somewhere(m image.Image, bounds image.Rectangle, x, y int, c [3]int) bool {

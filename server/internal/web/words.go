@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math"
+	"sync"
 	"time"
 
 	"golang.org/x/text/language"
@@ -17,7 +18,8 @@ type words struct {
 	tables  []map[string]string // as the matcher's languages
 }
 
-func readWords() (*words, error) {
+// readWords gives the words, which all rooms of a server share.
+var readWords = sync.OnceValues(func() (*words, error) {
 	w := &words{matcher: language.NewMatcher([]language.Tag{language.Vietnamese, language.English})}
 	for _, file := range [][]byte{translations.Vietnamese, translations.English} {
 		var table map[string]string
@@ -27,7 +29,7 @@ func readWords() (*words, error) {
 		w.tables = append(w.tables, table)
 	}
 	return w, nil
-}
+})
 
 // table is that of the language which suits an Accept-Language best;
 // Vietnamese where none does.

@@ -12,6 +12,7 @@ import (
 
 // A small phone shows every screen whole, with letters of twice the size too.
 func TestNothingIsWiderThanASmallPhone(t *testing.T) {
+	uitest.Measures(t)
 	for _, scale := range []float32{1, 2} {
 		for _, language := range []words.Language{words.Vietnamese, words.English} {
 			for name, p := range pagesOf() {

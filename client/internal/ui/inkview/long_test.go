@@ -14,6 +14,7 @@ import (
 
 	"phonghop/client/internal/pointer"
 	"phonghop/client/internal/session"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/client/internal/ui/widget"
 	"phonghop/shared/ink"
 )
@@ -101,6 +102,7 @@ func (d *desk) bounded(when string) {
 // The pen does as much for a point after two hours as in the first minute, and memory holds the strokes and no more. Work is
 // counted in what is allocated, which is all that could grow with the page and no clock has to measure.
 func TestThePenDoesNotLagAfterTwoHours(t *testing.T) {
+	uitest.Measures(t)
 	if testing.Short() {
 		t.Skip("two hours of writing take a while")
 	}

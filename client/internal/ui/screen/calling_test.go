@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/calling"
 	"phonghop/client/internal/device"
 	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/client/internal/ui/words"
 	"phonghop/shared/desk"
 	"phonghop/shared/meeting"
@@ -104,6 +105,7 @@ func TestANoticeIsPutAway(t *testing.T) {
 }
 
 func TestPicturesOfCalls(t *testing.T) {
+	uitest.Measures(t)
 	english := Options{Preferences: Preferences{Language: words.English, Mode: theme.Dark, Scale: 1}, Consoles: bothConsoles}
 	for name, c := range map[string]struct {
 		serve bool

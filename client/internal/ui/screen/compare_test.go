@@ -9,6 +9,7 @@ import (
 
 	"phonghop/client/internal/reading"
 	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/uitest"
 )
 
 func versions() []reading.VersionRow {
@@ -167,6 +168,7 @@ func TestOneVersionIsNotCompared(t *testing.T) {
 }
 
 func TestComparePictures(t *testing.T) {
+	uitest.Measures(t)
 	for _, c := range []struct {
 		name    string
 		options Options

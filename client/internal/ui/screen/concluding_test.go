@@ -123,6 +123,7 @@ func TestDelegatesReadTheConclusion(t *testing.T) {
 }
 
 func TestPicturesOfConclusions(t *testing.T) {
+	uitest.Measures(t)
 	dark := Options{Preferences: Preferences{Language: words.Vietnamese, Mode: theme.Dark, Scale: 1}, Consoles: bothConsoles}
 	approved := func(f *fake) {
 		is := &f.concluding.Item.Conclusion

@@ -215,6 +215,7 @@ func TestTheConsoleIsTheNextStepBeforeTheOpening(t *testing.T) {
 
 // A small phone shows every screen whole, with letters of twice the size too.
 func TestNothingIsWiderThanASmallPhone(t *testing.T) {
+	uitest.Measures(t)
 	rooms := func() *fake { return &fake{stage: device.StageRooms, rooms: roomsView()} }
 	names := func() *fake { return &fake{stage: device.StageSignIn, signIn: signInView()} }
 	read := func(v reading.ReaderView, p panel) func(*stand) {

@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/agenda"
 	"phonghop/client/internal/device"
 	"phonghop/client/internal/session"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/client/internal/ui/words"
 	"phonghop/shared/meeting"
 	"phonghop/shared/protocol"
@@ -28,6 +29,7 @@ func twoRooms() *fake {
 }
 
 func TestMeetingsOfAllRoomsInPictures(t *testing.T) {
+	uitest.Measures(t)
 	newStand(t, twoRooms(), vi(1), tablet).looksLike("elsewhere-vi")
 	newStand(t, twoRooms(), vi(1), phone).looksLike("elsewhere-vi-phone")
 }

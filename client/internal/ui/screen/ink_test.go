@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/pointer"
 	"phonghop/client/internal/session"
 	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/client/internal/ui/widget"
 	"phonghop/client/internal/ui/words"
 	"phonghop/client/internal/writing"
@@ -74,6 +75,7 @@ func TestNotesOfAnEarlierVersion(t *testing.T) {
 }
 
 func TestPicturesOfWriting(t *testing.T) {
+	uitest.Measures(t)
 	write := func(s *stand) *reader {
 		r := newReader(s.Shell, "m")
 		s.push(r)

@@ -9,6 +9,7 @@ import (
 
 	"phonghop/client/internal/agenda"
 	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/client/internal/ui/widget"
 	"phonghop/client/internal/ui/words"
 	"phonghop/client/internal/voting"
@@ -84,6 +85,7 @@ func TestVotesOnTheAgendaWithoutABallot(t *testing.T) {
 }
 
 func TestVotePictures(t *testing.T) {
+	uitest.Measures(t)
 	for _, p := range []struct {
 		name     string
 		language words.Language

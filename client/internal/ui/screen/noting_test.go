@@ -9,6 +9,7 @@ import (
 
 	"phonghop/client/internal/noting"
 	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/client/internal/ui/words"
 	"phonghop/shared/meeting"
 )
@@ -120,6 +121,7 @@ func TestANoteIsCorrectedAndBroughtBack(t *testing.T) {
 }
 
 func TestPicturesOfNoting(t *testing.T) {
+	uitest.Measures(t)
 	english := Options{Preferences: Preferences{Language: words.English, Mode: theme.Dark, Scale: 1}, Consoles: bothConsoles}
 	for name, c := range map[string]struct {
 		size  fyne.Size

@@ -147,6 +147,7 @@ func en(mode theme.Mode) Options {
 
 // The pictures in testdata are what a person looked at and found good.
 func TestPictures(t *testing.T) {
+	uitest.Measures(t)
 	for _, p := range states(t) {
 		t.Run(p.name, func(t *testing.T) {
 			s := newStand(t, p.fake(), p.options, p.size)

@@ -87,6 +87,7 @@ var wallSizes = []fyne.Size{{Width: 1280, Height: 720}, {Width: 3840, Height: 21
 
 // The same wall, whatever it is made of: each state at both sizes is a picture that a person looked at.
 func TestPicturesOfTheWall(t *testing.T) {
+	uitest.Measures(t)
 	for _, size := range wallSizes {
 		for _, w := range walls() {
 			name := fmt.Sprintf("wall-%s-%.0f", w.name, size.Height)
@@ -105,6 +106,7 @@ const leastLetters = 1.0 / 27
 
 // People at the far end of the room read every word but those that the page itself has.
 func TestTheWallIsReadFromAfar(t *testing.T) {
+	uitest.Measures(t)
 	for _, size := range wallSizes {
 		for _, w := range walls() {
 			for _, l := range []words.Language{words.Vietnamese, words.English} {

@@ -22,10 +22,8 @@ func (s *stand) sees(word string) bool {
 
 // At every width, size of type and count of pages the row of tools is seen whole, and what it leaves out is in the panel.
 func TestToolsAreSeenWhole(t *testing.T) {
-	step := float32(20)
-	if uitest.UnderRace {
-		step = 180
-	}
+	uitest.Measures(t)
+	const step = 20
 	for _, language := range []words.Language{words.Vietnamese, words.English} {
 		for _, scale := range []float32{1, 1.25, 1.5, 2} {
 			o := en(theme.Light)

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/client/internal/ui/words"
 	"phonghop/shared/protocol"
 )
@@ -23,6 +24,7 @@ func signedPaper() *fake {
 }
 
 func TestPicturesOfSigners(t *testing.T) {
+	uitest.Measures(t)
 	for _, p := range []struct {
 		name    string
 		options Options

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/device"
 	"phonghop/client/internal/reading"
 	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/client/internal/ui/widget"
 	"phonghop/shared/meeting"
 )
@@ -111,6 +112,7 @@ func TestTabsAreBounded(t *testing.T) {
 }
 
 func TestTabPictures(t *testing.T) {
+	uitest.Measures(t)
 	for _, c := range []struct {
 		name    string
 		options Options

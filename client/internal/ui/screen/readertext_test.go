@@ -13,6 +13,7 @@ import (
 
 	"phonghop/client/internal/session"
 	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/client/internal/ui/widget"
 	"phonghop/shared/meeting"
 	"phonghop/shared/protocol"
@@ -105,6 +106,7 @@ func (s *stand) readsText(r *reader) {
 }
 
 func TestTextPictures(t *testing.T) {
+	uitest.Measures(t)
 	none := submission()
 	none.text.Lines = nil
 	tinted := vi(1)

@@ -138,6 +138,7 @@ func TestShortened(t *testing.T) {
 }
 
 func TestWordPictures(t *testing.T) {
+	uitest.Measures(t)
 	locked := submission()
 	locked.locked = true
 	for _, c := range []struct {

@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/device"
 	"phonghop/client/internal/speaking"
 	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/client/internal/ui/words"
 	"phonghop/shared/floor"
 	"phonghop/shared/meeting"
@@ -47,6 +48,7 @@ func delegated(v speaking.FloorView) *fake {
 }
 
 func TestPicturesOfSpeaking(t *testing.T) {
+	uitest.Measures(t)
 	toMeeting := func(s *stand) { s.pop(); s.push(newAgenda(s.Shell, "m")) }
 	toReader := func(s *stand) { s.push(newReader(s.Shell, "m")) }
 	for _, p := range []state{
@@ -109,6 +111,7 @@ func questioned() *fake {
 }
 
 func TestPicturesOfQuestions(t *testing.T) {
+	uitest.Measures(t)
 	whom := func(s *stand) { s.push(newQuestions(s.Shell, "m")) }
 	form := func(s *stand) { s.push(newQuestionForm(s.Shell, "m", people()[0])) }
 	for _, p := range []state{

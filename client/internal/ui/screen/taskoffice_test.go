@@ -206,6 +206,7 @@ func addressOfACalendar(t *testing.T) {
 }
 
 func TestPicturesOfTheOfficesTasks(t *testing.T) {
+	uitest.Measures(t)
 	for name, c := range officeScreens() {
 		t.Run(name, func(t *testing.T) {
 			s := newStand(t, busy(), saves(c.look), c.size)

@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/client/internal/ui/widget"
 	"phonghop/client/internal/ui/words"
 	"phonghop/client/internal/voting"
@@ -74,6 +75,7 @@ func TestSignOutWarnsOfWhatWasNotSent(t *testing.T) {
 }
 
 func TestUnsentPictures(t *testing.T) {
+	uitest.Measures(t)
 	for _, p := range []struct {
 		name    string
 		fake    func() *fake

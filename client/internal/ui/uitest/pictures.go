@@ -21,6 +21,15 @@ func Pictures(t testing.TB) {
 	}
 }
 
+// Measures leaves a test to the runs without the race detector that only looks at what is laid out or painted, state after state. What
+// paints beside the main goroutine is watched by the tests of reading and writing.
+func Measures(t testing.TB) {
+	t.Helper()
+	if UnderRace {
+		t.Skip("what is only measured runs without the race detector")
+	}
+}
+
 // Desktop skips a test of what only desktops have: a mouse, a keyboard that is always there, folders.
 func Desktop(t testing.TB) {
 	t.Helper()

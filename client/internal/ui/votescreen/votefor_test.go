@@ -49,6 +49,7 @@ func TestTheSecretaryEntersWhatIsSaidAloud(t *testing.T) {
 }
 
 func TestPicturesOfEnteringAVote(t *testing.T) {
+	uitest.Measures(t)
 	uitest.Shot(t, "vote-for-phone", words.Vietnamese, light, phone, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 		r := aloud()
 		r.Choices = opinion().Choices

@@ -36,6 +36,7 @@ func seenOnWall(t *testing.T, v voting.VoteShown, turns int) map[string]bool {
 
 // Nobody scrolls a wall: whoever was elected, and every word of the question, comes into sight by itself.
 func TestNothingOnTheWallIsCut(t *testing.T) {
+	uitest.Measures(t)
 	var elected, many []voting.Outcome
 	for i := range 15 {
 		elected = append(elected, voting.Outcome{Choice: voting.Choice{Word: poll.Said(fmt.Sprintf("Người%02d", i))}, Count: 19 - i, Won: true})

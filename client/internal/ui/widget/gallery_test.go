@@ -18,6 +18,7 @@ import (
 
 // The gallery shows every widget in its states; the pictures in testdata are what a person looked at and found good.
 func TestGallery(t *testing.T) {
+	uitest.Measures(t)
 	for _, g := range []struct {
 		name     string
 		language words.Language

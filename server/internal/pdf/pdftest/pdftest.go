@@ -7,7 +7,7 @@ import (
 )
 
 // Compiled is a folder in which pdfium's compiled code is kept for all tests of a user, as Go keeps its own: compiling takes longer
-// than they do. What lies there is named by the code and the compiler that it came from. The tests of the whole server compile it anew.
+// than they do. What lies there is named by the code and the compiler that it came from. The sample of the demo compiles it anew.
 func Compiled() string {
 	dir, err := os.UserCacheDir()
 	if err != nil {
