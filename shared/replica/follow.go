@@ -273,6 +273,7 @@ func (r *Replica) dropItem(f *followed, id meeting.ItemID, e *Effects) {
 	}
 	l.held, l.epoch, l.seq = false, "", 0
 	f.confirmed = f.confirmed.Forget(id)
+	delete(f.begun, id)
 }
 
 // ask notes that a stream is asked for, from where it is held.

@@ -333,9 +333,11 @@ func (r *Replica) predict(f *followed, p *pending) {
 			}
 			_, known := f.predicted.Contents[ev.Item]
 			_, old := f.confirmed.Items[ev.Item]
-			if old && !known {
+			if old && !known && !f.begun[ev.Item] {
 				continue // of an item's content only part would be there
 			}
+		} else if added, ok := ev.Body.(meeting.ItemAdded); ok {
+			f.begun[added.ID] = true
 		}
 		f.predicted = meeting.Apply(f.predicted, ev)
 		if !slices.Contains(f.touched, stream) {

@@ -197,6 +197,7 @@ type followed struct {
 	items     map[meeting.ItemID]*link
 	layers    map[meeting.Sheet]*layer
 	sides     map[protocol.StreamName]*link // see besides
+	begun     map[meeting.ItemID]bool       // added here: they begin empty, also before their streams have come
 	notes     own
 	confirmed meeting.State
 	predicted meeting.State
@@ -207,6 +208,7 @@ func (r *Replica) meeting(id string) *followed {
 	f, ok := r.meetings[id]
 	if !ok {
 		f = &followed{id: id, items: map[meeting.ItemID]*link{}, layers: map[meeting.Sheet]*layer{}, sides: map[protocol.StreamName]*link{}}
+		f.begun = map[meeting.ItemID]bool{}
 		f.confirmed.Screens = r.roster.Screens()
 		r.meetings[id] = f
 	}

@@ -1,0 +1,55 @@
+package replica_test
+
+import (
+	"fmt"
+	"testing"
+
+	"phonghop/shared/meeting"
+	"phonghop/shared/protocol"
+)
+
+// Between the news of an item and its own stream there is a round trip, or a network that is gone.
+func TestWhatIsPutIntoANewItemStaysInSight(t *testing.T) { // [C9]
+	state := onAirState()
+	state.People["member"] = meeting.Participant{Person: "member", Name: "Thư ký", Functions: []meeting.Function{meeting.Secretary}}
+	add := meeting.AddItem{ID: "i2", Type: meeting.Report, Brief: meeting.Brief{Title: "Hai"}}
+	events, err := meeting.Decide(state, meeting.Actor{Person: "member"}, add, noon)
+	if err != nil {
+		t.Fatal(err)
+	}
+	added, err := meeting.EncodeBody(events[0].Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, news := range map[string]func(*client){
+		"as an event": func(c *client) {
+			c.take(standing("meeting/m1", "e", 5, state))
+			c.take(protocol.Message{Type: protocol.TypeEvent, Stream: "meeting/m1", Seq: 6, Command: "k0", At: noon, By: "member", Body: added})
+		},
+		"in a snapshot": func(c *client) { c.take(standing("meeting/m1", "e", 6, meeting.Apply(state, events[0]))) },
+	} {
+		c := newClient(t, "member")
+		c.Open("m1")
+		c.welcome()
+		c.take(standing("meeting/m1", "e", 5, state))
+		for i, wish := range []meeting.Command{add, attach("i2"), attach("i1")} {
+			if _, err := c.Submit(noon, fmt.Sprint("k", i), "meeting/m1", wish); err != nil {
+				t.Fatal(err)
+			}
+		}
+		c.welcome()
+		news(c)
+		c.Disconnected()
+		s, _ := c.Meeting("m1")
+		if confirmed, _ := c.Confirmed("m1"); len(confirmed.Agenda) != 2 || len(s.Contents["i2"].Documents) != 1 {
+			t.Errorf("%s: the agenda is %v, and the new item has %v", name, confirmed.Agenda, s.Contents["i2"].Documents)
+		}
+		if part, ok := s.Contents["i1"]; ok {
+			t.Errorf("%s: of an older item that has not come, a part is shown: %v", name, part.Documents)
+		}
+	}
+}
+
+func attach(to meeting.ItemID) meeting.Command {
+	return meeting.AttachDocument{Item: to, Document: "d-" + meeting.DocumentID(to), Title: "Tờ trình", Hash: hash("b"), Name: "b.pdf", Pages: 2, Bytes: 9}
+}
