@@ -134,7 +134,8 @@ linters:
             - { pkg: github.com/klippa-app/go-pdfium, desc: pdfium is for server/internal/pdf }
             - { pkg: github.com/tetratelabs/wazero, desc: pdfium is for server/internal/pdf }
         one-annotator:
-          files: ["$all", "!**/server/internal/export/*.go", "!**/server/internal/signature/**/*.go", "!**/server/internal/signature/*.go"]
+          files: ["$all", "!**/server/internal/export/*.go", "!**/server/internal/signature/**/*.go", "!**/server/internal/signature/*.go",
+            "!**/packaging/stock/*.go"] # which cuts a paper short for tests
           deny:
             - { pkg: github.com/pdfcpu/pdfcpu, desc: pdfcpu is for server/internal/export and signature }
         one-discovery:

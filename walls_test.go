@@ -333,7 +333,7 @@ func TestLibrariesHaveOneImporter(t *testing.T) {
 		"github.com/minio/minio-go":       {"server/internal/blob/s3"},
 		"github.com/klippa-app/go-pdfium": {"server/internal/pdf"},
 		"github.com/tetratelabs/wazero":   {"server/internal/pdf"},
-		"github.com/pdfcpu/pdfcpu":        {"server/internal/export", "server/internal/signature", "packaging/stock"},
+		"github.com/pdfcpu/pdfcpu":        {"server/internal/export", "server/internal/signature"},
 		"github.com/arran4/golang-ical":   {"server/internal/invite"},
 		"github.com/wneessen/go-mail":     {"server/internal/outbox"},
 		"github.com/grandcat/zeroconf":    {"shared/discovery"},

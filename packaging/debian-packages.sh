@@ -71,7 +71,7 @@ group_bench() {
 
 group_browser() {
     need chromium has_chromium
-    need chromium-headless-shell has chromium-headless-shell
+    need chromium-headless-shell has_shell
     need libnss3-tools has certutil
     need firefox-esr has_firefox
     need webkit2gtk-driver has WebKitWebDriver
@@ -128,6 +128,11 @@ has_postgresql() {
 
 has_firefox() {
     has firefox-esr || has firefox
+}
+
+# Only quicker than the whole Chromium, and only Debian has it.
+has_shell() {
+    has chromium-headless-shell || ! grep -qx ID=debian /etc/os-release
 }
 
 has_chromium() {

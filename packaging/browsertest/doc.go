@@ -3,5 +3,6 @@
 // or the client for browsers was not built.
 //
 // PHONGHOP_PICTURES names a folder for pictures of what was seen;
-// PHONGHOP_SERVER_PROGRAM a server that is built already; PHONGHOP_STOCK see stock.Open.
+// PHONGHOP_SERVER_PROGRAM another server, which is given the sample of these sources;
+// PHONGHOP_STOCK see stock.Open.
 package browsertest

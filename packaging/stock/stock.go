@@ -142,8 +142,8 @@ func (s *Stock) KeepPages(papers Papers, data string) error {
 	return copyBelow(data, s.sample(papers).Data(), "cache/pages")
 }
 
-// copyBelow gives one data folder the files below a place of another, where it has them not. The cache's are never written twice,
-// and are shared if the disk can.
+// copyBelow gives one data folder the files below a place of another, where it has them not. Drawn pages and compiled code are
+// never written twice, and are shared if the disk can.
 func copyBelow(from, to, below string) error {
 	return fs.WalkDir(os.DirFS(from), below, func(name string, d fs.DirEntry, err error) error {
 		if err != nil {
@@ -153,7 +153,8 @@ func copyBelow(from, to, below string) error {
 		if d.IsDir() {
 			return os.MkdirAll(target, 0o700)
 		}
-		if _, err := os.Stat(target); err == nil || strings.HasPrefix(name, "cache/") && os.Link(source, target) == nil {
+		shared := strings.HasPrefix(name, "cache/pages/") || strings.HasPrefix(name, "cache/code/")
+		if _, err := os.Stat(target); err == nil || shared && os.Link(source, target) == nil {
 			return nil
 		}
 		content, err := os.ReadFile(source) //nolint:gosec // folders of tests

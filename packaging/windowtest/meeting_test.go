@@ -27,7 +27,7 @@ func (c *course) prepare() (err error) {
 		c.types(s, added),
 		func() error { return s.Tap(c.ctx, c.word("common.add"), "widget.Button") },
 		c.sees(s, added),
-		c.sees(c.delegate, "6/77"), // whoever reads is not disturbed
+		c.sees(c.delegate, "6/14"), // whoever reads is not disturbed
 	)
 }
 
@@ -57,14 +57,14 @@ func (c *course) follow() error {
 		c.tap(d, c.word("reader.back_to_presenter", "1")),
 		c.sees(d, c.word("state.following_short")),
 		c.tap(w, c.word("reader.next")),
-		c.sees(d, "2/77"),
+		c.sees(d, "2/14"),
 		c.tap(w, c.word("reader.next")),
-		c.sees(d, "3/77"),
+		c.sees(d, "3/14"),
 		c.key(d, "Right", "Right"),
-		c.sees(d, "5/77"),
+		c.sees(d, "5/14"),
 		c.sees(d, c.word("state.reading_alone")),
 		c.tap(d, back),
-		c.sees(d, "3/77"),
+		c.sees(d, "3/14"),
 		c.gone(d, back),
 	)
 }

@@ -32,7 +32,7 @@ func TestTasks(t *testing.T) {
 		House: open(t), ctx: t.Context(), t: t, word: words(t),
 		meeting:  "Phiên họp thường kỳ tháng 11 năm 2026",
 		item:     "Báo cáo tình hình kinh tế - xã hội, quốc phòng, an",
-		document: "Báo cáo · 77 trang",
+		document: "Báo cáo · 14 trang",
 	}
 	c.run(
 		step{"a delegate joins with a PIN", c.join},
@@ -172,16 +172,16 @@ func (c *course) read() error {
 		c.tap(d, c.meeting),
 		c.tap(d, c.item),
 		c.tap(d, c.document),
-		c.sees(d, "1/77"),
+		c.sees(d, "1/14"),
 		c.key(d, "Right"),
-		c.sees(d, "2/77"),
+		c.sees(d, "2/14"),
 		c.tap(d, c.word("reader.next")),
-		c.sees(d, "3/77"),
-		c.swipe(d, "3/77", "4/77"),
+		c.sees(d, "3/14"),
+		c.swipe(d, "3/14", "4/14"),
 		c.key(d, "End"),
-		c.sees(d, "77/77"),
+		c.sees(d, "14/14"),
 		c.key(d, "Home"),
-		c.sees(d, "1/77"),
+		c.sees(d, "1/14"),
 	)
 }
 
@@ -214,7 +214,7 @@ func (c *course) search() error {
 		c.types(d, "dau tu cong"),
 		c.sees(d, "ĐẦU TƯ CÔNG"),
 		c.tap(d, "ĐẦU TƯ CÔNG"),
-		c.sees(d, "6/77"),
+		c.sees(d, "6/14"),
 		c.tap(d, c.word("search.end")),
 		c.tap(d, c.word("common.close")),
 		c.gone(d, c.word("search.title")),
