@@ -92,7 +92,7 @@ func serverProgram() (string, error) {
 
 func open(t testing.TB, more ...string) *house {
 	t.Helper()
-	return openWith(t, stock.OnePaper, more)
+	return openWith(t, stock.ShortPapers, more)
 }
 
 func openFull(t testing.TB) *house {

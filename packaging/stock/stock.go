@@ -80,8 +80,8 @@ type Papers string
 
 // Each device fetches all papers that there are, some hundred pages, which takes longer than most of what is tried with it.
 const (
-	AllPapers Papers = "all"
-	OnePaper  Papers = "one" // the meeting that waits has the first pages of its first paper, and no others
+	AllPapers   Papers = "all"
+	ShortPapers Papers = "short" // the meeting that waits has the first pages of the papers of its first item, and no others
 )
 
 // Furnish makes a data folder that has the sample, its papers read and drawn, and gives its people.
@@ -128,7 +128,7 @@ func (s *Stock) fill(ctx context.Context, papers Papers, sample *stage.House) (e
 		return err
 	}
 	if err = sample.Serve(ctx, "127.0.0.1:0", false); err == nil {
-		err = keepOnePaper(ctx, sample)
+		err = shorten(ctx, sample)
 	}
 	sample.End()
 	// Each house makes a key of its own, and has no backups yet.

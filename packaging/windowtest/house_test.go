@@ -15,7 +15,7 @@ import (
 // within is how long one step may take: generous, for slow machines.
 const within = 90 * time.Second
 
-func open(t testing.TB) *stage.House     { t.Helper(); return openWith(t, stock.OnePaper) }
+func open(t testing.TB) *stage.House     { t.Helper(); return openWith(t, stock.ShortPapers) }
 func openFull(t testing.TB) *stage.House { t.Helper(); return openWith(t, stock.AllPapers) }
 
 // openWith fills a room with the sample and starts its server, or skips the test
