@@ -243,7 +243,7 @@ func TestPicturesOfJoining(t *testing.T) {
 	t.Parallel()
 	h := open(t)
 	for _, x := range shots {
-		b := tab(t, browse(t, h), x.device)
+		b := tab(t, browseWhole(t, h), x.device) // the letters are the browser's here, and its shell sets them otherwise
 		b.vietnamese()
 		b.do("open the join page", chromedp.Navigate(h.front+"/join"))
 		value[int](b, `(document.querySelectorAll("code").forEach((c, i) => { c.textContent = ["192.168.1.10:8443", "AAAA BBBB CCCC"][i % 2] }), 0)`)
