@@ -7,6 +7,7 @@ import (
 	"net/http"
 
 	"github.com/pdfcpu/pdfcpu/pkg/api"
+	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/model"
 
 	"phonghop/packaging/stage"
 	"phonghop/shared/meeting"
@@ -61,9 +62,8 @@ func beginning(ctx context.Context, r *stage.Room, id string, item meeting.ItemI
 	if err := r.Call(ctx, http.MethodGet, fmt.Sprintf("/v1/meetings/%s/items/%s/documents/%s", id, item, d.Latest().Hash), nil, &whole); err != nil {
 		return c, err
 	}
-	api.DisableConfigDir()
 	var short bytes.Buffer
-	if err := api.Trim(ctx, bytes.NewReader(whole), &short, []string{fmt.Sprintf("1-%d", pages)}, nil); err != nil {
+	if err := api.Trim(ctx, bytes.NewReader(whole), &short, []string{fmt.Sprintf("1-%d", pages)}, model.NewStatelessConfiguration()); err != nil {
 		return c, err
 	}
 	var file protocol.Uploaded

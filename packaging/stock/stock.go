@@ -32,7 +32,7 @@ type Stock struct {
 func Open() (s *Stock, err error) {
 	s = &Stock{Dir: os.Getenv("PHONGHOP_STOCK")}
 	if s.kept = s.Dir != ""; s.kept {
-		err = os.MkdirAll(s.Dir, 0o700)
+		err = os.MkdirAll(s.Dir, 0o700) //nolint:gosec // named by who runs the tests
 	} else {
 		s.Dir, err = os.MkdirTemp("", "stock-")
 	}
@@ -50,7 +50,7 @@ func Open() (s *Stock, err error) {
 const Quickly = "-ldflags=-w"
 
 func build(program, env, tool string, args ...string) error {
-	if _, err := os.Stat(program); err == nil {
+	if _, err := os.Stat(program); err == nil { //nolint:gosec // in the stock
 		return nil
 	}
 	cmd := exec.Command(tool, args...) //nolint:gosec,noctx // fixed programs, for all tests at once
