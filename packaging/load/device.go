@@ -73,12 +73,16 @@ const head = 200
 // read takes the next message. Of a snapshot that nobody looks at only the head is
 // unpacked: a real device does the rest with a processor of its own.
 func (d *device) read(whole bool) ([]byte, error) {
+	if whole { // as the devices of the other programs read
+		_, data, err := d.ws.ReadMessage()
+		return data, err
+	}
 	_, r, err := d.ws.NextReader()
 	if err != nil {
 		return nil, err
 	}
 	data, err := io.ReadAll(io.LimitReader(r, head))
-	if err != nil || len(data) < head || !whole && is(data, protocol.TypeStream) {
+	if err != nil || len(data) < head || is(data, protocol.TypeStream) {
 		return data, err
 	}
 	rest, err := io.ReadAll(r)
