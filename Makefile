@@ -84,7 +84,7 @@ client-program: build-packages
 build-packages:
 	@$(DEBIAN) build
 
-# Real browsers and real windows need a quarter of an hour, and programs that a machine may not have.
+# Real browsers and real windows need twenty minutes, and programs that a machine may not have.
 SLOW   := -e /packaging/browsertest -e /packaging/windowtest
 TESTED  = $$($(GO) list ./... | grep -v $(SLOW))
 UNTRIED = @echo 'Not tried here: real browsers (make browser-test) and real windows (make window-test).'
