@@ -5,6 +5,7 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 )
@@ -144,8 +145,9 @@ func later(a, b time.Time) time.Time {
 // Pin is what a device knows of one room's key. A pin that knows nothing learns from the first server
 // that it verifies, and from then on accepts only that one. It is safe for concurrent use.
 type Pin struct {
-	mu    sync.Mutex
-	known Fingerprint
+	mu     sync.Mutex
+	known  Fingerprint
+	passed []*x509.Certificate // the chain that was accepted last: its signatures are not checked for each connection
 }
 
 // New returns a pin that expects the given fingerprint, or learns one if it is zero.
@@ -162,15 +164,18 @@ func (p *Pin) Fingerprint() Fingerprint {
 func (p *Pin) VerifyConnection(cs tls.ConnectionState) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if !p.known.IsZero() {
-		return VerifyChain(p.known, cs.PeerCertificates)
+	var err error
+	switch chain := cs.PeerCertificates; {
+	case p.passed != nil && slices.EqualFunc(p.passed, chain, (*x509.Certificate).Equal):
+	case p.known.IsZero():
+		p.known, err = Identity(chain)
+	default:
+		err = VerifyChain(p.known, chain)
 	}
-	got, err := Identity(cs.PeerCertificates)
-	if err != nil {
-		return err
+	if err == nil {
+		p.passed = cs.PeerCertificates
 	}
-	p.known = got
-	return nil
+	return err
 }
 
 // ClientConfig returns a client's TLS configuration which trusts what the pin accepts and nothing

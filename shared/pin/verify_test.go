@@ -188,6 +188,29 @@ func TestPinLearnsOnceAndThenInsists(t *testing.T) {
 	}
 }
 
+// The chain that passed is remembered; no other one passes for it, and none that was refused.
+func TestPinRemembersOnlyWhatPassed(t *testing.T) {
+	room, other := newAuthority(t, AuthorityUnit), newAuthority(t, AuthorityUnit)
+	key, p := newKey(t), New(Of(room.cert))
+	ours, theirs := room.leaf(t, key, nil), other.leaf(t, key, nil)
+	for i, c := range []struct {
+		chain  []*x509.Certificate
+		passes bool
+	}{
+		{nil, false},
+		{[]*x509.Certificate{ours, room.cert}, true},
+		{[]*x509.Certificate{theirs, room.cert}, false},
+		{[]*x509.Certificate{ours}, false},
+		{[]*x509.Certificate{room.leaf(t, newKey(t), nil), room.cert}, true},
+	} {
+		for range 2 {
+			if err := p.VerifyConnection(tls.ConnectionState{PeerCertificates: c.chain}); (err == nil) != c.passes {
+				t.Errorf("chain %d: %v", i, err)
+			}
+		}
+	}
+}
+
 func TestPinLearnsTheLeafOfAForeignAuthority(t *testing.T) {
 	public := newAuthority(t, "some public authority")
 	key := newKey(t)
