@@ -353,7 +353,7 @@ func (l *Live) publish(b batch) {
 	for i, e := range b.entries {
 		f := l.feed(e.Stream)
 		l.remember(f, e, b.events[i])
-		if len(f.readers) == 0 {
+		if f.readers.len() == 0 {
 			continue
 		}
 		if !g.takes(f, e, b.events[i]) {

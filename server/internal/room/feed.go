@@ -93,7 +93,7 @@ type feed struct {
 	seq     uint64
 	recent  []protocol.Event // the newest, consecutive, the last is seq
 	horizon uint64           // whoever is before it gets a snapshot
-	readers map[Reader]struct{}
+	readers readers
 
 	snapshot func() ([]byte, error) // at seq, once somebody has asked for it
 	views    map[viewKey]*Frame     // at seq
@@ -113,7 +113,7 @@ type viewKey struct {
 const viewsKept = 16
 
 func newFeed(name string, epoch *Epoch, seq uint64) *feed {
-	return &feed{name: name, epoch: epoch, seq: seq, readers: map[Reader]struct{}{}, size: new(atomic.Int64)}
+	return &feed{name: name, epoch: epoch, seq: seq, size: new(atomic.Int64)}
 }
 
 // moves takes the stream to a number.
@@ -195,7 +195,7 @@ func (f *feed) kept(snapshot func() ([]byte, error)) func() ([]byte, error) {
 }
 
 func (f *feed) deliver(fr *Frame) {
-	for r := range f.readers {
+	for r := range f.readers.all() {
 		r.Deliver(fr)
 	}
 }

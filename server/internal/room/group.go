@@ -54,7 +54,7 @@ func (g *group) pause() time.Duration {
 	if g.feed == nil {
 		return ballotsEvery
 	}
-	return max(ballotsEvery, time.Duration(len(g.feed.readers))*ballotsEach)
+	return max(ballotsEvery, time.Duration(g.feed.readers.len())*ballotsEach)
 }
 
 // unheard are ballots, durable and answered, of which only the voters have heard:
@@ -125,7 +125,7 @@ func (l *Live) tell(g group, only map[string]bool) {
 	}
 	name, _ := protocol.ParseStream(g.feed.name)
 	var together, single []*Frame
-	for r := range g.feed.readers {
+	for r := range g.feed.readers.all() {
 		older := r.Revision() < protocol.RevisionEvents
 		if only != nil && !only[r.Person()] && !older {
 			continue

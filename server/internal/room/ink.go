@@ -33,7 +33,7 @@ func concealed(stream string) (protocol.Message, error) {
 // deliverInk passes on what concerns the strokes of a layer.
 func (l *Live) deliverInk(f *feed, fr *Frame) {
 	name, _ := protocol.ParseStream(f.name)
-	for r := range f.readers {
+	for r := range f.readers.all() {
 		if !l.conceals(meeting.PersonID(r.Person()), name) {
 			r.Deliver(fr)
 		}
@@ -98,7 +98,7 @@ func sensible(s protocol.LiveStroke) bool {
 func (l *Live) speakStrokes() {
 	for stream, all := range l.presence.live {
 		delete(l.presence.live, stream)
-		if f, ok := l.feeds[stream]; ok && len(f.readers) > 0 {
+		if f, ok := l.feeds[stream]; ok && f.readers.len() > 0 {
 			if fr := l.presenceFrame(stream, protocol.Presence{Kind: protocol.PresenceInk, Strokes: all}); fr != nil {
 				l.deliverInk(f, fr)
 			}

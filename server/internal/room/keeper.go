@@ -35,7 +35,7 @@ func (l *Live) watchChair() (again, told bool) {
 	}
 	runs, helps := false, false
 	if f, ok := l.feeds[protocol.MeetingStream(l.id)]; ok {
-		for r := range f.readers {
+		for r := range f.readers.all() {
 			who := meeting.PersonID(r.Person())
 			runs = runs || s.MayChair(who)
 			helps = helps || s.People[who].Has(meeting.Secretary) || s.People[who].Has(meeting.Chair)

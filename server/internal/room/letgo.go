@@ -33,7 +33,7 @@ func (l *Live) mayRest() bool {
 		return false
 	}
 	for _, f := range l.feeds {
-		if len(f.readers) > 0 {
+		if f.readers.len() > 0 {
 			return false
 		}
 	}

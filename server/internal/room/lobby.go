@@ -209,12 +209,12 @@ func (b *Lobby) speak(e Entry) {
 func (b *Lobby) subscribe(ctx context.Context, r Reader, at protocol.Position) error {
 	return b.ask(ctx, func() {
 		r.Deliver(b.feed.standing(r, at, b.make, b.state.Snapshot))
-		b.feed.readers[r] = struct{}{}
+		b.feed.readers.add(r)
 	})
 }
 
 func (b *Lobby) unsubscribe(ctx context.Context, r Reader) error {
-	return b.ask(ctx, func() { delete(b.feed.readers, r) })
+	return b.ask(ctx, func() { b.feed.readers.remove(r) })
 }
 
 // meetingsChanged lets the devices know that the list of meetings has

@@ -58,11 +58,17 @@ func (p *presence) item(id string) *itemPresence {
 	return i
 }
 
-func (p *presence) joined(item string) {
-	i := p.item(item)
+// joined tells who has come to an item where the presenter looks; the others know it.
+func (l *Live) joined(r Reader, name protocol.StreamName) {
+	i := l.presence.item(name.Item)
 	i.countsDue = true
-	i.viewDirty = i.view != nil
-	p.arm()
+	l.presence.arm()
+	if i.view == nil || i.viewDirty { // all are about to be told
+		return
+	}
+	if fr := l.presenceFrame(name.String(), *i.view); fr != nil {
+		r.Deliver(fr)
+	}
 }
 
 func (p *presence) left(item string, r Reader) {
@@ -103,7 +109,7 @@ func (t *tell) handle(l *Live) {
 	if !ok {
 		return
 	}
-	if _, reads := f.readers[t.reader]; !reads {
+	if !f.readers.has(t.reader) {
 		return
 	}
 	if t.name.Document != "" {
@@ -187,7 +193,7 @@ func (l *Live) speakCounts(item string, i *itemPresence, f *feed) {
 	if fr == nil {
 		return
 	}
-	for r := range f.readers {
+	for r := range f.readers.all() {
 		who := meeting.PersonID(r.Person())
 		if who == presenter || l.state.MayChair(who) {
 			r.Deliver(fr)

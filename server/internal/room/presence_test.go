@@ -95,6 +95,7 @@ func TestAViewIsThePresentersOwn(t *testing.T) { // [N7]
 		late := p.joins("deputy", "item/m1/i1")
 		time.Sleep(time.Second)
 		same(t, "who comes late", presences(t, late, protocol.PresenceView), []protocol.Presence{last})
+		same(t, "who was there is not told again for each who comes", presences(t, member, protocol.PresenceView), []protocol.Presence(nil))
 		p.must("head", "m1", show(2))
 		later := p.joins("clerk", "item/m1/i1")
 		time.Sleep(time.Second)

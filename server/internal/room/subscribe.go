@@ -40,9 +40,9 @@ func (s *subscribe) handle(l *Live) {
 	} else {
 		s.reader.Deliver(f.standing(s.reader, s.at, l.make, l.snapshotOf(stream)))
 	}
-	f.readers[s.reader] = struct{}{}
+	f.readers.add(s.reader)
 	if ofItem(s.name) {
-		l.presence.joined(s.name.Item)
+		l.joined(s.reader, s.name)
 	}
 }
 
@@ -99,7 +99,7 @@ type unsubscribe struct {
 func (u *unsubscribe) handle(l *Live) {
 	for name, f := range l.feeds {
 		if u.stream == "" || u.stream == name {
-			delete(f.readers, u.reader)
+			f.readers.remove(u.reader)
 			if n, ok := protocol.ParseStream(name); ok && ofItem(n) {
 				l.presence.left(n.Item, u.reader)
 			}
@@ -110,12 +110,12 @@ func (u *unsubscribe) handle(l *Live) {
 // dropExcluded takes readers off the streams that are no longer for them.
 func (l *Live) dropExcluded() {
 	for stream, f := range l.feeds {
-		if len(f.readers) == 0 {
+		if f.readers.len() == 0 {
 			continue
 		}
 		name, _ := protocol.ParseStream(stream)
 		var fr *Frame
-		for r := range f.readers {
+		for _, r := range slices.Collect(f.readers.all()) {
 			if mayRead(l.state, meeting.PersonID(r.Person()), name) {
 				continue
 			}
@@ -127,7 +127,7 @@ func (l *Live) dropExcluded() {
 					return
 				}
 			}
-			delete(f.readers, r)
+			f.readers.remove(r)
 			if ofItem(name) {
 				l.presence.left(name.Item, r)
 			}

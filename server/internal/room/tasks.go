@@ -224,7 +224,7 @@ func (t *Tasks) hold(f *folder) {
 		if len(t.folders) < foldersHeld {
 			break
 		}
-		if len(old.feed.readers) == 0 {
+		if old.feed.readers.len() == 0 {
 			delete(t.folders, name)
 		}
 	}

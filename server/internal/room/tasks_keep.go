@@ -132,7 +132,7 @@ func (t *Tasks) commit(all growths) error {
 
 func (t *Tasks) speak(f *feed, e Entry) {
 	f.remember(protocol.Event{Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body})
-	if len(f.readers) == 0 {
+	if f.readers.len() == 0 {
 		return
 	}
 	fr, err := maker{t.hall.opt.Prepare}.frame(protocol.Message{
@@ -181,7 +181,7 @@ func (t *Tasks) subscribe(ctx context.Context, r Reader, at protocol.Position) e
 		return refuse(protocol.CodeUnavailable)
 	}
 	r.Deliver(f.feed.standing(r, at, maker{t.hall.opt.Prepare}, f.book.Snapshot))
-	f.feed.readers[r] = struct{}{}
+	f.feed.readers.add(r)
 	return nil
 }
 
@@ -190,7 +190,7 @@ func (t *Tasks) unsubscribe(r Reader) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if f, ok := t.folders[protocol.TasksStream(r.Person())]; ok {
-		delete(f.feed.readers, r)
+		f.feed.readers.remove(r)
 	}
 }
 

@@ -153,7 +153,7 @@ func (l *Live) tend() {
 func (l *Live) here(item meeting.ItemID) map[meeting.PersonID]bool {
 	here := map[meeting.PersonID]bool{}
 	if f, ok := l.feeds[protocol.ItemStream(l.id, string(item))]; ok {
-		for r := range f.readers {
+		for r := range f.readers.all() {
 			if who := meeting.PersonID(r.Person()); !l.state.IsScreen(who) {
 				here[who] = true
 			}
