@@ -20,8 +20,7 @@ const longMessage = 2 << 10
 
 // Times of a socket.
 const (
-	writeWithin = 10 * time.Second // for one message to leave
-	closeWithin = time.Second      // for the last words to leave
+	closeWithin = time.Second // for the last words to leave
 	silence     = 3 * protocol.PingEvery
 )
 
@@ -32,6 +31,7 @@ const maxProgram = 80
 // senders writes it. It implements room.Reader.
 type conn struct {
 	ws       *websocket.Conn
+	line     *line // under it
 	person   string
 	session  string
 	expires  time.Time
@@ -67,6 +67,8 @@ func newConn(ws *websocket.Conn, who caller, now func() time.Time) *conn {
 	}
 	c.ctx, c.stop = context.WithCancel(context.Background())
 	c.flush = c.write
+	c.line, _ = ws.NetConn().(*line) // as upgrade makes it
+	c.line.watched = true
 	return c
 }
 
@@ -151,13 +153,12 @@ func (c *conn) ending(code int) {
 	}
 	c.code = code
 	c.stop()
-	// A write that hangs on a full line ends now.
-	_ = c.ws.NetConn().SetWriteDeadline(time.Now().Add(closeWithin))
+	c.line.cutSoon() // a write may hang on it
 	c.wake(false)
 }
 
 // ping asks the peer for a sign of life again and again, until the socket ends. That
-// it does with its session.
+// it does with its session, and when a ping has found no way out until the next is due.
 func (c *conn) ping() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -168,6 +169,9 @@ func (c *conn) ping() {
 		}
 		c.mu.Lock()
 		defer c.mu.Unlock()
+		if c.pinging {
+			c.ending(websocket.CloseGoingAway)
+		}
 		if c.code == 0 {
 			c.pinging = true
 			c.wake(false)
@@ -182,10 +186,9 @@ func (c *conn) write() {
 	if !c.begin() {
 		return
 	}
-	l, _ := c.ws.NetConn().(*line)
 	for {
 		f, more, ended := c.take()
-		l.more.Store(more)
+		c.line.more.Store(more)
 		var err error
 		switch {
 		case ended:
@@ -196,7 +199,7 @@ func (c *conn) write() {
 		case f == nil:
 			return
 		case f == aPing:
-			err = c.ws.WriteControl(websocket.PingMessage, nil, time.Now().Add(writeWithin))
+			err = c.ws.WriteControl(websocket.PingMessage, nil, time.Time{})
 		default:
 			err = c.send(f)
 			c.sent(f)
@@ -242,9 +245,6 @@ func (c *conn) take() (f *room.Frame, more, ended bool) {
 
 func (c *conn) send(f *room.Frame) error {
 	data, prepared := f.Content() // this may take a while
-	if err := c.ws.SetWriteDeadline(time.Now().Add(writeWithin)); err != nil {
-		return err
-	}
 	if p, ok := prepared.(*websocket.PreparedMessage); ok {
 		c.ws.EnableWriteCompression(len(data) >= longMessage)
 		return c.ws.WritePreparedMessage(p)
@@ -256,6 +256,7 @@ func (c *conn) send(f *room.Frame) error {
 // bye sends the close code. What is still queued is left: the client asks for
 // it when it is back.
 func (c *conn) bye() {
+	c.line.cutSoon() // it may have waited for its turn
 	data := websocket.FormatCloseMessage(c.code, "")
 	err := c.ws.WriteControl(websocket.CloseMessage, data, time.Now().Add(closeWithin))
 	if err != nil || c.code == protocol.CloseSlow || c.code == protocol.CloseReplaced {

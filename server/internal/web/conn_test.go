@@ -89,6 +89,16 @@ func unread(t *testing.T, h *hub, person string) *conn {
 
 func (c *conn) ended() bool { return c.ctx.Err() != nil }
 
+// over reports whether nothing hangs on its line any more.
+func (c *conn) over() bool {
+	select {
+	case <-c.done:
+		return true
+	default:
+		return false
+	}
+}
+
 // say delivers numbered messages.
 func (p piped) say(from, to int) {
 	for i := from; i < to; i++ {
@@ -115,17 +125,20 @@ func TestFullLinesHoldUpNobody(t *testing.T) { // [R7]
 		}
 		began := time.Now()
 		for _, p := range all {
+			p.ping()
 			p.say(0, 3)
 		}
 		last := all[len(all)-1] // nobody before him reads
 		if last.hears(t, 0, 3); time.Since(began) > 0 {
 			t.Errorf("he waited for %s", time.Since(began))
 		}
-		time.Sleep(writeWithin + closeWithin)
+		last.peer.SetPingHandler(func(string) error { return nil })
+		go func() { _, _, _ = last.peer.ReadMessage() }() // he takes his pings
+		time.Sleep(2*protocol.PingEvery + closeWithin)
 		synctest.Wait()
 		for i, p := range all {
-			if p.ended() == (p == last) {
-				t.Errorf("socket %d has ended: %v", i, p.ended())
+			if p.over() == (p == last) {
+				t.Errorf("socket %d is over: %v", i, p.over())
 			}
 		}
 	})

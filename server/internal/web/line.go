@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"sync"
 	"sync/atomic"
+	"time"
 )
 
 // lineHolds is how many bytes leave together at most: one record of TLS (RFC 8446, 5.1).
@@ -15,8 +16,23 @@ const lineHolds = 16 << 10
 // one write, and so in one packet of the room's Wi-Fi. The socket lets one write at a time.
 type line struct {
 	net.Conn
-	more atomic.Bool   // another message follows at once
-	held *bufio.Writer // nil: nothing is held
+	more    atomic.Bool   // another message follows at once
+	held    *bufio.Writer // nil: nothing is held
+	watched bool          // by its socket, which cuts it when nothing leaves; set before it is shared
+}
+
+// SetWriteDeadline implements net.Conn. It is asked for before every message, and a timer
+// of the system for each would be a tenth of the work of a page turn.
+func (l *line) SetWriteDeadline(t time.Time) error {
+	if l.watched {
+		return nil
+	}
+	return l.Conn.SetWriteDeadline(t)
+}
+
+// cutSoon gives what is written, now or later, the time of last words.
+func (l *line) cutSoon() {
+	_ = l.Conn.SetWriteDeadline(time.Now().Add(closeWithin)) // it fails on one that is closed
 }
 
 var holders = sync.Pool{New: func() any { return bufio.NewWriterSize(nil, lineHolds) }}
