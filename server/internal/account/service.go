@@ -299,10 +299,12 @@ func (s *Service) start(ctx context.Context, person roster.PersonID, device prot
 		ID:     base64.RawURLEncoding.EncodeToString(random[tokenBytes:]),
 		Person: person, Device: device, Started: now, Expires: now.Add(life),
 	}}
+	_, _, asOf := s.cache.get(r.Hash)
 	ended, err := s.store.AddSession(ctx, r, stored, MaxSessions)
 	if err != nil {
 		return "", Session{}, fmt.Errorf("start a session: %w", err)
 	}
+	s.cache.put(r, asOf) // the device's next request has it
 	s.end(ended...)
 	return token, r.Session, nil
 }

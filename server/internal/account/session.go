@@ -172,7 +172,7 @@ func (c *cache) get(h Hash) (s Session, ok bool, asOf uint64) {
 	return s, ok, c.drops
 }
 
-// put keeps a session that was read from the store after get. It is not kept
+// put keeps a session that was read from the store, or put there, after get. It is not kept
 // if any was dropped meanwhile: it may have been this one.
 func (c *cache) put(r Record, asOf uint64) {
 	c.mu.Lock()

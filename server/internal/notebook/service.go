@@ -19,6 +19,7 @@ const (
 	keepWithin    = 10 * time.Second // a disk slower than that is broken
 	snapshotEvery = 500              // entries between two stored snapshots
 	booksHeld     = 300              // books in memory that nobody reads
+	booksLooked   = 32               // at, to find one of them
 	quietHeld     = 200              // answers of a book that wait for a change to be kept with
 )
 
@@ -119,12 +120,17 @@ func (s *Service) use(ctx context.Context, id Book, f func(*book) error) error {
 }
 
 // evict forgets books that nobody uses, when there are many. The store has
-// all of them.
+// all of them. It looks at a few, any: in a full hall all are read, and each who
+// comes would look at all before him.
 func (s *Service) evict() {
 	if len(s.books) < booksHeld {
 		return
 	}
+	left := booksLooked
 	for id, b := range s.books {
+		if left--; left < 0 {
+			return
+		}
 		if b.users > 0 || !b.mu.TryLock() {
 			continue
 		}
