@@ -18,7 +18,7 @@ func door(t *testing.T) *httptest.Server {
 		_, _ = io.WriteString(w, "within "+r.URL.Path)
 	})
 	s := httptest.NewUnstartedServer(inside)
-	s.Listener = redirecting{s.Listener, inside}
+	s.Listener = admit(redirecting{s.Listener, inside}, 1)
 	s.StartTLS()
 	t.Cleanup(s.Close)
 	return s

@@ -12,6 +12,7 @@ import (
 	"net/http"
 	"net/mail"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strconv"
 	"sync"
@@ -237,7 +238,8 @@ func (s *Server) Run(ctx context.Context) error {
 			s.opt.Log.Warn("not all of the database could be checked", "err", err)
 		}
 	})
-	go func() { ended <- servedOn(s.listener, s.http.ServeTLS(redirecting{s.listener, s.door}, "", "")) }()
+	door := admit(redirecting{s.listener, s.door}, runtime.GOMAXPROCS(0))
+	go func() { ended <- servedOn(s.listener, s.http.ServeTLS(door, "", "")) }()
 	for _, p := range []*plainServer{s.clear, s.metrics, s.answers} {
 		if p != nil {
 			go func() { ended <- servedOn(p.listener, p.Serve(p.listener)) }()
