@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"runtime/debug"
 	"time"
 
 	"phonghop/packaging/stage"
@@ -50,7 +51,9 @@ func (r *run) arrivals(ctx context.Context, order arrivals) (done <-chan arrived
 		return nil, nil, err
 	}
 	args := []string{program, "-arrive"}
-	if nice, err := exec.LookPath("nice"); err == nil {
+	if chrt, err := exec.LookPath("chrt"); err == nil { // Linux: gives way at once, not when its slice is over
+		args = append([]string{chrt, "--idle", "0"}, args...)
+	} else if nice, err := exec.LookPath("nice"); err == nil {
 		args = append([]string{nice, "-n", "19"}, args...)
 	}
 	cmd := exec.CommandContext(ctx, args[0], args[1:]...) //nolint:gosec // this program
@@ -87,6 +90,7 @@ func (r *run) arrivals(ctx context.Context, order arrivals) (done <-chan arrived
 
 // arrive is that other process.
 func arrive(in io.Reader, out io.Writer) error {
+	debug.SetGCPercent(800) // no real device collects the garbage of a thousand
 	var order arrivals
 	from := json.NewDecoder(in)
 	if err := from.Decode(&order); err != nil {

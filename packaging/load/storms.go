@@ -14,49 +14,83 @@ import (
 	"phonghop/shared/protocol"
 )
 
+// Of a storm.
+const (
+	stormOver = 3 * time.Second
+	storms    = 3                      // so that there are a hundred page turns
+	leafing   = 100 * time.Millisecond // between two pages: no finger is quicker
+)
+
+// weather is what storms took.
+type weather struct{ arrival, least, rest, meanwhile times }
+
 // storm has everybody come new within three seconds, while pages turn before
 // those who are there.
 func (r *run) storm(ctx context.Context) ([]Row, error) {
-	const over = 3 * time.Second
-	here := min(50, r.devices)
+	var w weather
+	for range min(storms, max(1, r.rounds/50)) {
+		if err := r.oneStorm(ctx, &w); err != nil {
+			return nil, err
+		}
+	}
+	work, took := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting", r.devices), millis(w.arrival.at(0.5))
+	return []Row{
+		row(work, took, "their arrival", millis(stormOver), 1.2),
+		row(work, took, "their connections to a bare server", millis(w.least.at(0.5)), 0),
+		row("ten page turns a second while they arrive: median", millis(w.meanwhile.at(0.5)), "at rest", millis(w.rest.at(0.5)), 0),
+		row("ten page turns a second while they arrive: 99 of 100", millis(w.meanwhile.at(0.99)), "at rest", millis(w.rest.at(0.99)), 5),
+	}, nil
+}
+
+// oneStorm is at a meeting of its own, of which the server has nothing ready.
+func (r *run) oneStorm(ctx context.Context, w *weather) error {
 	id, err := r.crowd.meet(ctx, r.devices)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	least, err := r.leastArrival(ctx, over)
+	least, err := r.leastArrival(ctx, stormOver)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	early, err := r.ours(ctx, id, here)
+	early, err := r.ours(ctx, id, min(50, r.devices))
 	if err != nil {
-		return nil, err
+		return err
 	}
 	defer early.end()
-	if err := inTurn([]*fan{early}, r.rounds); err != nil {
-		return nil, err
+	if err := inTurn([]*fan{early}, pages); err != nil { // wakes everything up
+		return err
 	}
-	rest := early.took
-	early.took = nil
-	r.say("%d devices arrive within %v", r.devices, over)
-	arrived, leave, err := r.arrivals(ctx, arrivals{At: r.crowd.office.At.URL(), Meeting: id, Over: over})
+	calm := make(chan arrived, 1)
+	time.AfterFunc(stormOver, func() { calm <- arrived{} })
+	rest, _, err := early.leaf(calm)
 	if err != nil {
-		return nil, err
+		return err
+	}
+	r.say("%d devices arrive within %v", r.devices, stormOver)
+	done, leave, err := r.arrivals(ctx, arrivals{At: r.crowd.office.At.URL(), Meeting: id, Over: stormOver})
+	if err != nil {
+		return err
 	}
 	defer leave()
+	meanwhile, took, err := early.leaf(done)
+	w.arrival, w.least = append(w.arrival, took), append(w.least, least)
+	w.rest, w.meanwhile = append(w.rest, rest...), append(w.meanwhile, meanwhile...)
+	return err
+}
+
+// leaf turns pages until people have arrived, and tells how long both took.
+func (f *fan) leaf(until <-chan arrived) (turns times, arrival time.Duration, err error) {
+	f.took = nil
+	next := time.NewTicker(leafing)
+	defer next.Stop()
 	for {
 		select {
-		case all := <-arrived:
-			took, err := all.result()
-			work := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting", r.devices)
-			return []Row{
-				row(work, millis(took), "their arrival", millis(over), 1.2),
-				row(work, millis(took), "their connections to a bare server", millis(least), 0),
-				row("a page turn while they arrive: median", millis(early.took.at(0.5)), "at rest", millis(rest.at(0.5)), 0),
-				row("a page turn while they arrive: 99 of 100", millis(early.took.at(0.99)), "at rest", millis(rest.at(0.99)), 5),
-			}, err
-		case <-time.After(20 * time.Millisecond):
-			if err := inTurn([]*fan{early}, 1); err != nil {
-				return nil, err
+		case all := <-until:
+			arrival, err = all.result()
+			return f.took, arrival, err
+		case <-next.C:
+			if err := inTurn([]*fan{f}, 1); err != nil {
+				return nil, 0, err
 			}
 		}
 	}

@@ -51,19 +51,17 @@ func (r *run) turns(ctx context.Context) (rows []Row, err error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, n := range slices.Compact([]int{min(100, r.devices), r.devices}) {
+	for _, n := range slices.Compact([]int{min(20, r.devices), min(100, r.devices), r.devices}) {
 		id, err := r.crowd.meet(ctx, n)
 		if err != nil {
 			return rows, err
 		}
-		cost, err := r.cost(ctx, id)
-		if err != nil {
-			return rows, err
-		}
-		work := fmt.Sprintf("processor time of a page turn with %d participants, nobody connected", n)
-		rows = append(rows, row(work, cost, "goal", Figure{0.3, "ms"}, 1))
-		if least.Value > 0 { // where the system tells
-			rows = append(rows, row(work, cost, "one durable write and its answer", least, 0))
+		if n >= min(100, r.devices) {
+			cost, err := r.cost(ctx, id)
+			if err != nil {
+				return rows, err
+			}
+			rows = append(rows, costRows(n, cost, least)...)
 		}
 		ours, err := r.weighed(ctx, id, n)
 		if err != nil {
@@ -91,18 +89,29 @@ func (r *run) turns(ctx context.Context) (rows []Row, err error) {
 	return rows, nil
 }
 
+func costRows(n int, cost, least Figure) []Row {
+	work := fmt.Sprintf("processor time of a page turn with %d participants, nobody connected", n)
+	rows := []Row{row(work, cost, "goal", Figure{0.3, "ms"}, 1)}
+	if least.Value > 0 { // where the system tells
+		rows = append(rows, row(work, cost, "one durable write and its answer", least, 0))
+	}
+	return rows
+}
+
 // turnRows compares the room, which comes first, with each of the others.
-func turnRows(n int, fans []*fan, weigh bool) (rows []Row) {
+func turnRows(n int, fans []*fan, full bool) (rows []Row) {
 	ours := fans[0]
 	for i, f := range fans[1:] {
-		most := 1.0
+		var most float64
 		if i == 0 {
 			most = 1.3 // of the least that could do it
+		} else if full {
+			most = 1 // before a few, the disk weighs more than all else, and the others keep nothing
 		}
 		rows = append(rows, row(fmt.Sprintf("page turn, until the last of %d devices has it: median", n), millis(ours.took.at(0.5)), f.name, millis(f.took.at(0.5)), most))
 	}
 	rows = append(rows, row(fmt.Sprintf("page turn, until the last of %d devices has it: 99 of 100", n), millis(ours.took.at(0.99)), fans[1].name, millis(fans[1].took.at(0.99)), 0))
-	if !weigh {
+	if !full {
 		return rows
 	}
 	rows = append(rows, row("memory of the server for each device", Figure{ours.each / 1e3, "KB"}, "goal", Figure{60, "KB"}, 1))
