@@ -104,8 +104,7 @@ func (c *conn) deliver(f *room.Frame, urgent bool) {
 		return // it would never be sent
 	}
 	n, before := f.Weight(), c.queue.len()
-	c.waiting.Add(n)
-	if c.share.waiting.Add(n) > maxWaiting && n > 0 && before > 0 || before >= protocol.Queue {
+	if c.weigh(n) > maxWaiting && before > 0 || before >= protocol.Queue {
 		c.sent(f)
 		c.ending(protocol.CloseSlow)
 		return
@@ -123,10 +122,16 @@ func (c *conn) wake(urgent bool) {
 }
 
 // sent gives back what a frame took of the person's share.
-func (c *conn) sent(f *room.Frame) {
-	n := f.Weight()
-	c.waiting.Add(-n)
-	c.share.waiting.Add(-n)
+func (c *conn) sent(f *room.Frame) { c.weigh(-f.Weight()) }
+
+// weigh adds to what waits for the person, and tells how much that is; 0 for a frame
+// that is there once for all.
+func (c *conn) weigh(n int64) int64 {
+	if n == 0 {
+		return 0
+	}
+	c.waiting.Add(n)
+	return c.share.waiting.Add(n)
 }
 
 // Send implements notebook.Reader: a message for this socket, for which somebody waits.
