@@ -8,7 +8,7 @@ package translations
 
 import _ "embed" // the files below
 
-// Vietnamese is the first language; JSON, one object of strings, NFC.
+// Vietnamese is the first language; JSON, one object of strings, a key on each line, NFC.
 //
 //go:embed vi.json
 var Vietnamese []byte

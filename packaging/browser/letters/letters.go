@@ -48,6 +48,30 @@ func NewSetter() *Setter {
 	return s
 }
 
+// Split cuts a text into runs of one direction, script and font, as shaping.Segmenter does. What is in Latin letters
+// alone, as Vietnamese and English are, has one direction and one script: finding that out took as long as shaping it.
+func Split(in shaping.Input, faces shaping.Fontmap) []shaping.Input {
+	script := language.Common
+	for _, r := range in.Text[in.RunStart:in.RunEnd] {
+		if !latin(r) {
+			return new(shaping.Segmenter).Split(in, faces)
+		}
+		if script == language.Common {
+			script = language.LookupScript(r)
+		}
+	}
+	if in.Direction != di.DirectionLTR || in.RunStart >= in.RunEnd {
+		return new(shaping.Segmenter).Split(in, faces)
+	}
+	in.Script = script
+	return shaping.SplitByFace(in, faces)
+}
+
+// latin reports whether a character is of the Latin blocks, or a dash, quote or dots; none of them turns a text or ends a paragraph.
+func latin(r rune) bool {
+	return r >= ' ' && r <= '~' || r >= 0xa0 && r <= 0x24f || r >= 0x1e00 && r <= 0x1eff || r >= 0x2010 && r <= 0x2027
+}
+
 // run is all that a run's shape depends on.
 type run struct {
 	text     string // with what stands around the run

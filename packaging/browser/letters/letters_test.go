@@ -8,6 +8,7 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+	"unicode"
 
 	"github.com/go-text/render"
 	"github.com/go-text/typesetting/di"
@@ -54,6 +55,34 @@ func TestKeptShapes(t *testing.T) {
 	var fresh shaping.HarfbuzzShaper
 	if got, want := s.Shape(part), fresh.Shape(part); !reflect.DeepEqual(got, want) {
 		t.Errorf("part of a text: %+v, want %+v", got, want)
+	}
+}
+
+// twoFonts has one font for capitals, and another for all else.
+type twoFonts [2]*font.Face
+
+func (f twoFonts) ResolveFace(r rune) *font.Face {
+	if unicode.IsUpper(r) {
+		return f[0]
+	}
+	return f[1]
+}
+
+// The short way for Latin letters gives the runs of the long one.
+func TestSplitIsTheSegmenters(t *testing.T) {
+	faces := twoFonts{face(t), face(t)}
+	texts := append([]string{"(1) «Điều 2» [a]", "12 (", "Hà Nội – Москва", "số 5 שלום 7", "a\tb", "a\nb", "e\u0323\u0302"}, names...)
+	for r := range rune(0x2100) {
+		if latin(r) {
+			texts = append(texts, string(r), "1"+string(r)+" 2", "Ả"+string(r)+"b")
+		}
+	}
+	for _, text := range texts {
+		in := input(faces[1], text, 15)
+		in.Script = 0 // as the toolkit asks
+		if got, want := Split(in, faces), new(shaping.Segmenter).Split(in, faces); !reflect.DeepEqual(got, want) {
+			t.Errorf("%q: %+v, want %+v", text, got, want)
+		}
 	}
 }
 

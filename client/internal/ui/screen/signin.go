@@ -161,7 +161,9 @@ func (v *signIn) drawNames() fyne.CanvasObject {
 	if v.search == nil || v.words != words.Current() {
 		v.words = words.Current()
 		v.search = widget.NewTextField("", words.T("signin.search_name"))
-		v.search.SetText(v.typedN)
+		if v.typedN != "" { // also with nothing the toolkit sets the whole field anew
+			v.search.SetText(v.typedN)
+		}
 		v.search.OnCancelled = func() {
 			v.search.SetText("")
 			v.shell.window.Canvas().Unfocus()

@@ -1,10 +1,12 @@
 package words
 
 import (
+	"encoding/json"
 	"go/ast"
 	"go/parser"
 	"go/token"
 	"io/fs"
+	"maps"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -13,6 +15,8 @@ import (
 	"testing"
 
 	"golang.org/x/text/unicode/norm"
+
+	"phonghop/assets/translations"
 )
 
 var placeholder = regexp.MustCompile(`\{[0-9]+\}`)
@@ -21,6 +25,20 @@ func placeholders(s string) []string {
 	found := placeholder.FindAllString(s, -1)
 	slices.Sort(found)
 	return slices.Compact(found)
+}
+
+// The files are read line by line, and must say the same to whoever reads them as JSON.
+func TestFilesAreReadAsJSONHasThem(t *testing.T) {
+	escapes := []byte("{\r\n  \"a\": \"\\\"b\\\": \\\"c\\\"\\n\\u00e0\",\r\n  \"d\": \"\"\r\n}")
+	for _, file := range [][]byte{translations.Vietnamese, translations.English, escapes} {
+		var want map[string]string
+		if err := json.Unmarshal(file, &want); err != nil {
+			t.Fatal(err)
+		}
+		if got := parse(file); !maps.Equal(got, want) {
+			t.Errorf("%d texts by lines and %d as JSON, or other ones: each stands on one line, as \"key\": \"text\"", len(got), len(want))
+		}
+	}
 }
 
 // Both files have the same keys with the same placeholders, no text is empty, and all of it is NFC.

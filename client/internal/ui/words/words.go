@@ -30,11 +30,23 @@ var tables = map[Language]func() map[string]string{
 	English:    sync.OnceValue(func() map[string]string { return parse(translations.English) }),
 }
 
-// parse reads a file that is part of the program; a test reads it too, so that a broken one never ships.
+// parse reads a file that is part of the program, a key on each line. A decoder of JSON would hold up a slow tablet's first
+// screen for a third of a second; a test sees to it that one reads the same, so that a broken file never ships.
 func parse(file []byte) map[string]string {
-	table := map[string]string{}
-	if err := json.Unmarshal(file, &table); err != nil {
-		panic("words: embedded translations: " + err.Error())
+	all := string(file)
+	table := make(map[string]string, strings.Count(all, "\n"))
+	for line := range strings.Lines(all) {
+		key, rest, ok := strings.Cut(line, `": "`)
+		if !ok {
+			continue // a brace
+		}
+		text := rest[:strings.LastIndexByte(rest, '"')]
+		if strings.Contains(text, `\`) {
+			if err := json.Unmarshal([]byte(`"`+text+`"`), &text); err != nil {
+				panic("words: embedded translations: " + err.Error())
+			}
+		}
+		table[key[strings.IndexByte(key, '"')+1:]] = text
 	}
 	return table
 }
