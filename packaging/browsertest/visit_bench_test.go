@@ -73,7 +73,7 @@ func BenchmarkFirstVisit(b *testing.B) {
 	empty := openFull(b)
 	for b.Loop() {
 		took := map[*house][]float64{}
-		for _, h := range slices.Repeat([]*house{ours, empty}, browsers) {
+		for _, h := range slices.Repeat([]*house{ours, empty}, 3*browsers) { // single visits differ by a third
 			alone(b, h, func(browser context.Context) {
 				t := tab(b, browser, portrait)
 				send(t, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: 4})

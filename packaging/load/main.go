@@ -25,9 +25,9 @@ import (
 
 type options struct {
 	programs, at, only, out string
-	devices, rounds         int
+	devices, rounds, old    int
 	alone                   bool
-	soak                    time.Duration
+	soak, rest              time.Duration
 	city                    bool
 	rooms                   int
 	simulate                bool
@@ -60,6 +60,8 @@ func main() {
 	flag.StringVar(&o.out, "out", "", "a `folder` for the results, too")
 	flag.IntVar(&o.devices, "devices", 0, "how many come at most; 0: 1000, 200 to a soak, and 40 to each room of a city")
 	flag.IntVar(&o.rounds, "rounds", 0, "how often what is quick is measured; 0: 200, and 60 in each room of a city")
+	flag.IntVar(&o.old, "old", 30, "how many meetings the room has kept when the power is cut, each with as many strokes as there are devices")
+	flag.DurationVar(&o.rest, "rest", 0, "weigh the server's memory again so long after they were opened; meetings are let go within 10 minutes")
 	flag.BoolVar(&o.alone, "alone", false, "install no other programs to compare with")
 	flag.DurationVar(&o.soak, "soak", 0, "let a meeting go on for so long instead, and see whether the server grows")
 	flag.BoolVar(&o.city, "city", false, "measure many rooms on three servers over PostgreSQL and an S3 store instead, beside one server, and kill one")
@@ -112,7 +114,7 @@ func (o *options) run(ctx context.Context) error {
 		}
 		return soak(ctx, c, o)
 	}
-	return o.measure(ctx, &run{crowd: c, theirs: &theirs{dir: dir, house: house}, devices: cmp.Or(o.devices, 1000), rounds: cmp.Or(o.rounds, 200), say: say})
+	return o.measure(ctx, &run{crowd: c, theirs: &theirs{dir: dir, house: house}, devices: cmp.Or(o.devices, 1000), rounds: cmp.Or(o.rounds, 200), old: o.old, rest: o.rest, say: say})
 }
 
 func (o *options) measureCity(ctx context.Context, house *stage.House) error {

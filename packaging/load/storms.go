@@ -4,9 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
-	"strings"
 	"time"
 
 	"phonghop/shared/ink"
@@ -182,16 +179,6 @@ func write(all []*device, layer string, strokes int) error {
 	return err
 }
 
-// fill lets ten people write on a meeting's document.
-func (r *run) fill(ctx context.Context, id string) error {
-	writers, err := r.follow(ctx, 10, nil)
-	defer closeAll(writers)
-	if err != nil {
-		return err
-	}
-	return write(writers, protocol.InkStream(id, theItem, theDocument), r.devices)
-}
-
 // long is a meeting that has gone on for days.
 func (r *run) long(ctx context.Context) ([]Row, error) {
 	took, err := r.strokes(ctx)
@@ -239,92 +226,4 @@ func (r *run) strokes(ctx context.Context) (times, error) {
 		took = append(took, t)
 	}
 	return took, nil
-}
-
-// errNotOurs is told of a server that somebody else has started.
-var errNotOurs = errors.New("a server at an address is not killed")
-
-// growth is a room that has kept much: how long it takes after a power cut until
-// somebody has his meeting again, with nothing in the system's memory, and what
-// old meetings take that are opened once.
-func (r *run) growth(ctx context.Context) ([]Row, error) {
-	c := r.crowd
-	if c.house == nil {
-		return nil, errNotOurs
-	}
-	var old []string
-	for range 30 {
-		id, err := c.meet(ctx, 10)
-		if err != nil {
-			return nil, err
-		}
-		if err := r.fill(ctx, id); err != nil {
-			return nil, err
-		}
-		old = append(old, id)
-	}
-	c.house.Server.Kill()
-	size, err := forgetAll(c.house.Data())
-	if err != nil {
-		return nil, err
-	}
-	r.say("a start with %.0f MB kept", size)
-	begin, back := time.Now(), make(chan error, 1)
-	var took time.Duration
-	go func() {
-		var err error
-		for time.Since(begin) < within {
-			var d *device
-			if d, err = c.connect(ctx, c.people[0], nil, protocol.MeetingStream(old[0]), protocol.ItemStream(old[0], theItem)); err == nil {
-				err = d.current()
-				d.close()
-				break
-			}
-			time.Sleep(2 * time.Millisecond)
-		}
-		took = time.Since(begin)
-		back <- err
-	}()
-	if err := errors.Join(c.house.ServeAgain(ctx), <-back); err != nil {
-		return nil, err
-	}
-	rows := []Row{row(fmt.Sprintf("start after a power cut with %.0f MB kept, until a device has its meeting", size), millis(took), "goal", Figure{1000, "ms"}, 1)}
-	settled()
-	before, err := c.figures(ctx)
-	if err != nil {
-		return rows, err
-	}
-	for _, id := range old {
-		d, err := c.connect(ctx, c.people[0], nil, protocol.MeetingStream(id), protocol.InkStream(id, theItem, theDocument))
-		if err != nil {
-			return rows, err
-		}
-		err = d.current()
-		d.close()
-		if err != nil {
-			return rows, err
-		}
-	}
-	after, err := c.figures(ctx)
-	more := (after[memory] - before[memory]) / 1e6
-	return append(rows, row(fmt.Sprintf("memory after %d old meetings were opened once", len(old)), Figure{after[memory] / 1e6, "MB"}, "before", Figure{(after[memory]/1e6 - more), "MB"}, 0)), err
-}
-
-// forgetAll lets the system's memory lose a folder's files, and gives their
-// size in MB.
-func forgetAll(folder string) (size float64, err error) {
-	err = filepath.WalkDir(folder, func(path string, e os.DirEntry, err error) error {
-		if err != nil || !e.Type().IsRegular() || strings.HasSuffix(path, "-shm") {
-			return err
-		}
-		f, err := os.OpenFile(path, os.O_RDWR, 0) //nolint:gosec // below a folder of its own
-		if err != nil {
-			return err
-		}
-		if info, err := f.Stat(); err == nil {
-			size += float64(info.Size()) / 1e6
-		}
-		return errors.Join(forget(f), f.Close())
-	})
-	return size, err
 }

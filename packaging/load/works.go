@@ -24,6 +24,8 @@ type run struct {
 	have    map[string]bool // of the programs beside it
 	devices int             // how many come
 	rounds  int             // how often what is quick is measured
+	old     int             // meetings that the room has kept
+	rest    time.Duration   // after which their memory is weighed again; 0: it is not
 	say     func(string, ...any)
 }
 
