@@ -51,8 +51,8 @@ func (r *run) arrivals(ctx context.Context, order arrivals) (done <-chan arrived
 		return nil, nil, err
 	}
 	args := []string{program, "-arrive"}
-	if chrt, err := exec.LookPath("chrt"); err == nil { // Linux: gives way at once, not when its slice is over
-		args = append([]string{chrt, "--idle", "0"}, args...)
+	if exec.CommandContext(ctx, "chrt", "--idle", "0", "true").Run() == nil { // Linux: gives way at once, not when its slice is over
+		args = append([]string{"chrt", "--idle", "0"}, args...)
 	} else if nice, err := exec.LookPath("nice"); err == nil {
 		args = append([]string{nice, "-n", "19"}, args...)
 	}

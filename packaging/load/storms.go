@@ -14,7 +14,7 @@ import (
 // Of a storm.
 const (
 	stormOver = 3 * time.Second
-	storms    = 3                      // so that there are a hundred page turns
+	storms    = 5                      // so that the slowest page turn is not the 99th of 100
 	leafing   = 100 * time.Millisecond // between two pages: no finger is quicker
 )
 
@@ -25,12 +25,12 @@ type weather struct{ arrival, least, rest, meanwhile times }
 // those who are there.
 func (r *run) storm(ctx context.Context) ([]Row, error) {
 	var w weather
-	for range min(storms, max(1, r.rounds/50)) {
+	for range min(storms, max(1, r.rounds/40)) {
 		if err := r.oneStorm(ctx, &w); err != nil {
 			return nil, err
 		}
 	}
-	work, took := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting", r.devices), millis(w.arrival.at(0.5))
+	work, took := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting: median of %d times", r.devices, len(w.arrival)), millis(w.arrival.at(0.5))
 	return []Row{
 		row(work, took, "their arrival", millis(stormOver), 1.2),
 		row(work, took, "their connections to a bare server", millis(w.least.at(0.5)), 0),

@@ -466,3 +466,18 @@ func TestStoreThatFails(t *testing.T) {
 		t.Error("told of a session that is still there")
 	}
 }
+
+// unasked is a store that is not to be asked for sessions.
+type unasked struct{ account.Store }
+
+func (unasked) Session(context.Context, account.Hash) (account.Record, error) {
+	return account.Record{}, errors.New("the store was asked")
+}
+
+func TestANewSessionIsKnownWithoutTheStore(t *testing.T) {
+	b := benchOn(t, unasked{account.NewMemoryStore()}, quick, "an")
+	token, _ := b.signIn("an")
+	if _, err := b.Check(t.Context(), token); err != nil {
+		t.Error(err)
+	}
+}

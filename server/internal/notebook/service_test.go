@@ -227,6 +227,42 @@ func TestReadersLeave(t *testing.T) {
 }
 
 // Many people at once, more than are held in memory: each has his own.
+// counting is a store that counts the books that are read from it.
+type counting struct {
+	*notebook.MemoryStore
+	loads *int
+}
+
+func (c counting) Load(ctx context.Context, book notebook.Book, reducer int) (notebook.Saved, error) {
+	*c.loads++
+	return c.MemoryStore.Load(ctx, book, reducer)
+}
+
+func TestBooksAreForgottenWhenNobodyReadsThem(t *testing.T) {
+	const hall = 1000
+	loads := 0
+	s := service(counting{notebook.NewMemoryStore(), &loads})
+	come := func(name string) (all []*reader) {
+		for i := range hall {
+			all = append(all, &reader{person: fmt.Sprint(name, i)})
+			subscribe(t, s, all[i], protocol.Position{})
+		}
+		return all
+	}
+	all := append(come("a"), come("a")...)
+	if loads != hall {
+		t.Fatalf("%d books were read for %d people who stay", loads, hall)
+	}
+	for _, r := range all {
+		s.Leave(r)
+	}
+	come("b")
+	loads = 0
+	if come("a"); loads < hall*3/4 {
+		t.Errorf("%d books of those who had left were still held", hall-loads)
+	}
+}
+
 func TestManyBooks(t *testing.T) {
 	store := notebook.NewMemoryStore()
 	s := service(store)

@@ -2,8 +2,14 @@ package serve
 
 import (
 	"net"
+	"os"
 	"sync/atomic"
+	"time"
 )
+
+// turnWithin is how long a turn is waited for: less than a handshake may take, so that no
+// turn is spent on one that is over. The device tries again.
+const turnWithin = 8 * time.Second
 
 // admitting is a listener whose connections take turns at the beginning of their
 // handshakes, where the server computes keys: a crowd that arrives leaves a processor to the
@@ -46,7 +52,11 @@ func (c *admitted) Read(p []byte) (int, error) {
 	if err != nil {
 		return n, err
 	}
-	c.turns <- struct{}{}
+	select {
+	case c.turns <- struct{}{}:
+	case <-time.After(turnWithin):
+		return 0, os.ErrDeadlineExceeded
+	}
 	c.holds.Store(true)
 	if c.through.Load() { // closed while it waited
 		c.release()

@@ -1,9 +1,12 @@
 package serve
 
 import (
+	"log/slog"
 	"net"
+	"net/http"
 	"testing"
 	"testing/synctest"
+	"time"
 )
 
 // comer is a connection at the server's end, and who is at the other.
@@ -68,6 +71,19 @@ func TestWhoIsInWaitsForNoHandshake(t *testing.T) {
 		}
 		if !comes(t, l).hello()() || !in.hello()() {
 			t.Error("one of both waits")
+		}
+	})
+}
+
+func TestATurnIsNotWaitedForLongerThanAHandshakeMayTake(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l, s, began := admit(nil, 1), &http.Server{}, time.Now() //nolint:gosec // bound sets the timeouts
+		bound(s, nil, slog.Default())
+		comes(t, l).hello()()
+		late := comes(t, l)
+		go func() { _, _ = late.peer.Write([]byte{22}) }()
+		if _, err := late.Read(make([]byte, 1)); err == nil || time.Since(began) >= s.ReadHeaderTimeout {
+			t.Errorf("after %s: %v", time.Since(began), err)
 		}
 	})
 }

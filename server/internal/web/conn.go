@@ -250,6 +250,9 @@ func (c *conn) take() (f *room.Frame, more, ended bool) {
 
 func (c *conn) send(f *room.Frame) error {
 	data, prepared := f.Content() // this may take a while
+	if c.ctx.Err() != nil {
+		c.line.cutSoon() // anew: a write that comes too late would take the close code with it
+	}
 	if p, ok := prepared.(*websocket.PreparedMessage); ok {
 		c.ws.EnableWriteCompression(len(data) >= longMessage)
 		return c.ws.WritePreparedMessage(p)

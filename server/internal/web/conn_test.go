@@ -144,6 +144,21 @@ func TestFullLinesHoldUpNobody(t *testing.T) { // [R7]
 	})
 }
 
+func TestAMessageThatTookLongKeepsNoCloseCodeAway(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := pipe(t, newHub(1), "one")
+		p.writing = true // a sender has the message, and waits for its content
+		p.end(protocol.CloseRestart)
+		time.Sleep(2 * closeWithin)
+		go func() { _ = p.send(room.NewFrame([]byte("0"), nil)); p.bye(); _ = p.ws.Close() }()
+		p.hears(t, 0, 1)
+		if _, _, err := p.peer.ReadMessage(); !websocket.IsCloseError(err, protocol.CloseRestart) {
+			t.Error(err)
+		}
+		time.Sleep(closeWithin)
+	})
+}
+
 // Who has voted is answered while a thousand are still being told of those before him.
 func TestAnAnswerGoesFirst(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

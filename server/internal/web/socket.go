@@ -69,6 +69,7 @@ func (s *Server) socket(w http.ResponseWriter, r *http.Request) {
 	}
 	c := newConn(ws, who, s.Now)
 	if code := s.hub.join(c); code != 0 {
+		c.line.cutSoon()
 		closeNow(ws, code)
 		return
 	}
