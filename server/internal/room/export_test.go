@@ -13,6 +13,9 @@ var SummaryOf = summaryOf
 // RestLook is how often a meeting looks whether anybody needs it.
 const RestLook = restLook
 
+// MeetingsHeld is from how many on meetings are let go sooner.
+const MeetingsHeld = meetingsHeld
+
 // Running lists the meetings that are in memory.
 func (h *Hall) Running() []string {
 	h.mu.Lock()

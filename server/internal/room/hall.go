@@ -207,6 +207,7 @@ func (h *Hall) live(ctx context.Context, id string, create bool) (*Live, error) 
 	}
 	e, ok := h.meetings[id]
 	if !ok {
+		h.makeRoom()
 		e = &entry{ready: make(chan struct{})}
 		h.meetings[id] = e
 	}

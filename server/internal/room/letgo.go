@@ -17,6 +17,13 @@ import (
 // when nobody has for as long.
 const restLook = 5 * time.Minute
 
+// Where more than meetingsHeld are in memory, each that is started has meetingsAsked
+// others look at once: who goes through the archive of years fills no memory.
+const (
+	meetingsHeld  = 32
+	meetingsAsked = 4
+)
+
 // errLetGo is returned for a meeting that was let go: the hall has another one.
 var errLetGo = errors.New("the meeting was let go")
 
@@ -24,6 +31,27 @@ var errLetGo = errors.New("the meeting was let go")
 type rest struct {
 	timer *time.Timer
 	asked atomic.Bool // since the last look; set from any goroutine
+}
+
+// makeRoom has a few meetings, any, look now whether they are needed, if there are many. One
+// goes when it has looked twice with nobody asking between. The caller holds the lock.
+func (h *Hall) makeRoom() {
+	if len(h.meetings) <= meetingsHeld {
+		return
+	}
+	left := meetingsAsked
+	for _, e := range h.meetings {
+		select {
+		case <-e.ready:
+			if e.live != nil {
+				e.live.rest.timer.Reset(0)
+			}
+		default: // it is being read
+		}
+		if left--; left == 0 {
+			return
+		}
+	}
 }
 
 // mayRest reports whether nobody follows the meeting, and nothing of it is under

@@ -2,8 +2,10 @@ package room_test
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"phonghop/server/internal/room"
@@ -37,6 +39,30 @@ func TestAMeetingThatNobodyFollowsIsLetGo(t *testing.T) {
 		r.take(t)
 		p.must("head", "m1", show(4))
 		expect(t, "the next page", withoutPresence(r.take(t)), "event item/m1/i1 page.shown")
+	})
+}
+
+// Who opens one old meeting after the other does not fill the memory meanwhile.
+func TestManyMeetingsAreLetGoSooner(t *testing.T) {
+	inRoom(t, func(t *testing.T, p *place) {
+		p.opened()
+		r := p.joins("member", "item/m1/i1")
+		const many = 10 * room.MeetingsHeld
+		for i := range many {
+			p.must("desk", fmt.Sprint("old", i), meeting.Create{Description: meeting.Description{Title: "Phiên họp cũ"}})
+			synctest.Wait()
+			if got := p.hall.Running(); len(got) > 3*room.MeetingsHeld || !slices.Contains(got, "m1") {
+				t.Fatalf("after %d: %q", i, got)
+			}
+		}
+		for i := range many {
+			if v := p.view("desk", fmt.Sprint("old", i)); len(v) == 0 {
+				t.Fatalf("nothing is left of meeting %d", i)
+			}
+		}
+		r.take(t)
+		p.must("head", "m1", show(4))
+		expect(t, "who follows", withoutPresence(r.take(t)), "event item/m1/i1 page.shown")
 	})
 }
 
