@@ -388,9 +388,11 @@ func (h *Hall) Leave(r Reader) {
 	h.mu.Unlock()
 	for _, id := range ids {
 		if l := h.running(id); l != nil {
-			if err := l.ask(ctx, func() { (&unsubscribe{r, ""}).handle(l) }); err != nil {
-				<-l.done // it is ending: after its last words there are none
+			gone := farewell{r, make(chan struct{})}
+			if l.send(ctx, gone) != nil {
+				gone.done = l.done // it is ending: after its last words there are none
 			}
+			<-gone.done
 		}
 	}
 	h.tasks.unsubscribe(r)

@@ -33,6 +33,32 @@ type rest struct {
 	asked atomic.Bool // since the last look; set from any goroutine
 }
 
+// farewell takes a reader whose connection has ended off a meeting. All meetings get it,
+// and only his own were needed until now.
+type farewell struct {
+	reader Reader
+	done   chan struct{}
+}
+
+func (f farewell) handle(l *Live) {
+	l.commit()
+	for _, feed := range l.feeds {
+		if feed.readers.has(f.reader) {
+			l.rest.asked.Store(true)
+		}
+	}
+	(&unsubscribe{f.reader, ""}).handle(l)
+	close(f.done)
+}
+
+// take handles a request, and notes that the meeting is needed.
+func (l *Live) take(r request) {
+	if _, leaves := r.(farewell); !leaves {
+		l.rest.asked.Store(true)
+	}
+	r.handle(l)
+}
+
 // makeRoom has a few meetings, any, look now whether they are needed, if there are many. One
 // goes when it has looked twice with nobody asking between. The caller holds the lock.
 func (h *Hall) makeRoom() {

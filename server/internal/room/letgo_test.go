@@ -42,6 +42,25 @@ func TestAMeetingThatNobodyFollowsIsLetGo(t *testing.T) {
 	})
 }
 
+// In a room that is in use devices leave all the time. That keeps no meeting but their own.
+func TestWhoLeavesKeepsOnlyHisOwnMeeting(t *testing.T) {
+	inRoom(t, func(t *testing.T, p *place) {
+		p.opened()
+		r := p.joins("member", "item/m1/i1")
+		time.Sleep(3*room.RestLook - time.Second)
+		p.hall.Leave(r)
+		time.Sleep(time.Minute)
+		same(t, "he may be back at once", p.hall.Running(), []string{"m1"})
+		for range 10 {
+			p.hall.Leave(&reader{who: "head"})
+			time.Sleep(room.RestLook / 4)
+		}
+		if got := p.hall.Running(); len(got) > 0 {
+			t.Errorf("still in memory: %q", got)
+		}
+	})
+}
+
 // Who opens one old meeting after the other does not fill the memory meanwhile.
 func TestManyMeetingsAreLetGoSooner(t *testing.T) {
 	inRoom(t, func(t *testing.T, p *place) {

@@ -207,13 +207,12 @@ func (l *Live) run() {
 
 // drain handles what waits now, as one group.
 func (l *Live) drain(first request) {
-	l.rest.asked.Store(true)
 	l.lookAtScreens()
-	first.handle(l)
+	l.take(first)
 	for range batchSize - 1 {
 		select {
 		case r := <-l.inbox:
-			r.handle(l)
+			l.take(r)
 			continue
 		default:
 		}
