@@ -101,19 +101,17 @@ func costRows(n int, cost, least Figure) []Row {
 }
 
 // turnRows compares the room, which comes first, with each of the others.
-func turnRows(n int, fans []*fan, full bool) (rows []Row) {
+func turnRows(n int, fans []*fan, weigh bool) (rows []Row) {
 	ours := fans[0]
 	for i, f := range fans[1:] {
-		var most float64
+		most := 1.0
 		if i == 0 {
 			most = 1.3 // of the least that could do it
-		} else if full {
-			most = 1 // before a few, the disk weighs more than all else, and the others keep nothing
 		}
 		rows = append(rows, row(fmt.Sprintf("page turn, until the last of %d devices has it: median", n), millis(ours.took.at(0.5)), f.name, millis(f.took.at(0.5)), most))
 	}
 	rows = append(rows, row(fmt.Sprintf("page turn, until the last of %d devices has it: 99 of 100", n), millis(ours.took.at(0.99)), fans[1].name, millis(fans[1].took.at(0.99)), 0))
-	if !full {
+	if !weigh {
 		return rows
 	}
 	rows = append(rows, row("memory of the server for each device", Figure{ours.each / 1e3, "KB"}, "goal", Figure{60, "KB"}, 1))
