@@ -35,9 +35,6 @@ type cli struct {
 	Add     addRoomCommand   `cmd:"" name:"add-room" help:"Make one more room in a PostgreSQL database that has many, for servers with --cluster."`
 	Backup  backupCommand    `cmd:"" help:"Write everything the room must not lose into one file, also while the server runs."`
 	Restore restoreCommand   `cmd:"" help:"Bring a backup back into an empty data folder."`
-	Code    spareCodeCommand `cmd:"" name:"spare-code" help:"Print a code by which a second machine becomes the room's spare."`
-	Follow  followCommand    `cmd:"" help:"Make this machine the spare of a room: it keeps a copy of everything, as it changes."`
-	Take    takeOverCommand  `cmd:"" name:"take-over" help:"Have the spare serve the room, after the room's server died."`
 	Verify  verifyCommand    `cmd:"" name:"verify-vote" help:"Count a secret vote again from the list of its ballots, and check every signature."`
 	Log     verifyLogCommand `cmd:"" name:"verify-log" help:"Check that the logs of the meetings and of the sign-ins are as they were written."`
 	Doctor  doctorCommand    `cmd:"" help:"Look whether the server and its machine are well, and say what to do."`

@@ -21,7 +21,6 @@ import (
 	"phonghop/server/internal/postgres"
 	"phonghop/server/internal/room"
 	"phonghop/server/internal/serve"
-	"phonghop/server/internal/spare"
 	"phonghop/server/internal/sqlite"
 	"phonghop/shared/discovery"
 )
@@ -122,15 +121,12 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 	if c.Cluster != "" {
 		return c.together(ctx, opt, out)
 	}
-	for {
-		if ours, err := c.follow(ctx, log); err != nil || !ours {
-			return err
-		}
-		// Whose room was taken over waits, and may be the spare.
-		if err := c.serve(ctx, opt, out); !errors.Is(err, spare.ErrElsewhere) {
-			return err
-		}
+	stale, err := checkFormerSpare(ctx, c.Data, log)
+	if err != nil {
+		return err
 	}
+	opt.Announce = opt.Announce && !stale
+	return c.serve(ctx, opt, out)
 }
 
 // serve serves the room of the data folder.
@@ -276,10 +272,6 @@ func explain(err error) string {
 	switch {
 	case errors.Is(err, sqlite.ErrLocked):
 		hint = "another server uses this data folder: stop it, or give another folder"
-	case errors.Is(err, spare.ErrRoom):
-		hint = "a spare has no room of its own: give another folder, or move this one's content away"
-	case errors.Is(err, spare.ErrNothing):
-		hint = "make it the spare of a room first: phonghop-server follow"
 	case errors.Is(err, sqlite.ErrForeign):
 		hint = "the folder has a phonghop.db that is not ours: give another folder"
 	case errors.Is(err, sqlite.ErrNewer):

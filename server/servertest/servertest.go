@@ -49,8 +49,8 @@ type Room struct {
 	Elsewhere string
 	// Health, if set, is what the server says of itself in a language, vi or en.
 	Health func(language string) protocol.HealthReport
-	// Spare is where the server says that the room will be served if it dies; it counts from the next Start.
-	Spare string
+	// Fallback is the host:port that the server advertises as another cluster node, from the next Start on.
+	Fallback string
 	// Mail is the office's mail server. WithoutMail has the server do without it from the next Start.
 	Mail        smtptest.Server
 	WithoutMail bool
@@ -182,7 +182,7 @@ func (r *Room) Start() {
 		Metrics: figures, Gather: figures,
 		Health:    r.health,
 		Elsewhere: func(netip.Addr, netip.Addr) string { return r.Elsewhere },
-		SpareAt:   func() string { return r.Spare },
+		Fallback:  func() string { return r.Fallback },
 	})
 	if err != nil {
 		r.t.Fatal(err)
@@ -212,11 +212,11 @@ func (r *Room) health(_ context.Context, language string) (protocol.HealthReport
 	return r.Health(language), nil
 }
 
-// Succeed has the server end, and the spare serve the room.
-func (r *Room) Succeed() {
+// FailOver stops the server and restarts it at the Fallback address.
+func (r *Room) FailOver() {
 	r.t.Helper()
 	r.Stop()
-	r.address, r.Spare = r.Spare, ""
+	r.address, r.Fallback = r.Fallback, ""
 	r.Start()
 }
 

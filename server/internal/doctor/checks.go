@@ -21,8 +21,8 @@ func (c Config) checks() []check {
 	answered := sync.OnceValue(func() answer { return ask(context.Background(), c.Listen) })
 	places := sync.OnceValue(func() []pki.Place { all, _ := pki.Addresses(); return all })
 	const quiet, lost = protocol.CheckUnknown, protocol.CheckBad
-	return c.ready([]check{
-		{"port", func(context.Context) Finding { return port(answered(), c.pairOf()) }, lost},
+	return []check{
+		{"port", func(context.Context) Finding { return port(answered()) }, lost},
 		{"version", func(context.Context) Finding { return version(c.Program, answered()) }, quiet},
 		{"network", func(context.Context) Finding { return network(places(), lent) }, quiet},
 		{"firewall", func(ctx context.Context) Finding { return c.firewall(ctx, places()) }, quiet},
@@ -41,14 +41,13 @@ func (c Config) checks() []check {
 		}, lost},
 		{"database", func(ctx context.Context) Finding { return database(c.databaseOf(ctx), c.damaged()) }, lost},
 		{"backup", func(context.Context) Finding { return backups(c.backupsOf()) }, lost},
-		{"spare", func(context.Context) Finding { return other(c.pairOf(), c.Now()) }, quiet},
 		{"certificate", func(context.Context) Finding { return c.certificate(answered()) }, quiet},
 		{"clock", func(context.Context) Finding {
 			set, known := clockSet()
 			return clock(c.Now(), c.written(), set, known)
 		}, quiet},
 		{"office", func(context.Context) Finding { return files(c.office()) }, quiet},
-	})
+	}
 }
 
 // hearWithin is how long a room's announcement may take to be heard: the question is

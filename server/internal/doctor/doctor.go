@@ -43,9 +43,8 @@ type Config struct {
 type Inside struct {
 	Backup  func() (last time.Time, trouble backup.Trouble) // nil: none are made
 	Office  func() office.Means
-	Spare   func() (at string, inStep bool) // nil: there can be none
-	Ask     func(context.Context) error     // the database something
-	Damaged func() int                      // documents
+	Ask     func(context.Context) error // the database something
+	Damaged func() int                  // documents
 	// Institution is the certificate beside the room's own, nil where there is none, and
 	// whether it is renewed by itself; nil: nobody knows.
 	Institution func() (cert *x509.Certificate, renews bool)
@@ -84,12 +83,6 @@ type check struct {
 
 // stuck are the words of a check that has not ended.
 const stuck = "stuck"
-
-// result is what a check has found; nothing where there is nothing to say.
-type result struct {
-	of string
-	Finding
-}
 
 // safely looks, and keeps a mistake in the check from the meetings.
 func (c check) safely(ctx context.Context) (f Finding) {
@@ -134,7 +127,7 @@ func (d *Doctor) run(ctx context.Context, ended chan struct{}) {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
 	all := d.checks()
-	found := make(chan result, len(all))
+	found := make(chan Finding, len(all))
 	results, under := map[string]Finding{}, 0
 	for _, c := range all {
 		results[c.id] = Finding{ID: c.id, State: c.late, words: stuck}
@@ -145,21 +138,19 @@ func (d *Doctor) run(ctx context.Context, ended chan struct{}) {
 		go func() {
 			f := c.safely(ctx)
 			d.end(c.id)
-			found <- result{c.id, f}
+			found <- f
 		}()
 	}
 	for ; under > 0 && ctx.Err() == nil; under-- {
 		select {
-		case r := <-found:
-			results[r.of] = r.Finding
+		case f := <-found:
+			results[f.ID] = f
 		case <-ctx.Done():
 		}
 	}
 	out := Examination{At: d.now()}
 	for _, c := range all {
-		if f := results[c.id]; f.ID != "" {
-			out.Findings = append(out.Findings, f)
-		}
+		out.Findings = append(out.Findings, results[c.id])
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()

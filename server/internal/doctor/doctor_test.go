@@ -126,7 +126,7 @@ func TestAVisit(t *testing.T) {
 	for _, c := range got.Checks {
 		all[c.ID] = c
 	}
-	if _, some := all["spare"]; some || len(all) != len(got.Checks) || len(all)+1 != len(Config{}.checks()) {
+	if len(all) != len(got.Checks) || len(all) != len(Config{}.checks()) {
 		t.Errorf("%d checks, %d different ones", len(got.Checks), len(all))
 	}
 	if all["port"].State != isGood || all["backup"].Says != "lang=en" || all["database"].Says == "?" || !Bad(got) {

@@ -23,7 +23,6 @@ import (
 	"phonghop/server/internal/backup"
 	"phonghop/server/internal/office"
 	"phonghop/server/internal/pki"
-	"phonghop/server/internal/spare"
 	"phonghop/shared/protocol"
 )
 
@@ -66,14 +65,12 @@ func verdicts() []struct {
 		state string
 		words string
 	}{
-		{port(ours, pair{}), isGood, "answers"},
-		{port(answer{at: "127.0.0.1:8443", waits: true}, pair{}), isWarning, "waits"},
-		{port(answer{at: "127.0.0.1:8443", free: true}, pair{}), isWarning, "free"},
-		{port(answer{at: "127.0.0.1:443", denied: true}, pair{}), isBad, "denied"},
-		{port(answer{at: "127.0.0.1:8443"}, pair{}), isBad, "taken"},
-		{port(answer{at: "8443"}, pair{}), isBad, "invalid"},
-		{port(answer{at: "127.0.0.1:8443", free: true}, pair{follows: true}), isGood, "kept"},
-		{port(answer{at: "127.0.0.1:8443", free: true}, pair{elsewhere: "192.168.1.11:8443"}), isGood, "kept"},
+		{port(ours), isGood, "answers"},
+		{port(answer{at: "127.0.0.1:8443", waits: true}), isWarning, "waits"},
+		{port(answer{at: "127.0.0.1:8443", free: true}), isWarning, "free"},
+		{port(answer{at: "127.0.0.1:443", denied: true}), isBad, "denied"},
+		{port(answer{at: "127.0.0.1:8443"}), isBad, "taken"},
+		{port(answer{at: "8443"}), isBad, "invalid"},
 		{version("phonghop-server 1.0", ours), isGood, "same"},
 		{version("phonghop-server 1.1", ours), isWarning, "other"},
 		{version("phonghop-server 1.1", answer{}), isGood, "same"},
@@ -138,15 +135,6 @@ func verdicts() []struct {
 		{backups(kept{folder: "/mnt", last: old, trouble: backup.Full}), isBad, "full"},
 		{backups(kept{folder: "/mnt", trouble: backup.Denied}), isBad, "denied"},
 		{backups(kept{folder: "/mnt", trouble: backup.Failed}), isBad, "failed"},
-
-		{other(pair{}, today), "", ""},
-		{other(pair{at: "192.168.1.11:8443", inStep: true}, today), isGood, "in_step"},
-		{other(pair{at: "192.168.1.11:8443"}, today), isWarning, "alone"},
-		{other(pair{elsewhere: "192.168.1.11:8443"}, today), isWarning, "elsewhere"},
-		{other(pair{follows: true}, today), isWarning, "empty"},
-		{other(pair{follows: true, of: spare.State{Whole: today.Add(-2 * time.Second)}}, today), isGood, "follows"},
-		{other(pair{follows: true, of: spare.State{Whole: yesterday}}, today), isWarning, "behind"},
-		{other(pair{follows: true, of: spare.State{Whole: today, Trouble: "the disk is full"}}, today), isWarning, "behind"},
 
 		{certificate(given(today.Add(-day), today.Add(30*day)), true, nil, nil, today), isGood, "own"},
 		{certificate(given(today.Add(-300*day), today.Add(61*day)), false, nil, []string{"hop.example.vn"}, today), isGood, "institution"},

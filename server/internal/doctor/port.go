@@ -106,7 +106,7 @@ func get(ctx context.Context, url string) (status int, body []byte, chain []*x50
 	return resp.StatusCode, body, chain
 }
 
-func port(a answer, p pair) Finding {
+func port(a answer) Finding {
 	const id = "port"
 	_, number, err := net.SplitHostPort(a.at)
 	switch {
@@ -116,8 +116,6 @@ func port(a answer, p pair) Finding {
 		return good(id, "answers", a.server.Name, number)
 	case a.waits:
 		return warning(id, "waits", "http://"+a.at)
-	case a.free && (p.follows || p.elsewhere != ""):
-		return good(id, "kept", number)
 	case a.free:
 		return warning(id, "free", number)
 	case a.denied:

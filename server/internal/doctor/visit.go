@@ -41,9 +41,7 @@ func Visit(ctx context.Context, c Config, in Language) (protocol.HealthReport, e
 		if t, ok := told[one.id]; ok && (!looked || mine.State == protocol.CheckUnknown && t.State != protocol.CheckUnknown) {
 			mine = t
 		}
-		if mine.ID != "" {
-			out.Checks = append(out.Checks, mine)
-		}
+		out.Checks = append(out.Checks, mine)
 	}
 	return out, nil
 }

@@ -38,9 +38,6 @@ func (s *Server) examined() doctor.Config {
 	if i := s.institution(); i != nil {
 		inside.Institution = func() (*x509.Certificate, bool) { return i.Institution(), i.Renews() }
 	}
-	if g := s.spare; g != nil {
-		inside.Spare = func() (string, bool) { return g.At(), g.InStep() }
-	}
 	if k := s.opt.Backups; k != nil {
 		c.Backups, inside.Backup = k.Folder, func() (time.Time, backup.Trouble) { return k.State(time.Now()) }
 	}

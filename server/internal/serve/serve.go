@@ -30,7 +30,6 @@ import (
 	"phonghop/server/internal/pki"
 	"phonghop/server/internal/postgres"
 	"phonghop/server/internal/reminding"
-	"phonghop/server/internal/spare"
 	"phonghop/server/internal/sqlite"
 	"phonghop/server/internal/web"
 	"phonghop/shared/discovery"
@@ -91,8 +90,7 @@ type Server struct {
 	letters  *outbox.Service
 	remind   []*reminding.Service
 	doctor   *doctor.Doctor
-	reached  atomic.Bool  // by another machine
-	spare    *spare.Giver // nil: nobody can follow
+	reached  atomic.Bool // by another machine
 
 	renewal *pki.Renewal // nil: no authority is asked
 
@@ -128,12 +126,10 @@ func New(ctx context.Context, f *Folder, opt Options) (*Server, error) {
 		Fingerprint: s.identity.Fingerprint(), Code: s.identity.Code(), Authority: s.identity.CertificatePEM(), Elsewhere: s.elsewhere,
 		Browser: client, AlsoInClear: opt.Clear != "", Now: time.Now, Log: opt.Log, Metrics: reg, Gather: reg,
 		Institution: s.institution(),
+		Fallback:    opt.Another,
 		Health:      s.health,
 		Upkeep:      func() *protocol.Upkeep { return s.upkeep(time.Now()) },
 		Trouble:     func() []protocol.Trouble { return logbook.Of(opt.Log) },
-	}
-	if err := s.letFollow(ctx, reg, &door); err != nil {
-		return nil, err
 	}
 	s.door, err = web.New(door)
 	if err != nil {
@@ -227,11 +223,6 @@ func (s *Server) Run(ctx context.Context) error {
 	}
 	ended := make(chan error, 5)
 	wait.Go(func() {
-		if err := s.outdone(ctx); err != nil {
-			ended <- err
-		}
-	})
-	wait.Go(func() {
 		if err := s.folder.db.Sound(ctx); errors.Is(err, sqlite.ErrDamaged) || errors.Is(err, postgres.ErrLost) {
 			ended <- err // nothing more is written to it; the program's last words say what to do
 		} else if err != nil && ctx.Err() == nil {
@@ -259,10 +250,6 @@ func (s *Server) Run(ctx context.Context) error {
 func servedOn(l net.Listener, err error) error { return fmt.Errorf("serve on %s: %w", l.Addr(), err) }
 
 func (s *Server) shutdown(ctx context.Context) error {
-	if s.spare != nil {
-		s.spare.End()
-		defer s.spare.Close()
-	}
 	short, cancel := context.WithTimeout(ctx, socketsWithin)
 	defer cancel()
 	err := s.door.Close(short)

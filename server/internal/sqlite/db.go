@@ -176,9 +176,6 @@ func (db *DB) Close() error {
 		w := <-db.writer
 		close(db.writer)
 		errs := []error{db.read.Close()}
-		if w.feed != nil {
-			errs = append(errs, w.feed.end())
-		}
 		// Without readers the checkpoint is complete. Where the disk has no
 		// room for it, the journal stays, and nothing is lost.
 		_, err := w.db.ExecContext(context.Background(), "PRAGMA wal_checkpoint(TRUNCATE)")

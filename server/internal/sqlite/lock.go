@@ -55,7 +55,12 @@ func LockFolder(folder string) (release func() error, err error) {
 	if err := makeFolder(folder); err != nil {
 		return nil, fmt.Errorf("make the data folder: %w", full(err))
 	}
-	return Claim(folder)
+	l, err := lockFolder(folder)
+	if err != nil {
+		return nil, err
+	}
+	l.write("")
+	return l.release, nil
 }
 
 // lockBytes is the file's length, always the same: writing it anew needs no
@@ -107,14 +112,3 @@ func holder(f *os.File) string {
 
 // release gives the folder back.
 func (l *folderLock) release() error { return l.f.Close() }
-
-// Claim takes a folder as Open does, without a database. It returns ErrLocked where
-// another process has it.
-func Claim(folder string) (release func() error, err error) {
-	l, err := lockFolder(folder)
-	if err != nil {
-		return nil, err
-	}
-	l.write("")
-	return l.release, nil
-}

@@ -181,9 +181,3 @@ func step(ctx context.Context, db *sql.DB, to int, text string) error {
 	}
 	return tx.Commit()
 }
-
-// Version is the newest form of the database that this program knows.
-func Version() (int, error) {
-	all, err := steps()
-	return len(all), err
-}

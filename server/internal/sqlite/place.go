@@ -18,6 +18,12 @@ const (
 	placeSpare = 256 << 20 // with less on the disk, nothing is taken before it is needed
 )
 
+// Header sizes of SQLite's write-ahead log (https://sqlite.org/fileformat2.html#walformat).
+const (
+	journalHead = 32
+	frameHead   = 24
+)
+
 var zeros [placePart]byte
 
 // place lets the journal have room behind the frames that are in use, as long as it is not

@@ -128,11 +128,3 @@ func (db *DB) must(ctx context.Context, name string) (string, error) {
 	}
 	return value, err
 }
-
-// Used says whether anything has ever happened in the room.
-func (db *DB) Used(ctx context.Context) (used bool, err error) {
-	if err = db.read.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM entry)`).Scan(&used); err != nil {
-		return false, fmt.Errorf("look whether there is a room: %w", db.closed(err))
-	}
-	return used, nil
-}

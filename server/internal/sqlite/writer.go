@@ -22,7 +22,6 @@ type writer struct {
 	heads   map[int64]uint64 // the number of a stream's newest entry
 	link    kept.Link        // of the newest entry of the log
 	chainer kept.Chainer
-	feed    *Feed // nil: nobody follows
 
 	begin, commit         *sql.Stmt
 	findOwner, addOwner   *sql.Stmt
@@ -90,20 +89,24 @@ func (db *DB) update(ctx context.Context, f func(*change) error) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	arrival := func() {}
-	err := db.hold(ctx, func(w *writer) error {
+	return db.hold(ctx, func(w *writer) error {
 		defer db.folding.committed()
-		ctx := context.WithoutCancel(ctx)
-		if err := w.update(ctx, f); err != nil {
-			return full(err)
-		}
-		if w.feed != nil {
-			arrival = w.feed.committed(ctx, w)
-		}
-		return nil
+		return full(w.update(context.WithoutCancel(ctx), f))
 	})
-	arrival()
-	return err
+}
+
+// hold runs f with exclusive use of the writer.
+func (db *DB) hold(ctx context.Context, f func(*writer) error) error {
+	select {
+	case w, open := <-db.writer:
+		if !open {
+			return ErrClosed
+		}
+		defer func() { db.writer <- w }()
+		return f(w)
+	case <-ctx.Done():
+		return ctx.Err()
+	}
 }
 
 // giveUp has nothing more written, once what is under way is done: who is told
@@ -164,9 +167,6 @@ func (w *writer) settle(ctx context.Context) error {
 		return nil
 	}
 	w.alone()
-	if w.feed != nil {
-		w.feed.stop()
-	}
 	var busy, frames, moved int
 	err := w.db.QueryRowContext(ctx, "PRAGMA wal_checkpoint(TRUNCATE)").Scan(&busy, &frames, &moved)
 	if err != nil {

@@ -252,7 +252,7 @@ func (d *dialogue) hello(ctx context.Context, m protocol.Message) error {
 	}
 	d.say(protocol.Message{Type: protocol.TypeWelcome, Version: protocol.Version, Revision: d.conn.revision, Now: d.server.Hall.Now(),
 		Person: d.conn.person, Room: d.server.Room, Program: d.server.Program, Address: d.server.elsewhere(d.conn.ws),
-		Spare: d.server.spareAt(), Edition: document.Edition})
+		Spare: d.server.fallback(), Edition: document.Edition})
 	return d.subscribe(ctx, m.Streams)
 }
 

@@ -58,10 +58,9 @@ type Config struct {
 
 	Browser Browser // nil: this server has no client for browsers
 
-	// Spare answers the machine that is ready to take the room over, below /v1/spare/; nil: there is none.
-	Spare http.Handler
-	// SpareAt is where that machine will serve, as host:port, "" if there is none; nil: never.
-	SpareAt func() string
+	// Fallback returns the host:port of another cluster node that clients try when this one
+	// is unreachable, or "" if there is none. It may be nil.
+	Fallback func() string
 
 	// Upkeep is what the room's secretaries are to see to; nil: nobody knows.
 	Upkeep func() *protocol.Upkeep
@@ -215,9 +214,6 @@ func (s *Server) routes() http.Handler {
 
 	s.signedIn(m, "POST /v1/socket-ticket", s.socketTicket)
 	m.HandleFunc("GET /v1/socket", s.socket)
-	if s.Spare != nil {
-		m.HandleFunc("/v1/spare/", s.spare)
-	}
 	m.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { s.fail(w, r, errNoRoute) })
 	return s.counts.around(secured(s.guarded(m), s.AlsoInClear))
 }
@@ -300,20 +296,11 @@ func (s *Server) pages(m *http.ServeMux) {
 	m.HandleFunc("GET /read/{meeting}/{item}/{hash}", s.plain(s.plainPage))
 }
 
-// spare lets the spare in, who gets the room's keys: never without encryption.
-func (s *Server) spare(w http.ResponseWriter, r *http.Request) {
-	if inClear(r) {
-		s.fail(w, r, errNoRoute)
-		return
-	}
-	s.Spare.ServeHTTP(w, r)
-}
-
-func (s *Server) spareAt() string {
-	if s.SpareAt == nil {
+func (s *Server) fallback() string {
+	if s.Fallback == nil {
 		return ""
 	}
-	return s.SpareAt()
+	return s.Fallback()
 }
 
 // secured sets the headers that every answer has.

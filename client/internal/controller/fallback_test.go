@@ -12,14 +12,14 @@ import (
 
 // Where no announcement gets through, apps go on with the machine that has taken the
 // server's place, also those that were off when it did.
-func TestAppsFindTheSpare(t *testing.T) {
+func TestAppsFindTheFallbackNode(t *testing.T) {
 	room := servertest.New(t)
 	var lc net.ListenConfig
 	l, err := lc.Listen(t.Context(), "tcp", "127.0.0.2:0")
 	if err != nil {
 		t.Skipf("this system has one loopback address only: %v", err)
 	}
-	room.Spare = l.Addr().String()
+	room.Fallback = l.Addr().String()
 	if err := l.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -35,7 +35,7 @@ func TestAppsFindTheSpare(t *testing.T) {
 	live(stays)
 	live(leaves)
 	leaves.Close()
-	room.Succeed()
+	room.FailOver()
 	live(stays)
 	back := start(t, off)
 	live(back)
