@@ -19,13 +19,15 @@ import (
 // checks are all, in the order in which they are to be read.
 func (c Config) checks() []check {
 	answered := sync.OnceValue(func() answer { return ask(context.Background(), c.Listen) })
-	places := sync.OnceValue(func() []pki.Place { all, _ := pki.Addresses(); return all })
 	const quiet, lost = protocol.CheckUnknown, protocol.CheckBad
 	return []check{
 		{"port", func(context.Context) Finding { return port(answered()) }, lost},
 		{"version", func(context.Context) Finding { return version(c.Program, answered()) }, quiet},
-		{"network", func(context.Context) Finding { return network(places(), lent) }, quiet},
-		{"firewall", func(ctx context.Context) Finding { return c.firewall(ctx, places()) }, quiet},
+		{"network", func(context.Context) Finding {
+			places, _ := pki.Addresses()
+			return network(places, lent)
+		}, quiet},
+		{"firewall", func(context.Context) Finding { return c.firewall() }, quiet},
 		{"multicast", func(ctx context.Context) Finding {
 			return multicast(c.Announce, answered(), func(room string) bool {
 				ctx, cancel := context.WithTimeout(ctx, hearWithin)
@@ -54,11 +56,9 @@ func (c Config) checks() []check {
 // asked twice meanwhile.
 const hearWithin = 3 * time.Second
 
-func (c Config) firewall(ctx context.Context, places []pki.Place) Finding {
-	_, number, _ := net.SplitHostPort(c.Listen)
-	w := wallOf(ctx, places, number)
-	w.reached = c.Inside != nil && c.Inside.Reached()
-	return firewall(w, number)
+func (c Config) firewall() Finding {
+	_, port, _ := net.SplitHostPort(c.Listen)
+	return firewall(c.Inside != nil && c.Inside.Reached(), firewallTool(os.DirFS("/")), port)
 }
 
 func (c Config) damaged() int {

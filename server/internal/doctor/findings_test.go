@@ -18,6 +18,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"testing/fstest"
 	"time"
 
 	"phonghop/server/internal/backup"
@@ -58,7 +59,6 @@ func verdicts() []struct {
 	hears := func(heard bool) func(string) bool {
 		return func(room string) bool { return heard && room == ours.server.Room }
 	}
-	open, closed := wall{port: yes, asks: yes}, wall{port: no, asks: no}
 	const day = 24 * time.Hour
 	return []struct {
 		got   Finding
@@ -81,15 +81,8 @@ func verdicts() []struct {
 		{network([]pki.Place{aside}, nil), isBad, "none"},
 		{network(nil, nil), isBad, "none"},
 
-		{firewall(open, "8443"), isGood, "open"},
-		{firewall(closed, "8443"), isBad, "closed"},
-		{firewall(wall{port: no, reached: true}, "8443"), isBad, "closed"}, // since some minutes
-		{firewall(wall{port: yes}, "8443"), isWarning, "deaf"},
-		{firewall(wall{port: maybe}, "8443"), isUnknown, "unsure"},
-		{firewall(wall{port: maybe, reached: true}, "8443"), isGood, "reached"},
-		{firewall(wall{err: errOnlyRoot}, "8443"), isUnknown, "denied"},
-		{firewall(wall{err: errNoReader}, "8443"), isUnknown, "unread"},
-		{firewall(wall{err: errOnlyRoot, reached: true}, "8443"), isGood, "reached"},
+		{firewall(true, "ufw", "8443"), isGood, "reached"},
+		{firewall(false, "", "8443"), isUnknown, "untested"},
 
 		{multicast(true, ours, hears(true)), isGood, "heard"},
 		{multicast(true, ours, hears(false)), isWarning, "silent"},
@@ -264,12 +257,18 @@ func TestStuckChecksHaveNames(t *testing.T) {
 	}
 }
 
-// What to do is told for the program that writes the firewall's rules.
-func TestTheFirewallsOwnProgramIsNamed(t *testing.T) {
-	for keeper, want := range map[string]string{"ufw": "sudo ufw allow 9443/tcp", "firewalld": "--add-port=9443/tcp", "": "TCP 9443"} {
-		f := firewall(wall{keeper: keeper}, "9443")
-		if do := English.say(f, ".do"); !strings.Contains(do, want) {
-			t.Errorf("%q: %s", keeper, do)
+func TestFirewallCommandFitsTheMachine(t *testing.T) {
+	const ufw, nft = "etc/ufw/ufw.conf", "etc/nftables.conf"
+	for want, root := range map[string]fstest.MapFS{
+		"sudo ufw allow 9443/tcp": {ufw: {Data: []byte("ENABLED=yes\n")}, nft: {}},
+		"--add-port=9443/tcp":     {"run/firewalld": {}, nft: {}},
+		"tcp dport 9443 accept":   {ufw: {Data: []byte("# ENABLED=yes\nENABLED=no\n")}, nft: {}},
+		"9443":                    {},
+	} {
+		for _, in := range []Language{Vietnamese, English} {
+			if do := in.say(firewall(false, firewallTool(root), "9443"), ".do"); !strings.Contains(do, want) {
+				t.Errorf("%s: got %q, want %q in it", in.name, do, want)
+			}
 		}
 	}
 }

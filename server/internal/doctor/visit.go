@@ -11,7 +11,7 @@ import (
 
 // ownLook are checks for which a visitor's own look counts before what the server
 // says: it cannot see them from inside, or not all of them.
-var ownLook = []string{"port", "version", "firewall"}
+var ownLook = []string{"port", "version"}
 
 // Visit examines a server from a terminal of its machine. Of most things the running
 // server knows best how they are for it; what it does not know, and all where it does not

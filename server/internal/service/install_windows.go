@@ -126,9 +126,6 @@ func openFirewall(ctx context.Context, program string) error {
 	return nil
 }
 
-// LetIn says whether the firewall has the rules that Install makes.
-func LetIn(ctx context.Context) bool { return netsh(ctx, "show", "rule", "name="+rule) == nil }
-
 func netsh(ctx context.Context, args ...string) error {
 	system, err := windows.GetSystemDirectory()
 	if err != nil {
