@@ -14,7 +14,11 @@ import (
 // VerifyChains reads the logs of the room in a database, also while a server uses
 // it. Where it has many, room names one, as AddRoom did. Seen are heads that somebody has noted.
 func VerifyChains(ctx context.Context, url, room string, seen []string) (out kept.Chains, err error) {
-	conn, err := pgx.Connect(ctx, url)
+	config, err := configure(url)
+	if err != nil {
+		return out, err
+	}
+	conn, err := pgx.ConnectConfig(ctx, config.ConnConfig)
 	if err != nil {
 		return out, fmt.Errorf("open the database: %w", err)
 	}

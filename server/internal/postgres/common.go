@@ -38,15 +38,18 @@ func (r *Register) Common(room string) *Common { return &Common{r.common, room} 
 func openCommon(ctx context.Context, config *pgxpool.Config) (*pgxpool.Pool, error) {
 	config = config.Copy()
 	config.MaxConns, config.MaxConnIdleTime = commonAtOnce, time.Minute
-	config.AfterConnect = func(ctx context.Context, conn *pgx.Conn) error {
-		_, err := conn.Exec(ctx, durable)
-		return err
-	}
 	return pgxpool.NewWithConfig(ctx, config)
 }
 
-// change runs f in a transaction that no other about this person is beside. Once it
-// has begun it is not cut short.
+// sharedWriteTimeout bounds a change, so that commits that wait for a standby do not
+// occupy the pool for long.
+const sharedWriteTimeout = 10 * time.Second
+
+// change runs f in a transaction that holds the person's lock. Cancelling ctx does not
+// interrupt it once it has begun.
+//
+// f may find that an earlier attempt has already done its work, and that attempt may
+// not be replicated. So every outcome, including a refusal, waits for a barrier.
 func (c *Common) change(ctx context.Context, person roster.PersonID, f func(ctx context.Context, tx pgx.Tx) error) error {
 	conn, err := c.pool.Acquire(ctx)
 	if err != nil {
@@ -56,14 +59,23 @@ func (c *Common) change(ctx context.Context, person roster.PersonID, f func(ctx 
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeWithin)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), sharedWriteTimeout)
 	defer cancel()
-	return explained(pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
-		if _, err := tx.Exec(ctx, `SELECT pg_advisory_xact_lock(1, hashtext($1))`, person); err != nil {
+	err = pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
+		if _, err := tx.Exec(ctx, barrier+`, pg_advisory_xact_lock(1, hashtext($1))`, person); err != nil {
 			return err
 		}
 		return f(ctx, tx)
-	}))
+	})
+	if err != nil && !conn.Conn().IsClosed() {
+		if _, unconfirmed := conn.Exec(ctx, barrier); unconfirmed != nil {
+			err = unconfirmed
+		}
+	}
+	if errors.Is(err, context.DeadlineExceeded) {
+		return fmt.Errorf("%w: %w", ErrAway, err)
+	}
+	return explained(err)
 }
 
 // Claim makes an id this room's, for somebody whom it is about to have; false: a

@@ -116,14 +116,23 @@ func (a CommonAccounts) AddSession(ctx context.Context, r account.Record, secret
 
 // Session implements account.Store. It notes that the device is in this room, which
 // it will have to drop, too.
+//
+// That a session has ended is reported only once it is replicated: a device takes it
+// as the answer to its sign-out, and wipes its data.
 func (a CommonAccounts) Session(ctx context.Context, token account.Hash) (account.Record, error) {
 	var s kept.Session
 	var here bool
-	err := a.pool.QueryRow(ctx, `SELECT `+sessionColumns+`, $2 = ANY(rooms) FROM session WHERE token = $1`, token[:], a.room).Scan(append(s.Fields(), &here)...)
-	if err == nil && !here {
-		s = kept.Session{}
-		err = a.pool.QueryRow(ctx, `UPDATE session SET rooms = array_remove(rooms, $2) || $2::text WHERE token = $1 AND wipe = ''
-			RETURNING `+sessionColumns, token[:], a.room).Scan(s.Fields()...)
+	const find = `SELECT ` + sessionColumns + `, $2 = ANY(rooms) FROM session WHERE token = $1`
+	err := a.pool.QueryRow(ctx, find, token[:], a.room).Scan(append(s.Fields(), &here)...)
+	if errors.Is(err, pgx.ErrNoRows) || err == nil && (!here || s.Record().Wipe != "") {
+		err = a.change(ctx, s.Record().Person, func(ctx context.Context, tx pgx.Tx) error {
+			s = kept.Session{}
+			_, err := tx.Exec(ctx, `UPDATE session SET rooms = rooms || $2::text WHERE token = $1 AND wipe = '' AND $2 <> ALL(rooms)`, token[:], a.room)
+			if err != nil {
+				return err
+			}
+			return tx.QueryRow(ctx, find+` AND $2 = ANY(rooms)`, token[:], a.room).Scan(append(s.Fields(), &here)...)
+		})
 	}
 	if errors.Is(err, pgx.ErrNoRows) {
 		return account.Record{}, account.ErrNoSession

@@ -24,22 +24,10 @@ func (r Room) lock() int64 {
 	return int64(binary.BigEndian.Uint64(sum[:])) //nolint:gosec // any 64 bits will do
 }
 
-// endGently is how long a connection may take to say good-bye.
-const endGently = 2 * time.Second
+// closeTimeout bounds the orderly close of a connection.
+const closeTimeout = 2 * time.Second
 
-// settle is said on the connection that writes. A machine that was cut off is
-// noticed within half a minute, and the room is free for another.
-const settle = `
-	SET tcp_keepalives_idle = 10; SET tcp_keepalives_interval = 5; SET tcp_keepalives_count = 4;
-	SET lock_timeout = '3s';` + durable
-
-// durable has what was committed survive a power cut, whatever the database's
-// settings are.
-const durable = `
-	SELECT set_config('synchronous_commit', 'on', false) WHERE current_setting('synchronous_commit') IN ('off', 'local', 'remote_write')`
-
-// await waits for a database that does not answer, as long as there is patience: it
-// may only be starting anew.
+// await waits up to db.patience for an unreachable database, which may be restarting.
 func (db *DB) await(ctx context.Context, config *pgx.ConnConfig) error {
 	for began := time.Now(); ; {
 		conn, err := pgx.ConnectConfig(ctx, config)
@@ -52,12 +40,12 @@ func (db *DB) await(ctx context.Context, config *pgx.ConnConfig) error {
 	}
 }
 
-// pause waits a moment before the next try; false: the server ends.
+// pause waits before a retry. It returns false when the server shuts down.
 func (db *DB) pause() bool {
 	select {
-	case <-db.leaving:
+	case <-db.leaving.Done():
 		return false
-	case <-time.After(lookAway):
+	case <-time.After(retryInterval):
 		return true
 	}
 }
@@ -68,13 +56,14 @@ func (w *writer) connect(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	_, err = conn.Exec(ctx, settle)
+	_, err = conn.Exec(ctx, `SET lock_timeout = '3s'`)
 	if err == nil && w.pid != 0 {
 		err = w.again(ctx, conn)
 	} else if err == nil && w.db.room.Claim != nil {
 		err = w.seize(ctx, conn)
 	}
 	if err == nil {
+		w.pid = conn.PgConn().PID() // it may get the lock even if the answer is lost
 		_, err = conn.Exec(ctx, `SELECT pg_advisory_lock($1)`, w.db.room.lock())
 	}
 	if code(err) == lockNotAvailable {
@@ -83,12 +72,12 @@ func (w *writer) connect(ctx context.Context) error {
 	if err != nil {
 		return errors.Join(err, conn.Close(ctx))
 	}
-	w.conn, w.pid = conn, conn.PgConn().PID()
+	w.conn = conn
 	return nil
 }
 
-// again looks whether the room is still this server's, and ends what is left of
-// the connection before: the database's side may not know yet that it was lost.
+// again checks that this server still holds the room, and terminates the backend of
+// the previous connection, which may not have noticed that it was lost.
 func (w *writer) again(ctx context.Context, conn *pgx.Conn) error {
 	var holder string
 	if err := conn.QueryRow(ctx, `SELECT holder FROM hold`).Scan(&holder); err != nil {
@@ -97,7 +86,7 @@ func (w *writer) again(ctx context.Context, conn *pgx.Conn) error {
 	if holder != w.db.holder {
 		return w.end(errTaken)
 	}
-	// A database that has started anew may have given its number to another room's.
+	// After a restart the pid may belong to another room, so the lock is compared too.
 	_, err := conn.Exec(ctx, endHolder+` AND pid = $2`, w.db.room.lock(), int64(w.pid))
 	return err
 }
@@ -110,9 +99,8 @@ const endHolder = `SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype
 // claimed holds on to a room in the register, if it still is as it was taken.
 const claimed = `SELECT true FROM ` + registerSchema + `.room WHERE name = $1 AND owner = $2 AND term = $3 FOR SHARE`
 
-// seize takes the room away from a server that was given up. It may stand still in
-// the middle of a write, and wake up: what it writes from then on is refused. Nobody
-// else can take the room until that is so.
+// seize fences the room's previous owner, which may be paused in the middle of a
+// write: its later writes are refused. No other node can take the room meanwhile.
 func (w *writer) seize(ctx context.Context, conn *pgx.Conn) error {
 	return pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
 		var ours, made bool
@@ -137,22 +125,21 @@ func (w *writer) seize(ctx context.Context, conn *pgx.Conn) error {
 	})
 }
 
-// resume makes a new connection after one was lost, and returns the number of the
-// last write that is kept.
-func (w *writer) resume(ctx context.Context) (writes int64, err error) {
-	if w.conn != nil {
-		_ = w.conn.Close(ctx) // it is lost
-		w.conn = nil
-	}
+// reconnect replaces a lost connection, and returns the number of the last write that
+// the host has. That write may not be replicated yet.
+func (w *writer) reconnect() (writes int64, err error) {
+	_ = w.close() // it is lost
+	ctx, cancel := context.WithTimeout(context.Background(), 2*connectTimeout)
+	defer cancel()
 	if err := w.connect(ctx); err != nil {
 		return 0, err
 	}
 	if err := w.conn.QueryRow(ctx, `SELECT writes FROM hold WHERE holder = $1`, w.db.holder).Scan(&writes); err != nil {
-		return 0, err
+		return 0, errors.Join(err, w.close())
 	}
-	w.forget()
-	w.db.read.Reset() // its connections are lost, too
-	slog.Info("the database is back")
+	w.clearCache()
+	w.db.read.pool.Reset() // its connections may lead to the previous primary
+	slog.Info("reconnected to the database")
 	return writes, nil
 }
 
@@ -161,7 +148,7 @@ func (w *writer) close() error {
 	if w.conn == nil {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), endGently)
+	ctx, cancel := context.WithTimeout(context.Background(), closeTimeout)
 	defer cancel()
 	return w.conn.Close(ctx)
 }

@@ -1,11 +1,12 @@
-// Package postgres keeps in PostgreSQL what package sqlite keeps in a file: the
-// log of the meetings, the people, the documents' records and texts, and the
-// room's settings. It is for rooms whose machine may die: the database is its
-// administrators', with their own copies and backups.
+// Package postgres stores in PostgreSQL what package sqlite stores in a file: the
+// event log, the accounts, the documents' records and texts, and the room's
+// settings. PostgreSQL's own tools do replication, failover and backups.
 //
-// One connection writes and a pool reads. The one that writes holds the room:
-// there is never a second server. Writes are durable when they return, and those
-// that fail leave nothing behind, also where the connection was lost.
+// One connection writes and a pool reads. The writing connection holds the room's
+// lock, so there is never a second writer. A write that returns nil is durable, also
+// on the synchronous standby if one is configured, and reads return only such data.
+// A write of a DB that fails leaves nothing behind, unless the error is ErrUndecided
+// or ErrLost.
 package postgres
 
 import (
@@ -21,9 +22,6 @@ import (
 
 	"phonghop/server/internal/cluster"
 )
-
-// connectWithin is how long one try to reach the database takes at most.
-const connectWithin = 5 * time.Second
 
 // watchEvery is how soon a server that only reads notices that another one has the
 // room: its devices would see nothing new.
@@ -43,13 +41,13 @@ type Room struct {
 // DB is an open database. Its methods may be called from any goroutine.
 type DB struct {
 	room     Room
-	read     *pgxpool.Pool
+	read     *reader
 	holder   string // the name of this server's hold on the room
 	patience time.Duration
 	watch    time.Duration // how often Sound looks whose the room is
 
-	jobs    chan *job     // is taken from by the writer, when it is free
-	leaving chan struct{} // closed when the server ends
+	jobs    chan *job       // is taken from by the writer, when it is free
+	leaving context.Context // done when the server shuts down
 	leave   func()
 	quit    chan struct{} // closed by Close
 	closing sync.Once
@@ -66,31 +64,11 @@ type DB struct {
 // wrote it, and ErrAway when it does not answer.
 func Open(ctx context.Context, url string) (*DB, error) { return Room{}.Open(ctx, url) }
 
-// configure reads a database's URL.
-func configure(url string) (*pgxpool.Config, error) {
-	config, err := pgxpool.ParseConfig(url)
-	if err != nil {
-		return nil, fmt.Errorf("open the database: %w", err) // without the password
-	}
-	if config.ConnConfig.ConnectTimeout == 0 || config.ConnConfig.ConnectTimeout > connectWithin {
-		config.ConnConfig.ConnectTimeout = connectWithin
-	}
-	if _, named := config.ConnConfig.RuntimeParams["application_name"]; !named {
-		config.ConnConfig.RuntimeParams["application_name"] = "phonghop"
-	}
-	return config, nil
-}
-
-// oneOfMany settles the connections of a server that is not alone in its database. One
-// that stands still in the middle of a change, or whose machine is gone, would hold what
-// it has locked there: the others could not take its rooms.
+// oneOfMany configures the connections of a cluster node. The timeout keeps a node
+// that is paused inside a transaction from blocking the takeover of its rooms.
 func oneOfMany(config *pgxpool.Config, schema string) {
-	for name, value := range map[string]string{
-		"search_path": schema, "idle_in_transaction_session_timeout": "3s",
-		"tcp_keepalives_idle": "10", "tcp_keepalives_interval": "5", "tcp_keepalives_count": "4",
-	} {
-		config.ConnConfig.RuntimeParams[name] = value
-	}
+	config.ConnConfig.RuntimeParams["search_path"] = schema
+	config.ConnConfig.RuntimeParams["idle_in_transaction_session_timeout"] = "3s"
 }
 
 // readersOfMany is how many connections read a room that is one of many in its
@@ -107,8 +85,8 @@ func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 		oneOfMany(config, r.Schema)
 		config.MaxConns, config.MaxConnIdleTime = readersOfMany, time.Minute
 	}
-	db := &DB{room: r, holder: rand.Text(), patience: patience, watch: watchEvery, jobs: make(chan *job), leaving: make(chan struct{}), quit: make(chan struct{}), ended: make(chan struct{}), lost: make(chan error, 1)}
-	db.leave = sync.OnceFunc(func() { close(db.leaving) })
+	db := &DB{room: r, holder: rand.Text(), patience: patience, watch: watchEvery, jobs: make(chan *job), quit: make(chan struct{}), ended: make(chan struct{}), lost: make(chan error, 1)}
+	db.leaving, db.leave = context.WithCancel(context.Background())
 	if err := db.await(ctx, config.ConnConfig); err != nil {
 		return nil, fmt.Errorf("open the database: %w", db.explain(err))
 	}
@@ -117,7 +95,8 @@ func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 		return nil, fmt.Errorf("open the database: %w", db.explain(err))
 	}
 	config.BeforeConnect, config.AfterConnect = db.await, onlyReads
-	if db.read, err = pgxpool.NewWithConfig(ctx, config); err != nil {
+	db.read = &reader{db: db, now: progress{writes: w.writes, changed: make(chan struct{})}}
+	if db.read.pool, err = pgxpool.NewWithConfig(ctx, config); err != nil {
 		return nil, errors.Join(fmt.Errorf("open the database: %w", err), w.close())
 	}
 	go w.run()
@@ -145,7 +124,7 @@ func (db *DB) Close() error {
 		db.leave()
 		close(db.quit)
 		<-db.ended
-		db.read.Close()
+		db.read.pool.Close()
 	})
 	return nil
 }
@@ -175,9 +154,8 @@ func (db *DB) Sound(ctx context.Context) error {
 		case <-db.quit:
 			return nil
 		case <-look.C:
-			var holder string
-			if err := db.read.QueryRow(ctx, `SELECT holder FROM hold`).Scan(&holder); err == nil && holder != db.holder {
-				return errTaken
+			if err := db.read.do(ctx, func(*pgxpool.Conn) error { return nil }); errors.Is(err, errTaken) {
+				return err
 			}
 		}
 	}
@@ -185,7 +163,9 @@ func (db *DB) Sound(ctx context.Context) error {
 
 // view runs f on one state of the database, whatever is written meanwhile.
 func (db *DB) view(ctx context.Context, f func(ctx context.Context, tx pgx.Tx) error) error {
-	return db.explain(pgx.BeginFunc(ctx, db.read, func(tx pgx.Tx) error { return f(ctx, tx) }))
+	return db.explain(db.read.do(ctx, func(conn *pgxpool.Conn) error {
+		return pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error { return f(ctx, tx) })
+	}))
 }
 
 // update runs f in a transaction of its own and commits it. When it returns an

@@ -23,7 +23,8 @@ var (
 	ErrForeign = errors.New("the database has tables of another program")
 	// ErrNewer says that a newer version of the program wrote the database.
 	ErrNewer = errors.New("the database was written by a newer version of the program: install that version")
-	// ErrAway says that the database cannot be reached. Nothing was written.
+	// ErrAway means that the database or its synchronous standby is unreachable. A write
+	// of a DB was not applied. One of a Register or Common may have been: repeat it.
 	ErrAway = errors.New("the database does not answer")
 	// ErrLost says that the database went on without this server, or went back
 	// behind what this server was told is kept. Only a new start helps.
@@ -40,6 +41,7 @@ const (
 	uniqueViolation  = "23505"
 	diskFull         = "53100"
 	lockNotAvailable = "55P03"
+	readOnly         = "25006" // the host has become a standby
 	undefinedTable   = "42P01"
 	undefinedSchema  = "3F000"
 	stoodStill       = "25P03" // in the middle of a transaction, see oneOfMany
@@ -81,7 +83,7 @@ func explained(err error) error {
 		return err
 	case c == diskFull:
 		return fmt.Errorf("%w: %w", room.ErrFull, err)
-	case c == stoodStill, strings.HasPrefix(c, connectionClass), strings.HasPrefix(c, shutdownClass), c == "" && cut(err):
+	case c == stoodStill, c == readOnly, strings.HasPrefix(c, connectionClass), strings.HasPrefix(c, shutdownClass), c == "" && cut(err):
 		return fmt.Errorf("%w: %w", ErrAway, err)
 	}
 	return err
@@ -93,5 +95,5 @@ func cut(err error) bool {
 	var refused *pgconn.ConnectError
 	var network net.Error
 	return errors.As(err, &refused) || errors.As(err, &network) || errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) ||
-		errors.Is(err, net.ErrClosed) || pgconn.SafeToRetry(err)
+		errors.Is(err, net.ErrClosed) || errors.Is(err, pgconn.ErrConnClosed) || pgconn.SafeToRetry(err)
 }

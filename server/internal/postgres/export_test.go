@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"context"
+	"net"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -11,6 +12,23 @@ import (
 
 // SetPatience says how long writes wait for a database that has gone away.
 func (db *DB) SetPatience(d time.Duration) { db.patience = d }
+
+// Dial connects as the connections to the database at url do.
+func Dial(ctx context.Context, url, address string) (net.Conn, error) {
+	config, err := configure(url)
+	if err != nil {
+		return nil, err
+	}
+	return config.ConnConfig.DialFunc(ctx, "tcp", address)
+}
+
+// Show returns a setting of the writer's session.
+func (db *DB) Show(ctx context.Context, name string) (value string, err error) {
+	err = db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		return tx.QueryRow(ctx, `SELECT current_setting($1)`, name).Scan(&value)
+	})
+	return value, err
+}
 
 // SetWatch says how often Sound looks whose the room is.
 func (db *DB) SetWatch(d time.Duration) { db.watch = d }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgxpool"
 
 	"phonghop/server/internal/kept"
 	"phonghop/server/internal/room"
@@ -181,9 +182,19 @@ func (l *Log) Load(ctx context.Context, owner string, reducer int) (room.Saved, 
 	ask.Queue(loadSnapshots, owner, reducer)
 	ask.Queue(loadEntries, owner, reducer)
 	ask.Queue(lastTime, owner)
-	answers := l.db.read.SendBatch(ctx, &ask)
+	err := l.db.read.do(ctx, func(conn *pgxpool.Conn) (err error) {
+		saved, err = readSaved(conn.SendBatch(ctx, &ask))
+		return err
+	})
+	if err != nil {
+		return room.Saved{}, fmt.Errorf("load %s: %w", owner, l.db.explain(err))
+	}
+	return saved, nil
+}
+
+// readSaved reads and closes the results of the queries of Load.
+func readSaved(answers pgx.BatchResults) (saved room.Saved, err error) {
 	rows, _ := answers.Query() // they have its error
-	var err error
 	saved.Snapshots, err = collect(rows, func(s *room.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
 	if err == nil {
 		rows, _ = answers.Query()
@@ -197,10 +208,7 @@ func (l *Log) Load(ctx context.Context, owner string, reducer int) (room.Saved, 
 			saved.Last = time.UnixMilli(*last).UTC()
 		}
 	}
-	if err = errors.Join(err, answers.Close()); err != nil {
-		return room.Saved{}, fmt.Errorf("load %s: %w", owner, l.db.explain(err))
-	}
-	return saved, nil
+	return saved, errors.Join(err, answers.Close())
 }
 
 const loadSnapshots = `

@@ -13,15 +13,17 @@ import (
 )
 
 const (
-	together    = 64               // writes that are committed as one
-	writeWithin = 30 * time.Second // a database slower than that has gone away
-	// patience is how long a write waits for a database that has gone away, before it
-	// is refused: one that starts anew after a crash is back by then.
-	patience = 8 * time.Second
-	lookAway = 100 * time.Millisecond // between two tries to reach it
+	maxBatch     = 64               // jobs per transaction
+	writeTimeout = 30 * time.Second // for the statements of one transaction
+	// commitTimeout bounds a commit, see commitContext.
+	commitTimeout = 5 * time.Second
+	// patience is how long a call waits for an unreachable database before it fails.
+	// A restart after a crash takes less.
+	patience      = 8 * time.Second
+	retryInterval = 100 * time.Millisecond
 )
 
-// job is a write that waits for its turn.
+// job is a queued write.
 type job struct {
 	f    func(*change) error
 	done chan error
@@ -31,11 +33,11 @@ type job struct {
 type writer struct {
 	db     *DB
 	config *pgx.ConnConfig
-	conn   *pgx.Conn // nil: lost
-	pid    uint32    // of the database's process at the other end, also of one that was lost
-	writes int64     // the number of the last write that is kept
-	away   time.Time // since when the database has been away
-	ended  error     // why nothing more is written
+	conn   *pgx.Conn // nil or closed: lost
+	pid    uint32    // the backend that last asked for the room's lock
+	writes int64     // the number of the last confirmed write
+	away   time.Time // since when the database has been unreachable
+	ended  error     // why the writer has stopped for good
 	place  string    // see where
 
 	newest  newest
@@ -52,26 +54,27 @@ type newest struct {
 
 type streamKey struct{ owner, name string }
 
-// head is a stream as the writer knows it.
+// head is the cached id and last sequence number of a stream.
 type head struct {
 	id  int64
 	seq uint64
 }
 
-// streamsKnown bounds the streams that are held in memory.
-const streamsKnown = 10_000
+// maxCachedStreams bounds writer.streams.
+const maxCachedStreams = 10_000
 
-// change is a transaction under way.
+// change is an open transaction.
 type change struct {
 	ctx context.Context
 	tx  pgx.Tx
 	w   *writer
 }
 
-// newWriter takes the room and brings the database up to date.
+// newWriter takes the room and migrates its tables.
 func newWriter(ctx context.Context, db *DB, config *pgx.ConnConfig) (*writer, error) {
+	defer warnIfSlow().Stop()
 	w := &writer{db: db, config: config}
-	w.forget()
+	w.clearCache()
 	if err := w.connect(ctx); err != nil {
 		return nil, err
 	}
@@ -85,6 +88,7 @@ func (w *writer) begin(ctx context.Context) error {
 	if err := ofRoom.migrate(ctx, w.conn); err != nil {
 		return err
 	}
+	// This commit is also a barrier: it confirms what the previous holder left behind.
 	err := w.conn.QueryRow(ctx, `UPDATE hold SET holder = $1 RETURNING writes`, w.db.holder).Scan(&w.writes)
 	if err != nil {
 		return fmt.Errorf("take the room: %w", err)
@@ -105,12 +109,11 @@ func (w *writer) readNewest(ctx context.Context) error {
 	return err
 }
 
-// forget drops what is known of the streams: the database knows better.
-func (w *writer) forget() {
+func (w *writer) clearCache() {
 	w.owners, w.streams = map[string]int64{}, map[streamKey]*head{}
 }
 
-// run writes until the database is closed.
+// run processes jobs until the database is closed.
 func (w *writer) run() {
 	defer close(w.db.ended)
 	for {
@@ -119,17 +122,17 @@ func (w *writer) run() {
 			w.write(w.gather(first))
 		case <-w.db.quit:
 			if err := w.close(); err != nil {
-				slog.Warn("the connection to the database did not end well", "err", err) // everything is kept
+				slog.Warn("cannot close the database connection", "err", err) // no write is pending
 			}
 			return
 		}
 	}
 }
 
-// gather takes what waits now.
+// gather adds the jobs that are already waiting.
 func (w *writer) gather(first *job) []*job {
 	all := []*job{first}
-	for len(all) < together {
+	for len(all) < maxBatch {
 		select {
 		case j := <-w.db.jobs:
 			all = append(all, j)
@@ -140,21 +143,21 @@ func (w *writer) gather(first *job) []*job {
 	return all
 }
 
-// write commits jobs as one transaction, in which each stands or falls by itself,
-// and answers them.
+// write commits jobs as one transaction, in which each may fail separately, and
+// answers them.
 func (w *writer) write(jobs []*job) {
-	if len(w.streams) > streamsKnown {
-		w.forget()
+	if len(w.streams) > maxCachedStreams {
+		w.clearCache()
 	}
 	before := w.newest
 	errs := make([]error, len(jobs))
 	err := w.transact(jobs, errs)
 	if err != nil {
 		w.newest = before
-		w.forget()
+		w.clearCache()
 	}
 	for i, j := range jobs {
-		if errs[i] == nil {
+		if err != nil { // a job's own refusal may rest on another job that is now lost
 			errs[i] = err
 		}
 		j.done <- errs[i]
@@ -162,84 +165,116 @@ func (w *writer) write(jobs []*job) {
 }
 
 func (w *writer) transact(jobs []*job, errs []error) error {
-	ctx, cancel := context.WithTimeout(context.Background(), patience+writeWithin)
-	defer cancel()
-	tx, err := w.open(ctx)
+	tx, err := w.open()
 	if err != nil {
 		return err
 	}
+	ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
+	defer cancel()
 	good := 0
 	for i, j := range jobs {
 		if errs[i] = w.do(ctx, tx, j, len(jobs) > 1); errs[i] == nil {
 			good++
 		} else if w.conn.IsClosed() {
-			return errs[i] // nothing of the others is there either
+			return fmt.Errorf("%w: %w", ErrAway, errs[i]) // the other jobs are rolled back too
 		}
 	}
-	if good == 0 {
-		if err := tx.Rollback(ctx); err != nil {
-			slog.Warn("a write was not taken back in words; the connection ends, and it with it", "err", err)
-		}
-		return nil
+	if good > 0 {
+		return w.commit(tx)
 	}
-	if err = tx.Commit(ctx); err != nil && w.conn.IsClosed() {
-		return w.decide(err)
+	if err := tx.Rollback(ctx); err != nil {
+		slog.Warn("rollback failed; the database connection is closed instead", "err", err)
+	}
+	return nil
+}
+
+func (w *writer) commit(tx pgx.Tx) error {
+	defer warnIfSlow().Stop()
+	ctx, cancel := w.commitContext()
+	defer cancel()
+	err := tx.Commit(ctx)
+	if err != nil && w.conn.IsClosed() {
+		return w.resolve(err)
 	}
 	if err == nil {
 		w.writes++
+		w.db.read.confirm(w.writes, false)
 	}
 	return err
 }
 
-// open begins a transaction. A connection that was lost while nothing was written
-// is made anew, and nobody needs to know.
-func (w *writer) open(ctx context.Context) (pgx.Tx, error) {
+// commitContext bounds the wait for a commit.
+//
+// Behind a single address, only a new connection can find a new primary, so the wait
+// is short. With several hosts the tracker closes the connection after a failover, and
+// until shutdown it is better to wait: cancelling would make the unreplicated commit
+// visible, and so block the room's reads.
+func (w *writer) commitContext() (context.Context, context.CancelFunc) {
+	if !multiHost(&w.config.Config) {
+		return context.WithTimeout(context.Background(), commitTimeout)
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	stop := context.AfterFunc(w.db.leaving, func() { time.AfterFunc(commitTimeout, cancel) })
+	return ctx, func() { stop(); cancel() }
+}
+
+func warnIfSlow() *time.Timer {
+	return time.AfterFunc(commitTimeout, func() {
+		slog.Warn("a database commit is still waiting; check that the synchronous standby is connected")
+	})
+}
+
+// open begins a transaction, and reconnects if the connection was lost while idle.
+func (w *writer) open() (pgx.Tx, error) {
 	if w.ended != nil {
 		return nil, w.ended
 	}
 	for {
-		err := w.reach(ctx)
+		tx, err := w.tryOpen()
 		if err == nil {
-			var tx pgx.Tx
-			tx, err = w.conn.BeginTx(ctx, pgx.TxOptions{BeginQuery: fmt.Sprintf(`BEGIN; SELECT begin_write(%d, '%s')`, w.writes+1, w.db.holder)})
-			if err == nil {
-				w.away = time.Time{}
-				return tx, nil
-			}
+			w.away = time.Time{}
+			return tx, nil
 		}
 		if w.ended != nil || code(err) == diskFull {
 			return nil, err
 		}
 		if w.away.IsZero() {
 			w.away = time.Now()
-			slog.Warn("the database has gone away; what is to be written waits", "err", err)
+			slog.Warn("the database is unreachable; writes are waiting", "err", err)
 		}
 		if time.Since(w.away) > w.db.patience || !w.db.pause() {
-			return nil, err
+			return nil, fmt.Errorf("%w: %w", ErrAway, err)
 		}
 	}
 }
 
-// reach makes a new connection where the last one was lost.
-func (w *writer) reach(ctx context.Context) error {
-	if w.conn != nil && !w.conn.IsClosed() {
-		return nil
+// tryOpen is one attempt of open, with its own deadlines.
+func (w *writer) tryOpen() (pgx.Tx, error) {
+	if w.conn == nil || w.conn.IsClosed() {
+		writes, err := w.reconnect()
+		if err != nil {
+			return nil, err
+		}
+		if writes != w.writes {
+			return nil, w.diverged(writes)
+		}
 	}
-	writes, err := w.resume(ctx)
-	if err == nil && writes != w.writes {
-		err = w.end(fmt.Errorf("%w: it has %d writes, and not %d", ErrLost, writes, w.writes))
+	ctx, cancel := context.WithTimeout(context.Background(), silenceTimeout)
+	defer cancel()
+	tx, err := w.conn.BeginTx(ctx, pgx.TxOptions{BeginQuery: fmt.Sprintf(`BEGIN; SELECT begin_write(%d, '%s')`, w.writes+1, w.db.holder)})
+	if err != nil {
+		_ = w.close() // it may be inside a failed transaction, or on a standby
 	}
-	return err
+	return tx, err
 }
 
-// do runs one job, with others in a part of the transaction that can be taken
-// back.
+// do runs one job. With other jobs in the transaction it uses a savepoint.
 func (w *writer) do(ctx context.Context, tx pgx.Tx, j *job, others bool) (err error) {
 	before := w.newest
 	defer func() {
 		if err != nil {
 			w.newest = before
-			w.forget()
+			w.clearCache()
 		}
 	}()
 	if !others {
@@ -251,38 +286,56 @@ func (w *writer) do(ctx context.Context, tx pgx.Tx, j *job, others bool) (err er
 	}
 	if err := j.f(&change{ctx, part, w}); err != nil {
 		if back := part.Rollback(ctx); back != nil && !w.conn.IsClosed() {
-			err = errors.Join(err, back, w.close()) // it cannot be told from the others any more
+			err = errors.Join(err, back, w.close()) // its changes cannot be separated from the others
 		}
 		return err
 	}
 	return part.Commit(ctx)
 }
 
-// decide finds out whether a transaction is kept whose commit was not answered.
-// Until the database says so, nobody is told anything.
-func (w *writer) decide(why error) error {
-	slog.Warn("the database went away during a write; whether that is kept is known when it is back", "err", why)
+// resolve determines the outcome of a commit that got no confirmation. It retries
+// until the outcome is certain or the server shuts down.
+func (w *writer) resolve(cause error) error {
+	slog.Warn("a database commit was not confirmed; its outcome is checked when the database accepts writes again", "err", cause)
 	for {
-		ctx, cancel := context.WithTimeout(context.Background(), writeWithin)
-		writes, err := w.resume(ctx)
-		cancel()
+		writes, err := w.replicatedWrites()
 		switch {
 		case w.ended != nil:
 			return w.ended
 		case err == nil && writes == w.writes+1:
 			w.writes = writes
+			w.db.read.confirm(writes, false)
 			return nil
 		case err == nil && writes == w.writes:
-			return fmt.Errorf("%w: %w", ErrAway, why)
+			w.db.read.confirm(writes, true)
+			return fmt.Errorf("%w: %w", ErrAway, cause)
 		case err == nil:
-			return w.end(fmt.Errorf("%w: it has %d writes, and not %d", ErrLost, writes, w.writes))
+			return w.diverged(writes)
 		case !w.db.pause():
 			return w.end(fmt.Errorf("%w: %w", ErrUndecided, err))
 		}
 	}
 }
 
-// end has nothing more written.
+// replicatedWrites reconnects and returns the number of the last write. Finding a
+// write proves only that this host has it; the barrier proves that the standby does,
+// and that this host is still the primary.
+func (w *writer) replicatedWrites() (int64, error) {
+	writes, err := w.reconnect()
+	if err != nil {
+		return 0, err
+	}
+	ctx, cancel := w.commitContext()
+	defer cancel()
+	_, err = w.conn.Exec(ctx, barrier)
+	return writes, err
+}
+
+func (w *writer) diverged(writes int64) error {
+	return w.end(fmt.Errorf("%w: it has %d writes instead of %d", ErrLost, writes, w.writes))
+}
+
+// end stops all further writes.
 func (w *writer) end(why error) error {
 	w.ended = why
 	select {

@@ -132,16 +132,21 @@ func (s *Server) end() {
 	_ = os.RemoveAll(s.folder) // what stays is in the system's temporary folder
 }
 
-// create makes a new folder, which belongs to another user where this one is
-// root: PostgreSQL does not run as root.
-func (s *Server) create() (err error) {
-	if s.folder, err = os.MkdirTemp("", "pg"); err != nil { // the path of a socket is to be short
+// makeFolder creates the server's folder. Under root it belongs to another user,
+// because PostgreSQL does not run as root.
+func (s *Server) makeFolder() (err error) {
+	if s.folder, err = os.MkdirTemp("", "pg"); err != nil { // a socket path must be short
 		return err
 	}
 	if os.Getuid() == 0 {
-		if err := s.borrow("postgres", "nobody"); err != nil {
-			return err
-		}
+		return s.borrow("postgres", "nobody")
+	}
+	return nil
+}
+
+func (s *Server) create() error {
+	if err := s.makeFolder(); err != nil {
+		return err
 	}
 	init := s.command("initdb", "--pgdata", s.data(), "--username", "postgres", "--auth", "trust", "--no-sync", "--encoding", "UTF8",
 		"--locale", "C", "--locale-provider", "icu", "--icu-locale", "vi")
@@ -216,7 +221,13 @@ func (s *Server) Kill() {
 }
 
 func (s *Server) url(user, database string) string {
-	u := url.URL{Scheme: "postgres", Path: "/" + database, RawQuery: url.Values{"host": {s.folder}, "user": {user}}.Encode()}
+	query := url.Values{"host": {s.folder}, "user": {user}}
+	for _, setting := range s.settings {
+		if port, ok := strings.CutPrefix(setting, "port="); ok {
+			query.Set("port", port)
+		}
+	}
+	u := url.URL{Scheme: "postgres", Path: "/" + database, RawQuery: query.Encode()}
 	return u.String()
 }
 

@@ -1,0 +1,84 @@
+package postgres
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"net"
+	"time"
+
+	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/jackc/pgx/v5/pgxpool"
+)
+
+const (
+	// connectTimeout is the default and the maximum of the URL's connect_timeout. It
+	// covers one attempt at one host, including TLS and authentication.
+	connectTimeout = 5 * time.Second
+	// dialTimeout bounds the TCP handshake. A new attempt notices a returning host
+	// sooner than the kernel's growing retransmission intervals do.
+	dialTimeout = 2 * time.Second
+	// silenceTimeout is how long a connection survives a peer that acknowledges nothing.
+	silenceTimeout = 5 * time.Second
+)
+
+// dialer detects a silent peer on every platform by keepalives. Those stop while
+// sent data is unacknowledged; Linux covers that case with TCP_USER_TIMEOUT, other
+// systems with their default retransmission limit and the callers' deadlines.
+var dialer = net.Dialer{
+	Timeout:         dialTimeout,
+	KeepAliveConfig: net.KeepAliveConfig{Enable: true, Idle: silenceTimeout - 3*time.Second, Interval: time.Second, Count: 3},
+	Control:         setUserTimeout,
+}
+
+// sessionSettings runs on every connection. Session values take precedence over
+// those of the URL, the role, the database and a later configuration reload.
+//
+// The TCP settings make PostgreSQL drop the session of a vanished node, with its locks
+// and its open transaction, after about 10 seconds. client_min_messages lets the
+// warning through that closeOnLocalCommit needs.
+const sessionSettings = `
+	SET client_min_messages = warning;
+	SET tcp_keepalives_idle = 4; SET tcp_keepalives_interval = 2; SET tcp_keepalives_count = 3; SET tcp_user_timeout = '10s';
+	SELECT set_config('synchronous_commit',
+		CASE current_setting('synchronous_commit') WHEN 'remote_apply' THEN 'remote_apply' ELSE 'on' END, false)`
+
+// barrier writes an empty WAL record, so that the commit of its transaction waits for
+// the synchronous standby; a transaction that wrote no WAL does not wait. WAL is
+// replicated in order, so that commit also confirms everything visible before it.
+const barrier = `SELECT pg_logical_emit_message(true, 'phonghop', '')`
+
+// configure parses a database URL. Every connection must be made from its result.
+func configure(url string) (*pgxpool.Config, error) {
+	config, err := pgxpool.ParseConfig(url)
+	if err != nil {
+		return nil, fmt.Errorf("open the database: %w", err) // pgx redacts the password
+	}
+	c := &config.ConnConfig.Config
+	if c.ConnectTimeout == 0 || c.ConnectTimeout > connectTimeout {
+		c.ConnectTimeout = connectTimeout
+	}
+	if _, named := c.RuntimeParams["application_name"]; !named {
+		c.RuntimeParams["application_name"] = "phonghop"
+	}
+	c.DialFunc, c.OnNotice = dialer.DialContext, closeOnLocalCommit
+	c.AfterConnect = func(ctx context.Context, conn *pgconn.PgConn) error {
+		ctx, cancel := context.WithTimeout(ctx, connectTimeout)
+		defer cancel()
+		return conn.Exec(ctx, sessionSettings).Close()
+	}
+	if multiHost(c) {
+		c.DialFunc = trackerFor(url, c).dial
+	}
+	return config, nil
+}
+
+// closeOnLocalCommit makes a commit fail whose wait for the standby was cancelled.
+// PostgreSQL reports success for it, with only a warning. Closing the connection
+// turns that into the case that all callers handle: the outcome is unknown.
+func closeOnLocalCommit(conn *pgconn.PgConn, n *pgconn.Notice) {
+	if n.Routine == "SyncRepWaitForLSN" { // the message text depends on the locale
+		slog.Warn("PostgreSQL stopped waiting for its synchronous standby; the commit is not acknowledged")
+		_ = conn.Close(context.Background()) // the pending statement returns the error
+	}
+}

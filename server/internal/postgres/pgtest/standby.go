@@ -1,0 +1,106 @@
+//go:build unix
+
+package pgtest
+
+import (
+	"context"
+	"net/url"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+)
+
+// Standby starts a streaming standby of s and makes replication synchronous: from
+// then on, a commit on s waits until the standby has it.
+func (s *Server) Standby(t testing.TB) *Server {
+	t.Helper()
+	standby := &Server{programs: s.programs, settings: s.settings}
+	if err := standby.makeFolder(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(standby.end)
+	backup := standby.command("pg_basebackup", "--pgdata", standby.data(), "--host", s.folder, "--username", "postgres",
+		"--write-recovery-conf", "--checkpoint", "fast", "--no-sync")
+	if out, err := backup.CombinedOutput(); err != nil {
+		t.Fatalf("pg_basebackup: %v\n%s", err, out)
+	}
+	if err := standby.Run(); err != nil {
+		t.Fatal(err)
+	}
+	s.Set(t, "synchronous_standby_names", "*")
+	s.Await(t, `EXISTS (SELECT FROM pg_stat_replication WHERE sync_state = 'sync')`)
+	return standby
+}
+
+// Set changes a setting of the running server, as ALTER SYSTEM and a reload do.
+func (s *Server) Set(t testing.TB, name, value string) {
+	t.Helper()
+	s.Do(t, "postgres", `ALTER SYSTEM SET `+name+` = '`+value+`'`)
+	s.Do(t, "postgres", `SELECT pg_reload_conf()`)
+	s.Await(t, `current_setting('`+name+`') = '`+value+`'`)
+}
+
+// Disconnect stops the standby s from receiving WAL. Commits on its primary hang.
+func (s *Server) Disconnect(t testing.TB) {
+	t.Helper()
+	s.Set(t, "primary_conninfo", "")
+	s.Await(t, `NOT EXISTS (SELECT FROM pg_stat_wal_receiver)`)
+}
+
+// Follow makes the standby s receive WAL from primary again.
+func (s *Server) Follow(t testing.TB, primary *Server) {
+	t.Helper()
+	s.Set(t, "primary_conninfo", "user=postgres host="+primary.folder)
+}
+
+// Promote turns the standby s into a primary that has no standby of its own.
+func (s *Server) Promote(t testing.TB) {
+	t.Helper()
+	s.Do(t, "postgres", `SELECT pg_promote()`)
+}
+
+// Holds evaluates a boolean SQL expression as the superuser.
+func (s *Server) Holds(t testing.TB, condition string) (holds bool) {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	defer cancel()
+	conn, err := pgx.Connect(ctx, s.url("postgres", "postgres"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = conn.Close(ctx) }() // it only reads
+	if err := conn.QueryRow(ctx, `SELECT `+condition).Scan(&holds); err != nil {
+		t.Fatalf("%s: %v", condition, err)
+	}
+	return holds
+}
+
+// Await waits up to a minute until a boolean SQL expression is true.
+func (s *Server) Await(t testing.TB, condition string) {
+	t.Helper()
+	for began := time.Now(); !s.Holds(t, condition); time.Sleep(50 * time.Millisecond) {
+		if time.Since(began) > time.Minute {
+			t.Fatalf("still false after a minute: %s", condition)
+		}
+	}
+}
+
+// Hosts returns the database URL address with its hosts replaced by servers, in order.
+func Hosts(t testing.TB, address string, servers ...*Server) string {
+	t.Helper()
+	u, err := url.Parse(address)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var hosts []string
+	for _, s := range servers {
+		hosts = append(hosts, s.folder)
+	}
+	q := u.Query()
+	q.Set("host", strings.Join(hosts, ","))
+	q.Set("target_session_attrs", "read-write")
+	u.RawQuery = q.Encode()
+	return u.String()
+}

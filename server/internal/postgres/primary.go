@@ -1,0 +1,275 @@
+package postgres
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net"
+	"net/netip"
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+
+	"github.com/jackc/pgx/v5/pgconn"
+)
+
+const (
+	// probeInterval is the pause between two probes of a host.
+	probeInterval = 250 * time.Millisecond
+	// probeGrace is how long, at startup, the first primary found waits for slower
+	// hosts, which may have a newer timeline.
+	probeGrace = 500 * time.Millisecond
+	// probeLinger is how long probing continues after the last connection has closed.
+	probeLinger = 3 * time.Second
+)
+
+var (
+	errNotPrimary = errors.New("not the current primary")
+	errNoPrimary  = errors.New("no host is a current primary")
+)
+
+// tracker finds the current primary among the hosts of a multi-host URL, and keeps
+// all connections of the process on it. It is safe for concurrent use.
+//
+// Trying the hosts in order, as pgx and libpq do, is not enough. Every connection
+// would first wait for a silent host. And a former primary that is cut off from its
+// standbys still accepts connections, although no commit completes there. Each
+// promotion starts a higher WAL timeline, so the highest timeline is the current one.
+//
+// Durability does not depend on this choice: only a replicated commit is acknowledged.
+type tracker struct {
+	hosts []*pgconn.Config // one per host
+
+	mu       sync.Mutex
+	users    int // open connections and running dials
+	lastUse  time.Time
+	round    *probing // nil: idle
+	current  *primary // nil: none is known
+	timeline uint64   // the highest seen since probing began
+}
+
+// probing is one period in which the hosts are probed.
+type probing struct {
+	stop     context.CancelFunc
+	ready    context.Context // done once the first results are in
+	setReady context.CancelFunc
+	results  map[int]error // the latest of each host
+}
+
+// primary is a host for as long as it is the current primary.
+type primary struct {
+	host    int             // index into tracker.hosts
+	address string          // as dialled: ip:port, or the path of a socket
+	ctx     context.Context // done when it is replaced
+	replace context.CancelFunc
+}
+
+// trackers maps URLs to their *tracker, so that all rooms share one set of probes.
+var trackers sync.Map
+
+func multiHost(c *pgconn.Config) bool {
+	return slices.ContainsFunc(c.Fallbacks, func(f *pgconn.FallbackConfig) bool { return f.Host != c.Host || f.Port != c.Port })
+}
+
+func trackerFor(url string, c *pgconn.Config) *tracker {
+	t := &tracker{}
+	var host *pgconn.Config
+	for _, f := range append([]*pgconn.FallbackConfig{{Host: c.Host, Port: c.Port, TLSConfig: c.TLSConfig}}, c.Fallbacks...) {
+		if host != nil && host.Host == f.Host && host.Port == f.Port { // sslmode=prefer lists a host twice
+			host.Fallbacks = append(host.Fallbacks, f)
+			continue
+		}
+		host = c.Copy()
+		host.Host, host.Port, host.TLSConfig, host.Fallbacks, host.ValidateConnect = f.Host, f.Port, f.TLSConfig, nil, nil
+		host.RuntimeParams["application_name"] = "phonghop probe"
+		t.hosts = append(t.hosts, host)
+	}
+	shared, _ := trackers.LoadOrStore(url, t)
+	return shared.(*tracker) //nolint:errcheck // the map holds nothing else
+}
+
+// dial is a pgconn.DialFunc that refuses every address but the current primary's.
+// The connection is closed as soon as another host becomes the primary.
+func (t *tracker) dial(ctx context.Context, network, address string) (_ net.Conn, err error) {
+	round, release := t.use(ctx)
+	defer func() {
+		if err != nil {
+			release()
+		}
+	}()
+	select {
+	case <-round.ready.Done():
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+	p, err := t.primaryAt(round, address)
+	if err != nil {
+		return nil, err
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(p.ctx, cancel)()
+	conn, err := dialer.DialContext(ctx, network, address)
+	if err != nil && p.ctx.Err() != nil {
+		return nil, errNotPrimary // the caller did not cancel
+	} else if err != nil {
+		return nil, err
+	}
+	stop := context.AfterFunc(p.ctx, func() { _ = conn.Close() }) // its user gets the error
+	return &trackedConn{conn, func() { stop(); release() }}, nil
+}
+
+type trackedConn struct {
+	net.Conn
+	release func()
+}
+
+// Close implements net.Conn.
+func (c *trackedConn) Close() error {
+	c.release()
+	return c.Conn.Close()
+}
+
+func (t *tracker) primaryAt(round *probing, address string) (*primary, error) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.current == nil {
+		err := errNoPrimary
+		for i := range t.hosts {
+			err = errors.Join(err, round.results[i])
+		}
+		return nil, err
+	}
+	if !sameAddress(t.current.address, address) {
+		return nil, errNotPrimary
+	}
+	return t.current, nil
+}
+
+// sameAddress ignores the spelling of an IPv6 address.
+func sameAddress(a, b string) bool {
+	if parsed, err := netip.ParseAddrPort(b); err == nil {
+		b = netip.AddrPortFrom(parsed.Addr().Unmap(), parsed.Port()).String()
+	}
+	return a == b
+}
+
+// use keeps the probes running until release is called, which may be repeated.
+func (t *tracker) use(ctx context.Context) (round *probing, release func()) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.users++
+	if t.round == nil {
+		round := &probing{results: map[int]error{}}
+		ctx, round.stop = context.WithCancel(context.WithoutCancel(ctx))
+		round.ready, round.setReady = context.WithCancel(ctx)
+		t.round, t.timeline = round, 0
+		for i := range t.hosts {
+			go t.watch(ctx, round, i)
+		}
+	}
+	return t.round, sync.OnceFunc(func() {
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		t.users--
+		t.lastUse = time.Now()
+	})
+}
+
+// watch probes one host until the round ends.
+func (t *tracker) watch(ctx context.Context, round *probing, host int) {
+	p := prober{config: t.hosts[host]}
+	defer p.close(ctx)
+	for ctx.Err() == nil {
+		timeline, err := p.probe(ctx)
+		t.report(round, host, p.address, timeline, err)
+		select {
+		case <-ctx.Done():
+		case <-time.After(probeInterval):
+		}
+	}
+}
+
+// report records the result of a probe. A failed probe alone does not close the
+// primary's connections: the host may only be slow, and they have their own timeouts.
+func (t *tracker) report(round *probing, host int, address string, timeline uint64, err error) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.round != round {
+		return
+	}
+	if t.users == 0 && time.Since(t.lastUse) > probeLinger {
+		round.stop()
+		t.round = nil
+		t.setPrimary(-1, "")
+		return
+	}
+	isCurrent := t.current != nil && t.current.host == host
+	switch {
+	case err != nil:
+	case timeline == 0 || timeline < t.timeline:
+		err = fmt.Errorf("%s is a standby or a former primary", address)
+		if isCurrent {
+			t.setPrimary(-1, "")
+		}
+	case t.current == nil || isCurrent || timeline > t.timeline || round.results[t.current.host] != nil:
+		t.timeline = timeline
+		if t.current == nil || t.current.address != address {
+			slog.Info("using the PostgreSQL primary", "address", address, "timeline", timeline)
+			t.setPrimary(host, address)
+			time.AfterFunc(probeGrace, round.setReady)
+		}
+	}
+	if round.results[host] = err; len(round.results) == len(t.hosts) {
+		round.setReady()
+	}
+}
+
+// setPrimary closes the connections to the current primary. A negative host means
+// that there is no new one.
+func (t *tracker) setPrimary(host int, address string) {
+	if t.current != nil {
+		t.current.replace()
+		t.current = nil
+	}
+	if host >= 0 {
+		t.current = &primary{host: host, address: address}
+		t.current.ctx, t.current.replace = context.WithCancel(context.Background())
+	}
+}
+
+// prober queries one host over a connection that it keeps open.
+type prober struct {
+	config  *pgconn.Config
+	conn    *pgconn.PgConn
+	address string // of conn
+}
+
+// probe returns the WAL timeline of a primary, and 0 for a standby.
+func (p *prober) probe(ctx context.Context) (timeline uint64, err error) {
+	if p.conn == nil || p.conn.IsClosed() {
+		if p.conn, err = pgconn.ConnectConfig(ctx, p.config); err != nil {
+			return 0, err
+		}
+		network, address := pgconn.NetworkAddress(p.config.Host, p.config.Port)
+		if p.address = address; network == "tcp" {
+			p.address = p.conn.Conn().RemoteAddr().String()
+		}
+	}
+	ctx, cancel := context.WithTimeout(ctx, silenceTimeout)
+	defer cancel()
+	const query = `SELECT CASE WHEN pg_is_in_recovery() THEN '0' ELSE substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) END`
+	result := p.conn.ExecParams(ctx, query, nil, nil, nil, nil).Read()
+	if result.Err != nil {
+		return 0, result.Err
+	}
+	return strconv.ParseUint(string(result.Rows[0][0]), 16, 32)
+}
+
+func (p *prober) close(ctx context.Context) {
+	if p.conn != nil {
+		_ = p.conn.Close(context.WithoutCancel(ctx)) // it only reads
+	}
+}
