@@ -18,7 +18,7 @@ const format = 1
 
 // rosterReducer is the version of roster.Apply, as meeting.Reducer is of
 // meeting.Apply.
-const rosterReducer = 2
+const rosterReducer = 3
 
 type keptOutbox struct {
 	Format  int              `json:"format"`

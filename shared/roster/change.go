@@ -34,6 +34,9 @@ type NameRoom struct {
 // SetPerson adds a person or changes what is known of one.
 type SetPerson struct {
 	Person Person `json:"person"`
+	// Returning permits the id of a removed person. The server sets it only when
+	// the directory of a cluster confirms that this is the same person.
+	Returning bool `json:"-"`
 }
 
 // RemovePerson takes a person off the roster. Meetings keep the name they had.
@@ -89,7 +92,7 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 		}
 		return []Event{RoomNamed{name}}, nil
 	case SetPerson:
-		return decideSet(s, c.Person)
+		return decideSet(s, c)
 	case SetList:
 		return decideList(s, c)
 	case RemovePerson:
@@ -120,7 +123,8 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 	}
 }
 
-func decideSet(s State, p Person) ([]Event, error) {
+func decideSet(s State, c SetPerson) ([]Event, error) {
+	p := c.Person
 	if !text.ValidID(string(p.ID)) {
 		return nil, &Refusal{"invalid", "person.id"}
 	}
@@ -151,13 +155,26 @@ func decideSet(s State, p Person) ([]Event, error) {
 	if old == p {
 		return nil, nil
 	}
-	if !exists && len(s.People) >= MaxPeople {
-		return nil, &Refusal{"too_many", "people"}
+	if !exists {
+		if err := s.checkNew(p.ID, c.Returning); err != nil {
+			return nil, err
+		}
 	}
 	if old.Desk && !p.Desk && s.desks() == 1 {
 		return nil, &Refusal{"last_secretary", "a room keeps at least one secretary"}
 	}
 	return []Event{PersonSet{p}}, nil
+}
+
+// checkNew checks that a person who is not on the roster may be added under an id.
+func (s State) checkNew(id PersonID, returning bool) error {
+	switch {
+	case s.Removed[id] && !returning:
+		return &Refusal{"exists", "person.id"}
+	case len(s.People) >= MaxPeople, len(s.People)+len(s.Removed) >= MaxIDs:
+		return &Refusal{"too_many", "people"}
+	}
+	return nil
 }
 
 func clean(field, s string, least, most int) (string, error) {
@@ -180,11 +197,18 @@ func Apply(s State, e Event) State {
 			s.People = map[PersonID]Person{}
 		}
 		s.People[e.Person.ID] = e.Person
+		if s.Removed[e.Person.ID] { // a returning person, or an id that an earlier version reused
+			s.Removed = maps.Clone(s.Removed)
+			delete(s.Removed, e.Person.ID)
+		}
 	case ListSet:
 		return s.withList(e)
 	case PersonRemoved:
 		s.People = maps.Clone(s.People)
 		delete(s.People, e.Person)
+		removed := map[PersonID]bool{e.Person: true}
+		maps.Copy(removed, s.Removed)
+		s.Removed = removed
 	case RuleSet:
 		return s.withRule(e.Rule)
 	case RuleRemoved:

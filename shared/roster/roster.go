@@ -23,10 +23,11 @@ type PersonID string
 
 // Bounds of what a roster accepts, in runes unless said otherwise.
 const (
-	MaxPeople   = 5000 // people in one room
-	MaxName     = 120  // a person's name, the room's name
-	MaxPosition = 200  // a position, e.g. "Phó Chủ tịch"
-	MaxUnit     = 200  // a unit, e.g. "Sở Tài chính"
+	MaxPeople   = 5000   // people in one room
+	MaxIDs      = 50_000 // present and former people of one room
+	MaxName     = 120    // a person's name, the room's name
+	MaxPosition = 200    // a position, e.g. "Phó Chủ tịch"
+	MaxUnit     = 200    // a unit, e.g. "Sở Tài chính"
 	MaxOrder    = 1_000_000
 )
 
@@ -57,6 +58,9 @@ type Person struct {
 type State struct {
 	Name   string              `json:"name"`
 	People map[PersonID]Person `json:"people"`
+	// Removed has the ids of former people. Notes, audiences and tasks refer to
+	// people by id, so an id is never given to anybody else.
+	Removed map[PersonID]bool `json:"removed,omitempty"`
 	// Lists has the lists that this room has words of its own for.
 	Lists map[ListName][]string `json:"lists,omitempty"`
 	// Rules are the committee's own rules of deciding.

@@ -79,9 +79,15 @@ func (c *Common) change(ctx context.Context, person roster.PersonID, f func(ctx 
 }
 
 // Claim makes an id this room's, for somebody whom it is about to have; false: a
-// person of another room has it.
+// person of another room has it, or had it.
 func (c *Common) Claim(ctx context.Context, person roster.PersonID) (ours bool, err error) {
 	err = c.change(ctx, person, func(ctx context.Context, tx pgx.Tx) (err error) {
+		var retired bool // the room's own former ids are refused by its roster
+		err = tx.QueryRow(ctx, `SELECT EXISTS (SELECT FROM meant WHERE id = $1 AND room <> $2)
+			AND NOT EXISTS (SELECT FROM person WHERE id = $1)`, person, c.room).Scan(&retired)
+		if err != nil || retired {
+			return err
+		}
 		ours, err = c.claim(ctx, tx, person)
 		return err
 	})
@@ -125,6 +131,12 @@ func (c *Common) Bring(ctx context.Context, state roster.State) (strangers []ros
 		if !ours {
 			strangers = append(strangers, id)
 		}
+	}
+	// People removed before the room joined the cluster: no namesake may get their data.
+	removed := slices.AppendSeq([]roster.PersonID{}, maps.Keys(state.Removed))
+	_, err = c.pool.Exec(ctx, `INSERT INTO meant SELECT $1, unnest($2::text[]), 0 ON CONFLICT DO NOTHING`, c.room, removed)
+	if err != nil {
+		return nil, fmt.Errorf("record the ids of removed people: %w", explained(err))
 	}
 	_, err = c.pool.Exec(ctx, `SELECT drop_person(room, person) FROM member WHERE room = $1 AND person <> ALL($2)`, c.room, ids)
 	if err != nil {

@@ -236,8 +236,8 @@ func TestALastRoomTakesThePINAway(t *testing.T) {
 	if ended, err := b.Accounts().RemoveSecret(t.Context(), lam.ID); err != nil || len(ended) != 1 {
 		t.Errorf("%v, %v", ended, err)
 	}
-	if ours, err := a.Claim(t.Context(), lam.ID); !ours || err != nil {
-		t.Errorf("the id is not free: %v", err)
+	if ours, err := a.Claim(t.Context(), lam.ID); ours || err != nil {
+		t.Errorf("the id is given again: %v", err)
 	}
 }
 
@@ -270,8 +270,8 @@ func TestARoomBringsItsPeople(t *testing.T) {
 	if _, err := b.Bring(t.Context(), roster.State{}); err != nil {
 		t.Fatal(err)
 	}
-	if ours, err := a.Claim(t.Context(), dung.ID); !ours || err != nil {
-		t.Errorf("who is not of the room any more keeps his id: %v", err)
+	if _, others, err := a.Home(t.Context(), dung.ID); others || err != nil {
+		t.Errorf("a person who left the room still belongs to it: %v", err)
 	}
 }
 
@@ -300,5 +300,27 @@ func TestPeopleAreFoundInAllRooms(t *testing.T) {
 		if got, err := i.register.Common("b").Find(t.Context(), c.words); err != nil || !reflect.DeepEqual(got, c.want) {
 			t.Errorf("%v: %+v, %v", c.words, got, err)
 		}
+	}
+}
+
+func TestRemovedIDsStayRetiredInACluster(t *testing.T) {
+	i := install(t, "a", "b")
+	a, b := i.register.Common("a"), i.register.Common("b")
+	dbA, dbB := i.room("a"), i.room("b")
+	left, namesake := roster.Person{ID: "left", Kind: roster.KindPerson, Name: "An"}, roster.Person{ID: "old", Kind: roster.KindPerson, Name: "Bình"}
+	err := errors.Join(i.happens(dbA, "a", roster.PersonSet{Person: left}), i.happens(dbA, "a", roster.PersonRemoved{Person: left.ID}),
+		i.happens(dbB, "b", roster.PersonSet{Person: namesake}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if ours, err := b.Claim(t.Context(), left.ID); ours || err != nil {
+		t.Errorf("another room gets the id of a removed person: %v, %v", ours, err)
+	}
+	// Room a removed "old" before it joined the cluster, and still has that person's notes.
+	if _, err := a.Bring(t.Context(), roster.State{Removed: map[roster.PersonID]bool{"old": true}}); err != nil {
+		t.Fatal(err)
+	}
+	if _, ok, err := a.Welcome(t.Context(), namesake.ID); ok || err != nil {
+		t.Errorf("a namesake is let in: %v, %v", ok, err)
 	}
 }

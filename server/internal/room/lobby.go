@@ -14,7 +14,7 @@ import (
 
 const (
 	lobbyOwner   = protocol.RoomStream
-	lobbyReducer = 2
+	lobbyReducer = 3
 	// meetingsEvery bounds how often devices are told to ask for the list of
 	// meetings again.
 	meetingsEvery = 300 * time.Millisecond

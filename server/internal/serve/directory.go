@@ -90,8 +90,12 @@ func (d *directory) Stranger(person roster.PersonID) bool {
 	return is
 }
 
-// claim makes an id this room's; a room that is alone has all.
+// claim reserves an id for this room. It returns false for the id of a removed
+// person, or of another room's.
 func (s *Stack) claim(ctx context.Context, person roster.PersonID) (bool, error) {
+	if s.Hall.Lobby().State().Removed[person] {
+		return false, nil
+	}
 	if s.directory == nil {
 		return true, nil
 	}

@@ -202,8 +202,8 @@ func TestOnePersonOfTwoRooms(t *testing.T) {
 	}
 }
 
-// An id that nobody has any more is given again. What a room has of who had it first is not for the next.
-func TestAnIdThatIsGivenAgain(t *testing.T) {
+// The same person may return to a room, but no room gives the id to somebody else.
+func TestNoRoomReusesAnID(t *testing.T) {
 	all := openHouses(t, "a", "b")
 	a, b := all[0], all[1]
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
@@ -213,7 +213,9 @@ func TestAnIdThatIsGivenAgain(t *testing.T) {
 		b.want(http.StatusNoContent, "", b.desk, "DELETE", "/v1/people/p-lam", nil, nil)
 	}
 	a.want(http.StatusNoContent, "", a.desk, "DELETE", "/v1/people/p-lam", nil, nil)
-	a.want(http.StatusCreated, "", a.desk, "POST", "/v1/people", protocol.NewPerson{Person: lam, PIN: pin}, nil)
+	for _, h := range all {
+		h.want(http.StatusConflict, "exists", h.desk, "POST", "/v1/people", protocol.NewPerson{Person: lam, PIN: pin}, nil)
+	}
 	b.hasNoPlaceFor("p-lam", "lam")
 }
 

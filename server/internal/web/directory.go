@@ -81,7 +81,7 @@ func (s *Server) welcome(r *http.Request, who caller, asked roster.Person) (int,
 	if asked.Order != 0 {
 		p.Order = asked.Order
 	}
-	return s.put(r, who, p, http.StatusCreated)
+	return s.put(r, who, roster.SetPerson{Person: p, Returning: true}, http.StatusCreated)
 }
 
 // claim keeps the ids of two rooms' people apart.

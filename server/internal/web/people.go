@@ -123,7 +123,7 @@ func (s *Server) addPerson(w http.ResponseWriter, r *http.Request, who caller) (
 	if err := s.Accounts.SetSecret(r.Context(), body.Person.ID, body.PIN); err != nil {
 		return 0, nil, err
 	}
-	status, added, err := s.put(r, who, body.Person, http.StatusCreated)
+	status, added, err := s.put(r, who, roster.SetPerson{Person: body.Person}, http.StatusCreated)
 	if err == nil {
 		err = s.reached(r, body)
 	}
@@ -154,15 +154,15 @@ func (s *Server) setPerson(w http.ResponseWriter, r *http.Request, who caller) (
 			return 0, nil, err
 		}
 	}
-	return s.put(r, who, body, http.StatusOK)
+	return s.put(r, who, roster.SetPerson{Person: body}, http.StatusOK)
 }
 
-func (s *Server) put(r *http.Request, who caller, p roster.Person, status int) (int, any, error) {
-	err := s.Hall.Lobby().Do(r.Context(), roster.Actor{Person: who.person.ID}, roster.SetPerson{Person: p})
+func (s *Server) put(r *http.Request, who caller, c roster.SetPerson, status int) (int, any, error) {
+	err := s.Hall.Lobby().Do(r.Context(), roster.Actor{Person: who.person.ID}, c)
 	if err != nil {
 		return 0, nil, err
 	}
-	return status, s.Hall.Lobby().State().People[p.ID], nil
+	return status, s.Hall.Lobby().State().People[c.Person.ID], nil
 }
 
 // removePerson takes the person off the roster first, which already ends
