@@ -35,6 +35,9 @@ type (
 		Person string `json:"person"`
 		PIN    string `json:"pin"`
 		Device Device `json:"device"`
+		// DeviceKey is a random secret of the device, at most MaxPIN bytes. Unlike
+		// Device.ID it is never shown or logged, so nobody else can pose as the device.
+		DeviceKey string `json:"device_key,omitempty"`
 	}
 
 	// Device is what a client tells of itself when it signs in.
@@ -49,6 +52,8 @@ type (
 		Token   string        `json:"token"`
 		Person  roster.Person `json:"person"`
 		Expires time.Time     `json:"expires"`
+		// PINResets are to be shown to the person, the oldest first.
+		PINResets []PINReset `json:"pin_resets,omitempty"`
 	}
 
 	// NewPerson is the body of POST /v1/people. The id is the client's
@@ -167,7 +172,7 @@ type (
 		From   string    `json:"from,omitempty"`  // FromNetwork and so on
 		Clear  bool      `json:"clear,omitempty"` // over a connection without encryption
 		Code   string    `json:"code,omitempty"`  // why it was refused
-		Times  int       `json:"times,omitempty"` // refusals that this line is for
+		Times  int       `json:"times,omitempty"` // how many occurrences this line stands for; 0 means 1
 		By     string    `json:"by,omitempty"`    // who did it, where it was not the person: his name then
 	}
 
@@ -232,6 +237,10 @@ type (
 		// Certificate is when the institution's ends, where that is soon: browsers
 		// do not open the room after that.
 		Certificate time.Time `json:"certificate,omitzero"`
+		// Guessing is set if PINs were being guessed in the last hour. Guessed has
+		// the sorted ids of the targets; it is empty if the guesses were spread thinly.
+		Guessing bool     `json:"guessing,omitempty"`
+		Guessed  []string `json:"guessed,omitempty"`
 	}
 
 	// Directory is the answer of GET /v1/directory: people of all rooms of the

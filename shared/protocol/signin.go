@@ -1,0 +1,33 @@
+package protocol
+
+import "time"
+
+// PINReset reports that a secretary set a person's PIN.
+type PINReset struct {
+	At   time.Time `json:"at"`
+	By   string    `json:"by"`   // the secretary's id
+	Name string    `json:"name"` // the secretary's name at that time
+}
+
+// Admission is the answer of POST /v1/people/{person}/admission. The person
+// types Code, 9 digits, in place of the PIN, and then the PIN.
+type Admission struct {
+	Code    string    `json:"code"`
+	Expires time.Time `json:"expires"`
+}
+
+// CodeAdmitted answers a sign-in whose PIN field held an admission code. There
+// is no session yet: the device may now try the PIN although the person is blocked.
+const CodeAdmitted = "admitted"
+
+// Blocked is the What of CodeSlowDown when the guess budget of the account or of
+// the address is used up. Waiting may not help then; an Admission does.
+const Blocked = "blocked"
+
+// Further values of SignInRecord.What.
+const (
+	PINChanged      = "changed_pin" // by the person
+	AdmissionIssued = "admission"   // a secretary issued an admission code
+	DeviceAdmitted  = "admitted"    // the code was used on this device
+	GuessingSeen    = "guessing"    // many wrong PINs for the person, or without one for many people
+)
