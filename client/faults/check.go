@@ -17,7 +17,7 @@ import (
 
 // streams are all that the meeting has.
 func streams() []string {
-	out := []string{"meeting/" + theMeeting, "person/" + theMeeting}
+	out := []string{"meeting/" + theMeeting, "absence/" + theMeeting, "person/" + theMeeting}
 	for _, item := range []string{running, closedOff, ahead, sealed} {
 		out = append(out, "item/"+theMeeting+"/"+item)
 	}

@@ -271,7 +271,7 @@ func (h *house) state() meeting.State {
 	h.call("GET", "/v1/meetings/"+h.m, nil, &view)
 	for _, v := range view.Streams {
 		name, ok := protocol.ParseStream(v.Stream)
-		if !ok || name.Meeting != h.m || name.Desk || name.Person != "" {
+		if !ok || name.Meeting != h.m || name.Desk || name.Absence || name.Person != "" {
 			continue
 		}
 		var err error

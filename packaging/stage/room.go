@@ -135,6 +135,8 @@ func (r *Room) State(ctx context.Context, id string) (meeting.State, error) {
 			continue
 		case name.Person != "":
 			s, err = s.RestoreBox(meeting.PersonID(name.Person), v.Snapshot)
+		case name.Absence:
+			s, err = s.RestoreAbsences(v.Snapshot)
 		case name.Desk:
 			s, err = s.RestoreDesk(meeting.ItemID(name.Item), v.Snapshot)
 		case name.Item == "":

@@ -169,4 +169,6 @@ func (all Notices) Put(n Notice) Notices {
 type Box struct {
 	Calls   Calls   `json:"calls,omitempty"`
 	Notices Notices `json:"notices,omitempty"`
+	// Absence is the person's own reason for absence.
+	Absence string `json:"absence,omitempty"`
 }

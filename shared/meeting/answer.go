@@ -26,10 +26,11 @@ const (
 )
 
 // Answer is a person's last word on the invitation. Everybody in the meeting may
-// know it, as they see later who is there.
+// know it, except for its reason.
 type Answer struct {
-	Reply  Reply  `json:"reply"`
-	Reason string `json:"reason,omitempty"` // one line
+	Reply Reply `json:"reply"`
+	// Reason is one line. It is private and in no snapshot: use State.AnswerOf.
+	Reason string `json:"-"`
 	// Name and Position are the stand-in's.
 	Name     string `json:"name,omitempty"`
 	Position string `json:"position,omitempty"`
@@ -57,7 +58,8 @@ type (
 
 // Events of the answers, in the meeting's stream.
 type (
-	// AnswerGiven replaces a person's answer.
+	// AnswerGiven replaces a person's answer. Only events of earlier versions
+	// have a Reason; they must not be sent to clients.
 	AnswerGiven struct {
 		Person   PersonID `json:"person"`
 		Reply    Reply    `json:"reply"`
@@ -148,14 +150,17 @@ func (d *decision) giveAnswer(c GiveAnswer, secretary bool) error {
 	if c.Reply == Absent && c.Reason == "" && himself {
 		return refuse(NeedsReason, "reason")
 	}
-	old := d.s.Answers[c.Person]
+	old := d.s.AnswerOf(c.Person)
 	if old.Reply == c.Reply && old.Reason == c.Reason && old.Name == c.Name && old.Position == c.Position {
 		return nil
 	}
 	if !himself {
 		d.onBehalf = c.Person
 	}
-	d.emit("", AnswerGiven(c))
+	d.emit("", AnswerGiven{Person: c.Person, Reply: c.Reply, Name: c.Name, Position: c.Position})
+	if c.Reason != d.s.privateReason(c.Person) {
+		d.explainAbsence(c.Person, c.Reason)
+	}
 	return nil
 }
 

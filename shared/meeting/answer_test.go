@@ -33,7 +33,7 @@ func TestAnswersOfThoseInvited(t *testing.T) {
 		vice:     {Reply: meeting.StandsIn, Name: "Nguyễn Thị Ưỡn", Position: "Phó Chánh Văn phòng", By: vice},
 		delegate: {Reply: meeting.Absent, By: typist},
 	} {
-		got := w.s.Answers[who]
+		got := w.s.AnswerOf(who)
 		if got.At.IsZero() {
 			t.Errorf("%s answered at no time", who)
 		}
@@ -128,6 +128,28 @@ func TestStandInForTheInvited(t *testing.T) {
 	for _, of := range []meeting.PersonID{screen, typist, "substitute", "nobody"} {
 		if err := stand(of); code(err) != meeting.Invalid {
 			t.Errorf("for %s: %v", of, err)
+		}
+	}
+}
+
+func TestReasonIsReplacedAndCleared(t *testing.T) {
+	w := invitation(t)
+	w.s = meeting.Apply(w.s, meeting.Event{Body: meeting.AnswerGiven{Person: member, Reply: meeting.Absent, Reason: "Ốm"}}) // an earlier version
+	for _, want := range []int{2, 0} {
+		events, err := meeting.Decide(w.s, meeting.Actor{Server: true}, meeting.MigrateReasons{}, start)
+		if err != nil || len(events) != want {
+			t.Fatalf("migration: %v, %v, want %d events", events, err, want)
+		}
+		for _, e := range events {
+			w.s = meeting.Apply(w.s, e)
+		}
+	}
+	for _, reason := range []string{"Đi công tác", ""} {
+		w.must(t, secretary, meeting.GiveAnswer{Person: member, Reply: meeting.Absent, Reason: reason})
+		own := w.s
+		own.Absences = nil // as on the person's device
+		if w.s.AnswerOf(member).Reason != reason || own.AnswerOf(member).Reason != reason {
+			t.Errorf("%+v and %+v, want %q", w.s.AnswerOf(member), own.AnswerOf(member), reason)
 		}
 	}
 }

@@ -88,6 +88,8 @@ func (s State) applyToFew(e Event) (next State, few bool) {
 		return s.applySealed(e), true
 	case e.Desk:
 		return s.applyDesk(e), true
+	case e.Absence:
+		return s.applyAbsence(e), true
 	case e.To != "":
 		return s.applyBox(e), true
 	}

@@ -44,8 +44,9 @@ var ofDesk = []string{meeting.NoteTaken{}.Kind(), meeting.NoteMended{}.Kind(), m
 // ofCalls are the kinds that ride in the secretaries' stream of the meeting and in
 // that of who called; notices ride in the stream of those they are for.
 var (
-	ofCalls  = []string{meeting.CallMade{}.Kind(), meeting.CallMarked{}.Kind()}
-	ofNotice = meeting.NoticeGiven{}.Kind()
+	ofCalls   = []string{meeting.CallMade{}.Kind(), meeting.CallMarked{}.Kind()}
+	ofNotice  = meeting.NoticeGiven{}.Kind()
+	ofAbsence = meeting.AbsenceExplained{}.Kind() // in the absence stream and in the person's
 )
 
 // Each kind folds in the stream it belongs to and nowhere else, so that an
@@ -56,14 +57,18 @@ func TestEveryKindFoldsInItsOwnStreamOnly(t *testing.T) {
 		rapid.Check(t, func(rt *rapid.T) {
 			e := drawEventOf(rt, kind)
 			for _, item := range []meeting.ItemID{"", "alpha"} {
-				for _, rides := range []string{"", "sealed", "desk", "box"} {
+				for _, rides := range []string{"", "sealed", "desk", "box", "absence"} {
 					sealed := rides == "sealed"
 					e.Item, e.Sealed, e.Desk, e.To = item, sealed, rides == "desk", ""
+					e.Absence = rides == "absence"
 					if rides == "box" {
 						e.Item, e.To = "", member
 					}
 					called := slices.Contains(ofCalls, kind)
 					switch {
+					case kind == ofAbsence && (e.Absence || e.To != ""):
+						continue
+					case kind == ofAbsence || e.Absence:
 					case kind == ofNotice && !e.Desk && !sealed, called && (e.To != "" || e.Desk && item == ""):
 						continue
 					case e.To != "" || called || kind == ofNotice:
@@ -129,6 +134,9 @@ func marked(c meeting.Command, n int) (meeting.Command, meeting.ItemID, []string
 	case meeting.MendNote:
 		c.Text = mark("note")
 		return c, c.Item, []string{c.Text}
+	case meeting.GiveAnswer:
+		c.Reason = mark("absence")
+		return c, "beta", []string{c.Reason}
 	case meeting.MakeCall:
 		c.Type, c.Text = desk.Ask, mark("call")
 		return c, "beta", []string{c.Text}
@@ -171,7 +179,7 @@ func TestMeetingsStreamKeepsTheSecretsOfItems(t *testing.T) {
 			}
 			for _, e := range events {
 				checkStream(rt, e)
-				if e.Item == "" && !e.Desk && e.To == "" {
+				if e.Item == "" && !e.Desk && !e.Absence && e.To == "" {
 					data, err := meeting.EncodeBody(e.Body)
 					if err != nil {
 						rt.Fatal(err)
@@ -190,6 +198,8 @@ func checkStream(t rapid.TB, e meeting.Event) {
 			t.Fatalf("%s in the stream of %q, to %q", kind, e.Item, e.To)
 		}
 		return
+	} else if kind == ofAbsence && e.Absence == (e.To != "") {
+		t.Fatalf("%s is not in exactly one private stream", kind)
 	} else if kind == ofNotice {
 		return
 	}

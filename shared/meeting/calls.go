@@ -80,6 +80,8 @@ func (s State) MayHear(who PersonID, e Event) bool {
 		return false
 	case e.Desk:
 		return s.MaySeeDesk(who, e.Item)
+	case e.Absence:
+		return s.MaySeeAbsences(who)
 	case e.To != "":
 		return s.MaySeeBox(who, e.To)
 	}
@@ -124,6 +126,8 @@ func (s State) applyBox(e Event) State {
 		box.Notices = box.Notices.Put(e.notice(b))
 	case CallMade, CallMarked:
 		box.Calls = e.calls(box.Calls)
+	case AbsenceExplained:
+		box.Absence = b.Reason
 	default:
 		return s
 	}

@@ -23,7 +23,7 @@ var eventKinds = index(append(slices.Concat(inkBodies(), floorBodies(), deskBodi
 	SittingEnded{}, MeetingClosed{}, MeetingDiscarded{}, MeetingTakenOver{}, ChairPassed{}, ChairCutOff{}, ChairBack{}, ActingAllowed{}, ActingTaken{}, ActingEnded{}, ItemStateSet{}, ItemBriefed{},
 	ItemReasoned{}, ConclusionRecorded{}, ConclusionApproved{}, DocumentAttached{}, DocumentReplaced{}, DocumentRetitled{}, DocumentMoved{}, DocumentRemoved{},
 	PresenterSet{}, PresentAsked{}, PresentDropped{}, PageShown{}, FollowersRecalled{}, FollowersHeld{},
-	AnswerGiven{}, InvitedReminded{}, PresenceNoted{}, GuestsNoted{}, SeatsArranged{}, SeatGiven{}, WallChosen{},
+	AnswerGiven{}, AbsenceExplained{}, InvitedReminded{}, PresenceNoted{}, GuestsNoted{}, SeatsArranged{}, SeatGiven{}, WallChosen{},
 	VotePrepared{}, VoteRemoved{}, VotePosed{}, VoteOpened{}, VoterAdmitted{}, VoteTaken{}, VoteCast{}, VotersReminded{},
 	VoteExtended{}, VoteHeld{}, VoteClosed{}, VoteTallied{}, VoteCancelled{}, VoteAnnounced{}, VoteCorrected{}, BallotSealed{}, VoteCounted{},
 ))

@@ -144,6 +144,9 @@ func (d *decision) serve(c Command) error {
 		return nil
 	case Inherit:
 		return d.inherit(c)
+	case MigrateReasons:
+		d.migrateReasons()
+		return nil
 	}
 	return refuse(UnknownKind, c.Kind())
 }

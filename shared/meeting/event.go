@@ -21,6 +21,8 @@ type Event struct {
 	// Desk says that it belongs to the secretaries' stream: the item's, or
 	// without an item the meeting's.
 	Desk bool
+	// Absence is set for an event of the absence stream.
+	Absence bool
 	// To is whose stream with those who run the meeting it belongs to.
 	To PersonID
 	// By gave the command; For is who he acted for, empty for himself.

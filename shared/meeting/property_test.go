@@ -87,20 +87,25 @@ func TestEachStreamFoldsOnItsOwn(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := lived(rt, t, nil)
 		type stream struct {
-			item   meeting.ItemID
-			sealed bool
-			desk   bool
-			to     meeting.PersonID
+			item    meeting.ItemID
+			sealed  bool
+			desk    bool
+			to      meeting.PersonID
+			absence bool
 		}
 		streams := map[stream]meeting.State{}
 		for _, e := range w.events {
-			at := stream{e.Item, e.Sealed, e.Desk, e.To}
+			at := stream{e.Item, e.Sealed, e.Desk, e.To, e.Absence}
 			streams[at] = meeting.Apply(streams[at], e)
 		}
 		want, _ := w.s.Snapshot()
 		got, _ := streams[stream{}].Snapshot()
 		if len(w.events) > 0 && string(want) != string(got) {
 			rt.Fatalf("the meeting's stream alone\nwant %s\ngot  %s", want, got)
+		}
+		want, _ = w.s.AbsenceSnapshot()
+		if got, _ = streams[stream{absence: true}].AbsenceSnapshot(); string(want) != string(got) {
+			rt.Fatalf("the absence stream alone\nwant %s\ngot  %s", want, got)
 		}
 		for _, who := range cast {
 			want, _ := w.s.BoxSnapshot(who)

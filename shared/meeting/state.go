@@ -345,6 +345,8 @@ type State struct {
 	// Boxes has what is between participants and those who run the meeting, by
 	// person, as far as known here.
 	Boxes map[PersonID]desk.Box `json:"-"`
+	// Absences has the reasons for absence, if the absence stream is known here.
+	Absences map[PersonID]string `json:"-"`
 }
 
 // Exists reports whether the meeting was created.
@@ -361,7 +363,7 @@ func (s State) Brief(id ItemID) Brief {
 
 // Reducer is the version of Apply. A stored snapshot of another version is
 // thrown away and the events are folded again.
-const Reducer = 10
+const Reducer = 11
 
 // Snapshot encodes the meeting's own stream's part of the state.
 func (s State) Snapshot() ([]byte, error) { return json.Marshal(s) }
@@ -392,7 +394,7 @@ func (s State) RestoreMeeting(snapshot []byte) (State, error) {
 	if err := json.Unmarshal(snapshot, &out); err != nil {
 		return s, err
 	}
-	out.Contents, out.Sealed = s.Contents, s.Sealed
+	out.Contents, out.Sealed, out.Absences = s.Contents, s.Sealed, s.Absences
 	out.Layers, out.Screens, out.Desks, out.Boxes = s.Layers, s.Screens, s.Desks, s.Boxes
 	return out, nil
 }

@@ -165,6 +165,10 @@ func DeskStream(meeting, item string) string {
 // it: his calls, and notices to him alone.
 func BoxStream(meeting, person string) string { return "box/" + meeting + "/" + person }
 
+// AbsenceStream names the reasons for absence of a meeting. Only its secretaries
+// and chairs read it.
+func AbsenceStream(meeting string) string { return "absence/" + meeting }
+
 // InkStream names the shared layer of an item's document: what is written on
 // it for all to see. It is followed while the document is open.
 func InkStream(meeting, item, document string) string {
@@ -188,6 +192,7 @@ type StreamName struct {
 	Meeting, Item, Document string
 	Private, Desk           bool
 	Person                  string
+	Absence                 bool // the meeting's AbsenceStream
 }
 
 // OfTasks reports whether it is the stream of somebody's tasks.
@@ -212,6 +217,8 @@ func ParseStream(name string) (s StreamName, ok bool) {
 	case "box":
 		m, p, _ := strings.Cut(rest, "/")
 		return StreamName{Meeting: m, Person: p}, text.ValidID(m) && text.ValidID(p)
+	case "absence":
+		return StreamName{Meeting: rest, Absence: true}, text.ValidID(rest)
 	case "tasks":
 		return StreamName{Person: rest}, text.ValidID(rest)
 	case "ink":
@@ -233,6 +240,8 @@ func (s StreamName) String() string {
 		return TasksStream(s.Person)
 	case s.Person != "":
 		return BoxStream(s.Meeting, s.Person)
+	case s.Absence:
+		return AbsenceStream(s.Meeting)
 	case s.Desk:
 		return DeskStream(s.Meeting, s.Item)
 	case s.Document != "":

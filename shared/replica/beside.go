@@ -13,7 +13,9 @@ import (
 // its secretaries keep, and what is between them and one person. They are
 // followed with the meeting, behind the items.
 
-func beside(name protocol.StreamName) bool { return name.Desk || name.Person != "" && !name.OfTasks() }
+func beside(name protocol.StreamName) bool {
+	return name.Desk || name.Absence || name.Person != "" && !name.OfTasks()
+}
 
 // besides lists those streams that this person may read, the running item's first.
 func (r *Replica) besides(f *followed) []protocol.StreamName {
@@ -24,6 +26,9 @@ func (r *Replica) besides(f *followed) []protocol.StreamName {
 	}
 	if s.MaySeeDesk(r.opt.Person, "") {
 		out = append(out, protocol.StreamName{Meeting: f.id, Desk: true})
+	}
+	if s.MaySeeAbsences(r.opt.Person) {
+		out = append(out, protocol.StreamName{Meeting: f.id, Absence: true})
 	}
 	for _, id := range r.wanted(f) {
 		if s.MaySeeDesk(r.opt.Person, id) {
@@ -88,9 +93,12 @@ func (r *Replica) dropBeside(f *followed, name protocol.StreamName, e *Effects) 
 		e.change(name.String())
 	}
 	l.held, l.epoch, l.seq = false, "", 0
-	if name.Desk {
+	switch {
+	case name.Absence:
+		f.confirmed.Absences = nil
+	case name.Desk:
 		f.confirmed = f.confirmed.ForgetDesk(meeting.ItemID(name.Item))
-	} else {
+	default:
 		f.confirmed = f.confirmed.ForgetBox(meeting.PersonID(name.Person))
 	}
 }
@@ -101,6 +109,8 @@ func (r *Replica) keepBesides(f *followed, out *keptState) error {
 			snapshot, err := f.confirmed.BoxSnapshot(meeting.PersonID(name.Person))
 			if name.Desk {
 				snapshot, err = f.confirmed.DeskSnapshot(meeting.ItemID(name.Item))
+			} else if name.Absence {
+				snapshot, err = f.confirmed.AbsenceSnapshot()
 			}
 			if err != nil {
 				return fmt.Errorf("keep %s: %w", name, err)
@@ -117,7 +127,7 @@ func sortedBesides(f *followed) []protocol.StreamName {
 		out = append(out, name)
 	}
 	slices.SortFunc(out, func(a, b protocol.StreamName) int {
-		return cmp.Or(cmp.Compare(a.Person, b.Person), cmp.Compare(a.Item, b.Item))
+		return cmp.Or(cmp.Compare(a.Person, b.Person), cmp.Compare(a.Item, b.Item), cmp.Compare(a.String(), b.String()))
 	})
 	return out
 }

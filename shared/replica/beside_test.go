@@ -38,7 +38,7 @@ func atDesk(t *testing.T) *client {
 	c.Open("m1")
 	c.welcome()
 	c.take(standing("meeting/m1", "e", 5, keeping()))
-	if got := asked(c); !slices.Equal(got, []string{"item/m1/i1", "box/m1/member", "desk/m1", "desk/m1/i1"}) {
+	if got := asked(c); !slices.Equal(got, []string{"item/m1/i1", "box/m1/member", "desk/m1", "absence/m1", "desk/m1/i1"}) {
 		t.Fatalf("a secretary follows %v", got)
 	}
 	c.take(standing("item/m1/i1", "e", 3, onAirContent()))

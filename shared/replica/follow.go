@@ -261,7 +261,7 @@ func (r *Replica) drop(f *followed, e *Effects) {
 		e.change(protocol.MeetingStream(f.id))
 	}
 	f.held, f.epoch, f.seq, f.title = false, "", 0, f.confirmed.Title
-	f.confirmed = meeting.State{Contents: f.confirmed.Contents, Layers: f.confirmed.Layers, Desks: f.confirmed.Desks, Boxes: f.confirmed.Boxes, Screens: f.confirmed.Screens}
+	f.confirmed = meeting.State{Contents: f.confirmed.Contents, Layers: f.confirmed.Layers, Desks: f.confirmed.Desks, Boxes: f.confirmed.Boxes, Absences: f.confirmed.Absences, Screens: f.confirmed.Screens}
 	r.reconcile(f, e)
 }
 

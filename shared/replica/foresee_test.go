@@ -12,7 +12,7 @@ import (
 func TestOfEachKindItIsDecidedWhetherItIsForeseen(t *testing.T) {
 	server := []string{"vote.posed", "vote.opened", "vote.held", "vote.closed", "vote.counted", "vote.tallied", "vote.announced", "vote.corrected",
 		"vote.reminded", "answer.reminded", "papers.reminded", "followers.recalled", "chair.cut_off", "chair.back"}
-	tap := []string{"acting.allowed", "acting.taken", "acting.ended", "answer.given", "chair.passed", "document.attached", "document.moved", "document.removed", "document.replaced",
+	tap := []string{"absence.explained", "acting.allowed", "acting.taken", "acting.ended", "answer.given", "chair.passed", "document.attached", "document.moved", "document.removed", "document.replaced",
 		"document.retitled", "floor.asked", "floor.cleared", "floor.closed", "floor.dropped", "floor.ended", "floor.given", "floor.limited", "floor.moved", "floor.sorted", "question.asked", "question.marked", "questions.used",
 		"followers.held", "guests.noted", "ink.closed", "layer.cleared", "layer.hidden", "layer.locked", "ink.opened", "call.made", "conclusion.recorded", "conclusion.approved", "call.marked", "notice.given", "note.mended", "note.removed", "note.taken", "papers.asked", "paper.handed_in", "paper.settled", "item.added", "item.audience_set", "item.briefed",
 		"item.changed", "item.moved", "item.reasoned", "item.removed", "item.state_set", "meeting.closed", "meeting.created", "meeting.described", "meeting.discarded", "meeting.published", "meeting.taken_over",

@@ -318,13 +318,15 @@ func (r *Replica) predict(f *followed, p *pending) {
 			continue
 		}
 		stream := protocol.MeetingStream(f.id)
-		if ev.Desk || ev.To != "" {
+		if ev.Desk || ev.Absence || ev.To != "" {
 			if !f.predicted.MayHear(r.opt.Person, ev) {
 				continue // what others are told
 			}
 			stream = protocol.BoxStream(f.id, string(ev.To))
 			if ev.Desk {
 				stream = protocol.DeskStream(f.id, string(ev.Item))
+			} else if ev.Absence {
+				stream = protocol.AbsenceStream(f.id)
 			}
 		} else if ev.Item != "" {
 			stream = protocol.ItemStream(f.id, string(ev.Item))

@@ -170,6 +170,8 @@ func (r *Replica) restore(name protocol.StreamName, f *followed, snapshot []byte
 		if s, err = notes.Restore(snapshot); err == nil {
 			f.notes.confirmed = s
 		}
+	case name.Absence:
+		f.confirmed, err = f.confirmed.RestoreAbsences(snapshot)
 	case name.Desk:
 		f.confirmed, err = f.confirmed.RestoreDesk(meeting.ItemID(name.Item), snapshot)
 	case name.Person != "":
@@ -214,7 +216,7 @@ func (r *Replica) fold(name protocol.StreamName, f *followed, events []protocol.
 			return notUnderstood("%s %d: %v", name, ev.Seq, err)
 		}
 		s = meeting.Apply(s, meeting.Event{
-			Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document), Desk: name.Desk, To: meeting.PersonID(name.Person), By: meeting.PersonID(ev.By), For: meeting.PersonID(ev.For), At: ev.At, Body: body,
+			Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document), Desk: name.Desk, Absence: name.Absence, To: meeting.PersonID(name.Person), By: meeting.PersonID(ev.By), For: meeting.PersonID(ev.For), At: ev.At, Body: body,
 		})
 	}
 	f.confirmed = s

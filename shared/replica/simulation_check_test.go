@@ -25,6 +25,8 @@ func (w *world) holdsTruth(d *device, stream string) {
 		held = must(s.Snapshot())
 		if name.Person != "" {
 			held = must(s.BoxSnapshot(meeting.PersonID(name.Person)))
+		} else if name.Absence {
+			held = must(s.AbsenceSnapshot())
 		} else if name.Desk {
 			held = must(s.DeskSnapshot(meeting.ItemID(name.Item)))
 		} else if name.Item != "" {
@@ -32,7 +34,7 @@ func (w *world) holdsTruth(d *device, stream string) {
 		}
 	}
 	want := w.server.folded[point(at.Epoch, stream, at.Seq)]
-	if (name.Desk || name.Person != "") && at.Seq == 0 {
+	if (name.Desk || name.Absence || name.Person != "") && at.Seq == 0 {
 		want = "{}" // nothing was written yet
 	}
 	if string(held) != want {

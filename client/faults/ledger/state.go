@@ -27,10 +27,10 @@ func (s *State) has(key string) bool {
 // snapshot has what the ledger follows of the snapshots of all kinds of stream.
 type snapshot struct {
 	Answers map[string]struct {
-		Reply  string `json:"reply"`
-		Reason string `json:"reason"`
+		Reply string `json:"reply"`
 	} `json:"answers"`
-	Items map[string]struct {
+	Reasons map[string]string `json:"reasons"`
+	Items   map[string]struct {
 		Restricted bool `json:"restricted"`
 	} `json:"items"`
 	Shown struct {
@@ -72,7 +72,10 @@ func (s *State) Read(person string, data []byte) error {
 	s.read[stream], s.seqs[stream] = true, m.Seq
 	set := func(value, format string, a ...any) { s.values[stream+"|"+fmt.Sprintf(format, a...)] = value }
 	for who, a := range is.Answers {
-		set(a.Reply+" "+a.Reason, "answer of %s", who)
+		set(a.Reply, "answer of %s", who)
+	}
+	for who, reason := range is.Reasons {
+		set(reason, "reason of %s", who)
 	}
 	for id, i := range is.Items {
 		set(fmt.Sprint(i.Restricted), "%s is restricted", id)
@@ -115,7 +118,7 @@ func (w *wish) effect(before map[string]string) map[string]string {
 	case "vote.cast":
 		return map[string]string{at(item, "vote %s of %s", b.Data.Vote, w.person): fmt.Sprint(b.Data.Ballot.Marks)}
 	case "answer.give":
-		return map[string]string{at("meeting/"+meeting, "answer of %s", w.person): b.Data.Reply + " " + b.Data.Reason}
+		return map[string]string{at("meeting/"+meeting, "answer of %s", w.person): b.Data.Reply, at("absence/"+meeting, "reason of %s", w.person): b.Data.Reason}
 	case "item.set_audience":
 		return map[string]string{at("meeting/"+meeting, "%s is restricted", b.Data.ID): fmt.Sprint(b.Data.Restricted)}
 	case "page.show":

@@ -25,7 +25,7 @@ func (c *Agenda) GiveAnswer(id string, a meeting.GiveAnswer) (code string) {
 }
 
 func (c Scene) invitation() Invitation {
-	out := Invitation{Asks: c.State.MayAnswer(c.Me), Answer: c.State.Answers[c.Me]}
+	out := Invitation{Asks: c.State.MayAnswer(c.Me), Answer: c.State.AnswerOf(c.Me)}
 	out.Reminded = out.Waits() && !c.State.Reminded.IsZero()
 	return out
 }

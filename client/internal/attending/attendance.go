@@ -103,7 +103,7 @@ func attendanceView(c agenda.Scene) AttendanceView {
 		if p.Has(meeting.Projector) {
 			continue
 		}
-		last, answer := sheet.Of(p.Person), c.State.Answers[p.Person]
+		last, answer := sheet.Of(p.Person), c.State.AnswerOf(p.Person)
 		if !out.CanNote {
 			answer.Reason = ""
 		}

@@ -47,7 +47,7 @@ func (c scene) answers() AnswersView {
 		if !p.Asked() {
 			continue
 		}
-		row := AnswerRow{PersonRow: agenda.ParticipantOf(p), Member: p.Member, Answer: c.State.Answers[p.Person]}
+		row := AnswerRow{PersonRow: agenda.ParticipantOf(p), Member: p.Member, Answer: c.State.AnswerOf(p.Person)}
 		if by := row.Answer.By; by != "" && by != p.Person {
 			row.NotedBy = c.Name(by)
 		}

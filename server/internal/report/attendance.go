@@ -82,7 +82,7 @@ func (a Attendance) line(p meeting.Participant) attendee {
 	case attendance.Left:
 		out.went = a.clock(last.At)
 	case attendance.Absent:
-		notes = append(notes, absence(a.Meeting.Answers[p.Person]))
+		notes = append(notes, absence(a.Meeting.AnswerOf(p.Person)))
 	case attendance.Phone:
 		notes = append(notes, "Dự qua điện thoại")
 	case attendance.Present:

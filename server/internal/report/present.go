@@ -189,7 +189,7 @@ func ending(n, of int) string {
 
 // excuse is why a member was not there, as far as he has said.
 func (s Session) excuse(who meeting.PersonID) string {
-	a := s.Meeting.Answers[who]
+	a := s.Meeting.AnswerOf(who)
 	out := ""
 	if a.Reason != "" {
 		out = ": có lý do (" + lowered(strings.TrimRight(a.Reason, ". ")) + ")"

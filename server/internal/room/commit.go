@@ -244,6 +244,8 @@ func (l *Live) entry(command string, e meeting.Event) (Entry, error) {
 		stream = sealedStream(l.id, string(e.Item))
 	} else if e.To != "" {
 		stream = protocol.BoxStream(l.id, string(e.To))
+	} else if e.Absence {
+		stream = protocol.AbsenceStream(l.id)
 	} else if e.Desk {
 		stream = protocol.DeskStream(l.id, string(e.Item))
 	} else if e.Document != "" {

@@ -71,6 +71,10 @@ func loadLive(ctx context.Context, id string, epoch *Epoch, opt Options) (*Live,
 		return nil, err
 	}
 	l.summary, l.relist = opt.listedAs(id), true
+	if len(l.state.UnmigratedReasons()) > 0 {
+		l.order(fmt.Sprintf("reasons-%d", l.time().UnixMilli()), meeting.Actor{Server: true}, meeting.MigrateReasons{})
+		l.commit() // if it fails, it is tried again at the next load
+	}
 	go l.run()
 	return l, nil
 }
@@ -142,7 +146,7 @@ func decodeEntry(e Entry) (meeting.Event, error) {
 		return meeting.Event{}, fmt.Errorf("%s %d: %w", e.Stream, e.Seq, err)
 	}
 	return meeting.Event{
-		Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document), Sealed: sealed, Desk: name.Desk, To: meeting.PersonID(name.Person),
+		Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document), Sealed: sealed, Desk: name.Desk, Absence: name.Absence, To: meeting.PersonID(name.Person),
 		By: meeting.PersonID(e.By), For: meeting.PersonID(e.For), At: e.At, Body: body,
 	}, nil
 }
@@ -169,6 +173,9 @@ func (l *Live) remember(f *feed, e Entry, event meeting.Event) {
 	l.teller.stale = l.teller.stale || forTeller(event.Body)
 	if a, ok := event.Body.(meeting.AudienceSet); ok && a.Restricted {
 		f.horizon = e.Seq
+	}
+	if a, ok := event.Body.(meeting.AnswerGiven); ok && a.Reason != "" {
+		f.horizon = e.Seq // an earlier version wrote a private reason into it
 	}
 	if h, ok := event.Body.(ink.LayerHidden); ok && !h.On {
 		f.horizon = e.Seq // what came and went while it was hidden stays so

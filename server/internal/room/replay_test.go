@@ -156,6 +156,8 @@ func (p *place) isWhatTheLogFoldsTo() {
 				want, err := s.Snapshot()
 				if name.Person != "" {
 					want, err = s.BoxSnapshot(meeting.PersonID(name.Person))
+				} else if name.Absence {
+					want, err = s.AbsenceSnapshot()
 				} else if name.Desk {
 					want, err = s.DeskSnapshot(meeting.ItemID(name.Item))
 				} else if name.Item != "" {

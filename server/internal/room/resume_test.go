@@ -55,7 +55,7 @@ func event(t tester, m protocol.Message) meeting.Event {
 	name, _ := protocol.ParseStream(m.Stream)
 	body, err := meeting.DecodeBody(m.Body)
 	must(t, err)
-	return meeting.Event{Item: meeting.ItemID(name.Item), Desk: name.Desk, To: meeting.PersonID(name.Person), By: meeting.PersonID(m.By), For: meeting.PersonID(m.For), At: m.At, Body: body}
+	return meeting.Event{Item: meeting.ItemID(name.Item), Desk: name.Desk, Absence: name.Absence, To: meeting.PersonID(name.Person), By: meeting.PersonID(m.By), For: meeting.PersonID(m.For), At: m.At, Body: body}
 }
 
 func TestResume(t *testing.T) { // [R2]

@@ -88,6 +88,9 @@ func (l *Live) snapshotsDue(part int64) (out []shot) {
 		if f.seq == f.keep.seq || f.keep.seq > 0 && f.keep.bytes*part < f.size.Load() && part > 0 {
 			continue
 		}
+		if name == protocol.MeetingStream(l.id) && len(l.state.UnmigratedReasons()) > 0 {
+			continue // the snapshot has no reasons, so the next load must replay them
+		}
 		out = append(out, shot{name, f.seq, f.kept(l.snapshotOf(name))})
 		f.keep = keep{seq: f.seq}
 	}
@@ -135,6 +138,8 @@ func snapshotOf(s meeting.State, stream string) ([]byte, error) {
 		return s.SealedSnapshot(meeting.ItemID(name.Item))
 	case name.Person != "":
 		return s.BoxSnapshot(meeting.PersonID(name.Person))
+	case name.Absence:
+		return s.AbsenceSnapshot()
 	case name.Desk:
 		return s.DeskSnapshot(meeting.ItemID(name.Item))
 	case name.Document != "":
@@ -150,6 +155,8 @@ func restored(s meeting.State, name protocol.StreamName, sealed bool, snapshot [
 	switch {
 	case name.Person != "":
 		return s.RestoreBox(meeting.PersonID(name.Person), snapshot)
+	case name.Absence:
+		return s.RestoreAbsences(snapshot)
 	case name.Desk:
 		return s.RestoreDesk(meeting.ItemID(name.Item), snapshot)
 	case sealed:

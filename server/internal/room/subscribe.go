@@ -67,6 +67,8 @@ func mayRead(s meeting.State, who meeting.PersonID, name protocol.StreamName) bo
 		return false // the meeting knows nobody's notes
 	case name.Person != "":
 		return s.MaySeeBox(who, meeting.PersonID(name.Person))
+	case name.Absence:
+		return s.MaySeeAbsences(who)
 	case name.Desk:
 		return s.MaySeeDesk(who, meeting.ItemID(name.Item))
 	case name.Item == "":
@@ -83,7 +85,7 @@ func streamsFor(s meeting.State, id string, who meeting.PersonID) []protocol.Str
 	for _, item := range s.Agenda {
 		names = append(names, protocol.StreamName{Meeting: id, Item: string(item)})
 	}
-	names = append(names, protocol.StreamName{Meeting: id, Person: string(who)}, protocol.StreamName{Meeting: id, Desk: true})
+	names = append(names, protocol.StreamName{Meeting: id, Person: string(who)}, protocol.StreamName{Meeting: id, Desk: true}, protocol.StreamName{Meeting: id, Absence: true})
 	for _, item := range s.Agenda {
 		names = append(names, protocol.StreamName{Meeting: id, Item: string(item), Desk: true})
 	}

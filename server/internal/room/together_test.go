@@ -283,6 +283,9 @@ func (s *seat) compare(id string) {
 	if confirmed.Exists() {
 		held++
 	}
+	if _, ok := s.replica.Position(protocol.AbsenceStream(id)); ok {
+		held++
+	}
 	if held != len(views) {
 		s.p.t.Errorf("%s: %d streams of %s are held, %d are for him", s.who, held, id, len(views))
 	}
@@ -292,6 +295,8 @@ func (s *seat) compare(id string) {
 			data, err := state.Snapshot()
 			if name.Person != "" {
 				data, err = state.BoxSnapshot(meeting.PersonID(name.Person))
+			} else if name.Absence {
+				data, err = state.AbsenceSnapshot()
 			} else if name.Desk {
 				data, err = state.DeskSnapshot(meeting.ItemID(name.Item))
 			} else if name.Item != "" {

@@ -1,0 +1,106 @@
+package meeting
+
+import (
+	"encoding/json"
+	"maps"
+	"slices"
+)
+
+// A reason for absence is private. It is not in the meeting's stream, but in
+// the absence stream (secretaries and chairs) and in the box of the person.
+
+// AbsenceExplained replaces a person's reason for absence. An empty Reason
+// clears it.
+type AbsenceExplained struct {
+	Person PersonID `json:"person"`
+	Reason string   `json:"reason,omitempty"`
+}
+
+// MigrateReasons is a command of the server. It copies the reasons that earlier
+// versions wrote into the meeting's stream to the private streams. It is
+// idempotent, and also applies to closed meetings.
+type MigrateReasons struct{}
+
+// Kind implements Body.
+func (AbsenceExplained) Kind() string { return "absence.explained" }
+
+// Kind implements Command.
+func (MigrateReasons) Kind() string { return "absence.migrate" }
+
+// MaySeeAbsences reports whether the person may read the absence stream: the
+// secretaries and those who may preside, from publication on.
+func (s State) MaySeeAbsences(who PersonID) bool {
+	p := s.People[who]
+	return s.Phase != Draft && (p.Has(Secretary) || p.Has(Chair))
+}
+
+// AnswerOf returns a person's answer to the invitation, with its reason if this
+// state includes a stream that has it. It is zero if there is no answer.
+func (s State) AnswerOf(who PersonID) Answer {
+	a, ok := s.Answers[who]
+	if ok && a.Reply != Coming && a.Reason == "" {
+		a.Reason = s.privateReason(who)
+	}
+	return a
+}
+
+func (s State) privateReason(who PersonID) string {
+	if reason, ok := s.Absences[who]; ok {
+		return reason
+	}
+	return s.Boxes[who].Absence
+}
+
+// UnmigratedReasons lists, sorted, the people whose reason is only in the
+// meeting's stream. See MigrateReasons.
+func (s State) UnmigratedReasons() (out []PersonID) {
+	for who, a := range s.Answers {
+		if _, migrated := s.Absences[who]; a.Reason != "" && !migrated {
+			out = append(out, who)
+		}
+	}
+	slices.Sort(out)
+	return out
+}
+
+// absenceSnapshot is the snapshot of the absence stream.
+type absenceSnapshot struct {
+	Reasons map[PersonID]string `json:"reasons,omitempty"`
+}
+
+// AbsenceSnapshot encodes the absence stream's part of the state.
+func (s State) AbsenceSnapshot() ([]byte, error) { return json.Marshal(absenceSnapshot{s.Absences}) }
+
+// RestoreAbsences replaces the absence stream's part of the state by a snapshot.
+func (s State) RestoreAbsences(snapshot []byte) (State, error) {
+	var in absenceSnapshot
+	if err := json.Unmarshal(snapshot, &in); err != nil {
+		return s, err
+	}
+	s.Absences = in.Reasons
+	return s, nil
+}
+
+func (s State) applyAbsence(e Event) State {
+	if b, ok := e.Body.(AbsenceExplained); ok {
+		all := make(map[PersonID]string, len(s.Absences)+1)
+		maps.Copy(all, s.Absences)
+		all[b.Person] = b.Reason
+		s.Absences = all
+	}
+	return s
+}
+
+// explainAbsence emits a reason to both private streams.
+func (d *decision) explainAbsence(who PersonID, reason string) {
+	d.emit("", AbsenceExplained{who, reason})
+	d.events[len(d.events)-1].Absence = true
+	d.emit("", AbsenceExplained{who, reason})
+	d.events[len(d.events)-1].To = who
+}
+
+func (d *decision) migrateReasons() {
+	for _, who := range d.s.UnmigratedReasons() {
+		d.explainAbsence(who, d.s.Answers[who].Reason)
+	}
+}
