@@ -24,7 +24,7 @@ import (
 
 var (
 	// errAlone says that a flag is for a server that has one room.
-	errAlone = errors.New("--cluster needs --database and --files, and goes with none of --http, --metrics and --acme")
+	errAlone = errors.New("--cluster needs --database, and goes with none of --http, --metrics and --acme")
 	// errNowhere says that the other servers would look for this one on their own machines.
 	errNowhere = errors.New("--cluster names the address of this machine at which the other servers reach it, as 10.0.0.1:7443")
 )
@@ -32,7 +32,7 @@ var (
 // together serves the rooms of the database, with the other servers that do. That a
 // service waits for its room's name (--first-page) means nothing here.
 func (c serveCommand) together(ctx context.Context, opt serve.Options, out io.Writer) (err error) {
-	if c.Database == "" || c.Files == "" || c.HTTP != "" || c.Metrics != "" || opt.Issuer != nil {
+	if c.Database == "" || c.HTTP != "" || c.Metrics != "" || opt.Issuer != nil {
 		return errAlone
 	}
 	if host, port, err := net.SplitHostPort(c.Cluster); err != nil || host == "" || port == "0" || net.ParseIP(host).IsUnspecified() {
@@ -123,7 +123,7 @@ type addRoomCommand struct {
 	Name     string   `arg:"" help:"A short name for the servers, as xa_hai_lam: small letters, digits and _."`
 	Port     uint16   `help:"The port at which devices find the room, the same on every server." required:"" placeholder:"PORT"`
 	Database string   `help:"The PostgreSQL database of the rooms." required:"" placeholder:"URL" env:"PHONGHOP_DATABASE"`
-	Files    string   `help:"Where their documents are, see serve." required:"" placeholder:"URL" env:"PHONGHOP_FILES"`
+	Files    string   `help:"Where documents are stored, as for serve. The default is the database." placeholder:"URL" env:"PHONGHOP_FILES"`
 	Host     []string `name:"name" help:"A host name that leads devices to the servers; may be repeated, the best first." placeholder:"HOST" env:"PHONGHOP_NAME"`
 
 	From      string `help:"Take the room of this data folder over, with all it has; its server must have ended. Devices know the room again." type:"existingdir" placeholder:"DIR"`

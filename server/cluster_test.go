@@ -43,7 +43,6 @@ func TestTheOtherServerGoesOn(t *testing.T) {
 		t.Skip("each server needs an address of its own")
 	}
 	t.Setenv("PHONGHOP_DATABASE", pgtest.Start(t).Database(t))
-	t.Setenv("PHONGHOP_FILES", t.TempDir())
 	port, inner := portOfBoth(t), portOfBoth(t)
 	made, err := command(t, "add-room", "xa_1", "--port", port, "--name", "127.0.0.1", "--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin", firstPIN).CombinedOutput()
 	if err != nil {

@@ -29,10 +29,10 @@ type serveCommand struct {
 	Data string `help:"The data folder; everything the room must keep is in it." required:"" type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
 
 	Database string `help:"Keep the room in a PostgreSQL database, postgres://USER:PASSWORD@HOST/NAME, and not in a file of the data folder. Documents, keys and secret ballots stay in the folder. Better by environment than on the command line." placeholder:"URL" env:"PHONGHOP_DATABASE"`
-	Files    string `help:"Keep the documents in an S3-compatible store, s3://BUCKET/FOLDER?endpoint=https://HOST, and only those that are read in the data folder as well. AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY say who asks. Each room needs a bucket or a folder of its own. With --cluster also the path of a folder that all servers see, such as a share." placeholder:"URL" env:"PHONGHOP_FILES"`
+	Files    string `help:"Store documents in an S3-compatible store, s3://BUCKET/FOLDER?endpoint=https://HOST, with credentials from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Each room needs its own bucket or folder. With --cluster it may also be the absolute path of a shared folder. The default is the data folder or, with --cluster, the database." placeholder:"URL" env:"PHONGHOP_FILES"`
 	Backups  string `help:"Where to keep the backups of the last days: better on another disk. By default the folder backups in the data folder; - for none." type:"path" placeholder:"DIR" env:"PHONGHOP_BACKUPS"`
 
-	Cluster string `help:"Serve all rooms of the database, each at its own port, together with other servers that do the same. At this address, HOST:PORT, those reach this one; keep its port from everybody else. Rooms are made by phonghop-server add-room. It needs --database and --files." placeholder:"ADDR" env:"PHONGHOP_CLUSTER"`
+	Cluster string `help:"Serve all rooms of the database, each at its own port, together with other servers that do the same. At this address, HOST:PORT, those reach this one; keep its port from everybody else. Rooms are made by phonghop-server add-room. It needs --database." placeholder:"ADDR" env:"PHONGHOP_CLUSTER"`
 
 	Listen  string   `help:"Where to listen: host:port, or :port for all addresses, IPv4 and IPv6." default:":8443" placeholder:"ADDR" env:"PHONGHOP_LISTEN" group:"net"`
 	HTTP    string   `name:"http" help:"Serve without encryption as well, at this address, e.g. :8080. Whoever listens on the network then reads everything, PINs included: for a closed network only." placeholder:"ADDR" env:"PHONGHOP_HTTP" group:"net"`

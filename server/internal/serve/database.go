@@ -20,9 +20,9 @@ type Place struct {
 	// Database is the URL of a PostgreSQL database that has what phonghop.db has
 	// otherwise.
 	Database string
-	// Files is the address of an S3 store that has what the folder documents has
-	// otherwise, s3://BUCKET/FOLDER?endpoint=https://HOST; for a room that can have any
-	// of several servers also a folder that all of them see.
+	// Files is where the documents are stored: s3://BUCKET/FOLDER?endpoint=https://HOST
+	// or, in a cluster, the absolute path of a shared folder. If it is empty, a cluster
+	// uses the database and a single server its data folder.
 	Files string
 
 	// Register has the rooms of a database with many; nil: there is one, and it is alone.

@@ -1,6 +1,7 @@
 package serve
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,10 +9,12 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"time"
 
 	"phonghop/server/internal/blob"
 	"phonghop/server/internal/blob/s3"
 	"phonghop/server/internal/document"
+	"phonghop/server/internal/postgres"
 )
 
 // filesName is a file in the data folder of a room whose documents are in an S3
@@ -22,14 +25,101 @@ const filesName = "documents-in-s3"
 // together.
 var ErrFilesElsewhere = errors.New("the documents of this data folder are kept elsewhere")
 
-// openFiles opens where the documents of a room are.
-func openFiles(ctx context.Context, at Place, room string, log *slog.Logger) (document.Blobs, error) {
-	if at.Room.Schema != "" && filepath.IsAbs(at.Files) {
-		if _, err := os.Stat(at.Files); err != nil && at.Room.Claim != nil { // it was made with the room
-			return nil, fmt.Errorf("%w: is the folder there that all servers see? %w", ErrFilesElsewhere, err)
+// openDocuments opens the room's document store. With PostgreSQL the data folder cannot
+// tell which store that is, so the choice is checked against the database.
+func (f *Folder) openDocuments(ctx context.Context, at Place, log *slog.Logger) (document.Blobs, error) {
+	held, ok := f.db.(*holding)
+	if !ok {
+		return openFiles(ctx, at, nil, f.RoomID, log)
+	}
+	files, err := openFiles(ctx, at, held.DB, f.RoomID, log)
+	if err != nil {
+		return nil, err
+	}
+	return files, checkStore(ctx, held.DB, at.storeName(), files)
+}
+
+// settingStore is the storeName with which the room was last opened.
+const settingStore = "document_store"
+
+// storeName identifies the document store. It contains no credentials.
+func (p Place) storeName() string {
+	switch {
+	case p.Files != "":
+		return p.Files
+	case p.Room.Schema != "":
+		return "the database"
+	}
+	return "the data folder"
+}
+
+const (
+	storeSample       = 5 // documents looked up in a new store
+	storeCheckTimeout = 10 * time.Second
+)
+
+// checkStore accepts a store other than the last one only if it has the room's newest
+// documents. A room from a version that recorded no store may have lost some of them,
+// so there one is enough, and an unreachable store is checked at the next start.
+func checkStore(ctx context.Context, db *postgres.DB, name string, files document.Blobs) error {
+	last, recorded, err := db.Setting(ctx, settingStore)
+	if err != nil || last == name {
+		return err
+	}
+	newest, err := db.Documents().Newest(ctx, storeSample)
+	if err != nil {
+		return err
+	}
+	missing, err := countMissing(ctx, files, newest)
+	switch {
+	case err != nil && !recorded:
+		return nil
+	case err != nil:
+		return fmt.Errorf("check the new document store: %w", err)
+	case missing > 0 && (recorded || missing == len(newest)):
+		return fmt.Errorf("%w: %s lacks %d of the %d newest documents; the room last used %s",
+			ErrFilesElsewhere, name, missing, len(newest), cmp.Or(last, "another value of --files"))
+	}
+	return db.SetSetting(ctx, settingStore, name)
+}
+
+func countMissing(ctx context.Context, files document.Blobs, hashes []string) (missing int, err error) {
+	ctx, cancel := context.WithTimeout(ctx, storeCheckTimeout)
+	defer cancel()
+	for _, hash := range hashes {
+		if cache, ok := files.(*blob.Cache); ok {
+			err = cache.Check(ctx, hash)
+		} else {
+			_, err = files.Path(hash)
+		}
+		if errors.Is(err, fs.ErrNotExist) {
+			missing++
+		} else if err != nil && !errors.Is(err, blob.ErrDamaged) {
+			return 0, err
+		}
+	}
+	return missing, nil
+}
+
+// openFiles opens the document store that at names. db is nil for a room in SQLite.
+func openFiles(ctx context.Context, at Place, db *postgres.DB, room string, log *slog.Logger) (document.Blobs, error) {
+	switch {
+	case at.Room.Schema != "" && at.Files == "":
+		remote, err := db.Blobs(ctx)
+		if err != nil {
+			return nil, err
+		}
+		return blob.OpenCache(filepath.Join(at.Folder, "cache", "documents"), remote)
+	case at.Room.Schema != "" && filepath.IsAbs(at.Files):
+		if _, err := os.Stat(at.Files); err != nil && at.Room.Claim != nil { // add-room created it
+			return nil, fmt.Errorf("%w: is the shared folder mounted? %w", ErrFilesElsewhere, err)
 		}
 		return blob.Open(at.Files)
 	}
+	return openLocalOrS3(ctx, at, room, log)
+}
+
+func openLocalOrS3(ctx context.Context, at Place, room string, log *slog.Logger) (document.Blobs, error) {
 	mark := filepath.Join(at.Folder, filesName)
 	_, err := os.Stat(mark)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {

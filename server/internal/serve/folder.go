@@ -102,7 +102,7 @@ func (f *Folder) open(ctx context.Context, at Place, parts Parts, log *slog.Logg
 	if f.RoomID, err = f.db.RoomID(ctx); err != nil {
 		return err
 	}
-	blobs, err := openFiles(ctx, at, f.RoomID, log)
+	blobs, err := f.openDocuments(ctx, at, log)
 	if err != nil {
 		return err
 	}

@@ -14,8 +14,8 @@ import (
 	"phonghop/shared/pin"
 )
 
-// ErrFilesUnknown says that documents of many rooms have a place that is none for all servers.
-var ErrFilesUnknown = errors.New("documents of many rooms are in s3://BUCKET, or in a folder that is named from the root, as /srv/share")
+// ErrFilesUnknown means that Place.Files is not a location that all nodes can share.
+var ErrFilesUnknown = errors.New("--files must be s3://BUCKET or an absolute path such as /srv/share; omit it to store documents in the database")
 
 // Among is the place of one of the rooms that several servers keep in a database:
 // each has a schema there, a folder where the documents are, and one on each server for what can be fetched or made again.
@@ -23,7 +23,7 @@ var ErrFilesUnknown = errors.New("documents of many rooms are in s3://BUCKET, or
 func (p Place) Among(room string, claim *cluster.Room) (Place, error) {
 	if filepath.IsAbs(p.Files) {
 		p.Files = filepath.Join(p.Files, room)
-	} else {
+	} else if p.Files != "" {
 		u, err := url.Parse(p.Files)
 		if err != nil || u.Scheme == "" {
 			return p, errors.Join(ErrFilesUnknown, err)

@@ -8,7 +8,9 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"strings"
 
+	"phonghop/server/internal/blob"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/postgres"
 	"phonghop/server/internal/sqlite"
@@ -41,6 +43,10 @@ func Move(ctx context.Context, folder string, to Place, log *slog.Logger) (err e
 		return fmt.Errorf("%w: in PostgreSQL", postgres.ErrElsewhere)
 	} else if err != nil {
 		return fmt.Errorf("no room there: %w", err)
+	}
+	if _, err := os.Stat(filepath.Join(folder, filesName)); err == nil && !strings.HasPrefix(to.Files, "s3:") {
+		return fmt.Errorf("%w: in an S3 store; copy the bucket's folders into %s, delete the file %s and try again",
+			ErrFilesElsewhere, filepath.Join(folder, "documents"), filepath.Join(folder, filesName))
 	}
 	old, err := sqlite.Open(ctx, folder)
 	if err != nil {
@@ -86,7 +92,7 @@ func Move(ctx context.Context, folder string, to Place, log *slog.Logger) (err e
 
 // moveRest brings what is beside the database, and says that all of it is there.
 func moveRest(ctx context.Context, folder, id string, db *postgres.DB, to Place, log *slog.Logger) error {
-	files, err := openFiles(ctx, to, id, log)
+	files, err := openFiles(ctx, to, db, id, log)
 	if err != nil {
 		return err
 	}
@@ -147,6 +153,9 @@ func moveFile(ctx context.Context, path string, to document.Blobs) error {
 	got, err := to.Put(ctx, f, info.Size())
 	if err == nil && got.Hash != filepath.Base(path) {
 		err = fmt.Errorf("%s is damaged: bring it back from a backup", path)
+	}
+	if cache, ok := to.(*blob.Cache); ok && err == nil {
+		err = cache.Uncache(got.Hash) // the temporary folder may be smaller than the documents
 	}
 	return err
 }

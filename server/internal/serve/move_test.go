@@ -59,7 +59,7 @@ func TestMove(t *testing.T) {
 	if err := errors.Join(register.Prepare(t.Context(), "old", 9001), register.Prepare(t.Context(), "other", 9002)); err != nil {
 		t.Fatal(err)
 	}
-	to, err := serve.Place{Folder: t.TempDir(), Database: url, Files: t.TempDir()}.Among("old", nil)
+	to, err := serve.Place{Folder: t.TempDir(), Database: url}.Among("old", nil)
 	if err != nil {
 		t.Fatal(err)
 	}

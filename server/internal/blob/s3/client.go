@@ -71,21 +71,21 @@ func newClient(address string, env func(string) string) (*client, error) {
 
 func (c *client) name(hash string) string { return path.Join(c.folder, hash[:2], hash) }
 
-// put stores a file. The store compares what has come with its name.
-func (c *client) put(ctx context.Context, f *os.File, info blob.Info) error {
+// Put implements blob.Remote. The store verifies the content against its hash.
+func (c *client) Put(ctx context.Context, f *os.File, info blob.Info) error {
 	_, err := c.PutObject(ctx, c.bucket, c.name(info.Hash), f, info.Bytes, "", info.Hash,
 		minio.PutObjectOptions{ContentType: "application/octet-stream", DisableContentSha256: true}) // that is of its parts
 	return explain(err)
 }
 
-// get opens a file. Who asked closes it.
-func (c *client) get(ctx context.Context, hash string) (io.ReadCloser, error) {
+// Get implements blob.Remote.
+func (c *client) Get(ctx context.Context, hash string) (io.ReadCloser, error) {
 	body, _, _, err := c.GetObject(ctx, c.bucket, c.name(hash), minio.GetObjectOptions{})
 	return body, explain(err)
 }
 
-// remove deletes a file; one that is not there is no error.
-func (c *client) remove(ctx context.Context, hash string) error {
+// Delete implements blob.Remote.
+func (c *client) Delete(ctx context.Context, hash string) error {
 	err := explain(c.RemoveObject(ctx, c.bucket, c.name(hash), minio.RemoveObjectOptions{}))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil

@@ -11,7 +11,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/minio/minio-go/v7"
 
@@ -21,7 +20,7 @@ import (
 	"phonghop/server/internal/storetest"
 )
 
-func open(t testing.TB, address, folder string) *Store {
+func open(t testing.TB, address, folder string) *blob.Cache {
 	t.Helper()
 	s, err := Open(t.Context(), address, folder, "ours", func(err error) error { return err })
 	if err != nil {
@@ -76,7 +75,7 @@ func TestRealStore(t *testing.T) {
 	})
 }
 
-func put(t *testing.T, s *Store, content string) string {
+func put(t *testing.T, s *blob.Cache, content string) string {
 	t.Helper()
 	info, err := s.Put(t.Context(), strings.NewReader(content), 100)
 	if err != nil {
@@ -146,44 +145,6 @@ func TestDamaged(t *testing.T) {
 	put(t, s, "tờ trình") // the same file, uploaded again
 	if _, err := open(t, far.Address, t.TempDir()).Path(hash); err != nil {
 		t.Errorf("uploaded again: %v", err)
-	}
-}
-
-// The folder does not grow without end, and what is in use stays in it.
-func TestFolderIsBounded(t *testing.T) {
-	far := s3test.New(t)
-	s := open(t, far.Address, t.TempDir())
-	s.limit = 25
-	var all []string
-	for i := range 5 {
-		all = append(all, put(t, s, fmt.Sprintf("ten bytes%d", i)))
-	}
-	s.tidy(time.Now())
-	near := func() (out int) {
-		for _, hash := range all {
-			if _, err := s.near.Path(hash); err == nil {
-				out++
-			}
-		}
-		return out
-	}
-	if near() != 5 {
-		t.Errorf("%d files are left of 5 in use", near())
-	}
-	s.tidy(time.Now().Add(2 * inUse))
-	if near() != 2 {
-		t.Errorf("%d files are left in 25 bytes", near())
-	}
-	before := far.Read()
-	for range 2 {
-		for _, hash := range all {
-			if _, err := s.Path(hash); err != nil {
-				t.Error(err)
-			}
-		}
-	}
-	if read := far.Read() - before; read != 3 {
-		t.Errorf("%d files were fetched", read)
 	}
 }
 

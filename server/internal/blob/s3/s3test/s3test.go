@@ -22,7 +22,6 @@ type Store struct {
 	mu      sync.Mutex
 	objects map[string][]byte
 	away    bool
-	read    int
 }
 
 // New starts a store that ends with the test.
@@ -50,13 +49,6 @@ func (s *Store) Spoil(name, content string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.objects[name] = []byte(content)
-}
-
-// Read is how many objects were read so far.
-func (s *Store) Read() int {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.read
 }
 
 // ServeHTTP implements http.Handler.
@@ -87,7 +79,6 @@ func (s *Store) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case !there:
 		refuse(w, http.StatusNotFound, "NoSuchKey")
 	default:
-		s.read++
 		w.Header().Set("Last-Modified", time.Unix(0, 0).UTC().Format(http.TimeFormat))
 		_, _ = w.Write(data)
 	}

@@ -1,0 +1,271 @@
+package blob
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"math"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"time"
+)
+
+// Remote is the durable store behind a Cache. Hashes are valid, see Valid.
+// Implementations must be safe for concurrent use.
+type Remote interface {
+	// Put stores the content of f, which info describes, and replaces a damaged copy.
+	// It returns nil only once the content is durable. A full store is ErrNoSpace.
+	Put(ctx context.Context, f *os.File, info Info) error
+	// Get opens a file; the caller closes it. A missing file is fs.ErrNotExist.
+	Get(ctx context.Context, hash string) (io.ReadCloser, error)
+	// Delete removes a file. A missing file is not an error.
+	Delete(ctx context.Context, hash string) error
+}
+
+const (
+	cacheBytes    = 20 << 30
+	minCacheAge   = time.Hour        // a caller of Path has opened the file by then
+	fetchTimeout  = 10 * time.Minute // 500 MB at 7 Mbit/s
+	deleteTimeout = 30 * time.Second
+)
+
+// Cache has the methods of Store, for files in a Remote. It keeps up to 20 GiB of
+// uploaded and read files in a local folder, so that they stay readable while the
+// Remote is unreachable. The folder may be emptied while no Cache uses it.
+//
+// It is safe for concurrent use. Only one Cache may use a folder at a time.
+type Cache struct {
+	local  *Store
+	remote Remote
+	limit  int64 // bytes in the folder
+
+	mu      sync.Mutex
+	entries map[string]*cacheEntry // by hash
+	fetches map[string]*fetch      // running downloads, by hash
+}
+
+type fetch struct {
+	done chan struct{}
+	err  error
+}
+
+type cacheEntry struct {
+	bytes int64
+	used  time.Time
+}
+
+// OpenCache opens or creates the cache folder. It does not contact remote.
+func OpenCache(folder string, remote Remote) (*Cache, error) {
+	local, err := Open(folder)
+	if err != nil {
+		return nil, err
+	}
+	c := &Cache{local: local, remote: remote, limit: cacheBytes, entries: map[string]*cacheEntry{}, fetches: map[string]*fetch{}}
+	found, err := filepath.Glob(filepath.Join(folder, "[0-9a-f][0-9a-f]", "*"))
+	if err != nil {
+		return nil, fmt.Errorf("list cached documents: %w", err)
+	}
+	for _, path := range found {
+		info, err := os.Stat(path)
+		if err != nil {
+			return nil, fmt.Errorf("list cached documents: %w", err)
+		}
+		c.entries[filepath.Base(path)] = &cacheEntry{info.Size(), info.ModTime()}
+	}
+	return c, nil
+}
+
+// Put is like Store.Put. The content is in the Remote when it returns.
+func (c *Cache) Put(ctx context.Context, r io.Reader, limit int64) (Info, error) {
+	c.evict(time.Now())
+	info, err := c.local.Put(ctx, r, limit)
+	if err != nil {
+		return Info{}, err
+	}
+	return c.upload(ctx, info)
+}
+
+// Continue is like Store.Continue. An incomplete upload is only on this machine.
+func (c *Cache) Continue(ctx context.Context, key string, from, size int64, r io.Reader, limit int64, interrupt func()) (Info, error) {
+	c.evict(time.Now())
+	info, err := c.local.Continue(ctx, key, from, size, r, limit, interrupt)
+	if err != nil {
+		return Info{}, err
+	}
+	return c.upload(ctx, info)
+}
+
+// upload copies a local file to the Remote, even if it was cached: the cache does not
+// prove that the Remote has it. On failure a file that was not cached before is removed.
+func (c *Cache) upload(ctx context.Context, info Info) (Info, error) {
+	f, err := c.local.Open(info.Hash)
+	if err != nil {
+		return Info{}, err
+	}
+	defer func() { _ = f.Close() }() // only read
+	if err := c.remote.Put(ctx, f, info); err != nil {
+		err = fmt.Errorf("store a document: %w", err)
+		if !c.touch(info.Hash) {
+			err = errors.Join(err, f.Close(), c.Uncache(info.Hash)) // Windows cannot remove an open file
+		}
+		return Info{}, err
+	}
+	c.add(info)
+	return info, nil
+}
+
+func (c *Cache) add(info Info) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.entries[info.Hash] = &cacheEntry{info.Bytes, time.Now()}
+}
+
+// Uncache removes the local copy of a file. The Remote keeps its own.
+func (c *Cache) Uncache(hash string) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	delete(c.entries, hash)
+	return c.local.Delete(hash)
+}
+
+// touch marks a file as used, and reports whether it is cached.
+func (c *Cache) touch(hash string) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	e := c.entries[hash]
+	if e != nil {
+		e.used = time.Now()
+	}
+	return e != nil
+}
+
+// Partial is like Store.Partial.
+func (c *Cache) Partial(ctx context.Context, key string) (Info, error) {
+	return c.local.Partial(ctx, key)
+}
+
+// Drop is like Store.Drop.
+func (c *Cache) Drop(ctx context.Context, key string) error { return c.local.Drop(ctx, key) }
+
+// Doubt is like Store.Doubt.
+func (c *Cache) Doubt(hash string) { c.local.Doubt(hash) }
+
+// Path is like Store.Path, and downloads a file that is missing or damaged locally.
+// The path stays valid for at least an hour.
+func (c *Cache) Path(hash string) (string, error) {
+	path, err := c.local.Path(hash)
+	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, ErrDamaged) {
+		if err := c.fetch(hash); err != nil {
+			return "", err
+		}
+		return c.local.Path(hash)
+	}
+	if err == nil {
+		c.touch(hash)
+	}
+	return path, err
+}
+
+// Open is like Store.Open.
+func (c *Cache) Open(hash string) (*os.File, error) {
+	path, err := c.Path(hash)
+	if err != nil {
+		return nil, err
+	}
+	return os.Open(path) //nolint:gosec // a path in the cache folder
+}
+
+// Check returns nil if the Remote has a file, whatever is cached, and fs.ErrNotExist
+// if it does not.
+func (c *Cache) Check(ctx context.Context, hash string) error {
+	if !Valid(hash) {
+		return ErrBadHash
+	}
+	body, err := c.remote.Get(ctx, hash)
+	if err != nil {
+		return err
+	}
+	return body.Close()
+}
+
+// fetch downloads a file once for all concurrent callers.
+func (c *Cache) fetch(hash string) error {
+	c.mu.Lock()
+	f, running := c.fetches[hash]
+	if !running {
+		f = &fetch{done: make(chan struct{})}
+		c.fetches[hash] = f
+	}
+	c.mu.Unlock()
+	if running {
+		<-f.done
+		return f.err
+	}
+	if f.err = c.download(hash); f.err != nil {
+		f.err = fmt.Errorf("fetch a document from the store: %w", f.err)
+	}
+	c.mu.Lock()
+	delete(c.fetches, hash)
+	c.mu.Unlock()
+	close(f.done)
+	return f.err
+}
+
+func (c *Cache) download(hash string) error {
+	ctx, cancel := context.WithTimeout(context.Background(), fetchTimeout)
+	defer cancel()
+	body, err := c.remote.Get(ctx, hash)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = body.Close() }() // only read
+	c.evict(time.Now())
+	info, err := c.local.Put(ctx, body, math.MaxInt64-1)
+	if err != nil {
+		return err
+	}
+	if info.Hash != hash {
+		return errors.Join(ErrDamaged, c.Uncache(info.Hash))
+	}
+	c.add(info)
+	return nil
+}
+
+// Delete removes a file from the Remote and the cache. A missing file is not an error.
+func (c *Cache) Delete(hash string) error {
+	if !Valid(hash) {
+		return ErrBadHash
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), deleteTimeout)
+	defer cancel()
+	if err := c.remote.Delete(ctx, hash); err != nil {
+		return fmt.Errorf("remove a document from the store: %w", err)
+	}
+	return c.Uncache(hash)
+}
+
+// evict removes the least recently used files while the cache is over its limit or
+// the disk is nearly full.
+func (c *Cache) evict(now time.Time) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	total, oldest := int64(0), make([]string, 0, len(c.entries))
+	for hash, e := range c.entries {
+		total += e.bytes
+		oldest = append(oldest, hash)
+	}
+	slices.SortFunc(oldest, func(a, b string) int { return cmp.Or(c.entries[a].used.Compare(c.entries[b].used), cmp.Compare(a, b)) })
+	for _, hash := range oldest {
+		if e := c.entries[hash]; total <= c.limit && c.local.spare() || now.Sub(e.used) < minCacheAge {
+			return
+		}
+		total -= c.entries[hash].bytes
+		delete(c.entries, hash)
+		_ = c.local.Delete(hash) // it is listed again at the next start
+	}
+}

@@ -1,0 +1,74 @@
+package blob
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"testing"
+	"time"
+)
+
+// folderRemote is a Remote in a folder that counts its downloads.
+type folderRemote struct {
+	store     *Store
+	downloads int
+}
+
+func (r *folderRemote) Put(ctx context.Context, f *os.File, info Info) error {
+	_, err := r.store.Put(ctx, f, info.Bytes)
+	return err
+}
+
+func (r *folderRemote) Get(_ context.Context, hash string) (io.ReadCloser, error) {
+	r.downloads++
+	return r.store.Open(hash)
+}
+
+func (r *folderRemote) Delete(_ context.Context, hash string) error { return r.store.Delete(hash) }
+
+// The cache stays within its limit, but keeps files that are in use.
+func TestCacheIsBounded(t *testing.T) {
+	store, err := Open(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	remote := &folderRemote{store: store}
+	c, err := OpenCache(t.TempDir(), remote)
+	if err != nil {
+		t.Fatal(err)
+	}
+	c.limit = 25
+	var all []string
+	for i := range 5 {
+		info, err := c.Put(t.Context(), strings.NewReader(fmt.Sprintf("ten bytes%d", i)), 10)
+		if err != nil {
+			t.Fatal(err)
+		}
+		all = append(all, info.Hash)
+	}
+	for _, step := range []struct {
+		after time.Duration
+		want  int
+	}{{0, 5}, {2 * minCacheAge, 2}} {
+		c.evict(time.Now().Add(step.after))
+		cached := 0
+		for _, hash := range all {
+			if _, err := c.local.Path(hash); err == nil {
+				cached++
+			}
+		}
+		if cached != step.want {
+			t.Errorf("after %v, %d files are cached, want %d", step.after, cached, step.want)
+		}
+	}
+	for _, hash := range append(all, all...) {
+		if _, err := c.Path(hash); err != nil {
+			t.Error(err)
+		}
+	}
+	if remote.downloads != 3 {
+		t.Errorf("%d downloads, want 3", remote.downloads)
+	}
+}
