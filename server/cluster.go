@@ -8,9 +8,11 @@ import (
 	"io"
 	"log/slog"
 	"net"
+	"net/http"
 	"os"
 	"path/filepath"
 	"strconv"
+	"strings"
 	"time"
 
 	"phonghop/server/internal/cluster"
@@ -23,27 +25,59 @@ import (
 )
 
 var (
-	// errAlone says that a flag is for a server that has one room.
-	errAlone = errors.New("--cluster needs --database, and goes with none of --http, --metrics and --acme")
-	// errNowhere says that the other servers would look for this one on their own machines.
-	errNowhere = errors.New("--cluster names the address of this machine at which the other servers reach it, as 10.0.0.1:7443")
+	errClusterFlags   = errors.New("--cluster needs --database, and cannot be combined with --http, --metrics or --acme")
+	errClusterAddress = errors.New("--cluster must be the address at which the other nodes reach this one, such as 10.0.0.1:7443")
 )
 
-// together serves the rooms of the database, with the other servers that do. That a
-// service waits for its room's name (--first-page) means nothing here.
-func (c serveCommand) together(ctx context.Context, opt serve.Options, out io.Writer) (err error) {
+// clusterTimeouts are the flags for cluster.Timeouts.
+type clusterTimeouts struct {
+	Heartbeat time.Duration `name:"cluster-heartbeat" help:"Interval between heartbeats to the database; at least 50ms." default:"300ms" env:"PHONGHOP_CLUSTER_HEARTBEAT" group:"cluster"`
+	Request   time.Duration `name:"cluster-timeout" help:"Deadline of one heartbeat, or of a connection to another node; at least the heartbeat interval." default:"1200ms" env:"PHONGHOP_CLUSTER_TIMEOUT" group:"cluster"`
+	Lease     time.Duration `name:"cluster-lease" help:"How long a node keeps its rooms after its last successful heartbeat; at least the interval plus the timeout, at most 5m. Longer tolerates a slower database, but delays the takeover of a failed node." default:"2s" env:"PHONGHOP_CLUSTER_LEASE" group:"cluster"`
+}
+
+// splitListen parses the value of --listen.
+func splitListen(listen string) (host string, port uint16, err error) {
+	host, service, err := net.SplitHostPort(listen)
+	if err != nil {
+		return "", 0, fmt.Errorf("--listen %s: %w", listen, err)
+	}
+	number, err := strconv.ParseUint(cmp.Or(service, "0"), 10, 16)
+	if err != nil {
+		return "", 0, fmt.Errorf("--listen %s: the port must be a number from 0 to 65535", listen)
+	}
+	return host, uint16(number), nil
+}
+
+// clusterConfig validates the flags, and fills in the settings that follow from them.
+func (c serveCommand) clusterConfig(opt serve.Options) (config cluster.Config, err error) {
 	if c.Database == "" || c.HTTP != "" || c.Metrics != "" || opt.Issuer != nil {
-		return errAlone
+		return config, errClusterFlags
 	}
 	if host, port, err := net.SplitHostPort(c.Cluster); err != nil || host == "" || port == "0" || net.ParseIP(host).IsUnspecified() {
-		return errNowhere
+		return config, errClusterAddress
 	}
 	if _, err := (serve.Place{Files: c.Files}).Among("", nil); err != nil {
-		return err
+		return config, err
 	}
-	host, _, err := net.SplitHostPort(c.Listen)
+	timeouts := cluster.Timeouts(c.clusterTimeouts)
+	if err := timeouts.Validate(); err != nil {
+		return config, fmt.Errorf("check --cluster-heartbeat, --cluster-timeout and --cluster-lease: %w", err)
+	}
+	host, sharedPort, err := splitListen(c.Listen)
+	return cluster.Config{
+		Timeouts: timeouts, Address: c.Cluster, SharedPort: int(sharedPort), Log: opt.Log,
+		Listen: func(ctx context.Context, port int) (net.Listener, error) {
+			return new(net.ListenConfig).Listen(ctx, "tcp", net.JoinHostPort(host, strconv.Itoa(port)))
+		},
+	}, err
+}
+
+// serveCluster runs one node of a cluster. It ignores --first-page.
+func (c serveCommand) serveCluster(ctx context.Context, opt serve.Options, out io.Writer) (err error) {
+	config, err := c.clusterConfig(opt)
 	if err != nil {
-		return fmt.Errorf("listen on %s: %w", c.Listen, err)
+		return err
 	}
 	release, err := sqlite.LockFolder(c.Data)
 	if err != nil {
@@ -65,34 +99,41 @@ func (c serveCommand) together(ctx context.Context, opt serve.Options, out io.Wr
 		return err
 	}
 	defer running(ctx, keys.Run)()
-	var lc net.ListenConfig
-	inner, err := lc.Listen(ctx, "tcp", c.Cluster)
-	if err != nil {
+	if config.UnknownHost, err = serve.UnknownHost(c.Data, opt); err != nil {
+		return err
+	}
+	if config.PeerListener, err = new(net.ListenConfig).Listen(ctx, "tcp", c.Cluster); err != nil {
 		return fmt.Errorf("listen on %s: %w", c.Cluster, err)
 	}
-	at := serve.Place{Folder: c.Data, Database: c.Database, Files: c.Files, Keys: keys, Tools: tools, Register: register}
-	var h *cluster.Host
-	h = cluster.New(cluster.Config{
-		Register: register, Inner: inner, Address: c.Cluster, Log: opt.Log,
-		Listen: func(ctx context.Context, port int) (net.Listener, error) {
-			return lc.Listen(ctx, "tcp", net.JoinHostPort(host, strconv.Itoa(port)))
-		},
-		Open: func(ctx context.Context, r cluster.Room, l net.Listener) (cluster.House, error) {
-			place, err := at.Among(r.Name, &r)
-			if err != nil {
-				return nil, err
-			}
-			opt := opt
-			opt.Listener, opt.Another = l, func() string { return h.Another(r.Port) }
-			opt.Log = slog.New(logbook.New(opt.Log.With("room", r.Name).Handler())) // its secretaries read of no other
-			return serve.OpenHouse(ctx, place, opt)
-		},
-	})
-	_, err = fmt.Fprintf(out, "Serving the rooms of the database, together with the other servers; they reach this one at %s\n", c.Cluster)
-	return errors.Join(err, h.Run(ctx))
+	config.Registry = register
+	node := newNode(config, serve.Place{Folder: c.Data, Database: c.Database, Files: c.Files, Keys: keys, Tools: tools, Register: register}, opt)
+	_, err = fmt.Fprintf(out, "Cluster node started; the other nodes reach it at %s\n", c.Cluster)
+	return errors.Join(err, node.Run(ctx))
 }
 
-// running runs f until the function is called that it returns, which waits for its end.
+// newNode returns a node that opens its rooms below the given place.
+func newNode(config cluster.Config, at serve.Place, opt serve.Options) (node *cluster.Node) {
+	config.Open = func(ctx context.Context, r cluster.Room, l net.Listener, lease *cluster.Lease) (cluster.Tenant, error) {
+		place, err := at.Among(r.Name, &r)
+		if err != nil {
+			return nil, err
+		}
+		opt := opt
+		opt.Listener, opt.Another = l, func() string { return node.Fallback(r.Port) }
+		opt.Cluster = serve.Cluster{
+			Lease: lease, Misdirected: func(req *http.Request) bool { return node.Misdirected(r.Name, req) },
+			SharedPort: uint16(config.SharedPort), HostOnly: r.Port == 0, //nolint:gosec // parsed as 16 bits
+		}
+		if config.SharedPort != 0 {
+			opt.Cluster.Host = r.Host
+		}
+		opt.Log = slog.New(logbook.New(opt.Log.With("room", r.Name).Handler())) // secretaries see only their own room's log
+		return serve.OpenHouse(ctx, place, opt)
+	}
+	return cluster.New(config)
+}
+
+// running starts f in the background. The returned function cancels it and waits.
 func running(ctx context.Context, f func(context.Context)) (end func()) {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	ended := make(chan struct{})
@@ -100,8 +141,8 @@ func running(ctx context.Context, f func(context.Context)) (end func()) {
 	return func() { cancel(); <-ended }
 }
 
-// awaitRegister opens the register of the rooms. After a power cut the servers may be
-// there before their database: they wait a minute for it.
+// awaitRegister opens the registry with up to 60 attempts, because after a power cut
+// the nodes may start before the database.
 func awaitRegister(ctx context.Context, url string, log *slog.Logger) (*postgres.Register, error) {
 	for tries := 1; ; tries++ {
 		r, err := postgres.OpenRegister(ctx, url)
@@ -109,7 +150,7 @@ func awaitRegister(ctx context.Context, url string, log *slog.Logger) (*postgres
 			return r, err
 		}
 		if tries == 1 {
-			log.Warn("the database does not answer; this server waits for it", "err", err)
+			log.Warn("the database is unreachable; retrying", "err", err)
 		}
 		select {
 		case <-ctx.Done():
@@ -120,11 +161,13 @@ func awaitRegister(ctx context.Context, url string, log *slog.Logger) (*postgres
 }
 
 type addRoomCommand struct {
-	Name     string   `arg:"" help:"A short name for the servers, as xa_hai_lam: small letters, digits and _."`
-	Port     uint16   `help:"The port at which devices find the room, the same on every server." required:"" placeholder:"PORT"`
+	Name     string   `arg:"" help:"A short name for administration, such as xa_hai_lam: lower-case letters, digits and _."`
+	Host     string   `help:"The room's own host name, such as hailam.example.vn. All such rooms share the port of --listen." placeholder:"HOST"`
+	Port     uint16   `help:"A dedicated port on every node, instead of --host or in addition to it." placeholder:"PORT"`
+	Listen   string   `help:"The --listen of the nodes. Its port is used in the printed join link of a room with --host." default:":8443" placeholder:"ADDR" env:"PHONGHOP_LISTEN"`
 	Database string   `help:"The PostgreSQL database of the rooms." required:"" placeholder:"URL" env:"PHONGHOP_DATABASE"`
 	Files    string   `help:"Where documents are stored, as for serve. The default is the database." placeholder:"URL" env:"PHONGHOP_FILES"`
-	Host     []string `name:"name" help:"A host name that leads devices to the servers; may be repeated, the best first." placeholder:"HOST" env:"PHONGHOP_NAME"`
+	Names    []string `name:"name" help:"The --name of the nodes. The first is used in the printed join link of a room without --host." placeholder:"HOST" env:"PHONGHOP_NAME"`
 
 	From      string `help:"Take the room of this data folder over, with all it has; its server must have ended. Devices know the room again." type:"existingdir" placeholder:"DIR"`
 	Room      string `help:"The room's name for people. What is not given is asked for." placeholder:"NAME" env:"PHONGHOP_ROOM"`
@@ -132,14 +175,19 @@ type addRoomCommand struct {
 	PIN       string `name:"pin" help:"The secretary's PIN. Better by environment than on the command line." placeholder:"PIN" env:"PHONGHOP_PIN"`
 }
 
-// Run implements the command. It may be repeated where it was cut short.
+// Run implements the command. It can be repeated after an interruption.
 func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (err error) {
+	host, port, err := c.address()
+	if err != nil {
+		return err
+	}
+	room := cluster.Room{Name: c.Name, Port: int(c.Port), Host: normalizeHost(c.Host)}
 	register, err := postgres.OpenRegister(ctx, c.Database)
 	if err != nil {
 		return err
 	}
 	defer register.Close()
-	if err := register.Prepare(ctx, c.Name, int(c.Port)); err != nil {
+	if err := register.Prepare(ctx, room); err != nil {
 		return err
 	}
 	folder, err := os.MkdirTemp("", "phonghop-room-")
@@ -156,20 +204,20 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 			return err
 		}
 	}
-	made, err := c.furnish(ctx, at, log)
+	made, err := c.initialize(ctx, at, log)
 	if err != nil {
 		return err
 	}
-	if err := register.AddRoom(ctx, c.Name, int(c.Port)); err != nil {
+	if err := register.AddRoom(ctx, room); err != nil {
 		return err
 	}
+	made.Host, made.Port = host, port
 	_, err = fmt.Fprintf(out, "  Địa chỉ (address)      %s\n  Mã phòng (room's code) %s\n  %s\n", made.URL(), made.Fingerprint.Code(), made.JoinURL())
 	return err
 }
 
-// furnish makes the room with its first secretary and its keys, and returns how
-// devices find it.
-func (c addRoomCommand) furnish(ctx context.Context, at serve.Place, log *slog.Logger) (made discovery.Address, err error) {
+// initialize creates the room's first secretary and keys, and returns its id and fingerprint.
+func (c addRoomCommand) initialize(ctx context.Context, at serve.Place, log *slog.Logger) (made discovery.Address, err error) {
 	f, err := serve.Open(ctx, at, log)
 	if err != nil {
 		return made, err
@@ -184,10 +232,44 @@ func (c addRoomCommand) furnish(ctx context.Context, at serve.Place, log *slog.L
 			return made, err
 		}
 	}
-	key, err := f.Fingerprint(c.Host)
-	host := "localhost"
-	if len(c.Host) > 0 {
-		host = c.Host[0]
+	key, err := f.Fingerprint(c.Names)
+	return discovery.Address{Fingerprint: key, Room: f.RoomID}, err
+}
+
+// address returns the host and port for the new room's join link.
+func (c addRoomCommand) address() (host string, port uint16, err error) {
+	switch {
+	case c.Host != "":
+		if _, port, err = splitListen(c.Listen); err == nil && port == 0 {
+			err = errors.New("--host needs a port in --listen (PHONGHOP_LISTEN), here and on every node, such as :8443")
+		}
+		return normalizeHost(c.Host), port, err
+	case c.Port == 0:
+		return "", 0, errors.New("give the room a host name with --host, or a dedicated port with --port")
+	case len(c.Names) > 0:
+		return c.Names[0], c.Port, nil
 	}
-	return discovery.Address{Host: host, Port: c.Port, Fingerprint: key, Room: f.RoomID}, err
+	return "localhost", c.Port, nil
+}
+
+func normalizeHost(host string) string { return strings.ToLower(strings.TrimSuffix(host, ".")) }
+
+type setHostCommand struct {
+	Name     string `arg:"" help:"The room's short name, as given to add-room."`
+	Host     string `arg:"" help:"Its host name, such as hailam.example.vn. An empty argument removes the name from a room that has a dedicated port."`
+	Database string `help:"The PostgreSQL database of the rooms." required:"" placeholder:"URL" env:"PHONGHOP_DATABASE"`
+}
+
+// Run implements the command.
+func (c setHostCommand) Run(ctx context.Context, out io.Writer) error {
+	register, err := postgres.OpenRegister(ctx, c.Database)
+	if err != nil {
+		return err
+	}
+	defer register.Close()
+	if err := register.SetHost(ctx, c.Name, normalizeHost(c.Host)); err != nil {
+		return err
+	}
+	_, err = fmt.Fprintln(out, "Saved. If the name has changed, the room restarts now and its devices reconnect. Host names are served on the port of --listen.")
+	return err
 }

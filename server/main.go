@@ -33,6 +33,7 @@ type cli struct {
 	Demo    demoCommand      `cmd:"" help:"Fill a new data folder with a sample meeting, and print everybody's PIN."`
 	Setup   setupCommand     `cmd:"" help:"Name the room and its first secretary, where an installed server waits for that."`
 	Add     addRoomCommand   `cmd:"" name:"add-room" help:"Make one more room in a PostgreSQL database that has many, for servers with --cluster."`
+	SetHost setHostCommand   `cmd:"" name:"set-host" help:"Set or remove the host name by which clients reach a room of a cluster."`
 	Backup  backupCommand    `cmd:"" help:"Write everything the room must not lose into one file, also while the server runs."`
 	Restore restoreCommand   `cmd:"" help:"Bring a backup back into an empty data folder."`
 	Verify  verifyCommand    `cmd:"" name:"verify-vote" help:"Count a secret vote again from the list of its ballots, and check every signature."`
@@ -80,6 +81,7 @@ func runUntil(ctx context.Context, args []string, out, errOut io.Writer) (code i
 		kong.ExplicitGroups([]kong.Group{
 			{Key: "first", Title: "First start (asked for in the terminal when they are not given)"},
 			{Key: "net", Title: "Network"},
+			{Key: "cluster", Title: "Cluster timeouts (nodes may use different values)"},
 			{Key: "acme", Title: "A certificate that an authority of the institution gives out and renews by itself"},
 			{Key: "mail", Title: "Mail (without it invitations are read in the room's programs, and passed on by hand)"},
 		}),

@@ -32,7 +32,9 @@ type serveCommand struct {
 	Files    string `help:"Store documents in an S3-compatible store, s3://BUCKET/FOLDER?endpoint=https://HOST, with credentials from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Each room needs its own bucket or folder. With --cluster it may also be the absolute path of a shared folder. The default is the data folder or, with --cluster, the database." placeholder:"URL" env:"PHONGHOP_FILES"`
 	Backups  string `help:"Where to keep the backups of the last days: better on another disk. By default the folder backups in the data folder; - for none." type:"path" placeholder:"DIR" env:"PHONGHOP_BACKUPS"`
 
-	Cluster string `help:"Serve all rooms of the database, each at its own port, together with other servers that do the same. At this address, HOST:PORT, those reach this one; keep its port from everybody else. Rooms are made by phonghop-server add-room. It needs --database." placeholder:"ADDR" env:"PHONGHOP_CLUSTER"`
+	Cluster string `help:"Serve all rooms of the database, each by its host name on the port of --listen or at its own port, together with other servers that do the same. At this address, HOST:PORT, those reach this one; keep its port from everybody else. Rooms are made by phonghop-server add-room. It needs --database." placeholder:"ADDR" env:"PHONGHOP_CLUSTER"`
+
+	clusterTimeouts `embed:""`
 
 	Listen  string   `help:"Where to listen: host:port, or :port for all addresses, IPv4 and IPv6." default:":8443" placeholder:"ADDR" env:"PHONGHOP_LISTEN" group:"net"`
 	HTTP    string   `name:"http" help:"Serve without encryption as well, at this address, e.g. :8080. Whoever listens on the network then reads everything, PINs included: for a closed network only." placeholder:"ADDR" env:"PHONGHOP_HTTP" group:"net"`
@@ -119,7 +121,7 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 		Listen: c.Listen, Clear: c.HTTP, Metrics: c.Metrics, Names: c.Name, Cert: c.Cert, Key: c.Key, Issuer: issuer, AnswerAt: c.acmeFlags.HTTP, Announce: c.MDNS, Mail: carrier, MailFrom: from, Hook: hook, Program: program(), Log: log,
 	}
 	if c.Cluster != "" {
-		return c.together(ctx, opt, out)
+		return c.serveCluster(ctx, opt, out)
 	}
 	stale, err := checkFormerSpare(ctx, c.Data, log)
 	if err != nil {
@@ -285,7 +287,7 @@ func explain(err error) string {
 	case errors.Is(err, cluster.ErrReplaced):
 		hint = "each server needs an address of its own for --cluster"
 	case errors.Is(err, postgres.ErrRoomHere):
-		hint = "give another name, and a port that no other room has"
+		hint = "choose a name, a port and a host name that no other room has"
 	case errors.Is(err, postgres.ErrForeign):
 		hint = "make an empty database for the room, and name it"
 	case errors.Is(err, postgres.ErrLost):

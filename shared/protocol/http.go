@@ -210,12 +210,15 @@ type (
 	}
 
 	// ElsewhereRoom is how a device finds another room: at the same host, at its
-	// own port.
+	// own port, unless Host is set.
 	ElsewhereRoom struct {
 		ID          string `json:"id"`
 		Name        string `json:"name"`
-		Port        uint16 `json:"port"`
+		Port        uint16 `json:"port"`        // 0 if the room has no dedicated port
 		Fingerprint string `json:"fingerprint"` // of the key that clients pin
+		// Host and HostPort are the room's address if it is not the current host and Port.
+		Host     string `json:"host,omitempty"`
+		HostPort uint16 `json:"host_port,omitempty"`
 	}
 
 	// OthersMeeting is one that a secretary of the room may take over.

@@ -4,6 +4,7 @@ package controller
 
 import (
 	"errors"
+	"strings"
 	"testing"
 
 	"phonghop/client/internal/device"
@@ -148,5 +149,18 @@ func TestARoomAloneHasNoDirectory(t *testing.T) {
 	d.FindPeople("Lâm", func(found []protocol.DirectoryPerson, code string) { told <- code })
 	if code := <-told; code != protocol.CodeNotFound {
 		t.Errorf("it says %q", code)
+	}
+}
+
+func TestLinkToARoomWithItsOwnHostName(t *testing.T) {
+	province := servertest.New(t)
+	ward := province.Beside()
+	d := start(t, t.TempDir())
+	d.enter(province, servertest.Delegate, false)
+	code := make(chan string, 1)
+	d.GoElsewhere(protocol.ElsewhereRoom{ID: ward.ID, Host: "localhost", HostPort: ward.Port(), Fingerprint: ward.Fingerprint.String()}, "any", func(c string) { code <- c })
+	d.ok(<-code)
+	if base := d.Stay().Session.Server().Base(); !d.isIn(ward) || !strings.HasPrefix(base, "https://localhost:") {
+		t.Errorf("the device is at %s", base)
 	}
 }

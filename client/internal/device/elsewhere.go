@@ -31,6 +31,9 @@ func (c *Device) GoElsewhere(to protocol.ElsewhereRoom, meeting string, done fun
 func (c *Device) goElsewhere(in *Stay, to protocol.ElsewhereRoom, meeting string) error {
 	from := in.Session.Server()
 	base, err := beside(from.Base(), to.Port)
+	if to.Host != "" {
+		base = "https://" + net.JoinHostPort(to.Host, strconv.Itoa(int(to.HostPort)))
+	}
 	key, bad := pin.Parse(to.Fingerprint)
 	if err := errors.Join(err, bad); err != nil {
 		return &session.Problem{Code: session.CodeBadAnswer, Err: err}

@@ -1,76 +1,116 @@
-// Package cluster has several servers keep many rooms together. What the rooms have
-// is in one database and one store of documents; each room has one server at a time,
-// its owner, which a register in the database names. Devices may come to any server:
-// it leads them to the owner. When a server ends, however, the others take its rooms.
+// Package cluster lets several nodes serve many rooms (tenants) from one PostgreSQL
+// database. Each room has one owner at a time, recorded in the Registry. Clients may
+// connect to any Node, which forwards the connection to the owner. When a node fails,
+// the others take over its rooms.
 //
-// That a room never has two owners does not rest on clocks: who takes a room fences
-// the one before off, and the database refuses what that one still writes. Nor does
-// anybody hear something old from a server that stood still while others went on: it
-// says nothing in a room before it knows that it still has it.
+// Writes are safe without clocks: a new owner fences off the previous one, and the
+// database rejects that node's writes. Reads are protected by a Lease:
+//
+//   - Only a successful heartbeat renews a lease, counted from before it was sent.
+//   - A heartbeat succeeds only when it is committed durably and replicated, so a
+//     deposed primary cannot renew a lease, and a promoted standby knows every renewal.
+//   - Another node acquires a room only after the owner has released it, or after it has
+//     seen no new heartbeat for the owner's whole lease duration. The registry checks
+//     atomically that there still is none.
+//
+// Clocks of different hosts are never compared. Their rates may differ by up to 2 %.
 package cluster
 
 import (
 	"context"
 	"errors"
+	"fmt"
 	"strings"
 	"time"
 )
 
-// Server is one of those that keep the rooms.
-type Server struct {
-	Address string // host:port at which the others reach it; no two have the same
-	Run     string // of its present start
-	Beats   int64  // grows as long as it lives
-	Ending  bool   // takes no more rooms
+// Member is a node's entry in the registry.
+type Member struct {
+	Address    string        // host:port for connections from other nodes; unique
+	Run        string        // random, new for each start of the process
+	Heartbeats int64         // grows with every attempt, successful or not
+	Lease      time.Duration // the node's Timeouts.Lease
+	Joining    bool          // no heartbeat has succeeded yet; not stored
+	Draining   bool          // the node is shutting down and acquires no more rooms
 }
 
-// ID names a server in its present start.
-func (s Server) ID() string { return s.Address + " " + s.Run }
+// ID identifies one run of a node.
+func (m Member) ID() string { return m.Address + " " + m.Run }
 
-// Room is a room as the register has it.
-type Room struct {
-	Name  string // of its schema and its folder
-	Port  int    // at which devices find it, on every server
-	Owner string // the ID of the server that has it; "": none
-	Term  int64  // grows with each new owner
-}
-
-// View is what the register has at one moment.
-type View struct {
-	Servers []Server
-	Rooms   []Room
-	Secret  string // by which the servers know each other
-}
-
-// ErrReplaced says that another server has started at this one's address.
-var ErrReplaced = errors.New("another server has started with the same address for the others")
-
-// Register is the servers' common knowledge. Its errors are of a database that is
-// away, but for ErrReplaced.
-type Register interface {
-	// Beat says that a server lives, and returns what there is.
-	Beat(ctx context.Context, s Server) (View, error)
-	// Take makes a server the owner of a room; false: it has another term by now, or the
-	// server that has it was heard again since the given beat.
-	Take(ctx context.Context, r Room, heard Server, owner string) (bool, error)
-	// Leave gives a room back, if it is still the owner's.
-	Leave(ctx context.Context, room, owner string) error
-	// End forgets a server that has left all its rooms.
-	End(ctx context.Context, s Server) error
-}
-
-const (
-	// beatEvery is how often a server says that it lives.
-	beatEvery = 300 * time.Millisecond
-	// beatWithin is how long the register may take to hear it. After the database was
-	// away, each server is heard again before another one could take it for dead.
-	beatWithin = 900 * time.Millisecond
-	// deadAfter is how long nothing is heard of a server whose rooms are taken.
-	deadAfter = 1500 * time.Millisecond
-)
-
-// addressOf is the address in a server's ID.
+// addressOf returns the address part of a Member.ID.
 func addressOf(id string) string {
 	address, _, _ := strings.Cut(id, " ")
 	return address
 }
+
+// Room is a room's entry in the registry. It has a Port, a Host, or both.
+type Room struct {
+	Name  string        // names its schema and its folder
+	Port  int           // its dedicated port on every node, or 0
+	Host  string        // its lower-case host name on the shared port, or ""
+	Owner string        // Member.ID of the owner, or ""
+	Term  int64         // grows with each new owner
+	Lease time.Duration // the owner's lease duration; outlives the owner's Member entry
+}
+
+// View is the content of the registry at one moment.
+type View struct {
+	Members []Member
+	Rooms   []Room
+	Secret  string // authenticates connections between nodes
+}
+
+// ErrReplaced is returned when another node has started with this node's address.
+var ErrReplaced = errors.New("another node has started with the same --cluster address")
+
+// Registry stores membership and room ownership. Implementations are safe for concurrent
+// use and return when the context ends. After an error other than ErrReplaced, the
+// change may or may not have been applied.
+type Registry interface {
+	// Heartbeat stores m and returns the current view. It returns nil only when m will
+	// survive a database failover. A joining member replaces an earlier run at its
+	// address; any other member gets ErrReplaced if its address belongs to another run.
+	Heartbeat(ctx context.Context, m Member) (View, error)
+	// Acquire makes owner the owner of r and increments the term. It returns false if the
+	// term is no longer r.Term, or if the previous owner has sent a heartbeat other than
+	// lastSeen. It is serialized with that node's heartbeats.
+	Acquire(ctx context.Context, r Room, lastSeen, owner Member) (bool, error)
+	// Release clears the owner of r if its owner and term are still r.Owner and r.Term.
+	Release(ctx context.Context, r Room) error
+	// Deregister removes a member that has released all its rooms.
+	Deregister(ctx context.Context, m Member) error
+}
+
+// Timeouts are the timing settings of one node. Nodes may use different values: each
+// publishes its Lease, and the others wait for that duration rather than their own.
+type Timeouts struct {
+	Heartbeat time.Duration // interval between heartbeats
+	Request   time.Duration // deadline of one call to the registry or to another node
+	Lease     time.Duration // how long a successful heartbeat keeps the node's rooms
+}
+
+// Limits of Timeouts.
+const (
+	minHeartbeat = 50 * time.Millisecond
+	maxLease     = 5 * time.Minute
+)
+
+// Validate checks that 50 ms <= Heartbeat <= Request and that
+// Heartbeat + Request <= Lease <= 5 min.
+func (t Timeouts) Validate() error {
+	switch {
+	case t.Heartbeat < minHeartbeat:
+		return fmt.Errorf("the heartbeat interval (%s) must be at least %s", t.Heartbeat, minHeartbeat)
+	case t.Request < t.Heartbeat:
+		return fmt.Errorf("the timeout (%s) must be at least the heartbeat interval (%s)", t.Request, t.Heartbeat)
+	case t.Lease > maxLease:
+		return fmt.Errorf("the lease (%s) must be at most %s", t.Lease, maxLease)
+	case t.Lease < t.Request || t.Lease-t.Request < t.Heartbeat:
+		return fmt.Errorf("the lease (%s) must be at least the heartbeat interval (%s) plus the timeout (%s)", t.Lease, t.Heartbeat, t.Request)
+	}
+	return nil
+}
+
+// expiry returns when the lease from a heartbeat sent at the given time ends. It is 2 %
+// early, in case the clock of another node runs faster.
+func (t Timeouts) expiry(sent time.Time) time.Time { return sent.Add(t.Lease - t.Lease/50) }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/account"
+	"phonghop/server/internal/cluster"
 	"phonghop/server/internal/postgres"
 	"phonghop/server/internal/postgres/pgtest"
 	"phonghop/server/internal/room"
@@ -31,10 +32,10 @@ func install(t *testing.T, rooms ...string) *installation {
 	i := &installation{t: t, url: pgtest.Database(t), seq: map[string]uint64{}}
 	i.open()
 	for n, name := range rooms {
-		if err := i.register.Prepare(t.Context(), name, 9101+n); err != nil {
+		if err := i.register.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + n}); err != nil {
 			t.Fatal(err)
 		}
-		if err := i.register.AddRoom(t.Context(), name, 9101+n); err != nil {
+		if err := i.register.AddRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + n}); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -33,13 +33,16 @@ func (db *DB) Show(ctx context.Context, name string) (value string, err error) {
 // SetWatch says how often Sound looks whose the room is.
 func (db *DB) SetWatch(d time.Duration) { db.watch = d }
 
-// BeginBeat says that a server lives, and stands still before that is kept.
-func (r *Register) BeginBeat(ctx context.Context, s cluster.Server) (wake func(), err error) {
+// BeginHeartbeat sends a heartbeat that is not committed until commit is called.
+func (r *Register) BeginHeartbeat(ctx context.Context, m cluster.Member) (commit func() error, err error) {
 	tx, err := r.pool.Begin(ctx)
 	if err == nil {
-		_, err = tx.Exec(ctx, stay, s.Address, s.Run, s.Beats, s.Ending)
+		_, err = tx.Exec(ctx, lockMember, m.Address)
 	}
-	return func() { _ = tx.Rollback(context.WithoutCancel(ctx)) }, err // it has ended
+	if err == nil {
+		_, err = tx.Exec(ctx, upsertMember, m.Address, m.Run, m.Heartbeats, m.Draining, m.Lease, m.Joining)
+	}
+	return func() error { return tx.Commit(ctx) }, err
 }
 
 // Backend is the number of the database's process that writes.

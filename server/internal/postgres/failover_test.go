@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/account"
+	"phonghop/server/internal/cluster"
 	"phonghop/server/internal/postgres"
 	"phonghop/server/internal/postgres/pgtest"
 	"phonghop/server/internal/room"
@@ -238,7 +239,7 @@ func TestSynchronousCommitCannotBeWeakened(t *testing.T) {
 	p.standby.Disconnect(t)
 	writes := []<-chan error{
 		background(func() error { return l.Append(t.Context(), one("meeting/m", 1)) }),
-		background(func() error { return register.Prepare(t.Context(), "a", 1) }),
+		background(func() error { return register.Prepare(t.Context(), cluster.Room{Name: "a", Port: 1}) }),
 	}
 	for !p.primary.Holds(t, `(SELECT count(*) = 2`+waitingCommits+`)`) {
 		if len(writes[0])+len(writes[1]) > 0 {

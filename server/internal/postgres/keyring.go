@@ -20,7 +20,7 @@ type KeyBoard struct {
 }
 
 // KeyBoard returns the board on which the servers exchange keys.
-func (r *Register) KeyBoard() *KeyBoard { return &KeyBoard{config: r.pool.Config().ConnConfig} }
+func (r *Register) KeyBoard() *KeyBoard { return &KeyBoard{config: r.common.Config().ConnConfig} }
 
 // reach makes a connection where there is none.
 func (b *KeyBoard) reach(ctx context.Context) error {

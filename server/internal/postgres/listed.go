@@ -65,14 +65,14 @@ func (c *Common) Elsewhere(ctx context.Context) ([]Elsewhere, error) {
 	}
 	rows, _ := c.pool.Query(ctx, `
 		WITH met AS (SELECT there.room, there.person FROM member here JOIN member there ON there.person = here.person WHERE here.room = $1 AND there.room <> $1)
-		SELECT r.id, r.title, r.port, r.fingerprint, l.meeting, l.changed, l.body, ARRAY(SELECT person FROM met WHERE room = l.room AND person = ANY(l.people) ORDER BY person)
+		SELECT r.id, r.title, coalesce(r.port, 0), coalesce(r.host, ''), r.fingerprint, l.meeting, l.changed, l.body, ARRAY(SELECT person FROM met WHERE room = l.room AND person = ANY(l.people) ORDER BY person)
 		FROM listed l JOIN room r ON r.name = l.room
 		WHERE r.id <> '' AND l.people && ARRAY(SELECT person FROM met) AND EXISTS (SELECT FROM met WHERE room = l.room AND person = ANY(l.people))
 		ORDER BY l.room, l.meeting`, c.room)
 	var out []Elsewhere
 	err := each(rows, func(r *row) []any {
 		at := &r.Room
-		return []any{&at.ID, &at.Name, &at.Port, &at.Fingerprint, &r.Summary.Meeting, (*millis)(&r.Changed), &r.Body, &r.People}
+		return []any{&at.ID, &at.Name, &at.Port, &at.Host, &at.Fingerprint, &r.Summary.Meeting, (*millis)(&r.Changed), &r.Body, &r.People}
 	}, func(r row) (err error) {
 		r.Elsewhere.Meeting, err = room.ReadListed(r.Summary)
 		out = append(out, r.Elsewhere)

@@ -6,42 +6,51 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"time"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"phonghop/server/internal/cluster"
 )
 
-// registerSchema has what the servers of a database's rooms know in common.
+// registerSchema holds the tables that all nodes and rooms share.
 const registerSchema = "phonghop"
 
-// Register implements cluster.Register. Many servers write to it at once.
+// Register implements cluster.Registry. It is safe for concurrent use, also by many nodes.
 type Register struct{ pool, common *pgxpool.Pool }
 
-// Errors of AddRoom.
+// Errors of Prepare, AddRoom and SetHost.
 var (
-	ErrRoomName = errors.New("a room's name for the servers has up to 40 small letters, digits and _, and begins with a letter; its port is 1 or more")
-	ErrRoomHere = errors.New("the database has a room of this name or port")
+	ErrRoomName    = errors.New("a room's short name must start with a letter and have at most 40 lower-case letters, digits and _")
+	ErrRoomAddress = errors.New("a room needs a port or a host name; a host name is a DNS name such as hailam.example.vn, without a port, and not an IP address")
+	ErrNoSuchRoom  = errors.New("no such room; use the short name that was given to add-room")
+	ErrRoomHere    = errors.New("another room has this name, port or host name")
 )
 
-// roomName is what can be a schema, a folder and a part of an address.
+// roomName matches names that are safe in a schema name, a path and a URL.
 var roomName = regexp.MustCompile(`^[a-z][a-z0-9_]{0,39}$`)
 
-// SchemaOf is where a room of the register is kept.
+// SchemaOf returns the name of a room's schema.
 func SchemaOf(room string) string { return "room_" + room }
 
-// OpenRegister opens the register of a database, which it makes where there is none.
+// registryConns is the size of the registry's pool. One or two connections are normally
+// open. The rest are for outages: a connection to a silent host keeps its slot for
+// several seconds after its call has timed out.
+const registryConns = 8
+
+// OpenRegister opens the registry of a database, and creates or migrates it if necessary.
+// The error wraps ErrAway if the database is unreachable.
 func OpenRegister(ctx context.Context, url string) (*Register, error) {
 	config, err := configure(url)
 	if err != nil {
 		return nil, err
 	}
 	oneOfMany(config, registerSchema)
-	config.MaxConns = readersOfMany
 	conn, err := pgx.ConnectConfig(ctx, config.ConnConfig)
 	if err != nil {
-		return nil, fmt.Errorf("open the register of the rooms: %w: %w", ErrAway, err)
+		return nil, fmt.Errorf("open the cluster registry: %w: %w", ErrAway, err)
 	}
 	_, err = conn.Exec(ctx, `SELECT pg_advisory_lock($1)`, Room{Schema: registerSchema}.lock()) // one at a time
 	if err == nil {
@@ -54,10 +63,10 @@ func OpenRegister(ctx context.Context, url string) (*Register, error) {
 		_, err = conn.Exec(ctx, `INSERT INTO setting (name, value) VALUES ('secret', $1) ON CONFLICT DO NOTHING`, rand.Text())
 	}
 	if err = errors.Join(err, conn.Close(ctx)); err != nil {
-		return nil, fmt.Errorf("open the register of the rooms: %w", err)
+		return nil, fmt.Errorf("open the cluster registry: %w", err)
 	}
 	r := &Register{}
-	if r.pool, err = pgxpool.NewWithConfig(ctx, config); err != nil {
+	if r.pool, err = pgxpool.NewWithConfig(ctx, registryConfig(config)); err != nil {
 		return nil, err
 	}
 	if r.common, err = openCommon(ctx, config); err != nil {
@@ -67,95 +76,139 @@ func OpenRegister(ctx context.Context, url string) (*Register, error) {
 	return r, nil
 }
 
-// Close ends its connections.
+// registryConfig makes every call one round trip, also on a new connection, so that a
+// slow link does not exceed the call's deadline.
+func registryConfig(base *pgxpool.Config) *pgxpool.Config {
+	config := base.Copy()
+	config.MaxConns, config.MaxConnIdleTime = registryConns, time.Minute
+	config.ShouldPing = func(context.Context, pgxpool.ShouldPingParams) bool { return false }
+	config.ConnConfig.DefaultQueryExecMode = pgx.QueryExecModeExec
+	config.ConnConfig.RuntimeParams["default_transaction_isolation"] = "read committed" // see lockMember
+	return config
+}
+
+// Close closes the connections.
 func (r *Register) Close() {
 	r.pool.Close()
 	r.common.Close()
 }
 
-// stay says that a server lives. After a crash of the database nobody is there.
-const stay = `INSERT INTO server (address, run, beats, ending) VALUES ($1, $2, $3, $4)
-	ON CONFLICT (address) DO UPDATE SET run = excluded.run, beats = excluded.beats, ending = excluded.ending, at = now()
-	WHERE server.run = excluded.run OR excluded.beats = 1`
+// lockMember serializes a node's heartbeats with the acquisition of its rooms. A row
+// lock would not do, because the row may not exist. Each call below is one batch: the
+// database commits it without waiting for the node, so a paused node holds no lock.
+const lockMember = `SELECT pg_advisory_xact_lock(2, hashtext($1))`
 
-// Beat implements cluster.Register. The first beat of a run takes an address over.
-func (r *Register) Beat(ctx context.Context, s cluster.Server) (v cluster.View, err error) {
-	err = pgx.BeginFunc(ctx, r.pool, func(tx pgx.Tx) error {
-		var ask pgx.Batch
-		ask.Queue(`SET LOCAL synchronous_commit = off`) // it is said again at once
-		ask.Queue(stay, s.Address, s.Run, s.Beats, s.Ending)
-		ask.Queue(`SELECT address, run, beats, ending FROM server ORDER BY address`)
-		ask.Queue(`SELECT name, port, owner, term FROM room ORDER BY name`)
-		ask.Queue(`SELECT value FROM setting WHERE name = 'secret'`)
-		answers := tx.SendBatch(ctx, &ask)
-		_, err := answers.Exec()
-		if err == nil {
-			done, failed := answers.Exec()
-			if err = failed; err == nil && done.RowsAffected() == 0 {
-				err = cluster.ErrReplaced
-			}
-		}
-		if err == nil {
-			rows, _ := answers.Query() // they have its error
-			v.Servers, err = collect(rows, func(s *cluster.Server) []any { return []any{&s.Address, &s.Run, &s.Beats, &s.Ending} })
-		}
-		if err == nil {
-			rows, _ := answers.Query()
-			v.Rooms, err = collect(rows, func(r *cluster.Room) []any { return []any{&r.Name, &r.Port, &r.Owner, &r.Term} })
-		}
-		if err == nil {
-			err = answers.QueryRow().Scan(&v.Secret)
-		}
-		return errors.Join(err, answers.Close())
+const upsertMember = `INSERT INTO server (address, run, beats, ending, lease) VALUES ($1, $2, $3, $4, $5)
+	ON CONFLICT (address) DO UPDATE SET run = excluded.run, beats = excluded.beats, ending = excluded.ending, lease = excluded.lease, at = now()
+	WHERE server.run = excluded.run OR $6`
+
+// Heartbeat implements cluster.Registry.
+func (r *Register) Heartbeat(ctx context.Context, m cluster.Member) (v cluster.View, err error) {
+	var batch pgx.Batch
+	var stored bool
+	batch.Queue(lockMember, m.Address)
+	batch.Queue(upsertMember, m.Address, m.Run, m.Heartbeats, m.Draining, m.Lease, m.Joining).Exec(func(tag pgconn.CommandTag) error {
+		stored = tag.RowsAffected() == 1
+		return nil
 	})
-	return v, err
+	batch.Queue(`SELECT address, run, beats, ending, lease FROM server ORDER BY address`).Query(func(rows pgx.Rows) (err error) {
+		v.Members, err = collect(rows, func(m *cluster.Member) []any { return []any{&m.Address, &m.Run, &m.Heartbeats, &m.Draining, &m.Lease} })
+		return err
+	})
+	batch.Queue(`SELECT name, coalesce(port, 0), coalesce(host, ''), owner, term, lease FROM room ORDER BY name`).Query(func(rows pgx.Rows) (err error) {
+		v.Rooms, err = collect(rows, func(r *cluster.Room) []any { return []any{&r.Name, &r.Port, &r.Host, &r.Owner, &r.Term, &r.Lease} })
+		return err
+	})
+	batch.Queue(`SELECT value FROM setting WHERE name = 'secret'`).QueryRow(func(row pgx.Row) error { return row.Scan(&v.Secret) })
+	if err := r.pool.SendBatch(ctx, &batch).Close(); err != nil {
+		return cluster.View{}, err
+	}
+	if !stored {
+		return cluster.View{}, cluster.ErrReplaced
+	}
+	return v, nil
 }
 
-// take waits for a beat of the owner that is under way, and one that comes meanwhile
-// waits for it, and then sees the new owner.
-const take = `WITH there AS MATERIALIZED (SELECT beats FROM server WHERE address = $4 AND run = $5 FOR UPDATE)
-	UPDATE room SET owner = $3, term = term + 1 WHERE name = $1 AND term = $2 AND NOT EXISTS (SELECT 1 FROM there WHERE beats <> $6)`
+const acquireRoom = `UPDATE room SET owner = $3, lease = $4, term = term + 1 WHERE name = $1 AND term = $2
+	AND NOT EXISTS (SELECT FROM server WHERE address = $5 AND run = $6 AND beats <> $7)`
 
-// Take implements cluster.Register.
-func (r *Register) Take(ctx context.Context, room cluster.Room, heard cluster.Server, owner string) (bool, error) {
-	done, err := r.pool.Exec(ctx, take, room.Name, room.Term, owner, heard.Address, heard.Run, heard.Beats)
-	return done.RowsAffected() == 1, err
+// Acquire implements cluster.Registry.
+func (r *Register) Acquire(ctx context.Context, room cluster.Room, lastSeen, owner cluster.Member) (acquired bool, err error) {
+	var batch pgx.Batch
+	batch.Queue(lockMember, lastSeen.Address)
+	batch.Queue(acquireRoom, room.Name, room.Term, owner.ID(), owner.Lease, lastSeen.Address, lastSeen.Run, lastSeen.Heartbeats).Exec(func(tag pgconn.CommandTag) error {
+		acquired = tag.RowsAffected() == 1
+		return nil
+	})
+	err = r.pool.SendBatch(ctx, &batch).Close()
+	return acquired && err == nil, err
 }
 
-// Leave implements cluster.Register.
-func (r *Register) Leave(ctx context.Context, room, owner string) error {
-	_, err := r.pool.Exec(ctx, `UPDATE room SET owner = '' WHERE name = $1 AND owner = $2`, room, owner)
+// Release implements cluster.Registry.
+func (r *Register) Release(ctx context.Context, room cluster.Room) error {
+	_, err := r.pool.Exec(ctx, `UPDATE room SET owner = '' WHERE name = $1 AND owner = $2 AND term = $3`, room.Name, room.Owner, room.Term)
 	return err
 }
 
-// End implements cluster.Register.
-func (r *Register) End(ctx context.Context, s cluster.Server) error {
-	_, err := r.pool.Exec(ctx, `DELETE FROM server WHERE address = $1 AND run = $2 OR at < now() - interval '1 day'`, s.Address, s.Run)
+// Deregister implements cluster.Registry. It also removes nodes that have been silent for a day.
+func (r *Register) Deregister(ctx context.Context, m cluster.Member) error {
+	_, err := r.pool.Exec(ctx, `DELETE FROM server WHERE address = $1 AND run = $2 OR at < now() - interval '1 day'`, m.Address, m.Run)
 	return err
 }
 
-// AddRoom adds a room that was made in its schema; from then on the servers keep it.
-func (r *Register) AddRoom(ctx context.Context, name string, port int) error {
-	_, err := r.pool.Exec(ctx, `INSERT INTO room (name, port) VALUES ($1, $2)`, name, port)
-	if taken(err) {
-		err = fmt.Errorf("%w: %s, port %d", ErrRoomHere, name, port)
+// Prepare validates the Name, Port and Host of a new room and creates its schema. It is
+// idempotent. The error wraps ErrRoomName, ErrRoomAddress or ErrRoomHere if the room
+// cannot be added.
+func (r *Register) Prepare(ctx context.Context, room cluster.Room) error {
+	if !roomName.MatchString(room.Name) {
+		return fmt.Errorf("%w: %q", ErrRoomName, room.Name)
 	}
-	return err
-}
-
-// Prepare makes the schema of a new room. The error wraps ErrRoomName or ErrRoomHere
-// where there can be none.
-func (r *Register) Prepare(ctx context.Context, name string, port int) error {
-	if !roomName.MatchString(name) || port < 1 {
-		return fmt.Errorf("%w: %q, port %d", ErrRoomName, name, port)
+	if room.Port == 0 && room.Host == "" || !validHost(room.Host) {
+		return fmt.Errorf("%w: %.100q", ErrRoomAddress, room.Host)
 	}
-	var there bool
-	err := r.pool.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM room WHERE name = $1 OR port = $2)`, name, port).Scan(&there)
-	if err == nil && there {
-		err = fmt.Errorf("%w: %s, port %d", ErrRoomHere, name, port)
-	}
+	var other string
+	err := r.pool.QueryRow(ctx, `SELECT name FROM room WHERE name = $1 OR port = $2 OR host = $3`, room.Name, room.Port, room.Host).Scan(&other)
 	if err == nil {
-		_, err = r.pool.Exec(ctx, `CREATE SCHEMA IF NOT EXISTS `+SchemaOf(name)) // its letters were looked at
+		return fmt.Errorf("%w: %s", ErrRoomHere, other)
+	}
+	if errors.Is(err, pgx.ErrNoRows) {
+		_, err = r.pool.Exec(ctx, `CREATE SCHEMA IF NOT EXISTS `+SchemaOf(room.Name)) // validated above
 	}
 	return err
 }
+
+// AddRoom registers a prepared room, and the nodes start to serve it. The error wraps
+// ErrRoomHere if its name, port or host name is in use.
+func (r *Register) AddRoom(ctx context.Context, room cluster.Room) error {
+	_, err := r.pool.Exec(ctx, `INSERT INTO room (name, port, host) VALUES ($1, nullif($2::int, 0), nullif($3, ''))`, room.Name, room.Port, room.Host)
+	if taken(err) {
+		return ErrRoomHere
+	}
+	return err
+}
+
+// SetHost changes a room's host name; "" removes it from a room that has a dedicated
+// port. The error wraps ErrRoomAddress, ErrRoomHere or ErrNoSuchRoom.
+func (r *Register) SetHost(ctx context.Context, room, host string) error {
+	if !validHost(host) {
+		return fmt.Errorf("%w: %.100q", ErrRoomAddress, host)
+	}
+	tag, err := r.pool.Exec(ctx, `UPDATE room SET host = nullif($2, '') WHERE name = $1`, room, host)
+	switch {
+	case taken(err):
+		return fmt.Errorf("%w: %s", ErrRoomHere, host)
+	case code(err) == checkViolation:
+		return ErrRoomAddress
+	case err == nil && tag.RowsAffected() == 0:
+		return fmt.Errorf("%w: %q", ErrNoSuchRoom, room)
+	}
+	return err
+}
+
+const checkViolation = "23514"
+
+// hostName matches lower-case DNS names. The last label begins with a letter, which
+// excludes IP addresses: clients do not send those in SNI (RFC 6066, 3).
+var hostName = regexp.MustCompile(`^([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)*[a-z]([a-z0-9-]{0,61}[a-z0-9])?$`)
+
+func validHost(host string) bool { return host == "" || len(host) <= 253 && hostName.MatchString(host) }

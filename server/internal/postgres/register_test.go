@@ -1,11 +1,14 @@
 package postgres_test
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"phonghop/server/internal/cluster"
 	"phonghop/server/internal/postgres"
@@ -20,19 +23,23 @@ func registerAt(t *testing.T, url string) *postgres.Register {
 		t.Fatal(err)
 	}
 	t.Cleanup(r.Close)
-	if err := errors.Join(r.Prepare(t.Context(), "xa_1", 9101), r.AddRoom(t.Context(), "xa_1", 9101)); err != nil {
+	if err := errors.Join(r.Prepare(t.Context(), cluster.Room{Name: "xa_1", Port: 9101}), r.AddRoom(t.Context(), cluster.Room{Name: "xa_1", Port: 9101})); err != nil {
 		t.Fatal(err)
 	}
 	return r
 }
 
-// beat has a server say that it lives, also on connections that a crash has ended.
-func beat(t *testing.T, r *postgres.Register, s *cluster.Server) (v cluster.View) {
+func member(n int) cluster.Member {
+	return cluster.Member{Address: fmt.Sprintf("10.0.0.%d:7", n), Run: "run", Lease: time.Duration(n) * 1500 * time.Millisecond}
+}
+
+// heartbeat retries, because a crash leaves dead connections in the pool.
+func heartbeat(t *testing.T, r *postgres.Register, m *cluster.Member) (v cluster.View) {
 	t.Helper()
 	var err error
 	for range 10 {
-		s.Beats++
-		if v, err = r.Beat(t.Context(), *s); err == nil {
+		m.Heartbeats++
+		if v, err = r.Heartbeat(t.Context(), *m); err == nil {
 			return v
 		}
 	}
@@ -40,112 +47,165 @@ func beat(t *testing.T, r *postgres.Register, s *cluster.Server) (v cluster.View
 	return v
 }
 
-// Of many who want a room at once one gets it.
-func TestOneTakesARoom(t *testing.T) {
-	r := registerAt(t, pgtest.Database(t))
-	a := cluster.Server{Address: "10.0.0.1:7", Run: "a"}
-	room := beat(t, r, &a).Rooms[0]
+func acquire(t *testing.T, r *postgres.Register, lastSeen cluster.Member, owner *cluster.Member) bool {
+	t.Helper()
+	ok, err := r.Acquire(t.Context(), heartbeat(t, r, owner).Rooms[0], lastSeen, *owner)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return ok
+}
+
+func TestOneNodeAcquiresARoom(t *testing.T) {
+	r, a := registerAt(t, pgtest.Database(t)), member(1)
+	room := heartbeat(t, r, &a).Rooms[0]
 	for term := range int64(5) {
 		room.Term = term
 		var winners atomic.Int32
 		var all sync.WaitGroup
 		for i := range 8 {
 			all.Go(func() {
-				ours, err := r.Take(t.Context(), room, cluster.Server{}, fmt.Sprint("10.0.0.1:7 ", i))
+				ok, err := r.Acquire(t.Context(), room, cluster.Member{}, member(i))
 				if err != nil {
 					t.Error(err)
 				}
-				if ours {
+				if ok {
 					winners.Add(1)
 				}
 			})
 		}
 		all.Wait()
 		if n := winners.Load(); n != 1 {
-			t.Errorf("term %d: %d have it", term, n)
+			t.Errorf("term %d has %d owners", term, n)
 		}
 	}
 }
 
-// A server that was heard again keeps its room, however sure the others were.
-func TestHeardAgain(t *testing.T) {
-	r := registerAt(t, pgtest.Database(t))
-	a, b := cluster.Server{Address: "10.0.0.1:7", Run: "a"}, cluster.Server{Address: "10.0.0.2:7", Run: "b"}
-	take := func(heard cluster.Server, owner string, want bool) {
-		t.Helper()
-		ours, err := r.Take(t.Context(), beat(t, r, &b).Rooms[0], heard, owner)
-		if err != nil || ours != want {
-			t.Errorf("%s takes it: %t, %v", owner, ours, err)
-		}
+func TestNewHeartbeatPreventsAcquisition(t *testing.T) {
+	r, a, b := registerAt(t, pgtest.Database(t)), member(1), member(2)
+	acquire(t, r, cluster.Member{}, &a)
+	seen := a
+	heartbeat(t, r, &a)
+	if acquire(t, r, seen, &b) || !acquire(t, r, a, &b) {
+		t.Fatal("a room must be acquired only if its owner's last heartbeat was seen")
 	}
-	beat(t, r, &a)
-	take(cluster.Server{}, a.ID(), true)
-	heard := a
-	beat(t, r, &a)
-	take(heard, b.ID(), false)
-	take(a, b.ID(), true)
-	if v := beat(t, r, &a); v.Rooms[0].Owner != b.ID() {
-		t.Errorf("the room is of %q", v.Rooms[0].Owner)
+	a.Draining = true
+	if v := heartbeat(t, r, &a); v.Rooms[0].Owner != b.ID() || v.Rooms[0].Lease != b.Lease || !slices.Equal(v.Members, []cluster.Member{a, b}) {
+		t.Errorf("%+v", v)
 	}
-	a.Ending = true
-	if v := beat(t, r, &a); !v.Servers[0].Ending || v.Servers[1].Ending {
-		t.Errorf("who ends: %+v", v.Servers)
+	next := cluster.Member{Address: a.Address, Run: "next", Heartbeats: 7, Joining: true}
+	heartbeat(t, r, &next)
+	if _, err := r.Heartbeat(t.Context(), a); !errors.Is(err, cluster.ErrReplaced) {
+		t.Errorf("a replaced node gets %v", err)
 	}
-	next := cluster.Server{Address: a.Address, Run: "next"}
-	beat(t, r, &next)
-	if _, err := r.Beat(t.Context(), a); !errors.Is(err, cluster.ErrReplaced) {
-		t.Errorf("a server whose place is taken: %v", err)
-	}
-	if err := r.End(t.Context(), next); err != nil {
+	if err := r.Deregister(t.Context(), next); err != nil {
 		t.Error(err)
 	}
-	if v := beat(t, r, &b); len(v.Servers) != 1 {
-		t.Errorf("there are %+v", v.Servers)
+	if v := heartbeat(t, r, &b); len(v.Members) != 1 {
+		t.Errorf("members: %+v", v.Members)
 	}
 }
 
-// A server that stands still in the middle of a beat loses its room as any other does.
-func TestTakenInTheMiddleOfABeat(t *testing.T) {
-	r := registerAt(t, pgtest.Database(t))
-	a, b := cluster.Server{Address: "10.0.0.1:7", Run: "a"}, cluster.Server{Address: "10.0.0.2:7", Run: "b"}
-	beat(t, r, &a)
-	if ours, err := r.Take(t.Context(), beat(t, r, &b).Rooms[0], cluster.Server{}, a.ID()); err != nil || !ours {
-		t.Fatal(ours, err)
-	}
-	heard := a
-	a.Beats++
-	wake, err := r.BeginBeat(t.Context(), a)
+// The owner has no row yet, so a row lock would not stop the acquisition.
+func TestAcquisitionWaitsForARunningHeartbeat(t *testing.T) {
+	r, a := registerAt(t, pgtest.Database(t)), member(1)
+	seen := a
+	a.Heartbeats++
+	commit, err := r.BeginHeartbeat(t.Context(), a)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer wake()
-	if ours, err := r.Take(t.Context(), beat(t, r, &b).Rooms[0], heard, b.ID()); err != nil || !ours {
-		t.Errorf("the other one takes it: %t, %v", ours, err)
+	ctx, cancel := context.WithTimeout(t.Context(), 500*time.Millisecond)
+	defer cancel()
+	if ok, _ := r.Acquire(ctx, cluster.Room{Name: "xa_1"}, seen, member(2)); ok {
+		t.Error("acquired during the owner's heartbeat")
+	}
+	_ = commit() // the database may have timed the transaction out
+}
+
+// A release that timed out may still arrive after the node has acquired the room again.
+func TestLateReleaseIsIgnored(t *testing.T) {
+	r, a := registerAt(t, pgtest.Database(t)), member(1)
+	acquire(t, r, cluster.Member{}, &a)
+	first := heartbeat(t, r, &a).Rooms[0]
+	acquire(t, r, cluster.Member{}, &a)
+	if err := r.Release(t.Context(), first); err != nil || heartbeat(t, r, &a).Rooms[0].Owner != a.ID() {
+		t.Errorf("an earlier term released the room: %v", err)
+	}
+	if err := r.Release(t.Context(), heartbeat(t, r, &a).Rooms[0]); err != nil || heartbeat(t, r, &a).Rooms[0].Owner != "" {
+		t.Errorf("the room was not released: %v", err)
 	}
 }
 
-// After a crash of the database it knows no servers, and still whose the rooms are.
-// They say again that they live.
-func TestRegisterAfterACrash(t *testing.T) {
+// A deposed primary still accepts statements, but has no synchronous standby.
+func TestHeartbeatFailsWithoutSynchronousStandby(t *testing.T) {
 	server := pgtest.Start(t)
-	r := registerAt(t, server.Database(t))
-	a, b := cluster.Server{Address: "10.0.0.1:7", Run: "a"}, cluster.Server{Address: "10.0.0.2:7", Run: "b"}
-	beat(t, r, &a)
-	if ours, err := r.Take(t.Context(), beat(t, r, &b).Rooms[0], cluster.Server{}, a.ID()); err != nil || !ours {
-		t.Fatal(ours, err)
-	}
+	r, a := registerAt(t, server.Database(t)), member(1)
+	heartbeat(t, r, &a)
+	server.Do(t, "postgres", `ALTER SYSTEM SET synchronous_standby_names = 'gone'`)
 	server.Kill()
-	if _, err := r.Beat(t.Context(), a); err == nil || errors.Is(err, cluster.ErrReplaced) {
-		t.Errorf("a beat while it is away: %v", err)
+	if err := server.Run(); err != nil {
+		t.Fatal(err)
+	}
+	for timeouts := 0; timeouts < 2; {
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		a.Heartbeats++
+		if _, err := r.Heartbeat(ctx, a); err == nil {
+			t.Fatal("a heartbeat succeeded that no standby has")
+		}
+		if ctx.Err() != nil {
+			timeouts++
+		}
+		cancel()
+	}
+}
+
+// Recovery empties unlogged tables, as a failover does.
+func TestHeartbeatsSurviveACrash(t *testing.T) {
+	server := pgtest.Start(t)
+	r, a, b := registerAt(t, server.Database(t)), member(1), member(2)
+	acquire(t, r, cluster.Member{}, &a)
+	seen := a
+	heartbeat(t, r, &a)
+	server.Kill()
+	if _, err := r.Heartbeat(t.Context(), a); err == nil || errors.Is(err, cluster.ErrReplaced) {
+		t.Errorf("a heartbeat without a database: %v", err)
 	}
 	if err := server.Run(); err != nil {
 		t.Fatal(err)
 	}
-	if v := beat(t, r, &b); len(v.Servers) != 1 || v.Rooms[0].Owner != a.ID() || v.Rooms[0].Term != 1 {
-		t.Errorf("after the crash: %+v", v)
+	if acquire(t, r, seen, &b) {
+		t.Error("the owner's last heartbeat was forgotten")
 	}
-	if v := beat(t, r, &a); len(v.Servers) != 2 {
-		t.Errorf("when both have spoken: %+v", v.Servers)
+}
+
+func TestRoomHostNames(t *testing.T) {
+	r, a := registerAt(t, pgtest.Database(t)), member(1)
+	add := func(room cluster.Room) error {
+		if err := r.Prepare(t.Context(), room); err != nil {
+			return err
+		}
+		return r.AddRoom(t.Context(), room)
+	}
+	for i, c := range []struct{ got, want error }{
+		{add(cluster.Room{Name: "xa_2", Host: "b.example"}), nil},
+		{add(cluster.Room{Name: "xa_3", Host: "c.example"}), nil},
+		{add(cluster.Room{Name: "xa_4", Host: "c.example"}), postgres.ErrRoomHere},
+		{add(cluster.Room{Name: "xa_4"}), postgres.ErrRoomAddress},
+		{add(cluster.Room{Name: "xa_4", Host: "10.0.0.1"}), postgres.ErrRoomAddress},
+		{r.SetHost(t.Context(), "xa_1", "d.example:443"), postgres.ErrRoomAddress},
+		{r.SetHost(t.Context(), "xa_1", "b.example"), postgres.ErrRoomHere},
+		{r.SetHost(t.Context(), "xa_2", ""), postgres.ErrRoomAddress},
+		{r.SetHost(t.Context(), "xa_9", "d.example"), postgres.ErrNoSuchRoom},
+		{r.SetHost(t.Context(), "xa_1", ""), nil},
+		{r.SetHost(t.Context(), "xa_1", "a.example"), nil},
+	} {
+		if !errors.Is(c.got, c.want) {
+			t.Errorf("case %d: %v, want %v", i, c.got, c.want)
+		}
+	}
+	if rooms := heartbeat(t, r, &a).Rooms; len(rooms) != 3 || rooms[0].Host != "a.example" || rooms[0].Port != 9101 || rooms[1].Port != 0 {
+		t.Errorf("%+v", rooms)
 	}
 }
 

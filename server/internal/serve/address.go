@@ -22,11 +22,18 @@ func (s *Server) Port() int {
 // Addresses lists how the server is reached, the best first: what the operator
 // named, then the machine's own.
 func (s *Server) Addresses() []discovery.Address {
+	var named []discovery.Address
+	if c := s.opt.Cluster; c.Host != "" {
+		named = append(named, discovery.Address{Host: c.Host, Port: c.SharedPort, Fingerprint: s.Fingerprint(), Room: s.folder.RoomID})
+	}
+	if s.opt.Cluster.HostOnly {
+		return named
+	}
 	var only net.IP
 	if a, ok := s.listener.Addr().(*net.TCPAddr); ok && !a.IP.IsUnspecified() {
 		only = a.IP
 	}
-	return s.addressesAt(only, s.Port())
+	return append(named, s.addressesAt(only, s.Port())...)
 }
 
 // addressesAt are those of a server that listens at one address only, or at all.
@@ -54,7 +61,7 @@ func (s *Server) addressesAt(only net.IP, port int) []discovery.Address {
 // by a container's network or a VPN, or by IPv6, which nobody types.
 func (s *Server) elsewhere(local, remote netip.Addr) string {
 	local, remote = local.Unmap().WithZone(""), remote.Unmap().WithZone("")
-	if len(s.opt.Names) == 0 && local != remote && local.Is4() && !slices.ContainsFunc(s.places(), func(p pki.Place) bool { return p.Aside && p.Addr == local }) {
+	if len(s.opt.Names) == 0 && s.opt.Cluster.Host == "" && local != remote && local.Is4() && !slices.ContainsFunc(s.places(), func(p pki.Place) bool { return p.Aside && p.Addr == local }) {
 		return ""
 	}
 	for _, a := range s.Addresses() {

@@ -143,16 +143,11 @@ func (f *Folder) HasKeeper() bool {
 	return false
 }
 
-// others is the directory for the door.
-func (f *Folder) others() web.Directory {
-	if f.directory == nil {
-		return nil
-	}
-	return f.directory
-}
-
 // heedEvery is how soon a room notices what others have changed.
 const heedEvery = 2 * time.Second
+
+// pollTimeout bounds one round of heedOthers, so that a silent database cannot stall it.
+const pollTimeout = 10 * time.Second
 
 // heedOthers keeps up with what is done in other rooms, until the context ends.
 func (s *Server) heedOthers(ctx context.Context) {
@@ -160,15 +155,17 @@ func (s *Server) heedOthers(ctx context.Context) {
 	defer look.Stop()
 	for presented, away := false, false; ; {
 		var err error
+		poll, cancel := context.WithTimeout(ctx, pollTimeout)
 		if !presented {
-			err = s.folder.directory.Present(ctx, s.folder.RoomID, s.folder.Hall.Lobby().State().Name, s.pin.String())
+			err = s.folder.directory.Present(poll, s.folder.RoomID, s.folder.Hall.Lobby().State().Name, s.pin.String())
 			presented = err == nil
 		}
-		listed, unseen := s.folder.directory.Look(ctx)
+		listed, unseen := s.folder.directory.Look(poll)
 		if listed {
 			s.folder.Hall.ListChanged()
 		}
-		err = errors.Join(err, unseen, s.door.Recheck(ctx), s.folder.followHomes(ctx))
+		err = errors.Join(err, unseen, s.door.Recheck(poll), s.folder.followHomes(poll))
+		cancel()
 		if away != (err != nil) && ctx.Err() == nil {
 			away = err != nil
 			s.opt.Log.Warn("what the rooms have in common", "away", away, "err", err)

@@ -17,6 +17,7 @@ import (
 	"strings"
 	"testing"
 
+	"phonghop/server/internal/cluster"
 	"phonghop/server/internal/postgres"
 	"phonghop/server/internal/postgres/pgtest"
 	"phonghop/server/internal/serve"
@@ -51,7 +52,7 @@ func openHouses(t *testing.T, names ...string) (out []*house) {
 	t.Cleanup(func() { _ = tools.Close() })
 	all := serve.Place{Folder: filepath.Join(folder, "data"), Database: url, Files: filepath.Join(folder, "files"), Tools: tools, Register: register}
 	for i, name := range names {
-		if err := register.Prepare(t.Context(), name, 9101+i); err != nil {
+		if err := register.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
 		at, err := all.Among(name, nil)
@@ -67,7 +68,7 @@ func openHouses(t *testing.T, names ...string) (out []*house) {
 			t.Fatal(err)
 		}
 		closed(t, f)
-		if err := register.AddRoom(t.Context(), name, 9101+i); err != nil {
+		if err := register.AddRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
 		h := &house{t: t, address: run(t, at, log), person: string(first.ID)}
@@ -245,7 +246,7 @@ func TestAnIdOfTwoPeople(t *testing.T) {
 	t.Cleanup(func() { _ = tools.Close() })
 	var b serve.Place
 	for i, name := range []string{"a", "b"} {
-		if err := register.Prepare(t.Context(), name, 9101+i); err != nil {
+		if err := register.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
 		all := serve.Place{Folder: filepath.Join(folder, "data"), Database: url, Files: filepath.Join(folder, "files"), Tools: tools, Register: register}

@@ -76,5 +76,5 @@ func (h *House) Run(ctx context.Context) error {
 	return errors.Join(h.Server.Run(ctx), h.folder.Close())
 }
 
-// Quiet says that nobody is connected. A secret vote goes on at another server.
-func (h *House) Quiet() bool { return h.folder.Stats.Readers.Load() == 0 }
+// Idle reports whether no client is connected. A secret vote continues on another node.
+func (h *House) Idle() bool { return h.folder.Stats.Readers.Load() == 0 }

@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"phonghop/server/internal/blob"
+	"phonghop/server/internal/cluster"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/postgres"
 	"phonghop/server/internal/postgres/pgtest"
@@ -56,7 +57,7 @@ func TestMove(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer register.Close()
-	if err := errors.Join(register.Prepare(t.Context(), "old", 9001), register.Prepare(t.Context(), "other", 9002)); err != nil {
+	if err := errors.Join(register.Prepare(t.Context(), cluster.Room{Name: "old", Port: 9001}), register.Prepare(t.Context(), cluster.Room{Name: "other", Port: 9002})); err != nil {
 		t.Fatal(err)
 	}
 	to, err := serve.Place{Folder: t.TempDir(), Database: url}.Among("old", nil)

@@ -42,6 +42,7 @@ type Options struct {
 	Listen    string          // host:port; without a host on all addresses, IPv4 and IPv6
 	Listener  net.Listener    // in its place, where the caller leads devices to the room
 	Another   func() string   // host:port of another server where devices find the room; nil: there is none
+	Cluster   Cluster         // zero on a single server
 	Names     []string        // host names and addresses by which devices reach the server, the best first
 	Cert, Key string          // the institution's own certificate, PEM files; both or none
 	Issuer    *pki.Issuer     // the institution's authority, which gives out certificates by itself; nil: none
@@ -122,11 +123,13 @@ func New(ctx context.Context, f *Folder, opt Options) (*Server, error) {
 		return nil, err
 	}
 	door := web.Config{
-		Hall: f.Hall, Accounts: f.Accounts, SignIns: f.SignIns, Drawer: f.Drawer, Documents: f.Documents, Ballots: f.Ballots, Notes: f.Notes, Letters: s.letters, Annotator: f.tools.pool, Room: f.RoomID, Program: opt.Program, Directory: f.others(),
+		Hall: f.Hall, Accounts: f.Accounts, SignIns: f.SignIns, Drawer: f.Drawer, Documents: f.Documents, Ballots: f.Ballots, Notes: f.Notes, Letters: s.letters, Annotator: f.tools.pool, Room: f.RoomID, Program: opt.Program, Directory: s.others(),
 		Fingerprint: s.identity.Fingerprint(), Code: s.identity.Code(), Authority: s.identity.CertificatePEM(), Elsewhere: s.elsewhere,
 		Browser: client, AlsoInClear: opt.Clear != "", Now: time.Now, Log: opt.Log, Metrics: reg, Gather: reg,
 		Institution: s.institution(),
 		Fallback:    opt.Another,
+		Lease:       opt.Cluster.Lease,
+		Misdirected: opt.Cluster.Misdirected,
 		Health:      s.health,
 		Upkeep:      func() *protocol.Upkeep { return s.upkeep(time.Now()) },
 		Trouble:     func() []protocol.Trouble { return logbook.Of(opt.Log) },
@@ -169,7 +172,7 @@ func (s *Server) identify() (err error) {
 		s.identity, err = pki.Institution(s.opt.Cert, s.opt.Key)
 	} else {
 		var names []string
-		if names, err = pki.Names(append(slices.Clone(s.opt.Names), discovery.HostName(s.folder.RoomID))...); err != nil {
+		if names, err = pki.Names(slices.Concat(s.opt.Names, s.opt.Cluster.hosts(), []string{discovery.HostName(s.folder.RoomID)})...); err != nil {
 			return err
 		}
 		var own *pki.Authority
@@ -206,7 +209,7 @@ func (s *Server) Run(ctx context.Context) error {
 	defer wait.Wait()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	if s.opt.Announce {
+	if s.opt.Announce && !s.opt.Cluster.HostOnly { // mDNS announces IP addresses
 		wait.Go(func() { s.announce(ctx) })
 	}
 	wait.Go(func() { s.folder.Hall.ReadAhead(ctx) })

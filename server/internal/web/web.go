@@ -62,6 +62,11 @@ type Config struct {
 	// is unreachable, or "" if there is none. It may be nil.
 	Fallback func() string
 
+	// Lease limits when a cluster node may serve meeting state. It is nil on a single server.
+	Lease Lease
+	// Misdirected reports whether a request is addressed to another room. It may be nil.
+	Misdirected func(*http.Request) bool
+
 	// Upkeep is what the room's secretaries are to see to; nil: nobody knows.
 	Upkeep func() *protocol.Upkeep
 
@@ -215,7 +220,7 @@ func (s *Server) routes() http.Handler {
 	s.signedIn(m, "POST /v1/socket-ticket", s.socketTicket)
 	m.HandleFunc("GET /v1/socket", s.socket)
 	m.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { s.fail(w, r, errNoRoute) })
-	return s.counts.around(secured(s.guarded(m), s.AlsoInClear))
+	return s.counts.around(secured(s.guarded(s.leased(m)), s.AlsoInClear))
 }
 
 // machineRoutes are those of the devices, the server, and who came by which.

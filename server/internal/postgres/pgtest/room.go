@@ -17,9 +17,9 @@ func Take(t testing.TB, url, name string) *cluster.Room {
 		t.Fatal(err)
 	}
 	defer register.Close()
-	me := cluster.Server{Address: "test", Run: "test", Beats: 1}
+	me := cluster.Member{Address: "test", Run: "test", Heartbeats: 1}
 	find := func() (r cluster.Room, rooms int) {
-		v, err := register.Beat(t.Context(), me)
+		v, err := register.Heartbeat(t.Context(), me)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -30,15 +30,15 @@ func Take(t testing.TB, url, name string) *cluster.Room {
 	}
 	r, rooms := find()
 	if r.Name == "" {
-		if err := register.Prepare(t.Context(), name, rooms+1); err != nil {
+		if err := register.Prepare(t.Context(), cluster.Room{Name: name, Port: rooms + 1}); err != nil {
 			t.Fatal(err)
 		}
-		if err := register.AddRoom(t.Context(), name, rooms+1); err != nil {
+		if err := register.AddRoom(t.Context(), cluster.Room{Name: name, Port: rooms + 1}); err != nil {
 			t.Fatal(err)
 		}
 		r, _ = find()
 	}
-	if ours, err := register.Take(t.Context(), r, me, me.ID()); err != nil || !ours {
+	if ours, err := register.Acquire(t.Context(), r, me, me); err != nil || !ours {
 		t.Fatalf("the room was not taken: %v", err)
 	}
 	r.Owner, r.Term = me.ID(), r.Term+1

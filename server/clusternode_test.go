@@ -1,0 +1,277 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"io"
+	"net"
+	"net/http"
+	"runtime"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/gorilla/websocket"
+
+	"phonghop/assets/demo"
+	"phonghop/server/internal/postgres/pgtest"
+	"phonghop/shared/meeting"
+	"phonghop/shared/pin"
+	"phonghop/shared/protocol"
+	"phonghop/shared/roster"
+)
+
+// testCluster is a database whose nodes run at 127.0.0.1 and 127.0.0.2.
+type testCluster struct {
+	t                    *testing.T
+	db                   *pgtest.Server
+	sharedPort, peerPort string
+}
+
+func newTestCluster(t *testing.T) *testCluster {
+	if runtime.GOOS != "linux" {
+		t.Skip("each node needs its own loopback address")
+	}
+	c := &testCluster{t: t, db: pgtest.Start(t), sharedPort: portOfBoth(t), peerPort: portOfBoth(t)}
+	t.Setenv("PHONGHOP_DATABASE", c.db.Database(t))
+	t.Setenv("PHONGHOP_LISTEN", ":"+c.sharedPort)
+	t.Setenv("PHONGHOP_CLUSTER_LEASE", "6s") // the machine may be busy
+	t.Setenv("PHONGHOP_CLUSTER_TIMEOUT", "4s")
+	return c
+}
+
+func (c *testCluster) run(args ...string) string {
+	c.t.Helper()
+	out, err := command(c.t, args...).CombinedOutput()
+	if err != nil {
+		c.t.Fatalf("%s: %v\n%s", args[0], err, out)
+	}
+	return string(out)
+}
+
+func (c *testCluster) addRoom(name, secretary string, flags ...string) string {
+	return c.run(append([]string{"add-room", name, "--room", name, "--secretary", secretary, "--pin", firstPIN}, flags...)...)
+}
+
+func (c *testCluster) startNode(ip string) {
+	go launch(c.t, c.t.TempDir(), "--cluster", ip+":"+c.peerPort, "--listen", ip+":"+c.sharedPort, "--name", "all.test").end()
+}
+
+// clientVia returns a client for which every host name resolves to ip.
+func clientVia(ip, url string, config *tls.Config) *visitor {
+	dial := func(ctx context.Context, network, address string) (net.Conn, error) {
+		_, port, _ := net.SplitHostPort(address)
+		return new(net.Dialer).DialContext(ctx, network, net.JoinHostPort(ip, port))
+	}
+	return &visitor{url: url, http: &http.Client{Timeout: time.Minute, Transport: &http.Transport{DialContext: dial, TLSClientConfig: config, DisableKeepAlives: true}}}
+}
+
+func nativeTLS() *tls.Config { return pin.ClientConfig(pin.New(pin.Fingerprint{})) }
+
+func waitUntil(t *testing.T, what string, done func() bool) {
+	t.Helper()
+	for deadline := time.Now().Add(2 * time.Minute); !done(); time.Sleep(100 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			t.Fatal("timed out waiting for", what)
+		}
+	}
+}
+
+// fetch sends a GET request. The status is 0 and the body is the error if that fails.
+func (a *visitor) fetch(t *testing.T, path string, edits ...func(*http.Request)) (status int, body string) {
+	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, a.url+path, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if a.token != "" {
+		req.Header.Set("Authorization", "Bearer "+a.token)
+	}
+	for _, edit := range edits {
+		edit(req)
+	}
+	resp, err := a.http.Do(req)
+	if err != nil {
+		return 0, err.Error()
+	}
+	defer func() { _ = resp.Body.Close() }()
+	data, _ := io.ReadAll(resp.Body) // callers check the body
+	return resp.StatusCode, string(data)
+}
+
+func (a *visitor) waitAndSignIn(t *testing.T, person string) *visitor {
+	t.Helper()
+	waitUntil(t, a.url, func() bool { status, _ := a.fetch(t, "/healthz"); return status == http.StatusOK })
+	var s protocol.Session
+	if status, err := a.call("POST", "/v1/sessions", protocol.SignIn{Person: person, PIN: firstPIN, Device: protocol.Device{ID: "d"}}, &s); status != http.StatusCreated {
+		t.Fatal("sign-in:", status, err)
+	}
+	a.token = s.Token
+	return a
+}
+
+// openSocket returns a socket and its welcome message, or nil if it is refused.
+func (a *visitor) openSocket(t *testing.T, header http.Header) (ws *websocket.Conn, welcome protocol.Message) {
+	tr, _ := a.http.Transport.(*http.Transport)
+	header.Set("Authorization", "Bearer "+a.token)
+	d := websocket.Dialer{NetDialContext: tr.DialContext, TLSClientConfig: tr.TLSClientConfig}
+	ws, resp, err := d.DialContext(t.Context(), "wss"+strings.TrimPrefix(a.url, "https")+"/v1/socket", header)
+	if err != nil {
+		return nil, welcome
+	}
+	t.Cleanup(func() { _, _ = resp.Body.Close(), ws.Close() })
+	if ws.WriteJSON(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Client: "c"}) != nil || ws.ReadJSON(&welcome) != nil {
+		return nil, welcome
+	}
+	return ws, welcome
+}
+
+// attachDocument creates meeting m with item i and a PDF, padded by the given number of
+// bytes. It returns the document's path.
+func (a *visitor) attachDocument(t *testing.T, padding int) string {
+	t.Helper()
+	var file bytes.Buffer
+	if err := demo.Documents()[0].Make(&file); err != nil {
+		t.Fatal(err)
+	}
+	trailer := bytes.Clone(file.Bytes()[bytes.LastIndex(file.Bytes(), []byte("startxref")):])
+	file.WriteString(strings.Repeat("% padding\n", padding/10))
+	file.Write(trailer)
+	var up protocol.Uploaded
+	if status, err := a.send("POST", "/v1/documents?name=a.pdf", "application/pdf", &file, &up); status != http.StatusCreated {
+		t.Fatal("upload:", status, err)
+	}
+	mustDo(t, a, "a", meeting.Create{Description: meeting.Description{Title: "Họp"}})
+	mustDo(t, a, "b", meeting.AddItem{ID: "i", Type: meeting.Report, Brief: meeting.Brief{Title: "Báo cáo"}})
+	mustDo(t, a, "c", meeting.AttachDocument{Item: "i", Document: "d", Title: "T", Hash: up.Hash, Name: up.Name})
+	return "/v1/meetings/m/items/i/documents/" + up.Hash
+}
+
+func TestExpiredLeaseServesOnlyDocuments(t *testing.T) {
+	c := newTestCluster(t)
+	c.addRoom("a", firstSecretary, "--host", "a.test")
+	c.startNode("127.0.0.1")
+	a := clientVia("127.0.0.1", "https://a.test:"+c.sharedPort, nativeTLS()).waitAndSignIn(t, firstID)
+	document := a.attachDocument(t, 0)
+	ws, _ := a.openSocket(t, http.Header{})
+	if status, _ := a.fetch(t, document); status != http.StatusOK || ws == nil {
+		t.Fatal("before the outage:", status, ws)
+	}
+
+	c.db.Kill()
+	closed := make(chan struct{})
+	go func() {
+		for err := error(nil); err == nil; _, _, err = ws.ReadMessage() {
+		}
+		close(closed)
+	}()
+	select {
+	case <-closed:
+	case <-time.After(time.Minute):
+		t.Fatal("the socket stays open without a lease")
+	}
+	for path, want := range map[string]int{
+		document: 200, document + "/info": 200, document + "/pages/1?width=1600": 200,
+		document + "/annotated": 503, "/v1/meetings/m": 503, "/read/m/now": 503, "/healthz": 503,
+	} {
+		if status, body := a.fetch(t, path); status != want {
+			t.Errorf("%s: %d, want %d: %.100q", path, status, want, body)
+		}
+	}
+	if status, _ := clientVia("127.0.0.1", a.url, nativeTLS()).fetch(t, document); status != http.StatusUnauthorized {
+		t.Errorf("a document without a session: %d", status)
+	}
+	if ws, _ := a.openSocket(t, http.Header{}); ws != nil {
+		t.Error("a socket opens without a lease")
+	}
+
+	if err := c.db.Run(); err != nil {
+		t.Fatal(err)
+	}
+	waitUntil(t, "a write", func() bool {
+		_, status, _ := a.command("d", meeting.Describe{Description: meeting.Description{Title: "Họp tiếp"}})
+		return status == http.StatusOK
+	})
+}
+
+func TestRoomsShareOnePort(t *testing.T) {
+	c := newTestCluster(t)
+	urlOf, ownPort := func(host string) string { return "https://" + host + ":" + c.sharedPort }, portOfBoth(t)
+	if out := c.addRoom("a", firstSecretary, "--host", "A.test"); !strings.Contains(out, urlOf("a.test")+"/join?fp=") {
+		t.Errorf("add-room prints %s", out)
+	}
+	c.addRoom("b", "Binh", "--port", ownPort)
+	c.startNode("127.0.0.1")
+	c.startNode("127.0.0.2")
+	a := clientVia("127.0.0.1", urlOf("a.test"), nativeTLS()).waitAndSignIn(t, firstID)
+	b := clientVia("127.0.0.2", "https://all.test:"+ownPort, nativeTLS()).waitAndSignIn(t, "binh")
+	if _, welcome := a.openSocket(t, http.Header{}); welcome.Address != "a.test:"+c.sharedPort || welcome.Spare != "" {
+		t.Errorf("the QR code would show %q, and the fallback is %q", welcome.Address, welcome.Spare)
+	}
+
+	if status, err := b.call("POST", "/v1/people", protocol.NewPerson{Person: roster.Person{ID: firstID}}, nil); status != http.StatusCreated {
+		t.Fatal("add a person of the other room:", status, err)
+	}
+	mustDo(t, b, "a", meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now().Add(time.Hour)}})
+	mustDo(t, b, "b", meeting.AddItem{ID: "i", Type: meeting.Report, Brief: meeting.Brief{Title: "Báo cáo"}})
+	mustDo(t, b, "c", meeting.SetParticipant{Participant: meeting.Participant{Person: firstID, Functions: []meeting.Function{meeting.Secretary}}})
+	waitForLink := func(link string) {
+		waitUntil(t, link, func() bool { _, body := a.fetch(t, "/v1/meetings"); return strings.Contains(body, link) })
+	}
+	waitForLink(`"host":"all.test","host_port":` + ownPort)
+	c.run("set-host", "b", "b.test")
+	waitForLink(`"host":"b.test","host_port":` + c.sharedPort)
+
+	for _, ip := range []string{"127.0.0.1", "127.0.0.2"} {
+		for _, room := range []string{"a", "b"} {
+			checkAsBrowser(t, ip, room, urlOf(room+".test"))
+		}
+	}
+	waitUntil(t, "the dedicated port", func() bool { status, _ := b.fetch(t, "/v1/me"); return status == http.StatusOK })
+	if status, _ := a.fetch(t, "/v1/room", func(r *http.Request) { r.Host = "b.test" }); status != http.StatusMisdirectedRequest {
+		t.Errorf("a connection reused for another room: %d", status)
+	}
+	checkUnknownHost(t, "c.test:"+c.sharedPort)
+	checkUnknownHost(t, "127.0.0.1:"+c.sharedPort)
+}
+
+// checkAsBrowser installs the room's authority, follows the redirect from plain HTTP,
+// and verifies the certificate's host name.
+func checkAsBrowser(t *testing.T, ip, room, url string) {
+	t.Helper()
+	roots := x509.NewCertPool()
+	browser := clientVia(ip, strings.Replace(url, "https", "http", 1), &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12})
+	waitUntil(t, url+" at "+ip, func() bool {
+		_, authority := browser.fetch(t, "/authority.pem")
+		roots.AppendCertsFromPEM([]byte(authority))
+		status, body := browser.fetch(t, "/v1/room")
+		return status == http.StatusOK && strings.Contains(body, `"name":"`+room+`"`)
+	})
+}
+
+func checkUnknownHost(t *testing.T, address string) {
+	t.Helper()
+	for _, scheme := range []string{"http://", "https://"} {
+		browser := clientVia("127.0.0.1", scheme+address, &tls.Config{InsecureSkipVerify: true}) //nolint:gosec // the user accepts the warning
+		if status, body := browser.fetch(t, "/"); status != http.StatusNotFound || !strings.Contains(body, "no meeting room at this address") {
+			t.Errorf("%s%s: %d %s", scheme, address, status, body)
+		}
+	}
+	if _, body := clientVia("127.0.0.1", "https://"+address, nativeTLS()).fetch(t, "/"); !strings.Contains(body, "unrecognized name") {
+		t.Errorf("a native client at %s gets %s", address, body)
+	}
+}
+
+func TestClusterFlagsAreValidated(t *testing.T) {
+	t.Setenv("PHONGHOP_DATABASE", "postgres://unused")
+	for want, args := range map[string][]string{
+		"--cluster-lease": {"serve", "--data", t.TempDir(), "--cluster", "127.0.0.1:1", "--cluster-lease", "1s"},
+		"--host":          {"add-room", "a"},
+		"--listen":        {"add-room", "a", "--host", "a.test", "--listen", ":0"},
+	} {
+		if out, err := command(t, args...).CombinedOutput(); err == nil || !strings.Contains(string(out), want) {
+			t.Errorf("%v: %v\n%s", args, err, out)
+		}
+	}
+}

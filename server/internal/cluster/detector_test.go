@@ -1,0 +1,222 @@
+package cluster
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+)
+
+// fleet is a set of detectors that observe one registry, stepped by the test.
+type fleet struct {
+	now        time.Time
+	view       View
+	detectors  map[string]*detector // by ID, of running nodes
+	heartbeats map[string]int64
+	starts     int
+}
+
+func newFleet(nodes, rooms int) *fleet {
+	c := &fleet{now: time.Date(2026, 12, 24, 8, 0, 0, 0, time.UTC), detectors: map[string]*detector{}, heartbeats: map[string]int64{}}
+	for i := range rooms {
+		c.view.Rooms = append(c.view.Rooms, Room{Name: fmt.Sprint("r", i)})
+	}
+	for i := range nodes {
+		c.start(i)
+	}
+	return c
+}
+
+func address(node int) string { return fmt.Sprintf("10.0.0.%d:7", node) }
+
+// start starts or restarts a node.
+func (c *fleet) start(node int) {
+	c.kill(node)
+	c.starts++
+	c.detectors[Member{Address: address(node), Run: fmt.Sprint("run", c.starts)}.ID()] = &detector{timeouts: testTimeouts}
+}
+
+func (c *fleet) kill(node int) {
+	for id := range c.detectors {
+		if addressOf(id) == address(node) {
+			delete(c.detectors, id)
+		}
+	}
+}
+
+func (c *fleet) heartbeat(id string) {
+	c.heartbeats[id]++
+	s := Member{Address: addressOf(id), Run: id[len(addressOf(id))+1:], Heartbeats: c.heartbeats[id], Lease: testTimeouts.Lease}
+	for i, o := range c.view.Members {
+		if o.Address == s.Address {
+			c.view.Members[i] = s
+			return
+		}
+	}
+	c.view.Members = append(c.view.Members, s)
+}
+
+// step advances the time. Every running node that is not paused sends a heartbeat.
+func (c *fleet) step(passed time.Duration, paused func(id string) bool) {
+	c.now = c.now.Add(passed)
+	for id := range c.detectors {
+		if !paused(id) {
+			c.heartbeat(id)
+		}
+	}
+	for id, w := range c.detectors {
+		if !paused(id) {
+			w.observe(c.view, c.now)
+		}
+	}
+}
+
+// acquire applies every node's plan, and returns how many nodes wanted each room.
+func (c *fleet) acquire() map[string]int {
+	wantedBy := map[string]int{}
+	view := View{Members: c.view.Members, Rooms: append([]Room(nil), c.view.Rooms...)}
+	for id, w := range c.detectors {
+		if !w.ready() {
+			continue
+		}
+		wanted, _ := w.plan(view, id)
+		for _, r := range wanted {
+			wantedBy[r.Name]++
+			for i := range c.view.Rooms {
+				if c.view.Rooms[i].Name == r.Name && c.view.Rooms[i].Term == r.Term {
+					c.view.Rooms[i].Owner, c.view.Rooms[i].Term = id, r.Term+1
+					c.view.Rooms[i].Lease = testTimeouts.Lease
+				}
+			}
+		}
+	}
+	return wantedBy
+}
+
+func none(string) bool { return false }
+
+// settle runs without faults for two leases, and sums the results of acquire.
+func (c *fleet) settle() map[string]int {
+	wantedBy := map[string]int{}
+	for range 2*testTimeouts.Lease/testTimeouts.Heartbeat + 3 {
+		c.step(testTimeouts.Heartbeat, none)
+		for name, n := range c.acquire() {
+			wantedBy[name] += n
+		}
+	}
+	return wantedBy
+}
+
+// After any crashes, restarts, pauses and outages, each room gets exactly one live owner.
+func TestEveryRoomGetsOneOwner(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		nodes := rapid.IntRange(1, 5).Draw(t, "nodes")
+		c := newFleet(nodes, rapid.IntRange(0, 12).Draw(t, "rooms"))
+		for range rapid.IntRange(0, 30).Draw(t, "steps") {
+			one := rapid.IntRange(0, nodes-1).Draw(t, "node")
+			switch rapid.IntRange(0, 5).Draw(t, "what") {
+			case 0:
+				c.start(one)
+			case 1:
+				c.kill(one)
+			case 2:
+				c.view.Members = nil // as after the upgrade from an unlogged table
+			case 3:
+				c.step(time.Duration(rapid.IntRange(0, 10_000).Draw(t, "away"))*time.Millisecond, none)
+			default:
+				c.step(testTimeouts.Heartbeat, func(id string) bool { return addressOf(id) == address(one) })
+				c.acquire()
+			}
+		}
+		c.start(nodes)
+		c.settle()
+		for id := range c.detectors {
+			if addressOf(id) != address(nodes) {
+				c.kill(int(id[len("10.0.0.")] - '0'))
+				break
+			}
+		}
+		for name, n := range c.settle() {
+			if n != 1 {
+				t.Errorf("%d nodes want %s", n, name)
+			}
+		}
+		for _, r := range c.view.Rooms {
+			if c.detectors[r.Owner] == nil {
+				t.Errorf("%s has %q", r.Name, r.Owner)
+			}
+		}
+	})
+}
+
+func TestDistributionIsEven(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		c := newFleet(rapid.IntRange(1, 5).Draw(t, "nodes"), rapid.IntRange(0, 20).Draw(t, "rooms"))
+		c.settle()
+		count := map[string]int{}
+		for _, r := range c.view.Rooms {
+			count[r.Owner]++
+		}
+		low, high := len(c.view.Rooms), 0
+		for id, w := range c.detectors {
+			low, high = min(low, count[id]), max(high, count[id])
+			if _, overloaded := w.plan(c.view, id); overloaded {
+				t.Errorf("%s has %d of %v", id, count[id], count)
+			}
+		}
+		if high > low+1 {
+			t.Errorf("distribution: %v", count)
+		}
+	})
+}
+
+// A live node keeps its rooms across a database outage, even if it reconnects last.
+func TestOutageMovesNoRooms(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		c := newFleet(rapid.IntRange(2, 4).Draw(t, "nodes"), 6)
+		c.settle()
+		for range rapid.IntRange(1, 10).Draw(t, "pauses") {
+			if rapid.Bool().Draw(t, "crash") {
+				c.view.Members = nil
+			}
+			late := address(rapid.IntRange(0, len(c.detectors)-1).Draw(t, "late"))
+			isLate := func(id string) bool { return addressOf(id) == late }
+			steps := []time.Duration{time.Duration(rapid.IntRange(1400, 60_000).Draw(t, "pause")) * time.Millisecond}
+			for long := time.Duration(0); long < testTimeouts.Request; long += testTimeouts.Heartbeat {
+				steps = append(steps, testTimeouts.Heartbeat)
+			}
+			for _, passed := range steps {
+				c.step(passed, isLate)
+				if n := len(c.acquire()); n > 0 {
+					t.Fatalf("%d rooms are taken", n)
+				}
+			}
+			c.step(testTimeouts.Heartbeat, none)
+		}
+	})
+}
+
+func TestAbandonedRoomIsOfferedToAll(t *testing.T) {
+	c := newFleet(3, 1)
+	for range 2*testTimeouts.Lease/testTimeouts.Heartbeat + 3 {
+		c.step(testTimeouts.Heartbeat, none)
+	}
+	if n := c.acquire()["r0"]; n != 3 {
+		t.Errorf("%d nodes want it", n)
+	}
+}
+
+func TestDrainingNodeGetsNoRooms(t *testing.T) {
+	c := newFleet(2, 4)
+	c.settle()
+	c.view.Rooms = append(c.view.Rooms, Room{Name: "new1"}, Room{Name: "new2"}, Room{Name: "new3"})
+	c.view.Members[0].Draining = true
+	draining := c.view.Members[0].ID()
+	for id, w := range c.detectors {
+		wanted, _ := w.plan(c.view, id)
+		if id != draining && len(wanted) != 3 {
+			t.Errorf("the other one takes %d rooms", len(wanted))
+		}
+	}
+}

@@ -1,0 +1,148 @@
+package cluster
+
+import (
+	"context"
+	"crypto/hmac"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/pires/go-proxyproto"
+)
+
+// A connection is forwarded byte for byte, so TLS ends at the room's owner. It starts
+// with a PROXY protocol v2 header, which has the client's address and one custom field:
+// an HMAC followed by the request.
+
+// A request is a room name, relayPrefix and a room name, or probeRequest.
+const (
+	relayPrefix  = ">" // the receiver may forward the connection once more
+	probeRequest = "?"
+)
+
+const (
+	requestField  = proxyproto.PP2_TYPE_MIN_CUSTOM
+	headerTimeout = 10 * time.Second // for a PROXY header, a ClientHello or an HTTP header
+)
+
+var errNotPeer = errors.New("the connection is not from a node of this cluster")
+
+func signRequest(secret, request string, client net.Addr) []byte {
+	mac := hmac.New(sha256.New, []byte(secret))
+	_, _ = fmt.Fprintf(mac, "%s %s", client, request) // writing to a hash cannot fail
+	return append(mac.Sum(nil), request...)
+}
+
+func dialTCP(ctx context.Context, address string) (net.Conn, error) {
+	var d net.Dialer
+	return d.DialContext(ctx, "tcp", address)
+}
+
+// dialPeer connects to another node on behalf of client, which is nil for a probe.
+// It reads nothing from client, so the caller may try again.
+func (n *Node) dialPeer(ctx context.Context, address string, client net.Conn, request string) (net.Conn, error) {
+	n.mu.Lock()
+	secret := n.secret
+	n.mu.Unlock()
+	ctx, cancel := context.WithTimeout(ctx, n.Timeouts.Request)
+	defer cancel()
+	peer, err := n.dial(ctx, address)
+	if err != nil {
+		return nil, err
+	}
+	if client == nil {
+		client = peer
+	}
+	if err := writeHeader(secret, client, peer, request); err != nil {
+		return nil, errors.Join(err, peer.Close())
+	}
+	return peer, nil
+}
+
+func writeHeader(secret string, client, peer net.Conn, request string) error {
+	h := proxyproto.HeaderProxyFromAddrs(2, client.RemoteAddr(), client.LocalAddr())
+	if err := h.SetTLVs([]proxyproto.TLV{{Type: requestField, Value: signRequest(secret, request, client.RemoteAddr())}}); err != nil {
+		return err
+	}
+	_, err := h.WriteTo(peer)
+	return err
+}
+
+// readHeader authenticates a connection from another node. The returned connection
+// reports the addresses of the client's original connection.
+func readHeader(secret string, raw net.Conn) (c net.Conn, request string, err error) {
+	if secret == "" { // no heartbeat has succeeded yet
+		return nil, "", errNotPeer
+	}
+	p := proxyproto.NewConn(raw, proxyproto.WithPolicy(proxyproto.REQUIRE), proxyproto.SetReadHeaderTimeout(headerTimeout))
+	h := p.ProxyHeader()
+	if h == nil {
+		return nil, "", errNotPeer
+	}
+	fields, err := h.TLVs()
+	if err != nil {
+		return nil, "", err
+	}
+	for _, f := range fields {
+		if f.Type != requestField || len(f.Value) <= sha256.Size {
+			continue
+		}
+		request = string(f.Value[sha256.Size:])
+		if hmac.Equal(f.Value, signRequest(secret, request, h.SourceAddr)) {
+			return p, request, nil
+		}
+	}
+	return nil, "", errNotPeer
+}
+
+// servePeer handles one connection from another node.
+func (n *Node) servePeer(ctx context.Context, raw net.Conn) {
+	n.mu.Lock()
+	secret := n.secret
+	n.mu.Unlock()
+	c, request, err := readHeader(secret, raw)
+	if err == nil && request == probeRequest {
+		n.answerProbe(ctx, c)
+	}
+	room, relayed := strings.CutPrefix(request, relayPrefix)
+	n.mu.Lock()
+	r := n.routes[room]
+	n.mu.Unlock()
+	switch {
+	case err != nil || r == nil:
+		_ = raw.Close()
+	case relayed:
+		r.deliver(ctx, c, fromRelay)
+	default:
+		r.deliver(ctx, c, fromPeer)
+	}
+}
+
+// splice copies in both directions until both have ended, and closes a and b.
+func splice(a, b net.Conn) {
+	var both sync.WaitGroup
+	pass := func(to, from net.Conn) {
+		if _, err := io.Copy(to, from); err != nil {
+			_, _ = a.Close(), b.Close()
+			return
+		}
+		_ = closeWrite(to) // it may be closed already
+	}
+	both.Go(func() { pass(a, b) })
+	both.Go(func() { pass(b, a) })
+	both.Wait()
+	_, _ = a.Close(), b.Close()
+}
+
+// closeWrite half-closes c if it supports that, and closes it otherwise.
+func closeWrite(c net.Conn) error {
+	if half, ok := c.(interface{ CloseWrite() error }); ok {
+		return half.CloseWrite()
+	}
+	return c.Close()
+}

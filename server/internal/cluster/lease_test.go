@@ -1,0 +1,180 @@
+package cluster
+
+import (
+	"io"
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+)
+
+// Besides its own assertions, every test here relies on sim.checkLeases.
+
+func longLease(n *simNode) { n.timeouts.Lease = 10 * time.Second }
+
+// A firewall rejects the owner's connections, so it cannot tell that its peer is healthy.
+func TestFailedHeartbeatDoesNotRenewLease(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, s *sim) {
+		a, b := s.ownerAndPeer()
+		socket := s.connect(1, 0)
+		if who := socket.state(); who != a.Address {
+			t.Fatalf("%q answers", who)
+		}
+		a.registry.cut.Store(true)
+		_ = b.PeerListener.Close()
+		cut := time.Now()
+		if _, err := io.ReadAll(socket); err != nil || time.Since(cut) > testTimeouts.Lease {
+			t.Errorf("the idle socket ended after %s: %v", time.Since(cut), err)
+		}
+		time.Sleep(time.Minute)
+		if who := s.connect(2, 0).state(); who != b.Address {
+			t.Errorf("the owner is %q", who)
+		}
+		if who := s.connect(1, 0).state(); who != "" {
+			t.Errorf("stale state from %q", who)
+		}
+		if who := s.connect(1, 0).ask("document"); who != a.Address {
+			t.Errorf("a document comes from %q", who)
+		}
+	})
+}
+
+func TestRefusedConnectionDoesNotEndLease(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, s *sim) {
+		a, b := s.ownerAndPeer()
+		_ = a.PeerListener.Close()
+		defer a.registry.pause()()
+		time.Sleep(testTimeouts.Lease - testTimeouts.Heartbeat)
+		if len(b.Rooms()) != 0 {
+			t.Error("the room was acquired before its lease expired")
+		}
+		time.Sleep(3 * testTimeouts.Heartbeat)
+		if len(b.Rooms()) != 1 {
+			t.Error("the room was not acquired after its lease expired")
+		}
+	})
+}
+
+func TestLeaseCountsFromBeforeTheHeartbeat(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, s *sim) {
+		a, b := s.ownerAndPeer()
+		a.registry.replyDelay.Store(int64(5 * time.Second))
+		time.Sleep(20 * time.Second)
+		if len(b.Rooms()) != 1 {
+			t.Error("the room did not move")
+		}
+	})
+}
+
+// A heartbeat that was committed but not acknowledged must differ from the next one.
+func TestHeartbeatAfterLostReplyIsVisible(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, s *sim) {
+		a, _ := s.ownerAndPeer()
+		a.registry.loseReplies.Store(true)
+		time.Sleep(testTimeouts.Lease - testTimeouts.Heartbeat)
+		a.registry.loseReplies.Store(false)
+		time.Sleep(testTimeouts.Heartbeat)
+		a.registry.cut.Store(true)
+		time.Sleep(10 * time.Second)
+	})
+}
+
+func TestOwnersLeaseSettingApplies(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, s *sim) {
+		a, b := s.ownerAndPeer(longLease)
+		defer a.registry.pause()()
+		time.Sleep(9 * time.Second)
+		if who := s.connect(2, 0).state(); who != a.Address {
+			t.Errorf("%q answers during the owner's lease", who)
+		}
+		time.Sleep(2 * time.Second)
+		if who := s.connect(2, 0).state(); who != b.Address {
+			t.Errorf("%q answers after the owner's lease", who)
+		}
+	})
+}
+
+// The database is silent for 22 s, as in a Patroni failover.
+func TestDatabaseOutage(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, s *sim) {
+		a, b := s.ownerAndPeer()
+		a.registry.silent.Store(true)
+		b.registry.silent.Store(true)
+		time.Sleep(testTimeouts.Lease)
+		for range 20 {
+			for node := 1; node <= 2; node++ {
+				if s.connect(node, 0).state() != "" || s.connect(node, 0).ask("document") != a.Address {
+					t.Fatalf("node %d must serve documents and no state", node)
+				}
+			}
+			time.Sleep(time.Second)
+		}
+		b.registry.silent.Store(false) // the peer reconnects first
+		time.Sleep(time.Second)
+		a.registry.silent.Store(false)
+		back := time.Now()
+		if who := s.retry(2, 0); who != a.Address || time.Since(back) > testTimeouts.Request+testTimeouts.Heartbeat {
+			t.Errorf("%q answers after %s", who, time.Since(back))
+		}
+		time.Sleep(5 * time.Second)
+		if counts, acquisitions := s.distribution(); !slices.Equal(counts, []int{1, 0}) || acquisitions != 1 {
+			t.Errorf("distribution %v after %d acquisitions", counts, acquisitions)
+		}
+	})
+}
+
+func TestNodeWithoutDatabaseRelaysClients(t *testing.T) {
+	simulate(t, 2, func(t *testing.T, s *sim) {
+		a, _ := s.ownerAndPeer()
+		s.start(3, busy)
+		time.Sleep(5 * time.Second)
+		a.registry.cut.Store(true)
+		time.Sleep(5 * time.Second)
+		for room := range 2 { // one of them needs a second hop
+			if who := s.connect(1, room).state(); who == "" || who == a.Address || who != s.connect(2, room).state() {
+				t.Errorf("room %d: %q answers", room, who)
+			}
+		}
+		a.registry.cut.Store(false)
+		time.Sleep(time.Second)
+		if who := s.connect(1, 0).state(); who == "" || len(a.Rooms()) != 0 {
+			t.Errorf("after the repair %q answers, and the node has %v", who, a.Rooms())
+		}
+	})
+}
+
+// Nodes with different settings suffer random faults. Afterwards every room is served.
+func TestLeasesNeverOverlap(t *testing.T) {
+	for seed := range uint64(30) {
+		simulate(t, 4, func(t *testing.T, s *sim) {
+			random := rand.New(rand.NewPCG(seed, 0)) //nolint:gosec // reproducible faults
+			s.start(1)
+			s.start(2, func(n *simNode) {
+				n.timeouts = Timeouts{100 * time.Millisecond, 200 * time.Millisecond, 400 * time.Millisecond}
+			})
+			s.start(3, func(n *simNode) { n.timeouts = Timeouts{time.Second, time.Second, 4 * time.Second} })
+			for step := range 61 {
+				for _, n := range s.nodes {
+					fault := random.IntN(8)
+					if step == 60 {
+						fault = -1
+					}
+					n.registry.cut.Store(fault == 0)
+					n.registry.silent.Store(fault == 1)
+					n.registry.loseReplies.Store(fault == 2)
+					n.isolated.Store(fault == 1 || fault == 3)
+					n.registry.replyDelay.Store(0)
+					if fault == 4 {
+						n.registry.replyDelay.Store(random.Int64N(int64(2 * time.Second)))
+					}
+				}
+				time.Sleep(time.Duration(random.Int64N(int64(4 * time.Second))))
+			}
+			for room := range 4 {
+				if s.retry(1, room) == "" {
+					t.Errorf("seed %d: room %d is not served", seed, room)
+				}
+			}
+		})
+	}
+}

@@ -1,0 +1,190 @@
+package cluster
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"crypto/tls"
+	"errors"
+	"io"
+	"net"
+	"net/http"
+	"strings"
+	"time"
+)
+
+// endpoint is a port and a host name that lead to a room. An empty host matches any name.
+type endpoint struct {
+	port int
+	host string
+}
+
+// updateRoutes opens and closes ports, and points each room's route at its owner.
+func (n *Node) updateRoutes(ctx context.Context, d *detector, rooms []Room) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	routes, endpoints, ports := map[string]*route{}, map[endpoint]*route{}, map[int]bool{}
+	for _, room := range rooms {
+		r := n.routes[room.Name]
+		if r == nil {
+			r = &route{room: room.Name, dial: n.dialPeer, target: target{relay: n.relay}, changed: make(chan struct{})}
+		}
+		routes[room.Name] = r
+		if room.Port != 0 {
+			endpoints[endpoint{port: room.Port}], ports[room.Port] = r, true
+		}
+		if room.Host != "" {
+			endpoints[endpoint{n.SharedPort, room.Host}], ports[n.SharedPort] = r, true
+		}
+		if room.Owner == n.self.ID() || !d.alive(room.Owner) {
+			room.Owner = ""
+		}
+		r.update(func(t *target) { t.owner = room.Owner })
+	}
+	n.routes, n.endpoints = routes, endpoints
+	for port := range ports {
+		n.openPort(ctx, port)
+	}
+	for port, l := range n.listeners {
+		if !ports[port] {
+			_ = l.Close()
+			delete(n.listeners, port)
+		}
+	}
+}
+
+var errNoSharedPort = errors.New("a room has a host name, but --listen has no port; set for example --listen :8443")
+
+// openPort requires n.mu.
+func (n *Node) openPort(ctx context.Context, port int) {
+	if n.listeners[port] != nil || time.Now().Before(n.listenAfter[port]) {
+		return
+	}
+	l, err := net.Listener(nil), errNoSharedPort
+	if port != 0 {
+		l, err = n.Listen(ctx, port)
+	}
+	if err != nil {
+		n.Log.Error("cannot listen for clients", "port", port, "err", err)
+		n.listenAfter[port] = time.Now().Add(failureBackoff)
+		return
+	}
+	n.listeners[port] = l
+	n.background.Go(func() { acceptLoop(ctx, l, func(c net.Conn) { n.serveClient(ctx, c, port) }) })
+}
+
+func (n *Node) closeListeners() {
+	_ = n.PeerListener.Close()
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	for _, l := range n.listeners {
+		_ = l.Close()
+	}
+}
+
+// acceptLoop runs serve in a new goroutine for each connection until l is closed.
+func acceptLoop(ctx context.Context, l net.Listener, serve func(net.Conn)) {
+	for {
+		c, err := l.Accept()
+		if errors.Is(err, net.ErrClosed) {
+			return
+		}
+		if err == nil {
+			go serve(c)
+			continue
+		}
+		select { // for example too many open files; net/http retries too
+		case <-ctx.Done():
+			return
+		case <-time.After(retryDelay):
+		}
+	}
+}
+
+func (n *Node) serveClient(ctx context.Context, c net.Conn, port int) {
+	var host string
+	if port == n.SharedPort {
+		var ok bool
+		if c, host, ok = peekHost(c); !ok {
+			_ = c.Close()
+			return
+		}
+	}
+	if r := n.lookup(port, host); r != nil {
+		r.deliver(ctx, c, fromClient)
+	} else {
+		n.UnknownHost(c, host)
+	}
+}
+
+func (n *Node) lookup(port int, host string) *route {
+	host = strings.ToLower(strings.TrimSuffix(host, "."))
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if r := n.endpoints[endpoint{port, host}]; r != nil {
+		return r
+	}
+	return n.endpoints[endpoint{port: port}]
+}
+
+// Misdirected reports whether a request that arrived at the given room is addressed to
+// another one. That happens when a client or a proxy reuses a connection to the shared
+// port for a different host name (RFC 9110, 7.4).
+func (n *Node) Misdirected(room string, r *http.Request) bool {
+	local, ok := r.Context().Value(http.LocalAddrContextKey).(*net.TCPAddr)
+	if !ok || local.Port != n.SharedPort {
+		return false
+	}
+	to := n.lookup(local.Port, withoutPort(r.Host))
+	return to != nil && to.room != room
+}
+
+func withoutPort(host string) string {
+	if name, _, err := net.SplitHostPort(host); err == nil {
+		return name
+	}
+	return host
+}
+
+const (
+	maxPeek            = 64 << 10 // bytes
+	tlsHandshakeRecord = 22       // RFC 8446, 5.1
+)
+
+// peekHost reads the server name of a TLS ClientHello, or the Host of a plain HTTP
+// request. The returned connection replays what was read. host is "" if the client sent
+// no name; ok is false if it speaks neither protocol.
+func peekHost(c net.Conn) (replay net.Conn, host string, ok bool) {
+	var seen bytes.Buffer
+	_ = c.SetReadDeadline(time.Now().Add(headerTimeout)) // if this fails, so does the read
+	in := bufio.NewReader(io.TeeReader(io.LimitReader(c, maxPeek), &seen))
+	if first, err := in.Peek(1); err == nil && first[0] == tlsHandshakeRecord {
+		config := &tls.Config{MinVersion: tls.VersionTLS12, GetConfigForClient: func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
+			host, ok = hello.ServerName, true
+			return nil, io.EOF // the room's owner does the handshake
+		}}
+		_ = tls.Server(readOnlyConn{replayConn{c, in}}, config).HandshakeContext(context.Background())
+	} else if r, err := http.ReadRequest(in); err == nil {
+		host, ok = withoutPort(r.Host), true
+	}
+	_ = c.SetReadDeadline(time.Time{})
+	return replayConn{c, io.MultiReader(&seen, c)}, host, ok
+}
+
+// replayConn reads from in instead of the connection.
+type replayConn struct {
+	net.Conn
+	in io.Reader
+}
+
+// Read implements net.Conn.
+func (c replayConn) Read(p []byte) (int, error) { return c.in.Read(p) }
+
+// CloseWrite lets splice half-close the connection.
+func (c replayConn) CloseWrite() error { return closeWrite(c.Conn) }
+
+// readOnlyConn keeps the alert of the aborted handshake from the client.
+type readOnlyConn struct{ net.Conn }
+
+// Write implements net.Conn.
+func (readOnlyConn) Write([]byte) (int, error) { return 0, io.ErrClosedPipe }

@@ -1,0 +1,90 @@
+package cluster
+
+import (
+	"bytes"
+	"crypto/tls"
+	"io"
+	"net"
+	"testing"
+	"time"
+)
+
+func (s *sim) roomByHost(node int, host string) string {
+	return s.connectPort(node, sharedPort).ask("GET / HTTP/1.1\r\nHost: " + host + "\r\n\r\nroom")
+}
+
+func TestRouteByHostName(t *testing.T) {
+	simulate(t, 3, func(t *testing.T, s *sim) {
+		s.edit(func(v *View) { v.Rooms[0].Host, v.Rooms[0].Port, v.Rooms[1].Host = "a.example", 0, "b.example" })
+		s.ownerAndPeer()
+		for host, want := range map[string]string{
+			"a.example": "r0/a.example", "B.Example.:8443": "r1/b.example", "c.example": "unknown", "10.0.0.1": "unknown",
+		} {
+			for node := 1; node <= 2; node++ {
+				if got := s.roomByHost(node, host); got != want {
+					t.Errorf("%s at node %d: %q, want %q", host, node, got, want)
+				}
+			}
+		}
+		if got := s.connect(2, 1).ask("room"); got != "r1/b.example" {
+			t.Errorf("the dedicated port leads to %q", got)
+		}
+		s.edit(func(v *View) { v.Rooms[1].Host, v.Rooms[2].Host = "", "b.example" })
+		time.Sleep(5 * time.Second)
+		if got := s.roomByHost(2, "b.example"); got != "r2/b.example" {
+			t.Errorf("after the name has moved, it leads to %q", got)
+		}
+	})
+}
+
+// Installations from before host names may have a room at the default port of --listen.
+func TestDedicatedPortEqualsSharedPort(t *testing.T) {
+	simulate(t, 2, func(t *testing.T, s *sim) {
+		s.edit(func(v *View) { v.Rooms[0].Port, v.Rooms[1].Host = sharedPort, "b.example" })
+		s.ownerAndPeer()
+		if a, b := s.roomByHost(2, "10.0.0.2"), s.roomByHost(2, "b.example"); a != "r0/" || b != "r1/b.example" {
+			t.Errorf("%q and %q", a, b)
+		}
+	})
+}
+
+// byteWriter sends one byte at a time, and records them.
+type byteWriter struct {
+	net.Conn
+	sent bytes.Buffer
+}
+
+func (w *byteWriter) Write(p []byte) (int, error) {
+	for i := range p {
+		if _, err := w.Conn.Write(p[i : i+1]); err != nil {
+			return i, err
+		}
+		w.sent.WriteByte(p[i])
+	}
+	return len(p), w.Close()
+}
+
+func TestPeekFragmentedClientHello(t *testing.T) {
+	near, far := net.Pipe()
+	client, done := &byteWriter{Conn: near}, make(chan error)
+	go func() {
+		done <- tls.Client(client, &tls.Config{ServerName: "a.example", MinVersion: tls.VersionTLS12}).HandshakeContext(t.Context())
+	}()
+	c, host, ok := peekHost(far)
+	<-done
+	replayed, _ := io.ReadAll(c) // the comparison catches an error
+	if !ok || host != "a.example" || !bytes.Equal(replayed, client.sent.Bytes()) {
+		t.Errorf("host %q, ok %t, replayed %d of %d bytes", host, ok, len(replayed), client.sent.Len())
+	}
+}
+
+func TestSharedPortDropsSilentClients(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, s *sim) {
+		s.edit(func(v *View) { v.Rooms[0].Host = "a.example" })
+		s.ownerAndPeer()
+		connected := time.Now()
+		if _, err := io.ReadAll(s.connectPort(1, sharedPort)); err != nil || time.Since(connected) > headerTimeout {
+			t.Errorf("closed after %s: %v", time.Since(connected), err)
+		}
+	})
+}

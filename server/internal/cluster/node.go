@@ -1,0 +1,216 @@
+package cluster
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"log/slog"
+	"maps"
+	"net"
+	"slices"
+	"strconv"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+// Tenant is a room that is open on this node.
+type Tenant interface {
+	// Run serves the room until ctx ends or the room is lost, and then closes it.
+	Run(ctx context.Context) error
+	// Idle reports whether the room can move to another node without anybody noticing.
+	Idle() bool
+}
+
+// Config configures a Node. All fields are required.
+type Config struct {
+	Registry Registry
+	Timeouts Timeouts // must pass Validate
+	// Listen opens a port for clients.
+	Listen func(ctx context.Context, port int) (net.Listener, error)
+	// SharedPort is the port for rooms that have a host name; 0 disables it.
+	SharedPort int
+	// UnknownHost answers and closes a connection to the shared port that names no room.
+	UnknownHost func(c net.Conn, host string)
+	// PeerListener accepts connections from other nodes, which dial Address.
+	PeerListener net.Listener
+	Address      string
+	// Open opens a room that this node has acquired. The tenant accepts clients from l,
+	// and must send them meeting state only while lease is valid.
+	Open func(ctx context.Context, r Room, l net.Listener, lease *Lease) (Tenant, error)
+	Log  *slog.Logger
+}
+
+// Node is one server of the cluster. It is safe for concurrent use.
+type Node struct {
+	Config
+	dial        func(ctx context.Context, address string) (net.Conn, error)
+	self        Member    // without the fields that change
+	views       chan View // holds the newest view that is not reconciled yet
+	rebalancing atomic.Bool
+	probing     atomic.Bool
+	running     sync.WaitGroup // tenants
+	background  sync.WaitGroup // accept loops and probes
+
+	mu            sync.Mutex
+	lastHeartbeat time.Time     // when the last successful heartbeat was sent
+	heartbeatDone chan struct{} // closed at the next successful heartbeat
+	partitioned   time.Time     // since when only other nodes reach the database, or zero
+	relay         string        // address of the peer that gets all clients meanwhile, or ""
+	draining      bool
+	secret        string
+	peers         []Member             // live, and not draining
+	listeners     map[int]net.Listener // by port
+	listenAfter   map[int]time.Time    // retry times of ports that could not be opened
+	endpoints     map[endpoint]*route
+	routes        map[string]*route    // by room name
+	tenants       map[string]*tenant   // by room name
+	openAfter     map[string]time.Time // earliest time to acquire a room again
+}
+
+// New returns a Node that does nothing until Run is called.
+func New(c Config) *Node {
+	return &Node{
+		Config: c, dial: dialTCP, self: Member{Address: c.Address, Run: rand.Text(), Lease: c.Timeouts.Lease},
+		views: make(chan View, 1), heartbeatDone: make(chan struct{}),
+		listeners: map[int]net.Listener{}, listenAfter: map[int]time.Time{},
+		tenants: map[string]*tenant{}, openAfter: map[string]time.Time{},
+	}
+}
+
+// Fallback returns host:port of a room's dedicated port on another live node, for
+// clients that cannot reach this one. It returns "" if there is no other node, or if
+// port is 0: an IP address cannot select a room on the shared port.
+func (n *Node) Fallback(port int) string {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if len(n.peers) == 0 || port == 0 {
+		return ""
+	}
+	host, _, err := net.SplitHostPort(n.peers[port%len(n.peers)].Address)
+	if err != nil {
+		return ""
+	}
+	return net.JoinHostPort(host, strconv.Itoa(port))
+}
+
+// Rooms returns the sorted names of the rooms that are open on this node.
+func (n *Node) Rooms() []string {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return slices.Sorted(maps.Keys(n.tenants))
+}
+
+// Run serves rooms until ctx ends, and then releases each as soon as it has shut down.
+// It returns nil or ErrReplaced.
+func (n *Node) Run(ctx context.Context) error {
+	serving, stop := context.WithCancel(context.WithoutCancel(ctx)) // rooms shut down gracefully
+	defer stop()
+	n.background.Go(func() { acceptLoop(serving, n.PeerListener, func(c net.Conn) { n.servePeer(serving, c) }) })
+	reconciled := make(chan struct{})
+	go func() {
+		defer close(reconciled)
+		n.reconcileLoop(serving)
+	}()
+	err := n.heartbeatLoop(serving, ctx.Done())
+	close(n.views)
+	<-reconciled
+	n.closeListeners()
+	stop()
+	n.background.Wait()
+	return err
+}
+
+// heartbeatLoop goes on after shutdown until all rooms are released, so that their
+// leases do not expire while they answer their last requests.
+func (n *Node) heartbeatLoop(ctx context.Context, shutdown <-chan struct{}) error {
+	tick := time.NewTicker(n.Timeouts.Heartbeat)
+	defer tick.Stop()
+	drained, failing, me := make(chan struct{}), false, n.self
+	me.Joining = true
+	for {
+		me.Heartbeats++ // also after an error: that attempt may have been committed and seen
+		err := n.heartbeat(ctx, me)
+		switch {
+		case errors.Is(err, ErrReplaced):
+			n.updateLeases(nil, time.Time{})
+			n.drain()
+			return err
+		case err != nil && !failing:
+			n.Log.Warn("cluster heartbeat failed; when the lease expires, this node serves only documents until the database is back", "err", err)
+		case err == nil && failing:
+			n.Log.Info("cluster heartbeat succeeds again")
+		}
+		failing = err != nil
+		me.Joining = me.Joining && failing
+		select {
+		case <-shutdown:
+			shutdown, me.Draining = nil, true
+			go func() { n.drain(); close(drained) }()
+		case <-drained:
+			n.deregister(ctx)
+			return nil
+		case <-tick.C:
+		}
+	}
+}
+
+func (n *Node) heartbeat(ctx context.Context, me Member) error {
+	call, cancel := context.WithTimeout(ctx, n.Timeouts.Request)
+	defer cancel()
+	sent := time.Now()
+	v, err := n.Registry.Heartbeat(call, me)
+	if err != nil {
+		n.checkPartition(ctx)
+		return err
+	}
+	n.recordHeartbeat(sent)
+	n.updateLeases(v.Rooms, n.Timeouts.expiry(sent))
+	select {
+	case <-n.views: // superseded
+	default:
+	}
+	n.views <- v
+	return nil
+}
+
+// updateLeases renews the leases of the rooms that this node still owns, and revokes
+// the others.
+func (n *Node) updateLeases(rooms []Room, until time.Time) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	for name, t := range n.tenants {
+		i := slices.IndexFunc(rooms, func(r Room) bool { return r.Name == name })
+		switch {
+		case i >= 0 && rooms[i].Term < t.term: // the view is older than the acquisition
+		case i >= 0 && rooms[i].Term == t.term && rooms[i].Owner == n.self.ID():
+			t.lease.renew(until)
+			if rooms[i].Host != t.host {
+				t.stop() // it reopens with a certificate and join links for the new name
+			}
+		default:
+			t.lease.revoke()
+			t.stop()
+			t.listener.conns.closeAll()
+		}
+	}
+}
+
+// drain stops all tenants and waits for them. No room is opened afterwards.
+func (n *Node) drain() {
+	n.mu.Lock()
+	n.draining = true
+	for _, t := range n.tenants {
+		t.stop()
+	}
+	n.mu.Unlock()
+	n.running.Wait()
+}
+
+func (n *Node) deregister(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, n.Timeouts.Request)
+	defer cancel()
+	if err := n.Registry.Deregister(ctx, n.self); err != nil {
+		n.Log.Warn("cannot deregister this node; the others will notice when its lease expires", "err", err)
+	}
+}

@@ -1,0 +1,162 @@
+package cluster
+
+import (
+	"errors"
+	"slices"
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+func TestNodesShareRoomsAndForward(t *testing.T) {
+	simulate(t, 7, func(t *testing.T, s *sim) {
+		s.start(1)
+		s.start(2)
+		s.start(3)
+		synctest.Wait()
+		if s.connect(1, 0).state() == "" {
+			t.Error("a client that came before the first owner was rejected")
+		}
+		time.Sleep(5 * time.Second)
+		counts, acquisitions := s.distribution()
+		slices.Sort(counts)
+		if !slices.Equal(counts, []int{2, 2, 3}) || acquisitions != 7 {
+			t.Errorf("distribution %v after %d acquisitions", counts, acquisitions)
+		}
+		for room := range 7 {
+			who := s.connect(1, room).state()
+			if who == "" || s.connect(2, room).state() != who || s.connect(3, room).state() != who {
+				t.Errorf("room %d does not have one owner", room)
+			}
+		}
+	})
+}
+
+func TestPausedNodeLosesItsRooms(t *testing.T) {
+	simulate(t, 2, func(t *testing.T, s *sim) {
+		a, b := s.ownerAndPeer()
+		direct, forwarded := s.connect(1, 0), s.connect(2, 0)
+		if direct.ask("document") != a.Address || forwarded.ask("document") != a.Address {
+			t.Fatal("the first node does not own the room")
+		}
+		resume := a.registry.pause()
+		defer resume()
+		time.Sleep(testTimeouts.Lease + 2*testTimeouts.Heartbeat)
+		if who := s.connect(2, 0).state(); who != b.Address {
+			t.Errorf("the owner is %q", who)
+		}
+		if who := forwarded.ask("document"); who != "" {
+			t.Errorf("a client is still forwarded to %q", who)
+		}
+		if who := s.connect(1, 0).state(); who != "" {
+			t.Errorf("stale state from %q", who)
+		}
+		resume()
+		time.Sleep(time.Second)
+		if who := direct.ask("document"); who != "" {
+			t.Errorf("%q keeps a connection to a room that it knows it has lost", who)
+		}
+		if who := s.retry(1, 0); who != b.Address {
+			t.Errorf("the old owner routes to %q", who)
+		}
+	})
+}
+
+func TestShortPauseKeepsConnections(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, s *sim) {
+		a, _ := s.ownerAndPeer()
+		c := s.connect(2, 0)
+		for range 10 {
+			resume := a.registry.pause()
+			time.Sleep(time.Second)
+			resume()
+			time.Sleep(testTimeouts.Heartbeat)
+			if who := c.state(); who != a.Address {
+				t.Fatalf("%q answers", who)
+			}
+		}
+	})
+}
+
+// A restarted or duplicated node must wait for the lease of the run that it replaces.
+func TestReplacedNode(t *testing.T) {
+	simulate(t, 2, func(t *testing.T, s *sim) {
+		a, _ := s.ownerAndPeer(longLease)
+		resume := a.registry.pause()
+		s.start(1, busy)
+		time.Sleep(15 * time.Second)
+		resume()
+		if err := a.wait(); !errors.Is(err, ErrReplaced) {
+			t.Errorf("the first run ends with %v", err)
+		}
+		if counts, _ := s.distribution(); !slices.Equal(counts, []int{0, 1, 1}) {
+			t.Errorf("distribution %v", counts)
+		}
+	})
+}
+
+func TestAnotherNodeOpensARoomThatFailed(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, s *sim) {
+		s.start(1, busy, func(n *simNode) { n.failOpen = "r0" })
+		b := s.start(2, busy)
+		time.Sleep(6 * time.Second)
+		if who := s.retry(1, 0); who != b.Address {
+			t.Errorf("the owner is %q", who)
+		}
+	})
+}
+
+func TestNoRebalancingToABrokenNode(t *testing.T) {
+	simulate(t, 4, func(t *testing.T, s *sim) {
+		s.start(1)
+		time.Sleep(3 * time.Second)
+		s.start(2, func(n *simNode) { n.failOpen = "r" })
+		time.Sleep(time.Minute)
+		if counts, acquisitions := s.distribution(); !slices.Equal(counts, []int{4, 0}) || acquisitions > 4+4 {
+			t.Errorf("distribution %v after %d acquisitions", counts, acquisitions)
+		}
+	})
+}
+
+func TestRebalanceAndGracefulShutdown(t *testing.T) {
+	simulate(t, 6, func(t *testing.T, s *sim) {
+		a := s.start(1)
+		time.Sleep(3 * time.Second)
+		b := s.start(2)
+		time.Sleep(10 * time.Second)
+		if counts, _ := s.distribution(); !slices.Equal(counts, []int{3, 3}) {
+			t.Errorf("distribution %v", counts)
+		}
+		a.stop()
+		if err := a.wait(); err != nil {
+			t.Error(err)
+		}
+		stopped := time.Now()
+		for room := range 6 {
+			if who := s.retry(2, room); who != b.Address {
+				t.Errorf("room %d: %q", room, who)
+			}
+		}
+		if gap := time.Since(stopped); gap > time.Second {
+			t.Errorf("released rooms were unavailable for %s", gap)
+		}
+	})
+}
+
+func TestValidateTimeouts(t *testing.T) {
+	const ms = time.Millisecond
+	for timeouts, valid := range map[Timeouts]bool{
+		testTimeouts:                     true,
+		{50 * ms, 50 * ms, 100 * ms}:     true,
+		{}:                               false,
+		{49 * ms, 50 * ms, 100 * ms}:     false,
+		{300 * ms, 200 * ms, 2000 * ms}:  false,
+		{300 * ms, 900 * ms, 1100 * ms}:  false,
+		{300 * ms, 900 * ms, -time.Hour}: false,
+		{300 * ms, 900 * ms, time.Hour}:  false,
+	} {
+		if err := timeouts.Validate(); (err == nil) != valid {
+			t.Errorf("%+v: %v", timeouts, err)
+		}
+	}
+}

@@ -1,0 +1,127 @@
+package cluster
+
+import (
+	"context"
+	"net"
+	"time"
+)
+
+// A node whose heartbeats fail asks its peers whether theirs succeed. If none does, the
+// database is down or the node is isolated, and it goes on serving documents. If one
+// does, the node relays its clients to that peer, which knows the current owners.
+// Leases do not depend on any of this.
+
+// probeOK is the reply to a probe when the peer reaches the database.
+const probeOK = '1'
+
+// recordHeartbeat records the success of a heartbeat that was sent at the given time.
+func (n *Node) recordHeartbeat(sent time.Time) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.lastHeartbeat, n.partitioned = sent, time.Time{}
+	n.setRelay("")
+	close(n.heartbeatDone)
+	n.heartbeatDone = make(chan struct{})
+}
+
+// checkPartition probes the peers in the background, unless a probe is running.
+func (n *Node) checkPartition(ctx context.Context) {
+	if !n.probing.CompareAndSwap(false, true) {
+		return
+	}
+	n.background.Go(func() {
+		defer n.probing.Store(false)
+		started := time.Now()
+		peer := n.findHealthyPeer(ctx)
+		n.mu.Lock()
+		defer n.mu.Unlock()
+		switch {
+		case n.lastHeartbeat.After(started):
+		case peer == "":
+			n.partitioned = time.Time{}
+			n.setRelay("")
+		case n.partitioned.IsZero():
+			n.partitioned = time.Now()
+		case time.Since(n.partitioned) >= n.Timeouts.Lease: // after a failover, nodes reconnect one by one
+			n.setRelay(peer)
+		}
+	})
+}
+
+// setRelay requires n.mu.
+func (n *Node) setRelay(peer string) {
+	if peer == n.relay {
+		return
+	}
+	n.relay = peer
+	for _, r := range n.routes {
+		r.update(func(t *target) { t.relay = peer })
+	}
+	if peer == "" {
+		return
+	}
+	n.Log.Error("this node cannot reach the database, but another node can; relaying clients to it. Check this node's network", "peer", peer)
+	for _, t := range n.tenants {
+		t.listener.conns.closeAll()
+	}
+}
+
+// findHealthyPeer returns the address of a peer that reaches the database, or "". It
+// prefers the current relay, because a change disconnects the clients.
+func (n *Node) findHealthyPeer(ctx context.Context) string {
+	n.mu.Lock()
+	peers, relay := n.peers, n.relay
+	n.mu.Unlock()
+	if relay != "" && n.probe(ctx, relay) {
+		return relay
+	}
+	results := make(chan string, len(peers))
+	for _, p := range peers {
+		n.background.Go(func() {
+			if n.probe(ctx, p.Address) {
+				results <- p.Address
+			} else {
+				results <- ""
+			}
+		})
+	}
+	for range peers {
+		if address := <-results; address != "" {
+			return address
+		}
+	}
+	return ""
+}
+
+// probe reports whether a new heartbeat of the peer succeeds.
+func (n *Node) probe(ctx context.Context, address string) bool {
+	c, err := n.dialPeer(ctx, address, nil, probeRequest)
+	if err != nil {
+		return false
+	}
+	defer func() { _ = c.Close() }()
+	var reply [1]byte
+	_ = c.SetReadDeadline(time.Now().Add(n.Timeouts.Lease)) // if this fails, so does the read
+	_, err = c.Read(reply[:])
+	return err == nil && reply[0] == probeOK
+}
+
+// answerProbe replies if a heartbeat sent from now on succeeds within one lease.
+func (n *Node) answerProbe(ctx context.Context, c net.Conn) {
+	ctx, cancel := context.WithTimeout(ctx, n.Timeouts.Lease)
+	defer cancel()
+	for asked := time.Now(); ; {
+		n.mu.Lock()
+		last, done := n.lastHeartbeat, n.heartbeatDone
+		n.mu.Unlock()
+		if last.After(asked) {
+			_, _ = c.Write([]byte{probeOK}) // the peer may have given up
+			return
+		}
+		select {
+		case <-done:
+		case <-ctx.Done():
+			return
+		}
+	}
+}

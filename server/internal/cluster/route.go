@@ -1,0 +1,174 @@
+package cluster
+
+import (
+	"context"
+	"net"
+	"sync"
+	"time"
+)
+
+const (
+	// ownerWait is how long a client waits for a room that has no reachable owner.
+	ownerWait = 15 * time.Second
+	// retryDelay is the pause after a failed dial or accept.
+	retryDelay = 100 * time.Millisecond
+)
+
+// source is where a connection came from. It limits the number of hops.
+type source int
+
+const (
+	fromClient source = iota // may be relayed or forwarded
+	fromRelay                // may be forwarded
+	fromPeer                 // must be served here
+)
+
+// target is where a room's connections can go.
+type target struct {
+	relay string          // address of the peer to relay through, or ""
+	local *tenantListener // nil unless the room is open on this node
+	owner string          // Member.ID of another live node that owns the room, or ""
+}
+
+// nextHop returns the peer for a connection, and the prefix of the request. The peer is
+// "" if the connection stays on this node.
+func (t target) nextHop(from source) (peer, prefix string) {
+	switch {
+	case from == fromClient && t.relay != "":
+		return t.relay, relayPrefix
+	case from != fromPeer && t.local == nil:
+		return t.owner, ""
+	}
+	return "", ""
+}
+
+// route delivers the connections of one room to its owner.
+type route struct {
+	room string
+	dial func(ctx context.Context, address string, client net.Conn, request string) (net.Conn, error)
+
+	mu      sync.Mutex
+	target  target
+	changed chan struct{} // closed when target changes
+}
+
+func (r *route) current() (target, <-chan struct{}) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.target, r.changed
+}
+
+func (r *route) update(change func(*target)) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	before := r.target
+	change(&r.target)
+	if r.target != before {
+		close(r.changed)
+		r.changed = make(chan struct{})
+	}
+}
+
+// deliver hands c to the local tenant or forwards it, waiting for an owner if necessary.
+// It closes c if that fails; the client then reconnects.
+func (r *route) deliver(ctx context.Context, c net.Conn, from source) {
+	ctx, cancel := context.WithTimeout(ctx, ownerWait)
+	defer cancel()
+	for {
+		t, changed := r.current()
+		var retry <-chan time.Time
+		switch peer, prefix := t.nextHop(from); {
+		case peer != "":
+			if upstream, err := r.dial(ctx, addressOf(peer), c, prefix+r.room); err == nil {
+				r.forward(c, upstream, from, peer)
+				return
+			}
+			retry = time.After(retryDelay)
+		case t.local != nil:
+			if t.local.offer(ctx, c) {
+				return
+			}
+		case t.owner != "": // the sender's view is outdated
+			cancel()
+		}
+		select {
+		case <-changed:
+		case <-retry:
+		case <-ctx.Done():
+			_ = c.Close()
+			return
+		}
+	}
+}
+
+// forward splices the connections as long as peer is the next hop. A paused or
+// unreachable peer would never close its side.
+func (r *route) forward(c, upstream net.Conn, from source, peer string) {
+	done := make(chan struct{})
+	go func() { splice(c, upstream); close(done) }()
+	for {
+		t, changed := r.current()
+		if now, _ := t.nextHop(from); now != peer {
+			_, _ = c.Close(), upstream.Close()
+			return
+		}
+		select {
+		case <-changed:
+		case <-done:
+			return
+		}
+	}
+}
+
+// listen directs the room's connections to a new listener with the given address.
+func (r *route) listen(addr net.Addr) *tenantListener {
+	l := &tenantListener{route: r, addr: addr, pending: make(chan net.Conn), closed: make(chan struct{})}
+	r.update(func(t *target) { t.local = l })
+	return l
+}
+
+// tenantListener is the net.Listener of a room that is open on this node.
+type tenantListener struct {
+	route   *route
+	addr    net.Addr
+	pending chan net.Conn
+	conns   connSet // accepted
+	once    sync.Once
+	closed  chan struct{}
+}
+
+func (l *tenantListener) offer(ctx context.Context, c net.Conn) bool {
+	select {
+	case l.pending <- c:
+		return true
+	case <-l.closed:
+	case <-ctx.Done():
+	}
+	return false
+}
+
+// Accept implements net.Listener.
+func (l *tenantListener) Accept() (net.Conn, error) {
+	select {
+	case c := <-l.pending:
+		return l.conns.add(c), nil
+	case <-l.closed:
+		return nil, net.ErrClosed
+	}
+}
+
+// Close implements net.Listener. The port stays open: new clients wait for the next owner.
+func (l *tenantListener) Close() error {
+	l.once.Do(func() {
+		close(l.closed)
+		l.route.update(func(t *target) {
+			if t.local == l {
+				t.local = nil
+			}
+		})
+	})
+	return nil
+}
+
+// Addr implements net.Listener. It is the room's dedicated port, or else the shared one.
+func (l *tenantListener) Addr() net.Addr { return l.addr }

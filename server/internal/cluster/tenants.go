@@ -1,0 +1,168 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+)
+
+// failureBackoff is the pause before a node retries a room or a port that failed.
+const failureBackoff = 5 * time.Second
+
+// tenant is a room that this node owns, from its acquisition to its release.
+type tenant struct {
+	term     int64
+	host     string
+	stop     context.CancelFunc
+	lease    *Lease
+	listener *tenantListener
+	opened   Tenant        // nil while the room is opening; guarded by Node.mu
+	released chan struct{} // closed at the end
+}
+
+// reconcileLoop acts on each view until n.views is closed. It is separate from the
+// heartbeats so that it cannot delay them.
+func (n *Node) reconcileLoop(ctx context.Context) {
+	d := &detector{timeouts: n.Timeouts}
+	for v := range n.views {
+		d.observe(v, time.Now())
+		n.updatePeers(d, v)
+		n.updateRoutes(ctx, d, v.Rooms)
+		if !d.ready() {
+			continue
+		}
+		wanted, overloaded := d.plan(v, n.self.ID())
+		for _, r := range v.Rooms {
+			if r.Owner == n.self.ID() { // possibly from a call whose reply was lost
+				wanted = append(wanted, r)
+			}
+		}
+		for _, r := range wanted {
+			if n.acquire(ctx, r, d.lastSeen(r.Owner)) != nil {
+				break // the next view shows what was applied
+			}
+		}
+		if overloaded && n.rebalancing.CompareAndSwap(false, true) {
+			go func() {
+				defer n.rebalancing.Store(false)
+				n.releaseIdleRoom()
+			}()
+		}
+	}
+}
+
+func (n *Node) updatePeers(d *detector, v View) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.secret, n.peers = v.Secret, nil
+	for _, m := range v.Members {
+		if m.Address != n.Address && d.alive(m.ID()) && !m.Draining {
+			n.peers = append(n.peers, m)
+		}
+	}
+}
+
+// acquire tries to become the owner of r and opens it, unless it is open already.
+// Errors come from the registry.
+func (n *Node) acquire(ctx context.Context, r Room, lastSeen Member) error {
+	n.mu.Lock()
+	isOpen := n.tenants[r.Name] != nil
+	able := n.listeners[cmp.Or(r.Port, n.SharedPort)] != nil && !n.draining && !time.Now().Before(n.openAfter[r.Name])
+	// The other nodes count from the last heartbeat, not from the acquisition.
+	until := n.Timeouts.expiry(n.lastHeartbeat)
+	n.mu.Unlock()
+	ours := r.Owner == n.self.ID()
+	switch {
+	case isOpen, !able && !ours:
+		return nil
+	case !able:
+		return n.release(ctx, r)
+	case ours:
+		lastSeen = Member{} // its own heartbeats must not stop it
+	}
+	call, cancel := context.WithTimeout(ctx, n.Timeouts.Request)
+	defer cancel()
+	if acquired, err := n.Registry.Acquire(call, r, lastSeen, n.self); err != nil || !acquired {
+		return err
+	}
+	r.Owner, r.Term, r.Lease = n.self.ID(), r.Term+1, n.self.Lease
+	if !n.start(ctx, r, until) {
+		return n.release(ctx, r)
+	}
+	return nil
+}
+
+func (n *Node) release(ctx context.Context, r Room) error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), n.Timeouts.Request)
+	defer cancel()
+	return n.Registry.Release(ctx, r)
+}
+
+// start opens and runs an acquired room in the background. It returns false if the node
+// has begun to shut down.
+func (n *Node) start(ctx context.Context, r Room, until time.Time) bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.draining {
+		return false
+	}
+	ctx, stop := context.WithCancel(ctx)
+	t := &tenant{
+		term: r.Term, host: r.Host, stop: stop, lease: newLease(until), released: make(chan struct{}),
+		listener: n.routes[r.Name].listen(n.listeners[cmp.Or(r.Port, n.SharedPort)].Addr()),
+	}
+	n.tenants[r.Name] = t
+	n.running.Go(func() {
+		defer stop()
+		n.finish(ctx, r, t, n.runTenant(ctx, r, t))
+	})
+	return true
+}
+
+func (n *Node) runTenant(ctx context.Context, r Room, t *tenant) error {
+	defer func() { _ = t.listener.Close() }()
+	opened, err := n.Open(ctx, r, t.listener, t.lease)
+	if err != nil {
+		return fmt.Errorf("open the room: %w", err)
+	}
+	n.mu.Lock()
+	t.opened = opened
+	n.mu.Unlock()
+	return opened.Run(ctx)
+}
+
+// finish releases a room that has stopped with the given error, which may be nil.
+func (n *Node) finish(ctx context.Context, r Room, t *tenant, err error) {
+	t.lease.revoke() // first: another node may acquire the room right after the release
+	t.listener.conns.closeAll()
+	backoff := 2 * n.Timeouts.Heartbeat // the next view may predate the release
+	if err != nil {
+		n.Log.Error("room stopped on this node", "room", r.Name, "err", err)
+		backoff = failureBackoff
+	}
+	if err := n.release(ctx, r); err != nil {
+		n.Log.Warn("cannot release room", "room", r.Name, "err", err)
+	}
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	delete(n.tenants, r.Name)
+	n.openAfter[r.Name] = time.Now().Add(backoff)
+	close(t.released)
+}
+
+// releaseIdleRoom releases at most one idle room, for a node that has fewer.
+func (n *Node) releaseIdleRoom() {
+	for _, name := range n.Rooms() {
+		n.mu.Lock()
+		t := n.tenants[name]
+		ready := t != nil && t.opened != nil
+		n.mu.Unlock()
+		if ready && t.opened.Idle() {
+			n.Log.Info("moving idle room to a node with fewer rooms", "room", name)
+			t.stop()
+			<-t.released
+			return
+		}
+	}
+}

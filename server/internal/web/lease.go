@@ -1,0 +1,110 @@
+package web
+
+import (
+	"bufio"
+	"context"
+	"net"
+	"net/http"
+	"strings"
+	"time"
+
+	"phonghop/shared/protocol"
+)
+
+// Lease is the period in which this node's copy of the room is known to be current.
+// *cluster.Lease implements it.
+type Lease interface {
+	// Wait reports whether the lease is valid, waiting for a renewal until ctx ends.
+	Wait(ctx context.Context) bool
+	// Guard returns a connection that is closed when the lease expires.
+	Guard(net.Conn) net.Conn
+}
+
+// leaseWait is how long a request waits for an expired lease to be renewed.
+const leaseWait = 2 * time.Second
+
+var (
+	errLeaseExpired = &problem{http.StatusServiceUnavailable, protocol.Problem{Code: protocol.CodeUnavailable, What: "this node cannot reach the database", RetryAfter: 1}}
+	errMisdirected  = trouble(http.StatusMisdirectedRequest, protocol.CodeUnavailable, "this connection belongs to another host name")
+)
+
+// servedWithoutLease reports whether a route's response cannot be stale: documents are
+// addressed by their hash, and the browser client is static. Annotations can change.
+func servedWithoutLease(pattern string) bool {
+	if _, part, ok := strings.Cut(pattern, "/documents/{hash}"); ok && strings.HasPrefix(pattern, "GET ") {
+		return part == "" || part == "/info" || part == "/original" || strings.HasPrefix(part, "/pages/")
+	}
+	return pattern == "GET /{$}" || pattern == "GET /client/{file}" || pattern == "GET /metrics"
+}
+
+// leased rejects requests for another room, and requests for state that may be stale.
+func (s *Server) leased(mux *http.ServeMux) http.Handler {
+	if s.Lease == nil {
+		return mux
+	}
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		_, r.Pattern = mux.Handler(r)
+		switch {
+		case s.Misdirected != nil && s.Misdirected(r):
+			w.Header().Set("Connection", "close")
+			s.fail(w, r, errMisdirected)
+		case servedWithoutLease(r.Pattern):
+			mux.ServeHTTP(w, r)
+		case waitForLease(r.Context(), s.Lease):
+			lw := &leasedWriter{ResponseWriter: w, lease: s.Lease}
+			mux.ServeHTTP(lw, r)
+			lw.check()
+		case r.Pattern == "GET /v1/socket":
+			panic(http.ErrAbortHandler) // after a 503, clients would back off for up to 5 s
+		default:
+			s.fail(w, r, errLeaseExpired)
+		}
+	})
+}
+
+func waitForLease(ctx context.Context, l Lease) bool {
+	ctx, cancel := context.WithTimeout(ctx, leaseWait)
+	defer cancel()
+	return l.Wait(ctx)
+}
+
+// leasedWriter checks the lease again when the response begins, because the request may
+// have been slow or the process paused. Without a lease it aborts the connection: the
+// command may have been applied, and the client must retry it.
+type leasedWriter struct {
+	http.ResponseWriter
+	lease   Lease
+	checked bool
+}
+
+func (w *leasedWriter) check() {
+	if !w.checked && !waitForLease(context.Background(), w.lease) {
+		panic(http.ErrAbortHandler)
+	}
+	w.checked = true
+}
+
+// WriteHeader implements http.ResponseWriter.
+func (w *leasedWriter) WriteHeader(status int) {
+	w.check()
+	w.ResponseWriter.WriteHeader(status)
+}
+
+// Write implements http.ResponseWriter.
+func (w *leasedWriter) Write(p []byte) (int, error) {
+	w.check()
+	return w.ResponseWriter.Write(p)
+}
+
+// Unwrap lets http.ResponseController set deadlines.
+func (w *leasedWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
+
+// Hijack implements http.Hijacker.
+func (w *leasedWriter) Hijack() (net.Conn, *bufio.ReadWriter, error) {
+	c, buffers, err := http.NewResponseController(w.ResponseWriter).Hijack()
+	if err != nil {
+		return nil, nil, err
+	}
+	w.checked = true
+	return w.lease.Guard(c), buffers, nil
+}
