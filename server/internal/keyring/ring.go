@@ -1,11 +1,10 @@
-// Package keyring has the servers of a cluster hold the keys of secret votes
-// together, so that the vote goes on when one of them dies, and nobody has a key when
-// the vote is over.
+// Package keyring replicates the keys of secret votes among the nodes of a cluster, so
+// that a vote survives the loss of a node, and destroys them when the vote is over.
 //
-// A key goes from server to server over a board in the database, closed for the one
-// who is to have it by a public key that he uses once. No part of it is in the
-// database's journal. Each server keeps what it holds in memory and in a folder. It
-// destroys a key as soon as the room's database does not name it any more.
+// Keys travel through a Board in the database, encrypted to a one-time public key of
+// the receiving node. The Board is not in the WAL, so a failover empties it; the keys
+// survive because each node holds them in memory and in a folder. A node destroys a key
+// once the room's database durably no longer refers to it.
 package keyring
 
 import (
@@ -43,8 +42,11 @@ type Board interface {
 	Put(ctx context.Context, all []Copy) error
 	// Drop takes copies down.
 	Drop(ctx context.Context, all []Copy) error
-	// Named returns the keys that the database of a room names now.
-	Named(ctx context.Context, room string) ([]string, error)
+	// Named returns the keys that a room's open votes refer to. If one of held is not
+	// among them, it returns only once a failover can no longer change that.
+	Named(ctx context.Context, room string, held []string) ([]string, error)
+	// Replicated reports whether the database is configured to survive the loss of a host.
+	Replicated(ctx context.Context) (bool, error)
 	// Wait returns when a copy was put up or taken down, or the context ends.
 	Wait(ctx context.Context)
 	// Leave says that a server ends.
@@ -60,12 +62,14 @@ const (
 	allWithin = 15 * time.Second
 	// unnamedFor is how long a new key may be without a vote.
 	unnamedFor = 5 * time.Minute
+	// rejoinTimeout is how long running nodes may take to reappear on an emptied board.
+	rejoinTimeout = 5 * time.Second
 )
 
 // Errors of a Ring.
 var (
 	ErrNoKey  = errors.New("the key of this secret vote is on servers that are off: start one of them, or repeat the vote")
-	ErrAlone  = errors.New("not all servers have taken the key of the secret vote: try again")
+	ErrAlone  = errors.New("the key of the secret vote was not copied to the other nodes: check that at least two nodes are running, and try again")
 	errNoName = errors.New("no name for a key")
 )
 
@@ -87,7 +91,10 @@ type Ring struct {
 	id     string
 	wake   chan struct{}
 
-	private hpke.PrivateKey // of Run alone
+	// Only Run uses these.
+	private     hpke.PrivateKey
+	expectPeers bool      // other nodes were there recently
+	aloneSince  time.Time // zero: not known to be alone
 
 	mu   sync.Mutex
 	keys map[string]*held
@@ -110,9 +117,10 @@ func Open(path string, board Board, log *slog.Logger) (*Ring, error) {
 	return r, nil
 }
 
-// New makes a key for a vote of a room. When it returns, every server that lives has
-// it. It is destroyed by itself if the room's database does not name it within
-// minutes.
+// New creates a key for a vote in a room's schema, and returns once every running node
+// has it. If the database is replicated, those must be at least two: ballots would
+// otherwise survive the loss of a host, but their key would not. After 15 seconds the
+// error wraps ErrAlone. A key that no vote refers to expires after five minutes.
 func (r *Ring) New(ctx context.Context, room string) (name string, k Key, err error) {
 	name = room + "." + rand.Text()
 	if roomOf(name) == "" {

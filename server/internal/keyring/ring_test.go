@@ -84,10 +84,12 @@ func (b *board) Drop(_ context.Context, all []keyring.Copy) error {
 	})
 }
 
-func (b *board) Named(context.Context, string) (named []string, err error) {
+func (b *board) Named(context.Context, string, []string) (named []string, err error) {
 	err = b.do(func() { named = slices.Clone(b.named) })
 	return named, err
 }
+
+func (b *board) Replicated(context.Context) (bool, error) { return false, nil }
 
 func (b *board) Wait(ctx context.Context) {
 	b.mu.Lock()
@@ -240,6 +242,43 @@ type standing struct {
 func (s *standing) Wait(ctx context.Context) {
 	<-s.on
 	s.board.Wait(ctx)
+}
+
+// A failover empties the board. The node that returns to it first does not conclude
+// that it is alone, unless the others stay away.
+func TestNewKeyWaitsForPeersAfterFailover(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := newBoard()
+		slow := &standing{b, make(chan struct{})}
+		first, second := start(t, b, t.TempDir()), start(t, slow, t.TempDir())
+		time.Sleep(soon)
+		_ = b.change(b.empty)
+		time.AfterFunc(2*time.Second, func() { close(slow.on) })
+		name, k := newKey(t, first)
+		second.has(t, name, k)
+		time.Sleep(soon)
+		second.end()
+		newKey(t, first)
+		first.end()
+	})
+}
+
+// The commit that begins a vote may wait for a standby for any length of time. That
+// time does not count towards the expiry of its key.
+func TestUnnamedKeySurvivesOutage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := newBoard()
+		s := start(t, b, t.TempDir())
+		name, k := newKey(t, s)
+		_ = b.do(func() { b.away = errors.New("away") })
+		time.Sleep(time.Hour)
+		b.mu.Lock()
+		b.away = nil
+		b.mu.Unlock()
+		time.Sleep(soon)
+		s.has(t, name, k)
+		s.end()
+	})
 }
 
 // A key that no vote came for is destroyed, but not before that can be.

@@ -12,6 +12,9 @@ func (r *Ring) Run(ctx context.Context) {
 	away := false
 	for ctx.Err() == nil {
 		err := r.meet(ctx)
+		if err != nil {
+			r.restartTimers()
+		}
 		if away != (err != nil) && ctx.Err() == nil {
 			away = err != nil
 			r.log.Warn("the servers' exchange of keys for secret votes", "away", away, "err", err)
@@ -23,6 +26,31 @@ func (r *Ring) Run(ctx context.Context) {
 	if err := r.board.Leave(ctx, r.id); err != nil {
 		r.log.Debug("the others notice by themselves that this server has ended", "err", err)
 	}
+}
+
+// restartTimers keeps an outage of the database from counting towards any timeout.
+func (r *Ring) restartTimers() {
+	r.aloneSince = time.Time{}
+	for _, h := range r.holds() {
+		h.since = time.Now()
+	}
+}
+
+// enoughNodes reports whether the nodes on the board are enough to hold a new key.
+func (r *Ring) enoughNodes(ctx context.Context, nodes int) (bool, error) {
+	if nodes > 1 {
+		r.expectPeers, r.aloneSince = true, time.Time{}
+		return true, nil
+	}
+	if r.aloneSince.IsZero() {
+		r.aloneSince = time.Now()
+	}
+	r.expectPeers = r.expectPeers && time.Since(r.aloneSince) < rejoinTimeout
+	if r.expectPeers || len(r.holds()) == 0 {
+		return false, nil
+	}
+	replicated, err := r.board.Replicated(ctx)
+	return !replicated, err
 }
 
 // rest waits until there is something to do.
@@ -64,7 +92,11 @@ func (r *Ring) meet(ctx context.Context) error {
 	if err := r.tidy(ctx); err != nil {
 		return err
 	}
-	more, err := r.give(servers, copies)
+	enough, err := r.enoughNodes(ctx, len(servers))
+	if err != nil {
+		return err
+	}
+	more, err := r.give(servers, copies, enough)
 	if err != nil {
 		return err
 	}
@@ -122,7 +154,7 @@ func (r *Ring) tidy(ctx context.Context) error {
 		rooms[roomOf(name)] = append(rooms[roomOf(name)], name)
 	}
 	for room, here := range rooms {
-		found, err := r.board.Named(ctx, room)
+		found, err := r.board.Named(ctx, room, here)
 		if err != nil {
 			return fmt.Errorf("ask %s for its secret votes: %w", room, err)
 		}
@@ -145,8 +177,9 @@ func (r *Ring) tidy(ctx context.Context) error {
 	return nil
 }
 
-// give leaves the keys that are held here for the servers that do not have them.
-func (r *Ring) give(servers []Server, copies []Copy) (put []Copy, err error) {
+// give encrypts this node's keys for the nodes that lack them. If there are enough
+// nodes, it releases the callers of New whose key all of them have.
+func (r *Ring) give(servers []Server, copies []Copy, enough bool) (put []Copy, err error) {
 	type place struct{ key, server string }
 	there := map[place]Copy{}
 	for _, c := range copies {
@@ -175,7 +208,7 @@ func (r *Ring) give(servers []Server, copies []Copy) (put []Copy, err error) {
 			}
 			put = append(put, Copy{name, s.ID, closed})
 		}
-		if all {
+		if all && enough {
 			h.once.Do(func() { close(h.all) })
 		}
 	}

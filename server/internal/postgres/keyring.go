@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/jackc/pgx/v5"
 
@@ -84,17 +85,30 @@ func (b *KeyBoard) change(ctx context.Context, all []keyring.Copy, queue func(*p
 	return b.conn.SendBatch(ctx, &ask).Close()
 }
 
-// Named implements keyring.Board.
-func (b *KeyBoard) Named(ctx context.Context, room string) ([]string, error) {
+// Named implements keyring.Board. The commit that ended a vote may be visible without
+// being replicated, and the vote would then be open again after a failover.
+func (b *KeyBoard) Named(ctx context.Context, room string, held []string) ([]string, error) {
 	if err := b.reach(ctx); err != nil {
 		return nil, err
 	}
-	rows, _ := b.conn.Query(ctx, `SELECT key FROM `+pgx.Identifier{room, "ballot_box"}.Sanitize()+` WHERE key <> ''`) // they have its error
+	rows, _ := b.conn.Query(ctx, `SELECT key FROM `+pgx.Identifier{room, "ballot_box"}.Sanitize()+` WHERE key <> ''`) // the rows have its error
 	found, err := pgx.CollectRows(rows, pgx.RowTo[string])
-	if c := code(err); c == undefinedTable || c == undefinedSchema { // the room is no more
-		return nil, nil
+	if c := code(err); c == undefinedTable || c == undefinedSchema { // the room was deleted
+		found, err = nil, nil
+	}
+	if err == nil && slices.ContainsFunc(held, func(key string) bool { return !slices.Contains(found, key) }) {
+		_, err = b.conn.Exec(ctx, barrier)
 	}
 	return found, err
+}
+
+// Replicated implements keyring.Board.
+func (b *KeyBoard) Replicated(ctx context.Context) (replicated bool, err error) {
+	if err := b.reach(ctx); err != nil {
+		return false, err
+	}
+	err = b.conn.QueryRow(ctx, `SELECT current_setting('synchronous_standby_names') <> ''`).Scan(&replicated)
+	return replicated, err
 }
 
 // Wait implements keyring.Board.

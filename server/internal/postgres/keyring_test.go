@@ -1,0 +1,107 @@
+//go:build unix
+
+package postgres_test
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/ballotbox"
+	"phonghop/server/internal/keyring"
+	"phonghop/server/internal/postgres"
+	"phonghop/server/internal/storetest"
+)
+
+// One host runs the primary and the node that owns the room, and fails during a secret
+// vote. The other node continues with every acknowledged ballot. The key was never
+// replicated by PostgreSQL.
+func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
+	p := startPair(t)
+	keys, stopOwner := ring(t, p.both, t.TempDir())
+	others, _ := ring(t, p.both, t.TempDir())
+	db := among(t, p.both, "a")
+	first := db.Boxes(keys)
+	storetest.Box(t, first, vote, 1, 20)
+	ballots := []ballotbox.Ballot{storetest.Cast(vote, 0, 0), storetest.Cast(vote, 1, 1), storetest.Cast(vote, 2, 2)}
+	storetest.Add(t, first, ballots[:2]...)
+	name, _ := row(t, p.single, "a")
+	key, err := keys.Key(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	p.primary.Kill()
+	stopOwner()
+	_ = db.Close() // always nil
+	p.standby.Promote(t)
+	replicated := false
+	p.standby.Kept(t, func(file string, content []byte) {
+		replicated = replicated || bytes.Contains(content, []byte(name))
+		if bytes.Contains(content, key[:16]) {
+			t.Errorf("the key is in the standby's %s", file)
+		}
+	})
+	if !replicated {
+		t.Error("the standby's files do not contain the vote")
+	}
+
+	url := p.both + "&application_name=second" // waits for fresh probes
+	second := among(t, url, "a").Boxes(others)
+	for i, err := range storetest.Add(t, second, ballots...) {
+		if want := []error{ballotbox.ErrAlready, ballotbox.ErrAlready, nil}[i]; !errors.Is(err, want) {
+			t.Errorf("ballot %d: %v, want %v", i, err, want)
+		}
+	}
+	newcomer, _ := ring(t, url, t.TempDir())
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	newcomer.Await(ctx, name)
+	if got, err := newcomer.Key(name); got != key || err != nil {
+		t.Errorf("a node that joins after the failover has no key: %v", err)
+	}
+	if list, err := second.Seal(t.Context(), vote); len(list) != len(ballots) || err != nil {
+		t.Errorf("%d ballots, %v", len(list), err)
+	}
+}
+
+// The end of a vote is committed on the primary only. No node may destroy the key:
+// after the failover the vote is open again.
+func TestKeyOutlivesUnreplicatedEndOfVote(t *testing.T) {
+	p := startPair(t)
+	keys, _ := ring(t, p.both, t.TempDir())
+	_, _ = ring(t, p.both, t.TempDir())
+	boxes := among(t, p.both, "a").Boxes(keys)
+	storetest.Box(t, boxes, vote, 1, 20)
+	storetest.Add(t, boxes, storetest.Cast(vote, 0, 0))
+	const rounds = 3 * time.Second // the nodes look every second; less only weakens the test
+	time.Sleep(rounds)
+	p.standby.Disconnect(t)
+	done := background(func() error { _, err := boxes.Seal(t.Context(), vote); return err })
+	p.interrupt(t, "pg_cancel_backend")
+	time.Sleep(rounds)
+	p.failover(t)
+	if err := result(t, done); !errors.Is(err, postgres.ErrAway) {
+		t.Fatalf("Seal without the standby: %v, want ErrAway", err)
+	}
+	if list, err := boxes.Seal(t.Context(), vote); len(list) != 1 || err != nil {
+		t.Errorf("Seal after the failover: %d ballots, %v", len(list), err)
+	}
+}
+
+// With a synchronous standby, a vote does not begin while only one node has its key.
+func TestNoSecretVoteOnOneNodeOfReplicatedCluster(t *testing.T) {
+	p := startPair(t)
+	keys, _ := ring(t, p.both, t.TempDir())
+	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
+	defer cancel()
+	if _, _, err := keys.New(ctx, "room_a"); !errors.Is(err, keyring.ErrAlone) {
+		t.Errorf("New: %v, want ErrAlone", err)
+	}
+	p.primary.Set(t, "synchronous_standby_names", "") // the operator accepts running on one host
+	if _, _, err := keys.New(t.Context(), "room_a"); err != nil {
+		t.Errorf("New without replication: %v", err)
+	}
+}
