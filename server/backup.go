@@ -16,7 +16,7 @@ type backupCommand struct {
 }
 
 var errOwnTools = errors.New("this room's database is PostgreSQL: back that up with pg_dump, and then copy the data folder. " +
-	"How: \"Many rooms\" in packaging/README.md")
+	"How: docs/admin/postgresql.md")
 
 // Run implements the command.
 func (c backupCommand) Run(ctx context.Context, out io.Writer) error {

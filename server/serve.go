@@ -156,7 +156,7 @@ func (c serveCommand) serve(ctx context.Context, opt serve.Options, out io.Write
 	if keeper != nil {
 		defer keep(ctx, keeper)()
 	} else if c.Database != "" {
-		log.Info("backups are made by the database's own tools, and of the data folder by yours: see \"Many rooms\" in packaging/README.md")
+		log.Info("backups are made by the database's own tools, and of the data folder by yours: see docs/admin/postgresql.md")
 	} else {
 		log.Warn("no backups are made, as was asked for: make them yourself with phonghop-server backup, or name a folder with --backups")
 	}

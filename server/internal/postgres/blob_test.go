@@ -118,6 +118,13 @@ func TestBlobsWhileDatabaseIsAway(t *testing.T) {
 	}
 }
 
+func TestDumpContainsDocuments(t *testing.T) {
+	server := pgtest.Start(t)
+	address, data := server.Database(t), randomBytes(600<<10)
+	hash := upload(t, cachedBlobs(t, openAt(t, address), t.TempDir()), data)
+	wantContent(t, cachedBlobs(t, openAt(t, server.Restored(t, address)), t.TempDir()), hash, data)
+}
+
 func TestDamagedChunksAreDetectedAndRepaired(t *testing.T) {
 	server := pgtest.Start(t)
 	address := server.Database(t)

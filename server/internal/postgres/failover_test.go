@@ -195,6 +195,7 @@ func TestSharedWritesWaitForStandby(t *testing.T) {
 	}
 	defer register.Close()
 	ctx, common := t.Context(), register.Common("a")
+	added := cluster.Room{Name: "b", Port: 2}
 	accounts, token := common.Accounts(), account.Hash{1}
 	if _, err := accounts.SetSecret(ctx, "p1", "old"); err != nil {
 		t.Fatal(err)
@@ -210,6 +211,8 @@ func TestSharedWritesWaitForStandby(t *testing.T) {
 		call func() error
 	}{
 		{"claim an id", func() error { _, err := common.Claim(ctx, "p2"); return err }},
+		{"add a room", func() error { return register.AddRoom(ctx, added) }},
+		{"prepare it again", func() error { return register.Prepare(ctx, added) }},
 		{"sign out", func() error { _, err := accounts.EndSession(ctx, token); return err }},
 		{"look up the ended session", func() error { _, err := accounts.Session(ctx, token); return err }},
 		{"change the PIN", func() error { _, err := accounts.ChangeSecret(ctx, "p1", "old", "new", token); return err }},

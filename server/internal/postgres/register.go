@@ -169,7 +169,7 @@ func (r *Register) Prepare(ctx context.Context, room cluster.Room) error {
 	var other string
 	err := r.pool.QueryRow(ctx, `SELECT name FROM room WHERE name = $1 OR port = $2 OR host = $3`, room.Name, room.Port, room.Host).Scan(&other)
 	if err == nil {
-		return fmt.Errorf("%w: %s", ErrRoomHere, other)
+		return r.inUse(ctx, other)
 	}
 	if errors.Is(err, pgx.ErrNoRows) {
 		_, err = r.pool.Exec(ctx, `CREATE SCHEMA IF NOT EXISTS `+SchemaOf(room.Name)) // validated above
@@ -182,9 +182,18 @@ func (r *Register) Prepare(ctx context.Context, room cluster.Room) error {
 func (r *Register) AddRoom(ctx context.Context, room cluster.Room) error {
 	_, err := r.pool.Exec(ctx, `INSERT INTO room (name, port, host) VALUES ($1, nullif($2::int, 0), nullif($3, ''))`, room.Name, room.Port, room.Host)
 	if taken(err) {
-		return ErrRoomHere
+		return r.inUse(ctx, room.Name)
 	}
-	return err
+	return explained(err)
+}
+
+// inUse returns ErrRoomHere once the conflicting row is replicated. It may come from an
+// earlier attempt that only the primary has, and the caller would rely on it.
+func (r *Register) inUse(ctx context.Context, name string) error {
+	if _, err := r.pool.Exec(ctx, barrier); err != nil {
+		return explained(err)
+	}
+	return fmt.Errorf("%w: %s", ErrRoomHere, name)
 }
 
 // SetHost changes a room's host name; "" removes it from a room that has a dedicated
