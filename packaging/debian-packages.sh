@@ -10,6 +10,7 @@
 #   debian-packages.sh package      to build installers for Windows, and the client for arm64
 #   debian-packages.sh office       for a server that takes files of Word, Excel and PowerPoint
 #   debian-packages.sh database     to try rooms whose database is PostgreSQL
+#   debian-packages.sh proxy        to test the nginx configuration
 #   debian-packages.sh rpm          to try packages for Fedora
 #
 # What is looked for is the thing itself, not the package: where it is there,
@@ -97,6 +98,10 @@ group_database() {
     need postgresql has_postgresql
 }
 
+group_proxy() {
+    need nginx [ -x /usr/sbin/nginx ]
+}
+
 group_package() {
     need gcc-mingw-w64-x86-64-win32 has x86_64-w64-mingw32-gcc
     [ "$(uname -m)" = aarch64 ] || need gcc-aarch64-linux-gnu has aarch64-linux-gnu-gcc
@@ -142,9 +147,9 @@ has_chromium() {
 [ $# -gt 0 ] || set -- build
 for group in "$@"; do
     case $group in
-    build | demo | bench | browser | typing | package | office | database | rpm) "group_$group" ;;
+    build | demo | bench | browser | typing | package | office | database | proxy | rpm) "group_$group" ;;
     *)
-        echo "debian-packages.sh: no group \"$group\": build, demo, bench, browser, typing, package, office, database or rpm" >&2
+        echo "debian-packages.sh: no group \"$group\": build, demo, bench, browser, typing, package, office, proxy, database or rpm" >&2
         exit 2
         ;;
     esac

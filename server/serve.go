@@ -44,6 +44,8 @@ type serveCommand struct {
 	Cert    string   `help:"The institution's own certificate with its chain (PEM), instead of the room's." type:"existingfile" placeholder:"FILE" env:"PHONGHOP_CERT" group:"net" and:"cert" xor:"identity"`
 	Key     string   `help:"Its private key (PEM)." type:"existingfile" placeholder:"FILE" env:"PHONGHOP_KEY" group:"net" and:"cert"`
 
+	TrustedProxy []string `help:"IP address or CIDR range of a reverse proxy whose X-Forwarded-For header is trusted; may be repeated. Requests from it never count as local." placeholder:"ADDR" env:"PHONGHOP_TRUSTED_PROXY" group:"net"`
+
 	acmeFlags `embed:""`
 
 	SMTP         string `name:"smtp" help:"The office's mail server, host:port, so that invitations can be sent by mail. Port 465 is encrypted from the first word on, every other by STARTTLS where the server has it." placeholder:"ADDR" env:"PHONGHOP_SMTP" group:"mail" and:"mail"`
@@ -119,6 +121,9 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 	}
 	opt := serve.Options{
 		Listen: c.Listen, Clear: c.HTTP, Metrics: c.Metrics, Names: c.Name, Cert: c.Cert, Key: c.Key, Issuer: issuer, AnswerAt: c.acmeFlags.HTTP, Announce: c.MDNS, Mail: carrier, MailFrom: from, Hook: hook, Program: program(), Log: log,
+	}
+	if opt.TrustedProxies, err = parseTrustedProxies(c.TrustedProxy); err != nil {
+		return err
 	}
 	if c.Cluster != "" {
 		return c.serveCluster(ctx, opt, out)

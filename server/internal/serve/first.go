@@ -39,7 +39,7 @@ func FirstPage(ctx context.Context, f *Folder, opt Options, tell func(url string
 	for _, a := range s.addressesAt(only, s.Port()) {
 		first.Addresses = append(first.Addresses, a.URL())
 	}
-	page, err := web.NewFirst(first, web.Config{Log: opt.Log})
+	page, err := web.NewFirst(first, web.Config{Log: opt.Log, TrustedProxies: opt.TrustedProxies})
 	if err != nil {
 		return errors.Join(err, s.listener.Close())
 	}

@@ -11,6 +11,7 @@ import (
 	"net"
 	"net/http"
 	"net/mail"
+	"net/netip"
 	"path/filepath"
 	"runtime"
 	"slices"
@@ -56,6 +57,8 @@ type Options struct {
 	Backups   *backup.Keeper  // which the caller lets run after New; nil: no backups are asked for
 	Program   string
 	Log       *slog.Logger
+
+	TrustedProxies []netip.Prefix // see web.Config
 }
 
 // Identity is by what devices recognise the server: the room's own authority,
@@ -126,13 +129,14 @@ func New(ctx context.Context, f *Folder, opt Options) (*Server, error) {
 		Hall: f.Hall, Accounts: f.Accounts, SignIns: f.SignIns, Drawer: f.Drawer, Documents: f.Documents, Ballots: f.Ballots, Notes: f.Notes, Letters: s.letters, Annotator: f.tools.pool, Room: f.RoomID, Program: opt.Program, Directory: s.others(),
 		Fingerprint: s.identity.Fingerprint(), Code: s.identity.Code(), Authority: s.identity.CertificatePEM(), Elsewhere: s.elsewhere,
 		Browser: client, AlsoInClear: opt.Clear != "", Now: time.Now, Log: opt.Log, Metrics: reg, Gather: reg,
-		Institution: s.institution(),
-		Fallback:    opt.Another,
-		Lease:       opt.Cluster.Lease,
-		Misdirected: opt.Cluster.Misdirected,
-		Health:      s.health,
-		Upkeep:      func() *protocol.Upkeep { return s.upkeep(time.Now()) },
-		Trouble:     func() []protocol.Trouble { return logbook.Of(opt.Log) },
+		Institution:    s.institution(),
+		Fallback:       opt.Another,
+		TrustedProxies: opt.TrustedProxies,
+		Lease:          opt.Cluster.Lease,
+		Misdirected:    opt.Cluster.Misdirected,
+		Health:         s.health,
+		Upkeep:         func() *protocol.Upkeep { return s.upkeep(time.Now()) },
+		Trouble:        func() []protocol.Trouble { return logbook.Of(opt.Log) },
 	}
 	s.door, err = web.New(door)
 	if err != nil {

@@ -135,7 +135,7 @@ func TestMetricsAreForTheOperator(t *testing.T) {
 		t.Fatal("the door has no figures")
 	}
 	scrape := func(h http.Handler, from string, header http.Header) int {
-		req := httptest.NewRequestWithContext(t.Context(), "GET", "/metrics", nil)
+		req := httptest.NewRequestWithContext(t.Context(), "GET", "https://[::1]/metrics", nil)
 		req.RemoteAddr = from
 		maps.Copy(req.Header, header)
 		w := httptest.NewRecorder()
@@ -150,7 +150,7 @@ func TestMetricsAreForTheOperator(t *testing.T) {
 			t.Errorf("from %q: %d, want %d", from, got, want)
 		}
 	}
-	for _, header := range []string{"X-Forwarded-For", "Forwarded", "Via"} {
+	for _, header := range []string{"X-Forwarded-For", "Forwarded", "Via", "X-Real-Ip", "X-Forwarded-Proto"} {
 		if got := scrape(door, "127.0.0.1:4000", http.Header{header: {"192.168.1.20"}}); got != 404 {
 			t.Errorf("passed on with %s: %d", header, got)
 		}

@@ -2,22 +2,26 @@ package web
 
 import (
 	"net"
+	"net/http"
 	"net/netip"
 	"regexp"
-
-	"github.com/gorilla/websocket"
 )
 
 // typedHost is a host, with or without a port, as people type it to come to
 // the room; it can stand in an address as it is.
 var typedHost = regexp.MustCompile(`^[A-Za-z0-9.\-]{1,253}(:[0-9]{1,5})?$|^\[[0-9A-Fa-f:]{2,45}\](:[0-9]{1,5})?$`)
 
-// elsewhere is where others come to the room, if not where this socket came.
-func (s *Server) elsewhere(ws *websocket.Conn) string {
+// elsewhere returns the host:port at which other devices reach the room, or "" if the
+// client's own address for it will do.
+func (s *Server) elsewhere(r *http.Request) string {
+	if viaTrustedProxy(r) && typedHost.MatchString(r.Host) {
+		return proxyAddress(r)
+	}
 	if s.Elsewhere == nil {
 		return ""
 	}
-	return s.Elsewhere(ipOf(ws.LocalAddr()), ipOf(ws.RemoteAddr()))
+	local, _ := r.Context().Value(http.LocalAddrContextKey).(net.Addr)
+	return s.Elsewhere(ipOf(local), parseAddress(r.RemoteAddr))
 }
 
 func ipOf(a net.Addr) netip.Addr {

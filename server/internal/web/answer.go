@@ -135,11 +135,21 @@ func (s *Server) problemOf(r *http.Request, err error) problem {
 		return *invalid("body")
 	}
 	if r.Context().Err() == nil {
-		s.Log.Error("request failed", "route", r.Pattern, "err", err)
+		s.logFailure(r, "err", err)
 	}
 	p := trouble(http.StatusServiceUnavailable, protocol.CodeUnavailable, "")
 	p.RetryAfter = 1
 	return *p
+}
+
+// castRoute takes secret ballots. Nothing is logged for it, not even a failure: the time
+// of a log line could link a ballot to its voter. The metrics count its failures.
+const castRoute = "POST /v1/ballots"
+
+func (s *Server) logFailure(r *http.Request, key string, cause any) {
+	if r.Pattern != castRoute {
+		s.Log.Error("request failed", "route", r.Pattern, key, cause)
+	}
 }
 
 // statusOf is the HTTP status of a code of refusal: what a program that knows

@@ -38,6 +38,7 @@ type conn struct {
 	now      func() time.Time
 	client   string        // from the hello on; guarded by the hub
 	agent    string        // what a browser says of itself
+	address  string        // for join links, see Server.elsewhere
 	page     bool          // it is a browser's
 	revision int           // of the protocol; set by the hello
 	quiet    chan struct{} // closed when nothing more is read

@@ -3,7 +3,6 @@ package web
 import (
 	"context"
 	"fmt"
-	"net"
 	"net/http"
 	"strings"
 	"sync"
@@ -26,17 +25,17 @@ type First struct {
 	made   chan struct{}
 }
 
-// NewFirst completes the page; Config needs no more than Log.
+// NewFirst completes the page; Config needs only Log and TrustedProxies.
 func NewFirst(f *First, c Config) (http.Handler, error) {
 	said, err := readWords()
 	if err != nil {
 		return nil, err
 	}
-	f.server, f.made = &Server{Config: c, words: said, counts: newCounts(nil, func() int { return 0 })}, make(chan struct{})
+	f.server, f.made = &Server{Config: c, words: said, proxyWarnings: newProxyWarnings(), counts: newCounts(nil, func() int { return 0 })}, make(chan struct{})
 	m := http.NewServeMux()
 	m.HandleFunc("GET /", f.ask)
 	m.HandleFunc("POST /{$}", f.take)
-	return secured(f.server.guarded(fromHere(m)), true), nil
+	return f.server.withClientAddress(secured(f.server.guarded(fromHere(m)), true)), nil
 }
 
 // Made is closed when the room is there.
@@ -46,12 +45,7 @@ func (f *First) Made() <-chan struct{} { return f.made }
 // name this machine's address to have a browser here speak for them.
 func fromHere(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		peer, _, err := net.SplitHostPort(r.RemoteAddr)
-		host := r.Host
-		if h, _, split := net.SplitHostPort(host); split == nil {
-			host = h
-		}
-		if ip := net.ParseIP(host); err != nil || !net.ParseIP(peer).IsLoopback() || host != "localhost" && !ip.IsLoopback() {
+		if !onThisMachine(r) {
 			http.Error(w, "only from this machine", http.StatusForbidden)
 			return
 		}

@@ -1,17 +1,6 @@
 package web
 
-import (
-	"net/http"
-	"net/netip"
-)
-
-// onThisMachine says whether a program on the server's own machine asks. What
-// somebody else's program passes on from outside is not of this machine.
-func onThisMachine(r *http.Request) bool {
-	from, err := netip.ParseAddrPort(r.RemoteAddr)
-	passedOn := r.Header.Get("Forwarded") + r.Header.Get("X-Forwarded-For") + r.Header.Get("Via")
-	return err == nil && from.Addr().Unmap().IsLoopback() && passedOn == ""
-}
+import "net/http"
 
 // healthReport tells how the server and its machine are: to the room's secretaries,
 // and without a session to the machine's own programs, as the metrics.

@@ -31,7 +31,7 @@ func TestHealthReport(t *testing.T) {
 		{name: "whose wish counts more", from: "192.0.2.9:5000", token: desk, query: "?lang=vi", header: [2]string{"Accept-Language", "en"}, status: http.StatusOK, language: "vi"},
 		{name: "in a language that nobody has", from: "192.0.2.9:5000", token: desk, query: "?lang=fr", status: http.StatusOK, language: "vi"},
 	} {
-		req := httptest.NewRequest(http.MethodGet, "https://room/v1/health-report"+test.query, nil)
+		req := httptest.NewRequest(http.MethodGet, "https://localhost/v1/health-report"+test.query, nil)
 		req.RemoteAddr = test.from
 		if test.token != "" {
 			req.Header.Set("Authorization", "Bearer "+test.token)

@@ -1,9 +1,8 @@
 package web
 
 import (
-	"net"
+	"cmp"
 	"net/http"
-	"net/netip"
 	"slices"
 	"strings"
 
@@ -127,19 +126,15 @@ func (s *Server) helpCode(w http.ResponseWriter, r *http.Request) {
 
 // unwarned is where other devices find the help page without being warned of
 // what it is about.
-func (s *Server) unwarned(r *http.Request) string { return "http://" + s.outside(r) + "/help" }
+func (s *Server) unwarned(r *http.Request) string {
+	if viaTrustedProxy(r) { // its port speaks only TLS
+		return "https://" + s.outside(r) + "/help"
+	}
+	return "http://" + s.outside(r) + "/help"
+}
 
 // outside is where other devices reach the room, as host:port.
-func (s *Server) outside(r *http.Request) string {
-	if s.Elsewhere != nil {
-		local, _ := r.Context().Value(http.LocalAddrContextKey).(net.Addr)
-		remote, _ := netip.ParseAddrPort(r.RemoteAddr)
-		if to := s.Elsewhere(ipOf(local), remote.Addr()); to != "" {
-			return to
-		}
-	}
-	return r.Host
-}
+func (s *Server) outside(r *http.Request) string { return cmp.Or(s.elsewhere(r), r.Host) }
 
 // ownSystems are those that a browser may run on, as far as it tells: an iPad
 // says that it is a Mac.

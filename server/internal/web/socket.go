@@ -61,6 +61,7 @@ func (s *Server) socket(w http.ResponseWriter, r *http.Request) {
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Time{})
 	ws, upgradeErr := upgrade(w, r)
 	if upgradeErr != nil {
+		s.warnSocketRefused(r)
 		return // answered by the upgrader
 	}
 	if err != nil {
@@ -74,6 +75,7 @@ func (s *Server) socket(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	c.agent, c.page = r.UserAgent(), r.Header.Get("Origin") != ""
+	c.address = s.elsewhere(r)
 	defer s.hub.leave(c)
 	defer s.left(c)
 	c.ping()
@@ -251,7 +253,7 @@ func (d *dialogue) hello(ctx context.Context, m protocol.Message) error {
 		return err
 	}
 	d.say(protocol.Message{Type: protocol.TypeWelcome, Version: protocol.Version, Revision: d.conn.revision, Now: d.server.Hall.Now(),
-		Person: d.conn.person, Room: d.server.Room, Program: d.server.Program, Address: d.server.elsewhere(d.conn.ws),
+		Person: d.conn.person, Room: d.server.Room, Program: d.server.Program, Address: d.conn.address,
 		Spare: d.server.fallback(), Edition: document.Edition})
 	return d.subscribe(ctx, m.Streams)
 }

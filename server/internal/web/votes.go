@@ -150,10 +150,8 @@ func (s *Server) castSecret(w http.ResponseWriter, r *http.Request) (int, any, e
 	if err != nil {
 		return 0, nil, ofBox(err)
 	}
-	if err := s.Hall.BallotIn(r.Context(), parts[0], parts[1], parts[2]); err != nil {
-		// It counts all the same; only the vote may not close by itself.
-		s.Log.Warn("a meeting was not told of a ballot", "err", err)
-	}
+	// On failure the ballot still counts, but the vote may not close by itself. See castRoute.
+	_ = s.Hall.BallotIn(r.Context(), parts[0], parts[1], parts[2])
 	return http.StatusOK, protocol.BallotAnswer{Again: again}, nil
 }
 

@@ -62,6 +62,10 @@ type Config struct {
 	// is unreachable, or "" if there is none. It may be nil.
 	Fallback func() string
 
+	// TrustedProxies are the reverse proxies whose X-Forwarded-For header is believed.
+	// Requests from these addresses never count as coming from the server's own host.
+	TrustedProxies []netip.Prefix
+
 	// Lease limits when a cluster node may serve meeting state. It is nil on a single server.
 	Lease Lease
 	// Misdirected reports whether a request is addressed to another room. It may be nil.
@@ -118,6 +122,8 @@ type Server struct {
 	heard   *heard
 	started time.Time
 	handler http.Handler
+
+	proxyWarnings *proxyWarnings
 }
 
 // New makes a Server.
@@ -136,6 +142,7 @@ func New(c Config) (*Server, error) {
 		return nil, err
 	}
 	s := &Server{Config: c, words: said, uploads: make(chan struct{}, c.MaxUploads), exports: make(chan struct{}, 1), ballots: make(chan struct{}, ballotsAtOnce), papers: make(chan struct{}, 1)}
+	s.proxyWarnings = newProxyWarnings()
 	s.hub = newHub(c.MaxSockets)
 	s.tickets = newTickets(c.Now)
 	s.counts = newCounts(c.Metrics, s.hub.open)
@@ -210,7 +217,7 @@ func (s *Server) routes() http.Handler {
 	s.signedIn(m, "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/report", s.votePaper)
 	s.signedIn(m, "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/opinions", s.opinionPaper)
 	s.signedIn(m, "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/opinions/{person}", s.opinionForm)
-	s.open(m, "POST /v1/ballots", s.castSecret)
+	s.open(m, castRoute, s.castSecret)
 
 	s.documentRoutes(m)
 	s.taskRoutes(m)
@@ -220,7 +227,7 @@ func (s *Server) routes() http.Handler {
 	s.signedIn(m, "POST /v1/socket-ticket", s.socketTicket)
 	m.HandleFunc("GET /v1/socket", s.socket)
 	m.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { s.fail(w, r, errNoRoute) })
-	return s.counts.around(secured(s.guarded(s.leased(m)), s.AlsoInClear))
+	return s.withClientAddress(s.counts.around(secured(s.guarded(s.leased(m)), s.AlsoInClear)))
 }
 
 // machineRoutes are those of the devices, the server, and who came by which.
@@ -341,7 +348,7 @@ func (s *Server) guarded(next http.Handler) http.Handler {
 				if err, ok := v.(error); ok && errors.Is(err, http.ErrAbortHandler) {
 					panic(v)
 				}
-				s.Log.Error("request failed", "route", r.Pattern, "panic", v)
+				s.logFailure(r, "panic", v)
 				s.counts.panics.Inc()
 				s.fail(w, r, errBroken)
 			}

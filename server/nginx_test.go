@@ -1,0 +1,284 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"crypto/ecdsa"
+	"crypto/elliptic"
+	"crypto/rand"
+	"crypto/x509"
+	"encoding/base64"
+	"encoding/hex"
+	"encoding/pem"
+	"fmt"
+	"net"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	"phonghop/shared/ballot"
+	"phonghop/shared/meeting"
+	"phonghop/shared/poll"
+	"phonghop/shared/protocol"
+)
+
+const (
+	nginxPath = "/usr/sbin/nginx"
+	// nginxMain stands in for Debian's nginx.conf, with a more verbose error log.
+	nginxMain = `daemon off; master_process off; pid nginx.pid; error_log error.log info; events {}
+		http { access_log access.log; gzip on; client_body_temp_path tmp; proxy_temp_path tmp; fastcgi_temp_path tmp;
+		uwsgi_temp_path tmp; scgi_temp_path tmp; include phonghop.conf; }`
+	// remoteIP is the address from which the test's clients reach nginx.
+	remoteIP = "127.0.0.77"
+)
+
+// nginx runs the shipped configuration, with only its ports and paths changed.
+type nginx struct {
+	t         *testing.T
+	dir, port string
+	stop      func()
+}
+
+func newNginx(t *testing.T) *nginx {
+	if _, err := os.Stat(nginxPath); err != nil || runtime.GOOS != "linux" {
+		t.Skip("nginx is not installed: run packaging/debian-packages.sh proxy")
+	}
+	n := &nginx{t: t, dir: t.TempDir(), port: portOfBoth(t)}
+	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
+	n.must(err)
+	template := &x509.Certificate{DNSNames: []string{"hop.example.vn"}, NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().AddDate(1, 0, 0)}
+	cert, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
+	n.must(err)
+	private, err := x509.MarshalPKCS8PrivateKey(key)
+	n.must(err)
+	n.write("fullchain.pem", pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: cert}))
+	n.write("key.pem", pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private}))
+	return n
+}
+
+func (n *nginx) must(err error) {
+	n.t.Helper()
+	if err != nil {
+		n.t.Fatal(err)
+	}
+}
+
+func (n *nginx) write(name string, data []byte) {
+	n.must(os.WriteFile(filepath.Join(n.dir, name), data, 0o600))
+}
+
+// start applies further edits, which are pairs of old and new text.
+func (n *nginx) start(upstream string, edits ...string) {
+	shipped, err := os.ReadFile("../packaging/nginx/phonghop.conf")
+	n.must(err)
+	config := string(shipped)
+	edits = append(edits, "listen 443", "listen 127.0.0.1:"+n.port, "/etc/phonghop/tls", n.dir, "https://127.0.0.1:8443", upstream)
+	for i := 0; i < len(edits); i += 2 {
+		if !strings.Contains(config, edits[i]) {
+			n.t.Fatalf("the configuration has no %q", edits[i])
+		}
+		config = strings.ReplaceAll(config, edits[i], edits[i+1])
+	}
+	n.write("phonghop.conf", []byte(config))
+	n.write("nginx.conf", []byte(nginxMain))
+	cmd := exec.Command(nginxPath, "-p", n.dir, "-c", "nginx.conf", "-e", "error.log") //nolint:gosec,noctx // stopped below
+	n.must(cmd.Start())
+	n.stop = sync.OnceFunc(func() { _ = cmd.Process.Signal(syscall.SIGTERM); _ = cmd.Wait() })
+	n.t.Cleanup(n.stop)
+	waitUntil(n.t, "nginx", func() bool {
+		if log := n.log("error.log"); strings.Contains(log, "[emerg]") {
+			n.t.Fatal(log)
+		}
+		status, _ := n.client("hop.example.vn").fetch(n.t, "/healthz")
+		return status != 0
+	})
+}
+
+func (n *nginx) log(name string) string {
+	data, _ := os.ReadFile(filepath.Join(n.dir, name)) //nolint:gosec // a missing log is empty
+	return string(data)
+}
+
+func (n *nginx) client(host string) *visitor {
+	v := clientVia("127.0.0.1", "https://"+host+":"+n.port, nativeTLS())
+	tr, _ := v.http.Transport.(*http.Transport)
+	tr.DialContext = func(ctx context.Context, network, _ string) (net.Conn, error) {
+		return (&net.Dialer{LocalAddr: &net.TCPAddr{IP: net.ParseIP(remoteIP)}}).DialContext(ctx, network, "127.0.0.1:"+n.port)
+	}
+	return v
+}
+
+// startServer starts a room with the flags that the configuration asks for.
+func (n *nginx) startServer(flags ...string) *process {
+	return start(n.t, n.t.TempDir(), append(flags, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN,
+		"--cert", filepath.Join(n.dir, "fullchain.pem"), "--key", filepath.Join(n.dir, "key.pem"))...)
+}
+
+// checkNotLocal also tries with forged headers.
+func (n *nginx) checkNotLocal(paths ...string) {
+	n.t.Helper()
+	forge := func(r *http.Request) { r.Host = "localhost"; r.Header.Set("X-Forwarded-For", "127.0.0.1") }
+	for _, path := range paths {
+		for _, edit := range []func(*http.Request){func(*http.Request) {}, func(r *http.Request) { r.Host = "localhost" }, forge} {
+			if status, _ := n.client("hop.example.vn").fetch(n.t, path, edit); status < 401 || status > 404 {
+				n.t.Errorf("%s through the proxy: %d", path, status)
+			}
+		}
+	}
+}
+
+// signedBallot opens a secret vote in the meeting of attachDocument, and returns a ballot for it.
+func (a *visitor) signedBallot(t *testing.T) protocol.SecretBallot {
+	rule, _ := poll.Set(poll.SetCommittee)
+	for i, c := range []meeting.Command{
+		meeting.SetParticipant{Participant: meeting.Participant{Person: firstID, Member: true, Chairman: true, Functions: []meeting.Function{meeting.Chair, meeting.Secretary}}},
+		meeting.Publish{}, meeting.OpenSitting{}, meeting.SetItemState{Item: "i", To: meeting.Running},
+		meeting.PrepareVote{Item: "i", Vote: "v", Plan: meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members,
+			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}},
+		meeting.OpenVote{Item: "i", Vote: "v"},
+	} {
+		mustDo(t, a, fmt.Sprint("vote-", i), c)
+	}
+	var view protocol.MeetingView
+	_, _ = a.call("GET", "/v1/meetings/m", nil, &view) // without it there is no key below
+	var state meeting.State
+	for _, s := range view.Streams {
+		if s.Stream == protocol.ItemStream("m", "i") {
+			state, _ = state.RestoreItem("i", s.Snapshot)
+		}
+	}
+	vote, _ := state.Contents["i"].Voting("v")
+	key, _ := base64.StdEncoding.DecodeString(vote.Key)
+	request, err := ballot.NewRequest("m/i/v", key, bytes.Repeat([]byte{1}, ballot.SeedSize))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var answer protocol.CredentialAnswer
+	status, _ := a.call("POST", "/v1/meetings/m/items/i/votes/v/credential", protocol.CredentialRequest{Blinded: request.Blinded()}, &answer)
+	signature, err := request.Finish(answer.Signature)
+	if err != nil {
+		t.Fatal("credential:", status, err)
+	}
+	token := request.Token()
+	return protocol.SecretBallot{Vote: "m/i/v", Token: hex.EncodeToString(token[:]), Signature: signature, Marks: []int{0}}
+}
+
+func TestNginxAsShipped(t *testing.T) {
+	n := newNginx(t)
+	p := n.startServer("--trusted-proxy", "127.0.0.2")
+	n.start(p.url)
+	a := n.client("hop.example.vn").waitAndSignIn(t, firstID)
+	if status, body := (&visitor{http: p.stranger(), url: "https://127.0.0.1:" + n.port}).fetch(t, "/healthz"); status != http.StatusOK {
+		t.Errorf("a client that pins the room's printed key: %s", body)
+	}
+	if ws, welcome := a.openSocket(t, http.Header{"Origin": {a.url}}); ws == nil || "https://"+welcome.Address != a.url {
+		t.Errorf("socket: %t; the QR code would show %q", ws != nil, welcome.Address)
+	}
+	const size = 30 << 20
+	if status, body := a.fetch(t, a.attachDocument(t, size)); status != http.StatusOK || len(body) < size {
+		t.Errorf("download: %d, %d bytes", status, len(body))
+	}
+	n.checkNotLocal("/metrics", "/v1/health-report")
+	if status, _ := p.signIn(firstID, firstPIN).fetch(t, "/metrics"); status != http.StatusOK {
+		t.Errorf("metrics for a local program: %d", status)
+	}
+
+	signed, anonymous := a.signedBallot(t), n.client("hop.example.vn")
+	if status, err := anonymous.call("POST", "/v1/ballots", signed, nil); status != http.StatusOK {
+		t.Error("ballot:", status, err)
+	}
+	p.kill()
+	if status, err := anonymous.call("POST", "/v1/ballots", signed, nil); status != http.StatusBadGateway {
+		t.Error("ballot without a server:", status, err)
+	}
+	anonymous.fetch(t, "/v1/room")
+	n.stop()
+	if log := n.log("error.log"); !strings.Contains(log, "/v1/room") {
+		t.Errorf("other failures must be logged:\n%s", log)
+	}
+	for name, log := range map[string]string{"access": n.log("access.log"), "error": n.log("error.log"), "server": p.stderr.String()} {
+		if strings.Contains(log, "ballot") || strings.Contains(log, "proxy_set_header") {
+			t.Errorf("the %s log has:\n%s", name, log)
+		}
+	}
+}
+
+func TestNginxMisconfigured(t *testing.T) {
+	const host, address = "proxy_set_header Host ", "proxy_set_header X-Forwarded-For"
+	for name, c := range map[string]struct {
+		edits []string
+		hint  string
+	}{
+		"no Host":           {[]string{host, "#", address, "#"}, "proxy_set_header Host $http_host"},
+		"Host without port": {[]string{"$http_host;", "$host;", address, "#"}, "proxy_set_header Host $http_host"},
+		"only proxy_pass":   {[]string{"proxy_set_header", "#", "proxy_http_version", "#"}, "proxy_set_header Upgrade"},
+		"always upgrades":   {[]string{host, "#", address, "#", "$phonghop_connection;", "upgrade;"}, "proxy_set_header Host $http_host"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := newNginx(t)
+			p := n.startServer()
+			n.start(p.url, append(c.edits, "proxy_bind", "#")...)
+			a := n.client("hop.example.vn").waitAndSignIn(t, firstID)
+			for range 3 {
+				if ws, _ := a.openSocket(t, http.Header{"Origin": {a.url}}); ws != nil {
+					t.Fatal("the socket opens")
+				}
+			}
+			n.checkNotLocal("/metrics", "/v1/health-report")
+			p.kill()
+			if log := p.stderr.String(); strings.Count(log, c.hint) != 1 {
+				t.Errorf("want %q once in the log:\n%s", c.hint, log)
+			}
+		})
+	}
+}
+
+func TestNginxCannotReachTheSetupPage(t *testing.T) {
+	for name, edits := range map[string][]string{
+		"only proxy_pass": {"proxy_set_header", "#", "proxy_http_version", "#", "proxy_bind", "#"},
+		// Only --trusted-proxy can reveal this one.
+		"no trace": {"proxy_set_header Host ", "#", "proxy_set_header X-Forwarded-For", "#", "$phonghop_connection;", `"";`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n, at := newNginx(t), "127.0.0.1:"+portOfBoth(t)
+			go launch(t, t.TempDir(), "--first-page", "--listen", at, "--trusted-proxy", "127.0.0.2").end()
+			local := &visitor{http: http.DefaultClient, url: "http://" + at}
+			waitUntil(t, "the setup page", func() bool { status, _ := local.fetch(t, "/"); return status == http.StatusOK })
+			n.start(local.url, edits...)
+			n.checkNotLocal("/")
+		})
+	}
+}
+
+func TestNginxInFrontOfACluster(t *testing.T) {
+	n, c := newNginx(t), newTestCluster(t)
+	c.addRoom("a", firstSecretary, "--host", "a.test")
+	c.addRoom("b", "Binh", "--host", "b.test")
+	t.Setenv("PHONGHOP_TRUSTED_PROXY", "127.0.0.2")
+	c.startNode("127.0.0.1")
+	n.start("https://127.0.0.1:" + c.sharedPort)
+	for host, person := range map[string]string{"a.test": firstID, "b.test": "binh"} {
+		a := n.client(host).waitAndSignIn(t, person)
+		if ws, welcome := a.openSocket(t, http.Header{"Origin": {a.url}}); ws == nil || "https://"+welcome.Address != a.url {
+			t.Errorf("socket at %s: %t, %q", host, ws != nil, welcome.Address)
+		}
+	}
+}
+
+func TestParseTrustedProxies(t *testing.T) {
+	for value, want := range map[string]string{
+		"127.0.0.2": "[127.0.0.2/32]", "::ffff:10.0.0.1": "[10.0.0.1/32]", "fd00::/64": "[fd00::/64]",
+		"0.0.0.0/0": "[]", "::/0": "[]", "proxy.example.vn": "[]", "10.0.0.1:443": "[]", "::ffff:10.0.0.0/120": "[]",
+	} {
+		if got, err := parseTrustedProxies([]string{value}); fmt.Sprint(got) != want || (err != nil) != (want == "[]") {
+			t.Errorf("%s: %v, %v", value, got, err)
+		}
+	}
+}
