@@ -11,6 +11,7 @@
 #   debian-packages.sh office       for a server that takes files of Word, Excel and PowerPoint
 #   debian-packages.sh database     to try rooms whose database is PostgreSQL
 #   debian-packages.sh proxy        to test the nginx configuration
+#   debian-packages.sh backup       to test that the age program opens backups
 #   debian-packages.sh rpm          to try packages for Fedora
 #
 # What is looked for is the thing itself, not the package: where it is there,
@@ -102,6 +103,10 @@ group_proxy() {
     need nginx [ -x /usr/sbin/nginx ]
 }
 
+group_backup() {
+    need age has age
+}
+
 group_package() {
     need gcc-mingw-w64-x86-64-win32 has x86_64-w64-mingw32-gcc
     [ "$(uname -m)" = aarch64 ] || need gcc-aarch64-linux-gnu has aarch64-linux-gnu-gcc
@@ -147,9 +152,9 @@ has_chromium() {
 [ $# -gt 0 ] || set -- build
 for group in "$@"; do
     case $group in
-    build | demo | bench | browser | typing | package | office | database | proxy | rpm) "group_$group" ;;
+    build | demo | bench | browser | typing | package | office | backup | database | proxy | rpm) "group_$group" ;;
     *)
-        echo "debian-packages.sh: no group \"$group\": build, demo, bench, browser, typing, package, office, proxy, database or rpm" >&2
+        echo "debian-packages.sh: no group \"$group\": build, demo, bench, browser, typing, package, office, backup, proxy, database or rpm" >&2
         exit 2
         ;;
     esac

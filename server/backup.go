@@ -1,18 +1,42 @@
 package main
 
 import (
+	"bufio"
 	"context"
 	"errors"
 	"fmt"
 	"io"
+	"os"
+	"strings"
+	"time"
+
+	"golang.org/x/term"
 
 	"phonghop/server/internal/backup"
 	"phonghop/server/internal/postgres"
+	"phonghop/shared/workday"
 )
+
+// schedulerStopTimeout bounds how long shutdown waits for a hung disk or share.
+const schedulerStopTimeout = 5 * time.Second
+
+// runScheduler runs the backup schedule until the returned function is called.
+func runScheduler(ctx context.Context, s *backup.Scheduler) (stop func()) {
+	ctx, cancel := context.WithCancel(ctx)
+	done := make(chan struct{})
+	go func() { s.Run(ctx); close(done) }()
+	return func() {
+		cancel()
+		select {
+		case <-done:
+		case <-time.After(schedulerStopTimeout):
+		}
+	}
+}
 
 type backupCommand struct {
 	Data string `help:"The data folder." required:"" type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
-	File string `arg:"" help:"The file to write, e.g. on another disk. It holds the room's keys and all documents: keep it as safe as the room." type:"path"`
+	File string `arg:"" help:"The file to write, e.g. on another disk. Only the key on the recovery sheet opens it." type:"path"`
 }
 
 var errOwnTools = errors.New("this room's database is PostgreSQL: back that up with pg_dump, and then copy the data folder. " +
@@ -23,45 +47,196 @@ func (c backupCommand) Run(ctx context.Context, out io.Writer) error {
 	if id, err := postgres.RoomOf(c.Data); err != nil || id != "" {
 		return errors.Join(err, errOwnTools)
 	}
-	r, err := backup.Write(ctx, c.Data, c.File)
+	r, err := backup.WriteFile(ctx, c.Data, c.File)
 	if err != nil {
 		return err
 	}
+	var b strings.Builder
 	if r.Voting {
-		if _, err := fmt.Fprintln(out, "A secret vote is under way: its ballots are not in this backup. Make another one after the vote."); err != nil {
-			return err
-		}
+		b.WriteString("A secret vote is open: its ballots are not in this backup. Make another one after the vote.\n")
 	}
-	for _, d := range r.Damaged {
-		if _, err := fmt.Fprintf(out, "A document is damaged on this disk: %s. Upload it again.\n", d); err != nil {
-			return err
-		}
+	if r.BallotsDamaged {
+		b.WriteString("ballots.db is damaged and is not in this backup. The results of the votes are.\n")
 	}
-	_, err = fmt.Fprintf(out, "%s: %d documents, %d MB, read back and whole\n", c.File, r.Documents, r.Bytes>>20)
+	for _, hash := range r.Damaged {
+		fmt.Fprintf(&b, "A document is damaged on this disk and is not in this backup: %s. Upload it again.\n", hash)
+	}
+	fmt.Fprintf(&b, "%s: %d documents, %d MB, encrypted and verified\n", c.File, r.Documents, r.Written>>20)
+	if backup.Unconfirmed(c.Data) {
+		b.WriteString(sheetReminder)
+	}
+	_, err = io.WriteString(out, b.String())
 	return err
+}
+
+// recoveryKeyFlag is shared by the commands that read a backup.
+type recoveryKeyFlag struct {
+	RecoveryKey string `help:"A file with the key from the recovery sheet, or the key itself (then better by environment). In a terminal it is asked for." placeholder:"FILE" env:"PHONGHOP_RECOVERY_KEY"`
+}
+
+// key returns nil if the flag is not set.
+func (f recoveryKeyFlag) key() (*backup.RecoveryKey, error) {
+	if f.RecoveryKey == "" {
+		return nil, nil
+	}
+	if _, err := os.Stat(f.RecoveryKey); errors.Is(err, os.ErrPermission) || err == nil {
+		return backup.ReadKey(f.RecoveryKey)
+	}
+	key, err := backup.ParseKey(f.RecoveryKey)
+	if err != nil { // a mistyped key must not be echoed as a file name
+		return nil, fmt.Errorf("--recovery-key names no file, and %w", err)
+	}
+	return key, nil
+}
+
+// open opens a backup, asking for the key in a terminal. If there is still no key,
+// it returns the backup without one, and hasKey is false.
+func (f recoveryKeyFlag) open(path string, out io.Writer) (b *backup.Backup, hasKey bool, err error) {
+	key, err := f.key()
+	if err != nil {
+		return nil, false, err
+	}
+	b, err = backup.Open(path, key)
+	if key != nil || !interactive(out) || err == nil && b.KeyID == "" {
+		return b, key != nil, err
+	}
+	if errors.Is(err, os.ErrNotExist) || errors.Is(err, backup.ErrDamaged) {
+		return nil, false, err
+	}
+	typed, failed := ask(out, "Khóa khôi phục (recovery key, on one line): ")
+	if failed != nil || typed == "" {
+		return b, false, err
+	}
+	if err == nil {
+		_ = b.Close() // only read
+	}
+	if key, err = backup.ParseKey(typed); err != nil {
+		return nil, false, err
+	}
+	b, err = backup.Open(path, key)
+	return b, true, err
+}
+
+// withDatabase calls use with a temporary copy of a backup's database.
+func (f recoveryKeyFlag) withDatabase(ctx context.Context, path string, out io.Writer, use func(db string) error) error {
+	b, _, err := f.open(path, out)
+	if err != nil {
+		return err
+	}
+	return errors.Join(b.WithDatabase(ctx, use), b.Close())
+}
+
+// interactive reports whether a person is at the terminal.
+func interactive(out io.Writer) bool {
+	f, ok := out.(*os.File)
+	return ok && term.IsTerminal(int(f.Fd())) && term.IsTerminal(int(os.Stdin.Fd())) //nolint:gosec // descriptors are small numbers
+}
+
+// ask reads one line from the terminal.
+func ask(out io.Writer, question string) (string, error) {
+	if _, err := io.WriteString(out, question); err != nil {
+		return "", err
+	}
+	line, err := bufio.NewReader(os.Stdin).ReadString('\n')
+	return strings.TrimSpace(line), err
 }
 
 type restoreCommand struct {
-	Data  string `help:"The data folder: a new one, or one without a room." type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
-	Check bool   `help:"Only read the backup through, and say whether it is whole."`
-	File  string `arg:"" help:"The backup." type:"existingfile"`
+	Data        string `help:"The data folder: a new one, or one without a room." type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
+	Check       bool   `help:"Only read the backup to its end, and report whether it is intact."`
+	SkipDamaged bool   `help:"Leave out documents whose backup files are missing or damaged, instead of refusing."`
+	Yes         bool   `help:"Do not ask for confirmation in a terminal."`
+	File        string `arg:"" help:"The backup folder (for its newest backup), the .json file of one backup, or a file written by the backup command." type:"path"`
+
+	recoveryKeyFlag `embed:""`
 }
 
+const restoreWarning = `
+Everything done after that time is lost. In particular:
+  - people who were removed since then are back; remove them again
+  - PINs that were changed since then are the old ones again; change them again
+  - devices reported lost since then are no longer told to erase their data
+All sign-ins and calendar-feed addresses end. Devices keep their private notes and
+unsent work, and send them after signing in again.
+`
+
 // Run implements the command.
-func (c restoreCommand) Run(ctx context.Context, out io.Writer) error {
-	if c.Check {
-		if err := backup.Check(ctx, c.File); err != nil {
+func (c restoreCommand) Run(ctx context.Context, out io.Writer) (err error) {
+	if !c.Check {
+		if c.Data == "" {
+			return errors.New("name the data folder to restore into: --data DIR")
+		}
+		if err := backup.CheckEmpty(c.Data); err != nil {
 			return err
 		}
-		_, err := fmt.Fprintf(out, "%s is whole\n", c.File)
+	}
+	b, hasKey, err := c.open(c.File, out)
+	if err != nil {
 		return err
 	}
-	if c.Data == "" {
-		return fmt.Errorf("say where to: --data DIR")
+	defer func() { err = errors.Join(err, b.Close()) }()
+	locked := b.KeyID != "" && !hasKey
+	if locked && !c.Check {
+		return fmt.Errorf("%w with the key %s", backup.ErrKeyRequired, b.KeyID)
 	}
-	if err := backup.Restore(ctx, c.File, c.Data); err != nil {
+	b.SkipDamaged = c.SkipDamaged
+	if err := b.Verify(ctx); err != nil {
+		return fmt.Errorf("%s: %w", b.Path, err)
+	}
+	if _, err := io.WriteString(out, describeBackup(b, locked, time.Now())); err != nil || c.Check {
 		return err
 	}
-	_, err := fmt.Fprintf(out, "the room is back in %s: start the server\n", c.Data)
+	if err := c.confirm(out); err != nil {
+		return err
+	}
+	if err := b.Restore(ctx, c.Data); err != nil {
+		return fmt.Errorf("restore %s: %w", b.Path, err)
+	}
+	_, err = fmt.Fprintf(out, "\nThe room is restored in %s. Start the server.\n", c.Data)
 	return err
+}
+
+func (c restoreCommand) confirm(out io.Writer) error {
+	if _, err := io.WriteString(out, restoreWarning); err != nil || c.Yes || !interactive(out) {
+		return err
+	}
+	answer, err := ask(out, "\nKhôi phục (restore)? [y/N] ")
+	if answer = strings.ToLower(answer); err != nil || answer != "y" && answer != "yes" {
+		return errors.New("cancelled; nothing was written")
+	}
+	return nil
+}
+
+// describeBackup states the result of Verify and the age of the backup.
+func describeBackup(b *backup.Backup, locked bool, now time.Time) string {
+	var s strings.Builder
+	switch {
+	case locked:
+		fmt.Fprintf(&s, "%s matches its manifest. Without the recovery key (%s) it was not decrypted, and its origin is not checked.\n", b.Path, b.KeyID)
+	case len(b.Skipped) > 0:
+		fmt.Fprintf(&s, "%s is intact except for %d documents, which must be uploaded again:\n  %s\n", b.Path, len(b.Skipped), strings.Join(b.Skipped, "\n  "))
+	default:
+		fmt.Fprintf(&s, "%s is intact.\n", b.Path)
+	}
+	when := "It was made"
+	if b.KeyID == "" {
+		s.WriteString("It has the old format: it is neither encrypted nor signed, and does not record when it was made.\n")
+		when = "Its last event happened"
+	}
+	if !b.Created.IsZero() {
+		fmt.Fprintf(&s, "%s at %s. Its age is %s.\n", when, b.Created.In(workday.Zone).Format("2006-01-02 15:04 -07:00"), formatAge(now.Sub(b.Created)))
+	}
+	return s.String()
+}
+
+func formatAge(d time.Duration) string {
+	switch {
+	case d < -time.Minute:
+		return "unknown, because that is in the future: check the clock"
+	case d < 2*time.Hour:
+		return fmt.Sprintf("%d minutes", d/time.Minute)
+	case d < 48*time.Hour:
+		return fmt.Sprintf("%d hours", d/time.Hour)
+	}
+	return fmt.Sprintf("%d days", d/(24*time.Hour))
 }

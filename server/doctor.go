@@ -77,7 +77,7 @@ func widthOf(out io.Writer) int {
 // asTheService resolves the settings of the doctor's that nobody gave as the installed
 // service has them: systemd reads them from a file of variables.
 func asTheService(c *kong.Context, _ *kong.Path, f *kong.Flag) (any, error) {
-	if c.Selected() == nil || c.Selected().Name != "doctor" || slices.ContainsFunc(f.Envs, func(name string) bool { return os.Getenv(name) != "" }) {
+	if c.Selected() == nil || c.Selected().Name != "doctor" && !strings.HasPrefix(c.Command(), "backup-key") || slices.ContainsFunc(f.Envs, func(name string) bool { return os.Getenv(name) != "" }) {
 		return nil, nil
 	}
 	file, err := os.Open(filepath.Join(filepath.Dir(service.Settings()), "server.env"))

@@ -34,8 +34,9 @@ type cli struct {
 	Setup   setupCommand     `cmd:"" help:"Name the room and its first secretary, where an installed server waits for that."`
 	Add     addRoomCommand   `cmd:"" name:"add-room" help:"Make one more room in a PostgreSQL database that has many, for servers with --cluster."`
 	SetHost setHostCommand   `cmd:"" name:"set-host" help:"Set or remove the host name by which clients reach a room of a cluster."`
-	Backup  backupCommand    `cmd:"" help:"Write everything the room must not lose into one file, also while the server runs."`
-	Restore restoreCommand   `cmd:"" help:"Bring a backup back into an empty data folder."`
+	Backup  backupCommand    `cmd:"" help:"Write an encrypted backup into one file, also while the server runs."`
+	Restore restoreCommand   `cmd:"" help:"Restore a backup into an empty data folder, or check it."`
+	Key     backupKeyCommand `cmd:"" name:"backup-key" help:"Show, confirm or replace the recovery key that decrypts the backups."`
 	Verify  verifyCommand    `cmd:"" name:"verify-vote" help:"Count a secret vote again from the list of its ballots, and check every signature."`
 	Log     verifyLogCommand `cmd:"" name:"verify-log" help:"Check that the logs of the meetings and of the sign-ins are as they were written."`
 	Doctor  doctorCommand    `cmd:"" help:"Look whether the server and its machine are well, and say what to do."`

@@ -10,7 +10,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"time"
 
 	"golang.org/x/term"
 
@@ -30,7 +29,7 @@ type serveCommand struct {
 
 	Database string `help:"Keep the room in a PostgreSQL database, postgres://USER:PASSWORD@HOST/NAME, and not in a file of the data folder. Documents, keys and secret ballots stay in the folder. Better by environment than on the command line." placeholder:"URL" env:"PHONGHOP_DATABASE"`
 	Files    string `help:"Store documents in an S3-compatible store, s3://BUCKET/FOLDER?endpoint=https://HOST, with credentials from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Each room needs its own bucket or folder. With --cluster it may also be the absolute path of a shared folder. The default is the data folder or, with --cluster, the database." placeholder:"URL" env:"PHONGHOP_FILES"`
-	Backups  string `help:"Where to keep the backups of the last days: better on another disk. By default the folder backups in the data folder; - for none." type:"path" placeholder:"DIR" env:"PHONGHOP_BACKUPS"`
+	Backups  string `help:"Where to write the encrypted backups; use another disk or a share. The default is the folder backups in the data folder; - turns them off." type:"path" placeholder:"DIR" env:"PHONGHOP_BACKUPS"`
 
 	Cluster string `help:"Serve all rooms of the database, each by its host name on the port of --listen or at its own port, together with other servers that do the same. At this address, HOST:PORT, those reach this one; keep its port from everybody else. Rooms are made by phonghop-server add-room. It needs --database." placeholder:"ADDR" env:"PHONGHOP_CLUSTER"`
 
@@ -63,17 +62,13 @@ type serveCommand struct {
 	PIN       string `name:"pin" help:"The secretary's PIN: 6 digits or more, or 8 characters or more. Better by environment than on the command line." placeholder:"PIN" env:"PHONGHOP_PIN" group:"first"`
 }
 
-// daysKept is how many daily backups are kept.
-const daysKept = 3
-
-// keeper makes the backups; nil where none are asked for, or the database's own
-// tools make them.
-func (c serveCommand) keeper(log *slog.Logger) *backup.Keeper {
+// scheduler returns nil if scheduled backups are off or left to PostgreSQL's tools.
+func (c serveCommand) scheduler(log *slog.Logger) *backup.Scheduler {
 	folder := backupsIn(c.Backups, c.Data)
 	if folder == "" || c.Database != "" {
 		return nil
 	}
-	return &backup.Keeper{Data: c.Data, Folder: folder, Keep: daysKept, Log: log}
+	return &backup.Scheduler{Data: c.Data, Folder: folder, Log: log}
 }
 
 // backupsIn is the folder that --backups means; "": none are made.
@@ -85,23 +80,6 @@ func backupsIn(said, data string) string {
 		return filepath.Join(data, "backups")
 	}
 	return said
-}
-
-// endWithin is how long the end of the server waits for a disk or share.
-const endWithin = 5 * time.Second
-
-// keep lets a keeper run until the function that it returns is called.
-func keep(ctx context.Context, k *backup.Keeper) (end func()) {
-	ctx, stop := context.WithCancel(ctx)
-	ended := make(chan struct{})
-	go func() { k.Run(ctx); close(ended) }()
-	return func() {
-		stop()
-		select {
-		case <-ended:
-		case <-time.After(endWithin):
-		}
-	}
 }
 
 // Run implements the command.
@@ -144,8 +122,10 @@ func (c serveCommand) serve(ctx context.Context, opt serve.Options, out io.Write
 		return err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
-	keeper := c.keeper(log)
-	opt.Backups = keeper
+	var newKey bool
+	if opt.Backups = c.scheduler(log); opt.Backups != nil {
+		newKey, _ = backup.EnsureKey(c.Data) // a failure must not keep the room closed; the scheduler reports it
+	}
 	if !f.HasRoom() {
 		if err := c.makeRoom(ctx, f, opt, out); err != nil || !f.HasRoom() {
 			return err
@@ -158,8 +138,9 @@ func (c serveCommand) serve(ctx context.Context, opt serve.Options, out io.Write
 	if err := greet(out, f.Hall.Lobby().State().Name, s); err != nil {
 		return err
 	}
-	if keeper != nil {
-		defer keep(ctx, keeper)()
+	if opt.Backups != nil {
+		offerRecoverySheet(out, c.Data, f.Hall.Lobby().State().Name, newKey)
+		defer runScheduler(ctx, opt.Backups)()
 	} else if c.Database != "" {
 		log.Info("backups are made by the database's own tools, and of the data folder by yours: see docs/admin/postgresql.md")
 	} else {
@@ -304,6 +285,12 @@ func explain(err error) string {
 	case errors.Is(err, serve.ErrNoDatabase):
 		hint = "this is no first start. If the disk or share of the folder is not there, bring it back. Else move the data folder away, " +
 			"and bring the last backup back with phonghop-server restore. For a new room give an empty folder"
+	case errors.Is(err, backup.ErrKeyRequired):
+		hint = "give the key from the recovery sheet with --recovery-key, or run this command in a terminal"
+	case errors.Is(err, backup.ErrDocumentDamaged):
+		hint = "to restore everything else, add --skip-damaged"
+	case errors.Is(err, backup.ErrDamaged):
+		hint = "try an earlier backup: name its .json file"
 	case errors.Is(err, room.ErrFull):
 		hint = "the disk is full: make room on it"
 	case errors.As(err, &weak):

@@ -53,6 +53,9 @@ func TestTheRoomIsNamedOnTheFirstPage(t *testing.T) {
 	if err != nil {
 		t.Fatalf("%v: %s", err, said)
 	}
+	if !recoveryKeyPattern.Match(said) {
+		t.Errorf("setup did not print the recovery sheet: %s", said)
+	}
 	address, code := after("(address)"), after("(room's code)")
 	if !strings.Contains(string(said), code) || !strings.Contains(string(said), "https://127.0.0.1:") {
 		t.Errorf("the room at %s with code %s was announced as %s", address, code, said)

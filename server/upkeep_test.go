@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -63,8 +64,13 @@ func TestBackupsThatCannotBeMadeAreToldOf(t *testing.T) {
 	if got := p.signIn("hung", "730164").upkeep(t); got.Backup != "" {
 		t.Errorf("a colleague is told %+v", got)
 	}
+	awaitTrue(t, "the log line", func() bool {
+		var log struct{ Lines []protocol.Trouble }
+		_, _ = desk.call("GET", "/v1/server-log", nil, &log)
+		return slices.ContainsFunc(log.Lines, func(l protocol.Trouble) bool { return strings.Contains(l.Says, "backups are not being made") })
+	})
 	p.kill()
-	if n := strings.Count(p.stderr.String(), "bring the disk or share back"); n != 1 {
+	if n := strings.Count(p.stderr.String(), "reconnect the disk or share"); n != 1 {
 		t.Errorf("the operator is told %d times:\n%s", n, p.stderr.String())
 	}
 

@@ -7,7 +7,6 @@ import (
 	"io"
 	"path/filepath"
 
-	"phonghop/server/internal/backup"
 	"phonghop/server/internal/kept"
 	"phonghop/server/internal/postgres"
 	"phonghop/server/internal/sqlite"
@@ -18,7 +17,9 @@ type verifyLogCommand struct {
 	Database string   `help:"The room's PostgreSQL database, see serve." placeholder:"URL" env:"PHONGHOP_DATABASE"`
 	Room     string   `help:"Which of its rooms, where it has many: the name that add-room was given." placeholder:"NAME"`
 	Seen     []string `help:"A head that was noted earlier, from this command or from an exported list: is the log that it names still there?" placeholder:"HEAD"`
-	File     string   `arg:"" optional:"" help:"A backup, instead of the data folder." type:"existingfile"`
+	File     string   `arg:"" optional:"" help:"A backup, instead of the data folder." type:"path"`
+
+	recoveryKeyFlag `embed:""`
 }
 
 var errLogChanged = errors.New("the log is NOT as it was written")
@@ -33,7 +34,7 @@ func (c verifyLogCommand) Run(ctx context.Context, out io.Writer) error {
 	var err error
 	switch {
 	case c.File != "":
-		err = backup.WithDatabase(ctx, c.File, verify)
+		err = c.withDatabase(ctx, c.File, out, verify)
 	case c.Database != "":
 		found, err = postgres.VerifyChains(ctx, c.Database, c.Room, c.Seen)
 	case c.Data != "":

@@ -27,7 +27,7 @@ func TestVerifyLog(t *testing.T) {
 	if code := run([]string{"backup", "--data", dir, file}, &bytes.Buffer{}, &bytes.Buffer{}); code != 0 {
 		t.Fatal("no backup")
 	}
-	if code, said := verify("--seen", heads[0], "--seen", heads[1], file); code != 0 || strings.Count(said, "still begins with") != 2 {
+	if code, said := verify("--seen", heads[0], "--seen", heads[1], "--recovery-key", filepath.Join(dir, "backup-key", "recovery-key.txt"), file); code != 0 || strings.Count(said, "still begins with") != 2 {
 		t.Errorf("the backup: %d: %s", code, said)
 	}
 	if code, said := verify("--data", dir, "--seen", strings.Repeat("0", 64)); code != 1 || !strings.Contains(said, "NO log here has this head") {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"path/filepath"
 	"sync"
 	"time"
 
@@ -212,14 +213,18 @@ func (r *run) repeat(backup time.Time) (count int, err error) {
 func (r *run) restored(ctx context.Context, v *verdict) error {
 	s := r.server
 	s.kill()
+	key := filepath.Join(s.data, "backup-key", "recovery-key.txt")
 	s.data += "-restored"
-	if err := s.run("restore", "--data", s.data, s.backup()); err != nil {
+	if err := s.run("restore", "--recovery-key", key, "--data", s.data, s.backup()); err != nil {
 		return err
 	}
 	if err := s.start(); err != nil {
 		return err
 	}
 	if err := r.house.awake(); err != nil {
+		return err
+	}
+	if err := r.signInAgain(); err != nil {
 		return err
 	}
 	r.house.book.Mark("the backup is restored")
@@ -241,4 +246,22 @@ func (r *run) restored(ctx context.Context, v *verdict) error {
 		return err
 	}
 	return r.audit(v)
+}
+
+// signInAgain replaces all tokens, because a restore ends every sign-in.
+func (r *run) signInAgain() (err error) {
+	byID := map[string]person{}
+	for i, p := range r.house.people {
+		if r.house.people[i], err = r.house.signIn(p.id); err != nil {
+			return err
+		}
+		byID[p.id] = r.house.people[i]
+	}
+	for _, s := range r.strange {
+		s.me = byID[s.me.id]
+	}
+	for _, d := range r.devices {
+		d.me = byID[d.me.id]
+	}
+	return nil
 }

@@ -116,7 +116,7 @@ func (h *House) Serve(ctx context.Context, listen string, announce bool) error {
 // ServeAgain starts the server once more where it was, after it was killed, and
 // returns when it answers.
 func (h *House) ServeAgain(ctx context.Context) (err error) {
-	args := []string{"serve", "--data", h.Data(), "--listen", h.listen}
+	args := []string{"serve", "--data", h.Data(), "--listen", h.listen, "--backups", "-"} // the room is thrown away
 	if !h.announce {
 		args = append(args, "--no-mdns")
 	}

@@ -2,6 +2,7 @@ package servertest
 
 import (
 	"context"
+	"errors"
 	"path/filepath"
 
 	"phonghop/server/internal/backup"
@@ -14,19 +15,31 @@ import (
 func (r *Room) Backup() (file string) {
 	r.t.Helper()
 	file = filepath.Join(r.t.TempDir(), "room.backup")
-	if _, err := backup.Write(context.Background(), r.dir, file); err != nil {
+	if _, err := backup.WriteFile(context.Background(), r.dir, file); err != nil {
 		r.t.Fatal(err)
 	}
 	return file
 }
 
-// SetBack has the server end, and start again where it was with what a backup
-// has.
+func (r *Room) restore(ctx context.Context, file, dir string) error {
+	key, err := backup.PendingKey(r.dir)
+	if err != nil {
+		return err
+	}
+	b, err := backup.Open(file, key)
+	if err != nil {
+		return err
+	}
+	return errors.Join(b.Restore(ctx, dir), b.Close())
+}
+
+// SetBack stops the server and starts it again, at the same address, from a backup.
+// Like every restore, it ends all sign-ins.
 func (r *Room) SetBack(file string) {
 	r.t.Helper()
 	r.Stop()
 	ctx, dir := context.Background(), filepath.Join(r.t.TempDir(), "data")
-	if err := backup.Restore(ctx, file, dir); err != nil {
+	if err := r.restore(ctx, file, dir); err != nil {
 		r.t.Fatal(err)
 	}
 	db, err := sqlite.Open(ctx, dir)

@@ -244,6 +244,9 @@ type (
 		// the sorted ids of the targets; it is empty if the guesses were spread thinly.
 		Guessing bool     `json:"guessing,omitempty"`
 		Guessed  []string `json:"guessed,omitempty"`
+		// RecoverySheet is true until somebody confirms, on the page /recovery, that
+		// the key to the backups is stored away from the server.
+		RecoverySheet bool `json:"recovery_sheet,omitempty"`
 	}
 
 	// Directory is the answer of GET /v1/directory: people of all rooms of the

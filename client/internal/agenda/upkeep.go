@@ -17,6 +17,7 @@ type Upkeep struct {
 	Names       []string  // of those, as far as this device knows them
 	Ballots     bool      // a secret vote that was under way is to be repeated
 	Certificate time.Time // when browsers will not open the room any more; zero: nothing is to be done
+	Recovery    string    // URL of the recovery sheet that is to be stored; "": nothing is to be done
 	Lacks       []string  // titles of what a restored server does not have any more
 }
 
@@ -25,7 +26,7 @@ var backupKeys = map[string]string{
 }
 
 func upkeepOf(v session.View) (out Upkeep) {
-	out.Lacks = v.Restored.Lacks
+	out.Lacks, out.Recovery = v.Restored.Lacks, v.RecoveryPage
 	u := v.Upkeep
 	if u == nil {
 		return out

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/client/internal/device"
 	"phonghop/client/internal/preparing"
 	"phonghop/client/internal/session"
 	"phonghop/client/internal/writing"
@@ -15,6 +16,43 @@ import (
 	"phonghop/shared/ink"
 	"phonghop/shared/meeting"
 )
+
+// signInAgain waits for the sign-out that follows a restore, and signs in.
+func (d *tester) signInAgain(who meeting.PersonID, shared bool) {
+	d.t.Helper()
+	d.until("signed out", func() bool { return d.Stage() == device.StageSignIn && len(d.SignIn().People) > 0 })
+	d.SignInAs(who, servertest.PIN, shared)
+	d.until("inside", func() bool { return d.Stage() == device.StageInside })
+}
+
+// A restore ends all sign-ins. A note that only the lost server had, and one that was
+// never sent, both stay on the device and reach the server after the next sign-in.
+func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
+	for name, shared := range map[string]bool{"own device": false, "shared device": true} {
+		t.Run(name, func(t *testing.T) {
+			room := servertest.Durable(t)
+			desk, d := start(t, t.TempDir()), start(t, t.TempDir())
+			desk.enter(room, servertest.Secretary, false)
+			m := prepare(desk, 3)
+			d.enter(room, servertest.Delegate, shared)
+			d.OpenMeeting(m.id)
+			d.until("the meeting", func() bool { return len(d.Meeting(m.id).Items) == 1 && d.Seen().NotesKnown[m.id] })
+			to := writing.InkTarget{Sheet: meeting.Sheet{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
+			file := room.Backup()
+			d.ok(d.Write(m.id, to, pen(t, 50, 50)))
+			d.until("sent", func() bool { return d.Meetings().Status.Pending == 0 })
+			room.Stop()
+			d.ok(d.Write(m.id, to, pen(t, 90, 90)))
+			room.SetBack(file)
+			d.signInAgain(servertest.Delegate, shared)
+			d.OpenMeeting(m.id)
+			d.until("both notes on the server", func() bool {
+				held, err := room.Stack().Notes.Notes(t.Context(), servertest.Delegate, m.id)
+				return err == nil && held.Layer(to.Sheet).Len() == 2
+			})
+		})
+	}
+}
 
 // A server that was restored from a backup does not know what was written since:
 // own notes and marks come back by themselves, also from a device that was off,
@@ -39,6 +77,7 @@ func TestOwnNotesSurviveARestoredServer(t *testing.T) {
 	b.reader.Close() // it kept what it knew
 	b.room.SetBack(file)
 	b.reader = start(t, b.dir)
+	b.reader.signInAgain(servertest.Delegate, false)
 	b.reader.OpenMeeting(id)
 	b.reader.until("live", func() bool {
 		v := b.reader.Seen()
@@ -73,6 +112,7 @@ func TestWhatWasErasedStaysErasedInANewEpoch(t *testing.T) {
 	b.reader.until("erased", func() bool { return b.reader.Meetings().Status.Pending == 0 })
 	b.room.SetBack(b.room.Backup())
 	second = start(t, dir)
+	second.signInAgain(servertest.Delegate, false)
 	second.OpenMeeting(id)
 	second.until("live", func() bool {
 		return second.Seen().Link == session.Live && count(second) == 1 && second.Seen().Pending == 0
@@ -100,6 +140,7 @@ func TestTheSecretaryIsToldWhatARestoredServerLacks(t *testing.T) {
 		return v.Status.Pending == 0 && len(v.Running)+len(v.Coming)+len(v.Past) == 2 && len(desk.Meeting(m.id).Items) == 2
 	})
 	room.SetBack(file)
+	desk.signInAgain(servertest.Secretary, false)
 	const lacks = "Phiên họp đột xuất; Đề án chuyển đổi số"
 	told := func() bool {
 		all := strings.Split(desk.Meetings().Status.Lacks, "; ")
@@ -140,6 +181,7 @@ func TestAMeetingWithNotesIsNotLostInSilence(t *testing.T) {
 			if away {
 				b.reader = start(t, b.dir)
 			}
+			b.reader.signInAgain(servertest.Delegate, false)
 			b.reader.until("told", func() bool { return b.reader.Meetings().Status.Lacks == "Phiên họp tháng 11" })
 		})
 	}

@@ -22,6 +22,9 @@ func (s *Session) look() {
 			v.Pending++
 		}
 	}
+	if s.upkeep != nil && s.upkeep.RecoverySheet {
+		v.RecoveryPage = s.opt.Server.Base() + "/recovery"
+	}
 	v.Tasks, v.TasksKnown = s.replica.Tasks()
 	v.Offset, _ = s.replica.Offset()
 	if p, ok := v.Roster.People[s.opt.Me.ID]; ok {

@@ -74,6 +74,8 @@ type View struct {
 	Elsewhere []protocol.ElsewhereMeeting
 	// Upkeep is what a secretary of the room is to see to; nil: nothing is known.
 	Upkeep *protocol.Upkeep
+	// RecoveryPage is the URL of the recovery sheet while Upkeep asks for it to be stored.
+	RecoveryPage string
 	// Meetings has the open meetings by id, as the server knows them plus
 	// what this device has asked for and the server has not answered yet.
 	Meetings map[string]meeting.State

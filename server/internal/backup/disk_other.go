@@ -2,13 +2,14 @@
 
 package backup
 
-// LikeFolder does nothing: files belong to whoever may use their folder.
-func LikeFolder(_, _ string) error { return nil }
+// chownLike does nothing: files inherit the permissions of their folder.
+func chownLike(_, _ string) error { return nil }
 
-// SyncFolder does nothing: this system writes names with the files.
-func SyncFolder(string) error { return nil }
+// syncDir does nothing: directories cannot be synced on this system.
+func syncDir(string) error { return nil }
 
-// diskOf does not know. A disk that is missing has no letter here.
+// diskOf reports no device. A missing disk has no drive letter here, so it cannot be
+// mistaken for an empty folder.
 func diskOf(string) (uint64, bool) { return 0, false }
 
 func readOnly(error) bool { return false }

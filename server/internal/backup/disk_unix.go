@@ -10,9 +10,9 @@ import (
 	"syscall"
 )
 
-// LikeFolder gives all below a folder to the owner of the data folder: the
-// service has a user of its own, and whoever restores is root.
-func LikeFolder(data, below string) error {
+// chownLike gives everything below a path to the owner of the data folder, because
+// the service has its own user while commands run as root.
+func chownLike(data, below string) error {
 	info, err := os.Stat(data)
 	if err != nil {
 		return err
@@ -29,17 +29,21 @@ func LikeFolder(data, below string) error {
 	})
 }
 
-// SyncFolder makes the names in a folder durable.
-func SyncFolder(path string) error {
-	d, err := os.Open(path) //nolint:gosec // the operator's own
+// syncDir makes the entries of a directory durable. Some network file systems do
+// not support that.
+func syncDir(path string) error {
+	d, err := os.Open(path) //nolint:gosec // named by the operator
 	if err != nil {
 		return err
 	}
 	defer func() { _ = d.Close() }()
-	return d.Sync()
+	if err := d.Sync(); !errors.Is(err, syscall.EINVAL) && !errors.Is(err, errors.ErrUnsupported) {
+		return err
+	}
+	return nil
 }
 
-// diskOf tells disks apart.
+// diskOf returns the device number of the file system that holds path.
 func diskOf(path string) (uint64, bool) {
 	info, err := os.Stat(path)
 	if err != nil {
@@ -49,7 +53,7 @@ func diskOf(path string) (uint64, bool) {
 	if !ok {
 		return 0, false
 	}
-	return uint64(s.Dev), true //nolint:gosec,unconvert // only compared; of another type elsewhere
+	return uint64(s.Dev), true //nolint:gosec,unconvert // only compared; its type depends on the system
 }
 
 func readOnly(err error) bool { return errors.Is(err, syscall.EROFS) }

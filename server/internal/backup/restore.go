@@ -1,216 +1,277 @@
 package backup
 
 import (
+	"archive/tar"
 	"archive/zip"
-	"bufio"
+	"cmp"
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
+
+	"filippo.io/age"
+	"github.com/klauspost/compress/gzip"
 
 	"phonghop/server/internal/sqlite"
 	"phonghop/server/internal/sqlite/ballots"
 )
 
-// Check reads a backup through: every file is the one that was written, and
-// the database is whole.
-func Check(ctx context.Context, file string) error { return checkIn(ctx, "", file) }
+// restored lists what Restore puts into a data folder. The database comes last,
+// because a folder without it has no room.
+var restored = []string{"documents", "tls", StateDir, ballots.FileName, sqlite.FileName}
 
-// checkIn has a folder in which the database is unpacked; "" is the system's.
-func checkIn(ctx context.Context, folder, file string) error {
-	temp, err := os.MkdirTemp(folder, "phonghop-check-")
-	if err != nil {
-		return fmt.Errorf("check %s: %w", file, err)
-	}
-	err = unpack(ctx, file, func(name string) (io.WriteCloser, error) {
-		if name != sqlite.FileName {
-			return discard{}, nil
+// CheckEmpty returns an error that wraps ErrExists if Restore would refuse the folder.
+func CheckEmpty(data string) error {
+	for _, name := range restored {
+		if _, err := os.Lstat(filepath.Join(data, name)); err == nil {
+			return fmt.Errorf("%s in %s: %w", name, data, ErrExists)
 		}
-		return create(temp, name)
-	})
-	if err == nil {
-		err = sqlite.Check(ctx, filepath.Join(temp, sqlite.FileName))
-	}
-	if err = errors.Join(err, os.RemoveAll(temp)); err != nil {
-		return fmt.Errorf("check %s: %w", file, err)
 	}
 	return nil
 }
 
-// WithDatabase unpacks the database of a backup, has do look at the file, and
-// removes it.
-func WithDatabase(ctx context.Context, file string, do func(path string) error) (err error) {
-	temp, err := os.MkdirTemp("", "phonghop-read-")
-	if err != nil {
-		return fmt.Errorf("read %s: %w", file, err)
+// Verify reads every file of the backup to its end and checks the database. It writes
+// only to the system's temporary directory. Without a key it can only compare the
+// files with the hashes in the manifest.
+func (b *Backup) Verify(ctx context.Context) error {
+	if b.manifest != nil && b.key == nil {
+		return b.verifyHashes(ctx)
 	}
-	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
-	z, err := zip.OpenReader(file)
-	if err != nil {
-		return fmt.Errorf("read %s: %w: %w", file, ErrDamaged, err)
-	}
-	defer func() { _ = z.Close() }()
-	want, err := readSums(&z.Reader)
-	if err != nil {
-		return fmt.Errorf("read %s: %w", file, err)
-	}
-	for _, f := range z.File {
-		if f.Name != sqlite.FileName {
-			continue
+	return b.withExtracted(ctx, true, func(db string) error {
+		if err := sqlite.Check(ctx, db); err != nil {
+			return err
 		}
-		err := unpackOne(ctx, f, want[f.Name], func(name string) (io.WriteCloser, error) { return create(temp, name) })
-		if err != nil {
-			return fmt.Errorf("read %s: %w", file, err)
+		contents, err := sqlite.Inspect(ctx, db)
+		if b.manifest == nil {
+			b.Room, b.Created = contents.Room, contents.LastEvent
 		}
-	}
-	return do(filepath.Join(temp, sqlite.FileName))
+		return err
+	})
 }
 
-// Restore brings a backup back into a data folder that has no room yet. The
-// server sees that it is another file, and begins a new epoch. After an error
-// the folder still has no room.
-func Restore(ctx context.Context, file, data string) (err error) {
-	for _, name := range []string{sqlite.FileName, ballots.FileName, "tls", "documents"} {
-		if _, err := os.Lstat(filepath.Join(data, name)); err == nil {
-			return fmt.Errorf("%s in %s: %w", name, data, ErrThere)
-		}
+// WithDatabase calls use with the path of a temporary copy of the backup's database.
+func (b *Backup) WithDatabase(ctx context.Context, use func(path string) error) error {
+	return b.withExtracted(ctx, false, use)
+}
+
+func (b *Backup) withExtracted(ctx context.Context, documents bool, use func(db string) error) (err error) {
+	temp, err := os.MkdirTemp("", "phonghop-read-")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
+	if err := b.extract(ctx, output{dir: temp, databaseOnly: true}, documents); err != nil {
+		return err
+	}
+	return use(filepath.Join(temp, sqlite.FileName))
+}
+
+// Restore copies the backup into a data folder that has no room, and ends all sign-ins.
+// Later backups use the same recovery key. After an error the folder still has no room.
+func (b *Backup) Restore(ctx context.Context, data string) (err error) {
+	if err := CheckEmpty(data); err != nil {
+		return err
 	}
 	if err := os.MkdirAll(data, 0o700); err != nil {
-		return fmt.Errorf("make the data folder: %w", err)
+		return fmt.Errorf("create the data folder: %w", err)
 	}
 	temp, err := os.MkdirTemp(data, "restoring-")
 	if err != nil {
 		return fmt.Errorf("restore: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
-	if err := unpack(ctx, file, func(name string) (io.WriteCloser, error) { return create(temp, name) }); err != nil {
-		return fmt.Errorf("restore %s: %w", file, err)
-	}
-	if err := renew(ctx, temp); err != nil {
+	if err := b.extract(ctx, output{dir: temp}, true); err != nil {
 		return err
 	}
-	if err := LikeFolder(data, temp); err != nil {
-		return fmt.Errorf("give the files to the folder's owner: %w", err)
+	// Opening checks and migrates the database, and starts a new epoch.
+	db, err := sqlite.Open(ctx, temp)
+	if err != nil {
+		return err
 	}
-	// The database comes last: without it the folder has no room.
-	for _, name := range []string{"documents", "tls", ballots.FileName, sqlite.FileName} {
-		err := os.Rename(filepath.Join(temp, name), filepath.Join(data, name))
-		if err != nil && !errors.Is(err, os.ErrNotExist) {
-			return fmt.Errorf("put %s in its place: %w", name, err)
-		}
+	if err := errors.Join(db.EndSignIns(ctx), db.Close(), b.saveKey(temp)); err != nil {
+		return err
 	}
-	return SyncFolder(data)
+	if err := chownLike(data, temp); err != nil {
+		return fmt.Errorf("give the files to the owner of the data folder: %w", err)
+	}
+	return moveInto(temp, data)
 }
 
-// renew opens the database once, which checks it and brings it up to date.
-func renew(ctx context.Context, folder string) error {
-	db, err := sqlite.Open(ctx, folder)
-	if err != nil {
-		return err
+func (b *Backup) saveKey(data string) error {
+	switch {
+	case b.manifest == nil:
+		return nil // the first start creates one
+	case b.key.pending:
+		return b.key.savePending(data)
 	}
-	return db.Close()
+	return b.key.server().save(data)
 }
 
-// unpack reads all files of a backup and compares them with its sums.
-func unpack(ctx context.Context, file string, to func(name string) (io.WriteCloser, error)) error {
-	z, err := zip.OpenReader(file)
-	if err != nil {
-		if errors.Is(err, os.ErrNotExist) {
-			return err
-		}
-		return fmt.Errorf("%w: %w", ErrDamaged, err)
-	}
-	defer func() { _ = z.Close() }()
-	want, err := readSums(&z.Reader)
-	if err != nil {
-		return err
-	}
-	for _, f := range z.File {
-		if f.Name == sums {
-			continue
-		}
-		sum, ok := want[f.Name]
-		if !ok || !Belongs(f.Name) {
-			return fmt.Errorf("%w: %q does not belong there", ErrDamaged, f.Name)
-		}
-		delete(want, f.Name)
-		if err := unpackOne(ctx, f, sum, to); err != nil {
+func moveInto(temp, data string) error {
+	// Trusted roots that the operator has already put in place take precedence.
+	if _, err := os.Lstat(filepath.Join(data, "authorities")); err != nil {
+		if err := os.Rename(filepath.Join(temp, "authorities"), filepath.Join(data, "authorities")); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
 	}
-	for name := range want {
-		return fmt.Errorf("%w: %s is missing", ErrDamaged, name)
+	for _, name := range restored {
+		if err := os.Rename(filepath.Join(temp, name), filepath.Join(data, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	return syncDir(data)
+}
+
+// output receives the files of a backup.
+type output struct {
+	dir          string
+	databaseOnly bool // all other files are read and discarded
+}
+
+// copy stores a file under a name that the caller has validated.
+func (o output) copy(name string, r io.Reader) error {
+	if o.databaseOnly && name != sqlite.FileName {
+		_, err := io.Copy(io.Discard, r)
+		return err
+	}
+	path := filepath.Join(o.dir, filepath.FromSlash(name))
+	if err := mkdirBelow(o.dir, filepath.Dir(path)); err != nil {
+		return err
+	}
+	return writeAtomic(path, func(w io.Writer) error {
+		_, err := io.Copy(w, r)
+		return err
+	})
+}
+
+func (b *Backup) extract(ctx context.Context, out output, documents bool) error {
+	if b.manifest == nil {
+		return extractLegacy(ctx, &b.zip.Reader, out, documents)
+	}
+	if b.key == nil {
+		return ErrKeyRequired
+	}
+	// Anyone with the public key can encrypt, so nothing is unpacked before the signed
+	// hash has been compared. The second comparison catches a change in between.
+	if err := readVerified(ctx, b.fsys, b.manifest.Snapshot, nil); err != nil {
+		return err
+	}
+	err := readVerified(ctx, b.fsys, b.manifest.Snapshot, func(r io.Reader) error { return b.extractSnapshot(r, out) })
+	if err != nil || !documents {
+		return err
+	}
+	b.Skipped = nil
+	for _, f := range b.manifest.Documents {
+		if err := b.extractDocument(ctx, f.Name, out); errors.Is(err, ErrDocumentDamaged) && b.SkipDamaged && ctx.Err() == nil {
+			b.Skipped = append(b.Skipped, f.Name)
+		} else if err != nil {
+			return cmp.Or(ctx.Err(), err)
+		}
 	}
 	return nil
 }
 
-func readSums(z *zip.Reader) (map[string]string, error) {
-	f, err := z.Open(sums)
+func (b *Backup) extractSnapshot(r io.Reader, out output) error {
+	plain, err := age.Decrypt(r, b.key.identity)
 	if err != nil {
-		return nil, fmt.Errorf("%w: no backup of this program: %w", ErrDamaged, err)
+		return err
+	}
+	unzipped, err := gzip.NewReader(plain)
+	if err != nil {
+		return err
+	}
+	for archive := tar.NewReader(unzipped); ; {
+		h, err := archive.Next()
+		if errors.Is(err, io.EOF) {
+			_, err = io.Copy(io.Discard, unzipped) // the checksums are at the end
+			return err
+		} else if err != nil {
+			return err
+		}
+		if h.Typeflag != tar.TypeReg || !inSnapshot(h.Name) {
+			return fmt.Errorf("%w: unexpected file %q", ErrDamaged, h.Name)
+		}
+		if err := out.copy(h.Name, archive); err != nil {
+			return err
+		}
+	}
+}
+
+// extractDocument authenticates a document by its keyed name, not by the hash in the
+// manifest: a damaged file may have been encrypted again since, with another result.
+func (b *Backup) extractDocument(ctx context.Context, name string, out output) error {
+	damaged := func(err error) error { return fmt.Errorf("%w: %w: %s: %w", ErrDamaged, ErrDocumentDamaged, name, err) }
+	f, err := b.fsys.Open(name)
+	if err != nil {
+		return damaged(err)
 	}
 	defer func() { _ = f.Close() }()
-	out := map[string]string{}
-	lines := bufio.NewScanner(f)
-	for lines.Scan() {
-		sum, name, ok := strings.Cut(lines.Text(), "  ")
-		if !ok {
-			return nil, fmt.Errorf("%w: %s cannot be read", ErrDamaged, sums)
-		}
-		out[name] = sum
-	}
-	if err := lines.Err(); err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrDamaged, err)
-	}
-	if out[sqlite.FileName] == "" {
-		return nil, fmt.Errorf("%w: it has no database", ErrDamaged)
-	}
-	return out, nil
-}
-
-func unpackOne(ctx context.Context, f *zip.File, want string, to func(name string) (io.WriteCloser, error)) (err error) {
-	in, err := f.Open()
+	plain, err := age.Decrypt(contextReader{ctx, f}, b.key.identity)
 	if err != nil {
-		return fmt.Errorf("%w: %s: %w", ErrDamaged, f.Name, err)
+		return damaged(err)
 	}
-	defer func() { _ = in.Close() }()
-	out, err := to(f.Name)
-	if err != nil {
+	const staged = "document"
+	sum := newDigest()
+	if err := out.copy(staged, io.TeeReader(sourceReader{plain}, sum)); errors.Is(err, errSource) {
+		return damaged(errors.New("it is truncated or corrupt"))
+	} else if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, out.Close()) }()
-	sum := sumOf{sha256.New()}
-	if _, err := io.Copy(out, io.TeeReader(reader{ctx, in}, sum)); err != nil {
-		if errors.Is(err, zip.ErrChecksum) {
-			err = fmt.Errorf("%w: %w", ErrDamaged, err)
-		}
-		return fmt.Errorf("%s: %w", f.Name, err)
+	if b.key.server().documentName(sum.sum()) != name {
+		return damaged(errors.New("it has other content"))
 	}
-	if sum.String() != want {
-		return fmt.Errorf("%w: %s has changed", ErrDamaged, f.Name)
+	if out.databaseOnly {
+		return nil
+	}
+	path := pathOfDocument(out.dir, sum.sum())
+	if err := mkdirBelow(out.dir, filepath.Dir(path)); err != nil {
+		return err
+	}
+	return commitPart(filepath.Join(out.dir, staged), path)
+}
+
+func (b *Backup) verifyHashes(ctx context.Context) error {
+	if err := readVerified(ctx, b.fsys, b.manifest.Snapshot, nil); err != nil {
+		return err
+	}
+	// A later backup may have rewritten a damaged document.
+	current := map[string]fileInfo{}
+	if newest := newestManifest(b.fsys, b.manifest.Signer); newest != nil {
+		for _, f := range newest.Documents {
+			current[f.Name] = f
+		}
+	}
+	for _, f := range b.manifest.Documents {
+		if now, ok := current[f.Name]; ok {
+			f = now
+		}
+		if err := readVerified(ctx, b.fsys, f, nil); err != nil {
+			return err
+		}
 	}
 	return nil
 }
 
-// create makes a file below a folder; it is on the disk when it is closed.
-func create(folder, name string) (io.WriteCloser, error) {
-	p := filepath.Join(folder, filepath.FromSlash(name))
-	if err := os.MkdirAll(filepath.Dir(p), 0o700); err != nil {
-		return nil, err
+// newestManifest returns the last backup of a series by the given signer, or by any
+// signer if that is empty. It returns nil if there is none.
+func newestManifest(fsys fs.FS, signer string) (newest *manifest) {
+	entries, _ := fs.ReadDir(fsys, ".") // an unreadable directory has none
+	for _, e := range entries {
+		if !strings.HasSuffix(e.Name(), manifestSuffix) {
+			continue
+		}
+		m, err := readManifest(fsys, e.Name())
+		if err == nil && e.Name() == m.Name+manifestSuffix && (signer == "" || m.Signer == signer) && (newest == nil || m.Seq > newest.Seq) {
+			newest = m
+		}
 	}
-	f, err := os.OpenFile(p, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) //nolint:gosec // ours has looked at the name
-	return synced{f}, err
+	return newest
 }
 
-type synced struct{ *os.File }
-
-func (s synced) Close() error { return errors.Join(s.Sync(), s.File.Close()) }
-
-type discard struct{}
-
-func (discard) Write(p []byte) (int, error) { return len(p), nil }
-func (discard) Close() error                { return nil }
+func corruptZIP(err error) bool {
+	return errors.Is(err, zip.ErrChecksum) || errors.Is(err, zip.ErrFormat) || errors.Is(err, io.ErrUnexpectedEOF)
+}

@@ -1,60 +1,100 @@
 package doctor
 
 import (
+	"context"
 	"errors"
 	"io/fs"
+	"path/filepath"
+	"slices"
 	"time"
 
 	"phonghop/server/internal/backup"
 )
 
-// kept is how the daily backups stand.
-type kept struct {
-	folder  string // "": none are made
-	last    time.Time
-	trouble backup.Trouble
-	apart   bool // on another disk than the data
-	denied  bool // this user may not look
-	begun   bool // the server runs, and makes the first one soon
-	others  bool // they are made by the tools of PostgreSQL
+// backupState is the input of the backup check.
+type backupState struct {
+	folder   string // empty if scheduled backups are off
+	last     time.Time
+	problem  backup.Problem
+	apart    bool // on another disk than the data
+	denied   bool // this user may not read the folders
+	running  bool // the server runs, so the first backup is imminent
+	postgres bool // backups are left to PostgreSQL's tools
 }
 
-func backups(k kept) Finding {
+func backups(s backupState) Finding {
 	const id = "backup"
 	switch {
-	case k.others:
+	case s.postgres:
 		return unknown(id, "others")
-	case k.folder == "":
+	case s.folder == "":
 		return warning(id, "off")
-	case k.denied:
+	case s.denied:
 		return unknown(id, "hidden")
-	case k.trouble != backup.Fine:
-		return bad(id, string(k.trouble), k.folder, k.last)
-	case k.last.IsZero() && k.begun:
-		return good(id, "soon", k.folder)
-	case k.last.IsZero():
-		return warning(id, "none", k.folder)
-	case !k.apart:
-		return warning(id, "same_disk", k.last, k.folder)
+	case s.problem == backup.Stalled:
+		return bad(id, stuck)
+	case s.problem != backup.OK:
+		return bad(id, string(s.problem), s.folder, s.last)
+	case s.last.IsZero() && s.running:
+		return good(id, "soon", s.folder)
+	case s.last.IsZero():
+		return warning(id, "none", s.folder)
+	case !s.apart:
+		return warning(id, "same_disk", s.last, s.folder)
 	}
-	return good(id, "apart", k.last, k.folder)
+	return good(id, "apart", s.last, s.folder)
 }
 
-// backupsOf finds out how they stand.
-func (c Config) backupsOf() (k kept) {
-	k.folder, k.others = c.Backups, c.apart()
-	if k.folder == "" || k.others {
-		return k
+// backupsOf asks the running scheduler, or else verifies the newest backup itself.
+func (c Config) backupsOf(ctx context.Context) (s backupState) {
+	s.folder, s.postgres = c.Backups, c.apart()
+	if s.folder == "" || s.postgres {
+		return s
+	}
+	s.apart = !backup.SameDisk(c.Data, s.folder)
+	if c.Inside != nil && c.Inside.Backup != nil {
+		s.last, s.problem = c.Inside.Backup()
+		s.running = true
+		return s
 	}
 	var err error
-	k.last, err = backup.Newest(k.folder)
-	k.denied = errors.Is(err, fs.ErrPermission) && c.Inside == nil
-	k.apart = !backup.SameDisk(c.Data, k.folder)
-	if c.Inside != nil && c.Inside.Backup != nil {
-		k.last, k.trouble = c.Inside.Backup()
-		k.begun = true
-	} else if !k.last.IsZero() && backup.Old(k.last, c.Now()) {
-		k.trouble = backup.Late
+	s.last, err = backup.Latest(ctx, c.Data, s.folder)
+	switch {
+	case errors.Is(err, fs.ErrPermission):
+		s.denied = true
+	case err != nil:
+		s.problem = backup.Failed
+	case !s.last.IsZero() && backup.Overdue(s.last, c.Now()):
+		s.problem = backup.Late
 	}
-	return k
+	return s
+}
+
+// recoverySheet warns while the server still holds the key to its backups.
+func recoverySheet(unconfirmed bool) Finding {
+	if !unconfirmed {
+		return Finding{}
+	}
+	return warning("recovery_sheet", "unconfirmed")
+}
+
+// plainBackups warns of the unencrypted backups that earlier versions wrote.
+func plainBackups(paths []string) Finding {
+	if len(paths) == 0 {
+		return Finding{}
+	}
+	return warning("plain_backups", "found", len(paths), paths[:min(len(paths), 5)])
+}
+
+// packagedData is the data folder of the Linux packages, which back it up to
+// upgradeBackups before an upgrade.
+const packagedData, upgradeBackups = "/var/lib/phonghop", "/var/backups"
+
+// backupFolders lists the folders in which earlier versions may have left backups.
+func (c Config) backupFolders() []string {
+	folders := []string{c.Backups, filepath.Join(c.Data, "backups")}
+	if c.Data == packagedData {
+		folders = append(folders, upgradeBackups)
+	}
+	return slices.Compact(folders)
 }

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/server/internal/backup"
 	"phonghop/server/internal/office"
 	"phonghop/server/internal/pki"
 	"phonghop/server/internal/sqlite"
@@ -42,7 +43,9 @@ func (c Config) checks() []check {
 			return writing(took, err, c.Inside != nil)
 		}, lost},
 		{"database", func(ctx context.Context) Finding { return database(c.databaseOf(ctx), c.damaged()) }, lost},
-		{"backup", func(context.Context) Finding { return backups(c.backupsOf()) }, lost},
+		{"backup", func(ctx context.Context) Finding { return backups(c.backupsOf(ctx)) }, lost},
+		{"recovery_sheet", func(context.Context) Finding { return recoverySheet(backup.Unconfirmed(c.Data)) }, quiet},
+		{"plain_backups", func(context.Context) Finding { return plainBackups(backup.Unencrypted(c.backupFolders()...)) }, quiet},
 		{"certificate", func(context.Context) Finding { return c.certificate(answered()) }, quiet},
 		{"clock", func(context.Context) Finding {
 			set, known := clockSet()

@@ -41,7 +41,7 @@ type Config struct {
 
 // Inside is what the running server knows of itself.
 type Inside struct {
-	Backup  func() (last time.Time, trouble backup.Trouble) // nil: none are made
+	Backup  func() (last time.Time, problem backup.Problem) // nil: none are made
 	Office  func() office.Means
 	Ask     func(context.Context) error // the database something
 	Damaged func() int                  // documents

@@ -172,7 +172,7 @@ func TestDataFolder(t *testing.T) {
 	if f := c.databaseOf(t.Context()); !f.asked || !errors.Is(f.err, postgres.ErrAway) {
 		t.Errorf("one that is away: %+v", f)
 	}
-	if k := c.backupsOf(); !k.others {
+	if k := c.backupsOf(t.Context()); !k.postgres {
 		t.Errorf("its backups: %+v", k)
 	}
 }
@@ -181,7 +181,7 @@ func TestDataFolder(t *testing.T) {
 func TestBackupsAreOnlyLookedAt(t *testing.T) {
 	dir := t.TempDir()
 	c := Config{Data: dir, Backups: filepath.Join(dir, "backups"), Now: func() time.Time { return today }}
-	if k := c.backupsOf(); !k.last.IsZero() || k.trouble != backup.Fine || k.denied {
+	if k := c.backupsOf(t.Context()); !k.last.IsZero() || k.problem != backup.OK || k.denied {
 		t.Errorf("%+v", k)
 	}
 	if left, _ := os.ReadDir(dir); len(left) > 0 {
@@ -195,8 +195,8 @@ func TestBackupsAreOnlyLookedAt(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if k := c.backupsOf(); k.last.Day() != 21 || k.trouble != backup.Late || k.apart {
-		t.Errorf("%+v", k)
+	if k := c.backupsOf(t.Context()); !k.last.IsZero() || k.apart {
+		t.Errorf("a file name counts as a backup: %+v", k)
 	}
 }
 

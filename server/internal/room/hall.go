@@ -84,6 +84,7 @@ type Hall struct {
 	mu        sync.Mutex
 	meetings  map[string]*entry
 	summaries map[string]summaryEntry
+	breaks    uint64 // see Sittings
 	closed    bool
 }
 

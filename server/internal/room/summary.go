@@ -173,8 +173,28 @@ func (h *Hall) keepSummary(s Summary) error {
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
+	if was := h.summaries[s.Meeting].body.Phase; was != e.body.Phase && was != "" && interrupted(e.body.Phase) {
+		h.breaks++
+	}
 	h.summaries[s.Meeting] = e
 	return nil
+}
+
+func interrupted(phase string) bool {
+	return phase == string(meeting.Paused) || phase == string(meeting.Adjourned) || closed(phase)
+}
+
+// Sittings reports whether any meeting is in a sitting (a break counts as part of
+// it), and how often a meeting has been paused, adjourned or closed since Open.
+func (h *Hall) Sittings() (active bool, breaks uint64) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for _, s := range h.summaries {
+		if s.body.Phase == string(meeting.Open) || s.body.Phase == string(meeting.Paused) {
+			return true, h.breaks
+		}
+	}
+	return false, h.breaks
 }
 
 func (h *Hall) listedAs(id string) []byte {

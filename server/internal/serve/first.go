@@ -28,7 +28,7 @@ func FirstPage(ctx context.Context, f *Folder, opt Options, tell func(url string
 	if s.listener, err = lc.Listen(ctx, "tcp", net.JoinHostPort("127.0.0.1", port)); err != nil {
 		return fmt.Errorf("wait for the room's name: %w", err)
 	}
-	first := &web.First{Code: s.Fingerprint().Code(), Make: func(ctx context.Context, room, secretary, pin string) error {
+	first := &web.First{Code: s.Fingerprint().Code(), Recovery: recovery{f}, Make: func(ctx context.Context, room, secretary, pin string) error {
 		_, err := f.MakeRoom(ctx, FirstStart{Room: room, Secretary: secretary, PIN: pin})
 		return err
 	}}

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"phonghop/server/internal/backup"
 	"phonghop/server/internal/doctor"
 	"phonghop/server/internal/pki"
 	"phonghop/shared/protocol"
@@ -39,7 +38,7 @@ func (s *Server) examined() doctor.Config {
 		inside.Institution = func() (*x509.Certificate, bool) { return i.Institution(), i.Renews() }
 	}
 	if k := s.opt.Backups; k != nil {
-		c.Backups, inside.Backup = k.Folder, func() (time.Time, backup.Trouble) { return k.State(time.Now()) }
+		c.Backups, inside.Backup = k.Folder, k.Status
 	}
 	return c
 }

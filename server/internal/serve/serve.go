@@ -40,21 +40,21 @@ import (
 
 // Options say how a folder is served.
 type Options struct {
-	Listen    string          // host:port; without a host on all addresses, IPv4 and IPv6
-	Listener  net.Listener    // in its place, where the caller leads devices to the room
-	Another   func() string   // host:port of another server where devices find the room; nil: there is none
-	Cluster   Cluster         // zero on a single server
-	Names     []string        // host names and addresses by which devices reach the server, the best first
-	Cert, Key string          // the institution's own certificate, PEM files; both or none
-	Issuer    *pki.Issuer     // the institution's authority, which gives out certificates by itself; nil: none
-	AnswerAt  string          // host:port at which it finds out whether the room has its name
-	Clear     string          // host:port to serve without encryption as well; "": nowhere
-	Metrics   string          // host:port to serve the figures for Prometheus at, without encryption; "": nowhere
-	Announce  bool            // by mDNS
-	Mail      outbox.Carrier  // the office's mail server; nil: no mail leaves the room
-	MailFrom  mail.Address    // without a name the room's
-	Hook      *reminding.Hook // the institution's messaging service; nil: there is none
-	Backups   *backup.Keeper  // which the caller lets run after New; nil: no backups are asked for
+	Listen    string            // host:port; without a host on all addresses, IPv4 and IPv6
+	Listener  net.Listener      // in its place, where the caller leads devices to the room
+	Another   func() string     // host:port of another server where devices find the room; nil: there is none
+	Cluster   Cluster           // zero on a single server
+	Names     []string          // host names and addresses by which devices reach the server, the best first
+	Cert, Key string            // the institution's own certificate, PEM files; both or none
+	Issuer    *pki.Issuer       // the institution's authority, which gives out certificates by itself; nil: none
+	AnswerAt  string            // host:port at which it finds out whether the room has its name
+	Clear     string            // host:port to serve without encryption as well; "": nowhere
+	Metrics   string            // host:port to serve the figures for Prometheus at, without encryption; "": nowhere
+	Announce  bool              // by mDNS
+	Mail      outbox.Carrier    // the office's mail server; nil: no mail leaves the room
+	MailFrom  mail.Address      // without a name the room's
+	Hook      *reminding.Hook   // the institution's messaging service; nil: there is none
+	Backups   *backup.Scheduler // started by the caller after New; nil disables scheduled backups
 	Program   string
 	Log       *slog.Logger
 
@@ -134,6 +134,7 @@ func New(ctx context.Context, f *Folder, opt Options) (*Server, error) {
 		TrustedProxies: opt.TrustedProxies,
 		Lease:          opt.Cluster.Lease,
 		Misdirected:    opt.Cluster.Misdirected,
+		Recovery:       recovery{f},
 		Health:         s.health,
 		Upkeep:         func() *protocol.Upkeep { return s.upkeep(time.Now()) },
 		Trouble:        func() []protocol.Trouble { return logbook.Of(opt.Log) },

@@ -1,11 +1,13 @@
 package serve
 
 import (
+	"errors"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 
 	"phonghop/server/internal/backup"
+	"phonghop/server/internal/backup/sheet"
 	"phonghop/shared/protocol"
 )
 
@@ -13,22 +15,23 @@ import (
 // have to be repeated.
 const ballotsToldFor = 24 * time.Hour
 
-// upkeep is what the room's secretaries are to see to; nil where all is well.
-func (f *Folder) upkeep(backups *backup.Keeper, now time.Time) *protocol.Upkeep {
+// upkeep returns the warnings for the room's secretaries, or nil if there are none.
+func (f *Folder) upkeep(backups *backup.Scheduler, now time.Time) *protocol.Upkeep {
 	out := protocol.Upkeep{Damaged: f.Documents.Damaged(), Ballots: f.BoxesAside != "" && now.Sub(f.opened) < ballotsToldFor}
 	if backups != nil {
-		if last, trouble := backups.State(now); trouble != backup.Fine {
-			out.Backup, out.LastBackup = string(trouble), last
+		if last, problem := backups.Status(); problem != backup.OK {
+			out.Backup, out.LastBackup = string(problem), last
 		}
 	}
-	if out.Backup == "" && len(out.Damaged) == 0 && !out.Ballots {
+	out.RecoverySheet = backup.Unconfirmed(f.Path)
+	if out.Backup == "" && !out.RecoverySheet && len(out.Damaged) == 0 && !out.Ballots {
 		return nil
 	}
 	return &out
 }
 
-// care has the folder's upkeep told to whoever looks after it.
-func (f *Folder) care(reg prometheus.Registerer, backups *backup.Keeper) {
+// care registers the folder's metrics and connects the backup schedule to the room.
+func (f *Folder) care(reg prometheus.Registerer, backups *backup.Scheduler) {
 	gauge := func(name, help string, value func() float64) {
 		reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: name, Help: help}, value))
 	}
@@ -37,15 +40,37 @@ func (f *Folder) care(reg prometheus.Registerer, backups *backup.Keeper) {
 	if backups == nil {
 		return
 	}
+	backups.Room, backups.Sittings = f.RoomID, f.Hall.Sittings
 	backups.Changed, backups.Damaged = f.Hall.ListChanged, f.Documents.Doubt
 	gauge("phonghop_backup_last_timestamp_seconds", "When the last good backup was made; 0 where none is known.", func() float64 {
-		last, _ := backups.State(time.Now())
+		last, _ := backups.Status()
 		return float64(max(0, last.Unix()))
 	})
 	gauge("phonghop_backup_trouble", "1 while the last good backup is older than a day, or none can be made: the log says why and what to do.", func() float64 {
-		if _, trouble := backups.State(time.Now()); trouble != backup.Fine {
+		if _, problem := backups.Status(); problem != backup.OK {
 			return 1
 		}
 		return 0
 	})
+}
+
+// recovery implements web.Recovery.
+type recovery struct{ folder *Folder }
+
+func (r recovery) Sheet() (*sheet.Sheet, error) {
+	key, err := backup.PendingKey(r.folder.Path)
+	if errors.Is(err, backup.ErrConfirmed) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	return key.Sheet(r.folder.Hall.Lobby().State().Name), nil
+}
+
+func (r recovery) Confirm(code string) (bool, error) {
+	err := backup.Confirm(r.folder.Path, code)
+	if errors.Is(err, backup.ErrWrongCode) || errors.Is(err, backup.ErrConfirmed) {
+		return false, nil
+	}
+	return err == nil, err
 }

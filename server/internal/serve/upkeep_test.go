@@ -1,11 +1,13 @@
 package serve_test
 
 import (
+	"context"
 	"log/slog"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -30,13 +32,19 @@ func TestTheBackupFindsDamagedDocuments(t *testing.T) {
 		t.Fatal(err)
 	}
 	log := slog.New(slog.DiscardHandler)
-	k := &backup.Keeper{Data: f.Path, Folder: filepath.Join(t.TempDir(), "backups"), Keep: 1, Log: log}
+	k := &backup.Scheduler{Data: f.Path, Folder: filepath.Join(t.TempDir(), "backups"), Log: log}
 	if _, err := serve.New(t.Context(), f, serve.Options{Listen: "127.0.0.1:0", Backups: k, Log: log}); err != nil {
 		t.Fatal(err)
 	}
-	if trouble := k.Look(t.Context(), time.Now()); trouble != backup.Fine {
-		t.Error(trouble)
+	k.Sittings = func() (bool, uint64) { return false, 1 } // a break skips the delay after a start
+	ctx, stop := context.WithCancel(t.Context())
+	var running sync.WaitGroup
+	running.Go(func() { k.Run(ctx) })
+	for end := time.Now().Add(time.Minute); len(f.Documents.Damaged()) == 0 && time.Now().Before(end); {
+		time.Sleep(20 * time.Millisecond)
 	}
+	stop()
+	running.Wait()
 	if got := f.Documents.Damaged(); !slices.Equal(got, []string{hash}) {
 		t.Errorf("damaged: %q", got)
 	}

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"sync"
 
+	"phonghop/server/internal/backup/sheet"
+	"phonghop/shared/discovery"
 	"phonghop/shared/roster"
 )
 
@@ -18,6 +20,8 @@ type First struct {
 	// Code and Addresses are what devices will join by.
 	Code      string
 	Addresses []string
+	// Recovery provides the sheet that is shown once, to whoever makes the room. It may be nil.
+	Recovery Recovery
 
 	server *Server
 	busy   sync.Mutex // held while a room is made
@@ -57,6 +61,7 @@ var firstPage = pageOf("first", `<body><main><h1>{{.Title}}</h1>
 {{if .Room}}<p>{{.T "first.join"}}</p>{{range .Addresses}}<p><code>{{.}}</code></p>{{end}}
 <p>{{.T "web.code"}}</p><p><code>{{.Code}}</code></p>
 {{with .Addresses}}<p><a class="go" href="{{index . 0}}/">{{$.T "web.enter"}}</a></p>{{end}}<p class="help">{{.T "first.next"}}</p>
+{{with .Sheet}}{{.HTML}}<p class="open screen">{{$.T "recovery.first"}}</p>{{end}}
 {{else}}<p>{{.T "first.what"}}</p>{{with .Wrong}}<p class="wrong" role="alert">{{.}}</p>{{end}}
 <form method="post" action="/" autocomplete="off">
 <label for="room">{{.T "first.room"}}</label><input id="room" name="room" required maxlength="{{.Longest}}" value="{{.Typed.Room}}" autofocus>
@@ -70,6 +75,7 @@ type firstData struct {
 	Room, Code string
 	Addresses  []string
 	Wrong      string
+	Sheet      *sheet.Sheet
 	Typed      struct{ Room, Secretary string }
 }
 
@@ -112,6 +118,9 @@ func (f *First) take(w http.ResponseWriter, r *http.Request) {
 		}
 		f.room = d.Typed.Room
 		d = f.data(r)
+		if f.Recovery != nil {
+			d.Sheet, _ = f.Recovery.Sheet() // the room exists now, and doctor reports a key that cannot be read
+		}
 		defer close(f.made)
 	}
 	f.show(w, r, status, d)
@@ -130,5 +139,11 @@ func (f *First) show(w http.ResponseWriter, r *http.Request, status int, d first
 		_, _ = fmt.Fprintln(w, d.Wrong)
 	case d.Room != "":
 		_, _ = fmt.Fprintf(w, "%s\n%s\n  %s\n%s\n  %s\n", d.Room, d.T("first.join"), strings.Join(d.Addresses, "\n  "), d.T("web.code"), d.Code)
+		if d.Sheet == nil {
+			return
+		}
+		if text, err := d.Sheet.Text(discovery.OnDark); err == nil {
+			_, _ = fmt.Fprintf(w, "%s\n%s\n", text, d.T("recovery.first"))
+		}
 	}
 }

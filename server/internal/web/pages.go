@@ -28,7 +28,8 @@ ul{padding:0;list-style:none}li a{display:block;padding:.9rem 1rem;margin:.5rem 
 ol{padding-left:1.6rem}ol li{margin:.6rem 0}.scan{display:flex;gap:1.25rem;align-items:center;flex-wrap:wrap}.scan img{border-radius:8px;background:#fff}.scan span{flex:1 1 12rem}
 details{margin:1.5rem 0}summary{padding:.9rem 1rem;border-radius:10px;background:#e3e9ef;color:#07496f;font-weight:600;cursor:pointer}
 .sheet{display:block;width:100%;height:auto;background:#fff;border:1px solid #6b7885}
-@media(prefers-color-scheme:dark){body{background:#10161c;color:#eef2f5}main{background:#1b242d}a{color:#8ecbff}.plain,li a,summary{background:#2b3742;color:#cfe6ff}pre{background:#10161c}input,select{background:#10161c;color:#eef2f5;border-color:#8fa0af}.bar .off{color:#a9b6c2}.wrong{background:#4a1a14;color:#ffd9d2}.done{background:#173d20;color:#d3f3da}.open{background:#4a3a08;color:#ffeab0}}
+@media print{html{font-size:11pt}body{font-size:1rem}main{margin:0;padding:0;max-width:none}.screen{display:none}}
+@media screen and (prefers-color-scheme:dark){body{background:#10161c;color:#eef2f5}main{background:#1b242d}a{color:#8ecbff}.plain,li a,summary{background:#2b3742;color:#cfe6ff}pre{background:#10161c}input,select{background:#10161c;color:#eef2f5;border-color:#8fa0af}.bar .off{color:#a9b6c2}.wrong{background:#4a1a14;color:#ffd9d2}.done{background:#173d20;color:#d3f3da}.open{background:#4a3a08;color:#ffeab0}}
 `
 
 // pagePolicy lets a page have this style, pictures of the room, and forms to

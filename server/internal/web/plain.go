@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"net/http"
@@ -48,9 +49,7 @@ type plainDoorData struct {
 // plainDoor asks for name and PIN; wrong says what was wrong the last time.
 func (s *Server) plainDoor(w http.ResponseWriter, r *http.Request, status int, chosen roster.PersonID, wrong string) {
 	data := plainDoorData{said: s.saidIn(r), Chosen: chosen, Wrong: wrong}
-	if strings.HasPrefix(r.URL.Path, certificatePath) || r.PostForm.Get("then") == certificatePath {
-		data.Then = certificatePath
-	}
+	data.Then = deskPage(r)
 	for _, p := range s.Hall.Lobby().State().Sorted() {
 		if p.Kind != roster.KindProjector {
 			data.People = append(data.People, p)
@@ -81,11 +80,17 @@ func (s *Server) plainSignIn(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	setCookie(w, r, who.token, time.Time{}) // ends with the browser
-	to := "/read"
-	if r.PostForm.Get("then") == certificatePath {
-		to = certificatePath
+	http.Redirect(w, r, cmp.Or(deskPage(r), "/read"), http.StatusSeeOther)
+}
+
+// deskPage returns the secretaries' page to open after signing in, or "".
+func deskPage(r *http.Request) string {
+	for _, path := range []string{certificatePath, recoveryPath} {
+		if strings.HasPrefix(r.URL.Path, path) || r.PostForm.Get("then") == path {
+			return path
+		}
 	}
-	http.Redirect(w, r, to, http.StatusSeeOther)
+	return ""
 }
 
 func (s *Server) plainSignOut(w http.ResponseWriter, r *http.Request) {

@@ -171,6 +171,8 @@ var table = []line{
 	{"GET /certificate", "P6", askedIn(desk), ""},
 	{"POST /certificate", "P6", askedIn(desk), "no form"},
 	{"POST /certificate/drop", "P6", askedIn(desk), ""},
+	{"GET /recovery", "P7", askedIn(desk), ""},
+	{"POST /recovery", "P7", askedIn(desk), ""},
 	{"GET /v1/room", "H6", everybody, ""},
 	{"POST /v1/sessions", "H6", everybody, "{}"},
 	{"DELETE /v1/sessions/current", "G5", signedInOnes, ""},

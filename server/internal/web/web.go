@@ -71,6 +71,9 @@ type Config struct {
 	// Misdirected reports whether a request is addressed to another room. It may be nil.
 	Misdirected func(*http.Request) bool
 
+	// Recovery holds the recovery sheet for the backups; nil if there is none.
+	Recovery Recovery
+
 	// Upkeep is what the room's secretaries are to see to; nil: nobody knows.
 	Upkeep func() *protocol.Upkeep
 
@@ -130,6 +133,9 @@ type Server struct {
 func New(c Config) (*Server, error) {
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)
+	}
+	if c.Recovery == nil {
+		c.Recovery = noRecovery{}
 	}
 	if c.MaxSockets <= 0 {
 		c.MaxSockets = 5_000
@@ -300,6 +306,8 @@ func (s *Server) pages(m *http.ServeMux) {
 	m.HandleFunc("GET /certificate", s.encrypted(s.plain(s.certificate)))
 	m.HandleFunc("POST /certificate", s.encrypted(s.plain(s.takeCertificate)))
 	m.HandleFunc("POST /certificate/drop", s.encrypted(s.plain(s.dropCertificate)))
+	m.HandleFunc("GET /recovery", s.encrypted(s.plain(s.recovery)))
+	m.HandleFunc("POST /recovery", s.encrypted(s.plain(s.confirmRecovery)))
 	m.HandleFunc("GET /read", s.plain(s.plainMeetings))
 	m.HandleFunc("POST /read/sign-in", s.plainSignIn)
 	m.HandleFunc("POST /read/sign-out", s.plainSignOut)

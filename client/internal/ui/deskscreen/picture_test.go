@@ -38,6 +38,7 @@ func TestPictures(t *testing.T) {
 		{"home", "", draft, wide, words.Vietnamese, light, nil},
 		{"home-phone-en", "", draft, phone, words.English, light, nil},
 		{"home-upkeep", "", draft, wide, words.Vietnamese, light, neglected},
+		{"home-recovery-phone", "", draft, phone, words.Vietnamese, light, sheetUnconfirmed},
 		{"home-upkeep-phone-en-dark", "", draft, phone, words.English, dark, neglected},
 		{"new-meeting", "", draft, wide, words.Vietnamese, light, (*Screen).newMeeting},
 		{"copy-list-en", "", draft, upright, words.English, light, (*Screen).copyEarlier},
@@ -159,6 +160,11 @@ func TestPictures(t *testing.T) {
 func neglected(s *Screen) {
 	s.actions.(*room).list.Upkeep = agenda.Upkeep{BackupKey: "upkeep.backup_full", LastBackup: time.Date(2026, 12, 18, 3, 0, 0, 0, time.UTC),
 		Damaged: 2, Names: []string{"Phụ lục 1 Thu ngân sách", "Tờ trình 12/TTr-STC"}, Ballots: true, Certificate: time.Date(2027, 1, 30, 3, 0, 0, 0, time.UTC), Lacks: []string{"Đề án chuyển đổi số", "Phiên họp đột xuất"}}
+	s.Refresh()
+}
+
+func sheetUnconfirmed(s *Screen) {
+	s.actions.(*room).list.Upkeep = agenda.Upkeep{Recovery: "https://192.168.1.10:8443/recovery"}
 	s.Refresh()
 }
 

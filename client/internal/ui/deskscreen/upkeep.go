@@ -1,6 +1,7 @@
 package deskscreen
 
 import (
+	"net/url"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -34,6 +35,11 @@ func upkeepBanners(u agenda.Upkeep) (out []fyne.CanvasObject) {
 			last = words.T("upkeep.last_backup", words.Date(u.LastBackup.Local()))
 		}
 		notice(words.T(u.BackupKey), last, words.T("upkeep.tell_operator"))
+	}
+	if page, err := url.Parse(u.Recovery); u.Recovery != "" && err == nil {
+		out = append(out, widget.NewBanner(widget.BannerNotice, words.T("upkeep.recovery"), words.T("upkeep.recovery_open"), func() {
+			_ = fyne.CurrentApp().OpenURL(page) // the browser reports its own errors
+		}))
 	}
 	if !u.Certificate.IsZero() {
 		notice(words.T("upkeep.certificate", words.Date(u.Certificate.Local())), words.T("upkeep.certificate_where"))

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/binary"
-	"errors"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -44,20 +43,25 @@ func TestBallots(t *testing.T) {
 	})
 }
 
-// During a vote no copy is begun: one that a machine leaves behind would tell who came first.
-func TestNoCopyIsBegunDuringAVote(t *testing.T) {
-	folder := t.TempDir()
+// A copy made during a vote has the closed votes, and not one byte of the open one.
+func TestCopyLeavesOutOpenVotes(t *testing.T) {
+	const closed = "meeting/item/closed-vote"
+	folder, to := t.TempDir(), t.TempDir()
 	s := openAt(t, folder)
-	storetest.Box(t, s, vote, 1, 20)
-	nowhere := filepath.Join(folder, "missing", "copy") // to begin would be another error
-	if _, err := ballots.Copy(t.Context(), folder, nowhere); !errors.Is(err, ballots.ErrVoting) {
-		t.Errorf("during the vote: %v", err)
-	}
-	if _, err := s.Seal(t.Context(), vote); err != nil {
+	storetest.Box(t, s, closed, 1, 20)
+	if _, err := s.Seal(t.Context(), closed); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := ballots.Copy(t.Context(), folder, nowhere); err == nil || errors.Is(err, ballots.ErrVoting) {
-		t.Errorf("after the vote: %v", err)
+	storetest.Box(t, s, vote, 1, 20)
+	if open, err := ballots.Copy(t.Context(), folder, to); err != nil || !open {
+		t.Fatalf("Copy = %t, %v", open, err)
+	}
+	copied, err := os.ReadFile(filepath.Join(to, ballots.FileName))
+	if err != nil || bytes.Contains(copied, []byte(vote)) {
+		t.Errorf("the copy mentions the open vote (%v)", err)
+	}
+	if votes, err := openAt(t, to).Closed(t.Context()); err != nil || len(votes) != 1 || votes[0] != closed {
+		t.Errorf("closed votes in the copy: %q, %v", votes, err)
 	}
 }
 

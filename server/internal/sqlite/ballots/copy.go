@@ -2,11 +2,11 @@ package ballots
 
 import (
 	"context"
-	"database/sql"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 )
 
 // ErrVoting says that a secret vote is under way.
@@ -40,11 +40,14 @@ func (s *Store) Closed(ctx context.Context) (votes []string, err error) {
 	return votes, rows.Err()
 }
 
-// Copy writes the boxes of a data folder to a new file, also while a server
-// uses them. While a secret vote is under way it refuses with ErrVoting: two
-// copies made during one vote would tell in which order people voted. Where
-// there never was a box, it writes nothing.
-func Copy(ctx context.Context, folder, to string) (made bool, err error) {
+// Copy writes the closed votes of a data folder to a new FileName in the folder
+// to, also while a server uses them. If there never was a vote, it writes nothing.
+//
+// The key, claims and ballots of an open vote are never written, not even
+// temporarily: two copies made during one vote would reveal the order of
+// casting. open reports that such a vote was left out. The error wraps ErrDamaged
+// if the source is corrupt.
+func Copy(ctx context.Context, folder, to string) (open bool, err error) {
 	from, err := filepath.Abs(filepath.Join(folder, FileName))
 	if err != nil {
 		return false, fmt.Errorf("find the ballot boxes: %w", err)
@@ -52,48 +55,31 @@ func Copy(ctx context.Context, folder, to string) (made bool, err error) {
 	if info, err := os.Stat(from); errors.Is(err, os.ErrNotExist) || err == nil && info.Size() == 0 {
 		return false, nil
 	}
-	db, err := sql.Open("sqlite", dsn(from))
+	s, err := Open(ctx, to)
 	if err != nil {
-		return false, fmt.Errorf("open %s: %w", from, err)
+		return false, err
 	}
-	db.SetMaxOpenConns(1)
-	defer func() { err = errors.Join(err, db.Close()) }()
-	// During a vote there is no copy for a moment either: what a machine leaves behind
-	// that stops then would be one.
-	var open bool
-	if err := db.QueryRowContext(ctx, voting).Scan(&open); err != nil {
-		return false, fmt.Errorf("look into %s: %w", from, full(err))
+	defer func() { err = errors.Join(err, s.Close()) }()
+	conn, err := s.db.Conn(ctx)
+	if err != nil {
+		return false, err
 	}
-	if open {
-		return false, ErrVoting
+	defer func() { err = errors.Join(err, conn.Close()) }()
+	if _, err = conn.ExecContext(ctx, `ATTACH ? AS live`, from); err == nil {
+		_, err = conn.ExecContext(ctx, copyClosed)
 	}
-	if _, err := db.ExecContext(ctx, `VACUUM INTO ?`, to); err != nil {
-		return false, fmt.Errorf("copy %s: %w", from, full(err))
-	}
-	open, err = underWay(ctx, to)
-	if err == nil && open {
-		err = ErrVoting
+	if err == nil {
+		err = conn.QueryRowContext(ctx, strings.Replace(voting, "box", "live.box", 1)).Scan(&open)
 	}
 	if err != nil {
-		return false, errors.Join(err, os.Remove(to))
-	}
-	return true, nil
-}
-
-// underWay looks into the copy, where nothing changes meanwhile, and takes out
-// the boxes that nobody has come to yet: their keys are of no use afterwards.
-func underWay(ctx context.Context, path string) (open bool, err error) {
-	db, err := sql.Open("sqlite", dsn(path))
-	if err != nil {
-		return false, fmt.Errorf("open %s: %w", path, err)
-	}
-	defer func() { err = errors.Join(err, db.Close()) }()
-	err = db.QueryRowContext(ctx, voting).Scan(&open)
-	if err == nil && !open {
-		_, err = db.ExecContext(ctx, `DELETE FROM box WHERE sealed = 0`)
-	}
-	if err != nil {
-		return false, fmt.Errorf("look into %s: %w", path, err)
+		return false, fmt.Errorf("copy %s: %w", from, damaged(full(err)))
 	}
 	return open, nil
 }
+
+// copyClosed uses a deferred transaction, which takes only a read lock on the source.
+const copyClosed = `BEGIN;
+	INSERT INTO main.box SELECT * FROM live.box WHERE sealed = 1;
+	INSERT INTO main.claim SELECT * FROM live.claim WHERE vote IN (SELECT vote FROM main.box);
+	INSERT INTO main.slot SELECT * FROM live.slot WHERE vote IN (SELECT vote FROM main.box);
+	COMMIT`

@@ -1,0 +1,217 @@
+package main
+
+import (
+	"archive/zip"
+	"bytes"
+	"crypto/sha256"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/sqlite"
+	"phonghop/shared/meeting"
+	"phonghop/shared/protocol"
+	"phonghop/shared/roster"
+)
+
+var recoveryKeyPattern = regexp.MustCompile(`AGE-SECRET-KEY-1[0-9A-Z]{58}`)
+
+func awaitTrue(t *testing.T, what string, done func() bool) {
+	t.Helper()
+	for end := time.Now().Add(time.Minute); !done(); time.Sleep(50 * time.Millisecond) {
+		if time.Now().After(end) {
+			t.Fatalf("timed out waiting for %s", what)
+		}
+	}
+}
+
+// runCLI runs a command, checks its exit code and returns its output.
+func runCLI(t *testing.T, wantCode int, args ...string) string {
+	t.Helper()
+	var out bytes.Buffer
+	if code := run(args, &out, &out); code != wantCode {
+		t.Fatalf("%q exited with %d: %s", args, code, out.String())
+	}
+	return out.String()
+}
+
+func wantText(t *testing.T, text string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(text, part) {
+			t.Errorf("%q is missing from:\n%s", part, text)
+		}
+	}
+}
+
+func (a *visitor) page(t *testing.T, method, path, form string) (int, string) {
+	t.Helper()
+	req, err := http.NewRequestWithContext(t.Context(), method, a.url+path, strings.NewReader(form))
+	if err != nil {
+		t.Fatal(err)
+	}
+	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	req.Header.Set("Authorization", "Bearer "+a.token)
+	resp, err := a.http.Do(req)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = resp.Body.Close() }()
+	body, err := io.ReadAll(resp.Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return resp.StatusCode, string(body)
+}
+
+func TestRecoverySheetIsForSecretariesUntilConfirmed(t *testing.T) {
+	dir, p := newRoom(t)
+	desk := p.signIn(firstID, firstPIN)
+	sheet := runCLI(t, 0, "backup-key", "show", "--data", dir)
+	wantText(t, sheet, "Phòng họp số 2", "Phiếu khôi phục", "Recovery sheet", "phonghop-server restore", "█")
+	key := recoveryKeyPattern.FindString(sheet)
+	code := key[len(key)-6:]
+	warned := func() (bool, bool) {
+		_, report := desk.page(t, "GET", "/v1/health-report?lang=en", "")
+		return desk.upkeep(t).RecoverySheet, strings.Contains(report, "recovery sheet is not confirmed")
+	}
+	if atDesk, byDoctor := warned(); !atDesk || !byDoctor {
+		t.Errorf("the desk warns: %t, doctor warns: %t", atDesk, byDoctor)
+	}
+	person := protocol.NewPerson{Person: roster.Person{ID: "hung", Name: "Đỗ Văn Hưng"}, PIN: "730164"}
+	if status, err := desk.call("POST", "/v1/people", person, nil); status != http.StatusCreated {
+		t.Fatal(status, err)
+	}
+	for _, other := range []*visitor{p.signIn("hung", "730164"), {http: p.stranger(), url: p.url}} {
+		for _, method := range []string{"GET", "POST"} {
+			if _, page := other.page(t, method, "/recovery", "code="+code); strings.Contains(page, "AGE-SECRET") {
+				t.Errorf("%s shows the key to someone who is no secretary", method)
+			}
+		}
+	}
+	status, page := desk.page(t, "POST", "/recovery", "code=BBBBBB")
+	if wantText(t, page, "Phòng họp số 2", code, "<svg"); status != http.StatusUnprocessableEntity {
+		t.Errorf("a wrong code: %d", status)
+	}
+	if _, page = desk.page(t, "POST", "/recovery", "code="+code); strings.Contains(page, "AGE-SECRET") || desk.upkeep(t).RecoverySheet {
+		t.Errorf("after the confirmation: %s", page)
+	}
+	wantText(t, runCLI(t, 1, "backup-key", "show", "--data", dir), "backup-key replace")
+
+	next := recoveryKeyPattern.FindString(runCLI(t, 0, "backup-key", "replace", "--data", dir))
+	runCLI(t, 1, "backup-key", "confirm", "--data", dir, code)
+	if next == key || !desk.upkeep(t).RecoverySheet {
+		t.Error("a replaced key must be new and unconfirmed")
+	}
+	runCLI(t, 0, "backup-key", "confirm", "--data", dir, next[len(next)-6:])
+	if p.kill(); strings.Contains(p.stderr.String(), "AGE-SECRET") {
+		t.Error("the key is in the log")
+	}
+}
+
+func TestServiceOutputHasNoRecoveryKey(t *testing.T) {
+	p := launch(t, filepath.Join(t.TempDir(), "data"), "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)
+	var out []byte
+	for part := make([]byte, 4096); !bytes.Contains(out, []byte("backup-key confirm")); {
+		n, err := p.out.Read(part)
+		if out = append(out, part[:n]...); err != nil {
+			t.Fatalf("%v: %s", err, out)
+		}
+	}
+	if p.kill(); strings.Contains(string(out)+p.stderr.String(), "AGE-SECRET") {
+		t.Errorf("the key was printed: %s", out)
+	}
+}
+
+func TestBreaksAndCloseAreBackedUp(t *testing.T) {
+	share := t.TempDir()
+	p := start(t, filepath.Join(t.TempDir(), "data"), "--backups", share, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)
+	desk, sent := p.signIn(firstID, firstPIN), 0
+	give := func(commands ...meeting.Command) {
+		for _, c := range commands {
+			sent++
+			if answer, status, err := desk.command(fmt.Sprint("c", sent), c); status != http.StatusOK {
+				t.Fatalf("%T: %d %+v %v", c, status, answer, err)
+			}
+		}
+	}
+	count := func() int {
+		found, _ := filepath.Glob(filepath.Join(share, "*", "*.json"))
+		return len(found)
+	}
+	give(meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now()}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: firstID, Functions: []meeting.Function{meeting.Secretary, meeting.Chair}}},
+		meeting.AddItem{ID: "i", Type: meeting.Report, Brief: meeting.Brief{Title: "Báo cáo"}}, meeting.Publish{}, meeting.OpenSitting{})
+	for _, commands := range [][]meeting.Command{
+		{meeting.PauseSitting{}, meeting.ResumeSitting{}}, {meeting.EndSitting{}}, {meeting.OpenSitting{}, meeting.Close{}},
+	} {
+		before := count()
+		give(commands...)
+		awaitTrue(t, fmt.Sprintf("a backup after %T", commands[0]), func() bool { return count() > before })
+	}
+}
+
+// writeOldFormat writes a backup as earlier versions did.
+func writeOldFormat(t *testing.T, dir, file string) {
+	t.Helper()
+	if err := sqlite.Copy(t.Context(), dir, file); err != nil {
+		t.Fatal(err)
+	}
+	db, err := os.ReadFile(file) //nolint:gosec // a test file
+	if err != nil {
+		t.Fatal(err)
+	}
+	var out bytes.Buffer
+	z := zip.NewWriter(&out)
+	for name, content := range map[string][]byte{sqlite.FileName: db, "SHA256SUMS": fmt.Appendf(nil, "%x  %s\n", sha256.Sum256(db), sqlite.FileName)} {
+		w, _ := z.Create(name) // a buffer does not fail
+		_, _ = w.Write(content)
+	}
+	_ = z.Close()
+	if err := os.WriteFile(file, out.Bytes(), 0o600); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestRestoreStatesTheAgeAndEndsSignIns(t *testing.T) {
+	dir, p := newRoom(t)
+	desk := p.signIn(firstID, firstPIN)
+	var feed protocol.TaskCalendar
+	if _, err := desk.call("POST", "/v1/task-calendar", nil, &feed); err != nil || feed.Path == "" {
+		t.Fatal("no calendar feed", err)
+	}
+	key := recoveryKeyPattern.FindString(runCLI(t, 0, "backup-key", "show", "--data", dir))
+	encrypted, old := filepath.Join(t.TempDir(), "new.backup"), filepath.Join(t.TempDir(), "old.backup")
+	runCLI(t, 0, "backup", "--data", dir, encrypted)
+	writeOldFormat(t, dir, old)
+	wantText(t, runCLI(t, 0, "restore", "--check", encrypted), "origin is not checked")
+	wantText(t, runCLI(t, 0, "restore", "--check", "--recovery-key", key, encrypted), "is intact")
+	wantText(t, runCLI(t, 1, "restore", "--data", t.TempDir(), encrypted), "--recovery-key")
+	if said := runCLI(t, 1, "restore", "--check", "--recovery-key", key[:len(key)-1], encrypted); strings.Contains(said, key[16:40]) {
+		t.Errorf("a mistyped key is echoed: %s", said)
+	}
+	for _, args := range [][]string{{"--recovery-key", key, encrypted}, {old}} {
+		to := filepath.Join(t.TempDir(), "data")
+		said := runCLI(t, 0, append([]string{"restore", "--data", to}, args...)...)
+		if !regexp.MustCompile(`(?s)Its age is \d+ minutes.*people who were removed.*PINs that were changed.*is restored`).MatchString(said) {
+			t.Errorf("restore printed:\n%s", said)
+		}
+		back := start(t, to)
+		stale := &visitor{http: back.stranger(), url: back.url, token: desk.token}
+		if status, _ := stale.call("GET", "/v1/me", nil, nil); status != http.StatusUnauthorized {
+			t.Errorf("%q: the old token gets %d", args, status)
+		}
+		if status, _ := stale.call("GET", feed.Path, nil, nil); status != http.StatusNotFound {
+			t.Errorf("%q: the old calendar address gets %d", args, status)
+		}
+		if got := back.signIn(firstID, firstPIN).upkeep(t).RecoverySheet; got != (len(args) == 1) {
+			t.Errorf("%q: a new sheet is needed: %t", args, got)
+		}
+	}
+}

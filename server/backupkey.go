@@ -1,0 +1,133 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+
+	"phonghop/server/internal/backup"
+	"phonghop/server/internal/service"
+	"phonghop/server/internal/sqlite"
+	"phonghop/shared/discovery"
+)
+
+const sheetReminder = `
+Chưa xác nhận đã cất phiếu khôi phục (the recovery sheet is not confirmed as stored).
+  In phiếu (print it):     phonghop-server backup-key show
+  Xác nhận (then confirm): phonghop-server backup-key confirm
+`
+
+// offerRecoverySheet prints the sheet of a new key if a person is at the terminal,
+// and otherwise only a reminder: the output of a service ends up in its log. That
+// includes the terminal of a container, whose main process has the ID 1.
+func offerRecoverySheet(out io.Writer, data, room string, newKey bool) {
+	key, err := backup.PendingKey(data)
+	if err != nil {
+		return
+	}
+	if newKey && interactive(out) && os.Getpid() != 1 && os.Getppid() != 1 {
+		_ = printSheet(out, key, room) // the reminder names another way
+	}
+	_, _ = io.WriteString(out, sheetReminder)
+}
+
+func printSheet(out io.Writer, key *backup.RecoveryKey, room string) error {
+	style := discovery.OnLight // for a file or a printer
+	if interactive(out) {
+		style = discovery.Colored
+	}
+	text, err := key.Sheet(room).Text(style)
+	if err == nil {
+		_, err = io.WriteString(out, text)
+	}
+	return err
+}
+
+type backupKeyCommand struct {
+	Show    showKeyCommand    `cmd:"" help:"Print the recovery sheet. This works until it is confirmed."`
+	Confirm confirmKeyCommand `cmd:"" help:"Confirm that the recovery sheet is stored. The server then deletes the key."`
+	Replace replaceKeyCommand `cmd:"" help:"Create a new key after the sheet was lost or disclosed. Existing backups still need the old key."`
+}
+
+type dataFlag struct {
+	Data string `help:"The data folder. The default is that of the installed service." type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
+}
+
+// room returns the data folder and the name of its room.
+func (f dataFlag) room(ctx context.Context) (data, name string, err error) {
+	data = cmp.Or(f.Data, service.Data())
+	if data == "" {
+		return "", "", errors.New("name the data folder: --data DIR")
+	}
+	name, err = sqlite.RoomName(ctx, data)
+	return data, name, err
+}
+
+type showKeyCommand struct {
+	dataFlag `embed:""`
+}
+
+// Run implements the command.
+func (c showKeyCommand) Run(ctx context.Context, out io.Writer) error {
+	data, name, err := c.room(ctx)
+	if err != nil {
+		return err
+	}
+	if _, err := backup.EnsureKey(data); err != nil {
+		return err
+	}
+	key, err := backup.PendingKey(data)
+	if errors.Is(err, backup.ErrConfirmed) {
+		return fmt.Errorf("%w. If the sheet is lost, run phonghop-server backup-key replace", err)
+	} else if err != nil {
+		return err
+	}
+	return printSheet(out, key, name)
+}
+
+type confirmKeyCommand struct {
+	Code string `arg:"" optional:"" help:"The last 6 characters of the key, read from the stored sheet. In a terminal they are asked for."`
+
+	dataFlag `embed:""`
+}
+
+// Run implements the command.
+func (c confirmKeyCommand) Run(ctx context.Context, out io.Writer) error {
+	data, _, err := c.room(ctx)
+	if err == nil && c.Code == "" && interactive(out) {
+		c.Code, err = ask(out, "6 ký tự cuối của khóa (the last 6 characters of the key): ")
+	}
+	if err != nil {
+		return err
+	}
+	if err := backup.Confirm(data, c.Code); err != nil {
+		return err
+	}
+	_, err = io.WriteString(out, "The recovery key is deleted from the server. From now on only the recovery sheet opens the backups.\n")
+	return err
+}
+
+type replaceKeyCommand struct {
+	dataFlag `embed:""`
+}
+
+// Run implements the command.
+func (c replaceKeyCommand) Run(ctx context.Context, out io.Writer) error {
+	data, name, err := c.room(ctx)
+	if err != nil {
+		return err
+	}
+	key, err := backup.ReplaceKey(data)
+	if err != nil {
+		return err
+	}
+	if err := printSheet(out, key, name); err != nil {
+		return err
+	}
+	_, err = io.WriteString(out, "\nA running server now writes a complete backup with the new key, into a new directory.\n"+
+		"Existing backups need the old key. If that is lost or disclosed, delete them once the new backup exists.\n"+sheetReminder)
+	return err
+}

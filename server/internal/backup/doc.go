@@ -1,0 +1,33 @@
+// Package backup writes encrypted backups of a data folder, also while a server
+// uses it, runs the backup schedule, and restores backups.
+//
+// A backup consists of these files:
+//
+//	NAME.json            plain manifest, signed with Ed25519: owner, time, file hashes
+//	NAME.tar.gz.age      snapshot: phonghop.db, ballots.db, tls/ and authorities/
+//	documents/XX/ID.age  one file per document
+//
+// The .age files use the age format (https://age-encryption.org/v1) with one X25519
+// recipient. Its private half is the RecoveryKey, which the server deletes once the
+// administrator has stored it.
+//
+// The Scheduler writes a series of backups into one directory, where they share
+// the document files. WriteFile puts one complete backup into a ZIP archive. Open
+// reads both, and the unencrypted archives of earlier versions.
+package backup
+
+import "errors"
+
+var (
+	// ErrExists means that the file to be written exists, or that the folder to be
+	// restored into already holds a room.
+	ErrExists = errors.New("it already exists")
+	// ErrDamaged means that a backup is incomplete, corrupt or forged.
+	ErrDamaged = errors.New("the backup is damaged")
+	// ErrDocumentDamaged accompanies ErrDamaged if the fault is in a document file.
+	ErrDocumentDamaged = errors.New("a document cannot be read")
+	// ErrKeyRequired means that the operation needs the RecoveryKey.
+	ErrKeyRequired = errors.New("the backup is encrypted")
+	// ErrWrongKey means that a backup was not signed by the owner of the RecoveryKey.
+	ErrWrongKey = errors.New("the backup was made for another recovery key, or is forged")
+)

@@ -1,0 +1,197 @@
+package backup
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"hash"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"filippo.io/age"
+)
+
+// partSuffix ends the name of a file that is being written.
+const partSuffix = ".part"
+
+// producer writes the contents of one file.
+type producer func(io.Writer) error
+
+func writeBytes(content []byte) producer {
+	return func(w io.Writer) error {
+		_, err := w.Write(content)
+		return err
+	}
+}
+
+// writeAtomic creates or replaces a file durably. After an error the file is unchanged.
+func writeAtomic(path string, write producer) error {
+	part, err := writePart(path, write)
+	if err != nil {
+		return err
+	}
+	return commitPart(part, path)
+}
+
+// writePart writes and syncs a temporary file next to path, and returns its name.
+func writePart(path string, write producer) (string, error) {
+	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+".*"+partSuffix)
+	if err != nil {
+		return "", err
+	}
+	if err = write(f); err == nil {
+		err = f.Sync()
+		dropCache(f)
+	}
+	if err = errors.Join(err, f.Close()); err != nil {
+		return "", errors.Join(err, os.Remove(f.Name()))
+	}
+	return f.Name(), nil
+}
+
+func commitPart(part, path string) error {
+	if err := os.Rename(part, path); err != nil {
+		return errors.Join(err, os.Remove(part))
+	}
+	return syncDir(filepath.Dir(path))
+}
+
+// digest is a writer that hashes and counts its input.
+type digest struct {
+	hash hash.Hash
+	size int64
+}
+
+func newDigest() *digest { return &digest{hash: sha256.New()} }
+
+func (d *digest) Write(p []byte) (int, error) {
+	d.size += int64(len(p))
+	return d.hash.Write(p)
+}
+
+func (d *digest) sum() string { return hex.EncodeToString(d.hash.Sum(nil)) }
+
+// contextReader fails once its context is done.
+type contextReader struct {
+	ctx context.Context
+	r   io.Reader
+}
+
+func (r contextReader) Read(p []byte) (int, error) {
+	if err := r.ctx.Err(); err != nil {
+		return 0, err
+	}
+	return r.r.Read(p)
+}
+
+// sealedFile is a file that was just encrypted. Its file key stays in memory only
+// until the file has been read back.
+type sealedFile struct {
+	fileInfo
+	fileKey []byte
+}
+
+// keyRecorder remembers the file key that age generates, which lets the server
+// test-decrypt its output without the recovery key.
+type keyRecorder struct {
+	age.Recipient
+	fileKey []byte
+}
+
+func (r *keyRecorder) Wrap(fileKey []byte) ([]*age.Stanza, error) {
+	r.fileKey = append([]byte(nil), fileKey...)
+	return r.Recipient.Wrap(fileKey)
+}
+
+// seal returns a producer that encrypts the output of plain and fills in f.
+func (f *sealedFile) seal(key serverKey, plain producer) producer {
+	return func(out io.Writer) error {
+		recipient, err := age.ParseX25519Recipient(key.Recipient)
+		if err != nil {
+			return err
+		}
+		recorder, sum := &keyRecorder{Recipient: recipient}, newDigest()
+		w, err := age.Encrypt(io.MultiWriter(out, sum), recorder)
+		if err != nil {
+			return err
+		}
+		if err := plain(w); err != nil {
+			return err
+		}
+		if err := w.Close(); err != nil {
+			return err
+		}
+		f.Size, f.SHA256, f.fileKey = sum.size, sum.sum(), recorder.fileKey
+		return nil
+	}
+}
+
+// readBack decrypts the stored file to its end and compares its hash.
+func (f *sealedFile) readBack(ctx context.Context, fsys fs.FS) error {
+	return readVerified(ctx, fsys, f.fileInfo, func(r io.Reader) error {
+		plain, err := age.Decrypt(r, age.NewInjectedFileKeyIdentity(f.fileKey))
+		if err == nil {
+			_, err = io.Copy(io.Discard, plain)
+		}
+		return err
+	})
+}
+
+// readVerified passes a file to use, which may be nil, and then compares the hash of
+// the whole file. The error wraps ErrDamaged if the file is missing or differs.
+func readVerified(ctx context.Context, fsys fs.FS, want fileInfo, use func(io.Reader) error) error {
+	if _, err := statSized(fsys, want); err != nil {
+		return err
+	}
+	f, err := fsys.Open(want.Name)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = f.Close() }()
+	sum := newDigest()
+	r := io.TeeReader(contextReader{ctx, f}, sum)
+	if use != nil {
+		err = use(r)
+	}
+	if _, rest := io.Copy(io.Discard, r); rest != nil && !corruptZIP(rest) {
+		return fmt.Errorf("read %s: %w", want.Name, rest)
+	}
+	if sum.sum() != want.SHA256 {
+		return fmt.Errorf("%w: %s has changed", ErrDamaged, want.Name)
+	}
+	return err
+}
+
+func statSized(fsys fs.FS, want fileInfo) (fs.FileInfo, error) {
+	info, err := fs.Stat(fsys, want.Name)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return nil, fmt.Errorf("%w: %s is missing", ErrDamaged, want.Name)
+	case err != nil:
+		return nil, err
+	case !info.Mode().IsRegular() || info.Size() != want.Size:
+		return nil, fmt.Errorf("%w: %s has the wrong size", ErrDamaged, want.Name)
+	}
+	return info, nil
+}
+
+// recheck verifies a file that was written earlier, and updates f.Modified. Unless
+// full is set, it reads the file only if its modification time has changed.
+func (f *fileInfo) recheck(ctx context.Context, fsys fs.FS, full bool) error {
+	info, err := statSized(fsys, *f)
+	if err != nil {
+		return err
+	}
+	modified := info.ModTime().UnixNano()
+	if full || modified != f.Modified {
+		if err := readVerified(ctx, fsys, *f, nil); err != nil {
+			return err
+		}
+	}
+	f.Modified = modified
+	return nil
+}

@@ -1,0 +1,113 @@
+package backup
+
+import (
+	"crypto/ed25519"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"io/fs"
+	"regexp"
+	"time"
+)
+
+const (
+	formatVersion  = 2 // 1 is the unencrypted ZIP archive, which has no manifest
+	manifestSuffix = ".json"
+	snapshotSuffix = ".tar.gz.age"
+	maxManifest    = 64 << 20 // bytes; enough for about 300,000 documents
+
+	// signatureContext separates manifest signatures from any other use of the key.
+	signatureContext = "phonghop backup manifest\n"
+)
+
+var (
+	snapshotName  = regexp.MustCompile(`^[0-9a-z-]+\.tar\.gz\.age$`)
+	encryptedName = regexp.MustCompile(`^documents/[0-9a-f]{2}/[0-9a-f]{32}\.age$`)
+)
+
+// header is the part of a manifest that stays small.
+type header struct {
+	Format int    `json:"format"`
+	Name   string `json:"name"`             // of the manifest file, without its suffix
+	Room   string `json:"room"`             // the room's random ID
+	Series string `json:"series,omitempty"` // the directory name; empty for a single file
+	// Seq orders the backups of a series. Created does not, because clocks jump.
+	Seq      uint64    `json:"seq,omitempty"`
+	Created  time.Time `json:"created"`
+	Signer   string    `json:"signer"` // Ed25519 public key, hex
+	Snapshot fileInfo  `json:"snapshot"`
+}
+
+// manifest describes one backup. It is stored unencrypted, so it must not hold
+// names, titles or hashes of plaintext.
+type manifest struct {
+	header
+	Documents []fileInfo `json:"documents"`
+}
+
+// fileInfo describes an encrypted file.
+type fileInfo struct {
+	Name   string `json:"name"` // relative to the manifest, with slashes
+	Size   int64  `json:"size"`
+	SHA256 string `json:"sha256"` // of the ciphertext, hex
+	// Modified is the modification time, in Unix nanoseconds, at which the hash was
+	// last seen to match.
+	Modified int64 `json:"modified,omitempty"`
+}
+
+// sign returns the contents of the manifest file.
+func (m *manifest) sign(key serverKey) ([]byte, error) {
+	m.Format, m.Signer = formatVersion, key.signer()
+	body, err := json.MarshalIndent(m, "", " ")
+	if err != nil {
+		return nil, err
+	}
+	signature := ed25519.Sign(key.signingKey(), append([]byte(signatureContext), body...))
+	return fmt.Appendf(nil, "{\"signature\": \"%x\", \"manifest\": %s}\n", signature, body), nil
+}
+
+// readManifest reads a manifest and checks that its Signer signed it. The caller
+// must decide whether it trusts that Signer. The error wraps ErrDamaged unless the
+// file cannot be read.
+func readManifest(fsys fs.FS, name string) (*manifest, error) {
+	info, err := fs.Stat(fsys, name)
+	if err != nil {
+		return nil, err
+	}
+	if !info.Mode().IsRegular() || info.Size() > maxManifest {
+		return nil, fmt.Errorf("%w: %s is not a manifest", ErrDamaged, name)
+	}
+	text, err := fs.ReadFile(fsys, name)
+	if err != nil {
+		return nil, err
+	}
+	var signed struct {
+		Signature string          `json:"signature"`
+		Manifest  json.RawMessage `json:"manifest"`
+	}
+	m := &manifest{}
+	if json.Unmarshal(text, &signed) != nil || json.Unmarshal(signed.Manifest, m) != nil {
+		return nil, fmt.Errorf("%w: %s is not a manifest", ErrDamaged, name)
+	}
+	signer, _ := hex.DecodeString(m.Signer) // bad hex fails the checks below
+	signature, _ := hex.DecodeString(signed.Signature)
+	if len(signer) != ed25519.PublicKeySize || !ed25519.Verify(signer, append([]byte(signatureContext), signed.Manifest...), signature) {
+		return nil, fmt.Errorf("%w: the signature of %s is invalid", ErrDamaged, name)
+	}
+	return m, m.validate()
+}
+
+func (m *manifest) validate() error {
+	if m.Format != formatVersion {
+		return fmt.Errorf("%w, or was written by a newer version: its format is %d", ErrDamaged, m.Format)
+	}
+	if !snapshotName.MatchString(m.Snapshot.Name) {
+		return fmt.Errorf("%w: unexpected file %q", ErrDamaged, m.Snapshot.Name)
+	}
+	for _, f := range m.Documents {
+		if !encryptedName.MatchString(f.Name) {
+			return fmt.Errorf("%w: unexpected file %q", ErrDamaged, f.Name)
+		}
+	}
+	return nil
+}

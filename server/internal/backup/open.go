@@ -1,0 +1,126 @@
+package backup
+
+import (
+	"archive/zip"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+)
+
+// Backup is an opened backup. It is not safe for concurrent use.
+type Backup struct {
+	Path string // of the manifest or archive
+	Room string // the room's ID; for the old format it is set by Verify
+	// Created is when the backup was started. The old format does not record that:
+	// Verify sets it to the time of the last event.
+	Created time.Time
+	// KeyID is printed on the matching recovery sheet. It is empty for the old,
+	// unencrypted format.
+	KeyID string
+
+	// SkipDamaged makes Verify and Restore leave out documents of an encrypted backup
+	// that cannot be read, instead of failing. They are then listed in Skipped.
+	SkipDamaged bool
+	Skipped     []string
+
+	manifest *manifest // nil for the old format
+	key      *RecoveryKey
+	fsys     fs.FS
+	zip      *zip.ReadCloser // nil for a directory
+}
+
+// Open opens a backup and checks the signature of its manifest. path may be an
+// archive, a manifest, the directory of a series (for its newest backup), or a folder
+// that holds exactly one series for the key.
+//
+// key may be nil. Then the signer is not authenticated, and an encrypted backup
+// supports only Verify. Errors wrap ErrDamaged or ErrWrongKey where they apply.
+func Open(path string, key *RecoveryKey) (*Backup, error) {
+	info, err := os.Stat(path)
+	if err != nil {
+		return nil, err
+	}
+	if info.IsDir() {
+		if path, err = findNewest(path, key); err != nil {
+			return nil, err
+		}
+	}
+	b := &Backup{Path: path, key: key}
+	if err := b.load(); err != nil {
+		return nil, errors.Join(fmt.Errorf("%s: %w", path, err), b.Close())
+	}
+	return b, nil
+}
+
+func (b *Backup) load() (err error) {
+	name := filepath.Base(b.Path)
+	b.fsys = os.DirFS(filepath.Dir(b.Path))
+	if stem, ok := strings.CutSuffix(name, snapshotSuffix); ok {
+		name = stem + manifestSuffix
+	}
+	if !strings.HasSuffix(name, manifestSuffix) {
+		if b.zip, err = zip.OpenReader(b.Path); errors.Is(err, fs.ErrPermission) {
+			return err
+		} else if err != nil {
+			return fmt.Errorf("%w: %w", ErrDamaged, err)
+		}
+		if b.fsys, name = b.zip, singleName+manifestSuffix; isLegacy(b.zip) {
+			return nil
+		}
+	}
+	if b.manifest, err = readManifest(b.fsys, name); errors.Is(err, fs.ErrNotExist) || corruptZIP(err) {
+		return fmt.Errorf("%w: it has no readable manifest", ErrDamaged)
+	} else if err != nil {
+		return err
+	}
+	b.Room, b.Created, b.KeyID = b.manifest.Room, b.manifest.Created, keyID(b.manifest.Signer)
+	if b.key != nil && b.key.server().signer() != b.manifest.Signer {
+		return fmt.Errorf("%w: it names the key %s, and this key is %s", ErrWrongKey, b.KeyID, keyID(b.key.server().signer()))
+	}
+	return nil
+}
+
+// Close releases the archive, if there is one.
+func (b *Backup) Close() error {
+	if b.zip == nil {
+		return nil
+	}
+	return b.zip.Close()
+}
+
+// findNewest returns the path of the newest manifest in dir or in its one series.
+func findNewest(dir string, key *RecoveryKey) (string, error) {
+	signer := ""
+	if key != nil {
+		signer = key.server().signer()
+	}
+	if m := newestManifest(os.DirFS(dir), signer); m != nil {
+		return filepath.Join(dir, m.Name+manifestSuffix), nil
+	}
+	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return "", err
+	}
+	var path string
+	var choices []string
+	for _, e := range entries {
+		series := filepath.Join(dir, e.Name())
+		if m := newestManifest(os.DirFS(series), signer); m != nil {
+			path = filepath.Join(series, m.Name+manifestSuffix)
+			choices = append(choices, fmt.Sprintf("%s (key %s, last backup %s)", series, keyID(m.Signer), m.Created.Format(time.RFC3339)))
+		}
+	}
+	switch {
+	case len(choices) > 1:
+		return "", fmt.Errorf("%s holds the backups of several servers; name one of:\n  %s", dir, strings.Join(choices, "\n  "))
+	case len(choices) == 0 && key != nil:
+		return "", fmt.Errorf("%s holds no backup for the key %s; for an unencrypted backup, name its file", dir, keyID(signer))
+	case len(choices) == 0:
+		return "", fmt.Errorf("%s holds no encrypted backup; for an unencrypted one, name its file", dir)
+	}
+	return path, nil
+}

@@ -1,0 +1,102 @@
+// Package sheet renders the recovery sheet: the printable page with the key that
+// decrypts a room's backups. It is always in both Vietnamese and English, because
+// nobody knows who will read it years later.
+package sheet
+
+import (
+	"fmt"
+	"html/template"
+	"image/color"
+	"strings"
+
+	"phonghop/shared/discovery"
+)
+
+// CodeLength is how many characters from the end of the key confirm that it is stored.
+const CodeLength = 6
+
+const keyPrefix = "AGE-SECRET-KEY-1"
+
+// Sheet holds a secret. It must never be logged.
+type Sheet struct {
+	Room  string // the room's name
+	Key   string // an age identity, AGE-SECRET-KEY-1…
+	KeyID string // not secret; restore prints it to identify the sheet
+}
+
+type phrase struct{ Vi, En, Command string }
+
+var (
+	title   = phrase{Vi: "Phiếu khôi phục", En: "Recovery sheet"}
+	warning = phrase{
+		Vi: "Không có khóa này thì không ai mở được bản sao lưu. Ai có khóa và bản sao lưu thì đọc được mọi tài liệu. In hai bản, cất trong két, xa máy chủ.",
+		En: "Without this key nobody can open the backups. Anyone with the key and a backup can read every document. Print two copies and lock them away from the server.",
+	}
+	steps = []phrase{
+		{Vi: "Cài phonghop-server, dừng dịch vụ, chuyển thư mục dữ liệu cũ đi nơi khác.", En: "Install phonghop-server, stop the service, and move the old data folder away."},
+		{
+			Vi: "Chạy lệnh sau (DATA: thư mục dữ liệu; BACKUPS: thư mục sao lưu), rồi nhập khóa:", En: "Run this (DATA: the data folder; BACKUPS: the backup folder), then type the key:",
+			Command: "phonghop-server restore --data DATA BACKUPS",
+		},
+		{Vi: "Khởi động dịch vụ. Mọi người đăng nhập lại.", En: "Start the service. Everybody signs in again."},
+	}
+)
+
+// keyLines returns the key in groups that are easy to copy by hand. The last group
+// is the confirmation code.
+func (s *Sheet) keyLines() []string {
+	rest := strings.TrimPrefix(s.Key, keyPrefix)
+	var groups []string
+	for len(rest) > CodeLength {
+		groups, rest = append(groups, rest[:4]), rest[4:]
+	}
+	groups = append(groups, rest)
+	half := len(groups) / 2
+	return []string{keyPrefix, strings.Join(groups[:half], " "), strings.Join(groups[half:], " ")}
+}
+
+// Text returns the sheet as plain text, with the QR code drawn in the given style.
+func (s *Sheet) Text(style discovery.Style) (string, error) {
+	code, err := discovery.TerminalQR(s.Key, style)
+	if err != nil {
+		return "", fmt.Errorf("draw the QR code: %w", err)
+	}
+	var b strings.Builder
+	fmt.Fprintf(&b, "\n%s (%s): %s\nSố hiệu khóa (key ID): %s\n\n%s\n%s\n\n  %s\n\n%s\n", title.Vi, title.En, s.Room, s.KeyID, warning.Vi, warning.En, s.Key, code)
+	for i, step := range steps {
+		fmt.Fprintf(&b, "%d. %s\n   %s\n", i+1, step.Vi, step.En)
+		if step.Command != "" {
+			fmt.Fprintf(&b, "     %s\n", step.Command)
+		}
+	}
+	return b.String(), nil
+}
+
+var page = template.Must(template.New("sheet").Parse(`<h1 lang="vi">{{.Title.Vi}} <span lang="en">({{.Title.En}})</span></h1>
+<p><b>{{.Room}}</b><br>Số hiệu khóa (key ID): {{.KeyID}}</p>
+<p lang="vi">{{.Warning.Vi}}</p><p class="help" lang="en">{{.Warning.En}}</p>
+<pre>{{range .Lines}}{{.}}
+{{end}}</pre>
+<svg role="img" aria-label="QR" width="180" height="180" viewBox="0 0 {{.Side}} {{.Side}}" shape-rendering="crispEdges"><rect width="100%" height="100%" fill="#fff"/><path d="{{.Path}}" fill="#000"/></svg>
+<ol>{{range .Steps}}<li><span lang="vi">{{.Vi}}</span><br><span class="help" lang="en">{{.En}}</span>{{with .Command}}<pre>{{.}}</pre>{{end}}</li>{{end}}</ol>`))
+
+// HTML returns the sheet as a fragment that needs no script and no other request.
+func (s *Sheet) HTML() (template.HTML, error) {
+	code, err := discovery.QRImage(s.Key, 1)
+	if err != nil {
+		return "", fmt.Errorf("draw the QR code: %w", err)
+	}
+	var path, out strings.Builder
+	side := code.Bounds().Dx()
+	for y := range side {
+		for x := range side {
+			if color.GrayModel.Convert(code.At(x, y)) == (color.Gray{}) {
+				fmt.Fprintf(&path, "M%d %dh1v1h-1z", x, y)
+			}
+		}
+	}
+	err = page.Execute(&out, map[string]any{
+		"Title": title, "Warning": warning, "Steps": steps, "Room": s.Room, "KeyID": s.KeyID, "Lines": s.keyLines(), "Side": side, "Path": path.String(),
+	})
+	return template.HTML(out.String()), err //nolint:gosec // escaped by the template
+}

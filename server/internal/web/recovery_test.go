@@ -1,0 +1,28 @@
+package web_test
+
+import (
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+
+	"phonghop/server/servertest"
+)
+
+func TestRecoveryPageNeedsTLSAndFollowsTheSignIn(t *testing.T) { // [P7]
+	r := servertest.New(t)
+	s, c := inClearAs(t, r, servertest.Secretary)
+	for _, method := range []string{"GET", "POST"} {
+		if resp := plainly(t, method, s.URL+"/recovery", nil, map[string]string{"Cookie": c.Name + "=" + c.Value, "Origin": s.URL}); resp.StatusCode != http.StatusForbidden {
+			t.Errorf("%s without TLS: %d", method, resp.StatusCode)
+		}
+	}
+	b := readerOf(t, r)
+	if _, page := b.open("/recovery"); !strings.Contains(page, `name="then" value="/recovery"`) {
+		t.Fatalf("before signing in: %s", page)
+	}
+	_, page := b.send("/read/sign-in", url.Values{"person": {servertest.Secretary}, "pin": {servertest.PIN}, "then": {"/recovery"}}, b.base)
+	if !strings.Contains(page, "backup-key replace") {
+		t.Errorf("after signing in: %s", page)
+	}
+}
