@@ -25,6 +25,9 @@ SOAK ?= 1h
 # What `make faults` is given: -for 10m, -clients 100, -seed 4711 (client/faults).
 FAULTS ?=
 
+# The cases that `make failover` runs: all, or names with commas (`make failover CASES=help` lists them).
+CASES ?= all
+
 # Tools are built once from the module proxy, at these versions.
 TOOLS       := $(if $(XDG_CACHE_HOME),$(XDG_CACHE_HOME)/phonghop,$(CURDIR)/.cache)/bin
 GOLANGCI    := $(TOOLS)/golangci-lint-v2.15.0
@@ -155,6 +158,12 @@ compare: ## pages as the server reads and draws them, beside Poppler (PDFS: file
 .PHONY: faults
 faults: ## a minute of a meeting on a server that is killed, stands still, and has a full disk: is anything lost?
 	$(GO) run ./client/faults $(FAULTS)
+
+.PHONY: failover
+failover: server-program ## the recipes of packaging/ha in network namespaces, with failing hosts and links (needs root)
+	@$(DEBIAN) failover
+	$(BUILD) -o $(BIN)/phonghop-faults ./client/faults
+	$$([ "$$(id -u)" -eq 0 ] || echo sudo) $(BIN)/phonghop-faults -server $(BIN)/phonghop-server -failover '$(CASES)' $(FAULTS)
 
 .PHONY: fuzz
 fuzz: build-packages ## every fuzz target for FUZZTIME

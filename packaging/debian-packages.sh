@@ -12,6 +12,7 @@
 #   debian-packages.sh database     to try rooms whose database is PostgreSQL
 #   debian-packages.sh proxy        to test the nginx configuration
 #   debian-packages.sh backup       to test that the age program opens backups
+#   debian-packages.sh failover     to test the recipes of packaging/ha in network namespaces
 #   debian-packages.sh rpm          to try packages for Fedora
 #
 # What is looked for is the thing itself, not the package: where it is there,
@@ -107,6 +108,18 @@ group_backup() {
     need age has age
 }
 
+group_failover() {
+    group_database
+    need patroni has patroni
+    need python3-etcd /usr/bin/python3 -c 'import etcd'
+    need etcd-server has etcd
+    need nftables [ -x /usr/sbin/nft ]
+    need iproute2 has ip
+    need openssl has openssl
+    need vde-switch has vde_switch
+    need vde-wirefilter has wirefilter
+}
+
 group_package() {
     need gcc-mingw-w64-x86-64-win32 has x86_64-w64-mingw32-gcc
     [ "$(uname -m)" = aarch64 ] || need gcc-aarch64-linux-gnu has aarch64-linux-gnu-gcc
@@ -152,9 +165,9 @@ has_chromium() {
 [ $# -gt 0 ] || set -- build
 for group in "$@"; do
     case $group in
-    build | demo | bench | browser | typing | package | office | backup | database | proxy | rpm) "group_$group" ;;
+    build | demo | bench | browser | typing | package | office | backup | database | failover | proxy | rpm) "group_$group" ;;
     *)
-        echo "debian-packages.sh: no group \"$group\": build, demo, bench, browser, typing, package, office, backup, proxy, database or rpm" >&2
+        echo "debian-packages.sh: no group \"$group\": build, demo, bench, browser, typing, package, office, backup, proxy, database, failover or rpm" >&2
         exit 2
         ;;
     esac
@@ -188,3 +201,18 @@ install() {
 # name what the mirror holds: fetch them, and go on without if that fails.
 $sudo apt-get update -q || echo "The package lists could not be renewed; trying with those at hand." >&2
 install
+
+# These packages enable a service that listens on a port. The tests start their own instances,
+# so a service that this run has installed is stopped and disabled.
+for package in $missing; do
+    case $package in
+    postgresql | patroni | etcd-server) service=${package%-server} ;;
+    *) continue ;;
+    esac
+    if has systemctl >/dev/null && $sudo systemctl --quiet disable "$service"; then
+        [ ! -d /run/systemd/system ] || $sudo systemctl stop "$service"
+        echo "The new service $service is disabled; the tests do not need it. To use it: systemctl enable --now $service"
+    else
+        echo "The package $package may have started the service $service. The tests do not need it." >&2
+    fi
+done

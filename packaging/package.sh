@@ -58,6 +58,8 @@ for arch in amd64 arm64; do
     mkdir "$folder"
     cp "$dist/phonghop-server-linux-$arch" "$folder/phonghop-server"
     cp packaging/linux/phonghop.service packaging/linux/server.env packaging/linux/install.sh packaging/container/Dockerfile packaging/nginx/phonghop.conf LICENSE CHANGELOG.md "$folder/"
+    cp -r packaging/ha "$folder/"
+    cp docs/admin/high-availability.md "$folder/ha/"
     cp "$NOTICES" "$folder/NOTICES.txt"
     tar -C "$stage" --owner=0 --group=0 -czf "$dist/phonghop-server-linux-$arch.tar.gz" "phonghop-$version"
     rm -rf "$folder"

@@ -23,9 +23,13 @@ func main() {
 	flag.IntVar(&p.clients, "clients", 40, "how many people take part, each with a device")
 	flag.Uint64Var(&p.seed, "seed", 0, "what happens when, as a former run printed it; 0: something new")
 	flag.BoolVar(&p.keep, "keep", false, "leave the server's log and the backup where they are")
+	flag.StringVar(&p.cases, "failover", "", "run these comma-separated `cases`, or all, on the recipes of packaging/ha instead; needs root and -server")
 	flag.Parse()
 	if p.seed == 0 {
 		p.seed = uint64(time.Now().UnixNano()) % 1_000_000 //nolint:gosec // any will do
+	}
+	if p.cases != "" {
+		os.Exit(p.failover())
 	}
 	p.clients = max(p.clients, 4)
 	fmt.Printf("seed %d: %d clients, %d servers, faults for %s\n", p.seed, p.clients, p.servers, p.long)

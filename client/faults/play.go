@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,6 +22,7 @@ type plan struct {
 	servers int
 	seed    uint64
 	keep    bool
+	cases   string // of the failover test
 }
 
 // client is somebody's program.
@@ -80,6 +82,8 @@ type run struct {
 	clients []client
 	devices []*device
 	strange []*stranger
+
+	maxPause time.Duration // between two commands of a client; 0: half a second
 }
 
 // storm lets everybody work while faults happen.
@@ -103,10 +107,11 @@ func (r *run) work(ctx context.Context, while func(context.Context) error) error
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	var all sync.WaitGroup
+	most := cmp.Or(int(r.maxPause.Milliseconds()), 500)
 	for i, c := range r.clients {
 		random := r.random(-i - 1)
 		all.Go(func() {
-			c.play(ctx, func() time.Duration { return time.Duration(random.IntN(500)) * time.Millisecond })
+			c.play(ctx, func() time.Duration { return time.Duration(random.IntN(most)) * time.Millisecond })
 		})
 	}
 	err := while(ctx)

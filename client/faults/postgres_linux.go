@@ -26,18 +26,27 @@ type postgres struct {
 	ended chan struct{}
 }
 
-// newPostgres makes a database in a folder, which nobody reaches from elsewhere.
-func newPostgres(ctx context.Context) (*postgres, error) {
+// postgresPrograms returns the folder of the newest PostgreSQL's programs.
+func postgresPrograms() (string, error) {
 	found, err := filepath.Glob("/usr/lib/postgresql/*/bin/initdb")
 	if path, missing := exec.LookPath("initdb"); missing == nil {
 		path, err = filepath.EvalSymlinks(path) // the others lie beside it
 		found = []string{path}
 	}
 	if err != nil || len(found) == 0 {
-		return nil, errors.Join(err, errors.New("PostgreSQL is not installed here: packaging/debian-packages.sh database"))
+		return "", errors.Join(err, errors.New("PostgreSQL is not installed here: packaging/debian-packages.sh database"))
 	}
 	slices.Sort(found)
-	p := &postgres{programs: filepath.Dir(found[len(found)-1])}
+	return filepath.Dir(found[len(found)-1]), nil
+}
+
+// newPostgres makes a database in a folder, which nobody reaches from elsewhere.
+func newPostgres(ctx context.Context) (*postgres, error) {
+	programs, err := postgresPrograms()
+	if err != nil {
+		return nil, err
+	}
+	p := &postgres{programs: programs}
 	if p.folder, err = os.MkdirTemp("", "pg"); err != nil { // the path of a socket is to be short
 		return nil, err
 	}

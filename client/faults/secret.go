@@ -99,9 +99,9 @@ func (v *secretVote) cast(ctx context.Context, p person, key, seed []byte, mark 
 	return patiently(ctx, func() error { _, err := server.CastSecret(ctx, b); return err })
 }
 
-// patiently tries until it goes well, for half a minute.
+// patiently tries until it goes well, for as long as a database failover may take.
 func patiently(ctx context.Context, try func() error) error {
-	until := time.Now().Add(30 * time.Second)
+	until := time.Now().Add(2 * time.Minute)
 	for {
 		err := try()
 		if err == nil || ctx.Err() != nil || time.Now().After(until) {

@@ -21,7 +21,8 @@ glibc=''
 if [ "$what" = server ]; then
     cp "$program" "$stage/phonghop-server"
     cp "$here/server.env" "$stage/"
-    cp -r "$here/server" "$stage/"
+    cp -r "$here/server" "$top/packaging/ha" "$stage/"
+    cp "$top/docs/admin/high-availability.md" "$stage/ha/"
     sed 's,/usr/local/bin/,/usr/bin/,' "$here/phonghop.service" >"$stage/phonghop.service"
 else
     cp "$program" "$stage/phonghop"

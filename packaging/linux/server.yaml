@@ -22,6 +22,9 @@ contents:
     dst: /etc/phonghop/server.env
     type: config|noreplace
     file_info: {mode: 0600}
+  - src: ha
+    dst: /usr/share/phonghop/ha
+    type: tree
   - src: copyright
     dst: /usr/share/doc/phonghop-server/copyright
     file_info: {mode: 0644}

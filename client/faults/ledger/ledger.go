@@ -29,6 +29,8 @@ type Ledger struct {
 	kills   []time.Duration
 	faults  []Fault
 	audited int // how many of them the audit has told
+
+	restarts bool // see ExpectRestarts
 }
 
 // wish is a command and all that is known of it.
@@ -229,6 +231,9 @@ func (l *Ledger) Settled(client string, backup time.Time) (out []string) {
 // kept says that an answer is on the disk: what changed nothing is kept with
 // the next change, and is decided anew if the server was killed before that.
 func (l *Ledger) kept(w *wish, until time.Duration) bool {
+	if l.restarts {
+		return len(w.positions) > 0
+	}
 	for _, kill := range l.kills {
 		if kill > w.heard {
 			until = min(until, kill)

@@ -1,0 +1,238 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"sync/atomic"
+	"syscall"
+	"time"
+)
+
+const (
+	devicesAddress = "10.77.0.100" // of the test itself, on the bridge that joins the hosts
+	roomPort       = "9001"
+	hostsFolder    = "/run/hosts" // the hosts' disks, in the sandbox's own /run
+)
+
+// runCommand runs a program to its end; an error includes its output.
+func runCommand(ctx context.Context, args ...string) (string, error) {
+	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, args[0], args[1:]...) //nolint:gosec // the test's own commands
+	cmd.WaitDelay = time.Second
+	out, err := cmd.CombinedOutput()
+	if err != nil {
+		return string(out), fmt.Errorf("%s: %w: %s", strings.Join(args, " "), err, out)
+	}
+	return strings.TrimSpace(string(out)), nil
+}
+
+// shell runs a script that ends at its first error; args are $1 and so on.
+func shell(ctx context.Context, script string, args ...string) error {
+	_, err := runCommand(ctx, append([]string{"sh", "-ec", script, "sh"}, args...)...)
+	return err
+}
+
+// prepareSandbox creates the network, which has no route to anywhere else.
+func prepareSandbox(ctx context.Context, logs string) error {
+	// The logs may be under /run, which is about to be hidden.
+	if strings.HasPrefix(logs, "/run/") {
+		return errors.New("set TMPDIR to a folder outside /run")
+	}
+	if err := syscall.Mount("proc", "/proc", "proc", 0, ""); err != nil {
+		return fmt.Errorf("mount /proc: %w", err)
+	}
+	return shell(ctx, `mount -t tmpfs -o mode=755,size=8g tmpfs /run
+		mkdir -m 755 /run/postgresql "$2"
+		ip link set lo up
+		ip link add name lan address 02:00:00:00:00:64 type bridge
+		ip address add "$1/24" dev lan
+		ip link set lan up`, devicesAddress, hostsFolder)
+}
+
+// testHost is a simulated machine. It has its own network, processes, /etc and data folders,
+// so the recipes run unchanged and use their real paths.
+type testHost struct {
+	name, address string
+	root, logs    string
+	database      *postgres // reached by its Unix socket, whatever happens to the network
+	server        *server
+	reachable     atomic.Bool // it runs, and is not cut off
+
+	init   *exec.Cmd // nil while the host is off
+	repair func(context.Context) error
+}
+
+func newTestHost(ctx context.Context, name, address, logs string) (*testHost, error) {
+	programs, err := postgresPrograms()
+	if err != nil {
+		return nil, err
+	}
+	h := &testHost{name: name, address: address, root: filepath.Join(hostsFolder, name), logs: logs}
+	h.database = &postgres{programs: programs, folder: filepath.Join(h.root, "run")}
+	h.server = &server{
+		program: filepath.Join(h.root, "phonghop-server"), dir: logs, name: name + "-server",
+		data: filepath.Join(h.root, "phonghop"), address: net.JoinHostPort(address, roomPort),
+	}
+	err = shell(ctx, `umask 022; mkdir "$3"; cd "$3"
+		cp -a /etc etc
+		rm -rf etc/postgresql/* etc/phonghop etc/phonghop-ha etc/patroni/config.yml
+		install -d -o postgres -g postgres postgresql run
+		install -d -o etcd -m 700 etcd
+		install -d -g postgres -m 1775 "$4/$1-postgresql"
+		ip netns add "$1"
+		ip link add name "$1" type veth peer name eth0 netns "$1"
+		ip link set dev "$1" master lan up
+		ip -n "$1" address add "$2/24" dev eth0
+		ip -n "$1" link set eth0 up
+		ip -n "$1" link set lo up`, name, address, h.root, logs)
+	if err != nil {
+		return nil, err
+	}
+	return h, h.database.borrow("postgres")
+}
+
+// boot starts the host without any service.
+func (h *testHost) boot(ctx context.Context, program string) error {
+	const script = `mount -t proc proc /proc
+		mount -t tmpfs tmpfs /dev/shm
+		rm -rf "$1"/run/* "$1"/run/.s.*
+		mount --bind "$1/run" /run/postgresql
+		mount --bind "$1/postgresql" /var/lib/postgresql
+		mount --bind "$1/etcd" /var/lib/etcd
+		mount --bind "$2" /var/log/postgresql
+		mount --bind "$1/etc" /etc
+		echo ready
+		sleep infinity & wait`
+	cmd := exec.CommandContext(context.WithoutCancel(ctx), "nsenter", "--net=/run/netns/"+h.name, "sh", "-ec", script, "init", h.root, filepath.Join(h.logs, h.name+"-postgresql")) //nolint:gosec // the test's own
+	cmd.SysProcAttr, cmd.Stderr = &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWPID | syscall.CLONE_NEWIPC | syscall.CLONE_NEWNS}, os.Stderr
+	out, err := cmd.StdoutPipe()
+	if err != nil {
+		return err
+	}
+	if err := cmd.Start(); err != nil {
+		return err
+	}
+	h.init = cmd
+	if _, err := out.Read(make([]byte, 16)); err != nil {
+		return fmt.Errorf("boot %s: %w", h.name, err)
+	}
+	// The server stays in the test's PID namespace, where it can be paused and waited for.
+	wrapper := fmt.Sprintf(`#!/bin/sh
+		exec nsenter -t %d -n -m unshare --mount-proc sh -ec 'set -a; . /etc/phonghop/server.env; exec "$@"' sh '%s' "$@"
+		`, cmd.Process.Pid, program)
+	h.reachable.Store(true)
+	return os.WriteFile(h.server.program, []byte(wrapper), 0o700) //nolint:gosec // a script
+}
+
+// inside returns the command line that runs a program on the host.
+func (h *testHost) inside(args ...string) []string {
+	return append([]string{"nsenter", "-t", strconv.Itoa(h.init.Process.Pid), "-n", "-m", "-p", "-i", "env", "-i", "LANG=C.UTF-8", "PATH=/usr/sbin:/usr/bin:/sbin:/bin"}, args...)
+}
+
+// recipe runs a script of packaging/ha on the host.
+func (h *testHost) recipe(ctx context.Context, script string, args ...string) (string, error) {
+	path, err := filepath.Abs(filepath.Join("packaging", "ha", script))
+	if err != nil {
+		return "", err
+	}
+	return runCommand(ctx, h.inside(append([]string{path}, args...)...)...)
+}
+
+// startPatroni does what Debian's etcd.service and patroni.service do.
+func (h *testHost) startPatroni(ctx context.Context) error {
+	const script = `(set -a; . /etc/default/etcd; exec setpriv --reuid etcd --regid etcd --init-groups etcd) >>"$1-etcd.log" 2>&1 &
+		HOME=/var/lib/postgresql setpriv --reuid postgres --regid postgres --init-groups patroni /etc/patroni/config.yml >>"$1-patroni.log" 2>&1 &`
+	_, err := runCommand(ctx, h.inside("sh", "-ec", script, "sh", filepath.Join(h.logs, h.name))...)
+	return err
+}
+
+// kill ends all processes at once. The host's kernel still answers: connections are reset.
+func (h *testHost) kill() {
+	h.reachable.Store(false)
+	if h.init != nil {
+		_ = h.init.Process.Kill()
+		h.server.kill()
+		_ = h.init.Wait() // reports the signal
+		h.init = nil
+	}
+}
+
+// powerOff ends all processes, and nothing tells the other hosts.
+func (h *testHost) powerOff(ctx context.Context) error {
+	err := h.filter(ctx, "drop", "drop")
+	h.kill()
+	return err
+}
+
+// isolate cuts the host off from the other hosts. Devices still reach it.
+func (h *testHost) isolate(ctx context.Context) error {
+	h.reachable.Store(false)
+	return h.filter(ctx, "iif eth0 ip saddr != "+devicesAddress+" drop", "oif eth0 ip daddr != "+devicesAddress+" drop")
+}
+
+// filter replaces the host's nftables rules for incoming and outgoing packets.
+func (h *testHost) filter(ctx context.Context, in, out string) error {
+	rules := fmt.Sprintf(`flush ruleset
+		table inet faults {
+			chain incoming { type filter hook input priority 0; %s
+			}
+			chain outgoing { type filter hook output priority 0; %s
+			}
+		}`, in, out)
+	return shell(ctx, `echo "$2" | nsenter --net="/run/netns/$1" nft -f -`, h.name, rules)
+}
+
+// slowDown delays each packet from and to the host by 30 to 50 ms. It uses VDE's wirefilter,
+// because not every kernel has netem.
+func (h *testHost) slowDown(ctx context.Context) error {
+	folder, err := os.MkdirTemp(hostsFolder, "vde")
+	if err != nil {
+		return err
+	}
+	err = shell(ctx, `ip link add name slow type bridge
+		ip tuntap add dev near mode tap
+		ip tuntap add dev far mode tap
+		ip link set dev near master slow up
+		ip link set dev far master lan up
+		ip link set dev slow up
+		vde_switch --daemon --hub --tap near --sock "$2/hub" --pidfile "$2/hub.pid" </dev/null >"$2/log" 2>&1
+		until [ -S "$2/hub/ctl" ]; do sleep 0.1; done
+		setsid -f sh -c 'echo $$ >"$1/wire.pid"; sleep infinity | wirefilter -v "$1/hub:tap://far" -d 40+10' sh "$2" </dev/null >>"$2/log" 2>&1
+		until ip link show dev far | grep -q LOWER_UP; do sleep 0.1; done
+		ip link set dev "$1" master slow`, h.name, folder)
+	if err != nil {
+		return err
+	}
+	h.repair = func(ctx context.Context) error {
+		return shell(ctx, `ip link set dev "$1" master lan
+			kill -9 "$(cat "$2/hub.pid")" "-$(cat "$2/wire.pid")"
+			for link in near far slow; do ip link delete dev $link; done`, h.name, folder)
+	}
+	began := time.Now()
+	conn, err := (&net.Dialer{Timeout: time.Minute}).DialContext(ctx, "tcp", h.server.address)
+	if err != nil {
+		return err
+	}
+	if took := time.Since(began); took < 50*time.Millisecond {
+		err = fmt.Errorf("the link is not delayed: a round trip took %s", took)
+	}
+	return errors.Join(err, conn.Close())
+}
+
+// restoreNetwork undoes filter, isolate and slowDown.
+func (h *testHost) restoreNetwork(ctx context.Context) error {
+	err := h.filter(ctx, "", "")
+	if h.repair != nil {
+		err, h.repair = errors.Join(err, h.repair(ctx)), nil
+	}
+	h.reachable.Store(h.init != nil)
+	return err
+}

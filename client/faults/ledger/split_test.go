@@ -1,0 +1,48 @@
+package ledger
+
+import (
+	"fmt"
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+func TestSplitBrain(t *testing.T) {
+	for name, c := range map[string]struct {
+		stream     string
+		seq        int
+		concurrent bool
+		want       int
+	}{
+		"next position":                     {"item/m/i", 6, false, 0},
+		"lower position, sent concurrently": {"item/m/i", 4, true, 0},
+		"another stream":                    {"item/m/j", 5, false, 0},
+		"same position":                     {"item/m/i", 5, true, 1},
+		"lower position, sent afterwards":   {"item/m/i", 4, false, 1},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			const done = `{"type":"done","command":"%s","positions":[{"stream":"%s","seq":%d}]}`
+			l := New()
+			l.Sent("c1", "p1", fmt.Appendf(nil, vote, "a", 0))
+			if c.concurrent {
+				l.Sent("c2", "p2", fmt.Appendf(nil, vote, "b", 0))
+			}
+			time.Sleep(time.Second)
+			l.Got("p1", fmt.Appendf(nil, done, "a", "item/m/i", 5))
+			time.Sleep(time.Second)
+			l.Sent("c2", "p2", fmt.Appendf(nil, vote, "b", 0))
+			l.Got("p2", fmt.Appendf(nil, done, "b", c.stream, c.seq))
+			if got := SplitBrain(l.Acks()); len(got) != c.want {
+				t.Errorf("%s: found %q, want %d conflicts", name, got, c.want)
+			}
+		})
+	}
+}
+
+func TestExpectRestartsExcusesOnlyAnswersWithoutChange(t *testing.T) {
+	l := book(t)
+	l.ExpectRestarts()
+	if got := fmt.Sprint(l.Settled("c", time.Time{})); got != "[k0 k2]" {
+		t.Errorf("the durable answers are %s, want [k0 k2]", got)
+	}
+}
