@@ -104,7 +104,9 @@ func (l *Ledger) once(w *wish, at []place) {
 	}
 	for i, p := range at {
 		told := slices.IndexFunc(w.positions, func(o Position) bool { return own(o.Stream, w.person) == p.stream })
-		if told < 0 || p.seq > w.positions[told].Seq || i > 0 && at[i-1].stream == p.stream && at[i-1].seq+1 != p.seq {
+		// An answer names only streams that its person may read, and few may read the reasons for absence.
+		unexpected := told < 0 && !strings.HasPrefix(p.stream, "absence/") || told >= 0 && p.seq > w.positions[told].Seq
+		if unexpected || i > 0 && at[i-1].stream == p.stream && at[i-1].seq+1 != p.seq {
 			add(Doubled, "happened at %s %d as well", p.stream, p.seq)
 			return
 		}

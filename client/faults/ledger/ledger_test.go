@@ -121,3 +121,16 @@ func TestNothingOldIsToldAfterwards(t *testing.T) {
 		}
 	}
 }
+
+func TestReasonForAbsenceIsNotNamedInTheAnswer(t *testing.T) {
+	const event = `{"type":"event","stream":"absence/m","seq":%d,"command":"k2","body":{}}`
+	l := book(t)
+	l.Got("secretary", fmt.Appendf(nil, event, 1))
+	if got := l.Audit(now(t, 1)); len(got) != 0 {
+		t.Errorf("one reason: %v", got)
+	}
+	l.Got("secretary", fmt.Appendf(nil, event, 3))
+	if got := l.Audit(now(t, 1)); len(got) != 1 || got[0].Kind != Doubled {
+		t.Errorf("the reason twice: %v", got)
+	}
+}
