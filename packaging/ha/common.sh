@@ -66,7 +66,7 @@ configure_server() {
     mkdir -p /etc/phonghop
     touch "$file"
     chmod 600 "$file"
-    sed -i -E '/^PHONGHOP_(DATABASE|CLUSTER|LISTEN)=/d' "$file"
+    sed -i -E '/^PHONGHOP_(DATABASE|CLUSTER)=/d' "$file"
     [ -z "$(tail -c 1 "$file")" ] || echo >>"$file"
     render server.env >>"$file"
 }
