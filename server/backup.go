@@ -117,13 +117,13 @@ func (f recoveryKeyFlag) open(path string, out io.Writer) (b *backup.Backup, has
 	return b, true, err
 }
 
-// withDatabase calls use with a temporary copy of a backup's database.
-func (f recoveryKeyFlag) withDatabase(ctx context.Context, path string, out io.Writer, use func(db string) error) error {
+// withFolder calls use with a temporary data folder that holds a backup's content.
+func (f recoveryKeyFlag) withFolder(ctx context.Context, path string, out io.Writer, use func(dir string) error) error {
 	b, _, err := f.open(path, out)
 	if err != nil {
 		return err
 	}
-	return errors.Join(b.WithDatabase(ctx, use), b.Close())
+	return errors.Join(b.WithFolder(ctx, use), b.Close())
 }
 
 // interactive reports whether a person is at the terminal.

@@ -38,7 +38,7 @@ type cli struct {
 	Restore restoreCommand   `cmd:"" help:"Restore a backup into an empty data folder, or check it."`
 	Key     backupKeyCommand `cmd:"" name:"backup-key" help:"Show, confirm or replace the recovery key that decrypts the backups."`
 	Verify  verifyCommand    `cmd:"" name:"verify-vote" help:"Count a secret vote again from the list of its ballots, and check every signature."`
-	Log     verifyLogCommand `cmd:"" name:"verify-log" help:"Check that the logs of the meetings and of the sign-ins are as they were written."`
+	Log     verifyLogCommand `cmd:"" name:"verify-log" help:"Check that the logs are unchanged, and that the stored meetings, documents and ballots match them."`
 	Doctor  doctorCommand    `cmd:"" help:"Look whether the server and its machine are well, and say what to do."`
 	Health  healthCommand    `cmd:"" help:"Say, also by the exit status, whether the server of this machine answers: for containers and watchdogs."`
 	Version versionCommand   `cmd:"" help:"Print the version."`

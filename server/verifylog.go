@@ -5,16 +5,16 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"path/filepath"
 
+	"phonghop/server/internal/audit"
 	"phonghop/server/internal/kept"
-	"phonghop/server/internal/postgres"
-	"phonghop/server/internal/sqlite"
+	"phonghop/server/internal/serve"
 )
 
 type verifyLogCommand struct {
 	Data     string   `help:"The data folder, also of a running server." type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
 	Database string   `help:"The room's PostgreSQL database, see serve." placeholder:"URL" env:"PHONGHOP_DATABASE"`
+	Files    string   `help:"Where the room's documents are, see serve." placeholder:"URL" env:"PHONGHOP_FILES"`
 	Room     string   `help:"Which of its rooms, where it has many: the name that add-room was given." placeholder:"NAME"`
 	Seen     []string `help:"A head that was noted earlier, from this command or from an exported list: is the log that it names still there?" placeholder:"HEAD"`
 	File     string   `arg:"" optional:"" help:"A backup, instead of the data folder." type:"path"`
@@ -22,26 +22,14 @@ type verifyLogCommand struct {
 	recoveryKeyFlag `embed:""`
 }
 
-var errLogChanged = errors.New("the log is NOT as it was written")
+var (
+	errLogChanged  = errors.New("the log is NOT as it was written")
+	errDataChanged = errors.New("stored data does NOT match the log; see docs/admin/verify-log.md for what to do")
+)
 
 // Run implements the command: it changes nothing, and needs no server.
 func (c verifyLogCommand) Run(ctx context.Context, out io.Writer) error {
-	var found kept.Chains
-	verify := func(path string) (err error) {
-		found, err = sqlite.VerifyChains(ctx, path, c.Seen)
-		return err
-	}
-	var err error
-	switch {
-	case c.File != "":
-		err = c.withDatabase(ctx, c.File, out, verify)
-	case c.Database != "":
-		found, err = postgres.VerifyChains(ctx, c.Database, c.Room, c.Seen)
-	case c.Data != "":
-		err = verify(filepath.Join(c.Data, sqlite.FileName))
-	default:
-		err = errors.New("say which log: --data DIR, or a backup")
-	}
+	found, err := c.verify(ctx, out)
 	if err != nil {
 		return err
 	}
@@ -49,17 +37,36 @@ func (c verifyLogCommand) Run(ctx context.Context, out io.Writer) error {
 	p.chain("meetings", found.Events)
 	p.chain("sign-ins", found.SignIns)
 	broken := found.Events.Broken != nil || found.SignIns.Broken != nil
+	if found.Events.Broken == nil {
+		p.audit(found.Report)
+	}
 	for _, head := range c.Seen {
-		p.seen(head, found)
+		p.seen(head, found.Chains)
 	}
 	switch {
 	case p.err != nil:
 		return p.err
 	case broken || p.missing:
 		return errLogChanged
+	case len(found.Problems) > 0:
+		return errDataChanged
 	}
 	p.line("\nWhoever can write to the server's disk can write a whole chain anew: note the heads elsewhere, and ask for them with --seen.\n")
 	return p.err
+}
+
+func (c verifyLogCommand) verify(ctx context.Context, out io.Writer) (found serve.Verified, err error) {
+	switch {
+	case c.File != "":
+		err = c.withFolder(ctx, c.File, out, func(dir string) (err error) {
+			found, err = serve.Verify(ctx, serve.Place{Folder: dir}, "", c.Seen)
+			return err
+		})
+		return found, err
+	case c.Database == "" && c.Data == "":
+		return found, errors.New("say which log: --data DIR, or a backup")
+	}
+	return serve.Verify(ctx, serve.Place{Folder: c.Data, Database: c.Database, Files: c.Files}, c.Room, c.Seen)
 }
 
 // printer prints until it cannot.
@@ -92,6 +99,22 @@ func (p *printer) chain(name string, c kept.Chain) {
 		p.line("          the first %d are from an earlier version: unchanged since the first start of this one\n", c.Before)
 	}
 	p.line("          head %s\n", c.Head)
+}
+
+// maxProblems limits the output when a whole table was changed.
+const maxProblems = 50
+
+func (p *printer) audit(r audit.Report) {
+	p.line("compared with the log: %d snapshots, %d list rows, %d records, %d ballot lists, %d files\n", r.Snapshots, r.ListRows, r.Records, r.BallotLists, r.Files)
+	for _, what := range r.Unchecked {
+		p.line("not checked: %s\n", what)
+	}
+	for _, problem := range r.Problems[:min(len(r.Problems), maxProblems)] {
+		p.line("MISMATCH: %s\n", problem)
+	}
+	if more := len(r.Problems) - maxProblems; more > 0 {
+		p.line("MISMATCH: and %d more\n", more)
+	}
 }
 
 func (p *printer) seen(head string, found kept.Chains) {

@@ -32,7 +32,7 @@ func isLegacyFile(path string) bool {
 	return isLegacy(z)
 }
 
-func extractLegacy(ctx context.Context, z *zip.Reader, out output, documents bool) error {
+func extractLegacy(ctx context.Context, z *zip.Reader, out output) error {
 	want, err := readLegacySums(z)
 	if err != nil {
 		return err
@@ -47,9 +47,6 @@ func extractLegacy(ctx context.Context, z *zip.Reader, out output, documents boo
 			return fmt.Errorf("%w: unexpected file %q", ErrDamaged, f.Name)
 		}
 		delete(want, f.Name)
-		if isDocument && !documents {
-			continue
-		}
 		if err := extractLegacyFile(ctx, f, sum, out); err != nil {
 			return err
 		}

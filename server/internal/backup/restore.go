@@ -41,7 +41,8 @@ func (b *Backup) Verify(ctx context.Context) error {
 	if b.manifest != nil && b.key == nil {
 		return b.verifyHashes(ctx)
 	}
-	return b.withExtracted(ctx, true, func(db string) error {
+	return b.withExtracted(ctx, true, func(dir string) error {
+		db := filepath.Join(dir, sqlite.FileName)
 		if err := sqlite.Check(ctx, db); err != nil {
 			return err
 		}
@@ -53,21 +54,22 @@ func (b *Backup) Verify(ctx context.Context) error {
 	})
 }
 
-// WithDatabase calls use with the path of a temporary copy of the backup's database.
-func (b *Backup) WithDatabase(ctx context.Context, use func(path string) error) error {
+// WithFolder extracts the whole backup, unchanged, into the system's temporary
+// directory, calls use with that data folder, and removes it.
+func (b *Backup) WithFolder(ctx context.Context, use func(dir string) error) error {
 	return b.withExtracted(ctx, false, use)
 }
 
-func (b *Backup) withExtracted(ctx context.Context, documents bool, use func(db string) error) (err error) {
+func (b *Backup) withExtracted(ctx context.Context, databaseOnly bool, use func(dir string) error) (err error) {
 	temp, err := os.MkdirTemp("", "phonghop-read-")
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
-	if err := b.extract(ctx, output{dir: temp, databaseOnly: true}, documents); err != nil {
+	if err := b.extract(ctx, output{dir: temp, databaseOnly: databaseOnly}); err != nil {
 		return err
 	}
-	return use(filepath.Join(temp, sqlite.FileName))
+	return use(temp)
 }
 
 // Restore copies the backup into a data folder that has no room, and ends all sign-ins.
@@ -84,7 +86,7 @@ func (b *Backup) Restore(ctx context.Context, data string) (err error) {
 		return fmt.Errorf("restore: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
-	if err := b.extract(ctx, output{dir: temp}, true); err != nil {
+	if err := b.extract(ctx, output{dir: temp}); err != nil {
 		return err
 	}
 	// Opening checks and migrates the database, and starts a new epoch.
@@ -148,9 +150,9 @@ func (o output) copy(name string, r io.Reader) error {
 	})
 }
 
-func (b *Backup) extract(ctx context.Context, out output, documents bool) error {
+func (b *Backup) extract(ctx context.Context, out output) error {
 	if b.manifest == nil {
-		return extractLegacy(ctx, &b.zip.Reader, out, documents)
+		return extractLegacy(ctx, &b.zip.Reader, out)
 	}
 	if b.key == nil {
 		return ErrKeyRequired
@@ -161,7 +163,7 @@ func (b *Backup) extract(ctx context.Context, out output, documents bool) error 
 		return err
 	}
 	err := readVerified(ctx, b.fsys, b.manifest.Snapshot, func(r io.Reader) error { return b.extractSnapshot(r, out) })
-	if err != nil || !documents {
+	if err != nil {
 		return err
 	}
 	b.Skipped = nil

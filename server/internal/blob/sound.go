@@ -55,6 +55,13 @@ func (s *sound) forget(hash string) {
 // Doubt has a file read through before it is read the next time.
 func (s *Store) Doubt(hash string) { s.sound.forget(hash) }
 
+// Verify hashes a file of the store at root without opening the store, so it is safe
+// while a server uses that folder. Errors are as with Store.Path.
+func Verify(root, hash string) error {
+	_, err := (&Store{root: root}).Path(hash)
+	return err
+}
+
 // check reads a file through and compares it with its name, unless that was
 // done lately and nobody has written to it since. Errors are ErrDamaged, or
 // as with Path.

@@ -10,6 +10,13 @@ import (
 	"time"
 )
 
+// Name prefixes of the files that shape official documents. The event log's hash chain
+// covers these, and no others.
+const (
+	Forms    = "form/" // the office's templates
+	Passages = "text/" // passages edited by hand
+)
+
 // File is one of them.
 type File struct {
 	Name string

@@ -40,6 +40,7 @@ type Verifier struct {
 	chain   Chain
 	chainer Chainer
 	last    Link
+	lastAt  time.Time
 	chained bool
 	seen    []string
 }
@@ -69,11 +70,12 @@ func (v *Verifier) Visit(l Visit) error {
 func (v *Verifier) line(want Link, kept []byte, at int64, what string) error {
 	c := &v.chain
 	c.Lines++
+	v.lastAt = time.UnixMilli(at).UTC()
 	switch {
 	case kept == nil && !v.chained:
 		c.Before++
 	case !bytes.Equal(kept, want[:]):
-		c.Broken = &Broken{Line: c.Lines, What: what, At: time.UnixMilli(at).UTC()}
+		c.Broken = &Broken{Line: c.Lines, What: what, At: v.lastAt}
 		if !v.chained && c.Before > 0 {
 			c.Before++ // the link is of all these
 		}
@@ -103,6 +105,9 @@ func (v *Verifier) found(head string) {
 func (v *Verifier) End(err error) (Chain, error) {
 	if errors.Is(err, errStop) {
 		return v.chain, nil
+	}
+	if !v.chained && v.chain.Lines > 0 { // every start chains the log, so the hashes were removed
+		v.chain.Broken = &Broken{Line: v.chain.Lines, What: "no line has a hash", At: v.lastAt}
 	}
 	if v.chained && v.chain.Lines > 0 {
 		v.chain.Head = hex.EncodeToString(v.last[:])

@@ -75,7 +75,12 @@ func (s *Boxes) Ready(ctx context.Context) error {
 }
 
 // find reads a box, with its ballots only where they are wanted.
-func (s *Boxes) find(ctx context.Context, q asks, vote string, ballots bool) (b sealedBox, err error) {
+func (s *Boxes) find(ctx context.Context, q asks, vote string, ballots bool) (sealedBox, error) {
+	b, err := findBox(ctx, q, vote, ballots)
+	return b, s.db.explain(err)
+}
+
+func findBox(ctx context.Context, q asks, vote string, ballots bool) (b sealedBox, err error) {
 	b.Vote = vote
 	err = q.QueryRow(ctx, `SELECT `+boxColumns+`, CASE WHEN $2 THEN ballots ELSE '' END FROM ballot_box WHERE vote = $1`, vote, ballots).
 		Scan(&b.name, &b.private, &b.Public, &b.Poll, &b.rack, &b.room, &b.ballots)
@@ -83,7 +88,7 @@ func (s *Boxes) find(ctx context.Context, q asks, vote string, ballots bool) (b 
 		return b, fmt.Errorf("%s: %w", vote, ballotbox.ErrNoVote)
 	}
 	if err != nil {
-		return b, s.db.explain(err)
+		return b, err
 	}
 	b.Sealed = b.name == ""
 	return b, nil
@@ -336,7 +341,12 @@ func (b *sealedBox) list() ([]ballotbox.Ballot, error) {
 
 // Ballots implements ballotbox.Store.
 func (s *Boxes) Ballots(ctx context.Context, vote string) ([]ballotbox.Ballot, error) {
-	b, err := s.find(ctx, s.db.read, vote, true)
+	all, err := closedBallots(ctx, s.db.read, vote)
+	return all, s.db.explain(err)
+}
+
+func closedBallots(ctx context.Context, q asks, vote string) ([]ballotbox.Ballot, error) {
+	b, err := findBox(ctx, q, vote, true)
 	if err != nil {
 		return nil, err
 	}

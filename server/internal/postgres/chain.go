@@ -2,30 +2,27 @@ package postgres
 
 import (
 	"context"
+	"crypto/sha256"
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"io/fs"
 
 	"github.com/jackc/pgx/v5"
 
+	"phonghop/server/internal/blob"
 	"phonghop/server/internal/kept"
 )
 
 // VerifyChains reads the logs of the room in a database, also while a server uses
 // it. Where it has many, room names one, as AddRoom did. Seen are heads that somebody has noted.
-func VerifyChains(ctx context.Context, url, room string, seen []string) (out kept.Chains, err error) {
-	config, err := configure(url)
+// Each inspect function then gets a view of the same instant.
+func VerifyChains(ctx context.Context, url, room string, seen []string, inspect ...func(kept.View) error) (out kept.Chains, err error) {
+	conn, err := connectToRoom(ctx, url, room)
 	if err != nil {
 		return out, err
-	}
-	conn, err := pgx.ConnectConfig(ctx, config.ConnConfig)
-	if err != nil {
-		return out, fmt.Errorf("open the database: %w", err)
 	}
 	defer func() { err = errors.Join(err, conn.Close(context.WithoutCancel(ctx))) }()
-	if err := visit(ctx, conn, room); err != nil {
-		return out, err
-	}
 	// Both of one moment.
 	err = pgx.BeginTxFunc(ctx, conn, pgx.TxOptions{IsoLevel: pgx.RepeatableRead, AccessMode: pgx.ReadOnly}, func(tx pgx.Tx) (err error) {
 		if out.Events, err = verifyEvents(ctx, tx, seen); err != nil {
@@ -34,9 +31,68 @@ func VerifyChains(ctx context.Context, url, room string, seen []string) (out kep
 		if out.SignIns, err = verifySignIns(ctx, tx, seen); err != nil {
 			return fmt.Errorf("read the log of sign-ins: %w", err)
 		}
+		for _, f := range inspect {
+			if err := f(viewOf(ctx, tx, room, out)); err != nil {
+				return err
+			}
+		}
 		return nil
 	})
 	return out, err
+}
+
+// connectToRoom opens a connection that reads a room's tables without owning the room.
+func connectToRoom(ctx context.Context, url, room string) (*pgx.Conn, error) {
+	config, err := configure(url)
+	if err != nil {
+		return nil, err
+	}
+	// Replaying a large meeting leaves the transaction idle for a while.
+	config.ConnConfig.RuntimeParams["idle_in_transaction_session_timeout"] = "0"
+	conn, err := pgx.ConnectConfig(ctx, config.ConnConfig)
+	if err != nil {
+		return nil, fmt.Errorf("open the database: %w", err)
+	}
+	if err := visit(ctx, conn, room); err != nil {
+		return nil, errors.Join(err, conn.Close(context.WithoutCancel(ctx)))
+	}
+	return conn, nil
+}
+
+// VerifyBlobs calls use with a function that checks a stored file against its hash,
+// also while a server uses the database. That function returns fs.ErrNotExist or
+// blob.ErrDamaged if the file is missing or wrong.
+func VerifyBlobs(ctx context.Context, url, room string, use func(check func(hash string) error) error) error {
+	conn, err := connectToRoom(ctx, url, room)
+	if err != nil {
+		return err
+	}
+	err = use(func(hash string) error { return verifyBlob(ctx, conn, hash) })
+	return errors.Join(err, conn.Close(context.WithoutCancel(ctx)))
+}
+
+func verifyBlob(ctx context.Context, conn *pgx.Conn, hash string) error {
+	var size, start, read int64
+	var data []byte
+	sum := sha256.New()
+	rows, _ := conn.Query(ctx, `SELECT b.bytes, c.start, c.data FROM blob b JOIN blob_chunk c USING (hash) WHERE hash = $1 AND b.complete ORDER BY c.start`, hash)
+	_, err := pgx.ForEachRow(rows, []any{&size, &start, &data}, func() error {
+		if start != read {
+			return blob.ErrDamaged
+		}
+		read += int64(len(data))
+		_, err := sum.Write(data)
+		return err
+	})
+	switch {
+	case err != nil:
+		return err
+	case read == 0:
+		return fs.ErrNotExist
+	case read != size || hex.EncodeToString(sum.Sum(nil)) != hash:
+		return blob.ErrDamaged
+	}
+	return nil
 }
 
 // visit has a connection read a room's tables.

@@ -25,7 +25,7 @@ func (d *Documents) PutDocument(ctx context.Context, r document.Record) error {
 	if err != nil {
 		return fmt.Errorf("keep the document %s: %w", r.Hash, err)
 	}
-	return d.update(ctx, "keep the document "+r.Hash, func(ctx context.Context, tx pgx.Tx) error {
+	return d.update(ctx, "keep the document "+r.Hash, kept.DocumentRecord(r.Hash), func(ctx context.Context, tx pgx.Tx) error {
 		_, err := tx.Exec(ctx, `INSERT INTO document (hash, bytes, pages, info) VALUES ($1, $2, $3, $4)
 			ON CONFLICT (hash) DO UPDATE SET bytes = excluded.bytes, pages = excluded.pages, info = excluded.info`,
 			r.Hash, r.Bytes, r.Info.Pages(), info)
@@ -33,9 +33,9 @@ func (d *Documents) PutDocument(ctx context.Context, r document.Record) error {
 	})
 }
 
-// update runs f in a transaction and says what for.
-func (d *Documents) update(ctx context.Context, doing string, f func(context.Context, pgx.Tx) error) error {
-	if err := d.db.update(ctx, f); err != nil {
+// update runs f in a transaction that may change these records. doing prefixes its error.
+func (d *Documents) update(ctx context.Context, doing string, records []kept.Scope, f func(context.Context, pgx.Tx) error) error {
+	if err := d.db.updateRecords(ctx, records, f); err != nil {
 		return fmt.Errorf("%s: %w", doing, err)
 	}
 	return nil
@@ -73,7 +73,7 @@ func (d *Documents) Document(ctx context.Context, hash string) (document.Record,
 
 // PutUploader implements document.Store.
 func (d *Documents) PutUploader(ctx context.Context, hash, person string) error {
-	return d.update(ctx, "note who uploaded "+hash, func(ctx context.Context, tx pgx.Tx) error {
+	return d.update(ctx, "note who uploaded "+hash, nil, func(ctx context.Context, tx pgx.Tx) error {
 		return some(tx.Exec(ctx, `INSERT INTO upload (document, person) SELECT id, $1 FROM document WHERE hash = $2
 			ON CONFLICT (document, person) DO UPDATE SET person = excluded.person`, person, hash))
 	})
@@ -91,7 +91,7 @@ func (d *Documents) UploadedBy(ctx context.Context, hash, person string) (yes bo
 
 // PutOriginal implements document.Store.
 func (d *Documents) PutOriginal(ctx context.Context, hash string, o document.Original) error {
-	return d.update(ctx, "note of what "+hash+" was made", func(ctx context.Context, tx pgx.Tx) error {
+	return d.update(ctx, "note of what "+hash+" was made", kept.DocumentRecord(hash), func(ctx context.Context, tx pgx.Tx) error {
 		return some(tx.Exec(ctx, `INSERT INTO original (document, hash, name, bytes) SELECT id, $1, $2, $3 FROM document WHERE hash = $4
 			ON CONFLICT (document) DO UPDATE SET hash = excluded.hash, name = excluded.name, bytes = excluded.bytes`, o.Hash, clean(o.Name), o.Bytes, hash))
 	})
@@ -117,7 +117,7 @@ func (d *Documents) MadeOf(ctx context.Context, original string) (hash string, e
 
 // DeleteDocument implements document.Store.
 func (d *Documents) DeleteDocument(ctx context.Context, hash string) error {
-	return d.update(ctx, "delete the document "+hash, func(ctx context.Context, tx pgx.Tx) error {
+	return d.update(ctx, "delete the document "+hash, kept.DocumentRecords(hash), func(ctx context.Context, tx pgx.Tx) error {
 		_, err := tx.Exec(ctx, `DELETE FROM document WHERE hash = $1`, hash) // its pages go with it
 		return err
 	})
@@ -131,7 +131,7 @@ func (d *Documents) PutText(ctx context.Context, hash string, page int, text doc
 		return fmt.Errorf("%s: %w", doing, err)
 	}
 	read := text.String()
-	return d.update(ctx, doing, func(ctx context.Context, tx pgx.Tx) error {
+	return d.update(ctx, doing, kept.PageRecord(hash, page), func(ctx context.Context, tx pgx.Tx) error {
 		err := some(tx.Exec(ctx, `INSERT INTO page (document, number, blank, words, edition) SELECT id, $1, $2, $3, $4 FROM document WHERE hash = $5
 			ON CONFLICT (document, number) DO UPDATE SET blank = excluded.blank, words = excluded.words, edition = excluded.edition`,
 			page, read == "", words, text.Edition, hash))

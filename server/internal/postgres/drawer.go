@@ -8,6 +8,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"phonghop/server/internal/drawer"
+	"phonghop/server/internal/kept"
 )
 
 // Drawer implements drawer.Store.
@@ -41,7 +42,7 @@ func (d *Drawer) Open(ctx context.Context, name string) (drawer.File, bool, erro
 
 // Keep implements drawer.Store.
 func (d *Drawer) Keep(ctx context.Context, f drawer.File) error {
-	err := d.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	err := d.db.updateRecords(ctx, kept.DrawerRecord(f.Name), func(ctx context.Context, tx pgx.Tx) error {
 		_, err := tx.Exec(ctx, `INSERT INTO drawer (name, title, by, at, data) VALUES ($1, $2, $3, $4, $5)
 			ON CONFLICT (name) DO UPDATE SET title = excluded.title, by = excluded.by, at = excluded.at, data = excluded.data`,
 			f.Name, clean(f.Title), f.By, f.At.UnixMilli(), bytesOf(f.Data))
@@ -55,7 +56,7 @@ func (d *Drawer) Keep(ctx context.Context, f drawer.File) error {
 
 // Drop implements drawer.Store.
 func (d *Drawer) Drop(ctx context.Context, name string) error {
-	err := d.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	err := d.db.updateRecords(ctx, kept.DrawerRecord(name), func(ctx context.Context, tx pgx.Tx) error {
 		_, err := tx.Exec(ctx, `DELETE FROM drawer WHERE name = $1`, name)
 		return err
 	})

@@ -8,6 +8,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"phonghop/server/internal/kept"
 	"phonghop/shared/text"
 )
 
@@ -164,7 +165,9 @@ func (db *DB) Filling(ctx context.Context) (bool, error) {
 // emptied makes room, unless there is one.
 func emptied(ctx context.Context, tx pgx.Tx) error {
 	var used bool
-	err := tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM entry) AND NOT EXISTS (SELECT 1 FROM setting WHERE name = $1)`, settingFilling).Scan(&used)
+	// A server that only waited for its room has written the baseline of records.
+	err := tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM entry e JOIN stream s ON s.id = e.stream WHERE s.name <> $2)
+		AND NOT EXISTS (SELECT 1 FROM setting WHERE name = $1)`, settingFilling, kept.BaselineStream).Scan(&used)
 	if err == nil && used {
 		err = errHasRoom
 	}

@@ -20,15 +20,19 @@ func queueTask(out *pgx.Batch, t room.TaskLine) {
 
 // Tasks implements room.Log.
 func (l *Log) Tasks(ctx context.Context, of room.TaskFilter) ([]room.TaskLine, error) {
-	query, args := tasksQuery(of)
-	rows, _ := l.db.read.Query(ctx, query, args...)
-	out, err := collect(rows, func(t *room.TaskLine) []any {
-		return []any{&t.Task, &t.Top, &t.Giver, &t.Meeting, &t.Due, &t.Over, (*millis)(&t.Changed), &t.People, &t.Body}
-	})
+	out, err := tasks(ctx, l.db.read, of)
 	if err != nil {
 		return nil, fmt.Errorf("list tasks: %w", l.db.explain(err))
 	}
 	return out, nil
+}
+
+func tasks(ctx context.Context, db rowsQuerier, of room.TaskFilter) ([]room.TaskLine, error) {
+	query, args := tasksQuery(of)
+	rows, _ := db.Query(ctx, query, args...)
+	return collect(rows, func(t *room.TaskLine) []any {
+		return []any{&t.Task, &t.Top, &t.Giver, &t.Meeting, &t.Due, &t.Over, (*millis)(&t.Changed), &t.People, &t.Body}
+	})
 }
 
 // tasksQuery asks for the lines that a filter means.

@@ -12,7 +12,8 @@ import (
 	"phonghop/shared/roster"
 )
 
-// summaryBody is what the list of meetings keeps of one.
+// summaryBody is what the list of meetings keeps of one. verify-log compares it with a
+// replay, so a new field needs the stored rows rebuilt (see audit.EnsureBaseline).
 type summaryBody struct {
 	protocol.MeetingSummary
 	People map[string][]string `json:"people"` // functions by person

@@ -205,11 +205,11 @@ func (t *Tasks) folder(ctx context.Context, name string) (*folder, error) {
 	}
 	events := make([]task.Event, 0, len(saved.Entries))
 	for _, e := range saved.Entries {
-		body, err := task.DecodeBody(e.Body)
+		event, err := decodeTaskEntry(e)
 		if err != nil {
-			return nil, fmt.Errorf("%s, entry %d: %w", name, e.Seq, err)
+			return nil, err
 		}
-		events = append(events, task.Event{By: roster.PersonID(e.By), For: roster.PersonID(e.For), At: e.At, Body: body})
+		events = append(events, event)
 		f.feed.remember(protocol.Event{Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body})
 	}
 	f.book = task.Apply(f.book, events...)

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"phonghop/server/internal/kept"
 	"phonghop/server/internal/keyring"
 	"phonghop/server/internal/postgres"
 	"phonghop/server/internal/reminding"
@@ -41,6 +42,7 @@ type database interface {
 	reminding.Marks
 	RoomID(ctx context.Context) (string, error)
 	Sound(ctx context.Context) error
+	Query(ctx context.Context) kept.Query
 	Close() error
 }
 

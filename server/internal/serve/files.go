@@ -42,15 +42,20 @@ func (f *Folder) openDocuments(ctx context.Context, at Place, log *slog.Logger) 
 // settingStore is the storeName with which the room was last opened.
 const settingStore = "document_store"
 
+const (
+	storeInDatabase = "the database"
+	storeInFolder   = "the data folder"
+)
+
 // storeName identifies the document store. It contains no credentials.
 func (p Place) storeName() string {
 	switch {
 	case p.Files != "":
 		return p.Files
 	case p.Room.Schema != "":
-		return "the database"
+		return storeInDatabase
 	}
-	return "the data folder"
+	return storeInFolder
 }
 
 const (

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"phonghop/server/internal/audit"
 	"phonghop/server/internal/office"
 	"phonghop/server/internal/pdf"
 	"phonghop/server/internal/sqlite/ballots"
@@ -101,6 +102,9 @@ func Open(ctx context.Context, at Place, log *slog.Logger) (*Folder, error) {
 func (f *Folder) open(ctx context.Context, at Place, parts Parts, log *slog.Logger) (err error) {
 	if f.RoomID, err = f.db.RoomID(ctx); err != nil {
 		return err
+	}
+	if err := audit.EnsureBaseline(ctx, f.db.Query(ctx), parts.Log); err != nil {
+		return fmt.Errorf("add the room's records to the hash chain: %w", err)
 	}
 	blobs, err := f.openDocuments(ctx, at, log)
 	if err != nil {

@@ -23,7 +23,7 @@ func (d *Documents) PutDocument(ctx context.Context, r document.Record) error {
 	if err != nil {
 		return fmt.Errorf("keep the document %s: %w", r.Hash, err)
 	}
-	err = d.db.update(ctx, func(c *change) error {
+	err = d.db.updateRecords(ctx, kept.DocumentRecord(r.Hash), func(c *change) error {
 		_, err := c.run(`INSERT INTO document (hash, bytes, pages, info) VALUES (?, ?, ?, ?)
 			ON CONFLICT (hash) DO UPDATE SET bytes = excluded.bytes, pages = excluded.pages, info = excluded.info`,
 			r.Hash, r.Bytes, r.Info.Pages(), info)
@@ -75,7 +75,7 @@ func (d *Documents) UploadedBy(ctx context.Context, hash, person string) (yes bo
 
 // PutOriginal implements document.Store.
 func (d *Documents) PutOriginal(ctx context.Context, hash string, o document.Original) error {
-	err := d.db.update(ctx, func(c *change) error {
+	err := d.db.updateRecords(ctx, kept.DocumentRecord(hash), func(c *change) error {
 		r, err := c.run(`INSERT INTO original (document, hash, name, bytes) SELECT id, ?, ?, ? FROM document WHERE hash = ?
 			ON CONFLICT (document) DO UPDATE SET hash = excluded.hash, name = excluded.name, bytes = excluded.bytes`, o.Hash, o.Name, o.Bytes, hash)
 		return d.some(r, err)
@@ -118,7 +118,7 @@ func (d *Documents) MadeOf(ctx context.Context, original string) (hash string, e
 
 // DeleteDocument implements document.Store.
 func (d *Documents) DeleteDocument(ctx context.Context, hash string) error {
-	err := d.db.update(ctx, func(c *change) error {
+	err := d.db.updateRecords(ctx, kept.DocumentRecords(hash), func(c *change) error {
 		_, err := c.run(`DELETE FROM document WHERE hash = ?`, hash) // its pages go with it
 		return err
 	})
@@ -134,7 +134,7 @@ func (d *Documents) PutText(ctx context.Context, hash string, page int, text doc
 	if err != nil {
 		return fmt.Errorf("keep page %d of %s: %w", page, hash, err)
 	}
-	err = d.db.update(ctx, func(c *change) error {
+	err = d.db.updateRecords(ctx, kept.PageRecord(hash, page), func(c *change) error {
 		r, err := c.exec(c.w.putText, page, text.String(), words, text.Edition, hash)
 		if err = d.some(r, err); err != nil {
 			return err

@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"phonghop/server/internal/drawer"
+	"phonghop/server/internal/kept"
 )
 
 // Drawer implements drawer.Store.
@@ -43,7 +44,7 @@ func (d *Drawer) Open(ctx context.Context, name string) (drawer.File, bool, erro
 
 // Keep implements drawer.Store.
 func (d *Drawer) Keep(ctx context.Context, f drawer.File) error {
-	err := d.db.update(ctx, func(c *change) error {
+	err := d.db.updateRecords(ctx, kept.DrawerRecord(f.Name), func(c *change) error {
 		_, err := c.run(`INSERT INTO drawer (name, title, by, at, data) VALUES (?, ?, ?, ?, ?)
 			ON CONFLICT (name) DO UPDATE SET title = excluded.title, by = excluded.by, at = excluded.at, data = excluded.data`,
 			f.Name, f.Title, f.By, f.At.UnixMilli(), bytesOf(f.Data))
@@ -57,7 +58,7 @@ func (d *Drawer) Keep(ctx context.Context, f drawer.File) error {
 
 // Drop implements drawer.Store.
 func (d *Drawer) Drop(ctx context.Context, name string) error {
-	err := d.db.update(ctx, func(c *change) error {
+	err := d.db.updateRecords(ctx, kept.DrawerRecord(name), func(c *change) error {
 		_, err := c.run(`DELETE FROM drawer WHERE name = ?`, name)
 		return err
 	})

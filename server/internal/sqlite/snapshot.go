@@ -27,7 +27,7 @@ func snapshots(ctx context.Context, tx *sql.Tx, owner string, reducer int) ([]ro
 		JOIN snapshot_part t ON t.stream = p.stream AND t.reducer = p.reducer AND t.seq = p.seq
 		WHERE o.name = ? AND p.reducer = ? ORDER BY s.id, t.part`, owner, reducer)
 	if err != nil {
-		return nil, err
+		return all, ignoreMissingTable(err)
 	}
 	parts, err := collect(rows, func(s *room.Snapshot) []any { return []any{&s.Stream, &s.State} })
 	if err != nil || len(parts) == 0 {

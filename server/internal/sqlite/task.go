@@ -36,12 +36,20 @@ func (c *change) task(t room.TaskLine) error {
 
 // Tasks implements room.Log.
 func (l *Log) Tasks(ctx context.Context, of room.TaskFilter) ([]room.TaskLine, error) {
+	out, err := tasks(ctx, l.db.read, of)
+	if err != nil {
+		return nil, fmt.Errorf("list tasks: %w", l.db.closed(err))
+	}
+	return out, nil
+}
+
+func tasks(ctx context.Context, db rowsQuerier, of room.TaskFilter) ([]room.TaskLine, error) {
 	query, args := tasksQuery(of)
 	type row struct {
 		room.TaskLine
 		people string
 	}
-	rows, err := l.db.read.QueryContext(ctx, query, args...)
+	rows, err := db.QueryContext(ctx, query, args...)
 	var out []room.TaskLine
 	if err == nil {
 		err = each(rows, func(r *row) []any {
@@ -52,12 +60,9 @@ func (l *Log) Tasks(ctx context.Context, of room.TaskFilter) ([]room.TaskLine, e
 			return nil
 		})
 	}
-	if err != nil {
-		return nil, fmt.Errorf("list tasks: %w", l.db.closed(err))
-	}
 	// In the order of the file they are read in one go, which an index would not be.
 	slices.SortFunc(out, func(a, b room.TaskLine) int { return strings.Compare(a.Task, b.Task) })
-	return out, nil
+	return out, err
 }
 
 // tasksQuery asks for the lines that a filter means.

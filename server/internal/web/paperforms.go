@@ -13,7 +13,7 @@ import (
 )
 
 // formsDrawer begins the names of the office's own forms; the paper's follows.
-const formsDrawer = "form/"
+const formsDrawer = drawer.Forms
 
 // paperList says which papers the office has forms of its own for.
 func (s *Server) paperList(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {

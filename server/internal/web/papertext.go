@@ -43,7 +43,7 @@ func (c changes) words() map[string]string {
 
 // changesFile is where those of a paper lie.
 func changesFile(of, paper string, item meeting.ItemID) string {
-	return "text/" + of + "/" + paper + "/" + string(item)
+	return drawer.Passages + of + "/" + paper + "/" + string(item)
 }
 
 func (s *Server) changes(r *http.Request, paper string, item meeting.ItemID) (changes, error) {

@@ -1,0 +1,23 @@
+package kept
+
+import (
+	"phonghop/server/internal/ballotbox"
+	"phonghop/server/internal/room"
+)
+
+// View is a read-only view of a room's database at one instant, for package audit. It
+// is valid only during the call that provides it.
+type View struct {
+	Chains Chains
+	Query  Query
+	// LoadSnapshots returns the snapshots of an owner exactly as room.Log.Load does.
+	LoadSnapshots func(owner string, reducer int) ([]room.Snapshot, error)
+	// Tasks returns every row of the task list.
+	Tasks func() ([]room.TaskLine, error)
+	// BadIndexes describes the rows of store-specific lookup tables and columns that
+	// disagree with the data they index.
+	BadIndexes func() ([]string, error)
+	// Ballots returns the ballots of a closed secret vote, or ballotbox.ErrNoVote
+	// if they are not in this database.
+	Ballots func(vote string) ([]ballotbox.Ballot, error)
+}

@@ -1,0 +1,56 @@
+package postgres
+
+import (
+	"context"
+
+	"github.com/jackc/pgx/v5"
+
+	"phonghop/server/internal/kept"
+)
+
+type rowsQuerier interface {
+	Query(ctx context.Context, sql string, args ...any) (pgx.Rows, error)
+}
+
+func queryOn(ctx context.Context, db rowsQuerier) kept.Query {
+	return func(query string, args []any, row func(kept.Scan) error) error {
+		rows, err := db.Query(ctx, query, args...)
+		if err != nil {
+			return err
+		}
+		defer rows.Close()
+		for rows.Next() {
+			if err := row(rows.Scan); err != nil {
+				return err
+			}
+		}
+		return rows.Err()
+	}
+}
+
+// Query returns a function that reads committed data.
+func (db *DB) Query(ctx context.Context) kept.Query { return queryOn(ctx, db.read) }
+
+// updateRecords is update for a write to records. It appends their new digests to the
+// event log in the same transaction.
+func (db *DB) updateRecords(ctx context.Context, scopes []kept.Scope, write func(context.Context, pgx.Tx) error) error {
+	return db.change(ctx, func(c *change) error {
+		changes, err := kept.Track(queryOn(c.ctx, c.tx), scopes, func() error { return write(c.ctx, c.tx) })
+		if err != nil || len(changes) == 0 {
+			return err
+		}
+		stream, err := c.stream(kept.RecordsOwner, kept.ChangesStream)
+		if err != nil {
+			return err
+		}
+		e, err := kept.ChangesEntry(kept.ChangesStream, stream.seq+1, changes)
+		if err != nil {
+			return err
+		}
+		var out pgx.Batch
+		if err := c.append(&out, kept.RecordsOwner, e); err != nil {
+			return err
+		}
+		return c.send(&out)
+	})
+}

@@ -1,0 +1,66 @@
+package postgres
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/jackc/pgx/v5"
+
+	"phonghop/server/internal/ballotbox"
+	"phonghop/server/internal/kept"
+	"phonghop/server/internal/room"
+)
+
+// viewOf reads a room inside tx. name is the room's name in a cluster, otherwise "".
+func viewOf(ctx context.Context, tx pgx.Tx, name string, chains kept.Chains) kept.View {
+	return kept.View{
+		Chains: chains, Query: queryOn(ctx, tx),
+		LoadSnapshots: func(owner string, reducer int) ([]room.Snapshot, error) {
+			rows, _ := tx.Query(ctx, loadSnapshots, owner, reducer)
+			return collect(rows, func(s *room.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
+		},
+		Tasks: func() ([]room.TaskLine, error) { return tasks(ctx, tx, room.TaskFilter{}) },
+		BadIndexes: func() ([]string, error) {
+			bad, err := badFileColumns(ctx, tx)
+			if err != nil || name == "" {
+				return bad, err
+			}
+			listings, err := badListings(ctx, tx, name)
+			return append(bad, listings...), err
+		},
+		Ballots: func(vote string) ([]ballotbox.Ballot, error) { return closedBallots(ctx, tx, vote) },
+	}
+}
+
+// badFileColumns checks entry.file, which decides who may reuse a document.
+func badFileColumns(ctx context.Context, tx pgx.Tx) (bad []string, err error) {
+	var id int64
+	var body []byte
+	var file *string
+	rows, _ := tx.Query(ctx, `SELECT id, body, file FROM entry WHERE file IS NOT NULL OR substr(body, 1, $1) = $2 ORDER BY id`, len(ofDocument), ofDocument)
+	_, err = pgx.ForEachRow(rows, []any{&id, &body, &file}, func() error {
+		if want := fileOf(body); (want == nil) != (file == nil) || want != nil && *want != *file {
+			bad = append(bad, fmt.Sprintf("entry %d is indexed under the wrong file", id))
+		}
+		return nil
+	})
+	return bad, err
+}
+
+// badListings compares what other rooms list of this room's meetings with its own list.
+// A missing row is not reported: the rows appear only when a node opens the room.
+func badListings(ctx context.Context, tx pgx.Tx, name string) (bad []string, err error) {
+	var s room.Summary
+	var people []string
+	var same bool
+	rows, _ := tx.Query(ctx, `SELECT l.meeting, l.body, l.people, coalesce(s.body = l.body AND s.changed = l.changed, false)
+		FROM phonghop.listed l LEFT JOIN summary s ON s.meeting = l.meeting WHERE l.room = $1 ORDER BY l.meeting`, name)
+	_, err = pgx.ForEachRow(rows, []any{&s.Meeting, &s.Body, &people, &same}, func() error {
+		if l, err := room.ReadListed(s); err != nil || !same || !slices.Equal(people, l.People()) {
+			bad = append(bad, fmt.Sprintf("meeting list of the cluster: %q differs from the room's own list", s.Meeting))
+		}
+		return nil
+	})
+	return bad, err
+}

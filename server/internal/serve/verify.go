@@ -1,0 +1,105 @@
+package serve
+
+import (
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+
+	"phonghop/server/internal/audit"
+	"phonghop/server/internal/ballotbox"
+	"phonghop/server/internal/blob"
+	"phonghop/server/internal/blob/s3"
+	"phonghop/server/internal/kept"
+	"phonghop/server/internal/postgres"
+	"phonghop/server/internal/sqlite"
+	"phonghop/server/internal/sqlite/ballots"
+)
+
+// Verified is the result of Verify. Report is empty if the chain of events is broken.
+type Verified struct {
+	kept.Chains
+	audit.Report
+}
+
+// Verify checks a room's hash chains and compares what it stores with its events (see
+// package audit). It does not open the room, so a server may be running.
+//
+// at gives Folder, Database and Files as for Open; what is left out is reported as
+// unchecked. room is the room's name in a cluster, otherwise "". seen are heads that
+// were noted earlier.
+func Verify(ctx context.Context, at Place, room string, seen []string) (out Verified, err error) {
+	settings := map[string]string{}
+	inspect := func(view kept.View) (err error) {
+		if view.Chains.Events.Broken != nil {
+			return nil // there is nothing trustworthy to compare with
+		}
+		if room == "" && at.Folder != "" {
+			view.Ballots = func(vote string) ([]ballotbox.Ballot, error) { return ballots.Read(ctx, at.Folder, vote) }
+		}
+		if out.Report, err = audit.Verify(view); err != nil {
+			return err
+		}
+		return view.Query(`SELECT name, value FROM setting WHERE name IN ($1, $2)`, []any{settingRoomID, settingStore}, func(scan kept.Scan) error {
+			var name, value string
+			err := scan(&name, &value)
+			settings[name] = value
+			return err
+		})
+	}
+	if at.Database != "" {
+		out.Chains, err = postgres.VerifyChains(ctx, at.Database, room, seen, inspect)
+	} else {
+		out.Chains, err = sqlite.VerifyChains(ctx, filepath.Join(at.Folder, sqlite.FileName), seen, inspect)
+	}
+	if err != nil || out.Events.Broken != nil {
+		return out, err
+	}
+	err = checkFiles(ctx, at, room, settings, &out.Report)
+	return out, err
+}
+
+// settingRoomID is the setting in which both databases keep the room's id.
+const settingRoomID = "room"
+
+// checkFiles finds the documents as openFiles does, but leaves the server's folders alone.
+func checkFiles(ctx context.Context, at Place, room string, settings map[string]string, report *audit.Report) (err error) {
+	if room != "" {
+		if at, err = at.Among(room, nil); err != nil {
+			return err
+		}
+	}
+	_, notS3 := os.Stat(filepath.Join(at.Folder, filesName))
+	root := at.Files
+	switch {
+	case at.Files == "" && settings[settingStore] == storeInDatabase:
+		return postgres.VerifyBlobs(ctx, at.Database, room, report.CheckFiles)
+	case at.Files == "" && (room != "" || at.Folder == "" || notS3 == nil):
+		return report.CheckFiles(nil)
+	case at.Files == "":
+		root = filepath.Join(at.Folder, "documents")
+	case !filepath.IsAbs(at.Files):
+		return checkBucket(ctx, at.Files, settings[settingRoomID], report)
+	}
+	return report.CheckFiles(func(hash string) error { return blob.Verify(root, hash) })
+}
+
+// checkBucket downloads one file at a time into a temporary folder.
+func checkBucket(ctx context.Context, address, roomID string, report *audit.Report) (err error) {
+	scratch, err := os.MkdirTemp("", "phonghop-verify-")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
+	store, err := s3.Open(ctx, address, scratch, roomID, func(err error) error { return err })
+	if err != nil {
+		return err
+	}
+	return report.CheckFiles(func(hash string) error {
+		path, err := store.Path(hash) // verifies the hash
+		if err != nil {
+			return err
+		}
+		return os.Remove(path)
+	})
+}

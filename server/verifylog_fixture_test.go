@@ -1,0 +1,221 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/ballotbox"
+	"phonghop/server/internal/blob"
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/drawer"
+	"phonghop/server/internal/notebook"
+	"phonghop/server/internal/postgres"
+	"phonghop/server/internal/room"
+	"phonghop/server/internal/serve"
+	"phonghop/server/internal/sqlite"
+	"phonghop/shared/ballot"
+	"phonghop/shared/ink"
+	"phonghop/shared/meeting"
+	"phonghop/shared/poll"
+	"phonghop/shared/task"
+)
+
+const passagesFile = drawer.Passages + "m/minutes/"
+
+func noError(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// auditedRoom builds a closed room that has every kind of stream, record and list row,
+// and returns its data folder. database is a PostgreSQL URL, or "" for SQLite.
+func auditedRoom(t *testing.T, database string) (dir string) {
+	t.Helper()
+	dir = filepath.Join(t.TempDir(), "data")
+	f, at := &auditFixture{t: t}, serve.Place{Folder: dir, Database: database}
+	f.open(at)
+	_, err := f.MakeRoom(t.Context(), serve.FirstStart{Room: "Phòng họp", Secretary: firstSecretary, PIN: firstPIN})
+	noError(t, errors.Join(err, f.Close()))
+	hash := putDocument(t, at)
+	f.open(at)
+	f.meet(hash)
+	f.secretVote()
+	f.privateNotes()
+	f.tasks()
+	for _, name := range []string{passagesFile, drawer.Forms + "minutes", drawer.Forms + "dropped", "calendar/" + firstID} {
+		noError(t, f.Drawer.Keep(t.Context(), drawer.File{Name: name, Title: "Mẫu", By: firstID, At: time.Now(), Data: []byte("cấp 2 tỷ")}))
+	}
+	noError(t, f.Drawer.Drop(t.Context(), drawer.Forms+"dropped"))
+	noError(t, f.Close())
+	return dir
+}
+
+// putDocument stores a document directly, which avoids compiling the PDF renderer.
+func putDocument(t *testing.T, at serve.Place) (hash string) {
+	t.Helper()
+	ctx := t.Context()
+	files, err := blob.Open(filepath.Join(at.Folder, "documents"))
+	noError(t, err)
+	pdf, err := files.Put(ctx, bytes.NewReader([]byte("cấp 2 tỷ")), 100)
+	noError(t, err)
+	docx, err := files.Put(ctx, bytes.NewReader([]byte("bản gốc")), 100)
+	noError(t, err)
+	store, db := documentStore(t, at)
+	info := document.Info{Title: "cấp 2 tỷ", Sizes: []document.Size{{W: 595, H: 842}, {W: 595, H: 842}}}
+	text := func(word string) document.Text {
+		return document.Text{Edition: document.Edition, Lines: []document.Line{{Words: []document.Word{{Text: word}}}}}
+	}
+	noError(t, errors.Join(
+		store.PutDocument(ctx, document.Record{Hash: pdf.Hash, Bytes: pdf.Bytes, Info: info}),
+		store.PutUploader(ctx, pdf.Hash, firstID),
+		store.PutOriginal(ctx, pdf.Hash, document.Original{Hash: docx.Hash, Name: "a.docx", Bytes: docx.Bytes}),
+		store.PutText(ctx, pdf.Hash, 1, text("hai")), store.PutText(ctx, pdf.Hash, 2, text("chín")),
+		store.PutDocument(ctx, document.Record{Hash: docx.Hash, Info: info}), store.PutText(ctx, docx.Hash, 1, text("xóa")), store.DeleteDocument(ctx, docx.Hash),
+		db.Close(),
+	))
+	return pdf.Hash
+}
+
+func documentStore(t *testing.T, at serve.Place) (document.Store, io.Closer) {
+	t.Helper()
+	if at.Database != "" {
+		db, err := postgres.Open(t.Context(), at.Database)
+		noError(t, err)
+		return db.Documents(), db
+	}
+	db, err := sqlite.Open(t.Context(), at.Folder)
+	noError(t, err)
+	return db.Documents(), db
+}
+
+type auditFixture struct {
+	*serve.Folder
+	t        *testing.T
+	commands int
+}
+
+func (f *auditFixture) open(at serve.Place) {
+	var err error
+	f.Folder, err = serve.Open(f.t.Context(), at, slog.New(slog.DiscardHandler))
+	noError(f.t, err)
+}
+
+func (f *auditFixture) key() room.Key {
+	f.commands++
+	return room.Key{Person: firstID, Client: "c", Command: fmt.Sprint(f.commands)}
+}
+
+func (f *auditFixture) do(commands ...meeting.Command) {
+	f.t.Helper()
+	for _, c := range commands {
+		answer := make(chan room.Result, 1)
+		noError(f.t, f.Hall.Submit(f.t.Context(), "m", room.Command{
+			Key: f.key(), Actor: meeting.Actor{Person: firstID}, Wish: c, Answer: func(r room.Result) { answer <- r },
+		}))
+		if r := <-answer; r.Code != "" {
+			f.t.Fatal(c.Kind(), r)
+		}
+	}
+}
+
+func votePlan(mode poll.Mode) meeting.VotePlan {
+	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
+	plan.Question, plan.Hold, plan.AutoClose, plan.Poll.Mode = "Thông qua?", true, false, mode
+	plan.Poll.Remarks, plan.Poll.Changes = false, false
+	return plan
+}
+
+func (f *auditFixture) meet(hash string) {
+	f.do(
+		meeting.Create{Description: meeting.Description{Title: "cấp 2 tỷ"}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: firstID, Member: true, Functions: []meeting.Function{meeting.Chair, meeting.Secretary}}},
+		meeting.AddItem{ID: "i", Type: meeting.Report, Brief: meeting.Brief{Title: "cấp 2 tỷ"}},
+		meeting.AttachDocument{Item: "i", Document: "d", Title: "Tờ trình", Hash: hash, Name: "a.pdf"},
+		meeting.AskPapers{Item: "i", From: firstID, Due: "2099-11-20"},
+		meeting.PrepareVote{Item: "i", Vote: "open", Plan: votePlan(poll.After)},
+		meeting.PrepareVote{Item: "i", Vote: "secret", Plan: votePlan(poll.Secret)},
+		meeting.Publish{},
+		meeting.OpenSitting{},
+		meeting.SetItemState{Item: "i", To: meeting.Running},
+		meeting.GiveNotice{Notice: "n", To: firstID, Text: "cấp 2 tỷ"},
+		meeting.OpenInk{Item: "i"},
+		meeting.AddStroke{Item: "i", Document: "d", Stroke: typedNote()},
+		meeting.OpenVote{Item: "i", Vote: "open"},
+		meeting.CastVote{Item: "i", Vote: "open", Ballot: poll.Ballot{Marks: []int{1}}},
+		meeting.CloseVote{Item: "i", Vote: "open"},
+		meeting.AnnounceVote{Item: "i", Vote: "open"},
+	)
+}
+
+func typedNote() ink.Stroke {
+	at, _ := ink.Pack([]ink.Point{{X: 50, Y: 50}}, false)
+	return ink.Stroke{ID: "s", Page: 1, Version: 1, Tool: ink.Note, Text: "cấp 2 tỷ", Ink: at}
+}
+
+func (f *auditFixture) secretVote() {
+	const name = "m/i/secret"
+	ctx := f.t.Context()
+	f.do(meeting.OpenVote{Item: "i", Vote: "secret"}, meeting.TakeBallot{Item: "i", Vote: "secret"})
+	key, err := f.Ballots.Key(ctx, name)
+	noError(f.t, err)
+	request, err := ballot.NewRequest(name, key, make([]byte, ballot.SeedSize))
+	noError(f.t, err)
+	noError(f.t, f.Ballots.Claim(ctx, name, votePlan(poll.Secret).Poll, 2, firstID, request.Blinded()))
+	blind, err := f.Ballots.Sign(ctx, name, firstID, request.Blinded())
+	noError(f.t, err)
+	signature, err := request.Finish(blind)
+	noError(f.t, err)
+	_, err = f.Ballots.Cast(ctx, ballotbox.Ballot{Vote: name, Token: request.Token(), Signature: signature, Marks: []int{1}})
+	noError(f.t, err)
+	f.do(meeting.CloseVote{Item: "i", Vote: "secret"})
+	ctx, cancel := context.WithTimeout(ctx, 2*time.Minute)
+	defer cancel()
+	for ; ; time.Sleep(10 * time.Millisecond) {
+		sight, _, err := f.Hall.Vote(ctx, firstID, "m", "i", "secret")
+		noError(f.t, err)
+		if sight.Voting.Counted() {
+			break
+		}
+	}
+	f.do(meeting.AnnounceVote{Item: "i", Vote: "secret"})
+}
+
+// privateNotes turns pages, so that superseded entries are compacted away.
+func (f *auditFixture) privateNotes() {
+	wishes := []meeting.Command{meeting.AddStroke{Item: "i", Document: "d", Stroke: typedNote()}}
+	for n := range 6 {
+		wishes = append(wishes, meeting.KeepPlace{Item: "i", Place: meeting.Place{Document: "d", Version: 1, Page: n%2 + 1}})
+	}
+	for _, wish := range wishes {
+		_, err := f.Notes.Submit(f.t.Context(), notebook.Command{Book: notebook.Book{Person: firstID, Meeting: "m"}, Client: "c", Command: f.key().Command, Wish: wish})
+		noError(f.t, err)
+	}
+}
+
+// tasks gives enough of them that the person's stream gets a snapshot.
+func (f *auditFixture) tasks() {
+	for n := range 300 {
+		give := task.Give{On: task.On{Task: task.ID(fmt.Sprint("t", n))}, What: "cấp 2 tỷ", Giver: task.Party{Person: firstID}, Lead: task.Party{Person: firstID}}
+		r, err := f.Hall.Tasks().Do(f.t.Context(), room.TaskCommand{Key: f.key(), Wish: give})
+		if err != nil || r.Code != "" {
+			f.t.Fatal(r, err)
+		}
+	}
+}
+
+func copyFolder(t *testing.T, from string) string {
+	t.Helper()
+	to := filepath.Join(t.TempDir(), "data")
+	noError(t, os.CopyFS(to, os.DirFS(from)))
+	return to
+}

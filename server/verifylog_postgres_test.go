@@ -1,0 +1,78 @@
+//go:build unix
+
+package main
+
+import (
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/url"
+	"strings"
+	"testing"
+
+	"phonghop/server/internal/cluster"
+	"phonghop/server/internal/postgres"
+	"phonghop/server/internal/postgres/pgtest"
+	"phonghop/server/internal/serve"
+)
+
+const postgresReplace = "convert_to(replace(convert_from(%s, 'UTF8'), '%s', '%s'), 'UTF8')"
+
+// checkTamperings applies each statement to a fresh copy of a database.
+func checkTamperings(t *testing.T, server *pgtest.Server, honest, schema string, cases []tampering, args ...string) {
+	t.Helper()
+	args = append(args, "--seen", verifiedHead(t, append(args, "--database", honest)...))
+	u, err := url.Parse(honest)
+	noError(t, err)
+	template := strings.TrimPrefix(u.Path, "/")
+	u.Path = "/tampered"
+	for _, c := range cases {
+		t.Run(c.sql, func(t *testing.T) {
+			server.Do(t, "postgres", "DROP DATABASE IF EXISTS tampered WITH (FORCE)")
+			server.Do(t, "postgres", fmt.Sprintf("CREATE DATABASE tampered TEMPLATE %s OWNER %s", template, u.Query().Get("user")))
+			server.Alter(t, u.String(), "SET search_path = "+schema+"; "+c.sql)
+			wantMismatch(t, c.want, append(args, "--database", u.String())...)
+		})
+	}
+}
+
+func TestVerifyLogFindsTamperingInPostgreSQL(t *testing.T) {
+	server := pgtest.Start(t, "fsync=off")
+	database := server.Database(t)
+	dir := auditedRoom(t, database)
+	checkTamperings(t, server, database, "public", append(tamperings(postgresReplace),
+		tampering{"UPDATE entry SET file = NULL", "wrong file"},
+		tampering{"UPDATE entry SET file = 'x' WHERE id = 2", "wrong file"},
+		tampering{"UPDATE task SET people = '{other}' WHERE id = 't1'", `task list: "t1"`},
+	), "--data", dir)
+	if code, out := verifyLog("--database", database); code != 0 || strings.Count(out, "not checked") != 2 {
+		t.Errorf("without the data folder, files and ballots must be reported as unchecked: exit %d: %s", code, out)
+	}
+}
+
+// The room is moved from SQLite, so this also shows that digests survive the move.
+func TestVerifyLogFindsTamperingInAClusterRoom(t *testing.T) {
+	server := pgtest.Start(t, "fsync=off")
+	database := server.Database(t)
+	register, err := postgres.OpenRegister(t.Context(), database)
+	noError(t, err)
+	at, err := serve.Place{Folder: t.TempDir(), Database: database, Register: register}.Among("a", nil)
+	noError(t, errors.Join(err, register.Prepare(t.Context(), cluster.Room{Name: "a", Port: 9001})))
+	noError(t, serve.Move(t.Context(), auditedRoom(t, ""), at, slog.New(slog.DiscardHandler)))
+	f := &auditFixture{t: t}
+	f.open(at)
+	_, err = f.Hall.View(t.Context(), firstID, "m") // closing then stores its snapshots
+	noError(t, errors.Join(err, f.Close()))
+	register.Close()
+	checkTamperings(t, server, database, postgres.SchemaOf("a"), []tampering{
+		tamperings(postgresReplace)[0],
+		{"UPDATE drawer SET title = 'x'", `"drawer/form/minutes" differs`},
+		{"UPDATE ballot_box SET ballots = set_byte(ballots, 40, get_byte(ballots, 40) # 1)", `ballots of "m/i/secret"`},
+		{"UPDATE blob_chunk SET data = set_byte(data, 0, 0)", "does not have that hash"},
+		{"UPDATE blob_chunk SET start = 1", "does not have that hash"},
+		{"UPDATE blob SET bytes = 1", "does not have that hash"},
+		{"DELETE FROM blob", "is missing"},
+		{"UPDATE phonghop.listed SET people = '{other}'", "meeting list of the cluster"},
+		{"UPDATE phonghop.listed SET body = '{}'", "meeting list of the cluster"},
+	}, "--room", "a")
+}

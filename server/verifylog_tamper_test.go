@@ -1,0 +1,204 @@
+package main
+
+import (
+	"bytes"
+	"database/sql"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/blob/s3/s3test"
+	"phonghop/server/internal/drawer"
+	"phonghop/server/internal/room"
+	"phonghop/server/internal/serve"
+	"phonghop/server/internal/sqlite/ballots"
+	"phonghop/server/internal/sqlite/sqlitetest"
+	"phonghop/shared/meeting"
+	"phonghop/shared/notes"
+)
+
+func verifyLog(args ...string) (code int, output string) {
+	var out bytes.Buffer
+	code = run(append([]string{"verify-log"}, args...), &out, &out)
+	return code, out.String()
+}
+
+// verifiedHead requires that everything is checked and matches. It returns the head of
+// the meetings' log.
+func verifiedHead(t *testing.T, args ...string) string {
+	t.Helper()
+	code, out := verifyLog(args...)
+	if code != 0 || strings.Contains(out, "not checked") {
+		t.Fatalf("honest data: exit %d: %s", code, out)
+	}
+	return regexp.MustCompile(`head ([0-9a-f]{64})`).FindStringSubmatch(out)[1]
+}
+
+func wantMismatch(t *testing.T, want string, args ...string) {
+	t.Helper()
+	if code, out := verifyLog(args...); code != 1 || !strings.Contains(out, want) {
+		t.Errorf("exit %d, want 1 and %q in:\n%s", code, want, out)
+	}
+}
+
+// tampering is one SQL statement, and what verify-log must print after it.
+type tampering struct{ sql, want string }
+
+// tamperings returns statements that both databases accept. replace is the format of
+// an expression that replaces text in a blob column: column, old, new.
+func tamperings(replace string) []tampering {
+	edit := func(table, column, old, with string) string {
+		return fmt.Sprintf("UPDATE %s SET %s = "+replace, table, column, column, old, with)
+	}
+	nine := func(table, column string) string { return edit(table, column, "2 tỷ", "9 tỷ") }
+	stream := func(name string) string { return "(SELECT id FROM stream WHERE name = '" + name + "')" }
+	snapshot := func(name, old, with string) tampering {
+		return tampering{edit("snapshot", "state", old, with) + " WHERE stream = " + stream(name), `snapshot of "` + name + `"`}
+	}
+	return []tampering{
+		snapshot("meeting/m", "2 tỷ", "9 tỷ"),
+		snapshot("item/m/i", "2 tỷ", "9 tỷ"),
+		snapshot("item/m/i", `"verdict":"failed"`, `"verdict":"passed"`),
+		snapshot("item/m/i", `{"brief"`, `garbage`),
+		snapshot("sealed/m/i", `"verdict":"failed"`, `"verdict":"passed"`),
+		snapshot("ink/m/i/d", "2 tỷ", "9 tỷ"),
+		snapshot("desk/m/i", "2099", "2098"),
+		snapshot("box/m/"+firstID, "2 tỷ", "9 tỷ"),
+		snapshot("tasks/"+firstID, "2 tỷ", "9 tỷ"),
+		{"UPDATE snapshot SET seq = seq + 5 WHERE stream = " + stream("item/m/i"), "the log has no event"},
+		{"UPDATE snapshot SET seq = 1 WHERE stream = " + stream("item/m/i"), `snapshot of "item/m/i"`},
+		{"INSERT INTO snapshot SELECT " + stream("task/t1") + ", 1, reducer, state FROM snapshot WHERE stream = " + stream("tasks/"+firstID), `snapshot of "task/t1"`},
+		{fmt.Sprintf("INSERT INTO snapshot SELECT %s, 1, %d, state FROM snapshot WHERE stream = %s", stream("room"), room.NewReplay("room").Reducer(), stream("meeting/m")), `snapshot of "room"`},
+		{nine("note_snapshot", "state"), "snapshot of the private notes"},
+		{nine("summary", "body"), `meeting list: "m"`},
+		{"UPDATE summary SET changed = 1", `meeting list: "m"`},
+		{"DELETE FROM summary", `meeting list: "m" is missing`},
+		{"INSERT INTO summary SELECT 'fake', changed, body FROM summary", `"fake" is not in the log`},
+		{nine("task", "body") + " WHERE id = 't1'", `task list: "t1"`},
+		{"UPDATE task SET due = '2030-01-01' WHERE id = 't1'", `task list: "t1"`},
+		{"INSERT INTO task SELECT 'fake', top, giver, meeting, due, over, changed, people, body FROM task WHERE id = 't1'", `"fake" is not in the log`},
+		{nine("drawer", "data") + " WHERE name LIKE 'text/%'", `"drawer/text/m/minutes/" differs`},
+		{nine("drawer", "data") + " WHERE name LIKE 'form/%'", `"drawer/form/minutes" differs`},
+		{"UPDATE drawer SET by = 'other'", `"drawer/text/m/minutes/" differs`},
+		{"DELETE FROM drawer", `"drawer/text/m/minutes/" is missing`},
+		{"UPDATE drawer SET name = 'form/dropped' WHERE name LIKE 'calendar/%'", `"drawer/form/dropped" is not in the log`},
+		{nine("document", "info"), `record "document/`},
+		{"UPDATE document SET hash = (SELECT hash FROM original)", `record "document/`},
+		{"UPDATE original SET hash = (SELECT hash FROM document)", `record "original/`},
+		{"DELETE FROM original", `record "original/`},
+		{"UPDATE page SET words = (SELECT words FROM page WHERE number = 2)", `record "page/`},
+		{"UPDATE entry SET hash = NULL", "NOT as it was written"},
+		{"DELETE FROM entry WHERE stream = " + stream("records/baseline"), "NOT as it was written"},
+	}
+}
+
+const sqliteReplace = "CAST(replace(CAST(%s AS TEXT), '%s', '%s') AS BLOB)"
+
+func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
+	honest := auditedRoom(t, "")
+	head := verifiedHead(t, "--data", honest)
+	for _, c := range append(tamperings(sqliteReplace),
+		tampering{"DELETE FROM task_person WHERE task = 't1'", "wrong people"},
+		tampering{"UPDATE task_person SET person = 'other' WHERE task = 't1'", "wrong people"},
+		tampering{"INSERT INTO snapshot_part SELECT stream, reducer, seq, 0, x'7b' FROM snapshot", "cannot be decoded"},
+		tampering{"DROP TABLE drawer", "is missing"},
+	) {
+		t.Run(c.sql, func(t *testing.T) {
+			dir := copyFolder(t, honest)
+			sqlitetest.Alter(t, dir, c.sql)
+			wantMismatch(t, c.want, "--data", dir, "--seen", head)
+		})
+	}
+	t.Run("snapshots that are old, absent or differently encoded are no mismatch", func(t *testing.T) {
+		dir := copyFolder(t, honest)
+		for _, statement := range []string{
+			"UPDATE snapshot SET state = CAST(' ' || CAST(state AS TEXT) AS BLOB)",
+			fmt.Sprintf("UPDATE snapshot SET reducer = reducer - 1, state = x'00' WHERE reducer = %d", meeting.Reducer),
+			fmt.Sprintf("UPDATE note_snapshot SET reducer = %d, state = x'00'", notes.Reducer-1),
+			"DELETE FROM snapshot",
+		} {
+			sqlitetest.Alter(t, dir, statement)
+			verifiedHead(t, "--data", dir, "--seen", head)
+		}
+	})
+	t.Run("ballots", func(t *testing.T) {
+		dir := copyFolder(t, honest)
+		db, err := sql.Open("sqlite", filepath.Join(dir, ballots.FileName))
+		noError(t, err)
+		_, err = db.ExecContext(t.Context(), "UPDATE slot SET ballots = zeroblob(length(ballots))")
+		noError(t, errors.Join(err, db.Close()))
+		wantMismatch(t, `ballots of "m/i/secret"`, "--data", dir)
+	})
+	t.Run("files", func(t *testing.T) {
+		dir := copyFolder(t, honest)
+		files, err := filepath.Glob(filepath.Join(dir, "documents", "??", "*"))
+		noError(t, errors.Join(err, os.WriteFile(files[0], []byte("cấp 9 tỷ"), 0o600), os.Remove(files[1])))
+		wantMismatch(t, filepath.Base(files[0])+`" does not have that hash`, "--data", dir)
+		wantMismatch(t, filepath.Base(files[1])+`" is missing`, "--data", dir)
+	})
+	t.Run("neither a restart nor a later edit hides tampering", func(t *testing.T) {
+		dir := copyFolder(t, honest)
+		sqlitetest.Alter(t, dir, "UPDATE drawer SET title = 'x'")
+		f := &auditFixture{t: t}
+		f.open(serve.Place{Folder: dir})
+		noError(t, errors.Join(f.Drawer.Keep(t.Context(), drawer.File{Name: passagesFile, At: time.Now()}), f.Close()))
+		wantMismatch(t, `"drawer/form/minutes" differs`, "--data", dir)
+		wantMismatch(t, `"drawer/text/m/minutes/" was changed outside the server`, "--data", dir)
+	})
+}
+
+func TestVerifyLogChecksABackup(t *testing.T) {
+	dir := auditedRoom(t, "")
+	backUp := func() []string {
+		var out bytes.Buffer
+		file := filepath.Join(t.TempDir(), "room.backup")
+		if code := run([]string{"backup", "--data", dir, file}, &out, &out); code != 0 {
+			t.Fatal(&out)
+		}
+		return []string{"--recovery-key", filepath.Join(dir, "backup-key", "recovery-key.txt"), file}
+	}
+	head := verifiedHead(t, backUp()...)
+	sqlitetest.Alter(t, dir, tamperings(sqliteReplace)[0].sql)
+	wantMismatch(t, `snapshot of "meeting/m"`, append(backUp(), "--seen", head)...)
+}
+
+func TestVerifyLogChecksFilesInABucket(t *testing.T) {
+	dir, bucket := auditedRoom(t, ""), s3test.New(t)
+	wantMismatch(t, "is missing", "--data", dir, "--files", bucket.Address)
+	files, err := filepath.Glob(filepath.Join(dir, "documents", "??", "*"))
+	noError(t, err)
+	object := func(path string) string { return filepath.Base(path)[:2] + "/" + filepath.Base(path) }
+	for _, path := range files {
+		content, err := os.ReadFile(path)
+		noError(t, err)
+		bucket.Spoil(object(path), string(content))
+	}
+	verifiedHead(t, "--data", dir, "--files", bucket.Address)
+	bucket.Spoil(object(files[0]), "cấp 9 tỷ")
+	wantMismatch(t, "does not have that hash", "--data", dir, "--files", bucket.Address)
+}
+
+// A room of the previous version has no records in its log, and lists that lack fields.
+func TestFirstStartAddsOldDataToTheChain(t *testing.T) {
+	dir := auditedRoom(t, "")
+	sqlitetest.Alter(t, dir, `DELETE FROM entry WHERE stream IN (SELECT id FROM stream WHERE name LIKE 'records/%');
+		DELETE FROM stream WHERE name LIKE 'records/%'; UPDATE entry SET hash = NULL;
+		UPDATE summary SET body = CAST(json_remove(CAST(body AS TEXT), '$.items') AS BLOB);
+		UPDATE task SET body = CAST(json_remove(CAST(body AS TEXT), '$.what') AS BLOB)`)
+	f := &auditFixture{t: t}
+	f.open(serve.Place{Folder: dir})
+	noError(t, f.Close())
+	head := verifiedHead(t, "--data", dir)
+	f.open(serve.Place{Folder: dir})
+	noError(t, f.Close())
+	if again := verifiedHead(t, "--data", dir); again != head {
+		t.Error("the second start wrote to the log")
+	}
+	sqlitetest.Alter(t, dir, "UPDATE drawer SET title = 'x'")
+	wantMismatch(t, `"drawer/form/minutes" differs`, "--data", dir, "--seen", head)
+}
