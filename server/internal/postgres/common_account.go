@@ -26,11 +26,14 @@ func (c *Common) Accounts() CommonAccounts { return CommonAccounts{c} }
 // elsewhere says whether a person $1 belongs to another room than $2.
 const elsewhere = `EXISTS (SELECT FROM person WHERE id = $1 AND room <> $2)`
 
-// Secret implements account.Store. Who is not of this room has none here.
+// Secret implements account.Store. A person who is not in this room has none here.
+// It waits for a barrier, because it decides the answer to a repeated PIN change.
 func (a CommonAccounts) Secret(ctx context.Context, person roster.PersonID) (string, error) {
 	var secret string
-	err := a.pool.QueryRow(ctx, `SELECT hash FROM secret WHERE person = $1 AND (NOT `+elsewhere+`
-		OR EXISTS (SELECT FROM member WHERE person = $1 AND room = $2))`, person, a.room).Scan(&secret)
+	err := a.change(ctx, person, func(ctx context.Context, tx pgx.Tx) error {
+		return tx.QueryRow(ctx, `SELECT hash FROM secret WHERE person = $1 AND (NOT `+elsewhere+`
+			OR EXISTS (SELECT FROM member WHERE person = $1 AND room = $2))`, person, a.room).Scan(&secret)
+	})
 	if errors.Is(err, pgx.ErrNoRows) {
 		return "", account.ErrNoSecret
 	}

@@ -216,6 +216,7 @@ func TestSharedWritesWaitForStandby(t *testing.T) {
 		{"sign out", func() error { _, err := accounts.EndSession(ctx, token); return err }},
 		{"look up the ended session", func() error { _, err := accounts.Session(ctx, token); return err }},
 		{"change the PIN", func() error { _, err := accounts.ChangeSecret(ctx, "p1", "old", "new", token); return err }},
+		{"read the changed PIN", func() error { _, err := accounts.Secret(ctx, "p1"); return err }},
 	} {
 		for attempt := range 2 {
 			done := background(c.call)
