@@ -48,7 +48,7 @@ type entry struct {
 const noted = time.Hour
 
 func openPictures(dir string, limit int64) (*pictures, error) {
-	c := &pictures{dir: filepath.Join(dir, fmt.Sprintf("v%d", Edition)), limit: limit, entries: map[string]*list.Element{}, recent: list.New()}
+	c := &pictures{dir: filepath.Join(dir, fmt.Sprintf("v%d-keyed", Edition)), limit: limit, entries: map[string]*list.Element{}, recent: list.New()}
 	c.spare = func() bool { return blob.Spare(c.dir) }
 	if err := os.MkdirAll(c.dir, 0o700); err != nil {
 		return nil, fmt.Errorf("picture cache: %w", err)
@@ -129,7 +129,7 @@ func (c *pictures) get(key string) (Picture, bool) {
 	data, err := os.ReadFile(c.path(key))
 	if err == nil {
 		var p Picture
-		if p, err = unpack(data); err == nil {
+		if p, err = unpack(key, data); err == nil {
 			if note {
 				_ = os.Chtimes(c.path(key), now, now) // only the order after a restart
 			}
@@ -162,7 +162,7 @@ func (c *pictures) put(key string, p Picture) error {
 		c.drop(keys)
 		return nil
 	}
-	data := pack(p)
+	data := pack(key, p)
 	path := c.path(key)
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
@@ -265,12 +265,18 @@ func (c *pictures) removeDocument(hash string) {
 }
 
 // A cached file is a header of 20 bytes and the picture: "php1", the CRC-32C
-// of all that follows, the kind (1 PNG, 2 JPEG) and width and height in px.
+// of the key and all that follows, the kind (1 PNG, 2 JPEG) and width and height in px.
 const packedHeader = 20
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-func pack(p Picture) []byte {
+// checksum includes the key, so that a file copied or renamed to another page's place
+// is drawn again. It does not protect against someone who recomputes it.
+func checksum(key string, data []byte) uint32 {
+	return crc32.Update(crc32.Checksum([]byte(key), castagnoli), castagnoli, data)
+}
+
+func pack(key string, p Picture) []byte {
 	kind := uint32(1)
 	if p.ContentType == "image/jpeg" {
 		kind = 2
@@ -281,13 +287,13 @@ func pack(p Picture) []byte {
 	binary.BigEndian.PutUint32(out[12:], uint32(p.Width))
 	binary.BigEndian.PutUint32(out[16:], uint32(p.Height))
 	out = append(out, p.Data...)
-	binary.BigEndian.PutUint32(out[4:], crc32.Checksum(out[8:], castagnoli))
+	binary.BigEndian.PutUint32(out[4:], checksum(key, out[8:]))
 	return out
 }
 
-func unpack(data []byte) (Picture, error) {
+func unpack(key string, data []byte) (Picture, error) {
 	if len(data) <= packedHeader || string(data[:4]) != "php1" ||
-		binary.BigEndian.Uint32(data[4:]) != crc32.Checksum(data[8:], castagnoli) {
+		binary.BigEndian.Uint32(data[4:]) != checksum(key, data[8:]) {
 		return Picture{}, errors.New("a damaged picture")
 	}
 	p := Picture{

@@ -201,7 +201,7 @@ func TestCacheBeginsAnewWithAnEdition(t *testing.T) {
 	if err := os.MkdirAll(old, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(filepath.Join(old, "p1-w800"), pack(testPicture(1000)), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(old, "p1-w800"), pack("", testPicture(1000)), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := openPictures(dir, 1<<20); err != nil {
@@ -209,5 +209,24 @@ func TestCacheBeginsAnewWithAnEdition(t *testing.T) {
 	}
 	if bytes, files := diskBytes(t, dir); files != 0 {
 		t.Errorf("%d files, %d bytes are left", files, bytes)
+	}
+}
+
+func TestCacheRejectsThePictureOfAnotherPage(t *testing.T) {
+	t.Parallel()
+	c, err := openPictures(t.TempDir(), 1<<20)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i := range 2 {
+		if err := c.put(testKey(i), testPicture(100+i)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := os.Rename(c.path(testKey(0)), c.path(testKey(1))); err != nil {
+		t.Fatal(err)
+	}
+	if _, ok := c.get(testKey(1)); ok {
+		t.Error("it served another page's picture")
 	}
 }
