@@ -79,6 +79,27 @@ func TestHeartbeatAfterLostReplyIsVisible(t *testing.T) {
 	})
 }
 
+// The other nodes watch only heartbeats, so an acquisition must not extend the lease.
+func TestAcquisitionDoesNotRenewLease(t *testing.T) {
+	simulate(t, 0, func(t *testing.T, s *sim) {
+		a, b := s.ownerAndPeer()
+		a.registry.replyDelay.Store(int64(600 * time.Millisecond))
+		s.edit(func(v *View) {
+			for _, name := range "abcdefghijkl" {
+				v.Rooms = append(v.Rooms, Room{Name: string(name), Port: int(name)})
+			}
+		})
+		for len(a.Rooms()) == 0 {
+			time.Sleep(10 * time.Millisecond)
+		}
+		a.registry.noHeartbeat.Store(true)
+		time.Sleep(10 * time.Second)
+		if len(b.Rooms()) != 12 {
+			t.Errorf("the peer has %v", b.Rooms())
+		}
+	})
+}
+
 func TestOwnersLeaseSettingApplies(t *testing.T) {
 	simulate(t, 1, func(t *testing.T, s *sim) {
 		a, b := s.ownerAndPeer(longLease)

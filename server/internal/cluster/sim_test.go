@@ -94,6 +94,7 @@ type simRegistry struct {
 	paused      atomic.Pointer[chan struct{}] // closed on resume
 	cut         atomic.Bool                   // calls fail at once
 	silent      atomic.Bool                   // calls hang until their deadline
+	noHeartbeat atomic.Bool                   // only heartbeats fail
 	loseReplies atomic.Bool                   // calls are applied, and then fail
 	replyDelay  atomic.Int64                  // a time.Duration
 }
@@ -125,6 +126,9 @@ func (r *simRegistry) call(ctx context.Context, f func(*View)) error {
 }
 
 func (r *simRegistry) Heartbeat(ctx context.Context, m Member) (out View, replaced error) {
+	if r.noHeartbeat.Load() {
+		return out, errDatabaseDown
+	}
 	err := r.call(ctx, func(v *View) {
 		switch i := slices.IndexFunc(v.Members, func(o Member) bool { return o.Address == m.Address }); {
 		case i < 0:
