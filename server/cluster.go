@@ -40,11 +40,11 @@ type clusterTimeouts struct {
 func splitListen(listen string) (host string, port uint16, err error) {
 	host, service, err := net.SplitHostPort(listen)
 	if err != nil {
-		return "", 0, fmt.Errorf("--listen %s: %w", listen, err)
+		return "", 0, fmt.Errorf("listen on %s: %w", listen, err)
 	}
 	number, err := strconv.ParseUint(cmp.Or(service, "0"), 10, 16)
 	if err != nil {
-		return "", 0, fmt.Errorf("--listen %s: the port must be a number from 0 to 65535", listen)
+		return "", 0, fmt.Errorf("listen on %s: the port must be a number from 0 to 65535", listen)
 	}
 	return host, uint16(number), nil
 }

@@ -223,7 +223,7 @@ func (s *Server) routes() http.Handler {
 	s.signedIn(m, "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/report", s.votePaper)
 	s.signedIn(m, "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/opinions", s.opinionPaper)
 	s.signedIn(m, "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/opinions/{person}", s.opinionForm)
-	s.open(m, castRoute, s.castSecret)
+	s.open(m, "POST /v1/ballots", s.castSecret) // must equal castRoute
 
 	s.documentRoutes(m)
 	s.taskRoutes(m)
