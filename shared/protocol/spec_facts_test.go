@@ -138,6 +138,7 @@ func sameSet(t *testing.T, what string, page, program []string) {
 
 func TestCodesAndTypes(t *testing.T) { // [F1] [K1] [M3]
 	codes := append(constants(t, "codes.go", "Code"), constants(t, "../../server/internal/document/refusal.go", "Code")...)
+	codes = append(codes, constants(t, "signin.go", "Code")...)
 	codes = append(codes, "last_secretary") // of the roster
 	for _, c := range constants(t, "../meeting/refusal.go", "") {
 		if !slices.Contains(codes, c) {

@@ -58,7 +58,7 @@ func TestStatedBoundsOfTheServer(t *testing.T) { // [G5] [G6] [H1] [M2] [N6] [L2
 		{"account/service.go", `OwnDeviceLife\s+= 30 \* 24 \* time\.Hour`, "G5", "lasts 30 days"},
 		{"account/service.go", `SharedDeviceLife\s+= 12 \* time\.Hour`, "G5", "`shared` device 12 hours"},
 		{"account/service.go", `MaxSessions\s+= 20\b`, "G5", "at most 20;"},
-		{"account/throttle.go", `longest\s+= 60 \* time\.Second`, "G4", "in seconds, at most 60"},
+		{"account/throttle.go", `maxRetryAfter\s+= time\.Minute`, "G4", "in seconds, at most 60"},
 		{"account/weak.go", `minDigits\s+= 6\b`, "G6", "at least 6 digits"},
 		{"account/weak.go", `minRunes\s+= 8\b`, "G6", "at least 8 characters"},
 		{"account/weak.go", `maxSecret\s+= 128\b`, "G6", "at most 128 bytes"},

@@ -93,6 +93,7 @@ var bodies = map[string]reflect.Type{
 	"PaperText":         reflect.TypeFor[protocol.PaperText](),
 	"PassageChange":     reflect.TypeFor[protocol.PassageChange](),
 	"PaperForms":        reflect.TypeFor[protocol.PaperForms](),
+	"Admission":         reflect.TypeFor[protocol.Admission](),
 	"Devices":           reflect.TypeFor[protocol.Devices](),
 	"AllDevices":        reflect.TypeFor[protocol.AllDevices](),
 	"Directory":         reflect.TypeFor[protocol.Directory](),

@@ -2,9 +2,8 @@
 // in, and the sessions of those who did.
 //
 // Secrets are kept as argon2id hashes and tokens as SHA-256, so that whoever
-// reads the database can neither sign in nor go on with a session. Wrong
-// guesses are counted before they are looked at and slowed down, never locked
-// out for good.
+// reads the database can neither sign in nor go on with a session. Guesses are
+// rate limited per account and per source; no account is locked permanently.
 package account
 
 import (
@@ -42,10 +41,13 @@ var (
 	ErrChanged = errors.New("the secret has changed meanwhile")
 )
 
-// SlowDownError says that there were too many wrong guesses
+// SlowDownError reports that a rate limit refused the attempt
 // (protocol.CodeSlowDown).
 type SlowDownError struct {
 	RetryAfter time.Duration // more than 0, at most a minute
+	// Blocked is set if a budget that others share is used up, so that waiting
+	// may not help. Otherwise the device is in its own backoff.
+	Blocked bool
 }
 
 func (e *SlowDownError) Error() string {
@@ -100,6 +102,12 @@ type Record struct {
 	Session
 }
 
+// Account is what is stored beside a person's secret, and removed with it.
+type Account struct {
+	Generation int64  // incremented when SetSecret or ChangeSecret replaces the secret
+	State      string // opaque to the store; "" at first
+}
+
 // Store keeps secrets and sessions. What a method has changed is durable when
 // it returns, and each method happens whole or not at all. Methods may be
 // called from any goroutine. Those that end sessions return the ended ones as
@@ -120,6 +128,12 @@ type Store interface {
 	// RemoveSecret removes a person's secret, if any, and ends the person's
 	// sessions.
 	RemoveSecret(ctx context.Context, person roster.PersonID) (ended []Record, err error)
+
+	// Account returns a person's account. The error is ErrNoSecret.
+	Account(ctx context.Context, person roster.PersonID) (Account, error)
+	// SwapState sets Account.State if it is still old. The error is ErrChanged,
+	// also if there is no such account.
+	SwapState(ctx context.Context, person roster.PersonID, old, state string) error
 
 	// AddSession adds a session if its person's secret is still the given
 	// one; else the error is ErrChanged. It drops every session that has

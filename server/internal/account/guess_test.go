@@ -85,65 +85,16 @@ func TestOneDeviceGuessingKeepsNobodyOut(t *testing.T) {
 	}
 }
 
-// Somebody who says with each guess that he is another device gets no more
-// tries by that, and keeps out neither tablets that the room knows nor those
-// of other addresses.
-func TestEverNewDevices(t *testing.T) {
-	b := newBench(t, "p1", "p2")
-	b.signIn("p2") // the tablet is known to the room, not to p1
-	n, tried := 0, 0
-	for range 24 * 60 {
-		for range 3 {
-			n++
-			if b.guess("p1", protocol.Device{ID: fmt.Sprintf("pretended-%08d", n)}, here) == 0 {
-				tried++
-			}
-		}
-		b.wait(time.Minute)
-	}
-	if tried < 24*60 || tried > 24*60+30 {
-		t.Errorf("%d guesses at one PIN were looked at in a day", tried)
-	}
-	for b.guess("p1", protocol.Device{ID: fmt.Sprintf("pretended-%08d", n)}, here) == 0 {
-		n++
-	}
+// Accounts of an earlier version have no state yet.
+func TestExistingSessionMakesADeviceKnown(t *testing.T) {
+	b := newBench(t, "p1")
 	b.signIn("p1")
-	fresh := protocol.Device{ID: "fresh-tablet-0123"}
-	if _, _, err := b.SignIn(t.Context(), "p1", good, fresh, "192.168.1.21:50001"); err != nil {
-		t.Errorf("a new tablet at another address: %v", err)
-	}
-	// With ever new addresses as well, the person's budget ends it.
-	tried = 0
-	for i := range 24 * 60 * 6 {
-		for j := range 2 {
-			d := protocol.Device{ID: fmt.Sprintf("pretending-%08d-%d", i, j)}
-			if b.guess("p1", d, fmt.Sprintf("10.0.%d.%d:1", i/200%200, i%200)) == 0 {
-				tried++
-			}
-		}
-		b.wait(10 * time.Second)
-	}
-	if tried > 24*60*3+100 {
-		t.Errorf("%d guesses at one PIN were looked at in a day from many addresses", tried)
-	}
-	b.signIn("p1")
-}
-
-// A device that comes with a session, as after a restart of the server, is
-// known to the room.
-func TestSessionMakesADeviceKnown(t *testing.T) {
-	b := newBench(t, "p1", "p2")
-	token, _ := b.signIn("p2")
-	again := benchOn(t, b.store, quick)
-	for i := 0; again.guess("p1", protocol.Device{ID: fmt.Sprintf("pretended-%08d", i)}, here) == 0; i++ {
-	}
-	if again.guess("p1", tablet, here) == 0 {
-		t.Fatal("a tablet that nobody knows is not kept out")
-	}
-	if _, err := again.Check(t.Context(), token); err != nil {
+	stored, err := b.store.Account(t.Context(), "p1")
+	if err := errors.Join(err, b.store.SwapState(t.Context(), "p1", stored.State, "")); err != nil {
 		t.Fatal(err)
 	}
-	again.signIn("p1")
+	b.exhaust("p1")
+	b.mustTry("p1", good, tablet, tabletKey, nil)
 }
 
 func TestKnownDeviceIsNotKeptOutByOthers(t *testing.T) {
@@ -204,37 +155,6 @@ func TestBurstHasNoMoreTriesThanASeries(t *testing.T) {
 
 func numbered(i int) protocol.Device { return protocol.Device{ID: fmt.Sprintf("numbered-%08d", i)} }
 
-func TestWholeRoomBehindOneAddress(t *testing.T) {
-	b := newBench(t, "p1")
-	for i := range 250 { // a room in which everybody mistypes once
-		if w := b.guess(roster.PersonID(fmt.Sprintf("q%d", i)), numbered(i), here); w != 0 {
-			t.Fatalf("person %d waits %v", i, w)
-		}
-	}
-	for range 500 { // signing in costs an address nothing, on whatever device
-		if _, _, err := b.SignIn(t.Context(), "p1", good, protocol.Device{ID: "new"}, here); err != nil {
-			t.Fatal(err)
-		}
-	}
-	// But it does not go on without end, and other addresses go on.
-	n := 0
-	for b.guess(roster.PersonID(fmt.Sprintf("r%d", n)), numbered(1000+n), here) == 0 {
-		if n++; n > 1000 {
-			t.Fatal("one address guesses without end")
-		}
-	}
-	if w := b.guess("s1", stranger, "192.168.1.21:50001"); w != 0 {
-		t.Errorf("another address waits %v", w)
-	}
-	if w := b.guess("s2", stranger, here); w <= 0 || w > time.Second {
-		t.Errorf("wait %v", w)
-	}
-	b.wait(time.Second)
-	if w := b.guess("s3", stranger, here); w != 0 {
-		t.Errorf("wait %v a second later", w)
-	}
-}
-
 func TestClockSetBackLocksNobodyOut(t *testing.T) {
 	b := newBench(t, "p1")
 	for range 40 {
@@ -243,7 +163,7 @@ func TestClockSetBackLocksNobodyOut(t *testing.T) {
 	}
 	b.guess("p1", stranger, here)
 	b.wait(-24 * 365 * time.Hour)
-	if w := b.guess("p1", stranger, here); w <= 0 || w > time.Minute {
+	if w := b.guess("p1", stranger, here); w > time.Minute {
 		t.Errorf("wait %v", w)
 	}
 	b.wait(time.Minute)

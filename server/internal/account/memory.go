@@ -18,13 +18,14 @@ var errToken = errors.New("there is a session with this token")
 type MemoryStore struct {
 	mu       sync.Mutex
 	secrets  map[roster.PersonID]string
+	accounts map[roster.PersonID]Account
 	sessions []Record // the oldest first
 	fail     error    // of the next RemoveSecret
 }
 
 // NewMemoryStore returns an empty store.
 func NewMemoryStore() *MemoryStore {
-	return &MemoryStore{secrets: map[roster.PersonID]string{}}
+	return &MemoryStore{secrets: map[roster.PersonID]string{}, accounts: map[roster.PersonID]Account{}}
 }
 
 // FailNext makes the next RemoveSecret return an error, wrapped, and change
@@ -50,8 +51,39 @@ func (m *MemoryStore) Secret(_ context.Context, person roster.PersonID) (string,
 func (m *MemoryStore) SetSecret(_ context.Context, person roster.PersonID, secret string) ([]Record, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.secrets[person] = secret
+	m.replace(person, secret)
 	return m.end(person, Hash{}), nil
+}
+
+func (m *MemoryStore) replace(person roster.PersonID, secret string) {
+	a, exists := m.accounts[person]
+	if exists {
+		a.Generation++
+	}
+	m.secrets[person], m.accounts[person] = secret, a
+}
+
+// Account implements Store.
+func (m *MemoryStore) Account(_ context.Context, person roster.PersonID) (Account, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	a, ok := m.accounts[person]
+	if !ok {
+		return a, ErrNoSecret
+	}
+	return a, nil
+}
+
+// SwapState implements Store.
+func (m *MemoryStore) SwapState(_ context.Context, person roster.PersonID, old, state string) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	a, ok := m.accounts[person]
+	if !ok || a.State != old {
+		return ErrChanged
+	}
+	m.accounts[person] = Account{a.Generation, state}
+	return nil
 }
 
 // ChangeSecret implements Store.
@@ -61,7 +93,7 @@ func (m *MemoryStore) ChangeSecret(_ context.Context, person roster.PersonID, ol
 	if !m.is(person, old) {
 		return nil, ErrChanged
 	}
-	m.secrets[person] = secret
+	m.replace(person, secret)
 	return m.end(person, keep), nil
 }
 
@@ -85,6 +117,7 @@ func (m *MemoryStore) RemoveSecret(_ context.Context, person roster.PersonID) ([
 		return nil, fmt.Errorf("remove: %w", err)
 	}
 	delete(m.secrets, person)
+	delete(m.accounts, person)
 	return m.end(person, Hash{}), nil
 }
 

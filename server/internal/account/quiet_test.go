@@ -33,7 +33,7 @@ func (torn) Sessions(context.Context, roster.PersonID) ([]account.Record, error)
 // Errors end up in the log, and ids are made from names where a room begins:
 // no error says whose it is.
 func TestErrorsNameNobody(t *testing.T) {
-	s, err := account.New(account.Config{Store: torn{}, Params: account.Params{Memory: 64, Passes: 1}})
+	s, err := account.New(account.Config{Store: torn{account.NewMemoryStore()}, Params: account.Params{Memory: 64, Passes: 1}})
 	if err != nil {
 		t.Fatal(err)
 	}

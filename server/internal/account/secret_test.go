@@ -135,61 +135,30 @@ func FuzzParseHash(f *testing.F) {
 
 var morning = time.Date(2026, 9, 14, 8, 0, 0, 0, time.UTC)
 
-func TestCountsAreBounded(t *testing.T) {
+func TestFloodEvictsNoExhaustedAddress(t *testing.T) {
 	th := newThrottle()
-	at := morning
-	for range 8 {
-		at = at.Add(time.Minute)
-		if _, err := th.begin("victim", "guesser", "a", at); err != nil {
+	from := func(i int, address string) error {
+		return th.charge(attempt{roster.PersonID(fmt.Sprint("p", i)), deviceRef{ID: fmt.Sprint("d", i)}, address}, accountBudget, morning)
+	}
+	for i := 0; from(i, "192.168.1.20") == nil; i++ {
+	}
+	for i := range maxTracked + 300 {
+		if err := from(i, fmt.Sprintf("10.0.%d.%d", i/250, i%250)); err != nil {
 			t.Fatal(err)
 		}
 	}
-	for i := range maxRuns/2 + 300 { // two runs and three debts each
-		at = at.Add(time.Millisecond)
-		if _, err := th.begin(roster.PersonID(fmt.Sprint("p", i)), fmt.Sprint("d", i), fmt.Sprint("a", i%100), at); err != nil {
-			t.Fatal(err)
-		}
+	if n := max(len(th.backoffs), len(th.devices), len(th.networks)); n > maxTracked {
+		t.Errorf("a table has %d entries", n)
 	}
-	if len(th.runs) > maxRuns || len(th.debts) > maxDebts {
-		t.Errorf("%d runs and %d debts", len(th.runs), len(th.debts))
-	}
-	if r := th.runs[source{"victim", "guesser"}]; r == nil || r.wrong != 8 {
-		t.Error("guesses at many names washed out the count of one")
-	}
-	for i := range maxKnown + 100 {
-		person := roster.PersonID(fmt.Sprint("k", i))
-		for d := range devicesKnown + 2 {
-			th.right(guess{runs: []source{{person: person}}}, fmt.Sprintf("device-0123456789-%d", d))
-		}
-		if n := len(th.known[person]); n != devicesKnown {
-			t.Fatalf("%d devices of one person", n)
-		}
-	}
-	if len(th.known) > maxKnown || len(th.seen) != devicesKnown {
-		t.Errorf("%d devices of %d people", len(th.seen), len(th.known))
-	}
-	if _, err := th.begin("another", "", "b", at.Add(2*forgetRuns)); err != nil || len(th.runs) != 1 {
-		t.Errorf("%d runs after a long time, %v", len(th.runs), err)
+	if from(-1, "192.168.1.20") == nil {
+		t.Error("the flood has refilled the address")
 	}
 }
 
 func TestShortDeviceIDsAreNotRemembered(t *testing.T) {
-	th := newThrottle()
-	th.right(guess{runs: []source{{person: "p1"}}}, "1")
-	if len(th.known)+len(th.seen) > 0 {
-		t.Error("a device id that can be guessed counts for itself")
-	}
-}
-
-func TestNetwork(t *testing.T) {
-	for from, want := range map[string]string{
-		"192.168.1.20:50001": "192.168.1.20", "192.168.1.20": "192.168.1.20", "[::ffff:192.168.1.20]:1": "192.168.1.20",
-		"[2001:db8:1:2:3:4:5:6]:1": "2001:db8:1:2::/64", "2001:db8:1:2::9": "2001:db8:1:2::/64", "[fe80::1%eth0]:9": "fe80::/64",
-		"": "unknown", "pipe": "unknown", strings.Repeat("x", 1<<16): "unknown",
-	} {
-		if got := network(from); got != want {
-			t.Errorf("%.40q: %q, want %q", from, got, want)
-		}
+	var st state
+	if st.remember(deviceRef{ID: "1"}, false); len(st.Devices) > 0 {
+		t.Error("a device id that can be guessed is known")
 	}
 }
 

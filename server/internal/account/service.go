@@ -1,6 +1,7 @@
 package account
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
@@ -41,14 +42,14 @@ type Config struct {
 }
 
 // Service signs people in. Its methods may be called from any goroutine.
-// Errors of the store come through wrapped, the context's as they are; after
-// any error nothing has changed.
+// Errors of the store come through wrapped, the context's as they are.
 type Service struct {
 	store    Store
 	now      func() time.Time
 	rand     io.Reader
 	hasher   *hasher
 	throttle *throttle
+	alerts   alerts
 	cache    *cache
 
 	mu      sync.RWMutex
@@ -59,6 +60,7 @@ type Service struct {
 // that there is no randomness.
 func New(c Config) (*Service, error) {
 	s := &Service{store: c.Store, now: c.Now, rand: c.Rand, throttle: newThrottle(), cache: newCache()}
+	s.alerts.active = map[roster.PersonID]alert{}
 	if s.now == nil {
 		s.now = time.Now
 	}
@@ -86,9 +88,9 @@ func (s *Service) OnRevoked(f func(sessionID string)) {
 }
 
 // SetSecret sets a person's PIN (6 to 12 digits) or password (at least 8
-// characters, at most 128 bytes), whatever it was. It ends the person's
-// sessions and whatever wait there was after wrong guesses, unless the secret
-// is the very same: then it changes nothing, so that a repeat does no harm.
+// characters, at most 128 bytes), whatever it was. It refills the account's guess
+// budgets. It ends the person's sessions unless the secret is unchanged, so a
+// retry does no harm.
 // The errors are ErrPerson and *WeakError.
 func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin string) error {
 	if !text.ValidID(string(person)) {
@@ -103,8 +105,7 @@ func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin str
 		return err
 	}
 	if same {
-		s.throttle.forget(person)
-		return nil
+		return s.refill(ctx, person)
 	}
 	hashed, err := s.hasher.make(ctx, secret)
 	if err != nil {
@@ -114,9 +115,14 @@ func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin str
 	if err != nil {
 		return fmt.Errorf("set a PIN: %w", err)
 	}
-	s.throttle.forget(person)
 	s.end(ended...)
-	return nil
+	return s.refill(ctx, person)
+}
+
+// refill lifts the limits that earlier failures have put on an account.
+func (s *Service) refill(ctx context.Context, person roster.PersonID) error {
+	s.throttle.clearBackoffs(person)
+	return s.update(ctx, person, func(st *state) error { st.refill(); return nil })
 }
 
 // holds says whether a person's secret is the given one. Without a secret, or
@@ -147,7 +153,6 @@ func (s *Service) RemoveSecret(ctx context.Context, person roster.PersonID) erro
 	if err != nil {
 		return fmt.Errorf("remove a PIN: %w", err)
 	}
-	s.throttle.forget(person)
 	s.end(ended...)
 	return nil
 }
@@ -161,11 +166,10 @@ func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, old,
 	if err != nil {
 		return err
 	}
-	g, stored, err := s.guess(ctx, person, old, "", "")
+	stored, err := s.verify(ctx, attempt{person: validPerson(person), device: s.deviceOf(ctx, person, keepToken)}, old, func(*state) {})
 	if err != nil {
 		return err
 	}
-	s.throttle.right(g, "")
 	hashed, err := s.hasher.make(ctx, secret)
 	if err != nil {
 		return err
@@ -185,26 +189,62 @@ func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, old,
 	return nil
 }
 
-// SignIn starts a session. from is the address of the device, with or without
-// port, for counting wrong guesses. The errors are ErrWrong, *SlowDownError
-// and ErrDevice. The token is 43 characters of base64url, and is kept nowhere.
+// deviceOf returns the device of a session. The token proves the device, so the
+// stored key is filled in. After any error the caller counts as an unknown device.
+func (s *Service) deviceOf(ctx context.Context, person roster.PersonID, token string) deviceRef {
+	session, err := s.Check(ctx, token)
+	if err != nil || session.Person != person {
+		return deviceRef{}
+	}
+	if st, _, err := s.load(ctx, person); err == nil {
+		for _, k := range st.Devices {
+			if k.ID == session.Device.ID {
+				return k.deviceRef
+			}
+		}
+	}
+	return deviceRef{ID: session.Device.ID}
+}
+
+// SignIn is SignInWithKey for a device without a key.
 func (s *Service) SignIn(ctx context.Context, person roster.PersonID, pin string, device protocol.Device, from string) (token string, _ Session, err error) {
-	if device, err = checkDevice(device); err != nil {
+	return s.SignInWithKey(ctx, protocol.SignIn{Person: string(person), PIN: pin, Device: device}, from)
+}
+
+// SignInWithKey starts a session. from is the client's address, with or without
+// a port. The errors are ErrWrong, *SlowDownError, ErrAdmitted and ErrDevice.
+// The token is 43 characters of base64url and is not stored.
+func (s *Service) SignInWithKey(ctx context.Context, in protocol.SignIn, from string) (token string, _ Session, err error) {
+	device, err := checkDevice(in.Device)
+	if err != nil || len(in.DeviceKey) > protocol.MaxPIN {
+		return "", Session{}, ErrDevice
+	}
+	a := attempt{validPerson(roster.PersonID(in.Person)), deviceRef{device.ID, digest(in.DeviceKey)}, cmp.Or(from, "unknown")}
+	if err := s.redeem(ctx, a, in.PIN); err != nil {
 		return "", Session{}, err
 	}
 	for range signInTries {
-		g, stored, err := s.guess(ctx, person, pin, device.ID, network(from))
+		stored, err := s.verify(ctx, a, in.PIN, func(st *state) {
+			st.remember(a.device, device.Shared)
+			st.ageResets(s.now())
+		})
 		if err != nil {
 			return "", Session{}, err
 		}
-		s.throttle.right(g, device.ID)
-		token, session, err := s.start(ctx, person, device, s.renew(ctx, person, pin, stored))
-		if errors.Is(err, ErrChanged) {
-			continue
+		token, session, err := s.start(ctx, a.person, device, s.renew(ctx, a.person, in.PIN, stored))
+		if !errors.Is(err, ErrChanged) {
+			return token, session, err
 		}
-		return token, session, err
 	}
 	return "", Session{}, fmt.Errorf("sign in: %w", ErrChanged)
+}
+
+// validPerson returns "" for an id that nobody can have.
+func validPerson(person roster.PersonID) roster.PersonID {
+	if !text.ValidID(string(person)) {
+		return ""
+	}
+	return person
 }
 
 func checkDevice(d protocol.Device) (protocol.Device, error) {
@@ -214,37 +254,6 @@ func checkDevice(d protocol.Device) (protocol.Device, error) {
 	}
 	d.Name = name
 	return d, nil
-}
-
-// guess compares a secret with a person's, and returns the hash as stored. A
-// wrong guess stays counted; a right one is the caller's to take back.
-func (s *Service) guess(ctx context.Context, person roster.PersonID, pin, device, address string) (guess, string, error) {
-	if !text.ValidID(string(person)) {
-		person = ""
-	}
-	g, err := s.throttle.begin(person, device, address, s.now())
-	if err != nil {
-		return guess{}, "", err
-	}
-	secret, ok := normalise(pin)
-	if !ok {
-		return guess{}, "", ErrWrong
-	}
-	if err := s.hasher.turn(ctx); err != nil {
-		s.throttle.untried(g)
-		return guess{}, "", err
-	}
-	defer s.hasher.done()
-	stored, want, err := s.secretOf(ctx, person)
-	if err != nil {
-		s.throttle.untried(g)
-		return guess{}, "", err
-	}
-	// Where there is no secret it takes as long, and nothing matches.
-	if !want.matches(secret) || stored == "" {
-		return guess{}, "", ErrWrong
-	}
-	return g, stored, nil
 }
 
 // secretOf returns a person's secret as stored, and read. Somebody without one

@@ -34,7 +34,6 @@ func (s *Service) Check(ctx context.Context, token string) (Session, error) {
 		}
 		session = r.Session
 		s.cache.put(r, asOf)
-		s.throttle.met(session)
 	}
 	if !s.now().Before(session.Expires) {
 		s.cache.drop(h)
@@ -105,7 +104,11 @@ func (s *Service) Lose(ctx context.Context, person roster.PersonID, id string) (
 		return Session{}, fmt.Errorf("end a session: %w", err)
 	}
 	s.end(r)
-	return r.Session, nil
+	err = s.update(ctx, person, func(st *state) error { st.forget(r.Device.ID); return nil })
+	if errors.Is(err, ErrNoSecret) {
+		err = nil
+	}
+	return r.Session, err
 }
 
 // Recheck looks for sessions that others have ended in a Shared store, among those

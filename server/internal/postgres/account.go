@@ -35,11 +35,32 @@ func (a *Accounts) Secret(ctx context.Context, person roster.PersonID) (string, 
 	return secret, nil
 }
 
+// Account implements account.Store.
+func (a *Accounts) Account(ctx context.Context, person roster.PersonID) (out account.Account, err error) {
+	err = a.db.read.QueryRow(ctx, `SELECT generation, state FROM secret WHERE person = $1`, person).Scan(&out.Generation, &out.State)
+	if errors.Is(err, pgx.ErrNoRows) {
+		return out, account.ErrNoSecret
+	}
+	if err != nil {
+		return out, fmt.Errorf("account: %w", a.db.explain(err))
+	}
+	return out, nil
+}
+
+// SwapState implements account.Store.
+func (a *Accounts) SwapState(ctx context.Context, person roster.PersonID, old, state string) error {
+	err := a.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error { return swapState(ctx, tx, person, old, state) })
+	if err != nil {
+		return fmt.Errorf("save the account's state: %w", err)
+	}
+	return nil
+}
+
 // SetSecret implements account.Store.
 func (a *Accounts) SetSecret(ctx context.Context, person roster.PersonID, secret string) ([]account.Record, error) {
 	return a.ending(ctx, "set the secret", func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
 		_, err := tx.Exec(ctx, `INSERT INTO secret (person, hash) VALUES ($1, $2)
-			ON CONFLICT (person) DO UPDATE SET hash = excluded.hash`, person, secret)
+			ON CONFLICT (person) DO UPDATE SET hash = excluded.hash, generation = secret.generation + 1`, person, secret)
 		if err != nil {
 			return nil, err
 		}
@@ -50,7 +71,7 @@ func (a *Accounts) SetSecret(ctx context.Context, person roster.PersonID, secret
 // ChangeSecret implements account.Store.
 func (a *Accounts) ChangeSecret(ctx context.Context, person roster.PersonID, old, secret string, keep account.Hash) ([]account.Record, error) {
 	return a.ending(ctx, "change the secret", func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
-		if err := swapSecret(ctx, tx, person, old, secret); err != nil {
+		if err := swapSecret(ctx, tx, person, old, secret, 1); err != nil {
 			return nil, err
 		}
 		return endSessions(ctx, tx, person, keep)
@@ -59,7 +80,7 @@ func (a *Accounts) ChangeSecret(ctx context.Context, person roster.PersonID, old
 
 // RenewSecret implements account.Store.
 func (a *Accounts) RenewSecret(ctx context.Context, person roster.PersonID, old, secret string) error {
-	err := a.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error { return swapSecret(ctx, tx, person, old, secret) })
+	err := a.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error { return swapSecret(ctx, tx, person, old, secret, 0) })
 	if err != nil {
 		return fmt.Errorf("renew the secret: %w", err)
 	}
@@ -155,9 +176,13 @@ func only(ended []account.Record, err error) (account.Record, error) {
 	return ended[0], nil
 }
 
-// swapSecret replaces a secret that is still the old one.
-func swapSecret(ctx context.Context, tx pgx.Tx, person roster.PersonID, old, secret string) error {
-	return condition(tx.Exec(ctx, `UPDATE secret SET hash = $1 WHERE person = $2 AND hash = $3`, secret, person, old))
+// swapSecret replaces a secret that is still the old one, and adds step to its generation.
+func swapSecret(ctx context.Context, tx pgx.Tx, person roster.PersonID, old, secret string, step int) error {
+	return condition(tx.Exec(ctx, `UPDATE secret SET hash = $1, generation = generation + $4 WHERE person = $2 AND hash = $3`, secret, person, old, step))
+}
+
+func swapState(ctx context.Context, tx pgx.Tx, person roster.PersonID, old, state string) error {
+	return condition(tx.Exec(ctx, `UPDATE secret SET state = $1 WHERE person = $2 AND state = $3`, state, person, old))
 }
 
 // condition says that a statement which had one found it untrue.

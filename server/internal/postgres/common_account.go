@@ -26,13 +26,15 @@ func (c *Common) Accounts() CommonAccounts { return CommonAccounts{c} }
 // elsewhere says whether a person $1 belongs to another room than $2.
 const elsewhere = `EXISTS (SELECT FROM person WHERE id = $1 AND room <> $2)`
 
+// ownSecret selects the secret of person $1 if room $2 may use it.
+const ownSecret = ` FROM secret WHERE person = $1 AND (NOT ` + elsewhere + ` OR EXISTS (SELECT FROM member WHERE person = $1 AND room = $2))`
+
 // Secret implements account.Store. A person who is not in this room has none here.
 // It waits for a barrier, because it decides the answer to a repeated PIN change.
 func (a CommonAccounts) Secret(ctx context.Context, person roster.PersonID) (string, error) {
 	var secret string
 	err := a.change(ctx, person, func(ctx context.Context, tx pgx.Tx) error {
-		return tx.QueryRow(ctx, `SELECT hash FROM secret WHERE person = $1 AND (NOT `+elsewhere+`
-			OR EXISTS (SELECT FROM member WHERE person = $1 AND room = $2))`, person, a.room).Scan(&secret)
+		return tx.QueryRow(ctx, `SELECT hash`+ownSecret, person, a.room).Scan(&secret)
 	})
 	if errors.Is(err, pgx.ErrNoRows) {
 		return "", account.ErrNoSecret
@@ -43,6 +45,27 @@ func (a CommonAccounts) Secret(ctx context.Context, person roster.PersonID) (str
 	return secret, nil
 }
 
+// Account implements account.Store. All rooms that have the person share it.
+func (a CommonAccounts) Account(ctx context.Context, person roster.PersonID) (out account.Account, err error) {
+	err = a.pool.QueryRow(ctx, `SELECT generation, state`+ownSecret, person, a.room).Scan(&out.Generation, &out.State)
+	if errors.Is(err, pgx.ErrNoRows) {
+		return out, account.ErrNoSecret
+	}
+	if err != nil {
+		return out, fmt.Errorf("account: %w", explained(err))
+	}
+	return out, nil
+}
+
+// SwapState implements account.Store.
+func (a CommonAccounts) SwapState(ctx context.Context, person roster.PersonID, old, state string) error {
+	err := a.change(ctx, person, func(ctx context.Context, tx pgx.Tx) error { return swapState(ctx, tx, person, old, state) })
+	if err != nil {
+		return fmt.Errorf("save the account's state: %w", err)
+	}
+	return nil
+}
+
 // SetSecret implements account.Store. The error is ErrOthers where the person belongs
 // to another room.
 func (a CommonAccounts) SetSecret(ctx context.Context, person roster.PersonID, secret string) ([]account.Record, error) {
@@ -51,7 +74,7 @@ func (a CommonAccounts) SetSecret(ctx context.Context, person roster.PersonID, s
 			return nil, errors.Join(err, ErrOthers)
 		}
 		_, err := tx.Exec(ctx, `INSERT INTO secret (person, hash) VALUES ($1, $2)
-			ON CONFLICT (person) DO UPDATE SET hash = excluded.hash`, person, secret)
+			ON CONFLICT (person) DO UPDATE SET hash = excluded.hash, generation = secret.generation + 1`, person, secret)
 		if err != nil {
 			return nil, err
 		}
@@ -67,7 +90,7 @@ func (a CommonAccounts) others(ctx context.Context, tx pgx.Tx, person roster.Per
 // ChangeSecret implements account.Store.
 func (a CommonAccounts) ChangeSecret(ctx context.Context, person roster.PersonID, old, secret string, keep account.Hash) ([]account.Record, error) {
 	return a.ending(ctx, "change the secret", person, func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
-		if err := swapSecret(ctx, tx, person, old, secret); err != nil {
+		if err := swapSecret(ctx, tx, person, old, secret, 1); err != nil {
 			return nil, err
 		}
 		return endSessions(ctx, tx, person, keep)
@@ -76,7 +99,7 @@ func (a CommonAccounts) ChangeSecret(ctx context.Context, person roster.PersonID
 
 // RenewSecret implements account.Store.
 func (a CommonAccounts) RenewSecret(ctx context.Context, person roster.PersonID, old, secret string) error {
-	err := a.change(ctx, person, func(ctx context.Context, tx pgx.Tx) error { return swapSecret(ctx, tx, person, old, secret) })
+	err := a.change(ctx, person, func(ctx context.Context, tx pgx.Tx) error { return swapSecret(ctx, tx, person, old, secret, 0) })
 	if err != nil {
 		return fmt.Errorf("renew the secret: %w", err)
 	}

@@ -41,7 +41,7 @@ var tables = []moved{
 	{from: "receipt", columns: []string{"owner", "person", "client", "command", "positions"}},
 	{from: "summary", columns: []string{"meeting", "changed", "body"}},
 	{from: "task", columns: []string{"id", "top", "giver", "meeting", "due", "changed", "body", "over", "people"}, turn: taskRow},
-	{from: "secret", columns: []string{"person", "hash"}},
+	{from: "secret", columns: []string{"person", "hash", "generation", "state"}},
 	{from: "session", columns: []string{"id", "token", "name", "person", "device", "device_name", "started", "expires", "wipe", "shared"}, turn: lastIsTruth, numbered: true},
 	{from: "sign_in", columns: []string{"id", "at", "person", "body", "hash", "refused"}, turn: lastIsTruth},
 	{from: "note_book", columns: []string{"id", "person", "meeting"}, numbered: true},

@@ -48,7 +48,7 @@ func (s *SignIns) Add(ctx context.Context, lines ...protocol.SignInRecord) error
 		if err := addSignIns(ctx, tx, rows); err != nil {
 			return err
 		}
-		return dropSignIns(ctx, tx, id-signin.KeptMost, newest-signin.KeptFor.Milliseconds())
+		return dropSignIns(ctx, tx, newest-signin.KeptFor.Milliseconds())
 	})
 	if err != nil {
 		return fmt.Errorf("write the log of sign-ins: %w", err)
@@ -81,8 +81,8 @@ func lastSignIn(newest pgx.Row) (id int64, last kept.Link, err error) {
 // atOnce is how many old lines leave with a new one.
 const atOnce = 200
 
-// dropSignIns drops the first lines up to an id, and those from before a time.
-func dropSignIns(ctx context.Context, tx pgx.Tx, upTo, before int64) error {
+// dropSignIns drops the leading lines that are older than a time.
+func dropSignIns(ctx context.Context, tx pgx.Tx, before int64) error {
 	rows, _ := tx.Query(ctx, `SELECT `+signInColumns+` FROM sign_in ORDER BY id LIMIT $1`, atOnce)
 	oldest, err := collect(rows, (*kept.Visit).Fields)
 	if err != nil {
@@ -90,7 +90,7 @@ func dropSignIns(ctx context.Context, tx pgx.Tx, upTo, before int64) error {
 	}
 	var last *kept.Visit
 	for i := range oldest {
-		if oldest[i].ID > upTo && oldest[i].At >= before {
+		if oldest[i].At >= before {
 			break
 		}
 		last = &oldest[i]

@@ -42,6 +42,8 @@ func (l SignIns) CSV(w io.Writer) error {
 		times, what := "", l.Say("sign_ins.did."+s.What)
 		if s.What == protocol.SignInRefused {
 			times, what = strconv.Itoa(s.Times), what+": "+l.Say("sign_ins.code."+s.Code)
+		} else if s.Times > 1 {
+			times = strconv.Itoa(s.Times)
 		}
 		from := ""
 		if s.From != "" {
@@ -51,7 +53,7 @@ func (l SignIns) CSV(w io.Writer) error {
 			from += ", " + l.Say("sign_ins.clear")
 		}
 		name := s.Name
-		if name == "" {
+		if name == "" && s.What != protocol.GuessingSeen {
 			name = l.Say("sign_ins.nobody")
 		}
 		row(l.time(s.At), name, what, times, s.Device.Name, s.Device.ID, from, s.By)

@@ -29,7 +29,7 @@ func (m *MemoryStore) Add(_ context.Context, lines ...protocol.SignInRecord) err
 		m.lines = append(m.lines, l)
 	}
 	newest := m.lines[len(m.lines)-1].At
-	for len(m.lines) > KeptMost || m.lines[0].At.Before(newest.Add(-KeptFor)) {
+	for m.lines[0].At.Before(newest.Add(-KeptFor)) {
 		m.lines = m.lines[1:]
 	}
 	return nil

@@ -1,6 +1,7 @@
 package signin_test
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -71,5 +72,29 @@ func TestKindsOfAddresses(t *testing.T) {
 		if got := b.lines()[0].From; got != want {
 			t.Errorf("%q is %q, want %q", from, got, want)
 		}
+	}
+}
+
+func TestFloodsAreAggregated(t *testing.T) {
+	b := newBench(t)
+	const n = 5000
+	for i := range n {
+		from := fmt.Sprintf("10.0.%d.%d", i/250, i%250)
+		b.refuse("victim", from, 1)
+		for _, what := range []string{protocol.SignedIn, protocol.SignedOut} {
+			if err := b.log.Note(t.Context(), protocol.SignInRecord{What: what, Person: "attacker"}, from); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	if err := b.log.Note(t.Context(), protocol.SignInRecord{What: protocol.SignedIn, Person: "honest"}, ""); err != nil {
+		t.Fatal(err)
+	}
+	found, times := b.lines(), 0
+	for _, l := range found {
+		times += max(l.Times, 1)
+	}
+	if len(found) > 270 || times != 3*n+1 {
+		t.Errorf("%d lines stand for %d events", len(found), times)
 	}
 }

@@ -33,11 +33,36 @@ func (a *Accounts) Secret(ctx context.Context, person roster.PersonID) (string, 
 	return secret, nil
 }
 
+// Account implements account.Store.
+func (a *Accounts) Account(ctx context.Context, person roster.PersonID) (out account.Account, err error) {
+	err = a.db.read.QueryRowContext(ctx, `SELECT generation, state FROM secret WHERE person = ?`, person).Scan(&out.Generation, &out.State)
+	if errors.Is(err, sql.ErrNoRows) {
+		return out, account.ErrNoSecret
+	}
+	if err != nil {
+		return out, fmt.Errorf("account: %w", a.db.closed(err))
+	}
+	return out, nil
+}
+
+// SwapState implements account.Store.
+func (a *Accounts) SwapState(ctx context.Context, person roster.PersonID, old, state string) error {
+	err := a.db.update(ctx, func(c *change) error {
+		res, err := c.run(`UPDATE secret SET state = ? WHERE person = ? AND state = ?`, state, person, old)
+		if err != nil {
+			return err
+		}
+		return changed(res)
+	})
+	_, err = done(nil, err, "save the account's state")
+	return err
+}
+
 // SetSecret implements account.Store.
 func (a *Accounts) SetSecret(ctx context.Context, person roster.PersonID, secret string) (ended []account.Record, err error) {
 	err = a.db.update(ctx, func(c *change) error {
 		_, err := c.run(`INSERT INTO secret (person, hash) VALUES (?, ?)
-			ON CONFLICT (person) DO UPDATE SET hash = excluded.hash`, person, secret)
+			ON CONFLICT (person) DO UPDATE SET hash = excluded.hash, generation = generation + 1`, person, secret)
 		if err == nil {
 			ended, err = c.endSessions(person, account.Hash{})
 		}
@@ -49,7 +74,7 @@ func (a *Accounts) SetSecret(ctx context.Context, person roster.PersonID, secret
 // ChangeSecret implements account.Store.
 func (a *Accounts) ChangeSecret(ctx context.Context, person roster.PersonID, old, secret string, keep account.Hash) (ended []account.Record, err error) {
 	err = a.db.update(ctx, func(c *change) error {
-		err := c.swapSecret(person, old, secret)
+		err := c.swapSecret(person, old, secret, 1)
 		if err == nil {
 			ended, err = c.endSessions(person, keep)
 		}
@@ -60,7 +85,7 @@ func (a *Accounts) ChangeSecret(ctx context.Context, person roster.PersonID, old
 
 // RenewSecret implements account.Store.
 func (a *Accounts) RenewSecret(ctx context.Context, person roster.PersonID, old, secret string) error {
-	err := a.db.update(ctx, func(c *change) error { return c.swapSecret(person, old, secret) })
+	err := a.db.update(ctx, func(c *change) error { return c.swapSecret(person, old, secret, 0) })
 	_, err = done(nil, err, "renew the secret")
 	return err
 }
@@ -159,9 +184,9 @@ func (a *Accounts) LoseSession(ctx context.Context, person roster.PersonID, id s
 	return ended[0], nil
 }
 
-// swapSecret replaces a secret that is still the old one.
-func (c *change) swapSecret(person roster.PersonID, old, secret string) error {
-	res, err := c.run(`UPDATE secret SET hash = ? WHERE person = ? AND hash = ?`, secret, person, old)
+// swapSecret replaces a secret that is still the old one, and adds step to its generation.
+func (c *change) swapSecret(person roster.PersonID, old, secret string, step int) error {
+	res, err := c.run(`UPDATE secret SET hash = ?, generation = generation + ? WHERE person = ? AND hash = ?`, secret, step, person, old)
 	if err != nil {
 		return err
 	}

@@ -86,6 +86,7 @@ func TestFolderNames(t *testing.T) {
 
 // undone has what takes each step back that an older database has not seen, by the version that it led to.
 var undone = map[int]string{
+	17: `ALTER TABLE secret DROP COLUMN generation; ALTER TABLE secret DROP COLUMN state`,
 	16: `SELECT 1`, // it only emptied caches
 	15: `DROP TABLE snapshot_part`,
 	14: `DROP TABLE task_person; DROP TABLE task`,

@@ -46,7 +46,7 @@ func (s *SignIns) Add(ctx context.Context, lines ...protocol.SignInRecord) error
 				return err
 			}
 		}
-		return c.dropVisits(id-signin.KeptMost, newest-signin.KeptFor.Milliseconds())
+		return c.dropVisits(newest - signin.KeptFor.Milliseconds())
 	})
 	if err != nil {
 		return fmt.Errorf("write the log of sign-ins: %w", err)
@@ -73,8 +73,8 @@ func lastVisit(ctx context.Context, q querier) (id int64, last kept.Link, err er
 // atOnce is how many old lines leave with a new one.
 const atOnce = 200
 
-// dropVisits drops the first lines up to an id, and those from before a time.
-func (c *change) dropVisits(upTo, before int64) error {
+// dropVisits drops the leading lines that are older than a time.
+func (c *change) dropVisits(before int64) error {
 	rows, err := c.db.QueryContext(c.ctx, `SELECT `+visitColumns+` FROM sign_in ORDER BY id LIMIT ?`, atOnce)
 	if err != nil {
 		return err
@@ -85,7 +85,7 @@ func (c *change) dropVisits(upTo, before int64) error {
 	}
 	var last *kept.Visit
 	for i := range oldest {
-		if oldest[i].ID > upTo && oldest[i].At >= before {
+		if oldest[i].At >= before {
 			break
 		}
 		last = &oldest[i]

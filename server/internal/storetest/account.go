@@ -23,6 +23,7 @@ func Accounts(t *testing.T, place func(t *testing.T) (open func() account.Store)
 	}{
 		{"Secrets", accountSecrets},
 		{"SecretChanged", accountSecretChanged},
+		{"State", accountState},
 		{"Sessions", accountSessions},
 		{"SessionOfOldSecret", accountOldSecret},
 		{"SessionTwice", accountSessionTwice},
@@ -115,6 +116,37 @@ func accountSecrets(t *testing.T, open func() account.Store) {
 	s = open()
 	wantSecret(t, s, "p1", "")
 	wantSecret(t, s, "p2", "$two")
+}
+
+func accountState(t *testing.T, open func() account.Store) {
+	s, ctx := open(), t.Context()
+	want := func(after string, generation int64, state string) {
+		t.Helper()
+		if got, err := s.Account(ctx, "p1"); err != nil || got != (account.Account{Generation: generation, State: state}) {
+			t.Errorf("after %s: %+v, %v", after, got, err)
+		}
+	}
+	if err := s.SwapState(ctx, "p1", "", "a"); !errors.Is(err, account.ErrChanged) {
+		t.Errorf("SwapState without an account: %v", err)
+	}
+	setSecret(t, s, "p1", "$one")
+	if first, second := s.SwapState(ctx, "p1", "", "a"), s.SwapState(ctx, "p1", "", "b"); first != nil || !errors.Is(second, account.ErrChanged) {
+		t.Errorf("two swaps from the same state: %v, %v", first, second)
+	}
+	want("a swap", 0, "a")
+	setSecret(t, s, "p1", "$two")
+	want("a reset", 1, "a")
+	_, err := s.ChangeSecret(ctx, "p1", "$two", "$three", account.Hash{})
+	if err := errors.Join(err, s.RenewSecret(ctx, "p1", "$three", "$four")); err != nil {
+		t.Fatal(err)
+	}
+	s = open()
+	want("a change and a rehash", 2, "a")
+	ended, err := s.RemoveSecret(ctx, "p1")
+	sameSessions(t, "RemoveSecret", ended, err)
+	if _, err := s.Account(ctx, "p1"); !errors.Is(err, account.ErrNoSecret) {
+		t.Errorf("after removal: %v", err)
+	}
 }
 
 func accountSecretChanged(t *testing.T, open func() account.Store) {

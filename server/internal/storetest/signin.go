@@ -69,8 +69,8 @@ func signInsFind(t *testing.T, open func() signin.Store) {
 	}
 }
 
-// signInsBounds: the oldest leave, by age and by number, at least as many as
-// come.
+// signInsBounds checks that lines are dropped by age only: no number of newer
+// lines pushes an older one out.
 func signInsBounds(t *testing.T, open func() signin.Store) {
 	s := open()
 	old := signInAt(0, "p1", protocol.SignedIn)
@@ -84,7 +84,7 @@ func signInsBounds(t *testing.T, open func() signin.Store) {
 	if got, err := s.Find(t.Context(), signin.Query{Most: 9}); err != nil || len(got) != 1 || !got[0].At.Equal(late.At) {
 		t.Errorf("after a year: %v, %v", got, err)
 	}
-	many := make([]protocol.SignInRecord, signin.KeptMost)
+	many := make([]protocol.SignInRecord, 50_001)
 	for i := range many {
 		many[i] = late
 		many[i].Person = fmt.Sprint(i)
@@ -92,8 +92,8 @@ func signInsBounds(t *testing.T, open func() signin.Store) {
 	if err := s.Add(t.Context(), many...); err != nil {
 		t.Fatal(err)
 	}
-	got, err := s.Find(t.Context(), signin.Query{Most: signin.KeptMost + 9})
-	if err != nil || len(got) != signin.KeptMost || got[len(got)-1].Person != "0" {
+	got, err := s.Find(t.Context(), signin.Query{Most: len(many) + 9})
+	if err != nil || len(got) != len(many)+1 || got[len(got)-1].Person != "p1" {
 		t.Errorf("%d lines are kept, %v", len(got), err)
 	}
 }

@@ -80,8 +80,16 @@ func (s *Server) fail(w http.ResponseWriter, r *http.Request, err error) {
 	if p.RetryAfter > 0 {
 		w.Header().Set("Retry-After", strconv.Itoa(p.RetryAfter))
 	}
-	p.Message = s.words.refusal(r.Header.Get("Accept-Language"), p.Code)
+	p.Message = s.messageOf(r, p)
 	s.send(w, r, p.status, p.Problem)
+}
+
+// messageOf returns the text for a problem in the request's language.
+func (s *Server) messageOf(r *http.Request, p problem) string {
+	if p.Code == protocol.CodeSlowDown && p.What == protocol.Blocked {
+		p.Code = protocol.Blocked
+	}
+	return s.words.refusal(r.Header.Get("Accept-Language"), p.Code)
 }
 
 func (s *Server) problemOf(r *http.Request, err error) problem {
@@ -90,9 +98,6 @@ func (s *Server) problemOf(r *http.Request, err error) problem {
 		refused   *meeting.Refusal
 		ofRoster  *roster.Refusal
 		ofFile    *document.Refusal
-		slow      *account.SlowDownError
-		ended     *account.EndedError
-		weak      *account.WeakError
 		tooLarge  *http.MaxBytesError
 		malformed = errors.Is(err, errMalformed)
 	)
@@ -109,30 +114,15 @@ func (s *Server) problemOf(r *http.Request, err error) problem {
 			what = "" // it names places on this machine
 		}
 		return *trouble(statusOf(string(ofFile.Code)), string(ofFile.Code), what)
-	case errors.As(err, &slow):
-		p := trouble(http.StatusTooManyRequests, protocol.CodeSlowDown, "")
-		p.RetryAfter = wholeSeconds(slow.RetryAfter)
-		return *p
-	case errors.As(err, &weak):
-		return *trouble(http.StatusUnprocessableEntity, protocol.CodeWeakPIN, "pin")
-	case errors.Is(err, account.ErrWrong):
-		return *trouble(http.StatusUnauthorized, protocol.CodeWrongPIN, "")
-	case errors.As(err, &ended):
-		p := *errSignIn
-		p.Wipe = ended.Session.Wipe
-		return p
-	case errors.Is(err, account.ErrNoSession):
-		return *errSignIn
 	case errors.Is(err, room.ErrFull):
 		return *trouble(http.StatusInsufficientStorage, protocol.CodeStorageFull, "")
 	case errors.As(err, &tooLarge):
 		return *trouble(http.StatusRequestEntityTooLarge, protocol.CodeTooLarge, fmt.Sprintf("more than %d bytes", tooLarge.Limit))
-	case errors.Is(err, account.ErrDevice):
-		return *invalid("device")
-	case errors.Is(err, account.ErrPerson):
-		return *invalid("person")
 	case malformed:
 		return *invalid("body")
+	}
+	if p := accountProblem(err); p != nil {
+		return *p
 	}
 	if r.Context().Err() == nil {
 		s.logFailure(r, "err", err)
@@ -150,6 +140,40 @@ func (s *Server) logFailure(r *http.Request, key string, cause any) {
 	if r.Pattern != castRoute {
 		s.Log.Error("request failed", "route", r.Pattern, key, cause)
 	}
+}
+
+// accountProblem maps the errors of package account, and returns nil for others.
+func accountProblem(err error) *problem {
+	var (
+		slow  *account.SlowDownError
+		ended *account.EndedError
+		weak  *account.WeakError
+	)
+	switch {
+	case errors.As(err, &slow):
+		p := trouble(http.StatusTooManyRequests, protocol.CodeSlowDown, "")
+		if p.RetryAfter = wholeSeconds(slow.RetryAfter); slow.Blocked {
+			p.What = protocol.Blocked
+		}
+		return p
+	case errors.Is(err, account.ErrAdmitted):
+		return trouble(http.StatusUnauthorized, protocol.CodeAdmitted, "")
+	case errors.As(err, &weak):
+		return trouble(http.StatusUnprocessableEntity, protocol.CodeWeakPIN, "pin")
+	case errors.Is(err, account.ErrWrong):
+		return trouble(http.StatusUnauthorized, protocol.CodeWrongPIN, "")
+	case errors.As(err, &ended):
+		p := *errSignIn
+		p.Wipe = ended.Session.Wipe
+		return &p
+	case errors.Is(err, account.ErrNoSession):
+		return errSignIn
+	case errors.Is(err, account.ErrDevice):
+		return invalid("device")
+	case errors.Is(err, account.ErrPerson):
+		return invalid("person")
+	}
+	return nil
 }
 
 // statusOf is the HTTP status of a code of refusal: what a program that knows

@@ -25,6 +25,7 @@ func (s *Server) meetings(_ http.ResponseWriter, _ *http.Request, who caller) (i
 		if s.Upkeep != nil {
 			out.Upkeep = s.Upkeep()
 		}
+		out.Upkeep = s.withGuessing(out.Upkeep)
 	}
 	return http.StatusOK, out, nil
 }

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"context"
 	"errors"
 	"net/http"
 	"time"
@@ -26,6 +27,10 @@ func (s *Server) signIn(w http.ResponseWriter, r *http.Request) (int, any, error
 	if err != nil {
 		return 0, nil, err
 	}
+	resets, err := s.Accounts.Resets(r.Context(), who.person.ID)
+	if err != nil {
+		return 0, nil, err
+	}
 	t, session := who.token, who.session
 	if r.Header.Get(cookieWish) != "" {
 		expires := session.Expires
@@ -35,7 +40,7 @@ func (s *Server) signIn(w http.ResponseWriter, r *http.Request) (int, any, error
 		setCookie(w, r, t, expires)
 		t = "" // no script ever sees it
 	}
-	return http.StatusCreated, protocol.Session{Token: t, Person: who.person, Expires: session.Expires}, nil
+	return http.StatusCreated, protocol.Session{Token: t, Person: who.person, Expires: session.Expires, PINResets: resets}, nil
 }
 
 // signOut ends a session. A device that was to wipe says by it that it did.
@@ -196,7 +201,7 @@ func (s *Server) setPIN(w http.ResponseWriter, r *http.Request, who caller) (int
 		return 0, nil, err
 	}
 	if person == who.person.ID {
-		return http.StatusNoContent, nil, s.Accounts.ChangeSecret(r.Context(), person, body.Old, body.New, who.token)
+		return http.StatusNoContent, nil, s.changeOwnPIN(r, who, body)
 	}
 	if !who.person.Desk {
 		return 0, nil, errNotAllowed
@@ -208,9 +213,24 @@ func (s *Server) setPIN(w http.ResponseWriter, r *http.Request, who caller) (int
 	if err := s.ours(r, person); err != nil {
 		return 0, nil, err
 	}
-	if err := s.Accounts.SetSecret(r.Context(), person, body.New); err != nil {
+	if err := s.Accounts.ResetSecret(r.Context(), person, body.New, who.person); err != nil {
 		return 0, nil, err
 	}
 	line := protocol.SignInRecord{What: protocol.PINRenewed, Person: string(person), Name: p.Name, By: who.person.Name}
-	return http.StatusNoContent, nil, s.SignIns.Note(r.Context(), line, r.RemoteAddr)
+	return http.StatusNoContent, nil, s.logDone(r, line)
+}
+
+func (s *Server) changeOwnPIN(r *http.Request, who caller, body protocol.NewPIN) error {
+	if err := s.Accounts.ChangeSecret(r.Context(), who.person.ID, body.Old, body.New, who.token); err != nil {
+		s.logRefusal(r, who.id(), who.session.Device, err)
+		return err
+	}
+	return s.logDone(r, protocol.SignInRecord{What: protocol.PINChanged, Person: who.id(), Name: who.person.Name, Device: who.session.Device, Clear: inClear(r)})
+}
+
+// logDone logs something that has happened, even if the client has hung up since.
+func (s *Server) logDone(r *http.Request, line protocol.SignInRecord) error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), commandWithin)
+	defer cancel()
+	return s.SignIns.Note(ctx, line, r.RemoteAddr)
 }

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
+	"crypto/sha256"
+	"encoding/hex"
 	"net/http"
 	"strconv"
 	"strings"
@@ -69,17 +71,20 @@ func (s *Server) plainSignIn(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	person := roster.PersonID(r.PostForm.Get("person"))
+	id, key := pageDevice(r)
 	who, err := s.admit(r, protocol.SignIn{Person: string(person), PIN: strings.TrimSpace(r.PostForm.Get("pin")),
-		Device: protocol.Device{ID: "page-" + rand.Text(), Name: "HTML", Shared: true}})
+		Device: protocol.Device{ID: id, Name: "HTML", Shared: true}, DeviceKey: key})
 	if err != nil {
 		p := s.problemOf(r, err)
 		if p.RetryAfter > 0 {
 			w.Header().Set("Retry-After", strconv.Itoa(p.RetryAfter))
 		}
-		s.plainDoor(w, r, p.status, person, s.words.refusal(r.Header.Get("Accept-Language"), p.Code))
+		setDeviceCookie(w, r, key)
+		s.plainDoor(w, r, p.status, person, s.messageOf(r, p))
 		return
 	}
 	setCookie(w, r, who.token, time.Time{}) // ends with the browser
+	setDeviceCookie(w, r, key)
 	http.Redirect(w, r, cmp.Or(deskPage(r), "/read"), http.StatusSeeOther)
 }
 
@@ -91,6 +96,27 @@ func deskPage(r *http.Request) string {
 		}
 	}
 	return ""
+}
+
+// deviceCookie is appended to the name of the session cookie. That cookie holds
+// the device key of a browser without scripts.
+const deviceCookie = "-device"
+
+// pageDevice returns the browser's device id and key, new ones if it has none.
+func pageDevice(r *http.Request) (id, key string) {
+	key = rand.Text()
+	if c, err := r.Cookie(cookieOf(r) + deviceCookie); err == nil && len(c.Value) == len(key) {
+		key = c.Value
+	}
+	sum := sha256.Sum256([]byte("id " + key))
+	return "page-" + hex.EncodeToString(sum[:12]), key
+}
+
+func setDeviceCookie(w http.ResponseWriter, r *http.Request, key string) {
+	http.SetCookie(w, &http.Cookie{ //nolint:gosec // Secure wherever there is an encrypted connection
+		Name: cookieOf(r) + deviceCookie, Value: key, Path: "/", MaxAge: 365 * 24 * 60 * 60,
+		Secure: !inClear(r), HttpOnly: true, SameSite: http.SameSiteStrictMode,
+	})
 }
 
 func (s *Server) plainSignOut(w http.ResponseWriter, r *http.Request) {
@@ -119,6 +145,7 @@ type plainMeetingsData struct {
 	said
 	Person   string
 	Meetings []plainMeeting
+	Resets   []string // of the person's PIN
 }
 
 type plainMeeting struct {
@@ -128,6 +155,15 @@ type plainMeeting struct {
 
 func (s *Server) plainMeetings(w http.ResponseWriter, r *http.Request, who caller) error {
 	data := plainMeetingsData{said: s.saidIn(r), Person: who.person.Name}
+	resets, err := s.Accounts.Resets(r.Context(), who.person.ID)
+	if err != nil {
+		return err
+	}
+	for _, reset := range resets {
+		at := reset.At.In(workday.Zone)
+		fill := strings.NewReplacer("{0}", reset.Name, "{1}", at.Format("15:04"), "{2}", at.Format("02/01/2006"))
+		data.Resets = append(data.Resets, fill.Replace(data.T("signin.reset_by")))
+	}
 	for _, m := range s.Hall.Meetings(who.id()) {
 		line := plainMeeting{ID: m.ID, Title: m.Title, Running: m.Phase == string(meeting.Open) || m.Phase == string(meeting.Paused)}
 		if !m.Starts.IsZero() {

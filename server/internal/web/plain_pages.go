@@ -14,7 +14,7 @@ var plainFailPage = pageOf("fail", `<body><main><h1>{{.Title}}</h1><p class="wro
 <p><a class="go" href="/read">{{.T "plain.back"}}</a></p></main></body>`)
 
 var plainMeetingsPage = pageOf("meetings", `<body><main><h1>{{.Title}}</h1><p>{{.Person}}</p>
-{{if .Open}}<p class="open">{{.T "clear.banner"}}</p>{{end}}<h2>{{.T "plain.meetings"}}</h2>
+{{with .Resets}}<p class="wrong" role="alert">{{range .}}{{.}} {{end}}{{$.T "signin.reset_help"}}</p>{{end}}{{if .Open}}<p class="open">{{.T "clear.banner"}}</p>{{end}}<h2>{{.T "plain.meetings"}}</h2>
 <ul>{{range .Meetings}}<li><a href="/read/{{.ID}}">{{.Title}}{{with .When}}<br>{{.}}{{end}}{{if .Running}}<br>{{$.T "plain.running"}}{{end}}</a></li>
 {{else}}<li>{{.T "plain.no_meetings"}}</li>{{end}}</ul>
 <form method="post" action="/read/sign-out"><button class="plain">{{.T "plain.leave"}}</button></form></main></body>`)

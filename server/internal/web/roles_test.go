@@ -183,6 +183,7 @@ var table = []line{
 	{"PUT /v1/people/{person}", "H10", desk, "{}"},
 	{"DELETE /v1/people/{person}", "H6", desk, ""},
 	{"PUT /v1/people/{person}/pin", "H11", desk, "{}"},
+	{"POST /v1/people/{person}/admission", "G4a", desk, ""},
 	{"GET /v1/people/{person}/devices", "H28", desk, ""},
 	{"DELETE /v1/people/{person}/devices/{device}", "H28", both(desk, missing), ""},
 	{"DELETE /v1/people/{person}/devices/{device}/sign-in", "H37", both(desk, missing), ""},

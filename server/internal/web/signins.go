@@ -18,43 +18,58 @@ import (
 	"phonghop/shared/workday"
 )
 
-// signInsAtOnce is how many lines of the log of sign-ins one answer has.
-const signInsAtOnce = 200
+// Lines of the sign-in log in one JSON page, and in one CSV export.
+const (
+	signInsAtOnce      = 200
+	maxExportedSignIns = 200_000
+)
 
-// admit signs somebody in. Both that and a refusal are in the log before
-// anybody hears of it.
+// admit signs a person in. The sign-in or the refusal is logged before the
+// client gets its answer.
 func (s *Server) admit(r *http.Request, in protocol.SignIn) (caller, error) {
-	t, session, err := s.Accounts.SignIn(r.Context(), roster.PersonID(in.Person), in.PIN, in.Device, hostOf(r.RemoteAddr))
+	t, session, err := s.Accounts.SignInWithKey(r.Context(), in, hostOf(r.RemoteAddr))
 	var who caller
 	if err == nil {
 		if who, err = s.known(t, session); err != nil {
 			err = account.ErrWrong // a secret that outlived its person
 		}
 	}
-	var slow *account.SlowDownError
-	switch {
-	case err == nil:
-		line := protocol.SignInRecord{What: protocol.SignedIn, Person: in.Person, Name: who.person.Name, Device: session.Device, Clear: inClear(r)}
-		if err := s.SignIns.Note(r.Context(), line, r.RemoteAddr); err != nil {
-			return caller{}, errors.Join(err, s.Accounts.SignOut(context.WithoutCancel(r.Context()), t))
-		}
-	case errors.Is(err, account.ErrWrong), errors.As(err, &slow):
-		if failed := s.SignIns.Refused(r.Context(), s.refusal(r, in, err), r.RemoteAddr); failed != nil {
-			s.Log.Error("a refused sign-in is not in the log", "err", failed)
-		}
+	if err != nil {
+		s.logRefusal(r, in.Person, in.Device, err)
+		return caller{}, err
 	}
-	return who, err
+	line := protocol.SignInRecord{What: protocol.SignedIn, Person: in.Person, Name: who.person.Name, Device: session.Device, Clear: inClear(r)}
+	if err := s.SignIns.Note(r.Context(), line, r.RemoteAddr); err != nil {
+		return caller{}, errors.Join(err, s.Accounts.SignOut(context.WithoutCancel(r.Context()), t))
+	}
+	return who, nil
 }
 
-// refusal is the line of a refused sign-in. A name that is nobody's is not
-// kept: people type their PIN there, too.
-func (s *Server) refusal(r *http.Request, in protocol.SignIn, err error) protocol.SignInRecord {
-	line := protocol.SignInRecord{Code: s.problemOf(r, err).Code, Device: in.Device, Clear: inClear(r)}
-	line.Device.Name, _ = text.Line(in.Device.Name, 0, account.MaxDeviceName)
-	if p, ok := s.Hall.Lobby().State().People[roster.PersonID(in.Person)]; ok {
-		line.Person, line.Name = in.Person, p.Name
+// logRefusal logs a wrong PIN, a rate limit or a used admission code, and ignores
+// other errors. An unknown person id is left out: people type their PIN there too.
+func (s *Server) logRefusal(r *http.Request, person string, device protocol.Device, err error) {
+	line := protocol.SignInRecord{Device: device, Clear: inClear(r)}
+	line.Device.Name, _ = text.Line(device.Name, 0, account.MaxDeviceName)
+	if p, ok := s.Hall.Lobby().State().People[roster.PersonID(person)]; ok {
+		line.Person, line.Name = person, p.Name
 	}
-	return line
+	// Hanging up must not keep an attempt out of the log.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), commandWithin)
+	defer cancel()
+	var slow *account.SlowDownError
+	switch {
+	case errors.Is(err, account.ErrAdmitted):
+		line.What = protocol.DeviceAdmitted
+		err = s.SignIns.Note(ctx, line, r.RemoteAddr)
+	case errors.Is(err, account.ErrWrong), errors.As(err, &slow):
+		line.Code = s.problemOf(r, err).Code
+		err = s.SignIns.Refused(ctx, line, r.RemoteAddr)
+	default:
+		return
+	}
+	if err != nil {
+		s.Log.Error("cannot write a refusal to the sign-in log", "err", err)
+	}
 }
 
 // signIns shows the log of sign-ins to the room's secretaries: as JSON, part
@@ -69,13 +84,16 @@ func (s *Server) signIns(w http.ResponseWriter, r *http.Request, who caller) (in
 	}
 	form := r.URL.Query().Get("form")
 	if form == "csv" {
-		q.Before, q.Most = 0, signin.KeptMost
+		q.Before, q.Most = 0, maxExportedSignIns+1
 	} else if form != "" && form != "json" {
 		return 0, nil, invalid("form")
 	}
 	lines, err := s.SignIns.Find(r.Context(), q)
 	if err != nil {
 		return 0, nil, err
+	}
+	if len(lines) > maxExportedSignIns {
+		return 0, nil, trouble(http.StatusUnprocessableEntity, protocol.CodeTooMany, "lines: choose fewer days or one person")
 	}
 	head, err := s.SignIns.Head(r.Context())
 	if err != nil {

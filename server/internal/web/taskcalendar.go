@@ -1,10 +1,14 @@
 package web
 
 import (
+	"context"
 	"crypto/rand"
 	"crypto/subtle"
+	"errors"
 	"net/http"
+	"strconv"
 
+	"phonghop/server/internal/account"
 	"phonghop/server/internal/drawer"
 	"phonghop/server/internal/invite"
 	"phonghop/server/internal/room"
@@ -20,19 +24,50 @@ func calendarOf(who, key string) protocol.TaskCalendar {
 	return protocol.TaskCalendar{Path: "/v1/calendars/" + who + "/" + key}
 }
 
-// taskCalendar tells at which address one's own calendar is, if at any.
-func (s *Server) taskCalendar(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	f, ok, err := s.Drawer.Open(r.Context(), calendarDrawer+who.id())
-	if err != nil || !ok {
-		return http.StatusOK, protocol.TaskCalendar{}, err
+// generationTag is stored as the Title of a calendar key, and ties the key to
+// the PIN under which it was made. It is "" for generation 0, as in the keys of
+// earlier versions.
+func generationTag(generation int64) string {
+	if generation == 0 {
+		return ""
 	}
-	return http.StatusOK, calendarOf(who.id(), string(f.Data)), nil
+	return strconv.FormatInt(generation, 10)
 }
 
-// newTaskCalendar gives it another address; that before leads nowhere.
+// calendarKey returns the secret part of a person's calendar address. It is ""
+// if there is none, or if the PIN has changed since, in any room.
+func (s *Server) calendarKey(ctx context.Context, who roster.PersonID) (string, error) {
+	f, ok, err := s.Drawer.Open(ctx, calendarDrawer+string(who))
+	if err != nil || !ok {
+		return "", err
+	}
+	generation, err := s.Accounts.Generation(ctx, who)
+	if errors.Is(err, account.ErrNoSecret) {
+		return "", nil
+	}
+	if err != nil || f.Title != generationTag(generation) {
+		return "", err
+	}
+	return string(f.Data), nil
+}
+
+// taskCalendar returns the caller's calendar address, if there is one.
+func (s *Server) taskCalendar(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
+	key, err := s.calendarKey(r.Context(), who.person.ID)
+	if key == "" {
+		return http.StatusOK, protocol.TaskCalendar{}, err
+	}
+	return http.StatusOK, calendarOf(who.id(), key), nil
+}
+
+// newTaskCalendar replaces the caller's calendar address.
 func (s *Server) newTaskCalendar(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
+	generation, err := s.Accounts.SessionGeneration(r.Context(), who.person.ID, who.token)
+	if err != nil {
+		return 0, nil, err
+	}
 	key := rand.Text()
-	err := s.Drawer.Keep(r.Context(), drawer.File{Name: calendarDrawer + who.id(), By: who.id(), At: s.Now(), Data: []byte(key)})
+	err = s.Drawer.Keep(r.Context(), drawer.File{Name: calendarDrawer + who.id(), Title: generationTag(generation), By: who.id(), At: s.Now(), Data: []byte(key)})
 	return http.StatusOK, calendarOf(who.id(), key), err
 }
 
@@ -45,11 +80,11 @@ func (s *Server) dropTaskCalendar(_ http.ResponseWriter, r *http.Request, who ca
 func (s *Server) calendarFeed(w http.ResponseWriter, r *http.Request) (int, any, error) {
 	state := s.Hall.Lobby().State()
 	who := roster.PersonID(r.PathValue("person"))
-	f, ok, err := s.Drawer.Open(r.Context(), calendarDrawer+string(who))
+	key, err := s.calendarKey(r.Context(), who)
 	if err != nil {
 		return 0, nil, err
 	}
-	if _, here := state.People[who]; !here || !ok || subtle.ConstantTimeCompare(f.Data, []byte(r.PathValue("key"))) != 1 {
+	if _, here := state.People[who]; !here || key == "" || subtle.ConstantTimeCompare([]byte(key), []byte(r.PathValue("key"))) != 1 {
 		return 0, nil, errNotFound
 	}
 	all, err := s.Hall.Tasks().Board(r.Context(), who, room.Look{Own: true})

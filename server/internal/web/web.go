@@ -154,6 +154,7 @@ func New(c Config) (*Server, error) {
 	s.counts = newCounts(c.Metrics, s.hub.open)
 	s.heard, s.started = newHeard(c.Drawer, c.Now), c.Now().UTC().Truncate(time.Second)
 	c.Accounts.OnRevoked(s.hub.revoke)
+	c.Accounts.OnGuessing(s.reportGuessing)
 	c.Hall.Epoch().OnNew(s.hub.restart)
 	s.handler = s.routes()
 	return s, nil
@@ -198,6 +199,7 @@ func (s *Server) routes() http.Handler {
 	s.signedIn(m, "PUT /v1/people/{person}", s.setPerson)
 	s.signedIn(m, "DELETE /v1/people/{person}", s.removePerson)
 	s.signedIn(m, "PUT /v1/people/{person}/pin", s.setPIN)
+	s.signedIn(m, "POST /v1/people/{person}/admission", s.issueAdmission)
 	s.signedIn(m, "GET /v1/contacts", s.contacts)
 	s.signedIn(m, "PUT /v1/people/{person}/contact", s.setContact)
 	s.signedIn(m, "POST /v1/slips", s.slips)

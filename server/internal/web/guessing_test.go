@@ -1,0 +1,160 @@
+package web_test
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/cookiejar"
+	"strings"
+	"testing"
+
+	"phonghop/server/servertest"
+	"phonghop/shared/protocol"
+	"phonghop/shared/roster"
+)
+
+// tryPIN signs in and returns the code of the refusal, "" for none.
+func (d *device) tryPIN(person, pin, deviceID string) string {
+	d.t.Helper()
+	var p protocol.Problem
+	d.call("POST", "/v1/sessions", protocol.SignIn{Person: person, PIN: pin, Device: protocol.Device{ID: deviceID}}, &p)
+	return p.Code
+}
+
+func TestOwnPINBuysNoGuessesAtAnother(t *testing.T) { // [G4]
+	r := servertest.Durable(t)
+	desk, attacker := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
+	start, checked := r.Now(), 0
+	for i := range 60 {
+		id := fmt.Sprintf("attacker-device-%04d", i)
+		if code := attacker.tryPIN(servertest.Guest, servertest.PIN, id); code != "" {
+			t.Fatal(code)
+		}
+		if attacker.tryPIN(servertest.Chair, fmt.Sprint(730000+i), id) == protocol.CodeWrongPIN {
+			checked++
+		}
+		if i == 30 {
+			r.Stop()
+			r.Start()
+		}
+	}
+	if most := 15 + int(r.Now().Sub(start).Minutes()); checked > most {
+		t.Errorf("%d guesses were checked, want at most %d", checked, most)
+	}
+	if got := desk.signIns("person=chair"); !bytes.Contains(fmt.Append(nil, got), []byte("guessing")) {
+		t.Errorf("the sign-in log has no warning: %+v", got)
+	}
+	if got := desk.rawGet("/v1/meetings"); !bytes.Contains(got, []byte(`"guessed":["chair"]`)) {
+		t.Errorf("the desk is not warned: %s", got)
+	}
+	if got := signedIn(t, r, servertest.Delegate).rawGet("/v1/meetings"); bytes.Contains(got, []byte("guess")) {
+		t.Errorf("a delegate is warned: %s", got)
+	}
+}
+
+func TestPersonIDIsNeverReused(t *testing.T) { // [T1]
+	r := servertest.Durable(t)
+	desk := signedIn(t, r, servertest.Secretary)
+	if status := desk.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil); status != http.StatusNoContent {
+		t.Fatal(status)
+	}
+	for range 2 {
+		again := protocol.NewPerson{Person: roster.Person{ID: servertest.Delegate, Name: "Người khác"}, PIN: "860214"}
+		desk.refused("POST", "/v1/people", again, http.StatusConflict, "exists")
+		if code := desk.tryPIN(servertest.Delegate, "860214", "d"); code != protocol.CodeWrongPIN {
+			t.Errorf("signing in under the removed id: %q", code)
+		}
+		r.Stop()
+		r.Start()
+	}
+}
+
+func TestNewPINEndsTheCalendarAddress(t *testing.T) { // [Z9]
+	for _, by := range []string{servertest.Delegate, servertest.Secretary} {
+		r := servertest.New(t)
+		beside := r.Beside() // the PIN is changed in another room of the installation
+		owner, reader := signedIn(t, r, servertest.Delegate), signedIn(t, r, "")
+		var calendar, shown protocol.TaskCalendar
+		owner.call("POST", "/v1/task-calendar", nil, &calendar)
+		if !bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
+			t.Fatal("there is no calendar")
+		}
+		if status := signedIn(t, beside, by).call("PUT", "/v1/people/delegate/pin", protocol.NewPIN{Old: servertest.PIN, New: "860214"}, nil); status != http.StatusNoContent {
+			t.Fatal(status)
+		}
+		if bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
+			t.Fatalf("the address outlives a PIN set by %s", by)
+		}
+		// This room has not noticed yet that the session has ended.
+		owner.refused("POST", "/v1/task-calendar", nil, http.StatusUnauthorized, protocol.CodeSignIn)
+
+		var session protocol.Session
+		reader.call("POST", "/v1/sessions", protocol.SignIn{Person: servertest.Delegate, PIN: "860214", Device: protocol.Device{ID: "d"}}, &session)
+		owner.token = session.Token
+		if owner.call("GET", "/v1/task-calendar", nil, &shown); shown.Path != "" {
+			t.Errorf("the ended address is still shown: %s", shown.Path)
+		}
+		owner.call("POST", "/v1/task-calendar", nil, &calendar)
+		if !bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
+			t.Error("a new address does not work")
+		}
+	}
+}
+
+func TestPINResetIsReportedDespiteAnEarlierSignIn(t *testing.T) { // [G7]
+	r := servertest.Durable(t)
+	desk, d := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
+	desk.call("PUT", "/v1/people/delegate/pin", protocol.NewPIN{New: "860214"}, nil)
+	var session struct {
+		Token  string
+		Resets []struct{ Name string } `json:"pin_resets"`
+	}
+	// The administrator signs in as the person, and changes the PIN once more.
+	d.call("POST", "/v1/sessions", protocol.SignIn{Person: servertest.Delegate, PIN: "860214", Device: protocol.Device{ID: "d"}}, &session)
+	d.token, session.Resets = session.Token, nil
+	d.call("PUT", "/v1/people/delegate/pin", protocol.NewPIN{Old: "860214", New: servertest.PIN}, nil)
+	r.Stop()
+	r.Start()
+	d.call("POST", "/v1/sessions", protocol.SignIn{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}}, &session)
+	if len(session.Resets) != 1 || session.Resets[0].Name != "Trần Thu Vân" {
+		t.Errorf("resets: %+v", session.Resets)
+	}
+	if page := d.rawGet("/read"); !bytes.Contains(page, []byte("Trần Thu Vân")) {
+		t.Errorf("the page without scripts does not report it: %s", page)
+	}
+}
+
+func TestSecretaryAdmitsABlockedPersonWithoutScripts(t *testing.T) { // [G4a]
+	r := servertest.New(t)
+	desk, browser := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
+	jar, err := cookiejar.New(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	submit := func(pin, want string) {
+		t.Helper()
+		resp := browser.do("POST", "/read/sign-in", strings.NewReader("person=chair&pin="+pin), map[string]string{"Content-Type": "application/x-www-form-urlencoded"})
+		defer func() { _ = resp.Body.Close() }()
+		if page, _ := io.ReadAll(resp.Body); !bytes.Contains(page, []byte(want)) {
+			t.Fatalf("the page lacks %q: %s", want, page[bytes.Index(page, []byte("<body>")):])
+		}
+	}
+	for range 20 { // without cookies, each request is a new device
+		submit("730164", "PIN")
+	}
+	browser.http.Jar = jar
+	submit("730164", "xin thư ký mã mở khóa")
+	var admission protocol.Admission
+	if status := desk.call("POST", "/v1/people/chair/admission", nil, &admission); status != http.StatusCreated {
+		t.Fatal(status)
+	}
+	submit(admission.Code, "Đã nhận mã mở khóa")
+	submit(servertest.PIN, "/read/sign-out")
+	log := fmt.Sprint(desk.signIns("person=chair"))
+	for _, want := range []string{" admission chair", " admitted chair", "Trần Thu Vân"} {
+		if !strings.Contains(log, want) || strings.Contains(log, admission.Code) {
+			t.Errorf("the log lacks %q, or has the code: %s", want, log)
+		}
+	}
+}
