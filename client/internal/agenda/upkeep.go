@@ -18,6 +18,8 @@ type Upkeep struct {
 	Ballots     bool      // a secret vote that was under way is to be repeated
 	Certificate time.Time // when browsers will not open the room any more; zero: nothing is to be done
 	Recovery    string    // URL of the recovery sheet that is to be stored; "": nothing is to be done
+	Guessing    bool      // PINs are being guessed
+	Guessed     []string  // names of the targets, if any stand out
 	Lacks       []string  // titles of what a restored server does not have any more
 }
 
@@ -30,6 +32,12 @@ func upkeepOf(v session.View) (out Upkeep) {
 	u := v.Upkeep
 	if u == nil {
 		return out
+	}
+	out.Guessing = u.Guessing
+	for _, id := range u.Guessed {
+		if p, ok := v.Roster.People[meeting.PersonID(id)]; ok {
+			out.Guessed = append(out.Guessed, p.Name)
+		}
 	}
 	if u.Backup != "" {
 		out.BackupKey = backupKeys[u.Backup]

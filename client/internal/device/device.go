@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/cache"
 	"phonghop/client/internal/session"
 	"phonghop/shared/discovery"
+	"phonghop/shared/protocol"
 	"phonghop/shared/replica"
 )
 
@@ -103,9 +104,11 @@ type Device struct {
 	opt    Options
 	store  *cache.Store
 	device *cache.Area
-	id     string // the device's, random, kept across starts
-	outbox string // this program's, see session.Options
-	fickle bool   // it was told that nothing can be kept here
+	id     string              // the device's, random, kept across starts
+	key    string              // protocol.SignIn.DeviceKey: like id, but secret
+	resets []protocol.PINReset // of the last sign-in, until they are shown
+	outbox string              // this program's, see session.Options
+	fickle bool                // it was told that nothing can be kept here
 	finder Finder
 	parts  []Part // fixed before Start
 	ctx    context.Context
@@ -157,7 +160,7 @@ func New(opt Options) *Device {
 	}
 	c.store = cache.Open(opt.Dir, opt.CacheBytes)
 	c.device = c.store.Area()
-	c.id = deviceID(c.device)
+	c.id, c.key = deviceID(c.device, recordDevice), deviceID(c.device, recordKey)
 	c.outbox = ownOutbox()
 	c.rooms = knownRooms(c.device)
 	return c

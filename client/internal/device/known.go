@@ -18,6 +18,7 @@ import (
 // Names of the device's own records.
 const (
 	recordDevice = "device"
+	recordKey    = "device-key"
 	recordRooms  = "rooms"
 )
 
@@ -56,12 +57,12 @@ func (r knownRoom) kept() knownRoom {
 	return r
 }
 
-func deviceID(a *cache.Area) string {
-	if data, ok := a.Kept(recordDevice); ok && text.ValidID(string(data)) {
+func deviceID(a *cache.Area, record string) string {
+	if data, ok := a.Kept(record); ok && text.ValidID(string(data)) {
 		return string(data)
 	}
 	id := uuid.NewString()
-	_ = a.Keep(recordDevice, []byte(id)) // else this start has one of its own
+	_ = a.Keep(record, []byte(id)) // else this start has one of its own
 	return id
 }
 

@@ -193,7 +193,7 @@ func (c *Device) SignInAs(person meeting.PersonID, code string, shared bool) {
 	server := e.server
 	ctx, cancel := context.WithCancel(c.ctx)
 	e.cancel = cancel
-	in := protocol.SignIn{Person: string(person), PIN: code, Device: protocol.Device{ID: c.id, Name: c.opt.DeviceName, Shared: shared}}
+	in := protocol.SignIn{Person: string(person), PIN: code, Device: protocol.Device{ID: c.id, Name: c.opt.DeviceName, Shared: shared}, DeviceKey: c.key}
 	c.all.Go(func() {
 		defer cancel()
 		c.signedIn(ctx, server, in)
@@ -213,7 +213,9 @@ func (c *Device) signedIn(ctx context.Context, server *session.Server, in protoc
 	if err != nil {
 		e.code = Code(err)
 		var p *session.Problem
-		if errors.As(err, &p) && p.RetryAfter > 0 {
+		if errors.As(err, &p) && p.Code == protocol.CodeSlowDown && p.What == protocol.Blocked {
+			e.code = protocol.Blocked // no wait: the keypad is needed for an admission code
+		} else if p != nil && p.RetryAfter > 0 {
 			e.wait = c.Now().Add(p.RetryAfter)
 		}
 		c.mu.Unlock()
@@ -222,8 +224,17 @@ func (c *Device) signedIn(ctx context.Context, server *session.Server, in protoc
 	}
 	room := e.room
 	room.Person, room.Token, room.Shared = got.Person, got.Token, in.Device.Shared
+	c.resets = got.PINResets
 	c.mu.Unlock()
 	c.goInside(room, server)
+}
+
+// TakePINResets returns the PIN resets that the last sign-in reported, once.
+func (c *Device) TakePINResets() (resets []protocol.PINReset) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	resets, c.resets = c.resets, nil
+	return resets
 }
 
 // tellSignOut tells the server that the person has signed out here, or that

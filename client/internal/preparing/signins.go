@@ -44,3 +44,12 @@ func (c *Office) Devices(person meeting.PersonID, done func(found []protocol.Sig
 func (c *Office) LoseDevice(person meeting.PersonID, lost string, done func(code string)) {
 	c.request(done, func(ctx context.Context, s *session.Server) error { return s.LoseDevice(ctx, person, lost) })
 }
+
+// Admit fetches an admission code for a blocked person. done is called once, on
+// any goroutine, with the refusal code or "".
+func (c *Office) Admit(person meeting.PersonID, done func(admission protocol.Admission, code string)) {
+	c.device.Background(func(ctx context.Context, s *session.Server) {
+		admission, err := s.Admit(ctx, person)
+		done(admission, device.Code(err))
+	}, func(code string) { done(protocol.Admission{}, code) })
+}

@@ -54,3 +54,8 @@ func (s *Server) Devices(ctx context.Context, id roster.PersonID) (out protocol.
 func (s *Server) LoseDevice(ctx context.Context, id roster.PersonID, device string) error {
 	return s.call(ctx, http.MethodDelete, personPath(id)+"/devices/"+url.PathEscape(device), nil, nil)
 }
+
+// Admit asks for a code that lets a blocked person try the PIN on one device.
+func (s *Server) Admit(ctx context.Context, id roster.PersonID) (out protocol.Admission, err error) {
+	return out, s.call(ctx, http.MethodPost, personPath(id)+"/admission", nil, &out)
+}

@@ -327,6 +327,9 @@ func (r *room) Contacts(done func(map[meeting.PersonID]roster.Contact, string)) 
 func (r *room) SetContact(person meeting.PersonID, to roster.Contact, done func(string)) {
 	r.later(done, "contact %s %s|%s", person, to.Mail, to.Phone)
 }
+func (r *room) Admit(person meeting.PersonID, done func(protocol.Admission, string)) {
+	r.later(func(code string) { done(protocol.Admission{Code: "480263917"}, code) }, "admit %s", person)
+}
 func (r *room) LoseDevice(person meeting.PersonID, device string, done func(string)) {
 	r.later(done, "lost %s %s", person, device)
 }

@@ -2,6 +2,7 @@ package deskscreen
 
 import (
 	"testing"
+	"testing/synctest"
 
 	"phonghop/client/internal/ui/words"
 	"phonghop/shared/protocol"
@@ -28,6 +29,18 @@ func TestLostDeviceIsReported(t *testing.T) {
 		b.open("Máy tính bảng 12")
 		if b.says(words.T("lost.ask", "Máy tính bảng 12")) {
 			t.Error("it can be reported again")
+		}
+	})
+}
+
+func TestAdmissionCodeIsShown(t *testing.T) {
+	on(t, "", draft(), func(b bench) {
+		b.s.openPerson("ha")
+		b.press(words.T("desk.admit"))
+		b.r.done[len(b.r.done)-1]("")
+		synctest.Wait()
+		if !b.says(grouped("480263917")) {
+			t.Error("the code is not shown")
 		}
 	})
 }

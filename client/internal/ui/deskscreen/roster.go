@@ -17,6 +17,7 @@ import (
 	"phonghop/client/internal/ui/widget"
 	"phonghop/client/internal/ui/words"
 	"phonghop/shared/meeting"
+	"phonghop/shared/protocol"
 	"phonghop/shared/roster"
 )
 
@@ -125,11 +126,15 @@ func (s *Screen) openPerson(id meeting.PersonID) {
 			pin := suggestPIN()
 			s.actions.SetPIN(id, "", pin, told(func() { s.showPIN(p.Name, pin) }))
 		}
+		admit := func() {
+			s.actions.Admit(id, func(a protocol.Admission, code string) { told(func() { s.showAdmission(p.Name, a.Code) })(code) })
+		}
 		return pane.Sheet(words.T("desk.roster"), s.back, nil, widget.NewText(p.Name, widget.StyleHeading), widget.NewText(joinedBy("\n", joined(p.Position, p.Unit), joined(s.contacts[id].Mail, s.contacts[id].Phone)), widget.StyleSecondary),
 			failure.Object(),
 			widget.NewButton(words.T("common.edit"), widget.Outlined, func() { s.editPerson(p) }).WithIcon(icons.Pencil),
 			widget.NewButton(words.T("desk.new_pin"), widget.Outlined, reset).WithIcon(icons.KeyRound), widget.NewText(words.T("desk.new_pin_help"), widget.StyleSecondary),
 			widget.NewButton(words.T("desk.choose_pin"), widget.Outlined, func() { s.newPIN(p) }).WithIcon(icons.Pencil),
+			widget.NewButton(words.T("desk.admit"), widget.Outlined, admit).WithIcon(icons.UserCheck), widget.NewText(words.T("desk.admit_help"), widget.StyleSecondary),
 			widget.NewButton(words.T("lost.title"), widget.Outlined, func() { s.openLostDevice(p.ID) }).WithIcon(icons.Lock),
 			widget.NewButton(words.T("desk.remove_person"), widget.Danger, func() {
 				s.ask(widget.Question{Title: words.T("desk.remove_person_ask", p.Name), Help: words.T("desk.remove_person_help"), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destroys: true}, remove)
@@ -263,9 +268,17 @@ func (s *Screen) newPIN(p device.PersonRow) {
 
 // showPIN shows a PIN large, to be handed to its person; it is shown this once.
 func (s *Screen) showPIN(name, pin string) {
-	s.stack.Push(pane.Page{Object: pane.Sheet(words.T("signin.pin"), s.back, widget.Flow(theme.Gap, widget.NewButton(words.T("common.done"), widget.Filled, s.back)),
-		widget.NewText(words.T("signin.pin_of", name), widget.StyleHeading.Centered()), widget.NewText(grouped(pin), widget.StyleFigure.Centered()),
-		widget.NewText(words.T("desk.pin_once"), widget.StyleSecondary.Centered()))})
+	s.showSecret(words.T("signin.pin"), words.T("signin.pin_of", name), pin, words.T("desk.pin_once"))
+}
+
+func (s *Screen) showAdmission(name, code string) {
+	s.showSecret(words.T("desk.admit"), words.T("desk.admit_of", name), code, words.T("desk.admit_steps"))
+}
+
+func (s *Screen) showSecret(title, heading, digits, help string) {
+	s.stack.Push(pane.Page{Object: pane.Sheet(title, s.back, widget.Flow(theme.Gap, widget.NewButton(words.T("common.done"), widget.Filled, s.back)),
+		widget.NewText(heading, widget.StyleHeading.Centered()), widget.NewText(grouped(digits), widget.StyleFigure.Centered()),
+		widget.NewText(help, widget.StyleSecondary.Centered()))})
 }
 
 // grouped writes a PIN in groups of three, as one reads it out.

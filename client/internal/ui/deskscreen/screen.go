@@ -94,6 +94,7 @@ type Actions interface {
 	SignIns(q preparing.SignInQuery, done func(found protocol.SignIns, code string))
 	SignInTable(q preparing.SignInQuery, done func(data []byte, code string))
 	Devices(person meeting.PersonID, done func(found []protocol.SignedInDevice, code string))
+	Admit(person meeting.PersonID, done func(admission protocol.Admission, code string))
 	LoseDevice(person meeting.PersonID, device string, done func(code string))
 	SetDaysOff(year int, n workday.Notice, done func(code string))
 	RemoveDaysOff(year int, done func(code string))

@@ -184,6 +184,12 @@ func signInRow(r protocol.SignInRecord) widget.CardData {
 		}
 		where = joined(words.T("sign_ins.did."+r.What), where)
 	}
+	if r.Times > 1 && r.What != protocol.SignInRefused {
+		data.Chips = append(data.Chips, widget.NewChip(words.T("sign_ins.repeated", words.Number(r.Times)), widget.ChipNotice))
+	}
+	if r.What == protocol.GuessingSeen && r.Name == "" {
+		data.Title, where = words.T("sign_ins.did.guessing"), ""
+	}
 	data.Subtitle = joinedBy("\n", when, where)
 	return data
 }

@@ -16,6 +16,11 @@ func upkeepBanners(u agenda.Upkeep) (out []fyne.CanvasObject) {
 	notice := func(text ...string) {
 		out = append(out, widget.NewBanner(widget.BannerNotice, strings.Join(text, " "), "", nil))
 	}
+	if len(u.Guessed) > 0 {
+		notice(words.T("upkeep.guessing"), words.T("upkeep.guessing_names", strings.Join(u.Guessed, "; ")))
+	} else if u.Guessing {
+		notice(words.T("upkeep.guessing"))
+	}
 	if len(u.Lacks) > 0 {
 		notice(words.T("restored.server"), words.T("restored.lacks", strings.Join(u.Lacks, "; ")))
 	}

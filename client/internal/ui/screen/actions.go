@@ -38,6 +38,7 @@ type Actions interface {
 	SignIn() device.SignInView
 	ConfirmCode()
 	SignInAs(person meeting.PersonID, pin string, shared bool)
+	TakePINResets() []protocol.PINReset
 	SignOut()
 	// Wake tries the connection at once.
 	Wake()

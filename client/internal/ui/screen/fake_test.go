@@ -35,6 +35,7 @@ import (
 
 // fake is a device whose models a test sets, and which notes what was wished.
 type fake struct {
+	resets []protocol.PINReset
 	uitest.Kept
 	unsent     voting.Unsent
 	turned     int
@@ -191,6 +192,10 @@ func (f *fake) TakePresenter(string) string            { return f.wish("take") }
 func (f *fake) HoldTogether(_ string, on bool) string  { return f.wish("together %t", on) }
 func (f *fake) Recall(string) string                   { return f.wish("recall") }
 func (f *fake) ShowPart(_ string, top, height float64) { f.note("part %.2f %.2f", top, height) }
+func (f *fake) TakePINResets() (out []protocol.PINReset) {
+	out, f.resets = f.resets, nil
+	return out
+}
 func (f *fake) SignInAs(p meeting.PersonID, pin string, shared bool) {
 	f.note("sign in %s %s %t", p, pin, shared)
 }

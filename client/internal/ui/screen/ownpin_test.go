@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/ui/words"
+	"phonghop/shared/protocol"
 )
 
 // Nothing is sent before it can be right; a refusal is told and keeps what was typed; a change goes back and says so.
@@ -46,5 +47,19 @@ func TestChangeOwnPIN(t *testing.T) {
 	}
 	if _, ok := s.top().(*settings); !ok || len(s.note.layer.Objects) == 0 {
 		t.Error("the change does not go back and say so")
+	}
+}
+
+func afterReset() *fake {
+	f := inside()
+	f.resets = []protocol.PINReset{{At: time.Date(2026, 12, 18, 1, 5, 0, 0, time.UTC), Name: "Trần Thu Vân"}}
+	return f
+}
+
+func TestPINResetIsShownOnce(t *testing.T) {
+	s := newStand(t, afterReset(), vi(1), phone)
+	s.Update()
+	if n := len(s.window.Canvas().Overlays().List()); n != 1 {
+		t.Errorf("%d notices are shown", n)
 	}
 }

@@ -175,6 +175,7 @@ func (s *Shell) Update() {
 	s.goDirect()
 	s.arrive()
 	s.refresh()
+	s.showPINResets()
 	s.askForBallot()
 	s.tellAlone(false)
 	s.tellCalled(false)

@@ -186,6 +186,8 @@ func (v *signIn) trouble() []fyne.CanvasObject {
 	switch {
 	case v.seen.Code == "", v.seen.Code == "wrong_pin", v.seen.Code == "slow_down", len(v.seen.People) == 0:
 		return nil
+	case v.seen.Code == "admitted":
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, words.Refusal(v.seen.Code), "", nil)}
 	}
 	return []fyne.CanvasObject{widget.NewBanner(widget.BannerWrong, words.Refusal(v.seen.Code), "", nil)}
 }

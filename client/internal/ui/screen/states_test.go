@@ -134,6 +134,11 @@ func states(t *testing.T) []state {
 		{"names-vi", names, vi(1), tablet, nil},
 		{"names-en-phone", names, en(theme.Light), phone, nil},
 		{"pin-en", names, en(theme.Light), tablet, func(s *stand) { s.top().(*signIn).choose("hoa") }},
+		{"pin-blocked-vi-phone", func() *fake {
+			f := names()
+			f.signIn.Code, f.signIn.Last = "blocked", "hoa"
+			return f
+		}, vi(1), phone, nil},
 		{"pin-wrong-vi-phone", func() *fake {
 			f := names()
 			f.signIn.Code, f.signIn.Last = "wrong_pin", "hoa"

@@ -1,0 +1,34 @@
+package screen
+
+import (
+	"strings"
+
+	"phonghop/client/internal/device"
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+	"phonghop/shared/workday"
+)
+
+// showPINResets reports after a sign-in who has reset the person's PIN, and when.
+func (s *Shell) showPINResets() {
+	if s.stage != device.StageInside {
+		return
+	}
+	resets := s.act.TakePINResets()
+	if len(resets) == 0 || s.options.Projector || s.act.Meetings().Me.Screen { // nobody could dismiss it there
+		return
+	}
+	var lines []string
+	for _, r := range resets {
+		at := r.At.In(workday.Zone)
+		lines = append(lines, words.T("signin.reset_by", r.Name, words.Clock(at), words.Date(at)))
+	}
+	help := strings.Join(append(lines, words.T("signin.reset_help")), "\n")
+	sheet := widget.NewConfirmSheet(widget.Question{Title: words.T("signin.reset_title"), Help: help, Yes: words.T("signin.change_pin"), No: words.T("signin.reset_seen")}, func() {
+		if s.stage == device.StageInside {
+			s.push(newOwnPIN(s))
+		}
+	})
+	sheet.OnBeside = func() {} // a stray tap must not dismiss it
+	sheet.ShowOn(s.window.Canvas())
+}
