@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math/big"
+	"strings"
 	"time"
 
 	"phonghop/shared/protocol"
@@ -69,6 +70,7 @@ func (s *Service) Admit(ctx context.Context, person roster.PersonID) (protocol.A
 // if it is not. It is not rate limited, because an attacker could exhaust that
 // limit too; a guessed code is worth only admissionAttempts guesses.
 func (s *Service) redeem(ctx context.Context, a attempt, typed string) error {
+	typed = strings.ReplaceAll(typed, " ", "") // the desk shows it in groups
 	if len(typed) != admissionDigits {
 		return nil
 	}

@@ -2,6 +2,7 @@ package postgres_test
 
 import (
 	"errors"
+	"fmt"
 	"reflect"
 	"slices"
 	"sync"
@@ -323,5 +324,34 @@ func TestRemovedIDsStayRetiredInACluster(t *testing.T) {
 	}
 	if _, ok, err := a.Welcome(t.Context(), namesake.ID); ok || err != nil {
 		t.Errorf("a namesake is let in: %v, %v", ok, err)
+	}
+}
+
+func TestRoomsShareAnAccountsGuessBudget(t *testing.T) {
+	i := install(t, "a", "b")
+	i.must(i.happens(i.room("a"), "a", roster.PersonSet{Person: lam}))
+	if _, ok, err := i.register.Common("b").Welcome(t.Context(), lam.ID); !ok || err != nil {
+		t.Fatal(ok, err)
+	}
+	var rooms []*account.Service
+	for _, name := range []string{"a", "b"} {
+		s, err := account.New(account.Config{Store: i.register.Common(name).Accounts(), Now: func() time.Time { return noon }, Params: account.Params{Memory: 64, Passes: 1}})
+		i.must(err)
+		rooms = append(rooms, s)
+	}
+	i.must(rooms[0].SetSecret(t.Context(), lam.ID, "493817"))
+	var checked atomic.Int32
+	var wg sync.WaitGroup
+	for n := range 40 {
+		wg.Go(func() {
+			_, _, err := rooms[n%2].SignIn(t.Context(), lam.ID, "730164", protocol.Device{ID: fmt.Sprint("d", n)}, "10.0.0.1")
+			if errors.Is(err, account.ErrWrong) {
+				checked.Add(1)
+			}
+		})
+	}
+	wg.Wait()
+	if n := checked.Load(); n != 15 {
+		t.Errorf("%d guesses were checked, want 15", n)
 	}
 }

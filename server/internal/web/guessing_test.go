@@ -149,7 +149,7 @@ func TestSecretaryAdmitsABlockedPersonWithoutScripts(t *testing.T) { // [G4a]
 	if status := desk.call("POST", "/v1/people/chair/admission", nil, &admission); status != http.StatusCreated {
 		t.Fatal(status)
 	}
-	submit(admission.Code, "Đã nhận mã mở khóa")
+	submit(admission.Code[:3]+"+"+admission.Code[3:], "Đã nhận mã mở khóa")
 	submit(servertest.PIN, "/read/sign-out")
 	log := fmt.Sprint(desk.signIns("person=chair"))
 	for _, want := range []string{" admission chair", " admitted chair", "Trần Thu Vân"} {
