@@ -335,7 +335,7 @@ func TestRoomsShareAnAccountsGuessBudget(t *testing.T) {
 	}
 	var rooms []*account.Service
 	for _, name := range []string{"a", "b"} {
-		s, err := account.New(account.Config{Store: i.register.Common(name).Accounts(), Now: func() time.Time { return noon }, Params: account.Params{Memory: 64, Passes: 1}})
+		s, err := account.New(account.Config{Store: i.register.Common(name).Accounts(), Now: func() time.Time { return time.UnixMilli(1) }, Params: account.Params{Memory: 64, Passes: 1}})
 		i.must(err)
 		rooms = append(rooms, s)
 	}
