@@ -2,11 +2,13 @@ package main
 
 import (
 	"archive/zip"
+	"bufio"
 	"bytes"
 	"crypto/sha256"
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -127,6 +129,17 @@ func TestServiceOutputHasNoRecoveryKey(t *testing.T) {
 	if p.kill(); strings.Contains(string(out)+p.stderr.String(), "AGE-SECRET") {
 		t.Errorf("the key was printed: %s", out)
 	}
+}
+
+func TestSetupPageShowsTheRecoverySheet(t *testing.T) {
+	p := launch(t, filepath.Join(t.TempDir(), "data"), "--first-page")
+	line, err := bufio.NewReader(p.out).ReadString('\n')
+	if err != nil {
+		t.Fatal(err)
+	}
+	form := url.Values{"room": {"R"}, "secretary": {firstSecretary}, "pin": {firstPIN}, "again": {firstPIN}}
+	_, page := post(t, regexp.MustCompile(`http://\S+`).FindString(line), "", form)
+	wantText(t, page, "AGE-SECRET-KEY-1", "<svg", "/recovery")
 }
 
 func TestBreaksAndCloseAreBackedUp(t *testing.T) {

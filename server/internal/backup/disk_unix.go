@@ -22,10 +22,13 @@ func chownLike(data, below string) error {
 		return nil
 	}
 	return filepath.WalkDir(below, func(path string, _ fs.DirEntry, err error) error {
-		if err != nil {
-			return err
+		if err == nil {
+			err = os.Lchown(path, int(owner.Uid), int(owner.Gid))
 		}
-		return os.Lchown(path, int(owner.Uid), int(owner.Gid))
+		if errors.Is(err, fs.ErrNotExist) {
+			return nil // a temporary file of the running server
+		}
+		return err
 	})
 }
 

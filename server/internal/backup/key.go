@@ -74,7 +74,10 @@ func ReadKey(path string) (*RecoveryKey, error) {
 	return key, nil
 }
 
-func normalize(text string) string { return strings.ToUpper(strings.Join(strings.Fields(text), "")) }
+// normalize also corrects O and B, which never occur in a key but look like 0 and 8.
+func normalize(text string) string {
+	return strings.NewReplacer("O", "0", "B", "8").Replace(strings.ToUpper(strings.Join(strings.Fields(text), "")))
+}
 
 // Sheet returns the recovery sheet for this key and the named room.
 func (k *RecoveryKey) Sheet(room string) *sheet.Sheet {
@@ -265,8 +268,14 @@ func saveState(data, name string, content []byte) error {
 	} else if !errors.Is(err, fs.ErrExist) {
 		return err
 	}
-	if err := writeAtomic(filepath.Join(dir, name), writeBytes(content)); err != nil {
+	path := filepath.Join(dir, name)
+	part, err := writePart(path, writeBytes(content))
+	if err != nil {
 		return err
 	}
-	return chownLike(data, dir)
+	// A running server must never see a file that only root can read.
+	if err := chownLike(data, dir); err != nil {
+		return errors.Join(err, os.Remove(part))
+	}
+	return commitPart(part, path)
 }

@@ -4,6 +4,7 @@ import (
 	"archive/zip"
 	"bytes"
 	"crypto/sha256"
+	"database/sql"
 	"errors"
 	"fmt"
 	"os"
@@ -47,6 +48,18 @@ func TestRestoreBringsTheRoomBack(t *testing.T) {
 	}
 	again, _ := back.writeFile()
 	r.restore(again).wantReport() // the same sheet opens later backups
+}
+
+func TestRestoreKeepsOrdersToWipeALostDevice(t *testing.T) {
+	r := newRoom(t)
+	db := must(sql.Open("sqlite", filepath.Join(r.data, sqlite.FileName)))
+	must(db.ExecContext(t.Context(), `INSERT INTO session (token, name, person, device, device_name, shared, started, expires, wipe)
+		VALUES (randomblob(32), 'a', 'p', 'in use', '', 0, 1, 1e15, ''), (randomblob(32), 'b', 'p', 'lost', '', 0, 1, 1e15, 'all')`))
+	noErr(t, db.Close())
+	file, _ := r.writeFile()
+	if left := must(r.restore(file).db.Accounts().Sessions(t.Context(), "p")); len(left) != 1 || left[0].Wipe != "all" {
+		t.Errorf("sessions after the restore: %+v", left)
+	}
 }
 
 func TestBackupsRevealNothing(t *testing.T) {
@@ -310,7 +323,7 @@ func TestKeyLifecycle(t *testing.T) {
 		t.Errorf("after Confirm: %v, or the key has changed", err)
 	}
 	printed := regexp.MustCompile(`(?s)<pre>(.*?)</pre>`).FindStringSubmatch(string(must(key.Sheet("R").HTML())))[1]
-	if typed, err := ParseKey(strings.ToLower(printed)); err != nil || typed.identity.String() != secret {
+	if typed, err := ParseKey(strings.ReplaceAll(strings.ToLower(printed), "0", "o")); err != nil || typed.identity.String() != secret {
 		t.Errorf("the key as printed does not parse: %v", err)
 	}
 	path := filepath.Join(data, StateDir, serverFile)

@@ -217,24 +217,34 @@ func (s *Scheduler) step(ctx context.Context) {
 	if s.sitting && !now.Before(s.nextPeriod) {
 		s.wanted = true
 	}
-	// The daily backup reads every file, so it waits up to a day for the sitting to end.
-	age := s.now().Sub(s.series.state.Verified)
-	daily := (age >= dailyInterval || age < -time.Minute) && (!s.sitting || age.Abs() >= 2*dailyInterval)
-	if !s.wanted && !daily && now.Before(s.nextCheck) && s.keyUnchanged() {
-		return
+	switch {
+	case s.wanted:
+		s.attempt(ctx, func(ctx context.Context) error { return s.backUp(ctx, false) })
+	case s.dailyDue():
+		s.attempt(ctx, func(ctx context.Context) error { return s.backUp(ctx, true) })
+	case !now.Before(s.nextCheck) || !s.keyUnchanged():
+		s.attempt(ctx, s.checkAndRepair)
 	}
-	s.attempt(ctx, func(ctx context.Context) error {
-		full := daily && !s.wanted
-		if !s.wanted && !daily {
-			if err := s.check(ctx); err != nil {
-				return err
-			}
-			if !s.wanted {
-				return s.upToDate()
-			}
-		}
-		return s.backUp(ctx, full)
-	})
+}
+
+// dailyDue lets the daily backup wait up to a day for a sitting to end, because it
+// reads every file. It is also due if the clock was set back.
+func (s *Scheduler) dailyDue() bool {
+	age := s.now().Sub(s.series.state.Verified)
+	if s.sitting {
+		return age.Abs() >= 2*dailyInterval
+	}
+	return age >= dailyInterval || age < -time.Minute
+}
+
+func (s *Scheduler) checkAndRepair(ctx context.Context) error {
+	if err := s.check(ctx); err != nil {
+		return err
+	}
+	if s.wanted {
+		return s.backUp(ctx, false)
+	}
+	return s.upToDate()
 }
 
 func (s *Scheduler) keyUnchanged() bool {

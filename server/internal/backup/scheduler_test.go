@@ -156,6 +156,19 @@ func TestScheduleSurvivesFrequentRestarts(t *testing.T) {
 	})
 }
 
+func TestServerThatNeverFinishesABackupWarns(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r, folder := newRoom(t), t.TempDir()
+		for _, want := range []Problem{OK, OK, OK, Late} {
+			s := r.scheduler(folder)
+			stop := s.run(t)
+			pass(pollInterval / 2)
+			s.want(t, "a run too short for a backup", 0, want)
+			stop()
+		}
+	})
+}
+
 func TestScheduleReportsAndOutlivesFailures(t *testing.T) {
 	for want, fault := range map[Problem]func() error{
 		Full:   func() error { return blob.ErrNoSpace },
