@@ -120,10 +120,13 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 			"UPDATE snapshot SET state = CAST(' ' || CAST(state AS TEXT) AS BLOB)",
 			fmt.Sprintf("UPDATE snapshot SET reducer = reducer - 1, state = x'00' WHERE reducer = %d", meeting.Reducer),
 			fmt.Sprintf("UPDATE note_snapshot SET reducer = %d, state = x'00'", notes.Reducer-1),
-			"DELETE FROM snapshot",
+			"DELETE FROM snapshot; DELETE FROM note_snapshot",
 		} {
 			sqlitetest.Alter(t, dir, statement)
-			verifiedHead(t, "--data", dir, "--seen", head)
+			code, out := verifyLog("--data", dir, "--seen", head)
+			if code != 0 || strings.Contains(out, "another program version") != strings.Contains(statement, "reducer") {
+				t.Errorf("%s: exit %d: %s", statement, code, out)
+			}
 		}
 	})
 	t.Run("ballots", func(t *testing.T) {

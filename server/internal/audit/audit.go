@@ -38,7 +38,7 @@ type auditor struct {
 // The error is non-nil only if something cannot be read; findings are in the report.
 func Verify(view kept.View) (Report, error) {
 	a := &auditor{View: view}
-	for _, step := range []func() error{a.checkOwners, a.checkNotes, a.checkRecords, a.checkIndexes, a.listFiles} {
+	for _, step := range []func() error{a.checkOwners, a.checkNotes, a.noteSkippedSnapshots, a.checkRecords, a.checkIndexes, a.listFiles} {
 		if err := step(); err != nil {
 			return a.Report, err
 		}
@@ -48,6 +48,19 @@ func Verify(view kept.View) (Report, error) {
 
 func (r *Report) problem(format string, args ...any) {
 	r.Problems = append(r.Problems, fmt.Sprintf(format, args...))
+}
+
+// noteSkippedSnapshots reports snapshots that this version ignores, because a server of
+// another version may still be using them.
+func (a *auditor) noteSkippedSnapshots() error {
+	return a.Query(`SELECT (SELECT count(*) FROM snapshot) + (SELECT count(*) FROM note_snapshot)`, nil, func(scan kept.Scan) error {
+		var stored int
+		err := scan(&stored)
+		if skipped := stored - a.Snapshots; skipped > 0 {
+			a.Unchecked = append(a.Unchecked, fmt.Sprintf("%d snapshots of another program version, which this version never serves", skipped))
+		}
+		return err
+	})
 }
 
 func (a *auditor) checkIndexes() error {
