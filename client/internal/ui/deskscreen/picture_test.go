@@ -140,9 +140,6 @@ func TestPictures(t *testing.T) {
 		{"paste", "", draft, wide, words.Vietnamese, light, func(s *Screen) { s.pastePeople(); pasteEntry(s).SetText(withAddresses) }},
 		{"paste-phone-en", "", draft, phone, words.English, light, func(s *Screen) { s.pastePeople(); pasteEntry(s).SetText(withAddresses) }},
 		{"person", "", draft, upright, words.Vietnamese, light, func(s *Screen) { s.openPerson("ha") }},
-			s.actions.(*room).list.Upkeep = agenda.Upkeep{Guessed: []string{"Lê Thu Hà"}}
-			s.Refresh()
-		}},
 		{"lost", "", draft, upright, words.Vietnamese, light, devicesShown},
 		{"lost-phone-en", "", draft, phone, words.English, dark, devicesShown},
 		{"lost-200", "", draft, wide, words.Vietnamese, large, devicesShown},
