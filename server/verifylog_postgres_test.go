@@ -45,6 +45,10 @@ func TestVerifyLogFindsTamperingInPostgreSQL(t *testing.T) {
 		tampering{"UPDATE entry SET file = 'x' WHERE id = 2", "wrong file"},
 		tampering{"UPDATE task SET people = '{other}' WHERE id = 't1'", `task list: "t1"`},
 	), "--data", dir)
+	t.Run("a setting cannot redirect the check of the files", func(t *testing.T) {
+		server.Alter(t, database, "UPDATE setting SET value = 'the database' WHERE name = 'document_store'")
+		verifiedHead(t, "--data", dir, "--database", database)
+	})
 	if code, out := verifyLog("--database", database); code != 0 || strings.Count(out, "not checked") != 2 {
 		t.Errorf("without the data folder, files and ballots must be reported as unchecked: exit %d: %s", code, out)
 	}
@@ -72,6 +76,7 @@ func TestVerifyLogFindsTamperingInAClusterRoom(t *testing.T) {
 		{"UPDATE blob_chunk SET start = 1", "does not have that hash"},
 		{"UPDATE blob SET bytes = 1", "does not have that hash"},
 		{"DELETE FROM blob", "is missing"},
+		{"DELETE FROM blob; DELETE FROM setting WHERE name = 'document_store'", "give --files"},
 		{"UPDATE phonghop.listed SET people = '{other}'", "meeting list of the cluster"},
 		{"UPDATE phonghop.listed SET body = '{}'", "meeting list of the cluster"},
 	}, "--room", "a")

@@ -107,6 +107,9 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 		tampering{"UPDATE task_person SET person = 'other' WHERE task = 't1'", "wrong people"},
 		tampering{"INSERT INTO snapshot_part SELECT stream, reducer, seq, 0, x'7b' FROM snapshot", "cannot be decoded"},
 		tampering{"DROP TABLE drawer", "is missing"},
+		// Without the primary key a row can have a twin, and the server reads the first.
+		tampering{`CREATE TABLE twins AS SELECT name, title, by, at, x'39' AS data FROM drawer UNION ALL SELECT name, title, by, at, data FROM drawer;
+			DROP TABLE drawer; ALTER TABLE twins RENAME TO drawer`, `"drawer/form/minutes" differs`},
 	) {
 		t.Run(c.sql, func(t *testing.T) {
 			dir := copyFolder(t, honest)
@@ -143,6 +146,8 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 		noError(t, errors.Join(err, os.WriteFile(files[0], []byte("cấp 9 tỷ"), 0o600), os.Remove(files[1])))
 		wantMismatch(t, filepath.Base(files[0])+`" does not have that hash`, "--data", dir)
 		wantMismatch(t, filepath.Base(files[1])+`" is missing`, "--data", dir)
+		noError(t, os.WriteFile(filepath.Join(dir, "documents-in-s3"), nil, 0o600))
+		wantMismatch(t, "give --files", "--data", dir)
 	})
 	t.Run("neither a restart nor a later edit hides tampering", func(t *testing.T) {
 		dir := copyFolder(t, honest)

@@ -99,7 +99,7 @@ func ReadDigests(query Query, scopes []Scope) (Digests, error) {
 		}
 		err := query(s.sql, s.args, func(scan Scan) error {
 			err := scan(dest...)
-			out[s.kind+"/"+key] = digest(values)
+			out[s.kind+"/"+key] += digest(values) // two rows with one key must match nothing
 			return err
 		})
 		if err != nil {

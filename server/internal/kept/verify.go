@@ -63,6 +63,11 @@ func (v *Verifier) Event(e Event) error {
 
 // Visit takes the next line of a log of sign-ins. Its error ends the reading.
 func (v *Verifier) Visit(l Visit) error {
+	if -64 <= l.At && l.At < 64 {
+		// A one-byte time is the first letter of an event's owner: the row could have the
+		// hash of an event, and keep a noted head of a rewritten event log alive.
+		l.Hash = nil
+	}
 	return v.line(l.After(v.last, &v.chainer), l.Hash, l.At, fmt.Sprintf("number %d", l.ID))
 }
 

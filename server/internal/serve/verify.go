@@ -72,10 +72,15 @@ func checkFiles(ctx context.Context, at Place, room string, settings map[string]
 	_, notS3 := os.Stat(filepath.Join(at.Folder, filesName))
 	root := at.Files
 	switch {
-	case at.Files == "" && settings[settingStore] == storeInDatabase:
+	case at.Files == "" && room != "" && settings[settingStore] == storeInDatabase:
 		return postgres.VerifyBlobs(ctx, at.Database, room, report.CheckFiles)
-	case at.Files == "" && (room != "" || at.Folder == "" || notS3 == nil):
+	case at.Files == "" && at.Folder == "":
 		return report.CheckFiles(nil)
+	case at.Files == "" && (room != "" || notS3 == nil):
+		// The chain covers neither the setting nor the marker file, so they must not turn the check off.
+		report.Problems = append(report.Problems, "document files: the room names another store; give --files as for serve. "+
+			"If serve has no --files, the setting "+settingStore+" or the file "+filesName+" was tampered with")
+		return nil
 	case at.Files == "":
 		root = filepath.Join(at.Folder, "documents")
 	case !filepath.IsAbs(at.Files):
