@@ -1,4 +1,4 @@
-# phonghop: everything that is done with the sources. `make` lists it.
+# Build, run and test phonghop. `make` lists the targets.
 
 GO      ?= go
 BIN     := bin
@@ -8,34 +8,33 @@ LDFLAGS := -s -w -X main.version=$(VERSION)
 BUILD   := $(GO) build -trimpath -ldflags '$(LDFLAGS)'
 DEBIAN  := packaging/debian-packages.sh
 
-# Where `make run` keeps the room and where it listens.
+# Data folder and listen address of `make run`.
 DATA    ?= ./data
 LISTEN  ?= :8443
 
-# How long each fuzz target runs, and how the tests and the benchmarks of packages are started.
+# Time per fuzz target, extra flags for go test, and the pattern and time of `make microbench`.
 FUZZTIME  ?= 10s
 TESTFLAGS ?=
 BENCH     ?= .
 BENCHTIME ?= 1s
 
-# What `make bench` and `make soak` are given (phonghop-load -help), and how long the latter takes.
+# Flags for `make bench` and `make soak` (see phonghop-load -help), and the duration of the soak test.
 LOAD ?=
 SOAK ?= 1h
 
-# What `make faults` is given: -for 10m, -clients 100, -seed 4711 (client/faults).
-FAULTS ?=
+# Flags for `make chaos`, such as -for 10m -clients 100 -seed 4711. FAULTS is the former name.
+CHAOS ?= $(FAULTS)
 
 # The cases that `make failover` runs: all, or names with commas (`make failover CASES=help` lists them).
 CASES ?= all
 
-# Tools are built once from the module proxy, at these versions.
+# Pinned tools, built on first use.
 TOOLS       := $(if $(XDG_CACHE_HOME),$(XDG_CACHE_HOME)/phonghop,$(CURDIR)/.cache)/bin
 GOLANGCI    := $(TOOLS)/golangci-lint-v2.15.0
 GOVULNCHECK := $(TOOLS)/govulncheck-v1.9.0
 NFPM        := $(TOOLS)/nfpm-v2.48.0
 
-# A copy of the vulnerability database, as a folder or an address; without one
-# https://vuln.go.dev is asked.
+# A copy of the Go vulnerability database (folder or URL). Default: https://vuln.go.dev.
 VULNDB ?=
 
 .DEFAULT_GOAL := help
@@ -43,38 +42,47 @@ VULNDB ?=
 .PHONY: help
 help: ## list the targets
 	@echo 'phonghop $(VERSION)'
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 	@echo
 	@echo 'Settings: DATA=$(DATA) LISTEN=$(LISTEN) FUZZTIME=$(FUZZTIME) BENCH=$(BENCH) BENCHTIME=$(BENCHTIME) SOAK=$(SOAK) VULNDB=$(VULNDB)'
 
 .PHONY: demo
-demo: ## a sample meeting in three windows; without a screen, a short meeting photographed into demo-pictures
+demo: dev-browser-client ## run a sample meeting in three windows; without a display, save screenshots to demo-pictures
 	@packaging/demo.sh
 
 .PHONY: run
-run: server-program ## the server alone, on DATA and LISTEN
+run: dev-browser-client ## run a server with the browser client, using DATA and LISTEN
+	$(MAKE) server-program
 	$(BIN)/phonghop-server serve --data '$(DATA)' --listen '$(LISTEN)'
 
 .PHONY: build
-build: browser client-program ## the server with the client for browsers, and the client of this machine, into bin
+build: browser client-program ## build the server (with the browser client) and the native client into bin
 
 .PHONY: server-program
 server-program:
 	CGO_ENABLED=0 $(BUILD) -o $(BIN)/phonghop-server ./server
 
 .PHONY: browser
-browser: ## the client for browsers, and the server that has it in it
-	@GO='$(GO)' packaging/browser.sh '$(VERSION)'
+browser: browser-client ## build the browser client and the server that embeds it
 	$(MAKE) server-program
 
+.PHONY: browser-client
+browser-client: build-packages
+	@GO='$(GO)' packaging/browser.sh '$(VERSION)'
+
+# Compression level 5 takes seconds; the release level takes minutes.
+.PHONY: dev-browser-client
+dev-browser-client:
+	@$(MAKE) --no-print-directory browser-client BROTLI=5
+
 .PHONY: browser-test
-browser-test: browser ## the client in a real Chromium, by fingers and keys, and a short way in Firefox and WebKitGTK
+browser-test: browser ## end-to-end tests in Chromium, and smoke tests in Firefox and WebKitGTK
 	@$(DEBIAN) browser
 	$(GO) test -count=1 -timeout 45m ./packaging/browsertest
 
-# migrated_fynedo: the toolkit's test driver knows no main goroutine in the build of tablets, and must not look for one.
+# migrated_fynedo turns off Fyne's main-goroutine check, which its test driver cannot satisfy in a mobile build.
 .PHONY: mobile-test
-mobile-test: build-packages ## the client of tablets, in the toolkit's simulation on this machine
+mobile-test: build-packages ## test the client with Fyne's mobile driver
 	$(GO) vet -tags mobile,migrated_fynedo ./client/...
 	$(GO) build -tags mobile,migrated_fynedo -ldflags=-w -o /dev/null ./client
 	$(GO) test -vet=off -tags mobile,migrated_fynedo -timeout 40m ./client ./client/internal/pointer ./client/internal/ui/...
@@ -87,100 +95,117 @@ client-program: build-packages
 build-packages:
 	@$(DEBIAN) build
 
-# Real browsers and real windows need twenty minutes, and programs that a machine may not have.
+# The end-to-end tests need browsers and an X server, and take 20 minutes.
 SLOW   := -e /packaging/browsertest -e /packaging/windowtest
 TESTED  = $$($(GO) list ./... | grep -v $(SLOW))
-UNTRIED = @echo 'Not tried here: real browsers (make browser-test) and real windows (make window-test).'
+SKIPPED = @echo 'Skipped because they are slow: browsers, real windows, chaos, failover, packaging and fuzzing. make test-all runs them.'; \
+	for tool in soffice psql nginx age pdftotext; do PATH="$$PATH:/usr/sbin" command -v $$tool >/dev/null || echo "Skipped: the tests that need $$tool, which is not installed."; done; \
+	[ "$$(id -u)" -eq 0 ] || echo 'Skipped: the tests that need root (network namespaces, small file systems).'
 
 .PHONY: test
-test: build-packages ## all tests, but for real browsers and windows
+test: build-packages ## run the unit and integration tests
 	$(GO) test -timeout 30m $(TESTFLAGS) $(TESTED)
-	$(UNTRIED)
+	$(SKIPPED)
 
-# What others wrote and what only computes is not watched: drawing letters, compiling pdfium and SQLite's C take up to fifty times as long
-# otherwise. Whatever calls them is. Nothing here may use sync.Map, sync.OnceValue or atomic.Pointer: the linker takes one copy of such code for
-# the whole program, and an unwatched one has the detector report races everywhere.
+.PHONY: test-all
+test-all: ## run every check (about an hour on two cores; needs root)
+	.ci/run all
+
+# These CPU-bound dependencies run up to 50 times slower under the race detector, so they are not instrumented; their callers are.
+# None of them may use sync.Map, sync.OnceValue or atomic.Pointer: the linker keeps one copy of such generic code, and an
+# uninstrumented copy causes false race reports.
 WAZEVO    := github.com/tetratelabs/wazero/internal/engine/wazevo
-UNWATCHED := $(WAZEVO)/backend/... $(WAZEVO)/frontend $(WAZEVO)/ssa modernc.org/sqlite/lib golang.org/x/image/... \
+NO_RACE := $(WAZEVO)/backend/... $(WAZEVO)/frontend $(WAZEVO)/ssa modernc.org/sqlite/lib golang.org/x/image/... \
 	github.com/go-text/typesetting/... github.com/srwiley/... compress/... image/... codeberg.org/go-pdf/fpdf golang.org/x/crypto/argon2
 
+RACE_TEST = $(GO) test -race $(NO_RACE:%='-gcflags=%=-race=false') -gcflags=modernc.org/libc=-d=checkptr=0 -timeout 30m $(TESTFLAGS)
+
 .PHONY: race
-race: build-packages ## the same with the race detector, but for packages that have one goroutine
-	$(GO) test -race $(UNWATCHED:%='-gcflags=%=-race=false') -gcflags=modernc.org/libc=-d=checkptr=0 -timeout 30m $(TESTFLAGS) \
-		$$($(GO) list ./... | grep -v $(SLOW) | grep -vxF "$$(GO='$(GO)' packaging/unshared.sh)")
-	$(UNTRIED)
+race: build-packages ## run the race detector on every package that uses goroutines
+	$(RACE_TEST) $$($(GO) list ./... | grep -v $(SLOW) | grep -vxF "$$(GO='$(GO)' packaging/unshared.sh)")
+
+.PHONY: race-core
+race-core: build-packages ## run the race detector on the most concurrent packages
+	$(RACE_TEST) ./server/internal/room ./server/internal/web ./server/internal/cluster ./server/internal/account \
+		./server/internal/keyring ./server/internal/backup ./client/internal/session ./client/internal/cache ./client/internal/controller
 
 .PHONY: window-test
-window-test: build-packages ## the tasks of a meeting in real windows, by keys and pointer
+window-test: build-packages ## end-to-end tests in real windows, with keyboard and mouse
 	@$(DEBIAN) demo typing
 	$(GO) test -count=1 -timeout 12m ./packaging/windowtest
 
 .PHONY: lint
-lint: build-packages $(GOLANGCI) ## formatting, the walls between packages, and what the linters find
+lint: build-packages $(GOLANGCI) ## check formatting, import rules and linter findings
 	$(GOLANGCI) run ./...
 
 .PHONY: linters
 linters: $(GOLANGCI)
 
 .PHONY: vuln
-vuln: build-packages $(GOVULNCHECK) ## known vulnerabilities in what is used (VULNDB: a copy of the database)
+vuln: build-packages $(GOVULNCHECK) ## check dependencies for known vulnerabilities (offline with VULNDB)
 	@packaging/vuln.sh '$(GOVULNCHECK)' '$(VULNDB)'
 
 .PHONY: bench
-bench: load-program ## what a full hall costs, beside limits and other programs in the same run, as a table (packaging/load)
+bench: load-program ## load test with up to 1,000 clients, compared with limits and other programs
 	$(BIN)/phonghop-load -programs $(BIN) -out $(BIN)/bench $(LOAD)
 
-.PHONY: city
-city: load-program ## 20 rooms on three servers over PostgreSQL, beside one server; one is killed. And what a province needs, simulated
+.PHONY: bench-cluster
+bench-cluster: load-program ## load test of 20 rooms on three nodes, and a capacity simulation for a province
 	@$(DEBIAN) database
 	$(BIN)/phonghop-load -city -programs $(BIN) -out $(BIN)/city $(LOAD)
 	@$(BIN)/phonghop-load -simulate
 
 .PHONY: soak
-soak: load-program ## a meeting of 200 devices that goes on for SOAK: does the server grow?
+soak: load-program ## run a 200-client meeting for SOAK and check for leaks
 	$(BIN)/phonghop-load -programs $(BIN) -out $(BIN)/soak -soak $(SOAK) $(LOAD)
 
 .PHONY: load-program
 load-program: server-program
 	CGO_ENABLED=0 $(BUILD) -o $(BIN)/phonghop-load ./packaging/load
 
-.PHONY: bench-parts
-bench-parts: build-packages ## the benchmarks of single packages
+.PHONY: microbench
+microbench: build-packages ## run the Go benchmarks of single packages
 	@$(DEBIAN) bench
 	$(GO) test -run '^$$' -bench '$(BENCH)' -benchmem -benchtime $(BENCHTIME) -timeout 60m -p 1 \
 		$$($(GO) list ./... | packaging/with-tests.sh Benchmark)
 
 .PHONY: compare
-compare: ## pages as the server reads and draws them, beside Poppler (PDFS: files and folders; see server/compare)
+compare: ## compare rendering and text extraction with Poppler (PDFS: files and folders)
 	@$(DEBIAN) bench
 	$(GO) run ./server/compare -pictures '$(BIN)/compare' $(PDFS)
 
-.PHONY: faults
-faults: ## a minute of a meeting on a server that is killed, stands still, and has a full disk: is anything lost?
-	$(GO) run ./client/faults $(FAULTS)
+.PHONY: chaos
+chaos: ## kill and pause the server and fill its disk during a meeting; check that nothing is lost
+	$(GO) run ./client/faults $(CHAOS)
 
 .PHONY: failover
-failover: server-program ## the recipes of packaging/ha in network namespaces, with failing hosts and links (needs root)
+failover: server-program ## test the packaging/ha recipes with failing hosts and links (needs root)
 	@$(DEBIAN) failover
-	$(BUILD) -o $(BIN)/phonghop-faults ./client/faults
-	$$([ "$$(id -u)" -eq 0 ] || echo sudo) $(BIN)/phonghop-faults -server $(BIN)/phonghop-server -failover '$(CASES)' $(FAULTS)
+	$(BUILD) -o $(BIN)/phonghop-chaos ./client/faults
+	$$([ "$$(id -u)" -eq 0 ] || echo sudo) $(BIN)/phonghop-chaos -server $(BIN)/phonghop-server -failover '$(CASES)' $(CHAOS)
 
 .PHONY: fuzz
-fuzz: build-packages ## every fuzz target for FUZZTIME
+fuzz: build-packages ## run every fuzz target for FUZZTIME
 	@GO='$(GO)' packaging/fuzz.sh '$(FUZZTIME)'
 
 .PHONY: package
-package: build-packages $(NFPM) ## servers, clients, installers and packages of all systems, into dist
+package: build-packages $(NFPM) ## build packages and installers for all platforms into dist
 	@$(DEBIAN) package
 	@GO='$(GO)' NFPM='$(NFPM)' packaging/package.sh '$(VERSION)' '$(DIST)'
 
 .PHONY: package-test
-package-test: $(NFPM) ## the server's .deb and .rpm, installed, upgraded and removed in roots of their own
+package-test: $(NFPM) ## install, upgrade and remove the server's .deb and .rpm in a chroot
 	@$(DEBIAN) rpm
 	CGO_ENABLED=0 $(GO) build -ldflags '-s -w' -o $(BIN)/phonghop-server-packed ./server
 	@NFPM='$(NFPM)' packaging/linux/try.sh $(BIN)/phonghop-server-packed
 
-# The tools are no part of the module: they are built outside of it.
+# Former target names.
+.PHONY: faults city bench-parts
+faults: chaos
+city: bench-cluster
+bench-parts: microbench
+
+# The tools are built outside the module, so they stay out of go.mod.
 $(GOLANGCI):
 	$(call tool,github.com/golangci/golangci-lint/v2/cmd/golangci-lint,v2.15.0)
 
@@ -190,8 +215,7 @@ $(GOVULNCHECK):
 $(NFPM):
 	$(call tool,github.com/goreleaser/nfpm/v2/cmd/nfpm,v2.48.0)
 
-# tool builds a program and puts it where the rule wants it, in one step, so
-# that a broken build leaves nothing that looks ready.
+# tool builds a program in a temporary folder and then moves it, so that a failed build leaves no target file.
 define tool
 	@mkdir -p $(@D)
 	@echo 'building $(notdir $(1)) $(2), once'
