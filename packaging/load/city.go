@@ -33,9 +33,8 @@ var hosts = []string{"127.0.0.1", "127.0.0.2", "127.0.0.3"}
 
 const (
 	oneServer = "one server on SQLite, as many meetings in its one room"
-	// backWithin is how long the rooms of a server that dies may stand still: the
-	// default lease of 2 s, and 2 s to open the rooms and reconnect their devices.
-	backWithin = 4 * time.Second
+	// backWithin is how long the rooms of a server that dies may stand still.
+	backWithin = 3 * time.Second
 )
 
 // played is how it went, and what it took.
