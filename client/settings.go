@@ -20,11 +20,11 @@ import (
 
 // settings are what the command line and the environment say.
 type settings struct {
-	Server    string `help:"Address of the room, e.g. 192.168.1.10 or https://room.local:8443; the room is entered at once." placeholder:"URL" env:"PHONGHOP_SERVER"`
+	Server    string `help:"Connect to this room immediately, such as 192.168.1.10 or https://room.local:8443." placeholder:"URL" env:"PHONGHOP_SERVER"`
 	As        string `help:"Sign in as this person: id or full name. Needs --server and --pin." placeholder:"NAME" env:"PHONGHOP_AS"`
-	PIN       string `name:"pin" help:"PIN of that person. Better given by the environment, which other users of the machine do not see." env:"PHONGHOP_PIN"`
-	Projector bool   `help:"Be the room's big screen: full screen, follows the running meeting. It signs in with a name and PIN of its own." env:"PHONGHOP_PROJECTOR"`
-	Data      string `help:"Folder for documents and settings of this device; \"-\" keeps nothing." placeholder:"DIR" env:"PHONGHOP_DATA"`
+	PIN       string `name:"pin" help:"That person's PIN. Prefer the environment variable, which other users cannot see." env:"PHONGHOP_PIN"`
+	Projector bool   `help:"Run full screen as the projector and follow the open meeting. Sign in with a projector account." env:"PHONGHOP_PROJECTOR"`
+	Data      string `help:"Folder for cached documents and settings; \"-\" stores nothing." placeholder:"DIR" env:"PHONGHOP_DATA"`
 	Lang      string `help:"Language of the screens: vi or en." enum:",vi,en" default:"" env:"PHONGHOP_LANG"`
 	Version   bool   `help:"Print the version and exit."`
 

@@ -13,11 +13,11 @@ import (
 
 // acmeFlags are how the institution's authority is asked for a certificate.
 type acmeFlags struct {
-	ACME    string `name:"acme" help:"An authority of the institution that gives out certificates by itself (ACME): its address. The certificate is for the first --name, and is renewed in time." placeholder:"URL" env:"PHONGHOP_ACME" group:"acme" xor:"identity"`
-	Root    string `name:"acme-root" help:"The certificate (PEM) by which that address is recognised, where this machine does not trust it." type:"existingfile" placeholder:"FILE" env:"PHONGHOP_ACME_ROOT" group:"acme"`
-	KeyID   string `name:"acme-key-id" help:"The account at the authority, where it wants one (external account binding)." placeholder:"ID" env:"PHONGHOP_ACME_KEY_ID" group:"acme" and:"acme-account"`
-	HMACKey string `name:"acme-hmac-key" help:"The account's key, in base64url. Better by environment than on the command line." placeholder:"KEY" env:"PHONGHOP_ACME_HMAC_KEY" group:"acme" and:"acme-account"`
-	HTTP    string `name:"acme-http" help:"Where the authority looks whether the room has its name: it asks at port 80. It asks at port 443 first, if --listen has that." default:":80" placeholder:"ADDR" env:"PHONGHOP_ACME_HTTP" group:"acme"`
+	ACME    string `name:"acme" help:"Directory URL of the institution's ACME CA. The server requests and renews a certificate for the first --name." placeholder:"URL" env:"PHONGHOP_ACME" group:"acme" xor:"identity"`
+	Root    string `name:"acme-root" help:"Root certificate (PEM) for the --acme URL, if this machine does not trust it." type:"existingfile" placeholder:"FILE" env:"PHONGHOP_ACME_ROOT" group:"acme"`
+	KeyID   string `name:"acme-key-id" help:"Key ID for external account binding, if the CA requires it." placeholder:"ID" env:"PHONGHOP_ACME_KEY_ID" group:"acme" and:"acme-account"`
+	HMACKey string `name:"acme-hmac-key" help:"HMAC key for external account binding, in base64url. Prefer the environment variable." placeholder:"KEY" env:"PHONGHOP_ACME_HMAC_KEY" group:"acme" and:"acme-account"`
+	HTTP    string `name:"acme-http" help:"Listen address for the HTTP-01 challenge, which the CA sends to port 80. TLS-ALPN-01 is tried first if --listen uses port 443." default:":80" placeholder:"ADDR" env:"PHONGHOP_ACME_HTTP" group:"acme"`
 }
 
 // issuer is the authority for a room with these names; nil where none is named.

@@ -169,10 +169,10 @@ type addRoomCommand struct {
 	Files    string   `help:"Where documents are stored, as for serve. The default is the database." placeholder:"URL" env:"PHONGHOP_FILES"`
 	Names    []string `name:"name" help:"The --name of the nodes. The first is used in the printed join link of a room without --host." placeholder:"HOST" env:"PHONGHOP_NAME"`
 
-	From      string `help:"Take the room of this data folder over, with all it has; its server must have ended. Devices know the room again." type:"existingdir" placeholder:"DIR"`
-	Room      string `help:"The room's name for people. What is not given is asked for." placeholder:"NAME" env:"PHONGHOP_ROOM"`
+	From      string `help:"Import the room from this data folder, with all its data and its key. Stop its server first." type:"existingdir" placeholder:"DIR"`
+	Room      string `help:"The room's display name. Missing values are asked for in the terminal." placeholder:"NAME" env:"PHONGHOP_ROOM"`
 	Secretary string `help:"The full name of the first secretary." placeholder:"NAME" env:"PHONGHOP_SECRETARY"`
-	PIN       string `name:"pin" help:"The secretary's PIN. Better by environment than on the command line." placeholder:"PIN" env:"PHONGHOP_PIN"`
+	PIN       string `name:"pin" help:"The secretary's PIN. Prefer the environment variable." placeholder:"PIN" env:"PHONGHOP_PIN"`
 }
 
 // Run implements the command. It can be repeated after an interruption.

@@ -16,12 +16,12 @@ import (
 )
 
 type demoCommand struct {
-	Data     string    `help:"The data folder: new, or without a room yet." required:"" type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
+	Data     string    `help:"A data folder that has no room yet." required:"" type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
 	Database string    `help:"An empty PostgreSQL database for the room, see serve." placeholder:"URL" env:"PHONGHOP_DATABASE"`
 	Files    string    `help:"An S3 store for the documents, see serve." placeholder:"URL" env:"PHONGHOP_FILES"`
 	Day      time.Time `help:"The day of the sample meeting; today if not given." format:"2006-01-02" placeholder:"YYYY-MM-DD"`
 	JSON     bool      `help:"Print the people as JSON."`
-	Prepared bool      `help:"Read and draw the pages of its papers now, which the server does otherwise after its start."`
+	Prepared bool      `help:"Extract the text and render the pages now, instead of in the background after the server starts."`
 }
 
 var errHasRoom = errors.New("this data folder has a room already: the sample needs a new one")

@@ -20,15 +20,15 @@ import (
 )
 
 type doctorCommand struct {
-	Data    string   `help:"The data folder. By default this and all below are as the installed service has them." type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
-	Backups string   `help:"Where the server keeps its backups." type:"path" placeholder:"DIR" env:"PHONGHOP_BACKUPS"`
-	Listen  string   `help:"Where the server listens." default:":8443" placeholder:"ADDR" env:"PHONGHOP_LISTEN"`
-	MDNS    bool     `name:"mdns" help:"The room is announced on the network." default:"true" negatable:"" env:"PHONGHOP_MDNS"`
+	Data    string   `help:"The data folder. This and the following flags default to the installed service's settings." type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
+	Backups string   `help:"The server's backup folder." type:"path" placeholder:"DIR" env:"PHONGHOP_BACKUPS"`
+	Listen  string   `help:"The server's listen address." default:":8443" placeholder:"ADDR" env:"PHONGHOP_LISTEN"`
+	MDNS    bool     `name:"mdns" help:"Whether the server uses mDNS." default:"true" negatable:"" env:"PHONGHOP_MDNS"`
 	Name    []string `help:"A host name by which devices reach the server; may be repeated." placeholder:"HOST" env:"PHONGHOP_NAME"`
 	Cert    string   `help:"The institution's own certificate." type:"path" placeholder:"FILE" env:"PHONGHOP_CERT"`
 
-	Lang string `help:"vi or en. By default Vietnamese, and English where this machine speaks it." placeholder:"LANGUAGE" enum:"vi,en," default:""`
-	JSON bool   `name:"json" help:"For programs: as GET /v1/health-report answers."`
+	Lang string `help:"Output language: vi or en. The default is vi, or en if the system locale is English." placeholder:"LANGUAGE" enum:"vi,en," default:""`
+	JSON bool   `name:"json" help:"Print JSON, in the format of GET /v1/health-report."`
 }
 
 // errUnwell says that something is bad, which was told already.

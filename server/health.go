@@ -12,7 +12,7 @@ import (
 )
 
 type healthCommand struct {
-	Listen string `help:"Where the server listens, as it was told." default:":8443" placeholder:"ADDR" env:"PHONGHOP_LISTEN"`
+	Listen string `help:"The server's listen address." default:":8443" placeholder:"ADDR" env:"PHONGHOP_LISTEN"`
 }
 
 // healthWithin is how long the server may take to answer.

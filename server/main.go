@@ -27,20 +27,20 @@ var version = "0.1.0-dev"
 func program() string { return "phonghop-server " + version }
 
 type cli struct {
-	Config kong.ConfigFlag `help:"Read settings from this JSON file, too, by the names of the flags: {\"data\": \"/var/lib/phonghop\"}." placeholder:"FILE" env:"PHONGHOP_CONFIG"`
+	Config kong.ConfigFlag `help:"Also read settings from this JSON file. Keys are flag names: {\"data\": \"/var/lib/phonghop\"}." placeholder:"FILE" env:"PHONGHOP_CONFIG"`
 
-	Serve   serveCommand     `cmd:"" help:"Serve a room. The first start on an empty data folder makes the room."`
-	Demo    demoCommand      `cmd:"" help:"Fill a new data folder with a sample meeting, and print everybody's PIN."`
-	Setup   setupCommand     `cmd:"" help:"Name the room and its first secretary, where an installed server waits for that."`
-	Add     addRoomCommand   `cmd:"" name:"add-room" help:"Make one more room in a PostgreSQL database that has many, for servers with --cluster."`
+	Serve   serveCommand     `cmd:"" help:"Run the server. The first start on an empty data folder creates the room."`
+	Demo    demoCommand      `cmd:"" help:"Create a sample room in a new data folder, and print its PINs."`
+	Setup   setupCommand     `cmd:"" help:"Create the room and its first secretary on a newly installed server."`
+	Add     addRoomCommand   `cmd:"" name:"add-room" help:"Add a room to a cluster's PostgreSQL database."`
 	SetHost setHostCommand   `cmd:"" name:"set-host" help:"Set or remove the host name by which clients reach a room of a cluster."`
 	Backup  backupCommand    `cmd:"" help:"Write an encrypted backup into one file, also while the server runs."`
 	Restore restoreCommand   `cmd:"" help:"Restore a backup into an empty data folder, or check it."`
 	Key     backupKeyCommand `cmd:"" name:"backup-key" help:"Show, confirm or replace the recovery key that decrypts the backups."`
-	Verify  verifyCommand    `cmd:"" name:"verify-vote" help:"Count a secret vote again from the list of its ballots, and check every signature."`
+	Verify  verifyCommand    `cmd:"" name:"verify-vote" help:"Recount a secret vote from its ballot list, and verify every signature."`
 	Log     verifyLogCommand `cmd:"" name:"verify-log" help:"Check that the logs are unchanged, and that the stored meetings, documents and ballots match them."`
-	Doctor  doctorCommand    `cmd:"" help:"Look whether the server and its machine are well, and say what to do."`
-	Health  healthCommand    `cmd:"" help:"Say, also by the exit status, whether the server of this machine answers: for containers and watchdogs."`
+	Doctor  doctorCommand    `cmd:"" help:"Check the server and its host, and suggest fixes."`
+	Health  healthCommand    `cmd:"" help:"Exit with status 0 if the local server is healthy. For containers and watchdogs."`
 	Version versionCommand   `cmd:"" help:"Print the version."`
 
 	SystemCommands
@@ -83,8 +83,8 @@ func runUntil(ctx context.Context, args []string, out, errOut io.Writer) (code i
 			{Key: "first", Title: "First start (asked for in the terminal when they are not given)"},
 			{Key: "net", Title: "Network"},
 			{Key: "cluster", Title: "Cluster timeouts (nodes may use different values)"},
-			{Key: "acme", Title: "A certificate that an authority of the institution gives out and renews by itself"},
-			{Key: "mail", Title: "Mail (without it invitations are read in the room's programs, and passed on by hand)"},
+			{Key: "acme", Title: "ACME certificates"},
+			{Key: "mail", Title: "E-mail and webhooks (optional)"},
 		}),
 	)
 	if err != nil {

@@ -25,41 +25,41 @@ import (
 )
 
 type serveCommand struct {
-	Data string `help:"The data folder; everything the room must keep is in it." required:"" type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
+	Data string `help:"The folder for the room's database, documents and keys." required:"" type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
 
-	Database string `help:"Keep the room in a PostgreSQL database, postgres://USER:PASSWORD@HOST/NAME, and not in a file of the data folder. Documents, keys and secret ballots stay in the folder. Better by environment than on the command line." placeholder:"URL" env:"PHONGHOP_DATABASE"`
+	Database string `help:"Use PostgreSQL instead of SQLite: postgres://USER:PASSWORD@HOST/NAME. Without --cluster, documents, keys and secret ballots stay in the data folder. Prefer the environment variable." placeholder:"URL" env:"PHONGHOP_DATABASE"`
 	Files    string `help:"Store documents in an S3-compatible store, s3://BUCKET/FOLDER?endpoint=https://HOST, with credentials from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Each room needs its own bucket or folder. With --cluster it may also be the absolute path of a shared folder. The default is the data folder or, with --cluster, the database." placeholder:"URL" env:"PHONGHOP_FILES"`
 	Backups  string `help:"Where to write the encrypted backups; use another disk or a share. The default is the folder backups in the data folder; - turns them off." type:"path" placeholder:"DIR" env:"PHONGHOP_BACKUPS"`
 
-	Cluster string `help:"Serve all rooms of the database, each by its host name on the port of --listen or at its own port, together with other servers that do the same. At this address, HOST:PORT, those reach this one; keep its port from everybody else. Rooms are made by phonghop-server add-room. It needs --database." placeholder:"ADDR" env:"PHONGHOP_CLUSTER"`
+	Cluster string `help:"Run as a cluster node that serves all rooms of --database. Other nodes connect to this HOST:PORT; block it for everyone else. Create rooms with add-room." placeholder:"ADDR" env:"PHONGHOP_CLUSTER"`
 
 	clusterTimeouts `embed:""`
 
-	Listen  string   `help:"Where to listen: host:port, or :port for all addresses, IPv4 and IPv6." default:":8443" placeholder:"ADDR" env:"PHONGHOP_LISTEN" group:"net"`
-	HTTP    string   `name:"http" help:"Serve without encryption as well, at this address, e.g. :8080. Whoever listens on the network then reads everything, PINs included: for a closed network only." placeholder:"ADDR" env:"PHONGHOP_HTTP" group:"net"`
-	Metrics string   `help:"Serve the figures for Prometheus at this address too, without encryption, e.g. 192.168.1.10:9464. Programs on this machine always get them at /metrics of the room's port." placeholder:"ADDR" env:"PHONGHOP_METRICS" group:"net"`
-	MDNS    bool     `name:"mdns" help:"Announce the room on the network, so that devices find it." default:"true" negatable:"" env:"PHONGHOP_MDNS" group:"net"`
-	Name    []string `help:"A host name or address by which devices reach the server, for its certificate and for the QR code; may be repeated, the best first." placeholder:"HOST" env:"PHONGHOP_NAME" group:"net"`
-	Cert    string   `help:"The institution's own certificate with its chain (PEM), instead of the room's." type:"existingfile" placeholder:"FILE" env:"PHONGHOP_CERT" group:"net" and:"cert" xor:"identity"`
-	Key     string   `help:"Its private key (PEM)." type:"existingfile" placeholder:"FILE" env:"PHONGHOP_KEY" group:"net" and:"cert"`
+	Listen  string   `help:"Listen address: host:port, or :port for all IPv4 and IPv6 addresses." default:":8443" placeholder:"ADDR" env:"PHONGHOP_LISTEN" group:"net"`
+	HTTP    string   `name:"http" help:"Also serve plain HTTP at this address, such as :8080. Anyone on the network can then read everything, including PINs. For closed networks only." placeholder:"ADDR" env:"PHONGHOP_HTTP" group:"net"`
+	Metrics string   `help:"Also serve Prometheus metrics at this address, without TLS or authentication, such as 192.168.1.10:9464. Local programs can always read /metrics on the main port." placeholder:"ADDR" env:"PHONGHOP_METRICS" group:"net"`
+	MDNS    bool     `name:"mdns" help:"Announce the room with mDNS, so that clients can discover it." default:"true" negatable:"" env:"PHONGHOP_MDNS" group:"net"`
+	Name    []string `help:"A host name or address of the server, for its certificate and QR code. May be repeated; the first is preferred." placeholder:"HOST" env:"PHONGHOP_NAME" group:"net"`
+	Cert    string   `help:"A certificate chain (PEM) to use instead of the room's own." type:"existingfile" placeholder:"FILE" env:"PHONGHOP_CERT" group:"net" and:"cert" xor:"identity"`
+	Key     string   `help:"The private key (PEM) of --cert." type:"existingfile" placeholder:"FILE" env:"PHONGHOP_KEY" group:"net" and:"cert"`
 
 	TrustedProxy []string `help:"IP address or CIDR range of a reverse proxy whose X-Forwarded-For header is trusted; may be repeated. Requests from it never count as local." placeholder:"ADDR" env:"PHONGHOP_TRUSTED_PROXY" group:"net"`
 
 	acmeFlags `embed:""`
 
-	SMTP         string `name:"smtp" help:"The office's mail server, host:port, so that invitations can be sent by mail. Port 465 is encrypted from the first word on, every other by STARTTLS where the server has it." placeholder:"ADDR" env:"PHONGHOP_SMTP" group:"mail" and:"mail"`
-	MailFrom     string `help:"The address from which they are sent, which gets the answers, too: vanphong@example.vn, or with a name 'Văn phòng <vanphong@example.vn>'." placeholder:"MAIL" env:"PHONGHOP_MAIL_FROM" group:"mail" and:"mail"`
-	SMTPUser     string `name:"smtp-user" help:"The user at the mail server, where it asks for one. His password is sent over an encrypted connection only." placeholder:"NAME" env:"PHONGHOP_SMTP_USER" group:"mail"`
-	SMTPPassword string `name:"smtp-password" help:"His password. Better by environment than on the command line." placeholder:"PASSWORD" env:"PHONGHOP_SMTP_PASSWORD" group:"mail" xor:"smtp-password"`
-	PasswordFile string `name:"smtp-password-file" help:"Or a file with his password alone." type:"existingfile" placeholder:"FILE" env:"PHONGHOP_SMTP_PASSWORD_FILE" group:"mail" xor:"smtp-password"`
+	SMTP         string `name:"smtp" help:"SMTP server (host:port) for invitations and reminders. Port 465 uses implicit TLS; other ports use STARTTLS if it is offered." placeholder:"ADDR" env:"PHONGHOP_SMTP" group:"mail" and:"mail"`
+	MailFrom     string `help:"Sender address, which also receives replies: vanphong@example.vn or 'Văn phòng <vanphong@example.vn>'." placeholder:"MAIL" env:"PHONGHOP_MAIL_FROM" group:"mail" and:"mail"`
+	SMTPUser     string `name:"smtp-user" help:"SMTP user name. The password is sent only over TLS." placeholder:"NAME" env:"PHONGHOP_SMTP_USER" group:"mail"`
+	SMTPPassword string `name:"smtp-password" help:"SMTP password. Prefer the environment variable." placeholder:"PASSWORD" env:"PHONGHOP_SMTP_PASSWORD" group:"mail" xor:"smtp-password"`
+	PasswordFile string `name:"smtp-password-file" help:"A file that contains only the SMTP password." type:"existingfile" placeholder:"FILE" env:"PHONGHOP_SMTP_PASSWORD_FILE" group:"mail" xor:"smtp-password"`
 
-	Hook       string `help:"A messaging service of the institution's own, which is told each morning whom to remind of his tasks, by signed messages as Standard Webhooks has them." placeholder:"URL" env:"PHONGHOP_HOOK" group:"mail" and:"hook"`
-	HookSecret string `help:"The secret that it shares with the room: whsec_ and 24 to 64 random bytes as base64. Better by environment than on the command line." placeholder:"SECRET" env:"PHONGHOP_HOOK_SECRET" group:"mail" and:"hook"`
+	Hook       string `help:"Webhook URL that receives the morning task reminders, signed in the Standard Webhooks format." placeholder:"URL" env:"PHONGHOP_HOOK" group:"mail" and:"hook"`
+	HookSecret string `help:"Webhook secret: whsec_ followed by 24 to 64 random bytes in base64. Prefer the environment variable." placeholder:"SECRET" env:"PHONGHOP_HOOK_SECRET" group:"mail" and:"hook"`
 
-	FirstPage bool   `help:"Instead of asking in a terminal, wait until somebody at this machine has opened http://127.0.0.1:8443 (the port of --listen) and named the room, or has run phonghop-server setup. For services." env:"PHONGHOP_FIRST_PAGE" group:"first"`
+	FirstPage bool   `help:"Do not prompt in the terminal. Wait for setup at http://127.0.0.1:8443 (the port of --listen) or by phonghop-server setup. For services." env:"PHONGHOP_FIRST_PAGE" group:"first"`
 	Room      string `help:"The room's name." placeholder:"NAME" env:"PHONGHOP_ROOM" group:"first"`
 	Secretary string `help:"The full name of the first secretary." placeholder:"NAME" env:"PHONGHOP_SECRETARY" group:"first"`
-	PIN       string `name:"pin" help:"The secretary's PIN: 6 digits or more, or 8 characters or more. Better by environment than on the command line." placeholder:"PIN" env:"PHONGHOP_PIN" group:"first"`
+	PIN       string `name:"pin" help:"The secretary's PIN: at least 6 digits or 8 characters. Prefer the environment variable." placeholder:"PIN" env:"PHONGHOP_PIN" group:"first"`
 }
 
 // scheduler returns nil if scheduled backups are off or left to PostgreSQL's tools.

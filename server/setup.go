@@ -14,10 +14,10 @@ import (
 )
 
 type setupCommand struct {
-	At        string `help:"Where the server waits." default:"http://127.0.0.1:8443" placeholder:"URL"`
-	Room      string `help:"The room's name. What is not given is asked for." placeholder:"NAME" env:"PHONGHOP_ROOM"`
+	At        string `help:"URL of the server that is waiting for setup." default:"http://127.0.0.1:8443" placeholder:"URL"`
+	Room      string `help:"The room's name. Missing values are asked for in the terminal." placeholder:"NAME" env:"PHONGHOP_ROOM"`
 	Secretary string `help:"The full name of the first secretary." placeholder:"NAME" env:"PHONGHOP_SECRETARY"`
-	PIN       string `name:"pin" help:"The secretary's PIN. Better by environment than on the command line." placeholder:"PIN" env:"PHONGHOP_PIN"`
+	PIN       string `name:"pin" help:"The secretary's PIN. Prefer the environment variable." placeholder:"PIN" env:"PHONGHOP_PIN"`
 }
 
 // setupWithin bounds each request; a PIN takes a moment to be kept.

@@ -10,10 +10,10 @@ import (
 // SystemCommands are those of this system alone.
 type SystemCommands struct {
 	Service struct {
-		Install installCommand `cmd:"" help:"Make this program a service that starts with the computer, open the firewall, and start it."`
-		Remove  removeCommand  `cmd:"" help:"End the service and remove it. The room's data stays."`
-		Run     runCommand     `cmd:"" hidden:"" help:"For the system: serve as the service."`
-	} `cmd:"" help:"The server as a service of Windows; for administrators."`
+		Install installCommand `cmd:"" help:"Install the service, open the firewall, and start it."`
+		Remove  removeCommand  `cmd:"" help:"Stop and remove the service. The room's data is kept."`
+		Run     runCommand     `cmd:"" hidden:"" help:"Run as a service. Used by Windows."`
+	} `cmd:"" help:"Manage the Windows service. Needs administrator rights."`
 }
 
 type (

@@ -14,7 +14,7 @@ import (
 )
 
 type verifyCommand struct {
-	File string `arg:"" help:"The list of a secret vote's ballots, as a member's device has saved it." type:"existingfile"`
+	File string `arg:"" help:"The ballot list of a secret vote, as saved from a member's device." type:"existingfile"`
 }
 
 // maxList bounds the file, in bytes: 100,000 ballots and more.

@@ -15,8 +15,8 @@ type verifyLogCommand struct {
 	Data     string   `help:"The data folder, also of a running server." type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
 	Database string   `help:"The room's PostgreSQL database, see serve." placeholder:"URL" env:"PHONGHOP_DATABASE"`
 	Files    string   `help:"Where the room's documents are, see serve." placeholder:"URL" env:"PHONGHOP_FILES"`
-	Room     string   `help:"Which of its rooms, where it has many: the name that add-room was given." placeholder:"NAME"`
-	Seen     []string `help:"A head that was noted earlier, from this command or from an exported list: is the log that it names still there?" placeholder:"HEAD"`
+	Room     string   `help:"The short name of a cluster room, as given to add-room." placeholder:"NAME"`
+	Seen     []string `help:"Check that the log still contains this head, recorded from an earlier run or an exported sign-in log." placeholder:"HEAD"`
 	File     string   `arg:"" optional:"" help:"A backup, instead of the data folder." type:"path"`
 
 	recoveryKeyFlag `embed:""`
