@@ -122,10 +122,12 @@ func setDeviceCookie(w http.ResponseWriter, r *http.Request, key string) {
 func (s *Server) plainSignOut(w http.ResponseWriter, r *http.Request) {
 	limitTime(w, bodyWithin, answerWithin)
 	if t := token(r); t != "" {
+		who, _ := s.caller(r) // empty if the session has already ended, and then not logged
 		if err := s.Accounts.SignOut(r.Context(), t); err != nil && !s.isSignIn(r, err) {
 			s.plainFail(w, r, err)
 			return
 		}
+		s.noteLeaving(r, who)
 	}
 	setCookie(w, r, "", time.Unix(1, 0))
 	http.Redirect(w, r, "/read", http.StatusSeeOther)

@@ -15,6 +15,7 @@ import (
 	"phonghop/server/servertest"
 	"phonghop/shared/meeting"
 	"phonghop/shared/pin"
+	"phonghop/shared/protocol"
 )
 
 // reader is a browser without scripts: it follows links and sends forms.
@@ -141,6 +142,9 @@ func TestReadingWithoutScripts(t *testing.T) {
 	}
 	if _, page = b.open("/read/" + theMeeting); !strings.Contains(page, `action="/read/sign-in"`) {
 		t.Error("still signed in after signing out")
+	}
+	if last := signedIn(t, r, servertest.Secretary).signIns("person=delegate")[0]; last.What != protocol.SignedOut {
+		t.Errorf("the sign-out is not in the sign-in log: %+v", last)
 	}
 }
 
