@@ -68,8 +68,7 @@ type Options struct {
 
 // Stats counts what happened since the start.
 type Stats struct {
-	Events  atomic.Int64 // events made durable
-	Readers atomic.Int64 // readers connected now
+	Events atomic.Int64 // events made durable
 }
 
 // Hall is all of a room.

@@ -16,6 +16,9 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+	"time"
+
+	"github.com/gorilla/websocket"
 
 	"phonghop/server/internal/cluster"
 	"phonghop/server/internal/postgres"
@@ -31,6 +34,7 @@ type house struct {
 	address string
 	desk    string // his token
 	person  string // his id
+	idle    func() bool
 }
 
 const pin = "480263"
@@ -71,7 +75,8 @@ func openHouses(t *testing.T, names ...string) (out []*house) {
 		if err := register.AddRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
-		h := &house{t: t, address: run(t, at, log), person: string(first.ID)}
+		tenant, address := run(t, at, log)
+		h := &house{t: t, address: address, person: string(first.ID), idle: tenant.Idle}
 		h.desk = h.signIn(h.person)
 		out = append(out, h)
 	}
@@ -79,7 +84,7 @@ func openHouses(t *testing.T, names ...string) (out []*house) {
 }
 
 // run serves a room until the test ends.
-func run(t *testing.T, at serve.Place, log *slog.Logger) (address string) {
+func run(t *testing.T, at serve.Place, log *slog.Logger) (_ *serve.House, address string) {
 	t.Helper()
 	var lc net.ListenConfig
 	l, err := lc.Listen(t.Context(), "tcp", "127.0.0.1:0")
@@ -99,7 +104,27 @@ func run(t *testing.T, at serve.Place, log *slog.Logger) (address string) {
 			t.Errorf("the room has ended: %v", err)
 		}
 	})
-	return l.Addr().String()
+	return h, l.Addr().String()
+}
+
+// A cluster moves idle rooms between nodes, which would disconnect a meeting in progress.
+func TestRoomWithAConnectedClientIsNotIdle(t *testing.T) {
+	room := openHouses(t, "a")[0]
+	if !room.idle() {
+		t.Fatal("a room without clients is not idle")
+	}
+	dialer := websocket.Dialer{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}
+	conn, resp, err := dialer.DialContext(t.Context(), "wss://"+room.address+"/v1/socket", http.Header{"Authorization": {"Bearer " + room.desk}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	_ = resp.Body.Close()
+	defer conn.Close()
+	for deadline := time.Now().Add(20 * time.Second); room.idle(); time.Sleep(time.Millisecond) {
+		if time.Now().After(deadline) {
+			t.Fatal("a room with a connected client is idle")
+		}
+	}
 }
 
 var client = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} //nolint:gosec // the key is not what is tested
@@ -270,7 +295,8 @@ func TestAnIdOfTwoPeople(t *testing.T) {
 		}
 		closed(t, f)
 	}
-	h := &house{t: t, address: run(t, b, log)}
+	_, address := run(t, b, log)
+	h := &house{t: t, address: address}
 	h.desk = h.signIn("nam-b")
 	const two = "tran-thu-van"
 	h.want(http.StatusUnauthorized, "wrong_pin", "", "POST", "/v1/sessions", protocol.SignIn{Person: two, PIN: pin, Device: protocol.Device{ID: "d"}}, nil)

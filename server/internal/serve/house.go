@@ -77,4 +77,4 @@ func (h *House) Run(ctx context.Context) error {
 }
 
 // Idle reports whether no client is connected. A secret vote continues on another node.
-func (h *House) Idle() bool { return h.folder.Stats.Readers.Load() == 0 }
+func (h *House) Idle() bool { return h.door.OpenSockets() == 0 }

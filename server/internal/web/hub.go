@@ -165,3 +165,6 @@ func (h *hub) close(ctx context.Context) error {
 		return ctx.Err()
 	}
 }
+
+// OpenSockets returns the number of open WebSocket connections.
+func (s *Server) OpenSockets() int { return s.hub.open() }
