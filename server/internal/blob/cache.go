@@ -195,6 +195,15 @@ func (c *Cache) Check(ctx context.Context, hash string) error {
 
 // fetch downloads a file once for all concurrent callers.
 func (c *Cache) fetch(hash string) error {
+	joined, err := c.joinOrDownload(hash)
+	if joined && err != nil { // that download began before this call, perhaps during an outage that is over
+		_, err = c.joinOrDownload(hash)
+	}
+	return err
+}
+
+// joinOrDownload waits for the running download of a file, or else runs one.
+func (c *Cache) joinOrDownload(hash string) (joined bool, err error) {
 	c.mu.Lock()
 	f, running := c.fetches[hash]
 	if !running {
@@ -204,7 +213,7 @@ func (c *Cache) fetch(hash string) error {
 	c.mu.Unlock()
 	if running {
 		<-f.done
-		return f.err
+		return true, f.err
 	}
 	if f.err = c.download(hash); f.err != nil {
 		f.err = fmt.Errorf("fetch a document from the store: %w", f.err)
@@ -213,7 +222,7 @@ func (c *Cache) fetch(hash string) error {
 	delete(c.fetches, hash)
 	c.mu.Unlock()
 	close(f.done)
-	return f.err
+	return false, f.err
 }
 
 func (c *Cache) download(hash string) error {

@@ -2,11 +2,13 @@ package blob
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -71,4 +73,47 @@ func TestCacheIsBounded(t *testing.T) {
 	if remote.downloads != 3 {
 		t.Errorf("%d downloads, want 3", remote.downloads)
 	}
+}
+
+// recoveringRemote fails its first download when outage is closed.
+type recoveringRemote struct {
+	folderRemote
+	outage chan struct{}
+}
+
+func (r *recoveringRemote) Get(ctx context.Context, hash string) (io.ReadCloser, error) {
+	if r.downloads > 0 {
+		return r.folderRemote.Get(ctx, hash)
+	}
+	r.downloads++
+	<-r.outage
+	return nil, errors.New("unreachable")
+}
+
+func TestReadersDoNotInheritAnEarlierFailedDownload(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		store, err := Open(t.TempDir())
+		if err != nil {
+			t.Fatal(err)
+		}
+		info, err := store.Put(t.Context(), strings.NewReader("report"), 10)
+		if err != nil {
+			t.Fatal(err)
+		}
+		remote := &recoveringRemote{folderRemote{store: store}, make(chan struct{})}
+		c, err := OpenCache(t.TempDir(), remote)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i := range 4 {
+			go func() {
+				if _, err := c.Path(info.Hash); (err != nil) != (i == 0) {
+					t.Errorf("reader %d: %v; only the first should fail", i, err)
+				}
+			}()
+			synctest.Wait()
+		}
+		close(remote.outage)
+		synctest.Wait()
+	})
 }
