@@ -137,6 +137,7 @@ func (d *Doctor) run(ctx context.Context, ended chan struct{}) {
 		under++
 		go func() {
 			f := c.safely(ctx)
+			f.ID = c.id // also if there is nothing to report
 			d.end(c.id)
 			found <- f
 		}()
@@ -150,7 +151,9 @@ func (d *Doctor) run(ctx context.Context, ended chan struct{}) {
 	}
 	out := Examination{At: d.now()}
 	for _, c := range all {
-		out.Findings = append(out.Findings, results[c.id])
+		if f := results[c.id]; f.State != "" {
+			out.Findings = append(out.Findings, f)
+		}
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -8,6 +8,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -126,7 +127,8 @@ func TestAVisit(t *testing.T) {
 	for _, c := range got.Checks {
 		all[c.ID] = c
 	}
-	if len(all) != len(got.Checks) || len(all) != len(Config{}.checks()) {
+	const silent = 2 // recovery_sheet and plain_backups have nothing to report
+	if len(all) != len(got.Checks) || len(all) != len(Config{}.checks())-silent {
 		t.Errorf("%d checks, %d different ones", len(got.Checks), len(all))
 	}
 	if all["port"].State != isGood || all["backup"].Says != "lang=en" || all["database"].Says == "?" || !Bad(got) {
@@ -237,4 +239,17 @@ func TestLanguages(t *testing.T) {
 			t.Errorf("%q: %s", system, got)
 		}
 	}
+}
+
+func TestCheckWithNothingToReportIsLeftOut(t *testing.T) {
+	d := New(Config{Data: t.TempDir(), Now: time.Now})
+	all := d.checks()
+	d.checks = func() []check {
+		return slices.DeleteFunc(all, func(c check) bool { return c.id != "recovery_sheet" && c.id != "plain_backups" })
+	}
+	synctest.Test(t, func(t *testing.T) {
+		if found, err := d.Examine(t.Context()); err != nil || len(found.Findings) != 0 {
+			t.Errorf("a room without these problems: %+v, %v", found.Findings, err)
+		}
+	})
 }

@@ -41,7 +41,9 @@ func Visit(ctx context.Context, c Config, in Language) (protocol.HealthReport, e
 		if t, ok := told[one.id]; ok && (!looked || mine.State == protocol.CheckUnknown && t.State != protocol.CheckUnknown) {
 			mine = t
 		}
-		out.Checks = append(out.Checks, mine)
+		if mine.ID != "" { // a check may have nothing to report
+			out.Checks = append(out.Checks, mine)
+		}
 	}
 	return out, nil
 }
