@@ -58,6 +58,9 @@ func (c backupCommand) Run(ctx context.Context, out io.Writer) error {
 	if r.BallotsDamaged {
 		b.WriteString("ballots.db is damaged and is not in this backup. The results of the votes are.\n")
 	}
+	if r.Missing > 0 {
+		fmt.Fprintf(&b, "%d documents are not in the data folder, and so not in this backup. Unless they are in an S3 store, run verify-log to list them.\n", r.Missing)
+	}
 	for _, hash := range r.Damaged {
 		fmt.Fprintf(&b, "A document is damaged on this disk and is not in this backup: %s. Upload it again.\n", hash)
 	}

@@ -49,6 +49,9 @@ type RecoveryKey struct {
 func ParseKey(text string) (*RecoveryKey, error) {
 	var key strings.Builder
 	for line := range strings.Lines(strings.TrimPrefix(text, "\ufeff")) {
+		if identity, err := age.ParseX25519Identity(normalize(line)); err == nil {
+			return &RecoveryKey{identity: identity}, nil // the text may be a whole sheet
+		}
 		if !strings.HasPrefix(line, "#") {
 			key.WriteString(normalize(line))
 		}

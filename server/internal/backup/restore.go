@@ -11,6 +11,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"filippo.io/age"
@@ -24,9 +25,13 @@ import (
 // because a folder without it has no room.
 var restored = []string{"documents", "tls", StateDir, ballots.FileName, sqlite.FileName}
 
+// journals lists the files that SQLite would apply to the restored databases, although
+// they belong to earlier ones.
+var journals = []string{sqlite.FileName + "-wal", sqlite.FileName + "-journal", ballots.FileName + "-journal"}
+
 // CheckEmpty returns an error that wraps ErrExists if Restore would refuse the folder.
 func CheckEmpty(data string) error {
-	for _, name := range restored {
+	for _, name := range slices.Concat(restored, journals) {
 		if _, err := os.Lstat(filepath.Join(data, name)); err == nil {
 			return fmt.Errorf("%s in %s: %w", name, data, ErrExists)
 		}

@@ -18,6 +18,7 @@ import (
 	"phonghop/server/internal/ballotbox"
 	"phonghop/server/internal/sqlite"
 	"phonghop/server/internal/sqlite/ballots"
+	"phonghop/shared/discovery"
 )
 
 func TestRestoreBringsTheRoomBack(t *testing.T) {
@@ -48,6 +49,31 @@ func TestRestoreBringsTheRoomBack(t *testing.T) {
 	}
 	again, _ := back.writeFile()
 	r.restore(again).wantReport() // the same sheet opens later backups
+}
+
+// SQLite would apply a leftover journal to the restored database.
+func TestRestoreRefusesLeftoverJournals(t *testing.T) {
+	r := newRoom(t)
+	file, _ := r.writeFile()
+	for _, name := range []string{sqlite.FileName + "-wal", sqlite.FileName + "-journal", ballots.FileName + "-journal"} {
+		data := t.TempDir()
+		writeTo(t, filepath.Join(data, name), "pages of another database")
+		b := must(Open(file, r.key))
+		if err := errors.Join(b.Restore(t.Context(), data), b.Close()); !errors.Is(err, ErrExists) {
+			t.Errorf("restoring beside %s: %v", name, err)
+		}
+	}
+}
+
+func TestBackupReportsDocumentsThatItLacks(t *testing.T) {
+	r := newRoom(t)
+	if _, report := r.writeFile(); report.Missing != 0 {
+		t.Errorf("with all documents: %+v", report)
+	}
+	noErr(t, os.Remove(pathOfDocument(r.data, r.report)))
+	if _, report := r.writeFile(); report.Missing != 1 {
+		t.Errorf("with a lost document: %+v", report)
+	}
 }
 
 func TestRestoreKeepsOrdersToWipeALostDevice(t *testing.T) {
@@ -295,6 +321,14 @@ func TestOldFormatRestoresAndIsPointedOut(t *testing.T) {
 	back.wantReport()
 	if back.events() != 1 {
 		t.Errorf("%d events", back.events())
+	}
+}
+
+func TestSavedSheetServesAsKeyFile(t *testing.T) {
+	key := must(createKey(t.TempDir()))
+	got, err := ParseKey(must(key.Sheet("Phòng họp số 1").Text(discovery.OnLight)))
+	if err != nil || got.identity.String() != key.identity.String() {
+		t.Errorf("the sheet gives another key, or: %v", err)
 	}
 }
 

@@ -372,6 +372,9 @@ func (s *Scheduler) write(ctx context.Context, now time.Time, full bool) (Report
 
 func (s *Scheduler) announce(r Report) {
 	s.Log.Info("backup written", "file", filepath.Join(s.series.dir(), s.series.state.Last+manifestSuffix), "documents", r.Documents, "bytes", r.Written)
+	if r.Missing > 0 {
+		s.Log.Warn("documents are neither in the data folder nor in the backup; unless they are in an S3 store, run verify-log to list them", "count", r.Missing)
+	}
 	if r.BallotsDamaged {
 		s.Log.Error("ballots.db is damaged and was left out of the backup; restart the server to set it aside")
 	}

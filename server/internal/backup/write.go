@@ -32,6 +32,9 @@ type Report struct {
 	// Damaged lists the hashes of documents that are corrupt or unreadable in the
 	// data folder. The backup has them only if an earlier one stored an intact copy.
 	Damaged []string
+	// Missing counts the documents that the database refers to, but that are neither in
+	// the data folder nor in the backup: lost, just deleted, or kept in an S3 store.
+	Missing int
 	// Voting means that a secret vote was open. Its ballots and key are left out,
 	// and it must be repeated after a restore.
 	Voting bool
@@ -158,6 +161,9 @@ func (j *job) addDocument(ctx context.Context, hash string) (err error) {
 	f, stored := j.to.reuse(ctx, name)
 	switch _, missing := os.Lstat(pathOfDocument(j.data, hash)); {
 	case errors.Is(missing, fs.ErrNotExist): // just deleted, lost, or kept in an S3 store
+		if !stored {
+			j.report.Missing++
+		}
 	case !stored:
 		f, err = j.store(ctx, name, source)
 		stored = err == nil
