@@ -25,3 +25,6 @@ func Start(t testing.TB, _ ...string) *Server {
 
 // Database is never called.
 func (*Server) Database(testing.TB) string { return "" }
+
+// Kill is never called.
+func (*Server) Kill() {}
