@@ -1,9 +1,9 @@
-# What `make lint` checks. A finding is mended, not excused: an exclusion below
-# says why it is none.
+# Configuration for `make lint`. Fix findings instead of excluding them.
+# An exclusion must explain why the finding does not apply.
 version: "2"
 
 run:
-  timeout: 70m # where it runs behind everything else
+  timeout: 70m # allows for low-priority runs on a busy machine
 
 linters:
   default: none
@@ -38,8 +38,8 @@ linters:
   settings:
     depguard:
       rules:
-        # The domain: the same on both ends, whole in its arguments. It has no
-        # clock, no randomness, and reaches neither files nor the network.
+        # Domain packages are pure and shared by client and server: no clock,
+        # randomness, file access or network access.
         pure:
           list-mode: lax
           files:
@@ -58,28 +58,28 @@ linters:
             - "**/shared/text/*.go"
             - "!$test"
           deny:
-            - { pkg: os, desc: the domain has no files }
-            - { pkg: io, desc: the domain has no files }
-            - { pkg: net, desc: the domain has no network }
-            - { pkg: syscall, desc: the domain knows no operating system }
-            - { pkg: log, desc: the domain tells by its results }
-            - { pkg: math/rand, desc: the domain has no randomness }
-            - { pkg: crypto/rand, desc: the domain has no randomness }
-            - { pkg: database, desc: the domain has no store }
-            - { pkg: unsafe, desc: nothing here is worth it }
-            - { pkg: sync, desc: the domain is called by one at a time }
-            - { pkg: github.com, desc: the domain needs the standard library alone }
-            - { pkg: modernc.org, desc: the domain has no store }
-            - { pkg: fyne.io, desc: the domain has no screens }
-            - { pkg: golang.org/x/net, desc: the domain has no network }
-            - { pkg: golang.org/x/sys, desc: the domain knows no operating system }
-        # What both ends share knows neither of them.
+            - { pkg: os, desc: domain packages must not do I/O }
+            - { pkg: io, desc: domain packages must not do I/O }
+            - { pkg: net, desc: domain packages must not use the network }
+            - { pkg: syscall, desc: domain packages must not make system calls }
+            - { pkg: log, desc: domain packages must return results instead of logging }
+            - { pkg: math/rand, desc: domain packages must be deterministic }
+            - { pkg: crypto/rand, desc: domain packages must be deterministic }
+            - { pkg: database, desc: domain packages must not use a database }
+            - { pkg: unsafe, desc: domain packages must not use unsafe }
+            - { pkg: sync, desc: callers serialize access to domain packages }
+            - { pkg: github.com, desc: domain packages must not use third-party libraries }
+            - { pkg: modernc.org, desc: domain packages must not use a database }
+            - { pkg: fyne.io, desc: domain packages must not contain UI code }
+            - { pkg: golang.org/x/net, desc: domain packages must not use the network }
+            - { pkg: golang.org/x/sys, desc: domain packages must not make system calls }
+        # Shared packages depend on neither the client nor the server.
         shared:
           files: ["**/shared/**"]
           deny:
-            - { pkg: phonghop/server, desc: shared packages know neither end }
-            - { pkg: phonghop/client, desc: shared packages know neither end }
-            - { pkg: fyne.io, desc: screens are the client's }
+            - { pkg: phonghop/server, desc: shared packages must not import the server }
+            - { pkg: phonghop/client, desc: shared packages must not import the client }
+            - { pkg: fyne.io, desc: UI code belongs in the client }
         client:
           files: ["**/client/**", "!$test"]
           deny:
@@ -87,13 +87,13 @@ linters:
         client-tests:
           files: ["**/client/**/*_test.go"]
           deny:
-            - { pkg: phonghop/server/internal, desc: tests of the client start a whole server by servertest }
+            - { pkg: phonghop/server/internal, desc: client tests must start a server through servertest }
         server:
           files: ["**/server/**"]
           deny:
-            - { pkg: phonghop/client, desc: the server knows no client }
-            - { pkg: fyne.io, desc: the server has no screens }
-        # What a person means is decided without a screen.
+            - { pkg: phonghop/client, desc: the server must not import the client }
+            - { pkg: fyne.io, desc: the server must not contain UI code }
+        # Client logic is independent of the UI.
         no-screen:
           files:
             - "**/client/internal/device/**/*.go"
@@ -112,37 +112,37 @@ linters:
             - "**/client/internal/session/*.go"
             - "**/client/internal/cache/*.go"
           deny:
-            - { pkg: fyne.io, desc: only the screens know Fyne }
-            - { pkg: phonghop/client/internal/ui, desc: "the screens call the rooms, never the other way" }
-        # A library that could be exchanged is known to one package.
+            - { pkg: fyne.io, desc: only UI packages may import Fyne }
+            - { pkg: phonghop/client/internal/ui, desc: "feature packages must not import UI packages" }
+        # Each replaceable library is confined to the package that wraps it.
         one-store:
           files: ["$all", "!**/server/internal/sqlite/**/*.go", "!**/server/internal/sqlite/*.go"]
           deny:
-            - { pkg: modernc.org, desc: SQL is for server/internal/sqlite }
-            - { pkg: database/sql, desc: SQL is for server/internal/sqlite }
+            - { pkg: modernc.org, desc: use SQL only in server/internal/sqlite }
+            - { pkg: database/sql, desc: use SQL only in server/internal/sqlite }
         one-postgres:
           files: ["$all", "!**/server/internal/postgres/**/*.go", "!**/server/internal/postgres/*.go"]
           deny:
-            - { pkg: github.com/jackc, desc: PostgreSQL is for server/internal/postgres }
+            - { pkg: github.com/jackc, desc: use PostgreSQL only in server/internal/postgres }
         one-bucket:
           files: ["$all", "!**/server/internal/blob/s3/*.go"]
           deny:
-            - { pkg: github.com/minio/minio-go, desc: S3 is for server/internal/blob/s3 }
+            - { pkg: github.com/minio/minio-go, desc: use S3 only in server/internal/blob/s3 }
         one-renderer:
           files: ["$all", "!**/server/internal/pdf/*.go"]
           deny:
-            - { pkg: github.com/klippa-app/go-pdfium, desc: pdfium is for server/internal/pdf }
-            - { pkg: github.com/tetratelabs/wazero, desc: pdfium is for server/internal/pdf }
+            - { pkg: github.com/klippa-app/go-pdfium, desc: use pdfium only in server/internal/pdf }
+            - { pkg: github.com/tetratelabs/wazero, desc: use pdfium only in server/internal/pdf }
         one-annotator:
           files: ["$all", "!**/server/internal/export/*.go", "!**/server/internal/signature/**/*.go", "!**/server/internal/signature/*.go",
-            "!**/packaging/stock/*.go"] # which cuts a paper short for tests
+            "!**/packaging/stock/*.go"] # shortens a PDF for tests
           deny:
-            - { pkg: github.com/pdfcpu/pdfcpu, desc: pdfcpu is for server/internal/export and signature }
+            - { pkg: github.com/pdfcpu/pdfcpu, desc: use pdfcpu only in server/internal/export and signature }
         one-discovery:
-          files: ["$all", "!**/shared/discovery/*.go", "!**/server/internal/pki/acme_test.go"] # whose authority looks names up
+          files: ["$all", "!**/shared/discovery/*.go", "!**/server/internal/pki/acme_test.go"] # the test CA needs a DNS server
           deny:
-            - { pkg: github.com/grandcat/zeroconf, desc: zeroconf is for shared/discovery }
-            - { pkg: github.com/miekg/dns, desc: zeroconf is for shared/discovery }
+            - { pkg: github.com/grandcat/zeroconf, desc: use mDNS and DNS libraries only in shared/discovery }
+            - { pkg: github.com/miekg/dns, desc: use mDNS and DNS libraries only in shared/discovery }
         not-any-more:
           files: ["$all"]
           deny:
@@ -151,7 +151,7 @@ linters:
             - { pkg: math/rand$, desc: use math/rand/v2 }
     errcheck:
       exclude-functions:
-        # Nothing can be done about these, and nothing is lost by them.
+        # These errors cannot be handled, and ignoring them loses no data.
         - (io.Closer).Close
         - (*os.File).Close
         - (net.Conn).Close
@@ -175,17 +175,17 @@ linters:
       min-complexity: 20
     gosec:
       excludes:
-        - G104 # errcheck tells these
-        - G115 # sizes are bounded where they come in; the linter does not see it
-        - G704 # whom to call is said by the program's user
-        - G122 # the folders walked belong to the program alone
-        - G304 # the files' names are made by the program or given by its user
+        - G104 # already reported by errcheck
+        - G115 # sizes are validated on input, which the linter cannot see
+        - G704 # the user configures the URLs
+        - G122 # only the program writes to the directories it walks
+        - G304 # file names come from the program or its user
     govet:
       enable: [nilness, unusedwrite, copylocks, waitgroup]
     nolintlint:
       require-explanation: true
       require-specific: true
-      allow-unused: true # some findings are told on one system only
+      allow-unused: true # some findings occur on one platform only
     revive:
       rules:
         - { name: blank-imports }
@@ -208,25 +208,25 @@ linters:
       checks: [all, -ST1000, -ST1003, -ST1016, -ST1020, -ST1021, -ST1022, -QF1001, -QF1008]
 
     usetesting:
-      os-mkdir-temp: false # property tests need one for each run
+      os-mkdir-temp: false # property tests need a new directory for each run
 
   exclusions:
     generated: strict
     rules:
-      # Tests build whole scenes, and do with files and processes what a
-      # program must not.
+      # Tests have long setups and use files and processes in ways that
+      # production code must not.
       - path: _test\.go
         linters: [funlen, gocyclo, gosec, noctx, unparam, errcheck, durationcheck]
-      # A table of bodies with their kinds: one line says it all.
+      # One-line Kind methods need no doc comments.
       - path: shared/(meeting|ink|poll|task)/
         linters: [revive]
         text: exported method \w+\.Kind
-      # Chapters of a paper, in one piece as they are read.
+      # Document content is easier to read in one function.
       - path: assets/(demo|paper)/
         linters: [funlen]
       - path: (^|/)storetest/
         linters: [funlen, gocyclo]
-      # Only the domain is without a clock.
+      # The ban on reading the clock applies only to domain packages.
       - path-except: (^|/)shared/(meeting|ink|notes|poll|protocol|replica|roster|task|text)/[^/]*\.go$
         linters: [forbidigo]
       - path: _test\.go

@@ -1,11 +1,10 @@
 #!/bin/sh
-# Builds the client for browsers and puts it where the server embeds it:
+# Builds the browser client into the directory that the server embeds.
 #
 #   browser.sh VERSION
 #
-# BROTLI=5 takes seconds instead of minutes, for tests; what is handed out is
-# built with the usual 11. INTO is another folder to put it in. Nothing is compressed anew where the program is the
-# same as before.
+# BROTLI sets the compression level: 11 (default) for releases, 5 for fast test builds.
+# INTO sets another output directory. Compression is skipped if the binary has not changed.
 set -eu
 version=${1:-unknown}
 cd "$(dirname "$0")/.."
@@ -14,7 +13,7 @@ into=${INTO:-server/internal/browser/files}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-echo "client for browsers (the first time takes some minutes)"
+echo "building the browser client (the first build takes a few minutes)"
 GO=$go packaging/toolkit.sh "$work/go.mod"
 GOOS=js GOARCH=wasm $go build -trimpath -modfile "$work/go.mod" -tags no_emoji,no_metadata \
     -ldflags "-s -w -X main.version=$version" -o "$work/phonghop.wasm" ./client

@@ -1,11 +1,11 @@
 #!/bin/sh
-# Builds the client of this machine's system:
+# Builds the native client for the host system.
 #
-#   client.sh PROGRAM [FLAG OF go build]...
+#   client.sh PROGRAM [GO_BUILD_FLAG]...
 #
-# On Linux the toolkit's window library passes on keys that an input method has taken, and loses the word under way at a click:
-# whoever types Vietnamese loses letters. It is built from a copy with the patch in packaging/glfw. The copy's name has its content
-# in it, so that several may build at once, and a new patch makes a new copy.
+# On Linux, GLFW forwards keys that an input method has already consumed and drops the preedit text on a click,
+# so Vietnamese input loses letters. The client is therefore built from a copy of GLFW with the patch in packaging/glfw.
+# The copy is named after a hash of the version and the patch, so concurrent builds are safe and a new patch gets a new copy.
 set -eu
 program=$1
 shift
@@ -33,7 +33,7 @@ if [ ! -d "$copy" ]; then
     cp -r "$($go list -m -f '{{.Dir}}' $module)/." "$new"
     chmod -R u+w "$new"
     patch -s -d "$new" -p1 <"$patch"
-    # Go builds a package anew for its Go files alone, and the patch is none.
+    # The patch changes no Go file, so add one to invalidate Go's build cache.
     printf 'package glfw\n\n// With the patch %s.\n' "$sum" >"$new/patched.go"
     chmod 755 "$new"
     mv -T "$new" "$copy" 2>/dev/null || [ -d "$copy" ]

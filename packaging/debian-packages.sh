@@ -1,22 +1,21 @@
 #!/bin/sh
-# Installs the Debian packages that a group of jobs needs, and only those that
-# are missing:
+# Installs the missing Debian packages for one or more groups of tasks.
 #
 #   debian-packages.sh build        to build the client (C compiler, OpenGL, X11)
-#   debian-packages.sh demo         to show it without a screen, and photograph it
+#   debian-packages.sh demo         to run the demo headless and take screenshots
 #   debian-packages.sh bench        to compare with other PDF programs
-#   debian-packages.sh browser      to try the client in browsers
-#   debian-packages.sh typing       to try how Vietnamese is typed
+#   debian-packages.sh browser      to test the client in browsers
+#   debian-packages.sh typing       to test Vietnamese input methods
 #   debian-packages.sh package      to build installers for Windows, and the client for arm64
-#   debian-packages.sh office       for a server that takes files of Word, Excel and PowerPoint
-#   debian-packages.sh database     to try rooms whose database is PostgreSQL
+#   debian-packages.sh office       to convert Word, Excel and PowerPoint files
+#   debian-packages.sh database     to test with PostgreSQL
 #   debian-packages.sh proxy        to test the nginx configuration
 #   debian-packages.sh backup       to test that the age program opens backups
 #   debian-packages.sh failover     to test the recipes of packaging/ha in network namespaces
-#   debian-packages.sh rpm          to try packages for Fedora
+#   debian-packages.sh rpm          to test the RPM packages
 #
-# What is looked for is the thing itself, not the package: where it is there,
-# nothing is done and nothing of Debian's is needed.
+# The script checks for the programs, headers and libraries, not for the packages.
+# If all are present it does nothing, so it also succeeds on other distributions.
 set -eu
 
 headers='X11/Xlib.h X11/Xcursor/Xcursor.h X11/extensions/Xrandr.h X11/extensions/Xinerama.h
@@ -153,7 +152,7 @@ has_firefox() {
     has firefox-esr || has firefox
 }
 
-# Only quicker than the whole Chromium, and only Debian has it.
+# Optional: the headless shell is faster than full Chromium, but only Debian packages it.
 has_shell() {
     has chromium-headless-shell || ! grep -qx ID=debian /etc/os-release
 }
@@ -167,7 +166,7 @@ for group in "$@"; do
     case $group in
     build | demo | bench | browser | typing | package | office | backup | database | failover | proxy | rpm) "group_$group" ;;
     *)
-        echo "debian-packages.sh: no group \"$group\": build, demo, bench, browser, typing, package, office, backup, proxy, database, failover or rpm" >&2
+        echo "debian-packages.sh: unknown group \"$group\"; use build, demo, bench, browser, typing, package, office, backup, proxy, database, failover or rpm" >&2
         exit 2
         ;;
     esac
@@ -175,31 +174,30 @@ done
 
 [ -n "$missing" ] || exit 0
 
-echo "Missing on this machine:$missing"
+echo "Missing packages:$missing"
 if ! has apt-get >/dev/null; then
-    echo "There is no apt-get here. Install what these Debian packages hold, then try again." >&2
+    echo "apt-get was not found. Install the equivalents of these Debian packages, then try again." >&2
     exit 1
 fi
 
 sudo=''
 if [ "$(id -u)" -ne 0 ]; then
     if ! has sudo >/dev/null; then
-        echo "Not root, and there is no sudo. Run as root: apt-get install --no-install-recommends$missing" >&2
+        echo "sudo was not found. Run as root: apt-get install --no-install-recommends$missing" >&2
         exit 1
     fi
     sudo=sudo
-    echo "Installing needs root rights: sudo may ask for your password."
+    echo "Installation requires root; sudo may ask for your password."
 fi
 
-# The names are Debian's own, without blanks: the splitting is meant.
+# Word splitting is intended: package names contain no spaces.
 # shellcheck disable=SC2086
 install() {
     $sudo env DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends $missing
 }
 
-# A fresh system has no package lists, an old one has lists that no longer
-# name what the mirror holds: fetch them, and go on without if that fails.
-$sudo apt-get update -q || echo "The package lists could not be renewed; trying with those at hand." >&2
+# The package lists may be missing or outdated. Update them, and continue if that fails.
+$sudo apt-get update -q || echo "Cannot update the package lists; using the existing ones." >&2
 install
 
 # These packages enable a service that listens on a port. The tests start their own instances,

@@ -1,7 +1,7 @@
 #!/bin/sh
-# Shows the sample meeting. With a screen: three windows to play with. Without
-# one: a short meeting that plays itself, photographed into demo-pictures; it
-# fails if a window does not follow. Further arguments go to packaging/demo.
+# Runs the sample meeting. With a display, it opens three interactive windows.
+# Without one, it plays a short scripted meeting, saves screenshots in demo-pictures,
+# and fails if a window does not follow. Extra arguments are passed to packaging/demo.
 set -eu
 cd "$(dirname "$0")/.."
 go=${GO:-go}
@@ -10,17 +10,17 @@ groups=build
 if [ -z "${DISPLAY:-}" ] && [ -z "${WAYLAND_DISPLAY:-}" ]; then
     groups='build demo'
 fi
-# shellcheck disable=SC2086 # two words are meant
+# shellcheck disable=SC2086 # word splitting is intended
 packaging/debian-packages.sh $groups
 
-echo "demo: building the server, the client and the play (the first time takes some minutes)"
+echo "demo: building the server, the client and the demo driver (the first build takes a few minutes)"
 programs=bin
 CGO_ENABLED=0 $go build -trimpath -ldflags=-w -o "$programs/phonghop-server" ./server
 GO=$go packaging/client.sh "$programs/phonghop" -trimpath -ldflags=-w
 $go build -trimpath -ldflags=-w -o "$programs/phonghop-demo" ./packaging/demo
 
-# Times are shown in the machine's zone; where nobody looks, it is that of the
-# sample. Go brings its own list of zones.
+# Times are shown in the host's time zone. Headless runs use the sample meeting's
+# zone, from Go's own time zone database.
 case $groups in
 *demo*)
     export TZ=Asia/Ho_Chi_Minh
@@ -29,5 +29,5 @@ case $groups in
     ;;
 esac
 
-# The play ends all that it started when it is asked to end, or ends itself.
+# The demo driver stops its child processes when it exits or is terminated.
 exec "$programs/phonghop-demo" -programs "$programs" "$@"

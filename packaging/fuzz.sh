@@ -1,14 +1,14 @@
 #!/bin/sh
-# Runs every fuzz target for a time (Go's form: 10s, 5m), each on one core and
-# as many side by side as there are, and tells at the end which did not pass.
+# Runs every fuzz target for the given Go duration (10s, 5m), one target per core
+# in parallel, and reports the failures at the end.
 set -eu
 time=${1:-10s}
 go=${GO:-go}
 cd "$(dirname "$0")/.."
 
-# One target, as the script starts it: fuzz.sh TIME FOLDER TARGET PROGRAM FOUND.
-# Up to 1.26, Go sometimes takes the end of the time for a failure (golang/go#75804); that is no finding, there is no input to it,
-# and the target runs again.
+# Internal form that runs one target: fuzz.sh TIME FOLDER TARGET PROGRAM FOUND.
+# Up to Go 1.26, reaching the time limit is sometimes reported as a failure (golang/go#75804).
+# Such a failure has no failing input, so the target is retried.
 if [ $# -gt 1 ]; then
     folder=$2 target=$3 program=$4 found=$5 passed=''
     said=$program.$target
@@ -21,7 +21,7 @@ if [ $# -gt 1 ]; then
         if [ -n "$passed" ] || grep -q 'Failing input' "$said.now" || ! grep -q '^ *context deadline exceeded$' "$said.now"; then
             break
         fi
-        echo "(the end of the time was taken for a failure: try $try)" >>"$said"
+        echo "(the time limit was reported as a failure: attempt $try)" >>"$said"
     done
     cat "$said"
     [ -n "$passed" ]
@@ -48,4 +48,4 @@ if ! xargs -P "$(getconf _NPROCESSORS_ONLN)" -n 4 packaging/fuzz.sh "$time" <"$w
     echo "Not all of the $count fuzz targets passed, see above." >&2
     exit 1
 fi
-echo "$count fuzz targets, $time each: all pass."
+echo "$count fuzz targets, $time each: all passed."

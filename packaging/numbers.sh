@@ -1,7 +1,7 @@
 #!/bin/sh
-# The version in the forms that systems compare:
+# Converts a version to the formats that package managers and Windows compare.
 #
-#   numbers.sh VERSION          0.2.0 of v0.2.0; 0.2.0+5.gabc1234 of five changes later; 0.1.0~1234.abc1234 before the first tag
+#   numbers.sh VERSION          0.2.0 for v0.2.0; 0.2.0+5.gabc1234 five commits later; 0.1.0~1234.abc1234 before the first tag
 #   numbers.sh VERSION numbers  four numbers, for Windows: 0.2.0.5
 set -eu
 cd "$(dirname "$0")"
@@ -14,8 +14,8 @@ case $given in
     count=${after%%-*}
     case $after in
     '') text=$base ;;
-    [0-9]*) text=$base+$(echo "$after" | tr - .) ;; # later than the tag
-    *) text=$base~$(echo "$after" | tr - .) ;;      # 1.0.0-rc1 comes before 1.0.0
+    [0-9]*) text=$base+$(echo "$after" | tr - .) ;; # commits after the tag
+    *) text=$base~$(echo "$after" | tr - .) ;;      # 1.0.0-rc1 sorts before 1.0.0
     esac
     ;;
 *)

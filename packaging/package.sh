@@ -1,12 +1,11 @@
 #!/bin/sh
-# Builds what is handed out, all of it on one Debian machine:
+# Builds all release artifacts on one Debian host.
 #
 #   package.sh VERSION FOLDER
 #
-# The client for browsers, and with it the server for every system it runs on;
-# the clients of this machine's system, of arm64 boards and of Windows; installers
-# and packages, and the notices of all that they contain. NFPM is the tool that
-# makes packages. What has not changed since the last time is not built anew.
+# It builds the browser client, the server for every supported platform, the native
+# clients (host, linux/arm64 and Windows), installers, packages and licence notices.
+# NFPM is the nfpm command. Unchanged artifacts are not rebuilt.
 set -eu
 version=${1:-unknown}
 cd "$(dirname "$0")/.."
@@ -35,24 +34,24 @@ suffix=$($go env GOEXE)
 echo "client for $native"
 packaging/client.sh "$dist/phonghop-$native$suffix" -trimpath -ldflags "$flags"
 if [ "$native" = linux-amd64 ]; then
-    echo "client for linux-arm64 (the first time takes some minutes)"
+    echo "client for linux-arm64 (the first build takes a few minutes)"
     packaging/linux/arm64.sh "$dist/phonghop-linux-arm64" -trimpath -ldflags "$flags"
 fi
-echo "client for windows-amd64 (the first time takes some minutes)"
+echo "client for windows-amd64 (the first build takes a few minutes)"
 packaging/windows/client.sh "$dist/phonghop-windows-amd64.exe" "$version"
 
-echo "notices of what the programs contain"
+echo "licence notices"
 $go run ./packaging/notices "$NOTICES"
 
-# Packing takes longer than to see that it was all done before.
+# Packaging is slow, so skip it if the inputs have not changed.
 recipe=$(find packaging LICENSE CHANGELOG.md -type f | LC_ALL=C sort | xargs sha256sum | sha256sum)
 if [ -z "${SIGN_CERT:-}" ] && [ "$(cat "$dist/.recipe" 2>/dev/null)" = "$version $recipe" ] && (cd "$dist" && sha256sum --status -c SHA256SUMS); then
-    echo "ready in $dist, as before"
+    echo "$dist is up to date"
     exit 0
 fi
 
 for arch in amd64 arm64; do
-    echo "what an IT officer installs on linux/$arch"
+    echo "server archive and packages for linux/$arch"
     packaging/linux/packages.sh server "$dist/phonghop-server-linux-$arch" "$arch" "$version" "$dist"
     folder=$stage/phonghop-$version
     mkdir "$folder"

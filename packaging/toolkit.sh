@@ -1,18 +1,18 @@
 #!/bin/sh
-# Prepares what the client for browsers is built from, and writes a go.mod for it:
+# Prepares patched copies of the browser client's dependencies and writes a go.mod that uses them.
 #
 #   toolkit.sh GO.MOD
 #
-# What no screen of ours needs of the toolkit stays out, and what is slow in a browser is done otherwise. None of that has a switch,
-# so it is built from a copy, at a place that is the same each time: the program tells it. Each change is a patch in
-# packaging/toolkit; README.md has them in a table. One that does not fit any more stops the build, and is named.
+# The patches in packaging/toolkit remove unused parts of Fyne and replace code that is slow in a browser.
+# Fyne has no build options for this. The copies have a fixed path, because the path is embedded in the binary.
+# A patch that no longer applies stops the build. See docs/dev/browser-client.md for the list of patches.
 set -eu
 mod=$1
 cd "$(dirname "$0")/.."
 go=${GO:-go}
 copy=.cache/toolkit
 
-# taken MODULE FOLDER: copies a module to a folder of its own.
+# taken MODULE FOLDER: copies a module to FOLDER and adds a replace directive for it.
 taken() {
     $go mod download "$1"
     from=$(GOOS=js GOARCH=wasm $go list -m -f '{{.Dir}}' "$1")
@@ -23,14 +23,14 @@ taken() {
     $go mod edit -replace "$1=./$2" "$mod"
 }
 
-# patched FOLDER NAME...: what a patch changes must stand there as it did.
+# patched FOLDER NAME...: applies the named patches, and exits if one does not apply.
 patched() {
     folder=$1
     shift
     for name; do
         change=$(pwd)/packaging/toolkit/$name.patch
         if ! (cd "$folder" && GIT_CEILING_DIRECTORIES=$(dirname "$(pwd)") git apply --whitespace=nowarn "$change"); then
-            echo "$change does not fit this version of what lies in $folder: it says what it is for" >&2
+            echo "$change does not apply to the version in $folder; the patch header explains its purpose" >&2
             exit 1
         fi
     done

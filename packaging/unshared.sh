@@ -1,6 +1,6 @@
 #!/bin/sh
-# Prints the packages whose tests run on one goroutine, where the race detector has nothing to find: neither they nor any package of
-# the project that they use starts another, has a timer start one, or shows anything.
+# Prints the packages whose tests run on a single goroutine and so do not need the race detector. Neither they nor
+# the project packages that they import start goroutines, use timer callbacks or use Fyne.
 set -eu
 cd "$(dirname "$0")/.."
 go=${GO:-go}

@@ -1,12 +1,11 @@
 #!/bin/sh
-# Looks for known vulnerabilities in the code that the programs really call.
+# Checks reachable code for known vulnerabilities with govulncheck.
 #
 #   vuln.sh GOVULNCHECK [DATABASE]
 #
-# DATABASE is an unpacked copy of the Go vulnerability database (the folder
-# with ID and index in it, or the one above) or an address. Without one
-# vuln.go.dev is asked; where it cannot be reached nothing is checked, and
-# that is what is said.
+# DATABASE is a URL or an unpacked copy of the Go vulnerability database (the
+# directory that contains ID and index, or its parent). The default is vuln.go.dev.
+# If it is unreachable, the script reports that nothing was checked.
 set -eu
 check=$1
 database=${2:-}
@@ -16,10 +15,10 @@ cd "$(dirname "$0")/.."
 case $database in
 '')
     database=https://vuln.go.dev
-    # The database's own index is small. The time is short: a room's network
-    # without internet often swallows packets rather than refusing them.
+    # Probe the small index file with a short timeout: networks without internet
+    # access often drop packets instead of rejecting them.
     if ! $go run ./packaging/reach "$database/index/db.json"; then
-        echo "vulnerabilities: not checked ($database cannot be reached; VULNDB=FOLDER names a copy)"
+        echo "vulnerabilities: not checked ($database cannot be reached; set VULNDB=FOLDER to use a local copy)"
         exit 0
     fi
     ;;
@@ -34,7 +33,7 @@ http://* | https://* | file://*) ;;
     case $database in
     file://*) ;;
     *)
-        echo "vulnerabilities: there is no database in $database (index/db.json is looked for)" >&2
+        echo "vulnerabilities: no database in $database (index/db.json not found)" >&2
         exit 2
         ;;
     esac

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Reads import paths of packages of this module, and prints the folders of
-# those that have test functions of a kind (Benchmark, Fuzz).
+# Reads import paths of this module's packages and prints the directories of those
+# that have test functions of the given kind (Benchmark or Fuzz).
 set -eu
 kind=$1
 module=$(sed -n 's/^module //p' go.mod)

@@ -1,12 +1,12 @@
-# The room's server in a container. It lies beside the program in the archive for
-# Linux, phonghop-server-linux-ARCH.tar.gz; in that folder:
+# Container image for the server. This file ships next to the binary in
+# phonghop-server-linux-ARCH.tar.gz. In the unpacked directory, run:
 #
 #   docker build -t phonghop .
 #   docker run -d --name phonghop --init --restart always --network host -v phonghop:/var/lib/phonghop phonghop
 #   docker exec -it phonghop phonghop-server setup
 #
-# Devices find the room by multicast DNS, which needs the host's network. Files of Word, Excel and PowerPoint need
-# LibreOffice: --build-arg OFFICE=yes.
+# Clients discover the server by multicast DNS, which requires host networking.
+# To convert Word, Excel and PowerPoint files, add LibreOffice with --build-arg OFFICE=yes.
 FROM debian:12-slim
 ARG OFFICE=no
 RUN apt-get update \

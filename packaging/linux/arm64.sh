@@ -1,9 +1,9 @@
 #!/bin/sh
-# Builds the client for arm64 (small boards, and desktops with such a processor) on another machine with Debian:
+# Cross-compiles the client for linux/arm64 on a Debian host.
 #
-#   arm64.sh PROGRAM [FLAG OF go build]...
+#   arm64.sh PROGRAM [GO_BUILD_FLAG]...
 #
-# It is linked with Debian's libraries of that kind, which are unpacked into a folder of their own: nothing is installed here.
+# It links against Debian's arm64 libraries, which are unpacked into a separate directory and not installed.
 set -eu
 program=$1
 shift
@@ -17,7 +17,7 @@ if [ ! -d "$libraries" ]; then
     work=$(mktemp -d .cache/arm64.XXXXXX)
     trap 'rm -rf "$work"' EXIT
     mkdir -p "$work/state" "$work/cache/archives/partial" "$work/root"
-    for folder in bin sbin lib; do # as on every Debian of today
+    for folder in bin sbin lib; do # merged /usr, as on current Debian
         mkdir -p "$work/root/usr/$folder"
         ln -s "usr/$folder" "$work/root/$folder"
     done

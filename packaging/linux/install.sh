@@ -1,9 +1,9 @@
 #!/bin/sh
-# Installs the room's server on a Linux machine with systemd, or a newer
-# version over an older one. Run as root in the unpacked folder:
+# Installs or upgrades the server on a Linux host with systemd.
+# Run it as root in the unpacked archive:
 #
-#   ./install.sh            install, make the room on the first time, start
-#   ./install.sh remove     stop and remove the program; the room's data stays
+#   ./install.sh            install, set up the room on the first run, and start
+#   ./install.sh remove     stop and remove the server; the data is kept
 set -eu
 cd "$(dirname "$0")"
 
@@ -11,14 +11,14 @@ program=/usr/local/bin/phonghop-server
 unit=/etc/systemd/system/phonghop.service
 settings=/etc/phonghop/server.env
 data=/var/lib/phonghop
-made=/etc/phonghop/room-made # is there once a first start has succeeded
+made=/etc/phonghop/room-made # created after the first successful start
 
 if [ "$(id -u)" -ne 0 ]; then
     echo "Run as root: sudo ./install.sh" >&2
     exit 1
 fi
 if ! command -v systemctl >/dev/null; then
-    echo "This machine has no systemd. The program runs without it, too: ./phonghop-server serve --data FOLDER" >&2
+    echo "systemd was not found. Start the server manually: ./phonghop-server serve --data FOLDER" >&2
     exit 1
 fi
 
@@ -26,7 +26,7 @@ if [ "${1:-}" = remove ]; then
     systemctl disable --now phonghop.service 2>/dev/null || true
     rm -f "$unit" "$program"
     systemctl daemon-reload
-    echo "Removed. The room's data is still in $data, its settings in $settings."
+    echo "Removed. The data remains in $data and the settings in $settings."
     exit 0
 fi
 
@@ -35,18 +35,18 @@ ask() { # ask VARIABLE QUESTION
     while [ -z "$answer" ]; do
         printf '%s: ' "$2"
         IFS= read -r answer || {
-            echo "No answer: nothing was installed." >&2
+            echo "No input received; nothing was installed." >&2
             exit 1
         }
     done
     eval "$1=\$answer"
 }
 
-quote() { # quote TEXT: as systemd reads it from a file of settings
+quote() { # quote TEXT: quotes a value for a systemd EnvironmentFile
     printf '"%s"' "$(printf '%s' "$1" | sed 's/[\\"$`]/\\&/g')"
 }
 
-# Everything that is asked, before anything is changed.
+# Ask all questions before changing anything.
 first=no
 if [ ! -e "$made" ]; then
     first=yes
@@ -67,8 +67,8 @@ install -d -m 0755 /etc/phonghop
 systemctl daemon-reload
 
 if [ "$first" = yes ]; then
-    # The answers are of use for the first start only. They are in a file that
-    # root alone reads, which lasts until the room is made.
+    # The answers are needed only for the first start. They are stored in a
+    # root-only file that is deleted once the room has been created.
     answers=/run/systemd/system/phonghop.service.d
     secrets=/run/phonghop-first.env
     trap 'rm -rf "$answers" "$secrets"; systemctl daemon-reload' EXIT
@@ -82,7 +82,7 @@ since=$(date '+%Y-%m-%d %H:%M:%S')
 systemctl enable phonghop.service
 systemctl restart phonghop.service
 
-# A server that cannot start ends within a moment: see whether it stays.
+# A server that cannot start exits quickly, so check that it keeps running.
 tries=0
 until journalctl -u phonghop.service --since "$since" -o cat --no-pager 2>/dev/null | grep -q 'key fingerprint'; do
     tries=$((tries + 1))

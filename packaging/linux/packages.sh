@@ -1,9 +1,10 @@
 #!/bin/sh
-# Makes the .deb and .rpm of a program that is built already, by nfpm:
+# Builds .deb and .rpm packages from an existing binary, using nfpm.
 #
 #   packages.sh server|client PROGRAM ARCH VERSION FOLDER [deb|rpm]...
 #
-# ARCH is Go's name. NFPM is the tool, FOLDER gets the packages, NOTICES is the file of notices.
+# ARCH is a GOARCH value and FOLDER is the output directory.
+# NFPM is the nfpm command, and NOTICES is the licence notices file.
 set -eu
 what=$1 program=$2 arch=$3 version=$4 folder=$5
 shift 5
@@ -27,13 +28,13 @@ if [ "$what" = server ]; then
 else
     cp "$program" "$stage/phonghop"
     cp "$here/phonghop.desktop" "$top/server/internal/browser/page/icon.svg" "$top/server/internal/browser/page/icon-512.png" "$stage/"
-    # The oldest C library that the program runs with.
+    # The minimum glibc version that the binary requires.
     glibc=$(objdump -T "$program" | grep -o 'GLIBC_[0-9.]*' | sort -Vu | tail -n 1 | cut -d_ -f2)
 fi
 SOURCE_DATE_EPOCH=$(git -C "$top" log -1 --format=%ct 2>/dev/null || echo 0)
 VERSION=$("$top/packaging/numbers.sh" "$version")
 export SOURCE_DATE_EPOCH VERSION ARCH="$arch" GLIBC="$glibc"
-# The same sources make the same package, whenever it is built.
+# Keep the packages reproducible.
 find "$stage" -exec touch -d "@$SOURCE_DATE_EPOCH" {} +
 cd "$stage"
 for kind; do

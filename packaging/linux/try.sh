@@ -1,11 +1,11 @@
 #!/bin/bash
-# Installs, upgrades and removes the server's .deb and .rpm, each in a root of its
-# own, and sees what becomes of a room there:
+# Tests installing, upgrading and removing the server's .deb and .rpm, each in a
+# separate root directory, and checks that the room's data survives.
 #
 #   try.sh SERVER
 #
-# NFPM is the tool that makes packages. systemd is not there: a stand-in notes
-# what it is told, and the server is started by this script as the unit would.
+# NFPM is the nfpm command. systemd is not used: a fake systemctl records its
+# arguments, and this script starts the server as the unit would.
 set -euo pipefail
 server=$1
 cd "$(dirname "$0")/../.."
@@ -29,7 +29,7 @@ use() { # use ROOT
 }
 use debian
 
-# What the package's scripts call, and the libraries of that.
+# Programs that the package scripts call, and their libraries.
 mkdir -p "$root"/{usr/bin,usr/lib,dev,etc,tmp,var/lib/dpkg/updates,run/systemd/system,var/backups}
 for d in bin lib lib64 sbin; do ln -s "usr/$([ $d = sbin ] && echo bin || echo $d)" "$root/$d"; done
 mkdir -p "$root/usr/lib64"
@@ -55,8 +55,8 @@ END
 chmod +x "$root/usr/bin/systemctl"
 cp -a "$root" "$work/fedora"
 
-told() { # told WORDS: is that, and only that, what systemd was told since the last time?
-    [ "$(paste -sd, "$root/run/told")" = "$1" ] || fail "systemd was told $(paste -sd, "$root/run/told"), not $1"
+told() { # told CALLS: asserts the exact systemctl calls since the last check
+    [ "$(paste -sd, "$root/run/told")" = "$1" ] || fail "systemctl calls: got $(paste -sd, "$root/run/told"), want $1"
     rm "$root/run/told"
 }
 package() { # package VERSION
@@ -68,43 +68,43 @@ dpkg_in() {
 rpm_in() {
     rpm --root="$root" --force-debian "$@" >"$work/package.log" 2>&1 || fail "rpm $*"
 }
-says() { grep -q "$1" "$work/package.log" || fail "the package does not say: $1"; }
-start() { # start WORDS: runs the installed server until it says that
+says() { grep -q "$1" "$work/package.log" || fail "the package output does not contain: $1"; }
+start() { # start TEXT: starts the installed server and waits for TEXT in its output
     PHONGHOP_DATA=$data PHONGHOP_FIRST_PAGE=true "$root/usr/bin/phonghop-server" serve --listen 127.0.0.1:0 --no-mdns --backups - >"$work/server.log" 2>&1 &
     running=$!
-    for _ in {1..3000}; do # a disk that others write to lets it wait for minutes
+    for _ in {1..3000}; do # startup can take minutes on a busy disk
         grep -q "$1" "$work/server.log" && return
         kill -0 "$running" 2>/dev/null || {
             wait "$running" && code=0 || code=$?
-            fail "the server has ended with $code, and did not say: $1"
+            fail "the server exited with $code before printing: $1"
         }
         sleep 0.1
     done
-    fail "the server does not say: $1"
+    fail "the server did not print: $1"
 }
 stop() {
     kill "$running"
-    wait "$running" || fail 'the server did not end well'
+    wait "$running" || fail 'the server did not exit cleanly'
     running=''
 }
 
-# A room is made with the version that is installed, and goes on with the next one.
+# Creates a room with the installed version and checks that it survives an upgrade.
 room() { # room COMMAND TO UPGRADE...
-    [ "$(stat -c %a "$root/etc/phonghop/server.env")" = 600 ] || fail 'everybody may read the settings'
-    grep -q '^ExecStart=/usr/bin/phonghop-server ' "$root/usr/lib/systemd/system/phonghop.service" || fail 'the unit starts another program'
+    [ "$(stat -c %a "$root/etc/phonghop/server.env")" = 600 ] || fail 'the settings file does not have mode 600'
+    grep -q '^ExecStart=/usr/bin/phonghop-server ' "$root/usr/lib/systemd/system/phonghop.service" || fail 'the unit starts the wrong binary'
     says 'phonghop-server setup'
     told 'enable phonghop.service,daemon-reload,restart phonghop.service'
     echo '#mine' >>"$root/etc/phonghop/server.env"
 
     start 'no room yet'
     PHONGHOP_PIN=480263 "$root/usr/bin/phonghop-server" setup --at "$(grep -o 'http://[0-9.:]*' "$work/server.log")" \
-        --room 'Phòng họp số 2' --secretary 'Trần Thị Thu Vân' >"$work/setup.log" || fail 'the room was not made'
+        --room 'Phòng họp số 2' --secretary 'Trần Thị Thu Vân' >"$work/setup.log" || fail 'room setup failed'
 
-    # The upgrade finds the server at work, as it would be.
+    # Upgrade while the server is running, as in production.
     "$@"
     told 'daemon-reload,is-enabled --quiet phonghop.service,restart phonghop.service'
-    "$root/usr/bin/phonghop-server" restore --check "$root/var/backups/phonghop-before-upgrade.backup" >"$work/restore.log" || fail 'no backup from before the upgrade'
-    grep -q '#mine' "$root/etc/phonghop/server.env" || fail 'the upgrade has lost the settings'
+    "$root/usr/bin/phonghop-server" restore --check "$root/var/backups/phonghop-before-upgrade.backup" >"$work/restore.log" || fail 'no valid pre-upgrade backup'
+    grep -q '#mine' "$root/etc/phonghop/server.env" || fail 'the upgrade lost the settings'
     stop
     start 'Phòng họp số 2'
     stop
@@ -118,26 +118,26 @@ room dpkg_in -i "$work"/phonghop-server_0.1.1_*.deb
 dpkg_in -r phonghop-server
 says 'sudo rm -r /var/lib/phonghop'
 told 'stop phonghop.service,daemon-reload'
-grep -q '#mine' "$root/etc/phonghop/server.env" || fail 'the settings are gone'
+grep -q '#mine' "$root/etc/phonghop/server.env" || fail 'the settings were deleted'
 
-# As it was told: a server that is installed again goes on.
+# A reinstalled server uses the existing data, as the removal message promises.
 dpkg_in -i "$work"/phonghop-server_0.1.1_*.deb
 told 'daemon-reload,is-enabled --quiet phonghop.service,restart phonghop.service'
 dpkg_in -P phonghop-server
 [ ! -e "$root/etc/phonghop/server.env" ] || fail 'the settings are still there after the purge'
-[ -s "$data/phonghop.db" ] || fail 'the room is gone'
-[ ! -e "$root/usr/bin/phonghop-server" ] || fail 'the program is still there'
-[ -z "$(ls "$root/etc/systemd/system/multi-user.target.wants")" ] || fail 'the server would still be started'
+[ -s "$data/phonghop.db" ] || fail 'the database was deleted'
+[ ! -e "$root/usr/bin/phonghop-server" ] || fail 'the binary was not removed'
+[ -z "$(ls "$root/etc/systemd/system/multi-user.target.wants")" ] || fail 'the service is still enabled'
 rm "$root/run/told"
 
-# A server of install.sh gives way, and its room stays.
+# The package replaces a server installed by install.sh and keeps its data.
 mkdir -p "$root/etc/systemd/system" "$root/usr/local/bin"
 cp packaging/linux/phonghop.service "$root/etc/systemd/system/"
 touch "$root/usr/local/bin/phonghop-server"
 dpkg_in -i "$work"/phonghop-server_0.1.1_*.deb
 says 'taken over'
-[ ! -e "$root/etc/systemd/system/phonghop.service" ] || fail 'the old unit stands before the new one'
-! grep -q 'setup' "$work/package.log" || fail 'a name is asked for though there is a room'
+[ ! -e "$root/etc/systemd/system/phonghop.service" ] || fail 'the old unit overrides the packaged one'
+! grep -q 'setup' "$work/package.log" || fail 'setup is suggested although the room exists'
 
 use fedora
 rpm_in -i "$work"/phonghop-server-0.1.0*.rpm
@@ -146,7 +146,7 @@ rpm_in -V --noconfig phonghop-server
 rpm_in -e phonghop-server
 says 'sudo rm -r /var/lib/phonghop'
 told 'disable phonghop.service,stop phonghop.service,daemon-reload'
-grep -q '#mine' "$root/etc/phonghop/server.env.rpmsave" || fail 'the settings are gone'
-[ -s "$data/phonghop.db" ] || fail 'the room is gone'
-[ ! -e "$root/usr/bin/phonghop-server" ] || fail 'the program is still there'
-echo 'the packages were installed, upgraded and removed, and their rooms are still there'
+grep -q '#mine' "$root/etc/phonghop/server.env.rpmsave" || fail 'the settings were deleted'
+[ -s "$data/phonghop.db" ] || fail 'the database was deleted'
+[ ! -e "$root/usr/bin/phonghop-server" ] || fail 'the binary was not removed'
+echo 'the packages were installed, upgraded and removed without data loss'

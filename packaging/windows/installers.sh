@@ -1,11 +1,11 @@
 #!/bin/sh
-# Builds the installers for Windows, of the programs and notices that are in FOLDER already:
+# Builds the Windows installers from the binaries and licence notices in FOLDER.
 #
 #   installers.sh VERSION FOLDER
 #
-# With a certificate everything is signed: SIGN_CERT is its .p12 file,
-# SIGN_PASSWORD a file with the password alone, SIGN_TIME the address of a
-# timestamp service, without which the signatures end with the certificate.
+# To sign everything, set SIGN_CERT to a .p12 file, SIGN_PASSWORD to a file that
+# contains only its password, and SIGN_TIME to the URL of a timestamp service.
+# Without a timestamp, the signatures expire with the certificate.
 set -eu
 version=$1
 cd "$(dirname "$0")/../.."
@@ -24,7 +24,7 @@ numbers=$(packaging/numbers.sh "$version" numbers)
 makensis -V2 -INPUTCHARSET UTF8 "-DVERSION=$(packaging/numbers.sh "$version")" "-DNUMBERS=$numbers" "-DDIST=$dist" \
     "-DICON=$work/phonghop.ico" "-DSIDE=$work/side.bmp" ${SIGN_CERT:+-DSIGN="$(pwd)/$here/sign.sh"} "-XOutFile $dist/phonghop-windows-setup.exe" $here/installer.nsi
 
-# For group policy, which takes only this kind. It compares three numbers.
+# Group Policy accepts only MSI packages. MSI compares only three version fields.
 cp "$dist/phonghop-windows-amd64.exe" "$work/phonghop.exe"
 cp "$dist/phonghop-notices.txt" "$work/NOTICES.txt"
 cp $here/client.wxs "$work/"

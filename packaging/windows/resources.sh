@@ -1,10 +1,10 @@
 #!/bin/sh
-# Gives a program for Windows its icon, its version and its manifest, as an
-# object beside its sources that go build takes in:
+# Compiles the icon, version information and manifest of a Windows binary into an
+# object file next to its sources, where go build links it in.
 #
 #   resources.sh client|server VERSION
 #
-# Whoever calls this removes the object when the program is built.
+# The caller must remove the object file after the build.
 set -eu
 what=$1
 cd "$(dirname "$0")/../.."
@@ -20,7 +20,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 packaging/windows/icon.sh "$work/phonghop.ico"
 cp packaging/windows/phonghop.manifest "$work/"
-# The toolkit's window takes the icon of this name.
+# GLFW uses the icon with this name for the window.
 cat >"$work/phonghop.rc" <<RC
 GLFW_ICON ICON "phonghop.ico"
 1 24 "phonghop.manifest"

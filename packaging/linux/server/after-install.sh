@@ -1,14 +1,14 @@
 #!/bin/sh
-# Starts the server, or its newer version.
+# Starts the server after installation, or restarts it after an upgrade.
 set -eu
 case ${1:-} in
 configure) first=$([ -n "${2:-}" ] && echo no || echo yes) ;; # Debian
 [0-9]*) first=$([ "$1" -gt 1 ] && echo no || echo yes) ;;     # Fedora
-*) exit 0 ;;                                                  # an upgrade that was taken back
+*) exit 0 ;;                                                  # aborted upgrade
 esac
 
-# A server that install.sh put here has the same data and settings. Its unit
-# would stand before the package's.
+# A server installed by install.sh uses the same data and settings. Remove its
+# unit, which would override the packaged one.
 old=/etc/systemd/system/phonghop.service
 if [ -f "$old" ] && grep -qs '^ExecStart=/usr/local/bin/phonghop-server ' "$old"; then
     rm -f "$old" /usr/local/bin/phonghop-server
