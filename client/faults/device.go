@@ -21,6 +21,7 @@ type device struct {
 	client  string
 	store   *cache.Store
 	session *session.Session
+	steady  bool // never restarts, so that it also receives a very late answer
 }
 
 func newDevice(p player) *device {
@@ -96,7 +97,7 @@ func (d *device) play(ctx context.Context, pace func() time.Duration) {
 			return
 		case <-time.After(pace()):
 		}
-		if d.random.IntN(150) == 0 {
+		if d.random.IntN(150) == 0 && !d.steady {
 			d.close()
 			d.start()
 		}

@@ -242,6 +242,7 @@ func (t *trial) connectDevices(p plan, base *house) (r *run, closeNetworks func(
 			continue
 		}
 		d := newDevice(player)
+		d.steady = true
 		r.devices, r.clients = append(r.devices, d), append(r.clients, d)
 		if i < len(t.hosts) {
 			t.pinned[t.hosts[i]] = d
