@@ -45,7 +45,7 @@ func newDeployment(ctx context.Context, program, logs string, size int) (*deploy
 func (d *deployment) close() {
 	for _, h := range d.hosts {
 		h.kill()
-		_ = os.RemoveAll(h.root) // frees memory; the folder goes with the sandbox anyway
+		_ = os.RemoveAll(h.root) //nolint:gosec // the test made it. This frees memory; the folder goes with the sandbox anyway
 	}
 }
 

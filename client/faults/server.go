@@ -154,7 +154,7 @@ func (s *server) alone() error {
 // tail implements place.
 func (s *server) tail() string {
 	const most = 4 << 10
-	f, err := os.Open(s.log())
+	f, err := os.Open(s.log()) //nolint:gosec // a log of the test
 	if err != nil {
 		return err.Error()
 	}
