@@ -86,7 +86,7 @@ func TestRecoverySheetIsForSecretariesUntilConfirmed(t *testing.T) {
 	if atDesk, byDoctor := warned(); !atDesk || !byDoctor {
 		t.Errorf("the desk warns: %t, doctor warns: %t", atDesk, byDoctor)
 	}
-	person := protocol.NewPerson{Person: roster.Person{ID: "hung", Name: "Đỗ Văn Hưng"}, PIN: "730164"}
+	person := protocol.CreatePersonRequest{Person: roster.Person{ID: "hung", Name: "Đỗ Văn Hưng"}, PIN: "730164"}
 	if status, err := desk.call("POST", "/v1/people", person, nil); status != http.StatusCreated {
 		t.Fatal(status, err)
 	}
@@ -159,8 +159,8 @@ func TestBreaksAndCloseAreBackedUp(t *testing.T) {
 		return len(found)
 	}
 	give(meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now()}},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: firstID, Functions: []meeting.Function{meeting.Secretary, meeting.Chair}}},
-		meeting.AddItem{ID: "i", Type: meeting.Report, Brief: meeting.Brief{Title: "Báo cáo"}}, meeting.Publish{}, meeting.OpenSitting{})
+		meeting.SetParticipant{Participant: meeting.Participant{Person: firstID, Roles: []meeting.Role{meeting.Secretary, meeting.Chair}}},
+		meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}}, meeting.Publish{}, meeting.OpenSitting{})
 	for _, commands := range [][]meeting.Command{
 		{meeting.PauseSitting{}, meeting.ResumeSitting{}}, {meeting.EndSitting{}}, {meeting.OpenSitting{}, meeting.Close{}},
 	} {

@@ -68,7 +68,7 @@ func TestTheOtherServerGoesOn(t *testing.T) {
 	_, b := serve("127.0.0.2")
 
 	var s protocol.Session
-	if status, err := a.call("POST", "/v1/sessions", protocol.SignIn{Person: firstID, PIN: firstPIN, Device: protocol.Device{ID: "d"}}, &s); status != http.StatusCreated {
+	if status, err := a.call("POST", "/v1/sessions", protocol.SignInRequest{Person: firstID, PIN: firstPIN, Device: protocol.Device{ID: "d"}}, &s); status != http.StatusCreated {
 		t.Fatal(status, err)
 	}
 	a.token, b.token = s.Token, s.Token

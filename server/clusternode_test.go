@@ -104,7 +104,7 @@ func (a *visitor) waitAndSignIn(t *testing.T, person string) *visitor {
 	t.Helper()
 	waitUntil(t, a.url, func() bool { status, _ := a.fetch(t, "/healthz"); return status == http.StatusOK })
 	var s protocol.Session
-	if status, err := a.call("POST", "/v1/sessions", protocol.SignIn{Person: person, PIN: firstPIN, Device: protocol.Device{ID: "d"}}, &s); status != http.StatusCreated {
+	if status, err := a.call("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: firstPIN, Device: protocol.Device{ID: "d"}}, &s); status != http.StatusCreated {
 		t.Fatal("sign-in:", status, err)
 	}
 	a.token = s.Token
@@ -138,12 +138,12 @@ func (a *visitor) attachDocument(t *testing.T, padding int) string {
 	trailer := bytes.Clone(file.Bytes()[bytes.LastIndex(file.Bytes(), []byte("startxref")):])
 	file.WriteString(strings.Repeat("% padding\n", padding/10))
 	file.Write(trailer)
-	var up protocol.Uploaded
+	var up protocol.UploadResponse
 	if status, err := a.send("POST", "/v1/documents?name=a.pdf", "application/pdf", &file, &up); status != http.StatusCreated {
 		t.Fatal("upload:", status, err)
 	}
 	mustDo(t, a, "a", meeting.Create{Description: meeting.Description{Title: "Họp"}})
-	mustDo(t, a, "b", meeting.AddItem{ID: "i", Type: meeting.Report, Brief: meeting.Brief{Title: "Báo cáo"}})
+	mustDo(t, a, "b", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	mustDo(t, a, "c", meeting.AttachDocument{Item: "i", Document: "d", Title: "T", Hash: up.Hash, Name: up.Name})
 	return "/v1/meetings/m/items/i/documents/" + up.Hash
 }
@@ -206,16 +206,16 @@ func TestRoomsShareOnePort(t *testing.T) {
 	c.startNode("127.0.0.2")
 	a := clientVia("127.0.0.1", urlOf("a.test"), nativeTLS()).waitAndSignIn(t, firstID)
 	b := clientVia("127.0.0.2", "https://all.test:"+ownPort, nativeTLS()).waitAndSignIn(t, "binh")
-	if _, welcome := a.openSocket(t, http.Header{}); welcome.Address != "a.test:"+c.sharedPort || welcome.Spare != "" {
-		t.Errorf("the QR code would show %q, and the fallback is %q", welcome.Address, welcome.Spare)
+	if _, welcome := a.openSocket(t, http.Header{}); welcome.Address != "a.test:"+c.sharedPort || welcome.Standby != "" {
+		t.Errorf("the QR code would show %q, and the fallback is %q", welcome.Address, welcome.Standby)
 	}
 
-	if status, err := b.call("POST", "/v1/people", protocol.NewPerson{Person: roster.Person{ID: firstID}}, nil); status != http.StatusCreated {
+	if status, err := b.call("POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: firstID}}, nil); status != http.StatusCreated {
 		t.Fatal("add a person of the other room:", status, err)
 	}
 	mustDo(t, b, "a", meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now().Add(time.Hour)}})
-	mustDo(t, b, "b", meeting.AddItem{ID: "i", Type: meeting.Report, Brief: meeting.Brief{Title: "Báo cáo"}})
-	mustDo(t, b, "c", meeting.SetParticipant{Participant: meeting.Participant{Person: firstID, Functions: []meeting.Function{meeting.Secretary}}})
+	mustDo(t, b, "b", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	mustDo(t, b, "c", meeting.SetParticipant{Participant: meeting.Participant{Person: firstID, Roles: []meeting.Role{meeting.Secretary}}})
 	waitForLink := func(link string) {
 		waitUntil(t, link, func() bool { _, body := a.fetch(t, "/v1/meetings"); return strings.Contains(body, link) })
 	}

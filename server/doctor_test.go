@@ -34,16 +34,16 @@ func TestDoctor(t *testing.T) {
 	}
 	running := look()
 	for id, want := range map[string]string{"port": "The server serves “Phòng họp số 1”", "backup": "the server makes the first one soon", "certificate": "the room's own", "database": "was sound", "multicast": "does not announce itself"} {
-		if c := running[id]; c.State != protocol.CheckGood || !strings.Contains(c.Says, want) {
+		if c := running[id]; c.State != protocol.CheckGood || !strings.Contains(c.Summary, want) {
 			t.Errorf("%s: %+v", id, c)
 		}
 	}
 	p.kill()
 	stopped := look()
-	if c := stopped["port"]; c.State != protocol.CheckWarning || !strings.Contains(c.Says, "does not run") {
+	if c := stopped["port"]; c.State != protocol.CheckWarning || !strings.Contains(c.Summary, "does not run") {
 		t.Errorf("%+v", c)
 	}
-	if c := stopped["backup"]; c.State != protocol.CheckWarning || !strings.Contains(c.Says, "no backup") {
+	if c := stopped["backup"]; c.State != protocol.CheckWarning || !strings.Contains(c.Summary, "no backup") {
 		t.Errorf("%+v", c)
 	}
 }

@@ -33,7 +33,7 @@ func BenchmarkFirstPage(b *testing.B) {
 	p := start(b, dir, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)
 	secretary, other := p.signIn(firstID, firstPIN), p.signIn(firstID, firstPIN)
 	mustDo(b, secretary, "a", meeting.Create{Description: meeting.Description{Title: "Họp"}})
-	mustDo(b, secretary, "b", meeting.AddItem{ID: "i", Type: meeting.Report, Brief: meeting.Brief{Title: "Báo cáo"}})
+	mustDo(b, secretary, "b", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	events := follow(b, p, other, protocol.ItemStream("m", "i"))
 	plain := newPlain(b)
 	var all, bare []time.Duration
@@ -41,7 +41,7 @@ func BenchmarkFirstPage(b *testing.B) {
 	for n := range b.N {
 		data := fmt.Appendf(slices.Clone(file), "\n%% copy %d\n", n)
 		began := time.Now()
-		var up protocol.Uploaded
+		var up protocol.UploadResponse
 		if status, err := secretary.send("POST", "/v1/documents?name=a.pdf", "application/pdf", bytes.NewReader(data), &up); status != http.StatusCreated {
 			b.Fatal(status, err)
 		}

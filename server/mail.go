@@ -21,7 +21,7 @@ func (c serveCommand) mail() (outbox.Carrier, mail.Address, error) {
 	}
 	from, err := mail.ParseAddress(c.MailFrom)
 	if err == nil {
-		_, err = roster.Contact{Mail: from.Address}.Clean()
+		_, err = roster.Contact{Mail: from.Address}.Normalize()
 	}
 	if err != nil {
 		return nil, mail.Address{}, fmt.Errorf("--mail-from %q is no mail address, such as vanphong@example.vn", c.MailFrom)

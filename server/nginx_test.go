@@ -136,9 +136,9 @@ func (n *nginx) checkNotLocal(paths ...string) {
 
 // signedBallot opens a secret vote in the meeting of attachDocument, and returns a ballot for it.
 func (a *visitor) signedBallot(t *testing.T) protocol.SecretBallot {
-	rule, _ := poll.Set(poll.SetCommittee)
+	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	for i, c := range []meeting.Command{
-		meeting.SetParticipant{Participant: meeting.Participant{Person: firstID, Member: true, Chairman: true, Functions: []meeting.Function{meeting.Chair, meeting.Secretary}}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: firstID, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair, meeting.Secretary}}},
 		meeting.Publish{}, meeting.OpenSitting{}, meeting.SetItemState{Item: "i", To: meeting.Running},
 		meeting.PrepareVote{Item: "i", Vote: "v", Plan: meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members,
 			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}},
@@ -154,13 +154,13 @@ func (a *visitor) signedBallot(t *testing.T) protocol.SecretBallot {
 			state, _ = state.RestoreItem("i", s.Snapshot)
 		}
 	}
-	vote, _ := state.Contents["i"].Voting("v")
+	vote, _ := state.Contents["i"].FindVote("v")
 	key, _ := base64.StdEncoding.DecodeString(vote.Key)
 	request, err := ballot.NewRequest("m/i/v", key, bytes.Repeat([]byte{1}, ballot.SeedSize))
 	if err != nil {
 		t.Fatal(err)
 	}
-	var answer protocol.CredentialAnswer
+	var answer protocol.CredentialResponse
 	status, _ := a.call("POST", "/v1/meetings/m/items/i/votes/v/credential", protocol.CredentialRequest{Blinded: request.Blinded()}, &answer)
 	signature, err := request.Finish(answer.Signature)
 	if err != nil {

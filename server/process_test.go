@@ -146,7 +146,7 @@ func (p *process) signIn(person, secret string) *visitor {
 	p.t.Helper()
 	a := &visitor{http: p.stranger(), url: p.url}
 	var s protocol.Session
-	status, err := a.call("POST", "/v1/sessions", protocol.SignIn{Person: person, PIN: secret, Device: protocol.Device{ID: "d"}}, &s)
+	status, err := a.call("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: secret, Device: protocol.Device{ID: "d"}}, &s)
 	if err != nil || status != http.StatusCreated {
 		p.t.Fatalf("sign in: %d %v", status, err)
 	}
@@ -186,8 +186,8 @@ func (a *visitor) send(method, path, kind string, body io.Reader, out any) (int,
 	return resp.StatusCode, nil
 }
 
-func (a *visitor) command(id string, c meeting.Command) (protocol.CommandAnswer, int, error) {
-	var answer protocol.CommandAnswer
+func (a *visitor) command(id string, c meeting.Command) (protocol.CommandResponse, int, error) {
+	var answer protocol.CommandResponse
 	body, err := meeting.EncodeCommand(c)
 	if err != nil {
 		return answer, 0, err
@@ -268,7 +268,7 @@ func killLosesNothing(t *testing.T) {
 		t.Fatal(status, err)
 	}
 	var mu sync.Mutex
-	kept := map[string]protocol.CommandAnswer{}
+	kept := map[string]protocol.CommandResponse{}
 	for round := range 4 {
 		a = p.signIn(firstID, firstPIN)
 		var wait sync.WaitGroup

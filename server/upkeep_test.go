@@ -29,16 +29,16 @@ func (a *visitor) figures(t *testing.T) string {
 	return string(data)
 }
 
-func (a *visitor) upkeep(t *testing.T) protocol.Upkeep {
+func (a *visitor) upkeep(t *testing.T) protocol.MaintenanceAlerts {
 	t.Helper()
 	var list protocol.Meetings
 	if status, err := a.call("GET", "/v1/meetings", nil, &list); status != http.StatusOK || err != nil {
 		t.Fatal(status, err)
 	}
-	if list.Upkeep == nil {
-		return protocol.Upkeep{}
+	if list.Maintenance == nil {
+		return protocol.MaintenanceAlerts{}
 	}
-	return *list.Upkeep
+	return *list.Maintenance
 }
 
 // A disk for backups that is not there keeps no room closed: the secretary and
@@ -57,7 +57,7 @@ func TestBackupsThatCannotBeMadeAreToldOf(t *testing.T) {
 	if f := desk.figures(t); !strings.Contains(f, "\nphonghop_backup_trouble 1\n") || !strings.Contains(f, "\nphonghop_backup_last_timestamp_seconds 0\n") {
 		t.Errorf("figures: %s", f)
 	}
-	person := protocol.NewPerson{Person: roster.Person{ID: "hung", Name: "Đỗ Văn Hưng"}, PIN: "730164"}
+	person := protocol.CreatePersonRequest{Person: roster.Person{ID: "hung", Name: "Đỗ Văn Hưng"}, PIN: "730164"}
 	if status, err := desk.call("POST", "/v1/people", person, nil); status != http.StatusCreated || err != nil {
 		t.Fatal(status, err)
 	}
@@ -65,9 +65,9 @@ func TestBackupsThatCannotBeMadeAreToldOf(t *testing.T) {
 		t.Errorf("a colleague is told %+v", got)
 	}
 	awaitTrue(t, "the log line", func() bool {
-		var log struct{ Lines []protocol.Trouble }
+		var log struct{ Lines []protocol.LogEntry }
 		_, _ = desk.call("GET", "/v1/server-log", nil, &log)
-		return slices.ContainsFunc(log.Lines, func(l protocol.Trouble) bool { return strings.Contains(l.Says, "backups are not being made") })
+		return slices.ContainsFunc(log.Lines, func(l protocol.LogEntry) bool { return strings.Contains(l.Message, "backups are not being made") })
 	})
 	p.kill()
 	if n := strings.Count(p.stderr.String(), "reconnect the disk or share"); n != 1 {

@@ -42,13 +42,13 @@ func (c verifyCommand) Run(out io.Writer) (err error) {
 	if err != nil {
 		return fmt.Errorf("the list is NOT right: %w", err)
 	}
-	question, _ := text.Paragraphs(l.Question, 0, meeting.MaxQuestion)
+	question, _ := text.CleanParagraphs(l.Question, 0, meeting.MaxQuestion)
 	_, err = fmt.Fprintf(out, "%s\n\nAll %d ballots are signed by the vote's key and counted once; %d people took part.\n\n", question, len(l.Ballots), l.Taken)
 	if err != nil {
 		return err
 	}
 	for i, o := range r.Options {
-		name, _ := text.Line(l.Poll.Options[i].Words, 0, poll.MaxWords)
+		name, _ := text.CleanLine(l.Poll.Options[i].Label, 0, poll.MaxLabel)
 		if name == "" {
 			name = l.Poll.Options[i].Key
 		}

@@ -29,7 +29,7 @@ func secretList(t *testing.T) protocol.BallotList {
 	l := protocol.BallotList{Format: protocol.BallotFormat, Vote: "m/i/v", Question: "Thông qua?\x1b[2J", Taken: 1,
 		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false)},
 		Roll: poll.Roll{Members: []poll.PersonID{"an"}, Voters: []poll.PersonID{"an"}}}
-	l.Poll.Rule, _ = poll.Set(poll.SetCommittee)
+	l.Poll.Rule, _ = poll.BuiltinRule(poll.SetCommittee)
 	if l.Key, err = x509.MarshalPKIXPublicKey(&k.PublicKey); err != nil {
 		t.Fatal(err)
 	}
@@ -47,7 +47,7 @@ func secretList(t *testing.T) protocol.BallotList {
 	}
 	token := r.Token()
 	l.Ballots = []protocol.SecretBallot{{Token: hex.EncodeToString(token[:]), Signature: signature, Marks: []int{0}}}
-	l.Digest = poll.Digest(l.Vote, []poll.Listed{{Token: token, Marks: []int{0}}})
+	l.Digest = poll.Digest(l.Vote, []poll.ListedBallot{{Token: token, Marks: []int{0}}})
 	l.Result = poll.Tally(l.Poll, l.Roll, poll.Votes{Secret: []poll.Ballot{{Marks: []int{0}}}, Taken: 1})
 	return l
 }

@@ -130,24 +130,24 @@ func (f *auditFixture) do(commands ...meeting.Command) {
 
 func votePlan(mode poll.Mode) meeting.VotePlan {
 	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
-	plan.Question, plan.Hold, plan.AutoClose, plan.Poll.Mode = "Thông qua?", true, false, mode
-	plan.Poll.Remarks, plan.Poll.Changes = false, false
+	plan.Question, plan.WaitForOffline, plan.AutoClose, plan.Poll.Mode = "Thông qua?", true, false, mode
+	plan.Poll.AllowRemarks, plan.Poll.AllowChanges = false, false
 	return plan
 }
 
 func (f *auditFixture) meet(hash string) {
 	f.do(
 		meeting.Create{Description: meeting.Description{Title: "cấp 2 tỷ"}},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: firstID, Member: true, Functions: []meeting.Function{meeting.Chair, meeting.Secretary}}},
-		meeting.AddItem{ID: "i", Type: meeting.Report, Brief: meeting.Brief{Title: "cấp 2 tỷ"}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: firstID, Member: true, Roles: []meeting.Role{meeting.Chair, meeting.Secretary}}},
+		meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "cấp 2 tỷ"}},
 		meeting.AttachDocument{Item: "i", Document: "d", Title: "Tờ trình", Hash: hash, Name: "a.pdf"},
-		meeting.AskPapers{Item: "i", From: firstID, Due: "2099-11-20"},
-		meeting.PrepareVote{Item: "i", Vote: "open", Plan: votePlan(poll.After)},
+		meeting.RequestSubmission{Item: "i", From: firstID, Due: "2099-11-20"},
+		meeting.PrepareVote{Item: "i", Vote: "open", Plan: votePlan(poll.NamedAfterResult)},
 		meeting.PrepareVote{Item: "i", Vote: "secret", Plan: votePlan(poll.Secret)},
 		meeting.Publish{},
 		meeting.OpenSitting{},
 		meeting.SetItemState{Item: "i", To: meeting.Running},
-		meeting.GiveNotice{Notice: "n", To: firstID, Text: "cấp 2 tỷ"},
+		meeting.Announce{Notice: "n", To: firstID, Text: "cấp 2 tỷ"},
 		meeting.OpenInk{Item: "i"},
 		meeting.AddStroke{Item: "i", Document: "d", Stroke: typedNote()},
 		meeting.OpenVote{Item: "i", Vote: "open"},
@@ -183,7 +183,7 @@ func (f *auditFixture) secretVote() {
 	for ; ; time.Sleep(10 * time.Millisecond) {
 		sight, _, err := f.Hall.Vote(ctx, firstID, "m", "i", "secret")
 		noError(f.t, err)
-		if sight.Voting.Counted() {
+		if sight.Voting.HasResult() {
 			break
 		}
 	}
@@ -194,7 +194,7 @@ func (f *auditFixture) secretVote() {
 func (f *auditFixture) privateNotes() {
 	wishes := []meeting.Command{meeting.AddStroke{Item: "i", Document: "d", Stroke: typedNote()}}
 	for n := range 6 {
-		wishes = append(wishes, meeting.KeepPlace{Item: "i", Place: meeting.Place{Document: "d", Version: 1, Page: n%2 + 1}})
+		wishes = append(wishes, meeting.SaveReadingPosition{Item: "i", PageRef: meeting.PageRef{Document: "d", Version: 1, Page: n%2 + 1}})
 	}
 	for _, wish := range wishes {
 		_, err := f.Notes.Submit(f.t.Context(), notebook.Command{Book: notebook.Book{Person: firstID, Meeting: "m"}, Client: "c", Command: f.key().Command, Wish: wish})
@@ -205,7 +205,7 @@ func (f *auditFixture) privateNotes() {
 // tasks gives enough of them that the person's stream gets a snapshot.
 func (f *auditFixture) tasks() {
 	for n := range 300 {
-		give := task.Give{On: task.On{Task: task.ID(fmt.Sprint("t", n))}, What: "cấp 2 tỷ", Giver: task.Party{Person: firstID}, Lead: task.Party{Person: firstID}}
+		give := task.Assign{Ref: task.Ref{Task: task.ID(fmt.Sprint("t", n))}, Description: "cấp 2 tỷ", Assigner: task.Party{Person: firstID}, Assignee: task.Party{Person: firstID}}
 		r, err := f.Hall.Tasks().Do(f.t.Context(), room.TaskCommand{Key: f.key(), Wish: give})
 		if err != nil || r.Code != "" {
 			f.t.Fatal(r, err)

@@ -121,8 +121,8 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 		dir := copyFolder(t, honest)
 		for _, statement := range []string{
 			"UPDATE snapshot SET state = CAST(' ' || CAST(state AS TEXT) AS BLOB)",
-			fmt.Sprintf("UPDATE snapshot SET reducer = reducer - 1, state = x'00' WHERE reducer = %d", meeting.Reducer),
-			fmt.Sprintf("UPDATE note_snapshot SET reducer = %d, state = x'00'", notes.Reducer-1),
+			fmt.Sprintf("UPDATE snapshot SET reducer = reducer - 1, state = x'00' WHERE reducer = %d", meeting.ReducerVersion),
+			fmt.Sprintf("UPDATE note_snapshot SET reducer = %d, state = x'00'", notes.ReducerVersion-1),
 			"DELETE FROM snapshot; DELETE FROM note_snapshot",
 		} {
 			sqlitetest.Alter(t, dir, statement)

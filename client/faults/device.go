@@ -49,11 +49,11 @@ func (d *device) start() {
 }
 
 // sheet is the layer that the person looks at.
-func (d *device) sheet() meeting.Sheet {
+func (d *device) sheet() meeting.LayerID {
 	if d.me == d.house.chair() {
-		return meeting.Sheet{Item: running, Document: cleared}
+		return meeting.LayerID{Item: running, Document: cleared}
 	}
-	return meeting.Sheet{Item: running, Document: shared}
+	return meeting.LayerID{Item: running, Document: shared}
 }
 
 func (d *device) close() { d.session.Close() }
@@ -109,7 +109,7 @@ func (d *device) play(ctx context.Context, pace func() time.Duration) {
 		// What makes no sense as things look there is not sent: that is its right.
 		switch {
 		case a.sheet != "":
-			_ = d.session.SubmitInk(theMeeting, meeting.Sheet{Item: running, Document: meeting.DocumentID(a.sheet)}, a.mine, c)
+			_ = d.session.SubmitInk(theMeeting, meeting.LayerID{Item: running, Document: meeting.DocumentID(a.sheet)}, a.mine, c)
 		case strings.HasPrefix(a.stream, "item/"):
 			_ = d.session.Submit(theMeeting, meeting.ItemID(a.stream[strings.LastIndexByte(a.stream, '/')+1:]), c)
 		default:

@@ -128,7 +128,7 @@ func TestASecretBallotSurvivesTheTab(t *testing.T) {
 	}
 	plan.Question = "Nhân sự?"
 	h.do(meeting.PrepareVote{Item: h.item, Vote: "v1", Plan: plan}, meeting.PoseVote{Item: h.item, Vote: "v1"}, meeting.OpenVote{Item: h.item, Vote: "v1"})
-	if v, _ := h.state().Contents[h.item].Voting("v1"); v.State != meeting.Polling {
+	if v, _ := h.state().Contents[h.item].FindVote("v1"); v.State != meeting.Polling {
 		t.Fatalf("the vote is %s", v.State)
 	}
 	b.until("the ballot is signed", func() bool {
@@ -152,11 +152,11 @@ func TestASecretBallotSurvivesTheTab(t *testing.T) {
 	next.until("the ballot is cast", func() bool { return next.finds(`"stage":"counted"`) == 1 })
 	h.do(meeting.CloseVote{Item: h.item, Vote: "v1"})
 	next.until("it is counted", func() bool {
-		v, _ := h.state().Contents[h.item].Voting("v1")
+		v, _ := h.state().Contents[h.item].FindVote("v1")
 		return v.State == meeting.Tallied
 	})
 	h.do(meeting.AnnounceVote{Item: h.item, Vote: "v1"})
-	v, _ := h.state().Contents[h.item].Voting("v1")
+	v, _ := h.state().Contents[h.item].FindVote("v1")
 	if v.Result.Cast != 1 || v.Result.For+v.Result.Against != 1 {
 		t.Errorf("the result is %+v", v.Result)
 	}

@@ -45,10 +45,10 @@ func TestTheChairsVoteAtAWindow(t *testing.T) {
 	s.insist(says)
 
 	s.upright.until("the result is announced", func() bool {
-		v, _ := s.state().Contents[s.item].Voting("v1")
+		v, _ := s.state().Contents[s.item].FindVote("v1")
 		return v.State == meeting.Announced
 	})
-	v, _ := s.state().Contents[s.item].Voting("v1")
+	v, _ := s.state().Contents[s.item].FindVote("v1")
 	if v.Result.Cast != 2 || v.Result.For != 2 {
 		t.Errorf("the result is %+v", v.Result)
 	}

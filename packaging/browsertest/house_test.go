@@ -50,7 +50,7 @@ type house struct {
 	stop   func() // ends the server, once
 	m      string // the meeting
 	item   meeting.ItemID
-	place  meeting.Place // what the chair shows
+	place  meeting.PageRef // what the chair shows
 }
 
 // embedded is where the built client for browsers lies.
@@ -238,7 +238,7 @@ func (h *house) chair() {
 	h.t.Helper()
 	p := h.who("chair")
 	var s protocol.Session
-	h.call("POST", "/v1/sessions", protocol.SignIn{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: h.client, Name: "test"}}, &s)
+	h.call("POST", "/v1/sessions", protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: h.client, Name: "test"}}, &s)
 	h.token = s.Token
 	var all protocol.Meetings
 	h.call("GET", "/v1/meetings", nil, &all)
@@ -294,16 +294,16 @@ func (h *house) begin() {
 	s := h.state()
 	h.item = s.Agenda[0]
 	d := s.Contents[h.item].Documents[0]
-	h.place = meeting.Place{Document: d.ID, Version: d.Latest().Number, Page: 1}
+	h.place = meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1}
 	h.do(meeting.OpenSitting{}, meeting.SetItemState{Item: h.item, To: meeting.Running},
-		meeting.GivePresenter{Item: h.item, To: meeting.PersonID(h.who("chair").ID)}, meeting.Show{Item: h.item, Place: h.place})
+		meeting.GivePresenter{Item: h.item, To: meeting.PersonID(h.who("chair").ID)}, meeting.ShowPage{Item: h.item, PageRef: h.place})
 }
 
 // show turns the chair's page.
 func (h *house) show(page int) {
 	h.t.Helper()
 	h.place.Page = page
-	h.do(meeting.Show{Item: h.item, Place: h.place})
+	h.do(meeting.ShowPage{Item: h.item, PageRef: h.place})
 }
 
 // key is the server's public key as browsers name it: SHA-256 in base64.

@@ -45,7 +45,7 @@ func (h *house) written(token string) (all []ink.Stroke) {
 		if err != nil {
 			h.t.Fatalf("%s %s: %v", m.Stream, m.Code, err)
 		}
-		for _, id := range s.Sheets() {
+		for _, id := range s.LayerIDs() {
 			all = append(all, s.Layer(id).Page(1)...)
 		}
 		return all
@@ -56,7 +56,7 @@ func (h *house) written(token string) (all []ink.Stroke) {
 func (h *house) signsIn(p person) (token string) {
 	h.t.Helper()
 	var s protocol.Session
-	h.call("POST", "/v1/sessions", protocol.SignIn{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: "beside", Name: "test"}}, &s)
+	h.call("POST", "/v1/sessions", protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: "beside", Name: "test"}}, &s)
 	return s.Token
 }
 

@@ -106,7 +106,7 @@ func sit(t *testing.T) *sitting {
 	st := s.state()
 	s.item = st.Agenda[0]
 	d := st.Contents[s.item].Documents[0]
-	s.place = meeting.Place{Document: d.ID, Version: d.Latest().Number, Page: 1}
+	s.place = meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1}
 	s.known = s.pages()
 	p := s.who("chair")
 	s.chair, err = s.chairs.OpenWindow(t.Context(), stage.Seat{Name: "chair", Role: "chair", Width: 1280, Height: 800},

@@ -42,7 +42,7 @@ func (h *house) resolution(electors []person) meeting.VotePlan {
 func (h *house) pose(vote meeting.VoteID, electors []person) {
 	h.t.Helper()
 	h.do(meeting.PrepareVote{Item: h.item, Vote: vote, Plan: h.resolution(electors)}, meeting.PoseVote{Item: h.item, Vote: vote}, meeting.OpenVote{Item: h.item, Vote: vote})
-	if v, _ := h.state().Contents[h.item].Voting(vote); v.State != meeting.Polling || len(v.Roll.Voters) != len(electors) {
+	if v, _ := h.state().Contents[h.item].FindVote(vote); v.State != meeting.Polling || len(v.Roll.Voters) != len(electors) {
 		h.t.Fatalf("the vote is %s, its roll %v", v.State, v.Roll.Voters)
 	}
 }
@@ -50,8 +50,8 @@ func (h *house) pose(vote meeting.VoteID, electors []person) {
 // taken is how many ballots of a vote the server has.
 func (h *house) taken(vote meeting.VoteID) int {
 	h.t.Helper()
-	v, _ := h.state().Contents[h.item].Voting(vote)
-	return v.Taken.Len()
+	v, _ := h.state().Contents[h.item].FindVote(vote)
+	return v.Voted.Len()
 }
 
 // casts says yes with a finger and confirms it, until the ballot is taken.
@@ -95,11 +95,11 @@ func TestAVoteByTheLinkOfTheQRCode(t *testing.T) {
 	broad.casts("vote-broad", func() bool { return h.taken("v1") == 2 })
 	h.do(meeting.CloseVote{Item: h.item, Vote: "v1"})
 	upright.until("it is counted", func() bool {
-		v, _ := h.state().Contents[h.item].Voting("v1")
+		v, _ := h.state().Contents[h.item].FindVote("v1")
 		return v.State == meeting.Tallied
 	})
 	h.do(meeting.AnnounceVote{Item: h.item, Vote: "v1"})
-	v, _ := h.state().Contents[h.item].Voting("v1")
+	v, _ := h.state().Contents[h.item].FindVote("v1")
 	if v.Result.Cast != 2 || v.Result.For != 2 {
 		t.Errorf("the result is %+v", v.Result)
 	}

@@ -25,7 +25,7 @@ type show struct {
 	chair    stage.Person
 	meeting  string
 	item     meeting.ItemID
-	place    meeting.Place
+	place    meeting.PageRef
 	pictures string
 	screens  []*stage.Screen
 	crowd    *stage.Followers
@@ -104,7 +104,7 @@ func (s *show) openMeeting(ctx context.Context) error {
 	for _, id := range m.Agenda {
 		for _, d := range m.Contents[id].Documents {
 			if s.item == "" && d.Latest().Pages >= 4 {
-				s.item, s.place = id, meeting.Place{Document: d.ID, Version: d.Latest().Number, Page: 1}
+				s.item, s.place = id, meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1}
 			}
 		}
 	}
@@ -156,7 +156,7 @@ func (s *show) turn(page int) func(context.Context) error {
 	return func(ctx context.Context) error {
 		return s.together(ctx, s.screens, func() error {
 			s.place.Page = page
-			return s.Room.Do(ctx, s.meeting, meeting.Show{Item: s.item, Place: s.place})
+			return s.Room.Do(ctx, s.meeting, meeting.ShowPage{Item: s.item, PageRef: s.place})
 		})
 	}
 }
@@ -184,10 +184,10 @@ func (s *show) speaks(ctx context.Context) error {
 	if err := own.SignIn(ctx, delegate); err != nil {
 		return err
 	}
-	if err := own.Do(ctx, s.meeting, meeting.NotePresence{As: attendance.Present}); err != nil {
+	if err := own.Do(ctx, s.meeting, meeting.RecordPresence{As: attendance.Present}); err != nil {
 		return err
 	}
-	if err := own.Do(ctx, s.meeting, meeting.AskFloor{Item: s.item, Type: floor.Point}); err != nil {
+	if err := own.Do(ctx, s.meeting, meeting.RequestFloor{Item: s.item, Type: floor.NewPoint}); err != nil {
 		return err
 	}
 	return s.together(ctx, s.screens[2:3], func() error {

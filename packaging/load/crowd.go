@@ -60,7 +60,7 @@ func enter(ctx context.Context, house *stage.House, room *stage.Room, secret str
 	if err := room.Call(ctx, http.MethodGet, "/v1/room", nil, &info); err != nil {
 		return nil, err
 	}
-	i := slices.IndexFunc(info.People, func(p roster.Person) bool { return p.Desk })
+	i := slices.IndexFunc(info.People, func(p roster.Person) bool { return p.Admin })
 	if i < 0 {
 		return nil, errors.New("the room has no secretary")
 	}
@@ -76,7 +76,7 @@ func enter(ctx context.Context, house *stage.House, room *stage.Room, secret str
 
 func (c *crowd) signIn(ctx context.Context, id string) (person, error) {
 	var s protocol.Session
-	in := protocol.SignIn{Person: id, PIN: c.secret, Device: protocol.Device{ID: "device-of-" + id}}
+	in := protocol.SignInRequest{Person: id, PIN: c.secret, Device: protocol.Device{ID: "device-of-" + id}}
 	err := c.office.Call(ctx, http.MethodPost, "/v1/sessions", in, &s)
 	return person{id: id, token: s.Token}, err
 }
@@ -90,7 +90,7 @@ func (c *crowd) invite(ctx context.Context, count int) error {
 	c.people = append(c.people, make([]person, count-first)...)
 	return together(count-first, func(i int) error {
 		id := fmt.Sprintf("load-%d-%s", first+i, c.room) // rooms of one installation have no id twice
-		in := protocol.NewPerson{PIN: c.secret, Person: roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: "Đại biểu " + strconv.Itoa(first+i), Order: first + i + 1}}
+		in := protocol.CreatePersonRequest{PIN: c.secret, Person: roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: "Đại biểu " + strconv.Itoa(first+i), Order: first + i + 1}}
 		if err := c.office.Call(ctx, http.MethodPost, "/v1/people", in, nil); err != nil {
 			return err
 		}
@@ -137,7 +137,7 @@ func (c *crowd) meet(ctx context.Context, count int) (string, error) {
 	err := together(count, func(i int) error {
 		p := meeting.Participant{Person: meeting.PersonID(c.people[i].id), Member: true}
 		if i == 0 {
-			p.Functions = []meeting.Function{meeting.Chair}
+			p.Roles = []meeting.Role{meeting.Chair}
 		}
 		return c.office.Do(ctx, id, meeting.SetParticipant{Participant: p})
 	})
@@ -149,7 +149,7 @@ func (c *crowd) meet(ctx context.Context, count int) (string, error) {
 		return "", err
 	}
 	err = c.office.DoAll(ctx, id,
-		meeting.AddItem{ID: theItem, Type: meeting.Report, Brief: meeting.Brief{Title: "Nội dung trình phiên họp"}},
+		meeting.AddItem{ID: theItem, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nội dung trình phiên họp"}},
 		meeting.AttachDocument{Item: theItem, Document: theDocument, Title: "Tờ trình", Hash: hash, Name: "a.pdf"},
 		meeting.AttachDocument{Item: theItem, Document: otherDocument, Title: "Dự thảo", Hash: hash, Name: "b.pdf"},
 		meeting.Publish{},
@@ -190,7 +190,7 @@ func (c *crowd) upload(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	var up protocol.Uploaded
+	var up protocol.UploadResponse
 	answer, err := c.ask(ctx, c.client, c.desk, http.MethodPost, "/v1/documents?name=a.pdf", bytes.NewReader(file))
 	if err == nil {
 		err = json.Unmarshal(answer, &up)

@@ -118,8 +118,8 @@ func closeAll(all []*device) {
 	}
 }
 
-func page(i int) meeting.Show {
-	return meeting.Show{Item: theItem, Place: meeting.Place{Document: theDocument, Version: 1, Page: i%pages + 1}}
+func page(i int) meeting.ShowPage {
+	return meeting.ShowPage{Item: theItem, PageRef: meeting.PageRef{Document: theDocument, Version: 1, Page: i%pages + 1}}
 }
 
 // ours is the room with so many devices, and a presenter who turns pages.

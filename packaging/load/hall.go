@@ -287,7 +287,7 @@ func (s *speaker) do(ctx context.Context, stream string, c meeting.Command) erro
 			continue
 		case answer.Type == protocol.TypeDone:
 			return nil
-		case !protocol.ForNow(answer.Code):
+		case !protocol.IsTransient(answer.Code):
 			return fmt.Errorf("refused: %s %s", answer.Code, answer.What)
 		}
 		pause(ctx, comesAgain)

@@ -116,15 +116,15 @@ func TestAHallComesBack(t *testing.T) {
 func TestBoard(t *testing.T) {
 	b := board{known: make([]int, 2)}
 	turn, all := b.turned()
-	b.sees(0, page(turn).Place.Page)
-	b.sees(0, page(turn).Place.Page) // once more, after it came back
-	b.sees(1, page(turn-1).Place.Page)
+	b.sees(0, page(turn).PageRef.Page)
+	b.sees(0, page(turn).PageRef.Page) // once more, after it came back
+	b.sees(1, page(turn-1).PageRef.Page)
 	select {
 	case <-all:
 		t.Fatal("one device does not know it yet")
 	default:
 	}
-	b.sees(1, page(turn).Place.Page)
+	b.sees(1, page(turn).PageRef.Page)
 	<-all
 }
 

@@ -116,12 +116,12 @@ func (l *life) second(ctx context.Context, i int) error {
 	if err != nil {
 		return err
 	}
-	for _, stream := range []string{protocol.InkStream(l.id, theItem, theDocument), protocol.PersonStream(l.id)} {
+	for _, stream := range []string{protocol.InkStream(l.id, theItem, theDocument), protocol.PrivateStream(l.id)} {
 		if _, err := d.do(stream, w); err != nil {
 			return err
 		}
 	}
-	if _, err := d.do(protocol.PersonStream(l.id), meeting.ClearLayer{Item: theItem, Document: theDocument}); err != nil {
+	if _, err := d.do(protocol.PrivateStream(l.id), meeting.ClearLayer{Item: theItem, Document: theDocument}); err != nil {
 		return err
 	}
 	if i%30 == 0 {

@@ -163,8 +163,8 @@ func ballot(item meeting.ItemID, vote meeting.VoteID) meeting.CastVote {
 // plan is a vote with names.
 func plan(ahead bool) meeting.VotePlan {
 	p, _ := meeting.VoteTemplate(meeting.TemplateResolution)
-	p.Question, p.Ahead, p.Hold = "Thông qua dự thảo Nghị quyết?", ahead, false
-	p.Poll.Mode = poll.Live
+	p.Question, p.InAdvance, p.WaitForOffline = "Thông qua dự thảo Nghị quyết?", ahead, false
+	p.Poll.Mode = poll.NamedLive
 	return p
 }
 
@@ -231,9 +231,9 @@ func (r *run) tell(ctx context.Context, id string, rest *fan) ([]Row, error) {
 	if err != nil {
 		return nil, err
 	}
-	asked, err := rest.told(r.rounds, func(int) error { return do(meeting.AskFloor{Item: theItem, Type: floor.Point}) },
+	asked, err := rest.told(r.rounds, func(int) error { return do(meeting.RequestFloor{Item: theItem, Type: floor.NewPoint}) },
 		func(int) error {
-			return do(meeting.DropFloor{Item: theItem, Person: meeting.PersonID(r.crowd.people[0].id)})
+			return do(meeting.CancelFloorRequest{Item: theItem, Person: meeting.PersonID(r.crowd.people[0].id)})
 		})
 	turn := millis(rest.took.at(0.5))
 	return []Row{
@@ -253,7 +253,7 @@ func (r *run) ballots(ctx context.Context) ([]Row, error) {
 		return nil, err
 	}
 	for i := range votes {
-		if err := r.crowd.office.Do(ctx, id, meeting.AddItem{ID: asked(i), Type: meeting.Report, Brief: meeting.Brief{Title: "Lấy ý kiến"}}); err != nil {
+		if err := r.crowd.office.Do(ctx, id, meeting.AddItem{ID: asked(i), Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Lấy ý kiến"}}); err != nil {
 			return nil, err
 		}
 		if err := r.crowd.chair(ctx, id, meeting.PrepareVote{Item: asked(i), Vote: "v-1", Plan: plan(true)}, meeting.OpenVote{Item: asked(i), Vote: "v-1"}); err != nil {

@@ -99,7 +99,7 @@ func (r *Room) Call(ctx context.Context, method, path string, in, out any) (err 
 // SignIn signs a person in, on a device of the play's own.
 func (r *Room) SignIn(ctx context.Context, p Person) error {
 	var s protocol.Session
-	err := r.Call(ctx, http.MethodPost, "/v1/sessions", protocol.SignIn{
+	err := r.Call(ctx, http.MethodPost, "/v1/sessions", protocol.SignInRequest{
 		Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: uuid.NewString(), Name: program},
 	}, &s)
 	r.token = s.Token
@@ -134,11 +134,11 @@ func (r *Room) State(ctx context.Context, id string) (meeting.State, error) {
 		case !ok || name.Meeting != id:
 			continue
 		case name.Person != "":
-			s, err = s.RestoreBox(meeting.PersonID(name.Person), v.Snapshot)
+			s, err = s.RestoreInbox(meeting.PersonID(name.Person), v.Snapshot)
 		case name.Absence:
 			s, err = s.RestoreAbsences(v.Snapshot)
 		case name.Desk:
-			s, err = s.RestoreDesk(meeting.ItemID(name.Item), v.Snapshot)
+			s, err = s.RestoreSecretariat(meeting.ItemID(name.Item), v.Snapshot)
 		case name.Item == "":
 			s, err = s.RestoreMeeting(v.Snapshot)
 		default:
@@ -168,12 +168,12 @@ func (r *Room) Do(ctx context.Context, id string, c meeting.Command) error {
 
 // Present opens the sitting, calls an item, and has a person, who must be the
 // chair and signed in here, show a place to all.
-func (r *Room) Present(ctx context.Context, id string, item meeting.ItemID, chair Person, place meeting.Place) error {
+func (r *Room) Present(ctx context.Context, id string, item meeting.ItemID, chair Person, place meeting.PageRef) error {
 	return r.DoAll(ctx, id,
 		meeting.OpenSitting{},
 		meeting.SetItemState{Item: item, To: meeting.Running},
 		meeting.GivePresenter{Item: item, To: meeting.PersonID(chair.ID)},
-		meeting.Show{Item: item, Place: place},
+		meeting.ShowPage{Item: item, PageRef: place},
 	)
 }
 
@@ -196,7 +196,7 @@ type Followers struct {
 
 // Hear opens a socket and listens on an item's stream.
 func (r *Room) Hear(ctx context.Context, id, item string) (*Followers, error) {
-	d := websocket.Dialer{TLSClientConfig: pin.ClientConfig(r.pin), HandshakeTimeout: protocol.HelloWithin}
+	d := websocket.Dialer{TLSClientConfig: pin.ClientConfig(r.pin), HandshakeTimeout: protocol.HelloTimeout}
 	ws, res, err := d.DialContext(ctx, strings.Replace(r.At.URL(), "https:", "wss:", 1)+"/v1/socket",
 		http.Header{"Authorization": {"Bearer " + r.token}})
 	if res != nil {
@@ -228,7 +228,7 @@ func (f *Followers) listen(stream string) {
 		}
 		var p protocol.Presence
 		if json.Unmarshal(m.Body, &p) == nil && p.Kind == protocol.PresenceFollowers {
-			f.Count.Store(int64(p.Follow))
+			f.Count.Store(int64(p.Followers))
 		}
 	}
 }

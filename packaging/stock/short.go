@@ -66,7 +66,7 @@ func beginning(ctx context.Context, r *stage.Room, id string, item meeting.ItemI
 	if err := api.Trim(ctx, bytes.NewReader(whole), &short, []string{fmt.Sprintf("1-%d", pages)}, model.NewStatelessConfiguration()); err != nil {
 		return c, err
 	}
-	var file protocol.Uploaded
+	var file protocol.UploadResponse
 	err = r.Call(ctx, http.MethodPost, "/v1/documents?name=bao-cao.pdf", short.Bytes(), &file)
 	return meeting.AttachDocument{Item: item, Document: d.ID + "-short", Title: d.Title, Type: d.Kind, Hash: file.Hash, Name: "bao-cao.pdf"}, err
 }

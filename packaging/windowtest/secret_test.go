@@ -75,7 +75,7 @@ func (s *secretVote) prepare() (err error) {
 		return errors.New("no template for personnel")
 	}
 	plan.Question = secretQuestion
-	if plan.Poll.Rule, ok = poll.Set(poll.SetPresent); !ok { // the others of the committee have no device here
+	if plan.Poll.Rule, ok = poll.BuiltinRule(poll.SetPresent); !ok { // the others of the committee have no device here
 		return errors.New("no rule for those present")
 	}
 	return s.Room.DoAll(s.ctx, s.id,
@@ -156,7 +156,7 @@ func (s *secretVote) vote() error {
 		func() error {
 			return s.Until(s.ctx, "the chair was given a ballot", func(ctx context.Context) (bool, error) {
 				v, err := s.voting(ctx)
-				return v.Taken.Len() > 0, err
+				return v.Voted.Len() > 0, err
 			})
 		},
 		func() error { s.Server.Kill(); return nil },
@@ -170,7 +170,7 @@ func (s *secretVote) vote() error {
 
 func (s *secretVote) voting(ctx context.Context) (meeting.Voting, error) {
 	state, err := s.Room.State(ctx, s.id)
-	v, _ := state.Contents[s.at].Voting(secretID)
+	v, _ := state.Contents[s.at].FindVote(secretID)
 	return v, err
 }
 

@@ -82,7 +82,7 @@ func present(ctx context.Context, h *stage.House) error {
 	if !ok {
 		return errors.New("the sample's agenda has no document")
 	}
-	return h.Room.Present(ctx, id, item, chair, meeting.Place{Document: d.ID, Version: d.Latest().Number, Page: 1})
+	return h.Room.Present(ctx, id, item, chair, meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1})
 }
 
 func firstDocument(m meeting.State) (meeting.ItemID, meeting.Document, bool) {

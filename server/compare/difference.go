@@ -43,7 +43,7 @@ var whole = strings.NewReplacer("-\n", "", "\u00ad\n", "", "\u00ad", "")
 
 // tokens are the words as search has them.
 func tokens(page string) []string {
-	return text.Tokens(text.Exact(norm.NFKC.String(whole.Replace(page))))
+	return text.Tokens(text.Canonical(norm.NFKC.String(whole.Replace(page))))
 }
 
 // part is the side, in pixels, of the parts that a picture is cut into: two

@@ -84,7 +84,7 @@ func People() []roster.Person {
 	return []roster.Person{
 		{ID: Chair, Kind: roster.KindPerson, Name: "Đỗ Khắc Tường", Position: "Chủ tịch", Order: 1},
 		{ID: Delegate, Kind: roster.KindPerson, Name: "Lưu Thị Hoài Ngân", Position: "Phó Chủ tịch", Order: 2},
-		{ID: Secretary, Kind: roster.KindPerson, Name: "Trần Thu Vân", Position: "Chuyên viên", Order: 3, Desk: true},
+		{ID: Secretary, Kind: roster.KindPerson, Name: "Trần Thu Vân", Position: "Chuyên viên", Order: 3, Admin: true},
 		{ID: Guest, Kind: roster.KindPerson, Name: "Châu Bảo Toàn", Position: "Phó Giám đốc Sở", Order: 4},
 		{ID: Screen, Kind: roster.KindProjector, Name: "Màn hình chung", Order: 5},
 	}
@@ -145,7 +145,7 @@ func begin(t testing.TB, dir string, log room.Log, secrets account.Store, record
 	r.Start()
 	t.Cleanup(r.Stop)
 	ctx := context.Background()
-	if err := r.stack.Hall.Lobby().Do(ctx, roster.Actor{Owner: true}, roster.NameRoom{Name: "Phòng họp số 1"}); err != nil {
+	if err := r.stack.Hall.Lobby().Do(ctx, roster.Actor{Owner: true}, roster.SetRoomName{Name: "Phòng họp số 1"}); err != nil {
 		t.Fatal(err)
 	}
 	for _, p := range People() {

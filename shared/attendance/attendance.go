@@ -1,5 +1,4 @@
-// Package attendance is who is there in one sitting: since when, and if not,
-// why not. It is pure: time comes in as data.
+// Package attendance records who is present at a sitting, and since when. It is pure: times are passed in as data.
 package attendance
 
 import (
@@ -10,46 +9,46 @@ import (
 	"phonghop/shared/roster"
 )
 
-// MaxPresences bounds how often one person's presence changes in one sitting.
+// MaxPresences limits how often one person's presence can change in a sitting.
 const MaxPresences = 100
 
-// Presence is where a person stands in a sitting. Empty: nobody has said.
+// Presence is a person's attendance status. Empty means not recorded.
 type Presence string
 
-// The kinds of presence.
+// Values of Presence.
 const (
 	Present Presence = "present"
-	Left    Presence = "left"   // was there, and went before the end
-	Absent  Presence = "absent" // with a reason or without
-	Phone   Presence = "phone"  // takes part by telephone: in the minutes, not in the quorum
-	// Called is a guest of a single item who was asked to come in to it; it is
-	// noted of items, and of no sitting.
+	Left    Presence = "left"   // was present and left early
+	Absent  Presence = "absent" // with or without a reason
+	Phone   Presence = "phone"  // attends by telephone: listed in the minutes, but not counted for the quorum
+	// Called marks a guest who was asked to come in for an item. It applies to items only, not to sittings.
 	Called Presence = "called"
 )
 
-// Known reports whether the presence is one that can be noted of a sitting.
-func (p Presence) Known() bool { return p == Present || p == Left || p == Absent || p == Phone }
+// ValidForSitting reports whether the presence can be recorded for a sitting.
+func (p Presence) ValidForSitting() bool {
+	return p == Present || p == Left || p == Absent || p == Phone
+}
 
-// Mark is one thing noted of a person.
-type Mark struct {
+// Entry is one recorded change of a person's presence.
+type Entry struct {
 	As Presence  `json:"as"`
 	At time.Time `json:"at"`
-	// By noted it: the person or a secretary.
+	// By is who recorded it: the person or a secretary.
 	By roster.PersonID `json:"by"`
 }
 
-// Sheet has what was noted of each person in one sitting, oldest first. It is
-// a value: With gives a new one.
-type Sheet map[roster.PersonID][]Mark
+// Register holds each person's entries for one sitting, oldest first. It is immutable: With returns a copy.
+type Register map[roster.PersonID][]Entry
 
-// With is the sheet with one more mark of some people.
-func (s Sheet) With(m Mark, people ...roster.PersonID) Sheet {
+// With returns a copy with the entry appended for each of the people.
+func (s Register) With(m Entry, people ...roster.PersonID) Register {
 	if len(people) == 0 {
 		return s
 	}
 	out := maps.Clone(s)
 	if out == nil {
-		out = Sheet{}
+		out = Register{}
 	}
 	for _, who := range people {
 		out[who] = append(slices.Clip(out[who]), m)
@@ -57,32 +56,32 @@ func (s Sheet) With(m Mark, people ...roster.PersonID) Sheet {
 	return out
 }
 
-// Since is the sheet without those of whom nothing was noted from then on.
-func (s Sheet) Since(from time.Time) Sheet {
-	var out Sheet
+// Since returns a copy without the people whose latest entry is older than from.
+func (s Register) Since(from time.Time) Register {
+	var out Register
 	for who, marks := range s {
-		if s.Of(who).At.Before(from) {
+		if s.Latest(who).At.Before(from) {
 			continue
 		}
 		if out == nil {
-			out = Sheet{}
+			out = Register{}
 		}
 		out[who] = marks
 	}
 	return out
 }
 
-// Of is what was noted of a person last.
-func (s Sheet) Of(who roster.PersonID) Mark {
+// Latest returns the person's latest entry, or the zero Entry.
+func (s Register) Latest(who roster.PersonID) Entry {
 	marks := s[who]
 	if len(marks) == 0 {
-		return Mark{}
+		return Entry{}
 	}
 	return marks[len(marks)-1]
 }
 
-// Arrived is when a person was there first; zero: never.
-func (s Sheet) Arrived(who roster.PersonID) time.Time {
+// Arrived returns when the person was first present, or zero if never.
+func (s Register) Arrived(who roster.PersonID) time.Time {
 	for _, m := range s[who] {
 		if m.As == Present {
 			return m.At
@@ -91,19 +90,19 @@ func (s Sheet) Arrived(who roster.PersonID) time.Time {
 	return time.Time{}
 }
 
-// Late reports whether a person came after the sitting had begun, in whole
-// minutes: who comes with the chair's opening words is not late.
-func (s Sheet) Late(who roster.PersonID, began time.Time) bool {
+// IsLate reports whether the person arrived after the sitting began. It compares whole minutes, so someone who arrives
+// during the opening words is not late.
+func (s Register) IsLate(who roster.PersonID, began time.Time) bool {
 	at := s.Arrived(who)
 	return !at.IsZero() && !began.IsZero() && at.Truncate(time.Minute).After(began)
 }
 
-// Quorum says whether enough of those who count are there.
+// Quorum compares the members present with the number required.
 type Quorum struct {
-	Members int `json:"members"` // who count, there or not
-	Present int `json:"present"` // of them
-	Needed  int `json:"needed"`  // 0: the rule asks for none
+	Members int `json:"members"` // all members, present or not
+	Present int `json:"present"` // members present
+	Needed  int `json:"needed"`  // 0 if the rule requires no quorum
 }
 
-// Met reports whether a sitting may be opened under the rule.
+// Met reports whether enough members are present.
 func (q Quorum) Met() bool { return q.Present >= q.Needed }

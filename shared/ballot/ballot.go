@@ -1,12 +1,10 @@
-// Package ballot makes and checks the credentials of secret ballots: RFC 9474
-// blind RSA signatures (RSABSSA-SHA384-PSS-Deterministic).
+// Package ballot creates and verifies the credentials of secret ballots, using RFC 9474 blind RSA signatures
+// (RSABSSA-SHA384-PSS-Deterministic).
 //
-// A device draws a random token and has it signed blindly: the server sees
-// who asks and never the token. Later the token comes back with its signature
-// and a choice, from nobody in particular. That the token is signed proves
-// that somebody entitled cast the ballot; who, not even the server can find
-// out, however much it computes: the blinding is perfect, whatever the size of
-// the key.
+// A device generates a random token and has it signed blindly: the server sees who asks, but not the token. The device
+// later submits the token, its signature and a choice anonymously. The signature proves that an eligible voter cast
+// the ballot. The server cannot link it to the voter, whatever its computing power, because the blinding is perfect
+// for any key size.
 package ballot
 
 import (
@@ -22,24 +20,23 @@ import (
 	"phonghop/shared/poll"
 )
 
-// Token is a ballot's random name.
+// Token is a ballot's random identifier.
 type Token = [poll.TokenSize]byte
 
-// SeedSize is the length of what a device draws for a ballot, in bytes.
+// SeedSize is the length in bytes of the random seed that a device generates for a ballot.
 const SeedSize = 32
 
-// Bounds of a key that is accepted, in bits of its modulus.
+// Accepted RSA modulus sizes, in bits.
 const (
-	minKey = 2048
-	maxKey = 4096
+	minKeyBits = 2048
+	maxKeyBits = 4096
 )
 
-// ErrForged says that a signature is not of this vote's key and this token.
-var ErrForged = errors.New("the ballot's signature is not of this vote")
+// ErrForged means that a signature does not match the vote's key and the token.
+var ErrForged = errors.New("ballot signature is not valid for this vote")
 
-// message is what is signed: no signature serves for another vote, or for
-// anything but a ballot.
-func message(vote string, token Token) []byte {
+// signedMessage returns the bytes to sign. They bind the signature to this vote and to its use as a ballot.
+func signedMessage(vote string, token Token) []byte {
 	m := make([]byte, 0, 20+len(vote)+len(token))
 	m = append(m, "phonghop ballot 1\n"...)
 	m = append(m, vote...)
@@ -47,21 +44,21 @@ func message(vote string, token Token) []byte {
 	return append(m, token[:]...)
 }
 
-// ParseKey reads the public key of a vote: the DER of a SubjectPublicKeyInfo
-// with an RSA key of 2048 to 4096 bits.
+// ParseKey parses a vote's public key: a DER SubjectPublicKeyInfo with an RSA key of 2048 to 4096 bits and exponent
+// 65537.
 func ParseKey(der []byte) (*rsa.PublicKey, error) {
 	k, err := x509.ParsePKIXPublicKey(der)
 	if err != nil {
-		return nil, fmt.Errorf("the vote's key: %w", err)
+		return nil, fmt.Errorf("cannot parse vote key: %w", err)
 	}
 	pub, ok := k.(*rsa.PublicKey)
-	if !ok || pub.N.BitLen() < minKey || pub.N.BitLen() > maxKey || pub.E != 65537 {
-		return nil, errors.New("the vote's key is none of RSA with 2048 to 4096 bits")
+	if !ok || pub.N.BitLen() < minKeyBits || pub.N.BitLen() > maxKeyBits || pub.E != 65537 {
+		return nil, errors.New("vote key is not an RSA key of 2048 to 4096 bits")
 	}
 	return pub, nil
 }
 
-// Request is a token on its way to be signed.
+// Request is a blinded token that awaits the server's signature.
 type Request struct {
 	token   Token
 	blinded []byte
@@ -69,13 +66,12 @@ type Request struct {
 	state   blindrsa.State
 }
 
-// NewRequest makes a request of a vote's name and key and of a seed, which
-// must be drawn anew for every vote and kept secret. The same seed makes the
-// same request: a device that keeps it can go on after a restart, and is
-// given the same signature again.
+// NewRequest creates a request from a vote's name, its key and a seed. The seed must be fresh for each vote and kept
+// secret. The same seed yields the same request, so a device that stores it can resume after a restart and gets the
+// same signature.
 func NewRequest(vote string, key, seed []byte) (*Request, error) {
 	if len(seed) != SeedSize {
-		return nil, fmt.Errorf("a seed has %d bytes, not %d", SeedSize, len(seed))
+		return nil, fmt.Errorf("seed must have %d bytes, got %d", SeedSize, len(seed))
 	}
 	pub, err := ParseKey(key)
 	if err != nil {
@@ -85,55 +81,53 @@ func NewRequest(vote string, key, seed []byte) (*Request, error) {
 	if err != nil {
 		return nil, fmt.Errorf("ballot: %w", err)
 	}
-	random := stream(vote, key, seed)
+	random := seededReader(vote, key, seed)
 	r := &Request{client: client}
 	if _, err := io.ReadFull(random, r.token[:]); err != nil {
 		return nil, err
 	}
-	r.blinded, r.state, err = client.Blind(random, message(vote, r.token))
+	r.blinded, r.state, err = client.Blind(random, signedMessage(vote, r.token))
 	if err != nil {
-		return nil, fmt.Errorf("blind the ballot: %w", err)
+		return nil, fmt.Errorf("cannot blind ballot: %w", err)
 	}
 	return r, nil
 }
 
-// stream spreads a seed over all the randomness of one request. The key is
-// part of it, so that a server which changes the key between two tries does
-// not see one token blinded in two ways.
-func stream(vote string, key, seed []byte) io.Reader {
+// seededReader expands a seed into all the randomness of one request. It includes the key, so that a server that
+// changes the key between attempts never sees one token blinded in two ways.
+func seededReader(vote string, key, seed []byte) io.Reader {
 	h := sha3.NewCSHAKE256(nil, []byte("phonghop ballot 1"))
 	for _, part := range [][]byte{seed, []byte(vote), key} {
-		_, _ = fmt.Fprintf(h, "%d:", len(part)) // a hash takes all
+		_, _ = fmt.Fprintf(h, "%d:", len(part)) // writing to a hash never fails
 		_, _ = h.Write(part)
 	}
 	return h
 }
 
-// Token is the ballot's name, for the device alone until it is cast.
+// Token returns the ballot's token. It must stay on the device until the ballot is cast.
 func (r *Request) Token() Token { return r.token }
 
-// Blinded is what the server is asked to sign.
+// Blinded returns the message for the server to sign.
 func (r *Request) Blinded() []byte { return r.blinded }
 
-// Finish makes the token's signature of the server's answer, and checks it.
-func (r *Request) Finish(answer []byte) ([]byte, error) {
-	signature, err := r.client.Finalize(r.state, answer)
+// Finish unblinds the server's response and returns the verified signature of the token.
+func (r *Request) Finish(blindSig []byte) ([]byte, error) {
+	signature, err := r.client.Finalize(r.state, blindSig)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrForged, err)
 	}
 	return signature, nil
 }
 
-// Checker checks the ballots of one vote. Its methods may be called from any
-// goroutine.
-type Checker struct {
+// Verifier verifies the ballots of one vote. It is safe for concurrent use.
+type Verifier struct {
 	vote     string
 	size     int
 	verifier blindrsa.Verifier
 }
 
-// NewChecker makes a Checker of a vote's name and key.
-func NewChecker(vote string, key []byte) (*Checker, error) {
+// NewVerifier creates a Verifier for the vote with the given name and public key.
+func NewVerifier(vote string, key []byte) (*Verifier, error) {
 	pub, err := ParseKey(key)
 	if err != nil {
 		return nil, err
@@ -142,18 +136,18 @@ func NewChecker(vote string, key []byte) (*Checker, error) {
 	if err != nil {
 		return nil, fmt.Errorf("ballot: %w", err)
 	}
-	return &Checker{vote, pub.Size(), v}, nil
+	return &Verifier{vote, pub.Size(), v}, nil
 }
 
-// Size is the length of a signature, and of what is blinded, in bytes.
-func (c *Checker) Size() int { return c.size }
+// Size returns the length in bytes of a signature and of a blinded message.
+func (c *Verifier) Size() int { return c.size }
 
-// Check returns ErrForged, wrapped, for a signature that is not the token's.
-func (c *Checker) Check(token Token, signature []byte) error {
+// Verify returns an error that wraps ErrForged if the signature does not match the token.
+func (c *Verifier) Verify(token Token, signature []byte) error {
 	if len(signature) != c.size {
-		return fmt.Errorf("%w: it has %d bytes", ErrForged, len(signature))
+		return fmt.Errorf("%w: wrong length of %d bytes", ErrForged, len(signature))
 	}
-	if err := c.verifier.Verify(message(c.vote, token), signature); err != nil {
+	if err := c.verifier.Verify(signedMessage(c.vote, token), signature); err != nil {
 		return fmt.Errorf("%w: %w", ErrForged, err)
 	}
 	return nil

@@ -17,9 +17,9 @@ import (
 	"phonghop/shared/ballot"
 )
 
-var key = sync.OnceValue(func() *rsa.PrivateKey { return made(2048) })
+var key = sync.OnceValue(func() *rsa.PrivateKey { return generateKey(2048) })
 
-func made(bits int) *rsa.PrivateKey {
+func generateKey(bits int) *rsa.PrivateKey {
 	k, err := rsa.GenerateKey(rand.Reader, bits)
 	if err != nil {
 		panic(err)
@@ -27,7 +27,7 @@ func made(bits int) *rsa.PrivateKey {
 	return k
 }
 
-func public(t testing.TB, k any) []byte {
+func publicKeyDER(t testing.TB, k any) []byte {
 	t.Helper()
 	der, err := x509.MarshalPKIXPublicKey(k)
 	if err != nil {
@@ -38,30 +38,30 @@ func public(t testing.TB, k any) []byte {
 
 func seed(b byte) []byte { return bytes.Repeat([]byte{b}, ballot.SeedSize) }
 
-func signed(t testing.TB, k *rsa.PrivateKey, vote string, s []byte) (ballot.Token, []byte) {
+func signToken(t testing.TB, k *rsa.PrivateKey, vote string, s []byte) (ballot.Token, []byte) {
 	t.Helper()
-	r, err := ballot.NewRequest(vote, public(t, &k.PublicKey), s)
+	r, err := ballot.NewRequest(vote, publicKeyDER(t, &k.PublicKey), s)
 	if err != nil {
 		t.Fatal(err)
 	}
-	answer, err := blindrsa.NewSigner(k).BlindSign(r.Blinded())
+	blindSig, err := blindrsa.NewSigner(k).BlindSign(r.Blinded())
 	if err != nil {
 		t.Fatal(err)
 	}
-	signature, err := r.Finish(answer)
+	signature, err := r.Finish(blindSig)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return r.Token(), signature
 }
 
-func TestBallotIsSignedUnseen(t *testing.T) {
-	token, signature := signed(t, key(), "m/i/v", seed(1))
-	c, err := ballot.NewChecker("m/i/v", public(t, &key().PublicKey))
+func TestBlindSignatureVerifies(t *testing.T) {
+	token, signature := signToken(t, key(), "m/i/v", seed(1))
+	c, err := ballot.NewVerifier("m/i/v", publicKeyDER(t, &key().PublicKey))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := c.Check(token, signature); err != nil {
+	if err := c.Verify(token, signature); err != nil {
 		t.Error(err)
 	}
 	other := token
@@ -69,27 +69,26 @@ func TestBallotIsSignedUnseen(t *testing.T) {
 	bent := bytes.Clone(signature)
 	bent[9] ^= 1
 	for name, err := range map[string]error{
-		"another token": c.Check(other, signature), "a bent signature": c.Check(token, bent),
-		"half a signature": c.Check(token, signature[:100]), "none": c.Check(token, nil),
-		"zeros": c.Check(token, make([]byte, c.Size())), "too large": c.Check(token, bytes.Repeat([]byte{0xff}, c.Size())),
+		"another token": c.Verify(other, signature), "a bent signature": c.Verify(token, bent),
+		"half a signature": c.Verify(token, signature[:100]), "none": c.Verify(token, nil),
+		"zeros": c.Verify(token, make([]byte, c.Size())), "too large": c.Verify(token, bytes.Repeat([]byte{0xff}, c.Size())),
 	} {
 		if !errors.Is(err, ballot.ErrForged) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	elsewhere, err := ballot.NewChecker("m/i/w", public(t, &key().PublicKey))
+	elsewhere, err := ballot.NewVerifier("m/i/w", publicKeyDER(t, &key().PublicKey))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := elsewhere.Check(token, signature); !errors.Is(err, ballot.ErrForged) {
+	if err := elsewhere.Verify(token, signature); !errors.Is(err, ballot.ErrForged) {
 		t.Errorf("the signature of another vote: %v", err)
 	}
 }
 
-// A device that starts again makes the same request, and one that votes
-// elsewhere another.
-func TestSeedMakesTheRequest(t *testing.T) {
-	pub := public(t, &key().PublicKey)
+// The same seed gives the same request after a restart, and a different one for another vote.
+func TestRequestIsDeterministic(t *testing.T) {
+	pub := publicKeyDER(t, &key().PublicKey)
 	make := func(vote string, k []byte, s []byte) string {
 		r, err := ballot.NewRequest(vote, k, s)
 		if err != nil {
@@ -103,7 +102,7 @@ func TestSeedMakesTheRequest(t *testing.T) {
 	}
 	for name, other := range map[string]string{
 		"vote": make("m/i/w", pub, seed(1)), "seed": make("m/i/v", pub, seed(2)),
-		"key": make("m/i/v", public(t, &made(2048).PublicKey), seed(1)),
+		"key": make("m/i/v", publicKeyDER(t, &generateKey(2048).PublicKey), seed(1)),
 	} {
 		if other == first || other[:64] == first[:64] {
 			t.Errorf("another %s makes the same token", name)
@@ -111,13 +110,13 @@ func TestSeedMakesTheRequest(t *testing.T) {
 	}
 }
 
-func TestLyingServer(t *testing.T) {
-	r, err := ballot.NewRequest("m/i/v", public(t, &key().PublicKey), seed(1))
+func TestFinishRejectsInvalidResponse(t *testing.T) {
+	r, err := ballot.NewRequest("m/i/v", publicKeyDER(t, &key().PublicKey), seed(1))
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, answer := range map[string][]byte{"nothing": nil, "zeros": make([]byte, 256), "the request": r.Blinded(), "more": make([]byte, 257)} {
-		if _, err := r.Finish(answer); !errors.Is(err, ballot.ErrForged) {
+	for name, blindSig := range map[string][]byte{"nothing": nil, "zeros": make([]byte, 256), "the request": r.Blinded(), "more": make([]byte, 257)} {
+		if _, err := r.Finish(blindSig); !errors.Is(err, ballot.ErrForged) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -131,28 +130,28 @@ func TestKeysRefused(t *testing.T) {
 	odd := key().PublicKey
 	odd.E = 3
 	for name, der := range map[string][]byte{
-		"none": nil, "noise": []byte("key"), "a curve": public(t, &curve.PublicKey), "exponent 3": public(t, &odd),
+		"none": nil, "noise": []byte("key"), "a curve": publicKeyDER(t, &curve.PublicKey), "exponent 3": publicKeyDER(t, &odd),
 	} {
 		if _, err := ballot.NewRequest("v", der, seed(1)); err == nil {
 			t.Errorf("%s is taken for a key", name)
 		}
-		if _, err := ballot.NewChecker("v", der); err == nil {
+		if _, err := ballot.NewVerifier("v", der); err == nil {
 			t.Errorf("%s is taken for a key", name)
 		}
 	}
-	if _, err := ballot.NewRequest("v", public(t, &key().PublicKey), []byte("short")); err == nil {
+	if _, err := ballot.NewRequest("v", publicKeyDER(t, &key().PublicKey), []byte("short")); err == nil {
 		t.Error("a short seed is taken")
 	}
 }
 
-// What each size of key costs: making it, blinding and finishing on a device,
-// signing and checking on the server.
+// BenchmarkKeySizes measures each key size: generation, blinding and finishing on a device, and signing and verifying
+// on the server.
 func BenchmarkKeySizes(b *testing.B) {
 	for _, bits := range []int{2048, 3072, 4096} {
-		k := made(bits)
-		pub := public(b, &k.PublicKey)
-		token, signature := signed(b, k, "m/i/v", seed(1))
-		c, err := ballot.NewChecker("m/i/v", pub)
+		k := generateKey(bits)
+		pub := publicKeyDER(b, &k.PublicKey)
+		token, signature := signToken(b, k, "m/i/v", seed(1))
+		c, err := ballot.NewVerifier("m/i/v", pub)
 		if err != nil {
 			b.Fatal(err)
 		}
@@ -162,10 +161,10 @@ func BenchmarkKeySizes(b *testing.B) {
 		}
 		signer := blindrsa.NewSigner(k)
 		for name, f := range map[string]func() error{
-			"make":  func() error { made(bits); return nil },
+			"make":  func() error { generateKey(bits); return nil },
 			"blind": func() error { _, err := ballot.NewRequest("m/i/v", pub, seed(1)); return err },
 			"sign":  func() error { _, err := signer.BlindSign(r.Blinded()); return err },
-			"check": func() error { return c.Check(token, signature) },
+			"check": func() error { return c.Verify(token, signature) },
 		} {
 			b.Run(fmt.Sprint(name, "/", bits), func(b *testing.B) {
 				for b.Loop() {

@@ -13,26 +13,25 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// maxListed bounds the ballots of a list that is looked at.
-const maxListed = 100_000
+// maxBallots is the largest ballot list that Recount accepts.
+const maxBallots = 100_000
 
-// Recount checks a list of ballots by itself and counts it again: it returns
-// the first thing that is wrong, as what it is and where. Nothing but the list
-// is needed; whether it is the list of the vote is for the digest and the key
-// to say, which everybody who was there has.
+// Recount verifies a ballot list and tallies it again. The error describes the first problem found. It needs only the
+// list; to confirm that this is the vote's real list, compare its digest and key with those that the participants
+// received.
 func Recount(l protocol.BallotList) (poll.Result, error) {
 	var none poll.Result
 	if l.Format != protocol.BallotFormat {
-		return none, fmt.Errorf("the file's form is %q, not %q", l.Format, protocol.BallotFormat)
+		return none, fmt.Errorf("unsupported file format %q, want %q", l.Format, protocol.BallotFormat)
 	}
-	p, what := l.Poll.Clean()
+	p, what := l.Poll.Normalize()
 	if what != "" || p.Mode != poll.Secret {
-		return none, fmt.Errorf("the poll is none of a secret vote: %s", what)
+		return none, fmt.Errorf("not a valid secret poll: %s", what)
 	}
-	if len(l.Ballots) > maxListed {
-		return none, fmt.Errorf("more than %d ballots", maxListed)
+	if len(l.Ballots) > maxBallots {
+		return none, fmt.Errorf("more than %d ballots", maxBallots)
 	}
-	list, err := tokens(l.Ballots)
+	list, err := parseBallots(l.Ballots)
 	if err != nil {
 		return none, err
 	}
@@ -40,7 +39,7 @@ func Recount(l protocol.BallotList) (poll.Result, error) {
 		return none, err
 	}
 	if got := poll.Digest(l.Vote, list); got != l.Digest {
-		return none, fmt.Errorf("the digest of the ballots is %s, the list says %s", got, l.Digest)
+		return none, fmt.Errorf("ballot digest is %s, but the list states %s", got, l.Digest)
 	}
 	votes := poll.Votes{Taken: l.Taken}
 	for _, b := range list {
@@ -48,31 +47,31 @@ func Recount(l protocol.BallotList) (poll.Result, error) {
 	}
 	r := poll.Tally(p, l.Roll, votes)
 	if same, err := sameJSON(r, l.Result); err != nil || !same {
-		return none, errors.Join(errors.New("the ballots give another result than the list says"), err)
+		return none, errors.Join(errors.New("recounted result differs from the stated result"), err)
 	}
 	return r, nil
 }
 
-// tokens reads the ballots, which must be in the order of their tokens.
-func tokens(all []protocol.SecretBallot) ([]poll.Listed, error) {
-	out := make([]poll.Listed, len(all))
+// parseBallots parses the ballots, which must be sorted by token.
+func parseBallots(all []protocol.SecretBallot) ([]poll.ListedBallot, error) {
+	out := make([]poll.ListedBallot, len(all))
 	for i, b := range all {
 		raw, err := hex.DecodeString(b.Token)
 		if err != nil || len(raw) != poll.TokenSize || hex.EncodeToString(raw) != b.Token {
-			return nil, fmt.Errorf("ballot %d: %q is no token", i+1, b.Token)
+			return nil, fmt.Errorf("ballot %d: invalid token %q", i+1, b.Token)
 		}
 		copy(out[i].Token[:], raw)
 		out[i].Marks = b.Marks
 		if i > 0 && bytes.Compare(out[i-1].Token[:], raw) >= 0 {
-			return nil, fmt.Errorf("ballot %d: %s is there twice, or out of order", i+1, b.Token)
+			return nil, fmt.Errorf("ballot %d: token %s is duplicated or out of order", i+1, b.Token)
 		}
 	}
 	return out, nil
 }
 
-// checkSignatures checks all of them, on all processors.
-func checkSignatures(l protocol.BallotList, list []poll.Listed) error {
-	c, err := NewChecker(l.Vote, l.Key)
+// checkSignatures verifies all signatures in parallel.
+func checkSignatures(l protocol.BallotList, list []poll.ListedBallot) error {
+	c, err := NewVerifier(l.Vote, l.Key)
 	if err != nil {
 		return err
 	}
@@ -82,7 +81,7 @@ func checkSignatures(l protocol.BallotList, list []poll.Listed) error {
 	for w := range workers {
 		wait.Go(func() {
 			for i := w; i < len(list); i += workers {
-				failed[i] = c.Check(list[i].Token, l.Ballots[i].Signature)
+				failed[i] = c.Verify(list[i].Token, l.Ballots[i].Signature)
 			}
 		})
 	}
@@ -104,9 +103,9 @@ func sameJSON(a, b any) (bool, error) {
 	return bytes.Equal(x, y), err
 }
 
-// In reports whether a ballot is in a list with these marks. A device asks it
-// for its own.
-func In(l protocol.BallotList, token Token, marks []int) bool {
+// Contains reports whether the list has a ballot with this token and these marks. A device uses it to check its own
+// ballot.
+func Contains(l protocol.BallotList, token Token, marks []int) bool {
 	name := hex.EncodeToString(token[:])
 	for _, b := range l.Ballots {
 		if b.Token == name {

@@ -12,23 +12,22 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// listOf makes the list of a vote of four members with three ballots, and
-// returns the token of the first.
-func listOf(t testing.TB) (protocol.BallotList, ballot.Token) {
+// newBallotList returns the list of a vote with four members and three ballots, and the first ballot's token.
+func newBallotList(t testing.TB) (protocol.BallotList, ballot.Token) {
 	t.Helper()
-	rule, _ := poll.Set(poll.SetCommittee)
+	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	members := []poll.PersonID{"a", "b", "c", "d"}
 	l := protocol.BallotList{
-		Format: protocol.BallotFormat, Vote: "m/i/v", Question: "Thông qua?", Taken: 3, Key: public(t, &key().PublicKey),
+		Format: protocol.BallotFormat, Vote: "m/i/v", Question: "Thông qua?", Taken: 3, Key: publicKeyDER(t, &key().PublicKey),
 		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule},
 		Roll: poll.Roll{Members: members, Voters: members, Chairman: "a"},
 	}
-	var list []poll.Listed
+	var list []poll.ListedBallot
 	signatures := map[ballot.Token][]byte{}
 	for i, mark := range []int{0, 0, 1} {
-		token, signature := signed(t, key(), l.Vote, seed(byte(i+1)))
+		token, signature := signToken(t, key(), l.Vote, seed(byte(i+1)))
 		signatures[token] = signature
-		list = append(list, poll.Listed{Token: token, Marks: []int{mark}})
+		list = append(list, poll.ListedBallot{Token: token, Marks: []int{mark}})
 	}
 	first := list[0].Token
 	poll.SortList(list)
@@ -43,7 +42,7 @@ func listOf(t testing.TB) (protocol.BallotList, ballot.Token) {
 }
 
 func TestRecount(t *testing.T) {
-	l, first := listOf(t)
+	l, first := newBallotList(t)
 	data, err := json.Marshal(l)
 	if err != nil {
 		t.Fatal(err)
@@ -56,13 +55,12 @@ func TestRecount(t *testing.T) {
 	if err != nil || r.For != 2 || r.Against != 1 || r.Silent != 1 {
 		t.Fatalf("%+v, %v", r, err)
 	}
-	if !ballot.In(back, first, []int{0}) || ballot.In(back, first, []int{1}) || ballot.In(back, ballot.Token{}, []int{0}) {
+	if !ballot.Contains(back, first, []int{0}) || ballot.Contains(back, first, []int{1}) || ballot.Contains(back, ballot.Token{}, []int{0}) {
 		t.Error("a device does not find its ballot")
 	}
 }
 
-// Whatever is changed in a list shows.
-func TestForgedListsShow(t *testing.T) {
+func TestRecountDetectsTampering(t *testing.T) {
 	for name, change := range map[string]func(*protocol.BallotList){
 		"mark":         func(l *protocol.BallotList) { l.Ballots[0].Marks = []int{2} },
 		"vote":         func(l *protocol.BallotList) { l.Vote = "m/i/w" },
@@ -79,10 +77,10 @@ func TestForgedListsShow(t *testing.T) {
 		"roll":         func(l *protocol.BallotList) { l.Roll.Members = l.Roll.Members[:3] },
 		"participants": func(l *protocol.BallotList) { l.Taken = 2 },
 		"key":          func(l *protocol.BallotList) { l.Key = nil },
-		"mode":         func(l *protocol.BallotList) { l.Poll.Mode = poll.Live },
+		"mode":         func(l *protocol.BallotList) { l.Poll.Mode = poll.NamedLive },
 		"form":         func(l *protocol.BallotList) { l.Format = "phonghop ballots 2" },
 	} {
-		l, _ := listOf(t)
+		l, _ := newBallotList(t)
 		change(&l)
 		if r, err := ballot.Recount(l); err == nil {
 			t.Errorf("%s changed, and all is well: %+v", name, r)
@@ -91,7 +89,7 @@ func TestForgedListsShow(t *testing.T) {
 }
 
 func FuzzRecount(f *testing.F) {
-	l, _ := listOf(f)
+	l, _ := newBallotList(f)
 	data, err := json.Marshal(l)
 	if err != nil {
 		f.Fatal(err)

@@ -12,76 +12,72 @@ import (
 )
 
 const (
-	// leastAnchor is how many letters a line has at least that is found again
-	// by its words alone.
-	leastAnchor = 10
-	// leastRun is how many letters lines have together that are believed to
-	// be where their neighbours are not.
-	leastRun = 30
-	// edge is how many rows at the upper and lower edge of a page may be
-	// running titles.
-	edge = 2
-	// near is how far two moves or widths may lie apart that are the same.
-	near = 0.6
+	// minAnchorLetters is the number of letters that a line needs to be matched by its text alone.
+	minAnchorLetters = 10
+	// minRunLetters is the number of letters that a run of lines needs to be trusted when its neighbours did not move
+	// with it.
+	minRunLetters = 30
+	// marginRows is the number of rows at the top and bottom of a page that may be headers or footers.
+	marginRows = 2
+	// tolerance is the largest difference, in points, at which two offsets or sizes count as equal.
+	tolerance = 0.6
 )
 
-// Between finds the places of the pages old on the pages now.
+// Between maps the pages old to the pages now.
 //
-// Pages and lines that occur once in each are found first; from each line the
-// same lines before and after it are followed, over the edges of pages (Heckel,
-// "A technique for isolating differences between files", 1978). Running titles
-// and page numbers are passed over: the title of page 5 is on page 5 whatever
-// else is. Whole pages may have changed places.
+// It first matches the pages and lines that are unique in both, then extends each match to equal neighbouring lines,
+// across page breaks (Heckel, "A technique for isolating differences between files", 1978). Headers, footers and page
+// numbers are skipped, since they stay with the page and not with the text. Whole pages may have been reordered.
 func Between(old, now []Page) Map {
-	a, b := read(old), read(now)
+	a, b := newDocument(old), newDocument(now)
 	to := match(a, b)
-	forsake(a, b, to)
+	dropWeakMatches(a, b, to)
 	out := Map{Pages: make([]int, len(old)), Areas: []Area{}}
 	for p := range old {
-		out.Pages[p] = most(a, b, to, p)
+		out.Pages[p] = majorityPage(a, b, to, p)
 		out.Areas = append(out.Areas, areas(a, b, to, p)...)
 	}
 	return out
 }
 
-// reading is all lines of a version, one after the other.
-type reading struct {
-	pages []Page
-	lines []line
-	from  []int // of each page its first line; one more at the end
-	rows  [][]row
-	flow  []int // the lines that are no running titles
+// document holds all lines of one version, in order.
+type document struct {
+	pages     []Page
+	lines     []line
+	pageStart []int // index of each page's first line, plus a sentinel
+	rows      [][]row
+	flow      []int // the lines that are not headers or footers
 }
 
 type line struct {
 	Line
-	page    int // from 0
+	page    int // 0-based
 	key     string
 	letters int
 	row     int
-	flow    int // where it is in the flow; -1 for a running title
+	flow    int // index in the flow, or -1 for a header or footer
 }
 
-func read(pages []Page) reading {
-	r := reading{pages: pages}
+func newDocument(pages []Page) document {
+	r := document{pages: pages}
 	for n, p := range pages {
-		r.from = append(r.from, len(r.lines))
-		if len(p.Lines) == 0 { // the whole page is one line that says what it looks like
-			l := line{Line: Line{"\x00" + p.Look, ink.Box{MaxX: p.Width, MaxY: p.Height}}, page: n}
-			if p.Look != "" {
-				l.key, l.letters = l.Text, leastRun
+		r.pageStart = append(r.pageStart, len(r.lines))
+		if len(p.Lines) == 0 { // treat the whole page as one line, identified by its image hash
+			l := line{Line: Line{"\x00" + p.ImageHash, ink.Box{MaxX: p.Width, MaxY: p.Height}}, page: n}
+			if p.ImageHash != "" {
+				l.key, l.letters = l.Text, minRunLetters
 			}
 			r.lines = append(r.lines, l)
 		}
 		for _, of := range p.Lines {
 			l := line{Line: of, page: n, key: of.Text}
-			_, l.letters = withoutFigures(of.Text)
+			_, l.letters = maskNumbers(of.Text)
 			r.lines = append(r.lines, l)
 		}
-		r.rows = append(r.rows, rows(r.lines[r.from[n]:], r.from[n]))
+		r.rows = append(r.rows, groupRows(r.lines[r.pageStart[n]:], r.pageStart[n]))
 	}
-	r.from = append(r.from, len(r.lines))
-	titles := r.titles()
+	r.pageStart = append(r.pageStart, len(r.lines))
+	titles := r.headersAndFooters()
 	for i := range r.lines {
 		if l := &r.lines[i]; titles[i] {
 			l.key, l.flow = "", -1
@@ -93,24 +89,24 @@ func read(pages []Page) reading {
 	return r
 }
 
-// titles are the lines at the edges of pages that say the same on several of
-// them but for the page's number, or nothing but figures.
-func (r reading) titles() map[int]bool {
+// headersAndFooters returns the lines at page edges that repeat across pages except for the page number, or that have
+// no letters.
+func (r document) headersAndFooters() map[int]bool {
 	type place struct {
-		row int // from the upper edge, or below 0 from the lower one
+		row int // from the top or, if negative, from the bottom
 		key string
 	}
 	at, out := map[place][]int{}, map[int]bool{}
 	for page, rows := range r.rows {
 		for i, row := range rows {
-			if i >= edge {
+			if i >= marginRows {
 				i -= len(rows)
 			}
-			if i < -edge || len(r.pages[page].Lines) == 0 {
+			if i < -marginRows || len(r.pages[page].Lines) == 0 {
 				continue
 			}
 			for _, l := range row.lines {
-				key, letters := withoutFigures(r.lines[l].Text)
+				key, letters := maskNumbers(r.lines[l].Text)
 				at[place{i, key}] = append(at[place{i, key}], l)
 				out[l] = letters == 0
 			}
@@ -118,7 +114,7 @@ func (r reading) titles() map[int]bool {
 	}
 	for _, lines := range at {
 		for n, l := range lines {
-			if n > 0 && goesOn(r.lines[lines[n-1]], r.lines[l]) {
+			if n > 0 && isRepeatedHeader(r.lines[lines[n-1]], r.lines[l]) {
 				out[lines[n-1]], out[l] = true, true
 			}
 		}
@@ -126,10 +122,9 @@ func (r reading) titles() map[int]bool {
 	return out
 }
 
-// goesOn reports whether a line is the other one on a later page, where the
-// page's number has grown.
-func goesOn(a, b line) bool {
-	x, y := figures(a.Text), figures(b.Text)
+// isRepeatedHeader reports whether b is line a on a later page, with only the page number changed.
+func isRepeatedHeader(a, b line) bool {
+	x, y := numbersIn(a.Text), numbersIn(b.Text)
 	for i := range x {
 		if by := y[i] - x[i]; by != 0 && by != b.page-a.page {
 			return false
@@ -138,17 +133,17 @@ func goesOn(a, b line) bool {
 	return a.page < b.page
 }
 
-// figures are the numbers in a line, as far as they count pages.
-func figures(s string) (out []int) {
+// numbersIn returns the numbers in a line.
+func numbersIn(s string) (out []int) {
 	for _, f := range strings.FieldsFunc(s, func(r rune) bool { return !unicode.IsDigit(r) }) {
-		n, _ := strconv.Atoi(f) // what is no number of a page is the highest one, or 0
+		n, _ := strconv.Atoi(f) // on overflow, the value cannot match a page number anyway
 		out = append(out, n)
 	}
 	return out
 }
 
-// withoutFigures gives what a line says whatever its figures, and its letters.
-func withoutFigures(s string) (key string, letters int) {
+// maskNumbers returns the line with each number replaced by 0, and its letter count.
+func maskNumbers(s string) (key string, letters int) {
 	var out strings.Builder
 	figure := false
 	for _, r := range s {
@@ -165,8 +160,8 @@ func withoutFigures(s string) (key string, letters int) {
 	return out.String(), letters
 }
 
-// match gives for each line of a its line in b, or -1.
-func match(a, b reading) []int {
+// match returns, for each line of a, the index of its match in b, or -1.
+func match(a, b document) []int {
 	to, taken := make([]int, len(a.lines)), make([]bool, len(b.lines))
 	for i := range to {
 		to[i] = -1
@@ -176,12 +171,12 @@ func match(a, b reading) []int {
 			to[i], taken[j] = j, true
 		}
 	}
-	once(len(a.pages), len(b.pages), a.said, b.said, func(p, q int) {
-		for i := range a.from[p+1] - a.from[p] {
-			pair(a.from[p]+i, b.from[q]+i)
+	matchUnique(len(a.pages), len(b.pages), a.pageText, b.pageText, func(p, q int) {
+		for i := range a.pageStart[p+1] - a.pageStart[p] {
+			pair(a.pageStart[p]+i, b.pageStart[q]+i)
 		}
 	})
-	once(len(a.lines), len(b.lines), a.key, b.key, pair)
+	matchUnique(len(a.lines), len(b.lines), a.key, b.key, pair)
 	pair(a.after(-1, 1), b.after(-1, 1))
 	pair(a.after(len(a.flow), -1), b.after(len(b.flow), -1))
 	follow := func(i, by int) {
@@ -198,34 +193,33 @@ func match(a, b reading) []int {
 	return to
 }
 
-// after is the line so many places after one in the flow, -1 where there is
-// none.
-func (r reading) after(flow, by int) int {
+// after returns the line at the given offset in the flow, or -1.
+func (r document) after(flow, by int) int {
 	if flow += by; flow < 0 || flow >= len(r.flow) {
 		return -1
 	}
 	return r.flow[flow]
 }
 
-// key is what a line is found by, "" where it says too little.
-func (r reading) key(line int) string {
-	if r.lines[line].letters < leastAnchor {
+// key returns the text by which a line is matched, or "" if it is too short.
+func (r document) key(line int) string {
+	if r.lines[line].letters < minAnchorLetters {
 		return ""
 	}
 	return r.lines[line].key
 }
 
-// said is all that stands on a page.
-func (r reading) said(page int) string {
+// pageText returns the whole text of a page.
+func (r document) pageText(page int) string {
 	var all strings.Builder
-	for _, l := range r.lines[r.from[page]:r.from[page+1]] {
+	for _, l := range r.lines[r.pageStart[page]:r.pageStart[page+1]] {
 		all.WriteString(l.Text + "\n")
 	}
 	return all.String()
 }
 
-// once gives what has a key that occurs once in each of two lists.
-func once(a, b int, keyA, keyB func(int) string, found func(i, j int)) {
+// matchUnique calls found for each pair whose key occurs exactly once in both lists.
+func matchUnique(a, b int, keyA, keyB func(int) string, found func(i, j int)) {
 	type times struct{ a, b, at int }
 	seen := map[string]times{}
 	for i := range a {
@@ -245,14 +239,13 @@ func once(a, b int, keyA, keyB func(int) string, found func(i, j int)) {
 	}
 }
 
-// alike reports whether two lines say the same and are set the same.
+// alike reports whether two lines have the same text and size.
 func alike(a, b line) bool {
-	return a.Text == b.Text && math.Abs(a.Box.MaxX-a.Box.MinX-b.Box.MaxX+b.Box.MinX) < near && math.Abs(a.Box.MaxY-a.Box.MinY-b.Box.MaxY+b.Box.MinY) < near
+	return a.Text == b.Text && math.Abs(a.Box.MaxX-a.Box.MinX-b.Box.MaxX+b.Box.MinX) < tolerance && math.Abs(a.Box.MaxY-a.Box.MinY-b.Box.MaxY+b.Box.MinY) < tolerance
 }
 
-// forsake drops what was found apart from its neighbours and says little,
-// unless more of its page went to the same page.
-func forsake(a, b reading, to []int) {
+// dropWeakMatches removes short, isolated matches, unless a longer run links the same two pages.
+func dropWeakMatches(a, b document, to []int) {
 	type way struct{ from, to int }
 	sure := map[way]bool{}
 	var weak [][]int
@@ -267,7 +260,7 @@ func forsake(a, b reading, to []int) {
 			letters += a.lines[a.flow[end]].letters
 			end++
 		}
-		if letters < leastRun {
+		if letters < minRunLetters {
 			weak = append(weak, a.flow[f:end])
 		} else {
 			for _, k := range a.flow[f:end] {
@@ -285,10 +278,10 @@ func forsake(a, b reading, to []int) {
 	}
 }
 
-// most is the page, from 1, that has more than half of a page's letters.
-func most(a, b reading, to []int, page int) int {
+// majorityPage returns the 1-based page of b that has more than half of the page's letters, or 0.
+func majorityPage(a, b document, to []int, page int) int {
 	all, went := 0, map[int]int{}
-	for i := a.from[page]; i < a.from[page+1]; i++ {
+	for i := a.pageStart[page]; i < a.pageStart[page+1]; i++ {
 		n := a.lines[i].letters + 1
 		all += n
 		if to[i] >= 0 {
@@ -303,15 +296,14 @@ func most(a, b reading, to []int, page int) int {
 	return 0
 }
 
-// row is what stands beside each other.
+// row is a group of lines at the same height.
 type row struct {
 	lines       []int
 	top, bottom float64
 }
 
-// rows puts the lines of a page, the first of which has the number from, in
-// rows from top to bottom.
-func rows(lines []line, from int) []row {
+// groupRows groups a page's lines into rows, top to bottom. from is the index of the first line.
+func groupRows(lines []line, from int) []row {
 	order := make([]int, len(lines))
 	for i := range order {
 		order[i] = i
@@ -334,34 +326,35 @@ func rows(lines []line, from int) []row {
 	return out
 }
 
-// move is where something went.
-type move struct {
-	page int // from 0
+// displacement is the target page and offset of something that moved.
+type displacement struct {
+	page int // 0-based
 	x, y float64
 }
 
-func (m move) like(o move) bool {
-	return m.page == o.page && math.Abs(m.x-o.x) < near && math.Abs(m.y-o.y) < near
+func (m displacement) approxEqual(o displacement) bool {
+	return m.page == o.page && math.Abs(m.x-o.x) < tolerance && math.Abs(m.y-o.y) < tolerance
 }
 
-func moved(a, b line) move { return move{b.page, b.Box.MinX - a.Box.MinX, b.Box.MinY - a.Box.MinY} }
+func displacementOf(a, b line) displacement {
+	return displacement{b.page, b.Box.MinX - a.Box.MinX, b.Box.MinY - a.Box.MinY}
+}
 
-// areas are the parts of a page that are found again: rows that are there as
-// they were, over the whole width, as long as one follows the other; of other
-// rows each line by itself.
-func areas(a, b reading, to []int, page int) (out []Area) {
+// areas returns the matched parts of a page: a full-width band for each run of unchanged rows, and single lines of the
+// other rows.
+func areas(a, b document, to []int, page int) (out []Area) {
 	all := a.rows[page]
 	for r := 0; r < len(all); {
-		m, at, whole := wentTogether(a, b, to, all[r])
+		m, at, whole := rowMovedIntact(a, b, to, all[r])
 		if !whole {
-			out = append(out, alone(a, b, to, all[r])...)
+			out = append(out, lineAreas(a, b, to, all[r])...)
 			r++
 			continue
 		}
 		end := r + 1
 		for end < len(all) {
-			next, there, ok := wentTogether(a, b, to, all[end])
-			if !ok || !next.like(m) || there != at+end-r {
+			next, there, ok := rowMovedIntact(a, b, to, all[end])
+			if !ok || !next.approxEqual(m) || there != at+end-r {
 				break
 			}
 			end++
@@ -372,65 +365,64 @@ func areas(a, b reading, to []int, page int) (out []Area) {
 	return out
 }
 
-// wentTogether reports whether a row is a row of the other version, as it was.
-func wentTogether(a, b reading, to []int, r row) (m move, at int, ok bool) {
+// rowMovedIntact reports whether the row appears unchanged as a row of the other version.
+func rowMovedIntact(a, b document, to []int, r row) (m displacement, at int, ok bool) {
 	for n, i := range r.lines {
 		if to[i] < 0 {
 			return m, 0, false
 		}
 		l := b.lines[to[i]]
-		if went := moved(a.lines[i], l); n == 0 {
+		if went := displacementOf(a.lines[i], l); n == 0 {
 			m, at = went, l.row
-		} else if !went.like(m) || l.row != at {
+		} else if !went.approxEqual(m) || l.row != at {
 			return m, 0, false
 		}
 	}
 	return m, at, len(b.rows[m.page][at].lines) == len(r.lines)
 }
 
-// alone are the lines of a row that are found again, each by itself.
-func alone(a, b reading, to []int, r row) (out []Area) {
+// lineAreas returns one area for each matched line of a row.
+func lineAreas(a, b document, to []int, r row) (out []Area) {
 	for _, i := range r.lines {
 		if to[i] >= 0 {
 			l := a.lines[i]
-			out = append(out, area(l.page, l.Box, moved(l, b.lines[to[i]])))
+			out = append(out, newArea(l.page, l.Box, displacementOf(l, b.lines[to[i]])))
 		}
 	}
 	return out
 }
 
-// band is the area of some rows, up to the middle of the free room above and
-// below them, or to the edge of the page.
-func band(a, b reading, page int, r [2]int, m move, at int) Area {
+// band returns the area of a run of rows, extended halfway into the gaps above and below, or to the page's edge.
+func band(a, b document, page int, r [2]int, m displacement, at int) Area {
 	old, now := a.rows[page], b.rows[m.page]
 	first, last := old[r[0]], old[r[1]-1]
-	top := first.top - min(above(old, r[0]), above(now, at))
-	bottom := last.bottom + min(below(old, r[1]-1, a.pages[page]), below(now, at+r[1]-r[0]-1, b.pages[m.page]))
-	return area(page, ink.Box{MinX: -ink.Slack, MinY: top, MaxX: a.pages[page].Width + ink.Slack, MaxY: bottom}, m)
+	top := first.top - min(gapAbove(old, r[0]), gapAbove(now, at))
+	bottom := last.bottom + min(gapBelow(old, r[1]-1, a.pages[page]), gapBelow(now, at+r[1]-r[0]-1, b.pages[m.page]))
+	return newArea(page, ink.Box{MinX: -ink.EdgeMargin, MinY: top, MaxX: a.pages[page].Width + ink.EdgeMargin, MaxY: bottom}, m)
 }
 
-func above(rows []row, r int) float64 {
+func gapAbove(rows []row, r int) float64 {
 	if r == 0 {
-		return rows[0].top + ink.Slack
+		return rows[0].top + ink.EdgeMargin
 	}
 	return max(rows[r].top-rows[r-1].bottom, 0) / 2
 }
 
-func below(rows []row, r int, p Page) float64 {
+func gapBelow(rows []row, r int, p Page) float64 {
 	if r == len(rows)-1 {
-		return max(p.Height-rows[r].bottom, 0) + ink.Slack
+		return max(p.Height-rows[r].bottom, 0) + ink.EdgeMargin
 	}
 	return max(rows[r+1].top-rows[r].bottom, 0) / 2
 }
 
-// area is one whose numbers are fit to travel; what hardly moved stayed.
-func area(page int, box ink.Box, m move) Area {
+// newArea creates an Area with values rounded for the wire. Tiny offsets become 0.
+func newArea(page int, box ink.Box, m displacement) Area {
 	still := func(v float64) float64 {
-		if math.Abs(v) < near/2 {
+		if math.Abs(v) < tolerance/2 {
 			return 0
 		}
-		return hundredths(v)
+		return roundToHundredths(v)
 	}
-	return Area{Page: page + 1, Box: [4]float64{hundredths(box.MinX), hundredths(box.MinY), hundredths(box.MaxX), hundredths(box.MaxY)},
+	return Area{Page: page + 1, Box: [4]float64{roundToHundredths(box.MinX), roundToHundredths(box.MinY), roundToHundredths(box.MaxX), roundToHundredths(box.MaxY)},
 		To: m.page + 1, X: still(m.x), Y: still(m.y)}
 }

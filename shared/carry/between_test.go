@@ -16,8 +16,8 @@ const (
 	perPage       = 30
 )
 
-// set puts lines on pages, each under a running title with its number.
-func set(lines []string) (pages []carry.Page) {
+// paginate lays out lines on pages, each with a header that has the page number.
+func paginate(lines []string) (pages []carry.Page) {
 	for part := range slices.Chunk(lines, perPage) {
 		p := carry.Page{Width: width, Height: height, Lines: []carry.Line{lineAt(fmt.Sprintf("Báo cáo kinh tế - xã hội, trang %d", len(pages)+1), 0)}}
 		for i, l := range part {
@@ -33,17 +33,17 @@ func lineAt(text string, n int) carry.Line {
 	return carry.Line{Text: text, Box: ink.Box{MinX: 72, MinY: top, MaxX: 400, MaxY: top + 14}}
 }
 
-// marked is a highlight over a line.
-func marked(t interface{ Fatal(...any) }, page int, l carry.Line) ink.Stroke {
+// highlight returns a highlight over a line.
+func highlight(t interface{ Fatal(...any) }, page int, l carry.Line) ink.Stroke {
 	points, err := ink.Pack([]ink.Point{{X: l.Box.MinX, Y: l.Box.MinY}, {X: l.Box.MaxX, Y: l.Box.MaxY}}, false)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return ink.Stroke{ID: "s-1", Page: page, Version: 1, Tool: ink.Mark, Ink: points}
+	return ink.Stroke{ID: "s-1", Page: page, Version: 1, Tool: ink.TextHighlight, Ink: points}
 }
 
-// under is the line that a highlight lies on.
-func under(pages []carry.Page, s ink.Stroke) string {
+// textUnder returns the text of the line under a highlight.
+func textUnder(pages []carry.Page, s ink.Stroke) string {
 	points, _ := ink.Unpack(s.Ink)
 	middle := (points[0].Y + points[1].Y) / 2
 	for _, l := range pages[s.Page-1].Lines {
@@ -54,17 +54,17 @@ func under(pages []carry.Page, s ink.Stroke) string {
 	return ""
 }
 
-var wordy = []string{"Tổng thu ngân sách nhà nước trên địa bàn", "Giải ngân vốn đầu tư công đạt kế hoạch", "Chỉ số sản xuất công nghiệp tăng so với cùng kỳ", "Nơi nhận:", "107,2", "-"}
+var sampleLines = []string{"Tổng thu ngân sách nhà nước trên địa bàn", "Giải ngân vốn đầu tư công đạt kế hoạch", "Chỉ số sản xuất công nghiệp tăng so với cùng kỳ", "Nơi nhận:", "107,2", "-"}
 
 func genLine(t *rapid.T) string {
-	s := rapid.SampledFrom(wordy).Draw(t, "line")
+	s := rapid.SampledFrom(sampleLines).Draw(t, "line")
 	if rapid.Bool().Draw(t, "own") {
 		s += " của xã " + rapid.StringMatching(`[A-Z][a-z]{3,9}`).Draw(t, "name")
 	}
 	return s
 }
 
-// edited changes, takes out, puts in and moves lines.
+// edited randomly changes, deletes, inserts and moves lines.
 func edited(t *rapid.T, lines []string) []string {
 	out := slices.Clone(lines)
 	for range rapid.IntRange(0, 12).Draw(t, "edits") {
@@ -86,22 +86,21 @@ func edited(t *rapid.T, lines []string) []string {
 	return append(out, "Ký tên")
 }
 
-// Whatever was changed: what is carried over lies on the words it was written on.
-func TestAMarkNeverLiesOnOtherWords(t *testing.T) {
+func TestHighlightNeverMovesToOtherText(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		lines := rapid.SliceOfN(rapid.Custom(genLine), 1, 150).Draw(t, "lines")
-		old, now := set(lines), set(edited(t, lines))
+		old, now := paginate(lines), paginate(edited(t, lines))
 		m := carry.Between(old, now)
 		for p, page := range old {
 			for _, l := range page.Lines {
-				s, ok := m.Stroke(marked(t, p+1, l), 2)
+				s, ok := m.Stroke(highlight(t, p+1, l), 2)
 				if !ok {
 					continue
 				}
 				if s.Version != 2 || s.Page < 1 || s.Page > len(now) {
 					t.Fatalf("%q went to page %d of version %d", l.Text, s.Page, s.Version)
 				}
-				if got := under(now, s); got != l.Text {
+				if got := textUnder(now, s); got != l.Text {
 					t.Fatalf("what was written on %q lies on %q", l.Text, got)
 				}
 			}
@@ -109,24 +108,23 @@ func TestAMarkNeverLiesOnOtherWords(t *testing.T) {
 	})
 }
 
-// own are lines each of which says something else.
-func own(n int) (out []string) {
+// uniqueLines returns n distinct lines.
+func uniqueLines(n int) (out []string) {
 	for i := range n {
 		out = append(out, fmt.Sprintf("Nội dung về %c%c của Ủy ban nhân dân thành phố", 'A'+i/26, 'a'+i%26))
 	}
 	return out
 }
 
-// What says something of its own is found wherever it went.
-func TestLinesOfTheirOwnAreFound(t *testing.T) {
+func TestUniqueLinesAreAlwaysMatched(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		lines := own(rapid.IntRange(1, 120).Draw(t, "lines"))
+		lines := uniqueLines(rapid.IntRange(1, 120).Draw(t, "lines"))
 		at := rapid.IntRange(0, len(lines)).Draw(t, "at")
-		old, now := set(lines), set(slices.Insert(slices.Clone(lines), at, rapid.SliceOfN(rapid.Custom(genLine), 0, 70).Draw(t, "new")...))
+		old, now := paginate(lines), paginate(slices.Insert(slices.Clone(lines), at, rapid.SliceOfN(rapid.Custom(genLine), 0, 70).Draw(t, "new")...))
 		m := carry.Between(old, now)
 		for p, page := range old {
 			for _, l := range page.Lines[1:] {
-				if _, ok := m.Stroke(marked(t, p+1, l), 2); !ok {
+				if _, ok := m.Stroke(highlight(t, p+1, l), 2); !ok {
 					t.Fatalf("%q of page %d is not found", l.Text, p+1)
 				}
 			}
@@ -143,8 +141,8 @@ func pen(t *testing.T, page int, points ...ink.Point) ink.Stroke {
 	return ink.Stroke{ID: "s-2", Page: page, Version: 1, Tool: ink.Pen, Ink: packed}
 }
 
-func TestACoverPageInFront(t *testing.T) {
-	old := set(own(70))
+func TestInsertedCoverPage(t *testing.T) {
+	old := paginate(uniqueLines(70))
 	now := append([]carry.Page{{Width: width, Height: height, Lines: []carry.Line{lineAt("TÀI LIỆU KỲ HỌP", 10)}}}, old...)
 	m := carry.Between(old, now)
 	if fmt.Sprint(m.Pages) != "[2 3 4]" || len(m.Areas) != 3 {
@@ -156,17 +154,17 @@ func TestACoverPageInFront(t *testing.T) {
 			t.Errorf("%v is on page %d (%v)", s, got.Page, ok)
 		}
 	}
-	if m.Near(3) != 4 || m.Near(99) != 4 || m.Near(0) != 1 || (carry.Map{}).Near(7) != 1 || (carry.Map{}).Page(1) != 0 {
+	if m.NearestPage(3) != 4 || m.NearestPage(99) != 4 || m.NearestPage(0) != 1 || (carry.Map{}).NearestPage(7) != 1 || (carry.Map{}).Page(1) != 0 {
 		t.Error("where to go on reading")
 	}
 }
 
-// A line that was changed keeps what was written on it, and on it alone, from being carried over.
+// Only the annotations on the changed line are left behind.
 func TestAChangedLine(t *testing.T) {
-	lines := own(20)
-	old := set(lines)
+	lines := uniqueLines(20)
+	old := paginate(lines)
 	lines[7] = "Nội dung mới"
-	m := carry.Between(old, set(lines))
+	m := carry.Between(old, paginate(lines))
 	middle := func(n int) float64 { return 60 + float64(n+1)*20 + 7 }
 	for what, c := range map[string]struct {
 		s    ink.Stroke
@@ -186,10 +184,10 @@ func TestAChangedLine(t *testing.T) {
 	}
 }
 
-// In a table a figure that was changed is not carried over with its row.
+// A changed number in a table is not mapped with its row.
 func TestAChangedFigureInARow(t *testing.T) {
 	table := func(figure string) []carry.Page {
-		p := set(own(12))
+		p := paginate(uniqueLines(12))
 		p[0].Lines = append(p[0].Lines, carry.Line{Text: figure, Box: ink.Box{MinX: 420, MinY: 160, MaxX: 460, MaxY: 174}})
 		return p
 	}
@@ -204,57 +202,57 @@ func TestAChangedFigureInARow(t *testing.T) {
 	}
 }
 
-// The title over page 2 is not the page 2 that one wrote on, when a page came in front; nor is a short line that a new page has, too.
-func TestRunningTitlesAndShortLines(t *testing.T) {
-	lines := own(3 * perPage)
+// After a page is inserted, neither a header nor a short line shared with the new page causes a false match.
+func TestHeadersAndShortLines(t *testing.T) {
+	lines := uniqueLines(3 * perPage)
 	lines[perPage] = "Nơi nhận như trên"
-	moved := append(own(3*perPage + 5)[3*perPage:], make([]string, perPage-5)...)
+	moved := append(uniqueLines(3*perPage + 5)[3*perPage:], make([]string, perPage-5)...)
 	for i := 5; i < perPage; i++ {
 		moved[i] = fmt.Sprintf("Phần %d", i)
 	}
 	moved[7] = lines[perPage]
 	lines[perPage], lines[perPage+1] = "Nơi nhận như trên", "Câu này có trong bản cũ mà thôi"
-	old := set(lines)
+	old := paginate(lines)
 	later := slices.Clone(lines)
 	later[perPage], later[perPage+1] = "Câu này chỉ có trong bản mới", "Và câu này cũng vậy, không đâu khác"
-	m := carry.Between(old, set(append(moved, later...)))
+	m := carry.Between(old, paginate(append(moved, later...)))
 	if fmt.Sprint(m.Pages) != "[2 3 4]" {
 		t.Errorf("pages %v", m.Pages)
 	}
 	for _, l := range old[1].Lines[:2] {
-		if s, ok := m.Stroke(marked(t, 2, l), 2); ok {
+		if s, ok := m.Stroke(highlight(t, 2, l), 2); ok {
 			t.Errorf("what was written on %q of page 2 is on page %d", l.Text, s.Page)
 		}
 	}
 }
 
-// Pages that differ in their figures alone are found as a whole, and from the ends.
-func TestPagesOfFigures(t *testing.T) {
+// Pages that differ only in their numbers are matched whole, and from both ends.
+func TestPagesDifferingOnlyInNumbers(t *testing.T) {
 	var lines []string
 	for i := range 4 * perPage {
 		lines = append(lines, fmt.Sprintf("Thu ngân sách của đơn vị số %d", i))
 	}
 	later := slices.Clone(lines)
 	later[perPage+3] = "Thu ngân sách của đơn vị số 999"
-	old, now := set(lines), set(later)
-	m := carry.Between(old, append([]carry.Page{{Width: width, Height: height, Look: "cover"}}, now...))
+	old, now := paginate(lines), paginate(later)
+	m := carry.Between(old, append([]carry.Page{{Width: width, Height: height, ImageHash: "cover"}}, now...))
 	if fmt.Sprint(m.Pages) != "[2 3 4 5]" || len(m.Areas) != 5 {
 		t.Errorf("pages %v, %d areas", m.Pages, len(m.Areas))
 	}
 }
 
-// Rows that differ in their figures alone are found one by one when others come in front, also over the edges of pages.
-func TestRowsOfFigures(t *testing.T) {
+// Rows that differ only in their numbers are matched individually after an insertion, even across page breaks.
+func TestRowsDifferingOnlyInNumbers(t *testing.T) {
 	var lines []string
 	for i := range 4 * perPage {
 		lines = append(lines, fmt.Sprintf("Thu ngân sách của đơn vị số %d", i))
 	}
-	old := set(lines)
-	m := carry.Between(old, set(append([]string{"Mở đầu", "Căn cứ", "Phạm vi"}, lines...)))
+	old := paginate(lines)
+	m := carry.Between(old, paginate(append([]string{"Mở đầu", "Căn cứ", "Phạm vi"}, lines...)))
 	lost := 0
 	for p, page := range old {
 		for _, l := range page.Lines[1:] {
-			if _, ok := m.Stroke(marked(t, p+1, l), 2); !ok {
+			if _, ok := m.Stroke(highlight(t, p+1, l), 2); !ok {
 				lost++
 			}
 		}
@@ -264,9 +262,9 @@ func TestRowsOfFigures(t *testing.T) {
 	}
 }
 
-// Where something was put into the free room between two lines, a note there has lost its place.
-func TestFreeRoomThatWasFilled(t *testing.T) {
-	old, now := set(own(9)), set(own(9))
+// A note in the gap between two lines is not mapped once text fills that gap.
+func TestNoteInFilledGapIsNotMapped(t *testing.T) {
+	old, now := paginate(uniqueLines(9)), paginate(uniqueLines(9))
 	old[0].Lines = slices.Delete(old[0].Lines, 4, 6)
 	note := pen(t, 1, ink.Point{X: 80, Y: 150}, ink.Point{X: 110, Y: 168})
 	if _, ok := carry.Between(old, old).Stroke(note, 2); !ok {
@@ -277,11 +275,11 @@ func TestFreeRoomThatWasFilled(t *testing.T) {
 	}
 }
 
-// Scans have no words: their pages are known by what they look like.
+// Scanned pages have no text and are matched by image hash.
 func TestScans(t *testing.T) {
 	scan := func(looks ...string) (out []carry.Page) {
 		for _, l := range looks {
-			out = append(out, carry.Page{Width: width, Height: height, Look: l})
+			out = append(out, carry.Page{Width: width, Height: height, ImageHash: l})
 		}
 		return out
 	}
@@ -297,9 +295,9 @@ func TestScans(t *testing.T) {
 	}
 }
 
-func TestOneContentTwice(t *testing.T) {
+func TestIdentity(t *testing.T) {
 	s := pen(t, 2, ink.Point{X: -30, Y: 100}, ink.Point{X: 600, Y: 850})
-	got, ok := carry.Same(set(own(2*perPage))).Stroke(s, 3)
+	got, ok := carry.Identity(paginate(uniqueLines(2*perPage))).Stroke(s, 3)
 	if s.Version = 3; !ok || got != s {
 		t.Errorf("%+v, %v", got, ok)
 	}

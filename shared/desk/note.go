@@ -1,10 +1,7 @@
-// Package desk is what the secretaries of a meeting keep for themselves: the
-// notes that they take in time, which become the minutes, and the calls of those
-// who need something; what is told to participants; and the documents that units
-// hand in.
+// Package secretariat holds the data that a meeting's secretaries work with: timestamped notes for the minutes,
+// participants' service requests, announcements, and documents submitted by units.
 //
-// A Desk is a value: no method changes the one it is called on. Nothing here
-// has a clock, randomness or I/O.
+// All types are immutable: methods return modified copies. The package has no clock, randomness or I/O.
 package desk
 
 import (
@@ -15,77 +12,77 @@ import (
 	"phonghop/shared/roster"
 )
 
-// Bounds of notes.
+// Limits on notes.
 const (
-	MaxNotes    = 10000   // of a meeting, all items together
-	MaxNoteText = 2000    // runes of one
-	MaxSize     = 6 << 20 // bytes of the notes on one item, as JSON
+	MaxNotes     = 10000   // per meeting, over all items
+	MaxNoteText  = 2000    // runes per note
+	MaxNotesSize = 6 << 20 // bytes of one item's notes, as JSON
 )
 
-// PersonID names a person of the room.
+// PersonID identifies a person on the roster.
 type PersonID = roster.PersonID
 
-// NoteID names a note within its meeting.
+// NoteID identifies a note within its meeting.
 type NoteID string
 
-// Note is something that a secretary wrote down.
+// Note is a secretary's timestamped note.
 type Note struct {
 	ID NoteID `json:"id"`
-	// At is when it was said, Speaker who had the floor then; empty: nobody.
+	// At is when the words were spoken, and Speaker who had the floor then, if anyone.
 	At      time.Time `json:"at"`
 	Speaker PersonID  `json:"speaker,omitempty"`
 	By      PersonID  `json:"by"`
 	Text    string    `json:"text"`
-	// Mended is when its text was last corrected, MendedBy by whom.
-	Mended   time.Time `json:"mended,omitzero"`
-	MendedBy PersonID  `json:"mended_by,omitempty"`
+	// EditedAt and EditedBy record the last edit of the text.
+	EditedAt time.Time `json:"mended,omitzero"`
+	EditedBy PersonID  `json:"mended_by,omitempty"`
 }
 
 func (n Note) size() int {
 	data, err := json.Marshal(n)
-	if err != nil { // a time that no log can have
-		return MaxSize
+	if err != nil { // only for a time that no log can contain
+		return MaxNotesSize
 	}
 	return len(data) + 1
 }
 
-// Desk is what the secretaries keep of one item, or of what belongs to none.
-type Desk struct {
-	// Notes are in the order in which things were said.
+// State is the state of one secretariat stream: an item's or the meeting's.
+type State struct {
+	// Notes are sorted by At.
 	Notes []Note `json:"notes,omitempty"`
-	// Size is how many bytes they take.
+	// Size is the encoded size of Notes in bytes.
 	Size int `json:"size,omitempty"`
-	// Calls are those to the secretaries; they belong to no item.
-	Calls Calls `json:"calls,omitempty"`
-	// Request is who prepares the item's documents, Papers what was handed in.
-	Request Request `json:"request,omitzero"`
-	Papers  Papers  `json:"papers,omitempty"`
+	// ServiceRequests are set only in the meeting's stream.
+	ServiceRequests ServiceRequests `json:"calls,omitempty"`
+	// Request names who submits the item's documents, and Submissions holds what was submitted.
+	Request     SubmissionRequest `json:"request,omitzero"`
+	Submissions Submissions       `json:"papers,omitempty"`
 }
 
-// Note finds a note by its id.
-func (d Desk) Note(id NoteID) (Note, bool) {
+// Note returns the note with the given ID.
+func (d State) Note(id NoteID) (Note, bool) {
 	if at := d.index(id); at >= 0 {
 		return d.Notes[at], true
 	}
 	return Note{}, false
 }
 
-func (d Desk) index(id NoteID) int {
+func (d State) index(id NoteID) int {
 	return slices.IndexFunc(d.Notes, func(n Note) bool { return n.ID == id })
 }
 
-// Holds reports whether a note has room here, in place of the one with its id.
-func (d Desk) Holds(n Note) bool {
+// HasRoomFor reports whether the note fits within MaxSize, replacing any note with its ID.
+func (d State) HasRoomFor(n Note) bool {
 	old, there := d.Note(n.ID)
 	size := d.Size + n.size()
 	if there {
 		size -= old.size()
 	}
-	return size <= MaxSize
+	return size <= MaxNotesSize
 }
 
-// Take puts a note behind those of its time and before; one that is there stays.
-func (d Desk) Take(n Note) Desk {
+// AddNote inserts a note after those with the same or an earlier time, unless its ID exists.
+func (d State) AddNote(n Note) State {
 	if d.index(n.ID) >= 0 {
 		return d
 	}
@@ -98,8 +95,8 @@ func (d Desk) Take(n Note) Desk {
 	return d
 }
 
-// Mend corrects the text of a note; who spoke and when stays.
-func (d Desk) Mend(id NoteID, text string, by PersonID, now time.Time) Desk {
+// EditNote changes the text of a note and keeps its speaker and time.
+func (d State) EditNote(id NoteID, text string, by PersonID, now time.Time) State {
 	at := d.index(id)
 	if at < 0 {
 		return d
@@ -107,13 +104,13 @@ func (d Desk) Mend(id NoteID, text string, by PersonID, now time.Time) Desk {
 	d.Notes = slices.Clone(d.Notes)
 	n := &d.Notes[at]
 	d.Size -= n.size()
-	n.Text, n.Mended, n.MendedBy = text, now, by
+	n.Text, n.EditedAt, n.EditedBy = text, now, by
 	d.Size += n.size()
 	return d
 }
 
-// Remove takes a note away.
-func (d Desk) Remove(id NoteID) Desk {
+// RemoveNote deletes a note.
+func (d State) RemoveNote(id NoteID) State {
 	at := d.index(id)
 	if at < 0 {
 		return d

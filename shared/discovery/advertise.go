@@ -16,30 +16,29 @@ import (
 )
 
 const (
-	// watchEvery is how often the interfaces are looked at while a room is announced.
-	watchEvery = 5 * time.Second
-	// conflictFor is how long a room listens for others of its name after it announced itself.
-	conflictFor = 2 * time.Second
+	// interfacePollInterval is how often the network interfaces are checked while a room is announced.
+	interfacePollInterval = 5 * time.Second
+	// conflictWindow is how long a room listens for a name conflict after announcing itself.
+	conflictWindow = 2 * time.Second
 )
 
-// Advertise announces the room until the context ends, then says goodbye and returns nil. It returns
-// an error at once if the service cannot be announced at all. Trouble with the network is no end: it is
-// told to report (not nil, called from this goroutine), once for each kind, and tried again. When
-// interfaces come, go, or change their addresses, the room is announced anew.
+// Advertise announces the room until ctx ends, then sends a goodbye and returns nil. It returns an error immediately
+// if the service is invalid. Network errors are retried and passed to report, which must not be nil, on this
+// goroutine; consecutive identical errors are reported once. The room is announced again when the interfaces or their
+// addresses change.
 //
-// The instance name is the room's name. If another room has the same one, the beginning of the id is
-// added to it, because the library takes two rooms of one instance name for one.
+// The instance name is the room's name. On a conflict, a prefix of the ID is appended, because zeroconf merges
+// services with the same instance name.
 //
-// The library repeats its announcement in a goroutine that ends by itself, up to 4 s after this
-// function began.
+// zeroconf repeats the announcement in a goroutine that ends by itself, up to 4 s after the call.
 func Advertise(ctx context.Context, s Service, report func(error)) error {
-	s, err := s.checked()
+	s, err := s.normalize()
 	if err != nil {
 		return err
 	}
 	a := announcer{service: s, report: report}
 	defer a.close()
-	tick := time.NewTicker(watchEvery)
+	tick := time.NewTicker(interfacePollInterval)
 	defer tick.Stop()
 	for {
 		a.refresh(ctx)
@@ -51,44 +50,44 @@ func Advertise(ctx context.Context, s Service, report func(error)) error {
 	}
 }
 
-// announcer is the state of one call of Advertise.
+// announcer holds the state of one Advertise call.
 type announcer struct {
-	service  Service
-	report   func(error)
-	distinct bool // another room has our name
-	server   *zeroconf.Server
-	on       string // what the interfaces were when server began
-	trouble  string // the last one that was reported
+	service      Service
+	report       func(error)
+	nameConflict bool // another room has the same name
+	server       *zeroconf.Server
+	interfaces   string // the interfaces when server started
+	lastError    string // last reported error
 }
 
-// refresh makes the announcement fit the interfaces as they are now.
+// refresh updates the announcement to match the current interfaces.
 func (a *announcer) refresh(ctx context.Context) {
 	ifaces := multicastInterfaces()
-	on := describe(ifaces)
-	if a.server != nil && on == a.on {
+	on := interfacesKey(ifaces)
+	if a.server != nil && on == a.interfaces {
 		return
 	}
-	if !a.open(ifaces, on) || a.distinct {
+	if !a.open(ifaces, on) || a.nameConflict {
 		return
 	}
-	if a.conflicts(ctx) {
-		a.distinct = true
+	if a.hasConflict(ctx) {
+		a.nameConflict = true
 		a.open(ifaces, on)
 	}
 }
 
-// open replaces the announcement. It reports whether there is one now.
+// open replaces the announcement and reports whether it succeeded.
 func (a *announcer) open(ifaces []net.Interface, on string) bool {
 	a.close()
 	server, err := a.register(ifaces)
 	if err != nil {
-		if text := err.Error(); text != a.trouble {
-			a.trouble = text
+		if text := err.Error(); text != a.lastError {
+			a.lastError = text
 			a.report(err)
 		}
 		return false
 	}
-	a.server, a.on, a.trouble = server, on, ""
+	a.server, a.interfaces, a.lastError = server, on, ""
 	return true
 }
 
@@ -99,10 +98,9 @@ func (a *announcer) close() {
 	}
 }
 
-// register hands the service to the library. Without addresses, the library answers on each interface
-// with the addresses which that interface has at the time, which is what is wanted; only where it does
-// not learn the interface of a question (Windows), or would leave out the only address (loopback), all
-// addresses are given.
+// register registers the service with zeroconf. Given no addresses, zeroconf answers on each interface with that
+// interface's current ones, which is the desired behaviour. All addresses are passed explicitly only where it cannot
+// tell a query's interface (Windows) or would omit the only address (loopback).
 func (a *announcer) register(ifaces []net.Interface) (*zeroconf.Server, error) {
 	if len(ifaces) == 0 {
 		return nil, errNoInterface
@@ -111,32 +109,32 @@ func (a *announcer) register(ifaces []net.Interface) (*zeroconf.Server, error) {
 	if runtime.GOOS == "windows" || ifaces[0].Flags&net.FlagLoopback != 0 {
 		ips = addresses(ifaces)
 	}
-	instance := a.service.instance(a.distinct)
+	instance := a.service.instance(a.nameConflict)
 	server, err := zeroconf.RegisterProxy(escape(instance), ServiceType, domain, int(a.service.Port), HostName(a.service.ID)+".",
-		ips, a.service.records(instance), ifaces)
+		ips, a.service.txtRecords(instance), ifaces)
 	if err == nil {
-		lastFor(server, believed)
+		setTTL(server, recordTTL)
 	}
 	return server, err
 }
 
-// believed is how long others list a room of which they hear nothing more, in seconds: the library says
-// 53 minutes. Who looks for rooms asks again before the time is over.
-const believed = 120
+// recordTTL is how long, in seconds, others cache the announcement; zeroconf's default is 53 minutes. Browsers query
+// again before it expires.
+const recordTTL = 120
 
-// lastFor sets how long what a server says holds. The library has already begun to announce, and reads
-// this number without a lock; the first probe, which nobody keeps, may still have the old one.
+// setTTL sets the TTL of the server's records. zeroconf is already announcing and reads the value without a lock, so
+// the first probe, which nobody caches, may have the old one.
 //
 //go:norace
-func lastFor(s *zeroconf.Server, seconds uint32) { s.TTL(seconds) }
+func setTTL(s *zeroconf.Server, seconds uint32) { s.TTL(seconds) }
 
-// conflicts listens for another room that is announced under our instance name.
-func (a *announcer) conflicts(ctx context.Context) bool {
-	ctx, cancel := context.WithTimeout(ctx, conflictFor)
+// hasConflict listens for another room that uses the same instance name.
+func (a *announcer) hasConflict(ctx context.Context) bool {
+	ctx, cancel := context.WithTimeout(ctx, conflictWindow)
 	defer cancel()
 	mine := a.service.instance(false)
 	found := make(chan struct{}, 1)
-	multicast(conflictFor)(ctx, func(other advert) {
+	multicastSource(conflictWindow)(ctx, func(other advert) {
 		if other.ID != a.service.ID && strings.EqualFold(other.instance(false), mine) {
 			select {
 			case found <- struct{}{}:
@@ -148,16 +146,15 @@ func (a *announcer) conflicts(ctx context.Context) bool {
 	return len(found) > 0
 }
 
-// HostName is the name of a room's machine in the domain local, without a dot at its end. It is the
-// room's own, not the machine's: two machines that were set up alike have one name, and what looks for
-// rooms would be led to one of them for both (RFC 6762, 9).
+// HostName returns the room's mDNS host name in the local domain, without a trailing dot. It is derived from the
+// room's ID, because cloned machines share a host name and both rooms would then resolve to one of them (RFC 6762, 9).
 func HostName(room string) string {
 	sum := sha256.Sum256([]byte(room))
 	return "phonghop-" + hex.EncodeToString(sum[:5]) + "." + domain
 }
 
-// describe returns a text that changes when the interfaces or their addresses do.
-func describe(ifaces []net.Interface) string {
+// interfacesKey returns a string that changes when the interfaces or their addresses do.
+func interfacesKey(ifaces []net.Interface) string {
 	var parts []string
 	for _, ifi := range ifaces {
 		parts = append(parts, ifi.Name)

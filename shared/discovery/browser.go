@@ -8,96 +8,94 @@ import (
 	"time"
 )
 
-// Prober asks whether the room answers at an address, for example by GET /healthz with the room's key
-// pinned, and returns nil if it does and is that room. It must return when the context ends. It is
-// called from several goroutines at once.
+// Prober checks whether the room responds at an address, for example by GET /healthz with its key pinned. It returns
+// nil if the right room responds. It must return when ctx ends, and is called concurrently.
 type Prober func(ctx context.Context, room Room, addr netip.AddrPort) error
 
-// Options of a Browser. Times that are zero have their defaults.
+// Options configures a Browser. Zero durations select the defaults.
 type Options struct {
 	// Probe is required.
 	Probe Prober
-	// ProbeEvery is the time between two probes of an address, default 10 s.
-	ProbeEvery time.Duration
-	// ProbeTimeout bounds one probe, default 3 s.
+	// ProbeInterval is the time between two probes of an address. The default is 10 s.
+	ProbeInterval time.Duration
+	// ProbeTimeout limits one probe. The default is 3 s.
 	ProbeTimeout time.Duration
-	// BrowseEvery is the time between two questions to the network, default 15 s. The first two
-	// questions follow after 1 s and 4 s, because the first may be lost.
-	BrowseEvery time.Duration
-	// VanishAfter is how long a room stays after the last that was heard of it, default 40 s.
-	// A room that is switched off leaves the list about a second after this time at the latest.
-	VanishAfter time.Duration
+	// QueryInterval is the time between two mDNS queries. The default is 15 s. The first query is repeated after 1 s
+	// and 4 s in case it was lost.
+	QueryInterval time.Duration
+	// ExpireAfter is how long a room stays listed after it was last seen. The default is 40 s. The room is removed at
+	// most about a second after that.
+	ExpireAfter time.Duration
 }
 
 func (o Options) withDefaults() Options {
-	o.ProbeEvery = cmp.Or(o.ProbeEvery, 10*time.Second)
+	o.ProbeInterval = cmp.Or(o.ProbeInterval, 10*time.Second)
 	o.ProbeTimeout = cmp.Or(o.ProbeTimeout, 3*time.Second)
-	o.BrowseEvery = cmp.Or(o.BrowseEvery, 15*time.Second)
-	o.VanishAfter = cmp.Or(o.VanishAfter, 40*time.Second)
+	o.QueryInterval = cmp.Or(o.QueryInterval, 15*time.Second)
+	o.ExpireAfter = cmp.Or(o.ExpireAfter, 40*time.Second)
 	return o
 }
 
-// maxProbes is how many probes are under way at once.
+// maxProbes is the maximum number of concurrent probes.
 const maxProbes = 32
 
-// source reports sightings until the context ends, and has no goroutine left when it returns. It
-// reports as an error why it sees nothing, and nil when it sees again.
+// source reports announcements until ctx ends, and leaves no goroutine running. It calls report with an error when it
+// cannot listen, and with nil when it recovers.
 type source func(ctx context.Context, found func(advert), report func(error))
 
 type probe struct {
-	key  key
+	key  roomKey
 	room Room
 	addr netip.AddrPort
 }
 
-type outcome struct {
+type probeResult struct {
 	probe
 	ok bool
 }
 
-// Browser keeps a live list of the rooms on the network.
+// Browser maintains a live list of the rooms on the network.
 type Browser struct {
 	opts   Options
-	table  *table // owned by the goroutine of run
+	table  *table // owned by the run goroutine
 	source source
 	local  func() network
 
-	updates  chan struct{}
-	sighted  chan advert
-	outcomes chan outcome
-	cancel   context.CancelFunc
-	all      sync.WaitGroup
+	updates chan struct{}
+	adverts chan advert
+	results chan probeResult
+	cancel  context.CancelFunc
+	wg      sync.WaitGroup
 
 	mu    sync.Mutex
 	rooms []Room
 	err   error
 }
 
-// Browse starts to look for rooms. The caller ends it by Stop; when the context ends it ends as well,
-// and Stop is still to be called.
+// Browse starts looking for rooms until ctx ends or Stop is called. The caller must call Stop in either case.
 func Browse(ctx context.Context, o Options) *Browser {
 	o = o.withDefaults()
-	return browse(ctx, o, multicast(o.BrowseEvery), localNetwork)
+	return browse(ctx, o, multicastSource(o.QueryInterval), localNetwork)
 }
 
 func browse(ctx context.Context, o Options, src source, local func() network) *Browser {
 	ctx, cancel := context.WithCancel(ctx)
 	b := &Browser{
-		opts:     o,
-		table:    newTable(o.VanishAfter),
-		source:   src,
-		local:    local,
-		updates:  make(chan struct{}, 1),
-		sighted:  make(chan advert),
-		outcomes: make(chan outcome),
-		cancel:   cancel,
+		opts:    o,
+		table:   newTable(o.ExpireAfter),
+		source:  src,
+		local:   local,
+		updates: make(chan struct{}, 1),
+		adverts: make(chan advert),
+		results: make(chan probeResult),
+		cancel:  cancel,
 	}
-	b.all.Go(func() { b.run(ctx) })
-	b.all.Go(func() { b.source(ctx, func(a advert) { b.found(ctx, a) }, b.report) })
+	b.wg.Go(func() { b.run(ctx) })
+	b.wg.Go(func() { b.source(ctx, func(a advert) { b.found(ctx, a) }, b.report) })
 	return b
 }
 
-// Rooms returns the rooms known now, by name. The slice is the caller's.
+// Rooms returns a copy of the current list of rooms, sorted by name.
 func (b *Browser) Rooms() []Room {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -106,25 +104,26 @@ func (b *Browser) Rooms() []Room {
 	return out
 }
 
-// Err returns why no rooms can be found at present (no network, say), nil if they can.
+// Err returns why discovery is currently failing, for example without a network, or nil.
 func (b *Browser) Err() error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.err
 }
 
-// Updates gives a signal after Rooms or Err changed; several changes may share one. It is never closed.
+// Updates returns a channel that signals changes to Rooms or Err. Signals may be coalesced, and the channel is never
+// closed.
 func (b *Browser) Updates() <-chan struct{} { return b.updates }
 
-// Stop ends the search, waits for what is under way, and leaves Rooms as it was. It may be called twice.
+// Stop ends the search and waits for its goroutines. Rooms keeps its last value. It is safe to call more than once.
 func (b *Browser) Stop() {
 	b.cancel()
-	b.all.Wait()
+	b.wg.Wait()
 }
 
 func (b *Browser) found(ctx context.Context, a advert) {
 	select {
-	case b.sighted <- a:
+	case b.adverts <- a:
 	case <-ctx.Done():
 	}
 }
@@ -146,33 +145,33 @@ func (b *Browser) signal() {
 	}
 }
 
-// run owns the table.
+// run is the event loop. It owns the table.
 func (b *Browser) run(ctx context.Context) {
-	tick := time.NewTicker(min(time.Second, b.opts.ProbeEvery))
+	tick := time.NewTicker(min(time.Second, b.opts.ProbeInterval))
 	defer tick.Stop()
 	var interfacesAt time.Time
 	for {
 		now := time.Now()
-		if interfacesAt.IsZero() || now.Sub(interfacesAt) >= b.opts.ProbeEvery {
+		if interfacesAt.IsZero() || now.Sub(interfacesAt) >= b.opts.ProbeInterval {
 			b.table.net, interfacesAt = b.local(), now
 		}
 		var changed bool
 		select {
 		case <-ctx.Done():
 			return
-		case a := <-b.sighted:
-			changed = b.table.saw(a, time.Now())
-		case o := <-b.outcomes:
+		case a := <-b.adverts:
+			changed = b.table.recordAdvert(a, time.Now())
+		case o := <-b.results:
 			now := time.Now()
-			changed = b.table.answered(o.key, o.addr, o.ok, now, now.Add(b.opts.ProbeEvery))
+			changed = b.table.recordProbe(o.key, o.addr, o.ok, now, now.Add(b.opts.ProbeInterval))
 		case <-tick.C:
 			changed = b.table.expire(time.Now())
 		}
 		if changed {
 			b.publish()
 		}
-		for _, p := range b.table.due(time.Now(), maxProbes) {
-			b.all.Go(func() { b.probe(ctx, p) })
+		for _, p := range b.table.startDueProbes(time.Now(), maxProbes) {
+			b.wg.Go(func() { b.probe(ctx, p) })
 		}
 	}
 }
@@ -190,7 +189,7 @@ func (b *Browser) probe(ctx context.Context, p probe) {
 	defer cancel()
 	ok := b.opts.Probe(limited, p.room, p.addr) == nil
 	select {
-	case b.outcomes <- outcome{p, ok}:
+	case b.results <- probeResult{p, ok}:
 	case <-ctx.Done():
 	}
 }

@@ -12,22 +12,22 @@ import (
 	"time"
 )
 
-// world is a network without packets: which rooms announce themselves, and which addresses answer.
-type world struct {
+// fakeNetwork simulates which rooms are announced and which addresses respond.
+type fakeNetwork struct {
 	mu      sync.Mutex
 	rooms   map[string]advert
 	answers map[string]bool
 	probes  int
 }
 
-func (w *world) set(change func()) {
+func (w *fakeNetwork) set(change func()) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	change()
 }
 
-// source sees all rooms there are every 15 s.
-func (w *world) source(ctx context.Context, found func(advert), report func(error)) {
+// source reports all rooms every 15 s.
+func (w *fakeNetwork) source(ctx context.Context, found func(advert), report func(error)) {
 	for {
 		w.mu.Lock()
 		var all []advert
@@ -47,7 +47,7 @@ func (w *world) source(ctx context.Context, found func(advert), report func(erro
 	}
 }
 
-func (w *world) probe(ctx context.Context, _ Room, addr netip.AddrPort) error {
+func (w *fakeNetwork) probe(ctx context.Context, _ Room, addr netip.AddrPort) error {
 	w.mu.Lock()
 	ok := w.answers[addr.Addr().String()]
 	w.probes++
@@ -56,11 +56,11 @@ func (w *world) probe(ctx context.Context, _ Room, addr netip.AddrPort) error {
 		time.Sleep(10 * time.Millisecond)
 		return nil
 	}
-	<-ctx.Done() // a host that is away does not even refuse
+	<-ctx.Done() // an offline host does not even refuse the connection
 	return ctx.Err()
 }
 
-func announced(id, name string, addrs ...string) advert {
+func newAdvert(id, name string, addrs ...string) advert {
 	a := advert{Service: testService(id, name)}
 	for _, s := range addrs {
 		a.addrs = append(a.addrs, netip.MustParseAddr(s))
@@ -73,18 +73,18 @@ var home = network{
 	prefixes: []netip.Prefix{netip.MustParsePrefix("192.168.1.0/24"), netip.MustParsePrefix("fd00:1::/64")},
 }
 
-func (w *world) browse(t *testing.T) *Browser {
+func (w *fakeNetwork) browse(t *testing.T) *Browser {
 	o := Options{Probe: w.probe}.withDefaults()
 	return browse(t.Context(), o, w.source, func() network { return home })
 }
 
-// wait lets time pass until the list is as wanted, and returns how long that took.
-func wait(t *testing.T, b *Browser, most time.Duration, what string, ok func([]Room) bool) time.Duration {
+// waitForRooms waits until the list satisfies ok and returns the elapsed time.
+func waitForRooms(t *testing.T, b *Browser, limit time.Duration, what string, ok func([]Room) bool) time.Duration {
 	t.Helper()
 	begin := time.Now()
 	for !ok(b.Rooms()) {
-		if time.Since(begin) > most {
-			t.Fatalf("not after %v: %s; the list is %+v", most, what, b.Rooms())
+		if time.Since(begin) > limit {
+			t.Fatalf("not after %v: %s; the list is %+v", limit, what, b.Rooms())
 		}
 		time.Sleep(100 * time.Millisecond)
 	}
@@ -93,39 +93,39 @@ func wait(t *testing.T, b *Browser, most time.Duration, what string, ok func([]R
 
 func TestRoomsComeAndGo(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{
-			rooms:   map[string]advert{"a": announced("a", "Phòng họp A", "192.168.1.10")},
+		w := &fakeNetwork{
+			rooms:   map[string]advert{"a": newAdvert("a", "Phòng họp A", "192.168.1.10")},
 			answers: map[string]bool{"192.168.1.10": true},
 		}
 		b := w.browse(t)
 		defer b.Stop()
-		wait(t, b, 2*time.Second, "A answers", func(r []Room) bool { return len(r) == 1 && r[0].Status == Answering })
+		waitForRooms(t, b, 2*time.Second, "A answers", func(r []Room) bool { return len(r) == 1 && r[0].Status == Reachable })
 		if got := b.Rooms()[0].URL(); got != "https://192.168.1.10:8443/" {
 			t.Errorf("URL %s", got)
 		}
 
-		time.Sleep(40 * time.Minute) // longer than the library would listen
+		time.Sleep(40 * time.Minute) // longer than zeroconf would listen
 		w.set(func() {
-			w.rooms["b"] = announced("b", "Phòng họp B", "192.168.1.11")
+			w.rooms["b"] = newAdvert("b", "Phòng họp B", "192.168.1.11")
 			w.answers["192.168.1.11"] = true
 		})
-		wait(t, b, 20*time.Second, "B appears", func(r []Room) bool { return len(r) == 2 && r[1].Status == Answering })
+		waitForRooms(t, b, 20*time.Second, "B appears", func(r []Room) bool { return len(r) == 2 && r[1].Status == Reachable })
 
 		w.set(func() { delete(w.rooms, "a"); w.answers["192.168.1.10"] = false })
-		wait(t, b, 15*time.Second, "A is silent", func(r []Room) bool { return len(r) == 2 && r[0].Status == Silent })
-		wait(t, b, 45*time.Second, "A leaves", func(r []Room) bool { return len(r) == 1 && r[0].ID == "b" })
+		waitForRooms(t, b, 15*time.Second, "A is silent", func(r []Room) bool { return len(r) == 2 && r[0].Status == Unreachable })
+		waitForRooms(t, b, 45*time.Second, "A leaves", func(r []Room) bool { return len(r) == 1 && r[0].ID == "b" })
 	})
 }
 
-func TestVanishWithin60Seconds(t *testing.T) {
+func TestRoomExpiresWithin60Seconds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		// Whatever moment it goes away at, between two questions and two probes.
+		// Try every offset relative to the queries and probes.
 		for offset := range 20 {
-			w := &world{rooms: map[string]advert{"a": announced("a", "A", "192.168.1.10")}, answers: map[string]bool{"192.168.1.10": true}}
+			w := &fakeNetwork{rooms: map[string]advert{"a": newAdvert("a", "A", "192.168.1.10")}, answers: map[string]bool{"192.168.1.10": true}}
 			b := w.browse(t)
 			time.Sleep(30*time.Second + time.Duration(offset)*777*time.Millisecond)
 			w.set(func() { clear(w.rooms); clear(w.answers) })
-			if took := wait(t, b, time.Minute, "A leaves", func(r []Room) bool { return len(r) == 0 }); took > 45*time.Second {
+			if took := waitForRooms(t, b, time.Minute, "A leaves", func(r []Room) bool { return len(r) == 0 }); took > 45*time.Second {
 				t.Errorf("it took %v", took)
 			}
 			b.Stop()
@@ -133,23 +133,23 @@ func TestVanishWithin60Seconds(t *testing.T) {
 	})
 }
 
-func TestAnsweringRoomStaysWhenAnnouncementsAreLost(t *testing.T) {
+func TestReachableRoomStaysWhenAnnouncementsAreLost(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{rooms: map[string]advert{"a": announced("a", "A", "192.168.1.10")}, answers: map[string]bool{"192.168.1.10": true}}
+		w := &fakeNetwork{rooms: map[string]advert{"a": newAdvert("a", "A", "192.168.1.10")}, answers: map[string]bool{"192.168.1.10": true}}
 		b := w.browse(t)
 		defer b.Stop()
 		time.Sleep(5 * time.Second)
 		w.set(func() { clear(w.rooms) })
 		time.Sleep(10 * time.Minute)
-		if r := b.Rooms(); len(r) != 1 || r[0].Status != Answering {
+		if r := b.Rooms(); len(r) != 1 || r[0].Status != Reachable {
 			t.Fatalf("%+v", r)
 		}
 	})
 }
 
-func TestAnnouncedRoomThatDoesNotAnswerIsShownSilent(t *testing.T) {
+func TestAnnouncedRoomCanBeUnreachable(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{rooms: map[string]advert{"a": announced("a", "A", "192.168.1.10")}}
+		w := &fakeNetwork{rooms: map[string]advert{"a": newAdvert("a", "A", "192.168.1.10")}}
 		b := w.browse(t)
 		defer b.Stop()
 		time.Sleep(time.Second)
@@ -157,7 +157,7 @@ func TestAnnouncedRoomThatDoesNotAnswerIsShownSilent(t *testing.T) {
 			t.Fatalf("at first: %+v", r)
 		}
 		time.Sleep(10 * time.Minute)
-		if r := b.Rooms(); len(r) != 1 || r[0].Status != Silent || !r[0].Addr.IsValid() {
+		if r := b.Rooms(); len(r) != 1 || r[0].Status != Unreachable || !r[0].Addr.IsValid() {
 			t.Fatalf("%+v", r)
 		}
 	})
@@ -165,8 +165,8 @@ func TestAnnouncedRoomThatDoesNotAnswerIsShownSilent(t *testing.T) {
 
 func TestOneRoomOnManyAddresses(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{
-			rooms:   map[string]advert{"a": announced("a", "A", "10.0.0.5", "fe80::1", "2001:db8::1", "192.168.1.10", "fd00:1::9")},
+		w := &fakeNetwork{
+			rooms:   map[string]advert{"a": newAdvert("a", "A", "10.0.0.5", "fe80::1", "2001:db8::1", "192.168.1.10", "fd00:1::9")},
 			answers: map[string]bool{"2001:db8::1": true, "fe80::1%wlan0": true},
 		}
 		b := w.browse(t)
@@ -190,7 +190,7 @@ func TestOneRoomOnManyAddresses(t *testing.T) {
 		}
 		kept := r[0].Addr
 
-		// A better address begins to answer: the place does not change while the old one does.
+		// A better address becomes reachable, but Addr stays while the old one responds.
 		w.set(func() { w.answers["192.168.1.10"] = true })
 		time.Sleep(15 * time.Second)
 		if r := b.Rooms(); r[0].Addr != kept {
@@ -198,7 +198,7 @@ func TestOneRoomOnManyAddresses(t *testing.T) {
 		}
 		w.set(func() { w.answers = map[string]bool{"192.168.1.10": true} })
 		time.Sleep(15 * time.Second)
-		if r := b.Rooms(); r[0].Addr.String() != "192.168.1.10:8443" || r[0].Status != Answering {
+		if r := b.Rooms(); r[0].Addr.String() != "192.168.1.10:8443" || r[0].Status != Reachable {
 			t.Errorf("still %v, %v", r[0].Addr, r[0].Status)
 		}
 	})
@@ -206,11 +206,11 @@ func TestOneRoomOnManyAddresses(t *testing.T) {
 
 func TestAddressesOfARoomThatMoved(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{rooms: map[string]advert{"a": announced("a", "A", "192.168.1.10")}, answers: map[string]bool{"192.168.1.10": true}}
+		w := &fakeNetwork{rooms: map[string]advert{"a": newAdvert("a", "A", "192.168.1.10")}, answers: map[string]bool{"192.168.1.10": true}}
 		b := w.browse(t)
 		defer b.Stop()
 		time.Sleep(5 * time.Second)
-		moved := announced("a", "Phòng mới", "192.168.1.77")
+		moved := newAdvert("a", "Phòng mới", "192.168.1.77")
 		w.set(func() { w.rooms["a"] = moved; w.answers = map[string]bool{"192.168.1.77": true} })
 		time.Sleep(75 * time.Second)
 		r := b.Rooms()
@@ -220,11 +220,11 @@ func TestAddressesOfARoomThatMoved(t *testing.T) {
 	})
 }
 
-func TestForeignKeyUnderOurIDIsAnotherLine(t *testing.T) {
+func TestSpoofedIDGetsSeparateEntry(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		real, fake := announced("a", "A", "192.168.1.10"), announced("a", "A", "192.168.1.66")
+		real, fake := newAdvert("a", "A", "192.168.1.10"), newAdvert("a", "A", "192.168.1.66")
 		fake.Fingerprint[0] ^= 1
-		w := &world{rooms: map[string]advert{"real": real, "fake": fake}, answers: map[string]bool{"192.168.1.10": true}}
+		w := &fakeNetwork{rooms: map[string]advert{"real": real, "fake": fake}, answers: map[string]bool{"192.168.1.10": true}}
 		b := w.browse(t)
 		defer b.Stop()
 		time.Sleep(5 * time.Second)
@@ -237,9 +237,9 @@ func TestForeignKeyUnderOurIDIsAnotherLine(t *testing.T) {
 
 func TestFloodIsBounded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{rooms: map[string]advert{}}
+		w := &fakeNetwork{rooms: map[string]advert{}}
 		for i := range 1000 {
-			a := announced(fmt.Sprintf("r%d", i), "x")
+			a := newAdvert(fmt.Sprintf("r%d", i), "x")
 			for j := range 40 {
 				a.addrs = append(a.addrs, netip.AddrFrom4([4]byte{10, byte(i), byte(i >> 8), byte(j)}))
 			}
@@ -261,7 +261,7 @@ func TestFloodIsBounded(t *testing.T) {
 	})
 }
 
-func TestErrTellsThatNothingCanBeFound(t *testing.T) {
+func TestErrReportsSourceFailure(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		broken := errors.New("no network")
 		src := func(ctx context.Context, _ func(advert), report func(error)) {
@@ -270,7 +270,7 @@ func TestErrTellsThatNothingCanBeFound(t *testing.T) {
 			report(nil)
 			<-ctx.Done()
 		}
-		b := browse(t.Context(), Options{Probe: (&world{}).probe}.withDefaults(), src, func() network { return home })
+		b := browse(t.Context(), Options{Probe: (&fakeNetwork{}).probe}.withDefaults(), src, func() network { return home })
 		defer b.Stop()
 		<-b.Updates()
 		if !errors.Is(b.Err(), broken) {

@@ -10,24 +10,23 @@ import (
 	"phonghop/shared/pin"
 )
 
-// DefaultPort is where a room listens unless it was told otherwise.
+// DefaultPort is the port that a room listens on by default.
 const DefaultPort = 8443
 
-// MaxAddress is the longest address that is read, in bytes.
+// MaxAddress is the maximum length of an address in bytes.
 const MaxAddress = 512
 
-// joinPath is the path of the page that a join link leads to.
+// joinPath is the URL path of a join link.
 const joinPath = "/join"
 
-// Address is where a room is and, if it came from a link or a QR code, which room it has to be.
+// Address is a room's network address and, if it came from a link or QR code, its expected identity.
 type Address struct {
-	// Host is a lower-case DNS name, an IPv4 address, or an IPv6 address, with a zone perhaps, without
-	// brackets.
+	// Host is a lower-case DNS name, an IPv4 address, or an IPv6 address without brackets and with an optional zone.
 	Host string
 	Port uint16
-	// Fingerprint is what to pin, zero if not given.
+	// Fingerprint is the key to pin, or zero.
 	Fingerprint pin.Fingerprint
-	// Room is the room's id, empty if not given.
+	// Room is the room's ID, or empty.
 	Room string
 }
 
@@ -37,9 +36,8 @@ func (a Address) URL() string { return "https://" + strings.Replace(a.HostPort()
 // HostPort returns "host:port".
 func (a Address) HostPort() string { return net.JoinHostPort(a.Host, strconv.Itoa(int(a.Port))) }
 
-// JoinURL returns the link for joining, "https://host:port/join?fp=...&id=...", which is also what the
-// QR code holds: a device with the client opens it there, any other in its browser. Fields that are
-// not known are left out.
+// JoinURL returns the join link, "https://host:port/join?fp=...&id=...", which the QR code also holds. A device opens
+// it in the client if installed, and otherwise in its browser. Unknown fields are omitted.
 func (a Address) JoinURL() string {
 	q := url.Values{}
 	if !a.Fingerprint.IsZero() {
@@ -55,42 +53,42 @@ func (a Address) JoinURL() string {
 	return link
 }
 
-// Flaw says what is wrong with an address.
-type Flaw int
+// ErrorKind classifies an AddressError.
+type ErrorKind int
 
-// What can be wrong with an address.
+// Kinds of AddressError.
 const (
-	FlawEmpty       Flaw = iota + 1 // nothing was typed
-	FlawLong                        // more than MaxAddress bytes, or not UTF-8
-	FlawScheme                      // a link to something else than a web server
-	FlawHost                        // not a host name or IP address
-	FlawPort                        // not a number from 1 to 65535
-	FlawPath                        // a link, but not one for joining
-	FlawFingerprint                 // the key fingerprint is damaged: the link is not to be used
-	FlawRoom                        // the room's id is damaged
+	AddressEmpty   ErrorKind = iota + 1 // nothing was typed
+	AddressTooLong                      // more than MaxAddress bytes, or not UTF-8
+	BadScheme                           // a scheme other than http or https
+	BadHost                             // not a host name or IP address
+	BadPort                             // not a number from 1 to 65535
+	BadPath                             // a URL that is not a join link
+	BadFingerprint                      // malformed key fingerprint; the link must not be used
+	BadRoomID                           // malformed room ID
 )
 
-// AddressError says why a text is not the address of a room.
+// AddressError explains why a string is not a valid room address.
 type AddressError struct {
-	Flaw Flaw
-	Part string // the part that is wrong, as far as it is known
+	Kind ErrorKind
+	Part string // the invalid part, if known
 }
 
 func (e *AddressError) Error() string {
-	what := map[Flaw]string{
-		FlawEmpty:       "no address was given",
-		FlawLong:        "the address is too long, or not text",
-		FlawScheme:      "only https addresses lead to a room",
-		FlawHost:        "this is not a host name or IP address",
-		FlawPort:        "a port is a number from 1 to 65535",
-		FlawPath:        "this link does not lead to a room",
-		FlawFingerprint: "the key fingerprint in the link is damaged",
-		FlawRoom:        "the room's id in the link is damaged",
-	}[e.Flaw]
+	what := map[ErrorKind]string{
+		AddressEmpty:   "no address was given",
+		AddressTooLong: "the address is too long, or not text",
+		BadScheme:      "only https addresses lead to a room",
+		BadHost:        "this is not a host name or IP address",
+		BadPort:        "a port is a number from 1 to 65535",
+		BadPath:        "this link does not lead to a room",
+		BadFingerprint: "the key fingerprint in the link is damaged",
+		BadRoomID:      "the room's id in the link is damaged",
+	}[e.Kind]
 	if e.Part == "" {
 		return what
 	}
 	return fmt.Sprintf("%s: %q", what, e.Part)
 }
 
-func flaw(f Flaw, part string) error { return &AddressError{Flaw: f, Part: part} }
+func addressError(f ErrorKind, part string) error { return &AddressError{Kind: f, Part: part} }

@@ -49,41 +49,41 @@ func TestParseAddressAsPeopleTypeIt(t *testing.T) {
 
 func TestParseAddressRefuses(t *testing.T) {
 	fp := pin.Fingerprint{7}.String()
-	for in, want := range map[string]Flaw{
-		"":                                 FlawEmpty,
-		" \t ":                             FlawEmpty,
-		"https://":                         FlawEmpty,
-		strings.Repeat("a", MaxAddress+1):  FlawLong,
-		"\xff\xfe":                         FlawLong,
-		"ftp://192.168.1.10":               FlawScheme,
-		"javascript://x":                   FlawScheme,
-		"192.168.1":                        FlawHost,
-		"192.168.1.256":                    FlawHost,
-		"192.168.1.1 8443":                 FlawHost,
-		"0.0.0.0":                          FlawHost,
-		"224.0.0.251":                      FlawHost,
-		"[::]:8443":                        FlawHost,
-		"[fe80::1":                         FlawHost,
-		"[fe80::1]8443":                    FlawHost,
-		"[192.168.1.1]:8443":               FlawHost,
-		"fd00::1%eth0":                     FlawHost, // only link-local addresses have zones
-		"fe80::1%":                         FlawHost,
-		"phòng-a.local":                    FlawHost,
-		"-a.local":                         FlawHost,
-		"a..local":                         FlawHost,
-		"user@host":                        FlawHost,
-		"host:0":                           FlawPort,
-		"host:65536":                       FlawPort,
-		"host:":                            FlawPort,
-		"host:+1":                          FlawPort,
-		"host:84x":                         FlawPort,
-		"host/elsewhere":                   FlawPath,
-		"host/join?%zz":                    FlawPath,
-		"host/join?fp=" + fp[1:]:           FlawFingerprint,
-		"host/join?fp=":                    FlawFingerprint,
-		"host/join?fp=" + fp + "&fp=" + fp: FlawFingerprint,
-		"host/join?id=a/b":                 FlawRoom,
-		"host/join?id=":                    FlawRoom,
+	for in, want := range map[string]ErrorKind{
+		"":                                 AddressEmpty,
+		" \t ":                             AddressEmpty,
+		"https://":                         AddressEmpty,
+		strings.Repeat("a", MaxAddress+1):  AddressTooLong,
+		"\xff\xfe":                         AddressTooLong,
+		"ftp://192.168.1.10":               BadScheme,
+		"javascript://x":                   BadScheme,
+		"192.168.1":                        BadHost,
+		"192.168.1.256":                    BadHost,
+		"192.168.1.1 8443":                 BadHost,
+		"0.0.0.0":                          BadHost,
+		"224.0.0.251":                      BadHost,
+		"[::]:8443":                        BadHost,
+		"[fe80::1":                         BadHost,
+		"[fe80::1]8443":                    BadHost,
+		"[192.168.1.1]:8443":               BadHost,
+		"fd00::1%eth0":                     BadHost, // only link-local addresses have zones
+		"fe80::1%":                         BadHost,
+		"phòng-a.local":                    BadHost,
+		"-a.local":                         BadHost,
+		"a..local":                         BadHost,
+		"user@host":                        BadHost,
+		"host:0":                           BadPort,
+		"host:65536":                       BadPort,
+		"host:":                            BadPort,
+		"host:+1":                          BadPort,
+		"host:84x":                         BadPort,
+		"host/elsewhere":                   BadPath,
+		"host/join?%zz":                    BadPath,
+		"host/join?fp=" + fp[1:]:           BadFingerprint,
+		"host/join?fp=":                    BadFingerprint,
+		"host/join?fp=" + fp + "&fp=" + fp: BadFingerprint,
+		"host/join?id=a/b":                 BadRoomID,
+		"host/join?id=":                    BadRoomID,
 	} {
 		got, err := ParseAddress(in)
 		var ae *AddressError
@@ -91,8 +91,8 @@ func TestParseAddressRefuses(t *testing.T) {
 			t.Errorf("ParseAddress(%q) = %+v, %v", in, got, err)
 			continue
 		}
-		if ae.Flaw != want {
-			t.Errorf("ParseAddress(%q): flaw %d (%v), want %d", in, ae.Flaw, err, want)
+		if ae.Kind != want {
+			t.Errorf("ParseAddress(%q): flaw %d (%v), want %d", in, ae.Kind, err, want)
 		}
 	}
 }

@@ -14,40 +14,38 @@ import (
 	"github.com/grandcat/zeroconf"
 )
 
-// overlap is how long a question goes on listening after the next one was asked, so that nothing that
-// is announced in between is missed.
-const overlap = 2 * time.Second
+// queryOverlap is how long a query keeps listening after the next one starts, so that no announcement is missed.
+const queryOverlap = 2 * time.Second
 
-// errNoInterface says that there is no network to look for rooms on.
-var errNoInterface = errors.New("no network interface that is up and carries multicast")
+// errNoInterface means that there is no network to search.
+var errNoInterface = errors.New("no active multicast network interface")
 
-// multicast returns the source that listens to the network. It wraps the library's habits:
-//   - After its first answer a question is not repeated, an answer that was given is not given again
-//     even if addresses changed, and all ends after 15 minutes: so the question is asked anew at short
-//     intervals, each time from a new socket.
-//   - With IPv4 and IPv6 in one resolver, it fails where one is missing, and leaks the other's socket:
-//     so each has its own resolver, and one of them is enough.
-//   - It hands over answers without regard to the end of the context: so they are read until it closes
-//     the channel, which is when its main goroutine ends; its sockets and readers end right after.
-//   - On Windows it sends on one interface only: there the question is also asked on each.
-func multicast(every time.Duration) source {
+// multicastSource returns the source that listens for mDNS. It works around zeroconf's behaviour:
+//   - It stops querying after the first answer, does not report changed addresses, and ends after 15 minutes. So the
+//     query is repeated at short intervals from a new socket.
+//   - A dual-stack resolver fails, and leaks a socket, if one IP version is missing. So each has its own resolver, and
+//     one is enough.
+//   - It keeps sending results after the context ends. So they are drained until it closes the channel, just before
+//     its sockets close.
+//   - On Windows it sends on one interface only. So the query is also sent on each interface there.
+func multicastSource(every time.Duration) source {
 	return func(ctx context.Context, found func(advert), report func(error)) {
 		var rounds sync.WaitGroup
 		defer rounds.Wait()
 		for _, wait := range []time.Duration{time.Second, 3 * time.Second} {
-			if !ask(ctx, &rounds, min(wait, every), found, report) {
+			if !query(ctx, &rounds, min(wait, every), found, report) {
 				return
 			}
 		}
-		for ask(ctx, &rounds, every, found, report) {
+		for query(ctx, &rounds, every, found, report) {
 		}
 	}
 }
 
-// ask puts the question, and returns after wait while answers are still taken for a while. It returns
-// false when the context has ended.
-func ask(ctx context.Context, rounds *sync.WaitGroup, wait time.Duration, found func(advert), report func(error)) bool {
-	limited, cancel := context.WithTimeout(ctx, wait+overlap)
+// query sends a query and returns after wait, while responses are accepted for queryOverlap longer. It returns false
+// if ctx has ended.
+func query(ctx context.Context, rounds *sync.WaitGroup, wait time.Duration, found func(advert), report func(error)) bool {
+	limited, cancel := context.WithTimeout(ctx, wait+queryOverlap)
 	ifaces := multicastInterfaces()
 	err4 := listen(limited, rounds, zeroconf.IPv4, ifaces, found)
 	err6 := listen(limited, rounds, zeroconf.IPv6, ifaces, found)
@@ -59,7 +57,7 @@ func ask(ctx context.Context, rounds *sync.WaitGroup, wait time.Duration, found 
 	default:
 		report(nil)
 		if runtime.GOOS == "windows" {
-			askEachInterface(ifaces)
+			queryEachInterface(ifaces)
 		}
 	}
 	rounds.Go(func() {
@@ -76,7 +74,7 @@ func ask(ctx context.Context, rounds *sync.WaitGroup, wait time.Duration, found 
 	}
 }
 
-// listen asks by one version of IP and reports answers until the context ends.
+// listen queries over one IP version and reports responses until ctx ends.
 func listen(ctx context.Context, rounds *sync.WaitGroup, ip zeroconf.IPType, ifaces []net.Interface, found func(advert)) error {
 	if len(ifaces) == 0 {
 		return errNoInterface
@@ -88,17 +86,17 @@ func listen(ctx context.Context, rounds *sync.WaitGroup, ip zeroconf.IPType, ifa
 	entries := make(chan *zeroconf.ServiceEntry)
 	rounds.Go(func() {
 		for e := range entries {
-			if a, ok := readEntry(e); ok {
+			if a, ok := parseEntry(e); ok {
 				found(a)
 			}
 		}
 	})
-	// Also after an error here the library closes the channel, and its sockets.
+	// zeroconf closes the channel and its sockets even after an error here.
 	return resolver.Browse(ctx, ServiceType, domain, entries)
 }
 
-func readEntry(e *zeroconf.ServiceEntry) (advert, bool) {
-	s, ok := readService(e.Instance, e.Text, e.Port)
+func parseEntry(e *zeroconf.ServiceEntry) (advert, bool) {
+	s, ok := parseService(e.Instance, e.Text, e.Port)
 	if !ok {
 		return advert{}, false
 	}
@@ -113,9 +111,8 @@ func readEntry(e *zeroconf.ServiceEntry) (advert, bool) {
 	return a, len(a.addrs) > 0
 }
 
-// multicastInterfaces returns the interfaces to speak on: all that are up and carry multicast, or the
-// loopback interface if there is no other, so that a server and its clients on one machine without a
-// network still meet.
+// multicastInterfaces returns the active multicast interfaces or, if there are none, the loopback interface, so that a
+// server and its clients on one offline machine still find each other.
 func multicastInterfaces() []net.Interface {
 	all, err := net.Interfaces()
 	if err != nil {

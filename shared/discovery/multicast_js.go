@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// multicast is for a page, which has no sockets of its own and comes from its room: it finds nothing, and misses nothing.
-func multicast(time.Duration) source {
+// multicastSource finds nothing in a web browser, which has no raw sockets and already knows its room.
+func multicastSource(time.Duration) source {
 	return func(ctx context.Context, _ func(advert), _ func(error)) { <-ctx.Done() }
 }

@@ -23,7 +23,7 @@ import (
 
 const wireName = "Phòng họp số 3. Ủy ban"
 
-// The tests below run this binary again inside network namespaces, as one of these.
+// The tests below re-run this binary inside network namespaces, in one of these roles.
 func TestMain(m *testing.M) {
 	switch os.Getenv("DISCOVERY_TEST_ROLE") {
 	case "room":
@@ -53,9 +53,9 @@ func roomProcess() {
 // deviceProcess prints the list of rooms as JSON, a line at each change, until standard input is closed.
 func deviceProcess() {
 	b := Browse(context.Background(), Options{
-		Probe:       func(context.Context, Room, netip.AddrPort) error { return errors.New("no server there") },
-		BrowseEvery: 2 * time.Second,
-		VanishAfter: 5 * time.Second,
+		Probe:         func(context.Context, Room, netip.AddrPort) error { return errors.New("no server there") },
+		QueryInterval: 2 * time.Second,
+		ExpireAfter:   5 * time.Second,
 	})
 	end := make(chan struct{})
 	go func() {
@@ -69,7 +69,7 @@ func deviceProcess() {
 			_ = out.Encode(b.Rooms())
 		case <-end:
 			b.Stop()
-			if left := leftover(5 * time.Second); left != "" {
+			if left := leakedGoroutines(5 * time.Second); left != "" {
 				os.Stderr.WriteString(left)
 				os.Exit(1)
 			}
@@ -78,21 +78,21 @@ func deviceProcess() {
 	}
 }
 
-// leftover waits for the library's goroutines to end, and returns those that do not.
-func leftover(most time.Duration) string {
+// leakedGoroutines waits for zeroconf's goroutines to end, and returns the stacks if they do not.
+func leakedGoroutines(limit time.Duration) string {
 	for begin := time.Now(); ; time.Sleep(20 * time.Millisecond) {
 		buf := make([]byte, 1<<20)
 		stacks := string(buf[:runtime.Stack(buf, true)])
 		if !strings.Contains(stacks, "zeroconf") {
 			return ""
 		}
-		if time.Since(begin) > most {
+		if time.Since(begin) > limit {
 			return stacks
 		}
 	}
 }
 
-// namespaces makes two network namespaces joined by a cable, and removes them at the end.
+// namespaces creates two connected network namespaces and removes them after the test.
 func namespaces(t *testing.T) (a, b string) {
 	t.Helper()
 	if testing.Short() || os.Getuid() != 0 {
@@ -131,7 +131,7 @@ type process struct {
 	errs *strings.Builder
 }
 
-// start runs this binary in a namespace. What it prints goes to lines.
+// start runs this binary in a namespace and sends its output to lines.
 func start(t *testing.T, ns, role, id string, lines chan<- []Room) process {
 	t.Helper()
 	cmd := exec.Command("ip", "netns", "exec", ns, os.Args[0])
@@ -171,18 +171,18 @@ func (p process) stop(t *testing.T) {
 	}
 }
 
-func await(t *testing.T, lines <-chan []Room, most time.Duration, what string, ok func([]Room) bool) time.Duration {
+func await(t *testing.T, lines <-chan []Room, limit time.Duration, what string, ok func([]Room) bool) time.Duration {
 	t.Helper()
 	begin := time.Now()
 	var last []Room
-	for deadline := time.After(most); ; {
+	for deadline := time.After(limit); ; {
 		select {
 		case last = <-lines:
 			if ok(last) {
 				return time.Since(begin)
 			}
 		case <-deadline:
-			t.Fatalf("not after %v: %s; the list is %+v", most, what, last)
+			t.Fatalf("not after %v: %s; the list is %+v", limit, what, last)
 		}
 	}
 }
@@ -191,7 +191,7 @@ func TestAcrossTwoNetworkNamespaces(t *testing.T) {
 	a, b := namespaces(t)
 	lines := make(chan []Room, 100)
 	room := start(t, a, "room", "room-1", nil)
-	time.Sleep(3 * time.Second) // its own announcements are over: it has to be asked
+	time.Sleep(3 * time.Second) // its initial announcements are over, so it must be queried
 	device := start(t, b, "device", "", lines)
 	took := await(t, lines, 2*time.Second, "the room is found", func(r []Room) bool { return len(r) == 1 })
 	t.Logf("found after %v", took)
@@ -213,7 +213,7 @@ func TestAcrossTwoNetworkNamespaces(t *testing.T) {
 		}
 	}
 
-	_ = room.Process.Kill() // without goodbye
+	_ = room.Process.Kill() // without a goodbye packet
 	took = await(t, lines, 10*time.Second, "the first leaves", func(r []Room) bool { return len(r) == 1 && r[0].ID == "room-2" })
 	t.Logf("gone after %v, with 5 s set", took)
 	second.stop(t)
@@ -226,27 +226,27 @@ func TestStopLeavesNoGoroutine(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan error)
 	go func() { done <- Advertise(ctx, testService("local-1", "Phòng thử"), func(error) {}) }()
-	b := Browse(t.Context(), Options{Probe: func(context.Context, Room, netip.AddrPort) error { return nil }, BrowseEvery: 200 * time.Millisecond})
+	b := Browse(t.Context(), Options{Probe: func(context.Context, Room, netip.AddrPort) error { return nil }, QueryInterval: 200 * time.Millisecond})
 	time.Sleep(time.Second)
 	b.Stop()
 	cancel()
 	if err := <-done; err != nil {
 		t.Error(err)
 	}
-	if left := leftover(6 * time.Second); left != "" {
+	if left := leakedGoroutines(6 * time.Second); left != "" {
 		t.Errorf("left behind:\n%s", left)
 	}
 }
 
-func TestAdvertiseRefusesNonsense(t *testing.T) {
+func TestAdvertiseRejectsInvalidService(t *testing.T) {
 	s := testService("", "x")
 	if err := Advertise(t.Context(), s, func(error) {}); err == nil {
 		t.Error("a room without id is announced")
 	}
 }
 
-func TestQuestion(t *testing.T) {
-	b, err := question()
+func TestPackQuery(t *testing.T) {
+	b, err := packQuery()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -258,14 +258,14 @@ func TestQuestion(t *testing.T) {
 		t.Errorf("%+v", m)
 	}
 	if ifaces := multicastInterfaces(); len(ifaces) > 0 && ifaces[0].Flags&net.FlagLoopback == 0 {
-		if err := askOn(ifaces[0], b); err != nil {
-			t.Logf("not sent: %v", err) // an interface without IPv4, perhaps
+		if err := sendQuery(ifaces[0], b); err != nil {
+			t.Logf("not sent: %v", err) // the interface may lack IPv4
 		}
 	}
 }
 
-// Two machines that were set up alike have one name; their rooms have not.
-func TestHostNameIsTheRoomsOwn(t *testing.T) {
+// Cloned machines share a host name, but their rooms do not.
+func TestHostNameIsUniquePerRoom(t *testing.T) {
 	a, b := HostName("room_A-1"), HostName("room_A-2")
 	if a == b || a != HostName("room_A-1") || !regexp.MustCompile(`^phonghop-[0-9a-f]{10}\.local$`).MatchString(a) {
 		t.Errorf("%s and %s", a, b)

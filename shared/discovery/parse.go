@@ -14,19 +14,18 @@ import (
 	"phonghop/shared/text"
 )
 
-// ParseAddress reads the address of a room as a link, a QR code or a person gives it: "192.168.1.10",
-// "192.168.1.10:8443", "phong-a.local", "[fe80::1%eth0]:8443", "fe80::1", or a whole URL. It forgives
-// what slips in on a Vietnamese or full-width keyboard: blanks, wide letters, digits and signs, commas
-// for dots, a semicolon before the port, a scheme without its slashes. http is taken as https, since
-// rooms speak nothing else. Without a port it is DefaultPort, in a URL too: that is where rooms listen,
-// and a room that is set up behind port 443 is named with it.
+// ParseAddress parses a room address from a link, a QR code or user input: "192.168.1.10", "192.168.1.10:8443",
+// "phong-a.local", "[fe80::1%eth0]:8443", "fe80::1", or a full URL. It tolerates typos from Vietnamese and full-width
+// keyboards: spaces, full-width characters, commas for dots, a semicolon before the port, and a scheme without
+// slashes. http is treated as https. The port defaults to DefaultPort even in a URL, so a room behind port 443 must be
+// given with its port.
 //
 // The error is an *AddressError.
 func ParseAddress(s string) (Address, error) {
 	if len(s) > MaxAddress || !utf8.ValidString(s) {
-		return Address{}, flaw(FlawLong, "")
+		return Address{}, addressError(AddressTooLong, "")
 	}
-	s, err := stripScheme(tidy(s))
+	s, err := stripScheme(normalizeInput(s))
 	if err != nil {
 		return Address{}, err
 	}
@@ -35,20 +34,20 @@ func ParseAddress(s string) (Address, error) {
 		s, rest = s[:i], s[i:]
 	}
 	if s == "" {
-		return Address{}, flaw(FlawEmpty, "")
+		return Address{}, addressError(AddressEmpty, "")
 	}
 	a, err := parseHostPort(s)
 	if err != nil {
 		return Address{}, err
 	}
-	if err := a.readRest(rest); err != nil {
+	if err := a.parsePathAndQuery(rest); err != nil {
 		return Address{}, err
 	}
 	return a, nil
 }
 
-// tidy folds wide forms to plain ones and drops blanks and everything invisible.
-func tidy(s string) string {
+// normalizeInput converts full-width characters to plain ones, and removes spaces and invisible characters.
+func normalizeInput(s string) string {
 	return strings.Map(func(r rune) rune {
 		switch {
 		case r == '。' || r == '｡':
@@ -62,12 +61,12 @@ func tidy(s string) string {
 	}, norm.NFKC.String(s))
 }
 
-// stripScheme takes "https://" off, or "http://", or either with a slip in its signs.
+// stripScheme removes "https://" or "http://", tolerating typos in the punctuation.
 func stripScheme(s string) (string, error) {
 	scheme, rest, ok := strings.Cut(s, "://")
 	if ok && !strings.ContainsAny(scheme, "/?#") {
 		if scheme = strings.ToLower(scheme); scheme != "https" && scheme != "http" {
-			return "", flaw(FlawScheme, scheme)
+			return "", addressError(BadScheme, scheme)
 		}
 		return strings.TrimLeft(rest, "/"), nil
 	}
@@ -79,7 +78,7 @@ func stripScheme(s string) (string, error) {
 	return strings.TrimLeft(s, "/"), nil
 }
 
-// parseHostPort reads what stands before the path.
+// parseHostPort parses the part before the path.
 func parseHostPort(s string) (Address, error) {
 	s = strings.NewReplacer(",", ".", ";", ":").Replace(s)
 	s = strings.TrimRight(s, ".")
@@ -88,14 +87,14 @@ func parseHostPort(s string) (Address, error) {
 	case strings.HasPrefix(s, "["):
 		end := strings.IndexByte(s, ']')
 		if end < 0 || (end+1 < len(s) && s[end+1] != ':') {
-			return Address{}, flaw(FlawHost, s)
+			return Address{}, addressError(BadHost, s)
 		}
 		host, hasPort = s[1:end], end+1 < len(s)
 		if hasPort {
 			port = s[end+2:]
 		}
 		if !strings.Contains(host, ":") {
-			return Address{}, flaw(FlawHost, host)
+			return Address{}, addressError(BadHost, host)
 		}
 	case colons == 1:
 		host, port, hasPort = strings.Cut(s, ":")
@@ -114,7 +113,7 @@ func parseHostPort(s string) (Address, error) {
 func parsePort(s string) (uint16, error) {
 	n, err := strconv.ParseUint(s, 10, 16)
 	if err != nil || n == 0 || len(s) > 5 || s[0] == '+' {
-		return 0, flaw(FlawPort, s)
+		return 0, addressError(BadPort, s)
 	}
 	return uint16(n), nil
 }
@@ -126,17 +125,17 @@ func parseHost(s string) (string, error) {
 	s = strings.TrimRight(s, ".")
 	if ip, err := netip.ParseAddr(s); err == nil {
 		if ip.IsUnspecified() || ip.IsMulticast() {
-			return "", flaw(FlawHost, s)
+			return "", addressError(BadHost, s)
 		}
 		return ip.String(), nil
 	}
 	if s = strings.ToLower(s); !validName(s) {
-		return "", flaw(FlawHost, s)
+		return "", addressError(BadHost, s)
 	}
 	return s, nil
 }
 
-// parseIPv6 reads an address with an optional zone, whose % may be escaped as in a URL (RFC 6874).
+// parseIPv6 parses an address with an optional zone, whose % may be URL-escaped (RFC 6874).
 func parseIPv6(s string) (string, error) {
 	address, zone, zoned := strings.Cut(s, "%")
 	if len(zone) > 2 && strings.HasPrefix(zone, "25") {
@@ -144,14 +143,14 @@ func parseIPv6(s string) (string, error) {
 	}
 	ip, err := netip.ParseAddr(address)
 	if err != nil || ip.IsUnspecified() || ip.IsMulticast() {
-		return "", flaw(FlawHost, s)
+		return "", addressError(BadHost, s)
 	}
 	ip = ip.Unmap()
 	if !zoned {
 		return ip.String(), nil
 	}
 	if !validZone(zone) || !ip.IsLinkLocalUnicast() || !ip.Is6() {
-		return "", flaw(FlawHost, s)
+		return "", addressError(BadHost, s)
 	}
 	return ip.WithZone(zone).String(), nil
 }
@@ -168,7 +167,7 @@ func validZone(s string) bool {
 	return true
 }
 
-// validName accepts lower-case host names (RFC 1123, 2.1); one whose last label is a number is a
+// validName reports whether s is a lower-case host name (RFC 1123, 2.1). A numeric last label is rejected as a
 // mistyped IPv4 address.
 func validName(s string) bool {
 	if len(s) == 0 || len(s) > 253 {
@@ -192,27 +191,27 @@ func alphanumeric(c byte) bool {
 	return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9'
 }
 
-// readRest reads what stands after host and port: nothing, or the path of a join link and its query.
-// Keys other than fp and id are for later versions, and pass. A damaged fingerprint must not: the
-// device would otherwise trust the first server it meets.
-func (a *Address) readRest(s string) error {
+// parsePathAndQuery parses what follows the host and port: nothing, or the path and query of a join link. Keys other
+// than fp and id are ignored for forward compatibility. A malformed fingerprint is an error, since the device would
+// otherwise trust the first server it sees.
+func (a *Address) parsePathAndQuery(s string) error {
 	s, _, _ = strings.Cut(s, "#")
 	path, query, _ := strings.Cut(s, "?")
 	if p := strings.TrimRight(path, "/"); p != "" && p != joinPath {
-		return flaw(FlawPath, path)
+		return addressError(BadPath, path)
 	}
 	q, err := url.ParseQuery(query)
 	if err != nil {
-		return flaw(FlawPath, query)
+		return addressError(BadPath, query)
 	}
 	if fp := q["fp"]; len(fp) > 0 {
 		if a.Fingerprint, err = pin.Parse(fp[0]); err != nil || len(fp) > 1 {
-			return flaw(FlawFingerprint, fp[0])
+			return addressError(BadFingerprint, fp[0])
 		}
 	}
 	if id := q["id"]; len(id) > 0 {
 		if a.Room = id[0]; len(id) > 1 || !text.ValidID(a.Room) {
-			return flaw(FlawRoom, id[0])
+			return addressError(BadRoomID, id[0])
 		}
 	}
 	return nil

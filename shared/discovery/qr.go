@@ -14,21 +14,21 @@ import (
 // quietZone is the width of the empty border around a QR code, in modules (ISO/IEC 18004, 9.1).
 const quietZone = 4
 
-// Style says for which terminal a QR code is drawn.
+// Style selects the kind of terminal that a QR code is drawn for.
 type Style int
 
-// Dark modules have to be darker than light ones, or many readers see nothing.
+// QR styles. Many scanners fail unless the dark modules are darker than the light ones.
 const (
-	// Colored sets black and white by escape sequences: right on every terminal that knows colours.
+	// Colored sets black and white with escape sequences, and works on any colour terminal.
 	Colored Style = iota
-	// OnDark is plain text for a light font on a dark ground.
+	// OnDark is plain text for light text on a dark background.
 	OnDark
-	// OnLight is plain text for a dark font on a light ground, such as a log opened in an editor.
+	// OnLight is plain text for dark text on a light background, such as a log opened in an editor.
 	OnLight
 )
 
-// ErrQRScale says that a picture of a QR code was asked for in a size that makes no sense.
-var ErrQRScale = errors.New("a QR code is drawn with 1 to 64 pixels a module")
+// ErrQRScale means that the scale of a QR image is out of range.
+var ErrQRScale = errors.New("QR scale must be 1 to 64 pixels per module")
 
 // TerminalQR draws text as a QR code of half blocks, two rows of modules in a line, quiet zone included.
 // Every line ends in a line feed. A join address takes about 49 columns and 25 lines. It fails if the
@@ -45,7 +45,7 @@ func TerminalQR(text string, style Style) (string, error) {
 		}
 		for x := -quietZone; x < code.Size+quietZone; x++ {
 			top := code.Black(x, y)
-			// The number of rows is odd: the lower half of the last line widens the quiet zone.
+			// The row count is odd, so the lower half of the last line extends the quiet zone.
 			bottom := code.Black(x, y+1)
 			b.WriteString(halfBlock(top == (style != OnDark), bottom == (style != OnDark)))
 		}
@@ -57,7 +57,7 @@ func TerminalQR(text string, style Style) (string, error) {
 	return b.String(), nil
 }
 
-// halfBlock returns the character whose halves are inked as told.
+// halfBlock returns the block character with the given halves filled.
 func halfBlock(top, bottom bool) string {
 	switch {
 	case top && bottom:
@@ -71,8 +71,8 @@ func halfBlock(top, bottom bool) string {
 	}
 }
 
-// QRImage draws text as a QR code with scale pixels a module (1 to 64, else ErrQRScale), quiet zone
-// included, on white. It survives the loss of 15 % of its modules (level M), for walls and paper.
+// QRImage renders text as a QR code on white, including the quiet zone, with scale pixels per module (1 to 64, or it
+// returns ErrQRScale). It uses error correction level M (15 %), for projectors and print.
 func QRImage(text string, scale int) (image.Image, error) {
 	if scale < 1 || scale > 64 {
 		return nil, ErrQRScale
@@ -93,7 +93,7 @@ func QRImage(text string, scale int) (image.Image, error) {
 	return img, nil
 }
 
-// QRPNG is QRImage as a PNG file.
+// QRPNG returns QRImage encoded as PNG.
 func QRPNG(text string, scale int) ([]byte, error) {
 	img, err := QRImage(text, scale)
 	if err != nil {

@@ -15,8 +15,8 @@ import (
 
 var link = Address{Host: "192.168.100.100", Port: 8443, Fingerprint: pin.Fingerprint{7}, Room: "0198f0d2-5a51-7c3e-9d8e-0a6c1f2b3c4d"}.JoinURL()
 
-// dark reads the drawing back: which modules are darker than the light ones, quiet zone included.
-func dark(t *testing.T, drawing string, style Style) [][]bool {
+// darkModules parses a drawing into its dark modules, including the quiet zone.
+func darkModules(t *testing.T, drawing string, style Style) [][]bool {
 	t.Helper()
 	var rows [][]bool
 	for _, line := range strings.Split(strings.TrimSuffix(drawing, "\n"), "\n") {
@@ -53,7 +53,7 @@ func TestTerminalQR(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		rows := dark(t, drawing, style)
+		rows := darkModules(t, drawing, style)
 		if len(rows) != code.Size+9 {
 			t.Fatalf("%d rows for a code of %d", len(rows), code.Size)
 		}

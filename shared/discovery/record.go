@@ -15,14 +15,14 @@ import (
 // ServiceType is the DNS-SD type under which rooms announce themselves, in the domain "local".
 const ServiceType = "_phonghop._tcp"
 
-// domain is that of multicast DNS. It has no dot at its end: the library would not recognise it.
+// domain is the mDNS domain. It has no trailing dot, which zeroconf would not recognize.
 const domain = "local"
 
-// Bounds of what is announced and of what is believed of others.
+// Limits on sent and received announcements.
 const (
-	// MaxName is the longest name of a room, in runes.
+	// MaxName is the maximum length of a room's name in runes.
 	MaxName = 100
-	// MaxPath is the longest path, in bytes.
+	// MaxPath is the maximum length of a path in bytes.
 	MaxPath = 64
 
 	maxInstance = 63  // bytes of a DNS label (RFC 1035, 2.3.4)
@@ -30,54 +30,54 @@ const (
 	maxVersion  = 9999
 )
 
-// Service is what a room tells of itself.
+// Service is what a room announces about itself.
 type Service struct {
-	// ID is the room's id, 1 to 64 of [A-Za-z0-9_-]. It tells rooms of one name apart and joins the
-	// addresses of one room.
+	// ID is the room's ID: 1 to 64 characters from [A-Za-z0-9_-]. It distinguishes rooms with the same name and groups
+	// the addresses of one room.
 	ID string
-	// Name is what people call the room, 1 to MaxName runes. It is announced in NFC.
+	// Name is the display name, 1 to MaxName runes. It is announced in NFC.
 	Name string
-	// Version is the version of the protocol that the room speaks, 1 to 9999.
+	// Version is the room's protocol version, 1 to 9999.
 	Version int
-	// Fingerprint is what clients pin.
+	// Fingerprint is the key that clients pin.
 	Fingerprint pin.Fingerprint
-	// Port is where the room listens, by TLS.
+	// Port is the room's TLS port.
 	Port uint16
-	// Path is where the room's API begins, such as "/". Empty means "/".
+	// Path is the base path of the room's API. Empty means "/".
 	Path string
 }
 
-// advert is one sighting of a room: what it tells, and the addresses this answer named.
+// advert is one received announcement with its addresses.
 type advert struct {
 	Service
 	addrs []netip.Addr
 }
 
-// checked returns the service with its name in NFC and its path filled in, or why it cannot be announced.
-func (s Service) checked() (Service, error) {
+// normalize validates the service and returns it with an NFC name and the default path.
+func (s Service) normalize() (Service, error) {
 	var ok bool
 	if s.Path == "" {
 		s.Path = "/"
 	}
 	switch {
 	case !text.ValidID(s.ID):
-		return s, fmt.Errorf("room id %q: 1 to %d letters, digits, - and _ are expected", s.ID, text.MaxID)
+		return s, fmt.Errorf("invalid room ID %q: want 1 to %d letters, digits, - or _", s.ID, text.MaxID)
 	case s.Version < 1 || s.Version > maxVersion:
 		return s, fmt.Errorf("protocol version %d is not between 1 and %d", s.Version, maxVersion)
 	case s.Fingerprint.IsZero():
-		return s, errors.New("a room needs a key fingerprint")
+		return s, errors.New("missing key fingerprint")
 	case s.Port == 0:
-		return s, errors.New("a room needs a port")
+		return s, errors.New("missing port")
 	case !validPath(s.Path):
-		return s, fmt.Errorf("path %q: a plain path of at most %d characters is expected", s.Path, MaxPath)
+		return s, fmt.Errorf("invalid path %q: want a plain path of at most %d characters", s.Path, MaxPath)
 	}
-	if s.Name, ok = text.Line(s.Name, 1, MaxName); !ok {
-		return s, fmt.Errorf("a room's name has 1 to %d characters", MaxName)
+	if s.Name, ok = text.CleanLine(s.Name, 1, MaxName); !ok {
+		return s, fmt.Errorf("room name must have 1 to %d characters", MaxName)
 	}
 	return s, nil
 }
 
-// validPath allows absolute paths which mean the same in a URL, unescaped, and lead nowhere else.
+// validPath reports whether p is an absolute path that needs no URL escaping and has no "//" or "..".
 func validPath(p string) bool {
 	if len(p) > MaxPath || !strings.HasPrefix(p, "/") || strings.Contains(p, "//") || strings.Contains(p, "..") {
 		return false
@@ -93,24 +93,23 @@ func validPath(p string) bool {
 	return true
 }
 
-// instance returns the label under which the service is announced: its name as far as it fits in a
-// DNS label. When distinct is set, the beginning of the id follows, because another room has the name.
+// instance returns the DNS-SD instance name: the room's name, truncated to a DNS label. If distinct is set, a prefix
+// of the ID is appended to resolve a name conflict.
 func (s Service) instance(distinct bool) string {
 	suffix := ""
 	if distinct {
 		suffix = " (" + s.ID[:min(6, len(s.ID))] + ")"
 	}
-	// The library takes dots off both ends of a name, escaped or not.
-	name := strings.Trim(cut(s.Name, maxInstance-len(suffix)), ". ")
+	// zeroconf trims dots from both ends of a name, even escaped ones.
+	name := strings.Trim(truncate(s.Name, maxInstance-len(suffix)), ". ")
 	if name+suffix == "" {
 		return s.ID[:min(maxInstance, len(s.ID))]
 	}
 	return name + suffix
 }
 
-// records returns the strings of the TXT record. The name is among them only where the instance is
-// not the whole of it.
-func (s Service) records(instance string) []string {
+// txtRecords returns the strings of the TXT record. They include the name only if it differs from the instance name.
+func (s Service) txtRecords(instance string) []string {
 	txt := []string{
 		"v=" + strconv.Itoa(s.Version),
 		"id=" + s.ID,
@@ -118,7 +117,7 @@ func (s Service) records(instance string) []string {
 		"path=" + s.Path,
 	}
 	if instance != s.Name {
-		txt = append(txt, "name="+cut(s.Name, maxText-len("name=")))
+		txt = append(txt, "name="+truncate(s.Name, maxText-len("name=")))
 	}
 	for i := range txt {
 		txt[i] = escape(txt[i])
@@ -126,10 +125,10 @@ func (s Service) records(instance string) []string {
 	return txt
 }
 
-// readService understands one answer as the library hands it over: instance and TXT strings still
-// DNS-escaped. ok is false for everything that is not a room as this package announces it.
-func readService(instance string, txt []string, port int) (s Service, ok bool) {
-	fields := readText(txt)
+// parseService parses a response from zeroconf, whose instance and TXT strings are still DNS-escaped. ok is false
+// unless it is a valid room announcement.
+func parseService(instance string, txt []string, port int) (s Service, ok bool) {
+	fields := parseTXT(txt)
 	var err error
 	if s.Version, err = strconv.Atoi(fields["v"]); err != nil || len(fields["v"]) > 4 {
 		return s, false
@@ -142,12 +141,12 @@ func readService(instance string, txt []string, port int) (s Service, ok bool) {
 	if s.Name == "" {
 		s.Name = unescape(instance)
 	}
-	s, err = s.checked()
+	s, err = s.normalize()
 	return s, err == nil
 }
 
-// readText reads key=value strings (RFC 6763, 6.4): keys regardless of case, the first of each counts.
-func readText(txt []string) map[string]string {
+// parseTXT parses key=value strings (RFC 6763, 6.4). Keys are case-insensitive, and the first occurrence wins.
+func parseTXT(txt []string) map[string]string {
 	fields := make(map[string]string, 8)
 	for _, t := range txt[:min(len(txt), 32)] {
 		key, value, ok := strings.Cut(unescape(t), "=")
@@ -159,19 +158,19 @@ func readText(txt []string) map[string]string {
 	return fields
 }
 
-// cut returns the beginning of s that fits in most bytes, at the boundary of a rune.
-func cut(s string, most int) string {
-	if len(s) <= most {
+// truncate returns the longest prefix of s that fits in limit bytes and ends at a rune boundary.
+func truncate(s string, limit int) string {
+	if len(s) <= limit {
 		return s
 	}
-	for most > 0 && !utf8.RuneStart(s[most]) {
-		most--
+	for limit > 0 && !utf8.RuneStart(s[limit]) {
+		limit--
 	}
-	return strings.TrimRight(s[:most], " ")
+	return strings.TrimRight(s[:limit], " ")
 }
 
-// escape writes s as the DNS library prints it when it reads it from the wire. It has to be the very
-// same form, because the library compares names as text.
+// escape escapes s exactly as the DNS library does for names read from the wire, because that library compares names
+// as strings.
 func escape(s string) string {
 	var b strings.Builder
 	for i := range len(s) {
@@ -188,8 +187,8 @@ func escape(s string) string {
 	return b.String()
 }
 
-// unescape undoes what the DNS library does to labels and strings: \DDD is a byte, \X is X. A single
-// backslash at the end is what remains of an escaped dot there after the library took dots off the name.
+// unescape reverses the DNS library's escaping: \DDD is a byte and \X is X. A trailing backslash is what remains of an
+// escaped dot that zeroconf trimmed.
 func unescape(s string) string {
 	if strings.IndexByte(s, '\\') < 0 {
 		return s

@@ -16,15 +16,15 @@ func testService(id, name string) Service {
 	return Service{ID: id, Name: name, Version: 1, Fingerprint: pin.Fingerprint{1, 2, 3}, Port: 8443, Path: "/"}
 }
 
-// overTheWire packs what is announced as the library does, and unpacks it as the library does.
-func overTheWire(t interface{ Fatalf(string, ...any) }, s Service, distinct bool) (instance string, txt []string) {
+// wireRoundTrip packs and unpacks an announcement as zeroconf does.
+func wireRoundTrip(t interface{ Fatalf(string, ...any) }, s Service, distinct bool) (instance string, txt []string) {
 	instance = s.instance(distinct)
 	name := escape(instance) + "." + ServiceType + "." + domain + "."
 	m := new(dns.Msg)
 	m.Compress = true
 	m.Answer = []dns.RR{
 		&dns.PTR{Hdr: dns.RR_Header{Name: ServiceType + ".local.", Rrtype: dns.TypePTR, Class: 1, Ttl: 9}, Ptr: name},
-		&dns.TXT{Hdr: dns.RR_Header{Name: name, Rrtype: dns.TypeTXT, Class: 1, Ttl: 9}, Txt: s.records(instance)},
+		&dns.TXT{Hdr: dns.RR_Header{Name: name, Rrtype: dns.TypeTXT, Class: 1, Ttl: 9}, Txt: s.txtRecords(instance)},
 	}
 	b, err := m.Pack()
 	if err != nil {
@@ -41,7 +41,7 @@ func overTheWire(t interface{ Fatalf(string, ...any) }, s Service, distinct bool
 	return strings.Trim(strings.ReplaceAll(ptr, ServiceType+".local.", ""), "."), got.Answer[1].(*dns.TXT).Txt
 }
 
-func TestNamesComeBack(t *testing.T) {
+func TestNamesRoundTrip(t *testing.T) {
 	for _, name := range []string{
 		"Phòng họp A",
 		"Phòng họp Ủy ban nhân dân thành phố Hải Phòng, tầng 3, nhà B (đường Hoàng Diệu)",
@@ -51,16 +51,16 @@ func TestNamesComeBack(t *testing.T) {
 		"A\x00\u0301", "A\u200b\u0302\x00\u0301",
 		strings.Repeat("ệ", MaxName),
 	} {
-		s, err := testService("room-1", name).checked()
+		s, err := testService("room-1", name).normalize()
 		if err != nil {
 			t.Fatalf("%q: %v", name, err)
 		}
 		for _, distinct := range []bool{false, true} {
-			instance, txt := overTheWire(t, s, distinct)
-			got, ok := readService(instance, txt, 8443)
+			instance, txt := wireRoundTrip(t, s, distinct)
+			got, ok := parseService(instance, txt, 8443)
 			want := s
 			if len(want.Name) > maxText-len("name=") {
-				want.Name = cut(want.Name, maxText-len("name="))
+				want.Name = truncate(want.Name, maxText-len("name="))
 			}
 			if !ok || got != want {
 				t.Errorf("%q (distinct %v): got %+v, %v", name, distinct, got, ok)
@@ -71,16 +71,16 @@ func TestNamesComeBack(t *testing.T) {
 
 func TestNameRoundTripProperty(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		s, err := testService("Ab_9-", rapid.StringN(1, 40, -1).Draw(t, "name")).checked()
+		s, err := testService("Ab_9-", rapid.StringN(1, 40, -1).Draw(t, "name")).normalize()
 		if err != nil {
-			return // nothing visible in it
+			return // the name has no visible characters
 		}
 		distinct := rapid.Bool().Draw(t, "distinct")
 		if in := s.instance(distinct); len(in) > maxInstance || !utf8.ValidString(in) {
 			t.Fatalf("instance %q", in)
 		}
-		instance, txt := overTheWire(t, s, distinct)
-		got, ok := readService(instance, txt, 8443)
+		instance, txt := wireRoundTrip(t, s, distinct)
+		got, ok := parseService(instance, txt, 8443)
 		if !ok || got != s {
 			t.Fatalf("%+v came back as %+v, %v", s, got, ok)
 		}
@@ -97,15 +97,15 @@ func TestEscapeRoundTrip(t *testing.T) {
 }
 
 func TestReadServiceRefuses(t *testing.T) {
-	good := testService("room-1", "Phòng").records("x")
+	good := testService("room-1", "Phòng").txtRecords("x")
 	with := func(kv string) []string {
-		out := append([]string{kv}, good...) // the first of a key counts
+		out := append([]string{kv}, good...) // the first occurrence of a key wins
 		return out
 	}
-	if _, ok := readService("x", good, 8443); !ok {
+	if _, ok := parseService("x", good, 8443); !ok {
 		t.Fatal("the good one is refused")
 	}
-	if s, ok := readService("x", with("V=2"), 8443); !ok || s.Version != 2 {
+	if s, ok := parseService("x", with("V=2"), 8443); !ok || s.Version != 2 {
 		t.Error("keys are to be read regardless of case, the first counts")
 	}
 	for name, txt := range map[string][]string{
@@ -120,12 +120,12 @@ func TestReadServiceRefuses(t *testing.T) {
 		"host in path": with("path=//elsewhere/"),
 		"not UTF-8":    with(`name=\255\254`),
 	} {
-		if s, ok := readService("x", txt, 8443); ok {
+		if s, ok := parseService("x", txt, 8443); ok {
 			t.Errorf("%s: accepted as %+v", name, s)
 		}
 	}
 	for _, port := range []int{-1, 0, 65536} {
-		if _, ok := readService("x", good, port); ok {
+		if _, ok := parseService("x", good, port); ok {
 			t.Errorf("port %d accepted", port)
 		}
 	}
@@ -134,11 +134,11 @@ func TestReadServiceRefuses(t *testing.T) {
 func FuzzReadService(f *testing.F) {
 	f.Add(`Ph\195\178ng`, "v=1", "id=a", "fp="+pin.Fingerprint{1}.String(), "path=/", 8443)
 	f.Fuzz(func(t *testing.T, instance, a, b, c, d string, port int) {
-		s, ok := readService(instance, []string{a, b, c, d}, port)
+		s, ok := parseService(instance, []string{a, b, c, d}, port)
 		if !ok {
 			return
 		}
-		if again, err := s.checked(); err != nil || again != s {
+		if again, err := s.normalize(); err != nil || again != s {
 			t.Errorf("%+v is accepted but not in order: %v", s, err)
 		}
 	})

@@ -1,9 +1,9 @@
-// Package discovery finds rooms and is found by them: it announces a room by DNS-SD over multicast
-// DNS, keeps a live list of the rooms on the network, and reads and writes the address by which a
-// device joins a room, as a link, as a QR code, or as a person types it.
+// Package discovery finds and announces rooms. It advertises a room by DNS-SD over multicast DNS, maintains a live
+// list of the rooms on the network (Browser), and parses and formats join addresses as links, QR codes or typed text
+// (Address).
 //
-// Announcements are hearsay: anybody on the network can send them. They say where a room may be; that
-// it is the room is settled by its key (package pin) when a device connects.
+// Announcements are unauthenticated: anyone on the network can send them. A room's identity is verified by its key
+// (package keypin) when a device connects.
 package discovery
 
 import (
@@ -13,51 +13,52 @@ import (
 	"strings"
 )
 
-// Status says whether a room answers.
+// Status is the reachability of a room.
 type Status int
 
-// A room is Checking until the first probe of one of its addresses has ended, then Answering if one
-// address did at its last probe, else Silent.
+// A room is Checking until the first probe of one of its addresses ends. It is then Reachable if any address passed
+// its last probe, and otherwise Unreachable.
 const (
 	Checking Status = iota
-	Answering
-	Silent
+	Reachable
+	Unreachable
 )
 
 func (s Status) String() string {
 	switch s {
-	case Answering:
+	case Reachable:
 		return "answering"
-	case Silent:
+	case Unreachable:
 		return "silent"
 	default:
 		return "checking"
 	}
 }
 
-// Room is one room as the list shows it.
+// Room is a discovered room.
 type Room struct {
 	Service
 	Status Status
-	// Addr is where to connect: an address that answers, kept as long as it does, else the likeliest.
+	// Addr is the address to connect to: a reachable one, which is kept while it responds, or else the most likely
+	// one.
 	Addr netip.AddrPort
-	// Addrs are all addresses known, the likeliest first, at most 16.
+	// Addrs lists up to 16 known addresses, most likely first.
 	Addrs []netip.AddrPort
 }
 
-// URL returns the beginning of the room's API at Addr, such as "https://192.168.1.10:8443/".
+// URL returns the base URL of the room's API at Addr, such as "https://192.168.1.10:8443/".
 func (r Room) URL() string { return "https://" + hostPort(r.Addr) + r.Path }
 
-// hostPort writes an address for a URL, where the % before a zone is escaped (RFC 6874).
+// hostPort formats an address for a URL, escaping the % before a zone (RFC 6874).
 func hostPort(a netip.AddrPort) string { return strings.Replace(a.String(), "%", "%25", 1) }
 
-// network is what this device knows of its own interfaces.
+// network describes the device's own interfaces.
 type network struct {
 	zones    []string       // interfaces with a link-local IPv6 address
-	prefixes []netip.Prefix // networks it is part of
+	prefixes []netip.Prefix // directly connected networks
 }
 
-// localNetwork asks the system. On an error it knows nothing, and nothing depends on more.
+// localNetwork reads the interfaces from the system. On an error it returns an empty network, which is safe to use.
 func localNetwork() network {
 	var n network
 	ifaces, err := net.Interfaces()
@@ -89,8 +90,8 @@ func localNetwork() network {
 	return n
 }
 
-// candidates returns the addresses under which a room may be reached from this device. The library
-// does not say on which interface an answer came in, so a link-local address is tried on all of them.
+// candidates returns the addresses at which this device may reach a room. zeroconf does not report which interface a
+// response came from, so a link-local address is tried on each.
 func (n network) candidates(addrs []netip.Addr, port uint16) []netip.AddrPort {
 	var out []netip.AddrPort
 	add := func(a netip.Addr) {
@@ -114,8 +115,8 @@ func (n network) candidates(addrs []netip.Addr, port uint16) []netip.AddrPort {
 	return out
 }
 
-// rank orders addresses by how likely they are to be reached: those of a network that this device is
-// part of, IPv4 before IPv6; then other IPv4; then other IPv6; link-local ones last.
+// rank orders addresses by likelihood of being reachable, lowest first: directly connected IPv4, directly connected
+// IPv6, other IPv4, other IPv6, link-local.
 func (n network) rank(a netip.Addr) int {
 	near := slices.ContainsFunc(n.prefixes, func(p netip.Prefix) bool { return p.Contains(a) })
 	switch {

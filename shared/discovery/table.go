@@ -10,126 +10,125 @@ import (
 	"phonghop/shared/pin"
 )
 
-// Bounds of the list, so that a flood of announcements costs little.
+// Limits on the list, so that a flood of announcements is cheap to handle.
 const (
 	maxRooms = 128
 	maxAddrs = 16
 )
 
-// key tells rooms apart. The fingerprint is part of it: who announces a foreign id gets a line of
-// their own in the list and does not change the line of the room whose id it is.
-type key struct {
+// roomKey identifies a room. It includes the fingerprint, so that a spoofed ID gets its own entry and cannot alter the
+// real room's.
+type roomKey struct {
 	id string
 	fp pin.Fingerprint
 }
 
-// table is the list of rooms and what was observed of them. It has no clock and does no I/O.
+// table holds the known rooms and their probe results. It has no clock and does no I/O.
 type table struct {
-	vanish time.Duration
-	rooms  map[key]*entry
-	net    network
+	expireAfter time.Duration
+	rooms       map[roomKey]*entry
+	net         network
 }
 
 type entry struct {
-	service Service
-	heard   time.Time // of the last sighting or answer
-	addrs   map[netip.AddrPort]*observed
-	chosen  netip.AddrPort
+	service  Service
+	lastSeen time.Time // last announcement or successful probe
+	addrs    map[netip.AddrPort]*addrState
+	chosen   netip.AddrPort
 }
 
-// observed is what is known of one address of a room.
-type observed struct {
-	heard   time.Time // of the last sighting or answer
-	probed  bool      // at least one probe has ended
-	answers bool      // at the last probe
-	due     time.Time // of the next probe
-	busy    bool      // a probe is under way
+// addrState is the probe state of one address of a room.
+type addrState struct {
+	lastSeen  time.Time // last announcement or successful probe
+	probed    bool      // at least one probe has ended
+	reachable bool      // result of the last probe
+	due       time.Time // time of the next probe
+	busy      bool      // a probe is in progress
 }
 
 func newTable(vanish time.Duration) *table {
-	return &table{vanish: vanish, rooms: make(map[key]*entry)}
+	return &table{expireAfter: vanish, rooms: make(map[roomKey]*entry)}
 }
 
-// saw notes a sighting. It reports whether the list changed.
-func (t *table) saw(a advert, now time.Time) bool {
-	k := key{a.ID, a.Fingerprint}
+// recordAdvert records an announcement and reports whether the list changed.
+func (t *table) recordAdvert(a advert, now time.Time) bool {
+	k := roomKey{a.ID, a.Fingerprint}
 	e, known := t.rooms[k]
 	candidates := t.net.candidates(a.addrs, a.Port)
 	if !known {
 		if len(t.rooms) >= maxRooms || len(candidates) == 0 {
 			return false
 		}
-		e = &entry{addrs: make(map[netip.AddrPort]*observed)}
+		e = &entry{addrs: make(map[netip.AddrPort]*addrState)}
 		t.rooms[k] = e
 	}
 	changed := !known || e.service != a.Service
-	e.service, e.heard = a.Service, now
+	e.service, e.lastSeen = a.Service, now
 	for _, ap := range candidates {
 		o, ok := e.addrs[ap]
 		if !ok {
 			if len(e.addrs) >= maxAddrs {
 				continue
 			}
-			o = &observed{due: now}
+			o = &addrState{due: now}
 			e.addrs[ap] = o
 			changed = true
 		}
-		o.heard = now
+		o.lastSeen = now
 	}
-	t.choose(e)
+	t.chooseAddr(e)
 	return changed
 }
 
-// answered notes the end of a probe. It reports whether the list changed.
-func (t *table) answered(k key, ap netip.AddrPort, ok bool, now, next time.Time) bool {
+// recordProbe records a probe's result and reports whether the list changed.
+func (t *table) recordProbe(k roomKey, ap netip.AddrPort, ok bool, now, next time.Time) bool {
 	e := t.rooms[k]
 	if e == nil || e.addrs[ap] == nil {
 		return false
 	}
 	o := e.addrs[ap]
 	before, chosen := e.status(), e.chosen
-	o.busy, o.probed, o.answers, o.due = false, true, ok, next
+	o.busy, o.probed, o.reachable, o.due = false, true, ok, next
 	if ok {
-		o.heard, e.heard = now, now
+		o.lastSeen, e.lastSeen = now, now
 	}
-	t.choose(e)
+	t.chooseAddr(e)
 	return e.status() != before || e.chosen != chosen
 }
 
-// expire drops the addresses and rooms of which nothing was heard for so long. It reports whether the
-// list changed.
+// expire removes the addresses and rooms not seen for expireAfter, and reports whether the list changed.
 func (t *table) expire(now time.Time) bool {
 	changed := false
 	for k, e := range t.rooms {
-		if now.Sub(e.heard) >= t.vanish {
+		if now.Sub(e.lastSeen) >= t.expireAfter {
 			delete(t.rooms, k)
 			changed = true
 			continue
 		}
 		for ap, o := range e.addrs {
-			if now.Sub(o.heard) >= t.vanish {
+			if now.Sub(o.lastSeen) >= t.expireAfter {
 				delete(e.addrs, ap)
 				changed = true
 			}
 		}
-		t.choose(e)
+		t.chooseAddr(e)
 	}
 	return changed
 }
 
-// due returns what is to be probed now, and marks it as under way. At most most probes are under way.
-func (t *table) due(now time.Time, most int) []probe {
+// startDueProbes returns the probes that are due and marks them as in progress, keeping at most limit in progress.
+func (t *table) startDueProbes(now time.Time, limit int) []probe {
 	var out []probe
 	for _, e := range t.rooms {
 		for _, o := range e.addrs {
 			if o.busy {
-				most--
+				limit--
 			}
 		}
 	}
 	for k, e := range t.rooms {
 		for ap, o := range e.addrs {
-			if o.busy || o.due.After(now) || len(out) >= most {
+			if o.busy || o.due.After(now) || len(out) >= limit {
 				continue
 			}
 			o.busy = true
@@ -139,10 +138,10 @@ func (t *table) due(now time.Time, most int) []probe {
 	return out
 }
 
-// choose settles where to connect. An address that answers is kept, so that the place does not change
-// under somebody's finger.
-func (t *table) choose(e *entry) {
-	if o := e.addrs[e.chosen]; o != nil && o.answers {
+// chooseAddr selects the address to connect to. A reachable address is kept, so that the entry does not change while
+// the user taps it.
+func (t *table) chooseAddr(e *entry) {
+	if o := e.addrs[e.chosen]; o != nil && o.reachable {
 		return
 	}
 	e.chosen = netip.AddrPort{}
@@ -150,7 +149,7 @@ func (t *table) choose(e *entry) {
 		if !e.chosen.IsValid() {
 			e.chosen = ap
 		}
-		if e.addrs[ap].answers {
+		if e.addrs[ap].reachable {
 			e.chosen = ap
 			return
 		}
@@ -171,11 +170,11 @@ func (t *table) sorted(e *entry) []netip.AddrPort {
 func (e *entry) status() Status {
 	status := Checking
 	for _, o := range e.addrs {
-		if o.answers {
-			return Answering
+		if o.reachable {
+			return Reachable
 		}
 		if o.probed {
-			status = Silent
+			status = Unreachable
 		}
 	}
 	return status
@@ -185,7 +184,7 @@ func (t *table) room(e *entry) Room {
 	return Room{Service: e.service, Status: e.status(), Addr: e.chosen, Addrs: t.sorted(e)}
 }
 
-// list returns the rooms by name, those of one name by id.
+// list returns the rooms sorted by name, then ID.
 func (t *table) list() []Room {
 	out := make([]Room, 0, len(t.rooms))
 	for _, e := range t.rooms {

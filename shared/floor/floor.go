@@ -1,8 +1,7 @@
-// Package floor is who speaks on an agenda item: who has asked to and in which
-// order, who has the floor, and who had it.
+// Package floor tracks who speaks on an agenda item: the queue of requests to speak, the current speech, past speeches
+// and formal questions.
 //
-// A Floor is a value: no method changes the one it is called on. Nothing here
-// has a clock, randomness or I/O.
+// A Floor is immutable: methods return modified copies. The package has no clock, randomness or I/O.
 package floor
 
 import (
@@ -13,72 +12,70 @@ import (
 	"phonghop/shared/workday"
 )
 
-// Bounds of an item's floor.
+// Limits on an item's floor.
 const (
-	MaxWishes  = 500             // people who wait to speak
-	MaxSaid    = 1000            // speeches that are remembered, the newest
-	MaxSeconds = 4 * 60 * 60     // a speech's time
-	Warning    = 1 * time.Minute // before a speech's time is over, it is said
+	MaxRequests     = 500             // people waiting to speak
+	MaxPastSpeeches = 1000            // most recent speeches retained
+	MaxSeconds      = 4 * 60 * 60     // time limit of a speech
+	TimeWarning     = 1 * time.Minute // how long before the time limit the warning appears
 )
 
-// PersonID names a person of the room.
+// PersonID identifies a person on the roster.
 type PersonID = roster.PersonID
 
-// Kind is what somebody wants to speak for.
+// Kind is the purpose of a speech.
 type Kind string
 
-// The kinds of speech. A point of order comes before all others.
+// Kinds of speech. A point of order takes priority over all others.
 const (
-	Point Kind = "point" // something new
-	Reply Kind = "reply" // to what was said
-	Order Kind = "order" // how the meeting is run
+	NewPoint     Kind = "point" // raises something new
+	Reply        Kind = "reply" // responds to an earlier speech
+	PointOfOrder Kind = "order" // concerns procedure
 )
 
-// Valid reports whether there is such a kind.
-func (k Kind) Valid() bool { return k == Point || k == Reply || k == Order }
+// Valid reports whether k is a known kind.
+func (k Kind) Valid() bool { return k == NewPoint || k == Reply || k == PointOfOrder }
 
-// Sorting is where a new wish goes.
+// Sorting determines where a new request enters the queue.
 type Sorting string
 
-// The orders. Points of order come first in each of them, and single people can
-// be moved by hand.
+// Queue orders. Points of order always come first, and individual requests can be moved manually.
 const (
-	ByTurn       Sorting = ""           // at the end
-	ByPrecedence Sorting = "precedence" // of the people
-	ByLeast      Sorting = "least"      // who spoke least often today comes first
+	ByArrival     Sorting = ""           // first come, first served
+	ByPrecedence  Sorting = "precedence" // by the people's order of precedence
+	ByLeastSpoken Sorting = "least"      // fewest speeches today first
 )
 
-// Valid reports whether there is such an order.
-func (s Sorting) Valid() bool { return s == ByTurn || s == ByPrecedence || s == ByLeast }
+// Valid reports whether s is a known order.
+func (s Sorting) Valid() bool { return s == ByArrival || s == ByPrecedence || s == ByLeastSpoken }
 
-// Wish is somebody who waits to speak.
-type Wish struct {
+// Request is a person's pending request to speak.
+type Request struct {
 	Person PersonID  `json:"person"`
 	Kind   Kind      `json:"kind"`
 	Since  time.Time `json:"since"`
 }
 
-// Speech is who has the floor. Its Person is empty while nobody has.
+// Speech is the current speech. Person is empty if nobody has the floor.
 type Speech struct {
 	Person PersonID  `json:"person"`
 	Kind   Kind      `json:"kind"`
 	Since  time.Time `json:"since"`
-	// Seconds is how long it may take; 0: without limit.
+	// Seconds is the time limit, or 0 for none.
 	Seconds int `json:"seconds,omitempty"`
 }
 
-// Left is the time a speech still has by now, below zero when it is over;
-// limited is false where it has no limit.
-func (s Speech) Left(now time.Time) (left time.Duration, limited bool) {
+// Remaining returns the time left at now, which is negative after the limit. limited is false if there is no limit.
+func (s Speech) Remaining(now time.Time) (left time.Duration, limited bool) {
 	if s.Person == "" || s.Seconds == 0 {
 		return 0, false
 	}
 	return time.Duration(s.Seconds)*time.Second - max(0, now.Sub(s.Since)), true
 }
 
-// More is the limit that gives a speech so many seconds from now on, at most
-// MaxSeconds in all; 0 seconds: none.
-func (s Speech) More(now time.Time, seconds int) int {
+// ExtendedLimit returns the time limit that leaves the speech the given seconds from now, capped at MaxSeconds. For 0
+// seconds it returns 0, meaning no limit.
+func (s Speech) ExtendedLimit(now time.Time, seconds int) int {
 	if seconds == 0 {
 		return 0
 	}
@@ -86,137 +83,136 @@ func (s Speech) More(now time.Time, seconds int) int {
 	return int(min(spoken/time.Second+time.Duration(seconds), MaxSeconds))
 }
 
-// Said is a speech that is over.
-type Said struct {
+// PastSpeech is a finished speech.
+type PastSpeech struct {
 	Person PersonID  `json:"person"`
 	Kind   Kind      `json:"kind"`
 	From   time.Time `json:"from"`
 	To     time.Time `json:"to"`
-	// Seconds is how long it might have taken.
+	// Seconds is the time limit that it had.
 	Seconds int `json:"seconds,omitempty"`
 }
 
-// Floor is the floor of one agenda item.
+// Floor is the speakers' list of one agenda item.
 type Floor struct {
-	// Wishes are in the order in which people are to speak.
-	Wishes []Wish  `json:"wishes,omitempty"`
-	Sorted Sorting `json:"sorted,omitempty"`
-	Speech Speech  `json:"speech,omitzero"`
-	// Said has the speeches that are over, the oldest first.
-	Said []Said `json:"said,omitempty"`
-	// Closed says that no more wishes are taken but points of order.
+	// Requests are in speaking order.
+	Requests []Request `json:"wishes,omitempty"`
+	Sorted   Sorting   `json:"sorted,omitempty"`
+	Speech   Speech    `json:"speech,omitzero"`
+	// History holds the finished speeches, oldest first.
+	History []PastSpeech `json:"said,omitempty"`
+	// Closed is true if only points of order are accepted.
 	Closed bool `json:"closed,omitempty"`
 	// Questions are in the order in which they were asked.
 	Questions []Question `json:"questions,omitempty"`
 }
 
-// Idle reports whether nobody speaks or waits to, and the list is open.
-func (f Floor) Idle() bool { return len(f.Wishes) == 0 && f.Speech.Person == "" && !f.Closed }
+// Idle reports whether nobody is speaking or waiting, and the list is open.
+func (f Floor) Idle() bool { return len(f.Requests) == 0 && f.Speech.Person == "" && !f.Closed }
 
-// Turn is a person's place among those who wait, from 1; 0: he does not.
-func (f Floor) Turn(who PersonID) int { return f.index(who) + 1 }
+// QueuePosition returns the person's 1-based position in the queue, or 0 if they are not waiting.
+func (f Floor) QueuePosition(who PersonID) int { return f.index(who) + 1 }
 
 func (f Floor) index(who PersonID) int {
-	return slices.IndexFunc(f.Wishes, func(w Wish) bool { return w.Person == who })
+	return slices.IndexFunc(f.Requests, func(w Request) bool { return w.Person == who })
 }
 
-// Before is whom a new wish goes before, "" for the end. ahead says whether the
-// order has its person before another one; nil: by turn.
-func (f Floor) Before(kind Kind, ahead func(of PersonID) bool) PersonID {
-	at := len(f.Wishes)
+// InsertBefore returns the person before whom a new request belongs, or "" for the end. ahead reports whether the
+// requester ranks before another person; nil means order of arrival.
+func (f Floor) InsertBefore(kind Kind, ahead func(of PersonID) bool) PersonID {
+	at := len(f.Requests)
 	for ; at > 0; at-- {
-		last := f.Wishes[at-1]
-		if kind == Order && last.Kind != Order {
+		last := f.Requests[at-1]
+		if kind == PointOfOrder && last.Kind != PointOfOrder {
 			continue
 		}
-		if kind == Order || last.Kind == Order || ahead == nil || !ahead(last.Person) {
+		if kind == PointOfOrder || last.Kind == PointOfOrder || ahead == nil || !ahead(last.Person) {
 			break
 		}
 	}
-	if at == len(f.Wishes) {
+	if at == len(f.Requests) {
 		return ""
 	}
-	return f.Wishes[at].Person
+	return f.Requests[at].Person
 }
 
-// InOrder lists those who wait as the order has them. compare compares two
-// people, as for slices.SortFunc; whom it holds equal speak by turn.
-func (f Floor) InOrder(compare func(a, b PersonID) int) []PersonID {
-	wishes := slices.Clone(f.Wishes)
-	slices.SortStableFunc(wishes, func(a, b Wish) int {
-		if (a.Kind == Order) != (b.Kind == Order) {
-			return map[bool]int{true: -1, false: 1}[a.Kind == Order]
+// SortedPeople returns the waiting people sorted by compare, with points of order first. People who compare equal stay
+// in order of arrival.
+func (f Floor) SortedPeople(compare func(a, b PersonID) int) []PersonID {
+	requests := slices.Clone(f.Requests)
+	slices.SortStableFunc(requests, func(a, b Request) int {
+		if (a.Kind == PointOfOrder) != (b.Kind == PointOfOrder) {
+			return map[bool]int{true: -1, false: 1}[a.Kind == PointOfOrder]
 		}
-		if a.Kind != Order {
+		if a.Kind != PointOfOrder {
 			if c := compare(a.Person, b.Person); c != 0 {
 				return c
 			}
 		}
 		return a.Since.Compare(b.Since)
 	})
-	out := make([]PersonID, len(wishes))
-	for i, w := range wishes {
+	out := make([]PersonID, len(requests))
+	for i, w := range requests {
 		out[i] = w.Person
 	}
 	return out
 }
 
-// Ask puts a wish before somebody's, or at the end. An earlier one of the same
-// person is gone.
-func (f Floor) Ask(w Wish, before PersonID) Floor {
+// AddRequest inserts a request before another person's, or at the end. It replaces an earlier request by the same
+// person.
+func (f Floor) AddRequest(w Request, before PersonID) Floor {
 	if w.Person == "" || w.Person == f.Speech.Person {
 		return f
 	}
-	f = f.Drop(w.Person)
+	f = f.RemoveRequest(w.Person)
 	at := f.index(before)
 	if at < 0 {
-		at = len(f.Wishes)
+		at = len(f.Requests)
 	}
-	f.Wishes = slices.Insert(slices.Clone(f.Wishes), at, w)
+	f.Requests = slices.Insert(slices.Clone(f.Requests), at, w)
 	return f
 }
 
-// Drop takes somebody's wish away.
-func (f Floor) Drop(who PersonID) Floor {
+// RemoveRequest removes the person's request.
+func (f Floor) RemoveRequest(who PersonID) Floor {
 	if at := f.index(who); at >= 0 {
-		f.Wishes = some(slices.Delete(slices.Clone(f.Wishes), at, at+1))
+		f.Requests = nilIfEmpty(slices.Delete(slices.Clone(f.Requests), at, at+1))
 	}
 	return f
 }
 
-// Move puts somebody's wish before another one, or at the end.
+// Move moves the person's request before another person's, or to the end.
 func (f Floor) Move(who, before PersonID) Floor {
 	at := f.index(who)
 	if at < 0 || who == before {
 		return f
 	}
-	return f.Ask(f.Wishes[at], before)
+	return f.AddRequest(f.Requests[at], before)
 }
 
-// Sort says how wishes are ordered from now on, and puts those that wait in the
-// order of the people given. Who is not among them comes last.
+// Sort sets the order for future requests and arranges the current ones as in people. Those not listed come last.
 func (f Floor) Sort(by Sorting, people []PersonID) Floor {
 	f.Sorted = by
 	rank := make(map[PersonID]int, len(people))
 	for i, who := range slices.Backward(people) {
 		rank[who] = i - len(people)
 	}
-	f.Wishes = slices.Clone(f.Wishes)
-	slices.SortStableFunc(f.Wishes, func(a, b Wish) int { return rank[a.Person] - rank[b.Person] })
+	f.Requests = slices.Clone(f.Requests)
+	slices.SortStableFunc(f.Requests, func(a, b Request) int { return rank[a.Person] - rank[b.Person] })
 	return f
 }
 
-// Give gives somebody the floor; who had it has spoken.
+// Give starts a speech and ends the previous one.
 func (f Floor) Give(s Speech) Floor {
 	if s.Person == "" {
 		return f
 	}
-	f = f.End(s.Since).Drop(s.Person)
+	f = f.End(s.Since).RemoveRequest(s.Person)
 	f.Speech = s
 	return f
 }
 
-// Limit says how long the one who speaks may, from his beginning.
+// Limit sets the time limit of the current speech, counted from its start.
 func (f Floor) Limit(seconds int) Floor {
 	if f.Speech.Person != "" {
 		f.Speech.Seconds = seconds
@@ -232,44 +228,43 @@ func (f Floor) End(at time.Time) Floor {
 	if at.Before(f.Speech.Since) {
 		at = f.Speech.Since
 	}
-	f.Said = append(slices.Clip(f.Said), Said{f.Speech.Person, f.Speech.Kind, f.Speech.Since, at, f.Speech.Seconds})
-	if len(f.Said) > MaxSaid {
-		f.Said = slices.Clone(f.Said[len(f.Said)-MaxSaid:])
+	f.History = append(slices.Clip(f.History), PastSpeech{f.Speech.Person, f.Speech.Kind, f.Speech.Since, at, f.Speech.Seconds})
+	if len(f.History) > MaxPastSpeeches {
+		f.History = slices.Clone(f.History[len(f.History)-MaxPastSpeeches:])
 	}
 	f.Speech = Speech{}
 	return f
 }
 
-// Clear ends the speech, and nobody waits any more.
+// Clear ends the speech, empties the queue and reopens the list.
 func (f Floor) Clear(at time.Time) Floor {
 	f = f.End(at)
-	f.Wishes, f.Closed = nil, false
+	f.Requests, f.Closed = nil, false
 	return f
 }
 
-func some[T any](list []T) []T {
+func nilIfEmpty[T any](list []T) []T {
 	if len(list) == 0 {
 		return nil
 	}
 	return list
 }
 
-// Spoken is how often and how long somebody spoke.
-type Spoken struct {
+// SpeakingStats is how often and how long a person has spoken.
+type SpeakingStats struct {
 	Times int
-	For   time.Duration
+	Total time.Duration
 }
 
-// Count adds the speeches of a day to what people have spoken: the day that it
-// is now in Vietnam. One that is not over counts when it is.
-func (f Floor) Count(now time.Time, spoken map[PersonID]Spoken) {
-	for _, s := range f.Said {
+// AddStats adds the finished speeches of the day of now, in Vietnam time, to spoken.
+func (f Floor) AddStats(now time.Time, spoken map[PersonID]SpeakingStats) {
+	for _, s := range f.History {
 		if !sameDay(s.From, now) {
 			continue
 		}
 		sum := spoken[s.Person]
 		sum.Times++
-		sum.For += s.To.Sub(s.From)
+		sum.Total += s.To.Sub(s.From)
 		spoken[s.Person] = sum
 	}
 }
@@ -280,13 +275,12 @@ func sameDay(a, b time.Time) bool {
 	return ay == by && am == bm && ad == bd
 }
 
-// At is who had the floor at a time; "" where nobody had, or where it is not
-// remembered.
-func (f Floor) At(when time.Time) PersonID {
+// SpeakerAt returns who had the floor at the given time, or "" if nobody did or the speech is no longer retained.
+func (f Floor) SpeakerAt(when time.Time) PersonID {
 	if f.Speech.Person != "" && !when.Before(f.Speech.Since) {
 		return f.Speech.Person
 	}
-	for _, s := range slices.Backward(f.Said) {
+	for _, s := range slices.Backward(f.History) {
 		if !when.Before(s.From) {
 			if when.Before(s.To) {
 				return s.Person

@@ -5,28 +5,28 @@ import (
 	"time"
 )
 
-// Bounds of the questions on an item.
+// Limits on an item's questions.
 const (
-	MaxQuestions      = 200  // that wait for an answer on one item
-	MaxQuestionsOfOne = 30   // of one person on one item, also those that are over
-	MaxQuestionText   = 2000 // runes of one
+	MaxQuestions          = 200  // unanswered questions per item
+	MaxQuestionsPerPerson = 30   // per person and item, including answered and withdrawn ones
+	MaxQuestionText       = 2000 // runes per question
 )
 
-// QuestionID names a question within its item.
+// QuestionID identifies a question within its item.
 type QuestionID string
 
-// QuestionState is where a question stands.
+// QuestionState is the state of a question.
 type QuestionState string
 
 // The states of a question.
 const (
-	Asked     QuestionState = "" // it waits to be called
+	Asked     QuestionState = "" // waiting to be called
 	Called    QuestionState = "called"
 	Answered  QuestionState = "answered"
 	Withdrawn QuestionState = "withdrawn"
 )
 
-// Question is what somebody wants to know of somebody else.
+// Question is a formal question from one participant to another.
 type Question struct {
 	ID    QuestionID    `json:"id"`
 	Asker PersonID      `json:"asker"`
@@ -36,27 +36,26 @@ type Question struct {
 	State QuestionState `json:"state,omitempty"`
 }
 
-// Open reports whether the question still waits for an answer.
+// Open reports whether the question still awaits an answer.
 func (q Question) Open() bool { return q.State == Asked || q.State == Called }
 
-// Question finds a question by its id.
+// Question returns the question with the given ID.
 func (f Floor) Question(id QuestionID) (Question, bool) {
-	if at := f.question(id); at >= 0 {
+	if at := f.questionIndex(id); at >= 0 {
 		return f.Questions[at], true
 	}
 	return Question{}, false
 }
 
-// AskedBy is how many questions somebody has asked, whatever became of them.
+// AskedBy returns how many questions the person has asked, in any state.
 func (f Floor) AskedBy(who PersonID) int {
 	return f.count(func(q Question) bool { return q.Asker == who })
 }
 
-// Unanswered is how many questions wait for an answer.
+// Unanswered returns the number of open questions.
 func (f Floor) Unanswered() int { return f.count(Question.Open) }
 
-// AnswersAnother reports whether who was asked this was called to answer another
-// question too.
+// AnswersAnother reports whether the question's addressee was also called to answer another question.
 func (f Floor) AnswersAnother(than Question) bool {
 	return f.count(func(q Question) bool { return q.ID != than.ID && q.To == than.To && q.State == Called }) > 0
 }
@@ -70,21 +69,21 @@ func (f Floor) count(fits func(Question) bool) (n int) {
 	return n
 }
 
-func (f Floor) question(id QuestionID) int {
+func (f Floor) questionIndex(id QuestionID) int {
 	return slices.IndexFunc(f.Questions, func(q Question) bool { return q.ID == id })
 }
 
-// Put adds a question at the end; nothing if its id is there.
-func (f Floor) Put(q Question) Floor {
-	if f.question(q.ID) < 0 {
+// AddQuestion appends a question, unless its ID exists.
+func (f Floor) AddQuestion(q Question) Floor {
+	if f.questionIndex(q.ID) < 0 {
 		f.Questions = append(slices.Clip(f.Questions), q)
 	}
 	return f
 }
 
-// Mark says where a question stands now.
-func (f Floor) Mark(id QuestionID, to QuestionState) Floor {
-	if at := f.question(id); at >= 0 {
+// SetQuestionState changes the state of a question.
+func (f Floor) SetQuestionState(id QuestionID, to QuestionState) Floor {
+	if at := f.questionIndex(id); at >= 0 {
 		f.Questions = slices.Clone(f.Questions)
 		f.Questions[at].State = to
 	}

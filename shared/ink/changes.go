@@ -2,12 +2,11 @@ package ink
 
 import "slices"
 
-// Changes says what came to a page and what went from it since the layer was
-// old, each the oldest first. It costs about as much as what has changed,
-// however many strokes there are. A stroke that keeps its place and only has
-// its author or time told anew is in neither. top says that all that came lies above all that stayed.
-func (l Layer) Changes(old Layer, page int) (came, went []Stroke, top bool) {
-	var none [bucketCount][]*kept
+// Changes returns the strokes added to and removed from a page since old, oldest first. Its cost is proportional to
+// the change, not to the layer's size. A stroke whose only change is its author or time is in neither list. top is
+// true if all added strokes lie above all remaining ones.
+func (l Layer) Changes(old Layer, page int) (added, removed []Stroke, top bool) {
+	var none [bucketCount][]*entry
 	now, was := l.buckets, old.buckets
 	if now == nil {
 		now = &none
@@ -15,9 +14,9 @@ func (l Layer) Changes(old Layer, page int) (came, went []Stroke, top bool) {
 	if was == nil {
 		was = &none
 	}
-	var in, out []*kept
+	var in, out []*entry
 	for i := range now {
-		in, out = differences(now[i], was[i], page, in, out)
+		in, out = diffBucket(now[i], was[i], page, in, out)
 	}
 	slices.SortFunc(in, byOrder)
 	slices.SortFunc(out, byOrder)
@@ -25,34 +24,33 @@ func (l Layer) Changes(old Layer, page int) (came, went []Stroke, top bool) {
 	return strokes(in), strokes(out), top
 }
 
-// differences adds to in what only now has of a page, and to out what only was
-// has.
-func differences(now, was []*kept, page int, in, out []*kept) (moreIn, moreOut []*kept) {
+// diffBucket appends to in the page's strokes that only now has, and to out those that only was has.
+func diffBucket(now, was []*entry, page int, in, out []*entry) (moreIn, moreOut []*entry) {
 	if len(now) == len(was) && (len(now) == 0 || &now[0] == &was[0]) {
 		return in, out
 	}
-	for len(now) > 0 && len(was) > 0 && same(now[0], was[0]) {
+	for len(now) > 0 && len(was) > 0 && looksSame(now[0], was[0]) {
 		now, was = now[1:], was[1:]
 	}
 	for _, k := range now {
-		if k.Page == page && !has(was, k) {
+		if k.Page == page && !containsStroke(was, k) {
 			in = append(in, k)
 		}
 	}
 	for _, k := range was {
-		if k.Page == page && !has(now, k) {
+		if k.Page == page && !containsStroke(now, k) {
 			out = append(out, k)
 		}
 	}
 	return in, out
 }
 
-func has(all []*kept, k *kept) bool {
-	return slices.ContainsFunc(all, func(o *kept) bool { return same(o, k) })
+func containsStroke(all []*entry, k *entry) bool {
+	return slices.ContainsFunc(all, func(o *entry) bool { return looksSame(o, k) })
 }
 
-// same reports whether two look the same and lie at the same place.
-func same(a, b *kept) bool {
+// looksSame reports whether two strokes have the same appearance and z-order.
+func looksSame(a, b *entry) bool {
 	if a == b {
 		return true
 	}

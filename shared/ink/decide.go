@@ -1,15 +1,13 @@
 package ink
 
-// Wishes of writers, decided the same for the shared layer of a document and
-// for a person's own notes. Who may write at all is the caller's to know.
+// These commands are decided alike for shared layers and private notes. The caller checks who may annotate.
 
-// Refused says why a wish about a layer is refused. Code is one of the codes
-// of refusal of package meeting.
-type Refused struct{ Code, What string }
+// Refusal is the error for a rejected layer command. Code is one of the refusal codes of package meeting.
+type Refusal struct{ Code, What string }
 
-func (r *Refused) Error() string { return r.Code + ": " + r.What }
+func (r *Refusal) Error() string { return r.Code + ": " + r.What }
 
-// The codes.
+// Refusal codes.
 const (
 	codeInvalid    = "invalid"
 	codeNotAllowed = "not_allowed"
@@ -17,77 +15,75 @@ const (
 	codeExists     = "exists"
 )
 
-// Sheet is what is known of the document a stroke is to be put on. Zero
-// fields are not known.
-type Sheet struct {
-	// Pages is the number of pages of the version that a stroke names.
+// PageBounds describes the pages of the document that a stroke is added to. Nil fields are not checked.
+type PageBounds struct {
+	// Pages returns the page count of a document version.
 	Pages func(version int) (pages int, ok bool)
-	// Size is the size of a page in points, as shown; 0 where it is not known.
+	// Size returns the displayed size of a page in points, or 0 if unknown.
 	Size func(version, page int) (width, height float64)
 }
 
-func (s Sheet) check(stroke Stroke) (Stroke, error) {
-	stroke, err := stroke.Clean()
+func (s PageBounds) check(stroke Stroke) (Stroke, error) {
+	stroke, err := stroke.Normalize()
 	if err != nil {
 		what := "stroke"
-		if e, ok := err.(*Error); ok { //nolint:errorlint // made by Clean, never wrapped
+		if e, ok := err.(*Error); ok { //nolint:errorlint // returned by Normalize, never wrapped
 			what = e.What
 		}
-		return stroke, &Refused{codeInvalid, what}
+		return stroke, &Refusal{codeInvalid, what}
 	}
 	if s.Pages != nil {
 		if pages, ok := s.Pages(stroke.Version); !ok || stroke.Page > pages {
-			return stroke, &Refused{codeInvalid, "page"}
+			return stroke, &Refusal{codeInvalid, "page"}
 		}
 	}
 	if s.Size != nil {
 		if w, h := s.Size(stroke.Version, stroke.Page); w > 0 && h > 0 && !stroke.OnPage(w, h) {
-			return stroke, &Refused{codeInvalid, "place of a point"}
+			return stroke, &Refusal{codeInvalid, "place of a point"}
 		}
 	}
 	return stroke, nil
 }
 
-// Add decides a new stroke of a person. Nil without an error says that it is
-// there already, by an earlier try; the id of somebody else's stroke is
-// refused.
-func (l Layer) Add(sheet Sheet, s Stroke, by string) (Body, error) {
-	s, err := sheet.check(s)
+// Add decides the addition of a stroke by a person. It returns a nil Body and no error for a retry. An ID that belongs
+// to a different stroke is refused.
+func (l Layer) Add(bounds PageBounds, s Stroke, by string) (Body, error) {
+	s, err := bounds.check(s)
 	if err != nil {
 		return nil, err
 	}
 	if k := l.find(s.ID); k != nil {
-		if k.Author == by && k.same(s) {
-			return nil, nil //nolint:nilnil // fulfilled already
+		if k.Author == by && k.sameContent(s) {
+			return nil, nil //nolint:nilnil // already satisfied
 		}
-		return nil, &Refused{codeExists, "id"}
+		return nil, &Refusal{codeExists, "id"}
 	}
-	if bound := l.room([]Stroke{s}, by); bound != "" {
-		return nil, &Refused{codeTooMany, bound}
+	if bound := l.exceededLimit([]Stroke{s}, by); bound != "" {
+		return nil, &Refusal{codeTooMany, bound}
 	}
 	return StrokeAdded{s}, nil
 }
 
-// same compares what a client says of a stroke.
-func (k *kept) same(s Stroke) bool {
+// sameContent compares the fields of a stroke that the client supplies.
+func (k *entry) sameContent(s Stroke) bool {
 	o := k.Stroke
 	o.Author, o.At = "", 0
 	return o == s
 }
 
-// Remove decides to erase strokes: one's own, or with any anybody's. Those
-// that are gone already are no error.
+// Remove decides the erasure of strokes: by's own or, if any is set, anyone's. Strokes that no longer exist are
+// ignored.
 func (l Layer) Remove(ids []string, by string, any bool) (Body, error) {
-	there, err := l.mine(ids, by, any)
+	there, err := l.erasable(ids, by, any)
 	if err != nil || len(there) == 0 {
 		return nil, err
 	}
 	return StrokesErased{there}, nil
 }
 
-func (l Layer) mine(ids []string, by string, any bool) ([]string, error) {
+func (l Layer) erasable(ids []string, by string, any bool) ([]string, error) {
 	if len(ids) == 0 || len(ids) > MaxBatch {
-		return nil, &Refused{codeInvalid, "ids"}
+		return nil, &Refusal{codeInvalid, "ids"}
 	}
 	var there []string
 	seen := map[string]bool{}
@@ -97,7 +93,7 @@ func (l Layer) mine(ids []string, by string, any bool) ([]string, error) {
 			continue
 		}
 		if k.Author != by && !any {
-			return nil, &Refused{codeNotAllowed, "somebody else's stroke"}
+			return nil, &Refusal{codeNotAllowed, "somebody else's stroke"}
 		}
 		seen[id] = true
 		there = append(there, id)
@@ -105,15 +101,13 @@ func (l Layer) mine(ids []string, by string, any bool) ([]string, error) {
 	return there, nil
 }
 
-// Replace decides to put strokes in the place of one's own others. If one of
-// those is gone meanwhile, erased by the chair or from another device, it
-// stays gone and the whole wish is refused: what was erased does not come
-// back in pieces.
-func (l Layer) Replace(sheet Sheet, ids []string, strokes []Stroke, by string) (Body, error) {
+// Replace decides the replacement of some of by's strokes with new ones. If one has been erased in the meantime, the
+// whole command is refused, so that an erased stroke never returns in pieces.
+func (l Layer) Replace(bounds PageBounds, ids []string, strokes []Stroke, by string) (Body, error) {
 	if len(strokes) > MaxBatch {
-		return nil, &Refused{codeInvalid, "strokes"}
+		return nil, &Refusal{codeInvalid, "strokes"}
 	}
-	there, err := l.mine(ids, by, false)
+	there, err := l.erasable(ids, by, false)
 	if err != nil {
 		return nil, err
 	}
@@ -121,40 +115,40 @@ func (l Layer) Replace(sheet Sheet, ids []string, strokes []Stroke, by string) (
 	already := 0
 	fresh := map[string]bool{}
 	for _, s := range strokes {
-		s, err := sheet.check(s)
+		s, err := bounds.check(s)
 		if err != nil {
 			return nil, err
 		}
-		if k := l.find(s.ID); k != nil && k.Author == by && k.same(s) {
+		if k := l.find(s.ID); k != nil && k.Author == by && k.sameContent(s) {
 			already++
 		} else if k != nil || fresh[s.ID] {
-			return nil, &Refused{codeExists, "id"}
+			return nil, &Refusal{codeExists, "id"}
 		}
 		fresh[s.ID] = true
 		out = append(out, s)
 	}
 	if len(there) == 0 && already == len(strokes) {
-		return nil, nil //nolint:nilnil // fulfilled already
+		return nil, nil //nolint:nilnil // already satisfied
 	}
 	if already > 0 {
-		return nil, &Refused{codeExists, "id"}
+		return nil, &Refusal{codeExists, "id"}
 	}
 	if len(there) < len(ids) {
-		return nil, &Refused{"not_found", "stroke"}
+		return nil, &Refusal{"not_found", "stroke"}
 	}
-	if bound := l.without(there).room(out, by); bound != "" {
-		return nil, &Refused{codeTooMany, bound}
+	if bound := l.without(there).exceededLimit(out, by); bound != "" {
+		return nil, &Refusal{codeTooMany, bound}
 	}
 	return StrokesReplaced{there, out}, nil
 }
 
-// Clear decides to take away all strokes of a page, or with 0 of all pages.
+// Clear decides the erasure of all strokes of a page, or of all pages if page is 0.
 func (l Layer) Clear(page int) (Body, error) {
 	if page < 0 || page > MaxPage {
-		return nil, &Refused{codeInvalid, "page"}
+		return nil, &Refusal{codeInvalid, "page"}
 	}
 	if l.count == 0 || page > 0 && l.pages[page] == 0 {
-		return nil, nil //nolint:nilnil // fulfilled already
+		return nil, nil //nolint:nilnil // already satisfied
 	}
 	return LayerCleared{page}, nil
 }

@@ -2,18 +2,16 @@ package ink
 
 import "math"
 
-// Erase rubs out what the tip of an eraser passes over on a stroke of a pen
-// or highlighter, and gives what is left as strokes of their own, in their
-// order: the line between is cut where the tip's edge crosses it. name gives
-// each piece its id. touched is false when the tip does not meet the stroke.
-// All other tools' strokes are erased whole: nothing is left of them.
+// Erase erases the part of a pen or highlighter stroke that the eraser passes over, cutting at the eraser's edge, and
+// returns the remaining pieces in order. name supplies each piece's ID. touched is false if the eraser misses the
+// stroke. Strokes of other tools are erased whole.
 func (s Stroke) Erase(fromX, fromY, toX, toY, radius float64, name func(i int) string) (left []Stroke, touched bool) {
 	points, pressure, err := unpack(s.Ink)
 	if err != nil || !finite(fromX, fromY, toX, toY, radius) || radius < 0 {
 		return nil, false
 	}
 	tip := Path{Vertices: []Vertex{{fromX, fromY, radius}, {toX, toY, radius}}}
-	paths := s.Paths(Fine)
+	paths := s.Paths(DrawTolerance)
 	if s.Tool == Note {
 		box := s.Bounds()
 		p := rectangle(Point{X: box.MinX, Y: box.MinY}, Point{X: box.MaxX, Y: box.MaxY}, 0)
@@ -26,30 +24,28 @@ func (s Stroke) Erase(fromX, fromY, toX, toY, radius float64, name func(i int) s
 	if !s.Tool.Curved() {
 		return nil, true
 	}
-	// The pieces follow the curve as it is drawn, so that nothing moves when a
-	// part of it goes.
+	// Cut the curve as it is drawn, so that the remaining pieces do not shift.
 	reach := radius + s.Thickness()/2
 	away := func(p Point) float64 {
-		return offSegment(p, Point{X: fromX, Y: fromY}, Point{X: toX, Y: toY}) - reach
+		return distanceToSegment(p, Point{X: fromX, Y: fromY}, Point{X: toX, Y: toY}) - reach
 	}
-	for _, run := range cut(dense(flatten(points, Fine), tip, reach), away) {
+	for _, run := range splitOutside(densify(flatten(points, DrawTolerance), tip, reach), away) {
 		piece := s
 		piece.ID = name(len(left))
-		if piece.Ink, err = Pack(shortened(run), pressure); err == nil {
+		if piece.Ink, err = Pack(finishPiece(run), pressure); err == nil {
 			left = append(left, piece)
 		}
 	}
 	return left, true
 }
 
-// dense adds places to the pieces that the eraser comes near, so that it
-// cannot pass between two of them unseen.
-func dense(line []Point, tip Path, reach float64) []Point {
+// densify adds points to the segments near the eraser, so that it cannot slip between two points.
+func densify(line []Point, tip Path, reach float64) []Point {
 	step := max(reach/4, 0.05)
 	out := line[:1:1]
 	for i := 1; i < len(line); i++ {
 		a, b := line[i-1], line[i]
-		if apart(Vertex{X: a.X, Y: a.Y}, Vertex{X: b.X, Y: b.Y}, tip.Vertices[0], tip.Vertices[1]) <= reach {
+		if segmentDistance(Vertex{X: a.X, Y: a.Y}, Vertex{X: b.X, Y: b.Y}, tip.Vertices[0], tip.Vertices[1]) <= reach {
 			n := int(min(math.Hypot(b.X-a.X, b.Y-a.Y)/step, 20_000))
 			for k := 1; k < n; k++ {
 				u := float64(k) / float64(n)
@@ -61,9 +57,9 @@ func dense(line []Point, tip Path, reach float64) []Point {
 	return out
 }
 
-// shortened simplifies a piece and starts its clock anew.
-func shortened(run []Point) []Point {
-	out := append([]Point{}, Simplify(run, Fidelity/2)...)
+// finishPiece simplifies a piece and rebases its times to zero.
+func finishPiece(run []Point) []Point {
+	out := append([]Point{}, Simplify(run, SimplifyTolerance/2)...)
 	for i := len(out) - 1; i >= 0; i-- {
 		out[i].Millis -= out[0].Millis
 	}
@@ -73,9 +69,8 @@ func shortened(run []Point) []Point {
 	return out
 }
 
-// cut gives the parts of a line where away is positive, up to the place where
-// it becomes zero.
-func cut(line []Point, away func(Point) float64) [][]Point {
+// splitOutside returns the parts of a polyline where away is positive, each extended to where it reaches zero.
+func splitOutside(line []Point, away func(Point) float64) [][]Point {
 	var out [][]Point
 	var run []Point
 	end := func() {
@@ -91,10 +86,10 @@ func cut(line []Point, away func(Point) float64) [][]Point {
 			was := away(q) > 0
 			switch {
 			case was && !in:
-				run = append(run, edge(q, p, away))
+				run = append(run, findCrossing(q, p, away))
 				end()
 			case !was && in:
-				run = append(run, edge(p, q, away))
+				run = append(run, findCrossing(p, q, away))
 			}
 		}
 		if in {
@@ -108,15 +103,14 @@ func cut(line []Point, away func(Point) float64) [][]Point {
 	return out
 }
 
-func middle(a, b Point) Point {
+func midpoint(a, b Point) Point {
 	return Point{(a.X + b.X) / 2, (a.Y + b.Y) / 2, (a.Millis + b.Millis) / 2, (a.Pressure + b.Pressure) / 2}
 }
 
-// edge finds where the line leaves the eraser between a place outside and one
-// inside it.
-func edge(outside, inside Point, away func(Point) float64) Point {
+// findCrossing finds by bisection where the line crosses the eraser's edge between a point outside and one inside.
+func findCrossing(outside, inside Point, away func(Point) float64) Point {
 	for range 24 {
-		m := middle(outside, inside)
+		m := midpoint(outside, inside)
 		if away(m) > 0 {
 			outside = m
 		} else {
@@ -126,9 +120,8 @@ func edge(outside, inside Point, away func(Point) float64) Point {
 	return outside
 }
 
-// Moved is the stroke at another place: what a lasso does. The id is new,
-// because a stroke never changes.
-func (s Stroke) Moved(id string, dx, dy float64) (Stroke, error) {
+// Translate returns a moved copy of the stroke, as for a lasso drag. It needs a new ID, because strokes are immutable.
+func (s Stroke) Translate(id string, dx, dy float64) (Stroke, error) {
 	points, pressure, err := unpack(s.Ink)
 	if err != nil {
 		return s, err

@@ -5,58 +5,56 @@ import (
 	"slices"
 )
 
-// cell is the side of the index's squares, in points: about three lines of
-// writing.
-const cell = 36
+// cellSize is the side of a grid cell in points: about three lines of writing.
+const cellSize = 36
 
-// maxCells bounds the squares one straight piece is put into; longer ones
-// (beyond any real page) are looked at every time.
+// maxCells limits the cells that one segment occupies. Larger strokes, bigger than any real page, are checked in every
+// search.
 const maxCells = 4096
 
-// Index finds the strokes of one page by place. It is not safe for concurrent
-// use.
+// Index is a spatial grid index of one page's strokes. It is not safe for concurrent use.
 type Index struct {
-	strokes map[string]*indexed
-	cells   map[[2]int32][]*indexed
-	large   []*indexed
+	strokes map[string]*indexEntry
+	cells   map[[2]int32][]*indexEntry
+	large   []*indexEntry
 	order   uint64
 }
 
-type indexed struct {
+type indexEntry struct {
 	id    string
 	order uint64
 	paths []Path
 	box   Box
 	cells [][2]int32
-	seen  uint64 // the search that looked at it last
+	seen  uint64 // the last search that visited it
 }
 
-// NewIndex makes an index of the strokes of a page, in their order.
+// NewIndex creates an index of a page's strokes, given bottom first.
 func NewIndex(strokes []Stroke) *Index {
-	x := &Index{strokes: make(map[string]*indexed, len(strokes)), cells: map[[2]int32][]*indexed{}}
+	x := &Index{strokes: make(map[string]*indexEntry, len(strokes)), cells: map[[2]int32][]*indexEntry{}}
 	for _, s := range strokes {
 		x.Add(s)
 	}
 	return x
 }
 
-// Len is the number of strokes.
+// Len returns the number of strokes.
 func (x *Index) Len() int { return len(x.strokes) }
 
-// Add adds a stroke on top, or replaces the one of its id.
+// Add adds a stroke on top, replacing any stroke with the same ID.
 func (x *Index) Add(s Stroke) {
 	x.Remove(s.ID)
 	x.order++
-	e := &indexed{id: s.ID, order: x.order, paths: s.Paths(rough)}
+	e := &indexEntry{id: s.ID, order: x.order, paths: s.Paths(hitTolerance)}
 	if s.Tool == Note {
 		e.box = s.Bounds()
 		e.paths = []Path{rectangle(Point{X: e.box.MinX, Y: e.box.MinY}, Point{X: e.box.MaxX, Y: e.box.MaxY}, 0)}
 		e.paths[0].Filled = true
 	}
 	x.strokes[s.ID] = e
-	var cells squares
+	var cells cellSet
 	for i, p := range e.paths {
-		if b := hull(p.Vertices).Grow(rough); i == 0 {
+		if b := boundingBox(p.Vertices).Grow(hitTolerance); i == 0 {
 			e.box = b
 		} else {
 			e.box = Box{min(e.box.MinX, b.MinX), min(e.box.MinY, b.MinY), max(e.box.MaxX, b.MaxX), max(e.box.MaxY, b.MaxY)}
@@ -72,16 +70,16 @@ func (x *Index) Add(s Stroke) {
 	}
 }
 
-// rough is the tolerance in points that is fine enough for finding.
-const rough = 0.25
+// hitTolerance is the flattening tolerance for hit testing, in points.
+const hitTolerance = 0.25
 
-// squares is a set of squares; most strokes touch a few.
-type squares struct {
+// cellSet is a set of grid cells, optimized for small sizes.
+type cellSet struct {
 	list []([2]int32)
-	set  map[[2]int32]struct{} // once there are many
+	set  map[[2]int32]struct{} // built once the list is long
 }
 
-func (s *squares) add(c [2]int32) {
+func (s *cellSet) add(c [2]int32) {
 	if s.set == nil {
 		for i := len(s.list) - 1; i >= 0; i-- {
 			if s.list[i] == c {
@@ -102,14 +100,14 @@ func (s *squares) add(c [2]int32) {
 	}
 }
 
-// Remove takes a stroke out, if it is there.
+// Remove removes a stroke, if present.
 func (x *Index) Remove(id string) {
 	e, ok := x.strokes[id]
 	if !ok {
 		return
 	}
 	delete(x.strokes, id)
-	is := func(o *indexed) bool { return o == e }
+	is := func(o *indexEntry) bool { return o == e }
 	x.large = slices.DeleteFunc(x.large, is)
 	for _, c := range e.cells {
 		if left := slices.DeleteFunc(x.cells[c], is); len(left) > 0 {
@@ -120,11 +118,11 @@ func (x *Index) Remove(id string) {
 	}
 }
 
-// cover notes the squares that a path touches; false when they are too many.
-func (p Path) cover(cells *squares) bool {
+// cover adds the cells that the path touches. It reports false if there are too many.
+func (p Path) cover(cells *cellSet) bool {
 	v := p.Vertices
 	if p.Filled {
-		b := hull(v)
+		b := boundingBox(v)
 		return b.cover(cells)
 	}
 	for i := range v {
@@ -132,8 +130,8 @@ func (p Path) cover(cells *squares) bool {
 		if i == 0 && p.Closed {
 			a = v[len(v)-1]
 		}
-		// A long piece is covered in parts, or a diagonal would fill its box.
-		n := max(1, int(math.Ceil(math.Hypot(c.X-a.X, c.Y-a.Y)/cell)))
+		// Cover a long segment in parts; otherwise a diagonal would fill its whole bounding box.
+		n := max(1, int(math.Ceil(math.Hypot(c.X-a.X, c.Y-a.Y)/cellSize)))
 		if n > maxCells {
 			return false
 		}
@@ -143,7 +141,7 @@ func (p Path) cover(cells *squares) bool {
 				{a.X + u*(c.X-a.X), a.Y + u*(c.Y-a.Y), max(a.R, c.R)},
 				{a.X + w*(c.X-a.X), a.Y + w*(c.Y-a.Y), max(a.R, c.R)},
 			}
-			b := hull(part)
+			b := boundingBox(part)
 			if !b.cover(cells) {
 				return false
 			}
@@ -152,7 +150,7 @@ func (p Path) cover(cells *squares) bool {
 	return true
 }
 
-func hull(v []Vertex) Box {
+func boundingBox(v []Vertex) Box {
 	b := Box{math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)}
 	for _, c := range v {
 		b = Box{min(b.MinX, c.X-c.R), min(b.MinY, c.Y-c.R), max(b.MaxX, c.X+c.R), max(b.MaxY, c.Y+c.R)}
@@ -160,8 +158,8 @@ func hull(v []Vertex) Box {
 	return b
 }
 
-func (b Box) cover(cells *squares) bool {
-	x0, y0, x1, y1 := square(b.MinX), square(b.MinY), square(b.MaxX), square(b.MaxY)
+func (b Box) cover(cells *cellSet) bool {
+	x0, y0, x1, y1 := cellCoord(b.MinX), cellCoord(b.MinY), cellCoord(b.MaxX), cellCoord(b.MaxY)
 	if (int64(x1-x0)+1)*(int64(y1-y0)+1) > maxCells {
 		return false
 	}
@@ -173,20 +171,19 @@ func (b Box) cover(cells *squares) bool {
 	return true
 }
 
-func square(v float64) int32 { return int32(math.Floor(min(max(v/cell, -1e6), 1e6))) }
+func cellCoord(v float64) int32 { return int32(math.Floor(min(max(v/cellSize, -1e6), 1e6))) }
 
-// Hit lists the strokes that the tip of a tool touches on its way from one
-// place to another; radius is the tip's. The lowest comes first.
+// Hit returns the IDs of the strokes that a tool of the given radius touches while moving between two points, bottom
+// first.
 func (x *Index) Hit(fromX, fromY, toX, toY, radius float64) []string {
 	if !finite(fromX, fromY, toX, toY, radius) || radius < 0 {
 		return nil
 	}
 	tip := Path{Vertices: []Vertex{{fromX, fromY, radius}, {toX, toY, radius}}}
-	return x.search(tip, func(e *indexed) bool { return touches(e.paths, tip) })
+	return x.search(tip, func(e *indexEntry) bool { return touches(e.paths, tip) })
 }
 
-// Inside lists the strokes of which every point lies within the closed line:
-// what a lasso catches. The lowest comes first.
+// Inside returns the IDs of the strokes that lie entirely inside the lasso, bottom first.
 func (x *Index) Inside(lasso [][2]float64) []string {
 	if len(lasso) < 3 || len(lasso) > MaxPoints {
 		return nil
@@ -198,7 +195,7 @@ func (x *Index) Inside(lasso [][2]float64) []string {
 		}
 		v[i] = Vertex{p[0], p[1], 0}
 	}
-	return x.search(Path{Vertices: v, Filled: true}, func(e *indexed) bool {
+	return x.search(Path{Vertices: v, Filled: true}, func(e *indexEntry) bool {
 		for _, p := range e.paths {
 			for _, c := range p.Vertices {
 				if !Polygon(lasso).contains(c.X, c.Y) {
@@ -219,11 +216,11 @@ func finite(all ...float64) bool {
 	return true
 }
 
-func (x *Index) search(where Path, takes func(*indexed) bool) []string {
-	x.order++ // marks what this search has seen
-	box := hull(where.Vertices)
-	var found []*indexed
-	look := func(e *indexed) {
+func (x *Index) search(where Path, takes func(*indexEntry) bool) []string {
+	x.order++ // marks the entries that this search has visited
+	box := boundingBox(where.Vertices)
+	var found []*indexEntry
+	look := func(e *indexEntry) {
 		if e.seen != x.order {
 			e.seen = x.order
 			if e.box.Overlaps(box) && takes(e) {
@@ -231,7 +228,7 @@ func (x *Index) search(where Path, takes func(*indexed) bool) []string {
 			}
 		}
 	}
-	var cells squares
+	var cells cellSet
 	if where.cover(&cells) && len(cells.list) < len(x.strokes) {
 		for _, c := range cells.list {
 			for _, e := range x.cells[c] {
@@ -246,7 +243,7 @@ func (x *Index) search(where Path, takes func(*indexed) bool) []string {
 			look(e)
 		}
 	}
-	slices.SortFunc(found, func(a, b *indexed) int {
+	slices.SortFunc(found, func(a, b *indexEntry) int {
 		if a.order < b.order {
 			return -1
 		}
@@ -259,7 +256,7 @@ func (x *Index) search(where Path, takes func(*indexed) bool) []string {
 	return out
 }
 
-// contains is the rule of odd crossings.
+// contains reports whether the point is inside, by the even-odd rule.
 func (p Polygon) contains(x, y float64) bool {
 	in := false
 	for i, a := range p {
@@ -271,13 +268,13 @@ func (p Polygon) contains(x, y float64) bool {
 	return in
 }
 
-// touches reports whether a tip's way meets any of the paths.
+// touches reports whether the tool's path touches any of the paths.
 func touches(paths []Path, tip Path) bool {
 	a, b := tip.Vertices[0], tip.Vertices[1]
 	for _, p := range paths {
 		v := p.Vertices
 		if p.Filled {
-			edge := p.Outline(Fine)[0]
+			edge := p.Outline(DrawTolerance)[0]
 			if edge.contains(a.X, a.Y) || edge.contains(b.X, b.Y) {
 				return true
 			}
@@ -287,7 +284,7 @@ func touches(paths []Path, tip Path) bool {
 			if i == 0 && (p.Closed || p.Filled) {
 				c = v[len(v)-1]
 			}
-			if apart(a, b, c, v[i]) <= a.R+max(c.R, v[i].R) {
+			if segmentDistance(a, b, c, v[i]) <= a.R+max(c.R, v[i].R) {
 				return true
 			}
 		}
@@ -295,13 +292,13 @@ func touches(paths []Path, tip Path) bool {
 	return false
 }
 
-// apart is the distance of two straight pieces.
-func apart(a, b, c, d Vertex) float64 {
+// segmentDistance returns the distance between the segments ab and cd.
+func segmentDistance(a, b, c, d Vertex) float64 {
 	if crosses(a, b, c, d) {
 		return 0
 	}
 	pa, pb, pc, pd := Point{X: a.X, Y: a.Y}, Point{X: b.X, Y: b.Y}, Point{X: c.X, Y: c.Y}, Point{X: d.X, Y: d.Y}
-	return min(offSegment(pa, pc, pd), offSegment(pb, pc, pd), offSegment(pc, pa, pb), offSegment(pd, pa, pb))
+	return min(distanceToSegment(pa, pc, pd), distanceToSegment(pb, pc, pd), distanceToSegment(pc, pa, pb), distanceToSegment(pd, pa, pb))
 }
 
 func crosses(a, b, c, d Vertex) bool {

@@ -12,8 +12,8 @@ import (
 	"phonghop/shared/ink"
 )
 
-// near is what Hit promises, without an index: the tip meets the drawn line.
-func near(s ink.Stroke, x0, y0, x1, y1, radius, slop float64) bool {
+// bruteForceHit is the reference implementation of Hit, without an index.
+func bruteForceHit(s ink.Stroke, x0, y0, x1, y1, radius, slop float64) bool {
 	for _, p := range s.Paths(0.25) {
 		for i := range p.Vertices {
 			if i == 0 && len(p.Vertices) > 1 && !p.Closed {
@@ -24,7 +24,7 @@ func near(s ink.Stroke, x0, y0, x1, y1, radius, slop float64) bool {
 			for k := range 101 {
 				u := float64(k) / 100
 				q := ink.Point{X: x0 + u*(x1-x0), Y: y0 + u*(y1-y0)}
-				if off(q, []ink.Point{pt(a.X, a.Y), pt(b.X, b.Y)}) <= radius+b.R+slop {
+				if polylineDistance(q, []ink.Point{pt(a.X, a.Y), pt(b.X, b.Y)}) <= radius+b.R+slop {
 					return true
 				}
 			}
@@ -33,10 +33,10 @@ func near(s ink.Stroke, x0, y0, x1, y1, radius, slop float64) bool {
 	return false
 }
 
-func TestHitFindsWhatIsThere(t *testing.T) {
+func TestHitMatchesBruteForce(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		seed := rapid.Uint64Range(0, 1000).Draw(t, "seed")
-		all := page(12, seed)
+		all := randomStrokes(12, seed)
 		x := ink.NewIndex(all)
 		gone := all[rapid.IntRange(0, len(all)-1).Draw(t, "gone")].ID
 		x.Remove(gone)
@@ -51,16 +51,16 @@ func TestHitFindsWhatIsThere(t *testing.T) {
 			case s.ID == gone && found:
 				t.Fatalf("%s was taken out and is found", s.ID)
 			case s.ID == gone:
-			case !found && near(s, x0, y0, x1, y1, radius, -0.05):
+			case !found && bruteForceHit(s, x0, y0, x1, y1, radius, -0.05):
 				t.Fatalf("%s is not found", s.ID)
-			case found && !near(s, x0, y0, x1, y1, radius, 0.7):
+			case found && !bruteForceHit(s, x0, y0, x1, y1, radius, 0.7):
 				t.Fatalf("%s is found and far", s.ID)
 			}
 		}
 	})
 }
 
-func page(n int, seed uint64) []ink.Stroke {
+func randomStrokes(n int, seed uint64) []ink.Stroke {
 	r := rand.New(rand.NewPCG(seed, 1))
 	out := make([]ink.Stroke, n)
 	for i := range out {
@@ -71,15 +71,15 @@ func page(n int, seed uint64) []ink.Stroke {
 		case 5:
 			out[i] = stroke("", ink.Arrow, pt(600*r.Float64(), 800*r.Float64()), pt(600*r.Float64(), 800*r.Float64()))
 		default:
-			out[i] = written(seed*100_003+uint64(i), 1+i%3)
+			out[i] = handwrittenStroke(seed*100_003+uint64(i), 1+i%3)
 		}
 		out[i].ID = fmt.Sprintf("s%d", i)
 	}
 	return out
 }
 
-func TestHitOnAreasNotesAndNonsense(t *testing.T) {
-	mark := stroke("mark", ink.Mark, pt(100, 100), pt(300, 115), pt(100, 120), pt(200, 135))
+func TestHitOnAreasNotesAndInvalidInput(t *testing.T) {
+	mark := stroke("mark", ink.TextHighlight, pt(100, 100), pt(300, 115), pt(100, 120), pt(200, 135))
 	note := stroke("note", ink.Note, pt(100, 300))
 	x := ink.NewIndex([]ink.Stroke{mark, note})
 	for _, c := range []struct {
@@ -103,7 +103,7 @@ func TestHitOnAreasNotesAndNonsense(t *testing.T) {
 	x.Remove("unknown")
 }
 
-func TestLassoTakesWhatLiesInside(t *testing.T) {
+func TestLassoSelectsEnclosedStrokes(t *testing.T) {
 	in := stroke("in", ink.Pen, pt(50, 50), pt(60, 60))
 	across := stroke("across", ink.Pen, pt(60, 60), pt(200, 60))
 	x := ink.NewIndex([]ink.Stroke{in, across})
@@ -115,17 +115,16 @@ func TestLassoTakesWhatLiesInside(t *testing.T) {
 	}
 }
 
-// An eraser takes what it passes over, and nothing else: what is left lies on
-// the old line, outside the eraser, and reaches up to it.
+// The remaining pieces lie on the original line, outside the eraser, and reach up to its edge.
 func TestErasePartly(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		s := written(rapid.Uint64Range(0, 5000).Draw(t, "seed"), rapid.IntRange(1, 4).Draw(t, "letters"))
+		s := handwrittenStroke(rapid.Uint64Range(0, 5000).Draw(t, "seed"), rapid.IntRange(1, 4).Draw(t, "letters"))
 		points, _ := ink.Unpack(s.Ink)
-		whole := ink.Curve(points, ink.Fine)
+		whole := ink.Curve(points, ink.DrawTolerance)
 		over := whole[rapid.IntRange(0, len(whole)-1).Draw(t, "where")]
 		radius := rapid.Float64Range(0.5, 6).Draw(t, "radius")
 		to := pt(over.X+rapid.Float64Range(-8, 8).Draw(t, "dx"), over.Y+rapid.Float64Range(-8, 8).Draw(t, "dy"))
-		left, touched := s.Erase(over.X, over.Y, to.X, to.Y, radius, names)
+		left, touched := s.Erase(over.X, over.Y, to.X, to.Y, radius, pieceID)
 		if !touched {
 			t.Fatal("not touched")
 		}
@@ -133,7 +132,7 @@ func TestErasePartly(t *testing.T) {
 		var rest []ink.Point
 		ids := map[string]bool{}
 		for _, piece := range left {
-			if _, err := piece.Clean(); err != nil {
+			if _, err := piece.Normalize(); err != nil {
 				t.Fatal(err)
 			}
 			if ids[piece.ID] || piece.ID == s.ID || piece.Page != s.Page || piece.Tool != s.Tool || piece.Colour != s.Colour {
@@ -141,18 +140,18 @@ func TestErasePartly(t *testing.T) {
 			}
 			ids[piece.ID] = true
 			p, _ := ink.Unpack(piece.Ink)
-			for _, q := range ink.Curve(p, ink.Fine) {
-				if far := off(q, whole); far > 0.3 {
+			for _, q := range ink.Curve(p, ink.DrawTolerance) {
+				if far := polylineDistance(q, whole); far > 0.3 {
 					t.Fatalf("a piece left the line by %.2f", far)
 				}
-				if d := off(q, way); d < radius+s.Thickness()/2-0.3 {
+				if d := polylineDistance(q, way); d < radius+s.Thickness()/2-0.3 {
 					t.Fatalf("a piece lies %.2f inside the eraser", radius+s.Thickness()/2-d)
 				}
 				rest = append(rest, q)
 			}
 		}
 		for _, q := range whole {
-			if off(q, way) > radius+s.Thickness()/2+0.3 && nearestTo(q, rest) > 1.5 {
+			if polylineDistance(q, way) > radius+s.Thickness()/2+0.3 && nearestTo(q, rest) > 1.5 {
 				t.Fatalf("%v was not touched and is gone", q)
 			}
 		}
@@ -160,16 +159,16 @@ func TestErasePartly(t *testing.T) {
 }
 
 func nearestTo(p ink.Point, all []ink.Point) float64 {
-	least := math.Inf(1)
+	minDist := math.Inf(1)
 	for _, q := range all {
-		least = min(least, math.Hypot(p.X-q.X, p.Y-q.Y))
+		minDist = min(minDist, math.Hypot(p.X-q.X, p.Y-q.Y))
 	}
-	return least
+	return minDist
 }
 
 func TestEraseOneLongLineInTheMiddle(t *testing.T) {
 	s := stroke("s", ink.Pen, pt(0, 100), pt(500, 100))
-	left, touched := s.Erase(130, 90, 130, 110, 2, names)
+	left, touched := s.Erase(130, 90, 130, 110, 2, pieceID)
 	if !touched || len(left) != 2 {
 		t.Fatalf("%d pieces", len(left))
 	}
@@ -178,23 +177,23 @@ func TestEraseOneLongLineInTheMiddle(t *testing.T) {
 	if gap := b[0].X - a[len(a)-1].X; math.Abs(gap-(4+s.Thickness())) > 0.2 {
 		t.Errorf("the gap is %.2f", gap)
 	}
-	if _, touched := s.Erase(130, 300, 200, 300, 2, names); touched {
+	if _, touched := s.Erase(130, 300, 200, 300, 2, pieceID); touched {
 		t.Error("touched from afar")
 	}
 	for _, tool := range []ink.Tool{ink.Line, ink.Rect, ink.Ellipse, ink.Arrow} {
-		if left, touched := stroke("s", tool, pt(0, 0), pt(100, 100)).Erase(100, 100, 100, 100, 30, names); tool != ink.Ellipse && (!touched || left != nil) {
+		if left, touched := stroke("s", tool, pt(0, 0), pt(100, 100)).Erase(100, 100, 100, 100, 30, pieceID); tool != ink.Ellipse && (!touched || left != nil) {
 			t.Errorf("%s: %v, %t", tool, left, touched)
 		}
 	}
 	dot := stroke("s", ink.Pen, pt(5, 5))
-	if left, touched := dot.Erase(5, 5, 5, 5, 1, names); !touched || len(left) != 0 {
+	if left, touched := dot.Erase(5, 5, 5, 5, 1, pieceID); !touched || len(left) != 0 {
 		t.Errorf("a dot leaves %v", left)
 	}
 }
 
-func TestMoved(t *testing.T) {
-	s := written(4, 2)
-	m, err := s.Moved("new", 12.5, -3)
+func TestTranslate(t *testing.T) {
+	s := handwrittenStroke(4, 2)
+	m, err := s.Translate("new", 12.5, -3)
 	if err != nil || m.ID != "new" {
 		t.Fatal(m, err)
 	}
@@ -205,13 +204,13 @@ func TestMoved(t *testing.T) {
 			t.Fatalf("%v became %v", a[i], b[i])
 		}
 	}
-	if _, err := s.Moved("new", 1e9, 0); err == nil {
+	if _, err := s.Translate("new", 1e9, 0); err == nil {
 		t.Error("moved off the earth")
 	}
 }
 
 func BenchmarkIndex10000(b *testing.B) {
-	all := page(10_000, 1)
+	all := randomStrokes(10_000, 1)
 	b.ResetTimer()
 	for b.Loop() {
 		ink.NewIndex(all)
@@ -219,7 +218,7 @@ func BenchmarkIndex10000(b *testing.B) {
 }
 
 func BenchmarkHit10000(b *testing.B) {
-	x := ink.NewIndex(page(10_000, 1))
+	x := ink.NewIndex(randomStrokes(10_000, 1))
 	r := rand.New(rand.NewPCG(2, 2))
 	b.ResetTimer()
 	for b.Loop() {
@@ -229,7 +228,7 @@ func BenchmarkHit10000(b *testing.B) {
 }
 
 func BenchmarkErase10000(b *testing.B) {
-	all := page(10_000, 1)
+	all := randomStrokes(10_000, 1)
 	byID := map[string]ink.Stroke{}
 	for _, s := range all {
 		byID[s.ID] = s
@@ -240,7 +239,7 @@ func BenchmarkErase10000(b *testing.B) {
 	for b.Loop() {
 		px, py := 60+500*r.Float64(), 60+700*r.Float64()
 		for _, id := range x.Hit(px, py, px+4, py+2, 6) {
-			byID[id].Erase(px, py, px+4, py+2, 6, names)
+			byID[id].Erase(px, py, px+4, py+2, 6, pieceID)
 		}
 	}
 }

@@ -1,10 +1,9 @@
-// Package ink is writing on pages: strokes and what can be done with them,
-// and the layer of strokes that several people share.
+// Package ink implements handwritten annotations: a Stroke with its geometry and encoding, and a Layer of strokes that
+// several people can share.
 //
-// A stroke lies in page points (1/72 inch) from the upper left corner of the
-// page as it is shown, y downwards, whatever the page's rotation or boxes are
-// in its file; pixels appear nowhere. A stroke that is finished never changes:
-// it is added, and it is erased. Nothing here has a clock, randomness or I/O.
+// Coordinates are page points (1/72 inch) from the top left corner of the displayed page, with y downwards, regardless
+// of the file's rotation or page boxes. Finished strokes are immutable: they are only added and erased. The package
+// has no clock, randomness or I/O.
 package ink
 
 import (
@@ -15,65 +14,62 @@ import (
 	"phonghop/shared/text"
 )
 
-// Tool is what a stroke was made with.
+// Tool is the drawing tool that made a stroke.
 type Tool string
 
-// The tools.
+// Drawing tools.
 const (
-	Pen         Tool = "pen"         // 1 to MaxPoints points, drawn as a curve
-	Highlighter Tool = "highlighter" // like Pen, wide and seen through
-	Mark        Tool = "mark"        // over lines of text: 2 points a line, its box's upper left and lower right
-	Line        Tool = "line"        // 2 points
-	Arrow       Tool = "arrow"       // 2 points; the head is at the second
-	Rect        Tool = "rect"        // 2 points: opposite corners
-	Ellipse     Tool = "ellipse"     // 2 points: opposite corners of its box
-	Note        Tool = "note"        // 1 point: the upper left corner of its text
+	Pen           Tool = "pen"         // 1 to MaxPoints points, drawn as a curve
+	Highlighter   Tool = "highlighter" // like Pen, but wide and translucent
+	TextHighlight Tool = "mark"        // 2 points per line of text: top left and bottom right of its box
+	Line          Tool = "line"        // 2 points
+	Arrow         Tool = "arrow"       // 2 points; the head is at the second
+	Rect          Tool = "rect"        // 2 points: opposite corners
+	Ellipse       Tool = "ellipse"     // 2 points: opposite corners of its box
+	Note          Tool = "note"        // 1 point: the top left corner of its text
 )
 
-// Bounds of ink. Beyond them is a refusal, never a loss of what is there.
+// Limits on ink. Exceeding one refuses the command and never loses existing strokes.
 const (
-	MaxPoints = 4000        // of one stroke
-	MaxMarks  = 200         // lines of text under one mark
-	MaxText   = 1000        // runes of one note
-	MaxLines  = 40          // lines of one note
-	MaxMillis = 10 * 60_000 // from a stroke's first point to its last
-	// MaxPage is the highest number of a page.
+	MaxPoints         = 4000        // per stroke
+	MaxHighlightLines = 200         // lines of text per TextHighlight
+	MaxText           = 1000        // runes per note
+	MaxLines          = 40          // lines per note
+	MaxMillis         = 10 * 60_000 // from a stroke's first point to its last
+	// MaxPage is the highest page number.
 	MaxPage = 5000
-	// Slack is how far a stroke may go over a page's edge, in points: a hand
-	// that slips is no error.
-	Slack = 72
-	// MaxReach bounds coordinates where the page's size is not known.
-	MaxReach = 100_000 + Slack
+	// EdgeMargin is how far a stroke may extend beyond the page's edge, in points, to tolerate a slip of the hand.
+	EdgeMargin = 72
+	// MaxCoordinate limits coordinates when the page size is unknown.
+	MaxCoordinate = 100_000 + EdgeMargin
 
-	MaxPageStrokes   = 10_000 // on one page of a layer
-	MaxPersonStrokes = 10_000 // of one person in a layer
-	MaxStrokes       = 15_000 // of a layer
+	MaxPageStrokes   = 10_000 // per page of a layer
+	MaxPersonStrokes = 10_000 // per person and layer
+	MaxStrokes       = 15_000 // per layer
 	MaxWeight        = 4 << 20
-	// MaxBatch is how many strokes one command erases or puts in place of
-	// others at most.
+	// MaxBatch is the maximum number of strokes that one command erases or adds.
 	MaxBatch = 500
 )
 
-// The numbers of colours and widths.
+// The number of available colours and widths.
 const (
 	Colours = 5
 	Widths  = 3
 )
 
-// Point is one place of the pen.
+// Point is one sample of the pen.
 type Point struct {
 	X, Y float64 // page points
-	// Millis since the stroke's first point.
+	// Millis is the time since the stroke's first point.
 	Millis int
-	// Pressure from 0 to 1, of strokes that have it.
+	// Pressure ranges from 0 to 1, for strokes that record it.
 	Pressure float64
 }
 
-// Stroke is one movement of a tool, or one note. Ink holds its points: see
-// Pack. Author and At are the server's to say.
+// Stroke is one movement of a tool, or one text note. Ink holds its points; see Pack. The server sets Author and At.
 type Stroke struct {
-	ID string `json:"id"` // the client's choice, random
-	// Page counts from 1; Version is that of the document it was written on.
+	ID string `json:"id"` // random, chosen by the client
+	// Page is 1-based. Version is the document version that the stroke was drawn on.
 	Page    int    `json:"page"`
 	Version int    `json:"version"`
 	Tool    Tool   `json:"tool"`
@@ -82,27 +78,26 @@ type Stroke struct {
 	Ink     string `json:"ink"`
 	Text    string `json:"text,omitempty"`
 	Author  string `json:"author,omitempty"`
-	// At is when it was kept, in milliseconds since 1970, UTC.
+	// At is when the stroke was stored, in Unix milliseconds.
 	At int64 `json:"at,omitempty"`
 }
 
-// Time is when the stroke was kept.
+// Time returns when the stroke was stored.
 func (s Stroke) Time() time.Time { return time.UnixMilli(s.At).UTC() }
 
-// Curved says whether the points are drawn as a smooth curve.
+// Curved reports whether the tool's points are drawn as a smooth curve.
 func (t Tool) Curved() bool { return t == Pen || t == Highlighter }
 
-// Error says which part of a stroke is out of its bounds.
+// Error names the part of a stroke that is out of bounds.
 type Error struct{ What string }
 
 func (e *Error) Error() string { return "ink: " + e.What + " is out of its bounds" }
 
 func outOfBounds(what string) error { return &Error{what} }
 
-// Clean checks everything about a stroke that can be checked without its
-// page, and gives the text its one form. The error is an *Error. What the
-// server says of a stroke is dropped.
-func (s Stroke) Clean() (Stroke, error) {
+// Normalize validates everything that does not depend on the page, normalizes the text, and clears Author and At. The
+// error is an *Error.
+func (s Stroke) Normalize() (Stroke, error) {
 	s.Author, s.At = "", 0
 	switch {
 	case !text.ValidID(s.ID):
@@ -120,7 +115,7 @@ func (s Stroke) Clean() (Stroke, error) {
 	if err != nil {
 		return s, err
 	}
-	if !s.Tool.takes(len(points)) {
+	if !s.Tool.acceptsPointCount(len(points)) {
 		return s, outOfBounds("tool or points")
 	}
 	if s.Tool != Note {
@@ -130,13 +125,13 @@ func (s Stroke) Clean() (Stroke, error) {
 		return s, nil
 	}
 	var ok bool
-	if s.Text, ok = text.Paragraphs(s.Text, 1, MaxText); !ok || lines(s.Text) > MaxLines {
+	if s.Text, ok = text.CleanParagraphs(s.Text, 1, MaxText); !ok || countLines(s.Text) > MaxLines {
 		return s, outOfBounds("text")
 	}
 	return s, nil
 }
 
-func lines(s string) int {
+func countLines(s string) int {
 	n := 1
 	for i := range len(s) {
 		if s[i] == '\n' {
@@ -146,13 +141,13 @@ func lines(s string) int {
 	return n
 }
 
-// takes reports whether a stroke of this tool can have so many points.
-func (t Tool) takes(points int) bool {
+// acceptsPointCount reports whether a stroke of this tool may have that many points.
+func (t Tool) acceptsPointCount(points int) bool {
 	switch t {
 	case Pen, Highlighter:
 		return points >= 1 && points <= MaxPoints
-	case Mark:
-		return points >= 2 && points%2 == 0 && points <= 2*MaxMarks
+	case TextHighlight:
+		return points >= 2 && points%2 == 0 && points <= 2*MaxHighlightLines
 	case Line, Arrow, Rect, Ellipse:
 		return points == 2
 	case Note:
@@ -161,22 +156,21 @@ func (t Tool) takes(points int) bool {
 	return false
 }
 
-// OnPage reports whether all points lie on a page of this size, in points,
-// or not further than Slack from it.
+// OnPage reports whether all points are within EdgeMargin of a page of the given size in points.
 func (s Stroke) OnPage(width, height float64) bool {
 	points, err := Unpack(s.Ink)
 	if err != nil {
 		return false
 	}
 	for _, p := range points {
-		if p.X < -Slack || p.Y < -Slack || p.X > width+Slack || p.Y > height+Slack {
+		if p.X < -EdgeMargin || p.Y < -EdgeMargin || p.X > width+EdgeMargin || p.Y > height+EdgeMargin {
 			return false
 		}
 	}
 	return true
 }
 
-// RGB is a colour of ink.
+// RGB is an ink colour.
 type RGB struct{ R, G, B uint8 }
 
 var (
@@ -187,11 +181,10 @@ var (
 	textSizes   = [Widths]float64{10, 13, 18}
 )
 
-// Multiplied says whether the tool's colour is laid over the page as a
-// highlighter's: what is dark stays dark.
-func (t Tool) Multiplied() bool { return t == Highlighter || t == Mark }
+// Multiplied reports whether the tool uses multiply blending, like a highlighter: dark content stays dark.
+func (t Tool) Multiplied() bool { return t == Highlighter || t == TextHighlight }
 
-// RGB is the stroke's colour.
+// RGB returns the stroke's colour.
 func (s Stroke) RGB() RGB {
 	i := min(max(s.Colour, 0), Colours-1)
 	if s.Tool.Multiplied() {
@@ -200,7 +193,7 @@ func (s Stroke) RGB() RGB {
 	return penColours[i]
 }
 
-// Thickness is the stroke's width in points; of a note, its type's size.
+// Thickness returns the stroke's width in points or, for a note, its font size.
 func (s Stroke) Thickness() float64 {
 	i := min(max(s.Width, 0), Widths-1)
 	switch s.Tool {
@@ -212,14 +205,14 @@ func (s Stroke) Thickness() float64 {
 	return penWidths[i]
 }
 
-// The lines of a note, in type sizes: their distance, and how far the first
-// one's baseline lies below the note's upper edge.
+// Text metrics of a note, as multiples of the font size: the line spacing, and the distance from the top edge to the
+// first baseline.
 const (
 	LineHeight = 1.3
 	Baseline   = 1.0
 )
 
-// Box is a rectangle in page points, MinX <= MaxX and MinY <= MaxY.
+// Box is a rectangle in page points, with MinX <= MaxX and MinY <= MaxY.
 type Box struct{ MinX, MinY, MaxX, MaxY float64 }
 
 // Overlaps reports whether two boxes have a point in common.
@@ -227,12 +220,11 @@ func (b Box) Overlaps(o Box) bool {
 	return b.MinX <= o.MaxX && o.MinX <= b.MaxX && b.MinY <= o.MaxY && o.MinY <= b.MaxY
 }
 
-// Grow makes the box larger on every side.
+// Grow returns the box enlarged by the given amount on every side.
 func (b Box) Grow(by float64) Box { return Box{b.MinX - by, b.MinY - by, b.MaxX + by, b.MaxY + by} }
 
-// Bounds is the box of everything that is drawn of a stroke. Of a note it is
-// a guess from the number of its letters, which is never too small by more
-// than a letter.
+// Bounds returns the bounding box of the drawn stroke. For a note it is estimated from the character count, and is at
+// most one character too small.
 func (s Stroke) Bounds() Box {
 	if s.Tool == Note {
 		points, err := Unpack(s.Ink)
@@ -242,7 +234,7 @@ func (s Stroke) Bounds() Box {
 		return s.noteBox(points[0])
 	}
 	box := Box{math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)}
-	for _, path := range s.Paths(Fine) {
+	for _, path := range s.Paths(DrawTolerance) {
 		for _, v := range path.Vertices {
 			box = Box{min(box.MinX, v.X-v.R), min(box.MinY, v.Y-v.R), max(box.MaxX, v.X+v.R), max(box.MaxY, v.Y+v.R)}
 		}
@@ -268,5 +260,5 @@ func (s Stroke) noteBox(at Point) Box {
 	return Box{at.X, at.Y, at.X + float64(longest)*size*0.62, at.Y + float64(n)*size*LineHeight}
 }
 
-// String names a stroke for a log; it tells nothing of what was written.
+// String identifies the stroke for logs without revealing its content.
 func (s Stroke) String() string { return fmt.Sprintf("%s %s on page %d", s.Tool, s.ID, s.Page) }

@@ -8,66 +8,64 @@ import (
 	"time"
 )
 
-// Layer is the set of strokes on one document, in the order in which they
-// came. It is a value: Apply never changes a Layer it was given, and shares
-// with it what did not change. The zero Layer is empty.
+// Layer is the ordered set of strokes on one document. It is immutable: Apply returns a new Layer that shares
+// unchanged data with the old one. The zero Layer is empty.
 type Layer struct {
-	// Locked: only the chair may write. Hidden: the layer is not shown.
+	// Locked means that only the chair may annotate, and Hidden that the layer is not shown.
 	Locked, Hidden bool
 
-	buckets *[bucketCount][]*kept
+	buckets *[bucketCount][]*entry
 	next    uint64
 	count   int
 	weight  int
-	pages   map[int]int    // strokes by page
-	people  map[string]int // strokes by author
+	pages   map[int]int    // stroke count per page
+	people  map[string]int // stroke count per author
 }
 
-// bucketCount spreads the strokes so that adding one copies a few kilobytes,
-// however many there are.
+// bucketCount is the number of hash buckets. It keeps the copying per added stroke to a few kilobytes.
 const bucketCount = 128
 
-// kept is a stroke with its place in the order. It never changes.
-type kept struct {
+// entry is a stroke with its z-order. It is immutable.
+type entry struct {
 	Stroke
 	order  uint64
 	weight int
 }
 
-// Body is what an event says of a layer. Kind is "noun.verb" in the past.
+// Body is the payload of a layer event. Kind has the form "noun.verb", in the past tense.
 type Body interface{ Kind() string }
 
-// The events of a layer.
+// Layer events.
 type (
-	// StrokeAdded adds a stroke; Author and At come with the event.
+	// StrokeAdded adds a stroke. Author and At are taken from the event.
 	StrokeAdded struct {
 		Stroke Stroke `json:"stroke"`
 	}
-	// StrokesErased takes strokes away.
+	// StrokesErased removes strokes.
 	StrokesErased struct {
 		IDs []string `json:"ids"`
 	}
-	// StrokesReplaced puts strokes in the place of others at once: what an
-	// eraser left of them, or where a lasso moved them.
+	// StrokesReplaced atomically replaces strokes with new ones, such as the pieces left by an eraser or strokes moved
+	// by a lasso.
 	StrokesReplaced struct {
 		IDs     []string `json:"ids"`
 		Strokes []Stroke `json:"strokes"`
 	}
-	// LayerCleared takes away all strokes of a page, or with page 0 of all.
+	// LayerCleared removes all strokes of a page, or of all pages if Page is 0.
 	LayerCleared struct {
 		Page int `json:"page,omitempty"`
 	}
-	// LayerLocked says whether only the chair may write.
+	// LayerLocked sets whether only the chair may annotate.
 	LayerLocked struct {
 		On bool `json:"on"`
 	}
-	// LayerHidden says whether the layer is hidden from all.
+	// LayerHidden sets whether the layer is hidden from everyone.
 	LayerHidden struct {
 		On bool `json:"on"`
 	}
 )
 
-// The kinds, as they stand in logs. Never change one.
+// Kind implements Body. Event kinds are persisted and must never change.
 func (StrokeAdded) Kind() string     { return "stroke.added" }
 func (StrokesErased) Kind() string   { return "strokes.erased" }
 func (StrokesReplaced) Kind() string { return "strokes.replaced" }
@@ -75,13 +73,13 @@ func (LayerCleared) Kind() string    { return "layer.cleared" }
 func (LayerLocked) Kind() string     { return "layer.locked" }
 func (LayerHidden) Kind() string     { return "layer.hidden" }
 
-// Bodies has one of every kind, for codecs.
+// Bodies returns a zero value of each event kind, for codecs.
 func Bodies() []Body {
 	return []Body{StrokeAdded{}, StrokesErased{}, StrokesReplaced{}, LayerCleared{}, LayerLocked{}, LayerHidden{}}
 }
 
-// Apply folds one event, given by somebody at some time. It is total: what
-// names strokes that are not there, or ids that are taken, changes nothing.
+// Apply returns the layer after one event by the given author at the given time. It is total: missing strokes and
+// duplicate IDs are ignored.
 func (l Layer) Apply(b Body, by string, at time.Time) Layer {
 	switch b := b.(type) {
 	case StrokeAdded:
@@ -105,11 +103,11 @@ func (l Layer) Apply(b Body, by string, at time.Time) Layer {
 
 func bucket(id string) int {
 	h := fnv.New32a()
-	_, _ = h.Write([]byte(id)) // it never fails
+	_, _ = h.Write([]byte(id)) // never fails
 	return int(h.Sum32() % bucketCount)
 }
 
-func (l Layer) find(id string) *kept {
+func (l Layer) find(id string) *entry {
 	if l.buckets == nil {
 		return nil
 	}
@@ -121,7 +119,7 @@ func (l Layer) find(id string) *kept {
 	return nil
 }
 
-// Stroke finds a stroke by its id.
+// Stroke returns the stroke with the given ID.
 func (l Layer) Stroke(id string) (Stroke, bool) {
 	k := l.find(id)
 	if k == nil {
@@ -130,20 +128,20 @@ func (l Layer) Stroke(id string) (Stroke, bool) {
 	return k.Stroke, true
 }
 
-// weigh is about how many bytes a stroke takes in a snapshot.
-func weigh(s Stroke) int { return len(s.Ink) + 6*len(s.Text) }
+// estimateSize returns the approximate size of a stroke in a snapshot, in bytes.
+func estimateSize(s Stroke) int { return len(s.Ink) + 6*len(s.Text) }
 
 func (l Layer) with(s Stroke, by string, at time.Time) Layer {
 	if l.find(s.ID) != nil {
 		return l
 	}
 	s.Author, s.At = by, at.UnixMilli()
-	return l.own().put(s)
+	return l.cloneForWrite().put(s)
 }
 
-// own copies what a change touches.
-func (l Layer) own() Layer {
-	var b [bucketCount][]*kept
+// cloneForWrite copies the structures that a change modifies.
+func (l Layer) cloneForWrite() Layer {
+	var b [bucketCount][]*entry
 	if l.buckets != nil {
 		b = *l.buckets
 	}
@@ -159,10 +157,10 @@ func (l Layer) own() Layer {
 	return l
 }
 
-// put adds a stroke to a layer that was copied.
+// put adds a stroke to a layer returned by cloneForWrite.
 func (l Layer) put(s Stroke) Layer {
 	l.next++
-	k := &kept{s, l.next, weigh(s)}
+	k := &entry{s, l.next, estimateSize(s)}
 	b := bucket(s.ID)
 	l.buckets[b] = append(slices.Clip(l.buckets[b]), k)
 	l.count++
@@ -180,17 +178,17 @@ func (l Layer) without(ids []string) Layer {
 			continue
 		}
 		if !owned {
-			l, owned = l.own(), true
+			l, owned = l.cloneForWrite(), true
 		}
-		l = l.drop(k)
+		l = l.remove(k)
 	}
 	return l
 }
 
-// drop takes a stroke out of a layer that was copied.
-func (l Layer) drop(k *kept) Layer {
+// remove removes a stroke from a layer returned by cloneForWrite.
+func (l Layer) remove(k *entry) Layer {
 	b := bucket(k.ID)
-	l.buckets[b] = slices.DeleteFunc(slices.Clone(l.buckets[b]), func(o *kept) bool { return o == k })
+	l.buckets[b] = slices.DeleteFunc(slices.Clone(l.buckets[b]), func(o *entry) bool { return o == k })
 	l.count--
 	l.weight -= k.weight
 	if l.pages[k.Page]--; l.pages[k.Page] == 0 {
@@ -209,15 +207,15 @@ func (l Layer) cleared(page int) Layer {
 	if l.pages[page] == 0 {
 		return l
 	}
-	l = l.own()
+	l = l.cloneForWrite()
 	for _, k := range l.sorted(page) {
-		l = l.drop(k)
+		l = l.remove(k)
 	}
 	return l
 }
 
-// sorted lists the strokes of a page (0: of all) in their order.
-func (l Layer) sorted(page int) []*kept {
+// sorted returns the strokes of a page, or of all pages for 0, in z-order.
+func (l Layer) sorted(page int) []*entry {
 	n := l.count
 	if page != 0 {
 		n = l.pages[page]
@@ -225,7 +223,7 @@ func (l Layer) sorted(page int) []*kept {
 	if n == 0 {
 		return nil
 	}
-	out := make([]*kept, 0, n)
+	out := make([]*entry, 0, n)
 	for _, b := range l.buckets {
 		for _, k := range b {
 			if page == 0 || k.Page == page {
@@ -237,14 +235,14 @@ func (l Layer) sorted(page int) []*kept {
 	return out
 }
 
-func byOrder(a, b *kept) int { return cmp.Compare(a.order, b.order) }
+func byOrder(a, b *entry) int { return cmp.Compare(a.order, b.order) }
 
-// Page lists the strokes of a page (0: of all pages), the oldest first.
+// Page returns the strokes of a page, or of all pages for 0, oldest first.
 func (l Layer) Page(page int) []Stroke {
 	return strokes(l.sorted(page))
 }
 
-func strokes(all []*kept) []Stroke {
+func strokes(all []*entry) []Stroke {
 	out := make([]Stroke, len(all))
 	for i, k := range all {
 		out[i] = k.Stroke
@@ -252,7 +250,7 @@ func strokes(all []*kept) []Stroke {
 	return out
 }
 
-// Pages lists the pages that have strokes, in order.
+// Pages returns the sorted numbers of the pages that have strokes.
 func (l Layer) Pages() []int {
 	out := make([]int, 0, len(l.pages))
 	for p := range l.pages {
@@ -262,21 +260,20 @@ func (l Layer) Pages() []int {
 	return out
 }
 
-// Count is the number of strokes on a page.
+// Count returns the number of strokes on a page.
 func (l Layer) Count(page int) int { return l.pages[page] }
 
-// Len is the number of strokes.
+// Len returns the number of strokes.
 func (l Layer) Len() int { return l.count }
 
-// Empty says that the layer is as it was in the beginning.
+// Empty reports whether the layer has no strokes and is neither locked nor hidden.
 func (l Layer) Empty() bool { return l.count == 0 && !l.Locked && !l.Hidden }
 
-// Room says whether a person may add strokes of this weight and on these
-// pages, after others were taken away: "", or the name of the bound.
-func (l Layer) room(adds []Stroke, by string) string {
+// exceededLimit returns the name of the limit that adding the strokes would exceed, or "".
+func (l Layer) exceededLimit(adds []Stroke, by string) string {
 	weight, pages := l.weight, map[int]int{}
 	for _, s := range adds {
-		weight += weigh(s)
+		weight += estimateSize(s)
 		pages[s.Page]++
 	}
 	for p, n := range pages {
@@ -295,7 +292,7 @@ func (l Layer) room(adds []Stroke, by string) string {
 	return ""
 }
 
-// snapshot is how a layer is kept.
+// snapshot is the JSON form of a Layer.
 type snapshot struct {
 	Locked  bool     `json:"locked,omitempty"`
 	Hidden  bool     `json:"hidden,omitempty"`
@@ -307,8 +304,7 @@ func (l Layer) MarshalJSON() ([]byte, error) {
 	return json.Marshal(snapshot{l.Locked, l.Hidden, l.Page(0)})
 }
 
-// UnmarshalJSON implements json.Unmarshaler. Of strokes with one id the first
-// stays.
+// UnmarshalJSON implements json.Unmarshaler. Of strokes with the same ID, the first is kept.
 func (l *Layer) UnmarshalJSON(data []byte) error {
 	var s snapshot
 	if err := json.Unmarshal(data, &s); err != nil {
@@ -316,7 +312,7 @@ func (l *Layer) UnmarshalJSON(data []byte) error {
 	}
 	out := Layer{Locked: s.Locked, Hidden: s.Hidden}
 	if len(s.Strokes) > 0 {
-		out = out.own()
+		out = out.cloneForWrite()
 	}
 	for _, stroke := range s.Strokes {
 		if out.find(stroke.ID) == nil {
@@ -327,12 +323,11 @@ func (l *Layer) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
-// Weight is about how many bytes the strokes take in a snapshot, apart from
-// what each has besides its ink and text.
+// Weight returns the approximate size of the strokes' ink and text in a snapshot, in bytes.
 func (l Layer) Weight() int { return l.weight }
 
-// Same reports, at once, whether two layers are the same value, one a copy of
-// the other. False does not say that anything in them differs.
+// Same reports in constant time whether one layer is a copy of the other. False does not imply that their content
+// differs.
 func (l Layer) Same(o Layer) bool {
 	return l.buckets == o.buckets && l.Locked == o.Locked && l.Hidden == o.Hidden
 }

@@ -15,9 +15,9 @@ import (
 	"phonghop/shared/ink"
 )
 
-var at = time.Date(2026, 11, 24, 2, 0, 0, 5e6, time.UTC)
+var pointOnCircle = time.Date(2026, 11, 24, 2, 0, 0, 5e6, time.UTC)
 
-// model is a layer without any cleverness.
+// model is a naive reference implementation of Layer.
 type model struct {
 	locked, hidden bool
 	all            []ink.Stroke
@@ -27,7 +27,7 @@ func (m model) apply(b ink.Body, by string) model {
 	m.all = slices.Clone(m.all)
 	add := func(s ink.Stroke) {
 		if !slices.ContainsFunc(m.all, func(o ink.Stroke) bool { return o.ID == s.ID }) {
-			s.Author, s.At = by, at.UnixMilli()
+			s.Author, s.At = by, pointOnCircle.UnixMilli()
 			m.all = append(m.all, s)
 		}
 	}
@@ -80,7 +80,7 @@ func anyBody(t *rapid.T) ink.Body {
 	return ink.StrokeAdded{Stroke: anyStroke(t)}
 }
 
-// A layer is what a plain list would be, is a value, and survives being kept.
+// A Layer behaves like a plain list, is immutable, and survives serialization.
 func TestLayerAgainstModel(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var l ink.Layer
@@ -93,7 +93,7 @@ func TestLayerAgainstModel(t *testing.T) {
 		for range rapid.IntRange(1, 40).Draw(t, "events") {
 			b, by := anyBody(t), rapid.SampledFrom([]string{"a", "b"}).Draw(t, "by")
 			history = append(history, past{l, m})
-			l, m = l.Apply(b, by, at), m.apply(b, by)
+			l, m = l.Apply(b, by, pointOnCircle), m.apply(b, by)
 		}
 		history = append(history, past{l, m})
 		for i, p := range history {
@@ -131,41 +131,41 @@ func check(t *rapid.T, i int, l ink.Layer, m model) {
 	}
 }
 
-func code(err error) string {
-	var r *ink.Refused
+func refusalCode(err error) string {
+	var r *ink.Refusal
 	if errors.As(err, &r) {
 		return r.Code
 	}
 	return fmt.Sprint(err)
 }
 
-// What came and what went, between any two layers of one history or of two, leads from the page as it was to the page as it is.
+// For any two layers, the added and removed strokes transform the old page into the new one.
 func TestChanges(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		history := []ink.Layer{{}}
 		for range rapid.IntRange(1, 25).Draw(t, "events") {
 			from := history[rapid.IntRange(max(len(history)-3, 0), len(history)-1).Draw(t, "from")]
-			history = append(history, from.Apply(anyBody(t), rapid.SampledFrom([]string{"", "a"}).Draw(t, "by"), at))
+			history = append(history, from.Apply(anyBody(t), rapid.SampledFrom([]string{"", "a"}).Draw(t, "by"), pointOnCircle))
 		}
 		old := rapid.SampledFrom(history).Draw(t, "old")
 		now := rapid.SampledFrom(history).Draw(t, "now")
 		for page := 1; page <= 3; page++ {
-			came, went, top := now.Changes(old, page)
+			added, removed, top := now.Changes(old, page)
 			if n := now.Count(page); n != len(now.Page(page)) {
 				t.Fatalf("page %d has %d strokes, not %d", page, len(now.Page(page)), n)
 			}
 			stayed := old.Page(page)
-			for _, s := range went {
+			for _, s := range removed {
 				i := slices.IndexFunc(stayed, func(o ink.Stroke) bool { return reflect.DeepEqual(o, s) })
 				if i < 0 {
 					t.Fatalf("page %d: %v went and was not there", page, s)
 				}
 				stayed = slices.Delete(stayed, i, i+1)
 			}
-			got, want := append(stayed, came...), now.Page(page)
+			got, want := append(stayed, added...), now.Page(page)
 			for _, all := range [][]ink.Stroke{got, want} {
 				for i := range all {
-					all[i].Author = "" // may be told anew
+					all[i].Author = "" // author and time may change
 				}
 			}
 			if !top {
@@ -182,31 +182,31 @@ func TestChanges(t *testing.T) {
 
 func TestSameStrokeTwice(t *testing.T) {
 	var l ink.Layer
-	s := written(1, 1)
-	b, err := l.Add(ink.Sheet{}, s, "an")
+	s := handwrittenStroke(1, 1)
+	b, err := l.Add(ink.PageBounds{}, s, "an")
 	if err != nil {
 		t.Fatal(err)
 	}
-	l = l.Apply(b, "an", at)
-	if b, err := l.Add(ink.Sheet{}, s, "an"); b != nil || err != nil {
+	l = l.Apply(b, "an", pointOnCircle)
+	if b, err := l.Add(ink.PageBounds{}, s, "an"); b != nil || err != nil {
 		t.Errorf("the same again: %v, %v", b, err)
 	}
-	if _, err := l.Add(ink.Sheet{}, s, "binh"); code(err) != "exists" {
+	if _, err := l.Add(ink.PageBounds{}, s, "binh"); refusalCode(err) != "exists" {
 		t.Errorf("from somebody else: %v", err)
 	}
-	other := written(2, 1)
+	other := handwrittenStroke(2, 1)
 	other.ID = s.ID
-	if _, err := l.Add(ink.Sheet{}, other, "an"); code(err) != "exists" {
+	if _, err := l.Add(ink.PageBounds{}, other, "an"); refusalCode(err) != "exists" {
 		t.Errorf("another stroke under the same id: %v", err)
 	}
 }
 
 func TestEraseOthers(t *testing.T) {
-	l := ink.Layer{}.Apply(ink.StrokeAdded{Stroke: written(1, 1)}, "an", at)
-	if _, err := l.Remove([]string{"s1"}, "binh", false); code(err) != "not_allowed" {
+	l := ink.Layer{}.Apply(ink.StrokeAdded{Stroke: handwrittenStroke(1, 1)}, "an", pointOnCircle)
+	if _, err := l.Remove([]string{"s1"}, "binh", false); refusalCode(err) != "not_allowed" {
 		t.Errorf("somebody else's: %v", err)
 	}
-	if _, err := l.Replace(ink.Sheet{}, []string{"s1"}, nil, "binh"); code(err) != "not_allowed" {
+	if _, err := l.Replace(ink.PageBounds{}, []string{"s1"}, nil, "binh"); refusalCode(err) != "not_allowed" {
 		t.Errorf("somebody else's, in pieces: %v", err)
 	}
 	if b, err := l.Remove([]string{"s1", "gone", "s1"}, "binh", true); err != nil || !reflect.DeepEqual(b, ink.StrokesErased{IDs: []string{"s1"}}) {
@@ -215,40 +215,40 @@ func TestEraseOthers(t *testing.T) {
 	if b, err := l.Remove([]string{"gone"}, "binh", false); b != nil || err != nil {
 		t.Errorf("what is gone: %v, %v", b, err)
 	}
-	if _, err := l.Remove(nil, "an", false); code(err) != "invalid" {
+	if _, err := l.Remove(nil, "an", false); refusalCode(err) != "invalid" {
 		t.Errorf("nothing: %v", err)
 	}
-	if _, err := l.Remove(make([]string, ink.MaxBatch+1), "an", false); code(err) != "invalid" {
+	if _, err := l.Remove(make([]string, ink.MaxBatch+1), "an", false); refusalCode(err) != "invalid" {
 		t.Errorf("too many: %v", err)
 	}
 }
 
 func TestReplace(t *testing.T) {
-	s := written(1, 2)
-	l := ink.Layer{}.Apply(ink.StrokeAdded{Stroke: s}, "an", at)
-	pieces := []ink.Stroke{written(10, 1), written(11, 1)}
-	b, err := l.Replace(ink.Sheet{}, []string{"s1"}, pieces, "an")
+	s := handwrittenStroke(1, 2)
+	l := ink.Layer{}.Apply(ink.StrokeAdded{Stroke: s}, "an", pointOnCircle)
+	pieces := []ink.Stroke{handwrittenStroke(10, 1), handwrittenStroke(11, 1)}
+	b, err := l.Replace(ink.PageBounds{}, []string{"s1"}, pieces, "an")
 	if err != nil {
 		t.Fatal(err)
 	}
-	l = l.Apply(b, "an", at)
+	l = l.Apply(b, "an", pointOnCircle)
 	if l.Len() != 2 {
 		t.Fatalf("%d strokes", l.Len())
 	}
-	if b, err := l.Replace(ink.Sheet{}, []string{"s1"}, pieces, "an"); b != nil || err != nil {
+	if b, err := l.Replace(ink.PageBounds{}, []string{"s1"}, pieces, "an"); b != nil || err != nil {
 		t.Errorf("the same again: %v, %v", b, err)
 	}
-	if _, err := l.Replace(ink.Sheet{}, []string{"s1"}, []ink.Stroke{written(12, 1)}, "an"); code(err) != "not_found" {
+	if _, err := l.Replace(ink.PageBounds{}, []string{"s1"}, []ink.Stroke{handwrittenStroke(12, 1)}, "an"); refusalCode(err) != "not_found" {
 		t.Errorf("pieces of what is gone: %v", err)
 	}
-	twice := []ink.Stroke{written(13, 1), written(13, 1)}
-	if _, err := l.Replace(ink.Sheet{}, []string{"s10"}, twice, "an"); code(err) != "exists" {
+	twice := []ink.Stroke{handwrittenStroke(13, 1), handwrittenStroke(13, 1)}
+	if _, err := l.Replace(ink.PageBounds{}, []string{"s10"}, twice, "an"); refusalCode(err) != "exists" {
 		t.Errorf("one id twice: %v", err)
 	}
 }
 
-func TestSheetBounds(t *testing.T) {
-	sheet := ink.Sheet{
+func TestPageBounds(t *testing.T) {
+	bounds := ink.PageBounds{
 		Pages: func(version int) (int, bool) { return 3, version == 1 },
 		Size:  func(int, int) (float64, float64) { return 595, 842 },
 	}
@@ -260,18 +260,18 @@ func TestSheetBounds(t *testing.T) {
 		"no ink":         func(s *ink.Stroke) { s.Ink = "%%%" },
 		"no tool at all": func(s *ink.Stroke) { s.Tool = "" },
 	} {
-		s := written(1, 1)
+		s := handwrittenStroke(1, 1)
 		change(&s)
-		if _, err := l.Add(sheet, s, "an"); code(err) != "invalid" {
+		if _, err := l.Add(bounds, s, "an"); refusalCode(err) != "invalid" {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if _, err := l.Add(sheet, written(1, 1), "an"); err != nil {
+	if _, err := l.Add(bounds, handwrittenStroke(1, 1), "an"); err != nil {
 		t.Error(err)
 	}
 }
 
-func TestBoundsOfALayer(t *testing.T) {
+func TestLayerLimits(t *testing.T) {
 	var l ink.Layer
 	note := stroke("", ink.Note, pt(1, 1))
 	n := 0
@@ -279,9 +279,9 @@ func TestBoundsOfALayer(t *testing.T) {
 		s := note
 		s.ID, s.Page = fmt.Sprintf("n%d", n), page
 		n++
-		b, err := l.Add(ink.Sheet{}, s, by)
+		b, err := l.Add(ink.PageBounds{}, s, by)
 		if err == nil {
-			l = l.Apply(b, by, at)
+			l = l.Apply(b, by, pointOnCircle)
 		}
 		return err
 	}
@@ -290,7 +290,7 @@ func TestBoundsOfALayer(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if err := add(1, "p0"); code(err) != "too_many" {
+	if err := add(1, "p0"); refusalCode(err) != "too_many" {
 		t.Fatalf("one more on the page: %v", err)
 	}
 	for range ink.MaxStrokes - ink.MaxPageStrokes {
@@ -298,10 +298,10 @@ func TestBoundsOfALayer(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if err := add(3, "p1"); code(err) != "too_many" {
+	if err := add(3, "p1"); refusalCode(err) != "too_many" {
 		t.Errorf("one more in the layer: %v", err)
 	}
-	l = l.Apply(ink.StrokesErased{IDs: []string{"n0"}}, "p0", at)
+	l = l.Apply(ink.StrokesErased{IDs: []string{"n0"}}, "p0", pointOnCircle)
 	if err := add(3, "p1"); err != nil {
 		t.Errorf("after one was erased: %v", err)
 	}
@@ -313,23 +313,22 @@ func TestBoundsOfALayer(t *testing.T) {
 		var b ink.Body
 		long.ID = fmt.Sprintf("long%d", n)
 		n++
-		if b, err = l.Add(ink.Sheet{}, long, "an"); err == nil {
-			l = l.Apply(b, "an", at)
+		if b, err = l.Add(ink.PageBounds{}, long, "an"); err == nil {
+			l = l.Apply(b, "an", pointOnCircle)
 		}
 	}
 	data, _ := json.Marshal(l)
-	if code(err) != "too_many" || len(data) > 8<<20 {
+	if refusalCode(err) != "too_many" || len(data) > 8<<20 {
 		t.Errorf("%v at %d bytes", err, len(data))
 	}
 }
 
-// The largest layer there can be still fits into one message of the server.
 func TestFullLayerFitsIntoAMessage(t *testing.T) {
 	var l ink.Layer
 	s := stroke("", ink.Pen, pt(1, 1), pt(2, 2))
 	for i := range ink.MaxStrokes {
 		s.ID, s.Page = fmt.Sprintf("%064d", i), 1000+i%3
-		l = l.Apply(ink.StrokeAdded{Stroke: s}, fmt.Sprintf("%064d", i%2), at)
+		l = l.Apply(ink.StrokeAdded{Stroke: s}, fmt.Sprintf("%064d", i%2), pointOnCircle)
 	}
 	data, err := json.Marshal(l)
 	if err != nil {
@@ -342,20 +341,20 @@ func TestFullLayerFitsIntoAMessage(t *testing.T) {
 
 func BenchmarkApply10000(b *testing.B) {
 	var l ink.Layer
-	for _, s := range page(10_000, 1) {
-		l = l.Apply(ink.StrokeAdded{Stroke: s}, "an", at)
+	for _, s := range randomStrokes(10_000, 1) {
+		l = l.Apply(ink.StrokeAdded{Stroke: s}, "an", pointOnCircle)
 	}
-	s := written(77, 2)
+	s := handwrittenStroke(77, 2)
 	s.ID = "new"
 	for b.Loop() {
-		l.Apply(ink.StrokeAdded{Stroke: s}, "an", at)
+		l.Apply(ink.StrokeAdded{Stroke: s}, "an", pointOnCircle)
 	}
 }
 
 func BenchmarkOpenPage10000(b *testing.B) {
 	var l ink.Layer
-	for _, s := range page(10_000, 1) {
-		l = l.Apply(ink.StrokeAdded{Stroke: s}, "an", at)
+	for _, s := range randomStrokes(10_000, 1) {
+		l = l.Apply(ink.StrokeAdded{Stroke: s}, "an", pointOnCircle)
 	}
 	data, err := json.Marshal(l)
 	if err != nil {
@@ -371,20 +370,20 @@ func BenchmarkOpenPage10000(b *testing.B) {
 	}
 }
 
-// A layer whose strokes were placed is told apart from the one before by what differs alone.
-func TestAPlacedLayerChangesLittle(t *testing.T) {
+// Changes reports only the strokes that Relocate really moved.
+func TestRelocateSharesUnchangedStrokes(t *testing.T) {
 	var l ink.Layer
 	for i := range 5 {
-		l = l.Apply(ink.StrokeAdded{Stroke: ink.Stroke{ID: fmt.Sprint(i), Page: 1, Version: i%2 + 1, Tool: ink.Pen}}, "", at)
+		l = l.Apply(ink.StrokeAdded{Stroke: ink.Stroke{ID: fmt.Sprint(i), Page: 1, Version: i%2 + 1, Tool: ink.Pen}}, "", pointOnCircle)
 	}
 	up := func(s ink.Stroke) (ink.Stroke, bool) { s.Version, s.Page = 2, 3; return s, s.ID != "0" }
-	was := l.Placed(up)
-	now := l.Apply(ink.StrokeAdded{Stroke: ink.Stroke{ID: "new", Page: 1, Version: 1, Tool: ink.Pen}}, "", at).Placed(up)
-	came, went, top := now.Changes(was, 3)
-	if len(came) != 1 || came[0].ID != "new" || len(went) != 0 || !top || was.Count(3) != 4 || was.Len() != 4 {
-		t.Errorf("came %v, went %v, on top %t, %d strokes", came, went, top, was.Count(3))
+	was := l.Relocate(up)
+	now := l.Apply(ink.StrokeAdded{Stroke: ink.Stroke{ID: "new", Page: 1, Version: 1, Tool: ink.Pen}}, "", pointOnCircle).Relocate(up)
+	added, removed, top := now.Changes(was, 3)
+	if len(added) != 1 || added[0].ID != "new" || len(removed) != 0 || !top || was.Count(3) != 4 || was.Len() != 4 {
+		t.Errorf("came %v, went %v, on top %t, %d strokes", added, removed, top, was.Count(3))
 	}
-	if same := l.Placed(func(s ink.Stroke) (ink.Stroke, bool) { return s, true }); !same.Same(l) {
+	if same := l.Relocate(func(s ink.Stroke) (ink.Stroke, bool) { return s, true }); !same.Same(l) {
 		t.Error("a layer of which nothing moves is another one")
 	}
 }

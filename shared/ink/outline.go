@@ -2,27 +2,24 @@ package ink
 
 import "math"
 
-// Fine is the tolerance in points with which strokes are made of straight
-// pieces for drawing: a seventh of a pixel at four times the size of paper.
-const Fine = 0.03
+// DrawTolerance is the flattening tolerance for drawing, in points: a seventh of a pixel at four times paper size.
+const DrawTolerance = 0.03
 
-// Vertex is a place of a line and half the line's width there, in points.
+// Vertex is a point on a line with half the line's width there, in points.
 type Vertex struct{ X, Y, R float64 }
 
-// Path is one line of a stroke, drawn with round ends and joins, or an area
-// that is filled. A path with one vertex is a dot.
+// Path is a polyline with round caps and joins, or a filled area. A path with one vertex is a dot.
 type Path struct {
 	Vertices []Vertex
 	Closed   bool // the last vertex joins the first
-	Filled   bool // an area; the widths do not count
+	Filled   bool // an area; widths are ignored
 }
 
-// Paths is everything that is drawn of a stroke, made of straight pieces that
-// stay within tolerance of the curve. Of a note it is nothing: its text is
-// drawn. A stroke that cannot be read is nothing, too.
+// Paths returns the stroke's geometry as polylines within tolerance of the curve. It returns nothing for a note, which
+// is drawn as text, or for an invalid stroke.
 func (s Stroke) Paths(tolerance float64) []Path {
 	points, pressure, err := unpack(s.Ink)
-	if err != nil || !s.Tool.takes(len(points)) {
+	if err != nil || !s.Tool.acceptsPointCount(len(points)) {
 		return nil
 	}
 	r := s.Thickness() / 2
@@ -31,7 +28,7 @@ func (s Stroke) Paths(tolerance float64) []Path {
 	}
 	a, b := points[0], points[min(1, len(points)-1)]
 	switch s.Tool {
-	case Mark:
+	case TextHighlight:
 		out := make([]Path, 0, len(points)/2)
 		for i := 0; i+1 < len(points); i += 2 {
 			p := rectangle(points[i], points[i+1], 0)
@@ -51,8 +48,7 @@ func (s Stroke) Paths(tolerance float64) []Path {
 	return nil
 }
 
-// Curve is the line that is drawn through the points of a pen, as straight
-// pieces within tolerance of it: for the stroke that is just being written.
+// Curve returns the curve through a pen's points as a polyline within tolerance. It is for the stroke in progress.
 func Curve(points []Point, tolerance float64) []Point {
 	if len(points) == 0 {
 		return nil
@@ -65,8 +61,7 @@ func flatten(points []Point, tolerance float64) []Point {
 	return out
 }
 
-// vertices gives a line its width: the same all along, or from 0.4 to 1.6 of
-// it by pressure.
+// vertices gives a polyline its width: constant, or 0.4 to 1.6 times r depending on pressure.
 func vertices(line []Point, r float64, pressure bool) []Vertex {
 	out := make([]Vertex, 0, len(line))
 	for i, p := range line {
@@ -75,7 +70,7 @@ func vertices(line []Point, r float64, pressure bool) []Vertex {
 			v.R = r * (0.4 + 1.2*p.Pressure)
 		}
 		if i > 0 && v.X == out[len(out)-1].X && v.Y == out[len(out)-1].Y {
-			out[len(out)-1].R = max(out[len(out)-1].R, v.R) // the pen stood still
+			out[len(out)-1].R = max(out[len(out)-1].R, v.R) // the pen did not move
 			continue
 		}
 		out = append(out, v)
@@ -92,7 +87,7 @@ func rectangle(a, b Point, r float64) Path {
 func ellipse(a, b Point, r, tolerance float64) Path {
 	cx, cy := (a.X+b.X)/2, (a.Y+b.Y)/2
 	rx, ry := math.Abs(b.X-a.X)/2, math.Abs(b.Y-a.Y)/2
-	n := corners(max(rx, ry), tolerance)
+	n := circleSegments(max(rx, ry), tolerance)
 	p := Path{Closed: true, Vertices: make([]Vertex, 0, n)}
 	for i := range n {
 		sin, cos := math.Sincos(2 * math.Pi * float64(i) / float64(n))
@@ -101,16 +96,15 @@ func ellipse(a, b Point, r, tolerance float64) Path {
 	return p
 }
 
-// corners is how many corners a circle needs to stay within tolerance.
-func corners(r, tolerance float64) int {
+// circleSegments returns how many segments a circle needs to stay within tolerance.
+func circleSegments(r, tolerance float64) int {
 	if r <= tolerance {
 		return 8
 	}
 	return min(max(int(math.Ceil(math.Pi/math.Acos(1-tolerance/r))), 8), 1024)
 }
 
-// arrow is the line and its head, whose sides are long enough to be seen and
-// no longer than the line.
+// arrow returns the shaft and the head, whose sides are long enough to be visible but no longer than the shaft.
 func arrow(a, b Point, r float64) []Path {
 	shaft := Path{Vertices: []Vertex{{a.X, a.Y, r}, {b.X, b.Y, r}}}
 	length := math.Hypot(b.X-a.X, b.Y-a.Y)
@@ -125,12 +119,11 @@ func arrow(a, b Point, r float64) []Path {
 	return []Path{shaft, {Vertices: []Vertex{left, {b.X, b.Y, r}, right}}}
 }
 
-// Polygon is the edge of an area, to be filled by the rule that counts
-// windings (nonzero).
+// Polygon is the outline of an area, to be filled by the nonzero winding rule.
 type Polygon [][2]float64
 
-// Outline is the area that a path covers, with round ends and joins that stay
-// within tolerance of a circle. A closed line has two edges.
+// Outline returns the area that the path covers, with round caps and joins accurate to tolerance. A closed path yields
+// two polygons.
 func (p Path) Outline(tolerance float64) []Polygon {
 	v := p.Vertices
 	switch {
@@ -143,30 +136,30 @@ func (p Path) Outline(tolerance float64) []Polygon {
 		}
 		return []Polygon{out}
 	case len(v) == 1:
-		return []Polygon{arc(nil, v[0], 0, 2*math.Pi, tolerance)}
+		return []Polygon{appendArc(nil, v[0], 0, 2*math.Pi, tolerance)}
 	case p.Closed:
 		ring := append(append([]Vertex{}, v...), v[0], v[1])
 		back := make([]Vertex, len(ring))
 		for i, c := range ring {
 			back[len(ring)-1-i] = c
 		}
-		return []Polygon{side(nil, ring, tolerance), side(nil, back, tolerance)}
+		return []Polygon{appendLeftEdge(nil, ring, tolerance), appendLeftEdge(nil, back, tolerance)}
 	}
 	back := make([]Vertex, len(v))
 	for i, c := range v {
 		back[len(v)-1-i] = c
 	}
-	out := side(make(Polygon, 0, 6*len(v)+32), v, tolerance)
-	out = roundEnd(out, v, tolerance)
-	out = side(out, back, tolerance)
-	return []Polygon{roundEnd(out, back, tolerance)}
+	out := appendLeftEdge(make(Polygon, 0, 6*len(v)+32), v, tolerance)
+	out = appendRoundCap(out, v, tolerance)
+	out = appendLeftEdge(out, back, tolerance)
+	return []Polygon{appendRoundCap(out, back, tolerance)}
 }
 
 func heading(a, b Vertex) float64 { return math.Atan2(b.Y-a.Y, b.X-a.X) }
 
-// side walks along the left edge of a line: at each vertex it turns with an
-// arc outside, and through the vertex inside.
-func side(out Polygon, v []Vertex, tolerance float64) Polygon {
+// appendLeftEdge traces the left edge of a polyline, with an arc at outer corners and through the vertex at inner
+// ones.
+func appendLeftEdge(out Polygon, v []Vertex, tolerance float64) Polygon {
 	if len(v) < 2 {
 		return out
 	}
@@ -181,7 +174,7 @@ func side(out Polygon, v []Vertex, tolerance float64) Polygon {
 		next = heading(b, v[i+2]) - math.Pi/2
 		turn := math.Remainder(next-h, 2*math.Pi)
 		if turn > 0 {
-			out = arc(out, v[i+1], h, turn, tolerance)
+			out = appendArc(out, v[i+1], h, turn, tolerance)
 		} else if turn < 0 {
 			out = append(out, [2]float64{v[i+1].X, v[i+1].Y})
 		}
@@ -189,22 +182,22 @@ func side(out Polygon, v []Vertex, tolerance float64) Polygon {
 	return out
 }
 
-// roundEnd is the round end of a line.
-func roundEnd(out Polygon, v []Vertex, tolerance float64) Polygon {
+// appendRoundCap appends the cap at the end of a polyline.
+func appendRoundCap(out Polygon, v []Vertex, tolerance float64) Polygon {
 	n := len(v)
-	return arc(out, v[n-1], heading(v[n-2], v[n-1])-math.Pi/2, math.Pi, tolerance)
+	return appendArc(out, v[n-1], heading(v[n-2], v[n-1])-math.Pi/2, math.Pi, tolerance)
 }
 
-func at(v Vertex, angle float64) [2]float64 {
+func pointOnCircle(v Vertex, angle float64) [2]float64 {
 	sin, cos := math.Sincos(angle)
 	return [2]float64{v.X + v.R*cos, v.Y + v.R*sin}
 }
 
-// arc appends an arc around a vertex, without its beginning.
-func arc(out Polygon, v Vertex, from, turn, tolerance float64) Polygon {
-	n := max(1, int(math.Ceil(float64(corners(v.R, tolerance))*math.Abs(turn)/(2*math.Pi))))
+// appendArc appends an arc around a vertex, without its starting point.
+func appendArc(out Polygon, v Vertex, from, turn, tolerance float64) Polygon {
+	n := max(1, int(math.Ceil(float64(circleSegments(v.R, tolerance))*math.Abs(turn)/(2*math.Pi))))
 	for i := 1; i <= n; i++ {
-		out = append(out, at(v, from+turn*float64(i)/float64(n)))
+		out = append(out, pointOnCircle(v, from+turn*float64(i)/float64(n)))
 	}
 	return out
 }

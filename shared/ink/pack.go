@@ -6,65 +6,62 @@ import (
 	"strings"
 )
 
-// How points are packed:
+// The packed format of points:
 //
 //	byte 0   0x10 for this version, plus flags: 1 = with pressure,
 //	         2 = coordinates as second differences
-//	then     a row of half bytes, the upper half of each byte first:
+//	then     a sequence of nibbles, high nibble first:
 //	         the number of points, and for each point
-//	         x and y in sixteenths of a point, as the difference to the
-//	         point before it (flag 2: to the place that the two points
-//	         before it lead to in a straight line), signed;
-//	         the time since the point before it in units of 4 ms;
-//	         with flag 1 the pressure in fifteenths: one half byte
+//	         x and y in sixteenths of a point, as a signed delta from
+//	         the previous point (flag 2: from the linear extrapolation
+//	         of the previous two);
+//	         the time since the previous point in units of 4 ms;
+//	         with flag 1, the pressure in fifteenths: one nibble
 //
-// A number is written in groups of 3 bits, the lowest first; 8 is added to
-// every group but the last. A signed number n is written as 2n, or as -2n-1
-// below zero. An odd half byte at the end is 0. The bytes travel in base64
-// without padding.
+// A number is written in groups of 3 bits, lowest first, with 8 added to every group but the last. A signed number n
+// is written as 2n, or as -2n-1 if negative. An odd final nibble is padded with 0. The bytes are encoded as unpadded
+// base64.
 const (
-	packVersion = 0x10
-	withForce   = 1
-	second      = 2
+	packVersion     = 0x10
+	flagPressure    = 1
+	flagSecondOrder = 2
 
-	// PerPoint is how many steps a point (1/72 inch) has: 1/16 of a point is
-	// 0.02 mm.
-	PerPoint = 16
-	tick     = 4 // ms
-	forces   = 15
+	// UnitsPerPoint is the coordinate resolution per point (1/72 inch). 1/16 point is 0.02 mm.
+	UnitsPerPoint  = 16
+	tickMillis     = 4 // ms
+	pressureLevels = 15
 
-	// maxPacked bounds what is looked at: the longest that MaxPoints can need.
+	// maxPacked is the largest size that MaxPoints can need. Longer input is rejected.
 	maxPacked = MaxPoints*11 + 8
 )
 
-var packed = base64.RawStdEncoding
+var packEncoding = base64.RawStdEncoding
 
-// Pack packs points. They are rounded to what a packed point can hold. The
-// error is an *Error: none or too many points, a coordinate that is no number
-// or too far off, a time that runs backwards.
+// Pack encodes points, rounding them to the packed resolution. It returns an *Error for no or too many points, a NaN
+// or out-of-range value, or a time that runs backwards.
 func Pack(points []Point, pressure bool) (string, error) {
 	q, err := quantise(points)
 	if err != nil {
 		return "", err
 	}
-	one, two := write(q, pressure, 0), write(q, pressure, second)
+	one, two := encodePoints(q, pressure, 0), encodePoints(q, pressure, flagSecondOrder)
 	if len(two) < len(one) {
 		one = two
 	}
-	return packed.EncodeToString(one), nil
+	return packEncoding.EncodeToString(one), nil
 }
 
-// quantum is a point in packed units.
-type quantum struct{ x, y, t, p int }
+// packedPoint is a point in packed units.
+type packedPoint struct{ x, y, t, p int }
 
-func quantise(points []Point) ([]quantum, error) {
+func quantise(points []Point) ([]packedPoint, error) {
 	if len(points) == 0 || len(points) > MaxPoints {
 		return nil, outOfBounds("number of points")
 	}
-	out := make([]quantum, len(points))
+	out := make([]packedPoint, len(points))
 	last := 0
 	for i, p := range points {
-		if !within(p.X) || !within(p.Y) {
+		if !inRange(p.X) || !inRange(p.Y) {
 			return nil, outOfBounds("place of a point")
 		}
 		if p.Millis < last || p.Millis > MaxMillis {
@@ -74,131 +71,129 @@ func quantise(points []Point) ([]quantum, error) {
 			return nil, outOfBounds("pressure")
 		}
 		last = p.Millis
-		out[i] = quantum{int(math.Round(p.X * PerPoint)), int(math.Round(p.Y * PerPoint)), p.Millis / tick, int(math.Round(p.Pressure * forces))}
+		out[i] = packedPoint{int(math.Round(p.X * UnitsPerPoint)), int(math.Round(p.Y * UnitsPerPoint)), p.Millis / tickMillis, int(math.Round(p.Pressure * pressureLevels))}
 	}
 	return out, nil
 }
 
-func within(x float64) bool { return x >= -Slack && x <= MaxReach } // false for what is not a number
+func inRange(x float64) bool { return x >= -EdgeMargin && x <= MaxCoordinate } // false for NaN
 
-func write(q []quantum, pressure bool, order byte) []byte {
-	w := halves{out: make([]byte, 1, 8+len(q)*3)}
+func encodePoints(q []packedPoint, pressure bool, order byte) []byte {
+	w := nibbles{out: make([]byte, 1, 8+len(q)*3)}
 	w.out[0] = packVersion | order
 	if pressure {
-		w.out[0] |= withForce
+		w.out[0] |= flagPressure
 	}
-	w.number(uint(len(q)))
+	w.writeNumber(uint(len(q)))
 	t := 0
 	for i, p := range q {
-		x, y := guess(q, i, order)
-		w.signed(p.x - x)
-		w.signed(p.y - y)
-		w.number(uint(p.t - t))
+		x, y := predict(q, i, order)
+		w.writeSigned(p.x - x)
+		w.writeSigned(p.y - y)
+		w.writeNumber(uint(p.t - t))
 		t = p.t
 		if pressure {
-			w.half(byte(p.p))
+			w.writeNibble(byte(p.p))
 		}
 	}
 	return w.out
 }
 
-// guess is the place that the earlier points lead to expect.
-func guess(q []quantum, i int, order byte) (x, y int) {
+// predict returns the position of point i as predicted from the earlier points.
+func predict(q []packedPoint, i int, order byte) (x, y int) {
 	switch {
 	case i == 0:
 		return 0, 0
-	case i == 1 || order&second == 0:
+	case i == 1 || order&flagSecondOrder == 0:
 		return q[i-1].x, q[i-1].y
 	}
 	return 2*q[i-1].x - q[i-2].x, 2*q[i-1].y - q[i-2].y
 }
 
-// Unpack gives packed points back. Bytes that Pack cannot have made are
-// refused with an *Error.
+// Unpack decodes packed points. It returns an *Error for input that Pack cannot have produced.
 func Unpack(s string) ([]Point, error) {
 	points, _, err := unpack(s)
 	return points, err
 }
 
-// HasPressure reports whether packed points, as Unpack takes them, have a
-// pressure of their own.
+// HasPressure reports whether the packed points include pressure values.
 func HasPressure(s string) bool {
-	head, err := packed.DecodeString(s[:min(len(s), 4)])
-	return err == nil && len(head) > 0 && head[0]&withForce != 0
+	head, err := packEncoding.DecodeString(s[:min(len(s), 4)])
+	return err == nil && len(head) > 0 && head[0]&flagPressure != 0
 }
 
 func unpack(s string) (points []Point, pressure bool, err error) {
 	bad := outOfBounds("ink")
-	if len(s) > packed.EncodedLen(maxPacked) || strings.ContainsAny(s, "\r\n") { // which the decoder would pass over
+	if len(s) > packEncoding.EncodedLen(maxPacked) || strings.ContainsAny(s, "\r\n") { // the base64 decoder would skip them
 		return nil, false, bad
 	}
-	data, err := packed.Strict().DecodeString(s)
-	if err != nil || len(data) < 2 || data[0]&^(withForce|second) != packVersion {
+	data, err := packEncoding.Strict().DecodeString(s)
+	if err != nil || len(data) < 2 || data[0]&^(flagPressure|flagSecondOrder) != packVersion {
 		return nil, false, bad
 	}
-	pressure = data[0]&withForce != 0
-	r := halves{out: data[1:]}
+	pressure = data[0]&flagPressure != 0
+	r := nibbles{out: data[1:]}
 	n, ok := r.readNumber()
 	if !ok || n == 0 || n > MaxPoints || int(n) > 2*len(data) {
 		return nil, false, bad
 	}
-	q := make([]quantum, n)
+	q := make([]packedPoint, n)
 	for i := range q {
 		if !r.readPoint(q[:i+1], data[0]) {
 			return nil, false, bad
 		}
 	}
-	if !r.ends() {
+	if !r.atEnd() {
 		return nil, false, bad
 	}
-	return inPoints(q), pressure, nil
+	return toPoints(q), pressure, nil
 }
 
-// readPoint reads the last of some points, of which those before it are known.
-func (h *halves) readPoint(q []quantum, flags byte) bool {
+// readPoint decodes the last element of q, given the earlier ones.
+func (h *nibbles) readPoint(q []packedPoint, flags byte) bool {
 	i := len(q) - 1
-	x, y := guess(q, i, flags)
+	x, y := predict(q, i, flags)
 	dx, okX := h.readSigned()
 	dy, okY := h.readSigned()
 	dt, okT := h.readNumber()
-	if !okX || !okY || !okT || dt > MaxMillis/tick {
+	if !okX || !okY || !okT || dt > MaxMillis/tickMillis {
 		return false
 	}
-	p := quantum{x + dx, y + dy, int(dt), forces}
+	p := packedPoint{x + dx, y + dy, int(dt), pressureLevels}
 	if i > 0 {
 		p.t += q[i-1].t
 	}
-	if flags&withForce != 0 {
-		f, ok := h.readHalf()
+	if flags&flagPressure != 0 {
+		f, ok := h.readNibble()
 		if !ok {
 			return false
 		}
 		p.p = int(f)
 	}
 	q[i] = p
-	return p.within() && p.t <= MaxMillis/tick && p.p <= forces
+	return p.inRange() && p.t <= MaxMillis/tickMillis && p.p <= pressureLevels
 }
 
-func (q quantum) within() bool {
-	const least, most = -Slack * PerPoint, MaxReach * PerPoint
-	return q.x >= least && q.x <= most && q.y >= least && q.y <= most
+func (q packedPoint) inRange() bool {
+	const minDist, most = -EdgeMargin * UnitsPerPoint, MaxCoordinate * UnitsPerPoint
+	return q.x >= minDist && q.x <= most && q.y >= minDist && q.y <= most
 }
 
-func inPoints(q []quantum) []Point {
+func toPoints(q []packedPoint) []Point {
 	out := make([]Point, len(q))
 	for i, p := range q {
-		out[i] = Point{float64(p.x) / PerPoint, float64(p.y) / PerPoint, p.t * tick, float64(p.p) / forces}
+		out[i] = Point{float64(p.x) / UnitsPerPoint, float64(p.y) / UnitsPerPoint, p.t * tickMillis, float64(p.p) / pressureLevels}
 	}
 	return out
 }
 
-// halves reads and writes half bytes.
-type halves struct {
+// nibbles reads and writes 4-bit values.
+type nibbles struct {
 	out []byte
-	at  int // half bytes read, or written after the head
+	at  int // nibbles read, or written after the header
 }
 
-func (h *halves) half(b byte) {
+func (h *nibbles) writeNibble(b byte) {
 	if h.at%2 == 0 {
 		h.out = append(h.out, b<<4)
 	} else {
@@ -207,23 +202,23 @@ func (h *halves) half(b byte) {
 	h.at++
 }
 
-func (h *halves) number(n uint) {
+func (h *nibbles) writeNumber(n uint) {
 	for n > 7 {
-		h.half(byte(n&7) | 8)
+		h.writeNibble(byte(n&7) | 8)
 		n >>= 3
 	}
-	h.half(byte(n))
+	h.writeNibble(byte(n))
 }
 
-func (h *halves) signed(n int) {
+func (h *nibbles) writeSigned(n int) {
 	if n < 0 {
-		h.number(uint(-2*n - 1))
+		h.writeNumber(uint(-2*n - 1))
 		return
 	}
-	h.number(uint(2 * n))
+	h.writeNumber(uint(2 * n))
 }
 
-func (h *halves) readHalf() (byte, bool) {
+func (h *nibbles) readNibble() (byte, bool) {
 	if h.at >= 2*len(h.out) {
 		return 0, false
 	}
@@ -235,11 +230,11 @@ func (h *halves) readHalf() (byte, bool) {
 	return b & 15, true
 }
 
-// readNumber reads at most 9 groups, and only the shortest form of a number.
-func (h *halves) readNumber() (uint, bool) {
+// readNumber reads at most 9 groups and accepts only the shortest encoding of a number.
+func (h *nibbles) readNumber() (uint, bool) {
 	var n uint
 	for shift := uint(0); shift < 27; shift += 3 {
-		b, ok := h.readHalf()
+		b, ok := h.readNibble()
 		if !ok {
 			return 0, false
 		}
@@ -251,7 +246,7 @@ func (h *halves) readNumber() (uint, bool) {
 	return 0, false
 }
 
-func (h *halves) readSigned() (int, bool) {
+func (h *nibbles) readSigned() (int, bool) {
 	n, ok := h.readNumber()
 	if n%2 == 1 {
 		return -int(n/2) - 1, ok
@@ -259,11 +254,11 @@ func (h *halves) readSigned() (int, bool) {
 	return int(n / 2), ok
 }
 
-// ends reports whether nothing but the last half byte's filling is left.
-func (h *halves) ends() bool {
+// atEnd reports whether only padding is left.
+func (h *nibbles) atEnd() bool {
 	if h.at == 2*len(h.out) {
 		return true
 	}
-	b, _ := h.readHalf()
+	b, _ := h.readNibble()
 	return b == 0 && h.at == 2*len(h.out)
 }

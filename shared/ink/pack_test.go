@@ -17,16 +17,15 @@ func anyPoints(t *rapid.T) []ink.Point {
 	for i := range out {
 		at += rapid.IntRange(0, 9000).Draw(t, "dt")
 		out[i] = ink.Point{
-			X: rapid.Float64Range(-ink.Slack, ink.MaxReach).Draw(t, "x"), Y: rapid.Float64Range(-ink.Slack, ink.MaxReach).Draw(t, "y"),
+			X: rapid.Float64Range(-ink.EdgeMargin, ink.MaxCoordinate).Draw(t, "x"), Y: rapid.Float64Range(-ink.EdgeMargin, ink.MaxCoordinate).Draw(t, "y"),
 			Millis: at, Pressure: rapid.Float64Range(0, 1).Draw(t, "p"),
 		}
 	}
 	return out
 }
 
-// What is packed comes back to within half a step, and packing it once more
-// changes nothing.
-func TestPackedPointsComeBack(t *testing.T) {
+// Points round-trip to within half a unit, and repacking changes nothing.
+func TestPackRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		points, force := anyPoints(t), rapid.Bool().Draw(t, "pressure")
 		s, err := ink.Pack(points, force)
@@ -39,7 +38,7 @@ func TestPackedPointsComeBack(t *testing.T) {
 		}
 		for i, p := range points {
 			q := got[i]
-			if math.Abs(p.X-q.X) > 0.5/ink.PerPoint || math.Abs(p.Y-q.Y) > 0.5/ink.PerPoint || p.Millis-q.Millis < 0 || p.Millis-q.Millis >= 4 {
+			if math.Abs(p.X-q.X) > 0.5/ink.UnitsPerPoint || math.Abs(p.Y-q.Y) > 0.5/ink.UnitsPerPoint || p.Millis-q.Millis < 0 || p.Millis-q.Millis >= 4 {
 				t.Fatalf("point %d: %v became %v", i, p, q)
 			}
 			if force && math.Abs(p.Pressure-q.Pressure) > 0.5/15 {
@@ -55,7 +54,7 @@ func TestPackedPointsComeBack(t *testing.T) {
 	})
 }
 
-func TestPackRefusesWhatIsNoStroke(t *testing.T) {
+func TestPackRejectsInvalidPoints(t *testing.T) {
 	nan, inf := math.NaN(), math.Inf(1)
 	for name, points := range map[string][]ink.Point{
 		"none":           {},
@@ -95,16 +94,15 @@ func TestLongestStrokeCanBeSent(t *testing.T) {
 	}
 }
 
-// Average handwriting takes at most 3 bytes a point, as it comes from the
-// tablet and as it is kept.
+// Typical handwriting takes at most 3 bytes per point, both raw and simplified.
 func TestHandwritingIsSmall(t *testing.T) {
 	for name, prepare := range map[string]func([]ink.Point) []ink.Point{
 		"as it comes": func(p []ink.Point) []ink.Point { return p },
-		"as kept":     func(p []ink.Point) []ink.Point { return ink.Simplify(ink.Smooth(p), ink.Fidelity) },
+		"as kept":     func(p []ink.Point) []ink.Point { return ink.Simplify(ink.Smooth(p), ink.SimplifyTolerance) },
 	} {
 		bytes, points, raw := 0, 0, 0
 		for seed := range uint64(200) {
-			from := hand(seed, 1+int(seed%6), 6+float64(seed%5)*1.5)
+			from := simulateHandwriting(seed, 1+int(seed%6), 6+float64(seed%5)*1.5)
 			p := prepare(from)
 			s, err := ink.Pack(p, false)
 			if err != nil {
@@ -122,9 +120,9 @@ func TestHandwritingIsSmall(t *testing.T) {
 	}
 }
 
-// A decoder of base64 passes over line breaks; packed ink has one form only.
-func TestLineBreaksAreNoInk(t *testing.T) {
-	s, err := ink.Pack(hand(1, 2, 8), true)
+// A base64 decoder skips line breaks, but packed ink must have a single encoding.
+func TestUnpackRejectsLineBreaks(t *testing.T) {
+	s, err := ink.Pack(simulateHandwriting(1, 2, 8), true)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -139,7 +137,7 @@ func TestLineBreaksAreNoInk(t *testing.T) {
 
 func FuzzUnpack(f *testing.F) {
 	for seed := range uint64(8) {
-		s, err := ink.Pack(hand(seed, 2, 8), seed%2 == 0)
+		s, err := ink.Pack(simulateHandwriting(seed, 2, 8), seed%2 == 0)
 		if err != nil {
 			f.Fatal(err)
 		}
@@ -148,7 +146,7 @@ func FuzzUnpack(f *testing.F) {
 	f.Add("")
 	f.Add("EAA")
 	f.Add("E/////////////8")
-	f.Add("\nERAAA") // a base64 decoder passes over line breaks
+	f.Add("\nERAAA") // a base64 decoder skips line breaks
 	f.Fuzz(func(t *testing.T, s string) {
 		points, err := ink.Unpack(s)
 		if err != nil {
@@ -170,7 +168,7 @@ func FuzzUnpack(f *testing.F) {
 				t.Fatalf("point %d: %v became %v", i, points[i], back[i])
 			}
 		}
-		for _, tool := range []ink.Tool{ink.Pen, ink.Mark, ink.Rect, ink.Ellipse, ink.Arrow, ink.Note} {
+		for _, tool := range []ink.Tool{ink.Pen, ink.TextHighlight, ink.Rect, ink.Ellipse, ink.Arrow, ink.Note} {
 			st := ink.Stroke{ID: "s", Page: 1, Version: 1, Tool: tool, Ink: s, Text: "a"}
 			for _, p := range st.Paths(1) {
 				for _, edge := range p.Outline(1) {

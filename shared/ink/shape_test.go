@@ -10,11 +10,9 @@ import (
 	"phonghop/shared/ink"
 )
 
-// What Simplify leaves out is not seen: the curve drawn through the rest
-// stays within the stated error.
 func TestSimplifyStaysWithinItsError(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		points := hand(rapid.Uint64().Draw(t, "seed"), rapid.IntRange(1, 5).Draw(t, "letters"), rapid.Float64Range(3, 40).Draw(t, "height"))
+		points := simulateHandwriting(rapid.Uint64().Draw(t, "seed"), rapid.IntRange(1, 5).Draw(t, "letters"), rapid.Float64Range(3, 40).Draw(t, "height"))
 		if rapid.Bool().Draw(t, "hook") { // a fast straight line with a small hook at its end
 			last := points[len(points)-1]
 			for i := range 30 {
@@ -29,42 +27,41 @@ func TestSimplifyStaysWithinItsError(t *testing.T) {
 		}
 		drawn := ink.Curve(kept, err/4)
 		for _, p := range points {
-			if far := off(p, drawn); far > err*1.0001 {
+			if far := polylineDistance(p, drawn); far > err*1.0001 {
 				t.Fatalf("a point lies %.3f beside the curve, stated is %.3f (%d of %d points)", far, err, len(kept), len(points))
 			}
 		}
-		if far := stray(drawn, ink.Curve(points, err/4)); far > 2*err {
+		if far := hausdorffDistance(drawn, ink.Curve(points, err/4)); far > 2*err {
 			t.Fatalf("the curve strays by %.3f from the one through all points, stated is %.3f", far, err)
 		}
 	})
 }
 
-func TestSimplifyTakesMostPointsAway(t *testing.T) {
-	points := hand(3, 6, 9)
-	if kept := ink.Simplify(points, ink.Fidelity); len(kept)*2 > len(points)*2-len(points)/4 {
+func TestSimplifyRemovesPoints(t *testing.T) {
+	points := simulateHandwriting(3, 6, 9)
+	if kept := ink.Simplify(points, ink.SimplifyTolerance); len(kept)*2 > len(points)*2-len(points)/4 {
 		t.Errorf("%d of %d points are left", len(kept), len(points))
 	}
 	line := make([]ink.Point, 500)
 	for i := range line {
 		line[i] = ink.Point{X: float64(i), Y: float64(i) / 2, Millis: i * 8}
 	}
-	if kept := ink.Simplify(line, ink.Fidelity); len(kept) != 2 {
+	if kept := ink.Simplify(line, ink.SimplifyTolerance); len(kept) != 2 {
 		t.Errorf("a straight line of 500 points keeps %d", len(kept))
 	}
 	still := make([]ink.Point, 300)
 	for i := range still {
 		still[i] = ink.Point{X: 10, Y: 10, Millis: i * 8}
 	}
-	if kept := ink.Simplify(still, ink.Fidelity); len(kept) != 2 {
+	if kept := ink.Simplify(still, ink.SimplifyTolerance); len(kept) != 2 {
 		t.Errorf("a pen that stood still keeps %d points", len(kept))
 	}
 }
 
-// A letter of 2 mm keeps its shape through everything that is done to it: it
-// ends within 0.15 mm of the hand's way, and stays as high and wide.
+// After all processing, a 2 mm letter stays within 0.15 mm of the original and keeps its height and width.
 func TestSmallLetterKeepsItsShape(t *testing.T) {
 	const mm = 72 / 25.4
-	var letter []ink.Point // an "a": a round, and down at its right
+	var letter []ink.Point // an "a": a circle and a downstroke on its right
 	for i := range 40 {
 		u := 2 * math.Pi * float64(i) / 39
 		letter = append(letter, ink.Point{X: 100 + mm*math.Cos(u), Y: 100 - mm*math.Sin(u), Millis: i * 8})
@@ -75,9 +72,9 @@ func TestSmallLetterKeepsItsShape(t *testing.T) {
 	for i := range 16 {
 		letter = append(letter, ink.Point{X: 100 + mm, Y: 100 - mm + 2*mm*float64(i+1)/16, Millis: 384 + i*8})
 	}
-	kept := ink.Simplify(ink.Smooth(letter), ink.Fidelity)
-	drawn := ink.Curve(kept, ink.Fine)
-	if far := stray(letter, drawn); far > 0.15*mm {
+	kept := ink.Simplify(ink.Smooth(letter), ink.SimplifyTolerance)
+	drawn := ink.Curve(kept, ink.DrawTolerance)
+	if far := hausdorffDistance(letter, drawn); far > 0.15*mm {
 		t.Errorf("the letter strays by %.2f mm", far/mm)
 	}
 	packed := stroke("a", ink.Pen, kept...)
@@ -95,14 +92,14 @@ func TestTapIsADot(t *testing.T) {
 		"stood still":   {{X: 50, Y: 60}, {X: 50, Y: 60, Millis: 40}, {X: 50, Y: 60, Millis: 90}},
 		"hardly moving": {{X: 50, Y: 60}, {X: 50.05, Y: 60, Millis: 40}},
 	} {
-		s := stroke("dot", ink.Pen, ink.Simplify(ink.Smooth(points), ink.Fidelity)...)
-		paths := s.Paths(ink.Fine)
+		s := stroke("dot", ink.Pen, ink.Simplify(ink.Smooth(points), ink.SimplifyTolerance)...)
+		paths := s.Paths(ink.DrawTolerance)
 		if len(paths) != 1 {
 			t.Fatalf("%s: %d paths", name, len(paths))
 		}
 		r := s.Thickness() / 2
 		area := 0.0
-		for _, edge := range paths[0].Outline(ink.Fine) {
+		for _, edge := range paths[0].Outline(ink.DrawTolerance) {
 			area += areaOf(edge)
 		}
 		if full := math.Pi * r * r; area < full*0.9 || area > full*1.2 {
@@ -124,23 +121,21 @@ func areaOf(p ink.Polygon) float64 {
 	return math.Abs(sum) / 2
 }
 
-// Fast writing is trimmed neither at its start nor at its end.
 func TestFastStrokeKeepsItsEnds(t *testing.T) {
-	for _, speed := range []float64{5, 30, 120} { // points between two of 120 a second: up to 5 m/s
+	for _, speed := range []float64{5, 30, 120} { // distance in points between samples at 120 Hz: up to 5 m/s
 		var points []ink.Point
 		for i := range 12 {
 			points = append(points, ink.Point{X: 50 + speed*float64(i), Y: 300 - speed*float64(i)/3, Millis: i * 8})
 		}
-		got := ink.Simplify(ink.Smooth(points), ink.Fidelity)
+		got := ink.Simplify(ink.Smooth(points), ink.SimplifyTolerance)
 		if got[0] != points[0] || got[len(got)-1] != points[len(points)-1] {
 			t.Errorf("at %.0f: from %v to %v, the hand went from %v to %v", speed, got[0], got[len(got)-1], points[0], points[len(points)-1])
 		}
 	}
 }
 
-// The filter calms a trembling hand, and lags less than a pen's width behind
-// a fast one.
-func TestOneEuroCalmsWithoutLag(t *testing.T) {
+// The filter reduces jitter, and lags less than a pen's width behind a fast stroke.
+func TestOneEuroReducesJitterWithoutLag(t *testing.T) {
 	shake := func(smooth bool) (rough float64) {
 		var f ink.OneEuro
 		last := ink.Point{}
@@ -168,7 +163,7 @@ func TestOneEuroCalmsWithoutLag(t *testing.T) {
 	}
 }
 
-func TestPointsOfOneMomentAreSmoothed(t *testing.T) {
+func TestSmoothHandlesEqualTimestamps(t *testing.T) {
 	var points []ink.Point
 	for i := range 20 {
 		points = append(points, ink.Point{X: float64(i), Y: 2, Millis: 5})
@@ -180,10 +175,9 @@ func TestPointsOfOneMomentAreSmoothed(t *testing.T) {
 	}
 }
 
-// Clean refuses what no client of ours makes.
-func TestCleanRefuses(t *testing.T) {
+func TestNormalizeRejectsInvalidStrokes(t *testing.T) {
 	good := stroke("id", ink.Pen, pt(1, 1), pt(2, 2))
-	if _, err := good.Clean(); err != nil {
+	if _, err := good.Normalize(); err != nil {
 		t.Fatal(err)
 	}
 	for name, change := range map[string]func(*ink.Stroke){
@@ -201,23 +195,23 @@ func TestCleanRefuses(t *testing.T) {
 		"text with a pen": func(s *ink.Stroke) { s.Text = "x" },
 		"a line of one":   func(s *ink.Stroke) { *s = stroke("id", ink.Line, pt(1, 1)) },
 		"a rect of three": func(s *ink.Stroke) { *s = stroke("id", ink.Rect, pt(1, 1), pt(2, 2), pt(3, 3)) },
-		"an odd mark":     func(s *ink.Stroke) { *s = stroke("id", ink.Mark, pt(1, 1), pt(2, 2), pt(3, 3)) },
+		"an odd mark":     func(s *ink.Stroke) { *s = stroke("id", ink.TextHighlight, pt(1, 1), pt(2, 2), pt(3, 3)) },
 		"an empty note":   func(s *ink.Stroke) { *s = stroke("id", ink.Note, pt(1, 1)); s.Text = " \n" },
 	} {
 		s := good
 		change(&s)
-		if _, err := s.Clean(); err == nil {
+		if _, err := s.Normalize(); err == nil {
 			t.Errorf("%s: taken", name)
 		}
 	}
 	s := good
 	s.Author, s.At = "somebody else", 5
-	if got, err := s.Clean(); err != nil || got.Author != "" || got.At != 0 {
+	if got, err := s.Normalize(); err != nil || got.Author != "" || got.At != 0 {
 		t.Errorf("what only the server says was kept: %v, %v", got, err)
 	}
 	note := stroke("n", ink.Note, pt(1, 1))
-	note.Text = "  Đề nghị\u0301  \r\nlàm rõ " // decomposed, with blanks
-	if got, err := note.Clean(); err != nil || got.Text != "Đề nghị\u0301\nlàm rõ" && got.Text != "Đề nghị́\nlàm rõ" {
+	note.Text = "  Đề nghị\u0301  \r\nlàm rõ " // NFD, with extra spaces
+	if got, err := note.Normalize(); err != nil || got.Text != "Đề nghị\u0301\nlàm rõ" && got.Text != "Đề nghị́\nlàm rõ" {
 		t.Errorf("note: %q, %v", got.Text, err)
 	}
 }
@@ -233,14 +227,13 @@ func TestOnPage(t *testing.T) {
 	}
 }
 
-// The outline of a line covers the line's own area: every vertex with its
-// round, and little more.
+// The outline covers every vertex with its radius, and little more.
 func TestOutlineCoversTheLine(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		s := written(rapid.Uint64().Draw(t, "seed"), 1)
+		s := handwrittenStroke(rapid.Uint64().Draw(t, "seed"), 1)
 		s.Width = rapid.IntRange(0, 2).Draw(t, "width")
-		for _, p := range s.Paths(ink.Fine) {
-			edges := p.Outline(ink.Fine)
+		for _, p := range s.Paths(ink.DrawTolerance) {
+			edges := p.Outline(ink.DrawTolerance)
 			for i, v := range p.Vertices {
 				if !inside(edges, v.X, v.Y) {
 					t.Fatalf("vertex %d lies outside its own line", i)
@@ -250,7 +243,7 @@ func TestOutlineCoversTheLine(t *testing.T) {
 	})
 }
 
-// inside counts windings.
+// inside tests a point by the nonzero winding rule.
 func inside(edges []ink.Polygon, x, y float64) bool {
 	n := 0
 	for _, e := range edges {
@@ -269,7 +262,7 @@ func inside(edges []ink.Polygon, x, y float64) bool {
 
 func TestShapes(t *testing.T) {
 	r := stroke("", ink.Rect, pt(10, 10), pt(50, 30))
-	if p := r.Paths(ink.Fine); len(p) != 1 || !p[0].Closed || len(p[0].Vertices) != 4 {
+	if p := r.Paths(ink.DrawTolerance); len(p) != 1 || !p[0].Closed || len(p[0].Vertices) != 4 {
 		t.Errorf("rect: %v", p)
 	}
 	e := stroke("", ink.Ellipse, pt(50, 30), pt(10, 10))
@@ -278,14 +271,14 @@ func TestShapes(t *testing.T) {
 		t.Errorf("ellipse: %v", b)
 	}
 	for name, p := range map[string][]ink.Path{
-		"arrow to itself":   stroke("", ink.Arrow, pt(5, 5), pt(5, 5)).Paths(ink.Fine),
-		"rect of nothing":   stroke("", ink.Rect, pt(5, 5), pt(5, 5)).Paths(ink.Fine),
-		"ellipse, a point":  stroke("", ink.Ellipse, pt(5, 5), pt(5, 5)).Paths(ink.Fine),
-		"mark of nothing":   stroke("", ink.Mark, pt(5, 5), pt(5, 5)).Paths(ink.Fine),
-		"line to its start": stroke("", ink.Line, pt(5, 5), pt(5, 5)).Paths(ink.Fine),
+		"arrow to itself":   stroke("", ink.Arrow, pt(5, 5), pt(5, 5)).Paths(ink.DrawTolerance),
+		"rect of nothing":   stroke("", ink.Rect, pt(5, 5), pt(5, 5)).Paths(ink.DrawTolerance),
+		"ellipse, a point":  stroke("", ink.Ellipse, pt(5, 5), pt(5, 5)).Paths(ink.DrawTolerance),
+		"mark of nothing":   stroke("", ink.TextHighlight, pt(5, 5), pt(5, 5)).Paths(ink.DrawTolerance),
+		"line to its start": stroke("", ink.Line, pt(5, 5), pt(5, 5)).Paths(ink.DrawTolerance),
 	} {
 		for _, path := range p {
-			for _, edge := range path.Outline(ink.Fine) {
+			for _, edge := range path.Outline(ink.DrawTolerance) {
 				for _, c := range edge {
 					if math.IsNaN(c[0]) || math.IsNaN(c[1]) {
 						t.Fatalf("%s is drawn at no place", name)
@@ -294,7 +287,7 @@ func TestShapes(t *testing.T) {
 			}
 		}
 	}
-	if n := len(stroke("", ink.Arrow, pt(5, 5), pt(80, 5)).Paths(ink.Fine)); n != 2 {
+	if n := len(stroke("", ink.Arrow, pt(5, 5), pt(80, 5)).Paths(ink.DrawTolerance)); n != 2 {
 		t.Errorf("an arrow has %d parts", n)
 	}
 	if n := len((ink.Stroke{Tool: ink.Pen, Ink: "x"}).Paths(1)); n != 0 {
@@ -303,16 +296,16 @@ func TestShapes(t *testing.T) {
 }
 
 func BenchmarkSimplify(b *testing.B) {
-	points := ink.Smooth(hand(1, 5, 9))
+	points := ink.Smooth(simulateHandwriting(1, 5, 9))
 	for b.Loop() {
-		ink.Simplify(points, ink.Fidelity)
+		ink.Simplify(points, ink.SimplifyTolerance)
 	}
 	b.ReportMetric(float64(len(points)), "points")
 }
 
-// Own point to drawn pieces: what a client does for every point of the pen.
+// BenchmarkPoint measures the client's work for each pen sample, from input to drawn segments.
 func BenchmarkPoint(b *testing.B) {
-	points := hand(1, 40, 9)
+	points := simulateHandwriting(1, 40, 9)
 	var f ink.OneEuro
 	tail := make([]ink.Point, 0, 4)
 	i := 0
@@ -324,8 +317,8 @@ func BenchmarkPoint(b *testing.B) {
 		if len(tail) > 4 {
 			tail = append(tail[:0], tail[1:]...)
 		}
-		ink.Curve(tail, ink.Fine)
+		ink.Curve(tail, ink.DrawTolerance)
 	}
 }
 
-var names = func(i int) string { return fmt.Sprintf("piece-%d", i) }
+var pieceID = func(i int) string { return fmt.Sprintf("piece-%d", i) }

@@ -2,23 +2,21 @@ package ink
 
 import "math"
 
-// Fidelity is the error in points that Simplify is used with for writing:
-// 0.04 mm, a twentieth of the thinnest line's width and less than anybody sees.
-const Fidelity = 0.12
+// SimplifyTolerance is the error in points allowed when simplifying handwriting: 0.04 mm, which is invisible.
+const SimplifyTolerance = 0.12
 
-// Simplify leaves out points so that the curve drawn through the rest (made of
-// straight pieces to a quarter of err) stays within err points of every point,
-// and does not stray further than that from the way between points that were
-// left out. The ends stay. Points of a stroke that stood still become two.
+// Simplify removes points so that the curve through the rest, flattened to a quarter of err, stays within err points
+// of the original polyline and of each of its points. The end points are kept. A stationary stroke is reduced to two
+// points.
 func Simplify(points []Point, err float64) []Point {
 	if len(points) < 3 || !(err > 0) {
 		return points
 	}
 	keep := make([]bool, len(points))
 	keep[0], keep[len(points)-1] = true, true
-	peucker(points, keep, err)
-	// The polyline is good; the curve may leave it on long spans beside short
-	// ones. Each round puts back the worst point of every bad span.
+	douglasPeucker(points, keep, err)
+	// The polyline is within tolerance, but the curve may deviate where long spans meet short ones. Each round
+	// restores the worst point of every such span.
 	for range len(points) {
 		if !refine(points, keep, err) {
 			break
@@ -33,15 +31,15 @@ func Simplify(points []Point, err float64) []Point {
 	return out
 }
 
-// peucker marks the points that the Ramer-Douglas-Peucker method keeps.
-func peucker(points []Point, keep []bool, err float64) {
+// douglasPeucker marks the points that the Ramer-Douglas-Peucker algorithm keeps.
+func douglasPeucker(points []Point, keep []bool, err float64) {
 	stack := [][2]int{{0, len(points) - 1}}
 	for len(stack) > 0 {
 		from, to := stack[len(stack)-1][0], stack[len(stack)-1][1]
 		stack = stack[:len(stack)-1]
 		worst, far := 0, err
 		for i := from + 1; i < to; i++ {
-			if d := offSegment(points[i], points[from], points[to]); d > far {
+			if d := distanceToSegment(points[i], points[from], points[to]); d > far {
 				worst, far = i, d
 			}
 		}
@@ -52,8 +50,7 @@ func peucker(points []Point, keep []bool, err float64) {
 	}
 }
 
-// refine keeps one more point in every span that strays, and reports whether
-// there was any.
+// refine keeps one more point in every span that deviates, and reports whether there was one.
 func refine(points []Point, keep []bool, err float64) bool {
 	var kept []Point
 	var index []int
@@ -69,8 +66,8 @@ func refine(points []Point, keep []bool, err float64) bool {
 		if to-from < 2 {
 			continue
 		}
-		pieces = span(append(pieces[:0], kept[s]), kept, s, err/4)
-		if worst := strays(points[from:to+1], pieces, err); worst > 0 {
+		pieces = appendSpan(append(pieces[:0], kept[s]), kept, s, err/4)
+		if worst := worstPoint(points[from:to+1], pieces, err); worst > 0 {
 			keep[from+worst] = true
 			changed = true
 		}
@@ -78,12 +75,11 @@ func refine(points []Point, keep []bool, err float64) bool {
 	return changed
 }
 
-// strays compares the points of a span with the curve drawn for it: 0, or the
-// index of the point to put back.
-func strays(original, drawn []Point, err float64) int {
+// worstPoint compares a span's points with its drawn curve. It returns the index of the point to restore, or 0.
+func worstPoint(original, drawn []Point, err float64) int {
 	worst, far := 0, err
 	for i := 1; i < len(original)-1; i++ {
-		if d := offLine(original[i], drawn); d > far {
+		if d := distanceToPolyline(original[i], drawn); d > far {
 			worst, far = i, d
 		}
 	}
@@ -91,38 +87,37 @@ func strays(original, drawn []Point, err float64) int {
 		return worst
 	}
 	for _, p := range drawn {
-		if d := offLine(p, original); d > far {
+		if d := distanceToPolyline(p, original); d > far {
 			far, worst = d, nearest(original, p)
 		}
 	}
 	return worst
 }
 
-// nearest is the inner point of a span that lies next to p.
+// nearest returns the index of the span's inner point closest to p.
 func nearest(points []Point, p Point) int {
-	best, least := 1, math.Inf(1)
+	best, minDist := 1, math.Inf(1)
 	for i := 1; i < len(points)-1; i++ {
-		if d := math.Hypot(points[i].X-p.X, points[i].Y-p.Y); d < least {
-			best, least = i, d
+		if d := math.Hypot(points[i].X-p.X, points[i].Y-p.Y); d < minDist {
+			best, minDist = i, d
 		}
 	}
 	return best
 }
 
-// offLine is the distance of p to a line of straight pieces.
-func offLine(p Point, line []Point) float64 {
+func distanceToPolyline(p Point, line []Point) float64 {
 	if len(line) == 1 {
 		return math.Hypot(p.X-line[0].X, p.Y-line[0].Y)
 	}
-	least := math.Inf(1)
+	minDist := math.Inf(1)
 	for i := range len(line) - 1 {
-		least = min(least, offSegment(p, line[i], line[i+1]))
+		minDist = min(minDist, distanceToSegment(p, line[i], line[i+1]))
 	}
-	return least
+	return minDist
 }
 
-// offSegment is the distance of p to the straight piece from a to b.
-func offSegment(p, a, b Point) float64 {
+// distanceToSegment returns the distance from p to the segment ab.
+func distanceToSegment(p, a, b Point) float64 {
 	dx, dy := b.X-a.X, b.Y-a.Y
 	along := 0.0
 	if l := dx*dx + dy*dy; l > 0 {

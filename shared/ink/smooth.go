@@ -2,9 +2,8 @@ package ink
 
 import "math"
 
-// OneEuro is the one-euro filter (Casiez, Roussel, Vogel 2012): it takes the
-// tremble out of a slow hand and follows a fast one without lag. The zero
-// value is ready. It is fed the points of one stroke in their order.
+// OneEuro is the one-euro filter (Casiez, Roussel, Vogel 2012), which removes jitter from slow movements without
+// lagging behind fast ones. The zero value is ready to use. Feed it the points of one stroke in order.
 type OneEuro struct {
 	last    Point
 	raw     Point
@@ -12,14 +11,14 @@ type OneEuro struct {
 	started bool
 }
 
-// The filter's settings for a hand: in Hz, and Hz per point a second.
+// Filter parameters for handwriting, in Hz; speedGain is in Hz per point per second.
 const (
 	minCutoff  = 3.0
 	speedGain  = 0.5
 	rateCutoff = 4.0
 )
 
-// Next smooths one point. The first comes out as it is.
+// Next returns the smoothed point. The first point is returned unchanged.
 func (f *OneEuro) Next(p Point) Point {
 	if !f.started {
 		f.started, f.last, f.raw = true, p, p
@@ -27,7 +26,7 @@ func (f *OneEuro) Next(p Point) Point {
 	}
 	dt := float64(p.Millis-f.raw.Millis) / 1000
 	if dt <= 0 {
-		dt = 0.001 // several points of one moment
+		dt = 0.001 // several points with the same timestamp
 	}
 	a := alpha(rateCutoff, dt)
 	f.vx += a * ((p.X-f.raw.X)/dt - f.vx)
@@ -45,9 +44,8 @@ func alpha(cutoff, dt float64) float64 {
 	return r / (r + 1)
 }
 
-// Smooth runs the filter over a whole stroke, forwards and backwards, and
-// takes the middle: what lags one way lags the other way back, so that small
-// letters keep their shape. The ends stay where they are.
+// Smooth filters a whole stroke forwards and backwards and averages the results, so that the lag cancels out and small
+// letters keep their shape. The end points do not move.
 func Smooth(points []Point) []Point {
 	n := len(points)
 	if n < 3 {
@@ -69,25 +67,23 @@ func Smooth(points []Point) []Point {
 	return out
 }
 
-// curve is the centripetal Catmull-Rom spline (Barry and Goldman, alpha 0.5)
-// through the points, as straight pieces that stay within tolerance of it:
-// it makes neither loops nor cusps between points. The pieces of the span
-// from point i to i+1 are out[starts[i]:starts[i+1]+1].
+// curve flattens the centripetal Catmull-Rom spline (Barry and Goldman, alpha 0.5) through the points to within
+// tolerance. This spline has no loops or cusps. The span from point i to i+1 is out[starts[i]:starts[i+1]+1].
 func curve(points []Point, tolerance float64) (out []Point, starts []int) {
 	out = append(out, points[0])
 	starts = append(starts, 0)
 	for i := range len(points) - 1 {
-		out = span(out, points, i, tolerance)
+		out = appendSpan(out, points, i, tolerance)
 		starts = append(starts, len(out)-1)
 	}
 	return out, starts
 }
 
-// span appends the curve from point i to i+1, without its beginning.
-func span(out, points []Point, i int, tolerance float64) []Point {
+// appendSpan appends the curve from point i to i+1, without its starting point.
+func appendSpan(out, points []Point, i int, tolerance float64) []Point {
 	a, b := points[i], points[i+1]
-	c1, c2 := controls(points, i)
-	n := pieces(a, c1, c2, b, tolerance)
+	c1, c2 := controlPoints(points, i)
+	n := segmentCount(a, c1, c2, b, tolerance)
 	for k := 1; k < n; k++ {
 		u := float64(k) / float64(n)
 		v := 1 - u
@@ -102,8 +98,8 @@ func span(out, points []Point, i int, tolerance float64) []Point {
 	return append(out, b)
 }
 
-// controls are the inner points of the Bézier curve that equals the span.
-func controls(points []Point, i int) (c1, c2 Point) {
+// controlPoints returns the inner control points of the Bézier curve equal to the span.
+func controlPoints(points []Point, i int) (c1, c2 Point) {
 	a, b := points[i], points[i+1]
 	before, after := a, b
 	if i > 0 {
@@ -112,7 +108,7 @@ func controls(points []Point, i int) (c1, c2 Point) {
 	if i+2 < len(points) {
 		after = points[i+2]
 	}
-	d1, d2, d3 := root(before, a), root(a, b), root(b, after)
+	d1, d2, d3 := centripetalDistance(before, a), centripetalDistance(a, b), centripetalDistance(b, after)
 	c1, c2 = a, b
 	if d1 > 0 && d2 > 0 {
 		m := 3 * d1 * (d1 + d2)
@@ -129,12 +125,11 @@ func controls(points []Point, i int) (c1, c2 Point) {
 	return c1, c2
 }
 
-// root is the centripetal distance: the square root of the real one.
-func root(a, b Point) float64 { return math.Sqrt(math.Hypot(a.X-b.X, a.Y-b.Y)) }
+// centripetalDistance returns the square root of the distance between a and b.
+func centripetalDistance(a, b Point) float64 { return math.Sqrt(math.Hypot(a.X-b.X, a.Y-b.Y)) }
 
-// pieces is how many straight pieces keep within tolerance of a Bézier curve
-// (Wang's bound).
-func pieces(a, c1, c2, b Point, tolerance float64) int {
+// segmentCount returns how many segments approximate a Bézier curve within tolerance (Wang's bound).
+func segmentCount(a, c1, c2, b Point, tolerance float64) int {
 	bend := max(math.Hypot(a.X-2*c1.X+c2.X, a.Y-2*c1.Y+c2.Y), math.Hypot(c1.X-2*c2.X+b.X, c1.Y-2*c2.Y+b.Y))
 	return min(max(int(math.Ceil(math.Sqrt(0.75*bend/tolerance))), 1), 256)
 }

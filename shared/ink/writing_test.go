@@ -8,10 +8,9 @@ import (
 	"phonghop/shared/ink"
 )
 
-// hand makes the points of a written word the way a tablet tells them: 120 a
-// second, letters of the given height in points, with the tremble of a hand
-// and the rounding of a digitiser (0.01 mm).
-func hand(seed uint64, letters int, height float64) []ink.Point {
+// simulateHandwriting returns the points of a handwritten word as a tablet reports them: 120 per second, with letters
+// of the given height in points, hand jitter and digitizer rounding (0.01 mm).
+func simulateHandwriting(seed uint64, letters int, height float64) []ink.Point {
 	r := rand.New(rand.NewPCG(seed, 7))
 	x, y := 60+400*r.Float64(), 60+700*r.Float64()
 	a := height / 2
@@ -38,9 +37,9 @@ func hand(seed uint64, letters int, height float64) []ink.Point {
 	return out
 }
 
-// written is a stroke of handwriting as a client keeps it.
-func written(seed uint64, letters int) ink.Stroke {
-	points := ink.Simplify(ink.Smooth(hand(seed, letters, 8.5)), ink.Fidelity)
+// handwrittenStroke returns a smoothed and simplified handwriting stroke, as a client stores it.
+func handwrittenStroke(seed uint64, letters int) ink.Stroke {
+	points := ink.Simplify(ink.Smooth(simulateHandwriting(seed, letters, 8.5)), ink.SimplifyTolerance)
 	return stroke(fmt.Sprintf("s%d", seed), ink.Pen, points...)
 }
 
@@ -58,9 +57,8 @@ func stroke(id string, tool ink.Tool, points ...ink.Point) ink.Stroke {
 
 func pt(x, y float64) ink.Point { return ink.Point{X: x, Y: y} }
 
-// off is the distance of a place to a line of straight pieces.
-func off(p ink.Point, line []ink.Point) float64 {
-	least := math.Inf(1)
+func polylineDistance(p ink.Point, line []ink.Point) float64 {
+	minDist := math.Inf(1)
 	for i, b := range line {
 		a := line[max(i-1, 0)]
 		dx, dy := b.X-a.X, b.Y-a.Y
@@ -68,19 +66,18 @@ func off(p ink.Point, line []ink.Point) float64 {
 		if l := dx*dx + dy*dy; l > 0 {
 			u = min(max(((p.X-a.X)*dx+(p.Y-a.Y)*dy)/l, 0), 1)
 		}
-		least = min(least, math.Hypot(p.X-a.X-u*dx, p.Y-a.Y-u*dy))
+		minDist = min(minDist, math.Hypot(p.X-a.X-u*dx, p.Y-a.Y-u*dy))
 	}
-	return least
+	return minDist
 }
 
-// stray is the larger of the two lines' distances (Hausdorff).
-func stray(a, b []ink.Point) float64 {
+func hausdorffDistance(a, b []ink.Point) float64 {
 	far := 0.0
 	for _, p := range a {
-		far = max(far, off(p, b))
+		far = max(far, polylineDistance(p, b))
 	}
 	for _, p := range b {
-		far = max(far, off(p, a))
+		far = max(far, polylineDistance(p, a))
 	}
 	return far
 }

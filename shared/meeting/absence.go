@@ -36,8 +36,8 @@ func (s State) MaySeeAbsences(who PersonID) bool {
 
 // AnswerOf returns a person's answer to the invitation, with its reason if this
 // state includes a stream that has it. It is zero if there is no answer.
-func (s State) AnswerOf(who PersonID) Answer {
-	a, ok := s.Answers[who]
+func (s State) AnswerOf(who PersonID) RSVP {
+	a, ok := s.RSVPs[who]
 	if ok && a.Reply != Coming && a.Reason == "" {
 		a.Reason = s.privateReason(who)
 	}
@@ -48,13 +48,13 @@ func (s State) privateReason(who PersonID) string {
 	if reason, ok := s.Absences[who]; ok {
 		return reason
 	}
-	return s.Boxes[who].Absence
+	return s.Inboxes[who].Absence
 }
 
 // UnmigratedReasons lists, sorted, the people whose reason is only in the
 // meeting's stream. See MigrateReasons.
 func (s State) UnmigratedReasons() (out []PersonID) {
-	for who, a := range s.Answers {
+	for who, a := range s.RSVPs {
 		if _, migrated := s.Absences[who]; a.Reason != "" && !migrated {
 			out = append(out, who)
 		}
@@ -101,6 +101,6 @@ func (d *decision) explainAbsence(who PersonID, reason string) {
 
 func (d *decision) migrateReasons() {
 	for _, who := range d.s.UnmigratedReasons() {
-		d.explainAbsence(who, d.s.Answers[who].Reason)
+		d.explainAbsence(who, d.s.RSVPs[who].Reason)
 	}
 }

@@ -8,26 +8,26 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// invitation is the published meeting, before anybody has answered.
-func invitation(t *testing.T) *world {
-	w := drafted(t)
+// newPublishedMeeting returns a published meeting with no RSVPs.
+func newPublishedMeeting(t *testing.T) *fixture {
+	w := newDraftMeeting(t)
 	w.must(t, secretary, meeting.Publish{})
 	return w
 }
 
-func TestAnswersOfThoseInvited(t *testing.T) {
-	w := invitation(t)
-	if got, want := w.s.Unanswered(), []meeting.PersonID{chair, delegate, guest, invited, member, vice}; !slices.Equal(got, want) {
+func TestRSVPs(t *testing.T) {
+	w := newPublishedMeeting(t)
+	if got, want := w.s.PendingRSVPs(), []meeting.PersonID{chair, delegate, guest, invited, member, vice}; !slices.Equal(got, want) {
 		t.Fatalf("asked are %v, want %v", got, want)
 	}
-	w.must(t, member, meeting.GiveAnswer{Reply: meeting.Coming, Reason: "dropped", Name: "dropped"})
-	w.must(t, invited, meeting.GiveAnswer{Person: invited, Reply: meeting.Absent, Reason: "  Đi   công tác "})
-	w.must(t, vice, meeting.GiveAnswer{Reply: meeting.StandsIn, Name: "Nguyễn Thị Ưỡn", Position: "Phó Chánh Văn phòng"})
-	events := w.must(t, typist, meeting.GiveAnswer{Person: delegate, Reply: meeting.Absent})
+	w.must(t, member, meeting.GiveRSVP{Reply: meeting.Coming, Reason: "dropped", Name: "dropped"})
+	w.must(t, invited, meeting.GiveRSVP{Person: invited, Reply: meeting.Absent, Reason: "  Đi   công tác "})
+	w.must(t, vice, meeting.GiveRSVP{Reply: meeting.StandsIn, Name: "Nguyễn Thị Ưỡn", Position: "Phó Chánh Văn phòng"})
+	events := w.must(t, typist, meeting.GiveRSVP{Person: delegate, Reply: meeting.Absent})
 	if e := events[0]; e.By != typist || e.For != delegate || e.Item != "" {
 		t.Errorf("a secretary's note is %+v", e)
 	}
-	for who, want := range map[meeting.PersonID]meeting.Answer{
+	for who, want := range map[meeting.PersonID]meeting.RSVP{
 		member:   {Reply: meeting.Coming, By: member},
 		invited:  {Reply: meeting.Absent, Reason: "Đi công tác", By: invited},
 		vice:     {Reply: meeting.StandsIn, Name: "Nguyễn Thị Ưỡn", Position: "Phó Chánh Văn phòng", By: vice},
@@ -42,77 +42,76 @@ func TestAnswersOfThoseInvited(t *testing.T) {
 			t.Errorf("%s: %+v, want %+v", who, got, want)
 		}
 	}
-	if got := w.s.Unanswered(); !slices.Equal(got, []meeting.PersonID{chair, guest}) {
+	if got := w.s.PendingRSVPs(); !slices.Equal(got, []meeting.PersonID{chair, guest}) {
 		t.Errorf("still to answer: %v", got)
 	}
-	// Changed while the meeting runs, said twice, and no more once it is closed.
+	// An RSVP can change during the meeting, is idempotent, and is refused after closing.
 	w.must(t, chair, meeting.OpenSitting{})
-	w.must(t, member, meeting.GiveAnswer{Reply: meeting.Absent, Reason: "Ốm"})
-	if again := w.must(t, member, meeting.GiveAnswer{Reply: meeting.Absent, Reason: "Ốm"}); len(again) != 0 {
+	w.must(t, member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Ốm"})
+	if again := w.must(t, member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Ốm"}); len(again) != 0 {
 		t.Errorf("the same answer made %v", again)
 	}
 	w.must(t, chair, meeting.Close{})
-	if _, err := w.do(member, meeting.GiveAnswer{Reply: meeting.Coming}); code(err) != meeting.BadState {
+	if _, err := w.do(member, meeting.GiveRSVP{Reply: meeting.Coming}); refusalCode(err) != meeting.BadState {
 		t.Errorf("after the end: %v", err)
 	}
 }
 
-func TestAnswersRefused(t *testing.T) {
-	w := invitation(t)
+func TestInvalidRSVPsAreRefused(t *testing.T) {
+	w := newPublishedMeeting(t)
 	for name, c := range map[string]struct {
 		who  meeting.PersonID
-		c    meeting.GiveAnswer
+		c    meeting.GiveRSVP
 		want meeting.Code
 	}{
-		"for somebody else":      {member, meeting.GiveAnswer{Person: vice, Reply: meeting.Coming}, meeting.NotAllowed},
-		"the screen":             {screen, meeting.GiveAnswer{Reply: meeting.Coming}, meeting.NotAllowed},
-		"of the screen":          {secretary, meeting.GiveAnswer{Person: screen, Reply: meeting.Coming}, meeting.NotAllowed},
-		"of nobody":              {secretary, meeting.GiveAnswer{Person: "nobody", Reply: meeting.Coming}, meeting.NotFound},
-		"a plain secretary":      {typist, meeting.GiveAnswer{Reply: meeting.Coming}, meeting.NotAllowed},
-		"no reason":              {member, meeting.GiveAnswer{Reply: meeting.Absent, Reason: " \t"}, meeting.NeedsReason},
-		"long reason":            {member, meeting.GiveAnswer{Reply: meeting.Absent, Reason: strings.Repeat("ữ", meeting.MaxAnswerReason+1)}, meeting.Invalid},
-		"a stand-in not named":   {member, meeting.GiveAnswer{Reply: meeting.StandsIn, Position: "Trưởng phòng"}, meeting.Invalid},
-		"long name":              {member, meeting.GiveAnswer{Reply: meeting.StandsIn, Name: strings.Repeat("Ễ", meeting.MaxName+1)}, meeting.Invalid},
-		"no such reply":          {member, meeting.GiveAnswer{Reply: "perhaps"}, meeting.Invalid},
-		"who is not in it":       {outsider, meeting.GiveAnswer{Reply: meeting.Coming}, meeting.NotFound},
-		"nothing said":           {member, meeting.GiveAnswer{}, meeting.Invalid},
-		"bytes that are no text": {member, meeting.GiveAnswer{Reply: meeting.Absent, Reason: "\xff\xfe"}, meeting.Invalid},
+		"for somebody else":      {member, meeting.GiveRSVP{Person: vice, Reply: meeting.Coming}, meeting.NotAllowed},
+		"the screen":             {screen, meeting.GiveRSVP{Reply: meeting.Coming}, meeting.NotAllowed},
+		"of the screen":          {secretary, meeting.GiveRSVP{Person: screen, Reply: meeting.Coming}, meeting.NotAllowed},
+		"of nobody":              {secretary, meeting.GiveRSVP{Person: "nobody", Reply: meeting.Coming}, meeting.NotFound},
+		"a plain secretary":      {typist, meeting.GiveRSVP{Reply: meeting.Coming}, meeting.NotAllowed},
+		"no reason":              {member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: " \t"}, meeting.NeedsReason},
+		"long reason":            {member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: strings.Repeat("ữ", meeting.MaxRSVPReason+1)}, meeting.Invalid},
+		"a stand-in not named":   {member, meeting.GiveRSVP{Reply: meeting.StandsIn, Position: "Trưởng phòng"}, meeting.Invalid},
+		"long name":              {member, meeting.GiveRSVP{Reply: meeting.StandsIn, Name: strings.Repeat("Ễ", meeting.MaxName+1)}, meeting.Invalid},
+		"no such reply":          {member, meeting.GiveRSVP{Reply: "perhaps"}, meeting.Invalid},
+		"who is not in it":       {outsider, meeting.GiveRSVP{Reply: meeting.Coming}, meeting.NotFound},
+		"nothing said":           {member, meeting.GiveRSVP{}, meeting.Invalid},
+		"bytes that are no text": {member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "\xff\xfe"}, meeting.Invalid},
 	} {
-		if _, err := w.do(c.who, c.c); code(err) != c.want {
+		if _, err := w.do(c.who, c.c); refusalCode(err) != c.want {
 			t.Errorf("%s: %v, want %s", name, err, c.want)
 		}
 	}
-	if w := drafted(t); true {
-		if _, err := w.do(secretary, meeting.GiveAnswer{Person: member, Reply: meeting.Coming}); code(err) != meeting.BadState {
+	if w := newDraftMeeting(t); true {
+		if _, err := w.do(secretary, meeting.GiveRSVP{Person: member, Reply: meeting.Coming}); refusalCode(err) != meeting.BadState {
 			t.Errorf("in a draft: %v", err)
 		}
 	}
 }
 
-func TestWhoIsRemindedAndWhoLeaves(t *testing.T) {
-	w := invitation(t)
-	if _, err := w.do(member, meeting.RemindInvited{}); code(err) != meeting.NotAllowed {
+func TestRSVPRemindersAndRemovedInvitees(t *testing.T) {
+	w := newPublishedMeeting(t)
+	if _, err := w.do(member, meeting.RemindInvited{}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("a member reminded: %v", err)
 	}
 	w.must(t, secretary, meeting.RemindInvited{})
 	if !w.s.Reminded.Equal(w.now) {
 		t.Errorf("reminded at %v", w.s.Reminded)
 	}
-	for _, who := range w.s.Unanswered() {
-		w.must(t, secretary, meeting.GiveAnswer{Person: who, Reply: meeting.Coming})
+	for _, who := range w.s.PendingRSVPs() {
+		w.must(t, secretary, meeting.GiveRSVP{Person: who, Reply: meeting.Coming})
 	}
 	if events := w.must(t, secretary, meeting.RemindInvited{}); len(events) != 0 {
 		t.Errorf("nobody is left to remind: %v", events)
 	}
 	w.must(t, secretary, meeting.RemoveParticipant{Person: member})
-	if _, ok := w.s.Answers[member]; ok {
+	if _, ok := w.s.RSVPs[member]; ok {
 		t.Error("who left the meeting still answers")
 	}
 }
 
-// Somebody can stand in for every person of whom an answer is expected, and for nobody else.
-func TestStandInForTheInvited(t *testing.T) {
-	w := invitation(t)
+func TestStandInOnlyForInviteesExpectedToRSVP(t *testing.T) {
+	w := newPublishedMeeting(t)
 	stand := func(of meeting.PersonID) error {
 		_, err := w.do(secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: "substitute", Name: "Người dự thay", StandInFor: of}})
 		return err
@@ -126,15 +125,15 @@ func TestStandInForTheInvited(t *testing.T) {
 		}
 	}
 	for _, of := range []meeting.PersonID{screen, typist, "substitute", "nobody"} {
-		if err := stand(of); code(err) != meeting.Invalid {
+		if err := stand(of); refusalCode(err) != meeting.Invalid {
 			t.Errorf("for %s: %v", of, err)
 		}
 	}
 }
 
 func TestReasonIsReplacedAndCleared(t *testing.T) {
-	w := invitation(t)
-	w.s = meeting.Apply(w.s, meeting.Event{Body: meeting.AnswerGiven{Person: member, Reply: meeting.Absent, Reason: "Ốm"}}) // an earlier version
+	w := newPublishedMeeting(t)
+	w.s = meeting.Apply(w.s, meeting.Event{Body: meeting.RSVPGiven{Person: member, Reply: meeting.Absent, Reason: "Ốm"}}) // an earlier version
 	for _, want := range []int{2, 0} {
 		events, err := meeting.Decide(w.s, meeting.Actor{Server: true}, meeting.MigrateReasons{}, start)
 		if err != nil || len(events) != want {
@@ -145,7 +144,7 @@ func TestReasonIsReplacedAndCleared(t *testing.T) {
 		}
 	}
 	for _, reason := range []string{"Đi công tác", ""} {
-		w.must(t, secretary, meeting.GiveAnswer{Person: member, Reply: meeting.Absent, Reason: reason})
+		w.must(t, secretary, meeting.GiveRSVP{Person: member, Reply: meeting.Absent, Reason: reason})
 		own := w.s
 		own.Absences = nil // as on the person's device
 		if w.s.AnswerOf(member).Reason != reason || own.AnswerOf(member).Reason != reason {

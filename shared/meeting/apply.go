@@ -6,14 +6,13 @@ import (
 	"time"
 )
 
-// Apply folds one event into the state and returns the new one. It is total
-// and deterministic: an event that names what is not there, or of a kind it
-// does not know, changes nothing. An event of the meeting's stream changes the
-// meeting's part only, an event of an item's stream that item's Content only,
-// an event of its sealed stream what is Sealed of it only, one of a secretaries'
-// stream that Desk only, one of a person's that Box only, so that each stream can be resumed on its own.
+// Apply returns the state after one event. It is total and deterministic: an event of an unknown kind, or one that
+// refers to something missing, changes nothing.
+//
+// An event changes only its own stream's part of the state (the meeting, an item's Content or Sealed data, a
+// secretariat stream or an inbox), so each stream can be resumed independently.
 func Apply(s State, e Event) State {
-	if next, few := s.applyToFew(e); few {
+	if next, handled := s.applyRestricted(e); handled {
 		return next
 	}
 	if e.Document != "" {
@@ -28,29 +27,29 @@ func Apply(s State, e Event) State {
 	}
 	switch b := e.Body.(type) {
 	case Created:
-		return s.created(b)
+		return s.applyCreated(b)
 	case Described:
-		return s.described(b, e.At)
+		return s.applyDescribed(b, e.At)
 	case ParticipantSet:
 		return s.withPerson(b.Participant)
 	case ParticipantRemoved:
 		return s.withoutPerson(b.Person)
-	case AnswerGiven, InvitedReminded:
-		return s.applyAnswer(e)
-	case PresenceNoted:
+	case RSVPGiven, InvitedReminded:
+		return s.applyRSVP(e)
+	case PresenceRecorded:
 		return s.applyPresence(b, e)
-	case SeatsArranged, SeatGiven:
+	case SeatsArranged, SeatAssigned:
 		return s.applySeats(b)
-	case ActingAllowed, ActingTaken, ActingEnded, ChairCutOff, ChairBack:
+	case ActingAllowed, ActingTaken, ActingEnded, ChairDisconnected, ChairReconnected:
 		return s.applyActing(e)
-	case NoticeGiven:
-		s.Notices = s.Notices.Put(e.notice(b))
-	case WallChosen:
-		s.Wall = b.Show
+	case AnnouncementMade:
+		s.Announcements = s.Announcements.Add(e.toAnnouncement(b))
+	case ProjectorViewSet:
+		s.ProjectorView = b.Show
 	case MeetingTakenOver:
 		s.TakenOver = TakenOver{e.By, e.At}
 	case MeetingDiscarded:
-		return s.discarded(e, b)
+		return s.applyDiscarded(e, b)
 	case MeetingPublished, SittingStarted, SittingPaused, SittingResumed, SittingEnded, MeetingClosed, ChairPassed:
 		return s.applyPhase(e)
 	default:
@@ -59,7 +58,7 @@ func Apply(s State, e Event) State {
 	return s
 }
 
-// applyActing folds who may act for the chair, and whether the chair is cut off.
+// applyActing applies the events on who may act for the chair and whether the chair is disconnected.
 func (s State) applyActing(e Event) State {
 	switch b := e.Body.(type) {
 	case ActingAllowed:
@@ -73,30 +72,30 @@ func (s State) applyActing(e Event) State {
 		s.ChairAway = time.Time{}
 	case ActingEnded:
 		s = s.withoutActing(b.Person)
-	case ChairCutOff:
+	case ChairDisconnected:
 		s.ChairAway = e.At
-	case ChairBack:
+	case ChairReconnected:
 		s.ChairAway = time.Time{}
 	}
 	return s
 }
 
-// applyToFew folds the events of those streams that only few read, or the server alone.
-func (s State) applyToFew(e Event) (next State, few bool) {
+// applyRestricted applies an event of a sealed, secretariat or inbox stream. It reports false for other events.
+func (s State) applyRestricted(e Event) (next State, handled bool) {
 	switch {
 	case e.Sealed:
 		return s.applySealed(e), true
-	case e.Desk:
-		return s.applyDesk(e), true
+	case e.Secretariat:
+		return s.applySecretariat(e), true
 	case e.Absence:
 		return s.applyAbsence(e), true
 	case e.To != "":
-		return s.applyBox(e), true
+		return s.applyInbox(e), true
 	}
 	return s, false
 }
 
-func (s State) created(b Created) State {
+func (s State) applyCreated(b Created) State {
 	s.Description = b.Description
 	s.Phase = Draft
 	if s.People == nil {
@@ -111,7 +110,7 @@ func (s State) created(b Created) State {
 	return s
 }
 
-// withPerson has somebody take part, or take part as something else.
+// withPerson adds or replaces a participant.
 func (s State) withPerson(p Participant) State {
 	s.People = maps.Clone(s.People)
 	if s.People == nil {
@@ -120,7 +119,7 @@ func (s State) withPerson(p Participant) State {
 	s.People[p.Person] = p
 	s = s.withFormer(p.Person, nil)
 	if p.Has(Projector) {
-		s.Seating = s.Seating.Give(p.Person, 0)
+		s.Seating = s.Seating.Assign(p.Person, 0)
 	}
 	if !p.Has(Secretary) {
 		s = s.withoutActing(p.Person)
@@ -128,7 +127,7 @@ func (s State) withPerson(p Participant) State {
 	return s
 }
 
-// withFormer keeps who somebody was, or forgets it once he is back.
+// withFormer records a former participant, or deletes the record if was is nil.
 func (s State) withFormer(who PersonID, was *Participant) State {
 	if _, known := s.Former[who]; was == nil && !known {
 		return s
@@ -159,8 +158,8 @@ func (s State) withoutPerson(who PersonID) State {
 	s.People = maps.Clone(s.People)
 	delete(s.People, who)
 	s = s.withoutActing(who)
-	s = s.withoutAnswer(who)
-	s.Seating = s.Seating.Give(who, 0)
+	s = s.withoutRSVP(who)
+	s.Seating = s.Seating.Assign(who, 0)
 	for _, i := range s.Items {
 		if slices.Contains(i.Audience, who) {
 			i.Audience = without(i.Audience, who)
@@ -175,7 +174,7 @@ func (s State) withoutPerson(who PersonID) State {
 }
 
 func (s State) applyPhase(e Event) State {
-	s.ChairAway = time.Time{} // told anew where it is still so
+	s.ChairAway = time.Time{} // reported again if the chair is still disconnected
 	switch b := e.Body.(type) {
 	case MeetingPublished:
 		s.Phase, s.Removed = Published, nil
@@ -186,7 +185,7 @@ func (s State) applyPhase(e Event) State {
 			}
 		}
 	case SittingStarted:
-		s.Phase, s.Attendance = Open, s.fresh(e.At)
+		s.Phase, s.Attendance = Open, s.recentAttendance(e.At)
 		s.Presiding = b.Presiding
 		s.Sittings = append(slices.Clip(s.Sittings), Sitting{Started: e.At, Presided: []PersonID{b.Presiding}, Quorum: b.Quorum, Rule: b.Rule})
 	case ChairPassed:
@@ -194,19 +193,19 @@ func (s State) applyPhase(e Event) State {
 		s = s.withLastSitting(func(x *Sitting) { x.Presided = append(slices.Clip(x.Presided), b.To) })
 	case SittingPaused:
 		s.Phase, s.Resumes = Paused, b.Until
-		s = s.clock(s.Current, e.At, false)
+		s = s.setItemTimer(s.Current, e.At, false)
 	case SittingResumed:
 		s.Phase, s.Resumes = Open, time.Time{}
-		s = s.clock(s.Current, e.At, true)
+		s = s.setItemTimer(s.Current, e.At, true)
 	case SittingEnded:
 		if b.Undone {
-			return s.unopened()
+			return s.undoOpening()
 		}
-		s = s.keepAttendance()
+		s = s.archiveAttendance()
 		s.Phase, s.Resumes = Adjourned, time.Time{}
 		s = s.withLastSitting(func(x *Sitting) { x.Ended = e.At })
 	case MeetingClosed:
-		s = s.keepAttendance()
+		s = s.archiveAttendance()
 		s.Phase, s.Resumes = Closed, time.Time{}
 		s = s.withLastSitting(func(x *Sitting) {
 			if x.Ended.IsZero() {
@@ -226,8 +225,8 @@ func (s State) withLastSitting(change func(*Sitting)) State {
 	return s
 }
 
-// clock starts or stops an item's clock.
-func (s State) clock(id ItemID, at time.Time, run bool) State {
+// setItemTimer starts or stops an item's timer.
+func (s State) setItemTimer(id ItemID, at time.Time, run bool) State {
 	i, ok := s.Items[id]
 	if !ok || run == !i.RunningSince.IsZero() {
 		return s
@@ -235,7 +234,7 @@ func (s State) clock(id ItemID, at time.Time, run bool) State {
 	if run {
 		i.RunningSince = at
 	} else {
-		i.Spent, i.RunningSince = i.Used(at), time.Time{}
+		i.Spent, i.RunningSince = i.Elapsed(at), time.Time{}
 	}
 	return s.withItem(i)
 }
@@ -246,7 +245,7 @@ func (s State) applyAgenda(e Event) State {
 		return s.applyAdded(b, e.At)
 	case ItemChanged:
 		if i, ok := s.Items[b.ID]; ok {
-			i.Kind, i.Brief, i.Minutes = b.Type, b.Brief, b.Minutes
+			i.Kind, i.Details, i.Minutes = b.Type, b.Details, b.Minutes
 			return s.withItem(i)
 		}
 	case ItemMoved:
@@ -255,16 +254,16 @@ func (s State) applyAgenda(e Event) State {
 		return s.applyRemoved(b)
 	case AudienceSet:
 		if i, ok := s.Items[b.ID]; ok {
-			i.Restricted, i.Audience, i.Brief = b.Restricted, b.Audience, b.Brief
+			i.Restricted, i.Audience, i.Details = b.Restricted, b.Audience, b.Details
 			i.Wider = b.Wider && i.Parent != ""
 			return s.withItem(i)
 		}
 	case ItemStateSet:
 		return s.applyItemState(b, e.At)
-	case GuestsNoted:
+	case GuestPresenceSet:
 		return s.applyGuests(b, e)
-	case QuestionsUsed:
-		return s.usesQuestions(b.On)
+	case QuestionsEnabled:
+		return s.withQuestionsEnabled(b.On)
 	}
 	return s
 }
@@ -278,42 +277,42 @@ func (s State) applyItemState(b ItemStateSet, at time.Time) State {
 	s = s.withItem(i)
 	if b.State == Running {
 		s.Current = b.ID
-		return s.clock(b.ID, at, s.Phase == Open)
+		return s.setItemTimer(b.ID, at, s.Phase == Open)
 	}
 	if s.Current == b.ID {
 		s.Current = ""
 	}
-	return s.clock(b.ID, at, false)
+	return s.setItemTimer(b.ID, at, false)
 }
 
-// apply folds an event of the item's own stream.
+// apply applies an event of the item's stream.
 func (c Content) apply(e Event) (Content, bool) {
 	switch b := e.Body.(type) {
-	case ItemBriefed:
-		c.Brief = b.Brief
-	case ItemReasoned:
+	case ItemDetailsSet:
+		c.Details = b.Details
+	case ItemReasonSet:
 		c.Reason = b.Reason
 	case PresenterSet:
 		c.Presenter = b.Person
-		c.Wishes = without(c.Wishes, b.Person)
-	case PresentAsked:
-		c.Wishes = append(slices.Clip(without(c.Wishes, b.Person)), b.Person)
-	case PresentDropped:
-		c.Wishes = without(c.Wishes, b.Person)
+		c.PresenterRequests = without(c.PresenterRequests, b.Person)
+	case PresenterRequested:
+		c.PresenterRequests = append(slices.Clip(without(c.PresenterRequests, b.Person)), b.Person)
+	case PresenterRequestCancelled:
+		c.PresenterRequests = without(c.PresenterRequests, b.Person)
 	case PageShown:
-		c.Shown = b.Place
-		c = c.reach()
+		c.Shown = b.PageRef
+		c = c.trackFurthestPage()
 	case FollowersRecalled:
 		c.Recalls++
 	case FollowersHeld:
-		c = c.held(b.On)
-	case NoticeGiven:
-		c.Notices = c.Notices.Put(e.notice(b))
+		c = c.withFollowersHeld(b.On)
+	case AnnouncementMade:
+		c.Announcements = c.Announcements.Add(e.toAnnouncement(b))
 	case InkOpened:
-		c.Common = true
+		c.InkOpen = true
 	case InkClosed:
-		c.Common = false
-	case FloorAsked, FloorDropped, FloorMoved, FloorSorted, FloorGiven, FloorLimited, FloorEnded, FloorClosed, FloorCleared, QuestionAsked, QuestionMarked:
+		c.InkOpen = false
+	case FloorRequested, FloorRequestCancelled, FloorRequestMoved, FloorRequestsSorted, FloorGiven, SpeechLimited, SpeechEnded, SpeakerListClosed, FloorCleared, QuestionAsked, QuestionStateSet:
 		return c.applyFloor(e)
 	case ConclusionRecorded, ConclusionApproved:
 		return c.applyConclusion(e)
@@ -346,7 +345,7 @@ func (c Content) applyDocument(e Event) (Content, bool) {
 		}
 		c.Documents = slices.DeleteFunc(slices.Clone(c.Documents), func(d Document) bool { return d.ID == b.Document })
 		if c.Shown.Document == b.Document {
-			c.Shown = Place{}
+			c.Shown = PageRef{}
 		}
 	default:
 		return c.applyVote(e)
@@ -372,7 +371,7 @@ func (c Content) moveDocument(b DocumentMoved) (Content, bool) {
 	if !slices.Contains(ids, b.Document) {
 		return c, false
 	}
-	ids = moved(ids, b.Document, b.Before)
+	ids = moveBefore(ids, b.Document, b.Before)
 	docs := make([]Document, len(ids))
 	for i, id := range ids {
 		docs[i], _ = c.Document(id)

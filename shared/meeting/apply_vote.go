@@ -2,7 +2,7 @@ package meeting
 
 import "slices"
 
-// applyVote folds an event of a vote in the item's stream.
+// applyVote applies a vote event of the item's stream.
 func (c Content) applyVote(e Event) (Content, bool) {
 	switch b := e.Body.(type) {
 	case VotePrepared:
@@ -12,7 +12,7 @@ func (c Content) applyVote(e Event) (Content, bool) {
 		}
 		return next, true
 	case VoteRemoved:
-		if _, ok := c.Voting(b.Vote); !ok {
+		if _, ok := c.FindVote(b.Vote); !ok {
 			return c, false
 		}
 		c.Votes = slices.DeleteFunc(slices.Clone(c.Votes), func(v Voting) bool { return v.ID == b.Vote })
@@ -25,18 +25,18 @@ func (c Content) applyVote(e Event) (Content, bool) {
 			v.Plan.About = b.About
 		})
 	case VoterAdmitted:
-		return c.withVote(b.Vote, func(v *Voting) { v.Roll.Late = with(v.Roll.Late, b.Person) })
-	case VoteTaken:
-		return c.withVote(b.Vote, func(v *Voting) { v.Taken = v.Taken.With(b.Person) })
+		return c.withVote(b.Vote, func(v *Voting) { v.Roll.Late = insertSorted(v.Roll.Late, b.Person) })
+	case VoterParticipated:
+		return c.withVote(b.Vote, func(v *Voting) { v.Voted = v.Voted.With(b.Person) })
 	case VoteCast:
 		return c.withVote(b.Vote, func(v *Voting) {
-			v.Taken = v.Taken.With(b.Person)
+			v.Voted = v.Voted.With(b.Person)
 			v.Choices = v.Choices.With(b.Person, b.Ballot)
 		})
 	case VotersReminded:
 		return c.withVote(b.Vote, func(v *Voting) { v.Reminded++ })
 	case VoteExtended:
-		return c.withVote(b.Vote, func(v *Voting) { v.Deadline, v.Held = b.Until, nil })
+		return c.withVote(b.Vote, func(v *Voting) { v.Deadline, v.OfflineVoters = b.Until, nil })
 	default:
 		return c.applyVoteEnd(e)
 	}
@@ -44,14 +44,14 @@ func (c Content) applyVote(e Event) (Content, bool) {
 
 func (c Content) applyVoteEnd(e Event) (Content, bool) {
 	switch b := e.Body.(type) {
-	case VoteHeld:
-		return c.withVote(b.Vote, func(v *Voting) { v.Held = b.CutOff })
+	case VoteHeldOpen:
+		return c.withVote(b.Vote, func(v *Voting) { v.OfflineVoters = b.CutOff })
 	case VoteClosed:
-		return c.withVote(b.Vote, func(v *Voting) { v.State, v.Cause, v.Closed, v.Held = Polled, b.Cause, e.At, nil })
+		return c.withVote(b.Vote, func(v *Voting) { v.State, v.Cause, v.Closed, v.OfflineVoters = PollClosed, b.Cause, e.At, nil })
 	case VoteTallied:
 		return c.withVote(b.Vote, func(v *Voting) { v.State = Tallied })
 	case VoteCancelled:
-		return c.withVote(b.Vote, func(v *Voting) { v.State, v.Reason, v.Held = Cancelled, b.Reason, nil })
+		return c.withVote(b.Vote, func(v *Voting) { v.State, v.Reason, v.OfflineVoters = Cancelled, b.Reason, nil })
 	case VoteCorrected:
 		return c.withVote(b.Vote, func(v *Voting) {
 			v.Corrected = append(slices.Clip(v.Corrected), Correction{v.Result, b.Reason, e.At})
@@ -61,7 +61,7 @@ func (c Content) applyVoteEnd(e Event) (Content, bool) {
 		return c.withVote(b.Vote, func(v *Voting) {
 			v.State, v.Result, v.Digest = Announced, b.Result, b.Digest
 			if len(b.Choices) > 0 {
-				v.Choices = PeopleIn(b.Choices)
+				v.Choices = NewPersonMap(b.Choices)
 			}
 		})
 	}
@@ -78,7 +78,7 @@ func (c Content) withVote(id VoteID, change func(*Voting)) (Content, bool) {
 	return c, true
 }
 
-// applySealed folds an event of an item's sealed stream.
+// applySealed applies an event of an item's sealed stream.
 func (s State) applySealed(e Event) State {
 	switch b := e.Body.(type) {
 	case BallotSealed:

@@ -8,51 +8,50 @@ import (
 	"phonghop/shared/poll"
 )
 
-// CheckInAhead is how long before the planned start of a meeting people may
-// say that they are there.
-const CheckInAhead = 3 * time.Hour
+// CheckInWindow is how long before the planned start of a meeting people may check in.
+const CheckInWindow = 3 * time.Hour
 
-// NotePresence says who is there, or is not: of oneself, where People is empty,
-// that one is there or goes; a secretary notes down anything, of one or of many
-// at once.
-type NotePresence struct {
+// RecordPresence records attendance. If People is empty, it applies to the actor, who may only check in or leave. A
+// secretary may record any presence for one or more people.
+type RecordPresence struct {
 	People []PersonID          `json:"people,omitempty"`
 	As     attendance.Presence `json:"as"`
-	// Sitting is the number of the one that is meant, from 1; what is said late
-	// is not said of the next one. 0 is that under way, or else the next.
+	// Sitting is the 1-based number of the intended sitting, so that a delayed command does not apply to the next one.
+	// 0 means the current sitting, or else the next.
 	Sitting int `json:"sitting,omitempty"`
-	// Missing leaves alone of whom anything was noted in the meantime.
-	Missing bool `json:"missing,omitempty"`
+	// OnlyUnrecorded skips people whose presence has been recorded in the meantime.
+	OnlyUnrecorded bool `json:"missing,omitempty"`
 }
 
-// PresenceNoted is what was noted of some people, in the meeting's stream.
-type PresenceNoted struct {
+// PresenceRecorded records the presence of one or more people, in the meeting stream.
+type PresenceRecorded struct {
 	People []PersonID          `json:"people"` // sorted
 	As     attendance.Presence `json:"as"`
-	// Sitting is the number of a sitting that has ended, 0 for that under way or
-	// the next.
+	// Sitting is the number of an ended sitting, or 0 for the current or next one.
 	Sitting int `json:"sitting,omitempty"`
 }
 
 // Kind implements Command.
-func (NotePresence) Kind() string { return "presence.note" }
+func (RecordPresence) Kind() string { return "presence.note" }
 
 // Kind implements Body.
-func (PresenceNoted) Kind() string { return "presence.noted" }
+func (PresenceRecorded) Kind() string { return "presence.noted" }
 
-// Quorum counts the members who are there now. Where the rule lets stand-ins
-// vote, one counts for his member. Who takes part by telephone does not count.
-func (s State) Quorum(rule poll.Rule) attendance.Quorum { return s.QuorumOf(s.There(0), rule) }
+// Quorum counts the members who are present now. If the rule lets stand-ins vote, a stand-in counts for their member.
+// Members attending by telephone do not count.
+func (s State) Quorum(rule poll.Rule) attendance.Quorum {
+	return s.QuorumOf(s.EffectiveAttendance(0), rule)
+}
 
-// QuorumOf is Quorum by the attendance of any sitting.
-func (s State) QuorumOf(sheet attendance.Sheet, rule poll.Rule) attendance.Quorum {
+// QuorumOf is like Quorum, but uses the given attendance register.
+func (s State) QuorumOf(sheet attendance.Register, rule poll.Rule) attendance.Quorum {
 	var q attendance.Quorum
 	seats := map[PersonID]bool{}
 	for id, p := range s.People {
 		if p.Member {
 			q.Members++
 		}
-		here := sheet.Of(id).As == attendance.Present
+		here := sheet.Latest(id).As == attendance.Present
 		switch {
 		case here && p.Member:
 			seats[id] = true
@@ -60,36 +59,36 @@ func (s State) QuorumOf(sheet attendance.Sheet, rule poll.Rule) attendance.Quoru
 			seats[p.StandInFor] = true
 		}
 	}
-	q.Present, q.Needed = len(seats), rule.Quorum.Of(q.Members)
+	q.Present, q.Needed = len(seats), rule.Quorum.Threshold(q.Members)
 	return q
 }
 
-// MayCheckIn reports whether the person can say now that he is there.
+// MayCheckIn reports whether the person can check in now.
 func (s State) MayCheckIn(who PersonID, at time.Time) bool {
 	p, ok := s.People[who]
-	return ok && !p.Has(Projector) && s.checksIn(at) == nil
+	return ok && !p.Has(Projector) && s.checkPresenceOpen(at) == nil
 }
 
-// checksIn says why nobody's presence can be noted now.
-func (s State) checksIn(at time.Time) error {
+// checkPresenceOpen returns an error if presence cannot be recorded at the given time.
+func (s State) checkPresenceOpen(at time.Time) error {
 	if s.Phase == Draft || s.Phase == Closed {
 		return refuse(BadState, string(s.Phase))
 	}
-	if s.Phase == Published && at.Before(s.Starts.Add(-CheckInAhead)) {
+	if s.Phase == Published && at.Before(s.Starts.Add(-CheckInWindow)) {
 		return refuse(BadState, "early")
 	}
 	return nil
 }
 
-func (d *decision) notePresence(c NotePresence) error {
+func (d *decision) recordPresence(c RecordPresence) error {
 	if len(c.People) == 0 {
 		c.People = []PersonID{d.a.Person}
 	}
-	himself := len(c.People) == 1 && c.People[0] == d.a.Person
-	if err := d.mayNote(c, himself); err != nil {
+	isSelf := len(c.People) == 1 && c.People[0] == d.a.Person
+	if err := d.checkRecordPresence(c, isSelf); err != nil {
 		return err
 	}
-	if err := d.s.checksIn(d.at); err != nil {
+	if err := d.s.checkPresenceOpen(d.at); err != nil {
 		return err
 	}
 	sheet, sitting := d.s.Attendance, c.Sitting
@@ -98,25 +97,25 @@ func (d *decision) notePresence(c NotePresence) error {
 	} else {
 		sitting = 0
 	}
-	changed, err := d.changesPresence(sheet, d.s.There(sitting), sortedPeople(c.People), c)
+	changed, err := d.filterPresenceChanges(sheet, d.s.EffectiveAttendance(sitting), sortedPeople(c.People), c)
 	if err != nil || len(changed) == 0 {
 		return err
 	}
-	if !himself && len(changed) == 1 {
+	if !isSelf && len(changed) == 1 {
 		d.onBehalf = changed[0]
 	}
-	d.emit("", PresenceNoted{changed, c.As, sitting})
+	d.emit("", PresenceRecorded{changed, c.As, sitting})
 	return nil
 }
 
-// mayNote checks who may say this of whom: of others only a secretary, and of
-// oneself no more than that one is there or goes.
-func (d *decision) mayNote(c NotePresence, himself bool) error {
+// checkRecordPresence checks the actor's permission: only a secretary may record for others, and anyone else may only
+// check in or leave.
+func (d *decision) checkRecordPresence(c RecordPresence, isSelf bool) error {
 	secretary := d.s.People[d.a.Person].Has(Secretary)
 	switch {
-	case !secretary && !himself:
+	case !secretary && !isSelf:
 		return refuse(NotAllowed, "people")
-	case !c.As.Known():
+	case !c.As.ValidForSitting():
 		return refuse(Invalid, "as")
 	case !secretary && c.As != attendance.Present && c.As != attendance.Left:
 		return refuse(NotAllowed, "as")
@@ -128,10 +127,9 @@ func (d *decision) mayNote(c NotePresence, himself bool) error {
 	return nil
 }
 
-// changesPresence lists those of whom this was not noted already, or who have
-// voted since. One who is not there to be noted is an error; among several he
-// is passed over.
-func (d *decision) changesPresence(sheet, there attendance.Sheet, people []PersonID, c NotePresence) (out []PersonID, err error) {
+// filterPresenceChanges returns the people whose recorded presence differs from the command, or who have voted since.
+// An ineligible person is an error if named alone, and is skipped otherwise.
+func (d *decision) filterPresenceChanges(sheet, there attendance.Register, people []PersonID, c RecordPresence) (out []PersonID, err error) {
 	for _, who := range people {
 		p, ok := d.s.People[who]
 		why := error(nil)
@@ -140,7 +138,7 @@ func (d *decision) changesPresence(sheet, there attendance.Sheet, people []Perso
 			why = refuse(NotFound, "person")
 		case p.Has(Projector):
 			why = refuse(NotAllowed, "person")
-		case sheet.Of(who).As == c.As && there.Of(who).As == c.As || c.Missing && len(sheet[who]) > 0:
+		case sheet.Latest(who).As == c.As && there.Latest(who).As == c.As || c.OnlyUnrecorded && len(sheet[who]) > 0:
 			continue
 		case len(sheet[who]) >= attendance.MaxPresences:
 			why = refuse(TooMany, "people")
@@ -154,11 +152,10 @@ func (d *decision) changesPresence(sheet, there attendance.Sheet, people []Perso
 	return out, nil
 }
 
-// There is who was there in the sitting of that number, from 1; 0 is that under
-// way, or else the next: whom somebody noted, and who voted in the room, so that no list has
-// as absent whose ballot is counted. When a voter came, nobody knows: his mark
-// has no time. Votes that are not known here add nobody.
-func (s State) There(sitting int) attendance.Sheet {
+// EffectiveAttendance returns the attendance of a sitting (1-based; 0 means the current sitting, or else the next). It
+// adds everyone who voted in the room to the recorded entries, so that nobody whose ballot counts is listed as absent.
+// Such entries have no time. Votes missing from this State add nobody.
+func (s State) EffectiveAttendance(sitting int) attendance.Register {
 	if sitting == 0 && s.inSitting() {
 		sitting = len(s.Sittings)
 	}
@@ -172,22 +169,22 @@ func (s State) There(sitting int) attendance.Sheet {
 	}
 	for _, v := range s.votesIn(sat) {
 		var missed []PersonID
-		for who := range v.Taken.All() {
-			last := sheet.Of(who)
+		for who := range v.Voted.All() {
+			last := sheet.Latest(who)
 			if last.As == "" || last.As == attendance.Absent && !last.At.After(v.Closed) || last.As == attendance.Left && !last.At.After(v.Opened) {
 				missed = append(missed, who)
 			}
 		}
-		sheet = sheet.With(attendance.Mark{As: attendance.Present}, missed...)
+		sheet = sheet.With(attendance.Entry{As: attendance.Present}, missed...)
 	}
 	return sheet
 }
 
-// votesIn lists the votes that the room closed in a sitting, oldest first.
+// votesIn returns the closed in-room votes of a sitting, oldest first.
 func (s State) votesIn(sat Sitting) (out []Voting) {
 	for _, c := range s.Contents {
 		for _, v := range c.Votes {
-			if !v.Plan.Ahead && !v.Closed.IsZero() && !v.Opened.Before(sat.Started) && (sat.Ended.IsZero() || !v.Opened.After(sat.Ended)) {
+			if !v.Plan.InAdvance && !v.Closed.IsZero() && !v.Opened.Before(sat.Started) && (sat.Ended.IsZero() || !v.Opened.After(sat.Ended)) {
 				out = append(out, v)
 			}
 		}
@@ -196,9 +193,9 @@ func (s State) votesIn(sat Sitting) (out []Voting) {
 	return out
 }
 
-func (s State) applyPresence(b PresenceNoted, e Event) State {
+func (s State) applyPresence(b PresenceRecorded, e Event) State {
 	people := slices.DeleteFunc(slices.Clone(b.People), func(who PersonID) bool { _, ok := s.People[who]; return !ok })
-	m := attendance.Mark{As: b.As, At: e.At, By: e.By}
+	m := attendance.Entry{As: b.As, At: e.At, By: e.By}
 	if b.Sitting <= 0 || b.Sitting > len(s.Sittings) {
 		s.Attendance = s.Attendance.With(m, people...)
 		return s
@@ -206,23 +203,24 @@ func (s State) applyPresence(b PresenceNoted, e Event) State {
 	s.Sittings = slices.Clone(s.Sittings)
 	x := &s.Sittings[b.Sitting-1]
 	if !x.Ended.IsZero() && m.At.After(x.Ended) {
-		m.At = x.Ended // said later, of then
+		m.At = x.Ended // recorded after the sitting ended
 	}
 	x.Attendance = x.Attendance.With(m, people...)
 	return s
 }
 
-// fresh is the attendance without what was noted so long before a sitting that
-// it was not of that one.
-func (s State) fresh(at time.Time) attendance.Sheet { return s.Attendance.Since(at.Add(-CheckInAhead)) }
+// recentAttendance returns the attendance without entries that are too old to belong to a sitting that starts at the
+// given time.
+func (s State) recentAttendance(at time.Time) attendance.Register {
+	return s.Attendance.Since(at.Add(-CheckInWindow))
+}
 
-// keepAttendance puts who was there to the sitting that has ended; the next one
-// begins with an empty sheet.
-func (s State) keepAttendance() State {
+// archiveAttendance moves the attendance to the sitting that is ending; the next one starts with an empty register.
+func (s State) archiveAttendance() State {
 	sheet := s.Attendance
 	s.Attendance = nil
 	if !s.inSitting() {
-		return s // they had come for a sitting that was not opened
+		return s // they checked in for a sitting that was never opened
 	}
 	return s.withLastSitting(func(x *Sitting) { x.Attendance = sheet })
 }

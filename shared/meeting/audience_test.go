@@ -13,96 +13,92 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// ofItems are the kinds of event that ride in an item's stream; every other
-// kind rides in the meeting's.
-var ofItems = append(ofFloor,
-	meeting.ConclusionRecorded{}.Kind(), meeting.ConclusionApproved{}.Kind(), meeting.ItemBriefed{}.Kind(), meeting.ItemReasoned{}.Kind(), meeting.DocumentAttached{}.Kind(),
+// itemEventKinds are the event kinds of an item's stream. Kinds in none of these lists belong to the meeting stream.
+var itemEventKinds = append(floorEventKinds,
+	meeting.ConclusionRecorded{}.Kind(), meeting.ConclusionApproved{}.Kind(), meeting.ItemDetailsSet{}.Kind(), meeting.ItemReasonSet{}.Kind(), meeting.DocumentAttached{}.Kind(),
 	meeting.DocumentReplaced{}.Kind(), meeting.DocumentRetitled{}.Kind(), meeting.DocumentMoved{}.Kind(),
-	meeting.DocumentRemoved{}.Kind(), meeting.PresenterSet{}.Kind(), meeting.PresentAsked{}.Kind(),
-	meeting.PresentDropped{}.Kind(), meeting.PageShown{}.Kind(), meeting.FollowersRecalled{}.Kind(), meeting.FollowersHeld{}.Kind(),
+	meeting.DocumentRemoved{}.Kind(), meeting.PresenterSet{}.Kind(), meeting.PresenterRequested{}.Kind(),
+	meeting.PresenterRequestCancelled{}.Kind(), meeting.PageShown{}.Kind(), meeting.FollowersRecalled{}.Kind(), meeting.FollowersHeld{}.Kind(),
 	meeting.InkOpened{}.Kind(), meeting.InkClosed{}.Kind(),
 	meeting.VotePrepared{}.Kind(), meeting.VoteRemoved{}.Kind(), meeting.VotePosed{}.Kind(), meeting.VoteOpened{}.Kind(),
-	meeting.VoterAdmitted{}.Kind(), meeting.VoteTaken{}.Kind(), meeting.VoteCast{}.Kind(), meeting.VotersReminded{}.Kind(),
-	meeting.VoteExtended{}.Kind(), meeting.VoteHeld{}.Kind(), meeting.VoteClosed{}.Kind(), meeting.VoteTallied{}.Kind(),
+	meeting.VoterAdmitted{}.Kind(), meeting.VoterParticipated{}.Kind(), meeting.VoteCast{}.Kind(), meeting.VotersReminded{}.Kind(),
+	meeting.VoteExtended{}.Kind(), meeting.VoteHeldOpen{}.Kind(), meeting.VoteClosed{}.Kind(), meeting.VoteTallied{}.Kind(),
 	meeting.VoteCancelled{}.Kind(), meeting.VoteAnnounced{}.Kind(), meeting.VoteCorrected{}.Kind(),
 )
 
-// ofFloor are the kinds of an item's floor, which ride there too.
-var ofFloor = []string{
-	meeting.FloorAsked{}.Kind(), meeting.FloorDropped{}.Kind(), meeting.FloorMoved{}.Kind(), meeting.FloorSorted{}.Kind(), meeting.FloorGiven{}.Kind(),
-	meeting.FloorLimited{}.Kind(), meeting.FloorEnded{}.Kind(), meeting.FloorClosed{}.Kind(), meeting.FloorCleared{}.Kind(),
-	meeting.QuestionAsked{}.Kind(), meeting.QuestionMarked{}.Kind(),
+// floorEventKinds are the floor event kinds, which also belong to the item's stream.
+var floorEventKinds = []string{
+	meeting.FloorRequested{}.Kind(), meeting.FloorRequestCancelled{}.Kind(), meeting.FloorRequestMoved{}.Kind(), meeting.FloorRequestsSorted{}.Kind(), meeting.FloorGiven{}.Kind(),
+	meeting.SpeechLimited{}.Kind(), meeting.SpeechEnded{}.Kind(), meeting.SpeakerListClosed{}.Kind(), meeting.FloorCleared{}.Kind(),
+	meeting.QuestionAsked{}.Kind(), meeting.QuestionStateSet{}.Kind(),
 }
 
-// ofSealed are the kinds that ride in an item's sealed stream.
-var ofSealed = []string{meeting.BallotSealed{}.Kind(), meeting.VoteCounted{}.Kind()}
+var sealedEventKinds = []string{meeting.BallotSealed{}.Kind(), meeting.VoteCounted{}.Kind()}
 
-// ofDesk are the kinds that ride in a secretaries' stream.
-var ofDesk = []string{meeting.NoteTaken{}.Kind(), meeting.NoteMended{}.Kind(), meeting.NoteRemoved{}.Kind(),
-	meeting.PapersAsked{}.Kind(), meeting.PapersReminded{}.Kind(), meeting.PaperHandedIn{}.Kind(), meeting.PaperSettled{}.Kind()}
+var secretariatEventKinds = []string{meeting.NoteTaken{}.Kind(), meeting.NoteEdited{}.Kind(), meeting.NoteRemoved{}.Kind(),
+	meeting.SubmissionRequested{}.Kind(), meeting.SubmitterReminded{}.Kind(), meeting.Submitted{}.Kind(), meeting.SubmissionResolved{}.Kind()}
 
-// ofCalls are the kinds that ride in the secretaries' stream of the meeting and in
-// that of who called; notices ride in the stream of those they are for.
+// Service request events go to the meeting's secretariat stream and the requester's inbox. Announcements go to the
+// stream of their recipients.
 var (
-	ofCalls   = []string{meeting.CallMade{}.Kind(), meeting.CallMarked{}.Kind()}
-	ofNotice  = meeting.NoticeGiven{}.Kind()
-	ofAbsence = meeting.AbsenceExplained{}.Kind() // in the absence stream and in the person's
+	serviceEventKinds     = []string{meeting.ServiceRequested{}.Kind(), meeting.ServiceStateSet{}.Kind()}
+	announcementEventKind = meeting.AnnouncementMade{}.Kind()
+	ofAbsence             = meeting.AbsenceExplained{}.Kind() // in the absence stream and in the person's
 )
 
-// Each kind folds in the stream it belongs to and nowhere else, so that an
-// event in the wrong stream can tell nobody anything.
-func TestEveryKindFoldsInItsOwnStreamOnly(t *testing.T) {
-	s := opened(t).s
+// An event in the wrong stream must change nothing, so that it cannot leak data.
+func TestEventsApplyOnlyInTheirOwnStream(t *testing.T) {
+	s := newOpenMeeting(t).s
 	for _, kind := range meeting.EventKinds() {
 		rapid.Check(t, func(rt *rapid.T) {
 			e := drawEventOf(rt, kind)
 			for _, item := range []meeting.ItemID{"", "alpha"} {
 				for _, rides := range []string{"", "sealed", "desk", "box", "absence"} {
 					sealed := rides == "sealed"
-					e.Item, e.Sealed, e.Desk, e.To = item, sealed, rides == "desk", ""
+					e.Item, e.Sealed, e.Secretariat, e.To = item, sealed, rides == "desk", ""
 					e.Absence = rides == "absence"
 					if rides == "box" {
 						e.Item, e.To = "", member
 					}
-					called := slices.Contains(ofCalls, kind)
+					called := slices.Contains(serviceEventKinds, kind)
 					switch {
 					case kind == ofAbsence && (e.Absence || e.To != ""):
 						continue
 					case kind == ofAbsence || e.Absence:
-					case kind == ofNotice && !e.Desk && !sealed, called && (e.To != "" || e.Desk && item == ""):
+					case kind == announcementEventKind && !e.Secretariat && !sealed, called && (e.To != "" || e.Secretariat && item == ""):
 						continue
-					case e.To != "" || called || kind == ofNotice:
-					case slices.Contains(ofDesk, kind) || e.Desk:
-						if slices.Contains(ofDesk, kind) && e.Desk {
+					case e.To != "" || called || kind == announcementEventKind:
+					case slices.Contains(secretariatEventKinds, kind) || e.Secretariat:
+						if slices.Contains(secretariatEventKinds, kind) && e.Secretariat {
 							continue
 						}
-					case slices.Contains(ofSealed, kind):
+					case slices.Contains(sealedEventKinds, kind):
 						if sealed {
 							continue
 						}
-					case slices.Contains(ofItems, kind) == (item != "") && !sealed:
+					case slices.Contains(itemEventKinds, kind) == (item != "") && !sealed:
 						continue
 					}
-					equal(rt, s, meeting.Apply(s, e))
+					wantEqualStates(rt, s, meeting.Apply(s, e))
 				}
 			}
 		})
 	}
 }
 
-// marked is a command whose texts of an item are recognisable, and the marks.
-func marked(c meeting.Command, n int) (meeting.Command, meeting.ItemID, []string) {
+// withMarkers replaces a command's item texts with recognizable markers, and returns them too.
+func withMarkers(c meeting.Command, n int) (meeting.Command, meeting.ItemID, []string) {
 	mark := func(what string) string { return fmt.Sprintf("mark-%s-%d-", what, n) }
-	brief := func(b meeting.Brief) meeting.Brief {
-		return meeting.Brief{Title: mark("title"), Unit: mark("unit"), Reporter: b.Reporter}
+	details := func(b meeting.ItemDetails) meeting.ItemDetails {
+		return meeting.ItemDetails{Title: mark("title"), Unit: mark("unit"), Reporter: b.Reporter}
 	}
 	switch c := c.(type) {
 	case meeting.AddItem:
-		c.Brief = brief(c.Brief)
-		return c, c.ID, []string{c.Brief.Title, c.Brief.Unit}
+		c.Details = details(c.Details)
+		return c, c.ID, []string{c.Details.Title, c.Details.Unit}
 	case meeting.ChangeItem:
-		c.Brief = brief(c.Brief)
-		return c, c.ID, []string{c.Brief.Title, c.Brief.Unit}
+		c.Details = details(c.Details)
+		return c, c.ID, []string{c.Details.Title, c.Details.Unit}
 	case meeting.SetItemState:
 		c.Reason = mark("reason")
 		return c, c.Item, []string{c.Reason}
@@ -113,10 +109,10 @@ func marked(c meeting.Command, n int) (meeting.Command, meeting.ItemID, []string
 	case meeting.ReplaceDocument:
 		c.Name, c.Pages, c.Bytes = mark("file"), 5, 5
 		return c, c.Item, []string{c.Name, c.Hash}
-	case meeting.HandIn:
+	case meeting.Submit:
 		c.Name, c.Pages, c.Bytes = mark("paper"), 5, 5
 		return c, c.Item, []string{c.Name, c.Hash}
-	case meeting.ReturnPaper:
+	case meeting.ReturnSubmission:
 		c.Text = mark("returned")
 		return c, c.Item, []string{c.Text}
 	case meeting.PrepareVote:
@@ -131,22 +127,22 @@ func marked(c meeting.Command, n int) (meeting.Command, meeting.ItemID, []string
 	case meeting.TakeNote:
 		c.Text = mark("note")
 		return c, c.Item, []string{c.Text}
-	case meeting.MendNote:
+	case meeting.EditNote:
 		c.Text = mark("note")
 		return c, c.Item, []string{c.Text}
-	case meeting.GiveAnswer:
+	case meeting.GiveRSVP:
 		c.Reason = mark("absence")
 		return c, "beta", []string{c.Reason}
-	case meeting.MakeCall:
-		c.Type, c.Text = desk.Ask, mark("call")
+	case meeting.RequestService:
+		c.Type, c.Text = desk.Question, mark("call")
 		return c, "beta", []string{c.Text}
-	case meeting.GiveNotice:
+	case meeting.Announce:
 		if c.Item == "" && c.To == "" {
-			return c, "", nil // for all
+			return c, "", nil // addressed to everyone
 		}
 		c.Text = mark("notice")
 		return c, cmp.Or(c.Item, "beta"), []string{c.Text}
-	case meeting.CorrectFigures:
+	case meeting.CorrectManualTally:
 		c.Reason = mark("reason")
 		return c, c.Item, []string{c.Reason}
 	case meeting.CancelVote:
@@ -159,15 +155,14 @@ func marked(c meeting.Command, n int) (meeting.Command, meeting.ItemID, []string
 	return c, "", nil
 }
 
-// From the moment an item is restricted, nothing of it is in what the whole
-// meeting reads: neither in the events nor in the snapshot. Reasons and
-// documents never are, of any item.
-func TestMeetingsStreamKeepsTheSecretsOfItems(t *testing.T) {
+// Once an item is restricted, neither the events nor the snapshot of the meeting stream contain its texts. They never
+// contain any item's reasons or documents.
+func TestMeetingStreamDoesNotLeakItemContent(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		w := started(rt, t)
+		w := drawMeeting(rt, t)
 		marks := map[meeting.ItemID][]string{"beta": {"Beta"}}
 		for n := range rapid.IntRange(1, 60).Draw(rt, "commands") {
-			c, item, more := marked(drawCommand(rt), n)
+			c, item, more := withMarkers(drawCommand(rt), n)
 			marks[item] = append(marks[item], more...)
 			events, err := w.do(drawActor(rt, w.s), c)
 			if err != nil {
@@ -179,7 +174,7 @@ func TestMeetingsStreamKeepsTheSecretsOfItems(t *testing.T) {
 			}
 			for _, e := range events {
 				checkStream(rt, e)
-				if e.Item == "" && !e.Desk && !e.Absence && e.To == "" {
+				if e.Item == "" && !e.Secretariat && !e.Absence && e.To == "" {
 					data, err := meeting.EncodeBody(e.Body)
 					if err != nil {
 						rt.Fatal(err)
@@ -193,28 +188,28 @@ func TestMeetingsStreamKeepsTheSecretsOfItems(t *testing.T) {
 }
 
 func checkStream(t rapid.TB, e meeting.Event) {
-	if kind := e.Body.Kind(); slices.Contains(ofCalls, kind) {
-		if e.Item != "" || e.Desk == (e.To != "") {
+	if kind := e.Body.Kind(); slices.Contains(serviceEventKinds, kind) {
+		if e.Item != "" || e.Secretariat == (e.To != "") {
 			t.Fatalf("%s in the stream of %q, to %q", kind, e.Item, e.To)
 		}
 		return
 	} else if kind == ofAbsence && e.Absence == (e.To != "") {
 		t.Fatalf("%s is not in exactly one private stream", kind)
-	} else if kind == ofNotice {
+	} else if kind == announcementEventKind {
 		return
 	}
-	if ofLayer := slices.Contains(ofLayers, e.Body.Kind()); ofLayer != (e.Document != "") {
+	if ofLayer := slices.Contains(layerEventKinds, e.Body.Kind()); ofLayer != (e.Document != "") {
 		t.Fatalf("%s in the stream of %q, %q", e.Body.Kind(), e.Item, e.Document)
 	} else if ofLayer {
 		return
 	}
-	if ofDesk := slices.Contains(ofDesk, e.Body.Kind()); ofDesk != e.Desk {
-		t.Fatalf("%s at the desk: %v", e.Body.Kind(), e.Desk)
+	if ofDesk := slices.Contains(secretariatEventKinds, e.Body.Kind()); ofDesk != e.Secretariat {
+		t.Fatalf("%s at the desk: %v", e.Body.Kind(), e.Secretariat)
 	} else if ofDesk {
 		return
 	}
-	ofItem := slices.Contains(ofItems, e.Body.Kind()) || slices.Contains(ofSealed, e.Body.Kind())
-	if ofItem != (e.Item != "") || slices.Contains(ofSealed, e.Body.Kind()) != e.Sealed {
+	ofItem := slices.Contains(itemEventKinds, e.Body.Kind()) || slices.Contains(sealedEventKinds, e.Body.Kind())
+	if ofItem != (e.Item != "") || slices.Contains(sealedEventKinds, e.Body.Kind()) != e.Sealed {
 		t.Fatalf("%s in the stream of %q", e.Body.Kind(), e.Item)
 	}
 }
@@ -222,8 +217,8 @@ func checkStream(t rapid.TB, e meeting.Event) {
 func checkPublic(t rapid.TB, s meeting.State, public string, marks map[meeting.ItemID][]string) {
 	for id, all := range marks {
 		i := s.Items[id]
-		if i.Restricted && i.Brief != (meeting.Brief{}) {
-			t.Fatalf("the meeting knows %+v of the restricted %s", i.Brief, id)
+		if i.Restricted && i.Details != (meeting.ItemDetails{}) {
+			t.Fatalf("the meeting knows %+v of the restricted %s", i.Details, id)
 		}
 		for _, m := range all {
 			ofText := strings.HasPrefix(m, "mark-title") || strings.HasPrefix(m, "mark-unit") || m == "Beta"
@@ -234,52 +229,51 @@ func checkPublic(t rapid.TB, s meeting.State, public string, marks map[meeting.I
 	}
 }
 
-// An item's events say everything about it: whoever may read its stream gets
-// its text from there, restricted or not.
-func TestItemsStreamHasItsText(t *testing.T) {
+// Readers of an item's stream get its details from there, whether or not it is restricted.
+func TestItemStreamContainsDetails(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		w := lived(rt, t, nil)
+		w := runRandomCommands(rt, t, nil)
 		for id, i := range w.s.Items {
-			if w.s.Contents[id].Brief.Title == "" {
+			if w.s.Contents[id].Details.Title == "" {
 				rt.Fatalf("%s has no text in its own stream", id)
 			}
-			if !i.Restricted && i.Brief != w.s.Contents[id].Brief {
-				rt.Fatalf("%s: the meeting reads %+v, its stream %+v", id, i.Brief, w.s.Contents[id].Brief)
+			if !i.Restricted && i.Details != w.s.Contents[id].Details {
+				rt.Fatalf("%s: the meeting reads %+v, its stream %+v", id, i.Details, w.s.Contents[id].Details)
 			}
 		}
 	})
 }
 
-func TestWhoSeesWhichItem(t *testing.T) {
+func TestItemVisibility(t *testing.T) {
 	names, states := phases(t)
 	var out strings.Builder
 	for _, id := range []meeting.ItemID{"alpha", "beta", "gamma"} {
-		table(&out, string(id), names, func(who meeting.PersonID, phase string) string {
+		writeTable(&out, string(id), names, func(who meeting.PersonID, phase string) string {
 			if states[phase].MaySee(who, id) {
 				return "sees"
 			}
 			return "-"
 		})
 	}
-	table(&out, "the meeting", names, func(who meeting.PersonID, phase string) string {
+	writeTable(&out, "the meeting", names, func(who meeting.PersonID, phase string) string {
 		if states[phase].MaySeeMeeting(who) {
 			return "sees"
 		}
 		return "-"
 	})
 	for _, id := range []meeting.ItemID{"", "alpha", "beta"} {
-		table(&out, "notes on "+cmp.Or(string(id), "none"), names, func(who meeting.PersonID, phase string) string {
-			if states[phase].MaySeeDesk(who, id) {
+		writeTable(&out, "notes on "+cmp.Or(string(id), "none"), names, func(who meeting.PersonID, phase string) string {
+			if states[phase].MaySeeSecretariat(who, id) {
 				return "sees"
 			}
 			return "-"
 		})
 	}
-	golden(t, "audience.txt", out.String())
+	checkGolden(t, "audience.txt", out.String())
 }
 
-func TestGuestLeavesWithHisItem(t *testing.T) {
-	w := opened(t)
+func TestGuestLosesAccessWhenItemEnds(t *testing.T) {
+	w := newOpenMeeting(t)
 	if !w.s.MaySee(invited, "alpha") {
 		t.Fatal("an invited guest does not see his item")
 	}
@@ -292,14 +286,14 @@ func TestGuestLeavesWithHisItem(t *testing.T) {
 	}
 }
 
-func TestNobodySeesBeyondTheAudienceUntilLetIn(t *testing.T) {
+func TestOnlyAudienceSeesRestrictedItem(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		w := lived(rt, t, nil)
+		w := runRandomCommands(rt, t, nil)
 		for id, i := range w.s.Items {
-			for _, who := range cast {
+			for _, who := range allPeople {
 				_, takesPart := w.s.People[who]
 				sees := w.s.MaySee(who, id)
-				if sees && (!takesPart && who != wall || i.Restricted && !slices.Contains(i.Audience, who)) {
+				if sees && (!takesPart && who != roomProjector || i.Restricted && !slices.Contains(i.Audience, who)) {
 					rt.Fatalf("%s sees %s", who, id)
 				}
 			}
@@ -307,32 +301,31 @@ func TestNobodySeesBeyondTheAudienceUntilLetIn(t *testing.T) {
 	})
 }
 
-// The room's big screen shows what everybody in the room may see, and does
-// nothing: it gives no command, is counted by no vote and is in no list.
-func TestTheRoomsScreenOnlyShows(t *testing.T) {
+// A room projector shows what everyone may see. It gives no commands, has no vote and is on no list.
+func TestRoomProjectorIsReadOnly(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		w := lived(rt, t, func(_ *world, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, _ error) {
-			_, takesPart := before.People[wall]
-			if who == wall && !takesPart && len(events) > 0 {
+		w := runRandomCommands(rt, t, func(_ *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, _ error) {
+			_, takesPart := before.People[roomProjector]
+			if who == roomProjector && !takesPart && len(events) > 0 {
 				rt.Fatalf("the wall did %s: %v", c.Kind(), events)
 			}
 		})
-		if _, takesPart := w.s.People[wall]; takesPart {
-			return // a secretary has made it a part of this meeting
+		if _, takesPart := w.s.People[roomProjector]; takesPart {
+			return // a secretary has made it a participant
 		}
-		w.s.Screens = []meeting.PersonID{wall}
+		w.s.RoomProjectors = []meeting.PersonID{roomProjector}
 		sitting := w.s.Phase == meeting.Open || w.s.Phase == meeting.Paused
 		for id, i := range w.s.Items {
-			if sees := w.s.MaySee(wall, id); sees != (sitting && !i.Restricted) {
+			if sees := w.s.MaySee(roomProjector, id); sees != (sitting && !i.Restricted) {
 				rt.Fatalf("%s, restricted: %v: the wall sees %s: %v", w.s.Phase, i.Restricted, id, sees)
 			}
 			for _, v := range w.s.Contents[id].Votes {
-				if w.s.MayVote(wall, id, v) {
+				if w.s.MayVote(roomProjector, id, v) {
 					rt.Fatalf("the wall votes on %s", v.ID)
 				}
 			}
 		}
-		if w.s.MaySeeMeeting(wall) != (w.s.Exists() && w.s.Phase != meeting.Draft) || w.s.MayAnswer(wall) || w.s.MayChair(wall) {
+		if w.s.MaySeeMeeting(roomProjector) != (w.s.Exists() && w.s.Phase != meeting.Draft) || w.s.MayRSVP(roomProjector) || w.s.MayChair(roomProjector) {
 			rt.Fatalf("%s: the wall is taken for a person", w.s.Phase)
 		}
 	})

@@ -9,46 +9,45 @@ import (
 	"sort"
 )
 
-// ByPerson has something of many people, such as their ballots. It never
-// changes: With returns another one, which shares nearly all its memory with the
-// first, so that a thousand people can vote at once while others read. The zero
-// value is empty. In JSON it is an object with the people as its keys.
-type ByPerson[V any] struct {
-	// pages are sorted. Whether somebody begins one follows from his id alone:
-	// the same content is the same in memory, whoever came first.
-	pages [][]entryOf[V]
+// PersonMap is an immutable map from person to value, for example to a ballot. With returns a copy that shares nearly
+// all memory with the original, so a thousand people can vote while others read. The zero value is empty. It is
+// encoded as a JSON object keyed by person ID.
+type PersonMap[V any] struct {
+	// pages are sorted. Page boundaries depend only on the IDs, so equal content has the same layout regardless of
+	// insertion order.
+	pages [][]mapEntry[V]
 	count int
 }
 
-type entryOf[V any] struct {
+type mapEntry[V any] struct {
 	who   PersonID
 	value V
 }
 
-// pageOf is how many people are on a page, on average.
-const pageOf = 32
+// avgPageSize is the average number of entries per page.
+const avgPageSize = 32
 
 func beginsPage(who PersonID) bool {
 	h := fnv.New32a()
 	_, _ = h.Write([]byte(who))
-	return h.Sum32()%pageOf == 0
+	return h.Sum32()%avgPageSize == 0
 }
 
-// PeopleIn makes one of a map.
-func PeopleIn[V any](all map[PersonID]V) (m ByPerson[V]) {
+// NewPersonMap creates a PersonMap from a map.
+func NewPersonMap[V any](all map[PersonID]V) (m PersonMap[V]) {
 	for _, who := range slices.Sorted(maps.Keys(all)) {
 		if m.count == 0 || beginsPage(who) {
 			m.pages = append(m.pages, nil)
 		}
 		last := &m.pages[len(m.pages)-1]
-		*last = append(*last, entryOf[V]{who, all[who]})
+		*last = append(*last, mapEntry[V]{who, all[who]})
 		m.count++
 	}
 	return m
 }
 
-// find says on which page somebody is, or would be, and where on it.
-func (m ByPerson[V]) find(who PersonID) (page, at int, ok bool) {
+// find returns the page and index where the person is or would be inserted.
+func (m PersonMap[V]) find(who PersonID) (page, at int, ok bool) {
 	page = max(0, sort.Search(len(m.pages), func(i int) bool { return m.pages[i][0].who > who })-1)
 	if page < len(m.pages) {
 		all := m.pages[page]
@@ -58,8 +57,8 @@ func (m ByPerson[V]) find(who PersonID) (page, at int, ok bool) {
 	return page, at, ok
 }
 
-// Of is what it has of a person, if anything.
-func (m ByPerson[V]) Of(who PersonID) (v V, ok bool) {
+// Get returns the person's value and whether there is one.
+func (m PersonMap[V]) Get(who PersonID) (v V, ok bool) {
 	page, at, ok := m.find(who)
 	if ok {
 		v = m.pages[page][at].value
@@ -67,14 +66,14 @@ func (m ByPerson[V]) Of(who PersonID) (v V, ok bool) {
 	return v, ok
 }
 
-// Len is of how many people it has something.
-func (m ByPerson[V]) Len() int { return m.count }
+// Len returns the number of entries.
+func (m PersonMap[V]) Len() int { return m.count }
 
-// IsZero reports whether it is empty, for JSON.
-func (m ByPerson[V]) IsZero() bool { return m.count == 0 }
+// IsZero reports whether the map is empty. It supports the omitzero JSON option.
+func (m PersonMap[V]) IsZero() bool { return m.count == 0 }
 
-// All lists the people, sorted by their ids.
-func (m ByPerson[V]) All() iter.Seq2[PersonID, V] {
+// All iterates over the entries in order of person ID.
+func (m PersonMap[V]) All() iter.Seq2[PersonID, V] {
 	return func(yield func(PersonID, V) bool) {
 		for _, page := range m.pages {
 			for _, e := range page {
@@ -86,19 +85,19 @@ func (m ByPerson[V]) All() iter.Seq2[PersonID, V] {
 	}
 }
 
-// Map is a copy as a map; nil where it is empty.
-func (m ByPerson[V]) Map() map[PersonID]V {
+// Map returns a copy as a Go map, or nil if it is empty.
+func (m PersonMap[V]) Map() map[PersonID]V {
 	if m.count == 0 {
 		return nil
 	}
 	return maps.Collect(m.All())
 }
 
-// With is the same with something else of one person.
-func (m ByPerson[V]) With(who PersonID, v V) ByPerson[V] {
-	e := []entryOf[V]{{who, v}}
+// With returns a copy in which the person has the value v.
+func (m PersonMap[V]) With(who PersonID, v V) PersonMap[V] {
+	e := []mapEntry[V]{{who, v}}
 	if m.count == 0 {
-		return ByPerson[V]{[][]entryOf[V]{e}, 1}
+		return PersonMap[V]{[][]mapEntry[V]{e}, 1}
 	}
 	i, at, known := m.find(who)
 	page, cut := m.pages[i], 0
@@ -113,23 +112,23 @@ func (m ByPerson[V]) With(who PersonID, v V) ByPerson[V] {
 			cut = at
 		}
 	}
-	pages := [][]entryOf[V]{page}
+	pages := [][]mapEntry[V]{page}
 	if cut > 0 {
-		pages = [][]entryOf[V]{slices.Clip(page[:cut]), page[cut:]}
+		pages = [][]mapEntry[V]{slices.Clip(page[:cut]), page[cut:]}
 	}
 	m.pages = slices.Concat(m.pages[:i], pages, m.pages[i+1:])
 	return m
 }
 
 // MarshalJSON implements json.Marshaler.
-func (m ByPerson[V]) MarshalJSON() ([]byte, error) { return json.Marshal(m.Map()) }
+func (m PersonMap[V]) MarshalJSON() ([]byte, error) { return json.Marshal(m.Map()) }
 
 // UnmarshalJSON implements json.Unmarshaler.
-func (m *ByPerson[V]) UnmarshalJSON(data []byte) error {
+func (m *PersonMap[V]) UnmarshalJSON(data []byte) error {
 	var all map[PersonID]V
 	if err := json.Unmarshal(data, &all); err != nil {
 		return err
 	}
-	*m = PeopleIn(all)
+	*m = NewPersonMap(all)
 	return nil
 }

@@ -15,14 +15,13 @@ import (
 	"phonghop/shared/poll"
 )
 
-// A ByPerson is a map in all but that nobody sees it change, and the same
-// whatever the order in which it came about.
-func TestByPersonIsAMapThatNeverChanges(t *testing.T) {
+// A PersonMap behaves like a map, is immutable, and does not depend on insertion order.
+func TestPersonMapIsImmutable(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		var m meeting.ByPerson[int]
+		var m meeting.PersonMap[int]
 		want := map[meeting.PersonID]int{}
 		type version struct {
-			m    meeting.ByPerson[int]
+			m    meeting.PersonMap[int]
 			want map[meeting.PersonID]int
 		}
 		var all []version
@@ -38,7 +37,7 @@ func TestByPersonIsAMapThatNeverChanges(t *testing.T) {
 		}
 		for who := range 201 {
 			id := meeting.PersonID(fmt.Sprint("p", who))
-			n, ok := m.Of(id)
+			n, ok := m.Get(id)
 			if is, there := want[id]; n != is || ok != there {
 				t.Fatalf("%s has %d, %t, want %d, %t", id, n, ok, is, there)
 			}
@@ -50,15 +49,15 @@ func TestByPersonIsAMapThatNeverChanges(t *testing.T) {
 		if !slices.IsSorted(sorted) {
 			t.Fatalf("in the order %v", sorted)
 		}
-		if same := meeting.PeopleIn(want); !reflect.DeepEqual(same, m) {
+		if same := meeting.NewPersonMap(want); !reflect.DeepEqual(same, m) {
 			t.Fatalf("made at once %v, one by one %v", same, m)
 		}
 	})
 }
 
-func TestByPersonInJSON(t *testing.T) {
+func TestPersonMapJSON(t *testing.T) {
 	type with struct {
-		All meeting.ByPerson[string] `json:"all,omitzero"`
+		All meeting.PersonMap[string] `json:"all,omitzero"`
 	}
 	type plain struct {
 		All map[meeting.PersonID]string `json:"all,omitempty"`
@@ -68,7 +67,7 @@ func TestByPersonInJSON(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		in := with{meeting.PeopleIn(all)}
+		in := with{meeting.NewPersonMap(all)}
 		got, err := json.Marshal(in)
 		if err != nil || string(got) != string(want) {
 			t.Errorf("%s, %v, want %s", got, err, want)
@@ -80,10 +79,10 @@ func TestByPersonInJSON(t *testing.T) {
 	}
 }
 
-// One ballot more takes little memory, however many there are.
-func TestByPersonSharesWhatStays(t *testing.T) {
+// Adding a ballot allocates little, regardless of the map's size.
+func TestPersonMapSharesMemory(t *testing.T) {
 	perBallot := func(n int) uint64 {
-		var m meeting.ByPerson[poll.Ballot]
+		var m meeting.PersonMap[poll.Ballot]
 		for i := range n {
 			m = m.With(meeting.PersonID(fmt.Sprint("person-", i)), poll.Ballot{})
 		}
@@ -100,7 +99,7 @@ func TestByPersonSharesWhatStays(t *testing.T) {
 		runtime.ReadMemStats(&after)
 		return (after.TotalAlloc - before.TotalAlloc) / more
 	}
-	if n := perBallot(2000); n > 8_000 { // a map of them has 200,000
+	if n := perBallot(2000); n > 8_000 { // copying a Go map takes 200,000
 		t.Errorf("a ballot takes %d bytes among 2000 people", n)
 	}
 }

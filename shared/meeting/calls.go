@@ -9,211 +9,209 @@ import (
 	"phonghop/shared/text"
 )
 
-// Commands of calls to those who serve the meeting, and of their notices.
+// Commands for service requests to the secretariat, and for announcements.
 type (
-	// MakeCall asks for something, under an id the client chose. Who has asked for
-	// the same already waits for that. Only a question has a text.
-	MakeCall struct {
-		Call desk.CallID   `json:"call"`
-		Type desk.CallKind `json:"type"`
-		Text string        `json:"text,omitempty"`
+	// RequestService creates a service request with a client-chosen ID. It is a no-op if the actor has an identical
+	// request pending. Only a question has a text.
+	RequestService struct {
+		Call desk.ServiceRequestID `json:"call"`
+		Type desk.ServiceKind      `json:"type"`
+		Text string                `json:"text,omitempty"`
 	}
-	// MarkCall says where a call stands: a secretary, that it was seen or done;
-	// who called, that it is withdrawn.
-	MarkCall struct {
-		Call  desk.CallID    `json:"call"`
-		State desk.CallState `json:"state"`
+	// SetServiceState changes the state of a service request. A secretary marks it as seen or served; the requester
+	// may withdraw it.
+	SetServiceState struct {
+		Call  desk.ServiceRequestID `json:"call"`
+		State desk.ServiceState     `json:"state"`
 	}
-	// GiveNotice tells something to all, to those who see an Item, or To one person.
-	GiveNotice struct {
-		Notice desk.NoticeID `json:"notice"`
-		Item   ItemID        `json:"item,omitempty"`
-		To     PersonID      `json:"to,omitempty"`
-		Text   string        `json:"text"`
+	// Announce sends an announcement to all participants, to the audience of Item, or to the person To.
+	Announce struct {
+		Notice desk.AnnouncementID `json:"notice"`
+		Item   ItemID              `json:"item,omitempty"`
+		To     PersonID            `json:"to,omitempty"`
+		Text   string              `json:"text"`
 	}
 )
 
-// Events of calls, each in the secretaries' stream and in that of who called; and
-// notices, in the stream of those they are for.
+// Service request events go to both the secretariat stream and the requester's inbox. An announcement goes to the
+// stream of its recipients.
 type (
-	// CallMade adds a call.
-	CallMade struct {
-		Call   desk.CallID   `json:"call"`
-		Person PersonID      `json:"person"`
-		Type   desk.CallKind `json:"type"`
-		Text   string        `json:"text,omitempty"`
+	// ServiceRequested adds a service request.
+	ServiceRequested struct {
+		Call   desk.ServiceRequestID `json:"call"`
+		Person PersonID              `json:"person"`
+		Type   desk.ServiceKind      `json:"type"`
+		Text   string                `json:"text,omitempty"`
 	}
-	// CallMarked says where a call stands.
-	CallMarked struct {
-		Call  desk.CallID    `json:"call"`
-		State desk.CallState `json:"state"`
+	// ServiceStateSet changes the state of a service request.
+	ServiceStateSet struct {
+		Call  desk.ServiceRequestID `json:"call"`
+		State desk.ServiceState     `json:"state"`
 	}
-	// NoticeGiven adds a notice.
-	NoticeGiven struct {
-		Notice desk.NoticeID `json:"notice"`
-		Text   string        `json:"text"`
+	// AnnouncementMade adds an announcement.
+	AnnouncementMade struct {
+		Notice desk.AnnouncementID `json:"notice"`
+		Text   string              `json:"text"`
 	}
 )
 
-// The kinds, as they travel.
-func (MakeCall) Kind() string   { return "call.make" }
-func (MarkCall) Kind() string   { return "call.mark" }
-func (GiveNotice) Kind() string { return "notice.give" }
+// Kind implements Command.
+func (RequestService) Kind() string  { return "call.make" }
+func (SetServiceState) Kind() string { return "call.mark" }
+func (Announce) Kind() string        { return "notice.give" }
 
-// The kinds, as they stand in the log. Never change one.
-func (CallMade) Kind() string    { return "call.made" }
-func (CallMarked) Kind() string  { return "call.marked" }
-func (NoticeGiven) Kind() string { return "notice.given" }
+// Kind implements Body. Event kinds are persisted and must never change.
+func (ServiceRequested) Kind() string { return "call.made" }
+func (ServiceStateSet) Kind() string  { return "call.marked" }
+func (AnnouncementMade) Kind() string { return "notice.given" }
 
-// MaySeeBox reports whether the person may read the stream that is between
-// somebody and those who run the meeting: himself.
-func (s State) MaySeeBox(who, of PersonID) bool {
-	return who == of && s.Phase != Draft && s.MaySeeMeeting(who) && !s.IsScreen(who)
+// MaySeeInbox reports whether who may read the inbox stream of the person of. Only its owner may.
+func (s State) MaySeeInbox(who, of PersonID) bool {
+	return who == of && s.Phase != Draft && s.MaySeeMeeting(who) && !s.IsProjector(who)
 }
 
-// MayHear reports whether an event is in a stream that the person may read:
-// what is sealed, at the secretaries' desk, or between them and somebody is not
-// for everybody who gives a command. Of other events it says yes.
-func (s State) MayHear(who PersonID, e Event) bool {
+// MayReceive reports whether the person may receive the event. It checks events of sealed, secretariat and inbox
+// streams, which not every actor may read, and returns true for all others.
+func (s State) MayReceive(who PersonID, e Event) bool {
 	switch {
 	case e.Sealed:
 		return false
-	case e.Desk:
-		return s.MaySeeDesk(who, e.Item)
+	case e.Secretariat:
+		return s.MaySeeSecretariat(who, e.Item)
 	case e.Absence:
 		return s.MaySeeAbsences(who)
 	case e.To != "":
-		return s.MaySeeBox(who, e.To)
+		return s.MaySeeInbox(who, e.To)
 	}
 	return true
 }
 
-// BoxSnapshot encodes the part of the state that such a stream has.
-func (s State) BoxSnapshot(of PersonID) ([]byte, error) { return json.Marshal(s.Boxes[of]) }
+// InboxSnapshot encodes the state of a person's inbox stream.
+func (s State) InboxSnapshot(of PersonID) ([]byte, error) { return json.Marshal(s.Inboxes[of]) }
 
-// RestoreBox replaces it by a snapshot.
-func (s State) RestoreBox(of PersonID, snapshot []byte) (State, error) {
-	var b desk.Box
+// RestoreInbox replaces a person's inbox with a snapshot.
+func (s State) RestoreInbox(of PersonID, snapshot []byte) (State, error) {
+	var b desk.Inbox
 	if err := json.Unmarshal(snapshot, &b); err != nil {
 		return s, err
 	}
-	return s.withBox(of, b), nil
+	return s.withInbox(of, b), nil
 }
 
-// ForgetBox drops what is known of it.
-func (s State) ForgetBox(of PersonID) State {
-	if _, ok := s.Boxes[of]; ok {
-		s.Boxes = maps.Clone(s.Boxes)
-		delete(s.Boxes, of)
+// EvictInbox removes a person's inbox from the state.
+func (s State) EvictInbox(of PersonID) State {
+	if _, ok := s.Inboxes[of]; ok {
+		s.Inboxes = maps.Clone(s.Inboxes)
+		delete(s.Inboxes, of)
 	}
 	return s
 }
 
-func (s State) withBox(of PersonID, b desk.Box) State {
-	s.Boxes = maps.Clone(s.Boxes)
-	if s.Boxes == nil {
-		s.Boxes = map[PersonID]desk.Box{}
+func (s State) withInbox(of PersonID, b desk.Inbox) State {
+	s.Inboxes = maps.Clone(s.Inboxes)
+	if s.Inboxes == nil {
+		s.Inboxes = map[PersonID]desk.Inbox{}
 	}
-	s.Boxes[of] = b
+	s.Inboxes[of] = b
 	return s
 }
 
-// applyBox folds an event of a person's stream.
-func (s State) applyBox(e Event) State {
-	box := s.Boxes[e.To]
+// applyInbox applies an event of an inbox stream.
+func (s State) applyInbox(e Event) State {
+	box := s.Inboxes[e.To]
 	switch b := e.Body.(type) {
-	case NoticeGiven:
-		box.Notices = box.Notices.Put(e.notice(b))
-	case CallMade, CallMarked:
-		box.Calls = e.calls(box.Calls)
+	case AnnouncementMade:
+		box.Announcements = box.Announcements.Add(e.toAnnouncement(b))
+	case ServiceRequested, ServiceStateSet:
+		box.ServiceRequests = e.applyToRequests(box.ServiceRequests)
 	case AbsenceExplained:
 		box.Absence = b.Reason
 	default:
 		return s
 	}
-	return s.withBox(e.To, box)
+	return s.withInbox(e.To, box)
 }
 
-func (e Event) notice(b NoticeGiven) desk.Notice {
-	return desk.Notice{ID: b.Notice, By: e.By, At: e.At, Text: b.Text}
+func (e Event) toAnnouncement(b AnnouncementMade) desk.Announcement {
+	return desk.Announcement{ID: b.Notice, By: e.By, At: e.At, Text: b.Text}
 }
 
-// calls folds an event of calls.
-func (e Event) calls(all desk.Calls) desk.Calls {
+// applyToRequests applies a service request event to the list.
+func (e Event) applyToRequests(all desk.ServiceRequests) desk.ServiceRequests {
 	switch b := e.Body.(type) {
-	case CallMade:
-		return all.Put(desk.Call{ID: b.Call, Person: b.Person, Kind: b.Type, Text: b.Text, Since: e.At})
-	case CallMarked:
-		return all.Mark(b.Call, b.State, e.By)
+	case ServiceRequested:
+		return all.Add(desk.ServiceRequest{ID: b.Call, Person: b.Person, Kind: b.Type, Text: b.Text, Since: e.At})
+	case ServiceStateSet:
+		return all.SetState(b.Call, b.State, e.By)
 	}
 	return all
 }
 
-// calls decides the commands of calls and notices.
-func (d *decision) calls(c Command) error {
+// decideService decides the service request and announcement commands.
+func (d *decision) decideService(c Command) error {
 	switch c := c.(type) {
-	case MakeCall:
-		return d.makeCall(c)
-	case MarkCall:
-		return d.markCall(c)
-	case GiveNotice:
-		return d.giveNotice(c)
+	case RequestService:
+		return d.requestService(c)
+	case SetServiceState:
+		return d.setServiceState(c)
+	case Announce:
+		return d.announce(c)
 	}
 	return refuse(UnknownKind, c.Kind())
 }
 
-// callEvent tells the secretaries and who called.
-func (d *decision) callEvent(of PersonID, b Body) {
-	d.note("", b)
+// emitServiceEvent emits the event to both the secretariat stream and the requester's inbox.
+func (d *decision) emitServiceEvent(of PersonID, b Body) {
+	d.emitSecretariat("", b)
 	d.emit("", b)
 	d.events[len(d.events)-1].To = of
 }
 
-func (d *decision) makeCall(c MakeCall) error {
+func (d *decision) requestService(c RequestService) error {
 	who := d.a.Person
-	mine := d.s.Boxes[who].Calls
-	least, most := 0, 0
-	if c.Type == desk.Ask {
-		least, most = 1, desk.MaxCallText
+	mine := d.s.Inboxes[who].ServiceRequests
+	minLen, maxLen := 0, 0
+	if c.Type == desk.Question {
+		minLen, maxLen = 1, desk.MaxServiceText
 	}
-	body, ok := text.Paragraphs(c.Text, least, most)
-	if !d.s.MaySeeBox(who, who) {
+	body, ok := text.CleanParagraphs(c.Text, minLen, maxLen)
+	if !d.s.MaySeeInbox(who, who) {
 		return refuse(NotAllowed, c.Kind())
 	}
-	if err := d.s.checksIn(d.at); err != nil {
+	if err := d.s.checkPresenceOpen(d.at); err != nil {
 		return err
 	}
 	switch {
-	case !slices.Contains(desk.CallKinds, c.Type):
+	case !slices.Contains(desk.ServiceKinds, c.Type):
 		return refuse(Invalid, "type")
 	case !ok:
 		return refuse(Invalid, "text")
 	case !text.ValidID(string(c.Call)):
 		return refuse(Invalid, "call")
-	case slices.ContainsFunc(mine, func(o desk.Call) bool {
-		return (o.Waits() || o.ID == c.Call) && o.Kind == c.Type && o.Text == body
+	case slices.ContainsFunc(mine, func(o desk.ServiceRequest) bool {
+		return (o.IsPending() || o.ID == c.Call) && o.Kind == c.Type && o.Text == body
 	}):
 		return nil
 	}
-	if _, taken := d.s.Desks[""].Calls.Find(c.Call); taken {
+	if _, taken := d.s.Secretariat[""].ServiceRequests.Find(c.Call); taken {
 		return refuse(Exists, "call")
 	}
-	if mine.Recent(d.at) >= desk.MaxRecent || d.s.Desks[""].Calls.Waiting() >= desk.MaxCalls {
+	if mine.CountRecent(d.at) >= desk.MaxRecent || d.s.Secretariat[""].ServiceRequests.CountPending() >= desk.MaxServiceRequests {
 		return refuse(TooMany, "calls")
 	}
-	d.callEvent(who, CallMade{c.Call, who, c.Type, body})
+	d.emitServiceEvent(who, ServiceRequested{c.Call, who, c.Type, body})
 	return nil
 }
 
-func (d *decision) markCall(c MarkCall) error {
-	call, there := d.s.Boxes[d.a.Person].Calls.Find(c.Call)
-	serves := d.s.MaySeeDesk(d.a.Person, "")
+func (d *decision) setServiceState(c SetServiceState) error {
+	call, there := d.s.Inboxes[d.a.Person].ServiceRequests.Find(c.Call)
+	serves := d.s.MaySeeSecretariat(d.a.Person, "")
 	if !there && serves {
-		call, there = d.s.Desks[""].Calls.Find(c.Call)
+		call, there = d.s.Secretariat[""].ServiceRequests.Find(c.Call)
 	}
 	mine := there && call.Person == d.a.Person
 	switch {
-	case c.State != desk.Noticed && c.State != desk.Served && c.State != desk.Withdrawn:
+	case c.State != desk.Seen && c.State != desk.Served && c.State != desk.Withdrawn:
 		return refuse(Invalid, "state")
 	case !there && !serves:
 		return refuse(NotAllowed, c.Kind())
@@ -221,20 +219,20 @@ func (d *decision) markCall(c MarkCall) error {
 		return refuse(NotFound, "call")
 	case c.State == desk.Withdrawn && !mine, c.State != desk.Withdrawn && !serves:
 		return refuse(NotAllowed, c.Kind())
-	case !call.Waits() || call.State == c.State:
-		return nil // somebody was quicker
+	case !call.IsPending() || call.State == c.State:
+		return nil // already handled
 	}
-	d.callEvent(call.Person, CallMarked(c))
+	d.emitServiceEvent(call.Person, ServiceStateSet(c))
 	return nil
 }
 
-func (d *decision) giveNotice(c GiveNotice) error {
+func (d *decision) announce(c Announce) error {
 	if !d.s.People[d.a.Person].Has(Secretary) {
-		if err := d.asChair(c); err != nil {
+		if err := d.requireChair(c); err != nil {
 			return err
 		}
 	}
-	body, ok := text.Paragraphs(c.Text, 1, desk.MaxNoticeText)
+	body, ok := text.CleanParagraphs(c.Text, 1, desk.MaxAnnouncementText)
 	switch {
 	case d.s.Phase == Draft:
 		return refuse(BadState, string(Draft))
@@ -246,14 +244,14 @@ func (d *decision) giveNotice(c GiveNotice) error {
 		return refuse(Invalid, "to")
 	case c.Item != "" && !d.s.MaySee(d.a.Person, c.Item):
 		return refuse(NotFound, "item")
-	case c.To != "" && (d.s.People[c.To].Person == "" || d.s.IsScreen(c.To)):
+	case c.To != "" && (d.s.People[c.To].Person == "" || d.s.IsProjector(c.To)):
 		return refuse(NotFound, "to")
 	}
-	all := d.s.Notices
+	all := d.s.Announcements
 	if c.Item != "" {
-		all = d.s.Contents[c.Item].Notices
+		all = d.s.Contents[c.Item].Announcements
 	} else if c.To != "" {
-		all = d.s.Boxes[c.To].Notices
+		all = d.s.Inboxes[c.To].Announcements
 	}
 	if old, there := all.Find(c.Notice); there {
 		if old.By == d.a.Person && old.Text == body {
@@ -261,10 +259,10 @@ func (d *decision) giveNotice(c GiveNotice) error {
 		}
 		return refuse(Exists, "notice")
 	}
-	if all.Recent(d.a.Person, d.at) >= desk.MaxRecent {
+	if all.CountRecent(d.a.Person, d.at) >= desk.MaxRecent {
 		return refuse(TooMany, "notices")
 	}
-	d.emit(c.Item, NoticeGiven{c.Notice, body})
+	d.emit(c.Item, AnnouncementMade{c.Notice, body})
 	d.events[len(d.events)-1].To = c.To
 	return nil
 }

@@ -7,15 +7,15 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// What changes after the invitation is told apart from what came with it.
+// Changes after publication are distinguished from the published state.
 func TestChangesAfterPublication(t *testing.T) {
-	w := drafted(t)
+	w := newDraftMeeting(t)
 	w.must(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Phiên họp", Starts: start, Place: "Phòng A"}})
 	w.must(t, secretary, meeting.Publish{})
 	if w.s.Rescheduled != (meeting.Rescheduled{}) || !w.s.Items["alpha"].Added.IsZero() {
 		t.Fatalf("a draft has changed: %+v", w.s.Rescheduled)
 	}
-	w.must(t, secretary, meeting.AddItem{ID: "delta", Type: meeting.Other, Brief: meeting.Brief{Title: "Delta"}})
+	w.must(t, secretary, meeting.AddItem{ID: "delta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Delta"}})
 	if got := w.s.Items["delta"].Added; !got.Equal(w.now) {
 		t.Errorf("added at %v, want %v", got, w.now)
 	}

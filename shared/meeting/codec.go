@@ -8,39 +8,38 @@ import (
 	"slices"
 )
 
-// Envelope is how a body travels and is kept: {"kind":…,"v":…,"data":{…}}.
+// Envelope is the wire and storage format of a command or event: {"kind":…,"v":…,"data":{…}}.
 type Envelope struct {
 	Kind string          `json:"kind"`
 	V    int             `json:"v,omitempty"`
 	Data json.RawMessage `json:"data,omitempty"`
 }
 
-// eventKinds makes an empty body for every kind of event, version 1. A later
-// version of a kind is decoded here into the newest form (upcast).
-var eventKinds = index(append(slices.Concat(inkBodies(), floorBodies(), deskBodies()),
+// eventKinds maps each event kind (version 1) to its type. If a kind gets a new version, older ones are upcast here.
+var eventKinds = indexByKind(append(slices.Concat(inkBodies(), floorBodies(), secretariatBodies()),
 	Created{}, Described{}, ParticipantSet{}, ParticipantRemoved{}, ItemAdded{}, ItemChanged{}, ItemMoved{},
 	ItemRemoved{}, AudienceSet{}, MeetingPublished{}, SittingStarted{}, SittingPaused{}, SittingResumed{},
-	SittingEnded{}, MeetingClosed{}, MeetingDiscarded{}, MeetingTakenOver{}, ChairPassed{}, ChairCutOff{}, ChairBack{}, ActingAllowed{}, ActingTaken{}, ActingEnded{}, ItemStateSet{}, ItemBriefed{},
-	ItemReasoned{}, ConclusionRecorded{}, ConclusionApproved{}, DocumentAttached{}, DocumentReplaced{}, DocumentRetitled{}, DocumentMoved{}, DocumentRemoved{},
-	PresenterSet{}, PresentAsked{}, PresentDropped{}, PageShown{}, FollowersRecalled{}, FollowersHeld{},
-	AnswerGiven{}, AbsenceExplained{}, InvitedReminded{}, PresenceNoted{}, GuestsNoted{}, SeatsArranged{}, SeatGiven{}, WallChosen{},
-	VotePrepared{}, VoteRemoved{}, VotePosed{}, VoteOpened{}, VoterAdmitted{}, VoteTaken{}, VoteCast{}, VotersReminded{},
-	VoteExtended{}, VoteHeld{}, VoteClosed{}, VoteTallied{}, VoteCancelled{}, VoteAnnounced{}, VoteCorrected{}, BallotSealed{}, VoteCounted{},
+	SittingEnded{}, MeetingClosed{}, MeetingDiscarded{}, MeetingTakenOver{}, ChairPassed{}, ChairDisconnected{}, ChairReconnected{}, ActingAllowed{}, ActingTaken{}, ActingEnded{}, ItemStateSet{}, ItemDetailsSet{},
+	ItemReasonSet{}, ConclusionRecorded{}, ConclusionApproved{}, DocumentAttached{}, DocumentReplaced{}, DocumentRetitled{}, DocumentMoved{}, DocumentRemoved{},
+	PresenterSet{}, PresenterRequested{}, PresenterRequestCancelled{}, PageShown{}, FollowersRecalled{}, FollowersHeld{},
+	RSVPGiven{}, AbsenceExplained{}, InvitedReminded{}, PresenceRecorded{}, GuestPresenceSet{}, SeatsArranged{}, SeatAssigned{}, ProjectorViewSet{},
+	VotePrepared{}, VoteRemoved{}, VotePosed{}, VoteOpened{}, VoterAdmitted{}, VoterParticipated{}, VoteCast{}, VotersReminded{},
+	VoteExtended{}, VoteHeldOpen{}, VoteClosed{}, VoteTallied{}, VoteCancelled{}, VoteAnnounced{}, VoteCorrected{}, BallotSealed{}, VoteCounted{},
 ))
 
-var commandKinds = index(append(slices.Concat(floorCommands(), deskCommands()),
+var commandKinds = indexByKind(append(slices.Concat(floorCommands(), secretariatCommands()),
 	Create{}, TakeOver{}, Discard{}, Describe{}, SetParticipant{}, RemoveParticipant{}, AddItem{}, ChangeItem{}, MoveItem{}, RemoveItem{}, RestoreItem{},
 	SetAudience{}, AttachDocument{}, ReplaceDocument{}, RetitleDocument{}, MoveDocument{}, RemoveDocument{}, Publish{},
 	AllowActing{}, OpenSitting{}, PauseSitting{}, ResumeSitting{}, EndSitting{}, Close{}, PassChair{}, SetItemState{},
-	RecordConclusion{}, ApproveConclusion{}, Recall{}, HoldFollowers{}, GivePresenter{}, AskPresenter{}, DropAsk{}, Show{},
-	GiveAnswer{}, RemindInvited{}, NotePresence{}, NoteGuests{}, ArrangeSeats{}, GiveSeat{}, ChooseWall{},
+	RecordConclusion{}, ApproveConclusion{}, RecallFollowers{}, HoldFollowers{}, GivePresenter{}, RequestPresenter{}, CancelPresenterRequest{}, ShowPage{},
+	GiveRSVP{}, RemindInvited{}, RecordPresence{}, SetGuestPresence{}, ArrangeSeats{}, AssignSeat{}, SetProjectorView{},
 	AddStroke{}, EraseStrokes{}, ReplaceStrokes{}, ClearLayer{}, LockLayer{}, HideLayer{}, OpenInk{}, CloseInk{},
-	KeepPlace{}, MarkPage{}, SeeMeeting{},
+	SaveReadingPosition{}, BookmarkPage{}, MarkMeetingSeen{},
 	PrepareVote{}, RemoveVote{}, PoseVote{}, OpenVote{}, CastVote{}, TakeBallot{}, RemindVoters{}, ExtendVote{}, CloseVote{},
-	CancelVote{}, RepeatVote{}, EnterFigures{}, CorrectFigures{}, AnnounceVote{},
+	CancelVote{}, RepeatVote{}, EnterManualTally{}, CorrectManualTally{}, AnnounceVote{},
 ))
 
-func index[T interface{ Kind() string }](all []T) map[string]reflect.Type {
+func indexByKind[T interface{ Kind() string }](all []T) map[string]reflect.Type {
 	out := make(map[string]reflect.Type, len(all))
 	for _, x := range all {
 		out[x.Kind()] = reflect.TypeOf(x)
@@ -48,8 +47,8 @@ func index[T interface{ Kind() string }](all []T) map[string]reflect.Type {
 	return out
 }
 
-// UnknownBody is an event of a kind or version this program does not know: it
-// was made by a newer one. Apply skips it, and encoding gives it back whole.
+// UnknownBody is an event of an unknown kind or version, written by a newer program. Apply skips it, and it is
+// re-encoded unchanged.
 type UnknownBody struct{ Envelope }
 
 // Kind implements Body.
@@ -63,7 +62,7 @@ func EncodeBody(b Body) ([]byte, error) {
 	return encode(b.Kind(), 1, b)
 }
 
-// DecodeBody decodes an event's body. A kind that is not known is no error.
+// DecodeBody decodes an event's body. An unknown kind yields an UnknownBody, not an error.
 func DecodeBody(data []byte) (Body, error) {
 	var e Envelope
 	if err := json.Unmarshal(data, &e); err != nil {
@@ -79,7 +78,7 @@ func DecodeBody(data []byte) (Body, error) {
 // EncodeCommand encodes a command.
 func EncodeCommand(c Command) ([]byte, error) { return encode(c.Kind(), 0, c) }
 
-// DecodeCommand decodes a command; of an unknown kind it is a *Refusal.
+// DecodeCommand decodes a command. It returns a *Refusal for invalid JSON or an unknown kind.
 func DecodeCommand(data []byte) (Command, error) {
 	var e Envelope
 	if err := json.Unmarshal(data, &e); err != nil {
@@ -118,10 +117,10 @@ func decode[T any](t reflect.Type, e Envelope) (T, error) {
 	return p.Elem().Interface().(T), nil
 }
 
-// CommandKinds lists the kinds of command, for documents and tests.
+// CommandKinds returns all command kinds, sorted, for documentation and tests.
 func CommandKinds() []string { return sortedKeys(commandKinds) }
 
-// EventKinds lists the kinds of event, for documents and tests.
+// EventKinds returns all event kinds, sorted, for documentation and tests.
 func EventKinds() []string { return sortedKeys(eventKinds) }
 
 func sortedKeys(m map[string]reflect.Type) []string { return slices.Sorted(maps.Keys(m)) }

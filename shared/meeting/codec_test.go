@@ -21,10 +21,14 @@ import (
 
 var update = flag.Bool("update", false, "write the golden files anew")
 
-// sample fills every field of a type with something that is not its zero.
+// sample returns a value of the type with every field non-zero.
 func sample(typ reflect.Type) reflect.Value { return sampleField(typ, "value") }
 
 func sampleField(typ reflect.Type, field string) reflect.Value {
+	// The golden files were generated from these fields' former names.
+	if old, ok := map[string]string{"Roles": "Functions", "Label": "Words", "MaxChoices": "Most"}[field]; ok {
+		field = old
+	}
 	v := reflect.New(typ).Elem()
 	switch {
 	case typ == reflect.TypeFor[time.Time]():
@@ -50,10 +54,9 @@ func sampleField(typ reflect.Type, field string) reflect.Value {
 	return v
 }
 
-// later has the fields, which may be missing, that a kind got after its first
-// file was written, as often as that happened. The files stay; one more has all
-// fields.
-var later = map[string][][]string{
+// addedFields lists, per event kind, the optional fields added after its first golden file, with one entry per
+// extension. Old files stay, and each extension adds one.
+var addedFields = map[string][][]string{
 	"item.added": {{"Parent", "Wider"}}, "item.moved": {{"Parent"}}, "item.audience_set": {{"Wider"}},
 	"document.attached": {{"Afterwards"}},
 	"sitting.started":   {{"Quorum", "Rule"}},
@@ -65,18 +68,18 @@ var later = map[string][][]string{
 	"vote.announced":    {{"Result.Rule.Version", "Result.Rule.StandIns"}},
 }
 
-// Kinds of event are forever: what any version ever wrote is read by this one.
-// A file is added for each new kind and version, and none is ever changed.
+// Events written by any earlier version must stay readable. Add a golden file for each new kind or version, and never
+// change one.
 func TestEveryEventKindHasItsGoldenFile(t *testing.T) {
 	files := []string{"v1", "v1.later", "v1.again", "v1.once-more"}
 	for _, kind := range meeting.EventKinds() {
-		for n := range len(later[kind]) + 1 {
-			goldenEvent(t, kind, files[n], bodyOf(kind, sampleWithout(slices.Concat(later[kind][n:]...))))
+		for n := range len(addedFields[kind]) + 1 {
+			goldenEvent(t, kind, files[n], bodyOf(kind, sampleWithout(slices.Concat(addedFields[kind][n:]...))))
 		}
 	}
 }
 
-// sampleWithout is a sample that lacks some fields.
+// sampleWithout returns a sample generator that leaves the given fields zero.
 func sampleWithout(fields []string) func(reflect.Type) reflect.Value {
 	return func(typ reflect.Type) reflect.Value {
 		v := sample(typ)
@@ -118,7 +121,7 @@ func goldenEvent(t *testing.T, kind, version string, want meeting.Body) {
 	})
 }
 
-// A file whose kind the program has lost would be an unreadable log.
+// Dropping an event kind would make old logs unreadable.
 func TestEveryGoldenFileIsStillRead(t *testing.T) {
 	files, err := filepath.Glob(filepath.Join("testdata", "events", "*.json"))
 	if err != nil || len(files) < len(meeting.EventKinds()) {
@@ -149,7 +152,7 @@ func writeGolden(t *testing.T, path string, data []byte) {
 	}
 }
 
-func TestEventsSurviveTheirCodec(t *testing.T) {
+func TestEventCodecRoundTrip(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		want := drawEvent(rt).Body
 		data, err := meeting.EncodeBody(want)
@@ -166,7 +169,7 @@ func TestEventsSurviveTheirCodec(t *testing.T) {
 	})
 }
 
-func TestCommandsSurviveTheirCodec(t *testing.T) {
+func TestCommandCodecRoundTrip(t *testing.T) {
 	check := func(t rapid.TB, want meeting.Command) {
 		t.Helper()
 		data, err := meeting.EncodeCommand(want)
@@ -187,7 +190,7 @@ func TestCommandsSurviveTheirCodec(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) { check(rt, drawCommand(rt)) })
 }
 
-func TestUnknownEventIsGivenBackWhole(t *testing.T) {
+func TestUnknownEventRoundTripsUnchanged(t *testing.T) {
 	for _, text := range []string{
 		`{"kind":"tea.served","v":1,"data":{"person":"chair","n":12345678901234567890}}`,
 		`{"kind":"page.shown","v":2,"data":{"pages":[1,2]}}`,
@@ -212,11 +215,11 @@ func TestDecodeCommandRefuses(t *testing.T) {
 		`[]`:                      meeting.Invalid,
 		`{"kind":"page.show"`:     meeting.Invalid,
 		`{"kind":""}`:             meeting.UnknownKind,
-		`{"kind":"page.shown"}`:   meeting.UnknownKind, // an event is no command
+		`{"kind":"page.shown"}`:   meeting.UnknownKind, // an event kind is not a command kind
 		`{"kind":"meeting.vote"}`: meeting.UnknownKind,
 		`{"kind":"page.show","data":{"page":"one"}}`: meeting.Invalid,
 	} {
-		if _, err := meeting.DecodeCommand([]byte(text)); code(err) != want {
+		if _, err := meeting.DecodeCommand([]byte(text)); refusalCode(err) != want {
 			t.Errorf("%s: %v, want %s", text, err, want)
 		}
 	}
@@ -231,7 +234,7 @@ func FuzzDecodeBody(f *testing.F) {
 		f.Add(data)
 	}
 	f.Add([]byte(`{"kind":"item.added","v":1,"data":{"id":"delta","audience":[null]}}`))
-	s := opened(f).s
+	s := newOpenMeeting(f).s
 	f.Fuzz(func(t *testing.T, data []byte) {
 		body, err := meeting.DecodeBody(data)
 		if err != nil {
@@ -276,11 +279,11 @@ func FuzzDecodeCommand(f *testing.F) {
 		}
 		f.Add(data)
 	}
-	states := []meeting.State{{}, drafted(f).s, opened(f).s}
+	states := []meeting.State{{}, newDraftMeeting(f).s, newOpenMeeting(f).s}
 	f.Fuzz(func(t *testing.T, data []byte) {
 		c, err := meeting.DecodeCommand(data)
 		if err != nil {
-			if code(err) == "" {
+			if refusalCode(err) == "" {
 				t.Fatalf("no refusal: %v", err)
 			}
 			return
@@ -288,25 +291,25 @@ func FuzzDecodeCommand(f *testing.F) {
 		for _, s := range states {
 			for _, who := range []meeting.PersonID{secretary, typist, chair, member, guest} {
 				events, err := meeting.Decide(s, actor(who), c, start)
-				if err != nil && code(err) == "" {
+				if err != nil && refusalCode(err) == "" {
 					t.Fatalf("no refusal: %v", err)
 				}
 				after := s
 				for _, e := range events {
-					after = meeting.Apply(after, wired(t, e))
+					after = meeting.Apply(after, roundTrip(t, e))
 				}
-				if what := broken(s, after); what != "" {
+				if what := firstViolation(s, after); what != "" {
 					t.Fatal(what)
 				}
-				bounded(t, events)
+				checkEventsSanitized(t, events)
 			}
 		}
 	})
 }
 
-// bounded checks that nothing a command says enters an event unchecked: texts
-// are clean, and no event is longer than what a command can bring.
-func bounded(t *testing.T, events []meeting.Event) {
+// checkEventsSanitized checks that no command input reaches an event unvalidated: the encoded events are valid JSON
+// without control characters.
+func checkEventsSanitized(t *testing.T, events []meeting.Event) {
 	t.Helper()
 	for _, e := range events {
 		data, err := meeting.EncodeBody(e.Body)

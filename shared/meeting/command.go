@@ -6,26 +6,24 @@ import (
 	"phonghop/shared/poll"
 )
 
-// Command is one wish. Kind is "noun.verb" in the imperative.
+// Command is a request to change a meeting. Kind has the form "noun.verb", in the imperative.
 type Command interface{ Kind() string }
 
-// Actor is who gives a command. The server fills it in from the session.
+// Actor is the sender of a command. The server fills it in from the session.
 type Actor struct {
 	Person PersonID
-	// Desk says that the person may create meetings in this room.
-	Desk bool
-	// Server is the server itself, which tells of time and counts. No
-	// connection can be it.
+	// Admin is true if the person may create meetings in this room.
+	Admin bool
+	// Server marks the server's own commands, such as deadlines and tallies. It is never set for a connection.
 	Server bool
-	// Room is the room's name now, for papers that keep it. Only the server
-	// knows it.
+	// Room is the room's current name, recorded for generated documents. Only the server sets it.
 	Room string
 }
 
-// Commands that prepare a meeting: its secretaries.
+// Commands that prepare a meeting. Only its secretaries may give them.
 type (
-	// Create makes the meeting, as a draft. Creator becomes its first
-	// secretary; the server fills it in from the roster.
+	// Create creates the meeting as a draft. Creator, which the server fills in from the roster, becomes its first
+	// secretary.
 	Create struct {
 		Description
 		Creator Participant `json:"creator,omitzero"`
@@ -34,59 +32,54 @@ type (
 	Describe struct {
 		Description
 	}
-	// SetParticipant adds or changes a participant. Name, position, unit and
-	// order are filled in by the server from the room's roster.
+	// SetParticipant adds or changes a participant. The server fills in name, position, unit and order from the
+	// roster.
 	SetParticipant struct {
 		Participant Participant `json:"participant"`
 	}
-	// RemoveParticipant takes somebody off the meeting.
+	// RemoveParticipant removes a participant from the meeting.
 	RemoveParticipant struct {
 		Person PersonID `json:"person"`
 	}
-	// AddItem adds an agenda item under an id the client chose, so that the
-	// same wish sent twice adds it once. With a Parent it is a sub-item; below
-	// a restricted one nobody else sees it, unless Wider says so.
+	// AddItem adds an agenda item. The client chooses the ID, which makes the command idempotent. With a Parent it is
+	// a sub-item; its audience is limited to that of a restricted parent unless Wider is set.
 	AddItem struct {
-		ID         ItemID     `json:"id"`
-		Parent     ItemID     `json:"parent,omitempty"`
-		Before     ItemID     `json:"before,omitempty"`
-		Type       ItemKind   `json:"type"`
-		Brief      Brief      `json:"brief"`
-		Minutes    int        `json:"minutes,omitempty"`
-		Restricted bool       `json:"restricted,omitempty"`
-		Audience   []PersonID `json:"audience,omitempty"`
-		Wider      bool       `json:"wider,omitempty"`
+		ID         ItemID      `json:"id"`
+		Parent     ItemID      `json:"parent,omitempty"`
+		Before     ItemID      `json:"before,omitempty"`
+		Type       ItemKind    `json:"type"`
+		Details    ItemDetails `json:"brief"`
+		Minutes    int         `json:"minutes,omitempty"`
+		Restricted bool        `json:"restricted,omitempty"`
+		Audience   []PersonID  `json:"audience,omitempty"`
+		Wider      bool        `json:"wider,omitempty"`
 	}
-	// ChangeItem replaces an item's text and plan.
+	// ChangeItem replaces an item's type, details and planned duration.
 	ChangeItem struct {
-		ID      ItemID   `json:"id"`
-		Type    ItemKind `json:"type"`
-		Brief   Brief    `json:"brief"`
-		Minutes int      `json:"minutes,omitempty"`
+		ID      ItemID      `json:"id"`
+		Type    ItemKind    `json:"type"`
+		Details ItemDetails `json:"brief"`
+		Minutes int         `json:"minutes,omitempty"`
 	}
-	// MoveItem puts an item, with its sub-items, before another, or at the
-	// end: of the agenda, or of its Parent's sub-items. The parent is fixed
-	// once the meeting is published, for the numbers are.
+	// MoveItem moves an item and its sub-items before another item, or to the end of the agenda or of Parent's
+	// sub-items. The parent cannot change after publication, because the numbers are fixed then.
 	MoveItem struct {
 		ID     ItemID `json:"id"`
 		Parent ItemID `json:"parent,omitempty"`
 		Before ItemID `json:"before,omitempty"`
 	}
-	// RemoveItem takes an item off a draft, with its sub-items. After
-	// publication it is withdrawn instead.
+	// RemoveItem removes an item and its sub-items from a draft. After publication, items are withdrawn instead.
 	RemoveItem struct {
 		ID ItemID `json:"id"`
 	}
-	// RestoreItem puts back an item that was taken off the draft, with all
-	// that belongs to it.
+	// RestoreItem restores an item that was removed from the draft, with its content.
 	RestoreItem struct {
 		ID     ItemID `json:"id"`
 		Parent ItemID `json:"parent,omitempty"`
 		Before ItemID `json:"before,omitempty"`
 	}
-	// SetAudience says who may see an item. Whoever restricts an item stays
-	// in its audience, so that it is never without a keeper. Sub-items of a
-	// restricted item are narrowed with it, unless they were said to be Wider.
+	// SetAudience sets who may see an item. The actor stays in the audience of a restricted item, so that someone can
+	// always manage it. Sub-items of a restricted item are narrowed with it unless they are marked Wider.
 	SetAudience struct {
 		ID         ItemID     `json:"id"`
 		Restricted bool       `json:"restricted,omitempty"`
@@ -114,7 +107,7 @@ type (
 		Pages    int        `json:"pages,omitempty"`
 		Bytes    int64      `json:"bytes,omitempty"`
 	}
-	// RetitleDocument changes title and kind of a document.
+	// RetitleDocument changes the title and type of a document.
 	RetitleDocument struct {
 		Item     ItemID     `json:"item"`
 		Document DocumentID `json:"document"`
@@ -127,45 +120,41 @@ type (
 		Document DocumentID `json:"document"`
 		Before   DocumentID `json:"before,omitempty"`
 	}
-	// RemoveDocument takes a document off an item. The presented one stays
-	// until another is shown.
+	// RemoveDocument removes a document from an item. It is refused while the document is being presented.
 	RemoveDocument struct {
 		Item     ItemID     `json:"item"`
 		Document DocumentID `json:"document"`
 	}
-	// Publish lets the participants in and fixes the numbers.
+	// Publish makes the meeting visible to its participants and fixes the item numbers.
 	Publish struct{}
-	// AllowActing lets a secretary give the chair's commands, or stops that.
+	// AllowActing grants or revokes a secretary's right to give the chair's commands.
 	AllowActing struct {
 		Person PersonID `json:"person"`
 		On     bool     `json:"on"`
 	}
 )
 
-// Commands that run a meeting: the presiding person, or a secretary who may
-// act for the chair.
+// Commands that run a meeting. The presiding chair, or a secretary acting for the chair, may give them.
 type (
-	// OpenSitting starts a sitting. Without Presiding, the one who opens it
-	// presides, or the first chair by precedence. The server fills in Rule, the
-	// committee's on how many members must be there; with fewer the sitting
-	// opens all the same, and the record says so.
+	// OpenSitting starts a sitting. If Presiding is empty, the actor presides, or else the first chair by precedence.
+	// The server fills in Rule with the committee's quorum rule. Without a quorum the sitting still opens, and the
+	// record shows it.
 	OpenSitting struct {
 		Presiding PersonID  `json:"presiding,omitempty"`
 		Rule      poll.Rule `json:"rule,omitzero"`
 	}
-	// PauseSitting is a break. Until is when it is planned to end, at most
-	// MaxBreak ahead; zero: nobody knows. Given again it changes that.
+	// PauseSitting starts a break. Until is its planned end, at most MaxBreak ahead, or zero if unknown. During a
+	// break, the command changes the planned end.
 	PauseSitting struct {
 		Until time.Time `json:"until,omitzero"`
-		// Sitting is the number of the one that is meant, from 1, here and in what
-		// ends one: said without a connection, it is not said of a later one. 0 is
-		// that under way.
+		// Sitting is the 1-based number of the intended sitting (also in EndSitting and Close), so that a command
+		// queued offline does not apply to a later one. 0 means the current sitting.
 		Sitting int `json:"sitting,omitempty"`
 	}
 	// ResumeSitting ends the break.
 	ResumeSitting struct{}
-	// EndSitting ends the sitting; the meeting goes on another time. With Undo it
-	// takes back that the sitting was opened, while nothing has begun in it.
+	// EndSitting ends the sitting and adjourns the meeting. With Undo it reverts the opening, provided that nothing
+	// has started in the sitting.
 	EndSitting struct {
 		Undo    bool `json:"undo,omitempty"`
 		Sitting int  `json:"sitting,omitempty"`
@@ -174,84 +163,81 @@ type (
 	Close struct {
 		Sitting int `json:"sitting,omitempty"`
 	}
-	// PassChair hands the presiding over: the chair, the new chair or a
-	// secretary may do it.
+	// PassChair changes who presides. The current chair, the new chair or a secretary may give it.
 	PassChair struct {
 		To PersonID `json:"to"`
-		// Instead is who presides as the giver sees it; empty: whoever does.
-		Instead PersonID `json:"instead,omitempty"`
+		// ExpectedChair is who the sender believes is presiding. Empty skips the check.
+		ExpectedChair PersonID `json:"instead,omitempty"`
 	}
-	// SetItemState moves an item on. Starting one ends the running one
-	// (Previous: done or suspended; done by default). Postponing and
-	// withdrawing need a reason.
+	// SetItemState changes an item's state. Starting an item puts the running one into the state Previous (Done by
+	// default, or Suspended). Postponing and withdrawing require a Reason.
 	SetItemState struct {
 		Item     ItemID    `json:"item"`
 		To       ItemState `json:"to"`
 		Previous ItemState `json:"previous,omitempty"`
 		Reason   string    `json:"reason,omitempty"`
-		// Was is the item's state, and Instead the running item, as the giver sees
-		// them: a wish that comes late does not take the room back. Without Was
-		// neither counts.
-		Was     ItemState `json:"was,omitempty"`
-		Instead ItemID    `json:"instead,omitempty"`
+		// ExpectedState and ExpectedCurrent are the item's state and the running item as the sender saw them, so that
+		// a stale command is refused. If ExpectedState is empty, neither is checked.
+		ExpectedState   ItemState `json:"was,omitempty"`
+		ExpectedCurrent ItemID    `json:"instead,omitempty"`
 	}
-	// Recall calls everybody back to the presented page.
-	Recall struct {
+	// RecallFollowers brings everyone back to the presented page.
+	RecallFollowers struct {
 		Item ItemID `json:"item"`
 	}
 )
 
-// Commands of presenting.
+// Presentation commands.
 type (
-	// GivePresenter hands the presenter's role over: the chair to anybody
-	// in the audience, the presenter to somebody else.
+	// GivePresenter assigns the presenter. The chair or the current presenter may pass the role to anyone in the
+	// audience.
 	GivePresenter struct {
 		Item ItemID   `json:"item"`
 		To   PersonID `json:"to"`
 	}
-	// AskPresenter asks for the role.
-	AskPresenter struct {
+	// RequestPresenter asks to become the presenter.
+	RequestPresenter struct {
 		Item ItemID `json:"item"`
 	}
-	// DropAsk withdraws one's own wish; the chair declines anybody's.
-	DropAsk struct {
+	// CancelPresenterRequest withdraws the actor's own request to present. The chair may decline anyone's.
+	CancelPresenterRequest struct {
 		Item   ItemID   `json:"item"`
 		Person PersonID `json:"person"`
 	}
-	// Show turns the presented page. Version 0 means the newest.
-	Show struct {
+	// ShowPage changes the presented page. Version 0 means the latest.
+	ShowPage struct {
 		Item ItemID `json:"item"`
-		Place
+		PageRef
 	}
 )
 
-// The kinds, as they travel.
-func (Create) Kind() string            { return "meeting.create" }
-func (Describe) Kind() string          { return "meeting.describe" }
-func (SetParticipant) Kind() string    { return "participant.set" }
-func (RemoveParticipant) Kind() string { return "participant.remove" }
-func (AddItem) Kind() string           { return "item.add" }
-func (ChangeItem) Kind() string        { return "item.change" }
-func (MoveItem) Kind() string          { return "item.move" }
-func (RemoveItem) Kind() string        { return "item.remove" }
-func (RestoreItem) Kind() string       { return "item.restore" }
-func (SetAudience) Kind() string       { return "item.set_audience" }
-func (AttachDocument) Kind() string    { return "document.attach" }
-func (ReplaceDocument) Kind() string   { return "document.replace" }
-func (RetitleDocument) Kind() string   { return "document.retitle" }
-func (MoveDocument) Kind() string      { return "document.move" }
-func (RemoveDocument) Kind() string    { return "document.remove" }
-func (Publish) Kind() string           { return "meeting.publish" }
-func (AllowActing) Kind() string       { return "acting.allow" }
-func (OpenSitting) Kind() string       { return "sitting.open" }
-func (PauseSitting) Kind() string      { return "sitting.pause" }
-func (ResumeSitting) Kind() string     { return "sitting.resume" }
-func (EndSitting) Kind() string        { return "sitting.end" }
-func (Close) Kind() string             { return "meeting.close" }
-func (PassChair) Kind() string         { return "chair.pass" }
-func (SetItemState) Kind() string      { return "item.set_state" }
-func (Recall) Kind() string            { return "followers.recall" }
-func (GivePresenter) Kind() string     { return "presenter.give" }
-func (AskPresenter) Kind() string      { return "presenter.ask" }
-func (DropAsk) Kind() string           { return "presenter.drop" }
-func (Show) Kind() string              { return "page.show" }
+// Kind implements Command.
+func (Create) Kind() string                 { return "meeting.create" }
+func (Describe) Kind() string               { return "meeting.describe" }
+func (SetParticipant) Kind() string         { return "participant.set" }
+func (RemoveParticipant) Kind() string      { return "participant.remove" }
+func (AddItem) Kind() string                { return "item.add" }
+func (ChangeItem) Kind() string             { return "item.change" }
+func (MoveItem) Kind() string               { return "item.move" }
+func (RemoveItem) Kind() string             { return "item.remove" }
+func (RestoreItem) Kind() string            { return "item.restore" }
+func (SetAudience) Kind() string            { return "item.set_audience" }
+func (AttachDocument) Kind() string         { return "document.attach" }
+func (ReplaceDocument) Kind() string        { return "document.replace" }
+func (RetitleDocument) Kind() string        { return "document.retitle" }
+func (MoveDocument) Kind() string           { return "document.move" }
+func (RemoveDocument) Kind() string         { return "document.remove" }
+func (Publish) Kind() string                { return "meeting.publish" }
+func (AllowActing) Kind() string            { return "acting.allow" }
+func (OpenSitting) Kind() string            { return "sitting.open" }
+func (PauseSitting) Kind() string           { return "sitting.pause" }
+func (ResumeSitting) Kind() string          { return "sitting.resume" }
+func (EndSitting) Kind() string             { return "sitting.end" }
+func (Close) Kind() string                  { return "meeting.close" }
+func (PassChair) Kind() string              { return "chair.pass" }
+func (SetItemState) Kind() string           { return "item.set_state" }
+func (RecallFollowers) Kind() string        { return "followers.recall" }
+func (GivePresenter) Kind() string          { return "presenter.give" }
+func (RequestPresenter) Kind() string       { return "presenter.ask" }
+func (CancelPresenterRequest) Kind() string { return "presenter.drop" }
+func (ShowPage) Kind() string               { return "page.show" }

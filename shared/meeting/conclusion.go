@@ -9,67 +9,65 @@ import (
 	"phonghop/shared/text"
 )
 
-// Bounds of what an item comes to.
+// Limits on an item's conclusions.
 const (
-	MaxConclusion      = 20_000  // runes of a conclusion
-	MaxConclusions     = 200     // texts of it that an item has had
-	MaxConclusionsSize = 2 << 20 // bytes of them all, as in the item's snapshot
+	MaxConclusion      = 20_000  // runes per conclusion
+	MaxConclusions     = 200     // revisions per item
+	MaxConclusionsSize = 2 << 20 // total bytes of all revisions, as encoded in the item's snapshot
 )
 
-// Conclusion is one text of what an item came to. It is never rewritten: what
-// is written anew is the next one, and the item's last one stands.
+// Conclusion is one revision of an item's conclusion. Revisions are immutable: an edit appends a new one, and the last
+// one is in force.
 type Conclusion struct {
 	Text string    `json:"text"`
 	By   PersonID  `json:"by"`
 	At   time.Time `json:"at"`
-	// Correction says that the item or the sitting was over, and the text before
-	// this one had stood as its conclusion.
+	// Correction is true if this revision replaced an earlier one after the item or the sitting had ended.
 	Correction bool `json:"correction,omitempty"`
-	// Approved is when the chair approved this very text, and ApprovedBy in whose
-	// name; zero: nobody has.
+	// Approved is when the chair approved this revision (zero if not approved), and ApprovedBy in whose name.
 	Approved   time.Time `json:"approved,omitzero"`
 	ApprovedBy PersonID  `json:"approved_by,omitempty"`
 }
 
-// Commands on an item's conclusion. They are taken after the meeting has ended, too.
+// Commands on an item's conclusion. They are accepted even after the meeting is closed.
 type (
-	// RecordConclusion writes down what an item came to: a secretary or the chair.
-	// It takes the place of the text before, which stays in the history.
+	// RecordConclusion adds a revision of an item's conclusion; earlier ones stay in the history. A secretary or the
+	// chair may give it.
 	RecordConclusion struct {
 		Item ItemID `json:"item"`
-		Text string `json:"text"` // paragraphs
+		Text string `json:"text"` // may have several paragraphs
 	}
-	// ApproveConclusion is the chair's consent to the text that the room has seen.
+	// ApproveConclusion is the chair's approval of one revision.
 	ApproveConclusion struct {
 		Item ItemID `json:"item"`
-		// Number is that of the text, from 1. If another one stands by now, the
-		// command is refused with Changed: nobody approves what he has not read.
+		// Number is the 1-based revision. If a newer one exists, the command is refused with Changed, so that the
+		// chair never approves unread text.
 		Number int `json:"number"`
 	}
 )
 
 // Events of an item's stream.
 type (
-	// ConclusionRecorded adds a text.
+	// ConclusionRecorded adds a revision.
 	ConclusionRecorded struct {
 		Text       string `json:"text"`
 		Correction bool   `json:"correction,omitempty"`
 	}
-	// ConclusionApproved says that the chair approved the text of this number.
+	// ConclusionApproved records the chair's approval of the given revision.
 	ConclusionApproved struct {
 		Number int `json:"number"`
 	}
 )
 
-// The kinds, as they travel.
+// Kind implements Command.
 func (RecordConclusion) Kind() string  { return "conclusion.record" }
 func (ApproveConclusion) Kind() string { return "conclusion.approve" }
 
-// The kinds, as they stand in the log. Never change one.
+// Kind implements Body. Event kinds are persisted and must never change.
 func (ConclusionRecorded) Kind() string { return "conclusion.recorded" }
 func (ConclusionApproved) Kind() string { return "conclusion.approved" }
 
-// Conclusion is the text that stands and its number, from 1; 0: there is none.
+// Conclusion returns the current revision and its 1-based number, or 0 if there is none.
 func (c Content) Conclusion() (Conclusion, int) {
 	if len(c.Conclusions) == 0 {
 		return Conclusion{}, 0
@@ -92,14 +90,13 @@ func (c Content) applyConclusion(e Event) (Content, bool) {
 	return c, true
 }
 
-// MayConclude reports whether the person may write down what an item came to:
-// a secretary or the chair who sees it, once the meeting has begun.
+// MayConclude reports whether the person may record the item's conclusion: a secretary or the chair who can see the
+// item, once the first sitting has started.
 func (s State) MayConclude(who PersonID, item ItemID) bool {
 	return (s.People[who].Has(Secretary) || s.MayChair(who)) && s.MaySee(who, item) && len(s.Sittings) > 0
 }
 
-// conclusions decides the commands on an item's conclusion.
-func (d *decision) conclusions(c Command) error {
+func (d *decision) decideConclusion(c Command) error {
 	switch c := c.(type) {
 	case RecordConclusion:
 		return d.recordConclusion(c)
@@ -110,11 +107,11 @@ func (d *decision) conclusions(c Command) error {
 }
 
 func (d *decision) recordConclusion(c RecordConclusion) error {
-	item, err := d.item(c.Item)
+	item, err := d.visibleItem(c.Item)
 	if err != nil {
 		return err
 	}
-	body, ok := text.Paragraphs(c.Text, 1, MaxConclusion)
+	body, ok := text.CleanParagraphs(c.Text, 1, MaxConclusion)
 	content := d.s.Contents[c.Item]
 	last, n := content.Conclusion()
 	switch {
@@ -127,7 +124,7 @@ func (d *decision) recordConclusion(c RecordConclusion) error {
 	case n > 0 && last.Text == body:
 		return nil
 	}
-	next := ConclusionRecorded{Text: body, Correction: n > 0 && (item.State.ended() || !d.s.inSitting())}
+	next := ConclusionRecorded{Text: body, Correction: n > 0 && (item.State.hasEnded() || !d.s.inSitting())}
 	after, _ := content.applyConclusion(Event{By: d.a.Person, At: d.at, Body: next})
 	if size, err := json.Marshal(after.Conclusions); err != nil || n >= MaxConclusions || len(size) > MaxConclusionsSize {
 		return refuse(TooMany, "conclusions")
@@ -137,10 +134,10 @@ func (d *decision) recordConclusion(c RecordConclusion) error {
 }
 
 func (d *decision) approveConclusion(c ApproveConclusion) error {
-	if _, err := d.item(c.Item); err != nil {
+	if _, err := d.visibleItem(c.Item); err != nil {
 		return err
 	}
-	if err := d.asChair(c); err != nil {
+	if err := d.requireChair(c); err != nil {
 		return err
 	}
 	all := d.s.Contents[c.Item].Conclusions

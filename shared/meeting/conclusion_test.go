@@ -9,11 +9,10 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// takenAfterwards are the kinds of command that a closed meeting still takes of
-// those who may give them, beside notes.
-var takenAfterwards = []string{meeting.RecordConclusion{}.Kind(), meeting.ApproveConclusion{}.Kind(), meeting.AttachDocument{}.Kind()}
+// allowedAfterClose are the command kinds, besides notes, that a closed meeting still accepts.
+var allowedAfterClose = []string{meeting.RecordConclusion{}.Kind(), meeting.ApproveConclusion{}.Kind(), meeting.AttachDocument{}.Kind()}
 
-// conclusionSamples has one sensible command of every kind on alpha's conclusion.
+// conclusionSamples returns one valid command of each kind on alpha's conclusion.
 func conclusionSamples() []meeting.Command {
 	return []meeting.Command{
 		meeting.RecordConclusion{Item: "alpha", Text: "Thống nhất phương án 2\nGiao Sở Tài chính thực hiện"},
@@ -21,8 +20,8 @@ func conclusionSamples() []meeting.Command {
 	}
 }
 
-func TestAConclusionIsWrittenAnewAndNeverRewritten(t *testing.T) { // [C33]
-	w := opened(t)
+func TestConclusionRevisionsAreAppendOnly(t *testing.T) { // [C33]
+	w := newOpenMeeting(t)
 	record := func(who meeting.PersonID, text string) (meeting.Conclusion, int) {
 		t.Helper()
 		w.must(t, who, meeting.RecordConclusion{Item: "alpha", Text: text})
@@ -64,13 +63,13 @@ func TestAConclusionIsWrittenAnewAndNeverRewritten(t *testing.T) { // [C33]
 	}
 }
 
-func TestTheChairApprovesTheTextThatHeHasRead(t *testing.T) { // [C33]
-	w := opened(t)
+func TestChairApprovesOnlyCurrentRevision(t *testing.T) { // [C33]
+	w := newOpenMeeting(t)
 	approve := func(n int) meeting.Command { return meeting.ApproveConclusion{Item: "alpha", Number: n} }
-	refused(t, w, chair, approve(1), meeting.NotFound)
+	wantRefusal(t, w, chair, approve(1), meeting.NotFound)
 	w.must(t, secretary, meeting.RecordConclusion{Item: "alpha", Text: "Một"})
-	refused(t, w, secretary, approve(1), meeting.NotAllowed)
-	w.must(t, typist, approve(1)) // who may act for the chair
+	wantRefusal(t, w, secretary, approve(1), meeting.NotAllowed)
+	w.must(t, typist, approve(1)) // the typist may act for the chair
 	first, _ := w.s.Contents["alpha"].Conclusion()
 	if !first.Approved.Equal(w.now) || first.ApprovedBy != chair {
 		t.Errorf("approved for the chair: %+v", first)
@@ -80,7 +79,7 @@ func TestTheChairApprovesTheTextThatHeHasRead(t *testing.T) { // [C33]
 		t.Error("approved twice")
 	}
 	w.must(t, secretary, meeting.RecordConclusion{Item: "alpha", Text: "Ba"})
-	refused(t, w, chair, approve(2), meeting.Changed)
+	wantRefusal(t, w, chair, approve(2), meeting.Changed)
 	if last, _ := w.s.Contents["alpha"].Conclusion(); !last.Approved.IsZero() {
 		t.Errorf("a later text is approved: %+v", last)
 	}
@@ -88,32 +87,31 @@ func TestTheChairApprovesTheTextThatHeHasRead(t *testing.T) { // [C33]
 	w.must(t, chair, approve(3))
 }
 
-// The chair puts it on the big screens for the room to read.
-func TestAConclusionIsShownToTheRoom(t *testing.T) { // [C33]
-	w := opened(t)
-	show := meeting.ChooseWall{Show: meeting.WallConclusion}
-	refused(t, w, chair, show, meeting.NotFound)
+func TestProjectorShowsConclusion(t *testing.T) { // [C33]
+	w := newOpenMeeting(t)
+	show := meeting.SetProjectorView{Show: meeting.ProjectorConclusion}
+	wantRefusal(t, w, chair, show, meeting.NotFound)
 	w.must(t, secretary, meeting.RecordConclusion{Item: "alpha", Text: "Một"})
 	w.must(t, chair, show)
 	w.must(t, chair, meeting.ApproveConclusion{Item: "alpha", Number: 1})
-	if w.s.Wall != meeting.WallConclusion {
-		t.Errorf("the wall shows %q", w.s.Wall)
+	if w.s.ProjectorView != meeting.ProjectorConclusion {
+		t.Errorf("the wall shows %q", w.s.ProjectorView)
 	}
 	w.must(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
-	if w.s.Wall != meeting.WallByItself {
-		t.Errorf("of the next item the wall shows %q", w.s.Wall)
+	if w.s.ProjectorView != meeting.ProjectorAuto {
+		t.Errorf("of the next item the wall shows %q", w.s.ProjectorView)
 	}
 }
 
 func TestConclusionsAreBounded(t *testing.T) { // [C33]
-	w := drafted(t)
+	w := newDraftMeeting(t)
 	record := func(text string) meeting.Command { return meeting.RecordConclusion{Item: "alpha", Text: text} }
 	w.must(t, secretary, meeting.Publish{})
-	refused(t, w, secretary, record("Một"), meeting.BadState)
+	wantRefusal(t, w, secretary, record("Một"), meeting.BadState)
 	w.must(t, chair, meeting.OpenSitting{})
-	refused(t, w, secretary, record(" \n "), meeting.Invalid)
-	refused(t, w, secretary, record(strings.Repeat("ế", meeting.MaxConclusion+1)), meeting.Invalid)
-	refused(t, w, secretary, meeting.RecordConclusion{Item: "no such", Text: "Một"}, meeting.NotFound)
+	wantRefusal(t, w, secretary, record(" \n "), meeting.Invalid)
+	wantRefusal(t, w, secretary, record(strings.Repeat("ế", meeting.MaxConclusion+1)), meeting.Invalid)
+	wantRefusal(t, w, secretary, meeting.RecordConclusion{Item: "no such", Text: "Một"}, meeting.NotFound)
 	w.must(t, secretary, record(strings.Repeat("ế", meeting.MaxConclusion)))
 	full := func(n int, text string) {
 		content := w.s.Contents["alpha"]
@@ -124,19 +122,19 @@ func TestConclusionsAreBounded(t *testing.T) { // [C33]
 		w.s.Contents["alpha"] = content
 	}
 	full(meeting.MaxConclusions, "")
-	refused(t, w, secretary, record("Hai"), meeting.TooMany)
+	wantRefusal(t, w, secretary, record("Hai"), meeting.TooMany)
 	full(40, strings.Repeat("ế", 18_000))
-	refused(t, w, secretary, record("Hai"), meeting.TooMany)
+	wantRefusal(t, w, secretary, record("Hai"), meeting.TooMany)
 }
 
-// Signed scans and notices come when the meeting is over.
-func TestDocumentsAreAddedAfterwards(t *testing.T) { // [C33]
-	w := opened(t)
+// Signed scans and notices arrive after the meeting.
+func TestDocumentsCanBeAddedAfterClose(t *testing.T) { // [C33]
+	w := newOpenMeeting(t)
 	attach := func(id meeting.DocumentID, content string) meeting.Command {
 		return meeting.AttachDocument{Item: "alpha", Document: id, Hash: hash(content), Name: "a.pdf", Pages: 1, Bytes: 9}
 	}
 	w.must(t, chair, meeting.Close{})
-	refused(t, w, chair, attach("notice", "c"), meeting.NotAllowed)
+	wantRefusal(t, w, chair, attach("notice", "c"), meeting.NotAllowed)
 	w.must(t, typist, attach("notice", "c"))
 	if d, _ := w.s.Contents["alpha"].Document("notice"); !d.Afterwards {
 		t.Errorf("%+v", d)
@@ -144,9 +142,9 @@ func TestDocumentsAreAddedAfterwards(t *testing.T) { // [C33]
 	if d, _ := w.s.Contents["alpha"].Document("report"); d.Afterwards {
 		t.Errorf("%+v", d)
 	}
-	refused(t, w, secretary, meeting.RemoveDocument{Item: "alpha", Document: "report"}, meeting.BadState)
-	refused(t, w, secretary, meeting.ReplaceDocument{Item: "alpha", Document: "notice", Hash: hash("d"), Name: "a.pdf", Pages: 1, Bytes: 9}, meeting.BadState)
-	refused(t, w, chair, meeting.RemoveDocument{Item: "alpha", Document: "notice"}, meeting.NotAllowed)
+	wantRefusal(t, w, secretary, meeting.RemoveDocument{Item: "alpha", Document: "report"}, meeting.BadState)
+	wantRefusal(t, w, secretary, meeting.ReplaceDocument{Item: "alpha", Document: "notice", Hash: hash("d"), Name: "a.pdf", Pages: 1, Bytes: 9}, meeting.BadState)
+	wantRefusal(t, w, chair, meeting.RemoveDocument{Item: "alpha", Document: "notice"}, meeting.NotAllowed)
 	w.must(t, secretary, meeting.RetitleDocument{Item: "alpha", Document: "notice", Title: "Thông báo kết luận"})
 	w.must(t, secretary, meeting.RemoveDocument{Item: "alpha", Document: "notice"})
 	if _, there := w.s.Contents["alpha"].Document("notice"); there {

@@ -9,38 +9,37 @@ import (
 	"phonghop/shared/text"
 )
 
-// Bounds of what a meeting accepts, in runes unless said otherwise.
+// Limits on a meeting's data, in runes unless noted.
 const (
 	MaxTitle        = 500
 	MaxName         = roster.MaxName
 	MaxKind         = 100
 	MaxPlace        = 300
 	MaxReason       = 1000
-	MaxItems        = 300  // items of one meeting
-	MaxParticipants = 2000 // people of one meeting
-	MaxDocuments    = 200  // documents of one item
-	MaxVersions     = 100  // versions of one document
+	MaxItems        = 300  // items per meeting
+	MaxParticipants = 2000 // participants per meeting
+	MaxDocuments    = 200  // documents per item
+	MaxVersions     = 100  // versions per document
 	MaxMinutes      = 24 * 60
-	MaxPages        = 5000      // pages of one document
-	MaxBytes        = 500 << 20 // bytes of one document
+	MaxPages        = 5000      // pages per document
+	MaxBytes        = 500 << 20 // bytes per document
 	MaxFileName     = 200
 )
 
-// Decide says what a command means for this state, given by this actor at
-// this time, or refuses it with a *Refusal. A wish that is already fulfilled
-// means nothing: no events and no error. It changes nothing.
+// Decide returns the events that result when actor a gives command c in state s at the given time, or a *Refusal. A
+// command that is already satisfied yields no events and no error. Decide has no side effects.
 func Decide(s State, a Actor, c Command, at time.Time) ([]Event, error) {
 	d := &decision{s: s, a: a, at: at}
 	err := d.decide(c)
 	if err != nil {
 		return nil, err
 	}
-	d.endCommonWork()
-	d.endTogether()
-	d.endWall()
-	d.settleFloors()
-	d.seeOut()
-	d.settleGuests()
+	d.endSharedInk()
+	d.releaseFollowers()
+	d.resetProjectorView()
+	d.reconcileFloors()
+	d.handleDepartures()
+	d.reconcileGuests()
 	return d.events, nil
 }
 
@@ -65,82 +64,81 @@ func (d *decision) decide(c Command) error {
 		return d.takeOver(c)
 	}
 	if d.a.Server && d.s.Exists() {
-		return d.serve(c)
+		return d.decideServerCommand(c)
 	}
-	if over, err := d.barred(c); over {
+	if handled, err := d.checkPreconditions(c); handled {
 		return err
 	}
 	switch c := c.(type) {
-	case OpenSitting, PauseSitting, ResumeSitting, EndSitting, Close, PassChair, SetItemState, ChooseWall:
-		return d.run(c)
-	case Recall, HoldFollowers, GivePresenter, AskPresenter, DropAsk, Show:
-		return d.present(c)
+	case OpenSitting, PauseSitting, ResumeSitting, EndSitting, Close, PassChair, SetItemState, SetProjectorView:
+		return d.decideSitting(c)
+	case RecallFollowers, HoldFollowers, GivePresenter, RequestPresenter, CancelPresenterRequest, ShowPage:
+		return d.decidePresentation(c)
 	case PrepareVote, RemoveVote, PoseVote, OpenVote, CastVote, TakeBallot, RemindVoters, ExtendVote, CloseVote,
-		CancelVote, RepeatVote, EnterFigures, CorrectFigures, AnnounceVote:
-		return d.vote(c)
+		CancelVote, RepeatVote, EnterManualTally, CorrectManualTally, AnnounceVote:
+		return d.decideVote(c)
 	case AddStroke, EraseStrokes, ReplaceStrokes, ClearLayer, LockLayer, HideLayer, OpenInk, CloseInk:
-		return d.ink(c)
-	case AskFloor, DropFloor, MoveFloor, SortFloor, GiveFloor, LimitFloor, EndFloor, CloseFloor:
-		return d.floor(c)
-	case UseQuestions, AskQuestion, WithdrawQuestion, CallQuestion, SettleQuestion:
-		return d.questions(c)
-	case MakeCall, MarkCall, GiveNotice:
-		return d.calls(c)
+		return d.decideInk(c)
+	case RequestFloor, CancelFloorRequest, MoveFloorRequest, SortFloorRequests, GiveFloor, LimitSpeech, EndSpeech, CloseSpeakerList:
+		return d.decideFloor(c)
+	case EnableQuestions, AskQuestion, WithdrawQuestion, CallQuestion, MarkQuestionAnswered:
+		return d.decideQuestion(c)
+	case RequestService, SetServiceState, Announce:
+		return d.decideService(c)
 	case AllowActing:
 		return d.allowActing(c)
-	case GiveAnswer, RemindInvited:
-		return d.answers(c)
-	case NotePresence, NoteGuests:
-		return d.whoIsThere(c)
+	case GiveRSVP, RemindInvited:
+		return d.decideRSVP(c)
+	case RecordPresence, SetGuestPresence:
+		return d.decidePresence(c)
 	case RecordConclusion, ApproveConclusion:
-		return d.conclusions(c)
-	case AskPapers, RemindPapers, HandIn, TakeBackPaper, AcceptPaper, ReturnPaper:
-		return d.papers(c)
-	case KeepPlace, MarkPage, SeeMeeting: // of one's own notes
+		return d.decideConclusion(c)
+	case RequestSubmission, RemindSubmitter, Submit, WithdrawSubmission, AcceptSubmission, ReturnSubmission:
+		return d.decideSubmission(c)
+	case SaveReadingPosition, BookmarkPage, MarkMeetingSeen: // only valid on the private notes stream
 		return refuse(UnknownKind, c.Kind())
 	default:
-		return d.prepare(c)
+		return d.decidePreparation(c)
 	}
 }
 
-// barred decides what the meeting takes at no point of it, or at this one from
-// nobody, and what it still takes after its end.
-func (d *decision) barred(c Command) (over bool, err error) {
-	if d.unseen(c) {
+// checkPreconditions handles the cases that do not depend on the command's own rules: an invisible, closed or
+// discarded meeting, or a projector as actor. If handled is true, err is the outcome of the command.
+func (d *decision) checkPreconditions(c Command) (handled bool, err error) {
+	if d.isHiddenFromActor(c) {
 		return true, refuse(NotFound, "meeting")
 	}
-	if over, err := d.afterTheEnd(c); over {
+	if handled, err := d.decideIfClosed(c); handled {
 		return true, err
 	}
 	if _, backs := c.(Discard); d.s.IsDiscarded() && !backs {
 		return true, refuse(BadState, "discarded")
 	}
-	if d.s.roomScreen(d.a.Person) {
-		return true, refuse(NotAllowed, c.Kind()) // it only shows
+	if d.s.isRoomProjector(d.a.Person) {
+		return true, refuse(NotAllowed, c.Kind()) // projectors are read-only
 	}
 	return false, nil
 }
 
-// unseen reports whether there is no such meeting for who gives the command.
-func (d *decision) unseen(c Command) bool {
-	return !d.s.Exists() || !d.s.MaySeeMeeting(d.a.Person) && !d.ofPreparer(c)
+// isHiddenFromActor reports whether the meeting does not exist or the actor may not see it.
+func (d *decision) isHiddenFromActor(c Command) bool {
+	return !d.s.Exists() || !d.s.MaySeeMeeting(d.a.Person) && !d.isSubmitterCommand(c)
 }
 
-// afterTheEnd decides what a closed meeting still takes: conclusions, documents
-// that are added afterwards, and the secretaries' notes, which are decided here
-// before the end, too.
-func (d *decision) afterTheEnd(c Command) (over bool, err error) {
+// decideIfClosed refuses commands on a closed meeting, except those on conclusions and on documents added after
+// closing. It also decides the secretaries' note commands, in every phase.
+func (d *decision) decideIfClosed(c Command) (handled bool, err error) {
 	switch c := c.(type) {
-	case TakeNote, MendNote, RemoveNote:
-		return true, d.notes(c)
+	case TakeNote, EditNote, RemoveNote:
+		return true, d.decideNote(c)
 	case RecordConclusion, ApproveConclusion, AttachDocument:
 		return false, nil
 	case RetitleDocument:
-		if !d.ofTheMeeting(c.Item, c.Document) {
+		if !d.isInRecord(c.Item, c.Document) {
 			return false, nil
 		}
 	case RemoveDocument:
-		if !d.ofTheMeeting(c.Item, c.Document) {
+		if !d.isInRecord(c.Item, c.Document) {
 			return false, nil
 		}
 	case Close:
@@ -150,22 +148,22 @@ func (d *decision) afterTheEnd(c Command) (over bool, err error) {
 }
 
 func (d *decision) create(c Create) error {
-	if !d.a.Desk {
+	if !d.a.Admin {
 		return refuse(NotAllowed, "meeting.create")
 	}
-	desc, err := c.Description.clean()
+	desc, err := c.Description.normalize()
 	if err != nil {
 		return err
 	}
 	if d.s.Exists() {
-		if d.s.MaySeeMeeting(d.a.Person) && d.s.Description.same(desc) {
-			return nil // created already, by an earlier try
+		if d.s.MaySeeMeeting(d.a.Person) && d.s.Description.equal(desc) {
+			return nil // a retry: already created
 		}
 		return refuse(Exists, "meeting")
 	}
 	c.Creator.Person = d.a.Person
-	c.Creator.Functions = []Function{Secretary}
-	who, err := c.Creator.clean()
+	c.Creator.Roles = []Role{Secretary}
+	who, err := c.Creator.normalize()
 	if err != nil {
 		return err
 	}
@@ -174,14 +172,14 @@ func (d *decision) create(c Create) error {
 	return nil
 }
 
-// prepare decides the commands of the meeting's secretaries.
-func (d *decision) prepare(c Command) error {
+// decidePreparation decides the commands that only the meeting's secretaries may give.
+func (d *decision) decidePreparation(c Command) error {
 	if !d.s.People[d.a.Person].Has(Secretary) {
 		return refuse(NotAllowed, c.Kind())
 	}
 	switch c := c.(type) {
 	case Describe:
-		desc, err := c.Description.clean()
+		desc, err := c.Description.normalize()
 		if err != nil {
 			return err
 		}
@@ -199,19 +197,19 @@ func (d *decision) prepare(c Command) error {
 		return d.discard(c)
 	case ArrangeSeats:
 		return d.arrangeSeats(c)
-	case GiveSeat:
-		return d.giveSeat(c)
+	case AssignSeat:
+		return d.assignSeat(c)
 	case AddItem, ChangeItem, MoveItem, RemoveItem, RestoreItem, SetAudience:
-		return d.agenda(c)
+		return d.decideAgenda(c)
 	case AttachDocument, ReplaceDocument, RetitleDocument, MoveDocument, RemoveDocument:
-		return d.documents(c)
+		return d.decideDocument(c)
 	default:
 		return refuse(UnknownKind, c.Kind())
 	}
 }
 
 func (d *decision) setParticipant(p Participant) error {
-	p, err := p.clean()
+	p, err := p.normalize()
 	if err != nil {
 		return err
 	}
@@ -223,21 +221,21 @@ func (d *decision) setParticipant(p Participant) error {
 		return refuse(TooMany, "participants")
 	}
 	if p.StandInFor != "" {
-		if principal := d.s.People[p.StandInFor]; !principal.Asked() || p.StandInFor == p.Person || principal.Person == "" {
+		if principal := d.s.People[p.StandInFor]; !principal.ExpectsRSVP() || p.StandInFor == p.Person || principal.Person == "" {
 			return refuse(Invalid, "stand_in_for")
 		}
 	}
-	if p.Chairman && d.s.firstOf(func(q Participant) bool { return q.Chairman && q.Person != p.Person }) != "" {
+	if p.Chairman && d.s.firstByPrecedence(func(q Participant) bool { return q.Chairman && q.Person != p.Person }) != "" {
 		return refuse(Exists, "chairman")
 	}
-	if old.Has(Secretary) && !p.Has(Secretary) && d.secretaries() == 1 {
+	if old.Has(Secretary) && !p.Has(Secretary) && d.countSecretaries() == 1 {
 		return refuse(InUse, "last secretary")
 	}
 	if d.s.Presiding == p.Person && !p.Has(Chair) && d.s.inSitting() {
 		return refuse(InUse, "presiding")
 	}
 	if p.Has(Projector) {
-		d.presentsNoMore(p.Person)
+		d.revokePresenter(p.Person)
 	}
 	d.emit("", ParticipantSet{p})
 	return nil
@@ -248,7 +246,7 @@ func (d *decision) removeParticipant(who PersonID) error {
 	if !ok {
 		return nil
 	}
-	if p.Has(Secretary) && d.secretaries() == 1 {
+	if p.Has(Secretary) && d.countSecretaries() == 1 {
 		return refuse(InUse, "last secretary")
 	}
 	if d.s.Presiding == who && d.s.inSitting() {
@@ -259,15 +257,14 @@ func (d *decision) removeParticipant(who PersonID) error {
 			return refuse(InUse, "audience")
 		}
 	}
-	d.presentsNoMore(who)
+	d.revokePresenter(who)
 	d.emit("", ParticipantRemoved{who})
 	return nil
 }
 
-// presentsNoMore takes back what somebody who leaves, or becomes a big screen,
-// held in the running item. Each item's stream tells its own part, so that no
-// stream depends on another.
-func (d *decision) presentsNoMore(who PersonID) {
+// revokePresenter clears the presenter role and request, in the running item, of a participant who is removed or
+// becomes a projector. The events go to the item's stream, so that no stream depends on another.
+func (d *decision) revokePresenter(who PersonID) {
 	cur := d.s.Current
 	if cur == "" {
 		return
@@ -275,12 +272,12 @@ func (d *decision) presentsNoMore(who PersonID) {
 	if d.s.Contents[cur].Presenter == who {
 		d.emit(cur, PresenterSet{})
 	}
-	if slices.Contains(d.s.Contents[cur].Wishes, who) {
-		d.emit(cur, PresentDropped{who})
+	if slices.Contains(d.s.Contents[cur].PresenterRequests, who) {
+		d.emit(cur, PresenterRequestCancelled{who})
 	}
 }
 
-func (d *decision) secretaries() int {
+func (d *decision) countSecretaries() int {
 	n := 0
 	for _, p := range d.s.People {
 		if p.Has(Secretary) {
@@ -290,10 +287,10 @@ func (d *decision) secretaries() int {
 	return n
 }
 
-// publish fixes the numbers of the items that have none.
+// publish publishes the draft and fixes the item numbers.
 func (d *decision) publish() error {
 	if d.s.Phase != Draft {
-		return nil // published already
+		return nil // already published
 	}
 	if d.s.firstChair() == "" {
 		return refuse(NoChair, "participants")
@@ -304,25 +301,25 @@ func (d *decision) publish() error {
 
 func (s State) inSitting() bool { return s.Phase == Open || s.Phase == Paused }
 
-// same compares times by their moment.
-func (desc Description) same(o Description) bool {
+// equal compares two descriptions, treating times as instants.
+func (desc Description) equal(o Description) bool {
 	starts, ends := desc.Starts.Equal(o.Starts), desc.Ends.Equal(o.Ends)
 	o.Starts, o.Ends = desc.Starts, desc.Ends
 	return starts && ends && desc == o
 }
 
-func (desc Description) clean() (Description, error) {
+func (desc Description) normalize() (Description, error) {
 	var err error
-	if desc.Title, err = line("title", desc.Title, 1, MaxTitle); err != nil {
+	if desc.Title, err = cleanLine("title", desc.Title, 1, MaxTitle); err != nil {
 		return desc, err
 	}
-	if desc.Kind, err = line("kind", desc.Kind, 0, MaxKind); err != nil {
+	if desc.Kind, err = cleanLine("kind", desc.Kind, 0, MaxKind); err != nil {
 		return desc, err
 	}
-	if desc.Place, err = line("place", desc.Place, 0, MaxPlace); err != nil {
+	if desc.Place, err = cleanLine("place", desc.Place, 0, MaxPlace); err != nil {
 		return desc, err
 	}
-	if !saneTime(desc.Starts) || !saneTime(desc.Ends) ||
+	if !isPlausibleTime(desc.Starts) || !isPlausibleTime(desc.Ends) ||
 		(!desc.Ends.IsZero() && desc.Ends.Before(desc.Starts)) {
 		return desc, refuse(Invalid, "starts, ends")
 	}
@@ -337,23 +334,23 @@ func (desc Description) clean() (Description, error) {
 	return desc, nil
 }
 
-// saneTime accepts no time, or one of the years 2000 to 2199.
-func saneTime(t time.Time) bool {
+// isPlausibleTime reports whether t is zero or in the years 2000 to 2199.
+func isPlausibleTime(t time.Time) bool {
 	return t.IsZero() || (t.Year() >= 2000 && t.Year() < 2200)
 }
 
-func (p Participant) clean() (Participant, error) {
+func (p Participant) normalize() (Participant, error) {
 	if !text.ValidID(string(p.Person)) {
 		return p, refuse(Invalid, "person")
 	}
 	var err error
-	if p.Name, err = line("name", p.Name, 1, MaxName); err != nil {
+	if p.Name, err = cleanLine("name", p.Name, 1, MaxName); err != nil {
 		return p, err
 	}
-	if p.Position, err = line("position", p.Position, 0, roster.MaxPosition); err != nil {
+	if p.Position, err = cleanLine("position", p.Position, 0, roster.MaxPosition); err != nil {
 		return p, err
 	}
-	if p.Unit, err = line("unit", p.Unit, 0, roster.MaxUnit); err != nil {
+	if p.Unit, err = cleanLine("unit", p.Unit, 0, roster.MaxUnit); err != nil {
 		return p, err
 	}
 	if p.Order < 0 || p.Order > roster.MaxOrder {
@@ -362,24 +359,24 @@ func (p Participant) clean() (Participant, error) {
 	if p.StandInFor != "" && !text.ValidID(string(p.StandInFor)) {
 		return p, refuse(Invalid, "stand_in_for")
 	}
-	p.Functions = slices.Compact(slices.Sorted(slices.Values(p.Functions)))
-	if err := p.checkFunctions(); err != nil {
+	p.Roles = slices.Compact(slices.Sorted(slices.Values(p.Roles)))
+	if err := p.checkRoles(); err != nil {
 		return p, err
 	}
-	if len(p.Functions) == 0 {
-		p.Functions = nil
+	if len(p.Roles) == 0 {
+		p.Roles = nil
 	}
 	return p, nil
 }
 
-// checkFunctions checks that what the person does in the meeting goes together.
-func (p Participant) checkFunctions() error {
-	for _, f := range p.Functions {
-		if !slices.Contains([]Function{Chair, Secretary, Guest, Projector}, f) {
+// checkRoles checks that the participant's roles are valid and compatible.
+func (p Participant) checkRoles() error {
+	for _, f := range p.Roles {
+		if !slices.Contains([]Role{Chair, Secretary, Guest, Projector}, f) {
 			return refuse(Invalid, "functions")
 		}
 	}
-	if len(p.Functions) > 1 && (p.Has(Projector) || p.Has(Guest) && (p.Has(Chair) || p.Has(Secretary))) {
+	if len(p.Roles) > 1 && (p.Has(Projector) || p.Has(Guest) && (p.Has(Chair) || p.Has(Secretary))) {
 		return refuse(Invalid, "functions")
 	}
 	if p.Member && (p.Has(Projector) || p.Has(Guest) || p.StandInFor != "") {
@@ -394,11 +391,11 @@ func (p Participant) checkFunctions() error {
 func (p Participant) equal(q Participant) bool {
 	return p.Person == q.Person && p.Name == q.Name && p.Position == q.Position && p.Unit == q.Unit &&
 		p.Order == q.Order && p.Member == q.Member && p.Chairman == q.Chairman &&
-		p.StandInFor == q.StandInFor && slices.Equal(p.Functions, q.Functions)
+		p.StandInFor == q.StandInFor && slices.Equal(p.Roles, q.Roles)
 }
 
-func line(field, s string, least, most int) (string, error) {
-	out, ok := text.Line(s, least, most)
+func cleanLine(field, s string, minLen, maxLen int) (string, error) {
+	out, ok := text.CleanLine(s, minLen, maxLen)
 	if !ok {
 		return "", refuse(Invalid, field)
 	}

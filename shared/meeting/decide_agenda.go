@@ -7,8 +7,7 @@ import (
 	"phonghop/shared/text"
 )
 
-// agenda decides the commands on agenda items.
-func (d *decision) agenda(c Command) error {
+func (d *decision) decideAgenda(c Command) error {
 	switch c := c.(type) {
 	case AddItem:
 		return d.addItem(c)
@@ -31,39 +30,39 @@ func (d *decision) addItem(c AddItem) error {
 		return refuse(Invalid, "id")
 	}
 	if old, ok := d.s.Items[c.ID]; ok {
-		brief, err := d.cleanItem(c.Type, c.Brief, c.Minutes)
+		details, err := d.cleanItem(c.Type, c.Details, c.Minutes)
 		if err != nil {
 			return err
 		}
-		open := c.Restricted && !old.Restricted // what is to be kept from others is not done where they read it
-		if open || brief != d.s.Contents[c.ID].Brief || c.Type != old.Kind || c.Minutes != old.Minutes {
+		open := c.Restricted && !old.Restricted // a request to restrict must not succeed while the existing item is unrestricted
+		if open || details != d.s.Contents[c.ID].Details || c.Type != old.Kind || c.Minutes != old.Minutes {
 			return refuse(Exists, "id")
 		}
-		return nil // added already, by an earlier try
+		return nil // a retry: already added
 	}
 	if _, ok := d.s.Contents[c.ID]; ok {
-		return refuse(Exists, "id") // of a removed item, whose stream is still there
+		return refuse(Exists, "id") // the ID of a removed item, whose stream still exists
 	}
 	if len(d.s.Items) >= MaxItems {
 		return refuse(TooMany, "items")
 	}
-	if err := d.parent(c.Parent, c.ID, c.Before); err != nil {
+	if err := d.checkPlacement(c.Parent, c.ID, c.Before); err != nil {
 		return err
 	}
-	brief, err := d.cleanItem(c.Type, c.Brief, c.Minutes)
+	details, err := d.cleanItem(c.Type, c.Details, c.Minutes)
 	if err != nil {
 		return err
 	}
-	audience, err := d.cleanAudience(c.Restricted, c.Audience, brief.Reporter)
+	audience, err := d.cleanAudience(c.Restricted, c.Audience, details.Reporter)
 	if err != nil {
 		return err
 	}
 	e := ItemAdded{ID: c.ID, Parent: c.Parent, Before: c.Before, Type: c.Type, Minutes: c.Minutes, Wider: c.Wider && c.Parent != ""}
-	if e.Restricted, e.Audience, err = d.within(c.Parent, c.Wider, c.Restricted, audience); err != nil {
+	if e.Restricted, e.Audience, err = d.limitToParent(c.Parent, c.Wider, c.Restricted, audience); err != nil {
 		return err
 	}
 	if !e.Restricted {
-		e.Brief = brief
+		e.Details = details
 	}
 	if d.s.Phase != Draft {
 		if e.Number = d.insertedNumber(c.Parent, c.Before); e.Number == "" {
@@ -71,22 +70,22 @@ func (d *decision) addItem(c AddItem) error {
 		}
 	}
 	d.emit("", e)
-	d.emit(c.ID, ItemBriefed{brief})
+	d.emit(c.ID, ItemDetailsSet{details})
 	return nil
 }
 
-func (d *decision) cleanItem(kind ItemKind, b Brief, minutes int) (Brief, error) {
+func (d *decision) cleanItem(kind ItemKind, b ItemDetails, minutes int) (ItemDetails, error) {
 	var err error
-	if b.Title, err = line("title", b.Title, 1, MaxTitle); err != nil {
+	if b.Title, err = cleanLine("title", b.Title, 1, MaxTitle); err != nil {
 		return b, err
 	}
-	if b.Unit, err = line("unit", b.Unit, 0, roster.MaxUnit); err != nil {
+	if b.Unit, err = cleanLine("unit", b.Unit, 0, roster.MaxUnit); err != nil {
 		return b, err
 	}
 	if _, ok := d.s.People[b.Reporter]; b.Reporter != "" && !ok {
 		return b, refuse(NotFound, "reporter")
 	}
-	if !slices.Contains([]ItemKind{Report, Discuss, Settle, Vote, Other}, kind) {
+	if !slices.Contains([]ItemKind{ItemReport, ItemDiscussion, ItemDecision, ItemVote, ItemOther}, kind) {
 		return b, refuse(Invalid, "type")
 	}
 	if minutes < 0 || minutes > MaxMinutes {
@@ -95,9 +94,8 @@ func (d *decision) cleanItem(kind ItemKind, b Brief, minutes int) (Brief, error)
 	return b, nil
 }
 
-// cleanAudience sorts the audience, checks that it is of this meeting, and
-// adds who must be in it: the reporter while he takes part, and whoever
-// restricts the item.
+// cleanAudience checks that the audience consists of participants, and sorts it. It adds those who must be in it: the
+// reporter, if still a participant, and the actor who restricts the item.
 func (d *decision) cleanAudience(restricted bool, who []PersonID, reporter PersonID) ([]PersonID, error) {
 	if len(who) > MaxParticipants {
 		return nil, refuse(TooMany, "audience")
@@ -117,8 +115,8 @@ func (d *decision) cleanAudience(restricted bool, who []PersonID, reporter Perso
 	return sortedPeople(who), nil
 }
 
-// item finds an item the actor may see; others do not exist for him.
-func (d *decision) item(id ItemID) (AgendaItem, error) {
+// visibleItem returns the item, or NotFound if the actor may not see it.
+func (d *decision) visibleItem(id ItemID) (AgendaItem, error) {
 	if !d.s.MaySee(d.a.Person, id) {
 		return AgendaItem{}, refuse(NotFound, "item")
 	}
@@ -126,47 +124,47 @@ func (d *decision) item(id ItemID) (AgendaItem, error) {
 }
 
 func (d *decision) changeItem(c ChangeItem) error {
-	item, err := d.item(c.ID)
+	item, err := d.visibleItem(c.ID)
 	if err != nil {
 		return err
 	}
-	brief, err := d.cleanItem(c.Type, c.Brief, c.Minutes)
+	details, err := d.cleanItem(c.Type, c.Details, c.Minutes)
 	if err != nil {
 		return err
 	}
-	if d.s.Brief(c.ID) == brief && item.Kind == c.Type && item.Minutes == c.Minutes {
+	if d.s.ItemDetails(c.ID) == details && item.Kind == c.Type && item.Minutes == c.Minutes {
 		return nil
 	}
-	if r := brief.Reporter; r != "" && r != d.s.Brief(c.ID).Reporter && item.Restricted {
-		if _, _, err := d.within(item.Parent, item.Wider, true, []PersonID{r}); err != nil {
+	if r := details.Reporter; r != "" && r != d.s.ItemDetails(c.ID).Reporter && item.Restricted {
+		if _, _, err := d.limitToParent(item.Parent, item.Wider, true, []PersonID{r}); err != nil {
 			return err
 		}
 	}
 	e := ItemChanged{ID: c.ID, Type: c.Type, Minutes: c.Minutes}
 	if !item.Restricted {
-		e.Brief = brief
+		e.Details = details
 	}
 	d.emit("", e)
-	d.emit(c.ID, ItemBriefed{brief})
-	// A reporter who could not see the item is let in.
-	if r := brief.Reporter; r != "" && !slices.Contains(item.Audience, r) && (item.Restricted || d.s.People[r].Has(Guest)) {
-		d.emit("", AudienceSet{ID: c.ID, Restricted: item.Restricted, Audience: sortedPeople(append(slices.Clone(item.Audience), r)), Wider: item.Wider, Brief: e.Brief})
+	d.emit(c.ID, ItemDetailsSet{details})
+	// Add a reporter who cannot see the item to its audience.
+	if r := details.Reporter; r != "" && !slices.Contains(item.Audience, r) && (item.Restricted || d.s.People[r].Has(Guest)) {
+		d.emit("", AudienceSet{ID: c.ID, Restricted: item.Restricted, Audience: sortedPeople(append(slices.Clone(item.Audience), r)), Wider: item.Wider, Details: e.Details})
 	}
 	return nil
 }
 
 func (d *decision) setAudience(c SetAudience) error {
-	item, err := d.item(c.ID)
+	item, err := d.visibleItem(c.ID)
 	if err != nil {
 		return err
 	}
-	brief := d.s.Brief(c.ID)
-	audience, err := d.cleanAudience(c.Restricted, c.Audience, brief.Reporter)
+	details := d.s.ItemDetails(c.ID)
+	audience, err := d.cleanAudience(c.Restricted, c.Audience, details.Reporter)
 	if err != nil {
 		return err
 	}
 	wider := c.Wider && item.Parent != ""
-	restricted, audience, err := d.within(item.Parent, wider, c.Restricted, audience)
+	restricted, audience, err := d.limitToParent(item.Parent, wider, c.Restricted, audience)
 	if err != nil {
 		return err
 	}
@@ -175,22 +173,22 @@ func (d *decision) setAudience(c SetAudience) error {
 	}
 	e := AudienceSet{ID: c.ID, Restricted: restricted, Audience: audience, Wider: wider}
 	if !restricted {
-		e.Brief = brief
+		e.Details = details
 	}
 	d.emit("", e)
 	for _, id := range d.s.Children(c.ID) {
 		if !restricted {
 			break
 		}
-		if err := d.narrow(d.s.Items[id], audience); err != nil {
+		if err := d.narrowAudience(d.s.Items[id], audience); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// moved puts id before another, or at the end where before is empty.
-func moved[T comparable](list []T, id, before T) []T {
+// moveBefore returns a copy of list with id placed before the given element, or at the end if before is empty.
+func moveBefore[T comparable](list []T, id, before T) []T {
 	var none T
 	out := make([]T, 0, len(list)+1)
 	for _, x := range list {

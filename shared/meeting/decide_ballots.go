@@ -9,21 +9,21 @@ import (
 	"phonghop/shared/text"
 )
 
-const maxVoteKey = 1024 // bytes of a public key in base64
+const maxVoteKey = 1024 // bytes of a base64 public key
 
 func seconds(n int) time.Duration { return time.Duration(n) * time.Second }
 
-// seal emits an event of the item's sealed stream.
-func (d *decision) seal(item ItemID, b Body) {
+// emitSealed emits an event to the item's sealed stream.
+func (d *decision) emitSealed(item ItemID, b Body) {
 	d.emit(item, b)
 	d.events[len(d.events)-1].Sealed = true
 }
 
-// runVote decides how an opened vote goes on.
-func (d *decision) runVote(c Command) error {
+// decideOpenedVote decides the commands on a vote that has been opened.
+func (d *decision) decideOpenedVote(c Command) error {
 	switch c := c.(type) {
 	case RemindVoters:
-		v, err := d.runsVote(c, c.Item, c.Vote)
+		v, err := d.requireMayRunVote(c, c.Item, c.Vote)
 		if err == nil && v.State != Polling {
 			err = refuse(BadState, string(v.State))
 		}
@@ -34,14 +34,14 @@ func (d *decision) runVote(c Command) error {
 	case ExtendVote:
 		return d.extendVote(c)
 	case CloseVote:
-		v, err := d.runsVote(c, c.Item, c.Vote)
-		if err != nil || v.State == Polled || v.State == Tallied || v.State == Announced {
+		v, err := d.requireMayRunVote(c, c.Item, c.Vote)
+		if err != nil || v.State == PollClosed || v.State == Tallied || v.State == Announced {
 			return err
 		}
 		if v.State != Polling {
 			return refuse(BadState, string(v.State))
 		}
-		d.closeVote(d.s, c.Item, v, ByHand)
+		d.closeVote(d.s, c.Item, v, ClosedManually)
 		return nil
 	case CancelVote:
 		return d.cancelVote(c)
@@ -52,7 +52,7 @@ func (d *decision) runVote(c Command) error {
 }
 
 func (d *decision) extendVote(c ExtendVote) error {
-	v, err := d.runsVote(c, c.Item, c.Vote)
+	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
 	if err != nil {
 		return err
 	}
@@ -63,43 +63,43 @@ func (d *decision) extendVote(c ExtendVote) error {
 	if v.Deadline.Equal(c.Until) {
 		return nil
 	}
-	if !c.Until.IsZero() && (!c.Until.After(d.at) || c.Until.Sub(d.at) > MaxLimit) {
+	if !c.Until.IsZero() && (!c.Until.After(d.at) || c.Until.Sub(d.at) > MaxVoteDuration) {
 		return refuse(Invalid, "until")
 	}
 	d.emit(c.Item, VoteExtended{c.Vote, c.Until})
 	return nil
 }
 
-// closeVote ends the taking of ballots in s and counts where all of them are
-// known: an open vote, on the server. A secret one is counted by CountVote.
-func (d *decision) closeVote(s State, item ItemID, v Voting, why Cause) {
+// closeVote closes voting and tallies an open vote if s has all its ballots, which is always true on the server. A
+// secret vote is tallied by CountVote.
+func (d *decision) closeVote(s State, item ItemID, v Voting, why CloseCause) {
 	d.emit(item, VoteClosed{v.ID, why})
 	votes := poll.Votes{Named: v.Choices.Map()}
 	switch v.Plan.Poll.Mode {
 	case poll.Secret:
 		return
-	case poll.After:
+	case poll.NamedAfterResult:
 		votes.Named = s.Sealed[item].Votes[v.ID].Choices.Map()
-	case poll.Live:
+	case poll.NamedLive:
 	}
-	for who := range v.Taken.All() {
+	for who := range v.Voted.All() {
 		if _, ok := votes.Named[who]; !ok {
-			return // a client, which does not have the ballots of the others
+			return // a client does not have the other ballots
 		}
 	}
-	d.counted(item, v, VoteCounted{Vote: v.ID, Result: poll.Tally(v.Plan.Poll, v.Roll, votes)})
+	d.emitTally(item, v, VoteCounted{Vote: v.ID, Result: poll.Tally(v.Plan.Poll, v.Roll, votes)})
 	d.emit(item, VoteTallied{v.ID})
 }
 
 func (d *decision) cancelVote(c CancelVote) error {
-	v, err := d.runsVote(c, c.Item, c.Vote)
+	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
 	if err != nil || v.State == Cancelled {
 		return err
 	}
 	if v.State == Announced {
 		return refuse(BadState, string(v.State))
 	}
-	reason, ok := text.Paragraphs(c.Reason, 0, MaxReason)
+	reason, ok := text.CleanParagraphs(c.Reason, 0, MaxReason)
 	if !ok {
 		return refuse(Invalid, "reason")
 	}
@@ -110,40 +110,38 @@ func (d *decision) cancelVote(c CancelVote) error {
 	return nil
 }
 
-// announceVote shows the result. Only the server knows it: a client foresees
-// nothing of it.
+// announceVote publishes the result. Only the server has it, so a client cannot predict it.
 func (d *decision) announceVote(c AnnounceVote) error {
-	v, err := d.runsVote(c, c.Item, c.Vote)
+	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
 	if err != nil || v.State == Announced {
 		return err
 	}
 	if v.State != Tallied {
 		return refuse(BadState, string(v.State))
 	}
-	kept := d.s.Sealed[c.Item].Votes[c.Vote]
-	e := VoteAnnounced{Vote: c.Vote, Result: kept.Result, Digest: kept.Digest}
-	if v.Plan.Poll.Mode == poll.After {
-		e.Choices = kept.Choices.Map()
+	sealed := d.s.Sealed[c.Item].Votes[c.Vote]
+	e := VoteAnnounced{Vote: c.Vote, Result: sealed.Result, Digest: sealed.Digest}
+	if v.Plan.Poll.Mode == poll.NamedAfterResult {
+		e.Choices = sealed.Choices.Map()
 	}
 	d.emit(c.Item, e)
 	return nil
 }
 
-// serve decides the commands of the server itself.
-func (d *decision) serve(c Command) error {
+func (d *decision) decideServerCommand(c Command) error {
 	switch c := c.(type) {
 	case EndVote:
 		return d.endVote(c)
 	case CountVote:
 		return d.countVote(c)
 	case ExtendVote:
-		d.waitForVoters(c)
+		d.extendAfterOutage(c)
 		return nil
-	case NoteChair:
-		d.noteChair(c)
+	case ReportChairConnection:
+		d.reportChairConnection(c)
 		return nil
-	case Inherit:
-		return d.inherit(c)
+	case Reassign:
+		return d.reassign(c)
 	case MigrateReasons:
 		d.migrateReasons()
 		return nil
@@ -151,45 +149,44 @@ func (d *decision) serve(c Command) error {
 	return refuse(UnknownKind, c.Kind())
 }
 
-// waitForVoters moves the end of a vote for those whom the server could not
-// hear for a while. It ends no earlier for that.
-func (d *decision) waitForVoters(c ExtendVote) {
-	v, ok := d.s.Contents[c.Item].Voting(c.Vote)
+// extendAfterOutage extends a vote's deadline for voters who could not reach the server. It never shortens it.
+func (d *decision) extendAfterOutage(c ExtendVote) {
+	v, ok := d.s.Contents[c.Item].FindVote(c.Vote)
 	if ok && v.State == Polling && !v.Deadline.IsZero() && v.Deadline.Before(c.Until) {
 		d.emit(c.Item, VoteExtended{c.Vote, c.Until.UTC()})
 	}
 }
 
 func (d *decision) endVote(c EndVote) error {
-	v, ok := d.s.Contents[c.Item].Voting(c.Vote)
+	v, ok := d.s.Contents[c.Item].FindVote(c.Vote)
 	if !ok || v.State != Polling {
 		return nil
 	}
 	if c.Full {
 		if v.Plan.AutoClose {
-			d.closeVote(d.s, c.Item, v, ByAll)
+			d.closeVote(d.s, c.Item, v, ClosedAllVoted)
 		}
 		return nil
 	}
 	if v.Deadline.IsZero() || d.at.Before(v.Deadline) {
-		return nil // it was extended meanwhile
+		return nil // extended in the meantime
 	}
-	if v.Plan.Hold && len(c.CutOff) > 0 {
-		if len(v.Held) == 0 {
-			d.emit(c.Item, VoteHeld{c.Vote, sortedPeople(c.CutOff)})
+	if v.Plan.WaitForOffline && len(c.CutOff) > 0 {
+		if len(v.OfflineVoters) == 0 {
+			d.emit(c.Item, VoteHeldOpen{c.Vote, sortedPeople(c.CutOff)})
 		}
 		return nil
 	}
-	d.closeVote(d.s, c.Item, v, ByTime)
+	d.closeVote(d.s, c.Item, v, ClosedByDeadline)
 	return nil
 }
 
 func (d *decision) countVote(c CountVote) error {
-	v, ok := d.s.Contents[c.Item].Voting(c.Vote)
-	if !ok || v.State != Polled || v.Plan.Poll.Mode != poll.Secret {
+	v, ok := d.s.Contents[c.Item].FindVote(c.Vote)
+	if !ok || v.State != PollClosed || v.Plan.Poll.Mode != poll.Secret {
 		return nil
 	}
-	votes := poll.Votes{Taken: v.Taken.Len()}
+	votes := poll.Votes{Taken: v.Voted.Len()}
 	e := VoteCounted{Vote: c.Vote}
 	list := slices.Clone(c.List)
 	poll.SortList(list)
@@ -199,23 +196,23 @@ func (d *decision) countVote(c CountVote) error {
 	}
 	e.Result = poll.Tally(v.Plan.Poll, v.Roll, votes)
 	e.Digest = poll.Digest(c.Name, list)
-	d.counted(c.Item, v, e)
+	d.emitTally(c.Item, v, e)
 	d.emit(c.Item, VoteTallied{c.Vote})
 	return nil
 }
 
-// votesOver checks that nothing is left open, uncounted or unsaid in an item
-// that is about to end, so that no result stays behind.
-func (d *decision) votesOver(item ItemID, ahead bool) error {
+// checkVotesFinished refuses to end an item that has an open, untallied or unannounced vote, so that no result is
+// lost.
+func (d *decision) checkVotesFinished(item ItemID, ahead bool) error {
 	for _, v := range d.s.Contents[item].Votes {
-		if v.Plan.Ahead == ahead && (v.State == Polling || v.State == Polled || v.State == Tallied) {
+		if v.Plan.InAdvance == ahead && (v.State == Polling || v.State == PollClosed || v.State == Tallied) {
 			return refuse(InUse, "vote")
 		}
 	}
 	return nil
 }
 
-// cancelPrepared cancels the votes of an item that will not be reached.
+// cancelPrepared cancels the unopened votes of an item that will not take place.
 func (d *decision) cancelPrepared(item ItemID, reason string) {
 	for _, v := range d.s.Contents[item].Votes {
 		if v.State == Prepared || v.State == Posed {

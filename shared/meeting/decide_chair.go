@@ -2,54 +2,52 @@ package meeting
 
 import "slices"
 
-// Commands of the server itself about who looks after a meeting. No connection
-// can give them.
+// Server commands on who is in charge of a meeting. Connections cannot give them.
 type (
-	// NoteChair tells whether everybody who may give the chair's commands is cut
-	// off while the meeting is in sitting.
-	NoteChair struct {
+	// ReportChairConnection reports whether everyone who may give the chair's commands is disconnected during a
+	// sitting.
+	ReportChairConnection struct {
 		Away bool `json:"away"`
 	}
-	// Inherit finds somebody for what people who have left the room have left
-	// behind: a meeting without a secretary gets the heir, and a restricted item
-	// that nobody can read any more one of the meeting's own people.
-	Inherit struct {
-		Heir Participant `json:"heir"`
-		// Gone are those of the meeting who are not of the room any more.
-		Gone []PersonID `json:"gone"`
+	// Reassign reassigns what people removed from the roster leave behind. A meeting without a secretary goes to the
+	// successor, and a restricted item with no remaining reader goes to one of the meeting's participants.
+	Reassign struct {
+		Successor Participant `json:"heir"`
+		// Removed lists the participants who are no longer on the roster.
+		Removed []PersonID `json:"gone"`
 	}
 )
 
 // Kind implements Command.
-func (NoteChair) Kind() string { return "chair.note" }
+func (ReportChairConnection) Kind() string { return "chair.note" }
 
 // Kind implements Command.
-func (Inherit) Kind() string { return "meeting.inherit" }
+func (Reassign) Kind() string { return "meeting.inherit" }
 
-func (d *decision) noteChair(c NoteChair) {
+func (d *decision) reportChairConnection(c ReportChairConnection) {
 	switch {
 	case c.Away && d.s.ChairAway.IsZero() && d.s.inSitting():
-		d.emit("", ChairCutOff{})
+		d.emit("", ChairDisconnected{})
 	case !c.Away && !d.s.ChairAway.IsZero():
-		d.emit("", ChairBack{})
+		d.emit("", ChairReconnected{})
 	}
 }
 
-func (d *decision) inherit(c Inherit) error {
-	keeper := d.s.firstOf(func(p Participant) bool { return p.Has(Secretary) && !slices.Contains(c.Gone, p.Person) })
-	if keeper == "" {
-		keeper = c.Heir.Person
-		if err := d.inheritMeeting(c); err != nil {
+func (d *decision) reassign(c Reassign) error {
+	secretary := d.s.firstByPrecedence(func(p Participant) bool { return p.Has(Secretary) && !slices.Contains(c.Removed, p.Person) })
+	if secretary == "" {
+		secretary = c.Successor.Person
+		if err := d.reassignMeeting(c); err != nil {
 			return err
 		}
 	}
-	d.inheritItems(keeper, c.Gone)
+	d.reassignItems(secretary, c.Removed)
 	return nil
 }
 
-// inheritItems lets the meeting's secretary into restricted items of which all
-// readers are gone; below an item that he may not see, one who may see that.
-func (d *decision) inheritItems(keeper PersonID, gone []PersonID) {
+// reassignItems adds the secretary to each restricted item whose readers have all been removed. If the secretary may
+// not see the item's parent, it adds one of the parent's readers instead.
+func (d *decision) reassignItems(secretary PersonID, gone []PersonID) {
 	left := func(who PersonID) bool { return slices.Contains(gone, who) }
 	given := map[ItemID][]PersonID{}
 	for _, id := range d.s.Agenda {
@@ -57,7 +55,7 @@ func (d *decision) inheritItems(keeper PersonID, gone []PersonID) {
 		if !item.Restricted || slices.ContainsFunc(item.Audience, func(who PersonID) bool { return !left(who) }) {
 			continue
 		}
-		to := keeper
+		to := secretary
 		if p := d.s.Items[item.Parent]; p.Restricted && !item.Wider {
 			above := p.Audience
 			if wider, ok := given[p.ID]; ok {
@@ -72,41 +70,40 @@ func (d *decision) inheritItems(keeper PersonID, gone []PersonID) {
 	}
 }
 
-// inheritMeeting leaves the heir what he is in the meeting, and makes him its secretary.
-func (d *decision) inheritMeeting(c Inherit) error {
-	heir, err := c.Heir.clean()
+// reassignMeeting makes the successor a secretary of the meeting and keeps their other compatible roles.
+func (d *decision) reassignMeeting(c Reassign) error {
+	successor, err := c.Successor.normalize()
 	if err != nil {
 		return err
 	}
-	if p, ok := d.s.People[heir.Person]; ok {
-		heir = p
+	if p, ok := d.s.People[successor.Person]; ok {
+		successor = p
 	}
-	if heir.Has(Secretary) {
+	if successor.Has(Secretary) {
 		return nil
 	}
-	heir.Functions = append(slices.DeleteFunc(slices.Clone(heir.Functions), func(f Function) bool { return f == Guest || f == Projector }), Secretary)
-	if heir, err = heir.clean(); err != nil {
+	successor.Roles = append(slices.DeleteFunc(slices.Clone(successor.Roles), func(f Role) bool { return f == Guest || f == Projector }), Secretary)
+	if successor, err = successor.normalize(); err != nil {
 		return err
 	}
-	d.emit("", ParticipantSet{heir})
+	d.emit("", ParticipantSet{successor})
 	return nil
 }
 
-// actingRights says whether the actor can speak for the chair, whether he may
-// cover for a chair who cannot be asked, and whether he may end it.
+// actingRights reports whether the actor can consent for the chair, may cover for an unreachable chair, and may end
+// the authorization.
 func (d *decision) actingRights(c AllowActing) (consents, covers, stops bool) {
 	me := d.s.People[d.a.Person]
-	_, chairs := d.s.acts(d.a.Person)
+	_, chairs := d.s.chairAuthority(d.a.Person)
 	consents = me.Has(Chair) || chairs && !slices.Contains(d.s.Covering, d.a.Person) || me.Has(Secretary) && len(d.s.Sittings) == 0
 	covers = me.Has(Secretary) && c.Person == d.a.Person && (!d.s.ChairAway.IsZero() || d.s.Phase == Adjourned)
 	stops = !c.On && (c.Person == d.a.Person || chairs)
 	return consents, covers, stops
 }
 
-// allowActing is the chair's to decide; before the first sitting the
-// secretaries note down his instruction. Either side can stop it. Where nobody
-// can ask the chair, because his devices are away, a secretary takes it upon
-// himself, and that is what the log says.
+// allowActing requires the chair's consent; before the first sitting, secretaries record it for the chair. Either side
+// may end the authorization. If the chair is unreachable, a secretary may take it without consent, which is logged as
+// ActingTaken.
 func (d *decision) allowActing(c AllowActing) error {
 	p, ok := d.s.People[c.Person]
 	consents, covers, stops := d.actingRights(c)

@@ -6,8 +6,7 @@ import (
 	"phonghop/shared/text"
 )
 
-// documents decides the commands on an item's documents.
-func (d *decision) documents(c Command) error {
+func (d *decision) decideDocument(c Command) error {
 	switch c := c.(type) {
 	case AttachDocument:
 		return d.attach(c)
@@ -39,7 +38,7 @@ func (d *decision) documents(c Command) error {
 }
 
 func (d *decision) document(item ItemID, id DocumentID) (Content, Document, error) {
-	if _, err := d.item(item); err != nil {
+	if _, err := d.visibleItem(item); err != nil {
 		return Content{}, Document{}, err
 	}
 	content := d.s.Contents[item]
@@ -53,7 +52,7 @@ func (d *decision) document(item ItemID, id DocumentID) (Content, Document, erro
 func sameDocument(a, b Document) bool { return a.ID == b.ID }
 
 func (d *decision) attach(c AttachDocument) error {
-	if _, err := d.item(c.Item); err != nil {
+	if _, err := d.visibleItem(c.Item); err != nil {
 		return err
 	}
 	if !text.ValidID(string(c.Document)) {
@@ -64,7 +63,7 @@ func (d *decision) attach(c AttachDocument) error {
 		if !slices.ContainsFunc(old.Versions, func(v Version) bool { return v.Hash == c.Hash }) {
 			return refuse(Exists, "document")
 		}
-		return nil // attached already, by an earlier try
+		return nil // a retry: already attached
 	}
 	if len(content.Documents) >= MaxDocuments {
 		return refuse(TooMany, "documents")
@@ -76,20 +75,19 @@ func (d *decision) attach(c AttachDocument) error {
 	if c.Title == "" {
 		c.Title = name
 	}
-	if c.Title, err = line("title", c.Title, 1, MaxTitle); err != nil {
+	if c.Title, err = cleanLine("title", c.Title, 1, MaxTitle); err != nil {
 		return err
 	}
-	if c.Type, err = line("type", c.Type, 0, MaxKind); err != nil {
+	if c.Type, err = cleanLine("type", c.Type, 0, MaxKind); err != nil {
 		return err
 	}
 	d.emit(c.Item, DocumentAttached{c.Document, c.Title, c.Type, c.Hash, name, c.Pages, c.Bytes, d.s.Phase == Closed})
 	return nil
 }
 
-// ofTheMeeting reports whether a document was there before the close, and so is
-// part of its record. Others are taken off again or named anew: a wrong file would
-// stay for ever.
-func (d *decision) ofTheMeeting(item ItemID, id DocumentID) bool {
+// isInRecord reports whether the document was attached before the meeting closed, and so is part of its record. Later
+// documents can still be removed or renamed; otherwise a wrong file would stay forever.
+func (d *decision) isInRecord(item ItemID, id DocumentID) bool {
 	doc, ok := d.s.Contents[item].Document(id)
 	return ok && !doc.Afterwards
 }
@@ -114,11 +112,11 @@ func (d *decision) replace(c ReplaceDocument) error {
 }
 
 func (d *decision) retitle(c RetitleDocument, _ Content, doc Document) error {
-	title, err := line("title", c.Title, 1, MaxTitle)
+	title, err := cleanLine("title", c.Title, 1, MaxTitle)
 	if err != nil {
 		return err
 	}
-	kind, err := line("type", c.Type, 0, MaxKind)
+	kind, err := cleanLine("type", c.Type, 0, MaxKind)
 	if err != nil {
 		return err
 	}
@@ -129,7 +127,7 @@ func (d *decision) retitle(c RetitleDocument, _ Content, doc Document) error {
 }
 
 func (d *decision) removeDocument(c RemoveDocument) error {
-	if _, err := d.item(c.Item); err != nil {
+	if _, err := d.visibleItem(c.Item); err != nil {
 		return err
 	}
 	content := d.s.Contents[c.Item]
@@ -153,7 +151,7 @@ func checkFile(hash, name string, pages int, bytes int64) (string, error) {
 	if bytes < 1 || bytes > MaxBytes {
 		return "", refuse(Invalid, "bytes")
 	}
-	return line("name", name, 1, MaxFileName)
+	return cleanLine("name", name, 1, MaxFileName)
 }
 
 func validHash(s string) bool {

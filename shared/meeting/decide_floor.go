@@ -7,47 +7,46 @@ import (
 	"phonghop/shared/floor"
 )
 
-// floor decides the commands on who speaks.
-func (d *decision) floor(c Command) error {
+// decideFloor decides the commands on the speakers' list.
+func (d *decision) decideFloor(c Command) error {
 	switch c := c.(type) {
-	case AskFloor:
-		return d.askFloor(c)
-	case DropFloor:
-		return d.dropFloor(c)
-	case MoveFloor:
-		return d.moveFloor(c)
-	case SortFloor:
-		return d.sortFloor(c)
+	case RequestFloor:
+		return d.requestFloor(c)
+	case CancelFloorRequest:
+		return d.cancelFloorRequest(c)
+	case MoveFloorRequest:
+		return d.moveFloorRequest(c)
+	case SortFloorRequests:
+		return d.sortFloorRequests(c)
 	case GiveFloor:
 		return d.giveFloor(c)
-	case LimitFloor:
-		return d.limitFloor(c)
-	case EndFloor:
-		return d.endFloor(c)
-	case CloseFloor:
-		if err := d.chairsFloor(c, c.Item); err != nil {
+	case LimitSpeech:
+		return d.limitSpeech(c)
+	case EndSpeech:
+		return d.endSpeech(c)
+	case CloseSpeakerList:
+		if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
 			return err
 		}
 		if d.s.Contents[c.Item].Floor.Closed != c.On {
-			d.emit(c.Item, FloorClosed{c.On})
+			d.emit(c.Item, SpeakerListClosed{c.On})
 		}
 		return nil
 	}
 	return refuse(UnknownKind, c.Kind())
 }
 
-// chairsFloor checks that the item runs and the actor may give the chair's
-// commands on it.
-func (d *decision) chairsFloor(c Command, item ItemID) error {
-	if err := d.presentedItem(item); err != nil {
+// requireChairOfRunningItem checks that the item is running and that the actor may give the chair's commands.
+func (d *decision) requireChairOfRunningItem(c Command, item ItemID) error {
+	if err := d.requireRunningItem(item); err != nil {
 		return err
 	}
-	return d.asChair(c)
+	return d.requireChair(c)
 }
 
-// forPerson checks that the actor may say for somebody whether he wants to
-// speak: for himself, as the chair, or as a secretary.
-func (d *decision) forPerson(c Command, who PersonID) error {
+// requireMayRequestFor checks that the actor may manage the person's request to speak: their own, or anyone's as chair
+// or secretary.
+func (d *decision) requireMayRequestFor(c Command, who PersonID) error {
 	if who == d.a.Person {
 		return nil
 	}
@@ -58,16 +57,16 @@ func (d *decision) forPerson(c Command, who PersonID) error {
 	return nil
 }
 
-func (d *decision) askFloor(c AskFloor) error {
-	if err := d.presentedItem(c.Item); err != nil {
+func (d *decision) requestFloor(c RequestFloor) error {
+	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
 	who := cmp.Or(c.Person, d.a.Person)
-	if err := d.forPerson(c, who); err != nil {
+	if err := d.requireMayRequestFor(c, who); err != nil {
 		return err
 	}
 	f := d.s.Contents[c.Item].Floor
-	turn := f.Turn(who)
+	turn := f.QueuePosition(who)
 	switch {
 	case !c.Type.Valid():
 		return refuse(Invalid, "type")
@@ -75,65 +74,65 @@ func (d *decision) askFloor(c AskFloor) error {
 		return refuse(NotAllowed, c.Kind())
 	case !d.s.maySpeak(who, c.Item):
 		return refuse(NotFound, "person")
-	case f.Speech.Person == who || turn > 0 && f.Wishes[turn-1].Kind == c.Type:
+	case f.Speech.Person == who || turn > 0 && f.Requests[turn-1].Kind == c.Type:
 		return nil
-	case f.Closed && c.Type != floor.Order && !d.s.MayChair(d.a.Person):
+	case f.Closed && c.Type != floor.PointOfOrder && !d.s.MayChair(d.a.Person):
 		return refuse(ListClosed, "floor")
-	case turn == 0 && len(f.Wishes) >= floor.MaxWishes:
+	case turn == 0 && len(f.Requests) >= floor.MaxRequests:
 		return refuse(TooMany, "floor")
 	}
-	ranks := d.ranks(f.Sorted)
-	before := f.Drop(who).Before(c.Type, func(of PersonID) bool { return ranks(who, of) < 0 })
-	d.emit(c.Item, FloorAsked{who, c.Type, before})
+	ranks := d.speakerComparator(f.Sorted)
+	before := f.RemoveRequest(who).InsertBefore(c.Type, func(of PersonID) bool { return ranks(who, of) < 0 })
+	d.emit(c.Item, FloorRequested{who, c.Type, before})
 	return nil
 }
 
-func (d *decision) dropFloor(c DropFloor) error {
-	if err := d.presentedItem(c.Item); err != nil {
+func (d *decision) cancelFloorRequest(c CancelFloorRequest) error {
+	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
-	if err := d.forPerson(c, c.Person); err != nil {
+	if err := d.requireMayRequestFor(c, c.Person); err != nil {
 		return err
 	}
-	if d.s.Contents[c.Item].Floor.Turn(c.Person) > 0 {
-		d.emit(c.Item, FloorDropped{c.Person})
+	if d.s.Contents[c.Item].Floor.QueuePosition(c.Person) > 0 {
+		d.emit(c.Item, FloorRequestCancelled{c.Person})
 	}
 	return nil
 }
 
-func (d *decision) moveFloor(c MoveFloor) error {
-	if err := d.chairsFloor(c, c.Item); err != nil {
+func (d *decision) moveFloorRequest(c MoveFloorRequest) error {
+	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
 		return err
 	}
 	f := d.s.Contents[c.Item].Floor
 	switch {
-	case f.Turn(c.Person) == 0:
+	case f.QueuePosition(c.Person) == 0:
 		return refuse(NotFound, "person")
-	case c.Before != "" && f.Turn(c.Before) == 0:
+	case c.Before != "" && f.QueuePosition(c.Before) == 0:
 		return refuse(NotFound, "before")
-	case !slices.Equal(f.Wishes, f.Move(c.Person, c.Before).Wishes):
-		d.emit(c.Item, FloorMoved{c.Person, c.Before})
+	case !slices.Equal(f.Requests, f.Move(c.Person, c.Before).Requests):
+		d.emit(c.Item, FloorRequestMoved{c.Person, c.Before})
 	}
 	return nil
 }
 
-func (d *decision) sortFloor(c SortFloor) error {
-	if err := d.chairsFloor(c, c.Item); err != nil {
+func (d *decision) sortFloorRequests(c SortFloorRequests) error {
+	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
 		return err
 	}
 	if !c.By.Valid() {
 		return refuse(Invalid, "by")
 	}
 	f := d.s.Contents[c.Item].Floor
-	people := f.InOrder(d.ranks(c.By))
-	if f.Sorted != c.By || !slices.EqualFunc(f.Wishes, people, func(w floor.Wish, who PersonID) bool { return w.Person == who }) {
-		d.emit(c.Item, FloorSorted{c.By, people})
+	people := f.SortedPeople(d.speakerComparator(c.By))
+	if f.Sorted != c.By || !slices.EqualFunc(f.Requests, people, func(w floor.Request, who PersonID) bool { return w.Person == who }) {
+		d.emit(c.Item, FloorRequestsSorted{c.By, people})
 	}
 	return nil
 }
 
 func (d *decision) giveFloor(c GiveFloor) error {
-	if err := d.chairsFloor(c, c.Item); err != nil {
+	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
 		return err
 	}
 	content := d.s.Contents[c.Item]
@@ -144,13 +143,13 @@ func (d *decision) giveFloor(c GiveFloor) error {
 		return refuse(NotFound, "to")
 	case c.Seconds < 0 || c.Seconds > floor.MaxSeconds:
 		return refuse(Invalid, "seconds")
-	case c.Waits && content.Floor.Turn(c.To) == 0 && content.Floor.Speech.Person != c.To:
+	case c.IfWaiting && content.Floor.QueuePosition(c.To) == 0 && content.Floor.Speech.Person != c.To:
 		return refuse(BadState, "person does not wait any more")
 	}
 	if content.Floor.Speech.Person != c.To {
-		kind := floor.Point
-		if turn := content.Floor.Turn(c.To); turn > 0 {
-			kind = content.Floor.Wishes[turn-1].Kind
+		kind := floor.NewPoint
+		if turn := content.Floor.QueuePosition(c.To); turn > 0 {
+			kind = content.Floor.Requests[turn-1].Kind
 		}
 		d.emit(c.Item, FloorGiven{c.To, kind, c.Seconds})
 	}
@@ -160,8 +159,8 @@ func (d *decision) giveFloor(c GiveFloor) error {
 	return nil
 }
 
-func (d *decision) limitFloor(c LimitFloor) error {
-	if err := d.chairsFloor(c, c.Item); err != nil {
+func (d *decision) limitSpeech(c LimitSpeech) error {
+	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
 		return err
 	}
 	speech := d.s.Contents[c.Item].Floor.Speech
@@ -171,52 +170,50 @@ func (d *decision) limitFloor(c LimitFloor) error {
 	case c.Person == "" || speech.Person != c.Person:
 		return refuse(BadState, "person does not speak")
 	case speech.Seconds != c.Seconds:
-		d.emit(c.Item, FloorLimited{c.Seconds})
+		d.emit(c.Item, SpeechLimited{c.Seconds})
 	}
 	return nil
 }
 
-func (d *decision) endFloor(c EndFloor) error {
-	if err := d.presentedItem(c.Item); err != nil {
+func (d *decision) endSpeech(c EndSpeech) error {
+	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
 	if c.Person != d.a.Person {
-		if err := d.asChair(c); err != nil {
+		if err := d.requireChair(c); err != nil {
 			return err
 		}
 	}
 	if c.Person != "" && d.s.Contents[c.Item].Floor.Speech.Person == c.Person {
-		d.emit(c.Item, FloorEnded{})
+		d.emit(c.Item, SpeechEnded{})
 	}
 	return nil
 }
 
-// maySpeak reports whether somebody is among those who can speak on an item,
-// at whatever time.
+// maySpeak reports whether the person is eligible to speak on the item, regardless of its state.
 func (s State) maySpeak(who PersonID, id ItemID) bool {
 	p, ok := s.People[who]
 	i := s.Items[id]
 	return ok && !p.Has(Projector) && (slices.Contains(i.Audience, who) || !i.Restricted && !p.Has(Guest))
 }
 
-// ranks compares two people by an order of the floor.
-func (d *decision) ranks(by floor.Sorting) func(a, b PersonID) int {
+// speakerComparator returns a function that compares two people by the given sorting.
+func (d *decision) speakerComparator(by floor.Sorting) func(a, b PersonID) int {
 	switch by {
 	case floor.ByPrecedence:
 		return func(a, b PersonID) int { return cmp.Compare(d.s.People[a].Order, d.s.People[b].Order) }
-	case floor.ByLeast:
-		spoken := d.s.Spoken(d.at)
+	case floor.ByLeastSpoken:
+		spoken := d.s.SpeakingStats(d.at)
 		return func(a, b PersonID) int { return cmp.Compare(spoken[a].Times, spoken[b].Times) }
 	}
 	return func(PersonID, PersonID) int { return 0 }
 }
 
-// settleFloors ends what the events so far leave no room for: nobody speaks in
-// a break or on an item that does not run, nobody waits on one that is over, and
-// who has left does neither. Each item's own stream tells it, so that no stream
-// depends on another.
-func (d *decision) settleFloors() {
-	if !slices.ContainsFunc(d.events, unsettles) {
+// reconcileFloors emits the floor events implied by the events so far. A speech ends in a break or when its item stops
+// running, the list is cleared when the item ends, and ineligible people are dropped. The events go to each item's
+// stream, so that no stream depends on another.
+func (d *decision) reconcileFloors() {
+	if !slices.ContainsFunc(d.events, mayAffectFloor) {
 		return
 	}
 	after := d.s
@@ -228,23 +225,23 @@ func (d *decision) settleFloors() {
 		if f.Idle() {
 			continue
 		}
-		if after.Phase == Closed || after.Items[id].State.ended() {
+		if after.Phase == Closed || after.Items[id].State.hasEnded() {
 			d.emit(id, FloorCleared{})
 			continue
 		}
 		if who := f.Speech.Person; who != "" && (after.Phase != Open || after.Current != id || !after.maySpeak(who, id)) {
-			d.emit(id, FloorEnded{})
+			d.emit(id, SpeechEnded{})
 		}
-		for _, w := range f.Wishes {
+		for _, w := range f.Requests {
 			if !after.maySpeak(w.Person, id) {
-				d.emit(id, FloorDropped{w.Person})
+				d.emit(id, FloorRequestCancelled{w.Person})
 			}
 		}
 	}
 }
 
-// unsettles reports whether an event can take the floor from somebody.
-func unsettles(e Event) bool {
+// mayAffectFloor reports whether the event can cost someone the floor.
+func mayAffectFloor(e Event) bool {
 	switch e.Body.(type) {
 	case ItemStateSet, SittingPaused, SittingEnded, MeetingClosed, ParticipantSet, ParticipantRemoved, AudienceSet:
 		return true

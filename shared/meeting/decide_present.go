@@ -2,14 +2,13 @@ package meeting
 
 import "slices"
 
-// present decides the commands of presenting.
-func (d *decision) present(c Command) error {
+func (d *decision) decidePresentation(c Command) error {
 	switch c := c.(type) {
-	case Recall:
-		if err := d.presentedItem(c.Item); err != nil {
+	case RecallFollowers:
+		if err := d.requireRunningItem(c.Item); err != nil {
 			return err
 		}
-		if err := d.asChair(c); err != nil {
+		if err := d.requireChair(c); err != nil {
 			return err
 		}
 		d.emit(c.Item, FollowersRecalled{})
@@ -18,19 +17,19 @@ func (d *decision) present(c Command) error {
 		return d.holdFollowers(c)
 	case GivePresenter:
 		return d.givePresenter(c)
-	case AskPresenter:
-		return d.askPresenter(c)
-	case DropAsk:
-		return d.dropAsk(c)
-	case Show:
-		return d.show(c)
+	case RequestPresenter:
+		return d.requestPresenter(c)
+	case CancelPresenterRequest:
+		return d.cancelPresenterRequest(c)
+	case ShowPage:
+		return d.showPage(c)
 	}
 	return refuse(UnknownKind, c.Kind())
 }
 
-// presentedItem checks that the item runs and the actor may see it.
-func (d *decision) presentedItem(id ItemID) error {
-	if _, err := d.item(id); err != nil {
+// requireRunningItem checks that the item is running and that the actor may see it.
+func (d *decision) requireRunningItem(id ItemID) error {
+	if _, err := d.visibleItem(id); err != nil {
 		return err
 	}
 	if d.s.Current != id {
@@ -43,16 +42,16 @@ func (d *decision) presentedItem(id ItemID) error {
 }
 
 func (d *decision) givePresenter(c GivePresenter) error {
-	if err := d.presentedItem(c.Item); err != nil {
+	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
 	presenter := d.s.Contents[c.Item].Presenter
 	if d.a.Person != presenter {
-		if err := d.asChair(c); err != nil {
+		if err := d.requireChair(c); err != nil {
 			return err
 		}
 	}
-	if !d.s.MaySee(c.To, c.Item) || d.s.IsScreen(c.To) {
+	if !d.s.MaySee(c.To, c.Item) || d.s.IsProjector(c.To) {
 		return refuse(NotFound, "to")
 	}
 	if presenter != c.To {
@@ -61,45 +60,45 @@ func (d *decision) givePresenter(c GivePresenter) error {
 	return nil
 }
 
-func (d *decision) askPresenter(c AskPresenter) error {
-	if err := d.presentedItem(c.Item); err != nil {
+func (d *decision) requestPresenter(c RequestPresenter) error {
+	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
-	if d.s.IsScreen(d.a.Person) {
+	if d.s.IsProjector(d.a.Person) {
 		return refuse(NotAllowed, c.Kind())
 	}
 	content := d.s.Contents[c.Item]
-	if content.Presenter == d.a.Person || slices.Contains(content.Wishes, d.a.Person) {
+	if content.Presenter == d.a.Person || slices.Contains(content.PresenterRequests, d.a.Person) {
 		return nil
 	}
-	d.emit(c.Item, PresentAsked{d.a.Person})
+	d.emit(c.Item, PresenterRequested{d.a.Person})
 	return nil
 }
 
-func (d *decision) dropAsk(c DropAsk) error {
-	if err := d.presentedItem(c.Item); err != nil {
+func (d *decision) cancelPresenterRequest(c CancelPresenterRequest) error {
+	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
 	if c.Person != d.a.Person {
-		if err := d.asChair(c); err != nil {
+		if err := d.requireChair(c); err != nil {
 			return err
 		}
 	}
-	if slices.Contains(d.s.Contents[c.Item].Wishes, c.Person) {
-		d.emit(c.Item, PresentDropped{c.Person})
+	if slices.Contains(d.s.Contents[c.Item].PresenterRequests, c.Person) {
+		d.emit(c.Item, PresenterRequestCancelled{c.Person})
 	}
 	return nil
 }
 
-// show turns the page: the presenter, or whoever acts for the presiding
-// person while that one presents.
-func (d *decision) show(c Show) error {
-	if err := d.presentedItem(c.Item); err != nil {
+// showPage changes the presented page. The presenter may do so, and so may someone acting for the chair while the
+// chair presents.
+func (d *decision) showPage(c ShowPage) error {
+	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
 	content := d.s.Contents[c.Item]
 	if content.Presenter != d.a.Person {
-		onBehalf, ok := d.s.acts(d.a.Person)
+		onBehalf, ok := d.s.chairAuthority(d.a.Person)
 		if !ok || onBehalf == "" || content.Presenter != onBehalf {
 			return refuse(NotAllowed, c.Kind())
 		}
@@ -116,7 +115,7 @@ func (d *decision) show(c Show) error {
 	if c.Page < 1 || c.Page > v.Pages {
 		return refuse(Invalid, "page")
 	}
-	place := Place{doc.ID, v.Number, c.Page}
+	place := PageRef{doc.ID, v.Number, c.Page}
 	if place != content.Shown {
 		d.emit(c.Item, PageShown{place})
 	}

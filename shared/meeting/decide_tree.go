@@ -6,15 +6,14 @@ import (
 	"strings"
 )
 
-// parent checks that an item can be put below another, "" for none, and
-// before one of its sub-items. On the first level, before a sub-item means
-// before its parent.
-func (d *decision) parent(parent, id, before ItemID) error {
+// checkPlacement checks that an item can be placed under parent ("" for the top level) and before the given item. At
+// the top level, before a sub-item means before that sub-item's parent.
+func (d *decision) checkPlacement(parent, id, before ItemID) error {
 	if parent != "" {
-		if _, err := d.item(parent); err != nil {
+		if _, err := d.visibleItem(parent); err != nil {
 			return refuse(NotFound, "parent")
 		}
-		if !d.s.mayHold(parent, id) {
+		if !d.s.canBeParent(parent, id) {
 			return refuse(Invalid, "parent")
 		}
 	}
@@ -24,9 +23,8 @@ func (d *decision) parent(parent, id, before ItemID) error {
 	return nil
 }
 
-// insertedNumber numbers an item that is added after publication: "7a" after
-// 7, then "7b"; at the very front "0a". Below an item it is "7.1a" after 7.1.
-// An item at the end goes on counting.
+// insertedNumber returns the number for an item added after publication: "7a" after 7, then "7b"; "0a" at the front;
+// "7.1a" after 7.1. An item at the end gets the next free number. It returns "" if no letter is left.
 func (d *decision) insertedNumber(parent, before ItemID) string {
 	siblings, prefix := d.s.siblings(parent), ""
 	if parent != "" {
@@ -58,17 +56,16 @@ func (d *decision) insertedNumber(parent, before ItemID) string {
 	return ""
 }
 
-// within fits who may see a sub-item into who may see its parent: below a
-// restricted item nobody else sees it, unless wider says so. Whoever names
-// somebody else without saying so is refused.
-func (d *decision) within(parent ItemID, wider, restricted bool, audience []PersonID) (bool, []PersonID, error) {
+// limitToParent limits a sub-item's audience to that of its restricted parent, unless wider is set. Naming anyone
+// outside that audience is refused.
+func (d *decision) limitToParent(parent ItemID, wider, restricted bool, audience []PersonID) (bool, []PersonID, error) {
 	p := d.s.Items[parent]
 	if parent == "" || wider || !p.Restricted {
 		return restricted, audience, nil
 	}
 	for _, who := range audience {
 		if !slices.Contains(p.Audience, who) {
-			return false, nil, refuse(Wider, "audience")
+			return false, nil, refuse(WiderThanParent, "audience")
 		}
 	}
 	if !restricted {
@@ -77,10 +74,9 @@ func (d *decision) within(parent ItemID, wider, restricted bool, audience []Pers
 	return true, audience, nil
 }
 
-// narrow restricts a sub-item to those who see its parent, whose audience is
-// given, where more people see it without that having been said. The last
-// who sees it is not taken from it.
-func (d *decision) narrow(item AgendaItem, audience []PersonID) error {
+// narrowAudience restricts a sub-item to its parent's audience, unless it is marked Wider. It refuses to remove the
+// sub-item's last reader.
+func (d *decision) narrowAudience(item AgendaItem, audience []PersonID) error {
 	if item.Wider {
 		return nil
 	}
@@ -104,24 +100,24 @@ func (d *decision) narrow(item AgendaItem, audience []PersonID) error {
 }
 
 func (d *decision) moveItem(c MoveItem) error {
-	item, err := d.item(c.ID)
+	item, err := d.visibleItem(c.ID)
 	if err != nil {
 		return err
 	}
 	if c.Before == c.ID {
 		return nil
 	}
-	if err := d.parent(c.Parent, c.ID, c.Before); err != nil {
+	if err := d.checkPlacement(c.Parent, c.ID, c.Before); err != nil {
 		return err
 	}
-	if c.Parent == item.Parent && slices.Equal(d.s.placed(c.ID, c.Parent, c.Before), d.s.Agenda) {
+	if c.Parent == item.Parent && slices.Equal(d.s.agendaWith(c.ID, c.Parent, c.Before), d.s.Agenda) {
 		return nil
 	}
 	if c.Parent != item.Parent && d.s.Phase != Draft {
 		return refuse(BadState, "numbers are fixed")
 	}
 	if p := d.s.Items[c.Parent]; c.Parent != "" && c.Parent != item.Parent && p.Restricted {
-		if err := d.narrow(item, p.Audience); err != nil {
+		if err := d.narrowAudience(item, p.Audience); err != nil {
 			return err
 		}
 	}
@@ -129,19 +125,19 @@ func (d *decision) moveItem(c MoveItem) error {
 	return nil
 }
 
-// removeItem takes an item off a draft, and its sub-items with it.
+// removeItem removes an item and its sub-items from a draft.
 func (d *decision) removeItem(c RemoveItem) error {
 	if _, ok := d.s.Items[c.ID]; !ok {
 		return nil
 	}
-	if _, err := d.item(c.ID); err != nil {
+	if _, err := d.visibleItem(c.ID); err != nil {
 		return err
 	}
 	if d.s.Phase != Draft {
 		return refuse(BadState, "published items are withdrawn")
 	}
 	for _, id := range d.s.Children(c.ID) {
-		if _, err := d.item(id); err != nil {
+		if _, err := d.visibleItem(id); err != nil {
 			return refuse(InUse, "children")
 		}
 		d.emit("", ItemRemoved{id})
@@ -150,13 +146,12 @@ func (d *decision) removeItem(c RemoveItem) error {
 	return nil
 }
 
-// restoreItem puts an item back that was taken off the draft. Who saw it sees
-// it again, and nobody else.
+// restoreItem restores an item that was removed from the draft, with its former audience.
 func (d *decision) restoreItem(c RestoreItem) error {
 	if _, ok := d.s.Items[c.ID]; ok {
 		return nil
 	}
-	item, ok := d.s.removed(c.ID)
+	item, ok := d.s.findRemoved(c.ID)
 	if !ok || item.Restricted && !slices.Contains(item.Audience, d.a.Person) {
 		return refuse(NotFound, "item")
 	}
@@ -166,49 +161,47 @@ func (d *decision) restoreItem(c RestoreItem) error {
 	if len(d.s.Items) >= MaxItems {
 		return refuse(TooMany, "items")
 	}
-	if err := d.parent(c.Parent, c.ID, c.Before); err != nil {
+	if err := d.checkPlacement(c.Parent, c.ID, c.Before); err != nil {
 		return err
 	}
-	d.emit("", ItemAdded{ID: c.ID, Parent: c.Parent, Before: c.Before, Type: item.Kind, Brief: item.Brief, Minutes: item.Minutes,
+	d.emit("", ItemAdded{ID: c.ID, Parent: c.Parent, Before: c.Before, Type: item.Kind, Details: item.Details, Minutes: item.Minutes,
 		Restricted: item.Restricted, Audience: item.Audience, Wider: item.Wider && c.Parent != ""})
 	if p := d.s.Items[c.Parent]; c.Parent != "" && p.Restricted {
-		return d.narrow(item, p.Audience)
+		return d.narrowAudience(item, p.Audience)
 	}
 	return nil
 }
 
-// leaveParent ends the suspended parent of an item that is done, when the room
-// leaves its last sub-item for something else.
-func (d *decision) leaveParent(cur, next ItemID) {
+// finishParent marks a suspended parent as done when its last sub-item ends and the meeting moves on to another item.
+func (d *decision) finishParent(cur, next ItemID) {
 	p := d.s.Items[cur].Parent
 	if p == "" || next != "" && (next == p || d.s.Items[next].Parent == p) || d.s.Items[p].State != Suspended {
 		return
 	}
 	for _, id := range d.s.Children(p) {
-		if id != cur && !d.s.Items[id].State.ended() {
+		if id != cur && !d.s.Items[id].State.hasEnded() {
 			return
 		}
 	}
 	d.emit("", ItemStateSet{p, Done})
 }
 
-// dropFamily postpones or withdraws an item, and with it those of its
-// sub-items that are still to be held.
-func (d *decision) dropFamily(c SetItemState, reason string) error {
+// postponeOrWithdrawTree postpones or withdraws an item together with its unfinished sub-items.
+func (d *decision) postponeOrWithdrawTree(c SetItemState, reason string) error {
 	all := []ItemID{c.Item}
 	for _, id := range d.s.Children(c.Item) {
-		if !d.s.Items[id].State.ended() {
+		if !d.s.Items[id].State.hasEnded() {
 			all = append(all, id)
 		}
 	}
 	for _, id := range all {
-		if err := cmp.Or(d.votesOver(id, false), d.votesOver(id, true)); err != nil {
+		if err := cmp.Or(d.checkVotesFinished(id, false), d.checkVotesFinished(id, true)); err != nil {
 			return err
 		}
 	}
 	for _, id := range all {
 		d.emit("", ItemStateSet{id, c.To})
-		d.emit(id, ItemReasoned{reason})
+		d.emit(id, ItemReasonSet{reason})
 		d.cancelPrepared(id, reason)
 	}
 	return nil

@@ -7,8 +7,7 @@ import (
 	"phonghop/shared/text"
 )
 
-// vote decides the commands of votes.
-func (d *decision) vote(c Command) error {
+func (d *decision) decideVote(c Command) error {
 	switch c := c.(type) {
 	case PrepareVote:
 		return d.prepareVote(c)
@@ -20,48 +19,47 @@ func (d *decision) vote(c Command) error {
 		return d.castVote(c)
 	case TakeBallot:
 		return d.takeBallot(c)
-	case EnterFigures:
-		return d.enterFigures(c)
-	case CorrectFigures:
-		return d.correctFigures(c)
+	case EnterManualTally:
+		return d.enterManualTally(c)
+	case CorrectManualTally:
+		return d.correctManualTally(c)
 	case PoseVote:
 		return d.poseVote(c)
 	case OpenVote:
 		return d.openVote(c)
 	default:
-		return d.runVote(c)
+		return d.decideOpenedVote(c)
 	}
 }
 
-// preparesVote checks that the actor may see the item and prepare its votes.
-func (d *decision) preparesVote(c Command, item ItemID) error {
-	if _, err := d.item(item); err != nil {
+// requireMayPrepareVote checks that the actor may see the item and prepare its votes.
+func (d *decision) requireMayPrepareVote(c Command, item ItemID) error {
+	if _, err := d.visibleItem(item); err != nil {
 		return err
 	}
 	if d.s.People[d.a.Person].Has(Secretary) {
 		return nil
 	}
-	return d.asChair(c)
+	return d.requireChair(c)
 }
 
-// runsVote finds a vote and checks that the actor may run it. The secretaries
-// run what is answered ahead of the item's turn.
-func (d *decision) runsVote(c Command, item ItemID, id VoteID) (Voting, error) {
-	if _, err := d.item(item); err != nil {
+// requireMayRunVote returns the vote after checking that the actor may run it. Secretaries may run advance votes.
+func (d *decision) requireMayRunVote(c Command, item ItemID, id VoteID) (Voting, error) {
+	if _, err := d.visibleItem(item); err != nil {
 		return Voting{}, err
 	}
-	v, ok := d.s.Contents[item].Voting(id)
+	v, ok := d.s.Contents[item].FindVote(id)
 	if !ok {
 		return v, refuse(NotFound, "vote")
 	}
-	if v.Plan.Ahead && d.s.People[d.a.Person].Has(Secretary) {
+	if v.Plan.InAdvance && d.s.People[d.a.Person].Has(Secretary) {
 		return v, nil
 	}
-	return v, d.asChair(c)
+	return v, d.requireChair(c)
 }
 
 func (d *decision) prepareVote(c PrepareVote) error {
-	if err := d.preparesVote(c, c.Item); err != nil {
+	if err := d.requireMayPrepareVote(c, c.Item); err != nil {
 		return err
 	}
 	if !text.ValidID(string(c.Vote)) {
@@ -75,7 +73,7 @@ func (d *decision) prepareVote(c PrepareVote) error {
 		return err
 	}
 	content := d.s.Contents[c.Item]
-	if v, ok := content.Voting(c.Vote); ok {
+	if v, ok := content.FindVote(c.Vote); ok {
 		if v.Plan.equal(plan) {
 			return nil
 		}
@@ -91,14 +89,14 @@ func (d *decision) prepareVote(c PrepareVote) error {
 
 func (d *decision) cleanPlan(item ItemID, p VotePlan) (VotePlan, error) {
 	var ok bool
-	if p.Question, ok = text.Paragraphs(p.Question, 1, MaxQuestion); !ok {
+	if p.Question, ok = text.CleanParagraphs(p.Question, 1, MaxQuestion); !ok {
 		return p, refuse(Invalid, "question")
 	}
 	if p.Template != "" && !text.ValidID(p.Template) {
 		return p, refuse(Invalid, "template")
 	}
 	var what string
-	if p.Poll, what = p.Poll.Clean(); what != "" {
+	if p.Poll, what = p.Poll.Normalize(); what != "" {
 		return p, refuse(Invalid, what)
 	}
 	if err := d.checkAbout(item, p.About); err != nil {
@@ -108,12 +106,12 @@ func (d *decision) cleanPlan(item ItemID, p VotePlan) (VotePlan, error) {
 		return p, err
 	}
 	p.Named = sortedPeople(p.Named)
-	if p.Seconds < 0 || p.Seconds > int(MaxLimit.Seconds()) || !saneTime(p.Until) || p.Seconds > 0 && !p.Until.IsZero() {
+	if p.Seconds < 0 || p.Seconds > int(MaxVoteDuration.Seconds()) || !isPlausibleTime(p.Until) || p.Seconds > 0 && !p.Until.IsZero() {
 		return p, refuse(Invalid, "seconds")
 	}
 	p.Until = p.Until.UTC()
-	if p.Ahead && p.Poll.Mode == poll.Secret && p.AutoClose {
-		return p, refuse(Invalid, "auto_close") // the last ballot of days would have a time
+	if p.InAdvance && p.Poll.Mode == poll.Secret && p.AutoClose {
+		return p, refuse(Invalid, "auto_close") // closing on the last ballot would reveal when it was cast
 	}
 	return p, nil
 }
@@ -133,8 +131,8 @@ func (d *decision) checkElectors(p VotePlan) error {
 	return nil
 }
 
-func (d *decision) checkAbout(item ItemID, at Place) error {
-	if at == (Place{}) {
+func (d *decision) checkAbout(item ItemID, at PageRef) error {
+	if at == (PageRef{}) {
 		return nil
 	}
 	doc, ok := d.s.Contents[item].Document(at.Document)
@@ -152,10 +150,10 @@ func (d *decision) checkAbout(item ItemID, at Place) error {
 }
 
 func (d *decision) removeVote(c RemoveVote) error {
-	if err := d.preparesVote(c, c.Item); err != nil {
+	if err := d.requireMayPrepareVote(c, c.Item); err != nil {
 		return err
 	}
-	v, ok := d.s.Contents[c.Item].Voting(c.Vote)
+	v, ok := d.s.Contents[c.Item].FindVote(c.Vote)
 	if !ok {
 		return nil
 	}
@@ -166,26 +164,26 @@ func (d *decision) removeVote(c RemoveVote) error {
 	return nil
 }
 
-// repeatVote prepares a vote again. What was once opened stays in the record.
+// repeatVote prepares a copy of a vote. The original stays in the record.
 func (d *decision) repeatVote(c RepeatVote) error {
-	if err := d.preparesVote(c, c.Item); err != nil {
+	if err := d.requireMayPrepareVote(c, c.Item); err != nil {
 		return err
 	}
 	content := d.s.Contents[c.Item]
-	v, ok := content.Voting(c.Vote)
+	v, ok := content.FindVote(c.Vote)
 	if !ok {
 		return refuse(NotFound, "vote")
 	}
-	if !text.ValidID(string(c.As)) || c.As == c.Vote {
+	if !text.ValidID(string(c.NewID)) || c.NewID == c.Vote {
 		return refuse(Invalid, "as")
 	}
-	if again, ok := content.Voting(c.As); ok {
+	if again, ok := content.FindVote(c.NewID); ok {
 		if again.RepeatOf == c.Vote {
 			return nil
 		}
 		return refuse(Exists, "as")
 	}
-	if v.State != Polled && v.State != Tallied && v.State != Announced && v.State != Cancelled {
+	if v.State != PollClosed && v.State != Tallied && v.State != Announced && v.State != Cancelled {
 		return refuse(BadState, string(v.State))
 	}
 	if len(content.Votes) >= MaxVotes {
@@ -193,16 +191,16 @@ func (d *decision) repeatVote(c RepeatVote) error {
 	}
 	plan := v.Plan
 	if c.Openly && plan.Poll.Mode == poll.Secret {
-		plan.Poll.Mode = poll.Live
+		plan.Poll.Mode = poll.NamedLive
 	}
 	plan.Until = plan.Until.UTC()
-	d.emit(c.Item, VotePrepared{Vote: c.As, Plan: plan, RepeatOf: c.Vote})
+	d.emit(c.Item, VotePrepared{Vote: c.NewID, Plan: plan, RepeatOf: c.Vote})
 	return nil
 }
 
-// inTurn checks that a vote can be put to the room now.
-func (d *decision) inTurn(item ItemID, v Voting) error {
-	if v.Plan.Ahead {
+// checkVoteCanOpen checks that the vote can be posed or opened now.
+func (d *decision) checkVoteCanOpen(item ItemID, v Voting) error {
+	if v.Plan.InAdvance {
 		if d.s.Phase == Draft {
 			return refuse(BadState, string(Draft))
 		}
@@ -214,19 +212,19 @@ func (d *decision) inTurn(item ItemID, v Voting) error {
 			return refuse(BadState, "item is not running")
 		}
 	}
-	if _, ok := d.s.Contents[item].Polling(); ok {
+	if _, ok := d.s.Contents[item].ActiveVote(); ok {
 		return refuse(InUse, "vote")
 	}
-	if !v.Plan.Ahead && d.s.pollingInRoom() != "" {
+	if !v.Plan.InAdvance && d.s.itemWithOpenRoomVote() != "" {
 		return refuse(InUse, "vote")
 	}
 	return nil
 }
 
-// pollingInRoom is the item with an open vote that the room answers together.
-func (s State) pollingInRoom() ItemID {
+// itemWithOpenRoomVote returns the item that has an open vote other than an advance vote, or "".
+func (s State) itemWithOpenRoomVote() ItemID {
 	for id, c := range s.Contents {
-		if v, ok := c.Polling(); ok && !v.Plan.Ahead {
+		if v, ok := c.ActiveVote(); ok && !v.Plan.InAdvance {
 			return id
 		}
 	}
@@ -234,14 +232,14 @@ func (s State) pollingInRoom() ItemID {
 }
 
 func (d *decision) poseVote(c PoseVote) error {
-	v, err := d.runsVote(c, c.Item, c.Vote)
+	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
 	if err != nil || v.State == Posed {
 		return err
 	}
 	if v.State != Prepared {
 		return refuse(BadState, string(v.State))
 	}
-	if err := d.inTurn(c.Item, v); err != nil {
+	if err := d.checkVoteCanOpen(c.Item, v); err != nil {
 		return err
 	}
 	d.emit(c.Item, VotePosed{c.Vote})
@@ -249,20 +247,20 @@ func (d *decision) poseVote(c PoseVote) error {
 }
 
 func (d *decision) openVote(c OpenVote) error {
-	v, err := d.runsVote(c, c.Item, c.Vote)
+	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
 	if err != nil || v.State == Polling {
 		return err
 	}
 	if v.State != Prepared && v.State != Posed {
 		return refuse(BadState, string(v.State))
 	}
-	if err := d.inTurn(c.Item, v); err != nil {
+	if err := d.checkVoteCanOpen(c.Item, v); err != nil {
 		return err
 	}
 	if len(c.Absent) > MaxParticipants || len(c.Key) > maxVoteKey {
 		return refuse(Invalid, "absent, key")
 	}
-	e := VoteOpened{Vote: c.Vote, Roll: d.s.roll(c.Item, v.Plan, c.Absent), About: d.bound(c.Item, v.Plan.About), Deadline: v.Plan.Until}
+	e := VoteOpened{Vote: c.Vote, Roll: d.s.buildRoll(c.Item, v.Plan, c.Absent), About: d.resolveVersion(c.Item, v.Plan.About), Deadline: v.Plan.Until}
 	if len(e.Roll.Voters) == 0 {
 		return refuse(NotFound, "voters")
 	}
@@ -278,8 +276,8 @@ func (d *decision) openVote(c OpenVote) error {
 	return nil
 }
 
-// bound is a page with the version that is the newest now, where none is named.
-func (d *decision) bound(item ItemID, at Place) Place {
+// resolveVersion replaces version 0 in a page reference with the document's latest version.
+func (d *decision) resolveVersion(item ItemID, at PageRef) PageRef {
 	doc, _ := d.s.Contents[item].Document(at.Document)
 	if v, ok := doc.Version(at.Version); ok {
 		at.Version = v.Number
@@ -287,16 +285,16 @@ func (d *decision) bound(item ItemID, at Place) Place {
 	return at
 }
 
-// ballotOf finds the vote that a person may cast in now.
-func (d *decision) ballotOf(item ItemID, id VoteID, who PersonID) (Voting, error) {
-	v, ok := d.s.Contents[item].Voting(id)
+// requireMayCast returns the vote after checking that the person may cast a ballot in it now.
+func (d *decision) requireMayCast(item ItemID, id VoteID, who PersonID) (Voting, error) {
+	v, ok := d.s.Contents[item].FindVote(id)
 	if !ok {
 		return v, refuse(NotFound, "vote")
 	}
 	if v.State != Polling {
 		return v, refuse(BadState, string(v.State))
 	}
-	if !v.Deadline.IsZero() && !d.at.Before(v.Deadline) && !v.Plan.Hold {
+	if !v.Deadline.IsZero() && !d.at.Before(v.Deadline) && !v.Plan.WaitForOffline {
 		return v, refuse(BadState, "late")
 	}
 	if !d.s.MayVote(who, item, v) {
@@ -306,13 +304,13 @@ func (d *decision) ballotOf(item ItemID, id VoteID, who PersonID) (Voting, error
 }
 
 func (d *decision) admit(item ItemID, v Voting, who PersonID) {
-	if !v.Roll.May(who) {
+	if !v.Roll.MayVote(who) {
 		d.emit(item, VoterAdmitted{v.ID, who})
 	}
 }
 
 func (d *decision) castVote(c CastVote) error {
-	if _, err := d.item(c.Item); err != nil {
+	if _, err := d.visibleItem(c.Item); err != nil {
 		return err
 	}
 	who := d.a.Person
@@ -322,82 +320,81 @@ func (d *decision) castVote(c CastVote) error {
 		}
 		who, d.onBehalf = c.Person, c.Person
 	}
-	v, ok := d.s.Contents[c.Item].Voting(c.Vote)
+	v, ok := d.s.Contents[c.Item].FindVote(c.Vote)
 	if !ok {
 		return refuse(NotFound, "vote")
 	}
 	if v.Plan.Poll.Mode == poll.Secret {
 		return refuse(Invalid, "mode")
 	}
-	ballot, what := v.Plan.Poll.CleanBallot(c.Ballot)
+	ballot, what := v.Plan.Poll.NormalizeBallot(c.Ballot)
 	if what != "" {
 		return refuse(Invalid, what)
 	}
-	// What somebody else chose and is not to be known yet, nobody learns by
-	// trying which ballot is his already.
-	knows := who == d.a.Person || v.Plan.Poll.Mode == poll.Live || v.State == Announced
+	// Treat a repeated ballot as a no-op only if the actor may know it; otherwise they could guess another person's
+	// hidden choice.
+	knows := who == d.a.Person || v.Plan.Poll.Mode == poll.NamedLive || v.State == Announced
 	old, voted := d.s.Choice(c.Item, c.Vote, who)
 	if voted && knows && old.Equal(ballot) {
 		return nil
 	}
-	if _, err := d.ballotOf(c.Item, c.Vote, who); err != nil {
+	if _, err := d.requireMayCast(c.Item, c.Vote, who); err != nil {
 		return err
 	}
-	if v.Taken.Has(who) && !v.Plan.Poll.Changes {
+	if v.Voted.Has(who) && !v.Plan.Poll.AllowChanges {
 		return refuse(Exists, "ballot")
 	}
 	d.admit(c.Item, v, who)
-	if v.Plan.Poll.Mode == poll.Live {
+	if v.Plan.Poll.Mode == poll.NamedLive {
 		d.emit(c.Item, VoteCast{c.Vote, who, ballot})
 	} else {
-		if !v.Taken.Has(who) {
-			d.emit(c.Item, VoteTaken{c.Vote, who})
+		if !v.Voted.Has(who) {
+			d.emit(c.Item, VoterParticipated{c.Vote, who})
 		}
-		d.seal(c.Item, BallotSealed{c.Vote, who, ballot})
+		d.emitSealed(c.Item, BallotSealed{c.Vote, who, ballot})
 	}
-	if v.Plan.AutoClose && !v.waitsBeside(who) {
-		d.closeFull(c.Item, c.Vote)
+	if v.Plan.AutoClose && !v.hasOtherPendingVoter(who) {
+		d.autoClose(c.Item, c.Vote)
 	}
 	return nil
 }
 
-// closeFull closes a vote whose last ballot is among what was just decided.
-func (d *decision) closeFull(item ItemID, id VoteID) {
+// autoClose closes a vote whose last ballot is among the events just decided.
+func (d *decision) autoClose(item ItemID, id VoteID) {
 	next := d.s
 	for _, e := range d.events {
 		next = Apply(next, e)
 	}
-	v, _ := next.Contents[item].Voting(id)
-	// The server closes it, not the last voter.
+	v, _ := next.Contents[item].FindVote(id)
+	// Attribute the closing to the server, not to the last voter.
 	by, onBehalf := d.a.Person, d.onBehalf
 	d.a.Person, d.onBehalf = "", ""
-	d.closeVote(next, item, v, ByAll)
+	d.closeVote(next, item, v, ClosedAllVoted)
 	d.a.Person, d.onBehalf = by, onBehalf
 }
 
-// takeBallot says that the actor takes part in a secret vote. Whether he then
-// casts his ballot, nobody knows.
+// takeBallot records that the actor takes part in a secret vote. Whether they then cast the ballot is not known.
 func (d *decision) takeBallot(c TakeBallot) error {
-	if _, err := d.item(c.Item); err != nil {
+	if _, err := d.visibleItem(c.Item); err != nil {
 		return err
 	}
-	v, err := d.ballotOf(c.Item, c.Vote, d.a.Person)
+	v, err := d.requireMayCast(c.Item, c.Vote, d.a.Person)
 	if err != nil {
 		return err
 	}
 	if v.Plan.Poll.Mode != poll.Secret {
 		return refuse(Invalid, "mode")
 	}
-	if !v.Taken.Has(d.a.Person) {
+	if !v.Voted.Has(d.a.Person) {
 		d.admit(c.Item, v, d.a.Person)
-		d.emit(c.Item, VoteTaken{c.Vote, d.a.Person})
+		d.emit(c.Item, VoterParticipated{c.Vote, d.a.Person})
 	}
 	return nil
 }
 
 func (p VotePlan) equal(q VotePlan) bool {
 	same := p.Question == q.Question && p.About == q.About && p.Template == q.Template && p.Electors == q.Electors &&
-		p.Seconds == q.Seconds && p.Until.Equal(q.Until) && p.Ahead == q.Ahead && p.Late == q.Late &&
-		p.AutoClose == q.AutoClose && p.Hold == q.Hold
+		p.Seconds == q.Seconds && p.Until.Equal(q.Until) && p.InAdvance == q.InAdvance && p.AllowLate == q.AllowLate &&
+		p.AutoClose == q.AutoClose && p.WaitForOffline == q.WaitForOffline
 	return same && slices.Equal(p.Named, q.Named) && p.Poll.Equal(q.Poll)
 }

@@ -6,15 +6,14 @@ import (
 	"phonghop/shared/text"
 )
 
-// Discard deletes a draft, with a reason that its secretaries go on seeing; Undo
-// brings it back as it was. What has been sent to the participants is not deleted
-// any more: it is closed, or its items are withdrawn.
+// Discard deletes a draft, with a reason that stays visible to its secretaries. With Undo it restores the draft. A
+// published meeting cannot be deleted: it is closed, or its items are withdrawn.
 type Discard struct {
-	Reason string `json:"reason,omitempty"` // paragraphs
+	Reason string `json:"reason,omitempty"` // may have several paragraphs
 	Undo   bool   `json:"undo,omitempty"`
 }
 
-// MeetingDiscarded says that the draft was deleted, or with Undo that it is back.
+// MeetingDiscarded records that the draft was deleted or, with Undo, restored.
 type MeetingDiscarded struct {
 	Reason string `json:"reason,omitempty"`
 	Undo   bool   `json:"undo,omitempty"`
@@ -23,11 +22,10 @@ type MeetingDiscarded struct {
 // Kind implements Command.
 func (Discard) Kind() string { return "meeting.discard" }
 
-// Kind implements Body. Never change it.
+// Kind implements Body. The value is persisted and must never change.
 func (MeetingDiscarded) Kind() string { return "meeting.discarded" }
 
-// Discarded is why a draft was deleted, by whom and when; its At is zero while it
-// was not.
+// Discarded records why, when and by whom a draft was deleted. At is zero if it was not.
 type Discarded struct {
 	Reason string    `json:"reason"`
 	By     PersonID  `json:"by"`
@@ -37,7 +35,7 @@ type Discarded struct {
 // IsDiscarded reports whether the draft was deleted.
 func (s State) IsDiscarded() bool { return !s.Discarded.At.IsZero() }
 
-func (s State) discarded(e Event, b MeetingDiscarded) State {
+func (s State) applyDiscarded(e Event, b MeetingDiscarded) State {
 	if s.Discarded = (Discarded{}); !b.Undo {
 		s.Discarded = Discarded{b.Reason, e.By, e.At}
 	}
@@ -55,7 +53,7 @@ func (d *decision) discard(c Discard) error {
 		d.emit("", MeetingDiscarded{Undo: true})
 		return nil
 	}
-	reason, ok := text.Paragraphs(c.Reason, 1, MaxReason)
+	reason, ok := text.CleanParagraphs(c.Reason, 1, MaxReason)
 	if !ok {
 		return refuse(Invalid, "reason")
 	}

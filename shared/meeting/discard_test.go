@@ -8,13 +8,13 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// A deleted draft takes nothing but being brought back, and is then as it was.
-func TestADraftIsDeletedAndBroughtBack(t *testing.T) { // [C36]
-	w := drafted(t)
-	askedPapers(t, w)
+// A deleted draft accepts only the undo, which restores it unchanged.
+func TestDiscardAndRestoreDraft(t *testing.T) { // [C36]
+	w := newDraftMeeting(t)
+	requestSubmissions(t, w)
 	before := w.s
 	for _, bad := range []string{"", " \n ", strings.Repeat("a", meeting.MaxReason+1), "\xff"} {
-		if _, err := meeting.Decide(w.s, actor(secretary), meeting.Discard{Reason: bad}, start); code(err) != meeting.Invalid {
+		if _, err := meeting.Decide(w.s, actor(secretary), meeting.Discard{Reason: bad}, start); refusalCode(err) != meeting.Invalid {
 			t.Errorf("%.10q is a reason: %v", bad, err)
 		}
 	}
@@ -22,7 +22,7 @@ func TestADraftIsDeletedAndBroughtBack(t *testing.T) { // [C36]
 	if d := w.s.Discarded; !w.s.IsDiscarded() || d.By != typist || d.At.IsZero() || d.Reason != "Lập trùng với phiên họp tháng 11" {
 		t.Errorf("deleted: %+v", d)
 	}
-	if w.s.TakesPapers("alpha") || !w.s.MaySeeMeeting(secretary) || w.s.MaySeeMeeting(chair) {
+	if w.s.AcceptsSubmissions("alpha") || !w.s.MaySeeMeeting(secretary) || w.s.MaySeeMeeting(chair) {
 		t.Error("documents are still handed in, or others see it")
 	}
 	for _, c := range append(samples(), inkSamples()...) {
@@ -30,7 +30,7 @@ func TestADraftIsDeletedAndBroughtBack(t *testing.T) { // [C36]
 		case meeting.Create, meeting.TakeOver, meeting.Discard:
 			continue
 		}
-		if _, err := meeting.Decide(w.s, actor(secretary), c, start); code(err) != meeting.BadState {
+		if _, err := meeting.Decide(w.s, actor(secretary), c, start); refusalCode(err) != meeting.BadState {
 			t.Errorf("%s in a deleted draft: %v", c.Kind(), err)
 		}
 	}

@@ -7,31 +7,27 @@ import (
 	"phonghop/shared/poll"
 )
 
-// Event is one thing that happened. Its kind and version are forever.
+// Event is one entry in a meeting's event log. Its kind and version never change.
 type Event struct {
-	// Item is the item whose stream the event belongs to; empty for the
-	// meeting's own stream.
+	// Item is the item whose stream holds the event, or empty for the meeting stream.
 	Item ItemID
-	// Document, with an Item, is the document whose shared layer's stream the
-	// event belongs to.
+	// Document, together with Item, selects the stream of that document's shared annotation layer.
 	Document DocumentID
-	// Sealed says that it belongs to the item's sealed stream, which nobody
-	// but the server reads.
+	// Sealed selects the item's sealed stream, which only the server reads.
 	Sealed bool
-	// Desk says that it belongs to the secretaries' stream: the item's, or
-	// without an item the meeting's.
-	Desk bool
+	// Secretariat selects the secretariat stream of the item or, if Item is empty, of the meeting.
+	Secretariat bool
 	// Absence is set for an event of the absence stream.
 	Absence bool
-	// To is whose stream with those who run the meeting it belongs to.
+	// To selects that person's inbox stream.
 	To PersonID
-	// By gave the command; For is who he acted for, empty for himself.
+	// By is the actor. For is the person on whose behalf they acted, if any.
 	By, For PersonID
 	At      time.Time
 	Body    Body
 }
 
-// Body is what an event says. Kind is "noun.verb" in the past tense.
+// Body is the payload of an event. Kind has the form "noun.verb", in the past tense.
 type Body interface{ Kind() string }
 
 // Events of the meeting's stream.
@@ -44,104 +40,98 @@ type (
 	Described struct {
 		Description
 	}
-	// ParticipantSet adds a participant or replaces one. Who is no secretary
-	// any more no longer acts for the chair.
+	// ParticipantSet adds or replaces a participant. Someone who loses the Secretary role also stops acting for the
+	// chair.
 	ParticipantSet struct {
 		Participant Participant `json:"participant"`
 	}
-	// ParticipantRemoved takes somebody off the meeting.
+	// ParticipantRemoved removes a participant from the meeting.
 	ParticipantRemoved struct {
 		Person PersonID `json:"person"`
 	}
-	// ItemAdded puts an item into the agenda, before another or at the end: a
-	// new one, or one that was removed.
+	// ItemAdded inserts a new or restored item into the agenda, before another item or at the end.
 	ItemAdded struct {
-		ID         ItemID     `json:"id"`
-		Parent     ItemID     `json:"parent,omitempty"`
-		Before     ItemID     `json:"before,omitempty"`
-		Number     string     `json:"number,omitempty"`
-		Type       ItemKind   `json:"type"`
-		Brief      Brief      `json:"brief,omitzero"`
-		Minutes    int        `json:"minutes,omitempty"`
-		Restricted bool       `json:"restricted,omitempty"`
-		Audience   []PersonID `json:"audience,omitempty"`
-		Wider      bool       `json:"wider,omitempty"`
+		ID         ItemID      `json:"id"`
+		Parent     ItemID      `json:"parent,omitempty"`
+		Before     ItemID      `json:"before,omitempty"`
+		Number     string      `json:"number,omitempty"`
+		Type       ItemKind    `json:"type"`
+		Details    ItemDetails `json:"brief,omitzero"`
+		Minutes    int         `json:"minutes,omitempty"`
+		Restricted bool        `json:"restricted,omitempty"`
+		Audience   []PersonID  `json:"audience,omitempty"`
+		Wider      bool        `json:"wider,omitempty"`
 	}
-	// ItemChanged replaces what the meeting knows of an item.
+	// ItemChanged replaces the part of an item that is visible in the meeting stream.
 	ItemChanged struct {
-		ID      ItemID   `json:"id"`
-		Type    ItemKind `json:"type"`
-		Brief   Brief    `json:"brief,omitzero"`
-		Minutes int      `json:"minutes,omitempty"`
+		ID      ItemID      `json:"id"`
+		Type    ItemKind    `json:"type"`
+		Details ItemDetails `json:"brief,omitzero"`
+		Minutes int         `json:"minutes,omitempty"`
 	}
-	// ItemMoved changes the place of an item and its sub-items; fixed numbers
-	// stay.
+	// ItemMoved moves an item and its sub-items. Fixed numbers do not change.
 	ItemMoved struct {
 		ID     ItemID `json:"id"`
 		Parent ItemID `json:"parent,omitempty"`
 		Before ItemID `json:"before,omitempty"`
 	}
-	// ItemRemoved takes an item off a draft's agenda. Its own stream stays,
-	// unseen, and no other item gets its id.
+	// ItemRemoved removes an item from a draft. The item's stream remains, hidden, and its ID is never reused.
 	ItemRemoved struct {
 		ID ItemID `json:"id"`
 	}
-	// AudienceSet says who may see an item. Brief is what the meeting may
-	// know of it from now on: empty when restricted.
+	// AudienceSet sets who may see an item. Details is what the meeting stream shows from now on; it is empty for a
+	// restricted item.
 	AudienceSet struct {
-		ID         ItemID     `json:"id"`
-		Restricted bool       `json:"restricted,omitempty"`
-		Audience   []PersonID `json:"audience,omitempty"`
-		Wider      bool       `json:"wider,omitempty"`
-		Brief      Brief      `json:"brief,omitzero"`
+		ID         ItemID      `json:"id"`
+		Restricted bool        `json:"restricted,omitempty"`
+		Audience   []PersonID  `json:"audience,omitempty"`
+		Wider      bool        `json:"wider,omitempty"`
+		Details    ItemDetails `json:"brief,omitzero"`
 	}
-	// MeetingPublished fixes the numbers and lets the participants in.
+	// MeetingPublished fixes the item numbers and makes the meeting visible to its participants.
 	MeetingPublished struct {
 		Numbers map[ItemID]string `json:"numbers"`
 	}
-	// SittingStarted opens a sitting, with as many members as were there and
-	// the rule that says how many must be.
+	// SittingStarted opens a sitting and records the quorum and the rule behind it.
 	SittingStarted struct {
 		Presiding PersonID          `json:"presiding"`
 		Quorum    attendance.Quorum `json:"quorum,omitzero"`
 		Rule      poll.Rule         `json:"rule,omitzero"`
 	}
-	// SittingPaused is a break within a sitting, until a time where one is planned.
+	// SittingPaused starts a break. Until is its planned end, if any.
 	SittingPaused struct {
 		Until time.Time `json:"until,omitzero"`
 	}
 	// SittingResumed ends the break.
 	SittingResumed struct{}
-	// SittingEnded ends a sitting; the meeting goes on another time. Undone says
-	// that there was none: it had been opened by mistake.
+	// SittingEnded ends a sitting and adjourns the meeting. Undone means that the sitting was opened by mistake and
+	// does not count.
 	SittingEnded struct {
 		Undone bool `json:"undone,omitempty"`
 	}
 	// MeetingClosed ends the meeting.
 	MeetingClosed struct{}
-	// ChairPassed hands the presiding over.
+	// ChairPassed changes who presides.
 	ChairPassed struct {
 		To PersonID `json:"to"`
 	}
-	// ChairCutOff says that nobody who may give the chair's commands has a
-	// connection.
-	ChairCutOff struct{}
-	// ChairBack says that somebody has one again.
-	ChairBack struct{}
+	// ChairDisconnected records that nobody who may give the chair's commands is connected.
+	ChairDisconnected struct{}
+	// ChairReconnected records that such a person is connected again.
+	ChairReconnected struct{}
 	// ActingAllowed lets a secretary give the chair's commands.
 	ActingAllowed struct {
 		Person PersonID `json:"person"`
 	}
-	// ActingTaken is a secretary who gives them without the chair's consent,
-	// because he could not be asked.
+	// ActingTaken records that a secretary acts for an unreachable chair, without consent.
 	ActingTaken struct {
 		Person PersonID `json:"person"`
 	}
-	// ActingEnded stops that.
+	// ActingEnded ends a secretary's right to act for the chair.
 	ActingEnded struct {
 		Person PersonID `json:"person"`
 	}
-	// ItemStateSet moves an item on. Of several items at most one runs.
+	// ItemStateSet changes an item's state. At most one item is running at a time.
 	ItemStateSet struct {
 		ID    ItemID    `json:"id"`
 		State ItemState `json:"state"`
@@ -150,12 +140,12 @@ type (
 
 // Events of an item's stream.
 type (
-	// ItemBriefed gives the item's own text.
-	ItemBriefed struct {
-		Brief Brief `json:"brief"`
+	// ItemDetailsSet sets the item's title, unit and reporter.
+	ItemDetailsSet struct {
+		Details ItemDetails `json:"brief"`
 	}
-	// ItemReasoned says why an item was postponed or withdrawn.
-	ItemReasoned struct {
+	// ItemReasonSet records why an item was postponed or withdrawn.
+	ItemReasonSet struct {
 		Reason string `json:"reason"`
 	}
 	// DocumentAttached adds a document with its first version.
@@ -167,10 +157,10 @@ type (
 		Name     string     `json:"name"`
 		Pages    int        `json:"pages"`
 		Bytes    int64      `json:"bytes"`
-		// Afterwards says that the meeting had been closed.
+		// Afterwards is true if the meeting was already closed.
 		Afterwards bool `json:"afterwards,omitempty"`
 	}
-	// DocumentReplaced adds a version. What is presented stays as it is.
+	// DocumentReplaced adds a version. The presented page does not change.
 	DocumentReplaced struct {
 		Document DocumentID `json:"document"`
 		Hash     string     `json:"hash"`
@@ -178,7 +168,7 @@ type (
 		Pages    int        `json:"pages"`
 		Bytes    int64      `json:"bytes"`
 	}
-	// DocumentRetitled changes title and kind.
+	// DocumentRetitled changes a document's title and type.
 	DocumentRetitled struct {
 		Document DocumentID `json:"document"`
 		Title    string     `json:"title"`
@@ -189,62 +179,62 @@ type (
 		Document DocumentID `json:"document"`
 		Before   DocumentID `json:"before,omitempty"`
 	}
-	// DocumentRemoved takes a document off the item.
+	// DocumentRemoved removes a document from the item.
 	DocumentRemoved struct {
 		Document DocumentID `json:"document"`
 	}
-	// PresenterSet gives the presenter's role; empty means nobody has it.
+	// PresenterSet sets the presenter. An empty Person means that there is none.
 	PresenterSet struct {
 		Person PersonID `json:"person,omitempty"`
 	}
-	// PresentAsked is a wish to present.
-	PresentAsked struct {
+	// PresenterRequested adds a request to present.
+	PresenterRequested struct {
 		Person PersonID `json:"person"`
 	}
-	// PresentDropped withdraws or declines the wish.
-	PresentDropped struct {
+	// PresenterRequestCancelled removes a request to present that was withdrawn or declined.
+	PresenterRequestCancelled struct {
 		Person PersonID `json:"person"`
 	}
-	// PageShown turns the presented page.
+	// PageShown changes the presented page.
 	PageShown struct {
-		Place
+		PageRef
 	}
-	// FollowersRecalled calls everybody back to the presented page.
+	// FollowersRecalled brings everyone back to the presented page.
 	FollowersRecalled struct{}
 )
 
-// The kinds, as they stand in the log. Never change one.
-func (Created) Kind() string            { return "meeting.created" }
-func (Described) Kind() string          { return "meeting.described" }
-func (ParticipantSet) Kind() string     { return "participant.set" }
-func (ParticipantRemoved) Kind() string { return "participant.removed" }
-func (ItemAdded) Kind() string          { return "item.added" }
-func (ItemChanged) Kind() string        { return "item.changed" }
-func (ItemMoved) Kind() string          { return "item.moved" }
-func (ItemRemoved) Kind() string        { return "item.removed" }
-func (AudienceSet) Kind() string        { return "item.audience_set" }
-func (MeetingPublished) Kind() string   { return "meeting.published" }
-func (SittingStarted) Kind() string     { return "sitting.started" }
-func (SittingPaused) Kind() string      { return "sitting.paused" }
-func (SittingResumed) Kind() string     { return "sitting.resumed" }
-func (SittingEnded) Kind() string       { return "sitting.ended" }
-func (MeetingClosed) Kind() string      { return "meeting.closed" }
-func (ChairPassed) Kind() string        { return "chair.passed" }
-func (ChairCutOff) Kind() string        { return "chair.cut_off" }
-func (ChairBack) Kind() string          { return "chair.back" }
-func (ActingAllowed) Kind() string      { return "acting.allowed" }
-func (ActingTaken) Kind() string        { return "acting.taken" }
-func (ActingEnded) Kind() string        { return "acting.ended" }
-func (ItemStateSet) Kind() string       { return "item.state_set" }
-func (ItemBriefed) Kind() string        { return "item.briefed" }
-func (ItemReasoned) Kind() string       { return "item.reasoned" }
-func (DocumentAttached) Kind() string   { return "document.attached" }
-func (DocumentReplaced) Kind() string   { return "document.replaced" }
-func (DocumentRetitled) Kind() string   { return "document.retitled" }
-func (DocumentMoved) Kind() string      { return "document.moved" }
-func (DocumentRemoved) Kind() string    { return "document.removed" }
-func (PresenterSet) Kind() string       { return "presenter.set" }
-func (PresentAsked) Kind() string       { return "presenter.asked" }
-func (PresentDropped) Kind() string     { return "presenter.dropped" }
-func (PageShown) Kind() string          { return "page.shown" }
-func (FollowersRecalled) Kind() string  { return "followers.recalled" }
+// Kind implements Body. Event kinds are persisted and must never change.
+func (Created) Kind() string                   { return "meeting.created" }
+func (Described) Kind() string                 { return "meeting.described" }
+func (ParticipantSet) Kind() string            { return "participant.set" }
+func (ParticipantRemoved) Kind() string        { return "participant.removed" }
+func (ItemAdded) Kind() string                 { return "item.added" }
+func (ItemChanged) Kind() string               { return "item.changed" }
+func (ItemMoved) Kind() string                 { return "item.moved" }
+func (ItemRemoved) Kind() string               { return "item.removed" }
+func (AudienceSet) Kind() string               { return "item.audience_set" }
+func (MeetingPublished) Kind() string          { return "meeting.published" }
+func (SittingStarted) Kind() string            { return "sitting.started" }
+func (SittingPaused) Kind() string             { return "sitting.paused" }
+func (SittingResumed) Kind() string            { return "sitting.resumed" }
+func (SittingEnded) Kind() string              { return "sitting.ended" }
+func (MeetingClosed) Kind() string             { return "meeting.closed" }
+func (ChairPassed) Kind() string               { return "chair.passed" }
+func (ChairDisconnected) Kind() string         { return "chair.cut_off" }
+func (ChairReconnected) Kind() string          { return "chair.back" }
+func (ActingAllowed) Kind() string             { return "acting.allowed" }
+func (ActingTaken) Kind() string               { return "acting.taken" }
+func (ActingEnded) Kind() string               { return "acting.ended" }
+func (ItemStateSet) Kind() string              { return "item.state_set" }
+func (ItemDetailsSet) Kind() string            { return "item.briefed" }
+func (ItemReasonSet) Kind() string             { return "item.reasoned" }
+func (DocumentAttached) Kind() string          { return "document.attached" }
+func (DocumentReplaced) Kind() string          { return "document.replaced" }
+func (DocumentRetitled) Kind() string          { return "document.retitled" }
+func (DocumentMoved) Kind() string             { return "document.moved" }
+func (DocumentRemoved) Kind() string           { return "document.removed" }
+func (PresenterSet) Kind() string              { return "presenter.set" }
+func (PresenterRequested) Kind() string        { return "presenter.asked" }
+func (PresenterRequestCancelled) Kind() string { return "presenter.dropped" }
+func (PageShown) Kind() string                 { return "page.shown" }
+func (FollowersRecalled) Kind() string         { return "followers.recalled" }

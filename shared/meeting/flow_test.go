@@ -9,13 +9,13 @@ import (
 )
 
 func TestStartingAnItemShowsItsFirstPage(t *testing.T) {
-	w := opened(t)
+	w := newOpenMeeting(t)
 	c := w.s.Contents["alpha"]
-	if want := (meeting.Place{Document: "report", Version: 1, Page: 1}); c.Shown != want || c.Presenter != chair {
+	if want := (meeting.PageRef{Document: "report", Version: 1, Page: 1}); c.Shown != want || c.Presenter != chair {
 		t.Errorf("shown %+v, presented by %s", c.Shown, c.Presenter)
 	}
-	// What was shown stays when the item is taken up again.
-	w.must(t, chair, meeting.Show{Item: "alpha", Place: meeting.Place{Document: "annex", Page: 2}})
+	// The presented page is kept when the item resumes.
+	w.must(t, chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "annex", Page: 2}})
 	w.must(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running, Previous: meeting.Suspended})
 	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
 	if got := w.s.Contents["alpha"].Shown; got.Document != "annex" || got.Page != 2 {
@@ -24,22 +24,22 @@ func TestStartingAnItemShowsItsFirstPage(t *testing.T) {
 }
 
 func TestReplacedDocumentStaysOnTheScreen(t *testing.T) {
-	w := opened(t)
+	w := newOpenMeeting(t)
 	w.must(t, secretary, meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: hash("c"), Name: "c.pdf", Pages: 1, Bytes: 9})
 	if got := w.s.Contents["alpha"].Shown; got.Version != 1 {
 		t.Errorf("version %d is shown", got.Version)
 	}
-	w.must(t, chair, meeting.Show{Item: "alpha", Place: meeting.Place{Document: "report", Version: 1, Page: 5}})
-	if _, err := w.do(chair, meeting.Show{Item: "alpha", Place: meeting.Place{Document: "report", Page: 5}}); code(err) != meeting.Invalid {
+	w.must(t, chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Version: 1, Page: 5}})
+	if _, err := w.do(chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Page: 5}}); refusalCode(err) != meeting.Invalid {
 		t.Errorf("page 5 of the newest version, which has one: %v", err)
 	}
-	if _, err := w.do(secretary, meeting.RemoveDocument{Item: "alpha", Document: "report"}); code(err) != meeting.InUse {
+	if _, err := w.do(secretary, meeting.RemoveDocument{Item: "alpha", Document: "report"}); refusalCode(err) != meeting.InUse {
 		t.Errorf("the presented document was removed: %v", err)
 	}
 }
 
-func TestItemsClockStopsInBreaks(t *testing.T) {
-	w := opened(t)
+func TestItemTimerStopsDuringBreaks(t *testing.T) {
+	w := newOpenMeeting(t)
 	began := w.now
 	wait := func(d time.Duration) { w.now = w.now.Add(d - time.Second) }
 	wait(10 * time.Minute)
@@ -47,26 +47,26 @@ func TestItemsClockStopsInBreaks(t *testing.T) {
 	wait(time.Hour)
 	w.must(t, chair, meeting.ResumeSitting{})
 	wait(5 * time.Minute)
-	if got := w.s.Items["alpha"].Used(w.now.Add(time.Second)); got != 15*time.Minute {
+	if got := w.s.Items["alpha"].Elapsed(w.now.Add(time.Second)); got != 15*time.Minute {
 		t.Errorf("%v used, since %v", got, began)
 	}
 	w.must(t, chair, meeting.EndSitting{})
-	if got := w.s.Items["alpha"]; got.Used(w.now.Add(24*time.Hour)) != 15*time.Minute || got.State != meeting.Suspended {
+	if got := w.s.Items["alpha"]; got.Elapsed(w.now.Add(24*time.Hour)) != 15*time.Minute || got.State != meeting.Suspended {
 		t.Errorf("%v used, %s", got.Spent, got.State)
 	}
 }
 
-func TestClockSetBackCountsNothing(t *testing.T) {
+func TestItemTimerIgnoresClockSetBack(t *testing.T) {
 	i := meeting.AgendaItem{Spent: time.Minute, RunningSince: start}
-	if got := i.Used(start.Add(-time.Hour)); got != time.Minute {
+	if got := i.Elapsed(start.Add(-time.Hour)); got != time.Minute {
 		t.Errorf("%v used", got)
 	}
 }
 
 func TestNumbersAfterPublication(t *testing.T) {
-	w := opened(t)
+	w := newOpenMeeting(t)
 	add := func(id, before meeting.ItemID) string {
-		w.must(t, secretary, meeting.AddItem{ID: id, Before: before, Type: meeting.Other, Brief: meeting.Brief{Title: "Thêm"}})
+		w.must(t, secretary, meeting.AddItem{ID: id, Before: before, Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Thêm"}})
 		return w.s.Number(id)
 	}
 	for _, c := range []struct{ id, before, want string }{
@@ -86,7 +86,7 @@ func TestNumbersAfterPublication(t *testing.T) {
 }
 
 func TestNumbersOfADraftFollowTheOrder(t *testing.T) {
-	w := drafted(t)
+	w := newDraftMeeting(t)
 	w.must(t, secretary, meeting.MoveItem{ID: "gamma", Before: "alpha"})
 	w.must(t, secretary, meeting.Publish{})
 	for id, want := range map[meeting.ItemID]string{"gamma": "1", "alpha": "2", "beta": "3"} {
@@ -96,25 +96,25 @@ func TestNumbersOfADraftFollowTheOrder(t *testing.T) {
 	}
 }
 
-func TestSecretaryActsInTheChairsName(t *testing.T) {
-	w := opened(t)
-	events := w.must(t, typist, meeting.Show{Item: "alpha", Place: meeting.Place{Document: "report", Page: 2}})
+func TestSecretaryActsOnBehalfOfChair(t *testing.T) {
+	w := newOpenMeeting(t)
+	events := w.must(t, typist, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Page: 2}})
 	if len(events) != 1 || events[0].By != typist || events[0].For != chair {
 		t.Errorf("%+v", events)
 	}
 	w.must(t, chair, meeting.AllowActing{Person: typist})
-	if _, err := w.do(typist, meeting.EndSitting{}); code(err) != meeting.NotAllowed {
+	if _, err := w.do(typist, meeting.EndSitting{}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("acts on after it was ended: %v", err)
 	}
 }
 
 func TestPassingTheChair(t *testing.T) {
-	w := opened(t)
+	w := newOpenMeeting(t)
 	events := w.must(t, typist, meeting.PassChair{To: vice})
 	if w.s.Presiding != vice || w.s.Contents["alpha"].Presenter != vice || events[0].For != chair {
 		t.Errorf("presided by %s, presented by %s, for %s", w.s.Presiding, w.s.Contents["alpha"].Presenter, events[0].For)
 	}
-	if _, err := w.do(chair, meeting.EndSitting{}); code(err) != meeting.NotAllowed {
+	if _, err := w.do(chair, meeting.EndSitting{}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("the former chair ends the sitting: %v", err)
 	}
 	w.must(t, chair, meeting.PassChair{To: chair}) // and takes it back
@@ -124,45 +124,45 @@ func TestPassingTheChair(t *testing.T) {
 }
 
 func TestRemovedPresenterLeavesNoTrace(t *testing.T) {
-	w := opened(t)
+	w := newOpenMeeting(t)
 	w.must(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
-	w.must(t, delegate, meeting.AskPresenter{Item: "alpha"})
+	w.must(t, delegate, meeting.RequestPresenter{Item: "alpha"})
 	w.must(t, secretary, meeting.RemoveParticipant{Person: member})
 	w.must(t, secretary, meeting.RemoveParticipant{Person: delegate})
-	if c := w.s.Contents["alpha"]; c.Presenter != "" || len(c.Wishes) > 0 {
-		t.Errorf("presented by %q, wished by %v", c.Presenter, c.Wishes)
+	if c := w.s.Contents["alpha"]; c.Presenter != "" || len(c.PresenterRequests) > 0 {
+		t.Errorf("presented by %q, wished by %v", c.Presenter, c.PresenterRequests)
 	}
 	if w.s.MaySee(member, "beta") {
 		t.Error("a removed person sees a restricted item")
 	}
 }
 
-func TestLettingTheReporterIn(t *testing.T) {
-	w := opened(t)
-	w.must(t, secretary, meeting.ChangeItem{ID: "beta", Type: meeting.Settle, Brief: meeting.Brief{Title: "Beta", Reporter: delegate}})
+func TestReporterIsAddedToAudience(t *testing.T) {
+	w := newOpenMeeting(t)
+	w.must(t, secretary, meeting.ChangeItem{ID: "beta", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Beta", Reporter: delegate}})
 	if !w.s.MaySee(delegate, "beta") {
 		t.Error("the reporter of a restricted item does not see it")
 	}
-	w.must(t, secretary, meeting.ChangeItem{ID: "gamma", Type: meeting.Other, Brief: meeting.Brief{Title: "Gamma", Reporter: guest}})
-	if !w.s.MaySee(guest, "gamma") || w.s.Items["gamma"].Brief.Title != "Gamma" {
+	w.must(t, secretary, meeting.ChangeItem{ID: "gamma", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Gamma", Reporter: guest}})
+	if !w.s.MaySee(guest, "gamma") || w.s.Items["gamma"].Details.Title != "Gamma" {
 		t.Error("a guest who reports does not see his item, or the others lost its title")
 	}
 }
 
-func TestBoundsOfText(t *testing.T) {
-	w := drafted(t)
+func TestTextLimits(t *testing.T) {
+	w := newDraftMeeting(t)
 	for _, c := range []meeting.Command{
 		meeting.Describe{Description: meeting.Description{Title: strings.Repeat("ộ", meeting.MaxTitle+1)}},
 		meeting.Describe{Description: meeting.Description{Title: "\u202e\u200b "}},
 		meeting.Describe{Description: meeting.Description{Title: "x", Starts: start, Ends: start.Add(-time.Second)}},
 		meeting.Describe{Description: meeting.Description{Title: "x", Starts: start.AddDate(500, 0, 0)}},
-		meeting.AddItem{ID: "a/b", Type: meeting.Other, Brief: meeting.Brief{Title: "x"}},
-		meeting.AddItem{ID: "delta", Type: meeting.Other, Brief: meeting.Brief{Title: "x"}, Minutes: meeting.MaxMinutes + 1},
+		meeting.AddItem{ID: "a/b", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "x"}},
+		meeting.AddItem{ID: "delta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "x"}, Minutes: meeting.MaxMinutes + 1},
 		meeting.AttachDocument{Item: "alpha", Document: "draft", Hash: strings.ToUpper(hash("a")), Name: "x", Pages: 1, Bytes: 1},
 		meeting.AttachDocument{Item: "alpha", Document: "draft", Hash: hash("a"), Name: "x", Pages: meeting.MaxPages + 1, Bytes: 1},
 		meeting.AttachDocument{Item: "alpha", Document: "draft", Hash: hash("a"), Name: "x", Pages: 1, Bytes: meeting.MaxBytes + 1},
 	} {
-		if _, err := w.do(secretary, c); code(err) != meeting.Invalid {
+		if _, err := w.do(secretary, c); refusalCode(err) != meeting.Invalid {
 			t.Errorf("%+v: %v", c, err)
 		}
 	}

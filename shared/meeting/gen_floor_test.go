@@ -10,13 +10,13 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// drawFloor draws the parts of the floor; most make sense.
+// drawFloor generates floor values, mostly valid ones.
 func drawFloor(t *rapid.T, typ reflect.Type, field string) (v any) {
 	switch typ {
 	case reflect.TypeFor[floor.Kind]():
-		v = rapid.SampledFrom([]floor.Kind{floor.Point, floor.Point, floor.Reply, floor.Order, "odd", ""}).Draw(t, field)
+		v = rapid.SampledFrom([]floor.Kind{floor.NewPoint, floor.NewPoint, floor.Reply, floor.PointOfOrder, "odd", ""}).Draw(t, field)
 	case reflect.TypeFor[floor.Sorting]():
-		v = rapid.SampledFrom([]floor.Sorting{floor.ByTurn, floor.ByPrecedence, floor.ByLeast, "odd"}).Draw(t, field)
+		v = rapid.SampledFrom([]floor.Sorting{floor.ByArrival, floor.ByPrecedence, floor.ByLeastSpoken, "odd"}).Draw(t, field)
 	case reflect.TypeFor[floor.QuestionID]():
 		v = rapid.SampledFrom([]floor.QuestionID{"", "q1", "q1", "q2", "q2", "no such"}).Draw(t, field)
 	case reflect.TypeFor[floor.QuestionState]():
@@ -25,30 +25,29 @@ func drawFloor(t *rapid.T, typ reflect.Type, field string) (v any) {
 	return v
 }
 
-// floorSamples has one sensible command of every kind on alpha's floor, where
-// the member speaks and the guest waits.
+// floorSamples returns one valid command of each kind on alpha's floor, where the member speaks and the guest waits.
 func floorSamples() []meeting.Command {
 	return []meeting.Command{
-		meeting.AskFloor{Item: "alpha", Type: floor.Point},
-		meeting.AskFloor{Item: "alpha", Type: floor.Point, Person: vice},
-		meeting.DropFloor{Item: "alpha", Person: invited},
-		meeting.MoveFloor{Item: "alpha", Person: invited},
-		meeting.SortFloor{Item: "alpha", By: floor.ByPrecedence},
+		meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint},
+		meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint, Person: vice},
+		meeting.CancelFloorRequest{Item: "alpha", Person: invited},
+		meeting.MoveFloorRequest{Item: "alpha", Person: invited},
+		meeting.SortFloorRequests{Item: "alpha", By: floor.ByPrecedence},
 		meeting.GiveFloor{Item: "alpha", To: delegate, Seconds: 300},
-		meeting.LimitFloor{Item: "alpha", Person: member, Seconds: 600},
-		meeting.EndFloor{Item: "alpha", Person: member},
-		meeting.CloseFloor{Item: "alpha", On: true},
-		meeting.UseQuestions{},
+		meeting.LimitSpeech{Item: "alpha", Person: member, Seconds: 600},
+		meeting.EndSpeech{Item: "alpha", Person: member},
+		meeting.CloseSpeakerList{Item: "alpha", On: true},
+		meeting.EnableQuestions{},
 		meeting.AskQuestion{Item: "alpha", Question: "new", To: vice, Text: "Vì sao chậm?"},
 		meeting.AskQuestion{Item: "alpha", Question: "new", To: member, Text: "Vì sao chậm?"},
 		meeting.WithdrawQuestion{Item: "alpha", Question: "q1"},
 		meeting.CallQuestion{Item: "alpha", Question: "q1", Seconds: 300},
-		meeting.SettleQuestion{Item: "alpha", Question: "q1"},
+		meeting.MarkQuestionAnswered{Item: "alpha", Question: "q1"},
 	}
 }
 
-// brokenFloor names the first rule that the floor of an item breaks.
-func brokenFloor(s meeting.State) string {
+// floorViolation returns the first floor invariant that the state violates, or "".
+func floorViolation(s meeting.State) string {
 	for id, c := range s.Contents {
 		f, waits := c.Floor, map[meeting.PersonID]bool{}
 		if who := f.Speech.Person; who != "" {
@@ -57,10 +56,10 @@ func brokenFloor(s meeting.State) string {
 			}
 			waits[who] = true
 		}
-		for _, w := range f.Wishes {
+		for _, w := range f.Requests {
 			waits[w.Person] = true
 		}
-		n := len(f.Wishes)
+		n := len(f.Requests)
 		if f.Speech.Person != "" {
 			n++
 		}

@@ -15,23 +15,22 @@ import (
 	"phonghop/shared/seating"
 )
 
-// The cast of the tests. Everybody takes part but the outsider and the wall,
-// which is a big screen of the room's.
+// Test participants. All take part except the outsider and the room's projector.
 const (
-	secretary = meeting.PersonID("secretary")
-	typist    = meeting.PersonID("typist") // a second secretary
-	chair     = meeting.PersonID("chair")  // the Chairman
-	vice      = meeting.PersonID("vice")   // may preside too
-	member    = meeting.PersonID("member")
-	delegate  = meeting.PersonID("delegate")
-	invited   = meeting.PersonID("invited")
-	guest     = meeting.PersonID("guest") // invited to nothing
-	screen    = meeting.PersonID("screen")
-	wall      = meeting.PersonID("wall")
-	outsider  = meeting.PersonID("outsider")
+	secretary     = meeting.PersonID("secretary")
+	typist        = meeting.PersonID("typist") // a second secretary
+	chair         = meeting.PersonID("chair")  // the Chairman
+	vice          = meeting.PersonID("vice")   // may preside too
+	member        = meeting.PersonID("member")
+	delegate      = meeting.PersonID("delegate")
+	invited       = meeting.PersonID("invited")
+	guest         = meeting.PersonID("guest") // invited to nothing
+	screen        = meeting.PersonID("screen")
+	roomProjector = meeting.PersonID("wall")
+	outsider      = meeting.PersonID("outsider")
 )
 
-var cast = []meeting.PersonID{secretary, typist, chair, vice, member, delegate, invited, guest, screen, wall, outsider}
+var allPeople = []meeting.PersonID{secretary, typist, chair, vice, member, delegate, invited, guest, screen, roomProjector, outsider}
 
 var itemIDs = []meeting.ItemID{"alpha", "beta", "gamma", "delta"}
 
@@ -43,26 +42,26 @@ func hash(c string) string { return strings.Repeat(c, 64) }
 
 func participants() []meeting.Participant {
 	return []meeting.Participant{
-		{Person: typist, Name: "Thư ký Hai", Functions: []meeting.Function{meeting.Secretary}},
-		{Person: chair, Name: "Chủ tịch", Order: 1, Member: true, Chairman: true, Functions: []meeting.Function{meeting.Chair}},
-		{Person: vice, Name: "Phó Chủ tịch", Order: 2, Member: true, Functions: []meeting.Function{meeting.Chair}},
+		{Person: typist, Name: "Thư ký Hai", Roles: []meeting.Role{meeting.Secretary}},
+		{Person: chair, Name: "Chủ tịch", Order: 1, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair}},
+		{Person: vice, Name: "Phó Chủ tịch", Order: 2, Member: true, Roles: []meeting.Role{meeting.Chair}},
 		{Person: member, Name: "Ủy viên", Order: 3, Member: true},
 		{Person: delegate, Name: "Đại biểu", Order: 4},
-		{Person: invited, Name: "Khách mời", Order: 5, Functions: []meeting.Function{meeting.Guest}},
-		{Person: guest, Name: "Khách khác", Order: 6, Functions: []meeting.Function{meeting.Guest}},
-		{Person: screen, Name: "Màn hình chung", Functions: []meeting.Function{meeting.Projector}},
+		{Person: invited, Name: "Khách mời", Order: 5, Roles: []meeting.Role{meeting.Guest}},
+		{Person: guest, Name: "Khách khác", Order: 6, Roles: []meeting.Role{meeting.Guest}},
+		{Person: screen, Name: "Màn hình chung", Roles: []meeting.Role{meeting.Projector}},
 	}
 }
 
-// world is a meeting with its history.
-type world struct {
+// fixture is a meeting with its event history.
+type fixture struct {
 	s      meeting.State
 	events []meeting.Event
 	now    time.Time
 }
 
-// do decides and applies, as the server does.
-func (w *world) do(who meeting.PersonID, c meeting.Command) ([]meeting.Event, error) {
+// do decides a command and applies its events, as the server does.
+func (w *fixture) do(who meeting.PersonID, c meeting.Command) ([]meeting.Event, error) {
 	w.now = w.now.Add(time.Second)
 	events, err := meeting.Decide(w.s, actor(who), c, w.now)
 	if err != nil {
@@ -75,8 +74,8 @@ func (w *world) do(who meeting.PersonID, c meeting.Command) ([]meeting.Event, er
 	return events, nil
 }
 
-// must is do for commands that the test relies on.
-func (w *world) must(t testing.TB, who meeting.PersonID, c meeting.Command) []meeting.Event {
+// must is like do, but fails the test on a refusal.
+func (w *fixture) must(t testing.TB, who meeting.PersonID, c meeting.Command) []meeting.Event {
 	t.Helper()
 	events, err := w.do(who, c)
 	if err != nil {
@@ -86,15 +85,14 @@ func (w *world) must(t testing.TB, who meeting.PersonID, c meeting.Command) []me
 }
 
 func actor(who meeting.PersonID) meeting.Actor {
-	return meeting.Actor{Person: who, Desk: who == secretary}
+	return meeting.Actor{Person: who, Admin: who == secretary}
 }
 
-// drafted is a meeting with its cast and an agenda: alpha is open to all and
-// the guest "invited", beta is restricted to the secretary, the vice and the
-// member, gamma is open to all but guests.
-func drafted(t testing.TB) *world {
-	w := &world{now: start}
-	w.s.Screens = []meeting.PersonID{wall}
+// newDraftMeeting returns a draft with participants and an agenda: alpha is open to all and to the guest "invited",
+// beta is restricted to the secretary, the vice and the member, and gamma is open to all but guests.
+func newDraftMeeting(t testing.TB) *fixture {
+	w := &fixture{now: start}
+	w.s.RoomProjectors = []meeting.PersonID{roomProjector}
 	w.must(t, secretary, meeting.Create{
 		Description: meeting.Description{Title: "Phiên họp thường kỳ", Starts: start, Ends: start.Add(8 * time.Hour)},
 		Creator:     meeting.Participant{Name: "Thư ký Một"},
@@ -102,11 +100,11 @@ func drafted(t testing.TB) *world {
 	for _, p := range participants() {
 		w.must(t, secretary, meeting.SetParticipant{Participant: p})
 	}
-	w.must(t, secretary, meeting.AddItem{ID: "alpha", Type: meeting.Report, Brief: meeting.Brief{Title: "Alpha"},
+	w.must(t, secretary, meeting.AddItem{ID: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Alpha"},
 		Audience: []meeting.PersonID{invited}})
-	w.must(t, secretary, meeting.AddItem{ID: "beta", Type: meeting.Settle, Restricted: true,
-		Brief: meeting.Brief{Title: "Beta", Reporter: member}, Audience: []meeting.PersonID{vice}})
-	w.must(t, secretary, meeting.AddItem{ID: "gamma", Type: meeting.Other, Brief: meeting.Brief{Title: "Gamma"}})
+	w.must(t, secretary, meeting.AddItem{ID: "beta", Type: meeting.ItemDecision, Restricted: true,
+		Details: meeting.ItemDetails{Title: "Beta", Reporter: member}, Audience: []meeting.PersonID{vice}})
+	w.must(t, secretary, meeting.AddItem{ID: "gamma", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Gamma"}})
 	for _, item := range []meeting.ItemID{"alpha", "beta"} {
 		w.must(t, secretary, meeting.AttachDocument{Item: item, Document: "report", Hash: hash("a"), Name: "a.pdf", Pages: 5, Bytes: 100})
 		w.must(t, secretary, meeting.AttachDocument{Item: item, Document: "annex", Hash: hash("b"), Name: "b.pdf", Pages: 3, Bytes: 100})
@@ -115,9 +113,9 @@ func drafted(t testing.TB) *world {
 	return w
 }
 
-// opened is the drafted meeting in its first sitting, with alpha running.
-func opened(t testing.TB) *world {
-	w := drafted(t)
+// newOpenMeeting returns the same meeting in its first sitting, with alpha running.
+func newOpenMeeting(t testing.TB) *fixture {
+	w := newDraftMeeting(t)
 	w.must(t, secretary, meeting.Publish{})
 	w.must(t, secretary, meeting.AllowActing{Person: typist, On: true})
 	w.must(t, chair, meeting.OpenSitting{})
@@ -125,49 +123,49 @@ func opened(t testing.TB) *world {
 	return w
 }
 
-// started draws a meeting at some point of its life.
-func started(t *rapid.T, tb testing.TB) *world {
+// drawMeeting generates a meeting in a random phase.
+func drawMeeting(t *rapid.T, tb testing.TB) *fixture {
 	switch rapid.IntRange(0, 3).Draw(t, "start") {
 	case 0:
-		return &world{now: start}
+		return &fixture{now: start}
 	case 1:
-		return drafted(tb)
+		return newDraftMeeting(tb)
 	default:
-		return opened(tb)
+		return newOpenMeeting(tb)
 	}
 }
 
-// drawActor prefers those who may do much.
+// drawActor generates an actor, preferring privileged ones.
 func drawActor(t *rapid.T, s meeting.State) meeting.PersonID {
 	if s.Presiding != "" && rapid.Bool().Draw(t, "presiding") {
 		return s.Presiding
 	}
-	return rapid.SampledFrom(append([]meeting.PersonID{secretary, secretary, typist, chair}, cast...)).Draw(t, "actor")
+	return rapid.SampledFrom(append([]meeting.PersonID{secretary, secretary, typist, chair}, allPeople...)).Draw(t, "actor")
 }
 
-// drawCommand draws a command of any kind; most of its fields make sense.
+// drawCommand generates a command of any kind, with mostly valid fields.
 func drawCommand(t *rapid.T) meeting.Command {
 	kind := rapid.SampledFrom(meeting.CommandKinds()).Draw(t, "kind")
 	return commandOf(kind, func(typ reflect.Type) reflect.Value { return draw(t, typ, "") })
 }
 
-// drawEvent draws an event of any kind, of any stream, with any content.
+// drawEvent generates an arbitrary event of any stream.
 func drawEvent(t *rapid.T) meeting.Event {
 	return drawEventOf(t, rapid.SampledFrom(meeting.EventKinds()).Draw(t, "kind"))
 }
 
 func drawEventOf(t *rapid.T, kind string) meeting.Event {
 	e := meeting.Event{
-		By: rapid.SampledFrom(cast).Draw(t, "by"),
+		By: rapid.SampledFrom(allPeople).Draw(t, "by"),
 		At: start.Add(time.Duration(rapid.IntRange(-1000, 1000).Draw(t, "at")) * time.Second),
 	}
 	e.Body = bodyOf(kind, func(typ reflect.Type) reflect.Value { return draw(t, typ, "") })
 	if rapid.Bool().Draw(t, "of an item") {
 		e.Item = rapid.SampledFrom(itemIDs).Draw(t, "item")
 	}
-	e.Desk = slices.Contains(ofDesk, kind) || slices.Contains(ofCalls, kind) && e.Item == ""
-	if e.Item == "" && !e.Desk && rapid.IntRange(0, 5).Draw(t, "to one") == 0 {
-		e.To = rapid.SampledFrom(cast).Draw(t, "to")
+	e.Secretariat = slices.Contains(secretariatEventKinds, kind) || slices.Contains(serviceEventKinds, kind) && e.Item == ""
+	if e.Item == "" && !e.Secretariat && rapid.IntRange(0, 5).Draw(t, "to one") == 0 {
+		e.To = rapid.SampledFrom(allPeople).Draw(t, "to")
 	}
 	return e
 }
@@ -188,7 +186,7 @@ func bodyOf(kind string, value func(reflect.Type) reflect.Value) meeting.Body {
 	return value(reflect.TypeOf(empty)).Interface().(meeting.Body)
 }
 
-// draw draws a value of a type; the field's name says what makes sense.
+// draw generates a value of the type, using the field name to pick plausible values.
 func draw(t *rapid.T, typ reflect.Type, field string) reflect.Value {
 	if pick := drawKnown(t, typ, field); pick.IsValid() {
 		return pick
@@ -224,31 +222,31 @@ func drawKnown(t *rapid.T, typ reflect.Type, field string) reflect.Value {
 	var v any
 	switch typ {
 	case reflect.TypeFor[meeting.PersonID]():
-		v = rapid.SampledFrom(append([]meeting.PersonID{"", ""}, cast...)).Draw(t, field)
+		v = rapid.SampledFrom(append([]meeting.PersonID{"", ""}, allPeople...)).Draw(t, field)
 	case reflect.TypeFor[meeting.ItemID]():
 		v = rapid.SampledFrom(append([]meeting.ItemID{"", "no such"}, append(itemIDs, itemIDs...)...)).Draw(t, field)
 	case reflect.TypeFor[meeting.DocumentID]():
 		v = rapid.SampledFrom(append([]meeting.DocumentID{""}, append(documentIDs, documentIDs...)...)).Draw(t, field)
 	case reflect.TypeFor[meeting.ItemKind]():
-		v = rapid.SampledFrom([]meeting.ItemKind{"", meeting.Report, meeting.Discuss, meeting.Settle, meeting.Vote}).Draw(t, field)
+		v = rapid.SampledFrom([]meeting.ItemKind{"", meeting.ItemReport, meeting.ItemDiscussion, meeting.ItemDecision, meeting.ItemVote}).Draw(t, field)
 	case reflect.TypeFor[meeting.ItemState]():
 		v = rapid.SampledFrom([]meeting.ItemState{"", meeting.Waiting, meeting.Running, meeting.Running, meeting.Suspended,
 			meeting.Done, meeting.Postponed, meeting.Withdrawn, "odd"}).Draw(t, field)
-	case reflect.TypeFor[meeting.Function]():
-		v = rapid.SampledFrom([]meeting.Function{meeting.Chair, meeting.Secretary, meeting.Guest, meeting.Projector, "odd"}).Draw(t, field)
+	case reflect.TypeFor[meeting.Role]():
+		v = rapid.SampledFrom([]meeting.Role{meeting.Chair, meeting.Secretary, meeting.Guest, meeting.Projector, "odd"}).Draw(t, field)
 	case reflect.TypeFor[attendance.Presence]():
 		v = rapid.SampledFrom([]attendance.Presence{"", attendance.Present, attendance.Present, attendance.Left, attendance.Absent, attendance.Phone, attendance.Called, attendance.Called, "odd"}).Draw(t, field)
 	case reflect.TypeFor[seating.Shape]():
 		v = rapid.SampledFrom([]seating.Shape{seating.None, seating.U, seating.U, seating.Round, seating.Hall, "odd"}).Draw(t, field)
-	case reflect.TypeFor[meeting.Address]():
-		v = rapid.SampledFrom([]meeting.Address{"", meeting.Comrade, meeting.Deputy, "odd"}).Draw(t, field)
+	case reflect.TypeFor[meeting.FormOfAddress]():
+		v = rapid.SampledFrom([]meeting.FormOfAddress{"", meeting.Comrade, meeting.Deputy, "odd"}).Draw(t, field)
 	case reflect.TypeFor[time.Time]():
 		v = rapid.SampledFrom([]time.Time{{}, start, start.Add(time.Hour)}).Draw(t, field)
 	default:
 		if v := drawFloor(t, typ, field); v != nil {
 			return reflect.ValueOf(v)
 		}
-		if v := drawDesk(t, typ, field); v != nil {
+		if v := drawSecretariat(t, typ, field); v != nil {
 			return reflect.ValueOf(v)
 		}
 		if v := drawVote(t, typ, field); v != nil {

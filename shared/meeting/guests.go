@@ -6,31 +6,30 @@ import (
 	"phonghop/shared/attendance"
 )
 
-// NoteGuests calls guests in to the running item, says that they are in the
-// room, or dismisses them. The chair gives it; that they are in, secretaries
-// and a guest who was called say too. It is given as often as guests come and go.
-type NoteGuests struct {
+// SetGuestPresence calls guests in to the running item, records that they are present, or dismisses them. The chair
+// may do all three; secretaries and a called guest may only record presence. It can be repeated as guests come and go.
+type SetGuestPresence struct {
 	Item ItemID `json:"item"`
-	// People are some of the item's guests; empty: all.
+	// People is a subset of the item's guests. Empty means all.
 	People []PersonID          `json:"people,omitempty"`
 	As     attendance.Presence `json:"as"` // Called, Present or Left
 }
 
-// GuestsNoted is what was noted of guests of an item, in the meeting's stream:
-// it names nobody who is not in the item's audience there.
-type GuestsNoted struct {
+// GuestPresenceSet records the presence of an item's guests, in the meeting stream. It names only people whom that
+// stream already lists in the item's audience.
+type GuestPresenceSet struct {
 	ID     ItemID              `json:"id"`
 	People []PersonID          `json:"people"` // sorted
 	As     attendance.Presence `json:"as"`
 }
 
 // Kind implements Command.
-func (NoteGuests) Kind() string { return "guests.note" }
+func (SetGuestPresence) Kind() string { return "guests.note" }
 
-// Kind implements Body. Never change it.
-func (GuestsNoted) Kind() string { return "guests.noted" }
+// Kind implements Body. The value is persisted and must never change.
+func (GuestPresenceSet) Kind() string { return "guests.noted" }
 
-// GuestsOf lists who is invited to an item alone, sorted by id.
+// GuestsOf returns the guests invited to the item, sorted by ID.
 func (s State) GuestsOf(item ItemID) (out []PersonID) {
 	for _, who := range s.Items[item].Audience {
 		if s.People[who].Has(Guest) {
@@ -40,57 +39,56 @@ func (s State) GuestsOf(item ItemID) (out []PersonID) {
 	return out
 }
 
-// awaited reports whether a guest was called or is in.
-func awaited(as attendance.Presence) bool {
+func isCalledOrPresent(as attendance.Presence) bool {
 	return as == attendance.Called || as == attendance.Present
 }
 
-// whoIsThere decides the commands on who is there: in a sitting, or at an item.
-func (d *decision) whoIsThere(c Command) error {
+// decidePresence decides the attendance commands for a sitting and for an item's guests.
+func (d *decision) decidePresence(c Command) error {
 	switch c := c.(type) {
-	case NotePresence:
-		return d.notePresence(c)
-	case NoteGuests:
-		return d.noteGuests(c)
+	case RecordPresence:
+		return d.recordPresence(c)
+	case SetGuestPresence:
+		return d.setGuestPresence(c)
 	}
 	return refuse(UnknownKind, c.Kind())
 }
 
-func (d *decision) noteGuests(c NoteGuests) error {
+func (d *decision) setGuestPresence(c SetGuestPresence) error {
 	item, ok := d.s.Items[c.Item]
 	if !ok {
 		return refuse(NotFound, "item")
 	}
-	himself := c.As == attendance.Present && len(c.People) == 1 && c.People[0] == d.a.Person
-	if err := d.mayNoteGuests(c, himself); err != nil {
+	isSelf := c.As == attendance.Present && len(c.People) == 1 && c.People[0] == d.a.Person
+	if err := d.checkSetGuestPresence(c, isSelf); err != nil {
 		return err
 	}
 	runs := d.s.Current == c.Item && d.s.inSitting()
-	if himself && len(item.Guests[d.a.Person]) > 0 && !runs {
-		return nil // it came late: the item is over, and so is his part in it
+	if isSelf && len(item.Guests[d.a.Person]) > 0 && !runs {
+		return nil // stale: the item has ended
 	}
-	changed, err := d.changesGuests(item, c)
+	changed, err := d.filterGuestChanges(item, c)
 	switch {
 	case err != nil || len(changed) == 0:
 		return err
 	case !runs:
 		return refuse(BadState, "item is not running")
-	case himself && !awaited(item.Guests.Of(d.a.Person).As):
+	case isSelf && !isCalledOrPresent(item.Guests.Latest(d.a.Person).As):
 		return refuse(BadState, "not called")
 	}
-	d.emit("", GuestsNoted{c.Item, changed, c.As})
+	d.emit("", GuestPresenceSet{c.Item, changed, c.As})
 	return nil
 }
 
-func (d *decision) mayNoteGuests(c NoteGuests, himself bool) error {
+func (d *decision) checkSetGuestPresence(c SetGuestPresence, isSelf bool) error {
 	secretary := c.As == attendance.Present && d.s.People[d.a.Person].Has(Secretary)
-	if !himself && !secretary {
-		if err := d.asChair(c); err != nil {
+	if !isSelf && !secretary {
+		if err := d.requireChair(c); err != nil {
 			return err
 		}
 	}
 	switch {
-	case c.As != attendance.Left && !awaited(c.As):
+	case c.As != attendance.Left && !isCalledOrPresent(c.As):
 		return refuse(Invalid, "as")
 	case len(c.People) > MaxParticipants:
 		return refuse(TooMany, "people")
@@ -98,19 +96,19 @@ func (d *decision) mayNoteGuests(c NoteGuests, himself bool) error {
 	return nil
 }
 
-// changesGuests lists those for whom it is news. One who is no guest of the item
-// is an error; among several he is passed over.
-func (d *decision) changesGuests(item AgendaItem, c NoteGuests) (out []PersonID, err error) {
+// filterGuestChanges returns the guests whose presence the command changes. A person who is not a guest of the item is
+// an error if named alone, and is skipped otherwise.
+func (d *decision) filterGuestChanges(item AgendaItem, c SetGuestPresence) (out []PersonID, err error) {
 	guests, people := d.s.GuestsOf(c.Item), sortedPeople(c.People)
 	if len(people) == 0 {
 		people = guests
 	}
 	for _, who := range people {
-		last, why := item.Guests.Of(who).As, error(nil)
+		last, why := item.Guests.Latest(who).As, error(nil)
 		switch {
 		case !slices.Contains(guests, who):
 			why = refuse(NotFound, "person")
-		case last == c.As, c.As == attendance.Called && last == attendance.Present, c.As == attendance.Left && !awaited(last):
+		case last == c.As, c.As == attendance.Called && last == attendance.Present, c.As == attendance.Left && !isCalledOrPresent(last):
 			continue
 		case c.As != attendance.Left && len(item.Guests[who]) >= attendance.MaxPresences:
 			why = refuse(TooMany, "people")
@@ -124,12 +122,11 @@ func (d *decision) changesGuests(item AgendaItem, c NoteGuests) (out []PersonID,
 	return out, nil
 }
 
-// settleGuests dismisses the guests of an item that ends, whatever ends it, and
-// who is no guest of it any more. Who is a guest of the item that begins with it
-// stays, or is still awaited: nobody is sent out to be called in again.
-func (d *decision) settleGuests() {
+// reconcileGuests dismisses the guests of an item that ends for any reason, and people who are no longer its guests.
+// Guests of the next item keep their state, so they are not sent out and called in again.
+func (d *decision) reconcileGuests() {
 	cur := d.s.Current
-	if len(d.s.Items[cur].Guests) == 0 || !slices.ContainsFunc(d.events, unsettles) {
+	if len(d.s.Items[cur].Guests) == 0 || !slices.ContainsFunc(d.events, mayAffectFloor) {
 		return
 	}
 	after := d.s
@@ -140,8 +137,8 @@ func (d *decision) settleGuests() {
 	stay := map[attendance.Presence][]PersonID{}
 	still, next := after.GuestsOf(cur), after.GuestsOf(after.Current)
 	for who := range d.s.Items[cur].Guests {
-		as := d.s.Items[cur].Guests.Of(who).As
-		if !awaited(as) || after.Current == cur && slices.Contains(still, who) {
+		as := d.s.Items[cur].Guests.Latest(who).As
+		if !isCalledOrPresent(as) || after.Current == cur && slices.Contains(still, who) {
 			continue
 		}
 		leave = append(leave, who)
@@ -151,22 +148,22 @@ func (d *decision) settleGuests() {
 		}
 	}
 	if len(leave) > 0 {
-		d.emit("", GuestsNoted{cur, sortedPeople(leave), attendance.Left})
+		d.emit("", GuestPresenceSet{cur, sortedPeople(leave), attendance.Left})
 	}
 	for _, as := range []attendance.Presence{attendance.Called, attendance.Present} {
 		if len(stay[as]) > 0 {
-			d.emit("", GuestsNoted{after.Current, sortedPeople(stay[as]), as})
+			d.emit("", GuestPresenceSet{after.Current, sortedPeople(stay[as]), as})
 		}
 	}
 }
 
-// applyGuests keeps what was noted; of who is not known here nothing.
-func (s State) applyGuests(b GuestsNoted, e Event) State {
+// applyGuests records guest presence, ignoring unknown people.
+func (s State) applyGuests(b GuestPresenceSet, e Event) State {
 	i, ok := s.Items[b.ID]
 	people := slices.DeleteFunc(slices.Clone(b.People), func(who PersonID) bool { _, known := s.Person(who); return !known })
 	if !ok || len(people) == 0 {
 		return s
 	}
-	i.Guests = i.Guests.With(attendance.Mark{As: b.As, At: e.At, By: e.By}, people...)
+	i.Guests = i.Guests.With(attendance.Entry{As: b.As, At: e.At, By: e.By}, people...)
 	return s.withItem(i)
 }

@@ -11,33 +11,33 @@ import (
 	"phonghop/shared/meeting"
 )
 
-func callIn(item meeting.ItemID, who ...meeting.PersonID) meeting.NoteGuests {
-	return meeting.NoteGuests{Item: item, People: who, As: attendance.Called}
+func callIn(item meeting.ItemID, who ...meeting.PersonID) meeting.SetGuestPresence {
+	return meeting.SetGuestPresence{Item: item, People: who, As: attendance.Called}
 }
 
-func guestIs(item meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) meeting.NoteGuests {
-	return meeting.NoteGuests{Item: item, People: who, As: as}
+func setGuestPresence(item meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) meeting.SetGuestPresence {
+	return meeting.SetGuestPresence{Item: item, People: who, As: as}
 }
 
-// course is what was noted of a guest of an item, in order.
-func course(w *world, item meeting.ItemID, who meeting.PersonID) (out []attendance.Presence) {
+// guestHistory returns the recorded presences of an item's guest, in order.
+func guestHistory(w *fixture, item meeting.ItemID, who meeting.PersonID) (out []attendance.Presence) {
 	for _, m := range w.s.Items[item].Guests[who] {
 		out = append(out, m.As)
 	}
 	return out
 }
 
-func wantCourse(t *testing.T, w *world, item meeting.ItemID, who meeting.PersonID, want ...attendance.Presence) {
+func wantGuestHistory(t *testing.T, w *fixture, item meeting.ItemID, who meeting.PersonID, want ...attendance.Presence) {
 	t.Helper()
-	if got := course(w, item, who); !slices.Equal(got, want) {
+	if got := guestHistory(w, item, who); !slices.Equal(got, want) {
 		t.Errorf("%s on %s: %v, want %v", who, item, got, want)
 	}
 }
 
-func TestAGuestIsCalledComesAndLeavesWithTheItem(t *testing.T) { // [C23]
-	w := opened(t)
+func TestGuestIsCalledArrivesAndLeavesWithItem(t *testing.T) { // [C23]
+	w := newOpenMeeting(t)
 	events := w.must(t, chair, callIn("alpha"))
-	want := meeting.GuestsNoted{ID: "alpha", People: []meeting.PersonID{invited}, As: attendance.Called}
+	want := meeting.GuestPresenceSet{ID: "alpha", People: []meeting.PersonID{invited}, As: attendance.Called}
 	if len(events) != 1 || events[0].Item != "" || !cmp.Equal(events[0].Body, meeting.Body(want)) {
 		t.Errorf("called: %+v", events)
 	}
@@ -45,105 +45,104 @@ func TestAGuestIsCalledComesAndLeavesWithTheItem(t *testing.T) { // [C23]
 		t.Errorf("called twice: %+v", again)
 	}
 	w.now = w.now.Add(2 * time.Minute)
-	w.must(t, invited, guestIs("alpha", attendance.Present, invited))
+	w.must(t, invited, setGuestPresence("alpha", attendance.Present, invited))
 	came := w.now
 	if again := w.must(t, chair, callIn("alpha", invited)); len(again) != 0 {
 		t.Errorf("called while he is in: %+v", again)
 	}
 	w.now = w.now.Add(20 * time.Minute)
 	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done})
-	wantCourse(t, w, "alpha", invited, attendance.Called, attendance.Present, attendance.Left)
+	wantGuestHistory(t, w, "alpha", invited, attendance.Called, attendance.Present, attendance.Left)
 	marks := w.s.Items["alpha"].Guests[invited]
 	if !marks[1].At.Equal(came) || !marks[2].At.Equal(w.now) {
 		t.Errorf("in at %v and out at %v, want %v and %v", marks[1].At, marks[2].At, came, w.now)
 	}
-	if late, err := w.do(invited, guestIs("alpha", attendance.Present, invited)); err != nil || len(late) != 0 {
+	if late, err := w.do(invited, setGuestPresence("alpha", attendance.Present, invited)); err != nil || len(late) != 0 {
 		t.Errorf("a tap that was on its way: %v, %v", late, err)
 	}
 }
 
-// Whatever ends the item or the guest's part in it dismisses him.
-func TestWhatDismissesAGuest(t *testing.T) {
-	for name, do := range map[string]func(w *world){
-		"the chair":        func(w *world) { w.must(t, typist, guestIs("alpha", attendance.Left)) },
-		"suspending":       func(w *world) { w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Suspended}) },
-		"the next item":    func(w *world) { w.must(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running}) },
-		"the sitting":      func(w *world) { w.must(t, chair, meeting.EndSitting{}) },
-		"the meeting":      func(w *world) { w.must(t, chair, meeting.Close{}) },
-		"being taken off":  func(w *world) { w.must(t, secretary, meeting.RemoveParticipant{Person: invited}) },
-		"another audience": func(w *world) { w.must(t, secretary, meeting.SetAudience{ID: "alpha"}) },
-		"postponing": func(w *world) {
+// A guest is dismissed whenever the item, or their invitation to it, ends.
+func TestGuestDismissal(t *testing.T) {
+	for name, do := range map[string]func(w *fixture){
+		"the chair":        func(w *fixture) { w.must(t, typist, setGuestPresence("alpha", attendance.Left)) },
+		"suspending":       func(w *fixture) { w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Suspended}) },
+		"the next item":    func(w *fixture) { w.must(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running}) },
+		"the sitting":      func(w *fixture) { w.must(t, chair, meeting.EndSitting{}) },
+		"the meeting":      func(w *fixture) { w.must(t, chair, meeting.Close{}) },
+		"being taken off":  func(w *fixture) { w.must(t, secretary, meeting.RemoveParticipant{Person: invited}) },
+		"another audience": func(w *fixture) { w.must(t, secretary, meeting.SetAudience{ID: "alpha"}) },
+		"postponing": func(w *fixture) {
 			w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Postponed, Reason: "Chưa đủ hồ sơ"})
 		},
 	} {
-		w := opened(t)
-		w.must(t, secretary, guestIs("alpha", attendance.Present))
+		w := newOpenMeeting(t)
+		w.must(t, secretary, setGuestPresence("alpha", attendance.Present))
 		do(w)
-		if got := course(w, "alpha", invited); !slices.Equal(got, []attendance.Presence{attendance.Present, attendance.Left}) {
+		if got := guestHistory(w, "alpha", invited); !slices.Equal(got, []attendance.Presence{attendance.Present, attendance.Left}) {
 			t.Errorf("%s: %v", name, got)
 		}
 	}
-	w := opened(t)
-	w.must(t, secretary, guestIs("alpha", attendance.Present))
+	w := newOpenMeeting(t)
+	w.must(t, secretary, setGuestPresence("alpha", attendance.Present))
 	w.must(t, chair, meeting.PauseSitting{})
-	wantCourse(t, w, "alpha", invited, attendance.Present)
+	wantGuestHistory(t, w, "alpha", invited, attendance.Present)
 }
 
-// Who is a guest of the next item too is not sent out, to be called in again.
-func TestAGuestOfTwoItemsStays(t *testing.T) {
-	w := opened(t)
+func TestGuestOfConsecutiveItemsStays(t *testing.T) {
+	w := newOpenMeeting(t)
 	both := []meeting.PersonID{guest, invited}
 	for _, item := range []meeting.ItemID{"alpha", "gamma"} {
 		w.must(t, secretary, meeting.SetAudience{ID: item, Audience: both})
 	}
 	w.must(t, chair, callIn("alpha"))
-	w.must(t, invited, guestIs("alpha", attendance.Present, invited))
+	w.must(t, invited, setGuestPresence("alpha", attendance.Present, invited))
 	w.must(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
-	wantCourse(t, w, "alpha", invited, attendance.Called, attendance.Present, attendance.Left)
-	wantCourse(t, w, "gamma", invited, attendance.Present)
-	wantCourse(t, w, "gamma", guest, attendance.Called)
+	wantGuestHistory(t, w, "alpha", invited, attendance.Called, attendance.Present, attendance.Left)
+	wantGuestHistory(t, w, "gamma", invited, attendance.Present)
+	wantGuestHistory(t, w, "gamma", guest, attendance.Called)
 }
 
 func TestCallingGuestsRefused(t *testing.T) {
-	w := opened(t)
+	w := newOpenMeeting(t)
 	for name, c := range map[string]struct {
 		who  meeting.PersonID
-		c    meeting.NoteGuests
+		c    meeting.SetGuestPresence
 		want meeting.Code
 	}{
 		"by a member":               {member, callIn("alpha"), meeting.NotAllowed},
 		"by a secretary, unallowed": {secretary, callIn("alpha"), meeting.NotAllowed},
 		"by the guest himself":      {invited, callIn("alpha", invited), meeting.NotAllowed},
-		"in without being called":   {invited, guestIs("alpha", attendance.Present, invited), meeting.BadState},
-		"in for another":            {invited, guestIs("alpha", attendance.Present, guest), meeting.NotAllowed},
+		"in without being called":   {invited, setGuestPresence("alpha", attendance.Present, invited), meeting.BadState},
+		"in for another":            {invited, setGuestPresence("alpha", attendance.Present, guest), meeting.NotAllowed},
 		"no such item":              {chair, callIn("nothing"), meeting.NotFound},
 		"no such person":            {chair, callIn("alpha", "nobody"), meeting.NotFound},
 		"a member called in":        {chair, callIn("alpha", member), meeting.NotFound},
 		"a guest of nothing":        {chair, callIn("alpha", guest), meeting.NotFound},
-		"on the telephone":          {chair, guestIs("alpha", attendance.Phone), meeting.Invalid},
+		"on the telephone":          {chair, setGuestPresence("alpha", attendance.Phone), meeting.Invalid},
 		"too many":                  {chair, callIn("alpha", slices.Repeat([]meeting.PersonID{invited}, meeting.MaxParticipants+1)...), meeting.TooMany},
 	} {
-		if events, err := w.do(c.who, c.c); code(err) != c.want || len(events) > 0 {
+		if events, err := w.do(c.who, c.c); refusalCode(err) != c.want || len(events) > 0 {
 			t.Errorf("%s: %v, %v, want %s", name, events, err, c.want)
 		}
 	}
 	w.must(t, secretary, meeting.SetAudience{ID: "gamma", Audience: []meeting.PersonID{invited}})
-	if _, err := w.do(chair, callIn("gamma")); code(err) != meeting.BadState {
+	if _, err := w.do(chair, callIn("gamma")); refusalCode(err) != meeting.BadState {
 		t.Errorf("to an item that does not run: %v", err)
 	}
 	for n := range attendance.MaxPresences {
-		w.must(t, chair, guestIs("alpha", []attendance.Presence{attendance.Called, attendance.Left}[n%2]))
+		w.must(t, chair, setGuestPresence("alpha", []attendance.Presence{attendance.Called, attendance.Left}[n%2]))
 	}
-	if _, err := w.do(chair, callIn("alpha")); code(err) != meeting.TooMany {
+	if _, err := w.do(chair, callIn("alpha")); refusalCode(err) != meeting.TooMany {
 		t.Errorf("in and out for ever: %v", err)
 	}
 }
 
-// brokenGuests names the first rule that the guests of an item break.
-func brokenGuests(s meeting.State) string {
+// guestViolation returns the first guest invariant that the state violates, or "".
+func guestViolation(s meeting.State) string {
 	for id, i := range s.Items {
 		for who, marks := range i.Guests {
-			switch last := i.Guests.Of(who).As; {
+			switch last := i.Guests.Latest(who).As; {
 			case marks[0].As == attendance.Left:
 				return "a guest left who never came"
 			case len(marks) > attendance.MaxPresences+1:

@@ -9,75 +9,72 @@ import (
 	"phonghop/shared/text"
 )
 
-// Sheet names the shared layer of one document of an item: a stream of its
-// own, which its item's audience may read.
-type Sheet struct {
+// LayerID identifies the shared annotation layer of one document of an item. Each layer has its own stream, which the
+// item's audience may read.
+type LayerID struct {
 	Item     ItemID
 	Document DocumentID
 }
 
-// Commands of writing on a document for all to see. Document names the
-// document whatever its version; a stroke says on which version it was
-// written.
+// Commands on shared annotation layers. Document identifies the document across versions; each stroke records the
+// version it was drawn on.
 type (
-	// AddStroke puts a finished stroke on the page. Its id is the client's,
-	// so that the same stroke sent twice is there once.
+	// AddStroke adds a finished stroke. The client chooses the stroke's ID, which makes the command idempotent.
 	AddStroke struct {
 		Item     ItemID     `json:"item"`
 		Document DocumentID `json:"document"`
 		Stroke   ink.Stroke `json:"stroke"`
 	}
-	// EraseStrokes takes strokes away: one's own, the chair anybody's.
+	// EraseStrokes erases the actor's own strokes. The chair may erase anyone's.
 	EraseStrokes struct {
 		Item     ItemID     `json:"item"`
 		Document DocumentID `json:"document"`
 		IDs      []string   `json:"ids"`
 	}
-	// ReplaceStrokes puts strokes in the place of one's own others at once.
+	// ReplaceStrokes atomically replaces some of the actor's own strokes with new ones.
 	ReplaceStrokes struct {
 		Item     ItemID       `json:"item"`
 		Document DocumentID   `json:"document"`
 		IDs      []string     `json:"ids"`
 		Strokes  []ink.Stroke `json:"strokes"`
 	}
-	// ClearLayer takes away all strokes of a page, with page 0 of all pages.
+	// ClearLayer erases all strokes of a page, or of all pages if Page is 0.
 	ClearLayer struct {
 		Item     ItemID     `json:"item"`
 		Document DocumentID `json:"document"`
 		Page     int        `json:"page,omitempty"`
 	}
-	// LockLayer says whether only the chair may write.
+	// LockLayer sets whether only the chair may annotate.
 	LockLayer struct {
 		Item     ItemID     `json:"item"`
 		Document DocumentID `json:"document"`
 		On       bool       `json:"on"`
 	}
-	// HideLayer says whether the layer is hidden from all.
+	// HideLayer sets whether the layer is hidden from everyone.
 	HideLayer struct {
 		Item     ItemID     `json:"item"`
 		Document DocumentID `json:"document"`
 		On       bool       `json:"on"`
 	}
-	// OpenInk lets everybody in the running item's audience write. It ends
-	// with the item.
+	// OpenInk lets everyone in the running item's audience annotate, until the item ends.
 	OpenInk struct {
 		Item ItemID `json:"item"`
 	}
-	// CloseInk leaves writing to the presenter again.
+	// CloseInk restricts annotating to the presenter again.
 	CloseInk struct {
 		Item ItemID `json:"item"`
 	}
 )
 
-// Events of an item's stream. Those of a layer's stream are package ink's.
+// Events of an item's stream. The events of a layer's stream are defined in package ink.
 type (
-	// InkOpened lets everybody in the item's audience write.
+	// InkOpened lets everyone in the item's audience annotate.
 	InkOpened struct{}
-	// InkClosed leaves writing to the presenter.
+	// InkClosed restricts annotating to the presenter.
 	InkClosed struct{}
 )
 
-// The kinds, as they travel and stand in the log. Never change one.
+// Kind implements Command. Kinds are part of the protocol and the log, and must never change.
 func (AddStroke) Kind() string      { return "stroke.add" }
 func (EraseStrokes) Kind() string   { return "strokes.erase" }
 func (ReplaceStrokes) Kind() string { return "strokes.replace" }
@@ -97,68 +94,67 @@ func inkBodies() []Body {
 	return out
 }
 
-// MayInk reports whether the person may write on the shared layers of an
-// item's documents now: the presenter of the running item (or who turns its
-// pages for the presiding person), and when the chair has opened common work
-// everybody in its audience. A layer can be locked besides.
-func (s State) MayInk(who PersonID, id ItemID) bool {
-	if s.Current != id || !s.inSitting() || !s.MaySee(who, id) || s.IsScreen(who) {
+// MayAnnotate reports whether the person may draw on the item's shared layers now. The presenter of the running item
+// may, as may someone acting for a presenting chair, and after OpenInk the whole audience. A layer may still be
+// locked.
+func (s State) MayAnnotate(who PersonID, id ItemID) bool {
+	if s.Current != id || !s.inSitting() || !s.MaySee(who, id) || s.IsProjector(who) {
 		return false
 	}
 	c := s.Contents[id]
-	if c.Common || c.Presenter == who {
+	if c.InkOpen || c.Presenter == who {
 		return true
 	}
-	onBehalf, ok := s.acts(who)
+	onBehalf, ok := s.chairAuthority(who)
 	return ok && onBehalf != "" && c.Presenter == onBehalf
 }
 
-// ink decides the commands of the shared layers.
-func (d *decision) ink(c Command) error {
+// decideInk decides the commands on shared layers.
+func (d *decision) decideInk(c Command) error {
 	switch c := c.(type) {
 	case OpenInk:
-		return d.commonWork(c, c.Item, true)
+		return d.setSharedInk(c, c.Item, true)
 	case CloseInk:
-		return d.commonWork(c, c.Item, false)
+		return d.setSharedInk(c, c.Item, false)
 	case ClearLayer:
-		return d.onLayer(c, Sheet{c.Item, c.Document}, func(l ink.Layer) (ink.Body, error) { return l.Clear(c.Page) })
+		return d.decideChairLayerCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer) (ink.Body, error) { return l.Clear(c.Page) })
 	case LockLayer:
-		return d.onLayer(c, Sheet{c.Item, c.Document}, func(l ink.Layer) (ink.Body, error) {
-			return changed(l.Locked != c.On, ink.LayerLocked{On: c.On})
+		return d.decideChairLayerCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer) (ink.Body, error) {
+			return eventIf(l.Locked != c.On, ink.LayerLocked{On: c.On})
 		})
 	case HideLayer:
-		return d.onLayer(c, Sheet{c.Item, c.Document}, func(l ink.Layer) (ink.Body, error) {
-			return changed(l.Hidden != c.On, ink.LayerHidden{On: c.On})
+		return d.decideChairLayerCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer) (ink.Body, error) {
+			return eventIf(l.Hidden != c.On, ink.LayerHidden{On: c.On})
 		})
 	case EraseStrokes:
 		return d.eraseStrokes(c)
 	case AddStroke:
-		return d.write(c, Sheet{c.Item, c.Document}, func(l ink.Layer, on ink.Sheet) (ink.Body, error) {
+		return d.decideDrawing(c, LayerID{c.Item, c.Document}, func(l ink.Layer, on ink.PageBounds) (ink.Body, error) {
 			return l.Add(on, c.Stroke, string(d.a.Person))
 		})
 	case ReplaceStrokes:
-		return d.write(c, Sheet{c.Item, c.Document}, func(l ink.Layer, on ink.Sheet) (ink.Body, error) {
+		return d.decideDrawing(c, LayerID{c.Item, c.Document}, func(l ink.Layer, on ink.PageBounds) (ink.Body, error) {
 			return l.Replace(on, c.IDs, c.Strokes, string(d.a.Person))
 		})
 	}
 	return refuse(UnknownKind, c.Kind())
 }
 
-func changed(yes bool, b ink.Body) (ink.Body, error) {
+func eventIf(yes bool, b ink.Body) (ink.Body, error) {
 	if !yes {
-		return nil, nil //nolint:nilnil // fulfilled already
+		return nil, nil //nolint:nilnil // already satisfied
 	}
 	return b, nil
 }
 
-func (d *decision) commonWork(c Command, item ItemID, on bool) error {
-	if err := d.presentedItem(item); err != nil {
+func (d *decision) setSharedInk(c Command, item ItemID, on bool) error {
+	if err := d.requireRunningItem(item); err != nil {
 		return err
 	}
-	if err := d.asChair(c); err != nil {
+	if err := d.requireChair(c); err != nil {
 		return err
 	}
-	if d.s.Contents[item].Common == on {
+	if d.s.Contents[item].InkOpen == on {
 		return nil
 	}
 	if on {
@@ -169,33 +165,33 @@ func (d *decision) commonWork(c Command, item ItemID, on bool) error {
 	return nil
 }
 
-// sheet finds the document of a layer.
-func (d *decision) sheet(id Sheet) (Document, error) {
+// layerDocument returns the document of a layer.
+func (d *decision) layerDocument(id LayerID) (Document, error) {
 	_, doc, err := d.document(id.Item, id.Document)
 	return doc, err
 }
 
-// onLayer decides what only the chair does with a layer.
-func (d *decision) onLayer(c Command, id Sheet, decide func(ink.Layer) (ink.Body, error)) error {
-	if _, err := d.sheet(id); err != nil {
+// decideChairLayerCommand decides a layer command that only the chair may give.
+func (d *decision) decideChairLayerCommand(c Command, id LayerID, decide func(ink.Layer) (ink.Body, error)) error {
+	if _, err := d.layerDocument(id); err != nil {
 		return err
 	}
-	if err := d.asChair(c); err != nil {
+	if err := d.requireChair(c); err != nil {
 		return err
 	}
 	b, err := decide(d.s.Layers[id])
-	return d.drawn(id, b, err)
+	return d.emitInk(id, b, err)
 }
 
-// eraseStrokes takes back one's own strokes, also when one may not write any
-// more; a locked layer is only the chair's to change.
+// eraseStrokes lets people erase their own strokes even when they may no longer annotate. Only the chair may change a
+// locked or hidden layer.
 func (d *decision) eraseStrokes(c EraseStrokes) error {
-	id := Sheet{c.Item, c.Document}
-	if _, err := d.sheet(id); err != nil {
+	id := LayerID{c.Item, c.Document}
+	if _, err := d.layerDocument(id); err != nil {
 		return err
 	}
 	layer := d.s.Layers[id]
-	onBehalf, chairs := d.s.acts(d.a.Person)
+	onBehalf, chairs := d.s.chairAuthority(d.a.Person)
 	if !chairs && (layer.Locked || layer.Hidden) {
 		return refuse(BadState, "layer")
 	}
@@ -207,38 +203,38 @@ func (d *decision) eraseStrokes(c EraseStrokes) error {
 			}
 		}
 	}
-	return d.drawn(id, b, err)
+	return d.emitInk(id, b, err)
 }
 
-// write decides what puts strokes on a page.
-func (d *decision) write(c Command, id Sheet, decide func(ink.Layer, ink.Sheet) (ink.Body, error)) error {
-	doc, err := d.sheet(id)
+// decideDrawing decides a command that adds strokes.
+func (d *decision) decideDrawing(c Command, id LayerID, decide func(ink.Layer, ink.PageBounds) (ink.Body, error)) error {
+	doc, err := d.layerDocument(id)
 	if err != nil {
 		return err
 	}
-	if !d.s.MayInk(d.a.Person, id.Item) {
+	if !d.s.MayAnnotate(d.a.Person, id.Item) {
 		if d.s.Current != id.Item || !d.s.inSitting() {
 			return refuse(BadState, "item is not running")
 		}
 		return refuse(NotAllowed, c.Kind())
 	}
 	layer := d.s.Layers[id]
-	if _, chairs := d.s.acts(d.a.Person); (layer.Locked || layer.Hidden) && !chairs {
+	if _, chairs := d.s.chairAuthority(d.a.Person); (layer.Locked || layer.Hidden) && !chairs {
 		return refuse(BadState, "layer")
 	}
-	b, err := decide(layer, ink.Sheet{Pages: func(version int) (int, bool) {
+	b, err := decide(layer, ink.PageBounds{Pages: func(version int) (int, bool) {
 		if version < 1 {
 			return 0, false
 		}
 		v, ok := doc.Version(version)
 		return v.Pages, ok
 	}})
-	return d.drawn(id, b, err)
+	return d.emitInk(id, b, err)
 }
 
-// drawn emits what package ink decided, or refuses with its reason.
-func (d *decision) drawn(id Sheet, b ink.Body, err error) error {
-	var refused *ink.Refused
+// emitInk emits the event decided by package ink, or converts its error to a refusal.
+func (d *decision) emitInk(id LayerID, b ink.Body, err error) error {
+	var refused *ink.Refusal
 	switch {
 	case errors.As(err, &refused):
 		return refuse(Code(refused.Code), refused.What)
@@ -250,32 +246,34 @@ func (d *decision) drawn(id Sheet, b ink.Body, err error) error {
 	return nil
 }
 
-// endCommonWork closes common writing with the item, in the item's own
-// stream: no stream depends on another.
-func (d *decision) endCommonWork() {
+// endSharedInk ends shared annotation when the item ends. The event goes to the item's stream, so that no stream
+// depends on another.
+func (d *decision) endSharedInk() {
 	cur := d.s.Current
-	if cur == "" || !d.s.Contents[cur].Common {
+	if cur == "" || !d.s.Contents[cur].InkOpen {
 		return
 	}
-	if d.ends(cur) {
+	if d.endsItem(cur) {
 		d.emit(cur, InkClosed{})
 	}
 }
 
-// validSheet reports whether ids can name a layer.
-func (s Sheet) valid() bool { return text.ValidID(string(s.Item)) && text.ValidID(string(s.Document)) }
+// valid reports whether both IDs are well-formed.
+func (s LayerID) valid() bool {
+	return text.ValidID(string(s.Item)) && text.ValidID(string(s.Document))
+}
 
-// HasSheet reports whether the item has the document, as far as known here.
-func (s State) HasSheet(id Sheet) bool {
+// HasLayerDocument reports whether the layer's document exists in this State.
+func (s State) HasLayerDocument(id LayerID) bool {
 	_, ok := s.Contents[id.Item].Document(id.Document)
 	return ok
 }
 
-// LayerSnapshot encodes one layer's stream's part of the state.
-func (s State) LayerSnapshot(id Sheet) ([]byte, error) { return json.Marshal(s.Layers[id]) }
+// LayerSnapshot encodes the state of one layer's stream.
+func (s State) LayerSnapshot(id LayerID) ([]byte, error) { return json.Marshal(s.Layers[id]) }
 
-// RestoreLayer replaces one layer by a snapshot.
-func (s State) RestoreLayer(id Sheet, snapshot []byte) (State, error) {
+// RestoreLayer replaces one layer with a snapshot.
+func (s State) RestoreLayer(id LayerID, snapshot []byte) (State, error) {
 	var l ink.Layer
 	if err := json.Unmarshal(snapshot, &l); err != nil {
 		return s, err
@@ -283,8 +281,8 @@ func (s State) RestoreLayer(id Sheet, snapshot []byte) (State, error) {
 	return s.withLayer(id, l), nil
 }
 
-// ForgetLayer drops a layer that is no longer followed.
-func (s State) ForgetLayer(id Sheet) State {
+// EvictLayer removes a layer that is no longer subscribed to.
+func (s State) EvictLayer(id LayerID) State {
 	if _, ok := s.Layers[id]; !ok {
 		return s
 	}
@@ -293,18 +291,18 @@ func (s State) ForgetLayer(id Sheet) State {
 	return s
 }
 
-func (s State) withLayer(id Sheet, l ink.Layer) State {
+func (s State) withLayer(id LayerID, l ink.Layer) State {
 	s.Layers = maps.Clone(s.Layers)
 	if s.Layers == nil {
-		s.Layers = map[Sheet]ink.Layer{}
+		s.Layers = map[LayerID]ink.Layer{}
 	}
 	s.Layers[id] = l
 	return s
 }
 
-// applyLayer folds an event of a layer's stream.
+// applyLayer applies an event of a layer's stream.
 func (s State) applyLayer(e Event) State {
-	id := Sheet{e.Item, e.Document}
+	id := LayerID{e.Item, e.Document}
 	if !id.valid() {
 		return s
 	}

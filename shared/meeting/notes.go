@@ -9,157 +9,155 @@ import (
 	"phonghop/shared/text"
 )
 
-// Commands of the secretaries' notes in time. Item is empty for what was said
-// outside of all items. They are taken after the meeting has ended, too.
+// Commands on the secretaries' timestamped notes. Item is empty for notes outside any item. They are accepted even
+// after the meeting is closed.
 type (
-	// TakeNote writes down what is said, under an id the client chose. At is when
-	// it was said, for what is written without a connection or later; zero: now.
+	// TakeNote adds a note with a client-chosen ID. At is when the words were spoken, for notes written offline or
+	// later; zero means now.
 	TakeNote struct {
 		Item ItemID      `json:"item,omitempty"`
 		Note desk.NoteID `json:"note"`
 		At   time.Time   `json:"at,omitzero"`
 		Text string      `json:"text"`
 	}
-	// MendNote corrects the text of a note, one's own or another secretary's.
-	MendNote struct {
+	// EditNote changes the text of any secretary's note.
+	EditNote struct {
 		Item ItemID      `json:"item,omitempty"`
 		Note desk.NoteID `json:"note"`
 		Text string      `json:"text"`
 	}
-	// RemoveNote takes a note away.
+	// RemoveNote deletes a note.
 	RemoveNote struct {
 		Item ItemID      `json:"item,omitempty"`
 		Note desk.NoteID `json:"note"`
 	}
 )
 
-// Events of the secretaries' streams.
+// Events of the secretariat streams.
 type (
-	// NoteTaken adds a note on what somebody said, or nobody who had the floor.
+	// NoteTaken adds a note. Speaker is who had the floor, if anyone.
 	NoteTaken struct {
 		Note    desk.NoteID `json:"note"`
 		At      time.Time   `json:"at"`
 		Speaker PersonID    `json:"speaker,omitempty"`
 		Text    string      `json:"text"`
 	}
-	// NoteMended corrects the text of a note.
-	NoteMended struct {
+	// NoteEdited changes the text of a note.
+	NoteEdited struct {
 		Note desk.NoteID `json:"note"`
 		Text string      `json:"text"`
 	}
-	// NoteRemoved takes a note away.
+	// NoteRemoved deletes a note.
 	NoteRemoved struct {
 		Note desk.NoteID `json:"note"`
 	}
 )
 
-// The kinds, as they travel.
+// Kind implements Command.
 func (TakeNote) Kind() string   { return "note.take" }
-func (MendNote) Kind() string   { return "note.mend" }
+func (EditNote) Kind() string   { return "note.mend" }
 func (RemoveNote) Kind() string { return "note.remove" }
 
-// The kinds, as they stand in the log. Never change one.
+// Kind implements Body. Event kinds are persisted and must never change.
 func (NoteTaken) Kind() string   { return "note.taken" }
-func (NoteMended) Kind() string  { return "note.mended" }
+func (NoteEdited) Kind() string  { return "note.mended" }
 func (NoteRemoved) Kind() string { return "note.removed" }
 
-// deskBodies are the events of the secretaries' streams, for the codec.
-func deskBodies() []Body {
-	return []Body{NoteTaken{}, NoteMended{}, NoteRemoved{}, CallMade{}, CallMarked{}, NoticeGiven{}, PapersAsked{}, PapersReminded{}, PaperHandedIn{}, PaperSettled{}}
+// secretariatBodies returns the secretariat events, for the codec.
+func secretariatBodies() []Body {
+	return []Body{NoteTaken{}, NoteEdited{}, NoteRemoved{}, ServiceRequested{}, ServiceStateSet{}, AnnouncementMade{}, SubmissionRequested{}, SubmitterReminded{}, Submitted{}, SubmissionResolved{}}
 }
 
-// deskCommands are the commands on them, for the codec.
-func deskCommands() []Command {
-	return []Command{TakeNote{}, MendNote{}, RemoveNote{}, MakeCall{}, MarkCall{}, GiveNotice{},
-		AskPapers{}, RemindPapers{}, HandIn{}, TakeBackPaper{}, AcceptPaper{}, ReturnPaper{}}
+// secretariatCommands returns the secretariat commands, for the codec.
+func secretariatCommands() []Command {
+	return []Command{TakeNote{}, EditNote{}, RemoveNote{}, RequestService{}, SetServiceState{}, Announce{},
+		RequestSubmission{}, RemindSubmitter{}, Submit{}, WithdrawSubmission{}, AcceptSubmission{}, ReturnSubmission{}}
 }
 
-// MaySeeDesk reports whether the person may read the secretaries' stream of an
-// item, or with "" the meeting's: its secretaries, as far as they see the item,
-// the meeting's from publication on.
-func (s State) MaySeeDesk(who PersonID, id ItemID) bool {
+// MaySeeSecretariat reports whether the person may read the secretariat stream of an item, or of the meeting if id is
+// "". Secretaries may read those of the items they can see, and the meeting's after publication.
+func (s State) MaySeeSecretariat(who PersonID, id ItemID) bool {
 	return s.People[who].Has(Secretary) && (id == "" && s.Phase != Draft || id != "" && s.MaySee(who, id))
 }
 
-// DeskSnapshot encodes the part of the state that a secretaries' stream has.
-func (s State) DeskSnapshot(id ItemID) ([]byte, error) { return json.Marshal(s.Desks[id]) }
+// SecretariatSnapshot encodes the state of one secretariat stream.
+func (s State) SecretariatSnapshot(id ItemID) ([]byte, error) { return json.Marshal(s.Secretariat[id]) }
 
-// RestoreDesk replaces it by a snapshot.
-func (s State) RestoreDesk(id ItemID, snapshot []byte) (State, error) {
-	var d desk.Desk
+// RestoreSecretariat replaces the state of one secretariat stream with a snapshot.
+func (s State) RestoreSecretariat(id ItemID, snapshot []byte) (State, error) {
+	var d desk.State
 	if err := json.Unmarshal(snapshot, &d); err != nil {
 		return s, err
 	}
-	return s.withDesk(id, d), nil
+	return s.withSecretariat(id, d), nil
 }
 
-// ForgetDesk drops what is known of a secretaries' stream.
-func (s State) ForgetDesk(id ItemID) State {
-	if _, ok := s.Desks[id]; ok {
-		s.Desks = maps.Clone(s.Desks)
-		delete(s.Desks, id)
+// EvictSecretariat removes one secretariat stream from the state.
+func (s State) EvictSecretariat(id ItemID) State {
+	if _, ok := s.Secretariat[id]; ok {
+		s.Secretariat = maps.Clone(s.Secretariat)
+		delete(s.Secretariat, id)
 	}
 	return s
 }
 
-func (s State) withDesk(id ItemID, d desk.Desk) State {
-	s.Desks = maps.Clone(s.Desks)
-	if s.Desks == nil {
-		s.Desks = map[ItemID]desk.Desk{}
+func (s State) withSecretariat(id ItemID, d desk.State) State {
+	s.Secretariat = maps.Clone(s.Secretariat)
+	if s.Secretariat == nil {
+		s.Secretariat = map[ItemID]desk.State{}
 	}
-	s.Desks[id] = d
+	s.Secretariat[id] = d
 	return s
 }
 
-// applyDesk folds an event of a secretaries' stream.
-func (s State) applyDesk(e Event) State {
-	d := s.Desks[e.Item]
+// applySecretariat applies an event of a secretariat stream.
+func (s State) applySecretariat(e Event) State {
+	d := s.Secretariat[e.Item]
 	switch b := e.Body.(type) {
 	case NoteTaken:
-		d = d.Take(desk.Note{ID: b.Note, At: b.At, Speaker: b.Speaker, By: e.By, Text: b.Text})
-	case NoteMended:
-		d = d.Mend(b.Note, b.Text, e.By, e.At)
+		d = d.AddNote(desk.Note{ID: b.Note, At: b.At, Speaker: b.Speaker, By: e.By, Text: b.Text})
+	case NoteEdited:
+		d = d.EditNote(b.Note, b.Text, e.By, e.At)
 	case NoteRemoved:
-		d = d.Remove(b.Note)
-	case CallMade, CallMarked:
+		d = d.RemoveNote(b.Note)
+	case ServiceRequested, ServiceStateSet:
 		if e.Item != "" {
 			return s
 		}
-		d.Calls = e.calls(d.Calls)
-	case PapersAsked, PapersReminded, PaperHandedIn, PaperSettled:
-		d = e.papers(d)
+		d.ServiceRequests = e.applyToRequests(d.ServiceRequests)
+	case SubmissionRequested, SubmitterReminded, Submitted, SubmissionResolved:
+		d = e.applySubmission(d)
 	default:
 		return s
 	}
-	return s.withDesk(e.Item, d)
+	return s.withSecretariat(e.Item, d)
 }
 
-// notes decides the commands of the secretaries' notes.
-func (d *decision) notes(c Command) error {
+func (d *decision) decideNote(c Command) error {
 	switch c := c.(type) {
 	case TakeNote:
 		return d.takeNote(c)
-	case MendNote:
-		return d.mendNote(c)
+	case EditNote:
+		return d.editNote(c)
 	case RemoveNote:
-		if err := d.atDesk(c, c.Item); err != nil {
+		if err := d.requireMayTakeNotes(c, c.Item); err != nil {
 			return err
 		}
-		if _, there := d.s.Desks[c.Item].Note(c.Note); there {
-			d.note(c.Item, NoteRemoved{c.Note})
+		if _, there := d.s.Secretariat[c.Item].Note(c.Note); there {
+			d.emitSecretariat(c.Item, NoteRemoved{c.Note})
 		}
 		return nil
 	}
 	return refuse(UnknownKind, c.Kind())
 }
 
-func (d *decision) note(item ItemID, b Body) {
+func (d *decision) emitSecretariat(item ItemID, b Body) {
 	d.emit(item, b)
-	d.events[len(d.events)-1].Desk = true
+	d.events[len(d.events)-1].Secretariat = true
 }
 
-// atDesk checks that the actor is a secretary who sees the item.
-func (d *decision) atDesk(c Command, item ItemID) error {
+// requireMayTakeNotes checks that the meeting is published and that the actor is a secretary who may see the item.
+func (d *decision) requireMayTakeNotes(c Command, item ItemID) error {
 	switch {
 	case !d.s.People[d.a.Person].Has(Secretary):
 		if item != "" && !d.s.MaySee(d.a.Person, item) {
@@ -168,57 +166,57 @@ func (d *decision) atDesk(c Command, item ItemID) error {
 		return refuse(NotAllowed, c.Kind())
 	case d.s.Phase == Draft:
 		return refuse(BadState, string(Draft))
-	case !d.s.MaySeeDesk(d.a.Person, item):
+	case !d.s.MaySeeSecretariat(d.a.Person, item):
 		return refuse(NotFound, "item")
 	}
 	return nil
 }
 
 func (d *decision) takeNote(c TakeNote) error {
-	if err := d.atDesk(c, c.Item); err != nil {
+	if err := d.requireMayTakeNotes(c, c.Item); err != nil {
 		return err
 	}
-	body, ok := text.Paragraphs(c.Text, 1, desk.MaxNoteText)
+	body, ok := text.CleanParagraphs(c.Text, 1, desk.MaxNoteText)
 	switch {
 	case !ok:
 		return refuse(Invalid, "text")
 	case !text.ValidID(string(c.Note)):
 		return refuse(Invalid, "note")
-	case !saneTime(c.At):
+	case !isPlausibleTime(c.At):
 		return refuse(Invalid, "at")
 	}
 	at := c.At.UTC().Truncate(time.Millisecond)
 	if c.At.IsZero() || at.After(d.at) {
 		at = d.at
 	}
-	if old, there := d.s.Desks[c.Item].Note(c.Note); there {
+	if old, there := d.s.Secretariat[c.Item].Note(c.Note); there {
 		if old.By == d.a.Person && old.Text == body {
 			return nil
 		}
 		return refuse(Exists, "note")
 	}
-	taken := NoteTaken{c.Note, at, d.s.Contents[c.Item].Floor.At(at), body}
-	if d.s.notesTaken() >= desk.MaxNotes || !d.s.Desks[c.Item].Holds(desk.Note{ID: c.Note, At: at, Speaker: taken.Speaker, By: d.a.Person, Text: body}) {
+	taken := NoteTaken{c.Note, at, d.s.Contents[c.Item].Floor.SpeakerAt(at), body}
+	if d.s.countNotes() >= desk.MaxNotes || !d.s.Secretariat[c.Item].HasRoomFor(desk.Note{ID: c.Note, At: at, Speaker: taken.Speaker, By: d.a.Person, Text: body}) {
 		return refuse(TooMany, "notes")
 	}
-	d.note(c.Item, taken)
+	d.emitSecretariat(c.Item, taken)
 	return nil
 }
 
-func (s State) notesTaken() int {
+func (s State) countNotes() int {
 	n := 0
-	for _, d := range s.Desks {
+	for _, d := range s.Secretariat {
 		n += len(d.Notes)
 	}
 	return n
 }
 
-func (d *decision) mendNote(c MendNote) error {
-	if err := d.atDesk(c, c.Item); err != nil {
+func (d *decision) editNote(c EditNote) error {
+	if err := d.requireMayTakeNotes(c, c.Item); err != nil {
 		return err
 	}
-	body, ok := text.Paragraphs(c.Text, 1, desk.MaxNoteText)
-	old, there := d.s.Desks[c.Item].Note(c.Note)
+	body, ok := text.CleanParagraphs(c.Text, 1, desk.MaxNoteText)
+	old, there := d.s.Secretariat[c.Item].Note(c.Note)
 	switch {
 	case !ok:
 		return refuse(Invalid, "text")
@@ -227,10 +225,10 @@ func (d *decision) mendNote(c MendNote) error {
 	case old.Text == body:
 		return nil
 	}
-	old.Text, old.Mended, old.MendedBy = body, d.at, d.a.Person
-	if !d.s.Desks[c.Item].Holds(old) {
+	old.Text, old.EditedAt, old.EditedBy = body, d.at, d.a.Person
+	if !d.s.Secretariat[c.Item].HasRoomFor(old) {
 		return refuse(TooMany, "notes")
 	}
-	d.note(c.Item, NoteMended{c.Note, body})
+	d.emitSecretariat(c.Item, NoteEdited{c.Note, body})
 	return nil
 }

@@ -5,41 +5,40 @@ import (
 	"iter"
 )
 
-// People is a set of people, sorted by their ids. It never changes: With returns
-// another one, which shares nearly all its memory with the first. The zero value is
-// empty. In JSON it is a list.
-type People struct{ all ByPerson[struct{}] }
+// PersonSet is an immutable set of people, sorted by ID. With returns a copy that shares nearly all memory with the
+// original. The zero value is empty. It is encoded as a JSON array.
+type PersonSet struct{ all PersonMap[struct{}] }
 
-// PeopleOf makes a set of a list.
-func PeopleOf(all ...PersonID) (p People) {
+// NewPersonSet creates a set of the given people.
+func NewPersonSet(all ...PersonID) (p PersonSet) {
 	for _, who := range all {
 		p = p.With(who)
 	}
 	return p
 }
 
-// With is the same with one more person.
-func (p People) With(who PersonID) People {
+// With returns a copy that includes the person.
+func (p PersonSet) With(who PersonID) PersonSet {
 	if p.Has(who) {
 		return p
 	}
-	return People{p.all.With(who, struct{}{})}
+	return PersonSet{p.all.With(who, struct{}{})}
 }
 
-// Has reports whether somebody is in it.
-func (p People) Has(who PersonID) bool {
-	_, ok := p.all.Of(who)
+// Has reports whether the person is in the set.
+func (p PersonSet) Has(who PersonID) bool {
+	_, ok := p.all.Get(who)
 	return ok
 }
 
-// Len is how many there are.
-func (p People) Len() int { return p.all.Len() }
+// Len returns the number of people.
+func (p PersonSet) Len() int { return p.all.Len() }
 
-// IsZero reports whether nobody is in it, for JSON.
-func (p People) IsZero() bool { return p.all.IsZero() }
+// IsZero reports whether the set is empty. It supports the omitzero JSON option.
+func (p PersonSet) IsZero() bool { return p.all.IsZero() }
 
-// All lists them, sorted.
-func (p People) All() iter.Seq[PersonID] {
+// All iterates over the people in order of ID.
+func (p PersonSet) All() iter.Seq[PersonID] {
 	return func(yield func(PersonID) bool) {
 		for who := range p.all.All() {
 			if !yield(who) {
@@ -49,8 +48,8 @@ func (p People) All() iter.Seq[PersonID] {
 	}
 }
 
-// List is a copy as a list; nil where it is empty.
-func (p People) List() []PersonID {
+// List returns the people as a sorted slice, or nil if the set is empty.
+func (p PersonSet) List() []PersonID {
 	if p.Len() == 0 {
 		return nil
 	}
@@ -62,14 +61,14 @@ func (p People) List() []PersonID {
 }
 
 // MarshalJSON implements json.Marshaler.
-func (p People) MarshalJSON() ([]byte, error) { return json.Marshal(p.List()) }
+func (p PersonSet) MarshalJSON() ([]byte, error) { return json.Marshal(p.List()) }
 
 // UnmarshalJSON implements json.Unmarshaler.
-func (p *People) UnmarshalJSON(data []byte) error {
+func (p *PersonSet) UnmarshalJSON(data []byte) error {
 	var all []PersonID
 	if err := json.Unmarshal(data, &all); err != nil {
 		return err
 	}
-	*p = PeopleOf(all...)
+	*p = NewPersonSet(all...)
 	return nil
 }

@@ -16,7 +16,7 @@ import (
 	"phonghop/shared/seating"
 )
 
-// samples has one sensible command of every kind.
+// samples returns one valid command of each kind.
 func samples() []meeting.Command {
 	file := func(item meeting.ItemID) meeting.AttachDocument {
 		return meeting.AttachDocument{Item: item, Document: "draft", Hash: hash("c"), Name: "c.pdf", Pages: 2, Bytes: 10}
@@ -28,8 +28,8 @@ func samples() []meeting.Command {
 		meeting.Describe{Description: meeting.Description{Title: "Phiên họp bất thường"}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: "late", Name: "Đến sau"}},
 		meeting.RemoveParticipant{Person: guest},
-		meeting.AddItem{ID: "delta", Type: meeting.Other, Brief: meeting.Brief{Title: "Delta"}},
-		meeting.ChangeItem{ID: "alpha", Type: meeting.Report, Brief: meeting.Brief{Title: "Alpha khác"}},
+		meeting.AddItem{ID: "delta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Delta"}},
+		meeting.ChangeItem{ID: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Alpha khác"}},
 		meeting.MoveItem{ID: "alpha"},
 		meeting.RemoveItem{ID: "alpha"},
 		meeting.RestoreItem{ID: "alpha"},
@@ -48,27 +48,27 @@ func samples() []meeting.Command {
 		meeting.Close{},
 		meeting.PassChair{To: vice},
 		meeting.SetItemState{Item: "gamma", To: meeting.Running},
-		meeting.ChooseWall{Show: meeting.WallAgenda},
-		meeting.Recall{Item: "alpha"},
+		meeting.SetProjectorView{Show: meeting.ProjectorAgenda},
+		meeting.RecallFollowers{Item: "alpha"},
 		meeting.HoldFollowers{Item: "alpha", On: true},
 		meeting.GivePresenter{Item: "alpha", To: delegate},
-		meeting.AskPresenter{Item: "alpha"},
-		meeting.DropAsk{Item: "alpha", Person: invited},
-		meeting.Show{Item: "alpha", Place: meeting.Place{Document: "report", Page: 3}},
-		meeting.GiveAnswer{Person: invited, Reply: meeting.Absent, Reason: "Đi công tác"},
+		meeting.RequestPresenter{Item: "alpha"},
+		meeting.CancelPresenterRequest{Item: "alpha", Person: invited},
+		meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Page: 3}},
+		meeting.GiveRSVP{Person: invited, Reply: meeting.Absent, Reason: "Đi công tác"},
 		meeting.RemindInvited{},
-		meeting.NotePresence{People: []meeting.PersonID{invited}, As: attendance.Present},
+		meeting.RecordPresence{People: []meeting.PersonID{invited}, As: attendance.Present},
 		meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true},
-		meeting.GiveSeat{Person: invited},
-		meeting.NoteGuests{Item: "alpha", As: attendance.Left},
-		meeting.NoteGuests{Item: "alpha", People: []meeting.PersonID{invited}, As: attendance.Present},
-	}, slices.Concat(floorSamples(), conclusionSamples(), noteSamples(), paperSamples(), callSamples(), voteSamples(live))...)
+		meeting.AssignSeat{Person: invited},
+		meeting.SetGuestPresence{Item: "alpha", As: attendance.Left},
+		meeting.SetGuestPresence{Item: "alpha", People: []meeting.PersonID{invited}, As: attendance.Present},
+	}, slices.Concat(floorSamples(), conclusionSamples(), noteSamples(), submissionSamples(), serviceSamples(), voteSamples(live))...)
 }
 
-// onRestricted are the commands that touch an item, on the restricted one.
-func onRestricted() []meeting.Command {
+// restrictedItemSamples returns the item commands, applied to the restricted item.
+func restrictedItemSamples() []meeting.Command {
 	return []meeting.Command{
-		meeting.ChangeItem{ID: "beta", Type: meeting.Report, Brief: meeting.Brief{Title: "Beta khác"}},
+		meeting.ChangeItem{ID: "beta", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Beta khác"}},
 		meeting.MoveItem{ID: "beta"},
 		meeting.SetAudience{ID: "beta"},
 		meeting.AttachDocument{Item: "beta", Document: "draft", Hash: hash("c"), Name: "c.pdf", Pages: 2, Bytes: 10},
@@ -76,34 +76,34 @@ func onRestricted() []meeting.Command {
 		meeting.RemoveDocument{Item: "beta", Document: "annex"},
 		meeting.SetItemState{Item: "beta", To: meeting.Suspended},
 		meeting.SetItemState{Item: "beta", To: meeting.Withdrawn, Reason: "Chưa đủ hồ sơ"},
-		meeting.Recall{Item: "beta"},
+		meeting.RecallFollowers{Item: "beta"},
 		meeting.HoldFollowers{Item: "beta", On: true},
 		meeting.GivePresenter{Item: "beta", To: vice},
-		meeting.AskPresenter{Item: "beta"},
-		meeting.DropAsk{Item: "beta", Person: vice},
-		meeting.Show{Item: "beta", Place: meeting.Place{Document: "report", Page: 3}},
-		meeting.AskFloor{Item: "beta", Type: floor.Point},
+		meeting.RequestPresenter{Item: "beta"},
+		meeting.CancelPresenterRequest{Item: "beta", Person: vice},
+		meeting.ShowPage{Item: "beta", PageRef: meeting.PageRef{Document: "report", Page: 3}},
+		meeting.RequestFloor{Item: "beta", Type: floor.NewPoint},
 		meeting.GiveFloor{Item: "beta", To: member},
-		meeting.NoteGuests{Item: "beta", As: attendance.Called},
-		meeting.GiveNotice{Item: "beta", Notice: "w2", Text: "Còn 5 phút"},
+		meeting.SetGuestPresence{Item: "beta", As: attendance.Called},
+		meeting.Announce{Item: "beta", Notice: "w2", Text: "Còn 5 phút"},
 		meeting.TakeNote{Item: "beta", Note: "n2", Text: "Đồng ý"},
-		meeting.MendNote{Item: "beta", Note: "n1", Text: "Không đồng ý"},
+		meeting.EditNote{Item: "beta", Note: "n1", Text: "Không đồng ý"},
 		meeting.RemoveNote{Item: "beta", Note: "n1"},
 		meeting.RecordConclusion{Item: "beta", Text: "Thống nhất phương án 2"},
 		meeting.ApproveConclusion{Item: "beta", Number: 1},
-		meeting.AskPapers{Item: "beta", From: member, Due: "2026-11-20"},
-		meeting.HandIn{Item: "beta", Paper: "p2", Hash: hash("b"), Name: "b.pdf", Pages: 2, Bytes: 10},
-		meeting.TakeBackPaper{Item: "beta", Paper: "p1"},
-		meeting.AcceptPaper{Item: "beta", Paper: "p1", Document: "draft"},
-		meeting.ReturnPaper{Item: "beta", Paper: "p1", Text: "Thiếu phụ lục"},
-		meeting.PrepareVote{Item: "beta", Vote: "new", Plan: plan(poll.Live)},
+		meeting.RequestSubmission{Item: "beta", From: member, Due: "2026-11-20"},
+		meeting.Submit{Item: "beta", Submission: "p2", Hash: hash("b"), Name: "b.pdf", Pages: 2, Bytes: 10},
+		meeting.WithdrawSubmission{Item: "beta", Submission: "p1"},
+		meeting.AcceptSubmission{Item: "beta", Submission: "p1", Document: "draft"},
+		meeting.ReturnSubmission{Item: "beta", Submission: "p1", Text: "Thiếu phụ lục"},
+		meeting.PrepareVote{Item: "beta", Vote: "new", Plan: plan(poll.NamedLive)},
 		meeting.OpenVote{Item: "beta", Vote: secret},
-		meeting.CastVote{Item: "beta", Vote: live, Ballot: mark(0)},
-		meeting.CastVote{Item: "beta", Vote: live, Ballot: mark(0), Person: member},
+		meeting.CastVote{Item: "beta", Vote: live, Ballot: ballotFor(0)},
+		meeting.CastVote{Item: "beta", Vote: live, Ballot: ballotFor(0), Person: member},
 	}
 }
 
-// phases are the points of a meeting's life at which every command is tried.
+// phases returns the meeting states in which every command is tried.
 func phases(t *testing.T) (names []string, states map[string]meeting.State) {
 	states = map[string]meeting.State{}
 	note := func(name string, s meeting.State) {
@@ -111,8 +111,8 @@ func phases(t *testing.T) (names []string, states map[string]meeting.State) {
 		states[name] = s
 	}
 	note("none", meeting.State{})
-	w := drafted(t)
-	askedPapers(t, w)
+	w := newDraftMeeting(t)
+	requestSubmissions(t, w)
 	note("draft", w.s)
 	w.must(t, secretary, meeting.Publish{})
 	w.must(t, secretary, meeting.AllowActing{Person: typist, On: true})
@@ -120,18 +120,18 @@ func phases(t *testing.T) (names []string, states map[string]meeting.State) {
 	w.must(t, chair, meeting.OpenSitting{})
 	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
 	w.must(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
-	w.must(t, invited, meeting.AskPresenter{Item: "alpha"})
+	w.must(t, invited, meeting.RequestPresenter{Item: "alpha"})
 	w.must(t, chair, meeting.GiveFloor{Item: "alpha", To: member})
-	w.must(t, invited, meeting.AskFloor{Item: "alpha", Type: floor.Point})
-	w.must(t, secretary, meeting.UseQuestions{On: true})
+	w.must(t, invited, meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint})
+	w.must(t, secretary, meeting.EnableQuestions{On: true})
 	w.must(t, invited, meeting.AskQuestion{Item: "alpha", Question: "q1", To: vice, Text: "Bao giờ xong?"})
-	w.must(t, chair, meeting.NoteGuests{Item: "alpha", As: attendance.Called})
+	w.must(t, chair, meeting.SetGuestPresence{Item: "alpha", As: attendance.Called})
 	w.must(t, secretary, meeting.TakeNote{Item: "alpha", Note: "n1", Text: "Đề nghị làm rõ số liệu"})
-	w.must(t, invited, meeting.MakeCall{Call: "c1", Type: desk.Water})
+	w.must(t, invited, meeting.RequestService{Call: "c1", Type: desk.Water})
 	w.must(t, secretary, meeting.RecordConclusion{Item: "alpha", Text: "Thống nhất phương án 1"})
 	note("open", w.s)
 	w.must(t, chair, meeting.PauseSitting{}) // it ends the speech
-	w.must(t, member, meeting.AskFloor{Item: "alpha", Type: floor.Point})
+	w.must(t, member, meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint})
 	note("paused", w.s)
 	w.must(t, chair, meeting.EndSitting{})
 	note("adjourned", w.s)
@@ -144,26 +144,25 @@ func outcome(s meeting.State, who meeting.PersonID, c meeting.Command) string {
 	events, err := meeting.Decide(s, actor(who), c, start)
 	switch {
 	case err != nil:
-		return string(code(err))
+		return string(refusalCode(err))
 	case len(events) == 0:
 		return "="
 	}
 	return fmt.Sprintf("ok%d", len(events))
 }
 
-// Who may give which command when. In the open meeting the chair presides,
-// the member presents, the typist may act for the chair, and the secretary may
-// not. "okN" means N events, "=" that the wish was fulfilled already.
-func TestWhoMayDoWhat(t *testing.T) {
+// The permission matrix by command, actor and phase. In the open meeting the chair presides, the member presents, and
+// the typist, but not the secretary, may act for the chair. "okN" means N events and "=" a no-op.
+func TestPermissionMatrix(t *testing.T) {
 	var out strings.Builder
 	names, states := phases(t)
 	seen := []string{}
 	for _, c := range append(samples(), inkSamples()...) {
 		seen = append(seen, c.Kind())
-		fmt.Fprintf(&out, "SPEC.md: for %s\n", rightOf(t, c.Kind()))
-		table(&out, c.Kind(), names, func(who meeting.PersonID, phase string) string {
+		fmt.Fprintf(&out, "SPEC.md: for %s\n", specPermission(t, c.Kind()))
+		writeTable(&out, c.Kind(), names, func(who meeting.PersonID, phase string) string {
 			got := outcome(states[phase], who, c)
-			if want, rule := ruled(who, phase, c); want != "" && got != want {
+			if want, rule := generalRuleOutcome(who, phase, c); want != "" && got != want {
 				t.Errorf("%s by %s, %s: %s, want %s %s", c.Kind(), who, phase, got, want, rule)
 			}
 			return got
@@ -174,38 +173,38 @@ func TestWhoMayDoWhat(t *testing.T) {
 	if all := meeting.CommandKinds(); !slices.Equal(seen, all) {
 		t.Errorf("a kind of command without a line in the table:\n%v\n%v", seen, all)
 	}
-	golden(t, "permissions.txt", out.String())
+	checkGolden(t, "permissions.txt", out.String())
 }
 
-// Who may do what to an item of restricted audience (secretary, vice, member,
-// no chair) while it waits and while it runs.
-func TestWhoMayTouchARestrictedItem(t *testing.T) {
-	waiting := opened(t)
-	running := opened(t)
+// Permissions on a restricted item (audience: secretary, vice and member, but not the chair) while it waits and while
+// it runs.
+func TestRestrictedItemPermissions(t *testing.T) {
+	waiting := newOpenMeeting(t)
+	running := newOpenMeeting(t)
 	waiting.must(t, secretary, meeting.PrepareVote{Item: "beta", Vote: secret, Plan: plan(poll.Secret)})
 	running.must(t, chair, meeting.SetItemState{Item: "beta", To: meeting.Running})
 	running.must(t, chair, meeting.PassChair{To: vice})
-	for _, w := range []*world{waiting, running} {
+	for _, w := range []*fixture{waiting, running} {
 		w.must(t, secretary, meeting.TakeNote{Item: "beta", Note: "n1", Text: "Đồng ý"})
 		w.must(t, secretary, meeting.RecordConclusion{Item: "beta", Text: "Thống nhất phương án 1"})
-		w.must(t, secretary, meeting.AskPapers{Item: "beta", From: delegate, Due: "2026-11-20"})
-		w.must(t, delegate, meeting.HandIn{Item: "beta", Paper: "p1", Hash: hash("c"), Name: "c.pdf", Pages: 2, Bytes: 10})
+		w.must(t, secretary, meeting.RequestSubmission{Item: "beta", From: delegate, Due: "2026-11-20"})
+		w.must(t, delegate, meeting.Submit{Item: "beta", Submission: "p1", Hash: hash("c"), Name: "c.pdf", Pages: 2, Bytes: 10})
 	}
 	states := map[string]meeting.State{"waits": waiting.s, "runs": running.s}
-	running.must(t, secretary, meeting.PrepareVote{Item: "beta", Vote: live, Plan: plan(poll.Live)})
+	running.must(t, secretary, meeting.PrepareVote{Item: "beta", Vote: live, Plan: plan(poll.NamedLive)})
 	running.must(t, vice, meeting.OpenVote{Item: "beta", Vote: live})
 	states["votes"] = running.s
 	var out strings.Builder
-	for _, c := range onRestricted() {
-		table(&out, c.Kind(), []string{"waits", "runs", "votes"}, func(who meeting.PersonID, phase string) string {
+	for _, c := range restrictedItemSamples() {
+		writeTable(&out, c.Kind(), []string{"waits", "runs", "votes"}, func(who meeting.PersonID, phase string) string {
 			return outcome(states[phase], who, c)
 		})
 	}
-	golden(t, "restricted.txt", out.String())
+	checkGolden(t, "restricted.txt", out.String())
 }
 
-// rightOf is what SPEC.md's tables of commands say of who may give one.
-func rightOf(t *testing.T, kind string) string {
+// specPermission returns who may give the command according to the tables in SPEC.md.
+func specPermission(t *testing.T, kind string) string {
 	t.Helper()
 	spec, err := os.ReadFile("../protocol/SPEC.md")
 	if err != nil {
@@ -220,9 +219,9 @@ func rightOf(t *testing.T, kind string) string {
 	return ""
 }
 
-// ruled is what one of SPEC.md's rules for all commands has somebody answered,
-// and the rule. What none speaks of depends on the command.
-func ruled(who meeting.PersonID, phase string, c meeting.Command) (want, rule string) {
+// generalRuleOutcome returns the outcome required by a SPEC.md rule that covers all commands, and that rule's ID. If
+// none applies, the outcome depends on the command.
+func generalRuleOutcome(who meeting.PersonID, phase string, c meeting.Command) (want, rule string) {
 	secretaries := []meeting.PersonID{secretary, typist}
 	_, creates := c.(meeting.Create)
 	_, closes := c.(meeting.Close)
@@ -233,15 +232,15 @@ func ruled(who meeting.PersonID, phase string, c meeting.Command) (want, rule st
 		return string(meeting.NotFound), "[C8]"
 	case c.Kind() == meeting.TakeOver{}.Kind() && phase != "draft":
 		return map[bool]string{true: "=", false: string(meeting.NotAllowed)}[who == secretary], "[C35]"
-	case phase == "draft" && who == delegate && slices.Contains(ofPreparer, c.Kind()):
+	case phase == "draft" && who == delegate && slices.Contains(submitterCommandKinds, c.Kind()):
 		return "ok1", "[C34]"
 	case phase == "draft" && !slices.Contains(secretaries, who):
 		return string(meeting.NotFound), "[A2]"
 	case phase == "closed" && closes:
 		return "=", "[C12]"
-	case slices.Contains(ofNotes, c.Kind()) && phase != "draft":
+	case slices.Contains(noteCommandKinds, c.Kind()) && phase != "draft":
 		return "", "[C30]"
-	case phase == "closed" && slices.Contains(takenAfterwards, c.Kind()):
+	case phase == "closed" && slices.Contains(allowedAfterClose, c.Kind()):
 		return "", "[C33]"
 	case phase == "closed":
 		return string(meeting.BadState), "[C12]"
@@ -249,13 +248,13 @@ func ruled(who meeting.PersonID, phase string, c meeting.Command) (want, rule st
 	return "", ""
 }
 
-func table(out *strings.Builder, title string, columns []string, cell func(who meeting.PersonID, column string) string) {
+func writeTable(out *strings.Builder, title string, columns []string, cell func(who meeting.PersonID, column string) string) {
 	fmt.Fprintf(out, "%-20s", title)
 	for _, c := range columns {
 		fmt.Fprintf(out, " %-12s", c)
 	}
 	out.WriteByte('\n')
-	for _, who := range cast {
+	for _, who := range allPeople {
 		fmt.Fprintf(out, "  %-18s", who)
 		for _, c := range columns {
 			fmt.Fprintf(out, " %-12s", cell(who, c))
@@ -265,7 +264,7 @@ func table(out *strings.Builder, title string, columns []string, cell func(who m
 	out.WriteByte('\n')
 }
 
-func golden(t *testing.T, name, got string) {
+func checkGolden(t *testing.T, name, got string) {
 	t.Helper()
 	lines := strings.Split(got, "\n")
 	for i := range lines {

@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// fingerprint is everything of a state, as text.
+// fingerprint serializes a state for comparison.
 func fingerprint(t rapid.TB, s meeting.State) string {
 	t.Helper()
 	snapshot, err := s.Snapshot()
@@ -27,20 +27,20 @@ func fingerprint(t rapid.TB, s meeting.State) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	desks, err := json.Marshal(s.Desks)
+	desks, err := json.Marshal(s.Secretariat)
 	if err != nil {
 		t.Fatal(err)
 	}
-	boxes, err := json.Marshal(s.Boxes)
+	boxes, err := json.Marshal(s.Inboxes)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return string(boxes) + string(snapshot) + "\n" + string(contents) + "\n" + string(sealed) + "\n" + string(desks)
 }
 
-// lived runs random commands by random actors; each is told to watch.
-func lived(t *rapid.T, tb testing.TB, watch func(w *world, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, err error)) *world {
-	w := started(t, tb)
+// runRandomCommands runs random commands by random actors and calls watch after each.
+func runRandomCommands(t *rapid.T, tb testing.TB, watch func(w *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, err error)) *fixture {
+	w := drawMeeting(t, tb)
 	for range rapid.IntRange(1, 60).Draw(t, "commands") {
 		who, c := drawActor(t, w.s), drawCommand(t)
 		before := w.s
@@ -54,17 +54,17 @@ func lived(t *rapid.T, tb testing.TB, watch func(w *world, before meeting.State,
 
 func TestReplayOfTheLogEqualsTheLiveState(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		w := lived(rt, t, nil)
+		w := runRandomCommands(rt, t, nil)
 		var again meeting.State
 		for _, e := range w.events {
-			again = meeting.Apply(again, wired(rt, e))
+			again = meeting.Apply(again, roundTrip(rt, e))
 		}
-		equal(rt, w.s, again)
+		wantEqualStates(rt, w.s, again)
 	})
 }
 
-// wired is the event after its way through the log.
-func wired(t rapid.TB, e meeting.Event) meeting.Event {
+// roundTrip encodes and decodes the event's body.
+func roundTrip(t rapid.TB, e meeting.Event) meeting.Event {
 	t.Helper()
 	data, err := meeting.EncodeBody(e.Body)
 	if err != nil {
@@ -76,16 +76,16 @@ func wired(t rapid.TB, e meeting.Event) meeting.Event {
 	return e
 }
 
-func equal(t rapid.TB, want, got meeting.State) {
+func wantEqualStates(t rapid.TB, want, got meeting.State) {
 	t.Helper()
 	if w, g := fingerprint(t, want), fingerprint(t, got); w != g {
 		t.Fatalf("states differ\nwant %s\ngot  %s", w, g)
 	}
 }
 
-func TestEachStreamFoldsOnItsOwn(t *testing.T) {
+func TestStreamsApplyIndependently(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		w := lived(rt, t, nil)
+		w := runRandomCommands(rt, t, nil)
 		type stream struct {
 			item    meeting.ItemID
 			sealed  bool
@@ -95,7 +95,7 @@ func TestEachStreamFoldsOnItsOwn(t *testing.T) {
 		}
 		streams := map[stream]meeting.State{}
 		for _, e := range w.events {
-			at := stream{e.Item, e.Sealed, e.Desk, e.To, e.Absence}
+			at := stream{e.Item, e.Sealed, e.Secretariat, e.To, e.Absence}
 			streams[at] = meeting.Apply(streams[at], e)
 		}
 		want, _ := w.s.Snapshot()
@@ -107,9 +107,9 @@ func TestEachStreamFoldsOnItsOwn(t *testing.T) {
 		if got, _ = streams[stream{absence: true}].AbsenceSnapshot(); string(want) != string(got) {
 			rt.Fatalf("the absence stream alone\nwant %s\ngot  %s", want, got)
 		}
-		for _, who := range cast {
-			want, _ := w.s.BoxSnapshot(who)
-			got, _ := streams[stream{to: who}].BoxSnapshot(who)
+		for _, who := range allPeople {
+			want, _ := w.s.InboxSnapshot(who)
+			got, _ := streams[stream{to: who}].InboxSnapshot(who)
 			if string(want) != string(got) {
 				rt.Fatalf("the stream of %s alone\nwant %s\ngot  %s", who, want, got)
 			}
@@ -125,8 +125,8 @@ func TestEachStreamFoldsOnItsOwn(t *testing.T) {
 			if string(want) != string(got) {
 				rt.Fatalf("the sealed stream of %s alone\nwant %s\ngot  %s", id, want, got)
 			}
-			want, _ = w.s.DeskSnapshot(id)
-			got, _ = streams[stream{item: id, desk: true}].DeskSnapshot(id)
+			want, _ = w.s.SecretariatSnapshot(id)
+			got, _ = streams[stream{item: id, desk: true}].SecretariatSnapshot(id)
 			if string(want) != string(got) {
 				rt.Fatalf("the secretaries' stream of %s alone\nwant %s\ngot  %s", id, want, got)
 			}
@@ -134,9 +134,9 @@ func TestEachStreamFoldsOnItsOwn(t *testing.T) {
 	})
 }
 
-func TestSnapshotAndTheRestEqualAll(t *testing.T) {
+func TestSnapshotPlusRemainingEventsEqualsReplay(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		w := lived(rt, t, nil)
+		w := runRandomCommands(rt, t, nil)
 		cut := rapid.IntRange(0, len(w.events)).Draw(rt, "cut")
 		var s meeting.State
 		for _, e := range w.events[:cut] {
@@ -159,21 +159,21 @@ func TestSnapshotAndTheRestEqualAll(t *testing.T) {
 				rt.Fatal(err)
 			}
 		}
-		for id := range s.Desks {
-			kept, err := s.DeskSnapshot(id)
+		for id := range s.Secretariat {
+			sealed, err := s.SecretariatSnapshot(id)
 			if err != nil {
 				rt.Fatal(err)
 			}
-			if restored, err = restored.RestoreDesk(id, kept); err != nil {
+			if restored, err = restored.RestoreSecretariat(id, sealed); err != nil {
 				rt.Fatal(err)
 			}
 		}
-		for who := range s.Boxes {
-			kept, err := s.BoxSnapshot(who)
+		for who := range s.Inboxes {
+			sealed, err := s.InboxSnapshot(who)
 			if err != nil {
 				rt.Fatal(err)
 			}
-			if restored, err = restored.RestoreBox(who, kept); err != nil {
+			if restored, err = restored.RestoreInbox(who, sealed); err != nil {
 				rt.Fatal(err)
 			}
 		}
@@ -189,7 +189,7 @@ func TestSnapshotAndTheRestEqualAll(t *testing.T) {
 		for _, e := range w.events[cut:] {
 			restored = meeting.Apply(restored, e)
 		}
-		equal(rt, w.s, restored)
+		wantEqualStates(rt, w.s, restored)
 	})
 }
 
@@ -198,7 +198,7 @@ var codes = []meeting.Code{meeting.NotAllowed, meeting.NotFound, meeting.BadStat
 
 func TestRefusedCommandsLeaveNoTrace(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		w := started(rt, t)
+		w := drawMeeting(rt, t)
 		for range 60 {
 			who, c := drawActor(rt, w.s), drawCommand(rt)
 			before := fingerprint(rt, w.s)
@@ -217,25 +217,24 @@ func TestRefusedCommandsLeaveNoTrace(t *testing.T) {
 	})
 }
 
-// givesAway lists the commands with which an actor can give away the very
-// right to give them; repeated, they are then refused. A resend of the same
-// command never comes that far: the server answers it from its receipt.
-var givesAway = []string{
+// selfRevokingKinds are the commands by which an actor can give up the right to give them, so that a repeat is
+// refused. A real resend never reaches Decide: the server answers it from its receipt.
+var selfRevokingKinds = []string{
 	meeting.PassChair{}.Kind(), meeting.GivePresenter{}.Kind(), meeting.AllowActing{}.Kind(),
 	meeting.SetParticipant{}.Kind(), meeting.RemoveParticipant{}.Kind(),
 }
 
-// eachItsOwn lists the calls, which mean something every time.
-var eachItsOwn = []string{meeting.Recall{}.Kind(), meeting.RemindVoters{}.Kind()}
+// nonIdempotentKinds are the commands that emit an event every time.
+var nonIdempotentKinds = []string{meeting.RecallFollowers{}.Kind(), meeting.RemindVoters{}.Kind()}
 
-func TestRepeatedWishMeansNothing(t *testing.T) {
+func TestCommandsAreIdempotent(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		lived(rt, t, func(w *world, _ meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, err error) {
-			if err != nil || slices.Contains(eachItsOwn, c.Kind()) {
+		runRandomCommands(rt, t, func(w *fixture, _ meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, err error) {
+			if err != nil || slices.Contains(nonIdempotentKinds, c.Kind()) {
 				return
 			}
 			again, err := meeting.Decide(w.s, actor(who), c, w.now)
-			if err != nil && len(events) > 0 && slices.Contains(givesAway, c.Kind()) {
+			if err != nil && len(events) > 0 && slices.Contains(selfRevokingKinds, c.Kind()) {
 				return
 			}
 			if err != nil || len(again) > 0 {
@@ -245,11 +244,11 @@ func TestRepeatedWishMeansNothing(t *testing.T) {
 	})
 }
 
-func TestApplyTakesAnyEventInAnyOrder(t *testing.T) {
+func TestApplyAcceptsAnyEventInAnyOrder(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		var s meeting.State
 		if rapid.Bool().Draw(rt, "from an open meeting") {
-			s = opened(t).s
+			s = newOpenMeeting(t).s
 		}
 		type memory struct {
 			s    meeting.State
@@ -257,8 +256,8 @@ func TestApplyTakesAnyEventInAnyOrder(t *testing.T) {
 		}
 		all := []memory{{s, fingerprint(rt, s)}}
 		for range rapid.IntRange(1, 60).Draw(rt, "events") {
-			// Going on from any earlier state makes branches, as prediction
-			// does: none may see what another one did.
+			// Continuing from an earlier state creates branches, as prediction does. Branches must not affect each
+			// other.
 			from := all[rapid.IntRange(max(0, len(all)-4), len(all)-1).Draw(rt, "from")].s
 			next := meeting.Apply(from, drawEvent(rt))
 			all = append(all, memory{next, fingerprint(rt, next)})
@@ -271,29 +270,29 @@ func TestApplyTakesAnyEventInAnyOrder(t *testing.T) {
 	})
 }
 
-func TestApplySkipsWhatItDoesNotKnow(t *testing.T) {
-	s := opened(t).s
+func TestApplySkipsUnknownEvents(t *testing.T) {
+	s := newOpenMeeting(t).s
 	body, err := meeting.DecodeBody([]byte(`{"kind":"floor.given","v":3,"data":{"person":"chair"}}`))
 	if err != nil {
 		t.Fatal(err)
 	}
-	equal(t, s, meeting.Apply(s, meeting.Event{Body: body}))
-	equal(t, s, meeting.Apply(s, meeting.Event{Body: body, Item: "alpha"}))
-	equal(t, s, meeting.Apply(s, meeting.Event{}))
+	wantEqualStates(t, s, meeting.Apply(s, meeting.Event{Body: body}))
+	wantEqualStates(t, s, meeting.Apply(s, meeting.Event{Body: body, Item: "alpha"}))
+	wantEqualStates(t, s, meeting.Apply(s, meeting.Event{}))
 }
 
 func TestInvariants(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		lived(rt, t, func(w *world, before meeting.State, who meeting.PersonID, c meeting.Command, _ []meeting.Event, _ error) {
-			if what := broken(before, w.s); what != "" {
+		runRandomCommands(rt, t, func(w *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, _ []meeting.Event, _ error) {
+			if what := firstViolation(before, w.s); what != "" {
 				rt.Fatalf("after %s by %s: %s\n%s", c.Kind(), who, what, fingerprint(rt, w.s))
 			}
 		})
 	})
 }
 
-// broken names the first rule that a state breaks.
-func broken(before, s meeting.State) string {
+// firstViolation returns the first invariant that the state violates, or "".
+func firstViolation(before, s meeting.State) string {
 	if !s.Exists() {
 		return ""
 	}
@@ -340,10 +339,10 @@ func broken(before, s meeting.State) string {
 	case (s.Phase == meeting.Open || s.Phase == meeting.Paused) && !s.People[s.Presiding].Has(meeting.Chair):
 		return "presided by somebody who may not preside"
 	}
-	return cmp.Or(brokenRights(s), brokenFloor(s), brokenGuests(s), brokenSeats(s))
+	return cmp.Or(permissionViolation(s), floorViolation(s), guestViolation(s), seatingViolation(s))
 }
 
-func brokenRights(s meeting.State) string {
+func permissionViolation(s meeting.State) string {
 	for _, p := range s.Acting {
 		if !s.People[p].Has(meeting.Secretary) {
 			return "somebody acts for the chair who is no secretary"

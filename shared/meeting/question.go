@@ -5,48 +5,44 @@ import (
 	"phonghop/shared/text"
 )
 
-// Commands on questions to somebody (chất vấn).
+// Commands on formal questions (chất vấn).
 type (
-	// UseQuestions says whether questions are taken in this meeting. Until
-	// somebody says so they are where people are addressed as deputies: in
-	// councils.
-	UseQuestions struct {
+	// EnableQuestions sets whether the meeting accepts questions. By default only councils do, that is, meetings whose
+	// form of address is Deputy.
+	EnableQuestions struct {
 		On bool `json:"on"`
 	}
-	// AskQuestion asks somebody something on the running item, under an id the
-	// client chose.
+	// AskQuestion puts a question on the running item to a participant. The client chooses the ID.
 	AskQuestion struct {
 		Item     ItemID           `json:"item"`
 		Question floor.QuestionID `json:"question"`
 		To       PersonID         `json:"to"`
 		Text     string           `json:"text"`
 	}
-	// WithdrawQuestion takes back a question that was not answered: one's own,
-	// the chair anybody's.
+	// WithdrawQuestion withdraws the actor's own unanswered question. The chair may withdraw anyone's.
 	WithdrawQuestion struct {
 		Item     ItemID           `json:"item"`
 		Question floor.QuestionID `json:"question"`
 	}
-	// CallQuestion has a question answered now: who was asked gets the floor, and
-	// the time for the answer from now on also where he has it already.
+	// CallQuestion calls for a question to be answered now. The addressee gets the floor; if they already have it, the
+	// time limit restarts from now.
 	CallQuestion struct {
 		Item     ItemID           `json:"item"`
 		Question floor.QuestionID `json:"question"`
 		Seconds  int              `json:"seconds,omitempty"`
 	}
-	// SettleQuestion says that a question was answered; the speech of who
-	// answered it ends, unless he was called to answer another one too.
-	SettleQuestion struct {
+	// MarkQuestionAnswered marks a question as answered. It ends the addressee's speech unless they were also called
+	// to answer another question.
+	MarkQuestionAnswered struct {
 		Item     ItemID           `json:"item"`
 		Question floor.QuestionID `json:"question"`
 	}
 )
 
-// Events of questions: the first in the meeting's stream, the others in the
-// item's.
+// Question events. The first is in the meeting stream, the others in the item's stream.
 type (
-	// QuestionsUsed says whether questions are taken.
-	QuestionsUsed struct {
+	// QuestionsEnabled sets whether questions are accepted.
+	QuestionsEnabled struct {
 		On bool `json:"on"`
 	}
 	// QuestionAsked adds a question.
@@ -56,57 +52,56 @@ type (
 		To       PersonID         `json:"to"`
 		Text     string           `json:"text"`
 	}
-	// QuestionMarked says where a question stands.
-	QuestionMarked struct {
+	// QuestionStateSet changes the state of a question.
+	QuestionStateSet struct {
 		Question floor.QuestionID    `json:"question"`
 		State    floor.QuestionState `json:"state"`
 	}
 )
 
-// The kinds, as they travel.
-func (UseQuestions) Kind() string     { return "questions.use" }
-func (AskQuestion) Kind() string      { return "question.ask" }
-func (WithdrawQuestion) Kind() string { return "question.withdraw" }
-func (CallQuestion) Kind() string     { return "question.call" }
-func (SettleQuestion) Kind() string   { return "question.settle" }
+// Kind implements Command.
+func (EnableQuestions) Kind() string      { return "questions.use" }
+func (AskQuestion) Kind() string          { return "question.ask" }
+func (WithdrawQuestion) Kind() string     { return "question.withdraw" }
+func (CallQuestion) Kind() string         { return "question.call" }
+func (MarkQuestionAnswered) Kind() string { return "question.settle" }
 
-// The kinds, as they stand in the log. Never change one.
-func (QuestionsUsed) Kind() string  { return "questions.used" }
-func (QuestionAsked) Kind() string  { return "question.asked" }
-func (QuestionMarked) Kind() string { return "question.marked" }
+// Kind implements Body. Event kinds are persisted and must never change.
+func (QuestionsEnabled) Kind() string { return "questions.used" }
+func (QuestionAsked) Kind() string    { return "question.asked" }
+func (QuestionStateSet) Kind() string { return "question.marked" }
 
-// Usage is whether something is used in a meeting, where somebody has said so.
-type Usage string
+// Toggle is an optional on/off setting. The empty value means the default.
+type Toggle string
 
-// What can be said about it.
+// Values of a Toggle.
 const (
-	Used   Usage = "on"
-	Unused Usage = "off"
+	ToggleOn  Toggle = "on"
+	ToggleOff Toggle = "off"
 )
 
-// TakesQuestions reports whether questions are taken in the meeting.
-func (s State) TakesQuestions() bool {
-	return s.Questions == Used || s.Questions == "" && s.Address == Deputy
+// AcceptsQuestions reports whether the meeting accepts questions.
+func (s State) AcceptsQuestions() bool {
+	return s.Questions == ToggleOn || s.Questions == "" && s.Address == Deputy
 }
 
-func (s State) usesQuestions(on bool) State {
-	if s.Questions = Unused; on {
-		s.Questions = Used
+func (s State) withQuestionsEnabled(on bool) State {
+	if s.Questions = ToggleOff; on {
+		s.Questions = ToggleOn
 	}
 	return s
 }
 
-// questions decides the commands on questions.
-func (d *decision) questions(c Command) error {
+func (d *decision) decideQuestion(c Command) error {
 	switch c := c.(type) {
-	case UseQuestions:
+	case EnableQuestions:
 		if !d.s.People[d.a.Person].Has(Secretary) {
-			if err := d.asChair(c); err != nil {
+			if err := d.requireChair(c); err != nil {
 				return err
 			}
 		}
-		if d.s.TakesQuestions() != c.On {
-			d.emit("", QuestionsUsed(c))
+		if d.s.AcceptsQuestions() != c.On {
+			d.emit("", QuestionsEnabled(c))
 		}
 		return nil
 	case AskQuestion:
@@ -115,17 +110,17 @@ func (d *decision) questions(c Command) error {
 		return d.withdrawQuestion(c)
 	case CallQuestion:
 		return d.callQuestion(c)
-	case SettleQuestion:
-		return d.settleQuestion(c)
+	case MarkQuestionAnswered:
+		return d.markQuestionAnswered(c)
 	}
 	return refuse(UnknownKind, c.Kind())
 }
 
 func (d *decision) askQuestion(c AskQuestion) error {
-	if err := d.presentedItem(c.Item); err != nil {
+	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
-	body, ok := text.Paragraphs(c.Text, 1, floor.MaxQuestionText)
+	body, ok := text.CleanParagraphs(c.Text, 1, floor.MaxQuestionText)
 	f := d.s.Contents[c.Item].Floor
 	old, there := f.Question(c.Question)
 	switch {
@@ -139,20 +134,20 @@ func (d *decision) askQuestion(c AskQuestion) error {
 		return nil
 	case there:
 		return refuse(Exists, "question")
-	case !d.s.TakesQuestions():
+	case !d.s.AcceptsQuestions():
 		return refuse(BadState, "questions")
 	case c.To == d.a.Person || !d.s.maySpeak(c.To, c.Item):
 		return refuse(NotFound, "to")
-	case f.AskedBy(d.a.Person) >= floor.MaxQuestionsOfOne || f.Unanswered() >= floor.MaxQuestions:
+	case f.AskedBy(d.a.Person) >= floor.MaxQuestionsPerPerson || f.Unanswered() >= floor.MaxQuestions:
 		return refuse(TooMany, "questions")
 	}
 	d.emit(c.Item, QuestionAsked{c.Question, d.a.Person, c.To, body})
 	return nil
 }
 
-// question finds a question of the running item.
-func (d *decision) question(item ItemID, id floor.QuestionID) (floor.Question, error) {
-	if err := d.presentedItem(item); err != nil {
+// findQuestion returns a question of the running item.
+func (d *decision) findQuestion(item ItemID, id floor.QuestionID) (floor.Question, error) {
+	if err := d.requireRunningItem(item); err != nil {
 		return floor.Question{}, err
 	}
 	q, ok := d.s.Contents[item].Floor.Question(id)
@@ -162,41 +157,40 @@ func (d *decision) question(item ItemID, id floor.QuestionID) (floor.Question, e
 	return q, nil
 }
 
-// mark says where a question stands, unless it stands there already. One that
-// is over stays so.
-func (d *decision) mark(item ItemID, q floor.Question, to floor.QuestionState) error {
+// setQuestionState changes the state of an open question. Answered and withdrawn questions cannot change.
+func (d *decision) setQuestionState(item ItemID, q floor.Question, to floor.QuestionState) error {
 	switch {
 	case q.State == to:
 		return nil
 	case !q.Open():
 		return refuse(BadState, string(q.State))
 	}
-	d.emit(item, QuestionMarked{q.ID, to})
+	d.emit(item, QuestionStateSet{q.ID, to})
 	return nil
 }
 
 func (d *decision) withdrawQuestion(c WithdrawQuestion) error {
-	q, err := d.question(c.Item, c.Question)
+	q, err := d.findQuestion(c.Item, c.Question)
 	if err != nil {
 		return err
 	}
 	if q.Asker != d.a.Person {
-		if err := d.asChair(c); err != nil {
+		if err := d.requireChair(c); err != nil {
 			return err
 		}
 	}
-	return d.mark(c.Item, q, floor.Withdrawn)
+	return d.setQuestionState(c.Item, q, floor.Withdrawn)
 }
 
 func (d *decision) callQuestion(c CallQuestion) error {
-	if err := d.chairsFloor(c, c.Item); err != nil {
+	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
 		return err
 	}
-	q, err := d.question(c.Item, c.Question)
+	q, err := d.findQuestion(c.Item, c.Question)
 	if err != nil {
 		return err
 	}
-	if err := d.mark(c.Item, q, floor.Called); err != nil {
+	if err := d.setQuestionState(c.Item, q, floor.Called); err != nil {
 		return err
 	}
 	if err := d.giveFloor(GiveFloor{Item: c.Item, To: q.To, Seconds: c.Seconds}); err != nil {
@@ -206,23 +200,23 @@ func (d *decision) callQuestion(c CallQuestion) error {
 	if speech.Person != q.To || q.State == floor.Called {
 		return nil
 	}
-	if limit := speech.More(d.at, c.Seconds); limit != speech.Seconds { // he speaks already, and has this answer's time from now
-		d.emit(c.Item, FloorLimited{limit})
+	if limit := speech.ExtendedLimit(d.at, c.Seconds); limit != speech.Seconds { // they already have the floor: this answer's time starts now
+		d.emit(c.Item, SpeechLimited{limit})
 	}
 	return nil
 }
 
-func (d *decision) settleQuestion(c SettleQuestion) error {
-	if err := d.chairsFloor(c, c.Item); err != nil {
+func (d *decision) markQuestionAnswered(c MarkQuestionAnswered) error {
+	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
 		return err
 	}
-	q, err := d.question(c.Item, c.Question)
+	q, err := d.findQuestion(c.Item, c.Question)
 	if err != nil {
 		return err
 	}
 	f := d.s.Contents[c.Item].Floor
 	if q.State == floor.Called && f.Speech.Person == q.To && !f.AnswersAnother(q) {
-		d.emit(c.Item, FloorEnded{})
+		d.emit(c.Item, SpeechEnded{})
 	}
-	return d.mark(c.Item, q, floor.Answered)
+	return d.setQuestionState(c.Item, q, floor.Answered)
 }

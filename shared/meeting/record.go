@@ -6,27 +6,25 @@ import (
 	"phonghop/shared/text"
 )
 
-// Record is what the papers of a vote say beside its figures, as it was when
-// these were counted: nothing that changes in the meeting later changes a
-// paper.
-type Record struct {
-	Room   string `json:"room,omitempty"` // its name
-	Title  string `json:"title"`          // of the meeting
+// VoteRecord is the context printed in a vote's documents. It is captured when the vote is tallied, so later changes
+// to the meeting do not alter them.
+type VoteRecord struct {
+	Room   string `json:"room,omitempty"` // room name
+	Title  string `json:"title"`          // meeting title
 	Place  string `json:"place,omitempty"`
-	Number string `json:"number,omitempty"` // of the item
-	Item   string `json:"item"`             // its title
-	About  string `json:"about,omitempty"`  // title of the document it is about
-	// Presiding presided, Secretary took the minutes.
+	Number string `json:"number,omitempty"` // item number
+	Item   string `json:"item"`             // item title
+	About  string `json:"about,omitempty"`  // title of the document voted on
+	// Presiding is who presided, and Secretary who took the minutes.
 	Presiding PersonID `json:"presiding,omitempty"`
 	Secretary PersonID `json:"secretary,omitempty"`
-	// People are those on the roll and these two, with name, position, unit
-	// and order of precedence only. Sorted.
+	// People holds everyone on the roll plus those two, sorted, with only name, position, unit and precedence.
 	People []Participant `json:"people"`
 }
 
-// RecordOf is the record of a vote as the meeting stands now.
-func (s State) RecordOf(item ItemID, v Voting) Record {
-	r := Record{Title: s.Title, Place: s.Place, Number: s.Number(item), Item: s.Brief(item).Title, Presiding: s.Presiding, Secretary: s.MinutesBy()}
+// RecordOf returns the record of a vote from the meeting's current state.
+func (s State) RecordOf(item ItemID, v Voting) VoteRecord {
+	r := VoteRecord{Title: s.Title, Place: s.Place, Number: s.Number(item), Item: s.ItemDetails(item).Title, Presiding: s.Presiding, Secretary: s.MinuteTaker()}
 	if doc, ok := s.Contents[item].Document(v.Plan.About.Document); ok {
 		r.About = doc.Title
 	}
@@ -42,8 +40,7 @@ func (s State) RecordOf(item ItemID, v Voting) Record {
 	return r
 }
 
-// Person is a participant, or somebody who was one: what he did in the meeting
-// keeps his name.
+// Person returns a current or former participant, so that past actions keep their author's name.
 func (s State) Person(id PersonID) (Participant, bool) {
 	if p, ok := s.People[id]; ok {
 		return p, true
@@ -52,9 +49,8 @@ func (s State) Person(id PersonID) (Participant, bool) {
 	return p, ok
 }
 
-// MinutesBy is who takes the minutes: of the secretaries the first by
-// precedence who does not preside.
-func (s State) MinutesBy() PersonID {
+// MinuteTaker returns the first secretary by precedence who is not presiding, or "".
+func (s State) MinuteTaker() PersonID {
 	var all []Participant
 	for _, p := range s.People {
 		if p.Has(Secretary) && p.Person != s.Presiding {
@@ -68,9 +64,9 @@ func (s State) MinutesBy() PersonID {
 	return all[0].Person
 }
 
-// counted keeps the result of a vote with what its papers will say.
-func (d *decision) counted(item ItemID, v Voting, e VoteCounted) {
+// emitTally emits a vote's result, with its record, to the sealed stream.
+func (d *decision) emitTally(item ItemID, v Voting, e VoteCounted) {
 	e.Record = d.s.RecordOf(item, v)
 	e.Record.Room = d.a.Room
-	d.seal(item, e)
+	d.emitSealed(item, e)
 }

@@ -2,32 +2,31 @@ package meeting
 
 import "fmt"
 
-// Code says why a command was refused. Codes are stable; the client
-// translates them.
+// Code identifies why a command was refused. Codes are stable; the client translates them.
 type Code string
 
-// The codes of refusal.
+// Refusal codes.
 const (
-	NotAllowed  Code = "not_allowed"  // this person may not do it
-	NotFound    Code = "not_found"    // the thing named is not there, or not for this person
-	BadState    Code = "bad_state"    // not in this phase or state
-	Invalid     Code = "invalid"      // a field is out of its bounds
-	TooMany     Code = "too_many"     // a bound on a number of things is reached
-	Exists      Code = "exists"       // an id is taken by something else
-	NeedsReason Code = "needs_reason" // postponing and withdrawing say why
-	NoChair     Code = "no_chair"     // nobody in the meeting may preside
-	InUse       Code = "in_use"       // the thing is presented, or presides, right now
-	Wider       Code = "wider"        // a sub-item would be seen by more people than its restricted parent
-	Changed     Code = "changed"      // it is not any more what the person has read
-	ListClosed  Code = "list_closed"  // no more wishes to speak are taken
-	Circle      Code = "circle"       // a task would come back to somebody who gave it, or passed it on
-	UnknownKind Code = "unknown_kind" // no such command
+	NotAllowed      Code = "not_allowed"  // the actor lacks permission
+	NotFound        Code = "not_found"    // the target does not exist or is hidden from the actor
+	BadState        Code = "bad_state"    // not possible in this phase or state
+	Invalid         Code = "invalid"      // a field is malformed or out of range
+	TooMany         Code = "too_many"     // a count limit is reached
+	Exists          Code = "exists"       // the ID is already used for something else
+	NeedsReason     Code = "needs_reason" // a reason is required, e.g. to postpone or withdraw
+	NoChair         Code = "no_chair"     // nobody in the meeting may preside
+	InUse           Code = "in_use"       // the target is in use, e.g. presented or presiding
+	WiderThanParent Code = "wider"        // a sub-item's audience would exceed that of its restricted parent
+	Changed         Code = "changed"      // the target changed after the actor read it
+	ListClosed      Code = "list_closed"  // the speakers' list is closed
+	DelegationCycle Code = "circle"       // a task would return to someone who assigned or delegated it
+	UnknownKind     Code = "unknown_kind" // unknown command kind
 )
 
-// Refusal is a command that was not carried out. It leaves no trace.
+// Refusal is the error for a rejected command. A rejected command has no effect.
 type Refusal struct {
 	Code Code
-	// What names the field or the obstacle, for the log and the developer.
+	// What names the offending field or condition, for logs and developers.
 	What string
 }
 

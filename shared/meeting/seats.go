@@ -7,34 +7,32 @@ import (
 	"phonghop/shared/text"
 )
 
-// Commands of the meeting's secretaries on who sits where.
+// Seating commands. Only the meeting's secretaries may give them.
 type (
-	// ArrangeSeats says how the seats of the room stand. Whoever has one keeps
-	// its number; ByPrecedence seats everybody anew. Seats 0 is one for everybody.
-	// Without a Shape there is no plan any more.
+	// ArrangeSeats sets the seating layout. People keep their seat numbers unless ByPrecedence reseats everyone. Seats
+	// 0 means one seat per participant. An empty Shape removes the plan.
 	ArrangeSeats struct {
 		Shape        seating.Shape `json:"shape,omitempty"`
 		Seats        int           `json:"seats,omitempty"`
 		ByPrecedence bool          `json:"by_precedence,omitempty"`
 	}
-	// GiveSeat gives somebody a seat; 0 takes his away. Instead is who sits there
-	// as the giver sees it, and gets the former seat of Person: where somebody
-	// else was seated there in the meantime, it is refused.
-	GiveSeat struct {
-		Person  PersonID `json:"person"`
-		Seat    int      `json:"seat,omitempty"`
-		Instead PersonID `json:"instead,omitempty"`
+	// AssignSeat assigns a seat to a person; seat 0 unseats them. ExpectedOccupant is who the sender saw on that seat,
+	// and gets Person's former seat. The command is refused if the occupant has changed.
+	AssignSeat struct {
+		Person           PersonID `json:"person"`
+		Seat             int      `json:"seat,omitempty"`
+		ExpectedOccupant PersonID `json:"instead,omitempty"`
 	}
 )
 
 // Events of the meeting's stream.
 type (
-	// SeatsArranged is the whole plan anew.
+	// SeatsArranged replaces the whole seating plan.
 	SeatsArranged struct {
 		seating.Plan
 	}
-	// SeatGiven has two people change places, or one take a free seat or none.
-	SeatGiven struct {
+	// SeatAssigned moves a person to a seat, swapping with its occupant if there is one, or unseats them.
+	SeatAssigned struct {
 		Person PersonID `json:"person"`
 		Seat   int      `json:"seat,omitempty"`
 	}
@@ -44,16 +42,16 @@ type (
 func (ArrangeSeats) Kind() string { return "seats.arrange" }
 
 // Kind implements Command.
-func (GiveSeat) Kind() string { return "seat.give" }
+func (AssignSeat) Kind() string { return "seat.give" }
 
-// Kind implements Body. Never change it.
+// Kind implements Body. The value is persisted and must never change.
 func (SeatsArranged) Kind() string { return "seats.arranged" }
 
-// Kind implements Body. Never change it.
-func (SeatGiven) Kind() string { return "seat.given" }
+// Kind implements Body. The value is persisted and must never change.
+func (SeatAssigned) Kind() string { return "seat.given" }
 
-// Precedence lists all people in the order in which they are seated: who
-// presides, the members, everybody else; each by precedence.
+// Precedence returns all participants except projectors in seating order: the presiding chair, the members, then
+// everyone else, each group by precedence.
 func (s State) Precedence() []PersonID {
 	first := s.Presiding
 	if !s.inSitting() || first == "" {
@@ -83,11 +81,11 @@ func (s State) Precedence() []PersonID {
 	return out
 }
 
-// BySeat lists all people in the order of their seats; who has none comes last.
+// BySeat returns the participants in seat order, followed by those without a seat.
 func (s State) BySeat() []PersonID {
 	out := slices.DeleteFunc(slices.Clone(s.Seating.People), func(who PersonID) bool { return who == "" })
 	for _, who := range s.Precedence() {
-		if s.Seating.Of(who) == 0 {
+		if s.Seating.SeatOf(who) == 0 {
 			out = append(out, who)
 		}
 	}
@@ -98,7 +96,7 @@ func (d *decision) arrangeSeats(c ArrangeSeats) error {
 	now := d.s.Seating
 	if c.Shape == seating.None {
 		c.Seats = 0
-	} else if c.Shape.Most() == 0 {
+	} else if c.Shape.Capacity() == 0 {
 		return refuse(Invalid, "shape")
 	}
 	people := now.People
@@ -111,7 +109,7 @@ func (d *decision) arrangeSeats(c ArrangeSeats) error {
 	switch {
 	case c.Seats < 0:
 		return refuse(Invalid, "seats")
-	case c.Seats > c.Shape.Most():
+	case c.Seats > c.Shape.Capacity():
 		return refuse(TooMany, "seats")
 	}
 	if next := seating.New(c.Shape, c.Seats, people); !next.Equal(now) {
@@ -120,21 +118,21 @@ func (d *decision) arrangeSeats(c ArrangeSeats) error {
 	return nil
 }
 
-func (d *decision) giveSeat(c GiveSeat) error {
+func (d *decision) assignSeat(c AssignSeat) error {
 	p, ok := d.s.People[c.Person]
 	switch {
 	case !ok:
 		return refuse(NotFound, "person")
 	case p.Has(Projector):
 		return refuse(NotAllowed, "person")
-	case d.s.Seating.Of(c.Person) == c.Seat:
+	case d.s.Seating.SeatOf(c.Person) == c.Seat:
 		return nil
 	case c.Seat < 0 || c.Seat > d.s.Seating.Seats:
 		return refuse(NotFound, "seat")
-	case c.Seat > 0 && d.s.Seating.On(c.Seat) != c.Instead:
+	case c.Seat > 0 && d.s.Seating.Occupant(c.Seat) != c.ExpectedOccupant:
 		return refuse(Exists, "seat")
 	}
-	d.emit("", SeatGiven{c.Person, c.Seat})
+	d.emit("", SeatAssigned{c.Person, c.Seat})
 	return nil
 }
 
@@ -148,9 +146,9 @@ func (s State) applySeats(b Body) State {
 			}
 		}
 		s.Seating = seating.New(b.Shape, b.Seats, people)
-	case SeatGiven:
+	case SeatAssigned:
 		if p, ok := s.People[b.Person]; ok && !p.Has(Projector) {
-			s.Seating = s.Seating.Give(b.Person, b.Seat)
+			s.Seating = s.Seating.Assign(b.Person, b.Seat)
 		}
 	}
 	return s

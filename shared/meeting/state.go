@@ -1,15 +1,11 @@
-// Package meeting is the state machine of a meeting's whole life: what is
-// known (State), what somebody wishes (Command), what happened (Event).
+// Package meeting is the state machine for a meeting's life cycle. Its main types are State, Command and Event.
 //
-// Decide says what a command means, or refuses it; Apply folds events. Both
-// ends run the same code: the server decides, the client predicts and asks it
-// which buttons are live. Nothing here has a clock, randomness or I/O: time
-// comes in as data.
+// Decide turns a command into events or refuses it; Apply applies an event to a state. The server uses them to decide,
+// and the client to predict results and enable buttons. The package is pure: it has no clock, randomness or I/O.
 //
-// A meeting has one stream that everybody in it may read, and one stream per
-// agenda item that only the item's audience may read. An Event whose Item is
-// empty belongs to the meeting's stream. A State that was built without an
-// item's stream simply lacks that item's Content.
+// A meeting has one stream that all participants may read, and one stream per agenda item that only the item's
+// audience may read. An Event with an empty Item belongs to the meeting stream. A State built without an item's stream
+// lacks that item's Content.
 package meeting
 
 import (
@@ -27,30 +23,30 @@ import (
 	"phonghop/shared/seating"
 )
 
-// The ids of the parts of a meeting: 1 to 64 characters of [A-Za-z0-9_-].
+// IDs consist of 1 to 64 characters from [A-Za-z0-9_-].
 type (
-	// PersonID names a person of the room.
+	// PersonID identifies a person on the room's roster.
 	PersonID = roster.PersonID
-	// ItemID names an agenda item within its meeting.
+	// ItemID identifies an agenda item within its meeting.
 	ItemID string
-	// DocumentID names a document within its item, across its versions.
+	// DocumentID identifies a document within its item, across versions.
 	DocumentID string
 )
 
-// Phase is where a meeting stands in its life.
+// Phase is a stage in a meeting's life cycle.
 type Phase string
 
-// The phases. Draft is seen by its secretaries only.
+// Meeting phases. A draft is visible only to its secretaries.
 const (
 	Draft     Phase = "draft"
 	Published Phase = "published"
-	Open      Phase = "open"      // a sitting is under way
+	Open      Phase = "open"      // a sitting is in progress
 	Paused    Phase = "paused"    // a break within a sitting
 	Adjourned Phase = "adjourned" // between two sittings
 	Closed    Phase = "closed"
 )
 
-// ItemState is where an agenda item stands.
+// ItemState is the state of an agenda item.
 type ItemState string
 
 // The states of an agenda item.
@@ -60,142 +56,135 @@ const (
 	Suspended ItemState = "suspended"
 	Done      ItemState = "done"
 	Postponed ItemState = "postponed" // to a later meeting, with a reason
-	Withdrawn ItemState = "withdrawn" // off the agenda, with a reason
+	Withdrawn ItemState = "withdrawn" // removed from the agenda, with a reason
 )
 
-// ItemKind says what the room does with an item.
+// ItemKind is the purpose of an agenda item.
 type ItemKind string
 
 // The kinds of agenda item.
 const (
-	Report  ItemKind = "report"
-	Discuss ItemKind = "discuss"
-	Settle  ItemKind = "decide"
-	Vote    ItemKind = "vote"
-	Other   ItemKind = "other"
+	ItemReport     ItemKind = "report"
+	ItemDiscussion ItemKind = "discuss"
+	ItemDecision   ItemKind = "decide"
+	ItemVote       ItemKind = "vote"
+	ItemOther      ItemKind = "other"
 )
 
-// Address is how the screens address people.
-type Address string
+// FormOfAddress is how the UI addresses participants.
+type FormOfAddress string
 
 // The forms of address: đồng chí; ông, bà; đại biểu.
 const (
-	Comrade  Address = "comrade"
-	SirMadam Address = "sir_madam"
-	Deputy   Address = "deputy"
+	Comrade  FormOfAddress = "comrade"
+	SirMadam FormOfAddress = "sir_madam"
+	Deputy   FormOfAddress = "deputy"
 )
 
-// Function is what a person does in one meeting. A participant without any is
-// a delegate. One person can have several.
-type Function string
+// Role is a participant's role in one meeting. A participant can have several; one without any is a delegate.
+type Role string
 
-// The functions in a meeting.
+// Meeting roles.
 const (
-	Chair     Function = "chair"     // may preside
-	Secretary Function = "secretary" // prepares, and may act for the chair where allowed
-	Guest     Function = "guest"     // invited for single items
-	Projector Function = "projector" // the room's big screen
+	Chair     Role = "chair"     // may preside
+	Secretary Role = "secretary" // prepares the meeting and, if authorized, acts for the chair
+	Guest     Role = "guest"     // invited to specific items
+	Projector Role = "projector" // a shared display in the room
 )
 
-// Description is what a meeting is, apart from its agenda and people.
+// Description holds a meeting's general information, without its agenda and participants.
 type Description struct {
-	Title   string    `json:"title"`
-	Kind    string    `json:"kind,omitempty"` // e.g. "Phiên họp thường kỳ"
-	Place   string    `json:"place,omitempty"`
-	Starts  time.Time `json:"starts,omitzero"` // planned, UTC
-	Ends    time.Time `json:"ends,omitzero"`   // planned, UTC
-	Address Address   `json:"address,omitempty"`
+	Title   string        `json:"title"`
+	Kind    string        `json:"kind,omitempty"` // e.g. "Phiên họp thường kỳ"
+	Place   string        `json:"place,omitempty"`
+	Starts  time.Time     `json:"starts,omitzero"` // planned, UTC
+	Ends    time.Time     `json:"ends,omitzero"`   // planned, UTC
+	Address FormOfAddress `json:"address,omitempty"`
 }
 
-// Participant is a person's part in this meeting. Names are copied from the
-// room's roster when the participant is set, so that the meeting's record
-// stays what it was.
+// Participant is a person's membership in one meeting. Names are copied from the roster when the participant is set,
+// so later roster changes do not alter the record.
 type Participant struct {
 	Person   PersonID `json:"person"`
 	Name     string   `json:"name"`
 	Position string   `json:"position,omitempty"`
 	Unit     string   `json:"unit,omitempty"`
 	// Order is the order of precedence; smaller comes first.
-	Order     int        `json:"order,omitempty"`
-	Functions []Function `json:"functions,omitempty"`
-	// Member says that the person is on the committee's roll and votes.
+	Order int    `json:"order,omitempty"`
+	Roles []Role `json:"functions,omitempty"`
+	// Member is true if the person is on the committee's roll and votes.
 	Member bool `json:"member,omitempty"`
-	// Chairman marks the Chairman as a person, whose side decides at equal
-	// votes. It is not the same as presiding.
+	// Chairman marks the committee's Chairman, whose vote breaks ties. This is independent of who presides.
 	Chairman bool `json:"chairman,omitempty"`
-	// StandInFor names the absent participant this person stands in for. A
-	// stand-in may speak and has no vote.
+	// StandInFor is the absent participant whom this person represents. A stand-in may speak, and votes only if the
+	// vote's rule allows it.
 	StandInFor PersonID `json:"stand_in_for,omitempty"`
 }
 
-// Has reports whether the participant has the function.
-func (p Participant) Has(f Function) bool { return slices.Contains(p.Functions, f) }
+// Has reports whether the participant has the role.
+func (p Participant) Has(f Role) bool { return slices.Contains(p.Roles, f) }
 
-// Brief is an item's own text. For a restricted item it is in the item's
-// stream only.
-type Brief struct {
+// ItemDetails holds an item's title, unit and reporter. For a restricted item it appears only in the item's stream.
+type ItemDetails struct {
 	Title    string   `json:"title"`
 	Unit     string   `json:"unit,omitempty"`
 	Reporter PersonID `json:"reporter,omitempty"`
 }
 
-// AgendaItem is what the whole meeting may know of an item.
+// AgendaItem is the part of an item that all participants may see.
 type AgendaItem struct {
 	ID ItemID `json:"id"`
-	// Number is fixed at publication ("1", "7a"); before, it is empty and the
-	// place in the agenda counts.
+	// Number is fixed at publication ("1", "7a"). Before that it is empty, and the position in the agenda gives the
+	// number.
 	Number string   `json:"number,omitempty"`
 	Kind   ItemKind `json:"kind"`
-	// Parent is the item that this one is a sub-item of; empty for none.
+	// Parent is the parent item, or empty for a top-level item.
 	Parent ItemID `json:"parent,omitempty"`
-	// Brief is empty for a restricted item.
-	Brief      Brief `json:"brief,omitzero"`
-	Minutes    int   `json:"minutes,omitempty"` // planned
-	Restricted bool  `json:"restricted,omitempty"`
-	// Audience: for a restricted item the only people who may see it; for
-	// any other the guests who are invited to it. Sorted.
+	// Details is empty for a restricted item.
+	Details    ItemDetails `json:"brief,omitzero"`
+	Minutes    int         `json:"minutes,omitempty"` // planned duration
+	Restricted bool        `json:"restricted,omitempty"`
+	// Audience lists the only people who may see a restricted item, or the guests invited to any other item. It is
+	// sorted.
 	Audience []PersonID `json:"audience,omitempty"`
-	// Wider says that the audience of this sub-item may be wider than that of
-	// its restricted parent.
+	// Wider allows this sub-item's audience to exceed that of its restricted parent.
 	Wider bool      `json:"wider,omitempty"`
 	State ItemState `json:"state"`
-	// Spent is the time used so far, up to RunningSince where that is set.
+	// Spent is the time used before RunningSince, or in total if the timer is stopped.
 	Spent        time.Duration `json:"spent,omitempty"`
 	RunningSince time.Time     `json:"running_since,omitzero"`
-	// Added is when the item came after publication; zero: it came with it.
+	// Added is when the item was added, if that was after publication.
 	Added time.Time `json:"added,omitzero"`
-	// Guests is when those who are invited to this item were called, came and left.
-	Guests attendance.Sheet `json:"guests,omitempty"`
+	// Guests records when the item's guests were called, arrived and left.
+	Guests attendance.Register `json:"guests,omitempty"`
 }
 
-// Used is the time the item has taken by now.
-func (i AgendaItem) Used(now time.Time) time.Duration {
+// Elapsed returns how long the item has run up to now.
+func (i AgendaItem) Elapsed(now time.Time) time.Duration {
 	if i.RunningSince.IsZero() || now.Before(i.RunningSince) {
 		return i.Spent
 	}
 	return i.Spent + now.Sub(i.RunningSince)
 }
 
-// Sitting is one span of a meeting (buổi).
+// Sitting is one session of a meeting (buổi).
 type Sitting struct {
 	Started time.Time `json:"started"`
 	Ended   time.Time `json:"ended,omitzero"`
 	// Presided lists who presided, in order.
 	Presided []PersonID `json:"presided"`
-	// Quorum is how many members were there when it began, and Rule the rule
-	// that asked for them; an old log has neither.
+	// Quorum is the member count at the start, and Rule the quorum rule that applied. Old logs have neither.
 	Quorum attendance.Quorum `json:"quorum,omitzero"`
 	Rule   poll.Rule         `json:"rule,omitzero"`
-	// Attendance is who was there, once it has ended.
-	Attendance attendance.Sheet `json:"attendance,omitempty"`
+	// Attendance is set when the sitting ends.
+	Attendance attendance.Register `json:"attendance,omitempty"`
 }
 
-// Version is one content of a document. Hash is the SHA-256 of the bytes in
-// lower-case hexadecimal.
+// Version is one version of a document. Hash is the SHA-256 of the file in lower-case hexadecimal.
 type Version struct {
-	Number int       `json:"number"` // from 1
+	Number int       `json:"number"` // 1-based
 	Hash   string    `json:"hash"`
-	Name   string    `json:"name"` // of the file
+	Name   string    `json:"name"` // file name
 	Pages  int       `json:"pages"`
 	Bytes  int64     `json:"bytes"`
 	At     time.Time `json:"at"`
@@ -208,12 +197,11 @@ type Document struct {
 	Title    string     `json:"title"`
 	Kind     string     `json:"kind,omitempty"` // e.g. "Tờ trình"
 	Versions []Version  `json:"versions"`
-	// Afterwards says that it was added after the meeting had been closed.
+	// Afterwards is true if the document was added after the meeting closed.
 	Afterwards bool `json:"afterwards,omitempty"`
 }
 
-// Latest is the newest version; without any, which only a damaged snapshot
-// can bring about, it is empty.
+// Latest returns the latest version, or the zero Version if there is none, which only a corrupt snapshot can cause.
 func (d Document) Latest() Version {
 	if len(d.Versions) == 0 {
 		return Version{}
@@ -221,7 +209,7 @@ func (d Document) Latest() Version {
 	return d.Versions[len(d.Versions)-1]
 }
 
-// Version finds a version by its number; 0 means the newest.
+// Version returns the version with the given number; 0 means the latest.
 func (d Document) Version(number int) (Version, bool) {
 	if number == 0 && len(d.Versions) > 0 {
 		return d.Latest(), true
@@ -234,46 +222,43 @@ func (d Document) Version(number int) (Version, bool) {
 	return Version{}, false
 }
 
-// Place is a page of one version of a document.
-type Place struct {
+// PageRef identifies a page in one version of a document.
+type PageRef struct {
 	Document DocumentID `json:"document"`
 	Version  int        `json:"version"`
-	Page     int        `json:"page"` // from 1
+	Page     int        `json:"page"` // 1-based
 }
 
-// Content is what only an item's audience may know: the item's stream.
+// Content is the state of an item's stream, which only the item's audience may read.
 type Content struct {
-	Brief     Brief      `json:"brief"`
-	Reason    string     `json:"reason,omitempty"` // of postponing or withdrawing
-	Documents []Document `json:"documents,omitempty"`
-	// Presenter turns the pages that others follow.
+	Details   ItemDetails `json:"brief"`
+	Reason    string      `json:"reason,omitempty"` // why the item was postponed or withdrawn
+	Documents []Document  `json:"documents,omitempty"`
+	// Presenter controls the page that others follow.
 	Presenter PersonID `json:"presenter,omitempty"`
-	// Wishes lists who asked to present, in order.
-	Wishes []PersonID `json:"wishes,omitempty"`
-	// Shown is the presented place; its Page is 0 before anything was shown.
-	Shown Place `json:"shown,omitzero"`
-	// Recalls counts how often everybody was called back to the presented
-	// page. A client returns when it sees the number grow.
+	// PresenterRequests lists who asked to present, in order.
+	PresenterRequests []PersonID `json:"wishes,omitempty"`
+	// Shown is the presented page. Its Page is 0 until something is shown.
+	Shown PageRef `json:"shown,omitzero"`
+	// Recalls counts the RecallFollowers commands. A client returns to the presented page when the count grows.
 	Recalls int `json:"recalls,omitempty"`
-	// Held says that the chair asks everybody to look at the presented page
-	// together; Reached has by document the furthest page that was presented
-	// since then.
-	Held    bool    `json:"held,omitempty"`
-	Reached []Place `json:"reached,omitempty"`
-	// Common says that the chair lets everybody in the audience write on the
-	// shared layers while the item runs.
-	Common bool `json:"common,omitempty"`
-	// Votes are in the order in which they were prepared.
+	// FollowersHeld is true while the chair asks everyone not to read ahead. FurthestPages holds the furthest page
+	// presented since then, per document.
+	FollowersHeld bool      `json:"held,omitempty"`
+	FurthestPages []PageRef `json:"reached,omitempty"`
+	// InkOpen is true while the chair lets the whole audience draw on the shared layers.
+	InkOpen bool `json:"common,omitempty"`
+	// Votes are in order of preparation.
 	Votes []Voting `json:"votes,omitempty"`
-	// Floor is who speaks and who asked to.
+	// Floor holds the current speaker and the requests to speak.
 	Floor floor.Floor `json:"floor,omitzero"`
-	// Notices are for those who see the item.
-	Notices desk.Notices `json:"notices,omitempty"`
-	// Conclusions are the texts of what the item came to, the last of which stands.
+	// Announcements are addressed to the item's audience.
+	Announcements desk.Announcements `json:"notices,omitempty"`
+	// Conclusions holds all revisions of the item's conclusion; the last one is in force.
 	Conclusions []Conclusion `json:"conclusions,omitempty"`
 }
 
-// Document finds a document by its id.
+// Document returns the document with the given ID.
 func (c Content) Document(id DocumentID) (Document, bool) {
 	for _, d := range c.Documents {
 		if d.ID == id {
@@ -283,68 +268,61 @@ func (c Content) Document(id DocumentID) (Document, bool) {
 	return Document{}, false
 }
 
-// State is a meeting as of some point of its streams. It is a value: Apply
-// never changes a State it was given.
+// State is a meeting at some position in each of its streams. It is immutable: Apply never modifies its argument.
 type State struct {
 	Description
 	Phase    Phase                    `json:"phase"`
 	People   map[PersonID]Participant `json:"people"`
-	Agenda   []ItemID                 `json:"agenda"` // in order, sub-items behind their parent
+	Agenda   []ItemID                 `json:"agenda"` // in order, with sub-items after their parent
 	Items    map[ItemID]AgendaItem    `json:"items"`
 	Current  ItemID                   `json:"current,omitempty"` // the running item
 	Sittings []Sitting                `json:"sittings,omitempty"`
-	// Presiding is who presides now; between sittings, who presided last.
+	// Presiding is who presides now or, between sittings, who presided last.
 	Presiding PersonID `json:"presiding,omitempty"`
-	// Resumes is when the break is planned to end; zero: there is none, or nobody
-	// knows. Wall is what the big screens show.
-	Resumes time.Time `json:"resumes,omitzero"`
-	Wall    Wall      `json:"wall,omitempty"`
+	// Resumes is the planned end of the break, or zero if there is no break or its end is unknown. ProjectorView is
+	// what the projectors show.
+	Resumes       time.Time     `json:"resumes,omitzero"`
+	ProjectorView ProjectorView `json:"wall,omitempty"`
 	// Acting lists the secretaries who may act for the chair. Sorted.
 	Acting []PersonID `json:"acting,omitempty"`
-	// Covering lists those of them whom the chair was not asked about. Sorted.
+	// Covering is the subset of Acting who act without the chair's consent. Sorted.
 	Covering []PersonID `json:"covering,omitempty"`
-	// ChairAway is since when nobody who may give the chair's commands has a
-	// connection; zero: somebody has.
+	// ChairAway is when the last person who may give the chair's commands disconnected, or zero if one is connected.
 	ChairAway time.Time `json:"chair_away,omitzero"`
-	// Removed has what was taken off a draft and can be put back, the oldest
-	// first. Nothing is left of it once the meeting is published.
+	// Removed holds the restorable items removed from a draft, oldest first. Publication clears it.
 	Removed []AgendaItem `json:"removed,omitempty"`
-	// Answers are what those invited said about coming; who has not answered is
-	// not in it. Reminded is when they were last asked to.
-	Answers  map[PersonID]Answer `json:"answers,omitempty"`
-	Reminded time.Time           `json:"reminded,omitzero"`
-	// Attendance is who is there in the sitting that is under way or the next one.
-	Attendance attendance.Sheet `json:"attendance,omitempty"`
-	// Seating is who sits where.
+	// RSVPs holds the responses received so far. Reminded is the time of the last reminder.
+	RSVPs    map[PersonID]RSVP `json:"answers,omitempty"`
+	Reminded time.Time         `json:"reminded,omitzero"`
+	// Attendance is the register of the current or next sitting.
+	Attendance attendance.Register `json:"attendance,omitempty"`
+	// Seating is the seating plan.
 	Seating seating.Plan `json:"seating,omitzero"`
-	// Rescheduled is the last change of time or place after publication.
+	// Rescheduled is the latest change of time or venue after publication.
 	Rescheduled Rescheduled `json:"rescheduled,omitzero"`
-	// Questions says whether questions to people are taken; see TakesQuestions.
-	Questions Usage `json:"questions,omitempty"`
-	// Discarded says why the draft was deleted, if it was.
+	// Questions overrides whether questions are accepted; see AcceptsQuestions.
+	Questions Toggle `json:"questions,omitempty"`
+	// Discarded is set if the draft was deleted.
 	Discarded Discarded `json:"discarded,omitzero"`
-	// TakenOver is for the secretaries who were there before.
+	// TakenOver informs the earlier secretaries of the latest takeover.
 	TakenOver TakenOver `json:"taken_over,omitzero"`
-	// Notices are for all who take part.
-	Notices desk.Notices `json:"notices,omitempty"`
-	// Former are those who were taken off after publication: what they did is
-	// still shown with their names.
+	// Announcements are addressed to all participants.
+	Announcements desk.Announcements `json:"notices,omitempty"`
+	// Former holds participants removed after publication, so that their actions are still shown with their names.
 	Former map[PersonID]Participant `json:"former,omitempty"`
-	// Screens are the room's big screens, as the room's people have them. They
-	// show every meeting, and are no part of its history.
-	Screens []PersonID `json:"-"`
-	// Contents has the items whose streams are known here.
+	// RoomProjectors are the projectors on the room's roster. They show every meeting and are not part of its event
+	// log.
+	RoomProjectors []PersonID `json:"-"`
+	// Contents holds the loaded item streams.
 	Contents map[ItemID]Content `json:"-"`
-	// Layers has the shared layers whose streams are known here.
-	Layers map[Sheet]ink.Layer `json:"-"`
-	// Sealed has what the server alone knows of the items.
+	// Layers holds the loaded shared layers.
+	Layers map[LayerID]ink.Layer `json:"-"`
+	// Sealed holds the item data that only the server may read.
 	Sealed map[ItemID]Sealed `json:"-"`
-	// Desks has the secretaries' notes whose streams are known here, "" for those
-	// on no item.
-	Desks map[ItemID]desk.Desk `json:"-"`
-	// Boxes has what is between participants and those who run the meeting, by
-	// person, as far as known here.
-	Boxes map[PersonID]desk.Box `json:"-"`
+	// Secretariat holds the loaded secretariat streams by item; the key "" is the meeting's own.
+	Secretariat map[ItemID]desk.State `json:"-"`
+	// Inboxes holds the loaded inbox streams by person.
+	Inboxes map[PersonID]desk.Inbox `json:"-"`
 	// Absences has the reasons for absence, if the absence stream is known here.
 	Absences map[PersonID]string `json:"-"`
 }
@@ -352,54 +330,54 @@ type State struct {
 // Exists reports whether the meeting was created.
 func (s State) Exists() bool { return s.Phase != "" }
 
-// Brief is the best text known of an item: the item's own stream first.
-// It is empty for a restricted item whose stream is not known here.
-func (s State) Brief(id ItemID) Brief {
-	if c, ok := s.Contents[id]; ok && c.Brief.Title != "" {
-		return c.Brief
+// ItemDetails returns an item's details, preferring the item's stream. They are empty for a restricted item whose
+// stream is not loaded.
+func (s State) ItemDetails(id ItemID) ItemDetails {
+	if c, ok := s.Contents[id]; ok && c.Details.Title != "" {
+		return c.Details
 	}
-	return s.Items[id].Brief
+	return s.Items[id].Details
 }
 
-// Reducer is the version of Apply. A stored snapshot of another version is
-// thrown away and the events are folded again.
-const Reducer = 11
+// ReducerVersion is the version of Apply. A stored snapshot with another version is discarded and rebuilt from the
+// events.
+const ReducerVersion = 11
 
-// Snapshot encodes the meeting's own stream's part of the state.
+// Snapshot encodes the state of the meeting stream.
 func (s State) Snapshot() ([]byte, error) { return json.Marshal(s) }
 
-// ItemSnapshot encodes one item's stream's part of the state.
+// ItemSnapshot encodes the state of one item's stream.
 func (s State) ItemSnapshot(id ItemID) ([]byte, error) { return json.Marshal(s.Contents[id]) }
 
-// SealedSnapshot encodes one item's sealed stream's part of the state.
+// SealedSnapshot encodes the state of one item's sealed stream.
 func (s State) SealedSnapshot(id ItemID) ([]byte, error) { return json.Marshal(s.Sealed[id]) }
 
-// RestoreSealed replaces one item's sealed part by a snapshot.
+// RestoreSealed replaces one item's sealed data with a snapshot.
 func (s State) RestoreSealed(id ItemID, snapshot []byte) (State, error) {
-	var kept Sealed
-	if err := json.Unmarshal(snapshot, &kept); err != nil {
+	var sealed Sealed
+	if err := json.Unmarshal(snapshot, &sealed); err != nil {
 		return s, err
 	}
 	s.Sealed = maps.Clone(s.Sealed)
 	if s.Sealed == nil {
 		s.Sealed = map[ItemID]Sealed{}
 	}
-	s.Sealed[id] = kept
+	s.Sealed[id] = sealed
 	return s, nil
 }
 
-// RestoreMeeting replaces the meeting's part by a snapshot; item contents stay.
+// RestoreMeeting replaces the state of the meeting stream with a snapshot and keeps that of all other streams.
 func (s State) RestoreMeeting(snapshot []byte) (State, error) {
 	out := State{}
 	if err := json.Unmarshal(snapshot, &out); err != nil {
 		return s, err
 	}
 	out.Contents, out.Sealed, out.Absences = s.Contents, s.Sealed, s.Absences
-	out.Layers, out.Screens, out.Desks, out.Boxes = s.Layers, s.Screens, s.Desks, s.Boxes
+	out.Layers, out.RoomProjectors, out.Secretariat, out.Inboxes = s.Layers, s.RoomProjectors, s.Secretariat, s.Inboxes
 	return out, nil
 }
 
-// RestoreItem replaces one item's content by a snapshot.
+// RestoreItem replaces one item's content with a snapshot.
 func (s State) RestoreItem(id ItemID, snapshot []byte) (State, error) {
 	var c Content
 	if err := json.Unmarshal(snapshot, &c); err != nil {
@@ -408,9 +386,8 @@ func (s State) RestoreItem(id ItemID, snapshot []byte) (State, error) {
 	return s.withContent(id, c), nil
 }
 
-// Forget drops an item's content, e.g. when its audience no longer has the
-// person.
-func (s State) Forget(id ItemID) State {
+// EvictItem removes an item's content and sealed data, for example when the user leaves its audience.
+func (s State) EvictItem(id ItemID) State {
 	if _, ok := s.Contents[id]; !ok {
 		return s
 	}

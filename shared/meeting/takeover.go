@@ -5,37 +5,35 @@ import (
 	"time"
 )
 
-// TakeOver makes a secretary of the room one of the meeting, whether he takes
-// part in it or not: no meeting waits for a secretary who is away. He is let into
-// no restricted item by it.
+// TakeOver makes one of the room's administrators a secretary of the meeting, whether or not they are a participant,
+// so that no meeting is blocked by an absent secretary. It grants no access to restricted items.
 type TakeOver struct {
-	// By is who takes over, filled in by the server from the room's roster.
+	// By is who takes over. The server fills it in from the roster.
 	By Participant `json:"by,omitzero"`
 }
 
-// MeetingTakenOver says that its giver took the meeting over: its other
-// secretaries are to know.
+// MeetingTakenOver records that the actor took the meeting over, to inform its other secretaries.
 type MeetingTakenOver struct{}
 
 // Kind implements Command.
 func (TakeOver) Kind() string { return "meeting.take_over" }
 
-// Kind implements Body. Never change it.
+// Kind implements Body. The value is persisted and must never change.
 func (MeetingTakenOver) Kind() string { return "meeting.taken_over" }
 
-// TakenOver is who took a meeting over last, and when.
+// TakenOver records who last took a meeting over, and when.
 type TakenOver struct {
 	By PersonID  `json:"by"`
 	At time.Time `json:"at"`
 }
 
-// takeOver leaves him what he is in the meeting. A closed one still has its
-// conclusions to be written, and documents to be added.
+// takeOver keeps the actor's other compatible roles. It also works on a closed meeting, which may still need
+// conclusions and documents.
 func (d *decision) takeOver(c TakeOver) error {
-	if !d.s.Exists() || !d.a.Desk && !d.s.MaySeeMeeting(d.a.Person) {
+	if !d.s.Exists() || !d.a.Admin && !d.s.MaySeeMeeting(d.a.Person) {
 		return refuse(NotFound, "meeting")
 	}
-	if !d.a.Desk {
+	if !d.a.Admin {
 		return refuse(NotAllowed, c.Kind())
 	}
 	who, takesPart := d.s.People[d.a.Person]
@@ -44,13 +42,13 @@ func (d *decision) takeOver(c TakeOver) error {
 			return refuse(TooMany, "participants")
 		}
 		who = c.By
-		who.Person, who.Functions = d.a.Person, nil
+		who.Person, who.Roles = d.a.Person, nil
 	}
 	if who.Has(Secretary) {
 		return nil
 	}
-	who.Functions = append(slices.DeleteFunc(slices.Clone(who.Functions), func(f Function) bool { return f == Guest || f == Projector }), Secretary)
-	who, err := who.clean()
+	who.Roles = append(slices.DeleteFunc(slices.Clone(who.Roles), func(f Role) bool { return f == Guest || f == Projector }), Secretary)
+	who, err := who.normalize()
 	if err != nil {
 		return err
 	}

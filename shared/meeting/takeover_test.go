@@ -6,16 +6,15 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// A secretary of the room takes over a meeting at any time of its life, keeps
-// what he was in it, and comes into no restricted item.
-func TestASecretaryOfTheRoomTakesOver(t *testing.T) { // [C35]
+// An administrator can take over in any phase, keeps their roles, and gains no access to restricted items.
+func TestAdminTakesOverMeeting(t *testing.T) { // [C35]
 	_, states := phases(t)
 	take := meeting.TakeOver{By: meeting.Participant{Name: "Văn phòng", Position: "Chuyên viên"}}
 	for phase, s := range states {
 		for _, who := range []meeting.PersonID{outsider, member, invited} {
-			events, err := meeting.Decide(s, meeting.Actor{Person: who, Desk: true}, take, start)
+			events, err := meeting.Decide(s, meeting.Actor{Person: who, Admin: true}, take, start)
 			if phase == "none" {
-				if code(err) != meeting.NotFound {
+				if refusalCode(err) != meeting.NotFound {
 					t.Errorf("a meeting that is not there: %v", err)
 				}
 				continue
@@ -25,7 +24,7 @@ func TestASecretaryOfTheRoomTakesOver(t *testing.T) { // [C35]
 				continue
 			}
 			after := s
-			for _, e := range events { // who was a guest leaves the list of guests
+			for _, e := range events { // a former guest is removed from the guest list
 				after = meeting.Apply(after, e)
 			}
 			p, was := after.People[who], s.People[who]
@@ -38,7 +37,7 @@ func TestASecretaryOfTheRoomTakesOver(t *testing.T) { // [C35]
 			if who == outsider && (p.Name != "Văn phòng" || after.MaySee(who, "beta")) {
 				t.Errorf("%s: %+v sees the restricted item: %v", phase, p, after.MaySee(who, "beta"))
 			}
-			if again, err := meeting.Decide(after, meeting.Actor{Person: who, Desk: true}, take, start); err != nil || len(again) > 0 {
+			if again, err := meeting.Decide(after, meeting.Actor{Person: who, Admin: true}, take, start); err != nil || len(again) > 0 {
 				t.Errorf("%s: once more: %v, %v", phase, again, err)
 			}
 		}

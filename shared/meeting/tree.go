@@ -5,13 +5,13 @@ import (
 	"time"
 )
 
-// The agenda is a list in which every sub-item follows its parent, behind the
-// sub-items before it. There is one level below an item: 3, 3.1, 3.2, 4.
+// The agenda is a flat list in which sub-items directly follow their parent. There is one level of nesting: 3, 3.1,
+// 3.2, 4.
 
-// maxRemoved bounds how many items taken off a draft can be put back.
+// maxRemoved limits how many removed items of a draft can be restored.
 const maxRemoved = 100
 
-// Children lists the sub-items of an item, in order.
+// Children returns the sub-items of an item, in order.
 func (s State) Children(id ItemID) []ItemID {
 	if id == "" {
 		return nil
@@ -19,7 +19,7 @@ func (s State) Children(id ItemID) []ItemID {
 	return s.siblings(id)
 }
 
-// siblings lists the items that have this parent, "" for those that have none.
+// siblings returns the items with the given parent; "" selects the top level.
 func (s State) siblings(parent ItemID) []ItemID {
 	var out []ItemID
 	for _, x := range s.Agenda {
@@ -30,21 +30,19 @@ func (s State) siblings(parent ItemID) []ItemID {
 	return out
 }
 
-// family is an item with its sub-items, in order.
-func (s State) family(id ItemID) []ItemID { return append([]ItemID{id}, s.Children(id)...) }
+// subtree returns an item followed by its sub-items.
+func (s State) subtree(id ItemID) []ItemID { return append([]ItemID{id}, s.Children(id)...) }
 
-// mayHold reports whether an item can be the parent of another: it has none
-// itself, and the other has no sub-items.
-func (s State) mayHold(parent, id ItemID) bool {
+// canBeParent reports whether parent is a top-level item and id has no sub-items.
+func (s State) canBeParent(parent, id ItemID) bool {
 	p, ok := s.Items[parent]
 	return ok && parent != id && p.Parent == "" && len(s.Children(id)) == 0
 }
 
-// placed is the agenda with an item, and its sub-items with it, put below a
-// parent or ("") on the first level: before another there, or at the end.
-// Before a sub-item, on the first level, is before the item it belongs to.
-func (s State) placed(id, parent, before ItemID) []ItemID {
-	block := s.family(id)
+// agendaWith returns the agenda with an item and its sub-items placed under parent ("" for the top level), before the
+// given item or at the end. At the top level, before a sub-item means before that sub-item's parent.
+func (s State) agendaWith(id, parent, before ItemID) []ItemID {
+	block := s.subtree(id)
 	if before == id || parent == "" && slices.Contains(block, before) {
 		return s.Agenda
 	}
@@ -67,7 +65,7 @@ func (s State) placed(id, parent, before ItemID) []ItemID {
 	return slices.Insert(rest, at, block...)
 }
 
-// Number is the item's number as shown: the fixed one, or its place.
+// Number returns the item's display number: the fixed one, or else one derived from its position.
 func (s State) Number(id ItemID) string {
 	item, ok := s.Items[id]
 	if !ok || item.Number != "" {
@@ -83,8 +81,7 @@ func (s State) Number(id ItemID) string {
 	return itoa(n + 1)
 }
 
-// Numbers are the numbers of all items, as Number gives them, found in one
-// walk over the agenda.
+// Numbers returns the Number of every item, computed in one pass over the agenda.
 func (s State) Numbers() map[ItemID]string {
 	out := make(map[ItemID]string, len(s.Agenda))
 	count := make(map[ItemID]int)
@@ -107,16 +104,16 @@ func (s State) applyAdded(b ItemAdded, at time.Time) State {
 	if _, ok := s.Items[b.ID]; ok {
 		return s
 	}
-	item := AgendaItem{ID: b.ID, Number: b.Number, Kind: b.Type, Brief: b.Brief, Minutes: b.Minutes,
+	item := AgendaItem{ID: b.ID, Number: b.Number, Kind: b.Type, Details: b.Details, Minutes: b.Minutes,
 		Restricted: b.Restricted, Audience: b.Audience, State: Waiting}
 	if s.Exists() && s.Phase != Draft {
 		item.Added = at
 	}
-	if s.mayHold(b.Parent, b.ID) {
+	if s.canBeParent(b.Parent, b.ID) {
 		item.Parent, item.Wider = b.Parent, b.Wider
 	}
 	s = s.withItem(item)
-	s.Agenda = s.placed(b.ID, item.Parent, b.Before)
+	s.Agenda = s.agendaWith(b.ID, item.Parent, b.Before)
 	s.Removed = slices.DeleteFunc(slices.Clone(s.Removed), func(x AgendaItem) bool { return x.ID == b.ID })
 	if len(s.Removed) == 0 {
 		s.Removed = nil
@@ -126,21 +123,20 @@ func (s State) applyAdded(b ItemAdded, at time.Time) State {
 
 func (s State) applyMoved(b ItemMoved) State {
 	item, ok := s.Items[b.ID]
-	if !ok || b.Parent != "" && !s.mayHold(b.Parent, b.ID) {
+	if !ok || b.Parent != "" && !s.canBeParent(b.Parent, b.ID) {
 		return s
 	}
 	item.Parent = b.Parent
 	if b.Parent == "" {
 		item.Wider = false
 	}
-	agenda := s.placed(b.ID, b.Parent, b.Before)
+	agenda := s.agendaWith(b.ID, b.Parent, b.Before)
 	s = s.withItem(item)
 	s.Agenda = agenda
 	return s
 }
 
-// applyRemoved takes an item off. Its sub-items, which were taken off before
-// it unless something is damaged, come to the first level.
+// applyRemoved removes an item. Sub-items are normally removed first; any that remain move to the top level.
 func (s State) applyRemoved(b ItemRemoved) State {
 	item, ok := s.Items[b.ID]
 	if !ok {
@@ -164,8 +160,8 @@ func (s State) applyRemoved(b ItemRemoved) State {
 	return s
 }
 
-// removed finds an item that was taken off and can be put back.
-func (s State) removed(id ItemID) (AgendaItem, bool) {
+// findRemoved returns a removed item that can be restored.
+func (s State) findRemoved(id ItemID) (AgendaItem, bool) {
 	at := slices.IndexFunc(s.Removed, func(x AgendaItem) bool { return x.ID == id })
 	if at < 0 {
 		return AgendaItem{}, false

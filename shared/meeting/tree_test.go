@@ -10,15 +10,15 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// treed is a draft with alpha (open), beta (restricted to secretary, vice and
-// member), gamma, and delta below alpha.
-func treed(t testing.TB) *world {
-	w := drafted(t)
-	w.must(t, secretary, meeting.AddItem{ID: "delta", Parent: "alpha", Type: meeting.Other, Brief: meeting.Brief{Title: "Delta"}})
+// newDraftWithSubItem returns a draft with alpha (open), beta (restricted to secretary, vice and member), gamma, and
+// delta under alpha.
+func newDraftWithSubItem(t testing.TB) *fixture {
+	w := newDraftMeeting(t)
+	w.must(t, secretary, meeting.AddItem{ID: "delta", Parent: "alpha", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Delta"}})
 	return w
 }
 
-func numbered(s meeting.State) string {
+func formatAgenda(s meeting.State) string {
 	var out []string
 	for _, id := range s.Agenda {
 		out = append(out, string(id)+" "+s.Number(id))
@@ -26,36 +26,36 @@ func numbered(s meeting.State) string {
 	return strings.Join(out, ", ")
 }
 
-func wantAgenda(t *testing.T, w *world, want string) {
+func wantAgenda(t *testing.T, w *fixture, want string) {
 	t.Helper()
-	if got := numbered(w.s); got != want {
+	if got := formatAgenda(w.s); got != want {
 		t.Errorf("the agenda is %q, want %q", got, want)
 	}
 }
 
 func TestSubItemsFollowTheirParent(t *testing.T) {
-	w := treed(t)
+	w := newDraftWithSubItem(t)
 	wantAgenda(t, w, "alpha 1, delta 1.1, beta 2, gamma 3")
 	w.must(t, secretary, meeting.MoveItem{ID: "alpha"})
 	wantAgenda(t, w, "beta 1, gamma 2, alpha 3, delta 3.1")
 	w.must(t, secretary, meeting.MoveItem{ID: "gamma", Parent: "alpha", Before: "delta"})
 	wantAgenda(t, w, "beta 1, alpha 2, gamma 2.1, delta 2.2")
-	w.must(t, secretary, meeting.MoveItem{ID: "beta", Before: "delta"}) // before what delta belongs to: as it is
+	w.must(t, secretary, meeting.MoveItem{ID: "beta", Before: "delta"}) // before delta's parent: no change
 	wantAgenda(t, w, "beta 1, alpha 2, gamma 2.1, delta 2.2")
 	w.must(t, secretary, meeting.MoveItem{ID: "delta", Before: "alpha"})
 	wantAgenda(t, w, "beta 1, delta 2, alpha 3, gamma 3.1")
 }
 
 func TestOneLevelOfSubItems(t *testing.T) {
-	w := treed(t)
+	w := newDraftWithSubItem(t)
 	for name, c := range map[string]meeting.Command{
 		"below a sub-item":        meeting.MoveItem{ID: "gamma", Parent: "delta"},
 		"with sub-items":          meeting.MoveItem{ID: "alpha", Parent: "gamma"},
 		"below itself":            meeting.MoveItem{ID: "gamma", Parent: "gamma"},
 		"below nothing":           meeting.MoveItem{ID: "gamma", Parent: "none"},
 		"before a stranger":       meeting.MoveItem{ID: "gamma", Parent: "alpha", Before: "beta"},
-		"a new one too deep":      meeting.AddItem{ID: "omega", Parent: "delta", Type: meeting.Other, Brief: meeting.Brief{Title: "O"}},
-		"a new one below nothing": meeting.AddItem{ID: "omega", Parent: "none", Type: meeting.Other, Brief: meeting.Brief{Title: "O"}},
+		"a new one too deep":      meeting.AddItem{ID: "omega", Parent: "delta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "O"}},
+		"a new one below nothing": meeting.AddItem{ID: "omega", Parent: "none", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "O"}},
 	} {
 		if _, err := w.do(secretary, c); err == nil {
 			t.Errorf("%s: accepted", name)
@@ -65,10 +65,10 @@ func TestOneLevelOfSubItems(t *testing.T) {
 }
 
 func TestNumbersOfSubItemsAreFixedByPublishing(t *testing.T) {
-	w := treed(t)
+	w := newDraftWithSubItem(t)
 	w.must(t, secretary, meeting.Publish{})
 	add := func(id, parent, before meeting.ItemID) {
-		w.must(t, secretary, meeting.AddItem{ID: id, Parent: parent, Before: before, Type: meeting.Other, Brief: meeting.Brief{Title: string(id)}})
+		w.must(t, secretary, meeting.AddItem{ID: id, Parent: parent, Before: before, Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: string(id)}})
 	}
 	add("e", "alpha", "")
 	add("f", "alpha", "e")
@@ -80,32 +80,32 @@ func TestNumbersOfSubItemsAreFixedByPublishing(t *testing.T) {
 	w.must(t, secretary, meeting.MoveItem{ID: "alpha"})
 	wantAgenda(t, w, "h 1a, beta 2, i 2.1, gamma 3, alpha 1, e 1.2, g 1.0a, delta 1.1, f 1.1a")
 	for _, c := range []meeting.Command{meeting.MoveItem{ID: "delta"}, meeting.MoveItem{ID: "gamma", Parent: "beta"}} {
-		if _, err := w.do(secretary, c); code(err) != meeting.BadState {
+		if _, err := w.do(secretary, c); refusalCode(err) != meeting.BadState {
 			t.Errorf("%+v after publication: %v", c, err)
 		}
 	}
 }
 
 func TestASubItemIsNotWiderThanItsRestrictedParent(t *testing.T) {
-	w := drafted(t)
-	add := meeting.AddItem{ID: "delta", Parent: "beta", Type: meeting.Other, Brief: meeting.Brief{Title: "Delta"}}
+	w := newDraftMeeting(t)
+	add := meeting.AddItem{ID: "delta", Parent: "beta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Delta"}}
 	w.must(t, secretary, add)
-	if i := w.s.Items["delta"]; !i.Restricted || i.Brief.Title != "" || !slices.Equal(i.Audience, w.s.Items["beta"].Audience) {
+	if i := w.s.Items["delta"]; !i.Restricted || i.Details.Title != "" || !slices.Equal(i.Audience, w.s.Items["beta"].Audience) {
 		t.Errorf("a sub-item of a restricted item: %+v", i)
 	}
 	wide := meeting.SetAudience{ID: "delta", Restricted: true, Audience: []meeting.PersonID{vice, delegate}}
-	if _, err := w.do(secretary, wide); code(err) != meeting.Wider {
+	if _, err := w.do(secretary, wide); refusalCode(err) != meeting.WiderThanParent {
 		t.Errorf("a wider audience: %v", err)
 	}
-	report := meeting.ChangeItem{ID: "delta", Type: meeting.Other, Brief: meeting.Brief{Title: "Delta", Reporter: delegate}}
-	if _, err := w.do(secretary, report); code(err) != meeting.Wider {
+	report := meeting.ChangeItem{ID: "delta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Delta", Reporter: delegate}}
+	if _, err := w.do(secretary, report); refusalCode(err) != meeting.WiderThanParent {
 		t.Errorf("a reporter from outside: %v", err)
 	}
 	wide.Wider = true
 	w.must(t, secretary, wide)
 	w.must(t, secretary, report)
-	w.must(t, secretary, meeting.AddItem{ID: "omega", Parent: "beta", Type: meeting.Other, Brief: meeting.Brief{Title: "Omega"}})
-	// Narrowing the parent narrows what nobody said to be wider.
+	w.must(t, secretary, meeting.AddItem{ID: "omega", Parent: "beta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Omega"}})
+	// Narrowing the parent narrows sub-items that are not marked Wider.
 	w.must(t, secretary, meeting.SetAudience{ID: "beta", Restricted: true, Audience: []meeting.PersonID{vice}})
 	if got := w.s.Items["omega"].Audience; !slices.Equal(got, w.s.Items["beta"].Audience) {
 		t.Errorf("omega is seen by %v", got)
@@ -116,12 +116,12 @@ func TestASubItemIsNotWiderThanItsRestrictedParent(t *testing.T) {
 }
 
 func TestMovingBelowARestrictedItemRestricts(t *testing.T) {
-	w := drafted(t)
+	w := newDraftMeeting(t)
 	events := w.must(t, secretary, meeting.MoveItem{ID: "alpha", Parent: "beta"})
 	if _, ok := events[0].Body.(meeting.AudienceSet); !ok {
 		t.Errorf("the item is moved before it is restricted: %+v", events)
 	}
-	if i := w.s.Items["alpha"]; !i.Restricted || i.Brief.Title != "" || i.Parent != "beta" {
+	if i := w.s.Items["alpha"]; !i.Restricted || i.Details.Title != "" || i.Parent != "beta" {
 		t.Errorf("%+v", i)
 	}
 	if w.s.MaySee(delegate, "alpha") {
@@ -130,15 +130,15 @@ func TestMovingBelowARestrictedItemRestricts(t *testing.T) {
 }
 
 func TestRestrictingAnItemRestrictsItsSubItems(t *testing.T) {
-	w := treed(t)
+	w := newDraftWithSubItem(t)
 	w.must(t, secretary, meeting.SetAudience{ID: "alpha", Restricted: true, Audience: []meeting.PersonID{chair}})
-	if i := w.s.Items["delta"]; !i.Restricted || i.Brief.Title != "" || !slices.Equal(i.Audience, []meeting.PersonID{chair, secretary}) {
+	if i := w.s.Items["delta"]; !i.Restricted || i.Details.Title != "" || !slices.Equal(i.Audience, []meeting.PersonID{chair, secretary}) {
 		t.Errorf("%+v", i)
 	}
 }
 
-func TestARemovedItemComesBackAsItWas(t *testing.T) {
-	w := treed(t)
+func TestRestoredItemIsUnchanged(t *testing.T) {
+	w := newDraftWithSubItem(t)
 	before := fingerprint(t, w.s)
 	w.must(t, secretary, meeting.RemoveItem{ID: "alpha"})
 	wantAgenda(t, w, "beta 1, gamma 2")
@@ -152,11 +152,11 @@ func TestARemovedItemComesBackAsItWas(t *testing.T) {
 	}
 }
 
-func TestWhoDidNotSeeAnItemDoesNotPutItBack(t *testing.T) {
-	w := drafted(t)
+func TestRestoreRequiresItemAccess(t *testing.T) {
+	w := newDraftMeeting(t)
 	was := w.s.Items["beta"].Audience
 	w.must(t, secretary, meeting.RemoveItem{ID: "beta"})
-	if _, err := w.do(typist, meeting.RestoreItem{ID: "beta"}); code(err) != meeting.NotFound {
+	if _, err := w.do(typist, meeting.RestoreItem{ID: "beta"}); refusalCode(err) != meeting.NotFound {
 		t.Errorf("put back by somebody else: %v", err)
 	}
 	w.must(t, secretary, meeting.RestoreItem{ID: "beta"})
@@ -165,16 +165,15 @@ func TestWhoDidNotSeeAnItemDoesNotPutItBack(t *testing.T) {
 	}
 	w.must(t, secretary, meeting.RemoveItem{ID: "beta"})
 	w.must(t, secretary, meeting.Publish{})
-	if _, err := w.do(secretary, meeting.RestoreItem{ID: "beta"}); code(err) != meeting.NotFound || w.s.Removed != nil {
+	if _, err := w.do(secretary, meeting.RestoreItem{ID: "beta"}); refusalCode(err) != meeting.NotFound || w.s.Removed != nil {
 		t.Errorf("put back after publication: %v, kept %v", err, w.s.Removed)
 	}
 }
 
-// Whoever cannot see a sub-item does not take it off with its parent.
-func TestAHiddenSubItemKeepsItsParent(t *testing.T) {
-	w := treed(t)
+func TestHiddenSubItemBlocksParentRemoval(t *testing.T) {
+	w := newDraftWithSubItem(t)
 	w.must(t, secretary, meeting.SetAudience{ID: "delta", Restricted: true, Audience: []meeting.PersonID{vice}})
-	if _, err := w.do(typist, meeting.RemoveItem{ID: "alpha"}); code(err) != meeting.InUse {
+	if _, err := w.do(typist, meeting.RemoveItem{ID: "alpha"}); refusalCode(err) != meeting.InUse {
 		t.Errorf("taken off by somebody who does not see all of it: %v", err)
 	}
 	wantAgenda(t, w, "alpha 1, delta 1.1, beta 2, gamma 3")
@@ -182,19 +181,17 @@ func TestAHiddenSubItemKeepsItsParent(t *testing.T) {
 	wantAgenda(t, w, "beta 1, gamma 2")
 }
 
-func TestWhatIsPutBackBelowARestrictedItemIsRestricted(t *testing.T) {
-	w := treed(t)
+func TestItemRestoredUnderRestrictedParentIsRestricted(t *testing.T) {
+	w := newDraftWithSubItem(t)
 	w.must(t, secretary, meeting.RemoveItem{ID: "delta"})
 	w.must(t, secretary, meeting.RestoreItem{ID: "delta", Parent: "beta"})
-	if i := w.s.Items["delta"]; !i.Restricted || i.Brief.Title != "" || !slices.Equal(i.Audience, w.s.Items["beta"].Audience) {
+	if i := w.s.Items["delta"]; !i.Restricted || i.Details.Title != "" || !slices.Equal(i.Audience, w.s.Items["beta"].Audience) {
 		t.Errorf("put back as %+v", i)
 	}
 }
 
-// Whoever left the meeting sees no more of an item that is put back later than
-// of the others.
-func TestWhatIsPutBackIsNotForWhoHasLeft(t *testing.T) {
-	w := drafted(t)
+func TestRestoredItemExcludesRemovedParticipants(t *testing.T) {
+	w := newDraftMeeting(t)
 	w.must(t, secretary, meeting.RemoveItem{ID: "beta"})
 	w.must(t, secretary, meeting.RemoveParticipant{Person: vice})
 	w.must(t, secretary, meeting.RestoreItem{ID: "beta"})
@@ -204,8 +201,8 @@ func TestWhatIsPutBackIsNotForWhoHasLeft(t *testing.T) {
 }
 
 func TestAParentWaitsForItsSubItems(t *testing.T) {
-	w := treed(t)
-	w.must(t, secretary, meeting.AddItem{ID: "omega", Parent: "alpha", Type: meeting.Other, Brief: meeting.Brief{Title: "O"}})
+	w := newDraftWithSubItem(t)
+	w.must(t, secretary, meeting.AddItem{ID: "omega", Parent: "alpha", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "O"}})
 	w.must(t, secretary, meeting.Publish{})
 	w.must(t, chair, meeting.OpenSitting{})
 	want := func(states ...meeting.ItemState) {
@@ -226,7 +223,7 @@ func TestAParentWaitsForItsSubItems(t *testing.T) {
 }
 
 func TestSubItemsAreWithdrawnAndComeBackWithTheirParent(t *testing.T) {
-	w := treed(t)
+	w := newDraftWithSubItem(t)
 	w.must(t, secretary, meeting.Publish{})
 	w.must(t, chair, meeting.OpenSitting{})
 	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Postponed, Reason: "Chưa đủ hồ sơ"})
@@ -239,11 +236,11 @@ func TestSubItemsAreWithdrawnAndComeBackWithTheirParent(t *testing.T) {
 	}
 }
 
-// Whatever is done, the agenda stays a tree of two levels in one list, the
-// fast numbers are the slow ones, and no sub-item is wider than its parent.
+// After any commands, the agenda is a two-level tree, Numbers agrees with Number, and no sub-item is wider than its
+// parent.
 func TestTheAgendaStaysATree(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		lived(rt, t, func(w *world, before meeting.State, who meeting.PersonID, c meeting.Command, _ []meeting.Event, _ error) {
+		runRandomCommands(rt, t, func(w *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, _ []meeting.Event, _ error) {
 			s, last := w.s, meeting.ItemID("")
 			if len(s.Agenda) != len(s.Items) {
 				rt.Fatalf("%d in order, %d items", len(s.Agenda), len(s.Items))

@@ -10,12 +10,12 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// A sitting that was opened by mistake was none: who is there stays noted, and nobody who comes is late.
-func TestOpeningIsTakenBack(t *testing.T) { // [C24]
-	w := drafted(t)
+// Undoing an opening keeps the attendance, and later arrivals do not count as late.
+func TestUndoOpening(t *testing.T) { // [C24]
+	w := newDraftMeeting(t)
 	w.must(t, secretary, meeting.Publish{})
 	w.must(t, secretary, meeting.AllowActing{Person: typist, On: true})
-	w.must(t, member, meeting.NotePresence{As: attendance.Present})
+	w.must(t, member, meeting.RecordPresence{As: attendance.Present})
 	before := w.s
 	w.must(t, chair, meeting.OpenSitting{})
 	w.must(t, chair, meeting.EndSitting{Undo: true})
@@ -26,8 +26,8 @@ func TestOpeningIsTakenBack(t *testing.T) { // [C24]
 		t.Errorf("taken back twice: %v", again)
 	}
 	w.must(t, vice, meeting.OpenSitting{})
-	if n := len(w.s.Sittings); n != 1 || w.s.Attendance.Of(member).As != attendance.Present {
-		t.Errorf("sitting %d, and the member is %q", n, w.s.Attendance.Of(member).As)
+	if n := len(w.s.Sittings); n != 1 || w.s.Attendance.Latest(member).As != attendance.Present {
+		t.Errorf("sitting %d, and the member is %q", n, w.s.Attendance.Latest(member).As)
 	}
 	w.must(t, vice, meeting.EndSitting{})
 	w.must(t, chair, meeting.OpenSitting{}) // the second day
@@ -37,19 +37,19 @@ func TestOpeningIsTakenBack(t *testing.T) { // [C24]
 	}
 }
 
-func TestWhatHasBegunIsNotTakenBack(t *testing.T) {
-	for name, begin := range map[string]func(w *world){
-		"an item runs":    func(*world) {},
-		"an item is over": func(w *world) { w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done}) },
-		"it is long ago": func(w *world) {
+func TestUndoOpeningRefusedOnceStarted(t *testing.T) {
+	for name, begin := range map[string]func(w *fixture){
+		"an item runs":    func(*fixture) {},
+		"an item is over": func(w *fixture) { w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done}) },
+		"it is long ago": func(w *fixture) {
 			w.must(t, chair, meeting.EndSitting{})
 			w.must(t, chair, meeting.OpenSitting{})
-			w.now = w.now.Add(meeting.UndoOpening)
+			w.now = w.now.Add(meeting.UndoOpeningWindow)
 		},
 	} {
-		w := opened(t)
+		w := newOpenMeeting(t)
 		begin(w)
-		if _, err := w.do(chair, meeting.EndSitting{Undo: true}); code(err) != meeting.BadState {
+		if _, err := w.do(chair, meeting.EndSitting{Undo: true}); refusalCode(err) != meeting.BadState {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

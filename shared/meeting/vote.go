@@ -9,127 +9,123 @@ import (
 	"phonghop/shared/poll"
 )
 
-// VoteID names a vote within its item.
+// VoteID identifies a vote within its item.
 type VoteID string
 
-// VoteState is where a vote stands.
+// VoteState is a stage in a vote's life cycle.
 type VoteState string
 
 // The states of a vote.
 const (
-	Prepared  VoteState = "prepared"
-	Posed     VoteState = "posed"   // the question is shown to the room
-	Polling   VoteState = "polling" // ballots are taken
-	Polled    VoteState = "polled"  // closed, and being counted
-	Tallied   VoteState = "tallied" // counted: whoever chairs may see the result
-	Announced VoteState = "announced"
-	Cancelled VoteState = "cancelled" // with a reason
+	Prepared   VoteState = "prepared"
+	Posed      VoteState = "posed"   // the question is shown to the room
+	Polling    VoteState = "polling" // ballots are accepted
+	PollClosed VoteState = "polled"  // closed, not yet tallied
+	Tallied    VoteState = "tallied" // tallied; the chair may see the result
+	Announced  VoteState = "announced"
+	Cancelled  VoteState = "cancelled" // with a reason
 )
 
-// Electors says who may vote, of those who may see the item. A projector and
-// a stand-in never may.
+// Electors selects who in the item's audience may vote. Projectors never may, and stand-ins only if the rule allows
+// it.
 type Electors string
 
-// The kinds of electors.
+// Values of Electors.
 const (
-	Members   Electors = "members"   // of the committee
-	Everybody Electors = "everybody" // who takes part, but guests
+	Members   Electors = "members"   // committee members
+	Everybody Electors = "everybody" // all participants except guests
 	Named     Electors = "named"
 )
 
-// Cause is why a vote was closed.
-type Cause string
+// CloseCause is the reason why a vote was closed.
+type CloseCause string
 
-// The causes of closing.
+// Values of CloseCause.
 const (
-	ByHand Cause = "hand"
-	ByTime Cause = "time"
-	ByAll  Cause = "all" // everybody there has voted
-	// ByCount is for votes whose figures were counted by people.
-	ByCount Cause = "count"
+	ClosedManually   CloseCause = "hand"
+	ClosedByDeadline CloseCause = "time"
+	ClosedAllVoted   CloseCause = "all" // everyone present has voted
+	// ClosedByManualTally marks a vote that was counted by hand.
+	ClosedByManualTally CloseCause = "count"
 )
 
-// Bounds of votes.
+// Limits on votes.
 const (
-	MaxVotes    = 50 // of one item
-	MaxQuestion = 10_000
-	MaxLimit    = 60 * 24 * time.Hour
+	MaxVotes        = 50 // per item
+	MaxQuestion     = 10_000
+	MaxVoteDuration = 60 * 24 * time.Hour
 )
 
-// VotePlan is a vote as it is prepared.
+// VotePlan is the configuration of a vote.
 type VotePlan struct {
 	Question string `json:"question"`
-	// About is the page it is about; its Document is empty where there is
-	// none. A Version of 0 is the newest when the vote opens.
-	About Place `json:"about,omitzero"`
-	// Template names where the plan came from.
+	// About is the page being voted on; its Document is empty if there is none. Version 0 means the latest when the
+	// vote opens.
+	About PageRef `json:"about,omitzero"`
+	// Template is the name of the template that the plan is based on.
 	Template string     `json:"template,omitempty"`
 	Poll     poll.Poll  `json:"poll"`
 	Electors Electors   `json:"electors"`
-	Named    []PersonID `json:"named,omitempty"` // for Electors Named; sorted
-	// Seconds is the time limit from the opening; 0: closed by hand.
+	Named    []PersonID `json:"named,omitempty"` // used if Electors is Named; sorted
+	// Seconds is the time limit from the opening. 0 means that the vote is closed manually.
 	Seconds int `json:"seconds,omitempty"`
-	// Until is a time limit of its own, for votes of days.
+	// Until is an absolute deadline, for votes that last days.
 	Until time.Time `json:"until,omitzero"`
-	// Ahead: answered outside the item's turn, e.g. opinions before the
-	// meeting.
-	Ahead bool `json:"ahead,omitempty"`
-	// Late lets people vote who came, or became electors, after the opening.
-	Late bool `json:"late,omitempty"`
-	// AutoClose closes when everybody who is there has voted.
+	// InAdvance marks a vote held while its item is not running, such as written opinions before the meeting.
+	InAdvance bool `json:"ahead,omitempty"`
+	// AllowLate admits people who arrive or become electors after the opening.
+	AllowLate bool `json:"late,omitempty"`
+	// AutoClose closes the vote when everyone present has voted.
 	AutoClose bool `json:"auto_close,omitempty"`
-	// Hold keeps the vote open at the end of its time while somebody who has
-	// not voted is cut off; whoever chairs is told, and extends or closes.
-	Hold bool `json:"hold,omitempty"`
+	// WaitForOffline keeps the vote open past its deadline while someone who has not voted is disconnected. The chair
+	// is notified, and extends or closes it.
+	WaitForOffline bool `json:"hold,omitempty"`
 }
 
-// Voting is a vote of an item.
+// Voting is the state of one vote on an item.
 type Voting struct {
 	ID       VoteID    `json:"id"`
 	Plan     VotePlan  `json:"plan"`
 	State    VoteState `json:"state"`
 	RepeatOf VoteID    `json:"repeat_of,omitempty"`
 	// Roll is frozen at the opening; only Late grows.
-	Roll     poll.Roll `json:"roll,omitzero"`
-	Opened   time.Time `json:"opened,omitzero"`
-	Deadline time.Time `json:"deadline,omitzero"`
-	Closed   time.Time `json:"closed,omitzero"`
-	Cause    Cause     `json:"cause,omitempty"`
-	// Key is the public key of a secret vote's ballots: the DER of a
-	// SubjectPublicKeyInfo in base64.
+	Roll     poll.Roll  `json:"roll,omitzero"`
+	Opened   time.Time  `json:"opened,omitzero"`
+	Deadline time.Time  `json:"deadline,omitzero"`
+	Closed   time.Time  `json:"closed,omitzero"`
+	Cause    CloseCause `json:"cause,omitempty"`
+	// Key is the public key for a secret vote's ballots: a DER SubjectPublicKeyInfo in base64.
 	Key string `json:"key,omitempty"`
-	// Taken lists who has voted; in a secret vote, who was given a ballot.
-	Taken People `json:"taken,omitzero"`
-	// Choices are the ballots with names, as far as they may be known: at
-	// once in the mode Live, from the announcement in the mode After.
-	Choices ByPerson[poll.Ballot] `json:"choices,omitzero"`
-	// Held lists who was cut off when the time was over.
-	Held     []PersonID `json:"held,omitempty"`
-	Reminded int        `json:"reminded,omitempty"` // how often
-	// Result is known here from the announcement, and Digest, of a secret
-	// vote, the SHA-256 of the list of its ballots.
+	// Voted lists who has voted or, in a secret vote, who was issued a ballot.
+	Voted PersonSet `json:"taken,omitzero"`
+	// Choices holds the named ballots once they are public: immediately in mode poll.NamedLive, and from the
+	// announcement in mode poll.NamedAfterResult.
+	Choices PersonMap[poll.Ballot] `json:"choices,omitzero"`
+	// OfflineVoters lists who was disconnected at the deadline.
+	OfflineVoters []PersonID `json:"held,omitempty"`
+	Reminded      int        `json:"reminded,omitempty"` // number of reminders
+	// Result is set by the announcement. For a secret vote, Digest is the SHA-256 of its ballot list.
 	Result poll.Result `json:"result,omitzero"`
 	Digest string      `json:"digest,omitempty"`
-	Reason string      `json:"reason,omitempty"` // of cancelling
-	// Corrected has the results that were announced before, oldest first.
+	Reason string      `json:"reason,omitempty"` // why the vote was cancelled
+	// Corrected holds the previously announced results, oldest first.
 	Corrected []Correction `json:"corrected,omitempty"`
 }
 
-// Counted reports whether the vote has a result, announced or not.
-func (v Voting) Counted() bool { return v.State == Tallied || v.State == Announced }
+// HasResult reports whether the vote has a result, announced or not.
+func (v Voting) HasResult() bool { return v.State == Tallied || v.State == Announced }
 
-// Correction is a result that was announced and has been corrected.
+// Correction is an announced result that was later corrected.
 type Correction struct {
 	Result poll.Result `json:"result"`
 	Reason string      `json:"reason"`
-	At     time.Time   `json:"at"` // of the correction
+	At     time.Time   `json:"at"` // time of the correction
 }
 
-// Waiting lists the voters who have not voted, sorted: those who were there
-// when the vote opened, and those who came later.
-func (v Voting) Waiting() (out []PersonID) {
+// PendingVoters returns the sorted voters who were present at the opening or admitted later, and have not voted.
+func (v Voting) PendingVoters() (out []PersonID) {
 	for _, who := range append(slices.Clone(v.Roll.Voters), v.Roll.Late...) {
-		if !v.Taken.Has(who) && !has(v.Roll.Absent, who) {
+		if !v.Voted.Has(who) && !containsSorted(v.Roll.Absent, who) {
 			out = append(out, who)
 		}
 	}
@@ -137,14 +133,14 @@ func (v Voting) Waiting() (out []PersonID) {
 	return slices.Compact(out)
 }
 
-// waitsBeside reports whether anybody but one person is waited for.
-func (v Voting) waitsBeside(who PersonID) bool {
-	waits := func(x PersonID) bool { return x != who && !v.Taken.Has(x) && !has(v.Roll.Absent, x) }
+// hasOtherPendingVoter reports whether anyone other than who still has to vote.
+func (v Voting) hasOtherPendingVoter(who PersonID) bool {
+	waits := func(x PersonID) bool { return x != who && !v.Voted.Has(x) && !containsSorted(v.Roll.Absent, x) }
 	return slices.ContainsFunc(v.Roll.Voters, waits) || slices.ContainsFunc(v.Roll.Late, waits)
 }
 
-// Voting finds a vote by its id.
-func (c Content) Voting(id VoteID) (Voting, bool) {
+// FindVote returns the vote with the given ID.
+func (c Content) FindVote(id VoteID) (Voting, bool) {
 	for _, v := range c.Votes {
 		if v.ID == id {
 			return v, true
@@ -153,8 +149,8 @@ func (c Content) Voting(id VoteID) (Voting, bool) {
 	return Voting{}, false
 }
 
-// Polling finds the vote of the item for which ballots are taken.
-func (c Content) Polling() (Voting, bool) {
+// ActiveVote returns the item's vote that is accepting ballots, if any.
+func (c Content) ActiveVote() (Voting, bool) {
 	for _, v := range c.Votes {
 		if v.State == Polling {
 			return v, true
@@ -163,22 +159,21 @@ func (c Content) Polling() (Voting, bool) {
 	return Voting{}, false
 }
 
-// Sealed is what nobody reads before its time: the sealed stream of an item,
-// which stays with the server. A client's State has none of it, but for what
-// the client itself foresees.
+// Sealed is the state of an item's sealed stream, which holds data that is not yet public and never leaves the server.
+// A client's State has only what the client itself predicts.
 type Sealed struct {
 	Votes map[VoteID]SealedVote `json:"votes"`
 }
 
-// SealedVote is what is kept of a vote until its announcement.
+// SealedVote holds a vote's hidden data until the announcement.
 type SealedVote struct {
-	Choices ByPerson[poll.Ballot] `json:"choices,omitzero"` // of the mode After
-	// Times is when each of Choices was cast last; a log of before has none.
-	Times   ByPerson[time.Time] `json:"times,omitzero"`
-	Counted bool                `json:"counted,omitempty"`
-	Result  poll.Result         `json:"result,omitzero"`
-	Digest  string              `json:"digest,omitempty"`
-	Record  Record              `json:"record,omitzero"`
+	Choices PersonMap[poll.Ballot] `json:"choices,omitzero"` // ballots cast in mode poll.NamedAfterResult
+	// Times holds when each of Choices was last cast. Old logs have none.
+	Times   PersonMap[time.Time] `json:"times,omitzero"`
+	Counted bool                 `json:"counted,omitempty"`
+	Result  poll.Result          `json:"result,omitzero"`
+	Digest  string               `json:"digest,omitempty"`
+	Record  VoteRecord           `json:"record,omitzero"`
 }
 
 func (s State) withSealed(item ItemID, vote VoteID, change func(*SealedVote)) State {
@@ -197,28 +192,27 @@ func (s State) withSealed(item ItemID, vote VoteID, change func(*SealedVote)) St
 	return s
 }
 
-// Choice is what a person voted in an open vote, as far as it is known here.
+// Choice returns a person's ballot in an open vote, if this State has it.
 func (s State) Choice(item ItemID, vote VoteID, who PersonID) (poll.Ballot, bool) {
-	if v, ok := s.Contents[item].Voting(vote); ok {
-		if b, ok := v.Choices.Of(who); ok {
+	if v, ok := s.Contents[item].FindVote(vote); ok {
+		if b, ok := v.Choices.Get(who); ok {
 			return b, true
 		}
 	}
-	return s.Sealed[item].Votes[vote].Choices.Of(who)
+	return s.Sealed[item].Votes[vote].Choices.Get(who)
 }
 
-// MayVote reports whether a person may vote now, or could be let in late.
+// MayVote reports whether the person may vote now, including by late admission.
 func (s State) MayVote(who PersonID, item ItemID, v Voting) bool {
 	if !s.MaySee(who, item) {
 		return false
 	}
-	return v.Roll.May(who) || v.Plan.Late && s.elector(who, v.Plan, s.represented(v.Plan)) && !s.placeTaken(who, v)
+	return v.Roll.MayVote(who) || v.Plan.AllowLate && s.isElector(who, v.Plan, s.representedMembers(v.Plan)) && !s.isVotingRightTaken(who, v)
 }
 
-// elector reports whether a person is one of those that the plan lets vote.
-// Where the rule lets stand-ins vote, one has the vote of his member, who has
-// none himself as long as he is stood in for.
-func (s State) elector(who PersonID, p VotePlan, represented map[PersonID]bool) bool {
+// isElector reports whether the plan lets the person vote. If the rule lets stand-ins vote, a stand-in has their
+// member's vote and the member has none.
+func (s State) isElector(who PersonID, p VotePlan, represented map[PersonID]bool) bool {
 	person, ok := s.People[who]
 	if !ok || person.Has(Projector) || represented[who] {
 		return false
@@ -236,13 +230,13 @@ func (s State) elector(who PersonID, p VotePlan, represented map[PersonID]bool) 
 	case Everybody:
 		return !person.Has(Guest)
 	case Named:
-		return has(p.Named, who)
+		return containsSorted(p.Named, who)
 	}
 	return false
 }
 
-// represented are the members in whose place a stand-in votes.
-func (s State) represented(p VotePlan) map[PersonID]bool {
+// representedMembers returns the members for whom a stand-in votes.
+func (s State) representedMembers(p VotePlan) map[PersonID]bool {
 	if !p.Poll.Rule.StandIns {
 		return nil
 	}
@@ -255,41 +249,37 @@ func (s State) represented(p VotePlan) map[PersonID]bool {
 	return out
 }
 
-// placeTaken reports whether the place of somebody who comes late was given
-// out, at the opening or to somebody else who came late: to a member or to his
-// stand-in. Where stand-ins vote, nobody has two votes, whoever stands in for
-// whom by now.
-func (s State) placeTaken(who PersonID, v Voting) bool {
+// isVotingRightTaken reports whether a latecomer's voting right was already given to the member or a stand-in, at the
+// opening or by late admission. This prevents double voting when stand-ins change during a vote.
+func (s State) isVotingRightTaken(who PersonID, v Voting) bool {
 	if !v.Plan.Poll.Rule.StandIns {
 		return false
 	}
-	place := s.placeOf(who)
-	return has(v.Roll.Members, who) || has(v.Roll.Members, place) ||
-		slices.ContainsFunc(v.Roll.Late, func(other PersonID) bool { return other != who && s.placeOf(other) == place })
+	place := s.principalOf(who)
+	return containsSorted(v.Roll.Members, who) || containsSorted(v.Roll.Members, place) ||
+		slices.ContainsFunc(v.Roll.Late, func(other PersonID) bool { return other != who && s.principalOf(other) == place })
 }
 
-// placeOf is the person whose vote somebody gives, where stand-ins vote.
-func (s State) placeOf(who PersonID) PersonID { return cmp.Or(s.People[who].StandInFor, who) }
+// principalOf returns the member whom who stands in for, or else who.
+func (s State) principalOf(who PersonID) PersonID { return cmp.Or(s.People[who].StandInFor, who) }
 
-// RollNow is the roll as it would be if the vote were opened now and everybody
-// were there.
-func (s State) RollNow(item ItemID, p VotePlan) poll.Roll { return s.roll(item, p, nil) }
+// CurrentRoll returns the roll that the vote would have if it opened now with everyone present.
+func (s State) CurrentRoll(item ItemID, p VotePlan) poll.Roll { return s.buildRoll(item, p, nil) }
 
-// RollWithout is RollNow with some people counted as absent.
+// RollWithout is like CurrentRoll, but counts the given people as absent.
 func (s State) RollWithout(item ItemID, p VotePlan, absent []PersonID) poll.Roll {
-	return s.roll(item, p, absent)
+	return s.buildRoll(item, p, absent)
 }
 
-// roll freezes who counts. Absent are those who were not there; a member whose
-// stand-in votes is there when the stand-in is.
-func (s State) roll(item ItemID, p VotePlan, absent []PersonID) poll.Roll {
+// buildRoll returns the roll for a vote. A member whose stand-in votes counts as present if the stand-in is.
+func (s State) buildRoll(item ItemID, p VotePlan, absent []PersonID) poll.Roll {
 	r := poll.Roll{Members: []PersonID{}, Voters: []PersonID{}}
-	represented := s.represented(p)
+	represented := s.representedMembers(p)
 	away := map[PersonID]bool{}
 	for _, id := range absent {
 		away[id] = true
 	}
-	seated := map[PersonID]PersonID{} // of several stand-ins of one member, one votes
+	seated := map[PersonID]PersonID{} // only one stand-in per member votes
 	for _, id := range slices.Sorted(maps.Keys(s.People)) {
 		member := s.People[id].StandInFor
 		if _, taken := seated[member]; represented[member] && !taken {
@@ -301,7 +291,7 @@ func (s State) roll(item ItemID, p VotePlan, absent []PersonID) poll.Roll {
 		if person.Member {
 			r.Members = append(r.Members, id)
 		}
-		votes := s.elector(id, p, represented) && s.MaySee(id, item)
+		votes := s.isElector(id, p, represented) && s.MaySee(id, item)
 		votes = votes && (person.StandInFor == "" || seated[person.StandInFor] == id)
 		if votes {
 			r.Voters = append(r.Voters, id)
@@ -316,13 +306,13 @@ func (s State) roll(item ItemID, p VotePlan, absent []PersonID) poll.Roll {
 	return r
 }
 
-func has(sorted []PersonID, who PersonID) bool {
+func containsSorted(sorted []PersonID, who PersonID) bool {
 	_, ok := slices.BinarySearch(sorted, who)
 	return ok
 }
 
-// with adds to a sorted list, once.
-func with(sorted []PersonID, who PersonID) []PersonID {
+// insertSorted returns the sorted list with who added, unless it is already there.
+func insertSorted(sorted []PersonID, who PersonID) []PersonID {
 	at, ok := slices.BinarySearch(sorted, who)
 	if ok {
 		return sorted

@@ -11,13 +11,13 @@ import (
 )
 
 func TestPlansRefused(t *testing.T) {
-	w := opened(t)
+	w := newOpenMeeting(t)
 	for name, change := range map[string]func(*meeting.VotePlan){
 		"no question":    func(p *meeting.VotePlan) { p.Question = " " },
 		"10,001 letters": func(p *meeting.VotePlan) { p.Question = strings.Repeat("ă", meeting.MaxQuestion+1) },
 		"no document":    func(p *meeting.VotePlan) { p.About.Document = "none" },
-		"no version":     func(p *meeting.VotePlan) { p.About = meeting.Place{Document: "report", Version: 7} },
-		"no page":        func(p *meeting.VotePlan) { p.About = meeting.Place{Document: "report", Page: 6} },
+		"no version":     func(p *meeting.VotePlan) { p.About = meeting.PageRef{Document: "report", Version: 7} },
+		"no page":        func(p *meeting.VotePlan) { p.About = meeting.PageRef{Document: "report", Page: 6} },
 		"electors":       func(p *meeting.VotePlan) { p.Electors = "friends" },
 		"named nobody":   func(p *meeting.VotePlan) { p.Electors = meeting.Named },
 		"named stranger": func(p *meeting.VotePlan) { p.Electors, p.Named = meeting.Named, []meeting.PersonID{outsider} },
@@ -28,13 +28,13 @@ func TestPlansRefused(t *testing.T) {
 		"poll":           func(p *meeting.VotePlan) { p.Poll.Options = nil },
 		"template":       func(p *meeting.VotePlan) { p.Template = "a b" },
 	} {
-		p := plan(poll.Live)
+		p := plan(poll.NamedLive)
 		change(&p)
-		if _, err := w.do(secretary, meeting.PrepareVote{Item: "alpha", Vote: "new", Plan: p}); code(err) == "" {
+		if _, err := w.do(secretary, meeting.PrepareVote{Item: "alpha", Vote: "new", Plan: p}); refusalCode(err) == "" {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	long := plan(poll.Live)
+	long := plan(poll.NamedLive)
 	long.Question = strings.Repeat("ă", meeting.MaxQuestion)
 	w.must(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "long", Plan: long})
 	w.must(t, secretary, meeting.RemoveVote{Item: "alpha", Vote: "long"})
@@ -44,9 +44,9 @@ func TestPlansRefused(t *testing.T) {
 	}
 }
 
-// Who may do what to a vote in each of its states.
-func TestWhoMayRunAVote(t *testing.T) {
-	w := opened(t)
+// Permissions on a vote in each of its states.
+func TestVotePermissions(t *testing.T) {
+	w := newOpenMeeting(t)
 	states := map[string]meeting.State{}
 	var names []string
 	note := func(name string) { names = append(names, name); states[name] = w.s }
@@ -65,8 +65,8 @@ func TestWhoMayRunAVote(t *testing.T) {
 		if i == 5 {
 			title += " for another"
 		}
-		fmt.Fprintf(&out, "SPEC.md: for %s\n", rightOf(t, c.Kind()))
-		table(&out, title, names, func(who meeting.PersonID, state string) string { return outcome(states[state], who, c) })
+		fmt.Fprintf(&out, "SPEC.md: for %s\n", specPermission(t, c.Kind()))
+		writeTable(&out, title, names, func(who meeting.PersonID, state string) string { return outcome(states[state], who, c) })
 	}
-	golden(t, "votes.txt", out.String())
+	checkGolden(t, "votes.txt", out.String())
 }

@@ -8,16 +8,16 @@ import (
 	"phonghop/shared/poll"
 )
 
-// A template becomes a vote with a question, and options where it has none.
+// Every template is a valid plan once it has a question and options.
 func TestTemplatesBecomeVotes(t *testing.T) {
-	w := opened(t)
+	w := newOpenMeeting(t)
 	for _, p := range meeting.VoteTemplates() {
 		p.Question = "Câu hỏi"
 		if len(p.Poll.Options) == 0 {
-			p.Poll.Options = []poll.Option{{Words: "Một"}, {Words: "Hai"}, {Words: "Ba"}}
+			p.Poll.Options = []poll.Option{{Label: "Một"}, {Label: "Hai"}, {Label: "Ba"}}
 		}
 		if p.Template == meeting.TemplateElection {
-			p.Poll.Most, p.Poll.Rule.Seats = 2, 2
+			p.Poll.MaxChoices, p.Poll.Rule.Seats = 2, 2
 		}
 		w.must(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: meeting.VoteID(p.Template), Plan: p})
 		if again, ok := meeting.VoteTemplate(p.Template); !ok || again.Template != p.Template {
@@ -29,11 +29,10 @@ func TestTemplatesBecomeVotes(t *testing.T) {
 	}
 }
 
-// BenchmarkThousandVote has a thousand members vote one after the other, and
-// closes: what the server's goroutine does for a large assembly, without disk
-// and network.
+// BenchmarkThousandVote has a thousand members vote in sequence, then closes the vote. It measures the server's work
+// for a large assembly, without disk or network.
 func BenchmarkThousandVote(b *testing.B) {
-	w := opened(b)
+	w := newOpenMeeting(b)
 	for i := range 1000 {
 		p := meeting.Participant{Person: meeting.PersonID(fmt.Sprintf("m%04d", i)), Name: "Đại biểu", Member: true}
 		w.must(b, secretary, meeting.SetParticipant{Participant: p})
@@ -42,7 +41,7 @@ func BenchmarkThousandVote(b *testing.B) {
 	for b.Loop() {
 		again := *w
 		for i := range 1000 {
-			again.must(b, meeting.PersonID(fmt.Sprintf("m%04d", i)), meeting.CastVote{Item: "alpha", Vote: live, Ballot: mark(i % 3)})
+			again.must(b, meeting.PersonID(fmt.Sprintf("m%04d", i)), meeting.CastVote{Item: "alpha", Vote: live, Ballot: ballotFor(i % 3)})
 		}
 		again.must(b, chair, meeting.CloseVote{Item: "alpha", Vote: live})
 		again.must(b, chair, meeting.AnnounceVote{Item: "alpha", Vote: live})

@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/seating"
 )
 
-func TestABreakSaysWhenItEnds(t *testing.T) {
-	w := opened(t)
+func TestBreakPlannedEnd(t *testing.T) {
+	w := newOpenMeeting(t)
 	at := func(minutes int) time.Time { return w.now.Add(time.Duration(minutes) * time.Minute) }
 	until := at(15)
 	w.must(t, chair, meeting.PauseSitting{Until: until})
@@ -30,7 +30,7 @@ func TestABreakSaysWhenItEnds(t *testing.T) {
 		"in three days":           {meeting.PauseSitting{Until: at(72 * 60)}, until, meeting.Invalid},
 		"of another century":      {meeting.PauseSitting{Until: time.Unix(0, 0)}, until, meeting.Invalid},
 	} {
-		if events, err := w.do(chair, c.wish); code(err) != c.says || len(events) > 0 || !w.s.Resumes.Equal(c.ends) {
+		if events, err := w.do(chair, c.wish); refusalCode(err) != c.says || len(events) > 0 || !w.s.Resumes.Equal(c.ends) {
 			t.Errorf("%s: %v, %v, until %v", name, events, err, w.s.Resumes)
 		}
 	}
@@ -50,53 +50,53 @@ func TestABreakSaysWhenItEnds(t *testing.T) {
 	}
 }
 
-func TestTheChairsChoiceForTheWallEndsByItself(t *testing.T) {
-	for name, next := range map[string]func(w *world){
-		"an item":      func(w *world) { w.must(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running}) },
-		"a vote":       func(w *world) { w.must(t, chair, meeting.PoseVote{Item: "alpha", Vote: live}) },
-		"a break":      func(w *world) { w.must(t, chair, meeting.PauseSitting{}) },
-		"the end":      func(w *world) { w.must(t, chair, meeting.EndSitting{}) },
-		"by the chair": func(w *world) { w.must(t, chair, meeting.ChooseWall{}) },
+func TestProjectorViewResetsAutomatically(t *testing.T) {
+	for name, next := range map[string]func(w *fixture){
+		"an item":      func(w *fixture) { w.must(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running}) },
+		"a vote":       func(w *fixture) { w.must(t, chair, meeting.PoseVote{Item: "alpha", Vote: live}) },
+		"a break":      func(w *fixture) { w.must(t, chair, meeting.PauseSitting{}) },
+		"the end":      func(w *fixture) { w.must(t, chair, meeting.EndSitting{}) },
+		"by the chair": func(w *fixture) { w.must(t, chair, meeting.SetProjectorView{}) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := opened(t)
-			w.must(t, chair, meeting.ChooseWall{Show: meeting.WallAgenda})
+			w := newOpenMeeting(t)
+			w.must(t, chair, meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
 			w.must(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
-			if w.s.Wall != meeting.WallAgenda {
-				t.Fatalf("the wall shows %q", w.s.Wall)
+			if w.s.ProjectorView != meeting.ProjectorAgenda {
+				t.Fatalf("the wall shows %q", w.s.ProjectorView)
 			}
 			next(w)
-			if w.s.Wall != meeting.WallByItself {
-				t.Errorf("afterwards %q", w.s.Wall)
+			if w.s.ProjectorView != meeting.ProjectorAuto {
+				t.Errorf("afterwards %q", w.s.ProjectorView)
 			}
 		})
 	}
-	if _, err := opened(t).do(chair, meeting.ChooseWall{Show: "fireworks"}); code(err) != meeting.Invalid {
+	if _, err := newOpenMeeting(t).do(chair, meeting.SetProjectorView{Show: "fireworks"}); refusalCode(err) != meeting.Invalid {
 		t.Errorf("something else: %v", err)
 	}
 }
 
-// The plan that the wall shows is taken away: a later one does not come up by itself.
-func TestTheWallShowsNoPlanThatIsGone(t *testing.T) {
-	w := opened(t)
+// Removing the seating plan resets the view, so that a later plan does not appear by itself.
+func TestRemovingSeatingPlanResetsProjectorView(t *testing.T) {
+	w := newOpenMeeting(t)
 	w.must(t, secretary, meeting.ArrangeSeats{Shape: seating.U})
-	w.must(t, chair, meeting.ChooseWall{Show: meeting.WallSeats})
+	w.must(t, chair, meeting.SetProjectorView{Show: meeting.ProjectorSeats})
 	w.must(t, secretary, meeting.ArrangeSeats{Shape: seating.Round})
-	if w.s.Wall != meeting.WallSeats {
-		t.Errorf("with another plan the wall shows %q", w.s.Wall)
+	if w.s.ProjectorView != meeting.ProjectorSeats {
+		t.Errorf("with another plan the wall shows %q", w.s.ProjectorView)
 	}
 	w.must(t, secretary, meeting.ArrangeSeats{})
-	if w.s.Wall != meeting.WallByItself {
-		t.Errorf("without a plan the wall shows %q", w.s.Wall)
+	if w.s.ProjectorView != meeting.ProjectorAuto {
+		t.Errorf("without a plan the wall shows %q", w.s.ProjectorView)
 	}
 }
 
-// Outside an open sitting nothing is chosen for the wall, and no break has an end.
-func TestNoChoiceOutlivesItsSitting(t *testing.T) {
+// The projector view is set only in an open sitting, and a planned end only during a break.
+func TestProjectorViewAndBreakEndWithSitting(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		s := lived(rt, t, nil).s
-		if s.Phase != meeting.Open && s.Wall != meeting.WallByItself {
-			rt.Fatalf("%s: the wall shows %q", s.Phase, s.Wall)
+		s := runRandomCommands(rt, t, nil).s
+		if s.Phase != meeting.Open && s.ProjectorView != meeting.ProjectorAuto {
+			rt.Fatalf("%s: the wall shows %q", s.Phase, s.ProjectorView)
 		}
 		if s.Phase != meeting.Paused && !s.Resumes.IsZero() {
 			rt.Fatalf("%s: a break until %v", s.Phase, s.Resumes)
@@ -104,31 +104,30 @@ func TestNoChoiceOutlivesItsSitting(t *testing.T) {
 	})
 }
 
-// What the room does not see, or sees elsewhere, brings nothing back to the wall that the chair took off it.
-func TestOpinionsLeaveTheChairsChoiceForTheWall(t *testing.T) {
-	ahead := plan(poll.After)
-	ahead.Ahead = true
+func TestAdvanceVoteKeepsProjectorView(t *testing.T) {
+	ahead := plan(poll.NamedAfterResult)
+	ahead.InAdvance = true
 	for _, item := range []meeting.ItemID{"alpha", "gamma"} {
-		w := opened(t)
-		w.must(t, chair, meeting.ChooseWall{Show: meeting.WallTitle})
+		w := newOpenMeeting(t)
+		w.must(t, chair, meeting.SetProjectorView{Show: meeting.ProjectorTitle})
 		w.must(t, secretary, meeting.PrepareVote{Item: item, Vote: "opinion", Plan: ahead})
 		w.must(t, secretary, meeting.OpenVote{Item: item, Vote: "opinion"})
-		if w.s.Wall != meeting.WallTitle {
-			t.Errorf("while %s runs, an opinion on %s: the wall shows %q", w.s.Current, item, w.s.Wall)
+		if w.s.ProjectorView != meeting.ProjectorTitle {
+			t.Errorf("while %s runs, an opinion on %s: the wall shows %q", w.s.Current, item, w.s.ProjectorView)
 		}
 	}
 }
 
-// Whoever becomes a big screen turns no pages any more, on the running item and on one that goes on later.
-func TestWhoBecomesAScreenPresentsNoMore(t *testing.T) { // [A1a]
-	becomes := meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Màn hình", Functions: []meeting.Function{meeting.Projector}}}
-	for name, before := range map[string]func(w *world){
-		"running": func(*world) {},
-		"later": func(w *world) {
+// This holds for the running item and for one that resumes later.
+func TestBecomingProjectorRevokesPresenter(t *testing.T) { // [A1a]
+	becomes := meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}}}
+	for name, before := range map[string]func(w *fixture){
+		"running": func(*fixture) {},
+		"later": func(w *fixture) {
 			w.must(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running, Previous: meeting.Suspended})
 		},
 	} {
-		w := opened(t)
+		w := newOpenMeeting(t)
 		w.must(t, chair, meeting.GivePresenter{Item: "alpha", To: delegate})
 		before(w)
 		w.must(t, secretary, becomes)
@@ -139,12 +138,12 @@ func TestWhoBecomesAScreenPresentsNoMore(t *testing.T) { // [A1a]
 	}
 }
 
-// A big screen presents nothing, whether it takes part in the meeting or belongs to the room.
-func TestNoScreenPresents(t *testing.T) { // [A1a]
-	w := opened(t)
-	w.s.Screens = []meeting.PersonID{"roomwall"}
+// This holds for the projectors of both the meeting and the room.
+func TestProjectorCannotPresent(t *testing.T) { // [A1a]
+	w := newOpenMeeting(t)
+	w.s.RoomProjectors = []meeting.PersonID{"roomwall"}
 	for _, to := range []meeting.PersonID{screen, "roomwall"} {
-		refused(t, w, chair, meeting.GivePresenter{Item: "alpha", To: to}, meeting.NotFound)
-		refused(t, w, chair, meeting.GiveFloor{Item: "alpha", To: to, Present: true}, meeting.NotFound)
+		wantRefusal(t, w, chair, meeting.GivePresenter{Item: "alpha", To: to}, meeting.NotFound)
+		wantRefusal(t, w, chair, meeting.GiveFloor{Item: "alpha", To: to, Present: true}, meeting.NotFound)
 	}
 }

@@ -1,11 +1,9 @@
-// Package notes is what one person writes on the documents of one meeting for
-// himself alone. It is a state machine of its own, in a stream that only its
-// owner's devices read: nothing of it is ever in the meeting's history.
+// Package notes holds one person's private annotations, bookmarks and reading positions in one meeting. It is a
+// separate state machine, in a stream that only its owner's devices read; none of it enters the meeting's event log.
 //
-// The commands are those of writing for all to see (package meeting: AddStroke,
-// EraseStrokes, ReplaceStrokes, ClearLayer), given on another stream, and
-// those of one's own reading (KeepPlace, MarkPage, SeeMeeting). Nothing here has
-// a clock, randomness or I/O.
+// It accepts the annotation commands of package meeting (AddStroke, EraseStrokes, ReplaceStrokes, ClearLayer) and the
+// reading commands meeting.SaveReadingPosition, meeting.BookmarkPage and meeting.MarkMeetingSeen. It has no clock,
+// randomness or I/O.
 package notes
 
 import (
@@ -21,80 +19,78 @@ import (
 	"phonghop/shared/text"
 )
 
-// Bounds of one person's notes in one meeting.
+// Limits on one person's notes in one meeting.
 const (
-	MaxSheets  = 1000 // documents written on
-	MaxStrokes = 20_000
-	MaxWeight  = 4 << 20 // bytes of ink and text, as packed
+	MaxDocuments = 1000 // annotated documents
+	MaxStrokes   = 20_000
+	MaxWeight    = 4 << 20 // bytes of packed ink and text
 )
 
-// Reducer is the version of Apply: a stored snapshot of another is not used.
-const Reducer = 3
+// ReducerVersion is the version of Apply. A stored snapshot with another version is not used.
+const ReducerVersion = 3
 
-// State is a person's notes in a meeting. It is a value: Apply never changes
-// a State it was given. The zero State has none.
+// State is a person's notes in a meeting. It is immutable: Apply never modifies its argument. The zero State is empty.
 type State struct {
-	layers map[meeting.Sheet]ink.Layer
-	places map[meeting.Sheet]Place          // where one read last
-	marks  map[meeting.Sheet]map[leaf]Place // marked pages
-	seen   time.Time                        // when the meeting was looked at last
+	layers    map[meeting.LayerID]ink.Layer
+	positions map[meeting.LayerID]Position // last reading positions
+	bookmarks map[meeting.LayerID]map[pageKey]Position
+	seen      time.Time // when the meeting was last viewed
 }
 
-// Event is one thing that happened to the notes on a document.
+// Event is one change to the notes on a document.
 type Event struct {
-	Sheet meeting.Sheet
+	Layer meeting.LayerID
 	At    time.Time
 	Body  ink.Body
 }
 
-// Layer is what is written on a document.
-func (s State) Layer(id meeting.Sheet) ink.Layer { return s.layers[id] }
+// Layer returns the annotations on a document.
+func (s State) Layer(id meeting.LayerID) ink.Layer { return s.layers[id] }
 
-// Sheets lists the documents that are written on, in a stable order.
-func (s State) Sheets() []meeting.Sheet {
-	var out []meeting.Sheet
+// LayerIDs returns the annotated documents, sorted.
+func (s State) LayerIDs() []meeting.LayerID {
+	var out []meeting.LayerID
 	for id, l := range s.layers {
 		if l.Len() > 0 {
 			out = append(out, id)
 		}
 	}
-	slices.SortFunc(out, compareSheets)
+	slices.SortFunc(out, compareLayerIDs)
 	return out
 }
 
-// Decide says what a command means for these notes, or refuses it with a
-// *meeting.Refusal. No event and no error says that the wish is fulfilled
-// already. on is what is known of the document.
-func Decide(s State, c meeting.Command, on ink.Sheet, at time.Time) (*Event, error) {
-	var id meeting.Sheet
+// Decide returns the event that a command results in, or a *meeting.Refusal. It returns nil and no error if the
+// command is already satisfied. bounds describes the document's pages, as far as known.
+func Decide(s State, c meeting.Command, bounds ink.PageBounds, at time.Time) (*Event, error) {
+	var id meeting.LayerID
 	var body ink.Body
 	var err error
-	if _, ok := c.(meeting.SeeMeeting); ok {
-		return s.see(at), nil
+	if _, ok := c.(meeting.MarkMeetingSeen); ok {
+		return s.decideSeen(at), nil
 	}
 	switch c := c.(type) {
 	case meeting.AddStroke:
-		id = meeting.Sheet{Item: c.Item, Document: c.Document}
-		body, err = s.Layer(id).Add(on, c.Stroke, "")
+		id = meeting.LayerID{Item: c.Item, Document: c.Document}
+		body, err = s.Layer(id).Add(bounds, c.Stroke, "")
 	case meeting.ReplaceStrokes:
-		id = meeting.Sheet{Item: c.Item, Document: c.Document}
-		body, err = s.Layer(id).Replace(on, c.IDs, c.Strokes, "")
+		id = meeting.LayerID{Item: c.Item, Document: c.Document}
+		body, err = s.Layer(id).Replace(bounds, c.IDs, c.Strokes, "")
 	case meeting.EraseStrokes:
-		id = meeting.Sheet{Item: c.Item, Document: c.Document}
+		id = meeting.LayerID{Item: c.Item, Document: c.Document}
 		body, err = s.Layer(id).Remove(c.IDs, "", false)
 	case meeting.ClearLayer:
-		id = meeting.Sheet{Item: c.Item, Document: c.Document}
+		id = meeting.LayerID{Item: c.Item, Document: c.Document}
 		body, err = s.Layer(id).Clear(c.Page)
-	case meeting.KeepPlace:
-		id = meeting.Sheet{Item: c.Item, Document: c.Document}
-		body, err = s.keepPlace(c, on)
-	case meeting.MarkPage:
-		id = meeting.Sheet{Item: c.Item, Document: c.Document}
-		body, err = s.markPage(c, on)
+	case meeting.SaveReadingPosition:
+		id = meeting.LayerID{Item: c.Item, Document: c.Document}
+		body, err = s.savePosition(c, bounds)
+	case meeting.BookmarkPage:
+		id = meeting.LayerID{Item: c.Item, Document: c.Document}
+		body, err = s.setBookmark(c, bounds)
 	default:
 		return nil, &meeting.Refusal{Code: meeting.UnknownKind, What: c.Kind()}
 	}
-	var refused *ink.Refused
+	var refused *ink.Refusal
 	switch {
 	case errors.As(err, &refused):
 		return nil, &meeting.Refusal{Code: meeting.Code(refused.Code), What: refused.What}
@@ -103,24 +99,24 @@ func Decide(s State, c meeting.Command, on ink.Sheet, at time.Time) (*Event, err
 	case !text.ValidID(string(id.Item)) || !text.ValidID(string(id.Document)):
 		return nil, &meeting.Refusal{Code: meeting.Invalid, What: "item, document"}
 	case body == nil:
-		return nil, nil //nolint:nilnil // fulfilled already
+		return nil, nil //nolint:nilnil // already satisfied
 	}
-	e := Event{Sheet: id, At: at, Body: body}
-	if what := Apply(s, e).beyond(); what != "" && s.beyond() == "" {
+	e := Event{Layer: id, At: at, Body: body}
+	if what := Apply(s, e).exceededLimit(); what != "" && s.exceededLimit() == "" {
 		return nil, &meeting.Refusal{Code: meeting.TooMany, What: what}
 	}
 	return &e, nil
 }
 
-// beyond names the bound that the notes exceed, if any.
-func (s State) beyond() string {
+// exceededLimit returns the name of the limit that the notes exceed, or "".
+func (s State) exceededLimit() string {
 	strokes, weight := 0, 0
 	for _, l := range s.layers {
 		strokes += l.Len()
 		weight += l.Weight()
 	}
 	switch {
-	case len(s.layers) > MaxSheets:
+	case len(s.layers) > MaxDocuments:
 		return "documents"
 	case strokes > MaxStrokes:
 		return "strokes"
@@ -130,33 +126,33 @@ func (s State) beyond() string {
 	return ""
 }
 
-// Apply folds one event. It is total: what makes no sense changes nothing.
+// Apply returns the state after one event. It is total: an invalid event changes nothing.
 func Apply(s State, e Event) State {
 	if _, ok := e.Body.(MeetingSeen); ok {
 		s.seen = e.At
 		return s
 	}
-	if !text.ValidID(string(e.Sheet.Item)) || !text.ValidID(string(e.Sheet.Document)) {
+	if !text.ValidID(string(e.Layer.Item)) || !text.ValidID(string(e.Layer.Document)) {
 		return s
 	}
 	switch e.Body.(type) {
-	case PlaceKept, PageMarked:
-		return s.read(e)
+	case PositionSaved, BookmarkSet:
+		return s.applyReading(e)
 	}
-	l := s.layers[e.Sheet].Apply(e.Body, "", e.At)
+	l := s.layers[e.Layer].Apply(e.Body, "", e.At)
 	s.layers = maps.Clone(s.layers)
 	if s.layers == nil {
-		s.layers = map[meeting.Sheet]ink.Layer{}
+		s.layers = map[meeting.LayerID]ink.Layer{}
 	}
 	if l.Empty() {
-		delete(s.layers, e.Sheet)
+		delete(s.layers, e.Layer)
 	} else {
-		s.layers[e.Sheet] = l
+		s.layers[e.Layer] = l
 	}
 	return s
 }
 
-// envelope is how an event travels and is kept.
+// envelope is the wire and storage format of an event.
 type envelope struct {
 	Kind     string             `json:"kind"`
 	V        int                `json:"v"`
@@ -165,7 +161,7 @@ type envelope struct {
 	Data     json.RawMessage    `json:"data,omitempty"`
 }
 
-// Encode encodes an event; its time travels beside it.
+// Encode encodes an event without its time, which is transmitted separately.
 func Encode(e Event) ([]byte, error) {
 	inner, err := meeting.EncodeBody(e.Body)
 	if err != nil {
@@ -175,12 +171,11 @@ func Encode(e Event) ([]byte, error) {
 	if err := json.Unmarshal(inner, &out); err != nil {
 		return nil, fmt.Errorf("%s: %w", e.Body.Kind(), err)
 	}
-	out.Item, out.Document = e.Sheet.Item, e.Sheet.Document
+	out.Item, out.Document = e.Layer.Item, e.Layer.Document
 	return json.Marshal(out)
 }
 
-// Decode decodes an event. A kind that is not known is no error: Apply passes
-// over it.
+// Decode decodes an event. An unknown kind is not an error; Apply skips it.
 func Decode(data []byte, at time.Time) (Event, error) {
 	var in envelope
 	if err := json.Unmarshal(data, &in); err != nil {
@@ -190,15 +185,15 @@ func Decode(data []byte, at time.Time) (Event, error) {
 	if err != nil {
 		return Event{}, err
 	}
-	return Event{Sheet: meeting.Sheet{Item: in.Item, Document: in.Document}, At: at, Body: body}, nil
+	return Event{Layer: meeting.LayerID{Item: in.Item, Document: in.Document}, At: at, Body: body}, nil
 }
 
 func decodeBody(in envelope, data []byte) (ink.Body, error) {
 	switch {
-	case in.V == 1 && in.Kind == PlaceKept{}.Kind():
-		return bodyOf[PlaceKept](in)
-	case in.V == 1 && in.Kind == PageMarked{}.Kind():
-		return bodyOf[PageMarked](in)
+	case in.V == 1 && in.Kind == PositionSaved{}.Kind():
+		return bodyOf[PositionSaved](in)
+	case in.V == 1 && in.Kind == BookmarkSet{}.Kind():
+		return bodyOf[BookmarkSet](in)
 	case in.V == 1 && in.Kind == MeetingSeen{}.Kind():
 		return MeetingSeen{}, nil
 	}
@@ -215,15 +210,15 @@ func bodyOf[B ink.Body](in envelope) (ink.Body, error) {
 	return b, nil
 }
 
-// kept is how notes are kept.
-type kept struct {
-	Sheets []keptSheet `json:"sheets"`
-	Places []keptPlace `json:"places,omitempty"`
-	Marks  []keptPlace `json:"marks,omitempty"`
-	Seen   time.Time   `json:"seen,omitzero"`
+// savedState is the JSON form of a State.
+type savedState struct {
+	Sheets []savedLayer    `json:"sheets"`
+	Places []savedPosition `json:"places,omitempty"`
+	Marks  []savedPosition `json:"marks,omitempty"`
+	Seen   time.Time       `json:"seen,omitzero"`
 }
 
-type keptSheet struct {
+type savedLayer struct {
 	Item     meeting.ItemID     `json:"item"`
 	Document meeting.DocumentID `json:"document"`
 	Layer    ink.Layer          `json:"layer"`
@@ -231,25 +226,25 @@ type keptSheet struct {
 
 // Snapshot encodes the notes.
 func (s State) Snapshot() ([]byte, error) {
-	out := kept{Sheets: []keptSheet{}}
-	for _, id := range s.Sheets() {
-		out.Sheets = append(out.Sheets, keptSheet{id.Item, id.Document, s.layers[id]})
+	out := savedState{Sheets: []savedLayer{}}
+	for _, id := range s.LayerIDs() {
+		out.Sheets = append(out.Sheets, savedLayer{id.Item, id.Document, s.layers[id]})
 	}
-	out.Places, out.Marks = s.keptPlaces()
+	out.Places, out.Marks = s.savedPositions()
 	out.Seen = s.seen
 	return json.Marshal(out)
 }
 
 // Restore decodes a snapshot.
 func Restore(snapshot []byte) (State, error) {
-	var in kept
+	var in savedState
 	if err := json.Unmarshal(snapshot, &in); err != nil {
 		return State{}, fmt.Errorf("notes: %w", err)
 	}
-	s := State{layers: make(map[meeting.Sheet]ink.Layer, len(in.Sheets))}
+	s := State{layers: make(map[meeting.LayerID]ink.Layer, len(in.Sheets))}
 	for _, k := range in.Sheets {
-		s.layers[meeting.Sheet{Item: k.Item, Document: k.Document}] = k.Layer
+		s.layers[meeting.LayerID{Item: k.Item, Document: k.Document}] = k.Layer
 	}
 	s.seen = in.Seen
-	return s.restorePlaces(in.Places, in.Marks), nil
+	return s.restorePositions(in.Places, in.Marks), nil
 }

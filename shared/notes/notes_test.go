@@ -30,7 +30,7 @@ func add(item, document, id string) meeting.AddStroke {
 	return meeting.AddStroke{Item: meeting.ItemID(item), Document: meeting.DocumentID(document), Stroke: stroke(id, 1)}
 }
 
-func code(err error) meeting.Code {
+func refusalCode(err error) meeting.Code {
 	var r *meeting.Refusal
 	if errors.As(err, &r) {
 		return r.Code
@@ -40,7 +40,7 @@ func code(err error) meeting.Code {
 
 func do(t testing.TB, s notes.State, c meeting.Command) notes.State {
 	t.Helper()
-	e, err := notes.Decide(s, c, ink.Sheet{}, at)
+	e, err := notes.Decide(s, c, ink.PageBounds{}, at)
 	if err != nil {
 		t.Fatalf("%s: %v", c.Kind(), err)
 	}
@@ -50,14 +50,13 @@ func do(t testing.TB, s notes.State, c meeting.Command) notes.State {
 	return notes.Apply(s, *e)
 }
 
-// Strokes stay on the document they were written on, and notes survive being
-// kept and sent.
+// Strokes stay on their document, and notes survive snapshots and the codec.
 func TestNotesAgainstModel(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		var s, wired notes.State
-		model := map[meeting.Sheet][]string{}
+		model := map[meeting.LayerID][]string{}
 		for range rapid.IntRange(1, 40).Draw(rt, "commands") {
-			sheet := meeting.Sheet{Item: meeting.ItemID(rapid.SampledFrom([]string{"i1", "i2"}).Draw(rt, "item")), Document: "d"}
+			sheet := meeting.LayerID{Item: meeting.ItemID(rapid.SampledFrom([]string{"i1", "i2"}).Draw(rt, "item")), Document: "d"}
 			id := fmt.Sprintf("s%d", rapid.IntRange(0, 8).Draw(rt, "id"))
 			var c meeting.Command
 			switch rapid.IntRange(0, 4).Draw(rt, "kind") {
@@ -77,7 +76,7 @@ func TestNotesAgainstModel(t *testing.T) {
 					model[sheet] = append(model[sheet], id)
 				}
 			}
-			e, err := notes.Decide(s, c, ink.Sheet{}, at)
+			e, err := notes.Decide(s, c, ink.PageBounds{}, at)
 			if err != nil {
 				rt.Fatal(err)
 			}
@@ -117,8 +116,8 @@ func TestNotesAgainstModel(t *testing.T) {
 					rt.Fatalf("%s: on %v are %v, want %v", name, sheet, ids, want)
 				}
 			}
-			if len(got.Sheets()) != n {
-				rt.Fatalf("%s: %v", name, got.Sheets())
+			if len(got.LayerIDs()) != n {
+				rt.Fatalf("%s: %v", name, got.LayerIDs())
 			}
 		}
 	})
@@ -136,21 +135,21 @@ func TestRefusals(t *testing.T) {
 		"what is the chair's": {meeting.LockLayer{Item: "i", Document: "d", On: true}, meeting.UnknownKind},
 		"another command":     {meeting.Publish{}, meeting.UnknownKind},
 	} {
-		if _, err := notes.Decide(s, c.wish, ink.Sheet{}, at); code(err) != c.code {
+		if _, err := notes.Decide(s, c.wish, ink.PageBounds{}, at); refusalCode(err) != c.code {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	sheet := ink.Sheet{Pages: func(int) (int, bool) { return 0, true }}
-	if _, err := notes.Decide(s, add("i", "d", "s"), sheet, at); code(err) != meeting.Invalid {
+	sheet := ink.PageBounds{Pages: func(int) (int, bool) { return 0, true }}
+	if _, err := notes.Decide(s, add("i", "d", "s"), sheet, at); refusalCode(err) != meeting.Invalid {
 		t.Errorf("a page that is not there: %v", err)
 	}
-	if e, err := notes.Decide(do(t, s, add("i", "d", "s")), add("i", "d", "s"), ink.Sheet{}, at); e != nil || err != nil {
+	if e, err := notes.Decide(do(t, s, add("i", "d", "s")), add("i", "d", "s"), ink.PageBounds{}, at); e != nil || err != nil {
 		t.Errorf("sent again: %v, %v", e, err)
 	}
-	for n := range notes.MaxSheets {
+	for n := range notes.MaxDocuments {
 		s = do(t, s, add("i", fmt.Sprint("d", n), "s"))
 	}
-	if _, err := notes.Decide(s, add("i", "one-more", "s"), ink.Sheet{}, at); code(err) != meeting.TooMany {
+	if _, err := notes.Decide(s, add("i", "one-more", "s"), ink.PageBounds{}, at); refusalCode(err) != meeting.TooMany {
 		t.Errorf("one document more: %v", err)
 	}
 	data, err := s.Snapshot()
@@ -160,12 +159,12 @@ func TestRefusals(t *testing.T) {
 	if _, err := notes.Restore([]byte("[")); err == nil {
 		t.Error("a damaged snapshot was taken")
 	}
-	if got := notes.Apply(s, notes.Event{Body: ink.LayerLocked{On: true}}); len(got.Sheets()) != len(s.Sheets()) {
+	if got := notes.Apply(s, notes.Event{Body: ink.LayerLocked{On: true}}); len(got.LayerIDs()) != len(s.LayerIDs()) {
 		t.Error("an event of no document changed something")
 	}
 }
 
-func TestNobodysNameIsKept(t *testing.T) {
+func TestSnapshotHasNoAuthor(t *testing.T) {
 	s := do(t, notes.State{}, add("i", "d", "s"))
 	data, err := s.Snapshot()
 	if err != nil || strings.Contains(string(data), "author") {
@@ -174,7 +173,7 @@ func TestNobodysNameIsKept(t *testing.T) {
 }
 
 func FuzzDecode(f *testing.F) {
-	e, err := notes.Decide(notes.State{}, add("i", "d", "s"), ink.Sheet{}, at)
+	e, err := notes.Decide(notes.State{}, add("i", "d", "s"), ink.PageBounds{}, at)
 	if err != nil {
 		f.Fatal(err)
 	}

@@ -6,22 +6,22 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// SeeEvery is how long after a look another one means nothing.
-const SeeEvery = 10 * time.Second
+// MinSeenInterval is the minimum time between two MeetingSeen events.
+const MinSeenInterval = 10 * time.Second
 
-// MeetingSeen says that the person has seen what the meeting is like by then.
+// MeetingSeen records that the person has seen the meeting's state at that time.
 type MeetingSeen struct{}
 
 // Kind implements ink.Body.
 func (MeetingSeen) Kind() string { return "meeting.seen" }
 
-// Seen is when the person looked at the meeting last; zero: never.
+// Seen returns when the person last viewed the meeting, or zero.
 func (s State) Seen() time.Time { return s.seen }
 
-// see decides a look. It is an event of the whole meeting: no document is named.
-func (s State) see(at time.Time) *Event {
-	if !s.seen.IsZero() && at.Sub(s.seen) < SeeEvery {
+// decideSeen returns a MeetingSeen event, which names no document, or nil if the last one is recent.
+func (s State) decideSeen(at time.Time) *Event {
+	if !s.seen.IsZero() && at.Sub(s.seen) < MinSeenInterval {
 		return nil
 	}
-	return &Event{Sheet: meeting.Sheet{}, At: at, Body: MeetingSeen{}}
+	return &Event{Layer: meeting.LayerID{}, At: at, Body: MeetingSeen{}}
 }

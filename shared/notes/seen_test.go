@@ -10,7 +10,7 @@ import (
 	"phonghop/shared/notes"
 )
 
-// When a meeting was looked at last is known on every device, and beside ink and places; soon after, another look means nothing.
+// The last-seen time reaches every device, coexists with ink and positions, and is rate-limited.
 func TestSeen(t *testing.T) {
 	s := do(t, notes.State{}, add("i", "d", "stroke"))
 	if !s.Seen().IsZero() {
@@ -18,7 +18,7 @@ func TestSeen(t *testing.T) {
 	}
 	look := func(s notes.State, at time.Time) (notes.State, bool) {
 		t.Helper()
-		e, err := notes.Decide(s, meeting.SeeMeeting{}, ink.Sheet{}, at)
+		e, err := notes.Decide(s, meeting.MarkMeetingSeen{}, ink.PageBounds{}, at)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -39,10 +39,10 @@ func TestSeen(t *testing.T) {
 	if !told || !s.Seen().Equal(at) {
 		t.Fatalf("seen at %v", s.Seen())
 	}
-	if _, told = look(s, at.Add(notes.SeeEvery-time.Millisecond)); told {
+	if _, told = look(s, at.Add(notes.MinSeenInterval-time.Millisecond)); told {
 		t.Error("a look right after one is an event")
 	}
-	later := at.Add(notes.SeeEvery)
+	later := at.Add(notes.MinSeenInterval)
 	if s, told = look(s, later); !told || !s.Seen().Equal(later) {
 		t.Errorf("a later look: %t, %v", told, s.Seen())
 	}
@@ -51,7 +51,7 @@ func TestSeen(t *testing.T) {
 		t.Fatal(err)
 	}
 	back, err := notes.Restore(kept)
-	if err != nil || !back.Seen().Equal(later) || back.Layer(meeting.Sheet{Item: "i", Document: "d"}).Len() != 1 {
+	if err != nil || !back.Seen().Equal(later) || back.Layer(meeting.LayerID{Item: "i", Document: "d"}).Len() != 1 {
 		t.Errorf("kept as %s: %v, %v", kept, back.Seen(), err)
 	}
 }

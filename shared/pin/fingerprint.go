@@ -1,10 +1,9 @@
-// Package pin lets a device recognise a room by its public key.
+// Package keypin lets a device recognize a room by pinning its public key.
 //
-// Rooms have no certificate from a public authority: they work without internet, under addresses
-// that change. What stays is a key. A room that makes its own certificates is recognised by the key
-// of its authority, so that the server's certificate can be renewed at will; a room that uses an
-// institution's certificate is recognised by the key of that certificate itself. A key is compared
-// by the SHA-256 of its SubjectPublicKeyInfo.
+// Rooms have no certificate from a public CA: they work offline, at changing addresses. A room that issues its own
+// certificates is pinned by its CA's key, so the server certificate can be renewed freely. A room that uses an
+// institution's certificate is pinned by that certificate's key. Keys are compared by the SHA-256 of their
+// SubjectPublicKeyInfo.
 package pin
 
 import (
@@ -23,19 +22,19 @@ const Size = sha256.Size
 // The zero value means "none known".
 type Fingerprint [Size]byte
 
-// ErrFingerprint says that a text is not a fingerprint in the form that String gives.
-var ErrFingerprint = errors.New("not a key fingerprint: 43 characters of base64url are expected")
+// ErrFingerprint means that a string is not in the format of Fingerprint.String.
+var ErrFingerprint = errors.New("invalid key fingerprint: want 43 characters of base64url")
 
-// ErrCode says that a text is not a short code in the form that Code gives.
-var ErrCode = errors.New("not a key code: 12 letters and digits in groups of four are expected")
+// ErrCode means that a string is not in the format of Fingerprint.Code.
+var ErrCode = errors.New("invalid key code: want 12 letters and digits in groups of four")
 
-// Of returns the fingerprint of the certificate's public key.
-func Of(cert *x509.Certificate) Fingerprint {
+// FingerprintOf returns the fingerprint of the certificate's public key.
+func FingerprintOf(cert *x509.Certificate) Fingerprint {
 	return sha256.Sum256(cert.RawSubjectPublicKeyInfo)
 }
 
-// Parse reads what String wrote: 43 characters of base64url without padding, canonical (no stray
-// bits in the last character). The all-zero fingerprint is refused. The error is ErrFingerprint.
+// Parse parses the output of String: 43 characters of canonical, unpadded base64url. It rejects the all-zero
+// fingerprint. The error is ErrFingerprint.
 func Parse(s string) (Fingerprint, error) {
 	var f Fingerprint
 	if len(s) != base64.RawURLEncoding.EncodedLen(Size) || strings.ContainsAny(s, "\r\n") {
@@ -61,12 +60,12 @@ func (f Fingerprint) String() string {
 // IsZero reports whether no fingerprint is known.
 func (f Fingerprint) IsZero() bool { return f == Fingerprint{} }
 
-// Equal compares in constant time.
+// Equal reports whether two fingerprints are equal, in constant time.
 func (f Fingerprint) Equal(g Fingerprint) bool {
 	return subtle.ConstantTimeCompare(f[:], g[:]) == 1
 }
 
-// MarshalText writes the form of String; the zero fingerprint becomes the empty text.
+// MarshalText encodes the fingerprint like String, and the zero fingerprint as empty text.
 func (f Fingerprint) MarshalText() ([]byte, error) {
 	if f.IsZero() {
 		return nil, nil
@@ -74,7 +73,7 @@ func (f Fingerprint) MarshalText() ([]byte, error) {
 	return []byte(f.String()), nil
 }
 
-// UnmarshalText reads what MarshalText wrote. The error is ErrFingerprint.
+// UnmarshalText decodes the output of MarshalText. The error is ErrFingerprint.
 func (f *Fingerprint) UnmarshalText(b []byte) error {
 	if len(b) == 0 {
 		*f = Fingerprint{}
@@ -88,15 +87,15 @@ func (f *Fingerprint) UnmarshalText(b []byte) error {
 	return nil
 }
 
-// CodeBits is how many bits of the fingerprint the short code shows. Somebody who wants to pass for
-// the room in front of people who compare codes has to make about 2^60 keys to meet one code.
+// CodeBits is the number of fingerprint bits in the short code. An attacker must generate about 2^60 keys to match one
+// code.
 const CodeBits = 60
 
-// codeAlphabet is Crockford's base 32: no I, L, O, U, so that nothing is misread from a wall.
+// codeAlphabet is Crockford's base 32, which omits I, L, O and U to avoid misreading.
 const codeAlphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 
-// Code returns the first CodeBits bits as three groups of four, such as "KH7Q-2M4T-XW9P": the form
-// that two people compare by eye or read out. It is for comparing only: devices compare the whole.
+// Code returns the first CodeBits bits as three groups of four characters, such as "KH7Q-2M4T-XW9P", for people to
+// compare. Devices always compare the whole fingerprint.
 func (f Fingerprint) Code() string {
 	var b strings.Builder
 	var acc, have uint
@@ -116,8 +115,8 @@ func (f Fingerprint) Code() string {
 	return b.String()
 }
 
-// ParseCode brings a code that a person typed into the form that Code gives: case, blanks and hyphens
-// do not matter, O is read as 0, I and L as 1. The error is ErrCode.
+// ParseCode normalizes a typed code to the format of Code. It ignores case, spaces and hyphens, and reads O as 0, and
+// I and L as 1. The error is ErrCode.
 func ParseCode(s string) (string, error) {
 	if len(s) > 64 {
 		return "", ErrCode

@@ -24,7 +24,7 @@ func TestCodeIsCrockfordOfFirst60Bits(t *testing.T) {
 		t.Error("the code shows more than its 60 bits")
 	}
 	g = f
-	g[7] ^= 0x10 // bit 60 is
+	g[7] ^= 0x10 // bit 60 is shown
 	if g.Code() == f.Code() {
 		t.Error("the code does not show bit 60")
 	}

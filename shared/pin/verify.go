@@ -10,100 +10,95 @@ import (
 	"time"
 )
 
-// AuthorityUnit is the organisational unit in the subject of a room's own authority. Only such an
-// authority may be pinned in place of the server's certificate: were the key of a public authority
-// pinned, everybody with a certificate from it would pass for the room.
-const AuthorityUnit = "phonghop room authority"
+// RoomCAUnit is the organizational unit in the subject of a room's own CA. Only such a CA may be pinned instead of the
+// server certificate: pinning a public CA would let any of its customers impersonate the room.
+const RoomCAUnit = "phonghop room authority"
 
-// Protocol is what a device names among the protocols of its connections (ALPN) to say that it knows
-// the room by its key. Nothing is spoken by that name: the server shows it the room's own certificate
-// then, where browsers see one in the institution's name.
-const Protocol = "phonghop"
+// ALPNProtocol is the ALPN name that a device offers to signal that it pins the room's key. It is never negotiated; it
+// only makes the server present the room's own certificate instead of the institution's, which browsers get.
+const ALPNProtocol = "phonghop"
 
-// ErrNoCertificate says that the other side showed no certificate.
-var ErrNoCertificate = errors.New("the server showed no certificate")
+// ErrNoCertificate means that the server presented no certificate.
+var ErrNoCertificate = errors.New("the server presented no certificate")
 
-// KeyChangedError says that the server at this address is not the one that was expected: another
-// room, a room set up anew, or somebody in between. Nothing was sent to it.
+// KeyChangedError means that the server is not the expected one: it is another room, a reinstalled room, or a man in
+// the middle. No data was sent to it.
 type KeyChangedError struct {
-	Want Fingerprint // the room that was expected
-	Got  Fingerprint // the room that answered, as Identity tells it
+	Want Fingerprint // the pinned fingerprint
+	Got  Fingerprint // the server's fingerprint, as returned by Identity
 }
 
 func (e *KeyChangedError) Error() string {
 	return fmt.Sprintf("the server's key has changed: expected %s, got %s", e.Want.Code(), e.Got.Code())
 }
 
-// ChainError says that the server named the expected authority without holding a certificate from it
-// that could be checked.
+// ChainError means that the server presented the pinned CA, but no valid certificate issued by it.
 type ChainError struct{ Err error }
 
 func (e *ChainError) Error() string {
 	return "the server's certificate is not in order: " + e.Err.Error()
 }
 
-// Unwrap returns what the check of the certificate reported.
+// Unwrap returns the certificate verification error.
 func (e *ChainError) Unwrap() error { return e.Err }
 
-// IsAuthority reports whether the certificate is that of a room's own authority: marked by
-// AuthorityUnit, allowed to sign server certificates but no further authority, and signed by itself.
-func IsAuthority(cert *x509.Certificate) bool {
+// IsRoomCA reports whether the certificate is a room's own CA: self-signed, marked with RoomCAUnit, and unable to sign
+// further CAs.
+func IsRoomCA(cert *x509.Certificate) bool {
 	if !cert.IsCA || !cert.BasicConstraintsValid || !cert.MaxPathLenZero {
 		return false
 	}
 	for _, unit := range cert.Subject.OrganizationalUnit {
-		if unit == AuthorityUnit {
+		if unit == RoomCAUnit {
 			return cert.CheckSignatureFrom(cert) == nil
 		}
 	}
 	return false
 }
 
-// Identity returns the fingerprint by which the server with this chain is to be remembered: the key
-// of the room's own authority if the first certificate was issued by one in the chain, else the key of
-// the first certificate itself. It returns ErrNoCertificate for an empty chain.
+// Identity returns the fingerprint to pin for a certificate chain: that of the room's CA if one in the chain issued
+// the leaf, and otherwise the leaf's. It returns ErrNoCertificate for an empty chain.
 func Identity(chain []*x509.Certificate) (Fingerprint, error) {
 	if len(chain) == 0 {
 		return Fingerprint{}, ErrNoCertificate
 	}
 	for _, ca := range chain[1:] {
-		if IsAuthority(ca) && issued(ca, chain[0]) == nil {
-			return Of(ca), nil
+		if IsRoomCA(ca) && verifyIssuedBy(ca, chain[0]) == nil {
+			return FingerprintOf(ca), nil
 		}
 	}
-	return Of(chain[0]), nil
+	return FingerprintOf(chain[0]), nil
 }
 
-// VerifyConnection returns a check for tls.Config.VerifyConnection which accepts a server only if it
-// is the one with fingerprint want: its certificate has that key, or was issued for a server by a
-// room authority that has that key and is in the chain. Host names do not matter.
+// VerifyConnection returns a callback for tls.Config.VerifyConnection that accepts only the server with fingerprint
+// want: either its certificate has that key, or a room CA in the chain has it and issued the server certificate. Host
+// names are ignored.
 //
-// Neither does the device's clock: tablets lose theirs, and a room has no time server. A pinned key
-// does not become less known with age, the server keeps its key when it renews its certificate, and so
-// nothing would be gained by refusing one that has expired.
+// Expiry is ignored too. Tablets lose their clocks, a room has no time server, and the server keeps its key on
+// renewal, so rejecting an expired certificate would gain nothing.
 //
-// The errors are ErrNoCertificate, *KeyChangedError and *ChainError. The zero fingerprint matches no
-// server. Use it with InsecureSkipVerify, as ClientConfig does.
+// The errors are ErrNoCertificate, *KeyChangedError and *ChainError. The zero fingerprint matches no server. Use it
+// with InsecureSkipVerify, as ClientConfig does.
 func VerifyConnection(want Fingerprint) func(tls.ConnectionState) error {
 	return func(cs tls.ConnectionState) error {
 		return VerifyChain(want, cs.PeerCertificates)
 	}
 }
 
-// VerifyChain is the check that VerifyConnection makes, on a chain as the server sent it.
+// VerifyChain performs the check of VerifyConnection on a chain as sent by the server.
 func VerifyChain(want Fingerprint, chain []*x509.Certificate) error {
 	if len(chain) == 0 {
 		return ErrNoCertificate
 	}
-	if !want.IsZero() && Of(chain[0]).Equal(want) {
+	if !want.IsZero() && FingerprintOf(chain[0]).Equal(want) {
 		return nil
 	}
 	var broken error
 	for _, ca := range chain[1:] {
-		if want.IsZero() || !Of(ca).Equal(want) || !IsAuthority(ca) {
+		if want.IsZero() || !FingerprintOf(ca).Equal(want) || !IsRoomCA(ca) {
 			continue
 		}
-		if broken = issued(ca, chain[0]); broken == nil {
+		if broken = verifyIssuedBy(ca, chain[0]); broken == nil {
 			return nil
 		}
 	}
@@ -117,12 +112,12 @@ func VerifyChain(want Fingerprint, chain []*x509.Certificate) error {
 	return &KeyChangedError{Want: want, Got: got}
 }
 
-// issued checks that ca issued leaf for a server, within the names that ca may sign. It judges at a
-// moment when both are valid, whatever the time is here.
-func issued(ca, leaf *x509.Certificate) error {
+// verifyIssuedBy checks that ca issued leaf as a server certificate, within its name constraints. It verifies at a
+// time when both are valid, regardless of the local clock.
+func verifyIssuedBy(ca, leaf *x509.Certificate) error {
 	at := later(ca.NotBefore, leaf.NotBefore)
 	if at.After(ca.NotAfter) || at.After(leaf.NotAfter) {
-		return errors.New("the certificate and its authority are never valid together")
+		return errors.New("the validity periods of the certificate and its CA do not overlap")
 	}
 	roots := x509.NewCertPool()
 	roots.AddCert(ca)
@@ -142,49 +137,50 @@ func later(a, b time.Time) time.Time {
 	return b
 }
 
-// Pin is what a device knows of one room's key. A pin that knows nothing learns from the first server
-// that it verifies, and from then on accepts only that one. It is safe for concurrent use.
+// Pin holds the pinned key of one room. An empty Pin trusts the first server it sees, and then only that one (trust on
+// first use). It is safe for concurrent use.
 type Pin struct {
-	mu     sync.Mutex
-	known  Fingerprint
-	passed []*x509.Certificate // the chain that was accepted last: its signatures are not checked for each connection
+	mu       sync.Mutex
+	known    Fingerprint
+	accepted []*x509.Certificate // last accepted chain, cached to skip signature checks
 }
 
-// New returns a pin that expects the given fingerprint, or learns one if it is zero.
+// New returns a Pin that expects the given fingerprint or, if it is zero, learns one on first use.
 func New(known Fingerprint) *Pin { return &Pin{known: known} }
 
-// Fingerprint returns the fingerprint that is expected, zero as long as none was learnt.
+// Fingerprint returns the expected fingerprint, or zero if none has been learnt yet.
 func (p *Pin) Fingerprint() Fingerprint {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.known
 }
 
-// VerifyConnection is for tls.Config.VerifyConnection. Errors are those of the function of that name.
+// VerifyConnection is a callback for tls.Config.VerifyConnection. It returns the same errors as the package-level
+// VerifyConnection.
 func (p *Pin) VerifyConnection(cs tls.ConnectionState) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	var err error
 	switch chain := cs.PeerCertificates; {
-	case p.passed != nil && slices.EqualFunc(p.passed, chain, (*x509.Certificate).Equal):
+	case p.accepted != nil && slices.EqualFunc(p.accepted, chain, (*x509.Certificate).Equal):
 	case p.known.IsZero():
 		p.known, err = Identity(chain)
 	default:
 		err = VerifyChain(p.known, chain)
 	}
 	if err == nil {
-		p.passed = cs.PeerCertificates
+		p.accepted = cs.PeerCertificates
 	}
 	return err
 }
 
-// ClientConfig returns a client's TLS configuration which trusts what the pin accepts and nothing
-// else. Each call returns a new one, which the caller may change.
+// ClientConfig returns a TLS client configuration that trusts only what the pin accepts. Each call returns a new one,
+// which the caller may modify.
 func ClientConfig(p *Pin) *tls.Config {
 	return &tls.Config{
 		MinVersion:         tls.VersionTLS12,
-		NextProtos:         []string{"http/1.1", Protocol},
-		InsecureSkipVerify: true, //nolint:gosec // the names and dates that this skips are replaced by the pin
+		NextProtos:         []string{"http/1.1", ALPNProtocol},
+		InsecureSkipVerify: true, //nolint:gosec // the pin replaces the name and date checks
 		VerifyConnection:   p.VerifyConnection,
 	}
 }

@@ -75,8 +75,7 @@ func (a authority) leaf(t *testing.T, k *ecdsa.PrivateKey, change func(*x509.Cer
 	return sign(t, tpl, a.cert, k, a.key)
 }
 
-// handshake connects a client that checks with verify to a server with this chain and returns the
-// client's error.
+// handshake connects a client that uses verify to a server with this chain, and returns the client's error.
 func handshake(t *testing.T, verify func(tls.ConnectionState) error, key *ecdsa.PrivateKey, chain ...*x509.Certificate) error {
 	t.Helper()
 	cert := tls.Certificate{PrivateKey: key}
@@ -94,7 +93,7 @@ func handshake(t *testing.T, verify func(tls.ConnectionState) error, key *ecdsa.
 			return
 		}
 		defer conn.Close()
-		_ = conn.(*tls.Conn).Handshake() // the client's view is what is tested
+		_ = conn.(*tls.Conn).Handshake() // only the client's result is tested
 	})
 	defer wg.Wait()
 	defer ln.Close()
@@ -108,7 +107,7 @@ func handshake(t *testing.T, verify func(tls.ConnectionState) error, key *ecdsa.
 }
 
 func TestHandshake(t *testing.T) {
-	room, other := newAuthority(t, AuthorityUnit), newAuthority(t, AuthorityUnit)
+	room, other := newAuthority(t, RoomCAUnit), newAuthority(t, RoomCAUnit)
 	public := newAuthority(t, "some public authority")
 	key, otherKey := newKey(t), newKey(t)
 	leaf := room.leaf(t, key, nil)
@@ -124,24 +123,24 @@ func TestHandshake(t *testing.T) {
 		chain []*x509.Certificate
 		err   any // nil, or a pointer for errors.As
 	}{
-		{"the room's authority", Of(room.cert), key, []*x509.Certificate{leaf, room.cert}, nil},
-		{"renewed certificate", Of(room.cert), key, []*x509.Certificate{room.leaf(t, key, years(1)), room.cert}, nil},
-		{"renewed with another key", Of(room.cert), otherKey, []*x509.Certificate{room.leaf(t, otherKey, nil), room.cert}, nil},
-		{"not valid yet by this clock", Of(room.cert), key, []*x509.Certificate{room.leaf(t, key, years(5)), room.cert}, nil},
-		{"authority not sent", Of(room.cert), key, []*x509.Certificate{leaf}, new(*KeyChangedError)},
-		{"another room", Of(room.cert), otherKey, []*x509.Certificate{other.leaf(t, otherKey, nil), other.cert}, new(*KeyChangedError)},
-		{"another room that shows our authority", Of(room.cert), otherKey, []*x509.Certificate{other.leaf(t, otherKey, nil), room.cert}, new(*ChainError)},
-		{"our authority behind theirs", Of(room.cert), otherKey, []*x509.Certificate{other.leaf(t, otherKey, nil), other.cert, room.cert}, new(*ChainError)},
-		{"certificate for a client", Of(room.cert), key, []*x509.Certificate{room.leaf(t, key, func(c *x509.Certificate) {
+		{"the room's authority", FingerprintOf(room.cert), key, []*x509.Certificate{leaf, room.cert}, nil},
+		{"renewed certificate", FingerprintOf(room.cert), key, []*x509.Certificate{room.leaf(t, key, years(1)), room.cert}, nil},
+		{"renewed with another key", FingerprintOf(room.cert), otherKey, []*x509.Certificate{room.leaf(t, otherKey, nil), room.cert}, nil},
+		{"not valid yet by this clock", FingerprintOf(room.cert), key, []*x509.Certificate{room.leaf(t, key, years(5)), room.cert}, nil},
+		{"authority not sent", FingerprintOf(room.cert), key, []*x509.Certificate{leaf}, new(*KeyChangedError)},
+		{"another room", FingerprintOf(room.cert), otherKey, []*x509.Certificate{other.leaf(t, otherKey, nil), other.cert}, new(*KeyChangedError)},
+		{"another room that shows our authority", FingerprintOf(room.cert), otherKey, []*x509.Certificate{other.leaf(t, otherKey, nil), room.cert}, new(*ChainError)},
+		{"our authority behind theirs", FingerprintOf(room.cert), otherKey, []*x509.Certificate{other.leaf(t, otherKey, nil), other.cert, room.cert}, new(*ChainError)},
+		{"certificate for a client", FingerprintOf(room.cert), key, []*x509.Certificate{room.leaf(t, key, func(c *x509.Certificate) {
 			c.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}
 		}), room.cert}, new(*ChainError)},
-		{"name that the authority may not sign", Of(room.cert), key, []*x509.Certificate{room.leaf(t, key, func(c *x509.Certificate) {
+		{"name that the authority may not sign", FingerprintOf(room.cert), key, []*x509.Certificate{room.leaf(t, key, func(c *x509.Certificate) {
 			c.DNSNames = []string{"bank.example"}
 		}), room.cert}, new(*ChainError)},
-		{"never valid with its authority", Of(room.cert), key, []*x509.Certificate{room.leaf(t, key, years(-9)), room.cert}, new(*ChainError)},
-		{"institution's certificate", Of(leaf), key, []*x509.Certificate{leaf}, nil},
-		{"institution's certificate, other key", Of(leaf), otherKey, []*x509.Certificate{public.leaf(t, otherKey, nil), public.cert}, new(*KeyChangedError)},
-		{"a public authority's key is no pin", Of(public.cert), otherKey, []*x509.Certificate{public.leaf(t, otherKey, nil), public.cert}, new(*KeyChangedError)},
+		{"never valid with its authority", FingerprintOf(room.cert), key, []*x509.Certificate{room.leaf(t, key, years(-9)), room.cert}, new(*ChainError)},
+		{"institution's certificate", FingerprintOf(leaf), key, []*x509.Certificate{leaf}, nil},
+		{"institution's certificate, other key", FingerprintOf(leaf), otherKey, []*x509.Certificate{public.leaf(t, otherKey, nil), public.cert}, new(*KeyChangedError)},
+		{"a public authority's key is no pin", FingerprintOf(public.cert), otherKey, []*x509.Certificate{public.leaf(t, otherKey, nil), public.cert}, new(*KeyChangedError)},
 		{"nothing expected", Fingerprint{}, key, []*x509.Certificate{leaf, room.cert}, new(*KeyChangedError)},
 	}
 	for _, tc := range tests {
@@ -160,38 +159,38 @@ func TestHandshake(t *testing.T) {
 }
 
 func TestKeyChangedNamesBoth(t *testing.T) {
-	room, other := newAuthority(t, AuthorityUnit), newAuthority(t, AuthorityUnit)
+	room, other := newAuthority(t, RoomCAUnit), newAuthority(t, RoomCAUnit)
 	key := newKey(t)
-	err := handshake(t, VerifyConnection(Of(room.cert)), key, other.leaf(t, key, nil), other.cert)
+	err := handshake(t, VerifyConnection(FingerprintOf(room.cert)), key, other.leaf(t, key, nil), other.cert)
 	var changed *KeyChangedError
-	if !errors.As(err, &changed) || changed.Want != Of(room.cert) || changed.Got != Of(other.cert) {
+	if !errors.As(err, &changed) || changed.Want != FingerprintOf(room.cert) || changed.Got != FingerprintOf(other.cert) {
 		t.Fatalf("error %v", err)
 	}
 }
 
-func TestPinLearnsOnceAndThenInsists(t *testing.T) {
-	room, other := newAuthority(t, AuthorityUnit), newAuthority(t, AuthorityUnit)
+func TestPinTrustsOnFirstUse(t *testing.T) {
+	room, other := newAuthority(t, RoomCAUnit), newAuthority(t, RoomCAUnit)
 	key := newKey(t)
 	p := New(Fingerprint{})
 	if err := handshake(t, p.VerifyConnection, key, room.leaf(t, key, nil), room.cert); err != nil {
 		t.Fatal(err)
 	}
-	if p.Fingerprint() != Of(room.cert) {
+	if p.Fingerprint() != FingerprintOf(room.cert) {
 		t.Fatal("learnt something else than the room's authority")
 	}
 	err := handshake(t, p.VerifyConnection, key, other.leaf(t, key, nil), other.cert)
 	if changed := (*KeyChangedError)(nil); !errors.As(err, &changed) {
 		t.Fatalf("another room: %v", err)
 	}
-	if p.Fingerprint() != Of(room.cert) {
+	if p.Fingerprint() != FingerprintOf(room.cert) {
 		t.Fatal("a refused server changed the pin")
 	}
 }
 
-// The chain that passed is remembered; no other one passes for it, and none that was refused.
-func TestPinRemembersOnlyWhatPassed(t *testing.T) {
-	room, other := newAuthority(t, AuthorityUnit), newAuthority(t, AuthorityUnit)
-	key, p := newKey(t), New(Of(room.cert))
+// Only the accepted chain is cached; it never lets a different or rejected chain through.
+func TestPinCachesOnlyAcceptedChain(t *testing.T) {
+	room, other := newAuthority(t, RoomCAUnit), newAuthority(t, RoomCAUnit)
+	key, p := newKey(t), New(FingerprintOf(room.cert))
 	ours, theirs := room.leaf(t, key, nil), other.leaf(t, key, nil)
 	for i, c := range []struct {
 		chain  []*x509.Certificate
@@ -219,7 +218,7 @@ func TestPinLearnsTheLeafOfAForeignAuthority(t *testing.T) {
 	if err := handshake(t, p.VerifyConnection, key, leaf, public.cert); err != nil {
 		t.Fatal(err)
 	}
-	if p.Fingerprint() != Of(leaf) {
+	if p.Fingerprint() != FingerprintOf(leaf) {
 		t.Fatal("a foreign authority was learnt instead of the server's own key")
 	}
 }
@@ -230,11 +229,11 @@ func TestConcurrentLearningAgreesOnOne(t *testing.T) {
 	var wg sync.WaitGroup
 	ok := make(chan Fingerprint, 8)
 	for range 8 {
-		room := newAuthority(t, AuthorityUnit)
+		room := newAuthority(t, RoomCAUnit)
 		chain := []*x509.Certificate{room.leaf(t, key, nil), room.cert}
 		wg.Go(func() {
 			if p.VerifyConnection(tls.ConnectionState{PeerCertificates: chain}) == nil {
-				ok <- Of(room.cert)
+				ok <- FingerprintOf(room.cert)
 			}
 		})
 	}

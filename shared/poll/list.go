@@ -11,26 +11,26 @@ import (
 // TokenSize is the length of a secret ballot's token in bytes.
 const TokenSize = 32
 
-// Listed is one ballot of the list of a secret vote.
-type Listed struct {
+// ListedBallot is one entry in the published ballot list of a secret vote.
+type ListedBallot struct {
 	Token [TokenSize]byte
 	Marks []int
 }
 
-// listHead is the first line of what is hashed, with the vote's name.
-const listHead = "phonghop ballots 1 "
+// digestPrefix starts the first hashed line and is followed by the vote's name.
+const digestPrefix = "phonghop ballots 1 "
 
-// SortList puts a list in its order: by token.
-func SortList(list []Listed) {
-	slices.SortFunc(list, func(a, b Listed) int { return bytes.Compare(a.Token[:], b.Token[:]) })
+// SortList sorts a ballot list by token, its canonical order.
+func SortList(list []ListedBallot) {
+	slices.SortFunc(list, func(a, b ListedBallot) int { return bytes.Compare(a.Token[:], b.Token[:]) })
 }
 
-// Digest is the SHA-256 of a sorted list, in lower-case hexadecimal: of the
-// line "phonghop ballots 1 VOTE" and of a line "TOKEN MARK,MARK…" for each
-// ballot, the token in lower-case hexadecimal, every line with its line feed.
-func Digest(vote string, list []Listed) string {
+// Digest returns the SHA-256 of a sorted list, in lower-case hexadecimal. It hashes the line "phonghop ballots 1 VOTE"
+// and one line "TOKEN MARK,MARK…" per ballot. Tokens are in lower-case hexadecimal, and each line ends with a line
+// feed.
+func Digest(vote string, list []ListedBallot) string {
 	h := sha256.New()
-	line := append([]byte(listHead+vote), '\n')
+	line := append([]byte(digestPrefix+vote), '\n')
 	for _, b := range list {
 		h.Write(line)
 		line = append(hex.AppendEncode(line[:0], b.Token[:]), ' ')

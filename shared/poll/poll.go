@@ -1,10 +1,8 @@
-// Package poll is the arithmetic of deciding: what may be voted on and how,
-// which ballots are legal, and what a rule makes of the numbers.
+// Package poll implements voting arithmetic: it defines a Poll, validates ballots, and tallies them into a Result
+// under a Rule.
 //
-// Nothing here has a clock, randomness or I/O, and nothing is computed with
-// fractions: the same ballots under the same rule give the same Result on
-// every device and on paper. A Result says numbers and keys; the words are
-// made by whoever shows it.
+// It has no clock, randomness or I/O and uses only integers, so the same ballots and rule give the same Result on
+// every device and in print. A Result holds numbers and message keys; the caller translates them.
 package poll
 
 import (
@@ -14,133 +12,133 @@ import (
 	"phonghop/shared/text"
 )
 
-// PersonID names a person of the room.
+// PersonID identifies a person on the roster.
 type PersonID = roster.PersonID
 
-// Method is what one ballot says.
+// Method determines what a ballot contains.
 type Method string
 
-// The methods.
+// Voting methods.
 const (
-	Approve Method = "approve" // one of the answers, each for, against or neutral
-	One     Method = "one"     // one of the options
-	Some    Method = "some"    // up to Most of the options
-	Grade   Method = "grade"   // one of the grades for each of the options
+	Approve    Method = "approve" // one answer: for, against or neutral
+	ChooseOne  Method = "one"     // one of the options
+	ChooseMany Method = "some"    // up to MaxChoices of the options
+	Grade      Method = "grade"   // one grade for each option
 )
 
-// Mode is who learns what of the single ballots, and when.
+// Mode determines whether and when individual ballots become visible.
 type Mode string
 
-// The modes.
+// Disclosure modes.
 const (
-	Live   Mode = "live"   // with names, seen while it runs
-	After  Mode = "after"  // with names, seen when the result is shown
-	Secret Mode = "secret" // never with names
+	NamedLive        Mode = "live"   // named; visible while voting
+	NamedAfterResult Mode = "after"  // named; visible once the result is announced
+	Secret           Mode = "secret" // anonymous
 )
 
-// Side is what an answer of the method Approve means.
+// Side is the meaning of an answer in an Approve poll.
 type Side string
 
-// The sides. An answer of no side is counted and shown as itself.
+// Values of Side. An answer without a side is counted and shown separately.
 const (
 	For     Side = "for"
 	Against Side = "against"
 	Neutral Side = "neutral"
 )
 
-// Bounds of a poll.
+// Limits on a poll.
 const (
-	MaxOptions = 500 // of One and Some
-	MaxAnswers = 5   // of Approve
+	MaxOptions = 500 // options of ChooseOne and ChooseMany
+	MaxAnswers = 5   // answers of Approve
 	MaxGraded  = 100 // options of Grade
 	MaxGrades  = 10
-	MaxPicks   = 100 // that one ballot of Some may have
+	MaxPicks   = 100 // choices per ChooseMany ballot
 	MaxMembers = 2000
 	MaxKey     = 40   // bytes
-	MaxWords   = 300  // runes of an option's own words
-	MaxRemark  = 2000 // runes of a ballot's reason or other opinion
-	maxShare   = 1000 // of a numerator or denominator
+	MaxLabel   = 300  // runes of an option's label
+	MaxRemark  = 2000 // runes of a ballot's remark
+	maxShare   = 1000 // largest numerator or denominator
 )
 
-// Option is one thing to choose: an answer, a proposal, a person, or a grade.
-// Words or Key must be set: Key names words that every client has.
+// Option is an answer, proposal, candidate or grade. Label or Key must be set; Key names a label that every client
+// translates.
 type Option struct {
 	Key    string   `json:"key,omitempty"`
-	Words  string   `json:"words,omitempty"`
+	Label  string   `json:"words,omitempty"`
 	Person PersonID `json:"person,omitempty"`
-	// Side is for the answers of Approve.
+	// Side applies only to the answers of Approve.
 	Side Side `json:"side,omitempty"`
-	// Remark asks for a text with this answer, e.g. "ý kiến khác".
+	// Remark invites a text with this answer, e.g. "ý kiến khác".
 	Remark bool `json:"remark,omitempty"`
 }
 
-// Poll is what is put to the vote, apart from the question's words.
+// Poll defines what is voted on and how, without the text of the question.
 type Poll struct {
 	Method  Method   `json:"method"`
 	Mode    Mode     `json:"mode"`
 	Options []Option `json:"options"`
-	// Grades are of the method Grade, the best first.
+	// Grades lists the grades of the method Grade, best first.
 	Grades []Option `json:"grades,omitempty"`
-	// Most is how many options a ballot of Some may have.
-	Most int `json:"most,omitempty"`
-	// Remarks lets every ballot carry a text; never in a secret poll, where
-	// the words would tell the writer.
-	Remarks bool `json:"remarks,omitempty"`
-	// Changes lets a person vote again until the close; never in a secret poll.
-	Changes bool `json:"changes,omitempty"`
-	Rule    Rule `json:"rule"`
+	// MaxChoices is the number of options that a ChooseMany ballot may mark.
+	MaxChoices int `json:"most,omitempty"`
+	// AllowRemarks lets every ballot carry a text. It is invalid in a secret poll, where the text could identify the
+	// voter.
+	AllowRemarks bool `json:"remarks,omitempty"`
+	// AllowChanges lets voters change their ballot until the vote closes. It is invalid in a secret poll.
+	AllowChanges bool `json:"changes,omitempty"`
+	Rule         Rule `json:"rule"`
 }
 
-// Ballot is what one person says.
+// Ballot is one person's vote.
 type Ballot struct {
-	// Marks: Approve and One have one, the option's index; Some has up to
-	// Most indices in rising order, or none for a blank ballot; Grade has for
-	// each option the index of its grade.
+	// Marks holds one option index for Approve and ChooseOne; up to MaxChoices ascending indices for ChooseMany (none
+	// is a blank ballot); and a grade index per option for Grade.
 	Marks []int `json:"marks"`
-	// Remark is a reason, or another opinion.
+	// Remark is a reason or an alternative opinion.
 	Remark string `json:"remark,omitempty"`
 }
 
-// Equal reports whether two ballots say the same.
+// Equal reports whether two ballots are identical.
 func (b Ballot) Equal(c Ballot) bool { return b.Remark == c.Remark && slices.Equal(b.Marks, c.Marks) }
 
-// Roll is who counts, frozen when the vote opens. All lists are sorted.
+// Roll lists who counts in a vote. It is frozen when the vote opens. All lists are sorted.
 type Roll struct {
-	// Members are all on the committee's roll; they are the base of rules
-	// that ask for a share of all members.
+	// Members are all members of the committee. They are the base for OfMembers.
 	Members []PersonID `json:"members"`
-	// Absent are those of Members and Voters who were not there.
+	// Absent are the Members and Voters who were not present.
 	Absent []PersonID `json:"absent,omitempty"`
 	// Voters may vote.
 	Voters []PersonID `json:"voters"`
-	// Late came after the opening and may vote; they change no base.
+	// Late are the voters admitted after the opening. They do not change any base.
 	Late []PersonID `json:"late,omitempty"`
-	// Chairman is the one whose side may decide at equal votes.
+	// Chairman is the person whose vote may break a tie.
 	Chairman PersonID `json:"chairman,omitempty"`
 }
 
-// May reports whether somebody may vote.
-func (r Roll) May(who PersonID) bool {
-	return has(r.Voters, who) || has(r.Late, who)
+// MayVote reports whether the person may vote.
+func (r Roll) MayVote(who PersonID) bool {
+	return containsSorted(r.Voters, who) || containsSorted(r.Late, who)
 }
 
-// There counts the voters who were there, or came late.
-func (r Roll) There() int { return len(r.Voters) + len(r.Late) - shared(r.Voters, r.Absent) }
+// VotersPresent returns the number of voters who were present or admitted late.
+func (r Roll) VotersPresent() int {
+	return len(r.Voters) + len(r.Late) - countCommon(r.Voters, r.Absent)
+}
 
-// Present counts the members who were there.
-func (r Roll) Present() int { return len(r.Members) - shared(r.Members, r.Absent) }
+// MembersPresent returns the number of members who were present.
+func (r Roll) MembersPresent() int { return len(r.Members) - countCommon(r.Members, r.Absent) }
 
-func has(sorted []PersonID, who PersonID) bool {
+func containsSorted(sorted []PersonID, who PersonID) bool {
 	_, ok := slices.BinarySearch(sorted, who)
 	return ok
 }
 
-// shared counts what two sorted lists have in common.
-func shared(a, b []PersonID) int { return len(sharedOf(a, b)) }
+// countCommon returns the size of the intersection of two sorted lists.
+func countCommon(a, b []PersonID) int { return len(intersect(a, b)) }
 
-func sharedOf(a, b []PersonID) (both []PersonID) {
+func intersect(a, b []PersonID) (both []PersonID) {
 	for _, x := range a {
-		if has(b, x) {
+		if containsSorted(b, x) {
 			both = append(both, x)
 		}
 	}
@@ -149,49 +147,48 @@ func sharedOf(a, b []PersonID) (both []PersonID) {
 
 // Equal reports whether two polls are the same.
 func (p Poll) Equal(q Poll) bool {
-	return p.Method == q.Method && p.Mode == q.Mode && p.Most == q.Most && p.Remarks == q.Remarks && p.Changes == q.Changes &&
+	return p.Method == q.Method && p.Mode == q.Mode && p.MaxChoices == q.MaxChoices && p.AllowRemarks == q.AllowRemarks && p.AllowChanges == q.AllowChanges &&
 		slices.Equal(p.Options, q.Options) && slices.Equal(p.Grades, q.Grades) && p.Rule.Equal(q.Rule)
 }
 
-// Clean checks a poll and puts its texts in order. What names the first field
-// that is wrong.
-func (p Poll) Clean() (out Poll, what string) {
+// Normalize validates the poll and normalizes its texts. It returns the name of the first invalid field, or "".
+func (p Poll) Normalize() (out Poll, field string) {
 	p.Options, p.Grades = slices.Clone(p.Options), slices.Clone(p.Grades)
-	least, most := 1, MaxOptions
+	minCount, limit := 1, MaxOptions
 	switch p.Method {
 	case Approve:
-		least, most = 2, MaxAnswers
-	case One, Some:
+		minCount, limit = 2, MaxAnswers
+	case ChooseOne, ChooseMany:
 	case Grade:
-		most = MaxGraded
+		limit = MaxGraded
 	default:
 		return p, "method"
 	}
-	if n := len(p.Options); n < least || n > most {
+	if n := len(p.Options); n < minCount || n > limit {
 		return p, "options"
 	}
-	if p.Mode != Live && p.Mode != After && p.Mode != Secret {
+	if p.Mode != NamedLive && p.Mode != NamedAfterResult && p.Mode != Secret {
 		return p, "mode"
 	}
-	if p.Mode == Secret && (p.Remarks || p.Changes) {
+	if p.Mode == Secret && (p.AllowRemarks || p.AllowChanges) {
 		return p, "mode"
 	}
 	for _, list := range [][]Option{p.Options, p.Grades} {
 		for i := range list {
-			if !list[i].clean(p) {
+			if !list[i].normalize(p) {
 				return p, "options"
 			}
 		}
 	}
-	if what := p.checkMethod(); what != "" {
-		return p, what
+	if field := p.checkMethod(); field != "" {
+		return p, field
 	}
-	return p.cleanRule()
+	return p.normalizeRule()
 }
 
-func (o *Option) clean(p Poll) bool {
+func (o *Option) normalize(p Poll) bool {
 	var ok bool
-	if o.Words, ok = text.Line(o.Words, 0, MaxWords); !ok {
+	if o.Label, ok = text.CleanLine(o.Label, 0, MaxLabel); !ok {
 		return false
 	}
 	if o.Key != "" && (!text.ValidID(o.Key) || len(o.Key) > MaxKey) {
@@ -200,7 +197,7 @@ func (o *Option) clean(p Poll) bool {
 	if o.Person != "" && !text.ValidID(string(o.Person)) {
 		return false
 	}
-	if o.Key == "" && o.Words == "" {
+	if o.Key == "" && o.Label == "" {
 		return false
 	}
 	if o.Remark && p.Mode == Secret {
@@ -219,10 +216,10 @@ func (p Poll) checkMethod() string {
 	if (p.Method == Grade) != (len(p.Grades) > 0) || len(p.Grades) == 1 || len(p.Grades) > MaxGrades {
 		return "grades"
 	}
-	if p.Method != Some && p.Most != 0 {
+	if p.Method != ChooseMany && p.MaxChoices != 0 {
 		return "most"
 	}
-	if p.Method == Some && (p.Most < 1 || p.Most > min(len(p.Options), MaxPicks)) {
+	if p.Method == ChooseMany && (p.MaxChoices < 1 || p.MaxChoices > min(len(p.Options), MaxPicks)) {
 		return "most"
 	}
 	if p.Method == Approve && !slices.ContainsFunc(p.Options, func(o Option) bool { return o.Side == For }) {
@@ -231,43 +228,44 @@ func (p Poll) checkMethod() string {
 	return ""
 }
 
-// CleanBallot checks a ballot against the poll. What names what is wrong.
-func (p Poll) CleanBallot(b Ballot) (out Ballot, what string) {
+// NormalizeBallot validates a ballot against the poll and normalizes it. It returns the name of the invalid field, or
+// "".
+func (p Poll) NormalizeBallot(b Ballot) (out Ballot, field string) {
 	b.Marks = slices.Clone(b.Marks)
 	if b.Marks == nil {
 		b.Marks = []int{}
 	}
-	if !p.legal(b.Marks) {
+	if !p.validMarks(b.Marks) {
 		return b, "marks"
 	}
 	var ok bool
-	if b.Remark, ok = text.Paragraphs(b.Remark, 0, MaxRemark); !ok {
+	if b.Remark, ok = text.CleanParagraphs(b.Remark, 0, MaxRemark); !ok {
 		return b, "remark"
 	}
-	if b.Remark != "" && !p.takesRemark(b.Marks) {
+	if b.Remark != "" && !p.acceptsRemark(b.Marks) {
 		return b, "remark"
 	}
 	return b, ""
 }
 
-func (p Poll) takesRemark(marks []int) bool {
+func (p Poll) acceptsRemark(marks []int) bool {
 	if p.Mode == Secret {
 		return false
 	}
-	asked := (p.Method == Approve || p.Method == One) && p.Options[marks[0]].Remark
-	return p.Remarks || asked
+	asked := (p.Method == Approve || p.Method == ChooseOne) && p.Options[marks[0]].Remark
+	return p.AllowRemarks || asked
 }
 
-// legal reports whether the marks of a ballot are as the method wants them.
-func (p Poll) legal(marks []int) bool {
+// validMarks reports whether the marks fit the poll's method.
+func (p Poll) validMarks(marks []int) bool {
 	below := len(p.Options)
 	switch p.Method {
-	case Approve, One:
+	case Approve, ChooseOne:
 		if len(marks) != 1 {
 			return false
 		}
-	case Some:
-		if len(marks) > p.Most {
+	case ChooseMany:
+		if len(marks) > p.MaxChoices {
 			return false
 		}
 		for i := 1; i < len(marks); i++ {

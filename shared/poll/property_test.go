@@ -14,17 +14,17 @@ import (
 	"phonghop/shared/poll"
 )
 
-// drawPoll draws a poll that Clean accepts.
+// drawPoll generates a valid poll.
 func drawPoll(t *rapid.T, modes ...poll.Mode) poll.Poll {
 	p := poll.Poll{
-		Method: rapid.SampledFrom([]poll.Method{poll.Approve, poll.One, poll.Some, poll.Grade}).Draw(t, "method"),
+		Method: rapid.SampledFrom([]poll.Method{poll.Approve, poll.ChooseOne, poll.ChooseMany, poll.Grade}).Draw(t, "method"),
 		Mode:   rapid.SampledFrom(modes).Draw(t, "mode"),
 	}
 	share := func(name string) poll.Share {
 		den := rapid.IntRange(2, 7).Draw(t, name)
 		return poll.Share{Num: rapid.IntRange(1, den-1).Draw(t, name), Den: den, More: rapid.Bool().Draw(t, name)}
 	}
-	p.Rule = poll.Rule{Set: poll.SetOwn, Most: rapid.Bool().Draw(t, "most")}
+	p.Rule = poll.Rule{Set: poll.SetOwn, Plurality: rapid.Bool().Draw(t, "most")}
 	if rapid.Bool().Draw(t, "need") {
 		p.Rule.Need, p.Rule.Base = share("need"), rapid.SampledFrom([]poll.Base{poll.OfMembers, poll.OfPresent, poll.OfCast}).Draw(t, "base")
 	}
@@ -33,21 +33,21 @@ func drawPoll(t *rapid.T, modes ...poll.Mode) poll.Poll {
 	}
 	n := rapid.IntRange(2, 6).Draw(t, "options")
 	for i := range n {
-		p.Options = append(p.Options, poll.Option{Words: fmt.Sprint("Phương án ", i)})
+		p.Options = append(p.Options, poll.Option{Label: fmt.Sprint("Phương án ", i)})
 	}
 	switch p.Method {
 	case poll.Approve:
 		p.Options = poll.Answers(poll.AnswersLaw, false)
 		p.Rule.Tie = rapid.SampledFrom([]poll.Tie{poll.TieOpen, poll.TieChairman, poll.TieLost}).Draw(t, "tie")
-	case poll.Some:
-		p.Most = rapid.IntRange(1, n).Draw(t, "picks")
+	case poll.ChooseMany:
+		p.MaxChoices = rapid.IntRange(1, n).Draw(t, "picks")
 		p.Rule.Seats = rapid.IntRange(1, n).Draw(t, "seats")
 	case poll.Grade:
-		p.Grades = poll.Confidence()
+		p.Grades = poll.ConfidenceGrades()
 	}
-	p, what := p.Clean()
-	if what != "" {
-		t.Fatalf("%s of %+v", what, p)
+	p, field := p.Normalize()
+	if field != "" {
+		t.Fatalf("%s of %+v", field, p)
 	}
 	return p
 }
@@ -55,9 +55,9 @@ func drawPoll(t *rapid.T, modes ...poll.Mode) poll.Poll {
 func drawBallot(t *rapid.T, p poll.Poll) poll.Ballot {
 	b := poll.Ballot{Marks: []int{}}
 	switch p.Method {
-	case poll.Some:
+	case poll.ChooseMany:
 		all := rapid.Permutation(slices.Collect(maps.Keys(indexed(len(p.Options))))).Draw(t, "picks")
-		b.Marks = append(b.Marks, all[:rapid.IntRange(0, p.Most).Draw(t, "n")]...)
+		b.Marks = append(b.Marks, all[:rapid.IntRange(0, p.MaxChoices).Draw(t, "n")]...)
 		slices.Sort(b.Marks)
 	case poll.Grade:
 		for range p.Options {
@@ -77,7 +77,7 @@ func indexed(n int) map[int]bool {
 	return m
 }
 
-// drawVotes draws who of the roll votes what, and what strangers try.
+// drawVotes generates ballots from the roll and from a stranger.
 func drawVotes(t *rapid.T, p poll.Poll, roll poll.Roll) poll.Votes {
 	v := poll.Votes{Named: map[poll.PersonID]poll.Ballot{}}
 	for _, who := range append(slices.Clone(roll.Voters), "stranger") {
@@ -102,9 +102,8 @@ func drawRoll(t *rapid.T) poll.Roll {
 	return rollOf(n, rapid.IntRange(0, n).Draw(t, "absent"))
 }
 
-var modes = []poll.Mode{poll.Live, poll.After, poll.Secret}
+var modes = []poll.Mode{poll.NamedLive, poll.NamedAfterResult, poll.Secret}
 
-// Every legal ballot counts once: marks in, marks out.
 func TestEveryBallotCountsOnce(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		p, roll := drawPoll(rt, modes...), drawRoll(rt)
@@ -112,7 +111,7 @@ func TestEveryBallotCountsOnce(t *testing.T) {
 		r := poll.Tally(p, roll, votes)
 		legal := slices.Clone(votes.Secret)
 		for who, b := range votes.Named {
-			if roll.May(who) {
+			if roll.MayVote(who) {
 				legal = append(legal, b)
 			}
 		}
@@ -151,10 +150,9 @@ func TestOrderDoesNotMatter(t *testing.T) {
 	})
 }
 
-// Whoever changes his ballot moves his own marks and nobody else's.
-func TestChangingOneBallotChangesNobodyElses(t *testing.T) {
+func TestChangingOneBallotAffectsOnlyItsMarks(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		p, roll := drawPoll(rt, poll.Live, poll.After), drawRoll(rt)
+		p, roll := drawPoll(rt, poll.NamedLive, poll.NamedAfterResult), drawRoll(rt)
 		votes := drawVotes(rt, p, roll)
 		if len(roll.Voters) == 0 {
 			return
@@ -170,30 +168,30 @@ func TestChangingOneBallotChangesNobodyElses(t *testing.T) {
 			diff := after.Options[i].Count - before.Options[i].Count
 			want := 0
 			if p.Method != poll.Grade {
-				want = ones(slices.Contains(next.Marks, i)) - ones(had && slices.Contains(old.Marks, i))
+				want = boolToInt(slices.Contains(next.Marks, i)) - boolToInt(had && slices.Contains(old.Marks, i))
 			}
 			if diff != want {
 				rt.Fatalf("option %d moved by %d, want %d", i, diff, want)
 			}
 		}
-		if after.Cast-before.Cast != ones(!had) {
+		if after.Cast-before.Cast != boolToInt(!had) {
 			rt.Fatalf("%d ballots, then %d", before.Cast, after.Cast)
 		}
 	})
 }
 
-func ones(b bool) int {
+func boolToInt(b bool) int {
 	if b {
 		return 1
 	}
 	return 0
 }
 
-// One more vote for never turns passed into failed, as long as the base stays.
-// (Where the Chairman's side decides at equal votes it can: the law has it so.)
-func TestMoreForIsNeverWorse(t *testing.T) {
+// With a fixed base, one more vote in favour never turns passed into failed. (With the Chairman's tie-break it can, as
+// the law prescribes.)
+func TestTallyIsMonotonic(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		p, roll := question(rt, poll.SetCouncil, poll.Live), drawRoll(rt)
+		p, roll := approvalPoll(rt, poll.SetCouncil, poll.NamedLive), drawRoll(rt)
 		votes := drawVotes(rt, p, roll)
 		if len(roll.Voters) == 0 || poll.Tally(p, roll, votes).Verdict != poll.Passed {
 			return
@@ -223,14 +221,14 @@ func TestResultSurvivesJSON(t *testing.T) {
 func TestBallotsRefused(t *testing.T) {
 	option := func(n int) (out []poll.Option) {
 		for range n {
-			out = append(out, poll.Option{Words: "X"})
+			out = append(out, poll.Option{Label: "X"})
 		}
 		return out
 	}
-	own := poll.Rule{Set: poll.SetOwn, Most: true}
-	approve := poll.Poll{Method: poll.Approve, Mode: poll.Live, Options: poll.Answers(poll.AnswersOpinion, true), Rule: own}
-	some := poll.Poll{Method: poll.Some, Mode: poll.Live, Options: option(5), Most: 2, Rule: own}
-	grade := poll.Poll{Method: poll.Grade, Mode: poll.Live, Options: option(2), Grades: poll.Confidence(), Rule: poll.Rule{Set: poll.SetOwn}}
+	own := poll.Rule{Set: poll.SetOwn, Plurality: true}
+	approve := poll.Poll{Method: poll.Approve, Mode: poll.NamedLive, Options: poll.Answers(poll.AnswersOpinion, true), Rule: own}
+	some := poll.Poll{Method: poll.ChooseMany, Mode: poll.NamedLive, Options: option(5), MaxChoices: 2, Rule: own}
+	grade := poll.Poll{Method: poll.Grade, Mode: poll.NamedLive, Options: option(2), Grades: poll.ConfidenceGrades(), Rule: poll.Rule{Set: poll.SetOwn}}
 	for _, c := range []struct {
 		p     poll.Poll
 		b     poll.Ballot
@@ -246,7 +244,7 @@ func TestBallotsRefused(t *testing.T) {
 		{approve, poll.Ballot{Marks: []int{2}, Remark: strings.Repeat("x", poll.MaxRemark+1)}, "remark"},
 		{some, poll.Ballot{}, ""},
 		{some, poll.Ballot{Marks: []int{1, 4}}, ""},
-		{some, poll.Ballot{Marks: []int{1, 2, 4}}, "marks"}, // k+1 of k
+		{some, poll.Ballot{Marks: []int{1, 2, 4}}, "marks"}, // one choice too many
 		{some, poll.Ballot{Marks: []int{1, 1}}, "marks"},
 		{some, poll.Ballot{Marks: []int{4, 1}}, "marks"},
 		{some, poll.Ballot{Marks: []int{5}}, "marks"},
@@ -254,11 +252,11 @@ func TestBallotsRefused(t *testing.T) {
 		{grade, poll.Ballot{Marks: []int{0}}, "marks"},
 		{grade, poll.Ballot{Marks: []int{0, 3}}, "marks"},
 	} {
-		p, what := c.p.Clean()
-		if what != "" {
-			t.Fatal(what)
+		p, field := c.p.Normalize()
+		if field != "" {
+			t.Fatal(field)
 		}
-		if _, wrong := p.CleanBallot(c.b); wrong != c.wrong {
+		if _, wrong := p.NormalizeBallot(c.b); wrong != c.wrong {
 			t.Errorf("%s %+v: %q, want %q", p.Method, c.b, wrong, c.wrong)
 		}
 	}
@@ -266,17 +264,19 @@ func TestBallotsRefused(t *testing.T) {
 
 func TestPollsRefused(t *testing.T) {
 	for name, change := range map[string]func(*poll.Poll){
-		"method":       func(p *poll.Poll) { p.Method = "shout" },
-		"mode":         func(p *poll.Poll) { p.Mode = "hidden" },
-		"options":      func(p *poll.Poll) { p.Options = p.Options[:1] },
-		"no side":      func(p *poll.Poll) { p.Options[0].Side = "" },
-		"odd side":     func(p *poll.Poll) { p.Options[0].Side = "up" },
-		"nameless":     func(p *poll.Poll) { p.Options[0] = poll.Option{Side: poll.For} },
-		"501 options":  func(p *poll.Poll) { p.Method, p.Options = poll.One, slices.Repeat([]poll.Option{{Words: "x"}}, 501) },
-		"grades":       func(p *poll.Poll) { p.Grades = poll.Confidence() },
-		"most":         func(p *poll.Poll) { p.Most = 1 },
-		"remark":       func(p *poll.Poll) { p.Mode, p.Remarks = poll.Secret, true },
-		"changes":      func(p *poll.Poll) { p.Mode, p.Changes = poll.Secret, true },
+		"method":   func(p *poll.Poll) { p.Method = "shout" },
+		"mode":     func(p *poll.Poll) { p.Mode = "hidden" },
+		"options":  func(p *poll.Poll) { p.Options = p.Options[:1] },
+		"no side":  func(p *poll.Poll) { p.Options[0].Side = "" },
+		"odd side": func(p *poll.Poll) { p.Options[0].Side = "up" },
+		"nameless": func(p *poll.Poll) { p.Options[0] = poll.Option{Side: poll.For} },
+		"501 options": func(p *poll.Poll) {
+			p.Method, p.Options = poll.ChooseOne, slices.Repeat([]poll.Option{{Label: "x"}}, 501)
+		},
+		"grades":       func(p *poll.Poll) { p.Grades = poll.ConfidenceGrades() },
+		"most":         func(p *poll.Poll) { p.MaxChoices = 1 },
+		"remark":       func(p *poll.Poll) { p.Mode, p.AllowRemarks = poll.Secret, true },
+		"changes":      func(p *poll.Poll) { p.Mode, p.AllowChanges = poll.Secret, true },
 		"asked remark": func(p *poll.Poll) { p.Mode = poll.Secret; p.Options[0].Remark = true },
 		"no rule":      func(p *poll.Poll) { p.Rule = poll.Rule{} },
 		"no base":      func(p *poll.Poll) { p.Rule.Base = "" },
@@ -289,23 +289,25 @@ func TestPollsRefused(t *testing.T) {
 		"quorum":       func(p *poll.Poll) { p.Rule.Quorum = poll.Share{More: true} },
 		"tie":          func(p *poll.Poll) { p.Rule.Tie = "coin" },
 		"seats":        func(p *poll.Poll) { p.Rule.Seats = 2 },
-		"marks":        func(p *poll.Poll) { p.Rule.Marks = []poll.Mark{{Key: "x", Share: poll.Share{Num: 1, Den: 2}}} },
-		"date":         func(p *poll.Poll) { p.Rule.Date = "hôm qua" },
+		"marks": func(p *poll.Poll) {
+			p.Rule.Thresholds = []poll.GradeThreshold{{Key: "x", Share: poll.Share{Num: 1, Den: 2}}}
+		},
+		"date": func(p *poll.Poll) { p.Rule.Date = "hôm qua" },
 	} {
-		p := question(t, poll.SetCommittee, poll.Live)
+		p := approvalPoll(t, poll.SetCommittee, poll.NamedLive)
 		change(&p)
-		if _, what := p.Clean(); what == "" {
+		if _, field := p.Normalize(); field == "" {
 			t.Errorf("%s: accepted %+v", name, p)
 		}
 	}
-	for _, r := range poll.Sets() {
+	for _, r := range poll.BuiltinRules() {
 		if r.Confirmed {
 			t.Errorf("%s is confirmed by nobody", r.Set)
 		}
 	}
 }
 
-// Tally takes any ballots, also such as a damaged file may bring.
+// Tally must accept arbitrary ballots, such as those from a corrupt file.
 func FuzzTally(f *testing.F) {
 	f.Add([]byte(`{"method":"grade","options":[{},{}],"grades":[{}]}`), []byte(`{"Named":{"a":{"marks":[9,-4]}},"Secret":[{"marks":null}]}`))
 	f.Fuzz(func(t *testing.T, of, with []byte) {
@@ -314,15 +316,15 @@ func FuzzTally(f *testing.F) {
 		if json.Unmarshal(of, &p) != nil || json.Unmarshal(with, &v) != nil {
 			return
 		}
-		clean, what := p.Clean()
-		if what != "" {
+		clean, field := p.Normalize()
+		if field != "" {
 			return
 		}
-		if v.Figures != nil && v.Figures.Check(clean, rollOf(4, 1)) != "" {
+		if v.Manual != nil && v.Manual.Check(clean, rollOf(4, 1)) != "" {
 			return
 		}
 		r := poll.Tally(clean, rollOf(4, 1), v)
-		if v.Figures != nil {
+		if v.Manual != nil {
 			return
 		}
 		if r.Cast+r.Refused != len(v.Named) && r.Cast+r.Refused != len(v.Secret) {

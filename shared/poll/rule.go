@@ -6,25 +6,25 @@ import (
 	"phonghop/shared/text"
 )
 
-// Base is what a share is a share of.
+// Base is the total to which a Share applies.
 type Base string
 
-// The bases.
+// Values of Base.
 const (
-	OfMembers Base = "members" // all on the committee's roll
-	OfPresent Base = "present" // the members who were there when the vote opened
-	OfCast    Base = "cast"    // the ballots that were cast, blank and neutral ones too
+	OfMembers Base = "members" // all members on the committee's roll
+	OfPresent Base = "present" // the members present when the vote opened
+	OfCast    Base = "cast"    // the ballots cast, including blank and neutral ones
 )
 
-// Share is a fraction in whole numbers. The zero Share asks for nothing.
+// Share is a fraction of integers. The zero Share requires nothing.
 type Share struct {
 	Num  int  `json:"num,omitempty"`
 	Den  int  `json:"den,omitempty"`
-	More bool `json:"more,omitempty"` // more than the fraction; else at least
+	More bool `json:"more,omitempty"` // strictly more than the fraction; otherwise at least
 }
 
-// Of is the smallest whole number that is the share of n.
-func (s Share) Of(n int) int {
+// Threshold returns the smallest count out of n that satisfies the share.
+func (s Share) Threshold(n int) int {
 	if s.Den == 0 {
 		return 0
 	}
@@ -34,77 +34,76 @@ func (s Share) Of(n int) int {
 	return (n*s.Num + s.Den - 1) / s.Den
 }
 
-func (s Share) zero() bool { return s == Share{} }
+func (s Share) isZero() bool { return s == Share{} }
 
-// sane accepts fractions from above 0 to 1; more than the whole is no share.
-func (s Share) sane() bool {
-	return s.zero() || s.Num > 0 && s.Den > 0 && s.Num <= s.Den && s.Den <= maxShare && (!s.More || s.Num < s.Den)
+// valid reports whether the share is zero, or above 0 and at most 1. "More than all" is invalid.
+func (s Share) valid() bool {
+	return s.isZero() || s.Num > 0 && s.Den > 0 && s.Num <= s.Den && s.Den <= maxShare && (!s.More || s.Num < s.Den)
 }
 
-// Tie says what decides when as many are for as against.
+// Tie determines the outcome when as many vote for as against.
 type Tie string
 
-// The rules at equal votes.
+// Tie-break rules.
 const (
-	TieOpen     Tie = ""         // nothing: it is not decided, unless Need says so
-	TieChairman Tie = "chairman" // the side of the Chairman's own vote
-	TieLost     Tie = "lost"     // it is not passed
+	TieOpen     Tie = ""         // undecided, unless Need makes it fail
+	TieChairman Tie = "chairman" // the Chairman's own vote decides
+	TieLost     Tie = "lost"     // the motion fails
 )
 
-// Mark is a share of the worst grades that has consequences.
-type Mark struct {
+// GradeThreshold is a share of a low grade that has consequences when reached. Key names the consequence.
+type GradeThreshold struct {
 	Key   string `json:"key"`
-	Grade int    `json:"grade"` // index
+	Grade int    `json:"grade"` // index into Poll.Grades
 	Share Share  `json:"share"`
 }
 
-// Rule is what makes a decision of numbers. It is data with a source, never a
-// constant of the program.
+// Rule turns vote counts into a verdict. Rules are data with a legal source, never constants in the code.
 type Rule struct {
-	// Set names the set of rules, one of Sets or a committee's own.
+	// Set names the rule: a built-in one or the ID of a committee's own.
 	Set string `json:"set"`
-	// Source is where the rule stands, Date when that was issued
-	// (2006-01-02). Confirmed says that the committee has confirmed it.
+	// Source is the document that defines the rule, and Date its issue date (2006-01-02). Confirmed is true if the
+	// committee has confirmed the rule.
 	Source    string `json:"source,omitempty"`
 	Date      string `json:"date,omitempty"`
 	Confirmed bool   `json:"confirmed,omitempty"`
-	// Version is that of a committee's own rule, from 1.
+	// Version is the 1-based version of a committee's own rule.
 	Version int `json:"version,omitempty"`
 
-	// Need of Base is what passes. Without Need and Most nothing is decided:
-	// a straw poll, or opinions.
+	// Need is the share of Base required to pass. Without Need and Plurality the vote is non-binding, as in a straw
+	// poll.
 	Base Base  `json:"base,omitempty"`
 	Need Share `json:"need,omitzero"`
-	// Most: whoever has most wins. With Need, of those who reach it.
-	Most bool `json:"most,omitempty"`
-	// Seats is how many of the options can win, 1 for One. 0 means 1.
+	// Plurality lets the options with the most votes win; if Need is set, only among those that reach it.
+	Plurality bool `json:"most,omitempty"`
+	// Seats is the number of options that can win; it is 1 for ChooseOne. 0 means 1.
 	Seats int `json:"seats,omitempty"`
-	// Quorum of the members must be there.
+	// Quorum is the share of members who must be present.
 	Quorum Share `json:"quorum,omitzero"`
 	Tie    Tie   `json:"tie,omitempty"`
-	// StandIns lets stand-ins vote in the place of their members.
+	// StandIns lets stand-ins vote for the members they represent.
 	StandIns bool `json:"stand_ins,omitempty"`
-	// Marks are for the method Grade, the graver after the lighter.
-	Marks []Mark `json:"marks,omitempty"`
+	// Thresholds apply to the method Grade, in order of increasing severity.
+	Thresholds []GradeThreshold `json:"marks,omitempty"`
 }
 
 // Equal reports whether two rules are the same.
 func (r Rule) Equal(q Rule) bool {
 	return r.Set == q.Set && r.Source == q.Source && r.Date == q.Date && r.Confirmed == q.Confirmed && r.Version == q.Version && r.StandIns == q.StandIns && r.Base == q.Base &&
-		r.Need == q.Need && r.Most == q.Most && r.Seats == q.Seats && r.Quorum == q.Quorum && r.Tie == q.Tie &&
-		slices.Equal(r.Marks, q.Marks)
+		r.Need == q.Need && r.Plurality == q.Plurality && r.Seats == q.Seats && r.Quorum == q.Quorum && r.Tie == q.Tie &&
+		slices.Equal(r.Thresholds, q.Thresholds)
 }
 
-// Decides reports whether the rule ends in a verdict.
-func (r Rule) Decides() bool { return !r.Need.zero() || r.Most }
+// IsBinding reports whether a vote under the rule can pass or fail.
+func (r Rule) IsBinding() bool { return !r.Need.isZero() || r.Plurality }
 
-func (p Poll) cleanRule() (Poll, string) {
+func (p Poll) normalizeRule() (Poll, string) {
 	r := &p.Rule
 	var ok bool
 	if !text.ValidID(r.Set) || len(r.Set) > MaxKey {
 		return p, "rule.set"
 	}
-	if r.Source, ok = text.Line(r.Source, 0, MaxWords); !ok {
+	if r.Source, ok = text.CleanLine(r.Source, 0, MaxLabel); !ok {
 		return p, "rule.source"
 	}
 	if r.Date != "" && !validDate(r.Date) {
@@ -113,28 +112,28 @@ func (p Poll) cleanRule() (Poll, string) {
 	if r.Version < 0 {
 		return p, "rule.version"
 	}
-	needsBase := !r.Need.zero() || len(r.Marks) > 0
+	needsBase := !r.Need.isZero() || len(r.Thresholds) > 0
 	if needsBase != (r.Base != "") || !slices.Contains([]Base{"", OfMembers, OfPresent, OfCast}, r.Base) {
 		return p, "rule.base"
 	}
-	if !r.Need.sane() || !r.Quorum.sane() {
+	if !r.Need.valid() || !r.Quorum.valid() {
 		return p, "rule.need"
 	}
 	if !slices.Contains([]Tie{TieOpen, TieChairman, TieLost}, r.Tie) || (r.Tie != TieOpen && p.Method != Approve) {
 		return p, "rule.tie"
 	}
-	if r.Seats < 0 || r.Seats > len(p.Options) || (r.Seats > 1 && p.Method != Some) {
+	if r.Seats < 0 || r.Seats > len(p.Options) || (r.Seats > 1 && p.Method != ChooseMany) {
 		return p, "rule.seats"
 	}
-	return p, p.checkMarks()
+	return p, p.checkThresholds()
 }
 
-func (p Poll) checkMarks() string {
-	if len(p.Rule.Marks) > MaxGrades {
+func (p Poll) checkThresholds() string {
+	if len(p.Rule.Thresholds) > MaxGrades {
 		return "rule.marks"
 	}
-	for _, m := range p.Rule.Marks {
-		if p.Method != Grade || m.Grade < 0 || m.Grade >= len(p.Grades) || m.Share.zero() || !m.Share.sane() ||
+	for _, m := range p.Rule.Thresholds {
+		if p.Method != Grade || m.Grade < 0 || m.Grade >= len(p.Grades) || m.Share.isZero() || !m.Share.valid() ||
 			!text.ValidID(m.Key) || len(m.Key) > MaxKey {
 			return "rule.marks"
 		}
@@ -142,7 +141,7 @@ func (p Poll) checkMarks() string {
 	return ""
 }
 
-// validDate reports whether s is like 2026-11-24; the calendar is not asked.
+// validDate reports whether s has the form 2026-11-24. It does not check that the date exists.
 func validDate(s string) bool {
 	if len(s) != 10 || s[4] != '-' || s[7] != '-' {
 		return false
@@ -155,22 +154,21 @@ func validDate(s string) bool {
 	return true
 }
 
-// The named sets of rules.
+// Names of rule sets.
 const (
 	SetCommittee  = "committee"  // Ủy ban nhân dân
 	SetPresent    = "present"    // more than half of those present
 	SetCouncil    = "council"    // Hội đồng nhân dân
-	SetRemoval    = "removal"    // removing a deputy of the Council
+	SetRemoval    = "removal"    // removal of a Council deputy
 	SetConfidence = "confidence" // lấy phiếu tín nhiệm
-	SetStraw      = "straw"      // nothing is decided
-	SetOwn        = "own"        // the committee's own
+	SetStraw      = "straw"      // non-binding
+	SetOwn        = "own"        // a custom rule
 )
 
-// Sets are the rules that the program brings, none of them confirmed: the
-// first vote asks the committee for its own (number, date, majority, tie,
-// quorum). A law that is no longer in force is never named as a source; what
-// it ruled is a default until then.
-func Sets() []Rule {
+// BuiltinRules returns the default rules. None is confirmed: the first vote asks the committee for its own (document
+// number, date, majority, tie-break, quorum). A repealed law is never cited as a source, but its values may serve as
+// defaults until then.
+func BuiltinRules() []Rule {
 	const law, council = "Luật Tổ chức chính quyền địa phương số 72/2025/QH15", "Nghị quyết số 96/2023/QH15"
 	half := Share{Num: 1, Den: 2, More: true}
 	thirds := Share{Num: 2, Den: 3}
@@ -179,15 +177,15 @@ func Sets() []Rule {
 		{Set: SetPresent, Base: OfPresent, Need: half},
 		{Set: SetCouncil, Source: law, Date: "2025-06-16", Base: OfMembers, Need: half, Quorum: thirds},
 		{Set: SetRemoval, Source: law, Date: "2025-06-16", Base: OfMembers, Need: thirds, Quorum: thirds},
-		{Set: SetConfidence, Source: council, Date: "2023-06-23", Base: OfCast, Marks: []Mark{
+		{Set: SetConfidence, Source: council, Date: "2023-06-23", Base: OfCast, Thresholds: []GradeThreshold{
 			{Key: "may_resign", Grade: 2, Share: half}, {Key: "removal_vote", Grade: 2, Share: thirds}}},
 		{Set: SetStraw},
 	}
 }
 
-// Set finds one of Sets by its name.
-func Set(name string) (Rule, bool) {
-	for _, r := range Sets() {
+// BuiltinRule returns the built-in rule with the given name.
+func BuiltinRule(name string) (Rule, bool) {
+	for _, r := range BuiltinRules() {
 		if r.Set == name {
 			return r, true
 		}
@@ -195,15 +193,15 @@ func Set(name string) (Rule, bool) {
 	return Rule{}, false
 }
 
-// The sets of answers in use.
+// Names of the standard answer sets.
 const (
 	AnswersLaw     = "law"     // tán thành / không tán thành / không biểu quyết
 	AnswersOpinion = "opinion" // đồng ý / không đồng ý / ý kiến khác, with a text
 	AnswersCouncil = "council" // đồng ý / không đồng ý / phiếu trắng
 )
 
-// Answers are the options of a set of answers; nil where there is none.
-// Without remarks, "ý kiến khác" has no text of its own.
+// Answers returns the options of a standard answer set, or nil for an unknown name. If remarks is false, no option
+// invites a text.
 func Answers(set string, remarks bool) []Option {
 	switch set {
 	case AnswersLaw:
@@ -217,7 +215,7 @@ func Answers(set string, remarks bool) []Option {
 	return nil
 }
 
-// Confidence are the grades of a vote of confidence, the best first.
-func Confidence() []Option {
+// ConfidenceGrades returns the grades of a vote of confidence, best first.
+func ConfidenceGrades() []Option {
 	return []Option{{Key: "high_confidence"}, {Key: "confidence"}, {Key: "low_confidence"}}
 }

@@ -5,36 +5,31 @@ import (
 	"slices"
 )
 
-// Votes are the ballots of one vote: with names, or without.
+// Votes holds the ballots of one vote, named or secret.
 type Votes struct {
 	// Named are the ballots of an open vote.
 	Named map[PersonID]Ballot
-	// Secret are the ballots of a secret one, in any order, and Taken how
-	// many people were given the right to cast one.
+	// Secret are the ballots of a secret vote, in any order. Taken is the number of ballots issued.
 	Secret []Ballot
 	Taken  int
-	// Figures are what people counted, of hands or paper ballots; where they
-	// are set, nothing else counts.
-	Figures *Figures
+	// Manual is the count of a show of hands or of paper ballots. If it is set, the other fields are ignored.
+	Manual *ManualTally
 }
 
-// Figures are counted by people.
-type Figures struct {
-	// Counts is how many were for each option. The method Grade has none, and
-	// Grades instead: for each option how many gave each grade.
+// ManualTally is a result counted by hand.
+type ManualTally struct {
+	// Counts holds the votes per option. The method Grade uses Grades instead: the votes per option and grade.
 	Counts []int   `json:"counts"`
 	Grades [][]int `json:"grades,omitempty"`
-	// Cast is how many voted, with those whose ballots are blank or spoilt.
+	// Cast is the number of ballots, including blank and spoilt ones.
 	Cast int `json:"cast"`
-	// Chairman is the mark of the Chairman's own vote, where it is known and
-	// may be needed at equal votes; -1: it is not.
+	// Chairman is the option that the Chairman voted for, needed to break a tie, or -1 if unknown.
 	Chairman int `json:"chairman"`
 }
 
-// Check returns what is wrong with figures: they must fit together, and fit
-// those who were there.
-func (f Figures) Check(p Poll, roll Roll) (what string) {
-	if f.Cast < 0 || f.Cast > roll.There() {
+// Check returns the name of the first field that is inconsistent with the others, the poll or the roll, or "".
+func (f ManualTally) Check(p Poll, roll Roll) (field string) {
+	if f.Cast < 0 || f.Cast > roll.VotersPresent() {
 		return "cast"
 	}
 	if p.Method == Grade {
@@ -46,10 +41,9 @@ func (f Figures) Check(p Poll, roll Roll) (what string) {
 	if len(f.Grades) > 0 {
 		return "grades"
 	}
-	sum, ok := total(f.Counts, f.Cast)
-	// Of raised hands each is for an answer; of paper ballots some are blank
-	// or spoilt.
-	if most := max(1, p.Most) * f.Cast; !ok || sum > most || p.Method == Approve && p.Mode != Secret && sum != f.Cast {
+	sum, ok := sumCounts(f.Counts, f.Cast)
+	// In a show of hands every voter picks an answer; paper ballots may be blank or spoilt.
+	if limit := max(1, p.MaxChoices) * f.Cast; !ok || sum > limit || p.Method == Approve && p.Mode != Secret && sum != f.Cast {
 		return "counts"
 	}
 	if f.Chairman < -1 || f.Chairman >= len(p.Options) || f.Chairman >= 0 && (p.Mode == Secret || f.Counts[f.Chairman] == 0) {
@@ -58,9 +52,9 @@ func (f Figures) Check(p Poll, roll Roll) (what string) {
 	return ""
 }
 
-// checkGrades wants for each option no more grades than ballots: a line can be
+// checkGrades checks that no option has more grades than there are ballots. It may have fewer, since a line can be
 // left blank.
-func (f Figures) checkGrades(p Poll) (what string) {
+func (f ManualTally) checkGrades(p Poll) (field string) {
 	if len(f.Counts) > 0 {
 		return "counts"
 	}
@@ -68,7 +62,7 @@ func (f Figures) checkGrades(p Poll) (what string) {
 		return "grades"
 	}
 	for _, counts := range f.Grades {
-		if sum, ok := total(counts, f.Cast); !ok || len(counts) != len(p.Grades) || sum > f.Cast {
+		if sum, ok := sumCounts(counts, f.Cast); !ok || len(counts) != len(p.Grades) || sum > f.Cast {
 			return "grades"
 		}
 	}
@@ -78,10 +72,10 @@ func (f Figures) checkGrades(p Poll) (what string) {
 	return ""
 }
 
-// total adds counts up; ok is false where one is below zero or above most.
-func total(counts []int, most int) (sum int, ok bool) {
+// sumCounts returns the sum of the counts. ok is false if one is negative or above limit.
+func sumCounts(counts []int, limit int) (sum int, ok bool) {
 	for _, n := range counts {
-		if n < 0 || n > most {
+		if n < 0 || n > limit {
 			return 0, false
 		}
 		sum += n
@@ -89,82 +83,81 @@ func total(counts []int, most int) (sum int, ok bool) {
 	return sum, true
 }
 
-// Verdict is what the numbers mean under the rule.
+// Verdict is the outcome of a vote under its rule.
 type Verdict string
 
-// Missed reports whether something was asked for and is not adopted.
-func (v Verdict) Missed() bool { return v == Failed || v == Undecided }
+// NotAdopted reports whether the vote failed or is undecided.
+func (v Verdict) NotAdopted() bool { return v == Failed || v == Undecided }
 
-// The verdicts.
+// Values of Verdict.
 const (
-	Passed    Verdict = "passed"
-	Failed    Verdict = "failed"
-	Undecided Verdict = "undecided" // the rule gives no answer; Reason says why
-	Noted     Verdict = "noted"     // the rule decides nothing
+	Passed     Verdict = "passed"
+	Failed     Verdict = "failed"
+	Undecided  Verdict = "undecided" // the rule gives no decision; see Reason
+	NonBinding Verdict = "noted"     // the rule is non-binding
 )
 
-// Reason says why the verdict is what it is.
+// Reason explains a verdict.
 type Reason string
 
-// The reasons.
+// Values of Reason.
 const (
-	Majority        Reason = "majority"         // enough
-	Short           Reason = "short"            // not enough
-	Equal           Reason = "equal"            // as many for as against
-	EqualSecret     Reason = "equal_secret"     // so, and the Chairman's side is not known: repeat it openly
-	EqualAbsent     Reason = "equal_absent"     // so, and the Chairman is not there
-	EqualSilent     Reason = "equal_silent"     // so, and the Chairman did not vote
-	EqualNeutral    Reason = "equal_neutral"    // so, and the Chairman took no side
-	ChairmanFor     Reason = "chairman_for"     // at equal votes the Chairman's side decides
-	ChairmanAgainst Reason = "chairman_against" // the same
-	NoQuorum        Reason = "no_quorum"        // too few members are there
-	Nobody          Reason = "nobody"           // the base is empty
-	TooManyBallots  Reason = "too_many_ballots" // more secret ballots than people who took part
-	EqualLast       Reason = "equal_last"       // more options tie for the last seats than there are
+	Majority               Reason = "majority" // enough votes
+	TooFewVotes            Reason = "short"
+	Tied                   Reason = "equal"        // as many for as against
+	TiedSecret             Reason = "equal_secret" // the Chairman's vote is unknown: repeat the vote openly
+	TiedChairmanAbsent     Reason = "equal_absent"
+	TiedChairmanDidNotVote Reason = "equal_silent"
+	TiedChairmanNeutral    Reason = "equal_neutral"
+	ChairmanFor            Reason = "chairman_for"     // the Chairman's vote broke the tie in favour
+	ChairmanAgainst        Reason = "chairman_against" // the Chairman's vote broke the tie against
+	NoQuorum               Reason = "no_quorum"        // too few members are present
+	EmptyBase              Reason = "nobody"           // the base is zero
+	TooManyBallots         Reason = "too_many_ballots" // more secret ballots than were issued
+	TiedForLastSeat        Reason = "equal_last"       // more options tie than there are seats left
 )
 
-// Outcome is what one option got. Count is of all methods but Grade, Grades
-// of Grade only.
+// Outcome is the result for one option. Grades is used by the method Grade, and Count by all others.
 type Outcome struct {
 	Count  int   `json:"count"`
 	Grades []int `json:"grades,omitempty"`
-	// Reached says that Count is what the rule needs; Won that it wins; Tied
-	// that it shares the last seats with more options than there are.
+	// Reached is true if Count meets the rule's threshold, Won if the option wins, and Tied if it is in a tie for the
+	// last seats.
 	Reached bool `json:"reached,omitempty"`
 	Won     bool `json:"won,omitempty"`
 	Tied    bool `json:"tied,omitempty"`
-	// Mark is the gravest mark of the rule that was reached.
+	// Mark is the key of the most severe grade threshold reached.
 	Mark string `json:"mark,omitempty"`
 }
 
-// Result is the outcome of a vote: the numbers, the base, the rule, the
-// verdict. The arithmetic can be done again by hand from it.
+// Result is the outcome of a vote: counts, base, rule and verdict. It has all the numbers needed to check the verdict
+// by hand.
 type Result struct {
 	Rule Rule `json:"rule"`
 
 	Members int `json:"members"`
-	Present int `json:"present"` // members
-	Voters  int `json:"voters"`  // who could vote, with Late
+	Present int `json:"present"` // members present
+	Voters  int `json:"voters"`  // eligible voters, including late ones
 	Late    int `json:"late,omitempty"`
 	Cast    int `json:"cast"`
-	Silent  int `json:"silent"`            // there, and sent no ballot
-	Absent  int `json:"absent"`            // of the voters
-	Refused int `json:"refused,omitempty"` // ballots that were not legal and count nowhere
+	Silent  int `json:"silent"`            // voters who were present but did not vote
+	Absent  int `json:"absent"`            // absent voters
+	Refused int `json:"refused,omitempty"` // invalid ballots, which are not counted
 
 	For     int       `json:"for,omitempty"`
 	Against int       `json:"against,omitempty"`
 	Neutral int       `json:"neutral,omitempty"`
 	Options []Outcome `json:"options"`
 
-	// Base is the number that the share is of, Needed what Need makes of it,
-	// Quorum the least number of members present.
+	// Base is the total to which the share applies, Needed the resulting threshold, and Quorum the minimum number of
+	// members present.
 	Base   int `json:"base,omitempty"`
 	Needed int `json:"needed,omitempty"`
 	Quorum int `json:"quorum,omitempty"`
 
 	Verdict Verdict `json:"verdict"`
 	Reason  Reason  `json:"reason,omitempty"`
-	// Proposal says that the chair has to confirm the verdict.
+	// Proposal is true if the chair must confirm the verdict.
 	Proposal bool `json:"proposal,omitempty"`
 }
 
@@ -180,11 +173,11 @@ func (r Result) Equal(q Result) bool {
 	return same && r.Rule.Equal(q.Rule) && numbers(r) == numbers(q) && r.Verdict == q.Verdict && r.Reason == q.Reason && r.Proposal == q.Proposal
 }
 
-// Tally counts. Every legal ballot of somebody on the roll counts once; the
-// order does not matter. The poll must be one that Clean accepts.
+// Tally counts the votes and returns the result. Each valid ballot of someone on the roll counts once, in any order.
+// The poll must have passed Normalize.
 func Tally(p Poll, roll Roll, votes Votes) Result {
 	r := Result{
-		Rule: p.Rule, Members: len(roll.Members), Present: roll.Present(),
+		Rule: p.Rule, Members: len(roll.Members), Present: roll.MembersPresent(),
 		Voters: len(roll.Voters) + len(roll.Late), Late: len(roll.Late), Options: make([]Outcome, len(p.Options)),
 	}
 	if p.Method == Grade {
@@ -192,40 +185,39 @@ func Tally(p Poll, roll Roll, votes Votes) Result {
 			r.Options[i].Grades = make([]int, len(p.Grades))
 		}
 	}
-	absent := shared(roll.Absent, roll.Voters)
-	if votes.Figures != nil {
-		r.figures(p, *votes.Figures)
+	absent := countCommon(roll.Absent, roll.Voters)
+	if votes.Manual != nil {
+		r.addManualTally(p, *votes.Manual)
 		r.Absent = absent
 	} else if p.Mode == Secret {
 		for _, b := range votes.Secret {
-			r.count(p, b)
+			r.addBallot(p, b)
 		}
 		r.Absent = min(absent, max(0, r.Voters-r.Cast))
-		// Some who were marked absent have voted after all. Who is not known:
-		// those who are no members are taken to be among them.
-		r.Present += max(0, shared(roll.Absent, sharedOf(roll.Voters, roll.Members))-r.Absent)
+		// Some people marked absent have voted. It is unknown who, so assume that non-members are among them.
+		r.Present += max(0, countCommon(roll.Absent, intersect(roll.Voters, roll.Members))-r.Absent)
 	} else {
 		r.Absent = absent
 		for who, b := range votes.Named {
-			if !roll.May(who) {
+			if !roll.MayVote(who) {
 				r.Refused++
-			} else if r.count(p, b) && has(roll.Absent, who) && has(roll.Voters, who) {
-				r.Absent-- // he came, or sent his ballot from elsewhere
-				if has(roll.Members, who) {
+			} else if r.addBallot(p, b) && containsSorted(roll.Absent, who) && containsSorted(roll.Voters, who) {
+				r.Absent-- // they arrived, or voted remotely
+				if containsSorted(roll.Members, who) {
 					r.Present++
 				}
 			}
 		}
 	}
 	r.Silent = max(0, r.Voters-r.Cast-r.Absent)
-	r.measure()
+	r.computeThresholds()
 	r.decide(p, roll, votes)
 	return r
 }
 
-// count adds a ballot where it belongs, if it is legal.
-func (r *Result) count(p Poll, b Ballot) bool {
-	if !p.legal(b.Marks) {
+// addBallot counts a ballot and reports whether it was valid.
+func (r *Result) addBallot(p Poll, b Ballot) bool {
+	if !p.validMarks(b.Marks) {
 		r.Refused++
 		return false
 	}
@@ -236,25 +228,24 @@ func (r *Result) count(p Poll, b Ballot) bool {
 			continue
 		}
 		r.Options[m].Count++
-		r.side(p.Options[m].Side, 1)
+		r.addToSide(p.Options[m].Side, 1)
 	}
 	return true
 }
 
-// figures takes what people counted.
-func (r *Result) figures(p Poll, f Figures) {
+func (r *Result) addManualTally(p Poll, f ManualTally) {
 	r.Cast = f.Cast
 	for i := range min(len(f.Counts), len(r.Options)) {
 		r.Options[i].Count = f.Counts[i]
-		r.side(p.Options[i].Side, f.Counts[i])
+		r.addToSide(p.Options[i].Side, f.Counts[i])
 	}
 	for i := range min(len(f.Grades), len(r.Options)) {
 		copy(r.Options[i].Grades, f.Grades[i])
 	}
 }
 
-// side adds n to what is for, against or neutral.
-func (r *Result) side(s Side, n int) {
+// addToSide adds n to the total for, against or neutral.
+func (r *Result) addToSide(s Side, n int) {
 	switch s {
 	case For:
 		r.For += n
@@ -265,8 +256,8 @@ func (r *Result) side(s Side, n int) {
 	}
 }
 
-// measure finds the base and what is needed of it.
-func (r *Result) measure() {
+// computeThresholds sets Base, Needed and Quorum.
+func (r *Result) computeThresholds() {
 	switch r.Rule.Base {
 	case OfMembers:
 		r.Base = r.Members
@@ -275,108 +266,106 @@ func (r *Result) measure() {
 	case OfCast:
 		r.Base = r.Cast
 	}
-	r.Needed = r.Rule.Need.Of(r.Base)
-	r.Quorum = r.Rule.Quorum.Of(r.Members)
+	r.Needed = r.Rule.Need.Threshold(r.Base)
+	r.Quorum = r.Rule.Quorum.Threshold(r.Members)
 }
 
 func (r *Result) decide(p Poll, roll Roll, votes Votes) {
-	if p.Mode == Secret && votes.Figures == nil && r.Cast+r.Refused > votes.Taken {
-		r.say(Undecided, TooManyBallots)
+	if p.Mode == Secret && votes.Manual == nil && r.Cast+r.Refused > votes.Taken {
+		r.setVerdict(Undecided, TooManyBallots)
 		return
 	}
 	if r.Present < r.Quorum {
-		r.say(Undecided, NoQuorum)
+		r.setVerdict(Undecided, NoQuorum)
 		return
 	}
 	if r.Rule.Base != "" && r.Base == 0 {
-		r.say(Undecided, Nobody)
+		r.setVerdict(Undecided, EmptyBase)
 		return
 	}
-	r.mark(p)
-	if !r.Rule.Decides() {
-		r.say(Noted, "")
+	r.applyGradeThresholds(p)
+	if !r.Rule.IsBinding() {
+		r.setVerdict(NonBinding, "")
 		return
 	}
 	switch p.Method {
 	case Approve:
-		r.approve(p, roll, votes)
-	case One, Some:
-		r.elect()
+		r.decideApproval(p, roll, votes)
+	case ChooseOne, ChooseMany:
+		r.decideElection()
 	case Grade:
-		r.say(Noted, "")
+		r.setVerdict(NonBinding, "")
 	}
 }
 
-func (r *Result) say(v Verdict, why Reason) { r.Verdict, r.Reason = v, why }
+func (r *Result) setVerdict(v Verdict, why Reason) { r.Verdict, r.Reason = v, why }
 
-// mark finds for each graded option the gravest mark.
-func (r *Result) mark(p Poll) {
+// applyGradeThresholds sets each graded option's Mark to the most severe threshold it reached.
+func (r *Result) applyGradeThresholds(p Poll) {
 	if p.Method != Grade {
 		return
 	}
 	for i := range r.Options {
-		for _, m := range r.Rule.Marks {
-			if r.Options[i].Grades[m.Grade] >= max(1, m.Share.Of(r.Base)) {
+		for _, m := range r.Rule.Thresholds {
+			if r.Options[i].Grades[m.Grade] >= max(1, m.Share.Threshold(r.Base)) {
 				r.Options[i].Mark = m.Key
 			}
 		}
 	}
 }
 
-// approve is the verdict on one question.
-func (r *Result) approve(p Poll, roll Roll, votes Votes) {
+// decideApproval sets the verdict of an Approve poll.
+func (r *Result) decideApproval(p Poll, roll Roll, votes Votes) {
 	enough := r.For >= r.Needed && r.For > 0
-	if r.Rule.Need.zero() {
+	if r.Rule.Need.isZero() {
 		enough = r.For > r.Against
-	} else if r.Rule.Most {
+	} else if r.Rule.Plurality {
 		enough = enough && r.For > r.Against
 	}
 	switch {
 	case enough:
-		r.say(Passed, Majority)
+		r.setVerdict(Passed, Majority)
 	case r.For != r.Against || r.For == 0:
-		// Where nobody took a side, there is none that could decide.
-		r.say(Failed, Short)
+		// With no votes on either side, there is no tie to break.
+		r.setVerdict(Failed, TooFewVotes)
 	case r.Rule.Tie == TieChairman:
-		r.chairmansSide(p, roll, votes)
-	case r.Rule.Tie == TieLost || !r.Rule.Need.zero() && !r.Rule.Most:
-		r.say(Failed, Equal)
+		r.breakTieByChairman(p, roll, votes)
+	case r.Rule.Tie == TieLost || !r.Rule.Need.isZero() && !r.Rule.Plurality:
+		r.setVerdict(Failed, Tied)
 	default:
-		r.say(Undecided, Equal)
+		r.setVerdict(Undecided, Tied)
 	}
 }
 
-// chairmansSide decides equal votes by the Chairman's own, also when both
-// together are fewer than half: the law names no least number there. That is a
-// proposal which the chair confirms.
-func (r *Result) chairmansSide(p Poll, roll Roll, votes Votes) {
+// breakTieByChairman breaks a tie by the Chairman's vote, even if both sides together are fewer than half, since the
+// law sets no minimum. The verdict is a proposal that the chair confirms.
+func (r *Result) breakTieByChairman(p Poll, roll Roll, votes Votes) {
 	b, voted := votes.Named[roll.Chairman]
-	if f := votes.Figures; f != nil && f.Chairman >= 0 {
+	if f := votes.Manual; f != nil && f.Chairman >= 0 {
 		b, voted = Ballot{Marks: []int{f.Chairman}}, true
 	}
-	voted = voted && roll.May(roll.Chairman) && p.legal(b.Marks)
+	voted = voted && roll.MayVote(roll.Chairman) && p.validMarks(b.Marks)
 	switch {
 	case p.Mode == Secret:
-		r.say(Undecided, EqualSecret)
-	case !voted && (roll.Chairman == "" || has(roll.Absent, roll.Chairman) || !roll.May(roll.Chairman)):
-		r.say(Undecided, EqualAbsent)
+		r.setVerdict(Undecided, TiedSecret)
+	case !voted && (roll.Chairman == "" || containsSorted(roll.Absent, roll.Chairman) || !roll.MayVote(roll.Chairman)):
+		r.setVerdict(Undecided, TiedChairmanAbsent)
 	case !voted:
-		r.say(Undecided, EqualSilent)
+		r.setVerdict(Undecided, TiedChairmanDidNotVote)
 	case p.Options[b.Marks[0]].Side == For:
-		r.say(Passed, ChairmanFor)
+		r.setVerdict(Passed, ChairmanFor)
 		r.Proposal = true
 	case p.Options[b.Marks[0]].Side == Against:
-		r.say(Failed, ChairmanAgainst)
+		r.setVerdict(Failed, ChairmanAgainst)
 		r.Proposal = true
 	default:
-		r.say(Undecided, EqualNeutral)
+		r.setVerdict(Undecided, TiedChairmanNeutral)
 	}
 }
 
-// elect gives the seats to those with most of those who reached what is
-// needed. Where more tie for the last seats than there are, none of them has
-// won: that is for another ballot.
-func (r *Result) elect() {
+// decideElection gives the seats to the options with the most votes among those that reached the threshold. Options
+// that tie for the last seats do not win; that takes another ballot.
+func (r *Result) decideElection() {
 	seats := max(1, r.Rule.Seats)
 	var in []int
 	for i := range r.Options {
@@ -407,24 +396,23 @@ func (r *Result) elect() {
 	}
 	switch {
 	case won == seats:
-		r.say(Passed, Majority)
+		r.setVerdict(Passed, Majority)
 	case tied:
-		r.say(Undecided, EqualLast)
+		r.setVerdict(Undecided, TiedForLastSeat)
 	default:
-		r.say(Failed, Short)
+		r.setVerdict(Failed, TooFewVotes)
 	}
 }
 
-// Lacks says why a vote that is opened with this roll cannot succeed, empty
-// where it can: fewer members are there than the rule asks for, or fewer
-// voters than have to be in favour.
-func (p Poll) Lacks(roll Roll) Phrase {
+// Shortfall explains why a vote opened with this roll cannot pass: there is no quorum, or there are fewer voters than
+// votes needed. It returns an empty Phrase if the vote can pass.
+func (p Poll) Shortfall(roll Roll) Phrase {
 	r := p.Rule
-	if quorum := r.Quorum.Of(len(roll.Members)); roll.Present() < quorum {
-		return phrase("vote.result.no_quorum", roll.Present(), len(roll.Members), quorum)
+	if quorum := r.Quorum.Threshold(len(roll.Members)); roll.MembersPresent() < quorum {
+		return phrase("vote.result.no_quorum", roll.MembersPresent(), len(roll.Members), quorum)
 	}
-	if needed := r.Need.Of(len(roll.Members)); r.Decides() && r.Base == OfMembers && roll.There() < needed {
-		return phrase("vote.lacks_voters", roll.There(), needed)
+	if needed := r.Need.Threshold(len(roll.Members)); r.IsBinding() && r.Base == OfMembers && roll.VotersPresent() < needed {
+		return phrase("vote.lacks_voters", roll.VotersPresent(), needed)
 	}
 	return Phrase{}
 }

@@ -1,58 +1,56 @@
 package protocol
 
-// Codes of refusal that are not a meeting's own: see package meeting for
-// those. They stand in refused, dropped and stream messages and in the
-// "code" of every HTTP error.
+// Refusal codes besides those of package meeting. They appear in refused, dropped and stream messages, and as "code"
+// in every HTTP error.
 const (
 	CodeNotAllowed  = "not_allowed"
 	CodeNotFound    = "not_found"
 	CodeInvalid     = "invalid"
 	CodeTooMany     = "too_many"
 	CodeTooLarge    = "too_large"
-	CodeUnavailable = "unavailable"  // the server could not keep it; try again
+	CodeUnavailable = "unavailable"  // the server could not save it; retry later
 	CodeStorageFull = "storage_full" // the server's disk is full
 	CodeSignIn      = "sign_in"      // no session, or it has ended
 	CodeWrongPIN    = "wrong_pin"
 	CodeWeakPIN     = "weak_pin"
-	CodeSlowDown    = "slow_down" // too many tries; Retry-After says how long
+	CodeSlowDown    = "slow_down" // too many attempts; see Retry-After
 	CodeVersion     = "version"
 	CodeOtherRoom   = "other_room"    // the person belongs to another room of the installation
-	CodeOffset      = "upload_offset" // not so much of the upload is there
+	CodeOffset      = "upload_offset" // the offset is beyond what has been uploaded
 )
 
-// ForNow reports whether a refusal speaks of the moment and not of the wish:
-// the same wish may be given again, and succeed.
-func ForNow(code string) bool {
+// IsTransient reports whether a refusal is temporary, so that the same command may succeed when retried.
+func IsTransient(code string) bool {
 	return code == CodeUnavailable || code == CodeStorageFull || code == CodeSlowDown
 }
 
-// Close codes of the socket. The range says what the client does.
+// WebSocket close codes. The range determines how the client reacts.
 const (
-	// 4000-4099: connect again now, and resume.
-	CloseSlow    = 4000 // the reader did not keep up
-	CloseRestart = 4001 // the server is going down, and will be back
+	// 4000-4099: reconnect immediately and resume.
+	CloseSlow    = 4000 // the client read too slowly
+	CloseRestart = 4001 // the server is restarting
 
-	// 4100-4199: connect again later, backing off.
+	// 4100-4199: reconnect later, with backoff.
 	CloseBusy     = 4100 // too many connections
-	CloseReplaced = 4101 // the same client has connected anew
+	CloseReplaced = 4101 // the same client opened a new connection
 
-	// 4200-4299: do not connect again by yourself.
+	// 4200-4299: do not reconnect automatically.
 	CloseSignIn  = 4200 // no session, or it has ended
-	CloseVersion = 4201 // another protocol version: update
-	CloseInvalid = 4202 // the client sent what the protocol does not have
+	CloseVersion = 4201 // protocol version mismatch; an update is needed
+	CloseInvalid = 4202 // the client violated the protocol
 )
 
-// What a line of the log of sign-ins tells.
+// Event types in the sign-in audit log.
 const (
 	SignedIn      = "signed_in"
 	SignInRefused = "refused"
-	PINRenewed    = "new_pin" // by a secretary: the person's devices were signed out
-	DeviceLost    = "lost"    // by a secretary: the device is signed out, and drops everything at its next contact
-	DeviceWiped   = "wiped"   // it did
+	PINRenewed    = "new_pin" // a secretary reset the PIN, which signed out the person's devices
+	DeviceLost    = "lost"    // a secretary revoked the device; it wipes its data at the next contact
+	DeviceWiped   = "wiped"   // the device confirmed the wipe
 	SignedOut     = "signed_out"
 )
 
-// The systems on which devices run, as far as they tell.
+// Operating systems that devices report.
 const (
 	SystemWindows = "windows"
 	SystemMac     = "macos"
@@ -61,36 +59,36 @@ const (
 	SystemIOS     = "ios"
 )
 
-// What a device is to drop of a person whose sign-in was ended from elsewhere.
+// Wipe modes: what a device must delete after its session was revoked remotely.
 const (
-	WipeSent = "sent" // what the server has; what waits to be sent stays for when he is back
-	WipeAll  = "all"  // everything: the device is lost
+	WipeSynced = "sent" // data that the server has; unsent commands are kept for the next sign-in
+	WipeAll    = "all"  // everything: the device is lost
 )
 
-// OffRoom is the What of CodeSignIn for who was taken off this room: his sign-in may
-// hold in others.
-const OffRoom = "room"
+// RemovedFromRoom is the What of a CodeSignIn refusal for someone removed from this room. Their session may still be
+// valid in other rooms.
+const RemovedFromRoom = "room"
 
-// Where a device was that signed in.
+// Network locations from which a device signed in.
 const (
-	FromServer  = "server"  // on the server's own machine
-	FromNetwork = "network" // at a private address: the room's network, or one beside it
-	FromOutside = "outside" // at a public address
+	FromServer  = "server"  // the server's own host
+	FromNetwork = "network" // a private address, such as the room's network
+	FromOutside = "outside" // a public address
 )
 
-// Retry says what a client does after the socket was closed with this code.
+// Retry is the reconnect policy after a WebSocket close.
 type Retry int
 
-// What a client does after a close.
+// Reconnect policies.
 const (
-	RetryLater Retry = iota // back off, then connect again
-	RetryNow                // connect again at once (once; then back off)
-	RetryNever              // tell the person
+	RetryLater Retry = iota // back off, then reconnect
+	RetryNow                // reconnect immediately once, then back off
+	RetryNever              // stop and notify the user
 )
 
-// AfterClose tells what to do after a close code; codes that are not ours
-// (network trouble, 1006 and the like) mean to try again later.
-func AfterClose(code int) Retry {
+// RetryAfterClose returns the reconnect policy for a close code. Unknown codes, such as 1006 after a network failure,
+// yield RetryLater.
+func RetryAfterClose(code int) Retry {
 	switch {
 	case code >= 4000 && code < 4100:
 		return RetryNow
@@ -100,67 +98,64 @@ func AfterClose(code int) Retry {
 	return RetryLater
 }
 
-// Presence kinds. Presence is not history: it has no sequence, may be lost,
-// and only the newest counts.
+// Presence kinds. Presence is ephemeral: it has no sequence number, may be lost, and only the latest value matters.
 const (
-	// PresenceReading: a device tells where its person reads. Client to
-	// server, on an item's stream.
+	// PresenceReading reports whether the user follows the presenter. It goes from client to server, on an item's
+	// stream.
 	PresenceReading = "reading"
-	// PresenceFollowers: how many people follow the presenter and how many
-	// read on their own. Server to the item's audience.
+	// PresenceFollowers counts who follows the presenter and who reads independently. It goes from the server to the
+	// item's audience.
 	PresenceFollowers = "followers"
-	// PresenceView: which part of the page the presenter looks at. Presenter
-	// to server to the item's audience.
+	// PresenceView is the part of the page that the presenter sees. The server relays it from the presenter to the
+	// item's audience.
 	PresenceView = "view"
-	// PresenceInk: strokes that are being written. Client to server with one
-	// stroke, at most 30 times a second; server to all who follow the layer's
-	// stream, with those of all writers. The finished stroke is an event.
+	// PresenceInk carries strokes in progress. A client sends one stroke, at most 30 times a second; the server sends
+	// those of all authors to the layer's subscribers. A finished stroke is an event.
 	PresenceInk = "ink"
-	// PresenceLaser: where the presenter points on the presented page. On the
-	// item's stream; it is never kept, and fades where no new one comes.
+	// PresenceLaser is the presenter's pointer on the presented page, sent on the item's stream. It is never stored
+	// and fades unless refreshed.
 	PresenceLaser = "laser"
-	// PresenceMeetings: the list of meetings has changed; ask for it again.
-	// Server to client, on the room's stream.
+	// PresenceMeetings notifies a client, on the room stream, that it must fetch the meeting list again.
 	PresenceMeetings = "meetings"
 )
 
 // Presence is the body of a presence message.
 type Presence struct {
 	Kind string `json:"kind"`
-	// reading
+	// Fields of PresenceReading.
 	Following bool `json:"following,omitempty"`
-	// followers: people, not devices
-	Follow int `json:"follow,omitempty"`
-	Apart  int `json:"apart,omitempty"`
-	// view: the upper edge and the height of the visible part, as fractions
-	// of the page's height (0 to 1), and which place it belongs to
+	// Fields of PresenceFollowers. They count people, not devices.
+	Followers   int `json:"follow,omitempty"`
+	Independent int `json:"apart,omitempty"`
+	// Fields of PresenceView: the page, and the top and height of its visible part as fractions (0 to 1) of the page
+	// height.
 	Document string  `json:"document,omitempty"`
 	Version  int     `json:"version,omitempty"`
 	Page     int     `json:"page,omitempty"`
 	Top      float64 `json:"top,omitempty"`
 	Height   float64 `json:"height,omitempty"`
-	// laser: the place in page points; Off when the pointer leaves the page
+	// Fields of PresenceLaser: the position in page points. Off is set when the pointer leaves the page.
 	X   float64 `json:"x,omitempty"`
 	Y   float64 `json:"y,omitempty"`
 	Off bool    `json:"off,omitempty"`
-	// ink
+	// Fields of PresenceInk.
 	Strokes []LiveStroke `json:"strokes,omitempty"`
 }
 
-// LiveStroke is a part of a stroke that is being written.
+// LiveStroke is a segment of a stroke in progress.
 type LiveStroke struct {
 	ID      string `json:"id"`
-	By      string `json:"by,omitempty"` // the server fills it in
+	By      string `json:"by,omitempty"` // set by the server
 	Page    int    `json:"page"`
 	Version int    `json:"version"`
 	Tool    string `json:"tool"`
 	Colour  int    `json:"colour"`
 	Width   int    `json:"width"`
-	// From is how many points came before these; a part may have been lost.
+	// From is the number of points before this segment. Earlier segments may have been lost.
 	From int `json:"from,omitempty"`
-	// Ink are the points, at most MaxLivePoints, as package ink packs them.
+	// Ink holds at most MaxLivePoints points, packed by package ink.
 	Ink string `json:"ink"`
 }
 
-// MaxLivePoints bounds the points of one part of a stroke being written.
+// MaxLivePoints is the maximum number of points in a LiveStroke.
 const MaxLivePoints = 256

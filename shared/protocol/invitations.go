@@ -6,65 +6,65 @@ import (
 	"phonghop/shared/roster"
 )
 
-// Why a letter has not reached somebody. The first are about him, the others
-// about the office's mail server: those letters wait.
+// Reasons why an e-mail was not delivered. The first ones concern the recipient. The rest concern the outgoing mail
+// server, and those e-mails stay queued.
 const (
-	MailNoMailbox   = "no_mailbox"   // his server does not know the address
-	MailFull        = "mailbox_full" // it takes no more for now
+	MailNoMailbox   = "no_mailbox"   // unknown recipient address
+	MailFull        = "mailbox_full" // the mailbox is full
 	MailTooLarge    = "too_large"
-	MailRefused     = "refused"     // for another reason, which the server's words tell
-	MailLater       = "later"       // the server asked to try again
-	MailNoServer    = "no_server"   // nobody answers there
-	MailSignIn      = "sign_in"     // it does not take the user's name and password
-	MailSender      = "sender"      // it sends nothing for the room's address
-	MailCertificate = "certificate" // it is not known to be the one that is meant
+	MailRefused     = "refused"     // another reason, given in the server's reply
+	MailLater       = "later"       // the server asked to retry later
+	MailNoServer    = "no_server"   // the mail server is unreachable
+	MailSignIn      = "sign_in"     // the mail server rejected the user name or password
+	MailSender      = "sender"      // the mail server rejected the room's sender address
+	MailCertificate = "certificate" // the mail server's certificate is not trusted
 )
 
-// The bodies of invitations that leave the room.
+// Bodies of the routes for external invitations.
 type (
-	// Contacts is the answer of GET /v1/contacts.
+	// Contacts is the response of GET /v1/contacts.
 	Contacts struct {
 		Contacts map[roster.PersonID]roster.Contact `json:"contacts"`
 	}
 
-	// SendInvitations is the body of POST /v1/meetings/{meeting}/invitations. The
-	// id is the client's choice, so that a repeat sends nothing twice.
+	// SendInvitations is the body of POST /v1/meetings/{meeting}/invitations. The client chooses the ID, which makes
+	// the request idempotent.
 	SendInvitations struct {
 		ID string `json:"id"`
-		// People are sent a letter whatever they have; without any, all those are who
-		// do not know yet what holds now.
+		// People are e-mailed unconditionally. If it is empty, everyone whose invitation is missing or outdated is
+		// e-mailed.
 		People []roster.PersonID `json:"people,omitempty"`
-		// Withdraw tells all who were invited that they are not.
+		// Withdraw sends a cancellation to everyone who was invited.
 		Withdraw bool `json:"withdraw,omitempty"`
 	}
 
-	// Invitations is the answer of both routes.
+	// Invitations is the response of both invitation routes.
 	Invitations struct {
-		Mail      bool      `json:"mail,omitempty"`      // the room can send mail
-		Withdrawn bool      `json:"withdrawn,omitempty"` // all were told that they are not invited
-		Due       int       `json:"due,omitempty"`       // people who would be sent a letter now
-		Text      string    `json:"text"`                // to be pasted into SMS or a chat
-		People    []Invited `json:"people"`              // by precedence, then who is not asked any more
+		Mail      bool      `json:"mail,omitempty"`      // the room can send e-mail
+		Withdrawn bool      `json:"withdrawn,omitempty"` // a cancellation was sent to everyone
+		Due       int       `json:"due,omitempty"`       // number of people who would be e-mailed now
+		Text      string    `json:"text"`                // text to paste into an SMS or a chat
+		People    []Invitee `json:"people"`              // by precedence, followed by those no longer invited
 	}
 
-	// Invited is what somebody has of the invitation.
-	Invited struct {
-		Person roster.PersonID `json:"person"`
-		Name   string          `json:"name"`
-		Mail   string          `json:"mail,omitempty"` // where the next letter would go
-		Phone  string          `json:"phone,omitempty"`
-		State  string          `json:"state,omitempty"` // of the last letter: LetterWaiting and so on
-		At     time.Time       `json:"at,omitzero"`     // since when
-		Old    bool            `json:"old,omitempty"`   // it says another time or place than the meeting has now
-		Code   string          `json:"code,omitempty"`  // why it was refused, or waits: MailNoMailbox and so on
-		Said   string          `json:"said,omitempty"`  // the mail server's own words
+	// Invitee is the invitation status of one person.
+	Invitee struct {
+		Person      roster.PersonID `json:"person"`
+		Name        string          `json:"name"`
+		Mail        string          `json:"mail,omitempty"` // address for the next e-mail
+		Phone       string          `json:"phone,omitempty"`
+		State       string          `json:"state,omitempty"` // state of the last e-mail, such as EmailQueued
+		At          time.Time       `json:"at,omitzero"`     // when State was reached
+		Outdated    bool            `json:"old,omitempty"`   // the e-mail names a time or venue that has since changed
+		Code        string          `json:"code,omitempty"`  // why it was refused or is still queued, such as MailNoMailbox
+		ServerReply string          `json:"said,omitempty"`  // the mail server's reply text
 	}
 )
 
-// Where a letter stands.
+// Delivery states of an e-mail.
 const (
-	LetterWaiting   = "waiting"
-	LetterSent      = "sent"
-	LetterRefused   = "refused"
-	LetterWithdrawn = "withdrawn" // the last one took the invitation back
+	EmailQueued    = "waiting"
+	EmailSent      = "sent"
+	EmailRefused   = "refused"
+	EmailWithdrawn = "withdrawn" // the last e-mail cancelled the invitation
 )

@@ -1,7 +1,6 @@
-// Package protocol is what travels between a room's server and its clients:
-// the messages of the socket, names of streams, limits, refusal and close
-// codes. SPEC.md beside this file states the rules; marks like [S3] in tests
-// cite them.
+// Package protocol defines what a room's server and its clients exchange: WebSocket messages, HTTP bodies, stream
+// names, limits, and refusal and close codes. SPEC.md in this directory has the rules, which tests cite by ID, such as
+// [S3].
 package protocol
 
 import (
@@ -12,97 +11,97 @@ import (
 	"phonghop/shared/text"
 )
 
-// Version is the protocol's version. A client and a server of different
-// versions do not talk: the older one is told to update.
+// Version is the protocol version. A client and a server with different versions cannot communicate; the older one is
+// asked to update.
 //
 // History:
 //
-//	1  2026-11  first version
+//	1 2026-11 first version
 const Version = 1
 
-// Revision counts what was added to Version and must not reach who does not know
-// it. A client and a server of different revisions talk as the older one does.
+// Revision counts additions to Version that must not be sent to a peer that does not know them. Peers use the lower of
+// their two revisions.
 //
 // History:
 //
-//	0  2026-11  first revision
-//	1  2026-12  RevisionEvents
+//	0 2026-11 first revision
+//	1 2026-12 RevisionEvents
 const Revision = 1
 
-// RevisionEvents is the first with TypeEvents.
+// RevisionEvents is the revision that introduced TypeEvents.
 const RevisionEvents = 1
 
-// Limits of the wire.
+// Protocol limits.
 const (
-	MaxClientMessage = 64 << 10         // bytes of one message from a client
-	MaxServerMessage = 8 << 20          // bytes of one message from the server
-	MaxStreams       = 512              // streams one connection follows
-	MaxResume        = 1000             // events sent on resume; further behind, a snapshot
-	MaxResumeSize    = 4 << 20          // bytes of their bodies; for more, a snapshot, too
-	HelloWithin      = 10 * time.Second // from the upgrade to the hello
-	PingEvery        = 10 * time.Second // server's ping; a peer silent for three of them is gone
-	Queue            = 512              // messages waiting for one slow reader
+	MaxClientMessage  = 64 << 10         // bytes per client message
+	MaxServerMessage  = 8 << 20          // bytes per server message
+	MaxStreams        = 512              // subscriptions per connection
+	MaxResume         = 1000             // events replayed on resume; beyond that, a snapshot is sent
+	MaxResumeSize     = 4 << 20          // bytes of replayed event bodies; beyond that, a snapshot is sent
+	HelloTimeout      = 10 * time.Second // from the upgrade to the hello
+	PingInterval      = 10 * time.Second // a peer that is silent for three intervals is disconnected
+	MaxQueuedMessages = 512              // messages queued for one slow client
 )
 
 // Message types.
 const (
 	TypeHello       = "hello"       // client: first message
-	TypeSubscribe   = "subscribe"   // client: follow further streams
+	TypeSubscribe   = "subscribe"   // client: subscribe to more streams
 	TypeUnsubscribe = "unsubscribe" // client
 	TypeCommand     = "command"     // client
 	TypePresence    = "presence"    // both
-	TypeWelcome     = "welcome"     // server: answer to hello
-	TypeStream      = "stream"      // server: where a stream stands, for each one asked for
+	TypeWelcome     = "welcome"     // server: response to hello
+	TypeStream      = "stream"      // server: the state of each requested stream
 	TypeEvent       = "event"       // server
-	TypeEvents      = "events"      // server: several of one stream, from RevisionEvents on
-	TypeDone        = "done"        // server: the command is durable
-	TypeRefused     = "refused"     // server: the command left no trace
-	TypeDropped     = "dropped"     // server: the stream is no longer for this person
+	TypeEvents      = "events"      // server: several events of one stream; needs RevisionEvents
+	TypeDone        = "done"        // server: the command is stored durably
+	TypeRefused     = "refused"     // server: the command had no effect
+	TypeDropped     = "dropped"     // server: the user has lost access to the stream
 )
 
-// Message is every message of the socket: Type says which fields are set.
+// Message is any WebSocket message. Type determines which fields are set.
 type Message struct {
 	Type string `json:"type"`
 
 	// hello, welcome
 	Version  int `json:"version,omitempty"`
-	Revision int `json:"revision,omitempty"` // hello: the client's; welcome: what both know
+	Revision int `json:"revision,omitempty"` // hello: the client's revision; welcome: the negotiated one
 
 	// hello
-	Client  string `json:"client,omitempty"` // the client program's random id, kept across its starts
+	Client  string `json:"client,omitempty"` // the client's random ID, which persists across restarts
 	Program string `json:"program,omitempty"`
 
 	// welcome
 	Now    time.Time `json:"now,omitzero"` // the server's clock
 	Person string    `json:"person,omitempty"`
-	Room   string    `json:"room,omitempty"` // the room's id
-	// Address is where other devices reach the room, as host:port, if not where this one did.
+	Room   string    `json:"room,omitempty"` // room ID
+	// Address is the host:port at which other devices reach the room, if it differs from the one this client used.
 	Address string `json:"address,omitempty"`
-	// Spare is the machine, as host:port, that will serve the room if this one dies.
-	Spare string `json:"spare,omitempty"`
-	// Edition counts up when the server draws or reads pages better.
-	Edition int `json:"edition,omitempty"`
+	// Standby is the host:port of the server that takes over the room if this one fails.
+	Standby string `json:"spare,omitempty"`
+	// RenderVersion increases when the server's page rendering or text extraction improves.
+	RenderVersion int `json:"edition,omitempty"`
 
 	// hello, subscribe, unsubscribe
 	Streams []Position `json:"streams,omitempty"`
 
 	// command, done, refused; event: the command that caused it
 	Command string `json:"command,omitempty"`
-	// command: the one before it that is unanswered, which is carried out first
+	// command: the previous unanswered command, which must be executed first
 	After string `json:"after,omitempty"`
 
 	// stream, event, events, command, presence, dropped
 	Stream string `json:"stream,omitempty"`
 	// stream
 	Epoch    string          `json:"epoch,omitempty"`
-	Seq      uint64          `json:"seq,omitempty"` // stream: after what it carries; event: its own
+	Seq      uint64          `json:"seq,omitempty"` // stream: the position after its content; event: the event's position
 	Snapshot json.RawMessage `json:"snapshot,omitempty"`
-	Events   []Event         `json:"events,omitempty"` // events too
-	// Before is how much of the epoch before this one is in this one, for who came
-	// with another epoch.
+	Events   []Event         `json:"events,omitempty"` // also set in events messages
+	// Before is the last position of the previous epoch that this epoch includes. It is set if the client presented
+	// another epoch.
 	Before *Position `json:"before,omitempty"`
 
-	// done: how far the streams have come with this command
+	// done: the stream positions after the command
 	Positions []Position `json:"positions,omitempty"`
 
 	// event
@@ -113,7 +112,7 @@ type Message struct {
 	// command, event, presence
 	Body json.RawMessage `json:"body,omitempty"`
 
-	// refused, dropped; stream: why it is not to be had
+	// refused, dropped; stream: why the stream is unavailable
 	Code string `json:"code,omitempty"`
 	What string `json:"what,omitempty"`
 }
@@ -128,66 +127,62 @@ type Event struct {
 	Body    json.RawMessage `json:"body"`
 }
 
-// SizeOf is how many bytes the bodies of events have.
-func SizeOf(all []Event) (n int) {
+// TotalBodySize returns the total size of the events' bodies in bytes.
+func TotalBodySize(all []Event) (n int) {
 	for _, e := range all {
 		n += len(e.Body)
 	}
 	return n
 }
 
-// Position is a point in a stream: as a wish (what I have), or as a fact.
+// Position is a position in a stream: what a client already has, or what the server has reached.
 type Position struct {
 	Stream string `json:"stream"`
 	Epoch  string `json:"epoch,omitempty"`
 	Seq    uint64 `json:"seq,omitempty"`
 }
 
-// RoomStream is the stream of the room's people.
+// RoomStream is the name of the roster's stream.
 const RoomStream = "room"
 
-// MeetingStream names a meeting's stream.
+// MeetingStream returns the name of a meeting's stream.
 func MeetingStream(meeting string) string { return "meeting/" + meeting }
 
-// ItemStream names an agenda item's stream.
+// ItemStream returns the name of an agenda item's stream.
 func ItemStream(meeting, item string) string { return "item/" + meeting + "/" + item }
 
-// DeskStream names what the secretaries of a meeting keep for themselves of an
-// item, or with "" of the meeting.
-func DeskStream(meeting, item string) string {
+// SecretariatStream returns the name of the secretaries' private stream for an item, or for the meeting if item is "".
+func SecretariatStream(meeting, item string) string {
 	if item == "" {
 		return "desk/" + meeting
 	}
 	return "desk/" + meeting + "/" + item
 }
 
-// BoxStream names what is between one participant of a meeting and those who run
-// it: his calls, and notices to him alone.
-func BoxStream(meeting, person string) string { return "box/" + meeting + "/" + person }
+// InboxStream returns the name of a participant's inbox stream, which holds their service requests and the
+// announcements addressed to them.
+func InboxStream(meeting, person string) string { return "box/" + meeting + "/" + person }
 
 // AbsenceStream names the reasons for absence of a meeting. Only its secretaries
 // and chairs read it.
 func AbsenceStream(meeting string) string { return "absence/" + meeting }
 
-// InkStream names the shared layer of an item's document: what is written on
-// it for all to see. It is followed while the document is open.
+// InkStream returns the name of the stream of a document's shared annotation layer. Clients subscribe to it while the
+// document is open.
 func InkStream(meeting, item, document string) string {
 	return "ink/" + meeting + "/" + item + "/" + document
 }
 
-// PersonStream names what a person keeps for himself in a meeting: his notes.
-// It has no name of the person in it, because nobody ever reads anybody
-// else's: on every connection it is that of whoever is signed in.
-func PersonStream(meeting string) string { return "person/" + meeting }
+// PrivateStream returns the name of the stream of the user's private notes in a meeting. The name has no person ID: on
+// every connection it refers to the signed-in user.
+func PrivateStream(meeting string) string { return "person/" + meeting }
 
-// TasksStream names the tasks that concern a person. Only he reads it.
+// TasksStream returns the name of the stream of a person's tasks. Only that person may read it.
 func TasksStream(person string) string { return "tasks/" + person }
 
-// StreamName is a parsed stream name. Meeting and Item are empty for the
-// room's stream, Item is for a meeting's; Document is set for a layer's.
-// Private says that it is the person's own stream of the meeting, Desk that it
-// is its secretaries', of the Item or of none. Person has a box, or without a
-// Meeting his tasks.
+// StreamName is a parsed stream name. Meeting is empty for the room stream, and Item for a meeting stream. Document is
+// set for a layer. Private marks the user's private stream, and Desk a secretariat stream. Person is the owner of an
+// inbox or, without a Meeting, of a task stream.
 type StreamName struct {
 	Meeting, Item, Document string
 	Private, Desk           bool
@@ -195,11 +190,10 @@ type StreamName struct {
 	Absence                 bool // the meeting's AbsenceStream
 }
 
-// OfTasks reports whether it is the stream of somebody's tasks.
-func (s StreamName) OfTasks() bool { return s.Meeting == "" && s.Person != "" }
+// IsTasks reports whether the name is that of a task stream.
+func (s StreamName) IsTasks() bool { return s.Meeting == "" && s.Person != "" }
 
-// ParseStream parses a stream's name; ok is false for a name that no version
-// of the protocol has.
+// ParseStream parses a stream name. ok is false if the name is malformed.
 func ParseStream(name string) (s StreamName, ok bool) {
 	if name == RoomStream {
 		return s, true
@@ -231,19 +225,19 @@ func ParseStream(name string) (s StreamName, ok bool) {
 	return s, false
 }
 
-// String gives the stream's name back.
+// String returns the stream name in its wire form.
 func (s StreamName) String() string {
 	switch {
 	case s.Private:
-		return PersonStream(s.Meeting)
-	case s.OfTasks():
+		return PrivateStream(s.Meeting)
+	case s.IsTasks():
 		return TasksStream(s.Person)
 	case s.Person != "":
-		return BoxStream(s.Meeting, s.Person)
+		return InboxStream(s.Meeting, s.Person)
 	case s.Absence:
 		return AbsenceStream(s.Meeting)
 	case s.Desk:
-		return DeskStream(s.Meeting, s.Item)
+		return SecretariatStream(s.Meeting, s.Item)
 	case s.Document != "":
 		return InkStream(s.Meeting, s.Item, s.Document)
 	case s.Item != "":

@@ -7,95 +7,89 @@ import (
 	"phonghop/shared/text"
 )
 
-// Bounds of a search.
+// Limits on a search in documents.
 const (
-	// MaxHits is how many hits one answer has; the rest is asked for with
-	// Found.Next.
+	// MaxHits is the number of hits per response. Use the response's Next to fetch more.
 	MaxHits = 50
-	// MaxAround is how much of its line is told before and after a hit, in
-	// runes.
-	MaxAround = 80
+	// MaxSnippetContext is the number of runes of context returned before and after a hit.
+	MaxSnippetContext = 80
 )
 
 type (
-	// Found is the answer of GET …/search.
-	Found struct {
-		// Exact says that accents counted.
+	// SearchResponse is the response of GET …/search.
+	SearchResponse struct {
+		// Exact is true if the search was accent-sensitive.
 		Exact bool  `json:"exact"`
 		Hits  []Hit `json:"hits"`
-		// Next is the value of "from" with which the search goes on, 0 where
-		// this was all.
+		// Next is the "from" value for the next page of results, or 0 if there is none.
 		Next int `json:"next,omitempty"`
-		// Unseen lists the documents that could not be looked through whole.
-		Unseen []Unseen `json:"unseen,omitempty"`
+		// Unsearched lists the documents that could not be searched completely.
+		Unsearched []UnsearchedDocument `json:"unseen,omitempty"`
 	}
 
-	// Hit is one place where the phrase stands.
+	// Hit is one occurrence of the phrase in a document.
 	Hit struct {
 		Item     string `json:"item"`
 		Document string `json:"document"`
 		Version  int    `json:"version"`
 		Hash     string `json:"hash"`
-		Page     int    `json:"page"` // from 1
-		Place
+		Page     int    `json:"page"` // 1-based
+		PageMatch
 	}
 
-	// Place is where on a page a phrase stands: its first line, and a box for
-	// each line that it is on, as the boxes of words.
-	Place struct {
+	// PageMatch locates a phrase on a page: a snippet of its first line, and one bounding box per line, in the format
+	// of TextWord.Box.
+	PageMatch struct {
 		Before string       `json:"before,omitempty"`
 		Match  string       `json:"match"`
 		After  string       `json:"after,omitempty"`
 		Boxes  [][4]float64 `json:"boxes"`
 	}
 
-	// Unseen is a document with pages that have no text (scans), or whose
-	// text is not read yet.
-	Unseen struct {
+	// UnsearchedDocument is a document with pages that have no text (scans) or are not indexed yet.
+	UnsearchedDocument struct {
 		Item     string `json:"item"`
 		Document string `json:"document"`
 		Hash     string `json:"hash"`
-		Pages    int    `json:"pages"`            // of the document
-		Scanned  int    `json:"scanned"`          // without text
-		Unread   int    `json:"unread,omitempty"` // not read yet
+		Pages    int    `json:"pages"`            // total pages
+		Scanned  int    `json:"scanned"`          // pages without text
+		Unread   int    `json:"unread,omitempty"` // pages not indexed yet
 	}
 )
 
-// Scan reports whether none of the document can be searched, because it has no
-// text.
-func (u Unseen) Scan() bool { return u.Scanned >= u.Pages }
+// Scan reports whether no page of the document has text.
+func (u UnsearchedDocument) Scan() bool { return u.Scanned >= u.Pages }
 
-// Usable reports whether a page has text that says something: a scan has none,
-// and some fonts give nothing but characters that only they know.
-func (p PageText) Usable() bool {
+// HasLegibleText reports whether the page has readable text. Scans have none, and some fonts yield only private
+// characters.
+func (p PageText) HasLegibleText() bool {
 	var b strings.Builder
 	for _, line := range p.Lines {
 		for _, w := range line.Words {
 			b.WriteString(w.Text)
 		}
 	}
-	return b.Len() > 0 && text.Legible(b.String())
+	return b.Len() > 0 && text.IsLegible(b.String())
 }
 
-// Find gives the places of a phrase on a page, in reading order, at most most
-// of them.
-func (p PageText) Find(q text.Query, most int) []Place {
+// Find returns up to limit matches of q on the page, in reading order.
+func (p PageText) Find(q text.Query, limit int) []PageMatch {
 	var words []string
 	for _, line := range p.Lines {
 		for _, w := range line.Words {
 			words = append(words, w.Text)
 		}
 	}
-	spans := q.Find(words, most)
-	out := make([]Place, 0, len(spans))
+	spans := q.Find(words, limit)
+	out := make([]PageMatch, 0, len(spans))
 	for _, s := range spans {
-		out = append(out, p.place(s))
+		out = append(out, p.matchAt(s))
 	}
 	return out
 }
 
-func (p PageText) place(s text.Span) (out Place) {
-	begin := 0 // number of a line's first word on the page
+func (p PageText) matchAt(s text.Span) (out PageMatch) {
+	begin := 0 // page-wide index of the line's first word
 	for _, line := range p.Lines {
 		end := begin + len(line.Words)
 		first, last := max(s.First-begin, 0), min(s.Last-begin, len(line.Words)-1)
@@ -104,9 +98,9 @@ func (p PageText) place(s text.Span) (out Place) {
 			continue
 		}
 		if len(out.Boxes) == 0 {
-			out.Before = tail(said(line.Words[:first]), MaxAround)
-			out.Match = head(said(line.Words[first:last+1]), 2*MaxAround)
-			out.After = head(said(line.Words[last+1:]), MaxAround)
+			out.Before = truncateStart(joinWords(line.Words[:first]), MaxSnippetContext)
+			out.Match = truncateEnd(joinWords(line.Words[first:last+1]), 2*MaxSnippetContext)
+			out.After = truncateEnd(joinWords(line.Words[last+1:]), MaxSnippetContext)
 		}
 		box := line.Words[first].Box
 		for _, w := range line.Words[first : last+1] {
@@ -117,7 +111,7 @@ func (p PageText) place(s text.Span) (out Place) {
 	return out
 }
 
-func said(words []TextWord) string {
+func joinWords(words []TextWord) string {
 	all := make([]string, len(words))
 	for i, w := range words {
 		all[i] = w.Text
@@ -125,18 +119,18 @@ func said(words []TextWord) string {
 	return strings.Join(all, " ")
 }
 
-// head and tail cut text to so many runes, with a sign where it goes on.
-func head(s string, most int) string {
-	if utf8.RuneCountInString(s) <= most {
+// truncateEnd shortens s to at most limit runes, ending with an ellipsis. truncateStart does the same at the front.
+func truncateEnd(s string, limit int) string {
+	if utf8.RuneCountInString(s) <= limit {
 		return s
 	}
-	return strings.TrimRight(string([]rune(s)[:most-1]), " ") + "…"
+	return strings.TrimRight(string([]rune(s)[:limit-1]), " ") + "…"
 }
 
-func tail(s string, most int) string {
+func truncateStart(s string, limit int) string {
 	n := utf8.RuneCountInString(s)
-	if n <= most {
+	if n <= limit {
 		return s
 	}
-	return "…" + strings.TrimLeft(string([]rune(s)[n-most+1:]), " ")
+	return "…" + strings.TrimLeft(string([]rune(s)[n-limit+1:]), " ")
 }

@@ -9,7 +9,7 @@ import (
 	"phonghop/shared/text"
 )
 
-func line(y float64, words ...string) (l protocol.TextLine) {
+func textLine(y float64, words ...string) (l protocol.TextLine) {
 	for x, w := range words {
 		at := 50 + float64(x)*40
 		l.Words = append(l.Words, protocol.TextWord{Text: w, Box: [4]float64{at, y, at + 36, y + 12}})
@@ -17,15 +17,15 @@ func line(y float64, words ...string) (l protocol.TextLine) {
 	return l
 }
 
-func TestAround(t *testing.T) { // [H24a]
-	said := "Thống nhất chủ trương.\n\nGiao Sở Xây dựng " + strings.Repeat("dài ", 99)
+func TestSnippet(t *testing.T) { // [H24a]
+	content := "Thống nhất chủ trương.\n\nGiao Sở Xây dựng " + strings.Repeat("dài ", 99)
 	q, _ := text.ParseQuery("chu truong giao")
-	before, match, after, ok := protocol.Around(said, q)
-	if !ok || before != "Thống nhất" || match != "chủ trương. Giao" || !strings.HasPrefix(after, "Sở Xây dựng dài") || len([]rune(after)) > protocol.MaxAround {
+	before, match, after, ok := protocol.Snippet(content, q)
+	if !ok || before != "Thống nhất" || match != "chủ trương. Giao" || !strings.HasPrefix(after, "Sở Xây dựng dài") || len([]rune(after)) > protocol.MaxSnippetContext {
 		t.Errorf("%q %q %q %v", before, match, after, ok)
 	}
 	if q, _ = text.ParseQuery("không có"); true {
-		if _, _, _, ok = protocol.Around(said, q); ok {
+		if _, _, _, ok = protocol.Snippet(content, q); ok {
 			t.Error("found what is not there")
 		}
 	}
@@ -33,25 +33,25 @@ func TestAround(t *testing.T) { // [H24a]
 
 func TestFind(t *testing.T) { // [H24]
 	page := protocol.PageText{Page: 3, Lines: []protocol.TextLine{
-		line(100, "Tổng", "mức", "Đầu", "tư:"), {}, line(120, "(công),", "dau", "tu", "khác"), line(140, "đầu"), line(160, "tư"),
+		textLine(100, "Tổng", "mức", "Đầu", "tư:"), {}, textLine(120, "(công),", "dau", "tu", "khác"), textLine(140, "đầu"), textLine(160, "tư"),
 	}}
 	for _, c := range []struct {
 		typed string
 		most  int
-		want  []protocol.Place
+		want  []protocol.PageMatch
 	}{
-		{"đầu tư", 9, []protocol.Place{
+		{"đầu tư", 9, []protocol.PageMatch{
 			{Before: "Tổng mức", Match: "Đầu tư:", Boxes: [][4]float64{{130, 100, 206, 112}}},
 			{Match: "đầu", Boxes: [][4]float64{{50, 140, 86, 152}, {50, 160, 86, 172}}},
 		}},
-		{"dau tu", 2, []protocol.Place{
+		{"dau tu", 2, []protocol.PageMatch{
 			{Before: "Tổng mức", Match: "Đầu tư:", Boxes: [][4]float64{{130, 100, 206, 112}}},
 			{Before: "(công),", Match: "dau tu", After: "khác", Boxes: [][4]float64{{90, 120, 166, 132}}},
 		}},
-		{"tư công", 9, []protocol.Place{
+		{"tư công", 9, []protocol.PageMatch{
 			{Before: "Tổng mức Đầu", Match: "tư:", Boxes: [][4]float64{{170, 100, 206, 112}, {50, 120, 86, 132}}},
 		}},
-		{"khác đâu", 9, []protocol.Place{}},
+		{"khác đâu", 9, []protocol.PageMatch{}},
 	} {
 		q, _ := text.ParseQuery(c.typed)
 		if got := page.Find(q, c.most); !reflect.DeepEqual(got, c.want) {
@@ -60,17 +60,17 @@ func TestFind(t *testing.T) { // [H24]
 	}
 }
 
-func TestFindCutsLongLines(t *testing.T) { // [H24]
+func TestFindTruncatesLongLines(t *testing.T) { // [H24]
 	words := append(strings.Fields(strings.Repeat("trước ", 9000)), "đây")
 	words = append(words, strings.Fields(strings.Repeat("sau ", 9000))...)
 	q, _ := text.ParseQuery("đây")
-	got := protocol.PageText{Lines: []protocol.TextLine{line(1, words...)}}.Find(q, 9)
-	if len(got) != 1 || got[0].Match != "đây" || len([]rune(got[0].Before)) > protocol.MaxAround || len([]rune(got[0].After)) > protocol.MaxAround ||
+	got := protocol.PageText{Lines: []protocol.TextLine{textLine(1, words...)}}.Find(q, 9)
+	if len(got) != 1 || got[0].Match != "đây" || len([]rune(got[0].Before)) > protocol.MaxSnippetContext || len([]rune(got[0].After)) > protocol.MaxSnippetContext ||
 		!strings.HasPrefix(got[0].Before, "…") || !strings.HasSuffix(got[0].After, "…") {
 		t.Errorf("%+v", got)
 	}
 	q, _ = text.ParseQuery("trước")
-	if all := (protocol.PageText{Lines: []protocol.TextLine{line(1, words...)}}).Find(q, 7); len(all) != 7 {
+	if all := (protocol.PageText{Lines: []protocol.TextLine{textLine(1, words...)}}).Find(q, 7); len(all) != 7 {
 		t.Errorf("%d places", len(all))
 	}
 }

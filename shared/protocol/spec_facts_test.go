@@ -28,8 +28,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// constants reads the values of a file's constants whose names begin with a
-// prefix, so that none is forgotten here.
+// constants returns the values of a source file's constants whose names have the prefix, so that the tests cannot miss
+// one.
 func constants(t testing.TB, file, prefix string) (out []string) {
 	t.Helper()
 	parsed, err := parser.ParseFile(token.NewFileSet(), file, nil, 0)
@@ -61,8 +61,8 @@ func constants(t testing.TB, file, prefix string) (out []string) {
 	return out
 }
 
-// testFiles are the comments of all tests of the module, by file.
-func testFiles(t testing.TB) map[string]string {
+// testComments returns the comments of all test files in the module, by file.
+func testComments(t testing.TB) map[string]string {
 	t.Helper()
 	out := map[string]string{}
 	err := filepath.WalkDir("../..", func(path string, d fs.DirEntry, err error) error {
@@ -88,12 +88,11 @@ func testFiles(t testing.TB) map[string]string {
 	return out
 }
 
-// rows are the rows of the tables whose first heading is the given one,
-// without the quotes of code.
-func rows(t testing.TB, heading string) (out [][]string) {
+// specRows returns the rows of the SPEC.md tables with the given first heading, without backticks.
+func specRows(t testing.TB, heading string) (out [][]string) {
 	t.Helper()
 	in := false
-	for line := range strings.Lines(page(t)) {
+	for line := range strings.Lines(readSpec(t)) {
 		cells, ok := strings.CutPrefix(strings.TrimSpace(line), "| ")
 		switch {
 		case !ok:
@@ -112,7 +111,7 @@ func rows(t testing.TB, heading string) (out [][]string) {
 	return out
 }
 
-func first(all [][]string) (out []string) {
+func firstColumn(all [][]string) (out []string) {
 	for _, row := range all {
 		out = append(out, row[0])
 	}
@@ -139,31 +138,31 @@ func sameSet(t *testing.T, what string, page, program []string) {
 func TestCodesAndTypes(t *testing.T) { // [F1] [K1] [M3]
 	codes := append(constants(t, "codes.go", "Code"), constants(t, "../../server/internal/document/refusal.go", "Code")...)
 	codes = append(codes, constants(t, "signin.go", "Code")...)
-	codes = append(codes, "last_secretary") // of the roster
+	codes = append(codes, "last_secretary") // defined by package roster
 	for _, c := range constants(t, "../meeting/refusal.go", "") {
 		if !slices.Contains(codes, c) {
 			codes = append(codes, c)
 		}
 	}
-	inTables := first(rows(t, "Code"))
+	inTables := firstColumn(specRows(t, "Code"))
 	numbers := slices.DeleteFunc(slices.Clone(inTables), func(s string) bool { return s[0] > '9' })
 	names := slices.DeleteFunc(slices.Clone(inTables), func(s string) bool { return s[0] <= '9' })
 	sameSet(t, "codes", names, codes)
 	sameSet(t, "close codes", numbers, constants(t, "codes.go", "Close"))
-	sameSet(t, "messages", first(rows(t, "Type")), constants(t, "protocol.go", "Type"))
+	sameSet(t, "messages", firstColumn(specRows(t, "Type")), constants(t, "protocol.go", "Type"))
 	for _, n := range numbers {
 		code, err := strconv.Atoi(n)
 		if err != nil {
 			t.Fatal(err)
 		}
 		want := map[byte]protocol.Retry{'0': protocol.RetryNow, '1': protocol.RetryLater, '2': protocol.RetryNever}[n[1]]
-		if protocol.AfterClose(code) != want {
-			t.Errorf("after %s: %v", n, protocol.AfterClose(code))
+		if protocol.RetryAfterClose(code) != want {
+			t.Errorf("after %s: %v", n, protocol.RetryAfterClose(code))
 		}
 	}
 	for _, other := range []int{0, 1000, 1001, 1006, 3999, 4300, -1} {
-		if protocol.AfterClose(other) != protocol.RetryLater {
-			t.Errorf("after %d: %v", other, protocol.AfterClose(other))
+		if protocol.RetryAfterClose(other) != protocol.RetryLater {
+			t.Errorf("after %d: %v", other, protocol.RetryAfterClose(other))
 		}
 	}
 }
@@ -171,29 +170,29 @@ func TestCodesAndTypes(t *testing.T) { // [F1] [K1] [M3]
 func TestLimits(t *testing.T) { // [L1]
 	want := map[string]any{
 		"Version": protocol.Version, "MaxClientMessage": protocol.MaxClientMessage, "MaxServerMessage": protocol.MaxServerMessage,
-		"MaxStreams": protocol.MaxStreams, "MaxResume": protocol.MaxResume, "MaxResumeSize": protocol.MaxResumeSize, "HelloWithin": protocol.HelloWithin,
-		"PingEvery": protocol.PingEvery, "Queue": protocol.Queue, "MaxID": text.MaxID,
+		"MaxStreams": protocol.MaxStreams, "MaxResume": protocol.MaxResume, "MaxResumeSize": protocol.MaxResumeSize, "HelloWithin": protocol.HelloTimeout,
+		"PingEvery": protocol.PingInterval, "Queue": protocol.MaxQueuedMessages, "MaxID": text.MaxID,
 		"MaxTitle": meeting.MaxTitle, "MaxName": roster.MaxName, "MaxPosition": roster.MaxPosition, "MaxUnit": roster.MaxUnit, "MaxMail": roster.MaxMail, "MaxPhone": roster.MaxPhone,
 		"MaxOrder": roster.MaxOrder, "MaxPeople": roster.MaxPeople, "MaxKind": meeting.MaxKind, "MaxPlace": meeting.MaxPlace,
 		"MaxRules": roster.MaxRules, "MaxRuleName": roster.MaxRuleName, "MaxRuleSource": roster.MaxRuleSource, "MaxYears": roster.MaxYears, "MaxDaysOff": roster.MaxDaysOff,
-		"MaxReason": meeting.MaxReason, "MaxAnswerReason": meeting.MaxAnswerReason, "MaxPresences": attendance.MaxPresences, "MaxEntries": roster.MaxEntries, "MaxTemplate": protocol.MaxTemplate, "MaxFormName": protocol.MaxFormName, "MaxPassage": protocol.MaxPassage, "MaxPassages": protocol.MaxPassages, "MaxChanged": protocol.MaxChanged, "MaxSlips": protocol.MaxSlips, "MaxDevices": protocol.MaxDevices, "MaxReported": protocol.MaxReported, "MaxTrouble": protocol.MaxTrouble, "MaxElsewhere": protocol.MaxElsewhere, "MaxDirectory": protocol.MaxDirectory, "MaxEntry": roster.MaxEntry, "MaxItems": meeting.MaxItems, "MaxParticipants": meeting.MaxParticipants, "MaxSeats": seating.MaxSeats,
+		"MaxReason": meeting.MaxReason, "MaxAnswerReason": meeting.MaxRSVPReason, "MaxPresences": attendance.MaxPresences, "MaxEntries": roster.MaxEntries, "MaxTemplate": protocol.MaxTemplate, "MaxFormName": protocol.MaxTemplateName, "MaxPassage": protocol.MaxPassage, "MaxPassages": protocol.MaxPassages, "MaxChanged": protocol.MaxEditedSize, "MaxSlips": protocol.MaxPINHandouts, "MaxDevices": protocol.MaxDevices, "MaxReported": protocol.MaxReported, "MaxTrouble": protocol.MaxLogEntries, "MaxElsewhere": protocol.MaxOtherRoomMeetings, "MaxDirectory": protocol.MaxDirectory, "MaxEntry": roster.MaxEntry, "MaxItems": meeting.MaxItems, "MaxParticipants": meeting.MaxParticipants, "MaxSeats": seating.MaxSeats,
 		"MaxDocuments": meeting.MaxDocuments, "MaxVersions": meeting.MaxVersions, "MaxMinutes": meeting.MaxMinutes,
 		"MaxPages": meeting.MaxPages, "MaxBytes": meeting.MaxBytes, "MaxFileName": meeting.MaxFileName,
 		"WidthThumb": protocol.WidthThumb, "WidthSmall": protocol.WidthSmall, "WidthLarge": protocol.WidthLarge,
 		"TileSize": protocol.TileSize, "TileWidth": protocol.TileWidth, "TileWidthXL": protocol.TileWidthXL,
-		"TileWidthFine": protocol.TileWidthFine, "TileWidthFinest": protocol.TileWidthFinest, "TileDensity": protocol.TileDensity, "TileSideMost": protocol.TileSideMost,
-		"MaxQuery": text.MaxQuery, "MaxHits": protocol.MaxHits, "MaxAround": protocol.MaxAround, "MaxFoundMeetings": protocol.MaxFoundMeetings, "MaxFoundPlaces": protocol.MaxFoundPlaces,
+		"TileWidthFine": protocol.TileWidthFine, "TileWidthFinest": protocol.TileWidthFinest, "TileDensity": protocol.TileDensity, "TileSideMost": protocol.MaxTiledSide,
+		"MaxQuery": text.MaxQuery, "MaxHits": protocol.MaxHits, "MaxAround": protocol.MaxSnippetContext, "MaxFoundMeetings": protocol.MaxFoundMeetings, "MaxFoundPlaces": protocol.MaxMeetingHits,
 		"MaxLivePoints": protocol.MaxLivePoints, "MaxVotes": meeting.MaxVotes, "MaxQuestion": meeting.MaxQuestion,
-		"MaxWishes": floor.MaxWishes, "MaxSaid": floor.MaxSaid, "MaxSeconds": floor.MaxSeconds, "MaxQuestions": floor.MaxQuestions, "MaxQuestionsOfOne": floor.MaxQuestionsOfOne, "MaxQuestionText": floor.MaxQuestionText, "MaxNotes": desk.MaxNotes, "MaxNoteText": desk.MaxNoteText, "MaxSize": desk.MaxSize, "MaxCalls": desk.MaxCalls, "MaxCallText": desk.MaxCallText, "MaxNotices": desk.MaxNotices, "MaxNoticeText": desk.MaxNoticeText, "MaxRecent": desk.MaxRecent, "MaxPapers": desk.MaxPapers, "MaxReturnText": desk.MaxReturnText, "MaxConclusion": meeting.MaxConclusion, "MaxConclusions": meeting.MaxConclusions, "MaxConclusionsSize": meeting.MaxConclusionsSize, "MaxPlaces": notes.MaxPlaces, "MaxMarks": notes.MaxMarks,
-		"MaxText": task.MaxText, "MaxPaper": task.MaxPaper, "MaxHelpers": task.MaxHelpers, "MaxFiles": task.MaxFiles, "MaxDepth": task.MaxDepth, "MaxFamily": task.MaxFamily, "MaxLed": task.MaxLed,
-		"MaxOpen": task.MaxOpen, "MaxRecentSteps": task.MaxRecentSteps, "MaxSteps": task.MaxSteps, "MaxStepsSize": task.MaxStepsSize, "MaxBook": task.MaxBook, "MaxBefore": task.MaxBefore, "MaxDays": task.MaxDays,
+		"MaxWishes": floor.MaxRequests, "MaxSaid": floor.MaxPastSpeeches, "MaxSeconds": floor.MaxSeconds, "MaxQuestions": floor.MaxQuestions, "MaxQuestionsOfOne": floor.MaxQuestionsPerPerson, "MaxQuestionText": floor.MaxQuestionText, "MaxNotes": desk.MaxNotes, "MaxNoteText": desk.MaxNoteText, "MaxSize": desk.MaxNotesSize, "MaxCalls": desk.MaxServiceRequests, "MaxCallText": desk.MaxServiceText, "MaxNotices": desk.MaxAnnouncements, "MaxNoticeText": desk.MaxAnnouncementText, "MaxRecent": desk.MaxRecent, "MaxPapers": desk.MaxSubmissions, "MaxReturnText": desk.MaxReturnText, "MaxConclusion": meeting.MaxConclusion, "MaxConclusions": meeting.MaxConclusions, "MaxConclusionsSize": meeting.MaxConclusionsSize, "MaxPlaces": notes.MaxPlaces, "MaxMarks": notes.MaxMarks,
+		"MaxText": task.MaxText, "MaxPaper": task.MaxSourceTitle, "MaxHelpers": task.MaxHelpers, "MaxFiles": task.MaxFiles, "MaxDepth": task.MaxDepth, "MaxFamily": task.MaxTreeSize, "MaxLed": task.MaxFormerAssignees,
+		"MaxOpen": task.MaxOpen, "MaxRecentSteps": task.MaxRecentSteps, "MaxSteps": task.MaxSteps, "MaxStepsSize": task.MaxStepsSize, "MaxBook": task.MaxListSize, "MaxBefore": task.MaxBefore, "MaxDays": task.MaxDays,
 	}
 	var names []string
 	for name := range want {
 		names = append(names, name)
 	}
-	table := rows(t, "Name")
-	sameSet(t, "limits", first(table), names)
+	table := specRows(t, "Name")
+	sameSet(t, "limits", firstColumn(table), names)
 	for _, row := range table {
 		value := fmt.Sprint(want[row[0]])
 		if d, ok := want[row[0]].(time.Duration); ok {
@@ -205,7 +204,7 @@ func TestLimits(t *testing.T) { // [L1]
 	}
 }
 
-// The fields of commands and events are those of their types, in order.
+// The fields that SPEC.md lists for commands and events match their types, in order.
 func TestFields(t *testing.T) { // [C1] [E1]
 	types := map[string]reflect.Type{}
 	for _, kind := range meeting.CommandKinds() {
@@ -222,7 +221,7 @@ func TestFields(t *testing.T) { // [C1] [E1]
 		}
 		types["Event "+kind] = reflect.TypeOf(e)
 	}
-	for _, b := range ofReading {
+	for _, b := range privateEvents {
 		types["Event "+b.Kind()] = reflect.TypeOf(b)
 	}
 	for _, e := range []roster.Event{roster.RoomNamed{}, roster.PersonSet{}, roster.PersonRemoved{}, roster.ListSet{}, roster.RuleSet{}, roster.RuleRemoved{}, roster.DaysOffSet{}, roster.DaysOffRemoved{}} {
@@ -230,7 +229,7 @@ func TestFields(t *testing.T) { // [C1] [E1]
 	}
 	var seen, all []string
 	for _, heading := range []string{"Command", "Event"} {
-		for _, row := range rows(t, heading) {
+		for _, row := range specRows(t, heading) {
 			name := heading + " " + row[0]
 			seen = append(seen, name)
 			typ, ok := types[name]
@@ -268,10 +267,9 @@ func fieldsOf(typ reflect.Type) (out []string) {
 	return out
 }
 
-// rights reads who may give which command at some point of a meeting, from the
-// tables that the tests of package meeting keep true. Where nobody's command
-// ever changed something there, it is who was told that it is so already.
-func rights(t testing.TB) map[string][]string {
+// permissionsFromGolden reads who may give each command from the golden tables of package meeting. If a command emits
+// events for nobody there, it returns those for whom it is a no-op.
+func permissionsFromGolden(t testing.TB) map[string][]string {
 	t.Helper()
 	did, was := map[string][]string{}, map[string][]string{}
 	for _, file := range []string{"permissions.txt", "votes.txt"} {
@@ -301,19 +299,19 @@ func rights(t testing.TB) map[string][]string {
 	return did
 }
 
-// Who may give which command is what the tables of rights have.
+// The roles in SPEC.md match the golden permission tables.
 func TestRoles(t *testing.T) { // [C8]
 	cast := map[string][]string{
 		"desk": {"secretary"}, "secretary": {"secretary", "typist"}, "chair": {"chair", "typist"},
 		"may-preside": {"chair", "vice"}, "presenter": {"member"}, "speaker": {"member"}, "oneself": {"invited"},
-		// of those who have neither the role nor asked for it yet
+		// those who neither have nor requested the role
 		"audience": {"secretary", "typist", "chair", "vice", "delegate"},
 		"elector":  {"chair", "vice", "member"},
 		"preparer": {"delegate"},
 	}
-	may := rights(t)
+	may := permissionsFromGolden(t)
 	checked := 0
-	for _, row := range rows(t, "Command") {
+	for _, row := range specRows(t, "Command") {
 		var want []string
 		for _, role := range strings.Split(row[2], ", ") {
 			who, ok := cast[role]
@@ -322,15 +320,15 @@ func TestRoles(t *testing.T) { // [C8]
 			}
 			want = append(want, who...)
 		}
-		if row[0] == "question.ask" { // who speaks or waits to asks, too
+		if row[0] == "question.ask" { // the speaker and those waiting may ask too
 			want = append(want, "member", "invited")
 		}
-		if row[0] == "call.make" { // everybody needs water
+		if row[0] == "call.make" { // anyone may request service
 			want = append(want, "member", "invited", "guest")
 		}
 		got := slices.Sorted(slices.Values(may[row[0]]))
 		if len(got) == 0 || row[2] == "writer" {
-			continue // depends on whose stroke it is, or on a ballot
+			continue // depends on the stroke's author or on a ballot
 		}
 		checked++
 		slices.Sort(want)
@@ -343,7 +341,7 @@ func TestRoles(t *testing.T) { // [C8]
 	}
 }
 
-// The routes of the page are those that the server has.
+// The routes in SPEC.md match the server's.
 func TestRoutes(t *testing.T) { // [H6]
 	data, err := os.ReadFile("../../server/internal/web/web.go")
 	if err != nil {
@@ -355,10 +353,10 @@ func TestRoutes(t *testing.T) { // [H6]
 	}
 	var served []string
 	for _, m := range regexp.MustCompile(`"((?:GET|POST|PUT|DELETE) /[^"]*)"`).FindAllStringSubmatch(source, -1) {
-		// A browser finds the front page and its files by itself.
+		// The front page and its files are for browsers and not in SPEC.md.
 		if m[1] != "GET /{$}" && m[1] != "GET /client/{file}" && !slices.Contains(served, m[1]) {
 			served = append(served, m[1])
 		}
 	}
-	sameSet(t, "routes", first(rows(t, "Route")), served)
+	sameSet(t, "routes", firstColumn(specRows(t, "Route")), served)
 }

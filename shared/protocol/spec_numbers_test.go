@@ -11,10 +11,10 @@ import (
 	"phonghop/shared/pin"
 )
 
-// rule is the text of a rule, on one line.
-func rule(t testing.TB, mark string) string {
+// specRule returns the text of a SPEC.md rule as one line.
+func specRule(t testing.TB, mark string) string {
 	t.Helper()
-	_, rest, ok := strings.Cut(page(t), "\n**["+mark+"]**")
+	_, rest, ok := strings.Cut(readSpec(t), "\n**["+mark+"]**")
 	if !ok {
 		t.Fatalf("SPEC.md has no rule [%s]", mark)
 	}
@@ -24,17 +24,17 @@ func rule(t testing.TB, mark string) string {
 	return strings.Join(strings.Fields(rest), " ")
 }
 
-// What the text of a rule states is what the packages have.
+// The values stated in SPEC.md rules match the code.
 func TestStatedFacts(t *testing.T) { // [D1] [D5] [P1] [P2] [P5]
 	for _, c := range []struct{ mark, want string }{
 		{"D1", discovery.ServiceType},
 		{"D3", fmt.Sprintf("at most %d code points", discovery.MaxName)},
 		{"D5", fmt.Sprintf("Without a port, %d is meant", discovery.DefaultPort)},
 		{"P1", fmt.Sprintf("%d characters", len(pin.Fingerprint{1}.String()))},
-		{"P2", pin.AuthorityUnit},
+		{"P2", pin.RoomCAUnit},
 		{"P5", fmt.Sprintf("first %d bits", pin.CodeBits)},
 	} {
-		if !strings.Contains(rule(t, c.mark), c.want) {
+		if !strings.Contains(specRule(t, c.mark), c.want) {
 			t.Errorf("[%s] does not say %q", c.mark, c.want)
 		}
 	}
@@ -51,9 +51,8 @@ func TestStatedFacts(t *testing.T) { // [D1] [D5] [P1] [P2] [P5]
 	}
 }
 
-// The server's own bounds are not for other packages to import: they are read
-// in its source.
-func TestStatedBoundsOfTheServer(t *testing.T) { // [G5] [G6] [H1] [M2] [N6] [L2]
+// The server's limits cannot be imported, so they are read from its source.
+func TestStatedServerLimits(t *testing.T) { // [G5] [G6] [H1] [M2] [N6] [L2]
 	for _, c := range []struct{ file, source, mark, want string }{
 		{"account/service.go", `OwnDeviceLife\s+= 30 \* 24 \* time\.Hour`, "G5", "lasts 30 days"},
 		{"account/service.go", `SharedDeviceLife\s+= 12 \* time\.Hour`, "G5", "`shared` device 12 hours"},
@@ -78,7 +77,7 @@ func TestStatedBoundsOfTheServer(t *testing.T) { // [G5] [G6] [H1] [M2] [N6] [L2
 		if !regexp.MustCompile(c.source).Match(data) {
 			t.Errorf("%s does not say %s; [%s] may have to change", c.file, c.source, c.mark)
 		}
-		if !strings.Contains(rule(t, c.mark), c.want) {
+		if !strings.Contains(specRule(t, c.mark), c.want) {
 			t.Errorf("[%s] does not say %q", c.mark, c.want)
 		}
 	}

@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/task"
 )
 
-// checkTask reads an example of the chapter on tasks and writes it again.
+// checkTask decodes and re-encodes an example from the chapter on tasks.
 func checkTask(kind string, data []byte, seen map[string]bool) error {
 	var again []byte
 	switch kind {
@@ -38,7 +38,7 @@ func checkTask(kind string, data []byte, seen map[string]bool) error {
 		if err != nil {
 			return err
 		}
-		if _, unknown := e.(task.Unknown); !unknown {
+		if _, unknown := e.(task.UnknownBody); !unknown {
 			seen[kind+" "+e.Kind()] = true
 		}
 		if again, err = task.EncodeBody(e); err != nil {
@@ -48,7 +48,7 @@ func checkTask(kind string, data []byte, seen map[string]bool) error {
 	return sameJSON(data, again)
 }
 
-// The fields of commands and events on tasks are those of their types, in order.
+// The fields that SPEC.md lists for task commands and events match their types, in order.
 func TestFieldsOfTasks(t *testing.T) { // [Z2] [Z4]
 	types := map[string]reflect.Type{}
 	for _, kind := range task.CommandKinds() {
@@ -67,7 +67,7 @@ func TestFieldsOfTasks(t *testing.T) { // [Z2] [Z4]
 	}
 	var seen, all []string
 	for _, heading := range []string{"Task command", "Task event"} {
-		for _, row := range rows(t, heading) {
+		for _, row := range specRows(t, heading) {
 			name := heading + " " + row[0]
 			seen = append(seen, name)
 			var fields []string
@@ -85,7 +85,7 @@ func TestFieldsOfTasks(t *testing.T) { // [Z2] [Z4]
 	sameSet(t, "kinds", seen, all)
 }
 
-// Who may give which command on a task is what the table of rights has.
+// The task roles in SPEC.md match the golden permission table.
 func TestRolesOfTasks(t *testing.T) { // [Z2]
 	data, err := os.ReadFile("../task/testdata/rights.txt")
 	if err != nil {
@@ -107,9 +107,9 @@ func TestRolesOfTasks(t *testing.T) { // [Z2]
 		}
 	}
 	who := map[string][]string{"giver": {"chair", "clerk"}, "lead": {"lead"}, "helper": {"helper"}, "desk": {"desk"}}
-	for _, row := range rows(t, "Task command") {
+	for _, row := range specRows(t, "Task command") {
 		if row[0] == "task.give" {
-			continue // depends on whose meetings the room has
+			continue // depends on the room's meetings
 		}
 		var want []string
 		for role := range strings.SplitSeq(row[2], ", ") {

@@ -23,8 +23,8 @@ import (
 	"phonghop/shared/workday"
 )
 
-// page is SPEC.md.
-func page(t testing.TB) string {
+// readSpec returns the text of SPEC.md.
+func readSpec(t testing.TB) string {
 	t.Helper()
 	data, err := os.ReadFile("SPEC.md")
 	if err != nil {
@@ -33,17 +33,17 @@ func page(t testing.TB) string {
 	return string(data)
 }
 
-// block is an example on the page.
-type block struct {
+// specExample is a code block in SPEC.md.
+type specExample struct {
 	line int
 	kind string // the word after ```json
 	data []byte
 }
 
-func blocks(t testing.TB) (out []block) {
+func specExamples(t testing.TB) (out []specExample) {
 	t.Helper()
-	var now *block
-	for i, line := range strings.Split(page(t), "\n") {
+	var now *specExample
+	for i, line := range strings.Split(readSpec(t), "\n") {
 		switch {
 		case now != nil && line == "```":
 			out = append(out, *now)
@@ -55,7 +55,7 @@ func blocks(t testing.TB) (out []block) {
 			if !ok {
 				t.Fatalf("SPEC.md, line %d: an example without its kind: %s", i+1, line)
 			}
-			now = &block{line: i + 1, kind: kind}
+			now = &specExample{line: i + 1, kind: kind}
 		}
 	}
 	if now != nil {
@@ -64,79 +64,79 @@ func blocks(t testing.TB) (out []block) {
 	return out
 }
 
-// bodies are the types of the examples that stand for themselves.
+// bodies maps the labels of standalone examples to their types.
 var bodies = map[string]reflect.Type{
 	"MeetingSnapshot":   reflect.TypeFor[meeting.State](),
 	"ItemSnapshot":      reflect.TypeFor[meeting.Content](),
-	"DeskSnapshot":      reflect.TypeFor[desk.Desk](),
-	"BoxSnapshot":       reflect.TypeFor[desk.Box](),
+	"DeskSnapshot":      reflect.TypeFor[desk.State](),
+	"BoxSnapshot":       reflect.TypeFor[desk.Inbox](),
 	"Voting":            reflect.TypeFor[meeting.Voting](),
 	"LayerSnapshot":     reflect.TypeFor[ink.Layer](),
 	"RoomSnapshot":      reflect.TypeFor[roster.State](),
 	"Rule":              reflect.TypeFor[roster.Rule](),
-	"DaysOff":           reflect.TypeFor[workday.Notice](),
-	"Name":              reflect.TypeFor[roster.NameRoom](),
+	"DaysOff":           reflect.TypeFor[workday.Schedule](),
+	"Name":              reflect.TypeFor[roster.SetRoomName](),
 	"Ticket":            reflect.TypeFor[ticket](),
 	"Health":            reflect.TypeFor[protocol.Health](),
 	"HealthReport":      reflect.TypeFor[protocol.HealthReport](),
 	"RoomInfo":          reflect.TypeFor[protocol.RoomInfo](),
-	"SignIn":            reflect.TypeFor[protocol.SignIn](),
+	"SignIn":            reflect.TypeFor[protocol.SignInRequest](),
 	"Session":           reflect.TypeFor[protocol.Session](),
-	"NewPerson":         reflect.TypeFor[protocol.NewPerson](),
+	"NewPerson":         reflect.TypeFor[protocol.CreatePersonRequest](),
 	"Contact":           reflect.TypeFor[roster.Contact](),
 	"Contacts":          reflect.TypeFor[protocol.Contacts](),
 	"SendInvitations":   reflect.TypeFor[protocol.SendInvitations](),
 	"Invitations":       reflect.TypeFor[protocol.Invitations](),
-	"Slips":             reflect.TypeFor[protocol.Slips](),
-	"SignIns":           reflect.TypeFor[protocol.SignIns](),
-	"WordList":          reflect.TypeFor[protocol.WordList](),
-	"PaperText":         reflect.TypeFor[protocol.PaperText](),
+	"Slips":             reflect.TypeFor[protocol.PINHandoutRequest](),
+	"SignIns":           reflect.TypeFor[protocol.SignInLog](),
+	"WordList":          reflect.TypeFor[protocol.SuggestionList](),
+	"PaperText":         reflect.TypeFor[protocol.ReportText](),
 	"PassageChange":     reflect.TypeFor[protocol.PassageChange](),
-	"PaperForms":        reflect.TypeFor[protocol.PaperForms](),
+	"PaperForms":        reflect.TypeFor[protocol.ReportTemplates](),
 	"Admission":         reflect.TypeFor[protocol.Admission](),
 	"Devices":           reflect.TypeFor[protocol.Devices](),
 	"AllDevices":        reflect.TypeFor[protocol.AllDevices](),
 	"Directory":         reflect.TypeFor[protocol.Directory](),
 	"ServerLog":         reflect.TypeFor[protocol.ServerLog](),
 	"DeviceReport":      reflect.TypeFor[protocol.DeviceReport](),
-	"NewPIN":            reflect.TypeFor[protocol.NewPIN](),
+	"NewPIN":            reflect.TypeFor[protocol.ChangePINRequest](),
 	"Meetings":          reflect.TypeFor[protocol.Meetings](),
 	"CommandRequest":    reflect.TypeFor[protocol.CommandRequest](),
-	"CommandAnswer":     reflect.TypeFor[protocol.CommandAnswer](),
+	"CommandAnswer":     reflect.TypeFor[protocol.CommandResponse](),
 	"MeetingView":       reflect.TypeFor[protocol.MeetingView](),
-	"Uploaded":          reflect.TypeFor[protocol.Uploaded](),
-	"TurnPages":         reflect.TypeFor[protocol.TurnPages](),
-	"UploadPart":        reflect.TypeFor[protocol.UploadPart](),
+	"Uploaded":          reflect.TypeFor[protocol.UploadResponse](),
+	"TurnPages":         reflect.TypeFor[protocol.RotatePagesRequest](),
+	"UploadPart":        reflect.TypeFor[protocol.UploadProgress](),
 	"DocumentInfo":      reflect.TypeFor[protocol.DocumentInfo](),
 	"Carried":           reflect.TypeFor[carry.Map](),
 	"PageText":          reflect.TypeFor[protocol.PageText](),
-	"FoundMeetings":     reflect.TypeFor[protocol.FoundMeetings](),
-	"Found":             reflect.TypeFor[protocol.Found](),
+	"FoundMeetings":     reflect.TypeFor[protocol.MeetingSearchResponse](),
+	"Found":             reflect.TypeFor[protocol.SearchResponse](),
 	"VoteView":          reflect.TypeFor[protocol.VoteView](),
 	"CredentialRequest": reflect.TypeFor[protocol.CredentialRequest](),
-	"CredentialAnswer":  reflect.TypeFor[protocol.CredentialAnswer](),
+	"CredentialAnswer":  reflect.TypeFor[protocol.CredentialResponse](),
 	"SecretBallot":      reflect.TypeFor[protocol.SecretBallot](),
-	"BallotAnswer":      reflect.TypeFor[protocol.BallotAnswer](),
+	"BallotAnswer":      reflect.TypeFor[protocol.BallotResponse](),
 	"BallotList":        reflect.TypeFor[protocol.BallotList](),
-	"TaskFigures":       reflect.TypeFor[protocol.TaskFigures](),
+	"TaskFigures":       reflect.TypeFor[protocol.TaskStats](),
 	"TaskCalendar":      reflect.TypeFor[protocol.TaskCalendar](),
 	"Problem":           reflect.TypeFor[protocol.Problem](),
 }
 
-// ticket is the answer of POST /v1/socket-ticket.
+// ticket is the response of POST /v1/socket-ticket.
 type ticket struct {
 	Ticket string `json:"ticket"`
 }
 
-// Every example is what the programs read and write.
+// Every example in SPEC.md round-trips through the code.
 func TestExamples(t *testing.T) {
 	seen := map[string]bool{}
-	for _, b := range blocks(t) {
+	for _, b := range specExamples(t) {
 		var err error
 		switch b.kind {
 		case "message":
 			var m protocol.Message
-			if err = strict(b.data, &m); err == nil {
+			if err = decodeStrict(b.data, &m); err == nil {
 				seen["message "+m.Type] = true
 				err = checkMessage(m, seen)
 			}
@@ -173,7 +173,7 @@ func TestExamples(t *testing.T) {
 	for _, kind := range meeting.EventKinds() {
 		want = append(want, "event "+kind)
 	}
-	for _, b := range ofReading {
+	for _, b := range privateEvents {
 		want = append(want, "event "+b.Kind())
 	}
 	for _, kind := range task.CommandKinds() {
@@ -196,9 +196,8 @@ func TestExamples(t *testing.T) {
 	}
 }
 
-// strict decodes and wants the very same when it is encoded again: no field
-// that is not known, none missing.
-func strict(data []byte, into any) error {
+// decodeStrict decodes data and checks that it re-encodes to the same JSON, with no unknown or missing fields.
+func decodeStrict(data []byte, into any) error {
 	d := json.NewDecoder(bytes.NewReader(data))
 	d.DisallowUnknownFields()
 	if err := d.Decode(into); err != nil {
@@ -257,7 +256,7 @@ func checkMessage(m protocol.Message, seen map[string]bool) error {
 		return checkEvent(m.Body, seen)
 	case protocol.TypePresence:
 		var p protocol.Presence
-		err := strict(m.Body, &p)
+		err := decodeStrict(m.Body, &p)
 		seen["presence "+p.Kind] = true
 		return err
 	}
@@ -275,16 +274,16 @@ func checkSnapshot(stream string, data []byte) error {
 	name, _ := protocol.ParseStream(stream)
 	switch {
 	case name.Item != "":
-		return strict(data, new(meeting.Content))
+		return decodeStrict(data, new(meeting.Content))
 	case name.Meeting != "":
-		return strict(data, new(meeting.State))
+		return decodeStrict(data, new(meeting.State))
 	}
-	return strict(data, new(roster.State))
+	return decodeStrict(data, new(roster.State))
 }
 
 func checkBody(typ reflect.Type, data []byte, seen map[string]bool) error {
 	v := reflect.New(typ)
-	if err := strict(data, v.Interface()); err != nil {
+	if err := decodeStrict(data, v.Interface()); err != nil {
 		return err
 	}
 	switch v := v.Interface().(type) {
@@ -313,8 +312,8 @@ func checkCommand(data []byte, seen map[string]bool) error {
 	return sameJSON(data, again)
 }
 
-// ofReading are the events that only a person's own stream has.
-var ofReading = []ink.Body{notes.PlaceKept{}, notes.PageMarked{}, notes.MeetingSeen{}}
+// privateEvents are the events that occur only in a private stream.
+var privateEvents = []ink.Body{notes.PositionSaved{}, notes.BookmarkSet{}, notes.MeetingSeen{}}
 
 func checkNotes(data []byte) error {
 	s, err := notes.Restore(data)
@@ -328,10 +327,10 @@ func checkNotes(data []byte) error {
 	return sameJSON(data, again)
 }
 
-// checkNote is checkEvent for the kinds that only a person's own stream has.
+// checkNote is like checkEvent, for the events that occur only in a private stream.
 func checkNote(data []byte, seen map[string]bool) (ok bool, err error) {
 	e, err := notes.Decode(data, time.Time{})
-	if err != nil || !slices.ContainsFunc(ofReading, func(b ink.Body) bool { return b.Kind() == e.Body.Kind() }) {
+	if err != nil || !slices.ContainsFunc(privateEvents, func(b ink.Body) bool { return b.Kind() == e.Body.Kind() }) {
 		return false, err
 	}
 	again, err := json.Marshal(e.Body)
@@ -373,7 +372,7 @@ func checkRoster(data []byte, seen map[string]bool) error {
 	if err != nil {
 		return err
 	}
-	if _, unknown := e.(roster.Unknown); unknown {
+	if _, unknown := e.(roster.UnknownEvent); unknown {
 		return fmt.Errorf("no such event: %s", e.Kind())
 	}
 	again, err := roster.EncodeEvent(e)
@@ -384,14 +383,13 @@ func checkRoster(data []byte, seen map[string]bool) error {
 	return sameJSON(data, again)
 }
 
-var ruleMark = regexp.MustCompile(`\[([A-Z]\d+)\]`)
+var ruleIDPattern = regexp.MustCompile(`\[([A-Z]\d+)\]`)
 
-// Rules have marks of their own, in order, and every mark that is cited, on
-// the page or in a test, is one of them.
-func TestMarks(t *testing.T) {
+// Rule IDs are unique and in order, and every ID cited in SPEC.md or in a test exists.
+func TestRuleIDs(t *testing.T) {
 	rules := map[string]bool{}
 	last := map[byte]int{}
-	for _, m := range regexp.MustCompile(`(?m)^\*\*\[([A-Z])(\d+)\]\*\*`).FindAllStringSubmatch(page(t), -1) {
+	for _, m := range regexp.MustCompile(`(?m)^\*\*\[([A-Z])(\d+)\]\*\*`).FindAllStringSubmatch(readSpec(t), -1) {
 		var n int
 		if _, err := fmt.Sscan(m[2], &n); err != nil {
 			t.Fatal(err)
@@ -405,14 +403,14 @@ func TestMarks(t *testing.T) {
 	if len(rules) < 80 {
 		t.Errorf("only %d rules were found", len(rules))
 	}
-	for _, m := range ruleMark.FindAllStringSubmatch(page(t), -1) {
+	for _, m := range ruleIDPattern.FindAllStringSubmatch(readSpec(t), -1) {
 		if !rules[m[1]] {
 			t.Errorf("SPEC.md cites [%s], which is no rule", m[1])
 		}
 	}
 	cited := 0
-	for file, text := range testFiles(t) {
-		for _, m := range ruleMark.FindAllStringSubmatch(text, -1) {
+	for file, text := range testComments(t) {
+		for _, m := range ruleIDPattern.FindAllStringSubmatch(text, -1) {
 			cited++
 			if !rules[m[1]] {
 				t.Errorf("%s cites [%s], which is no rule", file, m[1])

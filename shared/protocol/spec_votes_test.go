@@ -12,16 +12,16 @@ import (
 	"phonghop/shared/poll"
 )
 
-// Whoever writes a client from the page alone finds every field there.
-func TestVotesAreOnThePage(t *testing.T) { // [Q15] [Q16]
+// SPEC.md must list every vote field, so that a client can be written from it alone.
+func TestSpecListsAllVoteFields(t *testing.T) { // [Q15] [Q16]
 	var told []string
-	for _, row := range rows(t, "Field of a vote") {
+	for _, row := range specRows(t, "Field of a vote") {
 		for _, m := range regexp.MustCompile("`([a-z_]+)`").FindAllStringSubmatch("`"+strings.Join(row, "` "), -1) {
 			told = append(told, m[1])
 		}
 	}
 	table := " " + strings.Join(told, " ") + " "
-	for _, of := range []any{meeting.VotePlan{}, meeting.Place{}, poll.Poll{}, poll.Option{}, poll.Rule{}, poll.Share{}, poll.Mark{}} {
+	for _, of := range []any{meeting.VotePlan{}, meeting.PageRef{}, poll.Poll{}, poll.Option{}, poll.Rule{}, poll.Share{}, poll.GradeThreshold{}} {
 		typ := reflect.TypeOf(of)
 		for _, f := range fieldsOf(typ) {
 			name := strings.TrimSuffix(f, "?")
@@ -30,8 +30,8 @@ func TestVotesAreOnThePage(t *testing.T) { // [Q15] [Q16]
 			}
 		}
 	}
-	all := page(t)
-	for _, of := range []any{poll.Roll{}, poll.Result{}, poll.Outcome{}, poll.Figures{}, poll.Ballot{}, meeting.Voting{}, ink.Stroke{}} {
+	all := readSpec(t)
+	for _, of := range []any{poll.Roll{}, poll.Result{}, poll.Outcome{}, poll.ManualTally{}, poll.Ballot{}, meeting.Voting{}, ink.Stroke{}} {
 		for _, f := range fieldsOf(reflect.TypeOf(of)) {
 			if name := strings.TrimSuffix(f, "?"); !strings.Contains(all, "`"+name+"`") {
 				t.Errorf("SPEC.md does not say what %s of %T is", name, of)
@@ -54,9 +54,9 @@ func TestVotesAreOnThePage(t *testing.T) { // [Q15] [Q16]
 	}
 }
 
-// An example that the server would refuse teaches the wrong thing.
-func TestInkOfTheExamples(t *testing.T) { // [W4]
-	found := regexp.MustCompile(`"ink":"([^"]*)"`).FindAllStringSubmatch(page(t), -1)
+// The examples must be accepted by the server.
+func TestSpecInkExamplesAreValid(t *testing.T) { // [W4]
+	found := regexp.MustCompile(`"ink":"([^"]*)"`).FindAllStringSubmatch(readSpec(t), -1)
 	if len(found) == 0 {
 		t.Fatal("no ink was found")
 	}

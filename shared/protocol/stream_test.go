@@ -14,10 +14,10 @@ func TestStreamNames(t *testing.T) { // [S1] [B2]
 		protocol.MeetingStream("m-1"):                {Meeting: "m-1"},
 		protocol.ItemStream("m", "I"):                {Meeting: "m", Item: "I"},
 		protocol.InkStream("m", "i", "d"):            {Meeting: "m", Item: "i", Document: "d"},
-		protocol.DeskStream("m", ""):                 {Meeting: "m", Desk: true},
-		protocol.DeskStream("m", "i"):                {Meeting: "m", Item: "i", Desk: true},
-		protocol.BoxStream("m", "p"):                 {Meeting: "m", Person: "p"},
-		protocol.PersonStream("m"):                   {Meeting: "m", Private: true},
+		protocol.SecretariatStream("m", ""):          {Meeting: "m", Desk: true},
+		protocol.SecretariatStream("m", "i"):         {Meeting: "m", Item: "i", Desk: true},
+		protocol.InboxStream("m", "p"):               {Meeting: "m", Person: "p"},
+		protocol.PrivateStream("m"):                  {Meeting: "m", Private: true},
 		protocol.TasksStream("p"):                    {Person: "p"},
 		"meeting/" + strings.Repeat("x", text.MaxID): {Meeting: strings.Repeat("x", text.MaxID)},
 	} {
@@ -35,8 +35,7 @@ func TestStreamNames(t *testing.T) { // [S1] [B2]
 	}
 }
 
-// A name that is read is written the same, so that two names never mean one
-// stream. // [S1]
+// Parsing round-trips, so that two names never denote the same stream. [S1]
 func FuzzParseStream(f *testing.F) {
 	f.Add("room")
 	f.Add("meeting/m-1")

@@ -3,12 +3,12 @@ package protocol
 import "phonghop/shared/task"
 
 type (
-	// TaskFigures count the tasks that somebody may look through.
-	TaskFigures struct {
-		Figures []task.Figures `json:"figures"`
+	// TaskStats holds statistics on the tasks that the caller may review.
+	TaskStats struct {
+		Stats []task.Stats `json:"figures"`
 	}
-	// TaskCalendar says where a calendar program finds the last days of one's own
-	// tasks, from the server's address on; nowhere while Path is empty.
+	// TaskCalendar holds the server-relative URL of the calendar feed of the caller's due dates. Path is empty if
+	// there is no feed.
 	TaskCalendar struct {
 		Path string `json:"path"`
 	}

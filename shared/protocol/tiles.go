@@ -1,29 +1,26 @@
 package protocol
 
-// Bounds of tiles finer than TileWidthXL: a page at 600 % on a screen with
-// three pixels to a unit has TileDensity pixels a point, and what draws keeps
-// its measures up to TileSideMost pixels.
+// Limits on tile widths above TileWidthXL. TileDensity is the pixels per point of a page at 600 % zoom on a 3x screen.
+// TileSideMost is the largest page side, in pixels, that the renderer handles accurately.
 const (
 	TileDensity  = 24
-	TileSideMost = 50_000
+	MaxTiledSide = 50_000
 )
 
-// TileWidths are the widths in pixels at which pages are cut into tiles, the
-// coarsest first.
+// TileWidths are the page widths in pixels at which tiles are rendered, coarsest first.
 var TileWidths = []int{TileWidth, TileWidthXL, TileWidthFine, TileWidthFinest}
 
-// FinestTiles is the widest of TileWidths at which a page of w x h points is
-// drawn. TileWidthXL is had of every page; a finer one only where the one
-// before it has less than TileDensity pixels a point, and where the page is
-// not higher than TileSideMost pixels.
-func FinestTiles(w, h float64) int {
+// MaxTileWidth returns the largest of TileWidths available for a page of w x h points. TileWidthXL is always
+// available. A larger width is available only if the previous one has fewer than TileDensity pixels per point and the
+// page is at most TileSideMost pixels high.
+func MaxTileWidth(w, h float64) int {
 	finest := TileWidthXL
 	for _, finer := range TileWidths {
 		if finer <= finest {
 			continue
 		}
-		// Written so that what is not a number never goes on.
-		if !(float64(finest) < TileDensity*w) || !(float64(finer)*h/w <= TileSideMost) {
+		// The negated comparisons also stop on NaN.
+		if !(float64(finest) < TileDensity*w) || !(float64(finer)*h/w <= MaxTiledSide) {
 			break
 		}
 		finest = finer

@@ -24,25 +24,25 @@ func TestFinestTiles(t *testing.T) { // [H21]
 		{"A0", 2384, 3370, 25600},
 		{"10 x 10 mm", 10 * mm, 10 * mm, 6400},
 		{"5 x 5 m", 5000 * mm, 5000 * mm, 25600},
-		{"a roll", 900, 3000, 12800}, // 25,600 would be 85,333 high
+		{"a roll", 900, 3000, 12800}, // 25,600 would be 85,333 pixels high
 		{"a long roll", 300, 9000, 6400},
 		{"nothing", 0, 0, 6400},
 		{"no number", math.NaN(), math.NaN(), 6400},
 		{"endless", math.Inf(1), math.Inf(1), 6400},
 	} {
-		if got := protocol.FinestTiles(c.w, c.h); got != c.want {
+		if got := protocol.MaxTileWidth(c.w, c.h); got != c.want {
 			t.Errorf("%s: %d, want %d", c.name, got, c.want)
 		}
 	}
-	// Whatever the page, it is one of the widths, never higher than the bound
-	// beyond the width that every page has, and no finer than is of use.
+	// For any page, the result is one of TileWidths, respects the height limit above TileWidthXL, and is no finer than
+	// useful.
 	rapid.Check(t, func(t *rapid.T) {
 		w, h := rapid.Float64Range(1, 100_000).Draw(t, "w"), rapid.Float64Range(1, 100_000).Draw(t, "h")
-		got := protocol.FinestTiles(w, h)
+		got := protocol.MaxTileWidth(w, h)
 		if !slices.Contains(protocol.TileWidths, got) || got < protocol.TileWidthXL {
 			t.Fatalf("%d", got)
 		}
-		if got > protocol.TileWidthXL && (float64(got)*h/w > protocol.TileSideMost || float64(got)/2 >= protocol.TileDensity*w) {
+		if got > protocol.TileWidthXL && (float64(got)*h/w > protocol.MaxTiledSide || float64(got)/2 >= protocol.TileDensity*w) {
 			t.Fatalf("%d for %v x %v", got, w, h)
 		}
 	})

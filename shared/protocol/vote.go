@@ -2,30 +2,27 @@ package protocol
 
 import "phonghop/shared/poll"
 
-// The bodies of the routes of votes, see SPEC.md, section Q. Byte strings are
-// base64 in JSON.
+// Bodies of the vote routes; see SPEC.md, section Q. Byte strings are base64 in JSON.
 type (
-	// VoteView is the answer of GET …/votes/{vote}: what of a vote is not in
-	// its item's stream, for the person who asks.
+	// VoteView is the response of GET …/votes/{vote}: the caller's view of the vote data that is not in the item's
+	// stream.
 	VoteView struct {
 		State string `json:"state"`
-		// MayVote says that the person may vote now, or could be let in late.
+		// MayVote is true if the caller may vote now, including by late admission.
 		MayVote bool `json:"may_vote"`
-		// Mine is the person's open ballot.
+		// Mine is the caller's ballot in an open vote.
 		Mine *poll.Ballot `json:"mine,omitempty"`
-		// Here lists, for whoever runs the vote, who of those that see the
-		// item has a device connected.
-		Here []poll.PersonID `json:"here,omitempty"`
-		// Result is there from the count for whoever runs the vote, from the
-		// announcement for everybody who sees the item.
+		// Connected lists the people in the item's audience who have a device connected. Only whoever runs the vote
+		// gets it.
+		Connected []poll.PersonID `json:"here,omitempty"`
+		// Result is sent to whoever runs the vote after the tally, and to the item's audience after the announcement.
 		Result *poll.Result `json:"result,omitempty"`
 		Digest string       `json:"digest,omitempty"`
-		// Choices are, for whoever runs it, the opinions in writing with their
-		// words, from the count until the announcement.
+		// Choices holds the written opinions with their texts. Whoever runs the vote gets them between the tally and
+		// the announcement.
 		Choices map[poll.PersonID]poll.Ballot `json:"choices,omitempty"`
-		// InBox counts the secret ballots that are in, for whoever runs the
-		// vote.
-		InBox int `json:"in_box,omitempty"`
+		// BallotsReceived counts the secret ballots received. Only whoever runs the vote gets it.
+		BallotsReceived int `json:"in_box,omitempty"`
 	}
 
 	// CredentialRequest is the body of POST …/votes/{vote}/credential: a
@@ -34,36 +31,34 @@ type (
 		Blinded []byte `json:"blinded"`
 	}
 
-	// CredentialAnswer is its answer: the blind signature. The same request
-	// is answered the same until the vote is closed.
-	CredentialAnswer struct {
+	// CredentialResponse holds the blind signature. The same request gets the same response until the vote closes.
+	CredentialResponse struct {
 		Signature []byte `json:"signature"`
 	}
 
-	// SecretBallot is the body of POST /v1/ballots, and a line of the list of
-	// a vote. It comes over a connection of its own, without session.
+	// SecretBallot is the body of POST /v1/ballots, and an entry in a BallotList. It is sent over a separate
+	// connection, without a session.
 	SecretBallot struct {
-		Vote      string `json:"vote,omitempty"` // MEETING/ITEM/VOTE; not in a list
+		Vote      string `json:"vote,omitempty"` // MEETING/ITEM/VOTE; omitted in a list
 		Token     string `json:"token"`          // lower-case hexadecimal
 		Signature []byte `json:"signature"`
 		Marks     []int  `json:"marks"`
 	}
 
-	// BallotAnswer is the answer to a SecretBallot: it is durable and counts.
-	BallotAnswer struct {
-		// Again says that it was counted already.
-		Again bool `json:"again,omitempty"`
+	// BallotResponse confirms that a SecretBallot is stored durably and counts.
+	BallotResponse struct {
+		// Duplicate is true if the ballot had already been received.
+		Duplicate bool `json:"again,omitempty"`
 	}
 
-	// BallotList is the answer of GET …/votes/{vote}/ballots: all that
-	// somebody needs to count a secret vote again.
+	// BallotList is the response of GET …/votes/{vote}/ballots. It has everything needed to recount a secret vote.
 	BallotList struct {
 		Format   string         `json:"format"` // BallotFormat
 		Vote     string         `json:"vote"`
 		Question string         `json:"question"`
 		Poll     poll.Poll      `json:"poll"`
 		Roll     poll.Roll      `json:"roll"`
-		Taken    int            `json:"taken"` // people who were given a ballot
+		Taken    int            `json:"taken"` // number of ballots issued
 		Key      []byte         `json:"key"`   // SubjectPublicKeyInfo
 		Ballots  []SecretBallot `json:"ballots"`
 		Digest   string         `json:"digest"`
@@ -71,11 +66,10 @@ type (
 	}
 )
 
-// BallotFormat names the first form of a BallotList.
+// BallotFormat identifies version 1 of the BallotList format.
 const BallotFormat = "phonghop ballots 1"
 
-// The papers of all opinions in writing: the table of what everybody said, and
-// the forms of all who have answered.
+// Reports on written opinions: a summary table, and the forms of everyone who responded.
 const (
 	OpinionSummary = "summary"
 	OpinionForms   = "forms"

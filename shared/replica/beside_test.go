@@ -12,16 +12,16 @@ import (
 	"phonghop/shared/replica"
 )
 
-// keeping is a meeting whose member is also one of its secretaries.
-func keeping() meeting.State {
-	s := onAirState()
+// stateWithSecretary returns a meeting in which the member is also a secretary.
+func stateWithSecretary() meeting.State {
+	s := liveState()
 	member := s.People["member"]
-	member.Functions = []meeting.Function{meeting.Secretary}
+	member.Roles = []meeting.Role{meeting.Secretary}
 	s.People["member"] = member
 	return s
 }
 
-func asked(c *client) (out []string) {
+func requestedStreams(c *client) (out []string) {
 	for _, m := range c.last.Send {
 		if m.Type == protocol.TypeSubscribe {
 			for _, at := range m.Streams {
@@ -32,62 +32,62 @@ func asked(c *client) (out []string) {
 	return out
 }
 
-// atDesk follows the secretaries' streams of the meeting.
-func atDesk(t *testing.T) *client {
+// newSecretaryClient returns a client that is subscribed to the meeting's secretariat streams.
+func newSecretaryClient(t *testing.T) *client {
 	c := newClient(t, "member")
 	c.Open("m1")
 	c.welcome()
-	c.take(standing("meeting/m1", "e", 5, keeping()))
-	if got := asked(c); !slices.Equal(got, []string{"item/m1/i1", "box/m1/member", "desk/m1", "absence/m1", "desk/m1/i1"}) {
+	c.receive(snapshotMessage("meeting/m1", "e", 5, stateWithSecretary()))
+	if got := requestedStreams(c); !slices.Equal(got, []string{"item/m1/i1", "box/m1/member", "desk/m1", "absence/m1", "desk/m1/i1"}) {
 		t.Fatalf("a secretary follows %v", got)
 	}
-	c.take(standing("item/m1/i1", "e", 3, onAirContent()))
-	c.take(standing("desk/m1", "e", 0, records.Desk{}))
-	c.take(standing("desk/m1/i1", "e", 1, records.Desk{Notes: []records.Note{{ID: "a", At: noon, By: "member", Text: "Một"}}}))
+	c.receive(snapshotMessage("item/m1/i1", "e", 3, liveContent()))
+	c.receive(snapshotMessage("desk/m1", "e", 0, records.State{}))
+	c.receive(snapshotMessage("desk/m1/i1", "e", 1, records.State{Notes: []records.Note{{ID: "a", At: noon, By: "member", Text: "Một"}}}))
 	return c
 }
 
-func notesOn(c *client) (out string) {
+func noteIDs(c *client) (out string) {
 	s, _ := c.Meeting("m1")
-	for _, n := range s.Desks["i1"].Notes {
+	for _, n := range s.Secretariat["i1"].Notes {
 		out += string(n.ID)
 	}
 	return out
 }
 
-func TestOnlySecretariesFollowTheirStreams(t *testing.T) { // [A8]
-	c := onAir(t)
-	if s, _ := c.Status("desk/m1"); s != replica.Absent {
+func TestOnlySecretariesSubscribeToSecretariat(t *testing.T) { // [A8]
+	c := newLiveClient(t)
+	if s, _ := c.Status("desk/m1"); s != replica.Unsubscribed {
 		t.Errorf("a member follows the secretaries' stream: %v", s)
 	}
-	c = atDesk(t)
-	if notesOn(c) != "a" {
-		t.Errorf("notes %q", notesOn(c))
+	c = newSecretaryClient(t)
+	if noteIDs(c) != "a" {
+		t.Errorf("notes %q", noteIDs(c))
 	}
-	// Whoever is no secretary any more forgets them.
-	c.take(standing("meeting/m1", "e", 5, keeping())) // passed over: not asked for
-	s := keeping().People["member"]
-	s.Functions = nil
+	// A former secretary evicts them.
+	c.receive(snapshotMessage("meeting/m1", "e", 5, stateWithSecretary())) // ignored: not requested
+	s := stateWithSecretary().People["member"]
+	s.Roles = nil
 	body, err := meeting.EncodeBody(meeting.ParticipantSet{Participant: s})
 	if err != nil {
 		t.Fatal(err)
 	}
-	c.take(protocol.Message{Type: protocol.TypeEvent, Stream: "meeting/m1", Seq: 6, At: noon, By: "head", Body: body})
-	if _, held := c.Position("desk/m1/i1"); held || notesOn(c) != "" {
-		t.Errorf("still held: %q", notesOn(c))
+	c.receive(protocol.Message{Type: protocol.TypeEvent, Stream: "meeting/m1", Seq: 6, At: noon, By: "head", Body: body})
+	if _, held := c.Position("desk/m1/i1"); held || noteIDs(c) != "" {
+		t.Errorf("still held: %q", noteIDs(c))
 	}
 }
 
-// A note shows at once, and is on the device after a restart without the server.
-func TestNotesAreKeptOnTheDevice(t *testing.T) { // [C9]
-	c := atDesk(t)
+// A note is shown immediately and survives an offline restart.
+func TestNotesSurviveOfflineRestart(t *testing.T) { // [C9]
+	c := newSecretaryClient(t)
 	if _, err := c.Submit(noon, "k1", "item/m1/i1", meeting.TakeNote{Item: "i1", Note: "b", At: noon.Add(time.Second), Text: "Hai"}); err != nil {
 		t.Fatal(err)
 	}
-	if notesOn(c) != "ab" {
-		t.Errorf("while it waits: %q", notesOn(c))
+	if noteIDs(c) != "ab" {
+		t.Errorf("while it waits: %q", noteIDs(c))
 	}
-	kept, err := c.ExportMeeting("m1")
+	saved, err := c.ExportMeeting("m1")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -96,14 +96,14 @@ func TestNotesAreKeptOnTheDevice(t *testing.T) { // [C9]
 		t.Fatal(err)
 	}
 	again := newClient(t, "member")
-	if _, err := again.Import(kept); err != nil {
+	if _, err := again.Import(saved); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := again.ImportOutbox(outbox); err != nil {
 		t.Fatal(err)
 	}
-	if notesOn(again) != "ab" {
-		t.Errorf("after a restart: %q", notesOn(again))
+	if noteIDs(again) != "ab" {
+		t.Errorf("after a restart: %q", noteIDs(again))
 	}
 	again.Open("m1")
 	hello := again.Connected(noon)
@@ -112,17 +112,16 @@ func TestNotesAreKeptOnTheDevice(t *testing.T) { // [C9]
 	}
 }
 
-// A server that was restored from a backup gets one's notes once more.
-func TestNotesComeBackToARestoredServer(t *testing.T) { // [R9]
-	c := atDesk(t)
+func TestNotesAreResubmittedToRestoredServer(t *testing.T) { // [R9]
+	c := newSecretaryClient(t)
 	c.OpenNotes("m1")
 	c.Disconnected()
 	c.welcome()
-	c.take(standing("person/m1", "x", 0, struct{}{}))
-	c.take(standing("meeting/m1", "x", 5, keeping()))
-	c.take(standing("item/m1/i1", "x", 3, onAirContent()))
-	c.take(standing("desk/m1/i1", "x", 0, records.Desk{}))
-	all := c.TakeLapsed("m1", 10)
+	c.receive(snapshotMessage("person/m1", "x", 0, struct{}{}))
+	c.receive(snapshotMessage("meeting/m1", "x", 5, stateWithSecretary()))
+	c.receive(snapshotMessage("item/m1/i1", "x", 3, liveContent()))
+	c.receive(snapshotMessage("desk/m1/i1", "x", 0, records.State{}))
+	all := c.TakeResubmissions("m1", 10)
 	if len(all) != 1 || all[0].(meeting.TakeNote).Note != "a" || !strings.Contains(all[0].(meeting.TakeNote).Text, "Một") {
 		t.Errorf("wished once more: %+v", all)
 	}

@@ -7,9 +7,8 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// A new kind of event is decided about here: may a device show it before the
-// server has said so? What others did, counted or were told is never shown ahead.
-func TestOfEachKindItIsDecidedWhetherItIsForeseen(t *testing.T) {
+// Every new event kind must be classified here. What others did, tallies and notifications are never predicted.
+func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 	server := []string{"vote.posed", "vote.opened", "vote.held", "vote.closed", "vote.counted", "vote.tallied", "vote.announced", "vote.corrected",
 		"vote.reminded", "answer.reminded", "papers.reminded", "followers.recalled", "chair.cut_off", "chair.back"}
 	tap := []string{"absence.explained", "acting.allowed", "acting.taken", "acting.ended", "answer.given", "chair.passed", "document.attached", "document.moved", "document.removed", "document.replaced",
@@ -26,8 +25,8 @@ func TestOfEachKindItIsDecidedWhetherItIsForeseen(t *testing.T) {
 		}
 		if slices.Contains(server, kind) == slices.Contains(tap, kind) {
 			t.Errorf("%s: decide whether it is foreseen", kind)
-		} else if foreseen(body) != slices.Contains(tap, kind) {
-			t.Errorf("%s: foreseen is %t", kind, foreseen(body))
+		} else if isPredictable(body) != slices.Contains(tap, kind) {
+			t.Errorf("%s: foreseen is %t", kind, isPredictable(body))
 		}
 	}
 }

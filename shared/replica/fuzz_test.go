@@ -11,11 +11,11 @@ import (
 	"phonghop/shared/replica"
 )
 
-// use does with a replica what screens do, whatever it holds.
-func use(t *testing.T, r *replica.Replica) {
-	place := meeting.Place{Document: "d1", Page: 2}
+// exercise calls the replica as the UI does, whatever its state.
+func exercise(t *testing.T, r *replica.Replica) {
+	place := meeting.PageRef{Document: "d1", Page: 2}
 	for i, c := range []meeting.Command{
-		meeting.Show{Item: "i1", Place: place}, meeting.Recall{Item: "i1"}, meeting.AskPresenter{Item: "i1"},
+		meeting.ShowPage{Item: "i1", PageRef: place}, meeting.RecallFollowers{Item: "i1"}, meeting.RequestPresenter{Item: "i1"},
 		meeting.SetItemState{Item: "i1", To: meeting.Running}, meeting.SetItemState{Item: "i1", To: meeting.Done},
 		meeting.OpenSitting{}, meeting.EndSitting{}, meeting.Publish{}, meeting.RemoveParticipant{Person: "head"},
 		meeting.SetAudience{ID: "i1", Restricted: true}, meeting.ReplaceDocument{Item: "i1", Document: "d1", Hash: hash("b"), Name: "b", Pages: 1, Bytes: 1},
@@ -28,7 +28,7 @@ func use(t *testing.T, r *replica.Replica) {
 	}
 	s, _ := r.Meeting("m1")
 	for id := range s.Items {
-		_, _ = s.Number(id), s.Brief(id)
+		_, _ = s.Number(id), s.ItemDetails(id)
 		for _, d := range s.Contents[id].Documents {
 			_, _ = d.Version(0)
 		}
@@ -40,49 +40,48 @@ func use(t *testing.T, r *replica.Replica) {
 		}
 	}
 	copied := newClient(t, "member")
-	for _, kept := range [][]byte{must(r.ExportRoom()), must(r.ExportMeeting("m1"))} {
-		if _, err := copied.Import(kept); err != nil {
-			t.Fatalf("its own export is not read: %v\n%s", err, kept)
+	for _, saved := range [][]byte{must(r.ExportRoom()), must(r.ExportMeeting("m1"))} {
+		if _, err := copied.Import(saved); err != nil {
+			t.Fatalf("its own export is not read: %v\n%s", err, saved)
 		}
 	}
 	if _, err := copied.ImportOutbox(must(r.ExportOutbox())); err != nil {
 		t.Fatalf("its own commands are not read: %v", err)
 	}
-	if n := r.Settled() + r.PendingCount(); copied.PendingCount() != n {
+	if n := r.SettledCount() + r.PendingCount(); copied.PendingCount() != n {
 		t.Fatalf("%d of %d commands were kept", copied.PendingCount(), n)
 	}
-	r.Forget("m1")
+	r.Evict("m1")
 }
 
-// FuzzImport reads damaged files. // [V6]
+// FuzzImport imports corrupt files. [V6]
 func FuzzImport(f *testing.F) {
-	c := onAir(f)
+	c := newLiveClient(f)
 	if _, err := c.Submit(noon, "k1", "meeting/m1", show(3)); err != nil {
 		f.Fatal(err)
 	}
-	for _, kept := range [][]byte{must(c.ExportRoom()), must(c.ExportMeeting("m1")), must(c.ExportOutbox())} {
-		f.Add(kept)
-		f.Add(bytes.ReplaceAll(kept, []byte(`"m1"`), []byte("null")))
-		f.Add(kept[:len(kept)/2])
+	for _, saved := range [][]byte{must(c.ExportRoom()), must(c.ExportMeeting("m1")), must(c.ExportOutbox())} {
+		f.Add(saved)
+		f.Add(bytes.ReplaceAll(saved, []byte(`"m1"`), []byte("null")))
+		f.Add(saved[:len(saved)/2])
 	}
 	f.Add([]byte(`{"format":1,"reducer":[1,1],"person":"member","streams":[{"stream":"item/m1/i1","snapshot":null}]}`))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		for _, order := range []func(*client) error{
-			func(c *client) error { return second(c.Import(data)) },
-			func(c *client) error { return second(c.ImportOutbox(data)) },
+			func(c *client) error { return errOf(c.Import(data)) },
+			func(c *client) error { return errOf(c.ImportOutbox(data)) },
 		} {
 			c := newClient(t, "member")
 			if err := order(c); err != nil && !errors.Is(err, replica.ErrFormat) && !errors.Is(err, replica.ErrOtherRoom) {
 				t.Fatal(err)
 			}
 			c.Open("m1")
-			use(t, c.Replica)
+			exercise(t, c.Replica)
 		}
 	})
 }
 
-// FuzzReceive takes whatever a server might say, a message on each line.
-// // [M3] [V3]
+// FuzzReceive feeds arbitrary server messages, one per line. [M3] [V3]
 func FuzzReceive(f *testing.F) {
 	line := func(all ...protocol.Message) []byte {
 		var out []byte
@@ -95,15 +94,15 @@ func FuzzReceive(f *testing.F) {
 		}
 		return out
 	}
-	f.Add(line(turned(4, 2, "k1", "member"), protocol.Message{Type: protocol.TypeDone, Command: "k1"}))
-	f.Add(line(standing("meeting/m1", "e", 9, onAirState()), standing("item/m1/i1", "e", 9, onAirContent())))
+	f.Add(line(pageShownMessage(4, 2, "k1", "member"), protocol.Message{Type: protocol.TypeDone, Command: "k1"}))
+	f.Add(line(snapshotMessage("meeting/m1", "e", 9, liveState()), snapshotMessage("item/m1/i1", "e", 9, liveContent())))
 	f.Add(line(protocol.Message{Type: protocol.TypeDropped, Stream: "meeting/m1", Code: "not_found"}))
 	f.Add([]byte(`{"type":"event","stream":"meeting/m1","seq":6,"body":{"kind":"item.moved","v":1,"data":{"id":"i1","before":"i1"}}}`))
 	f.Add([]byte(`{"type":"stream","stream":"meeting/m1","epoch":"e","seq":9,"snapshot":{"phase":"open","agenda":["i1","i1"],"current":"i9","presiding":"x"}}`))
 	f.Add([]byte(`{"type":"stream","stream":"item/m1/i1","seq":1,"snapshot":{"documents":[{"id":"d1"}],"presenter":"member"}}`))
 	f.Add([]byte(`{"type":"refused","command":"k1"}` + "\n" + `{"type":"presence","stream":"room","body":{"kind":"meetings"}}`))
 	f.Fuzz(func(t *testing.T, data []byte) {
-		c := onAir(t)
+		c := newLiveClient(t)
 		if _, err := c.Submit(noon, "k1", "meeting/m1", show(3)); err != nil {
 			t.Fatal(err)
 		}
@@ -119,6 +118,6 @@ func FuzzReceive(f *testing.F) {
 				break
 			}
 		}
-		use(t, c.Replica)
+		exercise(t, c.Replica)
 	})
 }

@@ -11,192 +11,188 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// layer is a shared layer that is, or was, followed.
-type layer struct {
-	link
+// layerSub is a current or former subscription to a shared layer.
+type layerSub struct {
+	subscription
 	open bool
 }
 
-// own is what is known of this person's notes in a meeting.
-type own struct {
-	link
-	open      bool
-	confirmed notes.State
-	predicted notes.State
-	lapsed    []meeting.Command // see TakeLapsed
+// notesSub is the subscription to the user's private notes in a meeting.
+type notesSub struct {
+	subscription
+	open       bool
+	confirmed  notes.State
+	predicted  notes.State
+	toResubmit []meeting.Command // see TakeResubmissions
 }
 
-func inkStream(id string, sheet meeting.Sheet) string {
-	return protocol.InkStream(id, string(sheet.Item), string(sheet.Document))
+func inkStream(id string, layerID meeting.LayerID) string {
+	return protocol.InkStream(id, string(layerID.Item), string(layerID.Document))
 }
 
-func sheetOf(name protocol.StreamName) meeting.Sheet {
-	return meeting.Sheet{Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document)}
+func layerIDOf(name protocol.StreamName) meeting.LayerID {
+	return meeting.LayerID{Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document)}
 }
 
-// OpenLayer follows the shared layer of a document, while it is open on the
-// screen. The meeting must be open, too.
-func (r *Replica) OpenLayer(id string, sheet meeting.Sheet) Effects {
+// OpenLayer subscribes to a document's shared layer while the document is on screen. The meeting must be open too.
+func (r *Replica) OpenLayer(id string, layerID meeting.LayerID) Effects {
 	var e Effects
 	f := r.meeting(id)
-	l, ok := f.layers[sheet]
+	l, ok := f.layers[layerID]
 	if !ok {
-		l = &layer{}
-		f.layers[sheet] = l
+		l = &layerSub{}
+		f.layers[layerID] = l
 	}
 	l.open = true
-	r.askLayer(f, sheet, l, &e)
+	r.subscribeLayer(f, layerID, l, &e)
 	return e
 }
 
-// askLayer asks for a layer that is open and may be seen.
-func (r *Replica) askLayer(f *followed, sheet meeting.Sheet, l *layer, e *Effects) {
+// subscribeLayer subscribes to a layer if it is open and visible to the user.
+func (r *Replica) subscribeLayer(f *meetingSub, layerID meeting.LayerID, l *layerSub, e *Effects) {
 	if !l.open || r.phase == offline || !f.live || l.live || l.waiting() || l.code != "" ||
-		!f.confirmed.MaySee(r.opt.Person, sheet.Item) || r.following() >= protocol.MaxStreams {
+		!f.confirmed.MaySee(r.opt.Person, layerID.Item) || r.subscriptionCount() >= protocol.MaxStreams {
 		return
 	}
-	e.subscribe(ask(&l.link, inkStream(f.id, sheet)))
+	e.subscribe(requestStream(&l.subscription, inkStream(f.id, layerID)))
 }
 
-// CloseLayer stops following a layer and forgets what is held of it; commands
-// that wait for an answer stay.
-func (r *Replica) CloseLayer(id string, sheet meeting.Sheet) Effects {
+// CloseLayer unsubscribes from a layer and removes its cached state. Pending commands are kept.
+func (r *Replica) CloseLayer(id string, layerID meeting.LayerID) Effects {
 	var e Effects
 	f, ok := r.meetings[id]
-	if !ok || f.layers[sheet] == nil {
+	if !ok || f.layers[layerID] == nil {
 		return e
 	}
-	l := f.layers[sheet]
+	l := f.layers[layerID]
 	l.open = false
-	e.unsubscribe(release(&l.link, inkStream(id, sheet))...)
-	r.dropLayer(f, sheet, &e)
+	e.unsubscribe(releaseStream(&l.subscription, inkStream(id, layerID))...)
+	r.evictLayer(f, layerID, &e)
 	r.rebase(f, &e)
 	return e
 }
 
-// dropLayer forgets what is held of a layer, and the layer itself once no
-// answer is under way.
-func (r *Replica) dropLayer(f *followed, sheet meeting.Sheet, e *Effects) {
-	l := f.layers[sheet]
-	if l.held {
-		e.change(inkStream(f.id, sheet))
+// evictLayer removes a layer's cached state, and its subscription once no response is outstanding.
+func (r *Replica) evictLayer(f *meetingSub, layerID meeting.LayerID, e *Effects) {
+	l := f.layers[layerID]
+	if l.cached {
+		e.markChanged(inkStream(f.id, layerID))
 	}
-	l.held, l.epoch, l.seq = false, "", 0
-	f.confirmed = f.confirmed.ForgetLayer(sheet)
-	if !l.open && l.asked == 0 {
-		delete(f.layers, sheet)
+	l.cached, l.epoch, l.seq = false, "", 0
+	f.confirmed = f.confirmed.EvictLayer(layerID)
+	if !l.open && l.outstanding == 0 {
+		delete(f.layers, layerID)
 	}
 }
 
-// Layer is a document's shared layer as this person sees it: what is confirmed
-// and the strokes that wait. known is false while only those are known.
-func (r *Replica) Layer(id string, sheet meeting.Sheet) (l ink.Layer, known bool) {
+// Layer returns a document's shared layer with the user's pending strokes applied. known is false if no confirmed
+// state is cached.
+func (r *Replica) Layer(id string, layerID meeting.LayerID) (l ink.Layer, known bool) {
 	f, ok := r.meetings[id]
 	if !ok {
 		return l, false
 	}
-	followed, ok := f.layers[sheet]
-	return f.predicted.Layers[sheet], ok && followed.held
+	followed, ok := f.layers[layerID]
+	return f.predicted.Layers[layerID], ok && followed.cached
 }
 
-// OpenNotes follows this person's own notes in a meeting.
+// OpenNotes subscribes to the user's private notes in a meeting.
 func (r *Replica) OpenNotes(id string) Effects {
 	var e Effects
 	f := r.meeting(id)
 	f.notes.open = true
 	if r.phase != offline && !f.notes.live && !f.notes.waiting() {
-		e.subscribe(ask(&f.notes.link, protocol.PersonStream(id)))
+		e.subscribe(requestStream(&f.notes.subscription, protocol.PrivateStream(id)))
 	}
 	return e
 }
 
-// CloseNotes stops following them. What is held stays for the next time.
+// CloseNotes unsubscribes from the private notes and keeps their cached state.
 func (r *Replica) CloseNotes(id string) Effects {
 	var e Effects
 	if f, ok := r.meetings[id]; ok && f.notes.open {
 		f.notes.open = false
-		e.unsubscribe(release(&f.notes.link, protocol.PersonStream(id))...)
+		e.unsubscribe(releaseStream(&f.notes.subscription, protocol.PrivateStream(id))...)
 	}
 	return e
 }
 
-// Notes are this person's notes in a meeting: what is confirmed and what
-// waits. known is false while only what waits is known.
+// Notes returns the user's private notes in a meeting with pending commands applied. known is false if no confirmed
+// state is cached.
 func (r *Replica) Notes(id string) (s notes.State, known bool) {
 	f, ok := r.meetings[id]
 	if !ok {
 		return s, false
 	}
-	return f.notes.predicted, f.notes.held
+	return f.notes.predicted, f.notes.cached
 }
 
-func (r *Replica) dropNotes(f *followed, e *Effects) {
-	if f.notes.held {
-		e.change(protocol.PersonStream(f.id))
+func (r *Replica) evictNotes(f *meetingSub, e *Effects) {
+	if f.notes.cached {
+		e.markChanged(protocol.PrivateStream(f.id))
 	}
-	f.notes.held, f.notes.epoch, f.notes.seq = false, "", 0
+	f.notes.cached, f.notes.epoch, f.notes.seq = false, "", 0
 	f.notes.confirmed = notes.State{}
 }
 
-// foldNotes applies events to the person's notes: all of them, or none.
-func (r *Replica) foldNotes(f *followed, events []protocol.Event) error {
+// applyNoteEvents applies events to the private notes atomically.
+func (r *Replica) applyNoteEvents(f *meetingSub, events []protocol.Event) error {
 	s := f.notes.confirmed
 	for _, ev := range events {
 		event, err := notes.Decode(ev.Body, ev.At)
 		if err != nil {
-			return notUnderstood("%s %d: %v", protocol.PersonStream(f.id), ev.Seq, err)
+			return protocolError("%s %d: %v", protocol.PrivateStream(f.id), ev.Seq, err)
 		}
 		s = notes.Apply(s, event)
 	}
 	f.notes.confirmed = s
 	for _, ev := range events {
-		r.landed(ev)
+		r.markApplied(ev)
 	}
 	return nil
 }
 
-// predictNotes shows one more command on top of the notes.
-func (r *Replica) predictNotes(f *followed, p *pending) {
-	e, err := notes.Decide(f.notes.predicted, p.command, f.sheet(p.command), p.at)
+// predictNotes applies a pending command to the predicted notes.
+func (r *Replica) predictNotes(f *meetingSub, p *pendingCommand) {
+	e, err := notes.Decide(f.notes.predicted, p.command, f.pageBounds(p.command), p.at)
 	if err != nil || e == nil {
 		return
 	}
 	f.notes.predicted = notes.Apply(f.notes.predicted, *e)
-	if stream := protocol.PersonStream(f.id); !slices.Contains(f.touched, stream) {
+	if stream := protocol.PrivateStream(f.id); !slices.Contains(f.touched, stream) {
 		f.touched = append(f.touched, stream)
 	}
 }
 
-// TryNotes tells whether a command on one's own notes would be carried out as
-// things look now: nil, or the *meeting.Refusal.
+// TryNotes checks a command on the private notes against the predicted state. It returns nil or a *meeting.Refusal.
 func (r *Replica) TryNotes(local time.Time, id string, c meeting.Command) error {
 	f, ok := r.meetings[id]
 	if !ok {
-		f = &followed{}
+		f = &meetingSub{}
 	}
-	_, err := notes.Decide(f.notes.predicted, c, f.sheet(c), r.ServerTime(local))
+	_, err := notes.Decide(f.notes.predicted, c, f.pageBounds(c), r.ServerTime(local))
 	return err
 }
 
-// sheet is what is known here of the document that a command writes on.
-func (f *followed) sheet(c meeting.Command) ink.Sheet {
-	id := meeting.SheetOf(c)
+// pageBounds returns the known page bounds of the document that a command targets.
+func (f *meetingSub) pageBounds(c meeting.Command) ink.PageBounds {
+	id := meeting.TargetLayer(c)
 	doc, ok := f.confirmed.Contents[id.Item].Document(id.Document)
 	if !ok {
-		return ink.Sheet{}
+		return ink.PageBounds{}
 	}
-	return ink.Sheet{Pages: func(version int) (int, bool) {
+	return ink.PageBounds{Pages: func(version int) (int, bool) {
 		v, ok := doc.Version(version)
 		return v.Pages, ok && version > 0
 	}}
 }
 
-func sortedSheets(m map[meeting.Sheet]*layer) []meeting.Sheet {
-	out := make([]meeting.Sheet, 0, len(m))
+func sortedLayerIDs(m map[meeting.LayerID]*layerSub) []meeting.LayerID {
+	out := make([]meeting.LayerID, 0, len(m))
 	for id := range m {
 		out = append(out, id)
 	}
-	slices.SortFunc(out, func(a, b meeting.Sheet) int {
+	slices.SortFunc(out, func(a, b meeting.LayerID) int {
 		return cmp.Or(cmp.Compare(a.Item, b.Item), cmp.Compare(a.Document, b.Document))
 	})
 	return out

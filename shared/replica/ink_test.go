@@ -15,9 +15,9 @@ import (
 	"phonghop/shared/replica"
 )
 
-// desk is the server of these tests: one meeting with a running item and its
-// document, its shared layer, and the notes of one person.
-type desk struct {
+// inkServer is a fake server with one meeting, a running item and its document, the shared layer, and one person's
+// notes.
+type inkServer struct {
 	t     *testing.T
 	state meeting.State
 	notes notes.State
@@ -26,8 +26,8 @@ type desk struct {
 }
 
 var (
-	sheet  = meeting.Sheet{Item: "i1", Document: "d1"}
-	midday = time.Date(2026, 11, 24, 5, 0, 0, 0, time.UTC)
+	testLayer = meeting.LayerID{Item: "i1", Document: "d1"}
+	midday    = time.Date(2026, 11, 24, 5, 0, 0, 0, time.UTC)
 )
 
 const (
@@ -36,41 +36,41 @@ const (
 	epoch       = "e1"
 )
 
-func newDesk(t *testing.T) *desk {
-	d := &desk{t: t, log: map[string][]protocol.Event{}, done: map[string][]protocol.Position{}}
+func newInkServer(t *testing.T) *inkServer {
+	d := &inkServer{t: t, log: map[string][]protocol.Event{}, done: map[string][]protocol.Position{}}
 	for i, c := range []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: "Phiên họp"}, Creator: meeting.Participant{Name: "Thư ký"}},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: "an", Name: "An", Functions: []meeting.Function{meeting.Chair}}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: "an", Name: "An", Roles: []meeting.Role{meeting.Chair}}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: "binh", Name: "Bình"}},
-		meeting.AddItem{ID: "i1", Type: meeting.Report, Brief: meeting.Brief{Title: "Một"}},
+		meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}},
 		meeting.AttachDocument{Item: "i1", Document: "d1", Hash: string(slices.Repeat([]byte("a"), 64)), Name: "a.pdf", Pages: 5, Bytes: 9},
 		meeting.Publish{},
 	} {
-		if code := d.give("desk", string(rune('a'+i)), c); code != "" {
+		if code := d.execute("desk", string(rune('a'+i)), c); code != "" {
 			t.Fatal(c.Kind(), code)
 		}
 	}
 	for id, c := range map[string]meeting.Command{"open": meeting.OpenSitting{}} {
-		if code := d.give("an", id, c); code != "" {
+		if code := d.execute("an", id, c); code != "" {
 			t.Fatal(c.Kind(), code)
 		}
 	}
-	if code := d.give("an", "run", meeting.SetItemState{Item: "i1", To: meeting.Running}); code != "" {
+	if code := d.execute("an", "run", meeting.SetItemState{Item: "i1", To: meeting.Running}); code != "" {
 		t.Fatal(code)
 	}
 	return d
 }
 
-func (d *desk) keep(stream, by, id string, body []byte) {
+func (d *inkServer) appendEvent(stream, by, id string, body []byte) {
 	seq := uint64(len(d.log[stream]) + 1)
 	d.log[stream] = append(d.log[stream], protocol.Event{Seq: seq, Command: id, At: midday, By: by, Body: body})
 	d.done[id] = append(slices.DeleteFunc(d.done[id], func(p protocol.Position) bool { return p.Stream == stream }),
 		protocol.Position{Stream: stream, Epoch: epoch, Seq: seq})
 }
 
-// give carries out a command on the meeting.
-func (d *desk) give(by, id string, c meeting.Command) string {
-	events, err := meeting.Decide(d.state, meeting.Actor{Person: meeting.PersonID(by), Desk: by == "desk"}, c, midday)
+// execute executes a command on the meeting.
+func (d *inkServer) execute(by, id string, c meeting.Command) string {
+	events, err := meeting.Decide(d.state, meeting.Actor{Person: meeting.PersonID(by), Admin: by == "desk"}, c, midday)
 	var r *meeting.Refusal
 	if errors.As(err, &r) {
 		return string(r.Code)
@@ -81,14 +81,14 @@ func (d *desk) give(by, id string, c meeting.Command) string {
 			d.t.Fatal(err)
 		}
 		stream := protocol.StreamName{Meeting: "m1", Item: string(e.Item), Document: string(e.Document)}
-		d.keep(stream.String(), string(e.By), id, body)
+		d.appendEvent(stream.String(), string(e.By), id, body)
 		d.state = meeting.Apply(d.state, e)
 	}
 	return ""
 }
 
-// hear answers one message of a client.
-func (d *desk) hear(person string, m protocol.Message) (out []protocol.Message) {
+// handle returns the responses to one client message.
+func (d *inkServer) handle(person string, m protocol.Message) (out []protocol.Message) {
 	switch m.Type {
 	case protocol.TypeHello, protocol.TypeSubscribe:
 		if m.Type == protocol.TypeHello {
@@ -96,11 +96,11 @@ func (d *desk) hear(person string, m protocol.Message) (out []protocol.Message) 
 		}
 		for _, at := range m.Streams {
 			name, _ := protocol.ParseStream(at.Stream)
-			if name.Document != "" && d.state.Layers[sheet].Hidden && !d.state.MayChair(meeting.PersonID(person)) {
+			if name.Document != "" && d.state.Layers[testLayer].Hidden && !d.state.MayChair(meeting.PersonID(person)) {
 				out = append(out, protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Epoch: "hidden", Snapshot: json.RawMessage(`{"hidden":true}`)})
 				continue
 			}
-			out = append(out, d.standing(at))
+			out = append(out, d.streamMessage(at))
 		}
 	case protocol.TypeCommand:
 		if at, ok := d.done[m.Command]; ok {
@@ -116,9 +116,9 @@ func (d *desk) hear(person string, m protocol.Message) (out []protocol.Message) 
 		}
 		var code string
 		if name, _ := protocol.ParseStream(m.Stream); name.Private {
-			code = d.note(person, m.Command, c)
+			code = d.executeNote(person, m.Command, c)
 		} else {
-			code = d.give(person, m.Command, c)
+			code = d.execute(person, m.Command, c)
 		}
 		if code != "" {
 			return []protocol.Message{{Type: protocol.TypeRefused, Command: m.Command, Stream: m.Stream, Code: code}}
@@ -133,8 +133,8 @@ func (d *desk) hear(person string, m protocol.Message) (out []protocol.Message) 
 	return out
 }
 
-func (d *desk) note(person, id string, c meeting.Command) string {
-	e, err := notes.Decide(d.notes, c, ink.Sheet{}, midday)
+func (d *inkServer) executeNote(person, id string, c meeting.Command) string {
+	e, err := notes.Decide(d.notes, c, ink.PageBounds{}, midday)
 	var r *meeting.Refusal
 	if errors.As(err, &r) {
 		return string(r.Code)
@@ -146,12 +146,12 @@ func (d *desk) note(person, id string, c meeting.Command) string {
 	if err != nil {
 		d.t.Fatal(err)
 	}
-	d.keep(noteStream, person, id, body)
+	d.appendEvent(noteStream, person, id, body)
 	d.notes = notes.Apply(d.notes, *e)
 	return ""
 }
 
-func (d *desk) standing(at protocol.Position) protocol.Message {
+func (d *inkServer) streamMessage(at protocol.Position) protocol.Message {
 	m := protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Epoch: epoch, Seq: uint64(len(d.log[at.Stream]))}
 	if at.Epoch == epoch && at.Seq > 0 {
 		m.Events = d.log[at.Stream][at.Seq:]
@@ -165,7 +165,7 @@ func (d *desk) standing(at protocol.Position) protocol.Message {
 	case name.Meeting == "":
 		m.Snapshot = json.RawMessage(`{}`)
 	case name.Document != "":
-		m.Snapshot, err = d.state.LayerSnapshot(sheet)
+		m.Snapshot, err = d.state.LayerSnapshot(testLayer)
 	case name.Item != "":
 		m.Snapshot, err = d.state.ItemSnapshot("i1")
 	default:
@@ -177,11 +177,11 @@ func (d *desk) standing(at protocol.Position) protocol.Message {
 	return m
 }
 
-// tablet is a replica on a line to the desk.
+// tablet is a replica connected to an inkServer.
 type tablet struct {
 	*replica.Replica
 	t               *testing.T
-	d               *desk
+	d               *inkServer
 	person          string
 	online, sending bool
 	out             []protocol.Message
@@ -189,7 +189,7 @@ type tablet struct {
 	refused         []replica.Refused
 }
 
-func newTablet(t *testing.T, d *desk, person string) *tablet {
+func newTablet(t *testing.T, d *inkServer, person string) *tablet {
 	return &tablet{t: t, d: d, person: person, Replica: replica.New(replica.Options{Person: meeting.PersonID(person), Client: "c"})}
 }
 
@@ -209,13 +209,13 @@ func (x *tablet) send(all []protocol.Message) {
 	x.t.Helper()
 	x.out = append(x.out, all...)
 	if x.sending {
-		return // what comes of an answer is sent after the answers before it
+		return // messages caused by a response are sent after the earlier responses
 	}
 	x.sending = true
 	for len(x.out) > 0 {
 		m := x.out[0]
 		x.out = x.out[1:]
-		for _, answer := range x.d.hear(x.person, m) {
+		for _, answer := range x.d.handle(x.person, m) {
 			x.receive(answer)
 		}
 	}
@@ -237,7 +237,7 @@ func (x *tablet) connect() {
 	x.send(x.Connected(midday))
 }
 
-func (x *tablet) cut() {
+func (x *tablet) disconnect() {
 	x.online = false
 	x.Disconnected()
 }
@@ -266,55 +266,54 @@ func ids(l ink.Layer) (out []string) {
 	return out
 }
 
-func (x *tablet) sees(want ...string) {
+func (x *tablet) wantLayer(want ...string) {
 	x.t.Helper()
-	l, _ := x.Layer("m1", sheet)
+	l, _ := x.Layer("m1", testLayer)
 	if got := ids(l); !slices.Equal(got, want) {
 		x.t.Errorf("the layer has %v, want %v", got, want)
 	}
 }
 
-func (x *tablet) keeps(want ...string) {
+func (x *tablet) wantNotes(want ...string) {
 	x.t.Helper()
 	s, _ := x.Notes("m1")
-	if got := ids(s.Layer(sheet)); !slices.Equal(got, want) {
+	if got := ids(s.Layer(testLayer)); !slices.Equal(got, want) {
 		x.t.Errorf("the notes have %v, want %v", got, want)
 	}
 }
 
-// One's own stroke shows at once, on line and off; on return all is merged,
-// nothing twice and nothing lost.
-func TestSharedLayerOverALostNetwork(t *testing.T) {
-	d := newDesk(t)
+// The user's strokes show immediately, online and offline, and are merged exactly once on reconnect.
+func TestSharedLayerAcrossDisconnect(t *testing.T) {
+	d := newInkServer(t)
 	x := newTablet(t, d, "an")
 	x.do(x.Open("m1"))
 	x.connect()
-	x.do(x.OpenLayer("m1", sheet))
+	x.do(x.OpenLayer("m1", testLayer))
 	if s, _ := x.Status(layerStream); s != replica.Live {
 		t.Fatalf("the layer is %v", s)
 	}
 	x.write(layerStream, "s1")
-	x.sees("s1")
-	x.cut()
+	x.wantLayer("s1")
+	x.disconnect()
 	x.write(layerStream, "s2")
-	x.sees("s1", "s2")
+	x.wantLayer("s1", "s2")
 	x.write(layerStream, "s3")
-	if code := d.give("an", "other", meeting.OpenInk{Item: "i1"}); code != "" {
+	if code := d.execute("an", "other", meeting.OpenInk{Item: "i1"}); code != "" {
 		t.Fatal(code)
 	}
-	if code := d.give("binh", "other2", meeting.AddStroke{Item: "i1", Document: "d1", Stroke: d.state.Layers[sheet].Page(0)[0]}); code != string(meeting.Exists) {
+	if code := d.execute("binh", "other2", meeting.AddStroke{Item: "i1", Document: "d1", Stroke: d.state.Layers[testLayer].Page(0)[0]}); code != string(meeting.Exists) {
 		t.Fatal(code)
 	}
-	other := d.state.Layers[sheet].Page(0)[0]
+	other := d.state.Layers[testLayer].Page(0)[0]
 	other.ID = "b1"
-	if code := d.give("binh", "other3", meeting.AddStroke{Item: "i1", Document: "d1", Stroke: other}); code != "" {
+	if code := d.execute("binh", "other3", meeting.AddStroke{Item: "i1", Document: "d1", Stroke: other}); code != "" {
 		t.Fatal(code)
 	}
-	// The first of the two had arrived before the line was cut.
-	x.d.hear("an", protocol.Message{Type: protocol.TypeCommand, Command: "k-s2", Stream: layerStream, Body: body(t, x, 0)})
+	// The first of the two arrived before the disconnect.
+	x.d.handle("an", protocol.Message{Type: protocol.TypeCommand, Command: "k-s2", Stream: layerStream, Body: body(t, x, 0)})
 	x.connect()
-	x.sees("s1", "b1", "s2", "s3")
-	if got := ids(d.state.Layers[sheet]); !slices.Equal(got, []string{"s1", "b1", "s2", "s3"}) || x.PendingCount() != 0 {
+	x.wantLayer("s1", "b1", "s2", "s3")
+	if got := ids(d.state.Layers[testLayer]); !slices.Equal(got, []string{"s1", "b1", "s2", "s3"}) || x.PendingCount() != 0 {
 		t.Errorf("the server has %v, %d wait", got, x.PendingCount())
 	}
 	if !slices.Equal(x.done, []string{"k-s1", "k-s2", "k-s3"}) {
@@ -322,7 +321,7 @@ func TestSharedLayerOverALostNetwork(t *testing.T) {
 	}
 }
 
-// body is that of a command that waits.
+// body returns the encoded body of a pending command.
 func body(t *testing.T, x *tablet, i int) json.RawMessage {
 	t.Helper()
 	data, err := meeting.EncodeCommand(x.Pending()[i].Command)
@@ -332,15 +331,14 @@ func body(t *testing.T, x *tablet, i int) json.RawMessage {
 	return data
 }
 
-// What is written on a layer that the chair hides leaves the devices of all
-// others, and is there again when it is shown.
-func TestHiddenLayerLeavesTheDevice(t *testing.T) { // [W1a]
-	d := newDesk(t)
+// A hidden layer's strokes are removed from all devices but the chair's, and return when it is shown again.
+func TestHiddenLayerIsEvicted(t *testing.T) { // [W1a]
+	d := newInkServer(t)
 	chair, x := newTablet(t, d, "an"), newTablet(t, d, "binh")
 	for _, y := range []*tablet{chair, x} {
 		y.do(y.Open("m1"))
 		y.connect()
-		y.do(y.OpenLayer("m1", sheet))
+		y.do(y.OpenLayer("m1", testLayer))
 	}
 	told := 0
 	tell := func(to ...*tablet) {
@@ -354,50 +352,50 @@ func TestHiddenLayerLeavesTheDevice(t *testing.T) { // [W1a]
 	}
 	hide := func(id string, on bool) {
 		t.Helper()
-		if code := d.give("an", id, meeting.HideLayer{Item: "i1", Document: "d1", On: on}); code != "" {
+		if code := d.execute("an", id, meeting.HideLayer{Item: "i1", Document: "d1", On: on}); code != "" {
 			t.Fatal(code)
 		}
 	}
 	chair.write(layerStream, "s1")
 	tell(x)
-	x.sees("s1")
+	x.wantLayer("s1")
 	hide("hide", true)
 	tell(chair, x)
-	chair.sees("s1")
-	x.sees()
-	if l, _ := x.Layer("m1", sheet); !l.Hidden {
+	chair.wantLayer("s1")
+	x.wantLayer()
+	if l, _ := x.Layer("m1", testLayer); !l.Hidden {
 		t.Error("the layer is not hidden")
 	}
 	chair.write(layerStream, "s2")
 	told = len(d.log[layerStream])
-	x.cut()
+	x.disconnect()
 	x.connect()
-	x.sees()
+	x.wantLayer()
 	hide("show", false)
 	tell(chair, x)
-	x.sees("s1", "s2")
-	chair.sees("s1", "s2")
+	x.wantLayer("s1", "s2")
+	chair.wantLayer("s1", "s2")
 }
 
-func TestLayerIsForgottenWithItsAudience(t *testing.T) {
-	d := newDesk(t)
+func TestLayerIsEvictedWhenAccessIsLost(t *testing.T) {
+	d := newInkServer(t)
 	x := newTablet(t, d, "binh")
 	x.do(x.Open("m1"))
-	x.do(x.OpenLayer("m1", sheet)) // before anything is known
+	x.do(x.OpenLayer("m1", testLayer)) // before anything is known
 	x.connect()
 	if s, _ := x.Status(layerStream); s != replica.Live {
 		t.Fatalf("the layer is %v", s)
 	}
 	y := newTablet(t, d, "an")
 	y.do(y.Open("m1"))
-	y.do(y.OpenLayer("m1", sheet))
+	y.do(y.OpenLayer("m1", testLayer))
 	y.connect()
 	y.write(layerStream, "s1")
 	e := d.log[layerStream][0]
 	x.receive(protocol.Message{Type: protocol.TypeEvent, Stream: layerStream, Seq: 1, Command: e.Command, At: e.At, By: e.By, Body: e.Body})
-	x.sees("s1")
-	// Refused, and given back to whoever wrote it.
-	_, err := x.Submit(midday, "k-no", layerStream, meeting.AddStroke{Item: "i1", Document: "d1", Stroke: d.state.Layers[sheet].Page(0)[0]})
+	x.wantLayer("s1")
+	// The command is refused and returned to its author.
+	_, err := x.Submit(midday, "k-no", layerStream, meeting.AddStroke{Item: "i1", Document: "d1", Stroke: d.state.Layers[testLayer].Page(0)[0]})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -406,41 +404,40 @@ func TestLayerIsForgottenWithItsAudience(t *testing.T) {
 		t.Errorf("refused: %+v", x.refused)
 	}
 	before := len(d.log["meeting/m1"])
-	if code := d.give("desk", "shut", meeting.SetAudience{ID: "i1", Restricted: true, Audience: []meeting.PersonID{"an"}}); code != "" {
+	if code := d.execute("desk", "shut", meeting.SetAudience{ID: "i1", Restricted: true, Audience: []meeting.PersonID{"an"}}); code != "" {
 		t.Fatal(code)
 	}
 	for _, e := range d.log["meeting/m1"][before:] {
 		x.receive(protocol.Message{Type: protocol.TypeEvent, Stream: "meeting/m1", Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, Body: e.Body})
 	}
-	x.sees()
+	x.wantLayer()
 	if _, held := x.Position(layerStream); held {
 		t.Error("the layer is still held")
 	}
-	y.do(y.CloseLayer("m1", sheet))
+	y.do(y.CloseLayer("m1", testLayer))
 	if _, held := y.Position(layerStream); held {
 		t.Error("a closed layer is still held")
 	}
-	y.do(y.CloseLayer("m1", sheet))
-	y.do(y.CloseLayer("none", sheet))
+	y.do(y.CloseLayer("m1", testLayer))
+	y.do(y.CloseLayer("none", testLayer))
 }
 
-// Notes written without a network survive the end of the program, and are
-// merged with those of the person's other device.
-func TestNotesOverTheEndOfTheProgram(t *testing.T) {
-	d := newDesk(t)
+// Notes written offline survive a restart and are merged with those of the user's other device.
+func TestOfflineNotesSurviveRestart(t *testing.T) {
+	d := newInkServer(t)
 	x := newTablet(t, d, "an")
 	x.do(x.Open("m1"))
 	x.do(x.OpenNotes("m1"))
 	x.connect()
 	x.write(noteStream, "n1")
-	x.cut()
+	x.disconnect()
 	x.write(noteStream, "n2")
-	x.keeps("n1", "n2")
+	x.wantNotes("n1", "n2")
 	outbox, err := x.ExportOutbox()
 	if err != nil {
 		t.Fatal(err)
 	}
-	kept, err := x.ExportMeeting("m1")
+	saved, err := x.ExportMeeting("m1")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -448,13 +445,13 @@ func TestNotesOverTheEndOfTheProgram(t *testing.T) {
 	again := newTablet(t, d, "an")
 	for name, load := range map[string]func() (replica.Effects, error){
 		"outbox": func() (replica.Effects, error) { return again.ImportOutbox(outbox) },
-		"state":  func() (replica.Effects, error) { return again.Import(kept) },
+		"state":  func() (replica.Effects, error) { return again.Import(saved) },
 	} {
 		if _, err := load(); err != nil {
 			t.Fatal(name, err)
 		}
 	}
-	again.keeps("n1", "n2")
+	again.wantNotes("n1", "n2")
 	again.write(noteStream, "n3")
 
 	second := newTablet(t, d, "an")
@@ -465,8 +462,8 @@ func TestNotesOverTheEndOfTheProgram(t *testing.T) {
 	again.do(again.Open("m1"))
 	again.do(again.OpenNotes("m1"))
 	again.connect()
-	again.keeps("n1", "other", "n2", "n3")
-	if got := ids(d.notes.Layer(sheet)); !slices.Equal(got, []string{"n1", "other", "n2", "n3"}) || again.PendingCount() != 0 {
+	again.wantNotes("n1", "other", "n2", "n3")
+	if got := ids(d.notes.Layer(testLayer)); !slices.Equal(got, []string{"n1", "other", "n2", "n3"}) || again.PendingCount() != 0 {
 		t.Errorf("the server has %v, %d wait", got, again.PendingCount())
 	}
 	for _, s := range []string{"meeting/m1", layerStream} {
@@ -480,18 +477,18 @@ func TestNotesOverTheEndOfTheProgram(t *testing.T) {
 		t.Error("a meeting's command on notes would be carried out")
 	}
 	again.do(again.CloseNotes("m1"))
-	again.keeps("n1", "other", "n2", "n3")
-	again.do(again.Forget("m1"))
-	again.keeps()
+	again.wantNotes("n1", "other", "n2", "n3")
+	again.do(again.Evict("m1"))
+	again.wantNotes()
 }
 
-func TestDamagedInkIsNotTaken(t *testing.T) {
-	d := newDesk(t)
+func TestCorruptInkIsRejected(t *testing.T) {
+	d := newInkServer(t)
 	x := newTablet(t, d, "an")
 	x.do(x.Open("m1"))
 	x.do(x.OpenNotes("m1"))
 	x.connect()
-	x.do(x.OpenLayer("m1", sheet))
+	x.do(x.OpenLayer("m1", testLayer))
 	x.write(layerStream, "s1")
 	x.write(noteStream, "n1")
 	for _, stream := range []string{layerStream, noteStream} {
@@ -504,13 +501,13 @@ func TestDamagedInkIsNotTaken(t *testing.T) {
 			}
 		}
 	}
-	x.sees("s1")
-	x.keeps("n1")
+	x.wantLayer("s1")
+	x.wantNotes("n1")
 }
 
-// Of the places that wait unanswered only the last one of a document is sent;
-// what is dropped counts as done, and other wishes stay.
-func TestPlacesThatWait(t *testing.T) {
+// Only the last pending reading position of a document is sent. Superseded ones count as done, and other commands
+// stay.
+func TestPendingReadingPositionsAreSuperseded(t *testing.T) {
 	r := replica.New(replica.Options{Person: "an"})
 	r.Open("m1")
 	submit := func(id string, c meeting.Command) replica.Effects {
@@ -521,12 +518,12 @@ func TestPlacesThatWait(t *testing.T) {
 		}
 		return e
 	}
-	at := func(document string, page int) meeting.KeepPlace {
-		return meeting.KeepPlace{Item: "i1", Place: meeting.Place{Document: meeting.DocumentID(document), Version: 1, Page: page}}
+	at := func(document string, page int) meeting.SaveReadingPosition {
+		return meeting.SaveReadingPosition{Item: "i1", PageRef: meeting.PageRef{Document: meeting.DocumentID(document), Version: 1, Page: page}}
 	}
 	submit("a", at("d1", 3))
 	submit("b", at("d2", 5))
-	submit("c", meeting.MarkPage{Item: "i1", Place: at("d1", 3).Place, On: true})
+	submit("c", meeting.BookmarkPage{Item: "i1", PageRef: at("d1", 3).PageRef, On: true})
 	if e := submit("d", at("d1", 9)); !slices.Equal(e.Done, []string{"a"}) {
 		t.Errorf("done: %v", e.Done)
 	}
@@ -538,8 +535,8 @@ func TestPlacesThatWait(t *testing.T) {
 		t.Errorf("waiting: %v", ids)
 	}
 	s, _ := r.Notes("m1")
-	if p, _ := s.Place(sheet); p.Page != 9 || !s.Marked(sheet, 1, 3) {
-		t.Errorf("at %+v, marks %v", p, s.Marks(sheet))
+	if p, _ := s.Position(testLayer); p.Page != 9 || !s.IsBookmarked(testLayer, 1, 3) {
+		t.Errorf("at %+v, marks %v", p, s.Bookmarks(testLayer))
 	}
 	for n := range replica.MaxPending * 2 {
 		submit(fmt.Sprint("more-", n), at("d1", n%9+1))

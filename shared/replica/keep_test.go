@@ -9,8 +9,8 @@ import (
 	"phonghop/shared/replica"
 )
 
-// again starts a client from what another one keeps.
-func (c *client) again(state, outbox []byte) *client {
+// restart starts a new client from exported state and outbox.
+func (c *client) restart(state, outbox []byte) *client {
 	c.t.Helper()
 	next := newClient(c.t, "member")
 	if _, err := next.Import(state); err != nil {
@@ -27,59 +27,57 @@ func doneAt(command string, seq uint64) protocol.Message {
 	return protocol.Message{Type: protocol.TypeDone, Command: command, Positions: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: seq}}}
 }
 
-// Whichever of the state and the outbox a device that ends has kept last, the
-// next start without the server shows what was shown.
-func TestSettledCommandsLastUntilTheStateIsKept(t *testing.T) {
-	c := onAir(t)
+// Whether the state or the outbox was saved last, an offline restart shows the same as before.
+func TestSettledCommandsLastUntilStateIsSaved(t *testing.T) {
+	c := newLiveClient(t)
 	before := must(c.ExportMeeting("m1"))
 	if _, err := c.Submit(noon, "k1", "item/m1/i1", show(3)); err != nil {
 		t.Fatal(err)
 	}
-	c.take(turned(4, 3, "k1", "member"))
-	c.take(doneAt("k1", 4))
-	if c.PendingCount() != 0 || c.Settled() != 1 {
-		t.Fatalf("%d wait, %d are settled", c.PendingCount(), c.Settled())
+	c.receive(pageShownMessage(4, 3, "k1", "member"))
+	c.receive(doneAt("k1", 4))
+	if c.PendingCount() != 0 || c.SettledCount() != 1 {
+		t.Fatalf("%d wait, %d are settled", c.PendingCount(), c.SettledCount())
 	}
 	outbox := must(c.ExportOutbox())
-	if next := c.again(before, outbox); next.page() != 3 {
+	if next := c.restart(before, outbox); next.page() != 3 {
 		t.Errorf("with the state of before, page %d", next.page())
 	}
-	c.take(turned(5, 7, "k2", "head"))
+	c.receive(pageShownMessage(5, 7, "k2", "head"))
 	after := must(c.ExportMeeting("m1"))
-	next := c.again(after, outbox)
+	next := c.restart(after, outbox)
 	if next.page() != 7 {
 		t.Errorf("with a later state, page %d", next.page())
 	}
 
-	// With the server it is neither sent nor answered once more.
+	// Once connected, it is neither resent nor reported again.
 	next.Connected(noon)
-	e := next.take(protocol.Message{Type: protocol.TypeWelcome, Now: noon, Person: "member", Room: "room-1"})
+	e := next.receive(protocol.Message{Type: protocol.TypeWelcome, Now: noon, Person: "member", Room: "room-1"})
 	for _, m := range e.Send {
 		if m.Type == protocol.TypeCommand {
 			t.Errorf("%s is sent again", m.Command)
 		}
 	}
-	next.take(protocol.Message{Type: protocol.TypeStream, Stream: "meeting/m1", Epoch: "e", Seq: 5})
-	e = next.take(protocol.Message{Type: protocol.TypeStream, Stream: "item/m1/i1", Epoch: "e", Seq: 5})
+	next.receive(protocol.Message{Type: protocol.TypeStream, Stream: "meeting/m1", Epoch: "e", Seq: 5})
+	e = next.receive(protocol.Message{Type: protocol.TypeStream, Stream: "item/m1/i1", Epoch: "e", Seq: 5})
 	if len(e.Done) != 0 || next.PendingCount() != 0 {
 		t.Errorf("done %v, %d wait", e.Done, next.PendingCount())
 	}
-	c.ForgetSettled(c.Settled() + 1)
-	if next := c.again(before, must(c.ExportOutbox())); next.page() == 3 {
+	c.DiscardSettled(c.SettledCount() + 1)
+	if next := c.restart(before, must(c.ExportOutbox())); next.page() == 3 {
 		t.Error("what is forgotten is shown")
 	}
 }
 
-// Settled commands never take the place of those that wait.
-func TestSettledCommandsLeaveRoom(t *testing.T) {
-	c := onAir(t)
+func TestSettledCommandsDoNotDisplacePending(t *testing.T) {
+	c := newLiveClient(t)
 	for i := range 3 {
 		id := fmt.Sprint("k", i)
 		if _, err := c.Submit(noon, id, "item/m1/i1", show(i+2)); err != nil {
 			t.Fatal(err)
 		}
-		c.take(turned(uint64(4+i), i+2, id, "member"))
-		c.take(doneAt(id, uint64(4+i)))
+		c.receive(pageShownMessage(uint64(4+i), i+2, id, "member"))
+		c.receive(doneAt(id, uint64(4+i)))
 	}
 	for i := range replica.MaxPending - 1 {
 		if _, err := c.Submit(noon, fmt.Sprint("w", i), "item/m1/i1", show(1+i%9)); err != nil {
@@ -96,10 +94,10 @@ func TestSettledCommandsLeaveRoom(t *testing.T) {
 	}
 }
 
-// Of what has no room nothing is taken over, so that its owner keeps it.
-func TestNothingIsTakenOverInPart(t *testing.T) {
+// An outbox that does not fit is not imported at all, so that the caller keeps it.
+func TestImportOutboxIsAllOrNothing(t *testing.T) {
 	outbox := func(prefix string, n int) (*client, []byte) {
-		c := onAir(t)
+		c := newLiveClient(t)
 		for i := range n {
 			if _, err := c.Submit(noon, fmt.Sprint(prefix, i), "item/m1/i1", show(1+i%9)); err != nil {
 				t.Fatal(err)
@@ -121,16 +119,16 @@ func TestNothingIsTakenOverInPart(t *testing.T) {
 	}
 }
 
-// What waits is taken over before what is settled, and there is room for more.
-func TestSettledCommandsGiveWay(t *testing.T) {
-	c := onAir(t)
+// Pending commands are imported before settled ones, and new ones still fit.
+func TestImportPrefersPendingOverSettled(t *testing.T) {
+	c := newLiveClient(t)
 	for i := range replica.MaxPending - 1 {
 		id := fmt.Sprint("k", i)
 		if _, err := c.Submit(noon, id, "item/m1/i1", show(1+i%9)); err != nil {
 			t.Fatal(err)
 		}
-		c.take(turned(uint64(4+i), 1+i%9, id, "member"))
-		c.take(doneAt(id, uint64(4+i)))
+		c.receive(pageShownMessage(uint64(4+i), 1+i%9, id, "member"))
+		c.receive(doneAt(id, uint64(4+i)))
 	}
 	if _, err := c.Submit(noon, "w", "item/m1/i1", show(2)); err != nil {
 		t.Fatal(err)
@@ -156,37 +154,36 @@ func TestSettledCommandsGiveWay(t *testing.T) {
 	}
 }
 
-// A command that changed nothing is in no state, and not shown again.
-func TestDoneWithoutEventsIsOver(t *testing.T) {
-	c := onAir(t)
-	c.take(turned(4, 3, "k0", "head"))
+// A no-op command is in no state and is not predicted again.
+func TestDoneWithoutEventsSavesOutbox(t *testing.T) {
+	c := newLiveClient(t)
+	c.receive(pageShownMessage(4, 3, "k0", "head"))
 	if _, err := c.Submit(noon, "k1", "item/m1/i1", show(3)); err != nil {
 		t.Fatal(err)
 	}
-	if e := c.take(protocol.Message{Type: protocol.TypeDone, Command: "k1"}); !e.Over || len(e.Done) != 1 {
+	if e := c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1"}); !e.SaveOutbox || len(e.Done) != 1 {
 		t.Errorf("%+v", e)
 	}
 	outbox := must(c.ExportOutbox())
-	c.take(turned(5, 7, "k2", "head"))
-	if next := c.again(must(c.ExportMeeting("m1")), outbox); next.page() != 7 || next.PendingCount() != 0 {
+	c.receive(pageShownMessage(5, 7, "k2", "head"))
+	if next := c.restart(must(c.ExportMeeting("m1")), outbox); next.page() != 7 || next.PendingCount() != 0 {
 		t.Errorf("page %d, %d wait", next.page(), next.PendingCount())
 	}
 }
 
-// Of two copies of a command that counts which knows of the answer.
-func TestTheAnsweredCopyCounts(t *testing.T) {
-	c := onAir(t)
+func TestAcknowledgedCopyOfCommandWins(t *testing.T) {
+	c := newLiveClient(t)
 	if _, err := c.Submit(noon, "k1", "item/m1/i1", show(3)); err != nil {
 		t.Fatal(err)
 	}
 	waiting := must(c.ExportOutbox())
-	if !replica.Unanswered(waiting) || !replica.Unanswered([]byte("{")) {
+	if !replica.HasUnacknowledged(waiting) || !replica.HasUnacknowledged([]byte("{")) {
 		t.Error("taken for answered")
 	}
-	c.take(turned(4, 3, "k1", "member"))
-	c.take(doneAt("k1", 4))
+	c.receive(pageShownMessage(4, 3, "k1", "member"))
+	c.receive(doneAt("k1", 4))
 	settled := must(c.ExportOutbox())
-	if replica.Unanswered(settled) {
+	if replica.HasUnacknowledged(settled) {
 		t.Error("taken for unanswered")
 	}
 	next := newClient(t, "member")
@@ -196,7 +193,7 @@ func TestTheAnsweredCopyCounts(t *testing.T) {
 		}
 	}
 	next.Connected(noon)
-	for _, m := range next.take(protocol.Message{Type: protocol.TypeWelcome, Now: noon, Person: "member", Room: "room-1"}).Send {
+	for _, m := range next.receive(protocol.Message{Type: protocol.TypeWelcome, Now: noon, Person: "member", Room: "room-1"}).Send {
 		if m.Type == protocol.TypeCommand {
 			t.Errorf("%s is sent again", m.Command)
 		}

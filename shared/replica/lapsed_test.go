@@ -8,10 +8,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Notes that a restored server does not have are wished once more, each once,
-// also by a program that starts before all of them were taken.
-func TestLapsedNotes(t *testing.T) { // [R9]
-	x := newTablet(t, newDesk(t), "an")
+// Notes that a restored server lacks are resubmitted exactly once, even across a restart.
+func TestLostNotesAreResubmitted(t *testing.T) { // [R9]
+	x := newTablet(t, newInkServer(t), "an")
 	x.do(x.Open("m1"))
 	x.do(x.OpenNotes("m1"))
 	x.connect()
@@ -19,7 +18,7 @@ func TestLapsedNotes(t *testing.T) { // [R9]
 		x.write(noteStream, id)
 	}
 	at, _ := x.Position(noteStream)
-	kept := must(x.ExportMeeting("m1"))
+	saved := must(x.ExportMeeting("m1"))
 	for name, c := range map[string]struct {
 		before *protocol.Position
 		want   int
@@ -31,7 +30,7 @@ func TestLapsedNotes(t *testing.T) { // [R9]
 		"it goes on as it was":  {nil, 0},
 	} {
 		y := newTablet(t, x.d, "an")
-		if _, err := y.Import(kept); err != nil {
+		if _, err := y.Import(saved); err != nil {
 			t.Fatal(err)
 		}
 		begin := func(epoch string, before *protocol.Position) {
@@ -46,18 +45,18 @@ func TestLapsedNotes(t *testing.T) { // [R9]
 			epoch = at.Epoch
 		}
 		begin(epoch, c.before)
-		got := y.TakeLapsed("m1", 1)
+		got := y.TakeResubmissions("m1", 1)
 		state := must(y.ExportMeeting("m1"))
 		y = newTablet(t, x.d, "an")
 		if _, err := y.Import(state); err != nil {
 			t.Fatal(err)
 		}
-		if len(y.TakeLapsed("m1", 9)) > 0 {
+		if len(y.TakeResubmissions("m1", 9)) > 0 {
 			t.Errorf("%s: given before the server has told what it has", name)
 		}
 		begin(epoch, nil)
-		got = append(got, y.TakeLapsed("m1", 9)...)
-		got = append(got, y.TakeLapsed("m1", 9)...)
+		got = append(got, y.TakeResubmissions("m1", 9)...)
+		got = append(got, y.TakeResubmissions("m1", 9)...)
 		if len(got) != c.want {
 			t.Errorf("%s: %d wishes, want %d", name, len(got), c.want)
 		}

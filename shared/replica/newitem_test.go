@@ -8,11 +8,11 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Between the news of an item and its own stream there is a round trip, or a network that is gone.
-func TestWhatIsPutIntoANewItemStaysInSight(t *testing.T) { // [C9]
-	state := onAirState()
-	state.People["member"] = meeting.Participant{Person: "member", Name: "Thư ký", Functions: []meeting.Function{meeting.Secretary}}
-	add := meeting.AddItem{ID: "i2", Type: meeting.Report, Brief: meeting.Brief{Title: "Hai"}}
+// An item's stream arrives a round trip after the item itself, or much later when offline.
+func TestContentOfNewItemStaysVisible(t *testing.T) { // [C9]
+	state := liveState()
+	state.People["member"] = meeting.Participant{Person: "member", Name: "Thư ký", Roles: []meeting.Role{meeting.Secretary}}
+	add := meeting.AddItem{ID: "i2", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Hai"}}
 	events, err := meeting.Decide(state, meeting.Actor{Person: "member"}, add, noon)
 	if err != nil {
 		t.Fatal(err)
@@ -23,15 +23,15 @@ func TestWhatIsPutIntoANewItemStaysInSight(t *testing.T) { // [C9]
 	}
 	for name, news := range map[string]func(*client){
 		"as an event": func(c *client) {
-			c.take(standing("meeting/m1", "e", 5, state))
-			c.take(protocol.Message{Type: protocol.TypeEvent, Stream: "meeting/m1", Seq: 6, Command: "k0", At: noon, By: "member", Body: added})
+			c.receive(snapshotMessage("meeting/m1", "e", 5, state))
+			c.receive(protocol.Message{Type: protocol.TypeEvent, Stream: "meeting/m1", Seq: 6, Command: "k0", At: noon, By: "member", Body: added})
 		},
-		"in a snapshot": func(c *client) { c.take(standing("meeting/m1", "e", 6, meeting.Apply(state, events[0]))) },
+		"in a snapshot": func(c *client) { c.receive(snapshotMessage("meeting/m1", "e", 6, meeting.Apply(state, events[0]))) },
 	} {
 		c := newClient(t, "member")
 		c.Open("m1")
 		c.welcome()
-		c.take(standing("meeting/m1", "e", 5, state))
+		c.receive(snapshotMessage("meeting/m1", "e", 5, state))
 		for i, wish := range []meeting.Command{add, attach("i2"), attach("i1")} {
 			if _, err := c.Submit(noon, fmt.Sprint("k", i), "meeting/m1", wish); err != nil {
 				t.Fatal(err)

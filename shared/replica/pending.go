@@ -13,42 +13,38 @@ import (
 	"phonghop/shared/text"
 )
 
-// pending is a command that the server has not answered yet, or answered but
-// not yet shown.
-type pending struct {
+// pendingCommand is a command that the server has not acknowledged, or whose events have not arrived yet.
+type pendingCommand struct {
 	id      string
 	stream  string
 	meeting string
-	command meeting.Command // nil when this program does not know it
+	command meeting.Command // nil if this version does not know the kind
 	body    json.RawMessage
-	at      time.Time // the server's time when it was submitted, as guessed
-	// landed says that events of it were confirmed: it is not predicted again.
-	landed bool
-	// acked says that it is carried out; it stays until the confirmed state
-	// has come to the positions.
+	at      time.Time // estimated server time at submission
+	// applied is true once one of its events is confirmed; it is then no longer predicted.
+	applied bool
+	// acked is true once the server has executed it. It stays pending until the confirmed state reaches positions.
 	acked     bool
 	positions []protocol.Position
-	// settled says that it was told to be done before: it is shown only until
-	// the confirmed state has come as far as it was then.
+	// settled is true if it was already reported as done. It is predicted only until the confirmed state catches up.
 	settled bool
-	// again says that the server could not do it when it was asked.
-	again bool
+	// needsRetry is true after a transient refusal.
+	needsRetry bool
 }
 
-// Pending is a command that waits.
+// Pending describes a command in the outbox.
 type Pending struct {
 	ID      string
 	Stream  string
-	Command meeting.Command // nil when an older program had submitted it
+	Command meeting.Command // nil if another program version submitted an unknown kind
 	At      time.Time
-	// Acknowledged says that the server has carried it out; only the events
-	// are still under way.
+	// Acknowledged is true if the server has executed it and only its events are outstanding.
 	Acknowledged bool
-	// Settled says that it was done before this program started.
+	// Settled is true if it completed before this process started.
 	Settled bool
 }
 
-// Pending lists the commands that wait, in order.
+// Pending returns the pending commands in order.
 func (r *Replica) Pending() []Pending {
 	out := make([]Pending, len(r.pending))
 	for i, p := range r.pending {
@@ -57,27 +53,25 @@ func (r *Replica) Pending() []Pending {
 	return out
 }
 
-// PendingCount is how many commands wait.
+// PendingCount returns the number of pending commands.
 func (r *Replica) PendingCount() int { return len(r.pending) }
 
-// Submit takes a command on a stream of a meeting. Its effect shows at once,
-// where Decide foresees one; it is sent now or with the next connection, and
-// answered by exactly one entry in Effects.Done or Effects.Refused; a place
-// that waits is done, too, when a later one takes its turn. The id
-// must be random: unique among all commands of all clients.
+// Submit queues a command on one of a meeting's streams and predicts its effect where possible. It is sent now or on
+// the next connection, and yields exactly one entry in Effects.Done or Effects.Refused. A pending reading position is
+// also done when a later one supersedes it. id must be random and unique across all clients.
 func (r *Replica) Submit(local time.Time, id, stream string, c meeting.Command) (Effects, error) {
 	var e Effects
 	name, ok := protocol.ParseStream(stream)
 	if !ok || name.Meeting == "" {
 		return e, fmt.Errorf("%w: stream %q", ErrCommand, stream)
 	}
-	if err := r.unused(id); err != nil {
+	if err := r.checkCommandID(id); err != nil {
 		return e, err
 	}
 	r.supersede(stream, c, &e)
 	body, err := meeting.EncodeCommand(c)
-	p := &pending{id: id, stream: stream, meeting: name.Meeting, command: c, body: body, at: r.ServerTime(local)}
-	if err := r.line(p, err); err != nil {
+	p := &pendingCommand{id: id, stream: stream, meeting: name.Meeting, command: c, body: body, at: r.ServerTime(local)}
+	if err := r.enqueue(p, err); err != nil {
 		return e, err
 	}
 	f := r.meeting(name.Meeting)
@@ -85,7 +79,7 @@ func (r *Replica) Submit(local time.Time, id, stream string, c meeting.Command) 
 		r.rebase(f, &e)
 	} else {
 		r.predict(f, p)
-		e.change(f.touched...)
+		e.markChanged(f.touched...)
 	}
 	if r.phase == ready {
 		e.Send = append(e.Send, r.message(p))
@@ -93,18 +87,18 @@ func (r *Replica) Submit(local time.Time, id, stream string, c meeting.Command) 
 	return e, nil
 }
 
-// unused checks a command's id.
-func (r *Replica) unused(id string) error {
-	if !text.ValidID(id) || slices.ContainsFunc(r.pending, func(p *pending) bool { return p.id == id }) {
+// checkCommandID checks that id is valid and not already pending.
+func (r *Replica) checkCommandID(id string) error {
+	if !text.ValidID(id) || slices.ContainsFunc(r.pending, func(p *pendingCommand) bool { return p.id == id }) {
 		return fmt.Errorf("%w: id %q", ErrCommand, id)
 	}
 	return nil
 }
 
-// line puts a command behind those that wait, if it could be encoded.
-func (r *Replica) line(p *pending, err error) error {
+// enqueue appends a command to the outbox. err is the result of encoding it.
+func (r *Replica) enqueue(p *pendingCommand, err error) error {
 	if len(r.pending) >= MaxPending {
-		i := slices.IndexFunc(r.pending, func(p *pending) bool { return p.settled })
+		i := slices.IndexFunc(r.pending, func(p *pendingCommand) bool { return p.settled })
 		if i < 0 {
 			return ErrFull
 		}
@@ -113,24 +107,23 @@ func (r *Replica) line(p *pending, err error) error {
 	if err != nil {
 		return fmt.Errorf("%w: %w", ErrCommand, err)
 	}
-	if len(p.body) > MaxCommand {
+	if len(p.body) > MaxCommandSize {
 		return fmt.Errorf("%w: %s of %d bytes", ErrCommand, p.command.Kind(), len(p.body))
 	}
 	r.pending = append(r.pending, p)
 	return nil
 }
 
-// supersede drops the place of a document that waits unanswered where a later
-// one is kept: of a day without the server one place of each document is sent.
-// Should the server have it already, it counts there, before the later one.
+// supersede drops an unacknowledged reading position when a later one for the same document is submitted, so a day
+// offline sends only one per document. If the server already has the earlier one, it applies before the later one.
 func (r *Replica) supersede(stream string, c meeting.Command, e *Effects) {
-	later, ok := c.(meeting.KeepPlace)
+	later, ok := c.(meeting.SaveReadingPosition)
 	if !ok {
 		return
 	}
-	r.pending = slices.DeleteFunc(r.pending, func(p *pending) bool {
-		earlier, ok := p.command.(meeting.KeepPlace)
-		if !ok || p.stream != stream || p.acked || meeting.SheetOf(earlier) != meeting.SheetOf(later) {
+	r.pending = slices.DeleteFunc(r.pending, func(p *pendingCommand) bool {
+		earlier, ok := p.command.(meeting.SaveReadingPosition)
+		if !ok || p.stream != stream || p.acked || meeting.TargetLayer(earlier) != meeting.TargetLayer(later) {
 			return false
 		}
 		e.Done = append(e.Done, p.id)
@@ -138,42 +131,42 @@ func (r *Replica) supersede(stream string, c meeting.Command, e *Effects) {
 	})
 }
 
-// message tells the server a command, and which one it must not overtake: that
-// one may have been refused for the moment, while this one was under way.
-func (r *Replica) message(p *pending) protocol.Message {
-	p.again = false
+// message builds the wire message for a command. After names the command that it must not overtake, which may have
+// been refused transiently while this one was in flight.
+func (r *Replica) message(p *pendingCommand) protocol.Message {
+	p.needsRetry = false
 	m := protocol.Message{Type: protocol.TypeCommand, Command: p.id, Stream: p.stream, Body: p.body}
 	for _, o := range r.pending {
 		if o == p {
 			break
 		}
-		if !o.acked && o.meeting == p.meeting && private(o.stream) == private(p.stream) {
+		if !o.acked && o.meeting == p.meeting && isPrivateStream(o.stream) == isPrivateStream(p.stream) {
 			m.After = o.id
 		}
 	}
 	return m
 }
 
-func private(stream string) bool {
+func isPrivateStream(stream string) bool {
 	name, _ := protocol.ParseStream(stream)
 	return name.Private
 }
 
-// Again sends what the server could not do when it was asked, in its order.
-func (r *Replica) Again() Effects {
+// Retry resends, in order, the commands that were refused transiently.
+func (r *Replica) Retry() Effects {
 	var e Effects
 	for _, p := range r.pending {
-		if p.again && !p.acked && r.phase == ready {
+		if p.needsRetry && !p.acked && r.phase == ready {
 			e.Send = append(e.Send, r.message(p))
 		}
 	}
 	return e
 }
 
-// done takes the word that a command is durable. Its events came before, on
-// the streams that were followed then.
-func (r *Replica) done(m protocol.Message, e *Effects) {
-	i := slices.IndexFunc(r.pending, func(p *pending) bool { return p.id == m.Command })
+// handleDone handles the acknowledgement that a command is durable. Its events arrived earlier on the subscribed
+// streams.
+func (r *Replica) handleDone(m protocol.Message, e *Effects) {
+	i := slices.IndexFunc(r.pending, func(p *pendingCommand) bool { return p.id == m.Command })
 	if i < 0 {
 		return
 	}
@@ -182,44 +175,44 @@ func (r *Replica) done(m protocol.Message, e *Effects) {
 	if p.meeting == "" {
 		return
 	}
-	// A meeting that was not there, or not for this person, may be now.
+	// A meeting that was missing or denied may be available now.
 	if f := r.meeting(p.meeting); f.open && f.status() == Denied {
-		e.subscribe(ask(&f.link, protocol.MeetingStream(f.id)))
+		e.subscribe(requestStream(&f.subscription, protocol.MeetingStream(f.id)))
 	}
 }
 
-func (r *Replica) refused(m protocol.Message, e *Effects) {
-	i := slices.IndexFunc(r.pending, func(p *pending) bool { return p.id == m.Command })
+func (r *Replica) handleRefused(m protocol.Message, e *Effects) {
+	i := slices.IndexFunc(r.pending, func(p *pendingCommand) bool { return p.id == m.Command })
 	if i < 0 {
 		return
 	}
 	p := r.pending[i]
-	if protocol.ForNow(m.Code) {
-		p.again, e.Later = true, m.Code
+	if protocol.IsTransient(m.Code) {
+		p.needsRetry, e.RetryCode = true, m.Code
 		return
 	}
 	r.pending = slices.Delete(r.pending, i, i+1)
 	e.Refused = append(e.Refused, Refused{p.id, p.stream, p.command, m.Code, m.What})
-	e.Over = true
-	r.rebaseOf(p, e)
+	e.SaveOutbox = true
+	r.rebaseFor(p, e)
 }
 
-// landed notes that an event of one's own command was confirmed.
-func (r *Replica) landed(ev protocol.Event) {
+// markApplied records that an event of one of the user's pending commands is confirmed.
+func (r *Replica) markApplied(ev protocol.Event) {
 	if ev.Command == "" || ev.By != string(r.opt.Person) {
 		return
 	}
 	for _, p := range r.pending {
 		if p.id == ev.Command {
-			p.landed = true
+			p.applied = true
 		}
 	}
 }
 
-// settle removes the commands whose events are all confirmed.
+// settle completes the acknowledged commands whose events are all confirmed.
 func (r *Replica) settle(e *Effects) {
-	var changed []*pending
-	r.pending = slices.DeleteFunc(r.pending, func(p *pending) bool {
+	var changed []*pendingCommand
+	r.pending = slices.DeleteFunc(r.pending, func(p *pendingCommand) bool {
 		if !p.acked || !r.reached(p.positions) {
 			return false
 		}
@@ -229,19 +222,19 @@ func (r *Replica) settle(e *Effects) {
 		p.settled = true
 		changed = append(changed, p)
 		if len(p.positions) == 0 {
-			e.Over = true
+			e.SaveOutbox = true
 		} else if len(r.settled) < MaxPending {
 			r.settled = append(r.settled, p)
 		}
 		return true
 	})
 	for _, p := range changed {
-		r.rebaseOf(p, e)
+		r.rebaseFor(p, e)
 	}
 }
 
-// rebaseOf predicts anew what a command was about.
-func (r *Replica) rebaseOf(p *pending, e *Effects) {
+// rebaseFor recomputes the prediction for the meeting or tasks that a command targets.
+func (r *Replica) rebaseFor(p *pendingCommand, e *Effects) {
 	if p.meeting == "" {
 		r.rebaseTasks(e)
 		return
@@ -249,18 +242,16 @@ func (r *Replica) rebaseOf(p *pending, e *Effects) {
 	r.rebase(r.meeting(p.meeting), e)
 }
 
-// Settled counts the commands that are done and still go out with the outbox:
-// a device that kept this without the states of that time, and starts without
-// the server, would show what was before them.
-func (r *Replica) Settled() int { return len(r.settled) }
+// SettledCount returns the number of completed commands that ExportOutbox still includes. Without them, a device that
+// saved the outbox but not the state would show stale data after an offline restart.
+func (r *Replica) SettledCount() int { return len(r.settled) }
 
-// ForgetSettled lets the first n of them go: the states that have what they
-// did are kept.
-func (r *Replica) ForgetSettled(n int) {
+// DiscardSettled removes the first n settled commands. Call it once the states that include their effects are saved.
+func (r *Replica) DiscardSettled(n int) {
 	r.settled = slices.Delete(r.settled, 0, min(max(n, 0), len(r.settled)))
 }
 
-// reached reports whether the followed streams have come to the positions.
+// reached reports whether the subscribed streams have reached the positions.
 func (r *Replica) reached(all []protocol.Position) bool {
 	for _, at := range all {
 		name, ok := protocol.ParseStream(at.Stream)
@@ -286,22 +277,22 @@ func (r *Replica) rebaseAll(e *Effects) {
 	r.rebaseTasks(e)
 }
 
-// rebase predicts anew, from the confirmed state: what waits, in order. A
-// command that makes no sense there any more is not shown; the server answers.
-func (r *Replica) rebase(f *followed, e *Effects) {
-	e.change(f.touched...)
+// rebase recomputes the prediction by applying the pending commands to the confirmed state, in order. A command that
+// no longer applies is not shown; the server decides it.
+func (r *Replica) rebase(f *meetingSub, e *Effects) {
+	e.markChanged(f.touched...)
 	f.predicted, f.touched = f.confirmed, nil
 	f.notes.predicted = f.notes.confirmed
 	for _, p := range r.pending {
-		if p.meeting == f.id && !p.landed {
+		if p.meeting == f.id && !p.applied {
 			r.predict(f, p)
 		}
 	}
-	e.change(f.touched...)
+	e.markChanged(f.touched...)
 }
 
-// predict shows one more command on top of the prediction.
-func (r *Replica) predict(f *followed, p *pending) {
+// predict applies a pending command to the predicted state.
+func (r *Replica) predict(f *meetingSub, p *pendingCommand) {
 	if p.command == nil {
 		return
 	}
@@ -314,17 +305,17 @@ func (r *Replica) predict(f *followed, p *pending) {
 		return
 	}
 	for _, ev := range events {
-		if !foreseen(ev.Body) {
+		if !isPredictable(ev.Body) {
 			continue
 		}
 		stream := protocol.MeetingStream(f.id)
-		if ev.Desk || ev.Absence || ev.To != "" {
-			if !f.predicted.MayHear(r.opt.Person, ev) {
-				continue // what others are told
+		if ev.Secretariat || ev.Absence || ev.To != "" {
+			if !f.predicted.MayReceive(r.opt.Person, ev) {
+				continue // addressed to someone else
 			}
-			stream = protocol.BoxStream(f.id, string(ev.To))
-			if ev.Desk {
-				stream = protocol.DeskStream(f.id, string(ev.Item))
+			stream = protocol.InboxStream(f.id, string(ev.To))
+			if ev.Secretariat {
+				stream = protocol.SecretariatStream(f.id, string(ev.Item))
 			} else if ev.Absence {
 				stream = protocol.AbsenceStream(f.id)
 			}
@@ -335,11 +326,11 @@ func (r *Replica) predict(f *followed, p *pending) {
 			}
 			_, known := f.predicted.Contents[ev.Item]
 			_, old := f.confirmed.Items[ev.Item]
-			if old && !known && !f.begun[ev.Item] {
-				continue // of an item's content only part would be there
+			if old && !known && !f.addedLocally[ev.Item] {
+				continue // the item's content is not loaded, so it would be partial
 			}
 		} else if added, ok := ev.Body.(meeting.ItemAdded); ok {
-			f.begun[added.ID] = true
+			f.addedLocally[added.ID] = true
 		}
 		f.predicted = meeting.Apply(f.predicted, ev)
 		if !slices.Contains(f.touched, stream) {
@@ -349,30 +340,30 @@ func (r *Replica) predict(f *followed, p *pending) {
 }
 
 func (r *Replica) actor() meeting.Actor {
-	return meeting.Actor{Person: r.opt.Person, Desk: r.roster.People[r.opt.Person].Desk}
+	return meeting.Actor{Person: r.opt.Person, Admin: r.roster.People[r.opt.Person].Admin}
 }
 
-// withNames fills in what the server takes from the roster.
+// withNames fills in the fields that the server takes from the roster.
 func (r *Replica) withNames(c meeting.Command) meeting.Command {
 	switch c := c.(type) {
 	case meeting.Create:
 		if p, ok := r.roster.People[r.opt.Person]; ok {
-			c.Creator = named(c.Creator, p)
+			c.Creator = withRosterData(c.Creator, p)
 		}
 		return c
 	case meeting.OpenSitting:
-		c.Rule = poll.ForSittings(r.roster.SortedRules())
+		c.Rule = poll.SittingQuorumRule(r.roster.SortedRules())
 		return c
 	case meeting.SetParticipant:
 		if p, ok := r.roster.People[c.Participant.Person]; ok {
-			c.Participant = named(c.Participant, p)
+			c.Participant = withRosterData(c.Participant, p)
 		}
 		return c
 	}
 	return c
 }
 
-func named(p meeting.Participant, from roster.Person) meeting.Participant {
+func withRosterData(p meeting.Participant, from roster.Person) meeting.Participant {
 	p.Person, p.Name, p.Position, p.Unit, p.Order = from.ID, from.Name, from.Position, from.Unit, from.Order
 	return p
 }

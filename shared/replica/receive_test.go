@@ -15,7 +15,7 @@ import (
 
 var noon = time.Date(2026, 11, 24, 5, 0, 0, 0, time.UTC)
 
-// client is a replica with what it sent and was told.
+// client is a replica with its last effects.
 type client struct {
 	*replica.Replica
 	t    testing.TB
@@ -26,7 +26,7 @@ func newClient(t testing.TB, person string) *client {
 	return &client{t: t, Replica: replica.New(replica.Options{Person: meeting.PersonID(person), Client: "c", Program: "test"})}
 }
 
-func (c *client) take(m protocol.Message) replica.Effects {
+func (c *client) receive(m protocol.Message) replica.Effects {
 	c.t.Helper()
 	e, err := c.Receive(noon, m)
 	if err != nil {
@@ -38,43 +38,42 @@ func (c *client) take(m protocol.Message) replica.Effects {
 
 func (c *client) welcome() {
 	c.Connected(noon)
-	c.take(protocol.Message{Type: protocol.TypeWelcome, Now: noon, Person: "member", Room: "room-1"})
+	c.receive(protocol.Message{Type: protocol.TypeWelcome, Now: noon, Person: "member", Room: "room-1"})
 }
 
-// onAir is a meeting with one running item and a document, as the member
-// follows it.
-func onAir(t testing.TB) *client {
+// newLiveClient returns the member's client, subscribed to a meeting with one running item and a document.
+func newLiveClient(t testing.TB) *client {
 	c := newClient(t, "member")
 	c.Open("m1")
 	c.welcome()
-	c.take(standing("meeting/m1", "e", 5, onAirState()))
-	c.take(standing("item/m1/i1", "e", 3, onAirContent()))
+	c.receive(snapshotMessage("meeting/m1", "e", 5, liveState()))
+	c.receive(snapshotMessage("item/m1/i1", "e", 3, liveContent()))
 	if s, _ := c.Status("item/m1/i1"); s != replica.Live {
 		t.Fatalf("the item is %v", s)
 	}
 	return c
 }
 
-func onAirState() meeting.State {
+func liveState() meeting.State {
 	return meeting.State{
 		Description: meeting.Description{Title: "Phiên họp"}, Phase: meeting.Open, Presiding: "head", Current: "i1",
 		People: map[meeting.PersonID]meeting.Participant{
-			"head":   {Person: "head", Name: "Chủ tịch", Functions: []meeting.Function{meeting.Chair}},
+			"head":   {Person: "head", Name: "Chủ tịch", Roles: []meeting.Role{meeting.Chair}},
 			"member": {Person: "member", Name: "Ủy viên", Member: true},
 		},
 		Agenda:   []meeting.ItemID{"i1"},
-		Items:    map[meeting.ItemID]meeting.AgendaItem{"i1": {ID: "i1", Kind: meeting.Report, Brief: meeting.Brief{Title: "Một"}, State: meeting.Running}},
+		Items:    map[meeting.ItemID]meeting.AgendaItem{"i1": {ID: "i1", Kind: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}, State: meeting.Running}},
 		Sittings: []meeting.Sitting{{Started: noon, Presided: []meeting.PersonID{"head"}}},
 	}
 }
 
-func onAirContent() meeting.Content {
-	return meeting.Content{Brief: meeting.Brief{Title: "Một"}, Presenter: "member", Documents: []meeting.Document{
+func liveContent() meeting.Content {
+	return meeting.Content{Details: meeting.ItemDetails{Title: "Một"}, Presenter: "member", Documents: []meeting.Document{
 		{ID: "d1", Title: "Báo cáo", Versions: []meeting.Version{{Number: 1, Hash: hash("a"), Name: "a.pdf", Pages: 9, Bytes: 9}}},
 	}}
 }
 
-func standing(stream, epoch string, seq uint64, state any) protocol.Message {
+func snapshotMessage(stream, epoch string, seq uint64, state any) protocol.Message {
 	data, err := json.Marshal(state)
 	if err != nil {
 		panic(err)
@@ -82,8 +81,8 @@ func standing(stream, epoch string, seq uint64, state any) protocol.Message {
 	return protocol.Message{Type: protocol.TypeStream, Stream: stream, Epoch: epoch, Seq: seq, Snapshot: data}
 }
 
-func turned(seq uint64, page int, command, by string) protocol.Message {
-	body, err := meeting.EncodeBody(meeting.PageShown{Place: meeting.Place{Document: "d1", Version: 1, Page: page}})
+func pageShownMessage(seq uint64, page int, command, by string) protocol.Message {
+	body, err := meeting.EncodeBody(meeting.PageShown{PageRef: meeting.PageRef{Document: "d1", Version: 1, Page: page}})
 	if err != nil {
 		panic(err)
 	}
@@ -96,15 +95,15 @@ func (c *client) page() int {
 }
 
 func show(page int) meeting.Command {
-	return meeting.Show{Item: "i1", Place: meeting.Place{Document: "d1", Page: page}}
+	return meeting.ShowPage{Item: "i1", PageRef: meeting.PageRef{Document: "d1", Page: page}}
 }
 
-func TestResumeOverlapsWhatIsHeld(t *testing.T) { // [R5]
-	c := onAir(t)
+func TestResumeOverlapsCachedEvents(t *testing.T) { // [R5]
+	c := newLiveClient(t)
 	c.Disconnected()
 	c.welcome()
-	body := func(page int) json.RawMessage { return turned(0, page, "", "member").Body }
-	c.take(protocol.Message{Type: protocol.TypeStream, Stream: "item/m1/i1", Epoch: "e", Seq: 5, Events: []protocol.Event{
+	body := func(page int) json.RawMessage { return pageShownMessage(0, page, "", "member").Body }
+	c.receive(protocol.Message{Type: protocol.TypeStream, Stream: "item/m1/i1", Epoch: "e", Seq: 5, Events: []protocol.Event{
 		{Seq: 3, At: noon, Body: body(2)}, {Seq: 4, At: noon, Body: body(4)}, {Seq: 5, At: noon, Body: body(5)},
 	}})
 	if at, _ := c.Position("item/m1/i1"); at.Seq != 5 || c.page() != 5 {
@@ -112,8 +111,8 @@ func TestResumeOverlapsWhatIsHeld(t *testing.T) { // [R5]
 	}
 }
 
-func TestEventsThatDoNotFitAreAskedForAfresh(t *testing.T) { // [R6]
-	body := turned(0, 2, "", "member").Body
+func TestMismatchedEventsTriggerSnapshotRequest(t *testing.T) { // [R6]
+	body := pageShownMessage(0, 2, "", "member").Body
 	for name, m := range map[string]protocol.Message{
 		"of another history": {Epoch: "other", Seq: 4, Events: []protocol.Event{{Seq: 4, At: noon, Body: body}}},
 		"after a gap":        {Epoch: "e", Seq: 5, Events: []protocol.Event{{Seq: 5, At: noon, Body: body}}},
@@ -122,11 +121,11 @@ func TestEventsThatDoNotFitAreAskedForAfresh(t *testing.T) { // [R6]
 		"older than held":    {Epoch: "e", Seq: 2},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c := onAir(t)
+			c := newLiveClient(t)
 			c.Disconnected()
 			c.welcome()
 			m.Type, m.Stream = protocol.TypeStream, "item/m1/i1"
-			e := c.take(m)
+			e := c.receive(m)
 			want := protocol.Position{Stream: "item/m1/i1"}
 			if len(e.Send) != 1 || e.Send[0].Type != protocol.TypeSubscribe || len(e.Send[0].Streams) != 1 || e.Send[0].Streams[0] != want {
 				t.Fatalf("sent %+v", e.Send)
@@ -141,19 +140,19 @@ func TestEventsThatDoNotFitAreAskedForAfresh(t *testing.T) { // [R6]
 	}
 }
 
-func TestAnEventThatComesTwiceCountsOnce(t *testing.T) { // [R3]
-	c := onAir(t)
+func TestDuplicateEventIsIgnored(t *testing.T) { // [R3]
+	c := newLiveClient(t)
 	recalled := protocol.Message{Type: protocol.TypeEvent, Stream: "item/m1/i1", Seq: 4, At: noon, Body: []byte(`{"kind":"followers.recalled","v":1}`)}
-	c.take(recalled)
-	c.take(recalled)
+	c.receive(recalled)
+	c.receive(recalled)
 	if s, _ := c.Confirmed("m1"); s.Contents["i1"].Recalls != 1 {
 		t.Errorf("recalled %d times", s.Contents["i1"].Recalls)
 	}
 }
 
-func TestADroppedStreamIsForgottenAtOnce(t *testing.T) { // [A6]
-	c := onAir(t)
-	e := c.take(protocol.Message{Type: protocol.TypeDropped, Stream: "item/m1/i1", Code: protocol.CodeNotFound})
+func TestDroppedStreamIsEvicted(t *testing.T) { // [A6]
+	c := newLiveClient(t)
+	e := c.receive(protocol.Message{Type: protocol.TypeDropped, Stream: "item/m1/i1", Code: protocol.CodeNotFound})
 	s, _ := c.Meeting("m1")
 	if _, held := s.Contents["i1"]; held || len(e.Lost) != 1 {
 		t.Errorf("held %v, lost %+v", held, e.Lost)
@@ -161,93 +160,93 @@ func TestADroppedStreamIsForgottenAtOnce(t *testing.T) { // [A6]
 	if _, ok := c.Position("item/m1/i1"); ok {
 		t.Error("a position is left")
 	}
-	// "unavailable" says nothing about the audience.
-	c = onAir(t)
-	c.take(protocol.Message{Type: protocol.TypeDropped, Stream: "item/m1/i1", Code: protocol.CodeUnavailable})
+	// "unavailable" does not mean a loss of access.
+	c = newLiveClient(t)
+	c.receive(protocol.Message{Type: protocol.TypeDropped, Stream: "item/m1/i1", Code: protocol.CodeUnavailable})
 	if s, _ := c.Meeting("m1"); len(s.Contents["i1"].Documents) != 1 {
 		t.Error("the documents are gone")
 	}
 }
 
-func TestADropOfTheTimeBeforeIsPassedOver(t *testing.T) { // [A6]
-	c := onAir(t)
+func TestStaleDropIsIgnored(t *testing.T) { // [A6]
+	c := newLiveClient(t)
 	c.Disconnected()
 	c.welcome()
-	e := c.take(protocol.Message{Type: protocol.TypeDropped, Stream: "item/m1/i1", Code: protocol.CodeNotFound})
+	e := c.receive(protocol.Message{Type: protocol.TypeDropped, Stream: "item/m1/i1", Code: protocol.CodeNotFound})
 	if len(e.Lost) != 0 {
 		t.Errorf("lost %+v, while the answer is under way", e.Lost)
 	}
 }
 
-func TestAConfirmedCommandIsNotShownOverWhatCameLater(t *testing.T) { // [C9]
-	c := onAir(t)
+func TestConfirmedCommandDoesNotOverrideLaterEvents(t *testing.T) { // [C9]
+	c := newLiveClient(t)
 	if _, err := c.Submit(noon, "k1", "meeting/m1", show(3)); err != nil {
 		t.Fatal(err)
 	}
 	if c.page() != 3 {
 		t.Fatalf("page %d is shown, before any answer", c.page())
 	}
-	c.take(turned(4, 3, "k1", "member"))
-	c.take(turned(5, 7, "k2", "member")) // from this person's other device
+	c.receive(pageShownMessage(4, 3, "k1", "member"))
+	c.receive(pageShownMessage(5, 7, "k2", "member")) // from the user's other device
 	if c.page() != 7 {
 		t.Errorf("page %d", c.page())
 	}
-	e := c.take(protocol.Message{Type: protocol.TypeDone, Command: "k1", Positions: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: 4}}})
+	e := c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1", Positions: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: 4}}})
 	if len(e.Done) != 1 || c.page() != 7 {
 		t.Errorf("done %v, page %d", e.Done, c.page())
 	}
 }
 
 func TestDoneWaitsForTheEvents(t *testing.T) { // [C9]
-	c := onAir(t)
+	c := newLiveClient(t)
 	if _, err := c.Submit(noon, "k1", "meeting/m1", show(3)); err != nil {
 		t.Fatal(err)
 	}
-	e := c.take(protocol.Message{Type: protocol.TypeDone, Command: "k1", Positions: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: 4}}})
+	e := c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1", Positions: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: 4}}})
 	if len(e.Done) != 0 || c.page() != 3 || !c.Pending()[0].Acknowledged {
 		t.Fatalf("done %v, page %d, %+v", e.Done, c.page(), c.Pending())
 	}
-	if e = c.take(turned(4, 3, "k1", "member")); len(e.Done) != 1 || c.page() != 3 || c.PendingCount() != 0 {
+	if e = c.receive(pageShownMessage(4, 3, "k1", "member")); len(e.Done) != 1 || c.page() != 3 || c.PendingCount() != 0 {
 		t.Errorf("done %v, page %d", e.Done, c.page())
 	}
 }
 
-func TestACreatedMeetingIsAskedForAgain(t *testing.T) { // [S6]
+func TestCreatedMeetingIsResubscribed(t *testing.T) { // [S6]
 	c := newClient(t, "member")
 	c.Open("m9")
 	c.welcome()
-	c.take(protocol.Message{Type: protocol.TypeStream, Stream: "meeting/m9", Code: protocol.CodeNotFound})
+	c.receive(protocol.Message{Type: protocol.TypeStream, Stream: "meeting/m9", Code: protocol.CodeNotFound})
 	if s, code := c.Status("meeting/m9"); s != replica.Denied || code != protocol.CodeNotFound {
 		t.Fatalf("%v %s", s, code)
 	}
 	if _, err := c.Submit(noon, "k1", "meeting/m9", meeting.Create{Description: meeting.Description{Title: "Họp"}}); err != nil {
 		t.Fatal(err)
 	}
-	e := c.take(protocol.Message{Type: protocol.TypeDone, Command: "k1", Positions: []protocol.Position{{Stream: "meeting/m9", Epoch: "e", Seq: 2}}})
+	e := c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1", Positions: []protocol.Position{{Stream: "meeting/m9", Epoch: "e", Seq: 2}}})
 	if len(e.Send) != 1 || e.Send[0].Type != protocol.TypeSubscribe || len(e.Done) != 0 {
 		t.Fatalf("sent %+v, done %v", e.Send, e.Done)
 	}
-	if e = c.take(standing("meeting/m9", "e", 2, meeting.State{Phase: meeting.Published})); len(e.Done) != 1 {
+	if e = c.receive(snapshotMessage("meeting/m9", "e", 2, meeting.State{Phase: meeting.Published})); len(e.Done) != 1 {
 		t.Errorf("done %v", e.Done)
 	}
 }
 
-func TestAnItemThatWasNotToBeHadIsAskedForAfterASnapshot(t *testing.T) { // [A5]
-	c := onAir(t)
-	c.take(protocol.Message{Type: protocol.TypeDropped, Stream: "item/m1/i1", Code: protocol.CodeNotFound})
-	c.take(protocol.Message{Type: protocol.TypeEvent, Stream: "meeting/m1", Seq: 9, At: noon, Body: []byte(`{"kind":"sitting.paused","v":1}`)})
-	e := c.take(standing("meeting/m1", "e", 9, onAirState()))
+func TestDeniedItemIsRetriedAfterSnapshot(t *testing.T) { // [A5]
+	c := newLiveClient(t)
+	c.receive(protocol.Message{Type: protocol.TypeDropped, Stream: "item/m1/i1", Code: protocol.CodeNotFound})
+	c.receive(protocol.Message{Type: protocol.TypeEvent, Stream: "meeting/m1", Seq: 9, At: noon, Body: []byte(`{"kind":"sitting.paused","v":1}`)})
+	e := c.receive(snapshotMessage("meeting/m1", "e", 9, liveState()))
 	if len(e.Send) != 1 || len(e.Send[0].Streams) != 1 || e.Send[0].Streams[0].Stream != "item/m1/i1" {
 		t.Errorf("sent %+v", e.Send)
 	}
 }
 
-func TestAnotherRoomIsNotBelieved(t *testing.T) { // [M6]
+func TestWelcomeFromOtherRoomIsRejected(t *testing.T) { // [M6]
 	for name, m := range map[string]protocol.Message{
 		"person": {Type: protocol.TypeWelcome, Person: "head", Room: "room-1"},
 		"room":   {Type: protocol.TypeWelcome, Person: "member", Room: "room-2"},
 	} {
-		c := onAir(t)
+		c := newLiveClient(t)
 		c.Disconnected()
 		c.Connected(noon)
 		if _, err := c.Receive(noon, m); !errors.Is(err, replica.ErrOtherRoom) {
@@ -260,32 +259,32 @@ func TestAnotherRoomIsNotBelieved(t *testing.T) { // [M6]
 }
 
 func TestSubmitRefusesWhatCannotBeSent(t *testing.T) { // [C2]
-	c := onAir(t)
+	c := newLiveClient(t)
 	for name, err := range map[string]error{
-		"stream": second(c.Submit(noon, "k1", "room", show(1))),
-		"id":     second(c.Submit(noon, "not an id", "meeting/m1", show(1))),
-		"length": second(c.Submit(noon, "k1", "meeting/m1", meeting.Describe{Description: meeting.Description{Title: strings.Repeat("x", replica.MaxCommand)}})),
+		"stream": errOf(c.Submit(noon, "k1", "room", show(1))),
+		"id":     errOf(c.Submit(noon, "not an id", "meeting/m1", show(1))),
+		"length": errOf(c.Submit(noon, "k1", "meeting/m1", meeting.Describe{Description: meeting.Description{Title: strings.Repeat("x", replica.MaxCommandSize)}})),
 	} {
 		if !errors.Is(err, replica.ErrCommand) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
 	for i := range replica.MaxPending {
-		if _, err := c.Submit(noon, fmt.Sprint("k", i), "meeting/m1", meeting.AskPresenter{Item: "i1"}); err != nil {
+		if _, err := c.Submit(noon, fmt.Sprint("k", i), "meeting/m1", meeting.RequestPresenter{Item: "i1"}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := second(c.Submit(noon, "k0", "meeting/m1", show(1))); !errors.Is(err, replica.ErrCommand) {
+	if err := errOf(c.Submit(noon, "k0", "meeting/m1", show(1))); !errors.Is(err, replica.ErrCommand) {
 		t.Errorf("taken id: %v", err)
 	}
-	if err := second(c.Submit(noon, "more", "meeting/m1", show(1))); !errors.Is(err, replica.ErrFull) {
+	if err := errOf(c.Submit(noon, "more", "meeting/m1", show(1))); !errors.Is(err, replica.ErrFull) {
 		t.Errorf("too many: %v", err)
 	}
 }
 
-func second(_ replica.Effects, err error) error { return err }
+func errOf(_ replica.Effects, err error) error { return err }
 
-func TestTheClockOfTheServer(t *testing.T) { // [M5]
+func TestServerClockOffset(t *testing.T) { // [M5]
 	c := newClient(t, "member")
 	c.Connected(noon)
 	m := protocol.Message{Type: protocol.TypeWelcome, Now: noon.Add(time.Hour), Person: "member", Room: "room-1"}
@@ -297,16 +296,16 @@ func TestTheClockOfTheServer(t *testing.T) { // [M5]
 	}
 }
 
-// The server's clock, or this device's, is set while they are connected.
-func TestTheClockIsSet(t *testing.T) { // [M5]
+// Either clock is changed while connected.
+func TestClockJumpUpdatesOffset(t *testing.T) { // [M5]
 	for _, by := range []time.Duration{time.Hour, -time.Hour, time.Second} {
-		c := onAir(t)
-		m := turned(4, 2, "", "member")
+		c := newLiveClient(t)
+		m := pageShownMessage(4, 2, "", "member")
 		m.At = noon.Add(by)
-		c.take(m)
+		c.receive(m)
 		want := by
 		if by == time.Second {
-			want = 0 // that much is the network's
+			want = 0 // within normal network delay
 		}
 		if d, _ := c.Offset(); d != want {
 			t.Errorf("offset %v after an event %v from here", d, by)
@@ -317,7 +316,7 @@ func TestTheClockIsSet(t *testing.T) { // [M5]
 func TestHelloFitsIntoAMessage(t *testing.T) { // [L1]
 	c := newClient(t, "member")
 	long := func(c string, i int) string { return fmt.Sprintf("%s%04d", strings.Repeat(c, 60), i) }
-	s := onAirState()
+	s := liveState()
 	s.Agenda, s.Items, s.Current = nil, map[meeting.ItemID]meeting.AgendaItem{}, ""
 	for i := range meeting.MaxItems {
 		id := meeting.ItemID(long("i", i))
@@ -330,9 +329,9 @@ func TestHelloFitsIntoAMessage(t *testing.T) { // [L1]
 	c.welcome()
 	for i := range 3 {
 		stream := protocol.MeetingStream(long("m", i))
-		c.take(standing(stream, strings.Repeat("e", 64), 1<<62, s))
+		c.receive(snapshotMessage(stream, strings.Repeat("e", 64), 1<<62, s))
 		for _, id := range s.Agenda {
-			c.take(standing(protocol.ItemStream(long("m", i), string(id)), strings.Repeat("e", 64), 1<<62, onAirContent()))
+			c.receive(snapshotMessage(protocol.ItemStream(long("m", i), string(id)), strings.Repeat("e", 64), 1<<62, liveContent()))
 		}
 	}
 	c.Disconnected()

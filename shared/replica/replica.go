@@ -1,15 +1,11 @@
-// Package replica is the client's engine: what the server has confirmed, what
-// this person has wished and the server has not yet answered, and what both
-// together look like.
+// Package replica is the client's synchronization engine. A Replica holds the state confirmed by the server, the
+// user's pending commands, and the predicted state that combines them.
 //
-// It has no I/O, no clock and no randomness. Whoever owns it tells it what
-// came in and what time it is, and sends what it says. It is not safe for
-// concurrent use; the states it gives out are values and may be kept.
+// It has no I/O, clock or randomness: the caller passes in messages and the time, and performs the returned Effects.
+// It is not safe for concurrent use, but the states it returns are immutable and may be retained.
 //
-// A connection goes like this: Connected, then Receive for each message, then
-// Disconnected. Commands may be submitted at any time, also without a
-// connection; they are sent again, in their order and under their ids, until
-// the server has answered each.
+// For each connection, call Connected, then Receive for each message, then Disconnected. Commands may be submitted at
+// any time, even offline. They are resent in order, with the same IDs, until the server has answered each.
 package replica
 
 import (
@@ -22,218 +18,210 @@ import (
 	"phonghop/shared/roster"
 )
 
-// Bounds of a replica.
+// Limits of a replica.
 const (
-	// MaxPending is how many commands wait for an answer at most.
+	// MaxPending is the maximum number of pending commands.
 	MaxPending = 1000
-	// MaxCommand is the size of the longest command's body, in bytes.
-	MaxCommand = protocol.MaxClientMessage - 1024
-	// streamsPerMessage keeps hello and subscribe below the bound of a
-	// client's message, with the longest names there are.
+	// MaxCommandSize is the maximum size of a command's body in bytes.
+	MaxCommandSize = protocol.MaxClientMessage - 1024
+	// streamsPerMessage keeps hello and subscribe messages below protocol.MaxClientMessage, even with the longest
+	// stream names.
 	streamsPerMessage = 150
 )
 
-// Errors of a replica.
+// Errors returned by a Replica.
 var (
-	// ErrProtocol says that the server sent what the protocol does not have.
-	// The message had no effect; the connection should be closed.
-	ErrProtocol = errors.New("replica: not understood")
-	// ErrOtherRoom says that this is another room, or another person's
-	// session, than what is kept here belongs to.
-	ErrOtherRoom = errors.New("replica: of another room or person")
-	// ErrFull says that MaxPending commands wait already.
-	ErrFull = errors.New("replica: too many commands wait")
-	// ErrCommand says that a command cannot be sent: no stream of a meeting,
-	// an id that is none or is taken, too long.
+	// ErrProtocol means that the server violated the protocol. The message had no effect, and the connection should be
+	// closed.
+	ErrProtocol = errors.New("replica: protocol violation")
+	// ErrOtherRoom means that the session or the saved data belongs to another room or person.
+	ErrOtherRoom = errors.New("replica: belongs to another room or person")
+	// ErrFull means that MaxPending commands are already pending.
+	ErrFull = errors.New("replica: too many pending commands")
+	// ErrCommand means that a command cannot be sent: its stream is not a meeting's, its ID is invalid or in use, or
+	// it is too large.
 	ErrCommand = errors.New("replica: command cannot be sent")
-	// ErrFormat says that kept bytes are damaged or of another program
-	// version. Nothing was taken over.
-	ErrFormat = errors.New("replica: kept state cannot be read")
+	// ErrFormat means that saved data is corrupt or from another program version. Nothing was imported.
+	ErrFormat = errors.New("replica: cannot read saved state")
 )
 
-// Options are what a replica is made for.
+// Options identify the user and client of a Replica.
 type Options struct {
-	// Person is who is signed in.
+	// Person is the signed-in user.
 	Person meeting.PersonID
-	// Client is the client program's random id, kept across its starts.
+	// Client is the client's random ID, which persists across restarts.
 	Client string
-	// Program names the client program and its version.
+	// Program is the client's name and version.
 	Program string
 }
 
-// Effects are what the owner has to do after an input, in the order sent,
-// changed, told.
+// Effects lists what the caller must do after an input: send messages, then refresh views, then notify the user.
 type Effects struct {
-	// Send is to be sent, in this order.
+	// Send holds the messages to send, in order.
 	Send []protocol.Message
-	// Changed names the streams whose state may look different now.
+	// Changed names the streams whose visible state may have changed.
 	Changed []string
-	// Replaced names those of them that were replaced by a snapshot, so that
-	// nothing is known of the events in between.
+	// Replaced names the changed streams that were replaced by a snapshot, so the events in between are unknown.
 	Replaced []string
-	// Done lists the commands that the server has carried out and that are
-	// part of the confirmed state now.
+	// Done lists the commands that the server has executed and the confirmed state now includes.
 	Done []string
-	// Refused lists the commands that were not carried out.
+	// Refused lists the commands that the server rejected.
 	Refused []Refused
-	// Later is the code with which the server put off commands that it could
-	// not carry out now. They wait: after a while Again sends them.
-	Later string
-	// Over says that the outbox is to be kept anew at once: an answered command
-	// is in no state, so that a program that still had it would send it again.
-	Over bool
-	// Missing names what a server restored from a backup does not have: what this
-	// person prepared as a secretary, and meetings in which he had notes.
+	// RetryCode is the code of a transient refusal. The commands stay pending; call Retry after a delay.
+	RetryCode string
+	// SaveOutbox is true if the outbox must be saved immediately: an answered command left no trace in any state, and
+	// a stale outbox would send it again.
+	SaveOutbox bool
+	// Missing names what a server restored from a backup has lost: what the user prepared as secretary, and meetings
+	// in which they had notes.
 	Missing []string
-	// Lost lists the streams that are not, or no longer, to be had.
+	// Lost lists the streams that were denied or dropped.
 	Lost []Lost
-	// Presence is passed on as it came.
+	// Presence holds the presence messages as received.
 	Presence []Presence
 }
 
-// Refused is a command that left no trace.
+// Refused describes a command that the server rejected.
 type Refused struct {
 	ID      string
 	Stream  string
-	Command meeting.Command // nil when an older program had submitted it
+	Command meeting.Command // nil if another program version submitted an unknown kind
 	Code    string
 	What    string
 }
 
-// Lost is a stream that is not to be had. Its content is no longer held when
-// the code says that it is not for this person.
+// Lost is a stream that was denied or dropped. If Code means that the user has no access, its cached state is removed.
 type Lost struct{ Stream, Code string }
 
-// Presence is what is true now on a stream.
+// Presence is a presence message with its stream.
 type Presence struct {
 	Stream string
 	protocol.Presence
 }
 
-// Status is where a stream stands.
+// Status is the subscription status of a stream.
 type Status int
 
-// The states of a stream.
+// Subscription statuses.
 const (
-	Absent  Status = iota // not followed; what is held may be old
-	Waiting               // asked for
-	Live                  // followed, up to date
-	Denied                // not to be had
+	Unsubscribed Status = iota // any cached state may be stale
+	Subscribing                // requested, no response yet
+	Live                       // subscribed and up to date
+	Denied                     // refused or dropped by the server
 )
 
-type phase int
+type connPhase int
 
 const (
-	offline phase = iota
-	greeting
+	offline connPhase = iota
+	awaitingWelcome
 	ready
 )
 
-// Replica is one client's copy of a room.
+// Replica is one client's copy of a room's state.
 type Replica struct {
 	opt     Options
-	room    string // the room's id, once known
-	phase   phase
+	room    string // room ID, once known
+	phase   connPhase
 	helloAt time.Time
 
 	offset      time.Duration
 	offsetKnown bool
 
-	people   link
-	roster   roster.State
-	meetings map[string]*followed
-	tasks    errands
-	pending  []*pending
-	// settled are commands that are done and whose effect the confirmed state
-	// has, until that state is kept.
-	settled []*pending
+	rosterSub subscription
+	roster    roster.State
+	meetings  map[string]*meetingSub
+	tasks     tasksSub
+	pending   []*pendingCommand
+	// settled holds completed commands until the confirmed state that includes them is saved.
+	settled []*pendingCommand
 }
 
-// New makes an empty replica.
+// New creates an empty replica.
 func New(opt Options) *Replica {
-	return &Replica{opt: opt, meetings: map[string]*followed{}}
+	return &Replica{opt: opt, meetings: map[string]*meetingSub{}}
 }
 
-// link is where one stream stands.
-type link struct {
-	epoch string
-	seq   uint64
-	held  bool // there is a state as of epoch and seq
-	live  bool // events go on from seq
-	// asked counts the answers that are under way. Only the last one counts.
-	asked int
-	// unwanted says that the answers under way are of no interest any more.
+// subscription tracks the position and status of one stream.
+type subscription struct {
+	epoch  string
+	seq    uint64
+	cached bool // there is a state at epoch and seq
+	live   bool // events are arriving from seq on
+	// outstanding counts the subscription responses in flight. Only the last one is used.
+	outstanding int
+	// unwanted is true if the responses in flight are to be ignored.
 	unwanted bool
-	// fresh says that the stream was asked for from its beginning.
-	fresh bool
-	code  string // why it is not to be had
+	// wantSnapshot is true if the stream was requested without a position.
+	wantSnapshot bool
+	code         string // why the stream was denied
 }
 
-func (l *link) waiting() bool { return l.asked > 0 && !l.unwanted }
+func (l *subscription) waiting() bool { return l.outstanding > 0 && !l.unwanted }
 
-func (l *link) status() Status {
+func (l *subscription) status() Status {
 	switch {
 	case l.live:
 		return Live
 	case l.waiting():
-		return Waiting
+		return Subscribing
 	case l.code != "":
 		return Denied
 	}
-	return Absent
+	return Unsubscribed
 }
 
-// cut ends whatever the lost connection had to do with the stream.
-func (l *link) cut() {
-	l.live, l.asked, l.unwanted, l.fresh, l.code = false, 0, false, false, ""
+// resetConnection clears the state that belongs to the lost connection.
+func (l *subscription) resetConnection() {
+	l.live, l.outstanding, l.unwanted, l.wantSnapshot, l.code = false, 0, false, false, ""
 }
 
-// followed is a meeting and what is known of it.
-type followed struct {
-	link
-	id        string
-	title     string // of before it was dropped
-	open      bool
-	items     map[meeting.ItemID]*link
-	layers    map[meeting.Sheet]*layer
-	sides     map[protocol.StreamName]*link // see besides
-	begun     map[meeting.ItemID]bool       // added here: they begin empty, also before their streams have come
-	notes     own
-	confirmed meeting.State
-	predicted meeting.State
-	touched   []string // the streams that the prediction changes
+// meetingSub holds the subscriptions and the states of one meeting.
+type meetingSub struct {
+	subscription
+	id           string
+	title        string // last known title, kept after eviction
+	open         bool
+	items        map[meeting.ItemID]*subscription
+	layers       map[meeting.LayerID]*layerSub
+	sideStreams  map[protocol.StreamName]*subscription // see isSideStream
+	addedLocally map[meeting.ItemID]bool               // items that start empty, even before their streams arrive
+	notes        notesSub
+	confirmed    meeting.State
+	predicted    meeting.State
+	touched      []string // streams that the prediction changes
 }
 
-func (r *Replica) meeting(id string) *followed {
+func (r *Replica) meeting(id string) *meetingSub {
 	f, ok := r.meetings[id]
 	if !ok {
-		f = &followed{id: id, items: map[meeting.ItemID]*link{}, layers: map[meeting.Sheet]*layer{}, sides: map[protocol.StreamName]*link{}}
-		f.begun = map[meeting.ItemID]bool{}
-		f.confirmed.Screens = r.roster.Screens()
+		f = &meetingSub{id: id, items: map[meeting.ItemID]*subscription{}, layers: map[meeting.LayerID]*layerSub{}, sideStreams: map[protocol.StreamName]*subscription{}}
+		f.addedLocally = map[meeting.ItemID]bool{}
+		f.confirmed.RoomProjectors = r.roster.Projectors()
 		r.meetings[id] = f
 	}
 	return f
 }
 
-func (f *followed) item(id meeting.ItemID) *link {
+func (f *meetingSub) item(id meeting.ItemID) *subscription {
 	l, ok := f.items[id]
 	if !ok {
-		l = &link{}
+		l = &subscription{}
 		f.items[id] = l
 	}
 	return l
 }
 
-// find is the link of a stream, if there is one.
-func (r *Replica) find(name protocol.StreamName) (*link, *followed) {
-	if name.OfTasks() {
+// find returns the subscription of a stream and its meeting; either may be nil.
+func (r *Replica) find(name protocol.StreamName) (*subscription, *meetingSub) {
+	if name.IsTasks() {
 		if name.Person != string(r.opt.Person) {
 			return nil, nil
 		}
-		return &r.tasks.link, nil
+		return &r.tasks.subscription, nil
 	}
 	if name.Meeting == "" {
-		return &r.people, nil
+		return &r.rosterSub, nil
 	}
 	f, ok := r.meetings[name.Meeting]
 	if !ok {
@@ -241,28 +229,28 @@ func (r *Replica) find(name protocol.StreamName) (*link, *followed) {
 	}
 	switch {
 	case name.Private:
-		return &f.notes.link, f
-	case beside(name):
-		return f.sides[name], f
+		return &f.notes.subscription, f
+	case isSideStream(name):
+		return f.sideStreams[name], f
 	case name.Document != "":
-		if l, ok := f.layers[sheetOf(name)]; ok {
-			return &l.link, f
+		if l, ok := f.layers[layerIDOf(name)]; ok {
+			return &l.subscription, f
 		}
 		return nil, f
 	case name.Item == "":
-		return &f.link, f
+		return &f.subscription, f
 	}
 	return f.items[meeting.ItemID(name.Item)], f
 }
 
-// Roster is the room's people and name, as far as known.
+// Roster returns the cached roster.
 func (r *Replica) Roster() roster.State { return r.roster }
 
-// Room is the room's id; empty before the first welcome.
+// Room returns the room's ID, or "" before the first welcome.
 func (r *Replica) Room() string { return r.room }
 
-// Meeting is a meeting as this person sees it: the confirmed state and the
-// pending commands on top. ok is false while nothing is known of it.
+// Meeting returns the predicted state of a meeting: the confirmed state with pending commands applied. ok is false if
+// nothing is known of it.
 func (r *Replica) Meeting(id string) (s meeting.State, ok bool) {
 	f, known := r.meetings[id]
 	if !known || !f.predicted.Exists() {
@@ -271,7 +259,7 @@ func (r *Replica) Meeting(id string) (s meeting.State, ok bool) {
 	return f.predicted, true
 }
 
-// Confirmed is a meeting as the server last told it.
+// Confirmed returns a meeting as last confirmed by the server.
 func (r *Replica) Confirmed(id string) (s meeting.State, ok bool) {
 	f, known := r.meetings[id]
 	if !known || !f.confirmed.Exists() {
@@ -280,44 +268,43 @@ func (r *Replica) Confirmed(id string) (s meeting.State, ok bool) {
 	return f.confirmed, true
 }
 
-// Status tells where a stream stands; code says why it is denied.
+// Status returns a stream's subscription status and, if it is denied, the refusal code.
 func (r *Replica) Status(stream string) (s Status, code string) {
 	name, ok := protocol.ParseStream(stream)
 	if !ok {
-		return Absent, ""
+		return Unsubscribed, ""
 	}
 	l, _ := r.find(name)
 	if l == nil {
-		return Absent, ""
+		return Unsubscribed, ""
 	}
 	return l.status(), l.code
 }
 
-// Position is how far a stream is held; ok is false when nothing is.
+// Position returns the cached position of a stream. ok is false if nothing is cached.
 func (r *Replica) Position(stream string) (p protocol.Position, ok bool) {
 	name, valid := protocol.ParseStream(stream)
 	if !valid {
 		return p, false
 	}
 	l, _ := r.find(name)
-	if l == nil || !l.held {
+	if l == nil || !l.cached {
 		return p, false
 	}
 	return protocol.Position{Stream: stream, Epoch: l.epoch, Seq: l.seq}, true
 }
 
-// Ready reports whether the server has welcomed this connection.
+// Ready reports whether the server's welcome has arrived on this connection.
 func (r *Replica) Ready() bool { return r.phase == ready }
 
-// Offset is the server's clock minus this device's; ok is false before the
-// first welcome.
+// Offset returns the server's clock minus the device's. ok is false before the first welcome.
 func (r *Replica) Offset() (d time.Duration, ok bool) { return r.offset, r.offsetKnown }
 
-// ServerTime is what the server's clock shows when the device's shows local.
+// ServerTime converts a time on the device's clock to the server's clock.
 func (r *Replica) ServerTime(local time.Time) time.Time { return local.Add(r.offset) }
 
-// Try tells whether a command would be carried out as things look now: nil,
-// or the *meeting.Refusal. Screens ask it which buttons are live.
+// Try checks a command against the predicted state and returns nil or a *meeting.Refusal. The UI uses it to enable
+// buttons.
 func (r *Replica) Try(local time.Time, id string, c meeting.Command) error {
 	var s meeting.State
 	if f, ok := r.meetings[id]; ok {
@@ -327,8 +314,8 @@ func (r *Replica) Try(local time.Time, id string, c meeting.Command) error {
 	return err
 }
 
-// change notes that a stream may look different.
-func (e *Effects) change(streams ...string) {
+// markChanged adds streams to Changed, without duplicates.
+func (e *Effects) markChanged(streams ...string) {
 	for _, s := range streams {
 		if !contains(e.Changed, s) {
 			e.Changed = append(e.Changed, s)
@@ -345,6 +332,6 @@ func contains(all []string, x string) bool {
 	return false
 }
 
-func notUnderstood(format string, a ...any) error {
+func protocolError(format string, a ...any) error {
 	return fmt.Errorf("%w: %s", ErrProtocol, fmt.Sprintf(format, a...))
 }

@@ -13,62 +13,60 @@ import (
 	"phonghop/shared/roster"
 )
 
-// server is a room in one piece: it decides, keeps, and tells, by the rules
-// of the real one, with nothing that waits by itself.
-type server struct {
+// fakeServer is a synchronous in-memory room that decides, stores and broadcasts by the rules of the real server.
+type fakeServer struct {
 	rnd   *rand.Rand
 	epoch string
 	now   time.Time
 
-	// What survives a restart.
+	// State that survives a restart.
 	log      map[string][]protocol.Event
-	order    []written // the log's events, in their order across the streams
+	order    []logEntry // all events, in order across streams
 	receipts map[string]receipt
-	applied  map[string]int // how often a command had events
+	applied  map[string]int // how often each command produced events
 
-	// What the checks need to know.
-	empty  map[string]bool   // commands that were carried out and meant nothing
-	undone map[string]bool   // commands that a restored backup does not have
-	folded map[string]string // a stream's state, by epoch, stream and number
-	// decided has the commands that were decided, turns their order by device and meeting.
+	// Bookkeeping for the checks.
+	empty  map[string]bool   // commands that were no-ops
+	undone map[string]bool   // commands lost by restoring a backup
+	folded map[string]string // stream state by epoch, stream and sequence number
+	// decided holds the decided commands, and turns their order per device and meeting.
 	decided map[string]bool
 	turns   map[string][]string
 
-	// What does not.
+	// State that a restart loses.
 	roster   roster.State
 	meetings map[string]meeting.State
 	refused  map[string]*meeting.Refusal
 	conns    []*conn
 
-	// seen counts the events of votes by kind; nil where nobody asks.
+	// seen counts vote events by kind, or is nil if unused.
 	seen map[string]int
 
-	// everAllowed has the items that a person could ever see.
+	// everAllowed holds the items that each person could see at any time.
 	everAllowed map[string]bool
 }
 
-// conn is one connection. Each direction keeps its order; both ends may find
-// out at different times that it is lost.
+// conn is one connection. Each direction is ordered, and the two ends may notice its loss at different times.
 type conn struct {
-	device   *device
-	in       []protocol.Message // to the server
-	out      []protocol.Message // to the client
-	greeted  bool
-	readings map[string]bool
+	device     *device
+	in         []protocol.Message // to the server
+	out        []protocol.Message // to the client
+	greeted    bool
+	subscribed map[string]bool
 }
 
-// written is one event's place in the log.
-type written struct{ stream, command string }
+// logEntry identifies one event in the log.
+type logEntry struct{ stream, command string }
 
 type receipt struct {
 	command   string
 	positions []protocol.Position
 }
 
-const resumeAtMost = 6 // events; small, so that snapshots are common
+const maxResume = 6 // events; small, so that snapshots are common
 
-func newServer(rnd *rand.Rand) *server {
-	s := &server{
+func newFakeServer(rnd *rand.Rand) *fakeServer {
+	s := &fakeServer{
 		rnd: rnd, epoch: "e1", now: time.Date(2026, 11, 24, 1, 0, 0, 0, time.UTC),
 		log: map[string][]protocol.Event{}, receipts: map[string]receipt{}, applied: map[string]int{},
 		decided: map[string]bool{}, turns: map[string][]string{},
@@ -78,8 +76,8 @@ func newServer(rnd *rand.Rand) *server {
 	return s
 }
 
-// restart loses all connections and folds the log again.
-func (s *server) restart() {
+// restart drops all connections and replays the log.
+func (s *fakeServer) restart() {
 	for _, c := range s.conns {
 		c.device.lose(c)
 	}
@@ -87,17 +85,16 @@ func (s *server) restart() {
 	s.roster, s.meetings, s.refused = roster.State{}, map[string]meeting.State{}, map[string]*meeting.Refusal{}
 	at := map[string]int{}
 	for _, w := range s.order {
-		s.fold(w.stream, s.log[w.stream][at[w.stream]])
+		s.apply(w.stream, s.log[w.stream][at[w.stream]])
 		at[w.stream]++
 	}
 }
 
-// restoreBackup starts the server again from an older copy of its log. What
-// came after is gone, and the epoch says so.
-func (s *server) restoreBackup() {
-	cut := len(people) + s.rnd.IntN(len(s.order)-len(people)+1) // the room had its people
+// restoreBackup restarts the server from a prefix of its log, with a new epoch.
+func (s *fakeServer) restoreBackup() {
+	cut := len(people) + s.rnd.IntN(len(s.order)-len(people)+1) // keep the roster
 	for cut > 0 && cut < len(s.order) && s.order[cut].command == s.order[cut-1].command {
-		cut++ // a command's events are kept together, or not at all
+		cut++ // a command's events are atomic
 	}
 	for i := len(s.order) - 1; i >= cut; i-- {
 		stream := s.order[i].stream
@@ -118,13 +115,13 @@ func (s *server) restoreBackup() {
 	s.restart()
 }
 
-// sealed begins the names of streams that only the server reads.
-const sealed = "sealed:"
+// sealedPrefix starts the names of the streams that only the server reads.
+const sealedPrefix = "sealed:"
 
-func (s *server) fold(stream string, e protocol.Event) {
-	if hidden, ok := strings.CutPrefix(stream, sealed); ok {
+func (s *fakeServer) apply(stream string, e protocol.Event) {
+	if hidden, ok := strings.CutPrefix(stream, sealedPrefix); ok {
 		name, _ := protocol.ParseStream(hidden)
-		event := decoded(name, e)
+		event := decodeEvent(name, e)
 		event.Sealed = true
 		s.meetings[name.Meeting] = meeting.Apply(s.meetings[name.Meeting], event)
 		return
@@ -137,25 +134,25 @@ func (s *server) fold(stream string, e protocol.Event) {
 		}
 		s.roster = roster.Apply(s.roster, body)
 	} else {
-		s.meetings[name.Meeting] = meeting.Apply(s.meetings[name.Meeting], decoded(name, e))
+		s.meetings[name.Meeting] = meeting.Apply(s.meetings[name.Meeting], decodeEvent(name, e))
 	}
-	s.folded[point(s.epoch, stream, e.Seq)] = string(s.snapshot(name))
+	s.folded[stateKey(s.epoch, stream, e.Seq)] = string(s.snapshot(name))
 }
 
-func point(epoch, stream string, seq uint64) string {
+func stateKey(epoch, stream string, seq uint64) string {
 	return fmt.Sprintf("%s %s %d", epoch, stream, seq)
 }
 
-func decoded(name protocol.StreamName, e protocol.Event) meeting.Event {
+func decodeEvent(name protocol.StreamName, e protocol.Event) meeting.Event {
 	body, err := meeting.DecodeBody(e.Body)
 	if err != nil {
 		panic(err)
 	}
-	return meeting.Event{Item: meeting.ItemID(name.Item), Desk: name.Desk, To: meeting.PersonID(name.Person), By: meeting.PersonID(e.By), For: meeting.PersonID(e.For), At: e.At, Body: body}
+	return meeting.Event{Item: meeting.ItemID(name.Item), Secretariat: name.Desk, To: meeting.PersonID(name.Person), By: meeting.PersonID(e.By), For: meeting.PersonID(e.For), At: e.At, Body: body}
 }
 
 // setPerson changes the roster.
-func (s *server) setPerson(p roster.Person) {
+func (s *fakeServer) setPerson(p roster.Person) {
 	events, err := roster.Decide(s.roster, roster.Actor{Owner: true}, roster.SetPerson{Person: p})
 	if err != nil {
 		return
@@ -165,22 +162,22 @@ func (s *server) setPerson(p roster.Person) {
 		if err != nil {
 			panic(err)
 		}
-		stored := s.keep(protocol.RoomStream, protocol.Event{At: s.now, Body: body})
-		s.fold(protocol.RoomStream, stored)
-		s.tell(protocol.RoomStream, stored)
+		stored := s.appendEvent(protocol.RoomStream, protocol.Event{At: s.now, Body: body})
+		s.apply(protocol.RoomStream, stored)
+		s.broadcast(protocol.RoomStream, stored)
 	}
 }
 
-func (s *server) keep(stream string, e protocol.Event) protocol.Event {
+func (s *fakeServer) appendEvent(stream string, e protocol.Event) protocol.Event {
 	e.Seq = uint64(len(s.log[stream])) + 1
 	s.log[stream] = append(s.log[stream], e)
-	s.order = append(s.order, written{stream, e.Command})
+	s.order = append(s.order, logEntry{stream, e.Command})
 	return e
 }
 
-func (s *server) tell(stream string, e protocol.Event) {
+func (s *fakeServer) broadcast(stream string, e protocol.Event) {
 	for _, c := range s.conns {
-		if !c.readings[stream] {
+		if !c.subscribed[stream] {
 			continue
 		}
 		if last := len(c.out) - 1; last >= 0 && c.out[last].Type == protocol.TypeEvents && c.out[last].Stream == stream {
@@ -194,16 +191,16 @@ func (s *server) tell(stream string, e protocol.Event) {
 	}
 }
 
-// spoken is what a batch has decided and not yet told.
-type spoken struct {
+// batch holds what has been decided but not yet sent.
+type batch struct {
 	streams []string
 	events  []protocol.Event
 	answers []func()
 }
 
 // drain handles up to n waiting messages as one batch.
-func (s *server) drain(n int) {
-	var b spoken
+func (s *fakeServer) drain(n int) {
+	var b batch
 	for range n {
 		waiting := slices.DeleteFunc(slices.Clone(s.conns), func(c *conn) bool { return len(c.in) == 0 })
 		if len(waiting) == 0 {
@@ -214,47 +211,47 @@ func (s *server) drain(n int) {
 		c.in = c.in[1:]
 		s.handle(c, m, &b)
 	}
-	s.speak(&b)
+	s.flush(&b)
 }
 
-func (s *server) handle(c *conn, m protocol.Message, b *spoken) {
+func (s *fakeServer) handle(c *conn, m protocol.Message, b *batch) {
 	switch m.Type {
 	case protocol.TypeHello:
 		c.greeted = true
 		c.out = append(c.out, protocol.Message{Type: protocol.TypeWelcome, Now: s.now, Person: string(c.device.person), Room: "room-1"})
-		s.speak(b)
+		s.flush(b)
 		for _, at := range m.Streams {
 			s.subscribe(c, at)
 		}
 	case protocol.TypeSubscribe:
-		s.speak(b)
+		s.flush(b)
 		for _, at := range m.Streams {
 			s.subscribe(c, at)
 		}
 	case protocol.TypeUnsubscribe:
-		s.speak(b)
+		s.flush(b)
 		for _, at := range m.Streams {
-			delete(c.readings, at.Stream)
+			delete(c.subscribed, at.Stream)
 		}
 	case protocol.TypeCommand:
 		s.command(c, m, b)
 	}
 }
 
-// state is a meeting with the screens that the room has.
-func (s *server) state(id string) meeting.State {
+// state returns a meeting's state with the room's projectors.
+func (s *fakeServer) state(id string) meeting.State {
 	st := s.meetings[id]
-	st.Screens = s.roster.Screens()
+	st.RoomProjectors = s.roster.Projectors()
 	return st
 }
 
-func (s *server) mayRead(who meeting.PersonID, name protocol.StreamName) bool {
+func (s *fakeServer) mayRead(who meeting.PersonID, name protocol.StreamName) bool {
 	st := s.state(name.Meeting)
 	if name.Person != "" {
-		return st.MaySeeBox(who, meeting.PersonID(name.Person))
+		return st.MaySeeInbox(who, meeting.PersonID(name.Person))
 	}
 	if name.Desk {
-		return st.MaySeeDesk(who, meeting.ItemID(name.Item))
+		return st.MaySeeSecretariat(who, meeting.ItemID(name.Item))
 	}
 	if name.Item == "" {
 		return name.Meeting == "" || st.MaySeeMeeting(who)
@@ -262,20 +259,20 @@ func (s *server) mayRead(who meeting.PersonID, name protocol.StreamName) bool {
 	return st.MaySee(who, meeting.ItemID(name.Item))
 }
 
-func (s *server) subscribe(c *conn, at protocol.Position) {
+func (s *fakeServer) subscribe(c *conn, at protocol.Position) {
 	name, _ := protocol.ParseStream(at.Stream)
 	if !s.mayRead(c.device.person, name) {
 		c.out = append(c.out, protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Code: protocol.CodeNotFound})
 		return
 	}
-	if c.readings == nil {
-		c.readings = map[string]bool{}
+	if c.subscribed == nil {
+		c.subscribed = map[string]bool{}
 	}
-	c.readings[at.Stream] = true
+	c.subscribed[at.Stream] = true
 	events := s.log[at.Stream]
 	m := protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Epoch: s.epoch, Seq: uint64(len(events))}
 	behind := len(events) - int(at.Seq)
-	if at.Epoch == s.epoch && at.Seq > 0 && behind >= 0 && behind <= resumeAtMost {
+	if at.Epoch == s.epoch && at.Seq > 0 && behind >= 0 && behind <= maxResume {
 		m.Events = slices.Clone(events[at.Seq:])
 	} else {
 		m.Snapshot = s.snapshot(name)
@@ -283,16 +280,16 @@ func (s *server) subscribe(c *conn, at protocol.Position) {
 	c.out = append(c.out, m)
 }
 
-func (s *server) snapshot(name protocol.StreamName) []byte {
+func (s *fakeServer) snapshot(name protocol.StreamName) []byte {
 	var data []byte
 	var err error
 	switch {
 	case name.Meeting == "":
 		data, err = s.roster.Snapshot()
 	case name.Person != "":
-		data, err = s.meetings[name.Meeting].BoxSnapshot(meeting.PersonID(name.Person))
+		data, err = s.meetings[name.Meeting].InboxSnapshot(meeting.PersonID(name.Person))
 	case name.Desk:
-		data, err = s.meetings[name.Meeting].DeskSnapshot(meeting.ItemID(name.Item))
+		data, err = s.meetings[name.Meeting].SecretariatSnapshot(meeting.ItemID(name.Item))
 	case name.Item == "":
 		data, err = s.meetings[name.Meeting].Snapshot()
 	default:
@@ -304,7 +301,7 @@ func (s *server) snapshot(name protocol.StreamName) []byte {
 	return data
 }
 
-func (s *server) command(c *conn, m protocol.Message, b *spoken) {
+func (s *fakeServer) command(c *conn, m protocol.Message, b *batch) {
 	name, _ := protocol.ParseStream(m.Stream)
 	key := c.device.name + "/" + m.Command
 	answer := func(a protocol.Message) {
@@ -329,7 +326,7 @@ func (s *server) command(c *conn, m protocol.Message, b *spoken) {
 		err = r
 	}
 	if err == nil {
-		actor := meeting.Actor{Person: c.device.person, Desk: s.roster.People[c.device.person].Desk}
+		actor := meeting.Actor{Person: c.device.person, Admin: s.roster.People[c.device.person].Admin}
 		events, err = meeting.Decide(s.state(name.Meeting), actor, s.withNames(cmd, c.device.person), s.now)
 	}
 	if err != nil {
@@ -337,11 +334,11 @@ func (s *server) command(c *conn, m protocol.Message, b *spoken) {
 		if !errors.As(err, &refusal) {
 			panic(err)
 		}
-		s.refused[key] = refusal // what comes late over an older connection stays refused
+		s.refused[key] = refusal // a late duplicate from an older connection stays refused
 		answer(protocol.Message{Type: protocol.TypeRefused, Code: string(refusal.Code), What: refusal.What})
 		return
 	}
-	positions := s.carryOut(name.Meeting, m.Command, events, b)
+	positions := s.commit(name.Meeting, m.Command, events, b)
 	if len(events) > 0 {
 		s.receipts[key] = receipt{m.Command, positions}
 		s.applied[m.Command]++
@@ -351,7 +348,7 @@ func (s *server) command(c *conn, m protocol.Message, b *spoken) {
 	answer(protocol.Message{Type: protocol.TypeDone, Positions: s.withEpoch(positions)})
 }
 
-func (s *server) carryOut(id, command string, events []meeting.Event, b *spoken) []protocol.Position {
+func (s *fakeServer) commit(id, command string, events []meeting.Event, b *batch) []protocol.Position {
 	last := map[string]uint64{}
 	for _, e := range events {
 		body, err := meeting.EncodeBody(e.Body)
@@ -360,9 +357,9 @@ func (s *server) carryOut(id, command string, events []meeting.Event, b *spoken)
 		}
 		stream := protocol.MeetingStream(id)
 		if e.To != "" {
-			stream = protocol.BoxStream(id, string(e.To))
-		} else if e.Desk {
-			stream = protocol.DeskStream(id, string(e.Item))
+			stream = protocol.InboxStream(id, string(e.To))
+		} else if e.Secretariat {
+			stream = protocol.SecretariatStream(id, string(e.Item))
 		} else if e.Item != "" {
 			stream = protocol.ItemStream(id, string(e.Item))
 		}
@@ -370,12 +367,12 @@ func (s *server) carryOut(id, command string, events []meeting.Event, b *spoken)
 			s.seen[e.Body.Kind()]++
 		}
 		if e.Sealed {
-			stream = sealed + stream
-			s.fold(stream, s.keep(stream, protocol.Event{Command: command, At: e.At, By: string(e.By), For: string(e.For), Body: body}))
+			stream = sealedPrefix + stream
+			s.apply(stream, s.appendEvent(stream, protocol.Event{Command: command, At: e.At, By: string(e.By), For: string(e.For), Body: body}))
 			continue
 		}
-		stored := s.keep(stream, protocol.Event{Command: command, At: e.At, By: string(e.By), For: string(e.For), Body: body})
-		s.fold(stream, stored)
+		stored := s.appendEvent(stream, protocol.Event{Command: command, At: e.At, By: string(e.By), For: string(e.For), Body: body})
+		s.apply(stream, stored)
 		b.streams, b.events = append(b.streams, stream), append(b.events, stored)
 		last[stream] = stored.Seq
 	}
@@ -387,7 +384,7 @@ func (s *server) carryOut(id, command string, events []meeting.Event, b *spoken)
 	return positions
 }
 
-func (s *server) noteAllowed(id string) {
+func (s *fakeServer) noteAllowed(id string) {
 	st := s.state(id)
 	for item := range st.Items {
 		for _, who := range people {
@@ -402,7 +399,7 @@ func allowed(who meeting.PersonID, id string, item meeting.ItemID) string {
 	return fmt.Sprintf("%s %s %s", who, id, item)
 }
 
-func (s *server) withEpoch(all []protocol.Position) []protocol.Position {
+func (s *fakeServer) withEpoch(all []protocol.Position) []protocol.Position {
 	out := slices.Clone(all)
 	for i := range out {
 		out[i].Epoch = s.epoch
@@ -410,7 +407,7 @@ func (s *server) withEpoch(all []protocol.Position) []protocol.Position {
 	return out
 }
 
-func (s *server) withNames(c meeting.Command, who meeting.PersonID) meeting.Command {
+func (s *fakeServer) withNames(c meeting.Command, who meeting.PersonID) meeting.Command {
 	fill := func(p meeting.Participant, from roster.Person) meeting.Participant {
 		p.Person, p.Name, p.Position, p.Unit, p.Order = from.ID, from.Name, from.Position, from.Unit, from.Order
 		return p
@@ -426,19 +423,18 @@ func (s *server) withNames(c meeting.Command, who meeting.PersonID) meeting.Comm
 	return c
 }
 
-// speak tells what a batch decided: who is out first, then the events, then
-// the answers.
-func (s *server) speak(b *spoken) {
+// flush sends a batch: first the drops, then the events, then the responses.
+func (s *fakeServer) flush(b *batch) {
 	done := *b
-	*b = spoken{}
+	*b = batch{}
 	if len(done.events) > 0 {
 		s.dropExcluded()
 	}
 	listed := false
 	for i, e := range done.events {
-		s.tell(done.streams[i], e)
+		s.broadcast(done.streams[i], e)
 		name, _ := protocol.ParseStream(done.streams[i])
-		switch decoded(name, e).Body.(type) {
+		switch decodeEvent(name, e).Body.(type) {
 		case meeting.Created, meeting.ParticipantSet, meeting.ParticipantRemoved, meeting.MeetingPublished:
 			listed = true
 		}
@@ -450,19 +446,19 @@ func (s *server) speak(b *spoken) {
 		return
 	}
 	for _, c := range s.conns {
-		if c.readings[protocol.RoomStream] {
+		if c.subscribed[protocol.RoomStream] {
 			c.out = append(c.out, protocol.Message{Type: protocol.TypePresence, Stream: protocol.RoomStream,
 				Body: []byte(`{"kind":"meetings"}`)})
 		}
 	}
 }
 
-func (s *server) dropExcluded() {
+func (s *fakeServer) dropExcluded() {
 	for _, c := range s.conns {
-		for stream := range c.readings {
+		for stream := range c.subscribed {
 			name, _ := protocol.ParseStream(stream)
 			if !s.mayRead(c.device.person, name) {
-				delete(c.readings, stream)
+				delete(c.subscribed, stream)
 				c.out = append(c.out, protocol.Message{Type: protocol.TypeDropped, Stream: stream, Code: protocol.CodeNotFound})
 			}
 		}

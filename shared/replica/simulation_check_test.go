@@ -11,9 +11,8 @@ import (
 	"phonghop/shared/replica"
 )
 
-// holdsTruth checks that a device holds of a stream what the server's log
-// folds to at the same number. // [R3]
-func (w *world) holdsTruth(d *device, stream string) {
+// checkStreamState checks that a device's state of a stream equals the server's at the same sequence number. [R3]
+func (w *simulation) checkStreamState(d *device, stream string) {
 	at, ok := d.replica.Position(stream)
 	if !ok {
 		return
@@ -24,16 +23,16 @@ func (w *world) holdsTruth(d *device, stream string) {
 		s, _ := d.replica.Confirmed(name.Meeting)
 		held = must(s.Snapshot())
 		if name.Person != "" {
-			held = must(s.BoxSnapshot(meeting.PersonID(name.Person)))
+			held = must(s.InboxSnapshot(meeting.PersonID(name.Person)))
 		} else if name.Absence {
 			held = must(s.AbsenceSnapshot())
 		} else if name.Desk {
-			held = must(s.DeskSnapshot(meeting.ItemID(name.Item)))
+			held = must(s.SecretariatSnapshot(meeting.ItemID(name.Item)))
 		} else if name.Item != "" {
 			held = must(s.ItemSnapshot(meeting.ItemID(name.Item)))
 		}
 	}
-	want := w.server.folded[point(at.Epoch, stream, at.Seq)]
+	want := w.server.folded[stateKey(at.Epoch, stream, at.Seq)]
 	if (name.Desk || name.Absence || name.Person != "") && at.Seq == 0 {
 		want = "{}" // nothing was written yet
 	}
@@ -42,19 +41,18 @@ func (w *world) holdsTruth(d *device, stream string) {
 	}
 }
 
-// hasCaughtUp checks that a command is reported as done only once its events
-// are part of what the device shows. // [C9]
-func (w *world) hasCaughtUp(d *device, command string) {
+// checkCaughtUp checks that a command is reported as done only once the device shows its events. [C9]
+func (w *simulation) checkCaughtUp(d *device, command string) {
 	for _, want := range w.server.receipts[d.name+"/"+command].positions {
 		status, _ := d.replica.Status(want.Stream)
 		at, _ := d.replica.Position(want.Stream)
-		if status == replica.Waiting || status == replica.Live && at.Epoch == w.server.epoch && at.Seq < want.Seq {
+		if status == replica.Subscribing || status == replica.Live && at.Epoch == w.server.epoch && at.Seq < want.Seq {
 			w.failf("%s: %s is done, but %s is at %d of %d", d.name, command, want.Stream, at.Seq, want.Seq)
 		}
 	}
 }
 
-func (w *world) check() {
+func (w *simulation) check() {
 	for who, all := range w.server.turns {
 		if !slices.IsSortedFunc(all, func(a, b string) int { return cmp.Or(len(a)-len(b), strings.Compare(a, b)) }) {
 			w.failf("%s: commands were overtaken: %v", who, all) // [C9]
@@ -71,7 +69,7 @@ func (w *world) check() {
 				w.failf("%s: %s applied %d times, answered %q", d.name, id, n, d.answers[id])
 			}
 		}
-		if got, want := text(d.replica.Roster()), text(w.server.roster); got != want {
+		if got, want := toJSON(d.replica.Roster()), toJSON(w.server.roster); got != want {
 			w.failf("%s: roster\ngot  %s\nwant %s", d.name, got, want)
 		}
 		for _, id := range meetings {
@@ -80,7 +78,7 @@ func (w *world) check() {
 	}
 }
 
-func (w *world) checkMeeting(d *device, id string) {
+func (w *simulation) checkMeeting(d *device, id string) {
 	truth := w.server.state(id)
 	confirmed, _ := d.replica.Confirmed(id)
 	predicted, _ := d.replica.Meeting(id)
@@ -89,28 +87,28 @@ func (w *world) checkMeeting(d *device, id string) {
 	}
 	for item := range truth.Contents {
 		if !truth.MaySee(d.person, item) {
-			truth = truth.Forget(item)
+			truth = truth.EvictItem(item)
 		}
 	}
-	for item := range truth.Desks {
-		if !truth.MaySeeDesk(d.person, item) {
-			truth = truth.ForgetDesk(item)
+	for item := range truth.Secretariat {
+		if !truth.MaySeeSecretariat(d.person, item) {
+			truth = truth.EvictSecretariat(item)
 		}
 	}
-	for who := range truth.Boxes {
-		if !truth.MaySeeBox(d.person, who) {
-			truth = truth.ForgetBox(who)
+	for who := range truth.Inboxes {
+		if !truth.MaySeeInbox(d.person, who) {
+			truth = truth.EvictInbox(who)
 		}
 	}
-	if got, want := all(confirmed), all(truth); got != want {
+	if got, want := fingerprint(confirmed), fingerprint(truth); got != want {
 		w.failf("%s(%s): %s\ngot  %s\nwant %s", d.name, d.person, id, got, want)
 	}
-	if got, want := all(predicted), all(truth); got != want {
+	if got, want := fingerprint(predicted), fingerprint(truth); got != want {
 		w.failf("%s(%s): prediction of %s\ngot  %s\nwant %s", d.name, d.person, id, got, want)
 	}
 }
 
-func text(v any) string {
+func toJSON(v any) string {
 	b, err := json.Marshal(v)
 	if err != nil {
 		panic(err)
@@ -118,16 +116,16 @@ func text(v any) string {
 	return string(b)
 }
 
-func all(s meeting.State) string {
+func fingerprint(s meeting.State) string {
 	if len(s.Contents) == 0 {
 		s.Contents = nil
 	}
 	notes := ""
 	for _, item := range append([]meeting.ItemID{""}, items...) {
-		notes += text(s.Desks[item])
+		notes += toJSON(s.Secretariat[item])
 	}
 	for _, who := range people {
-		notes += text(s.Boxes[who])
+		notes += toJSON(s.Inboxes[who])
 	}
-	return text(s) + text(s.Contents) + notes
+	return toJSON(s) + toJSON(s.Contents) + notes
 }

@@ -19,18 +19,15 @@ import (
 
 var oneSeed = flag.Uint64("seed", 0, "run this simulation only")
 
-// telling are seeds that meet what is rare, named for it. A seed that finds a
-// fault is added here.
-var telling = map[string]uint64{
+// regressionSeeds are seeds that hit rare cases, named after them. Add any seed that finds a bug.
+var regressionSeeds = map[string]uint64{
 	"an answer comes after a later question":       94,
 	"an item leaves the audience":                  2,
 	"a refused command comes again, from the past": 804,
 }
 
-// TestSimulation runs one room and several devices through random delays,
-// lost and doubled connections, restarts of both ends and changes of the
-// audiences, until all is quiet; then everybody must agree. PHONGHOP_SEEDS
-// sets how many runs there are.
+// TestSimulation runs one room and several devices through random delays, lost and duplicate connections, restarts of
+// both ends and audience changes. Once all is quiet, everyone must agree. PHONGHOP_SEEDS sets the number of runs.
 func TestSimulation(t *testing.T) {
 	if *oneSeed != 0 {
 		simulate(t, *oneSeed)
@@ -40,7 +37,7 @@ func TestSimulation(t *testing.T) {
 	if s, err := strconv.Atoi(os.Getenv("PHONGHOP_SEEDS")); err == nil {
 		n = s
 	}
-	for name, seed := range telling {
+	for name, seed := range regressionSeeds {
 		t.Run(name, func(t *testing.T) { simulate(t, seed) })
 	}
 	for seed := range uint64(n) {
@@ -56,17 +53,17 @@ func FuzzSimulation(f *testing.F) {
 	f.Fuzz(simulate)
 }
 
-// device is a client program with its person.
+// device is a simulated client and its user.
 type device struct {
-	w       *world
-	name    string
-	person  meeting.PersonID
-	replica *replica.Replica
-	conn    *conn
-	opened  map[string]bool
-	asked   map[string]bool // the commands submitted
-	answers map[string]string
-	later   bool // something was put off
+	w          *simulation
+	name       string
+	person     meeting.PersonID
+	replica    *replica.Replica
+	conn       *conn
+	opened     map[string]bool
+	asked      map[string]bool // the commands submitted
+	answers    map[string]string
+	needsRetry bool // a command was refused transiently
 }
 
 func (d *device) lose(c *conn) {
@@ -76,16 +73,16 @@ func (d *device) lose(c *conn) {
 	}
 }
 
-// world is one simulation.
-type world struct {
+// simulation is the state of one run.
+type simulation struct {
 	t       *testing.T
 	seed    uint64
 	rnd     *rand.Rand
-	server  *server
+	server  *fakeServer
 	devices []*device
 	counter int
-	votes   map[string]int // votes are drawn too; counts the events there were, by kind
-	trouble bool           // messages are lost and doubled within connections
+	votes   map[string]int // if set, votes are generated too; counts their events by kind
+	lossy   bool           // messages are lost and duplicated within connections
 	trace   []string
 }
 
@@ -96,7 +93,7 @@ var (
 	docs     = []meeting.DocumentID{"d1", "d2"}
 )
 
-func (w *world) failf(format string, a ...any) {
+func (w *simulation) failf(format string, a ...any) {
 	w.t.Helper()
 	tail := w.trace[max(0, len(w.trace)-60):]
 	for _, line := range tail {
@@ -105,18 +102,20 @@ func (w *world) failf(format string, a ...any) {
 	w.t.Fatalf("seed %d: %s", w.seed, fmt.Sprintf(format, a...))
 }
 
-func (w *world) note(format string, a ...any) { w.trace = append(w.trace, fmt.Sprintf(format, a...)) }
+func (w *simulation) note(format string, a ...any) {
+	w.trace = append(w.trace, fmt.Sprintf(format, a...))
+}
 
-func simulate(t *testing.T, seed uint64) { simulateWith(t, seed, func(*world) {}) }
+func simulate(t *testing.T, seed uint64) { simulateWith(t, seed, func(*simulation) {}) }
 
-func simulateWith(t *testing.T, seed uint64, prepare func(*world)) {
+func simulateWith(t *testing.T, seed uint64, prepare func(*simulation)) {
 	rnd := rand.New(rand.NewPCG(seed, 77))
-	w := &world{t: t, seed: seed, rnd: rnd, server: newServer(rnd), trouble: rnd.IntN(2) == 0}
+	w := &simulation{t: t, seed: seed, rnd: rnd, server: newFakeServer(rnd), lossy: rnd.IntN(2) == 0}
 	prepare(w)
 	w.server.seen = w.votes
-	screen := rnd.IntN(2) == 0 // the wall belongs to the room, not to the meetings
+	screen := rnd.IntN(2) == 0 // the projector belongs to the room, not to the meetings
 	for i, p := range people {
-		who := roster.Person{ID: p, Name: string(p), Order: i, Desk: p == "desk"}
+		who := roster.Person{ID: p, Name: string(p), Order: i, Admin: p == "desk"}
 		if p == "wall" && screen {
 			who.Kind = roster.KindProjector
 		}
@@ -129,35 +128,35 @@ func simulateWith(t *testing.T, seed uint64, prepare func(*world)) {
 	for i := range devices {
 		d := &device{w: w, name: fmt.Sprintf("c%d", i), person: people[i%len(people)],
 			opened: map[string]bool{}, asked: map[string]bool{}, answers: map[string]string{}}
-		d.replica = d.fresh()
+		d.replica = d.newReplica()
 		w.devices = append(w.devices, d)
 	}
 	w.prepare()
 	for range 150 + rnd.IntN(250) {
 		w.step()
 	}
-	w.quieten()
+	w.quiesce()
 	w.check()
 }
 
-func (d *device) fresh() *replica.Replica {
+func (d *device) newReplica() *replica.Replica {
 	return replica.New(replica.Options{Person: d.person, Client: d.name, Program: "simulation"})
 }
 
-// prepare makes a meeting far enough that something can happen.
-func (w *world) prepare() {
+// prepare sets up a meeting in which commands can succeed.
+func (w *simulation) prepare() {
 	desk := w.devices[0]
 	w.open(desk, "m1")
 	for _, c := range []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: "Phiên họp"}},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: "clerk", Functions: []meeting.Function{meeting.Secretary}}},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: "head", Member: true, Functions: []meeting.Function{meeting.Chair}}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: "clerk", Roles: []meeting.Role{meeting.Secretary}}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: "head", Member: true, Roles: []meeting.Role{meeting.Chair}}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: "member", Member: true}},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: "guest", Functions: []meeting.Function{meeting.Guest}}},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: "wall", Functions: []meeting.Function{meeting.Projector}}},
-		meeting.AddItem{ID: "i1", Type: meeting.Report, Brief: meeting.Brief{Title: "Một"}, Audience: []meeting.PersonID{"guest"}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: "guest", Roles: []meeting.Role{meeting.Guest}}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: "wall", Roles: []meeting.Role{meeting.Projector}}},
+		meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}, Audience: []meeting.PersonID{"guest"}},
 		meeting.AttachDocument{Item: "i1", Document: "d1", Hash: hash("a"), Name: "a.pdf", Pages: 9, Bytes: 9},
-		meeting.AddItem{ID: "i2", Type: meeting.Report, Brief: meeting.Brief{Title: "Hai"}, Restricted: true},
+		meeting.AddItem{ID: "i2", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Hai"}, Restricted: true},
 		meeting.AllowActing{Person: "clerk", On: true},
 		meeting.Publish{},
 	} {
@@ -179,8 +178,8 @@ func (w *world) prepare() {
 	w.prepareVotes()
 }
 
-// settle lets everything arrive that is under way.
-func (w *world) settle() {
+// settle delivers all messages in flight.
+func (w *simulation) settle() {
 	for range 1000 {
 		for _, d := range w.devices {
 			w.deliver(d)
@@ -189,7 +188,7 @@ func (w *world) settle() {
 	}
 }
 
-func (w *world) step() {
+func (w *simulation) step() {
 	w.server.now = w.server.now.Add(time.Duration(w.rnd.IntN(5)) * time.Second)
 	if w.votes != nil {
 		w.endVotes()
@@ -221,32 +220,32 @@ func (w *world) step() {
 	case x < 187:
 		w.restartDevice(d)
 	case x < 190:
-		w.server.setPerson(roster.Person{ID: people[w.rnd.IntN(len(people))], Name: fmt.Sprint("name ", w.rnd.IntN(9)), Desk: w.rnd.IntN(3) == 0})
+		w.server.setPerson(roster.Person{ID: people[w.rnd.IntN(len(people))], Name: fmt.Sprint("name ", w.rnd.IntN(9)), Admin: w.rnd.IntN(3) == 0})
 	case x < 196:
 		w.open(d, meetings[w.rnd.IntN(2)])
-	case x < 198 && w.trouble:
+	case x < 198 && w.lossy:
 		w.disturb(d)
 	case x < 199:
-		w.again(d)
+		w.retry(d)
 	default:
 		id := meetings[w.rnd.IntN(2)]
 		delete(d.opened, id)
 		if w.rnd.IntN(2) == 0 {
 			w.effects(d, d.replica.Close(id), nil)
 		} else {
-			w.effects(d, d.replica.Forget(id), nil)
+			w.effects(d, d.replica.Evict(id), nil)
 		}
 	}
 }
 
-// again gives what was put off once more.
-func (w *world) again(d *device) {
-	d.later = false
-	w.effects(d, d.replica.Again(), nil)
+// retry resends transiently refused commands.
+func (w *simulation) retry(d *device) {
+	d.needsRetry = false
+	w.effects(d, d.replica.Retry(), nil)
 }
 
-// disturb loses or doubles one message on its way to the client.
-func (w *world) disturb(d *device) {
+// disturb drops or duplicates one message to the client.
+func (w *simulation) disturb(d *device) {
 	if d.conn == nil || len(d.conn.out) == 0 {
 		return
 	}
@@ -261,12 +260,12 @@ func (w *world) disturb(d *device) {
 	}
 }
 
-func (w *world) open(d *device, id string) {
+func (w *simulation) open(d *device, id string) {
 	d.opened[id] = true
 	w.effects(d, d.replica.Open(id), nil)
 }
 
-func (w *world) submit(d *device, id string, c meeting.Command) {
+func (w *simulation) submit(d *device, id string, c meeting.Command) {
 	w.counter++
 	name := fmt.Sprintf("k%d", w.counter)
 	e, err := d.replica.Submit(w.server.now, name, protocol.MeetingStream(id), c)
@@ -278,12 +277,12 @@ func (w *world) submit(d *device, id string, c meeting.Command) {
 	w.effects(d, e, nil)
 }
 
-func (w *world) connect(d *device) {
+func (w *simulation) connect(d *device) {
 	if d.conn != nil {
 		if w.rnd.IntN(3) > 0 {
 			return
 		}
-		// A second connection, while the server believes in the first.
+		// Open a second connection while the server still has the first.
 		d.lose(d.conn)
 	}
 	d.conn = &conn{device: d}
@@ -292,36 +291,36 @@ func (w *world) connect(d *device) {
 	d.conn.in = append(d.conn.in, d.replica.Connected(w.server.now)...)
 }
 
-func (w *world) disconnect(d *device) {
+func (w *simulation) disconnect(d *device) {
 	c := d.conn
 	if c == nil {
 		return
 	}
 	w.note("%s is cut off", d.name)
 	d.lose(c)
-	if w.rnd.IntN(2) == 0 { // the server knows at once, else later
+	if w.rnd.IntN(2) == 0 { // the server notices now; otherwise later
 		w.server.conns = slices.DeleteFunc(w.server.conns, func(x *conn) bool { return x == c })
 	}
 }
 
-// restartDevice ends the client program, and starts it from what it kept.
-func (w *world) restartDevice(d *device) {
+// restartDevice restarts the client from its saved data.
+func (w *simulation) restartDevice(d *device) {
 	if d.conn != nil {
 		w.disconnect(d)
 	}
 	w.note("%s starts again", d.name)
-	next := d.fresh()
-	kept := [][]byte{must(d.replica.ExportRoom())}
+	next := d.newReplica()
+	saved := [][]byte{must(d.replica.ExportRoom())}
 	for _, id := range meetings {
-		kept = append(kept, must(d.replica.ExportMeeting(id)))
+		saved = append(saved, must(d.replica.ExportMeeting(id)))
 	}
 	if w.rnd.IntN(3) == 0 {
-		kept = nil // the cache is lost, the commands are not
+		saved = nil // the cache is lost, the commands are not
 	}
 	if _, err := next.ImportOutbox(must(d.replica.ExportOutbox())); err != nil {
 		w.failf("outbox: %v", err)
 	}
-	for _, k := range kept {
+	for _, k := range saved {
 		if _, err := next.Import(k); err != nil {
 			w.failf("import: %v", err)
 		}
@@ -341,8 +340,8 @@ func must(b []byte, err error) []byte {
 	return b
 }
 
-// deliver hands the next message over.
-func (w *world) deliver(d *device) {
+// deliver delivers the next message to the client.
+func (w *simulation) deliver(d *device) {
 	if d.conn == nil || len(d.conn.out) == 0 {
 		return
 	}
@@ -352,7 +351,7 @@ func (w *world) deliver(d *device) {
 	w.effects(d, e, err)
 }
 
-func (w *world) effects(d *device, e replica.Effects, err error) {
+func (w *simulation) effects(d *device, e replica.Effects, err error) {
 	if err != nil {
 		w.failf("%s: %v", d.name, err)
 	}
@@ -362,13 +361,13 @@ func (w *world) effects(d *device, e replica.Effects, err error) {
 		}
 		d.conn.in = append(d.conn.in, m)
 	}
-	d.later = d.later || e.Later != ""
+	d.needsRetry = d.needsRetry || e.RetryCode != ""
 	for _, id := range e.Done {
 		w.answered(d, id, "done")
-		w.hasCaughtUp(d, id)
+		w.checkCaughtUp(d, id)
 	}
 	for _, stream := range e.Changed {
-		w.holdsTruth(d, stream)
+		w.checkStreamState(d, stream)
 	}
 	for _, r := range e.Refused {
 		w.answered(d, r.ID, r.Code)
@@ -383,7 +382,7 @@ func (w *world) effects(d *device, e replica.Effects, err error) {
 	}
 }
 
-func (w *world) answered(d *device, id, how string) {
+func (w *simulation) answered(d *device, id, how string) {
 	w.note("%s: %s %s", d.name, id, how)
 	if !d.asked[id] || d.answers[id] != "" {
 		w.failf("%s: %s is answered %s after %q", d.name, id, how, d.answers[id])
@@ -391,11 +390,11 @@ func (w *world) answered(d *device, id, how string) {
 	d.answers[id] = how
 }
 
-// quieten lets everything arrive.
-func (w *world) quieten() {
+// quiesce connects every device and runs until no messages are in flight.
+func (w *simulation) quiesce() {
 	for _, d := range w.devices {
-		if w.trouble && d.conn != nil {
-			w.disconnect(d) // else a lost last event is not missed
+		if w.lossy && d.conn != nil {
+			w.disconnect(d) // otherwise a lost final event would go unnoticed
 		}
 		if d.conn == nil {
 			w.connect(d)
@@ -407,11 +406,11 @@ func (w *world) quieten() {
 	for range 100000 {
 		busy := false
 		for _, d := range w.devices {
-			busy = busy || d.conn == nil || d.later || len(d.conn.in)+len(d.conn.out) > 0
+			busy = busy || d.conn == nil || d.needsRetry || len(d.conn.in)+len(d.conn.out) > 0
 			if d.conn == nil {
 				w.connect(d)
-			} else if d.later {
-				w.again(d)
+			} else if d.needsRetry {
+				w.retry(d)
 			}
 			w.deliver(d)
 		}
@@ -423,8 +422,8 @@ func (w *world) quieten() {
 	w.failf("it does not come to rest")
 }
 
-// command draws one that mostly makes sense to the device.
-func (w *world) command(d *device) meeting.Command {
+// command generates a command that is usually valid for the device.
+func (w *simulation) command(d *device) meeting.Command {
 	item, doc, who := pick(w, items), pick(w, docs), pick(w, people)
 	if s, ok := d.replica.Meeting("m1"); ok && s.Current != "" && w.rnd.IntN(2) == 0 {
 		item = s.Current
@@ -432,31 +431,31 @@ func (w *world) command(d *device) meeting.Command {
 	if w.votes != nil && w.rnd.IntN(3) > 0 {
 		return w.voteCommand(d, item)
 	}
-	functions := pick(w, [][]meeting.Function{nil, {meeting.Chair}, {meeting.Secretary}, {meeting.Guest}, {meeting.Projector}})
-	brief := meeting.Brief{Title: fmt.Sprint("title ", w.rnd.IntN(9))}
+	functions := pick(w, [][]meeting.Role{nil, {meeting.Chair}, {meeting.Secretary}, {meeting.Guest}, {meeting.Projector}})
+	brief := meeting.ItemDetails{Title: fmt.Sprint("title ", w.rnd.IntN(9))}
 	switch w.rnd.IntN(30) {
 	case 27, 28:
-		return meeting.MakeCall{Call: records.CallID(fmt.Sprint("c", w.rnd.IntN(90))), Type: pick(w, []records.CallKind{records.Water, records.Pen})}
+		return meeting.RequestService{Call: records.ServiceRequestID(fmt.Sprint("c", w.rnd.IntN(90))), Type: pick(w, []records.ServiceKind{records.Water, records.Pen})}
 	case 29:
-		call := records.CallID(fmt.Sprint("c", w.rnd.IntN(90)))
-		return pick(w, []meeting.Command{meeting.MarkCall{Call: call, State: records.Served}, meeting.GiveNotice{Notice: records.NoticeID(call), To: who, Text: "Mời"}})
+		call := records.ServiceRequestID(fmt.Sprint("c", w.rnd.IntN(90)))
+		return pick(w, []meeting.Command{meeting.SetServiceState{Call: call, State: records.Served}, meeting.Announce{Notice: records.AnnouncementID(call), To: who, Text: "Mời"}})
 	case 24, 25:
 		return meeting.TakeNote{Item: pick(w, []meeting.ItemID{"", item, item}), Note: records.NoteID(fmt.Sprint("n", w.rnd.IntN(30))), Text: fmt.Sprint("Ý ", w.rnd.IntN(9))}
 	case 26:
 		note := records.NoteID(fmt.Sprint("n", w.rnd.IntN(30)))
-		return pick(w, []meeting.Command{meeting.MendNote{Item: item, Note: note, Text: "Sửa"}, meeting.RemoveNote{Item: item, Note: note}})
+		return pick(w, []meeting.Command{meeting.EditNote{Item: item, Note: note, Text: "Sửa"}, meeting.RemoveNote{Item: item, Note: note}})
 	case 0:
 		return meeting.Create{Description: meeting.Description{Title: "Phiên họp"}}
 	case 1:
 		return meeting.Describe{Description: meeting.Description{Title: fmt.Sprint("Phiên ", w.rnd.IntN(9))}}
 	case 2:
-		return meeting.SetParticipant{Participant: meeting.Participant{Person: who, Functions: functions}}
+		return meeting.SetParticipant{Participant: meeting.Participant{Person: who, Roles: functions}}
 	case 3:
 		return meeting.RemoveParticipant{Person: who}
 	case 4, 5:
-		return meeting.AddItem{ID: item, Type: meeting.Other, Brief: brief, Restricted: w.rnd.IntN(3) == 0, Audience: []meeting.PersonID{who}}
+		return meeting.AddItem{ID: item, Type: meeting.ItemOther, Details: brief, Restricted: w.rnd.IntN(3) == 0, Audience: []meeting.PersonID{who}}
 	case 6:
-		return meeting.ChangeItem{ID: item, Type: meeting.Other, Brief: brief}
+		return meeting.ChangeItem{ID: item, Type: meeting.ItemOther, Details: brief}
 	case 7:
 		return meeting.MoveItem{ID: item, Before: pick(w, items)}
 	case 8:
@@ -476,15 +475,15 @@ func (w *world) command(d *device) meeting.Command {
 	case 19:
 		return meeting.GivePresenter{Item: item, To: who}
 	case 20:
-		return pick(w, []meeting.Command{meeting.AskPresenter{Item: item}, meeting.AllowActing{Person: who, On: w.rnd.IntN(2) == 0}})
+		return pick(w, []meeting.Command{meeting.RequestPresenter{Item: item}, meeting.AllowActing{Person: who, On: w.rnd.IntN(2) == 0}})
 	case 21:
-		return meeting.Recall{Item: item}
+		return meeting.RecallFollowers{Item: item}
 	default:
-		return meeting.Show{Item: item, Place: meeting.Place{Document: doc, Page: 1 + w.rnd.IntN(9)}}
+		return meeting.ShowPage{Item: item, PageRef: meeting.PageRef{Document: doc, Page: 1 + w.rnd.IntN(9)}}
 	}
 }
 
-func pick[T any](w *world, all []T) T { return all[w.rnd.IntN(len(all))] }
+func pick[T any](w *simulation, all []T) T { return all[w.rnd.IntN(len(all))] }
 
 func hash(c string) string {
 	out := ""

@@ -10,45 +10,44 @@ import (
 	"phonghop/shared/task"
 )
 
-// errands are the tasks that concern this person. They belong to no meeting.
-type errands struct {
-	link
+// tasksSub is the subscription to the user's tasks, which belong to no meeting.
+type tasksSub struct {
+	subscription
 	open      bool
-	confirmed task.Book
-	predicted task.Book
-	touched   bool // the prediction differs
+	confirmed task.List
+	predicted task.List
+	touched   bool // the prediction differs from the confirmed state
 }
 
 func (r *Replica) tasksStream() string { return protocol.TasksStream(string(r.opt.Person)) }
 
-// OpenTasks follows this person's tasks from now on.
+// OpenTasks subscribes to the user's tasks.
 func (r *Replica) OpenTasks() Effects {
 	var e Effects
 	r.tasks.open = true
 	if r.phase != offline && !r.tasks.live && !r.tasks.waiting() {
-		e.subscribe(ask(&r.tasks.link, r.tasksStream()))
+		e.subscribe(requestStream(&r.tasks.subscription, r.tasksStream()))
 	}
 	return e
 }
 
-// Tasks are this person's tasks: what is confirmed and what waits. known is false
-// while only what waits is known.
-func (r *Replica) Tasks() (b task.Book, known bool) { return r.tasks.predicted, r.tasks.held }
+// Tasks returns the user's tasks with pending commands applied. known is false if no confirmed state is cached.
+func (r *Replica) Tasks() (b task.List, known bool) { return r.tasks.predicted, r.tasks.cached }
 
-// SubmitTask takes a command on a task, as Submit does one on a meeting.
+// SubmitTask is like Submit, for a task command.
 func (r *Replica) SubmitTask(local time.Time, id string, c task.Command) (Effects, error) {
 	var e Effects
-	if err := r.unused(id); err != nil {
+	if err := r.checkCommandID(id); err != nil {
 		return e, err
 	}
 	body, err := task.EncodeCommand(c)
-	p := &pending{id: id, stream: r.tasksStream(), command: c, body: body, at: r.ServerTime(local)}
-	if err := r.line(p, err); err != nil {
+	p := &pendingCommand{id: id, stream: r.tasksStream(), command: c, body: body, at: r.ServerTime(local)}
+	if err := r.enqueue(p, err); err != nil {
 		return e, err
 	}
 	r.predictTask(p)
 	if r.tasks.touched {
-		e.change(r.tasksStream())
+		e.markChanged(r.tasksStream())
 	}
 	if r.phase == ready {
 		e.Send = append(e.Send, r.message(p))
@@ -56,24 +55,24 @@ func (r *Replica) SubmitTask(local time.Time, id string, c task.Command) (Effect
 	return e, nil
 }
 
-// TryTask tells whether a command on a task would be carried out as things look
-// now: nil, or the *meeting.Refusal. Who may give tasks the server knows.
+// TryTask checks a task command against the predicted state and returns nil or a *meeting.Refusal. Only the server
+// checks who may assign tasks.
 func (r *Replica) TryTask(local time.Time, c task.Command) error {
 	_, err := r.decideTask(c, r.ServerTime(local))
 	return err
 }
 
 func (r *Replica) decideTask(c task.Command, at time.Time) ([]task.Event, error) {
-	a := task.Actor{Person: r.opt.Person, Desk: r.roster.People[r.opt.Person].Desk, Gives: true}
+	a := task.Actor{Person: r.opt.Person, Admin: r.roster.People[r.opt.Person].Admin, MayAssign: true}
 	switch w := c.(type) {
-	case task.Give:
-		if w.Giver.IsZero() {
-			w.Giver.Person = r.opt.Person
+	case task.Assign:
+		if w.Assigner.IsZero() {
+			w.Assigner.Person = r.opt.Person
 		}
-		a.Names = []task.PersonID{w.Giver.Person}
-		w.Giver, w.Lead, w.Helpers = r.party(w.Giver), r.party(w.Lead), r.parties(w.Helpers)
+		a.MayAssignFor = []task.PersonID{w.Assigner.Person}
+		w.Assigner, w.Assignee, w.Helpers = r.party(w.Assigner), r.party(w.Assignee), r.parties(w.Helpers)
 		c = w
-	case task.PassOn:
+	case task.Reassign:
 		w.To = r.party(w.To)
 		c = w
 	case task.Amend:
@@ -86,7 +85,7 @@ func (r *Replica) decideTask(c task.Command, at time.Time) ([]task.Event, error)
 	return task.Decide(r.tasks.predicted, a, c, at)
 }
 
-// party fills in what the server takes from the roster.
+// party fills in the fields that the server takes from the roster.
 func (r *Replica) party(p task.Party) task.Party {
 	if from, ok := r.roster.People[p.Person]; ok {
 		return task.Party{Person: from.ID, Name: from.Name, Position: from.Position, Unit: from.Unit}
@@ -102,9 +101,8 @@ func (r *Replica) parties(all []task.Party) []task.Party {
 	return all
 }
 
-// predictTask shows one more command on top of the tasks, as far as it is seen
-// here.
-func (r *Replica) predictTask(p *pending) {
+// predictTask applies the user's part of a pending command to the predicted tasks.
+func (r *Replica) predictTask(p *pendingCommand) {
 	c, ok := p.command.(task.Command)
 	if !ok {
 		return
@@ -114,10 +112,10 @@ func (r *Replica) predictTask(p *pending) {
 		return
 	}
 	for _, e := range events {
-		before, _ := r.tasks.predicted.Task(e.Body.Of())
+		before, _ := r.tasks.predicted.Task(e.Body.TaskID())
 		all := task.Apply(r.tasks.predicted, e)
-		after, _ := all.Task(e.Body.Of())
-		for _, copied := range task.Copies(before, after, e) {
+		after, _ := all.Task(e.Body.TaskID())
+		for _, copied := range task.FanOut(before, after, e) {
 			if copied.To == r.opt.Person {
 				r.tasks.predicted = task.Apply(r.tasks.predicted, copied.Event)
 				r.tasks.touched = true
@@ -126,21 +124,21 @@ func (r *Replica) predictTask(p *pending) {
 	}
 }
 
-// rebaseTasks predicts anew, as rebase does for a meeting.
+// rebaseTasks recomputes the predicted tasks, as rebase does for a meeting.
 func (r *Replica) rebaseTasks(e *Effects) {
 	was := r.tasks.touched
 	r.tasks.predicted, r.tasks.touched = r.tasks.confirmed, false
 	for _, p := range r.pending {
-		if p.meeting == "" && !p.landed {
+		if p.meeting == "" && !p.applied {
 			r.predictTask(p)
 		}
 	}
 	if was || r.tasks.touched {
-		e.change(r.tasksStream())
+		e.markChanged(r.tasksStream())
 	}
 }
 
-func restoredTasks(old task.Book, snapshot []byte) (task.Book, error) {
+func restoreTasks(old task.List, snapshot []byte) (task.List, error) {
 	b, err := task.Restore(snapshot)
 	if err != nil {
 		return old, err
@@ -148,34 +146,34 @@ func restoredTasks(old task.Book, snapshot []byte) (task.Book, error) {
 	return b, nil
 }
 
-// foldTasks applies events to the tasks: all of them, or none.
-func (r *Replica) foldTasks(name protocol.StreamName, events []protocol.Event) error {
+// applyTaskEvents applies events to the tasks atomically.
+func (r *Replica) applyTaskEvents(name protocol.StreamName, events []protocol.Event) error {
 	all := make([]task.Event, 0, len(events))
 	for _, ev := range events {
 		body, err := task.DecodeBody(ev.Body)
 		if err != nil {
-			return notUnderstood("%s %d: %v", name, ev.Seq, err)
+			return protocolError("%s %d: %v", name, ev.Seq, err)
 		}
 		all = append(all, task.Event{By: meeting.PersonID(ev.By), For: meeting.PersonID(ev.For), At: ev.At, Body: body})
 	}
 	r.tasks.confirmed = task.Apply(r.tasks.confirmed, all...)
 	for _, ev := range events {
-		r.landed(ev)
+		r.markApplied(ev)
 	}
 	return nil
 }
 
-// setBackTasks takes a snapshot that lacks something of what is held, and names
-// the tasks that are not as they were: who had to do with them goes on from there.
-func (r *Replica) setBackTasks(m protocol.Message, e *Effects) error {
+// applyTasksRollback applies a snapshot that lacks some cached events, and lists the affected tasks in Missing so that
+// the user can redo the work.
+func (r *Replica) applyTasksRollback(m protocol.Message, e *Effects) error {
 	was := r.tasks.confirmed
 	name, _ := protocol.ParseStream(m.Stream)
 	if err := r.restore(name, nil, m.Snapshot); err != nil {
 		return err
 	}
 	for _, x := range was.All() {
-		if now, there := r.tasks.confirmed.Task(x.ID); !there || now.Moved.Before(x.Moved) {
-			title, _, _ := strings.Cut(x.What, "\n")
+		if now, there := r.tasks.confirmed.Task(x.ID); !there || now.UpdatedAt.Before(x.UpdatedAt) {
+			title, _, _ := strings.Cut(x.Description, "\n")
 			e.Missing = append(e.Missing, title)
 		}
 	}

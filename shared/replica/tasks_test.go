@@ -14,16 +14,16 @@ import (
 
 const myTasks = "tasks/member"
 
-var job = task.On{Task: "t1"}
+var taskRef = task.Ref{Task: "t1"}
 
-// jobs has a task of the head's for the member.
-func jobs() task.Book {
-	return task.Apply(task.Book{}, task.Event{By: "head", At: noon, Body: task.Given{
-		On: job, What: "Trình phương án", Due: "2026-12-15", Giver: task.Party{Person: "head"}, Lead: task.Party{Person: "member"},
+// taskList returns a list with one task that the head assigned to the member.
+func taskList() task.List {
+	return task.Apply(task.List{}, task.Event{By: "head", At: noon, Body: task.Assigned{
+		Ref: taskRef, Description: "Trình phương án", Due: "2026-12-15", Assigner: task.Party{Person: "head"}, Assignee: task.Party{Person: "member"},
 	}})
 }
 
-func tasksAt(t *testing.T, epoch string, seq uint64, b task.Book) protocol.Message {
+func tasksAt(t *testing.T, epoch string, seq uint64, b task.List) protocol.Message {
 	snapshot, err := b.Snapshot()
 	if err != nil {
 		t.Fatal(err)
@@ -31,7 +31,7 @@ func tasksAt(t *testing.T, epoch string, seq uint64, b task.Book) protocol.Messa
 	return protocol.Message{Type: protocol.TypeStream, Stream: myTasks, Epoch: epoch, Seq: seq, Snapshot: snapshot}
 }
 
-func happened(t *testing.T, seq uint64, command, by string, b task.Body) protocol.Message {
+func taskEventMessage(t *testing.T, seq uint64, command, by string, b task.Body) protocol.Message {
 	body, err := task.EncodeBody(b)
 	if err != nil {
 		t.Fatal(err)
@@ -45,31 +45,30 @@ func stateOf(c *client) task.State {
 	return x.State
 }
 
-// working follows the member's tasks.
-func working(t *testing.T) *client {
+// newTaskClient returns a client that is subscribed to the member's tasks.
+func newTaskClient(t *testing.T) *client {
 	c := newClient(t, "member")
 	c.OpenTasks()
 	c.welcome()
-	c.take(tasksAt(t, "e", 1, jobs()))
+	c.receive(tasksAt(t, "e", 1, taskList()))
 	if _, known := c.Tasks(); !known || stateOf(c) != task.Open {
 		t.Fatal("there is no task")
 	}
 	return c
 }
 
-// What is tapped without a connection shows at once, outlives the program, is
-// given once there is a server again, and shows once.
+// An offline command shows immediately, survives a restart, is sent on reconnect, and applies once.
 func TestATaskIsAcceptedOffline(t *testing.T) { // [C9] [Z1]
-	c := working(t)
+	c := newTaskClient(t)
 	c.Disconnected()
-	if _, err := c.SubmitTask(noon, "k1", task.Accept{On: job}); err != nil {
+	if _, err := c.SubmitTask(noon, "k1", task.Accept{Ref: taskRef}); err != nil {
 		t.Fatal(err)
 	}
-	report := task.Report{On: job, Words: task.Words{Step: "s1", Text: "Đã họp các sở"}}
+	report := task.Report{Ref: taskRef, Message: task.Message{Step: "s1", Text: "Đã họp các sở"}}
 	if _, err := c.SubmitTask(noon.Add(time.Minute), "k2", report); err != nil || stateOf(c) != task.Accepted {
 		t.Fatalf("%v, it looks %q", err, stateOf(c))
 	}
-	kept, err := c.ExportRoom()
+	saved, err := c.ExportRoom()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -78,7 +77,7 @@ func TestATaskIsAcceptedOffline(t *testing.T) { // [C9] [Z1]
 		t.Fatal(err)
 	}
 	c = newClient(t, "member")
-	if _, err := c.Import(kept); err != nil {
+	if _, err := c.Import(saved); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := c.ImportOutbox(outbox); err != nil {
@@ -98,53 +97,53 @@ func TestATaskIsAcceptedOffline(t *testing.T) { // [C9] [Z1]
 	if len(sent) != 2 || sent[0].Command != "k1" || sent[1].After != "k1" || sent[0].Stream != myTasks {
 		t.Fatalf("sent %+v", sent)
 	}
-	c.take(protocol.Message{Type: protocol.TypeStream, Stream: myTasks, Epoch: "e", Seq: 1})
-	c.take(happened(t, 2, "k1", "member", task.TaskAccepted{On: job}))
-	c.take(protocol.Message{Type: protocol.TypeDone, Command: "k1", Stream: myTasks, Positions: []protocol.Position{{Stream: myTasks, Epoch: "e", Seq: 2}}})
+	c.receive(protocol.Message{Type: protocol.TypeStream, Stream: myTasks, Epoch: "e", Seq: 1})
+	c.receive(taskEventMessage(t, 2, "k1", "member", task.TaskAccepted{Ref: taskRef}))
+	c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1", Stream: myTasks, Positions: []protocol.Position{{Stream: myTasks, Epoch: "e", Seq: 2}}})
 	if c.PendingCount() != 1 || len(c.last.Done) != 1 {
 		t.Errorf("%d wait, done %v", c.PendingCount(), c.last.Done)
 	}
-	c.take(protocol.Message{Type: protocol.TypeRefused, Command: "k2", Stream: myTasks, Code: "bad_state"})
+	c.receive(protocol.Message{Type: protocol.TypeRefused, Command: "k2", Stream: myTasks, Code: "bad_state"})
 	b, _ := c.Tasks()
 	if x, _ := b.Task("t1"); len(c.last.Refused) != 1 || len(x.Steps) != 2 {
 		t.Errorf("refused %+v, steps %+v", c.last.Refused, x.Steps)
 	}
 }
 
-func TestTasksOfAnotherPersonAreNotTaken(t *testing.T) {
-	c := working(t)
-	m := happened(t, 2, "", "head", task.TaskWithdrawn{On: job})
+func TestOtherPersonsTasksAreIgnored(t *testing.T) {
+	c := newTaskClient(t)
+	m := taskEventMessage(t, 2, "", "head", task.TaskWithdrawn{Ref: taskRef})
 	m.Stream = "tasks/head"
-	c.take(m)
+	c.receive(m)
 	if stateOf(c) != task.Open {
 		t.Error("it was folded into his")
 	}
 	var r *meeting.Refusal
-	if err := c.TryTask(noon, task.Confirm{On: job}); !errors.As(err, &r) || r.Code != meeting.NotAllowed {
+	if err := c.TryTask(noon, task.Confirm{Ref: taskRef}); !errors.As(err, &r) || r.Code != meeting.NotAllowed {
 		t.Errorf("he judges his own work: %v", err)
 	}
-	bad := happened(t, 2, "", "head", task.TaskWithdrawn{On: job})
+	bad := taskEventMessage(t, 2, "", "head", task.TaskWithdrawn{Ref: taskRef})
 	bad.Body = json.RawMessage(`7`)
 	if _, err := c.Receive(noon, bad); !errors.Is(err, replica.ErrProtocol) {
 		t.Errorf("what is no event: %v", err)
 	}
 }
 
-// A task that one passes on as its giver stays; one that is taken away goes.
-func TestATaskThatLeaves(t *testing.T) {
-	c := working(t)
-	c.take(happened(t, 2, "", "head", task.Hidden{On: job}))
+// A task that the user reassigns as its assigner stays in the list; one taken from them is removed.
+func TestHiddenTaskIsRemoved(t *testing.T) {
+	c := newTaskClient(t)
+	c.receive(taskEventMessage(t, 2, "", "head", task.Hidden{Ref: taskRef}))
 	if b, _ := c.Tasks(); b.Len() != 0 {
 		t.Error("it is still there")
 	}
-	c.take(happened(t, 4, "", "head", task.Hidden{On: job})) // one is missing
-	if got := asked(c); len(got) != 1 || got[0] != myTasks {
+	c.receive(taskEventMessage(t, 4, "", "head", task.Hidden{Ref: taskRef})) // a gap in the sequence
+	if got := requestedStreams(c); len(got) != 1 || got[0] != myTasks {
 		t.Errorf("after a gap it asks for %v", got)
 	}
 }
 
-// A server that was restored from a backup lacks a step, and a task: the person
-// reads which, once. One that only moved to another machine lacks nothing.
+// A restored server lacks a step and a task, and the user is told once. A server that only moved to another host lacks
+// nothing.
 func TestTasksOfARestoredServer(t *testing.T) { // [R9]
 	for name, c := range map[string]struct {
 		before *protocol.Position
@@ -154,16 +153,16 @@ func TestTasksOfARestoredServer(t *testing.T) { // [R9]
 		"from before":     {&protocol.Position{Stream: myTasks, Epoch: "e", Seq: 1}, 2},
 		"nothing is lost": {&protocol.Position{Stream: myTasks, Epoch: "e", Seq: 3}, 0},
 	} {
-		x := working(t)
-		accepted := happened(t, 2, "", "member", task.TaskAccepted{On: job})
+		x := newTaskClient(t)
+		accepted := taskEventMessage(t, 2, "", "member", task.TaskAccepted{Ref: taskRef})
 		accepted.At = noon.Add(time.Minute)
-		x.take(accepted)
-		x.take(happened(t, 3, "", "head", task.Given{On: task.On{Task: "t2"}, What: "Việc khác\nvà chi tiết", Giver: task.Party{Person: "head"}, Lead: task.Party{Person: "member"}}))
+		x.receive(accepted)
+		x.receive(taskEventMessage(t, 3, "", "head", task.Assigned{Ref: task.Ref{Task: "t2"}, Description: "Việc khác\nvà chi tiết", Assigner: task.Party{Person: "head"}, Assignee: task.Party{Person: "member"}}))
 		x.Disconnected()
 		x.welcome()
-		back := tasksAt(t, "f", 1, jobs())
+		back := tasksAt(t, "f", 1, taskList())
 		back.Before = c.before
-		x.take(back)
+		x.receive(back)
 		if len(x.last.Missing) != c.want || c.want > 0 && x.last.Missing[1] != "Việc khác" {
 			t.Errorf("%s: missing %q", name, x.last.Missing)
 		}

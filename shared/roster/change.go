@@ -7,8 +7,7 @@ import (
 	"phonghop/shared/text"
 )
 
-// Refusal says why a command was not carried out. Its Code is stable and
-// translated by the client.
+// Refusal is the error for a rejected command. Its Code is stable, and the client translates it.
 type Refusal struct {
 	Code string
 	What string
@@ -16,22 +15,22 @@ type Refusal struct {
 
 func (r *Refusal) Error() string { return fmt.Sprintf("%s: %s", r.Code, r.What) }
 
-// Actor is who gives a command.
+// Actor is the sender of a command.
 type Actor struct {
 	Person PersonID
-	// Owner is set for the server's own administration (first start).
+	// Owner is set for the server's own administration, such as the first start.
 	Owner bool
 }
 
-// Command is one wish to change the roster.
+// Command is a request to change the roster.
 type Command interface{ isCommand() }
 
-// NameRoom gives the room its name.
-type NameRoom struct {
+// SetRoomName sets the room's name.
+type SetRoomName struct {
 	Name string `json:"name"`
 }
 
-// SetPerson adds a person or changes what is known of one.
+// SetPerson adds or updates a person.
 type SetPerson struct {
 	Person Person `json:"person"`
 	// Returning permits the id of a removed person. The server sets it only when
@@ -39,21 +38,21 @@ type SetPerson struct {
 	Returning bool `json:"-"`
 }
 
-// RemovePerson takes a person off the roster. Meetings keep the name they had.
+// RemovePerson removes a person from the roster. Meetings keep their copy of the name.
 type RemovePerson struct {
 	Person PersonID `json:"person"`
 }
 
-func (NameRoom) isCommand()     {}
+func (SetRoomName) isCommand()  {}
 func (SetPerson) isCommand()    {}
 func (RemovePerson) isCommand() {}
 
-// Event is one thing that happened to the roster.
+// Event is a change to the roster.
 type Event interface{ Kind() string }
 
-// The events of the stream "room", version 1 each.
+// Events of the "room" stream, all at version 1.
 type (
-	// RoomNamed gives the room a name.
+	// RoomNamed sets the room's name.
 	RoomNamed struct {
 		Name string `json:"name"`
 	}
@@ -61,7 +60,7 @@ type (
 	PersonSet struct {
 		Person Person `json:"person"`
 	}
-	// PersonRemoved takes a person off the roster.
+	// PersonRemoved removes a person from the roster.
 	PersonRemoved struct {
 		Person PersonID `json:"person"`
 	}
@@ -76,14 +75,15 @@ func (PersonSet) Kind() string { return "person.set" }
 // Kind implements Event.
 func (PersonRemoved) Kind() string { return "person.removed" }
 
-// Decide says what a command means, or refuses it with a *Refusal.
+// Decide returns the events that a command results in, or a *Refusal. A command that is already satisfied yields no
+// events.
 func Decide(s State, a Actor, c Command) ([]Event, error) {
-	if !a.Owner && !s.People[a.Person].Desk {
+	if !a.Owner && !s.People[a.Person].Admin {
 		return nil, &Refusal{"not_allowed", "only the room's secretaries keep the roster"}
 	}
 	switch c := c.(type) {
-	case NameRoom:
-		name, err := clean("name", c.Name, 1, MaxName)
+	case SetRoomName:
+		name, err := cleanLine("name", c.Name, 1, MaxName)
 		if err != nil {
 			return nil, err
 		}
@@ -92,15 +92,15 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 		}
 		return []Event{RoomNamed{name}}, nil
 	case SetPerson:
-		return decideSet(s, c)
+		return decideSetPerson(s, c)
 	case SetList:
 		return decideList(s, c)
 	case RemovePerson:
 		p, ok := s.People[c.Person]
 		if !ok {
-			return nil, nil // removed already: the wish is fulfilled
+			return nil, nil // already removed
 		}
-		if p.Desk && s.desks() == 1 {
+		if p.Admin && s.countAdmins() == 1 {
 			return nil, &Refusal{"last_secretary", "a room keeps at least one secretary"}
 		}
 		return []Event{PersonRemoved(c)}, nil
@@ -123,19 +123,19 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 	}
 }
 
-func decideSet(s State, c SetPerson) ([]Event, error) {
+func decideSetPerson(s State, c SetPerson) ([]Event, error) {
 	p := c.Person
 	if !text.ValidID(string(p.ID)) {
 		return nil, &Refusal{"invalid", "person.id"}
 	}
 	var err error
-	if p.Name, err = clean("person.name", p.Name, 1, MaxName); err != nil {
+	if p.Name, err = cleanLine("person.name", p.Name, 1, MaxName); err != nil {
 		return nil, err
 	}
-	if p.Position, err = clean("person.position", p.Position, 0, MaxPosition); err != nil {
+	if p.Position, err = cleanLine("person.position", p.Position, 0, MaxPosition); err != nil {
 		return nil, err
 	}
-	if p.Unit, err = clean("person.unit", p.Unit, 0, MaxUnit); err != nil {
+	if p.Unit, err = cleanLine("person.unit", p.Unit, 0, MaxUnit); err != nil {
 		return nil, err
 	}
 	if p.Order < 0 || p.Order > MaxOrder {
@@ -149,7 +149,7 @@ func decideSet(s State, c SetPerson) ([]Event, error) {
 		return nil, &Refusal{"invalid", "person.kind"}
 	}
 	if p.Kind == KindProjector {
-		p.Desk = false
+		p.Admin = false
 	}
 	old, exists := s.People[p.ID]
 	if old == p {
@@ -160,7 +160,7 @@ func decideSet(s State, c SetPerson) ([]Event, error) {
 			return nil, err
 		}
 	}
-	if old.Desk && !p.Desk && s.desks() == 1 {
+	if old.Admin && !p.Admin && s.countAdmins() == 1 {
 		return nil, &Refusal{"last_secretary", "a room keeps at least one secretary"}
 	}
 	return []Event{PersonSet{p}}, nil
@@ -177,16 +177,15 @@ func (s State) checkNew(id PersonID, returning bool) error {
 	return nil
 }
 
-func clean(field, s string, least, most int) (string, error) {
-	out, ok := text.Line(s, least, most)
+func cleanLine(field, s string, minLen, maxLen int) (string, error) {
+	out, ok := text.CleanLine(s, minLen, maxLen)
 	if !ok {
 		return "", &Refusal{"invalid", field}
 	}
 	return out, nil
 }
 
-// Apply folds one event into the state. It is total: an event of a kind it
-// does not know changes nothing.
+// Apply returns the state after one event. An event of an unknown kind changes nothing.
 func Apply(s State, e Event) State {
 	switch e := e.(type) {
 	case RoomNamed:

@@ -11,15 +11,15 @@ type envelope struct {
 	Data json.RawMessage `json:"data,omitempty"`
 }
 
-// Unknown is an event of a kind this program does not know. Apply skips it.
-type Unknown struct{ envelope }
+// UnknownEvent is an event of a kind that this version does not know. Apply skips it.
+type UnknownEvent struct{ envelope }
 
 // Kind implements Event.
-func (u Unknown) Kind() string { return u.envelope.Kind }
+func (u UnknownEvent) Kind() string { return u.envelope.Kind }
 
 // EncodeEvent encodes an event as {"kind":…,"v":1,"data":{…}}.
 func EncodeEvent(e Event) ([]byte, error) {
-	if u, ok := e.(Unknown); ok {
+	if u, ok := e.(UnknownEvent); ok {
 		return json.Marshal(u.envelope)
 	}
 	data, err := json.Marshal(e)
@@ -29,14 +29,14 @@ func EncodeEvent(e Event) ([]byte, error) {
 	return json.Marshal(envelope{Kind: e.Kind(), V: 1, Data: data})
 }
 
-// DecodeEvent decodes an event. A kind that is not known is no error.
+// DecodeEvent decodes an event. An unknown kind yields an UnknownEvent, not an error.
 func DecodeEvent(b []byte) (Event, error) {
 	var e envelope
 	if err := json.Unmarshal(b, &e); err != nil {
 		return nil, fmt.Errorf("event: %w", err)
 	}
 	if e.V != 1 {
-		return Unknown{e}, nil
+		return UnknownEvent{e}, nil
 	}
 	switch e.Kind {
 	case RoomNamed{}.Kind():
@@ -56,7 +56,7 @@ func DecodeEvent(b []byte) (Event, error) {
 	case DaysOffRemoved{}.Kind():
 		return decode[DaysOffRemoved](e)
 	}
-	return Unknown{e}, nil
+	return UnknownEvent{e}, nil
 }
 
 func decode[T Event](e envelope) (Event, error) {

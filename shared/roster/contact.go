@@ -2,29 +2,28 @@ package roster
 
 import "strings"
 
-// Bounds of how somebody is reached outside the room.
+// Limits on contact details.
 const (
-	MaxMail  = 254 // bytes of a mail address
-	MaxPhone = 16  // characters of a telephone number
+	MaxMail  = 254 // bytes of an e-mail address
+	MaxPhone = 16  // characters of a phone number
 )
 
-// Contact is how a person is reached outside the room's network. It is no part
-// of Person: those are shown before anybody signs in, this is for secretaries.
+// Contact holds a person's e-mail address and phone number. It is separate from Person, which is visible before
+// sign-in; only secretaries may read a Contact.
 type Contact struct {
 	Mail string `json:"mail,omitempty"`
-	// Phone has digits only, and a plus sign in front of a country's number.
+	// Phone has only digits, with a leading plus sign before a country code.
 	Phone string `json:"phone,omitempty"`
 }
 
-// Clean checks what was typed or pasted, and writes it as it is kept: a
-// telephone without blanks and dots, with the first 0 that a spreadsheet has
-// eaten. Both may be empty. The error is a *Refusal.
-func (c Contact) Clean() (Contact, error) {
+// Normalize validates the contact and returns its stored form. It strips separators from the phone number and restores
+// a leading 0 that a spreadsheet dropped. Both fields may be empty. The error is a *Refusal.
+func (c Contact) Normalize() (Contact, error) {
 	c.Mail = strings.TrimSpace(c.Mail)
-	if c.Mail != "" && !mailAddress(c.Mail) {
+	if c.Mail != "" && !isValidEmail(c.Mail) {
 		return Contact{}, &Refusal{"invalid", "contact.mail"}
 	}
-	phone, ok := telephone(c.Phone)
+	phone, ok := normalizePhone(c.Phone)
 	if !ok {
 		return Contact{}, &Refusal{"invalid", "contact.phone"}
 	}
@@ -32,11 +31,11 @@ func (c Contact) Clean() (Contact, error) {
 	return c, nil
 }
 
-// mailAddress reports whether a mail server would look at the address: a plain
-// name, an @ and a domain with a dot. Quoted names are nobody's in practice.
-func mailAddress(s string) bool {
+// isValidEmail reports whether s is a plain local part, an @ and a domain with a dot. Quoted local parts are rejected,
+// since nobody uses them.
+func isValidEmail(s string) bool {
 	name, domain, ok := strings.Cut(s, "@")
-	if !ok || len(s) > MaxMail || len(name) > 64 || !dotted(name, "!#$%&'*+-/=?^_`{|}~") || !dotted(domain, "-") {
+	if !ok || len(s) > MaxMail || len(name) > 64 || !isDotAtom(name, "!#$%&'*+-/=?^_`{|}~") || !isDotAtom(domain, "-") {
 		return false
 	}
 	for label := range strings.SplitSeq(domain, ".") {
@@ -47,15 +46,14 @@ func mailAddress(s string) bool {
 	return strings.Contains(domain, ".")
 }
 
-// dotted reports whether s is words with a dot between each two, of ASCII
-// letters, digits and the marks.
-func dotted(s, marks string) bool {
+// isDotAtom reports whether s consists of non-empty, dot-separated words of ASCII letters, digits and the given marks.
+func isDotAtom(s, marks string) bool {
 	for word := range strings.SplitSeq(s, ".") {
 		if word == "" {
 			return false
 		}
 		for i := range len(word) {
-			if !digit(word[i]) && (word[i]|0x20 < 'a' || word[i]|0x20 > 'z') && strings.IndexByte(marks, word[i]) < 0 {
+			if !isDigit(word[i]) && (word[i]|0x20 < 'a' || word[i]|0x20 > 'z') && strings.IndexByte(marks, word[i]) < 0 {
 				return false
 			}
 		}
@@ -63,10 +61,10 @@ func dotted(s, marks string) bool {
 	return true
 }
 
-func digit(c byte) bool { return '0' <= c && c <= '9' }
+func isDigit(c byte) bool { return '0' <= c && c <= '9' }
 
-// telephone drops what people write between digits.
-func telephone(s string) (string, bool) {
+// normalizePhone removes separators from a phone number and reports whether it is valid.
+func normalizePhone(s string) (string, bool) {
 	var b strings.Builder
 	for _, r := range strings.TrimSpace(s) {
 		switch {
@@ -82,7 +80,7 @@ func telephone(s string) (string, bool) {
 	}
 	out := b.String()
 	if len(out) == 9 && strings.IndexByte("35789", out[0]) >= 0 {
-		out = "0" + out // a mobile number that went through a spreadsheet
+		out = "0" + out // a mobile number whose leading 0 a spreadsheet dropped
 	}
-	return out, out == "" || len(out) >= 3 && out != "+" // 113 is the shortest
+	return out, out == "" || len(out) >= 3 && out != "+" // the shortest numbers have three digits, such as 113
 }

@@ -9,22 +9,21 @@ import (
 	"phonghop/shared/workday"
 )
 
-// Bounds of the yearly notices of days off.
+// Limits on the yearly holiday schedules.
 const (
-	MaxYears   = 50  // years with a notice
-	MaxDaysOff = 100 // days off of a notice, and as many worked instead
+	MaxYears   = 50  // years with a schedule
+	MaxDaysOff = 100 // days off per year, and likewise make-up working days
 	firstYear  = 2000
 	lastYear   = 2199
 )
 
-// SetDaysOff enters the notice of a year's days off, or another one for it.
+// SetDaysOff sets or replaces the holiday schedule of a year.
 type SetDaysOff struct {
-	Year   int            `json:"year"`
-	Notice workday.Notice `json:"notice"`
+	Year   int              `json:"year"`
+	Notice workday.Schedule `json:"notice"`
 }
 
-// RemoveDaysOff takes the notice of a year away: it is counted by what is
-// known of every year.
+// RemoveDaysOff removes a year's schedule, so that the built-in holidays apply again.
 type RemoveDaysOff struct {
 	Year int `json:"year"`
 }
@@ -32,14 +31,14 @@ type RemoveDaysOff struct {
 func (SetDaysOff) isCommand()    {}
 func (RemoveDaysOff) isCommand() {}
 
-// The events of days off, version 1 each.
+// Holiday events, all at version 1.
 type (
-	// DaysOffSet gives a year its notice.
+	// DaysOffSet sets a year's holiday schedule.
 	DaysOffSet struct {
-		Year   int            `json:"year"`
-		Notice workday.Notice `json:"notice"`
+		Year   int              `json:"year"`
+		Notice workday.Schedule `json:"notice"`
 	}
-	// DaysOffRemoved takes it away.
+	// DaysOffRemoved removes a year's holiday schedule.
 	DaysOffRemoved struct {
 		Year int `json:"year"`
 	}
@@ -57,13 +56,13 @@ func decideDaysOff(s State, c SetDaysOff) ([]Event, error) {
 	}
 	n := c.Notice
 	var err error
-	if n.Source, err = clean("notice.source", n.Source, 1, MaxRuleSource); err != nil {
+	if n.Source, err = cleanLine("notice.source", n.Source, 1, MaxRuleSource); err != nil {
 		return nil, err
 	}
-	if n.Off, err = daysOf(c.Year, "notice.off", n.Off); err != nil {
+	if n.Off, err = normalizeDays(c.Year, "notice.off", n.Off); err != nil {
 		return nil, err
 	}
-	if n.Worked, err = daysOf(c.Year, "notice.worked", n.Worked); err != nil {
+	if n.Worked, err = normalizeDays(c.Year, "notice.worked", n.Worked); err != nil {
 		return nil, err
 	}
 	if slices.ContainsFunc(n.Worked, func(day string) bool { return slices.Contains(n.Off, day) }) {
@@ -79,8 +78,8 @@ func decideDaysOff(s State, c SetDaysOff) ([]Event, error) {
 	return []Event{DaysOffSet{c.Year, n}}, nil
 }
 
-// daysOf puts days of a year in order, each once.
-func daysOf(year int, field string, days []string) ([]string, error) {
+// normalizeDays checks that the dates are in the year, and returns them sorted and without duplicates.
+func normalizeDays(year int, field string, days []string) ([]string, error) {
 	if len(days) > MaxDaysOff {
 		return nil, &Refusal{"too_many", field}
 	}
@@ -92,7 +91,7 @@ func daysOf(year int, field string, days []string) ([]string, error) {
 	return slices.Compact(slices.Sorted(slices.Values(days))), nil
 }
 
-func (s State) withDaysOff(year int, n workday.Notice) State {
+func (s State) withDaysOff(year int, n workday.Schedule) State {
 	s.DaysOff = maps.Clone(s.DaysOff)
 	if s.DaysOff == nil {
 		s.DaysOff = workday.Calendar{}

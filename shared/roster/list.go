@@ -7,35 +7,34 @@ import (
 	"phonghop/shared/text"
 )
 
-// ListName names one of the room's lists of words that are offered while
-// somebody types. They bind nobody: anything else can be typed.
+// ListName identifies one of the room's autocomplete lists. The entries are only suggestions; users may type anything.
 type ListName string
 
-// The lists.
+// Autocomplete lists.
 const (
 	ListMeetings  ListName = "meetings"  // kinds of meeting
-	ListPlaces    ListName = "places"    // rooms and other places
-	ListPositions ListName = "positions" // of people
-	ListUnits     ListName = "units"     // of people and items
+	ListPlaces    ListName = "places"    // venues
+	ListPositions ListName = "positions" // job titles
+	ListUnits     ListName = "units"     // units of people and of items
 	ListDocuments ListName = "documents" // kinds of document
-	ListIssuers   ListName = "issuers"   // bodies that invite and issue
-	// ListRecipients is who gets notices and resolutions ("Nơi nhận"), in this order.
+	ListIssuers   ListName = "issuers"   // bodies that issue invitations and documents
+	// ListRecipients lists the recipients of notices and resolutions ("Nơi nhận"), in order.
 	ListRecipients ListName = "recipients"
 )
 
-// ListNames are all lists, in the order in which they are shown.
+// ListNames returns all list names in display order.
 func ListNames() []ListName {
 	return []ListName{ListMeetings, ListPlaces, ListPositions, ListUnits, ListDocuments, ListIssuers, ListRecipients}
 }
 
-// Bounds of a list.
+// Limits on a list.
 const (
-	MaxEntries = 200 // entries of one list
-	MaxEntry   = 200 // runes of an entry
+	MaxEntries = 200 // entries per list
+	MaxEntry   = 200 // runes per entry
 )
 
-// SetList replaces a list, or with Defaults goes back to the words every room
-// begins with. Blank and repeated entries are left out; a list may be empty.
+// SetList replaces a list or, with Defaults, restores the built-in entries. Blank and duplicate entries are dropped; a
+// list may be empty.
 type SetList struct {
 	List     ListName `json:"list"`
 	Entries  []string `json:"entries,omitempty"`
@@ -44,7 +43,7 @@ type SetList struct {
 
 func (SetList) isCommand() {}
 
-// ListSet replaces a list, or with Defaults takes it off.
+// ListSet replaces a list or, with Defaults, removes the room's custom version.
 type ListSet struct {
 	List     ListName `json:"list"`
 	Entries  []string `json:"entries,omitempty"`
@@ -66,12 +65,12 @@ func decideList(s State, c SetList) ([]Event, error) {
 		return []Event{ListSet{List: c.List, Defaults: true}}, nil
 	}
 	if len(c.Entries) > 10*MaxEntries {
-		return nil, &Refusal{"too_many", "entries"} // not worth cleaning
+		return nil, &Refusal{"too_many", "entries"} // too large to be worth normalizing
 	}
 	entries := []string{}
 	seen := map[string]bool{}
 	for _, e := range c.Entries {
-		out, ok := text.Line(e, 0, MaxEntry)
+		out, ok := text.CleanLine(e, 0, MaxEntry)
 		if !ok {
 			return nil, &Refusal{"invalid", "entries"}
 		}

@@ -13,11 +13,11 @@ import (
 	"phonghop/shared/roster"
 )
 
-func clerk() roster.State {
-	return roster.State{People: map[roster.PersonID]roster.Person{"clerk": {ID: "clerk", Desk: true}, "an": {ID: "an"}}}
+func stateWithClerk() roster.State {
+	return roster.State{People: map[roster.PersonID]roster.Person{"clerk": {ID: "clerk", Admin: true}, "an": {ID: "an"}}}
 }
 
-func code(err error) string {
+func refusalCode(err error) string {
 	var r *roster.Refusal
 	if errors.As(err, &r) {
 		return r.Code
@@ -25,8 +25,8 @@ func code(err error) string {
 	return ""
 }
 
-// keep decides and folds, over the wire.
-func keep(t rapid.TB, s roster.State, c roster.Command) (roster.State, int) {
+// decideAndApply decides a command and applies its events after a codec round trip.
+func decideAndApply(t rapid.TB, s roster.State, c roster.Command) (roster.State, int) {
 	t.Helper()
 	events, err := roster.Decide(s, roster.Actor{Person: "clerk"}, c)
 	if err != nil {
@@ -47,15 +47,15 @@ func keep(t rapid.TB, s roster.State, c roster.Command) (roster.State, int) {
 }
 
 func TestListsOfARoom(t *testing.T) {
-	s := clerk()
-	s, n := keep(t, s, roster.SetList{List: roster.ListPlaces, Entries: []string{" Phòng   họp số 1 ", "", "Hội trường Thống Nhất", "Phòng họp số 1"}})
+	s := stateWithClerk()
+	s, n := decideAndApply(t, s, roster.SetList{List: roster.ListPlaces, Entries: []string{" Phòng   họp số 1 ", "", "Hội trường Thống Nhất", "Phòng họp số 1"}})
 	if want := []string{"Phòng họp số 1", "Hội trường Thống Nhất"}; n != 1 || !slices.Equal(s.Lists[roster.ListPlaces], want) {
 		t.Fatalf("%d events, %q", n, s.Lists)
 	}
-	if _, n := keep(t, s, roster.SetList{List: roster.ListPlaces, Entries: s.Lists[roster.ListPlaces]}); n != 0 {
+	if _, n := decideAndApply(t, s, roster.SetList{List: roster.ListPlaces, Entries: s.Lists[roster.ListPlaces]}); n != 0 {
 		t.Error("the same list again is an event")
 	}
-	s, _ = keep(t, s, roster.SetList{List: roster.ListUnits})
+	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListUnits})
 	if l, ok := s.Lists[roster.ListUnits]; !ok || len(l) > 0 {
 		t.Errorf("a list without words: %q", s.Lists)
 	}
@@ -66,12 +66,12 @@ func TestListsOfARoom(t *testing.T) {
 	if again, err := roster.Restore(snapshot); err != nil || !reflect.DeepEqual(again, s) {
 		t.Errorf("%+v came back as %+v, %v", s, again, err)
 	}
-	s, _ = keep(t, s, roster.SetList{List: roster.ListUnits, Defaults: true})
-	s, _ = keep(t, s, roster.SetList{List: roster.ListPlaces, Defaults: true})
+	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListUnits, Defaults: true})
+	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListPlaces, Defaults: true})
 	if s.Lists != nil {
 		t.Errorf("after the way back: %q", s.Lists)
 	}
-	if _, n := keep(t, s, roster.SetList{List: roster.ListPlaces, Defaults: true}); n != 0 {
+	if _, n := decideAndApply(t, s, roster.SetList{List: roster.ListPlaces, Defaults: true}); n != 0 {
 		t.Error("back to where it is, is an event")
 	}
 }
@@ -94,20 +94,20 @@ func TestListsRefused(t *testing.T) {
 		"too long":      {"clerk", roster.SetList{List: roster.ListUnits, Entries: []string{strings.Repeat("ỗ", roster.MaxEntry+1)}}, "invalid"},
 		"bytes no text": {"clerk", roster.SetList{List: roster.ListUnits, Entries: []string{"\xff"}}, "invalid"},
 	} {
-		if _, err := roster.Decide(clerk(), roster.Actor{Person: c.who}, c.set); code(err) != c.want {
+		if _, err := roster.Decide(stateWithClerk(), roster.Actor{Person: c.who}, c.set); refusalCode(err) != c.want {
 			t.Errorf("%s: %v, want %s", name, err, c.want)
 		}
 	}
 	full := roster.SetList{List: roster.ListUnits, Entries: append(many[:roster.MaxEntries:roster.MaxEntries], many[:3]...)}
-	if s, _ := keep(t, clerk(), full); len(s.Lists[roster.ListUnits]) != roster.MaxEntries {
+	if s, _ := decideAndApply(t, stateWithClerk(), full); len(s.Lists[roster.ListUnits]) != roster.MaxEntries {
 		t.Errorf("%d entries of the most there may be", len(s.Lists[roster.ListUnits]))
 	}
 }
 
-// Whatever is typed, what is kept is clean, within the bounds, and means nothing a second time; nothing else changes.
-func TestListsAreClean(t *testing.T) {
+// For any input, the stored list is normalized and within limits, the command is idempotent, and nothing else changes.
+func TestListsAreNormalized(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		s := clerk()
+		s := stateWithClerk()
 		c := roster.SetList{List: rapid.SampledFrom(roster.ListNames()).Draw(rt, "list"), Entries: rapid.SliceOfN(rapid.String(), 0, 300).Draw(rt, "entries")}
 		events, err := roster.Decide(s, roster.Actor{Person: "clerk"}, c)
 		if err != nil {

@@ -8,63 +8,60 @@ import (
 	"phonghop/shared/text"
 )
 
-// RuleID names a rule of the committee: 1 to 40 characters of [A-Za-z0-9_-].
+// RuleID identifies a voting rule: 1 to 40 characters from [A-Za-z0-9_-].
 type RuleID string
 
-// Bounds of the committee's rules, in runes unless said otherwise.
+// Limits on voting rules, in runes unless noted.
 const (
-	MaxRules      = 50  // of one room
+	MaxRules      = 50  // per room
 	MaxRuleName   = 120 // e.g. "Quy chế làm việc của Ủy ban nhân dân"
-	MaxRuleSource = 120 // number, e.g. "Quyết định số 12/2026/QĐ-UBND"
+	MaxRuleSource = 120 // document number, e.g. "Quyết định số 12/2026/QĐ-UBND"
 	maxRuleID     = 40  // bytes
 	maxRuleShare  = 1000
 )
 
-// The bases of a rule and what decides at equal votes, as votes have them.
+// Values of Rule.Base and Rule.Tie. They mirror those in package poll.
 const (
-	OfMembers   = "members" // all on the committee's roll
-	OfPresent   = "present" // the members who are there
-	OfCast      = "cast"    // the ballots that were cast
-	TieOpen     = ""        // it is not decided
+	OfMembers   = "members" // all members on the committee's roll
+	OfPresent   = "present" // the members present
+	OfCast      = "cast"    // the ballots cast
+	TieOpen     = ""        // a tie leaves the vote undecided
 	TieChairman = "chairman"
 	TieLost     = "lost"
 )
 
-// Share is a fraction in whole numbers, from above 0 to 1; of a quorum, the
-// zero Share asks for nobody.
+// Share is a fraction above 0 and at most 1. As a quorum, the zero Share requires nobody.
 type Share struct {
 	Num  int  `json:"num,omitempty"`
 	Den  int  `json:"den,omitempty"`
-	More bool `json:"more,omitempty"` // more than the fraction; else at least
+	More bool `json:"more,omitempty"` // strictly more than the fraction; otherwise at least
 }
 
-// Rule is a rule by which the committee decides, as its own papers have it.
-// Who enters it has confirmed it. Votes keep a copy: a change counts for those
-// that are prepared later.
+// Rule is a voting rule from the committee's own regulations. Entering it counts as confirming it. Votes keep a copy,
+// so a change affects only votes prepared later.
 type Rule struct {
 	ID RuleID `json:"id"`
-	// Version counts the changes from 1. A wish to change has the version that
-	// it changes, 0 for a new rule.
+	// Version starts at 1 and grows with each change. SetRule must carry the version it replaces, or 0 for a new rule.
 	Version int    `json:"version"`
 	Name    string `json:"name"`
-	// Source is the number of the paper with the rule, Date when that was
-	// issued (2006-01-02), "" where it is not known.
+	// Source is the number of the document that defines the rule, and Date its issue date (2006-01-02), or empty if
+	// unknown.
 	Source string `json:"source"`
 	Date   string `json:"date,omitempty"`
 	Base   string `json:"base"`
 	Need   Share  `json:"need"`
 	Tie    string `json:"tie,omitempty"`
 	Quorum Share  `json:"quorum,omitzero"`
-	// StandIns lets stand-ins vote in the place of their members.
+	// StandIns lets stand-ins vote for the members they represent.
 	StandIns bool `json:"stand_ins,omitempty"`
 }
 
-// SetRule enters a rule or changes one.
+// SetRule adds or changes a rule.
 type SetRule struct {
 	Rule Rule `json:"rule"`
 }
 
-// RemoveRule takes a rule off the list. Votes keep theirs.
+// RemoveRule removes a rule. Existing votes keep their copy.
 type RemoveRule struct {
 	Rule RuleID `json:"rule"`
 }
@@ -72,13 +69,13 @@ type RemoveRule struct {
 func (SetRule) isCommand()    {}
 func (RemoveRule) isCommand() {}
 
-// The events of rules, version 1 each.
+// Rule events, all at version 1.
 type (
 	// RuleSet adds or replaces a rule.
 	RuleSet struct {
 		Rule Rule `json:"rule"`
 	}
-	// RuleRemoved takes it off the list.
+	// RuleRemoved removes a rule.
 	RuleRemoved struct {
 		Rule RuleID `json:"rule"`
 	}
@@ -90,17 +87,17 @@ func (RuleSet) Kind() string { return "rule.set" }
 // Kind implements Event.
 func (RuleRemoved) Kind() string { return "rule.removed" }
 
-// SortedRules lists the committee's rules by name, then by id.
+// SortedRules returns the committee's rules ordered by name, then ID.
 func (s State) SortedRules() []Rule {
 	return slices.SortedFunc(maps.Values(s.Rules), func(a, b Rule) int {
-		return strings.Compare(text.ListKey(a.Name)+string(a.ID), text.ListKey(b.Name)+string(b.ID))
+		return strings.Compare(text.SortKey(a.Name)+string(a.ID), text.SortKey(b.Name)+string(b.ID))
 	})
 }
 
 func decideRule(s State, r Rule) ([]Event, error) {
 	old, exists := s.Rules[r.ID]
 	given := r.Version
-	r, err := r.clean()
+	r, err := r.normalize()
 	if err != nil {
 		return nil, err
 	}
@@ -109,7 +106,7 @@ func decideRule(s State, r Rule) ([]Event, error) {
 	}
 	switch {
 	case given != old.Version:
-		return nil, &Refusal{"exists", "rule.version"} // somebody else was quicker
+		return nil, &Refusal{"exists", "rule.version"} // concurrent change
 	case !exists && len(s.Rules) >= MaxRules:
 		return nil, &Refusal{"too_many", "rules"}
 	}
@@ -117,25 +114,25 @@ func decideRule(s State, r Rule) ([]Event, error) {
 	return []Event{RuleSet{r}}, nil
 }
 
-func (r Rule) clean() (Rule, error) {
+func (r Rule) normalize() (Rule, error) {
 	if !text.ValidID(string(r.ID)) || len(r.ID) > maxRuleID {
 		return r, &Refusal{"invalid", "rule.id"}
 	}
 	var err error
-	if r.Name, err = clean("rule.name", r.Name, 1, MaxRuleName); err != nil {
+	if r.Name, err = cleanLine("rule.name", r.Name, 1, MaxRuleName); err != nil {
 		return r, err
 	}
-	if r.Source, err = clean("rule.source", r.Source, 1, MaxRuleSource); err != nil {
+	if r.Source, err = cleanLine("rule.source", r.Source, 1, MaxRuleSource); err != nil {
 		return r, err
 	}
 	switch {
-	case r.Date != "" && !validDay(r.Date):
+	case r.Date != "" && !isValidDate(r.Date):
 		return r, &Refusal{"invalid", "rule.date"}
 	case !slices.Contains([]string{OfMembers, OfPresent, OfCast}, r.Base):
 		return r, &Refusal{"invalid", "rule.base"}
-	case !r.Need.sane():
+	case !r.Need.valid():
 		return r, &Refusal{"invalid", "rule.need"}
-	case r.Quorum != (Share{}) && !r.Quorum.sane():
+	case r.Quorum != (Share{}) && !r.Quorum.valid():
 		return r, &Refusal{"invalid", "rule.quorum"}
 	case !slices.Contains([]string{TieOpen, TieChairman, TieLost}, r.Tie):
 		return r, &Refusal{"invalid", "rule.tie"}
@@ -143,14 +140,13 @@ func (r Rule) clean() (Rule, error) {
 	return r, nil
 }
 
-// sane accepts fractions from above 0 to 1; more than the whole is no share.
-func (s Share) sane() bool {
+// valid reports whether the fraction is above 0 and at most 1. "More than all" is invalid.
+func (s Share) valid() bool {
 	return s.Num > 0 && s.Num <= s.Den && s.Den <= maxRuleShare && (!s.More || s.Num < s.Den)
 }
 
-// validDay reports whether s is a day such as 2026-11-24. Which months have 31
-// days is the calendar's business.
-func validDay(s string) bool {
+// isValidDate reports whether s is a date such as 2026-11-24. It does not check the length of the month.
+func isValidDate(s string) bool {
 	if len(s) != 10 || s[4] != '-' || s[7] != '-' {
 		return false
 	}

@@ -12,12 +12,12 @@ func ownRule() Rule {
 		Need: Share{Num: 1, Den: 2, More: true}, Tie: TieChairman, Quorum: Share{Num: 2, Den: 3}}
 }
 
-// desk is a room with one secretary.
-func desk() State {
-	return State{People: map[PersonID]Person{"s": {ID: "s", Desk: true}, "p": {ID: "p"}}}
+// stateWithAdmin returns a roster with one administrator.
+func stateWithAdmin() State {
+	return State{People: map[PersonID]Person{"s": {ID: "s", Admin: true}, "p": {ID: "p"}}}
 }
 
-func decided(t *testing.T, s State, c Command) State {
+func mustApply(t *testing.T, s State, c Command) State {
 	t.Helper()
 	events, err := Decide(s, Actor{Person: "s"}, c)
 	if err != nil {
@@ -44,8 +44,8 @@ func codeOf(err error) string {
 	return ""
 }
 
-func TestRulesAreVersionedAndMayBeSentTwice(t *testing.T) {
-	s := decided(t, desk(), SetRule{ownRule()})
+func TestRulesAreVersionedAndIdempotent(t *testing.T) {
+	s := mustApply(t, stateWithAdmin(), SetRule{ownRule()})
 	if s.Rules["r-1"].Version != 1 {
 		t.Fatalf("%+v", s.Rules)
 	}
@@ -54,7 +54,7 @@ func TestRulesAreVersionedAndMayBeSentTwice(t *testing.T) {
 	}
 	next := s.Rules["r-1"]
 	next.Name = "Quy chế làm việc (sửa đổi)"
-	later := decided(t, s, SetRule{next})
+	later := mustApply(t, s, SetRule{next})
 	if later.Rules["r-1"].Version != 2 || s.Rules["r-1"].Version != 1 {
 		t.Errorf("%+v, %+v", later.Rules, s.Rules)
 	}
@@ -63,7 +63,7 @@ func TestRulesAreVersionedAndMayBeSentTwice(t *testing.T) {
 	if _, err := Decide(later, Actor{Person: "s"}, SetRule{old}); codeOf(err) != "exists rule.version" {
 		t.Errorf("a change of what was changed meanwhile: %v", err)
 	}
-	gone := decided(t, later, RemoveRule{"r-1"})
+	gone := mustApply(t, later, RemoveRule{"r-1"})
 	if len(gone.Rules) > 0 || len(later.Rules) != 1 {
 		t.Error("it is still there, or the state of before is changed")
 	}
@@ -79,15 +79,15 @@ func TestRulesAreVersionedAndMayBeSentTwice(t *testing.T) {
 	}
 }
 
-func TestOnlyTheDeskKeepsRules(t *testing.T) {
+func TestOnlyAdminsEditRules(t *testing.T) {
 	for _, c := range []Command{SetRule{ownRule()}, RemoveRule{"r-1"}} {
-		if _, err := Decide(desk(), Actor{Person: "p"}, c); codeOf(err) == "" {
+		if _, err := Decide(stateWithAdmin(), Actor{Person: "p"}, c); codeOf(err) == "" {
 			t.Errorf("%T by anybody", c)
 		}
 	}
 }
 
-func TestBoundsOfRules(t *testing.T) {
+func TestRuleLimits(t *testing.T) {
 	for what, change := range map[string]func(*Rule){
 		"rule.id":     func(r *Rule) { r.ID = RuleID(strings.Repeat("a", 41)) },
 		"rule.name":   func(r *Rule) { r.Name = " " },
@@ -100,22 +100,22 @@ func TestBoundsOfRules(t *testing.T) {
 	} {
 		r := ownRule()
 		change(&r)
-		if _, err := Decide(desk(), Actor{Person: "s"}, SetRule{r}); codeOf(err) != "invalid "+what {
+		if _, err := Decide(stateWithAdmin(), Actor{Person: "s"}, SetRule{r}); codeOf(err) != "invalid "+what {
 			t.Errorf("%s: %v", what, err)
 		}
 	}
 	for _, share := range []Share{{}, {Num: 1}, {Num: 1, Den: 1, More: true}, {Num: 1, Den: 1001}} {
 		r := ownRule()
 		r.Need = share
-		if _, err := Decide(desk(), Actor{Person: "s"}, SetRule{r}); codeOf(err) != "invalid rule.need" {
+		if _, err := Decide(stateWithAdmin(), Actor{Person: "s"}, SetRule{r}); codeOf(err) != "invalid rule.need" {
 			t.Errorf("%+v: %v", share, err)
 		}
 	}
-	s := desk()
+	s := stateWithAdmin()
 	for i := range MaxRules {
 		r := ownRule()
 		r.ID = RuleID(fmt.Sprint("r", i))
-		s = decided(t, s, SetRule{r})
+		s = mustApply(t, s, SetRule{r})
 	}
 	if _, err := Decide(s, Actor{Person: "s"}, SetRule{ownRule()}); codeOf(err) != "too_many rules" {
 		t.Errorf("one too many: %v", err)

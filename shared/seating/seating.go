@@ -1,6 +1,5 @@
-// Package seating is where people sit: the places of the usual rooms, and who
-// has which. Seats are numbered from 1 by precedence, so that the order of
-// people is the order of seats whatever the room looks like. It is pure.
+// Package seating computes seat positions for common room shapes (Layout) and records who sits where (Plan). Seats are
+// numbered from 1 by precedence, so the order of people is the order of seats in every shape. The package is pure.
 package seating
 
 import (
@@ -9,43 +8,40 @@ import (
 	"phonghop/shared/roster"
 )
 
-// Shape is how the seats of a room stand.
+// Shape is the arrangement of a room's seats.
 type Shape string
 
-// The shapes. None: there is no plan.
+// Room shapes. None means that there is no seating plan.
 const (
 	None  Shape = ""
-	U     Shape = "u"     // a head table, and an arm down each side
+	U     Shape = "u"     // a head table with a side table at each end
 	Round Shape = "round" // one round table
 	Rows  Shape = "rows"  // a head table that faces rows of tables
 	Hall  Shape = "hall"  // a long head table that faces rows with an aisle
 )
 
-// Shapes are those that a room can have.
+// Shapes returns all shapes except None.
 func Shapes() []Shape { return []Shape{U, Round, Rows, Hall} }
 
-// MaxSeats is how many seats any plan may have.
+// MaxSeats is the maximum number of seats in any plan.
 const MaxSeats = 2000
 
-// Most is how many seats a room of the shape can have; 0 for one that is not
-// known.
-func (s Shape) Most() int {
+// Capacity returns the maximum number of seats for the shape, or 0 for an unknown shape.
+func (s Shape) Capacity() int {
 	return map[Shape]int{U: 200, Round: 60, Rows: 400, Hall: MaxSeats}[s]
 }
 
-// Plan is who sits where. It is a value: its methods give a new one.
+// Plan assigns people to seats. It is immutable: methods return modified copies.
 type Plan struct {
 	Shape Shape `json:"shape,omitempty"`
 	Seats int   `json:"seats,omitempty"`
-	// People has who sits on each seat, from seat 1; "" is a free one, and so
-	// are those behind the end.
+	// People holds the occupant of each seat, from seat 1. Empty entries and seats beyond the end are free.
 	People []roster.PersonID `json:"people,omitempty"`
 }
 
-// New is a plan with these people in the order of its seats. Nobody sits twice,
-// and whom it has no seat for is left out.
+// New creates a plan that seats the people in order. Duplicates and people beyond the last seat are left out.
 func New(shape Shape, seats int, people []roster.PersonID) Plan {
-	p := Plan{Shape: shape, Seats: min(max(seats, 0), shape.Most())}
+	p := Plan{Shape: shape, Seats: min(max(seats, 0), shape.Capacity())}
 	if p.Seats == 0 {
 		return Plan{}
 	}
@@ -60,31 +56,30 @@ func New(shape Shape, seats int, people []roster.PersonID) Plan {
 	return p.trimmed()
 }
 
-// On is who sits on a seat, "" for nobody.
-func (p Plan) On(seat int) roster.PersonID {
+// Occupant returns who sits on the seat, or "".
+func (p Plan) Occupant(seat int) roster.PersonID {
 	if seat < 1 || seat > len(p.People) {
 		return ""
 	}
 	return p.People[seat-1]
 }
 
-// Of is the seat of a person, 0 for none.
-func (p Plan) Of(who roster.PersonID) int {
+// SeatOf returns the person's seat number, or 0 if they have none.
+func (p Plan) SeatOf(who roster.PersonID) int {
 	if who == "" {
 		return 0
 	}
 	return slices.Index(p.People, who) + 1
 }
 
-// Give gives somebody a seat. Who sat there gets his former one; if he had none,
-// nobody does. Seat 0 takes his seat away.
-func (p Plan) Give(who roster.PersonID, seat int) Plan {
-	if who == "" || seat < 0 || seat > p.Seats || p.Of(who) == seat {
+// Assign moves the person to the seat. Its occupant gets the person's former seat, or none. Seat 0 unseats the person.
+func (p Plan) Assign(who roster.PersonID, seat int) Plan {
+	if who == "" || seat < 0 || seat > p.Seats || p.SeatOf(who) == seat {
 		return p
 	}
 	people := make([]roster.PersonID, p.Seats)
 	copy(people, p.People)
-	before, other := p.Of(who), p.On(seat)
+	before, other := p.SeatOf(who), p.Occupant(seat)
 	if before > 0 {
 		people[before-1] = other
 	}
@@ -100,7 +95,7 @@ func (p Plan) Equal(q Plan) bool {
 	return p.Shape == q.Shape && p.Seats == q.Seats && slices.Equal(p.People, q.People)
 }
 
-// trimmed drops free seats at the end, so that a plan is written in one way.
+// trimmed drops trailing free seats, so that each plan has one encoding.
 func (p Plan) trimmed() Plan {
 	n := len(p.People)
 	for n > 0 && p.People[n-1] == "" {

@@ -5,117 +5,117 @@ import (
 	"time"
 )
 
-// Bounds of the steps that a task remembers, the newest.
+// Limits on the history that a task keeps. The oldest steps are dropped first.
 const (
 	MaxSteps     = 100
-	MaxStepsSize = 32 << 10 // bytes of their words and names of files
+	MaxStepsSize = 32 << 10 // bytes of text and file names
 )
 
-// begin is a task as it was given.
-func begin(e Event, b Given) Task {
+// newTask returns the task that an Assigned event creates.
+func newTask(e Event, b Assigned) Task {
 	t := Task{
-		ID: b.Task, What: b.What, Due: b.Due, Giver: b.Giver, Lead: b.Lead, Helpers: b.Helpers, Clerk: b.Clerk,
-		Source: b.Source, Whole: b.Whole, Top: b.Top, Above: b.Above, Given: e.At, Since: e.At, Moved: e.At,
+		ID: b.Task, Description: b.Description, Due: b.Due, Assigner: b.Assigner, Assignee: b.Assignee, Helpers: b.Helpers, Clerk: b.Clerk,
+		Source: b.Source, Parent: b.Parent, Root: b.Root, AncestorAssigners: b.AncestorAssigners, AssignedAt: e.At, Since: e.At, UpdatedAt: e.At,
 	}
-	return t.own(e.At).remember(e)
+	return t.autoAccept(e.At).appendStep(e)
 }
 
-// own is under way where who gave it leads it: there is nobody to accept it.
-func (t Task) own(at time.Time) Task {
-	if t.State == Open && t.Lead.Person == t.Giver.Person {
-		return t.enter(Accepted, at)
+// autoAccept accepts a self-assigned task, since nobody else has to.
+func (t Task) autoAccept(at time.Time) Task {
+	if t.State == Open && t.Assignee.Person == t.Assigner.Person {
+		return t.withState(Accepted, at)
 	}
 	return t
 }
 
-// apply folds one event of the task.
+// apply applies one event to the task.
 func (t Task) apply(e Event) Task {
-	t.Moved = e.At
+	t.UpdatedAt = e.At
 	switch b := e.Body.(type) {
 	case TaskAccepted:
-		t = t.enter(Accepted, e.At)
-	case Reported, PartGiven:
-		if t.State == Open && e.By == t.Lead.Person { // he has begun
-			t = t.enter(Accepted, e.At)
+		t = t.withState(Accepted, e.At)
+	case Reported, SubtaskAssigned:
+		if t.State == Open && e.By == t.Assignee.Person { // work has started
+			t = t.withState(Accepted, e.At)
 		}
-	case PassedOn:
-		t = t.passTo(b.To, e.At).own(e.At)
-	case TaskHandedIn:
-		t = t.enter(HandedIn, e.At).settled()
+	case Reassigned:
+		t = t.reassign(b.To, e.At).autoAccept(e.At)
+	case TaskSubmitted:
+		t = t.withState(Submitted, e.At).clearRequests()
 		t.Result = stepOf(e)
 	case Returned:
-		t = t.enter(Accepted, e.At)
+		t = t.withState(Accepted, e.At)
 	case TaskConfirmed:
-		t = t.enter(Confirmed, e.At).settled()
+		t = t.withState(Confirmed, e.At).clearRequests()
 	case TaskWithdrawn:
-		t = t.enter(Withdrawn, e.At).settled()
+		t = t.withState(Withdrawn, e.At).clearRequests()
 	case Amended:
-		t.What, t.Helpers = b.What, b.Helpers
-	case RulesSet:
+		t.Description, t.Helpers = b.Description, b.Helpers
+	case RemindersSet:
 		t.Rules = b.Rules
 	case TakenOver:
-		t.Giver, t.Clerk = b.By, ""
-		t = t.own(e.At)
-	case PersonLeft:
-		t = t.without(b.Person, e.At)
+		t.Assigner, t.Clerk = b.By, ""
+		t = t.autoAccept(e.At)
+	case PersonRemoved:
+		t = t.markRemoved(b.Person, e.At)
 	default:
-		t = t.wishes(e)
+		t = t.applyRequest(e)
 	}
-	return t.remember(e)
+	return t.appendStep(e)
 }
 
-// wishes folds what is asked of the giver, and his word on it.
-func (t Task) wishes(e Event) Task {
+// applyRequest applies a request to the assigner, or the assigner's response.
+func (t Task) applyRequest(e Event) Task {
 	switch b := e.Body.(type) {
 	case Asked:
-		t.Question = Wish{ID: b.Step, By: e.By, At: e.At, Text: b.Text}
+		t.Question = Request{ID: b.Step, By: e.By, At: e.At, Text: b.Text}
 	case Answered:
-		t.Question = Wish{}
-	case TimeAsked:
-		t.MoreTime = Wish{ID: b.Step, By: e.By, At: e.At, Text: b.Text, Due: b.Due}
+		t.Question = Request{}
+	case ExtensionRequested:
+		t.Extension = Request{ID: b.Step, By: e.By, At: e.At, Text: b.Text, Due: b.Due}
 	case DueSet:
-		t.Due, t.MoreTime = b.Due, Wish{}
-	case PassAsked:
-		t.Pass = Wish{ID: b.Step, By: e.By, At: e.At, Text: b.Text, To: b.To}
+		t.Due, t.Extension = b.Due, Request{}
+	case ReassignRequested:
+		t.Reassignment = Request{ID: b.Step, By: e.By, At: e.At, Text: b.Text, To: b.To}
 	case Declined:
-		if t.MoreTime.ID == b.Wish {
-			t.MoreTime = Wish{}
+		if t.Extension.ID == b.Request {
+			t.Extension = Request{}
 		}
-		if t.Pass.ID == b.Wish {
-			t.Pass = Wish{}
+		if t.Reassignment.ID == b.Request {
+			t.Reassignment = Request{}
 		}
 	}
 	return t
 }
 
-func (t Task) enter(s State, at time.Time) Task {
+func (t Task) withState(s State, at time.Time) Task {
 	if t.State != s {
 		t.State, t.Since = s, at
 	}
 	return t
 }
 
-// settled has nothing that waits for the giver but his word on the whole.
-func (t Task) settled() Task {
-	t.Question, t.MoreTime, t.Pass = Wish{}, Wish{}, Wish{}
+// clearRequests removes all pending requests.
+func (t Task) clearRequests() Task {
+	t.Question, t.Extension, t.Reassignment = Request{}, Request{}, Request{}
 	return t
 }
 
-// passTo gives the lead to somebody, who has yet to accept it.
-func (t Task) passTo(to Party, at time.Time) Task {
-	t.Led = append(slices.Clip(t.Led), t.Lead.Person)
-	t.Lead = to
+// reassign makes to the assignee, who has yet to accept the task.
+func (t Task) reassign(to Party, at time.Time) Task {
+	t.FormerAssignees = append(slices.Clip(t.FormerAssignees), t.Assignee.Person)
+	t.Assignee = to
 	t.Helpers = withoutPerson(t.Helpers, to.Person)
 	t.State, t.Since = Open, at
-	return t.settled()
+	return t.clearRequests()
 }
 
-func (t Task) without(who PersonID, at time.Time) Task {
-	if t.Giver.Person == who {
-		t.Giver.Left = at
+func (t Task) markRemoved(who PersonID, at time.Time) Task {
+	if t.Assigner.Person == who {
+		t.Assigner.RemovedAt = at
 	}
-	if t.Lead.Person == who {
-		t.Lead.Left = at
+	if t.Assignee.Person == who {
+		t.Assignee.RemovedAt = at
 	}
 	if t.Clerk == who {
 		t.Clerk = ""
@@ -135,8 +135,8 @@ func withoutPerson(all []Party, who PersonID) []Party {
 	return all
 }
 
-// remember adds the event to the steps. The oldest go.
-func (t Task) remember(e Event) Task {
+// appendStep adds the event to the history and drops the oldest steps beyond the limits.
+func (t Task) appendStep(e Event) Task {
 	t.Steps = append(slices.Clip(t.Steps), stepOf(e))
 	size, from := 0, len(t.Steps)
 	for from > 0 && len(t.Steps)-from < MaxSteps {
@@ -157,26 +157,26 @@ func (s Step) size() int {
 	return n
 }
 
-// stepOf is how a task remembers an event.
+// stepOf converts an event to a history step.
 func stepOf(e Event) Step {
 	s := Step{Kind: e.Body.Kind(), By: e.By, For: e.For, At: e.At}
-	w := wordsOf(e.Body)
+	w := messageOf(e.Body)
 	s.ID, s.Text, s.Files = w.Step, w.Text, w.Files
 	switch b := e.Body.(type) {
-	case Given:
-		s.Due, s.To = b.Due, b.Lead
-	case PartGiven:
+	case Assigned:
+		s.Due, s.To = b.Due, b.Assignee
+	case SubtaskAssigned:
 		s.To = b.To
-	case TimeAsked:
+	case ExtensionRequested:
 		s.ID, s.Text, s.Due = b.Step, b.Text, b.Due
 	case DueSet:
 		s.Text, s.Due = b.Text, b.Due
-	case PassAsked:
+	case ReassignRequested:
 		s.ID, s.Text, s.To = b.Step, b.Text, b.To
-	case PassedOn:
+	case Reassigned:
 		s.Text, s.To = b.Text, b.To
 	case Declined:
-		s.ID, s.Text = b.Wish, b.Text
+		s.ID, s.Text = b.Request, b.Text
 	case TaskConfirmed:
 		s.Text = b.Text
 	case Returned:
@@ -185,7 +185,7 @@ func stepOf(e Event) Step {
 		s.Text = b.Text
 	case TakenOver:
 		s.To = b.By
-	case PersonLeft:
+	case PersonRemoved:
 		s.To = Party{Person: b.Person}
 	}
 	return s

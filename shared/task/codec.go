@@ -10,19 +10,19 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// eventKinds makes an empty body for every kind of event, version 1.
-var eventKinds = index[Body](
-	Given{}, PartGiven{}, TaskAccepted{}, Reported{}, Asked{}, Answered{}, TimeAsked{}, DueSet{}, PassAsked{}, PassedOn{}, Declined{},
-	TaskHandedIn{}, TaskConfirmed{}, Returned{}, TaskWithdrawn{}, Amended{}, RulesSet{}, TakenOver{}, PersonLeft{}, Shown{}, Hidden{},
+// eventKinds maps each event kind (version 1) to its type.
+var eventKinds = indexByKind[Body](
+	Assigned{}, SubtaskAssigned{}, TaskAccepted{}, Reported{}, Asked{}, Answered{}, ExtensionRequested{}, DueSet{}, ReassignRequested{}, Reassigned{}, Declined{},
+	TaskSubmitted{}, TaskConfirmed{}, Returned{}, TaskWithdrawn{}, Amended{}, RemindersSet{}, TakenOver{}, PersonRemoved{}, Shown{}, Hidden{},
 )
 
-// commandKinds are those that people give. What only the server says has no way in.
-var commandKinds = index[Command](
-	Give{}, Accept{}, Report{}, Ask{}, Answer{}, SetDue{}, PassOn{}, Decline{}, HandIn{}, Confirm{}, Return{}, Withdraw{}, Amend{},
-	Remind{}, TakeOver{},
+// commandKinds are the commands that clients may send. Server-only commands cannot be decoded.
+var commandKinds = indexByKind[Command](
+	Assign{}, Accept{}, Report{}, Ask{}, Answer{}, SetDue{}, Reassign{}, Decline{}, Submit{}, Confirm{}, Return{}, Withdraw{}, Amend{},
+	SetReminders{}, TakeOver{},
 )
 
-func index[T interface{ Kind() string }](all ...T) map[string]reflect.Type {
+func indexByKind[T interface{ Kind() string }](all ...T) map[string]reflect.Type {
 	out := make(map[string]reflect.Type, len(all))
 	for _, x := range all {
 		out[x.Kind()] = reflect.TypeOf(x)
@@ -30,25 +30,25 @@ func index[T interface{ Kind() string }](all ...T) map[string]reflect.Type {
 	return out
 }
 
-// Unknown is an event of a kind or version this program does not know: it was
-// made by a newer one. Apply skips it, and encoding gives it back whole.
-type Unknown struct{ meeting.Envelope }
+// UnknownBody is an event of an unknown kind or version, written by a newer program. Apply skips it, and it is
+// re-encoded unchanged.
+type UnknownBody struct{ meeting.Envelope }
 
 // Kind implements Body.
-func (u Unknown) Kind() string { return u.Envelope.Kind }
+func (u UnknownBody) Kind() string { return u.Envelope.Kind }
 
-// Of implements Body: nobody knows.
-func (Unknown) Of() ID { return "" }
+// TaskID implements Body. It returns "", since the task is unknown.
+func (UnknownBody) TaskID() ID { return "" }
 
 // EncodeBody encodes an event's body as {"kind":…,"v":1,"data":{…}}.
 func EncodeBody(b Body) ([]byte, error) {
-	if u, ok := b.(Unknown); ok {
+	if u, ok := b.(UnknownBody); ok {
 		return json.Marshal(u.Envelope)
 	}
 	return encode(b.Kind(), 1, b)
 }
 
-// DecodeBody decodes an event's body. A kind that is not known is no error.
+// DecodeBody decodes an event's body. An unknown kind yields an UnknownBody, not an error.
 func DecodeBody(data []byte) (Body, error) {
 	var e meeting.Envelope
 	if err := json.Unmarshal(data, &e); err != nil {
@@ -56,7 +56,7 @@ func DecodeBody(data []byte) (Body, error) {
 	}
 	t, ok := eventKinds[e.Kind]
 	if !ok || e.V != 1 {
-		return Unknown{e}, nil
+		return UnknownBody{e}, nil
 	}
 	return decode[Body](t, e)
 }
@@ -64,7 +64,7 @@ func DecodeBody(data []byte) (Body, error) {
 // EncodeCommand encodes a command.
 func EncodeCommand(c Command) ([]byte, error) { return encode(c.Kind(), 0, c) }
 
-// DecodeCommand decodes a command; of an unknown kind it is a *meeting.Refusal.
+// DecodeCommand decodes a command. It returns a *meeting.Refusal for invalid JSON or an unknown kind.
 func DecodeCommand(data []byte) (Command, error) {
 	var e meeting.Envelope
 	if err := json.Unmarshal(data, &e); err != nil {
@@ -100,10 +100,10 @@ func decode[T any](t reflect.Type, e meeting.Envelope) (T, error) {
 	return p.Elem().Interface().(T), nil
 }
 
-// CommandKinds lists the kinds of command, for documents and tests.
+// CommandKinds returns all command kinds, sorted, for documentation and tests.
 func CommandKinds() []string { return slices.Sorted(maps.Keys(commandKinds)) }
 
-// EventKinds lists the kinds of event, for documents and tests.
+// EventKinds returns all event kinds, sorted, for documentation and tests.
 func EventKinds() []string { return slices.Sorted(maps.Keys(eventKinds)) }
 
 func refuse(code meeting.Code, what string) error { return &meeting.Refusal{Code: code, What: what} }

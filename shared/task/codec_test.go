@@ -15,8 +15,13 @@ import (
 
 var update = flag.Bool("update", false, "write the golden files anew")
 
-// sample fills every field of a type with something that is not its zero.
+// sample returns a value of the type with every field non-zero.
 func sample(typ reflect.Type, field string) reflect.Value {
+	// The golden files were generated from these fields' former names.
+	if old, ok := map[string]string{"Description": "What", "Parent": "Whole", "Root": "Top",
+		"AncestorAssigners": "Above", "FormerAssignees": "Led", "Request": "Wish"}[field]; ok {
+		field = old
+	}
 	v := reflect.New(typ).Elem()
 	switch {
 	case typ == reflect.TypeFor[time.Time]():
@@ -40,8 +45,8 @@ func sample(typ reflect.Type, field string) reflect.Value {
 	return v
 }
 
-// Kinds of event are forever: what any version ever wrote is read by this one.
-// A file is added for each new kind and version, and none is ever changed.
+// Events written by any earlier version must stay readable. Add a golden file for each new kind or version, and never
+// change one.
 func TestEveryEventKindHasItsGoldenFile(t *testing.T) {
 	for _, kind := range task.EventKinds() {
 		want := sample(reflect.TypeOf(task.Sample(kind)), "value").Interface().(task.Body)
@@ -79,7 +84,7 @@ func TestEveryEventKindHasItsGoldenFile(t *testing.T) {
 	}
 }
 
-func TestCommandsSurviveTheirCodec(t *testing.T) {
+func TestCommandCodecRoundTrip(t *testing.T) {
 	for _, c := range samples() {
 		data, err := task.EncodeCommand(c)
 		if err != nil {
@@ -93,7 +98,7 @@ func TestCommandsSurviveTheirCodec(t *testing.T) {
 			t.Error(diff)
 		}
 	}
-	// Nobody can say over a connection what only the server says.
+	// Server-only commands cannot be sent over a connection.
 	for _, bad := range []string{`{"kind":"task.leave","data":{"task":"t1","person":"chair"}}`, `{"kind":"task.eat"}`, `{"kind":"task.accept","data":7}`, `x`} {
 		if c, err := task.DecodeCommand([]byte(bad)); err == nil {
 			t.Errorf("%s became %+v", bad, c)
@@ -101,7 +106,7 @@ func TestCommandsSurviveTheirCodec(t *testing.T) {
 	}
 }
 
-func TestUnknownEventIsGivenBackWhole(t *testing.T) {
+func TestUnknownEventRoundTripsUnchanged(t *testing.T) {
 	for _, text := range []string{`{"kind":"task.sung","v":1,"data":{"task":"t1","n":12345678901234567890}}`, `{"kind":"task.accepted","v":2,"data":{}}`} {
 		body, err := task.DecodeBody([]byte(text))
 		if err != nil {
@@ -111,7 +116,7 @@ func TestUnknownEventIsGivenBackWhole(t *testing.T) {
 		if err != nil || string(again) != text {
 			t.Errorf("%s became %s, %v", text, again, err)
 		}
-		w := given(t)
+		w := newFixtureWithTask(t)
 		if b := task.Apply(w.all, task.Event{At: noon, Body: body}); b.Len() != 1 {
 			t.Error("it was not passed over")
 		}

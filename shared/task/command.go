@@ -2,170 +2,163 @@ package task
 
 import "time"
 
-// Command is a wish on a task. Kind is "task.verb".
+// Command is a request to change a task. Kind has the form "task.verb".
 type Command interface {
 	Kind() string
-	// Of is the task that is meant.
-	Of() ID
+	// TaskID returns the ID of the target task.
+	TaskID() ID
 }
 
-// On names the task that a command or an event is about.
-type On struct {
+// Ref identifies the task that a command or event applies to.
+type Ref struct {
 	Task ID `json:"task"`
 }
 
-// Of is the task that is meant.
-func (o On) Of() ID { return o.Task }
+// TaskID returns the ID of the target task.
+func (o Ref) TaskID() ID { return o.Task }
 
-// Words are what somebody says with a step.
-type Words struct {
+// Message is the text and files attached to a step.
+type Message struct {
 	Step  StepID `json:"step"`
-	Text  string `json:"text,omitempty"` // paragraphs
+	Text  string `json:"text,omitempty"` // may have several paragraphs
 	Files []File `json:"files,omitempty"`
 }
 
-// Actor is who gives a command. The server fills it in.
+// Actor is the sender of a command. The server fills it in.
 type Actor struct {
 	Person PersonID
-	// Gives says that he may give tasks in his own name, and Names in whose names
-	// else.
-	Gives bool
-	Names []PersonID
-	// Desk says that he keeps the room's people, and takes over from a giver who
-	// has left.
-	Desk bool
-	// Server is the server itself, which tells who has left the room.
+	// MayAssign is true if the actor may assign tasks in their own name. MayAssignFor lists the others in whose name
+	// they may.
+	MayAssign    bool
+	MayAssignFor []PersonID
+	// Admin is true if the actor manages the roster and may take over from an assigner who was removed.
+	Admin bool
+	// Server marks the server's own commands, which report removed people.
 	Server bool
-	// Open is how many tasks that are not over the one has given in whose name the
-	// command is. Only the server knows it.
-	Open int
+	// OpenTasks counts the unfinished tasks of the assigner named in the command. Only the server knows it.
+	OpenTasks int
 }
 
-// The commands. Where a command has a day, Said is when it was given on the
-// device: a task for today that was written without a connection is taken
-// tomorrow, too. Zero: now. Names, positions and units of people are the
-// server's.
+// Task commands. In a command with a due date, IssuedAt is when it was created on the device (zero means now), so that
+// a task due today and written offline is still accepted tomorrow. The server fills in names, positions and units.
 type (
-	// Give gives a task: in one's own name, or as Giver says. With Whole it is a
-	// part of a task that one leads.
-	Give struct {
-		On
-		What    string    `json:"what"` // paragraphs
-		Due     string    `json:"due,omitempty"`
-		Lead    Party     `json:"lead"`
-		Helpers []Party   `json:"helpers,omitempty"`
-		Giver   Party     `json:"giver,omitzero"`
-		Source  Source    `json:"source,omitzero"`
-		Whole   ID        `json:"whole,omitempty"`
-		Said    time.Time `json:"said,omitzero"`
+	// Assign creates a task in the actor's name, or in that of Assigner. With Parent it creates a subtask of a task
+	// assigned to the actor.
+	Assign struct {
+		Ref
+		Description string    `json:"what"` // may have several paragraphs
+		Due         string    `json:"due,omitempty"`
+		Assignee    Party     `json:"lead"`
+		Helpers     []Party   `json:"helpers,omitempty"`
+		Assigner    Party     `json:"giver,omitzero"`
+		Source      Source    `json:"source,omitzero"`
+		Parent      ID        `json:"whole,omitempty"`
+		IssuedAt    time.Time `json:"said,omitzero"`
 	}
-	// Accept says that one will do it: who leads it.
-	Accept struct{ On }
-	// Report tells how it goes: who leads it, or helps.
+	// Accept is the assignee's acceptance of the task.
+	Accept struct{ Ref }
+	// Report is a progress report from the assignee or a helper.
 	Report struct {
-		On
-		Words
+		Ref
+		Message
 	}
-	// Ask asks the giver a question: who leads it, or helps.
+	// Ask is a question to the assigner from the assignee or a helper.
 	Ask struct {
-		On
-		Words
+		Ref
+		Message
 	}
-	// Answer is the giver's word to them, on a question or without one.
+	// Answer is the assigner's message to them, whether or not they asked a question.
 	Answer struct {
-		On
-		Words
+		Ref
+		Message
 	}
-	// SetDue is another last day: the giver's word, or the wish of who leads it,
-	// with a reason. The giver grants a wish by the same command. Empty: there is
-	// no last day any more.
+	// SetDue changes the due date; an empty Due removes it. From the assigner it takes effect. From the assignee it is
+	// a request that needs a reason, and the assigner approves it with the same command.
 	SetDue struct {
-		On
-		Step StepID    `json:"step"`
-		Due  string    `json:"due,omitempty"`
-		Text string    `json:"text,omitempty"`
-		Said time.Time `json:"said,omitzero"`
+		Ref
+		Step     StepID    `json:"step"`
+		Due      string    `json:"due,omitempty"`
+		Text     string    `json:"text,omitempty"`
+		IssuedAt time.Time `json:"said,omitzero"`
 	}
-	// PassOn names who leads the task from now on: the giver's word, or the wish of
-	// who leads it, with a reason. The giver consents by the same command.
-	PassOn struct {
-		On
+	// Reassign changes the assignee. From the assigner it takes effect. From the assignee it is a request that needs a
+	// reason, and the assigner approves it with the same command.
+	Reassign struct {
+		Ref
 		Step StepID `json:"step"`
 		To   Party  `json:"to"`
 		Text string `json:"text,omitempty"`
 	}
-	// Decline refuses a wish for more time or to pass the task on: the giver.
+	// Decline lets the assigner reject a request for an extension or a reassignment.
 	Decline struct {
-		On
-		Wish StepID `json:"wish"`
-		Text string `json:"text,omitempty"`
+		Ref
+		Request StepID `json:"wish"`
+		Text    string `json:"text,omitempty"`
 	}
-	// HandIn says that it is done: who leads it. Last is the step with which it was
-	// handed in before, as the device knows it: where the giver has returned
-	// something else since, the words are kept as a report, and it goes on.
-	HandIn struct {
-		On
-		Words
+	// Submit is the assignee's report that the task is done. Last is the previous submission known to the device. If
+	// the assigner has returned a different one since, the message is stored as a progress report and the task stays
+	// in progress.
+	Submit struct {
+		Ref
+		Message
 		Last StepID `json:"last,omitempty"`
 	}
-	// Confirm is the giver's word that it is done. Result is the step with which it
-	// was handed in, as he has read it; empty: it was not, and is done all the same.
-	// If another one stands by now, the command is refused with Changed.
+	// Confirm is the assigner's confirmation that the task is done. Result is the submission they read, or empty to
+	// confirm without one. If there is a newer submission, the command is refused with Changed.
 	Confirm struct {
-		On
+		Ref
 		Result StepID `json:"result,omitempty"`
 		Text   string `json:"text,omitempty"`
 	}
-	// Return gives it back, with a word on what is missing: the giver. A task that
-	// was confirmed goes on with it.
+	// Return lets the assigner send the task back with a comment on what is missing. It also reopens a confirmed task.
 	Return struct {
-		On
+		Ref
 		Result StepID `json:"result,omitempty"`
 		Text   string `json:"text"`
 	}
-	// Withdraw says that it is not to be done any more, and why: the giver.
+	// Withdraw lets the assigner cancel the task, with a reason.
 	Withdraw struct {
-		On
+		Ref
 		Text string `json:"text"`
 	}
-	// Amend says anew what is to be done, and who helps: the giver.
+	// Amend lets the assigner change the description and the helpers.
 	Amend struct {
-		On
-		What    string  `json:"what"`
-		Helpers []Party `json:"helpers,omitempty"`
+		Ref
+		Description string  `json:"what"`
+		Helpers     []Party `json:"helpers,omitempty"`
 	}
-	// Remind says when people are reminded of it: the giver. Nil: as the room does.
-	Remind struct {
-		On
-		Rules *Rules `json:"rules,omitempty"`
+	// SetReminders lets the assigner set the task's reminder rules. Nil selects the room's.
+	SetReminders struct {
+		Ref
+		Rules *ReminderRules `json:"rules,omitempty"`
 	}
-	// TakeOver makes somebody of the office the giver of a task whose giver has
-	// left the room. The server fills in By.
+	// TakeOver makes an administrator the assigner of a task whose assigner was removed from the roster. The server
+	// fills in By.
 	TakeOver struct {
-		On
+		Ref
 		By Party `json:"by,omitzero"`
 	}
-	// Leave says that somebody has left the room: the server.
-	Leave struct {
-		On
+	// RemovePerson is the server's notice that a person was removed from the roster.
+	RemovePerson struct {
+		Ref
 		Person PersonID `json:"person"`
 	}
 )
 
-// The kinds, as they travel.
-func (Give) Kind() string     { return "task.give" }
-func (Accept) Kind() string   { return "task.accept" }
-func (Report) Kind() string   { return "task.report" }
-func (Ask) Kind() string      { return "task.ask" }
-func (Answer) Kind() string   { return "task.answer" }
-func (SetDue) Kind() string   { return "task.set_due" }
-func (PassOn) Kind() string   { return "task.pass_on" }
-func (Decline) Kind() string  { return "task.decline" }
-func (HandIn) Kind() string   { return "task.hand_in" }
-func (Confirm) Kind() string  { return "task.confirm" }
-func (Return) Kind() string   { return "task.return" }
-func (Withdraw) Kind() string { return "task.withdraw" }
-func (Amend) Kind() string    { return "task.amend" }
-func (Remind) Kind() string   { return "task.remind" }
-func (TakeOver) Kind() string { return "task.take_over" }
-func (Leave) Kind() string    { return "task.leave" }
+// Kind implements Command.
+func (Assign) Kind() string       { return "task.give" }
+func (Accept) Kind() string       { return "task.accept" }
+func (Report) Kind() string       { return "task.report" }
+func (Ask) Kind() string          { return "task.ask" }
+func (Answer) Kind() string       { return "task.answer" }
+func (SetDue) Kind() string       { return "task.set_due" }
+func (Reassign) Kind() string     { return "task.pass_on" }
+func (Decline) Kind() string      { return "task.decline" }
+func (Submit) Kind() string       { return "task.hand_in" }
+func (Confirm) Kind() string      { return "task.confirm" }
+func (Return) Kind() string       { return "task.return" }
+func (Withdraw) Kind() string     { return "task.withdraw" }
+func (Amend) Kind() string        { return "task.amend" }
+func (SetReminders) Kind() string { return "task.remind" }
+func (TakeOver) Kind() string     { return "task.take_over" }
+func (RemovePerson) Kind() string { return "task.leave" }

@@ -7,18 +7,17 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// Decide says what a command means, given by this actor at this time, or
-// refuses it with a *meeting.Refusal. A wish that is already fulfilled means
-// nothing: no events and no error. It changes nothing.
+// Decide returns the events that result when actor a gives command c at the given time, or a *meeting.Refusal. A
+// command that is already satisfied yields no events and no error. Decide has no side effects.
 //
-// The server's book has all tasks that came of one with the task that is meant; a
-// device's has those that concern its person.
-func Decide(b Book, a Actor, c Command, at time.Time) ([]Event, error) {
-	d := &decision{book: b, a: a, at: at}
+// On the server, the list holds the whole tree of the target task. On a device, it holds the tasks that involve its
+// user.
+func Decide(b List, a Actor, c Command, at time.Time) ([]Event, error) {
+	d := &decision{list: b, a: a, at: at}
 	if err := d.decide(c); err != nil {
 		return nil, err
 	}
-	if len(d.events) > 0 && !a.Server && d.t.recent(a.Person, at) >= MaxRecentSteps {
+	if len(d.events) > 0 && !a.Server && d.t.countRecentSteps(a.Person, at) >= MaxRecentSteps {
 		return nil, refuse(meeting.TooMany, "steps")
 	}
 	return d.events, nil
@@ -26,11 +25,11 @@ func Decide(b Book, a Actor, c Command, at time.Time) ([]Event, error) {
 
 // decision collects the events of one command.
 type decision struct {
-	book   Book
+	list   List
 	a      Actor
 	at     time.Time
-	t      Task     // the task that is meant
-	behalf PersonID // for whom the actor acts
+	t      Task     // the target task
+	behalf PersonID // on whose behalf the actor acts
 	events []Event
 }
 
@@ -39,35 +38,35 @@ func (d *decision) emit(b Body) {
 }
 
 func (d *decision) decide(c Command) error {
-	if c, ok := c.(Give); ok {
-		return d.give(c)
+	if c, ok := c.(Assign); ok {
+		return d.assign(c)
 	}
-	t, there := d.book.Task(c.Of())
+	t, there := d.list.Task(c.TaskID())
 	d.t = t
-	if c, ok := c.(Leave); ok && d.a.Server {
-		return d.leave(c)
+	if c, ok := c.(RemovePerson); ok && d.a.Server {
+		return d.removePerson(c)
 	}
-	if c, ok := c.(TakeOver); ok && there && d.a.Desk && !t.Giver.Left.IsZero() {
+	if c, ok := c.(TakeOver); ok && there && d.a.Admin && !t.Assigner.RemovedAt.IsZero() {
 		return d.takeOver(c)
 	}
-	if !there || !t.Concerns(d.a.Person) {
+	if !there || !t.Involves(d.a.Person) {
 		return refuse(meeting.NotFound, "task")
 	}
 	switch c := c.(type) {
-	case Accept, Report, Ask, HandIn:
-		return d.work(c)
+	case Accept, Report, Ask, Submit:
+		return d.decideAssigneeCommand(c)
 	case SetDue:
 		return d.setDue(c)
-	case PassOn:
-		return d.passOn(c)
-	case Answer, Decline, Confirm, Return, Withdraw, Amend, Remind:
-		if !t.Decides(d.a.Person) {
+	case Reassign:
+		return d.reassign(c)
+	case Answer, Decline, Confirm, Return, Withdraw, Amend, SetReminders:
+		if !t.MayActAsAssigner(d.a.Person) {
 			return refuse(meeting.NotAllowed, c.Kind())
 		}
-		d.forGiver()
-		return d.judge(c)
+		d.actForAssigner()
+		return d.decideAssignerCommand(c)
 	case TakeOver:
-		if d.a.Desk && t.Giver.Person == d.a.Person {
+		if d.a.Admin && t.Assigner.Person == d.a.Person {
 			return nil
 		}
 		return refuse(meeting.NotAllowed, c.Kind())
@@ -75,20 +74,20 @@ func (d *decision) decide(c Command) error {
 	return refuse(meeting.UnknownKind, c.Kind())
 }
 
-// forGiver notes in whose name the giver's steps are taken.
-func (d *decision) forGiver() {
-	if d.a.Person != d.t.Giver.Person {
-		d.behalf = d.t.Giver.Person
+// actForAssigner records that the actor acts on the assigner's behalf, if they are someone else.
+func (d *decision) actForAssigner() {
+	if d.a.Person != d.t.Assigner.Person {
+		d.behalf = d.t.Assigner.Person
 	}
 }
 
-// work decides what those do who have the task.
-func (d *decision) work(c Command) error {
-	leads := d.t.Lead.Person == d.a.Person
+// decideAssigneeCommand decides the commands of the assignee and the helpers.
+func (d *decision) decideAssigneeCommand(c Command) error {
+	isAssignee := d.t.Assignee.Person == d.a.Person
 	switch c := c.(type) {
 	case Accept:
 		switch {
-		case !leads:
+		case !isAssignee:
 			return refuse(meeting.NotAllowed, c.Kind())
 		case d.t.State == Withdrawn:
 			return refuse(meeting.BadState, string(d.t.State))
@@ -96,133 +95,131 @@ func (d *decision) work(c Command) error {
 			d.emit(TaskAccepted(c))
 		}
 		return nil
-	case HandIn:
-		if !leads {
+	case Submit:
+		if !isAssignee {
 			return refuse(meeting.NotAllowed, c.Kind())
 		}
-		return d.handIn(c)
+		return d.submit(c)
 	case Report:
-		if !leads && !d.t.Helps(d.a.Person) {
+		if !isAssignee && !d.t.IsHelper(d.a.Person) {
 			return refuse(meeting.NotAllowed, c.Kind())
 		}
-		return d.say(Reported(c))
+		return d.emitMessage(Reported(c))
 	case Ask:
 		switch {
-		case !leads && !d.t.Helps(d.a.Person):
+		case !isAssignee && !d.t.IsHelper(d.a.Person):
 			return refuse(meeting.NotAllowed, c.Kind())
-		case d.t.IsOver():
+		case d.t.IsFinished():
 			return refuse(meeting.BadState, string(d.t.State))
 		}
-		return d.say(Asked(c))
+		return d.emitMessage(Asked(c))
 	}
 	return refuse(meeting.UnknownKind, c.Kind())
 }
 
-// say emits what has words, cleaned, unless it was said before.
-func (d *decision) say(b Body) error {
-	w := wordsOf(b)
-	if err := w.clean(); err != nil {
+// emitMessage normalizes and emits an event with a message, unless it is a duplicate.
+func (d *decision) emitMessage(b Body) error {
+	w := messageOf(b)
+	if err := w.normalize(); err != nil {
 		return err
 	}
 	if w.Text == "" && len(w.Files) == 0 {
 		return refuse(meeting.NeedsReason, "text")
 	}
-	if said, err := d.said(*w, b.Kind()); said || err != nil {
+	if said, err := d.isDuplicate(*w, b.Kind()); said || err != nil {
 		return err
 	}
 	switch b := b.(type) {
 	case Reported:
-		d.emit(Reported{b.On, *w})
+		d.emit(Reported{b.Ref, *w})
 	case Asked:
-		d.emit(Asked{b.On, *w})
+		d.emit(Asked{b.Ref, *w})
 	case Answered:
-		d.emit(Answered{b.On, *w})
+		d.emit(Answered{b.Ref, *w})
 	}
 	return nil
 }
 
-// said reports whether this very step is there.
-func (d *decision) said(w Words, kind string) (bool, error) {
+// isDuplicate reports whether the same step already exists. A different step with that ID is refused.
+func (d *decision) isDuplicate(w Message, kind string) (bool, error) {
 	at := slices.IndexFunc(d.t.Steps, func(s Step) bool { return s.ID == w.Step })
 	if at < 0 {
 		return false, nil
 	}
-	if s := d.t.Steps[at]; s.Kind != kind || s.By != d.a.Person || !w.same(s) {
+	if s := d.t.Steps[at]; s.Kind != kind || s.By != d.a.Person || !w.matches(s) {
 		return false, refuse(meeting.Exists, "step")
 	}
 	return true, nil
 }
 
-// handIn says that it is done. What comes over a later word of the giver's (it
-// was written on another device, before that) is kept as a report, so that
-// nothing that was returned is handed in again by itself.
-func (d *decision) handIn(c HandIn) error {
-	if err := c.clean(); err != nil {
+// submit marks the task as submitted. A stale submission, written before the assigner's latest response, is stored as
+// a progress report, so that returned work is never resubmitted by accident.
+func (d *decision) submit(c Submit) error {
+	if err := c.normalize(); err != nil {
 		return err
 	}
 	last := d.t.Result
 	switch {
-	case d.t.State == HandedIn && c.same(last):
+	case d.t.State == Submitted && c.matches(last):
 		return nil
-	case d.t.IsOver(), d.t.State != HandedIn && c.Last != last.ID:
-		if c.Text == "" && len(c.Files) == 0 || last.ID != "" && c.same(last) {
-			return nil // it tells nothing new
+	case d.t.IsFinished(), d.t.State != Submitted && c.Last != last.ID:
+		if c.Text == "" && len(c.Files) == 0 || last.ID != "" && c.matches(last) {
+			return nil // nothing new
 		}
-		return d.say(Reported{c.On, c.Words})
+		return d.emitMessage(Reported{c.Ref, c.Message})
 	}
-	if said, err := d.said(c.Words, TaskHandedIn{}.Kind()); said || err != nil {
+	if said, err := d.isDuplicate(c.Message, TaskSubmitted{}.Kind()); said || err != nil {
 		return err
 	}
-	d.emit(TaskHandedIn{c.On, c.Words})
+	d.emit(TaskSubmitted{c.Ref, c.Message})
 	return nil
 }
 
-// judge decides the giver's steps.
-func (d *decision) judge(c Command) error {
+func (d *decision) decideAssignerCommand(c Command) error {
 	switch c := c.(type) {
 	case Answer:
-		return d.say(Answered(c))
+		return d.emitMessage(Answered(c))
 	case Decline:
 		return d.decline(c)
 	case Confirm:
 		return d.confirm(c)
 	case Return:
-		return d.giveBack(c)
+		return d.returnTask(c)
 	case Withdraw:
 		return d.withdraw(c)
 	case Amend:
 		return d.amend(c)
-	case Remind:
+	case SetReminders:
 		if err := c.Rules.check(); err != nil || c.Rules.Equal(d.t.Rules) {
 			return err
 		}
-		if d.t.IsOver() {
+		if d.t.IsFinished() {
 			return refuse(meeting.BadState, string(d.t.State))
 		}
-		d.emit(RulesSet(c))
+		d.emit(RemindersSet(c))
 		return nil
 	}
 	return refuse(meeting.UnknownKind, c.Kind())
 }
 
 func (d *decision) decline(c Decline) error {
-	text, err := paragraphs("text", c.Text, 0)
+	text, err := cleanText("text", c.Text, 0)
 	if err != nil {
 		return err
 	}
-	if c.Wish == "" || c.Wish != d.t.MoreTime.ID && c.Wish != d.t.Pass.ID {
-		if slices.ContainsFunc(d.t.Steps, func(s Step) bool { return s.Kind == (Declined{}).Kind() && s.ID == c.Wish }) {
+	if c.Request == "" || c.Request != d.t.Extension.ID && c.Request != d.t.Reassignment.ID {
+		if slices.ContainsFunc(d.t.Steps, func(s Step) bool { return s.Kind == (Declined{}).Kind() && s.ID == c.Request }) {
 			return nil
 		}
 		return refuse(meeting.Changed, "wish")
 	}
-	d.emit(Declined{c.On, c.Wish, text})
+	d.emit(Declined{c.Ref, c.Request, text})
 	return nil
 }
 
 func (d *decision) confirm(c Confirm) error {
-	text, err := paragraphs("text", c.Text, 0)
-	read := d.t.State == HandedIn && c.Result == d.t.Result.ID || d.t.State != HandedIn && c.Result == ""
+	text, err := cleanText("text", c.Text, 0)
+	read := d.t.State == Submitted && c.Result == d.t.Result.ID || d.t.State != Submitted && c.Result == ""
 	switch {
 	case err != nil:
 		return err
@@ -233,24 +230,24 @@ func (d *decision) confirm(c Confirm) error {
 	case !read:
 		return refuse(meeting.Changed, "result")
 	}
-	d.emit(TaskConfirmed{On: c.On, Text: text})
-	d.endParts(d.t.ID, func(on On, with ID) Body { return TaskConfirmed{On: on, With: with} })
+	d.emit(TaskConfirmed{Ref: c.Ref, Text: text})
+	d.finishSubtasks(d.t.ID, func(on Ref, with ID) Body { return TaskConfirmed{Ref: on, With: with} })
 	return nil
 }
 
-// endParts ends what is open of a task's parts with it.
-func (d *decision) endParts(whole ID, as func(on On, with ID) Body) {
-	for _, part := range d.book.Parts(whole) {
-		if !part.IsOver() {
-			d.emit(as(On{part.ID}, whole))
-			d.endParts(part.ID, as)
+// finishSubtasks finishes a task's unfinished subtasks recursively.
+func (d *decision) finishSubtasks(parent ID, as func(on Ref, with ID) Body) {
+	for _, part := range d.list.Subtasks(parent) {
+		if !part.IsFinished() {
+			d.emit(as(Ref{part.ID}, parent))
+			d.finishSubtasks(part.ID, as)
 		}
 	}
 }
 
-func (d *decision) giveBack(c Return) error {
-	text, err := paragraphs("text", c.Text, 0)
-	whole, _ := d.book.Task(d.t.Whole)
+func (d *decision) returnTask(c Return) error {
+	text, err := cleanText("text", c.Text, 0)
+	parent, _ := d.list.Task(d.t.Parent)
 	last := d.t.Steps[len(d.t.Steps)-1]
 	switch {
 	case err != nil:
@@ -263,16 +260,16 @@ func (d *decision) giveBack(c Return) error {
 		return refuse(meeting.Changed, "result")
 	case d.t.State == Withdrawn, d.t.Result.ID == "" && d.t.State != Confirmed:
 		return refuse(meeting.BadState, string(d.t.State))
-	case whole.IsOver():
+	case parent.IsFinished():
 		return refuse(meeting.BadState, "whole")
-	case d.t.State == HandedIn, d.t.State == Confirmed:
-		d.emit(Returned{c.On, text})
+	case d.t.State == Submitted, d.t.State == Confirmed:
+		d.emit(Returned{c.Ref, text})
 	}
 	return nil
 }
 
 func (d *decision) withdraw(c Withdraw) error {
-	text, err := paragraphs("text", c.Text, 0)
+	text, err := cleanText("text", c.Text, 0)
 	switch {
 	case err != nil:
 		return err
@@ -283,48 +280,48 @@ func (d *decision) withdraw(c Withdraw) error {
 	case text == "":
 		return refuse(meeting.NeedsReason, "text")
 	}
-	d.emit(TaskWithdrawn{On: c.On, Text: text})
-	d.endParts(d.t.ID, func(on On, with ID) Body { return TaskWithdrawn{On: on, With: with} })
+	d.emit(TaskWithdrawn{Ref: c.Ref, Text: text})
+	d.finishSubtasks(d.t.ID, func(on Ref, with ID) Body { return TaskWithdrawn{Ref: on, With: with} })
 	return nil
 }
 
 func (d *decision) amend(c Amend) error {
-	what, err := paragraphs("what", c.What, 1)
+	what, err := cleanText("what", c.Description, 1)
 	if err != nil {
 		return err
 	}
-	helpers, err := helpersOf(c.Helpers, d.t.Lead.Person)
+	helpers, err := normalizeHelpers(c.Helpers, d.t.Assignee.Person)
 	switch {
 	case err != nil:
 		return err
-	case d.t.IsOver():
+	case d.t.IsFinished():
 		return refuse(meeting.BadState, string(d.t.State))
-	case what == d.t.What && slices.EqualFunc(helpers, d.t.Helpers, samePerson):
+	case what == d.t.Description && slices.EqualFunc(helpers, d.t.Helpers, samePerson):
 		return nil
 	}
-	d.emit(Amended{c.On, what, helpers})
+	d.emit(Amended{c.Ref, what, helpers})
 	return nil
 }
 
 func (d *decision) takeOver(c TakeOver) error {
-	by, err := c.By.clean("by")
+	by, err := c.By.normalize("by")
 	if err != nil {
 		return err
 	}
 	if by.Person != d.a.Person {
 		return refuse(meeting.Invalid, "by")
 	}
-	if by.Person == d.t.Lead.Person {
-		return refuse(meeting.NotAllowed, c.Kind()) // nobody judges his own work by that
+	if by.Person == d.t.Assignee.Person {
+		return refuse(meeting.NotAllowed, c.Kind()) // nobody may take over reviewing their own work
 	}
-	d.emit(TakenOver{c.On, by})
+	d.emit(TakenOver{c.Ref, by})
 	return nil
 }
 
-func (d *decision) leave(c Leave) error {
-	gone := func(p Party) bool { return p.Person == c.Person && p.Left.IsZero() }
-	if d.t.ID != "" && c.Person != "" && (gone(d.t.Giver) || gone(d.t.Lead) || d.t.Clerk == c.Person || d.t.Helps(c.Person)) {
-		d.emit(PersonLeft(c))
+func (d *decision) removePerson(c RemovePerson) error {
+	gone := func(p Party) bool { return p.Person == c.Person && p.RemovedAt.IsZero() }
+	if d.t.ID != "" && c.Person != "" && (gone(d.t.Assigner) || gone(d.t.Assignee) || d.t.Clerk == c.Person || d.t.IsHelper(c.Person)) {
+		d.emit(PersonRemoved(c))
 	}
 	return nil
 }

@@ -2,168 +2,167 @@ package task
 
 import "time"
 
-// Event is one step of a task. Its kind and version are forever.
+// Event is one entry in a task's event log. Its kind and version never change.
 type Event struct {
-	// By gave the command; For is who he acted for, empty for himself.
+	// By is the actor. For is the person on whose behalf they acted, if any.
 	By, For PersonID
 	At      time.Time
 	Body    Body
 }
 
-// Body is what an event says. Kind is "task.verb" in the past tense.
+// Body is the payload of an event. Kind has the form "task.verb", in the past tense.
 type Body interface {
 	Kind() string
-	// Of is the task that it is about.
-	Of() ID
+	// TaskID returns the ID of the target task.
+	TaskID() ID
 }
 
 // The events of a task.
 type (
-	// Given is the first event of every task.
-	Given struct {
-		On
-		What    string     `json:"what"`
-		Due     string     `json:"due,omitempty"`
-		Giver   Party      `json:"giver"`
-		Clerk   PersonID   `json:"clerk,omitempty"`
-		Lead    Party      `json:"lead"`
-		Helpers []Party    `json:"helpers,omitempty"`
-		Source  Source     `json:"source,omitzero"`
-		Whole   ID         `json:"whole,omitempty"`
-		Top     ID         `json:"top,omitempty"`
-		Above   []PersonID `json:"above,omitempty"`
+	// Assigned is the first event of every task.
+	Assigned struct {
+		Ref
+		Description       string     `json:"what"`
+		Due               string     `json:"due,omitempty"`
+		Assigner          Party      `json:"giver"`
+		Clerk             PersonID   `json:"clerk,omitempty"`
+		Assignee          Party      `json:"lead"`
+		Helpers           []Party    `json:"helpers,omitempty"`
+		Source            Source     `json:"source,omitzero"`
+		Parent            ID         `json:"whole,omitempty"`
+		Root              ID         `json:"top,omitempty"`
+		AncestorAssigners []PersonID `json:"above,omitempty"`
 	}
-	// PartGiven says that who leads it gave a part of it to somebody.
-	PartGiven struct {
-		On
+	// SubtaskAssigned records that the assignee created a subtask.
+	SubtaskAssigned struct {
+		Ref
 		Part ID    `json:"part"`
 		To   Party `json:"to"`
 	}
-	// TaskAccepted says that it is under way.
-	TaskAccepted struct{ On }
-	// Reported tells how it goes.
+	// TaskAccepted records that the task is in progress.
+	TaskAccepted struct{ Ref }
+	// Reported is a progress report.
 	Reported struct {
-		On
-		Words
+		Ref
+		Message
 	}
-	// Asked is a question to the giver.
+	// Asked is a question to the assigner.
 	Asked struct {
-		On
-		Words
+		Ref
+		Message
 	}
-	// Answered is the giver's word; no question waits any more.
+	// Answered is the assigner's reply. It clears any pending question.
 	Answered struct {
-		On
-		Words
+		Ref
+		Message
 	}
-	// TimeAsked is a wish for another last day.
-	TimeAsked struct {
-		On
+	// ExtensionRequested is a request for a different due date.
+	ExtensionRequested struct {
+		Ref
 		Step StepID `json:"step"`
 		Due  string `json:"due,omitempty"`
 		Text string `json:"text,omitempty"`
 	}
-	// DueSet is another last day; no wish for one waits any more.
+	// DueSet sets the due date and clears any pending extension request.
 	DueSet struct {
-		On
+		Ref
 		Due  string `json:"due,omitempty"`
 		Text string `json:"text,omitempty"`
 	}
-	// PassAsked is a wish to pass the task on.
-	PassAsked struct {
-		On
+	// ReassignRequested is a request to reassign the task.
+	ReassignRequested struct {
+		Ref
 		Step StepID `json:"step"`
 		To   Party  `json:"to"`
 		Text string `json:"text,omitempty"`
 	}
-	// PassedOn says who leads it from now on. He has yet to accept it.
-	PassedOn struct {
-		On
+	// Reassigned sets a new assignee, who has yet to accept the task.
+	Reassigned struct {
+		Ref
 		To   Party  `json:"to"`
 		Text string `json:"text,omitempty"`
 	}
-	// Declined says that a wish was refused.
+	// Declined records that a request was rejected.
 	Declined struct {
-		On
-		Wish StepID `json:"wish"`
-		Text string `json:"text,omitempty"`
+		Ref
+		Request StepID `json:"wish"`
+		Text    string `json:"text,omitempty"`
 	}
-	// TaskHandedIn says that it waits for the giver's word.
-	TaskHandedIn struct {
-		On
-		Words
+	// TaskSubmitted records that the task awaits the assigner's review.
+	TaskSubmitted struct {
+		Ref
+		Message
 	}
-	// TaskConfirmed says that it is done. With is the task that it was a part of,
-	// where that was confirmed.
+	// TaskConfirmed records that the task is done. With is the parent task, if its confirmation caused this one.
 	TaskConfirmed struct {
-		On
+		Ref
 		Text string `json:"text,omitempty"`
 		With ID     `json:"with,omitempty"`
 	}
-	// Returned says that it goes on, and with what.
+	// Returned sends the task back to the assignee, with a comment.
 	Returned struct {
-		On
+		Ref
 		Text string `json:"text"`
 	}
-	// TaskWithdrawn says that it is not to be done any more.
+	// TaskWithdrawn records that the task is cancelled.
 	TaskWithdrawn struct {
-		On
+		Ref
 		Text string `json:"text,omitempty"`
 		With ID     `json:"with,omitempty"`
 	}
-	// Amended says anew what is to be done, and who helps.
+	// Amended changes the description and the helpers.
 	Amended struct {
-		On
-		What    string  `json:"what"`
-		Helpers []Party `json:"helpers,omitempty"`
+		Ref
+		Description string  `json:"what"`
+		Helpers     []Party `json:"helpers,omitempty"`
 	}
-	// RulesSet says when people are reminded of it.
-	RulesSet struct {
-		On
-		Rules *Rules `json:"rules,omitempty"`
+	// RemindersSet sets the task's reminder rules.
+	RemindersSet struct {
+		Ref
+		Rules *ReminderRules `json:"rules,omitempty"`
 	}
-	// TakenOver names another giver.
+	// TakenOver sets a new assigner.
 	TakenOver struct {
-		On
+		Ref
 		By Party `json:"by"`
 	}
-	// PersonLeft says that somebody has left the room.
-	PersonLeft struct {
-		On
+	// PersonRemoved records that a person was removed from the roster.
+	PersonRemoved struct {
+		Ref
 		Person PersonID `json:"person"`
 	}
 )
 
-// The events of a person's book that are no steps of a task.
+// Events in a person's stream that are not steps of a task.
 type (
-	// Shown puts a task into the book of somebody who comes to it later.
+	// Shown adds an existing task to the list of someone who becomes involved.
 	Shown struct {
-		On
+		Ref
 		State Task `json:"state"`
 	}
-	// Hidden takes a task out of the book of somebody whom it concerns no more.
-	Hidden struct{ On }
+	// Hidden removes a task from the list of someone who is no longer involved.
+	Hidden struct{ Ref }
 )
 
-// The kinds, as they stand in the log. Never change one.
-func (Given) Kind() string         { return "task.given" }
-func (PartGiven) Kind() string     { return "task.part_given" }
-func (TaskAccepted) Kind() string  { return "task.accepted" }
-func (Reported) Kind() string      { return "task.reported" }
-func (Asked) Kind() string         { return "task.asked" }
-func (Answered) Kind() string      { return "task.answered" }
-func (TimeAsked) Kind() string     { return "task.time_asked" }
-func (DueSet) Kind() string        { return "task.due_set" }
-func (PassAsked) Kind() string     { return "task.pass_asked" }
-func (PassedOn) Kind() string      { return "task.passed_on" }
-func (Declined) Kind() string      { return "task.declined" }
-func (TaskHandedIn) Kind() string  { return "task.handed_in" }
-func (TaskConfirmed) Kind() string { return "task.confirmed" }
-func (Returned) Kind() string      { return "task.returned" }
-func (TaskWithdrawn) Kind() string { return "task.withdrawn" }
-func (Amended) Kind() string       { return "task.amended" }
-func (RulesSet) Kind() string      { return "task.rules_set" }
-func (TakenOver) Kind() string     { return "task.taken_over" }
-func (PersonLeft) Kind() string    { return "task.person_left" }
-func (Shown) Kind() string         { return "task.shown" }
-func (Hidden) Kind() string        { return "task.hidden" }
+// Kind implements Body. Event kinds are persisted and must never change.
+func (Assigned) Kind() string           { return "task.given" }
+func (SubtaskAssigned) Kind() string    { return "task.part_given" }
+func (TaskAccepted) Kind() string       { return "task.accepted" }
+func (Reported) Kind() string           { return "task.reported" }
+func (Asked) Kind() string              { return "task.asked" }
+func (Answered) Kind() string           { return "task.answered" }
+func (ExtensionRequested) Kind() string { return "task.time_asked" }
+func (DueSet) Kind() string             { return "task.due_set" }
+func (ReassignRequested) Kind() string  { return "task.pass_asked" }
+func (Reassigned) Kind() string         { return "task.passed_on" }
+func (Declined) Kind() string           { return "task.declined" }
+func (TaskSubmitted) Kind() string      { return "task.handed_in" }
+func (TaskConfirmed) Kind() string      { return "task.confirmed" }
+func (Returned) Kind() string           { return "task.returned" }
+func (TaskWithdrawn) Kind() string      { return "task.withdrawn" }
+func (Amended) Kind() string            { return "task.amended" }
+func (RemindersSet) Kind() string       { return "task.rules_set" }
+func (TakenOver) Kind() string          { return "task.taken_over" }
+func (PersonRemoved) Kind() string      { return "task.person_left" }
+func (Shown) Kind() string              { return "task.shown" }
+func (Hidden) Kind() string             { return "task.hidden" }

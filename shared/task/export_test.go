@@ -2,7 +2,7 @@ package task
 
 import "reflect"
 
-// Sample is an empty event of a kind, nil for one that is not known.
+// Sample returns an empty event of the kind, or nil for an unknown kind.
 func Sample(kind string) Body {
 	t, ok := eventKinds[kind]
 	if !ok {

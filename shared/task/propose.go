@@ -9,33 +9,32 @@ import (
 	"phonghop/shared/text"
 )
 
-// Proposal is a task as a sentence of a conclusion has it. What could not be read
-// is empty; a person looks at all of it before it is given.
+// Proposal is a task extracted from a sentence of a conclusion. Fields that could not be parsed are empty. A person
+// reviews it before it is assigned.
 type Proposal struct {
-	What    string
-	Lead    PersonID
-	Helpers []PersonID
-	Due     string
+	Description string
+	Assignee    PersonID
+	Helpers     []PersonID
+	Due         string
 }
 
-// Propose finds in a conclusion what it gives to people and units of the room:
-// "Giao Sở Tài chính chủ trì, phối hợp với Sở Xây dựng hoàn thiện phương án, trình
-// trước ngày 15/12/2026". A unit stands for the first of its people by precedence.
-// today is a date (2006-01-02); a day without a year is the next one.
+// Propose extracts the tasks that a conclusion assigns to the room's people and units: "Giao Sở Tài chính chủ trì,
+// phối hợp với Sở Xây dựng hoàn thiện phương án, trình trước ngày 15/12/2026". A unit resolves to its first person by
+// precedence. today is a date (2006-01-02); a date without a year means its next occurrence.
 func Propose(conclusion string, people []roster.Person, today string) []Proposal {
-	names := namesOf(people)
+	names := newNameIndex(people)
 	var out []Proposal
-	for _, s := range sentences(conclusion) {
-		words := tokens(s)
-		lead, after := names.doer(words)
+	for _, s := range splitSentences(conclusion) {
+		words := tokenize(s)
+		lead, after := names.findAssignee(words)
 		if lead == "" {
 			continue
 		}
 		if long := []rune(s); len(long) > MaxText {
 			s = string(long[:MaxText])
 		}
-		p := Proposal{What: s, Lead: lead, Due: dueIn(s, today)}
-		for _, who := range append(names.list(words, after), names.together(words)...) {
+		p := Proposal{Description: s, Assignee: lead, Due: parseDueDate(s, today)}
+		for _, who := range append(names.namesFrom(words, after), names.findHelpers(words)...) {
 			if who != lead && !slices.Contains(p.Helpers, who) && len(p.Helpers) < MaxHelpers {
 				p.Helpers = append(p.Helpers, who)
 			}
@@ -45,11 +44,11 @@ func Propose(conclusion string, people []roster.Person, today string) []Proposal
 	return out
 }
 
-// tokens are the words of a text as they are compared.
-func tokens(s string) []string {
+// tokenize splits a text into normalized words and expands abbreviations.
+func tokenize(s string) []string {
 	var out []string
-	for _, w := range text.Tokens(text.Exact(s)) {
-		if long, short := shorts[w]; short {
+	for _, w := range text.Tokens(text.Canonical(s)) {
+		if long, short := abbreviations[w]; short {
 			out = append(out, long...)
 		} else {
 			out = append(out, w)
@@ -58,30 +57,30 @@ func tokens(s string) []string {
 	return out
 }
 
-// shorts are the two bodies that nobody writes out.
-var shorts = map[string][]string{
-	"ubnd": text.Tokens(text.Exact("Ủy ban nhân dân")), "hđnd": text.Tokens(text.Exact("Hội đồng nhân dân")),
+// abbreviations are the two bodies whose names are usually abbreviated.
+var abbreviations = map[string][]string{
+	"ubnd": text.Tokens(text.Canonical("Ủy ban nhân dân")), "hđnd": text.Tokens(text.Canonical("Hội đồng nhân dân")),
 }
 
-// called is somebody by one of his names.
-type called struct {
+// nameEntry maps a tokenized name to a person.
+type nameEntry struct {
 	words []string
 	who   PersonID
 }
 
-// names are those of a room by their first words, the longest first.
-type names map[string][]called
+// nameIndex holds the names of people and units by their first word, longest first.
+type nameIndex map[string][]nameEntry
 
-func namesOf(people []roster.Person) names {
+func newNameIndex(people []roster.Person) nameIndex {
 	people = slices.Clone(people)
 	text.SortPeople(people, func(p roster.Person) (int, string, string) { return p.Order, p.Name, string(p.ID) })
 	seen := map[string]bool{}
-	out := names{}
+	out := nameIndex{}
 	add := func(name string, who PersonID) {
-		words := tokens(name)
-		if key := strings.Join(words, " "); len(words) > 1 && !seen[key] { // one word alone is nobody's name
+		words := tokenize(name)
+		if key := strings.Join(words, " "); len(words) > 1 && !seen[key] { // a single word is too ambiguous
 			seen[key] = true
-			out[words[0]] = append(out[words[0]], called{words, who})
+			out[words[0]] = append(out[words[0]], nameEntry{words, who})
 		}
 	}
 	for _, p := range people {
@@ -95,13 +94,13 @@ func namesOf(people []roster.Person) names {
 		}
 	}
 	for _, same := range out {
-		slices.SortStableFunc(same, func(a, b called) int { return len(b.words) - len(a.words) })
+		slices.SortStableFunc(same, func(a, b nameEntry) int { return len(b.words) - len(a.words) })
 	}
 	return out
 }
 
-// at finds who is named at a place, and in how many words.
-func (all names) at(words []string, i int) (who PersonID, n int) {
+// matchAt returns who is named at word i, and the name's length in words.
+func (all nameIndex) matchAt(words []string, i int) (who PersonID, n int) {
 	for _, c := range all[words[i]] {
 		if len(words)-i >= len(c.words) && slices.Equal(words[i:i+len(c.words)], c.words) {
 			return c.who, len(c.words)
@@ -110,25 +109,25 @@ func (all names) at(words []string, i int) (who PersonID, n int) {
 	return "", 0
 }
 
-// Words that come before a name: those by which something is given, and titles.
+// Words that may precede a name: verbs of assignment, titles and fillers.
 var (
-	giving = tokens("giao yêu cầu đề nghị phân công")
-	titles = tokens("cho các đồng chí ông bà giám đốc chánh trưởng phó thủ trưởng lãnh đạo chủ tịch ban")
-	fills  = tokens("phối hợp chặt chẽ với cùng và các")
+	assignWords = tokenize("giao yêu cầu đề nghị phân công")
+	titleWords  = tokenize("cho các đồng chí ông bà giám đốc chánh trưởng phó thủ trưởng lãnh đạo chủ tịch ban")
+	fillerWords = tokenize("phối hợp chặt chẽ với cùng và các")
 )
 
-// doer finds who is to do something: he is named at the beginning of the sentence,
-// or where something is given, titles apart. after is where his name ends.
-func (all names) doer(words []string) (who PersonID, after int) {
+// findAssignee returns who is named at the start of the sentence or after a verb of assignment, skipping titles. after
+// is the index following the name.
+func (all nameIndex) findAssignee(words []string) (who PersonID, after int) {
 	for start := range words {
-		if start > 0 && !slices.Contains(giving, words[start-1]) {
+		if start > 0 && !slices.Contains(assignWords, words[start-1]) {
 			continue
 		}
 		for i := start; i < len(words); i++ {
-			if who, n := all.at(words, i); who != "" {
+			if who, n := all.matchAt(words, i); who != "" {
 				return who, i + n
 			}
-			if !slices.Contains(titles, words[i]) && !slices.Contains(giving, words[i]) && !number(words[i]) {
+			if !slices.Contains(titleWords, words[i]) && !slices.Contains(assignWords, words[i]) && !isNumber(words[i]) {
 				break
 			}
 		}
@@ -136,19 +135,19 @@ func (all names) doer(words []string) (who PersonID, after int) {
 	return "", 0
 }
 
-func number(s string) bool {
+func isNumber(s string) bool {
 	return strings.IndexFunc(s, func(r rune) bool { return !unicode.IsDigit(r) }) < 0
 }
 
-// list are those named from a place on, one after the other.
-func (all names) list(words []string, i int) (out []PersonID) {
+// namesFrom returns the people named consecutively from word i.
+func (all nameIndex) namesFrom(words []string, i int) (out []PersonID) {
 	for i < len(words) {
-		who, n := all.at(words, i)
+		who, n := all.matchAt(words, i)
 		switch {
 		case who != "":
 			out = append(out, who)
 			i += n
-		case slices.Contains(fills, words[i]):
+		case slices.Contains(fillerWords, words[i]):
 			i++
 		default:
 			return out
@@ -157,19 +156,18 @@ func (all names) list(words []string, i int) (out []PersonID) {
 	return out
 }
 
-// together are those with whom something is done together.
-func (all names) together(words []string) (out []PersonID) {
+// findHelpers returns the people named after "phối hợp" (in cooperation with).
+func (all nameIndex) findHelpers(words []string) (out []PersonID) {
 	for i := 1; i < len(words); i++ {
-		if words[i-1] == fills[0] && words[i] == fills[1] {
-			out = append(out, all.list(words, i+1)...)
+		if words[i-1] == fillerWords[0] && words[i] == fillerWords[1] {
+			out = append(out, all.namesFrom(words, i+1)...)
 		}
 	}
 	return out
 }
 
-// sentences cuts a conclusion at its lines, semicolons and full stops, without the
-// marks of lists before them.
-func sentences(conclusion string) (out []string) {
+// splitSentences splits a conclusion at line breaks, semicolons and full stops, and strips list bullets.
+func splitSentences(conclusion string) (out []string) {
 	runes := []rune(conclusion)
 	from := 0
 	cut := func(to int) {
@@ -183,7 +181,7 @@ func sentences(conclusion string) (out []string) {
 		switch {
 		case r == '\n', r == ';':
 			cut(i)
-		case r == '.' && ends(runes, i):
+		case r == '.' && endsSentence(runes, i):
 			cut(i)
 		}
 	}
@@ -191,9 +189,9 @@ func sentences(conclusion string) (out []string) {
 	return out
 }
 
-// ends reports whether a full stop ends a sentence: a blank and a capital follow,
-// and what it stands behind is a word, no number of a list and no "TP.".
-func ends(all []rune, i int) bool {
+// endsSentence reports whether the full stop at i ends a sentence: a space and a capital follow, and it comes after a
+// word rather than a list number or an abbreviation such as "TP.".
+func endsSentence(all []rune, i int) bool {
 	if i+2 >= len(all) || !unicode.IsSpace(all[i+1]) || !unicode.IsUpper(all[i+2]) {
 		return false
 	}

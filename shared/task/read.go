@@ -2,12 +2,10 @@ package task
 
 import "reflect"
 
-// LastDay reads the last day out of a sentence, as Propose does; empty: it has none
-// that is still to come.
-func LastDay(sentence, today string) string { return dueIn(sentence, today) }
+// ParseDueDate returns the due date in a sentence, as Propose does, or "" if there is none from today on.
+func ParseDueDate(sentence, today string) string { return parseDueDate(sentence, today) }
 
-// Same reports whether two books are the very same, without a look into them: where
-// they are, nothing has changed.
-func (b Book) Same(o Book) bool {
+// Same reports whether two lists share the same storage. It is a cheap check that nothing has changed.
+func (b List) Same(o List) bool {
 	return reflect.ValueOf(b.tasks).Pointer() == reflect.ValueOf(o.tasks).Pointer()
 }

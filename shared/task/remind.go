@@ -9,33 +9,31 @@ import (
 	"phonghop/shared/workday"
 )
 
-// Bounds of rules for reminding.
+// Limits on reminder rules.
 const (
-	MaxBefore = 10 // reminders before the last day
-	MaxDays   = 60 // working days of any of them
+	MaxBefore = 10 // reminders before the due date
+	MaxDays   = 60 // largest value, in working days
 )
 
-// Rules say when people are reminded of a task, on mornings of working days. All
-// days are working days; a last day that is none means the next that is one.
-type Rules struct {
-	// Before are how many days before the last day those who have the task are
-	// reminded; 0 is that day itself.
+// ReminderRules define when people are reminded of a task, on the mornings of working days. All values are in working
+// days. A due date on a day off counts as the next working day.
+type ReminderRules struct {
+	// Before lists how many days before the due date the assignee and helpers are reminded; 0 is the due date itself.
 	Before []int `json:"before,omitempty"`
-	// Late is how many days after it who leads it is told that it is late, and
-	// Escalate the giver; 0: never.
+	// Late is how many days after the due date the assignee is notified, and Escalate the assigner. 0 means never.
 	Late     int `json:"late,omitempty"`
 	Escalate int `json:"escalate,omitempty"`
-	// Wait is how many days something may wait for somebody's word; 0: for ever.
+	// Wait is how many days a pending response may take before a reminder. 0 means no reminder.
 	Wait int `json:"wait,omitempty"`
-	// Again is after how many days any of these three is said once more; 0: never.
+	// Again is the interval in days at which those three reminders repeat. 0 means never.
 	Again int `json:"again,omitempty"`
 }
 
-// Usual are the rules of a room that has none of its own: a week before the last
-// day, two days before and on it.
-var Usual = Rules{Before: []int{5, 2, 0}, Late: 1, Escalate: 3, Wait: 2, Again: 5}
+// DefaultReminderRules apply in a room that has no rules of its own: reminders a week before the due date, two days
+// before, and on the day.
+var DefaultReminderRules = ReminderRules{Before: []int{5, 2, 0}, Late: 1, Escalate: 3, Wait: 2, Again: 5}
 
-func (r *Rules) check() error {
+func (r *ReminderRules) check() error {
 	if r == nil {
 		return nil
 	}
@@ -50,59 +48,57 @@ func (r *Rules) check() error {
 	return nil
 }
 
-// Equal reports whether people are reminded alike; nil are the room's.
-func (r *Rules) Equal(o *Rules) bool {
+// Equal reports whether two rule sets are the same. Nil, which means the room's rules, equals only nil.
+func (r *ReminderRules) Equal(o *ReminderRules) bool {
 	if r == nil || o == nil {
 		return r == o
 	}
 	return slices.Equal(r.Before, o.Before) && r.Late == o.Late && r.Escalate == o.Escalate && r.Wait == o.Wait && r.Again == o.Again
 }
 
-// Why is what a reminder is about. The first ones are more urgent.
-type Why int
+// ReminderReason is the reason for a reminder. Smaller values are more urgent.
+type ReminderReason int
 
-// The reasons to remind somebody of a task.
+// Reminder reasons.
 const (
-	TooLate    Why = iota // the last day is over: who leads it
-	Overdue               // the same, to the giver
-	Leaderless            // who led it has left the room: the giver
-	Today                 // the last day is today
-	Judge                 // it was handed in, and waits for the giver
-	Reply                 // a question or a wish waits for the giver
-	Soon                  // the last day comes
-	Unasked               // nobody has accepted it: who leads it
+	PastDue         ReminderReason = iota // to the assignee: the due date has passed
+	Escalated                             // to the assigner: the due date has passed
+	AssigneeRemoved                       // to the assigner: the assignee was removed from the roster
+	DueToday
+	AwaitingReview // to the assigner: the task was submitted
+	AwaitingReply  // to the assigner: a question or request is pending
+	DueSoon
+	NotAccepted // to the assignee: the task has not been accepted
 )
 
-// Reminder is what somebody is told of a task on a morning.
+// Reminder is one morning's notification to one person about one task.
 type Reminder struct {
-	To   PersonID
-	Task ID
-	Why  Why
-	// Days are working days: until the last one, or since it, or since something
-	// waits.
+	To     PersonID
+	Task   ID
+	Reason ReminderReason
+	// Days is the number of working days until the due date, since it, or since the wait began.
 	Days int
 }
 
-// Mornings are those of working days, at the hour at which people are reminded.
-type Mornings struct {
+// Schedule numbers the mornings of working days, at the hour when reminders are sent.
+type Schedule struct {
 	hour  time.Duration
-	count workday.Count
+	count workday.Index
 }
 
-// Ahead is how far from now last days are told apart; and as far back. Of those
-// beyond, nobody is reminded yet.
-const ahead = 2 * 366 * 24 * time.Hour
+// horizon is how far before and after now due dates are distinguished. Later ones cause no reminders yet.
+const horizon = 2 * 366 * 24 * time.Hour
 
-// NewMornings makes the mornings around a moment, at an hour since midnight.
-func NewMornings(c workday.Calendar, hour time.Duration, now time.Time) Mornings {
-	return Mornings{hour, c.Count(now.Add(-ahead), now.Add(ahead))}
+// NewSchedule creates a schedule around now. hour is the reminder time as an offset from midnight.
+func NewSchedule(c workday.Calendar, hour time.Duration, now time.Time) Schedule {
+	return Schedule{hour, c.Index(now.Add(-horizon), now.Add(horizon))}
 }
 
-// At is the number of the last morning up to a moment.
-func (m Mornings) At(t time.Time) int { return m.count.At(t.Add(-m.hour)) }
+// At returns the number of the last reminder morning at or before t.
+func (m Schedule) At(t time.Time) int { return m.count.At(t.Add(-m.hour)) }
 
-// Last is the number of the morning of a last day, or of the next working day.
-func (m Mornings) last(due string) (int, bool) {
+// dueMorning returns the number of the morning of a due date, or of the next working day.
+func (m Schedule) dueMorning(due string) (int, bool) {
 	day, err := time.ParseInLocation(time.DateOnly, due, workday.Zone)
 	if err != nil {
 		return 0, false
@@ -110,50 +106,48 @@ func (m Mornings) last(due string) (int, bool) {
 	return m.count.At(day.AddDate(0, 0, -1)) + 1, true
 }
 
-// Reminders says whom to remind of a task, by its own rules or the room's, for
-// the mornings after one moment and up to another: after is until when everything
-// was said. Each is told one thing, as it stands on the last of these mornings,
-// however many there were: a server that slept says once what it missed.
-func Reminders(t Task, room Rules, m Mornings, after, now time.Time) []Reminder {
-	span := span{max(m.At(after), m.At(t.Given)) + 1, m.At(now)}
-	if t.IsOver() || span.from > span.to {
+// Reminders returns the reminders for a task that fall due on the mornings after the time after, up to now. It uses
+// the task's rules, or else the room's. Each person gets at most one, as of the last of those mornings, so a server
+// that was down sends missed reminders once.
+func Reminders(t Task, room ReminderRules, m Schedule, after, now time.Time) []Reminder {
+	span := span{max(m.At(after), m.At(t.AssignedAt)) + 1, m.At(now)}
+	if t.IsFinished() || span.from > span.to {
 		return nil
 	}
 	rules := room
 	if t.Rules != nil {
 		rules = *t.Rules
 	}
-	r := reminding{t: t, rules: rules, m: m, span: span}
-	if last, ok := m.last(t.Due); ok && t.State != HandedIn {
-		r.deadline(last)
+	r := reminderBuilder{t: t, rules: rules, m: m, span: span}
+	if last, ok := m.dueMorning(t.Due); ok && t.State != Submitted {
+		r.addDueReminders(last)
 	}
-	r.waiting()
+	r.addPendingReminders()
 	return r.out
 }
 
-// span are mornings, by their numbers, both included.
+// span is an inclusive range of morning numbers.
 type span struct{ from, to int }
 
-// hits reports whether one of the mornings is the first one, or comes a whole
-// number of steps after it.
-func (s span) hits(first, every int) bool {
+// contains reports whether the span contains first, or first plus a multiple of every.
+func (s span) contains(first, every int) bool {
 	if first >= s.from || every <= 0 {
 		return first >= s.from && first <= s.to
 	}
 	return (s.to-first)/every > (s.from-1-first)/every
 }
 
-type reminding struct {
+type reminderBuilder struct {
 	t     Task
-	rules Rules
-	m     Mornings
+	rules ReminderRules
+	m     Schedule
 	span  span
 	out   []Reminder
 }
 
-// tell keeps for each person what is most urgent.
-func (r *reminding) tell(who Party, why Why, days int) {
-	if who.IsZero() || !who.Left.IsZero() {
+// add adds a reminder, keeping only the most urgent one per person.
+func (r *reminderBuilder) add(who Party, why ReminderReason, days int) {
+	if who.IsZero() || !who.RemovedAt.IsZero() {
 		return
 	}
 	next := Reminder{who.Person, r.t.ID, why, days}
@@ -161,71 +155,71 @@ func (r *reminding) tell(who Party, why Why, days int) {
 	switch {
 	case at < 0:
 		r.out = append(r.out, next)
-	case why < r.out[at].Why:
+	case why < r.out[at].Reason:
 		r.out[at] = next
 	}
 }
 
-// deadline reminds of the last day, whose morning has this number.
-func (r *reminding) deadline(last int) {
+// addDueReminders adds the reminders for the due date, whose morning has the number last.
+func (r *reminderBuilder) addDueReminders(last int) {
 	left := last - r.span.to
 	if left >= 0 {
-		if !slices.ContainsFunc(r.rules.Before, func(n int) bool { return r.span.hits(last-n, 0) }) {
+		if !slices.ContainsFunc(r.rules.Before, func(n int) bool { return r.span.contains(last-n, 0) }) {
 			return
 		}
-		why := Soon
+		why := DueSoon
 		if left == 0 {
-			why = Today
+			why = DueToday
 		}
-		r.tell(r.t.Lead, why, left)
+		r.add(r.t.Assignee, why, left)
 		for _, p := range r.t.Helpers {
-			r.tell(p, why, left)
+			r.add(p, why, left)
 		}
 		return
 	}
-	if r.rules.Late > 0 && r.span.hits(last+r.rules.Late, r.rules.Again) {
-		r.tell(r.t.Lead, TooLate, -left)
+	if r.rules.Late > 0 && r.span.contains(last+r.rules.Late, r.rules.Again) {
+		r.add(r.t.Assignee, PastDue, -left)
 	}
-	if r.rules.Escalate > 0 && r.span.hits(last+r.rules.Escalate, r.rules.Again) {
-		r.tell(r.t.Giver, Overdue, -left)
+	if r.rules.Escalate > 0 && r.span.contains(last+r.rules.Escalate, r.rules.Again) {
+		r.add(r.t.Assigner, Escalated, -left)
 	}
 }
 
-// waiting reminds those for whose word something waits.
-func (r *reminding) waiting() {
-	wait := func(who Party, why Why, since time.Time, days int) {
+// addPendingReminders adds reminders for the people whose response is pending.
+func (r *reminderBuilder) addPendingReminders() {
+	wait := func(who Party, why ReminderReason, since time.Time, days int) {
 		from := r.m.At(since)
-		if !since.IsZero() && days > 0 && r.span.hits(from+days, r.rules.Again) {
-			r.tell(who, why, r.span.to-from)
+		if !since.IsZero() && days > 0 && r.span.contains(from+days, r.rules.Again) {
+			r.add(who, why, r.span.to-from)
 		}
 	}
 	t := r.t
-	wait(t.Giver, Leaderless, t.Lead.Left, 1)
+	wait(t.Assigner, AssigneeRemoved, t.Assignee.RemovedAt, 1)
 	switch t.State {
-	case HandedIn:
-		wait(t.Giver, Judge, t.Since, r.rules.Wait)
+	case Submitted:
+		wait(t.Assigner, AwaitingReview, t.Since, r.rules.Wait)
 	case Open:
-		wait(t.Lead, Unasked, t.Since, r.rules.Wait)
+		wait(t.Assignee, NotAccepted, t.Since, r.rules.Wait)
 	}
-	for _, w := range []Wish{t.Question, t.MoreTime, t.Pass} {
-		wait(t.Giver, Reply, w.At, r.rules.Wait)
+	for _, w := range []Request{t.Question, t.Extension, t.Reassignment} {
+		wait(t.Assigner, AwaitingReply, w.At, r.rules.Wait)
 	}
 }
 
-// Digest is what one person is told on a morning, the most urgent first.
+// Digest holds one person's reminders for a morning, most urgent first.
 type Digest struct {
-	To  PersonID
-	All []Reminder
+	To        PersonID
+	Reminders []Reminder
 }
 
-// Digests puts together what each person is told, by his id.
+// Digests groups reminders by recipient, sorted by person ID.
 func Digests(all []Reminder) []Digest {
 	all = slices.SortedFunc(slices.Values(all), func(a, b Reminder) int {
-		days := cmp.Compare(b.Days, a.Days) // what is late or waits: the longest first
-		if a.Why == Soon {
+		days := cmp.Compare(b.Days, a.Days) // longest overdue or pending first
+		if a.Reason == DueSoon {
 			days = -days
 		}
-		return cmp.Or(cmp.Compare(a.To, b.To), cmp.Compare(a.Why, b.Why), days, cmp.Compare(a.Task, b.Task))
+		return cmp.Or(cmp.Compare(a.To, b.To), cmp.Compare(a.Reason, b.Reason), days, cmp.Compare(a.Task, b.Task))
 	})
 	var out []Digest
 	for _, r := range all {
@@ -233,22 +227,21 @@ func Digests(all []Reminder) []Digest {
 			out = append(out, Digest{To: r.To})
 		}
 		d := &out[len(out)-1]
-		d.All = append(d.All, r)
+		d.Reminders = append(d.Reminders, r)
 	}
 	return out
 }
 
-// MorningOf is the date of the last morning up to a moment, worked or not, at an
-// hour since midnight.
+// MorningOf returns the date of the last reminder time at or before t, on any day of the week. hour is an offset from
+// midnight.
 func MorningOf(t time.Time, hour time.Duration) string {
 	return t.Add(-hour).In(workday.Zone).Format(time.DateOnly)
 }
 
-// SaidUntil is from when on people are to be reminded: the moment that was kept
-// when it was done last. Where that lies ahead, because the clock had been set
-// wrong, it is now if this morning was among those that were told, or else the
-// beginning of today: rather twice than not at all.
-func SaidUntil(kept, now time.Time, hour time.Duration) time.Time {
+// ReminderWatermark returns the time after which reminders are due: normally the saved time of the last run. If that
+// is in the future because the clock was wrong, it returns now if this morning was already covered, and otherwise the
+// start of today: a duplicate is better than a missed reminder.
+func ReminderWatermark(kept, now time.Time, hour time.Duration) time.Time {
 	switch {
 	case !kept.After(now):
 		return kept
@@ -259,15 +252,15 @@ func SaidUntil(kept, now time.Time, hour time.Duration) time.Time {
 	return time.Date(y, m, d, 0, 0, 0, 0, workday.Zone)
 }
 
-// Quiet are the hours at which no device makes a sound, from one time since
-// midnight to another, over midnight or not. Equal: there are none.
-type Quiet struct {
+// QuietHours is the daily period in which devices make no sound. From and To are offsets from midnight, and the period
+// may span midnight. Equal values disable it.
+type QuietHours struct {
 	From time.Duration `json:"from"`
 	To   time.Duration `json:"to"`
 }
 
-// Next is the moment itself, or the end of the quiet hours in which it lies.
-func (q Quiet) Next(t time.Time) time.Time {
+// Next returns t or, if t is within the quiet hours, their end.
+func (q QuietHours) Next(t time.Time) time.Time {
 	y, m, d := t.In(workday.Zone).Date()
 	midnight := time.Date(y, m, d, 0, 0, 0, 0, workday.Zone)
 	at := t.Sub(midnight)

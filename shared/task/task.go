@@ -1,14 +1,11 @@
-// Package task is the life of a task: somebody gives it to somebody, who
-// accepts it, reports on it, asks for more time, passes it on, hands it in, and
-// is told that it is done.
+// Package task is the state machine for a task's life cycle. An assigner assigns a Task; the assignee accepts it,
+// reports progress, may request an extension or a reassignment, and submits it; the assigner confirms it.
 //
-// A task outlives the meeting that it came from. Each person has a book of the
-// tasks that concern him, in a stream that only his own devices read; every step
-// of a task is written into the books of all whom it concerns. The server and
-// the devices decide by the same rules.
+// A task outlives the meeting it came from. Each person has a List of the tasks that involve them, in a stream that
+// only their devices read. Every event is written to the streams of everyone involved. The server and the clients
+// decide with the same code.
 //
-// Deadlines are dates in Vietnam, the last day included. Nothing here has a
-// clock, randomness or I/O.
+// Due dates are inclusive dates in Vietnam time. The package is pure: it has no clock, randomness or I/O.
 package task
 
 import (
@@ -19,44 +16,44 @@ import (
 	"phonghop/shared/roster"
 )
 
-// Bounds of what a task accepts, in runes unless said otherwise.
+// Limits on a task, in runes unless noted.
 const (
-	MaxText        = 2000 // what is to be done; the words of a step
-	MaxPaper       = 300  // how people name what a task comes from
-	MaxHelpers     = 50   // people who help with a task
-	MaxFiles       = 10   // files of a step
-	MaxDepth       = 5    // parts within parts
-	MaxFamily      = 200  // tasks that came of one, with it
-	MaxLed         = 20   // people who led a task before
-	MaxOpen        = 2000 // tasks of one giver that are not over
-	MaxRecentSteps = 50   // steps of one person on a task within ten minutes
+	MaxText            = 2000 // a description, or the text of a step
+	MaxSourceTitle     = 300  // title of the source document
+	MaxHelpers         = 50   // helpers per task
+	MaxFiles           = 10   // files per step
+	MaxDepth           = 5    // nesting depth of subtasks
+	MaxTreeSize        = 200  // tasks in one tree, including the root
+	MaxFormerAssignees = 20   // per task
+	MaxOpen            = 2000 // unfinished tasks per assigner
+	MaxRecentSteps     = 50   // steps per person and task within ten minutes
 )
 
-const recently = 10 * time.Minute // see MaxRecentSteps
+const rateWindow = 10 * time.Minute // see MaxRecentSteps
 
-// ID names a task, chosen by the device that gives it.
+// ID identifies a task. The client that assigns the task chooses it.
 type ID string
 
-// StepID names a step within its task, chosen by the device that makes it.
+// StepID identifies a step within its task. The client that creates the step chooses it.
 type StepID string
 
-// PersonID names a person of the room.
+// PersonID identifies a person on the roster.
 type PersonID = roster.PersonID
 
-// Party is somebody whom a task concerns, as he was called when he came to it.
+// Party is a person involved in a task, with their name at the time they became involved.
 type Party struct {
 	Person   PersonID `json:"person"`
 	Name     string   `json:"name,omitempty"`
 	Position string   `json:"position,omitempty"`
 	Unit     string   `json:"unit,omitempty"`
-	// Left is when the room took him off its people.
-	Left time.Time `json:"left,omitzero"`
+	// RemovedAt is when the person was removed from the roster, or zero.
+	RemovedAt time.Time `json:"left,omitzero"`
 }
 
-// IsZero reports whether there is nobody.
+// IsZero reports whether the party is unset.
 func (p Party) IsZero() bool { return p.Person == "" }
 
-// Source is what a task comes from; all of it may be missing.
+// Source is the origin of a task. All fields are optional.
 type Source struct {
 	Meeting    string             `json:"meeting,omitempty"`
 	Item       meeting.ItemID     `json:"item,omitempty"`
@@ -64,13 +61,12 @@ type Source struct {
 	Version    int                `json:"version,omitempty"`
 	Page       int                `json:"page,omitempty"`
 	Vote       meeting.VoteID     `json:"vote,omitempty"`
-	Conclusion int                `json:"conclusion,omitempty"` // the number of its text, from 1
-	// Paper is how people name it, also those who were not there: "Thông báo kết
-	// luận số 45/TB-VP".
+	Conclusion int                `json:"conclusion,omitempty"` // 1-based revision of the conclusion
+	// Paper is the source document's title, readable by people who did not attend: "Thông báo kết luận số 45/TB-VP".
 	Paper string `json:"paper,omitempty"`
 }
 
-// File is an uploaded file. Pages and Bytes are the server's.
+// File is an uploaded file. The server fills in Pages and Bytes.
 type File struct {
 	Hash  string `json:"hash"`
 	Name  string `json:"name"`
@@ -78,38 +74,38 @@ type File struct {
 	Bytes int64  `json:"bytes,omitempty"`
 }
 
-// State is how far a task has come.
+// State is a stage in a task's life cycle.
 type State string
 
 // The states of a task.
 const (
-	Open      State = ""          // given, and nobody has accepted it
-	Accepted  State = "accepted"  // under way
-	HandedIn  State = "handed_in" // waits for the giver's word
+	Open      State = ""          // assigned, not yet accepted
+	Accepted  State = "accepted"  // in progress
+	Submitted State = "handed_in" // awaiting the assigner's review
 	Confirmed State = "confirmed" // done
-	Withdrawn State = "withdrawn" // not to be done any more
+	Withdrawn State = "withdrawn" // cancelled
 )
 
-// Wish is what a task's people wait for from its giver. There is at most one of
-// each sort: a later one takes its place.
-type Wish struct {
+// Request is a question or request that awaits the assigner's response. A task has at most one of each type; a newer
+// one replaces it.
+type Request struct {
 	ID   StepID    `json:"id"`
 	By   PersonID  `json:"by"`
 	At   time.Time `json:"at"`
 	Text string    `json:"text,omitempty"`
-	Due  string    `json:"due,omitempty"` // of a wish for more time
-	To   Party     `json:"to,omitzero"`   // of a wish to pass the task on
+	Due  string    `json:"due,omitempty"` // requested due date, for an extension
+	To   Party     `json:"to,omitzero"`   // requested assignee, for a reassignment
 }
 
-// IsZero reports whether nothing is wished.
-func (w Wish) IsZero() bool { return w.ID == "" }
+// IsZero reports whether there is no request.
+func (w Request) IsZero() bool { return w.ID == "" }
 
-// Step is one thing that happened to a task.
+// Step is one entry in a task's history.
 type Step struct {
 	ID    StepID    `json:"id,omitempty"`
-	Kind  string    `json:"kind"` // that of the event
+	Kind  string    `json:"kind"` // event kind
 	By    PersonID  `json:"by,omitempty"`
-	For   PersonID  `json:"for,omitempty"` // in whose name
+	For   PersonID  `json:"for,omitempty"` // on whose behalf
 	At    time.Time `json:"at"`
 	Text  string    `json:"text,omitempty"`
 	Files []File    `json:"files,omitempty"`
@@ -117,68 +113,66 @@ type Step struct {
 	To    Party     `json:"to,omitzero"`
 }
 
-// Task is a task as of its last event. It is a value: Apply never changes one
-// that it was given.
+// Task is the state of a task after its last event. It is immutable: Apply never modifies its argument.
 type Task struct {
-	ID   ID     `json:"id"`
-	What string `json:"what"`
-	// Due is the last day (2006-01-02, in Vietnam); empty: there is none.
-	Due     string  `json:"due,omitempty"`
-	Giver   Party   `json:"giver"`
-	Lead    Party   `json:"lead"`
-	Helpers []Party `json:"helpers,omitempty"`
-	// Clerk wrote the task down in the giver's name, and takes the giver's steps
-	// for him.
+	ID          ID     `json:"id"`
+	Description string `json:"what"`
+	// Due is the due date (2006-01-02, Vietnam time), or empty.
+	Due      string  `json:"due,omitempty"`
+	Assigner Party   `json:"giver"`
+	Assignee Party   `json:"lead"`
+	Helpers  []Party `json:"helpers,omitempty"`
+	// Clerk entered the task in the assigner's name and may act for the assigner.
 	Clerk  PersonID `json:"clerk,omitempty"`
 	Source Source   `json:"source,omitzero"`
-	// Whole is the task that this one is a part of, Top the first of them all, and
-	// Above are those who gave them, the first one first.
-	Whole ID         `json:"whole,omitempty"`
-	Top   ID         `json:"top,omitempty"`
-	Above []PersonID `json:"above,omitempty"`
+	// Parent is the parent task and Root the top of the tree. AncestorAssigners lists who assigned the ancestors, root
+	// first.
+	Parent            ID         `json:"whole,omitempty"`
+	Root              ID         `json:"top,omitempty"`
+	AncestorAssigners []PersonID `json:"above,omitempty"`
 
-	Given time.Time `json:"given"`
-	State State     `json:"state,omitempty"`
-	Since time.Time `json:"since"` // in this state
-	// Moved is when the last step was.
-	Moved time.Time `json:"moved"`
+	AssignedAt time.Time `json:"given"`
+	State      State     `json:"state,omitempty"`
+	Since      time.Time `json:"since"` // when State was entered
+	// UpdatedAt is the time of the last step.
+	UpdatedAt time.Time `json:"moved"`
 
-	// Question, MoreTime and Pass wait for the giver.
-	Question Wish `json:"question,omitzero"`
-	MoreTime Wish `json:"more_time,omitzero"`
-	Pass     Wish `json:"pass,omitzero"`
-	// Led are those who led it before, the first one first.
-	Led []PersonID `json:"led,omitempty"`
-	// Result is what was handed in last.
+	// Question, Extension and Reassignment await the assigner's response.
+	Question     Request `json:"question,omitzero"`
+	Extension    Request `json:"more_time,omitzero"`
+	Reassignment Request `json:"pass,omitzero"`
+	// FormerAssignees lists the previous assignees, oldest first.
+	FormerAssignees []PersonID `json:"led,omitempty"`
+	// Result is the latest submission.
 	Result Step `json:"result,omitzero"`
-	// Rules are the giver's own for reminding; nil: the room's.
-	Rules *Rules `json:"rules,omitempty"`
-	// Steps are the newest steps; the log has all of them.
+	// Rules are the assigner's reminder rules, or nil for the room's.
+	Rules *ReminderRules `json:"rules,omitempty"`
+	// Steps holds the most recent steps. The event log has all of them.
 	Steps []Step `json:"steps,omitempty"`
 }
 
-// IsOver reports whether nothing is to be done any more.
-func (t Task) IsOver() bool { return t.State == Confirmed || t.State == Withdrawn }
+// IsFinished reports whether the task is confirmed or withdrawn.
+func (t Task) IsFinished() bool { return t.State == Confirmed || t.State == Withdrawn }
 
-// Helps reports whether somebody helps with the task.
-func (t Task) Helps(who PersonID) bool {
+// IsHelper reports whether the person is a helper on the task.
+func (t Task) IsHelper(who PersonID) bool {
 	return slices.ContainsFunc(t.Helpers, func(p Party) bool { return p.Person == who })
 }
 
-// Decides reports whether somebody takes the giver's steps: the giver, or who
-// wrote the task down for him, unless he leads it himself.
-func (t Task) Decides(who PersonID) bool {
-	return who != "" && (who == t.Giver.Person || who == t.Clerk && who != t.Lead.Person)
+// MayActAsAssigner reports whether the person is the assigner, or the clerk who entered the task and is not its
+// assignee.
+func (t Task) MayActAsAssigner(who PersonID) bool {
+	return who != "" && (who == t.Assigner.Person || who == t.Clerk && who != t.Assignee.Person)
 }
 
-// Concerns reports whether the task is in somebody's book.
-func (t Task) Concerns(who PersonID) bool {
-	return t.Decides(who) || who != "" && t.Lead.Person == who || t.Helps(who)
+// Involves reports whether the task belongs in the person's list.
+func (t Task) Involves(who PersonID) bool {
+	return t.MayActAsAssigner(who) || who != "" && t.Assignee.Person == who || t.IsHelper(who)
 }
 
-// People lists those whom the task concerns, each once.
+// People returns the sorted IDs of everyone involved in the task.
 func (t Task) People() []PersonID {
-	out := []PersonID{t.Giver.Person, t.Lead.Person}
+	out := []PersonID{t.Assigner.Person, t.Assignee.Person}
 	if t.Clerk != "" {
 		out = append(out, t.Clerk)
 	}
@@ -189,20 +183,20 @@ func (t Task) People() []PersonID {
 	return slices.Compact(out)
 }
 
-// recent counts somebody's steps of the last while.
-func (t Task) recent(who PersonID, now time.Time) (n int) {
+// countRecentSteps counts the person's steps within rateWindow.
+func (t Task) countRecentSteps(who PersonID, now time.Time) (n int) {
 	for _, s := range t.Steps {
-		if s.By == who && now.Sub(s.At) < recently {
+		if s.By == who && now.Sub(s.At) < rateWindow {
 			n++
 		}
 	}
 	return n
 }
 
-// top is the first task of those that this one is a part of, or itself.
-func (t Task) top() ID {
-	if t.Top != "" {
-		return t.Top
+// rootID returns the ID of the root of the task's tree, which may be the task itself.
+func (t Task) rootID() ID {
+	if t.Root != "" {
+		return t.Root
 	}
 	return t.ID
 }

@@ -7,15 +7,15 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// The table of Latin letters says what decomposing them says.
+// The table agrees with Unicode decomposition.
 func TestLatin(t *testing.T) {
-	for r := range rune(len(latin)) {
+	for r := range rune(len(latinFold)) {
 		want := rune(0)
 		if folded := []rune(strings.Map(foldRune, norm.NFD.String(string(r)))); len(folded) == 1 && (r < 0x250 || r >= 0x1E00) {
 			want = folded[0]
 		}
-		if latin[r] != want {
-			t.Errorf("%U folds to %U, want %U", r, latin[r], want)
+		if latinFold[r] != want {
+			t.Errorf("%U folds to %U, want %U", r, latinFold[r], want)
 		}
 	}
 }

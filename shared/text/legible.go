@@ -2,11 +2,9 @@ package text
 
 import "unicode"
 
-// Legible reports whether text that was read out of a document says something:
-// most of what is to be seen of it are characters that mean the same
-// everywhere. Fonts with an alphabet of their own give private-use and
-// replacement characters. Text without anything to be seen is legible.
-func Legible(s string) bool {
+// IsLegible reports whether text extracted from a document is readable: at most half of its visible characters are
+// private-use, replacement or non-graphic ones, as fonts with a custom encoding produce. Blank text is legible.
+func IsLegible(s string) bool {
 	seen, lost := 0, 0
 	for _, r := range s {
 		switch {

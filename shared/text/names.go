@@ -8,52 +8,52 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Named gives those of a list whose names have, for each word that was typed, a word that begins with it. Accents that were typed
-// count: "Vân" does not find "Văn", "van" finds both. Where nothing in the list is written so, the last word may be under way, and
-// accents may still come: "Nguyê" finds "Nguyễn".
-func Named[T any](list []T, typed string, name func(T) string) []T {
-	if r := []rune(typed); len(r) > MaxQuery {
-		typed = string(r[:MaxQuery])
+// FilterByName returns the elements whose name has, for each input word, a word with that prefix. Accents in the input
+// count: "Vân" does not find "Văn", but "van" finds both. If nothing matches, the last word is treated as incomplete
+// and may still lack accents: "Nguyê" finds "Nguyễn".
+func FilterByName[T any](list []T, input string, name func(T) string) []T {
+	if r := []rune(input); len(r) > MaxQuery {
+		input = string(r[:MaxQuery])
 	}
-	words := Tokens(Fold(typed))
+	words := Tokens(Fold(input))
 	if len(words) == 0 {
-		if strings.TrimSpace(typed) == "" {
+		if strings.TrimSpace(input) == "" {
 			return list
 		}
 		return nil
 	}
 	var found []T
 	for _, x := range list {
-		if begun(Tokens(Fold(name(x))), words, strings.HasPrefix) {
+		if allPrefixesMatch(Tokens(Fold(name(x))), words, strings.HasPrefix) {
 			found = append(found, x)
 		}
 	}
-	if Exact(typed) == Fold(typed) {
+	if Canonical(input) == Fold(input) {
 		return found
 	}
-	if exact := written(found, Tokens(Exact(typed)), name, false); len(exact) > 0 {
+	if exact := filterByAccents(found, Tokens(Canonical(input)), name, false); len(exact) > 0 {
 		return exact
 	}
-	return written(found, Tokens(lower(typed)), name, true)
+	return filterByAccents(found, Tokens(lower(input)), name, true)
 }
 
-// written gives those whose names have the words with their accents. A word without any accent is in all spellings. The last word
-// may still lack accents where it is under way.
-func written[T any](list []T, words []string, name func(T) string, underWay bool) []T {
+// filterByAccents returns the elements whose name has the words with their accents. A word without accents matches any
+// spelling. If partial is set, the last word may lack accents.
+func filterByAccents[T any](list []T, words []string, name func(T) string, partial bool) []T {
 	last := len(words) - 1
 	return slices.DeleteFunc(slices.Clone(list), func(x T) bool {
-		exact, plain := Tokens(Exact(name(x))), Tokens(Fold(name(x)))
+		exact, plain := Tokens(Canonical(name(x))), Tokens(Fold(name(x)))
 		for i, w := range words {
 			switch {
 			case Fold(w) == w:
-				if !begun(plain, words[i:i+1], strings.HasPrefix) {
+				if !allPrefixesMatch(plain, words[i:i+1], strings.HasPrefix) {
 					return true
 				}
-			case underWay && i == last:
-				if !begun(append(exact, Tokens(lower(name(x)))...), words[i:], becomes) {
+			case partial && i == last:
+				if !allPrefixesMatch(append(exact, Tokens(lower(name(x)))...), words[i:], canCompleteTo) {
 					return true
 				}
-			case !begun(exact, []string{Exact(w)}, strings.HasPrefix):
+			case !allPrefixesMatch(exact, []string{Canonical(w)}, strings.HasPrefix):
 				return true
 			}
 		}
@@ -61,8 +61,8 @@ func written[T any](list []T, words []string, name func(T) string, underWay bool
 	})
 }
 
-// begun tells whether each word begins one of a name's.
-func begun(name, words []string, begins func(name, word string) bool) bool {
+// allPrefixesMatch reports whether each word is a prefix of some word of the name.
+func allPrefixesMatch(name, words []string, begins func(name, word string) bool) bool {
 	return !slices.ContainsFunc(words, func(w string) bool {
 		return !slices.ContainsFunc(name, func(n string) bool { return begins(n, w) })
 	})
@@ -70,9 +70,10 @@ func begun(name, words []string, begins func(name, word string) bool) bool {
 
 func lower(s string) string { return strings.ToLower(norm.NFC.String(s)) }
 
-// becomes tells whether a word under way can become the beginning of a name's: its letters are there, with at least its accents.
-func becomes(name, word string) bool {
-	have, want := letters(name), letters(word)
+// canCompleteTo reports whether an incomplete word can become a prefix of name: name has its letters, with at least
+// its accents.
+func canCompleteTo(name, word string) bool {
+	have, want := decompose(name), decompose(word)
 	if len(want) > len(have) {
 		return false
 	}
@@ -84,8 +85,8 @@ func becomes(name, word string) bool {
 	return true
 }
 
-// letters takes a word apart: each letter with its accents behind it. The bar of đ is one.
-func letters(word string) (out [][]rune) {
+// decompose splits a word into letters, each followed by its accents. The bar of đ counts as an accent.
+func decompose(word string) (out [][]rune) {
 	for _, r := range norm.NFD.String(word) {
 		switch {
 		case r == 'đ':

@@ -9,7 +9,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// The lists are as an office writes them.
+// The expected order is the one that offices use.
 func TestPeopleAreSortedByTheirGivenNames(t *testing.T) {
 	want := []string{
 		"Đỗ Văn An", "Trần Thị An", "Đỗ Văn Ân", "Lê Thị Bích", "Nguyễn Văn Dũng", "Phạm Thị Duyên", "Bùi Quang Đạt", "Lê Văn Đạt",
@@ -35,21 +35,20 @@ func TestPrecedenceComesBeforeNames(t *testing.T) {
 
 func TestListsAreSortedSyllableBySyllable(t *testing.T) {
 	want := []string{"ba", "bà", "bả", "bã", "bá", "bạ", "ba lô", "bà con", "2 ba", "ban", "Bàn", "bẳn", "Bân", "đa", "e"}
-	slices.SortFunc(want, func(a, b string) int { return strings.Compare(ListKey(a), ListKey(b)) })
+	slices.SortFunc(want, func(a, b string) int { return strings.Compare(SortKey(a), SortKey(b)) })
 	if got, want := strings.Join(want, ", "), "2 ba, ba, ba lô, bà, bà con, bả, bã, bá, bạ, ban, Bàn, bẳn, Bân, đa, e"; got != want {
 		t.Errorf("sorted as %s", got)
 	}
 }
 
-// However a name is written in bytes, and wherever its tone is set, its place
-// is the same.
-func TestTheKeyIsOfTheWordsNotOfTheBytes(t *testing.T) {
+// The key does not depend on the Unicode normalization form or on the tone placement.
+func TestSortKeyIgnoresEncoding(t *testing.T) {
 	for _, name := range []string{"Nguyễn Thị Hòa", "Đặng Ước", "Lê Thúy Quỳnh"} {
-		if NameKey(norm.NFD.String(name)) != NameKey(norm.NFC.String(name)) {
+		if NameSortKey(norm.NFD.String(name)) != NameSortKey(norm.NFC.String(name)) {
 			t.Errorf("%s decomposed is elsewhere", name)
 		}
 	}
-	if NameKey("Lê Hòa") != NameKey("lê  hoà") {
+	if NameSortKey("Lê Hòa") != NameSortKey("lê  hoà") {
 		t.Error("hòa and hoà are apart")
 	}
 }

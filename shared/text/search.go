@@ -8,36 +8,34 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Exact brings text to the form in which it is compared with its accents:
-// NFC, small letters, and one place for the tone of oa, oe and uy, of which
-// two are in use (hòa and hoà are the same word).
-func Exact(s string) string {
-	if plainASCII(s) {
+// Canonical returns the form for accent-sensitive comparison: NFC, lower case, and one tone placement for oa, oe and
+// uy, which have two in use (hòa and hoà are the same word).
+func Canonical(s string) string {
+	if isASCII(s) {
 		return strings.ToLower(s)
 	}
 	s = strings.ToLower(norm.NFC.String(s))
-	if !strings.ContainsAny(s, toned) {
+	if !strings.ContainsAny(s, oldToneVowels) {
 		return s
 	}
-	return tones.Replace(s)
+	return toneReplacer.Replace(s)
 }
 
-// Fold brings text to what somebody types who leaves out accents and capitals:
-// "Đặng Thị Hòa" is "dang thi hoa".
+// Fold removes accents and lowers the case: "Đặng Thị Hòa" becomes "dang thi hoa".
 func Fold(s string) string {
-	if plainASCII(s) {
+	if isASCII(s) {
 		return strings.ToLower(s)
 	}
 	for _, r := range s {
-		if int(r) >= len(latin) || latin[r] == 0 {
-			// What is put together of letters alone, as Hangul is, has no accents.
+		if int(r) >= len(latinFold) || latinFold[r] == 0 {
+			// Recompose scripts such as Hangul, whose parts are letters and not accents.
 			return norm.NFC.String(strings.Map(foldRune, norm.NFD.String(s)))
 		}
 	}
-	return strings.Map(func(r rune) rune { return latin[r] }, s)
+	return strings.Map(func(r rune) rune { return latinFold[r] }, s)
 }
 
-// foldRune folds a rune of decomposed text; -1 is none.
+// foldRune folds one rune of decomposed text. It returns -1 to drop the rune.
 func foldRune(r rune) rune {
 	switch {
 	case unicode.Is(unicode.Mn, r):
@@ -48,7 +46,7 @@ func foldRune(r rune) rune {
 	return unicode.ToLower(r)
 }
 
-func plainASCII(s string) bool {
+func isASCII(s string) bool {
 	for i := range len(s) {
 		if s[i] >= utf8.RuneSelf {
 			return false
@@ -57,43 +55,40 @@ func plainASCII(s string) bool {
 	return true
 }
 
-// toned are the first vowels that tones looks for.
-const toned = "òóỏõọùúủũụ"
+// oldToneVowels are the first vowels of the pairs that toneReplacer changes.
+const oldToneVowels = "òóỏõọùúủũụ"
 
-// tones moves the tone of an old spelling to the second vowel.
-var tones = strings.NewReplacer(
+// toneReplacer moves the tone mark of the old spelling to the second vowel.
+var toneReplacer = strings.NewReplacer(
 	"òa", "oà", "óa", "oá", "ỏa", "oả", "õa", "oã", "ọa", "oạ",
 	"òe", "oè", "óe", "oé", "ỏe", "oẻ", "õe", "oẽ", "ọe", "oẹ",
 	"ùy", "uỳ", "úy", "uý", "ủy", "uỷ", "ũy", "uỹ", "ụy", "uỵ",
 )
 
-// Tokens cuts text that was brought to a form into what is searched for: runs
-// of letters, digits and the marks that belong to them.
+// Tokens splits normalized text into search tokens: runs of letters, digits and combining marks.
 func Tokens(s string) []string {
 	return strings.FieldsFunc(s, func(r rune) bool {
 		return !unicode.IsLetter(r) && !unicode.IsNumber(r) && !unicode.Is(unicode.Mn, r)
 	})
 }
 
-// MaxQuery bounds what is searched for, in runes.
+// MaxQuery is the maximum length of a query in runes.
 const MaxQuery = 200
 
-// Query is a phrase to look for: its words, whole and one after the other. One
-// with any accent is looked for as it is written, one without in all spellings
-// ("dau tu" finds "đầu tư"). It is a value that never changes.
+// Query is a search phrase that matches whole, consecutive words. A query with any accent is accent-sensitive; one
+// without matches all spellings ("dau tu" finds "đầu tư"). It is immutable.
 type Query struct {
 	exact  bool
 	tokens []string
 }
 
-// ParseQuery reads what was typed. ok is false for text that is not UTF-8, is
-// too long, or has no letter and no digit.
-func ParseQuery(typed string) (q Query, ok bool) {
-	line, ok := Line(typed, 1, MaxQuery)
+// ParseQuery parses user input. ok is false if it is not UTF-8, is too long, or has no letter or digit.
+func ParseQuery(input string) (q Query, ok bool) {
+	line, ok := CleanLine(input, 1, MaxQuery)
 	if !ok {
 		return Query{}, false
 	}
-	exact, folded := Exact(line), Fold(line)
+	exact, folded := Canonical(line), Fold(line)
 	q.exact = exact != folded
 	if q.exact {
 		q.tokens = Tokens(exact)
@@ -103,21 +98,19 @@ func ParseQuery(typed string) (q Query, ok bool) {
 	return q, len(q.tokens) > 0
 }
 
-// Exact reports whether accents count.
+// Exact reports whether the query is accent-sensitive.
 func (q Query) Exact() bool { return q.exact }
 
-// Phrase gives the words with a blank between them, in the form they are
-// compared in: letters, digits and blanks only.
+// Phrase returns the normalized tokens joined by spaces. It contains only letters, digits and spaces.
 func (q Query) Phrase() string { return strings.Join(q.tokens, " ") }
 
-// Index gives a page's text in both forms, cut into words with a blank between
-// them: what Phrase is looked for in.
+// Index returns a text's tokens joined by spaces, with and without accents, for use with Query.Matches.
 func Index(page string) (exact, folded string) {
-	return strings.Join(Tokens(Exact(page)), " "), strings.Join(Tokens(Fold(page)), " ")
+	return strings.Join(Tokens(Canonical(page)), " "), strings.Join(Tokens(Fold(page)), " ")
 }
 
-// In reports whether a text has the phrase, by what Index gave of the text.
-func (q Query) In(exact, folded string) bool {
+// Matches reports whether a text contains the phrase, given the two forms returned by Index.
+func (q Query) Matches(exact, folded string) bool {
 	all, phrase := folded, q.Phrase()
 	if q.exact {
 		all = exact
@@ -136,19 +129,18 @@ func (q Query) In(exact, folded string) bool {
 	return false
 }
 
-// Span is a run of words, from First to Last, both included.
+// Span is an inclusive range of word indices.
 type Span struct{ First, Last int }
 
-// Find gives where the phrase stands in the words of a page, which are in
-// their order and may have signs around them, at most most of them. Places do
-// not overlap.
-func (q Query) Find(words []string, most int) []Span {
-	if len(q.tokens) == 0 || most <= 0 {
+// Find returns up to limit non-overlapping occurrences of the phrase in a page's words. The words may include
+// punctuation.
+func (q Query) Find(words []string, limit int) []Span {
+	if len(q.tokens) == 0 || limit <= 0 {
 		return nil
 	}
 	form := Fold
 	if q.exact {
-		form = Exact
+		form = Canonical
 	}
 	var all []string
 	var owners []int
@@ -159,12 +151,12 @@ func (q Query) Find(words []string, most int) []Span {
 			all, owners = append(all, t), append(owners, i)
 		}
 		for at+len(q.tokens) <= len(all) {
-			if !starts(all[at:], q.tokens) {
+			if !hasPrefixTokens(all[at:], q.tokens) {
 				at++
 				continue
 			}
 			end := at + len(q.tokens)
-			if out = append(out, Span{owners[at], owners[end-1]}); len(out) == most {
+			if out = append(out, Span{owners[at], owners[end-1]}); len(out) == limit {
 				return out
 			}
 			at = end
@@ -173,7 +165,7 @@ func (q Query) Find(words []string, most int) []Span {
 	return out
 }
 
-func starts(all, with []string) bool {
+func hasPrefixTokens(all, with []string) bool {
 	for i, w := range with {
 		if all[i] != w {
 			return false

@@ -10,7 +10,7 @@ import (
 	"phonghop/shared/text"
 )
 
-func TestForms(t *testing.T) {
+func TestCanonicalAndFold(t *testing.T) {
 	for _, c := range []struct{ in, exact, folded string }{
 		{"Đặng Thị HÒA", "đặng thị hoà", "dang thi hoa"},
 		{"hoà bình", "hoà bình", "hoa binh"},
@@ -21,7 +21,7 @@ func TestForms(t *testing.T) {
 		{"KT-XH 2027", "kt-xh 2027", "kt-xh 2027"},
 		{"", "", ""},
 	} {
-		if got := text.Exact(c.in); got != c.exact {
+		if got := text.Canonical(c.in); got != c.exact {
 			t.Errorf("Exact(%q) = %q, want %q", c.in, got, c.exact)
 		}
 		if got := text.Fold(c.in); got != c.folded {
@@ -30,7 +30,7 @@ func TestForms(t *testing.T) {
 	}
 }
 
-// The table says what decomposing says.
+// The table lookup agrees with decomposition.
 func TestFoldOfEveryRune(t *testing.T) {
 	for r := rune(1); r < 0x3000; r++ {
 		if r >= 0xD800 && r < 0xE000 {
@@ -47,7 +47,7 @@ func TestQueryFind(t *testing.T) {
 	words := strings.Fields(`1. Đầu tư công: “đầu tư” (dau tu), Đầu-tư KT-XH; số 112/TTr-UBND của Ủy ban`)
 	for _, c := range []struct {
 		query string
-		want  string // the words of each place
+		want  string // the words of each match
 	}{
 		{"đầu tư", "Đầu tư|“đầu tư”|Đầu-tư"},
 		{"ĐẦU TƯ", "Đầu tư|“đầu tư”|Đầu-tư"},
@@ -97,14 +97,13 @@ func TestQueryBounds(t *testing.T) {
 	}
 }
 
-// What is found in the words is what the phrase is part of in the index, and
-// the other way round: a search may look at either.
+// Find on the words and a phrase search in the index agree, so a search may use either.
 func TestIndexAgreesWithFind(t *testing.T) {
 	syllable := rapid.SampledFrom([]string{"đầu", "Đầu", "dau", "tư", "tu", "(tư)", "hòa", "hoà", "HOA", "KT-XH", "xh", "12/TTr", "…", "ủy", "uỷ"})
 	rapid.Check(t, func(t *rapid.T) {
 		words := rapid.SliceOfN(syllable, 0, 12).Draw(t, "words")
-		typed := strings.Join(rapid.SliceOfN(syllable, 1, 3).Draw(t, "typed"), " ")
-		q, ok := text.ParseQuery(typed)
+		input := strings.Join(rapid.SliceOfN(syllable, 1, 3).Draw(t, "typed"), " ")
+		q, ok := text.ParseQuery(input)
 		if !ok {
 			return
 		}
@@ -115,7 +114,7 @@ func TestIndexAgreesWithFind(t *testing.T) {
 		}
 		indexed := strings.Contains(" "+in+" ", " "+q.Phrase()+" ")
 		if found := q.Find(words, 1); indexed != (len(found) > 0) {
-			t.Fatalf("%q in %q: found %v, index %t", typed, words, found, indexed)
+			t.Fatalf("%q in %q: found %v, index %t", input, words, found, indexed)
 		}
 	})
 }
@@ -123,25 +122,24 @@ func TestIndexAgreesWithFind(t *testing.T) {
 func FuzzParseQuery(f *testing.F) {
 	f.Add("đầu tư công")
 	f.Add("\xff")
-	f.Fuzz(func(t *testing.T, typed string) {
-		q, ok := text.ParseQuery(typed)
+	f.Fuzz(func(t *testing.T, input string) {
+		q, ok := text.ParseQuery(input)
 		if !ok {
 			return
 		}
 		for _, r := range q.Phrase() {
 			if r == '"' || r == '*' || r == '\n' {
-				t.Fatalf("%q leads to the phrase %q", typed, q.Phrase())
+				t.Fatalf("%q leads to the phrase %q", input, q.Phrase())
 			}
 		}
-		line, _ := text.Line(typed, 1, text.MaxQuery)
+		line, _ := text.CleanLine(input, 1, text.MaxQuery)
 		if got := q.Find([]string{line}, 1); len(got) != 1 {
 			t.Fatalf("%q is not found in itself", line)
 		}
 	})
 }
 
-// What stands among the words of a text is in its index, and nothing else.
-func TestQueryInIsFind(t *testing.T) {
+func TestMatchesAgreesWithFind(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		some := rapid.SliceOfN(rapid.SampledFrom([]string{"đầu", "Đầu-tư", "tư", "tu", "dau", "t", "tư,", "–", "đầu1"}), 0, 9)
 		words := some.Draw(t, "words")
@@ -150,11 +148,11 @@ func TestQueryInIsFind(t *testing.T) {
 			return
 		}
 		exact, folded := text.Index(strings.Join(words, " "))
-		if in, found := q.In(exact, folded), len(q.Find(words, 1)) > 0; in != found {
+		if in, found := q.Matches(exact, folded), len(q.Find(words, 1)) > 0; in != found {
 			t.Fatalf("%q in %q: %v, found: %v", q.Phrase(), words, in, found)
 		}
 	})
-	if exact, folded := text.Index("đầu tư"); (text.Query{}).In(exact, folded) {
+	if exact, folded := text.Index("đầu tư"); (text.Query{}).Matches(exact, folded) {
 		t.Error("nothing is found")
 	}
 }

@@ -1,6 +1,5 @@
-// Package text is the one edge where text from outside enters: it becomes NFC
-// (macOS sends file names decomposed), loses what cannot be seen, and is
-// bounded in runes. Ids are checked here too.
+// Package text sanitizes, searches and sorts Vietnamese text, and validates IDs. All external text passes through it
+// to be normalized to NFC (macOS sends file names decomposed), stripped of invisible characters and limited in length.
 package text
 
 import (
@@ -11,10 +10,10 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// MaxID is the length of the longest id, in bytes.
+// MaxID is the maximum length of an ID in bytes.
 const MaxID = 64
 
-// ValidID reports whether s can name something: 1 to 64 of [A-Za-z0-9_-].
+// ValidID reports whether s consists of 1 to 64 characters from [A-Za-z0-9_-].
 func ValidID(s string) bool {
 	if len(s) == 0 || len(s) > MaxID {
 		return false
@@ -30,36 +29,35 @@ func ValidID(s string) bool {
 	return true
 }
 
-// Line cleans one line of text: NFC, no control, format or direction marks,
-// runs of white space as one blank, none at the ends. ok is false where the
-// text is not UTF-8 or what remains is not of least to most runes.
-func Line(s string, least, most int) (out string, ok bool) {
-	return cleaned(s, least, most, false)
+// CleanLine normalizes one line of text to NFC, removes control, format and direction marks, and collapses and trims
+// white space. ok is false if s is not UTF-8 or the result is not minRunes to limit runes long.
+func CleanLine(s string, minRunes, limit int) (out string, ok bool) {
+	return clean(s, minRunes, limit, false)
 }
 
-// Paragraphs is Line for text of several lines: line feeds stay.
-func Paragraphs(s string, least, most int) (out string, ok bool) {
-	return cleaned(s, least, most, true)
+// CleanParagraphs is like CleanLine, but keeps line feeds.
+func CleanParagraphs(s string, minRunes, limit int) (out string, ok bool) {
+	return clean(s, minRunes, limit, true)
 }
 
-func cleaned(s string, least, most int, lines bool) (string, bool) {
-	// A rune has at most 4 bytes, and decomposed letters up to three marks:
-	// anything longer cannot fit, and is not worth normalising.
-	if len(s) > most*16+16 || !utf8.ValidString(s) {
+func clean(s string, minRunes, limit int, lines bool) (string, bool) {
+	// A rune has at most 4 bytes and a decomposed letter up to three marks, so longer input cannot fit and is not
+	// worth normalizing.
+	if len(s) > limit*16+16 || !utf8.ValidString(s) {
 		return "", false
 	}
-	// What is dropped may have stood between a letter and its mark, which then
-	// compose, and marks may become spaces: each round leaves less or the same.
-	out := norm.NFC.String(seen(norm.NFC.String(s), lines))
-	for again := norm.NFC.String(seen(out, lines)); again != out; again = norm.NFC.String(seen(out, lines)) {
+	// Removing a character can let a letter and a mark compose, and marks can become spaces, so repeat until stable.
+	// No round makes the text longer.
+	out := norm.NFC.String(stripInvisible(norm.NFC.String(s), lines))
+	for again := norm.NFC.String(stripInvisible(out, lines)); again != out; again = norm.NFC.String(stripInvisible(out, lines)) {
 		out = again
 	}
 	n := utf8.RuneCountInString(out)
-	return out, n >= least && n <= most
+	return out, n >= minRunes && n <= limit
 }
 
-// seen drops what cannot be seen, and makes white space one blank.
-func seen(s string, lines bool) string {
+// stripInvisible removes invisible characters and collapses white space.
+func stripInvisible(s string, lines bool) string {
 	var b strings.Builder
 	b.Grow(len(s))
 	blank := false

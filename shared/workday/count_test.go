@@ -5,12 +5,11 @@ import (
 	"time"
 )
 
-// The numbers say of every day what the calendar says.
 func TestCountAgreesWithTheCalendar(t *testing.T) {
 	entered := Calendar{2028: {Source: "Thông báo số 12/TB-BNV", Off: []string{"2028-01-25", "2028-01-26"}, Worked: []string{"2028-02-05"}}}
-	for _, c := range []Calendar{none, entered} {
+	for _, c := range []Calendar{defaultCalendar, entered} {
 		from, to := day("2026-01-01"), day("2028-12-31")
-		count, n := c.Count(from, to), 0
+		count, n := c.Index(from, to), 0
 		for d := from; !d.After(to); d = d.AddDate(0, 0, 1) {
 			if c.Is(d) {
 				n++
@@ -23,7 +22,7 @@ func TestCountAgreesWithTheCalendar(t *testing.T) {
 			t.Error("beside the span")
 		}
 	}
-	if (Count{}).At(day("2026-01-02")) != 0 {
+	if (Index{}).At(day("2026-01-02")) != 0 {
 		t.Error("nothing was counted")
 	}
 }

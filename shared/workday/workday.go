@@ -1,13 +1,11 @@
-// Package workday knows the working days of Vietnamese authorities: Monday to
-// Friday without public holidays, counted in Vietnam's time.
+// Package workday computes the working days of Vietnamese authorities: Monday to Friday except public holidays, in
+// Vietnam time.
 //
-// Which days are off is announced each year. An office enters that notice, and
-// a year that has one is counted by it alone. For the others there is what is
-// known here: holidays with a fixed date, those by the lunar calendar for the
-// years of a table, and the usual division beside them, so that a date is a
-// proposal that a person confirms.
+// The days off are announced each year. If the office has entered a year's Schedule, only that is used. Other years
+// use built-in data: fixed holidays, a table of lunar holidays, and the customary days around them, so a person should
+// confirm such dates.
 //
-// The package has no clock, no randomness and no I/O.
+// The package has no clock, randomness or I/O.
 package workday
 
 import (
@@ -15,41 +13,37 @@ import (
 	"time"
 )
 
-// Zone is the zone of every room, on screens, pages and papers, whatever the
-// machines believe: all of Vietnam has UTC+7 all year (Decision
+// Zone is the time zone used everywhere, regardless of device settings. All of Vietnam is on UTC+7 all year (Decision
 // 134/2002/QĐ-TTg).
 var Zone = time.FixedZone("+07", 7*60*60)
 
-// Notice is the yearly notice of days off, whole: a year with a notice has the
-// weekends and nothing else beside it.
-type Notice struct {
-	// Source is the paper with it, e.g. "Thông báo số 12/TB-BNV".
+// Schedule is the complete holiday schedule of a year. Apart from weekends, only the days it lists are off.
+type Schedule struct {
+	// Source is the official notice, e.g. "Thông báo số 12/TB-BNV".
 	Source string `json:"source"`
-	// Off are the days off (2006-01-02); those at weekends need not be there.
+	// Off lists the days off (2006-01-02). Weekends need not be listed.
 	Off []string `json:"off,omitempty"`
-	// Worked are the days of weekends that are worked instead of others.
+	// Worked lists the weekend days that are make-up working days.
 	Worked []string `json:"worked,omitempty"`
 }
 
-// Calendar has the notices that the office entered, by year. Without any it
-// counts with what is known here.
-type Calendar map[int]Notice
+// Calendar holds the schedules entered by the office, by year. Other years use the built-in data.
+type Calendar map[int]Schedule
 
-// Is reports whether the day of a moment is a working day in Vietnam.
+// Is reports whether t falls on a working day in Vietnam.
 func (c Calendar) Is(t time.Time) bool {
-	day := dayOf(t)
-	n := c.Of(day.Year())
+	day := startOfDay(t)
+	n := c.ScheduleFor(day.Year())
 	switch on := day.Format(time.DateOnly); {
 	case slices.Contains(n.Worked, on):
 		return true
 	case slices.Contains(n.Off, on):
 		return false
 	}
-	return !weekend(day)
+	return !isWeekend(day)
 }
 
-// Next is the moment itself on a working day, or else the same time of the
-// next working day.
+// Next returns t if it falls on a working day, or else the same time on the next working day.
 func (c Calendar) Next(t time.Time) time.Time {
 	for !c.Is(t) {
 		t = t.In(Zone).AddDate(0, 0, 1)
@@ -57,15 +51,13 @@ func (c Calendar) Next(t time.Time) time.Time {
 	return t
 }
 
-// Add is the same time so many working days later; the day of t itself does
-// not count. n is from 0.
-func (c Calendar) Add(t time.Time, n int) time.Time { return c.count(t, n, 1) }
+// Add returns the same time n working days later, not counting the day of t. n must not be negative.
+func (c Calendar) Add(t time.Time, n int) time.Time { return c.shift(t, n, 1) }
 
-// Before is the same time so many working days earlier; the day of t itself
-// does not count. n is from 0.
-func (c Calendar) Before(t time.Time, n int) time.Time { return c.count(t, n, -1) }
+// Subtract returns the same time n working days earlier, not counting the day of t. n must not be negative.
+func (c Calendar) Subtract(t time.Time, n int) time.Time { return c.shift(t, n, -1) }
 
-func (c Calendar) count(t time.Time, n, step int) time.Time {
+func (c Calendar) shift(t time.Time, n, step int) time.Time {
 	for t = t.In(Zone); n > 0; {
 		if t = t.AddDate(0, 0, step); c.Is(t) {
 			n--
@@ -74,40 +66,38 @@ func (c Calendar) count(t time.Time, n, step int) time.Time {
 	return t
 }
 
-// Known reports whether the notice of the year of a moment is known. Without
-// it the usual division is counted with, and from 2036 on not even the new
-// year: a date of such a year is to be checked by a person.
-func (c Calendar) Known(t time.Time) bool {
+// HasSchedule reports whether the official schedule for the year of t is known. If not, the customary days are
+// assumed, and from 2036 on no lunar holidays at all, so a person must check such dates.
+func (c Calendar) HasSchedule(t time.Time) bool {
 	year := t.In(Zone).Year()
 	if _, ok := c[year]; ok {
 		return true
 	}
-	_, ok := notices[year]
+	_, ok := announcedAdjustments[year]
 	return ok
 }
 
-// Of is the notice by which a year is counted: the office's, or what is known
-// here, which has no source.
-func (c Calendar) Of(year int) Notice {
+// ScheduleFor returns the office's schedule for the year, or else the built-in one, which has no Source.
+func (c Calendar) ScheduleFor(year int) Schedule {
 	if n, ok := c[year]; ok {
 		return n
 	}
-	return built(year)
+	return builtinSchedule(year)
 }
 
-// built writes what is known here of a year as its notice.
-func built(year int) Notice {
-	var out Notice
-	differs := notices[year]
+// builtinSchedule returns the built-in holidays of a year as a Schedule.
+func builtinSchedule(year int) Schedule {
+	var out Schedule
+	differs := announcedAdjustments[year]
 	for _, d := range differs.worked {
-		if day := d.in(year); weekend(day) {
+		if day := d.in(year); isWeekend(day) {
 			out.Worked = append(out.Worked, day.Format(time.DateOnly))
 		}
 	}
 	for _, d := range differs.off {
 		out.Off = append(out.Off, d.in(year).Format(time.DateOnly))
 	}
-	for _, day := range free(year) {
+	for _, day := range holidays(year) {
 		if !slices.Contains(differs.worked, monthDay{day.Month(), day.Day()}) {
 			out.Off = append(out.Off, day.Format(time.DateOnly))
 		}
@@ -117,17 +107,17 @@ func built(year int) Notice {
 	return out
 }
 
-// dayOf is the midnight with which the day of a moment begins in Vietnam.
-func dayOf(t time.Time) time.Time {
+// startOfDay returns the midnight that starts the day of t in Vietnam.
+func startOfDay(t time.Time) time.Time {
 	y, m, d := t.In(Zone).Date()
 	return time.Date(y, m, d, 0, 0, 0, 0, Zone)
 }
 
-func weekend(day time.Time) bool {
+func isWeekend(day time.Time) bool {
 	return day.Weekday() == time.Saturday || day.Weekday() == time.Sunday
 }
 
-// monthDay is a day of every year.
+// monthDay is a date without a year.
 type monthDay struct {
 	month time.Month
 	day   int
@@ -137,35 +127,34 @@ func (d monthDay) in(year int) time.Time {
 	return time.Date(year, d.month, d.day, 0, 0, 0, 0, Zone)
 }
 
-// fixed are the holidays with a date of their own. Of the two days of the
-// National Day the second is announced each year, the 1st or the 3rd.
-var fixed = []monthDay{{time.January, 1}, {time.April, 30}, {time.May, 1}, {time.September, 1}, {time.September, 2}}
+// fixedHolidays are the holidays with a fixed date. The extra National Day holiday is announced each year as 1 or 3
+// September.
+var fixedHolidays = []monthDay{{time.January, 1}, {time.April, 30}, {time.May, 1}, {time.September, 1}, {time.September, 2}}
 
 // cultureDay is a holiday from cultureFrom on (Resolution 28/2026/QH16).
 var cultureDay = monthDay{time.November, 24}
 
 const cultureFrom = 2026
 
-// notice is how the days off that the Government announces for a year differ
-// from the usual division: days off besides, and days worked that would be off.
-type notice struct{ off, worked []monthDay }
+// adjustment is how the Government's schedule for a year differs from the customary one: extra days off, and days
+// worked that would be off.
+type adjustment struct{ off, worked []monthDay }
 
-var notices = map[int]notice{
+var announcedAdjustments = map[int]adjustment{
 	2026: {off: []monthDay{{time.January, 2}, {time.August, 31}}, worked: []monthDay{{time.January, 10}, {time.August, 22}}},
 	2027: {off: []monthDay{{time.February, 4}, {time.September, 3}}, worked: []monthDay{{time.February, 11}, {time.September, 1}}},
 }
 
-// lunarDays are the holidays of a year by the lunar calendar: the first day of
-// the new year, and the anniversary of the Hùng Kings (10th of the 3rd month).
+// lunarDays are a year's lunar holidays: New Year's Day and the Hùng Kings' anniversary (10th day of the 3rd month).
 type lunarDays struct{ newYear, kings monthDay }
 
-// lunar has them as far as they are known here.
-var lunar = map[int]lunarDays{
+// lunarHolidays holds the lunar holidays by year.
+var lunarHolidays = map[int]lunarDays{
 	2026: {monthDay{time.February, 17}, monthDay{time.April, 26}},
 	2027: {monthDay{time.February, 6}, monthDay{time.April, 16}},
 	2028: {monthDay{time.January, 26}, monthDay{time.April, 4}},
 	2029: {monthDay{time.February, 13}, monthDay{time.April, 23}},
-	2030: {monthDay{time.February, 2}, monthDay{time.April, 12}}, // by UTC+7; China's calendar is a day off
+	2030: {monthDay{time.February, 2}, monthDay{time.April, 12}}, // in UTC+7; the Chinese calendar differs by a day
 	2031: {monthDay{time.January, 23}, monthDay{time.April, 1}},
 	2032: {monthDay{time.February, 11}, monthDay{time.April, 19}},
 	2033: {monthDay{time.January, 31}, monthDay{time.April, 9}},
@@ -173,22 +162,21 @@ var lunar = map[int]lunarDays{
 	2035: {monthDay{time.February, 8}, monthDay{time.April, 17}},
 }
 
-// newYearFrom and newYearTo are the five days of the lunar new year, counted
-// from its first: usually one before and four from it on.
+// newYearFrom and newYearTo bound the five lunar new year holidays, relative to New Year's Day: usually one day before
+// it and four from it on.
 const newYearFrom, newYearTo = -1, 3
 
-// free lists the holidays of a year and the days that are free instead of
-// those at a weekend, for each the next working day (Labour Code
+// holidays returns a year's holidays, plus the next working day for each one that falls on a weekend (Labour Code
 // 45/2019/QH14, articles 111 and 112).
-func free(year int) []time.Time {
+func holidays(year int) []time.Time {
 	var out []time.Time
-	for _, d := range fixed {
+	for _, d := range fixedHolidays {
 		out = append(out, d.in(year))
 	}
 	if year >= cultureFrom {
 		out = append(out, cultureDay.in(year))
 	}
-	if l, ok := lunar[year]; ok {
+	if l, ok := lunarHolidays[year]; ok {
 		for n := newYearFrom; n <= newYearTo; n++ {
 			out = append(out, l.newYear.in(year).AddDate(0, 0, n))
 		}
@@ -196,11 +184,11 @@ func free(year int) []time.Time {
 	}
 	slices.SortFunc(out, time.Time.Compare)
 	for _, day := range slices.Clone(out) {
-		if !weekend(day) {
+		if !isWeekend(day) {
 			continue
 		}
 		instead := day
-		for weekend(instead) || slices.Contains(out, instead) {
+		for isWeekend(instead) || slices.Contains(out, instead) {
 			instead = instead.AddDate(0, 0, 1)
 		}
 		out = append(out, instead)

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// none is a room without notices of its own.
-var none Calendar
+// defaultCalendar has no entered schedules.
+var defaultCalendar Calendar
 
 func day(s string) time.Time {
 	t, err := time.ParseInLocation(time.DateOnly, s, Zone)
@@ -23,9 +23,9 @@ func TestWorkingDays(t *testing.T) {
 		"2026-11-24": false, "2027-11-24": false, "2029-11-26": false,
 		// Swapped days: a Monday off, a Saturday worked instead.
 		"2026-08-31": false, "2026-08-22": true, "2026-01-02": false, "2026-01-10": true,
-		// The new year of 17 February: one day before, four from it on.
+		// New Year's Day is 17 February: one day before it and four from it on are off.
 		"2026-02-13": true, "2026-02-16": false, "2026-02-17": false, "2026-02-20": false, "2026-02-23": true,
-		// The Kings' day is a Sunday: Monday is free instead.
+		// The Hùng Kings' day is a Sunday, so Monday is off.
 		"2026-04-26": false, "2026-04-27": false, "2026-04-28": true,
 		// In 2027 the new year is a Saturday; off are 4 to 10 February, and 2 and 3 September.
 		"2027-02-03": true, "2027-02-04": false, "2027-02-05": false, "2027-02-09": false, "2027-02-10": false, "2027-02-11": true, "2027-02-12": true,
@@ -34,14 +34,14 @@ func TestWorkingDays(t *testing.T) {
 		"2031-01-23": false, "2031-01-24": false, "2035-02-08": false, "2035-04-17": false,
 		// 1 May 2027 is a Saturday.
 		"2027-05-03": false, "2027-05-04": true,
-		// Nothing is known of that year's lunar holidays.
+		// That year's lunar holidays are not in the table.
 		"2045-01-02": false, "2045-01-03": true,
 	} {
-		if got := none.Is(day(date)); got != want {
+		if got := defaultCalendar.Is(day(date)); got != want {
 			t.Errorf("%s is a working day: %t", date, got)
 		}
 	}
-	if none.Known(day("2028-01-01")) || !none.Known(day("2026-01-01")) || !none.Known(day("2027-12-31")) {
+	if defaultCalendar.HasSchedule(day("2028-01-01")) || !defaultCalendar.HasSchedule(day("2026-01-01")) || !defaultCalendar.HasSchedule(day("2027-12-31")) {
 		t.Error("years that are known")
 	}
 }
@@ -55,33 +55,33 @@ func TestCountingWorkingDays(t *testing.T) {
 		{"2026-11-25", 1, "2026-11-26"}, {"2026-11-25", 3, "2026-11-30"}, {"2026-11-27", 1, "2026-11-30"}, {"2026-11-28", 1, "2026-11-30"},
 		{"2026-12-31", 1, "2027-01-04"}, {"2027-02-03", 1, "2027-02-11"}, {"2026-11-25", 0, "2026-11-25"},
 	} {
-		if got := none.Add(day(c.from), c.n); !got.Equal(day(c.want)) {
+		if got := defaultCalendar.Add(day(c.from), c.n); !got.Equal(day(c.want)) {
 			t.Errorf("%d working days from %s: %s", c.n, c.from, got)
 		}
-		if none.Is(day(c.from)) {
-			if back := none.Before(day(c.want), c.n); !back.Equal(day(c.from)) {
+		if defaultCalendar.Is(day(c.from)) {
+			if back := defaultCalendar.Subtract(day(c.want), c.n); !back.Equal(day(c.from)) {
 				t.Errorf("%d working days before %s: %s", c.n, c.want, back)
 			}
 		}
 	}
-	if got := none.Next(day("2026-11-28")); !got.Equal(day("2026-11-30")) {
+	if got := defaultCalendar.Next(day("2026-11-28")); !got.Equal(day("2026-11-30")) {
 		t.Errorf("after a Saturday: %s", got)
 	}
 }
 
-func TestTheDayIsVietnams(t *testing.T) {
+func TestDaysUseVietnamTime(t *testing.T) {
 	// Friday evening in London is Saturday in Vietnam.
 	at := time.Date(2026, 11, 27, 18, 0, 0, 0, time.UTC)
-	if none.Is(at) {
+	if defaultCalendar.Is(at) {
 		t.Error("it is a working day")
 	}
-	if got, want := none.Next(at), time.Date(2026, 11, 30, 1, 0, 0, 0, Zone); !got.Equal(want) {
+	if got, want := defaultCalendar.Next(at), time.Date(2026, 11, 30, 1, 0, 0, 0, Zone); !got.Equal(want) {
 		t.Errorf("next %s", got)
 	}
 }
 
-// What the office entered counts for its year, whole, and for no other.
-func TestTheOfficesNotice(t *testing.T) {
+// An entered schedule fully replaces the built-in one, for its year only.
+func TestEnteredSchedule(t *testing.T) {
 	c := Calendar{2028: {Source: "Thông báo số 12/TB-BNV", Off: []string{"2028-01-25", "2028-01-26"}, Worked: []string{"2028-02-05"}}}
 	for date, want := range map[string]bool{
 		"2028-01-25": false, "2028-01-27": true, "2028-02-05": true, "2028-02-06": false, "2028-09-01": true, "2029-09-03": false, "2027-02-04": false,
@@ -90,7 +90,7 @@ func TestTheOfficesNotice(t *testing.T) {
 			t.Errorf("%s is a working day: %t", date, got)
 		}
 	}
-	if !c.Known(day("2028-06-01")) || c.Known(day("2029-06-01")) {
+	if !c.HasSchedule(day("2028-06-01")) || c.HasSchedule(day("2029-06-01")) {
 		t.Error("years that are known")
 	}
 	if got := c.Add(day("2028-01-24"), 1); !got.Equal(day("2028-01-27")) {
@@ -98,12 +98,12 @@ func TestTheOfficesNotice(t *testing.T) {
 	}
 }
 
-// What a form begins with, when the office enters a notice, counts as before.
-func TestAYearWrittenAsItsNoticeIsTheSameYear(t *testing.T) {
+// The form for entering a schedule is prefilled from the built-in one, and saving it unchanged must change nothing.
+func TestBuiltinScheduleRoundTrips(t *testing.T) {
 	for year := 2024; year < 2040; year++ {
-		c := Calendar{year: none.Of(year)}
+		c := Calendar{year: defaultCalendar.ScheduleFor(year)}
 		for d := time.Date(year, time.January, 1, 12, 0, 0, 0, Zone); d.Year() == year; d = d.AddDate(0, 0, 1) {
-			if c.Is(d) != none.Is(d) {
+			if c.Is(d) != defaultCalendar.Is(d) {
 				t.Fatal(d)
 			}
 		}

@@ -23,7 +23,7 @@ const carriedAgain = 5 * time.Second
 
 // Carried gives where the places of one version of a document are on another,
 // from the device, or has it fetched.
-func (c *Agenda) Carried(id string, sheet meeting.Sheet, from, to int) (m carry.Map, known bool) {
+func (c *Agenda) Carried(id string, sheet meeting.LayerID, from, to int) (m carry.Map, known bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	in := c.device.Stay()
@@ -74,7 +74,7 @@ func (c *Agenda) CarriedCount() int {
 
 // PageOn is where a page of one version is on another: 0 where that is not
 // sure, or not known yet. near is where to go on reading.
-func (c *Agenda) PageOn(id string, sheet meeting.Sheet, from, page, to int) (sure, near int) {
+func (c *Agenda) PageOn(id string, sheet meeting.LayerID, from, page, to int) (sure, near int) {
 	if from == to {
 		return page, page
 	}
@@ -82,7 +82,7 @@ func (c *Agenda) PageOn(id string, sheet meeting.Sheet, from, page, to int) (sur
 		return 0, 1
 	}
 	m, _ := c.Carried(id, sheet, from, to)
-	return m.Page(page), m.Near(page)
+	return m.Page(page), m.NearestPage(page)
 }
 
 // PageAbout is a page on the version that was the newest at some time, or with

@@ -13,19 +13,19 @@ type Invitation struct {
 	// Asks: the person can still say whether he comes.
 	Asks bool
 	// Answer is his last word; its Reply is "" while he has not said any.
-	Answer meeting.Answer
+	Answer meeting.RSVP
 	// Reminded: the secretaries asked for the missing answer again.
 	Reminded bool
 }
 
 // GiveAnswer says whether a person comes: oneself where c.Person is empty, for
 // others it is the secretaries'.
-func (c *Agenda) GiveAnswer(id string, a meeting.GiveAnswer) (code string) {
+func (c *Agenda) GiveAnswer(id string, a meeting.GiveRSVP) (code string) {
 	return c.device.Submit(id, "", a)
 }
 
 func (c Scene) invitation() Invitation {
-	out := Invitation{Asks: c.State.MayAnswer(c.Me), Answer: c.State.AnswerOf(c.Me)}
+	out := Invitation{Asks: c.State.MayRSVP(c.Me), Answer: c.State.AnswerOf(c.Me)}
 	out.Reminded = out.Waits() && !c.State.Reminded.IsZero()
 	return out
 }
@@ -33,11 +33,11 @@ func (c Scene) invitation() Invitation {
 // listed is the invitation as far as the list of meetings tells of it, for a
 // meeting that is not at hand.
 func listed(m protocol.MeetingSummary) Invitation {
-	switch m.Answer {
-	case "", protocol.AnswerNone:
+	switch m.RSVP {
+	case "", protocol.RSVPPending:
 		return Invitation{}
 	}
-	return Invitation{Answer: meeting.Answer{Reply: meeting.Reply(m.Answer)}}
+	return Invitation{Answer: meeting.RSVP{Reply: meeting.RSVPReply(m.RSVP)}}
 }
 
 // rowInvitation prefers what the meeting itself says: an answer just given is

@@ -36,8 +36,8 @@ func (c Scene) itemVotes(item meeting.ItemID) (out []ItemVote) {
 		switch {
 		case v.State == meeting.Announced && len(v.Result.Options) > 0:
 			row.Announced, row.Verdict, row.Sentence = true, v.Result.Verdict, v.Result.Sentence(v.Plan.Poll)
-		case v.State == meeting.Polling && v.Plan.Ahead && c.State.MayVote(c.Me, item, v):
-			row.Answered = v.Taken.Has(c.Me) || c.Outgoing(item, v.ID)
+		case v.State == meeting.Polling && v.Plan.InAdvance && c.State.MayVote(c.Me, item, v):
+			row.Answered = v.Voted.Has(c.Me) || c.Outgoing(item, v.ID)
 			row.Asks, row.Until = !row.Answered && (v.Deadline.IsZero() || c.Now.Before(v.Deadline)), v.Deadline
 		default:
 			continue
@@ -93,9 +93,9 @@ func (c Scene) UnderWay(item meeting.ItemID, vote meeting.VoteID) bool {
 			of.item, of.vote = cmd.Item, cmd.Vote
 		case meeting.AnnounceVote:
 			of.item, of.vote = cmd.Item, cmd.Vote
-		case meeting.EnterFigures:
+		case meeting.EnterManualTally:
 			of.item, of.vote = cmd.Item, cmd.Vote
-		case meeting.CorrectFigures:
+		case meeting.CorrectManualTally:
 			of.item, of.vote = cmd.Item, cmd.Vote
 		default:
 			return false

@@ -15,7 +15,7 @@ import (
 
 func meetingsView(v session.View, clock time.Time) MeetingsView {
 	now := v.Now(clock)
-	out := MeetingsView{Status: StatusOf(v), Me: device.PersonOf(v.Me), Loaded: v.Listed, CanCreate: v.Me.Desk, Upkeep: upkeepOf(v)}
+	out := MeetingsView{Status: StatusOf(v), Me: device.PersonOf(v.Me), Loaded: v.Listed, CanCreate: v.Me.Admin, Upkeep: upkeepOf(v)}
 	for _, row := range rows(v, clock) {
 		switch {
 		case row.PhaseKey == keyDiscarded:
@@ -95,8 +95,8 @@ func meetingRow(m protocol.MeetingSummary, now time.Time) MeetingRow {
 	if m.Discarded != "" {
 		row.PhaseKey = keyDiscarded
 	}
-	for _, f := range m.Function {
-		row.Functions = append(row.Functions, meeting.Function(f))
+	for _, f := range m.Roles {
+		row.Functions = append(row.Functions, meeting.Role(f))
 	}
 	return row
 }

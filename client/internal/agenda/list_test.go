@@ -12,13 +12,13 @@ import (
 
 // Meetings in other rooms stand among those of this one, by their time; the place says in which room.
 func TestMeetingsOfAllRoomsAreOneList(t *testing.T) {
-	ward := protocol.ElsewhereRoom{ID: "r2", Name: "UBND phường Đông Sơn", Port: 9102, Fingerprint: "k"}
+	ward := protocol.OtherRoom{ID: "r2", Name: "UBND phường Đông Sơn", Port: 9102, Fingerprint: "k"}
 	at := func(id, place string, after time.Duration) protocol.MeetingSummary {
-		return protocol.MeetingSummary{ID: id, Title: id, Place: place, Phase: "published", Starts: agendatest.Noon.Add(after), Answer: "coming"}
+		return protocol.MeetingSummary{ID: id, Title: id, Place: place, Phase: "published", Starts: agendatest.Noon.Add(after), RSVP: "coming"}
 	}
 	v := session.View{
 		List:      []protocol.MeetingSummary{at("third", "Phòng họp A", 72*time.Hour), at("first", "", time.Hour)},
-		Elsewhere: []protocol.ElsewhereMeeting{{Room: ward, Meeting: at("second", "Hội trường tầng 2", 2*time.Hour)}, {Room: ward, Meeting: at("fourth", "", 96*time.Hour)}},
+		Elsewhere: []protocol.OtherRoomMeeting{{Room: ward, Meeting: at("second", "Hội trường tầng 2", 2*time.Hour)}, {Room: ward, Meeting: at("fourth", "", 96*time.Hour)}},
 	}
 	seen := func() (ids, places []string, all MeetingsView) {
 		all = meetingsView(v, agendatest.Noon)

@@ -53,7 +53,7 @@ type MeetingRow struct {
 	PhaseKey     string
 	Starts, Ends time.Time // zero where not planned
 	Items        int
-	Functions    []meeting.Function
+	Functions    []meeting.Role
 	// Asked is how many opinions this person has still to give; known of
 	// meetings that are followed.
 	Asked int
@@ -70,11 +70,11 @@ type MeetingRow struct {
 	TakenOver TakenOver
 	// Elsewhere is the room in which the meeting is, where that is another one:
 	// Place has its name, too, and device.GoElsewhere leads there.
-	Elsewhere protocol.ElsewhereRoom
+	Elsewhere protocol.OtherRoom
 }
 
 // Here reports whether the meeting is one of the room that one is in.
-func (m MeetingRow) Here() bool { return m.Elsewhere == protocol.ElsewhereRoom{} }
+func (m MeetingRow) Here() bool { return m.Elsewhere == protocol.OtherRoom{} }
 
 // TakenOver is a colleague's name, and when he took the meeting over; empty where
 // there is nothing to tell.
@@ -152,7 +152,7 @@ type MeetingView struct {
 	Title        string
 	Kind         string
 	Place        string
-	Address      meeting.Address
+	Address      meeting.FormOfAddress
 	Phase        meeting.Phase
 	PhaseKey     string
 	Starts, Ends time.Time

@@ -73,7 +73,7 @@ func (c *Agenda) Saw(id string) {
 	at := SceneOf(v, id, c.device.Now())
 	if v.NotesKnown[id] && at.coming() && (at.lookedAt().IsZero() || len(at.news()) > 0) {
 		// Refused only where the outbox is full: then it is new another time.
-		_ = c.device.SubmitInk(id, meeting.Sheet{}, true, meeting.SeeMeeting{})
+		_ = c.device.SubmitInk(id, meeting.LayerID{}, true, meeting.MarkMeetingSeen{})
 	}
 }
 
@@ -153,7 +153,7 @@ func (c Scene) news() []Errand {
 func (c Scene) errand(item meeting.ItemID) Errand {
 	e := Errand{Meeting: c.ID, Title: c.State.Title, Starts: c.State.Starts}
 	if item != "" {
-		e.Item, e.Number, e.ItemTitle = item, c.State.Number(item), c.State.Brief(item).Title
+		e.Item, e.Number, e.ItemTitle = item, c.State.Number(item), c.State.ItemDetails(item).Title
 	}
 	return e
 }
@@ -184,13 +184,13 @@ func (c Scene) first() []Errand {
 func (c Scene) duty(item meeting.ItemID) Duty {
 	i, me := c.State.Items[item], c.State.People[c.Me]
 	switch {
-	case c.State.Brief(item).Reporter == c.Me && c.Me != "":
+	case c.State.ItemDetails(item).Reporter == c.Me && c.Me != "":
 		return DutyReport
 	case !me.Member && !me.Has(meeting.Chair):
 		return ""
-	case i.Kind == meeting.Vote:
+	case i.Kind == meeting.ItemVote:
 		return DutyVote
-	case i.Kind == meeting.Settle:
+	case i.Kind == meeting.ItemDecision:
 		return DutyDecide
 	}
 	return ""

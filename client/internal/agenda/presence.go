@@ -30,9 +30,9 @@ func Leaving(s meeting.State, now time.Time) bool {
 }
 
 func (c Scene) checkIn() CheckIn {
-	last := c.State.Attendance.Of(c.Me)
+	last := c.State.Attendance.Latest(c.Me)
 	if last.As != attendance.Present {
-		last = c.State.There(0).Of(c.Me) // who has voted is not asked
+		last = c.State.EffectiveAttendance(0).Latest(c.Me) // who has voted is not asked
 	}
 	asks := c.State.MayCheckIn(c.Me, c.Now)
 	return CheckIn{Asks: asks && !Leaving(c.State, c.Now), As: last.As, Since: last.At}

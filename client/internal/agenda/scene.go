@@ -47,13 +47,13 @@ func SceneOf(v session.View, id string, device time.Time) Scene {
 
 // Can reports whether the command would be carried out.
 func (c Scene) Can(cmd meeting.Command) bool {
-	_, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, Desk: c.View.Me.Desk}, cmd, c.Now)
+	_, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, Admin: c.View.Me.Admin}, cmd, c.Now)
 	return err == nil
 }
 
 // Does reports whether the command would be carried out and change something.
 func (c Scene) Does(cmd meeting.Command) bool {
-	events, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, Desk: c.View.Me.Desk}, cmd, c.Now)
+	events, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, Admin: c.View.Me.Admin}, cmd, c.Now)
 	return err == nil && len(events) > 0
 }
 
@@ -101,7 +101,7 @@ func (c Scene) Document(item meeting.ItemID, d meeting.Document) DocumentRow {
 		Pages: v.Pages, Bytes: v.Bytes, Loading: c.View.Documents[v.Hash]}
 	row.Loading.Pages = v.Pages
 	row.Came, row.Afterwards = v.At, d.Afterwards
-	if p, ok := c.View.Notes[c.ID].Place(meeting.Sheet{Item: item, Document: d.ID}); ok {
+	if p, ok := c.View.Notes[c.ID].Position(meeting.LayerID{Item: item, Document: d.ID}); ok {
 		row.ReadPage, row.ReadVersion = p.Page, p.Version
 	}
 	if at := Presented(c.State); at.Item == item && at.Place.Document == d.ID {
@@ -115,10 +115,10 @@ func (c Scene) Item(id meeting.ItemID) ItemRow { return c.numbered(id, c.State.N
 
 func (c Scene) numbered(id meeting.ItemID, number string) ItemRow {
 	i := c.State.Items[id]
-	b := c.State.Brief(id)
+	b := c.State.ItemDetails(id)
 	row := ItemRow{ID: id, Number: number, Parent: i.Parent, Wider: i.Wider, Title: b.Title, Unit: b.Unit, Reporter: c.Name(b.Reporter), ReporterID: b.Reporter,
 		Kind: i.Kind, State: i.State, StateKey: stateKeys[i.State], Current: c.State.Current == id, Restricted: i.Restricted,
-		Readable: c.State.MaySee(c.Me, id), Audience: i.Audience, Planned: time.Duration(i.Minutes) * time.Minute, Used: i.Used(c.Now)}
+		Readable: c.State.MaySee(c.Me, id), Audience: i.Audience, Planned: time.Duration(i.Minutes) * time.Minute, Used: i.Elapsed(c.Now)}
 	if row.Title == "" {
 		row.TitleKey = keyRestricted
 	}
@@ -181,7 +181,7 @@ const answersSoon = 2 * time.Second
 // only: the server was not reached, or does not answer.
 func (c Scene) unsentPage() bool {
 	return slices.ContainsFunc(c.View.Outbox, func(p replica.Pending) bool {
-		show, ok := p.Command.(meeting.Show)
+		show, ok := p.Command.(meeting.ShowPage)
 		return ok && !p.Acknowledged && show.Item == c.State.Current && (c.View.Link != session.Live || c.Now.Sub(p.At) > answersSoon)
 	})
 }

@@ -8,7 +8,7 @@ import (
 // page of a version of one of its documents.
 type Spot struct {
 	Item  meeting.ItemID
-	Place meeting.Place
+	Place meeting.PageRef
 }
 
 // IsZero reports whether the spot is nowhere.
@@ -40,9 +40,9 @@ func Readable(s meeting.State, at Spot) Spot {
 }
 
 // SheetAt is the layer of the document at a spot.
-func SheetAt(at Spot) meeting.Sheet {
+func SheetAt(at Spot) meeting.LayerID {
 	if at.IsZero() {
-		return meeting.Sheet{}
+		return meeting.LayerID{}
 	}
-	return meeting.Sheet{Item: at.Item, Document: at.Place.Document}
+	return meeting.LayerID{Item: at.Item, Document: at.Place.Document}
 }

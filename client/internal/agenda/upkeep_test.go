@@ -22,7 +22,7 @@ func TestUpkeep(t *testing.T) {
 	last := time.Date(2026, 12, 18, 3, 0, 0, 0, time.UTC)
 	v := session.View{
 		Meetings: map[string]meeting.State{"m": {Contents: map[meeting.ItemID]meeting.Content{"i": content}}},
-		Upkeep:   &protocol.Upkeep{Backup: "a newer word", LastBackup: last, Damaged: []string{a, b}, Certificate: last},
+		Upkeep:   &protocol.MaintenanceAlerts{Backup: "a newer word", LastBackup: last, Damaged: []string{a, b}, Certificate: last},
 	}
 	got := upkeepOf(v)
 	if got.BackupKey != "upkeep.backup_failed" || !got.LastBackup.Equal(last) || !got.Certificate.Equal(last) || got.Damaged != 2 || !slices.Equal(got.Names, []string{"Tờ trình"}) {

@@ -92,7 +92,7 @@ type lastBoard struct {
 // basis is all that a board depends on.
 type basis struct {
 	stay   *device.Stay
-	tasks  task.Book
+	tasks  task.List
 	minute time.Time
 	unsent int
 	marks  int
@@ -128,7 +128,7 @@ func (a *Assigning) Task(id task.ID) (Row, bool) {
 type sight struct {
 	view   session.View
 	today  time.Time
-	count  workday.Count
+	count  workday.Index
 	unsent map[task.ID]bool
 	parts  map[task.ID][]task.ID // of each task that was divided
 	seen   func(task.Task) bool
@@ -137,16 +137,16 @@ type sight struct {
 func (a *Assigning) sight() sight {
 	v := a.device.Seen()
 	now := v.Now(a.device.Now())
-	s := sight{view: v, today: now, count: v.Roster.DaysOff.Count(now.AddDate(-1, 0, 0), now.AddDate(2, 0, 0)), unsent: map[task.ID]bool{},
+	s := sight{view: v, today: now, count: v.Roster.DaysOff.Index(now.AddDate(-1, 0, 0), now.AddDate(2, 0, 0)), unsent: map[task.ID]bool{},
 		parts: map[task.ID][]task.ID{}, seen: a.marks.of(a.device.Stay(), v, now)}
 	for _, x := range v.Tasks.All() {
-		if x.Whole != "" {
-			s.parts[x.Whole] = append(s.parts[x.Whole], x.ID)
+		if x.Parent != "" {
+			s.parts[x.Parent] = append(s.parts[x.Parent], x.ID)
 		}
 	}
 	for _, p := range v.Outbox {
 		if c, ok := p.Command.(task.Command); ok && !p.Acknowledged {
-			s.unsent[c.Of()] = true
+			s.unsent[c.TaskID()] = true
 		}
 	}
 	return s
@@ -154,15 +154,15 @@ func (a *Assigning) sight() sight {
 
 func (s sight) row(x task.Task) Row {
 	me := s.view.Me.ID
-	r := Row{Task: x, Leads: x.Lead.Person == me, Decides: x.Decides(me), Unsent: s.unsent[x.ID], Parts: s.parts[x.ID], New: !s.seen(x)}
-	if x.IsOver() {
+	r := Row{Task: x, Leads: x.Assignee.Person == me, Decides: x.MayActAsAssigner(me), Unsent: s.unsent[x.ID], Parts: s.parts[x.ID], New: !s.seen(x)}
+	if x.IsFinished() {
 		return r
 	}
 	r.Divides, r.TakesOver = divides(x, me), takesOver(x, s.view.Me)
-	asked := !x.Question.IsZero() || !x.MoreTime.IsZero() || !x.Pass.IsZero()
-	r.Waits = r.Decides && (x.State == task.HandedIn || asked || !x.Lead.Left.IsZero()) || r.Leads && x.State == task.Open || r.TakesOver
-	if left, due := task.Left(x, s.count, s.today); due {
-		r.Days, r.Late = max(left, -left), left < 0 && x.State != task.HandedIn
+	asked := !x.Question.IsZero() || !x.Extension.IsZero() || !x.Reassignment.IsZero()
+	r.Waits = r.Decides && (x.State == task.Submitted || asked || !x.Assignee.RemovedAt.IsZero()) || r.Leads && x.State == task.Open || r.TakesOver
+	if left, due := task.WorkdaysLeft(x, s.count, s.today); due {
+		r.Days, r.Late = max(left, -left), left < 0 && x.State != task.Submitted
 	}
 	return r
 }
@@ -193,11 +193,11 @@ func boardOf(s sight) Board {
 
 // urgent compares tasks by what is to be looked at first.
 func urgent(a, b Row) int {
-	if a.IsOver() != b.IsOver() {
-		return first(b.IsOver())
+	if a.IsFinished() != b.IsFinished() {
+		return first(b.IsFinished())
 	}
 	switch {
-	case a.IsOver():
+	case a.IsFinished():
 		return b.Since.Compare(a.Since)
 	case a.Waits != b.Waits:
 		return first(a.Waits)
@@ -207,7 +207,7 @@ func urgent(a, b Row) int {
 		}
 		return first(a.Due < b.Due)
 	}
-	return a.Given.Compare(b.Given)
+	return a.AssignedAt.Compare(b.AssignedAt)
 }
 
 func first(yes bool) int {
@@ -241,10 +241,10 @@ func (a *Assigning) ConclusionTasks(id string, item meeting.ItemID) []Wish {
 	var out []Wish
 	for _, p := range task.Propose(conclusion.Text, knowing(v, task.Source{Meeting: id, Item: item}), a.today()) {
 		given := slices.ContainsFunc(v.Tasks.All(), func(x task.Task) bool {
-			return x.Source.Meeting == id && x.Source.Item == item && x.What == p.What
+			return x.Source.Meeting == id && x.Source.Item == item && x.Description == p.Description
 		})
 		if !given {
-			out = append(out, Wish{What: p.What, Due: p.Due, Lead: p.Lead, Helpers: p.Helpers, Giver: giver, Source: task.Source{Meeting: id, Item: item, Conclusion: number}})
+			out = append(out, Wish{What: p.Description, Due: p.Due, Lead: p.Assignee, Helpers: p.Helpers, Giver: giver, Source: task.Source{Meeting: id, Item: item, Conclusion: number}})
 		}
 	}
 	return out
@@ -266,9 +266,9 @@ func presides(m meeting.State) meeting.PersonID {
 // GiveTask gives a task. It returns its id, and why not.
 func (a *Assigning) GiveTask(w Wish) (id task.ID, code string) {
 	id = task.ID(uuid.NewString())
-	c := task.Give{
-		On: task.On{Task: id}, What: w.What, Due: w.Due, Lead: task.Party{Person: w.Lead}, Giver: task.Party{Person: w.Giver},
-		Source: w.Source, Whole: w.Whole, Said: a.now(),
+	c := task.Assign{
+		Ref: task.Ref{Task: id}, Description: w.What, Due: w.Due, Assignee: task.Party{Person: w.Lead}, Assigner: task.Party{Person: w.Giver},
+		Source: w.Source, Parent: w.Whole, IssuedAt: a.now(),
 	}
 	for _, who := range w.Helpers {
 		c.Helpers = append(c.Helpers, task.Party{Person: who})
@@ -284,57 +284,57 @@ func (a *Assigning) now() time.Time {
 // today is the day in the room.
 func (a *Assigning) today() string { return a.now().In(workday.Zone).Format(time.DateOnly) }
 
-func words(text string, files []task.File) task.Words {
-	return task.Words{Step: step(), Text: text, Files: files}
+func words(text string, files []task.File) task.Message {
+	return task.Message{Step: step(), Text: text, Files: files}
 }
 
 func step() task.StepID { return task.StepID(uuid.NewString()) }
 
 // AcceptTask says that one will do it.
 func (a *Assigning) AcceptTask(id task.ID) (code string) {
-	return a.device.SubmitTask(task.Accept{On: task.On{Task: id}})
+	return a.device.SubmitTask(task.Accept{Ref: task.Ref{Task: id}})
 }
 
 // ReportOnTask tells how it goes. Files were uploaded before.
 func (a *Assigning) ReportOnTask(id task.ID, text string, files ...task.File) (code string) {
-	return a.device.SubmitTask(task.Report{On: task.On{Task: id}, Words: words(text, files)})
+	return a.device.SubmitTask(task.Report{Ref: task.Ref{Task: id}, Message: words(text, files)})
 }
 
 // AskOnTask asks the giver.
 func (a *Assigning) AskOnTask(id task.ID, text string) (code string) {
-	return a.device.SubmitTask(task.Ask{On: task.On{Task: id}, Words: words(text, nil)})
+	return a.device.SubmitTask(task.Ask{Ref: task.Ref{Task: id}, Message: words(text, nil)})
 }
 
 // AnswerOnTask answers a question, or says something unasked.
 func (a *Assigning) AnswerOnTask(id task.ID, text string) (code string) {
-	return a.device.SubmitTask(task.Answer{On: task.On{Task: id}, Words: words(text, nil)})
+	return a.device.SubmitTask(task.Answer{Ref: task.Ref{Task: id}, Message: words(text, nil)})
 }
 
 // SetTaskDue sets the last day, or asks for it: who leads the task gives a reason.
 func (a *Assigning) SetTaskDue(id task.ID, due, text string) (code string) {
-	return a.device.SubmitTask(task.SetDue{On: task.On{Task: id}, Step: step(), Due: due, Text: text, Said: a.now()})
+	return a.device.SubmitTask(task.SetDue{Ref: task.Ref{Task: id}, Step: step(), Due: due, Text: text, IssuedAt: a.now()})
 }
 
 // PassTaskOn says who leads the task from now on, or asks for it, with a reason.
 func (a *Assigning) PassTaskOn(id task.ID, to meeting.PersonID, text string) (code string) {
-	return a.device.SubmitTask(task.PassOn{On: task.On{Task: id}, Step: step(), To: task.Party{Person: to}, Text: text})
+	return a.device.SubmitTask(task.Reassign{Ref: task.Ref{Task: id}, Step: step(), To: task.Party{Person: to}, Text: text})
 }
 
 // DeclineTaskWish refuses a wish.
 func (a *Assigning) DeclineTaskWish(id task.ID, wish task.StepID, text string) (code string) {
-	return a.device.SubmitTask(task.Decline{On: task.On{Task: id}, Wish: wish, Text: text})
+	return a.device.SubmitTask(task.Decline{Ref: task.Ref{Task: id}, Request: wish, Text: text})
 }
 
 // HandInTask says that it is done.
 func (a *Assigning) HandInTask(id task.ID, text string, files ...task.File) (code string) {
 	x, _ := a.device.Seen().Tasks.Task(id)
-	return a.device.SubmitTask(task.HandIn{On: task.On{Task: id}, Words: words(text, files), Last: x.Result.ID})
+	return a.device.SubmitTask(task.Submit{Ref: task.Ref{Task: id}, Message: words(text, files), Last: x.Result.ID})
 }
 
 // ConfirmTask says so, too, of what was handed in as the row shows it.
 func (a *Assigning) ConfirmTask(r Row) (code string) {
-	c := task.Confirm{On: task.On{Task: r.ID}}
-	if r.State == task.HandedIn {
+	c := task.Confirm{Ref: task.Ref{Task: r.ID}}
+	if r.State == task.Submitted {
 		c.Result = r.Result.ID
 	}
 	return a.device.SubmitTask(c)
@@ -342,17 +342,17 @@ func (a *Assigning) ConfirmTask(r Row) (code string) {
 
 // ReturnTask gives it back with a word on what is missing.
 func (a *Assigning) ReturnTask(r Row, text string) (code string) {
-	return a.device.SubmitTask(task.Return{On: task.On{Task: r.ID}, Result: r.Result.ID, Text: text})
+	return a.device.SubmitTask(task.Return{Ref: task.Ref{Task: r.ID}, Result: r.Result.ID, Text: text})
 }
 
 // WithdrawTask ends it undone, with a reason.
 func (a *Assigning) WithdrawTask(id task.ID, text string) (code string) {
-	return a.device.SubmitTask(task.Withdraw{On: task.On{Task: id}, Text: text})
+	return a.device.SubmitTask(task.Withdraw{Ref: task.Ref{Task: id}, Text: text})
 }
 
 // AmendTask says anew what is to be done, and who helps.
 func (a *Assigning) AmendTask(id task.ID, what string, helpers []meeting.PersonID) (code string) {
-	c := task.Amend{On: task.On{Task: id}, What: what}
+	c := task.Amend{Ref: task.Ref{Task: id}, Description: what}
 	for _, who := range helpers {
 		c.Helpers = append(c.Helpers, task.Party{Person: who})
 	}
@@ -360,6 +360,6 @@ func (a *Assigning) AmendTask(id task.ID, what string, helpers []meeting.PersonI
 }
 
 // RemindOfTask says when people are reminded of it; nil: as the room does.
-func (a *Assigning) RemindOfTask(id task.ID, rules *task.Rules) (code string) {
-	return a.device.SubmitTask(task.Remind{On: task.On{Task: id}, Rules: rules})
+func (a *Assigning) RemindOfTask(id task.ID, rules *task.ReminderRules) (code string) {
+	return a.device.SubmitTask(task.SetReminders{Ref: task.Ref{Task: id}, Rules: rules})
 }

@@ -19,26 +19,26 @@ import (
 var now = time.Date(2027, 1, 28, 9, 0, 0, 0, workday.Zone)
 
 // tasks are what the member Ngân sees: what the chair gave her, and what she gave.
-func tasks() task.Book {
+func tasks() task.List {
 	var all []task.Event
 	give := func(id, due string, giver, lead task.PersonID) {
-		all = append(all, task.Event{By: giver, At: now.AddDate(0, 0, -20), Body: task.Given{On: task.On{Task: task.ID(id)}, What: id, Due: due, Giver: task.Party{Person: giver}, Lead: task.Party{Person: lead}}})
+		all = append(all, task.Event{By: giver, At: now.AddDate(0, 0, -20), Body: task.Assigned{Ref: task.Ref{Task: task.ID(id)}, Description: id, Due: due, Assigner: task.Party{Person: giver}, Assignee: task.Party{Person: lead}}})
 	}
 	then := func(by task.PersonID, b task.Body) { all = append(all, task.Event{By: by, At: now, Body: b}) }
-	on := func(id string) task.On { return task.On{Task: task.ID(id)} }
+	on := func(id string) task.Ref { return task.Ref{Task: task.ID(id)} }
 	give("new", "2027-02-26", "tuong", "ngan")
 	for _, id := range []string{"late", "soon", "holidays", "someday", "done"} {
 		give(id, map[string]string{"late": "2027-01-26", "soon": "2027-01-29", "holidays": "2027-02-05"}[id], "tuong", "ngan")
-		then("ngan", task.TaskAccepted{On: on(id)})
+		then("ngan", task.TaskAccepted{Ref: on(id)})
 	}
-	then("tuong", task.TaskConfirmed{On: on("done")})
+	then("tuong", task.TaskConfirmed{Ref: on("done")})
 	give("asks", "2027-03-01", "ngan", "van")
-	then("van", task.TimeAsked{On: on("asks"), Step: "w1", Due: "2027-03-10", Text: "Chờ số liệu"})
+	then("van", task.ExtensionRequested{Ref: on("asks"), Step: "w1", Due: "2027-03-10", Text: "Chờ số liệu"})
 	give("judge", "2027-01-20", "ngan", "van")
-	then("van", task.TaskHandedIn{On: on("judge"), Words: task.Words{Step: "h1"}})
+	then("van", task.TaskSubmitted{Ref: on("judge"), Message: task.Message{Step: "h1"}})
 	give("theirs", "2027-01-20", "ngan", "van")
-	then("van", task.TaskAccepted{On: on("theirs")})
-	return task.Apply(task.Book{}, all...)
+	then("van", task.TaskAccepted{Ref: on("theirs")})
+	return task.Apply(task.List{}, all...)
 }
 
 func view() session.View {
@@ -88,8 +88,8 @@ func TestStepsNameWhatWasRead(t *testing.T) {
 	a.ConfirmTask(open)
 	id, _ := a.GiveTask(Wish{What: "Việc", Due: "2027-02-02", Lead: "van", Helpers: []task.PersonID{"tuong"}})
 	all := d.Wishes()
-	given := all[3].(task.Give)
-	if all[0].(task.Confirm).Result != "h1" || all[1].(task.Return).Result != "h1" || all[2].(task.Confirm).Result != "" || given.Task != id || !given.Said.Equal(now) || len(given.Helpers) != 1 {
+	given := all[3].(task.Assign)
+	if all[0].(task.Confirm).Result != "h1" || all[1].(task.Return).Result != "h1" || all[2].(task.Confirm).Result != "" || given.Task != id || !given.IssuedAt.Equal(now) || len(given.Helpers) != 1 {
 		t.Errorf("%+v", all)
 	}
 	if _, ok := a.Task("nothing"); ok {
@@ -111,7 +111,7 @@ func TestTasksOfAConclusion(t *testing.T) {
 	if len(all) != 2 || all[0].Lead != "tc" || all[0].Due != "2026-12-15" || all[0].Giver != "tuong" || all[0].Source.Conclusion != 1 {
 		t.Fatalf("%+v", all)
 	}
-	v.Tasks = task.Apply(task.Book{}, task.Event{By: "van", At: agendatest.Noon, Body: task.Given{On: task.On{Task: "t"}, What: all[0].What, Source: all[0].Source, Giver: task.Party{Person: "tuong"}, Lead: task.Party{Person: "tc"}}})
+	v.Tasks = task.Apply(task.List{}, task.Event{By: "van", At: agendatest.Noon, Body: task.Assigned{Ref: task.Ref{Task: "t"}, Description: all[0].What, Source: all[0].Source, Assigner: task.Party{Person: "tuong"}, Assignee: task.Party{Person: "tc"}}})
 	if left := New(devicetest.New(t, v, agendatest.Noon), nil).ConclusionTasks("m", "1"); len(left) != 1 || left[0].Lead != "nv" {
 		t.Errorf("after the first was given: %+v", left)
 	}

@@ -13,7 +13,7 @@ import (
 
 // Uploads take files to the server; *preparing.Preparing does.
 type Uploads interface {
-	SendFile(upload, purpose string, f preparing.File, then func(got protocol.Uploaded) (code string))
+	SendFile(upload, purpose string, f preparing.File, then func(got protocol.UploadResponse) (code string))
 	FilesOf(purpose string) []preparing.Upload
 	CancelUpload(upload string)
 }
@@ -63,7 +63,7 @@ func (a *Assigning) AttachToStep(step string, f preparing.File) {
 	}
 	a.mu.Unlock()
 	if !full {
-		a.uploads.SendFile(id, step, f, func(got protocol.Uploaded) string {
+		a.uploads.SendFile(id, step, f, func(got protocol.UploadResponse) string {
 			a.came(step, id, got)
 			return ""
 		})
@@ -147,7 +147,7 @@ func (p *parcel) all() (out []task.File) {
 }
 
 // came notes that a file is there.
-func (a *Assigning) came(step, upload string, got protocol.Uploaded) {
+func (a *Assigning) came(step, upload string, got protocol.UploadResponse) {
 	a.mu.Lock()
 	if p := a.parcels[step]; p != nil {
 		for i := range p.files {

@@ -14,10 +14,10 @@ import (
 // slow are uploads that come when a test says so.
 type slow struct {
 	under []preparing.Upload
-	then  []func(protocol.Uploaded) string
+	then  []func(protocol.UploadResponse) string
 }
 
-func (s *slow) SendFile(upload, _ string, f preparing.File, then func(protocol.Uploaded) string) {
+func (s *slow) SendFile(upload, _ string, f preparing.File, then func(protocol.UploadResponse) string) {
 	s.under = append(s.under, preparing.Upload{ID: upload, Name: f.Name, Stage: preparing.UploadSending})
 	s.then = append(s.then, then)
 }
@@ -40,12 +40,12 @@ func TestAStepLeavesWithItsFiles(t *testing.T) {
 	if waits, code := a.SendStep("step", send); !waits || code != "" || !a.Attached("step").Waits {
 		t.Fatal("it does not wait for its files")
 	}
-	files.then[1](protocol.Uploaded{Hash: "hb", Name: "b.pdf"})
+	files.then[1](protocol.UploadResponse{Hash: "hb", Name: "b.pdf"})
 	a.DetachFromStep("step", files.under[2].ID)
 	if len(sent) != 0 {
 		t.Fatal("it left without a file")
 	}
-	files.then[0](protocol.Uploaded{Hash: "ha", Name: "a.pdf"})
+	files.then[0](protocol.UploadResponse{Hash: "ha", Name: "a.pdf"})
 	if len(sent) != 1 || len(sent[0]) != 2 || sent[0][0].Hash != "ha" || sent[0][1].Hash != "hb" || len(d.Told()) != 1 {
 		t.Fatalf("sent %+v, told %v", sent, d.Told())
 	}

@@ -54,12 +54,12 @@ func (a *Assigning) GivenTasks(in Asked) []Group {
 		case WaitingOnes:
 			return !r.Waits
 		case OverOnes:
-			return !r.IsOver()
+			return !r.IsFinished()
 		}
-		return r.IsOver()
+		return r.IsFinished()
 	})
-	rows = text.Named(rows, in.Typed, func(r Row) string {
-		said := r.What + " " + r.Lead.Name + " " + r.Lead.Unit + " " + r.Source.Paper
+	rows = text.FilterByName(rows, in.Typed, func(r Row) string {
+		said := r.Description + " " + r.Assignee.Name + " " + r.Assignee.Unit + " " + r.Source.Paper
 		for _, p := range r.Helpers {
 			said += " " + p.Name + " " + p.Unit
 		}
@@ -88,7 +88,7 @@ func (a *Assigning) GivenTasks(in Asked) []Group {
 func groupOf(r Row, by Order, titles map[string]string) string {
 	switch by {
 	case ByUnit:
-		return cmp.Or(r.Lead.Unit, r.Lead.Name)
+		return cmp.Or(r.Assignee.Unit, r.Assignee.Name)
 	case ByMeeting:
 		return titles[r.Source.Meeting]
 	}

@@ -48,9 +48,9 @@ func (a *Assigning) GivingTasks() Giving {
 	}
 	all := v.Tasks.All()
 	for i := len(all) - 1; i >= 0 && len(g.Usual) < usualPeople; i-- {
-		who := all[i].Lead.Person
+		who := all[i].Assignee.Person
 		p, there := v.Roster.People[who]
-		if there && all[i].Decides(v.Me.ID) && who != v.Me.ID && !slices.ContainsFunc(g.Usual, func(u device.PersonRow) bool { return u.ID == who }) {
+		if there && all[i].MayActAsAssigner(v.Me.ID) && who != v.Me.ID && !slices.ContainsFunc(g.Usual, func(u device.PersonRow) bool { return u.ID == who }) {
 			g.Usual = append(g.Usual, device.PersonOf(p))
 		}
 	}
@@ -60,7 +60,7 @@ func (a *Assigning) GivingTasks() Giving {
 // ownName reports what the server decides by: who chairs a meeting of the room, or
 // prepares meetings.
 func ownName(v session.View) bool {
-	return v.Me.Desk || slices.ContainsFunc(v.List, func(m protocol.MeetingSummary) bool { return slices.Contains(m.Function, string(meeting.Chair)) })
+	return v.Me.Admin || slices.ContainsFunc(v.List, func(m protocol.MeetingSummary) bool { return slices.Contains(m.Roles, string(meeting.Chair)) })
 }
 
 func othersNames(v session.View) (out []device.PersonRow) {
@@ -111,9 +111,9 @@ func knowing(v session.View, of task.Source) []roster.Person {
 func (a *Assigning) ReadTask(sentence string, of task.Source) (lead meeting.PersonID, helpers []meeting.PersonID, due string) {
 	v, today := a.device.Seen(), a.today()
 	if all := task.Propose(sentence, knowing(v, of), today); len(all) > 0 {
-		return all[0].Lead, all[0].Helpers, all[0].Due
+		return all[0].Assignee, all[0].Helpers, all[0].Due
 	}
-	return "", nil, task.LastDay(sentence, today)
+	return "", nil, task.ParseDueDate(sentence, today)
 }
 
 // ConclusionTask is a task to be given for an item's conclusion, in the name of who

@@ -34,8 +34,8 @@ func TestWhatIsNew(t *testing.T) {
 	}
 	later := now.Add(time.Hour)
 	v.Tasks = task.Apply(v.Tasks,
-		task.Event{By: "tuong", At: later, Body: task.Answered{On: task.On{Task: "soon"}, Words: task.Words{Step: "a1", Text: "Đúng vậy"}}},
-		task.Event{By: "ngan", At: later, Body: task.Reported{On: task.On{Task: "late"}, Words: task.Words{Step: "r1", Text: "Đang làm"}}})
+		task.Event{By: "tuong", At: later, Body: task.Answered{Ref: task.Ref{Task: "soon"}, Message: task.Message{Step: "a1", Text: "Đúng vậy"}}},
+		task.Event{By: "ngan", At: later, Body: task.Reported{Ref: task.Ref{Task: "late"}, Message: task.Message{Step: "r1", Text: "Đang làm"}}})
 	d.See(v)
 	if got := news(a); got != "soon " || a.Tasks().New != 1 {
 		t.Errorf("new is %q", got)
@@ -80,9 +80,9 @@ func TestGivenTasksByUnit(t *testing.T) {
 			t.Errorf("%+v: %q, want %q", in, got, want)
 		}
 	}
-	units := task.Gather(
-		task.Task{ID: "a", What: "a", Giver: task.Party{Person: "ngan"}, Lead: task.Party{Person: "x", Unit: "Sở Xây dựng"}},
-		task.Task{ID: "b", What: "b", Due: "2027-01-04", Giver: task.Party{Person: "ngan"}, Lead: task.Party{Person: "y", Unit: "Sở Tài chính"}, State: task.Accepted})
+	units := task.NewList(
+		task.Task{ID: "a", Description: "a", Assigner: task.Party{Person: "ngan"}, Assignee: task.Party{Person: "x", Unit: "Sở Xây dựng"}},
+		task.Task{ID: "b", Description: "b", Due: "2027-01-04", Assigner: task.Party{Person: "ngan"}, Assignee: task.Party{Person: "y", Unit: "Sở Tài chính"}, State: task.Accepted})
 	v := view()
 	v.Tasks = units
 	a = New(devicetest.New(t, v, now), nil)
@@ -96,11 +96,11 @@ func TestWhoGivesTasks(t *testing.T) {
 	if New(devicetest.New(t, v, now), nil).MayGiveTasks() {
 		t.Error("a member gives tasks")
 	}
-	v.List = []protocol.MeetingSummary{{ID: "m", Function: []string{"chair"}}}
+	v.List = []protocol.MeetingSummary{{ID: "m", Roles: []string{"chair"}}}
 	if !New(devicetest.New(t, v, now), nil).MayGiveTasks() {
 		t.Error("who chairs a meeting gives none")
 	}
-	v.List, v.Me.Desk = nil, true
+	v.List, v.Me.Admin = nil, true
 	v.Roster.People = map[roster.PersonID]roster.Person{"van": {ID: "van", Name: "Lê Văn"}, "tc": {ID: "tc", Name: "Sở Tài chính"}, "wall": {ID: "wall", Kind: roster.KindProjector}}
 	a := New(devicetest.New(t, v, now), nil)
 	if g := a.GivingTasks(); !g.Own || len(g.People) != 2 || len(g.Usual) != 1 || g.Usual[0].ID != "van" {

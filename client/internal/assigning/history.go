@@ -30,7 +30,7 @@ func (a *Assigning) TaskHistory(id task.ID) []Past {
 	x, _ := v.Tasks.Task(id)
 	out := make([]Past, 0, len(x.Steps))
 	for _, s := range slices.Backward(x.Steps) {
-		if s.Kind == (task.PersonLeft{}).Kind() {
+		if s.Kind == (task.PersonRemoved{}).Kind() {
 			s.To.Name = nameIn(v, x, s.To.Person)
 		}
 		out = append(out, Past{s, nameIn(v, x, s.By), nameIn(v, x, s.For)})
@@ -43,7 +43,7 @@ func nameIn(v session.View, x task.Task, who meeting.PersonID) string {
 	if p, there := v.Roster.People[who]; there {
 		return p.Name
 	}
-	for _, p := range append([]task.Party{x.Giver, x.Lead}, x.Helpers...) {
+	for _, p := range append([]task.Party{x.Assigner, x.Assignee}, x.Helpers...) {
 		if p.Person == who {
 			return p.Name
 		}

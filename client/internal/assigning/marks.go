@@ -59,18 +59,18 @@ func (m *marks) of(in *device.Stay, v session.View, now time.Time) func(task.Tas
 			return true
 		}
 		mark, ok := kept.Tasks[x.ID]
-		return !x.Moved.After(kept.Since) || ok && !x.Moved.After(mark)
+		return !x.UpdatedAt.After(kept.Since) || ok && !x.UpdatedAt.After(mark)
 	}
 }
 
 // see marks a task; marks of tasks that are gone leave.
-func (m *marks) see(x task.Task, all task.Book) {
+func (m *marks) see(x task.Task, all task.List) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.stay == nil || !x.Moved.After(m.kept.Tasks[x.ID]) {
+	if m.stay == nil || !x.UpdatedAt.After(m.kept.Tasks[x.ID]) {
 		return
 	}
-	now := map[task.ID]time.Time{x.ID: x.Moved}
+	now := map[task.ID]time.Time{x.ID: x.UpdatedAt}
 	for id, mark := range m.kept.Tasks {
 		if _, there := all.Task(id); there && id != x.ID {
 			now[id] = mark
@@ -109,7 +109,7 @@ type Word struct {
 }
 
 // night is when nobody is told anything that he has not asked for: it waits.
-var night = task.Quiet{From: 22 * time.Hour, To: 6 * time.Hour}
+var night = task.QuietHours{From: 22 * time.Hour, To: 6 * time.Hour}
 
 // TaskWord is what there is to tell now. It is told once, on this device.
 func (a *Assigning) TaskWord() (w Word) {
@@ -140,10 +140,10 @@ func (m *marks) tell(s sight) (out []task.Task) {
 	defer m.mu.Unlock()
 	last := m.kept.Told
 	for _, x := range s.view.Tasks.All() {
-		if x.Moved.After(m.kept.Told) && !s.seen(x) {
+		if x.UpdatedAt.After(m.kept.Told) && !s.seen(x) {
 			out = append(out, x)
-			if x.Moved.After(last) {
-				last = x.Moved
+			if x.UpdatedAt.After(last) {
+				last = x.UpdatedAt
 			}
 		}
 	}
@@ -151,6 +151,6 @@ func (m *marks) tell(s sight) (out []task.Task) {
 		m.kept.Told = last
 		m.run(m.keep)
 	}
-	slices.SortFunc(out, func(a, b task.Task) int { return b.Moved.Compare(a.Moved) })
+	slices.SortFunc(out, func(a, b task.Task) int { return b.UpdatedAt.Compare(a.UpdatedAt) })
 	return out
 }

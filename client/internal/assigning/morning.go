@@ -15,7 +15,7 @@ const recordReminded = "tasks-reminded"
 // Reminder is a task of which the person is told, and why.
 type Reminder struct {
 	Row
-	Why task.Why
+	Why task.ReminderReason
 	// Working is how many working days are left, or have passed.
 	Working int
 }
@@ -37,9 +37,9 @@ func (a *Assigning) Reminders() []Reminder {
 		return nil
 	}
 	var all []task.Reminder
-	mornings := task.NewMornings(v.Roster.DaysOff, morning, now)
+	mornings := task.NewSchedule(v.Roster.DaysOff, morning, now)
 	for _, x := range v.Tasks.All() {
-		for _, r := range task.Reminders(x, task.Usual, mornings, task.SaidUntil(kept, now, morning), now) {
+		for _, r := range task.Reminders(x, task.DefaultReminderRules, mornings, task.ReminderWatermark(kept, now, morning), now) {
 			if r.To == v.Me.ID {
 				all = append(all, r)
 			}
@@ -48,9 +48,9 @@ func (a *Assigning) Reminders() []Reminder {
 	var out []Reminder
 	seen := a.sight()
 	for _, d := range task.Digests(all) {
-		for _, r := range d.All {
+		for _, r := range d.Reminders {
 			x, _ := v.Tasks.Task(r.Task)
-			out = append(out, Reminder{seen.row(x), r.Why, r.Days})
+			out = append(out, Reminder{seen.row(x), r.Reason, r.Days})
 		}
 	}
 	return out

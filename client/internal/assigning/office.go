@@ -17,8 +17,8 @@ func (a *Assigning) TaskPaper(form string, look session.TaskLook, done func(data
 
 // TaskFigures counts the same tasks by unit and month, for charts, also those that
 // are over. done is called once, on any goroutine.
-func (a *Assigning) TaskFigures(look session.TaskLook, done func(all []task.Figures, code string)) {
-	ask(a, done, func(ctx context.Context, s *session.Server) ([]task.Figures, error) { return s.TaskFigures(ctx, look) })
+func (a *Assigning) TaskFigures(look session.TaskLook, done func(all []task.Stats, code string)) {
+	ask(a, done, func(ctx context.Context, s *session.Server) ([]task.Stats, error) { return s.TaskFigures(ctx, look) })
 }
 
 // TaskCalendar tells at which address a calendar program finds the last days of this

@@ -10,7 +10,7 @@ import (
 
 // divides reports whether somebody may give parts of a task to others.
 func divides(x task.Task, who meeting.PersonID) bool {
-	return x.Lead.Person == who && !x.IsOver() && x.State != task.HandedIn && len(x.Above)+1 < task.MaxDepth
+	return x.Assignee.Person == who && !x.IsFinished() && x.State != task.Submitted && len(x.AncestorAssigners)+1 < task.MaxDepth
 }
 
 // TaskParts are those into which a task was divided, as far as they are this
@@ -33,7 +33,7 @@ func (a *Assigning) GivingPart(whole task.ID) Giving {
 	x, there := v.Tasks.Task(whole)
 	g := a.GivingTasks()
 	g.May, g.Own, g.Names = there && divides(x, v.Me.ID), true, nil
-	no := func(p device.PersonRow) bool { return p.ID == v.Me.ID || x.IsAbove(p.ID) }
+	no := func(p device.PersonRow) bool { return p.ID == v.Me.ID || x.IsInAssignerChain(p.ID) }
 	g.People, g.Usual = slices.DeleteFunc(g.People, no), slices.DeleteFunc(g.Usual, no)
 	return g
 }

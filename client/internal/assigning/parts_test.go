@@ -19,9 +19,9 @@ func TestATaskIsDivided(t *testing.T) {
 	v := view()
 	v.Roster.People = map[roster.PersonID]roster.Person{"tuong": {ID: "tuong"}, "ngan": {ID: "ngan"}, "van": {ID: "van"}, "binh": {ID: "binh"}}
 	part := func(id string, state task.State, due string) task.Task {
-		return task.Task{ID: task.ID(id), What: id, Whole: "soon", Above: []task.PersonID{"tuong"}, Due: due, State: state, Giver: task.Party{Person: "ngan"}, Lead: task.Party{Person: "van"}, Given: now}
+		return task.Task{ID: task.ID(id), Description: id, Parent: "soon", AncestorAssigners: []task.PersonID{"tuong"}, Due: due, State: state, Assigner: task.Party{Person: "ngan"}, Assignee: task.Party{Person: "van"}, AssignedAt: now}
 	}
-	v.Tasks = task.Gather(append(v.Tasks.All(), part("p1", task.Confirmed, "2027-01-25"), part("p2", task.Accepted, "2027-02-10"), part("p3", task.Accepted, "2027-01-27"))...)
+	v.Tasks = task.NewList(append(v.Tasks.All(), part("p1", task.Confirmed, "2027-01-25"), part("p2", task.Accepted, "2027-02-10"), part("p3", task.Accepted, "2027-01-27"))...)
 	a := New(devicetest.New(t, v, now), nil)
 	var order []task.ID
 	for _, r := range a.TaskParts("soon") {
@@ -59,13 +59,13 @@ func TestATaskIsDivided(t *testing.T) {
 // What the buttons offer is what is taken: the same rules decide.
 func TestWhoDividesIsTaken(t *testing.T) {
 	v := view()
-	deep := task.Task{ID: "deep", What: "deep", Above: make([]task.PersonID, task.MaxDepth-1), Giver: task.Party{Person: "tuong"}, Lead: task.Party{Person: "ngan"}, Given: now}
-	handed := task.Task{ID: "handed", What: "handed", State: task.HandedIn, Giver: task.Party{Person: "tuong"}, Lead: task.Party{Person: "ngan"}, Given: now}
-	v.Tasks = task.Gather(append(v.Tasks.All(), deep, handed)...)
+	deep := task.Task{ID: "deep", Description: "deep", AncestorAssigners: make([]task.PersonID, task.MaxDepth-1), Assigner: task.Party{Person: "tuong"}, Assignee: task.Party{Person: "ngan"}, AssignedAt: now}
+	handed := task.Task{ID: "handed", Description: "handed", State: task.Submitted, Assigner: task.Party{Person: "tuong"}, Assignee: task.Party{Person: "ngan"}, AssignedAt: now}
+	v.Tasks = task.NewList(append(v.Tasks.All(), deep, handed)...)
 	a := New(devicetest.New(t, v, now), nil)
 	for _, x := range v.Tasks.All() {
 		r, _ := a.Task(x.ID)
-		give := task.Give{On: task.On{Task: "p"}, What: "Phần", Lead: task.Party{Person: "binh", Name: "Bình"}, Whole: x.ID}
+		give := task.Assign{Ref: task.Ref{Task: "p"}, Description: "Phần", Assignee: task.Party{Person: "binh", Name: "Bình"}, Parent: x.ID}
 		if _, err := task.Decide(v.Tasks, task.Actor{Person: "ngan"}, give, now.Add(time.Hour)); r.Divides != (err == nil) {
 			t.Errorf("%s: offered %t, %v", x.ID, r.Divides, err)
 		}

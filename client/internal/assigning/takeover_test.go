@@ -13,20 +13,20 @@ import (
 // A secretary of the office is asked to take over what a giver left behind, where the
 // same rules let her.
 func TestWhoTakesOver(t *testing.T) {
-	left := task.Party{Person: "tuong", Name: "Tưởng", Left: now}
+	left := task.Party{Person: "tuong", Name: "Tưởng", RemovedAt: now}
 	me, van := task.Party{Person: "ngan", Name: "Ngân"}, task.Party{Person: "van", Name: "Vân"}
-	all := task.Gather(
-		task.Task{ID: "written", What: "x", Giver: left, Clerk: "ngan", Lead: van, State: task.Accepted, Given: now},
-		task.Task{ID: "helps", What: "x", Giver: left, Helpers: []task.Party{me}, Lead: van, State: task.Accepted, Given: now},
-		task.Task{ID: "leads", What: "x", Giver: left, Lead: me, State: task.Accepted, Given: now},
-		task.Task{ID: "there", What: "x", Giver: van, Helpers: []task.Party{me}, Lead: van, State: task.Accepted, Given: now})
+	all := task.NewList(
+		task.Task{ID: "written", Description: "x", Assigner: left, Clerk: "ngan", Assignee: van, State: task.Accepted, AssignedAt: now},
+		task.Task{ID: "helps", Description: "x", Assigner: left, Helpers: []task.Party{me}, Assignee: van, State: task.Accepted, AssignedAt: now},
+		task.Task{ID: "leads", Description: "x", Assigner: left, Assignee: me, State: task.Accepted, AssignedAt: now},
+		task.Task{ID: "there", Description: "x", Assigner: van, Helpers: []task.Party{me}, Assignee: van, State: task.Accepted, AssignedAt: now})
 	for _, desk := range []bool{true, false} {
 		v := view()
-		v.Tasks, v.Me.Desk = all, desk
+		v.Tasks, v.Me.Admin = all, desk
 		a := New(devicetest.New(t, v, now), nil)
 		for _, x := range all.All() {
 			r, _ := a.Task(x.ID)
-			_, err := task.Decide(all, task.Actor{Person: "ngan", Desk: desk}, task.TakeOver{On: task.On{Task: x.ID}, By: me}, now.Add(time.Hour))
+			_, err := task.Decide(all, task.Actor{Person: "ngan", Admin: desk}, task.TakeOver{Ref: task.Ref{Task: x.ID}, By: me}, now.Add(time.Hour))
 			if r.TakesOver != (err == nil) || r.TakesOver && !r.Waits {
 				t.Errorf("%s, of the office %t: offered %t, waits %t, %v", x.ID, desk, r.TakesOver, r.Waits, err)
 			}

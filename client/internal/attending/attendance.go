@@ -31,7 +31,7 @@ type Attendee struct {
 	Since time.Time
 	Late  bool
 	// Answer is what the person said of coming. Its reason is for secretaries only.
-	Answer meeting.Answer
+	Answer meeting.RSVP
 }
 
 // Expected reports whether nothing was noted of the person yet, and he did not
@@ -65,7 +65,7 @@ func New(d device.Host) *Attending { return &Attending{d} }
 
 // QuorumOf is that of the sitting under way, or of the one that would be opened.
 func QuorumOf(c agenda.Scene) Quorum {
-	rule := poll.ForSittings(c.View.Roster.SortedRules())
+	rule := poll.SittingQuorumRule(c.View.Roster.SortedRules())
 	out := Quorum{Quorum: c.State.Quorum(rule)}
 	if rule.Confirmed {
 		out.Source = rule.Source
@@ -86,7 +86,7 @@ func attendanceView(c agenda.Scene) AttendanceView {
 	out.Title, out.Quorum = c.State.Title, QuorumOf(c)
 	out.Sat = len(c.State.Sittings) > 0
 	out.CanNote = c.State.People[c.Me].Has(meeting.Secretary) && c.State.MayCheckIn(c.Me, c.Now)
-	sheet, began := c.State.There(0), time.Time{}
+	sheet, began := c.State.EffectiveAttendance(0), time.Time{}
 	out.Sitting = len(c.State.Sittings) + 1
 	if n := len(c.State.Sittings); n > 0 {
 		last := c.State.Sittings[n-1]
@@ -94,8 +94,8 @@ func attendanceView(c agenda.Scene) AttendanceView {
 		case agenda.InSitting(c.State.Phase):
 			out.Sitting, began = n, last.Started
 		case c.State.Phase == meeting.Closed || agenda.Leaving(c.State, c.Now):
-			out.Sitting, began, sheet = n, last.Started, c.State.There(n)
-			out.Quorum.Quorum = c.State.QuorumOf(sheet, poll.ForSittings(c.View.Roster.SortedRules()))
+			out.Sitting, began, sheet = n, last.Started, c.State.EffectiveAttendance(n)
+			out.Quorum.Quorum = c.State.QuorumOf(sheet, poll.SittingQuorumRule(c.View.Roster.SortedRules()))
 		}
 	}
 	var members, others []Attendee
@@ -103,12 +103,12 @@ func attendanceView(c agenda.Scene) AttendanceView {
 		if p.Has(meeting.Projector) {
 			continue
 		}
-		last, answer := sheet.Of(p.Person), c.State.AnswerOf(p.Person)
+		last, answer := sheet.Latest(p.Person), c.State.AnswerOf(p.Person)
 		if !out.CanNote {
 			answer.Reason = ""
 		}
 		row := Attendee{PersonRow: agenda.ParticipantOf(p), Member: p.Member, Guest: p.Has(meeting.Guest), As: last.As, Since: last.At,
-			Late: sheet.Late(p.Person, began), Answer: answer}
+			Late: sheet.IsLate(p.Person, began), Answer: answer}
 		if p.StandInFor != "" {
 			row.For = c.Name(p.StandInFor)
 		}
@@ -138,12 +138,12 @@ func (c *Attending) AttendancePaper(id, form string, done func(data []byte, code
 
 // CheckIn says that this person is there.
 func (c *Attending) CheckIn(id string) (code string) {
-	return c.device.Submit(id, "", meeting.NotePresence{As: attendance.Present, Sitting: c.Attendance(id).Sitting})
+	return c.device.Submit(id, "", meeting.RecordPresence{As: attendance.Present, Sitting: c.Attendance(id).Sitting})
 }
 
 // NotePresence notes down where somebody stands.
 func (c *Attending) NotePresence(id string, who meeting.PersonID, as attendance.Presence) (code string) {
-	return c.device.Submit(id, "", meeting.NotePresence{People: []meeting.PersonID{who}, As: as, Sitting: c.Attendance(id).Sitting})
+	return c.device.Submit(id, "", meeting.RecordPresence{People: []meeting.PersonID{who}, As: as, Sitting: c.Attendance(id).Sitting})
 }
 
 // AllPresent notes down as there of whom nothing was noted yet, but not those
@@ -159,5 +159,5 @@ func (c *Attending) AllPresent(id string) (code string) {
 	if len(who) == 0 {
 		return ""
 	}
-	return c.device.Submit(id, "", meeting.NotePresence{People: who, As: attendance.Present, Sitting: list.Sitting, Missing: true})
+	return c.device.Submit(id, "", meeting.RecordPresence{People: who, As: attendance.Present, Sitting: list.Sitting, OnlyUnrecorded: true})
 }

@@ -14,16 +14,16 @@ import (
 func TestAttendanceListsMembersFirstAndCountsTheOthersApart(t *testing.T) {
 	m := agendatest.New(t)
 	for _, p := range []meeting.Participant{
-		{Person: "khach", Name: "Khách", Functions: []meeting.Function{meeting.Guest}},
+		{Person: "khach", Name: "Khách", Roles: []meeting.Role{meeting.Guest}},
 		{Person: "thay", Name: "Thay", StandInFor: "ngan"},
-		{Person: "man", Name: "Màn hình", Functions: []meeting.Function{meeting.Projector}},
-		{Person: "tuong", Name: "Tường", Order: 1, Member: true, Functions: []meeting.Function{meeting.Chair}},
+		{Person: "man", Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}},
+		{Person: "tuong", Name: "Tường", Order: 1, Member: true, Roles: []meeting.Role{meeting.Chair}},
 	} {
 		m.Do("van", meeting.SetParticipant{Participant: p})
 	}
 	m.Do("van", meeting.Publish{})
-	m.Do("ngan", meeting.GiveAnswer{Reply: meeting.StandsIn, Name: "Thay", Reason: "Đi công tác"})
-	m.Do("van", meeting.NotePresence{People: []meeting.PersonID{"tuong", "thay", "khach"}, As: attendance.Present})
+	m.Do("ngan", meeting.GiveRSVP{Reply: meeting.StandsIn, Name: "Thay", Reason: "Đi công tác"})
+	m.Do("van", meeting.RecordPresence{People: []meeting.PersonID{"tuong", "thay", "khach"}, As: attendance.Present})
 	v := m.View("van")
 	out := attendanceView(agenda.SceneOf(v, "m", agendatest.Noon))
 	if q := out.Quorum; q.Members != 2 || q.Present != 1 || q.Needed != 2 || q.Source != "" || !out.CanNote || out.StandIns != 1 || out.Others != 1 {

@@ -35,10 +35,10 @@ func GuestsOf(c agenda.Scene) GuestsView {
 	if len(guests) == 0 {
 		return GuestsView{}
 	}
-	out := GuestsView{Item: cur, Number: c.State.Number(cur), CanCall: c.Can(meeting.NoteGuests{Item: cur, As: attendance.Called})}
+	out := GuestsView{Item: cur, Number: c.State.Number(cur), CanCall: c.Can(meeting.SetGuestPresence{Item: cur, As: attendance.Called})}
 	for _, p := range agenda.ByPrecedence(c.State) {
 		if slices.Contains(guests, p.Person) {
-			last := c.State.Items[cur].Guests.Of(p.Person)
+			last := c.State.Items[cur].Guests.Latest(p.Person)
 			out.Rows = append(out.Rows, GuestRow{PersonRow: agenda.ParticipantOf(p), As: last.As, Since: last.At})
 		}
 	}
@@ -48,7 +48,7 @@ func GuestsOf(c agenda.Scene) GuestsView {
 // NoteGuests calls guests of an item in, says that they are in, or dismisses
 // them; nobody named means all.
 func (c *Attending) NoteGuests(id string, item meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) (code string) {
-	return c.device.Submit(id, "", meeting.NoteGuests{Item: item, People: who, As: as})
+	return c.device.Submit(id, "", meeting.SetGuestPresence{Item: item, People: who, As: as})
 }
 
 // Called is that this person is asked to come in to an item. It has the item's
@@ -57,7 +57,7 @@ type Called struct {
 	Meeting string // "" where he is not
 	Item    meeting.ItemID
 	Number  string
-	Address meeting.Address
+	Address meeting.FormOfAddress
 	Since   time.Time
 }
 
@@ -67,7 +67,7 @@ func (c *Attending) Called() Called { return calledTo(c.device.Seen()) }
 func calledTo(v session.View) Called {
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
 		s := v.Meetings[id]
-		if last := s.Items[s.Current].Guests.Of(v.Me.ID); last.As == attendance.Called {
+		if last := s.Items[s.Current].Guests.Latest(v.Me.ID); last.As == attendance.Called {
 			return Called{Meeting: id, Item: s.Current, Number: s.Number(s.Current), Address: s.Address, Since: last.At}
 		}
 	}

@@ -12,7 +12,7 @@ import (
 func TestTheGuestsOfTheRunningItem(t *testing.T) {
 	m := agendatest.New(t)
 	for _, id := range []meeting.PersonID{"khach", "moi"} {
-		m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Functions: []meeting.Function{meeting.Guest}}})
+		m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Roles: []meeting.Role{meeting.Guest}}})
 	}
 	m.Item("1", 0)
 	m.Item("2", 0)
@@ -30,7 +30,7 @@ func TestTheGuestsOfTheRunningItem(t *testing.T) {
 	if v := of("tuong"); len(v.Rows) != 1 || v.Rows[0].ID != "moi" || v.Rows[0].As != "" || !v.CanCall || v.Number != "2" {
 		t.Errorf("before he is called: %+v", v)
 	}
-	m.Do("tuong", meeting.NoteGuests{Item: "2", As: attendance.Called})
+	m.Do("tuong", meeting.SetGuestPresence{Item: "2", As: attendance.Called})
 	if v := of("ngan"); v.CanCall || v.Rows[0].As != attendance.Called || !v.Rows[0].Since.Equal(agendatest.Noon) {
 		t.Errorf("a member sees %+v", v)
 	}
@@ -40,7 +40,7 @@ func TestTheGuestsOfTheRunningItem(t *testing.T) {
 	if to := calledTo(m.View("khach")); to.Meeting != "" {
 		t.Errorf("another guest is called to %+v", to)
 	}
-	m.Do("moi", meeting.NoteGuests{Item: "2", People: []meeting.PersonID{"moi"}, As: attendance.Present})
+	m.Do("moi", meeting.SetGuestPresence{Item: "2", People: []meeting.PersonID{"moi"}, As: attendance.Present})
 	if to := calledTo(m.View("moi")); to.Meeting != "" {
 		t.Errorf("who is in is called to %+v", to)
 	}

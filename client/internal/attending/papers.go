@@ -10,9 +10,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// SessionPaper fetches a paper that the meeting leaves: one of protocol.Papers,
-// as "pdf", "docx" or session.InOwnForm; with an item, the minutes of that alone. done is called
-// once, on any goroutine.
+// SessionPaper fetches a paper that the meeting leaves: one of protocol.ReportKinds, as "pdf", "docx" or
+// session.InOwnForm; with an item, the minutes of that alone. done is called once, on any goroutine.
 func (c *Attending) SessionPaper(id, paper, form string, item meeting.ItemID, done func(data []byte, code string)) {
 	c.device.Background(func(ctx context.Context, s *session.Server) {
 		data, err := s.SessionPaper(ctx, id, paper, form, item)
@@ -22,28 +21,28 @@ func (c *Attending) SessionPaper(id, paper, form string, item meeting.ItemID, do
 
 // PaperText fetches what a paper says, with what was changed by hand. done is
 // called once, on any goroutine.
-func (c *Attending) PaperText(id, paper string, item meeting.ItemID, done func(t protocol.PaperText, code string)) {
+func (c *Attending) PaperText(id, paper string, item meeting.ItemID, done func(t protocol.ReportText, code string)) {
 	c.device.Background(func(ctx context.Context, s *session.Server) {
 		t, err := s.PaperText(ctx, id, paper, item)
 		done(t, device.Code(err))
-	}, func(code string) { done(protocol.PaperText{}, code) })
+	}, func(code string) { done(protocol.ReportText{}, code) })
 }
 
 // ChangePaper gives a passage of it other words. done gets the whole text, once,
 // on any goroutine.
-func (c *Attending) ChangePaper(id, paper string, item meeting.ItemID, x protocol.PassageChange, done func(t protocol.PaperText, code string)) {
+func (c *Attending) ChangePaper(id, paper string, item meeting.ItemID, x protocol.PassageChange, done func(t protocol.ReportText, code string)) {
 	c.device.Background(func(ctx context.Context, s *session.Server) {
 		t, err := s.ChangePaper(ctx, id, paper, item, x)
 		done(t, device.Code(err))
-	}, func(code string) { done(protocol.PaperText{}, code) })
+	}, func(code string) { done(protocol.ReportText{}, code) })
 }
 
 // PaperForms tells which forms of its own the office has for the papers of a
 // meeting. done is called once, on any goroutine.
-func (c *Attending) PaperForms(id string, done func(forms []protocol.PaperForm, code string)) {
+func (c *Attending) PaperForms(id string, done func(forms []protocol.ReportTemplate, code string)) {
 	c.device.Background(func(ctx context.Context, s *session.Server) {
 		found, err := s.PaperForms(ctx, id)
-		done(found.Forms, device.Code(err))
+		done(found.Templates, device.Code(err))
 	}, func(code string) { done(nil, code) })
 }
 

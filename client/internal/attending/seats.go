@@ -49,16 +49,16 @@ func SeatsOf(c agenda.Scene) SeatsView {
 	plan := c.State.Seating
 	out := SeatsView{Status: list.Status, Exists: list.Exists, Shape: plan.Shape,
 		CanSeat: c.State.People[c.Me].Has(meeting.Secretary) && c.State.Phase != meeting.Closed}
-	room := seating.Places(plan.Shape, plan.Seats)
+	room := seating.NewLayout(plan.Shape, plan.Seats)
 	out.Width, out.Height = room.Width, room.Height
 	people := make(map[meeting.PersonID]Attendee, len(list.Rows))
 	for _, r := range list.Rows {
 		people[r.ID] = r
 	}
 	speaker := c.State.Contents[c.State.Current].Floor.Speech.Person
-	for i, at := range room.Places {
+	for i, at := range room.Seats {
 		row := SeatRow{Number: i + 1, At: at}
-		if who := plan.On(i + 1); who != "" {
+		if who := plan.Occupant(i + 1); who != "" {
 			row.Person, row.As, row.Speaks = people[who].PersonRow, people[who].As, who == speaker
 			row.Guest = people[who].Guest
 			delete(people, who)
@@ -88,6 +88,6 @@ func (c *Attending) ArrangeSeats(id string, a meeting.ArrangeSeats) (code string
 }
 
 // GiveSeat gives somebody a seat, or takes his away.
-func (c *Attending) GiveSeat(id string, g meeting.GiveSeat) (code string) {
+func (c *Attending) GiveSeat(id string, g meeting.AssignSeat) (code string) {
 	return c.device.Submit(id, "", g)
 }

@@ -20,7 +20,7 @@ func TestTheSeatMapSaysWhoIsThereWhoSpeaksAndWhoHasNoSeat(t *testing.T) {
 		t.Errorf("before there is a plan: %+v", v)
 	}
 	m.Do("van", meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true})
-	m.Do("tuong", meeting.NotePresence{As: attendance.Present})
+	m.Do("tuong", meeting.RecordPresence{As: attendance.Present})
 	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "muon", Name: "Đến sau"}})
 	v := see("tuong")
 	if len(v.Seats) != 3 || v.Seats[0].Person.ID != "tuong" || v.Seats[0].As != attendance.Present || v.CanSeat {

@@ -17,7 +17,7 @@ import (
 
 // Call is somebody who needs something.
 type Call struct {
-	desk.Call
+	desk.ServiceRequest
 	Who  device.PersonRow
 	Seat int // 0: none
 	// Gone: this person takes part no more, and nothing can be told to him.
@@ -29,7 +29,7 @@ type View struct {
 	// CanCall: this person can call now.
 	CanCall bool
 	// Mine are one's own calls that wait, and the last one that is over.
-	Mine []desk.Call
+	Mine []desk.ServiceRequest
 	// Serves: this person sees to the calls of others, Waiting, the oldest first.
 	Serves  bool
 	Waiting []Call
@@ -40,7 +40,7 @@ type View struct {
 
 // Notice is a word of the chair's or a secretary's that was not put away here.
 type Notice struct {
-	ID   desk.NoticeID
+	ID   desk.AnnouncementID
 	From string
 	Text string
 	At   time.Time
@@ -63,22 +63,22 @@ func (c *Calling) Calls(id string) View {
 
 func viewOf(c agenda.Scene) View {
 	s := c.State
-	out := View{CanCall: s.MaySeeBox(c.Me, c.Me) && s.MayCheckIn(c.Me, c.Now), Serves: s.MaySeeDesk(c.Me, "") && s.Phase != meeting.Closed}
+	out := View{CanCall: s.MaySeeInbox(c.Me, c.Me) && s.MayCheckIn(c.Me, c.Now), Serves: s.MaySeeSecretariat(c.Me, "") && s.Phase != meeting.Closed}
 	out.Tells = s.Phase != meeting.Draft && s.Phase != meeting.Closed && (s.People[c.Me].Has(meeting.Secretary) || s.MayChair(c.Me))
 	if s.MaySee(c.Me, s.Current) {
 		out.Item = s.Current
 	}
-	for n, call := range s.Boxes[c.Me].Calls {
-		if call.Waits() || n == len(s.Boxes[c.Me].Calls)-1 {
+	for n, call := range s.Inboxes[c.Me].ServiceRequests {
+		if call.IsPending() || n == len(s.Inboxes[c.Me].ServiceRequests)-1 {
 			out.Mine = append(out.Mine, call)
 		}
 	}
 	if out.Serves {
-		for _, call := range s.Desks[""].Calls {
-			if call.Waits() {
+		for _, call := range s.Secretariat[""].ServiceRequests {
+			if call.IsPending() {
 				p, _ := s.Person(call.Person)
 				_, there := s.People[call.Person]
-				out.Waiting = append(out.Waiting, Call{call, agenda.ParticipantOf(p), s.Seating.Of(call.Person), !there})
+				out.Waiting = append(out.Waiting, Call{call, agenda.ParticipantOf(p), s.Seating.SeatOf(call.Person), !there})
 			}
 		}
 	}
@@ -97,18 +97,18 @@ func (c *Calling) NoticePeople(id string) (out []device.PersonRow) {
 }
 
 // Call calls for something; only a question has a text.
-func (c *Calling) Call(id string, kind desk.CallKind, text string) (code string) {
-	return c.device.Submit(id, "", meeting.MakeCall{Call: desk.CallID(uuid.NewString()), Type: kind, Text: text})
+func (c *Calling) Call(id string, kind desk.ServiceKind, text string) (code string) {
+	return c.device.Submit(id, "", meeting.RequestService{Call: desk.ServiceRequestID(uuid.NewString()), Type: kind, Text: text})
 }
 
 // MarkCall says where a call stands: secretaries, and who withdraws his own.
-func (c *Calling) MarkCall(id string, call desk.CallID, to desk.CallState) (code string) {
-	return c.device.Submit(id, "", meeting.MarkCall{Call: call, State: to})
+func (c *Calling) MarkCall(id string, call desk.ServiceRequestID, to desk.ServiceState) (code string) {
+	return c.device.Submit(id, "", meeting.SetServiceState{Call: call, State: to})
 }
 
 // GiveNotice tells something to all, to those who see an item, or to one person.
 func (c *Calling) GiveNotice(id string, item meeting.ItemID, to meeting.PersonID, text string) (code string) {
-	return c.device.Submit(id, item, meeting.GiveNotice{Notice: desk.NoticeID(uuid.NewString()), Item: item, To: to, Text: text})
+	return c.device.Submit(id, item, meeting.Announce{Notice: desk.AnnouncementID(uuid.NewString()), Item: item, To: to, Text: text})
 }
 
 // record names where the device keeps which notices were put away.
@@ -119,17 +119,17 @@ func (c *Calling) Notices(id string) []Notice {
 	s := agenda.SceneOf(c.device.Seen(), id, c.device.Now())
 	away := c.away(id)
 	var out []Notice
-	add := func(all desk.Notices) {
+	add := func(all desk.Announcements) {
 		for _, n := range all {
 			if n.By != s.Me && s.Now.Sub(n.At) < lasts && !slices.Contains(away, string(n.ID)) {
 				out = append(out, Notice{n.ID, s.Name(n.By), n.Text, n.At})
 			}
 		}
 	}
-	add(s.State.Notices)
-	add(s.State.Boxes[s.Me].Notices)
+	add(s.State.Announcements)
+	add(s.State.Inboxes[s.Me].Announcements)
 	for _, item := range s.State.Agenda {
-		add(s.State.Contents[item].Notices)
+		add(s.State.Contents[item].Announcements)
 	}
 	slices.SortStableFunc(out, func(a, b Notice) int { return a.At.Compare(b.At) })
 	return out
@@ -148,7 +148,7 @@ func (c *Calling) away(id string) []string {
 const keptAway = 200
 
 // PutAway has a notice not shown any more on this device.
-func (c *Calling) PutAway(id string, n desk.NoticeID) {
+func (c *Calling) PutAway(id string, n desk.AnnouncementID) {
 	in := c.device.Stay()
 	if in == nil {
 		return

@@ -23,14 +23,14 @@ func TestACallAsEachSeesIt(t *testing.T) {
 		t.Errorf("in a draft: %+v", v)
 	}
 	m.Do("van", meeting.Publish{})
-	m.Do("ngan", meeting.MakeCall{Call: "a", Type: desk.Ask, Text: "Ở đâu?"})
+	m.Do("ngan", meeting.RequestService{Call: "a", Type: desk.Question, Text: "Ở đâu?"})
 	if v := see(m, "ngan"); !v.CanCall || v.Serves || v.Tells || len(v.Mine) != 1 || len(v.Waiting) != 0 {
 		t.Errorf("who called: %+v", v)
 	}
 	if v := see(m, "van"); !v.Serves || !v.Tells || len(v.Waiting) != 1 || v.Waiting[0].Who.Name != "Ngân" || len(v.Mine) != 0 {
 		t.Errorf("a secretary: %+v", v)
 	}
-	m.Do("van", meeting.MarkCall{Call: "a", State: desk.Served})
+	m.Do("van", meeting.SetServiceState{Call: "a", State: desk.Served})
 	if v := see(m, "ngan"); len(v.Mine) != 1 || v.Mine[0].State != desk.Served {
 		t.Errorf("who was served: %+v", v)
 	}
@@ -43,10 +43,10 @@ func TestNoticesUntilTheyArePutAway(t *testing.T) {
 	m := agendatest.New(t)
 	m.Item("1", 0)
 	m.Do("van", meeting.Publish{})
-	m.Do("van", meeting.GiveNotice{Notice: "a", Text: "Cho tất cả"})
-	m.Do("van", meeting.GiveNotice{Notice: "b", Item: "1", Text: "Cho nội dung này"})
-	m.Do("van", meeting.GiveNotice{Notice: "c", To: "tuong", Text: "Riêng"})
-	texts := func(who meeting.PersonID, away ...desk.NoticeID) (out string) {
+	m.Do("van", meeting.Announce{Notice: "a", Text: "Cho tất cả"})
+	m.Do("van", meeting.Announce{Notice: "b", Item: "1", Text: "Cho nội dung này"})
+	m.Do("van", meeting.Announce{Notice: "c", To: "tuong", Text: "Riêng"})
+	texts := func(who meeting.PersonID, away ...desk.AnnouncementID) (out string) {
 		d := devicetest.New(t, m.View(who), agendatest.Noon)
 		c := New(d)
 		d.Enter()

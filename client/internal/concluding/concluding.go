@@ -49,8 +49,8 @@ func viewOf(c agenda.Scene, item meeting.ItemID) View {
 		out.Earlier = all[1:]
 	}
 	out.CanApprove = c.Does(meeting.ApproveConclusion{Item: item, Number: out.Item.Conclusion.Number})
-	out.OnWall = item == c.State.Current && c.State.Wall == meeting.WallConclusion
-	out.CanShow = item == c.State.Current && c.Can(meeting.ChooseWall{Show: meeting.WallConclusion})
+	out.OnWall = item == c.State.Current && c.State.ProjectorView == meeting.ProjectorConclusion
+	out.CanShow = item == c.State.Current && c.Can(meeting.SetProjectorView{Show: meeting.ProjectorConclusion})
 	if out.CanWrite {
 		out.Speakers = speakers(c, item)
 	}
@@ -60,8 +60,8 @@ func viewOf(c agenda.Scene, item meeting.ItemID) View {
 // speakers are who reports, and who has the floor or had it.
 func speakers(c agenda.Scene, item meeting.ItemID) (out []device.PersonRow) {
 	f := c.State.Contents[item].Floor
-	who := []meeting.PersonID{c.State.Brief(item).Reporter}
-	for _, s := range f.Said {
+	who := []meeting.PersonID{c.State.ItemDetails(item).Reporter}
+	for _, s := range f.History {
 		who = append(who, s.Person)
 	}
 	for _, id := range append(who, f.Speech.Person) {
@@ -85,9 +85,9 @@ func (c *Concluding) ApproveConclusion(id string, item meeting.ItemID, number in
 
 // ShowConclusion puts the running item's conclusion on the big screens, or takes it off.
 func (c *Concluding) ShowConclusion(id string, on bool) (code string) {
-	show := meeting.WallByItself
+	show := meeting.ProjectorAuto
 	if on {
-		show = meeting.WallConclusion
+		show = meeting.ProjectorConclusion
 	}
-	return c.device.Submit(id, "", meeting.ChooseWall{Show: show})
+	return c.device.Submit(id, "", meeting.SetProjectorView{Show: show})
 }

@@ -35,7 +35,7 @@ func TestWhoDoesWhatWithAConclusion(t *testing.T) {
 		t.Errorf("the chair: %+v", v)
 	}
 	m.Do("tuong", meeting.ApproveConclusion{Item: "1", Number: 2})
-	m.Do("tuong", meeting.ChooseWall{Show: meeting.WallConclusion})
+	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorConclusion})
 	if v := seen("tuong"); v.CanApprove || !v.OnWall || v.Item.Conclusion.ApprovedBy != "Tường" {
 		t.Errorf("approved: %+v", v)
 	}
@@ -55,8 +55,8 @@ func TestWhatIsWishedOfAConclusion(t *testing.T) {
 	c.ShowConclusion("m", true)
 	c.ApproveConclusion("m", "1", 1)
 	c.ShowConclusion("m", false)
-	want := []meeting.Command{meeting.RecordConclusion{Item: "1", Text: "Một"}, meeting.ChooseWall{Show: meeting.WallConclusion},
-		meeting.ApproveConclusion{Item: "1", Number: 1}, meeting.ChooseWall{}}
+	want := []meeting.Command{meeting.RecordConclusion{Item: "1", Text: "Một"}, meeting.SetProjectorView{Show: meeting.ProjectorConclusion},
+		meeting.ApproveConclusion{Item: "1", Number: 1}, meeting.SetProjectorView{}}
 	if got := d.Wishes(); !slices.Equal(got, want) {
 		t.Errorf("%+v", got)
 	}

@@ -27,9 +27,9 @@ func invite(d *tester) string {
 	d.t.Helper()
 	id, code := d.CreateMeeting(preparing.MeetingForm{Title: "Phiên họp tháng 12", Starts: time.Now().Add(5 * 24 * time.Hour)})
 	d.ok(code)
-	_, code = d.AddItem(id, preparing.ItemForm{Title: "Báo cáo", Kind: meeting.Report}, "")
+	_, code = d.AddItem(id, preparing.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
 	d.ok(code)
-	d.ok(d.SetParticipant(id, meeting.Participant{Person: servertest.Chair, Functions: []meeting.Function{meeting.Chair}, Member: true}))
+	d.ok(d.SetParticipant(id, meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}, Member: true}))
 	d.ok(d.SetParticipant(id, meeting.Participant{Person: servertest.Delegate, Member: true}))
 	d.ok(d.Publish(id))
 	d.until("sent", func() bool { return d.Desk(id).Status.Pending == 0 })
@@ -45,7 +45,7 @@ func TestInvitationIsAnsweredFromTheListAndCounted(t *testing.T) {
 	guest.until("the invitation", func() bool { return row(guest, id).Invitation.Waits() })
 	desk.ok(desk.RemindInvited(id))
 	guest.until("the reminder", func() bool { return row(guest, id).Invitation.Reminded })
-	guest.ok(guest.GiveAnswer(id, meeting.GiveAnswer{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng"}))
+	guest.ok(guest.GiveAnswer(id, meeting.GiveRSVP{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng"}))
 	if got := guest.Meeting(id).Invitation; got.Answer.Reply != meeting.StandsIn || got.Reminded {
 		t.Errorf("one's own answer does not show at once: %+v", got)
 	}
@@ -56,7 +56,7 @@ func TestInvitationIsAnsweredFromTheListAndCounted(t *testing.T) {
 	if code := guest.RemindInvited(id); code != string(meeting.NotAllowed) {
 		t.Errorf("a delegate reminds: %q", code)
 	}
-	desk.ok(desk.GiveAnswer(id, meeting.GiveAnswer{Person: servertest.Chair, Reply: meeting.Coming}))
+	desk.ok(desk.GiveAnswer(id, meeting.GiveRSVP{Person: servertest.Chair, Reply: meeting.Coming}))
 	desk.until("noted down", func() bool { v := desk.Desk(id).Answers; return v.Coming == 1 && v.None == 0 })
 
 	// The stand-in's account: made, taken into the meeting, and signed in.

@@ -21,15 +21,15 @@ func TestAWrongStepIsTakenBack(t *testing.T) {
 	desk, other := start(t, t.TempDir()), start(t, t.TempDir())
 	desk.enter(r, servertest.Secretary, false)
 	m := prepare(desk, 1)
-	_, code := desk.AddItem(m.id, preparing.ItemForm{Title: "Nội dung sau", Kind: meeting.Discuss, Minutes: 10}, "")
+	_, code := desk.AddItem(m.id, preparing.ItemForm{Title: "Nội dung sau", Kind: meeting.ItemDiscussion, Minutes: 10}, "")
 	desk.ok(code)
 	other.enter(r, servertest.Delegate, false)
 	other.OpenMeeting(m.id)
 	other.until("the item", func() bool { return other.Meeting(m.id).Current == m.item })
-	other.ok(other.AskFloor(m.id, "", floor.Point))
+	other.ok(other.AskFloor(m.id, "", floor.NewPoint))
 	desk.until("one waits", func() bool { return desk.Floor(m.id).Waiting == 1 })
 	reporter := meeting.PersonID(servertest.Guest) // a guest, in the room, who turns the pages
-	desk.ok(desk.SetParticipant(m.id, meeting.Participant{Person: reporter, Functions: []meeting.Function{meeting.Guest}}))
+	desk.ok(desk.SetParticipant(m.id, meeting.Participant{Person: reporter, Roles: []meeting.Role{meeting.Guest}}))
 	desk.ok(desk.SetAudience(m.id, m.item, false, []meeting.PersonID{reporter}, false))
 	desk.ok(desk.NoteGuests(m.id, m.item, attendance.Present))
 	desk.ok(desk.GivePresenter(m.id, reporter))
@@ -50,7 +50,7 @@ func TestAWrongStepIsTakenBack(t *testing.T) {
 	desk.until("back, with who waited", waits(desk))
 	other.until("the guest who presented", func() bool {
 		s := other.Seen().Meetings[m.id]
-		return s.Contents[m.item].Presenter == reporter && s.Items[m.item].Guests.Of(reporter).As == attendance.Present
+		return s.Contents[m.item].Presenter == reporter && s.Items[m.item].Guests.Latest(reporter).As == attendance.Present
 	})
 	other.until("back on the other device", func() bool { return other.Meeting(m.id).Current == m.item })
 	if next := desk.Chair(m.id).Next; next.Kind != running.StepNext {

@@ -144,7 +144,7 @@ func TestClearingAPageOfANewVersion(t *testing.T) {
 	d.ReplaceFile(id, b.m.item, b.m.doc, pdf(servertest.Paged+" budget roads", 2))
 	d.until("the second version", func() bool { _, all := d.Versions(id, b.m.item, b.m.doc); return len(all) == 2 })
 	for page := 1; page <= 2; page++ {
-		d.ok(d.PresentPlace(id, agenda.Spot{Item: b.m.item, Place: meeting.Place{Document: b.m.doc, Version: 2, Page: page}}))
+		d.ok(d.PresentPlace(id, agenda.Spot{Item: b.m.item, Place: meeting.PageRef{Document: b.m.doc, Version: 2, Page: page}}))
 		d.BackToPresenter(id)
 		d.until("the page", func() bool { return d.Reader(id).Page == page && d.Reader(id).Spot.Place.Version == 2 })
 		b.share(t)
@@ -172,7 +172,7 @@ func TestAVoteIsAboutTheWords(t *testing.T) {
 		d.until("the version", func() bool { _, all := d.Versions(id, b.m.item, b.m.doc); return len(all) == version })
 	}
 	replace(" budget roads schools", 3, 2)
-	form := voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.Live, Document: b.m.doc}
+	form := voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: b.m.doc}
 	for page, vote := range []meeting.VoteID{"whole", "budget", "roads"} {
 		form.Page = page
 		d.ok(d.PrepareVote(id, b.m.item, vote, form))

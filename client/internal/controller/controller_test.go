@@ -139,12 +139,12 @@ func prepareFile(d *tester, file preparing.File) prepared {
 	d.t.Helper()
 	id, code := d.CreateMeeting(preparing.MeetingForm{Title: "Phiên họp tháng 11", Starts: time.Now()})
 	d.ok(code)
-	item, code := d.AddItem(id, preparing.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.Report, Minutes: 20}, "")
+	item, code := d.AddItem(id, preparing.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, Minutes: 20}, "")
 	d.ok(code)
-	for who, functions := range map[meeting.PersonID][]meeting.Function{
+	for who, functions := range map[meeting.PersonID][]meeting.Role{
 		servertest.Chair: {meeting.Chair}, servertest.Delegate: nil, servertest.Screen: {meeting.Projector},
 	} {
-		d.ok(d.SetParticipant(id, meeting.Participant{Person: who, Functions: functions}))
+		d.ok(d.SetParticipant(id, meeting.Participant{Person: who, Roles: functions}))
 	}
 	d.AttachFile(id, item, file)
 	d.until("document", func() bool {
@@ -172,7 +172,7 @@ func TestMeetingIsPreparedRunAndFollowed(t *testing.T) {
 	reader.until("the way in", func() bool { return reader.Meetings().Direct == m.id })
 	reader.OpenMeeting(m.id)
 	desk.ok(desk.TakePresenter(m.id))
-	desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.Place{Document: m.doc, Page: 2}}))
+	desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 2}}))
 	reader.until("page 2", func() bool { return reader.Reader(m.id).Page == 2 })
 	if v := desk.Reader(m.id); !v.CanTurnForAll || v.Page != 2 {
 		t.Fatalf("the presenter does not see his own page: %+v", v)
@@ -299,7 +299,7 @@ func TestWishesOutliveTheProgram(t *testing.T) {
 	m := prepare(desk, 1)
 	r.Stop()
 	desk.until("offline", func() bool { return desk.Meeting(m.id).Status.Link == session.Offline })
-	extra, code := desk.AddItem(m.id, preparing.ItemForm{Title: "Nội dung khác", Kind: meeting.Other}, "")
+	extra, code := desk.AddItem(m.id, preparing.ItemForm{Title: "Nội dung khác", Kind: meeting.ItemOther}, "")
 	desk.ok(code)
 	if v := desk.Meeting(m.id); len(v.Items) != 2 || v.Status.Pending != 1 {
 		t.Fatalf("the wish does not show: %d items, %d pending", len(v.Items), v.Status.Pending)
@@ -321,7 +321,7 @@ func TestUploadShowsProgressAndFailure(t *testing.T) {
 	desk.enter(r, servertest.Secretary, false)
 	id, code := desk.CreateMeeting(preparing.MeetingForm{Title: "Họp"})
 	desk.ok(code)
-	item, code := desk.AddItem(id, preparing.ItemForm{Title: "Mục", Kind: meeting.Report}, "")
+	item, code := desk.AddItem(id, preparing.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
 	desk.ok(code)
 
 	gate, body := make(chan struct{}), servertest.PDF("Tờ trình", 2)
@@ -369,7 +369,7 @@ func TestAnUploadTellsOfLackingLetters(t *testing.T) {
 	desk.enter(r, servertest.Secretary, false)
 	id, code := desk.CreateMeeting(preparing.MeetingForm{Title: "Họp"})
 	desk.ok(code)
-	item, code := desk.AddItem(id, preparing.ItemForm{Title: "Mục", Kind: meeting.Report}, "")
+	item, code := desk.AddItem(id, preparing.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
 	desk.ok(code)
 	body := servertest.PDF(servertest.Unset+" "+servertest.Signed, 2)
 	upload := desk.AttachFile(id, item, preparing.File{Name: "a.pdf", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
@@ -385,7 +385,7 @@ func TestAnUploadTellsOfLackingLetters(t *testing.T) {
 			return false
 		}
 		all, _ := desk.Signatures(id, item, papers[0].Hash)
-		return len(all) == 1 && all[0].Name == servertest.Signer && all[0].State == protocol.SignatureWhole
+		return len(all) == 1 && all[0].Name == servertest.Signer && all[0].State == protocol.SignatureIntact
 	})
 	desk.CancelUpload(upload)
 	if v := desk.Desk(id); len(v.Uploads) != 0 || len(v.Items[0].Documents) != 1 {

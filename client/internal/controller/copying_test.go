@@ -18,9 +18,9 @@ func TestCopyMeeting(t *testing.T) {
 	d := start(t, t.TempDir())
 	d.enter(r, servertest.Secretary, false)
 	m := prepare(d, 2)
-	gone, code := d.AddItem(m.id, preparing.ItemForm{Title: "Nội dung rút", Kind: meeting.Discuss}, "")
+	gone, code := d.AddItem(m.id, preparing.ItemForm{Title: "Nội dung rút", Kind: meeting.ItemDiscussion}, "")
 	d.ok(code)
-	closed, code := d.AddItem(m.id, preparing.ItemForm{Title: "Công tác nhân sự", Kind: meeting.Vote, Minutes: 15, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}, "")
+	closed, code := d.AddItem(m.id, preparing.ItemForm{Title: "Công tác nhân sự", Kind: meeting.ItemVote, Minutes: 15, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}, "")
 	d.ok(code)
 	d.ok(d.WithdrawItem(m.id, gone, "chưa đủ hồ sơ"))
 	d.until("agenda", func() bool { return len(d.Desk(m.id).Items) == 3 && d.Desk(m.id).Status.Pending == 0 })
@@ -44,7 +44,7 @@ func TestCopyMeeting(t *testing.T) {
 			t.Errorf("copy: %q %v %s, %d documents, want %d", v.Title, v.Starts, v.Phase, v.Documents, want)
 		}
 		first, second := v.Items[0], v.Items[1]
-		if first.ID == m.item || first.Title != "Báo cáo kinh tế - xã hội" || first.Kind != meeting.Report || first.State != meeting.Waiting || first.Planned != 20*time.Minute || first.Used != 0 {
+		if first.ID == m.item || first.Title != "Báo cáo kinh tế - xã hội" || first.Kind != meeting.ItemReport || first.State != meeting.Waiting || first.Planned != 20*time.Minute || first.Used != 0 {
 			t.Errorf("first item: %+v", first)
 		}
 		if second.ID == closed || second.Title != "Công tác nhân sự" || !second.Restricted || len(second.Audience) != 2 {

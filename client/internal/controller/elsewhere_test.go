@@ -16,7 +16,7 @@ import (
 // goes has a person go to a meeting of another room, and says why he could not.
 func (d *tester) goes(to *servertest.Room, id string) string {
 	code := make(chan string, 1)
-	d.GoElsewhere(protocol.ElsewhereRoom{ID: to.ID, Name: "Phòng kia", Port: to.Port(), Fingerprint: to.Fingerprint.String()}, id, func(c string) { code <- c })
+	d.GoElsewhere(protocol.OtherRoom{ID: to.ID, Name: "Phòng kia", Port: to.Port(), Fingerprint: to.Fingerprint.String()}, id, func(c string) { code <- c })
 	return <-code
 }
 
@@ -158,7 +158,7 @@ func TestLinkToARoomWithItsOwnHostName(t *testing.T) {
 	d := start(t, t.TempDir())
 	d.enter(province, servertest.Delegate, false)
 	code := make(chan string, 1)
-	d.GoElsewhere(protocol.ElsewhereRoom{ID: ward.ID, Host: "localhost", HostPort: ward.Port(), Fingerprint: ward.Fingerprint.String()}, "any", func(c string) { code <- c })
+	d.GoElsewhere(protocol.OtherRoom{ID: ward.ID, Host: "localhost", HostPort: ward.Port(), Fingerprint: ward.Fingerprint.String()}, "any", func(c string) { code <- c })
 	d.ok(<-code)
 	if base := d.Stay().Session.Server().Base(); !d.isIn(ward) || !strings.HasPrefix(base, "https://localhost:") {
 		t.Errorf("the device is at %s", base)

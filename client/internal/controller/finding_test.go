@@ -28,7 +28,7 @@ func TestFindingWithAndWithoutTheServer(t *testing.T) { // [H24a]
 	desk := start(t, t.TempDir())
 	desk.enter(r, servertest.Secretary, false)
 	m := prepare(desk, 12)
-	desk.ok(desk.SetItem(m.id, m.item, preparing.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.Report, Unit: "Sở Tài chính"}))
+	desk.ok(desk.SetItem(m.id, m.item, preparing.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, Unit: "Sở Tài chính"}))
 	dir := t.TempDir()
 	d := start(t, dir)
 	d.enter(r, servertest.Delegate, false)
@@ -38,7 +38,7 @@ func TestFindingWithAndWithoutTheServer(t *testing.T) { // [H24a]
 	d.until("its texts", func() bool { return d.texts(m, row) == row.Pages })
 	title := d.Meeting(m.id).Title
 	asked := []string{"bao cao 7", "báo cáo", "bao cao", title, "không có ở đâu"}
-	online := map[string][]protocol.FoundMeeting{}
+	online := map[string][]protocol.MeetingMatch{}
 	for _, typed := range asked {
 		v := d.finds(reading.Among{}, typed)
 		if v.Kept || v.Code != "" || v.More || v.Typed != typed {
@@ -46,7 +46,7 @@ func TestFindingWithAndWithoutTheServer(t *testing.T) { // [H24a]
 		}
 		online[typed] = v.Meetings
 	}
-	if got := online["bao cao 7"]; len(got) != 1 || got[0].Pages != 1 || got[0].Places[0].Page != 7 || len(online[title]) != 1 || len(online["không có ở đâu"]) != 0 {
+	if got := online["bao cao 7"]; len(got) != 1 || got[0].Pages != 1 || got[0].Hits[0].Page != 7 || len(online[title]) != 1 || len(online["không có ở đâu"]) != 0 {
 		t.Errorf("found %+v", online)
 	}
 	if v := d.finds(reading.Among{Year: 1999}, title); len(v.Meetings) != 0 {
@@ -75,7 +75,7 @@ func TestFindingWithAndWithoutTheServer(t *testing.T) { // [H24a]
 			continue
 		}
 		for i, was := range online[typed] {
-			if now := v.Meetings[i]; now.Pages != was.Pages || !reflect.DeepEqual(now.Places, was.Places) {
+			if now := v.Meetings[i]; now.Pages != was.Pages || !reflect.DeepEqual(now.Hits, was.Hits) {
 				t.Errorf("%q offline:\n%+v\nonline:\n%+v", typed, now, was)
 			}
 		}

@@ -22,7 +22,7 @@ func TestAWishToSpeakOutlivesTheNetwork(t *testing.T) {
 	delegate.until("an item to speak on", func() bool { return delegate.Floor(m.id).CanAsk })
 	r.Stop()
 	delegate.until("offline", func() bool { return delegate.Meeting(m.id).Status.Link == session.Offline })
-	delegate.ok(delegate.AskFloor(m.id, "", floor.Point))
+	delegate.ok(delegate.AskFloor(m.id, "", floor.NewPoint))
 	delegate.until("his place, without the server", func() bool {
 		v := delegate.Floor(m.id)
 		return v.Turn == 1 && !v.CanAsk && v.CanDrop && v.Waiting == 1

@@ -20,7 +20,7 @@ func TestAUnitHandsInFromItsOwnDevice(t *testing.T) {
 	unit.enter(r, servertest.Delegate, false)
 	id, code := desk.CreateMeeting(preparing.MeetingForm{Title: "Phiên họp tháng 12"})
 	desk.ok(code)
-	item, code := desk.AddItem(id, preparing.ItemForm{Title: "Đề án", Kind: meeting.Report}, "")
+	item, code := desk.AddItem(id, preparing.ItemForm{Title: "Đề án", Kind: meeting.ItemReport}, "")
 	desk.ok(code)
 	desk.ok(desk.SetParticipant(id, meeting.Participant{Person: servertest.Delegate}))
 	desk.ok(desk.AskPapers(id, item, servertest.Delegate, "2020-01-02"))
@@ -55,7 +55,7 @@ func TestAUnitHandsInFromItsOwnDevice(t *testing.T) {
 	desk.ok(desk.ReturnPaper(id, item, waits()[0].ID, "Thiếu phụ lục"))
 	unit.until("the word", func() bool {
 		v := unit.HandIns()
-		return len(v) == 1 && len(v[0].Uploads) == 0 && len(v[0].Papers) == 1 && v[0].Papers[0].Text == "Thiếu phụ lục" && v[0].Awaited
+		return len(v) == 1 && len(v[0].Uploads) == 0 && len(v[0].Submissions) == 1 && v[0].Submissions[0].Text == "Thiếu phụ lục" && v[0].Awaited
 	})
 	for pages := 4; pages <= 5; pages++ { // the second time it is the next version
 		unit.HandIn(id, item, pdf("Đề án", pages))

@@ -55,7 +55,7 @@ func layIn(t *testing.T, room *servertest.Room) *table {
 
 func (b *table) show(t *testing.T, page int) {
 	t.Helper()
-	b.desk.ok(b.desk.PresentPlace(b.m.id, agenda.Spot{Item: b.m.item, Place: meeting.Place{Document: b.m.doc, Page: page}}))
+	b.desk.ok(b.desk.PresentPlace(b.m.id, agenda.Spot{Item: b.m.item, Place: meeting.PageRef{Document: b.m.doc, Page: page}}))
 	for _, d := range []*tester{b.desk, b.reader} {
 		d.until("the page", func() bool { return d.Reader(b.m.id).Page == page })
 	}

@@ -60,7 +60,7 @@ func TestADeviceIsSignedOutWhileItIsAway(t *testing.T) {
 			d.until("all there", func() bool {
 				return d.Seen().Link == session.Live && d.Meeting(m.id).Status.Ready == 1 && d.Unsent().Wishes == 0
 			})
-			if n := len(d.Seen().Meetings[m.id].Contents[m.item].Wishes); n != map[bool]int{true: 0, false: 1}[lost] {
+			if n := len(d.Seen().Meetings[m.id].Contents[m.item].PresenterRequests); n != map[bool]int{true: 0, false: 1}[lost] {
 				t.Errorf("%d wishes to present", n)
 			}
 		})

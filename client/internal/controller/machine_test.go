@@ -36,7 +36,7 @@ func TestADeviceIsSignedOutByTheDesk(t *testing.T) {
 			his = one
 		}
 	}
-	if len(all.found.Devices) != 2 || !his.Online || his.Here {
+	if len(all.found.Devices) != 2 || !his.Online || his.Current {
 		t.Fatalf("%+v", all.found)
 	}
 	codes := make(chan string, 1)

@@ -29,7 +29,7 @@ func TestATornConnectionLosesNothing(t *testing.T) {
 	desk.ok(desk.TakePresenter(m.id))
 	for page := 1; page <= 4; page++ {
 		r.Cut()
-		desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.Place{Document: m.doc, Page: page}}))
+		desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: page}}))
 		reader.until("the page", func() bool { return reader.Reader(m.id).Page == page })
 	}
 	desk.until("all carried out", func() bool { return desk.Meeting(m.id).Status.Pending == 0 })
@@ -193,7 +193,7 @@ func TestTheProjectorShowsTheRunningMeeting(t *testing.T) {
 	}
 	m := prepare(desk, 3)
 	desk.ok(desk.TakePresenter(m.id))
-	desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.Place{Document: m.doc, Page: 3}}))
+	desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 3}}))
 	screen.until("page 3", func() bool { v := screen.Projector(); return v.Meeting == m.id && v.Page == 3 })
 	desk.ShowPart(m.id, 0.25, 0.5)
 	screen.until("the part", func() bool {
@@ -307,7 +307,7 @@ func BenchmarkPageTurn(b *testing.B) {
 	reader.enter(r, servertest.Delegate, false)
 	reader.OpenMeeting(m.id)
 	desk.ok(desk.TakePresenter(m.id))
-	desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.Place{Document: m.doc, Page: 1}}))
+	desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 1}}))
 	page := 1
 	reader.until("page 1", func() bool { return reader.Reader(m.id).Page == page })
 	reader.until("all fetched ahead", func() bool {

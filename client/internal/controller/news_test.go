@@ -51,7 +51,7 @@ func TestNewsAreTheSameOnAllDevices(t *testing.T) {
 	f := desk.Desk(id).Form
 	f.Starts = f.Starts.Add(time.Hour)
 	desk.ok(desk.SetMeeting(id, f))
-	added, code := desk.AddItem(id, preparing.ItemForm{Title: "Công tác cán bộ", Kind: meeting.Settle}, "")
+	added, code := desk.AddItem(id, preparing.ItemForm{Title: "Công tác cán bộ", Kind: meeting.ItemDecision}, "")
 	desk.ok(code)
 	desk.ReplaceFile(id, item, doc, pdf("Tờ trình (sửa)", 9))
 	desk.AttachFile(id, item, pdf("Phụ lục", 3))
@@ -88,9 +88,9 @@ func TestWhatToReadFirst(t *testing.T) {
 	f.Starts = time.Now().Add(24 * time.Hour)
 	desk.ok(desk.SetMeeting(near, f))
 	for _, id := range []string{far, near} {
-		vote, code := desk.AddItem(id, preparing.ItemForm{Title: "Biểu quyết", Kind: meeting.Vote}, "")
+		vote, code := desk.AddItem(id, preparing.ItemForm{Title: "Biểu quyết", Kind: meeting.ItemVote}, "")
 		desk.ok(code)
-		own, code := desk.AddItem(id, preparing.ItemForm{Title: "Báo cáo của tôi", Kind: meeting.Other, Reporter: servertest.Delegate}, "")
+		own, code := desk.AddItem(id, preparing.ItemForm{Title: "Báo cáo của tôi", Kind: meeting.ItemOther, Reporter: servertest.Delegate}, "")
 		desk.ok(code)
 		desk.AttachFile(id, desk.Desk(id).Items[0].ID, pdf("Không phải của tôi", 2))
 		desk.AttachFile(id, vote, pdf("Dự thảo", 6))

@@ -38,7 +38,7 @@ func askedIn(d *tester, id string) int {
 
 func TestOpinionsInWriting(t *testing.T) {
 	deadline := time.Now().Add(72 * time.Hour).Truncate(time.Minute)
-	h := vote(t, voting.VoteForm{Question: "Cho ý kiến dự thảo?", Template: meeting.TemplateOpinion, Mode: poll.After, Until: deadline})
+	h := vote(t, voting.VoteForm{Question: "Cho ý kiến dự thảo?", Template: meeting.TemplateOpinion, Mode: poll.NamedAfterResult, Until: deadline})
 	if f, ok := h.desk.VoteForm(h.at); !ok || !f.Until.Equal(deadline) || !f.Template.Ahead() {
 		t.Errorf("the form is %+v", f)
 	}
@@ -81,7 +81,7 @@ func TestOpinionsInWriting(t *testing.T) {
 }
 
 func TestResultsAreOnTheAgendaFromTheirAnnouncement(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.Live})
+	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	h.open()
 	h.cast(h.memb, 0)
 	h.cast(h.chair, 0)

@@ -38,17 +38,17 @@ func TestAPaperIsWrittenAndTakenAlong(t *testing.T) {
 	desk.enter(r, servertest.Secretary, false)
 	id, code := desk.CreateMeeting(preparing.MeetingForm{Title: "Phiên họp tháng 12", Place: "Phòng số 1"})
 	desk.ok(code)
-	const paper = protocol.PaperInvitation
-	var text protocol.PaperText
+	const paper = protocol.ReportInvitation
+	var text protocol.ReportText
 	desk.until("the server has the meeting", func() bool {
 		came := make(chan string, 1)
-		desk.PaperText(id, paper, "", func(now protocol.PaperText, code string) { text = now; came <- code })
+		desk.PaperText(id, paper, "", func(now protocol.ReportText, code string) { text = now; came <- code })
 		return <-came == ""
 	})
 	for _, p := range text.Passages {
 		if p.Text == "Địa điểm: Phòng số 1." {
-			text = got(t, func(done func(protocol.PaperText, string)) {
-				desk.ChangePaper(id, paper, "", protocol.PassageChange{ID: p.ID, Mark: p.Mark, Text: "Địa điểm: Hội trường."}, done)
+			text = got(t, func(done func(protocol.ReportText, string)) {
+				desk.ChangePaper(id, paper, "", protocol.PassageChange{ID: p.ID, ETag: p.ETag, Text: "Địa điểm: Hội trường."}, done)
 			})
 		}
 	}
@@ -65,7 +65,7 @@ func TestAPaperIsWrittenAndTakenAlong(t *testing.T) {
 	got(t, func(done func(bool, string)) {
 		desk.KeepForm(paper, "Mẫu.docx", open, func(code string) { done(true, code) })
 	})
-	if forms := got(t, func(done func([]protocol.PaperForm, string)) { desk.PaperForms(id, done) }); len(forms) != 1 || forms[0].Name != "Mẫu.docx" {
+	if forms := got(t, func(done func([]protocol.ReportTemplate, string)) { desk.PaperForms(id, done) }); len(forms) != 1 || forms[0].Name != "Mẫu.docx" {
 		t.Errorf("the forms: %+v", forms)
 	}
 	data := got(t, func(done func([]byte, string)) { desk.SessionPaper(id, paper, session.InOwnForm, "", done) })

@@ -20,7 +20,7 @@ import (
 func TestAServerThatStandsStillRefusesNothing(t *testing.T) { // [C6] [C9]
 	for seed := range uint64(3) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.Live})
+			h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 			h.open()
 			h.memb.ok(h.memb.OpenDocument(h.id, h.item, h.doc, 0, 1))
 			rnd := rand.New(rand.NewPCG(seed, 0)) //nolint:gosec // the same trouble of the same seed
@@ -43,7 +43,7 @@ func TestAServerThatStandsStillRefusesNothing(t *testing.T) { // [C6] [C9]
 					t.Errorf("told %v", d.codes)
 				}
 			}
-			v, _ := h.desk.Seen().Meetings[h.id].Contents[h.item].Voting(h.at.Vote)
+			v, _ := h.desk.Seen().Meetings[h.id].Contents[h.item].FindVote(h.at.Vote)
 			if v.Reminded != calls || h.memb.Ink(h.id).Mine() != calls {
 				t.Errorf("%d calls and %d strokes of %d", v.Reminded, h.memb.Ink(h.id).Mine(), calls)
 			}

@@ -121,7 +121,7 @@ func TestPresenterGoesBackForAll(t *testing.T) {
 	desk.enter(r, servertest.Secretary, false)
 	m := prepare(desk, 30)
 	desk.ok(desk.TakePresenter(m.id))
-	desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.Place{Document: m.doc, Page: 3}}))
+	desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 3}}))
 	desk.ok(desk.ShowPage(m.id, 20))
 	desk.until("turned", func() bool { v := desk.Reader(m.id); return v.Page == 20 && v.CanGoBack && v.Status.Pending == 0 })
 	desk.ok(desk.GoBack(m.id))

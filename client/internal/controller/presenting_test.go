@@ -21,7 +21,7 @@ func TestThePresenterGoesOnToTheNewVersion(t *testing.T) {
 	reader.enter(r, servertest.Delegate, false)
 	reader.OpenMeeting(m.id)
 	desk.ok(desk.TakePresenter(m.id))
-	desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.Place{Document: m.doc, Page: 5}}))
+	desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 5}}))
 	desk.ReplaceFile(m.id, m.item, m.doc, pdf("Báo cáo mới", 4))
 	reader.until("the old one, which is replaced", func() bool {
 		v := reader.Reader(m.id)
@@ -50,7 +50,7 @@ func TestAPageThatReachedNobodyIsNotSaidToBeSeen(t *testing.T) {
 	desk.enter(r, servertest.Secretary, false)
 	m := prepare(desk, 3)
 	desk.ok(desk.TakePresenter(m.id))
-	desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.Place{Document: m.doc, Page: 1}}))
+	desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 1}}))
 	desk.until("presented", func() bool { v := desk.Reader(m.id); return v.Status.Pending == 0 && v.Page == 1 })
 	r.Stop()
 	desk.until("offline", func() bool { return desk.Reader(m.id).Status.Link == session.Offline })

@@ -12,7 +12,7 @@ import (
 )
 
 func TestRulesTravelToTheVote(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.Live})
+	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	rule := roster.Rule{Name: "Quy chế làm việc", Source: "Quyết định số 12/QĐ-UBND", Date: "2026-09-05", Base: roster.OfMembers,
 		Need: roster.Share{Num: 2, Den: 3}, Tie: roster.TieLost, StandIns: true}
 	answered := make(chan string, 1)
@@ -35,7 +35,7 @@ func TestRulesTravelToTheVote(t *testing.T) {
 	f.Question = "Thông qua nội dung?"
 	h.desk.ok(h.desk.PrepareVote(h.id, h.at.Item, h.at.Vote, f))
 	h.memb.until("also when it is changed", func() bool {
-		v, _ := h.memb.Seen().Meetings[h.id].Contents[h.at.Item].Voting(h.at.Vote)
+		v, _ := h.memb.Seen().Meetings[h.id].Contents[h.at.Item].FindVote(h.at.Vote)
 		return v.Plan.Question == f.Question && v.Plan.Poll.Rule.Confirmed && v.Plan.Poll.Rule.Set == string(own.ID)
 	})
 }

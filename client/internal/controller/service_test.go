@@ -32,17 +32,17 @@ func TestNotesAndCallsOutliveTheNetwork(t *testing.T) {
 	delegate.until("offline", func() bool { return delegate.Meeting(m.id).Status.Link == session.Offline })
 	office.ok(office.TakeNote(m.id, "", "Đề nghị làm rõ số liệu"))
 	office.ok(office.RecordConclusion(m.id, m.item, "Thống nhất phương án 1"))
-	delegate.ok(delegate.Call(m.id, desk.Ask, "Phụ lục 3 ở đâu?"))
+	delegate.ok(delegate.Call(m.id, desk.Question, "Phụ lục 3 ở đâu?"))
 	if rows := office.NotesTaken(m.id, "", 9).Rows; len(rows) != 1 || rows[0].Speaker != speaker {
 		t.Errorf("without the server: %+v", rows)
 	}
 	r.Start()
 	office.until("the call", func() bool { return len(office.Calls(m.id).Waiting) == 1 })
 	call := office.Calls(m.id).Waiting[0]
-	office.ok(office.MarkCall(m.id, call.ID, desk.Noticed))
+	office.ok(office.MarkCall(m.id, call.ID, desk.Seen))
 	delegate.until("that it was seen", func() bool {
 		mine := delegate.Calls(m.id).Mine
-		return len(mine) == 1 && mine[0].State == desk.Noticed
+		return len(mine) == 1 && mine[0].State == desk.Seen
 	})
 	office.ok(office.GiveNotice(m.id, "", servertest.Delegate, "Trang 14"))
 	delegate.until("the answer", func() bool { return len(delegate.Controller.Notices(m.id)) == 1 })

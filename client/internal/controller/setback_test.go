@@ -37,7 +37,7 @@ func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 			d.enter(room, servertest.Delegate, shared)
 			d.OpenMeeting(m.id)
 			d.until("the meeting", func() bool { return len(d.Meeting(m.id).Items) == 1 && d.Seen().NotesKnown[m.id] })
-			to := writing.InkTarget{Sheet: meeting.Sheet{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
+			to := writing.InkTarget{Sheet: meeting.LayerID{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
 			file := room.Backup()
 			d.ok(d.Write(m.id, to, pen(t, 50, 50)))
 			d.until("sent", func() bool { return d.Meetings().Status.Pending == 0 })
@@ -59,7 +59,7 @@ func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 // and what was erased before the backup stays away.
 func TestOwnNotesSurviveARestoredServer(t *testing.T) {
 	b := layIn(t, servertest.Durable(t))
-	id, sheet := b.m.id, meeting.Sheet{Item: b.m.item, Document: b.m.doc}
+	id, sheet := b.m.id, meeting.LayerID{Item: b.m.item, Document: b.m.doc}
 	to := writing.InkTarget{Sheet: sheet, Page: 1, Version: 1}
 	written := func(d *tester) (out int) {
 		v := d.Seen()
@@ -97,7 +97,7 @@ func TestOwnNotesSurviveARestoredServer(t *testing.T) {
 func TestWhatWasErasedStaysErasedInANewEpoch(t *testing.T) {
 	b := layIn(t, servertest.Durable(t))
 	id, dir := b.m.id, t.TempDir()
-	to := writing.InkTarget{Sheet: meeting.Sheet{Item: b.m.item, Document: b.m.doc}, Page: 1, Version: 1}
+	to := writing.InkTarget{Sheet: meeting.LayerID{Item: b.m.item, Document: b.m.doc}, Page: 1, Version: 1}
 	gone, stays := pen(t, 50, 50), pen(t, 90, 90)
 	b.reader.ok(b.reader.Write(id, to, gone))
 	b.reader.ok(b.reader.Write(id, to, stays))
@@ -131,7 +131,7 @@ func TestTheSecretaryIsToldWhatARestoredServerLacks(t *testing.T) {
 	m := prepare(desk, 3)
 	desk.OpenMeeting(m.id)
 	file := room.Backup()
-	_, code := desk.AddItem(m.id, preparing.ItemForm{Title: "Đề án chuyển đổi số", Kind: meeting.Report}, "")
+	_, code := desk.AddItem(m.id, preparing.ItemForm{Title: "Đề án chuyển đổi số", Kind: meeting.ItemReport}, "")
 	desk.ok(code)
 	_, code = desk.CreateMeeting(preparing.MeetingForm{Title: "Phiên họp đột xuất", Starts: time.Now()})
 	desk.ok(code)
@@ -171,7 +171,7 @@ func TestAMeetingWithNotesIsNotLostInSilence(t *testing.T) {
 			m := prepare(b.desk, 3)
 			b.reader.OpenMeeting(m.id)
 			b.reader.until("the meeting", func() bool { return b.reader.Meeting(m.id).Exists && len(b.reader.Meeting(m.id).Items) == 1 })
-			to := writing.InkTarget{Sheet: meeting.Sheet{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
+			to := writing.InkTarget{Sheet: meeting.LayerID{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
 			b.reader.ok(b.reader.Write(m.id, to, pen(t, 50, 50)))
 			b.reader.until("sent", func() bool { return b.reader.Meetings().Status.Pending == 0 })
 			if away {

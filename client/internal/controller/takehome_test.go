@@ -45,7 +45,7 @@ func TestTakeHomeAll(t *testing.T) {
 	}
 	for _, d := range docs {
 		for page := 1; page <= 2; page++ {
-			b.reader.ok(b.reader.Write(b.m.id, writing.InkTarget{Sheet: meeting.Sheet{Item: b.m.item, Document: d.ID}, Page: page, Version: 1}, pen(t, 10, 10)))
+			b.reader.ok(b.reader.Write(b.m.id, writing.InkTarget{Sheet: meeting.LayerID{Item: b.m.item, Document: d.ID}, Page: page, Version: 1}, pen(t, 10, 10)))
 		}
 	}
 	b.reader.until("taken", func() bool { return b.reader.Ink(b.m.id).Waiting == 0 })

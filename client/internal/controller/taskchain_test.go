@@ -46,7 +46,7 @@ func (c *chain) says(letter, want string) {
 func TestFromTheConclusionToTheNextAgenda(t *testing.T) {
 	r := servertest.Durable(t)
 	r.Later(time.Date(2040, 1, 30, 9, 0, 0, 0, workday.Zone).Sub(r.Now())) // a Monday
-	holidays := workday.Notice{Source: "Thông báo số 12/TB-BNV", Off: []string{"2040-02-10", "2040-02-13", "2040-02-14", "2040-02-15", "2040-02-16"}}
+	holidays := workday.Schedule{Source: "Thông báo số 12/TB-BNV", Off: []string{"2040-02-10", "2040-02-13", "2040-02-14", "2040-02-15", "2040-02-16"}}
 	if err := r.Stack().Hall.Lobby().Do(context.Background(), roster.Actor{Owner: true}, roster.SetDaysOff{Year: 2040, Notice: holidays}); err != nil {
 		t.Fatal(err)
 	}
@@ -104,9 +104,9 @@ func (c *chain) begin() {
 	c.d.ok(code)
 	c.desk.until("it is reported, with the file", func() bool { all := c.desk.TaskHistory(c.id); return len(all) > 0 && len(all[0].Files) == 1 })
 	c.d.ok(c.d.SetTaskDue(c.id, "2040-02-15", "Chờ số liệu của các xã"))
-	c.desk.until("it is wished", func() bool { row, _ := c.desk.Task(c.id); return row.MoreTime.Due == "2040-02-15" })
+	c.desk.until("it is wished", func() bool { row, _ := c.desk.Task(c.id); return row.Extension.Due == "2040-02-15" })
 	c.desk.ok(c.desk.SetTaskDue(c.id, "2040-02-15", ""))
-	c.d.until("it is granted", func() bool { row, _ := c.d.Task(c.id); return row.Due == "2040-02-15" && row.MoreTime.IsZero() })
+	c.d.until("it is granted", func() bool { row, _ := c.d.Task(c.id); return row.Due == "2040-02-15" && row.Extension.IsZero() })
 }
 
 // end hands it in, late, and confirms it.
@@ -115,7 +115,7 @@ func (c *chain) end() {
 	c.room.Cut() // so that the device learns the time
 	c.d.until("late", func() bool { row, _ := c.d.Task(c.id); return row.Late && row.Days == 3 })
 	c.d.ok(c.d.HandInTask(c.id, "Đã trình phương án"))
-	c.desk.until("it was handed in", func() bool { row, _ := c.desk.Task(c.id); return row.State == task.HandedIn })
+	c.desk.until("it was handed in", func() bool { row, _ := c.desk.Task(c.id); return row.State == task.Submitted })
 	row, _ := c.desk.Task(c.id)
 	c.desk.ok(c.desk.ConfirmTask(row))
 	c.d.until("confirmed", func() bool { row, _ := c.d.Task(c.id); return row.State == task.Confirmed })
@@ -126,7 +126,7 @@ func (c *chain) review() {
 	c.Helper()
 	next, code := c.desk.CreateMeeting(preparing.MeetingForm{Title: "Phiên họp tháng 2"})
 	c.desk.ok(code)
-	_, code = c.desk.AddItem(next, preparing.ItemForm{Title: "Báo cáo", Kind: meeting.Report}, "")
+	_, code = c.desk.AddItem(next, preparing.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
 	c.desk.ok(code)
 	said := make(chan string, 1)
 	for range 2 { // the second time it is the next version of the same list
@@ -134,7 +134,7 @@ func (c *chain) review() {
 		c.desk.ok(<-said)
 		c.desk.until("the list is there", func() bool {
 			v := c.desk.Desk(next)
-			return len(v.Items) == 2 && v.Items[0].Title == task.Review && len(v.Items[0].Documents) == 1 && len(v.Uploads) == 0 && v.Status.Pending == 0
+			return len(v.Items) == 2 && v.Items[0].Title == task.ReviewTitle && len(v.Items[0].Documents) == 1 && len(v.Uploads) == 0 && v.Status.Pending == 0
 		})
 	}
 	list := make(chan []byte, 1)

@@ -21,7 +21,10 @@ func TestATaskIsDoneWithoutAConnection(t *testing.T) {
 	d.enter(r, servertest.Delegate, false)
 	id, code := desk.GiveTask(assigning.Wish{What: "Trình phương án", Lead: servertest.Delegate})
 	desk.ok(code)
-	d.until("it is there", func() bool { v := d.Tasks(); return len(v.Mine) == 1 && v.Mine[0].Waits && v.Mine[0].Giver.Name != "" })
+	d.until("it is there", func() bool {
+		v := d.Tasks()
+		return len(v.Mine) == 1 && v.Mine[0].Waits && v.Mine[0].Assigner.Name != ""
+	})
 	r.Stop()
 	d.until("offline", func() bool { return d.Meetings().Status.Link == session.Offline })
 	d.ok(d.AcceptTask(id))
@@ -34,7 +37,7 @@ func TestATaskIsDoneWithoutAConnection(t *testing.T) {
 	d.until("still so", func() bool { row, ok := d.Task(id); return ok && row.State == task.Accepted && row.Unsent })
 	d.ok(d.HandInTask(id, "Đã trình"))
 	r.Start()
-	desk.until("it was handed in", func() bool { v := desk.Tasks(); return len(v.Given) == 1 && v.Given[0].State == task.HandedIn })
+	desk.until("it was handed in", func() bool { v := desk.Tasks(); return len(v.Given) == 1 && v.Given[0].State == task.Submitted })
 	row, _ := desk.Task(id)
 	if len(row.Steps) != 4 || !row.Waits {
 		t.Errorf("the steps are %+v", row.Steps)

@@ -20,7 +20,7 @@ func TestHeldTogether(t *testing.T) {
 	desk.enter(r, servertest.Secretary, false)
 	m := prepare(desk, 30)
 	desk.ok(desk.TakePresenter(m.id))
-	desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.Place{Document: m.doc, Page: 5}}))
+	desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 5}}))
 	d := start(t, t.TempDir())
 	d.enter(r, servertest.Delegate, false)
 	d.OpenMeeting(m.id)

@@ -37,7 +37,7 @@ func TestNamesOfEveryVietnameseLetter(t *testing.T) {
 		other.until("his name", func() bool { return other.Meetings().Me.Name == name })
 		desk.until("on the roster", func() bool { return desk.Seen().Roster.People[p.ID].Name == name })
 		desk.ok(desk.SetParticipant(id, meeting.Participant{Person: p.ID}))
-		desk.ok(desk.GiveAnswer(id, meeting.GiveAnswer{Person: p.ID, Reply: meeting.StandsIn, Name: norm.NFD.String(name)}))
+		desk.ok(desk.GiveAnswer(id, meeting.GiveRSVP{Person: p.ID, Reply: meeting.StandsIn, Name: norm.NFD.String(name)}))
 		other.until("the answer", func() bool { return other.Meeting(id).Invitation.Answer.Name == name })
 	}
 }
@@ -78,9 +78,9 @@ func TestAgendaEditedWhilePresented(t *testing.T) {
 	reader.enter(r, servertest.Delegate, false)
 	reader.OpenMeeting(m.id)
 	desk.ok(desk.TakePresenter(m.id))
-	desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.Place{Document: m.doc, Page: 3}}))
+	desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 3}}))
 	reader.until("page 3", func() bool { return reader.Reader(m.id).Page == 3 && reader.Reader(m.id).Following })
-	added, code := desk.AddItem(m.id, preparing.ItemForm{Title: "Nội dung bổ sung", Kind: meeting.Other}, m.item)
+	added, code := desk.AddItem(m.id, preparing.ItemForm{Title: "Nội dung bổ sung", Kind: meeting.ItemOther}, m.item)
 	desk.ok(code)
 	desk.ok(desk.MoveItem(m.id, added, "", ""))
 	form := preparing.FormOf(desk.Meeting(m.id).Items[0])

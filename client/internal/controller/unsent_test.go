@@ -18,7 +18,7 @@ import (
 // A shared device whose person signs out with a ballot that could not be sent tells so, keeps it and nothing else, and sends it when
 // the same person signs in there again.
 func TestUnsentBallotOutlivesTheSignOut(t *testing.T) {
-	for _, mode := range []poll.Mode{poll.Live, poll.After, poll.Secret} {
+	for _, mode := range []poll.Mode{poll.NamedLive, poll.NamedAfterResult, poll.Secret} {
 		for _, restarted := range []bool{false, true} {
 			name := string(mode)
 			if restarted {

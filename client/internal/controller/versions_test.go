@@ -28,7 +28,7 @@ func TestEarlierVersionsStayReadable(t *testing.T) {
 		if _, err := doc.Picture(t.Context(), 1, 800); err != nil {
 			t.Errorf("version %d: %v", v.Number, err)
 		}
-		at := agenda.Spot{Item: b.m.item, Place: meeting.Place{Document: b.m.doc, Version: v.Number, Page: 1}}
+		at := agenda.Spot{Item: b.m.item, Place: meeting.PageRef{Document: b.m.doc, Version: v.Number, Page: 1}}
 		d.until("where the places of the first are", func() bool { return d.InkAt(id, at).Private.Count(1) > 0 }) // the page looks the same
 		if got := d.InkAt(id, at); got.Private.Count(1) != 1 || got.Target.Version != v.Number || got.MayShare {
 			t.Errorf("ink on version %d: %d strokes, %+v", v.Number, got.Private.Count(1), got.Target)
@@ -37,7 +37,7 @@ func TestEarlierVersionsStayReadable(t *testing.T) {
 	if _, none := d.Versions(id, b.m.item, "none"); none != nil {
 		t.Errorf("versions of no document: %+v", none)
 	}
-	if got := d.InkAt(id, agenda.Spot{Item: b.m.item, Place: meeting.Place{Document: b.m.doc, Version: 9, Page: 1}}); got.Target.Sheet != (meeting.Sheet{}) {
+	if got := d.InkAt(id, agenda.Spot{Item: b.m.item, Place: meeting.PageRef{Document: b.m.doc, Version: 9, Page: 1}}); got.Target.Sheet != (meeting.LayerID{}) {
 		t.Errorf("ink at no place: %+v", got.Target)
 	}
 }

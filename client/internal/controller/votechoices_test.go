@@ -16,14 +16,14 @@ import (
 
 // What a form chose comes back as it was, and becomes a vote that is run so.
 func TestChoicesComeBackAsTheyWere(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.Live})
+	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	for name, c := range map[string]voting.VoteChoices{
 		"opinion": {Answers: poll.AnswersOpinion, Electors: meeting.Everybody, Changes: true, Remarks: true, Hold: true},
 		"council": {Answers: poll.AnswersCouncil, Electors: meeting.Members, Late: true, AutoClose: true},
 		"named":   {Answers: poll.AnswersLaw, Electors: meeting.Named, Named: []meeting.PersonID{servertest.Delegate}},
 	} {
 		at := agenda.VoteAt{Meeting: h.id, Item: h.item, Vote: meeting.VoteID(name)}
-		f := voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.After, Seconds: 90, Document: h.doc, Page: 1, Choices: &c}
+		f := voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedAfterResult, Seconds: 90, Document: h.doc, Page: 1, Choices: &c}
 		h.desk.ok(h.desk.PrepareVote(h.id, h.item, at.Vote, f))
 		got, ok := h.desk.VoteForm(at)
 		if !ok || got.Choices == nil || !reflect.DeepEqual(*got.Choices, c) || got.Document != h.doc || got.Page != 1 || got.Seconds != 90 {
@@ -31,7 +31,7 @@ func TestChoicesComeBackAsTheyWere(t *testing.T) {
 		}
 	}
 	for _, template := range voting.Templates() {
-		for _, mode := range []poll.Mode{poll.Live, poll.After, poll.Secret} {
+		for _, mode := range []poll.Mode{poll.NamedLive, poll.NamedAfterResult, poll.Secret} {
 			f := voting.VoteForm{Question: "?", Template: template, Mode: mode, Options: []string{"A", "B"}, Seats: 1}
 			c := voting.VoteChoices{Answers: poll.AnswersOpinion, Electors: meeting.Members, Changes: true, Remarks: true, Hold: true}
 			f.Choices = &c
@@ -40,14 +40,14 @@ func TestChoicesComeBackAsTheyWere(t *testing.T) {
 			}
 		}
 	}
-	f := voting.VoteForm{Question: "?", Template: meeting.TemplateResolution, Mode: poll.Live, Choices: &voting.VoteChoices{Electors: meeting.Named}}
+	f := voting.VoteForm{Question: "?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Choices: &voting.VoteChoices{Electors: meeting.Named}}
 	if code := h.desk.PrepareVote(h.id, h.item, "", f); code == "" {
 		t.Error("a vote of nobody was taken")
 	}
 }
 
 func TestElectableAreThoseWhoMaySeeTheItem(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.Live})
+	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	e := h.desk.Electable(h.id, h.item)
 	has := func(who meeting.PersonID) bool {
 		return slices.ContainsFunc(e.People, func(p voting.ElectableRow) bool { return p.ID == who })
@@ -71,7 +71,7 @@ func TestElectableAreThoseWhoMaySeeTheItem(t *testing.T) {
 // Only those who were named are asked, the vote closes with the last of them, and nobody changes what he sent.
 func TestNamedElectorsAndClosingByItself(t *testing.T) {
 	choices := voting.VoteChoices{Answers: poll.AnswersCouncil, Electors: meeting.Named, Named: []meeting.PersonID{servertest.Delegate}, AutoClose: true}
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.Live, Document: "", Choices: &choices})
+	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: "", Choices: &choices})
 	h.desk.until("he is there", func() bool {
 		h.desk.LookAtVote(h.at)
 		r := h.row()
@@ -87,13 +87,13 @@ func TestNamedElectorsAndClosingByItself(t *testing.T) {
 		t.Error("who was not named is asked")
 	}
 	h.memb.ok(h.memb.Cast(h.at, poll.Ballot{Marks: []int{2}}))
-	h.desk.until("closed by itself", func() bool { r := h.row(); return r.State == meeting.Tallied && r.Cause == meeting.ByAll })
+	h.desk.until("closed by itself", func() bool { r := h.row(); return r.State == meeting.Tallied && r.Cause == meeting.ClosedAllVoted })
 }
 
 // A vote about a page shows the version that was the newest when it opened, also when a newer one has come since.
 func TestVoteIsAboutTheVersionThatWasShown(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.Live})
-	h.desk.ok(h.desk.PrepareVote(h.id, h.item, "v1", voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.Live, Document: h.doc, Page: 1}))
+	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	h.desk.ok(h.desk.PrepareVote(h.id, h.item, "v1", voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: h.doc, Page: 1}))
 	h.open()
 	h.desk.ReplaceFile(h.id, h.item, h.doc, pdf("Bản mới", 1))
 	newest := func(d *tester) int { return d.Meeting(h.id).Items[0].Documents[0].Version }

@@ -13,7 +13,7 @@ import (
 
 // Somebody says his vote aloud: the secretary enters it, nobody else can, and it takes no ballot's place that was sent.
 func TestABallotThatIsSaidAloud(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.Live})
+	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	h.open()
 	agree := poll.Ballot{Marks: []int{0}}
 	if code := h.memb.CastFor(h.at, servertest.Chair, agree); code != string(meeting.NotAllowed) {

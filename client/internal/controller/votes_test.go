@@ -44,7 +44,7 @@ func vote(t *testing.T, f voting.VoteForm) *hall {
 	for _, who := range []meeting.PersonID{servertest.Chair, servertest.Delegate} {
 		p := meeting.Participant{Person: who, Member: true, Chairman: who == servertest.Chair}
 		if p.Chairman {
-			p.Functions = []meeting.Function{meeting.Chair}
+			p.Roles = []meeting.Role{meeting.Chair}
 		}
 		h.desk.ok(h.desk.SetParticipant(h.id, p))
 	}
@@ -80,7 +80,7 @@ func (h *hall) open() {
 	})
 	h.desk.ok(h.desk.OpenVote(h.at))
 	h.desk.until("the vote is open", func() bool {
-		v, _ := h.desk.Seen().Meetings[h.id].Contents[h.item].Voting(h.at.Vote)
+		v, _ := h.desk.Seen().Meetings[h.id].Contents[h.item].FindVote(h.at.Vote)
 		return v.State == meeting.Polling
 	})
 	for _, d := range []*tester{h.chair, h.memb} {
@@ -128,11 +128,11 @@ func (h *hall) kept(d *tester) (b drawn) {
 }
 
 func words(p poll.Phrase) string {
-	return p.Say(func(key string, _ ...any) string { return key })
+	return p.Render(func(key string, _ ...any) string { return key })
 }
 
 func TestOpenVoteWithNames(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.Live, Document: "", Seconds: 0})
+	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: "", Seconds: 0})
 	h.open()
 	h.cast(h.memb, 1)
 	h.desk.until("turnout", func() bool {
@@ -161,11 +161,11 @@ func TestOpenVoteWithNames(t *testing.T) {
 }
 
 func TestOpenVoteWithNamesAfterTheClose(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.After})
+	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedAfterResult})
 	h.open()
 	h.cast(h.memb, 2)
 	h.desk.until("turnout", func() bool { return h.row().Taken == 1 })
-	if v, _ := h.chair.Seen().Meetings[h.id].Contents[h.item].Voting("v1"); v.Choices.Len() > 0 {
+	if v, _ := h.chair.Seen().Meetings[h.id].Contents[h.item].FindVote("v1"); v.Choices.Len() > 0 {
 		t.Error("a choice is known while it runs")
 	}
 	if b, _ := h.memb.Ballot(h.at); b.Mine == nil || b.Mine.Marks[0] != 2 {
@@ -188,7 +188,7 @@ func TestSecretVoteIsFoundInTheList(t *testing.T) {
 	h.cast(h.chair, 0)
 	h.announce()
 	r := h.seen(h.memb)
-	if r.Cast != 2 || len(r.Voted) != 0 || r.Reason != poll.EqualSecret || !r.Repeatable || r.Digest == "" {
+	if r.Cast != 2 || len(r.Voted) != 0 || r.Reason != poll.TiedSecret || !r.Repeatable || r.Digest == "" {
 		t.Errorf("result %+v", r)
 	}
 	for _, d := range []*tester{h.memb, h.chair} {
@@ -199,7 +199,7 @@ func TestSecretVoteIsFoundInTheList(t *testing.T) {
 	}
 	again, code := h.desk.RepeatVote(h.at, true)
 	h.desk.ok(code)
-	if all := h.desk.Votes(h.id).Votes; len(all) != 2 || all[1].Mode != poll.Live || !all[1].Repeated || all[1].VoteAt != again {
+	if all := h.desk.Votes(h.id).Votes; len(all) != 2 || all[1].Mode != poll.NamedLive || !all[1].Repeated || all[1].VoteAt != again {
 		t.Errorf("repeated openly: %+v", all)
 	}
 	// A second tap, on this device or another, makes no third vote; one that was opened can be repeated again.
@@ -208,7 +208,7 @@ func TestSecretVoteIsFoundInTheList(t *testing.T) {
 	}
 	h.desk.ok(h.desk.OpenVote(again))
 	h.desk.until("the repetition is open", func() bool {
-		v, _ := h.desk.Seen().Meetings[h.id].Contents[h.item].Voting(again.Vote)
+		v, _ := h.desk.Seen().Meetings[h.id].Contents[h.item].FindVote(again.Vote)
 		return v.State == meeting.Polling
 	})
 	if third, code := h.desk.RepeatVote(h.at, true); code != "" || third == again {
@@ -217,7 +217,7 @@ func TestSecretVoteIsFoundInTheList(t *testing.T) {
 }
 
 func TestWifiLostWhileVoting(t *testing.T) {
-	for _, mode := range []poll.Mode{poll.Live, poll.Secret} {
+	for _, mode := range []poll.Mode{poll.NamedLive, poll.Secret} {
 		t.Run(string(mode), func(t *testing.T) {
 			h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
 			h.open()
@@ -237,7 +237,7 @@ func TestWifiLostWhileVoting(t *testing.T) {
 // The device is switched off with a ballot that waits, and on again when the
 // vote is over.
 func TestBallotThatComesTooLate(t *testing.T) {
-	for _, mode := range []poll.Mode{poll.Live, poll.Secret} {
+	for _, mode := range []poll.Mode{poll.NamedLive, poll.Secret} {
 		t.Run(string(mode), func(t *testing.T) {
 			h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
 			h.open()
@@ -295,7 +295,7 @@ func TestSecondDeviceOfAPerson(t *testing.T) {
 }
 
 func TestChairsStepsThroughAVote(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.Live, Seconds: 300})
+	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Seconds: 300})
 	step := func(want running.StepKind) {
 		t.Helper()
 		h.desk.until(string(want), func() bool { next := h.desk.Chair(h.id).Next; return next.Kind == want && next.Live })
@@ -339,13 +339,13 @@ func TestVoteThatIsCancelled(t *testing.T) {
 }
 
 func TestFormsThatCannotBe(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.Live})
+	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	for name, f := range map[string]voting.VoteForm{
-		"no question": {Template: meeting.TemplateResolution, Mode: poll.Live},
-		"no template": {Question: "?", Template: "own", Mode: poll.Live},
+		"no question": {Template: meeting.TemplateResolution, Mode: poll.NamedLive},
+		"no template": {Question: "?", Template: "own", Mode: poll.NamedLive},
 		"no options":  {Question: "?", Template: meeting.TemplateElection, Mode: poll.Secret},
 		"seats":       {Question: "?", Template: meeting.TemplateElection, Mode: poll.Secret, Options: []string{"A", "B"}, Seats: 3},
-		"long":        {Question: strings.Repeat("a", meeting.MaxQuestion+1), Template: meeting.TemplateResolution, Mode: poll.Live},
+		"long":        {Question: strings.Repeat("a", meeting.MaxQuestion+1), Template: meeting.TemplateResolution, Mode: poll.NamedLive},
 		"mode":        {Question: "?", Template: meeting.TemplateResolution},
 	} {
 		if code := h.desk.PrepareVote(h.id, h.item, "", f); code == "" {
@@ -361,7 +361,7 @@ func TestFormsThatCannotBe(t *testing.T) {
 }
 
 func TestProtocolOfAVote(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.Live})
+	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	fetch := func(d *tester, form string) (data string, code string) {
 		got := make(chan struct{})
 		d.VotePaper(h.at, form, func(b []byte, c string) { data, code = string(b), c; close(got) })
@@ -385,7 +385,7 @@ func TestProtocolOfAVote(t *testing.T) {
 // While the server does not answer, the chair's screen says that it waits, and
 // shows no result that it does not have.
 func TestWhatTheServerHasNotSaidIsNotShown(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.Live})
+	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	h.open()
 	h.cast(h.memb, 0)
 	h.cast(h.chair, 0)

@@ -20,7 +20,7 @@ func (d *day) compare() {
 	fresh.OpenMeeting(d.id)
 	fresh.until("all of it", func() bool {
 		s := fresh.Seen().Meetings[d.id]
-		return len(s.Contents) == len(d.items) && len(s.Desks) > len(d.items) // and one for what is on no item
+		return len(s.Contents) == len(d.items) && len(s.Secretariat) > len(d.items) // and one for what is on no item
 	})
 	s := fresh.Seen().Meetings[d.id]
 	if len(s.Sittings) != 1 || !slices.Equal(s.Sittings[0].Presided, d.ledger.presided) {
@@ -47,7 +47,7 @@ func (d *day) compareAttendance(s meeting.Sitting) {
 		for _, m := range marks {
 			got[p] = append(got[p], m.As)
 		}
-		if s.Attendance.Late(p, s.Started) {
+		if s.Attendance.IsLate(p, s.Started) {
 			late = append(late, p)
 		}
 	}
@@ -69,7 +69,7 @@ func (d *day) compareGuests(id meeting.ItemID, s meeting.State) {
 		d.t.Errorf("item %s: its guest %v; the ledger has %v", id, guest, d.ledger.guests[id])
 	}
 	var spoke []meeting.PersonID
-	for _, n := range s.Desks[id].Notes {
+	for _, n := range s.Secretariat[id].Notes {
 		spoke = append(spoke, n.Speaker)
 	}
 	if !slices.Equal(spoke, d.ledger.notes[id]) {
@@ -80,7 +80,7 @@ func (d *day) compareGuests(id meeting.ItemID, s meeting.State) {
 func (d *day) compareItem(id meeting.ItemID, c meeting.Content) {
 	d.t.Helper()
 	var said []speech
-	for _, one := range c.Floor.Said {
+	for _, one := range c.Floor.History {
 		said = append(said, speech{one.Person, one.Kind, int(one.To.Sub(one.From).Minutes())})
 	}
 	if !slices.Equal(said, d.ledger.speeches[id]) {

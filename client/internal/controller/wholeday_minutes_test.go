@@ -21,7 +21,7 @@ var update = flag.Bool("update", false, "write the minutes anew: read them befor
 func (d *day) minutes() {
 	d.t.Helper()
 	got := make(chan []byte, 1)
-	d.desk.SessionPaper(d.id, protocol.PaperMinutes, "docx", "", func(data []byte, code string) {
+	d.desk.SessionPaper(d.id, protocol.ReportMinutes, "docx", "", func(data []byte, code string) {
 		if code != "" {
 			d.t.Errorf("the minutes: %s", code)
 		}

@@ -115,23 +115,23 @@ func convene(t *testing.T) *day {
 	for n := 1; n <= 19; n++ {
 		p := meeting.Participant{Person: who(n), Member: true, Chairman: n == 1}
 		if n <= 2 {
-			p.Functions = []meeting.Function{meeting.Chair}
+			p.Roles = []meeting.Role{meeting.Chair}
 		}
 		d.ok(d.desk.SetParticipant(d.id, p))
 	}
 	d.ok(d.desk.SetParticipant(d.id, meeting.Participant{Person: standIn, StandInFor: who(17)}))
 	for n := range 6 {
 		guest := meeting.PersonID(fmt.Sprintf("guest-%d", n+1))
-		d.ok(d.desk.SetParticipant(d.id, meeting.Participant{Person: guest, Functions: []meeting.Function{meeting.Guest}}))
+		d.ok(d.desk.SetParticipant(d.id, meeting.Participant{Person: guest, Roles: []meeting.Role{meeting.Guest}}))
 		item, code := d.desk.AddItem(d.id, preparing.ItemForm{
-			Title: fmt.Sprintf("Nội dung số %d", n+1), Kind: meeting.Discuss, Minutes: 20, Reporter: guest, Audience: []meeting.PersonID{guest},
+			Title: fmt.Sprintf("Nội dung số %d", n+1), Kind: meeting.ItemDiscussion, Minutes: 20, Reporter: guest, Audience: []meeting.PersonID{guest},
 		}, "")
 		d.ok(code)
 		d.items = append(d.items, item)
 	}
 	d.desk.AttachFile(d.id, d.items[0], pdf("Báo cáo", 5))
 	for vote, n := range map[meeting.VoteID]int{"early": 1, "late": 4} {
-		d.ok(d.desk.PrepareVote(d.id, d.items[n], vote, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.Live}))
+		d.ok(d.desk.PrepareVote(d.id, d.items[n], vote, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive}))
 	}
 	d.desk.until("all is prepared", func() bool {
 		v := d.desk.Desk(d.id)
@@ -275,7 +275,7 @@ func (d *day) callsIn() {
 	d.ok(d.desk.NoteGuests(d.id, now, attendance.Present))
 	d.chair.until("the guest", func() bool {
 		for p := range d.chair.Seen().Meetings[d.id].Items[now].Guests {
-			return d.chair.Seen().Meetings[d.id].Items[now].Guests.Of(p).As == attendance.Present
+			return d.chair.Seen().Meetings[d.id].Items[now].Guests.Latest(p).As == attendance.Present
 		}
 		return false
 	})
@@ -296,7 +296,7 @@ func (d *day) asks(p, to meeting.PersonID, minutes int) {
 	d.ok(d.chair.SettleQuestion(d.id, q))
 	d.chair.until("it is answered", func() bool { return d.chair.Floor(d.id).Speaker.ID == "" && len(d.chair.Questions(d.id).Rows) == 0 })
 	now := d.chair.Meeting(d.id).Current
-	d.ledger.speeches[now] = append(d.ledger.speeches[now], speech{to, floor.Point, minutes})
+	d.ledger.speeches[now] = append(d.ledger.speeches[now], speech{to, floor.NewPoint, minutes})
 	d.ledger.answered[now]++
 }
 
@@ -341,19 +341,19 @@ func (d *day) firstItems() {
 	d.ok(d.chair.GivePresenter(d.id, who(3)))
 	third := d.devices[who(3)]
 	third.until("he presents", func() bool { return third.Reader(d.id).CanTurnForAll })
-	d.ok(third.PresentPlace(d.id, agenda.Spot{Item: d.items[0], Place: meeting.Place{Document: d.desk.Meeting(d.id).Items[0].Documents[0].ID, Page: 4}}))
+	d.ok(third.PresentPlace(d.id, agenda.Spot{Item: d.items[0], Place: meeting.PageRef{Document: d.desk.Meeting(d.id).Items[0].Documents[0].ID, Page: 4}}))
 	for _, own := range d.devices {
 		own.until("page 4", func() bool { return own.Reader(d.id).Page == 4 })
 	}
-	d.speaks(who(4), floor.Point, 5)
-	d.speaks(who(5), floor.Point, 3)
+	d.speaks(who(4), floor.NewPoint, 5)
+	d.speaks(who(5), floor.NewPoint, 3)
 	d.room.Later(2 * time.Minute)
 	for n := 15; n <= 16; n++ {
 		d.comes(who(n))
 		d.ledger.late = append(d.ledger.late, who(n))
 	}
 	d.next()
-	d.speaks(who(18), floor.Point, 2)
+	d.speaks(who(18), floor.NewPoint, 2)
 	d.speaks(who(15), floor.Reply, 4)
 	d.votes("early", d.inRoom(1, 16))
 	d.next()
@@ -361,7 +361,7 @@ func (d *day) firstItems() {
 	d.ok(d.desk.UseQuestions(d.id, true))
 	d.asks(who(6), "guest-3", 6)
 	d.asks(who(7), who(2), 3)
-	d.speaks(standIn, floor.Point, 4)
+	d.speaks(standIn, floor.NewPoint, 4)
 }
 
 func (d *day) inRoom(from, to int) (out []meeting.PersonID) {
@@ -388,35 +388,35 @@ func (d *day) afterTheBreak() {
 	d.chair = deputy
 	d.presides(who(2))
 	d.next()
-	d.speaks(who(10), floor.Point, 3)
-	d.speaks(who(19), floor.Point, 3)
+	d.speaks(who(10), floor.NewPoint, 3)
+	d.speaks(who(19), floor.NewPoint, 3)
 	d.note(who(13), attendance.Left)
-	d.chair.until("one who went", func() bool { return d.chair.Seen().Meetings[d.id].Attendance.Of(who(13)).As == attendance.Left })
+	d.chair.until("one who went", func() bool { return d.chair.Seen().Meetings[d.id].Attendance.Latest(who(13)).As == attendance.Left })
 	d.devices[who(13)].Close()
 	delete(d.devices, who(13))
 	d.votes("late", append(d.inRoom(1, 12), who(14), who(19)))
 	d.theChairsDeviceDies()
 	d.next()
-	d.speaks(who(11), floor.Point, 2)
-	d.speaks(who(1), floor.Point, 2)
+	d.speaks(who(11), floor.NewPoint, 2)
+	d.speaks(who(1), floor.NewPoint, 2)
 	d.step(running.StepEnd)
 }
 
 // withoutTheServer has two wishes wait on their devices until it is back.
 func (d *day) withoutTheServer() {
 	d.t.Helper()
-	d.speaks(who(8), floor.Point, 4)
+	d.speaks(who(8), floor.NewPoint, 4)
 	d.room.Stop()
 	for n := 9; n <= 10; n++ {
 		own := d.devices[who(n)]
 		own.until("offline", func() bool { return own.Meeting(d.id).Status.Link == session.Offline })
-		d.ok(own.AskFloor(d.id, "", floor.Point))
+		d.ok(own.AskFloor(d.id, "", floor.NewPoint))
 	}
 	d.room.Start()
 	d.chair.until("both wishes", func() bool { return d.chair.Floor(d.id).Waiting == 2 })
 	first, second := d.chair.Floor(d.id).Queue[0].ID, d.chair.Floor(d.id).Queue[1].ID
-	d.holds(first, floor.Point, 2)
-	d.holds(second, floor.Point, 2)
+	d.holds(first, floor.NewPoint, 2)
+	d.holds(second, floor.NewPoint, 2)
 }
 
 // presides waits until the chair's device knows that its person presides.

@@ -105,7 +105,7 @@ type Device struct {
 	store  *cache.Store
 	device *cache.Area
 	id     string              // the device's, random, kept across starts
-	key    string              // protocol.SignIn.DeviceKey: like id, but secret
+	key    string              // protocol.SignInRequest.DeviceKey: like id, but secret
 	resets []protocol.PINReset // of the last sign-in, until they are shown
 	outbox string              // this program's, see session.Options
 	fickle bool                // it was told that nothing can be kept here

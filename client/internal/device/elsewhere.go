@@ -19,7 +19,7 @@ import (
 // GoElsewhere leads to a meeting in another room. done is told "" once the person
 // is in that room, or why he is still in this one. A browser opens the other
 // room's page instead.
-func (c *Device) GoElsewhere(to protocol.ElsewhereRoom, meeting string, done func(code string)) {
+func (c *Device) GoElsewhere(to protocol.OtherRoom, meeting string, done func(code string)) {
 	in := c.Stay()
 	if in == nil {
 		done(signedOut())
@@ -28,7 +28,7 @@ func (c *Device) GoElsewhere(to protocol.ElsewhereRoom, meeting string, done fun
 	c.Go(func() { done(Code(c.goElsewhere(in, to, meeting))) })
 }
 
-func (c *Device) goElsewhere(in *Stay, to protocol.ElsewhereRoom, meeting string) error {
+func (c *Device) goElsewhere(in *Stay, to protocol.OtherRoom, meeting string) error {
 	from := in.Session.Server()
 	base, err := beside(from.Base(), to.Port)
 	if to.Host != "" {

@@ -103,7 +103,7 @@ func (c *Device) rescue(r knownRoom) []string {
 	area.Refresh()
 	names := slices.DeleteFunc(area.Records(session.RecordOutbox), func(name string) bool {
 		outbox, ok := area.Kept(name)
-		return ok && !replica.Unanswered(outbox)
+		return ok && !replica.HasUnacknowledged(outbox)
 	})
 	for _, p := range c.parts {
 		if p.Unsent != nil {

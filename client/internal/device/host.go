@@ -31,7 +31,7 @@ type Host interface {
 	Submit(id string, item meeting.ItemID, cmd meeting.Command) (code string)
 	// SubmitInk is Submit for a layer of a document, or with private for one's
 	// own notes.
-	SubmitInk(id string, sheet meeting.Sheet, private bool, cmd meeting.Command) (code string)
+	SubmitInk(id string, sheet meeting.LayerID, private bool, cmd meeting.Command) (code string)
 	// SubmitTask is Submit for a task.
 	SubmitTask(cmd task.Command) (code string)
 	// Background asks the server; out is told why it cannot begin.

@@ -161,7 +161,7 @@ func (c *Device) settle() {
 		return
 	}
 	if v.Link == session.Ended && v.Why != nil && v.Why.Code == protocol.CodeSignIn {
-		c.signedOut(in, v.Why.Wipe, v.Why.What == protocol.OffRoom)
+		c.signedOut(in, v.Why.Wipe, v.Why.What == protocol.RemovedFromRoom)
 		return
 	}
 	c.followMeetings(in, v)

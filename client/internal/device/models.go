@@ -90,5 +90,5 @@ type SignInView struct {
 
 // PersonOf is somebody of the room.
 func PersonOf(p roster.Person) PersonRow {
-	return PersonRow{ID: p.ID, Name: p.Name, Position: p.Position, Unit: p.Unit, Screen: p.Kind == roster.KindProjector, Desk: p.Desk, Order: p.Order}
+	return PersonRow{ID: p.ID, Name: p.Name, Position: p.Position, Unit: p.Unit, Screen: p.Kind == roster.KindProjector, Desk: p.Admin, Order: p.Order}
 }

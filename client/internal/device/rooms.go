@@ -66,7 +66,7 @@ func (c *Device) moved() {
 	}
 	for _, r := range c.finder.Rooms() {
 		server := in.Session.Server()
-		if same(in.room, r.ID, r.Fingerprint) && r.Status == discovery.Answering && base(r) != server.Base() {
+		if same(in.room, r.ID, r.Fingerprint) && r.Status == discovery.Reachable && base(r) != server.Base() {
 			server.SetBase(base(r))
 			in.Session.Wake()
 		}
@@ -181,12 +181,12 @@ func (c *Device) Rooms() RoomsView {
 			}
 			return 1
 		}
-		return cmp.Or(cmp.Compare(text.ListKey(a.Name), text.ListKey(b.Name)), cmp.Compare(a.Key, b.Key))
+		return cmp.Or(cmp.Compare(text.SortKey(a.Name), text.SortKey(b.Name)), cmp.Compare(a.Key, b.Key))
 	})
 	return out
 }
 
-var foundAnswers = map[discovery.Status]Answer{discovery.Checking: Asking, discovery.Answering: Ready, discovery.Silent: Silent}
+var foundAnswers = map[discovery.Status]Answer{discovery.Checking: Asking, discovery.Reachable: Ready, discovery.Unreachable: Silent}
 
 func roomKey(id string, key pin.Fingerprint) string { return id + " " + key.String() }
 

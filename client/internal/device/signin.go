@@ -193,7 +193,7 @@ func (c *Device) SignInAs(person meeting.PersonID, code string, shared bool) {
 	server := e.server
 	ctx, cancel := context.WithCancel(c.ctx)
 	e.cancel = cancel
-	in := protocol.SignIn{Person: string(person), PIN: code, Device: protocol.Device{ID: c.id, Name: c.opt.DeviceName, Shared: shared}, DeviceKey: c.key}
+	in := protocol.SignInRequest{Person: string(person), PIN: code, Device: protocol.Device{ID: c.id, Name: c.opt.DeviceName, Shared: shared}, DeviceKey: c.key}
 	c.all.Go(func() {
 		defer cancel()
 		c.signedIn(ctx, server, in)
@@ -201,7 +201,7 @@ func (c *Device) SignInAs(person meeting.PersonID, code string, shared bool) {
 	c.Touch()
 }
 
-func (c *Device) signedIn(ctx context.Context, server *session.Server, in protocol.SignIn) {
+func (c *Device) signedIn(ctx context.Context, server *session.Server, in protocol.SignInRequest) {
 	got, err := server.SignIn(ctx, in)
 	c.mu.Lock()
 	e := &c.entry

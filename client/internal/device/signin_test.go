@@ -17,7 +17,7 @@ import (
 func TestTheListOfNamesIsLive(t *testing.T) {
 	r := servertest.New(t)
 	desk := session.NewServer(r.URL, pin.New(r.Fingerprint))
-	in, err := desk.SignIn(t.Context(), protocol.SignIn{Person: servertest.Secretary, PIN: servertest.PIN, Device: protocol.Device{ID: "11111111-2222-4333-8444-555555555555", Name: "desk"}})
+	in, err := desk.SignIn(t.Context(), protocol.SignInRequest{Person: servertest.Secretary, PIN: servertest.PIN, Device: protocol.Device{ID: "11111111-2222-4333-8444-555555555555", Name: "desk"}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -39,7 +39,7 @@ func TestTheListOfNamesIsLive(t *testing.T) {
 		<-changed
 	}
 	before := len(d.SignIn().People)
-	if err := desk.AddPerson(t.Context(), protocol.NewPerson{Person: roster.Person{ID: "p-ho-minh", Name: "Hồ Minh", Kind: roster.KindPerson}, PIN: "731905"}); err != nil {
+	if err := desk.AddPerson(t.Context(), protocol.CreatePersonRequest{Person: roster.Person{ID: "p-ho-minh", Name: "Hồ Minh", Kind: roster.KindPerson}, PIN: "731905"}); err != nil {
 		t.Fatal(err)
 	}
 	d.mu.Lock()

@@ -23,7 +23,7 @@ func (c *Device) Submit(id string, item meeting.ItemID, cmd meeting.Command) str
 
 // SubmitInk is submit for what belongs to a layer of a document, or with
 // private to one's own notes.
-func (c *Device) SubmitInk(id string, sheet meeting.Sheet, private bool, cmd meeting.Command) string {
+func (c *Device) SubmitInk(id string, sheet meeting.LayerID, private bool, cmd meeting.Command) string {
 	in := c.Stay()
 	if in == nil {
 		return signedOut()

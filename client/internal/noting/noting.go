@@ -92,7 +92,7 @@ func sceneOf(v session.View, id string, clock time.Time) scene {
 }
 
 func viewOf(c scene, of meeting.ItemID, most int, begun beginning) View {
-	out := View{Status: c.Status(), CanTake: c.State.MaySeeDesk(c.Me, "")}
+	out := View{Status: c.Status(), CanTake: c.State.MaySeeSecretariat(c.Me, "")}
 	if !out.CanTake {
 		return out
 	}
@@ -101,28 +101,28 @@ func viewOf(c scene, of meeting.ItemID, most int, begun beginning) View {
 		on, at, out.Begun = begun.item, begun.at, begun.at
 	}
 	out.On = c.place(on, c.State.Numbers())
-	out.Speaker = c.Name(c.State.Contents[on].Floor.At(at))
+	out.Speaker = c.Name(c.State.Contents[on].Floor.SpeakerAt(at))
 	out.Rows, out.Total = c.rows(of, most)
 	return out
 }
 
 // on is where a note goes: to the item that was chosen, else to the running one.
 func (c scene) on(of meeting.ItemID) meeting.ItemID {
-	if of == "" && c.State.MaySeeDesk(c.Me, c.State.Current) {
+	if of == "" && c.State.MaySeeSecretariat(c.Me, c.State.Current) {
 		return c.State.Current
 	}
 	return of
 }
 
 func (c scene) place(id meeting.ItemID, numbers map[meeting.ItemID]string) Place {
-	return Place{ID: id, Number: numbers[id], Title: c.State.Brief(id).Title, Running: id != "" && id == c.State.Current, Notes: len(c.State.Desks[id].Notes)}
+	return Place{ID: id, Number: numbers[id], Title: c.State.ItemDetails(id).Title, Running: id != "" && id == c.State.Current, Notes: len(c.State.Secretariat[id].Notes)}
 }
 
 // rows are the newest notes of one item, or with "" of all that are seen.
 func (c scene) rows(of meeting.ItemID, most int) (out []Row, total int) {
 	numbers := c.State.Numbers()
 	left := map[meeting.ItemID][]desk.Note{}
-	for item, d := range c.State.Desks {
+	for item, d := range c.State.Secretariat {
 		if of == "" || of == item {
 			left[item] = d.Notes
 			total += len(d.Notes)
@@ -133,7 +133,7 @@ func (c scene) rows(of meeting.ItemID, most int) (out []Row, total int) {
 		notes := left[newest]
 		n := notes[len(notes)-1]
 		left[newest] = notes[:len(notes)-1]
-		row := Row{ID: n.ID, Item: newest, Number: numbers[newest], At: n.At, Speaker: c.Name(n.Speaker), Text: n.Text, Mended: !n.Mended.IsZero()}
+		row := Row{ID: n.ID, Item: newest, Number: numbers[newest], At: n.At, Speaker: c.Name(n.Speaker), Text: n.Text, Mended: !n.EditedAt.IsZero()}
 		if n.By != c.Me {
 			row.By = c.Name(n.By)
 		}
@@ -160,7 +160,7 @@ func (c *Noting) NotePlaces(id string) []Place {
 	numbers := s.State.Numbers()
 	var out []Place
 	for _, item := range s.State.Agenda {
-		if s.State.MaySeeDesk(s.Me, item) {
+		if s.State.MaySeeSecretariat(s.Me, item) {
 			out = append(out, s.place(item, numbers))
 		}
 	}
@@ -204,7 +204,7 @@ func (c *Noting) TakeNote(id string, of meeting.ItemID, text string) (code strin
 
 // MendNote corrects the text of a note.
 func (c *Noting) MendNote(id string, r Row, text string) (code string) {
-	return c.device.Submit(id, r.Item, meeting.MendNote{Item: r.Item, Note: r.ID, Text: text})
+	return c.device.Submit(id, r.Item, meeting.EditNote{Item: r.Item, Note: r.ID, Text: text})
 }
 
 // RemoveNote takes a note away; RestoreNote brings it back.

@@ -14,7 +14,7 @@ import (
 type AnswerRow struct {
 	device.PersonRow
 	Member bool
-	Answer meeting.Answer // Reply "" : none yet
+	Answer meeting.RSVP // Reply "" : none yet
 	// NotedBy names the secretary who noted the answer down, "" where the
 	// person gave it himself.
 	NotedBy string
@@ -44,7 +44,7 @@ func (c *Preparing) RemindInvited(id string) (code string) {
 func (c scene) answers() AnswersView {
 	out := AnswersView{CanNote: c.State.People[c.Me].Has(meeting.Secretary) && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed, Reminded: c.State.Reminded}
 	for _, p := range agenda.ByPrecedence(c.State) {
-		if !p.Asked() {
+		if !p.ExpectsRSVP() {
 			continue
 		}
 		row := AnswerRow{PersonRow: agenda.ParticipantOf(p), Member: p.Member, Answer: c.State.AnswerOf(p.Person)}
@@ -77,7 +77,7 @@ func (c *Preparing) AddStandIn(id string, of meeting.PersonID, account roster.Pe
 	s := c.device.Seen().Meetings[id]
 	p := meeting.Participant{Person: account.ID, Name: account.Name, Position: account.Position, Unit: account.Unit, Order: account.Order, StandInFor: of}
 	if s.People[of].Has(meeting.Guest) {
-		p.Functions = []meeting.Function{meeting.Guest}
+		p.Roles = []meeting.Role{meeting.Guest}
 	}
 	if code = c.SetParticipant(id, p); code != "" {
 		return code

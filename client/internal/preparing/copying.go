@@ -70,7 +70,7 @@ func (c *Preparing) fill(id string, v session.View, s meeting.State, documents b
 		}
 		p.StandInFor = ""
 		if p.Person == v.Me.ID && !p.Has(meeting.Secretary) {
-			p.Functions = append([]meeting.Function{meeting.Secretary}, p.Functions...)
+			p.Roles = append([]meeting.Role{meeting.Secretary}, p.Roles...)
 		}
 		if code := c.device.Submit(id, "", meeting.SetParticipant{Participant: p}); code != "" {
 			return code
@@ -95,7 +95,7 @@ func (c *Preparing) fill(id string, v session.View, s meeting.State, documents b
 // copyItem adds one item of an earlier meeting, below the copy of its parent
 // where there is one. Only who is in the new meeting can report or be in its
 // audience.
-func (c *Preparing) copyItem(id string, s meeting.State, old, parent meeting.ItemID, brief meeting.Brief, in map[meeting.PersonID]bool, documents bool) (meeting.ItemID, string) {
+func (c *Preparing) copyItem(id string, s meeting.State, old, parent meeting.ItemID, brief meeting.ItemDetails, in map[meeting.PersonID]bool, documents bool) (meeting.ItemID, string) {
 	i := s.Items[old]
 	if !in[brief.Reporter] {
 		brief.Reporter = ""
@@ -107,7 +107,7 @@ func (c *Preparing) copyItem(id string, s meeting.State, old, parent meeting.Ite
 		}
 	}
 	item := meeting.ItemID(uuid.NewString())
-	code := c.device.Submit(id, "", meeting.AddItem{ID: item, Parent: parent, Type: i.Kind, Brief: brief, Minutes: i.Minutes,
+	code := c.device.Submit(id, "", meeting.AddItem{ID: item, Parent: parent, Type: i.Kind, Details: brief, Minutes: i.Minutes,
 		Restricted: i.Restricted, Audience: audience, Wider: i.Wider})
 	if code != "" || !documents {
 		return item, code
@@ -124,11 +124,11 @@ func (c *Preparing) copyItem(id string, s meeting.State, old, parent meeting.Ite
 }
 
 // itemBrief is an item's own text as far as it is on this device.
-func itemBrief(s meeting.State, id meeting.ItemID) (meeting.Brief, bool) {
+func itemBrief(s meeting.State, id meeting.ItemID) (meeting.ItemDetails, bool) {
 	i := s.Items[id]
 	if !i.Restricted {
-		return i.Brief, true
+		return i.Details, true
 	}
 	content, ok := s.Contents[id]
-	return content.Brief, ok && content.Brief.Title != ""
+	return content.Details, ok && content.Details.Title != ""
 }

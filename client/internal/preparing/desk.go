@@ -51,7 +51,7 @@ func deskView(v session.View, id string, uploads []Upload, clock time.Time) Desk
 	if !s.Starts.IsZero() {
 		out.Due, out.DueDays = dueDay(v.Roster.DaysOff, s.Description.Kind, s.Starts.Local())
 		out.Overdue = after(c.Now.Local(), out.Due)
-		out.DueUnsure = !v.Roster.DaysOff.Known(out.Due) || !v.Roster.DaysOff.Known(s.Starts)
+		out.DueUnsure = !v.Roster.DaysOff.HasSchedule(out.Due) || !v.Roster.DaysOff.HasSchedule(s.Starts)
 	}
 	out.Answers = c.answers()
 	out.Papers = c.papers(out.Items)
@@ -113,7 +113,7 @@ func (c scene) checks(v DeskView) []Check {
 	if v.Members > 0 && !slices.ContainsFunc(v.People, func(p ParticipantRow) bool { return p.Chairman }) {
 		out = append(out, Check{Key: "desk.lacking_chairman"})
 	}
-	if v.Members > 0 && len(c.View.Roster.Rules) == 0 && c.View.Me.Desk {
+	if v.Members > 0 && len(c.View.Roster.Rules) == 0 && c.View.Me.Admin {
 		out = append(out, Check{Key: "desk.lacking_rules"})
 	}
 	if !c.anybodyElse() {
@@ -188,8 +188,8 @@ func (f MeetingForm) description() meeting.Description {
 	return meeting.Description{Title: f.Title, Kind: f.Kind, Place: f.Place, Starts: f.Starts, Ends: f.Ends, Address: f.Address}
 }
 
-func (f ItemForm) brief() meeting.Brief {
-	return meeting.Brief{Title: f.Title, Unit: f.Unit, Reporter: f.Reporter}
+func (f ItemForm) brief() meeting.ItemDetails {
+	return meeting.ItemDetails{Title: f.Title, Unit: f.Unit, Reporter: f.Reporter}
 }
 
 // FormOf gives an item's own fields, for editing.

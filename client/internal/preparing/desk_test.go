@@ -22,7 +22,7 @@ func TestADraftTellsWhatItLacks(t *testing.T) {
 	if got, want := keys(), []string{"desk.lacking_chair", "desk.lacking_items", "desk.lacking_chairman", "desk.lacking_rules"}; !slices.Equal(got, want) {
 		t.Errorf("empty: %v, want %v", got, want)
 	}
-	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Functions: []meeting.Function{meeting.Chair}}})
+	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Roles: []meeting.Role{meeting.Chair}}})
 	m.Item("1", 0)
 	if got, want := keys(), []string{"desk.lacking", "desk.lacking_reporter", "desk.lacking_chairman", "desk.lacking_rules"}; !slices.Equal(got, want) {
 		t.Errorf("an item without documents: %v, want %v", got, want)
@@ -43,7 +43,7 @@ func TestADraftTellsWhatItLacks(t *testing.T) {
 func TestGuestsThatWouldGetNothingAreTold(t *testing.T) {
 	m := agendatest.New(t)
 	for _, id := range []meeting.PersonID{"khach", "moi"} {
-		m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Functions: []meeting.Function{meeting.Guest}}})
+		m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Roles: []meeting.Role{meeting.Guest}}})
 	}
 	m.Item("1", 3)
 	m.Item("2", 3)

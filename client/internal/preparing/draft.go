@@ -46,7 +46,7 @@ func (c *Preparing) BringBackMeeting(id string) (code string) {
 // agenda or of its parent's sub-items.
 func (c *Preparing) AddItem(id string, f ItemForm, before meeting.ItemID) (item meeting.ItemID, code string) {
 	item = meeting.ItemID(uuid.NewString())
-	code = c.device.Submit(id, "", meeting.AddItem{ID: item, Parent: f.Parent, Before: before, Type: f.Kind, Brief: f.brief(), Minutes: f.Minutes,
+	code = c.device.Submit(id, "", meeting.AddItem{ID: item, Parent: f.Parent, Before: before, Type: f.Kind, Details: f.brief(), Minutes: f.Minutes,
 		Restricted: f.Restricted, Audience: f.Audience, Wider: f.Wider})
 	if code != "" {
 		return "", code
@@ -56,7 +56,7 @@ func (c *Preparing) AddItem(id string, f ItemForm, before meeting.ItemID) (item 
 
 // SetItem replaces an item's text and plan; its audience stays.
 func (c *Preparing) SetItem(id string, item meeting.ItemID, f ItemForm) (code string) {
-	return c.device.Submit(id, item, meeting.ChangeItem{ID: item, Type: f.Kind, Brief: f.brief(), Minutes: f.Minutes})
+	return c.device.Submit(id, item, meeting.ChangeItem{ID: item, Type: f.Kind, Details: f.brief(), Minutes: f.Minutes})
 }
 
 // MoveItem puts an item with its sub-items below a parent, or ("") on the

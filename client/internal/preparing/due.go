@@ -66,7 +66,7 @@ func (c scene) late(v DeskView) Check {
 func alone(v DeskView) Check {
 	out := Check{Key: "desk.lacking_reporter"}
 	for _, i := range v.Items {
-		if i.Readable && i.ReporterID == "" && i.Kind != meeting.Other && i.State == meeting.Waiting {
+		if i.Readable && i.ReporterID == "" && i.Kind != meeting.ItemOther && i.State == meeting.Waiting {
 			out.N++
 			out.Items = append(out.Items, i.ID)
 		}

@@ -49,11 +49,11 @@ func TestChecksOfTimeAndPresenters(t *testing.T) {
 	}
 	intime, late := starts.AddDate(0, 0, -3), starts.AddDate(0, 0, -2)
 	s := meeting.State{Description: meeting.Description{Title: "x", Starts: starts}, Phase: meeting.Draft, Agenda: []meeting.ItemID{"1", "2", "3"},
-		People: map[meeting.PersonID]meeting.Participant{"me": {Person: "me", Functions: []meeting.Function{meeting.Secretary, meeting.Chair}}, "you": {Person: "you", Member: true, Chairman: true}},
+		People: map[meeting.PersonID]meeting.Participant{"me": {Person: "me", Roles: []meeting.Role{meeting.Secretary, meeting.Chair}}, "you": {Person: "you", Member: true, Chairman: true}},
 		Items: map[meeting.ItemID]meeting.AgendaItem{
-			"1": {ID: "1", Kind: meeting.Report, State: meeting.Waiting, Brief: meeting.Brief{Title: "a", Reporter: "you"}},
-			"2": {ID: "2", Kind: meeting.Discuss, State: meeting.Waiting, Brief: meeting.Brief{Title: "b"}},
-			"3": {ID: "3", Kind: meeting.Other, State: meeting.Waiting, Brief: meeting.Brief{Title: "c"}}},
+			"1": {ID: "1", Kind: meeting.ItemReport, State: meeting.Waiting, Details: meeting.ItemDetails{Title: "a", Reporter: "you"}},
+			"2": {ID: "2", Kind: meeting.ItemDiscussion, State: meeting.Waiting, Details: meeting.ItemDetails{Title: "b"}},
+			"3": {ID: "3", Kind: meeting.ItemOther, State: meeting.Waiting, Details: meeting.ItemDetails{Title: "c"}}},
 		Contents: map[meeting.ItemID]meeting.Content{"1": {Documents: []meeting.Document{doc("a", intime), doc("b", intime, late)}}, "2": {Documents: []meeting.Document{doc("c", late)}}, "3": {Documents: []meeting.Document{doc("d", intime)}}}}
 	v := session.View{Meetings: map[string]meeting.State{"m": s}}
 	v.Me.ID = "me"

@@ -20,7 +20,7 @@ import (
 
 // HandInRow is an item for which this person prepares the documents.
 type HandInRow struct {
-	protocol.ToHandIn
+	protocol.SubmissionRequest
 	// Late: something is still to come, and the last day is over.
 	Late bool
 	// Uploads are the files on their way.
@@ -33,7 +33,7 @@ func (c *Preparing) HandIns() []HandInRow {
 	today := dayIn(v.Now(c.device.Now()))
 	out := make([]HandInRow, 0, len(v.ToHandIn))
 	for _, x := range v.ToHandIn {
-		row := HandInRow{ToHandIn: x, Late: x.Awaited && x.Due < today}
+		row := HandInRow{SubmissionRequest: x, Late: x.Awaited && x.Due < today}
 		for _, u := range c.uploadsOf(x.Meeting, true) {
 			if string(u.Item) == x.Item {
 				row.Uploads = append(row.Uploads, u)
@@ -59,15 +59,15 @@ func (c *Preparing) HandIn(id string, item meeting.ItemID, f File) {
 // any goroutine.
 func (c *Preparing) TakeBack(id, item, paper string, done func(code string)) {
 	c.device.Background(func(ctx context.Context, s *session.Server) {
-		done(device.Code(s.Command(ctx, id, uuid.NewString(), meeting.TakeBackPaper{Item: meeting.ItemID(item), Paper: desk.PaperID(paper)})))
+		done(device.Code(s.Command(ctx, id, uuid.NewString(), meeting.WithdrawSubmission{Item: meeting.ItemID(item), Submission: desk.SubmissionID(paper)})))
 	}, done)
 }
 
 // handIn says that the file is there. The command has the upload's id, so that a
 // repeat hands nothing in twice.
-func handIn(in *device.Stay, u *sending, got protocol.Uploaded) string {
+func handIn(in *device.Stay, u *sending, got protocol.UploadResponse) string {
 	return device.Code(in.Session.Server().Command(in.Context, u.meeting, u.ID,
-		meeting.HandIn{Item: u.Item, Paper: desk.PaperID(u.ID), Hash: got.Hash, Name: got.Name}))
+		meeting.Submit{Item: u.Item, Submission: desk.SubmissionID(u.ID), Hash: got.Hash, Name: got.Name}))
 }
 
 // PapersRow is what an item's documents wait for, for the desk.
@@ -87,7 +87,7 @@ type PapersRow struct {
 
 // PaperRow is a document that was handed in.
 type PaperRow struct {
-	desk.Handin
+	desk.Submission
 	Name string // of who handed it in
 	File string // the file's name
 	// Next is the document that it would become the next version of, with its title;
@@ -102,19 +102,19 @@ func (c scene) papers(items []agenda.ItemRow) []PapersRow {
 	today, s := dayIn(c.Now), c.State
 	var out []PapersRow
 	for _, i := range items {
-		d, known := s.Desks[i.ID]
+		d, known := s.Secretariat[i.ID]
 		if !known || !i.Readable {
 			continue
 		}
 		asked, _ := s.Person(d.Request.From)
 		row := PapersRow{Item: i.ID, Number: i.Number, Title: i.Title, From: d.Request.From, Due: d.Request.Due, Name: asked.Name,
-			Reminded: d.Request.Reminded, Awaited: s.Awaits(i.ID)}
+			Reminded: d.Request.Reminded, Awaited: s.AwaitsSubmission(i.ID)}
 		row.Late = row.Awaited && row.Due < today
-		for _, p := range d.Papers {
-			if p.State == desk.HandedIn && s.TakesPapers(i.ID) {
+		for _, p := range d.Submissions {
+			if p.State == desk.Submitted && s.AcceptsSubmissions(i.ID) {
 				by, _ := s.Person(p.By)
 				next := nextOf(s.Contents[i.ID], p.Name)
-				row.Waiting = append(row.Waiting, PaperRow{Handin: p, File: p.Name, Name: by.Name, Next: next.ID, NextTitle: next.Title})
+				row.Waiting = append(row.Waiting, PaperRow{Submission: p, File: p.Name, Name: by.Name, Next: next.ID, NextTitle: next.Title})
 			}
 		}
 		if row.From != "" || len(row.Waiting) > 0 {
@@ -146,29 +146,29 @@ func nextOf(c meeting.Content, name string) meeting.Document {
 // AskPapers names who prepares an item's documents until a day (2006-01-02);
 // nobody with "".
 func (c *Preparing) AskPapers(id string, item meeting.ItemID, from meeting.PersonID, due string) (code string) {
-	return c.device.Submit(id, item, meeting.AskPapers{Item: item, From: from, Due: due})
+	return c.device.Submit(id, item, meeting.RequestSubmission{Item: item, From: from, Due: due})
 }
 
 // RemindPapers asks him again.
 func (c *Preparing) RemindPapers(id string, item meeting.ItemID) (code string) {
-	return c.device.Submit(id, item, meeting.RemindPapers{Item: item})
+	return c.device.Submit(id, item, meeting.RemindSubmitter{Item: item})
 }
 
 // AcceptPaper makes what was handed in a document of the item, or the next version
 // of one with that file's name.
-func (c *Preparing) AcceptPaper(id string, item meeting.ItemID, paper desk.PaperID, title, kind string) (code string) {
+func (c *Preparing) AcceptPaper(id string, item meeting.ItemID, paper desk.SubmissionID, title, kind string) (code string) {
 	s := c.device.Seen().Meetings[id]
-	p, _ := s.Desks[item].Papers.Find(paper)
+	p, _ := s.Secretariat[item].Submissions.Find(paper)
 	doc := meeting.DocumentID(paper)
 	if next := nextOf(s.Contents[item], p.Name); next.ID != "" {
 		doc = next.ID
 	}
-	return c.device.Submit(id, item, meeting.AcceptPaper{Item: item, Paper: paper, Document: doc, Title: title, Type: kind})
+	return c.device.Submit(id, item, meeting.AcceptSubmission{Item: item, Submission: paper, Document: doc, Title: title, Type: kind})
 }
 
 // ReturnPaper gives it back with a word.
-func (c *Preparing) ReturnPaper(id string, item meeting.ItemID, paper desk.PaperID, word string) (code string) {
-	return c.device.Submit(id, item, meeting.ReturnPaper{Item: item, Paper: paper, Text: word})
+func (c *Preparing) ReturnPaper(id string, item meeting.ItemID, paper desk.SubmissionID, word string) (code string) {
+	return c.device.Submit(id, item, meeting.ReturnSubmission{Item: item, Submission: paper, Text: word})
 }
 
 // PaperPage draws a page of what was handed in. done is called once, on any

@@ -74,7 +74,7 @@ type MeetingForm struct {
 	Place   string
 	Starts  time.Time
 	Ends    time.Time
-	Address meeting.Address
+	Address meeting.FormOfAddress
 }
 
 // ItemForm is what a secretary fills in for an agenda item.

@@ -27,7 +27,7 @@ type PeopleView struct {
 // People is the room's roster.
 func (c *Office) People() PeopleView {
 	v := c.device.Seen()
-	out := PeopleView{Status: agenda.StatusOf(v), Room: v.Roster.Name, Lists: v.Roster.Lists, CanEdit: v.Me.Desk}
+	out := PeopleView{Status: agenda.StatusOf(v), Room: v.Roster.Name, Lists: v.Roster.Lists, CanEdit: v.Me.Admin}
 	for _, p := range v.Roster.Sorted() {
 		out.People = append(out.People, device.PersonOf(p))
 	}
@@ -43,7 +43,7 @@ func (c *Office) AddPerson(p roster.Person, pin string, to roster.Contact, done 
 		p.ID = meeting.PersonID(uuid.NewString())
 	}
 	c.request(done, func(ctx context.Context, s *session.Server) error {
-		return s.AddPerson(ctx, protocol.NewPerson{Person: p, PIN: pin, Contact: to})
+		return s.AddPerson(ctx, protocol.CreatePersonRequest{Person: p, PIN: pin, Contact: to})
 	})
 	return p.ID
 }
@@ -82,7 +82,7 @@ func (c *Office) NameRoom(name string, done func(code string)) {
 // SetList replaces one of the room's lists of words.
 func (c *Office) SetList(list roster.ListName, entries []string, done func(code string)) {
 	c.request(done, func(ctx context.Context, s *session.Server) error {
-		return s.SetList(ctx, list, protocol.WordList{Entries: entries})
+		return s.SetList(ctx, list, protocol.SuggestionList{Entries: entries})
 	})
 }
 
@@ -90,7 +90,7 @@ func (c *Office) SetList(list roster.ListName, entries []string, done func(code 
 // begins with.
 func (c *Office) ResetList(list roster.ListName, done func(code string)) {
 	c.request(done, func(ctx context.Context, s *session.Server) error {
-		return s.SetList(ctx, list, protocol.WordList{Defaults: true})
+		return s.SetList(ctx, list, protocol.SuggestionList{Defaults: true})
 	})
 }
 

@@ -24,7 +24,7 @@ type PINs struct {
 	// above 0, PrintPINs tries again.
 	Ended bool
 
-	set []protocol.Slip
+	set []protocol.PINHandout
 }
 
 // weakTries is how often another PIN is made where the server finds one weak,
@@ -47,7 +47,7 @@ func (c *Office) SetPINs(people []meeting.PersonID, newPIN func() string, told f
 			switch code := device.Code(err); code {
 			case "":
 				p.Done++
-				p.set = append(p.set, protocol.Slip{Person: string(who), PIN: pin})
+				p.set = append(p.set, protocol.PINHandout{Person: string(who), PIN: pin})
 			default:
 				p.Failed, p.Code = append(p.Failed, who), code
 			}
@@ -90,7 +90,7 @@ func (c *Office) PrintPINs(p PINs, told func(PINs)) {
 func (c *Office) print(ctx context.Context, s *session.Server, p PINs, told func(PINs)) {
 	p.Ended = true
 	if p.Done > 0 {
-		paper, err := s.Slips(ctx, protocol.Slips{Address: strings.TrimPrefix(c.device.Door().Join, "https://"), Slips: p.set})
+		paper, err := s.Slips(ctx, protocol.PINHandoutRequest{Address: strings.TrimPrefix(c.device.Door().Join, "https://"), Handouts: p.set})
 		if err != nil {
 			p.Code = device.Code(err)
 		} else {

@@ -24,7 +24,7 @@ func (c *Preparing) ReviewTasks(id string, done func(item meeting.ItemID, code s
 			return
 		}
 		done(c.review(id, File{
-			Name: task.Review + ".pdf", Title: task.Review, Size: int64(len(data)),
+			Name: task.ReviewTitle + ".pdf", Title: task.ReviewTitle, Size: int64(len(data)),
 			Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil },
 		}))
 	}, func(code string) { done("", code) })
@@ -43,11 +43,11 @@ func (c *Preparing) review(id string, list File) (item meeting.ItemID, code stri
 	}
 	state := c.device.Seen().Meetings[id]
 	for _, at := range state.Agenda {
-		if state.Contents[at].Brief.Title != task.Review {
+		if state.Contents[at].Details.Title != task.ReviewTitle {
 			continue
 		}
 		for _, doc := range state.Contents[at].Documents {
-			if doc.Title == task.Review {
+			if doc.Title == task.ReviewTitle {
 				c.ReplaceFile(id, at, doc.ID, list)
 				return at, ""
 			}
@@ -59,7 +59,7 @@ func (c *Preparing) review(id string, list File) (item meeting.ItemID, code stri
 	if len(state.Agenda) > 0 && (state.Phase == meeting.Draft || state.Phase == meeting.Published) {
 		first = state.Agenda[0]
 	}
-	if item, code = c.AddItem(id, ItemForm{Title: task.Review, Kind: meeting.Report}, first); code == "" {
+	if item, code = c.AddItem(id, ItemForm{Title: task.ReviewTitle, Kind: meeting.ItemReport}, first); code == "" {
 		c.AttachFile(id, item, list)
 	}
 	return item, code

@@ -14,9 +14,9 @@ import (
 // However often somebody asks for the list of tasks, it is sent once.
 func TestTheListForAReviewIsSentOnce(t *testing.T) {
 	m := agendatest.New(t)
-	m.Do("van", meeting.AddItem{ID: "1", Type: meeting.Report, Brief: meeting.Brief{Title: task.Review}})
+	m.Do("van", meeting.AddItem{ID: "1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: task.ReviewTitle}})
 	c := New(devicetest.New(t, m.View("van"), agendatest.Noon))
-	list := File{Name: task.Review + ".pdf", Title: task.Review}
+	list := File{Name: task.ReviewTitle + ".pdf", Title: task.ReviewTitle}
 	last := ""
 	for _, x := range []struct {
 		before UploadStage

@@ -42,7 +42,7 @@ type RulesView struct {
 // YearRow is how a year's working days are counted.
 type YearRow struct {
 	Year int
-	workday.Notice
+	workday.Schedule
 	// Entered: the office has entered the notice; Known: it is known without.
 	Entered, Known bool
 }
@@ -60,7 +60,7 @@ func yearsOff(off workday.Calendar, now time.Time) (out []YearRow) {
 	for _, year := range years {
 		_, entered := off[year]
 		day := time.Date(year, time.January, 1, 0, 0, 0, 0, workday.Zone)
-		out = append(out, YearRow{Year: year, Notice: off.Of(year), Entered: entered, Known: off.Known(day)})
+		out = append(out, YearRow{Year: year, Schedule: off.ScheduleFor(year), Entered: entered, Known: off.HasSchedule(day)})
 	}
 	return out
 }
@@ -72,14 +72,14 @@ var exampleSizes = []int{19, 20}
 // Rules are the rules that votes can be decided by.
 func (c *Office) Rules() RulesView {
 	v := c.device.Seen()
-	out := RulesView{Status: agenda.StatusOf(v), CanEdit: v.Me.Desk}
+	out := RulesView{Status: agenda.StatusOf(v), CanEdit: v.Me.Admin}
 	out.Years = yearsOff(v.Roster.DaysOff, v.Now(c.device.Now()))
 	for _, r := range v.Roster.SortedRules() {
 		out.Own = append(out.Own, RuleRowOf(r))
 	}
-	for _, r := range poll.Sets() {
+	for _, r := range poll.BuiltinRules() {
 		if r.Need != (poll.Share{}) {
-			out.Built = append(out.Built, RuleRow{Name: poll.Phrase{Key: "vote.set." + r.Set}, Source: r.Standing(), Needs: r.Need.Phrase(r.Base), Examples: r.Examples(exampleSizes...)})
+			out.Built = append(out.Built, RuleRow{Name: poll.Phrase{Key: "vote.set." + r.Set}, Source: r.SourceWithStatus(), Needs: r.Need.Phrase(r.Base), Examples: r.Examples(exampleSizes...)})
 		}
 	}
 	return out
@@ -87,8 +87,8 @@ func (c *Office) Rules() RulesView {
 
 // RuleRowOf puts a rule into words, also one that is being entered.
 func RuleRowOf(r roster.Rule) RuleRow {
-	p := poll.OfRoom(r)
-	return RuleRow{Rule: r, Name: poll.Said(r.Name), Source: p.Phrase(), Needs: p.Need.Phrase(p.Base), Examples: p.Examples(exampleSizes...)}
+	p := poll.RuleFromRoster(r)
+	return RuleRow{Rule: r, Name: poll.Literal(r.Name), Source: p.Phrase(), Needs: p.Need.Phrase(p.Base), Examples: p.Examples(exampleSizes...)}
 }
 
 // SetRule enters a rule, where its id is "", or changes one.
@@ -105,7 +105,7 @@ func (c *Office) RemoveRule(id roster.RuleID, done func(code string)) {
 }
 
 // SetDaysOff enters the notice of a year's days off.
-func (c *Office) SetDaysOff(year int, n workday.Notice, done func(code string)) {
+func (c *Office) SetDaysOff(year int, n workday.Schedule, done func(code string)) {
 	c.request(done, func(ctx context.Context, s *session.Server) error { return s.SetDaysOff(ctx, year, n) })
 }
 

@@ -14,11 +14,11 @@ type SignInQuery = session.SignInQuery
 
 // SignIns fetches a part of the log of sign-ins, for the room's secretaries.
 // done is called once, on any goroutine.
-func (c *Office) SignIns(q SignInQuery, done func(found protocol.SignIns, code string)) {
+func (c *Office) SignIns(q SignInQuery, done func(found protocol.SignInLog, code string)) {
 	c.device.Background(func(ctx context.Context, s *session.Server) {
 		found, err := s.SignIns(ctx, q)
 		done(found, device.Code(err))
-	}, func(code string) { done(protocol.SignIns{}, code) })
+	}, func(code string) { done(protocol.SignInLog{}, code) })
 }
 
 // SignInTable fetches the log as a table that spreadsheets read. done is

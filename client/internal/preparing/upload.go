@@ -46,7 +46,7 @@ type sending struct {
 	replaces bool
 	handsIn  bool // for the secretaries to approve
 	// then takes what is there, where it is for nothing of a meeting.
-	then   func(got protocol.Uploaded) (code string)
+	then   func(got protocol.UploadResponse) (code string)
 	file   File
 	cancel context.CancelFunc // set while it is being sent
 	rests  bool               // before the next try
@@ -85,7 +85,7 @@ func (c *Preparing) send(upload, id string, item meeting.ItemID, doc meeting.Doc
 // SendFile sends a file that is not a meeting's, under an id that the caller chose;
 // then is called when it is there, on any goroutine. FilesOf lists those of one
 // purpose that are on their way.
-func (c *Preparing) SendFile(upload, purpose string, f File, then func(got protocol.Uploaded) (code string)) {
+func (c *Preparing) SendFile(upload, purpose string, f File, then func(got protocol.UploadResponse) (code string)) {
 	u := newSending(upload, purpose, "", f)
 	u.then = then
 	c.start(u)
@@ -181,7 +181,7 @@ func (c *Preparing) sendNext() {
 	})
 }
 
-func (c *Preparing) sendOne(ctx context.Context, in *device.Stay, u *sending) (protocol.Uploaded, error) {
+func (c *Preparing) sendOne(ctx context.Context, in *device.Stay, u *sending) (protocol.UploadResponse, error) {
 	return in.Session.Server().Upload(ctx, session.Sending{ID: u.ID, Name: u.file.Name, Size: u.file.Size, Again: u.begun, Open: u.file.Open,
 		Progress: func(n int64) {
 			c.mu.Lock()
@@ -196,7 +196,7 @@ func (c *Preparing) sendOne(ctx context.Context, in *device.Stay, u *sending) (p
 
 // sent takes the outcome: the document is attached, or the upload waits for
 // the network, or it failed.
-func (c *Preparing) sent(in *device.Stay, u *sending, got protocol.Uploaded, err error) {
+func (c *Preparing) sent(in *device.Stay, u *sending, got protocol.UploadResponse, err error) {
 	code := device.Code(err)
 	c.mu.Lock()
 	u.cancel = nil
@@ -214,7 +214,7 @@ func (c *Preparing) sent(in *device.Stay, u *sending, got protocol.Uploaded, err
 	c.mu.Lock()
 	switch {
 	case code == "":
-		u.Stage, u.LacksLetters, u.Pages, u.Replaced = UploadDone, got.LacksLetters, got.Pages, got.Replaced
+		u.Stage, u.LacksLetters, u.Pages, u.Replaced = UploadDone, got.MissingGlyphs, got.Pages, got.SubstitutedFonts
 		if !u.Tells() || u.then != nil {
 			c.uploads = slices.DeleteFunc(c.uploads, func(o *sending) bool { return o == u })
 		}
@@ -246,7 +246,7 @@ func (c *Preparing) rest(in *device.Stay, u *sending) {
 	c.mu.Unlock()
 }
 
-func (c *Preparing) attach(in *device.Stay, u *sending, got protocol.Uploaded) string {
+func (c *Preparing) attach(in *device.Stay, u *sending, got protocol.UploadResponse) string {
 	if u.then != nil {
 		return u.then(got)
 	}

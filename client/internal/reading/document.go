@@ -112,9 +112,9 @@ func hasVersion(s meeting.State, item meeting.ItemID, hash string) bool {
 }
 
 // handedIn reports whether this person handed the file in himself: he reads it before anybody has approved it.
-func handedIn(all []protocol.ToHandIn, id string, item meeting.ItemID, hash string) bool {
-	return slices.ContainsFunc(all, func(x protocol.ToHandIn) bool {
-		return x.Meeting == id && x.Item == string(item) && slices.ContainsFunc(x.Papers, func(p protocol.Paper) bool { return p.Hash == hash })
+func handedIn(all []protocol.SubmissionRequest, id string, item meeting.ItemID, hash string) bool {
+	return slices.ContainsFunc(all, func(x protocol.SubmissionRequest) bool {
+		return x.Meeting == id && x.Item == string(item) && slices.ContainsFunc(x.Submissions, func(p protocol.Submission) bool { return p.Hash == hash })
 	})
 }
 

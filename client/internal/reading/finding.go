@@ -46,7 +46,7 @@ type MeetingsFound struct {
 	Code string
 	// Exact: accents count, because some were typed.
 	Exact    bool
-	Meetings []protocol.FoundMeeting
+	Meetings []protocol.MeetingMatch
 	// More: FindMore goes on.
 	More bool
 	// Kept: without the server, only what is on the device was searched.
@@ -73,7 +73,7 @@ func (c *Reading) Units() (out []string) {
 			out = append(out, p.Unit)
 		}
 	}
-	slices.SortFunc(out, func(a, b string) int { return cmp.Or(cmp.Compare(text.ListKey(a), text.ListKey(b)), cmp.Compare(a, b)) })
+	slices.SortFunc(out, func(a, b string) int { return cmp.Or(cmp.Compare(text.SortKey(a), text.SortKey(b)), cmp.Compare(a, b)) })
 	return slices.Compact(out)
 }
 
@@ -122,7 +122,7 @@ func (c *Reading) MeetingsFound() MeetingsFound {
 		return MeetingsFound{}
 	}
 	v, seen := c.finding.view, c.device.Seen()
-	var left []protocol.FoundMeeting
+	var left []protocol.MeetingMatch
 	listed := make(map[string]bool, len(seen.List))
 	for _, m := range seen.List {
 		listed[m.ID] = true
@@ -136,7 +136,7 @@ func (c *Reading) MeetingsFound() MeetingsFound {
 		if here {
 			m = stillFor(c.finding.then[id], s, seen.Me.ID, m)
 		}
-		if len(m.Places) > 0 || v.Typed == "" && (!here || ofUnit(s, seen.Me.ID, v.Among)) {
+		if len(m.Hits) > 0 || v.Typed == "" && (!here || ofUnit(s, seen.Me.ID, v.Among)) {
 			left = append(left, m)
 		}
 	}
@@ -147,16 +147,16 @@ func (c *Reading) MeetingsFound() MeetingsFound {
 // ofUnit reports whether a person may know of an item of the unit that is looked for.
 func ofUnit(s meeting.State, who meeting.PersonID, in Among) bool {
 	q, asked := text.ParseQuery(in.Unit)
-	return !asked || index.New(s).OfUnit(s, who, q)
+	return !asked || index.New(s).MatchesUnit(s, who, q)
 }
 
 // stillFor leaves of a meeting what a person may see now. Of the number of pages
 // nobody knows which items they are in: where one may have been closed to him since
 // then, only the places are counted.
-func stillFor(then, now meeting.State, who meeting.PersonID, m protocol.FoundMeeting) protocol.FoundMeeting {
-	var left []protocol.FoundPlace
+func stillFor(then, now meeting.State, who meeting.PersonID, m protocol.MeetingMatch) protocol.MeetingMatch {
+	var left []protocol.MeetingHit
 	pages := 0
-	for _, p := range m.Places {
+	for _, p := range m.Hits {
 		if p.Item == "" || now.MaySee(who, meeting.ItemID(p.Item)) {
 			left = append(left, p)
 			if p.In == protocol.InPage {
@@ -164,14 +164,14 @@ func stillFor(then, now meeting.State, who meeting.PersonID, m protocol.FoundMee
 			}
 		}
 	}
-	closed := len(left) < len(m.Places)
+	closed := len(left) < len(m.Hits)
 	if !then.Exists() {
 		then.Agenda = now.Agenda // nobody knows what was closed to him already
 	}
 	for _, i := range then.Agenda {
 		closed = closed || !now.MaySee(who, i) && (!then.Exists() || then.MaySee(who, i))
 	}
-	if m.Places = left; closed {
+	if m.Hits = left; closed {
 		m.Pages = pages
 	}
 	return m
@@ -187,7 +187,7 @@ func (c *Reading) findOn(f *finding) {
 	c.device.Go(func() {
 		defer cancel()
 		err := error(&session.Problem{Code: session.CodeNetwork})
-		var found protocol.FoundMeetings
+		var found protocol.MeetingSearchResponse
 		if link := c.device.Seen().Link; link != session.Offline && link != session.Ended {
 			asked := session.MeetingsAsked{Typed: typed, Kind: in.Kind, Unit: in.Unit}
 			asked.After, asked.Before = in.span()
@@ -195,7 +195,7 @@ func (c *Reading) findOn(f *finding) {
 		}
 		if session.CodeOf(err) == session.CodeNetwork && ctx.Err() == nil {
 			c.findHere(ctx, stay.Session, f)
-			found, err = protocol.FoundMeetings{}, nil
+			found, err = protocol.MeetingSearchResponse{}, nil
 		}
 		then := map[string]meeting.State{}
 		for _, m := range found.Meetings {
@@ -242,18 +242,18 @@ func (c *Reading) findHere(ctx context.Context, s *session.Session, f *finding) 
 		if !ofUnit(m, seen.Me.ID, f.view.Among) {
 			continue
 		}
-		one := protocol.FoundMeeting{Meeting: line, Places: index.New(m).Places(m, seen.Me.ID, f.query, protocol.MaxFoundPlaces)}
+		one := protocol.MeetingMatch{Meeting: line, Hits: index.New(m).Find(m, seen.Me.ID, f.query, protocol.MaxMeetingHits)}
 		if f.view.Typed != "" {
 			pagesHere(ctx, s, m, seen.Me.ID, f.query, &one)
 		}
-		if len(one.Places) > 0 || f.view.Typed == "" {
+		if len(one.Hits) > 0 || f.view.Typed == "" {
 			c.found(ctx, f, func() { f.view.Meetings, f.then[line.ID] = append(f.view.Meetings, one), m })
 		}
 	}
 }
 
 // pagesHere adds the pages on the device that have the phrase.
-func pagesHere(ctx context.Context, s *session.Session, m meeting.State, who meeting.PersonID, q text.Query, to *protocol.FoundMeeting) {
+func pagesHere(ctx context.Context, s *session.Session, m meeting.State, who meeting.PersonID, q text.Query, to *protocol.MeetingMatch) {
 	searched := map[string]bool{}
 	for _, item := range m.Agenda {
 		if !m.MaySee(who, item) {
@@ -274,9 +274,9 @@ func pagesHere(ctx context.Context, s *session.Session, m meeting.State, who mee
 				if len(places) == 0 {
 					continue
 				}
-				if to.Pages++; to.Pages <= protocol.MaxFoundPlaces {
+				if to.Pages++; to.Pages <= protocol.MaxMeetingHits {
 					at := places[0]
-					to.Places = append(to.Places, protocol.FoundPlace{In: protocol.InPage, Item: string(item), Number: m.Number(item), Title: d.Title,
+					to.Hits = append(to.Hits, protocol.MeetingHit{In: protocol.InPage, Item: string(item), Number: m.Number(item), Title: d.Title,
 						Document: string(d.ID), Version: v.Number, Page: page, Before: at.Before, Match: at.Match, After: at.After})
 				}
 			}

@@ -14,8 +14,8 @@ func TestTheNumberOfPagesForgetsToo(t *testing.T) { // [H24a]
 		return meeting.State{Phase: meeting.Published, People: map[meeting.PersonID]meeting.Participant{"a": {Person: "a"}},
 			Agenda: []meeting.ItemID{"i1", "i2"}, Items: map[meeting.ItemID]meeting.AgendaItem{"i1": {}, "i2": {Restricted: restricted}}}
 	}
-	page := func(n int) protocol.FoundPlace { return protocol.FoundPlace{In: protocol.InPage, Item: "i1", Page: n} }
-	found := protocol.FoundMeeting{Places: []protocol.FoundPlace{page(1), page(2), page(3)}, Pages: 7}
+	page := func(n int) protocol.MeetingHit { return protocol.MeetingHit{In: protocol.InPage, Item: "i1", Page: n} }
+	found := protocol.MeetingMatch{Hits: []protocol.MeetingHit{page(1), page(2), page(3)}, Pages: 7}
 	for _, c := range []struct {
 		name      string
 		then, now meeting.State
@@ -27,8 +27,8 @@ func TestTheNumberOfPagesForgetsToo(t *testing.T) { // [H24a]
 		{"closed, nobody knows when", meeting.State{}, state(true), 3},
 		{"not closed, nothing known of then", meeting.State{}, state(false), 7},
 	} {
-		if left := stillFor(c.then, c.now, "a", found); left.Pages != c.pages || len(left.Places) != 3 {
-			t.Errorf("%s: %d pages and %d places", c.name, left.Pages, len(left.Places))
+		if left := stillFor(c.then, c.now, "a", found); left.Pages != c.pages || len(left.Hits) != 3 {
+			t.Errorf("%s: %d pages and %d places", c.name, left.Pages, len(left.Hits))
 		}
 	}
 }

@@ -31,7 +31,7 @@ func TestFollowing(t *testing.T) {
 					m.Do("tuong", meeting.GivePresenter{Item: m.State.Current, To: "tuong"})
 				}
 				pages := map[meeting.ItemID]int{"1": 9, "2": 5}[m.State.Current]
-				m.Do("tuong", meeting.Show{Item: m.State.Current, Place: meeting.Place{Document: "doc", Page: rapid.IntRange(1, pages).Draw(t, "page")}})
+				m.Do("tuong", meeting.ShowPage{Item: m.State.Current, PageRef: meeting.PageRef{Document: "doc", Page: rapid.IntRange(1, pages).Draw(t, "page")}})
 				see()
 				if f.Following() && f.At() != f.Presented() {
 					t.Fatalf("following, at %+v instead of %+v", f.At(), f.Presented())
@@ -47,7 +47,7 @@ func TestFollowing(t *testing.T) {
 			},
 			"open": func(t *rapid.T) {
 				item := rapid.SampledFrom([]meeting.ItemID{"1", "2", "none"}).Draw(t, "item")
-				f = f.Open(agenda.Spot{Item: item, Place: meeting.Place{Document: "doc", Page: rapid.IntRange(1, 20).Draw(t, "page")}})
+				f = f.Open(agenda.Spot{Item: item, Place: meeting.PageRef{Document: "doc", Page: rapid.IntRange(1, 20).Draw(t, "page")}})
 				see()
 			},
 			"return": func(t *rapid.T) {
@@ -58,7 +58,7 @@ func TestFollowing(t *testing.T) {
 				}
 			},
 			"recall": func(t *rapid.T) {
-				m.Do("tuong", meeting.Recall{Item: m.State.Current})
+				m.Do("tuong", meeting.RecallFollowers{Item: m.State.Current})
 				see()
 				if !f.Following() {
 					t.Fatal("recalled, and apart")

@@ -39,7 +39,7 @@ type Bookmark struct {
 type places struct {
 	back, forward []agenda.Spot
 	// turned has by document the place that is still to be kept.
-	turned map[meeting.Sheet]meeting.Place
+	turned map[meeting.LayerID]meeting.PageRef
 	rest   *time.Timer // until they are kept
 	keptAt time.Time
 }
@@ -48,7 +48,7 @@ type places struct {
 func (c *Reading) placesOf(id string) *places {
 	p := c.places[id]
 	if p == nil {
-		p = &places{turned: map[meeting.Sheet]meeting.Place{}}
+		p = &places{turned: map[meeting.LayerID]meeting.PageRef{}}
 		c.places[id] = p
 	}
 	return p
@@ -87,7 +87,7 @@ func (c *Reading) keepReading(id string) {
 }
 
 // takeTurned gives what is to be kept. The caller holds the lock.
-func (c *Reading) takeTurned(id string) map[meeting.Sheet]meeting.Place {
+func (c *Reading) takeTurned(id string) map[meeting.LayerID]meeting.PageRef {
 	p := c.places[id]
 	if p == nil || len(p.turned) == 0 {
 		return nil
@@ -96,16 +96,16 @@ func (c *Reading) takeTurned(id string) map[meeting.Sheet]meeting.Place {
 		p.rest.Stop()
 	}
 	out := p.turned
-	p.turned, p.keptAt = map[meeting.Sheet]meeting.Place{}, c.device.Now()
+	p.turned, p.keptAt = map[meeting.LayerID]meeting.PageRef{}, c.device.Now()
 	return out
 }
 
 // sendTurned gives the wishes. A refusal (the outbox is full, or the document
 // is gone) is not worth a word: nothing is lost but where one was. The caller
 // holds keeping, so that the last place is the last to be sent.
-func (c *Reading) sendTurned(id string, turned map[meeting.Sheet]meeting.Place) {
+func (c *Reading) sendTurned(id string, turned map[meeting.LayerID]meeting.PageRef) {
 	for sheet, at := range turned {
-		_ = c.device.SubmitInk(id, sheet, true, meeting.KeepPlace{Item: sheet.Item, Place: at})
+		_ = c.device.SubmitInk(id, sheet, true, meeting.SaveReadingPosition{Item: sheet.Item, PageRef: at})
 	}
 }
 
@@ -118,7 +118,7 @@ func (c *Reading) keepAllReading(in *device.Stay) {
 		c.mu.Unlock()
 		return
 	}
-	all := map[string]map[meeting.Sheet]meeting.Place{}
+	all := map[string]map[meeting.LayerID]meeting.PageRef{}
 	for id := range c.places {
 		all[id] = c.takeTurned(id)
 	}
@@ -161,10 +161,10 @@ func beside(a, b agenda.Spot) bool {
 func (c *Reading) LastPage(id string, item meeting.ItemID, doc meeting.DocumentID) int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	sheet := meeting.Sheet{Item: item, Document: doc}
+	sheet := meeting.LayerID{Item: item, Document: doc}
 	at, ok := c.placesOf(id).turned[sheet]
 	if !ok {
-		last, _ := c.device.Seen().Notes[id].Place(sheet)
+		last, _ := c.device.Seen().Notes[id].Position(sheet)
 		at.Version, at.Page = last.Version, last.Page
 	}
 	if at.Page == 0 {
@@ -223,7 +223,7 @@ func (c *Reading) retrace(id string, which func(*places) (from, to *[]agenda.Spo
 	case at.IsZero():
 		return ""
 	case v.CanTurnForAll && at.Item == v.Spot.Item:
-		return c.device.Submit(id, at.Item, meeting.Show{Item: at.Item, Place: at.Place})
+		return c.device.Submit(id, at.Item, meeting.ShowPage{Item: at.Item, PageRef: at.Place})
 	}
 	c.moveQuietly(id, func(f Follow) Follow { return f.Open(at) })
 	return ""
@@ -252,16 +252,16 @@ func (c *Reading) ToggleBookmark(id string) (code string) {
 
 // SetBookmark marks a page, or takes its mark away.
 func (c *Reading) SetBookmark(id string, at agenda.Spot, on bool) (code string) {
-	return c.device.SubmitInk(id, agenda.SheetAt(at), true, meeting.MarkPage{Item: at.Item, Place: at.Place, On: on})
+	return c.device.SubmitInk(id, agenda.SheetAt(at), true, meeting.BookmarkPage{Item: at.Item, PageRef: at.Place, On: on})
 }
 
 // marksOn are the marks of a document by the page on which they are on one of
 // its versions: those of that version, and those of earlier ones whose page has
 // a sure place there; under 0 the others of earlier ones. The caller holds the
 // lock.
-func (c *Reading) marksOn(id string, sheet meeting.Sheet, version int) map[int][]notes.Place {
-	out := map[int][]notes.Place{}
-	for _, mark := range c.device.Seen().Notes[id].Marks(sheet) {
+func (c *Reading) marksOn(id string, sheet meeting.LayerID, version int) map[int][]notes.Position {
+	out := map[int][]notes.Position{}
+	for _, mark := range c.device.Seen().Notes[id].Bookmarks(sheet) {
 		if mark.Version <= version {
 			page, _ := c.agenda.PageOn(id, sheet, mark.Version, mark.Page, version)
 			out[page] = append(out[page], mark)
@@ -280,8 +280,8 @@ func (c *Reading) Bookmarks(id string) []Bookmark {
 	var out []Bookmark
 	for _, item := range m.Agenda {
 		for _, d := range m.Contents[item].Documents {
-			marks := c.marksOn(id, meeting.Sheet{Item: item, Document: d.ID}, d.Latest().Number)
-			add := func(place meeting.Place, old bool) {
+			marks := c.marksOn(id, meeting.LayerID{Item: item, Document: d.ID}, d.Latest().Number)
+			add := func(place meeting.PageRef, old bool) {
 				place.Document = d.ID
 				if at := (agenda.Spot{Item: item, Place: place}); agenda.Readable(m, at) == at {
 					out = append(out, Bookmark{Spot: at, Number: m.Number(item), Title: d.Title, Old: old})
@@ -289,11 +289,11 @@ func (c *Reading) Bookmarks(id string) []Bookmark {
 			}
 			for _, page := range slices.Sorted(maps.Keys(marks)) {
 				if page > 0 {
-					add(meeting.Place{Version: d.Latest().Number, Page: page}, false)
+					add(meeting.PageRef{Version: d.Latest().Number, Page: page}, false)
 				}
 			}
 			for _, mark := range marks[0] {
-				add(meeting.Place{Version: mark.Version, Page: mark.Page}, true)
+				add(meeting.PageRef{Version: mark.Version, Page: mark.Page}, true)
 			}
 		}
 	}
@@ -376,15 +376,15 @@ func complete(m meeting.State, who meeting.PersonID) bool {
 
 func carryOld(in *device.Stay, id string, m meeting.State, known notes.State, old oldPlaces) {
 	for _, k := range old.Marks[:min(len(old.Marks), notes.MaxMarks)] {
-		if at := agenda.Readable(m, agenda.Spot{Item: k.Item, Place: meeting.Place{Document: k.Document, Page: k.Page}}); at.Place.Page == k.Page && !at.IsZero() {
-			_ = in.Session.SubmitInk(id, agenda.SheetAt(at), true, meeting.MarkPage{Item: at.Item, Place: at.Place, On: true})
+		if at := agenda.Readable(m, agenda.Spot{Item: k.Item, Place: meeting.PageRef{Document: k.Document, Page: k.Page}}); at.Place.Page == k.Page && !at.IsZero() {
+			_ = in.Session.SubmitInk(id, agenda.SheetAt(at), true, meeting.BookmarkPage{Item: at.Item, PageRef: at.Place, On: true})
 		}
 	}
 	for item, content := range maps.All(m.Contents) {
 		for _, d := range content.Documents {
-			at := agenda.Readable(m, agenda.Spot{Item: item, Place: meeting.Place{Document: d.ID, Page: old.Pages[string(item)+"/"+string(d.ID)]}})
-			if _, ok := known.Place(agenda.SheetAt(at)); !ok && !at.IsZero() {
-				_ = in.Session.SubmitInk(id, agenda.SheetAt(at), true, meeting.KeepPlace{Item: at.Item, Place: at.Place})
+			at := agenda.Readable(m, agenda.Spot{Item: item, Place: meeting.PageRef{Document: d.ID, Page: old.Pages[string(item)+"/"+string(d.ID)]}})
+			if _, ok := known.Position(agenda.SheetAt(at)); !ok && !at.IsZero() {
+				_ = in.Session.SubmitInk(id, agenda.SheetAt(at), true, meeting.SaveReadingPosition{Item: at.Item, PageRef: at.Place})
 			}
 		}
 	}

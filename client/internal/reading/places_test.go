@@ -21,7 +21,7 @@ func TestAPlaceIsKeptAtRest(t *testing.T) {
 		d := device.New(device.Options{}) // nowhere
 		c := New(d, agenda.New(d))
 		at := func(doc string, page int) agenda.Spot {
-			return agenda.Spot{Item: "i", Place: meeting.Place{Document: meeting.DocumentID(doc), Version: 1, Page: page}}
+			return agenda.Spot{Item: "i", Place: meeting.PageRef{Document: meeting.DocumentID(doc), Version: 1, Page: page}}
 		}
 		waits := func() int {
 			c.mu.Lock()
@@ -74,7 +74,7 @@ type watched struct {
 	n int
 }
 
-func (w *watched) SubmitInk(id string, sheet meeting.Sheet, private bool, cmd meeting.Command) string {
+func (w *watched) SubmitInk(id string, sheet meeting.LayerID, private bool, cmd meeting.Command) string {
 	if w.n++; w.c.keeping.TryLock() {
 		w.c.keeping.Unlock()
 		w.t.Error("a later place could overtake this one")

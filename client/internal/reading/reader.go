@@ -28,7 +28,7 @@ func readerView(v session.View, id string, f Follow, device time.Time) ReaderVie
 	out.CanPrevious, out.CanNext = out.Page > 1, out.Page < out.Pages
 	out.SameDocument = at.Item == f.Presented().Item && at.Place.Document == f.Presented().Place.Document && at.Place.Version == f.Presented().Place.Version
 	out.CanTurnForAll = out.Presenting.IsMe && out.Following
-	out.CanPresentThis = at.Item == c.State.Current && c.Does(meeting.Show{Item: at.Item, Place: at.Place})
+	out.CanPresentThis = at.Item == c.State.Current && c.Does(meeting.ShowPage{Item: at.Item, PageRef: at.Place})
 	if part, ok := v.Parts[protocol.ItemStream(id, string(at.Item))]; ok && out.Following && part.Place == at.Place {
 		out.Part = &part
 	}
@@ -40,14 +40,14 @@ func (c scene) presenterRole(out *ReaderView) {
 	if cur == "" {
 		return
 	}
-	out.CanAsk = c.Does(meeting.AskPresenter{Item: cur})
-	out.CanDropAsk = c.Does(meeting.DropAsk{Item: cur, Person: c.Me})
+	out.CanAsk = c.Does(meeting.RequestPresenter{Item: cur})
+	out.CanDropAsk = c.Does(meeting.CancelPresenterRequest{Item: cur, Person: c.Me})
 	out.CanTake = c.Does(meeting.GivePresenter{Item: cur, To: c.Me})
-	out.CanRecall = c.Does(meeting.Recall{Item: cur})
+	out.CanRecall = c.Does(meeting.RecallFollowers{Item: cur})
 	content := c.State.Contents[cur]
 	out.Recalls = content.Recalls
 	if c.State.MayChair(c.Me) {
-		out.Wishes = len(content.Wishes)
+		out.Wishes = len(content.PresenterRequests)
 	}
 }
 

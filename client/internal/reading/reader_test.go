@@ -18,7 +18,7 @@ func TestWhoReadsIsToldOfWishes(t *testing.T) {
 	if r := readerView(m.View("tuong"), "m", Follow{}, agendatest.Noon); r.Phase != meeting.Open || r.Wishes != 0 {
 		t.Errorf("%+v", r)
 	}
-	m.Do("ngan", meeting.AskPresenter{Item: "1"})
+	m.Do("ngan", meeting.RequestPresenter{Item: "1"})
 	if r := readerView(m.View("tuong"), "m", Follow{}, agendatest.Noon); r.Wishes != 1 {
 		t.Error("the chair who reads is not told of a wish")
 	}

@@ -19,8 +19,8 @@ type Reading struct {
 	keeping sync.Mutex // held while places are sent; taken before mu
 	mu      sync.Mutex
 	inside  *device.Stay
-	follows map[string]Follow        // by meeting
-	layers  map[string]meeting.Sheet // by meeting: the shared layer the session was told to follow
+	follows map[string]Follow          // by meeting
+	layers  map[string]meeting.LayerID // by meeting: the shared layer the session was told to follow
 	docs    map[string]*opening
 	looking map[string]*looking // searches, by meeting
 	finding *finding            // the search over all meetings; nil: none
@@ -43,7 +43,7 @@ func (c *Reading) entered(in *device.Stay) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.inside = in
-	c.follows, c.layers, c.docs = map[string]Follow{}, map[string]meeting.Sheet{}, map[string]*opening{}
+	c.follows, c.layers, c.docs = map[string]Follow{}, map[string]meeting.LayerID{}, map[string]*opening{}
 	c.finding = nil
 	c.looking, c.places, c.carried = map[string]*looking{}, map[string]*places{}, map[string]bool{}
 }
@@ -56,7 +56,7 @@ func (c *Reading) changed(in *device.Stay) {
 		following bool
 	}
 	var told []place
-	layers := map[string]meeting.Sheet{}
+	layers := map[string]meeting.LayerID{}
 	c.mu.Lock()
 	if c.inside != in {
 		c.mu.Unlock()

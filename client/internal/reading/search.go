@@ -196,10 +196,10 @@ func (c *Reading) seekOnServer(ctx context.Context, s *session.Session, id strin
 		total += len(found.Hits)
 		c.grow(ctx, id, l, func() {
 			for _, h := range found.Hits {
-				l.add(SearchHit{Spot: agenda.Spot{Item: meeting.ItemID(h.Item), Place: meeting.Place{Document: meeting.DocumentID(h.Document), Version: h.Version, Page: h.Page}},
+				l.add(SearchHit{Spot: agenda.Spot{Item: meeting.ItemID(h.Item), Place: meeting.PageRef{Document: meeting.DocumentID(h.Document), Version: h.Version, Page: h.Page}},
 					Hash: h.Hash, Before: h.Before, Match: h.Match, After: h.After, Boxes: h.Boxes})
 			}
-			for _, u := range found.Unseen {
+			for _, u := range found.Unsearched {
 				l.view.Unread += u.Unread
 				if u.Scanned > 0 {
 					l.scans = append(l.scans, SearchScan{Item: meeting.ItemID(u.Item), Document: meeting.DocumentID(u.Document), Whole: u.Scan(), Scanned: u.Scanned})
@@ -239,7 +239,7 @@ func (c *Reading) seekHere(ctx context.Context, s *session.Session, id string, l
 					continue
 				}
 				seen[v.Hash] = true
-				at := agenda.Spot{Item: item, Place: meeting.Place{Document: d.ID, Version: v.Number}}
+				at := agenda.Spot{Item: item, Place: meeting.PageRef{Document: d.ID, Version: v.Number}}
 				if !c.seekInto(ctx, s, id, l, at, v) {
 					return
 				}
@@ -291,12 +291,12 @@ func nameless(r rune) bool { return r == unicode.ReplacementChar || unicode.Is(u
 
 // findIn looks for a phrase in a page's text as it is kept. Most pages do not
 // have its words: that is seen without taking the text apart.
-func findIn(kept []byte, q text.Query) (places []protocol.Place, blank bool) {
+func findIn(kept []byte, q text.Query) (places []protocol.PageMatch, blank bool) {
 	raw := string(kept)
 	if strings.Contains(raw, `"words":[{`) && !strings.ContainsFunc(raw, nameless) {
 		form := text.Fold(raw)
 		if q.Exact() {
-			form = text.Exact(raw)
+			form = text.Canonical(raw)
 		}
 		for _, word := range strings.Fields(q.Phrase()) {
 			if !strings.Contains(form, word) {
@@ -308,5 +308,5 @@ func findIn(kept []byte, q text.Query) (places []protocol.Place, blank bool) {
 	if json.Unmarshal(kept, &page) != nil {
 		return nil, false
 	}
-	return page.Find(q, protocol.MaxHits), !page.Usable()
+	return page.Find(q, protocol.MaxHits), !page.HasLegibleText()
 }

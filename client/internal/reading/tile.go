@@ -47,7 +47,7 @@ func tooFine(err error) bool {
 // less where finer ones were refused.
 func (d *Document) Finest(page int) int {
 	w, h := d.PageSize(page)
-	finest := protocol.FinestTiles(float64(w), float64(h))
+	finest := protocol.MaxTileWidth(float64(w), float64(h))
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if known, ok := d.finest[page]; ok {

@@ -17,7 +17,7 @@ func ahead(v session.View, id string, at agenda.Spot) int {
 	if v.Link != session.Live {
 		return 0
 	}
-	return v.Meetings[id].Ahead(v.Me.ID, at.Item, at.Place.Document)
+	return v.Meetings[id].PageLimit(v.Me.ID, at.Item, at.Place.Document)
 }
 
 // Hold brings a reader who is ahead of the last page back to it; 0 is no
@@ -35,7 +35,7 @@ func (f Follow) Hold(last int) Follow {
 // can do about it.
 func (c scene) together(id string, out *ReaderView) {
 	cur := c.State.Current
-	out.Together = cur != "" && c.State.Contents[cur].Held
+	out.Together = cur != "" && c.State.Contents[cur].FollowersHeld
 	out.Last = ahead(c.View, id, out.Spot)
 	out.CanTogether = cur != "" && c.Does(meeting.HoldFollowers{Item: cur, On: !out.Together})
 }

@@ -44,7 +44,7 @@ func (c *Reading) turn(id string, v ReaderView, page int) string {
 	if v.CanTurnForAll {
 		to := v.Spot
 		to.Place.Page = page
-		code := c.device.Submit(id, to.Item, meeting.Show{Item: to.Item, Place: to.Place})
+		code := c.device.Submit(id, to.Item, meeting.ShowPage{Item: to.Item, PageRef: to.Place})
 		if code == "" {
 			c.mu.Lock()
 			c.went(id, v.Spot, to)
@@ -61,7 +61,7 @@ func (c *Reading) turn(id string, v ReaderView, page int) string {
 // refused with not_found.
 func (c *Reading) OpenDocument(id string, item meeting.ItemID, doc meeting.DocumentID, version, page int) (code string) {
 	s := c.device.Seen().Meetings[id]
-	to := agenda.Readable(s, agenda.Spot{Item: item, Place: meeting.Place{Document: doc, Version: version, Page: max(page, 1)}})
+	to := agenda.Readable(s, agenda.Spot{Item: item, Place: meeting.PageRef{Document: doc, Version: version, Page: max(page, 1)}})
 	if to.IsZero() {
 		return string(meeting.NotFound)
 	}
@@ -78,7 +78,7 @@ func (c *Reading) PresentThis(id string) (code string) {
 	if at.IsZero() {
 		return string(meeting.NotFound)
 	}
-	if code := c.device.Submit(id, at.Item, meeting.Show{Item: at.Item, Place: at.Place}); code != "" {
+	if code := c.device.Submit(id, at.Item, meeting.ShowPage{Item: at.Item, PageRef: at.Place}); code != "" {
 		return code
 	}
 	c.move(id, Follow.Return)
@@ -98,7 +98,7 @@ func (c *Reading) PresentNewest(id string) (code string) {
 // PresentPlace puts any place of the running item up for everybody; version
 // 0 means the newest.
 func (c *Reading) PresentPlace(id string, at agenda.Spot) (code string) {
-	return c.device.Submit(id, at.Item, meeting.Show{Item: at.Item, Place: at.Place})
+	return c.device.Submit(id, at.Item, meeting.ShowPage{Item: at.Item, PageRef: at.Place})
 }
 
 // ShowPart tells the others which part of the presented page the presenter

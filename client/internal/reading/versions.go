@@ -34,6 +34,6 @@ func (c *Reading) Versions(id string, item meeting.ItemID, doc meeting.DocumentI
 // one with most of its words, 0 where none has. known is false while that is
 // being fetched.
 func (c *Reading) CarriedPages(id string, item meeting.ItemID, doc meeting.DocumentID, old, now int) (pages []int, known bool) {
-	m, known := c.agenda.Carried(id, meeting.Sheet{Item: item, Document: doc}, old, now)
+	m, known := c.agenda.Carried(id, meeting.LayerID{Item: item, Document: doc}, old, now)
 	return m.Pages, known
 }

@@ -49,7 +49,7 @@ func median(of []float64, otherwise float64) float64 {
 // newLine measures a line; one without words on the page is none. Boxes that are no boxes make it doubtful, and so does the page's
 // edge where it runs through it: of such a line is to be seen what is on the page, and no more.
 func newLine(i int, l protocol.TextLine, page Box) (line, bool) {
-	out := line{of: []int{i}, bold: l.Bold, doubt: l.Coded}
+	out := line{of: []int{i}, bold: l.Bold, doubt: l.CustomEncoding}
 	seen := 0
 	var heights []float64
 	for n, w := range l.Words {
@@ -123,7 +123,7 @@ func doubtful(l line) bool {
 	if marker != "" {
 		s = rest
 	}
-	if !text.Legible(s) {
+	if !text.IsLegible(s) {
 		return true
 	}
 	letters, all := 0, 0

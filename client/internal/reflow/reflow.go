@@ -64,7 +64,7 @@ func Page(t protocol.PageText, width, height float64, figures []Box) []Block {
 // Plain reports whether a page has text that can be set anew at all.
 func Plain(t protocol.PageText) bool {
 	for _, l := range t.Lines {
-		if len(l.Words) > 0 && !l.Coded {
+		if len(l.Words) > 0 && !l.CustomEncoding {
 			return true
 		}
 	}

@@ -136,7 +136,7 @@ func slanting(x, y float64, words ...string) (out protocol.TextLine) {
 }
 
 func coded(l protocol.TextLine) protocol.TextLine {
-	l.Coded = true
+	l.CustomEncoding = true
 	return l
 }
 
@@ -197,7 +197,7 @@ func genPage(t *rapid.T) (protocol.PageText, []reflow.Box) {
 	for range rapid.IntRange(0, 30).Draw(t, "lines") {
 		text := strings.Join(rapid.SliceOfN(word, 0, 12).Draw(t, "words"), " ")
 		l := sized(coordinate(a4W).Draw(t, "x"), coordinate(a4H).Draw(t, "y"), rapid.SampledFrom([]float64{16, 16, 16, 24, 8, 0}).Draw(t, "high"), text)
-		l.Bold, l.Coded = rapid.Bool().Draw(t, "bold"), rapid.IntRange(0, 9).Draw(t, "coded") == 0
+		l.Bold, l.CustomEncoding = rapid.Bool().Draw(t, "bold"), rapid.IntRange(0, 9).Draw(t, "coded") == 0
 		p.Lines = append(p.Lines, l)
 	}
 	var figures []reflow.Box

@@ -22,7 +22,7 @@ type left struct {
 	item      meeting.ItemID
 	by        meeting.PersonID
 	at        time.Time
-	waited    []floor.Wish // who spoke comes first
+	waited    []floor.Request // who spoke comes first
 	presenter meeting.PersonID
 	called    []meeting.PersonID // guests, as those who were in the room
 	inRoom    []meeting.PersonID
@@ -49,7 +49,7 @@ func (c *Running) leaving(id string, item meeting.ItemID, cmd meeting.Command) (
 func asSeen(s meeting.State, cmd meeting.Command) meeting.Command {
 	switch c := cmd.(type) {
 	case meeting.SetItemState:
-		c.Was, c.Instead = s.Items[c.Item].State, s.Current
+		c.ExpectedState, c.ExpectedCurrent = s.Items[c.Item].State, s.Current
 		return c
 	case meeting.PauseSitting:
 		c.Sitting = len(s.Sittings)
@@ -67,12 +67,12 @@ func asSeen(s meeting.State, cmd meeting.Command) meeting.Command {
 // leftOf is what an item loses when the room leaves it.
 func leftOf(s meeting.State, item meeting.ItemID) left {
 	content, guests := s.Contents[item], s.Items[item].Guests
-	l := left{item: item, waited: slices.Clone(content.Floor.Wishes), presenter: content.Presenter}
+	l := left{item: item, waited: slices.Clone(content.Floor.Requests), presenter: content.Presenter}
 	if speech := content.Floor.Speech; speech.Person != "" {
-		l.waited = slices.Insert(l.waited, 0, floor.Wish{Person: speech.Person, Kind: speech.Kind})
+		l.waited = slices.Insert(l.waited, 0, floor.Request{Person: speech.Person, Kind: speech.Kind})
 	}
 	for _, who := range s.GuestsOf(item) {
-		switch guests.Of(who).As {
+		switch guests.Latest(who).As {
 		case attendance.Called:
 			l.called = append(l.called, who)
 		case attendance.Present:
@@ -126,14 +126,14 @@ func (c *Running) ReturnToItem(id string) (code string) {
 func (l left) restored(s meeting.State) (out []meeting.Command) {
 	for as, who := range map[attendance.Presence][]meeting.PersonID{attendance.Called: l.called, attendance.Present: l.inRoom} {
 		if len(who) > 0 {
-			out = append(out, meeting.NoteGuests{Item: l.item, People: who, As: as})
+			out = append(out, meeting.SetGuestPresence{Item: l.item, People: who, As: as})
 		}
 	}
 	if l.presenter != "" && l.presenter != s.Contents[l.item].Presenter {
 		out = append(out, meeting.GivePresenter{Item: l.item, To: l.presenter})
 	}
 	for _, w := range l.waited {
-		out = append(out, meeting.AskFloor{Item: l.item, Type: w.Kind, Person: w.Person})
+		out = append(out, meeting.RequestFloor{Item: l.item, Type: w.Kind, Person: w.Person})
 	}
 	return out
 }

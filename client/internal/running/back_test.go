@@ -28,8 +28,8 @@ func TestAStepSaysFromWhereItWasTaken(t *testing.T) {
 	c.Pause("m", agendatest.Noon)
 	c.EndSitting("m")
 	c.CloseMeeting("m")
-	next := meeting.SetItemState{Item: "2", To: meeting.Running, Was: meeting.Waiting, Instead: "1"}
-	want := []meeting.Command{next, next, meeting.PassChair{To: "ngan", Instead: "tuong"},
+	next := meeting.SetItemState{Item: "2", To: meeting.Running, ExpectedState: meeting.Waiting, ExpectedCurrent: "1"}
+	want := []meeting.Command{next, next, meeting.PassChair{To: "ngan", ExpectedChair: "tuong"},
 		meeting.PauseSitting{Until: agendatest.Noon, Sitting: 1}, meeting.EndSitting{Sitting: 1}, meeting.Close{Sitting: 1}}
 	if diff := cmp.Diff(want, d.Wishes()); diff != "" {
 		t.Error(diff)

@@ -27,7 +27,7 @@ func chairView(v session.View, id string, clock time.Time) ChairView {
 	}
 	out.Next, out.Quorum, out.Guests = c.next(), attending.QuorumOf(c.Scene), attending.GuestsOf(c.Scene)
 	out.Followers = v.Followers[protocol.ItemStream(id, string(s.Current))]
-	for _, who := range s.Contents[s.Current].Wishes {
+	for _, who := range s.Contents[s.Current].PresenterRequests {
 		p := s.People[who]
 		out.Wishes = append(out.Wishes, Wish{Person: who, Name: c.Name(who), Position: p.Position})
 	}
@@ -43,7 +43,7 @@ func chairView(v session.View, id string, clock time.Time) ChairView {
 		}
 	}
 	if s.Current != "" {
-		agenda.ReporterFirst(out.Presenters, s.Brief(s.Current).Reporter)
+		agenda.ReporterFirst(out.Presenters, s.ItemDetails(s.Current).Reporter)
 		out.ScreenHides = c.screenHides(s.Current)
 	}
 	out.Acting = s.Acting
@@ -54,11 +54,11 @@ func chairView(v session.View, id string, clock time.Time) ChairView {
 	out.CanEndSitting = c.Does(meeting.EndSitting{})
 	out.JustOpened = c.Does(meeting.EndSitting{Undo: true})
 	out.CanClose = c.Does(meeting.Close{})
-	out.Wall, out.CanWall, out.HasSeats = s.Wall, c.Can(meeting.ChooseWall{}), s.Seating.Shape != seating.None
+	out.Wall, out.CanWall, out.HasSeats = s.ProjectorView, c.Can(meeting.SetProjectorView{}), s.Seating.Shape != seating.None
 	_, number := s.Contents[s.Current].Conclusion()
 	out.CanApprove = c.Does(meeting.ApproveConclusion{Item: s.Current, Number: number})
-	out.CanRecall = s.Current != "" && c.Does(meeting.Recall{Item: s.Current})
-	out.Together = s.Current != "" && s.Contents[s.Current].Held
+	out.CanRecall = s.Current != "" && c.Does(meeting.RecallFollowers{Item: s.Current})
+	out.Together = s.Current != "" && s.Contents[s.Current].FollowersHeld
 	out.CanTogether = s.Current != "" && c.Does(meeting.HoldFollowers{Item: s.Current, On: !out.Together})
 	out.CanPassChair = slices.ContainsFunc(out.Chairs, func(p device.PersonRow) bool { return c.Does(meeting.PassChair{To: p.ID}) })
 	out.PlannedTotal, out.UsedTotal = totals(out.Items)
@@ -185,12 +185,12 @@ func (c scene) stepOfVote(item meeting.ItemID) Step {
 	for _, v := range c.State.Contents[item].Votes {
 		st := Step{Item: item, Vote: v.ID, UnderWay: c.UnderWay(item, v.ID)}
 		switch {
-		case v.Plan.Ahead:
+		case v.Plan.InAdvance:
 			continue
 		case v.State == meeting.Polling:
 			st.Kind, st.Key, st.Confirm, st.command = StepPollEnd, "vote.chair.close", true, meeting.CloseVote{Item: item, Vote: v.ID}
 			return st
-		case v.State == meeting.Polled:
+		case v.State == meeting.PollClosed:
 			st.Kind, st.Key = StepCounting, "vote.chair.counting"
 			return st
 		case v.State == meeting.Tallied:

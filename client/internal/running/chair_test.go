@@ -99,7 +99,7 @@ func TestTheOpeningCanBeTakenBack(t *testing.T) {
 // What runs with closed doors is not on the room's screen, and the chair is not told that it is.
 func TestTheChairIsToldWhatTheScreenHides(t *testing.T) {
 	m := agendatest.New(t)
-	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "screen", Name: "Màn hình", Functions: []meeting.Function{meeting.Projector}}})
+	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "screen", Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}}})
 	m.Item("1", 3)
 	m.Do("van", meeting.SetAudience{ID: "1", Restricted: true, Audience: []meeting.PersonID{"tuong", "ngan"}})
 	m.Do("van", meeting.Publish{})
@@ -116,7 +116,7 @@ func TestTheChairIsToldWhatTheScreenHides(t *testing.T) {
 
 func TestTheReporterIsOfferedFirst(t *testing.T) {
 	m := agendatest.New(t)
-	m.Do("van", meeting.AddItem{ID: "1", Type: meeting.Report, Brief: meeting.Brief{Title: "Báo cáo", Reporter: "ngan"}})
+	m.Do("van", meeting.AddItem{ID: "1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo", Reporter: "ngan"}})
 	m.Do("van", meeting.Publish{})
 	m.Do("tuong", meeting.OpenSitting{})
 	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
@@ -129,7 +129,7 @@ func TestTheReporterIsOfferedFirst(t *testing.T) {
 // Who may preside takes the chair on his own device, and who had it takes it back, each by one tap.
 func TestADeputyTakesTheChair(t *testing.T) {
 	m := agendatest.New(t)
-	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "pho", Name: "Phó", Order: 2, Functions: []meeting.Function{meeting.Chair}}})
+	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "pho", Name: "Phó", Order: 2, Roles: []meeting.Role{meeting.Chair}}})
 	m.Do("van", meeting.Publish{})
 	can := func() (out []meeting.PersonID) {
 		for _, who := range []meeting.PersonID{"tuong", "pho", "ngan", "van"} {

@@ -42,8 +42,8 @@ func (c *Running) Pause(id string, until time.Time) (code string) {
 }
 
 // ChooseWall chooses what the big screens show.
-func (c *Running) ChooseWall(id string, show meeting.Wall) (code string) {
-	return c.device.Submit(id, "", meeting.ChooseWall{Show: show})
+func (c *Running) ChooseWall(id string, show meeting.ProjectorView) (code string) {
+	return c.device.Submit(id, "", meeting.SetProjectorView{Show: show})
 }
 
 // Resume ends the break.
@@ -68,7 +68,7 @@ func (c *Running) CloseMeeting(id string) (code string) {
 
 // PassChair hands the presiding over.
 func (c *Running) PassChair(id string, to meeting.PersonID) (code string) {
-	return c.device.Submit(id, "", meeting.PassChair{To: to, Instead: c.device.Seen().Meetings[id].Presiding})
+	return c.device.Submit(id, "", meeting.PassChair{To: to, ExpectedChair: c.device.Seen().Meetings[id].Presiding})
 }
 
 // AllowActing lets a secretary give the chair's commands, or stops that.

@@ -93,7 +93,7 @@ type ChairView struct {
 	CanProlong              bool
 	CanRecall, CanPassChair bool
 	// Wall is what the chair chose for the big screens, CanWall that he can choose.
-	Wall    meeting.Wall
+	Wall    meeting.ProjectorView
 	CanWall bool
 	// CanApprove: the running item has a conclusion that nobody has approved.
 	CanApprove bool
@@ -156,7 +156,7 @@ type ProjectorView struct {
 	// Resumes is when the break is planned to end; zero: nobody knows.
 	Resumes time.Time
 	// Wall is what the chair chose to be shown.
-	Wall meeting.Wall
+	Wall meeting.ProjectorView
 	// Seats is who sits where, where that is to be shown.
 	Seats attending.SeatsView
 	Now   time.Time

@@ -7,7 +7,7 @@ import (
 
 // AskPresenter asks for the presenter's role of the running item.
 func (c *Running) AskPresenter(id string) (code string) {
-	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.AskPresenter{Item: i} })
+	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.RequestPresenter{Item: i} })
 }
 
 // DropAsk withdraws one's own wish to present.
@@ -15,7 +15,7 @@ func (c *Running) DropAsk(id string) (code string) { return c.DeclineAsk(id, c.d
 
 // DeclineAsk takes somebody's wish to present off the list: the chair.
 func (c *Running) DeclineAsk(id string, who meeting.PersonID) (code string) {
-	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.DropAsk{Item: i, Person: who} })
+	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.CancelPresenterRequest{Item: i, Person: who} })
 }
 
 // GivePresenter hands the presenter's role over.
@@ -30,7 +30,7 @@ func (c *Running) TakePresenter(id string) (code string) {
 
 // Recall calls everybody back to the presented page: the chair.
 func (c *Running) Recall(id string) (code string) {
-	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.Recall{Item: i} })
+	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.RecallFollowers{Item: i} })
 }
 
 // HoldTogether asks everybody to look at the presented page of the running

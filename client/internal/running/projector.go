@@ -62,7 +62,7 @@ func projected(list []protocol.MeetingSummary, now time.Time) (m protocol.Meetin
 		return cmp.Or(b.Since.Compare(a.Since), b.Starts.Compare(a.Starts), cmp.Compare(a.ID, b.ID))
 	}
 	slices.SortFunc(runs, func(a, b protocol.MeetingSummary) int {
-		return cmp.Or(cmp.Compare(len(b.Function), len(a.Function)), latest(a, b))
+		return cmp.Or(cmp.Compare(len(b.Roles), len(a.Roles)), latest(a, b))
 	})
 	slices.SortFunc(forgotten, latest)
 	slices.SortFunc(ended, latest)
@@ -93,7 +93,7 @@ func projectorView(v session.View, id string, device time.Time) ProjectorView {
 		return out
 	}
 	out.Meeting, out.Title, out.Phase, out.PhaseKey = id, s.Title, s.Phase, agenda.PhaseKeys[s.Phase]
-	out.Starts, out.Place, out.Resumes, out.Wall = s.Starts, s.Place, s.Resumes, s.Wall
+	out.Starts, out.Place, out.Resumes, out.Wall = s.Starts, s.Place, s.Resumes, s.ProjectorView
 	out.RestrictedNow = c.RestrictedNow()
 	if !agenda.InSitting(s.Phase) {
 		out.Expected, out.Guests = c.expected()
@@ -102,11 +102,11 @@ func projectorView(v session.View, id string, device time.Time) ProjectorView {
 	if out.RestrictedNow {
 		return out
 	}
-	if s.Wall == meeting.WallSeats {
+	if s.ProjectorView == meeting.ProjectorSeats {
 		out.Seats = attending.SeatsOf(c.Scene)
 		out.Seats.Status = agenda.Status{}
 	}
-	if s.Current == "" || s.Wall == meeting.WallAgenda {
+	if s.Current == "" || s.ProjectorView == meeting.ProjectorAgenda {
 		out.Items = c.stillToCome()
 	}
 	if s.Current == "" {
@@ -118,7 +118,7 @@ func projectorView(v session.View, id string, device time.Time) ProjectorView {
 	if who := s.Contents[s.Current].Floor.Speech.Person; who != "" {
 		out.Speaker = c.Name(who)
 	}
-	out.Reports = p.Presenter != "" && s.Contents[s.Current].Presenter == s.Brief(s.Current).Reporter
+	out.Reports = p.Presenter != "" && s.Contents[s.Current].Presenter == s.ItemDetails(s.Current).Reporter
 	out.Vote = voting.ShownVote(v, id, device, s.Current)
 	if d, ok := s.Contents[p.Spot.Item].Document(p.Spot.Place.Document); ok {
 		shown, _ := d.Version(p.Spot.Place.Version)
@@ -136,7 +136,7 @@ func projectorView(v session.View, id string, device time.Time) ProjectorView {
 // be restricted.
 func (c scene) expected() (names []Expected, guests int) {
 	for _, p := range agenda.ByPrecedence(c.State) {
-		answer := c.State.Answers[p.Person]
+		answer := c.State.RSVPs[p.Person]
 		switch {
 		case p.Has(meeting.Guest):
 			if answer.Reply != meeting.Absent {
@@ -144,7 +144,7 @@ func (c scene) expected() (names []Expected, guests int) {
 			}
 		case p.StandInFor != "":
 			names = append(names, Expected{Name: p.Name, Position: p.Position, For: c.Name(p.StandInFor)})
-		case !p.Asked() || answer.Reply == meeting.Absent || c.represented(p.Person):
+		case !p.ExpectsRSVP() || answer.Reply == meeting.Absent || c.represented(p.Person):
 		case answer.Reply == meeting.StandsIn:
 			names = append(names, Expected{Name: answer.Name, Position: answer.Position, For: p.Name})
 		default:

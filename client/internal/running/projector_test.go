@@ -16,7 +16,7 @@ import (
 func TestTheWallFindsItsMeeting(t *testing.T) {
 	noon := time.Date(2026, 11, 23, 12, 0, 0, 0, time.Local)
 	at := func(id string, p meeting.Phase, starts, since time.Duration, functions ...string) protocol.MeetingSummary {
-		return protocol.MeetingSummary{ID: id, Phase: string(p), Starts: noon.Add(starts), Ends: noon.Add(starts + 2*time.Hour), Since: noon.Add(since), Changed: noon, Function: functions}
+		return protocol.MeetingSummary{ID: id, Phase: string(p), Starts: noon.Add(starts), Ends: noon.Add(starts + 2*time.Hour), Since: noon.Add(since), Changed: noon, Roles: functions}
 	}
 	type list = []protocol.MeetingSummary
 	const day = 24 * time.Hour
@@ -52,8 +52,8 @@ func TestTheWallFindsItsMeeting(t *testing.T) {
 
 func TestTheWelcomeNamesWhoComes(t *testing.T) {
 	m := agendatest.New(t)
-	add := func(id meeting.PersonID, order int, f ...meeting.Function) {
-		m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Order: order, Functions: f}})
+	add := func(id meeting.PersonID, order int, f ...meeting.Role) {
+		m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Order: order, Roles: f}})
 	}
 	add("ill", 3)
 	add("away", 4)
@@ -63,9 +63,9 @@ func TestTheWelcomeNamesWhoComes(t *testing.T) {
 	add("screen", 8, meeting.Projector)
 	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "deputy", Name: "deputy", Order: 9, StandInFor: "busy"}})
 	m.Do("van", meeting.Publish{})
-	m.Do("van", meeting.GiveAnswer{Person: "ill", Reply: meeting.Absent, Reason: "ốm"})
-	m.Do("van", meeting.GiveAnswer{Person: "away", Reply: meeting.StandsIn, Name: "Chi"})
-	m.Do("van", meeting.GiveAnswer{Person: "two", Reply: meeting.Absent, Reason: "bận"})
+	m.Do("van", meeting.GiveRSVP{Person: "ill", Reply: meeting.Absent, Reason: "ốm"})
+	m.Do("van", meeting.GiveRSVP{Person: "away", Reply: meeting.StandsIn, Name: "Chi"})
+	m.Do("van", meeting.GiveRSVP{Person: "two", Reply: meeting.Absent, Reason: "bận"})
 	v := projectorView(m.View("screen"), "m", agendatest.Noon)
 	want := []Expected{{Name: "Tường"}, {Name: "Ngân"}, {Name: "Chi", For: "away"}, {Name: "deputy", For: "busy"}}
 	if len(v.Expected) != len(want) || v.Guests != 1 {
@@ -91,9 +91,9 @@ func TestTheRoomsScreenNeedsNoPlaceInTheMeeting(t *testing.T) {
 		v := m.View("van")
 		v.Me = roster.Person{ID: "screen", Kind: roster.KindProjector}
 		s := m.State
-		s.Screens = []meeting.PersonID{"screen"}
+		s.RoomProjectors = []meeting.PersonID{"screen"}
 		if !s.MaySee("screen", "2") { // its stream is not sent
-			s = s.Forget("2")
+			s = s.EvictItem("2")
 		}
 		v.Meetings = map[string]meeting.State{"m": s}
 		return projectorView(v, "m", agendatest.Noon)
@@ -105,8 +105,8 @@ func TestTheRoomsScreenNeedsNoPlaceInTheMeeting(t *testing.T) {
 	if v := see(); v.Page != 1 || v.Item.Title != "Mục 1" || v.Items != nil || v.RestrictedNow {
 		t.Errorf("the first item: %+v", v)
 	}
-	m.Do("tuong", meeting.ChooseWall{Show: meeting.WallAgenda})
-	if v := see(); v.Wall != meeting.WallAgenda || len(v.Items) != 3 {
+	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
+	if v := see(); v.Wall != meeting.ProjectorAgenda || len(v.Items) != 3 {
 		t.Errorf("the agenda: %+v", v)
 	}
 	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
@@ -128,7 +128,7 @@ func TestTheRoomsScreenNeedsNoPlaceInTheMeeting(t *testing.T) {
 func TestTheWallShowsWhoSitsWhere(t *testing.T) {
 	m := agendatest.New(t)
 	m.Item("1", 3)
-	m.Do("van", meeting.AddItem{ID: "2", Type: meeting.Report, Brief: meeting.Brief{Title: "Nhân sự"}})
+	m.Do("van", meeting.AddItem{ID: "2", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nhân sự"}})
 	m.Do("van", meeting.SetAudience{ID: "2", Restricted: true, Audience: []meeting.PersonID{"tuong", "van"}})
 	m.Do("van", meeting.Publish{})
 	m.Do("van", meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true})
@@ -139,12 +139,12 @@ func TestTheWallShowsWhoSitsWhere(t *testing.T) {
 	if v := see(); len(v.Seats.Seats) > 0 {
 		t.Errorf("by itself the wall shows %+v", v.Seats)
 	}
-	m.Do("tuong", meeting.ChooseWall{Show: meeting.WallSeats})
+	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorSeats})
 	if v := see(); len(v.Seats.Seats) != 3 || v.Seats.Seats[0].Person.ID != "tuong" || !v.Seats.Seats[1].Speaks {
 		t.Errorf("seats: %+v", v.Seats)
 	}
 	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
-	m.Do("tuong", meeting.ChooseWall{Show: meeting.WallSeats})
+	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorSeats})
 	if v := see(); !v.RestrictedNow || len(v.Seats.Seats) > 0 {
 		t.Errorf("while an item is restricted: %+v", v.Seats)
 	}
@@ -161,7 +161,7 @@ func TestTheWallNamesWhoHasTheFloor(t *testing.T) {
 	if v := projectorView(m.View("ngan"), "m", agendatest.Noon); v.Speaker != "Ngân" || v.Presenter != "Tường" {
 		t.Errorf("speaks %q, turns %q", v.Speaker, v.Presenter)
 	}
-	m.Do("tuong", meeting.EndFloor{Item: "1", Person: "ngan"})
+	m.Do("tuong", meeting.EndSpeech{Item: "1", Person: "ngan"})
 	if v := projectorView(m.View("ngan"), "m", agendatest.Noon); v.Speaker != "" {
 		t.Errorf("%q speaks on", v.Speaker)
 	}
@@ -171,8 +171,8 @@ func TestTheWallNamesWhoHasTheFloor(t *testing.T) {
 func TestTheWallKeepsRestrictedTitlesUntilTheirTurn(t *testing.T) {
 	m := agendatest.New(t)
 	m.Item("1", 3)
-	m.Do("van", meeting.AddItem{ID: "2", Type: meeting.Report, Brief: meeting.Brief{Title: "Nhân sự", Unit: "Sở Nội vụ", Reporter: "ngan"}})
-	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "screen", Name: "screen", Functions: []meeting.Function{meeting.Projector}}})
+	m.Do("van", meeting.AddItem{ID: "2", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nhân sự", Unit: "Sở Nội vụ", Reporter: "ngan"}})
+	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "screen", Name: "screen", Roles: []meeting.Role{meeting.Projector}}})
 	m.Do("van", meeting.SetAudience{ID: "2", Restricted: true, Audience: []meeting.PersonID{"screen", "tuong", "van"}})
 	m.Do("van", meeting.Publish{})
 	m.Do("tuong", meeting.OpenSitting{})
@@ -188,12 +188,12 @@ func TestTheWallKeepsRestrictedTitlesUntilTheirTurn(t *testing.T) {
 	}
 	withheld("before the first item", 1)
 	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
-	m.Do("tuong", meeting.ChooseWall{Show: meeting.WallAgenda})
+	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
 	withheld("while another one runs", 1)
 	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Done})
 	withheld("between two items", 0)
 	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
-	m.Do("tuong", meeting.ChooseWall{Show: meeting.WallAgenda})
+	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
 	if v := projectorView(m.View("screen"), "m", agendatest.Noon); v.Item.Title != "Nhân sự" || len(v.Items) == 0 || v.Items[0].Title != "Nhân sự" {
 		t.Errorf("in its turn: %q, %+v", v.Item.Title, v.Items)
 	}

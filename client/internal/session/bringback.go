@@ -41,13 +41,13 @@ func (s *Session) missMeetings(now protocol.Meetings) {
 			there[m.ID] = true
 		}
 		for _, m := range s.list {
-			if !there[m.ID] && slices.Contains(m.Function, string(meeting.Secretary)) {
+			if !there[m.ID] && slices.Contains(m.Roles, string(meeting.Secretary)) {
 				s.miss(m.Title)
 			}
 		}
 		for id := range s.known {
 			written, _ := s.replica.Notes(id)
-			if m, ok := s.replica.Confirmed(id); ok && !there[id] && len(written.Sheets()) > 0 {
+			if m, ok := s.replica.Confirmed(id); ok && !there[id] && len(written.LayerIDs()) > 0 {
 				s.miss(m.Title)
 			}
 		}
@@ -71,11 +71,11 @@ const roomForWishes = replica.MaxPending / 2
 // does not have. The caller holds the lock.
 func (s *Session) bringBack(e *effects) {
 	for id := range s.open {
-		all := s.replica.TakeLapsed(id, roomForWishes-s.replica.PendingCount())
+		all := s.replica.TakeResubmissions(id, roomForWishes-s.replica.PendingCount())
 		if len(all) == 0 {
 			continue
 		}
-		stream := protocol.PersonStream(id)
+		stream := protocol.PrivateStream(id)
 		for _, c := range all {
 			to := stream
 			if _, ofDesk := c.(meeting.TakeNote); ofDesk {
@@ -84,7 +84,7 @@ func (s *Session) bringBack(e *effects) {
 			if err := s.take(e, id, to, c); err != nil {
 				continue // it was accepted once: only a program of another version sees it otherwise
 			}
-			if _, place := c.(meeting.KeepPlace); !place {
+			if _, place := c.(meeting.SaveReadingPosition); !place {
 				s.restored.Notes++
 				s.keep.listed = true
 			}

@@ -32,7 +32,7 @@ func (s *Server) RoomInfo(ctx context.Context) (info protocol.RoomInfo, err erro
 }
 
 // SignIn signs a person in. The token of the answer is used from then on.
-func (s *Server) SignIn(ctx context.Context, in protocol.SignIn) (protocol.Session, error) {
+func (s *Server) SignIn(ctx context.Context, in protocol.SignInRequest) (protocol.Session, error) {
 	var out protocol.Session
 	if err := s.call(ctx, http.MethodPost, "/v1/sessions", in, &out); err != nil {
 		return out, err
@@ -58,7 +58,7 @@ func (s *Server) Meetings(ctx context.Context) (out protocol.Meetings, err error
 
 // Search looks for what was typed in a meeting's documents; with an item or a
 // hash only there. from is 0 or what the answer before gave as Next.
-func (s *Server) Search(ctx context.Context, meeting, item, hash, typed string, from int) (found protocol.Found, err error) {
+func (s *Server) Search(ctx context.Context, meeting, item, hash, typed string, from int) (found protocol.SearchResponse, err error) {
 	asked := url.Values{"q": {typed}}
 	for name, value := range map[string]string{"item": item, "hash": hash} {
 		if value != "" {
@@ -80,7 +80,7 @@ type MeetingsAsked struct {
 }
 
 // FindMeetings looks for meetings. from is 0 or what the answer before gave as Next.
-func (s *Server) FindMeetings(ctx context.Context, m MeetingsAsked, from int) (found protocol.FoundMeetings, err error) {
+func (s *Server) FindMeetings(ctx context.Context, m MeetingsAsked, from int) (found protocol.MeetingSearchResponse, err error) {
 	asked := url.Values{}
 	for name, word := range map[string]string{"q": m.Typed, "kind": m.Kind, "unit": m.Unit} {
 		if word != "" {
@@ -100,7 +100,7 @@ func (s *Server) FindMeetings(ctx context.Context, m MeetingsAsked, from int) (f
 
 // AddPerson puts a person on the roster. The id is the caller's choice, so
 // that a repeat adds nobody twice.
-func (s *Server) AddPerson(ctx context.Context, p protocol.NewPerson) error {
+func (s *Server) AddPerson(ctx context.Context, p protocol.CreatePersonRequest) error {
 	return s.call(ctx, http.MethodPost, "/v1/people", p, nil)
 }
 
@@ -127,7 +127,7 @@ func (s *Server) RemoveRule(ctx context.Context, id roster.RuleID) error {
 }
 
 // SetDaysOff enters the notice of a year's days off.
-func (s *Server) SetDaysOff(ctx context.Context, year int, n workday.Notice) error {
+func (s *Server) SetDaysOff(ctx context.Context, year int, n workday.Schedule) error {
 	return s.call(ctx, http.MethodPut, "/v1/days-off/"+strconv.Itoa(year), n, nil)
 }
 
@@ -143,7 +143,7 @@ func (s *Server) RemovePerson(ctx context.Context, id roster.PersonID) error {
 
 // SetPIN gives a person a new PIN; old is needed for one's own.
 func (s *Server) SetPIN(ctx context.Context, id roster.PersonID, old, pin string) error {
-	return s.call(ctx, http.MethodPut, personPath(id)+"/pin", protocol.NewPIN{Old: old, New: pin}, nil)
+	return s.call(ctx, http.MethodPut, personPath(id)+"/pin", protocol.ChangePINRequest{Old: old, New: pin}, nil)
 }
 
 // NameRoom gives the room its name.
@@ -154,12 +154,12 @@ func (s *Server) NameRoom(ctx context.Context, name string) error {
 }
 
 // Slips has a paper made of PINs that were just set.
-func (s *Server) Slips(ctx context.Context, slips protocol.Slips) ([]byte, error) {
+func (s *Server) Slips(ctx context.Context, slips protocol.PINHandoutRequest) ([]byte, error) {
 	return s.post(ctx, "/v1/slips", slips, maxPaper)
 }
 
 // SetList replaces one of the room's lists of words.
-func (s *Server) SetList(ctx context.Context, list roster.ListName, words protocol.WordList) error {
+func (s *Server) SetList(ctx context.Context, list roster.ListName, words protocol.SuggestionList) error {
 	return s.call(ctx, http.MethodPut, "/v1/lists/"+url.PathEscape(string(list)), words, nil)
 }
 

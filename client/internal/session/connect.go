@@ -122,7 +122,7 @@ func verdict(err error) (protocol.Retry, *Problem) {
 	var p *Problem
 	switch {
 	case errors.As(err, &closed):
-		retry := protocol.AfterClose(closed.Code)
+		retry := protocol.RetryAfterClose(closed.Code)
 		if retry == protocol.RetryNever {
 			return retry, fromClose(closed.Code)
 		}
@@ -275,7 +275,7 @@ func (s *Session) readOne(c *conn) error {
 		got, err = s.replica.Receive(s.opt.Now(), m)
 		e.add(got)
 		if err == nil && m.Type == protocol.TypeWelcome {
-			s.address, s.spare = m.Address, m.Spare
+			s.address, s.spare = m.Address, m.Standby
 			s.fetching.afresh() // what could not be had may be there now
 			poke(s.wakeList)
 			poke(s.wakeFetch)

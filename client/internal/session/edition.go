@@ -38,7 +38,7 @@ func (e *editions) heard(edition int) bool {
 
 // edition notes how the server that took this device draws and reads pages.
 func (s *Session) edition(m protocol.Message) {
-	if m.Type != protocol.TypeWelcome || !s.editions.heard(m.Edition) {
+	if m.Type != protocol.TypeWelcome || !s.editions.heard(m.RenderVersion) {
 		return
 	}
 	err := s.opt.Area.Keep(recordEdition, fmt.Appendln(nil, s.editions.now.Load(), s.editions.before.Load()))

@@ -57,15 +57,15 @@ type fake struct {
 func newFake(documents ...int) *fake {
 	people := map[roster.PersonID]roster.Person{
 		me:    {ID: me, Kind: roster.KindPerson, Name: "Lưu Thị Hoài Ngân"},
-		"van": {ID: "van", Kind: roster.KindPerson, Name: "Trần Thu Vân", Desk: true},
+		"van": {ID: "van", Kind: roster.KindPerson, Name: "Trần Thu Vân", Admin: true},
 	}
 	f := &fake{epoch: "e1", room: theRoom, seq: map[string]uint64{}, roster: roster.State{Name: "Phòng 1", People: people}, broken: map[string][]byte{}}
-	van := meeting.Actor{Person: "van", Desk: true}
+	van := meeting.Actor{Person: "van", Admin: true}
 	f.do(van, meeting.Create{Description: meeting.Description{Title: "Họp"}, Creator: meeting.Participant{Person: "van", Name: "Trần Thu Vân"}})
-	f.do(van, meeting.SetParticipant{Participant: meeting.Participant{Person: me, Name: "Lưu Thị Hoài Ngân", Functions: []meeting.Function{meeting.Chair}}})
+	f.do(van, meeting.SetParticipant{Participant: meeting.Participant{Person: me, Name: "Lưu Thị Hoài Ngân", Roles: []meeting.Role{meeting.Chair}}})
 	for i, pages := range documents {
 		item := meeting.ItemID(fmt.Sprint("item-", i+1))
-		f.do(van, meeting.AddItem{ID: item, Type: meeting.Report, Brief: meeting.Brief{Title: "Mục"}})
+		f.do(van, meeting.AddItem{ID: item, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Mục"}})
 		f.do(van, meeting.AttachDocument{Item: item, Document: "doc", Title: "Báo cáo", Hash: hash(i + 1), Name: "a.pdf", Pages: pages, Bytes: 1})
 	}
 	f.do(van, meeting.Publish{})
@@ -231,7 +231,7 @@ func (f *fake) receive(s *fakeSocket, m protocol.Message) {
 	switch m.Type {
 	case protocol.TypeHello:
 		f.asked = m.Streams
-		s.tell(protocol.Message{Type: protocol.TypeWelcome, Now: time.Now().Add(time.Hour), Person: string(me), Room: f.room, Edition: f.edition})
+		s.tell(protocol.Message{Type: protocol.TypeWelcome, Now: time.Now().Add(time.Hour), Person: string(me), Room: f.room, RenderVersion: f.edition})
 		f.stand(s, m.Streams)
 	case protocol.TypeSubscribe:
 		f.stand(s, m.Streams)
@@ -315,7 +315,7 @@ func (f *fake) tellEvents(events []meeting.Event, by, command string) (at []prot
 func (f *fake) say(c meeting.Command) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.tellEvents(f.doLocked(meeting.Actor{Person: "van", Desk: true}, c), "van", "")
+	f.tellEvents(f.doLocked(meeting.Actor{Person: "van", Admin: true}, c), "van", "")
 }
 
 // RoundTrip implements http.RoundTripper.

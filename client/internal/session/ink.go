@@ -25,7 +25,7 @@ type Living struct {
 
 // Laser is where the presenter points on the presented page, in page points.
 type Laser struct {
-	Place meeting.Place
+	Place meeting.PageRef
 	X, Y  float64
 	Off   bool
 	Seen  time.Time // by the device's clock
@@ -48,24 +48,24 @@ const (
 
 // inking is what a session holds of writing beside the replica.
 type inking struct {
-	layers map[string]meeting.Sheet // by meeting: the layer that is followed
-	living map[string][]Living      // by layer's stream
-	lasers map[string]Laser         // by item's stream
-	out    map[string]*LivePart     // by layer's stream: what is still to be told
-	mine   []string                 // ids of own strokes told
+	layers map[string]meeting.LayerID // by meeting: the layer that is followed
+	living map[string][]Living        // by layer's stream
+	lasers map[string]Laser           // by item's stream
+	out    map[string]*LivePart       // by layer's stream: what is still to be told
+	mine   []string                   // ids of own strokes told
 }
 
 func newInking() inking {
-	return inking{layers: map[string]meeting.Sheet{}, living: map[string][]Living{}, lasers: map[string]Laser{}, out: map[string]*LivePart{}}
+	return inking{layers: map[string]meeting.LayerID{}, living: map[string][]Living{}, lasers: map[string]Laser{}, out: map[string]*LivePart{}}
 }
 
-func inkStream(id string, sheet meeting.Sheet) string {
+func inkStream(id string, sheet meeting.LayerID) string {
 	return protocol.InkStream(id, string(sheet.Item), string(sheet.Document))
 }
 
 // FollowLayer follows the shared layer of the document on the screen, in
 // place of the one before; the zero sheet follows none.
-func (s *Session) FollowLayer(id string, sheet meeting.Sheet) {
+func (s *Session) FollowLayer(id string, sheet meeting.LayerID) {
 	s.change(func(e *effects) {
 		was, ok := s.inking.layers[id]
 		if was == sheet && ok {
@@ -76,7 +76,7 @@ func (s *Session) FollowLayer(id string, sheet meeting.Sheet) {
 			delete(s.inking.living, inkStream(id, was))
 			e.add(s.replica.CloseLayer(id, was))
 		}
-		if sheet != (meeting.Sheet{}) {
+		if sheet != (meeting.LayerID{}) {
 			s.inking.layers[id] = sheet
 			e.add(s.replica.OpenLayer(id, sheet))
 		}
@@ -85,10 +85,10 @@ func (s *Session) FollowLayer(id string, sheet meeting.Sheet) {
 
 // SubmitInk is Submit for a command on what is written on a document: on the
 // shared layer, or on this person's own notes.
-func (s *Session) SubmitInk(id string, sheet meeting.Sheet, private bool, c meeting.Command) error {
+func (s *Session) SubmitInk(id string, sheet meeting.LayerID, private bool, c meeting.Command) error {
 	stream := inkStream(id, sheet)
 	if private {
-		stream = protocol.PersonStream(id)
+		stream = protocol.PrivateStream(id)
 	}
 	var failed error
 	s.change(func(e *effects) {
@@ -132,7 +132,7 @@ func (s *Session) taken(e *effects, got replica.Effects, err error) error {
 
 // WriteLive tells the others of a layer of a stroke that is being written.
 // Parts that the network is too slow for are joined; nothing waits for it.
-func (s *Session) WriteLive(id string, sheet meeting.Sheet, p LivePart) {
+func (s *Session) WriteLive(id string, sheet meeting.LayerID, p LivePart) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.conn == nil || !s.replica.Ready() || len(p.Points) == 0 {
@@ -217,7 +217,7 @@ func (s *Session) prune() map[string][]Living {
 	now := s.opt.Now()
 	for stream, all := range s.inking.living {
 		name, _ := protocol.ParseStream(stream)
-		layer, _ := s.replica.Layer(name.Meeting, meeting.Sheet{Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document)})
+		layer, _ := s.replica.Layer(name.Meeting, meeting.LayerID{Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document)})
 		over := func(l Living) bool {
 			_, there := layer.Stroke(l.Stroke.ID)
 			return there || now.Sub(l.Seen) > forgotten

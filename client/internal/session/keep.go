@@ -171,12 +171,12 @@ func (s *Session) keeper() {
 // all the same.
 func (s *Session) keepOutbox(done bool) {
 	s.mu.Lock()
-	n, count := s.keep.wished, s.replica.PendingCount()+s.replica.Settled()
+	n, count := s.keep.wished, s.replica.PendingCount()+s.replica.SettledCount()
 	if n == s.keep.kept && !(done && s.keep.over) {
 		s.mu.Unlock()
 		return
 	}
-	s.keep.over = s.replica.Settled() > 0 // they go once the states are kept
+	s.keep.over = s.replica.SettledCount() > 0 // they go once the states are kept
 	data, err := s.replica.ExportOutbox()
 	adopted := s.keep.lefts(leftAdopted)
 	s.mu.Unlock()
@@ -256,7 +256,7 @@ func (s *Session) keepStates() {
 		errs = append(errs, err, bad)
 	}
 	s.keep.dirty, s.keep.listed = map[string]bool{}, false
-	settled := s.replica.Settled()
+	settled := s.replica.SettledCount()
 	s.mu.Unlock()
 	for name, data := range records {
 		if data == nil {
@@ -269,7 +269,7 @@ func (s *Session) keepStates() {
 	defer s.mu.Unlock()
 	if err := errors.Join(errs...); err == nil || errors.Is(err, cache.ErrUnwanted) {
 		if s.replica == of {
-			of.ForgetSettled(settled)
+			of.DiscardSettled(settled)
 		}
 	} else { // again with the next change
 		maps.Copy(s.keep.dirty, dirty)
@@ -298,7 +298,7 @@ func (s *Session) export(id string) (name string, data []byte, err error) {
 func (s *Session) forgetStates() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.replica.ForgetSettled(s.replica.Settled())
+	s.replica.DiscardSettled(s.replica.SettledCount())
 	outbox, err := s.replica.ExportOutbox()
 	fresh := replica.New(replica.Options{Person: s.opt.Me.ID, Client: s.opt.Client, Program: s.opt.Program})
 	if err == nil {

@@ -37,7 +37,7 @@ func (s *Session) putOff(code string) (news bool) {
 		}
 		s.change(func(e *effects) {
 			s.later.waits = false
-			e.add(s.replica.Again())
+			e.add(s.replica.Retry())
 		})
 	})
 	return s.later.tries == 1

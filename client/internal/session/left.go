@@ -99,7 +99,7 @@ func (s *Session) takeOver(name string) error {
 	_, err := s.replica.ImportOutbox(data)
 	if err == nil {
 		for _, p := range s.replica.Pending() {
-			if name, ok := protocol.ParseStream(p.Stream); ok && !name.OfTasks() {
+			if name, ok := protocol.ParseStream(p.Stream); ok && !name.IsTasks() {
 				s.known[name.Meeting] = true
 			}
 		}

@@ -50,13 +50,13 @@ func (s *Session) fetchList(ctx context.Context) error {
 	}
 	s.change(func(e *effects) {
 		s.missMeetings(list)
-		s.list, s.listed, s.keep.listed, s.upkeep = list.Meetings, true, true, list.Upkeep
-		s.toHandIn, s.others, s.elsewhere = list.ToHandIn, list.Others, list.Elsewhere
+		s.list, s.listed, s.keep.listed, s.upkeep = list.Meetings, true, true, list.Maintenance
+		s.toHandIn, s.others, s.elsewhere = list.SubmissionRequests, list.TakeoverCandidates, list.OtherRooms
 		poke(s.wakeKeep)
 		for id := range s.known {
 			// Followed meetings are told of by their own streams.
 			if !there[id] && !s.open[id] {
-				e.add(s.replica.Forget(id))
+				e.add(s.replica.Evict(id))
 				s.keep.touch(protocol.MeetingStream(id))
 				s.keep.urgent = true
 			}

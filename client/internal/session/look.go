@@ -17,7 +17,7 @@ func (s *Session) look() {
 			continue
 		}
 		switch p.Command.(type) {
-		case meeting.KeepPlace, meeting.SeeMeeting: // kept without a word
+		case meeting.SaveReadingPosition, meeting.MarkMeetingSeen: // kept without a word
 		default:
 			v.Pending++
 		}
@@ -51,16 +51,16 @@ func (s *Session) look() {
 
 // settled reports whether every stream asked for has been answered.
 func (s *Session) settled() bool {
-	if st, _ := s.replica.Status(protocol.RoomStream); st == replica.Waiting {
+	if st, _ := s.replica.Status(protocol.RoomStream); st == replica.Subscribing {
 		return false
 	}
 	for id := range s.open {
-		if st, _ := s.replica.Status(protocol.MeetingStream(id)); st == replica.Waiting {
+		if st, _ := s.replica.Status(protocol.MeetingStream(id)); st == replica.Subscribing {
 			return false
 		}
 		m, _ := s.replica.Confirmed(id)
 		for _, item := range m.Agenda {
-			if st, _ := s.replica.Status(protocol.ItemStream(id, string(item))); st == replica.Waiting {
+			if st, _ := s.replica.Status(protocol.ItemStream(id, string(item))); st == replica.Subscribing {
 				return false
 			}
 		}

@@ -17,8 +17,8 @@ func papersPath(id, paper string) string {
 	return "/v1/meetings/" + url.PathEscape(id) + "/papers/" + url.PathEscape(paper)
 }
 
-// SessionPaper fetches a paper that a meeting leaves: one of protocol.Papers, as
-// "pdf", "docx" or InOwnForm; with an item, the minutes of that alone.
+// SessionPaper fetches a paper that a meeting leaves: one of protocol.ReportKinds, as "pdf", "docx" or InOwnForm; with
+// an item, the minutes of that alone.
 func (s *Server) SessionPaper(ctx context.Context, id, paper, form string, item meeting.ItemID) ([]byte, error) {
 	query := url.Values{"item": {string(item)}}
 	if form == InOwnForm {
@@ -29,7 +29,7 @@ func (s *Server) SessionPaper(ctx context.Context, id, paper, form string, item 
 }
 
 // PaperForms tells which forms of its own the office has for a meeting's papers.
-func (s *Server) PaperForms(ctx context.Context, id string) (f protocol.PaperForms, err error) {
+func (s *Server) PaperForms(ctx context.Context, id string) (f protocol.ReportTemplates, err error) {
 	return f, s.call(ctx, http.MethodGet, "/v1/meetings/"+url.PathEscape(id)+"/papers", nil, &f)
 }
 
@@ -55,11 +55,11 @@ func (s *Server) DropForm(ctx context.Context, paper string) error {
 }
 
 // PaperText is what a paper says, with what was changed by hand.
-func (s *Server) PaperText(ctx context.Context, id, paper string, item meeting.ItemID) (t protocol.PaperText, err error) {
+func (s *Server) PaperText(ctx context.Context, id, paper string, item meeting.ItemID) (t protocol.ReportText, err error) {
 	return t, s.call(ctx, http.MethodGet, papersPath(id, paper)+"/text?item="+url.QueryEscape(string(item)), nil, &t)
 }
 
 // ChangePaper gives a passage of it other words, and answers with the whole text.
-func (s *Server) ChangePaper(ctx context.Context, id, paper string, item meeting.ItemID, c protocol.PassageChange) (t protocol.PaperText, err error) {
+func (s *Server) ChangePaper(ctx context.Context, id, paper string, item meeting.ItemID, c protocol.PassageChange) (t protocol.ReportText, err error) {
 	return t, s.call(ctx, http.MethodPut, papersPath(id, paper)+"/text?item="+url.QueryEscape(string(item)), c, &t)
 }

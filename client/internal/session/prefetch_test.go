@@ -19,7 +19,7 @@ func (f *fake) runningAt(page int) {
 	f.do(chair, meeting.OpenSitting{})
 	f.do(chair, meeting.SetItemState{Item: "item-2", To: meeting.Running})
 	f.do(chair, meeting.GivePresenter{Item: "item-2", To: me})
-	f.do(chair, meeting.Show{Item: "item-2", Place: meeting.Place{Document: "doc", Page: page}})
+	f.do(chair, meeting.ShowPage{Item: "item-2", PageRef: meeting.PageRef{Document: "doc", Page: page}})
 }
 
 func TestALateDeviceFetchesThePresentedPageFirst(t *testing.T) {
@@ -120,7 +120,7 @@ func TestWhatIsNoLongerForThisPersonLeavesTheDevice(t *testing.T) {
 		s.Close()
 
 		// While the device was away, the other item is restricted too.
-		f.do(meeting.Actor{Person: "van", Desk: true}, meeting.SetAudience{ID: "item-2", Restricted: true})
+		f.do(meeting.Actor{Person: "van", Admin: true}, meeting.SetAudience{ID: "item-2", Restricted: true})
 		s = device(t, f, area, nil)
 		s.Open(theMeeting)
 		time.Sleep(time.Second)

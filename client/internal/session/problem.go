@@ -32,8 +32,7 @@ type Problem struct {
 	// RetryAfter says how long to wait before the next try, for slow_down,
 	// wrong_pin and unavailable. 0: not said.
 	RetryAfter time.Duration
-	// Wipe says with sign_in what is to go off the device: protocol.WipeSent,
-	// WipeAll, or "" for nothing.
+	// Wipe says with sign_in what is to go off the device: protocol.WipeSynced, WipeAll, or "" for nothing.
 	Wipe string
 	// Err is what lies behind it, or nil.
 	Err error

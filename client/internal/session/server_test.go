@@ -21,7 +21,7 @@ func serverAt(t *testing.T, h http.HandlerFunc) *Server {
 	t.Helper()
 	ts := httptest.NewTLSServer(h)
 	t.Cleanup(ts.Close)
-	return NewServer(ts.URL, pin.New(pin.Of(ts.Certificate())))
+	return NewServer(ts.URL, pin.New(pin.FingerprintOf(ts.Certificate())))
 }
 
 func TestErrorsOfTheServerKeepTheirCode(t *testing.T) {
@@ -90,7 +90,7 @@ func TestNothingIsSentToAnotherKey(t *testing.T) {
 	defer ts.Close()
 	s := NewServer(ts.URL, pin.New(pin.Fingerprint{1}))
 	s.SetToken("secret")
-	_, err := s.SignIn(context.Background(), protocol.SignIn{Person: "a", PIN: "1"})
+	_, err := s.SignIn(context.Background(), protocol.SignInRequest{Person: "a", PIN: "1"})
 	_, dialled := s.Dial(context.Background())
 	_, sent := s.Upload(context.Background(), Sending{Name: "a.pdf", Size: 1, Open: opens(strings.NewReader("x"))})
 	for _, err := range []error{err, dialled, sent} {

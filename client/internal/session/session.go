@@ -70,11 +70,11 @@ type Session struct {
 	why        *Problem
 	view       View
 	list       []protocol.MeetingSummary
-	toHandIn   []protocol.ToHandIn
-	others     []protocol.OthersMeeting
-	elsewhere  []protocol.ElsewhereMeeting
+	toHandIn   []protocol.SubmissionRequest
+	others     []protocol.TakeoverCandidate
+	elsewhere  []protocol.OtherRoomMeeting
 	listed     bool
-	upkeep     *protocol.Upkeep
+	upkeep     *protocol.MaintenanceAlerts
 	restored   Restored
 	epoch      string          // of the list
 	known      map[string]bool // meetings of which the replica may hold something
@@ -275,9 +275,9 @@ func (e *effects) add(o replica.Effects) {
 	e.Send = append(e.Send, o.Send...)
 	e.Changed = append(e.Changed, o.Changed...)
 	e.Refused = append(e.Refused, o.Refused...)
-	e.Over = e.Over || o.Over
-	if o.Later != "" {
-		e.Later = o.Later
+	e.SaveOutbox = e.SaveOutbox || o.SaveOutbox
+	if o.RetryCode != "" {
+		e.RetryCode = o.RetryCode
 	}
 	e.Done = append(e.Done, o.Done...)
 	e.Lost = append(e.Lost, o.Lost...)
@@ -293,11 +293,11 @@ func (s *Session) change(step func(e *effects)) {
 	s.bringBack(&e)
 	s.miss(e.Missing...)
 	s.apply(e.Effects)
-	putOff := s.putOff(e.Later)
+	putOff := s.putOff(e.RetryCode)
 	s.look()
 	s.mu.Unlock()
 	if putOff && s.opt.PutOff != nil {
-		s.opt.PutOff(e.Later)
+		s.opt.PutOff(e.RetryCode)
 	}
 	if s.opt.Refused != nil {
 		for _, r := range e.Refused {
@@ -332,10 +332,10 @@ func (s *Session) apply(e replica.Effects) {
 	if len(e.Done) > 0 {
 		s.later.tries = 0
 	}
-	if len(e.Done)+len(e.Refused) > 0 || s.replica.Settled() > 0 {
+	if len(e.Done)+len(e.Refused) > 0 || s.replica.SettledCount() > 0 {
 		s.keep.over = true
 	}
-	if e.Over {
+	if e.SaveOutbox {
 		s.keep.outbox()
 	}
 	if len(e.Changed)+len(e.Lost)+len(e.Done)+len(e.Refused) > 0 {
@@ -347,18 +347,18 @@ func (s *Session) apply(e replica.Effects) {
 func (s *Session) present(p replica.Presence) {
 	switch p.Kind {
 	case protocol.PresenceFollowers:
-		s.follow = with(s.follow, p.Stream, Followers{max(p.Follow, 0), max(p.Apart, 0)})
+		s.follow = with(s.follow, p.Stream, Followers{max(p.Followers, 0), max(p.Independent, 0)})
 	case protocol.PresenceView:
 		top := min(max(p.Top, 0), 1)
 		s.parts = with(s.parts, p.Stream, Part{
-			Place: meeting.Place{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
+			Place: meeting.PageRef{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
 			Top:   top, Height: min(max(p.Height, 0), 1-top),
 		})
 	case protocol.PresenceInk:
 		s.presentInk(p.Stream, p.Strokes)
 	case protocol.PresenceLaser:
 		s.inking.lasers = with(s.inking.lasers, p.Stream, Laser{
-			Place: meeting.Place{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
+			Place: meeting.PageRef{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
 			X:     p.X, Y: p.Y, Off: p.Off, Seen: s.opt.Now(),
 		})
 	case protocol.PresenceMeetings:

@@ -43,7 +43,7 @@ func TestResumesAfterACutFromWhereItWas(t *testing.T) {
 		if v := s.View(); v.Link != Offline || len(v.Meetings[theMeeting].Agenda) != 1 {
 			t.Fatalf("without a network: %s", v.Link)
 		}
-		f.do(meeting.Actor{Person: "van", Desk: true}, meeting.AddItem{ID: "item-9", Type: meeting.Other, Brief: meeting.Brief{Title: "Khác"}})
+		f.do(meeting.Actor{Person: "van", Admin: true}, meeting.AddItem{ID: "item-9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Khác"}})
 		f.set(func() { f.down = false })
 		time.Sleep(longestWait)
 		synctest.Wait()
@@ -334,7 +334,7 @@ func TestPresenceIsGathered(t *testing.T) {
 		if got := v.Followers[stream("item-1")]; got != (Followers{3, 0}) {
 			t.Errorf("followers %+v", got)
 		}
-		want := Part{meeting.Place{Document: "doc", Version: 1, Page: 2}, 0.5, 0.5}
+		want := Part{meeting.PageRef{Document: "doc", Version: 1, Page: 2}, 0.5, 0.5}
 		if got := v.Parts[stream("item-1")]; got != want {
 			t.Errorf("part %+v", got)
 		}

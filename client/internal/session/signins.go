@@ -36,7 +36,7 @@ func (q SignInQuery) path(form string) string {
 }
 
 // SignIns tells who signed in and who was refused, the newest first.
-func (s *Server) SignIns(ctx context.Context, q SignInQuery) (out protocol.SignIns, err error) {
+func (s *Server) SignIns(ctx context.Context, q SignInQuery) (out protocol.SignInLog, err error) {
 	return out, s.call(ctx, http.MethodGet, q.path("json"), nil, &out)
 }
 

@@ -69,10 +69,10 @@ func (s *Server) TaskList(ctx context.Context, form string, look TaskLook) ([]by
 }
 
 // TaskFigures counts them by unit and month.
-func (s *Server) TaskFigures(ctx context.Context, look TaskLook) ([]task.Figures, error) {
-	var out protocol.TaskFigures
+func (s *Server) TaskFigures(ctx context.Context, look TaskLook) ([]task.Stats, error) {
+	var out protocol.TaskStats
 	err := s.call(ctx, http.MethodGet, "/v1/task-figures?"+look.query(), nil, &out)
-	return out.Figures, err
+	return out.Stats, err
 }
 
 // TaskCalendar tells at which address calendar programs find the last days of one's

@@ -17,7 +17,7 @@ import (
 // the socket tells whether the server is still there.
 const (
 	handshakeTimeout = 15 * time.Second
-	pingEvery        = protocol.PingEvery
+	pingEvery        = protocol.PingInterval
 	probeTimeout     = 5 * time.Second
 )
 

@@ -37,8 +37,8 @@ type Sending struct {
 }
 
 // Upload sends a file. What it is, the server finds in it.
-func (s *Server) Upload(ctx context.Context, f Sending) (protocol.Uploaded, error) {
-	var out protocol.Uploaded
+func (s *Server) Upload(ctx context.Context, f Sending) (protocol.UploadResponse, error) {
+	var out protocol.UploadResponse
 	body, from, err := s.openAt(ctx, f)
 	if err != nil {
 		return out, err
@@ -83,7 +83,7 @@ func (f Sending) query(from int64) string {
 // compared first: a file that was changed in between, or a part that a power
 // cut has damaged there, is sent from the beginning.
 func (s *Server) openAt(ctx context.Context, f Sending) (body io.ReadCloser, from int64, err error) {
-	var part protocol.UploadPart
+	var part protocol.UploadProgress
 	if f.ID != "" && f.Again {
 		if err := s.call(ctx, http.MethodGet, "/v1/uploads/"+url.PathEscape(f.ID), nil, &part); err != nil {
 			return nil, 0, err
@@ -115,11 +115,11 @@ func (s *Server) DropUpload(ctx context.Context, id string) error {
 
 // Turn makes a document of one whose pages (from 1; none means all) are turned
 // clockwise by a multiple of 90 degrees.
-func (s *Server) Turn(ctx context.Context, r Ref, pages []int, degrees int) (protocol.Uploaded, error) {
-	var out protocol.Uploaded
+func (s *Server) Turn(ctx context.Context, r Ref, pages []int, degrees int) (protocol.UploadResponse, error) {
+	var out protocol.UploadResponse
 	limited, cancel := context.WithTimeout(ctx, turnWithin)
 	defer cancel()
-	data, err := json.Marshal(protocol.TurnPages{Degrees: degrees, Pages: pages})
+	data, err := json.Marshal(protocol.RotatePagesRequest{Degrees: degrees, Pages: pages})
 	if err != nil {
 		return out, &Problem{Code: CodeOther, Err: err}
 	}

@@ -30,7 +30,7 @@ type Followers struct{ Follow, Apart int }
 // Part is the part of the presented page the presenter looks at: upper edge
 // and height as fractions of the page's height, 0 to 1.
 type Part struct {
-	Place       meeting.Place
+	Place       meeting.PageRef
 	Top, Height float64
 }
 
@@ -65,15 +65,15 @@ type View struct {
 	Listed bool
 	// ToHandIn has the items for which the person prepares the documents, as the
 	// list said it.
-	ToHandIn []protocol.ToHandIn
+	ToHandIn []protocol.SubmissionRequest
 	// Others has the meetings that a secretary of the room can take over, as the
 	// server last told.
-	Others []protocol.OthersMeeting
+	Others []protocol.TakeoverCandidate
 	// Elsewhere has the person's meetings in other rooms of the installation, as the
 	// list said it.
-	Elsewhere []protocol.ElsewhereMeeting
+	Elsewhere []protocol.OtherRoomMeeting
 	// Upkeep is what a secretary of the room is to see to; nil: nothing is known.
-	Upkeep *protocol.Upkeep
+	Upkeep *protocol.MaintenanceAlerts
 	// RecoveryPage is the URL of the recovery sheet while Upkeep asks for it to be stored.
 	RecoveryPage string
 	// Meetings has the open meetings by id, as the server knows them plus
@@ -93,7 +93,7 @@ type View struct {
 
 	// Tasks are those that concern this person, known once the server or this
 	// device has told of them.
-	Tasks      task.Book
+	Tasks      task.List
 	TasksKnown bool
 
 	Followers map[string]Followers // by item stream

@@ -32,7 +32,7 @@ func (s *Server) Vote(ctx context.Context, at VoteAt) (v protocol.VoteView, err 
 
 // Credential has a blinded token signed for the person signed in.
 func (s *Server) Credential(ctx context.Context, at VoteAt, blinded []byte) (signature []byte, err error) {
-	var out protocol.CredentialAnswer
+	var out protocol.CredentialResponse
 	err = s.call(ctx, http.MethodPost, at.path()+"/credential", protocol.CredentialRequest{Blinded: blinded}, &out)
 	return out.Signature, err
 }
@@ -102,7 +102,7 @@ func (s *Server) CastSecret(ctx context.Context, b protocol.SecretBallot) (again
 	if err != nil {
 		return false, fromTransport(ctx, err)
 	}
-	var out protocol.BallotAnswer
+	var out protocol.BallotResponse
 	err = s.answer(ctx, resp, &out)
-	return out.Again, err
+	return out.Duplicate, err
 }

@@ -46,13 +46,13 @@ type Speaker struct {
 }
 
 // Warned reports whether the last minute has begun.
-func (s Speaker) Warned() bool { return s.Limited && s.Left <= floor.Warning }
+func (s Speaker) Warned() bool { return s.Limited && s.Left <= floor.TimeWarning }
 
 // Waits is somebody who waits to speak, with what he has spoken today.
 type Waits struct {
 	device.PersonRow
 	Kind floor.Kind
-	floor.Spoken
+	floor.SpeakingStats
 }
 
 // Floor is who speaks in a meeting.
@@ -77,15 +77,15 @@ func floorView(c scene) FloorView {
 	if who := f.Speech.Person; who != "" {
 		p, _ := s.Person(who)
 		out.Speaker = Speaker{PersonRow: agenda.ParticipantOf(p), For: max(0, c.Now.Sub(f.Speech.Since))}
-		out.Speaker.Left, out.Speaker.Limited = f.Speech.Left(c.Now)
+		out.Speaker.Left, out.Speaker.Limited = f.Speech.Remaining(c.Now)
 		out.Mine = who == c.Me
 	}
-	out.Turn, out.Waiting, out.Closed = f.Turn(c.Me), len(f.Wishes), f.Closed
+	out.Turn, out.Waiting, out.Closed = f.QueuePosition(c.Me), len(f.Requests), f.Closed
 	if out.Turn > 0 {
-		out.Kind = f.Wishes[out.Turn-1].Kind
+		out.Kind = f.Requests[out.Turn-1].Kind
 	}
-	out.CanAsk = c.Does(meeting.AskFloor{Item: s.Current, Type: floor.Point}) && out.Turn == 0
-	out.CanObject = c.Does(meeting.AskFloor{Item: s.Current, Type: floor.Order})
+	out.CanAsk = c.Does(meeting.RequestFloor{Item: s.Current, Type: floor.NewPoint}) && out.Turn == 0
+	out.CanObject = c.Does(meeting.RequestFloor{Item: s.Current, Type: floor.PointOfOrder})
 	out.CanDrop = out.Turn > 0
 	out.Runs = s.MayChair(c.Me)
 	out.CanEnter = out.Runs || s.People[c.Me].Has(meeting.Secretary)
@@ -93,10 +93,10 @@ func floorView(c scene) FloorView {
 		return out
 	}
 	out.Sorted, out.Allowed = f.Sorted, lastAllowed(s)
-	spoken := s.Spoken(c.Now)
-	for _, w := range f.Wishes {
+	spoken := s.SpeakingStats(c.Now)
+	for _, w := range f.Requests {
 		p, _ := s.Person(w.Person)
-		out.Queue = append(out.Queue, Waits{PersonRow: agenda.ParticipantOf(p), Kind: w.Kind, Spoken: spoken[w.Person]})
+		out.Queue = append(out.Queue, Waits{PersonRow: agenda.ParticipantOf(p), Kind: w.Kind, SpeakingStats: spoken[w.Person]})
 	}
 	return out
 }
@@ -110,8 +110,8 @@ func lastAllowed(s meeting.State) time.Duration {
 		if f := c.Floor.Speech; f.Person != "" && f.Since.After(at) {
 			at, seconds = f.Since, f.Seconds
 		}
-		if n := len(c.Floor.Said); n > 0 && c.Floor.Said[n-1].From.After(at) {
-			at, seconds = c.Floor.Said[n-1].From, c.Floor.Said[n-1].Seconds
+		if n := len(c.Floor.History); n > 0 && c.Floor.History[n-1].From.After(at) {
+			at, seconds = c.Floor.History[n-1].From, c.Floor.History[n-1].Seconds
 		}
 	}
 	return time.Duration(seconds) * time.Second
@@ -123,7 +123,7 @@ func (c *Speaking) FloorPeople(id string) []device.PersonRow {
 	f := s.Contents[s.Current].Floor
 	var out []device.PersonRow
 	for _, p := range agenda.ByPrecedence(s) {
-		if !p.Has(meeting.Projector) && s.MaySee(p.Person, s.Current) && f.Turn(p.Person) == 0 && f.Speech.Person != p.Person {
+		if !p.Has(meeting.Projector) && s.MaySee(p.Person, s.Current) && f.QueuePosition(p.Person) == 0 && f.Speech.Person != p.Person {
 			out = append(out, agenda.ParticipantOf(p))
 		}
 	}
@@ -133,7 +133,7 @@ func (c *Speaking) FloorPeople(id string) []device.PersonRow {
 // AskFloor asks to speak on the running item: for this person, where who is
 // "", or for somebody who has raised a hand.
 func (c *Speaking) AskFloor(id string, who meeting.PersonID, kind floor.Kind) (code string) {
-	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.AskFloor{Item: i, Type: kind, Person: who} })
+	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.RequestFloor{Item: i, Type: kind, Person: who} })
 }
 
 // DropFloor takes a wish to speak back; who is "" for one's own.
@@ -141,7 +141,7 @@ func (c *Speaking) DropFloor(id string, who meeting.PersonID) (code string) {
 	if who == "" {
 		who = c.device.Seen().Me.ID
 	}
-	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.DropFloor{Item: i, Person: who} })
+	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.CancelFloorRequest{Item: i, Person: who} })
 }
 
 // GiveFloor gives somebody the floor, for as long as Floor says is allowed:
@@ -149,8 +149,8 @@ func (c *Speaking) DropFloor(id string, who meeting.PersonID) (code string) {
 func (c *Speaking) GiveFloor(id string, who meeting.PersonID, present bool) (code string) {
 	seconds := int(c.Floor(id).Allowed / time.Second)
 	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command {
-		waits := c.device.Seen().Meetings[id].Contents[i].Floor.Turn(who) > 0
-		return meeting.GiveFloor{Item: i, To: who, Seconds: seconds, Present: present, Waits: waits}
+		waits := c.device.Seen().Meetings[id].Contents[i].Floor.QueuePosition(who) > 0
+		return meeting.GiveFloor{Item: i, To: who, Seconds: seconds, Present: present, IfWaiting: waits}
 	})
 }
 
@@ -159,7 +159,7 @@ func (c *Speaking) ExtendFloor(id string, by time.Duration) (code string) {
 	s := c.Floor(id).Speaker
 	limit := s.For + max(s.Left, 0) + by
 	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command {
-		return meeting.LimitFloor{Item: i, Person: s.ID, Seconds: int(limit.Round(time.Second) / time.Second)}
+		return meeting.LimitSpeech{Item: i, Person: s.ID, Seconds: int(limit.Round(time.Second) / time.Second)}
 	})
 }
 
@@ -168,22 +168,24 @@ func (c *Speaking) EndFloor(id string, who meeting.PersonID) (code string) {
 	if who == "" {
 		who = c.device.Seen().Me.ID
 	}
-	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.EndFloor{Item: i, Person: who} })
+	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.EndSpeech{Item: i, Person: who} })
 }
 
 // MoveFloor puts who waits before another one, or at the end: the chair.
 func (c *Speaking) MoveFloor(id string, who, before meeting.PersonID) (code string) {
-	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.MoveFloor{Item: i, Person: who, Before: before} })
+	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command {
+		return meeting.MoveFloorRequest{Item: i, Person: who, Before: before}
+	})
 }
 
 // SortFloor puts those who wait in an order that later ones keep to: the chair.
 func (c *Speaking) SortFloor(id string, by floor.Sorting) (code string) {
-	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.SortFloor{Item: i, By: by} })
+	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.SortFloorRequests{Item: i, By: by} })
 }
 
 // CloseFloor takes no more wishes, or takes them again: the chair.
 func (c *Speaking) CloseFloor(id string, on bool) (code string) {
-	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.CloseFloor{Item: i, On: on} })
+	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.CloseSpeakerList{Item: i, On: on} })
 }
 
 // AllowFloor says how long the speeches after this one may take; 0: without limit.

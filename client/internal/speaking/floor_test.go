@@ -25,7 +25,7 @@ func TestTheFloorAsEachSeesIt(t *testing.T) {
 	if v := see("ngan"); !v.CanAsk || v.CanEnter || v.Runs {
 		t.Errorf("a delegate: %+v", v)
 	}
-	m.Do("ngan", meeting.AskFloor{Item: "1", Type: floor.Point})
+	m.Do("ngan", meeting.RequestFloor{Item: "1", Type: floor.NewPoint})
 	if v := see("ngan"); v.Turn != 1 || v.CanAsk || v.Queue != nil {
 		t.Errorf("who waits: %+v", v)
 	}
@@ -36,8 +36,8 @@ func TestTheFloorAsEachSeesIt(t *testing.T) {
 	if v := see("tuong"); !v.Runs || v.Speaker.ID != "ngan" || v.Mine || v.Allowed != 3*time.Minute {
 		t.Errorf("the chair: %+v", v)
 	}
-	m.Do("tuong", meeting.CloseFloor{Item: "1", On: true})
-	m.Do("ngan", meeting.EndFloor{Item: "1", Person: "ngan"})
+	m.Do("tuong", meeting.CloseSpeakerList{Item: "1", On: true})
+	m.Do("ngan", meeting.EndSpeech{Item: "1", Person: "ngan"})
 	if v := see("ngan"); v.CanAsk || !v.CanObject {
 		t.Errorf("with the list closed: %+v", v)
 	}

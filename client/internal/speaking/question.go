@@ -45,7 +45,7 @@ func questionsView(c scene) QuestionsView {
 		return QuestionsView{}
 	}
 	runs := s.MayChair(c.Me)
-	out := QuestionsView{Used: s.TakesQuestions(), CanChange: runs || s.People[c.Me].Has(meeting.Secretary)}
+	out := QuestionsView{Used: s.AcceptsQuestions(), CanChange: runs || s.People[c.Me].Has(meeting.Secretary)}
 	out.CanAsk = out.Used && !s.People[c.Me].Has(meeting.Projector)
 	for _, q := range content.Floor.Questions {
 		if !q.Open() || !runs && q.Asker != c.Me {
@@ -71,7 +71,7 @@ func (c *Speaking) QuestionPeople(id string) []device.PersonRow {
 			out = append(out, agenda.ParticipantOf(p))
 		}
 	}
-	agenda.ReporterFirst(out, s.Brief(s.Current).Reporter)
+	agenda.ReporterFirst(out, s.ItemDetails(s.Current).Reporter)
 	return out
 }
 
@@ -97,10 +97,10 @@ func (c *Speaking) CallQuestion(id string, q floor.QuestionID) (code string) {
 
 // SettleQuestion says that a question was answered: the chair.
 func (c *Speaking) SettleQuestion(id string, q floor.QuestionID) (code string) {
-	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.SettleQuestion{Item: i, Question: q} })
+	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.MarkQuestionAnswered{Item: i, Question: q} })
 }
 
 // UseQuestions says whether questions are taken in a meeting.
 func (c *Speaking) UseQuestions(id string, on bool) (code string) {
-	return c.device.Submit(id, "", meeting.UseQuestions{On: on})
+	return c.device.Submit(id, "", meeting.EnableQuestions{On: on})
 }

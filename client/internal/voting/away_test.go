@@ -22,22 +22,22 @@ func TestWhoIsAbsentWhenAVoteOpens(t *testing.T) {
 	m.Do("van", meeting.Publish{})
 	m.Do("tuong", meeting.OpenSitting{})
 	for who, as := range map[meeting.PersonID]attendance.Presence{"dead": attendance.Present, "hand": attendance.Present, "left": attendance.Left, "came": attendance.Absent, "never": attendance.Absent} {
-		m.Do("van", meeting.NotePresence{People: []meeting.PersonID{who}, As: as})
+		m.Do("van", meeting.RecordPresence{People: []meeting.PersonID{who}, As: as})
 	}
 	sc := sceneOf(m.View("tuong"), "m", agendatest.Noon)
 	v := meeting.Voting{Plan: meeting.VotePlan{Electors: meeting.Members, Poll: poll.Poll{Method: poll.Approve}}}
-	l := look{known: true, view: protocol.VoteView{Here: []meeting.PersonID{"came", "left", "hand", "ngan"}}}
-	got := sc.absentNow(v, sc.State.RollNow("1", v.Plan), l, map[meeting.PersonID]bool{"hand": true})
+	l := look{known: true, view: protocol.VoteView{Connected: []meeting.PersonID{"came", "left", "hand", "ngan"}}}
+	got := sc.absentNow(v, sc.State.CurrentRoll("1", v.Plan), l, map[meeting.PersonID]bool{"hand": true})
 	if want := []meeting.PersonID{"hand", "left", "never", "silent"}; !slices.Equal(got, want) {
 		t.Errorf("absent are %v, want %v", got, want)
 	}
 	// Before it is known who has a device there: of whom nothing was noted, he is not there where others were noted at all.
-	got = sc.absentNow(v, sc.State.RollNow("1", v.Plan), look{}, nil)
+	got = sc.absentNow(v, sc.State.CurrentRoll("1", v.Plan), look{}, nil)
 	if want := []meeting.PersonID{"came", "left", "never", "ngan", "silent"}; !slices.Equal(got, want) {
 		t.Errorf("without a look: absent are %v, want %v", got, want)
 	}
 	sc.State.Attendance = nil
-	if got = sc.absentNow(v, sc.State.RollNow("1", v.Plan), look{}, nil); len(got) > 0 {
+	if got = sc.absentNow(v, sc.State.CurrentRoll("1", v.Plan), look{}, nil); len(got) > 0 {
 		t.Errorf("without a roll call: absent are %v", got)
 	}
 }

@@ -112,7 +112,7 @@ func (c *Voting) Cast(at agenda.VoteAt, b poll.Ballot) (code string) {
 	if !ok {
 		return protocol.CodeNotFound
 	}
-	b, what := vote.Plan.Poll.CleanBallot(b)
+	b, what := vote.Plan.Poll.NormalizeBallot(b)
 	if what != "" {
 		return protocol.CodeInvalid
 	}
@@ -392,7 +392,7 @@ func (r record) check(list protocol.BallotList, v meeting.Voting) ListCheck {
 	if err != nil || list.Vote != r.Name() || list.Digest != v.Digest || base64.StdEncoding.EncodeToString(list.Key) != v.Key || !again.Equal(v.Result) {
 		return ListWrong
 	}
-	if !ballot.In(list, req.Token(), r.Ballot.Marks) {
+	if !ballot.Contains(list, req.Token(), r.Ballot.Marks) {
 		return ListMissing
 	}
 	return ListFound

@@ -31,13 +31,13 @@ func TestAChangedListIsSeen(t *testing.T) {
 		t.Fatal(err)
 	}
 	at := agenda.VoteAt{Meeting: "m", Item: "i", Vote: "v"}
-	rule, _ := poll.Set(poll.SetCommittee)
+	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	members := []poll.PersonID{"a", "b"}
 	list := protocol.BallotList{Format: protocol.BallotFormat, Vote: at.Name(), Question: "Nhân sự?", Taken: 2, Key: key,
 		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule},
 		Roll: poll.Roll{Members: members, Voters: members, Chairman: "a"}}
 	var mine record
-	var listed []poll.Listed
+	var listed []poll.ListedBallot
 	signatures := map[ballot.Token][]byte{}
 	for i := range members {
 		mine = record{VoteAt: at, Secret: true, Key: base64.StdEncoding.EncodeToString(key), Seed: bytes.Repeat([]byte{byte(i + 1)}, ballot.SeedSize), Ballot: poll.Ballot{Marks: []int{1}}}
@@ -52,7 +52,7 @@ func TestAChangedListIsSeen(t *testing.T) {
 		if signatures[req.Token()], err = req.Finish(answer); err != nil {
 			t.Fatal(err)
 		}
-		listed = append(listed, poll.Listed{Token: req.Token(), Marks: []int{1}})
+		listed = append(listed, poll.ListedBallot{Token: req.Token(), Marks: []int{1}})
 	}
 	poll.SortList(listed)
 	votes := poll.Votes{Taken: 2}

@@ -53,8 +53,8 @@ func (c VoteChoices) In(mode, before poll.Mode) VoteChoices {
 
 // choicesOf reads the choices back out of a plan.
 func choicesOf(p meeting.VotePlan) VoteChoices {
-	return VoteChoices{Answers: answersOf(p.Poll), Electors: p.Electors, Named: slices.Clone(p.Named), Changes: p.Poll.Changes,
-		Remarks: p.Poll.Remarks, Late: p.Late, AutoClose: p.AutoClose, Hold: p.Hold}
+	return VoteChoices{Answers: answersOf(p.Poll), Electors: p.Electors, Named: slices.Clone(p.Named), Changes: p.Poll.AllowChanges,
+		Remarks: p.Poll.AllowRemarks, Late: p.AllowLate, AutoClose: p.AutoClose, Hold: p.WaitForOffline}
 }
 
 // answersOf finds the set that a poll's answers are, "" where they are none.
@@ -63,7 +63,7 @@ func answersOf(p poll.Poll) string {
 		return ""
 	}
 	for _, set := range AnswerSets() {
-		if slices.EqualFunc(p.Options, poll.Answers(set, false), func(a, b poll.Option) bool { return a.Key == b.Key && a.Words == "" && a.Side == b.Side }) {
+		if slices.EqualFunc(p.Options, poll.Answers(set, false), func(a, b poll.Option) bool { return a.Key == b.Key && a.Label == "" && a.Side == b.Side }) {
 			return set
 		}
 	}
@@ -83,9 +83,9 @@ func (c VoteChoices) apply(p *meeting.VotePlan) {
 	if c.Electors == meeting.Named {
 		p.Named = slices.Clone(c.Named)
 	}
-	p.Poll.Changes, p.Poll.Remarks = c.Changes && open, c.Remarks && open
-	p.Late, p.AutoClose = c.Late, c.AutoClose
-	p.Hold = c.Hold && !p.Ahead
+	p.Poll.AllowChanges, p.Poll.AllowRemarks = c.Changes && open, c.Remarks && open
+	p.AllowLate, p.AutoClose = c.Late, c.AutoClose
+	p.WaitForOffline = c.Hold && !p.InAdvance
 }
 
 // Electable are the people of whom a vote of an item can choose its voters.

@@ -27,7 +27,7 @@ type FiguresView struct {
 	Correcting bool
 	// Before are the figures that stand now, nil where there are none or they
 	// are not for this person yet.
-	Before *poll.Figures
+	Before *poll.ManualTally
 }
 
 // Figures is the form for the figures of a vote; ok is false where this
@@ -40,9 +40,9 @@ func (c *Voting) Figures(at agenda.VoteAt) (f FiguresView, ok bool) {
 	}
 	l, marks := c.looked(at)
 	roll, p := sc.countedRoll(at.Item, v, l, marks), v.Plan.Poll
-	f = FiguresView{VoteAt: at, Question: v.Plan.Question, Method: p.Method, Mode: p.Mode, Choices: sc.choices(p.Options), Grades: sc.choices(p.Grades), There: roll.There(),
-		Each: max(1, p.Most), Correcting: v.State == meeting.Announced,
-		AsksChairman: p.Rule.Tie == poll.TieChairman && p.Mode != poll.Secret && roll.May(roll.Chairman) && !slices.Contains(roll.Absent, roll.Chairman)}
+	f = FiguresView{VoteAt: at, Question: v.Plan.Question, Method: p.Method, Mode: p.Mode, Choices: sc.choices(p.Options), Grades: sc.choices(p.Grades), There: roll.VotersPresent(),
+		Each: max(1, p.MaxChoices), Correcting: v.State == meeting.Announced,
+		AsksChairman: p.Rule.Tie == poll.TieChairman && p.Mode != poll.Secret && roll.MayVote(roll.Chairman) && !slices.Contains(roll.Absent, roll.Chairman)}
 	switch {
 	case f.Correcting:
 		f.Before = figuresOf(p, v.Result)
@@ -63,8 +63,8 @@ func (c *Voting) Figures(at agenda.VoteAt) (f FiguresView, ok bool) {
 
 // figuresOf takes the figures back out of a result, with the Chairman's side
 // where it was told at equal votes: it need not be told again.
-func figuresOf(p poll.Poll, r poll.Result) *poll.Figures {
-	f := poll.Figures{Cast: r.Cast, Chairman: -1}
+func figuresOf(p poll.Poll, r poll.Result) *poll.ManualTally {
+	f := poll.ManualTally{Cast: r.Cast, Chairman: -1}
 	for _, o := range r.Options {
 		if p.Method == poll.Grade {
 			f.Grades = append(f.Grades, o.Grades)
@@ -79,7 +79,7 @@ func figuresOf(p poll.Poll, r poll.Result) *poll.Figures {
 // chairmanIn is the mark of the Chairman's own vote as far as a result tells
 // it, -1 where it does not.
 func chairmanIn(p poll.Poll, r poll.Result) int {
-	side, told := map[poll.Reason]poll.Side{poll.ChairmanFor: poll.For, poll.ChairmanAgainst: poll.Against, poll.EqualNeutral: poll.Neutral}[r.Reason]
+	side, told := map[poll.Reason]poll.Side{poll.ChairmanFor: poll.For, poll.ChairmanAgainst: poll.Against, poll.TiedChairmanNeutral: poll.Neutral}[r.Reason]
 	if !told {
 		return -1
 	}
@@ -102,23 +102,23 @@ func (c scene) countedRoll(item meeting.ItemID, v meeting.Voting, l look, marks 
 	if v.State == meeting.Announced {
 		return v.Roll
 	}
-	return c.State.RollWithout(item, v.Plan, c.absentNow(v, c.State.RollNow(item, v.Plan), l, marks))
+	return c.State.RollWithout(item, v.Plan, c.absentNow(v, c.State.CurrentRoll(item, v.Plan), l, marks))
 }
 
 func (c scene) entersFigures(item meeting.ItemID, v meeting.Voting) bool {
-	return c.Can(meeting.EnterFigures{Item: item, Vote: v.ID, Figures: none(v)})
+	return c.Can(meeting.EnterManualTally{Item: item, Vote: v.ID, Figures: none(v)})
 }
 
 // correctsFigures waits for the announced figures themselves: an announcement
 // that this device only foresees has none yet.
 func (c scene) correctsFigures(item meeting.ItemID, v meeting.Voting) bool {
-	return len(v.Result.Options) > 0 && c.Can(meeting.CorrectFigures{Item: item, Vote: v.ID, Figures: none(v), Reason: "-"})
+	return len(v.Result.Options) > 0 && c.Can(meeting.CorrectManualTally{Item: item, Vote: v.ID, Figures: none(v), Reason: "-"})
 }
 
 // none are figures of nobody, which fit every room.
-func none(v meeting.Voting) poll.Figures {
+func none(v meeting.Voting) poll.ManualTally {
 	p := v.Plan.Poll
-	f := poll.Figures{Counts: make([]int, len(p.Options)), Chairman: -1}
+	f := poll.ManualTally{Counts: make([]int, len(p.Options)), Chairman: -1}
 	if p.Method == poll.Grade {
 		f.Counts = nil
 		for range p.Options {
@@ -130,18 +130,18 @@ func none(v meeting.Voting) poll.Figures {
 
 // EnterFigures gives the figures of a show of hands or of paper ballots. Who
 // is absent is as Votes shows it.
-func (c *Voting) EnterFigures(at agenda.VoteAt, f poll.Figures) (code string) {
+func (c *Voting) EnterFigures(at agenda.VoteAt, f poll.ManualTally) (code string) {
 	sc := sceneOf(c.device.Seen(), at.Meeting, c.device.Now())
 	v, ok := sc.vote(at)
 	if !ok {
 		return protocol.CodeNotFound
 	}
 	l, marks := c.looked(at)
-	absent := sc.absentNow(v, sc.State.RollNow(at.Item, v.Plan), l, marks)
-	return c.device.Submit(at.Meeting, at.Item, meeting.EnterFigures{Item: at.Item, Vote: at.Vote, Absent: absent, Figures: f})
+	absent := sc.absentNow(v, sc.State.CurrentRoll(at.Item, v.Plan), l, marks)
+	return c.device.Submit(at.Meeting, at.Item, meeting.EnterManualTally{Item: at.Item, Vote: at.Vote, Absent: absent, Figures: f})
 }
 
 // CorrectFigures replaces announced figures, with a reason.
-func (c *Voting) CorrectFigures(at agenda.VoteAt, f poll.Figures, reason string) (code string) {
-	return c.device.Submit(at.Meeting, at.Item, meeting.CorrectFigures{Item: at.Item, Vote: at.Vote, Figures: f, Reason: reason})
+func (c *Voting) CorrectFigures(at agenda.VoteAt, f poll.ManualTally, reason string) (code string) {
+	return c.device.Submit(at.Meeting, at.Item, meeting.CorrectManualTally{Item: at.Item, Vote: at.Vote, Figures: f, Reason: reason})
 }

@@ -154,7 +154,7 @@ type VoteRow struct {
 	Method     poll.Method
 	Mode       poll.Mode
 	State      meeting.VoteState
-	Cause      meeting.Cause
+	Cause      meeting.CloseCause
 	Needs      poll.Phrase
 	Choices    []Choice
 	Timed      bool

@@ -73,7 +73,7 @@ func (c *Voting) tendVotes(_ *device.Stay, v session.View) {
 
 // runs reports whether this person runs a vote.
 func (c scene) runs(v meeting.Voting) bool {
-	return c.State.MayChair(c.Me) || v.Plan.Ahead && c.State.People[c.Me].Has(meeting.Secretary)
+	return c.State.MayChair(c.Me) || v.Plan.InAdvance && c.State.People[c.Me].Has(meeting.Secretary)
 }
 
 // LookAtVote asks the server who is ready and how far a vote is, in the
@@ -105,7 +105,7 @@ func (c *Voting) runsVote(at agenda.VoteAt) bool {
 }
 
 func stateOf(v session.View, at agenda.VoteAt) meeting.VoteState {
-	vote, _ := v.Meetings[at.Meeting].Contents[at.Item].Voting(at.Vote)
+	vote, _ := v.Meetings[at.Meeting].Contents[at.Item].FindVote(at.Vote)
 	return vote.State
 }
 
@@ -172,25 +172,25 @@ func (c *Voting) looked(at agenda.VoteAt) (look, map[meeting.PersonID]bool) {
 func (c scene) voteRow(item meeting.ItemID, v meeting.Voting, l look, marks map[meeting.PersonID]bool) VoteRow {
 	p, at := v.Plan.Poll, c.At(item, v)
 	roll := c.rollOf(item, v)
-	out := VoteRow{VoteAt: at, ItemNumber: c.State.Number(item), ItemTitle: c.State.Brief(item).Title, Question: v.Plan.Question, Template: v.Plan.Template, Method: p.Method, Mode: p.Mode,
-		State: v.State, Cause: v.Cause, Needs: p.Needs(roll), Choices: c.choices(p.Options), Seconds: v.Plan.Seconds, Taken: v.Taken.Len(),
-		Voters: len(roll.Voters) + len(roll.Late), Reason: v.Reason, Repeated: v.RepeatOf != "", InBox: l.view.InBox, Runs: c.runs(v), UnderWay: c.UnderWay(item, v.ID), Corrected: len(v.Corrected), Ahead: v.Plan.Ahead, Until: endOfVote(v)}
+	out := VoteRow{VoteAt: at, ItemNumber: c.State.Number(item), ItemTitle: c.State.ItemDetails(item).Title, Question: v.Plan.Question, Template: v.Plan.Template, Method: p.Method, Mode: p.Mode,
+		State: v.State, Cause: v.Cause, Needs: p.Requirement(roll), Choices: c.choices(p.Options), Seconds: v.Plan.Seconds, Taken: v.Voted.Len(),
+		Voters: len(roll.Voters) + len(roll.Late), Reason: v.Reason, Repeated: v.RepeatOf != "", InBox: l.view.BallotsReceived, Runs: c.runs(v), UnderWay: c.UnderWay(item, v.ID), Corrected: len(v.Corrected), Ahead: v.Plan.InAdvance, Until: endOfVote(v)}
 	out.Timed, out.Left = c.left(v)
 	out.Unsure = c.unsure(v)
-	here := l.view.Here
+	here := l.view.Connected
 	absent := roll.Absent
 	if v.State == meeting.Prepared || v.State == meeting.Posed {
 		absent = c.absentNow(v, roll, l, marks)
-		out.Lacks = p.Lacks(c.State.RollWithout(item, v.Plan, absent))
+		out.Lacks = p.Shortfall(c.State.RollWithout(item, v.Plan, absent))
 		if !p.Rule.StandIns {
 			out.StandIns = c.electable(item).StandIns
 		}
 	}
 	out.Electors = c.voterRows(v, slices.Concat(roll.Voters, roll.Late), here, l.known, absent)
 	if v.State == meeting.Polling {
-		out.Waiting = c.voterRows(v, v.Waiting(), here, l.known, absent)
+		out.Waiting = c.voterRows(v, v.PendingVoters(), here, l.known, absent)
 	}
-	for _, who := range v.Held {
+	for _, who := range v.OfflineVoters {
 		out.Held = append(out.Held, c.Name(who))
 	}
 	switch {
@@ -198,8 +198,8 @@ func (c scene) voteRow(item meeting.ItemID, v meeting.Voting, l look, marks map[
 		r := c.result(v, v.Result, v.Digest)
 		out.Result, out.Public = &r, true
 	case v.State == meeting.Tallied && c.runs(v) && l.view.Result != nil:
-		if v.Plan.Ahead {
-			v.Choices = meeting.PeopleIn(l.view.Choices)
+		if v.Plan.InAdvance {
+			v.Choices = meeting.NewPersonMap(l.view.Choices)
 		}
 		r := c.result(v, *l.view.Result, l.view.Digest)
 		out.Result = &r
@@ -220,10 +220,10 @@ func endOfVote(v meeting.Voting) time.Time {
 // that extending it leads to, lies in a year whose days off are not known.
 func (c scene) unsure(v meeting.Voting) bool {
 	off, end := c.View.Roster.DaysOff, endOfVote(v)
-	if !v.Plan.Ahead || end.IsZero() || v.State == meeting.Announced || v.State == meeting.Cancelled {
+	if !v.Plan.InAdvance || end.IsZero() || v.State == meeting.Announced || v.State == meeting.Cancelled {
 		return false
 	}
-	return !off.Known(end) || v.State == meeting.Polling && !off.Known(off.Next(end.AddDate(0, 0, 1)))
+	return !off.HasSchedule(end) || v.State == meeting.Polling && !off.HasSchedule(off.Next(end.AddDate(0, 0, 1)))
 }
 
 // absentNow is who counts as absent if the vote were opened now. A mark by hand
@@ -231,7 +231,7 @@ func (c scene) unsure(v meeting.Voting) bool {
 // device connected, as far as that is known. From an opinion in writing nobody
 // is absent: there are days to answer.
 func (c scene) absentNow(v meeting.Voting, roll poll.Roll, l look, marks map[meeting.PersonID]bool) (out []meeting.PersonID) {
-	if v.Plan.Ahead {
+	if v.Plan.InAdvance {
 		return nil
 	}
 	all := slices.Concat(roll.Voters, roll.Members)
@@ -253,8 +253,8 @@ func (c scene) absentNow(v meeting.Voting, roll poll.Roll, l look, marks map[mee
 // connected; who left may have left it on his desk. Where people were noted at
 // all, nobody is there of whom neither is known.
 func (c scene) away(who meeting.PersonID, l look) bool {
-	connected := l.known && slices.Contains(l.view.Here, who)
-	switch c.State.Attendance.Of(who).As {
+	connected := l.known && slices.Contains(l.view.Connected, who)
+	switch c.State.Attendance.Latest(who).As {
 	case attendance.Present:
 		return false
 	case attendance.Left, attendance.Phone:
@@ -269,13 +269,13 @@ func (c scene) voteActions(item meeting.ItemID, v meeting.Voting, out *VoteRow) 
 	id := v.ID
 	out.CanEdit = v.State == meeting.Prepared && c.Can(meeting.PrepareVote{Item: item, Vote: id, Plan: v.Plan})
 	out.CanRemove = c.Does(meeting.RemoveVote{Item: item, Vote: id})
-	out.CanPose = !v.Plan.Ahead && c.Does(meeting.PoseVote{Item: item, Vote: id})
+	out.CanPose = !v.Plan.InAdvance && c.Does(meeting.PoseVote{Item: item, Vote: id})
 	out.CanOpen = c.Does(meeting.OpenVote{Item: item, Vote: id})
-	out.CanRemind = c.Does(meeting.RemindVoters{Item: item, Vote: id}) && len(v.Waiting()) > 0
+	out.CanRemind = c.Does(meeting.RemindVoters{Item: item, Vote: id}) && len(v.PendingVoters()) > 0
 	out.CanClose = c.Does(meeting.CloseVote{Item: item, Vote: id})
 	out.CanExtend = out.CanClose && !v.Deadline.IsZero()
 	out.CanCancel = c.Does(meeting.CancelVote{Item: item, Vote: id, Reason: "-"})
-	out.CanRepeat = c.Does(meeting.RepeatVote{Item: item, Vote: id, As: id + "-again"})
+	out.CanRepeat = c.Does(meeting.RepeatVote{Item: item, Vote: id, NewID: id + "-again"})
 	out.CanEnter, out.CanCorrect = c.entersFigures(item, v), c.correctsFigures(item, v)
 	out.CanVoteFor = c.votesFor(v)
 	out.CanAnnounce = c.Does(meeting.AnnounceVote{Item: item, Vote: id})
@@ -330,7 +330,7 @@ func (c *Voting) ExtendVote(at agenda.VoteAt, by time.Duration) (code string) {
 		from = sc.Now
 	}
 	until := from.Add(by)
-	if v.Plan.Ahead {
+	if v.Plan.InAdvance {
 		until = sc.View.Roster.DaysOff.Next(until)
 	}
 	return c.device.Submit(at.Meeting, at.Item, meeting.ExtendVote{Item: at.Item, Vote: at.Vote, Until: until})
@@ -357,7 +357,7 @@ func (c *Voting) RepeatVote(at agenda.VoteAt, openly bool) (again agenda.VoteAt,
 	}
 	mode, before := v.Plan.Poll.Mode, 0
 	if openly && mode == poll.Secret {
-		mode = poll.Live
+		mode = poll.NamedLive
 	}
 	for _, other := range sc.State.Contents[at.Item].Votes {
 		switch {
@@ -371,7 +371,7 @@ func (c *Voting) RepeatVote(at agenda.VoteAt, openly bool) (again agenda.VoteAt,
 	}
 	name := fmt.Sprintf("%s %s %d", at.Name(), mode, before)
 	again.Vote = meeting.VoteID(uuid.NewSHA1(uuid.NameSpaceOID, []byte(name)).String())
-	return again, c.device.Submit(at.Meeting, at.Item, meeting.RepeatVote{Item: at.Item, Vote: at.Vote, As: again.Vote, Openly: openly})
+	return again, c.device.Submit(at.Meeting, at.Item, meeting.RepeatVote{Item: at.Item, Vote: at.Vote, NewID: again.Vote, Openly: openly})
 }
 
 // AnnounceVote shows the result to everybody.
@@ -394,13 +394,13 @@ func ShownVote(v session.View, id string, device time.Time, item meeting.ItemID)
 func (c scene) voteShown(item meeting.ItemID) *VoteShown {
 	var found *meeting.Voting
 	for i, v := range c.State.Contents[item].Votes {
-		if v.Plan.Ahead && v.State != meeting.Announced {
+		if v.Plan.InAdvance && v.State != meeting.Announced {
 			continue
 		}
 		switch v.State {
 		case meeting.Polling:
 			return c.shown(item, v)
-		case meeting.Posed, meeting.Polled, meeting.Tallied, meeting.Announced:
+		case meeting.Posed, meeting.PollClosed, meeting.Tallied, meeting.Announced:
 			if found == nil || found.State == meeting.Announced || v.State != meeting.Announced {
 				found = &c.State.Contents[item].Votes[i]
 			}
@@ -415,7 +415,7 @@ func (c scene) voteShown(item meeting.ItemID) *VoteShown {
 func (c scene) shown(item meeting.ItemID, v meeting.Voting) *VoteShown {
 	roll := c.rollOf(item, v)
 	out := &VoteShown{VoteAt: c.At(item, v), Question: v.Plan.Question, Mode: v.Plan.Poll.Mode, State: v.State, Choices: c.choices(v.Plan.Poll.Options),
-		Needs: v.Plan.Poll.Needs(roll), Taken: v.Taken.Len(), Voters: len(roll.Voters) + len(roll.Late), Absent: len(roll.Absent)}
+		Needs: v.Plan.Poll.Requirement(roll), Taken: v.Voted.Len(), Voters: len(roll.Voters) + len(roll.Late), Absent: len(roll.Absent)}
 	out.Timed, out.Left = c.left(v)
 	if v.State == meeting.Announced {
 		r := c.result(v, v.Result, v.Digest)

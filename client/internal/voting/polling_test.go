@@ -31,7 +31,7 @@ func TestEndsThatAreNotSureAreTold(t *testing.T) {
 	} {
 		var sc scene
 		sc.View.Roster.DaysOff = c.off
-		if got := sc.unsure(meeting.Voting{Plan: meeting.VotePlan{Ahead: true}, State: c.state, Deadline: c.end}); got != c.want {
+		if got := sc.unsure(meeting.Voting{Plan: meeting.VotePlan{InAdvance: true}, State: c.state, Deadline: c.end}); got != c.want {
 			t.Errorf("%s %s: told %t", c.end, c.state, got)
 		}
 	}

@@ -42,7 +42,7 @@ func (t Template) Ahead() bool { return t == meeting.TemplateOpinion }
 // the people.
 func (t Template) Needs() poll.Phrase {
 	p, _ := meeting.VoteTemplate(string(t))
-	return p.Poll.Needs(poll.Roll{})
+	return p.Poll.Requirement(poll.Roll{})
 }
 
 // Mode is how the template is usually voted on.
@@ -108,11 +108,11 @@ func (c *Voting) VoteForm(at agenda.VoteAt) (f VoteForm, ok bool) {
 	if d, _ := sc.State.Contents[at.Item].Document(about.Place.Document); about.Place.Version > 0 && about.Place.Version < d.Latest().Number {
 		about.Place.Page = 0 // it has no place on the version the form is for
 	}
-	f = VoteForm{Question: v.Plan.Question, Template: Template(v.Plan.Template), Mode: p.Mode, Seats: p.Most, Seconds: v.Plan.Seconds, Until: v.Plan.Until,
+	f = VoteForm{Question: v.Plan.Question, Template: Template(v.Plan.Template), Mode: p.Mode, Seats: p.MaxChoices, Seconds: v.Plan.Seconds, Until: v.Plan.Until,
 		Document: about.Place.Document, Page: about.Place.Page}
 	if f.Template.Listed() {
 		for _, o := range p.Options {
-			f.Options = append(f.Options, o.Words)
+			f.Options = append(f.Options, o.Label)
 		}
 	}
 	if p.Rule.Version > 0 {
@@ -131,13 +131,13 @@ func (f VoteForm) plan() (meeting.VotePlan, bool) {
 	}
 	p.Question, p.Seconds = f.Question, f.Seconds
 	if f.Document != "" {
-		p.About = meeting.Place{Document: f.Document, Page: f.Page}
+		p.About = meeting.PageRef{Document: f.Document, Page: f.Page}
 	}
 	if f.Template.Listed() {
 		p.Poll.Options = f.options()
 	}
 	if f.Template.Elects() {
-		p.Poll.Most, p.Poll.Rule.Seats = max(1, f.Seats), max(1, f.Seats)
+		p.Poll.MaxChoices, p.Poll.Rule.Seats = max(1, f.Seats), max(1, f.Seats)
 	}
 	if f.Template.Ahead() {
 		// The deadline ends it, whoever has no device on then.
@@ -156,7 +156,7 @@ func (f VoteForm) plan() (meeting.VotePlan, bool) {
 func (f VoteForm) options() []poll.Option {
 	out := make([]poll.Option, len(f.Options))
 	for i, words := range f.Options {
-		out[i] = poll.Option{Words: words}
+		out[i] = poll.Option{Label: words}
 	}
 	return out
 }
@@ -171,10 +171,10 @@ func (t Template) Decides() bool {
 // decides nothing.
 func (t Template) Source() poll.Phrase {
 	p, _ := meeting.VoteTemplate(string(t))
-	if !p.Poll.Rule.Decides() {
+	if !p.Poll.Rule.IsBinding() {
 		return poll.Phrase{}
 	}
-	return p.Poll.Rule.Standing()
+	return p.Poll.Rule.SourceWithStatus()
 }
 
 // withRule gives a plan one of the committee's rules; frozen is what the plan
@@ -182,12 +182,12 @@ func (t Template) Source() poll.Phrase {
 // where there is no such rule.
 func withRule(p meeting.VotePlan, id roster.RuleID, rules map[roster.RuleID]roster.Rule, frozen poll.Rule) (out meeting.VotePlan, ok bool) {
 	rule, known := rules[id]
-	own := poll.OfRoom(rule)
+	own := poll.RuleFromRoster(rule)
 	if !known {
 		if own = frozen; frozen.Version == 0 || frozen.Set != string(id) {
 			return p, false
 		}
 	}
-	p.Poll.Rule = own.For(p.Poll.Method, p.Poll.Rule.Seats)
+	p.Poll.Rule = own.ForMethod(p.Poll.Method, p.Poll.Rule.Seats)
 	return p, true
 }

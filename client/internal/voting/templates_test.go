@@ -23,7 +23,7 @@ func committeeRule() roster.Rule {
 }
 
 func TestAVoteKeepsACopyOfItsRule(t *testing.T) {
-	f := VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.Live}
+	f := VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive}
 	plan, _ := f.plan()
 	rules := map[roster.RuleID]roster.Rule{"r-1": committeeRule()}
 	got, ok := withRule(plan, "r-1", rules, poll.Rule{})
@@ -32,7 +32,7 @@ func TestAVoteKeepsACopyOfItsRule(t *testing.T) {
 	if !ok || !got.Poll.Rule.Equal(want) {
 		t.Errorf("%t, %+v", ok, got.Poll.Rule)
 	}
-	if _, what := got.Poll.Clean(); what != "" {
+	if _, what := got.Poll.Normalize(); what != "" {
 		t.Errorf("the server refuses %s", what)
 	}
 	changed := committeeRule()
@@ -53,7 +53,7 @@ func TestARuleFitsElections(t *testing.T) {
 	plan, _ := f.plan()
 	got, ok := withRule(plan, "r-1", map[roster.RuleID]roster.Rule{"r-1": committeeRule()}, poll.Rule{})
 	r := got.Poll.Rule
-	if _, what := got.Poll.Clean(); !ok || what != "" || !r.Most || r.Seats != 2 || r.Tie != poll.TieOpen {
+	if _, what := got.Poll.Normalize(); !ok || what != "" || !r.Plurality || r.Seats != 2 || r.Tie != poll.TieOpen {
 		t.Errorf("%t, %q, %+v", ok, what, r)
 	}
 }

@@ -10,7 +10,7 @@ import (
 // votesFor reports whether this person may enter what others say aloud, or
 // hand in on paper.
 func (c scene) votesFor(v meeting.Voting) bool {
-	one := v.Plan.Poll.Method == poll.Approve || v.Plan.Poll.Method == poll.One
+	one := v.Plan.Poll.Method == poll.Approve || v.Plan.Poll.Method == poll.ChooseOne
 	return one && v.Plan.Poll.Mode != poll.Secret && v.State == meeting.Polling && c.State.People[c.Me].Has(meeting.Secretary)
 }
 
@@ -25,7 +25,7 @@ func (c *Voting) CastFor(at agenda.VoteAt, who meeting.PersonID, b poll.Ballot) 
 	case !sc.votesFor(v):
 		return string(meeting.NotAllowed)
 	}
-	if v.Taken.Has(who) {
+	if v.Voted.Has(who) {
 		return string(meeting.Exists)
 	}
 	return c.device.Submit(at.Meeting, at.Item, meeting.CastVote{Item: at.Item, Vote: at.Vote, Person: who, Ballot: b})

@@ -59,7 +59,7 @@ func (c scene) vote(at agenda.VoteAt) (meeting.Voting, bool) {
 	if !c.State.MaySee(c.Me, at.Item) {
 		return meeting.Voting{}, false
 	}
-	return c.State.Contents[at.Item].Voting(at.Vote)
+	return c.State.Contents[at.Item].FindVote(at.Vote)
 }
 
 func (c scene) left(v meeting.Voting) (timed bool, left time.Duration) {
@@ -72,18 +72,18 @@ func (c scene) left(v meeting.Voting) (timed bool, left time.Duration) {
 func (c scene) ballot(item meeting.ItemID, v meeting.Voting, rec record) BallotView {
 	p := v.Plan.Poll
 	out := BallotView{VoteAt: c.At(item, v), Status: agenda.StatusOf(c.View), Item: c.Item(item), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
-		Choices: c.choices(p.Options), Grades: c.choices(p.Grades), Most: p.Most, Remarks: p.Remarks, Needs: p.Needs(c.rollOf(item, v)), State: v.State,
-		Taken: v.Taken.Len(), Voters: len(v.Roll.Voters) + len(v.Roll.Late), Reminded: v.Reminded, Reason: v.Reason, Check: rec.Check, Ahead: v.Plan.Ahead, Until: v.Deadline}
+		Choices: c.choices(p.Options), Grades: c.choices(p.Grades), Most: p.MaxChoices, Remarks: p.AllowRemarks, Needs: p.Requirement(c.rollOf(item, v)), State: v.State,
+		Taken: v.Voted.Len(), Voters: len(v.Roll.Voters) + len(v.Roll.Late), Reminded: v.Reminded, Reason: v.Reason, Check: rec.Check, Ahead: v.Plan.InAdvance, Until: v.Deadline}
 	out.Item.Used, out.Item.Over, out.Item.Documents, out.Item.Votes = 0, false, nil, nil
 	out.Timed, out.Left = c.left(v)
 	if d, ok := c.State.Contents[item].Document(v.Plan.About.Document); ok {
 		out.About, out.AboutTitle = agenda.Spot{Item: item, Place: v.Plan.About}, d.Title
 	}
 	c.mine(item, v, rec, &out)
-	open := v.State == meeting.Polling && (!out.Timed || out.Left > 0 || v.Plan.Hold)
+	open := v.State == meeting.Polling && (!out.Timed || out.Left > 0 || v.Plan.WaitForOffline)
 	open = open && (p.Mode != poll.Secret || v.Key != "") // without a key it is only foreseen here
 	may := open && c.State.MayVote(c.Me, item, v)
-	out.Changes = p.Changes && p.Mode != poll.Secret
+	out.Changes = p.AllowChanges && p.Mode != poll.Secret
 	out.MayVote = may && out.Ballot == BallotNone
 	out.MayChange = may && out.Changes && out.Ballot != BallotNone
 	if v.State == meeting.Announced {
@@ -96,7 +96,7 @@ func (c scene) ballot(item meeting.ItemID, v meeting.Voting, rec record) BallotV
 // mine tells where this person's ballot is.
 func (c scene) mine(item meeting.ItemID, v meeting.Voting, rec record, out *BallotView) {
 	c.chosen(item, v, rec, out)
-	taken := v.Taken.Has(c.Me)
+	taken := v.Voted.Has(c.Me)
 	waiting := rec.Secret && (rec.Stage == stageDrawn || rec.Stage == stageSigned) || !rec.Secret && c.Outgoing(item, v.ID)
 	switch {
 	case waiting && c.View.Link == session.Live:
@@ -133,7 +133,7 @@ func (c scene) rollOf(item meeting.ItemID, v meeting.Voting) poll.Roll {
 	if v.State != meeting.Prepared && v.State != meeting.Posed {
 		return v.Roll
 	}
-	return c.State.RollNow(item, v.Plan)
+	return c.State.CurrentRoll(item, v.Plan)
 }
 
 func (c scene) choices(options []poll.Option) []Choice {
@@ -154,9 +154,9 @@ func (c scene) position(who meeting.PersonID) string {
 // result puts the outcome of a vote into lines and phrases.
 func (c scene) result(v meeting.Voting, r poll.Result, digest string) VoteResult {
 	p := v.Plan.Poll
-	out := VoteResult{Grades: c.choices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Head: r.Head(p), Sentence: r.Sentence(p), Source: r.Rule.Phrase(),
-		Members: r.Members, Present: r.Present, Voters: r.Voters, Cast: r.Cast, Silent: r.Silent, Absent: r.Absent, Digest: digest, Ahead: v.Plan.Ahead,
-		Repeatable: r.Reason == poll.EqualSecret}
+	out := VoteResult{Grades: c.choices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Head: r.Headline(p), Sentence: r.Sentence(p), Source: r.Rule.Phrase(),
+		Members: r.Members, Present: r.Present, Voters: r.Voters, Cast: r.Cast, Silent: r.Silent, Absent: r.Absent, Digest: digest, Ahead: v.Plan.InAdvance,
+		Repeatable: r.Reason == poll.TiedSecret}
 	for i, o := range c.choices(p.Options) {
 		line := Outcome{Choice: o}
 		if i < len(r.Options) {
@@ -178,8 +178,8 @@ func (c scene) voted(v meeting.Voting) []Voter {
 	who = c.byPrecedence(who)
 	out := make([]Voter, 0, len(who))
 	for _, id := range who {
-		b, _ := v.Choices.Of(id)
-		out = append(out, Voter{ID: id, Name: c.Name(id), Choice: v.Plan.Poll.Marked(b), Remark: b.Remark})
+		b, _ := v.Choices.Get(id)
+		out = append(out, Voter{ID: id, Name: c.Name(id), Choice: v.Plan.Poll.DescribeBallot(b), Remark: b.Remark})
 	}
 	return out
 }
@@ -189,7 +189,7 @@ func (c scene) voterRows(v meeting.Voting, who []meeting.PersonID, here []meetin
 	out := make([]VoterRow, 0, len(who))
 	for _, id := range c.byPrecedence(slices.Clone(who)) {
 		out = append(out, VoterRow{ID: id, Name: c.Name(id), Position: c.position(id), Here: slices.Contains(here, id), Known: known,
-			Absent: slices.Contains(absent, id), Voted: v.Taken.Has(id), Late: slices.Contains(v.Roll.Late, id)})
+			Absent: slices.Contains(absent, id), Voted: v.Voted.Has(id), Late: slices.Contains(v.Roll.Late, id)})
 	}
 	return out
 }

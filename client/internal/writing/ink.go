@@ -72,7 +72,7 @@ func (c scene) ink(at agenda.Spot) InkView {
 	if at.IsZero() {
 		return out
 	}
-	sheet := meeting.Sheet{Item: at.Item, Document: at.Place.Document}
+	sheet := meeting.LayerID{Item: at.Item, Document: at.Place.Document}
 	out.Target = InkTarget{Sheet: sheet, Page: at.Place.Page, Version: at.Place.Version}
 	layer := c.State.Layers[sheet]
 	out.Private = c.View.Notes[c.ID].Layer(sheet)
@@ -90,7 +90,7 @@ func (c scene) ink(at agenda.Spot) InkView {
 		out.Laser = &l
 	}
 	out.Any = c.State.MayChair(c.Me)
-	out.Common = c.State.Contents[at.Item].Common
+	out.Common = c.State.Contents[at.Item].InkOpen
 	out.WhyNot = c.whyNot(at.Item, layer)
 	out.MayShare = out.WhyNot == ""
 	out.CanPoint = at == agenda.Presented(c.State) && c.State.Contents[at.Item].Presenter == c.Me
@@ -107,7 +107,7 @@ func (c scene) whyNot(item meeting.ItemID, l ink.Layer) string {
 	switch {
 	case c.State.Current != item || c.State.Phase != meeting.Open:
 		return whyNotRunning
-	case !c.State.MayInk(c.Me, item):
+	case !c.State.MayAnnotate(c.Me, item):
 		return whyNotPresenter
 	case l.Hidden && !chairs:
 		return whyHidden
@@ -213,7 +213,7 @@ func (c *Writing) PointAt(id string, x, y float64, off bool) {
 		return
 	}
 	t := v.Target
-	in.Session.Point(id, t.Sheet.Item, session.Laser{Place: meeting.Place{Document: t.Sheet.Document, Version: t.Version, Page: t.Page}, X: x, Y: y, Off: off})
+	in.Session.Point(id, t.Sheet.Item, session.Laser{Place: meeting.PageRef{Document: t.Sheet.Document, Version: t.Version, Page: t.Page}, X: x, Y: y, Off: off})
 }
 
 func commonWork(item meeting.ItemID, on bool) meeting.Command {
@@ -253,7 +253,7 @@ func (c *Writing) ClearInk(id string) (code string) {
 	return code
 }
 
-func clearing(sheet meeting.Sheet, strokes []ink.Stroke) meeting.EraseStrokes {
+func clearing(sheet meeting.LayerID, strokes []ink.Stroke) meeting.EraseStrokes {
 	out := meeting.EraseStrokes{Item: sheet.Item, Document: sheet.Document}
 	for _, s := range strokes {
 		out.IDs = append(out.IDs, s.ID)
@@ -270,11 +270,11 @@ func (c *Writing) MyNotes(id string) []NoteRow {
 	var out []NoteRow
 	for _, item := range s.State.Agenda {
 		for _, d := range s.State.Contents[item].Documents {
-			sheet, newest := meeting.Sheet{Item: item, Document: d.ID}, d.Latest().Number
+			sheet, newest := meeting.LayerID{Item: item, Document: d.ID}, d.Latest().Number
 			layer, left := c.lay(id, sheet, newest, false, all.Layer(sheet))
-			row := NoteRow{Number: s.State.Number(item), Item: s.State.Brief(item).Title, Document: d.Title}
+			row := NoteRow{Number: s.State.Number(item), Item: s.State.ItemDetails(item).Title, Document: d.Title}
 			for _, page := range layer.Pages() {
-				row.Spot, row.Strokes, row.Text = agenda.Spot{Item: item, Place: meeting.Place{Document: d.ID, Version: newest, Page: page}}, layer.Count(page), ""
+				row.Spot, row.Strokes, row.Text = agenda.Spot{Item: item, Place: meeting.PageRef{Document: d.ID, Version: newest, Page: page}}, layer.Count(page), ""
 				for _, s := range layer.Page(page) {
 					row.Text = cmp.Or(row.Text, s.Text)
 				}

@@ -222,7 +222,7 @@ func (c *Writing) rescued(r replica.Refused) bool {
 	if !ok || !valid || name.Private || r.Code != string(meeting.NotAllowed) && r.Code != string(meeting.BadState) {
 		return false
 	}
-	to := InkTarget{Sheet: meeting.Sheet{Item: add.Item, Document: add.Document}, Page: add.Stroke.Page, Version: add.Stroke.Version}
+	to := InkTarget{Sheet: meeting.LayerID{Item: add.Item, Document: add.Document}, Page: add.Stroke.Page, Version: add.Stroke.Version}
 	return c.keepPrivate(name.Meeting, to, bare(add.Stroke)) == ""
 }
 

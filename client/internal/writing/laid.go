@@ -21,7 +21,7 @@ type LeftPage struct {
 
 type laidKey struct {
 	meeting string
-	sheet   meeting.Sheet
+	sheet   meeting.LayerID
 	version int
 	shared  bool
 }
@@ -43,7 +43,7 @@ type laidStroke struct {
 // lay puts what is written on a document where it belongs on one of its
 // versions: what was written on that one, and what has a sure place there of
 // what was written on earlier ones. left has the pages of the others.
-func (c *Writing) lay(id string, sheet meeting.Sheet, version int, shared bool, layer ink.Layer) (on ink.Layer, left []LeftPage) {
+func (c *Writing) lay(id string, sheet meeting.LayerID, version int, shared bool, layer ink.Layer) (on ink.Layer, left []LeftPage) {
 	if layer.Len() == 0 || c.device.Stay() == nil {
 		return layer, nil
 	}
@@ -60,9 +60,9 @@ func (c *Writing) lay(id string, sheet meeting.Sheet, version int, shared bool, 
 		}
 	}
 	now := &laid{of: layer, strokes: map[string]laidStroke{}, came: c.agenda.CarriedCount()}
-	pages := map[meeting.Place]*LeftPage{}
+	pages := map[meeting.PageRef]*LeftPage{}
 	from := map[int]*whereTo{}
-	now.on = layer.Placed(func(s ink.Stroke) (ink.Stroke, bool) {
+	now.on = layer.Relocate(func(s ink.Stroke) (ink.Stroke, bool) {
 		if s.Version >= version {
 			return s, s.Version == version
 		}
@@ -112,13 +112,13 @@ func (l *laid) stroke(s ink.Stroke) (laidStroke, bool) {
 
 // leave counts a stroke that stays on its own version. While it is not known
 // where its page went, it is told of on the page with the same number.
-func leave(pages map[meeting.Place]*LeftPage, sheet meeting.Sheet, s ink.Stroke, m whereTo) {
-	at := meeting.Place{Document: sheet.Document, Version: s.Version, Page: s.Page}
+func leave(pages map[meeting.PageRef]*LeftPage, sheet meeting.LayerID, s ink.Stroke, m whereTo) {
+	at := meeting.PageRef{Document: sheet.Document, Version: s.Version, Page: s.Page}
 	p := pages[at]
 	if p == nil {
 		p = &LeftPage{Spot: agenda.Spot{Item: sheet.Item, Place: at}, near: s.Page}
 		if m.known {
-			p.near = m.Near(s.Page)
+			p.near = m.NearestPage(s.Page)
 		}
 		pages[at] = p
 	}

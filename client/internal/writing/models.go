@@ -14,7 +14,7 @@ type Tool string
 const (
 	ToolPen              = Tool(ink.Pen)
 	ToolHighlighter      = Tool(ink.Highlighter)
-	ToolMark             = Tool(ink.Mark)
+	ToolMark             = Tool(ink.TextHighlight)
 	ToolLine             = Tool(ink.Line)
 	ToolArrow            = Tool(ink.Arrow)
 	ToolRect             = Tool(ink.Rect)
@@ -82,7 +82,7 @@ func (h Hand) WithWidth(width int) Hand {
 // hands it back with the stroke, so that a page that is turned meanwhile gets
 // nothing that was not written on it.
 type InkTarget struct {
-	Sheet   meeting.Sheet
+	Sheet   meeting.LayerID
 	Page    int
 	Version int
 	Shared  bool

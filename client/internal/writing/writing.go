@@ -57,7 +57,7 @@ func (c *Writing) changed(*device.Stay) {
 	defer c.mu.Unlock()
 	for id, at := range c.sharing {
 		s := sceneOf(c.device.Seen(), id, c.device.Now())
-		layer := s.State.Layers[meeting.Sheet{Item: at.Item, Document: at.Place.Document}]
+		layer := s.State.Layers[meeting.LayerID{Item: at.Item, Document: at.Place.Document}]
 		if at != c.reading.At(id) || s.whyNot(at.Item, layer) != "" {
 			delete(c.sharing, id)
 		}

@@ -88,8 +88,8 @@ type Session struct {
 	Device  protocol.Device
 	Started time.Time // UTC, whole milliseconds, as Expires
 	Expires time.Time // from here on it has ended
-	// Wipe is "" while the session goes on. One that was ended from elsewhere
-	// has here what its device is to drop, protocol.WipeSent or WipeAll.
+	// Wipe is "" while the session goes on. One that was ended from elsewhere has here what its device is to drop,
+	// protocol.WipeSynced or WipeAll.
 	Wipe string
 }
 

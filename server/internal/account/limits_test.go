@@ -16,7 +16,7 @@ import (
 const tabletKey = "key-of-the-tablet"
 
 func (b *bench) try(person roster.PersonID, pin string, device protocol.Device, key string) error {
-	_, _, err := b.SignInWithKey(b.t.Context(), protocol.SignIn{Person: string(person), PIN: pin, Device: device, DeviceKey: key}, here)
+	_, _, err := b.SignInWithKey(b.t.Context(), protocol.SignInRequest{Person: string(person), PIN: pin, Device: device, DeviceKey: key}, here)
 	return err
 }
 

@@ -208,7 +208,7 @@ func (m *MemoryStore) end(person roster.PersonID, keep Hash) (ended []Record) {
 	for i, s := range m.sessions {
 		if s.Person == person && s.Hash != keep && s.Wipe == "" {
 			ended = append(ended, s)
-			m.sessions[i].Wipe = protocol.WipeSent
+			m.sessions[i].Wipe = protocol.WipeSynced
 		}
 	}
 	return ended

@@ -208,13 +208,13 @@ func (s *Service) deviceOf(ctx context.Context, person roster.PersonID, token st
 
 // SignIn is SignInWithKey for a device without a key.
 func (s *Service) SignIn(ctx context.Context, person roster.PersonID, pin string, device protocol.Device, from string) (token string, _ Session, err error) {
-	return s.SignInWithKey(ctx, protocol.SignIn{Person: string(person), PIN: pin, Device: device}, from)
+	return s.SignInWithKey(ctx, protocol.SignInRequest{Person: string(person), PIN: pin, Device: device}, from)
 }
 
 // SignInWithKey starts a session. from is the client's address, with or without
 // a port. The errors are ErrWrong, *SlowDownError, ErrAdmitted and ErrDevice.
 // The token is 43 characters of base64url and is not stored.
-func (s *Service) SignInWithKey(ctx context.Context, in protocol.SignIn, from string) (token string, _ Session, err error) {
+func (s *Service) SignInWithKey(ctx context.Context, in protocol.SignInRequest, from string) (token string, _ Session, err error) {
 	device, err := checkDevice(in.Device)
 	if err != nil || len(in.DeviceKey) > protocol.MaxPIN {
 		return "", Session{}, ErrDevice
@@ -248,7 +248,7 @@ func validPerson(person roster.PersonID) roster.PersonID {
 }
 
 func checkDevice(d protocol.Device) (protocol.Device, error) {
-	name, ok := text.Line(d.Name, 0, MaxDeviceName)
+	name, ok := text.CleanLine(d.Name, 0, MaxDeviceName)
 	if !ok || !text.ValidID(d.ID) {
 		return protocol.Device{}, ErrDevice
 	}

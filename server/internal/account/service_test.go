@@ -230,8 +230,8 @@ func TestLostDevice(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.wantWipe(t1, protocol.WipeAll)
-	b.wantWipe(t2, protocol.WipeSent)
-	if was, err := b.Lose(t.Context(), "p1", s2.ID); err != nil || was.Wipe != protocol.WipeSent {
+	b.wantWipe(t2, protocol.WipeSynced)
+	if was, err := b.Lose(t.Context(), "p1", s2.ID); err != nil || was.Wipe != protocol.WipeSynced {
 		t.Errorf("signed out by the PIN, then lost: %+v, %v", was, err)
 	}
 	b.wantWipe(t2, protocol.WipeAll)

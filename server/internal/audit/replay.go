@@ -181,7 +181,7 @@ func recount(name string, v meeting.Voting, stored []ballotbox.Ballot) error {
 		return err
 	}
 	list := protocol.BallotList{
-		Format: protocol.BallotFormat, Vote: name, Key: key, Poll: v.Plan.Poll, Roll: v.Roll, Taken: v.Taken.Len(), Digest: v.Digest, Result: v.Result,
+		Format: protocol.BallotFormat, Vote: name, Key: key, Poll: v.Plan.Poll, Roll: v.Roll, Taken: v.Voted.Len(), Digest: v.Digest, Result: v.Result,
 	}
 	for _, b := range stored {
 		list.Ballots = append(list.Ballots, protocol.SecretBallot{Token: hex.EncodeToString(b.Token[:]), Signature: b.Signature, Marks: b.Marks})
@@ -199,7 +199,7 @@ func (a *auditor) checkNotes() error {
 	}
 	var all []snapshot
 	const sql = `SELECT b.id, s.seq, b.person, b.meeting FROM note_snapshot s JOIN note_book b ON b.id = s.book WHERE s.reducer = $1 ORDER BY b.id`
-	err := a.Query(sql, []any{notes.Reducer}, func(scan kept.Scan) error {
+	err := a.Query(sql, []any{notes.ReducerVersion}, func(scan kept.Scan) error {
 		var s snapshot
 		err := scan(&s.book, &s.seq, &s.person, &s.meeting)
 		all = append(all, s)

@@ -119,7 +119,7 @@ type Service struct {
 
 // open is what casting in a box needs, of a vote whose poll is known.
 type open struct {
-	checker *ballot.Checker
+	checker *ballot.Verifier
 	poll    poll.Poll
 }
 
@@ -305,8 +305,8 @@ func checkSize(k *rsa.PrivateKey, blinded []byte) error {
 // marksSize is the most marks that a ballot of a poll has.
 func marksSize(p poll.Poll) int {
 	switch p.Method {
-	case poll.Some:
-		return p.Most
+	case poll.ChooseMany:
+		return p.MaxChoices
 	case poll.Grade:
 		return len(p.Options)
 	default:
@@ -321,15 +321,15 @@ func (s *Service) Count(ctx context.Context, vote string) (int, error) {
 
 // Seal ends a vote and returns its ballots, sorted by their tokens. The key
 // with which further ones could be signed is gone then.
-func (s *Service) Seal(ctx context.Context, vote string) ([]poll.Listed, error) {
+func (s *Service) Seal(ctx context.Context, vote string) ([]poll.ListedBallot, error) {
 	all, err := s.store.Seal(ctx, vote)
 	if err != nil {
 		return nil, err
 	}
 	s.forget(vote)
-	list := make([]poll.Listed, len(all))
+	list := make([]poll.ListedBallot, len(all))
 	for i, b := range all {
-		list[i] = poll.Listed{Token: b.Token, Marks: b.Marks}
+		list[i] = poll.ListedBallot{Token: b.Token, Marks: b.Marks}
 	}
 	poll.SortList(list)
 	return list, nil

@@ -51,7 +51,7 @@ func (d *desk) close(t testing.TB) {
 }
 
 func question() poll.Poll {
-	rule, _ := poll.Set(poll.SetCommittee)
+	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	return poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
 }
 

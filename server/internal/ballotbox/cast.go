@@ -31,10 +31,10 @@ func (s *Service) Cast(ctx context.Context, b Ballot) (again bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	if _, what := o.poll.CleanBallot(poll.Ballot{Marks: b.Marks}); what != "" {
+	if _, what := o.poll.NormalizeBallot(poll.Ballot{Marks: b.Marks}); what != "" {
 		return false, fmt.Errorf("%w: %s", ErrIllegal, what)
 	}
-	if err := o.checker.Check(b.Token, b.Signature); err != nil {
+	if err := o.checker.Verify(b.Token, b.Signature); err != nil {
 		return false, err
 	}
 	c := cast{b, make(chan error, 1)}
@@ -75,7 +75,7 @@ func (s *Service) open(ctx context.Context, vote string) (*open, error) {
 	if err := json.Unmarshal(b.Poll, &o.poll); err != nil {
 		return nil, fmt.Errorf("the poll of %s: %w", vote, err)
 	}
-	if o.checker, err = ballot.NewChecker(vote, b.Public); err != nil {
+	if o.checker, err = ballot.NewVerifier(vote, b.Public); err != nil {
 		return nil, err
 	}
 	if b.Sealed {

@@ -79,7 +79,7 @@ func (c Config) certificate(a answer) Finding {
 		return f
 	}
 	if n := len(a.chain); n > 0 && a.ours() {
-		return certificate(a.chain, pin.IsAuthority(a.chain[n-1]), nil, c.Names, c.Now())
+		return certificate(a.chain, pin.IsRoomCA(a.chain[n-1]), nil, c.Names, c.Now())
 	}
 	chain, err := c.chainOf()
 	return certificate(chain, c.Cert == "", err, c.Names, c.Now())

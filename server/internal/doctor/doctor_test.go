@@ -114,7 +114,7 @@ func TestAVisit(t *testing.T) {
 			return
 		}
 		_ = json.NewEncoder(w).Encode(protocol.HealthReport{Checks: []protocol.HealthCheck{
-			{ID: "port", State: isBad, Says: r.URL.RawQuery}, {ID: "backup", State: isBad, Says: r.URL.RawQuery}, {ID: "database", State: isUnknown, Says: "?"},
+			{ID: "port", State: isBad, Summary: r.URL.RawQuery}, {ID: "backup", State: isBad, Summary: r.URL.RawQuery}, {ID: "database", State: isUnknown, Summary: "?"},
 		}})
 	}))
 	defer room.Close()
@@ -131,7 +131,7 @@ func TestAVisit(t *testing.T) {
 	if len(all) != len(got.Checks) || len(all) != len(Config{}.checks())-silent {
 		t.Errorf("%d checks, %d different ones", len(got.Checks), len(all))
 	}
-	if all["port"].State != isGood || all["backup"].Says != "lang=en" || all["database"].Says == "?" || !Bad(got) {
+	if all["port"].State != isGood || all["backup"].Summary != "lang=en" || all["database"].Summary == "?" || !Bad(got) {
 		t.Errorf("%+v", got)
 	}
 	if left, err := os.ReadDir(dir); err != nil || len(left) > 0 {
@@ -204,11 +204,11 @@ func TestBackupsAreOnlyLookedAt(t *testing.T) {
 
 func TestTable(t *testing.T) {
 	r := protocol.HealthReport{Checked: today, Version: "phonghop-server 1.0", Checks: []protocol.HealthCheck{
-		{ID: "version", State: isGood, Says: "Version 1.0."},
-		{ID: "disk", State: isWarning, Says: "The data's disk has only 812 MB free.", Do: "Make room on it, or keep the backups on another disk (--backups)."},
-		{ID: "database", State: isUnknown, Says: "The database is hidden.", Do: "Use sudo."},
-		{ID: "backup", State: isUnknown, Says: "The backups are hidden.", Do: "Use sudo."},
-		{ID: "port", State: isBad, Says: "Port 8443 is in use."},
+		{ID: "version", State: isGood, Summary: "Version 1.0."},
+		{ID: "disk", State: isWarning, Summary: "The data's disk has only 812 MB free.", Advice: "Make room on it, or keep the backups on another disk (--backups)."},
+		{ID: "database", State: isUnknown, Summary: "The database is hidden.", Advice: "Use sudo."},
+		{ID: "backup", State: isUnknown, Summary: "The backups are hidden.", Advice: "Use sudo."},
+		{ID: "port", State: isBad, Summary: "Port 8443 is in use."},
 	}}
 	want := `phonghop-server 1.0, 08:30 24 November 2026
 

@@ -27,9 +27,9 @@ func (l Language) Table(r protocol.HealthReport, width int) string {
 	margin := strings.Repeat(" ", wide+4)
 	for i, c := range checks {
 		state := l.table["state."+c.State]
-		fmt.Fprintf(&b, "  %s%s  %s\n", state, strings.Repeat(" ", wide-utf8.RuneCountInString(state)), wrapped(c.Says, margin, width))
-		if next := i + 1; c.Do != "" && (next == len(checks) || checks[next].Do != c.Do) { // once for those that need the same
-			fmt.Fprintf(&b, "%s> %s\n", margin, wrapped(c.Do, margin+"  ", width))
+		fmt.Fprintf(&b, "  %s%s  %s\n", state, strings.Repeat(" ", wide-utf8.RuneCountInString(state)), wrapped(c.Summary, margin, width))
+		if next := i + 1; c.Advice != "" && (next == len(checks) || checks[next].Advice != c.Advice) { // once for those that need the same
+			fmt.Fprintf(&b, "%s> %s\n", margin, wrapped(c.Advice, margin+"  ", width))
 		}
 	}
 	return b.String()

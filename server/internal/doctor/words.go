@@ -60,7 +60,7 @@ func Here() Language { return Speaks(speaks()) }
 func (e Examination) Report(program string, in Language) protocol.HealthReport {
 	out := protocol.HealthReport{Checked: e.At.UTC().Truncate(time.Second), Version: program}
 	for _, f := range e.Findings {
-		out.Checks = append(out.Checks, protocol.HealthCheck{ID: f.ID, State: f.State, Says: in.say(f, ""), Do: in.say(f, ".do")})
+		out.Checks = append(out.Checks, protocol.HealthCheck{ID: f.ID, State: f.State, Summary: in.say(f, ""), Advice: in.say(f, ".do")})
 	}
 	return out
 }

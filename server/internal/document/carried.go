@@ -68,7 +68,7 @@ func (s *Service) Carried(ctx context.Context, old, now string) (carry.Map, erro
 	if err != nil {
 		return carry.Map{}, err
 	}
-	m := carry.Same(from)
+	m := carry.Identity(from)
 	if old != now {
 		to, err := s.places(ctx, now)
 		if err != nil {
@@ -94,7 +94,7 @@ func (s *Service) places(ctx context.Context, hash string) ([]carry.Page, error)
 		}
 		out[i] = carry.Page{Width: float64(size.W), Height: float64(size.H), Lines: placedLines(read)}
 		if len(out[i].Lines) == 0 {
-			if out[i].Look, err = s.look(ctx, hash, i+1); err != nil {
+			if out[i].ImageHash, err = s.look(ctx, hash, i+1); err != nil {
 				return nil, err
 			}
 		}
@@ -109,7 +109,7 @@ const leastLetters = 100
 // placedLines are the lines of a page; none where they do not say what is seen.
 func placedLines(t Text) []carry.Line {
 	said := t.String()
-	if len(said) < leastLetters || !text.Legible(said) {
+	if len(said) < leastLetters || !text.IsLegible(said) {
 		return nil
 	}
 	out := make([]carry.Line, 0, len(t.Lines))

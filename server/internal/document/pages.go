@@ -101,7 +101,7 @@ func (v view) part(size Size) (Rect, error) {
 	if !v.tile {
 		return Rect{}, nil
 	}
-	if finest := protocol.FinestTiles(float64(size.W), float64(size.H)); v.width > finest {
+	if finest := protocol.MaxTileWidth(float64(size.W), float64(size.H)); v.width > finest {
 		return Rect{}, Refuse(CodeBadRequest, "width %d: this page is drawn up to %d", v.width, finest)
 	}
 	w, h := Grid(size, v.width)

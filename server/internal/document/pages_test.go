@@ -94,7 +94,7 @@ func TestTilesCoverThePage(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		size := Size{W: rapid.Float32Range(MinSidePoints, MaxSidePoints).Draw(t, "w"), H: rapid.Float32Range(MinSidePoints, MaxSidePoints).Draw(t, "h")}
 		v := view{width: rapid.SampledFrom(TileWidths).Draw(t, "width"), tile: true}
-		if finest := protocol.FinestTiles(float64(size.W), float64(size.H)); v.width > finest {
+		if finest := protocol.MaxTileWidth(float64(size.W), float64(size.H)); v.width > finest {
 			if _, err := v.part(size); !errors.Is(err, &Refusal{Code: CodeBadRequest}) {
 				t.Fatalf("%d of a page of %v: %v", v.width, size, err)
 			}

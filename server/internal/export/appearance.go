@@ -35,7 +35,7 @@ func (w *writer) appearance(s Stroke, points []ink.Point, v view) (form *types.I
 		resources["Font"] = types.Dict{"F": *ref}
 		box = w.note(&b, s, points[0])
 	} else {
-		paths := s.Paths(ink.Fine)
+		paths := s.Paths(ink.DrawTolerance)
 		if len(paths) == 0 {
 			return nil, box, nil
 		}
@@ -51,7 +51,7 @@ func (w *writer) appearance(s Stroke, points []ink.Point, v view) (form *types.I
 func lines(b *bytes.Buffer, s Stroke, paths []ink.Path) {
 	if ink.HasPressure(s.Ink) && s.Tool.Curved() {
 		for _, p := range paths {
-			for _, edge := range p.Outline(ink.Fine) {
+			for _, edge := range p.Outline(ink.DrawTolerance) {
 				polygon(b, edge)
 			}
 		}
@@ -60,7 +60,7 @@ func lines(b *bytes.Buffer, s Stroke, paths []ink.Path) {
 	}
 	if paths[0].Filled {
 		for _, p := range paths {
-			for _, edge := range p.Outline(ink.Fine) {
+			for _, edge := range p.Outline(ink.DrawTolerance) {
 				polygon(b, edge)
 			}
 		}

@@ -188,7 +188,7 @@ func (w *writer) annotation(s Stroke, v view, page types.IndirectRef) (types.Dic
 func (w *writer) kind(d types.Dict, s Stroke, points []ink.Point, v view) {
 	border := types.Dict{"W": number(s.Thickness()), "S": types.Name("S")}
 	switch s.Tool {
-	case ink.Mark:
+	case ink.TextHighlight:
 		d["Subtype"], d["QuadPoints"] = types.Name("Highlight"), quads(points, v)
 	case ink.Line, ink.Arrow:
 		d["Subtype"], d["L"], d["BS"] = types.Name("Line"), v.places(points...), border
@@ -258,7 +258,7 @@ func readOne(ctx *model.Context, o types.Object) (Stroke, bool) {
 	if err != nil || json.Unmarshal([]byte(data), &s.Stroke) != nil {
 		return s, false
 	}
-	clean, err := s.Clean()
+	clean, err := s.Normalize()
 	if err != nil {
 		return s, false
 	}

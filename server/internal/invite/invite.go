@@ -83,7 +83,7 @@ func (o Occasion) Letter(from mail.Address, who Guest) (outbox.Letter, error) {
 
 func (o Occasion) withdrawn(who meeting.PersonID) bool {
 	p, there := o.Session.Meeting.People[who]
-	return o.Edition.Cancelled || !there || !p.Asked()
+	return o.Edition.Cancelled || !there || !p.ExpectsRSVP()
 }
 
 // replaces tells whether somebody who had another edition has to change his plans.
@@ -168,7 +168,7 @@ func (o Occasion) programme() (out []string) {
 		if i.Restricted || i.State == meeting.Withdrawn || i.State == meeting.Postponed {
 			continue
 		}
-		out = append(out, m.Number(id)+". "+m.Brief(id).Title)
+		out = append(out, m.Number(id)+". "+m.ItemDetails(id).Title)
 	}
 	if len(out) > 0 {
 		out = append([]string{"Chương trình:"}, out...)
@@ -188,7 +188,7 @@ func invitedTo(m meeting.State, who meeting.Participant) (out []string) {
 			if p == who.Person && i.State != meeting.Withdrawn && i.State != meeting.Postponed {
 				line := "Nội dung " + m.Number(id)
 				if !i.Restricted {
-					line += ": " + m.Brief(id).Title
+					line += ": " + m.ItemDetails(id).Title
 				}
 				out = append(out, line)
 			}

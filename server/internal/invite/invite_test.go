@@ -26,17 +26,17 @@ func session() meeting.State {
 			Starts: time.Date(2026, 11, 24, 1, 0, 0, 0, time.UTC), Ends: time.Date(2026, 11, 24, 4, 30, 0, 0, time.UTC)},
 		Phase: meeting.Published,
 		People: map[meeting.PersonID]meeting.Participant{
-			"minh": {Person: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch", Member: true, Functions: []meeting.Function{meeting.Chair}},
+			"minh": {Person: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch", Member: true, Roles: []meeting.Role{meeting.Chair}},
 			"an":   {Person: "an", Name: "Trần Thị An", Position: "Phó Chủ tịch", Member: true},
-			"moi":  {Person: "moi", Name: "Vũ Thị Mời", Functions: []meeting.Function{meeting.Guest}},
+			"moi":  {Person: "moi", Name: "Vũ Thị Mời", Roles: []meeting.Role{meeting.Guest}},
 		},
 		Agenda: []meeting.ItemID{"a", "b", "c"},
 		Items: map[meeting.ItemID]meeting.AgendaItem{
-			"a": {ID: "a", Number: "1", Brief: meeting.Brief{Title: "Dự toán ngân sách"}},
-			"b": {ID: "b", Number: "2", Brief: meeting.Brief{Title: "Quy hoạch ven sông"}, Audience: []meeting.PersonID{"moi"}},
+			"a": {ID: "a", Number: "1", Details: meeting.ItemDetails{Title: "Dự toán ngân sách"}},
+			"b": {ID: "b", Number: "2", Details: meeting.ItemDetails{Title: "Quy hoạch ven sông"}, Audience: []meeting.PersonID{"moi"}},
 			"c": {ID: "c", Number: "3", Restricted: true, Audience: []meeting.PersonID{"moi"}},
 		},
-		Contents: map[meeting.ItemID]meeting.Content{"c": {Brief: meeting.Brief{Title: "Công tác nhân sự"}}},
+		Contents: map[meeting.ItemID]meeting.Content{"c": {Details: meeting.ItemDetails{Title: "Công tác nhân sự"}}},
 	}
 }
 

@@ -58,7 +58,7 @@ func Standings(m meeting.State, contacts map[roster.PersonID]roster.Contact, let
 	}
 	for _, id := range m.Precedence() {
 		p := m.People[id]
-		if !p.Asked() {
+		if !p.ExpectsRSVP() {
 			continue
 		}
 		s := Standing{Asked: true}

@@ -22,12 +22,12 @@ func Deadlines(room string, who task.PersonID, all []task.Task) ([]byte, error) 
 	c.SetXWRCalName(said("Hạn việc, " + room))
 	for _, x := range all {
 		day, err := time.Parse(time.DateOnly, x.Due)
-		if err != nil || x.IsOver() || x.State == task.HandedIn || x.Lead.Person != who && !x.Helps(who) {
+		if err != nil || x.IsFinished() || x.State == task.Submitted || x.Assignee.Person != who && !x.IsHelper(who) {
 			continue
 		}
 		v := c.AddEvent(string(x.ID) + "@phonghop")
-		v.SetDtStampTime(x.Moved)
-		v.SetSequence(int(x.Moved.Sub(x.Given) / time.Second))
+		v.SetDtStampTime(x.UpdatedAt)
+		v.SetSequence(int(x.UpdatedAt.Sub(x.AssignedAt) / time.Second))
 		v.SetAllDayStartAt(day)
 		v.SetAllDayEndAt(day.AddDate(0, 0, 1))
 		v.SetTimeTransparency(ics.TransparencyTransparent) // he is free on that day
@@ -46,5 +46,5 @@ func origin(x task.Task) string {
 	if x.Source.Paper != "" {
 		return x.Source.Paper
 	}
-	return x.Giver.Name + " giao ngày " + x.Given.In(workday.Zone).Format("02/01/2006")
+	return x.Assigner.Name + " giao ngày " + x.AssignedAt.In(workday.Zone).Format("02/01/2006")
 }

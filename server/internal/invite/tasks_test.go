@@ -10,12 +10,12 @@ import (
 
 func TestDeadlines(t *testing.T) {
 	given := time.Date(2027, 1, 4, 5, 0, 0, 0, time.UTC)
-	x := task.Task{ID: "t1", What: "BÍ MẬT", Due: "2027-01-13", Given: given, Moved: given, Giver: task.Party{Person: "an", Name: "Trần Thị An"}, Lead: task.Party{Person: "binh"}}
+	x := task.Task{ID: "t1", Description: "BÍ MẬT", Due: "2027-01-13", AssignedAt: given, UpdatedAt: given, Assigner: task.Party{Person: "an", Name: "Trần Thị An"}, Assignee: task.Party{Person: "binh"}}
 	others := []task.Task{x, x, x, x}
 	for i := range others {
 		others[i].ID = task.ID("other-" + string(rune('a'+i)))
 	}
-	others[0].Lead.Person, others[1].Due, others[2].State, others[3].State = "chi", "", task.HandedIn, task.Withdrawn
+	others[0].Assignee.Person, others[1].Due, others[2].State, others[3].State = "chi", "", task.Submitted, task.Withdrawn
 	entry := func(x task.Task) string {
 		t.Helper()
 		data, err := Deadlines("Phòng họp số 1", "binh", append(others, x))
@@ -33,7 +33,7 @@ func TestDeadlines(t *testing.T) {
 			t.Errorf("it lacks %q:\n%s", want, first)
 		}
 	}
-	x.Due, x.Moved = "2027-01-20", given.Add(time.Hour)
+	x.Due, x.UpdatedAt = "2027-01-20", given.Add(time.Hour)
 	if next := entry(x); !strings.Contains(next, "UID:t1@phonghop\r\n") || !strings.Contains(next, "SEQUENCE:3600\r\n") || !strings.Contains(next, "DATE:20270120") {
 		t.Errorf("later:\n%s", next)
 	}

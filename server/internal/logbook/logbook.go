@@ -17,10 +17,10 @@ import (
 
 // What is kept.
 const (
-	most     = protocol.MaxTrouble // lines, the newest
-	alike    = 20                  // of them that say the same with other details
-	longSays = 300                 // runes of what a line says
-	longMore = 1_000               // and of its details
+	most     = protocol.MaxLogEntries // lines, the newest
+	alike    = 20                     // of them that say the same with other details
+	longSays = 300                    // runes of what a line says
+	longMore = 1_000                  // and of its details
 )
 
 // Handler hands every record on, and remembers warnings and errors. It
@@ -34,7 +34,7 @@ type Handler struct {
 
 type book struct {
 	mu    sync.Mutex
-	lines []protocol.Trouble // the oldest first
+	lines []protocol.LogEntry // the oldest first
 }
 
 // New makes a Handler before another one.
@@ -42,7 +42,7 @@ func New(next slog.Handler) *Handler { return &Handler{next: next, book: &book{}
 
 // Of returns what a logger remembers, the newest first; nil where its handler is
 // not one of these.
-func Of(log *slog.Logger) []protocol.Trouble {
+func Of(log *slog.Logger) []protocol.LogEntry {
 	h, ok := log.Handler().(*Handler)
 	if !ok {
 		return nil
@@ -87,15 +87,15 @@ func (h *Handler) WithGroup(name string) slog.Handler {
 	return &out
 }
 
-func (h *Handler) line(r slog.Record) protocol.Trouble {
+func (h *Handler) line(r slog.Record) protocol.LogEntry {
 	more := slices.Clone(h.before)
 	r.Attrs(func(a slog.Attr) bool {
 		more = append(more, h.told(a))
 		return true
 	})
-	return protocol.Trouble{
-		At: r.Time.UTC().Truncate(time.Second), Error: r.Level >= slog.LevelError, Times: 1,
-		Says: cut(r.Message, longSays), More: cut(strings.Join(more, " · "), longMore),
+	return protocol.LogEntry{
+		At: r.Time.UTC().Truncate(time.Second), Error: r.Level >= slog.LevelError, Count: 1,
+		Message: cut(r.Message, longSays), Details: cut(strings.Join(more, " · "), longMore),
 	}
 }
 
@@ -116,19 +116,19 @@ func cut(s string, most int) string {
 	if len(runes) > most {
 		runes = append(runes[:most-1], '…')
 	}
-	out, _ := text.Line(string(runes), 0, most)
+	out, _ := text.CleanLine(string(runes), 0, most)
 	return out
 }
 
 // add puts a line at the end. One that says the same as the last of its kind
 // takes its place: a disk that is full for an hour must not push the rest out.
-func (b *book) add(line protocol.Trouble) {
+func (b *book) add(line protocol.LogEntry) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if at := slices.IndexFunc(b.lines, func(l protocol.Trouble) bool {
-		return l.Says == line.Says && l.More == line.More && l.Error == line.Error
+	if at := slices.IndexFunc(b.lines, func(l protocol.LogEntry) bool {
+		return l.Message == line.Message && l.Details == line.Details && l.Error == line.Error
 	}); at >= 0 {
-		line.Times += b.lines[at].Times
+		line.Count += b.lines[at].Count
 		b.lines = slices.Delete(b.lines, at, at+1)
 	}
 	b.thin(line)
@@ -140,10 +140,10 @@ func (b *book) add(line protocol.Trouble) {
 
 // thin drops the oldest line that says the same with other details, where there
 // are many: a thousand damaged documents must not push the rest out either.
-func (b *book) thin(line protocol.Trouble) {
+func (b *book) thin(line protocol.LogEntry) {
 	oldest, n := 0, 0
 	for i, l := range slices.Backward(b.lines) {
-		if l.Says == line.Says && l.Error == line.Error {
+		if l.Message == line.Message && l.Error == line.Error {
 			oldest, n = i, n+1
 		}
 	}

@@ -22,7 +22,7 @@ func TestTheLastWarningsAndErrorsAreRemembered(t *testing.T) {
 	if len(got) != 2 || !got[0].Error || got[1].Error || got[0].At.IsZero() {
 		t.Fatalf("%+v", got)
 	}
-	if got[0].More != "part: mail · server.err: 550 …@… is unknown" || got[1].More != "err: disk full" {
+	if got[0].Details != "part: mail · server.err: 550 …@… is unknown" || got[1].Details != "err: disk full" {
 		t.Errorf("%+v", got)
 	}
 	for _, said := range []string{"backup made", "disk\\nfull", "ha.le@hailam.gov.vn"} {
@@ -39,25 +39,25 @@ func TestTheLastWarningsAndErrorsAreRemembered(t *testing.T) {
 func TestOneTroubleDoesNotPushTheOthersOut(t *testing.T) {
 	log := slog.New(logbook.New(slog.DiscardHandler))
 	log.Error("the first")
-	for range 5 * protocol.MaxTrouble {
+	for range 5 * protocol.MaxLogEntries {
 		log.Error("storage is full")
 	}
 	got := logbook.Of(log)
-	if len(got) != 2 || got[0].Times != 5*protocol.MaxTrouble || got[1].Says != "the first" {
+	if len(got) != 2 || got[0].Count != 5*protocol.MaxLogEntries || got[1].Message != "the first" {
 		t.Fatalf("%+v", got)
 	}
-	for i := range 5 * protocol.MaxTrouble { // a full disk, a damaged document each
+	for i := range 5 * protocol.MaxLogEntries { // a full disk, a damaged document each
 		log.Error("a document is damaged", "document", i)
 	}
 	got = logbook.Of(log)
-	if n := len(got); n > 30 || got[0].More != fmt.Sprint("document: ", 5*protocol.MaxTrouble-1) || got[n-1].Says != "the first" {
+	if n := len(got); n > 30 || got[0].Details != fmt.Sprint("document: ", 5*protocol.MaxLogEntries-1) || got[n-1].Message != "the first" {
 		t.Errorf("%d lines, the oldest %+v", n, got[n-1])
 	}
-	for i := range 5 * protocol.MaxTrouble {
+	for i := range 5 * protocol.MaxLogEntries {
 		log.Error(fmt.Sprint("trouble ", i), "err", strings.Repeat("ạ", 2_000))
 	}
 	got = logbook.Of(log)
-	if len(got) != protocol.MaxTrouble || got[0].Says != fmt.Sprint("trouble ", 5*protocol.MaxTrouble-1) || len([]rune(got[0].More)) > 1_000 {
-		t.Errorf("%d lines, the newest %.100q", len(got), got[0].Says)
+	if len(got) != protocol.MaxLogEntries || got[0].Message != fmt.Sprint("trouble ", 5*protocol.MaxLogEntries-1) || len([]rune(got[0].Details)) > 1_000 {
+		t.Errorf("%d lines, the newest %.100q", len(got), got[0].Message)
 	}
 }

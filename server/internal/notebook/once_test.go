@@ -38,7 +38,7 @@ func TestAnEmptyPageIsNotClearedLate(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if n := state.Layer(meeting.Sheet{Item: "i", Document: "d"}).Len(); n != 1 {
+			if n := state.Layer(meeting.LayerID{Item: "i", Document: "d"}).Len(); n != 1 {
 				t.Errorf("%d strokes, want the one that was written", n)
 			}
 		})
@@ -67,7 +67,7 @@ func TestNotesKeepTheirOrder(t *testing.T) { // [C6]
 	keep := func(id, after string, page int) error {
 		_, err := s.Submit(t.Context(), notebook.Command{
 			Book: notebook.Book{Person: "an", Meeting: "m1"}, Client: "c", Command: id, After: after,
-			Wish: meeting.KeepPlace{Item: "i", Place: meeting.Place{Document: "d", Version: 1, Page: page}},
+			Wish: meeting.SaveReadingPosition{Item: "i", PageRef: meeting.PageRef{Document: "d", Version: 1, Page: page}},
 		})
 		return err
 	}

@@ -15,7 +15,7 @@ func place(t testing.TB, s *notebook.Service, id, document string, page int) {
 	t.Helper()
 	_, err := s.Submit(t.Context(), notebook.Command{
 		Book: notebook.Book{Person: "an", Meeting: "m1"}, Client: "c", Command: id,
-		Wish: meeting.KeepPlace{Item: "i", Place: meeting.Place{Document: meeting.DocumentID(document), Version: 1, Page: page}},
+		Wish: meeting.SaveReadingPosition{Item: "i", PageRef: meeting.PageRef{Document: meeting.DocumentID(document), Version: 1, Page: page}},
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -28,7 +28,7 @@ func lastOf(t testing.TB, s *notebook.Service, document string) int {
 	if err != nil {
 		t.Fatal(err)
 	}
-	at, _ := all.Place(meeting.Sheet{Item: "i", Document: meeting.DocumentID(document)})
+	at, _ := all.Position(meeting.LayerID{Item: "i", Document: meeting.DocumentID(document)})
 	return at.Page
 }
 
@@ -47,7 +47,7 @@ func TestPlacesDoNotFillTheLog(t *testing.T) {
 		}
 	}
 	s.Close()
-	saved, err := store.Load(t.Context(), notebook.Book{Person: "an", Meeting: "m1"}, notes.Reducer+1)
+	saved, err := store.Load(t.Context(), notebook.Book{Person: "an", Meeting: "m1"}, notes.ReducerVersion+1)
 	if err != nil || len(saved.Entries) > 26+3 {
 		t.Fatalf("%d entries are left, %v", len(saved.Entries), err)
 	}

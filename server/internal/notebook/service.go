@@ -27,7 +27,7 @@ const (
 type Meetings interface {
 	// Sheet says whether the person takes part in the meeting, and what is
 	// known of a document that he may see: nothing of any other.
-	Sheet(ctx context.Context, person, meeting, item, document string) (on ink.Sheet, takesPart bool, err error)
+	Sheet(ctx context.Context, person, meeting, item, document string) (on ink.PageBounds, takesPart bool, err error)
 }
 
 // Epoch names the history, as that of the room.
@@ -78,7 +78,7 @@ type book struct {
 	readers map[Reader]struct{}
 	// placed has by document the number of the last place that was kept since
 	// the book was loaded, passed those before it, which are of no use.
-	placed map[meeting.Sheet]uint64
+	placed map[meeting.LayerID]uint64
 	passed []uint64
 	// quiet has what wishes were answered that changed nothing. It is kept with
 	// the next entry: until then they mean the same when they come again.
@@ -99,7 +99,7 @@ func (s *Service) use(ctx context.Context, id Book, f func(*book) error) error {
 	b, ok := s.books[id]
 	if !ok {
 		s.evict()
-		b = &book{id: id, readers: map[Reader]struct{}{}, placed: map[meeting.Sheet]uint64{}}
+		b = &book{id: id, readers: map[Reader]struct{}{}, placed: map[meeting.LayerID]uint64{}}
 		s.books[id] = b
 	}
 	b.users++
@@ -146,7 +146,7 @@ func (s *Service) evict() {
 }
 
 func (s *Service) load(ctx context.Context, b *book) error {
-	saved, err := s.config.Store.Load(ctx, b.id, notes.Reducer)
+	saved, err := s.config.Store.Load(ctx, b.id, notes.ReducerVersion)
 	if err != nil {
 		return fmt.Errorf("load notes: %w", err)
 	}
@@ -157,7 +157,7 @@ func (s *Service) load(ctx context.Context, b *book) error {
 		}
 		seq = saved.Snapshot.Seq
 	}
-	b.recent, b.placed, b.passed = nil, map[meeting.Sheet]uint64{}, nil
+	b.recent, b.placed, b.passed = nil, map[meeting.LayerID]uint64{}, nil
 	for _, e := range saved.Entries {
 		event, err := notes.Decode(e.Body, e.At)
 		if err != nil {
@@ -180,13 +180,13 @@ func (s *Service) load(ctx context.Context, b *book) error {
 
 // pass notes that a place which is kept makes the one before it of no use.
 func (b *book) pass(e notes.Event, seq uint64) {
-	if _, ok := e.Body.(notes.PlaceKept); !ok {
+	if _, ok := e.Body.(notes.PositionSaved); !ok {
 		return
 	}
-	if before, ok := b.placed[e.Sheet]; ok {
+	if before, ok := b.placed[e.Layer]; ok {
 		b.passed = append(b.passed, before)
 	}
-	b.placed[e.Sheet] = seq
+	b.placed[e.Layer] = seq
 }
 
 // remember keeps an entry for those who resume.
@@ -242,7 +242,7 @@ func (s *Service) Subscribe(ctx context.Context, r Reader, at protocol.Position)
 func (s *Service) standing(b *book, at protocol.Position) (protocol.Message, error) {
 	m := protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Epoch: s.config.Epoch.Name(), Seq: b.seq}
 	if n := b.seq - at.Seq; at.Epoch == m.Epoch && at.Seq > 0 && at.Seq <= b.seq && n <= min(uint64(len(b.recent)), protocol.MaxResume) {
-		if missed := b.recent[uint64(len(b.recent))-n:]; protocol.SizeOf(missed) <= protocol.MaxResumeSize {
+		if missed := b.recent[uint64(len(b.recent))-n:]; protocol.TotalBodySize(missed) <= protocol.MaxResumeSize {
 			m.Events = slices.Clone(missed)
 			return m, nil
 		}
@@ -300,7 +300,7 @@ var ErrEarly = errors.New("notebook: the wish before it is not answered")
 // room.ErrFull, or is another one after which nothing has changed; the same
 // wish may be given again.
 func (s *Service) Submit(ctx context.Context, c Command) ([]protocol.Position, error) {
-	sheet := meeting.SheetOf(c.Wish)
+	sheet := meeting.TargetLayer(c.Wish)
 	on, takesPart, err := s.config.Meetings.Sheet(ctx, c.Person, c.Meeting, string(sheet.Item), string(sheet.Document))
 	if err != nil {
 		return nil, err
@@ -318,7 +318,7 @@ func (s *Service) Submit(ctx context.Context, c Command) ([]protocol.Position, e
 			return &meeting.Refusal{Code: meeting.Code(a.Code), What: a.What}
 		}
 		if a.Seq > 0 {
-			out = []protocol.Position{{Stream: protocol.PersonStream(b.id.Meeting), Epoch: s.config.Epoch.Name(), Seq: a.Seq}}
+			out = []protocol.Position{{Stream: protocol.PrivateStream(b.id.Meeting), Epoch: s.config.Epoch.Name(), Seq: a.Seq}}
 		}
 		return nil
 	})
@@ -339,7 +339,7 @@ func (s *Service) find(ctx context.Context, b *book, client, command string) (a 
 }
 
 // answer finds what a wish was answered, or carries it out.
-func (s *Service) answer(ctx context.Context, b *book, c Command, on ink.Sheet) (Answer, error) {
+func (s *Service) answer(ctx context.Context, b *book, c Command, on ink.PageBounds) (Answer, error) {
 	a, done, err := s.find(ctx, b, c.Client, c.Command)
 	if err != nil || done {
 		return a, err
@@ -377,7 +377,7 @@ func (s *Service) settle(b *book) {
 }
 
 // carryOut decides a wish, keeps what it means, and tells the devices.
-func (s *Service) carryOut(ctx context.Context, b *book, c Command, on ink.Sheet) (uint64, error) {
+func (s *Service) carryOut(ctx context.Context, b *book, c Command, on ink.PageBounds) (uint64, error) {
 	at := s.config.Now().UTC().Truncate(time.Millisecond)
 	if at.Before(b.lastAt) {
 		at = b.lastAt
@@ -404,7 +404,7 @@ func (s *Service) carryOut(ctx context.Context, b *book, c Command, on ink.Sheet
 	b.pass(*event, e.Seq)
 	for r := range b.readers {
 		r.Send(protocol.Message{
-			Type: protocol.TypeEvent, Stream: protocol.PersonStream(b.id.Meeting), Seq: sent.Seq,
+			Type: protocol.TypeEvent, Stream: protocol.PrivateStream(b.id.Meeting), Seq: sent.Seq,
 			Command: sent.Command, At: sent.At, By: sent.By, Body: sent.Body,
 		})
 	}
@@ -423,7 +423,7 @@ func (s *Service) save(b *book) {
 	if err == nil {
 		ctx, cancel := context.WithTimeout(context.Background(), keepWithin)
 		defer cancel()
-		err = s.config.Store.SaveSnapshot(ctx, b.id, notes.Reducer, Snapshot{Seq: b.seq, State: state})
+		err = s.config.Store.SaveSnapshot(ctx, b.id, notes.ReducerVersion, Snapshot{Seq: b.seq, State: state})
 		if err == nil && len(b.passed) > 0 {
 			err = s.config.Store.Drop(ctx, b.id, b.passed)
 			b.passed = nil // else they stay in the log, where they do no harm

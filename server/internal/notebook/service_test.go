@@ -17,8 +17,8 @@ import (
 
 type everybody struct{}
 
-func (everybody) Sheet(_ context.Context, _, id, _, _ string) (ink.Sheet, bool, error) {
-	return ink.Sheet{}, id == "m1", nil
+func (everybody) Sheet(_ context.Context, _, id, _, _ string) (ink.PageBounds, bool, error) {
+	return ink.PageBounds{}, id == "m1", nil
 }
 
 type reader struct {
@@ -133,8 +133,8 @@ func TestResume(t *testing.T) {
 			}
 		}
 		got, err := s.Notes(t.Context(), "an", "m1")
-		if err != nil || got.Layer(meeting.Sheet{Item: "i", Document: "d"}).Len() != all {
-			t.Errorf("%s: %v, %v", name, got.Sheets(), err)
+		if err != nil || got.Layer(meeting.LayerID{Item: "i", Document: "d"}).Len() != all {
+			t.Errorf("%s: %v, %v", name, got.LayerIDs(), err)
 		}
 	}
 }
@@ -194,8 +194,8 @@ func TestWishSentAgain(t *testing.T) {
 		if again, err := s.Submit(t.Context(), erase); err != nil || len(again) != 1 || again[0] != first[0] {
 			t.Errorf("%s: %+v, %v", name, again, err)
 		}
-		if got, err := s.Notes(t.Context(), "an", "m1"); err != nil || len(got.Sheets()) != 0 {
-			t.Errorf("%s: %v is back, %v", name, got.Sheets(), err)
+		if got, err := s.Notes(t.Context(), "an", "m1"); err != nil || len(got.LayerIDs()) != 0 {
+			t.Errorf("%s: %v is back, %v", name, got.LayerIDs(), err)
 		}
 	}
 }
@@ -281,8 +281,8 @@ func TestManyBooks(t *testing.T) {
 	s.Close()
 	for n := range 960 {
 		got, err := service(store).Notes(t.Context(), fmt.Sprintf("p%d", n), "m1")
-		if err != nil || got.Layer(meeting.Sheet{Item: "i", Document: "d"}).Len() != 1 {
-			t.Fatalf("p%d: %v, %v", n, got.Sheets(), err)
+		if err != nil || got.Layer(meeting.LayerID{Item: "i", Document: "d"}).Len() != 1 {
+			t.Fatalf("p%d: %v, %v", n, got.LayerIDs(), err)
 		}
 	}
 }

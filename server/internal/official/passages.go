@@ -179,9 +179,9 @@ func (p Paper) Passages() []Passage {
 	return out
 }
 
-// With is the paper with other words at the places with these names, and with
-// more behind those of the body, by the names of protocol.AddedTo. What says nothing any more is not in it. Names that the
-// paper does not have mean nothing.
+// With is the paper with other words at the places with these names, and with more behind those of the body, by the
+// names of protocol.AppendedPassageID. What says nothing any more is not in it. Names that the paper does not have
+// mean nothing.
 func (p Paper) With(words map[string]string) Paper {
 	before, behind := p.around()
 	for _, s := range append(before, behind...) {
@@ -196,7 +196,7 @@ func (p Paper) With(words map[string]string) Paper {
 		} else {
 			body = append(body, b.Block)
 		}
-		body = append(body, Paragraphs(words[protocol.AddedTo(b.id)])...)
+		body = append(body, Paragraphs(words[protocol.AppendedPassageID(b.id)])...)
 	}
 	p.Body = body
 	return p

@@ -75,7 +75,7 @@ func TestAnyWordsCanBeSet(t *testing.T) {
 		p := letter()
 		words := map[string]string{}
 		for _, x := range p.Passages() {
-			words[x.ID], words[protocol.AddedTo(x.ID)] = text, text
+			words[x.ID], words[protocol.AppendedPassageID(x.ID)] = text, text
 		}
 		now := p.With(words)
 		docx(t, now)

@@ -240,6 +240,6 @@ func said(err error) string {
 		words = fmt.Sprintf("%d %s", answer.Code, answer.Msg)
 	}
 	s := []rune(strings.ToValidUTF8(words, "?"))
-	out, _ := text.Line(string(s[:min(len(s), longestSaid)]), 0, longestSaid)
+	out, _ := text.CleanLine(string(s[:min(len(s), longestSaid)]), 0, longestSaid)
 	return out
 }

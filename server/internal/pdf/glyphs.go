@@ -67,7 +67,7 @@ func (o *openFile) lines(page references.FPDF_TEXTPAGE, f frame, own int) (docum
 		glyphs[i].field = glyphs[i].index >= own
 	}
 	text, samples := layOut(glyphs)
-	if !forms.Legible(text.String()) {
+	if !forms.IsLegible(text.String()) {
 		return document.Text{}, cut, nil
 	}
 	return text, cut, o.fonts(page, text.Lines, samples)

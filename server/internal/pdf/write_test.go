@@ -72,7 +72,7 @@ func everyTool(t testing.TB) []export.Stroke {
 	at := func(x, y float64) ink.Point { return ink.Point{X: x, Y: y} }
 	all := []export.Stroke{
 		put(t, "pen", ink.Pen, false, wave...), put(t, "pressed", ink.Pen, true, pressed...), put(t, "dot", ink.Pen, false, at(10, 10)),
-		put(t, "high", ink.Highlighter, false, high...), put(t, "mark", ink.Mark, false, at(160, 55), at(260, 67), at(160, 70), at(220, 82)),
+		put(t, "high", ink.Highlighter, false, high...), put(t, "mark", ink.TextHighlight, false, at(160, 55), at(260, 67), at(160, 70), at(220, 82)),
 		put(t, "line", ink.Line, false, at(20, 90), at(120, 110)), put(t, "arrow", ink.Arrow, false, at(160, 110), at(250, 90)),
 		put(t, "rect", ink.Rect, false, at(20, 120), at(90, 160)), put(t, "ellipse", ink.Ellipse, false, at(110, 120), at(180, 165)),
 	}
@@ -172,9 +172,9 @@ func canvas(w, h float64, strokes []export.Stroke) *image.RGBA {
 	out := image.NewRGBA(image.Rect(0, 0, int(w*scale), int(h*scale)))
 	draw.Draw(out, out.Bounds(), image.White, image.Point{}, draw.Src)
 	for _, s := range strokes {
-		for _, path := range s.Paths(ink.Fine) {
+		for _, path := range s.Paths(ink.DrawTolerance) {
 			r := vector.NewRasterizer(out.Rect.Dx(), out.Rect.Dy())
-			for _, edge := range path.Outline(ink.Fine) {
+			for _, edge := range path.Outline(ink.DrawTolerance) {
 				for i, c := range edge {
 					if x, y := float32(c[0]*scale), float32(c[1]*scale); i == 0 {
 						r.MoveTo(x, y)

@@ -107,13 +107,12 @@ func HostName(cert *x509.Certificate) string {
 // shown one that has ended.
 func (a *Authority) named(hello *tls.ClientHelloInfo, now time.Time) *tls.Certificate {
 	c := a.institution.Load()
-	if c == nil || now.After(c.Leaf.NotAfter) || hello == nil || slices.Contains(hello.SupportedProtos, pin.Protocol) {
+	if c == nil || now.After(c.Leaf.NotAfter) || hello == nil || slices.Contains(hello.SupportedProtos, pin.ALPNProtocol) {
 		return nil
 	}
 	name := hello.ServerName
 	if name == "" {
-		// Who asks by an address says no name. Browsers say what they speak,
-		// apps of before pin.Protocol do not.
+		// Who asks by an address says no name. Browsers say what they speak, apps of before pin.ALPNProtocol do not.
 		if len(hello.SupportedProtos) == 0 {
 			return nil
 		}

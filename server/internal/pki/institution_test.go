@@ -87,7 +87,7 @@ func TestInstitution(t *testing.T) {
 		return cs.PeerCertificates[0]
 	}
 	first := seen()
-	if f := pin.Of(first); f.String() != c.Fingerprint() || f.Code() != c.Code() || c.CertificatePEM() != nil {
+	if f := pin.FingerprintOf(first); f.String() != c.Fingerprint() || f.Code() != c.Code() || c.CertificatePEM() != nil {
 		t.Errorf("fingerprint %s, code %s; the key's is %s", c.Fingerprint(), c.Code(), f)
 	}
 

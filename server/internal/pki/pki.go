@@ -94,7 +94,7 @@ func Open(dir string, now time.Time, names []string) (*Authority, error) {
 	if err := a.openAuthority(now); err != nil {
 		return nil, err
 	}
-	a.fingerprint = pin.Of(a.ca.cert)
+	a.fingerprint = pin.FingerprintOf(a.ca.cert)
 	// What cannot be used is made again: nobody remembers this key.
 	if a.server, err = readPair(filepath.Join(dir, ServerFile)); err != nil || !a.verifies(a.server.cert) {
 		a.server = pair{}
@@ -121,7 +121,7 @@ func (a *Authority) openAuthority(now time.Time) error {
 		return fmt.Errorf("%s: %w (%w)", path, ErrDamaged, err)
 	case err != nil:
 		return fmt.Errorf("read the room's authority: %w", err)
-	case !pin.IsAuthority(ca.cert):
+	case !pin.IsRoomCA(ca.cert):
 		return fmt.Errorf("%s: %w (its certificate is not a room authority's)", path, ErrDamaged)
 	}
 	a.ca = ca
@@ -178,7 +178,7 @@ func (a *Authority) keepServer(now time.Time) error {
 // verifies says whether devices that remember the authority accept a server
 // certificate.
 func (a *Authority) verifies(cert *x509.Certificate) bool {
-	return pin.VerifyChain(pin.Of(a.ca.cert), []*x509.Certificate{cert, a.ca.cert}) == nil
+	return pin.VerifyChain(pin.FingerprintOf(a.ca.cert), []*x509.Certificate{cert, a.ca.cert}) == nil
 }
 
 func (a *Authority) serve(server pair) {
@@ -213,7 +213,7 @@ func signAuthority(key *ecdsa.PrivateKey, now time.Time) (pair, error) {
 		// browser trusts already goes on to vouch for the server.
 		Subject: pkix.Name{
 			CommonName:         "phonghop " + pin.Fingerprint(sha256.Sum256(spki)).Code(),
-			OrganizationalUnit: []string{pin.AuthorityUnit},
+			OrganizationalUnit: []string{pin.RoomCAUnit},
 		},
 		NotBefore:             now.Add(-authorityPast),
 		NotAfter:              now.Add(authorityLife),

@@ -97,7 +97,7 @@ func TestDevicesRecogniseTheRoom(t *testing.T) {
 	if err != nil {
 		t.Fatalf("the room was refused: %v", err)
 	}
-	if len(cs.PeerCertificates) != 2 || !pin.IsAuthority(cs.PeerCertificates[1]) {
+	if len(cs.PeerCertificates) != 2 || !pin.IsRoomCA(cs.PeerCertificates[1]) {
 		t.Error("the authority was not sent with the certificate")
 	}
 	learnt := pin.New(pin.Fingerprint{})
@@ -216,7 +216,7 @@ func TestRenewal(t *testing.T) {
 	if next[0].Equal(first[0]) || !next[0].NotAfter.After(then.Add(300*day)) {
 		t.Errorf("not renewed: valid until %s", next[0].NotAfter)
 	}
-	if pin.Of(next[0]) != pin.Of(first[0]) || !next[1].Equal(first[1]) {
+	if pin.FingerprintOf(next[0]) != pin.FingerprintOf(first[0]) || !next[1].Equal(first[1]) {
 		t.Error("a renewal changed a key or the authority")
 	}
 	if !served(t, open(t, dir, then), then)[0].Equal(next[0]) {
@@ -285,7 +285,7 @@ func TestNamesThatChange(t *testing.T) {
 	if next.VerifyHostname("10.0.0.2") != nil || next.VerifyHostname("room.local") != nil || next.VerifyHostname("10.0.0.1") == nil {
 		t.Errorf("the certificate is for %v %v", next.DNSNames, next.IPAddresses)
 	}
-	if pin.Of(first) != pin.Of(next) {
+	if pin.FingerprintOf(first) != pin.FingerprintOf(next) {
 		t.Error("the server's key has changed")
 	}
 	if _, err := Open(dir, today, []string{"not a name"}); !errors.Is(err, ErrName) {

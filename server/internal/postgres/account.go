@@ -196,7 +196,7 @@ func condition(done pgconn.CommandTag, err error) error {
 // endSessions leaves a person's sessions for their devices to be told, but for
 // keep, and returns them as they were.
 func endSessions(ctx context.Context, tx pgx.Tx, person roster.PersonID, keep account.Hash) ([]account.Record, error) {
-	return sessionsBefore(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND token <> $3 AND wipe = ''`, protocol.WipeSent, person, keep[:])
+	return sessionsBefore(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND token <> $3 AND wipe = ''`, protocol.WipeSynced, person, keep[:])
 }
 
 // sessionsBefore changes or removes sessions, and returns them as they were, the

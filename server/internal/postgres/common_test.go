@@ -113,7 +113,7 @@ func TestCommonAccounts(t *testing.T) {
 }
 
 var (
-	lam  = roster.Person{ID: "lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm", Position: "Chủ tịch UBND xã", Order: 10, Desk: true}
+	lam  = roster.Person{ID: "lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm", Position: "Chủ tịch UBND xã", Order: 10, Admin: true}
 	dung = roster.Person{ID: "dung", Kind: roster.KindPerson, Name: "Đỗ Thị Dung", Unit: "Văn phòng"}
 )
 
@@ -198,7 +198,7 @@ func TestOneSignInForAllRooms(t *testing.T) {
 		t.Errorf("over are %v, %v", over, err)
 	}
 	for _, in := range []*postgres.Common{a, b} { // the device says in each that it has wiped
-		if got, err := in.Accounts().EndSession(t.Context(), r.Hash); err != nil || got.Wipe != protocol.WipeSent {
+		if got, err := in.Accounts().EndSession(t.Context(), r.Hash); err != nil || got.Wipe != protocol.WipeSynced {
 			t.Errorf("%+v, %v", got, err)
 		}
 		if _, err := in.Accounts().Session(t.Context(), r.Hash); !errors.Is(err, account.ErrNoSession) {
@@ -288,7 +288,7 @@ func TestPeopleAreFoundInAllRooms(t *testing.T) {
 		}
 	}
 	known := lam
-	known.Desk = false
+	known.Admin = false
 	for _, c := range []struct {
 		words []string
 		want  []protocol.DirectoryPerson

@@ -64,7 +64,7 @@ func (c *Common) Find(ctx context.Context, words []string) ([]protocol.Directory
 	err := each(rows, func(r *row) []any { return []any{&r.known, &r.room} }, func(r row) error {
 		found := protocol.DirectoryPerson{Room: r.room}
 		err := json.Unmarshal([]byte(r.known), &found.Person)
-		found.Person.Desk = false // is a matter of each room
+		found.Person.Admin = false // is a matter of each room
 		out = append(out, found)
 		return err
 	})

@@ -51,7 +51,7 @@ func (db *DB) relist(ctx context.Context) error {
 
 // Elsewhere is a meeting of another room in which people of this one take part.
 type Elsewhere struct {
-	Room    protocol.ElsewhereRoom
+	Room    protocol.OtherRoom
 	Meeting room.Listed
 	People  []string // whom both rooms have
 }

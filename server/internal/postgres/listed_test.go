@@ -27,7 +27,7 @@ func TestMeetingsAreListedElsewhere(t *testing.T) {
 			t.Errorf("%s: %+v, %v", phase, found, err)
 			continue
 		}
-		if want > 0 && (found[0].Room != protocol.ElsewhereRoom{ID: "room-b", Name: "Phòng b", Port: 9102, Fingerprint: "key"} || len(found[0].People) != 1 || found[0].People[0] != "lam") {
+		if want > 0 && (found[0].Room != protocol.OtherRoom{ID: "room-b", Name: "Phòng b", Port: 9102, Fingerprint: "key"} || len(found[0].People) != 1 || found[0].People[0] != "lam") {
 			t.Errorf("%+v", found[0])
 		}
 	}

@@ -89,9 +89,9 @@ func hooked(t *testing.T, in *inbox) (hook func() *Hook, m Morning) {
 		}
 		return w
 	}
-	m = Morning{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{"t1": {What: "BÍ MẬT", Due: "2027-01-13"}}}
+	m = Morning{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{"t1": {Description: "BÍ MẬT", Due: "2027-01-13"}}}
 	for _, who := range []task.PersonID{"an", "binh", "chi", "gone"} {
-		m.Digests = append(m.Digests, task.Digest{To: who, All: []task.Reminder{{To: who, Task: "t1", Why: task.TooLate, Days: 3}}})
+		m.Digests = append(m.Digests, task.Digest{To: who, Reminders: []task.Reminder{{To: who, Task: "t1", Reason: task.PastDue, Days: 3}}})
 	}
 	return hook, m
 }

@@ -56,12 +56,12 @@ func (w Mail) Remind(ctx context.Context, m Morning) error {
 
 func subject(m Morning, d task.Digest) string {
 	overdue := 0
-	for _, r := range d.All {
-		if r.Why == task.TooLate || r.Why == task.Overdue {
+	for _, r := range d.Reminders {
+		if r.Reason == task.PastDue || r.Reason == task.Escalated {
 			overdue++
 		}
 	}
-	out := fmt.Sprintf("Nhắc việc ngày %s: %d việc", m.At.In(workday.Zone).Format("02/01/2006"), len(d.All))
+	out := fmt.Sprintf("Nhắc việc ngày %s: %d việc", m.At.In(workday.Zone).Format("02/01/2006"), len(d.Reminders))
 	if overdue > 0 {
 		out += fmt.Sprintf(", %d việc quá hạn", overdue)
 	}
@@ -74,7 +74,7 @@ func text(room string, to roster.Person, m Morning, d task.Digest) string {
 		name += ", " + to.Position
 	}
 	out := []string{"Kính gửi: " + name, ""}
-	for _, r := range d.All {
+	for _, r := range d.Reminders {
 		out = append(out, "- "+line(m.Tasks[r.Task], r))
 	}
 	return strings.Join(append(out, "", "Nội dung từng việc có trong ứng dụng Phòng họp không giấy.", "", room), "\n")
@@ -89,14 +89,14 @@ func line(x task.Task, r task.Reminder) string {
 	if x.Source.Paper != "" {
 		due += " theo " + x.Source.Paper
 	}
-	return due + ": " + map[task.Why]string{
-		task.TooLate:    fmt.Sprintf("đã quá hạn %d ngày làm việc", r.Days),
-		task.Overdue:    fmt.Sprintf("%s chưa hoàn thành, đã quá hạn %d ngày làm việc", x.Lead.Name, r.Days),
-		task.Leaderless: "người chủ trì không còn ở phòng họp, đề nghị giao người khác",
-		task.Today:      "hôm nay là hạn cuối",
-		task.Judge:      fmt.Sprintf("%s đã báo cáo hoàn thành, đang chờ xác nhận", x.Lead.Name),
-		task.Reply:      fmt.Sprintf("có ý kiến đang chờ trả lời %d ngày làm việc", r.Days),
-		task.Soon:       fmt.Sprintf("còn %d ngày làm việc", r.Days),
-		task.Unasked:    "chưa được tiếp nhận",
-	}[r.Why] + "."
+	return due + ": " + map[task.ReminderReason]string{
+		task.PastDue:         fmt.Sprintf("đã quá hạn %d ngày làm việc", r.Days),
+		task.Escalated:       fmt.Sprintf("%s chưa hoàn thành, đã quá hạn %d ngày làm việc", x.Assignee.Name, r.Days),
+		task.AssigneeRemoved: "người chủ trì không còn ở phòng họp, đề nghị giao người khác",
+		task.DueToday:        "hôm nay là hạn cuối",
+		task.AwaitingReview:  fmt.Sprintf("%s đã báo cáo hoàn thành, đang chờ xác nhận", x.Assignee.Name),
+		task.AwaitingReply:   fmt.Sprintf("có ý kiến đang chờ trả lời %d ngày làm việc", r.Days),
+		task.DueSoon:         fmt.Sprintf("còn %d ngày làm việc", r.Days),
+		task.NotAccepted:     "chưa được tiếp nhận",
+	}[r.Reason] + "."
 }

@@ -96,7 +96,7 @@ func (s *Service) Look(ctx context.Context) error {
 	}
 	begun := !to.IsZero() && day(to) <= day(now) && !s.morning(to, now)
 	if !begun {
-		from, to = task.SaidUntil(from, now, Hour), now
+		from, to = task.ReminderWatermark(from, now, Hour), now
 		if !s.morning(from, to) {
 			return nil
 		}
@@ -115,7 +115,7 @@ func (s *Service) morning(from, to time.Time) bool {
 	if day(from) == day(to) {
 		return false
 	}
-	m := task.NewMornings(s.Tasks.DaysOff(), Hour, to)
+	m := task.NewSchedule(s.Tasks.DaysOff(), Hour, to)
 	return m.At(from) < m.At(to)
 }
 
@@ -144,11 +144,11 @@ func (s *Service) remind(ctx context.Context, from, to time.Time) error {
 	if err != nil {
 		return fmt.Errorf("read the tasks: %w", err)
 	}
-	mornings := task.NewMornings(s.Tasks.DaysOff(), Hour, to)
+	mornings := task.NewSchedule(s.Tasks.DaysOff(), Hour, to)
 	m := Morning{ID: "tasks/" + to.UTC().Format(time.RFC3339), At: to, Tasks: map[task.ID]task.Task{}}
 	var all []task.Reminder
 	for _, x := range open {
-		if told := task.Reminders(x, task.Usual, mornings, from, to); len(told) > 0 {
+		if told := task.Reminders(x, task.DefaultReminderRules, mornings, from, to); len(told) > 0 {
 			all, m.Tasks[x.ID] = append(all, told...), x
 		}
 	}

@@ -58,7 +58,7 @@ func (d *desk) Remind(_ context.Context, m Morning) error {
 
 func (*desk) Digests(m Morning) (out []string) {
 	for _, g := range m.Digests {
-		out = append(out, fmt.Sprint(g.To, " ", len(g.All)))
+		out = append(out, fmt.Sprint(g.To, " ", len(g.Reminders)))
 	}
 	return out
 }
@@ -75,7 +75,7 @@ func inRoom(t *testing.T, f func(t *testing.T, d *desk)) {
 		start := time.Date(2027, 1, 4, 12, 0, 0, 0, workday.Zone)
 		time.Sleep(time.Until(start))
 		d := &desk{kept: map[string]string{}, known: map[string]bool{}}
-		d.open = []task.Task{{ID: "t1", Due: "2027-01-13", Given: start, State: task.Accepted, Since: start, Lead: task.Party{Person: "binh"}, Giver: task.Party{Person: "an"}}}
+		d.open = []task.Task{{ID: "t1", Due: "2027-01-13", AssignedAt: start, State: task.Accepted, Since: start, Assignee: task.Party{Person: "binh"}, Assigner: task.Party{Person: "an"}}}
 		f(t, d)
 	})
 }
@@ -192,10 +192,10 @@ func TestTheLetter(t *testing.T) {
 	p := &post{}
 	room := roster.State{Name: "Phòng họp số 1", People: map[roster.PersonID]roster.Person{"binh": {ID: "binh", Name: "Lê Văn Bình", Position: "Giám đốc"}, "an": {ID: "an"}}}
 	m := Morning{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{
-		"t1": {What: "BÍ MẬT", Due: "2027-01-13", Source: task.Source{Paper: "Thông báo kết luận số 45/TB-VP"}}, "t2": {What: "BÍ MẬT"},
+		"t1": {Description: "BÍ MẬT", Due: "2027-01-13", Source: task.Source{Paper: "Thông báo kết luận số 45/TB-VP"}}, "t2": {Description: "BÍ MẬT"},
 	}}
 	for _, who := range []task.PersonID{"an", "binh", "gone"} {
-		m.Digests = append(m.Digests, task.Digest{To: who, All: []task.Reminder{{To: who, Task: "t1", Why: task.TooLate, Days: 3}, {To: who, Task: "t2", Why: task.Unasked, Days: 2}}})
+		m.Digests = append(m.Digests, task.Digest{To: who, Reminders: []task.Reminder{{To: who, Task: "t1", Reason: task.PastDue, Days: 3}, {To: who, Task: "t2", Reason: task.NotAccepted, Days: 2}}})
 	}
 	if err := (Mail{p, func() roster.State { return room }}).Remind(t.Context(), m); err != nil || len(p.sent) != 1 || len(p.sent[0].Letters) != 1 {
 		t.Fatalf("%v, %+v", err, p.sent)

@@ -65,7 +65,7 @@ func (a Attendance) line(p meeting.Participant) attendee {
 	if at := a.Sitting.Attendance.Arrived(p.Person); !at.IsZero() {
 		out.came = a.clock(at)
 	}
-	if a.Sitting.Attendance.Late(p.Person, a.Sitting.Started) {
+	if a.Sitting.Attendance.IsLate(p.Person, a.Sitting.Started) {
 		notes = append(notes, "Đến muộn")
 	}
 	for i, m := range marks {
@@ -78,7 +78,7 @@ func (a Attendance) line(p meeting.Participant) attendee {
 		}
 		notes = append(notes, "Ra "+a.clock(m.At)+back)
 	}
-	switch last := a.Sitting.Attendance.Of(p.Person); last.As {
+	switch last := a.Sitting.Attendance.Latest(p.Person); last.As {
 	case attendance.Left:
 		out.went = a.clock(last.At)
 	case attendance.Absent:
@@ -98,7 +98,7 @@ func (a Attendance) line(p meeting.Participant) attendee {
 
 // absence says whether there was a reason, and never which: the list is passed
 // round.
-func absence(a meeting.Answer) string {
+func absence(a meeting.RSVP) string {
 	if a.Reason != "" {
 		return "Vắng mặt có lý do"
 	}

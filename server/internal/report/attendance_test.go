@@ -17,17 +17,17 @@ import (
 // morning is a sitting with somebody of each kind.
 func morning() Attendance {
 	at := func(h, m int) time.Time { return time.Date(2026, 11, 24, h-7, m, 0, 0, time.UTC) }
-	mark := func(as attendance.Presence, t time.Time) attendance.Mark { return attendance.Mark{As: as, At: t} }
+	mark := func(as attendance.Presence, t time.Time) attendance.Entry { return attendance.Entry{As: as, At: t} }
 	people := map[meeting.PersonID]meeting.Participant{}
 	for i, p := range []meeting.Participant{
-		{Person: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch", Member: true, Functions: []meeting.Function{meeting.Chair}},
+		{Person: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch", Member: true, Roles: []meeting.Role{meeting.Chair}},
 		{Person: "an", Name: "Trần Thị An", Position: "Phó Chủ tịch", Member: true},
 		{Person: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Tài chính", Member: true},
 		{Person: "chi", Name: "Phạm Thị Chi", Position: "Giám đốc Sở Nội vụ", Member: true},
 		{Person: "thay", Name: "=Hoàng Thay", Position: "Phó Giám đốc", StandInFor: "chi"},
-		{Person: "moi", Name: "Vũ Thị Mời", Position: "Chủ tịch phường Lam Sơn", Functions: []meeting.Function{meeting.Guest}},
-		{Person: "cho", Name: "Đỗ Văn Chờ", Position: "Phó Giám đốc", Functions: []meeting.Function{meeting.Guest}},
-		{Person: "man", Name: "Màn hình", Functions: []meeting.Function{meeting.Projector}},
+		{Person: "moi", Name: "Vũ Thị Mời", Position: "Chủ tịch phường Lam Sơn", Roles: []meeting.Role{meeting.Guest}},
+		{Person: "cho", Name: "Đỗ Văn Chờ", Position: "Phó Giám đốc", Roles: []meeting.Role{meeting.Guest}},
+		{Person: "man", Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}},
 	} {
 		p.Order = i + 1
 		people[p.Person] = p
@@ -35,15 +35,15 @@ func morning() Attendance {
 	return Attendance{Room: "Ủy ban nhân dân thành phố Hải Lam", Zone: workday.Zone,
 		Meeting: meeting.State{Description: meeting.Description{Title: "Phiên họp thường kỳ tháng 11", Place: "Phòng họp số 1"}, People: people,
 			Agenda: []meeting.ItemID{"a", "b"}, Items: map[meeting.ItemID]meeting.AgendaItem{
-				"a": {ID: "a", Number: "2", Guests: attendance.Sheet{
+				"a": {ID: "a", Number: "2", Guests: attendance.Register{
 					"moi": {mark(attendance.Called, at(8, 40)), mark(attendance.Present, at(8, 43)), mark(attendance.Left, at(9, 5))},
 					"cho": {mark(attendance.Called, at(8, 40)), mark(attendance.Left, at(9, 5))}}},
-				"b": {ID: "b", Number: "7a", Guests: attendance.Sheet{
+				"b": {ID: "b", Number: "7a", Guests: attendance.Register{
 					"moi": {mark(attendance.Present, at(10, 0)), mark(attendance.Left, at(10, 30)), mark(attendance.Present, at(14, 0))}}}},
-			Answers: map[meeting.PersonID]meeting.Answer{"chi": {Reply: meeting.StandsIn, Reason: "Đi công tác"}}},
+			RSVPs: map[meeting.PersonID]meeting.RSVP{"chi": {Reply: meeting.StandsIn, Reason: "Đi công tác"}}},
 		Sitting: meeting.Sitting{Started: at(8, 0), Ended: at(11, 30), Presided: []meeting.PersonID{"minh"},
 			Quorum: attendance.Quorum{Members: 4, Present: 2, Needed: 3},
-			Attendance: attendance.Sheet{"minh": {mark(attendance.Present, at(7, 52))}, "an": {mark(attendance.Phone, at(8, 0))},
+			Attendance: attendance.Register{"minh": {mark(attendance.Present, at(7, 52))}, "an": {mark(attendance.Phone, at(8, 0))},
 				"binh": {mark(attendance.Present, at(8, 17)), mark(attendance.Left, at(9, 0)), mark(attendance.Present, at(9, 30)), mark(attendance.Left, at(11, 0))},
 				"chi":  {mark(attendance.Absent, at(8, 5))},
 				"thay": {mark(attendance.Present, at(7, 55))}}}}
@@ -113,9 +113,9 @@ func TestWhoVotedIsInThePapers(t *testing.T) {
 	s := held(t)
 	sat := &s.Meeting.Sittings[0]
 	voted := s.Meeting.Contents["a"].Votes[0]
-	voted.Opened, voted.Closed, voted.Taken = sat.Started.Add(time.Hour), sat.Started.Add(2*time.Hour), meeting.PeopleOf("binh", "chi", "minh")
+	voted.Opened, voted.Closed, voted.Voted = sat.Started.Add(time.Hour), sat.Started.Add(2*time.Hour), meeting.NewPersonSet("binh", "chi", "minh")
 	s.Meeting.Contents["a"].Votes[0] = voted
-	sat.Attendance = attendance.Sheet{"binh": {{As: attendance.Present, At: sat.Started}, {As: attendance.Left, At: sat.Started.Add(time.Minute)}}}
+	sat.Attendance = attendance.Register{"binh": {{As: attendance.Present, At: sat.Started}, {As: attendance.Left, At: sat.Started.Add(time.Minute)}}}
 	var got []string
 	for _, a := range s.attended() {
 		if a.there && a.Member && len(a.notes) > 0 {

@@ -14,13 +14,13 @@ func TestAWrongStepIsNoVisit(t *testing.T) {
 	at := func(m, s int) time.Time {
 		return a.Sitting.Started.Add(time.Duration(m)*time.Minute + time.Duration(s)*time.Second)
 	}
-	mark := func(as attendance.Presence, t time.Time) attendance.Mark { return attendance.Mark{As: as, At: t} }
+	mark := func(as attendance.Presence, t time.Time) attendance.Entry { return attendance.Entry{As: as, At: t} }
 	first, second := a.Meeting.Items["a"], a.Meeting.Items["b"]
-	first.Guests = attendance.Sheet{
+	first.Guests = attendance.Register{
 		"moi": {mark(attendance.Called, at(1, 0)), mark(attendance.Present, at(3, 0)), mark(attendance.Left, at(20, 0)), mark(attendance.Present, at(20, 8)), mark(attendance.Left, at(40, 0)), mark(attendance.Present, at(50, 0))},
 		"cho": {mark(attendance.Called, at(1, 0)), mark(attendance.Left, at(20, 0)), mark(attendance.Called, at(20, 8)), mark(attendance.Present, at(22, 0))},
 	}
-	second.Guests = attendance.Sheet{"moi": {mark(attendance.Present, at(20, 0)), mark(attendance.Left, at(20, 8))}}
+	second.Guests = attendance.Register{"moi": {mark(attendance.Present, at(20, 0)), mark(attendance.Left, at(20, 8))}}
 	a.Meeting.Items = map[meeting.ItemID]meeting.AgendaItem{"a": first, "b": second}
 	if got := a.visits("moi"); len(got) != 2 || !got[0].came.Equal(at(3, 0)) || !got[0].went.Equal(at(40, 0)) || !got[1].came.Equal(at(50, 0)) {
 		t.Errorf("%+v", got)

@@ -45,7 +45,7 @@ func FuzzIssuer(f *testing.F) {
 }
 
 func TestThePlaceChangesThePaper(t *testing.T) {
-	v := vote(t, poll.Live, 12, 3, 2)
+	v := vote(t, poll.NamedLive, 12, 3, 2)
 	known := pdf(t, v)
 	v.Room = "Phòng họp số 1"
 	if string(known) == string(pdf(t, v)) {

@@ -51,7 +51,7 @@ func (s Session) Notice() (official.Paper, error) {
 			continue
 		}
 		n++
-		text := append([]official.Block{official.Heading{Text: fmt.Sprintf("%d. Về nội dung: %s", n, m.Brief(i.ID).Title), Level: 1}}, official.Paragraphs(s.conclusion(i.ID))...)
+		text := append([]official.Block{official.Heading{Text: fmt.Sprintf("%d. Về nội dung: %s", n, m.ItemDetails(i.ID).Title), Level: 1}}, official.Paragraphs(s.conclusion(i.ID))...)
 		for _, v := range m.Contents[i.ID].Votes {
 			if v.State == meeting.Announced {
 				text = append(text, one("vote "+string(v.ID), Vote{Voting: v, Result: v.Result, Say: s.Say}.verdict()))
@@ -107,7 +107,7 @@ func (s Session) Resolution() (official.Paper, error) {
 				sources[r.Source] = true
 				basis("source "+r.Source, "Căn cứ "+r.Source+";")
 			}
-			articles = append(articles, named{"vote " + string(v.ID), resolved(v, m.Brief(i.ID).Title)})
+			articles = append(articles, named{"vote " + string(v.ID), resolved(v, m.ItemDetails(i.ID).Title)})
 		}
 	}
 	basis("result", "Căn cứ kết quả biểu quyết tại "+lowered(m.Title)+" "+paper.LongDate(m.Sittings[0].Started.In(s.Zone))+".")
@@ -152,7 +152,7 @@ func (s Session) Invitation() (official.Paper, error) {
 		switch {
 		case chair == "" && p.Has(meeting.Chair):
 			chair = titled(p.Name, p.Position)
-		case p.Asked():
+		case p.ExpectsRSVP():
 			out.Body = append(out.Body, one("person "+string(id), "- "+titled(titled(p.Name, p.Position), elsewhere(p))+";"))
 		}
 	}

@@ -35,7 +35,7 @@ func (s Session) Minutes() (official.Paper, error) {
 	for i, id := range chairs {
 		names[i] = s.person(id)
 	}
-	secretary, _ := m.Person(m.MinutesBy())
+	secretary, _ := m.Person(m.MinuteTaker())
 	out.Body = append(out.Body, official.Fact("Chủ tọa", or(strings.Join(names, "; sau đó: "))+"."),
 		official.Fact("Thư ký", or(titled(secretary.Name, secretary.Position))+"."),
 		official.Heading{Text: "I. THÀNH PHẦN THAM DỰ", Level: 1})
@@ -87,7 +87,7 @@ func (s Session) programme() (out []official.Block) {
 			out = append(out, one("item "+string(id), s.Meeting.Number(id)+". Nội dung có thành phần hạn chế."))
 			continue
 		}
-		by := s.Meeting.Brief(id).Unit
+		by := s.Meeting.ItemDetails(id).Unit
 		if by != "" {
 			by = " (" + by + " trình)"
 		}
@@ -123,10 +123,10 @@ func (s Session) item(id meeting.ItemID) []official.Block {
 		return append(out, official.Say("Rút khỏi chương trình."+reason))
 	case meeting.Waiting, meeting.Running, meeting.Suspended, meeting.Done:
 	}
-	if by := s.person(s.Meeting.Brief(id).Reporter); by != "" {
+	if by := s.person(s.Meeting.ItemDetails(id).Reporter); by != "" {
 		out = append(out, official.Say("Trình bày: "+by+"."))
 	}
-	out = append(out, s.said(id, content.Floor.Said)...)
+	out = append(out, s.said(id, content.Floor.History)...)
 	out = append(out, s.questions(content.Floor)...)
 	for _, v := range content.Votes {
 		out = append(out, official.Part{ID: "vote " + string(v.ID), Blocks: s.vote(v)})
@@ -143,12 +143,12 @@ type spoken struct {
 }
 
 // said are the speeches on an item with the notes on them, in the order of time.
-func (s Session) said(item meeting.ItemID, speeches []floor.Said) (out []official.Block) {
+func (s Session) said(item meeting.ItemID, speeches []floor.PastSpeech) (out []official.Block) {
 	var all []spoken
 	for _, x := range speeches {
 		all = append(all, spoken{who: x.Person, from: x.From, to: x.To})
 	}
-	for _, n := range s.Meeting.Desks[item].Notes {
+	for _, n := range s.Meeting.Secretariat[item].Notes {
 		at := slices.IndexFunc(all, func(x spoken) bool {
 			return n.Speaker != "" && x.who == n.Speaker && !n.At.Before(x.from) && !n.At.After(x.to)
 		})

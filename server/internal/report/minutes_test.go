@@ -30,23 +30,23 @@ func held(t *testing.T) Session {
 	m := list.Meeting
 	at := func(h, minute int) time.Time { return time.Date(2026, 11, 24, h-7, minute, 0, 0, time.UTC) }
 	m.Phase, m.Sittings, m.Presiding = meeting.Closed, []meeting.Sitting{list.Sitting}, "minh"
-	m.People["lan"] = meeting.Participant{Person: "lan", Name: "Đỗ Thị Lan", Position: "Chuyên viên", Order: 20, Functions: []meeting.Function{meeting.Secretary}}
+	m.People["lan"] = meeting.Participant{Person: "lan", Name: "Đỗ Thị Lan", Position: "Chuyên viên", Order: 20, Roles: []meeting.Role{meeting.Secretary}}
 	m.People["dinh"] = meeting.Participant{Person: "dinh", Name: "Phan Văn Định", Position: "Chánh Văn phòng", Order: 19}
 	m.Agenda = append(m.Agenda, "c", "d")
 	m.Items["c"] = meeting.AgendaItem{ID: "c", Number: "8", Restricted: true, State: meeting.Done}
 	m.Items["d"] = meeting.AgendaItem{ID: "d", Number: "9", State: meeting.Postponed}
-	voted := vote(t, poll.Live, 12, 3, 2).Voting
-	voted.Result = vote(t, poll.Live, 12, 3, 2).Result
+	voted := vote(t, poll.NamedLive, 12, 3, 2).Voting
+	voted.Result = vote(t, poll.NamedLive, 12, 3, 2).Result
 	m.Contents = map[meeting.ItemID]meeting.Content{
-		"a": {Brief: meeting.Brief{Title: "Dự toán ngân sách năm 2027", Unit: "Sở Tài chính", Reporter: "binh"}, Votes: []meeting.Voting{voted},
-			Floor: floor.Floor{Said: []floor.Said{{Person: "an", Kind: floor.Point, From: at(8, 42), To: at(8, 47)}, {Person: "moi", Kind: floor.Reply, From: at(8, 50), To: at(8, 50)}},
+		"a": {Details: meeting.ItemDetails{Title: "Dự toán ngân sách năm 2027", Unit: "Sở Tài chính", Reporter: "binh"}, Votes: []meeting.Voting{voted},
+			Floor: floor.Floor{History: []floor.PastSpeech{{Person: "an", Kind: floor.NewPoint, From: at(8, 42), To: at(8, 47)}, {Person: "moi", Kind: floor.Reply, From: at(8, 50), To: at(8, 50)}},
 				Questions: []floor.Question{{ID: "q", Asker: "an", To: "binh", Text: "Bao giờ hoàn thành?", State: floor.Answered}}}},
-		"b": {Brief: meeting.Brief{Title: "Quy hoạch & <phân khu> ven sông"}, Conclusions: []meeting.Conclusion{{Text: "Đã bị thay."},
+		"b": {Details: meeting.ItemDetails{Title: "Quy hoạch & <phân khu> ven sông"}, Conclusions: []meeting.Conclusion{{Text: "Đã bị thay."},
 			{Text: "Thống nhất chủ trương.\nGiao Sở Xây dựng lấy ý kiến các phường trước ngày 15/12/2026."}}},
-		"c": {Brief: meeting.Brief{Title: "Công tác nhân sự"}},
-		"d": {Brief: meeting.Brief{Title: "Bảng giá đất"}, Reason: "Chờ ý kiến thẩm định."},
+		"c": {Details: meeting.ItemDetails{Title: "Công tác nhân sự"}},
+		"d": {Details: meeting.ItemDetails{Title: "Bảng giá đất"}, Reason: "Chờ ý kiến thẩm định."},
 	}
-	m.Desks = map[meeting.ItemID]desk.Desk{"a": {Notes: []desk.Note{
+	m.Secretariat = map[meeting.ItemID]desk.State{"a": {Notes: []desk.Note{
 		{ID: "1", At: at(8, 43), Speaker: "an", By: "lan", Text: "Đề nghị bổ sung số liệu thu tiền sử dụng đất.\nGiao các phường rà soát."},
 		{ID: "2", At: at(8, 55), By: "lan", Text: "Phòng họp nghe trình chiếu."}}}}
 	return Session{Room: list.Room, Recipients: lists.Recipients(), Meeting: m, Zone: list.Zone, Say: vietnamese(t)}
@@ -162,7 +162,7 @@ func TestSeveralSittings(t *testing.T) {
 
 // At equal votes the chair confirms what is proposed, and announces it so.
 func TestAnAnnouncedVoteIsNoProposal(t *testing.T) {
-	v := vote(t, poll.Live, 8, 8, 1)
+	v := vote(t, poll.NamedLive, 8, 8, 1)
 	v.Result.Verdict, v.Result.Reason = poll.Passed, poll.ChairmanFor
 	if got, want := v.verdict(), "Thông qua: số phiếu ngang nhau (8 và 8), Chủ tịch tán thành."; got != want {
 		t.Errorf("%q, want %q", got, want)
@@ -208,7 +208,7 @@ func TestFieldsAreAsTold(t *testing.T) { // [H32]
 }
 
 func TestWhoIssues(t *testing.T) {
-	chair := meeting.Participant{Person: "a", Name: "A", Unit: "Ủy ban nhân dân phường Hòa An", Functions: []meeting.Function{meeting.Chair}}
+	chair := meeting.Participant{Person: "a", Name: "A", Unit: "Ủy ban nhân dân phường Hòa An", Roles: []meeting.Role{meeting.Chair}}
 	for name, c := range map[string]struct {
 		s    Session
 		want string

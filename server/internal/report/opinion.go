@@ -29,7 +29,7 @@ type Opinion struct {
 
 // asks reports whether the vote is one of opinions with names.
 func (o Opinion) asks() bool {
-	return o.Voting.Plan.Ahead && o.Voting.Plan.Poll.Mode != poll.Secret
+	return o.Voting.Plan.InAdvance && o.Voting.Plan.Poll.Mode != poll.Secret
 }
 
 // asked lists who was asked, by the order of precedence.
@@ -115,9 +115,9 @@ func (o Opinion) moment(t time.Time) string {
 // answer is the person's choice with his words, or room for both.
 func (o Opinion) answer(d *paper.Doc, who meeting.PersonID) {
 	p := o.Voting.Plan.Poll
-	b, given := o.Voting.Choices.Of(who)
+	b, given := o.Voting.Choices.Get(who)
 	d.Section("Ý KIẾN", -1)
-	if p.Method != poll.Approve && p.Method != poll.One {
+	if p.Method != poll.Approve && p.Method != poll.ChooseOne {
 		o.otherAnswer(d, who, given)
 		return
 	}
@@ -239,7 +239,7 @@ func (o Opinion) table(d *paper.Doc) {
 	rows := make([]paper.Row, len(all))
 	for i, who := range all {
 		choice, remark, when := "Chưa có ý kiến", "", ""
-		if b, given := o.Voting.Choices.Of(who); given {
+		if b, given := o.Voting.Choices.Get(who); given {
 			choice, remark = o.marked(who), b.Remark
 		}
 		if at, known := o.Times[who]; known {

@@ -15,7 +15,7 @@ import (
 
 // opinions are those of 19 members, two of whom have given none.
 func opinions(t *testing.T) Opinion {
-	v := vote(t, poll.After, 12, 3, 2)
+	v := vote(t, poll.NamedAfterResult, 12, 3, 2)
 	v.Room, v.Place = "Ủy ban nhân dân thành phố Hải Lam", "Phòng họp số 1"
 	plan, _ := meeting.VoteTemplate(meeting.TemplateOpinion)
 	plan.Question = "Cho ý kiến dự thảo Quyết định ban hành Quy chế làm việc của Ủy ban nhân dân thành phố"
@@ -112,14 +112,14 @@ func TestTheSummaryNamesWhoHasNotAnswered(t *testing.T) {
 
 func TestNoOpinionPapersOfOtherVotes(t *testing.T) {
 	o := opinions(t)
-	o.Voting.Plan.Ahead = false
+	o.Voting.Plan.InAdvance = false
 	for name, err := range map[string]error{"form": o.Form(&bytes.Buffer{}, "p00"), "forms": o.Forms(&bytes.Buffer{}), "summary": o.Summary(&bytes.Buffer{})} {
 		if !errors.Is(err, ErrNoOpinion) {
 			t.Errorf("%s of a vote: %v", name, err)
 		}
 	}
 	o = opinions(t)
-	o.Voting.Choices, o.Result = meeting.ByPerson[poll.Ballot]{}, poll.Result{}
+	o.Voting.Choices, o.Result = meeting.PersonMap[poll.Ballot]{}, poll.Result{}
 	for name, err := range map[string]error{"forms": o.Forms(&bytes.Buffer{}), "summary": o.Summary(&bytes.Buffer{})} {
 		if !errors.Is(err, ErrNoResult) {
 			t.Errorf("%s before the count: %v", name, err)

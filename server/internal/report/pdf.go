@@ -215,7 +215,7 @@ func (v Vote) checking() []official.Block {
 		parts = append(parts, v.Digest[i:min(i+8, len(v.Digest))])
 	}
 	return []official.Block{official.Heading{Text: "III. ĐỐI CHIẾU", Level: 1},
-		official.Say(fmt.Sprintf("Số người đã nhận phiếu: %d. Phiếu không ghi tên; hệ thống không lưu lựa chọn gắn với tên đại biểu.", v.Voting.Taken.Len())),
+		official.Say(fmt.Sprintf("Số người đã nhận phiếu: %d. Phiếu không ghi tên; hệ thống không lưu lựa chọn gắn với tên đại biểu.", v.Voting.Voted.Len())),
 		official.Say("Mã đối chiếu kết quả (SHA-256 của danh sách phiếu):"),
 		official.Text{Center: true, Runs: []official.Run{{Text: strings.Join(parts, " ")}}}}
 }

@@ -31,12 +31,12 @@ func (p Phones) XLSX(w io.Writer) error {
 	n := 0
 	for _, id := range p.Meeting.Precedence() {
 		who := p.Meeting.People[id]
-		if !who.Asked() {
+		if !who.ExpectsRSVP() {
 			continue
 		}
 		n++
 		c := p.Contacts[id]
-		out.row(0, strconv.Itoa(n), who.Name, who.Position, who.Unit, c.Phone, c.Mail, answered(p.Meeting.Answers[id]))
+		out.row(0, strconv.Itoa(n), who.Name, who.Position, who.Unit, c.Phone, c.Mail, answered(p.Meeting.RSVPs[id]))
 	}
 	out.widths(6, 28, 36, 28, 16, 32, 30)
 	if out.err != nil {
@@ -45,7 +45,7 @@ func (p Phones) XLSX(w io.Writer) error {
 	return out.f.Write(w)
 }
 
-func answered(a meeting.Answer) string {
+func answered(a meeting.RSVP) string {
 	switch a.Reply {
 	case meeting.Coming:
 		return "Dự họp"

@@ -47,7 +47,7 @@ func (s Session) concerns(who meeting.PersonID) bool {
 // sitting is one sitting as the attendance list has it.
 func (s Session) sitting(i int) Attendance {
 	out := Attendance{Room: s.Room, Meeting: s.Meeting, Sitting: s.Meeting.Sittings[i], Zone: s.Zone}
-	out.Sitting.Attendance = s.Meeting.There(i + 1)
+	out.Sitting.Attendance = s.Meeting.EffectiveAttendance(i + 1)
 	return out
 }
 
@@ -77,7 +77,7 @@ func (s Session) partOf(p meeting.Participant, all []Attendance) attended {
 // partIn says whether somebody was there in one sitting, and when not.
 func (s Session) partIn(sat Attendance, who meeting.PersonID) (there bool, notes []string) {
 	marks := sat.Sitting.Attendance[who]
-	if sat.Sitting.Attendance.Late(who, sat.Sitting.Started) {
+	if sat.Sitting.Attendance.IsLate(who, sat.Sitting.Started) {
 		notes = append(notes, "đến lúc "+s.clock(sat.Sitting.Attendance.Arrived(who)))
 	}
 	for i, m := range marks {
@@ -93,7 +93,7 @@ func (s Session) partIn(sat Attendance, who meeting.PersonID) (there bool, notes
 			notes = append(notes, "về lúc "+s.clock(m.At))
 		}
 	}
-	if sat.Sitting.Attendance.Of(who).As == attendance.Absent {
+	if sat.Sitting.Attendance.Latest(who).As == attendance.Absent {
 		return false, nil // what was noted before was wrong
 	}
 	for _, v := range sat.visits(who) {
@@ -119,7 +119,7 @@ type named struct{ id, text string }
 
 // present writes who took part, who did not and why, who stood in and who was invited.
 func (s Session) present() []official.Block {
-	secretary := s.Meeting.MinutesBy()
+	secretary := s.Meeting.MinuteTaker()
 	lists := make([][]named, 4)
 	const members, absent, standIns, others = 0, 1, 2, 3
 	count := 0

@@ -42,7 +42,7 @@ type Vote struct {
 	Say func(key string, values ...any) string
 }
 
-func (v Vote) say(p poll.Phrase) string { return p.Say(v.Say) }
+func (v Vote) say(p poll.Phrase) string { return p.Render(v.Say) }
 
 func (v Vote) name(who meeting.PersonID) string {
 	if p, ok := v.People[who]; ok {
@@ -69,13 +69,13 @@ func (v Vote) voted() []meeting.PersonID {
 
 // ballot is a person's open ballot, empty where there is none.
 func (v Vote) ballot(who meeting.PersonID) poll.Ballot {
-	b, _ := v.Voting.Choices.Of(who)
+	b, _ := v.Voting.Choices.Get(who)
 	return b
 }
 
 func (v Vote) marked(who meeting.PersonID) string {
 	var parts []string
-	for _, p := range v.Voting.Plan.Poll.Marked(v.ballot(who)) {
+	for _, p := range v.Voting.Plan.Poll.DescribeBallot(v.ballot(who)) {
 		parts = append(parts, v.say(p))
 	}
 	return strings.Join(parts, "; ")
@@ -205,7 +205,7 @@ func (v Vote) JSON(w io.Writer) error {
 	}
 	x := v.Voting
 	out := Export{Meeting: v.Meeting, Item: v.Item, Question: x.Plan.Question, Poll: x.Plan.Poll, State: x.State, Opened: x.Opened, Closed: x.Closed,
-		Roll: x.Roll, Names: map[meeting.PersonID]string{}, Taken: x.Taken.List(), Choices: x.Choices.Map(), Result: v.Result,
+		Roll: x.Roll, Names: map[meeting.PersonID]string{}, Taken: x.Voted.List(), Choices: x.Choices.Map(), Result: v.Result,
 		Sentence: v.say(v.Result.Sentence(x.Plan.Poll)), Digest: v.Digest, Corrected: x.Corrected}
 	for _, list := range [][]meeting.PersonID{x.Roll.Members, x.Roll.Voters, x.Roll.Late} {
 		for _, who := range list {

@@ -39,7 +39,7 @@ func vietnamese(t *testing.T) func(string, ...any) string {
 
 // vote is one of 19 members, two of them absent; counts are by option.
 func vote(t *testing.T, mode poll.Mode, counts ...int) Vote {
-	rule, _ := poll.Set(poll.SetCommittee)
+	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	p := poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
 	v := Vote{Room: "Ủy ban nhân dân thành phố Hải Lam", Meeting: "Phiên họp thường kỳ tháng 11", Place: "Phòng họp số 1", Number: "2",
 		Item: "Dự toán ngân sách", Presiding: Named{Name: "Nguyễn Văn Minh"}, Secretary: Named{Name: "Đỗ Thị Lan"}, Zone: time.FixedZone("", 7*3600),
@@ -64,12 +64,12 @@ func vote(t *testing.T, mode poll.Mode, counts ...int) Vote {
 		if i < len(all) {
 			b := poll.Ballot{Marks: []int{all[i]}}
 			v.Voting.Choices, secret = v.Voting.Choices.With(id, b), append(secret, b)
-			v.Voting.Taken = v.Voting.Taken.With(id)
+			v.Voting.Voted = v.Voting.Voted.With(id)
 		}
 	}
 	v.Result = poll.Tally(p, v.Voting.Roll, poll.Votes{Named: v.Voting.Choices.Map(), Secret: secret, Taken: len(secret)})
 	if mode == poll.Secret {
-		v.Voting.Choices, v.Digest = meeting.ByPerson[poll.Ballot]{}, strings.Repeat("7f3a90c2", 8)
+		v.Voting.Choices, v.Digest = meeting.PersonMap[poll.Ballot]{}, strings.Repeat("7f3a90c2", 8)
 	}
 	return v
 }
@@ -81,7 +81,7 @@ func TestPapersToLookAt(t *testing.T) {
 	if folder == "" {
 		t.Skip("nobody looks")
 	}
-	for _, mode := range []poll.Mode{poll.Live, poll.Secret} {
+	for _, mode := range []poll.Mode{poll.NamedLive, poll.Secret} {
 		if err := os.WriteFile(filepath.Join(folder, string(mode)+".pdf"), pdf(t, vote(t, mode, 12, 3, 2)), 0o600); err != nil {
 			t.Fatal(err)
 		}
@@ -102,7 +102,7 @@ func docx(t *testing.T, v Vote) []byte {
 
 // Who works on the protocol in Word has all that the printed one says.
 func TestTheProtocolToBeWorkedOn(t *testing.T) {
-	for _, mode := range []poll.Mode{poll.Live, poll.Secret} {
+	for _, mode := range []poll.Mode{poll.NamedLive, poll.Secret} {
 		v := vote(t, mode, 12, 3, 2)
 		file := docx(t, v)
 		if !bytes.Equal(file, docx(t, v)) {
@@ -121,7 +121,7 @@ func TestTheProtocolToBeWorkedOn(t *testing.T) {
 				t.Errorf("%s: %q is not in it", mode, want)
 			}
 		}
-		if named := bytes.Contains(text, []byte("Thành viên 13")); named != (mode == poll.Live) {
+		if named := bytes.Contains(text, []byte("Thành viên 13")); named != (mode == poll.NamedLive) {
 			t.Errorf("%s: names are in it: %t", mode, named)
 		}
 	}
@@ -140,7 +140,7 @@ func pdf(t *testing.T, v Vote) []byte {
 }
 
 func TestPDFIsTheSameAgain(t *testing.T) {
-	for _, mode := range []poll.Mode{poll.Live, poll.Secret} {
+	for _, mode := range []poll.Mode{poll.NamedLive, poll.Secret} {
 		if !bytes.Equal(pdf(t, vote(t, mode, 12, 3, 2)), pdf(t, vote(t, mode, 12, 3, 2))) {
 			t.Errorf("%s: other bytes the second time", mode)
 		}
@@ -155,7 +155,7 @@ func TestHostileTextsAreSet(t *testing.T) {
 		"long word": strings.Repeat("a", 10_000), "marks": "**đậm __nghiêng ** __", "long": strings.Repeat("Thông qua nội dung ", 500),
 		"strange": "😀 \u202e đảo \u0301 ‰ 漢字", "one": "x",
 	} {
-		v := vote(t, poll.Live, 9, 9)
+		v := vote(t, poll.NamedLive, 9, 9)
 		v.Voting.Plan.Question, v.Meeting, v.Item, v.Room, v.Place = text, text, text, text, text
 		v.Presiding.Name = text
 		for id, p := range v.People {
@@ -169,23 +169,23 @@ func TestHostileTextsAreSet(t *testing.T) {
 
 func TestManyOptionsAndGrades(t *testing.T) {
 	v := vote(t, poll.Secret, 10)
-	v.Voting.Plan.Poll.Method, v.Voting.Plan.Poll.Most = poll.Some, 3
+	v.Voting.Plan.Poll.Method, v.Voting.Plan.Poll.MaxChoices = poll.ChooseMany, 3
 	v.Voting.Plan.Poll.Options = nil
-	v.Voting.Plan.Poll.Rule = poll.Rule{Set: poll.SetOwn, Most: true, Seats: 3}
+	v.Voting.Plan.Poll.Rule = poll.Rule{Set: poll.SetOwn, Plurality: true, Seats: 3}
 	for i := range 500 {
-		v.Voting.Plan.Poll.Options = append(v.Voting.Plan.Poll.Options, poll.Option{Words: fmt.Sprint("Phương án ", i)})
+		v.Voting.Plan.Poll.Options = append(v.Voting.Plan.Poll.Options, poll.Option{Label: fmt.Sprint("Phương án ", i)})
 	}
 	v.Result = poll.Tally(v.Voting.Plan.Poll, v.Voting.Roll, poll.Votes{Secret: []poll.Ballot{{Marks: []int{1, 2, 3}}}, Taken: 1})
 	pdf(t, v)
-	v.Voting.Plan.Poll.Method, v.Voting.Plan.Poll.Grades = poll.Grade, poll.Confidence()
-	v.Voting.Plan.Poll.Most, v.Voting.Plan.Poll.Options = 0, v.Voting.Plan.Poll.Options[:3]
-	v.Voting.Plan.Poll.Rule, _ = poll.Set(poll.SetConfidence)
+	v.Voting.Plan.Poll.Method, v.Voting.Plan.Poll.Grades = poll.Grade, poll.ConfidenceGrades()
+	v.Voting.Plan.Poll.MaxChoices, v.Voting.Plan.Poll.Options = 0, v.Voting.Plan.Poll.Options[:3]
+	v.Voting.Plan.Poll.Rule, _ = poll.BuiltinRule(poll.SetConfidence)
 	v.Result = poll.Tally(v.Voting.Plan.Poll, v.Voting.Roll, poll.Votes{Secret: []poll.Ballot{{Marks: []int{0, 1, 2}}}, Taken: 1})
 	pdf(t, v)
 }
 
 func TestTable(t *testing.T) {
-	v := vote(t, poll.Live, 12, 3, 2)
+	v := vote(t, poll.NamedLive, 12, 3, 2)
 	id := v.Voting.Roll.Members[0]
 	p := v.People[id]
 	p.Name = "=HYPERLINK(\"x\")"
@@ -218,7 +218,7 @@ func TestTable(t *testing.T) {
 }
 
 func TestJSONHasWhatCanBeCountedAgain(t *testing.T) {
-	v := vote(t, poll.Live, 8, 9)
+	v := vote(t, poll.NamedLive, 8, 9)
 	var b bytes.Buffer
 	if err := v.JSON(&b); err != nil {
 		t.Fatal(err)
@@ -237,7 +237,7 @@ func TestJSONHasWhatCanBeCountedAgain(t *testing.T) {
 }
 
 func TestNoPaperWithoutResult(t *testing.T) {
-	v := vote(t, poll.Live, 1)
+	v := vote(t, poll.NamedLive, 1)
 	v.Result = poll.Result{}
 	for name, write := range map[string]func() error{
 		"pdf": func() error { return v.PDF(&bytes.Buffer{}) }, "csv": func() error { return v.CSV(&bytes.Buffer{}) },
@@ -250,7 +250,7 @@ func TestNoPaperWithoutResult(t *testing.T) {
 }
 
 func TestSharesAreRounded(t *testing.T) {
-	v := vote(t, poll.Live, 1)
+	v := vote(t, poll.NamedLive, 1)
 	for _, c := range []struct {
 		n, of int
 		want  string

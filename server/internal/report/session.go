@@ -235,5 +235,5 @@ func (s Session) shown() (out []meeting.AgendaItem) {
 
 // numbered is an item's number with its title.
 func (s Session) numbered(id meeting.ItemID) string {
-	return fmt.Sprintf("%s. %s", s.Meeting.Number(id), s.Meeting.Brief(id).Title)
+	return fmt.Sprintf("%s. %s", s.Meeting.Number(id), s.Meeting.ItemDetails(id).Title)
 }

@@ -49,7 +49,7 @@ func (l SignIns) CSV(w io.Writer) error {
 		if s.From != "" {
 			from = l.Say("sign_ins.from." + s.From)
 		}
-		if s.Clear {
+		if s.Unencrypted {
 			from += ", " + l.Say("sign_ins.clear")
 		}
 		name := s.Name

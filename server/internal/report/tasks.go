@@ -32,15 +32,17 @@ type entry struct {
 	state string
 }
 
-func (e entry) late() bool { return e.due && e.left < 0 && e.State != task.HandedIn && !e.IsOver() }
+func (e entry) late() bool {
+	return e.due && e.left < 0 && e.State != task.Submitted && !e.IsFinished()
+}
 
 // entries lists what is late first, then by the last day; what is over comes last.
 func (t Tasks) entries() []entry {
-	count := t.DaysOff.Count(t.Now.AddDate(-3, 0, 0), t.Now.AddDate(3, 0, 0))
+	count := t.DaysOff.Index(t.Now.AddDate(-3, 0, 0), t.Now.AddDate(3, 0, 0))
 	out := make([]entry, len(t.All))
 	for i, x := range t.All {
 		e := entry{Task: x}
-		e.left, e.due = task.Left(x, count, t.Now)
+		e.left, e.due = task.WorkdaysLeft(x, count, t.Now)
 		e.state = e.says()
 		out[i] = e
 	}
@@ -50,12 +52,12 @@ func (t Tasks) entries() []entry {
 			switch {
 			case e.late():
 				return 0
-			case e.IsOver():
+			case e.IsFinished():
 				return 2
 			}
 			return 1
 		}
-		return cmp.Or(rank(a)-rank(b), cmp.Compare(last(a), last(b)), a.Given.Compare(b.Given))
+		return cmp.Or(rank(a)-rank(b), cmp.Compare(last(a), last(b)), a.AssignedAt.Compare(b.AssignedAt))
 	})
 	return out
 }
@@ -68,7 +70,7 @@ func (e entry) says() string {
 		return "Đã hoàn thành"
 	case e.State == task.Withdrawn:
 		return "Không thực hiện nữa"
-	case e.State == task.HandedIn:
+	case e.State == task.Submitted:
 		return "Đã báo cáo hoàn thành, chờ xác nhận"
 	case e.late():
 		out = append(out, fmt.Sprintf("Quá hạn %d ngày làm việc", -e.left))
@@ -77,8 +79,8 @@ func (e entry) says() string {
 	default:
 		out = append(out, "Đang thực hiện")
 	}
-	if !e.MoreTime.IsZero() {
-		out = append(out, "xin gia hạn đến "+shortDay(e.MoreTime.Due))
+	if !e.Extension.IsZero() {
+		out = append(out, "xin gia hạn đến "+shortDay(e.Extension.Due))
 	}
 	return strings.Join(out, "; ")
 }
@@ -105,9 +107,9 @@ func (t Tasks) summary(all []entry) string {
 	open, late, judge := 0, 0, 0
 	for _, e := range all {
 		switch {
-		case e.IsOver():
+		case e.IsFinished():
 			continue
-		case e.State == task.HandedIn:
+		case e.State == task.Submitted:
 			judge++
 		case e.late():
 			late++
@@ -127,14 +129,14 @@ func (t Tasks) summary(all []entry) string {
 // Paper is the list in the form of Decree 30/2020.
 func (t Tasks) Paper() official.Paper {
 	day, all := t.Now.In(workday.Zone), t.entries()
-	out := official.Paper{Title: task.Review, Author: t.Room, Made: day, Size: 13,
+	out := official.Paper{Title: task.ReviewTitle, Author: t.Room, Made: day, Size: 13,
 		Head: official.Head{Issuer: issuer(body(t.Room, "")), When: town(t.Room, "") + ", " + paper.LongDate(day)},
-		Kind: "DANH MỤC NHIỆM VỤ", About: []string{task.Review}, Body: []official.Block{official.Say(t.summary(all))}}
+		Kind: "DANH MỤC NHIỆM VỤ", About: []string{task.ReviewTitle}, Body: []official.Block{official.Say(t.summary(all))}}
 	list := official.Table{Columns: []official.Column{
 		{Title: "STT", Width: 11, Center: true}, {Title: "Nội dung", Width: 66}, {Title: "Chủ trì", Width: 36}, {Title: "Hạn", Width: 23, Center: true}, {Title: "Tình trạng", Width: 32},
 	}}
 	for i, e := range all {
-		list.Rows = append(list.Rows, []string{strconv.Itoa(i + 1), e.What, does(e.Lead), shortDay(e.Due), e.state})
+		list.Rows = append(list.Rows, []string{strconv.Itoa(i + 1), e.Description, does(e.Assignee), shortDay(e.Due), e.state})
 	}
 	if len(all) > 0 {
 		out.Body = append(out.Body, list)
@@ -162,7 +164,7 @@ func (t Tasks) XLSX(w io.Writer) error {
 		for _, p := range e.Helpers {
 			helpers = append(helpers, does(p))
 		}
-		out.row(0, strconv.Itoa(i+1), e.What, e.Lead.Name, e.Lead.Unit, strings.Join(helpers, "; "), e.Giver.Name, e.Given.In(workday.Zone).Format("02/01/2006"), shortDay(e.Due), e.state, e.Source.Paper)
+		out.row(0, strconv.Itoa(i+1), e.Description, e.Assignee.Name, e.Assignee.Unit, strings.Join(helpers, "; "), e.Assigner.Name, e.AssignedAt.In(workday.Zone).Format("02/01/2006"), shortDay(e.Due), e.state, e.Source.Paper)
 	}
 	out.widths(6, 60, 28, 28, 40, 28, 12, 12, 36, 40)
 	if out.err != nil {

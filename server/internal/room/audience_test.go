@@ -85,7 +85,7 @@ func TestWhoLeavesTheAudienceIsDroppedFirst(t *testing.T) { // [A6]
 		"between sittings":   {meeting.EndSitting{}, "head", []string{"guest"}},
 		"the meeting closed": {meeting.Close{}, "head", []string{"guest"}},
 		"taken off":          {meeting.RemoveParticipant{Person: "member"}, "desk", []string{"member"}},
-		"now a guest":        {meeting.SetParticipant{Participant: meeting.Participant{Person: "member", Functions: []meeting.Function{meeting.Guest}}}, "desk", []string{"member"}},
+		"now a guest":        {meeting.SetParticipant{Participant: meeting.Participant{Person: "member", Roles: []meeting.Role{meeting.Guest}}}, "desk", []string{"member"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inRoom(t, func(t *testing.T, p *place) {

@@ -14,7 +14,7 @@ import (
 // one for each ballot. The voter hears of his own before its answer, and nothing
 // else waits for ballots.
 func TestManyBallotsAreFewMessages(t *testing.T) { // [S3a] [C5]
-	for _, mode := range []poll.Mode{poll.Live, poll.After} {
+	for _, mode := range []poll.Mode{poll.NamedLive, poll.NamedAfterResult} {
 		t.Run(string(mode), func(t *testing.T) {
 			inRoom(t, func(t *testing.T, p *place) {
 				people := p.crowded(100)
@@ -71,7 +71,7 @@ func TestManyBallotsAreFewMessages(t *testing.T) { // [S3a] [C5]
 func TestALargeHallHearsOfBallotsLessOften(t *testing.T) { // [S3a]
 	inRoom(t, func(t *testing.T, p *place) {
 		people := p.crowded(100)
-		p.ask(poll.Live, nil)
+		p.ask(poll.NamedLive, nil)
 		var r *reader
 		for range 1000 {
 			r = &reader{who: "member", revision: protocol.Revision}
@@ -93,7 +93,7 @@ func TestALargeHallHearsOfBallotsLessOften(t *testing.T) { // [S3a]
 func TestWhoComesBetweenBallots(t *testing.T) { // [S3] [R3]
 	inRoom(t, func(t *testing.T, p *place) {
 		people := p.crowded(3)
-		p.ask(poll.Live, nil)
+		p.ask(poll.NamedLive, nil)
 		first := p.joins("member", "item/m1/i1")
 		p.cast(people[0], 0)
 		p.cast(people[1], 0)
@@ -116,7 +116,7 @@ func TestWhoComesBetweenBallots(t *testing.T) { // [S3] [R3]
 func TestAnOlderProgramHearsOfEachBallotAtOnce(t *testing.T) { // [S3a]
 	inRoom(t, func(t *testing.T, p *place) {
 		people := p.crowded(20)
-		p.ask(poll.Live, nil)
+		p.ask(poll.NamedLive, nil)
 		voter, other := p.joins(people[3], "item/m1/i1"), p.joins("member", "item/m1/i1")
 		for _, r := range []*reader{voter, other} {
 			r.take(t)

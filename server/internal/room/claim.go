@@ -41,7 +41,7 @@ func (h *Hall) fileOf(ctx context.Context, who meeting.PersonID, id string, wish
 		c.hash = wish.Hash
 	case meeting.ReplaceDocument:
 		c.hash = wish.Hash
-	case meeting.HandIn:
+	case meeting.Submit:
 		c.hash = wish.Hash
 	default:
 		return nil, nil //nolint:nilnil // no file, no claim

@@ -14,12 +14,12 @@ func TestWhoMayAttachAFile(t *testing.T) {
 	inRoom(t, func(t *testing.T, p *place) {
 		p.drafted() // the desk has uploaded a (in i1) and b (in i2, which is the deputy's and the desk's)
 		secretary := func(who string) meeting.Command {
-			return meeting.SetParticipant{Participant: meeting.Participant{Person: meeting.PersonID(who), Functions: []meeting.Function{meeting.Secretary}}}
+			return meeting.SetParticipant{Participant: meeting.Participant{Person: meeting.PersonID(who), Roles: []meeting.Role{meeting.Secretary}}}
 		}
 		p.must("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Phiên khác"}})
 		p.must("desk", "m2", secretary("outsider"))
 		p.must("desk", "m2", secretary("clerk"))
-		p.must("desk", "m2", meeting.AddItem{ID: "x", Type: meeting.Other, Brief: meeting.Brief{Title: "Một"}})
+		p.must("desk", "m2", meeting.AddItem{ID: "x", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Một"}})
 		try := func(who, id string, c meeting.Command, want string) room.Result {
 			t.Helper()
 			r := p.do(who, id, c)
@@ -60,7 +60,7 @@ func TestWhoMayAttachAFile(t *testing.T) {
 		p.must("desk", "m2", meeting.RemoveDocument{Item: "x", Document: "c2"})
 		p.must("desk", "m3", meeting.Create{Description: meeting.Description{Title: "Phiên thứ ba"}})
 		p.must("desk", "m3", secretary("clerk"))
-		p.must("desk", "m3", meeting.AddItem{ID: "y", Type: meeting.Other, Brief: meeting.Brief{Title: "Một"}})
+		p.must("desk", "m3", meeting.AddItem{ID: "y", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Một"}})
 		try("clerk", "m3", attach("y", "c4", "a"), protocol.CodeNotFound)
 		if r := <-p.send(copied, "m2", attach("x", "c2", "a")); r.Code != "" {
 			t.Errorf("the copy, sent again: %+v", r)

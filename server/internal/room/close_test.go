@@ -86,7 +86,7 @@ func TestAfterClose(t *testing.T) { // [C10]
 			"subscribe": closed.Subscribe(ctx, r, protocol.Position{Stream: "meeting/m1"}),
 			"the room":  closed.Subscribe(ctx, r, protocol.Position{Stream: "room"}),
 			"tell":      closed.Tell(ctx, r, "item/m1/i1", reading(true)),
-			"roster":    closed.Lobby().Do(ctx, owner, roster.NameRoom{Name: "x"}),
+			"roster":    closed.Lobby().Do(ctx, owner, roster.SetRoomName{Name: "x"}),
 			"view":      view,
 			"read":      read,
 		} {
@@ -113,7 +113,7 @@ func TestCloseInTheMidstOfWork(t *testing.T) { // [C10]
 				for n := 0; ; n++ {
 					err := p.hall.Submit(context.Background(), "m1", room.Command{
 						Key:   room.Key{Person: "head", Client: fmt.Sprint("c", i), Command: fmt.Sprint("k", n)},
-						Actor: meeting.Actor{Person: "head"}, Wish: meeting.Recall{Item: "i1"},
+						Actor: meeting.Actor{Person: "head"}, Wish: meeting.RecallFollowers{Item: "i1"},
 						Answer: func(r room.Result) {
 							if r.Code != "" {
 								t.Errorf("%+v", r)

@@ -76,7 +76,7 @@ func (c *Command) handle(l *Live) {
 	}
 	at := l.time()
 	if why := l.unfounded(c, at); why != nil {
-		if protocol.ForNow(string(why.Code)) {
+		if protocol.IsTransient(string(why.Code)) {
 			c.Answer(Result{Code: string(why.Code), What: why.What})
 		} else {
 			l.refuse(c, why)
@@ -140,7 +140,7 @@ func (l *Live) carryOut(c *Command, events []meeting.Event) {
 	receipt := Receipt{Key: c.Key}
 	for i, e := range events {
 		b.state = meeting.Apply(b.state, e)
-		if b.state.MayHear(c.Actor.Person, e) { // else the client would wait for nothing
+		if b.state.MayReceive(c.Actor.Person, e) { // else the client would wait for nothing
 			receipt.Positions = setPosition(receipt.Positions, entries[i].Stream, entries[i].Seq)
 		}
 	}
@@ -243,11 +243,11 @@ func (l *Live) entry(command string, e meeting.Event) (Entry, error) {
 	if e.Sealed {
 		stream = sealedStream(l.id, string(e.Item))
 	} else if e.To != "" {
-		stream = protocol.BoxStream(l.id, string(e.To))
+		stream = protocol.InboxStream(l.id, string(e.To))
 	} else if e.Absence {
 		stream = protocol.AbsenceStream(l.id)
-	} else if e.Desk {
-		stream = protocol.DeskStream(l.id, string(e.Item))
+	} else if e.Secretariat {
+		stream = protocol.SecretariatStream(l.id, string(e.Item))
 	} else if e.Document != "" {
 		stream = protocol.InkStream(l.id, string(e.Item), string(e.Document))
 	} else if e.Item != "" {

@@ -24,7 +24,7 @@ const (
 // passed. An opinion in writing ends on a date, whatever has passed until then.
 func countsDown(s meeting.State) bool {
 	for _, c := range s.Contents {
-		if v, ok := c.Polling(); ok && !v.Deadline.IsZero() && len(v.Held) == 0 && !v.Plan.Ahead {
+		if v, ok := c.ActiveVote(); ok && !v.Deadline.IsZero() && len(v.OfflineVoters) == 0 && !v.Plan.InAdvance {
 			return true
 		}
 	}
@@ -59,12 +59,12 @@ func (l *Live) awake() (waits bool) {
 		s = l.batch.state
 	}
 	for item, c := range s.Contents {
-		v, ok := c.Polling()
-		if !ok || v.Deadline.IsZero() || len(v.Held) > 0 || !v.Deadline.Before(soon) || !v.Opened.Before(t.back) {
+		v, ok := c.ActiveVote()
+		if !ok || v.Deadline.IsZero() || len(v.OfflineVoters) > 0 || !v.Deadline.Before(soon) || !v.Opened.Before(t.back) {
 			continue
 		}
 		until := soon
-		if v.Plan.Ahead {
+		if v.Plan.InAdvance {
 			until = t.back.Add(findOut)
 		}
 		l.serve("wait", item, v, meeting.ExtendVote{Item: item, Vote: v.ID, Until: until})

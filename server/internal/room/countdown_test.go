@@ -36,7 +36,7 @@ func TestClockSetDuringAVote(t *testing.T) { // [E4] [Q17]
 		t.Run(name, func(t *testing.T) {
 			inRoom(t, func(t *testing.T, p *place) {
 				p.opened()
-				p.ask(poll.Live, minute)
+				p.ask(poll.NamedLive, minute)
 				time.Sleep(20 * time.Second)
 				synctest.Wait()
 				p.set.Store(int64(by))
@@ -71,7 +71,7 @@ func TestVoteAfterTheClockWasSetBack(t *testing.T) {
 		p.opened()
 		p.set.Store(int64(-time.Hour))
 		time.Sleep(time.Minute)
-		p.ask(poll.Live, minute)
+		p.ask(poll.NamedLive, minute)
 		time.Sleep(59 * time.Second)
 		synctest.Wait()
 		p.cast("member", 0)
@@ -89,7 +89,7 @@ func TestVoteAfterTheClockWasSetBack(t *testing.T) {
 func TestVoteWaitsAfterThePauseOfTheServer(t *testing.T) { // [Q17]
 	inRoom(t, func(t *testing.T, p *place) {
 		p.opened()
-		p.ask(poll.Live, minute)
+		p.ask(poll.NamedLive, minute)
 		time.Sleep(55 * time.Second)
 		cast := func(who string) <-chan room.Result {
 			return p.send(p.key(who), "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}})
@@ -104,7 +104,7 @@ func TestVoteWaitsAfterThePauseOfTheServer(t *testing.T) { // [Q17]
 		time.Sleep(5 * time.Second)
 		release()
 		for _, r := range []room.Result{<-first, <-second} {
-			if r.Code != "" && !protocol.ForNow(r.Code) {
+			if r.Code != "" && !protocol.IsTransient(r.Code) {
 				t.Errorf("refused for good: %s %s", r.Code, r.What)
 			}
 		}
@@ -136,9 +136,9 @@ func TestAnOpinionEndsOnItsDate(t *testing.T) { // [Q17]
 			inRoom(t, func(t *testing.T, p *place) {
 				p.drafted()
 				p.must("desk", "m1", meeting.Publish{})
-				rule, _ := poll.Set(poll.SetCommittee)
-				plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members, Ahead: true, Until: time.Now().Add(day),
-					Poll: poll.Poll{Method: poll.Approve, Mode: poll.After, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}
+				rule, _ := poll.BuiltinRule(poll.SetCommittee)
+				plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members, InAdvance: true, Until: time.Now().Add(day),
+					Poll: poll.Poll{Method: poll.Approve, Mode: poll.NamedAfterResult, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}
 				p.must("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
 				p.must("desk", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
 				synctest.Wait()

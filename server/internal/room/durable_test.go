@@ -134,7 +134,7 @@ func TestABatchFailsAsOne(t *testing.T) { // [C6]
 func TestAnItemThatWasNotKeptCanBeAddedLater(t *testing.T) { // [C6]
 	inRoom(t, func(t *testing.T, p *place) {
 		p.drafted()
-		add := meeting.AddItem{ID: "i9", Type: meeting.Other, Brief: meeting.Brief{Title: "Chín"}}
+		add := meeting.AddItem{ID: "i9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Chín"}}
 		p.log.FailNext(errors.New("broken"))
 		if r := p.do("desk", "m1", add); r.Code != protocol.CodeUnavailable {
 			t.Fatalf("%+v", r)
@@ -148,21 +148,21 @@ func TestTheSameKeyIsTheSameWish(t *testing.T) { // [C4]
 	inRoom(t, func(t *testing.T, p *place) {
 		p.opened()
 		key := p.key("head")
-		first := <-p.send(key, "m1", meeting.Recall{Item: "i1"})
+		first := <-p.send(key, "m1", meeting.RecallFollowers{Item: "i1"})
 		if len(first.Positions) != 1 {
 			t.Fatalf("%+v", first)
 		}
 		r := p.joins("member", "item/m1/i1")
 		r.take(t)
-		same(t, "again", <-p.send(key, "m1", meeting.Recall{Item: "i1"}), first)
+		same(t, "again", <-p.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), first)
 		p.reopen()
-		same(t, "after a restart", <-p.send(key, "m1", meeting.Recall{Item: "i1"}), first)
+		same(t, "after a restart", <-p.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), first)
 		expect(t, "the reader", withoutPresence(r.take(t)))
 		for _, other := range []room.Key{
 			{Person: "head", Client: "c-other", Command: key.Command},
 			{Person: "head", Client: key.Client, Command: "k-other"},
 		} {
-			if got := <-p.send(other, "m1", meeting.Recall{Item: "i1"}); got.Code != "" || got.Positions[0].Seq == first.Positions[0].Seq {
+			if got := <-p.send(other, "m1", meeting.RecallFollowers{Item: "i1"}); got.Code != "" || got.Positions[0].Seq == first.Positions[0].Seq {
 				t.Errorf("%+v is another wish: %+v", other, got)
 			}
 		}
@@ -205,7 +205,7 @@ func TestTheSameKeyTwiceInOneBatch(t *testing.T) { // [C4]
 		p.send(p.key("head"), "m1", show(2))
 		synctest.Wait()
 		key := p.key("head")
-		one, two := p.send(key, "m1", meeting.Recall{Item: "i1"}), p.send(key, "m1", meeting.Recall{Item: "i1"})
+		one, two := p.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), p.send(key, "m1", meeting.RecallFollowers{Item: "i1"})
 		before := p.log.Appends()
 		release()
 		same(t, "the second", <-two, <-one)

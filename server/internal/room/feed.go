@@ -138,7 +138,7 @@ func (f *feed) missed(at uint64) (events []protocol.Event, ok bool) {
 		return nil, false
 	}
 	events = slices.Clip(f.recent[uint64(len(f.recent))-n:])
-	return events, protocol.SizeOf(events) <= protocol.MaxResumeSize
+	return events, protocol.TotalBodySize(events) <= protocol.MaxResumeSize
 }
 
 // standing says where the stream stands for a reader who has come to at. All
@@ -159,7 +159,7 @@ func (f *feed) standing(r Reader, at protocol.Position, m maker, snapshot func()
 		return fr
 	}
 	msg := protocol.Message{Type: protocol.TypeStream, Stream: f.name, Epoch: k.epoch, Seq: f.seq}
-	weight, encode := int64(protocol.SizeOf(events)), func() (protocol.Message, error) { msg.Events = events; return msg, nil }
+	weight, encode := int64(protocol.TotalBodySize(events)), func() (protocol.Message, error) { msg.Events = events; return msg, nil }
 	if k.after == 0 {
 		weight = f.size.Load()
 		kept, epoch := f.kept(snapshot), f.epoch

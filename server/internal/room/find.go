@@ -56,22 +56,22 @@ func (h *Hall) Search(ctx context.Context, person string, w Wanted, found func(S
 }
 
 func (m Searched) ofUnit(q text.Query) bool {
-	return q.Phrase() == "" || m.on.index.OfUnit(m.on.state, m.who, q)
+	return q.Phrase() == "" || m.on.index.MatchesUnit(m.on.state, m.who, q)
 }
 
 // Texts gives the first places of a phrase in what is written of the meeting, as
 // far as it is for this person.
-func (m Searched) Texts(q text.Query, most int) []protocol.FoundPlace {
-	return m.on.index.Places(m.on.state, m.who, q, most)
+func (m Searched) Texts(q text.Query, most int) []protocol.MeetingHit {
+	return m.on.index.Find(m.on.state, m.who, q, most)
 }
 
 // Documents lists what the person may read in it, as Readable does.
 func (m Searched) Documents() []Readable { return readable(m.on.state, m.who, "", "") }
 
 // Place names a page of a document.
-func (m Searched) Place(d Readable, page int) protocol.FoundPlace {
+func (m Searched) Place(d Readable, page int) protocol.MeetingHit {
 	of, _ := m.on.state.Contents[d.Item].Document(d.Document)
-	return protocol.FoundPlace{In: protocol.InPage, Item: string(d.Item), Number: m.on.state.Number(d.Item), Title: of.Title,
+	return protocol.MeetingHit{In: protocol.InPage, Item: string(d.Item), Number: m.on.state.Number(d.Item), Title: of.Title,
 		Document: string(d.Document), Version: d.Version, Page: page}
 }
 
@@ -88,7 +88,7 @@ func newShelf(s meeting.State, edition uint64) *shelf {
 	kept := meeting.State{Description: s.Description, Phase: s.Phase, People: s.People, Agenda: s.Agenda, Items: s.Items,
 		Contents: make(map[meeting.ItemID]meeting.Content, len(s.Contents))}
 	for id, c := range s.Contents {
-		kept.Contents[id] = meeting.Content{Brief: c.Brief, Documents: c.Documents}
+		kept.Contents[id] = meeting.Content{Details: c.Details, Documents: c.Documents}
 	}
 	return &shelf{edition, kept, finding.New(s)}
 }

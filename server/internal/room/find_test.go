@@ -86,7 +86,7 @@ func TestASearchHasWhatItsPersonMayRead(t *testing.T) { // [H24a] [A1] [A2]
 func TestWhatIsWrittenIsFound(t *testing.T) { // [H24a]
 	inRoom(t, func(t *testing.T, p *place) {
 		p.opened()
-		p.must("desk", "m1", meeting.ChangeItem{ID: "i3", Type: meeting.Other, Brief: meeting.Brief{Title: "Ba", Unit: "Sở Tài chính"}})
+		p.must("desk", "m1", meeting.ChangeItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Ba", Unit: "Sở Tài chính"}})
 		p.must("desk", "m1", meeting.RecordConclusion{Item: "i1", Text: "Giao lập phương án cũ"})
 		p.must("desk", "m1", meeting.RecordConclusion{Item: "i1", Text: "Thống nhất chủ trương.\n\nGiao Sở Xây dựng hoàn thiện."})
 		starts := time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC)
@@ -119,7 +119,7 @@ func TestWhatIsWrittenIsFound(t *testing.T) { // [H24a]
 		}
 		q := query("chu truong")
 		_ = p.hall.Search(context.Background(), "member", room.Wanted{}, func(m room.Searched) bool {
-			same(t, "the place", m.Texts(q, 9), []protocol.FoundPlace{{In: protocol.InConclusion, Item: "i1", Number: "1", Title: "Một",
+			same(t, "the place", m.Texts(q, 9), []protocol.MeetingHit{{In: protocol.InConclusion, Item: "i1", Number: "1", Title: "Một",
 				Before: "Thống nhất", Match: "chủ trương.", After: "Giao Sở Xây dựng hoàn thiện."}})
 			return false
 		})

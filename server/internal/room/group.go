@@ -76,7 +76,7 @@ func (u *unheard) init() {
 func ofBallots(all []meeting.Event) bool {
 	return !slices.ContainsFunc(all, func(e meeting.Event) bool {
 		switch e.Body.(type) {
-		case meeting.VoteTaken, meeting.VoteCast, meeting.VoterAdmitted:
+		case meeting.VoterParticipated, meeting.VoteCast, meeting.VoterAdmitted:
 			return false
 		}
 		return !e.Sealed

@@ -252,9 +252,9 @@ func (h *Hall) Submit(ctx context.Context, id string, c Command) error {
 		c.Answer(Result{Code: protocol.CodeNotAllowed, What: "person"})
 		return nil
 	}
-	c.Actor.Desk, c.Actor.Server = who.Desk, false
+	c.Actor.Admin, c.Actor.Server = who.Admin, false
 	_, create := c.Wish.(meeting.Create)
-	err := h.with(ctx, id, create && who.Desk, func(l *Live) error { return h.submit(ctx, l, c, who) })
+	err := h.with(ctx, id, create && who.Admin, func(l *Live) error { return h.submit(ctx, l, c, who) })
 	if err == error(errNotFound) { //nolint:errorlint // made here, never wrapped
 		res := Result{Code: protocol.CodeNotFound, What: errNotFound.What}
 		if create && text.ValidID(id) {
@@ -298,7 +298,7 @@ func (h *Hall) withFacts(ctx context.Context, c meeting.Command, by roster.Perso
 		c.By = named(c.By, by)
 		return c, nil
 	case meeting.OpenSitting:
-		c.Rule = poll.ForSittings(h.lobby.State().SortedRules())
+		c.Rule = poll.SittingQuorumRule(h.lobby.State().SortedRules())
 		return c, nil
 	case meeting.SetParticipant:
 		p, ok := h.lobby.State().People[c.Participant.Person]
@@ -315,7 +315,7 @@ func (h *Hall) withFacts(ctx context.Context, c meeting.Command, by roster.Perso
 		f, err := h.file(ctx, c.Hash)
 		c.Pages, c.Bytes = f.Pages, f.Bytes
 		return c, err
-	case meeting.HandIn:
+	case meeting.Submit:
 		f, err := h.file(ctx, c.Hash)
 		c.Pages, c.Bytes = f.Pages, f.Bytes
 		return c, err
@@ -341,7 +341,7 @@ func named(p meeting.Participant, r roster.Person) meeting.Participant {
 func (h *Hall) Subscribe(ctx context.Context, r Reader, at protocol.Position) error {
 	name, ok := protocol.ParseStream(at.Stream)
 	ok = ok && !name.Private
-	if ok && name.OfTasks() {
+	if ok && name.IsTasks() {
 		return h.tasks.subscribe(ctx, r, at)
 	}
 	if ok && name.Meeting == "" {
@@ -369,7 +369,7 @@ func (h *Hall) Unsubscribe(ctx context.Context, r Reader, stream string) error {
 	if !ok {
 		return nil
 	}
-	if name.OfTasks() {
+	if name.IsTasks() {
 		h.tasks.unsubscribe(r)
 		return nil
 	}

@@ -149,7 +149,7 @@ type place struct {
 // The room's people: desk and clerk are secretaries of the meeting, head and
 // deputy may preside, guest is invited to single items.
 var roll = []roster.Person{
-	{ID: "desk", Name: "Văn phòng", Desk: true}, {ID: "clerk", Name: "Thư ký", Order: 9}, {ID: "head", Name: "Chủ tịch", Order: 1},
+	{ID: "desk", Name: "Văn phòng", Admin: true}, {ID: "clerk", Name: "Thư ký", Order: 9}, {ID: "head", Name: "Chủ tịch", Order: 1},
 	{ID: "deputy", Name: "Phó Chủ tịch", Order: 2}, {ID: "member", Name: "Ủy viên", Order: 3}, {ID: "guest", Name: "Khách mời", Order: 4},
 	{ID: "wall", Name: "Màn hình", Kind: roster.KindProjector}, {ID: "outsider", Name: "Người ngoài", Order: 8},
 }
@@ -246,16 +246,16 @@ func (p *place) must(who, id string, c meeting.Command) room.Result {
 // is restricted to the deputy, i3 is open to all but guests.
 func (p *place) drafted() {
 	p.t.Helper()
-	in := func(who string, member bool, f ...meeting.Function) meeting.Command {
-		return meeting.SetParticipant{Participant: meeting.Participant{Person: meeting.PersonID(who), Member: member, Functions: f}}
+	in := func(who string, member bool, f ...meeting.Role) meeting.Command {
+		return meeting.SetParticipant{Participant: meeting.Participant{Person: meeting.PersonID(who), Member: member, Roles: f}}
 	}
 	for _, c := range []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}},
 		in("clerk", false, meeting.Secretary), in("head", true, meeting.Chair), in("deputy", true, meeting.Chair),
 		in("member", true), in("guest", false, meeting.Guest), in("wall", false, meeting.Projector),
-		meeting.AddItem{ID: "i1", Type: meeting.Report, Brief: meeting.Brief{Title: "Một"}, Audience: []meeting.PersonID{"guest"}},
-		meeting.AddItem{ID: "i2", Type: meeting.Settle, Brief: meeting.Brief{Title: "Kín"}, Restricted: true, Audience: []meeting.PersonID{"deputy"}},
-		meeting.AddItem{ID: "i3", Type: meeting.Other, Brief: meeting.Brief{Title: "Ba"}},
+		meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}, Audience: []meeting.PersonID{"guest"}},
+		meeting.AddItem{ID: "i2", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Kín"}, Restricted: true, Audience: []meeting.PersonID{"deputy"}},
+		meeting.AddItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Ba"}},
 		meeting.AttachDocument{Item: "i1", Document: "d1", Hash: hash("a"), Name: "bao-cao.pdf"},
 		meeting.AttachDocument{Item: "i2", Document: "d1", Hash: hash("b"), Name: "kin.pdf"},
 	} {
@@ -274,7 +274,7 @@ func (p *place) opened() {
 }
 
 func show(page int) meeting.Command {
-	return meeting.Show{Item: "i1", Place: meeting.Place{Document: "d1", Page: page}}
+	return meeting.ShowPage{Item: "i1", PageRef: meeting.PageRef{Document: "d1", Page: page}}
 }
 
 // reader is a connection that takes everything.

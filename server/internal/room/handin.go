@@ -12,24 +12,24 @@ import (
 
 // toHandIn lists, by person, the items for which documents are to be handed in
 // now, in the order of the agenda.
-func toHandIn(id string, s meeting.State) map[string][]protocol.ToHandIn {
-	var out map[string][]protocol.ToHandIn
+func toHandIn(id string, s meeting.State) map[string][]protocol.SubmissionRequest {
+	var out map[string][]protocol.SubmissionRequest
 	for _, item := range s.Agenda {
-		d := s.Desks[item]
-		if !s.Prepares(d.Request.From, item) || !s.TakesPapers(item) {
+		d := s.Secretariat[item]
+		if !s.IsSubmitter(d.Request.From, item) || !s.AcceptsSubmissions(item) {
 			continue
 		}
-		line := protocol.ToHandIn{
-			Meeting: id, Item: string(item), Title: s.Brief(item).Title, Of: s.Title, Starts: s.Starts,
-			Due: d.Request.Due, Awaited: s.Awaits(item), Reminded: d.Request.Reminded,
+		line := protocol.SubmissionRequest{
+			Meeting: id, Item: string(item), Title: s.ItemDetails(item).Title, MeetingTitle: s.Title, Starts: s.Starts,
+			Due: d.Request.Due, Awaited: s.AwaitsSubmission(item), Reminded: d.Request.Reminded,
 		}
-		for _, p := range d.Papers {
-			if p.By == d.Request.From && p.State != desk.TakenBack {
-				line.Papers = append(line.Papers, protocol.Paper{ID: string(p.ID), Hash: p.Hash, Name: p.Name, Pages: p.Pages, At: p.At, State: string(p.State), Text: p.Text})
+		for _, p := range d.Submissions {
+			if p.By == d.Request.From && p.State != desk.Retracted {
+				line.Submissions = append(line.Submissions, protocol.Submission{ID: string(p.ID), Hash: p.Hash, Name: p.Name, Pages: p.Pages, At: p.At, State: string(p.State), Text: p.Text})
 			}
 		}
 		if out == nil {
-			out = map[string][]protocol.ToHandIn{}
+			out = map[string][]protocol.SubmissionRequest{}
 		}
 		out[string(d.Request.From)] = append(out[string(d.Request.From)], line)
 	}
@@ -38,14 +38,14 @@ func toHandIn(id string, s meeting.State) map[string][]protocol.ToHandIn {
 
 // ToHandIn lists the items for which a person is to hand in documents, the first
 // due first.
-func (h *Hall) ToHandIn(person string) []protocol.ToHandIn {
+func (h *Hall) ToHandIn(person string) []protocol.SubmissionRequest {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	var out []protocol.ToHandIn
+	var out []protocol.SubmissionRequest
 	for _, s := range h.summaries {
 		out = append(out, s.body.ToHandIn[person]...)
 	}
-	slices.SortStableFunc(out, func(a, b protocol.ToHandIn) int {
+	slices.SortStableFunc(out, func(a, b protocol.SubmissionRequest) int {
 		return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Meeting, b.Meeting))
 	})
 	return out
@@ -70,7 +70,7 @@ func (h *Hall) MayUpload(person string) bool {
 
 // MayPrepare reports whether a person prepares any meeting.
 func (h *Hall) MayPrepare(person string) bool {
-	if h.lobby.State().People[roster.PersonID(person)].Desk {
+	if h.lobby.State().People[roster.PersonID(person)].Admin {
 		return true
 	}
 	h.mu.Lock()

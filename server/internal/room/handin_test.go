@@ -16,20 +16,20 @@ func TestADocumentIsHandedInForADraft(t *testing.T) { // [C34] [A8a] [H14]
 	inRoom(t, func(t *testing.T, p *place) {
 		p.drafted()
 		p.files[hash("e")] = room.File{Pages: 3, Bytes: 300}
-		in := meeting.HandIn{Item: "i2", Paper: "h1", Hash: hash("e"), Name: "to-trinh.docx"}
+		in := meeting.Submit{Item: "i2", Submission: "h1", Hash: hash("e"), Name: "to-trinh.docx"}
 		if r := p.do("member", "m1", in); r.Code != protocol.CodeNotFound || p.hall.MayUpload("member") {
 			t.Errorf("nobody asked him: %+v", r)
 		}
-		p.must("desk", "m1", meeting.AskPapers{Item: "i2", From: "member", Due: "2026-11-20"})
-		p.must("desk", "m1", meeting.AskPapers{Item: "i3", From: "guest", Due: "2026-11-19"})
-		same(t, "to hand in", p.hall.ToHandIn("member"), []protocol.ToHandIn{{Meeting: "m1", Item: "i2", Title: "Kín", Of: "Phiên họp thường kỳ", Due: "2026-11-20", Awaited: true}})
+		p.must("desk", "m1", meeting.RequestSubmission{Item: "i2", From: "member", Due: "2026-11-20"})
+		p.must("desk", "m1", meeting.RequestSubmission{Item: "i3", From: "guest", Due: "2026-11-19"})
+		same(t, "to hand in", p.hall.ToHandIn("member"), []protocol.SubmissionRequest{{Meeting: "m1", Item: "i2", Title: "Kín", MeetingTitle: "Phiên họp thường kỳ", Due: "2026-11-20", Awaited: true}})
 		if !p.hall.MayUpload("member") || p.hall.MayPrepare("member") || len(p.hall.Meetings("member")) != 0 {
 			t.Error("he may not upload, or more than that")
 		}
 		if r := p.must("member", "m1", in); len(r.Positions) != 0 {
 			t.Errorf("he would wait for %+v", r.Positions)
 		}
-		in.Paper, in.Hash = "h2", hash("b") // what he knows but does not have
+		in.Submission, in.Hash = "h2", hash("b") // what he knows but does not have
 		if r := p.do("member", "m1", in); r.Code != protocol.CodeNotFound || r.What != "hash" {
 			t.Errorf("a file of others: %+v", r)
 		}
@@ -45,14 +45,14 @@ func TestADocumentIsHandedInForADraft(t *testing.T) { // [C34] [A8a] [H14]
 		same(t, "its stream", p.readable("desk/m1/i2"), []string{"desk"})
 		p.reopen()
 		line := p.hall.ToHandIn("member")[0]
-		if line.Awaited || len(line.Papers) != 1 || line.Papers[0].Pages != 3 || line.Papers[0].State != "" {
+		if line.Awaited || len(line.Submissions) != 1 || line.Submissions[0].Pages != 3 || line.Submissions[0].State != "" {
 			t.Errorf("after a restart: %+v", line)
 		}
 		p.must("desk", "m1", meeting.Publish{})
 		if s := string(p.view("head", "m1")["meeting/m1"].Snapshot); strings.Contains(s, "to-trinh") {
 			t.Errorf("the meeting reads %s", s)
 		}
-		p.must("desk", "m1", meeting.AcceptPaper{Item: "i2", Paper: "h1", Document: "d9"})
+		p.must("desk", "m1", meeting.AcceptSubmission{Item: "i2", Submission: "h1", Document: "d9"})
 		same(t, "approved", readers(), []string{"desk", "deputy", "member"})
 		p.must("desk", "m1", meeting.RemoveParticipant{Person: "member"})
 		if len(p.hall.ToHandIn("member")) != 0 || p.hall.MayUpload("member") {

@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func sheetOf(n protocol.StreamName) meeting.Sheet {
-	return meeting.Sheet{Item: meeting.ItemID(n.Item), Document: meeting.DocumentID(n.Document)}
+func sheetOf(n protocol.StreamName) meeting.LayerID {
+	return meeting.LayerID{Item: meeting.ItemID(n.Item), Document: meeting.DocumentID(n.Document)}
 }
 
 // concealedEpoch is of what is told of a hidden layer. As no position of it
@@ -50,7 +50,7 @@ const (
 // writing takes a part of a stroke that somebody is writing on a shared layer.
 func (t *tell) writing(l *Live, f *feed) {
 	who := meeting.PersonID(t.reader.Person())
-	if t.body.Kind != protocol.PresenceInk || len(t.body.Strokes) != 1 || !l.state.MayInk(who, meeting.ItemID(t.name.Item)) {
+	if t.body.Kind != protocol.PresenceInk || len(t.body.Strokes) != 1 || !l.state.MayAnnotate(who, meeting.ItemID(t.name.Item)) {
 		return
 	}
 	if layer := l.state.Layers[sheetOf(t.name)]; (layer.Locked || layer.Hidden) && !l.state.MayChair(who) {
@@ -85,7 +85,7 @@ func sensible(s protocol.LiveStroke) bool {
 	if s.From < 0 || s.From > ink.MaxPoints || ink.Tool(s.Tool) == ink.Note || len(s.Ink) > 16*protocol.MaxLivePoints {
 		return false
 	}
-	_, err := ink.Stroke{ID: s.ID, Page: s.Page, Version: s.Version, Tool: ink.Tool(s.Tool), Colour: s.Colour, Width: s.Width, Ink: s.Ink}.Clean()
+	_, err := ink.Stroke{ID: s.ID, Page: s.Page, Version: s.Version, Tool: ink.Tool(s.Tool), Colour: s.Colour, Width: s.Width, Ink: s.Ink}.Normalize()
 	if err != nil {
 		return false
 	}
@@ -110,7 +110,7 @@ func (l *Live) speakStrokes() {
 func (t *tell) pointing(l *Live, i *itemPresence) {
 	b := t.body
 	c := l.state.Contents[meeting.ItemID(t.name.Item)]
-	here := meeting.Place{Document: meeting.DocumentID(b.Document), Version: b.Version, Page: b.Page}
+	here := meeting.PageRef{Document: meeting.DocumentID(b.Document), Version: b.Version, Page: b.Page}
 	if c.Presenter != meeting.PersonID(t.reader.Person()) || here != c.Shown || !reachable(b.X) || !reachable(b.Y) {
 		return
 	}
@@ -118,18 +118,18 @@ func (t *tell) pointing(l *Live, i *itemPresence) {
 	l.presence.arm()
 }
 
-func reachable(x float64) bool { return x >= -ink.Slack && x <= ink.MaxReach }
+func reachable(x float64) bool { return x >= -ink.EdgeMargin && x <= ink.MaxCoordinate }
 
 // offPage refuses strokes that leave their page, where its size is known and
 // the page is for the writer.
 func (l *Live) offPage(who meeting.PersonID, c meeting.Command) *meeting.Refusal {
-	var sheet meeting.Sheet
+	var sheet meeting.LayerID
 	var strokes []ink.Stroke
 	switch c := c.(type) {
 	case meeting.AddStroke:
-		sheet, strokes = meeting.Sheet{Item: c.Item, Document: c.Document}, []ink.Stroke{c.Stroke}
+		sheet, strokes = meeting.LayerID{Item: c.Item, Document: c.Document}, []ink.Stroke{c.Stroke}
 	case meeting.ReplaceStrokes:
-		sheet, strokes = meeting.Sheet{Item: c.Item, Document: c.Document}, c.Strokes
+		sheet, strokes = meeting.LayerID{Item: c.Item, Document: c.Document}, c.Strokes
 	default:
 		return nil
 	}

@@ -272,7 +272,7 @@ func TestLaserPointer(t *testing.T) {
 		p.opened()
 		head, wall, member := p.joins("head", "item/m1/i1"), p.joins("wall", "item/m1/i1"), p.joins("member", "item/m1/i1")
 		at := func(x float64, page int) protocol.Presence {
-			return protocol.Presence{Kind: protocol.PresenceLaser, Document: "d1", Version: 1, Page: page, X: x, Y: 40, Follow: 7}
+			return protocol.Presence{Kind: protocol.PresenceLaser, Document: "d1", Version: 1, Page: page, X: x, Y: 40, Followers: 7}
 		}
 		take := func(r *reader, body protocol.Presence) []protocol.Presence {
 			t.Helper()
@@ -283,13 +283,13 @@ func TestLaserPointer(t *testing.T) {
 			return presences(t, wall, protocol.PresenceLaser)
 		}
 		want := at(12.5, 1)
-		want.Follow = 0
+		want.Followers = 0
 		same(t, "the presenter's", take(head, at(12.5, 1)), []protocol.Presence{want})
 		same(t, "somebody else's", take(member, at(12.5, 1)), []protocol.Presence(nil))
 		same(t, "on another page", take(head, at(12.5, 2)), []protocol.Presence(nil))
 		same(t, "nowhere", take(head, at(1e9, 1)), []protocol.Presence(nil))
 		off := at(0, 1)
-		off.Off, off.Follow = true, 0
+		off.Off, off.Followers = true, 0
 		same(t, "taken away", take(head, off), []protocol.Presence{off})
 		later := p.joins("deputy", "item/m1/i1")
 		time.Sleep(time.Second)

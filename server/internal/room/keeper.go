@@ -50,7 +50,7 @@ func (l *Live) watchChair() (again, told bool) {
 	}
 	late := !l.teller.alone.IsZero() && time.Since(l.teller.alone) >= chairPatience
 	if away && runs || !away && late {
-		l.order(fmt.Sprintf("chair-%d", l.time().UnixMilli()), meeting.Actor{Server: true}, meeting.NoteChair{Away: !away})
+		l.order(fmt.Sprintf("chair-%d", l.time().UnixMilli()), meeting.Actor{Server: true}, meeting.ReportChairConnection{Away: !away})
 		return true, true
 	}
 	return true, false
@@ -87,7 +87,7 @@ func (h *Hall) inherit(ctx context.Context, heir roster.Person, fits func(summar
 		err := h.with(ctx, id, false, func(l *Live) error {
 			return l.ask(ctx, func() {
 				l.order(fmt.Sprintf("inherit-%d", l.time().UnixMilli()), meeting.Actor{Person: heir.ID, Server: true},
-					meeting.Inherit{Heir: named(meeting.Participant{}, heir), Gone: gone})
+					meeting.Reassign{Successor: named(meeting.Participant{}, heir), Removed: gone})
 				l.commit()
 			})
 		})
@@ -103,7 +103,7 @@ func (h *Hall) inherit(ctx context.Context, heir roster.Person, fits func(summar
 // without a secretary are looked at.
 func (h *Hall) adopt(ctx context.Context) {
 	for _, p := range h.lobby.State().Sorted() {
-		if !p.Desk {
+		if !p.Admin {
 			continue
 		}
 		if err := h.inherit(ctx, p, func(b summaryBody) bool { return b.Phase != string(meeting.Closed) }); err != nil {

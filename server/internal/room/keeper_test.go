@@ -93,7 +93,7 @@ func TestAMeetingIsNeverWithoutSecretary(t *testing.T) {
 		ctx := context.Background()
 		p.drafted()
 		owner := roster.Actor{Owner: true}
-		heir := roster.Person{ID: "heir", Name: "Thư ký mới", Desk: true, Order: 20}
+		heir := roster.Person{ID: "heir", Name: "Thư ký mới", Admin: true, Order: 20}
 		for _, c := range []roster.Command{roster.SetPerson{Person: heir}, roster.RemovePerson{Person: "desk"}} {
 			if err := p.hall.Lobby().Do(ctx, owner, c); err != nil {
 				t.Fatal(err)
@@ -118,14 +118,14 @@ func TestARestrictedItemIsNeverWithoutAReader(t *testing.T) {
 	inRoom(t, func(t *testing.T, p *place) {
 		ctx := context.Background()
 		p.drafted()
-		p.must("desk", "m1", meeting.AddItem{ID: "i4", Parent: "i2", Type: meeting.Settle, Brief: meeting.Brief{Title: "Kín, phần hai"}, Restricted: true})
+		p.must("desk", "m1", meeting.AddItem{ID: "i4", Parent: "i2", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Kín, phần hai"}, Restricted: true})
 		owner := roster.Actor{Owner: true}
-		heir := roster.Person{ID: "heir", Name: "Thư ký mới", Desk: true, Order: 20}
+		heir := roster.Person{ID: "heir", Name: "Thư ký mới", Admin: true, Order: 20}
 		if err := p.hall.Lobby().Do(ctx, owner, roster.SetPerson{Person: heir}); err != nil {
 			t.Fatal(err)
 		}
 		reads := func(who string, item meeting.ItemID) bool {
-			return p.do(who, "m1", meeting.ChangeItem{ID: item, Type: meeting.Settle, Brief: meeting.Brief{Title: "Thư ký đọc"}}).Code != "not_found"
+			return p.do(who, "m1", meeting.ChangeItem{ID: item, Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Thư ký đọc"}}).Code != "not_found"
 		}
 		leaves := func(who roster.PersonID) {
 			if err := p.hall.Lobby().Do(ctx, owner, roster.RemovePerson{Person: who}); err != nil {

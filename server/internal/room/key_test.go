@@ -20,7 +20,7 @@ func TestSecretVoteIsNotOpenedWithoutKey(t *testing.T) {
 		{poll.Secret, meeting.Posed, meeting.OpenVote{Item: "i", Vote: "v"}, true},
 		{poll.Secret, meeting.Polling, meeting.OpenVote{Item: "i", Vote: "v"}, false}, // it has one: nothing to do
 		{poll.Secret, meeting.Prepared, meeting.OpenVote{Item: "i", Vote: "v", Key: "key"}, false},
-		{poll.After, meeting.Prepared, meeting.OpenVote{Item: "i", Vote: "v"}, false},
+		{poll.NamedAfterResult, meeting.Prepared, meeting.OpenVote{Item: "i", Vote: "v"}, false},
 		{poll.Secret, meeting.Prepared, meeting.OpenVote{Item: "i", Vote: "none"}, false}, // for Decide to refuse
 		{poll.Secret, meeting.Prepared, meeting.PoseVote{Item: "i", Vote: "v"}, false},
 	} {
@@ -37,7 +37,7 @@ func TestSecretVoteIsNotOpenedWithoutKey(t *testing.T) {
 // passed on, also where the vote is none of secret ballots, for it may become
 // one before the command is decided.
 func TestAClientsKeyIsNotBelieved(t *testing.T) {
-	v := meeting.Voting{ID: "v", State: meeting.Prepared, Plan: meeting.VotePlan{Poll: poll.Poll{Mode: poll.After}}}
+	v := meeting.Voting{ID: "v", State: meeting.Prepared, Plan: meeting.VotePlan{Poll: poll.Poll{Mode: poll.NamedAfterResult}}}
 	l := &Live{id: "m", inbox: make(chan request)}
 	l.state.Items = map[meeting.ItemID]meeting.AgendaItem{"i": {ID: "i"}}
 	l.state.Contents = map[meeting.ItemID]meeting.Content{"i": {Votes: []meeting.Voting{v}}}

@@ -128,7 +128,7 @@ func TestWhoComesAsAMeetingIsLetGo(t *testing.T) { // [C5] [S3]
 					}
 					err := p.hall.Submit(context.Background(), "m1", room.Command{
 						Key: room.Key{Person: "head", Client: "c", Command: string(rune('a'+n)) + time.Now().Format("150405")}, Actor: meeting.Actor{Person: "head"},
-						Wish: meeting.Recall{Item: "i1"}, Answer: func(r room.Result) { done <- r },
+						Wish: meeting.RecallFollowers{Item: "i1"}, Answer: func(r room.Result) { done <- r },
 					})
 					if err != nil {
 						t.Error(err)

@@ -68,7 +68,7 @@ func openLobby(ctx context.Context, epoch *Epoch, opt Options) (*Lobby, error) {
 func (b *Lobby) publishState() {
 	s := b.state
 	b.now.Store(&s)
-	if screens := s.Screens(); b.walls.Load() == nil || !slices.Equal(screens, b.Screens()) {
+	if screens := s.Projectors(); b.walls.Load() == nil || !slices.Equal(screens, b.Screens()) {
 		b.walls.Store(&screens)
 		b.opt.screensChanged()
 		b.meetingsChanged()

@@ -17,7 +17,7 @@ import (
 var owner = roster.Actor{Owner: true}
 
 func person(id string, desk bool) roster.Command {
-	return roster.SetPerson{Person: roster.Person{ID: roster.PersonID(id), Name: "Tên " + id, Desk: desk}}
+	return roster.SetPerson{Person: roster.Person{ID: roster.PersonID(id), Name: "Tên " + id, Admin: desk}}
 }
 
 func removed(id string) roster.Command { return roster.RemovePerson{Person: roster.PersonID(id)} }
@@ -41,7 +41,7 @@ func TestTheRoster(t *testing.T) { // [T1] [T3]
 		ctx, lobby := context.Background(), p.hall.Lobby()
 		r := p.joins("member", "room")
 		expect(t, "joined", r.take(t), "stream room")
-		must(t, lobby.Do(ctx, roster.Actor{Person: "desk"}, roster.NameRoom{Name: "Phòng họp số 1"}))
+		must(t, lobby.Do(ctx, roster.Actor{Person: "desk"}, roster.SetRoomName{Name: "Phòng họp số 1"}))
 		must(t, lobby.Do(ctx, roster.Actor{Person: "desk"}, person("new", false)))
 		must(t, lobby.Do(ctx, roster.Actor{Person: "desk"}, person("new", false))) // means nothing
 		must(t, lobby.Do(ctx, roster.Actor{Person: "desk"}, removed("new")))
@@ -51,9 +51,9 @@ func TestTheRoster(t *testing.T) { // [T1] [T3]
 			wish roster.Command
 			code string
 		}{
-			"no secretary":       {roster.Actor{Person: "member"}, roster.NameRoom{Name: "x"}, "not_allowed"},
+			"no secretary":       {roster.Actor{Person: "member"}, roster.SetRoomName{Name: "x"}, "not_allowed"},
 			"the last secretary": {owner, removed("desk"), "last_secretary"},
-			"no name":            {owner, roster.NameRoom{Name: " \u202e "}, "invalid"},
+			"no name":            {owner, roster.SetRoomName{Name: " \u202e "}, "invalid"},
 		} {
 			var refusal *roster.Refusal
 			if err := lobby.Do(ctx, c.who, c.wish); !errors.As(err, &refusal) || refusal.Code != c.code {
@@ -129,7 +129,7 @@ func TestTheListSaysWhenASittingBeganAndEnded(t *testing.T) { // [H14]
 			at := p.hall.Now()
 			p.must("head", "m1", c)
 			time.Sleep(time.Hour)
-			p.must("member", "m1", meeting.GiveAnswer{Reply: meeting.StandsIn, Name: c.Kind()})
+			p.must("member", "m1", meeting.GiveRSVP{Reply: meeting.StandsIn, Name: c.Kind()})
 			if got := since(); got.Sub(at).Abs() > time.Minute {
 				t.Errorf("%s at %v: since %v", c.Kind(), at, got)
 			}
@@ -158,7 +158,7 @@ func TestTheListOfMeetings(t *testing.T) { // [H14] [N4]
 		same(t, "member", ids("member"), []string{"m1"})
 		same(t, "outsider", ids("outsider"), []string(nil))
 		line := p.hall.Meetings("head")[0]
-		want := protocol.MeetingSummary{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "published", Items: 3, Changed: line.Changed, Function: []string{"chair"}, Answer: protocol.AnswerNone}
+		want := protocol.MeetingSummary{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "published", Items: 3, Changed: line.Changed, Roles: []string{"chair"}, RSVP: protocol.RSVPPending}
 		same(t, "line", line, want)
 		list := p.hall.Meetings("desk")
 		p.reopen()

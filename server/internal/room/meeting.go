@@ -91,7 +91,7 @@ func readLive(ctx context.Context, id string, epoch *Epoch, opt Options) (*Live,
 	l.presence.init()
 	l.unheard.init()
 	l.teller.init()
-	saved, err := opt.Log.Load(ctx, l.owner, meeting.Reducer)
+	saved, err := opt.Log.Load(ctx, l.owner, meeting.ReducerVersion)
 	if err != nil {
 		return nil, fmt.Errorf("load %s: %w", l.owner, err)
 	}
@@ -146,7 +146,7 @@ func decodeEntry(e Entry) (meeting.Event, error) {
 		return meeting.Event{}, fmt.Errorf("%s %d: %w", e.Stream, e.Seq, err)
 	}
 	return meeting.Event{
-		Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document), Sealed: sealed, Desk: name.Desk, Absence: name.Absence, To: meeting.PersonID(name.Person),
+		Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document), Sealed: sealed, Secretariat: name.Desk, Absence: name.Absence, To: meeting.PersonID(name.Person),
 		By: meeting.PersonID(e.By), For: meeting.PersonID(e.For), At: e.At, Body: body,
 	}, nil
 }
@@ -174,7 +174,7 @@ func (l *Live) remember(f *feed, e Entry, event meeting.Event) {
 	if a, ok := event.Body.(meeting.AudienceSet); ok && a.Restricted {
 		f.horizon = e.Seq
 	}
-	if a, ok := event.Body.(meeting.AnswerGiven); ok && a.Reason != "" {
+	if a, ok := event.Body.(meeting.RSVPGiven); ok && a.Reason != "" {
 		f.horizon = e.Seq // an earlier version wrote a private reason into it
 	}
 	if h, ok := event.Body.(ink.LayerHidden); ok && !h.On {

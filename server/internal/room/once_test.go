@@ -32,13 +32,13 @@ func TestWhatWasAnsweredIsNotCarriedOutLate(t *testing.T) { // [C4]
 				inRoom(t, func(t *testing.T, p *place) {
 					p.opened()
 					p.must("head", "m1", show(1))
-					p.ask(poll.Live, func(plan *meeting.VotePlan) { plan.Poll.Changes = true })
+					p.ask(poll.NamedLive, func(plan *meeting.VotePlan) { plan.Poll.AllowChanges = true })
 					p.cast("head", 0)
 					keys, answers := []room.Key{}, []room.Result{}
 					for _, w := range wishes {
 						who := "desk"
 						switch w.(type) {
-						case meeting.Show, meeting.CastVote:
+						case meeting.ShowPage, meeting.CastVote:
 							who = "head"
 						}
 						keys = append(keys, p.key(who))
@@ -113,7 +113,7 @@ func TestNothingOvertakesWhatWasPutOff(t *testing.T) { // [C6]
 func TestOnceWithoutAsking(t *testing.T) { // [C4]
 	inRoom(t, func(t *testing.T, p *place) {
 		p.opened()
-		recall := meeting.Recall{Item: "i1"} // means something each time
+		recall := meeting.RecallFollowers{Item: "i1"} // means something each time
 		old := p.key("head")
 		first := <-p.send(old, "m1", recall)
 		for range 3000 { // so that it is known to the log alone
@@ -154,12 +154,12 @@ func TestAnsweredBeforeTheDiskWasFull(t *testing.T) { // [C4] [C6]
 	inRoom(t, func(t *testing.T, p *place) {
 		p.opened()
 		old := p.key("head")
-		first := <-p.send(old, "m1", meeting.Recall{Item: "i1"})
+		first := <-p.send(old, "m1", meeting.RecallFollowers{Item: "i1"})
 		p.reopen() // the log alone knows it
 		p.log.FailNext(room.ErrFull)
-		same(t, "given again", <-p.send(old, "m1", meeting.Recall{Item: "i1"}), first)
+		same(t, "given again", <-p.send(old, "m1", meeting.RecallFollowers{Item: "i1"}), first)
 		p.log.FailNext(room.ErrFull)
-		if r := p.do("head", "m1", meeting.Recall{Item: "i1"}); r.Code != protocol.CodeStorageFull {
+		if r := p.do("head", "m1", meeting.RecallFollowers{Item: "i1"}); r.Code != protocol.CodeStorageFull {
 			t.Errorf("a new one: %+v", r)
 		}
 	})

@@ -128,12 +128,12 @@ func (t *tell) handle(l *Live) {
 		}
 	case protocol.PresenceView:
 		c := l.state.Contents[meeting.ItemID(t.name.Item)]
-		here := meeting.Place{Document: meeting.DocumentID(t.body.Document), Version: t.body.Version, Page: t.body.Page}
+		here := meeting.PageRef{Document: meeting.DocumentID(t.body.Document), Version: t.body.Version, Page: t.body.Page}
 		if c.Presenter != meeting.PersonID(t.reader.Person()) || here != c.Shown || !fraction(t.body.Top) || !fraction(t.body.Height) {
 			return
 		}
 		v := t.body
-		v.Following, v.Follow, v.Apart, v.X, v.Y, v.Off, v.Strokes = false, 0, 0, 0, 0, false, nil
+		v.Following, v.Followers, v.Independent, v.X, v.Y, v.Off, v.Strokes = false, 0, 0, 0, 0, false, nil
 		i.view, i.viewDirty = &v, true
 		l.presence.arm()
 	}
@@ -176,7 +176,7 @@ func (l *Live) speakCounts(item string, i *itemPresence, f *feed) {
 	people := map[meeting.PersonID]bool{}
 	for r, following := range i.following {
 		who := meeting.PersonID(r.Person())
-		if who == presenter || l.state.IsScreen(who) {
+		if who == presenter || l.state.IsProjector(who) {
 			continue
 		}
 		people[who] = people[who] || following
@@ -184,9 +184,9 @@ func (l *Live) speakCounts(item string, i *itemPresence, f *feed) {
 	p := protocol.Presence{Kind: protocol.PresenceFollowers}
 	for _, following := range people {
 		if following {
-			p.Follow++
+			p.Followers++
 		} else {
-			p.Apart++
+			p.Independent++
 		}
 	}
 	fr := l.presenceFrame(f.name, p)

@@ -50,13 +50,13 @@ func TestFollowersAreCountedOnceATime(t *testing.T) { // [N5] [N6]
 		p.tell(phone, "item/m1/i1", reading(true)) // one person with two devices
 		p.tell(deputy, "item/m1/i1", reading(false))
 		time.Sleep(time.Second)
-		same(t, "the presenter", presences(t, head, protocol.PresenceFollowers), []protocol.Presence{{Kind: protocol.PresenceFollowers, Follow: 1, Apart: 1}})
+		same(t, "the presenter", presences(t, head, protocol.PresenceFollowers), []protocol.Presence{{Kind: protocol.PresenceFollowers, Followers: 1, Independent: 1}})
 		for name, r := range map[string]*reader{"member": member, "deputy": deputy, "wall": wall} {
 			same(t, name, presences(t, r, protocol.PresenceFollowers), []protocol.Presence(nil))
 		}
 		p.hall.Leave(phone)
 		time.Sleep(time.Second)
-		same(t, "without the phone", presences(t, head, protocol.PresenceFollowers), []protocol.Presence{{Kind: protocol.PresenceFollowers, Apart: 2}})
+		same(t, "without the phone", presences(t, head, protocol.PresenceFollowers), []protocol.Presence{{Kind: protocol.PresenceFollowers, Independent: 2}})
 		p.tell(deputy, "item/m1/i1", reading(false)) // nothing new
 		time.Sleep(time.Second)
 		same(t, "nothing new", presences(t, head, protocol.PresenceFollowers), []protocol.Presence(nil))
@@ -87,7 +87,7 @@ func TestAViewIsThePresentersOwn(t *testing.T) { // [N7]
 		time.Sleep(time.Second)
 		same(t, "what is not to be believed", presences(t, member, protocol.PresenceView), []protocol.Presence(nil))
 		for i := range 100 { // a finger on the page
-			p.tell(head, "item/m1/i1", with(func(v *protocol.Presence) { v.Top = float64(i) / 100; v.Follow = 99 }))
+			p.tell(head, "item/m1/i1", with(func(v *protocol.Presence) { v.Top = float64(i) / 100; v.Followers = 99 }))
 		}
 		time.Sleep(time.Second)
 		last := with(func(v *protocol.Presence) { v.Top = 0.99 })
@@ -109,7 +109,7 @@ func TestPresenceStaysInTheAudience(t *testing.T) { // [N2]
 		head, guest := p.joins("head", "item/m1/i1"), p.joins("guest", "item/m1/i1")
 		p.tell(guest, "item/m1/i1", reading(true))
 		time.Sleep(time.Second)
-		same(t, "with the guest", presences(t, head, protocol.PresenceFollowers), []protocol.Presence{{Kind: protocol.PresenceFollowers, Follow: 1}})
+		same(t, "with the guest", presences(t, head, protocol.PresenceFollowers), []protocol.Presence{{Kind: protocol.PresenceFollowers, Followers: 1}})
 		p.must("desk", "m1", meeting.SetAudience{ID: "i1"})
 		time.Sleep(time.Second)
 		guest.take(t)

@@ -17,7 +17,7 @@ func TestRefusalsTellNothing(t *testing.T) { // [H4] [C8]
 	inRoom(t, func(t *testing.T, p *place) {
 		p.files[hash("b")] = room.File{Pages: 1, Bytes: 400, Sizes: [][2]float64{{100, 100}}}
 		p.opened()
-		rule, _ := poll.Set(poll.SetCommittee)
+		rule, _ := poll.BuiltinRule(poll.SetCommittee)
 		p.must("desk", "m1", meeting.PrepareVote{Item: "i2", Vote: "v1", Plan: meeting.VotePlan{Question: "Kín?", Electors: meeting.Everybody,
 			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}})
 		off := func(item meeting.ItemID) meeting.AddStroke {

@@ -14,7 +14,7 @@ func TestAClientIsNotBelievedHowManyMustBeThere(t *testing.T) {
 	inRoom(t, func(t *testing.T, p *place) {
 		p.drafted()
 		p.must("desk", "m1", meeting.Publish{})
-		p.must("member", "m1", meeting.NotePresence{As: attendance.Present})
+		p.must("member", "m1", meeting.RecordPresence{As: attendance.Present})
 		p.must("head", "m1", meeting.OpenSitting{Rule: poll.Rule{Set: poll.SetStraw}})
 		s, err := meeting.State{}.RestoreMeeting(p.view("head", "m1")[protocol.MeetingStream("m1")].Snapshot)
 		if err != nil {

@@ -43,7 +43,7 @@ func (h *Hall) state(ctx context.Context, id string) (meeting.State, error) {
 	}
 	l.rest.asked.Store(true)
 	s := l.durable.get()
-	s.Screens = h.opt.screens()
+	s.RoomProjectors = h.opt.screens()
 	return s, nil
 }
 
@@ -84,7 +84,7 @@ func (h *Hall) MayRead(ctx context.Context, person, id, item, hash string) (name
 			return v.Name, true, nil
 		}
 	}
-	if p, ok := s.PaperFor(who, at, hash); ok && p.Hash != "" {
+	if p, ok := s.FindSubmission(who, at, hash); ok && p.Hash != "" {
 		return p.Name, true, nil
 	}
 	return "", false, nil

@@ -36,8 +36,8 @@ func NewReplay(owner string) Replay {
 	case owner == lobbyOwner:
 		return &rosterReplay{}
 	case strings.HasPrefix(owner, familyStreams):
-		return &TasksReplay{book: task.Book{}.Whole(), family: true}
-	case ok && name.OfTasks():
+		return &TasksReplay{book: task.List{}.Unbounded(), family: true}
+	case ok && name.IsTasks():
 		return &TasksReplay{}
 	case ok && owner == ownerOf(name.Meeting):
 		return &MeetingReplay{ID: name.Meeting}
@@ -52,7 +52,7 @@ type MeetingReplay struct {
 }
 
 // Reducer implements Replay.
-func (*MeetingReplay) Reducer() int { return meeting.Reducer }
+func (*MeetingReplay) Reducer() int { return meeting.ReducerVersion }
 
 // Apply implements Replay.
 func (r *MeetingReplay) Apply(e Entry) error {
@@ -93,13 +93,13 @@ func (r *MeetingReplay) CheckSummary(body []byte) error {
 
 // TasksReplay replays a family of tasks, or the tasks of one person.
 type TasksReplay struct {
-	book    task.Book
+	book    task.List
 	pending []task.Event // applied in bulk, because each task.Apply copies the book
 	family  bool
 }
 
 // Reducer implements Replay.
-func (*TasksReplay) Reducer() int { return task.Reducer }
+func (*TasksReplay) Reducer() int { return task.ReducerVersion }
 
 // Apply implements Replay.
 func (r *TasksReplay) Apply(e Entry) error {
@@ -110,7 +110,7 @@ func (r *TasksReplay) Apply(e Entry) error {
 	return err
 }
 
-func (r *TasksReplay) current() task.Book {
+func (r *TasksReplay) current() task.List {
 	r.book, r.pending = task.Apply(r.book, r.pending...), nil
 	return r.book
 }

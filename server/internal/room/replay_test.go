@@ -155,11 +155,11 @@ func (p *place) isWhatTheLogFoldsTo() {
 				name, _ := protocol.ParseStream(stream)
 				want, err := s.Snapshot()
 				if name.Person != "" {
-					want, err = s.BoxSnapshot(meeting.PersonID(name.Person))
+					want, err = s.InboxSnapshot(meeting.PersonID(name.Person))
 				} else if name.Absence {
 					want, err = s.AbsenceSnapshot()
 				} else if name.Desk {
-					want, err = s.DeskSnapshot(meeting.ItemID(name.Item))
+					want, err = s.SecretariatSnapshot(meeting.ItemID(name.Item))
 				} else if name.Item != "" {
 					want, err = s.ItemSnapshot(meeting.ItemID(name.Item))
 				}
@@ -179,35 +179,35 @@ func draw(t *rapid.T) given {
 	item, other := meeting.ItemID(pick("item", "i1", "i1", "i2", "i3", "i4")), meeting.ItemID(pick("other", "", "i1", "i3"))
 	document := meeting.DocumentID(pick("document", "d1", "d1", "d2"))
 	content := hash(pick("hash", "a", "b", "c"))
-	brief := meeting.Brief{Title: pick("title", "Một", "Hai", "Ba", ""), Reporter: meeting.PersonID(pick("reporter", "", "member", "guest"))}
+	brief := meeting.ItemDetails{Title: pick("title", "Một", "Hai", "Ba", ""), Reporter: meeting.PersonID(pick("reporter", "", "member", "guest"))}
 	yes := rapid.Bool().Draw(t, "yes")
 	page := rapid.IntRange(1, 10).Draw(t, "page")
 	state := meeting.ItemState(pick("state", "running", "running", "done", "suspended", "postponed", "withdrawn", "waiting"))
-	function := meeting.Function(pick("function", "chair", "secretary", "guest", "projector"))
+	function := meeting.Role(pick("function", "chair", "secretary", "guest", "projector"))
 	wishes := []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: brief.Title}}, meeting.Describe{Description: meeting.Description{Title: brief.Title}},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: someone, Functions: []meeting.Function{function}}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: someone, Roles: []meeting.Role{function}}},
 		meeting.RemoveParticipant{Person: someone},
-		meeting.AddItem{ID: item, Before: other, Type: meeting.Report, Brief: brief, Restricted: yes, Audience: []meeting.PersonID{someone}},
-		meeting.ChangeItem{ID: item, Type: meeting.Vote, Brief: brief, Minutes: page}, meeting.MoveItem{ID: item, Before: other},
+		meeting.AddItem{ID: item, Before: other, Type: meeting.ItemReport, Details: brief, Restricted: yes, Audience: []meeting.PersonID{someone}},
+		meeting.ChangeItem{ID: item, Type: meeting.ItemVote, Details: brief, Minutes: page}, meeting.MoveItem{ID: item, Before: other},
 		meeting.RemoveItem{ID: item}, meeting.SetAudience{ID: item, Restricted: yes, Audience: []meeting.PersonID{someone}},
 		meeting.AttachDocument{Item: item, Document: document, Hash: content, Name: "x.pdf"},
 		meeting.ReplaceDocument{Item: item, Document: document, Hash: content, Name: "y.pdf"},
 		meeting.RetitleDocument{Item: item, Document: document, Title: brief.Title}, meeting.MoveDocument{Item: item, Document: document},
 		meeting.RemoveDocument{Item: item, Document: document}, meeting.Publish{}, meeting.AllowActing{Person: someone, On: yes},
 		meeting.OpenSitting{}, meeting.PauseSitting{}, meeting.ResumeSitting{}, meeting.EndSitting{}, meeting.PassChair{To: someone},
-		meeting.SetItemState{Item: item, To: state, Reason: brief.Title}, meeting.Recall{Item: item}, meeting.GivePresenter{Item: item, To: someone},
-		meeting.AskPresenter{Item: item}, meeting.DropAsk{Item: item, Person: someone},
-		meeting.Show{Item: item, Place: meeting.Place{Document: document, Page: page}},
+		meeting.SetItemState{Item: item, To: state, Reason: brief.Title}, meeting.RecallFollowers{Item: item}, meeting.GivePresenter{Item: item, To: someone},
+		meeting.RequestPresenter{Item: item}, meeting.CancelPresenterRequest{Item: item, Person: someone},
+		meeting.ShowPage{Item: item, PageRef: meeting.PageRef{Document: document, Page: page}},
 		meeting.TakeNote{Item: item, Note: "n1", Text: brief.Title}, meeting.TakeNote{Note: "n2", Text: brief.Title},
-		meeting.MendNote{Item: item, Note: "n1", Text: brief.Title}, meeting.RemoveNote{Item: item, Note: "n1"},
-		meeting.MakeCall{Call: "c1", Type: "water"}, meeting.MarkCall{Call: "c1", State: "seen"}, meeting.GiveNotice{Notice: "t1", To: someone, Text: brief.Title},
+		meeting.EditNote{Item: item, Note: "n1", Text: brief.Title}, meeting.RemoveNote{Item: item, Note: "n1"},
+		meeting.RequestService{Call: "c1", Type: "water"}, meeting.SetServiceState{Call: "c1", State: "seen"}, meeting.Announce{Notice: "t1", To: someone, Text: brief.Title},
 	}
 	vote := meeting.VoteID(pick("vote", "v1", "v2"))
 	mine := ballot(page)
 	wishes = append(wishes, meeting.PrepareVote{Item: item, Vote: vote, Plan: plan(yes, page%2 == 0)}, meeting.OpenVote{Item: item, Vote: vote},
 		meeting.CastVote{Item: item, Vote: vote, Ballot: mine}, meeting.CastVote{Item: item, Vote: vote, Ballot: mine},
-		meeting.CloseVote{Item: item, Vote: vote}, meeting.AnnounceVote{Item: item, Vote: vote}, meeting.AskFloor{Item: item})
+		meeting.CloseVote{Item: item, Vote: vote}, meeting.AnnounceVote{Item: item, Vote: vote}, meeting.RequestFloor{Item: item})
 	if rapid.IntRange(0, 30).Draw(t, "the end") == 0 {
 		wishes = []meeting.Command{meeting.Close{}}
 	}
@@ -220,12 +220,12 @@ func draw(t *rapid.T) given {
 
 // plan is an open vote in which everybody may change his mind.
 func plan(live, closes bool) meeting.VotePlan {
-	rule, _ := poll.Set(poll.SetCommittee)
-	p := poll.Poll{Method: poll.Approve, Mode: poll.After, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule, Changes: true}
+	rule, _ := poll.BuiltinRule(poll.SetCommittee)
+	p := poll.Poll{Method: poll.Approve, Mode: poll.NamedAfterResult, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule, AllowChanges: true}
 	if live {
-		p.Mode = poll.Live
+		p.Mode = poll.NamedLive
 	}
-	return meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Everybody, Poll: p, Late: true, AutoClose: closes}
+	return meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Everybody, Poll: p, AllowLate: true, AutoClose: closes}
 }
 
 func ballot(n int) poll.Ballot { return poll.Ballot{Marks: []int{n % 3}} }

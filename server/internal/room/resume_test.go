@@ -55,7 +55,7 @@ func event(t tester, m protocol.Message) meeting.Event {
 	name, _ := protocol.ParseStream(m.Stream)
 	body, err := meeting.DecodeBody(m.Body)
 	must(t, err)
-	return meeting.Event{Item: meeting.ItemID(name.Item), Desk: name.Desk, Absence: name.Absence, To: meeting.PersonID(name.Person), By: meeting.PersonID(m.By), For: meeting.PersonID(m.For), At: m.At, Body: body}
+	return meeting.Event{Item: meeting.ItemID(name.Item), Secretariat: name.Desk, Absence: name.Absence, To: meeting.PersonID(name.Person), By: meeting.PersonID(m.By), For: meeting.PersonID(m.For), At: m.At, Body: body}
 }
 
 func TestResume(t *testing.T) { // [R2]
@@ -160,9 +160,9 @@ func TestNobodyIsResumedAcrossAPublicTitle(t *testing.T) { // [R4]
 	inRoom(t, func(t *testing.T, p *place) {
 		p.drafted()
 		p.must("desk", "m1", meeting.Publish{})
-		p.must("desk", "m1", meeting.AddItem{ID: "i9", Type: meeting.Other, Brief: meeting.Brief{Title: "Nhân sự chủ chốt"}})
+		p.must("desk", "m1", meeting.AddItem{ID: "i9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Nhân sự chủ chốt"}})
 		before := p.view("member", "m1")["meeting/m1"]
-		p.must("desk", "m1", meeting.ChangeItem{ID: "i9", Type: meeting.Other, Brief: meeting.Brief{Title: "Nhân sự chủ chốt"}, Minutes: 5})
+		p.must("desk", "m1", meeting.ChangeItem{ID: "i9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Nhân sự chủ chốt"}, Minutes: 5})
 		p.must("desk", "m1", meeting.SetAudience{ID: "i9", Restricted: true})
 		p.must("desk", "m1", meeting.MoveItem{ID: "i1"})
 		for _, when := range []string{"live", "after a crash"} {

@@ -17,10 +17,10 @@ const thanked = 12 * time.Hour
 // more gets nothing further.
 func (l *Live) lookAtScreens() {
 	now := l.opt.screens()
-	if slices.Equal(now, l.state.Screens) {
+	if slices.Equal(now, l.state.RoomProjectors) {
 		return
 	}
-	l.state.Screens, l.relist = now, true
+	l.state.RoomProjectors, l.relist = now, true
 	l.dropExcluded()
 }
 

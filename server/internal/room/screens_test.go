@@ -72,7 +72,7 @@ func TestNothingOfARestrictedItemIsSentToTheRoomsScreen(t *testing.T) { // [A1a]
 		all := r.take(t)
 		p.must("desk", "m1", meeting.PassChair{To: "deputy"})
 		p.must("deputy", "m1", meeting.SetItemState{Item: "i2", To: meeting.Running})
-		p.must("deputy", "m1", meeting.Show{Item: "i2", Place: meeting.Place{Document: "d1", Page: 3}})
+		p.must("deputy", "m1", meeting.ShowPage{Item: "i2", PageRef: meeting.PageRef{Document: "d1", Page: 3}})
 		all = append(all, r.take(t)...)
 		for _, m := range all {
 			if m.Stream == "item/m1/i2" && m.Code != protocol.CodeNotFound {
@@ -89,7 +89,7 @@ func TestNothingOfARestrictedItemIsSentToTheRoomsScreen(t *testing.T) { // [A1a]
 		p.must("deputy", "m1", meeting.SetItemState{Item: "i3", To: meeting.Running})
 		r.take(t)
 		p.must("desk", "m1", meeting.SetAudience{ID: "i3", Restricted: true})
-		p.must("desk", "m1", meeting.ChangeItem{ID: "i3", Type: meeting.Other, Brief: meeting.Brief{Title: "Kín rồi"}})
+		p.must("desk", "m1", meeting.ChangeItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Kín rồi"}})
 		got := withoutPresence(r.take(t))
 		expect(t, "the wall", got[:1], "dropped item/m1/i3 "+protocol.CodeNotFound)
 		for _, m := range got {

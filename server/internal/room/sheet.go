@@ -10,7 +10,7 @@ import (
 // Sheet says whether a person takes part in a meeting, and what is known of a
 // document that he may see now: the pages of its versions and their sizes. Of
 // a document that is not for him nothing is told, also not that it is there.
-func (h *Hall) Sheet(ctx context.Context, person, id, item, document string) (on ink.Sheet, takesPart bool, err error) {
+func (h *Hall) Sheet(ctx context.Context, person, id, item, document string) (on ink.PageBounds, takesPart bool, err error) {
 	var versions []meeting.Version
 	var part bool
 	sizes := map[int][][2]float64{}
@@ -78,7 +78,7 @@ func (h *Hall) Drawn(ctx context.Context, person, id, item, hash string) (out Dr
 			continue
 		}
 		out.Documents, out.Files[d.ID] = append(out.Documents, d.ID), files
-		layer := s.Layers[meeting.Sheet{Item: meeting.ItemID(item), Document: d.ID}]
+		layer := s.Layers[meeting.LayerID{Item: meeting.ItemID(item), Document: d.ID}]
 		if !layer.Hidden || s.MayChair(who) {
 			out.Strokes[d.ID] = layer.Page(0)
 		}

@@ -113,7 +113,7 @@ func (l *Live) store(all []shot) (ok bool) {
 			continue
 		}
 		ctx, cancel := context.WithTimeout(context.Background(), commitWithin)
-		err = l.opt.Log.SaveSnapshots(ctx, l.owner, meeting.Reducer, group)
+		err = l.opt.Log.SaveSnapshots(ctx, l.owner, meeting.ReducerVersion, group)
 		cancel()
 		if err != nil {
 			slog.Warn("snapshots not stored", "owner", l.owner, "err", err)
@@ -137,11 +137,11 @@ func snapshotOf(s meeting.State, stream string) ([]byte, error) {
 	case sealed:
 		return s.SealedSnapshot(meeting.ItemID(name.Item))
 	case name.Person != "":
-		return s.BoxSnapshot(meeting.PersonID(name.Person))
+		return s.InboxSnapshot(meeting.PersonID(name.Person))
 	case name.Absence:
 		return s.AbsenceSnapshot()
 	case name.Desk:
-		return s.DeskSnapshot(meeting.ItemID(name.Item))
+		return s.SecretariatSnapshot(meeting.ItemID(name.Item))
 	case name.Document != "":
 		return s.LayerSnapshot(sheetOf(name))
 	case name.Item == "":
@@ -154,11 +154,11 @@ func snapshotOf(s meeting.State, stream string) ([]byte, error) {
 func restored(s meeting.State, name protocol.StreamName, sealed bool, snapshot []byte) (meeting.State, error) {
 	switch {
 	case name.Person != "":
-		return s.RestoreBox(meeting.PersonID(name.Person), snapshot)
+		return s.RestoreInbox(meeting.PersonID(name.Person), snapshot)
 	case name.Absence:
 		return s.RestoreAbsences(snapshot)
 	case name.Desk:
-		return s.RestoreDesk(meeting.ItemID(name.Item), snapshot)
+		return s.RestoreSecretariat(meeting.ItemID(name.Item), snapshot)
 	case sealed:
 		return s.RestoreSealed(meeting.ItemID(name.Item), snapshot)
 	case name.Document != "":

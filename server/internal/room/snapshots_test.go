@@ -51,7 +51,7 @@ func TestSnapshotsAreInNobodysWay(t *testing.T) {
 		if got := stored(); !slices.Equal(got, []string{"item/m1/i1"}) {
 			t.Errorf("stored %q, and only item/m1/i1 has moved on", got)
 		}
-		saved, err := p.log.Load(context.Background(), "meeting/m1", meeting.Reducer)
+		saved, err := p.log.Load(context.Background(), "meeting/m1", meeting.ReducerVersion)
 		must(t, err)
 		if len(saved.Snapshots) < 2 || len(saved.Entries) > 1000 {
 			t.Errorf("%d snapshots, %d entries", len(saved.Snapshots), len(saved.Entries))

@@ -66,14 +66,14 @@ func mayRead(s meeting.State, who meeting.PersonID, name protocol.StreamName) bo
 	case name.Private:
 		return false // the meeting knows nobody's notes
 	case name.Person != "":
-		return s.MaySeeBox(who, meeting.PersonID(name.Person))
+		return s.MaySeeInbox(who, meeting.PersonID(name.Person))
 	case name.Absence:
 		return s.MaySeeAbsences(who)
 	case name.Desk:
-		return s.MaySeeDesk(who, meeting.ItemID(name.Item))
+		return s.MaySeeSecretariat(who, meeting.ItemID(name.Item))
 	case name.Item == "":
 		return s.MaySeeMeeting(who)
-	case name.Document != "" && !s.HasSheet(sheetOf(name)):
+	case name.Document != "" && !s.HasLayerDocument(sheetOf(name)):
 		return false
 	}
 	return s.MaySee(who, meeting.ItemID(name.Item))

@@ -22,7 +22,7 @@ type summaryBody struct {
 	// Due says that the meeting has to run for its votes.
 	Due bool `json:"due,omitempty"`
 	// ToHandIn has what documents are to be handed in, by person.
-	ToHandIn map[string][]protocol.ToHandIn `json:"to_hand_in,omitempty"`
+	ToHandIn map[string][]protocol.SubmissionRequest `json:"to_hand_in,omitempty"`
 }
 
 func summaryOf(id string, s meeting.State) ([]byte, error) {
@@ -43,15 +43,15 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		}
 	}
 	for id, p := range s.People {
-		functions := make([]string, len(p.Functions))
-		for i, f := range p.Functions {
+		functions := make([]string, len(p.Roles))
+		for i, f := range p.Roles {
 			functions[i] = string(f)
 		}
 		b.People[string(id)] = functions
-		if a, ok := s.Answers[id]; ok {
+		if a, ok := s.RSVPs[id]; ok {
 			b.Answers[string(id)] = string(a.Reply)
-		} else if s.MayAnswer(id) {
-			b.Answers[string(id)] = protocol.AnswerNone
+		} else if s.MayRSVP(id) {
+			b.Answers[string(id)] = protocol.RSVPPending
 		}
 	}
 	out, err := json.Marshal(b)
@@ -68,10 +68,10 @@ func listed(e meeting.Event) bool {
 		return false
 	}
 	switch e.Body.(type) {
-	case meeting.PageShown, meeting.PresenterSet, meeting.PresentAsked, meeting.PresentDropped, meeting.FollowersRecalled, meeting.FollowersHeld,
-		meeting.VoterAdmitted, meeting.VoteTaken, meeting.VoteCast, meeting.VotersReminded,
-		meeting.PresenceNoted, meeting.SeatGiven, meeting.NoticeGiven,
-		meeting.FloorAsked, meeting.FloorDropped, meeting.FloorMoved, meeting.FloorGiven, meeting.FloorEnded:
+	case meeting.PageShown, meeting.PresenterSet, meeting.PresenterRequested, meeting.PresenterRequestCancelled, meeting.FollowersRecalled, meeting.FollowersHeld,
+		meeting.VoterAdmitted, meeting.VoterParticipated, meeting.VoteCast, meeting.VotersReminded,
+		meeting.PresenceRecorded, meeting.SeatAssigned, meeting.AnnouncementMade,
+		meeting.FloorRequested, meeting.FloorRequestCancelled, meeting.FloorRequestMoved, meeting.FloorGiven, meeting.SpeechEnded:
 		return false
 	}
 	return true
@@ -84,7 +84,7 @@ func (b summaryBody) seenBy(person string, changed Summary) (protocol.MeetingSum
 		return protocol.MeetingSummary{}, false
 	}
 	out := b.MeetingSummary
-	out.Function, out.Answer = functions, b.Answers[person]
+	out.Roles, out.RSVP = functions, b.Answers[person]
 	out.Changed = changed.Changed
 	if slices.Contains(functions, string(meeting.Secretary)) {
 		return out, true
@@ -122,7 +122,7 @@ const unfinished = 90 * 24 * time.Hour
 
 // Others lists the meetings of which a person is no secretary, with who is: the
 // first to start first, and after them those that were over lately, the last first.
-func (h *Hall) Others(person string) (out []protocol.OthersMeeting) {
+func (h *Hall) Others(person string) (out []protocol.TakeoverCandidate) {
 	now := h.Now()
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -137,9 +137,9 @@ func (h *Hall) Others(person string) (out []protocol.OthersMeeting) {
 			continue
 		}
 		slices.Sort(secretaries)
-		out = append(out, protocol.OthersMeeting{ID: id, Title: s.body.Title, Phase: s.body.Phase, Starts: s.body.Starts, Secretaries: secretaries})
+		out = append(out, protocol.TakeoverCandidate{ID: id, Title: s.body.Title, Phase: s.body.Phase, Starts: s.body.Starts, Secretaries: secretaries})
 	}
-	slices.SortFunc(out, func(a, b protocol.OthersMeeting) int {
+	slices.SortFunc(out, func(a, b protocol.TakeoverCandidate) int {
 		if over := closed(a.Phase); over != closed(b.Phase) {
 			if over {
 				return 1

@@ -15,10 +15,10 @@ import (
 func TestAMeetingOfOthersIsTakenOver(t *testing.T) { // [C35] [H14]
 	inRoom(t, func(t *testing.T, p *place) {
 		p.drafted()
-		if err := p.hall.Lobby().Do(context.Background(), roster.Actor{Owner: true}, roster.SetPerson{Person: roster.Person{ID: "outsider", Name: "Văn thư", Desk: true}}); err != nil {
+		if err := p.hall.Lobby().Do(context.Background(), roster.Actor{Owner: true}, roster.SetPerson{Person: roster.Person{ID: "outsider", Name: "Văn thư", Admin: true}}); err != nil {
 			t.Fatal(err)
 		}
-		same(t, "of others", p.hall.Others("outsider"), []protocol.OthersMeeting{{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "draft", Secretaries: []string{"clerk", "desk"}}})
+		same(t, "of others", p.hall.Others("outsider"), []protocol.TakeoverCandidate{{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "draft", Secretaries: []string{"clerk", "desk"}}})
 		if r := p.do("member", "m1", meeting.TakeOver{}); r.Code != protocol.CodeNotFound {
 			t.Errorf("a member takes over a draft: %+v", r)
 		}
@@ -35,7 +35,7 @@ func TestAMeetingOfOthersIsTakenOver(t *testing.T) { // [C35] [H14]
 				t.Errorf("%s is told that it was taken over by %+v", who, got)
 			}
 		}
-		same(t, "of others, to the desk", p.hall.Others("desk"), []protocol.OthersMeeting(nil))
+		same(t, "of others, to the desk", p.hall.Others("desk"), []protocol.TakeoverCandidate(nil))
 	})
 }
 

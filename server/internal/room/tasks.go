@@ -39,7 +39,7 @@ type Tasks struct {
 // folder is a stream of tasks, and what its events came to.
 type folder struct {
 	feed    *feed
-	book    task.Book
+	book    task.List
 	unsaved int
 }
 
@@ -117,7 +117,7 @@ type taskOrder struct {
 
 // decide says what an order means. Whoever may not do it anyway is told that, and
 // nothing of the facts that speak against it.
-func (o taskOrder) decide(b task.Book, at time.Time) ([]task.Event, error) {
+func (o taskOrder) decide(b task.List, at time.Time) ([]task.Event, error) {
 	if o.refusal == nil {
 		return task.Decide(b, o.actor, o.wish, at)
 	}
@@ -165,9 +165,9 @@ func (t *Tasks) now() time.Time {
 // familyOf gives the tasks by which a command is decided: all that came of one
 // with the task that is meant.
 func (t *Tasks) familyOf(ctx context.Context, c task.Command) (*folder, error) {
-	ids := []task.ID{c.Of()}
-	if give, ok := c.(task.Give); ok && give.Whole != "" {
-		ids = append(ids, give.Whole)
+	ids := []task.ID{c.TaskID()}
+	if give, ok := c.(task.Assign); ok && give.Parent != "" {
+		ids = append(ids, give.Parent)
 	}
 	for _, id := range ids {
 		if id == "" {
@@ -181,7 +181,7 @@ func (t *Tasks) familyOf(ctx context.Context, c task.Command) (*folder, error) {
 			return t.folder(ctx, familyStreams+lines[0].Top)
 		}
 	}
-	return &folder{feed: newFeed(familyStreams+string(c.Of()), t.hall.epoch, 0), book: task.Book{}.Whole()}, nil // a new one is held once it is durable
+	return &folder{feed: newFeed(familyStreams+string(c.TaskID()), t.hall.epoch, 0), book: task.List{}.Unbounded()}, nil // a new one is held once it is durable
 }
 
 // folder gives a stream of tasks, from memory or the log.
@@ -189,7 +189,7 @@ func (t *Tasks) folder(ctx context.Context, name string) (*folder, error) {
 	if f, ok := t.folders[name]; ok {
 		return f, nil
 	}
-	saved, err := t.hall.opt.Log.Load(ctx, name, task.Reducer)
+	saved, err := t.hall.opt.Log.Load(ctx, name, task.ReducerVersion)
 	if err != nil {
 		return nil, err
 	}
@@ -201,7 +201,7 @@ func (t *Tasks) folder(ctx context.Context, name string) (*folder, error) {
 		f.feed.seq = s.Seq
 	}
 	if strings.HasPrefix(name, familyStreams) {
-		f.book = f.book.Whole()
+		f.book = f.book.Unbounded()
 	}
 	events := make([]task.Event, 0, len(saved.Entries))
 	for _, e := range saved.Entries {

@@ -68,8 +68,8 @@ func (t *Tasks) Board(ctx context.Context, who roster.PersonID, look Look) ([]ta
 	if look.Review {
 		since := t.hall.Now().Add(-lately)
 		all = slices.DeleteFunc(all, func(x task.Task) bool {
-			old := x.IsOver() && (x.State == task.Withdrawn || x.Since.Before(since))
-			return old || x.Whole != "" || !t.hall.public(ctx, x.Source, look.Kind)
+			old := x.IsFinished() && (x.State == task.Withdrawn || x.Since.Before(since))
+			return old || x.Parent != "" || !t.hall.public(ctx, x.Source, look.Kind)
 		})
 	}
 	return all, err
@@ -105,7 +105,7 @@ func TasksOf(lines []TaskLine) ([]task.Task, error) {
 		})
 	}
 	all.Wait()
-	slices.SortFunc(out, func(a, b task.Task) int { return cmp.Or(a.Given.Compare(b.Given), cmp.Compare(a.ID, b.ID)) })
+	slices.SortFunc(out, func(a, b task.Task) int { return cmp.Or(a.AssignedAt.Compare(b.AssignedAt), cmp.Compare(a.ID, b.ID)) })
 	return out, errors.Join(errs...)
 }
 

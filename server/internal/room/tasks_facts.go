@@ -17,31 +17,31 @@ import (
 // meeting of the room, or prepares meetings; and a meeting's secretary in the
 // names of those who chair it.
 func (h *Hall) taskActor(ctx context.Context, who roster.Person, c task.Command) (task.Actor, error) {
-	a := task.Actor{Person: who.ID, Desk: who.Desk, Gives: who.Desk}
-	give, ok := c.(task.Give)
+	a := task.Actor{Person: who.ID, Admin: who.Admin, MayAssign: who.Admin}
+	give, ok := c.(task.Assign)
 	if !ok {
 		return a, nil
 	}
 	h.mu.Lock()
 	for _, s := range h.summaries {
 		mine := s.body.People[string(who.ID)]
-		a.Gives = a.Gives || slices.Contains(mine, string(meeting.Chair))
+		a.MayAssign = a.MayAssign || slices.Contains(mine, string(meeting.Chair))
 		if !slices.Contains(mine, string(meeting.Secretary)) {
 			continue
 		}
 		for other, functions := range s.body.People {
 			if slices.Contains(functions, string(meeting.Chair)) {
-				a.Names = append(a.Names, roster.PersonID(other))
+				a.MayAssignFor = append(a.MayAssignFor, roster.PersonID(other))
 			}
 		}
 	}
 	h.mu.Unlock()
 	giver := who.ID
-	if !give.Giver.IsZero() {
-		giver = give.Giver.Person
+	if !give.Assigner.IsZero() {
+		giver = give.Assigner.Person
 	}
 	open, err := h.opt.Log.Tasks(ctx, TaskFilter{Giver: string(giver), Open: true})
-	a.Open = len(open)
+	a.OpenTasks = len(open)
 	return a, err
 }
 
@@ -51,18 +51,18 @@ func (h *Hall) taskActor(ctx context.Context, who roster.Person, c task.Command)
 func (h *Hall) taskFacts(ctx context.Context, who roster.Person, c task.Command) (task.Command, error) {
 	var err error
 	switch c := c.(type) {
-	case task.Give:
-		if c.Giver.IsZero() {
-			c.Giver.Person = who.ID
+	case task.Assign:
+		if c.Assigner.IsZero() {
+			c.Assigner.Person = who.ID
 		}
-		if err = h.nameParties("people", &c.Giver, &c.Lead); err == nil {
+		if err = h.nameParties("people", &c.Assigner, &c.Assignee); err == nil {
 			c.Helpers, err = h.nameHelpers(c.Helpers)
 		}
 		if err == nil {
 			err = h.seesSource(ctx, who.ID, c.Source)
 		}
 		return c, err
-	case task.PassOn:
+	case task.Reassign:
 		err = h.nameParties("to", &c.To)
 		return c, err
 	case task.Amend:
@@ -81,7 +81,7 @@ func (h *Hall) taskFacts(ctx context.Context, who roster.Person, c task.Command)
 	case task.Answer:
 		c.Files, err = h.taskFiles(ctx, who.ID, c.Files)
 		return c, err
-	case task.HandIn:
+	case task.Submit:
 		c.Files, err = h.taskFiles(ctx, who.ID, c.Files)
 		return c, err
 	}
@@ -159,7 +159,7 @@ func (t *Tasks) left(who roster.PersonID) {
 		lines, err := t.hall.opt.Log.Tasks(context.Background(), TaskFilter{Person: string(who), Open: true})
 		for _, line := range lines {
 			if err == nil {
-				err = t.leave(task.Leave{On: task.On{Task: task.ID(line.Task)}, Person: who})
+				err = t.leave(task.RemovePerson{Ref: task.Ref{Task: task.ID(line.Task)}, Person: who})
 			}
 		}
 		if err != nil && !errors.Is(err, ErrClosed) {
@@ -177,7 +177,7 @@ func (t *Tasks) later(f func()) {
 	}
 }
 
-func (t *Tasks) leave(c task.Leave) error {
+func (t *Tasks) leave(c task.RemovePerson) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.closed {
@@ -216,8 +216,8 @@ func unaware(line TaskLine, who roster.PersonID) bool {
 	if err := json.Unmarshal(line.Body, &x); err != nil {
 		return false
 	}
-	counts := func(p task.Party) bool { return p.Person == who && p.Left.IsZero() }
-	return counts(x.Giver) || counts(x.Lead) || x.Helps(who) || x.Clerk == who
+	counts := func(p task.Party) bool { return p.Person == who && p.RemovedAt.IsZero() }
+	return counts(x.Assigner) || counts(x.Assignee) || x.IsHelper(who) || x.Clerk == who
 }
 
 // Open lists the tasks that are not over, without their steps.

@@ -13,7 +13,7 @@ import (
 type growth struct {
 	*folder
 	entries []Entry
-	next    task.Book // with them
+	next    task.List // with them
 }
 
 // growths are all that a command leads to.
@@ -35,7 +35,7 @@ func (all *growths) add(name, command string, e task.Event, after task.Task, ope
 		g = &growth{folder: f, next: f.book}
 		all.by[name], all.growths = g, append(all.growths, g)
 	}
-	e = g.next.Needs(e, after)
+	e = g.next.AdaptEvent(e, after)
 	body, err := task.EncodeBody(e.Body)
 	if err != nil {
 		return err
@@ -55,13 +55,13 @@ func (t *Tasks) grow(ctx context.Context, family *folder, command string, events
 	open := func(name string) (*folder, error) { return t.folder(ctx, name) }
 	lines := map[string]int{}
 	for _, e := range events {
-		before, _ := book.Task(e.Body.Of())
+		before, _ := book.Task(e.Body.TaskID())
 		book = task.Apply(book, e)
-		after, _ := book.Task(e.Body.Of())
+		after, _ := book.Task(e.Body.TaskID())
 		if err := all.add(family.feed.name, command, e, after, its); err != nil {
 			return all, err
 		}
-		for _, c := range task.Copies(before, after, e) {
+		for _, c := range task.FanOut(before, after, e) {
 			if err := all.add(protocol.TasksStream(string(c.To)), command, c.Event, after, open); err != nil {
 				return all, err
 			}
@@ -87,7 +87,7 @@ func (t *Tasks) grow(ctx context.Context, family *folder, command string, events
 func lineOf(x task.Task) (TaskLine, error) {
 	x.Steps, x.Result = nil, task.Step{ID: x.Result.ID, Kind: x.Result.Kind, By: x.Result.By, At: x.Result.At}
 	line := TaskLine{
-		Task: string(x.ID), Top: string(x.Top), Giver: string(x.Giver.Person), Meeting: x.Source.Meeting, Due: x.Due, Over: x.IsOver(), Changed: x.Moved,
+		Task: string(x.ID), Top: string(x.Root), Giver: string(x.Assigner.Person), Meeting: x.Source.Meeting, Due: x.Due, Over: x.IsFinished(), Changed: x.UpdatedAt,
 	}
 	if line.Top == "" {
 		line.Top = line.Task
@@ -149,7 +149,7 @@ func (t *Tasks) speak(f *feed, e Entry) {
 func (t *Tasks) save(ctx context.Context, f *folder) {
 	state, err := f.book.Snapshot()
 	if err == nil {
-		err = t.hall.opt.Log.SaveSnapshots(ctx, f.feed.name, task.Reducer, []Snapshot{{Stream: f.feed.name, Seq: f.feed.seq, State: state}})
+		err = t.hall.opt.Log.SaveSnapshots(ctx, f.feed.name, task.ReducerVersion, []Snapshot{{Stream: f.feed.name, Seq: f.feed.seq, State: state}})
 	}
 	if err != nil {
 		slog.Warn("snapshot not kept", "owner", f.feed.name, "err", err) // the log has all of it

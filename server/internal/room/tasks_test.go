@@ -13,7 +13,7 @@ import (
 	"phonghop/shared/task"
 )
 
-var t1 = task.On{Task: "t1"}
+var t1 = task.Ref{Task: "t1"}
 
 // assign gives a command on a task, and says how it was answered.
 func (p *place) assign(key room.Key, c task.Command) room.Result {
@@ -34,12 +34,12 @@ func (p *place) assigns(who string, all ...task.Command) {
 	}
 }
 
-func give(lead roster.PersonID) task.Give {
-	return task.Give{On: t1, What: "Trình phương án", Giver: task.Party{Person: "head"}, Lead: task.Party{Person: lead, Name: "Ai đó"}, Source: task.Source{Meeting: "m1", Item: "i1"}}
+func give(lead roster.PersonID) task.Assign {
+	return task.Assign{Ref: t1, Description: "Trình phương án", Assigner: task.Party{Person: "head"}, Assignee: task.Party{Person: lead, Name: "Ai đó"}, Source: task.Source{Meeting: "m1", Item: "i1"}}
 }
 
 // tasksOf are the tasks as a device that comes new gets them.
-func (p *place) tasksOf(who string) task.Book {
+func (p *place) tasksOf(who string) task.List {
 	p.t.Helper()
 	r := p.joins(who, protocol.TasksStream(who))
 	all := r.take(p.t)
@@ -69,8 +69,8 @@ func TestATaskReachesWhoDoesIt(t *testing.T) { // [Z1] [Z3]
 			t.Errorf("given by %q for %q", told[0].By, told[0].For)
 		}
 		must(t, p.hall.Unsubscribe(context.Background(), member, "tasks/member"))
-		p.assigns("member", task.Accept{On: t1}, task.HandIn{On: t1, Words: task.Words{Step: "s1", Text: "Xong"}})
-		p.assigns("head", task.Confirm{On: t1, Result: "s1"})
+		p.assigns("member", task.Accept{Ref: t1}, task.Submit{Ref: t1, Message: task.Message{Step: "s1", Text: "Xong"}})
+		p.assigns("head", task.Confirm{Ref: t1, Result: "s1"})
 		expect(t, "away", member.take(t))
 		at := protocol.Position{Stream: "tasks/member", Epoch: p.hall.Epoch().Name(), Seq: 1}
 		p.subscribe(member, at)
@@ -79,7 +79,7 @@ func TestATaskReachesWhoDoesIt(t *testing.T) { // [Z1] [Z3]
 			t.Errorf("back again: %+v", missed)
 		}
 		got, _ := p.tasksOf("member").Task("t1")
-		if got.State != task.Confirmed || got.Lead.Name != "Ủy viên" || got.Giver.Name != "Chủ tịch" {
+		if got.State != task.Confirmed || got.Assignee.Name != "Ủy viên" || got.Assigner.Name != "Chủ tịch" {
 			t.Errorf("he has %+v", got)
 		}
 	})
@@ -90,27 +90,27 @@ func TestATaskIsDoneOnce(t *testing.T) { // [C4] [C5] [C6]
 		p.opened()
 		p.assigns("clerk", give("member"))
 		key := p.key("member")
-		report := task.Report{On: t1, Words: task.Words{Step: "s1", Text: "Đang làm"}}
+		report := task.Report{Ref: t1, Message: task.Message{Step: "s1", Text: "Đang làm"}}
 		p.log.FailNext(room.ErrFull)
 		if r := p.assign(key, report); r.Code != protocol.CodeStorageFull {
 			t.Errorf("on a full disk: %+v", r)
 		}
 		first := p.assign(key, report)
 		refused := p.key("guest")
-		if r := p.assign(refused, task.Accept{On: t1}); r.Code != protocol.CodeNotFound {
+		if r := p.assign(refused, task.Accept{Ref: t1}); r.Code != protocol.CodeNotFound {
 			t.Errorf("not his: %+v", r)
 		}
 		for name, restart := range map[string]func(){"at once": func() {}, "after a restart": p.reopen, "after a crash": p.crash} {
 			restart()
 			same(t, name, p.assign(key, report), first)
-			if r := p.assign(refused, task.Accept{On: t1}); r.Code != protocol.CodeNotFound {
+			if r := p.assign(refused, task.Accept{Ref: t1}); r.Code != protocol.CodeNotFound {
 				t.Errorf("%s: %+v", name, r)
 			}
 			if got, _ := p.tasksOf("member").Task("t1"); len(got.Steps) != 2 || got.State != task.Accepted {
 				t.Errorf("%s: %+v", name, got)
 			}
 		}
-		early := room.TaskCommand{Key: p.key("member"), Wish: task.Accept{On: t1}, After: "unheard"}
+		early := room.TaskCommand{Key: p.key("member"), Wish: task.Accept{Ref: t1}, After: "unheard"}
 		if r, err := p.hall.Tasks().Do(context.Background(), early); err != nil || r.Code != protocol.CodeUnavailable {
 			t.Errorf("it has overtaken another: %+v, %v", r, err)
 		}
@@ -122,10 +122,10 @@ func TestFactsOfTasks(t *testing.T) { // [C7] [Z2]
 	inRoom(t, func(t *testing.T, p *place) {
 		p.opened()
 		file := func(c string) task.Command {
-			return task.Report{On: t1, Words: task.Words{Step: "s1", Files: []task.File{{Hash: hash(c), Name: "a.pdf", Pages: 77}}}}
+			return task.Report{Ref: t1, Message: task.Message{Step: "s1", Files: []task.File{{Hash: hash(c), Name: "a.pdf", Pages: 77}}}}
 		}
 		hidden, own, nobody, screen := give("member"), give("member"), give("nobody"), give("wall")
-		hidden.Source.Item, own.Giver = "i2", task.Party{}
+		hidden.Source.Item, own.Assigner = "i2", task.Party{}
 		for name, c := range map[string]struct {
 			who  string
 			wish task.Command
@@ -138,8 +138,8 @@ func TestFactsOfTasks(t *testing.T) { // [C7] [Z2]
 			"a big screen":                  {"clerk", screen, "not_found"},
 			"somebody who is not a person":  {"nobody", own, "not_allowed"},
 			"a meeting that he is not in":   {"outsider", give("guest"), "not_allowed"},
-			"a task that is not there":      {"head", task.Withdraw{On: t1, Text: "Thôi"}, "not_found"},
-			"what only the server can know": {"head", task.Leave{On: t1, Person: "member"}, "not_found"},
+			"a task that is not there":      {"head", task.Withdraw{Ref: t1, Text: "Thôi"}, "not_found"},
+			"what only the server can know": {"head", task.RemovePerson{Ref: t1, Person: "member"}, "not_found"},
 		} {
 			if r := p.assign(p.key(c.who), c.wish); r.Code != c.code {
 				t.Errorf("%s: %+v, want %s", name, r, c.code)
@@ -163,11 +163,11 @@ func TestWhoLeavesTheRoomLeavesHisTasks(t *testing.T) { // [Z4]
 		p.assigns("clerk", give("member"))
 		must(t, p.hall.Lobby().Do(context.Background(), owner, removed("member")))
 		synctest.Wait()
-		if got, _ := p.tasksOf("head").Task("t1"); got.Lead.Left.IsZero() {
-			t.Errorf("nobody knows that he is gone: %+v", got.Lead)
+		if got, _ := p.tasksOf("head").Task("t1"); got.Assignee.RemovedAt.IsZero() {
+			t.Errorf("nobody knows that he is gone: %+v", got.Assignee)
 		}
 		// The server was killed before the tasks knew.
-		p.assigns("head", task.PassOn{On: t1, To: task.Party{Person: "guest"}})
+		p.assigns("head", task.Reassign{Ref: t1, To: task.Party{Person: "guest"}})
 		body, err := roster.EncodeEvent(roster.PersonRemoved{Person: "guest"})
 		must(t, err)
 		saved, err := p.log.Load(context.Background(), "room", 0)
@@ -177,8 +177,8 @@ func TestWhoLeavesTheRoomLeavesHisTasks(t *testing.T) { // [Z4]
 		p.open()
 		synctest.Wait()
 		got, _ := p.tasksOf("head").Task("t1")
-		if got.Lead.Person != "guest" || got.Lead.Left.IsZero() {
-			t.Errorf("after the next start: %+v", got.Lead)
+		if got.Assignee.Person != "guest" || got.Assignee.RemovedAt.IsZero() {
+			t.Errorf("after the next start: %+v", got.Assignee)
 		}
 	})
 }
@@ -190,7 +190,7 @@ func TestManyStepsAreReadAgain(t *testing.T) {
 		p.assigns("clerk", give("member"))
 		for n := range 350 {
 			time.Sleep(time.Minute)
-			p.assigns("head", task.Amend{On: t1, What: "Việc " + string(rune('a'+n%20))})
+			p.assigns("head", task.Amend{Ref: t1, Description: "Việc " + string(rune('a'+n%20))})
 		}
 		want, err := json.Marshal(p.tasksOf("member").All())
 		must(t, err)
@@ -198,10 +198,10 @@ func TestManyStepsAreReadAgain(t *testing.T) {
 		if got, err := json.Marshal(p.tasksOf("member").All()); err != nil || string(got) != string(want) {
 			t.Errorf("after a crash\n%s\nwant\n%s", got, want)
 		}
-		part := task.Give{On: task.On{Task: "t2"}, What: "Một phần", Lead: task.Party{Person: "guest"}, Whole: "t1"}
+		part := task.Assign{Ref: task.Ref{Task: "t2"}, Description: "Một phần", Assignee: task.Party{Person: "guest"}, Parent: "t1"}
 		p.assigns("member", part)
 		p.crash()
-		p.assigns("head", task.Withdraw{On: t1, Text: "Thôi"})
+		p.assigns("head", task.Withdraw{Ref: t1, Text: "Thôi"})
 		if got, _ := p.tasksOf("guest").Task("t2"); got.State != task.Withdrawn {
 			t.Errorf("a part has outlived its whole: %+v", got)
 		}

@@ -21,7 +21,7 @@ type Box interface {
 	// Key returns the vote's public key, making its box the first time.
 	Key(ctx context.Context, vote string) ([]byte, error)
 	// Seal ends a vote and returns its ballots. Again, it returns the same.
-	Seal(ctx context.Context, vote string) ([]poll.Listed, error)
+	Seal(ctx context.Context, vote string) ([]poll.ListedBallot, error)
 	// Count counts the ballots of a vote.
 	Count(ctx context.Context, vote string) (int, error)
 	// Discard forgets a vote. Again, it does nothing.
@@ -94,7 +94,7 @@ func (t *teller) stop() {
 func forTeller(b meeting.Body) bool {
 	switch b.(type) {
 	case meeting.SittingStarted, meeting.ChairPassed, meeting.ActingEnded, // who runs it is looked at too
-		meeting.VoteOpened, meeting.VoteExtended, meeting.VoteHeld, meeting.VoteClosed, meeting.VoteTallied, meeting.VoteCancelled:
+		meeting.VoteOpened, meeting.VoteExtended, meeting.VoteHeldOpen, meeting.VoteClosed, meeting.VoteTallied, meeting.VoteCancelled:
 		return true
 	}
 	return false
@@ -124,14 +124,14 @@ func (l *Live) tend() {
 	for item, c := range l.state.Contents {
 		for _, v := range c.Votes {
 			switch {
-			case v.State == meeting.Polling && !v.Deadline.IsZero() && len(v.Held) == 0:
+			case v.State == meeting.Polling && !v.Deadline.IsZero() && len(v.OfflineVoters) == 0:
 				if left := v.Deadline.Sub(now); left > 0 {
 					soon(left)
 					continue
 				}
 				l.serve("end", item, v, meeting.EndVote{Item: item, Vote: v.ID, CutOff: l.cutOff(item, v)})
 				tried = true
-			case v.State == meeting.Polled && v.Plan.Poll.Mode == poll.Secret:
+			case v.State == meeting.PollClosed && v.Plan.Poll.Mode == poll.Secret:
 				soon(l.count(item, v))
 			case v.State == meeting.Cancelled && v.Key != "":
 				l.discard(item, v)
@@ -154,7 +154,7 @@ func (l *Live) here(item meeting.ItemID) map[meeting.PersonID]bool {
 	here := map[meeting.PersonID]bool{}
 	if f, ok := l.feeds[protocol.ItemStream(l.id, string(item))]; ok {
 		for r := range f.readers.all() {
-			if who := meeting.PersonID(r.Person()); !l.state.IsScreen(who) {
+			if who := meeting.PersonID(r.Person()); !l.state.IsProjector(who) {
 				here[who] = true
 			}
 		}
@@ -165,7 +165,7 @@ func (l *Live) here(item meeting.ItemID) map[meeting.PersonID]bool {
 // cutOff lists the voters who are waited for and have no connection.
 func (l *Live) cutOff(item meeting.ItemID, v meeting.Voting) (out []meeting.PersonID) {
 	here := l.here(item)
-	for _, who := range v.Waiting() {
+	for _, who := range v.PendingVoters() {
 		if !here[who] {
 			out = append(out, who)
 		}
@@ -216,8 +216,8 @@ func (l *Live) count(item meeting.ItemID, v meeting.Voting) time.Duration {
 	}
 	waits := time.Since(since) < ballotsWithin
 	l.atBox(name, func(ctx context.Context) request {
-		if waits && v.Taken.Len() > 0 {
-			if n, err := l.opt.Box.Count(ctx, name); err != nil || n < v.Taken.Len() {
+		if waits && v.Voted.Len() > 0 {
+			if n, err := l.opt.Box.Count(ctx, name); err != nil || n < v.Voted.Len() {
 				return question(func() {})
 			}
 		}
@@ -266,8 +266,8 @@ func (l *Live) failed(what, name string, err error) {
 func due(s meeting.State) bool {
 	for _, c := range s.Contents {
 		for _, v := range c.Votes {
-			if v.State == meeting.Polling && !v.Deadline.IsZero() && len(v.Held) == 0 ||
-				v.State == meeting.Polled && v.Plan.Poll.Mode == poll.Secret {
+			if v.State == meeting.Polling && !v.Deadline.IsZero() && len(v.OfflineVoters) == 0 ||
+				v.State == meeting.PollClosed && v.Plan.Poll.Mode == poll.Secret {
 				return true
 			}
 		}
@@ -313,11 +313,11 @@ func sight(s meeting.State, who meeting.PersonID, item meeting.ItemID, vote meet
 	if !s.MaySee(who, item) {
 		return out, false
 	}
-	if out.Voting, ok = s.Contents[item].Voting(vote); !ok {
+	if out.Voting, ok = s.Contents[item].FindVote(vote); !ok {
 		return out, false
 	}
 	out.MayVote = s.MayVote(who, item, out.Voting)
-	out.Runs = s.MayChair(who) || out.Voting.Plan.Ahead && s.People[who].Has(meeting.Secretary)
+	out.Runs = s.MayChair(who) || out.Voting.Plan.InAdvance && s.People[who].Has(meeting.Secretary)
 	if b, voted := s.Choice(item, vote, who); voted {
 		out.Mine = &b
 	}
@@ -328,7 +328,7 @@ func sight(s meeting.State, who meeting.PersonID, item meeting.ItemID, vote meet
 		out.Result, out.Digest = &r, out.Voting.Digest
 	case out.Voting.State == meeting.Tallied && out.Runs:
 		out.Result, out.Digest = &kept.Result, kept.Digest
-		if out.Voting.Plan.Ahead && out.Voting.Plan.Poll.Mode == poll.After {
+		if out.Voting.Plan.InAdvance && out.Voting.Plan.Poll.Mode == poll.NamedAfterResult {
 			out.Voting.Choices = kept.Choices // the opinions are summed up from their words
 		}
 	}
@@ -343,17 +343,17 @@ func (h *Hall) BallotIn(ctx context.Context, id, item, vote string) error {
 
 func (h *Hall) ballotIn(ctx context.Context, l *Live, item, vote string) error {
 	var v meeting.Voting
-	err := l.ask(ctx, func() { v, _ = l.state.Contents[meeting.ItemID(item)].Voting(meeting.VoteID(vote)) })
-	if err != nil || v.State != meeting.Polling || !v.Plan.AutoClose || len(v.Waiting()) > 0 {
+	err := l.ask(ctx, func() { v, _ = l.state.Contents[meeting.ItemID(item)].FindVote(meeting.VoteID(vote)) })
+	if err != nil || v.State != meeting.Polling || !v.Plan.AutoClose || len(v.PendingVoters()) > 0 {
 		return err
 	}
 	n, err := h.opt.Box.Count(ctx, VoteName(l.id, meeting.ItemID(item), v.ID))
-	if err != nil || n < v.Taken.Len() {
+	if err != nil || n < v.Voted.Len() {
 		return err
 	}
 	return l.send(ctx, question(func() {
-		now, _ := l.state.Contents[meeting.ItemID(item)].Voting(v.ID)
-		if now.Taken.Len() != v.Taken.Len() || len(now.Waiting()) > 0 {
+		now, _ := l.state.Contents[meeting.ItemID(item)].FindVote(v.ID)
+		if now.Voted.Len() != v.Voted.Len() || len(now.PendingVoters()) > 0 {
 			return // somebody was let in meanwhile: his ballot closes the vote
 		}
 		l.serve("full", meeting.ItemID(item), v, meeting.EndVote{Item: meeting.ItemID(item), Vote: v.ID, Full: true})
@@ -367,7 +367,7 @@ func (l *Live) withoutKey(c meeting.Command) *meeting.Refusal {
 	if !ok || open.Key != "" {
 		return nil
 	}
-	v, ok := l.batch.state.Contents[open.Item].Voting(open.Vote)
+	v, ok := l.batch.state.Contents[open.Item].FindVote(open.Vote)
 	if !ok || v.Plan.Poll.Mode != poll.Secret || v.State != meeting.Prepared && v.State != meeting.Posed {
 		return nil
 	}

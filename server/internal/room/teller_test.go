@@ -18,7 +18,7 @@ import (
 // box is a ballot box that a test fills, and that fails when it is told to.
 type box struct {
 	mu        sync.Mutex
-	ballots   []poll.Listed
+	ballots   []poll.ListedBallot
 	sealed    int
 	discarded []string
 	broken    bool
@@ -27,7 +27,7 @@ type box struct {
 
 var errBroken = errors.New("the box is broken")
 
-func (b *box) put(all ...poll.Listed) {
+func (b *box) put(all ...poll.ListedBallot) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.ballots = append(b.ballots, all...)
@@ -43,7 +43,7 @@ func (b *box) Key(_ context.Context, vote string) ([]byte, error) {
 	return []byte("key of " + vote), nil
 }
 
-func (b *box) Seal(ctx context.Context, _ string) ([]poll.Listed, error) {
+func (b *box) Seal(ctx context.Context, _ string) ([]poll.ListedBallot, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if err := ctx.Err(); err != nil || b.broken {
@@ -76,15 +76,15 @@ func (b *box) Discard(_ context.Context, vote string) error {
 	return nil
 }
 
-func listed(token byte, mark int) poll.Listed {
-	return poll.Listed{Token: [32]byte{token}, Marks: []int{mark}}
+func listed(token byte, mark int) poll.ListedBallot {
+	return poll.ListedBallot{Token: [32]byte{token}, Marks: []int{mark}}
 }
 
 // ask prepares and opens the vote v1 of i1, of the members head, deputy and
 // member.
 func (p *place) ask(mode poll.Mode, change func(*meeting.VotePlan)) {
 	p.t.Helper()
-	rule, _ := poll.Set(poll.SetCommittee)
+	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members,
 		Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}
 	if change != nil {
@@ -114,7 +114,7 @@ func TestVoteEndsByItself(t *testing.T) {
 	inRoom(t, func(t *testing.T, p *place) {
 		p.opened()
 		r := p.joins("member", "item/m1/i1")
-		p.ask(poll.After, minute)
+		p.ask(poll.NamedAfterResult, minute)
 		p.cast("member", 0)
 		time.Sleep(59 * time.Second)
 		synctest.Wait()
@@ -124,7 +124,7 @@ func TestVoteEndsByItself(t *testing.T) {
 		time.Sleep(time.Second)
 		synctest.Wait()
 		s := p.sight("head")
-		if s.Voting.State != meeting.Tallied || s.Voting.Cause != meeting.ByTime || s.Result == nil || s.Result.For != 1 {
+		if s.Voting.State != meeting.Tallied || s.Voting.Cause != meeting.ClosedByDeadline || s.Result == nil || s.Result.For != 1 {
 			t.Errorf("%+v", s)
 		}
 		if s := p.sight("member"); s.Result != nil || s.Mine == nil || s.Mine.Marks[0] != 0 {
@@ -152,7 +152,7 @@ func TestVoteEndsAfterARestart(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			inRoom(t, func(t *testing.T, p *place) {
 				p.opened()
-				p.ask(poll.Live, minute)
+				p.ask(poll.NamedLive, minute)
 				p.cast("head", 0)
 				p.hall.Close()
 				time.Sleep(away)
@@ -175,7 +175,7 @@ func TestVoteEndsAfterARestart(t *testing.T) {
 				if p.log.Appends() == before {
 					t.Fatal("nothing ended it")
 				}
-				if s := p.sight("head"); s.Voting.Cause != meeting.ByTime || s.Result == nil {
+				if s := p.sight("head"); s.Voting.Cause != meeting.ClosedByDeadline || s.Result == nil {
 					t.Errorf("%+v", s.Voting)
 				}
 			})
@@ -186,7 +186,7 @@ func TestVoteEndsAfterARestart(t *testing.T) {
 func TestExtendedVoteEndsLater(t *testing.T) {
 	inRoom(t, func(t *testing.T, p *place) {
 		p.opened()
-		p.ask(poll.Live, minute)
+		p.ask(poll.NamedLive, minute)
 		p.must("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1", Until: time.Now().Add(2 * time.Minute)})
 		time.Sleep(119 * time.Second)
 		synctest.Wait()
@@ -210,14 +210,14 @@ func TestVoteWaitsForThoseCutOff(t *testing.T) {
 		p.joins("head", "item/m1/i1")
 		deputy := p.joins("deputy", "item/m1/i1")
 		p.joins("member", "item/m1/i1")
-		p.ask(poll.Live, func(plan *meeting.VotePlan) { plan.Seconds, plan.Hold = 60, true })
+		p.ask(poll.NamedLive, func(plan *meeting.VotePlan) { plan.Seconds, plan.WaitForOffline = 60, true })
 		p.cast("head", 0)
 		p.hall.Leave(deputy)
 		time.Sleep(time.Hour)
 		synctest.Wait()
 		s := p.sight("head")
-		if s.Voting.State != meeting.Polling || !slices.Equal(s.Voting.Held, []meeting.PersonID{"deputy"}) {
-			t.Fatalf("%s, held for %v", s.Voting.State, s.Voting.Held)
+		if s.Voting.State != meeting.Polling || !slices.Equal(s.Voting.OfflineVoters, []meeting.PersonID{"deputy"}) {
+			t.Fatalf("%s, held for %v", s.Voting.State, s.Voting.OfflineVoters)
 		}
 		p.joins("deputy", "item/m1/i1")
 		p.must("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1", Until: time.Now().Add(time.Minute)})
@@ -233,7 +233,7 @@ func TestVoteWaitsForThoseCutOff(t *testing.T) {
 func TestVoteEndsWhenTheDiskTakesIt(t *testing.T) {
 	inRoom(t, func(t *testing.T, p *place) {
 		p.opened()
-		p.ask(poll.Live, minute)
+		p.ask(poll.NamedLive, minute)
 		for range 3 {
 			p.log.FailNext(room.ErrFull)
 		}
@@ -264,7 +264,7 @@ func TestSecretVoteIsCounted(t *testing.T) {
 		p.box.fail(true)
 		p.must("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 		synctest.Wait()
-		if s := p.sight("head"); s.Voting.State != meeting.Polled {
+		if s := p.sight("head"); s.Voting.State != meeting.PollClosed {
 			t.Fatalf("%s of a broken box", s.Voting.State)
 		}
 		p.crash() // it goes on after a restart
@@ -272,10 +272,10 @@ func TestSecretVoteIsCounted(t *testing.T) {
 		time.Sleep(30 * time.Second) // one ballot never comes
 		synctest.Wait()
 		s := p.sight("head")
-		if s.Voting.State != meeting.Tallied || s.Result.Cast != 2 || s.Result.Silent != 1 || s.Result.Reason != poll.EqualSecret {
+		if s.Voting.State != meeting.Tallied || s.Result.Cast != 2 || s.Result.Silent != 1 || s.Result.Reason != poll.TiedSecret {
 			t.Fatalf("%s %+v", s.Voting.State, s.Result)
 		}
-		if want := poll.Digest("m1/i1/v1", []poll.Listed{listed(3, 1), listed(7, 0)}); s.Digest != want {
+		if want := poll.Digest("m1/i1/v1", []poll.ListedBallot{listed(3, 1), listed(7, 0)}); s.Digest != want {
 			t.Errorf("digest %s, want %s", s.Digest, want)
 		}
 		for stream, v := range p.view("head", "m1") {
@@ -295,14 +295,14 @@ func TestSecretVoteIsCounted(t *testing.T) {
 func TestVotesOfSimilarNamesAreAllCounted(t *testing.T) {
 	inRoom(t, func(t *testing.T, p *place) {
 		p.opened()
-		rule, _ := poll.Set(poll.SetCommittee)
+		rule, _ := poll.BuiltinRule(poll.SetCommittee)
 		plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members,
 			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}
 		for _, at := range []struct {
 			item meeting.ItemID
 			vote meeting.VoteID
 		}{{"a", "b-c"}, {"a-b", "c"}} {
-			p.must("desk", "m1", meeting.AddItem{ID: at.item, Type: meeting.Settle, Brief: meeting.Brief{Title: string(at.item)}})
+			p.must("desk", "m1", meeting.AddItem{ID: at.item, Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: string(at.item)}})
 			p.must("desk", "m1", meeting.PrepareVote{Item: at.item, Vote: at.vote, Plan: plan})
 			p.must("head", "m1", meeting.SetItemState{Item: at.item, To: meeting.Running})
 			p.must("head", "m1", meeting.OpenVote{Item: at.item, Vote: at.vote})
@@ -338,7 +338,7 @@ func TestBallotsOnTheirWayAreWaitedFor(t *testing.T) { // [Q9]
 				p.box.put(listed(2, 0))
 				time.Sleep(2 * time.Second)
 				synctest.Wait()
-				if s := p.sight("head"); s.Voting.State != meeting.Polled {
+				if s := p.sight("head"); s.Voting.State != meeting.PollClosed {
 					t.Fatalf("%s with a ballot on its way", s.Voting.State)
 				}
 				p.box.put(listed(3, 0))
@@ -372,7 +372,7 @@ func TestSecretVoteClosesWithItsLastBallot(t *testing.T) {
 			t.Fatalf("%s with a ballot on its way", s.Voting.State)
 		}
 		come(3)
-		if s := p.sight("head"); s.Voting.State != meeting.Tallied || s.Voting.Cause != meeting.ByAll || s.Result.For != 3 {
+		if s := p.sight("head"); s.Voting.State != meeting.Tallied || s.Voting.Cause != meeting.ClosedAllVoted || s.Result.For != 3 {
 			t.Errorf("%s %+v", s.Voting.State, s.Result)
 		}
 	})
@@ -382,7 +382,7 @@ func TestSecretVoteClosesWithItsLastBallot(t *testing.T) {
 func TestVoteDoesNotCloseBeforeWhoCameLate(t *testing.T) {
 	inRoom(t, func(t *testing.T, p *place) {
 		p.opened()
-		p.ask(poll.Secret, func(plan *meeting.VotePlan) { plan.AutoClose, plan.Late = true, true })
+		p.ask(poll.Secret, func(plan *meeting.VotePlan) { plan.AutoClose, plan.AllowLate = true, true })
 		for _, who := range []string{"head", "deputy", "member"} {
 			p.must(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 		}
@@ -402,7 +402,7 @@ func TestVoteDoesNotCloseBeforeWhoCameLate(t *testing.T) {
 			}
 			synctest.Wait()
 		}
-		if s := p.sight("head"); s.Voting.Cause != meeting.ByAll || s.Result == nil || s.Result.For != 4 {
+		if s := p.sight("head"); s.Voting.Cause != meeting.ClosedAllVoted || s.Result == nil || s.Result.For != 4 {
 			t.Errorf("%s %+v", s.Voting.State, s.Result)
 		}
 	})
@@ -429,7 +429,7 @@ func TestBallotsOfACancelledVoteAreDestroyed(t *testing.T) {
 func TestSealedStreamCannotBeAskedFor(t *testing.T) {
 	inRoom(t, func(t *testing.T, p *place) {
 		p.opened()
-		p.ask(poll.After, nil)
+		p.ask(poll.NamedAfterResult, nil)
 		p.cast("member", 1)
 		r := p.joins("head", "sealed/m1/i1", "item/sealed/m1", "sealed/m1")
 		for _, m := range r.take(t) {
@@ -446,7 +446,7 @@ func TestSealedStreamCannotBeAskedFor(t *testing.T) {
 func TestVoteIsForItsAudience(t *testing.T) {
 	inRoom(t, func(t *testing.T, p *place) {
 		p.opened()
-		p.ask(poll.Live, nil)
+		p.ask(poll.NamedLive, nil)
 		for who, want := range map[string]bool{"head": true, "guest": true, "outsider": false, "nobody": false} {
 			if _, ok, err := p.hall.Vote(context.Background(), who, "m1", "i1", "v1"); ok != want || err != nil {
 				t.Errorf("%s: %v, %v", who, ok, err)
@@ -469,7 +469,7 @@ func TestOpenAndCloseAtOnce(t *testing.T) {
 	for range 20 {
 		inRoom(t, func(t *testing.T, p *place) {
 			p.opened()
-			p.ask(poll.After, nil)
+			p.ask(poll.NamedAfterResult, nil)
 			var wait []<-chan room.Result
 			for _, who := range []string{"head", "deputy", "member"} {
 				wait = append(wait, p.send(p.key(who), "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}))

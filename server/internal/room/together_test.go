@@ -128,7 +128,7 @@ func (s *seat) effects(e replica.Effects) {
 	if s.conn != nil {
 		s.serve(e.Send...)
 	}
-	s.later = s.later || e.Later != ""
+	s.later = s.later || e.RetryCode != ""
 	for _, id := range e.Done {
 		s.answered(id, "done")
 	}
@@ -140,7 +140,7 @@ func (s *seat) effects(e replica.Effects) {
 // again gives what was put off once more.
 func (s *seat) again() {
 	s.later = false
-	s.effects(s.replica.Again())
+	s.effects(s.replica.Retry())
 }
 
 func (s *seat) answered(id, how string) {
@@ -279,7 +279,7 @@ func (s *seat) compare(id string) {
 	}
 	confirmed, _ := s.replica.Confirmed(id)
 	predicted, _ := s.replica.Meeting(id)
-	held := len(confirmed.Contents) + len(confirmed.Desks) + len(confirmed.Boxes)
+	held := len(confirmed.Contents) + len(confirmed.Secretariat) + len(confirmed.Inboxes)
 	if confirmed.Exists() {
 		held++
 	}
@@ -294,11 +294,11 @@ func (s *seat) compare(id string) {
 		for _, state := range []meeting.State{confirmed, predicted} {
 			data, err := state.Snapshot()
 			if name.Person != "" {
-				data, err = state.BoxSnapshot(meeting.PersonID(name.Person))
+				data, err = state.InboxSnapshot(meeting.PersonID(name.Person))
 			} else if name.Absence {
 				data, err = state.AbsenceSnapshot()
 			} else if name.Desk {
-				data, err = state.DeskSnapshot(meeting.ItemID(name.Item))
+				data, err = state.SecretariatSnapshot(meeting.ItemID(name.Item))
 			} else if name.Item != "" {
 				data, err = state.ItemSnapshot(meeting.ItemID(name.Item))
 			}

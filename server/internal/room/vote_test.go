@@ -15,9 +15,9 @@ func TestNobodyReadsWhatIsSealed(t *testing.T) {
 		p.opened()
 		r := p.joins("head", "meeting/m1", "item/m1/i1")
 		plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members, Poll: poll.Poll{
-			Method: poll.Approve, Mode: poll.After, Rule: poll.Rule{Set: "own", Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}},
-			Options: []poll.Option{{Key: "agree", Side: poll.For}, {Key: "disagree", Side: poll.Against}},
-			Remarks: true,
+			Method: poll.Approve, Mode: poll.NamedAfterResult, Rule: poll.Rule{Set: "own", Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}},
+			Options:      []poll.Option{{Key: "agree", Side: poll.For}, {Key: "disagree", Side: poll.Against}},
+			AllowRemarks: true,
 		}}
 		p.must("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
 		p.must("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})

@@ -14,7 +14,7 @@ type VoteSheet struct {
 	Sight
 	// Record is what was so when the vote was counted; before that, what is so
 	// now.
-	meeting.Record
+	meeting.VoteRecord
 	// People has those of the record as it has them, and the others.
 	People map[meeting.PersonID]meeting.Participant
 	// Times is when each opinion was given that this person may know of.
@@ -34,13 +34,13 @@ func (h *Hall) VoteSheet(ctx context.Context, person, id, item, vote string) (s 
 			return
 		}
 		record := l.state.RecordOf(at, out.Voting)
-		if kept := l.state.Sealed[at].Votes[out.Voting.ID].Record; kept.Title != "" && out.Voting.Counted() {
+		if kept := l.state.Sealed[at].Votes[out.Voting.ID].Record; kept.Title != "" && out.Voting.HasResult() {
 			record = kept
 		}
 		if record.Room == "" {
 			record.Room = room
 		}
-		out.Record, out.People = record, map[meeting.PersonID]meeting.Participant{}
+		out.VoteRecord, out.People = record, map[meeting.PersonID]meeting.Participant{}
 		maps.Copy(out.People, l.state.Former)
 		maps.Copy(out.People, l.state.People) // who may still be let in has a form, too
 		for _, p := range record.People {
@@ -56,10 +56,10 @@ func (h *Hall) VoteSheet(ctx context.Context, person, id, item, vote string) (s 
 
 // timesFor are the times of the ballots that a person may know: his own, and
 // all of them together with the choices.
-func timesFor(all meeting.ByPerson[time.Time], person meeting.PersonID, s Sight) map[meeting.PersonID]time.Time {
+func timesFor(all meeting.PersonMap[time.Time], person meeting.PersonID, s Sight) map[meeting.PersonID]time.Time {
 	out := map[meeting.PersonID]time.Time{}
 	for who, at := range all.All() {
-		if _, known := s.Voting.Choices.Of(who); known || who == person {
+		if _, known := s.Voting.Choices.Get(who); known || who == person {
 			out[who] = at
 		}
 	}

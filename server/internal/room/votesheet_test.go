@@ -18,7 +18,7 @@ import (
 func TestTimesOfBallotsAreToldWithTheChoices(t *testing.T) {
 	inRoom(t, func(t *testing.T, p *place) {
 		p.opened()
-		p.ask(poll.After, nil)
+		p.ask(poll.NamedAfterResult, nil)
 		p.cast("member", 0)
 		p.cast("deputy", 1)
 		told := func(when string, want map[string][]meeting.PersonID) {
@@ -50,13 +50,13 @@ func TestThePaperOfACountedVoteIsFinal(t *testing.T) {
 		p.opened()
 		name := func(to string) {
 			t.Helper()
-			if err := p.hall.Lobby().Do(context.Background(), roster.Actor{Owner: true}, roster.NameRoom{Name: to}); err != nil {
+			if err := p.hall.Lobby().Do(context.Background(), roster.Actor{Owner: true}, roster.SetRoomName{Name: to}); err != nil {
 				t.Fatal(err)
 			}
 		}
 		const before = "Ủy ban nhân dân thành phố Hải Lam"
 		name(before)
-		p.ask(poll.After, nil)
+		p.ask(poll.NamedAfterResult, nil)
 		p.cast("member", 0)
 		p.must("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 		p.must("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
@@ -70,12 +70,12 @@ func TestThePaperOfACountedVoteIsFinal(t *testing.T) {
 		}
 		was := sheet()
 		if was.Room != before || was.People["member"].Name == "" || was.Secretary == "" || was.Presiding != "head" {
-			t.Fatalf("%+v", was.Record)
+			t.Fatalf("%+v", was.VoteRecord)
 		}
 		p.must(string(was.Secretary), "m1", meeting.RemoveParticipant{Person: "member"})
 		name("Ủy ban nhân dân phường Hải Lam")
-		if now := sheet(); !reflect.DeepEqual(now.Record, was.Record) || now.People["member"].Name != was.People["member"].Name {
-			t.Errorf("was %+v\nnow %+v", was.Record, now.Record)
+		if now := sheet(); !reflect.DeepEqual(now.VoteRecord, was.VoteRecord) || now.People["member"].Name != was.People["member"].Name {
+			t.Errorf("was %+v\nnow %+v", was.VoteRecord, now.VoteRecord)
 		}
 	})
 }

@@ -45,7 +45,7 @@ func Fill(ctx context.Context, s *serve.Stack, day time.Time) ([]Person, error) 
 }
 
 func addPeople(ctx context.Context, s *serve.Stack) ([]Person, error) {
-	if err := s.Hall.Lobby().Do(ctx, roster.Actor{Owner: true}, roster.NameRoom{Name: demo.Room}); err != nil {
+	if err := s.Hall.Lobby().Do(ctx, roster.Actor{Owner: true}, roster.SetRoomName{Name: demo.Room}); err != nil {
 		return nil, fmt.Errorf("sample room: %w", err)
 	}
 	var out []Person
@@ -56,7 +56,7 @@ func addPeople(ctx context.Context, s *serve.Stack) ([]Person, error) {
 		}
 		err := s.AddPerson(ctx, roster.Person{
 			ID: roster.PersonID(p.Key), Kind: kind, Name: p.Name, Position: p.Position, Unit: p.Unit,
-			Order: p.Precedence, Desk: p.Role == demo.RoleSecretary,
+			Order: p.Precedence, Admin: p.Role == demo.RoleSecretary,
 		}, p.PIN)
 		if err != nil {
 			return nil, fmt.Errorf("sample person %s: %w", p.Key, err)
@@ -172,7 +172,7 @@ func invite(ctx context.Context, w *writer, m demo.Meeting) error {
 			Person: meeting.PersonID(p.Person), Member: members[p.Person], Chairman: p.Person == chairman,
 		}
 		if p.Role != demo.RoleDelegate {
-			part.Functions = []meeting.Function{meeting.Function(p.Role)}
+			part.Roles = []meeting.Role{meeting.Role(p.Role)}
 		}
 		if err := w.do(ctx, meeting.SetParticipant{Participant: part}); err != nil {
 			return err
@@ -184,7 +184,7 @@ func invite(ctx context.Context, w *writer, m demo.Meeting) error {
 func addItem(ctx context.Context, w *writer, id string, m demo.Meeting, i demo.Item, files map[string]file) error {
 	add := meeting.AddItem{
 		ID: meeting.ItemID(id), Type: meeting.ItemKind(i.Kind), Minutes: i.Minutes, Restricted: i.Restricted,
-		Brief: meeting.Brief{Title: i.Title, Unit: i.Unit, Reporter: meeting.PersonID(i.Reporter)},
+		Details: meeting.ItemDetails{Title: i.Title, Unit: i.Unit, Reporter: meeting.PersonID(i.Reporter)},
 	}
 	for _, guest := range i.Guests {
 		add.Audience = append(add.Audience, meeting.PersonID(guest))
@@ -216,7 +216,7 @@ func addItem(ctx context.Context, w *writer, id string, m demo.Meeting, i demo.I
 		return err
 	}
 	if len(i.Documents) > 0 {
-		plan.About = meeting.Place{Document: meeting.DocumentID(id + "-1"), Page: 1}
+		plan.About = meeting.PageRef{Document: meeting.DocumentID(id + "-1"), Page: 1}
 	}
 	return w.do(ctx, meeting.PrepareVote{Item: add.ID, Vote: meeting.VoteID(id + "-vote"), Plan: plan})
 }

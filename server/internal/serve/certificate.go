@@ -22,11 +22,11 @@ func (s *Server) institution() web.Institution {
 }
 
 // upkeep is what the room's secretaries are to see to; nil where all is well.
-func (s *Server) upkeep(now time.Time) *protocol.Upkeep {
+func (s *Server) upkeep(now time.Time) *protocol.MaintenanceAlerts {
 	out := s.folder.upkeep(s.opt.Backups, now)
 	if c := s.identity.Institution(); c != nil && pki.EndsSoon(c, now) {
 		if out == nil {
-			out = &protocol.Upkeep{}
+			out = &protocol.MaintenanceAlerts{}
 		}
 		out.Certificate = c.NotAfter
 	}

@@ -52,7 +52,7 @@ type linkedDirectory struct {
 }
 
 // Elsewhere implements web.Directory.
-func (d linkedDirectory) Elsewhere(person roster.PersonID) []protocol.ElsewhereMeeting {
+func (d linkedDirectory) Elsewhere(person roster.PersonID) []protocol.OtherRoomMeeting {
 	meetings := d.Directory.Elsewhere(person)
 	for i := range meetings {
 		switch to := &meetings[i].Room; {
@@ -89,7 +89,7 @@ func UnknownHost(data string, opt Options) (func(c net.Conn, host string), error
 	// A native client would pin this key, or stop for good because "the key has changed".
 	// Without a certificate it gets the alert unrecognized_name, and tries again later.
 	config.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
-		if slices.Contains(hello.SupportedProtos, pin.Protocol) {
+		if slices.Contains(hello.SupportedProtos, pin.ALPNProtocol) {
 			return &tls.Config{MinVersion: tls.VersionTLS12}, nil
 		}
 		return nil, nil //nolint:nilnil // keeps the configuration

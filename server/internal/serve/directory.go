@@ -52,7 +52,7 @@ func (d *directory) Look(ctx context.Context) (changed bool, err error) {
 }
 
 // Elsewhere implements web.Directory.
-func (d *directory) Elsewhere(person roster.PersonID) (out []protocol.ElsewhereMeeting) {
+func (d *directory) Elsewhere(person roster.PersonID) (out []protocol.OtherRoomMeeting) {
 	all := d.elsewhere.Load()
 	if all == nil || d.Stranger(person) {
 		return nil
@@ -62,17 +62,17 @@ func (d *directory) Elsewhere(person roster.PersonID) (out []protocol.ElsewhereM
 			continue
 		}
 		if line, ok := e.Meeting.For(string(person)); ok {
-			out = append(out, protocol.ElsewhereMeeting{Room: e.Room, Meeting: line})
+			out = append(out, protocol.OtherRoomMeeting{Room: e.Room, Meeting: line})
 		}
 	}
-	slices.SortStableFunc(out, func(a, b protocol.ElsewhereMeeting) int {
+	slices.SortStableFunc(out, func(a, b protocol.OtherRoomMeeting) int {
 		a1, b1 := a.Meeting.Starts, b.Meeting.Starts
 		if a1.IsZero() != b1.IsZero() { // without a time: at the end
 			return b1.Compare(a1)
 		}
 		return a1.Compare(b1)
 	})
-	return out[:min(len(out), protocol.MaxElsewhere)]
+	return out[:min(len(out), protocol.MaxOtherRoomMeetings)]
 }
 
 // Bring implements Directory.
@@ -136,7 +136,7 @@ func (f *Folder) meetOthers(ctx context.Context, log *slog.Logger) error {
 // elsewhere may have one only whose id is somebody else's in the installation.
 func (f *Folder) HasKeeper() bool {
 	for id, p := range f.Hall.Lobby().State().People {
-		if p.Desk && (f.directory == nil || !f.directory.Stranger(id)) {
+		if p.Admin && (f.directory == nil || !f.directory.Stranger(id)) {
 			return f.HasRoom()
 		}
 	}
@@ -186,7 +186,7 @@ func (f *Folder) followHomes(ctx context.Context) error {
 	}
 	for _, p := range guests {
 		here, ok := f.Hall.Lobby().State().People[p.ID]
-		p.Order, p.Desk, p.Kind = here.Order, here.Desk, here.Kind // what he may do here is this room's matter
+		p.Order, p.Admin, p.Kind = here.Order, here.Admin, here.Kind // what he may do here is this room's matter
 		if !ok || p == here || f.directory.Stranger(p.ID) {
 			continue
 		}

@@ -171,7 +171,7 @@ func (h *house) want(status int, code, token, method, path string, body, answer 
 func (h *house) signIn(person string) string {
 	h.t.Helper()
 	var s protocol.Session
-	h.want(http.StatusCreated, "", "", "POST", "/v1/sessions", protocol.SignIn{Person: person, PIN: pin, Device: protocol.Device{ID: "tablet-of-" + person}}, &s)
+	h.want(http.StatusCreated, "", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: pin, Device: protocol.Device{ID: "tablet-of-" + person}}, &s)
 	return s.Token
 }
 
@@ -184,8 +184,8 @@ func TestOnePersonOfTwoRooms(t *testing.T) {
 		t.Fatalf("the secretaries of two rooms are both %s", a.person)
 	}
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm", Order: 7}
-	a.want(http.StatusCreated, "", a.desk, "POST", "/v1/people", protocol.NewPerson{Person: lam, PIN: pin, Contact: roster.Contact{Mail: "lam@hailam.gov.vn"}}, nil)
-	b.want(http.StatusConflict, "exists", b.desk, "POST", "/v1/people", protocol.NewPerson{Person: lam, PIN: "730591"}, nil)
+	a.want(http.StatusCreated, "", a.desk, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin, Contact: roster.Contact{Mail: "lam@hailam.gov.vn"}}, nil)
+	b.want(http.StatusConflict, "exists", b.desk, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: "730591"}, nil)
 	token := a.signIn("p-lam")
 	b.want(http.StatusUnauthorized, protocol.CodeSignIn, token, "GET", "/v1/me", nil, nil)
 
@@ -195,7 +195,7 @@ func TestOnePersonOfTwoRooms(t *testing.T) {
 		t.Fatalf("found are %+v", found.People)
 	}
 	for range 2 { // sent again after a lost answer
-		b.want(http.StatusCreated, "", b.desk, "POST", "/v1/people", protocol.NewPerson{Person: roster.Person{ID: "p-lam"}}, nil)
+		b.want(http.StatusCreated, "", b.desk, "POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: "p-lam"}}, nil)
 	}
 	var me roster.Person
 	b.want(http.StatusOK, "", token, "GET", "/v1/me", nil, &me)
@@ -210,10 +210,10 @@ func TestOnePersonOfTwoRooms(t *testing.T) {
 	b.keepsHandsOff(lam)
 	lam.Position, lam.Kind = "Chủ tịch", roster.KindProjector
 	a.want(http.StatusOK, "", a.desk, "PUT", "/v1/people/p-lam", lam, nil)
-	a.want(http.StatusNoContent, "", a.desk, "PUT", "/v1/people/p-lam/pin", protocol.NewPIN{New: "730591"}, nil)
+	a.want(http.StatusNoContent, "", a.desk, "PUT", "/v1/people/p-lam/pin", protocol.ChangePINRequest{New: "730591"}, nil)
 	for { // until the other room has noticed
 		if status, said := b.ask(token, "GET", "/v1/me", nil, nil); status == http.StatusUnauthorized {
-			if said.Wipe != protocol.WipeSent {
+			if said.Wipe != protocol.WipeSynced {
 				t.Errorf("the device is told %+v", said)
 			}
 			break
@@ -233,14 +233,14 @@ func TestNoRoomReusesAnID(t *testing.T) {
 	all := openHouses(t, "a", "b")
 	a, b := all[0], all[1]
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
-	a.want(http.StatusCreated, "", a.desk, "POST", "/v1/people", protocol.NewPerson{Person: lam, PIN: pin}, nil)
+	a.want(http.StatusCreated, "", a.desk, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
 	for range 2 { // the same one may come back
-		b.want(http.StatusCreated, "", b.desk, "POST", "/v1/people", protocol.NewPerson{Person: lam}, nil)
+		b.want(http.StatusCreated, "", b.desk, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
 		b.want(http.StatusNoContent, "", b.desk, "DELETE", "/v1/people/p-lam", nil, nil)
 	}
 	a.want(http.StatusNoContent, "", a.desk, "DELETE", "/v1/people/p-lam", nil, nil)
 	for _, h := range all {
-		h.want(http.StatusConflict, "exists", h.desk, "POST", "/v1/people", protocol.NewPerson{Person: lam, PIN: pin}, nil)
+		h.want(http.StatusConflict, "exists", h.desk, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
 	}
 	b.hasNoPlaceFor("p-lam", "lam")
 }
@@ -252,7 +252,7 @@ func (h *house) hasNoPlaceFor(id roster.PersonID, name string) {
 	if h.want(http.StatusOK, "", h.desk, "GET", "/v1/directory?q="+name, nil, &found); len(found.People) > 0 {
 		h.t.Errorf("offered are %+v", found.People)
 	}
-	h.want(http.StatusNotFound, protocol.CodeNotFound, h.desk, "POST", "/v1/people", protocol.NewPerson{Person: roster.Person{ID: id}}, nil)
+	h.want(http.StatusNotFound, protocol.CodeNotFound, h.desk, "POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: id}}, nil)
 }
 
 // A room that had a server of its own has somebody with the id of another room's person.
@@ -288,7 +288,7 @@ func TestAnIdOfTwoPeople(t *testing.T) {
 		}
 		_, err = f.MakeRoom(t.Context(), serve.FirstStart{Room: "Phòng " + name, Secretary: "Trần Thu Vân", PIN: pin})
 		if err == nil {
-			err = f.AddPerson(t.Context(), roster.Person{ID: roster.PersonID("nam-" + name), Name: "Lê Nam", Desk: true}, pin)
+			err = f.AddPerson(t.Context(), roster.Person{ID: roster.PersonID("nam-" + name), Name: "Lê Nam", Admin: true}, pin)
 		}
 		if err != nil {
 			t.Fatal(err)
@@ -299,7 +299,7 @@ func TestAnIdOfTwoPeople(t *testing.T) {
 	h := &house{t: t, address: address}
 	h.desk = h.signIn("nam-b")
 	const two = "tran-thu-van"
-	h.want(http.StatusUnauthorized, "wrong_pin", "", "POST", "/v1/sessions", protocol.SignIn{Person: two, PIN: pin, Device: protocol.Device{ID: "d"}}, nil)
+	h.want(http.StatusUnauthorized, "wrong_pin", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: two, PIN: pin, Device: protocol.Device{ID: "d"}}, nil)
 	h.want(http.StatusNoContent, "", h.desk, "DELETE", "/v1/people/"+two, nil, nil)
 	h.hasNoPlaceFor(two, "van")
 }
@@ -310,8 +310,8 @@ func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
 	all := openHouses(t, "a", "b")
 	a, b := all[0], all[1]
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
-	a.want(http.StatusCreated, "", a.desk, "POST", "/v1/people", protocol.NewPerson{Person: lam, PIN: pin}, nil)
-	b.want(http.StatusCreated, "", b.desk, "POST", "/v1/people", protocol.NewPerson{Person: lam}, nil)
+	a.want(http.StatusCreated, "", a.desk, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
+	b.want(http.StatusCreated, "", b.desk, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
 	token := a.signIn("p-lam")
 	for i, wish := range []string{
 		`{"kind":"meeting.create","data":{"title":"Họp giao ban","starts":"2030-01-07T01:00:00Z"}}`,
@@ -322,23 +322,23 @@ func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
 		b.want(http.StatusOK, "", b.desk, "POST", "/v1/meetings/m-1/commands", protocol.CommandRequest{Client: "c", Command: fmt.Sprint("k", i), Body: json.RawMessage(wish)}, nil)
 	}
 	var here, there protocol.Meetings
-	for len(here.Elsewhere) == 0 { // until it has noticed
+	for len(here.OtherRooms) == 0 { // until it has noticed
 		a.want(http.StatusOK, "", token, "GET", "/v1/meetings", nil, &here)
 	}
 	var info protocol.RoomInfo
 	b.want(http.StatusOK, "", "", "GET", "/v1/room", nil, &info)
 	b.want(http.StatusOK, "", token, "GET", "/v1/meetings", nil, &there)
-	want := []protocol.ElsewhereMeeting{{Room: protocol.ElsewhereRoom{ID: info.Room, Name: "Phòng b", Port: 9102, Fingerprint: info.Fingerprint}, Meeting: there.Meetings[0]}}
-	if len(here.Meetings) > 0 || len(there.Elsewhere) > 0 || !reflect.DeepEqual(here.Elsewhere, want) {
+	want := []protocol.OtherRoomMeeting{{Room: protocol.OtherRoom{ID: info.Room, Name: "Phòng b", Port: 9102, Fingerprint: info.Fingerprint}, Meeting: there.Meetings[0]}}
+	if len(here.Meetings) > 0 || len(there.OtherRooms) > 0 || !reflect.DeepEqual(here.OtherRooms, want) {
 		t.Errorf("he sees\n%+v\nwant\n%+v", here, want)
 	}
 	var others protocol.Meetings
 	a.want(http.StatusOK, "", a.desk, "GET", "/v1/meetings", nil, &others)
-	if len(others.Elsewhere) > 0 {
-		t.Errorf("who does not take part sees %+v", others.Elsewhere)
+	if len(others.OtherRooms) > 0 {
+		t.Errorf("who does not take part sees %+v", others.OtherRooms)
 	}
 	b.want(http.StatusNoContent, "", b.desk, "DELETE", "/v1/people/p-lam", nil, nil)
-	for len(here.Elsewhere) > 0 {
+	for len(here.OtherRooms) > 0 {
 		here = protocol.Meetings{}
 		a.want(http.StatusOK, "", token, "GET", "/v1/meetings", nil, &here)
 	}
@@ -360,7 +360,7 @@ func (h *house) keepsHandsOff(guest roster.Person) {
 	path := "/v1/people/" + string(guest.ID)
 	renamed := guest
 	renamed.Name = "Người khác"
-	for what, body := range map[string]any{"": renamed, "/pin": protocol.NewPIN{New: "730591"}, "/contact": roster.Contact{Phone: "0912345678"}} {
+	for what, body := range map[string]any{"": renamed, "/pin": protocol.ChangePINRequest{New: "730591"}, "/contact": roster.Contact{Phone: "0912345678"}} {
 		if status, said := h.ask(h.desk, "PUT", path+what, body, nil); status != http.StatusForbidden || said.Code != protocol.CodeOtherRoom || said.What != "Phòng a" {
 			h.t.Errorf("PUT %s%s: %d %+v", path, what, status, said)
 		}

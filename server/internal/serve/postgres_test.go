@@ -118,7 +118,7 @@ const vote = "m/i/v"
 // credential gets a ballot that is signed, as a device does.
 func credential(t *testing.T, at *serve.Folder, person string, seed byte) ballotbox.Ballot {
 	t.Helper()
-	rule, _ := poll.Set(poll.SetCommittee)
+	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	question := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
 	key, err := at.Ballots.Key(t.Context(), vote)
 	if err != nil {

@@ -49,7 +49,7 @@ func TestRoomsRemindApart(t *testing.T) {
 		ways = append(ways, f.reminders(outbox.New(outbox.Config{Store: f.Letters}), hook, log)[0].Way)
 	}
 	m := reminding.Morning{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{"t": {}}}
-	m.Digests = []task.Digest{{To: "tran-thu-van", All: []task.Reminder{{To: "tran-thu-van", Task: "t", Why: task.Today}}}}
+	m.Digests = []task.Digest{{To: "tran-thu-van", Reminders: []task.Reminder{{To: "tran-thu-van", Task: "t", Reason: task.DueToday}}}}
 	for _, way := range ways {
 		if err := way.Remind(t.Context(), m); err != nil {
 			t.Fatal(err)

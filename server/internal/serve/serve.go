@@ -136,8 +136,8 @@ func New(ctx context.Context, f *Folder, opt Options) (*Server, error) {
 		Misdirected:    opt.Cluster.Misdirected,
 		Recovery:       recovery{f},
 		Health:         s.health,
-		Upkeep:         func() *protocol.Upkeep { return s.upkeep(time.Now()) },
-		Trouble:        func() []protocol.Trouble { return logbook.Of(opt.Log) },
+		Upkeep:         func() *protocol.MaintenanceAlerts { return s.upkeep(time.Now()) },
+		Trouble:        func() []protocol.LogEntry { return logbook.Of(opt.Log) },
 	}
 	s.door, err = web.New(door)
 	if err != nil {

@@ -32,7 +32,7 @@ func (s *Stack) HasRoom() bool {
 		return false
 	}
 	for _, p := range state.People {
-		if p.Desk {
+		if p.Admin {
 			return true
 		}
 	}
@@ -43,14 +43,14 @@ func (s *Stack) HasRoom() bool {
 // when it was cut short.
 func (s *Stack) MakeRoom(ctx context.Context, f FirstStart) (roster.Person, error) {
 	owner := roster.Actor{Owner: true}
-	if err := s.Hall.Lobby().Do(ctx, owner, roster.NameRoom{Name: f.Room}); err != nil {
+	if err := s.Hall.Lobby().Do(ctx, owner, roster.SetRoomName{Name: f.Room}); err != nil {
 		return roster.Person{}, fmt.Errorf("the room's name: %w", err)
 	}
 	id, err := s.free(ctx, personID(f.Secretary))
 	if err != nil {
 		return roster.Person{}, fmt.Errorf("the first secretary: %w", err)
 	}
-	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: f.Secretary, Desk: true}
+	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: f.Secretary, Admin: true}
 	if err := s.AddPerson(ctx, p, f.PIN); err != nil {
 		return roster.Person{}, fmt.Errorf("the first secretary: %w", err)
 	}

@@ -16,8 +16,8 @@ import (
 const ballotsToldFor = 24 * time.Hour
 
 // upkeep returns the warnings for the room's secretaries, or nil if there are none.
-func (f *Folder) upkeep(backups *backup.Scheduler, now time.Time) *protocol.Upkeep {
-	out := protocol.Upkeep{Damaged: f.Documents.Damaged(), Ballots: f.BoxesAside != "" && now.Sub(f.opened) < ballotsToldFor}
+func (f *Folder) upkeep(backups *backup.Scheduler, now time.Time) *protocol.MaintenanceAlerts {
+	out := protocol.MaintenanceAlerts{Damaged: f.Documents.Damaged(), Ballots: f.BoxesAside != "" && now.Sub(f.opened) < ballotsToldFor}
 	if backups != nil {
 		if last, problem := backups.Status(); problem != backup.OK {
 			out.Backup, out.LastBackup = string(problem), last

@@ -199,7 +199,7 @@ func (c *change) endSessions(person roster.PersonID, keep account.Hash) ([]accou
 	const which = `person = ? AND token <> ? AND wipe = ''`
 	ended, err := c.sessions(which, person, keep[:])
 	if err == nil && len(ended) > 0 {
-		_, err = c.run(`UPDATE session SET wipe = ? WHERE `+which, protocol.WipeSent, person, keep[:])
+		_, err = c.run(`UPDATE session SET wipe = ? WHERE `+which, protocol.WipeSynced, person, keep[:])
 	}
 	return ended, err
 }

@@ -77,10 +77,10 @@ func BenchmarkTasks(b *testing.B) {
 			if err != nil {
 				b.Fatal(err)
 			}
-			mornings := task.NewMornings(nil, 7*time.Hour, now)
+			mornings := task.NewSchedule(nil, 7*time.Hour, now)
 			var out []task.Reminder
 			for _, x := range tasksOf(b, all) {
-				out = append(out, task.Reminders(x, task.Usual, mornings, now.AddDate(0, 0, -1), now)...)
+				out = append(out, task.Reminders(x, task.DefaultReminderRules, mornings, now.AddDate(0, 0, -1), now)...)
 			}
 			if n := len(task.Digests(out)); n < 100 {
 				b.Fatal(n, "people are reminded")
@@ -113,14 +113,14 @@ func cityTask(b *testing.B, n int, now time.Time) room.TaskLine {
 	}
 	given := now.AddDate(0, 0, -30)
 	x := task.Task{
-		ID: task.ID(fmt.Sprintf("t-%05d", n)), What: "Hoàn thiện phương án sắp xếp trụ sở làm việc của các cơ quan, đơn vị", Due: now.AddDate(0, 0, n%60-20).Format(time.DateOnly),
-		Giver: who(n), Lead: who(n/500 + n + 1), Helpers: []task.Party{who(n/500 + n + 200)}, State: task.Accepted, Given: given, Since: given, Moved: given,
+		ID: task.ID(fmt.Sprintf("t-%05d", n)), Description: "Hoàn thiện phương án sắp xếp trụ sở làm việc của các cơ quan, đơn vị", Due: now.AddDate(0, 0, n%60-20).Format(time.DateOnly),
+		Assigner: who(n), Assignee: who(n/500 + n + 1), Helpers: []task.Party{who(n/500 + n + 200)}, State: task.Accepted, AssignedAt: given, Since: given, UpdatedAt: given,
 	}
 	body, err := json.Marshal(x)
 	if err != nil {
 		b.Fatal(err)
 	}
-	line := room.TaskLine{Task: string(x.ID), Top: string(x.ID), Giver: string(x.Giver.Person), Meeting: fmt.Sprint("m-", n/50), Due: x.Due, Changed: given, Body: body}
+	line := room.TaskLine{Task: string(x.ID), Top: string(x.ID), Giver: string(x.Assigner.Person), Meeting: fmt.Sprint("m-", n/50), Due: x.Due, Changed: given, Body: body}
 	for _, p := range x.People() {
 		line.People = append(line.People, string(p))
 	}

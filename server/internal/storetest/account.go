@@ -173,7 +173,7 @@ func accountSecretChanged(t *testing.T, open func() account.Store) {
 	sameSessions(t, "ChangeSecret", ended, err, a)
 	s = open()
 	wantSecret(t, s, "p1", "$three")
-	a.Wipe = protocol.WipeSent
+	a.Wipe = protocol.WipeSynced
 	wantSessions(t, s, a, b)
 }
 
@@ -308,11 +308,11 @@ func accountWipe(t *testing.T, open func() account.Store) {
 	a, b := signedIn("p1", 1, 0), signedIn("p1", 2, 1)
 	addSession(t, s, a, "$one", 9)
 	setSecret(t, s, "p1", "$two", a)
-	a.Wipe = protocol.WipeSent
+	a.Wipe = protocol.WipeSynced
 	addSession(t, s, b, "$two", 1)
 	wantSessions(t, s, a, b)
 	setSecret(t, s, "p1", "$three", b)
-	b.Wipe = protocol.WipeSent
+	b.Wipe = protocol.WipeSynced
 	late := signedIn("p1", 3, 0)
 	late.Started = a.Expires.Add(account.WipeFor)
 	late.Expires = late.Started.Add(time.Hour)
@@ -336,7 +336,7 @@ func accountSecretEndsSessions(t *testing.T, open func() account.Store) {
 	ended, err := s.RemoveSecret(t.Context(), "p1")
 	sameSessions(t, "RemoveSecret", ended, err, c)
 	s = open()
-	a.Wipe, b.Wipe, c.Wipe = protocol.WipeSent, protocol.WipeSent, protocol.WipeSent
+	a.Wipe, b.Wipe, c.Wipe = protocol.WipeSynced, protocol.WipeSynced, protocol.WipeSynced
 	wantSessions(t, s, a, b, c)
 	wantSessions(t, s, other)
 }

@@ -138,7 +138,7 @@ func logAttached(t *testing.T, open func() room.Log) {
 		at("item/m1/i2", 2, meeting.DocumentReplaced{Document: "d1", Hash: hash("a")}),
 		at("item/m1/i2", 3, meeting.DocumentRemoved{Document: "d1"}),
 		at("item/m1/i2", 4, meeting.DocumentAttached{Document: "d1", Hash: hash("a")}),
-		at("item/m1/i3", 1, meeting.ItemBriefed{Brief: meeting.Brief{Title: hash("a")}}),
+		at("item/m1/i3", 1, meeting.ItemDetailsSet{Details: meeting.ItemDetails{Title: hash("a")}}),
 	))
 	for range 2 {
 		for digit, want := range map[string]string{"a": "[item/m1/i2 item/m1/i1]", "b": "[item/m1/i2]", "c": "[]"} {

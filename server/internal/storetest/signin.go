@@ -18,7 +18,7 @@ func SignIns(t *testing.T, place func(t *testing.T) (open func() signin.Store)) 
 
 func signInAt(minutes int, person, what string) protocol.SignInRecord {
 	return protocol.SignInRecord{At: noon.Add(time.Duration(minutes) * time.Minute), What: what, Person: person, Name: "Đỗ Khắc Tường",
-		Device: protocol.Device{ID: "d1", Name: "Máy tính bảng 12", Shared: true}, From: protocol.FromNetwork, Clear: true, Code: "wrong_pin", Times: 3, By: "Trần Thu Vân"}
+		Device: protocol.Device{ID: "d1", Name: "Máy tính bảng 12", Shared: true}, From: protocol.FromNetwork, Unencrypted: true, Code: "wrong_pin", Times: 3, By: "Trần Thu Vân"}
 }
 
 func signInsFind(t *testing.T, open func() signin.Store) {

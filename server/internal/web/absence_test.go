@@ -99,7 +99,7 @@ func TestAbsenceReasonReachesOnlyItsAudience(t *testing.T) { // [C17]
 		live[person] = signedIn(t, r, person).connect(everyStream(person, protocol.Position{})...)
 		live[person].rawUntilQuiet()
 	}
-	signedIn(t, r, servertest.Delegate).command(theMeeting, meeting.GiveAnswer{Reply: meeting.Absent, Reason: privateReason})
+	signedIn(t, r, servertest.Delegate).command(theMeeting, meeting.GiveRSVP{Reply: meeting.Absent, Reason: privateReason})
 	for person, may := range mayKnowReason {
 		if got := live[person].rawUntilQuiet(); bytes.Contains(got, []byte(privateReason)) != may {
 			t.Errorf("%s receives the events %s", person, got)
@@ -108,8 +108,8 @@ func TestAbsenceReasonReachesOnlyItsAudience(t *testing.T) { // [C17]
 	checkReasonAudience(t, r, before)
 
 	// A chair who becomes a guest receives no later reason.
-	secretary.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Functions: []meeting.Function{meeting.Guest}}})
-	secretary.command(theMeeting, meeting.GiveAnswer{Person: servertest.Delegate, Reply: meeting.StandsIn, Name: "Chi", Reason: "vẫn " + privateReason})
+	secretary.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Guest}}})
+	secretary.command(theMeeting, meeting.GiveRSVP{Person: servertest.Delegate, Reply: meeting.StandsIn, Name: "Chi", Reason: "vẫn " + privateReason})
 	if got := live[servertest.Chair].rawUntilQuiet(); bytes.Contains(got, []byte(privateReason)) {
 		t.Errorf("the former chair receives %s", got)
 	}

@@ -59,16 +59,16 @@ func TestWhoIsServedDocuments(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	secretary.command(theMeeting, meeting.AddItem{ID: "other", Type: meeting.Report, Brief: meeting.Brief{Title: "Khác"}, Audience: []meeting.PersonID{servertest.Guest}})
+	secretary.command(theMeeting, meeting.AddItem{ID: "other", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Khác"}, Audience: []meeting.PersonID{servertest.Guest}})
 	secretary.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: "former"}})
 	secretary.command(theMeeting, meeting.RemoveParticipant{Person: "former"})
 	secretary.command("m2", meeting.Create{Description: meeting.Description{Title: "Phiên khác"}})
-	secretary.command("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: "foreign", Functions: []meeting.Function{meeting.Secretary}}})
-	secretary.command("m2", meeting.AddItem{ID: "mine", Type: meeting.Report, Brief: meeting.Brief{Title: "Của tôi"}})
-	on, office := task.On{Task: "t-1"}, secretary.connect()
-	office.tell(servertest.Secretary, "k1", task.Give{On: on, What: "Trình phương án", Lead: task.Party{Person: servertest.Delegate}})
-	file := task.Words{Step: "s1", Files: []task.File{{Hash: hash, Name: "bao-cao.pdf"}}}
-	if m := office.tell(servertest.Secretary, "k2", task.Answer{On: on, Words: file}); m.Type != protocol.TypeDone {
+	secretary.command("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: "foreign", Roles: []meeting.Role{meeting.Secretary}}})
+	secretary.command("m2", meeting.AddItem{ID: "mine", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Của tôi"}})
+	on, office := task.Ref{Task: "t-1"}, secretary.connect()
+	office.tell(servertest.Secretary, "k1", task.Assign{Ref: on, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}})
+	file := task.Message{Step: "s1", Files: []task.File{{Hash: hash, Name: "bao-cao.pdf"}}}
+	if m := office.tell(servertest.Secretary, "k2", task.Answer{Ref: on, Message: file}); m.Type != protocol.TypeDone {
 		t.Fatalf("%+v", m)
 	}
 

@@ -14,7 +14,7 @@ import (
 // allDevices lists the devices of the whole room, for its secretaries: those
 // that are connected first, then who was heard of last.
 func (s *Server) allDevices(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	if !who.person.Desk {
+	if !who.person.Admin {
 		return 0, nil, errNotAllowed
 	}
 	known, err := s.heard.all(r.Context())
@@ -113,10 +113,10 @@ func (s *Server) rememberDevices(last bool) {
 
 // serverLog shows the last warnings and errors to the room's secretaries.
 func (s *Server) serverLog(_ http.ResponseWriter, _ *http.Request, who caller) (int, any, error) {
-	if !who.person.Desk {
+	if !who.person.Admin {
 		return 0, nil, errNotAllowed
 	}
-	out := protocol.ServerLog{Since: s.started, Lines: []protocol.Trouble{}}
+	out := protocol.ServerLog{Since: s.started, Lines: []protocol.LogEntry{}}
 	if s.Trouble != nil {
 		out.Lines = append(out.Lines, s.Trouble()...)
 	}

@@ -42,10 +42,10 @@ func TestDevicesOfTheRoom(t *testing.T) { // [H37] [H38]
 	if c := all[0]; !c.Online || c.Program == "" || c.Documents != 14 || c.Ready != 11 || c.Seen.IsZero() {
 		t.Errorf("%+v", c)
 	}
-	if d := of(t, all, servertest.Delegate); d.Online || d.Here || !d.Seen.IsZero() {
+	if d := of(t, all, servertest.Delegate); d.Online || d.Current || !d.Seen.IsZero() {
 		t.Errorf("%+v", d)
 	}
-	if !of(t, all, servertest.Secretary).Here {
+	if !of(t, all, servertest.Secretary).Current {
 		t.Error("the device in hand is not told from the others")
 	}
 	delegate.refused("GET", "/v1/devices", nil, http.StatusForbidden, protocol.CodeNotAllowed)

@@ -83,7 +83,7 @@ func (s *Server) strokes(r *http.Request, who caller, hash string) ([]export.Str
 	for _, d := range drawn.Documents {
 		all := drawn.Strokes[d]
 		if !shared {
-			all = mine.Layer(meeting.Sheet{Item: meeting.ItemID(item), Document: d}).Page(0)
+			all = mine.Layer(meeting.LayerID{Item: meeting.ItemID(item), Document: d}).Page(0)
 		}
 		here, err := s.onVersion(r.Context(), all, drawn.Files[d], drawn.Versions[d])
 		if err != nil {

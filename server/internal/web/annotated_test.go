@@ -151,7 +151,7 @@ func TestTakeHomeIsForTheAudienceOfNow(t *testing.T) {
 	}
 	delegate.refused("GET", path, nil, http.StatusNotFound, protocol.CodeNotFound)
 	r.Annotating = func() {
-		if status := secretary.call("PUT", "/v1/people/"+servertest.Guest+"/pin", protocol.NewPIN{New: "904417"}, nil); status != http.StatusNoContent {
+		if status := secretary.call("PUT", "/v1/people/"+servertest.Guest+"/pin", protocol.ChangePINRequest{New: "904417"}, nil); status != http.StatusNoContent {
 			t.Errorf("the guest's PIN: %d", status)
 		}
 	}

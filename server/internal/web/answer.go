@@ -36,7 +36,7 @@ var (
 	errCrossOrigin = trouble(http.StatusForbidden, protocol.CodeNotAllowed, "cross-origin request")
 	errSignIn      = trouble(http.StatusUnauthorized, protocol.CodeSignIn, "")
 	// errRemoved is for who was taken off the room: nothing of it stays with him.
-	errRemoved = &problem{http.StatusUnauthorized, protocol.Problem{Code: protocol.CodeSignIn, What: protocol.OffRoom, Wipe: protocol.WipeSent}}
+	errRemoved = &problem{http.StatusUnauthorized, protocol.Problem{Code: protocol.CodeSignIn, What: protocol.RemovedFromRoom, Wipe: protocol.WipeSynced}}
 	// errTicket says nothing of the session: the server may have stood still, or
 	// was started again, since the ticket was fetched.
 	errTicket = trouble(http.StatusServiceUnavailable, protocol.CodeUnavailable, "ticket")

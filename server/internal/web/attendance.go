@@ -72,7 +72,7 @@ func sittingOf(s meeting.State, asked string) (report.Attendance, error) {
 		return report.Attendance{}, errNotFound
 	}
 	out := report.Attendance{Meeting: s, Sitting: s.Sittings[number-1]}
-	out.Sitting.Attendance = s.There(number)
+	out.Sitting.Attendance = s.EffectiveAttendance(number)
 	if len(s.Sittings) > 1 {
 		out.Number = number
 	}

@@ -60,7 +60,7 @@ const maxCertificate = 1 << 20
 
 // certificate shows the page to the room's secretaries.
 func (s *Server) certificate(w http.ResponseWriter, r *http.Request, who caller) error {
-	if !who.person.Desk {
+	if !who.person.Admin {
 		return errNotAllowed
 	}
 	s.showCertificate(w, r, http.StatusOK, "", "")
@@ -143,7 +143,7 @@ func leadsHere(ctx context.Context, name string, here netip.Addr) bool {
 
 // takeCertificate takes a certificate into use.
 func (s *Server) takeCertificate(w http.ResponseWriter, r *http.Request, who caller) error {
-	if !who.person.Desk {
+	if !who.person.Admin {
 		return errNotAllowed
 	}
 	if s.Institution == nil || s.Institution.Renews() {
@@ -198,7 +198,7 @@ func contents(all []*multipart.FileHeader) (out [][]byte, err error) {
 
 // dropCertificate goes back to the room's own.
 func (s *Server) dropCertificate(w http.ResponseWriter, r *http.Request, who caller) error {
-	if !who.person.Desk {
+	if !who.person.Admin {
 		return errNotAllowed
 	}
 	if s.Institution == nil || s.Institution.Renews() {

@@ -27,7 +27,7 @@ func (e *editor) must(id, text string) {
 func TestChangedWordsOfARestrictedItem(t *testing.T) {
 	r := servertest.New(t)
 	d, other := correspondent(t, r), signedIn(t, r, servertest.Delegate)
-	d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Functions: []meeting.Function{meeting.Secretary}}})
+	d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
 	d.command(theMeeting, meeting.Publish{})
 	invitation := wordsFor(d, "invitation")
 	invitation.must("programme/item a/text.0", "1. Xem xét việc của ông Y.")
@@ -43,7 +43,7 @@ func TestChangedWordsOfARestrictedItem(t *testing.T) {
 		}
 	}
 	his := wordsFor(other, "minutes")
-	for _, p := range append(his.now.Passages, his.now.Gone...) {
+	for _, p := range append(his.now.Passages, his.now.Orphaned...) {
 		if strings.Contains(p.Text, "ông Y") {
 			t.Errorf("a secretary who may not see the item reads %s: %q", p.ID, p.Text)
 		}
@@ -69,8 +69,8 @@ func TestAChangeFollowsItsParagraph(t *testing.T) {
 		t.Errorf("it says %q", got)
 	}
 	e.must("item a/text.2", "Giao Sở Xây dựng.")
-	if len(e.now.Gone) > 0 {
-		t.Errorf("what was taken back is there: %v", e.now.Gone)
+	if len(e.now.Orphaned) > 0 {
+		t.Errorf("what was taken back is there: %v", e.now.Orphaned)
 	}
 }
 
@@ -90,7 +90,7 @@ func TestTheChairReadsNoChangedNotes(t *testing.T) {
 	if !strings.Contains(e.printed(), "2027") {
 		t.Fatal("it was not changed")
 	}
-	if his := wordsFor(chair, "minutes"); len(his.now.Gone) > 0 || strings.Contains(his.printed(), "2027") {
-		t.Errorf("he reads them: %v", his.now.Gone)
+	if his := wordsFor(chair, "minutes"); len(his.now.Orphaned) > 0 || strings.Contains(his.printed(), "2027") {
+		t.Errorf("he reads them: %v", his.now.Orphaned)
 	}
 }

@@ -30,7 +30,7 @@ func inClearAs(t *testing.T, r *servertest.Room, person string) (*httptest.Serve
 	}
 	s := httptest.NewServer(door.InClear())
 	t.Cleanup(s.Close)
-	body, err := json.Marshal(protocol.SignIn{Person: person, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}})
+	body, err := json.Marshal(protocol.SignInRequest{Person: person, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -141,7 +141,7 @@ func TestNoSecretBallotsInClear(t *testing.T) {
 func TestNoSlipsInClear(t *testing.T) {
 	r := servertest.New(t)
 	s, c := inClearAs(t, r, servertest.Secretary)
-	body, err := json.Marshal(protocol.Slips{Address: "192.168.1.10:8443", Slips: []protocol.Slip{{Person: servertest.Chair, PIN: "480217"}}})
+	body, err := json.Marshal(protocol.PINHandoutRequest{Address: "192.168.1.10:8443", Handouts: []protocol.PINHandout{{Person: servertest.Chair, PIN: "480217"}}})
 	if err != nil {
 		t.Fatal(err)
 	}

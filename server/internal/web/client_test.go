@@ -37,7 +37,7 @@ func signedIn(t testing.TB, r *servertest.Room, person string) *device {
 		return d
 	}
 	var s protocol.Session
-	status := d.call("POST", "/v1/sessions", protocol.SignIn{Person: person, PIN: servertest.PIN, Device: protocol.Device{ID: "d-" + person}}, &s)
+	status := d.call("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: servertest.PIN, Device: protocol.Device{ID: "d-" + person}}, &s)
 	if status != http.StatusCreated || s.Token == "" || string(s.Person.ID) != person {
 		t.Fatalf("sign in %s: %d %+v", person, status, s)
 	}
@@ -126,11 +126,11 @@ func (d *device) command(id string, c meeting.Command) {
 func protocolID(n int) string { return "c" + strconv.Itoa(n) }
 
 // upload sends a file and returns its hash.
-func (d *device) upload(name string, data []byte) protocol.Uploaded {
+func (d *device) upload(name string, data []byte) protocol.UploadResponse {
 	d.t.Helper()
 	resp := d.do("POST", "/v1/documents?name="+name, bytes.NewReader(data), map[string]string{"Content-Type": "application/pdf"})
 	defer func() { _ = resp.Body.Close() }()
-	var out protocol.Uploaded
+	var out protocol.UploadResponse
 	if resp.StatusCode != http.StatusCreated || json.NewDecoder(resp.Body).Decode(&out) != nil {
 		d.t.Fatalf("upload: %d", resp.StatusCode)
 	}
@@ -145,15 +145,15 @@ func prepared(t testing.TB, r *servertest.Room) (secretary *device, open, closed
 	t.Helper()
 	s := signedIn(t, r, servertest.Secretary)
 	s.command(theMeeting, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
-	for person, f := range map[string]meeting.Function{servertest.Chair: meeting.Chair, servertest.Delegate: "", servertest.Guest: meeting.Guest, servertest.Screen: meeting.Projector} {
+	for person, f := range map[string]meeting.Role{servertest.Chair: meeting.Chair, servertest.Delegate: "", servertest.Guest: meeting.Guest, servertest.Screen: meeting.Projector} {
 		p := meeting.Participant{Person: meeting.PersonID(person)}
 		if f != "" {
-			p.Functions = []meeting.Function{f}
+			p.Roles = []meeting.Role{f}
 		}
 		s.command(theMeeting, meeting.SetParticipant{Participant: p})
 	}
-	s.command(theMeeting, meeting.AddItem{ID: "open", Type: meeting.Report, Brief: meeting.Brief{Title: "Báo cáo"}})
-	s.command(theMeeting, meeting.AddItem{ID: "closed", Type: meeting.Settle, Brief: meeting.Brief{Title: "Nhân sự"},
+	s.command(theMeeting, meeting.AddItem{ID: "open", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	s.command(theMeeting, meeting.AddItem{ID: "closed", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Nhân sự"},
 		Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}})
 	open = s.upload("bao-cao.pdf", servertest.PDF("report", 20)).Hash
 	closed = s.upload("nhan-su.pdf", servertest.PDF("personnel", 3)).Hash

@@ -21,7 +21,7 @@ const longMessage = 2 << 10
 // Times of a socket.
 const (
 	closeWithin = time.Second // for the last words to leave
-	silence     = 3 * protocol.PingEvery
+	silence     = 3 * protocol.PingInterval
 )
 
 // maxProgram bounds a client program's name and version, in runes: a longer one is not remembered.
@@ -75,7 +75,7 @@ func newConn(ws *websocket.Conn, who caller, now func() time.Time) *conn {
 
 // introduce notes by what program somebody is here.
 func (c *conn) introduce(to *contact, program string) {
-	program, ok := text.Line(program, 0, maxProgram)
+	program, ok := text.CleanLine(program, 0, maxProgram)
 	if !ok {
 		program = ""
 	}
@@ -105,7 +105,7 @@ func (c *conn) deliver(f *room.Frame, urgent bool) {
 		return // it would never be sent
 	}
 	n, before := f.Weight(), c.queue.len()
-	if c.weigh(n) > maxWaiting && before > 0 || before >= protocol.Queue {
+	if c.weigh(n) > maxWaiting && before > 0 || before >= protocol.MaxQueuedMessages {
 		c.sent(f)
 		c.ending(protocol.CloseSlow)
 		return
@@ -169,7 +169,7 @@ func (c *conn) ping() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	var again *time.Timer
-	again = time.AfterFunc(protocol.PingEvery, func() {
+	again = time.AfterFunc(protocol.PingInterval, func() {
 		if c.now().After(c.expires) {
 			c.end(protocol.CloseSignIn)
 		}
@@ -181,7 +181,7 @@ func (c *conn) ping() {
 		if c.code == 0 {
 			c.pinging = true
 			c.wake(false)
-			again.Reset(protocol.PingEvery)
+			again.Reset(protocol.PingInterval)
 		}
 	})
 	context.AfterFunc(c.ctx, func() { again.Stop() })

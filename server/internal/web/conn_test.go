@@ -134,7 +134,7 @@ func TestFullLinesHoldUpNobody(t *testing.T) { // [R7]
 		}
 		last.peer.SetPingHandler(func(string) error { return nil })
 		go func() { _, _, _ = last.peer.ReadMessage() }() // he takes his pings
-		time.Sleep(2*protocol.PingEvery + closeWithin)
+		time.Sleep(2*protocol.PingInterval + closeWithin)
 		synctest.Wait()
 		for i, p := range all {
 			if p.over() == (p == last) {
@@ -220,10 +220,10 @@ func TestASocketIsPingedUntilItsSessionEnds(t *testing.T) {
 		p.peer.SetPingHandler(func(string) error { pings++; return nil })
 		p.ping()
 		_, _, err := p.peer.ReadMessage()
-		if !websocket.IsCloseError(err, protocol.CloseSignIn) || time.Since(began) > time.Hour+2*protocol.PingEvery {
+		if !websocket.IsCloseError(err, protocol.CloseSignIn) || time.Since(began) > time.Hour+2*protocol.PingInterval {
 			t.Errorf("after %s: %v", time.Since(began), err)
 		}
-		if want := int(time.Hour / protocol.PingEvery); pings != want {
+		if want := int(time.Hour / protocol.PingInterval); pings != want {
 			t.Errorf("%d pings, not %d", pings, want)
 		}
 		<-p.done
@@ -257,7 +257,7 @@ func TestWhatWaitsIsBounded(t *testing.T) {
 	if n := fill(other, fits); n != fits || other.ended() {
 		t.Errorf("somebody else has no room after %d messages", n)
 	}
-	for range protocol.Queue - fits {
+	for range protocol.MaxQueuedMessages - fits {
 		one.Deliver(room.NewFrame(data, "of all")) // is there once for everybody
 	}
 	if one.ended() {

@@ -30,12 +30,12 @@ func (s *Server) devices(_ http.ResponseWriter, r *http.Request, who caller) (in
 }
 
 func signedInDevice(one account.Session, who caller) protocol.SignedInDevice {
-	return protocol.SignedInDevice{ID: one.ID, Device: one.Device, Since: one.Started, Here: one.ID == who.session.ID, Wipe: one.Wipe}
+	return protocol.SignedInDevice{ID: one.ID, Device: one.Device, Since: one.Started, Current: one.ID == who.session.ID, Wipe: one.Wipe}
 }
 
 // personOf is the person of the path, for the room's secretaries.
 func (s *Server) personOf(r *http.Request, who caller) (roster.Person, error) {
-	if !who.person.Desk {
+	if !who.person.Admin {
 		return roster.Person{}, errNotAllowed
 	}
 	p, ok := s.Hall.Lobby().State().People[roster.PersonID(r.PathValue("person"))]
@@ -72,7 +72,7 @@ func (s *Server) wiped(r *http.Request, lost account.Session) error {
 	if lost.Wipe != protocol.WipeAll {
 		return nil
 	}
-	line := protocol.SignInRecord{What: protocol.DeviceWiped, Person: string(lost.Person), Device: lost.Device, Clear: inClear(r)}
+	line := protocol.SignInRecord{What: protocol.DeviceWiped, Person: string(lost.Person), Device: lost.Device, Unencrypted: inClear(r)}
 	line.Name = s.Hall.Lobby().State().People[lost.Person].Name
 	return s.SignIns.Note(r.Context(), line, r.RemoteAddr)
 }

@@ -68,15 +68,15 @@ func TestLostDevice(t *testing.T) { // [G5a] [H28]
 func TestNewPINHasDevicesWipe(t *testing.T) { // [G5a]
 	r := servertest.New(t)
 	desk, chair, delegate := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
-	if desk.call("PUT", "/v1/people/"+servertest.Chair+"/pin", protocol.NewPIN{New: "904419"}, nil) != http.StatusNoContent {
+	if desk.call("PUT", "/v1/people/"+servertest.Chair+"/pin", protocol.ChangePINRequest{New: "904419"}, nil) != http.StatusNoContent {
 		t.Error("PIN by the desk")
 	}
-	chair.toldToWipe(protocol.WipeSent)
+	chair.toldToWipe(protocol.WipeSynced)
 	r.Secrets().FailNext(http.ErrAbortHandler) // he is off the room, and his sessions are still there
 	for _, want := range []int{http.StatusServiceUnavailable, http.StatusNoContent} {
 		if status := desk.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil); status != want {
 			t.Errorf("remove: %d, want %d", status, want)
 		}
-		delegate.toldToWipe(protocol.WipeSent)
+		delegate.toldToWipe(protocol.WipeSynced)
 	}
 }

@@ -30,7 +30,7 @@ type Directory interface {
 	// protocol.MaxDirectory. What is looked for has no accents.
 	Find(ctx context.Context, words []string) ([]protocol.DirectoryPerson, error)
 	// Elsewhere lists a person's meetings in other rooms, the first to start first.
-	Elsewhere(person roster.PersonID) []protocol.ElsewhereMeeting
+	Elsewhere(person roster.PersonID) []protocol.OtherRoomMeeting
 }
 
 // Recheck ends the sockets of sessions that were ended in other rooms.
@@ -40,13 +40,13 @@ func (s *Server) Recheck(ctx context.Context) error {
 
 // directory finds people of all rooms, for the secretaries of each.
 func (s *Server) directory(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	if !who.person.Desk {
+	if !who.person.Admin {
 		return 0, nil, errNotAllowed
 	}
 	if s.Directory == nil {
 		return 0, nil, errNoRoute
 	}
-	asked, ok := text.Line(r.URL.Query().Get("q"), 0, text.MaxQuery)
+	asked, ok := text.CleanLine(r.URL.Query().Get("q"), 0, text.MaxQuery)
 	if !ok {
 		return 0, nil, invalid("q")
 	}
@@ -77,7 +77,7 @@ func (s *Server) welcome(r *http.Request, who caller, asked roster.Person) (int,
 	if !ok {
 		return 0, nil, trouble(http.StatusNotFound, protocol.CodeNotFound, "person.id")
 	}
-	p.Desk = asked.Desk
+	p.Admin = asked.Admin
 	if asked.Order != 0 {
 		p.Order = asked.Order
 	}

@@ -46,7 +46,7 @@ func (s *Server) upload(w http.ResponseWriter, r *http.Request, who caller) (int
 	if err := s.Documents.SentBy(r.Context(), d.Hash, who.id()); err != nil {
 		return 0, nil, err
 	}
-	return http.StatusCreated, protocol.Uploaded{Hash: d.Hash, Name: d.Name, Pages: d.Info.Pages(), Bytes: d.Bytes, LacksLetters: d.Info.LacksLetters, Replaced: d.Info.Replaced}, nil
+	return http.StatusCreated, protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.Pages(), Bytes: d.Bytes, MissingGlyphs: d.Info.LacksLetters, SubstitutedFonts: d.Info.Replaced}, nil
 }
 
 // patient reads a long body: each part has its own time.
@@ -193,7 +193,7 @@ func (s *Server) documentInfo(w http.ResponseWriter, r *http.Request, who caller
 func signatures(info document.Info) []protocol.Signature {
 	var out []protocol.Signature
 	for _, s := range info.Signatures {
-		out = append(out, protocol.Signature{State: string(s.State), Name: s.Name, Unit: s.Unit, Issuer: s.Issuer, At: s.At, Known: s.Known, Expired: s.Expired})
+		out = append(out, protocol.Signature{State: string(s.State), Name: s.Name, Unit: s.Unit, Issuer: s.Issuer, At: s.At, Trusted: s.Known, Expired: s.Expired})
 	}
 	return out
 }

@@ -249,7 +249,7 @@ func (s *stage) say(id, who, body string) protocol.Message {
 	stream := protocol.MeetingStream(id)
 	for _, own := range []string{"place.keep", "page.mark", "meeting.see"} { // [W9]
 		if strings.Contains(body, own) {
-			stream = protocol.PersonStream(id)
+			stream = protocol.PrivateStream(id)
 		}
 	}
 	command := fmt.Sprint("k-", s.count)
@@ -287,7 +287,7 @@ func newStage(t *testing.T) *stage {
 	r := servertest.New(t)
 	s := &stage{t: t, room: r, sockets: map[string]*socket{}, said: map[string]int{}, bodies: map[string]string{}}
 	for i, id := range []string{an, binh, chi, "p-dung", vp, khach} {
-		who := roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: "Người " + id, Order: 10 + i, Desk: id == vp || id == "p-dung"}
+		who := roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: "Người " + id, Order: 10 + i, Admin: id == vp || id == "p-dung"}
 		if err := r.Stack().AddPerson(context.Background(), who, servertest.PIN); err != nil {
 			t.Fatal(err)
 		}

@@ -23,11 +23,11 @@ func (s *Server) find(_ http.ResponseWriter, r *http.Request, who caller) (int, 
 			return 0, nil, err
 		}
 	}
-	out := protocol.FoundMeetings{Exact: q.Exact(), Meetings: []protocol.FoundMeeting{}}
+	out := protocol.MeetingSearchResponse{Exact: q.Exact(), Meetings: []protocol.MeetingMatch{}}
 	var in []meetingPages
 	passed := 0
 	err = s.Hall.Search(r.Context(), who.id(), wanted, func(m room.Searched) bool {
-		one := protocol.FoundMeeting{Meeting: m.Line, Places: m.Texts(q, protocol.MaxFoundPlaces)}
+		one := protocol.MeetingMatch{Meeting: m.Line, Hits: m.Texts(q, protocol.MaxMeetingHits)}
 		with := meetingPages{Searched: m, of: map[string]room.Readable{}}
 		for _, d := range m.Documents() {
 			if n := pages[d.Hash]; n > 0 {
@@ -36,7 +36,7 @@ func (s *Server) find(_ http.ResponseWriter, r *http.Request, who caller) (int, 
 			}
 		}
 		switch {
-		case q.Phrase() != "" && len(one.Places) == 0 && one.Pages == 0:
+		case q.Phrase() != "" && len(one.Hits) == 0 && one.Pages == 0:
 			return true
 		case len(out.Meetings) == protocol.MaxFoundMeetings:
 			out.Next = passed
@@ -94,15 +94,15 @@ type meetingPages struct {
 }
 
 // firstPages adds the first pages with the phrase to the places of a meeting.
-func (s *Server) firstPages(r *http.Request, m meetingPages, q text.Query, to *protocol.FoundMeeting) error {
+func (s *Server) firstPages(r *http.Request, m meetingPages, q text.Query, to *protocol.MeetingMatch) error {
 	told := 0
 	return s.Documents.Search(r.Context(), m.hashes, q, 0, func(hash string, page int, words document.Text) bool {
 		at := m.Place(m.of[hash], page)
 		if places := textOf(page, words).Find(q, 1); len(places) > 0 {
 			at.Before, at.Match, at.After = places[0].Before, places[0].Match, places[0].After
 		}
-		to.Places = append(to.Places, at)
+		to.Hits = append(to.Hits, at)
 		told++
-		return told < protocol.MaxFoundPlaces
+		return told < protocol.MaxMeetingHits
 	})
 }

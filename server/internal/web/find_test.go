@@ -19,7 +19,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func (d *device) find(asked string) (found protocol.FoundMeetings) {
+func (d *device) find(asked string) (found protocol.MeetingSearchResponse) {
 	d.t.Helper()
 	if status := d.call("GET", "/v1/search?"+asked, nil, &found); status != 200 {
 		d.t.Fatalf("search %s: %d", asked, status)
@@ -28,11 +28,11 @@ func (d *device) find(asked string) (found protocol.FoundMeetings) {
 }
 
 // meetingsOf gives what was found as "meeting 20: item/page …".
-func meetingsOf(f protocol.FoundMeetings) string {
+func meetingsOf(f protocol.MeetingSearchResponse) string {
 	var out []string
 	for _, m := range f.Meetings {
 		one := fmt.Sprintf("%s %d:", m.Meeting.ID, m.Pages)
-		for _, p := range m.Places {
+		for _, p := range m.Hits {
 			one += fmt.Sprintf(" %s/%s/%d", p.In, p.Item, p.Page)
 		}
 		out = append(out, one)
@@ -50,7 +50,7 @@ func TestFindInAllMeetings(t *testing.T) { // [H24a]
 	secretary.texts("closed", closed, 3)
 	// The delegate has no part in the second meeting, which has the same file.
 	secretary.command("m2", meeting.Create{Description: meeting.Description{Title: "Họp báo cáo riêng", Kind: "Họp riêng", Starts: time.Now()}})
-	secretary.command("m2", meeting.AddItem{ID: "i1", Type: meeting.Report, Brief: meeting.Brief{Title: "Một"}})
+	secretary.command("m2", meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}})
 	secretary.command("m2", meeting.AttachDocument{Item: "i1", Document: "d1", Hash: open, Name: "a.pdf"})
 
 	for _, c := range []struct {
@@ -74,7 +74,7 @@ func TestFindInAllMeetings(t *testing.T) { // [H24a]
 			t.Errorf("%s: %q, want %q", c.asked, got, c.want)
 		}
 	}
-	if got := delegate.find("q=report+7").Meetings[0].Places[0]; got != (protocol.FoundPlace{In: protocol.InPage, Item: "open", Number: "1", Title: "Báo cáo", Document: "d1", Version: 1, Page: 7, Match: "report 7"}) {
+	if got := delegate.find("q=report+7").Meetings[0].Hits[0]; got != (protocol.MeetingHit{In: protocol.InPage, Item: "open", Number: "1", Title: "Báo cáo", Document: "d1", Version: 1, Page: 7, Match: "report 7"}) {
 		t.Errorf("the place: %+v", got)
 	}
 	for _, bad := range []string{"", "?q=", "?q=%20-%20", "?q=" + strings.Repeat("a", 201), "?q=a&from=-1", "?q=a&after=2026", "?q=a&before=x", "?q=a&unit=-", "?from=3"} {
@@ -93,7 +93,7 @@ func TestFindAsPeopleType(t *testing.T) { // [H24a]
 	r := servertest.New(t)
 	secretary, _, _ := prepared(t, r)
 	delegate := signedIn(t, r, servertest.Delegate)
-	secretary.command(theMeeting, meeting.ChangeItem{ID: "closed", Type: meeting.Report, Brief: meeting.Brief{Title: norm.NFD.String("Hoà giải về nhân sự"), Unit: "Sở Nội vụ"}})
+	secretary.command(theMeeting, meeting.ChangeItem{ID: "closed", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: norm.NFD.String("Hoà giải về nhân sự"), Unit: "Sở Nội vụ"}})
 	for _, typed := range []string{"hoà giải", "hòa giải", "HÒA GIẢI", "hoa giai", "  hòa,  giải "} {
 		for _, form := range []norm.Form{norm.NFC, norm.NFD} {
 			asked := "q=" + url.QueryEscape(form.String(typed))
@@ -167,7 +167,7 @@ func BenchmarkFind(b *testing.B) {
 		id := fmt.Sprint("m", doc/2)
 		if doc%2 == 0 {
 			s.command(id, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
-			s.command(id, meeting.AddItem{ID: "i1", Type: meeting.Report, Brief: meeting.Brief{Title: "Kế hoạch"}})
+			s.command(id, meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Kế hoạch"}})
 		}
 		s.command(id, meeting.AttachDocument{Item: "i1", Document: meeting.DocumentID(fmt.Sprint("d", doc)), Hash: hash, Name: "a.pdf"})
 	}

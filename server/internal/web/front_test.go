@@ -138,7 +138,7 @@ func TestTheCookieOfASharedDevice(t *testing.T) {
 	d := signedIn(t, r, servertest.Delegate)
 	d.token = ""
 	for _, shared := range []bool{false, true} {
-		body, err := json.Marshal(protocol.SignIn{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "device-9", Shared: shared}})
+		body, err := json.Marshal(protocol.SignInRequest{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "device-9", Shared: shared}})
 		if err != nil {
 			t.Fatal(err)
 		}

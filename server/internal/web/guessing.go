@@ -28,12 +28,12 @@ func (s *Server) reportGuessing(person roster.PersonID) {
 
 // withGuessing adds the current guessing alerts to the desk's other alerts,
 // which may be nil.
-func (s *Server) withGuessing(alerts *protocol.Upkeep) *protocol.Upkeep {
+func (s *Server) withGuessing(alerts *protocol.MaintenanceAlerts) *protocol.MaintenanceAlerts {
 	targets := s.Accounts.Guessing()
 	if len(targets) == 0 {
 		return alerts
 	}
-	var out protocol.Upkeep
+	var out protocol.MaintenanceAlerts
 	if alerts != nil {
 		out = *alerts
 	}

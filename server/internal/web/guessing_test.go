@@ -18,7 +18,7 @@ import (
 func (d *device) tryPIN(person, pin, deviceID string) string {
 	d.t.Helper()
 	var p protocol.Problem
-	d.call("POST", "/v1/sessions", protocol.SignIn{Person: person, PIN: pin, Device: protocol.Device{ID: deviceID}}, &p)
+	d.call("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: pin, Device: protocol.Device{ID: deviceID}}, &p)
 	return p.Code
 }
 
@@ -60,7 +60,7 @@ func TestPersonIDIsNeverReused(t *testing.T) { // [T1]
 		t.Fatal(status)
 	}
 	for range 2 {
-		again := protocol.NewPerson{Person: roster.Person{ID: servertest.Delegate, Name: "Người khác"}, PIN: "860214"}
+		again := protocol.CreatePersonRequest{Person: roster.Person{ID: servertest.Delegate, Name: "Người khác"}, PIN: "860214"}
 		desk.refused("POST", "/v1/people", again, http.StatusConflict, "exists")
 		if code := desk.tryPIN(servertest.Delegate, "860214", "d"); code != protocol.CodeWrongPIN {
 			t.Errorf("signing in under the removed id: %q", code)
@@ -80,7 +80,7 @@ func TestNewPINEndsTheCalendarAddress(t *testing.T) { // [Z9]
 		if !bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
 			t.Fatal("there is no calendar")
 		}
-		if status := signedIn(t, beside, by).call("PUT", "/v1/people/delegate/pin", protocol.NewPIN{Old: servertest.PIN, New: "860214"}, nil); status != http.StatusNoContent {
+		if status := signedIn(t, beside, by).call("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: servertest.PIN, New: "860214"}, nil); status != http.StatusNoContent {
 			t.Fatal(status)
 		}
 		if bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
@@ -90,7 +90,7 @@ func TestNewPINEndsTheCalendarAddress(t *testing.T) { // [Z9]
 		owner.refused("POST", "/v1/task-calendar", nil, http.StatusUnauthorized, protocol.CodeSignIn)
 
 		var session protocol.Session
-		reader.call("POST", "/v1/sessions", protocol.SignIn{Person: servertest.Delegate, PIN: "860214", Device: protocol.Device{ID: "d"}}, &session)
+		reader.call("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: "860214", Device: protocol.Device{ID: "d"}}, &session)
 		owner.token = session.Token
 		if owner.call("GET", "/v1/task-calendar", nil, &shown); shown.Path != "" {
 			t.Errorf("the ended address is still shown: %s", shown.Path)
@@ -105,18 +105,18 @@ func TestNewPINEndsTheCalendarAddress(t *testing.T) { // [Z9]
 func TestPINResetIsReportedDespiteAnEarlierSignIn(t *testing.T) { // [G7]
 	r := servertest.Durable(t)
 	desk, d := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
-	desk.call("PUT", "/v1/people/delegate/pin", protocol.NewPIN{New: "860214"}, nil)
+	desk.call("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{New: "860214"}, nil)
 	var session struct {
 		Token  string
 		Resets []struct{ Name string } `json:"pin_resets"`
 	}
 	// The administrator signs in as the person, and changes the PIN once more.
-	d.call("POST", "/v1/sessions", protocol.SignIn{Person: servertest.Delegate, PIN: "860214", Device: protocol.Device{ID: "d"}}, &session)
+	d.call("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: "860214", Device: protocol.Device{ID: "d"}}, &session)
 	d.token, session.Resets = session.Token, nil
-	d.call("PUT", "/v1/people/delegate/pin", protocol.NewPIN{Old: "860214", New: servertest.PIN}, nil)
+	d.call("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: "860214", New: servertest.PIN}, nil)
 	r.Stop()
 	r.Start()
-	d.call("POST", "/v1/sessions", protocol.SignIn{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}}, &session)
+	d.call("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}}, &session)
 	if len(session.Resets) != 1 || session.Resets[0].Name != "Trần Thu Vân" {
 		t.Errorf("resets: %+v", session.Resets)
 	}

@@ -10,7 +10,7 @@ func (s *Server) healthReport(_ http.ResponseWriter, r *http.Request) (int, any,
 		if err != nil {
 			return 0, nil, err
 		}
-		if !who.person.Desk {
+		if !who.person.Admin {
 			return 0, nil, errNotAllowed
 		}
 	}

@@ -59,7 +59,7 @@ func TestNobodyWithoutSession(t *testing.T) {
 func TestSignInAndOut(t *testing.T) {
 	r := servertest.New(t)
 	d := signedIn(t, r, "")
-	in := protocol.SignIn{Person: servertest.Chair, PIN: "000000", Device: protocol.Device{ID: "d"}}
+	in := protocol.SignInRequest{Person: servertest.Chair, PIN: "000000", Device: protocol.Device{ID: "d"}}
 	d.refused("POST", "/v1/sessions", in, http.StatusUnauthorized, protocol.CodeWrongPIN)
 	in.Person = "nobody"
 	d.refused("POST", "/v1/sessions", in, http.StatusUnauthorized, protocol.CodeWrongPIN)
@@ -85,7 +85,7 @@ func TestSignInAndOut(t *testing.T) {
 func TestWrongPINsAreSlowedDown(t *testing.T) {
 	r := servertest.New(t)
 	d := signedIn(t, r, "")
-	in := protocol.SignIn{Person: servertest.Chair, PIN: "736150", Device: protocol.Device{ID: "d"}}
+	in := protocol.SignInRequest{Person: servertest.Chair, PIN: "736150", Device: protocol.Device{ID: "d"}}
 	for range 10 {
 		var p protocol.Problem
 		if d.call("POST", "/v1/sessions", in, &p) == http.StatusTooManyRequests {
@@ -101,7 +101,7 @@ func TestWrongPINsAreSlowedDown(t *testing.T) {
 func TestCookie(t *testing.T) {
 	r := servertest.New(t)
 	d := signedIn(t, r, "")
-	body, _ := json.Marshal(protocol.SignIn{Person: servertest.Chair, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}})
+	body, _ := json.Marshal(protocol.SignInRequest{Person: servertest.Chair, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}})
 	resp := d.do("POST", "/v1/sessions", bytes.NewReader(body), map[string]string{"X-Phonghop-Cookie": "1"})
 	defer func() { _ = resp.Body.Close() }()
 	var s protocol.Session
@@ -129,7 +129,7 @@ func TestCookie(t *testing.T) {
 func TestPeople(t *testing.T) {
 	r := servertest.New(t)
 	desk, chair := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
-	p := protocol.NewPerson{Person: roster.Person{ID: "binh", Kind: roster.KindPerson, Name: "Lê  Thanh Bình\u202e"}, PIN: "618203"}
+	p := protocol.CreatePersonRequest{Person: roster.Person{ID: "binh", Kind: roster.KindPerson, Name: "Lê  Thanh Bình\u202e"}, PIN: "618203"}
 	chair.refused("POST", "/v1/people", p, http.StatusForbidden, protocol.CodeNotAllowed)
 	var got roster.Person
 	for range 2 { // the same wish twice
@@ -145,7 +145,7 @@ func TestPeople(t *testing.T) {
 	desk.refused("POST", "/v1/people", p, http.StatusBadRequest, protocol.CodeInvalid)
 
 	d := signedIn(t, r, "")
-	d.call("POST", "/v1/sessions", protocol.SignIn{Person: "binh", PIN: "618203", Device: protocol.Device{ID: "d"}}, nil)
+	d.call("POST", "/v1/sessions", protocol.SignInRequest{Person: "binh", PIN: "618203", Device: protocol.Device{ID: "d"}}, nil)
 	s := chair.connect(protocol.Position{Stream: protocol.RoomStream})
 	s.until(protocol.TypeStream)
 	got.Position = "Chuyên viên"
@@ -158,17 +158,17 @@ func TestPeople(t *testing.T) {
 	if desk.call("DELETE", "/v1/people/binh", nil, nil) != http.StatusNoContent {
 		t.Error("remove")
 	}
-	d.refused("POST", "/v1/sessions", protocol.SignIn{Person: "binh", PIN: "618203", Device: protocol.Device{ID: "d"}}, 401, protocol.CodeWrongPIN)
+	d.refused("POST", "/v1/sessions", protocol.SignInRequest{Person: "binh", PIN: "618203", Device: protocol.Device{ID: "d"}}, 401, protocol.CodeWrongPIN)
 	desk.refused("DELETE", "/v1/people/"+servertest.Secretary, nil, http.StatusUnprocessableEntity, "last_secretary")
-	chair.refused("PUT", "/v1/people/delegate/pin", protocol.NewPIN{New: "904417"}, http.StatusForbidden, protocol.CodeNotAllowed)
-	chair.refused("PUT", "/v1/people/chair/pin", protocol.NewPIN{Old: "904418", New: "904417"}, http.StatusUnauthorized, protocol.CodeWrongPIN)
-	if chair.call("PUT", "/v1/people/chair/pin", protocol.NewPIN{Old: servertest.PIN, New: "904417"}, nil) != http.StatusNoContent {
+	chair.refused("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{New: "904417"}, http.StatusForbidden, protocol.CodeNotAllowed)
+	chair.refused("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{Old: "904418", New: "904417"}, http.StatusUnauthorized, protocol.CodeWrongPIN)
+	if chair.call("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{Old: servertest.PIN, New: "904417"}, nil) != http.StatusNoContent {
 		t.Error("own PIN")
 	}
 	if chair.call("GET", "/v1/me", nil, nil) != 200 {
 		t.Error("the session in which the PIN was changed has ended")
 	}
-	if desk.call("PUT", "/v1/people/chair/pin", protocol.NewPIN{New: "904419"}, nil) != http.StatusNoContent {
+	if desk.call("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{New: "904419"}, nil) != http.StatusNoContent {
 		t.Error("PIN by the desk")
 	}
 	if code := s.closed(); code != protocol.CloseSignIn {
@@ -193,7 +193,7 @@ func TestRemovedPersonIsOutAtOnce(t *testing.T) { // [G5]
 	if desk.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil) != http.StatusNoContent {
 		t.Error("the same wish again")
 	}
-	delegate.refused("POST", "/v1/sessions", protocol.SignIn{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}}, 401, protocol.CodeWrongPIN)
+	delegate.refused("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}}, 401, protocol.CodeWrongPIN)
 }
 
 // timed is a writer that remembers the deadlines it was given.
@@ -349,13 +349,13 @@ func TestCommandTwice(t *testing.T) {
 	prepared(t, r)
 	chair := signedIn(t, r, servertest.Chair)
 	req := protocol.CommandRequest{Client: "c", Command: "open-1", Body: encoded(t, meeting.OpenSitting{})}
-	var first, second protocol.CommandAnswer
+	var first, second protocol.CommandResponse
 	if chair.call("POST", "/v1/meetings/m1/commands", req, &first) != 200 || chair.call("POST", "/v1/meetings/m1/commands", req, &second) != 200 {
 		t.Fatal("open")
 	}
 	if first.Positions[0] != second.Positions[0] {
 		t.Errorf("%+v and then %+v", first, second)
 	}
-	req.Command, req.Body = "show-1", encoded(t, meeting.Show{Item: "open", Place: meeting.Place{Document: "d1", Page: 1}})
+	req.Command, req.Body = "show-1", encoded(t, meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: 1}})
 	chair.refused("POST", "/v1/meetings/m1/commands", req, http.StatusConflict, "bad_state")
 }

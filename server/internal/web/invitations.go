@@ -18,7 +18,7 @@ import (
 
 // contacts tells the room's secretaries how people are reached.
 func (s *Server) contacts(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	if !who.person.Desk {
+	if !who.person.Admin {
 		return 0, nil, errNotAllowed
 	}
 	all, err := s.Letters.Store.Contacts(r.Context())
@@ -26,7 +26,7 @@ func (s *Server) contacts(_ http.ResponseWriter, r *http.Request, who caller) (i
 }
 
 func (s *Server) setContact(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	if !who.person.Desk {
+	if !who.person.Admin {
 		return 0, nil, errNotAllowed
 	}
 	body, err := read[roster.Contact](w, r)
@@ -37,7 +37,7 @@ func (s *Server) setContact(w http.ResponseWriter, r *http.Request, who caller) 
 	if _, ok := s.Hall.Lobby().State().People[person]; !ok {
 		return 0, nil, errNotFound
 	}
-	if body, err = body.Clean(); err != nil {
+	if body, err = body.Normalize(); err != nil {
 		return 0, nil, err
 	}
 	if err := s.ours(r, person); err != nil {
@@ -106,18 +106,18 @@ func (s *Server) invited(c correspondence) protocol.Invitations {
 	if c.Before.Cancelled { // that is what is to be told, until somebody invites again
 		said.Edition = c.Before
 	}
-	out := protocol.Invitations{Mail: s.Letters.Ready(), Withdrawn: c.Before.Cancelled, Text: said.Short(), People: []protocol.Invited{}}
+	out := protocol.Invitations{Mail: s.Letters.Ready(), Withdrawn: c.Before.Cancelled, Text: said.Short(), People: []protocol.Invitee{}}
 	for _, p := range c.people {
 		if p.Due(c.Edition) {
 			out.Due++
 		}
-		line := protocol.Invited{Person: p.Person, Name: p.Name, Mail: p.Address, Phone: c.contacts[p.Person].Phone,
-			State: string(p.Last.State), At: p.Last.At, Code: p.Last.Code, Said: p.Last.Said}
+		line := protocol.Invitee{Person: p.Person, Name: p.Name, Mail: p.Address, Phone: c.contacts[p.Person].Phone,
+			State: string(p.Last.State), At: p.Last.At, Code: p.Last.Code, ServerReply: p.Last.Said}
 		if p.Last.State != "" {
-			line.Old = p.Says.Sequence != c.Edition.Sequence && !p.Says.Cancelled
+			line.Outdated = p.Says.Sequence != c.Edition.Sequence && !p.Says.Cancelled
 		}
 		if p.Last.State == outbox.Sent && p.Says.Cancelled {
-			line.State = protocol.LetterWithdrawn
+			line.State = protocol.EmailWithdrawn
 		}
 		out.People = append(out.People, line)
 	}

@@ -23,10 +23,10 @@ func correspondent(t *testing.T, r *servertest.Room) *device {
 	d := signedIn(t, r, servertest.Secretary)
 	d.command(theMeeting, meeting.Create{Description: plannedFor(8)})
 	for _, id := range []meeting.PersonID{servertest.Chair, servertest.Delegate, servertest.Guest} {
-		f := map[meeting.PersonID][]meeting.Function{servertest.Chair: {meeting.Chair}, servertest.Guest: {meeting.Guest}}[id]
-		d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: id, Functions: f}})
+		f := map[meeting.PersonID][]meeting.Role{servertest.Chair: {meeting.Chair}, servertest.Guest: {meeting.Guest}}[id]
+		d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: id, Roles: f}})
 	}
-	d.command(theMeeting, meeting.AddItem{ID: "a", Type: meeting.Report, Brief: meeting.Brief{Title: "Báo cáo"}})
+	d.command(theMeeting, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	for id, c := range map[string]roster.Contact{servertest.Chair: {Mail: "tuong@hailam.gov.vn"}, servertest.Delegate: {Mail: "ngan@hailam.gov.vn", Phone: "0912 345 678"}} {
 		if status := d.call("PUT", "/v1/people/"+id+"/contact", c, nil); status != http.StatusOK {
 			t.Fatalf("contact of %s: %d", id, status)
@@ -51,7 +51,7 @@ func sendNow(t *testing.T, d *device, body protocol.SendInvitations) (out protoc
 		t.Fatalf("%+v: %d", body, status)
 	}
 	for deadline := time.Now().Add(patience); time.Now().Before(deadline); time.Sleep(5 * time.Millisecond) {
-		if !slices.ContainsFunc(out.People, func(p protocol.Invited) bool { return p.State == protocol.LetterWaiting }) {
+		if !slices.ContainsFunc(out.People, func(p protocol.Invitee) bool { return p.State == protocol.EmailQueued }) {
 			return out
 		}
 		out = protocol.Invitations{}
@@ -86,7 +86,7 @@ func TestInvitationsLeaveTheRoom(t *testing.T) { // [H33] [H34]
 		t.Errorf("%+v", before)
 	}
 	got := sendNow(t, d, protocol.SendInvitations{ID: "s1"})
-	if states(got) != "chair:sent delegate:refusedno_mailbox guest:" || got.Due != 0 || got.People[1].Said != "550 5.1.1 no such user" {
+	if states(got) != "chair:sent delegate:refusedno_mailbox guest:" || got.Due != 0 || got.People[1].ServerReply != "550 5.1.1 no such user" {
 		t.Errorf("%s, %d due", states(got), got.Due)
 	}
 	sendNow(t, d, protocol.SendInvitations{ID: "s1"}) // the answer was lost
@@ -103,7 +103,7 @@ func TestInvitationsLeaveTheRoom(t *testing.T) { // [H33] [H34]
 	d.command(theMeeting, meeting.Describe{Description: plannedFor(14)})
 	d.command(theMeeting, meeting.RemoveParticipant{Person: servertest.Delegate})
 	d.call("GET", invitationsPath, nil, &before)
-	if before.Due != 2 || !before.People[0].Old {
+	if before.Due != 2 || !before.People[0].Outdated {
 		t.Errorf("after a change: %+v", before)
 	}
 	if got = sendNow(t, d, protocol.SendInvitations{ID: "s4"}); states(got) != "chair:sent guest: delegate:withdrawn" || got.Due != 0 {
@@ -162,7 +162,7 @@ func TestContactsAreForSecretaries(t *testing.T) { // [H33]
 	if err != nil || bytes.Contains(data, []byte("hailam.gov.vn")) || bytes.Contains(data, []byte("0912345678")) {
 		t.Errorf("%v %s", err, data)
 	}
-	added := protocol.NewPerson{Person: roster.Person{ID: "binh", Kind: roster.KindPerson, Name: "Lê Văn Bình"}, PIN: "618203", Contact: roster.Contact{Mail: "binh@"}}
+	added := protocol.CreatePersonRequest{Person: roster.Person{ID: "binh", Kind: roster.KindPerson, Name: "Lê Văn Bình"}, PIN: "618203", Contact: roster.Contact{Mail: "binh@"}}
 	d.refused("POST", "/v1/people", added, http.StatusBadRequest, protocol.CodeInvalid)
 	added.Contact = roster.Contact{Phone: "0912 345 678"}
 	if status := d.call("POST", "/v1/people", added, nil); status != http.StatusCreated {

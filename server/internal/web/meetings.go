@@ -16,16 +16,16 @@ import (
 const commandWithin = 15 * time.Second
 
 func (s *Server) meetings(_ http.ResponseWriter, _ *http.Request, who caller) (int, any, error) {
-	out := protocol.Meetings{Meetings: s.Hall.Meetings(who.id()), ToHandIn: s.Hall.ToHandIn(who.id()), Epoch: s.Hall.Epoch().Name()}
+	out := protocol.Meetings{Meetings: s.Hall.Meetings(who.id()), SubmissionRequests: s.Hall.ToHandIn(who.id()), Epoch: s.Hall.Epoch().Name()}
 	if s.Directory != nil {
-		out.Elsewhere = s.Directory.Elsewhere(who.person.ID)
+		out.OtherRooms = s.Directory.Elsewhere(who.person.ID)
 	}
-	if who.person.Desk {
-		out.Others = s.Hall.Others(who.id())
+	if who.person.Admin {
+		out.TakeoverCandidates = s.Hall.Others(who.id())
 		if s.Upkeep != nil {
-			out.Upkeep = s.Upkeep()
+			out.Maintenance = s.Upkeep()
 		}
-		out.Upkeep = s.withGuessing(out.Upkeep)
+		out.Maintenance = s.withGuessing(out.Maintenance)
 	}
 	return http.StatusOK, out, nil
 }
@@ -63,7 +63,7 @@ func (s *Server) command(w http.ResponseWriter, r *http.Request, who caller) (in
 	if err != nil {
 		return 0, nil, err
 	}
-	return http.StatusOK, protocol.CommandAnswer{Positions: res.Positions}, nil
+	return http.StatusOK, protocol.CommandResponse{Positions: res.Positions}, nil
 }
 
 // submit gives a command and waits until it is durable. What was refused is

@@ -77,8 +77,8 @@ func TestNotesOnAllOnesDevices(t *testing.T) { // [W7]
 		t.Errorf("the same stroke from another device: %+v", done)
 	}
 	fresh := d.connect(protocol.Position{Stream: myNotes})
-	if s := heard(t, fresh.until(protocol.TypeStream)); s.Layer(meeting.Sheet{Item: "open", Document: "d1"}).Len() != 2 {
-		t.Errorf("%v", s.Sheets())
+	if s := heard(t, fresh.until(protocol.TypeStream)); s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
+		t.Errorf("%v", s.LayerIDs())
 	}
 }
 
@@ -122,7 +122,7 @@ func TestNotesAreNobodyElses(t *testing.T) { // [W7]
 		}
 	}
 	fresh := signedIn(t, r, servertest.Delegate).connect(protocol.Position{Stream: myNotes})
-	if s := heard(t, fresh.until(protocol.TypeStream)); len(s.Sheets()) != 1 {
+	if s := heard(t, fresh.until(protocol.TypeStream)); len(s.LayerIDs()) != 1 {
 		t.Error("somebody else changed the notes")
 	}
 }
@@ -170,7 +170,7 @@ func TestNotesStayTheirOwners(t *testing.T) {
 	if m := s.wish(myNotes, "k2", inked(t, "open", "d1", "s2", 2)); m.Type != protocol.TypeDone {
 		t.Errorf("what was written offline meanwhile: %+v", m)
 	}
-	if s := heard(t, d.connect(protocol.Position{Stream: myNotes}).until(protocol.TypeStream)); s.Layer(meeting.Sheet{Item: "open", Document: "d1"}).Len() != 2 {
+	if s := heard(t, d.connect(protocol.Position{Stream: myNotes}).until(protocol.TypeStream)); s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
 		t.Error("the notes are gone")
 	}
 	s.say(protocol.Message{Type: protocol.TypeUnsubscribe, Streams: []protocol.Position{{Stream: myNotes}}})

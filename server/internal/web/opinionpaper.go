@@ -23,7 +23,7 @@ func (s *Server) opinionSheet(r *http.Request, who caller) (room.VoteSheet, erro
 		return sheet, err
 	}
 	v := sheet.Voting
-	if !ok || !v.Plan.Ahead || v.Plan.Poll.Mode == poll.Secret {
+	if !ok || !v.Plan.InAdvance || v.Plan.Poll.Mode == poll.Secret {
 		return sheet, errNotFound
 	}
 	if v.State == meeting.Prepared || v.State == meeting.Posed {
@@ -93,7 +93,7 @@ func (s *Server) opinionForm(w http.ResponseWriter, r *http.Request, who caller)
 		return 0, nil, errNotFound
 	}
 	if own {
-		sheet.Voting.Choices = meeting.ByPerson[poll.Ballot]{}
+		sheet.Voting.Choices = meeting.PersonMap[poll.Ballot]{}
 		if sheet.Mine != nil {
 			sheet.Voting.Choices = sheet.Voting.Choices.With(person, *sheet.Mine)
 		}

@@ -24,16 +24,16 @@ func (s *Server) paperList(_ http.ResponseWriter, r *http.Request, who caller) (
 	if err != nil {
 		return 0, nil, err
 	}
-	out, people := protocol.PaperForms{Forms: []protocol.PaperForm{}}, s.Hall.Lobby().State().People
+	out, people := protocol.ReportTemplates{Templates: []protocol.ReportTemplate{}}, s.Hall.Lobby().State().People
 	for _, f := range forms {
-		out.Forms = append(out.Forms, protocol.PaperForm{Paper: strings.TrimPrefix(f.Name, formsDrawer), Name: f.Title, At: f.At, By: people[roster.PersonID(f.By)].Name})
+		out.Templates = append(out.Templates, protocol.ReportTemplate{Report: strings.TrimPrefix(f.Name, formsDrawer), Name: f.Title, At: f.At, By: people[roster.PersonID(f.By)].Name})
 	}
 	return http.StatusOK, out, nil
 }
 
 // formOf names the form that a request is about, for the room's secretaries.
 func formOf(r *http.Request, who caller) (string, error) {
-	if !who.person.Desk {
+	if !who.person.Admin {
 		return "", errNotAllowed
 	}
 	paper := r.PathValue("paper")
@@ -49,7 +49,7 @@ func (s *Server) keepForm(w http.ResponseWriter, r *http.Request, who caller) (i
 	if err != nil {
 		return 0, nil, err
 	}
-	title, ok := text.Line(r.URL.Query().Get("name"), 1, protocol.MaxFormName)
+	title, ok := text.CleanLine(r.URL.Query().Get("name"), 1, protocol.MaxTemplateName)
 	if !ok {
 		return 0, nil, invalid("name")
 	}

@@ -18,11 +18,11 @@ var sessionPapers = map[string]struct {
 	file  string
 	write func(report.Session) (official.Paper, error)
 }{
-	protocol.PaperMinutes:    {"Biên bản", report.Session.Minutes},
-	protocol.PaperNotice:     {"Thông báo kết luận", report.Session.Notice},
-	protocol.PaperResolution: {"Dự thảo nghị quyết", report.Session.Resolution},
-	protocol.PaperInvitation: {"Giấy mời", report.Session.Invitation},
-	protocol.PaperAttendance: {"Danh sách điểm danh", report.Session.List},
+	protocol.ReportMinutes:     {"Biên bản", report.Session.Minutes},
+	protocol.ReportConclusions: {"Thông báo kết luận", report.Session.Notice},
+	protocol.ReportResolution:  {"Dự thảo nghị quyết", report.Session.Resolution},
+	protocol.ReportInvitation:  {"Giấy mời", report.Session.Invitation},
+	protocol.ReportAttendance:  {"Danh sách điểm danh", report.Session.List},
 }
 
 // papersOf is the meeting of a request, for those who may have its papers.
@@ -50,7 +50,7 @@ func (s *Server) source(r *http.Request, who caller, name string) (asked, error)
 	}
 	kind, known := sessionPapers[name]
 	out := asked{state: state, name: name, file: kind.file, item: meeting.ItemID(r.URL.Query().Get("item"))}
-	if !known || out.item != "" && (name != protocol.PaperMinutes || !state.MaySee(meeting.PersonID(who.id()), out.item)) {
+	if !known || out.item != "" && (name != protocol.ReportMinutes || !state.MaySee(meeting.PersonID(who.id()), out.item)) {
 		return out, errNotFound
 	}
 	session := s.paperSession(state)

@@ -20,8 +20,8 @@ func TestPapersOfASession(t *testing.T) { // [H31]
 	r := servertest.New(t)
 	d := signedIn(t, r, servertest.Secretary)
 	d.command(theMeeting, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
-	d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Functions: []meeting.Function{meeting.Chair}}})
-	d.command(theMeeting, meeting.AddItem{ID: "a", Type: meeting.Report, Brief: meeting.Brief{Title: "Báo cáo"}})
+	d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}})
+	d.command(theMeeting, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	d.command(theMeeting, meeting.Publish{})
 	path := "/v1/meetings/" + theMeeting + "/papers/"
 	get := func(name string) []byte {
@@ -34,14 +34,14 @@ func TestPapersOfASession(t *testing.T) { // [H31]
 		}
 		return data
 	}
-	if data := get(protocol.PaperInvitation + ".pdf"); !bytes.HasPrefix(data, []byte("%PDF-")) {
+	if data := get(protocol.ReportInvitation + ".pdf"); !bytes.HasPrefix(data, []byte("%PDF-")) {
 		t.Errorf("the invitation begins with %q", data[:min(8, len(data))])
 	}
 	d.refused("GET", path+"minutes.pdf", nil, http.StatusConflict, string(meeting.BadState))
 	chair := signedIn(t, r, servertest.Chair)
-	chair.command(theMeeting, meeting.NotePresence{As: "present"})
+	chair.command(theMeeting, meeting.RecordPresence{As: "present"})
 	chair.command(theMeeting, meeting.OpenSitting{})
-	for _, name := range protocol.Papers() {
+	for _, name := range protocol.ReportKinds() {
 		if data := get(name + ".docx"); !bytes.HasPrefix(data, []byte("PK")) || !bytes.Equal(data, get(name+".docx")) {
 			t.Errorf("%s begins with %q, or is another one the second time", name, data[:min(8, len(data))])
 		}
@@ -79,8 +79,8 @@ func ownForm(t *testing.T, d *device, path string) {
 	if status, text := keep("Không có gì"); status != http.StatusBadRequest || !strings.Contains(text, protocol.CodeInvalid) {
 		t.Errorf("a file without fields: %d, %s", status, text)
 	}
-	var all protocol.PaperForms
-	if d.call("GET", strings.TrimSuffix(path, "/"), nil, &all); len(all.Forms) != 1 || all.Forms[0].Paper != protocol.PaperMinutes || all.Forms[0].Name != "Mẫu.docx" || all.Forms[0].By == "" {
+	var all protocol.ReportTemplates
+	if d.call("GET", strings.TrimSuffix(path, "/"), nil, &all); len(all.Templates) != 1 || all.Templates[0].Report != protocol.ReportMinutes || all.Templates[0].Name != "Mẫu.docx" || all.Templates[0].By == "" {
 		t.Errorf("the forms: %+v", all)
 	}
 	status, data := d.read("GET", path+"minutes.docx?own", nil)

@@ -71,27 +71,27 @@ func (s *Server) paperText(_ http.ResponseWriter, r *http.Request, who caller) (
 	return http.StatusOK, s.wordsOf(a, all, who), nil
 }
 
-func (s *Server) wordsOf(a asked, all changes, who caller) protocol.PaperText {
-	out := protocol.PaperText{Passages: []protocol.Passage{}, MayChange: a.mayChange(who)}
+func (s *Server) wordsOf(a asked, all changes, who caller) protocol.ReportText {
+	out := protocol.ReportText{Passages: []protocol.Passage{}, MayChange: a.mayChange(who)}
 	people, left := s.Hall.Lobby().State().People, maps.Clone(all)
 	take := func(id string, as official.As, source string) {
-		p := protocol.Passage{ID: id, As: string(as), Text: source, More: as.InBody() && !strings.HasSuffix(id, protocol.AddedTo(""))}
+		p := protocol.Passage{ID: id, Style: string(as), Text: source, CanAppend: as.InBody() && !strings.HasSuffix(id, protocol.AppendedPassageID(""))}
 		if c, changed := left[id]; changed {
-			p.Text, p.Source, p.News, p.At, p.By = c.Text, source, c.Source != source, c.At, people[roster.PersonID(c.By)].Name
+			p.Text, p.Source, p.SourceChanged, p.At, p.By = c.Text, source, c.Source != source, c.At, people[roster.PersonID(c.By)].Name
 			delete(left, id)
 		}
-		p.Mark = markOf(p.Text, source)
+		p.ETag = markOf(p.Text, source)
 		out.Passages = append(out.Passages, p)
 	}
 	for _, x := range a.Passages() {
 		take(x.ID, x.As, x.Text)
-		if added := protocol.AddedTo(x.ID); left[added].Text != "" {
+		if added := protocol.AppendedPassageID(x.ID); left[added].Text != "" {
 			take(added, official.AsText, "")
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(left)) {
 		if c := left[id]; c.Text != "" {
-			out.Gone = append(out.Gone, protocol.Passage{ID: id, As: c.As, Text: c.Text, Mark: markOf(c.Text, ""), At: c.At, By: people[roster.PersonID(c.By)].Name})
+			out.Orphaned = append(out.Orphaned, protocol.Passage{ID: id, Style: c.As, Text: c.Text, ETag: markOf(c.Text, ""), At: c.At, By: people[roster.PersonID(c.By)].Name})
 		}
 	}
 	return out
@@ -138,7 +138,7 @@ func (s *Server) changeText(w http.ResponseWriter, r *http.Request, who caller) 
 		if err != nil {
 			return 0, nil, err
 		}
-		if len(kept) > protocol.MaxPassages || len(data) > protocol.MaxChanged {
+		if len(kept) > protocol.MaxPassages || len(data) > protocol.MaxEditedSize {
 			return 0, nil, trouble(http.StatusConflict, string(meeting.TooMany), "passages")
 		}
 		err = s.Drawer.Keep(r.Context(), drawer.File{Name: changesFile(r.PathValue("meeting"), a.name, a.item), By: who.id(), At: s.Now(), Data: data})
@@ -151,7 +151,7 @@ func (s *Server) changeText(w http.ResponseWriter, r *http.Request, who caller) 
 
 // changed is what is changed in a paper after one more wish.
 func (s *Server) changed(a asked, all changes, who caller, c protocol.PassageChange) (changes, error) {
-	body, ok := text.Paragraphs(c.Text, 0, protocol.MaxPassage)
+	body, ok := text.CleanParagraphs(c.Text, 0, protocol.MaxPassage)
 	if !ok {
 		return nil, invalid("text")
 	}
@@ -169,14 +169,14 @@ func (s *Server) changed(a asked, all changes, who caller, c protocol.PassageCha
 		return nil, errNotFound
 	case !c.Undo && !old.At.IsZero() && old.Text == body && old.Source == source:
 		return all, nil // it says so already
-	case c.Mark != p.Mark:
+	case c.ETag != p.ETag:
 		return nil, trouble(http.StatusConflict, string(meeting.Changed), "passage")
-	case p.As == string(official.AsTable) && !c.Undo && body != "":
+	case p.Style == string(official.AsTable) && !c.Undo && body != "":
 		return nil, invalid("id") // it can be left out only
 	case c.Undo || body == source:
 		delete(next, c.ID)
 	default:
-		next[c.ID] = change{Text: body, Source: source, As: p.As, By: who.id(), At: s.Now().UTC().Truncate(time.Millisecond)}
+		next[c.ID] = change{Text: body, Source: source, As: p.Style, By: who.id(), At: s.Now().UTC().Truncate(time.Millisecond)}
 	}
 	return next, nil
 }
@@ -187,10 +187,10 @@ func find(all []protocol.Passage, id string) (protocol.Passage, bool) {
 	if at := slices.IndexFunc(all, func(p protocol.Passage) bool { return p.ID == id }); at >= 0 {
 		return all[at], true
 	}
-	before, added := strings.CutSuffix(id, protocol.AddedTo(""))
+	before, added := strings.CutSuffix(id, protocol.AppendedPassageID(""))
 	at := slices.IndexFunc(all, func(p protocol.Passage) bool { return p.ID == before })
-	if !added || at < 0 || !all[at].More {
+	if !added || at < 0 || !all[at].CanAppend {
 		return protocol.Passage{}, false
 	}
-	return protocol.Passage{ID: id, As: string(official.AsText)}, true
+	return protocol.Passage{ID: id, Style: string(official.AsText)}, true
 }

@@ -17,12 +17,12 @@ import (
 type editor struct {
 	*device
 	path string
-	now  protocol.PaperText
+	now  protocol.ReportText
 }
 
 func (e *editor) load() {
 	e.t.Helper()
-	e.now = protocol.PaperText{}
+	e.now = protocol.ReportText{}
 	if status := e.call("GET", e.path, nil, &e.now); status != http.StatusOK {
 		e.t.Fatalf("the text: %d", status)
 	}
@@ -38,8 +38,8 @@ func (e *editor) at(id string) protocol.Passage {
 
 func (e *editor) write(id, text string) int {
 	e.t.Helper()
-	var next protocol.PaperText
-	status := e.call("PUT", e.path, protocol.PassageChange{ID: id, Mark: e.at(id).Mark, Text: text}, &next)
+	var next protocol.ReportText
+	status := e.call("PUT", e.path, protocol.PassageChange{ID: id, ETag: e.at(id).ETag, Text: text}, &next)
 	if status == http.StatusOK {
 		e.now = next
 	}
@@ -66,9 +66,9 @@ func TestWordsOfAPaper(t *testing.T) {
 	r := servertest.New(t)
 	d, other, chair := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Delegate), signedIn(t, r, servertest.Chair)
 	d.command(theMeeting, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 1"}})
-	d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Functions: []meeting.Function{meeting.Chair}}})
-	d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Functions: []meeting.Function{meeting.Secretary}}})
-	d.command(theMeeting, meeting.AddItem{ID: "a", Type: meeting.Report, Brief: meeting.Brief{Title: "Báo cáo"}})
+	d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}})
+	d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	d.command(theMeeting, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	d.command(theMeeting, meeting.Publish{})
 	chair.command(theMeeting, meeting.OpenSitting{})
 	const place, heading, room, own = "dia diem.0", "item a/subheading.0", "item a/concluded/blank.0", "item a/subheading.0+"
@@ -89,10 +89,10 @@ func TestWordsOfAPaper(t *testing.T) {
 		t.Errorf("over another's words: %d", status)
 	}
 	second.load()
-	if p := second.at(place); p.Text != "Địa điểm: Phòng khánh tiết." || p.By != "Trần Thu Vân" || p.At.IsZero() || p.News {
+	if p := second.at(place); p.Text != "Địa điểm: Phòng khánh tiết." || p.By != "Trần Thu Vân" || p.At.IsZero() || p.SourceChanged {
 		t.Errorf("the other secretary has %+v", p)
 	}
-	if a, b := second.write(room, "Thống nhất."), second.write(protocol.AddedTo(heading), "Đoạn thêm."); a != http.StatusOK || b != http.StatusOK {
+	if a, b := second.write(room, "Thống nhất."), second.write(protocol.AppendedPassageID(heading), "Đoạn thêm."); a != http.StatusOK || b != http.StatusOK {
 		t.Errorf("written and added: %d, %d", a, b)
 	}
 	if status := second.write("item a/nothing.0", "x"); status != http.StatusNotFound {
@@ -102,25 +102,25 @@ func TestWordsOfAPaper(t *testing.T) {
 		t.Error("the file has other words")
 	}
 	// The meeting goes on: what nobody changed follows, what was changed says so.
-	d.command(theMeeting, meeting.ChangeItem{ID: "a", Type: meeting.Report, Brief: meeting.Brief{Title: "Báo cáo quý IV"}})
+	d.command(theMeeting, meeting.ChangeItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo quý IV"}})
 	d.command(theMeeting, meeting.RecordConclusion{Item: "a", Text: "Giao Sở Tài chính."})
 	d.command(theMeeting, meeting.Describe{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 2"}})
 	first.load()
-	if p := first.at(place); !p.News || p.Source != "Địa điểm: Phòng số 2." || p.Text != "Địa điểm: Phòng khánh tiết." {
+	if p := first.at(place); !p.SourceChanged || p.Source != "Địa điểm: Phòng số 2." || p.Text != "Địa điểm: Phòng khánh tiết." {
 		t.Errorf("the changed place: %+v", p)
 	}
-	if first.at(heading).Text != "Nội dung 1. Báo cáo quý IV" || first.at(own).Text != "Đoạn thêm." || len(first.now.Gone) != 1 || first.now.Gone[0].Text != "Thống nhất." {
+	if first.at(heading).Text != "Nội dung 1. Báo cáo quý IV" || first.at(own).Text != "Đoạn thêm." || len(first.now.Orphaned) != 1 || first.now.Orphaned[0].Text != "Thống nhất." {
 		t.Errorf("after the meeting went on: %+v", first.now)
 	}
-	var next protocol.PaperText
-	if status := d.call("PUT", first.path, protocol.PassageChange{ID: place, Mark: first.at(place).Mark, Undo: true}, &next); status != http.StatusOK {
+	var next protocol.ReportText
+	if status := d.call("PUT", first.path, protocol.PassageChange{ID: place, ETag: first.at(place).ETag, Undo: true}, &next); status != http.StatusOK {
 		t.Errorf("the meeting's words again: %d", status)
 	}
-	next = protocol.PaperText{}
+	next = protocol.ReportText{}
 	d.call("PUT", first.path, protocol.PassageChange{ID: room, Undo: true}, &next)
-	if first.now = next; first.at(place).Text != "Địa điểm: Phòng số 2." || len(next.Gone) > 0 {
+	if first.now = next; first.at(place).Text != "Địa điểm: Phòng số 2." || len(next.Orphaned) > 0 {
 		t.Errorf("taken back: %+v", next)
 	}
-	chair.refused("PUT", first.path, protocol.PassageChange{ID: place, Mark: first.at(place).Mark, Text: "x"}, http.StatusForbidden, protocol.CodeNotAllowed)
+	chair.refused("PUT", first.path, protocol.PassageChange{ID: place, ETag: first.at(place).ETag, Text: "x"}, http.StatusForbidden, protocol.CodeNotAllowed)
 	d.refused("GET", strings.Replace(first.path, "minutes", "x", 1), nil, http.StatusNotFound, protocol.CodeNotFound)
 }

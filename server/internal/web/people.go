@@ -19,7 +19,7 @@ func (s *Server) health(http.ResponseWriter, *http.Request) (int, any, error) {
 }
 
 func (s *Server) signIn(w http.ResponseWriter, r *http.Request) (int, any, error) {
-	body, err := read[protocol.SignIn](w, r)
+	body, err := read[protocol.SignInRequest](w, r)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -67,7 +67,7 @@ func (s *Server) noteLeaving(r *http.Request, who caller) {
 	if who.person.ID == "" {
 		return // a device that has wiped: his sign-in ended before
 	}
-	line := protocol.SignInRecord{What: protocol.SignedOut, Person: who.id(), Name: who.person.Name, Device: who.session.Device, Clear: inClear(r)}
+	line := protocol.SignInRecord{What: protocol.SignedOut, Person: who.id(), Name: who.person.Name, Device: who.session.Device, Unencrypted: inClear(r)}
 	if err := s.SignIns.Note(r.Context(), line, r.RemoteAddr); err != nil {
 		s.Log.Error("a sign-out is not in the log of sign-ins", "err", err)
 	}
@@ -78,7 +78,7 @@ func (s *Server) me(_ http.ResponseWriter, _ *http.Request, who caller) (int, an
 }
 
 func (s *Server) nameRoom(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	body, err := read[roster.NameRoom](w, r)
+	body, err := read[roster.SetRoomName](w, r)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -87,7 +87,7 @@ func (s *Server) nameRoom(w http.ResponseWriter, r *http.Request, who caller) (i
 
 // setList replaces one of the room's lists of words.
 func (s *Server) setList(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	body, err := read[protocol.WordList](w, r)
+	body, err := read[protocol.SuggestionList](w, r)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -98,14 +98,14 @@ func (s *Server) setList(w http.ResponseWriter, r *http.Request, who caller) (in
 // addPerson keeps the secret first: a server killed in between has a secret
 // of nobody, not somebody without a secret.
 func (s *Server) addPerson(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	if !who.person.Desk {
+	if !who.person.Admin {
 		return 0, nil, errNotAllowed
 	}
-	body, err := read[protocol.NewPerson](w, r)
+	body, err := read[protocol.CreatePersonRequest](w, r)
 	if err != nil {
 		return 0, nil, err
 	}
-	if body.Contact, err = body.Contact.Clean(); err != nil {
+	if body.Contact, err = body.Contact.Normalize(); err != nil {
 		return 0, nil, err
 	}
 	if s.Directory != nil && body.PIN == "" {
@@ -136,7 +136,7 @@ func (s *Server) addPerson(w http.ResponseWriter, r *http.Request, who caller) (
 }
 
 // reached keeps how a new person is reached, where he came with that.
-func (s *Server) reached(r *http.Request, body protocol.NewPerson) error {
+func (s *Server) reached(r *http.Request, body protocol.CreatePersonRequest) error {
 	if body.Contact == (roster.Contact{}) {
 		return nil
 	}
@@ -153,7 +153,7 @@ func (s *Server) setPerson(w http.ResponseWriter, r *http.Request, who caller) (
 	if !ok {
 		return 0, nil, errNotFound
 	}
-	there.Order, there.Desk = body.Order, body.Desk // are each room's own matter
+	there.Order, there.Admin = body.Order, body.Admin // are each room's own matter
 	if there != body {
 		if err := s.ours(r, body.ID); err != nil {
 			return 0, nil, err
@@ -196,14 +196,14 @@ func (s *Server) removePerson(_ http.ResponseWriter, r *http.Request, who caller
 // old one, and this session goes on.
 func (s *Server) setPIN(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
 	person := roster.PersonID(r.PathValue("person"))
-	body, err := read[protocol.NewPIN](w, r)
+	body, err := read[protocol.ChangePINRequest](w, r)
 	if err != nil {
 		return 0, nil, err
 	}
 	if person == who.person.ID {
 		return http.StatusNoContent, nil, s.changeOwnPIN(r, who, body)
 	}
-	if !who.person.Desk {
+	if !who.person.Admin {
 		return 0, nil, errNotAllowed
 	}
 	p, ok := s.Hall.Lobby().State().People[person]
@@ -220,12 +220,12 @@ func (s *Server) setPIN(w http.ResponseWriter, r *http.Request, who caller) (int
 	return http.StatusNoContent, nil, s.logDone(r, line)
 }
 
-func (s *Server) changeOwnPIN(r *http.Request, who caller, body protocol.NewPIN) error {
+func (s *Server) changeOwnPIN(r *http.Request, who caller, body protocol.ChangePINRequest) error {
 	if err := s.Accounts.ChangeSecret(r.Context(), who.person.ID, body.Old, body.New, who.token); err != nil {
 		s.logRefusal(r, who.id(), who.session.Device, err)
 		return err
 	}
-	return s.logDone(r, protocol.SignInRecord{What: protocol.PINChanged, Person: who.id(), Name: who.person.Name, Device: who.session.Device, Clear: inClear(r)})
+	return s.logDone(r, protocol.SignInRecord{What: protocol.PINChanged, Person: who.id(), Name: who.person.Name, Device: who.session.Device, Unencrypted: inClear(r)})
 }
 
 // logDone logs something that has happened, even if the client has hung up since.

@@ -72,7 +72,7 @@ func (s *Server) plainSignIn(w http.ResponseWriter, r *http.Request) {
 	}
 	person := roster.PersonID(r.PostForm.Get("person"))
 	id, key := pageDevice(r)
-	who, err := s.admit(r, protocol.SignIn{Person: string(person), PIN: strings.TrimSpace(r.PostForm.Get("pin")),
+	who, err := s.admit(r, protocol.SignInRequest{Person: string(person), PIN: strings.TrimSpace(r.PostForm.Get("pin")),
 		Device: protocol.Device{ID: id, Name: "HTML", Shared: true}, DeviceKey: key})
 	if err != nil {
 		p := s.problemOf(r, err)
@@ -213,7 +213,7 @@ func (s *Server) plainAgenda(w http.ResponseWriter, r *http.Request, who caller)
 	data := plainAgendaData{said: s.saidIn(r), ID: id, Meeting: state.Title, Showing: state.Current != ""}
 	for _, i := range state.Agenda {
 		content, known := state.Contents[i]
-		item := plainItem{ID: string(i), Number: state.Number(i), Title: state.Brief(i).Title, Hidden: !known}
+		item := plainItem{ID: string(i), Number: state.Number(i), Title: state.ItemDetails(i).Title, Hidden: !known}
 		for _, d := range content.Documents {
 			if v := d.Latest(); v.Hash != "" {
 				item.Documents = append(item.Documents, plainDocument{v.Hash, d.Title, v.Pages})

@@ -182,7 +182,7 @@ func TestPlainPageFollows(t *testing.T) {
 	item := meeting.ItemID("open")
 	for _, c := range []meeting.Command{
 		meeting.OpenSitting{}, meeting.SetItemState{Item: item, To: meeting.Running}, meeting.GivePresenter{Item: item, To: servertest.Chair},
-		meeting.Show{Item: item, Place: meeting.Place{Document: "d1", Version: 1, Page: 20}},
+		meeting.ShowPage{Item: item, PageRef: meeting.PageRef{Document: "d1", Version: 1, Page: 20}},
 	} {
 		chair.command(theMeeting, c)
 	}

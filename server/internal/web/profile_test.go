@@ -88,7 +88,7 @@ func TestTheProfileForIPads(t *testing.T) {
 		t.Errorf("UUIDs %q and %q", first["PayloadUUID"], first["root PayloadUUID"])
 	}
 	const name = `Phòng "A" & <B>`
-	if err := r.Stack().Hall.Lobby().Do(t.Context(), roster.Actor{Owner: true}, roster.NameRoom{Name: name}); err != nil {
+	if err := r.Stack().Hall.Lobby().Do(t.Context(), roster.Actor{Owner: true}, roster.SetRoomName{Name: name}); err != nil {
 		t.Fatal(err)
 	}
 	later := values(t, fetch("/phonghop.mobileconfig"))

@@ -42,7 +42,7 @@ func (noRecovery) Sheet() (*sheet.Sheet, error) { return nil, nil }
 func (noRecovery) Confirm(string) (bool, error) { return false, nil }
 
 func (s *Server) showRecovery(w http.ResponseWriter, r *http.Request, who caller, wrongCode bool) error {
-	if !who.person.Desk {
+	if !who.person.Admin {
 		return errNotAllowed
 	}
 	data := recoveryData{said: s.saidIn(r)}
@@ -66,7 +66,7 @@ func (s *Server) showRecovery(w http.ResponseWriter, r *http.Request, who caller
 
 // confirmRecovery records that the sheet is stored, which deletes the key from the server.
 func (s *Server) confirmRecovery(w http.ResponseWriter, r *http.Request, who caller) error {
-	if !who.person.Desk {
+	if !who.person.Admin {
 		return errNotAllowed
 	}
 	r.Body = http.MaxBytesReader(w, r.Body, plainForm)

@@ -23,7 +23,7 @@ func TestTheServerTakesTheRequests(t *testing.T) { // [H6]
 	r := servertest.New(t)
 	const anPIN = "402917" // as the examples have it
 	for id, code := range map[string]string{an: anPIN, vp: servertest.PIN} {
-		who := roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: "Người " + id, Desk: id == vp}
+		who := roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: "Người " + id, Admin: id == vp}
 		if err := r.Stack().AddPerson(context.Background(), who, code); err != nil {
 			t.Fatal(err)
 		}
@@ -31,8 +31,8 @@ func TestTheServerTakesTheRequests(t *testing.T) { // [H6]
 	desk := signedIn(t, r, vp)
 	hash := desk.upload("a.pdf", servertest.PDF("turned", 3)).Hash
 	desk.command(theMeeting, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
-	desk.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: an, Functions: []meeting.Function{meeting.Chair}}})
-	desk.command(theMeeting, meeting.AddItem{ID: "i-03", Type: meeting.Report, Brief: meeting.Brief{Title: "Báo cáo"}})
+	desk.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: an, Roles: []meeting.Role{meeting.Chair}}})
+	desk.command(theMeeting, meeting.AddItem{ID: "i-03", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	desk.command(theMeeting, meeting.AttachDocument{Item: "i-03", Document: "d-1", Hash: hash, Name: "a.pdf"})
 
 	spec, err := os.ReadFile("../../../shared/protocol/SPEC.md")
@@ -79,7 +79,7 @@ func TestTheServerTakesTheRequests(t *testing.T) { // [H6]
 func token(t *testing.T, r *servertest.Room, person, code string) string {
 	t.Helper()
 	var s protocol.Session
-	signedIn(t, r, "").call("POST", "/v1/sessions", protocol.SignIn{Person: person, PIN: code, Device: protocol.Device{ID: "device-of-" + person}}, &s)
+	signedIn(t, r, "").call("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: code, Device: protocol.Device{ID: "device-of-" + person}}, &s)
 	return s.Token
 }
 

@@ -276,7 +276,7 @@ func newPlay(t *testing.T) *play {
 	p := &play{room: r, devices: map[string]*device{}}
 	for i, id := range []string{clerk, keeper, former, gone, wall} {
 		kind := map[bool]roster.Kind{true: roster.KindProjector, false: roster.KindPerson}[id == wall]
-		who := roster.Person{ID: roster.PersonID(id), Kind: kind, Name: "Người " + id, Order: 10 + i, Desk: id == keeper}
+		who := roster.Person{ID: roster.PersonID(id), Kind: kind, Name: "Người " + id, Order: 10 + i, Admin: id == keeper}
 		if err := r.Stack().AddPerson(context.Background(), who, servertest.PIN); err != nil {
 			t.Fatal(err)
 		}
@@ -286,16 +286,16 @@ func newPlay(t *testing.T) *play {
 	}
 	s := p.devices[servertest.Secretary]
 	s.command(theMeeting, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
-	for id, f := range map[string]meeting.Function{clerk: meeting.Secretary, servertest.Chair: meeting.Chair, servertest.Delegate: "", servertest.Guest: meeting.Guest,
+	for id, f := range map[string]meeting.Role{clerk: meeting.Secretary, servertest.Chair: meeting.Chair, servertest.Delegate: "", servertest.Guest: meeting.Guest,
 		servertest.Screen: meeting.Projector, former: ""} {
 		part := meeting.Participant{Person: meeting.PersonID(id), Member: id == servertest.Chair || id == servertest.Delegate}
 		if f != "" {
-			part.Functions = []meeting.Function{f}
+			part.Roles = []meeting.Role{f}
 		}
 		s.command(theMeeting, meeting.SetParticipant{Participant: part})
 	}
-	s.command(theMeeting, meeting.AddItem{ID: "open", Type: meeting.Report, Brief: meeting.Brief{Title: "Báo cáo"}, Audience: []meeting.PersonID{servertest.Guest}})
-	s.command(theMeeting, meeting.AddItem{ID: "closed", Type: meeting.Settle, Brief: meeting.Brief{Title: "Nhân sự"},
+	s.command(theMeeting, meeting.AddItem{ID: "open", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}, Audience: []meeting.PersonID{servertest.Guest}})
+	s.command(theMeeting, meeting.AddItem{ID: "closed", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Nhân sự"},
 		Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}})
 	p.hashes = map[string]string{}
 	for _, item := range []string{"open", "closed"} {
@@ -420,7 +420,7 @@ func TestOwnNotesByRoleAndPhase(t *testing.T) { // [W7] [W9]
 	wish := func(s *socket, kind, data string) string {
 		count++
 		id := fmt.Sprint("n-", count)
-		s.say(protocol.Message{Type: protocol.TypeCommand, Command: id, Stream: protocol.PersonStream(theMeeting),
+		s.say(protocol.Message{Type: protocol.TypeCommand, Command: id, Stream: protocol.PrivateStream(theMeeting),
 			Body: json.RawMessage(`{"kind":"` + kind + `","data":{"item":"open","document":"d",` + data + `}}`)})
 		return s.hear().Code
 	}

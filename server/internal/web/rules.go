@@ -37,7 +37,7 @@ func (s *Server) setDaysOff(w http.ResponseWriter, r *http.Request, who caller) 
 	if err != nil {
 		return 0, nil, errNotFound
 	}
-	body, err := read[workday.Notice](w, r)
+	body, err := read[workday.Schedule](w, r)
 	if err != nil {
 		return 0, nil, err
 	}

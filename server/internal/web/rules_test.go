@@ -49,7 +49,7 @@ func TestRulesOfTheCommittee(t *testing.T) { // [T5]
 func TestDaysOffOfAYear(t *testing.T) { // [T6]
 	r := servertest.New(t)
 	desk, member := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
-	n := workday.Notice{Source: "Thông báo số 12/TB-BNV", Off: []string{"2028-01-25"}, Worked: []string{"2028-02-05"}}
+	n := workday.Schedule{Source: "Thông báo số 12/TB-BNV", Off: []string{"2028-01-25"}, Worked: []string{"2028-02-05"}}
 	const at = "/v1/days-off/2028"
 	member.refused("PUT", at, n, 403, protocol.CodeNotAllowed)
 	s := member.connect(protocol.Position{Stream: protocol.RoomStream})

@@ -36,7 +36,7 @@ func (s *Server) search(_ http.ResponseWriter, r *http.Request, who caller) (int
 	for i, d := range all {
 		hashes[i], of[d.Hash] = d.Hash, d
 	}
-	out := protocol.Found{Exact: q.Exact(), Hits: []protocol.Hit{}}
+	out := protocol.SearchResponse{Exact: q.Exact(), Hits: []protocol.Hit{}}
 	pages := from
 	err = s.Documents.Search(r.Context(), hashes, q, from, func(hash string, page int, words document.Text) bool {
 		if len(out.Hits) >= protocol.MaxHits {
@@ -46,12 +46,12 @@ func (s *Server) search(_ http.ResponseWriter, r *http.Request, who caller) (int
 		pages++
 		d := of[hash]
 		for _, place := range textOf(page, words).Find(q, protocol.MaxHits) {
-			out.Hits = append(out.Hits, protocol.Hit{Item: string(d.Item), Document: string(d.Document), Version: d.Version, Hash: hash, Page: page, Place: place})
+			out.Hits = append(out.Hits, protocol.Hit{Item: string(d.Item), Document: string(d.Document), Version: d.Version, Hash: hash, Page: page, PageMatch: place})
 		}
 		return true
 	})
 	if err == nil && from == 0 {
-		out.Unseen, err = s.unseen(r, all, hashes)
+		out.Unsearched, err = s.unseen(r, all, hashes)
 	}
 	if err != nil {
 		return 0, nil, err
@@ -73,7 +73,7 @@ func fromOf(asked url.Values) (int, error) {
 }
 
 // unseen lists what could not be looked through whole.
-func (s *Server) unseen(r *http.Request, all []room.Readable, hashes []string) (out []protocol.Unseen, err error) {
+func (s *Server) unseen(r *http.Request, all []room.Readable, hashes []string) (out []protocol.UnsearchedDocument, err error) {
 	coverage, err := s.Documents.Coverage(r.Context(), hashes)
 	if err != nil {
 		return nil, err
@@ -81,7 +81,7 @@ func (s *Server) unseen(r *http.Request, all []room.Readable, hashes []string) (
 	for _, d := range all {
 		c, ok := coverage[d.Hash]
 		if ok && (c.Blank > 0 || c.Read < c.Pages) {
-			out = append(out, protocol.Unseen{Item: string(d.Item), Document: string(d.Document), Hash: d.Hash,
+			out = append(out, protocol.UnsearchedDocument{Item: string(d.Item), Document: string(d.Document), Hash: d.Hash,
 				Pages: c.Pages, Scanned: c.Blank, Unread: max(c.Pages-c.Read, 0)})
 		}
 	}
@@ -98,7 +98,7 @@ func textOf(page int, found document.Text) protocol.PageText {
 			words = append(words, protocol.TextWord{Text: word.Text,
 				Box: [4]float64{points(b.X), points(b.Y), points(b.X + b.W), points(b.Y + b.H)}})
 		}
-		out.Lines = append(out.Lines, protocol.TextLine{Words: words, Bold: line.Bold, Coded: line.Coded})
+		out.Lines = append(out.Lines, protocol.TextLine{Words: words, Bold: line.Bold, CustomEncoding: line.Coded})
 	}
 	for _, l := range found.Links {
 		b := l.Box

@@ -21,7 +21,7 @@ func (d *device) texts(item, hash string, pages int) {
 	}
 }
 
-func (d *device) search(typed, more string) (found protocol.Found) {
+func (d *device) search(typed, more string) (found protocol.SearchResponse) {
 	d.t.Helper()
 	if status := d.call("GET", "/v1/meetings/"+theMeeting+"/search?q="+url.QueryEscape(typed)+more, nil, &found); status != 200 {
 		d.t.Fatalf("search %q%s: %d", typed, more, status)
@@ -30,7 +30,7 @@ func (d *device) search(typed, more string) (found protocol.Found) {
 }
 
 // places gives the hits as "document/page".
-func places(f protocol.Found) string {
+func places(f protocol.SearchResponse) string {
 	var out []string
 	for _, h := range f.Hits {
 		out = append(out, fmt.Sprintf("%s/%d", h.Document, h.Page))
@@ -46,14 +46,14 @@ func TestSearch(t *testing.T) { // [H23] [H24]
 	secretary.texts("open", open, 20)
 	secretary.texts("closed", closed, 3)
 
-	if got := delegate.search("REPORT 7", ""); places(got) != "d1/7" || got.Exact || got.Next != 0 || got.Unseen != nil ||
+	if got := delegate.search("REPORT 7", ""); places(got) != "d1/7" || got.Exact || got.Next != 0 || got.Unsearched != nil ||
 		got.Hits[0].Hash != open || got.Hits[0].Item != "open" || got.Hits[0].Version != 1 || got.Hits[0].Match != "report 7" || got.Hits[0].Boxes[0] != [4]float64{72, 72, 200, 84} {
 		t.Errorf("report 7: %+v", got)
 	}
 	if got := places(delegate.search("report", "&item=open&hash="+open)); strings.Count(got, "d1/") != 20 {
 		t.Errorf("report: %s", got)
 	}
-	if got := delegate.search("personnel", ""); places(got) != "" || len(got.Unseen) > 0 {
+	if got := delegate.search("personnel", ""); places(got) != "" || len(got.Unsearched) > 0 {
 		t.Errorf("the delegate finds what is not for him: %+v", got)
 	}
 	if got := places(chair.search("personnel", "&item=closed")); got != "d2/1 d2/2 d2/3" {
@@ -92,10 +92,10 @@ func TestSearchVersionsAndPages(t *testing.T) { // [H23]
 	from := 0
 	for range 5 {
 		found := s.search("dau tu", fmt.Sprintf("&from=%d", from))
-		if (from == 0) != (len(found.Unseen) > 0) {
-			t.Errorf("from %d: unseen %+v", from, found.Unseen)
+		if (from == 0) != (len(found.Unsearched) > 0) {
+			t.Errorf("from %d: unseen %+v", from, found.Unsearched)
 		}
-		for _, u := range found.Unseen {
+		for _, u := range found.Unsearched {
 			if u.Hash == scan && (!u.Scan() || u.Scanned != 4 || u.Document != "d4") {
 				t.Errorf("scan: %+v", u)
 			}

@@ -69,7 +69,7 @@ func (s *Server) seatCards(w http.ResponseWriter, r *http.Request, who caller) (
 	}
 	for _, person := range state.BySeat() {
 		p := state.People[person]
-		paper.People = append(paper.People, report.SeatCard{Seat: state.Seating.Of(person), Name: p.Name, Position: p.Position,
+		paper.People = append(paper.People, report.SeatCard{Seat: state.Seating.SeatOf(person), Name: p.Name, Position: p.Position,
 			Link: s.joinLink(address, url.Values{hereParameter: {id}, asParameter: {string(person)}})})
 	}
 	select { // many cards are much to write: one paper at a time

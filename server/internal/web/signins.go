@@ -26,7 +26,7 @@ const (
 
 // admit signs a person in. The sign-in or the refusal is logged before the
 // client gets its answer.
-func (s *Server) admit(r *http.Request, in protocol.SignIn) (caller, error) {
+func (s *Server) admit(r *http.Request, in protocol.SignInRequest) (caller, error) {
 	t, session, err := s.Accounts.SignInWithKey(r.Context(), in, hostOf(r.RemoteAddr))
 	var who caller
 	if err == nil {
@@ -38,7 +38,7 @@ func (s *Server) admit(r *http.Request, in protocol.SignIn) (caller, error) {
 		s.logRefusal(r, in.Person, in.Device, err)
 		return caller{}, err
 	}
-	line := protocol.SignInRecord{What: protocol.SignedIn, Person: in.Person, Name: who.person.Name, Device: session.Device, Clear: inClear(r)}
+	line := protocol.SignInRecord{What: protocol.SignedIn, Person: in.Person, Name: who.person.Name, Device: session.Device, Unencrypted: inClear(r)}
 	if err := s.SignIns.Note(r.Context(), line, r.RemoteAddr); err != nil {
 		return caller{}, errors.Join(err, s.Accounts.SignOut(context.WithoutCancel(r.Context()), t))
 	}
@@ -48,8 +48,8 @@ func (s *Server) admit(r *http.Request, in protocol.SignIn) (caller, error) {
 // logRefusal logs a wrong PIN, a rate limit or a used admission code, and ignores
 // other errors. An unknown person id is left out: people type their PIN there too.
 func (s *Server) logRefusal(r *http.Request, person string, device protocol.Device, err error) {
-	line := protocol.SignInRecord{Device: device, Clear: inClear(r)}
-	line.Device.Name, _ = text.Line(device.Name, 0, account.MaxDeviceName)
+	line := protocol.SignInRecord{Device: device, Unencrypted: inClear(r)}
+	line.Device.Name, _ = text.CleanLine(device.Name, 0, account.MaxDeviceName)
 	if p, ok := s.Hall.Lobby().State().People[roster.PersonID(person)]; ok {
 		line.Person, line.Name = person, p.Name
 	}
@@ -75,7 +75,7 @@ func (s *Server) logRefusal(r *http.Request, person string, device protocol.Devi
 // signIns shows the log of sign-ins to the room's secretaries: as JSON, part
 // by part, or all of it as a table for the office.
 func (s *Server) signIns(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	if !who.person.Desk {
+	if !who.person.Admin {
 		return 0, nil, errNotAllowed
 	}
 	q, err := signInQuery(r.URL.Query())
@@ -108,7 +108,7 @@ func (s *Server) signIns(w http.ResponseWriter, r *http.Request, who caller) (in
 		sendPaper(w, "text/csv; charset=utf-8", "Nhật ký đăng nhập.csv", out.Bytes())
 		return 0, nil, nil
 	}
-	answer := protocol.SignIns{SignIns: lines, Head: head}
+	answer := protocol.SignInLog{SignIns: lines, Head: head}
 	if len(lines) == q.Most {
 		answer.Next = lines[len(lines)-1].ID
 	}

@@ -13,7 +13,7 @@ import (
 
 func (d *device) signIns(query string) []protocol.SignInRecord {
 	d.t.Helper()
-	var found protocol.SignIns
+	var found protocol.SignInLog
 	if status := d.call("GET", "/v1/sign-ins?"+query, nil, &found); status != http.StatusOK || found.Head == "" {
 		d.t.Fatal(status, found)
 	}
@@ -25,7 +25,7 @@ func TestLogOfSignIns(t *testing.T) {
 	desk, stranger := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
 	try := func(person, pin string, status int) {
 		t.Helper()
-		in := protocol.SignIn{Person: person, PIN: pin, Device: protocol.Device{ID: "tablet-12", Name: "=Máy 12"}}
+		in := protocol.SignInRequest{Person: person, PIN: pin, Device: protocol.Device{ID: "tablet-12", Name: "=Máy 12"}}
 		if got := stranger.call("POST", "/v1/sessions", in, nil); got != status {
 			t.Fatalf("%s: %d", person, got)
 		}
@@ -34,7 +34,7 @@ func TestLogOfSignIns(t *testing.T) {
 	try(servertest.Chair, "730165", http.StatusUnauthorized)
 	try("730164", "730164", http.StatusUnauthorized) // a PIN where the name belongs
 	try(servertest.Chair, servertest.PIN, http.StatusCreated)
-	if status := desk.call("PUT", "/v1/people/"+servertest.Guest+"/pin", protocol.NewPIN{New: "860214"}, nil); status != http.StatusNoContent {
+	if status := desk.call("PUT", "/v1/people/"+servertest.Guest+"/pin", protocol.ChangePINRequest{New: "860214"}, nil); status != http.StatusNoContent {
 		t.Fatal(status)
 	}
 

@@ -12,13 +12,13 @@ import (
 // slips makes a paper of PINs that a secretary of the room has just set, one
 // slip for each person. Nothing of it is kept.
 func (s *Server) slips(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	if !who.person.Desk {
+	if !who.person.Admin {
 		return 0, nil, errNotAllowed
 	}
 	if inClear(r) {
 		return 0, nil, errNotAllowed // whoever listens would have them all
 	}
-	body, err := read[protocol.Slips](w, r)
+	body, err := read[protocol.PINHandoutRequest](w, r)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -28,7 +28,7 @@ func (s *Server) slips(w http.ResponseWriter, r *http.Request, who caller) (int,
 	if !typedHost.MatchString(body.Address) {
 		return 0, nil, invalid("address")
 	}
-	if len(body.Slips) == 0 || len(body.Slips) > protocol.MaxSlips {
+	if len(body.Handouts) == 0 || len(body.Handouts) > protocol.MaxPINHandouts {
 		return 0, nil, trouble(http.StatusUnprocessableEntity, protocol.CodeTooMany, "slips")
 	}
 	room := s.Hall.Lobby().State()
@@ -36,7 +36,7 @@ func (s *Server) slips(w http.ResponseWriter, r *http.Request, who caller) (int,
 		Room: room.Name, Address: body.Address, Code: s.Code, Date: s.Now(),
 		Link: s.joinLink(body.Address, nil),
 	}
-	for _, slip := range body.Slips {
+	for _, slip := range body.Handouts {
 		p, ok := room.People[roster.PersonID(slip.Person)]
 		if !ok {
 			return 0, nil, errNotFound

@@ -135,7 +135,7 @@ func (s *Server) converse(c *conn) {
 	d := newDialogue(s, c)
 	limit := rate.NewLimiter(messagesPerSecond, messagesAtOnce)
 	c.ws.SetPongHandler(func(string) error { return c.listen() })
-	_ = c.ws.SetReadDeadline(time.Now().Add(protocol.HelloWithin))
+	_ = c.ws.SetReadDeadline(time.Now().Add(protocol.HelloTimeout))
 	for {
 		m, err := c.next()
 		if err == nil {
@@ -254,7 +254,7 @@ func (d *dialogue) hello(ctx context.Context, m protocol.Message) error {
 	}
 	d.say(protocol.Message{Type: protocol.TypeWelcome, Version: protocol.Version, Revision: d.conn.revision, Now: d.server.Hall.Now(),
 		Person: d.conn.person, Room: d.server.Room, Program: d.server.Program, Address: d.conn.address,
-		Spare: d.server.fallback(), Edition: document.Edition})
+		Standby: d.server.fallback(), RenderVersion: document.Edition})
 	return d.subscribe(ctx, m.Streams)
 }
 
@@ -291,7 +291,7 @@ func (d *dialogue) command(ctx context.Context, m protocol.Message) error {
 		return closing(protocol.CloseInvalid)
 	}
 	name, ok := protocol.ParseStream(m.Stream)
-	if ok && name.OfTasks() {
+	if ok && name.IsTasks() {
 		return d.task(ctx, m, refuse)
 	}
 	if !ok || name.Meeting == "" {

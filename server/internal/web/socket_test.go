@@ -45,7 +45,7 @@ func TestSocketFollowsPages(t *testing.T) {
 	// The chair turns pages on a socket of his own.
 	c := chair.connect()
 	for n, wish := range []meeting.Command{meeting.OpenSitting{}, meeting.SetItemState{Item: "open", To: meeting.Running},
-		meeting.Show{Item: "open", Place: meeting.Place{Document: "d1", Page: 7}}} {
+		meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: 7}}} {
 		stream := mine
 		if n == 2 {
 			stream = open
@@ -119,8 +119,8 @@ func TestSocketRefusesFromEveryWrongRole(t *testing.T) {
 	for _, who := range []string{servertest.Delegate, servertest.Guest, servertest.Screen} {
 		s := signedIn(t, r, who).connect()
 		for n, wish := range []meeting.Command{meeting.EndSitting{}, meeting.Close{}, meeting.Publish{},
-			meeting.Show{Item: "open", Place: meeting.Place{Document: "d1", Page: 2}}, meeting.Recall{Item: "open"},
-			meeting.AddItem{ID: "x", Type: meeting.Report, Brief: meeting.Brief{Title: "x"}}, meeting.SetItemState{Item: "open", To: meeting.Done},
+			meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: 2}}, meeting.RecallFollowers{Item: "open"},
+			meeting.AddItem{ID: "x", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "x"}}, meeting.SetItemState{Item: "open", To: meeting.Done},
 			meeting.GivePresenter{Item: "open", To: meeting.PersonID(who)}, meeting.AllowActing{Person: meeting.PersonID(who), On: true},
 			meeting.AttachDocument{Item: "open", Document: "x", Title: "x", Hash: strings.Repeat("a", 64), Name: "x.pdf"}} {
 			s.say(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("r%d", n), Stream: "meeting/m1", Body: encoded(t, wish)})
@@ -313,7 +313,7 @@ func TestSlowReader(t *testing.T) {
 	}()
 	for n := range 40 {
 		c.say(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("p%d", n), Stream: open,
-			Body: encoded(t, meeting.Show{Item: "open", Place: meeting.Place{Document: "d1", Page: n%20 + 1}})})
+			Body: encoded(t, meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: n%20 + 1}})})
 		c.until(protocol.TypeDone)
 	}
 	for quick.until(protocol.TypeEvent).Command != "p39" { // every page reaches the wall

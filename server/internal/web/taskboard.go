@@ -46,7 +46,7 @@ func (s *Server) taskList(w http.ResponseWriter, r *http.Request, who caller) (i
 	if err := write(&out); err != nil {
 		return 0, nil, err
 	}
-	sendPaper(w, mime, task.Review+"."+form, out.Bytes())
+	sendPaper(w, mime, task.ReviewTitle+"."+form, out.Bytes())
 	return 0, nil, nil
 }
 
@@ -58,5 +58,5 @@ func (s *Server) taskFigures(_ http.ResponseWriter, r *http.Request, who caller)
 	if err != nil {
 		return 0, nil, err
 	}
-	return http.StatusOK, protocol.TaskFigures{Figures: append([]task.Figures{}, task.Tally(all, s.Hall.Lobby().State().DaysOff, s.Now())...)}, nil
+	return http.StatusOK, protocol.TaskStats{Stats: append([]task.Stats{}, task.ComputeStats(all, s.Hall.Lobby().State().DaysOff, s.Now())...)}, nil
 }

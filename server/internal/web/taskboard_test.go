@@ -19,7 +19,7 @@ func TestWhoLooksThroughTasks(t *testing.T) { // [Z8]
 	chair := p.devices[servertest.Chair].connect()
 	give := func(id string, of task.Source) {
 		t.Helper()
-		if m := chair.tell(servertest.Chair, id, task.Give{On: task.On{Task: task.ID(id)}, What: "Việc " + id, Lead: task.Party{Person: servertest.Delegate}, Source: of}); m.Type != protocol.TypeDone {
+		if m := chair.tell(servertest.Chair, id, task.Assign{Ref: task.Ref{Task: task.ID(id)}, Description: "Việc " + id, Assignee: task.Party{Person: servertest.Delegate}, Source: of}); m.Type != protocol.TypeDone {
 			t.Fatalf("%+v", m)
 		}
 	}
@@ -42,8 +42,8 @@ func TestWhoLooksThroughTasks(t *testing.T) { // [Z8]
 			}
 		}
 	}
-	var figures protocol.TaskFigures
-	if status := p.devices[clerk].call("GET", "/v1/task-figures", nil, &figures); status != http.StatusOK || len(figures.Figures) != 1 || figures.Figures[0].Open != 1 {
+	var figures protocol.TaskStats
+	if status := p.devices[clerk].call("GET", "/v1/task-figures", nil, &figures); status != http.StatusOK || len(figures.Stats) != 1 || figures.Stats[0].Open != 1 {
 		t.Errorf("%d, %+v", status, figures)
 	}
 }
@@ -54,7 +54,7 @@ func TestTheCalendarOfTasks(t *testing.T) { // [Z9]
 	prepared(t, r)
 	d, chair, nobody := signedIn(t, r, servertest.Delegate), signedIn(t, r, servertest.Chair).connect(), signedIn(t, r, servertest.Guest)
 	nobody.token = ""
-	chair.tell(servertest.Chair, "k1", task.Give{On: task.On{Task: "t-1"}, What: "Trình phương án", Due: "2100-03-05", Lead: task.Party{Person: servertest.Delegate}})
+	chair.tell(servertest.Chair, "k1", task.Assign{Ref: task.Ref{Task: "t-1"}, Description: "Trình phương án", Due: "2100-03-05", Assignee: task.Party{Person: servertest.Delegate}})
 	var at, next protocol.TaskCalendar
 	if d.call("GET", "/v1/task-calendar", nil, &at); at.Path != "" {
 		t.Errorf("there is one that nobody asked for: %+v", at)

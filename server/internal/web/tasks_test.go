@@ -33,8 +33,8 @@ func TestTasksBetweenDevices(t *testing.T) { // [Z1] [C1] [S1]
 	chair, delegate := signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
 	first, second := chair.connect(), delegate.connect(protocol.Position{Stream: mine})
 	at := second.until(protocol.TypeStream)
-	on := task.On{Task: "t-1"}
-	give := task.Give{On: on, What: "Trình phương án", Lead: task.Party{Person: servertest.Delegate}, Source: task.Source{Meeting: theMeeting, Item: "open"}}
+	on := task.Ref{Task: "t-1"}
+	give := task.Assign{Ref: on, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}, Source: task.Source{Meeting: theMeeting, Item: "open"}}
 	done := first.tell(servertest.Chair, "k1", give)
 	if done.Type != protocol.TypeDone || len(done.Positions) != 1 || done.Positions[0].Stream != protocol.TasksStream(servertest.Chair) {
 		t.Fatalf("%+v", done)
@@ -42,17 +42,17 @@ func TestTasksBetweenDevices(t *testing.T) { // [Z1] [C1] [S1]
 	if e := second.until(protocol.TypeEvent); e.Stream != mine || e.Seq != 1 || e.By != servertest.Chair {
 		t.Errorf("%+v", e)
 	}
-	if m := second.tell(servertest.Chair, "k2", task.Confirm{On: on}); m.Code != protocol.CodeNotFound {
+	if m := second.tell(servertest.Chair, "k2", task.Confirm{Ref: on}); m.Code != protocol.CodeNotFound {
 		t.Errorf("in another's name: %+v", m)
 	}
-	if m := second.tell(servertest.Delegate, "k3", task.Confirm{On: on}); m.Code != protocol.CodeNotAllowed {
+	if m := second.tell(servertest.Delegate, "k3", task.Confirm{Ref: on}); m.Code != protocol.CodeNotAllowed {
 		t.Errorf("his own judge: %+v", m)
 	}
-	if m := second.tell(servertest.Delegate, "k4", task.Accept{On: on}); m.Type != protocol.TypeDone {
+	if m := second.tell(servertest.Delegate, "k4", task.Accept{Ref: on}); m.Type != protocol.TypeDone {
 		t.Errorf("%+v", m)
 	}
 	sent := delegate.upload("tien-do.pdf", servertest.PDF("report", 2)).Hash
-	report := task.Report{On: on, Words: task.Words{Step: "s1", Files: []task.File{{Hash: sent, Name: "tien-do.pdf"}}}}
+	report := task.Report{Ref: on, Message: task.Message{Step: "s1", Files: []task.File{{Hash: sent, Name: "tien-do.pdf"}}}}
 	if m := second.tell(servertest.Delegate, "k5", report); m.Type != protocol.TypeDone {
 		t.Fatalf("a file: %+v", m)
 	}

@@ -23,7 +23,7 @@ func (s *Server) turned(w http.ResponseWriter, r *http.Request, who caller) (int
 		return 0, nil, err
 	}
 	name = document.PDFName(name) // what it was made of is not turned
-	body, err := read[protocol.TurnPages](w, r)
+	body, err := read[protocol.RotatePagesRequest](w, r)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -52,5 +52,5 @@ func (s *Server) turned(w http.ResponseWriter, r *http.Request, who caller) (int
 	if err != nil {
 		return 0, nil, err
 	}
-	return http.StatusCreated, protocol.Uploaded{Hash: d.Hash, Name: d.Name, Pages: d.Info.Pages(), Bytes: d.Bytes}, nil
+	return http.StatusCreated, protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.Pages(), Bytes: d.Bytes}, nil
 }

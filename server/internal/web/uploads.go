@@ -42,7 +42,7 @@ func (s *Server) uploadPart(_ http.ResponseWriter, r *http.Request, who caller) 
 		return 0, nil, errNotFound
 	}
 	part, err := s.Documents.Come(r.Context(), uploadKey(who, id))
-	return http.StatusOK, protocol.UploadPart{Bytes: part.Bytes, Hash: part.Hash}, err
+	return http.StatusOK, protocol.UploadProgress{Bytes: part.Bytes, Hash: part.Hash}, err
 }
 
 // dropUpload forgets what has come of an upload.

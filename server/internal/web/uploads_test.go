@@ -16,22 +16,22 @@ import (
 
 // piece sends a piece of a file, and returns the status, the code of a refusal
 // and what was made of it.
-func (d *device) piece(query string, data []byte) (int, string, protocol.Uploaded) {
+func (d *device) piece(query string, data []byte) (int, string, protocol.UploadResponse) {
 	d.t.Helper()
 	resp := d.do("POST", "/v1/documents?name=a.pdf&"+query, bytes.NewReader(data), map[string]string{"Content-Type": "application/pdf"})
 	defer func() { _ = resp.Body.Close() }()
 	var out struct {
 		protocol.Problem
-		protocol.Uploaded
+		protocol.UploadResponse
 	}
 	if err := json.NewDecoder(resp.Body).Decode(&out); err != nil {
 		d.t.Fatal(err)
 	}
-	return resp.StatusCode, out.Code, out.Uploaded
+	return resp.StatusCode, out.Code, out.UploadResponse
 }
 
 // come asks how much of an upload is there.
-func (d *device) come(id string) (part protocol.UploadPart) {
+func (d *device) come(id string) (part protocol.UploadProgress) {
 	d.t.Helper()
 	if got := d.call("GET", "/v1/uploads/"+id, nil, &part); got != http.StatusOK {
 		d.t.Errorf("asked how much of %s has come: %d", id, got)
@@ -45,7 +45,7 @@ func TestAnUploadGoesOn(t *testing.T) { // [H17a]
 	r := servertest.New(t)
 	d := signedIn(t, r, servertest.Secretary)
 	d.command("m2", meeting.Create{Description: meeting.Description{Title: "Giao ban"}})
-	d.command("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Functions: []meeting.Function{meeting.Secretary}}})
+	d.command("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
 	other := signedIn(t, r, servertest.Delegate)
 	whole := servertest.PDF("resumed", 3)
 	half := len(whole) / 2
@@ -111,18 +111,18 @@ func TestTurnedPages(t *testing.T) { // [H17b]
 	r := servertest.New(t)
 	d, open, closed := prepared(t, r)
 	const items = "/v1/meetings/m1/items/"
-	turn := protocol.TurnPages{Degrees: 90, Pages: []int{2}}
-	var made protocol.Uploaded
+	turn := protocol.RotatePagesRequest{Degrees: 90, Pages: []int{2}}
+	var made protocol.UploadResponse
 	if got := d.call("POST", items+"open/documents/"+open+"/turned", turn, &made); got != http.StatusCreated || made.Hash == open || made.Pages != 20 || made.Name != "bao-cao.pdf" {
 		t.Errorf("turned: %d %+v", got, made)
 	}
 	for _, degrees := range []int{0, 45, 360, 450, -450} {
-		d.refused("POST", items+"open/documents/"+open+"/turned", protocol.TurnPages{Degrees: degrees}, http.StatusBadRequest, protocol.CodeInvalid)
+		d.refused("POST", items+"open/documents/"+open+"/turned", protocol.RotatePagesRequest{Degrees: degrees}, http.StatusBadRequest, protocol.CodeInvalid)
 	}
-	d.refused("POST", items+"open/documents/"+open+"/turned", protocol.TurnPages{Degrees: 90, Pages: make([]int, meeting.MaxPages+1)}, http.StatusBadRequest, protocol.CodeInvalid)
+	d.refused("POST", items+"open/documents/"+open+"/turned", protocol.RotatePagesRequest{Degrees: 90, Pages: make([]int, meeting.MaxPages+1)}, http.StatusBadRequest, protocol.CodeInvalid)
 	signedIn(t, r, servertest.Chair).refused("POST", items+"open/documents/"+open+"/turned", turn, http.StatusForbidden, protocol.CodeNotAllowed)
 	d.command("m2", meeting.Create{Description: meeting.Description{Title: "Giao ban"}})
-	d.command("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Functions: []meeting.Function{meeting.Secretary}}})
+	d.command("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
 	other := signedIn(t, r, servertest.Delegate)
 	other.refused("POST", items+"closed/documents/"+closed+"/turned", turn, http.StatusNotFound, protocol.CodeNotFound)
 	other.refused("POST", items+"open/documents/"+closed+"/turned", turn, http.StatusNotFound, protocol.CodeNotFound)

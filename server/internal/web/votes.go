@@ -43,13 +43,13 @@ func (s *Server) voteView(_ http.ResponseWriter, r *http.Request, who caller) (i
 	v := sight.Voting
 	out := protocol.VoteView{
 		State: string(v.State), MayVote: sight.MayVote && v.State == meeting.Polling,
-		Mine: sight.Mine, Here: sight.Here, Result: sight.Result, Digest: sight.Digest,
+		Mine: sight.Mine, Connected: sight.Here, Result: sight.Result, Digest: sight.Digest,
 	}
-	if sight.Runs && v.Plan.Ahead && v.State == meeting.Tallied {
+	if sight.Runs && v.Plan.InAdvance && v.State == meeting.Tallied {
 		out.Choices = v.Choices.Map()
 	}
-	if sight.Runs && v.Plan.Poll.Mode == poll.Secret && (v.State == meeting.Polling || v.State == meeting.Polled) && s.Ballots != nil {
-		if out.InBox, err = s.Ballots.Count(r.Context(), voteName(r)); err != nil {
+	if sight.Runs && v.Plan.Poll.Mode == poll.Secret && (v.State == meeting.Polling || v.State == meeting.PollClosed) && s.Ballots != nil {
+		if out.BallotsReceived, err = s.Ballots.Count(r.Context(), voteName(r)); err != nil {
 			return 0, nil, ofBox(err)
 		}
 	}
@@ -75,11 +75,11 @@ func (s *Server) credential(w http.ResponseWriter, r *http.Request, who caller) 
 	v := sight.Voting
 	// Who takes part has his ballot, also where the answer was lost and the vote
 	// was closed since: it is waited for.
-	again := v.Taken.Has(who.person.ID)
+	again := v.Voted.Has(who.person.ID)
 	switch {
 	case v.Plan.Poll.Mode != poll.Secret || s.Ballots == nil:
 		return 0, nil, trouble(http.StatusNotFound, protocol.CodeNotFound, "secret vote")
-	case v.State != meeting.Polling && !(again && v.State == meeting.Polled):
+	case v.State != meeting.Polling && !(again && v.State == meeting.PollClosed):
 		return 0, nil, trouble(http.StatusConflict, string(meeting.BadState), string(v.State))
 	case !sight.MayVote:
 		return 0, nil, trouble(http.StatusForbidden, protocol.CodeNotAllowed, "roll")
@@ -98,7 +98,7 @@ func (s *Server) credential(w http.ResponseWriter, r *http.Request, who caller) 
 	if err != nil {
 		return 0, nil, ofBox(err)
 	}
-	return http.StatusOK, protocol.CredentialAnswer{Signature: signature}, nil
+	return http.StatusOK, protocol.CredentialResponse{Signature: signature}, nil
 }
 
 // takesPart records that somebody takes part in a secret vote; when it
@@ -152,7 +152,7 @@ func (s *Server) castSecret(w http.ResponseWriter, r *http.Request) (int, any, e
 	}
 	// On failure the ballot still counts, but the vote may not close by itself. See castRoute.
 	_ = s.Hall.BallotIn(r.Context(), parts[0], parts[1], parts[2])
-	return http.StatusOK, protocol.BallotAnswer{Again: again}, nil
+	return http.StatusOK, protocol.BallotResponse{Duplicate: again}, nil
 }
 
 func allValid(ids []string) bool {
@@ -181,7 +181,7 @@ func (s *Server) ballotList(_ http.ResponseWriter, r *http.Request, who caller) 
 	}
 	out := protocol.BallotList{
 		Format: protocol.BallotFormat, Vote: name, Question: v.Plan.Question, Poll: v.Plan.Poll, Roll: v.Roll,
-		Taken: v.Taken.Len(), Ballots: make([]protocol.SecretBallot, len(all)), Digest: v.Digest, Result: v.Result,
+		Taken: v.Voted.Len(), Ballots: make([]protocol.SecretBallot, len(all)), Digest: v.Digest, Result: v.Result,
 	}
 	if out.Key, err = base64.StdEncoding.DecodeString(v.Key); err != nil {
 		return 0, nil, err

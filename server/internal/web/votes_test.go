@@ -43,7 +43,7 @@ func voting(t *testing.T, r *servertest.Room, n int) *hall {
 	h := &hall{t: t, room: r}
 	h.secretary, _, _ = prepared(t, r)
 	h.secretary.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{
-		Person: servertest.Chair, Member: true, Chairman: true, Functions: []meeting.Function{meeting.Chair}}})
+		Person: servertest.Chair, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair}}})
 	for i := range n {
 		id := fmt.Sprintf("voter-%02d", i)
 		p := roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: fmt.Sprint("Ủy viên ", i), Order: 10 + i}
@@ -69,7 +69,7 @@ func (h *hall) device(person string) *device {
 // open opens a vote of the members.
 func (h *hall) open(id meeting.VoteID, mode poll.Mode) {
 	h.t.Helper()
-	rule, _ := poll.Set(poll.SetCommittee)
+	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	plan := meeting.VotePlan{Question: "Thông qua phương án nhân sự?", Electors: meeting.Members,
 		Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}
 	h.secretary.command(theMeeting, meeting.PrepareVote{Item: "open", Vote: id, Plan: plan})
@@ -95,7 +95,7 @@ func (h *hall) state(id meeting.VoteID) meeting.Voting {
 			}
 		}
 	}
-	v, ok := s.Contents["open"].Voting(id)
+	v, ok := s.Contents["open"].FindVote(id)
 	if !ok {
 		h.t.Fatalf("there is no vote %s", id)
 	}
@@ -125,7 +125,7 @@ func (h *hall) request(id meeting.VoteID, key []byte, seed byte) *ballot.Request
 func (h *hall) credential(d *device, id meeting.VoteID, key []byte, seed byte) protocol.SecretBallot {
 	h.t.Helper()
 	r := h.request(id, key, seed)
-	var a protocol.CredentialAnswer
+	var a protocol.CredentialResponse
 	if status := d.call("POST", votes+string(id)+"/credential", protocol.CredentialRequest{Blinded: r.Blinded()}, &a); status != 200 {
 		h.t.Fatalf("credential: %d", status)
 	}
@@ -147,9 +147,9 @@ func (h *hall) nobody() *device { return signedIn(h.t, h.room, "") }
 
 func (h *hall) cast(b protocol.SecretBallot, again bool) {
 	h.t.Helper()
-	var a protocol.BallotAnswer
-	if status := h.nobody().call("POST", "/v1/ballots", b, &a); status != 200 || a.Again != again {
-		h.t.Errorf("cast: %d, again %v", status, a.Again)
+	var a protocol.BallotResponse
+	if status := h.nobody().call("POST", "/v1/ballots", b, &a); status != 200 || a.Duplicate != again {
+		h.t.Errorf("cast: %d, again %v", status, a.Duplicate)
 	}
 }
 
@@ -187,10 +187,10 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	h.cast(marked(first, 0), true)
 
 	var seen protocol.VoteView
-	if h.chair.call("GET", votes+"v1", nil, &seen); seen.InBox != 2 || seen.Result != nil || !seen.MayVote {
+	if h.chair.call("GET", votes+"v1", nil, &seen); seen.BallotsReceived != 2 || seen.Result != nil || !seen.MayVote {
 		t.Errorf("the chair sees %+v", seen)
 	}
-	if v := h.state("v1"); !slices.Equal(v.Taken.List(), []meeting.PersonID{"voter-00", "voter-01"}) || v.Choices.Len() > 0 {
+	if v := h.state("v1"); !slices.Equal(v.Voted.List(), []meeting.PersonID{"voter-00", "voter-01"}) || v.Choices.Len() > 0 {
 		t.Errorf("the room sees %+v", v)
 	}
 	h.members[0].refused("GET", votes+"v1/ballots", nil, 404, protocol.CodeNotFound)
@@ -213,7 +213,7 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 		t.Fatalf("list: %d", status)
 	}
 	result, err := ballot.Recount(list)
-	if err != nil || result.Cast != 2 || result.Reason != poll.EqualSecret {
+	if err != nil || result.Cast != 2 || result.Reason != poll.TiedSecret {
 		t.Errorf("%+v, %v", result, err)
 	}
 	v := h.state("v1")
@@ -221,7 +221,7 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 		t.Error("the list is not that of the vote")
 	}
 	var token ballot.Token
-	if raw, err := hex.DecodeString(mine.Token); err != nil || copy(token[:], raw) != len(token) || !ballot.In(list, token, []int{1}) {
+	if raw, err := hex.DecodeString(mine.Token); err != nil || copy(token[:], raw) != len(token) || !ballot.Contains(list, token, []int{1}) {
 		t.Error("a voter does not find his ballot")
 	}
 }
@@ -238,7 +238,7 @@ func TestBallotsOnTheirWay(t *testing.T) { // [Q8] [Q9]
 	h.close("v1")
 	h.cast(marked(away, 0), false)
 	var seen protocol.VoteView
-	if h.chair.call("GET", votes+"v1", nil, &seen); seen.State != string(meeting.Polled) || seen.InBox != 1 || seen.MayVote {
+	if h.chair.call("GET", votes+"v1", nil, &seen); seen.State != string(meeting.PollClosed) || seen.BallotsReceived != 1 || seen.MayVote {
 		t.Errorf("the chair sees %+v", seen)
 	}
 	late := h.request("v1", key, 3)
@@ -307,7 +307,7 @@ func TestBallotsRefused(t *testing.T) { // [Q9]
 func TestOwnBallot(t *testing.T) { // [Q4] [Q7]
 	r := servertest.New(t)
 	h := voting(t, r, 2)
-	h.open("v1", poll.After)
+	h.open("v1", poll.NamedAfterResult)
 	h.members[0].command(theMeeting, meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}}})
 	for i, want := range []bool{true, false} {
 		var seen protocol.VoteView
@@ -316,7 +316,7 @@ func TestOwnBallot(t *testing.T) { // [Q4] [Q7]
 			t.Errorf("member %d sees %+v", i, seen.Mine)
 		}
 	}
-	if v := h.state("v1"); v.Choices.Len() > 0 || v.Taken.Len() != 1 {
+	if v := h.state("v1"); v.Choices.Len() > 0 || v.Voted.Len() != 1 {
 		t.Errorf("%+v", v)
 	}
 	h.chair.refused("GET", votes+"v1/ballots", nil, 404, protocol.CodeNotFound)
@@ -488,7 +488,7 @@ func TestManyVoteAtOnce(t *testing.T) {
 func TestProtocolOfAVote(t *testing.T) { // [Q13]
 	r := servertest.New(t)
 	h := voting(t, r, 2)
-	h.open("v1", poll.After)
+	h.open("v1", poll.NamedAfterResult)
 	mark := meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}
 	h.members[0].command(theMeeting, mark)
 	h.chair.refused("GET", votes+"v1/report", nil, 409, string(meeting.BadState))

@@ -75,7 +75,7 @@ type Config struct {
 	Recovery Recovery
 
 	// Upkeep is what the room's secretaries are to see to; nil: nobody knows.
-	Upkeep func() *protocol.Upkeep
+	Upkeep func() *protocol.MaintenanceAlerts
 
 	// Health looks at the server and its machine, and says in a language, vi or en,
 	// how they are; nil: nobody looks.
@@ -83,7 +83,7 @@ type Config struct {
 
 	// Trouble gives the last warnings and errors of the log, the newest first;
 	// nil: nobody remembers any.
-	Trouble func() []protocol.Trouble
+	Trouble func() []protocol.LogEntry
 
 	// AlsoInClear says that the room is served without encryption as well, on
 	// another port: see InClear.

@@ -25,7 +25,7 @@ type Meeting struct {
 func New(t testing.TB) *Meeting {
 	m := &Meeting{t: t}
 	m.Do("van", meeting.Create{Description: meeting.Description{Title: "Phiên họp", Starts: Noon}, Creator: meeting.Participant{Person: "van", Name: "Vân"}})
-	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Order: 1, Functions: []meeting.Function{meeting.Chair}}})
+	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Order: 1, Roles: []meeting.Role{meeting.Chair}}})
 	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "ngan", Name: "Ngân", Order: 2, Member: true}})
 	return m
 }
@@ -33,7 +33,7 @@ func New(t testing.TB) *Meeting {
 // Do has somebody give a command that is accepted.
 func (m *Meeting) Do(who meeting.PersonID, c meeting.Command) {
 	m.t.Helper()
-	events, err := meeting.Decide(m.State, meeting.Actor{Person: who, Desk: who == "van"}, c, Noon)
+	events, err := meeting.Decide(m.State, meeting.Actor{Person: who, Admin: who == "van"}, c, Noon)
 	if err != nil {
 		m.t.Fatalf("%s: %v", c.Kind(), err)
 	}
@@ -45,7 +45,7 @@ func (m *Meeting) Do(who meeting.PersonID, c meeting.Command) {
 // Item adds an item, with a document of so many pages.
 func (m *Meeting) Item(id meeting.ItemID, pages int) {
 	m.t.Helper()
-	m.Do("van", meeting.AddItem{ID: id, Type: meeting.Report, Minutes: 10, Brief: meeting.Brief{Title: "Mục " + string(id)}})
+	m.Do("van", meeting.AddItem{ID: id, Type: meeting.ItemReport, Minutes: 10, Details: meeting.ItemDetails{Title: "Mục " + string(id)}})
 	if pages > 0 {
 		m.Do("van", meeting.AttachDocument{Item: id, Document: "doc", Title: "Báo cáo", Hash: hashOf(string(id)), Name: "a.pdf", Pages: pages, Bytes: 1})
 	}
@@ -61,7 +61,7 @@ func hashOf(id string) string {
 func (m *Meeting) View(who meeting.PersonID) session.View {
 	people := map[roster.PersonID]roster.Person{}
 	for id, p := range m.State.People {
-		people[id] = roster.Person{ID: id, Name: p.Name, Desk: id == "van"}
+		people[id] = roster.Person{ID: id, Name: p.Name, Admin: id == "van"}
 	}
 	return session.View{Link: session.Live, Me: people[who], Roster: roster.State{Name: "Phòng 1", People: people},
 		Meetings: map[string]meeting.State{"m": m.State}}

@@ -101,7 +101,7 @@ func (d *Device) Submit(_ string, _ meeting.ItemID, cmd meeting.Command) string 
 }
 
 // SubmitInk notes the wish.
-func (d *Device) SubmitInk(_ string, _ meeting.Sheet, _ bool, cmd meeting.Command) string {
+func (d *Device) SubmitInk(_ string, _ meeting.LayerID, _ bool, cmd meeting.Command) string {
 	return d.Submit("", "", cmd)
 }
 

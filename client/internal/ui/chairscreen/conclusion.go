@@ -40,9 +40,9 @@ func (s *Screen) buildConclusion() fyne.CanvasObject {
 		buttons = append(buttons, widget.NewButton(words.T("conclusion.approve"), widget.Outlined, func() { s.took(s.actions.ApproveConclusion(s.id, item, is.Number)) }).WithIcon(icons.Check))
 	}
 	if s.view.CanWall {
-		key, show := "conclusion.show", meeting.WallConclusion
+		key, show := "conclusion.show", meeting.ProjectorConclusion
 		if s.view.Wall == show {
-			key, show = "conclusion.hide", meeting.WallByItself
+			key, show = "conclusion.hide", meeting.ProjectorAuto
 		}
 		buttons = append(buttons, widget.NewButton(words.T(key), widget.Outlined, func() { s.took(s.actions.ChooseWall(s.id, show)) }).WithIcon(icons.Presentation))
 	}

@@ -46,10 +46,12 @@ func (r *room) Pause(_ string, until time.Time) string {
 func (r *room) ApproveConclusion(_ string, item meeting.ItemID, number int) string {
 	return r.note("approve %d of %s", number, item)
 }
-func (r *room) ChooseWall(_ string, show meeting.Wall) string { return r.note("wall %s", show) }
-func (r *room) EndSitting(string) string                      { return r.note("end sitting") }
-func (r *room) UndoOpening(string) string                     { return r.note("undo opening") }
-func (r *room) CloseMeeting(string) string                    { return r.note("close") }
+func (r *room) ChooseWall(_ string, show meeting.ProjectorView) string {
+	return r.note("wall %s", show)
+}
+func (r *room) EndSitting(string) string   { return r.note("end sitting") }
+func (r *room) UndoOpening(string) string  { return r.note("undo opening") }
+func (r *room) CloseMeeting(string) string { return r.note("close") }
 func (r *room) PassChair(_ string, to meeting.PersonID) string {
 	return r.note("pass chair to %s", to)
 }
@@ -110,7 +112,7 @@ func sitting() running.ChairView {
 	v.Items[3].Reason = "chờ bổ sung hồ sơ"
 	v.Items[4].TitleKey, v.Items[4].Restricted, v.Items[4].Readable, v.Items[4].Documents = "state.restricted", true, false, nil
 	v.Presenting = agenda.PresentingView{Document: "Tờ trình 12/TTr-STC", Pages: 27, Presenter: "Lê Thu Hà",
-		Spot: agenda.Spot{Item: "i2", Place: meeting.Place{Document: "d1", Version: 1, Page: 4}}}
+		Spot: agenda.Spot{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}}
 	v.Next = running.Step{Kind: running.StepNext, Key: "chair.next_item", Args: []string{"3"}, Item: "i3", Live: true}
 	v.Followers = session.Followers{Follow: 15, Apart: 2}
 	v.Wishes = []running.Wish{{Person: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"},
@@ -172,7 +174,7 @@ func overfull() running.ChairView {
 // deputy is what somebody sees who may preside and does not.
 func deputy() running.ChairView {
 	v := sitting()
-	v.Me = meeting.Participant{Person: "tuan", Name: "Trần Anh Tuấn", Functions: []meeting.Function{meeting.Chair}}
+	v.Me = meeting.Participant{Person: "tuan", Name: "Trần Anh Tuấn", Roles: []meeting.Role{meeting.Chair}}
 	v.CanTake, v.CanPassChair = true, false
 	v.CanPause, v.CanEndSitting, v.CanClose, v.CanRecall, v.CanWall, v.Next.Live, v.Presenters = false, false, false, false, false, false, nil
 	return v

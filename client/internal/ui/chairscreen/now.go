@@ -191,7 +191,7 @@ func (s *Screen) shown() string {
 func (s *Screen) voteOnWall() bool {
 	switch s.view.Next.Kind {
 	case running.StepPoll, running.StepPollEnd, running.StepCounting, running.StepAnnounce:
-		return s.view.Wall != meeting.WallPage
+		return s.view.Wall != meeting.ProjectorPage
 	}
 	return false
 }

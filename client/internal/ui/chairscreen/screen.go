@@ -27,7 +27,7 @@ type Actions interface {
 	Do(meeting string, step running.Step) string
 	// Pause begins a break until a time by the server's clock; zero: nobody knows.
 	Pause(meeting string, until time.Time) string
-	ChooseWall(meeting string, show meeting.Wall) string
+	ChooseWall(meeting string, show meeting.ProjectorView) string
 	ApproveConclusion(meeting string, item meeting.ItemID, number int) string
 	EndSitting(meeting string) string
 	// UndoOpening takes back that the sitting was opened.

@@ -14,22 +14,22 @@ import (
 
 // onWall are the things that can be chosen for the big screens, with their words.
 var onWall = []struct {
-	show meeting.Wall
+	show meeting.ProjectorView
 	key  string
 	icon icons.Name
 }{
-	{meeting.WallByItself, "chair.wall_by_itself", icons.Presentation},
-	{meeting.WallAgenda, "chair.wall_agenda", icons.List},
-	{meeting.WallPage, "chair.wall_page", icons.BookOpen},
-	{meeting.WallConclusion, "chair.wall_conclusion", icons.FileText},
-	{meeting.WallSeats, "chair.wall_seats", icons.LayoutGrid},
-	{meeting.WallTitle, "chair.wall_title", icons.EyeOff},
+	{meeting.ProjectorAuto, "chair.wall_by_itself", icons.Presentation},
+	{meeting.ProjectorAgenda, "chair.wall_agenda", icons.List},
+	{meeting.ProjectorPage, "chair.wall_page", icons.BookOpen},
+	{meeting.ProjectorConclusion, "chair.wall_conclusion", icons.FileText},
+	{meeting.ProjectorSeats, "chair.wall_seats", icons.LayoutGrid},
+	{meeting.ProjectorTitle, "chair.wall_title", icons.EyeOff},
 }
 
 // chosenForWall are the words for what the chair has chosen, "" where the big screens follow by themselves or show the page.
-func chosenForWall(w meeting.Wall) string {
+func chosenForWall(w meeting.ProjectorView) string {
 	for _, c := range onWall {
-		if c.show == w && w != meeting.WallByItself && w != meeting.WallPage {
+		if c.show == w && w != meeting.ProjectorAuto && w != meeting.ProjectorPage {
 			return words.T(c.key)
 		}
 	}
@@ -43,7 +43,7 @@ func (s *Screen) pickWall() {
 	}, func() fyne.CanvasObject {
 		var objects []fyne.CanvasObject
 		for _, c := range onWall {
-			if c.show == meeting.WallSeats && !s.view.HasSeats || c.show == meeting.WallConclusion && s.concluded().Number == 0 {
+			if c.show == meeting.ProjectorSeats && !s.view.HasSeats || c.show == meeting.ProjectorConclusion && s.concluded().Number == 0 {
 				continue
 			}
 			data := widget.CardData{Mark: widget.Mark{Icon: c.icon}, Title: words.T(c.key)}

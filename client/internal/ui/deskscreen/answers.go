@@ -22,9 +22,9 @@ func answersText(v preparing.AnswersView) string {
 }
 
 // replyOrder is in which order the answers are listed: what needs the secretary first.
-var replyOrder = []meeting.Reply{"", meeting.StandsIn, meeting.Absent, meeting.Coming}
+var replyOrder = []meeting.RSVPReply{"", meeting.StandsIn, meeting.Absent, meeting.Coming}
 
-func replyLook(r meeting.Reply) (word string, icon icons.Name) {
+func replyLook(r meeting.RSVPReply) (word string, icon icons.Name) {
 	switch r {
 	case meeting.Coming:
 		return words.T("answer.coming"), icons.Check
@@ -76,7 +76,7 @@ func (d *desk) openAnswers() {
 }
 
 // answersOf are the people with one reply, under its heading.
-func (d *desk) answersOf(v preparing.AnswersView, r meeting.Reply) []fyne.CanvasObject {
+func (d *desk) answersOf(v preparing.AnswersView, r meeting.RSVPReply) []fyne.CanvasObject {
 	word, icon := replyLook(r)
 	var out []fyne.CanvasObject
 	for _, row := range v.Rows {
@@ -161,9 +161,9 @@ func (d *desk) openAnswer(id meeting.PersonID) {
 				objects = append(objects, widget.NewText(words.T("answer.account_by_desk"), widget.StyleSecondary))
 			}
 		}
-		note := func(a meeting.GiveAnswer) { d.noteAnswer(row, a) }
+		note := func(a meeting.GiveRSVP) { d.noteAnswer(row, a) }
 		objects = append(objects, labelText(words.T("answer.note_down")), widget.Flow(theme.Gap,
-			widget.NewButton(words.T("answer.coming"), widget.Outlined, func() { note(meeting.GiveAnswer{Reply: meeting.Coming}) }).WithIcon(icons.Check),
+			widget.NewButton(words.T("answer.coming"), widget.Outlined, func() { note(meeting.GiveRSVP{Reply: meeting.Coming}) }).WithIcon(icons.Check),
 			widget.NewButton(words.T("answer.absent"), widget.Outlined, func() { d.writeAnswer(row, meeting.Absent) }).WithIcon(icons.X),
 			widget.NewButton(words.T("answer.stand_in"), widget.Outlined, func() { d.writeAnswer(row, meeting.StandsIn) }).WithIcon(icons.Users)))
 		return pane.Sheet(words.T("answer.list"), s.back, pane.Foot(nil, notices...), objects...)
@@ -171,12 +171,12 @@ func (d *desk) openAnswer(id meeting.PersonID) {
 }
 
 // noteAnswer notes an answer down for a person; what he had said before can be put back.
-func (d *desk) noteAnswer(row preparing.AnswerRow, a meeting.GiveAnswer) string {
+func (d *desk) noteAnswer(row preparing.AnswerRow, a meeting.GiveRSVP) string {
 	a.Person = row.ID
 	code := d.screen.actions.GiveAnswer(d.id, a)
 	if code == "" && row.Answer.Reply != "" {
-		before := meeting.GiveAnswer{Person: row.ID, Reply: row.Answer.Reply, Reason: row.Answer.Reason, Name: row.Answer.Name, Position: row.Answer.Position}
-		give := func(a meeting.GiveAnswer) func() string {
+		before := meeting.GiveRSVP{Person: row.ID, Reply: row.Answer.Reply, Reason: row.Answer.Reason, Name: row.Answer.Name, Position: row.Answer.Position}
+		give := func(a meeting.GiveRSVP) func() string {
 			return func() string { return d.screen.actions.GiveAnswer(d.id, a) }
 		}
 		d.did(step{what: words.T("desk.did_answer", row.Name), undo: give(before), redo: give(a)})
@@ -186,7 +186,7 @@ func (d *desk) noteAnswer(row preparing.AnswerRow, a meeting.GiveAnswer) string 
 }
 
 // writeAnswer asks for the words of an answer that is noted down for somebody.
-func (d *desk) writeAnswer(row preparing.AnswerRow, r meeting.Reply) {
+func (d *desk) writeAnswer(row preparing.AnswerRow, r meeting.RSVPReply) {
 	f := newForm(d.screen, "answer", d.id, string(row.ID), string(r))
 	var name, position *input
 	objects := []fyne.CanvasObject{widget.NewText(row.Name, widget.StyleHeading)}
@@ -195,10 +195,10 @@ func (d *desk) writeAnswer(row preparing.AnswerRow, r meeting.Reply) {
 		position = f.line(words.T("answer.stand_in_position"), "", row.Answer.Position, false, roster.MaxPosition)
 		objects = append(objects, name.field, position.field)
 	}
-	reason := f.line(words.T("answer.reason_if_any"), "", row.Answer.Reason, false, meeting.MaxAnswerReason)
+	reason := f.line(words.T("answer.reason_if_any"), "", row.Answer.Reason, false, meeting.MaxRSVPReason)
 	f.suggest(reason, []string{words.T("answer.away"), words.T("answer.other_meeting"), words.T("answer.ill"), words.T("answer.private")})
 	f.save = func() string {
-		a := meeting.GiveAnswer{Reply: r, Reason: reason.value()}
+		a := meeting.GiveRSVP{Reply: r, Reason: reason.value()}
 		if name != nil {
 			a.Name, a.Position = name.value(), position.value()
 		}

@@ -52,8 +52,8 @@ func (s *Screen) editDaysOff(y preparing.YearRow) {
 	off := f.line(words.T("days_off.off"), words.T("days_off.hint"), daysText(y.Off), true, maxDaysText)
 	worked := f.line(words.T("days_off.worked"), words.T("days_off.worked_hint"), daysText(y.Worked), false, maxDaysText)
 	counted := widget.NewText("", widget.StyleStrong.Colored(theme.Accent))
-	read := func() workday.Notice {
-		n := workday.Notice{Source: source.value()}
+	read := func() workday.Schedule {
+		n := workday.Schedule{Source: source.value()}
 		n.Off, _ = parseDays(off.value(), y.Year)
 		n.Worked, _ = parseDays(worked.value(), y.Year)
 		return n
@@ -93,7 +93,7 @@ func (s *Screen) editDaysOff(y preparing.YearRow) {
 }
 
 // workingDays counts those of a year, so that a person sees at once whether the notice was understood.
-func workingDays(year int, n workday.Notice) (all int) {
+func workingDays(year int, n workday.Schedule) (all int) {
 	c := workday.Calendar{year: n}
 	for t := time.Date(year, time.January, 1, 12, 0, 0, 0, workday.Zone); t.Year() == year; t = t.AddDate(0, 0, 1) {
 		if c.Is(t) {

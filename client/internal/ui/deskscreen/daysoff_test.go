@@ -14,7 +14,7 @@ import (
 
 func TestDaysOffAreReadAsTheyAreWritten(t *testing.T) {
 	for year := 2026; year < 2036; year++ {
-		days := workday.Calendar(nil).Of(year).Off
+		days := workday.Calendar(nil).ScheduleFor(year).Off
 		if got, ok := parseDays(daysText(days), year); !ok || !slices.Equal(got, days) {
 			t.Errorf("%s came back as %v", daysText(days), got)
 		}

@@ -79,6 +79,6 @@ func (d *directory) cards(people []protocol.DirectoryPerson) fyne.CanvasObject {
 // add takes somebody over, with what the form says of his place and rights in this room.
 func (d *directory) add(p roster.Person) {
 	here := d.fields.read(p.ID)
-	p.Order, p.Desk = here.Order, here.Desk
+	p.Order, p.Admin = here.Order, here.Admin
 	d.screen.actions.AddPerson(p, "", roster.Contact{}, d.screen.answer(d.fields.form, nil))
 }

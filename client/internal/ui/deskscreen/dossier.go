@@ -70,7 +70,7 @@ func (s *Screen) dossier(id meeting.PersonID) (dossier, bool) {
 
 // contact is what stands in its fields, as it is kept.
 func (x *personFields) contact() roster.Contact {
-	c, _ := roster.Contact{Mail: x.mail.value(), Phone: x.phone.value()}.Clean()
+	c, _ := roster.Contact{Mail: x.mail.value(), Phone: x.phone.value()}.Normalize()
 	return c
 }
 
@@ -83,7 +83,7 @@ func (x *personFields) kept(base dossier) dossier {
 	}
 	out := dossier{person: p, contact: base.contact}
 	if !x.reach.Hidden {
-		c, _ := roster.Contact{Phone: x.phone.kept(base.contact.Phone)}.Clean()
+		c, _ := roster.Contact{Phone: x.phone.kept(base.contact.Phone)}.Normalize()
 		out.contact = roster.Contact{Mail: x.mail.kept(base.contact.Mail), Phone: c.Phone}
 	}
 	return out
@@ -100,7 +100,7 @@ func (x *personFields) follow(base, now dossier, known bool) {
 	x.phone.follow(base.contact.Phone, now.contact.Phone)
 	shown := mergedPerson(mine, base.person, now.person, true)
 	x.kind.choose(map[bool]int{true: 1}[shown.Kind == roster.KindProjector], true)
-	x.desk.choose(0, shown.Desk)
+	x.desk.choose(0, shown.Admin)
 	if x.fit(known) {
 		x.form.refresh()
 	}

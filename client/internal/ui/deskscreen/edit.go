@@ -123,7 +123,7 @@ func mergedMeeting(now, from, to preparing.MeetingForm, careful bool) preparing.
 
 func sameParticipant(a, b meeting.Participant) bool {
 	return a.Member == b.Member && a.Chairman == b.Chairman && a.StandInFor == b.StandInFor &&
-		!slices.ContainsFunc(functions, func(f meeting.Function) bool { return a.Has(f) != b.Has(f) })
+		!slices.ContainsFunc(functions, func(f meeting.Role) bool { return a.Has(f) != b.Has(f) })
 }
 
 // mergedParticipant takes each function for itself: two secretaries may give one person two of them at once.
@@ -131,16 +131,16 @@ func mergedParticipant(now, from, to meeting.Participant, careful bool) meeting.
 	merge(&now.Member, from.Member, to.Member, careful)
 	merge(&now.Chairman, from.Chairman, to.Chairman, careful)
 	merge(&now.StandInFor, from.StandInFor, to.StandInFor, careful)
-	now.Functions = slices.Clone(now.Functions)
+	now.Roles = slices.Clone(now.Roles)
 	for _, f := range functions {
 		on := now.Has(f)
 		if merge(&on, from.Has(f), to.Has(f), careful); on == now.Has(f) {
 			continue
 		}
 		if on {
-			now.Functions = append(now.Functions, f)
+			now.Roles = append(now.Roles, f)
 		} else {
-			now.Functions = slices.DeleteFunc(now.Functions, func(x meeting.Function) bool { return x == f })
+			now.Roles = slices.DeleteFunc(now.Roles, func(x meeting.Role) bool { return x == f })
 		}
 	}
 	return now
@@ -163,6 +163,6 @@ func mergedPerson(now, from, to roster.Person, careful bool) roster.Person {
 	merge(&now.Unit, from.Unit, to.Unit, careful)
 	merge(&now.Order, from.Order, to.Order, careful)
 	merge(&now.Kind, from.Kind, to.Kind, careful)
-	merge(&now.Desk, from.Desk, to.Desk, careful)
+	merge(&now.Admin, from.Admin, to.Admin, careful)
 	return now
 }

@@ -27,10 +27,10 @@ type room struct {
 	list   agenda.MeetingsView
 	view   preparing.DeskView
 	people preparing.PeopleView
-	tasks  []task.Figures
+	tasks  []task.Stats
 	rules  preparing.RulesView
 	// signIns is the log of sign-ins.
-	signIns protocol.SignIns
+	signIns protocol.SignInLog
 	devices []protocol.SignedInDevice
 	// all are the devices of the room, log what the server complains about.
 	all     protocol.AllDevices
@@ -188,12 +188,12 @@ func (r *room) SetParticipant(_ string, p meeting.Participant) string {
 			r.view.People[n].Participant = p
 		}
 	}
-	return r.note("participant %s %v %t %s", p.Person, p.Functions, p.Member, p.StandInFor)
+	return r.note("participant %s %v %t %s", p.Person, p.Roles, p.Member, p.StandInFor)
 }
 func (r *room) RemoveParticipant(_ string, who meeting.PersonID) string {
 	return r.note("remove participant %s", who)
 }
-func (r *room) GiveAnswer(_ string, a meeting.GiveAnswer) string {
+func (r *room) GiveAnswer(_ string, a meeting.GiveRSVP) string {
 	return r.note("answer %s: %s|%s|%s|%s", a.Person, a.Reply, a.Reason, a.Name, a.Position)
 }
 func (r *room) RemindInvited(string) string { return r.note("remind") }
@@ -214,10 +214,10 @@ func (r *room) AskPapers(_ string, i meeting.ItemID, from meeting.PersonID, due 
 func (r *room) RemindPapers(_ string, i meeting.ItemID) string {
 	return r.note("remind papers of %s", i)
 }
-func (r *room) AcceptPaper(_ string, i meeting.ItemID, p desks.PaperID, title, kind string) string {
+func (r *room) AcceptPaper(_ string, i meeting.ItemID, p desks.SubmissionID, title, kind string) string {
 	return r.note("accept %s of %s: %s|%s", p, i, title, kind)
 }
-func (r *room) ReturnPaper(_ string, i meeting.ItemID, p desks.PaperID, word string) string {
+func (r *room) ReturnPaper(_ string, i meeting.ItemID, p desks.SubmissionID, word string) string {
 	return r.note("return %s of %s: %s", p, i, word)
 }
 func (r *room) PaperPage(_ string, i meeting.ItemID, hash string, page int, done func([]byte, string)) {
@@ -242,7 +242,7 @@ func (r *room) MoveDocument(_ string, i meeting.ItemID, d, before meeting.Docume
 	return r.note("move %s of %s before %q", d, i, before)
 }
 func (r *room) AddPerson(p roster.Person, pin string, to roster.Contact, done func(string)) meeting.PersonID {
-	r.later(done, "add person %s|%s|%s|%d|%t|%s PIN %d digits%s", p.Name, p.Position, p.Unit, p.Order, p.Desk, p.Kind, len(pin), to.Mail+to.Phone)
+	r.later(done, "add person %s|%s|%s|%d|%t|%s PIN %d digits%s", p.Name, p.Position, p.Unit, p.Order, p.Admin, p.Kind, len(pin), to.Mail+to.Phone)
 	return "new"
 }
 func (r *room) SetPerson(p roster.Person, done func(string)) {
@@ -250,11 +250,11 @@ func (r *room) SetPerson(p roster.Person, done func(string)) {
 		r.people.People = slices.Clone(r.people.People)
 		for n, q := range r.people.People {
 			if q.ID == p.ID {
-				q.Name, q.Position, q.Unit, q.Order, q.Desk, q.Screen = p.Name, p.Position, p.Unit, p.Order, p.Desk, p.Kind == roster.KindProjector
+				q.Name, q.Position, q.Unit, q.Order, q.Desk, q.Screen = p.Name, p.Position, p.Unit, p.Order, p.Admin, p.Kind == roster.KindProjector
 				r.people.People[n] = q
 			}
 		}
-	}), "set person %s %s|%s|%d|%t", p.ID, p.Name, p.Position, p.Order, p.Desk)
+	}), "set person %s %s|%s|%d|%t", p.ID, p.Name, p.Position, p.Order, p.Admin)
 }
 func (r *room) RemovePerson(id meeting.PersonID, done func(string)) {
 	r.later(done, "remove person %s", id)
@@ -281,7 +281,7 @@ func (r *room) Rules() preparing.RulesView { return r.rules }
 func (r *room) SetRule(rule roster.Rule, done func(string)) {
 	r.later(done, "rule %q %d %s|%s|%s|%s %v %v %q %t", rule.ID, rule.Version, rule.Name, rule.Source, rule.Date, rule.Base, rule.Need, rule.Quorum, rule.Tie, rule.StandIns)
 }
-func (r *room) SignIns(q preparing.SignInQuery, done func(protocol.SignIns, string)) {
+func (r *room) SignIns(q preparing.SignInQuery, done func(protocol.SignInLog, string)) {
 	r.note("sign-ins %+v", q)
 	done(r.signIns, r.code)
 }
@@ -309,10 +309,10 @@ func (r *room) SendInvitations(id string, which protocol.SendInvitations, done f
 	r.letters.People = slices.Clone(r.letters.People)
 	for i, p := range r.letters.People {
 		switch {
-		case which.Withdraw && p.State == protocol.LetterSent:
-			r.letters.People[i].State, r.letters.People[i].Old = protocol.LetterWithdrawn, false
+		case which.Withdraw && p.State == protocol.EmailSent:
+			r.letters.People[i].State, r.letters.People[i].Outdated = protocol.EmailWithdrawn, false
 		case !which.Withdraw && (kindOf(p) == "due" || slices.Contains(which.People, p.Person)):
-			r.letters.People[i] = protocol.Invited{Person: p.Person, Name: p.Name, Mail: p.Mail, Phone: p.Phone, State: protocol.LetterSent, At: starts.AddDate(0, 0, -4)}
+			r.letters.People[i] = protocol.Invitee{Person: p.Person, Name: p.Name, Mail: p.Mail, Phone: p.Phone, State: protocol.EmailSent, At: starts.AddDate(0, 0, -4)}
 		}
 	}
 	done(r.letters, r.code)
@@ -338,7 +338,7 @@ func (r *room) SignInTable(q preparing.SignInQuery, done func([]byte, string)) {
 	done([]byte("table"), r.code)
 }
 func (r *room) RemoveRule(id roster.RuleID, done func(string)) { r.later(done, "remove rule %s", id) }
-func (r *room) SetDaysOff(year int, n workday.Notice, done func(string)) {
+func (r *room) SetDaysOff(year int, n workday.Schedule, done func(string)) {
 	r.later(done, "days off %d %s %v %v", year, n.Source, n.Off, n.Worked)
 }
 func (r *room) RemoveDaysOff(year int, done func(string)) { r.later(done, "no days off %d", year) }
@@ -375,15 +375,15 @@ var starts = time.Date(2026, 11, 23, 8, 0, 0, 0, time.Local)
 
 func item(id, number, title, unit string, minutes int, docs ...agenda.DocumentRow) agenda.ItemRow {
 	return agenda.ItemRow{ID: meeting.ItemID(id), Number: number, Title: title, Unit: unit, Planned: time.Duration(minutes) * time.Minute, Readable: true,
-		Kind: meeting.Discuss, State: meeting.Waiting, StateKey: "agenda.planned", Documents: docs}
+		Kind: meeting.ItemDiscussion, State: meeting.Waiting, StateKey: "agenda.planned", Documents: docs}
 }
 
 func doc(id, title, kind string, pages int, size int64) agenda.DocumentRow {
 	return agenda.DocumentRow{ID: meeting.DocumentID(id), Title: title, Kind: kind, Name: title + ".pdf", Pages: pages, Bytes: size, Version: 1}
 }
 
-func person(id, name, position, unit string, member bool, fns ...meeting.Function) preparing.ParticipantRow {
-	return preparing.ParticipantRow{Participant: meeting.Participant{Person: meeting.PersonID(id), Name: name, Position: position, Unit: unit, Member: member, Functions: fns}, InRoster: true}
+func person(id, name, position, unit string, member bool, fns ...meeting.Role) preparing.ParticipantRow {
+	return preparing.ParticipantRow{Participant: meeting.Participant{Person: meeting.PersonID(id), Name: name, Position: position, Unit: unit, Member: member, Roles: fns}, InRoster: true}
 }
 
 // draft is a meeting half prepared: two items without documents, one file on its way and one that failed.
@@ -487,22 +487,22 @@ func sent() preparing.DeskView {
 // answered is a meeting to which some of those invited have answered.
 func answered() preparing.DeskView {
 	v := sent()
-	row := func(n int, a meeting.Answer) preparing.AnswerRow {
+	row := func(n int, a meeting.RSVP) preparing.AnswerRow {
 		p := v.People[n]
 		return preparing.AnswerRow{PersonRow: device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit}, Member: p.Member, Answer: a}
 	}
 	v.Answers = preparing.AnswersView{Coming: 1, Absent: 1, StandIns: 1, None: 1, CanNote: true, Reminded: starts.AddDate(0, 0, -2), Rows: []preparing.AnswerRow{
-		row(0, meeting.Answer{Reply: meeting.Coming, By: "minh"}),
-		row(1, meeting.Answer{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác", By: "tuan"}),
-		row(2, meeting.Answer{Reply: meeting.Absent, Reason: "Lý do sức khỏe", By: "lan"}),
-		row(4, meeting.Answer{}),
+		row(0, meeting.RSVP{Reply: meeting.Coming, By: "minh"}),
+		row(1, meeting.RSVP{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác", By: "tuan"}),
+		row(2, meeting.RSVP{Reply: meeting.Absent, Reason: "Lý do sức khỏe", By: "lan"}),
+		row(4, meeting.RSVP{}),
 	}}
 	v.Answers.Rows[2].NotedBy = "Đỗ Thị Lan"
 	return v
 }
 
 func meetings() agenda.MeetingsView {
-	secretary := []meeting.Function{meeting.Secretary}
+	secretary := []meeting.Role{meeting.Secretary}
 	row := func(id, title string, phase meeting.Phase, key string, at time.Time) agenda.MeetingRow {
 		return agenda.MeetingRow{ID: id, Title: title, Phase: phase, PhaseKey: key, Starts: at, Ends: at.Add(3 * time.Hour), Place: "Phòng họp A", Functions: secretary}
 	}

@@ -125,13 +125,13 @@ func (in *input) follow(base, now string) {
 
 // value is the text without blanks around it.
 func (in *input) value() string {
-	out, _ := text.Line(in.field.Text(), 0, in.most)
+	out, _ := text.CleanLine(in.field.Text(), 0, in.most)
 	return out
 }
 
 // problem says what is wrong with the text, "" if nothing.
 func (in *input) problem() string {
-	out, ok := text.Line(in.field.Text(), 0, in.most)
+	out, ok := text.CleanLine(in.field.Text(), 0, in.most)
 	switch {
 	case !ok && len([]rune(in.field.Text())) > in.most:
 		return words.Refusal("too_long")

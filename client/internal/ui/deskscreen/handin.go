@@ -109,7 +109,7 @@ func (d *desk) acceptPaper(item meeting.ItemID, p preparing.PaperRow) {
 }
 
 // returnPaper asks for the word with which a document goes back.
-func (d *desk) returnPaper(item meeting.ItemID, paper desks.PaperID) {
+func (d *desk) returnPaper(item meeting.ItemID, paper desks.SubmissionID) {
 	f := newForm(d.screen, "return", d.id, string(item), string(paper))
 	word := f.line(words.T("approving.word"), words.T("approving.word_hint"), "", true, desks.MaxReturnText)
 	f.save = func() string {

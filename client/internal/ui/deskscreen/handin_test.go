@@ -20,7 +20,7 @@ func handed() preparing.DeskView {
 	v.Papers = []preparing.PapersRow{
 		{Item: "i4", Number: "4", Title: "Đề án chuyển đổi số", From: "tuan", Name: "Trần Anh Tuấn", Due: "2026-11-18", Awaited: true, Late: true, Reminded: at},
 		{Item: "i2", Number: "2", Title: v.Items[1].Title, From: "ha", Name: "Lê Thu Hà", Due: "2026-11-18", Waiting: []preparing.PaperRow{
-			{Handin: desks.Handin{ID: "h1", Hash: "h", Pages: 28, Bytes: 1_300_000, By: "ha", At: at}, File: "Tờ trình 12.TTr-STC.docx", Name: "Lê Thu Hà", Next: "b", NextTitle: "Tờ trình 12/TTr-STC"}}},
+			{Submission: desks.Submission{ID: "h1", Hash: "h", Pages: 28, Bytes: 1_300_000, By: "ha", At: at}, File: "Tờ trình 12.TTr-STC.docx", Name: "Lê Thu Hà", Next: "b", NextTitle: "Tờ trình 12/TTr-STC"}}},
 	}
 	return v
 }

@@ -146,7 +146,7 @@ func (d *desk) openInvitation() {
 // saveInvitation saves the invitation as a paper: to be signed, or to be worked on.
 func (d *desk) saveInvitation(form string, say func(text string)) {
 	d.saveFile("giay-moi."+form, func(id string, done func([]byte, string)) {
-		d.screen.actions.SessionPaper(id, protocol.PaperInvitation, form, "", done)
+		d.screen.actions.SessionPaper(id, protocol.ReportInvitation, form, "", done)
 	}, say)
 }
 

@@ -15,7 +15,7 @@ import (
 	"phonghop/shared/roster"
 )
 
-var itemKinds = []meeting.ItemKind{meeting.Report, meeting.Discuss, meeting.Settle, meeting.Vote, meeting.Other}
+var itemKinds = []meeting.ItemKind{meeting.ItemReport, meeting.ItemDiscussion, meeting.ItemDecision, meeting.ItemVote, meeting.ItemOther}
 
 func kindWords() []string {
 	return []string{words.T("desk.kind_report"), words.T("desk.kind_discuss"), words.T("desk.kind_decide"), words.T("desk.kind_vote"), words.T("desk.kind_other")}

@@ -199,7 +199,7 @@ func (x *itemFields) pickAudience() {
 }
 
 func (d *desk) addItem() {
-	d.openNewItem(preparing.ItemForm{Kind: meeting.Discuss}, words.T("desk.add_item"))
+	d.openNewItem(preparing.ItemForm{Kind: meeting.ItemDiscussion}, words.T("desk.add_item"))
 }
 
 // addSubItem adds a sub-item; it begins with those who see its parent.

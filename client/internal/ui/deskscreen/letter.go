@@ -50,10 +50,10 @@ func (l *letters) savePhones() {
 // openPerson shows what one person has of the invitation, and what can be done about it.
 func (l *letters) openPerson(id meeting.PersonID) {
 	s := l.desk.screen
-	find := func() (protocol.Invited, bool) {
-		n := slices.IndexFunc(l.found.People, func(p protocol.Invited) bool { return p.Person == id })
+	find := func() (protocol.Invitee, bool) {
+		n := slices.IndexFunc(l.found.People, func(p protocol.Invitee) bool { return p.Person == id })
 		if n < 0 {
-			return protocol.Invited{}, false
+			return protocol.Invitee{}, false
 		}
 		return l.found.People[n], true
 	}
@@ -61,8 +61,8 @@ func (l *letters) openPerson(id meeting.PersonID) {
 		p, _ := find()
 		objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(joined(p.Mail, p.Phone), widget.StyleBody),
 			widget.NewText(joinedBy(". ", words.T("letters.kind."+kindOf(p)), whyOf(p)), widget.StyleBody)}
-		if p.Code != "" && p.Said != "" {
-			objects = append(objects, widget.NewText(words.T("letters.server_said", p.Said), widget.StyleSecondary))
+		if p.Code != "" && p.ServerReply != "" {
+			objects = append(objects, widget.NewText(words.T("letters.server_said", p.ServerReply), widget.StyleSecondary))
 		}
 		word, which := "letters.send_one", protocol.SendInvitations{People: []meeting.PersonID{id}}
 		switch {
@@ -86,17 +86,17 @@ func (l *letters) openPerson(id meeting.PersonID) {
 }
 
 // whyOf says what became of a letter where that is not all well.
-func whyOf(p protocol.Invited) string {
+func whyOf(p protocol.Invitee) string {
 	switch {
-	case p.State == protocol.LetterRefused && (ofTheOffice(p.Code) || p.Code == protocol.MailLater):
+	case p.State == protocol.EmailRefused && (ofTheOffice(p.Code) || p.Code == protocol.MailLater):
 		return words.T("letters.late") // until then it was tried again
 	case p.Code != "" && words.Has("letters.why."+p.Code):
 		return words.T("letters.why." + p.Code)
 	case p.Code != "":
-		return p.Said
-	case p.Old:
+		return p.ServerReply
+	case p.Outdated:
 		return words.T("letters.old")
-	case p.State == protocol.LetterSent:
+	case p.State == protocol.EmailSent:
 		at := p.At.In(workday.Zone)
 		return words.T("letters.at", words.Clock(at), words.ShortDate(at))
 	}
@@ -110,7 +110,7 @@ func ofTheOffice(code string) bool {
 
 // editContact asks how somebody is reached outside the room, once it is known what holds now: the list may have the address
 // of an old letter.
-func (l *letters) editContact(p protocol.Invited) {
+func (l *letters) editContact(p protocol.Invitee) {
 	l.edits++
 	now := l.edits
 	l.desk.screen.askContacts(func(code string) {
@@ -123,7 +123,7 @@ func (l *letters) editContact(p protocol.Invited) {
 	})
 }
 
-func (l *letters) openContact(p protocol.Invited, had roster.Contact) {
+func (l *letters) openContact(p protocol.Invitee, had roster.Contact) {
 	s := l.desk.screen
 	f := newForm(s, "contact", string(p.Person))
 	mail, phone := f.contact(had)
@@ -140,7 +140,7 @@ func (f *form) contact(c roster.Contact) (mail, phone *input) {
 	phone = f.line(words.T("letters.phone"), "", c.Phone, false, 2*roster.MaxPhone)
 	check := func(bad string, of func(string) roster.Contact) func(string) string {
 		return func(typed string) string {
-			if _, err := of(typed).Clean(); err != nil {
+			if _, err := of(typed).Normalize(); err != nil {
 				return words.T(bad)
 			}
 			return ""

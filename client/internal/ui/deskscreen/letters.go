@@ -93,13 +93,13 @@ var letterKinds = []struct {
 	icon icons.Name
 }{{"refused", icons.TriangleAlert}, {"missing", icons.TriangleAlert}, {"due", icons.Send}, {"waiting", icons.Clock}, {"sent", icons.Check}, {"withdrawn", icons.X}}
 
-func kindOf(p protocol.Invited) string {
+func kindOf(p protocol.Invitee) string {
 	switch {
-	case p.State == protocol.LetterRefused, p.State == protocol.LetterWaiting, p.State == protocol.LetterWithdrawn:
+	case p.State == protocol.EmailRefused, p.State == protocol.EmailQueued, p.State == protocol.EmailWithdrawn:
 		return p.State
-	case p.Mail == "" && (p.State == "" || p.Old):
+	case p.Mail == "" && (p.State == "" || p.Outdated):
 		return "missing"
-	case p.State == "", p.Old:
+	case p.State == "", p.Outdated:
 		return "due"
 	}
 	return p.State
@@ -205,8 +205,8 @@ func (l *letters) rare() []fyne.CanvasObject {
 	if l.desk.screen.leads.Save != nil {
 		buttons = append(buttons, widget.NewButton(words.T("letters.phones"), widget.Outlined, l.savePhones).WithIcon(icons.Download))
 	}
-	if !l.found.Withdrawn && slices.ContainsFunc(l.found.People, func(p protocol.Invited) bool {
-		return p.State == protocol.LetterSent || p.State == protocol.LetterWaiting
+	if !l.found.Withdrawn && slices.ContainsFunc(l.found.People, func(p protocol.Invitee) bool {
+		return p.State == protocol.EmailSent || p.State == protocol.EmailQueued
 	}) {
 		withdraw := widget.NewButton(words.T("letters.withdraw"), widget.Danger, l.withdraw).WithIcon(icons.X)
 		withdraw.SetEnabled(!l.under)
@@ -221,7 +221,7 @@ func (l *letters) rare() []fyne.CanvasObject {
 // trouble is what is the matter with the office's mail server, "" for nothing: all that wait have the same.
 func (l *letters) trouble() string {
 	for _, p := range l.found.People {
-		if p.State == protocol.LetterWaiting && ofTheOffice(p.Code) {
+		if p.State == protocol.EmailQueued && ofTheOffice(p.Code) {
 			return p.Code
 		}
 	}
@@ -229,9 +229,9 @@ func (l *letters) trouble() string {
 }
 
 // row is one person; what is said above of all who wait is not said again.
-func (l *letters) row(p protocol.Invited, icon icons.Name, trouble string) fyne.CanvasObject {
+func (l *letters) row(p protocol.Invitee, icon icons.Name, trouble string) fyne.CanvasObject {
 	why := whyOf(p)
-	if p.State == protocol.LetterWaiting && p.Code == trouble {
+	if p.State == protocol.EmailQueued && p.Code == trouble {
 		why = ""
 	}
 	data := widget.CardData{Mark: widget.Mark{Icon: icon}, Title: p.Name, Subtitle: joinedBy("\n", joined(p.Mail, p.Phone), why), Compact: true}

@@ -19,11 +19,11 @@ var sentAt = time.Date(2026, 11, 17, 8, 0, 0, 0, time.UTC)
 
 // byMail are letters of each kind.
 func byMail() protocol.Invitations {
-	return protocol.Invitations{Mail: true, Due: 2, Text: "Trân trọng kính mời", People: []protocol.Invited{
+	return protocol.Invitations{Mail: true, Due: 2, Text: "Trân trọng kính mời", People: []protocol.Invitee{
 		{Person: "minh", Name: "Nguyễn Văn Minh", Mail: "minh.nguyen@hailam.gov.vn"},
-		{Person: "tuan", Name: "Trần Anh Tuấn", Mail: "tuan.tran@hailam.gov.vn", Phone: "0912345678", State: protocol.LetterSent, At: sentAt, Old: true},
-		{Person: "ha", Name: "Lê Thu Hà", Mail: "ha@hailam.vn", State: protocol.LetterRefused, Code: protocol.MailNoMailbox, Said: "550 5.1.1 no such user"},
-		{Person: "lan", Name: "Đỗ Thị Lan", Mail: "lan.do@hailam.gov.vn", State: protocol.LetterSent, At: sentAt},
+		{Person: "tuan", Name: "Trần Anh Tuấn", Mail: "tuan.tran@hailam.gov.vn", Phone: "0912345678", State: protocol.EmailSent, At: sentAt, Outdated: true},
+		{Person: "ha", Name: "Lê Thu Hà", Mail: "ha@hailam.vn", State: protocol.EmailRefused, Code: protocol.MailNoMailbox, ServerReply: "550 5.1.1 no such user"},
+		{Person: "lan", Name: "Đỗ Thị Lan", Mail: "lan.do@hailam.gov.vn", State: protocol.EmailSent, At: sentAt},
 		{Person: "bao", Name: "Nguyễn Quốc Bảo", Phone: "0987654321"},
 	}}
 }
@@ -36,10 +36,10 @@ func lettersShown(s *Screen) {
 
 // mailAway has letters wait for the office's mail server.
 func mailAway(s *Screen) {
-	waits := func(id meeting.PersonID, name string) protocol.Invited {
-		return protocol.Invited{Person: id, Name: name, Mail: string(id) + "@hailam.gov.vn", State: protocol.LetterWaiting, Code: protocol.MailNoServer, Said: "connection refused"}
+	waits := func(id meeting.PersonID, name string) protocol.Invitee {
+		return protocol.Invitee{Person: id, Name: name, Mail: string(id) + "@hailam.gov.vn", State: protocol.EmailQueued, Code: protocol.MailNoServer, ServerReply: "connection refused"}
 	}
-	s.actions.(*room).letters = protocol.Invitations{Mail: true, People: []protocol.Invited{waits("minh", "Nguyễn Văn Minh"), waits("ha", "Lê Thu Hà")}}
+	s.actions.(*room).letters = protocol.Invitations{Mail: true, People: []protocol.Invitee{waits("minh", "Nguyễn Văn Minh"), waits("ha", "Lê Thu Hà")}}
 	s.desk.letters.show()
 }
 
@@ -131,8 +131,8 @@ func TestLettersAreFollowed(t *testing.T) {
 	on(t, "m", answered(), func(b bench) {
 		mailAway(b.s)
 		b.s.Back()
-		gone := protocol.Invited{Person: "ha", Name: "Lê Thu Hà", Mail: "ha@hailam.gov.vn", State: protocol.LetterRefused, Code: protocol.MailNoServer}
-		b.r.letters = protocol.Invitations{Mail: true, People: []protocol.Invited{gone}}
+		gone := protocol.Invitee{Person: "ha", Name: "Lê Thu Hà", Mail: "ha@hailam.gov.vn", State: protocol.EmailRefused, Code: protocol.MailNoServer}
+		b.r.letters = protocol.Invitations{Mail: true, People: []protocol.Invitee{gone}}
 		rest(lookLater + time.Second)
 		if !b.says(words.T("letters.kind.refused")) {
 			t.Error("the desk does not tell that a letter was given up")

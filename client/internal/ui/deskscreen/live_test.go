@@ -207,7 +207,7 @@ func TestTwoSecretariesAtOnePerson(t *testing.T) {
 	on(t, "m", draft(), func(b bench) {
 		b.s.desk.editParticipant(b.r.view.People[1])
 		b.option(words.T("role.secretary"))
-		b.r.view.People[1].Functions = []meeting.Function{meeting.Chair}
+		b.r.view.People[1].Roles = []meeting.Role{meeting.Chair}
 		b.s.Refresh()
 		rest(2 * savePause)
 		b.want("participant tuan [chair secretary] true ")

@@ -81,7 +81,7 @@ func (l *lostDevice) row(name string, d protocol.SignedInDevice) fyne.CanvasObje
 	since := d.Since.In(workday.Zone)
 	data := widget.CardData{Mark: widget.Mark{Icon: icons.Monitor}, Title: title, Subtitle: words.T("lost.since", words.Clock(since), words.Date(since))}
 	switch {
-	case d.Here:
+	case d.Current:
 		data.Subtitle = joinedBy("\n", data.Subtitle, words.T("lost.here"))
 		return widget.NewCard(data, nil)
 	case d.Wipe == protocol.WipeAll:

@@ -28,18 +28,18 @@ func lookedAfter() *room {
 		return d
 	}
 	r.all = protocol.AllDevices{Program: "phonghop-server 1.2", Devices: []protocol.DeviceState{
-		device("d", "lan", "vp-may-03", protocol.DeviceState{SignedInDevice: protocol.SignedInDevice{Here: true}, Online: true, Seen: at, Program: "phonghop 1.2", System: protocol.SystemWindows, DeviceReport: protocol.DeviceReport{Documents: 14, Ready: 14}}),
+		device("d", "lan", "vp-may-03", protocol.DeviceState{SignedInDevice: protocol.SignedInDevice{Current: true}, Online: true, Seen: at, Program: "phonghop 1.2", System: protocol.SystemWindows, DeviceReport: protocol.DeviceReport{Documents: 14, Ready: 14}}),
 		device("c", "ha", "Máy tính bảng 12", protocol.DeviceState{Online: true, Seen: at, Program: "phonghop 1.1", System: protocol.SystemAndroid, DeviceReport: protocol.DeviceReport{Documents: 14, Ready: 11}}),
 		device("f", "minh", "Chrome", protocol.DeviceState{Online: true, Seen: at, Program: "phonghop 1.2", System: protocol.SystemIOS, Browser: true, DeviceReport: protocol.DeviceReport{Documents: 14, Ready: 14}}),
 		device("e", "hung", "", protocol.DeviceState{Seen: at.Add(-19 * 24 * time.Hour), Program: "phonghop 1.2", System: protocol.SystemLinux, DeviceReport: protocol.DeviceReport{Documents: 9, Ready: 4, Full: true}}),
 		device("a", "ha", "Máy tính bảng 3", protocol.DeviceState{SignedInDevice: protocol.SignedInDevice{Wipe: protocol.WipeAll}}),
 	}}
-	r.log = protocol.ServerLog{Since: at.Add(-30 * time.Hour), Lines: []protocol.Trouble{
-		{At: at.Add(-time.Hour), Error: true, Says: "no backup is made; the room goes on", More: "folder: /media/backup · do: bring the disk or share back, or make the folder; the server looks for it every few minutes", Times: 3},
-		{At: at.Add(-30 * time.Hour), Says: "LibreOffice is not installed: files of Word, Excel and PowerPoint are refused, PDF files are taken", Times: 1},
+	r.log = protocol.ServerLog{Since: at.Add(-30 * time.Hour), Lines: []protocol.LogEntry{
+		{At: at.Add(-time.Hour), Error: true, Message: "no backup is made; the room goes on", Details: "folder: /media/backup · do: bring the disk or share back, or make the folder; the server looks for it every few minutes", Count: 3},
+		{At: at.Add(-30 * time.Hour), Message: "LibreOffice is not installed: files of Word, Excel and PowerPoint are refused, PDF files are taken", Count: 1},
 	}}
 	check := func(state, says, do string) protocol.HealthCheck {
-		return protocol.HealthCheck{ID: says, State: state, Says: says, Do: do}
+		return protocol.HealthCheck{ID: says, State: state, Summary: says, Advice: do}
 	}
 	r.health = protocol.HealthReport{Checked: at, Version: r.all.Program, Checks: []protocol.HealthCheck{
 		check(protocol.CheckGood, "Máy chủ đang phục vụ ở cổng 8443.", ""),

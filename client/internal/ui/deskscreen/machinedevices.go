@@ -115,7 +115,7 @@ func (p *devicesPage) found(names map[meeting.PersonID]string) []protocol.Device
 	chosen := slices.DeleteFunc(slices.Clone(all.Devices), func(d protocol.DeviceState) bool {
 		return p.only.Chosen() == onlyOnline && !d.Online || p.only.Chosen() == onlyWanting && !wants(all.Program, d)
 	})
-	return text.Named(chosen, p.find.Text(), func(d protocol.DeviceState) string { return names[meeting.PersonID(d.Person)] + " " + d.Device.Name })
+	return text.FilterByName(chosen, p.find.Text(), func(d protocol.DeviceState) string { return names[meeting.PersonID(d.Person)] + " " + d.Device.Name })
 }
 
 // names are those of the room's people.
@@ -221,7 +221,7 @@ func (m *machine) facts(d protocol.DeviceState) string {
 
 // deviceButtons say what each means before it is done. The device in hand is neither lost nor to be signed out from here.
 func (m *machine) deviceButtons(d protocol.DeviceState, name string) []fyne.CanvasObject {
-	if d.Here {
+	if d.Current {
 		return []fyne.CanvasObject{widget.NewText(words.T("lost.here"), widget.StyleSecondary)}
 	}
 	if d.Wipe == protocol.WipeAll {

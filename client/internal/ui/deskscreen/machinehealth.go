@@ -29,10 +29,10 @@ func (m *machine) healthParts() []fyne.CanvasObject {
 		out = append(out, widget.NewCard(widget.CardData{Mark: widget.Mark{Done: true}, Title: words.T("machine.well"), Subtitle: words.T("machine.checked", moment(m.health.found.Checked))}, nil))
 	}
 	for _, c := range bad {
-		out = append(out, widget.NewBanner(widget.BannerWrong, joinedBy("\n", c.Says, c.Do), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerWrong, joinedBy("\n", c.Summary, c.Advice), "", nil))
 	}
 	for _, c := range warnings {
-		out = append(out, widget.NewBanner(widget.BannerNotice, joinedBy("\n", c.Says, c.Do), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerNotice, joinedBy("\n", c.Summary, c.Advice), "", nil))
 	}
 	good, unknown := by[protocol.CheckGood], by[protocol.CheckUnknown]
 	if len(good)+len(unknown) == 0 {
@@ -62,5 +62,5 @@ func (m *machine) healthParts() []fyne.CanvasObject {
 
 // checkCard is a check of which nothing need be done.
 func checkCard(c protocol.HealthCheck, mark widget.Mark) fyne.CanvasObject {
-	return widget.NewCard(widget.CardData{Mark: mark, Title: c.Says, Subtitle: c.Do, Compact: true}, nil)
+	return widget.NewCard(widget.CardData{Mark: mark, Title: c.Summary, Subtitle: c.Advice, Compact: true}, nil)
 }

@@ -53,7 +53,7 @@ func (m *machine) openLog() {
 	s.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
 }
 
-func (m *machine) lines(errors bool) (out []protocol.Trouble) {
+func (m *machine) lines(errors bool) (out []protocol.LogEntry) {
 	for _, l := range m.log.found.Lines {
 		if l.Error || !errors {
 			out = append(out, l)
@@ -62,14 +62,14 @@ func (m *machine) lines(errors bool) (out []protocol.Trouble) {
 	return out
 }
 
-func troubleCard(l protocol.Trouble) widget.CardData {
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.Info}, Title: l.Says, Subtitle: joinedBy("\n", moment(l.At), l.More)}
+func troubleCard(l protocol.LogEntry) widget.CardData {
+	data := widget.CardData{Mark: widget.Mark{Icon: icons.Info}, Title: l.Message, Subtitle: joinedBy("\n", moment(l.At), l.Details)}
 	if l.Error {
 		data.Mark.Icon = icons.TriangleAlert
 		data.Chips = append(data.Chips, widget.NewChip(words.T("machine.error"), widget.ChipNotice))
 	}
-	if l.Times > 1 {
-		data.Chips = append(data.Chips, widget.NewChip(words.T("machine.times", words.Number(l.Times)), widget.ChipNeutral))
+	if l.Count > 1 {
+		data.Chips = append(data.Chips, widget.NewChip(words.T("machine.times", words.Number(l.Count)), widget.ChipNeutral))
 	}
 	return data
 }
@@ -83,7 +83,7 @@ func (m *machine) logText() string {
 		if l.Error {
 			kind = "error"
 		}
-		b.WriteString(joinedBy("  ", l.At.UTC().Format("2006-01-02 15:04:05Z"), kind, strconv.Itoa(l.Times)+"x", l.Says, l.More) + "\n")
+		b.WriteString(joinedBy("  ", l.At.UTC().Format("2006-01-02 15:04:05Z"), kind, strconv.Itoa(l.Count)+"x", l.Message, l.Details) + "\n")
 	}
 	return b.String()
 }

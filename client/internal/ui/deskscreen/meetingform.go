@@ -15,7 +15,7 @@ import (
 	"phonghop/shared/roster"
 )
 
-var addresses = []meeting.Address{meeting.Comrade, meeting.SirMadam, meeting.Deputy}
+var addresses = []meeting.FormOfAddress{meeting.Comrade, meeting.SirMadam, meeting.Deputy}
 
 func addressWords() []string {
 	return []string{words.T("desk.address_comrade"), words.T("desk.address_sir_madam"), words.T("desk.address_deputy")}

@@ -19,7 +19,7 @@ import (
 )
 
 // functions are those a person can be given here, in the order of functionWords.
-var functions = []meeting.Function{meeting.Chair, meeting.Secretary, meeting.Guest, meeting.Projector}
+var functions = []meeting.Role{meeting.Chair, meeting.Secretary, meeting.Guest, meeting.Projector}
 
 func functionWords() []string {
 	return []string{words.T("role.chair"), words.T("role.secretary"), words.T("role.guest"), words.T("role.projector")}
@@ -37,13 +37,13 @@ func participantAs(id meeting.PersonID, part int) meeting.Participant {
 	case 0:
 		p.Member = true
 	case 2:
-		p.Functions = []meeting.Function{meeting.Guest}
+		p.Roles = []meeting.Role{meeting.Guest}
 	case 3:
-		p.Functions, p.Member = []meeting.Function{meeting.Chair}, true
+		p.Roles, p.Member = []meeting.Role{meeting.Chair}, true
 	case 4:
-		p.Functions = []meeting.Function{meeting.Secretary}
+		p.Roles = []meeting.Role{meeting.Secretary}
 	case 5:
-		p.Functions = []meeting.Function{meeting.Projector}
+		p.Roles = []meeting.Role{meeting.Projector}
 	}
 	return p
 }
@@ -155,7 +155,7 @@ func partChips(p preparing.ParticipantRow) []*widget.Chip {
 		chips = append(chips, widget.NewChip(words.T("role.member"), widget.ChipNeutral))
 	case p.StandInFor != "":
 		chips = append(chips, widget.NewChip(words.T("role.stand_in"), widget.ChipNeutral))
-	case len(p.Functions) == 0:
+	case len(p.Roles) == 0:
 		chips = append(chips, widget.NewChip(words.T("role.delegate"), widget.ChipNeutral))
 	}
 	return chips
@@ -320,7 +320,7 @@ func (x *partFields) read() meeting.Participant {
 	chosen := meeting.Participant{Member: x.member.chosen[0] || x.member.chosen[1], Chairman: x.member.chosen[1], StandInFor: x.standIn.principal}
 	for i, fn := range functions {
 		if x.fns.chosen[i] {
-			chosen.Functions = append(chosen.Functions, fn)
+			chosen.Roles = append(chosen.Roles, fn)
 		}
 	}
 	if chosen.Member {
@@ -366,7 +366,7 @@ func (s *standIn) pick() {
 	screen := s.desk.screen
 	var members []device.PersonRow
 	for _, p := range s.desk.view.People {
-		if p.Asked() && p.Person != s.person {
+		if p.ExpectsRSVP() && p.Person != s.person {
 			members = append(members, device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit})
 		}
 	}

@@ -124,5 +124,5 @@ func (p *picker) card(r device.PersonRow) *widget.Card {
 
 // search finds people by the beginnings of the words of name, position and unit.
 func search(people []device.PersonRow, what string) []device.PersonRow {
-	return text.Named(people, what, func(p device.PersonRow) string { return p.Name + " " + p.Position + " " + p.Unit })
+	return text.FilterByName(people, what, func(p device.PersonRow) string { return p.Name + " " + p.Position + " " + p.Unit })
 }

@@ -174,11 +174,11 @@ func signInsShown(s *Screen) {
 	tablet := protocol.Device{ID: "a", Name: "Máy tính bảng 12", Shared: true}
 	s.leads.Save = func(string, []byte, func(string)) {}
 	s.now = func() time.Time { return at }
-	s.actions.(*room).signIns = protocol.SignIns{Next: 4, SignIns: []protocol.SignInRecord{
+	s.actions.(*room).signIns = protocol.SignInLog{Next: 4, SignIns: []protocol.SignInRecord{
 		{ID: 7, At: at, What: protocol.SignedIn, Person: "ha", Name: "Lê Thu Hà", Device: tablet, From: protocol.FromNetwork},
 		{ID: 6, At: at.Add(-time.Minute), What: protocol.PINRenewed, Person: "ha", Name: "Lê Thu Hà", By: "Trần Thu Vân", From: protocol.FromNetwork},
 		{ID: 5, At: at.Add(-time.Hour), What: protocol.SignInRefused, Person: "ha", Name: "Lê Thu Hà", Device: tablet, From: protocol.FromNetwork, Code: "wrong_pin", Times: 4},
-		{ID: 4, At: at.Add(-9 * time.Hour), What: protocol.SignInRefused, Device: protocol.Device{ID: "b", Name: "Chrome"}, From: protocol.FromOutside, Clear: true, Code: "slow_down", Times: 1},
+		{ID: 4, At: at.Add(-9 * time.Hour), What: protocol.SignInRefused, Device: protocol.Device{ID: "b", Name: "Chrome"}, From: protocol.FromOutside, Unencrypted: true, Code: "slow_down", Times: 1},
 	}}
 	s.openSignIns("")
 }
@@ -187,9 +187,9 @@ func signInsShown(s *Screen) {
 func devicesShown(s *Screen) {
 	at := time.Date(2026, 12, 18, 0, 41, 7, 0, time.UTC)
 	s.actions.(*room).devices = []protocol.SignedInDevice{
-		{ID: "d", Device: protocol.Device{Name: "vp-may-03"}, Since: at, Here: true},
+		{ID: "d", Device: protocol.Device{Name: "vp-may-03"}, Since: at, Current: true},
 		{ID: "c", Device: protocol.Device{Name: "Máy tính bảng 12"}, Since: at.Add(-time.Hour)},
-		{ID: "b", Since: at.Add(-30 * time.Hour), Wipe: protocol.WipeSent},
+		{ID: "b", Since: at.Add(-30 * time.Hour), Wipe: protocol.WipeSynced},
 		{ID: "a", Device: protocol.Device{Name: "Máy tính bảng 3"}, Since: at.Add(-80 * time.Hour), Wipe: protocol.WipeAll},
 	}
 	s.openLostDevice("ha")

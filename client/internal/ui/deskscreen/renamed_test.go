@@ -28,7 +28,7 @@ func TestACorrectedNameComesIntoTheMeeting(t *testing.T) {
 		}
 		b.s.desk.editParticipant(part)
 		b.press(words.T("desk.take_name"))
-		if got := b.r.view.People[0].Participant; got.Name != "Trần Minh Khôi Nguyên" || !slices.Equal(got.Functions, part.Functions) || got.Member != part.Member {
+		if got := b.r.view.People[0].Participant; got.Name != "Trần Minh Khôi Nguyên" || !slices.Equal(got.Roles, part.Roles) || got.Member != part.Member {
 			t.Errorf("the meeting has %+v", got)
 		}
 	})

@@ -32,7 +32,7 @@ func (r *review) follow() {
 		return
 	}
 	r.asked, r.kind = true, kind
-	s.actions.TaskFigures(session.TaskLook{Review: true, Kind: kind}, func(all []task.Figures, code string) {
+	s.actions.TaskFigures(session.TaskLook{Review: true, Kind: kind}, func(all []task.Stats, code string) {
 		s.life.Report(func() {
 			if code != "" || kind != r.kind {
 				return
@@ -53,7 +53,7 @@ func (r *review) offered() bool {
 
 // listed tells whether the agenda has the item.
 func (r *review) listed() bool {
-	return slices.ContainsFunc(r.desk.view.Items, func(i agenda.ItemRow) bool { return i.Title == task.Review })
+	return slices.ContainsFunc(r.desk.view.Items, func(i agenda.ItemRow) bool { return i.Title == task.ReviewTitle })
 }
 
 func (r *review) model() any {
@@ -98,11 +98,11 @@ func (r *review) do() {
 func (r *review) did(item meeting.ItemID, there bool) {
 	d := r.desk
 	if there {
-		d.tell(words.T("desk.did_replace", task.Review))
+		d.tell(words.T("desk.did_replace", task.ReviewTitle))
 		return
 	}
 	d.selected = item
-	s := step{what: words.T("desk.did_add", task.Review)}
+	s := step{what: words.T("desk.did_add", task.ReviewTitle)}
 	if d.view.Phase == meeting.Draft {
 		before := meeting.ItemID("")
 		if len(d.view.Items) > 0 {

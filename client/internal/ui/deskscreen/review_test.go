@@ -12,7 +12,7 @@ import (
 )
 
 // TaskFigures are those of meetings of this kind.
-func (r *room) TaskFigures(look session.TaskLook, done func([]task.Figures, string)) {
+func (r *room) TaskFigures(look session.TaskLook, done func([]task.Stats, string)) {
 	if !look.Review || look.Kind != r.view.Form.Kind {
 		done(nil, "")
 		return
@@ -24,12 +24,12 @@ func (r *room) TaskFigures(look session.TaskLook, done func([]task.Figures, stri
 func (r *room) ReviewTasks(id string, done func(meeting.ItemID, string)) {
 	r.later(taken(func(code string) { done("review", code) }, func() {
 		if r.view.Items[0].ID != "review" {
-			r.view.Items = slices.Concat([]agenda.ItemRow{item("review", "1", task.Review, "", 0)}, r.view.Items)
+			r.view.Items = slices.Concat([]agenda.ItemRow{item("review", "1", task.ReviewTitle, "", 0)}, r.view.Items)
 		}
 	}), "review tasks in %s", id)
 }
 
-var someOpen = []task.Figures{{Unit: "Sở Tài chính", Month: "2026-10", InTime: 4, Open: 3, Overdue: 2}, {Unit: "Sở Xây dựng", Month: "2026-11", Late: 1, Open: 2}}
+var someOpen = []task.Stats{{Unit: "Sở Tài chính", Month: "2026-10", InTime: 4, Open: 3, Overdue: 2}, {Unit: "Sở Xây dựng", Month: "2026-11", Late: 1, Open: 2}}
 
 func reviewOffered(s *Screen) {
 	s.actions.(*room).tasks, s.desk.review.asked = someOpen, false
@@ -48,7 +48,7 @@ func TestEarlierConclusionsComeOntoTheAgenda(t *testing.T) {
 		b.press(label) // the list is still being fetched
 		b.want("review tasks in m")
 		b.r.done[0]("")
-		if b.s.desk.selected != "review" || !b.says(words.T("desk.did_add", task.Review)) {
+		if b.s.desk.selected != "review" || !b.says(words.T("desk.did_add", task.ReviewTitle)) {
 			t.Errorf("%s is chosen, and nothing says what was done", b.s.desk.selected)
 		}
 		b.press(words.T("common.undo"))
@@ -56,7 +56,7 @@ func TestEarlierConclusionsComeOntoTheAgenda(t *testing.T) {
 		b.press(words.T("desk.review_again"))
 		b.want("review tasks in m", "remove review", `restore review before "i1"`, "review tasks in m")
 		b.r.done[1]("")
-		if !b.says(words.T("desk.did_replace", task.Review)) {
+		if !b.says(words.T("desk.did_replace", task.ReviewTitle)) {
 			t.Error("nothing says that the list was renewed")
 		}
 	})

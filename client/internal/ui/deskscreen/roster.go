@@ -199,9 +199,9 @@ func (x *personFields) objects() []fyne.CanvasObject {
 
 func (x *personFields) read(id meeting.PersonID) roster.Person {
 	order, _ := strconv.Atoi(x.order.value())
-	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: x.name.value(), Position: x.position.value(), Unit: x.unit.value(), Order: order, Desk: x.desk.index() >= 0}
+	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: x.name.value(), Position: x.position.value(), Unit: x.unit.value(), Order: order, Admin: x.desk.index() >= 0}
 	if x.kind.index() == 1 {
-		p.Kind, p.Desk = roster.KindProjector, false
+		p.Kind, p.Admin = roster.KindProjector, false
 	}
 	return p
 }
@@ -236,9 +236,9 @@ func orderText(order int) string {
 
 // personOf is a person of the list as the room keeps him.
 func personOf(p device.PersonRow) roster.Person {
-	out := roster.Person{ID: p.ID, Kind: roster.KindPerson, Name: p.Name, Position: p.Position, Unit: p.Unit, Order: p.Order, Desk: p.Desk}
+	out := roster.Person{ID: p.ID, Kind: roster.KindPerson, Name: p.Name, Position: p.Position, Unit: p.Unit, Order: p.Order, Admin: p.Desk}
 	if p.Screen {
-		out.Kind, out.Desk = roster.KindProjector, false
+		out.Kind, out.Admin = roster.KindProjector, false
 	}
 	return out
 }

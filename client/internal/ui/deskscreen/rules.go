@@ -66,7 +66,7 @@ func examples(r preparing.RuleRow) string {
 }
 
 // say makes the words of a phrase.
-func say(p poll.Phrase) string { return p.Say(words.T) }
+func say(p poll.Phrase) string { return p.Render(words.T) }
 
 // usualRule is what a new rule begins with: what the law had, to be confirmed by the committee's own paper.
 func usualRule() roster.Rule {

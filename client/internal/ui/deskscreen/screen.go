@@ -43,7 +43,7 @@ type Actions interface {
 	SetAudience(meeting string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, wider bool) string
 	SetParticipant(meeting string, p meeting.Participant) string
 	RemoveParticipant(meeting string, who meeting.PersonID) string
-	GiveAnswer(meeting string, a meeting.GiveAnswer) string
+	GiveAnswer(meeting string, a meeting.GiveRSVP) string
 	RemindInvited(meeting string) string
 	AddStandIn(meeting string, of meeting.PersonID, account roster.Person) string
 	Invitations(meeting string, done func(found protocol.Invitations, code string))
@@ -51,7 +51,7 @@ type Actions interface {
 	PhoneList(meeting string, done func(data []byte, code string))
 	CalendarEntry(meeting string, done func(data []byte, code string))
 	// TaskFigures count tasks; ReviewTasks puts the open ones on the agenda, with a list that it renews the next time.
-	TaskFigures(look session.TaskLook, done func(all []task.Figures, code string))
+	TaskFigures(look session.TaskLook, done func(all []task.Stats, code string))
 	ReviewTasks(meeting string, done func(item meeting.ItemID, code string))
 	Contacts(done func(found map[meeting.PersonID]roster.Contact, code string))
 	SetContact(person meeting.PersonID, to roster.Contact, done func(code string))
@@ -62,8 +62,8 @@ type Actions interface {
 	RetryUpload(upload string)
 	AskPapers(meeting string, item meeting.ItemID, from meeting.PersonID, due string) string
 	RemindPapers(meeting string, item meeting.ItemID) string
-	AcceptPaper(meeting string, item meeting.ItemID, paper desks.PaperID, title, kind string) string
-	ReturnPaper(meeting string, item meeting.ItemID, paper desks.PaperID, word string) string
+	AcceptPaper(meeting string, item meeting.ItemID, paper desks.SubmissionID, title, kind string) string
+	ReturnPaper(meeting string, item meeting.ItemID, paper desks.SubmissionID, word string) string
 	PaperPage(meeting string, item meeting.ItemID, hash string, page int, done func(picture []byte, code string))
 	RemoveDocument(meeting string, item meeting.ItemID, doc meeting.DocumentID) string
 	DocumentOf(meeting string, item meeting.ItemID, doc meeting.DocumentID) (meeting.Document, bool)
@@ -91,12 +91,12 @@ type Actions interface {
 	Rules() preparing.RulesView
 	SetRule(r roster.Rule, done func(code string))
 	RemoveRule(id roster.RuleID, done func(code string))
-	SignIns(q preparing.SignInQuery, done func(found protocol.SignIns, code string))
+	SignIns(q preparing.SignInQuery, done func(found protocol.SignInLog, code string))
 	SignInTable(q preparing.SignInQuery, done func(data []byte, code string))
 	Devices(person meeting.PersonID, done func(found []protocol.SignedInDevice, code string))
 	Admit(person meeting.PersonID, done func(admission protocol.Admission, code string))
 	LoseDevice(person meeting.PersonID, device string, done func(code string))
-	SetDaysOff(year int, n workday.Notice, done func(code string))
+	SetDaysOff(year int, n workday.Schedule, done func(code string))
 	RemoveDaysOff(year int, done func(code string))
 }
 

@@ -71,7 +71,7 @@ func (l *signIns) ask() {
 	l.asked++
 	now := l.asked
 	l.under, l.failed = true, ""
-	l.screen.actions.SignIns(l.query(), func(found protocol.SignIns, code string) {
+	l.screen.actions.SignIns(l.query(), func(found protocol.SignInLog, code string) {
 		l.screen.life.Report(func() {
 			if now != l.asked {
 				return
@@ -158,7 +158,7 @@ func signInRow(r protocol.SignInRecord) widget.CardData {
 	if r.From != "" {
 		where = joined(where, words.T("sign_ins.from."+r.From))
 	}
-	if r.Clear {
+	if r.Unencrypted {
 		where = joined(where, words.T("sign_ins.clear"))
 	}
 	switch r.What {

@@ -125,7 +125,7 @@ func fitting(list []string, typed string) []string {
 		return nil
 	}
 	var begins, holds []string
-	for _, s := range text.Named(list, typed, func(s string) string { return s }) {
+	for _, s := range text.FilterByName(list, typed, func(s string) string { return s }) {
 		if strings.HasPrefix(text.Fold(s), text.Fold(typed)) {
 			begins = append(begins, s)
 		} else {

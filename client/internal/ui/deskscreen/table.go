@@ -125,7 +125,7 @@ func readRow(row []string, at columns, named bool) (newcomer, bool) {
 	x := newcomer{person: roster.Person{Kind: roster.KindPerson}}
 	fits := true
 	take := func(n, most int) string {
-		line, ok := text.Line(cell(row, n), 0, most)
+		line, ok := text.CleanLine(cell(row, n), 0, most)
 		fits = fits && ok
 		if !ok {
 			return string([]rune(cell(row, n))[:min(40, len([]rune(cell(row, n))))])
@@ -137,7 +137,7 @@ func readRow(row []string, at columns, named bool) (newcomer, bool) {
 		x.person.Order = n
 	}
 	var err error
-	if x.contact, err = (roster.Contact{Mail: cell(row, at.mail), Phone: cell(row, at.phone)}).Clean(); err != nil && named {
+	if x.contact, err = (roster.Contact{Mail: cell(row, at.mail), Phone: cell(row, at.phone)}).Normalize(); err != nil && named {
 		x.wrong = "desk.paste_contact"
 	}
 	if !fits {

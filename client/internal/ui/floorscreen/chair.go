@@ -173,8 +173,8 @@ func (c *Chair) queue() []fyne.CanvasObject {
 }
 
 func rowOf(i int, w speaking.Waits) widget.CardData {
-	data := widget.CardData{Mark: widget.Mark{Text: words.Number(i + 1)}, Title: w.Name, Subtitle: lines(w.Position, spoken(w.Spoken)), Chevron: true, Compact: true}
-	if w.Kind != floor.Point {
+	data := widget.CardData{Mark: widget.Mark{Text: words.Number(i + 1)}, Title: w.Name, Subtitle: lines(w.Position, spoken(w.SpeakingStats)), Chevron: true, Compact: true}
+	if w.Kind != floor.NewPoint {
 		data.Chips = []*widget.Chip{widget.NewChip(words.T("floor.kind."+string(w.Kind)), widget.ChipAccent)}
 	}
 	return data
@@ -188,9 +188,9 @@ func lines(a, b string) string {
 }
 
 // spoken is how often and how long somebody has spoken today.
-func spoken(s floor.Spoken) string {
+func spoken(s floor.SpeakingStats) string {
 	if s.Times == 0 {
 		return words.T("floor.not_spoken")
 	}
-	return words.N("floor.spoken", s.Times, max(int(s.For.Round(time.Minute)/time.Minute), 1))
+	return words.N("floor.spoken", s.Times, max(int(s.Total.Round(time.Minute)/time.Minute), 1))
 }

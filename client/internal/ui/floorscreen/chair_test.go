@@ -80,9 +80,9 @@ func discussion() speaking.FloorView {
 	return speaking.FloorView{Item: "i2", Waiting: 3, Runs: true, CanEnter: true, Allowed: 5 * time.Minute,
 		Speaker: speaking.Speaker{PersonRow: person("ha", "Lê Thu Hà", "Giám đốc Sở Tài chính"), For: 100 * time.Second, Left: 200 * time.Second, Limited: true},
 		Queue: []speaking.Waits{
-			{PersonRow: person("bao", "Nguyễn Quốc Bảo", "Chánh Thanh tra thành phố"), Kind: floor.Order},
-			{PersonRow: person("anh", "Phạm Thị Ngọc Ánh", "Giám đốc Sở Y tế"), Kind: floor.Point, Spoken: floor.Spoken{Times: 2, For: 6 * time.Minute}},
-			{PersonRow: person("dung", "Hoàng Văn Dũng", "Giám đốc Sở Nông nghiệp và Môi trường"), Kind: floor.Reply, Spoken: floor.Spoken{Times: 1, For: 90 * time.Second}},
+			{PersonRow: person("bao", "Nguyễn Quốc Bảo", "Chánh Thanh tra thành phố"), Kind: floor.PointOfOrder},
+			{PersonRow: person("anh", "Phạm Thị Ngọc Ánh", "Giám đốc Sở Y tế"), Kind: floor.NewPoint, SpeakingStats: floor.SpeakingStats{Times: 2, Total: 6 * time.Minute}},
+			{PersonRow: person("dung", "Hoàng Văn Dũng", "Giám đốc Sở Nông nghiệp và Môi trường"), Kind: floor.Reply, SpeakingStats: floor.SpeakingStats{Times: 1, Total: 90 * time.Second}},
 		}}
 }
 

@@ -37,7 +37,7 @@ func (c *Chair) open(who meeting.PersonID) {
 		return []any{w, at, c.view.Runs}, at >= 0
 	}, func() fyne.CanvasObject {
 		w, at := c.waits(who)
-		objects := []fyne.CanvasObject{widget.NewText(w.Name, widget.StyleHeading), widget.NewText(lines(w.Position, spoken(w.Spoken)), widget.StyleSecondary)}
+		objects := []fyne.CanvasObject{widget.NewText(w.Name, widget.StyleHeading), widget.NewText(lines(w.Position, spoken(w.SpeakingStats)), widget.StyleSecondary)}
 		if c.view.Runs {
 			objects = append(objects,
 				widget.NewButton(words.T("floor.invite_short"), widget.Filled, func() { c.settle(c.actions.GiveFloor(c.id, who, false)) }).WithHeight(widget.Tall).WithIcon(icons.Hand),
@@ -58,7 +58,7 @@ func (c *Chair) enter() {
 		objects := []fyne.CanvasObject{widget.NewText(words.T("floor.enter_help"), widget.StyleSecondary)}
 		for _, p := range c.actions.FloorPeople(c.id) {
 			objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Compact: true},
-				func() { c.settle(c.actions.AskFloor(c.id, p.ID, floor.Point)) }))
+				func() { c.settle(c.actions.AskFloor(c.id, p.ID, floor.NewPoint)) }))
 		}
 		return pane.Sheet(words.T("floor.enter"), c.back, nil, objects...)
 	})
@@ -66,7 +66,7 @@ func (c *Chair) enter() {
 
 // sortings and limits are what the options offer.
 var (
-	sortings = []floor.Sorting{floor.ByTurn, floor.ByPrecedence, floor.ByLeast}
+	sortings = []floor.Sorting{floor.ByArrival, floor.ByPrecedence, floor.ByLeastSpoken}
 	limits   = []time.Duration{0, 3 * time.Minute, 5 * time.Minute, 7 * time.Minute, 10 * time.Minute}
 )
 

@@ -66,7 +66,7 @@ func (v *View) give() {
 }
 
 // overPage is how far a stroke may go over the page's edge, in points.
-const overPage = ink.Slack / 2
+const overPage = ink.EdgeMargin / 2
 
 // place is where an event is on the page. Hands slip over the edge: the ink stays near it.
 func (v *View) place(e pointer.Event) ink.Point {
@@ -224,7 +224,7 @@ func (w *growing) end(p ink.Point) {
 
 func (w *growing) finish() {
 	s := w.wet.stroke
-	packed, err := ink.Pack(ink.Simplify(ink.Smooth(w.raw), ink.Fidelity), w.forced)
+	packed, err := ink.Pack(ink.Simplify(ink.Smooth(w.raw), ink.SimplifyTolerance), w.forced)
 	if err != nil {
 		w.void()
 		return
@@ -252,7 +252,7 @@ func newShaping(v *View, to writing.InkTarget, p ink.Point) *shaping {
 // points are those of the shape from where it began to here.
 func (s *shaping) points(p ink.Point) []ink.Point {
 	p.Millis, p.Pressure = 0, 0
-	if s.wet.stroke.Tool != ink.Mark {
+	if s.wet.stroke.Tool != ink.TextHighlight {
 		return []ink.Point{s.from, p}
 	}
 	if s.view.wishes.Words != nil {
@@ -334,7 +334,7 @@ func NewNote(h writing.Hand, to writing.InkTarget, x, y float64, text string) (s
 	if s.Ink, err = ink.Pack([]ink.Point{{X: x, Y: y}}, false); err != nil {
 		return s, false
 	}
-	s, err = s.Clean()
+	s, err = s.Normalize()
 	return s, err == nil
 }
 

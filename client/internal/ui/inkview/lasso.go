@@ -150,7 +150,7 @@ func (c *carrying) end(p ink.Point) {
 	var all []writing.Rubbed
 	var moved []ink.Stroke
 	for _, s := range v.caught {
-		m, err := s.Moved(writing.NewStroke(), dx, dy)
+		m, err := s.Translate(writing.NewStroke(), dx, dy)
 		if err != nil || !m.OnPage(float64(v.at.W), float64(v.at.H)) {
 			v.frame() // it would leave the page: it stays
 			return

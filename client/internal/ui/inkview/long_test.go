@@ -66,7 +66,7 @@ func (d *desk) elsewhere(n, who int) {
 	d.Show(d.model)
 	d.model.Living = nil
 	var err error
-	if s.Ink, err = ink.Pack(ink.Simplify(points, ink.Fidelity), false); err != nil {
+	if s.Ink, err = ink.Pack(ink.Simplify(points, ink.SimplifyTolerance), false); err != nil {
 		d.t.Fatal(err)
 	}
 	d.model.Shared = d.model.Shared.Apply(ink.StrokeAdded{Stroke: s}, fmt.Sprint(who), time.Time{})

@@ -19,7 +19,7 @@ func mark(t protocol.PageText, a, b ink.Point) []ink.Point {
 		from, to, a, b = to, from, b, a
 	}
 	var out []ink.Point
-	for i := from; i <= to && len(out) < 2*ink.MaxMarks; i++ {
+	for i := from; i <= to && len(out) < 2*ink.MaxHighlightLines; i++ {
 		words := lines[i]
 		first, last := 0, len(words)-1
 		if i == from {

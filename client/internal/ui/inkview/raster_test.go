@@ -41,7 +41,7 @@ func handwriting(t testing.TB, r *rand.Rand, x, y float64) ink.Stroke {
 		u := float64(i)
 		points = append(points, ink.Point{X: x + u*1.4 + 2*math.Sin(u), Y: y + 6*math.Sin(u*0.9) + r.Float64(), Millis: i * 12})
 	}
-	return stroke(t, ink.Pen, r.IntN(ink.Colours), r.IntN(ink.Widths), ink.Simplify(points, ink.Fidelity)...)
+	return stroke(t, ink.Pen, r.IntN(ink.Colours), r.IntN(ink.Widths), ink.Simplify(points, ink.SimplifyTolerance)...)
 }
 
 // A part of a page is drawn to the pixel like the same part of the whole.

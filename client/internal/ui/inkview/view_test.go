@@ -81,7 +81,7 @@ func newDesk(t testing.TB, size fyne.Size) *desk {
 	uitest.App(theme.Options{Mode: theme.Light})
 	d := &desk{t: t, queue: make(chan func(), 4096), page: widget.NewPageView()}
 	restore := mainthread.Replace(func(f func()) { d.queue <- f })
-	d.model = writing.InkView{Me: "me", Target: writing.InkTarget{Sheet: meeting.Sheet{Item: "i", Document: "d"}, Page: 1, Version: 1},
+	d.model = writing.InkView{Me: "me", Target: writing.InkTarget{Sheet: meeting.LayerID{Item: "i", Document: "d"}, Page: 1, Version: 1},
 		Hand: writing.Hand{Tool: writing.ToolPen, Colour: 0, Width: 1, MarkWidth: 1}}
 	d.View = New(d.page, Wishes{
 		Write: func(to writing.InkTarget, s ink.Stroke) {
@@ -381,7 +381,7 @@ func TestEndlessStrokeIsKeptInPieces(t *testing.T) {
 		t.Fatalf("%d strokes", len(d.wrote))
 	}
 	for i, s := range d.wrote {
-		if _, err := s.Clean(); err != nil {
+		if _, err := s.Normalize(); err != nil {
 			t.Errorf("piece %d: %v", i, err)
 		}
 		if i == 0 {

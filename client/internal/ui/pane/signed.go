@@ -23,7 +23,7 @@ func SignedLine(all []protocol.Signature) string {
 		if s.Name != "" {
 			named = append(named, s.Name)
 		}
-		known = known && s.Known
+		known = known && s.Trusted
 	}
 	who := strings.Join(named, ", ")
 	if len(named) > 2 {
@@ -110,7 +110,7 @@ func SignedParts(all []protocol.Signature) []fyne.CanvasObject {
 			add(words.T("signed.expired"), widget.StyleBody)
 		}
 		switch {
-		case s.Known:
+		case s.Trusted:
 			add(words.T("signed.known", s.Issuer), widget.StyleSecondary)
 		case s.Issuer != "":
 			add(words.T("signed.unknown", s.Issuer), widget.StyleSecondary)
@@ -122,7 +122,7 @@ func SignedParts(all []protocol.Signature) []fyne.CanvasObject {
 
 // says are the words for each state.
 var says = map[string]string{
-	protocol.SignatureWhole: "signed.says_whole", protocol.SignatureChanged: "signed.says_changed", protocol.SignatureInvalid: "signed.says_invalid",
+	protocol.SignatureIntact: "signed.says_whole", protocol.SignatureChanged: "signed.says_changed", protocol.SignatureInvalid: "signed.says_invalid",
 	protocol.SignatureUnchecked: "signed.says_unchecked",
 }
 

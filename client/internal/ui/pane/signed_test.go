@@ -11,9 +11,9 @@ import (
 func TestSignedLine(t *testing.T) {
 	at := time.Date(2026, 11, 20, 9, 30, 0, 0, time.Local)
 	by := func(name, state string, known bool) protocol.Signature {
-		return protocol.Signature{Name: name, State: state, Known: known, At: at}
+		return protocol.Signature{Name: name, State: state, Trusted: known, At: at}
 	}
-	const whole, changed, invalid, unchecked = protocol.SignatureWhole, protocol.SignatureChanged, protocol.SignatureInvalid, protocol.SignatureUnchecked
+	const whole, changed, invalid, unchecked = protocol.SignatureIntact, protocol.SignatureChanged, protocol.SignatureInvalid, protocol.SignatureUnchecked
 	for _, c := range []struct {
 		all   []protocol.Signature
 		want  string

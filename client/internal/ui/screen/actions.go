@@ -48,7 +48,7 @@ type Actions interface {
 
 	Meetings() agenda.MeetingsView
 	// GoElsewhere leads to a meeting of another room; done is told "" once one is there.
-	GoElsewhere(to protocol.ElsewhereRoom, meeting string, done func(code string))
+	GoElsewhere(to protocol.OtherRoom, meeting string, done func(code string))
 	OpenMeeting(id string)
 	LeaveMeeting(id string)
 	Meeting(id string) agenda.MeetingView
@@ -63,7 +63,7 @@ type Actions interface {
 	CancelUpload(upload string)
 	RetryUpload(upload string)
 	Saw(id string)
-	GiveAnswer(id string, a meeting.GiveAnswer) (code string)
+	GiveAnswer(id string, a meeting.GiveRSVP) (code string)
 	CheckIn(id string) (code string)
 	Attendance(id string) attending.AttendanceView
 	NotePresence(id string, who meeting.PersonID, as attendance.Presence) (code string)
@@ -71,12 +71,12 @@ type Actions interface {
 	Seats(id string) attending.SeatsView
 	ArrangeSeats(id string, a meeting.ArrangeSeats) (code string)
 	SeatCards(id string, done func(data []byte, code string))
-	GiveSeat(id string, g meeting.GiveSeat) (code string)
+	GiveSeat(id string, g meeting.AssignSeat) (code string)
 	AttendancePaper(id, form string, done func(data []byte, code string))
 	SessionPaper(id, paper, form string, item meeting.ItemID, done func(data []byte, code string))
-	PaperText(id, paper string, item meeting.ItemID, done func(t protocol.PaperText, code string))
-	ChangePaper(id, paper string, item meeting.ItemID, c protocol.PassageChange, done func(t protocol.PaperText, code string))
-	PaperForms(id string, done func(forms []protocol.PaperForm, code string))
+	PaperText(id, paper string, item meeting.ItemID, done func(t protocol.ReportText, code string))
+	ChangePaper(id, paper string, item meeting.ItemID, c protocol.PassageChange, done func(t protocol.ReportText, code string))
+	PaperForms(id string, done func(forms []protocol.ReportTemplate, code string))
 	KeepForm(paper, name string, open func() (io.ReadCloser, error), done func(code string))
 	DropForm(paper string, done func(code string))
 	Projector() running.ProjectorView

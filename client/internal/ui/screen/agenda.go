@@ -439,7 +439,7 @@ func (v *agendaPage) taking() []fyne.CanvasObject {
 
 // mainConsole is the console that is this person's next step: before a sitting is opened there is no presented page to go to, the
 // chair opens it and the secretary prepares it. "" where there is none.
-func (v *agendaPage) mainConsole() meeting.Function {
+func (v *agendaPage) mainConsole() meeting.Role {
 	c := v.shell.options.Consoles
 	switch {
 	case v.seen.Phase != meeting.Draft && v.seen.Phase != meeting.Published && v.seen.Phase != meeting.Adjourned:
@@ -459,7 +459,7 @@ func (v *agendaPage) consoles() []*widget.Button {
 	var out []*widget.Button
 	c := v.shell.options.Consoles
 	main := v.mainConsole()
-	kind := func(of meeting.Function) widget.ButtonKind {
+	kind := func(of meeting.Role) widget.ButtonKind {
 		if of == main {
 			return widget.Filled
 		}

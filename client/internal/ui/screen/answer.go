@@ -13,7 +13,7 @@ import (
 )
 
 // replyLook is the word and the sign of a reply.
-func replyLook(r meeting.Reply) (word string, icon icons.Name) {
+func replyLook(r meeting.RSVPReply) (word string, icon icons.Name) {
 	switch r {
 	case meeting.Coming:
 		return words.T("answer.coming"), icons.Check
@@ -71,21 +71,21 @@ func (v *agendaPage) answerPanel() fyne.CanvasObject {
 
 // answerButtons are the three things to say about coming; said is called when one was said at once.
 func (s *Shell) answerButtons(id string, coming widget.ButtonKind, said func()) fyne.CanvasObject {
-	button := func(r meeting.Reply, kind widget.ButtonKind, do func()) fyne.CanvasObject {
+	button := func(r meeting.RSVPReply, kind widget.ButtonKind, do func()) fyne.CanvasObject {
 		word, icon := replyLook(r)
 		return widget.NewButton(word, kind, do).WithIcon(icon).WithHeight(widget.Tall)
 	}
-	form := func(r meeting.Reply) func() {
+	form := func(r meeting.RSVPReply) func() {
 		return func() { s.push(newAnswerForm(s, id, r, said)) }
 	}
 	return widget.Flow(theme.Gap,
-		button(meeting.Coming, coming, func() { s.sayAnswer(id, meeting.GiveAnswer{Reply: meeting.Coming}, said) }),
+		button(meeting.Coming, coming, func() { s.sayAnswer(id, meeting.GiveRSVP{Reply: meeting.Coming}, said) }),
 		button(meeting.Absent, widget.Outlined, form(meeting.Absent)),
 		button(meeting.StandsIn, widget.Outlined, form(meeting.StandsIn)))
 }
 
 // sayAnswer gives an answer and tells that it was taken; it reports whether it was.
-func (s *Shell) sayAnswer(id string, a meeting.GiveAnswer, said func()) bool {
+func (s *Shell) sayAnswer(id string, a meeting.GiveRSVP, said func()) bool {
 	code := s.act.GiveAnswer(id, a)
 	if code != "" {
 		s.refused(code)
@@ -104,7 +104,7 @@ type answerForm struct {
 	still
 	shell                  *Shell
 	id                     string
-	reply                  meeting.Reply
+	reply                  meeting.RSVPReply
 	said                   func()
 	scroll                 *widget.Scroll
 	person, position, text *widget.TextField
@@ -112,7 +112,7 @@ type answerForm struct {
 	written                *pane.Typed
 }
 
-func newAnswerForm(s *Shell, id string, reply meeting.Reply, said func()) *answerForm {
+func newAnswerForm(s *Shell, id string, reply meeting.RSVPReply, said func()) *answerForm {
 	return &answerForm{shell: s, id: id, reply: reply, said: said, scroll: newScroll()}
 }
 
@@ -189,7 +189,7 @@ func (v *answerForm) send() {
 	case v.reply == meeting.Absent && v.text.Text() == "":
 		v.text.SetError(words.Refusal(string(meeting.NeedsReason)))
 	default:
-		a := meeting.GiveAnswer{Reply: v.reply, Reason: v.text.Text(), Name: v.person.Text(), Position: v.position.Text()}
+		a := meeting.GiveRSVP{Reply: v.reply, Reason: v.text.Text(), Name: v.person.Text(), Position: v.position.Text()}
 		if v.shell.sayAnswer(v.id, a, v.said) {
 			v.written.Done()
 			v.shell.pop()

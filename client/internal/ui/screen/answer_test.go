@@ -62,7 +62,7 @@ func TestReasonAndStandIn(t *testing.T) {
 
 // What was said stands on the agenda and can be changed; who is not asked, or sits already, sees nothing of it.
 func TestAnswerOnTheAgenda(t *testing.T) {
-	f := asked(agenda.Invitation{Asks: true, Answer: meeting.Answer{Reply: meeting.Absent, Reason: "Đi công tác"}})
+	f := asked(agenda.Invitation{Asks: true, Answer: meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}})
 	s := newStand(t, f, vi(1), tablet)
 	if s.shows(words.T("answer.coming")) {
 		t.Error("who has answered is asked again in the list")

@@ -33,8 +33,8 @@ func rolled(note bool) *fake {
 			row("dung", "Hoàng Tiến Dũng", "Giám đốc Sở Nông nghiệp và Môi trường", "", time.Time{}),
 		}}
 	f.attendance.Rows[2].Late = true
-	f.attendance.Rows[3].Answer = meeting.Answer{Reply: meeting.Absent, Reason: "Đi công tác"}
-	f.attendance.Rows[4].Answer = meeting.Answer{Reply: meeting.Absent, Reason: "Lý do sức khỏe"}
+	f.attendance.Rows[3].Answer = meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}
+	f.attendance.Rows[4].Answer = meeting.RSVP{Reply: meeting.Absent, Reason: "Lý do sức khỏe"}
 	return f
 }
 

@@ -16,13 +16,13 @@ import (
 // CallActions is calling for what one needs, seeing to it, and telling the others something; *controller.Controller has it.
 type CallActions interface {
 	Calls(id string) calling.View
-	Call(id string, kind desk.CallKind, text string) (code string)
-	MarkCall(id string, call desk.CallID, to desk.CallState) (code string)
+	Call(id string, kind desk.ServiceKind, text string) (code string)
+	MarkCall(id string, call desk.ServiceRequestID, to desk.ServiceState) (code string)
 	GiveNotice(id string, item meeting.ItemID, to meeting.PersonID, text string) (code string)
 	// NoticePeople are those to whom something can be told alone.
 	NoticePeople(id string) []device.PersonRow
 	Notices(id string) []calling.Notice
-	PutAway(id string, n desk.NoticeID)
+	PutAway(id string, n desk.AnnouncementID)
 }
 
 // callCard leads to who serves, or to the calls of others; nil where there is neither.
@@ -43,10 +43,10 @@ func (s *Shell) callCard(id string) fyne.CanvasObject {
 	return widget.NewCard(data, func() { s.push(&callPage{shell: s, id: id, scroll: newScroll()}) })
 }
 
-func callWord(kind desk.CallKind) string { return words.T("call.kind." + string(kind)) }
+func callWord(kind desk.ServiceKind) string { return words.T("call.kind." + string(kind)) }
 
-func callState(c desk.Call) string {
-	if c.State == desk.Called {
+func callState(c desk.ServiceRequest) string {
+	if c.State == desk.Requested {
 		return words.T("call.state.called")
 	}
 	return words.T("call.state." + string(c.State))
@@ -105,7 +105,7 @@ func (v *callPage) draw() fyne.CanvasObject {
 
 // waiting is somebody who needs something, with what is done about it in one tap.
 func (v *callPage) waiting(c calling.Call) fyne.CanvasObject {
-	mark := func(key string, kind widget.ButtonKind, to desk.CallState) fyne.CanvasObject {
+	mark := func(key string, kind widget.ButtonKind, to desk.ServiceState) fyne.CanvasObject {
 		return widget.NewButton(words.T(key), kind, func() { v.took(v.shell.act.MarkCall(v.id, c.ID, to)) }).WithHeight(widget.Tall)
 	}
 	seat := ""
@@ -113,8 +113,8 @@ func (v *callPage) waiting(c calling.Call) fyne.CanvasObject {
 		seat = words.T("call.seat", c.Seat)
 	}
 	seen := ""
-	if c.State == desk.Noticed {
-		seen = callState(c.Call)
+	if c.State == desk.Seen {
+		seen = callState(c.ServiceRequest)
 	}
 	objects := []fyne.CanvasObject{widget.NewText(dotted(callWord(c.Kind), c.Who.Name), widget.StyleHeading),
 		widget.NewText(dotted(words.Clock(c.Since.Local()), seat, c.Who.Position, seen), widget.StyleSecondary)}
@@ -122,13 +122,13 @@ func (v *callPage) waiting(c calling.Call) fyne.CanvasObject {
 		objects = append(objects, widget.NewText(c.Text, widget.StyleBody))
 	}
 	buttons := []fyne.CanvasObject{mark("call.done", widget.Outlined, desk.Served)}
-	if c.Kind == desk.Ask && !c.Gone {
+	if c.Kind == desk.Question && !c.Gone {
 		buttons = append(buttons, widget.NewButton(words.T("call.answer"), widget.Outlined, func() {
 			v.shell.push(&noticeForm{shell: v.shell, id: v.id, to: c.Who, answers: c.ID, scroll: newScroll()})
 		}).WithHeight(widget.Tall))
 	}
-	if c.State == desk.Called {
-		buttons = append([]fyne.CanvasObject{mark("call.seen", widget.Outlined, desk.Noticed)}, buttons...)
+	if c.State == desk.Requested {
+		buttons = append([]fyne.CanvasObject{mark("call.seen", widget.Outlined, desk.Seen)}, buttons...)
 	}
 	return widget.NewPanel(widget.Column(8, append(objects, widget.Flow(theme.Gap, buttons...))...))
 }
@@ -138,15 +138,15 @@ func (v *callPage) own() []fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(words.T("call.need"), widget.StyleHeading)}
 	for _, c := range v.seen.Mine {
 		said := widget.NewText(dotted(callWord(c.Kind), callState(c)), widget.StyleBody)
-		if !c.Waits() {
+		if !c.IsPending() {
 			objects = append(objects, said)
 			continue
 		}
 		objects = append(objects, widget.Row(theme.Gap, 0, said, widget.NewButton(words.T("call.withdraw"), widget.Outlined, func() { v.took(v.shell.act.MarkCall(v.id, c.ID, desk.Withdrawn)) })))
 	}
 	var buttons []fyne.CanvasObject
-	for _, kind := range desk.CallKinds {
-		if kind != desk.Ask {
+	for _, kind := range desk.ServiceKinds {
+		if kind != desk.Question {
 			buttons = append(buttons, widget.NewButton(callWord(kind), widget.Outlined, func() { v.took(v.shell.act.Call(v.id, kind, "")) }).WithHeight(widget.Tall))
 		}
 	}
@@ -162,7 +162,7 @@ func (v *callPage) ask() {
 	if v.text.Text() == "" {
 		return // who has nothing to ask has pressed the wrong button
 	}
-	if !v.give(desk.MaxCallText, func(text string) string { return v.shell.act.Call(v.id, desk.Ask, text) }) {
+	if !v.give(desk.MaxServiceText, func(text string) string { return v.shell.act.Call(v.id, desk.Question, text) }) {
 		v.scroll.Refresh()
 		return
 	}
@@ -186,7 +186,7 @@ type noticeForm struct {
 	onItem bool
 	to     device.PersonRow // the only one it is for; without ID it is for all
 	// answers is the question that is answered by it, "" for none.
-	answers desk.CallID
+	answers desk.ServiceRequestID
 	scroll  *widget.Scroll
 }
 
@@ -212,7 +212,7 @@ func (v *noticeForm) send() {
 	if v.onItem {
 		item = v.item
 	}
-	if !v.give(desk.MaxNoticeText, func(text string) string { return v.shell.act.GiveNotice(v.id, item, v.to.ID, text) }) {
+	if !v.give(desk.MaxAnnouncementText, func(text string) string { return v.shell.act.GiveNotice(v.id, item, v.to.ID, text) }) {
 		v.scroll.Refresh()
 		return
 	}

@@ -17,10 +17,10 @@ import (
 )
 
 func (f *fake) Calls(string) calling.View { return f.calls }
-func (f *fake) Call(_ string, kind desk.CallKind, text string) string {
+func (f *fake) Call(_ string, kind desk.ServiceKind, text string) string {
 	return f.wish("call %s %s", kind, text)
 }
-func (f *fake) MarkCall(_ string, call desk.CallID, to desk.CallState) string {
+func (f *fake) MarkCall(_ string, call desk.ServiceRequestID, to desk.ServiceState) string {
 	return f.wish("mark %s %s", call, to)
 }
 func (f *fake) GiveNotice(_ string, item meeting.ItemID, to meeting.PersonID, text string) string {
@@ -30,7 +30,7 @@ func (f *fake) NoticePeople(string) []device.PersonRow {
 	return []device.PersonRow{{ID: "an", Name: "Trần Thị An"}, {ID: "binh", Name: "Lê Quốc Bình"}}
 }
 func (f *fake) Notices(string) []calling.Notice { return f.told }
-func (f *fake) PutAway(_ string, n desk.NoticeID) {
+func (f *fake) PutAway(_ string, n desk.AnnouncementID) {
 	f.note("away %s", n)
 	f.told = slices.DeleteFunc(f.told, func(x calling.Notice) bool { return x.ID == n })
 }
@@ -40,11 +40,11 @@ func called(serve bool) *fake {
 	f := inside()
 	f.meeting.IsChair, f.meeting.IsSecretary = false, serve
 	at := func(m int) time.Time { return time.Date(2026, 11, 23, 9, m, 0, 0, time.Local) }
-	f.calls = calling.View{CanCall: true, Mine: []desk.Call{{ID: "c0", Kind: desk.Water, Since: at(40), State: desk.Noticed}}}
+	f.calls = calling.View{CanCall: true, Mine: []desk.ServiceRequest{{ID: "c0", Kind: desk.Water, Since: at(40), State: desk.Seen}}}
 	if serve {
 		f.calls = calling.View{CanCall: true, Serves: true, Tells: true, Item: "i2", Waiting: []calling.Call{
-			{Call: desk.Call{ID: "c1", Kind: desk.Water, Since: at(40)}, Who: device.PersonRow{ID: "an", Name: "Trần Thị An", Position: "Phó Chủ tịch Ủy ban nhân dân"}, Seat: 2},
-			{Call: desk.Call{ID: "c2", Kind: desk.Ask, Since: at(41), State: desk.Noticed, Text: "Phụ lục 3 của nội dung 5 ở đâu?"}, Who: device.PersonRow{ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Tài chính"}, Seat: 7},
+			{ServiceRequest: desk.ServiceRequest{ID: "c1", Kind: desk.Water, Since: at(40)}, Who: device.PersonRow{ID: "an", Name: "Trần Thị An", Position: "Phó Chủ tịch Ủy ban nhân dân"}, Seat: 2},
+			{ServiceRequest: desk.ServiceRequest{ID: "c2", Kind: desk.Question, Since: at(41), State: desk.Seen, Text: "Phụ lục 3 của nội dung 5 ở đâu?"}, Who: device.PersonRow{ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Tài chính"}, Seat: 7},
 		}}
 	}
 	return f

@@ -37,7 +37,7 @@ func TestAWindowComesBack(t *testing.T) {
 	f := inMeeting()
 	at := &stays{}
 	s := newStand(t, f, tabOf(at), fyne.NewSize(800, 1200))
-	f.reader.Following, f.reader.Spot = true, agenda.Spot{Item: "i1", Place: meeting.Place{Document: "d1", Version: 1, Page: 4}}
+	f.reader.Following, f.reader.Spot = true, agenda.Spot{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
 	s.push(newAgenda(s.Shell, "m1"))
 	s.push(newReader(s.Shell, "m1"))
 	s.Update()
@@ -71,7 +71,7 @@ func TestAWindowComesBack(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := inMeeting()
 			f.meeting.Status.Link = session.Live
-			f.reader.Following, f.reader.Spot = true, agenda.Spot{Item: "i1", Place: meeting.Place{Document: "d1", Version: 1, Page: 4}}
+			f.reader.Following, f.reader.Spot = true, agenda.Spot{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
 			was := *at
 			c.change(f, &was.at)
 			s := newStand(t, f, tabOf(&was), fyne.NewSize(800, 1200))
@@ -94,7 +94,7 @@ func TestNobodyIsLedBackAgainstHisWill(t *testing.T) {
 	}
 	s.pop()
 	s.Update()
-	f.reader.Spot, f.meeting.Status.Link = agenda.Spot{Item: "i1", Place: meeting.Place{Document: "d1", Version: 1, Page: 4}}, session.Live
+	f.reader.Spot, f.meeting.Status.Link = agenda.Spot{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}, session.Live
 	s.Update()
 	if _, reads := s.top().(*reader); reads || at.at.Meeting != "" {
 		t.Errorf("led to the page after all; kept %+v", at.at)

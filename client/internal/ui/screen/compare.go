@@ -122,7 +122,7 @@ func (c *compare) fetch(s *compareSide) {
 }
 
 func (c *compare) showInk(s *compareSide, page int) {
-	s.ink.Show(c.shell.act.InkAt(c.id, agenda.Spot{Item: c.item, Place: meeting.Place{Document: c.doc, Version: s.version.Number, Page: page}}))
+	s.ink.Show(c.shell.act.InkAt(c.id, agenda.Spot{Item: c.item, Place: meeting.PageRef{Document: c.doc, Version: s.version.Number, Page: page}}))
 }
 
 func (c *compare) retry() {

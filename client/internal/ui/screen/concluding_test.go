@@ -42,7 +42,7 @@ func concluded(text string) *fake {
 	f := minuted()
 	row := f.meeting.Items[1]
 	row.Votes = []agenda.ItemVote{{VoteAt: agenda.VoteAt{Meeting: "m", Item: row.ID, Vote: "v"}, Announced: true,
-		Question: "Thông qua nội dung trình Hội đồng nhân dân về kế hoạch đầu tư công", Sentence: poll.Said("Có 17/19 thành viên tán thành, đạt quá nửa tổng số thành viên Ủy ban nhân dân")}}
+		Question: "Thông qua nội dung trình Hội đồng nhân dân về kế hoạch đầu tư công", Sentence: poll.Literal("Có 17/19 thành viên tán thành, đạt quá nửa tổng số thành viên Ủy ban nhân dân")}}
 	if text != "" {
 		row.Conclusion = agenda.Conclusion{Number: 2, Text: text, By: "Đỗ Thị Lan", At: monday}
 	}
@@ -64,7 +64,7 @@ func TestAConclusionIsWrittenWhilePeopleTalk(t *testing.T) {
 	s.press("Có 17/19 thành viên tán thành, đạt quá nửa tổng số thành viên Ủy ban nhân dân")
 	s.types(" Giao ")
 	s.press("Trần Thị An")
-	want := "Thống nhất.\n" + words.T("conclusion.vote", f.concluding.Item.Votes[0].Question, f.concluding.Item.Votes[0].Sentence.Say(words.T)) +
+	want := "Thống nhất.\n" + words.T("conclusion.vote", f.concluding.Item.Votes[0].Question, f.concluding.Item.Votes[0].Sentence.Render(words.T)) +
 		" Giao Trần Thị An, Giám đốc Sở Tài chính"
 	if got := page.text.Text(); got != want {
 		t.Errorf("%q, want %q", got, want)
@@ -166,7 +166,7 @@ func TestPicturesOfConclusions(t *testing.T) {
 // The room reads every word of a conclusion, however long it is.
 func TestTheWallShowsTheConclusion(t *testing.T) {
 	f := inside()
-	f.projector.Wall, f.projector.Item.Conclusion = meeting.WallConclusion, agenda.Conclusion{Number: 1, Text: concludedText}
+	f.projector.Wall, f.projector.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Number: 1, Text: concludedText}
 	see := func(change func(*running.ProjectorView)) string {
 		change(&f.projector)
 		s := newStand(t, f, Options{Preferences: vi(1).Preferences, Projector: true}, wallSizes[0])

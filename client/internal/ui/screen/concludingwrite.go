@@ -103,7 +103,7 @@ func (v *concludingPage) atHand(notes []noting.Row) fyne.CanvasObject {
 	var votes, speakers, written []fyne.CanvasObject
 	for _, vote := range v.seen.Item.Votes {
 		if vote.Announced {
-			result := vote.Sentence.Say(words.T)
+			result := vote.Sentence.Render(words.T)
 			votes = append(votes, add(icons.Vote, result, beginning(vote.Question), words.T("conclusion.vote", vote.Question, result)))
 		}
 	}

@@ -13,7 +13,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-var ward = protocol.ElsewhereRoom{ID: "r2", Name: "UBND phường Đông Sơn", Port: 9102, Fingerprint: "k"}
+var ward = protocol.OtherRoom{ID: "r2", Name: "UBND phường Đông Sơn", Port: 9102, Fingerprint: "k"}
 
 // twoRooms is somebody who has meetings in two rooms.
 func twoRooms() *fake {
@@ -22,7 +22,7 @@ func twoRooms() *fake {
 	f.meetings.Coming = []agenda.MeetingRow{
 		{ID: "n", Title: "Phiên họp chuyên đề về chuyển đổi số", Place: "Phòng họp A", Phase: meeting.Published, Starts: monday.Add(time.Hour), Ends: monday.Add(3 * time.Hour), Today: true},
 		{ID: "w", Title: "Họp giao ban tuần 48", Place: "Hội trường tầng 2, UBND phường Đông Sơn", Phase: meeting.Published, Starts: monday.Add(5 * time.Hour), Ends: monday.Add(7 * time.Hour), Today: true,
-			Functions: []meeting.Function{meeting.Guest}, Elsewhere: ward},
+			Functions: []meeting.Role{meeting.Guest}, Elsewhere: ward},
 		{ID: "x", Title: "Phiên họp thường kỳ tháng 12", Phase: meeting.Published, Starts: monday.Add(15 * 24 * time.Hour)},
 	}
 	return f
@@ -56,7 +56,7 @@ func TestOneTapLeadsIntoAnotherRoom(t *testing.T) {
 
 	// Now it does: there its own meeting opens, and the first room's are in the same list.
 	s.press("Họp giao ban tuần 48")
-	f.meetings.Coming[0].Elsewhere, f.meetings.Coming[1].Elsewhere = protocol.ElsewhereRoom{Name: "Tỉnh", Port: 9101}, protocol.ElsewhereRoom{}
+	f.meetings.Coming[0].Elsewhere, f.meetings.Coming[1].Elsewhere = protocol.OtherRoom{Name: "Tỉnh", Port: 9101}, protocol.OtherRoom{}
 	f.went("")
 	s.settle()
 	if at, ok := s.top().(*agendaPage); !ok || at.id != "w" || s.stage != device.StageInside {

@@ -68,8 +68,8 @@ type fake struct {
 	toRead     agenda.ToReadView
 	gives      []preparing.HandInRow
 	others     []preparing.OthersRow
-	forms      []protocol.PaperForm
-	paper      protocol.PaperText
+	forms      []protocol.ReportTemplate
+	paper      protocol.ReportText
 	units      []string
 	alone      running.Alone
 	called     attending.Called
@@ -120,7 +120,7 @@ func (f *fake) Meetings() agenda.MeetingsView   { return f.meetings }
 func (f *fake) SetPIN(person meeting.PersonID, old, pin string, done func(string)) {
 	f.pins, f.pinDone = append(f.pins, string(person)+" "+old+" "+pin), done
 }
-func (f *fake) GoElsewhere(to protocol.ElsewhereRoom, id string, done func(string)) {
+func (f *fake) GoElsewhere(to protocol.OtherRoom, id string, done func(string)) {
 	f.note("go to %s in %s", id, to.Name)
 	f.went = done
 }
@@ -142,7 +142,7 @@ func (f *fake) TakeOver(id string, done func(string)) {
 func (f *fake) CancelUpload(id string) { f.note("cancel %s", id) }
 func (f *fake) RetryUpload(id string)  { f.note("retry %s", id) }
 func (f *fake) Saw(id string)          { f.note("saw %s", id) }
-func (f *fake) GiveAnswer(id string, a meeting.GiveAnswer) string {
+func (f *fake) GiveAnswer(id string, a meeting.GiveRSVP) string {
 	return f.wish("answer %s %s|%s|%s|%s", id, a.Reply, a.Reason, a.Name, a.Position)
 }
 func (f *fake) AttendancePaper(id, form string, done func([]byte, string)) {
@@ -151,14 +151,14 @@ func (f *fake) AttendancePaper(id, form string, done func([]byte, string)) {
 func (f *fake) SessionPaper(id, paper, form string, item meeting.ItemID, done func([]byte, string)) {
 	done([]byte(form), f.wish("%s of %s%s as %s", paper, id, item, form))
 }
-func (f *fake) PaperText(_, _ string, _ meeting.ItemID, done func(protocol.PaperText, string)) {
+func (f *fake) PaperText(_, _ string, _ meeting.ItemID, done func(protocol.ReportText, string)) {
 	done(f.paper, "")
 }
-func (f *fake) ChangePaper(id, paper string, _ meeting.ItemID, c protocol.PassageChange, done func(protocol.PaperText, string)) {
-	code := f.wish("%s of %s: %s %s %q %t", paper, id, c.ID, c.Mark, c.Text, c.Undo)
+func (f *fake) ChangePaper(id, paper string, _ meeting.ItemID, c protocol.PassageChange, done func(protocol.ReportText, string)) {
+	code := f.wish("%s of %s: %s %s %q %t", paper, id, c.ID, c.ETag, c.Text, c.Undo)
 	done(f.paper, code)
 }
-func (f *fake) PaperForms(_ string, done func([]protocol.PaperForm, string)) { done(f.forms, "") }
+func (f *fake) PaperForms(_ string, done func([]protocol.ReportTemplate, string)) { done(f.forms, "") }
 func (f *fake) KeepForm(paper, name string, _ func() (io.ReadCloser, error), done func(string)) {
 	done(f.wish("keep %s for %s", name, paper))
 }
@@ -170,8 +170,8 @@ func (f *fake) Seats(string) attending.SeatsView { return f.seats }
 func (f *fake) ArrangeSeats(id string, a meeting.ArrangeSeats) string {
 	return f.wish("seats of %s %s %d %t", id, a.Shape, a.Seats, a.ByPrecedence)
 }
-func (f *fake) GiveSeat(id string, g meeting.GiveSeat) string {
-	return f.wish("seat %d of %s to %s for %s", g.Seat, id, g.Person, g.Instead)
+func (f *fake) GiveSeat(id string, g meeting.AssignSeat) string {
+	return f.wish("seat %d of %s to %s for %s", g.Seat, id, g.Person, g.ExpectedOccupant)
 }
 func (f *fake) Attendance(string) attending.AttendanceView { return f.attendance }
 func (f *fake) CheckIn(id string) string                   { return f.wish("here %s", id) }
@@ -383,10 +383,10 @@ func signInView() device.SignInView {
 func meetingsList() agenda.MeetingsView {
 	return agenda.MeetingsView{Status: agenda.Status{Link: session.Live}, Me: hoa, Loaded: true, CanCreate: true,
 		Running: []agenda.MeetingRow{{ID: "m", Title: "Phiên họp thường kỳ tháng 11 năm 2026", Place: "Phòng họp A", Phase: meeting.Open, PhaseKey: "meetings.open",
-			Starts: monday.Add(-30 * time.Minute), Ends: monday.Add(3 * time.Hour), Functions: []meeting.Function{meeting.Chair}}},
+			Starts: monday.Add(-30 * time.Minute), Ends: monday.Add(3 * time.Hour), Functions: []meeting.Role{meeting.Chair}}},
 		Coming: []agenda.MeetingRow{
 			{ID: "n", Title: "Phiên họp chuyên đề về chuyển đổi số và cải cách thủ tục hành chính", Phase: meeting.Published, PhaseKey: "meetings.published", Starts: monday.Add(48 * time.Hour), Ends: monday.Add(51 * time.Hour)},
-			{ID: "d", Title: "Phiên họp thường kỳ tháng 12", Phase: meeting.Draft, PhaseKey: "meetings.draft", Functions: []meeting.Function{meeting.Secretary}}},
+			{ID: "d", Title: "Phiên họp thường kỳ tháng 12", Phase: meeting.Draft, PhaseKey: "meetings.draft", Functions: []meeting.Role{meeting.Secretary}}},
 		Past: []agenda.MeetingRow{{ID: "o", Title: "Phiên họp thường kỳ tháng 10 năm 2026", Phase: meeting.Closed, PhaseKey: "meetings.closed", Starts: monday.Add(-28 * 24 * time.Hour)}},
 	}
 }
@@ -399,7 +399,7 @@ func docs(item meeting.ItemID) []agenda.DocumentRow {
 }
 
 func presentingNow() agenda.PresentingView {
-	return agenda.PresentingView{Spot: agenda.Spot{Item: "i2", Place: meeting.Place{Document: "d1", Version: 1, Page: 6}},
+	return agenda.PresentingView{Spot: agenda.Spot{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 6}},
 		Document: "Tờ trình về dự toán ngân sách năm 2027", Pages: 27, Presenter: "Lê Thu Hà"}
 }
 
@@ -408,7 +408,7 @@ func meetingNow() agenda.MeetingView {
 	return agenda.MeetingView{Status: agenda.Status{Link: session.Live, Documents: 5, Ready: 3}, ID: "m", Exists: true,
 		Title: "Phiên họp thường kỳ tháng 11 năm 2026", Place: "Phòng họp A", Phase: meeting.Open, PhaseKey: "meetings.open",
 		Starts: monday.Add(-30 * time.Minute), Ends: monday.Add(3 * time.Hour), Presiding: "Trần Minh Khôi", Current: "i2", Now: monday, IsChair: true, IsSecretary: true,
-		Me: meeting.Participant{Person: "hoa", Name: hoa.Name, Functions: []meeting.Function{meeting.Chair}},
+		Me: meeting.Participant{Person: "hoa", Name: hoa.Name, Roles: []meeting.Role{meeting.Chair}},
 		Items: []agenda.ItemRow{
 			readable(agenda.ItemRow{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Unit: "Sở Tài chính", State: meeting.Done, StateKey: "agenda.done", Planned: 40 * time.Minute, Used: 42 * time.Minute, Documents: docs("i1")[:1]}),
 			readable(agenda.ItemRow{ID: "i2", Number: "2", Title: "Dự toán ngân sách nhà nước năm 2027", Unit: "Sở Tài chính", Reporter: "Lê Thu Hà", State: meeting.Running, StateKey: "agenda.running", Current: true, Planned: 30 * time.Minute, Used: 34 * time.Minute, Over: true, Documents: docs("i2")}),

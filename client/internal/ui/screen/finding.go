@@ -162,7 +162,7 @@ func (f *meetingFinder) results() []fyne.CanvasObject {
 			Subtitle: dotted(when(m.Meeting.Starts, m.Meeting.Ends), m.Meeting.Place), Chevron: true}, func() { f.shell.push(newAgenda(f.shell, m.Meeting.ID)) }))
 		var rows []fyne.CanvasObject
 		pages, said := 0, ""
-		for _, p := range m.Places {
+		for _, p := range m.Hits {
 			if p.In == protocol.InMeeting {
 				continue // the card says it
 			}
@@ -197,7 +197,7 @@ func (f *meetingFinder) all(id string) {
 }
 
 // placeLabel says where a place is.
-func placeLabel(p protocol.FoundPlace) string {
+func placeLabel(p protocol.MeetingHit) string {
 	at := words.T("agenda.item", p.Number)
 	switch p.In {
 	case protocol.InPage:
@@ -233,12 +233,12 @@ func (f *meetingFinder) notes() (out []fyne.CanvasObject) {
 // goal is a place in a meeting that may still have to come to this device.
 type goal struct {
 	meeting string
-	at      protocol.FoundPlace
+	at      protocol.MeetingHit
 	until   time.Time
 }
 
 // seek goes to a place that was found, with the agenda behind it; on a page what was looked for is marked.
-func (s *Shell) seek(id string, at protocol.FoundPlace, typed string) {
+func (s *Shell) seek(id string, at protocol.MeetingHit, typed string) {
 	s.goal = &goal{id, at, time.Now().Add(arriveWithin)}
 	s.act.Search(id, reading.Scope{}, typed)
 	s.push(newAgenda(s, id))

@@ -40,14 +40,14 @@ func investment() *fake {
 		m := f.meetings.Past[i]
 		return protocol.MeetingSummary{ID: m.ID, Title: m.Title, Kind: m.Kind, Place: m.Place, Phase: string(m.Phase), Starts: m.Starts}
 	}
-	page := func(n int, before, match, after string) protocol.FoundPlace {
-		return protocol.FoundPlace{In: protocol.InPage, Item: "i2", Number: "2", Title: "Tờ trình về dự toán ngân sách năm 2027", Document: "d1", Version: 1, Page: n, Before: before, Match: match, After: after}
+	page := func(n int, before, match, after string) protocol.MeetingHit {
+		return protocol.MeetingHit{In: protocol.InPage, Item: "i2", Number: "2", Title: "Tờ trình về dự toán ngân sách năm 2027", Document: "d1", Version: 1, Page: n, Before: before, Match: match, After: after}
 	}
-	f.finding = reading.MeetingsFound{Typed: "đầu tư", Exact: true, More: true, Meetings: []protocol.FoundMeeting{
-		{Meeting: line(0), Pages: 14, Places: []protocol.FoundPlace{
+	f.finding = reading.MeetingsFound{Typed: "đầu tư", Exact: true, More: true, Meetings: []protocol.MeetingMatch{
+		{Meeting: line(0), Pages: 14, Hits: []protocol.MeetingHit{
 			{In: protocol.InConclusion, Item: "i2", Number: "2", Title: "Dự toán", Before: "Thống nhất kế hoạch", Match: "đầu tư", After: "công trung hạn; giao Sở Tài chính hoàn thiện tờ trình."},
 			page(6, "Tổng mức", "đầu tư", "công nguồn ngân sách địa phương năm 2027 dự kiến là 4.215 tỷ đồng"), page(11, "…theo Luật", "Đầu tư", "công")}},
-		{Meeting: line(2), Places: []protocol.FoundPlace{{In: protocol.InItem, Item: "i1", Number: "1", Title: "Dự án đầu tư khu dân cư", Before: "Dự án", Match: "đầu tư", After: "khu dân cư"}}},
+		{Meeting: line(2), Hits: []protocol.MeetingHit{{In: protocol.InItem, Item: "i1", Number: "1", Title: "Dự án đầu tư khu dân cư", Before: "Dự án", Match: "đầu tư", After: "khu dân cư"}}},
 	}}
 	return f
 }

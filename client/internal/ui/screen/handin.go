@@ -56,7 +56,7 @@ func (s *Shell) handInPanels(all []preparing.HandInRow) []fyne.CanvasObject {
 }
 
 func (s *Shell) handInPanel(x preparing.HandInRow) fyne.CanvasObject {
-	of := x.Of
+	of := x.MeetingTitle
 	if !x.Starts.IsZero() {
 		of = dotted(of, words.ShortDate(x.Starts.Local()))
 	}
@@ -69,8 +69,8 @@ func (s *Shell) handInPanel(x preparing.HandInRow) fyne.CanvasObject {
 	if x.Awaited && !x.Reminded.IsZero() {
 		objects = append(objects, widget.NewText(words.T("handin.reminded"), widget.StyleBody))
 	}
-	for n, p := range x.Papers {
-		if p.State == string(desk.Returned) && n < len(x.Papers)-1 {
+	for n, p := range x.Submissions {
+		if p.State == string(desk.Returned) && n < len(x.Submissions)-1 {
 			continue // what came after it is the answer to that word
 		}
 		objects = append(objects, s.handedIn(x, p))
@@ -82,7 +82,7 @@ func (s *Shell) handInPanel(x preparing.HandInRow) fyne.CanvasObject {
 	if x.Awaited && len(x.Uploads) == 0 {
 		kind, word, edge = widget.Filled, "handin.do", theme.Accent
 	}
-	give := widget.NewButton(words.T(word), kind, func() { s.handIn(x.ToHandIn) }).WithHeight(widget.Tall).WithIcon(icons.Upload)
+	give := widget.NewButton(words.T(word), kind, func() { s.handIn(x.SubmissionRequest) }).WithHeight(widget.Tall).WithIcon(icons.Upload)
 	objects = append(objects, widget.Flow(theme.Gap, give))
 	return widget.NewPanel(widget.Column(theme.Gap, objects...)).Colored(theme.Card, edge)
 }
@@ -97,16 +97,16 @@ func dueText(due string) string {
 }
 
 // handedIn is one of his files and where it stands; what waits can be taken back.
-func (s *Shell) handedIn(x preparing.HandInRow, p protocol.Paper) fyne.CanvasObject {
+func (s *Shell) handedIn(x preparing.HandInRow, p protocol.Submission) fyne.CanvasObject {
 	icon, color, said := icons.Clock, theme.Secondary, words.T("handin.waits")
-	switch desk.PaperState(p.State) {
+	switch desk.SubmissionState(p.State) {
 	case desk.Accepted:
 		icon, color, said = icons.Check, theme.Yes, words.T("handin.accepted")
 	case desk.Returned:
 		icon, color, said = icons.Undo2, theme.No, words.T("handin.returned", p.Text)
 	}
-	ways := []fyne.CanvasObject{widget.NewIconButton(icons.BookOpen, words.T("handin.read"), func() { s.push(newOwnPaper(s, x.ToHandIn, p)) }).Beside()}
-	if p.State == string(desk.HandedIn) {
+	ways := []fyne.CanvasObject{widget.NewIconButton(icons.BookOpen, words.T("handin.read"), func() { s.push(newOwnPaper(s, x.SubmissionRequest, p)) }).Beside()}
+	if p.State == string(desk.Submitted) {
 		ways = append(ways, widget.NewIconButton(icons.X, words.T("handin.take_back"), func() {
 			s.act.TakeBack(x.Meeting, x.Item, p.ID, func(code string) { s.answered(code) })
 		}).Beside())
@@ -153,7 +153,7 @@ func (s *Shell) uploadRow(u preparing.Upload, cancel func()) fyne.CanvasObject {
 }
 
 // handIn lets the person choose files and sends them.
-func (s *Shell) handIn(x protocol.ToHandIn) {
+func (s *Shell) handIn(x protocol.SubmissionRequest) {
 	s.options.Consoles.Pick(s.window, func(files []preparing.File) {
 		for _, f := range files {
 			s.act.HandIn(x.Meeting, meeting.ItemID(x.Item), f)

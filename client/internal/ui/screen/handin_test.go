@@ -19,10 +19,10 @@ func preparer() *fake {
 	f.meetings.Running, f.meetings.Coming, f.meetings.CanCreate = nil, f.meetings.Coming[:1], false
 	starts := monday.AddDate(0, 0, 28)
 	f.gives = []preparing.HandInRow{
-		{Late: true, ToHandIn: protocol.ToHandIn{Meeting: "x", Item: "i4", Title: "Đề án chuyển đổi số giai đoạn 2027 - 2030", Of: "Phiên họp thường kỳ tháng 12", Starts: starts,
-			Due: "2026-12-16", Awaited: true, Reminded: monday, Papers: []protocol.Paper{{ID: "h1", Name: "Đề án.docx", Pages: 31, At: monday, State: "returned", Text: "Thiếu phụ lục 2"}}}},
-		{ToHandIn: protocol.ToHandIn{Meeting: "x", Item: "i5", Title: "Kế hoạch đầu tư công năm 2027", Of: "Phiên họp thường kỳ tháng 12", Starts: starts,
-			Due: "2026-12-17", Papers: []protocol.Paper{{ID: "h2", Name: "Tờ trình 112.docx", Pages: 12, At: monday}, {ID: "h3", Name: "Phụ lục 1.xlsx", Pages: 4, At: monday, State: "accepted"}}}},
+		{Late: true, SubmissionRequest: protocol.SubmissionRequest{Meeting: "x", Item: "i4", Title: "Đề án chuyển đổi số giai đoạn 2027 - 2030", MeetingTitle: "Phiên họp thường kỳ tháng 12", Starts: starts,
+			Due: "2026-12-16", Awaited: true, Reminded: monday, Submissions: []protocol.Submission{{ID: "h1", Name: "Đề án.docx", Pages: 31, At: monday, State: "returned", Text: "Thiếu phụ lục 2"}}}},
+		{SubmissionRequest: protocol.SubmissionRequest{Meeting: "x", Item: "i5", Title: "Kế hoạch đầu tư công năm 2027", MeetingTitle: "Phiên họp thường kỳ tháng 12", Starts: starts,
+			Due: "2026-12-17", Submissions: []protocol.Submission{{ID: "h2", Name: "Tờ trình 112.docx", Pages: 12, At: monday}, {ID: "h3", Name: "Phụ lục 1.xlsx", Pages: 4, At: monday, State: "accepted"}}}},
 	}
 	return f
 }
@@ -31,7 +31,7 @@ func preparer() *fake {
 func unit() *fake {
 	f := preparer()
 	f.meetings = agenda.MeetingsView{Status: f.meetings.Status, Me: f.meetings.Me, Loaded: true}
-	f.gives[0].Late, f.gives[0].Reminded, f.gives[0].Papers = false, time.Time{}, nil
+	f.gives[0].Late, f.gives[0].Reminded, f.gives[0].Submissions = false, time.Time{}, nil
 	f.gives[0].Uploads = []preparing.Upload{{ID: "u", Item: "i4", Name: "Đề án.docx", Sent: 2_000_000, Bytes: 4_000_000, Stage: preparing.UploadSending}}
 	f.gives = f.gives[:1]
 	return f

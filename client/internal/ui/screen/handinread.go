@@ -22,7 +22,7 @@ type ownPaper struct {
 	code   string
 }
 
-func newOwnPaper(s *Shell, of protocol.ToHandIn, p protocol.Paper) *ownPaper {
+func newOwnPaper(s *Shell, of protocol.SubmissionRequest, p protocol.Submission) *ownPaper {
 	return newPaper(s, p.Name, func() (Document, string) { return s.act.Document(of.Meeting, meeting.ItemID(of.Item), p.Hash) })
 }
 

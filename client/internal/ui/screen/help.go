@@ -63,7 +63,7 @@ func (v *help) roles() []string {
 		return out[:1]
 	}
 	m := v.shell.act.Meetings()
-	has := func(f meeting.Function) bool {
+	has := func(f meeting.Role) bool {
 		return slices.ContainsFunc(slices.Concat(m.Running, m.Coming, m.Past), func(r agenda.MeetingRow) bool { return slices.Contains(r.Functions, f) })
 	}
 	if has(meeting.Chair) {

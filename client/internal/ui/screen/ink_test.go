@@ -33,7 +33,7 @@ func curve(t *testing.T, id string, colour int, points ...ink.Point) ink.Stroke 
 func written(t *testing.T) *fake {
 	f := inside()
 	f.reader = presenting()
-	f.ink = writing.InkView{Me: "hoa", Target: writing.InkTarget{Sheet: meeting.Sheet{Item: "i2", Document: "d1"}, Page: 6, Version: 1},
+	f.ink = writing.InkView{Me: "hoa", Target: writing.InkTarget{Sheet: meeting.LayerID{Item: "i2", Document: "d1"}, Page: 6, Version: 1},
 		Hand: writing.Hand{Tool: writing.ToolPen, Colour: 1, Width: 1, MarkWidth: 1}, MayShare: true, CanPoint: true, CanUndo: true,
 		CanCommon: true, CanLock: true, CanHide: true, CanClear: true, Written: []int{6}, Writers: []writing.Writer{{Name: "Lê Thu Hà", Strokes: 1}}}
 	var loop []ink.Point
@@ -47,14 +47,14 @@ func written(t *testing.T) *fake {
 	f.ink.Shared = f.ink.Shared.Apply(ink.StrokeAdded{Stroke: mark}, "ha", monday)
 	f.notes = []writing.NoteRow{
 		{Spot: f.reader.Spot, Number: "2", Document: "Tờ trình về dự toán ngân sách năm 2027", Strokes: 12, Text: "Hỏi lại số liệu thu nội địa"},
-		{Spot: agenda.Spot{Item: "i2", Place: meeting.Place{Document: "d2", Version: 1, Page: 3}}, Number: "2", Document: "Phụ lục 1: Biểu thu, chi ngân sách", Strokes: 1, Old: true},
+		{Spot: agenda.Spot{Item: "i2", Place: meeting.PageRef{Document: "d2", Version: 1, Page: 3}}, Number: "2", Document: "Phụ lục 1: Biểu thu, chi ngân sách", Strokes: 1, Old: true},
 	}
 	return f
 }
 
 // left is a page where notes of the version before have no place.
 func left(f *fake) *fake {
-	f.ink.Left = []writing.LeftPage{{Spot: agenda.Spot{Item: "i2", Place: meeting.Place{Document: "d1", Version: 1, Page: 5}}, Strokes: 2}}
+	f.ink.Left = []writing.LeftPage{{Spot: agenda.Spot{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 5}}, Strokes: 2}}
 	return f
 }
 

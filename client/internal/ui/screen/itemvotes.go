@@ -11,13 +11,13 @@ import (
 
 // voteLine is a vote below its item: the result in one sentence, or the opinion that is asked for. A tap leads to it.
 func voteLine(v agenda.ItemVote, tap func()) fyne.CanvasObject {
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.Vote, Done: v.Announced && !v.Verdict.Missed() || v.Answered}, Title: v.Question, Compact: true, Chevron: true}
+	data := widget.CardData{Mark: widget.Mark{Icon: icons.Vote, Done: v.Announced && !v.Verdict.NotAdopted() || v.Answered}, Title: v.Question, Compact: true, Chevron: true}
 	if r := []rune(data.Title); len(r) > longestQuestion {
 		data.Title = string(r[:longestQuestion-1]) + "…"
 	}
 	switch {
 	case v.Announced:
-		data.Subtitle = v.Sentence.Say(words.T)
+		data.Subtitle = v.Sentence.Render(words.T)
 	case v.Answered:
 		data.Chips = []*widget.Chip{widget.NewChip(words.T("vote.ahead.answered"), widget.ChipLive).WithIcon(icons.Check)}
 	case v.Asks:

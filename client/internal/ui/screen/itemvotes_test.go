@@ -40,7 +40,7 @@ func withVotes() *fake {
 	at := func(vote string) agenda.VoteAt {
 		return agenda.VoteAt{Meeting: "m", Item: "i1", Vote: meeting.VoteID(vote)}
 	}
-	rule, _ := poll.Set(poll.SetCommittee)
+	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	p := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
 	result := poll.Result{Rule: rule, Members: 19, Present: 17, Cast: 17, For: 12, Base: 19, Needed: 10, Verdict: poll.Passed, Reason: poll.Majority,
 		Options: []poll.Outcome{{Count: 12}, {Count: 3}, {Count: 2}}}

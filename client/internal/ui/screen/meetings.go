@@ -253,7 +253,7 @@ func (v *meetings) openingChips(m agenda.MeetingRow) []*widget.Chip {
 }
 
 // functionKey is the word for a person's function.
-func functionKey(f meeting.Function) string {
+func functionKey(f meeting.Role) string {
 	switch f {
 	case meeting.Chair:
 		return "role.chair"

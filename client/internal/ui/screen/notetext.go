@@ -40,7 +40,7 @@ func (p *pen) keepNote(n typedNote) {
 // takeUpNote goes on with a note that was being written when the program ended, once its document is on the screen.
 func (p *pen) takeUpNote() {
 	r := p.reader
-	if r.doc == nil || r.hash == p.again || p.seen.Target.Sheet == (meeting.Sheet{}) {
+	if r.doc == nil || r.hash == p.again || p.seen.Target.Sheet == (meeting.LayerID{}) {
 		return
 	}
 	p.again = r.hash
@@ -79,7 +79,7 @@ func (p *pen) writeNote(n typedNote) {
 			drop()
 			return
 		}
-		w := float32(ink.Slack)
+		w := float32(ink.EdgeMargin)
 		if r.doc != nil {
 			w, _ = r.doc.PageSize(n.To.Page)
 		}

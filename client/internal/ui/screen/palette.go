@@ -137,7 +137,7 @@ func (p *pen) looks() []fyne.CanvasObject {
 	if draws {
 		said = dotted(words.T(names[colour]), said)
 	}
-	if tool != ink.Mark {
+	if tool != ink.TextHighlight {
 		var dots []fyne.CanvasObject
 		for i, r := range []float32{3, 6, 10} {
 			dots = append(dots, widget.NewSwatch(dark, r, i == width, func() { p.take(h.WithWidth(i)) }))

@@ -29,7 +29,7 @@ func (v *formList) name() string { return words.T("papers.own") }
 
 func (v *formList) draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(words.T("papers.own_help", ownFields), widget.StyleBody)}
-	for _, paper := range protocol.Papers() {
+	for _, paper := range protocol.ReportKinds() {
 		objects = append(objects, v.row(paper))
 	}
 	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), body(v.scroll, listWidth, objects...), nil)

@@ -18,8 +18,8 @@ import (
 
 // paperFiles are the names under which the papers are kept.
 var paperFiles = map[string]string{
-	protocol.PaperMinutes: "bien-ban", protocol.PaperNotice: "thong-bao-ket-luan", protocol.PaperResolution: "du-thao-nghi-quyet",
-	protocol.PaperAttendance: "danh-sach-diem-danh", protocol.PaperInvitation: "giay-moi",
+	protocol.ReportMinutes: "bien-ban", protocol.ReportConclusions: "thong-bao-ket-luan", protocol.ReportResolution: "du-thao-nghi-quyet",
+	protocol.ReportAttendance: "danh-sach-diem-danh", protocol.ReportInvitation: "giay-moi",
 }
 
 // papersCard leads those who run the meeting to what it leaves on paper, whenever it does not sit.
@@ -39,7 +39,7 @@ type paperList struct {
 	id     string
 	scroll *widget.Scroll
 	seen   agenda.MeetingView
-	forms  []protocol.PaperForm
+	forms  []protocol.ReportTemplate
 }
 
 func newPaperList(s *Shell, id string) *paperList {
@@ -52,7 +52,7 @@ type paperListModel struct {
 	Title    string
 	Items    []agenda.ItemRow
 	Status   agenda.Status
-	Forms    []protocol.PaperForm
+	Forms    []protocol.ReportTemplate
 	Language words.Language
 }
 
@@ -65,9 +65,9 @@ func (v *paperList) name() string { return words.T("papers.title") }
 
 func (v *paperList) draw() fyne.CanvasObject {
 	objects := append(v.shell.stateBanners(v.seen.Status), widget.NewText(v.seen.Title, widget.StyleHeading), widget.NewText(words.T("papers.help"), widget.StyleSecondary))
-	for _, paper := range protocol.Papers() {
+	for _, paper := range protocol.ReportKinds() {
 		objects = append(objects, v.row(words.T("papers.kind."+paper), paper, ""))
-		if paper != protocol.PaperMinutes {
+		if paper != protocol.ReportMinutes {
 			continue
 		}
 		for _, i := range v.seen.Items { // what not everybody may know has minutes of its own
@@ -85,7 +85,7 @@ func (v *paperList) draw() fyne.CanvasObject {
 
 // load asks which forms the office has of its own. Without an answer the usual ones are there.
 func (v *paperList) load() {
-	v.shell.act.PaperForms(v.id, func(forms []protocol.PaperForm, _ string) {
+	v.shell.act.PaperForms(v.id, func(forms []protocol.ReportTemplate, _ string) {
 		mainthread.Do(func() {
 			v.forms = forms
 			v.shell.Update()
@@ -94,10 +94,10 @@ func (v *paperList) load() {
 }
 
 // form is the office's own form of a paper.
-func (v *paperList) form(paper string) (protocol.PaperForm, bool) {
-	at := slices.IndexFunc(v.forms, func(f protocol.PaperForm) bool { return f.Paper == paper })
+func (v *paperList) form(paper string) (protocol.ReportTemplate, bool) {
+	at := slices.IndexFunc(v.forms, func(f protocol.ReportTemplate) bool { return f.Report == paper })
 	if at < 0 {
-		return protocol.PaperForm{}, false
+		return protocol.ReportTemplate{}, false
 	}
 	return v.forms[at], true
 }

@@ -19,7 +19,7 @@ func over() *fake {
 	f.meeting.Items = slices.Clone(f.meeting.Items)
 	f.meeting.Items[1].Restricted, f.meeting.Items[1].Readable = true, true
 	f.meetings.CanCreate = true
-	f.forms = []protocol.PaperForm{{Paper: protocol.PaperMinutes, Name: "Mẫu biên bản 2026.docx", At: monday, By: "Trần Thu Vân"}}
+	f.forms = []protocol.ReportTemplate{{Report: protocol.ReportMinutes, Name: "Mẫu biên bản 2026.docx", At: monday, By: "Trần Thu Vân"}}
 	return f
 }
 
@@ -48,7 +48,7 @@ func TestPapersOfAMeeting(t *testing.T) {
 	}
 	s.push(newAgenda(s.Shell, "m"))
 	s.press(words.T("papers.title"))
-	for _, paper := range protocol.Papers() {
+	for _, paper := range protocol.ReportKinds() {
 		if !s.shows(words.T("papers.kind." + paper)) {
 			t.Errorf("no %s", paper)
 		}

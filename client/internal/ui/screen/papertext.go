@@ -26,7 +26,7 @@ type paperText struct {
 	item   meeting.ItemID
 	title  string
 	scroll *widget.Scroll
-	text   protocol.PaperText
+	text   protocol.ReportText
 	stand  int // counts what came: 0 while nothing has
 	code   string
 	from   int // the first passage that is shown
@@ -46,7 +46,7 @@ func (v *paperText) load() { v.reload(func() {}) }
 // reload fetches the text anew, and goes on when it has come or failed.
 func (v *paperText) reload(then func()) {
 	v.code = ""
-	v.shell.act.PaperText(v.list.id, v.paper, v.item, func(t protocol.PaperText, code string) {
+	v.shell.act.PaperText(v.list.id, v.paper, v.item, func(t protocol.ReportText, code string) {
 		mainthread.Do(func() {
 			v.took(t, code)
 			then()
@@ -55,7 +55,7 @@ func (v *paperText) reload(then func()) {
 }
 
 // took shows a text that has come, or why none has.
-func (v *paperText) took(t protocol.PaperText, code string) {
+func (v *paperText) took(t protocol.ReportText, code string) {
 	if v.code = code; code == "" {
 		v.text = t
 		v.stand++
@@ -133,11 +133,11 @@ func inTypeOf(as string) widget.Style {
 const unwritten = "………………………………"
 
 func (v *paperText) passage(p protocol.Passage) fyne.CanvasObject {
-	text, style, note := cmp.Or(p.Text, unwritten), inTypeOf(p.As), ""
+	text, style, note := cmp.Or(p.Text, unwritten), inTypeOf(p.Style), ""
 	switch { // as it is printed
-	case p.As == "number":
+	case p.Style == "number":
 		text = "Số: " + text
-	case p.As == "recipients" && p.Text != "":
+	case p.Style == "recipients" && p.Text != "":
 		text = "Nơi nhận:\n- " + strings.ReplaceAll(text, "\n", "\n- ")
 	}
 	if !p.At.IsZero() {
@@ -145,7 +145,7 @@ func (v *paperText) passage(p protocol.Passage) fyne.CanvasObject {
 		if p.Text == "" {
 			text, note, style = p.Source, words.T("papers.left_out")+" · "+note, style.Colored(theme.Secondary)
 		}
-		if p.News {
+		if p.SourceChanged {
 			note = words.T("papers.news") + " · " + note
 		}
 	}
@@ -157,11 +157,11 @@ func (v *paperText) passage(p protocol.Passage) fyne.CanvasObject {
 
 // gone are changed passages whose place the meeting has no more: their words are not lost, and not in the paper.
 func (v *paperText) gone() (out []fyne.CanvasObject) {
-	if len(v.text.Gone) == 0 {
+	if len(v.text.Orphaned) == 0 {
 		return nil
 	}
 	out = append(out, widget.NewText(words.T("papers.gone"), widget.StyleHeading), widget.NewText(words.T("papers.gone_help"), widget.StyleSecondary))
-	for _, p := range v.text.Gone {
+	for _, p := range v.text.Orphaned {
 		objects := []fyne.CanvasObject{widget.NewText(p.Text, widget.StyleBody)}
 		if v.text.MayChange {
 			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(words.T("papers.forget"), widget.Outlined, func() {
@@ -175,7 +175,7 @@ func (v *paperText) gone() (out []fyne.CanvasObject) {
 
 // change sends a change; done is told on the main goroutine what came of it, after the text has followed.
 func (v *paperText) change(c protocol.PassageChange, done func(code string)) {
-	v.shell.act.ChangePaper(v.list.id, v.paper, v.item, c, func(t protocol.PaperText, code string) {
+	v.shell.act.ChangePaper(v.list.id, v.paper, v.item, c, func(t protocol.ReportText, code string) {
 		mainthread.Do(func() {
 			if code == "" {
 				v.took(t, "")
@@ -191,7 +191,7 @@ func (v *paperText) ways() []fyne.CanvasObject {
 		return widget.NewButton(words.T(key), kind, func() { v.list.keep(v.paper, form, v.item) }).WithIcon(icons.Download)
 	}
 	ways := []fyne.CanvasObject{get("papers.pdf", "pdf", widget.Filled), get("papers.word", "docx", widget.Outlined)}
-	if slices.ContainsFunc(v.list.forms, func(f protocol.PaperForm) bool { return f.Paper == v.paper }) {
+	if slices.ContainsFunc(v.list.forms, func(f protocol.ReportTemplate) bool { return f.Report == v.paper }) {
 		ways = append(ways, get("papers.word_own", session.InOwnForm, widget.Outlined))
 	}
 	return ways

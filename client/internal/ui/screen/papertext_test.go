@@ -13,18 +13,18 @@ import (
 func minutes() *fake {
 	f := over()
 	all := []protocol.Passage{
-		{ID: "issuer", As: "issuer", Text: "ỦY BAN NHÂN DÂN\nTHÀNH PHỐ HẢI LAM"}, {ID: "number", As: "number", Text: "……/BB-UBND"}, {ID: "when", As: "when", Text: "Hải Lam, ngày 24 tháng 11 năm 2026"},
-		{ID: "kind", As: "title", Text: "BIÊN BẢN"}, {ID: "about", As: "title", Text: "Phiên họp thường kỳ tháng 11 năm 2026"},
-		{ID: "place", As: "text", Text: "Địa điểm: Phòng khánh tiết.", By: "Trần Thu Vân", At: monday, Source: "Địa điểm: Phòng họp số 2, trụ sở Ủy ban nhân dân thành phố.", News: true, More: true},
-		{ID: "chair", As: "text", Text: "Chủ tọa: Nguyễn Văn Minh, Chủ tịch.", More: true}, {ID: "h", As: "heading", Text: "III. NỘI DUNG", More: true}, {ID: "i", As: "subheading", Text: "Nội dung 1. Báo cáo tình hình kinh tế - xã hội", More: true},
-		{ID: "said", As: "text", Text: "- Lưu Thị Hoài Ngân, Phó Chủ tịch (08 giờ 42 đến 08 giờ 47): Đề nghị bổ sung số liệu thu tiền sử dụng đất.", More: true},
-		{ID: "dropped", As: "text", By: "Trần Thu Vân", At: monday, Source: "- Đỗ Khắc Tường, Chủ tịch (08 giờ 50) phát biểu.", More: true},
-		{ID: "blank", As: "blank", More: true}, {ID: "left", As: "signed", Text: "THƯ KÝ"}, {ID: "left name", As: "signed", Text: "Trần Thu Vân"}, {ID: "to", As: "recipients", Text: "Như thành phần tham dự\nLưu: VT"},
+		{ID: "issuer", Style: "issuer", Text: "ỦY BAN NHÂN DÂN\nTHÀNH PHỐ HẢI LAM"}, {ID: "number", Style: "number", Text: "……/BB-UBND"}, {ID: "when", Style: "when", Text: "Hải Lam, ngày 24 tháng 11 năm 2026"},
+		{ID: "kind", Style: "title", Text: "BIÊN BẢN"}, {ID: "about", Style: "title", Text: "Phiên họp thường kỳ tháng 11 năm 2026"},
+		{ID: "place", Style: "text", Text: "Địa điểm: Phòng khánh tiết.", By: "Trần Thu Vân", At: monday, Source: "Địa điểm: Phòng họp số 2, trụ sở Ủy ban nhân dân thành phố.", SourceChanged: true, CanAppend: true},
+		{ID: "chair", Style: "text", Text: "Chủ tọa: Nguyễn Văn Minh, Chủ tịch.", CanAppend: true}, {ID: "h", Style: "heading", Text: "III. NỘI DUNG", CanAppend: true}, {ID: "i", Style: "subheading", Text: "Nội dung 1. Báo cáo tình hình kinh tế - xã hội", CanAppend: true},
+		{ID: "said", Style: "text", Text: "- Lưu Thị Hoài Ngân, Phó Chủ tịch (08 giờ 42 đến 08 giờ 47): Đề nghị bổ sung số liệu thu tiền sử dụng đất.", CanAppend: true},
+		{ID: "dropped", Style: "text", By: "Trần Thu Vân", At: monday, Source: "- Đỗ Khắc Tường, Chủ tịch (08 giờ 50) phát biểu.", CanAppend: true},
+		{ID: "blank", Style: "blank", CanAppend: true}, {ID: "left", Style: "signed", Text: "THƯ KÝ"}, {ID: "left name", Style: "signed", Text: "Trần Thu Vân"}, {ID: "to", Style: "recipients", Text: "Như thành phần tham dự\nLưu: VT"},
 	}
 	for i := range all {
-		all[i].Mark = "m-" + all[i].ID
+		all[i].ETag = "m-" + all[i].ID
 	}
-	f.paper = protocol.PaperText{Passages: all, Gone: []protocol.Passage{{ID: "lost", As: "blank", Text: "Thống nhất chủ trương.", By: "Trần Thu Vân", At: monday}}, MayChange: true}
+	f.paper = protocol.ReportText{Passages: all, Orphaned: []protocol.Passage{{ID: "lost", Style: "blank", Text: "Thống nhất chủ trương.", By: "Trần Thu Vân", At: monday}}, MayChange: true}
 	return f
 }
 
@@ -67,7 +67,7 @@ func TestAParagraphIsChangedOnTheSpot(t *testing.T) {
 	}
 	field().Write("Địa điểm: Hội trường.")
 	f.code = "changed" // another secretary was quicker: nothing that was written is lost
-	f.paper.Passages[5].Text, f.paper.Passages[5].Mark = "Địa điểm: Tầng 2.", "m-2"
+	f.paper.Passages[5].Text, f.paper.Passages[5].ETag = "Địa điểm: Tầng 2.", "m-2"
 	s.press(words.T("common.save"))
 	settle()
 	if field().Text() != "Địa điểm: Hội trường." || !s.shows("Địa điểm: Tầng 2.") {
@@ -98,9 +98,9 @@ func TestALongPaperIsRead(t *testing.T) {
 	f := minutes()
 	f.paper.MayChange = false
 	for range 200 {
-		f.paper.Passages = append(f.paper.Passages, protocol.Passage{ID: "x", As: "text", Text: "Một đoạn"})
+		f.paper.Passages = append(f.paper.Passages, protocol.Passage{ID: "x", Style: "text", Text: "Một đoạn"})
 	}
-	f.paper.Passages = append(f.paper.Passages, protocol.Passage{ID: "end", As: "text", Text: "Hết./."})
+	f.paper.Passages = append(f.paper.Passages, protocol.Passage{ID: "end", Style: "text", Text: "Hết./."})
 	s := newStand(t, f, vi(1), tablet)
 	toText(s)
 	s.tapPassage("BIÊN BẢN")

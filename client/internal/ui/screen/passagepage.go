@@ -37,7 +37,7 @@ func (v *passagePage) draw() fyne.CanvasObject {
 	if v.is.Text != v.began { // somebody else was quicker
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("papers.quicker", v.is.By), "", nil), widget.NewPanel(widget.NewText(v.is.Text, widget.StyleBody)))
 	}
-	fixed := v.is.As == "table"
+	fixed := v.is.Style == "table"
 	if fixed {
 		objects = append(objects, widget.NewText(words.T("papers.table"), widget.StyleBody))
 	} else {
@@ -57,14 +57,14 @@ func (v *passagePage) draw() fyne.CanvasObject {
 	}
 	if !v.is.At.IsZero() && v.is.Source != "" {
 		said := words.T("papers.source")
-		if v.is.News {
+		if v.is.SourceChanged {
 			said = words.T("papers.source_news")
 		}
 		back := widget.NewButton(words.T("papers.undo"), widget.Outlined, func() { v.send(protocol.PassageChange{Undo: true}) }).WithIcon(icons.Undo2)
 		objects = append(objects, widget.NewPanel(widget.Column(theme.Gap, widget.NewText(said, widget.StyleStrong), widget.NewText(v.is.Source, widget.StyleBody), widget.Flow(theme.Gap, back))))
 	}
 	var ways []fyne.CanvasObject
-	if v.is.More {
+	if v.is.CanAppend {
 		ways = append(ways, widget.NewButton(words.T("papers.add"), widget.Outlined, v.add).WithIcon(icons.Plus))
 	}
 	if v.is.Text != "" {
@@ -84,7 +84,7 @@ func (v *passagePage) draw() fyne.CanvasObject {
 
 // add writes behind this passage; what was added there before is gone on with.
 func (v *passagePage) add() {
-	next := protocol.Passage{ID: protocol.AddedTo(v.is.ID), As: "text"}
+	next := protocol.Passage{ID: protocol.AppendedPassageID(v.is.ID), Style: "text"}
 	if p, there := v.now(next.ID); there {
 		next = p
 	}
@@ -115,7 +115,7 @@ func (v *passagePage) send(c protocol.PassageChange) {
 		return
 	}
 	v.busy = true
-	c.ID, c.Mark = v.is.ID, v.is.Mark
+	c.ID, c.ETag = v.is.ID, v.is.ETag
 	v.of.change(c, func(code string) {
 		v.busy = false
 		switch code {

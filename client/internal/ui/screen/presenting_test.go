@@ -11,7 +11,7 @@ import (
 
 // Whoever presents is told what the others have before them, not what he has himself.
 func TestThePresenterIsToldWhatTheOthersSee(t *testing.T) {
-	at := agenda.PresentingView{IsMe: true, Document: "Tờ trình", Spot: agenda.Spot{Item: "i", Place: meeting.Place{Document: "d", Version: 1, Page: 3}}}
+	at := agenda.PresentingView{IsMe: true, Document: "Tờ trình", Spot: agenda.Spot{Item: "i", Place: meeting.PageRef{Document: "d", Version: 1, Page: 3}}}
 	for _, c := range []struct {
 		name string
 		view reading.ReaderView

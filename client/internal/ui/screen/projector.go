@@ -71,12 +71,12 @@ func (p *projector) turn() int {
 // about reports whether the wall is about the running item: its vote or page.
 func (p *projector) about() bool {
 	v := p.seen
-	return v.Phase == meeting.Open && !v.RestrictedNow && v.Item.ID != "" && v.Wall != meeting.WallAgenda && v.Wall != meeting.WallTitle && !p.concludes() && len(v.Seats.Seats) == 0
+	return v.Phase == meeting.Open && !v.RestrictedNow && v.Item.ID != "" && v.Wall != meeting.ProjectorAgenda && v.Wall != meeting.ProjectorTitle && !p.concludes() && len(v.Seats.Seats) == 0
 }
 
 // concludes reports whether the room reads the running item's conclusion.
 func (p *projector) concludes() bool {
-	return p.seen.Wall == meeting.WallConclusion && p.seen.Item.Conclusion.Number > 0
+	return p.seen.Wall == meeting.ProjectorConclusion && p.seen.Item.Conclusion.Number > 0
 }
 
 func (p *projector) model() any {
@@ -194,7 +194,7 @@ func (p *projector) draw() fyne.CanvasObject {
 		return p.card(v.Title, words.T("chair.adjourned"), words.T("projector.thanks"))
 	case v.RestrictedNow:
 		return p.card(v.Title, words.T("state.restricted_now"), "")
-	case v.Wall == meeting.WallTitle:
+	case v.Wall == meeting.ProjectorTitle:
 		return p.card("", v.Title, "")
 	case len(v.Seats.Seats) > 0:
 		return p.seats()
@@ -202,7 +202,7 @@ func (p *projector) draw() fyne.CanvasObject {
 		return p.conclusion()
 	case !p.about():
 		return p.agenda()
-	case v.Vote != nil && v.Wall != meeting.WallPage:
+	case v.Vote != nil && v.Wall != meeting.ProjectorPage:
 		top := widget.Inset(28, 10, widget.NewText(v.Title, widget.StyleSecondary.Colored(theme.Secondary)))
 		return widget.Frame(top, votescreen.OnProjector(*v.Vote, p.turn()), p.foot())
 	case v.Page == 0:

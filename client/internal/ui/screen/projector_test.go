@@ -29,11 +29,11 @@ func walls() []struct {
 		{Name: "Đỗ Văn Hưng", Position: "Giám đốc Sở Xây dựng"}, {Name: "Hoàng Quốc Việt", Position: "Giám đốc Sở Y tế"},
 		{Name: "Bùi Thị Lan", Position: "Giám đốc Sở Nội vụ"}, {Name: "Trịnh Công Sơn", Position: "Giám đốc Sở Tư pháp"}, {Name: "Ngô Bảo Anh", Position: "Chỉ huy trưởng Bộ Chỉ huy quân sự"},
 	}
-	rule, _ := poll.Set(poll.SetCommittee)
-	p := poll.Poll{Method: poll.Approve, Mode: poll.Live, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
+	rule, _ := poll.BuiltinRule(poll.SetCommittee)
+	p := poll.Poll{Method: poll.Approve, Mode: poll.NamedLive, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
 	vote := func(v *running.ProjectorView) *voting.VoteShown {
 		out := &voting.VoteShown{VoteAt: agenda.VoteAt{Meeting: "m", Item: "i2", Vote: "v"}, Question: "Thông qua nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027",
-			Mode: poll.Live, State: meeting.Polling, Taken: 14, Voters: 19}
+			Mode: poll.NamedLive, State: meeting.Polling, Taken: 14, Voters: 19}
 		for _, o := range p.Options {
 			out.Choices = append(out.Choices, voting.Choice{Word: o.Phrase(), Side: o.Side})
 		}
@@ -65,14 +65,14 @@ func walls() []struct {
 				votes.Named[id] = poll.Ballot{Marks: []int{i / 16}}
 			}
 			t := poll.Tally(p, roll, votes)
-			shown.Result = &voting.VoteResult{Verdict: t.Verdict, Head: t.Head(p), Sentence: t.Sentence(p), Source: t.Rule.Phrase(),
+			shown.Result = &voting.VoteResult{Verdict: t.Verdict, Head: t.Headline(p), Sentence: t.Sentence(p), Source: t.Rule.Phrase(),
 				Members: t.Members, Present: t.Present, Voters: t.Voters, Cast: t.Cast}
 			for i, o := range t.Options {
 				shown.Result.Outcomes = append(shown.Result.Outcomes, voting.Outcome{Choice: shown.Choices[i], Count: o.Count})
 			}
 		}},
 		{"conclusion", func(v *running.ProjectorView) {
-			v.Wall, v.Item.Conclusion = meeting.WallConclusion, agenda.Conclusion{Number: 1, Text: concludedText}
+			v.Wall, v.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Number: 1, Text: concludedText}
 		}},
 		{"restricted", func(v *running.ProjectorView) {
 			v.RestrictedNow, v.Item, v.Page, v.Document, v.Presenter = true, agenda.ItemRow{}, 0, agenda.DocumentRow{}, ""
@@ -139,7 +139,7 @@ func TestTheWallShowsWhatTheChairChose(t *testing.T) {
 	f.projector.Items = meetingNow().Items[1:]
 	s := newStand(t, f, Options{Preferences: vi(1).Preferences, Projector: true}, hall)
 	question := f.projector.Vote.Question[:20]
-	see := func(w meeting.Wall) string {
+	see := func(w meeting.ProjectorView) string {
 		f.projector.Wall = w
 		s.Update()
 		var out []string
@@ -148,20 +148,20 @@ func TestTheWallShowsWhatTheChairChose(t *testing.T) {
 		}
 		return strings.Join(out, " ")
 	}
-	if !strings.Contains(see(meeting.WallByItself), question) {
+	if !strings.Contains(see(meeting.ProjectorAuto), question) {
 		t.Error("the vote is not there by itself")
 	}
-	if got := see(meeting.WallPage); strings.Contains(got, question) || !strings.Contains(got, words.T("projector.page", 6, 27)) {
+	if got := see(meeting.ProjectorPage); strings.Contains(got, question) || !strings.Contains(got, words.T("projector.page", 6, 27)) {
 		t.Errorf("the page: %s", got)
 	}
-	if got := see(meeting.WallAgenda); strings.Contains(got, question) || !strings.Contains(got, words.T("agenda.running")) {
+	if got := see(meeting.ProjectorAgenda); strings.Contains(got, question) || !strings.Contains(got, words.T("agenda.running")) {
 		t.Errorf("the agenda: %s", got)
 	}
-	if got := see(meeting.WallTitle); strings.Contains(got, "Dự toán") || !strings.Contains(got, "Phiên họp thường kỳ") {
+	if got := see(meeting.ProjectorTitle); strings.Contains(got, "Dự toán") || !strings.Contains(got, "Phiên họp thường kỳ") {
 		t.Errorf("the title: %s", got)
 	}
 	f.projector.RestrictedNow = true
-	for _, w := range []meeting.Wall{meeting.WallByItself, meeting.WallAgenda, meeting.WallPage, meeting.WallTitle} {
+	for _, w := range []meeting.ProjectorView{meeting.ProjectorAuto, meeting.ProjectorAgenda, meeting.ProjectorPage, meeting.ProjectorTitle} {
 		if got := see(w); strings.Contains(got, "Dự toán") || !strings.Contains(got, words.T("state.restricted_now")) {
 			t.Errorf("restricted, chosen %q: %s", w, got)
 		}

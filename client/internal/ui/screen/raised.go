@@ -45,7 +45,7 @@ func (v *raised) draw() fyne.CanvasObject {
 }
 
 func (v *raised) enter(p device.PersonRow) {
-	code := v.shell.act.AskFloor(v.id, p.ID, floor.Point)
+	code := v.shell.act.AskFloor(v.id, p.ID, floor.NewPoint)
 	v.shell.refused(code)
 	if code == "" {
 		v.shell.note.show(words.T("floor.entered", p.Name))

@@ -17,8 +17,8 @@ func signedPaper() *fake {
 	f.reader.Page, f.reader.Spot.Place.Page, f.reader.CanPrevious = 1, 1, false
 	at := time.Date(2026, 11, 20, 9, 30, 0, 0, time.Local)
 	f.doc.signed = []protocol.Signature{
-		{State: protocol.SignatureWhole, Name: "Nguyễn Văn Minh", Unit: "Ủy ban nhân dân tỉnh", Issuer: "CA phục vụ các cơ quan nhà nước G2", At: at, Known: true},
-		{State: protocol.SignatureWhole, Name: "Ủy ban nhân dân tỉnh", Issuer: "CA phục vụ các cơ quan nhà nước G2", At: at.Add(25 * time.Minute), Known: true},
+		{State: protocol.SignatureIntact, Name: "Nguyễn Văn Minh", Unit: "Ủy ban nhân dân tỉnh", Issuer: "CA phục vụ các cơ quan nhà nước G2", At: at, Trusted: true},
+		{State: protocol.SignatureIntact, Name: "Ủy ban nhân dân tỉnh", Issuer: "CA phục vụ các cơ quan nhà nước G2", At: at.Add(25 * time.Minute), Trusted: true},
 	}
 	return f
 }
@@ -38,7 +38,7 @@ func TestPicturesOfSigners(t *testing.T) {
 		t.Run(p.name, func(t *testing.T) {
 			f := signedPaper()
 			if p.open {
-				f.doc.signed[0].State, f.doc.signed[0].Known, f.doc.signed[0].Expired = protocol.SignatureChanged, false, true
+				f.doc.signed[0].State, f.doc.signed[0].Trusted, f.doc.signed[0].Expired = protocol.SignatureChanged, false, true
 			}
 			s := newStand(t, f, p.options, p.size)
 			r := newReader(s.Shell, "m")

@@ -128,11 +128,11 @@ func (t *tabStrip) look() []tabLook {
 	titles := map[agenda.Spot]string{}
 	for _, item := range r.shell.act.Meeting(r.id).Items {
 		for _, d := range item.Documents {
-			titles[agenda.Spot{Item: item.ID, Place: meeting.Place{Document: d.ID}}] = d.Title
+			titles[agenda.Spot{Item: item.ID, Place: meeting.PageRef{Document: d.ID}}] = d.Title
 		}
 	}
 	name := func(s agenda.Spot) (string, bool) {
-		title, ok := titles[agenda.Spot{Item: s.Item, Place: meeting.Place{Document: s.Place.Document}}]
+		title, ok := titles[agenda.Spot{Item: s.Item, Place: meeting.PageRef{Document: s.Place.Document}}]
 		return title, ok
 	}
 	t.open.keep(func(s agenda.Spot) bool { _, ok := name(s); return ok })

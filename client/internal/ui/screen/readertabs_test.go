@@ -18,7 +18,7 @@ import (
 // second is the item's other document, read by oneself.
 func second() reading.ReaderView {
 	v := readingNow()
-	v.Spot.Place, v.Document, v.Hash, v.Page, v.Pages = meeting.Place{Document: "d2", Version: 1, Page: 3}, v.ItemRow.Documents[1], "h2", 3, 12
+	v.Spot.Place, v.Document, v.Hash, v.Page, v.Pages = meeting.PageRef{Document: "d2", Version: 1, Page: 3}, v.ItemRow.Documents[1], "h2", 3, 12
 	v.Following, v.Apart, v.SameDocument = false, true, false
 	return v
 }
@@ -92,7 +92,7 @@ func TestTabsStayAndAreClosed(t *testing.T) {
 func TestTabsAreBounded(t *testing.T) {
 	var tabs openTabs
 	at := func(n int) agenda.Spot {
-		return agenda.Spot{Item: "i", Place: meeting.Place{Document: meeting.DocumentID(fmt.Sprint(n)), Version: 1, Page: 1}}
+		return agenda.Spot{Item: "i", Place: meeting.PageRef{Document: meeting.DocumentID(fmt.Sprint(n)), Version: 1, Page: 1}}
 	}
 	for n := range maxTabs {
 		tabs.visit(at(n))

@@ -93,7 +93,7 @@ func (w *pageWords) take(t protocol.PageText) {
 			said.WriteString(word.Text)
 		}
 	}
-	if !text.Legible(said.String()) {
+	if !text.IsLegible(said.String()) {
 		return
 	}
 	for i, l := range t.Lines {

@@ -16,7 +16,7 @@ import (
 // found is a search in two documents, of which a third is a scan. The first hits are on the page that is read.
 func found() reading.SearchView {
 	hit := func(doc meeting.DocumentID, hash string, page int, before, match, after string, y float64) reading.SearchHit {
-		return reading.SearchHit{Spot: agenda.Spot{Item: "i2", Place: meeting.Place{Document: doc, Version: 1, Page: page}}, Hash: hash,
+		return reading.SearchHit{Spot: agenda.Spot{Item: "i2", Place: meeting.PageRef{Document: doc, Version: 1, Page: page}}, Hash: hash,
 			Before: before, Match: match, After: after, Boxes: [][4]float64{{230, y, 300, y + 14}}}
 	}
 	return reading.SearchView{Typed: "đầu tư", Exact: true, Total: 4,

@@ -117,7 +117,7 @@ func (v *seatMap) rooms() []fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(words.T(help), widget.StyleBody)}
 	for _, shape := range seating.Shapes() {
-		data := widget.CardData{Mark: widget.Mark{Icon: icons.LayoutGrid}, Title: words.T(shapeWords[shape]), Subtitle: words.T("seats.most", words.Number(shape.Most())), Selected: shape == v.seen.Shape}
+		data := widget.CardData{Mark: widget.Mark{Icon: icons.LayoutGrid}, Title: words.T(shapeWords[shape]), Subtitle: words.T("seats.most", words.Number(shape.Capacity())), Selected: shape == v.seen.Shape}
 		objects = append(objects, widget.NewCard(data, func() {
 			v.shapes, v.around = false, 0
 			v.took(v.shell.act.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: shape, ByPrecedence: first}))
@@ -236,7 +236,7 @@ func (v *seatMap) tapped(number int, small bool) {
 	case v.chosen.ID != "":
 		who := v.chosen.ID
 		v.chosen = device.PersonRow{}
-		v.took(v.shell.act.GiveSeat(v.id, meeting.GiveSeat{Person: who, Seat: number, Instead: seat.Person.ID}))
+		v.took(v.shell.act.GiveSeat(v.id, meeting.AssignSeat{Person: who, Seat: number, ExpectedOccupant: seat.Person.ID}))
 	case seat.Person.ID == "":
 	case v.seen.CanSeat:
 		v.choose(seat.Person)
@@ -296,7 +296,7 @@ func (v *seatMap) foot() fyne.CanvasObject {
 	if slices.ContainsFunc(v.seen.Seats, func(s attending.SeatRow) bool { return s.Person.ID == who }) {
 		add("seats.take_away", icons.X, func() {
 			v.chosen = device.PersonRow{}
-			v.took(v.shell.act.GiveSeat(v.id, meeting.GiveSeat{Person: who}))
+			v.took(v.shell.act.GiveSeat(v.id, meeting.AssignSeat{Person: who}))
 		})
 	}
 	add("common.cancel", icons.CornerUpLeft, func() { v.choose(device.PersonRow{}) })

@@ -27,10 +27,10 @@ var seated = []string{"Nguyễn Văn Minh", "Trần Thị Phương An", "Lê Qu�
 func seatedIn(shape seating.Shape, seats int, canSeat bool) func() *fake {
 	return func() *fake {
 		f := rolled(canSeat)
-		room := seating.Places(shape, seats)
+		room := seating.NewLayout(shape, seats)
 		f.seats = attending.SeatsView{Exists: true, Shape: shape, Width: room.Width, Height: room.Height, CanSeat: canSeat,
 			Without: []device.PersonRow{{ID: "late", Name: "Tạ Bích Vân", Position: "Phó Giám đốc Sở Xây dựng"}}}
-		for i, at := range room.Places {
+		for i, at := range room.Seats {
 			row := attending.SeatRow{Number: i + 1, At: at}
 			if i < seats-2 {
 				row.Person = device.PersonRow{ID: meeting.PersonID(fmt.Sprint("p", i+1)), Name: seated[i%len(seated)], Position: "Ủy viên Ủy ban nhân dân"}
@@ -64,7 +64,7 @@ func seatStates() []state {
 	onWall := func(shape seating.Shape, seats int) func() *fake {
 		return func() *fake {
 			f := seatedIn(shape, seats, false)()
-			f.projector = running.ProjectorView{Meeting: "m", Title: f.meeting.Title, Phase: meeting.Open, Wall: meeting.WallSeats, Seats: f.seats, Speaker: seated[5], Now: monday}
+			f.projector = running.ProjectorView{Meeting: "m", Title: f.meeting.Title, Phase: meeting.Open, Wall: meeting.ProjectorSeats, Seats: f.seats, Speaker: seated[5], Now: monday}
 			return f
 		}
 	}

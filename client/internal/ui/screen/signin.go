@@ -195,7 +195,7 @@ func (v *signIn) trouble() []fyne.CanvasObject {
 func (v *signIn) nameCards() []fyne.CanvasObject {
 	var people, screens []fyne.CanvasObject
 	hidden := 0
-	for _, p := range text.Named(v.seen.People, v.typedN, known) {
+	for _, p := range text.FilterByName(v.seen.People, v.typedN, known) {
 		if len(people)+len(screens) == mostNames {
 			hidden++
 			continue

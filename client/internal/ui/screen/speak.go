@@ -109,7 +109,7 @@ func (s *speakPart) tool() *widget.IconButton {
 // press asks at once; of who waits already it asks what else he wants.
 func (s *speakPart) press() {
 	if s.view.CanAsk {
-		s.ask(floor.Point)
+		s.ask(floor.NewPoint)
 		return
 	}
 	s.open()
@@ -140,8 +140,8 @@ func (s *speakPart) open() {
 			do()
 		}).WithIcon(icon))
 	}
-	for _, kind := range []floor.Kind{floor.Point, floor.Reply, floor.Order} {
-		if kind != s.view.Kind && (kind == floor.Order || !s.view.Closed) {
+	for _, kind := range []floor.Kind{floor.NewPoint, floor.Reply, floor.PointOfOrder} {
+		if kind != s.view.Kind && (kind == floor.PointOfOrder || !s.view.Closed) {
 			add("floor.kind."+string(kind), icons.Hand, func() { s.ask(kind) })
 		}
 	}

@@ -32,7 +32,7 @@ func (f *fake) WithdrawQuestion(_ string, q floor.QuestionID) string {
 
 var (
 	maySpeak = speaking.FloorView{Item: "i2", CanAsk: true, CanObject: true}
-	waits    = speaking.FloorView{Item: "i2", Turn: 3, Waiting: 5, Kind: floor.Point, CanDrop: true, CanObject: true}
+	waits    = speaking.FloorView{Item: "i2", Turn: 3, Waiting: 5, Kind: floor.NewPoint, CanDrop: true, CanObject: true}
 )
 
 // speaks is a person who has the floor for so long still.
@@ -43,7 +43,7 @@ func speaks(left time.Duration) speaking.FloorView {
 func delegated(v speaking.FloorView) *fake {
 	f := inside()
 	f.floor = v
-	f.meeting.IsChair, f.meeting.IsSecretary, f.meeting.Me.Functions = false, false, nil
+	f.meeting.IsChair, f.meeting.IsSecretary, f.meeting.Me.Roles = false, false, nil
 	return f
 }
 

@@ -110,12 +110,12 @@ func states(t *testing.T) []state {
 			f.meetings.Running = nil
 			f.meetings.Coming[0].Invitation = i
 			f.meeting.Phase, f.meeting.PhaseKey, f.meeting.Presenting, f.meeting.Current = meeting.Published, "meetings.published", agenda.PresentingView{}, ""
-			f.meeting.IsChair, f.meeting.IsSecretary, f.meeting.Me.Functions, f.meeting.Invitation = false, false, nil, i
+			f.meeting.IsChair, f.meeting.IsSecretary, f.meeting.Me.Roles, f.meeting.Invitation = false, false, nil, i
 			return f
 		}
 	}
 	informed := func() *fake {
-		f := invited(agenda.Invitation{Asks: true, Answer: meeting.Answer{Reply: meeting.Coming}})()
+		f := invited(agenda.Invitation{Asks: true, Answer: meeting.RSVP{Reply: meeting.Coming}})()
 		f.toRead = errandsNow()
 		f.meetings.Coming[0].Today = true
 		f.meeting.Items[0].Documents[0].ReadPage, f.meeting.Items[0].Documents[0].ReadVersion = 12, 0
@@ -123,7 +123,7 @@ func states(t *testing.T) []state {
 		f.meeting.Items[2].New, f.meeting.Items[2].Late = true, true
 		return f
 	}
-	unsaid, gone := agenda.Invitation{Asks: true, Reminded: true}, agenda.Invitation{Asks: true, Answer: meeting.Answer{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác"}}
+	unsaid, gone := agenda.Invitation{Asks: true, Reminded: true}, agenda.Invitation{Asks: true, Answer: meeting.RSVP{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác"}}
 	return append(seatStates(), []state{
 		{"join-vi", rooms, vi(1), tablet, nil},
 		{"join-en-phone", rooms, en(theme.Light), phone, nil},

@@ -66,7 +66,7 @@ func (v *taskPage) draw() fyne.CanvasObject {
 	}
 	asks := v.asks()
 	asks = append(asks, v.takeOver(len(asks) == 0)...)
-	objects = append(objects, paragraphs(r.What, widget.StyleLead))
+	objects = append(objects, paragraphs(r.Description, widget.StyleLead))
 	objects = append(append(objects, asks...), v.facts())
 	buttons, foot := v.buttons(len(asks) == 0), fyne.CanvasObject(nil)
 	if buttons != nil && v.shell.narrow() { // below they would leave the words no room
@@ -101,10 +101,10 @@ func (v *taskPage) facts() fyne.CanvasObject {
 	}
 	if r.Due != "" {
 		add("task.due_label", dueText(r.Due))
-	} else if !r.IsOver() {
+	} else if !r.IsFinished() {
 		add("task.due_label", words.T("task.no_due"))
 	}
-	add("task.lead", partyText(r.Lead))
+	add("task.lead", partyText(r.Assignee))
 	helpers := ""
 	for i, p := range r.Helpers {
 		if i > 0 {
@@ -113,9 +113,9 @@ func (v *taskPage) facts() fyne.CanvasObject {
 		helpers += partyText(p)
 	}
 	add("task.helpers", helpers)
-	add("task.giver", partyText(r.Giver))
+	add("task.giver", partyText(r.Assigner))
 	add("task.paper", v.seen.Origin.Paper)
-	if r.Decides && r.Rules != nil && !r.IsOver() {
+	if r.Decides && r.Rules != nil && !r.IsFinished() {
 		add("task.remind", remindingOf(r.Rules))
 	}
 	return widget.NewPanel(widget.Column(theme.Gap, lines...))
@@ -124,7 +124,7 @@ func (v *taskPage) facts() fyne.CanvasObject {
 // partyText is somebody with his function. Who has left the room is still named.
 func partyText(p task.Party) string {
 	left := ""
-	if !p.Left.IsZero() {
+	if !p.RemovedAt.IsZero() {
 		left = words.T("task.left")
 	}
 	return dotted(p.Name, p.Position, p.Unit, left)
@@ -145,25 +145,25 @@ var pastLook = map[string]struct {
 	icon icons.Name
 	word string
 }{
-	task.Given{}.Kind():         {icons.Send, "task.did.given"},
-	task.PartGiven{}.Kind():     {icons.Users, "task.did.part_given"},
-	task.TaskAccepted{}.Kind():  {icons.Check, "task.did.accepted"},
-	task.Reported{}.Kind():      {icons.FileText, "task.did.reported"},
-	task.Asked{}.Kind():         {icons.Info, "task.did.asked"},
-	task.Answered{}.Kind():      {icons.Info, "task.did.answered"},
-	task.TimeAsked{}.Kind():     {icons.Clock, "task.did.time_asked"},
-	task.DueSet{}.Kind():        {icons.Clock, "task.did.due_set"},
-	task.PassAsked{}.Kind():     {icons.Users, "task.did.pass_asked"},
-	task.PassedOn{}.Kind():      {icons.Users, "task.did.passed_on"},
-	task.Declined{}.Kind():      {icons.X, "task.did.declined"},
-	task.TaskHandedIn{}.Kind():  {icons.Send, "task.did.handed_in"},
-	task.TaskConfirmed{}.Kind(): {icons.Check, "task.did.confirmed"},
-	task.Returned{}.Kind():      {icons.Undo2, "task.did.returned"},
-	task.TaskWithdrawn{}.Kind(): {icons.X, "task.did.withdrawn"},
-	task.Amended{}.Kind():       {icons.Pencil, "task.did.amended"},
-	task.RulesSet{}.Kind():      {icons.Bell, "task.did.rules_set"},
-	task.TakenOver{}.Kind():     {icons.Users, "task.did.taken_over"},
-	task.PersonLeft{}.Kind():    {icons.LogOut, "task.did.person_left"},
+	task.Assigned{}.Kind():           {icons.Send, "task.did.given"},
+	task.SubtaskAssigned{}.Kind():    {icons.Users, "task.did.part_given"},
+	task.TaskAccepted{}.Kind():       {icons.Check, "task.did.accepted"},
+	task.Reported{}.Kind():           {icons.FileText, "task.did.reported"},
+	task.Asked{}.Kind():              {icons.Info, "task.did.asked"},
+	task.Answered{}.Kind():           {icons.Info, "task.did.answered"},
+	task.ExtensionRequested{}.Kind(): {icons.Clock, "task.did.time_asked"},
+	task.DueSet{}.Kind():             {icons.Clock, "task.did.due_set"},
+	task.ReassignRequested{}.Kind():  {icons.Users, "task.did.pass_asked"},
+	task.Reassigned{}.Kind():         {icons.Users, "task.did.passed_on"},
+	task.Declined{}.Kind():           {icons.X, "task.did.declined"},
+	task.TaskSubmitted{}.Kind():      {icons.Send, "task.did.handed_in"},
+	task.TaskConfirmed{}.Kind():      {icons.Check, "task.did.confirmed"},
+	task.Returned{}.Kind():           {icons.Undo2, "task.did.returned"},
+	task.TaskWithdrawn{}.Kind():      {icons.X, "task.did.withdrawn"},
+	task.Amended{}.Kind():            {icons.Pencil, "task.did.amended"},
+	task.RemindersSet{}.Kind():       {icons.Bell, "task.did.rules_set"},
+	task.TakenOver{}.Kind():          {icons.Users, "task.did.taken_over"},
+	task.PersonRemoved{}.Kind():      {icons.LogOut, "task.did.person_left"},
 }
 
 // past is one step: who, what, when, and his words.
@@ -178,7 +178,7 @@ func (v *taskPage) past(p assigning.Past) fyne.CanvasObject {
 	}
 	lines := []fyne.CanvasObject{widget.NewText(dotted(words.T(look.word), who), widget.StyleStrong), widget.NewText(moment(p.At), widget.StyleSecondary)}
 	about := p.To.Name
-	if p.Kind == (task.TimeAsked{}).Kind() || p.Kind == (task.DueSet{}).Kind() {
+	if p.Kind == (task.ExtensionRequested{}).Kind() || p.Kind == (task.DueSet{}).Kind() {
 		about = words.T("task.no_due")
 		if p.Due != "" {
 			about = words.T("task.due", dueText(p.Due))

@@ -48,10 +48,10 @@ func (v *taskAmend) draw() fyne.CanvasObject {
 		return text
 	})
 	if v.text != before {
-		v.written.Offer(v.task.What)
+		v.written.Offer(v.task.Description)
 	}
 	pick := func(then func(device.PersonRow)) { v.shell.pickPerson("task.helpers", then) }
-	helpers := helperButtons(v.helpers, v.task.Lead.Person, v.called, pick, func(to []meeting.PersonID) {
+	helpers := helperButtons(v.helpers, v.task.Assignee.Person, v.called, pick, func(to []meeting.PersonID) {
 		v.helpers = to
 		v.shell.redraw()
 	})

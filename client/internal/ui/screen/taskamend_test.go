@@ -16,7 +16,7 @@ func (f *fake) AmendTask(id task.ID, what string, helpers []meeting.PersonID) st
 	return f.wish("amend %s: %s, %s", id, what, helpers)
 }
 
-func (f *fake) RemindOfTask(id task.ID, rules *task.Rules) string {
+func (f *fake) RemindOfTask(id task.ID, rules *task.ReminderRules) string {
 	code := f.wish("remind of %s", id)
 	for i := range f.board.Given {
 		if f.board.Given[i].ID == id && code == "" {
@@ -111,15 +111,15 @@ func TestRemindersAreChosen(t *testing.T) {
 // What stands under each choice is what happens by it.
 func TestWhatIsSaidOfReminders(t *testing.T) {
 	due := time.Date(2026, 10, 16, 8, 0, 0, 0, workday.Zone) // a Friday
-	x := task.Task{ID: "t", Due: due.Format(time.DateOnly), State: task.Accepted, Given: due.AddDate(0, -1, 0), Giver: me, Lead: ha}
-	mornings := task.NewMornings(workday.Calendar{}, 7*time.Hour, due)
+	x := task.Task{ID: "t", Due: due.Format(time.DateOnly), State: task.Accepted, AssignedAt: due.AddDate(0, -1, 0), Assigner: me, Assignee: ha}
+	mornings := task.NewSchedule(workday.Calendar{}, 7*time.Hour, due)
 	for _, r := range remindings {
 		x.Rules = r.rules
 		told := "" // on each day from two weeks before to five days after
 		for day := -14; day <= 5; day++ {
 			now := due.AddDate(0, 0, day)
 			said := "."
-			for _, one := range task.Reminders(x, task.Usual, mornings, now.AddDate(0, 0, -1), now) {
+			for _, one := range task.Reminders(x, task.DefaultReminderRules, mornings, now.AddDate(0, 0, -1), now) {
 				if one.To == ha.Person {
 					said = "x"
 				}

@@ -15,7 +15,7 @@ import (
 func (s *Shell) givenCard(given []assigning.Row) fyne.CanvasObject {
 	open, late := 0, 0
 	for _, r := range given {
-		if !r.IsOver() {
+		if !r.IsFinished() {
 			open++
 		}
 		if r.Late {

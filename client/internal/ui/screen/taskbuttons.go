@@ -38,7 +38,7 @@ func taskFoot(buttons fyne.CanvasObject) fyne.CanvasObject {
 // asks are what waits for this person's word as the giver, each with the answers to it.
 func (v *taskPage) asks() (out []fyne.CanvasObject) {
 	r, act := v.seen.Row, v.shell.act
-	if !r.Decides || r.IsOver() {
+	if !r.Decides || r.IsFinished() {
 		return nil
 	}
 	var files []task.File
@@ -53,7 +53,7 @@ func (v *taskPage) asks() (out []fyne.CanvasObject) {
 		lines = append(lines, taskButtons(len(out) == 0, ways...))
 		out = append(out, widget.NewPanel(widget.Column(theme.Gap, lines...)).Colored(theme.Card, theme.Accent))
 	}
-	if r.State == task.HandedIn {
+	if r.State == task.Submitted {
 		files = r.Result.Files
 		panel(words.T("task.judge", v.called(r.Result.By)), r.Result.Text,
 			taskWay{"task.confirm", icons.Check, func() { v.done(act.ConfirmTask(r)) }},
@@ -69,18 +69,18 @@ func (v *taskPage) asks() (out []fyne.CanvasObject) {
 		switch who := v.called(w.By); w.kind {
 		case task.Asked{}.Kind():
 			panel(words.T(w.said, who), w.Text, taskWay{"task.answer", icons.Pencil, v.form(answerStep)})
-		case task.TimeAsked{}.Kind():
+		case task.ExtensionRequested{}.Kind():
 			until := words.T("task.no_due")
 			if w.Due != "" {
 				until = dueText(w.Due)
 			}
 			panel(words.T(w.said, who, until), w.Text, taskWay{"task.grant", icons.Check, func() { v.done(act.SetTaskDue(v.id, w.Due, "")) }}, no(w))
-		case task.PassAsked{}.Kind():
+		case task.ReassignRequested{}.Kind():
 			panel(words.T(w.said, who, dotted(w.To.Name, w.To.Position)), w.Text, taskWay{"task.grant", icons.Check, func() { v.done(act.PassTaskOn(v.id, w.To.Person, "")) }}, no(w))
 		}
 	}
-	if !r.Lead.Left.IsZero() && !r.Leads {
-		panel(words.T("task.leaderless", r.Lead.Name), "", taskWay{"task.do.change_lead", icons.Users, v.form(passStep)})
+	if !r.Assignee.RemovedAt.IsZero() && !r.Leads {
+		panel(words.T("task.leaderless", r.Assignee.Name), "", taskWay{"task.do.change_lead", icons.Users, v.form(passStep)})
 	}
 	return out
 }
@@ -123,17 +123,17 @@ func (v *taskPage) ways() (ways, more []taskWay) {
 	switch {
 	case r.State == task.Confirmed && r.Decides:
 		return nil, []taskWay{{"task.return", icons.Undo2, v.form(returnStep)}}
-	case r.IsOver():
+	case r.IsFinished():
 		return nil, nil
 	case r.Leads && r.Decides: // nobody else has a word in it
 		return []taskWay{confirm, report}, judge
 	case r.Leads && r.State == task.Open:
 		return []taskWay{{"task.do.accept", icons.Check, func() { v.done(act.AcceptTask(v.id)) }}, ask}, wish
-	case r.Leads && r.State == task.HandedIn:
+	case r.Leads && r.State == task.Submitted:
 		return []taskWay{report}, nil
 	case r.Leads:
 		return []taskWay{{"task.do.hand_in", icons.Check, v.form(handInStep)}, report}, append(wish, ask)
-	case r.Decides && r.State == task.HandedIn:
+	case r.Decides && r.State == task.Submitted:
 		return nil, judge
 	case r.Decides:
 		return []taskWay{{"task.do.tell", icons.Pencil, v.form(answerStep)}}, append([]taskWay{confirm}, judge...)

@@ -25,7 +25,7 @@ type taskFigures struct {
 	scroll *widget.Scroll
 	status agenda.Status
 	list   *pane.Part
-	all    []task.Figures
+	all    []task.Stats
 	known  bool
 	code   string // why they are not known
 	months bool   // by month, not by unit
@@ -43,7 +43,7 @@ func newTaskFigures(s *Shell) *taskFigures {
 
 func (v *taskFigures) load() {
 	v.code = ""
-	v.shell.act.TaskFigures(session.TaskLook{Over: true}, func(all []task.Figures, code string) {
+	v.shell.act.TaskFigures(session.TaskLook{Over: true}, func(all []task.Stats, code string) {
 		mainthread.Do(func() {
 			v.all, v.code, v.known = all, code, code == ""
 			v.shell.Update()
@@ -110,7 +110,7 @@ func (v *taskFigures) years() []string {
 	return out[:min(len(out), mostYears)]
 }
 
-func yearOf(f task.Figures) string { return f.Month[:min(4, len(f.Month))] }
+func yearOf(f task.Stats) string { return f.Month[:min(4, len(f.Month))] }
 
 func (v *taskFigures) follow() {
 	if v.list.Show([]any{v.months, v.year}, v.bars) {
@@ -120,7 +120,7 @@ func (v *taskFigures) follow() {
 
 // bars has all together first, then each unit, with most that is overdue before others, or each month, the last one first.
 func (v *taskFigures) bars() fyne.CanvasObject {
-	by, whole := map[string]task.Figures{}, task.Figures{}
+	by, whole := map[string]task.Stats{}, task.Stats{}
 	for _, f := range v.all {
 		if v.year != "" && yearOf(f) != v.year {
 			continue
@@ -133,7 +133,7 @@ func (v *taskFigures) bars() fyne.CanvasObject {
 		sum.Unit, sum.Month = f.Unit, f.Month
 		by[key], whole = sum, plus(whole, f)
 	}
-	rows := slices.SortedFunc(maps.Values(by), func(a, b task.Figures) int {
+	rows := slices.SortedFunc(maps.Values(by), func(a, b task.Stats) int {
 		if v.months {
 			return cmp.Compare(b.Month, a.Month)
 		}
@@ -162,14 +162,14 @@ func monthText(month string) string {
 	return words.T("finding.month", month[5:]+"/"+month[:4])
 }
 
-func plus(a, b task.Figures) task.Figures {
-	return task.Figures{InTime: a.InTime + b.InTime, Late: a.Late + b.Late, Open: a.Open + b.Open, Overdue: a.Overdue + b.Overdue}
+func plus(a, b task.Stats) task.Stats {
+	return task.Stats{InTime: a.InTime + b.InTime, Late: a.Late + b.Late, Open: a.Open + b.Open, Overdue: a.Overdue + b.Overdue}
 }
 
-func countOf(f task.Figures) int { return f.InTime + f.Late + f.Open + f.Overdue }
+func countOf(f task.Stats) int { return f.InTime + f.Late + f.Open + f.Overdue }
 
 // figuresRow is a name with its bar, and below it each figure with its word. The bar's whole width stands for a count.
-func figuresRow(name string, style widget.Style, f task.Figures, width int) fyne.CanvasObject {
+func figuresRow(name string, style widget.Style, f task.Stats, width int) fyne.CanvasObject {
 	parts := []struct {
 		widget.Share
 		word string

@@ -16,6 +16,6 @@ func (v *taskPage) takeOver(first bool) []fyne.CanvasObject {
 		return nil
 	}
 	way := taskWay{"task.do.take_over", icons.UserCheck, func() { v.done(v.shell.act.TakeOverTask(v.id)) }}
-	return []fyne.CanvasObject{widget.NewPanel(widget.Column(theme.Gap, widget.NewText(words.T("task.giverless", r.Giver.Name), widget.StyleStrong),
+	return []fyne.CanvasObject{widget.NewPanel(widget.Column(theme.Gap, widget.NewText(words.T("task.giverless", r.Assigner.Name), widget.StyleStrong),
 		taskButtons(first, way))).Colored(theme.Card, theme.Accent)}
 }

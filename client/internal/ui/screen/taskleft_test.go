@@ -16,9 +16,9 @@ func (f *fake) TakeOverTask(id task.ID) string { return f.wish("take over %s", i
 func leftBehind() *fake {
 	f := busy()
 	gone := khoi
-	gone.Left = monday
-	f.board.Given = append([]assigning.Row{{TakesOver: true, Waits: true, Decides: true, Days: 9, Task: task.Task{ID: "left", What: "Rà soát quy hoạch sử dụng đất của các xã sau sắp xếp", Due: "2026-12-04",
-		Giver: gone, Clerk: hoa.ID, Lead: ha, State: task.Accepted, Given: monday.AddDate(0, 0, -9), Moved: monday}}}, f.board.Given...)
+	gone.RemovedAt = monday
+	f.board.Given = append([]assigning.Row{{TakesOver: true, Waits: true, Decides: true, Days: 9, Task: task.Task{ID: "left", Description: "Rà soát quy hoạch sử dụng đất của các xã sau sắp xếp", Due: "2026-12-04",
+		Assigner: gone, Clerk: hoa.ID, Assignee: ha, State: task.Accepted, AssignedAt: monday.AddDate(0, 0, -9), UpdatedAt: monday}}}, f.board.Given...)
 	f.past = f.past[3:]
 	return f
 }

@@ -15,7 +15,7 @@ import (
 // TaskOfficeActions are what only the server can tell of tasks: those of many people at once. done is called on any goroutine.
 type TaskOfficeActions interface {
 	// TaskFigures count tasks by unit and month.
-	TaskFigures(look session.TaskLook, done func(all []task.Figures, code string))
+	TaskFigures(look session.TaskLook, done func(all []task.Stats, code string))
 	// TaskCalendar is where a calendar program finds one's last days, "" for nowhere; renewed, it is another address.
 	TaskCalendar(renew bool, done func(address, code string))
 	DropTaskCalendar(done func(code string))

@@ -23,7 +23,7 @@ func (f *fake) TaskPaper(form string, look session.TaskLook, done func([]byte, s
 }
 
 // someFigures are those of two years.
-var someFigures = []task.Figures{
+var someFigures = []task.Stats{
 	{Unit: "", Month: "2026-11", Open: 1},
 	{Unit: "Sở Nông nghiệp và Môi trường", Month: "2025-12", InTime: 9, Late: 1},
 	{Unit: "Sở Nông nghiệp và Môi trường", Month: "2026-10", InTime: 12, Late: 3, Open: 4},
@@ -32,7 +32,7 @@ var someFigures = []task.Figures{
 	{Unit: "Sở Xây dựng", Month: "2026-11", InTime: 2, Late: 4, Open: 3, Overdue: 5},
 }
 
-func (f *fake) TaskFigures(_ session.TaskLook, done func([]task.Figures, string)) {
+func (f *fake) TaskFigures(_ session.TaskLook, done func([]task.Stats, string)) {
 	if f.code != "" {
 		done(nil, f.code)
 		return

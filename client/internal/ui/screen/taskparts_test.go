@@ -13,7 +13,7 @@ import (
 )
 
 func (f *fake) TaskParts(id task.ID) []assigning.Row {
-	return slices.DeleteFunc(slices.Concat(f.board.Mine, f.board.Given), func(r assigning.Row) bool { return r.Whole != id })
+	return slices.DeleteFunc(slices.Concat(f.board.Mine, f.board.Given), func(r assigning.Row) bool { return r.Parent != id })
 }
 
 // GivingPart leaves out the chairman, who gave it, and herself.
@@ -33,7 +33,7 @@ func divided() *fake {
 	going := &f.board.Mine[3]
 	going.Divides = true
 	part := func(id, what, due string, lead task.Party, state task.State) assigning.Row {
-		return assigning.Row{Decides: true, Days: 12, Task: task.Task{ID: task.ID(id), What: what, Due: due, Giver: me, Lead: lead, State: state, Whole: going.ID, Given: monday, Moved: monday}}
+		return assigning.Row{Decides: true, Days: 12, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: me, Assignee: lead, State: state, Parent: going.ID, AssignedAt: monday, UpdatedAt: monday}}
 	}
 	nam := task.Party{Person: "nam", Name: "Nguyễn Hoài Nam", Position: "Chánh Văn phòng"}
 	late := part("p2", "Lập dự toán kinh phí chuyển đổi số", "2026-11-19", ha, task.Accepted)

@@ -107,7 +107,7 @@ func (v *personPick) draw() fyne.CanvasObject {
 }
 
 func (v *personPick) found() []device.PersonRow {
-	return text.Named(v.seen.People, v.find.Text(), func(p device.PersonRow) string { return p.Name + " " + p.Position + " " + p.Unit })
+	return text.FilterByName(v.seen.People, v.find.Text(), func(p device.PersonRow) string { return p.Name + " " + p.Position + " " + p.Unit })
 }
 
 func (v *personPick) fill() {

@@ -13,20 +13,20 @@ import (
 type reminding struct {
 	word  string // key
 	icon  icons.Name
-	rules *task.Rules
+	rules *task.ReminderRules
 }
 
 // remindings are those to choose from: the room's own first.
 var remindings = []reminding{
 	{"task.remind.usual", icons.Bell, nil},
-	{"task.remind.often", icons.Bell, &task.Rules{Before: []int{10, 5, 3, 2, 1, 0}, Late: 1, Escalate: 1, Wait: 1, Again: 1}},
-	{"task.remind.last", icons.Bell, &task.Rules{Before: []int{0}, Late: 1, Escalate: task.Usual.Escalate, Wait: task.Usual.Wait}},
-	{"task.remind.never", icons.X, &task.Rules{}},
+	{"task.remind.often", icons.Bell, &task.ReminderRules{Before: []int{10, 5, 3, 2, 1, 0}, Late: 1, Escalate: 1, Wait: 1, Again: 1}},
+	{"task.remind.last", icons.Bell, &task.ReminderRules{Before: []int{0}, Late: 1, Escalate: task.DefaultReminderRules.Escalate, Wait: task.DefaultReminderRules.Wait}},
+	{"task.remind.never", icons.X, &task.ReminderRules{}},
 }
 
 // help says when that is.
 func (r reminding) help() string {
-	switch before := task.Usual.Before; {
+	switch before := task.DefaultReminderRules.Before; {
 	case r.rules == nil:
 		return words.T("task.remind.usual_help", words.Number(before[0]), words.Number(before[1]))
 	case len(r.rules.Before) > 1:
@@ -38,7 +38,7 @@ func (r reminding) help() string {
 }
 
 // remindingOf is how people are reminded by these rules, "" where they are like none of those to choose from.
-func remindingOf(rules *task.Rules) string {
+func remindingOf(rules *task.ReminderRules) string {
 	for _, r := range remindings {
 		if r.rules.Equal(rules) {
 			return words.T(r.word)

@@ -66,7 +66,7 @@ type TaskActions interface {
 	TakeOverTask(id task.ID) (code string)
 	AmendTask(id task.ID, what string, helpers []meeting.PersonID) (code string)
 	// RemindOfTask says when people are reminded; nil: as the room does.
-	RemindOfTask(id task.ID, rules *task.Rules) (code string)
+	RemindOfTask(id task.ID, rules *task.ReminderRules) (code string)
 }
 
 // soonDays are so many working days before its last one that a task is due soon.
@@ -165,11 +165,11 @@ func (v *tasks) groups() []fyne.CanvasObject {
 		case r.Waits:
 			waiting = append(waiting, r)
 		case r.Decides && !r.Leads: // the others that he gave have a place of their own
-		case r.IsOver():
+		case r.IsFinished():
 			over = append(over, r)
 		case r.Late:
 			late = append(late, r)
-		case r.Due != "" && r.Days <= soonDays && r.State != task.HandedIn:
+		case r.Due != "" && r.Days <= soonDays && r.State != task.Submitted:
 			soon = append(soon, r)
 		default:
 			going = append(going, r)
@@ -207,15 +207,15 @@ const longestTask = 140
 
 // taskTitle is the beginning of what is to be done.
 func taskTitle(t task.Task) string {
-	first, _, _ := strings.Cut(t.What, "\n")
+	first, _, _ := strings.Cut(t.Description, "\n")
 	return ellipsis(first, longestTask)
 }
 
 // taskCard is a task in a list: what, who, by when, and what it waits for.
 func (s *Shell) taskCard(r assigning.Row) fyne.CanvasObject {
-	who := words.T("task.from", r.Giver.Name)
+	who := words.T("task.from", r.Assigner.Name)
 	if r.Decides && !r.Leads {
-		who = words.T("task.by", r.Lead.Name)
+		who = words.T("task.by", r.Assignee.Name)
 	}
 	data := widget.CardData{Mark: taskMark(r), Title: taskTitle(r.Task), Subtitle: dotted(who, dueWords(r)), Chips: taskChips(r), Chevron: true}
 	return widget.NewCard(data, func() { s.openTask(r.ID) })
@@ -229,7 +229,7 @@ func taskMark(r assigning.Row) widget.Mark {
 		return widget.Mark{Icon: icons.X}
 	case r.Late:
 		return widget.Mark{Icon: icons.TriangleAlert}
-	case r.State == task.HandedIn:
+	case r.State == task.Submitted:
 		return widget.Mark{Icon: icons.Send}
 	}
 	return widget.Mark{Icon: icons.Clock}
@@ -237,7 +237,7 @@ func taskMark(r assigning.Row) widget.Mark {
 
 // dueWords say a task's last day, "" where there is none or it does not matter any more.
 func dueWords(r assigning.Row) string {
-	if r.Due == "" || r.IsOver() {
+	if r.Due == "" || r.IsFinished() {
 		return ""
 	}
 	return words.T("task.due", dueText(r.Due))
@@ -260,7 +260,7 @@ func taskChips(r assigning.Row) []*widget.Chip {
 		add(words.T("task.confirmed"), widget.ChipLive, icons.Check)
 	case r.State == task.Withdrawn:
 		add(words.T("task.withdrawn"), widget.ChipNeutral, icons.X)
-	case r.State == task.HandedIn:
+	case r.State == task.Submitted:
 		add(words.T("task.handed_in"), widget.ChipAccent, icons.Send)
 	case r.State == task.Open && r.Leads:
 		add(words.T("task.open"), widget.ChipAccent, icons.Bell)
@@ -270,7 +270,7 @@ func taskChips(r assigning.Row) []*widget.Chip {
 	switch {
 	case r.Late:
 		add(words.N("task.days_late", r.Days), widget.ChipNotice, icons.TriangleAlert)
-	case r.Due == "" || r.IsOver() || r.State == task.HandedIn:
+	case r.Due == "" || r.IsFinished() || r.State == task.Submitted:
 	case r.Days == 0:
 		add(words.T("task.today"), widget.ChipNotice, icons.Clock)
 	case r.Days <= soonDays:
@@ -287,7 +287,7 @@ func taskChips(r assigning.Row) []*widget.Chip {
 
 // taskWish is something that waits for the giver's word.
 type taskWish struct {
-	task.Wish
+	task.Request
 	kind        string // of the step
 	short, said string // keys: for a chip, and for the sentence
 	icon        icons.Name
@@ -296,8 +296,8 @@ type taskWish struct {
 func wishesOf(r assigning.Row) (out []taskWish) {
 	for _, w := range []taskWish{
 		{r.Question, task.Asked{}.Kind(), "task.has_question", "task.asked", icons.Info},
-		{r.MoreTime, task.TimeAsked{}.Kind(), "task.wants_time", "task.time_asked", icons.Clock},
-		{r.Pass, task.PassAsked{}.Kind(), "task.wants_pass", "task.pass_asked", icons.Users},
+		{r.Extension, task.ExtensionRequested{}.Kind(), "task.wants_time", "task.time_asked", icons.Clock},
+		{r.Reassignment, task.ReassignRequested{}.Kind(), "task.wants_pass", "task.pass_asked", icons.Users},
 	} {
 		if !w.IsZero() {
 			out = append(out, w)

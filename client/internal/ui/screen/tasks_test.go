@@ -156,18 +156,18 @@ var (
 func busy() *fake {
 	f := inside()
 	mine := func(id, what, due string, state task.State, days int, late bool) assigning.Row {
-		return assigning.Row{Leads: true, Late: late, Days: days, Task: task.Task{ID: task.ID(id), What: what, Due: due, Giver: khoi, Lead: me, State: state, Given: monday.AddDate(0, 0, -20), Moved: monday}}
+		return assigning.Row{Leads: true, Late: late, Days: days, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: khoi, Assignee: me, State: state, AssignedAt: monday.AddDate(0, 0, -20), UpdatedAt: monday}}
 	}
 	fresh := mine("new", "Chủ trì rà soát phương án sắp xếp, xử lý trụ sở dôi dư sau khi sắp xếp đơn vị hành chính, báo cáo Ủy ban nhân dân tỉnh", "2026-12-11", task.Open, 14, false)
 	fresh.Waits, fresh.New = true, true
 	given := func(id, what, due string, state task.State) assigning.Row {
-		return assigning.Row{Decides: true, Task: task.Task{ID: task.ID(id), What: what, Due: due, Giver: me, Lead: ha, State: state, Given: monday.AddDate(0, 0, -9), Moved: monday}}
+		return assigning.Row{Decides: true, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: me, Assignee: ha, State: state, AssignedAt: monday.AddDate(0, 0, -9), UpdatedAt: monday}}
 	}
-	judge := given("judge", "Hoàn thiện dự toán ngân sách năm 2027 theo ý kiến tại phiên họp", "2026-11-24", task.HandedIn)
-	judge.Waits, judge.Result = true, task.Step{Files: []task.File{{Hash: "h", Name: "Tờ trình 131.pdf", Pages: 27}}, ID: "h1", Kind: task.TaskHandedIn{}.Kind(), By: "ha", At: monday, Text: "Đã tiếp thu đủ ý kiến của các thành viên, trình tại Tờ trình số 131/TTr-STC."}
+	judge := given("judge", "Hoàn thiện dự toán ngân sách năm 2027 theo ý kiến tại phiên họp", "2026-11-24", task.Submitted)
+	judge.Waits, judge.Result = true, task.Step{Files: []task.File{{Hash: "h", Name: "Tờ trình 131.pdf", Pages: 27}}, ID: "h1", Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: monday, Text: "Đã tiếp thu đủ ý kiến của các thành viên, trình tại Tờ trình số 131/TTr-STC."}
 	asks := given("asks", "Báo cáo tình hình giải ngân vốn đầu tư công của các xã, phường", "2026-11-27", task.Accepted)
 	asks.Waits, asks.Days = true, 4
-	asks.MoreTime = task.Wish{ID: "w1", By: "ha", At: monday, Due: "2026-12-04", Text: "Còn 12 xã chưa gửi số liệu."}
+	asks.Extension = task.Request{ID: "w1", By: "ha", At: monday, Due: "2026-12-04", Text: "Còn 12 xã chưa gửi số liệu."}
 	theirs := given("theirs", "Lập danh mục dự án trọng điểm", "2026-12-18", task.Accepted)
 	theirs.Days = 19
 	f.board = assigning.Board{Known: true, Waiting: 3, Late: 1, New: 1,
@@ -179,9 +179,9 @@ func busy() *fake {
 		Given: []assigning.Row{judge, asks, theirs}}
 	f.past = []assigning.Past{
 		{Step: task.Step{Kind: task.Reported{}.Kind(), By: hoa.ID, At: monday, Text: "Đã họp với các sở, đang tổng hợp ý kiến."}, By: hoa.Name},
-		{Step: task.Step{Kind: task.TaskHandedIn{}.Kind(), By: "ha", At: monday.Add(-time.Hour), Text: "Đã tiếp thu đủ ý kiến của các thành viên."}, By: ha.Name},
+		{Step: task.Step{Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: monday.Add(-time.Hour), Text: "Đã tiếp thu đủ ý kiến của các thành viên."}, By: ha.Name},
 		{Step: task.Step{Kind: task.TaskAccepted{}.Kind(), By: hoa.ID, At: monday.AddDate(0, 0, -2)}, By: hoa.Name},
-		{Step: task.Step{Kind: task.Given{}.Kind(), By: "lan", For: "khoi", At: monday.AddDate(0, 0, -3), To: me}, By: "Đỗ Thị Lan", For: khoi.Name}}
+		{Step: task.Step{Kind: task.Assigned{}.Kind(), By: "lan", For: "khoi", At: monday.AddDate(0, 0, -3), To: me}, By: "Đỗ Thị Lan", For: khoi.Name}}
 	f.from = assigning.Origin{Title: "Phiên họp thường kỳ tháng 11 năm 2026", Meeting: "m", Item: "i2"}
 	return f
 }

@@ -162,7 +162,7 @@ func BenchmarkThumbs(b *testing.B) {
 func TestPlacesInTheReader(t *testing.T) {
 	f := inside()
 	f.reader.CanGoBack, f.reader.CanGoForward = true, true
-	f.marks = []reading.Bookmark{{Spot: agenda.Spot{Item: "i1", Place: meeting.Place{Document: "d7", Version: 2, Page: 9}}, Number: "1", Title: "Báo cáo"}}
+	f.marks = []reading.Bookmark{{Spot: agenda.Spot{Item: "i1", Place: meeting.PageRef{Document: "d7", Version: 2, Page: 9}}, Number: "1", Title: "Báo cáo"}}
 	s := newStand(t, f, vi(1), tablet)
 	s.push(newAgenda(s.Shell, "m"))
 	f.last = 12

@@ -24,7 +24,7 @@ func TestTheWallFollowsThePresentersPlace(t *testing.T) {
 	}
 	place := func(page int, top, height float64) widget.PagePart {
 		f.projector.Page, f.projector.Spot.Place.Page = page, page
-		f.projector.Part = &session.Part{Place: meeting.Place{Document: f.projector.Spot.Place.Document, Page: page}, Top: top, Height: height}
+		f.projector.Part = &session.Part{Place: meeting.PageRef{Document: f.projector.Spot.Place.Document, Page: page}, Top: top, Height: height}
 		s.Update()
 		return p.page.VisiblePart()
 	}

@@ -14,11 +14,11 @@ import (
 func TestOfflineSaysThatItWaits(t *testing.T) {
 	d := &fake{views: []voting.BallotView{open()}}
 	b, canvas := showBallot(t, d, light, tablet)
-	become(voted(voting.BallotWaiting, poll.Live))(b)
+	become(voted(voting.BallotWaiting, poll.NamedLive))(b)
 	if !says(canvas, words.T("vote.waiting")) {
 		t.Error("not told that it waits")
 	}
-	become(with(voted(voting.BallotLate, poll.Live), func(v *voting.BallotView) { v.State = meeting.Polled }))(b)
+	become(with(voted(voting.BallotLate, poll.NamedLive), func(v *voting.BallotView) { v.State = meeting.PollClosed }))(b)
 	if !says(canvas, words.T("vote.late")) {
 		t.Error("not told that it came too late")
 	}
@@ -38,7 +38,7 @@ func TestFiveHundredOptionsAndALongQuestion(t *testing.T) {
 	v := election()
 	v.Choices = nil
 	for i := range 500 {
-		v.Choices = append(v.Choices, voting.Choice{Word: poll.Said(fmt.Sprint("Phương án ", i))})
+		v.Choices = append(v.Choices, voting.Choice{Word: poll.Literal(fmt.Sprint("Phương án ", i))})
 	}
 	v.Question = strings.Repeat("Thông qua nội dung. ", 500)
 	d := &fake{views: []voting.BallotView{v}}

@@ -29,7 +29,7 @@ func say(p poll.Phrase) string {
 	if p.Empty() {
 		return ""
 	}
-	return p.Say(words.T)
+	return p.Render(words.T)
 }
 
 func toneOf(s poll.Side) widget.Tone {
@@ -136,13 +136,13 @@ func (b *Ballot) choosePage() *page {
 	objects = append(objects, b.failure()...)
 	var foot fyne.CanvasObject
 	switch b.view.Method {
-	case poll.Some:
+	case poll.ChooseMany:
 		objects = append(objects, b.someOf()...)
 		foot = widget.Flow(16, b.count, b.goOn)
 	case poll.Grade:
 		objects = append(objects, b.grades()...)
 		foot = widget.Flow(16, b.count, b.goOn)
-	case poll.Approve, poll.One:
+	case poll.Approve, poll.ChooseOne:
 		objects = append(objects, b.oneOf())
 	}
 	objects = append(objects, facts...)
@@ -171,7 +171,7 @@ func (b *Ballot) oneOf() fyne.CanvasObject {
 	buttons := make([]fyne.CanvasObject, len(v.Choices))
 	for i, c := range v.Choices {
 		button := widget.NewBallotButton(toneOf(c.Side), say(c.Word), func() { b.choose([]int{i}) })
-		if long && v.Method == poll.One {
+		if long && v.Method == poll.ChooseOne {
 			button.InRow(c.Position)
 		} else if b.narrowerThan(600) || b.low() {
 			button.Beside()
@@ -334,7 +334,7 @@ func (b *Ballot) wantsRemark() bool {
 	if v.Mode == poll.Secret || len(b.marks) == 0 {
 		return false
 	}
-	one := (v.Method == poll.Approve || v.Method == poll.One) && b.marks[0] < len(v.Choices)
+	one := (v.Method == poll.Approve || v.Method == poll.ChooseOne) && b.marks[0] < len(v.Choices)
 	return v.Remarks || one && v.Choices[b.marks[0]].Remark
 }
 

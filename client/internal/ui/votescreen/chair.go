@@ -36,8 +36,8 @@ type ChairActions interface {
 	AnnounceVote(at agenda.VoteAt) string
 	// Figures is the form for what people counted; ok is false where there is none for this person.
 	Figures(at agenda.VoteAt) (f voting.FiguresView, ok bool)
-	EnterFigures(at agenda.VoteAt, f poll.Figures) string
-	CorrectFigures(at agenda.VoteAt, f poll.Figures, reason string) string
+	EnterFigures(at agenda.VoteAt, f poll.ManualTally) string
+	CorrectFigures(at agenda.VoteAt, f poll.ManualTally, reason string) string
 	// CastFor enters the ballot of somebody who says it aloud.
 	CastFor(at agenda.VoteAt, who meeting.PersonID, b poll.Ballot) string
 	VotePaper(at agenda.VoteAt, form string, done func(data []byte, code string))
@@ -95,7 +95,7 @@ func (c *Chair) Refresh() bool {
 	c.view = c.actions.Votes(c.id)
 	rows := c.rows()
 	for _, r := range rows {
-		if r.State == meeting.Posed || r.State == meeting.Polling || r.State == meeting.Polled || r.State == meeting.Tallied && r.Result == nil {
+		if r.State == meeting.Posed || r.State == meeting.Polling || r.State == meeting.PollClosed || r.State == meeting.Tallied && r.Result == nil {
 			c.actions.LookAtVote(r.VoteAt)
 		}
 	}
@@ -180,7 +180,7 @@ func rowChips(r voting.VoteRow) []*widget.Chip {
 	switch r.State {
 	case meeting.Polling:
 		kind = widget.ChipLive
-	case meeting.Posed, meeting.Polled, meeting.Tallied:
+	case meeting.Posed, meeting.PollClosed, meeting.Tallied:
 		kind = widget.ChipNotice
 	}
 	return []*widget.Chip{widget.NewChip(words.T("vote.state."+string(r.State)), kind)}
@@ -257,7 +257,7 @@ func (c *Chair) middle(r voting.VoteRow) []fyne.CanvasObject {
 		return c.readiness(r)
 	case meeting.Polling:
 		return c.running(r)
-	case meeting.Polled:
+	case meeting.PollClosed:
 		out := []fyne.CanvasObject{widget.NewText(words.T("vote.chair.counting"), widget.StyleLead)}
 		if n := r.Taken - r.InBox; r.Mode == poll.Secret && n > 0 {
 			out = append(out, widget.NewText(words.T("vote.chair.on_their_way", n), widget.StyleBody))

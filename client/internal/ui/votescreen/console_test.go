@@ -107,8 +107,8 @@ func electors(voted, away int) (out []voting.VoterRow) {
 }
 
 func prepared() voting.VoteRow {
-	return voting.VoteRow{VoteAt: agenda.VoteAt{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: question, Mode: poll.Live, State: meeting.Prepared,
-		Needs: committee(poll.Live).Needs(roll(19, 2)), Electors: electors(0, 2), Voters: 8, CanPose: true, CanEdit: true, CanRemove: true, CanCancel: true}
+	return voting.VoteRow{VoteAt: agenda.VoteAt{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: question, Mode: poll.NamedLive, State: meeting.Prepared,
+		Needs: committee(poll.NamedLive).Requirement(roll(19, 2)), Electors: electors(0, 2), Voters: 8, CanPose: true, CanEdit: true, CanRemove: true, CanCancel: true}
 }
 
 func row(f func(*voting.VoteRow)) voting.VoteRow {
@@ -128,7 +128,7 @@ func polling() voting.VoteRow {
 
 // counting is a secret vote that was closed while two ballots were on their way.
 func counting() voting.VoteRow {
-	return row(func(r *voting.VoteRow) { r.State, r.Mode, r.Taken, r.InBox = meeting.Polled, poll.Secret, 8, 6 })
+	return row(func(r *voting.VoteRow) { r.State, r.Mode, r.Taken, r.InBox = meeting.PollClosed, poll.Secret, 8, 6 })
 }
 
 func tallied() voting.VoteRow {
@@ -229,7 +229,7 @@ func TestConsolePictures(t *testing.T) {
 	}{
 		{"desk", fyne.NewSize(420, 800), words.Vietnamese, light, nil},
 		{"desk-form", tablet, words.Vietnamese, light, func(d *Desk) {
-			d.form("", voting.VoteForm{Template: meeting.TemplateResolution, Mode: poll.Live})
+			d.form("", voting.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 		}},
 		{"desk-form-election", upright, words.Vietnamese, light, func(d *Desk) { d.form("v1", election) }},
 		{"desk-form-phone-en", phone, words.English, light, func(d *Desk) { d.form("v1", election) }},
@@ -405,11 +405,11 @@ func TestBallotIsConfirmedAndCounted(t *testing.T) {
 		time.Sleep(widget.DeadTime)
 		tap(t, canvas, "vote.send")
 		did(t, d.did, `cast v1 [1] ""`)
-		become(voted(voting.BallotSending, poll.Live))(b)
+		become(voted(voting.BallotSending, poll.NamedLive))(b)
 		if !says(canvas, words.T("vote.sending")) {
 			t.Error("nothing says that it is on its way")
 		}
-		become(voted(voting.BallotCounted, poll.Live))(b)
+		become(voted(voting.BallotCounted, poll.NamedLive))(b)
 		if !says(canvas, words.T("vote.counted")) {
 			t.Error("nothing says that it was counted")
 		}

@@ -104,7 +104,7 @@ func (d *Desk) build(rows []voting.VoteRow) fyne.CanvasObject {
 	}
 	if d.view.Prepares {
 		objects = append(objects, widget.NewButton(words.T("vote.desk.add"), widget.Outlined, func() {
-			d.form("", voting.VoteForm{Template: meeting.TemplateResolution, Mode: poll.Live, Rule: d.committeesRule()})
+			d.form("", voting.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: d.committeesRule()})
 		}).WithIcon(icons.Plus))
 	}
 	if d.failed != "" {

@@ -31,7 +31,7 @@ func happen(b *Ballot, d *fake) {
 	change(func(v *voting.BallotView) { v.Left += 2 * time.Minute; v.Voters++ })
 	d.views = slices.Insert(d.views, 0, other)
 	b.Refresh()
-	d.views[0].State, d.views[0].MayVote = meeting.Polled, false
+	d.views[0].State, d.views[0].MayVote = meeting.PollClosed, false
 	b.Refresh()
 	d.views[0].State, d.views[0].Result = meeting.Announced, approval(12, 3, 2)
 	b.Refresh()
@@ -95,7 +95,7 @@ func TestAHalfWrittenOpinionComesBack(t *testing.T) {
 	}
 	b.choose([]int{0})
 	b.cast()
-	d.views[1] = voted(voting.BallotCounted, poll.Live)
+	d.views[1] = voted(voting.BallotCounted, poll.NamedLive)
 	b.Refresh()
 	b.done()
 	tap(t, canvas, "vote.ahead.answer")

@@ -24,7 +24,7 @@ func TestExtremesAreSeenWhole(t *testing.T) {
 	uitest.Pictures(t)
 	many := func() (out []poll.Option) {
 		for range 40 {
-			out = append(out, poll.Option{Words: longName}, poll.Option{Words: longWord})
+			out = append(out, poll.Option{Label: longName}, poll.Option{Label: longWord})
 		}
 		return out
 	}

@@ -72,15 +72,15 @@ func roll(members, absent int) poll.Roll {
 }
 
 func committee(mode poll.Mode) poll.Poll {
-	rule, _ := poll.Set(poll.SetCommittee)
+	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	return poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
 }
 
 // open is a vote that has just been opened.
 func open() voting.BallotView {
 	return voting.BallotView{VoteAt: agenda.VoteAt{Meeting: "m", Item: "i2", Vote: "v1"}, Status: agenda.Status{Link: session.Live}, Question: question,
-		About: agenda.Spot{Item: "i2", Place: meeting.Place{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.Live, Choices: law(),
-		Needs: committee(poll.Live).Needs(roll(19, 2)), State: meeting.Polling, Timed: true, Left: 85 * time.Second, Taken: 3, Voters: 19, MayVote: true, Changes: true}
+		About: agenda.Spot{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamedLive, Choices: law(),
+		Needs: committee(poll.NamedLive).Requirement(roll(19, 2)), State: meeting.Polling, Timed: true, Left: 85 * time.Second, Taken: 3, Voters: 19, MayVote: true, Changes: true}
 }
 
 func with(v voting.BallotView, change func(*voting.BallotView)) voting.BallotView {
@@ -102,8 +102,8 @@ func voted(state voting.BallotState, mode poll.Mode) voting.BallotView {
 // result is a real count put into words.
 func result(p poll.Poll, r poll.Roll, votes poll.Votes) *voting.VoteResult {
 	t := poll.Tally(p, r, votes)
-	out := &voting.VoteResult{Verdict: t.Verdict, Reason: t.Reason, Head: t.Head(p), Sentence: t.Sentence(p), Source: t.Rule.Phrase(),
-		Members: t.Members, Present: t.Present, Voters: t.Voters, Cast: t.Cast, Silent: t.Silent, Absent: t.Absent, Repeatable: t.Reason == poll.EqualSecret}
+	out := &voting.VoteResult{Verdict: t.Verdict, Reason: t.Reason, Head: t.Headline(p), Sentence: t.Sentence(p), Source: t.Rule.Phrase(),
+		Members: t.Members, Present: t.Present, Voters: t.Voters, Cast: t.Cast, Silent: t.Silent, Absent: t.Absent, Repeatable: t.Reason == poll.TiedSecret}
 	for i, o := range p.Options {
 		out.Outcomes = append(out.Outcomes, voting.Outcome{Choice: voting.Choice{Word: o.Phrase(), Side: o.Side}, Count: t.Options[i].Count,
 			Grades: t.Options[i].Grades, Won: t.Options[i].Won, Tied: t.Options[i].Tied, Mark: t.Options[i].Mark})
@@ -135,7 +135,7 @@ var names = []string{"Nguyễn Thị Minh Phương", "Trần Quốc Bảo", "Lê
 
 func persons() (out []poll.Option) {
 	for _, n := range names {
-		out = append(out, poll.Option{Words: n})
+		out = append(out, poll.Option{Label: n})
 	}
 	return out
 }
@@ -149,9 +149,9 @@ func choices(options []poll.Option) (out []voting.Choice) {
 
 func election() voting.BallotView {
 	return with(open(), func(v *voting.BallotView) {
-		v.Method, v.Mode, v.Most, v.Choices = poll.Some, poll.Secret, 3, choices(persons())
+		v.Method, v.Mode, v.Most, v.Choices = poll.ChooseMany, poll.Secret, 3, choices(persons())
 		v.Question = "Bầu 3 đại biểu dự Hội nghị toàn quốc"
-		v.Needs = poll.Poll{Method: poll.Some, Rule: poll.Rule{Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}, Most: true}}.Needs(poll.Roll{})
+		v.Needs = poll.Poll{Method: poll.ChooseMany, Rule: poll.Rule{Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}, Plurality: true}}.Requirement(poll.Roll{})
 	})
 }
 
@@ -159,17 +159,17 @@ func confidence() voting.BallotView {
 	return with(open(), func(v *voting.BallotView) {
 		v.Method, v.Mode, v.Choices = poll.Grade, poll.Secret, choices(persons())[:3]
 		v.Grades = nil
-		for _, g := range poll.Confidence() {
+		for _, g := range poll.ConfidenceGrades() {
 			v.Grades = append(v.Grades, voting.Choice{Word: g.Phrase()})
 		}
 		v.Question = "Lấy phiếu tín nhiệm đối với các chức danh do Ủy ban nhân dân bổ nhiệm"
-		v.Needs = poll.Poll{Method: poll.Grade}.Needs(poll.Roll{})
+		v.Needs = poll.Poll{Method: poll.Grade}.Requirement(poll.Roll{})
 	})
 }
 
 func graded() *voting.VoteResult {
-	rule, _ := poll.Set(poll.SetConfidence)
-	p := poll.Poll{Method: poll.Grade, Mode: poll.Secret, Options: persons()[:3], Grades: poll.Confidence(), Rule: rule}
+	rule, _ := poll.BuiltinRule(poll.SetConfidence)
+	p := poll.Poll{Method: poll.Grade, Mode: poll.Secret, Options: persons()[:3], Grades: poll.ConfidenceGrades(), Rule: rule}
 	var all []poll.Ballot
 	for i := range 17 {
 		all = append(all, poll.Ballot{Marks: []int{i % 3 / 2, 1 + i%2, min(2, i/3)}})
@@ -178,8 +178,8 @@ func graded() *voting.VoteResult {
 }
 
 func elected() *voting.VoteResult {
-	p := poll.Poll{Method: poll.Some, Mode: poll.Secret, Options: persons(), Most: 3,
-		Rule: poll.Rule{Set: "own", Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}, Most: true, Seats: 3}}
+	p := poll.Poll{Method: poll.ChooseMany, Mode: poll.Secret, Options: persons(), MaxChoices: 3,
+		Rule: poll.Rule{Set: "own", Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}, Plurality: true, Seats: 3}}
 	var all []poll.Ballot
 	for i := range 17 {
 		marks := []int{0, 1, 2}

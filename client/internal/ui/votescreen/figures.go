@@ -116,7 +116,7 @@ func (f *figuresForm) field(label string, number int) *widget.TextField {
 // fields makes the fields, with the figures that stand now. Of raised hands each is for an answer; of paper ballots some are blank
 // or spoilt, so how many there were is asked for.
 func (f *figuresForm) fields() {
-	before := poll.Figures{Counts: make([]int, len(f.view.Choices))}
+	before := poll.ManualTally{Counts: make([]int, len(f.view.Choices))}
 	if b := f.view.Before; b != nil && (f.view.Method == poll.Grade || len(b.Counts) == len(f.view.Choices)) {
 		before = *b
 	}
@@ -194,12 +194,12 @@ func (f *figuresForm) chairmanChoice() fyne.CanvasObject {
 }
 
 // read takes the figures out of the fields; wrong is the first field that does not fit, with its message set.
-func (f *figuresForm) read() (out poll.Figures, wrong *widget.TextField) {
-	out = poll.Figures{Counts: []int{}, Chairman: -1}
+func (f *figuresForm) read() (out poll.ManualTally, wrong *widget.TextField) {
+	out = poll.ManualTally{Counts: []int{}, Chairman: -1}
 	if f.asks { // it is kept for when it is asked again, and sent only where it decides
 		out.Chairman = f.chairman
 	}
-	refuse := func(field *widget.TextField, key string, values ...any) (poll.Figures, *widget.TextField) {
+	refuse := func(field *widget.TextField, key string, values ...any) (poll.ManualTally, *widget.TextField) {
 		field.SetError(words.T(key, values...))
 		return out, field
 	}

@@ -19,11 +19,11 @@ func (o *office) Figures(agenda.VoteAt) (voting.FiguresView, bool) {
 	return o.figures, o.figures.There > 0
 }
 
-func (o *office) EnterFigures(at agenda.VoteAt, f poll.Figures) string {
+func (o *office) EnterFigures(at agenda.VoteAt, f poll.ManualTally) string {
 	return o.note("figures %s %v of %d, chairman %d", at.Vote, both(f), f.Cast, f.Chairman)
 }
 
-func (o *office) CorrectFigures(at agenda.VoteAt, f poll.Figures, reason string) string {
+func (o *office) CorrectFigures(at agenda.VoteAt, f poll.ManualTally, reason string) string {
 	return o.note("correct %s %v of %d: %s", at.Vote, both(f), f.Cast, reason)
 }
 
@@ -32,7 +32,7 @@ func (o *office) CastFor(at agenda.VoteAt, who meeting.PersonID, b poll.Ballot) 
 }
 
 // both are the counts, or else the grades.
-func both(f poll.Figures) any {
+func both(f poll.ManualTally) any {
 	if len(f.Grades) > 0 {
 		return f.Grades
 	}
@@ -41,13 +41,13 @@ func both(f poll.Figures) any {
 
 // hands is the form of a show of hands of 17 people.
 func hands() voting.FiguresView {
-	return voting.FiguresView{VoteAt: prepared().VoteAt, Question: question, Method: poll.Approve, Mode: poll.Live, Choices: law(), There: 17, Each: 1, AsksChairman: true}
+	return voting.FiguresView{VoteAt: prepared().VoteAt, Question: question, Method: poll.Approve, Mode: poll.NamedLive, Choices: law(), There: 17, Each: 1, AsksChairman: true}
 }
 
 // paper is the form of an election on paper.
 func paper() voting.FiguresView {
 	f := hands()
-	f.Method, f.Mode, f.Choices, f.Each, f.AsksChairman = poll.Some, poll.Secret, choices(persons()), 3, false
+	f.Method, f.Mode, f.Choices, f.Each, f.AsksChairman = poll.ChooseMany, poll.Secret, choices(persons()), 3, false
 	return f
 }
 
@@ -73,7 +73,7 @@ func enterable() voting.VoteRow {
 
 func counted17() voting.VoteRow {
 	r := public()
-	r.Cause, r.CanCorrect, r.Corrected = meeting.ByCount, true, 1
+	r.Cause, r.CanCorrect, r.Corrected = meeting.ClosedByManualTally, true, 1
 	return r
 }
 
@@ -155,7 +155,7 @@ func TestFiguresForgetTheChairmanWhenVotesAreEqualNoMore(t *testing.T) {
 
 func TestTheChairmansSideIsToldOnce(t *testing.T) {
 	view := hands()
-	view.Before = &poll.Figures{Counts: []int{8, 8, 1}, Cast: 17, Chairman: 1}
+	view.Before = &poll.ManualTally{Counts: []int{8, 8, 1}, Cast: 17, Chairman: 1}
 	o := &office{view: votes(enterable()), figures: view}
 	chair, canvas := showChair(t, o, light, tablet, nil)
 	chair.figures(enterable().VoteAt)
@@ -167,7 +167,7 @@ func TestTheChairmansSideIsToldOnce(t *testing.T) {
 
 func TestCorrectionNeedsAReason(t *testing.T) {
 	view := hands()
-	view.Correcting, view.Before = true, &poll.Figures{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
+	view.Correcting, view.Before = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
 	o := &office{view: votes(counted17()), figures: view}
 	chair, canvas := showChair(t, o, light, tablet, nil)
 	chair.open(counted17().VoteAt)
@@ -202,7 +202,7 @@ func TestRefusedFiguresStay(t *testing.T) {
 func TestFiguresPictures(t *testing.T) {
 	uitest.Pictures(t)
 	again := hands()
-	again.Correcting, again.Before = true, &poll.Figures{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
+	again.Correcting, again.Before = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
 	for _, p := range []struct {
 		name     string
 		view     voting.FiguresView

@@ -16,7 +16,7 @@ type gradeRow struct {
 }
 
 // gradeFields makes the fields of a vote by grades.
-func (f *figuresForm) gradeFields(before poll.Figures) {
+func (f *figuresForm) gradeFields(before poll.ManualTally) {
 	for i := range f.view.Choices {
 		row := gradeRow{sum: widget.NewText("", widget.StyleSecondary)}
 		for g, grade := range f.view.Grades {
@@ -64,7 +64,7 @@ func (f *figuresForm) changedGrades() {
 }
 
 // readGrades takes the grades out of the fields: of each person no more than there are ballots.
-func (f *figuresForm) readGrades(out poll.Figures) (poll.Figures, *widget.TextField) {
+func (f *figuresForm) readGrades(out poll.ManualTally) (poll.ManualTally, *widget.TextField) {
 	for _, row := range f.grades {
 		counts, sum := make([]int, len(row.fields)), 0
 		for g, field := range row.fields {

@@ -23,7 +23,7 @@ func committeeRules() preparing.RulesView {
 func TestTheRuleOfAVoteIsChosen(t *testing.T) {
 	o := &office{view: votes(), rules: committeeRules()}
 	d, canvas := showDesk(t, o, light, tablet)
-	d.form("", voting.VoteForm{Template: meeting.TemplateResolution, Mode: poll.Live})
+	d.form("", voting.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	found[*widget.TextField](canvas)[0].SetText("Thông qua?")
 	tapCard(t, canvas, words.T("vote.desk.rule_of_kind"))
 	tapCard(t, canvas, committeeRules().Own[0].Rule.Name)
@@ -35,16 +35,16 @@ func TestTheRuleOfAVoteIsChosen(t *testing.T) {
 
 func TestAVoteWithoutDecisionAsksForNoRule(t *testing.T) {
 	d, canvas := showDesk(t, &office{view: votes(), rules: committeeRules()}, light, tablet)
-	d.form("", voting.VoteForm{Template: meeting.TemplateStraw, Mode: poll.After})
+	d.form("", voting.VoteForm{Template: meeting.TemplateStraw, Mode: poll.NamedAfterResult})
 	if says(canvas, words.T("vote.desk.rule")) {
 		t.Error("it asks")
 	}
 }
 
 func TestARuleThatIsGoneStays(t *testing.T) {
-	frozen := poll.OfRoom(committeeRules().Own[0].Rule)
+	frozen := poll.RuleFromRoster(committeeRules().Own[0].Rule)
 	d, canvas := showDesk(t, &office{view: votes()}, light, tablet)
-	d.form("v1", voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.Live, Rule: "r-1", Frozen: frozen})
+	d.form("v1", voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: "r-1", Frozen: frozen})
 	tapCard(t, canvas, frozen.Source)
 	tapCard(t, canvas, frozen.Source)
 	tap(t, canvas, "common.save")
@@ -55,7 +55,7 @@ func TestARuleThatIsGoneStays(t *testing.T) {
 
 func TestRuleOfVotePictures(t *testing.T) {
 	uitest.Pictures(t)
-	form := voting.VoteForm{Question: question, Template: meeting.TemplateResolution, Mode: poll.Live, Rule: "r-1"}
+	form := voting.VoteForm{Question: question, Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: "r-1"}
 	t.Run("form-rule", func(t *testing.T) {
 		d, canvas := showDesk(t, &office{view: votes(), rules: committeeRules()}, light, upright)
 		d.form("", form)

@@ -57,7 +57,7 @@ func linesOf(rows []listed) (out []fyne.CanvasObject) {
 
 // found are the rows with the words that are looked for.
 func (p *nameList) found() []listed {
-	return text.Named(p.rows, p.find.Text(), func(r listed) string { return r.name })
+	return text.FilterByName(p.rows, p.find.Text(), func(r listed) string { return r.name })
 }
 
 // show builds the part that is to be seen.

@@ -62,7 +62,7 @@ func (v *voteForm) deadline() fyne.CanvasObject {
 		v.show()
 	})
 	help := "vote.ahead.deadline_help"
-	if !off.Known(all[len(all)-1]) {
+	if !off.HasSchedule(all[len(all)-1]) {
 		help = "vote.ahead.deadline_lunar"
 	}
 	return widget.Column(4, choice, widget.NewText(words.T(help), widget.StyleSecondary))

@@ -25,7 +25,7 @@ var due = time.Date(2026, 11, 30, 17, 0, 0, 0, workday.Zone)
 // opinion is an opinion in writing that is asked for.
 func opinion() voting.BallotView {
 	return with(open(), func(v *voting.BallotView) {
-		v.Vote, v.Ahead, v.Until, v.Timed, v.Left, v.Mode = "o1", true, due, true, 72*time.Hour, poll.After
+		v.Vote, v.Ahead, v.Until, v.Timed, v.Left, v.Mode = "o1", true, due, true, 72*time.Hour, poll.NamedAfterResult
 		v.Question, v.Choices = "Cho ý kiến dự thảo Quyết định ban hành Quy chế làm việc", nil
 		for _, o := range poll.Answers(poll.AnswersOpinion, true) {
 			v.Choices = append(v.Choices, voting.Choice{Word: o.Phrase(), Side: o.Side, Remark: o.Remark})
@@ -35,7 +35,7 @@ func opinion() voting.BallotView {
 
 func sentOut() voting.VoteRow {
 	r := polling()
-	r.Ahead, r.Until, r.Mode, r.CanCancel = true, due, poll.After, true
+	r.Ahead, r.Until, r.Mode, r.CanCancel = true, due, poll.NamedAfterResult, true
 	return r
 }
 
@@ -236,7 +236,7 @@ func TestOpinionPictures(t *testing.T) {
 		o := &office{view: votes()}
 		o.view.Now = time.Date(2026, 11, 25, 9, 0, 0, 0, workday.Zone)
 		d, canvas := showDesk(t, o, light, tablet)
-		d.form("", voting.VoteForm{Question: opinion().Question, Template: meeting.TemplateOpinion, Mode: poll.After})
+		d.form("", voting.VoteForm{Question: opinion().Question, Template: meeting.TemplateOpinion, Mode: poll.NamedAfterResult})
 		canvas.Unfocus()
 		test.AssertRendersToImage(t, "opinion-form.png", canvas)
 	})

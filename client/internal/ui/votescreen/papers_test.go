@@ -23,7 +23,7 @@ func opinionsIn() voting.VoteRow {
 	r := sentOut()
 	r.State, r.Runs, r.CanClose, r.CanExtend, r.CanRemind, r.CanCancel, r.Question = meeting.Tallied, true, false, false, false, false, opinion().Question
 	r.CanAnnounce, r.ItemNumber = true, "7a"
-	p := committee(poll.After)
+	p := committee(poll.NamedAfterResult)
 	p.Options = poll.Answers(poll.AnswersOpinion, true)
 	all := map[poll.PersonID]poll.Ballot{}
 	for i, mark := range []int{0, 1, 2, 0, 0} {
@@ -33,7 +33,7 @@ func opinionsIn() voting.VoteRow {
 	r.Result.Ahead = true
 	for i, name := range names {
 		b := all[poll.PersonID(fmt.Sprintf("p%02d", i))]
-		r.Result.Voted = append(r.Result.Voted, voting.Voter{ID: meeting.PersonID(fmt.Sprintf("p%02d", i)), Name: name, Choice: p.Marked(b), Remark: b.Remark})
+		r.Result.Voted = append(r.Result.Voted, voting.Voter{ID: meeting.PersonID(fmt.Sprintf("p%02d", i)), Name: name, Choice: p.DescribeBallot(b), Remark: b.Remark})
 	}
 	return r
 }
@@ -118,7 +118,7 @@ func thousand(n int) voting.VoteRow {
 	r := polling()
 	r.State, r.Runs, r.Public, r.Taken, r.Voters, r.Question = meeting.Announced, true, true, n, n, "Thông qua chương trình phiên họp"
 	r.CanClose, r.CanExtend, r.CanRemind, r.CanCancel = false, false, false, false
-	p, all := committee(poll.Live), map[poll.PersonID]poll.Ballot{}
+	p, all := committee(poll.NamedLive), map[poll.PersonID]poll.Ballot{}
 	roll := poll.Roll{}
 	for i := range n {
 		roll.Members = append(roll.Members, poll.PersonID(fmt.Sprintf("p%04d", i)))
@@ -129,7 +129,7 @@ func thousand(n int) voting.VoteRow {
 	}
 	r.Result = result(p, roll, poll.Votes{Named: all})
 	for i := range n {
-		r.Result.Voted = append(r.Result.Voted, voting.Voter{ID: roll.Voters[i], Name: fmt.Sprintf("%s %d", names[i%len(names)], i+1), Choice: p.Marked(all[roll.Voters[i]])})
+		r.Result.Voted = append(r.Result.Voted, voting.Voter{ID: roll.Voters[i], Name: fmt.Sprintf("%s %d", names[i%len(names)], i+1), Choice: p.DescribeBallot(all[roll.Voters[i]])})
 	}
 	return r
 }

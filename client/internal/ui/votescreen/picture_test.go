@@ -64,14 +64,14 @@ func TestBallotPictures(t *testing.T) {
 		{"confirm", one(open()), tablet, words.Vietnamese, light, func(b *Ballot) { b.choose([]int{0}) }},
 		{"confirm-secret-phone", change(func(v *voting.BallotView) { v.Mode = poll.Secret }), phone, words.Vietnamese, light, func(b *Ballot) { b.choose([]int{1}) }},
 		{"confirm-remark-en", change(func(v *voting.BallotView) { v.Remarks = true }), tablet, words.English, light, func(b *Ballot) { b.choose([]int{2}) }},
-		{"counted", one(voted(voting.BallotSending, poll.Live)), tablet, words.Vietnamese, light, become(voted(voting.BallotCounted, poll.Live))},
+		{"counted", one(voted(voting.BallotSending, poll.NamedLive)), tablet, words.Vietnamese, light, become(voted(voting.BallotCounted, poll.NamedLive))},
 		{"counted-secret-phone-en", one(voted(voting.BallotSending, poll.Secret)), phone, words.English, light, become(voted(voting.BallotCounted, poll.Secret))},
-		{"counted-200", one(voted(voting.BallotSending, poll.Live)), tablet, words.Vietnamese, large, become(voted(voting.BallotCounted, poll.Live))},
-		{"waiting", one(with(voted(voting.BallotWaiting, poll.Live), func(v *voting.BallotView) { v.Status.Link = session.Offline })), tablet, words.Vietnamese, light, nil},
+		{"counted-200", one(voted(voting.BallotSending, poll.NamedLive)), tablet, words.Vietnamese, large, become(voted(voting.BallotCounted, poll.NamedLive))},
+		{"waiting", one(with(voted(voting.BallotWaiting, poll.NamedLive), func(v *voting.BallotView) { v.Status.Link = session.Offline })), tablet, words.Vietnamese, light, nil},
 		{"waiting-phone-200", one(with(voted(voting.BallotWaiting, poll.Secret), func(v *voting.BallotView) { v.Status.Link = session.Offline })), phone, words.Vietnamese, large, nil},
-		{"late", one(voted(voting.BallotSending, poll.Live)), tablet, words.Vietnamese, light, become(with(voted(voting.BallotLate, poll.Live), func(v *voting.BallotView) { v.State, v.MayChange = meeting.Polled, false }))},
+		{"late", one(voted(voting.BallotSending, poll.NamedLive)), tablet, words.Vietnamese, light, become(with(voted(voting.BallotLate, poll.NamedLive), func(v *voting.BallotView) { v.State, v.MayChange = meeting.PollClosed, false }))},
 		{"away-en", one(open()), tablet, words.English, light, become(with(voted(voting.BallotAway, poll.Secret), func(v *voting.BallotView) { v.Mine = nil }))},
-		{"ended", one(open()), tablet, words.Vietnamese, light, become(with(open(), func(v *voting.BallotView) { v.State, v.MayVote = meeting.Polled, false }))},
+		{"ended", one(open()), tablet, words.Vietnamese, light, become(with(open(), func(v *voting.BallotView) { v.State, v.MayVote = meeting.PollClosed, false }))},
 		{"election", one(election()), tablet, words.Vietnamese, light, func(b *Ballot) { b.toggle(0); b.toggle(2) }},
 		{"election-phone-200", one(election()), phone, words.Vietnamese, large, nil},
 		{"confidence", one(confidence()), upright, words.Vietnamese, light, nil},
@@ -108,7 +108,7 @@ func TestProjectorPictures(t *testing.T) {
 	uitest.Pictures(t)
 	hall := fyne.NewSize(1920, 1080)
 	shown := func(f func(*voting.VoteShown)) voting.VoteShown {
-		v := voting.VoteShown{Question: question, Mode: poll.Live, State: meeting.Polling, Choices: law(), Needs: committee(poll.Live).Needs(roll(19, 2)),
+		v := voting.VoteShown{Question: question, Mode: poll.NamedLive, State: meeting.Polling, Choices: law(), Needs: committee(poll.NamedLive).Requirement(roll(19, 2)),
 			Timed: true, Left: 85 * time.Second, Taken: 14, Voters: 19}
 		f(&v)
 		return v

@@ -71,7 +71,7 @@ func onWall(v voting.VoteShown, size, turn int) []fyne.CanvasObject {
 		objects = append(objects, posed(v, turn)...)
 	case v.State == meeting.Polling:
 		objects = append(objects, turnout(v)...)
-	case v.State == meeting.Polled && v.Mode == poll.Secret:
+	case v.State == meeting.PollClosed && v.Mode == poll.Secret:
 		objects = append(objects, widget.NewText(words.T("vote.counting"), widget.StyleHeading))
 	default:
 		objects = append(objects, widget.NewText(words.T("vote.wait_announce"), widget.StyleHeading))

@@ -149,7 +149,7 @@ func verdict(r voting.VoteResult, big bool) fyne.CanvasObject {
 		color, fill, icon = theme.No, theme.NoSoft, icons.X
 	case poll.Undecided:
 		color, fill, icon = theme.Notice, theme.Amber, icons.TriangleAlert
-	case poll.Noted:
+	case poll.NonBinding:
 	}
 	head, sentence, side := widget.StyleHeading, widget.StyleBody, float32(32)
 	if big {

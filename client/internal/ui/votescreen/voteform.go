@@ -179,7 +179,7 @@ func (v *voteForm) choose(t voting.Template) {
 }
 
 func (v *voteForm) modes() fyne.CanvasObject {
-	all := []poll.Mode{poll.Live, poll.After, poll.Secret}
+	all := []poll.Mode{poll.NamedLive, poll.NamedAfterResult, poll.Secret}
 	labels := make([]string, len(all))
 	for i, m := range all {
 		labels[i] = words.T("vote.mode." + string(m))

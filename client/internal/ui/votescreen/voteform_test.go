@@ -63,11 +63,11 @@ func saved(t *testing.T, f voting.VoteForm, do func(c fyne.Canvas)) (sent []voti
 }
 
 func resolution() voting.VoteForm {
-	return voting.VoteForm{Question: question, Template: meeting.TemplateResolution, Mode: poll.Live}
+	return voting.VoteForm{Question: question, Template: meeting.TemplateResolution, Mode: poll.NamedLive}
 }
 
 func TestTheFormHasEveryChoice(t *testing.T) {
-	usual := voting.Template(meeting.TemplateResolution).Choices(poll.Live)
+	usual := voting.Template(meeting.TemplateResolution).Choices(poll.NamedLive)
 	for _, c := range []struct {
 		name string
 		form voting.VoteForm
@@ -111,14 +111,14 @@ func TestTheFormHasEveryChoice(t *testing.T) {
 		{"in secret", resolution(), func(c fyne.Canvas) { tap(t, c, "vote.mode.secret") },
 			func(f *voting.VoteForm) { f.Mode, f.Choices.Changes = poll.Secret, false }},
 		{"in secret and back", resolution(), func(c fyne.Canvas) { tap(t, c, "vote.mode.secret"); tap(t, c, "vote.mode.after") },
-			func(f *voting.VoteForm) { f.Mode = poll.After }},
+			func(f *voting.VoteForm) { f.Mode = poll.NamedAfterResult }},
 		{"another kind keeps the people", resolution(), func(c fyne.Canvas) {
 			tap(t, c, "vote.desk.more")
 			tap(t, c, "vote.electors.named")
 			tapCard(t, c, names[1])
 			pick(t, c, "vote.template.resolution", "vote.template.straw")
 		}, func(f *voting.VoteForm) {
-			f.Template, f.Mode = meeting.TemplateStraw, poll.After
+			f.Template, f.Mode = meeting.TemplateStraw, poll.NamedAfterResult
 			f.Choices.Electors, f.Choices.Named = meeting.Named, []meeting.PersonID{"p1"}
 		}},
 	} {
@@ -217,7 +217,7 @@ func TestVoteFormPictures(t *testing.T) {
 	uitest.Pictures(t)
 	about := resolution()
 	about.Document, about.Page, about.Seconds = "d1", 4, 180
-	named := voting.Template(meeting.TemplateResolution).Choices(poll.Live)
+	named := voting.Template(meeting.TemplateResolution).Choices(poll.NamedLive)
 	named.Electors, named.Named = meeting.Named, []meeting.PersonID{"p0", "p2"}
 	chosen := about
 	chosen.Choices = &named

@@ -141,7 +141,7 @@ func notReady(r voting.VoteRow) string {
 }
 
 // missed reports whether the result is known and is no yes.
-func missed(r voting.VoteRow) bool { return r.Result != nil && r.Result.Verdict.Missed() }
+func missed(r voting.VoteRow) bool { return r.Result != nil && r.Result.Verdict.NotAdopted() }
 
 // voteCard is a vote in a list, with how it stands.
 func voteCard(r voting.VoteRow, open func()) *widget.Card {

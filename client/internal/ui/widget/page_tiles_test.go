@@ -20,7 +20,7 @@ import (
 // large is a document of drawings: its tiles have stripes of one pixel, so that a test sees whether they are shown as they are.
 type large struct {
 	w, h   float32
-	finest atomic.Int32                            // what is drawn, 0 for what protocol.FinestTiles says
+	finest atomic.Int32                            // what is drawn, 0 for what protocol.MaxTileWidth says
 	here   atomic.Bool                             // false: tiles cannot be had, others stand in
 	hold   func(context.Context, pictureKey) error // a tile comes once it lets it
 
@@ -42,7 +42,7 @@ func (l *large) Picture(_ context.Context, _, width int) (*image.RGBA, error) {
 }
 
 func (l *large) Finest(int) int {
-	finest := protocol.FinestTiles(float64(l.w), float64(l.h))
+	finest := protocol.MaxTileWidth(float64(l.w), float64(l.h))
 	if known := int(l.finest.Load()); known > 0 && known < finest && l.refusedOnce() {
 		return known
 	}
@@ -137,7 +137,7 @@ func TestTilesAreAsFineAsTheScreen(t *testing.T) {
 			t.Fatalf("tiles of %d for %d pixels", got, plan.w)
 		}
 		if float64(plan.w)/float64(l.w) <= protocol.TileDensity && finest < protocol.TileWidthFinest && got < plan.w*100/106 &&
-			float64(finest*2)*float64(l.h)/float64(l.w) <= protocol.TileSideMost {
+			float64(finest*2)*float64(l.h)/float64(l.w) <= protocol.MaxTiledSide {
 			t.Fatalf("a page of %v x %v has tiles up to %d and is %d wide", l.w, l.h, finest, plan.w)
 		}
 	})

@@ -1,0 +1,87 @@
+package meeting
+
+import "slices"
+
+// HoldFollowers lets the chair ask everyone not to read ahead of the presenter. It ends with the item.
+type HoldFollowers struct {
+	Item ItemID `json:"item"`
+	On   bool   `json:"on"`
+}
+
+// FollowersHeld records whether the chair asks everyone not to read ahead.
+type FollowersHeld struct {
+	On bool `json:"on"`
+}
+
+// Kind implements Command.
+func (HoldFollowers) Kind() string { return "followers.hold" }
+
+// Kind implements Body. The value is persisted and must never change.
+func (FollowersHeld) Kind() string { return "followers.held" }
+
+// PageLimit returns the last page of the document that the person should open while followers are held: the furthest
+// page presented. It returns 0 (no limit) if no page of it was presented, or if the person is the presenter, the chair
+// or a secretary. The limit is advisory, not access control: someone reading on their own may read everything.
+func (s State) PageLimit(who PersonID, item ItemID, doc DocumentID) int {
+	c := s.Contents[item]
+	if !c.FollowersHeld || s.Current != item || c.Presenter == who || s.MayChair(who) || s.People[who].Has(Secretary) {
+		return 0
+	}
+	for _, p := range c.FurthestPages {
+		if p.Document == doc {
+			return p.Page
+		}
+	}
+	return 0
+}
+
+func (d *decision) holdFollowers(c HoldFollowers) error {
+	if err := d.requireRunningItem(c.Item); err != nil {
+		return err
+	}
+	if err := d.requireChair(c); err != nil {
+		return err
+	}
+	if d.s.Contents[c.Item].FollowersHeld != c.On {
+		d.emit(c.Item, FollowersHeld{c.On})
+	}
+	return nil
+}
+
+// releaseFollowers ends HoldFollowers when the item ends. The event goes to the item's stream, so that no stream
+// depends on another.
+func (d *decision) releaseFollowers() {
+	if cur := d.s.Current; cur != "" && d.s.Contents[cur].FollowersHeld && d.endsItem(cur) {
+		d.emit(cur, FollowersHeld{})
+	}
+}
+
+// endsItem reports whether the events so far stop the item.
+func (d *decision) endsItem(item ItemID) bool {
+	return slices.ContainsFunc(d.events, func(e Event) bool {
+		b, ok := e.Body.(ItemStateSet)
+		return ok && b.ID == item && b.State != Running
+	})
+}
+
+// withFollowersHeld sets the hold and resets the furthest pages to the presented page.
+func (c Content) withFollowersHeld(on bool) Content {
+	c.FollowersHeld, c.FurthestPages = on, nil
+	return c.trackFurthestPage()
+}
+
+// trackFurthestPage records the presented page while followers are held.
+func (c Content) trackFurthestPage() Content {
+	if !c.FollowersHeld || c.Shown.Page < 1 {
+		return c
+	}
+	i := slices.IndexFunc(c.FurthestPages, func(p PageRef) bool { return p.Document == c.Shown.Document })
+	switch {
+	case i < 0 && len(c.FurthestPages) < MaxDocuments:
+		c.FurthestPages = append(slices.Clip(c.FurthestPages), c.Shown)
+	case i >= 0 && (c.FurthestPages[i].Page < c.Shown.Page || c.FurthestPages[i].Version != c.Shown.Version):
+		c.FurthestPages = slices.Clone(c.FurthestPages)
+		c.FurthestPages[i] = c.Shown
+	}
+	return c
+}

@@ -1,0 +1,45 @@
+package meeting
+
+// Commands on a person's own reading state. They go to the private notes stream, never to the meeting stream, so
+// nobody else learns what the person reads.
+type (
+	// SaveReadingPosition saves the reading position in a document for all of the person's devices.
+	SaveReadingPosition struct {
+		Item ItemID `json:"item"`
+		PageRef
+	}
+	// BookmarkPage sets or clears a bookmark. Version is the version being read.
+	BookmarkPage struct {
+		Item ItemID `json:"item"`
+		PageRef
+		On bool `json:"on"`
+	}
+	// MarkMeetingSeen records that the person has seen the meeting's current state. Later changes appear as new on all
+	// their devices.
+	MarkMeetingSeen struct{}
+)
+
+// Kind implements Command.
+func (SaveReadingPosition) Kind() string { return "place.keep" }
+func (BookmarkPage) Kind() string        { return "page.mark" }
+
+// Kind implements Command.
+func (MarkMeetingSeen) Kind() string { return "meeting.see" }
+
+// TargetLayer returns the document to which a private notes command adds something, so that the caller can validate
+// its pages. It returns the zero value for commands that name no document or only remove.
+func TargetLayer(c Command) LayerID {
+	switch c := c.(type) {
+	case AddStroke:
+		return LayerID{c.Item, c.Document}
+	case ReplaceStrokes:
+		return LayerID{c.Item, c.Document}
+	case SaveReadingPosition:
+		return LayerID{c.Item, c.Document}
+	case BookmarkPage:
+		if c.On {
+			return LayerID{c.Item, c.Document}
+		}
+	}
+	return LayerID{}
+}

@@ -1,0 +1,22 @@
+package meeting
+
+import "time"
+
+// Rescheduled records the latest change of time or venue after publication.
+type Rescheduled struct {
+	At time.Time `json:"at"`
+	// Starts, Ends and Place are the previous values.
+	Starts time.Time `json:"starts,omitzero"`
+	Ends   time.Time `json:"ends,omitzero"`
+	Place  string    `json:"place,omitempty"`
+}
+
+// applyDescribed replaces the description and, after publication, records a change of time or venue for the invitees.
+func (s State) applyDescribed(b Described, at time.Time) State {
+	old := s.Description
+	if s.Exists() && s.Phase != Draft && (!old.Starts.Equal(b.Starts) || !old.Ends.Equal(b.Ends) || old.Place != b.Place) {
+		s.Rescheduled = Rescheduled{At: at, Starts: old.Starts, Ends: old.Ends, Place: old.Place}
+	}
+	s.Description = b.Description
+	return s
+}

@@ -1,0 +1,35 @@
+package meeting
+
+import (
+	"slices"
+	"time"
+)
+
+// UndoOpeningWindow is how long the opening of a sitting can be undone.
+const UndoOpeningWindow = 5 * time.Minute
+
+// canUndoOpening reports whether the current sitting opened recently and nothing has started in it.
+func (s State) canUndoOpening(at time.Time) bool {
+	n := len(s.Sittings)
+	if n == 0 || s.Current != "" || at.Sub(s.Sittings[n-1].Started) >= UndoOpeningWindow {
+		return false
+	}
+	begun := func(id ItemID) bool { return s.Items[id].State == Done || s.Items[id].State == Suspended }
+	return n > 1 || !slices.ContainsFunc(s.Agenda, begun)
+}
+
+// undoOpening returns the meeting without its last sitting. Attendance is kept for the sitting that will be opened
+// later.
+func (s State) undoOpening() State {
+	s.Sittings = slices.Clip(s.Sittings[:max(0, len(s.Sittings)-1)])
+	s.Phase, s.Resumes, s.Presiding = Published, time.Time{}, ""
+	if n := len(s.Sittings); n > 0 {
+		s.Phase = Adjourned
+		if presided := s.Sittings[n-1].Presided; len(presided) > 0 {
+			s.Presiding = presided[len(presided)-1]
+		}
+	} else {
+		s.Sittings = nil
+	}
+	return s
+}

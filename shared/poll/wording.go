@@ -1,0 +1,244 @@
+package poll
+
+import "strings"
+
+// Phrase is a translatable message: a catalogue key and its arguments, which are numbers, strings or nested phrases.
+// Without a key, the arguments are joined with commas.
+type Phrase struct {
+	Key  string `json:"key,omitempty"`
+	Args []any  `json:"args,omitempty"`
+}
+
+func phrase(key string, args ...any) Phrase { return Phrase{key, args} }
+
+// Literal returns a Phrase for text that needs no translation.
+func Literal(text string) Phrase { return phrase("", text) }
+
+// Empty reports whether the phrase has no content.
+func (p Phrase) Empty() bool { return p.Key == "" && len(p.Args) == 0 }
+
+// Render returns the phrase as text, using t to translate each key with its arguments.
+func (p Phrase) Render(t func(key string, values ...any) string) string {
+	args := make([]any, len(p.Args))
+	for i, a := range p.Args {
+		args[i] = a
+		if inner, ok := a.(Phrase); ok {
+			args[i] = inner.Render(t)
+		}
+	}
+	if p.Key != "" {
+		return t(p.Key, args...)
+	}
+	parts := make([]string, 0, len(args))
+	for _, a := range args {
+		if s, ok := a.(string); ok {
+			parts = append(parts, s)
+		}
+	}
+	return strings.Join(parts, ", ")
+}
+
+// Phrase returns the option's label.
+func (o Option) Phrase() Phrase {
+	if o.Label != "" {
+		return Literal(o.Label)
+	}
+	return phrase("vote.option." + o.Key)
+}
+
+// inlineForLabel returns the label of the option in favour, as used inside a sentence.
+func (p Poll) inlineForLabel() Phrase {
+	for _, o := range p.Options {
+		if o.Side != For {
+			continue
+		}
+		if o.Label != "" {
+			return Literal(o.Label)
+		}
+		return phrase("vote.within." + o.Key)
+	}
+	return phrase("vote.within.approve")
+}
+
+func (b Base) phrase() Phrase { return phrase("vote.base." + string(b)) }
+func (b Base) unit() Phrase   { return phrase("vote.unit." + string(b)) }
+
+// Phrase describes the share of a base: "quá nửa tổng số thành viên".
+func (s Share) Phrase(b Base) Phrase {
+	kind := "least"
+	if s.More {
+		kind = "more"
+	}
+	switch {
+	case s.isZero():
+		return Phrase{}
+	case s.Num == 1 && s.Den == 2:
+		return phrase("vote.share."+kind+"_half", b.phrase())
+	case s.Num == 2 && s.Den == 3:
+		return phrase("vote.share."+kind+"_thirds", b.phrase())
+	}
+	return phrase("vote.share."+kind, s.Num, s.Den, b.phrase())
+}
+
+// Requirement describes what the poll needs to pass with the given roll: "Cần ít nhất 10/19 thành viên tán thành (quá
+// nửa tổng số thành viên)". It gives no numbers for a base that is unknown before the tally.
+func (p Poll) Requirement(roll Roll) Phrase {
+	r := p.Rule
+	switch {
+	case p.Method == Grade:
+		return phrase("vote.needs.grade")
+	case !r.IsBinding():
+		return phrase("vote.needs.nothing")
+	case r.Need.isZero():
+		return phrase("vote.needs.most")
+	case p.Method != Approve:
+		return phrase("vote.needs.elect", r.Need.Phrase(r.Base))
+	}
+	base := 0
+	switch r.Base {
+	case OfMembers:
+		base = len(roll.Members)
+	case OfPresent:
+		base = roll.MembersPresent()
+	case OfCast:
+	}
+	if base == 0 {
+		return phrase("vote.needs.share", p.inlineForLabel(), r.Need.Phrase(r.Base))
+	}
+	return phrase("vote.needs.count", r.Need.Threshold(base), base, r.Base.unit(), p.inlineForLabel(), r.Need.Phrase(r.Base))
+}
+
+// Headline returns the verdict in one or two words.
+func (r Result) Headline(p Poll) Phrase {
+	if r.Verdict == Passed && p.Method != Approve {
+		return phrase("vote.head.elected")
+	}
+	if r.Verdict == Failed && p.Method != Approve {
+		return phrase("vote.head.not_elected")
+	}
+	return phrase("vote.head." + string(r.Verdict))
+}
+
+// Sentence returns the verdict with its reason and numbers: "Thông qua: 12/19 thành viên tán thành (quá nửa tổng số
+// thành viên)".
+func (r Result) Sentence(p Poll) Phrase {
+	if r.Verdict == Undecided && r.Reason != Tied {
+		return r.undecidedSentence(p)
+	}
+	switch p.Method {
+	case Approve:
+		return r.approvalSentence(p)
+	case ChooseOne, ChooseMany:
+		return r.electionSentence(p)
+	case Grade:
+	}
+	return phrase("vote.result.grades", len(p.Options), r.Cast)
+}
+
+func (r Result) undecidedSentence(p Poll) Phrase {
+	switch r.Reason {
+	case NoQuorum:
+		return phrase("vote.result.no_quorum", r.Present, r.Members, r.Quorum)
+	case TooManyBallots:
+		return phrase("vote.result.too_many_ballots", r.Cast+r.Refused)
+	case TiedForLastSeat:
+		return phrase("vote.result.equal_last", r.listOptions(p, func(o Outcome) bool { return o.Tied }))
+	}
+	return phrase("vote.result."+string(r.Reason), r.For, r.Against)
+}
+
+func (r Result) approvalSentence(p Poll) Phrase {
+	share := r.Rule.Need.Phrase(r.Rule.Base)
+	switch {
+	case r.Verdict == NonBinding:
+		return phrase("vote.result.noted", r.For, p.inlineForLabel(), r.Against, r.Cast)
+	case r.Reason == ChairmanFor, r.Reason == ChairmanAgainst, r.Reason == Tied && (r.Verdict == Undecided || share.Empty()):
+		return phrase("vote.result."+string(r.Reason), r.For, r.Against)
+	case share.Empty() && r.Verdict == Passed:
+		return phrase("vote.result.passed_most", r.For, r.Against, p.inlineForLabel())
+	case share.Empty():
+		return phrase("vote.result.failed_most", r.For, r.Against, p.inlineForLabel())
+	case r.Verdict == Passed:
+		return phrase("vote.result.passed", r.For, r.Base, r.Rule.Base.unit(), p.inlineForLabel(), share)
+	}
+	return phrase("vote.result.failed", r.For, r.Base, r.Rule.Base.unit(), p.inlineForLabel(), r.Needed, share)
+}
+
+func (r Result) electionSentence(p Poll) Phrase {
+	won := r.listOptions(p, func(o Outcome) bool { return o.Won })
+	switch {
+	case r.Verdict == NonBinding:
+		return phrase("vote.result.noted_options", r.Cast)
+	case r.Verdict == Passed:
+		return phrase("vote.result.elected", won)
+	case len(won.Args) > 0:
+		return phrase("vote.result.elected_some", won, max(1, r.Rule.Seats))
+	case r.Rule.Need.isZero():
+		return phrase("vote.result.elected_none")
+	}
+	return phrase("vote.result.elected_short", r.Needed, r.Rule.Need.Phrase(r.Rule.Base))
+}
+
+// listOptions lists the selected options with their counts.
+func (r Result) listOptions(p Poll, which func(Outcome) bool) Phrase {
+	out := Phrase{}
+	for i, o := range r.Options {
+		if i < len(p.Options) && which(o) {
+			out.Args = append(out.Args, phrase("vote.result.got", p.Options[i].Phrase(), o.Count))
+		}
+	}
+	return out
+}
+
+// SourceWithStatus describes the rule's source for those who manage rules, and flags a rule that the committee has not
+// confirmed.
+func (r Rule) SourceWithStatus() Phrase {
+	if r.Confirmed || r.Set == SetStraw {
+		return r.Phrase()
+	}
+	return phrase("vote.source.unconfirmed", r.source())
+}
+
+func (r Rule) source() Phrase {
+	if r.Source == "" {
+		return phrase("vote.set." + r.Set)
+	}
+	return Literal(r.Source)
+}
+
+// Phrase describes the rule's source for projectors and reports: a law, the committee's own document, or the name of
+// the rule set.
+func (r Rule) Phrase() Phrase {
+	where := r.source()
+	if r.Confirmed && r.Version > 0 && r.Date != "" {
+		return phrase("vote.source.dated", where, formatDate(r.Date))
+	}
+	return phrase("vote.source.named", where)
+}
+
+// DescribeBallot returns a valid ballot's choices, one per mark, or nil for an invalid ballot.
+func (p Poll) DescribeBallot(b Ballot) []Phrase {
+	if !p.validMarks(b.Marks) {
+		return nil
+	}
+	out := make([]Phrase, 0, len(b.Marks))
+	for i, m := range b.Marks {
+		if p.Method == Grade {
+			out = append(out, phrase("vote.graded", p.Options[i].Phrase(), p.Grades[m].Phrase()))
+			continue
+		}
+		out = append(out, p.Options[m].Phrase())
+	}
+	if len(out) == 0 {
+		out = append(out, phrase("vote.option.blank"))
+	}
+	return out
+}
+
+// formatDate formats 2026-09-05 as 05/09/2026, as official documents do.
+func formatDate(date string) string {
+	if !validDate(date) {
+		return date
+	}
+	return date[8:] + "/" + date[5:7] + "/" + date[:4]
+}

@@ -1,0 +1,36 @@
+package protocol
+
+import "time"
+
+// Kinds of report generated for a meeting. Each is available as PDF and DOCX.
+const (
+	ReportMinutes     = "minutes"
+	ReportConclusions = "notice"     // notice of conclusions
+	ReportResolution  = "resolution" // draft resolution from the votes that passed
+	ReportInvitation  = "invitation"
+	ReportAttendance  = "attendance"
+)
+
+// ReportKinds returns the report kinds in the order in which a secretary needs them after a meeting.
+func ReportKinds() []string {
+	return []string{ReportMinutes, ReportConclusions, ReportResolution, ReportAttendance, ReportInvitation}
+}
+
+// Limits on a custom DOCX template.
+const (
+	MaxTemplate     = 10 << 20 // bytes
+	MaxTemplateName = 200      // runes of the file name
+)
+
+// ReportTemplates lists an office's custom templates.
+type ReportTemplates struct {
+	Templates []ReportTemplate `json:"forms"`
+}
+
+// ReportTemplate is an office's custom template for one report kind.
+type ReportTemplate struct {
+	Report string    `json:"paper"`
+	Name   string    `json:"name"` // file name
+	At     time.Time `json:"at"`
+	By     string    `json:"by,omitempty"` // name of the uploader
+}

@@ -1,0 +1,48 @@
+package protocol
+
+import "time"
+
+// Limits on manual edits to a generated report.
+const (
+	MaxPassage    = 10_000  // runes per passage
+	MaxPassages   = 1_000   // edited passages per report
+	MaxEditedSize = 4 << 20 // total bytes of the edited passages
+)
+
+// ReportText is the text of a generated report as it will be printed, passage by passage.
+type ReportText struct {
+	Passages []Passage `json:"passages"`
+	// Orphaned holds edited passages whose source no longer exists in the meeting. They are not printed.
+	Orphaned []Passage `json:"gone,omitempty"`
+	// MayChange is true if the caller may edit the text.
+	MayChange bool `json:"may_change,omitempty"`
+}
+
+// Passage is a paragraph or other block of a generated report.
+type Passage struct {
+	ID string `json:"id"`
+	// Style is the kind of block: "text", "heading", …
+	Style string `json:"as"`
+	Text  string `json:"text"` // empty if the passage was deleted
+	// ETag identifies the current content. An edit must send it back, so that conflicts are detected.
+	ETag string `json:"mark"`
+	// CanAppend is true if text can be added after the passage.
+	CanAppend bool `json:"more,omitempty"`
+	// By and At record the last edit. They are omitted for unedited text.
+	By string    `json:"by,omitempty"`
+	At time.Time `json:"at,omitzero"`
+	// Source is the generated text that the edit replaces. SourceChanged is true if it has changed since the edit.
+	Source        string `json:"source,omitempty"`
+	SourceChanged bool   `json:"news,omitempty"`
+}
+
+// PassageChange replaces the text of a passage or, with Undo, restores the generated text.
+type PassageChange struct {
+	ID   string `json:"id"`
+	ETag string `json:"mark"`
+	Text string `json:"text,omitempty"`
+	Undo bool   `json:"undo,omitempty"`
+}
+
+// AppendedPassageID returns the ID of the passage added after the given one.
+func AppendedPassageID(id string) string { return id + "+" }

@@ -1,0 +1,335 @@
+package replica
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"time"
+
+	"phonghop/shared/meeting"
+	"phonghop/shared/notes"
+	"phonghop/shared/protocol"
+	"phonghop/shared/task"
+)
+
+// storageFormat is the version of the exported data. Pending commands can be imported under any reducer version;
+// states cannot.
+const storageFormat = 1
+
+// rosterReducerVersion is the version of roster.Apply, like meeting.ReducerVersion for meeting.Apply.
+const rosterReducerVersion = 3
+
+type savedOutbox struct {
+	Format  int              `json:"format"`
+	Person  meeting.PersonID `json:"person"`
+	Pending []savedCommand   `json:"pending"`
+}
+
+type savedCommand struct {
+	ID        string              `json:"id"`
+	Stream    string              `json:"stream"`
+	At        time.Time           `json:"at"`
+	Body      json.RawMessage     `json:"body"`
+	Acked     bool                `json:"acked,omitempty"`
+	Positions []protocol.Position `json:"positions,omitempty"`
+	Settled   bool                `json:"settled,omitempty"`
+}
+
+type savedState struct {
+	Format  int              `json:"format"`
+	Reducer [2]int           `json:"reducer"` // versions for the roster and for meetings
+	Notes   int              `json:"notes"`   // reducer version for notes; on a mismatch they are fetched again
+	Tasks   int              `json:"tasks,omitempty"`
+	Person  meeting.PersonID `json:"person"`
+	Room    string           `json:"room"`
+	Streams []savedStream    `json:"streams"`
+	// ToResubmit holds the note commands to submit again, by meeting.
+	ToResubmit map[string][]json.RawMessage `json:"lapsed,omitempty"`
+}
+
+type savedStream struct {
+	protocol.Position
+	Snapshot json.RawMessage `json:"snapshot"`
+}
+
+// ExportOutbox serializes the settled commands followed by the pending ones, for storage.
+func (r *Replica) ExportOutbox() ([]byte, error) {
+	out := savedOutbox{Format: storageFormat, Person: r.opt.Person, Pending: make([]savedCommand, 0, len(r.settled)+len(r.pending))}
+	free := max(0, MaxPending-len(r.pending)) // settled commands must not crowd out pending ones
+	for _, p := range slices.Concat(r.settled[max(0, len(r.settled)-free):], r.pending) {
+		out.Pending = append(out.Pending, savedCommand{p.id, p.stream, p.at, p.body, p.acked, p.positions, p.settled})
+	}
+	return json.Marshal(out)
+}
+
+// ImportOutbox loads saved commands and queues them before those already pending. Call it before the first connection.
+// It imports nothing if it returns ErrFormat, ErrOtherRoom, or ErrFull when the commands do not fit.
+func (r *Replica) ImportOutbox(data []byte) (Effects, error) {
+	var e Effects
+	var in savedOutbox
+	if err := json.Unmarshal(data, &in); err != nil || in.Format != storageFormat {
+		return e, fmt.Errorf("%w: commands", ErrFormat)
+	}
+	if in.Person != r.opt.Person {
+		return e, ErrOtherRoom
+	}
+	taken := map[string]*pendingCommand{}
+	for _, p := range r.pending {
+		taken[p.id] = p
+	}
+	free := MaxPending - len(r.pending) // space left for settled commands; pending ones have priority
+	for _, k := range in.Pending {
+		if !k.Settled && taken[k.ID] == nil {
+			free--
+		}
+	}
+	if free < 0 && len(r.pending) > 0 {
+		return e, ErrFull
+	}
+	var all []*pendingCommand
+	for _, k := range in.Pending {
+		p, err := k.decode()
+		if err != nil {
+			return e, err
+		}
+		p.applied = p.acked && r.cacheIncludes(p.positions)
+		if other := taken[p.id]; other != nil {
+			other.mergeAck(p)
+			continue
+		}
+		if p.settled && (free <= 0 || len(p.positions) == 0) || len(all)+len(r.pending) >= MaxPending {
+			continue
+		}
+		if p.settled {
+			free--
+		}
+		taken[p.id] = p
+		all = append(all, p)
+	}
+	r.pending = append(all, r.pending...)
+	r.ensurePendingMeetings()
+	r.rebaseAll(&e)
+	return e, nil
+}
+
+// ensurePendingMeetings creates an entry for each meeting that has a pending command.
+func (r *Replica) ensurePendingMeetings() {
+	for _, p := range r.pending {
+		if p.meeting != "" {
+			r.meeting(p.meeting)
+		}
+	}
+}
+
+func (k savedCommand) decode() (*pendingCommand, error) {
+	name, ok := protocol.ParseStream(k.Stream)
+	if !ok || name.Meeting == "" && !name.IsTasks() || len(k.Body) == 0 || len(k.Body) > MaxCommandSize {
+		return nil, fmt.Errorf("%w: command %q", ErrFormat, k.ID)
+	}
+	p := &pendingCommand{id: k.ID, stream: k.Stream, meeting: name.Meeting, body: k.Body, at: k.At, acked: k.Acked, positions: k.Positions, settled: k.Acked && k.Settled}
+	if name.IsTasks() {
+		if c, err := task.DecodeCommand(k.Body); err == nil {
+			p.command = c
+		}
+	} else if c, err := meeting.DecodeCommand(k.Body); err == nil {
+		p.command = c
+	}
+	return p, nil
+}
+
+// mergeAck copies the server's acknowledgement from another copy of the command.
+func (p *pendingCommand) mergeAck(other *pendingCommand) {
+	if other.acked && !p.acked {
+		p.acked, p.positions, p.settled = true, other.positions, other.settled
+	}
+}
+
+// HasUnacknowledged reports whether an exported outbox has commands that no server has acknowledged. It returns true
+// for unreadable data, which another program version may understand.
+func HasUnacknowledged(outbox []byte) bool {
+	var in savedOutbox
+	if err := json.Unmarshal(outbox, &in); err != nil || in.Format != storageFormat {
+		return true
+	}
+	return slices.ContainsFunc(in.Pending, func(k savedCommand) bool { return !k.Acked })
+}
+
+// cacheIncludes reports whether the cached state has reached all the positions, so that their command must not be
+// predicted again on top of later events.
+func (r *Replica) cacheIncludes(all []protocol.Position) bool {
+	for _, at := range all {
+		name, ok := protocol.ParseStream(at.Stream)
+		if !ok {
+			return false
+		}
+		l, _ := r.find(name)
+		if l == nil || !l.cached || l.seq < at.Seq || at.Epoch != "" && at.Epoch != l.epoch {
+			return false
+		}
+	}
+	return len(all) > 0
+}
+
+// ExportRoom serializes the roster and the user's tasks, for storage.
+func (r *Replica) ExportRoom() ([]byte, error) {
+	out := r.newSavedState()
+	if r.rosterSub.cached {
+		snapshot, err := r.roster.Snapshot()
+		if err != nil {
+			return nil, fmt.Errorf("cannot export roster: %w", err)
+		}
+		out.add(protocol.RoomStream, &r.rosterSub, snapshot)
+	}
+	if r.tasks.cached {
+		snapshot, err := r.tasks.confirmed.Snapshot()
+		if err != nil {
+			return nil, fmt.Errorf("cannot export tasks: %w", err)
+		}
+		out.add(r.tasksStream(), &r.tasks.subscription, snapshot)
+	}
+	return json.Marshal(out)
+}
+
+// ExportMeeting serializes the confirmed state of a meeting, its items and the user's notes, for storage. Shared
+// layers are not included; the user's unconfirmed strokes are in the outbox.
+func (r *Replica) ExportMeeting(id string) ([]byte, error) {
+	out := r.newSavedState()
+	f, ok := r.meetings[id]
+	if !ok || !f.cached {
+		return json.Marshal(out)
+	}
+	snapshot, err := f.confirmed.Snapshot()
+	if err != nil {
+		return nil, fmt.Errorf("cannot export meeting %s: %w", id, err)
+	}
+	out.add(protocol.MeetingStream(id), &f.subscription, snapshot)
+	for _, item := range sortedItems(f.items) {
+		if l := f.items[item]; l.cached {
+			snapshot, err := f.confirmed.ItemSnapshot(item)
+			if err != nil {
+				return nil, fmt.Errorf("cannot export item %s: %w", item, err)
+			}
+			out.add(protocol.ItemStream(id, string(item)), l, snapshot)
+		}
+	}
+	if err := r.exportSideStreams(f, &out); err != nil {
+		return nil, err
+	}
+	if f.notes.cached {
+		snapshot, err := f.notes.confirmed.Snapshot()
+		if err != nil {
+			return nil, fmt.Errorf("cannot export notes of %s: %w", id, err)
+		}
+		out.add(protocol.PrivateStream(id), &f.notes.subscription, snapshot)
+	}
+	if len(f.notes.toResubmit) > 0 {
+		lapsed, err := f.exportResubmissions()
+		if err != nil {
+			return nil, err
+		}
+		out.ToResubmit = map[string][]json.RawMessage{id: lapsed}
+	}
+	return json.Marshal(out)
+}
+
+func (r *Replica) newSavedState() savedState {
+	return savedState{
+		Format: storageFormat, Reducer: [2]int{rosterReducerVersion, meeting.ReducerVersion}, Notes: notes.ReducerVersion, Tasks: task.ReducerVersion,
+		Person: r.opt.Person, Room: r.room, Streams: []savedStream{},
+	}
+}
+
+func (k *savedState) add(stream string, l *subscription, snapshot []byte) {
+	k.Streams = append(k.Streams, savedStream{protocol.Position{Stream: stream, Epoch: l.epoch, Seq: l.seq}, snapshot})
+}
+
+// Import loads the output of ExportRoom or ExportMeeting. Call it before the first connection. It skips streams that
+// are already cached and items that the user may not see. It imports nothing if it returns ErrFormat or ErrOtherRoom.
+func (r *Replica) Import(data []byte) (Effects, error) {
+	var e Effects
+	var in savedState
+	if err := json.Unmarshal(data, &in); err != nil || in.Format != storageFormat || in.Reducer != r.newSavedState().Reducer {
+		return e, fmt.Errorf("%w: state", ErrFormat)
+	}
+	if in.Person != r.opt.Person || r.room != "" && in.Room != "" && in.Room != r.room {
+		return e, ErrOtherRoom
+	}
+	trial := New(r.opt) // import into a scratch replica, so that corrupt data has no effect
+	for _, k := range in.Streams {
+		if name, _ := protocol.ParseStream(k.Stream); name.Private && in.Notes != notes.ReducerVersion || name.IsTasks() && in.Tasks != task.ReducerVersion {
+			continue
+		}
+		if err := trial.importStream(k); err != nil {
+			return e, err
+		}
+	}
+	if in.Room != "" {
+		r.room = in.Room
+	}
+	r.mergeFrom(trial, &e)
+	for id, all := range in.ToResubmit {
+		r.meeting(id).importResubmissions(all)
+	}
+	return e, nil
+}
+
+func (r *Replica) importStream(k savedStream) error {
+	name, ok := protocol.ParseStream(k.Stream)
+	if !ok || len(k.Snapshot) == 0 || name.Document != "" {
+		return fmt.Errorf("%w: stream %q", ErrFormat, k.Stream)
+	}
+	var f *meetingSub
+	l := &r.rosterSub
+	if name.IsTasks() {
+		l = &r.tasks.subscription
+	}
+	if name.Meeting != "" {
+		f = r.meeting(name.Meeting)
+		l = &f.subscription
+		if name.Private {
+			l = &f.notes.subscription
+		} else if isSideStream(name) {
+			l = f.sideStream(name)
+		} else if name.Item != "" {
+			l = f.item(meeting.ItemID(name.Item))
+		}
+	}
+	if err := r.restore(name, f, k.Snapshot); err != nil {
+		return fmt.Errorf("%w: %w", ErrFormat, err)
+	}
+	l.cached, l.epoch, l.seq = true, k.Epoch, k.Seq
+	return nil
+}
+
+func (r *Replica) mergeFrom(from *Replica, e *Effects) {
+	if from.rosterSub.cached && !r.rosterSub.cached {
+		r.rosterSub, r.roster = from.rosterSub, from.roster
+		e.markChanged(protocol.RoomStream)
+		r.syncProjectors(e)
+	}
+	if from.tasks.cached && !r.tasks.cached {
+		r.tasks.cached, r.tasks.epoch, r.tasks.seq = true, from.tasks.epoch, from.tasks.seq
+		r.tasks.confirmed = from.tasks.confirmed
+		e.markChanged(r.tasksStream())
+	}
+	for id, f := range from.meetings {
+		mine := r.meeting(id)
+		if f.notes.cached && !mine.notes.cached {
+			mine.notes.cached, mine.notes.epoch, mine.notes.seq = true, f.notes.epoch, f.notes.seq
+			mine.notes.confirmed = f.notes.confirmed
+			e.markChanged(protocol.PrivateStream(id))
+		}
+		if mine.cached || !f.cached {
+			continue
+		}
+		mine.cached, mine.epoch, mine.seq = true, f.epoch, f.seq
+		mine.items, mine.sideStreams, mine.confirmed = f.items, f.sideStreams, f.confirmed
+		mine.confirmed.RoomProjectors = r.roster.Projectors()
+		e.markChanged(protocol.MeetingStream(id))
+		for _, item := range sortedItems(mine.items) {
+			e.markChanged(protocol.ItemStream(id, string(item)))
+		}
+		r.reconcile(mine, e)
+	}
+	r.rebaseAll(e)
+}

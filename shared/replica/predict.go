@@ -1,0 +1,16 @@
+package replica
+
+import "phonghop/shared/meeting"
+
+// isPredictable reports whether an event of the user's own command may be shown before the server confirms it. Direct
+// effects are, such as a page turn or an edit. Facts that only the server knows are not: the roll of a vote, its
+// ballots and result, and that others were notified. For those, the command just shows as pending.
+func isPredictable(b meeting.Body) bool {
+	switch b.(type) {
+	case meeting.VotePosed, meeting.VoteOpened, meeting.VoteHeldOpen, meeting.VoteClosed, meeting.VoteCounted, meeting.VoteTallied, meeting.VoteAnnounced, meeting.VoteCorrected:
+		return false
+	case meeting.VotersReminded, meeting.InvitedReminded, meeting.SubmitterReminded, meeting.FollowersRecalled, meeting.ChairDisconnected, meeting.ChairReconnected:
+		return false
+	}
+	return true
+}

@@ -1,0 +1,115 @@
+package seating
+
+import "math"
+
+// Point is the centre of a seat, measured in seat widths from the top left of the room as seen from above. The head
+// table is at the top.
+type Point struct{ X, Y float64 }
+
+// Layout holds the seat positions of a room, seat 1 first. Any two are at least one unit apart horizontally or
+// vertically, so unit squares never overlap, even if the layout is stretched.
+type Layout struct {
+	Width, Height float64
+	Seats         []Point
+}
+
+// NewLayout computes the layout of a room with the given shape and number of seats.
+//
+// The chair sits in the middle of the head table. By custom, the second person sits on the chair's right, the third on
+// the left, and so on outwards; the side tables, or the rows from the front, continue in the same way. With the head
+// at the top, the chair's right is the layout's left.
+func NewLayout(shape Shape, seats int) Layout {
+	seats = min(max(seats, 0), shape.Capacity())
+	if seats == 0 {
+		return Layout{}
+	}
+	var at []Point
+	switch shape {
+	case U:
+		at = horseshoeSeats(seats)
+	case Round:
+		at = circleSeats(seats)
+	case Rows:
+		at = rowSeats(seats, 3, 0)
+	default:
+		at = rowSeats(seats, 9, 1)
+	}
+	return fitLayout(at)
+}
+
+// offsetFromCentre returns the offset from the centre of the nth seat (0-based) in a row of the given length,
+// alternating between the chair's right and left.
+func offsetFromCentre(n, of int) float64 {
+	if of%2 == 0 {
+		n++
+	}
+	out := float64((n + 1) / 2)
+	if of%2 == 0 {
+		out -= 0.5
+	}
+	if n%2 == 1 {
+		return -out
+	}
+	return out
+}
+
+func horseshoeSeats(seats int) (at []Point) {
+	head := seats
+	if seats > 3 {
+		head = max(3, seats/4|1)
+	}
+	for n := range head {
+		at = append(at, Point{offsetFromCentre(n, head), 0})
+	}
+	side := float64(head+1) / 2
+	for n := range seats - head {
+		at = append(at, Point{side * float64(n%2*2-1), float64(n/2 + 1)})
+	}
+	return at
+}
+
+func circleSeats(seats int) (at []Point) {
+	step := 2 * math.Pi / float64(seats)
+	// Neighbours are √2 apart, which is at least one unit on one axis at any angle.
+	radius := max(1, math.Sqrt2/2/math.Sin(step/2))
+	if seats == 1 {
+		radius = 1
+	}
+	for n := range seats {
+		turn := float64((n+1)/2) * step
+		if n%2 == 1 {
+			turn = -turn
+		}
+		at = append(at, Point{radius * math.Sin(turn), -radius * math.Cos(turn)})
+	}
+	return at
+}
+
+// rowSeats lays out a head table and rows that face it, with a central aisle.
+func rowSeats(seats, head int, aisle float64) (at []Point) {
+	head = min(head, seats)
+	for n := range head {
+		at = append(at, Point{offsetFromCentre(n, head), 0})
+	}
+	rest := seats - head
+	row := max(6, int(math.Ceil(math.Sqrt(float64(rest))/2))*2)
+	for n := range rest {
+		x := offsetFromCentre(n%row, row)
+		at = append(at, Point{x + math.Copysign(aisle/2, x), 1.5 + float64(n/row)})
+	}
+	return at
+}
+
+// fitLayout translates the points to the origin and returns their bounding layout.
+func fitLayout(at []Point) Layout {
+	left, top, right, bottom := math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)
+	for _, p := range at {
+		left, right = min(left, p.X), max(right, p.X)
+		top, bottom = min(top, p.Y), max(bottom, p.Y)
+	}
+	for i := range at {
+		at[i].X += 0.5 - left
+		at[i].Y += 0.5 - top
+	}
+	return Layout{right - left + 1, bottom - top + 1, at}
+}

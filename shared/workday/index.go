@@ -1,0 +1,55 @@
+package workday
+
+import "time"
+
+// Index numbers the working days of a period, so that distances between dates take constant time.
+type Index struct {
+	from   time.Time // midnight
+	number []int     // cumulative working days up to and including each day
+}
+
+// Index numbers the working days from the day of from to the day of to.
+func (c Calendar) Index(from, to time.Time) Index {
+	out := Index{from: startOfDay(from)}
+	n, year, off := 0, 0, map[string]bool{}
+	for day := out.from; !day.After(to); day = day.AddDate(0, 0, 1) {
+		if day.Year() != year {
+			year = day.Year()
+			off = c.overrides(year)
+		}
+		is, said := off[day.Format(time.DateOnly)]
+		if said && !is || !said && !isWeekend(day) {
+			n++
+		}
+		out.number = append(out.number, n)
+	}
+	return out
+}
+
+// overrides maps each date in the year's schedule to whether it is a day off.
+func (c Calendar) overrides(year int) map[string]bool {
+	notice, out := c.ScheduleFor(year), map[string]bool{}
+	for _, day := range notice.Off {
+		out[day] = true
+	}
+	for _, day := range notice.Worked {
+		out[day] = false
+	}
+	return out
+}
+
+// At returns the number of the last working day on or before t. It returns 0 before the period, and the last number
+// after it.
+func (c Index) At(t time.Time) int {
+	if len(c.number) == 0 {
+		return 0
+	}
+	day := int(startOfDay(t).Sub(c.from) / (24 * time.Hour))
+	switch {
+	case day < 0:
+		return 0
+	case day >= len(c.number):
+		return c.number[len(c.number)-1]
+	}
+	return c.number[day]
+}
