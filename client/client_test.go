@@ -19,7 +19,7 @@ import (
 
 func TestCommandLine(t *testing.T) {
 	t.Setenv("PHONGHOP_LANG", "en")
-	s, err := parse([]string{"--server", "192.168.1.10", "--as", "Đặng Thị Hòa", "--pin", "204060", "--size", "360x740", "--data", "-"})
+	s, err := parseArgs([]string{"--server", "192.168.1.10", "--as", "Đặng Thị Hòa", "--pin", "204060", "--size", "360x740", "--data", "-"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -29,13 +29,13 @@ func TestCommandLine(t *testing.T) {
 	for _, bad := range [][]string{
 		{"--as", "Hòa"}, {"--as", "Hòa", "--server", "x"}, {"--size", "big"}, {"--size", "10x10"}, {"--size", "99999x800"}, {"--lang", "fr"}, {"--nothing"}, {"file"},
 	} {
-		if _, err := parse(bad); err == nil {
+		if _, err := parseArgs(bad); err == nil {
 			t.Errorf("%q was accepted", bad)
 		}
 	}
 }
 
-func TestNoScreen(t *testing.T) {
+func TestCheckDisplay(t *testing.T) {
 	for _, c := range []struct {
 		system, x11, wayland string
 		none                 bool
@@ -43,29 +43,29 @@ func TestNoScreen(t *testing.T) {
 		{"linux", "", "", true}, {"linux", ":0", "", false}, {"linux", "", "wayland-0", false}, {"windows", "", "", false}, {"js", "", "", false},
 	} {
 		env := map[string]string{"DISPLAY": c.x11, "WAYLAND_DISPLAY": c.wayland}
-		if err := noScreen(c.system, func(name string) string { return env[name] }); (err != nil) != c.none {
+		if err := checkDisplay(c.system, func(name string) string { return env[name] }); (err != nil) != c.none {
 			t.Errorf("%+v: %v", c, err)
 		}
 	}
 }
 
-// Who comes from another room's page finds the screens as he had them there, until he chooses otherwise here.
-func TestTheLookComesAlongFromAnotherRoom(t *testing.T) {
+// They apply until the user chooses different ones in this room.
+func TestPreferencesCarryOverFromAnotherRoom(t *testing.T) {
 	kept := test.NewTempApp(t).Preferences()
 	var s settings
-	s.look("en 2 150")
+	s.parseInitialPrefs("en 2 150")
 	want := screen.Preferences{Language: words.English, Mode: theme.Dark, Scale: 1.5}
 	if p := s.preferences(kept); p != want {
 		t.Errorf("the first time: %+v", p)
 	}
 	chosen := screen.Preferences{Language: words.Vietnamese, Mode: theme.Light, Scale: 2}
-	s.keep(kept, chosen)
+	s.savePreferences(kept, chosen)
 	if p := s.preferences(kept); p != chosen {
 		t.Errorf("after a choice: %+v", p)
 	}
 	for _, nonsense := range []string{"", "en", "xx 77 -5", "en 1 99999999999999999999"} {
 		var s settings
-		s.look(nonsense)
+		s.parseInitialPrefs(nonsense)
 		if p := s.preferences(test.NewTempApp(t).Preferences()); p.Scale != theme.MinScale || p.Mode != theme.Light || p.Language != words.Vietnamese {
 			t.Errorf("%q: %+v", nonsense, p)
 		}
@@ -79,7 +79,7 @@ func TestPreferencesSurviveAndStayInBounds(t *testing.T) {
 		t.Errorf("first start: %+v", p)
 	}
 	want := screen.Preferences{Language: words.English, Mode: theme.Dark, Scale: 1.5}
-	s.keep(kept, want)
+	s.savePreferences(kept, want)
 	if p := s.preferences(kept); p != want {
 		t.Errorf("%+v, want %+v", p, want)
 	}
@@ -87,30 +87,36 @@ func TestPreferencesSurviveAndStayInBounds(t *testing.T) {
 	if p := other.preferences(kept); p.Language != words.Vietnamese || p.Scale != 1 {
 		t.Errorf("another folder has them too: %+v", p)
 	}
-	s.keep(kept, screen.Preferences{Language: "xx", Mode: 17, Scale: 40})
+	s.savePreferences(kept, screen.Preferences{Language: "xx", Mode: 17, Scale: 40})
 	if p := s.preferences(kept); p.Language != words.Vietnamese || p.Mode != theme.Light || p.Scale != theme.MaxScale {
 		t.Errorf("damaged: %+v", p)
 	}
 }
 
-// fakeDoor is a room whose stage a test sets.
-type fakeDoor struct {
+// fakeSignInFlow records calls and returns the stage set by the test.
+type fakeSignInFlow struct {
 	stage device.Stage
 	view  device.SignInView
-	did   []string
+	calls []string
 }
 
-func (d *fakeDoor) Stage() device.Stage             { return d.stage }
-func (d *fakeDoor) SignIn() device.SignInView       { return d.view }
-func (d *fakeDoor) EnterAddress(text string) string { d.did = append(d.did, "enter "+text); return "" }
-func (d *fakeDoor) ConfirmCode()                    { d.did = append(d.did, "confirm"); d.view.FirstTime = false }
-func (d *fakeDoor) SignInAs(p meeting.PersonID, pin string, _ bool) {
-	d.did = append(d.did, "sign in "+string(p)+" "+pin)
+func (d *fakeSignInFlow) Stage() device.Stage       { return d.stage }
+func (d *fakeSignInFlow) SignIn() device.SignInView { return d.view }
+func (d *fakeSignInFlow) EnterAddress(text string) string {
+	d.calls = append(d.calls, "enter "+text)
+	return ""
+}
+func (d *fakeSignInFlow) ConfirmKeyCode() {
+	d.calls = append(d.calls, "confirm")
+	d.view.FirstTime = false
+}
+func (d *fakeSignInFlow) SignInAs(p meeting.PersonID, pin string, _ bool) {
+	d.calls = append(d.calls, "sign in "+string(p)+" "+pin)
 }
 
-func TestSignsInByItselfOnce(t *testing.T) {
-	d := &fakeDoor{stage: device.StageRooms}
-	own := newOwnSignIn(settings{Server: "room", As: "lê thu hà", PIN: "135790"})
+func TestAutoSignInRunsOnce(t *testing.T) {
+	d := &fakeSignInFlow{stage: device.StageRooms}
+	own := newAutoSignIn(settings{Server: "room", As: "lê thu hà", PIN: "135790"})
 	own.step(d)
 	own.step(d)
 	d.stage, d.view = device.StageSignIn, device.SignInView{FirstTime: true}
@@ -119,33 +125,33 @@ func TestSignsInByItselfOnce(t *testing.T) {
 	own.step(d)
 	d.view.Code = "wrong_pin"
 	own.step(d)
-	d.stage = device.StageRooms // left by hand: stays left
+	d.stage = device.StageRooms // a manual leave must not trigger another sign-in
 	own.step(d)
-	if want := []string{"enter room", "confirm", "sign in p2 135790"}; !slices.Equal(d.did, want) {
-		t.Errorf("%q, want %q", d.did, want)
+	if want := []string{"enter room", "confirm", "sign in p2 135790"}; !slices.Equal(d.calls, want) {
+		t.Errorf("%q, want %q", d.calls, want)
 	}
 }
 
-func TestOnlyOneCanBeMeant(t *testing.T) {
+func TestFindPersonRejectsAmbiguousName(t *testing.T) {
 	people := []device.PersonRow{{ID: "p1", Name: "Lê Thu Hà"}, {ID: "p2", Name: "Lê Thu Hà"}, {ID: "p3", Name: "Hồ Sỹ Quyền"}}
-	if who, ok := named(people, "Lê Thu Hà"); ok {
+	if who, ok := findPerson(people, "Lê Thu Hà"); ok {
 		t.Errorf("two have this name, %s was taken", who)
 	}
-	if who, ok := named(people, "p2"); !ok || who != "p2" {
+	if who, ok := findPerson(people, "p2"); !ok || who != "p2" {
 		t.Error("an id does not find its person")
 	}
-	if who, ok := named(people, norm.NFD.String(" Hồ Sỹ Quyền ")); !ok || who != "p3" {
+	if who, ok := findPerson(people, norm.NFD.String(" Hồ Sỹ Quyền ")); !ok || who != "p3" {
 		t.Error("a decomposed name does not find its person")
 	}
-	if _, ok := named(people, "Nobody"); ok {
+	if _, ok := findPerson(people, "Nobody"); ok {
 		t.Error("somebody was found for a name nobody has")
 	}
 }
 
-func TestStaysOutWithoutAServer(t *testing.T) {
-	d := &fakeDoor{stage: device.StageRooms}
-	newOwnSignIn(settings{}).step(d)
-	if d.did != nil {
-		t.Errorf("%q", d.did)
+func TestAutoSignInNeedsServer(t *testing.T) {
+	d := &fakeSignInFlow{stage: device.StageRooms}
+	newAutoSignIn(settings{}).step(d)
+	if d.calls != nil {
+		t.Errorf("%q", d.calls)
 	}
 }

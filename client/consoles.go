@@ -14,8 +14,8 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// consoles makes the consoles of the chair and the secretary.
-func consoles(device *controller.Controller) screen.Consoles {
+// newConsoles returns the factories for the chair's and secretary's screens.
+func newConsoles(device *controller.Controller) screen.Consoles {
 	return screen.Consoles{
 		Save: func(on fyne.Window, name string, data []byte, done func(string)) {
 			votescreen.SaveOn(on)(name, data, done)
@@ -35,7 +35,7 @@ func consoles(device *controller.Controller) screen.Consoles {
 		Desk: func(id string, on fyne.Window, leads screen.Leads) screen.Console {
 			desk := deskscreen.New(device, id, deskscreen.Dialogs{Window: on}, deskscreen.Leads{OnLeave: leads.Leave, OnRead: leads.Read,
 				Votes: votescreen.NewDesk(device, votescreen.SaveOn(on)), Save: votescreen.PrintOn(on)})
-			takes := &droppable{Screen: desk}
+			takes := &dropTarget{Screen: desk}
 			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { takes.drop(files) })
 			return takes
 		},
@@ -45,21 +45,21 @@ func consoles(device *controller.Controller) screen.Consoles {
 	}
 }
 
-// droppable is a desk that takes files dropped on its window as long as it is there. It never speaks to the window when it ends: at the
-// end of the program that is gone already.
-type droppable struct {
+// dropTarget is a meeting editor that accepts files dropped on its window until it is closed. Close does not
+// unregister from the window, which may already be gone at exit.
+type dropTarget struct {
 	*deskscreen.Screen
 	closed bool
 }
 
-func (d *droppable) drop(files []fyne.URI) {
+func (d *dropTarget) drop(files []fyne.URI) {
 	if !d.closed {
 		d.DropFiles(files)
 	}
 }
 
-// Close ends the desk.
-func (d *droppable) Close() {
+// Close closes the editor.
+func (d *dropTarget) Close() {
 	d.closed = true
 	d.Screen.Close()
 }

@@ -12,15 +12,15 @@ import (
 	"phonghop/shared/text"
 )
 
-// inBrowser tells that the client is a page of the room's own server.
+// inBrowser reports whether this is the web client.
 const inBrowser = true
 
-// pageHost is the server the page came from, as "https://host:port".
-func pageHost() string { return js.Global().Get("location").Get("origin").String() }
+// pageOrigin returns the page's origin as "https://host:port".
+func pageOrigin() string { return js.Global().Get("location").Get("origin").String() }
 
-// given are the settings that the page's address has behind the question mark: "?lang=en&projector", what a QR code
-// said, "?here=MEETING&as=PERSON", and what visit did. Nothing else can be set from there.
-func given() (settings, error) {
+// loadSettings reads the settings from the URL query: "lang" and "projector", "here" and "as" from a QR code, and
+// "open", "look" and "shared" from roomPageOpener. Nothing else can be set there.
+func loadSettings() (settings, error) {
 	query := js.Global().Get("URLSearchParams").New(js.Global().Get("location").Get("search"))
 	s := settings{Projector: query.Call("has", "projector").Bool()}
 	if lang := query.Call("get", "lang"); lang.Type() == js.TypeString && (lang.String() == "vi" || lang.String() == "en") {
@@ -38,40 +38,40 @@ func given() (settings, error) {
 	}
 	s.shared = query.Call("has", "shared").Bool()
 	if look := query.Call("get", "look"); look.Type() == js.TypeString {
-		s.look(look.String())
+		s.parseInitialPrefs(look.String())
 	}
-	return s, s.complete()
+	return s, s.applyDefaults()
 }
 
-// visits gives way to the page of another room, which opens a meeting. The sign-in is there, too: a cookie is for all ports
-// of a host. What a page keeps is not: so that one is told how the screens look, for its first time, and whether the device is
-// nobody's own. This one's data is then wiped when it is opened again, as after its tab was closed.
-func visits(look func() screen.Preferences) func(base, meeting string, shared bool) {
+// roomPageOpener returns a function that navigates to a meeting on another room's page. The sign-in cookie is shared
+// across ports but browser storage is not, so the URL carries the display preferences and the shared-device flag. On a
+// shared device, this page's data is wiped the next time it opens, as if its tab had been closed.
+func roomPageOpener(look func() screen.Preferences) func(base, meeting string, shared bool) {
 	return func(base, meeting string, shared bool) {
 		p := look()
 		query := url.Values{"open": {meeting}, "look": {fmt.Sprintf("%s %d %d", p.Language, p.Mode, int(p.Scale*100))}}
 		if shared {
 			query.Set("shared", "")
-			forget(tabMark)
+			removeTabItem(tabKeyStarted)
 		}
 		js.Global().Get("location").Call("assign", base+"/?"+query.Encode())
 	}
 }
 
-// boundMemory has the program clear up sooner than others do: what a browser has once given to it, it keeps for good, and a
-// tablet's system closes pages that have much.
+// limitMemory makes garbage collection more aggressive. WebAssembly memory is never returned to the browser, and
+// tablets kill pages that use too much.
 //
-// Until the first screen is there the page has it clear up seldom: nearly all that is made then stays.
-func boundMemory() {
+// Collection stays infrequent during startup, when nearly all allocations are long-lived.
+func limitMemory() {
 	debug.SetMemoryLimit(256 << 20)
 	time.AfterFunc(10*time.Second, func() { debug.SetGCPercent(50) })
 }
 
-// ignored takes a browser's refusal of what is a convenience only.
-var ignored = js.FuncOf(func(js.Value, []js.Value) any { return nil })
+// ignoreRejection is a promise rejection handler for optional features.
+var ignoreRejection = js.FuncOf(func(js.Value, []js.Value) any { return nil })
 
-// keepAwake asks the browser not to let the screen go dark, now and whenever the page is seen again: the toolkit cannot.
-// Browsers that do not know how are left alone.
+// keepAwake requests a screen wake lock now and whenever the page becomes visible, which Fyne cannot do. It does
+// nothing if the browser lacks the API.
 func keepAwake() {
 	lock, page := js.Global().Get("navigator").Get("wakeLock"), js.Global().Get("document")
 	if !lock.Truthy() {
@@ -79,7 +79,7 @@ func keepAwake() {
 	}
 	ask := js.FuncOf(func(js.Value, []js.Value) any {
 		if page.Get("visibilityState").String() == "visible" {
-			lock.Call("request", "screen").Call("catch", ignored) // low battery, for one
+			lock.Call("request", "screen").Call("catch", ignoreRejection) // e.g. low battery
 		}
 		return nil
 	})
@@ -87,9 +87,9 @@ func keepAwake() {
 	ask.Invoke()
 }
 
-// fullScreen turns the page's full screen on or off, nil where the browser has none, as on an iPhone, or where the page is
-// an app of its own already. The browser allows it soon after a touch, which the toolkit tells of in time.
-func fullScreen() func() {
+// fullScreenToggler returns a function that toggles full screen, or nil if the browser does not support it (iPhone) or
+// the page is an installed app. Browsers allow it only shortly after a touch; Fyne delivers the touch in time.
+func fullScreenToggler() func() {
 	page := js.Global().Get("document")
 	for _, n := range [][3]string{
 		{"requestFullscreen", "exitFullscreen", "fullscreenElement"},
@@ -107,8 +107,8 @@ func fullScreen() func() {
 			} else {
 				done = whole.Call(ask)
 			}
-			if done.Truthy() { // older ones answer nothing
-				done.Call("catch", ignored)
+			if done.Truthy() { // older browsers return no promise
+				done.Call("catch", ignoreRejection)
 			}
 		}
 	}

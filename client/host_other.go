@@ -12,35 +12,35 @@ import (
 	"phonghop/client/internal/ui/screen"
 )
 
-// inBrowser tells that the client is a page of the room's own server.
+// inBrowser reports whether this is the web client.
 const inBrowser = false
 
-// pageHost is the server the page came from: none.
-func pageHost() string { return "" }
+// pageOrigin returns "", because a native client has no origin.
+func pageOrigin() string { return "" }
 
-// given are the settings of the command line and the environment.
-func given() (settings, error) { return parse(os.Args[1:]) }
+// loadSettings reads the settings from the command line and the environment.
+func loadSettings() (settings, error) { return parseArgs(os.Args[1:]) }
 
-func parse(args []string) (settings, error) {
+func parseArgs(args []string) (settings, error) {
 	var s settings
 	parser, err := kong.New(&s, kong.Name("phonghop"), kong.Description("The client of a paperless meeting room."))
 	if err != nil {
 		return s, fmt.Errorf("reading the command line: %w", err)
 	}
 	if _, err := parser.Parse(args); err != nil {
-		return s, fmt.Errorf("%w (phonghop --help shows what there is)", err)
+		return s, fmt.Errorf("%w (see phonghop --help)", err)
 	}
-	return s, s.complete()
+	return s, s.applyDefaults()
 }
 
-// keepAwake lets nobody's screen go dark in mid-sentence; where the system does not allow that, it does nothing.
+// keepAwake disables screen blanking if the system allows it.
 func keepAwake() { fyne.CurrentApp().Driver().SetDisableScreenBlanking(true) }
 
-// fullScreen is nil: the system's own window has its own ways.
-func fullScreen() func() { return nil }
+// fullScreenToggler returns nil, because the window manager provides full screen.
+func fullScreenToggler() func() { return nil }
 
-// visits is nil: a program goes to another room without leaving its own window.
-func visits(func() screen.Preferences) func(base, meeting string, shared bool) { return nil }
+// roomPageOpener returns nil, because a native client switches rooms in the same window.
+func roomPageOpener(func() screen.Preferences) func(base, meeting string, shared bool) { return nil }
 
-// boundMemory is for browsers.
-func boundMemory() {}
+// limitMemory does nothing outside browsers.
+func limitMemory() {}

@@ -1,5 +1,5 @@
-// Command phonghop is the client of a paperless meeting room: on a delegate's tablet, the chair's and the secretary's
-// computer, behind the projector, and in a browser.
+// Command phonghop is the client of the paperless meeting system. It runs on delegates' tablets, the chair's and
+// secretary's computers, the projector, and in a browser.
 package main
 
 import (
@@ -24,14 +24,15 @@ import (
 	"phonghop/shared/workday"
 )
 
-// version is set when a release is built.
+// version is set at link time for releases.
 var version = "0.1.0-dev"
 
-// appID names the program to the system; preferences are kept under it.
+// appID identifies the app to the system and is the key for its preferences.
 const appID = "vn.phonghop.client"
 
-// program says what the server notes of this one: in a browser it finds the system itself.
-func program() string {
+// programName returns the client name and version reported to the server. For browsers, the server detects the
+// platform itself.
+func programName() string {
 	if inBrowser {
 		return "phonghop " + version
 	}
@@ -43,63 +44,63 @@ func program() string {
 }
 
 func main() {
-	settings, err := given()
+	settings, err := loadSettings()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "phonghop:", err)
 		os.Exit(2)
 	}
-	// Times are shown in the room's zone, whatever the device believes: borrowed tablets come with any.
+	// Show times in the room's zone, because borrowed tablets may be set to any zone.
 	time.Local = workday.Zone
 	if settings.Version {
 		fmt.Println("phonghop", version)
 		return
 	}
-	if err := noScreen(runtime.GOOS, os.Getenv); err != nil {
+	if err := checkDisplay(runtime.GOOS, os.Getenv); err != nil {
 		fmt.Fprintln(os.Stderr, "phonghop:", err)
 		os.Exit(1)
 	}
-	boundMemory()
+	limitMemory()
 	run(settings)
 }
 
-// run shows the window and returns when it was closed.
+// run shows the window and returns when it is closed.
 func run(settings settings) {
-	// The screens change on the main goroutine only, through one door: the toolkit need not watch for others.
+	// All UI updates go through the mainthread package, so Fyne need not check for other goroutines.
 	app.SetMetadata(fyne.AppMetadata{ID: appID, Name: "phonghop", Version: "0.1.0", Migrations: map[string]bool{"fyneDo": true}})
 	a := app.NewWithID(appID)
-	if !inBrowser && !fyne.CurrentDevice().IsMobile() { // these end with all they have
-		mainthread.Own() // for good: what still comes when all is closed must not run either
+	if !inBrowser && !fyne.CurrentDevice().IsMobile() { // browsers and mobile apps end with their process
+		mainthread.Own() // never released, so that late callbacks do not run after shutdown
 	}
 	widget.ListenToBrowser()
-	device := controller.New(device.Options{Dir: settings.Data, Program: program(), DeviceName: deviceName(), Home: settings.home(), Resumed: resumed(), Shared: settings.shared,
-		Visit: visits(func() screen.Preferences { return settings.preferences(a.Preferences()) })})
+	device := controller.New(device.Options{Dir: settings.Data, Program: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), Resumed: isResumed(), Shared: settings.shared,
+		OpenRoomPage: roomPageOpener(func() screen.Preferences { return settings.preferences(a.Preferences()) })})
 	defer device.Close()
 
-	var away atomic.Bool // another program is in front
+	var inBackground atomic.Bool
 	window := a.NewWindow("phonghop")
 	window.Resize(settings.size)
 	window.SetMaster()
 	shell := screen.New(screen.Of(device), window, screen.Options{
 		Preferences: settings.preferences(a.Preferences()),
-		Keep:        func(p screen.Preferences) { settings.keep(a.Preferences(), p) },
+		Keep:        func(p screen.Preferences) { settings.savePreferences(a.Preferences(), p) },
 		Projector:   settings.Projector,
-		OneRoom:     settings.home() != "",
-		Stays:       stays(),
+		OneRoom:     settings.homeURL() != "",
+		Stays:       routeStore(),
 		Arrival:     settings.arrival,
-		InClear:     strings.HasPrefix(settings.home(), "http://"),
-		FullScreen:  fullScreen(),
-		Tell:        teller(a, func() bool { return !away.Load() }),
-		Consoles:    consoles(device),
+		InClear:     strings.HasPrefix(settings.homeURL(), "http://"),
+		FullScreen:  fullScreenToggler(),
+		Tell:        newNotifier(a, func() bool { return !inBackground.Load() }),
+		Consoles:    newConsoles(device),
 	})
 	defer shell.Close()
-	stop := listen(device, shell, settings)
+	stop := subscribeShell(device, shell, settings)
 	defer stop()
-	defer showSight(window)()
+	defer serveUIInspector(window)()
 
-	a.Lifecycle().SetOnExitedForeground(func() { away.Store(true) })
+	a.Lifecycle().SetOnExitedForeground(func() { inBackground.Store(true) })
 	a.Lifecycle().SetOnEnteredForeground(func() {
-		away.Store(false)
-		go device.Wake() // a browser's callback must not wait
+		inBackground.Store(false)
+		go device.Wake() // browser callbacks must not block
 	})
 	a.Lifecycle().SetOnStarted(func() {
 		keepAwake()
@@ -108,35 +109,35 @@ func run(settings settings) {
 		}
 	})
 	go shell.Tick()
-	defer watch(settings, device, shell)()
+	defer startWatchdog(settings, device, shell)()
 	window.ShowAndRun()
 }
 
-// watch notes on the device, or where nothing is kept on the terminal, what the program waits for should it stop answering. A browser has one
-// thread: where that stands, nothing can watch it; a tablet lets programs stand that are not in front.
-func watch(settings settings, device *controller.Controller, shell *screen.Shell) (stop func()) {
+// startWatchdog writes a goroutine dump to the data directory (or stderr) if the client hangs. It is disabled in
+// browsers, which have one thread, and on mobile, where background apps are suspended.
+func startWatchdog(settings settings, device *controller.Controller, shell *screen.Shell) (stop func()) {
 	ctx, stop := context.WithCancel(context.Background())
 	if inBrowser || fyne.CurrentDevice().IsMobile() {
 		return stop
 	}
-	go watchdog.Watch(ctx, []watchdog.Question{
-		{Part: "the window", Ask: func(answered func()) { mainthread.Do(answered) }},
-		{Part: "the screen", Ask: shell.AfterUpdate},
-		{Part: "the meeting room", Ask: func(answered func()) { go func() { device.Stage(); answered() }() }},
-	}, watchdog.Reports(settings.Data, time.Now, os.Stderr))
+	go watchdog.Watch(ctx, []watchdog.Probe{
+		{Component: "the window", Ping: func(answered func()) { mainthread.Do(answered) }},
+		{Component: "the screen", Ping: shell.AfterUpdate},
+		{Component: "the meeting room", Ping: func(answered func()) { go func() { device.Stage(); answered() }() }},
+	}, watchdog.NewReporter(settings.Data, time.Now, os.Stderr))
 	return stop
 }
 
-// listen tells the screens of changes, and signs in by itself where the program was started for somebody.
-func listen(clock *controller.Controller, shell *screen.Shell, settings settings) (stop func()) {
-	own := newOwnSignIn(settings)
-	changed := clock.Subscribe(func() {
-		replaced(clock)
-		own.step(clock)
+// subscribeShell forwards changes and notices to the UI, and drives the automatic sign-in.
+func subscribeShell(ctrl *controller.Controller, shell *screen.Shell, settings settings) (stop func()) {
+	own := newAutoSignIn(settings)
+	changed := ctrl.Subscribe(func() {
+		reloadOnVersionMismatch(ctrl)
+		own.step(ctrl)
 		shell.Changed()
 	})
-	noticed := clock.OnNotice(func(n device.Notice) { shell.Notify(n.Code) })
-	own.step(clock)
+	noticed := ctrl.OnNotice(func(n device.Notice) { shell.Notify(n.Code) })
+	own.step(ctrl)
 	return func() {
 		changed()
 		noticed()

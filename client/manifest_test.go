@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// What Android is told of the app is what the app is, and no more than it needs.
+// The manifest must match the app and request only the permissions that it needs.
 func TestAndroidManifest(t *testing.T) {
 	data, err := os.ReadFile("AndroidManifest.xml")
 	if err != nil {
@@ -63,8 +63,8 @@ func TestAndroidManifest(t *testing.T) {
 	}
 }
 
-// The packer of the toolkit refuses a manifest with an attribute that it has no number for; these it has.
-func TestAndroidManifestIsUnderstood(t *testing.T) {
+// Fyne's packager rejects attributes for which it has no resource ID.
+func TestAndroidManifestUsesSupportedAttributes(t *testing.T) {
 	known := []string{"versionCode", "versionName", "label", "name", "value", "allowBackup", "configChanges", "exported", "launchMode",
 		"theme", "windowSoftInputMode"}
 	f, err := os.Open("AndroidManifest.xml")

@@ -18,7 +18,7 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// settings are what the command line and the environment say.
+// settings holds the command-line and environment options.
 type settings struct {
 	Server    string `help:"Connect to this room immediately, such as 192.168.1.10 or https://room.local:8443." placeholder:"URL" env:"PHONGHOP_SERVER"`
 	As        string `help:"Sign in as this person: id or full name. Needs --server and --pin." placeholder:"NAME" env:"PHONGHOP_AS"`
@@ -28,40 +28,39 @@ type settings struct {
 	Lang      string `help:"Language of the screens: vi or en." enum:",vi,en" default:"" env:"PHONGHOP_LANG"`
 	Version   bool   `help:"Print the version and exit."`
 
-	// For scripted pictures of the screens; not for daily use.
+	// For scripted screenshots only.
 	Size string `hidden:"" help:"Size of the window, e.g. 1280x800." env:"PHONGHOP_SIZE"`
 
 	size fyne.Size
-	// arrival is what the QR code said that led a browser here.
+	// arrival holds the parameters of the QR code that opened the page.
 	arrival screen.Arrival
-	// shared: the device is nobody's own, as the page that led here knows.
+	// shared means that the referring page marked the device as shared.
 	shared bool
-	// first is how the screens look where nobody has chosen anything yet.
-	first screen.Preferences
+	// initialPrefs applies until the user chooses their own preferences.
+	initialPrefs screen.Preferences
 }
 
-// look takes over what another room's page said of the screens: language, mode and percent of the type. What makes no sense
-// is set right by preferences.
-func (s *settings) look(said string) {
+// parseInitialPrefs parses the language, theme mode and font percentage passed by another room's page. The preferences
+// method corrects invalid values.
+func (s *settings) parseInitialPrefs(said string) {
 	var language string
 	var mode, percent int
 	if n, err := fmt.Sscanf(said, "%s %d %d", &language, &mode, &percent); n == 3 && err == nil {
-		s.first = screen.Preferences{Language: words.Parse(language), Mode: theme.Mode(mode), Scale: float32(percent) / 100}
+		s.initialPrefs = screen.Preferences{Language: words.Parse(language), Mode: theme.Mode(mode), Scale: float32(percent) / 100}
 	}
 }
 
-// plainLook is how the screens look on a device of which nothing is known.
-var plainLook = screen.Preferences{Language: words.Vietnamese, Mode: theme.Light, Scale: theme.MinScale}
+// defaultPrefs are the preferences on a new device.
+var defaultPrefs = screen.Preferences{Language: words.Vietnamese, Mode: theme.Light, Scale: theme.MinScale}
 
-// usual is the window's size where nobody asked for another.
-var usual = fyne.NewSize(1180, 760)
+var defaultWindowSize = fyne.NewSize(1180, 760)
 
-// complete checks what belongs together and fills in what was not said.
-func (s *settings) complete() error {
+// applyDefaults validates the settings and fills in the defaults.
+func (s *settings) applyDefaults() error {
 	if s.As != "" && (s.Server == "" || s.PIN == "") {
-		return errors.New("--as needs --server and --pin: all three, or none to choose on the screen")
+		return errors.New("--as needs --server and --pin; omit all three to sign in on the screen")
 	}
-	s.size = usual
+	s.size = defaultWindowSize
 	if s.Size != "" {
 		var w, h float32
 		if n, err := fmt.Sscanf(s.Size, "%fx%f", &w, &h); n != 2 || err != nil || w < 280 || h < 280 || w > 10000 || h > 10000 {
@@ -70,7 +69,7 @@ func (s *settings) complete() error {
 		s.size = fyne.NewSize(w, h)
 	}
 	if s.Data == "" {
-		s.Data = defaultData()
+		s.Data = defaultDataDir()
 	}
 	if s.Data == "-" {
 		s.Data = ""
@@ -78,21 +77,21 @@ func (s *settings) complete() error {
 	return nil
 }
 
-// noScreen is why no window can be shown, nil where one can: the toolkit would end with a trace of its own.
-func noScreen(system string, env func(string) string) error {
+// checkDisplay returns an error if no window can be opened, where Fyne would crash with a stack trace.
+func checkDisplay(system string, env func(string) string) error {
 	if system == "linux" && env("DISPLAY") == "" && env("WAYLAND_DISPLAY") == "" {
-		return errors.New("there is no screen here: neither DISPLAY nor WAYLAND_DISPLAY is set")
+		return errors.New("no display: neither DISPLAY nor WAYLAND_DISPLAY is set")
 	}
 	return nil
 }
 
-// home is the only room of a client that came from the room's own server, "" elsewhere.
-func (s *settings) home() string { return pageHost() }
+// homeURL returns the web client's only room, or "" for a native client.
+func (s *settings) homeURL() string { return pageOrigin() }
 
-// defaultData is the folder of this user's phonghop, "" where there is none: then the device keeps nothing.
-func defaultData() string {
+// defaultDataDir returns the user's data directory, or "" if there is none; nothing is then saved to disk.
+func defaultDataDir() string {
 	dir, err := os.UserConfigDir()
-	if runtime.GOOS == "windows" { // the other one follows its user from computer to computer, documents and all
+	if runtime.GOOS == "windows" { // the config directory roams between computers and would take the documents along
 		dir, err = os.UserCacheDir()
 	}
 	if err != nil || inBrowser {
@@ -109,54 +108,54 @@ func deviceName() string {
 	return strings.TrimSpace(name)
 }
 
-// Keys of the preferences a device keeps.
+// Preference keys.
 const (
-	keyLanguage = "language"
-	keyMode     = "mode"
-	keyScale    = "scale"
-	keyPaper    = "paper"
-	keyLayout   = "layout"
-	keyCover    = "cover"
-	keyHand     = "left hand"
-	keyStill    = "still"
-	keyContrast = "contrast"
+	keyLanguage     = "language"
+	keyMode         = "mode"
+	keyScale        = "scale"
+	keyPageColour   = "paper"
+	keyLayout       = "layout"
+	keyCover        = "cover"
+	keyLeftHanded   = "left hand"
+	keyReduceMotion = "still"
+	keyContrast     = "contrast"
 )
 
-// ofFolder are the preferences of one data folder: windows of one user that have folders of their own, for other
-// people or rooms, do not share their language and type size.
-type ofFolder struct {
+// scopedPrefs scopes preferences to one data directory, so that instances with different directories do not share
+// settings such as language and font size.
+type scopedPrefs struct {
 	fyne.Preferences
-	mark string
+	suffix string
 }
 
-func (s *settings) ofFolder(all fyne.Preferences) ofFolder {
+func (s *settings) scopedPrefs(all fyne.Preferences) scopedPrefs {
 	if s.Data == "" {
-		return ofFolder{Preferences: all}
+		return scopedPrefs{Preferences: all}
 	}
 	sum := sha256.Sum256([]byte(s.Data))
-	return ofFolder{all, "@" + hex.EncodeToString(sum[:6])}
+	return scopedPrefs{all, "@" + hex.EncodeToString(sum[:6])}
 }
 
-// preferences are the kept ones; the language given at the start goes before.
+// preferences loads the saved preferences. A language given at startup takes priority.
 func (s *settings) preferences(all fyne.Preferences) screen.Preferences {
-	kept, first := s.ofFolder(all), s.first
+	kept, first := s.scopedPrefs(all), s.initialPrefs
 	if first == (screen.Preferences{}) {
-		first = plainLook
+		first = defaultPrefs
 	}
 	p := screen.Preferences{
-		Language: words.Parse(kept.StringWithFallback(keyLanguage+kept.mark, string(first.Language))),
-		Mode:     theme.Mode(kept.IntWithFallback(keyMode+kept.mark, int(first.Mode))),
-		Scale:    float32(kept.FloatWithFallback(keyScale+kept.mark, float64(first.Scale))),
-		Paper:    widget.Paper(kept.IntWithFallback(keyPaper+kept.mark, int(widget.PaperWhite))),
+		Language: words.Parse(kept.StringWithFallback(keyLanguage+kept.suffix, string(first.Language))),
+		Mode:     theme.Mode(kept.IntWithFallback(keyMode+kept.suffix, int(first.Mode))),
+		Scale:    float32(kept.FloatWithFallback(keyScale+kept.suffix, float64(first.Scale))),
+		Paper:    widget.Paper(kept.IntWithFallback(keyPageColour+kept.suffix, int(widget.PaperWhite))),
 	}
-	switch l := widget.Layout(kept.IntWithFallback(keyLayout+kept.mark, int(widget.OnePage))); l {
+	switch l := widget.Layout(kept.IntWithFallback(keyLayout+kept.suffix, int(widget.OnePage))); l {
 	case widget.TwoPages, widget.Rolling:
 		p.Layout = l
 	}
-	p.Cover = kept.BoolWithFallback(keyCover+kept.mark, false)
-	p.LeftHand = kept.BoolWithFallback(keyHand+kept.mark, false)
-	p.Still = kept.BoolWithFallback(keyStill+kept.mark, false)
-	p.Contrast = kept.BoolWithFallback(keyContrast+kept.mark, false)
+	p.Cover = kept.BoolWithFallback(keyCover+kept.suffix, false)
+	p.LeftHand = kept.BoolWithFallback(keyLeftHanded+kept.suffix, false)
+	p.Still = kept.BoolWithFallback(keyReduceMotion+kept.suffix, false)
+	p.Contrast = kept.BoolWithFallback(keyContrast+kept.suffix, false)
 	if p.Paper < widget.PaperWhite || p.Paper > widget.PaperNight {
 		p.Paper = widget.PaperWhite
 	}
@@ -170,15 +169,15 @@ func (s *settings) preferences(all fyne.Preferences) screen.Preferences {
 	return p
 }
 
-func (s *settings) keep(all fyne.Preferences, p screen.Preferences) {
-	to := s.ofFolder(all)
-	to.SetString(keyLanguage+to.mark, string(p.Language))
-	to.SetInt(keyMode+to.mark, int(p.Mode))
-	to.SetFloat(keyScale+to.mark, float64(p.Scale))
-	to.SetInt(keyPaper+to.mark, int(p.Paper))
-	to.SetInt(keyLayout+to.mark, int(p.Layout))
-	to.SetBool(keyCover+to.mark, p.Cover)
-	to.SetBool(keyHand+to.mark, p.LeftHand)
-	to.SetBool(keyStill+to.mark, p.Still)
-	to.SetBool(keyContrast+to.mark, p.Contrast)
+func (s *settings) savePreferences(all fyne.Preferences, p screen.Preferences) {
+	to := s.scopedPrefs(all)
+	to.SetString(keyLanguage+to.suffix, string(p.Language))
+	to.SetInt(keyMode+to.suffix, int(p.Mode))
+	to.SetFloat(keyScale+to.suffix, float64(p.Scale))
+	to.SetInt(keyPageColour+to.suffix, int(p.Paper))
+	to.SetInt(keyLayout+to.suffix, int(p.Layout))
+	to.SetBool(keyCover+to.suffix, p.Cover)
+	to.SetBool(keyLeftHanded+to.suffix, p.LeftHand)
+	to.SetBool(keyReduceMotion+to.suffix, p.Still)
+	to.SetBool(keyContrast+to.suffix, p.Contrast)
 }

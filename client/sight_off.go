@@ -4,5 +4,5 @@ package main
 
 import "fyne.io/fyne/v2"
 
-// showSight is for programs that drive a window from outside (see sight_on.go); a released client has nothing of it.
-func showSight(fyne.Window) (stop func()) { return func() {} }
+// serveUIInspector does nothing in release builds. See sight_on.go.
+func serveUIInspector(fyne.Window) (stop func()) { return func() {} }

@@ -14,10 +14,10 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// showSight tells whoever connects to the socket PHONGHOP_SIGHT what is to be seen in the window: one array of JSON for each
-// connection. It is how the tests of whole windows know where to press; it is built only with the tag "sight", never into a
-// release, and changes nothing.
-func showSight(w fyne.Window) (stop func()) {
+// serveUIInspector listens on the Unix socket PHONGHOP_SIGHT and sends each connection a JSON array of the window's
+// visible elements. Window tests use it to find where to click. It is read-only and is built only with the "sight"
+// tag, never in a release.
+func serveUIInspector(w fyne.Window) (stop func()) {
 	path := os.Getenv("PHONGHOP_SIGHT")
 	if path == "" {
 		return func() {}

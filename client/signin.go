@@ -10,21 +10,21 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// door is the part of the controller that leads into a room.
-type door interface {
+// signInFlow is the part of the controller that automatic sign-in uses.
+type signInFlow interface {
 	Stage() device.Stage
 	EnterAddress(text string) (code string)
 	SignIn() device.SignInView
-	ConfirmCode()
+	ConfirmKeyCode()
 	SignInAs(person meeting.PersonID, pin string, shared bool)
 }
 
-// ownSignIn goes into the room and signs in where the program was started for a certain person: once. What fails then is
-// said by the screens, and the person goes on by hand.
+// autoSignIn enters the room and signs in once with the command-line credentials. If that fails, the UI shows the
+// error and the user continues manually.
 //
-// Whoever gave the address and the PIN on the command line vouches for the room: its key is taken on the first visit,
-// and a changed one is refused later as always.
-type ownSignIn struct {
+// Whoever passes the address and PIN vouches for the room, so its key is trusted on first use. A later key change is
+// rejected as usual.
+type autoSignIn struct {
 	server, as, pin string
 
 	mu      sync.Mutex
@@ -32,10 +32,12 @@ type ownSignIn struct {
 	tried   bool
 }
 
-func newOwnSignIn(s settings) *ownSignIn { return &ownSignIn{server: s.Server, as: s.As, pin: s.PIN} }
+func newAutoSignIn(s settings) *autoSignIn {
+	return &autoSignIn{server: s.Server, as: s.As, pin: s.PIN}
+}
 
-// step does the next thing there is to do. Safe from any goroutine.
-func (o *ownSignIn) step(d door) {
+// step performs the next step, if any. It is safe for concurrent use.
+func (o *autoSignIn) step(d signInFlow) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if o.server == "" {
@@ -50,31 +52,31 @@ func (o *ownSignIn) step(d door) {
 	case device.StageSignIn:
 		o.entered = true
 		o.signIn(d)
-	case device.StageInside:
+	case device.StageSignedIn:
 		o.entered, o.tried = true, true
 	}
 }
 
-func (o *ownSignIn) signIn(d door) {
+func (o *autoSignIn) signIn(d signInFlow) {
 	v := d.SignIn()
 	if o.as == "" || o.tried || v.Busy {
 		return
 	}
 	if v.FirstTime {
-		d.ConfirmCode()
+		d.ConfirmKeyCode()
 		v = d.SignIn()
 	}
 	if v.FirstTime || len(v.People) == 0 {
 		return
 	}
 	o.tried = true
-	if who, ok := named(v.People, o.as); ok {
+	if who, ok := findPerson(v.People, o.as); ok {
 		d.SignInAs(who, o.pin, true)
 	}
 }
 
-// named finds a person by id, or by the full name if only one has it.
-func named(people []device.PersonRow, as string) (meeting.PersonID, bool) {
+// findPerson finds a person by ID, or by full name if it is unique.
+func findPerson(people []device.PersonRow, as string) (meeting.PersonID, bool) {
 	var found meeting.PersonID
 	count := 0
 	want := norm.NFC.String(strings.TrimSpace(as))

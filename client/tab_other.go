@@ -7,11 +7,11 @@ import (
 	"phonghop/client/internal/ui/screen"
 )
 
-// resumed: every start of a program is one of its own.
-func resumed() bool { return false }
+// isResumed returns false, because every native start is a fresh one.
+func isResumed() bool { return false }
 
-// stays: a program that is started begins with the list.
-func stays() screen.Stays { return nil }
+// routeStore returns nil, because a native client always starts at the meeting list.
+func routeStore() screen.Stays { return nil }
 
-// replaced is for pages, which a new server brings with it.
-func replaced(*controller.Controller) {}
+// reloadOnVersionMismatch does nothing, because only the web client is delivered by the server.
+func reloadOnVersionMismatch(*controller.Controller) {}

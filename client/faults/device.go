@@ -25,7 +25,7 @@ type device struct {
 }
 
 func newDevice(p player) *device {
-	d := &device{player: p, client: "device-" + p.me.id, store: cache.Memory(8 << 20)}
+	d := &device{player: p, client: "device-" + p.me.id, store: cache.NewMemory(8 << 20)}
 	d.start()
 	return d
 }
@@ -44,8 +44,8 @@ func (d *device) start() {
 			return &tapped{Socket: s, of: d}, nil
 		},
 	})
-	d.session.Open(theMeeting)
-	d.session.FollowLayer(theMeeting, d.sheet())
+	d.session.SubscribeMeetings(theMeeting)
+	d.session.SubscribeLayer(theMeeting, d.sheet())
 }
 
 // sheet is the layer that the person looks at.
@@ -122,12 +122,12 @@ func (d *device) settle(until time.Time) string {
 	d.session.Wake()
 	for {
 		v := d.session.View()
-		if len(v.Outbox) == 0 && v.Link == session.Live {
+		if len(v.Outbox) == 0 && v.ConnState == session.Live {
 			return ""
 		}
 		if time.Now().After(until) {
 			if len(v.Outbox) == 0 {
-				return string(v.Link)
+				return string(v.ConnState)
 			}
 			return v.Outbox[0].ID
 		}

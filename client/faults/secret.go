@@ -27,7 +27,7 @@ type secretVote struct {
 	failed   error
 }
 
-var sealedVote = session.VoteAt{Meeting: theMeeting, Item: sealed, Vote: "v-1"}
+var sealedVote = session.VoteRef{Meeting: theMeeting, Item: sealed, Vote: "v-1"}
 
 // voteSecretly lets everybody vote within some time.
 func (h *house) voteSecretly(ctx context.Context, within time.Duration, random *rand.Rand) (*secretVote, error) {

@@ -1,6 +1,6 @@
-// Package agenda has what all rooms of features read: the meetings, the agenda
-// of each with its documents, and where the places of one version of a document
-// are on another.
+// Package agenda provides the view models that all features share: the meeting list, each meeting's agenda and
+// documents, and the mapping of positions between document versions. MeetingContext is the common input from which
+// features compute their views.
 package agenda
 
 import (
@@ -10,38 +10,36 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// Agenda gives the models that all rooms read: the meetings, each one's agenda
-// and documents, and where the places of one version of a document are on
-// another.
-type Agenda struct {
+// AgendaService builds the meeting list and agenda views, and caches anchor maps between document versions.
+type AgendaService struct {
 	device device.Host
 
 	mu sync.Mutex
-	// presented is by meeting the item in which the person presented last.
-	presented map[string]meeting.ItemID
-	maps      map[[2]string]*carriedMap // by the hashes of the earlier and the later version
-	came      int                       // how many of them there are
+	// presented holds the last item that the user presented, by meeting.
+	presented      map[string]meeting.ItemID
+	anchorMaps     map[[2]string]*anchorMapEntry // keyed by the hashes of the earlier and later version
+	anchorMapCount int                           // number of maps loaded
 }
 
-// New gives the models of what a device sees.
-func New(d device.Host) *Agenda {
-	c := &Agenda{device: d}
-	c.entered(nil)
-	d.Join(device.Part{Entered: c.entered, Changed: c.changed})
+// New creates the service and registers its hooks with d.
+func New(d device.Host) *AgendaService {
+	c := &AgendaService{device: d}
+	c.onEnter(nil)
+	d.AddHooks(device.Hooks{OnEnter: c.onEnter, OnChange: c.onChange})
 	return c
 }
 
-func (c *Agenda) entered(*device.Stay) {
+func (c *AgendaService) onEnter(*device.Login) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.presented, c.maps, c.came = map[string]meeting.ItemID{}, map[[2]string]*carriedMap{}, 0
+	c.presented, c.anchorMaps, c.anchorMapCount = map[string]meeting.ItemID{}, map[[2]string]*anchorMapEntry{}, 0
 }
 
-// changed notes in what the person presents.
-func (c *Agenda) changed(*device.Stay) {
+// onChange records the items in which the user is the presenter.
+func (c *AgendaService) onChange(*device.Login) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	v := c.device.Seen()
+	v := c.device.SessionView()
 	for id, m := range v.Meetings {
 		if m.Current != "" && m.Contents[m.Current].Presenter == v.Me.ID {
 			c.presented[id] = m.Current
@@ -49,33 +47,34 @@ func (c *Agenda) changed(*device.Stay) {
 	}
 }
 
-// Meetings is the list of meetings.
-func (c *Agenda) Meetings() MeetingsView { return meetingsView(c.device.Seen(), c.device.Now()) }
+// Meetings returns the view model of the meeting list.
+func (c *AgendaService) Meetings() MeetingsView {
+	return meetingsView(c.device.SessionView(), c.device.Now())
+}
 
-// RefreshMeetings asks the server for the list anew. It does so by itself
-// when something changed.
-func (c *Agenda) RefreshMeetings() {
-	if in := c.device.Stay(); in != nil {
-		in.Session.RefreshList()
+// RefreshMeetings reloads the meeting list from the server. The list also reloads automatically on changes.
+func (c *AgendaService) RefreshMeetings() {
+	if login := c.device.CurrentLogin(); login != nil {
+		login.Session.RefreshList()
 	}
 }
 
-// Understood says that the person has read what was lost with the server.
-func (c *Agenda) Understood() {
-	if in := c.device.Stay(); in != nil {
-		in.Session.Understood()
+// DismissRestoreReport clears the report of data lost in a server restore.
+func (c *AgendaService) DismissRestoreReport() {
+	if login := c.device.CurrentLogin(); login != nil {
+		login.Session.DismissRestoreReport()
 	}
 }
 
-// Meeting is a participant's start in a meeting: the agenda.
-func (c *Agenda) Meeting(id string) MeetingView {
-	return MeetingOf(c.device.Seen(), id, c.device.Now())
+// Meeting returns the agenda view of a meeting.
+func (c *AgendaService) Meeting(id string) MeetingView {
+	return NewMeetingView(c.device.SessionView(), id, c.device.Now())
 }
 
-// HadRole reports whether this person was seen to present in an item.
-func (c *Agenda) HadRole(id string, item meeting.ItemID) bool {
-	in := c.device.Stay()
+// HasPresented reports whether item is the last one in which this device saw the user present.
+func (c *AgendaService) HasPresented(id string, item meeting.ItemID) bool {
+	login := c.device.CurrentLogin()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return in != nil && item != "" && c.presented[id] == item
+	return login != nil && item != "" && c.presented[id] == item
 }

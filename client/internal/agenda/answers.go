@@ -1,4 +1,4 @@
 package agenda
 
-// Waits reports whether an answer is asked for and missing.
-func (i Invitation) Waits() bool { return i.Asks && i.Answer.Reply == "" }
+// NeedsAnswer reports whether the user can answer and has not done so.
+func (i Invitation) NeedsAnswer() bool { return i.Asks && i.Answer.Reply == "" }

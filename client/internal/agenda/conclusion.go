@@ -6,21 +6,21 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// Conclusion is one text of what an item came to.
+// Conclusion is one revision of an agenda item's conclusion.
 type Conclusion struct {
-	Number int // from 1; 0: there is none
+	Number int // 1-based; 0 if there is none
 	Text   string
-	By     string // name
+	By     string // author's name
 	At     time.Time
-	// Correction: the item or the sitting was over, and another text had stood.
+	// Correction means that it replaced an earlier text after the item or sitting ended.
 	Correction bool
-	// Approved is when the chair approved this text, ApprovedBy his name; zero: nobody has.
+	// Approved is when the chair approved this text, or zero. ApprovedBy is the chair's name.
 	Approved   time.Time
 	ApprovedBy string
 }
 
-// Conclusions are the texts that an item has had, the one that stands first.
-func (c Scene) Conclusions(item meeting.ItemID) (out []Conclusion) {
+// Conclusions returns all revisions of an item's conclusion, newest first.
+func (c MeetingContext) Conclusions(item meeting.ItemID) (out []Conclusion) {
 	if !c.State.MaySee(c.Me, item) {
 		return nil
 	}
@@ -31,12 +31,12 @@ func (c Scene) Conclusions(item meeting.ItemID) (out []Conclusion) {
 	return out
 }
 
-func (c Scene) conclusion(n int, is meeting.Conclusion) Conclusion {
+func (c MeetingContext) conclusion(n int, is meeting.Conclusion) Conclusion {
 	return Conclusion{Number: n, Text: is.Text, By: c.Name(is.By), At: is.At, Correction: is.Correction, Approved: is.Approved, ApprovedBy: c.Name(is.ApprovedBy)}
 }
 
-// standing is the text that stands; its Number is 0 where there is none.
-func (c Scene) standing(item meeting.ItemID) Conclusion {
+// currentConclusion returns the latest revision. Its Number is 0 if there is none.
+func (c MeetingContext) currentConclusion(item meeting.ItemID) Conclusion {
 	is, n := c.State.Contents[item].Conclusion()
 	if n == 0 || !c.State.MaySee(c.Me, item) {
 		return Conclusion{}

@@ -7,17 +7,17 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// OnCurrent gives a command on a meeting's running item.
-func OnCurrent(d device.Host, id string, cmd func(meeting.ItemID) meeting.Command) (code string) {
-	item := d.Seen().Meetings[id].Current
+// SubmitToCurrentItem builds and submits a command for the meeting's running item.
+func SubmitToCurrentItem(d device.Host, id string, cmd func(meeting.ItemID) meeting.Command) (code string) {
+	item := d.SessionView().Meetings[id].Current
 	if item == "" {
 		return string(meeting.BadState)
 	}
 	return d.Submit(id, item, cmd(item))
 }
 
-// ReporterFirst puts the person the agenda names to present before the others.
-func ReporterFirst(people []device.PersonRow, reporter meeting.PersonID) {
+// MoveReporterFirst moves the item's designated reporter to the front of people.
+func MoveReporterFirst(people []device.PersonRow, reporter meeting.PersonID) {
 	at := slices.IndexFunc(people, func(p device.PersonRow) bool { return p.ID == reporter })
 	if at > 0 {
 		named := people[at]

@@ -7,39 +7,38 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// DocumentRow is one document of an item.
+// DocumentRow is the view model of one document of an item.
 type DocumentRow struct {
-	Item    meeting.ItemID
-	ID      meeting.DocumentID
-	Title   string
-	Kind    string // e.g. "Tờ trình"
-	Name    string // of the file
-	Hash    string
-	Version int // number of the newest version
-	Pages   int
-	Bytes   int64
-	Loading session.Loading
-	// PresentedPage is the page the presenter is on in this document, 0 if he
-	// is elsewhere.
+	Item     meeting.ItemID
+	ID       meeting.DocumentID
+	Title    string
+	Kind     string // e.g. "Tờ trình"
+	Name     string // file name
+	Hash     string
+	Version  int // number of the newest version
+	Pages    int
+	Bytes    int64
+	Progress session.DownloadProgress
+	// PresentedPage is the presenter's page in this document, or 0 if it is not being presented.
 	PresentedPage int
-	// ReadPage is the page this person was on last, on any of his devices, in
-	// the version ReadVersion; 0: he never opened it.
+	// ReadPage is the last page of ReadVersion that the user read on any device, or 0 if they never opened the
+	// document.
 	ReadPage, ReadVersion int
-	// Came is when the newest version came.
-	Came time.Time
-	// Afterwards: it was added after the meeting had been closed.
-	Afterwards bool
+	// UploadedAt is when the latest version was added.
+	UploadedAt time.Time
+	// AddedAfterClose means that the document was added after the meeting closed.
+	AddedAfterClose bool
 }
 
-// Known reports whether the person opened the newest version.
-func (d DocumentRow) Known() bool { return d.ReadPage > 0 && d.ReadVersion >= d.Version }
+// HasOpenedLatest reports whether the user has opened the latest version.
+func (d DocumentRow) HasOpenedLatest() bool { return d.ReadPage > 0 && d.ReadVersion >= d.Version }
 
-// Renewed reports whether the person knows an older version only.
-func (d DocumentRow) Renewed() bool { return d.ReadPage > 0 && d.ReadVersion < d.Version }
+// HasUnreadVersion reports whether the user has opened only an older version.
+func (d DocumentRow) HasUnreadVersion() bool { return d.ReadPage > 0 && d.ReadVersion < d.Version }
 
-// begun is 1 for a document whose newest version was opened, else 0.
-func (d DocumentRow) begun() int {
-	if d.Known() {
+// openedRank is a sort key: 1 if the latest version was opened, otherwise 0.
+func (d DocumentRow) openedRank() int {
+	if d.HasOpenedLatest() {
 		return 1
 	}
 	return 0

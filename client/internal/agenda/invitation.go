@@ -8,31 +8,30 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Invitation is what one person said about coming to a meeting.
+// Invitation is a person's response to a meeting invitation.
 type Invitation struct {
-	// Asks: the person can still say whether he comes.
+	// Asks means that the person can still respond.
 	Asks bool
-	// Answer is his last word; its Reply is "" while he has not said any.
+	// Answer is the latest response. Its Reply is "" if there is none.
 	Answer meeting.RSVP
-	// Reminded: the secretaries asked for the missing answer again.
+	// Reminded means that the secretaries sent a reminder for the missing response.
 	Reminded bool
 }
 
-// GiveAnswer says whether a person comes: oneself where c.Person is empty, for
-// others it is the secretaries'.
-func (c *Agenda) GiveAnswer(id string, a meeting.GiveRSVP) (code string) {
+// AnswerInvitation records whether a person will attend. An empty a.Person means the user; only secretaries may answer
+// for others.
+func (c *AgendaService) AnswerInvitation(id string, a meeting.GiveRSVP) (code string) {
 	return c.device.Submit(id, "", a)
 }
 
-func (c Scene) invitation() Invitation {
+func (c MeetingContext) invitation() Invitation {
 	out := Invitation{Asks: c.State.MayRSVP(c.Me), Answer: c.State.AnswerOf(c.Me)}
-	out.Reminded = out.Waits() && !c.State.Reminded.IsZero()
+	out.Reminded = out.NeedsAnswer() && !c.State.Reminded.IsZero()
 	return out
 }
 
-// listed is the invitation as far as the list of meetings tells of it, for a
-// meeting that is not at hand.
-func listed(m protocol.MeetingSummary) Invitation {
+// invitationFromSummary builds the invitation from the meeting list, for a meeting that is not loaded.
+func invitationFromSummary(m protocol.MeetingSummary) Invitation {
 	switch m.RSVP {
 	case "", protocol.RSVPPending:
 		return Invitation{}
@@ -40,11 +39,10 @@ func listed(m protocol.MeetingSummary) Invitation {
 	return Invitation{Answer: meeting.RSVP{Reply: meeting.RSVPReply(m.RSVP)}}
 }
 
-// rowInvitation prefers what the meeting itself says: an answer just given is
-// in it at once.
+// rowInvitation prefers the loaded meeting state, which includes a response that was just given.
 func rowInvitation(v session.View, m protocol.MeetingSummary, device time.Time) Invitation {
-	if c := SceneOf(v, m.ID, device); c.State.Exists() {
+	if c := NewMeetingContext(v, m.ID, device); c.State.Exists() {
 		return c.invitation()
 	}
-	return listed(m)
+	return invitationFromSummary(m)
 }

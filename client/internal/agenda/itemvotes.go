@@ -10,35 +10,34 @@ import (
 	"phonghop/shared/replica"
 )
 
-// ItemVote is a vote as the agenda tells of it: an announced result, or an
-// opinion in writing that is asked for ahead of the meeting.
+// ItemVote is a vote as the agenda shows it: an announced result, or a request for a written opinion before the
+// meeting.
 type ItemVote struct {
-	VoteAt
+	VoteRef
 	Question string
-	// Announced: Verdict and Sentence are the result.
+	// Announced means that Verdict and Sentence hold the result.
 	Announced bool
 	Verdict   poll.Verdict
 	Sentence  poll.Phrase
-	// Asks: this person is asked for an opinion and has given none yet.
-	// Answered: it was given, or waits on this device.
-	Asks, Answered bool
-	Until          time.Time // of an opinion; zero: closed by hand
+	// NeedsOpinion means that the user has yet to give an opinion. Answered means that it was given or is queued on
+	// this device.
+	NeedsOpinion, Answered bool
+	Deadline               time.Time // zero if the vote is closed manually
 }
 
-// itemVotes lists the results that everybody may see, and the opinions that
-// are open for this person.
-func (c Scene) itemVotes(item meeting.ItemID) (out []ItemVote) {
+// itemVotes lists the announced results and the written opinions that are open to the user.
+func (c MeetingContext) itemVotes(item meeting.ItemID) (out []ItemVote) {
 	if !c.State.MaySee(c.Me, item) {
 		return nil
 	}
 	for _, v := range c.State.Contents[item].Votes {
-		row := ItemVote{VoteAt: c.At(item, v), Question: v.Plan.Question}
+		row := ItemVote{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question}
 		switch {
 		case v.State == meeting.Announced && len(v.Result.Options) > 0:
 			row.Announced, row.Verdict, row.Sentence = true, v.Result.Verdict, v.Result.Sentence(v.Plan.Poll)
 		case v.State == meeting.Polling && v.Plan.InAdvance && c.State.MayVote(c.Me, item, v):
-			row.Answered = v.Voted.Has(c.Me) || c.Outgoing(item, v.ID)
-			row.Asks, row.Until = !row.Answered && (v.Deadline.IsZero() || c.Now.Before(v.Deadline)), v.Deadline
+			row.Answered = v.Voted.Has(c.Me) || c.HasPendingBallot(item, v.ID)
+			row.NeedsOpinion, row.Deadline = !row.Answered && (v.Deadline.IsZero() || c.Now.Before(v.Deadline)), v.Deadline
 		default:
 			continue
 		}
@@ -47,11 +46,11 @@ func (c Scene) itemVotes(item meeting.ItemID) (out []ItemVote) {
 	return out
 }
 
-// asked counts the opinions that this person has still to give in a meeting.
-func (c Scene) asked() (n int) {
+// pendingOpinions counts the written opinions that the user has yet to give in the meeting.
+func (c MeetingContext) pendingOpinions() (n int) {
 	for _, item := range c.State.Agenda {
 		for _, v := range c.itemVotes(item) {
-			if v.Asks {
+			if v.NeedsOpinion {
 				n++
 			}
 		}
@@ -59,25 +58,25 @@ func (c Scene) asked() (n int) {
 	return n
 }
 
-// VoteAt says which vote of which item of which meeting.
-type VoteAt = session.VoteAt
+// VoteRef identifies a vote within a meeting and agenda item.
+type VoteRef = session.VoteRef
 
-// At names a vote of this scene.
-func (c Scene) At(item meeting.ItemID, v meeting.Voting) VoteAt {
-	return VoteAt{Meeting: c.ID, Item: item, Vote: v.ID}
+// VoteRef returns the reference to a vote of this meeting.
+func (c MeetingContext) VoteRef(item meeting.ItemID, v meeting.Voting) VoteRef {
+	return VoteRef{Meeting: c.ID, Item: item, Vote: v.ID}
 }
 
-// Outgoing reports whether an open ballot of this person waits to be sent.
-func (c Scene) Outgoing(item meeting.ItemID, vote meeting.VoteID) bool {
+// HasPendingBallot reports whether the user's non-secret ballot is waiting to be sent.
+func (c MeetingContext) HasPendingBallot(item meeting.ItemID, vote meeting.VoteID) bool {
 	return slices.ContainsFunc(c.View.Outbox, func(p replica.Pending) bool {
 		cast, ok := p.Command.(meeting.CastVote)
 		return ok && !p.Acknowledged && cast.Item == item && cast.Vote == vote && (cast.Person == "" || cast.Person == c.Me)
 	})
 }
 
-// UnderWay reports whether a wish about how a vote goes on waits for the
-// server's answer. What comes of it is not foreseen here.
-func (c Scene) UnderWay(item meeting.ItemID, vote meeting.VoteID) bool {
+// HasPendingVoteCommand reports whether a command that changes the vote's state is waiting for the server. Such
+// commands are not applied optimistically.
+func (c MeetingContext) HasPendingVoteCommand(item meeting.ItemID, vote meeting.VoteID) bool {
 	at := struct {
 		item meeting.ItemID
 		vote meeting.VoteID

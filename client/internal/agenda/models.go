@@ -9,41 +9,38 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// The models of the screens are plain values, computed anew on every change:
-// a screen shows what it is given and keeps nothing of its own but what is
-// being typed. Words are keys of the translations wherever they are not data.
+// View models are plain values that are recomputed on every change. A screen shows them and holds no state except text
+// being typed. Strings that are not user data are translation keys.
 
-// Status is for the head of every screen.
+// Status is the connection and sync status shown in every screen's header.
 type Status struct {
-	Link session.Link
-	// WhyCode is the refusal code to show when Link is session.Ended.
+	Link session.ConnState
+	// WhyCode is the error code to show when Link is session.Ended.
 	WhyCode string
-	// Pending counts this device's wishes that the server has not answered.
+	// Pending counts the commands that the server has not answered.
 	Pending int
-	// Unkept: the device's disk is full, nothing more is kept on it.
+	// Unkept means that the cache cannot save data, e.g. because the disk is full.
 	Unkept bool
-	// Restored: own notes that were sent once more to a server that was restored
-	// from a backup. Lacks has the titles of what a secretary had prepared and is
-	// not there any more: the first few, More counts the others, which Upkeep has.
-	// Understood takes all back.
+	// Restored counts the user's notes that were resent after the server was restored from a backup. Lacks joins the
+	// first few titles of lost items and More counts the rest; MaintenanceAlerts has them all. DismissRestoreReport
+	// clears these fields.
 	Restored int
 	Lacks    string
 	More     int
-	// Documents counts the documents of the meeting at hand; Ready the ones
-	// that can be read whole without the server.
+	// Documents counts the current meeting's documents, and Ready those that are fully available offline.
 	Documents, Ready int
 }
 
-// Done is the key of the words for a wish that was accepted here: said only
-// where the server is there to carry it out, else that it waits on the device.
-func (s Status) Done(said string) (key string) {
+// ConfirmationKey returns the message key that confirms an accepted command: the given key when online, otherwise the
+// "will be sent" key.
+func (s Status) ConfirmationKey(said string) (key string) {
 	if s.Link != session.Live {
 		return "state.will_send"
 	}
 	return said
 }
 
-// MeetingRow is one line of the list of meetings.
+// MeetingRow is one row of the meeting list.
 type MeetingRow struct {
 	ID           string
 	Title        string
@@ -51,67 +48,62 @@ type MeetingRow struct {
 	Place        string
 	Phase        meeting.Phase
 	PhaseKey     string
-	Starts, Ends time.Time // zero where not planned
+	Starts, Ends time.Time // zero if not scheduled
 	Items        int
 	Functions    []meeting.Role
-	// Asked is how many opinions this person has still to give; known of
-	// meetings that are followed.
+	// Asked counts the written opinions that the user has yet to give. It is known only for subscribed meetings.
 	Asked int
-	// Missed: its day is over, and nobody opened it here.
+	// Missed means that the scheduled day has passed and no sitting was opened.
 	Missed bool
-	// Forgotten: its sitting began on an earlier day, and nobody ended it.
+	// Forgotten means that the sitting began on an earlier day and was never ended.
 	Forgotten bool
-	// Today: it begins today. New: this person never looked at it.
+	// Today means that it starts today. New means that the user has never viewed it.
 	Today, New bool
-	// Invitation is whether this person comes; where the meeting is not at hand
-	// nothing can be said in it.
+	// Invitation is the user's response. It is read-only if the meeting is not loaded.
 	Invitation Invitation
-	// TakenOver is told to the secretaries who were there before.
-	TakenOver TakenOver
-	// Elsewhere is the room in which the meeting is, where that is another one:
-	// Place has its name, too, and device.GoElsewhere leads there.
+	// TakenOver is shown to the meeting's earlier secretaries.
+	TakenOver Takeover
+	// Elsewhere is set if the meeting is in another room. Place then includes the room's name, and Device.SwitchRoom
+	// goes there.
 	Elsewhere protocol.OtherRoom
 }
 
-// Here reports whether the meeting is one of the room that one is in.
-func (m MeetingRow) Here() bool { return m.Elsewhere == protocol.OtherRoom{} }
+// IsInCurrentRoom reports whether the meeting belongs to the room that the user is signed in to.
+func (m MeetingRow) IsInCurrentRoom() bool { return m.Elsewhere == protocol.OtherRoom{} }
 
-// TakenOver is a colleague's name, and when he took the meeting over; empty where
-// there is nothing to tell.
-type TakenOver struct {
+// Takeover names the secretary who took over a meeting, and when. It is zero if there is nothing to show.
+type Takeover struct {
 	Name string
 	At   time.Time
 }
 
-// MeetingsView is the list of meetings: running ones first, then coming ones
-// by start, then past ones, newest first. Those of other rooms of the
-// installation are among them.
+// MeetingsView is the view model of the meeting list, including the installation's other rooms. Running and Coming are
+// sorted by start time, and Past newest first.
 type MeetingsView struct {
 	Status  Status
 	Me      device.PersonRow
 	Running []MeetingRow
 	Coming  []MeetingRow
 	Past    []MeetingRow
-	// Loaded is false until the list has been seen once.
+	// Loaded is false until the list has been loaded once.
 	Loaded bool
-	// Direct is the meeting a device goes to by itself: the running one, or
-	// else the only one of today; "" for none.
+	// Direct is the ID of the meeting to open automatically: the running one, or else today's only one. It is "" if
+	// there is none.
 	Direct string
-	// CanCreate: the person may create meetings.
+	// CanCreate means that the user may create meetings.
 	CanCreate bool
-	Upkeep    Upkeep
+	Upkeep    MaintenanceAlerts
 }
 
-// ItemRow is one line of the agenda.
+// ItemRow is one row of the agenda.
 type ItemRow struct {
 	ID     meeting.ItemID
 	Number string
-	// Parent is the item this one is a sub-item of, and comes behind in the
-	// agenda; "" for none. Children counts its own sub-items.
+	// Parent is the parent of a sub-item, or "". Sub-items follow their parent in the agenda. Children counts this
+	// item's sub-items.
 	Parent   meeting.ItemID
 	Children int
-	// Title is empty for a restricted item that is not for this person: show
-	// the words of TitleKey then.
+	// Title is empty if the user may not see this restricted item. Show the message TitleKey instead.
 	Title      string
 	TitleKey   string
 	Unit       string
@@ -122,32 +114,32 @@ type ItemRow struct {
 	StateKey   string
 	Current    bool
 	Restricted bool
-	// Readable: the item's documents are for this person.
+	// Readable means that the user may read the item's documents.
 	Readable bool
 	Audience []meeting.PersonID
-	// Wider: a sub-item that more people see than its restricted parent.
-	Wider   bool
-	Planned time.Duration // 0: not planned
-	Used    time.Duration
-	// Over: has used more than planned.
-	Over   bool
-	Reason string // of postponing or withdrawing
-	// Late: it came after the invitation. New: this person has not seen it yet.
-	Late, New bool
-	Documents []DocumentRow
-	Votes     []ItemVote
-	// Conclusion is what the item came to.
+	// WiderThanParent marks a sub-item with a larger audience than its restricted parent.
+	WiderThanParent bool
+	Planned         time.Duration // 0 if not planned
+	Used            time.Duration
+	// Overtime means that Used exceeds Planned.
+	Overtime bool
+	Reason   string // why it was postponed or withdrawn
+	// AddedLate means that it was added after the invitation. New means that the user has not seen it yet.
+	AddedLate, New bool
+	Documents      []DocumentRow
+	Votes          []ItemVote
+	// Conclusion is the item's current conclusion.
 	Conclusion Conclusion
 }
 
-// MeetingView is a participant's start in a meeting: the agenda.
+// MeetingView is the view model of a meeting's agenda screen.
 type MeetingView struct {
 	Status Status
 	ID     string
-	// Exists is false while the meeting has not arrived, or is not (any more)
-	// for this person: GoneCode tells which, "" meaning it has not arrived.
-	Exists   bool
-	GoneCode string
+	// Exists is false if the meeting is not loaded yet or the user has no access. UnavailableCode is "" in the first
+	// case and the error code in the second.
+	Exists          bool
+	UnavailableCode string
 
 	Title        string
 	Kind         string
@@ -159,36 +151,36 @@ type MeetingView struct {
 	Presiding    string // name
 	Items        []ItemRow
 	Current      meeting.ItemID
-	// OpenedAt is the start of the sitting under way; zero between sittings.
+	// OpenedAt is the start of the current sitting, or zero between sittings.
 	OpenedAt time.Time
-	// Resumes is when the break is planned to end; zero: nobody knows.
+	// Resumes is the planned end of the break, or zero if unknown.
 	Resumes time.Time
-	Now     time.Time // the server's
+	Now     time.Time // server time
 	Me      meeting.Participant
-	// What the person can do here.
-	IsChair     bool // gives the chair's commands now, or may preside
+	// The user's roles in this meeting.
+	IsChair     bool // acts as chair now, or is eligible to preside
 	IsSecretary bool
 	IsProjector bool
-	// Invitation is whether this person comes.
+	// Invitation is the user's response to the invitation.
 	Invitation Invitation
-	// CheckIn is whether he is there.
+	// CheckIn is the user's attendance status.
 	CheckIn CheckIn
-	// RestrictedNow: an item that is not for this person is running.
+	// RestrictedNow means that the running item is hidden from the user.
 	RestrictedNow bool
-	// Presenting is what is presented now, for this person's eyes.
+	// Presenting is the current presentation, as far as the user may see it.
 	Presenting PresentingView
 }
 
-// PresentingView tells what the presenter shows.
+// PresentingView describes what the presenter is showing.
 type PresentingView struct {
-	Spot      Spot
+	Position  Position
 	Document  string // title
 	Pages     int
 	Presenter string // name
-	// IsMe: this person turns the pages.
+	// IsMe means that the user controls the presentation.
 	IsMe bool
-	// Old: the document has a newer version than the one presented.
-	Old bool
-	// Unsent: the page that this person turned to has not reached the others.
+	// Outdated means that the document has a newer version than the presented one.
+	Outdated bool
+	// Unsent means that the user's last page turn has not reached the server.
 	Unsent bool
 }

@@ -14,7 +14,7 @@ import (
 	"phonghop/shared/replica"
 )
 
-func TestMeetingsAreSortedByWhatMatters(t *testing.T) {
+func TestMeetingListOrder(t *testing.T) {
 	row := func(id string, phase meeting.Phase, starts time.Time) protocol.MeetingSummary {
 		return protocol.MeetingSummary{ID: id, Phase: string(phase), Starts: starts}
 	}
@@ -49,23 +49,23 @@ func TestMeetingsAreSortedByWhatMatters(t *testing.T) {
 	}
 }
 
-func TestNothingIsSaidToBeSentThatWaitsOnTheDevice(t *testing.T) {
+func TestPendingCommandIsNotShownAsSent(t *testing.T) {
 	m := agendatest.New(t)
 	m.Do("van", meeting.Publish{})
 	v := m.View("van")
-	if got := MeetingOf(v, "m", agendatest.Noon).PhaseKey; got != "meetings.published" {
+	if got := NewMeetingView(v, "m", agendatest.Noon).PhaseKey; got != "meetings.published" {
 		t.Errorf("sent: %q", got)
 	}
 	v.Outbox = []replica.Pending{{Stream: protocol.MeetingStream("m"), Command: meeting.Publish{}}}
-	if got := MeetingOf(v, "m", agendatest.Noon).PhaseKey; got != "meetings.publishing" {
+	if got := NewMeetingView(v, "m", agendatest.Noon).PhaseKey; got != "meetings.publishing" {
 		t.Errorf("waiting: %q", got)
 	}
 	v.Outbox[0].Stream = protocol.MeetingStream("other")
-	if got := MeetingOf(v, "m", agendatest.Noon).PhaseKey; got != "meetings.published" {
+	if got := NewMeetingView(v, "m", agendatest.Noon).PhaseKey; got != "meetings.published" {
 		t.Errorf("another one waits: %q", got)
 	}
-	for link, want := range map[session.Link]string{session.Live: "answer.thanks", session.Offline: "state.will_send", session.Connecting: "state.will_send"} {
-		if got := (Status{Link: link}).Done("answer.thanks"); got != want {
+	for link, want := range map[session.ConnState]string{session.Live: "answer.thanks", session.Offline: "state.will_send", session.Connecting: "state.will_send"} {
+		if got := (Status{Link: link}).ConfirmationKey("answer.thanks"); got != want {
 			t.Errorf("%s: %q", link, got)
 		}
 	}

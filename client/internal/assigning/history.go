@@ -9,38 +9,37 @@ import (
 	"phonghop/shared/task"
 )
 
-// Past is a step of a task with the names of its people, as far as they are known.
-type Past struct {
+// HistoryEntry is a task step with its people's names, where known.
+type HistoryEntry struct {
 	task.Step
 	By, For string
 }
 
-// Origin is what a task came from, as its person may know it.
+// Origin is the source of a task, as far as the user may see it.
 type Origin struct {
-	// Title is the meeting's, "" for who did not take part; Paper is how people name
-	// the paper.
-	Title, Paper string
-	Meeting      string
-	Item         meeting.ItemID
+	// Title is the meeting's title, or "" if the user did not take part. Document is the source document's reference.
+	Title, Document string
+	Meeting         string
+	Item            meeting.ItemID
 }
 
-// TaskHistory lists the steps of a task, the latest first.
-func (a *Assigning) TaskHistory(id task.ID) []Past {
-	v := a.device.Seen()
+// TaskHistory lists a task's steps, newest first.
+func (a *TaskService) TaskHistory(id task.ID) []HistoryEntry {
+	v := a.device.SessionView()
 	x, _ := v.Tasks.Task(id)
-	out := make([]Past, 0, len(x.Steps))
+	out := make([]HistoryEntry, 0, len(x.Steps))
 	for _, s := range slices.Backward(x.Steps) {
 		if s.Kind == (task.PersonRemoved{}).Kind() {
-			s.To.Name = nameIn(v, x, s.To.Person)
+			s.To.Name = personName(v, x, s.To.Person)
 		}
-		out = append(out, Past{s, nameIn(v, x, s.By), nameIn(v, x, s.For)})
+		out = append(out, HistoryEntry{s, personName(v, x, s.By), personName(v, x, s.For)})
 	}
 	return out
 }
 
-// nameIn is what somebody is called: in the room, or in the task if he left it.
-func nameIn(v session.View, x task.Task, who meeting.PersonID) string {
-	if p, there := v.Roster.People[who]; there {
+// personName returns a person's name from the roster, or from the task if they have left the room.
+func personName(v session.View, x task.Task, who meeting.PersonID) string {
+	if p, exists := v.Roster.People[who]; exists {
 		return p.Name
 	}
 	for _, p := range append([]task.Party{x.Assigner, x.Assignee}, x.Helpers...) {
@@ -51,11 +50,11 @@ func nameIn(v session.View, x task.Task, who meeting.PersonID) string {
 	return ""
 }
 
-// TaskOrigin is what a task came from.
-func (a *Assigning) TaskOrigin(id task.ID) Origin {
-	v := a.device.Seen()
+// TaskOrigin returns the source of a task.
+func (a *TaskService) TaskOrigin(id task.ID) Origin {
+	v := a.device.SessionView()
 	x, _ := v.Tasks.Task(id)
-	out := Origin{Paper: x.Source.Paper}
+	out := Origin{Document: x.Source.Paper}
 	at := slices.IndexFunc(v.List, func(m protocol.MeetingSummary) bool { return m.ID == x.Source.Meeting })
 	if x.Source.Meeting != "" && at >= 0 {
 		out.Title, out.Meeting, out.Item = v.List[at].Title, x.Source.Meeting, x.Source.Item

@@ -9,9 +9,9 @@ import (
 	"phonghop/client/internal/device/devicetest"
 )
 
-// One word a morning, once, also after the device was off for some days.
+// Reminders come once per morning, even after the device was off for several days.
 func TestRemindersComeOnceAMorning(t *testing.T) {
-	d := devicetest.New(t, view(), now)
+	d := devicetest.New(t, sampleView(), now)
 	a := New(d, nil)
 	if a.Reminders() != nil {
 		t.Error("somebody is reminded who is not there")
@@ -30,10 +30,10 @@ func TestRemindersComeOnceAMorning(t *testing.T) {
 		after time.Duration
 		want  string
 	}{
-		{time.Hour, ""}, {22 * time.Hour, ""}, // before half past seven
+		{time.Hour, ""}, {22 * time.Hour, ""}, // before 07:30
 		{23 * time.Hour, "soon "}, // due today
 	} {
-		d.Set(now.Add(c.after))
+		d.SetNow(now.Add(c.after))
 		if got := told(); got != c.want {
 			t.Errorf("after %s: %q, want %q", c.after, got, c.want)
 		}
@@ -41,13 +41,13 @@ func TestRemindersComeOnceAMorning(t *testing.T) {
 	if told() == "" {
 		t.Error("what was not said yet is gone")
 	}
-	a.Reminded()
+	a.MarkReminded()
 	if got := told(); got != "" {
 		t.Errorf("once more: %s", got)
 	}
-	d.Set(now.AddDate(0, 0, 6)) // Wednesday: the last morning before the holidays
+	d.SetNow(now.AddDate(0, 0, 6)) // Wednesday: the last morning before the holidays
 	got := a.Reminders()
-	if len(got) < 2 || got[0].ID != "late" || got[0].Working != 6 || got[1].ID != "soon" || got[1].Working != 3 || !got[1].Late {
+	if len(got) < 2 || got[0].ID != "late" || got[0].WorkingDays != 6 || got[1].ID != "soon" || got[1].WorkingDays != 3 || !got[1].Late {
 		t.Errorf("after some days off: %+v", got)
 	}
 }

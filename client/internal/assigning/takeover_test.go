@@ -10,9 +10,8 @@ import (
 	"phonghop/shared/task"
 )
 
-// A secretary of the office is asked to take over what a giver left behind, where the
-// same rules let her.
-func TestWhoTakesOver(t *testing.T) {
+// A secretary is offered a departed assigner's tasks only where the domain rules allow it.
+func TestCanTakeOver(t *testing.T) {
 	left := task.Party{Person: "tuong", Name: "Tưởng", RemovedAt: now}
 	me, van := task.Party{Person: "ngan", Name: "Ngân"}, task.Party{Person: "van", Name: "Vân"}
 	all := task.NewList(
@@ -21,20 +20,20 @@ func TestWhoTakesOver(t *testing.T) {
 		task.Task{ID: "leads", Description: "x", Assigner: left, Assignee: me, State: task.Accepted, AssignedAt: now},
 		task.Task{ID: "there", Description: "x", Assigner: van, Helpers: []task.Party{me}, Assignee: van, State: task.Accepted, AssignedAt: now})
 	for _, desk := range []bool{true, false} {
-		v := view()
+		v := sampleView()
 		v.Tasks, v.Me.Admin = all, desk
 		a := New(devicetest.New(t, v, now), nil)
 		for _, x := range all.All() {
 			r, _ := a.Task(x.ID)
 			_, err := task.Decide(all, task.Actor{Person: "ngan", Admin: desk}, task.TakeOver{Ref: task.Ref{Task: x.ID}, By: me}, now.Add(time.Hour))
-			if r.TakesOver != (err == nil) || r.TakesOver && !r.Waits {
-				t.Errorf("%s, of the office %t: offered %t, waits %t, %v", x.ID, desk, r.TakesOver, r.Waits, err)
+			if r.CanTakeOver != (err == nil) || r.CanTakeOver && !r.NeedsAction {
+				t.Errorf("%s, of the office %t: offered %t, waits %t, %v", x.ID, desk, r.CanTakeOver, r.NeedsAction, err)
 			}
 		}
 	}
-	d := devicetest.New(t, view(), now)
+	d := devicetest.New(t, sampleView(), now)
 	New(d, nil).TakeOverTask("written")
-	if got := d.Wishes(); len(got) != 1 || got[0].(task.TakeOver).Task != "written" {
+	if got := d.TakeCommands(); len(got) != 1 || got[0].(task.TakeOver).Task != "written" {
 		t.Errorf("%+v", got)
 	}
 }

@@ -1,5 +1,5 @@
-// Package attending is who is there in a sitting: the roll call, one's own word,
-// and whether the members are enough.
+// Package rollcall is the client side of attendance: check-in, roll call, quorum, guests and seating. It also fetches
+// a meeting's generated documents.
 package attending
 
 import (
@@ -14,57 +14,56 @@ import (
 	"phonghop/shared/poll"
 )
 
-// Quorum is how many members are there, and the rule that asks for them.
+// Quorum is the members' attendance measured against the quorum rule.
 type Quorum struct {
 	attendance.Quorum
-	// Source is where the rule stands; "" where the committee has entered none.
+	// Source cites the rule, or is "" if the committee has not entered one.
 	Source string
 }
 
-// Attendee is one line of the attendance list.
+// Attendee is one row of the attendance list.
 type Attendee struct {
 	device.PersonRow
 	Member, Guest bool
-	// For names the member in whose place the person is there.
-	For   string
-	As    attendance.Presence
-	Since time.Time
-	Late  bool
-	// Answer is what the person said of coming. Its reason is for secretaries only.
+	// StandInFor is the name of the member whom this person represents.
+	StandInFor string
+	Presence   attendance.Presence
+	Since      time.Time
+	Late       bool
+	// Answer is the invitation response. Only secretaries see its reason.
 	Answer meeting.RSVP
 }
 
-// Expected reports whether nothing was noted of the person yet, and he did not
-// say that he would not come.
-func (a Attendee) Expected() bool {
-	return a.As == "" && a.Answer.Reply != meeting.Absent && a.Answer.Reply != meeting.StandsIn
+// IsExpected reports whether the person has no attendance entry yet and has not declined.
+func (a Attendee) IsExpected() bool {
+	return a.Presence == "" && a.Answer.Reply != meeting.Absent && a.Answer.Reply != meeting.StandsIn
 }
 
-// AttendanceView is who is there in the sitting under way or the next one.
+// AttendanceView is the view model of the attendance list for the current or next sitting.
 type AttendanceView struct {
 	Status agenda.Status
 	Exists bool
 	Title  string
 	Quorum Quorum
-	// StandIns and Others are there beside the members.
+	// StandIns and Others count the present non-members.
 	StandIns, Others int
 	Rows             []Attendee // members first, by precedence
-	// Sat: there was a sitting, of which there is a list to keep.
-	Sat bool
-	// Sitting is the number of the one that is listed, for what is noted.
+	// HasSitting means that a sitting has been opened, so the list can be exported.
+	HasSitting bool
+	// Sitting is the number of the listed sitting, for use in attendance commands.
 	Sitting int
-	// CanNote: the person notes down others.
-	CanNote bool
+	// CanRecord means that the user may record other people's attendance.
+	CanRecord bool
 }
 
-// Attending is how a person says who is there.
-type Attending struct{ device device.Host }
+// RollCallService provides the attendance and seating views and commands.
+type RollCallService struct{ device device.Host }
 
-// New has a person say who is there on a device.
-func New(d device.Host) *Attending { return &Attending{d} }
+// New creates the service.
+func New(d device.Host) *RollCallService { return &RollCallService{d} }
 
-// QuorumOf is that of the sitting under way, or of the one that would be opened.
-func QuorumOf(c agenda.Scene) Quorum {
+// QuorumOf returns the quorum of the current or next sitting.
+func QuorumOf(c agenda.MeetingContext) Quorum {
 	rule := poll.SittingQuorumRule(c.View.Roster.SortedRules())
 	out := Quorum{Quorum: c.State.Quorum(rule)}
 	if rule.Confirmed {
@@ -73,19 +72,19 @@ func QuorumOf(c agenda.Scene) Quorum {
 	return out
 }
 
-// Attendance is the attendance list of a meeting.
-func (c *Attending) Attendance(id string) AttendanceView {
-	return attendanceView(agenda.SceneOf(c.device.Seen(), id, c.device.Now()))
+// Attendance returns the attendance list of a meeting.
+func (c *RollCallService) Attendance(id string) AttendanceView {
+	return attendanceView(agenda.NewMeetingContext(c.device.SessionView(), id, c.device.Now()))
 }
 
-func attendanceView(c agenda.Scene) AttendanceView {
+func attendanceView(c agenda.MeetingContext) AttendanceView {
 	out := AttendanceView{Status: c.Status(), Exists: c.State.Exists()}
 	if !out.Exists {
 		return out
 	}
 	out.Title, out.Quorum = c.State.Title, QuorumOf(c)
-	out.Sat = len(c.State.Sittings) > 0
-	out.CanNote = c.State.People[c.Me].Has(meeting.Secretary) && c.State.MayCheckIn(c.Me, c.Now)
+	out.HasSitting = len(c.State.Sittings) > 0
+	out.CanRecord = c.State.People[c.Me].Has(meeting.Secretary) && c.State.MayCheckIn(c.Me, c.Now)
 	sheet, began := c.State.EffectiveAttendance(0), time.Time{}
 	out.Sitting = len(c.State.Sittings) + 1
 	if n := len(c.State.Sittings); n > 0 {
@@ -93,7 +92,7 @@ func attendanceView(c agenda.Scene) AttendanceView {
 		switch {
 		case agenda.InSitting(c.State.Phase):
 			out.Sitting, began = n, last.Started
-		case c.State.Phase == meeting.Closed || agenda.Leaving(c.State, c.Now):
+		case c.State.Phase == meeting.Closed || agenda.SittingJustEnded(c.State, c.Now):
 			out.Sitting, began, sheet = n, last.Started, c.State.EffectiveAttendance(n)
 			out.Quorum.Quorum = c.State.QuorumOf(sheet, poll.SittingQuorumRule(c.View.Roster.SortedRules()))
 		}
@@ -104,19 +103,19 @@ func attendanceView(c agenda.Scene) AttendanceView {
 			continue
 		}
 		last, answer := sheet.Latest(p.Person), c.State.AnswerOf(p.Person)
-		if !out.CanNote {
+		if !out.CanRecord {
 			answer.Reason = ""
 		}
-		row := Attendee{PersonRow: agenda.ParticipantOf(p), Member: p.Member, Guest: p.Has(meeting.Guest), As: last.As, Since: last.At,
+		row := Attendee{PersonRow: agenda.PersonRowOf(p), Member: p.Member, Guest: p.Has(meeting.Guest), Presence: last.As, Since: last.At,
 			Late: sheet.IsLate(p.Person, began), Answer: answer}
 		if p.StandInFor != "" {
-			row.For = c.Name(p.StandInFor)
+			row.StandInFor = c.Name(p.StandInFor)
 		}
-		switch here := row.As == attendance.Present; {
+		switch here := row.Presence == attendance.Present; {
 		case p.Member:
 			members = append(members, row)
 			continue
-		case here && row.For != "":
+		case here && row.StandInFor != "":
 			out.StandIns++
 		case here:
 			out.Others++
@@ -127,32 +126,30 @@ func attendanceView(c agenda.Scene) AttendanceView {
 	return out
 }
 
-// AttendancePaper fetches the attendance list as "pdf" or "xlsx". done is
-// called once, on any goroutine.
-func (c *Attending) AttendancePaper(id, form string, done func(data []byte, code string)) {
-	c.device.Background(func(ctx context.Context, s *session.Server) {
-		data, err := s.AttendancePaper(ctx, id, form)
-		done(data, device.Code(err))
+// AttendanceReport fetches the attendance list as "pdf" or "xlsx". done is called once, on any goroutine.
+func (c *RollCallService) AttendanceReport(id, form string, done func(data []byte, code string)) {
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		data, err := s.AttendanceReport(ctx, id, form)
+		done(data, device.ErrorCode(err))
 	}, func(code string) { done(nil, code) })
 }
 
-// CheckIn says that this person is there.
-func (c *Attending) CheckIn(id string) (code string) {
+// CheckIn records the user as present.
+func (c *RollCallService) CheckIn(id string) (code string) {
 	return c.device.Submit(id, "", meeting.RecordPresence{As: attendance.Present, Sitting: c.Attendance(id).Sitting})
 }
 
-// NotePresence notes down where somebody stands.
-func (c *Attending) NotePresence(id string, who meeting.PersonID, as attendance.Presence) (code string) {
+// RecordPresence records a person's attendance status.
+func (c *RollCallService) RecordPresence(id string, who meeting.PersonID, as attendance.Presence) (code string) {
 	return c.device.Submit(id, "", meeting.RecordPresence{People: []meeting.PersonID{who}, As: as, Sitting: c.Attendance(id).Sitting})
 }
 
-// AllPresent notes down as there of whom nothing was noted yet, but not those
-// who said that they would not come.
-func (c *Attending) AllPresent(id string) (code string) {
+// MarkAllPresent records everyone without an entry as present, except those who declined.
+func (c *RollCallService) MarkAllPresent(id string) (code string) {
 	var who []meeting.PersonID
 	list := c.Attendance(id)
 	for _, r := range list.Rows {
-		if r.Expected() {
+		if r.IsExpected() {
 			who = append(who, r.ID)
 		}
 	}

@@ -12,24 +12,24 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// GuestRow is a guest of the running item: "" and attendance.Left are outside.
+// GuestRow is a guest of the running item. As is their status; "" and attendance.Left mean that they are outside.
 type GuestRow struct {
 	device.PersonRow
 	As    attendance.Presence
 	Since time.Time
 }
 
-// GuestsView has the guests of the running item; Item is "" where none runs.
+// GuestsView lists the guests of the running item. Item is "" if there are none.
 type GuestsView struct {
 	Item   meeting.ItemID
 	Number string
 	Rows   []GuestRow // by precedence
-	// CanCall: the person calls them in and dismisses them.
+	// CanCall means that the user may call guests in and dismiss them.
 	CanCall bool
 }
 
-// GuestsOf are the guests of the item that runs.
-func GuestsOf(c agenda.Scene) GuestsView {
+// GuestsOf returns the guests of the running item.
+func GuestsOf(c agenda.MeetingContext) GuestsView {
 	cur := c.State.Current
 	guests := c.State.GuestsOf(cur)
 	if len(guests) == 0 {
@@ -39,42 +39,40 @@ func GuestsOf(c agenda.Scene) GuestsView {
 	for _, p := range agenda.ByPrecedence(c.State) {
 		if slices.Contains(guests, p.Person) {
 			last := c.State.Items[cur].Guests.Latest(p.Person)
-			out.Rows = append(out.Rows, GuestRow{PersonRow: agenda.ParticipantOf(p), As: last.As, Since: last.At})
+			out.Rows = append(out.Rows, GuestRow{PersonRow: agenda.PersonRowOf(p), As: last.As, Since: last.At})
 		}
 	}
 	return out
 }
 
-// NoteGuests calls guests of an item in, says that they are in, or dismisses
-// them; nobody named means all.
-func (c *Attending) NoteGuests(id string, item meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) (code string) {
+// SetGuestPresence calls in, admits or dismisses an item's guests. If who is empty, it applies to all of them.
+func (c *RollCallService) SetGuestPresence(id string, item meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) (code string) {
 	return c.device.Submit(id, "", meeting.SetGuestPresence{Item: item, People: who, As: as})
 }
 
-// Called is that this person is asked to come in to an item. It has the item's
-// number and no words of it.
-type Called struct {
-	Meeting string // "" where he is not
+// GuestCall asks the user, as a guest, to enter for an item. It has the item's number but not its title.
+type GuestCall struct {
+	Meeting string // "" if there is no call
 	Item    meeting.ItemID
 	Number  string
 	Address meeting.FormOfAddress
 	Since   time.Time
 }
 
-// Called finds the item that waits for this person.
-func (c *Attending) Called() Called { return calledTo(c.device.Seen()) }
+// PendingGuestCall returns the item for which the user has been called in.
+func (c *RollCallService) PendingGuestCall() GuestCall { return guestCallFor(c.device.SessionView()) }
 
-func calledTo(v session.View) Called {
+func guestCallFor(v session.View) GuestCall {
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
 		s := v.Meetings[id]
 		if last := s.Items[s.Current].Guests.Latest(v.Me.ID); last.As == attendance.Called {
-			return Called{Meeting: id, Item: s.Current, Number: s.Number(s.Current), Address: s.Address, Since: last.At}
+			return GuestCall{Meeting: id, Item: s.Current, Number: s.Number(s.Current), Address: s.Address, Since: last.At}
 		}
 	}
-	return Called{}
+	return GuestCall{}
 }
 
-// ComeIn says that this person, who was called, is in the room.
-func (c *Attending) ComeIn(to Called) (code string) {
-	return c.NoteGuests(to.Meeting, to.Item, attendance.Present, c.device.Seen().Me.ID)
+// AcceptGuestCall records that the user has entered the room after being called.
+func (c *RollCallService) AcceptGuestCall(to GuestCall) (code string) {
+	return c.SetGuestPresence(to.Meeting, to.Item, attendance.Present, c.device.SessionView().Me.ID)
 }

@@ -14,13 +14,13 @@ func TestTheGuestsOfTheRunningItem(t *testing.T) {
 	for _, id := range []meeting.PersonID{"khach", "moi"} {
 		m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Roles: []meeting.Role{meeting.Guest}}})
 	}
-	m.Item("1", 0)
-	m.Item("2", 0)
+	m.AddItem("1", 0)
+	m.AddItem("2", 0)
 	m.Do("van", meeting.SetAudience{ID: "2", Audience: []meeting.PersonID{"moi"}})
 	m.Do("van", meeting.Publish{})
 	m.Do("tuong", meeting.OpenSitting{})
 	of := func(who meeting.PersonID) GuestsView {
-		return GuestsOf(agenda.SceneOf(m.View(who), "m", agendatest.Noon))
+		return GuestsOf(agenda.NewMeetingContext(m.View(who), "m", agendatest.Noon))
 	}
 	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	if v := of("tuong"); len(v.Rows) != 0 {
@@ -34,14 +34,14 @@ func TestTheGuestsOfTheRunningItem(t *testing.T) {
 	if v := of("ngan"); v.CanCall || v.Rows[0].As != attendance.Called || !v.Rows[0].Since.Equal(agendatest.Noon) {
 		t.Errorf("a member sees %+v", v)
 	}
-	if to := calledTo(m.View("moi")); to.Item != "2" || to.Number != "2" || to.Meeting != "m" {
+	if to := guestCallFor(m.View("moi")); to.Item != "2" || to.Number != "2" || to.Meeting != "m" {
 		t.Errorf("the guest is called to %+v", to)
 	}
-	if to := calledTo(m.View("khach")); to.Meeting != "" {
+	if to := guestCallFor(m.View("khach")); to.Meeting != "" {
 		t.Errorf("another guest is called to %+v", to)
 	}
 	m.Do("moi", meeting.SetGuestPresence{Item: "2", People: []meeting.PersonID{"moi"}, As: attendance.Present})
-	if to := calledTo(m.View("moi")); to.Meeting != "" {
+	if to := guestCallFor(m.View("moi")); to.Meeting != "" {
 		t.Errorf("who is in is called to %+v", to)
 	}
 }

@@ -12,43 +12,43 @@ import (
 	"phonghop/shared/seating"
 )
 
-// SeatRow is one seat of the room.
+// SeatRow is one seat of the seating plan.
 type SeatRow struct {
 	Number int
 	At     seating.Point
-	// Person sits there; without an ID nobody does.
-	Person device.PersonRow
-	As     attendance.Presence
-	// Speaks: he has the floor, as far as this person may know.
-	Speaks bool
-	// Guest: the person is invited to single items, which a wall does not tell.
+	// Person is the occupant. Its ID is empty for a free seat.
+	Person   device.PersonRow
+	Presence attendance.Presence
+	// IsSpeaking means that the person has the floor, as far as the user may know.
+	IsSpeaking bool
+	// Guest means that the person is invited to individual items only. The projector does not show this.
 	Guest bool
 }
 
-// SeatsView is the room seen from above.
+// SeatsView is the view model of the seating plan.
 type SeatsView struct {
 	Status        agenda.Status
 	Exists        bool
-	Shape         seating.Shape // none: there is no plan
+	Shape         seating.Shape // seating.None if there is no plan
 	Width, Height float64
 	Seats         []SeatRow
-	// Without lists who takes part and has no seat.
-	Without []device.PersonRow
-	// CanSeat: the person says who sits where.
-	CanSeat bool
+	// Unseated lists the participants who have no seat.
+	Unseated []device.PersonRow
+	// CanAssignSeats means that the user may edit the plan.
+	CanAssignSeats bool
 }
 
-// Seats is who sits where in a meeting.
-func (c *Attending) Seats(id string) SeatsView {
-	return SeatsOf(agenda.SceneOf(c.device.Seen(), id, c.device.Now()))
+// Seats returns a meeting's seating plan.
+func (c *RollCallService) Seats(id string) SeatsView {
+	return SeatsOf(agenda.NewMeetingContext(c.device.SessionView(), id, c.device.Now()))
 }
 
-// SeatsOf is who sits where at one moment of a meeting.
-func SeatsOf(c agenda.Scene) SeatsView {
+// SeatsOf builds the seating plan from a meeting context.
+func SeatsOf(c agenda.MeetingContext) SeatsView {
 	list := attendanceView(c)
 	plan := c.State.Seating
 	out := SeatsView{Status: list.Status, Exists: list.Exists, Shape: plan.Shape,
-		CanSeat: c.State.People[c.Me].Has(meeting.Secretary) && c.State.Phase != meeting.Closed}
+		CanAssignSeats: c.State.People[c.Me].Has(meeting.Secretary) && c.State.Phase != meeting.Closed}
 	room := seating.NewLayout(plan.Shape, plan.Seats)
 	out.Width, out.Height = room.Width, room.Height
 	people := make(map[meeting.PersonID]Attendee, len(list.Rows))
@@ -59,7 +59,7 @@ func SeatsOf(c agenda.Scene) SeatsView {
 	for i, at := range room.Seats {
 		row := SeatRow{Number: i + 1, At: at}
 		if who := plan.Occupant(i + 1); who != "" {
-			row.Person, row.As, row.Speaks = people[who].PersonRow, people[who].As, who == speaker
+			row.Person, row.Presence, row.IsSpeaking = people[who].PersonRow, people[who].Presence, who == speaker
 			row.Guest = people[who].Guest
 			delete(people, who)
 		}
@@ -67,27 +67,26 @@ func SeatsOf(c agenda.Scene) SeatsView {
 	}
 	for _, r := range list.Rows {
 		if _, stands := people[r.ID]; stands && plan.Shape != seating.None {
-			out.Without = append(out.Without, r.PersonRow)
+			out.Unseated = append(out.Unseated, r.PersonRow)
 		}
 	}
 	return out
 }
 
-// SeatCards fetches a PDF with QR codes for the door and for every seat, by
-// which people say that they are there. done is called once, on any goroutine.
-func (c *Attending) SeatCards(id string, done func(data []byte, code string)) {
-	c.device.Background(func(ctx context.Context, s *session.Server) {
-		data, err := s.SeatCards(ctx, id, strings.TrimPrefix(c.device.Door().Join, "https://"))
-		done(data, device.Code(err))
+// SeatCards fetches a PDF with check-in QR codes for the door and each seat. done is called once, on any goroutine.
+func (c *RollCallService) SeatCards(id string, done func(data []byte, code string)) {
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		data, err := s.SeatCards(ctx, id, strings.TrimPrefix(c.device.JoinInfo().URL, "https://"))
+		done(data, device.ErrorCode(err))
 	}, func(code string) { done(nil, code) })
 }
 
-// ArrangeSeats says how the seats stand, and seats everybody by precedence.
-func (c *Attending) ArrangeSeats(id string, a meeting.ArrangeSeats) (code string) {
+// ArrangeSeats sets the seat layout and seats everyone by precedence.
+func (c *RollCallService) ArrangeSeats(id string, a meeting.ArrangeSeats) (code string) {
 	return c.device.Submit(id, "", a)
 }
 
-// GiveSeat gives somebody a seat, or takes his away.
-func (c *Attending) GiveSeat(id string, g meeting.AssignSeat) (code string) {
+// AssignSeat assigns or clears a person's seat.
+func (c *RollCallService) AssignSeat(id string, g meeting.AssignSeat) (code string) {
 	return c.device.Submit(id, "", g)
 }

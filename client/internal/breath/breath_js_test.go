@@ -8,12 +8,12 @@ import (
 	"time"
 )
 
-// What the browser was to do before a breath was asked for is done after it, also while other work keeps the program busy, in which
-// a short sleep ends without the browser having come round.
-func TestBreathLetsTheBrowserComeRound(t *testing.T) {
+// Pending browser work must be done when Yield returns, even while other goroutines are busy and a short sleep would
+// not reach the event loop.
+func TestYieldRunsEventLoop(t *testing.T) {
 	global := js.Global()
 	global.Set("came", 0)
-	// A microtask runs as soon as nothing of the program does.
+	// A microtask runs as soon as Go returns to the browser.
 	hear := global.Get("Function").New("queueMicrotask(() => { came++ })")
 	busy := func(d time.Duration) {
 		for from := time.Now(); time.Since(from) < d; {
@@ -26,11 +26,11 @@ func TestBreathLetsTheBrowserComeRound(t *testing.T) {
 			for range 5 {
 				before := global.Get("came").Int()
 				hear.Invoke()
-				Take()
+				Yield()
 				if got := global.Get("came").Int(); got <= before {
 					t.Errorf("the browser had come round %d times, and has %d times now", before, got)
 				}
-				busy(time.Duration(3+4*i) * time.Millisecond) // some still at work while another takes a breath
+				busy(time.Duration(3+4*i) * time.Millisecond) // some goroutines are busy while another yields
 			}
 		})
 	}

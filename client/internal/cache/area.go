@@ -7,24 +7,22 @@ import (
 	"strings"
 )
 
-// Area is a part of a store that belongs to somebody: what one area has, no
-// other sees.
+// Area is one owner's namespace in a Store. Areas are isolated from each other.
 type Area struct {
 	s   *Store
 	dir string
 }
 
-// Area gives the area of the owner that the parts name together. With no
-// parts it is the device's own.
+// Area returns the area identified by the owner strings. Without arguments it returns the device-wide area.
 func (s *Store) Area(owner ...string) *Area {
-	return &Area{s, code(strings.Join(owner, "\n"))}
+	return &Area{s, hashName(strings.Join(owner, "\n"))}
 }
 
-// Names on the medium: AREA/record/NAME and AREA/page/DOCUMENT/NAME. The names
-// of records are in the records themselves, before a line feed.
+// Backend file names are AREA/record/NAME and AREA/page/DOCUMENT/NAME. Record names are hashed, so each record starts
+// with its real name and a newline.
 const (
-	recordPart = "record"
-	pagePart   = "page"
+	recordDir = "record"
+	pageDir   = "page"
 )
 
 func areaOf(name string) string {
@@ -32,10 +30,10 @@ func areaOf(name string) string {
 	return area
 }
 
-func isPage(name string) bool { return strings.Contains(name, "/"+pagePart+"/") }
+func isPage(name string) bool { return strings.Contains(name, "/"+pageDir+"/") }
 
-// TilePrefix begins the names of tiles, of which a page may have thousands:
-// they make room for others also where their document is protected.
+// TilePrefix is the name prefix of tiles. A page may have thousands, so tiles can be evicted even if their document is
+// protected.
 const TilePrefix = "t"
 
 func isTile(name string) bool {
@@ -44,66 +42,63 @@ func isTile(name string) bool {
 
 func splitPage(name string) (area, doc string) {
 	parts := strings.Split(name, "/")
-	if len(parts) != 4 || parts[1] != pagePart {
+	if len(parts) != 4 || parts[1] != pageDir {
 		return "", ""
 	}
 	return parts[0], parts[2]
 }
 
-func (a *Area) record(name string) string { return a.dir + "/" + recordPart + "/" + code(name) }
+func (a *Area) recordPath(name string) string { return a.dir + "/" + recordDir + "/" + hashName(name) }
 
-func (a *Area) page(doc, name string) string {
-	return a.dir + "/" + pagePart + "/" + code(doc) + "/" + name
+func (a *Area) pagePath(doc, name string) string {
+	return a.dir + "/" + pageDir + "/" + hashName(doc) + "/" + name
 }
 
-// Keep writes a record, which is durable when Keep returns.
-func (a *Area) Keep(name string, data []byte) error {
-	return a.s.put(a.record(name), slices.Concat([]byte(name), []byte{'\n'}, data), true)
+// Save writes a record durably.
+func (a *Area) Save(name string, data []byte) error {
+	return a.s.put(a.recordPath(name), slices.Concat([]byte(name), []byte{'\n'}, data), true)
 }
 
-// KeepSoon is Keep for who must not wait where a medium takes its time, as the
-// database of a browser does: there the record is durable soon.
-func (a *Area) KeepSoon(name string, data []byte) error {
-	_, slow := a.s.medium.(sharer)
-	return a.s.put(a.record(name), slices.Concat([]byte(name), []byte{'\n'}, data), !slow)
+// SaveAsync is like Save, but on a slow backend (IndexedDB) it returns before the record is durable.
+func (a *Area) SaveAsync(name string, data []byte) error {
+	_, slow := a.s.backend.(sharedBackend)
+	return a.s.put(a.recordPath(name), slices.Concat([]byte(name), []byte{'\n'}, data), !slow)
 }
 
-// KeepFirst is Keep for a record that must not take the place of another: the
-// error is fs.ErrExist where there is one, also one that another program has
-// kept meanwhile.
-func (a *Area) KeepFirst(name string, data []byte) error {
-	return a.s.create(a.record(name), slices.Concat([]byte(name), []byte{'\n'}, data))
+// Create is like Save but fails with fs.ErrExist if the record exists, even if another instance wrote it.
+func (a *Area) Create(name string, data []byte) error {
+	return a.s.create(a.recordPath(name), slices.Concat([]byte(name), []byte{'\n'}, data))
 }
 
-// Lasting is that of the store.
-func (a *Area) Lasting() bool { return a.s.Lasting() }
+// IsPersistent reports whether the store's data survives a restart.
+func (a *Area) IsPersistent() bool { return a.s.IsPersistent() }
 
-// Refresh is that of the store.
+// Refresh calls Store.Refresh.
 func (a *Area) Refresh() { a.s.Refresh() }
 
-// Kept reads a record; ok is false where it is not there or damaged.
-func (a *Area) Kept(name string) (data []byte, ok bool) {
-	raw, ok := a.s.get(a.record(name))
+// Load reads a record. ok is false if it is missing or corrupt.
+func (a *Area) Load(name string) (data []byte, ok bool) {
+	raw, ok := a.s.get(a.recordPath(name))
 	if !ok {
 		return nil, false
 	}
-	return bytesAfter(raw, name)
+	return cutRecordName(raw, name)
 }
 
-func bytesAfter(raw []byte, name string) ([]byte, bool) {
+func cutRecordName(raw []byte, name string) ([]byte, bool) {
 	rest, ok := strings.CutPrefix(string(raw), name+"\n")
 	return []byte(rest), ok
 }
 
-// Drop removes a record.
-func (a *Area) Drop(name string) error { return a.s.drop(a.record(name)) }
+// Delete removes a record.
+func (a *Area) Delete(name string) error { return a.s.remove(a.recordPath(name)) }
 
 // Records lists the names of the records that begin with the prefix.
 func (a *Area) Records(prefix string) []string {
 	a.s.mu.Lock()
 	var files []string
 	for name := range a.s.files {
-		if strings.HasPrefix(name, a.dir+"/"+recordPart+"/") {
+		if strings.HasPrefix(name, a.dir+"/"+recordDir+"/") {
 			files = append(files, name)
 		}
 	}
@@ -120,111 +115,107 @@ func (a *Area) Records(prefix string) []string {
 	return out
 }
 
-// Evictions is that of the store.
+// Evictions returns Store.Evictions.
 func (a *Area) Evictions() uint64 { return a.s.Evictions() }
 
-// Put keeps a part of a document, unless the document is unwanted. Name is
-// one that a file can have, without slashes.
+// Put caches a part of a document. It returns ErrNotRetained if Retain excluded the document. name must be a valid
+// file name without slashes.
 func (a *Area) Put(doc, name string, data []byte) error {
-	if !a.wants(doc) {
-		return ErrUnwanted
+	if !a.isRetained(doc) {
+		return ErrNotRetained
 	}
-	if err := a.s.put(a.page(doc, name), data, false); err != nil {
+	if err := a.s.put(a.pagePath(doc, name), data, false); err != nil {
 		return err
 	}
-	if !a.wants(doc) { // it became so meanwhile
-		return errors.Join(ErrUnwanted, a.s.drop(a.page(doc, name)))
+	if !a.isRetained(doc) { // Retain excluded it during the write
+		return errors.Join(ErrNotRetained, a.s.remove(a.pagePath(doc, name)))
 	}
 	return nil
 }
 
-// Get reads a part of a document; ok is false where it is not there or
-// damaged.
-func (a *Area) Get(doc, name string) (data []byte, ok bool) { return a.s.get(a.page(doc, name)) }
+// Get reads a part of a document. ok is false if it is missing or corrupt.
+func (a *Area) Get(doc, name string) (data []byte, ok bool) { return a.s.get(a.pagePath(doc, name)) }
 
-// Has tells whether a part of a document is there, without reading it.
+// Has reports whether a part of a document is cached, without reading it.
 func (a *Area) Has(doc, name string) bool {
 	a.s.mu.Lock()
 	defer a.s.mu.Unlock()
-	_, ok := a.s.files[a.page(doc, name)]
+	_, ok := a.s.files[a.pagePath(doc, name)]
 	return ok
 }
 
-// DropPart removes a part of a document, e.g. one that cannot be decoded.
-func (a *Area) DropPart(doc, name string) error { return a.s.drop(a.page(doc, name)) }
+// DeletePart removes a part of a document, e.g. one that cannot be decoded.
+func (a *Area) DeletePart(doc, name string) error { return a.s.remove(a.pagePath(doc, name)) }
 
-// Retain says which documents this area may have: all others are removed, and
-// not kept any more from now on.
+// Retain limits the area to the given documents. It deletes all others and makes Put reject them.
 func (a *Area) Retain(docs []string) error {
-	wanted := coded(docs)
+	wanted := hashedSet(docs)
 	a.s.mu.Lock()
-	before, limited := a.s.wanted[a.dir]
+	before, limited := a.s.retained[a.dir]
 	if limited && maps.Equal(before, wanted) {
 		a.s.mu.Unlock()
 		return nil
 	}
-	a.s.wanted[a.dir] = wanted
-	var doomed []string
+	a.s.retained[a.dir] = wanted
+	var victims []string
 	for name := range a.s.files {
 		if area, doc := splitPage(name); area == a.dir && !wanted[doc] {
-			doomed = append(doomed, name)
+			victims = append(victims, name)
 		}
 	}
 	a.s.mu.Unlock()
-	return a.removeAll(doomed)
+	return a.removeAll(victims)
 }
 
-// Protect says which documents are the last to make room for others, but for
-// their tiles.
+// Protect sets the documents that are evicted last. Their tiles are not protected.
 func (a *Area) Protect(docs []string) {
 	a.s.mu.Lock()
 	defer a.s.mu.Unlock()
-	a.s.protected[a.dir] = coded(docs)
+	a.s.protected[a.dir] = hashedSet(docs)
 }
 
-// Wipe removes everything of this area but the records of these names. Where
-// files are sealed, it is beyond reach before the first of them is removed.
-func (a *Area) Wipe(but ...string) error {
+// Wipe deletes everything in the area except the named records. If files are encrypted, it destroys the key before
+// deleting them.
+func (a *Area) Wipe(except ...string) error {
 	kept := map[string]bool{}
-	for _, name := range but {
-		kept[a.record(name)] = true
+	for _, name := range except {
+		kept[a.recordPath(name)] = true
 	}
 	a.s.mu.Lock()
-	a.s.wanted[a.dir] = map[string]bool{}
+	a.s.retained[a.dir] = map[string]bool{}
 	delete(a.s.protected, a.dir)
-	var doomed []string
+	var victims []string
 	for name := range a.s.files {
 		if strings.HasPrefix(name, a.dir+"/") && !kept[name] {
-			doomed = append(doomed, name)
+			victims = append(victims, name)
 		}
 	}
 	a.s.mu.Unlock()
-	err := errors.Join(a.discard(but), a.removeAll(doomed))
-	if shared, ok := a.s.medium.(sharer); ok {
-		err = errors.Join(err, shared.sweep(a.dir+"/", kept))
+	err := errors.Join(a.destroyKey(except), a.removeAll(victims))
+	if shared, ok := a.s.backend.(sharedBackend); ok {
+		err = errors.Join(err, shared.removePrefix(a.dir+"/", kept))
 	}
 	return err
 }
 
-// discard throws the area's key away, where it has one. Records that are to stay
-// get a new one first.
-func (a *Area) discard(but []string) error {
-	m, ok := a.s.medium.(sealer)
+// destroyKey destroys the area's key, if any, after re-encrypting the named records with a new one.
+func (a *Area) destroyKey(except []string) error {
+	m, ok := a.s.backend.(sealer)
 	if !ok {
 		return nil
 	}
 	stay := map[string][]byte{}
-	for _, name := range but {
-		if data, ok := a.Kept(name); ok {
+	for _, name := range except {
+		if data, ok := a.Load(name); ok {
 			stay[name] = data
 		}
 	}
 	if len(stay) == 0 {
-		return m.renew(a.dir, nil)
+		return m.rotateKey(a.dir, nil)
 	}
-	return m.renew(a.dir, func() error {
+	return m.rotateKey(a.dir, func() error {
 		for name, data := range stay {
-			if err := a.Keep(name, data); err != nil {
+			if err := a.Save(name, data); err != nil {
 				return err
 			}
 		}
@@ -235,24 +226,24 @@ func (a *Area) discard(but []string) error {
 func (a *Area) removeAll(names []string) error {
 	var errs []error
 	for _, name := range names {
-		if err := a.s.drop(name); err != nil {
+		if err := a.s.remove(name); err != nil {
 			errs = append(errs, err)
 		}
 	}
 	return errors.Join(errs...)
 }
 
-func (a *Area) wants(doc string) bool {
+func (a *Area) isRetained(doc string) bool {
 	a.s.mu.Lock()
 	defer a.s.mu.Unlock()
-	wanted, limited := a.s.wanted[a.dir]
-	return !limited || wanted[code(doc)]
+	wanted, limited := a.s.retained[a.dir]
+	return !limited || wanted[hashName(doc)]
 }
 
-func coded(docs []string) map[string]bool {
+func hashedSet(docs []string) map[string]bool {
 	out := make(map[string]bool, len(docs))
 	for _, d := range docs {
-		out[code(d)] = true
+		out[hashName(d)] = true
 	}
 	return out
 }

@@ -6,80 +6,75 @@ import (
 	"time"
 )
 
-// Bounds of what is kept in a browser, in bytes.
+// Cache limits in a browser, in bytes.
 const (
-	// MemoryBytes bounds the pages where the browser lets nothing be kept.
+	// MemoryBytes limits the cached pages when the browser has no persistent storage.
 	MemoryBytes = 64 << 20
-	// BrowserBytes bounds the pages kept in the browser's database.
+	// BrowserBytes limits the pages in IndexedDB.
 	BrowserBytes = 500 << 20
-	// hotBytes bounds the pages that are in memory beside the database.
+	// hotBytes limits the in-memory page cache in front of IndexedDB.
 	hotBytes = 24 << 20
-	// share is which part of what the browser would give is taken: others,
-	// and the program's own files, need room as well.
-	share = 4
+	// quotaDivisor limits the cache to a fraction of the browser's quota, leaving space for other data and the app's
+	// own files.
+	quotaDivisor = 4
 )
 
-// answerWithin is how long the browser may take to open its database. One
-// that does not answer is as good as none.
-const answerWithin = 5 * time.Second
+// openTimeout is how long to wait for the browser's storage before treating it as unavailable.
+const openTimeout = 5 * time.Second
 
-// usual is the database's name.
-const usual = "phonghop"
+const databaseName = "phonghop"
 
-// Open opens the store in the browser's database. Most bounds the pages in
-// bytes; 0 means a share of what the browser gives, BrowserBytes at most.
-// Where the browser keeps nothing, as in some private windows, the store is in
-// memory, and Lasting says so.
-func Open(_ string, most int64) *Store { return openBrowser(usual, most) }
+// Open opens the store in IndexedDB. limit caps the cached pages in bytes; 0 means a share of the browser's quota, at
+// most BrowserBytes. If IndexedDB is unavailable, as in some private windows, the store is in memory and IsPersistent
+// returns false.
+func Open(_ string, limit int64) *Store { return openBrowser(databaseName, limit) }
 
-func openBrowser(name string, most int64) *Store {
+func openBrowser(name string, limit int64) *Store {
 	d, err := openDatabase(name)
 	if err != nil {
-		s := Memory(cmp.Or(most, MemoryBytes))
-		s.fleeting = true
+		s := NewMemory(cmp.Or(limit, MemoryBytes))
+		s.volatile = true
 		return s
 	}
-	if most == 0 {
-		most = allowed()
+	if limit == 0 {
+		limit = pageQuota()
 	}
-	s := newStore(d, most, time.Now)
-	d.lost = s.forget
+	s := newStore(d, limit, time.Now)
+	d.onWriteFailed = s.removeFromIndex
 	go d.run()
 	return s
 }
 
-// manager is the browser's storage manager; false where it has none, as
-// without a secure connection.
-func manager() (js.Value, bool) {
+// storageManager returns navigator.storage, or false if it is missing, e.g. on an insecure origin.
+func storageManager() (js.Value, bool) {
 	m := js.Global().Get("navigator").Get("storage")
 	return m, m.Truthy()
 }
 
-// allowed is how many bytes of pages are to be kept here.
-func allowed() int64 {
-	m, ok := manager()
+// pageQuota returns the default page limit in bytes.
+func pageQuota() int64 {
+	m, ok := storageManager()
 	if !ok || !m.Get("estimate").Truthy() {
 		return MemoryBytes
 	}
 	var estimate js.Value
 	var err error
-	if thrown := attempt(func() { estimate, err = promised(m.Call("estimate"), answerWithin) }); thrown != nil || err != nil {
+	if thrown := catchJS(func() { estimate, err = awaitPromise(m.Call("estimate"), openTimeout) }); thrown != nil || err != nil {
 		return MemoryBytes
 	}
 	quota := estimate.Get("quota")
 	if quota.Type() != js.TypeNumber {
 		return MemoryBytes
 	}
-	return min(int64(quota.Float())/share, BrowserBytes)
+	return min(int64(quota.Float())/quotaDivisor, BrowserBytes)
 }
 
-// Persist asks the browser not to give up what is kept here when it is short
-// of room. Some browsers ask the person; it is for a device of his own. What
-// comes of it changes nothing else.
-func (s *Store) Persist() {
-	m, ok := manager()
-	if !ok || s.fleeting || !m.Get("persist").Truthy() {
+// RequestPersistence asks the browser not to evict the store when space is low. Some browsers prompt the user, so call
+// it only on personal devices. The result is ignored.
+func (s *Store) RequestPersistence() {
+	m, ok := storageManager()
+	if !ok || s.volatile || !m.Get("persist").Truthy() {
 		return
 	}
-	_ = attempt(func() { _, _ = promised(m.Call("persist"), 0) })
+	_ = catchJS(func() { _, _ = awaitPromise(m.Call("persist"), 0) })
 }

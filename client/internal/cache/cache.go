@@ -1,11 +1,8 @@
-// Package cache keeps on the device what a person read and what waits to be
-// sent: records, which stay until they are dropped, and pages of documents,
-// which make room for newer ones.
+// Package cache stores data on the device: records, which stay until they are deleted, and document pages, which are
+// evicted least recently used first. A Store is divided into one Area per owner.
 //
-// Every file carries a checksum, or is sealed with a key of its area, where the
-// device has a place for keys: see sealer. One that is damaged is dropped when it
-// is read, as if it had never been there. Files are replaced whole or not at all,
-// so that a device may lose power at any moment.
+// Each file has a checksum or, where keys can be stored, is encrypted with its area's key (see sealer). A corrupt file
+// is deleted when read and treated as missing. Writes are atomic, so a power cut is safe at any time.
 package cache
 
 import (
@@ -19,56 +16,51 @@ import (
 	"time"
 )
 
-// DefaultBytes bounds the pages kept on a device with a disk.
+// DefaultBytes is the default page limit on a device with a disk.
 const DefaultBytes = 2 << 30
 
-// ErrUnwanted says that a document is not to be kept: Retain did not name it.
-var ErrUnwanted = errors.New("cache: the document is not to be kept")
+// ErrNotRetained is returned by Put for a document that Retain did not list.
+var ErrNotRetained = errors.New("cache: document is not retained")
 
-// medium is where files are. Names are slash-separated. Its methods are called
-// from several goroutines, never for one name at a time.
-type medium interface {
-	// list gives all files with their sizes and when they were last used.
+// backend stores files under slash-separated names. Its methods may be called concurrently, but never for the same
+// name.
+type backend interface {
+	// list returns all files with their size and last use time.
 	list() ([]entry, error)
 	read(name string) ([]byte, error)
-	// write replaces a file at once; durable means that it survives a power
-	// cut that follows the return.
+	// write replaces a file atomically. If durable is set, the file survives a power cut once write returns.
 	write(name string, data []byte, durable bool) error
-	// touch notes that a file was used. It may be forgotten.
+	// touch records a file's last use time, on a best-effort basis.
 	touch(name string, at time.Time)
 	remove(name string) error
-	// create is a durable write that fails with fs.ErrExist where the file is
-	// there already.
+	// create is a durable write that fails with fs.ErrExist if the file exists.
 	create(name string, data []byte) error
 }
 
-// sharer is a medium that other programs write to at the same time, as the
-// tabs of one browser do.
-type sharer interface {
-	// refresh gives all files as they are now.
+// sharedBackend is a backend that other instances, such as browser tabs, write to concurrently.
+type sharedBackend interface {
+	// refresh reloads and returns the current file list.
 	refresh() ([]entry, error)
-	// sweep removes all files whose names begin so, but the named ones, also
-	// those this program knows nothing of.
-	sweep(prefix string, but map[string]bool) error
+	// removePrefix removes all files with the prefix, including those of other instances, except the named ones.
+	removePrefix(prefix string, except map[string]bool) error
 }
 
-// sealer is a medium whose files nobody reads without the key of their area.
-// Throwing that away is one small write, however much there is.
+// sealer is a backend that encrypts files with a per-area key. Destroying the key erases an area of any size with one
+// small write.
 type sealer interface {
-	// seal fails with errNoKey where the area's first key could not be written.
+	// seal encrypts data. It fails with errNoKey if the area's first key cannot be written.
 	seal(area, name string, data []byte) ([]byte, error)
-	// unseal fails with errDamaged where the file cannot be read any more. It may
-	// write over raw.
+	// unseal decrypts raw and may overwrite it. It fails with errCorrupt if the file is permanently unreadable.
 	unseal(area, name string, raw []byte) ([]byte, error)
-	// renew throws the area's key away. carry, if not nil, writes first what is
-	// to stay, with a new one; where it fails the old one stays, too.
-	renew(area string, carry func() error) error
+	// rotateKey destroys the area's key. If carry is not nil, it first rewrites the surviving files with a new key; if
+	// it fails, the old key is not destroyed.
+	rotateKey(area string, carry func() error) error
 }
 
-// Errors of a sealer.
+// Errors returned by a sealer.
 var (
-	errDamaged = errors.New("cache: not what was written, or without its key")
-	errNoKey   = errors.New("cache: no room for a key")
+	errCorrupt = errors.New("cache: file is corrupt or its key is missing")
+	errNoKey   = errors.New("cache: cannot store encryption key")
 )
 
 type entry struct {
@@ -77,85 +69,85 @@ type entry struct {
 	used time.Time
 }
 
-// Store is everything kept on one device. It is safe for concurrent use.
+// Store is the cache of one device. It is safe for concurrent use.
 type Store struct {
-	medium medium
-	most   int64
-	now    func() time.Time
-	// fleeting: the device lets nothing be kept beyond the program's end.
-	fleeting bool
+	backend  backend
+	maxBytes int64
+	now      func() time.Time
+	// volatile means that the device offers no persistent storage.
+	volatile bool
 
 	mu        sync.Mutex
 	files     map[string]*file
-	bytes     int64 // of pages
+	bytes     int64 // total size of the pages
 	evicted   uint64
 	protected map[string]map[string]bool
-	wanted    map[string]map[string]bool
-	names     [64]sync.Mutex // one for a share of the names
+	retained  map[string]map[string]bool
+	nameLocks [64]sync.Mutex // striped by file name
 }
 
 type file struct {
-	size int64
-	used time.Time
-	page bool // may make room for others
-	told time.Time
+	size    int64
+	used    time.Time
+	page    bool // evictable
+	touched time.Time
 }
 
-// newStore reads what is there. What cannot be read counts as not there.
-func newStore(m medium, most int64, now func() time.Time) *Store {
-	s := &Store{medium: m, most: most, now: now, files: map[string]*file{},
-		protected: map[string]map[string]bool{}, wanted: map[string]map[string]bool{}}
+// newStore indexes the backend's files. If listing fails, the store starts empty.
+func newStore(m backend, limit int64, now func() time.Time) *Store {
+	s := &Store{backend: m, maxBytes: limit, now: now, files: map[string]*file{},
+		protected: map[string]map[string]bool{}, retained: map[string]map[string]bool{}}
 	all, err := m.list()
 	if err != nil {
 		return s
 	}
 	for _, e := range all {
-		f := &file{size: e.size, used: e.used, told: e.used, page: isPage(e.name)}
+		f := &file{size: e.size, used: e.used, touched: e.used, page: isPage(e.name)}
 		s.files[e.name] = f
 		if f.page {
 			s.bytes += f.size
 		}
 	}
-	s.shrink(s.most)
+	s.evictTo(s.maxBytes)
 	return s
 }
 
-// roomAtOnce is how many bytes of pages go at least where a medium is full.
-const roomAtOnce = 16 << 20
+// minEvictBytes is the minimum amount to evict when the backend is full.
+const minEvictBytes = 16 << 20
 
-// seal gives what is written of a file.
+// seal encodes data for storage: encrypted if the backend supports it, otherwise with a checksum.
 func (s *Store) seal(name string, data []byte) ([]byte, error) {
-	m, ok := s.medium.(sealer)
+	m, ok := s.backend.(sealer)
 	if !ok {
-		return checked(data), nil
+		return addChecksum(data), nil
 	}
 	raw, err := m.seal(areaOf(name), name, data)
-	if errors.Is(err, errNoKey) && s.shrinkBy(roomAtOnce) {
+	if errors.Is(err, errNoKey) && s.evictBytes(minEvictBytes) {
 		raw, err = m.seal(areaOf(name), name, data)
 	}
 	return raw, err
 }
 
-// unseal is the way back. A file in the clear may be of an earlier version.
+// unseal reverses seal. It also accepts unencrypted files, which earlier versions wrote.
 func (s *Store) unseal(name string, raw []byte) ([]byte, error) {
-	if data, ok := unchecked(raw); ok {
+	if data, ok := verifyChecksum(raw); ok {
 		return data, nil
 	}
-	if m, ok := s.medium.(sealer); ok {
+	if m, ok := s.backend.(sealer); ok {
 		return m.unseal(areaOf(name), name, raw)
 	}
-	return nil, errDamaged
+	return nil, errCorrupt
 }
 
-// magic begins every file that is not sealed, with the version of its form.
+// magic starts every unencrypted file and includes the format version.
 const magic = "PHC1"
 
-func checked(data []byte) []byte {
+func addChecksum(data []byte) []byte {
 	sum := sha256.Sum256(data)
 	return slices.Concat([]byte(magic), sum[:], data)
 }
 
-func unchecked(raw []byte) ([]byte, bool) {
+func verifyChecksum(raw []byte) ([]byte, bool) {
 	const head = len(magic) + sha256.Size
 	if len(raw) < head || string(raw[:len(magic)]) != magic {
 		return nil, false
@@ -165,7 +157,7 @@ func unchecked(raw []byte) ([]byte, bool) {
 	return data, bytes.Equal(sum[:], raw[len(magic):head])
 }
 
-// get reads a file; ok is false where it is not there or damaged.
+// get reads a file. ok is false if it is missing or corrupt.
 func (s *Store) get(name string) (data []byte, ok bool) {
 	s.mu.Lock()
 	f, known := s.files[name]
@@ -175,69 +167,68 @@ func (s *Store) get(name string) (data []byte, ok bool) {
 	}
 	l := s.lock(name)
 	l.Lock()
-	raw, err := s.medium.read(name)
+	raw, err := s.backend.read(name)
 	read := err == nil
 	if read {
 		data, err = s.unseal(name, raw)
 	}
-	if !read || errors.Is(err, errDamaged) {
-		s.forget(name)
-		_ = s.medium.remove(name) // nobody sees it any more either way
+	if !read || errors.Is(err, errCorrupt) {
+		s.removeFromIndex(name)
+		_ = s.backend.remove(name) // already removed from the index
 	}
 	l.Unlock()
 	if err != nil {
 		return nil, false
 	}
-	s.use(name, f)
+	s.markUsed(name, f)
 	return data, true
 }
 
-// use notes that a file was read, on the medium at most once an hour.
-func (s *Store) use(name string, f *file) {
+// markUsed updates a file's last use time, and writes it to the backend at most once an hour.
+func (s *Store) markUsed(name string, f *file) {
 	now := s.now()
 	s.mu.Lock()
 	f.used = now
-	tell := now.Sub(f.told) > time.Hour
+	tell := now.Sub(f.touched) > time.Hour
 	if tell {
-		f.told = now
+		f.touched = now
 	}
 	s.mu.Unlock()
 	if tell {
-		s.medium.touch(name, now)
+		s.backend.touch(name, now)
 	}
 }
 
-// Lasting reports whether what is kept outlives the program.
-func (s *Store) Lasting() bool { return !s.fleeting }
+// IsPersistent reports whether the store's data survives a restart.
+func (s *Store) IsPersistent() bool { return !s.volatile }
 
-// Refresh takes over which records other programs have kept or dropped
-// meanwhile, where the medium is shared with them.
+// Refresh picks up records that other instances saved or deleted, if the backend is shared.
 func (s *Store) Refresh() {
-	shared, ok := s.medium.(sharer)
+	shared, ok := s.backend.(sharedBackend)
 	if !ok {
 		return
 	}
 	all, err := shared.refresh()
 	if err != nil {
-		return // what was known is as good as ever
+		return // keep the current index
 	}
-	there := map[string]bool{}
+	exists := map[string]bool{}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, e := range all {
-		there[e.name] = true
+		exists[e.name] = true
 		if s.files[e.name] == nil && !isPage(e.name) {
-			s.files[e.name] = &file{size: e.size, used: e.used, told: e.used}
+			s.files[e.name] = &file{size: e.size, used: e.used, touched: e.used}
 		}
 	}
 	for name, f := range s.files {
-		if !f.page && !there[name] && f.used.Before(s.now().Add(-time.Minute)) {
+		if !f.page && !exists[name] && f.used.Before(s.now().Add(-time.Minute)) {
 			delete(s.files, name)
 		}
 	}
 }
 
-// put writes a file. Pages make room for it where the medium is full.
+// put writes a file, evicting pages if the backend is full.
 func (s *Store) put(name string, data []byte, durable bool) error {
 	raw, err := s.seal(name, data)
 	if err != nil {
@@ -245,19 +236,19 @@ func (s *Store) put(name string, data []byte, durable bool) error {
 	}
 	page := isPage(name)
 	if page {
-		s.shrink(s.most - int64(len(raw)))
+		s.evictTo(s.maxBytes - int64(len(raw)))
 	}
 	l := s.lock(name)
 	l.Lock()
 	defer l.Unlock()
-	err = s.medium.write(name, raw, durable)
-	if err != nil && s.shrinkBy(max(int64(len(raw))*4, roomAtOnce)) {
-		err = s.medium.write(name, raw, durable)
+	err = s.backend.write(name, raw, durable)
+	if err != nil && s.evictBytes(max(int64(len(raw))*4, minEvictBytes)) {
+		err = s.backend.write(name, raw, durable)
 	}
 	if err != nil {
 		return err
 	}
-	s.note(name, int64(len(raw)), page)
+	s.addToIndex(name, int64(len(raw)), page)
 	return nil
 }
 
@@ -270,48 +261,47 @@ func (s *Store) create(name string, data []byte) error {
 	l := s.lock(name)
 	l.Lock()
 	defer l.Unlock()
-	err = s.medium.create(name, raw)
-	if err != nil && !errors.Is(err, fs.ErrExist) && s.shrinkBy(max(int64(len(raw))*4, roomAtOnce)) {
-		err = s.medium.create(name, raw)
+	err = s.backend.create(name, raw)
+	if err != nil && !errors.Is(err, fs.ErrExist) && s.evictBytes(max(int64(len(raw))*4, minEvictBytes)) {
+		err = s.backend.create(name, raw)
 	}
 	if err == nil || errors.Is(err, fs.ErrExist) {
-		s.note(name, int64(len(raw)), false)
+		s.addToIndex(name, int64(len(raw)), false)
 	}
 	return err
 }
 
-// note lists a file that is there now.
-func (s *Store) note(name string, size int64, page bool) {
+func (s *Store) addToIndex(name string, size int64, page bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.forgetLocked(name)
+	s.removeFromIndexLocked(name)
 	now := s.now()
-	s.files[name] = &file{size: size, used: now, told: now, page: page}
+	s.files[name] = &file{size: size, used: now, touched: now, page: page}
 	if page {
 		s.bytes += size
 	}
 }
 
-func (s *Store) drop(name string) error {
+func (s *Store) remove(name string) error {
 	l := s.lock(name)
 	l.Lock()
 	defer l.Unlock()
-	s.forget(name)
-	return s.medium.remove(name)
+	s.removeFromIndex(name)
+	return s.backend.remove(name)
 }
 
 func (s *Store) lock(name string) *sync.Mutex {
 	h := sha256.Sum256([]byte(name))
-	return &s.names[h[0]%64]
+	return &s.nameLocks[h[0]%64]
 }
 
-func (s *Store) forget(name string) {
+func (s *Store) removeFromIndex(name string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.forgetLocked(name)
+	s.removeFromIndexLocked(name)
 }
 
-func (s *Store) forgetLocked(name string) {
+func (s *Store) removeFromIndexLocked(name string) {
 	if f, ok := s.files[name]; ok {
 		if f.page {
 			s.bytes -= f.size
@@ -320,59 +310,56 @@ func (s *Store) forgetLocked(name string) {
 	}
 }
 
-// Bytes is how much the pages take.
+// Bytes returns the total size of the cached pages.
 func (s *Store) Bytes() int64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.bytes
 }
 
-// shrink drops pages until at most so many bytes remain: those used longest
-// ago first, those of protected documents last, but for their tiles. It goes a
-// little below, so that it has not to be done for every page.
-func (s *Store) shrink(most int64) {
+// evictTo evicts pages until at most limit bytes remain: least recently used first, protected documents (except their
+// tiles) last. It frees a little extra, so that it does not run for every page.
+func (s *Store) evictTo(limit int64) {
 	s.mu.Lock()
-	if s.bytes <= max(most, 0) {
+	if s.bytes <= max(limit, 0) {
 		s.mu.Unlock()
 		return
 	}
-	target := max(most-s.most/20, 0)
+	target := max(limit-s.maxBytes/20, 0)
 	need := s.bytes - target
-	doomed := s.oldest(need, true)
+	victims := s.evictionCandidates(need, true)
 	s.mu.Unlock()
-	s.dropAll(doomed)
+	s.removeAll(victims)
 }
 
-// shrinkBy frees so many bytes of pages that are not protected, and reports
-// whether it freed any.
-func (s *Store) shrinkBy(need int64) bool {
+// evictBytes evicts about need bytes of unprotected pages and reports whether it evicted any.
+func (s *Store) evictBytes(need int64) bool {
 	s.mu.Lock()
-	doomed := s.oldest(need, false)
+	victims := s.evictionCandidates(need, false)
 	s.mu.Unlock()
-	for _, name := range doomed {
-		// The caller holds the lock of a name: take none here.
-		s.forget(name)
-		_ = s.medium.remove(name)
+	for _, name := range victims {
+		// The caller may hold a name lock, so do not take one here.
+		s.removeFromIndex(name)
+		_ = s.backend.remove(name)
 	}
-	return len(doomed) > 0
+	return len(victims) > 0
 }
 
-// Evictions counts how often pages had to make room: what Has said before may
-// not be so any more.
+// Evictions returns the number of evicted pages. When it changes, earlier results of Has may be stale.
 func (s *Store) Evictions() uint64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.evicted
 }
 
-func (s *Store) dropAll(names []string) {
+func (s *Store) removeAll(names []string) {
 	for _, name := range names {
-		_ = s.drop(name) // it is not listed any more; the next start tries again
+		_ = s.remove(name) // already removed from the index; the next start retries
 	}
 }
 
-// oldest lists pages that together have the size.
-func (s *Store) oldest(need int64, protectedToo bool) []string {
+// evictionCandidates selects pages to evict that total at least need bytes, if there are enough.
+func (s *Store) evictionCandidates(need int64, protectedToo bool) []string {
 	type candidate struct {
 		name string
 		*file
@@ -409,9 +396,8 @@ func (s *Store) oldest(need int64, protectedToo bool) []string {
 	return out
 }
 
-// code makes a name of the medium of any text: short, and different for
-// different texts also where upper and lower case are the same.
-func code(text string) string {
+// hashName maps any text to a short file name that is unique even on case-insensitive file systems.
+func hashName(text string) string {
 	sum := sha256.Sum256([]byte(text))
 	return hex.EncodeToString(sum[:12])
 }

@@ -13,46 +13,46 @@ import (
 	"pgregory.net/rapid"
 )
 
-// place is where a store is: opened again, it has what was kept.
-type place func(most int64) *Store
+// storeOpener opens a store at a fixed location, so that a second call sees the saved data.
+type storeOpener func(limit int64) *Store
 
-// stores runs a test on every medium there is here.
-func stores(t *testing.T, most int64, test func(t *testing.T, s *Store)) {
+// forEachBackend runs a test on every backend of this platform.
+func forEachBackend(t *testing.T, limit int64, test func(t *testing.T, s *Store)) {
 	t.Helper()
-	lasting(t, func(t *testing.T, fresh func() place) { test(t, fresh()(most)) })
-	t.Run("memory", func(t *testing.T) { test(t, Memory(most)) })
+	forEachPersistentBackend(t, func(t *testing.T, fresh func() storeOpener) { test(t, fresh()(limit)) })
+	t.Run("memory", func(t *testing.T) { test(t, NewMemory(limit)) })
 }
 
-func TestWhatWasKeptIsThere(t *testing.T) {
-	stores(t, 1<<20, func(t *testing.T, s *Store) {
+func TestSaveAndLoad(t *testing.T) {
+	forEachBackend(t, 1<<20, func(t *testing.T, s *Store) {
 		a, b := s.Area("room", "ngan"), s.Area("room", "van")
 		for _, name := range []string{"outbox", "meeting/1", "meeting/2"} {
-			if err := a.Keep(name, []byte("of "+name)); err != nil {
+			if err := a.Save(name, []byte("of "+name)); err != nil {
 				t.Fatal(err)
 			}
 		}
-		if got, ok := a.Kept("outbox"); !ok || string(got) != "of outbox" {
+		if got, ok := a.Load("outbox"); !ok || string(got) != "of outbox" {
 			t.Errorf("outbox: %q %v", got, ok)
 		}
 		if got := a.Records("meeting/"); !slices.Equal(got, []string{"meeting/1", "meeting/2"}) {
 			t.Errorf("records: %v", got)
 		}
-		if _, ok := b.Kept("outbox"); ok {
+		if _, ok := b.Load("outbox"); ok {
 			t.Error("one area sees the other")
 		}
-		if err := a.Drop("outbox"); err != nil {
+		if err := a.Delete("outbox"); err != nil {
 			t.Fatal(err)
 		}
-		if _, ok := a.Kept("outbox"); ok {
+		if _, ok := a.Load("outbox"); ok {
 			t.Error("dropped, and there")
 		}
-		if err := errors.Join(a.Drop("outbox"), a.Drop("never")); err != nil {
+		if err := errors.Join(a.Delete("outbox"), a.Delete("never")); err != nil {
 			t.Errorf("drop what is not there: %v", err)
 		}
 	})
 }
 
-func TestPagesMakeRoomLeastUsedFirstProtectedLast(t *testing.T) {
+func TestEvictsLeastRecentlyUsedFirstAndProtectedLast(t *testing.T) {
 	clock := time.Unix(1_000_000, 0)
 	s := newStore(&memory{files: map[string][]byte{}}, 50_000, func() time.Time { clock = clock.Add(time.Second); return clock })
 	a := s.Area("x")
@@ -95,9 +95,9 @@ func TestPagesMakeRoomLeastUsedFirstProtectedLast(t *testing.T) {
 	}
 }
 
-// Tiles are many: those of a drawing that is read take no room from its own pages, nor from what was read later elsewhere.
-func TestTilesMakeRoomAlsoWhereTheirDocumentIsProtected(t *testing.T) {
-	s := Memory(50_000)
+// The many tiles of a large drawing must not evict its own pages or more recently read ones.
+func TestEvictsTilesOfProtectedDocument(t *testing.T) {
+	s := NewMemory(50_000)
 	a := s.Area("x")
 	a.Protect([]string{"open"})
 	page := make([]byte, 1000)
@@ -125,7 +125,7 @@ func TestTilesMakeRoomAlsoWhereTheirDocumentIsProtected(t *testing.T) {
 }
 
 func TestRetainRemovesAndRefuses(t *testing.T) {
-	stores(t, 1<<20, func(t *testing.T, s *Store) {
+	forEachBackend(t, 1<<20, func(t *testing.T, s *Store) {
 		a, other := s.Area("x"), s.Area("y")
 		for _, doc := range []string{"kept", "secret"} {
 			if err := errors.Join(a.Put(doc, "p1", []byte("page")), other.Put(doc, "p1", []byte("page"))); err != nil {
@@ -141,7 +141,7 @@ func TestRetainRemovesAndRefuses(t *testing.T) {
 		if !other.Has("secret", "p1") {
 			t.Error("another area lost its own")
 		}
-		if err := a.Put("secret", "p2", []byte("late")); !errors.Is(err, ErrUnwanted) || a.Has("secret", "p2") {
+		if err := a.Put("secret", "p2", []byte("late")); !errors.Is(err, ErrNotRetained) || a.Has("secret", "p2") {
 			t.Errorf("what comes late is kept: %v", err)
 		}
 		if err := a.Wipe(); err != nil {
@@ -153,27 +153,27 @@ func TestRetainRemovesAndRefuses(t *testing.T) {
 	})
 }
 
-// full is a medium that takes nothing beyond a number of bytes.
-type full struct {
+// fullBackend rejects writes beyond a total size.
+type fullBackend struct {
 	memory
-	most int
+	maxBytes int
 }
 
-func (f *full) write(name string, data []byte, durable bool) error {
+func (f *fullBackend) write(name string, data []byte, durable bool) error {
 	f.mu.Lock()
 	used := len(data) - len(f.files[name])
 	for _, d := range f.files {
 		used += len(d)
 	}
 	f.mu.Unlock()
-	if used > f.most {
+	if used > f.maxBytes {
 		return errors.New("no space left on device")
 	}
 	return f.memory.write(name, data, durable)
 }
 
-func TestAFullDiskGivesUpPagesForRecords(t *testing.T) {
-	s := newStore(&full{memory{files: map[string][]byte{}}, 10_000}, 1<<20, time.Now)
+func TestFullDiskEvictsPagesForRecords(t *testing.T) {
+	s := newStore(&fullBackend{memory{files: map[string][]byte{}}, 10_000}, 1<<20, time.Now)
 	a := s.Area("x")
 	for n := 0; ; n++ {
 		if err := a.Put("doc", fmt.Sprint(n), make([]byte, 1000)); err != nil {
@@ -183,25 +183,26 @@ func TestAFullDiskGivesUpPagesForRecords(t *testing.T) {
 			break
 		}
 	}
-	if err := a.Keep("outbox", make([]byte, 5000)); err != nil {
+	if err := a.Save("outbox", make([]byte, 5000)); err != nil {
 		t.Errorf("a record has no room beside pages: %v", err)
 	}
 	a.Protect([]string{"doc"})
-	if err := a.Keep("outbox", make([]byte, 20_000)); err == nil {
+	if err := a.Save("outbox", make([]byte, 20_000)); err == nil {
 		t.Error("more than there is room for")
 	}
-	if got, ok := a.Kept("outbox"); !ok || len(got) != 5000 {
+	if got, ok := a.Load("outbox"); !ok || len(got) != 5000 {
 		t.Errorf("the record before is lost: %d bytes", len(got))
 	}
 }
 
-// TestLikeAMap compares the store with a map, whatever is done in whatever
-// order, with starts in between.
-func TestLikeAMap(t *testing.T) {
-	lasting(t, func(t *testing.T, fresh func() place) { rapid.Check(t, func(t *rapid.T) { likeAMap(t, fresh()) }) })
+// TestStoreMatchesMapModel compares the store with a map under random operations and restarts.
+func TestStoreMatchesMapModel(t *testing.T) {
+	forEachPersistentBackend(t, func(t *testing.T, fresh func() storeOpener) {
+		rapid.Check(t, func(t *rapid.T) { checkAgainstMap(t, fresh()) })
+	})
 }
 
-func likeAMap(t *rapid.T, open place) {
+func checkAgainstMap(t *rapid.T, open storeOpener) {
 	a := open(1 << 30).Area("x")
 	want := map[string]string{}
 	docs, names := rapid.SampledFrom([]string{"d", "D", "e"}), rapid.SampledFrom([]string{"p1", "p2", "info"})
@@ -215,13 +216,13 @@ func likeAMap(t *rapid.T, open place) {
 		},
 		"drop": func(t *rapid.T) {
 			d, n := docs.Draw(t, "doc"), names.Draw(t, "name")
-			if err := a.DropPart(d, n); err != nil {
+			if err := a.DeletePart(d, n); err != nil {
 				t.Fatal(err)
 			}
 			delete(want, d+"/"+n)
 		},
 		"start": func(*rapid.T) {
-			if err := a.Keep("mark", nil); err != nil { // and so what was put before
+			if err := a.Save("mark", nil); err != nil { // also flushes the earlier writes
 				t.Fatal(err)
 			}
 			a = open(1 << 30).Area("x")
@@ -230,9 +231,9 @@ func likeAMap(t *rapid.T, open place) {
 			for _, d := range []string{"d", "D", "e"} {
 				for _, n := range []string{"p1", "p2", "info"} {
 					got, ok := a.Get(d, n)
-					v, there := want[d+"/"+n]
-					if ok != there || string(got) != v || a.Has(d, n) != there {
-						t.Fatalf("%s/%s: %q %v, want %q %v", d, n, got, ok, v, there)
+					v, exists := want[d+"/"+n]
+					if ok != exists || string(got) != v || a.Has(d, n) != exists {
+						t.Fatalf("%s/%s: %q %v, want %q %v", d, n, got, ok, v, exists)
 					}
 				}
 			}
@@ -240,15 +241,15 @@ func likeAMap(t *rapid.T, open place) {
 	})
 }
 
-func TestManyAtOnce(t *testing.T) {
-	stores(t, 20_000, func(t *testing.T, s *Store) {
+func TestConcurrentAccess(t *testing.T) {
+	forEachBackend(t, 20_000, func(t *testing.T, s *Store) {
 		var all sync.WaitGroup
 		for g := range 8 {
 			all.Go(func() {
 				a := s.Area(fmt.Sprint(g % 2))
 				for i := range 60 {
 					name, text := fmt.Sprint("p", i%7), strings.Repeat(fmt.Sprint(i%7), 500)
-					if err := a.Put(fmt.Sprint(i%3), name, []byte(text)); err != nil && !errors.Is(err, ErrUnwanted) {
+					if err := a.Put(fmt.Sprint(i%3), name, []byte(text)); err != nil && !errors.Is(err, ErrNotRetained) {
 						t.Error(err)
 					}
 					if got, ok := a.Get(fmt.Sprint(i%3), name); ok && string(got) != text {
@@ -269,21 +270,21 @@ func TestManyAtOnce(t *testing.T) {
 	})
 }
 
-func TestASecondStartFindsEverything(t *testing.T) {
-	lasting(t, func(t *testing.T, fresh func() place) {
+func TestDataSurvivesReopen(t *testing.T) {
+	forEachPersistentBackend(t, func(t *testing.T, fresh func() storeOpener) {
 		open := fresh()
 		s := open(1 << 20)
 		a := s.Area("x")
-		if !s.Lasting() {
+		if !s.IsPersistent() {
 			t.Error("it does not last")
 		}
-		if err := errors.Join(a.Put("doc", "p1", []byte("page")), a.Put("doc", "info", []byte("about")), a.KeepSoon("s", []byte("soon")), a.Keep("r", []byte("record"))); err != nil {
+		if err := errors.Join(a.Put("doc", "p1", []byte("page")), a.Put("doc", "info", []byte("about")), a.SaveAsync("s", []byte("soon")), a.Save("r", []byte("record"))); err != nil {
 			t.Fatal(err)
 		}
 		s2 := open(1 << 20)
 		b := s2.Area("x")
 		for name, want := range map[string]string{"r": "record", "s": "soon"} {
-			if got, ok := b.Kept(name); !ok || string(got) != want {
+			if got, ok := b.Load(name); !ok || string(got) != want {
 				t.Errorf("record %s: %q %v", name, got, ok)
 			}
 		}
@@ -299,59 +300,58 @@ func TestASecondStartFindsEverything(t *testing.T) {
 			t.Fatal(err)
 		}
 		c := open(1 << 20).Area("x")
-		if _, ok := c.Kept("r"); !ok || c.Has("doc", "p1") || c.Has("doc", "info") || len(c.Records("")) != 1 {
+		if _, ok := c.Load("r"); !ok || c.Has("doc", "p1") || c.Has("doc", "info") || len(c.Records("")) != 1 {
 			t.Errorf("after a wipe: the record %v, records %v", ok, c.Records(""))
 		}
 	})
 }
 
-// A record that is kept first stays, whoever comes second.
-func TestTheFirstRecordStays(t *testing.T) {
-	lasting(t, func(t *testing.T, fresh func() place) {
+func TestCreateDoesNotOverwrite(t *testing.T) {
+	forEachPersistentBackend(t, func(t *testing.T, fresh func() storeOpener) {
 		open := fresh()
 		one, two := open(1<<20).Area("x"), open(1<<20).Area("x")
-		if err := one.KeepFirst("ballot", []byte("one")); err != nil {
+		if err := one.Create("ballot", []byte("one")); err != nil {
 			t.Fatal(err)
 		}
-		if err := two.KeepFirst("ballot", []byte("two")); !errors.Is(err, fs.ErrExist) {
+		if err := two.Create("ballot", []byte("two")); !errors.Is(err, fs.ErrExist) {
 			t.Errorf("the second one: %v", err)
 		}
 		two.Refresh()
-		if got, ok := two.Kept("ballot"); !ok || string(got) != "one" {
+		if got, ok := two.Load("ballot"); !ok || string(got) != "one" {
 			t.Errorf("the second one reads %q %v", got, ok)
 		}
-		if err := one.Keep("ballot", []byte("more")); err != nil {
+		if err := one.Save("ballot", []byte("more")); err != nil {
 			t.Errorf("its owner writes it again: %v", err)
 		}
 	})
-	m := Memory(1 << 20).Area("x")
-	if err := errors.Join(m.KeepFirst("ballot", nil)); err != nil {
+	m := NewMemory(1 << 20).Area("x")
+	if err := errors.Join(m.Create("ballot", nil)); err != nil {
 		t.Fatal(err)
 	}
-	if err := m.KeepFirst("ballot", nil); !errors.Is(err, fs.ErrExist) {
+	if err := m.Create("ballot", nil); !errors.Is(err, fs.ErrExist) {
 		t.Errorf("in memory: %v", err)
 	}
 }
 
-// crowded is a sealer that has no room for its key beside pages.
-type crowded struct{ memory }
+// noKeySpaceBackend is a sealer that cannot store a key while it holds any page.
+type noKeySpaceBackend struct{ memory }
 
-func (c *crowded) seal(_, name string, data []byte) ([]byte, error) {
+func (c *noKeySpaceBackend) seal(_, name string, data []byte) ([]byte, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for there := range c.files {
-		if isPage(there) && !isPage(name) {
+	for exists := range c.files {
+		if isPage(exists) && !isPage(name) {
 			return nil, errNoKey
 		}
 	}
-	return checked(data), nil
+	return addChecksum(data), nil
 }
-func (c *crowded) unseal(string, string, []byte) ([]byte, error) { return nil, errDamaged }
-func (c *crowded) renew(string, func() error) error              { return nil }
+func (c *noKeySpaceBackend) unseal(string, string, []byte) ([]byte, error) { return nil, errCorrupt }
+func (c *noKeySpaceBackend) rotateKey(string, func() error) error          { return nil }
 
-func TestPagesMakeRoomForAKey(t *testing.T) {
-	s := newStore(&crowded{memory{files: map[string][]byte{}}}, 1<<20, time.Now)
-	if err := errors.Join(s.Area("x").Put("doc", "p1", nil), s.Area("y").Keep("outbox", nil)); err != nil {
+func TestEvictsPagesToStoreKey(t *testing.T) {
+	s := newStore(&noKeySpaceBackend{memory{files: map[string][]byte{}}}, 1<<20, time.Now)
+	if err := errors.Join(s.Area("x").Put("doc", "p1", nil), s.Area("y").Save("outbox", nil)); err != nil {
 		t.Error(err)
 	}
 }

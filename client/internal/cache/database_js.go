@@ -10,107 +10,102 @@ import (
 	"time"
 )
 
-// The database has three parts: the small files, which are all read at the
-// start and answered from memory; the pages; and of each file when it was used
-// last, with its size, so that a start need not read the pages.
+// The database has three object stores: small files, which are loaded into memory at start; pages; and each file's
+// size and last use time, so that pages need not be read at start.
 const (
-	partSmall = "small"
-	partPages = "pages"
-	partUsed  = "used"
+	storeSmall = "small"
+	storePages = "pages"
+	storeUsed  = "used"
 )
 
 const (
-	frame = 16 * time.Millisecond
-	// mostWaiting bounds the bytes of pages that wait to be written.
-	mostWaiting = 8 << 20
+	batchDelay = 16 * time.Millisecond
+	// maxQueuedBytes limits the size of the pages waiting to be written.
+	maxQueuedBytes = 8 << 20
 )
 
-// small reports whether a file is held in memory: records, and what a
-// document's pages are, which screens ask for while they draw.
-func small(name string) bool {
-	return strings.Contains(name, "/"+recordPart+"/") || strings.HasSuffix(name, "/info")
+// isSmall reports whether a file is held in memory: records and document info, which the UI reads while rendering.
+func isSmall(name string) bool {
+	return strings.Contains(name, "/"+recordDir+"/") || strings.HasSuffix(name, "/info")
 }
 
-// database is a medium in the browser's database. What is written together is
-// committed together; writes of one name keep their order.
+// database is the IndexedDB backend. Queued writes are committed in batches, in order.
 type database struct {
-	db   js.Value
-	hot  *recent
-	lost func(name string) // a page that was taken could not be written
-	wake chan struct{}
+	db            js.Value
+	hot           *lruCache
+	onWriteFailed func(name string) // called when an asynchronous write fails
+	wake          chan struct{}
 
-	mu      sync.Mutex
-	room    sync.Cond // waiting got smaller
-	smalls  map[string][]byte
-	sizes   map[string]int64
-	queue   []*step
-	pending map[string][]byte // pages that are not written yet
-	waiting int               // bytes of pages in the queue
-	failing bool              // the last page could not be written
-	// changed has the small files that were changed here, with the number of
-	// the change; count is the last number, written the last but those that
-	// are still to be written.
+	mu          sync.Mutex
+	queueShrunk sync.Cond // signalled when queuedBytes decreases
+	smallFiles  map[string][]byte
+	sizes       map[string]int64
+	queue       []*dbOp
+	pending     map[string][]byte // pages not yet written
+	queuedBytes int               // size of the queued pages
+	failing     bool              // the last page write failed
+	// changed maps locally changed small files to their change number. count is the latest change number, and written
+	// the latest committed one.
 	changed        map[string]uint64
 	count, written uint64
 }
 
-// step is one change of the database.
-type step struct {
-	name  string
-	kind  kind
-	data  []byte
-	at    time.Time
-	but   map[string]bool
-	heard chan error // nil: nobody waits
+// dbOp is one queued change to the database.
+type dbOp struct {
+	name   string
+	kind   opKind
+	data   []byte
+	at     time.Time
+	except map[string]bool
+	result chan error // nil if nobody waits
 }
 
-type kind int
+type opKind int
 
 const (
-	stepWrite kind = iota
-	stepCreate
-	stepTouch
-	stepRemove
-	stepSweep // everything whose name begins so
+	opWrite opKind = iota
+	opCreate
+	opTouch
+	opRemove
+	opRemovePrefix
 )
 
-// openDatabase opens the browser's database, which is made where it is not
-// there.
+// openDatabase opens the IndexedDB database, creating it if needed.
 func openDatabase(name string) (d *database, err error) {
 	var request js.Value
-	if err := attempt(func() { request = js.Global().Get("indexedDB").Call("open", name, 1) }); err != nil {
+	if err := catchJS(func() { request = js.Global().Get("indexedDB").Call("open", name, 1) }); err != nil {
 		return nil, err
 	}
 	upgrade := js.FuncOf(func(js.Value, []js.Value) any {
-		for _, part := range []string{partSmall, partPages, partUsed} {
+		for _, part := range []string{storeSmall, storePages, storeUsed} {
 			request.Get("result").Call("createObjectStore", part)
 		}
 		return nil
 	})
 	defer upgrade.Release()
 	request.Call("addEventListener", "upgradeneeded", upgrade)
-	db, err := awaited(request, answerWithin, []string{"success"}, []string{"error", "blocked"})
+	db, err := awaitEvent(request, openTimeout, []string{"success"}, []string{"error", "blocked"})
 	if err != nil {
 		return nil, err
 	}
 	d = &database{
-		db: db, hot: newRecent(hotBytes), wake: make(chan struct{}, 1), lost: func(string) {},
-		smalls: map[string][]byte{}, sizes: map[string]int64{}, pending: map[string][]byte{},
+		db: db, hot: newLRUCache(hotBytes), wake: make(chan struct{}, 1), onWriteFailed: func(string) {},
+		smallFiles: map[string][]byte{}, sizes: map[string]int64{}, pending: map[string][]byte{},
 		changed: map[string]uint64{},
 	}
-	d.room.L = &d.mu
+	d.queueShrunk.L = &d.mu
 	return d, nil
 }
 
-// list implements medium; it reads the small files, too.
+// list implements backend. It also loads the small files.
 func (d *database) list() ([]entry, error) {
 	var names, used, smallNames, smalls js.Value
 	d.mu.Lock()
 	before := d.written
 	d.mu.Unlock()
-	err := d.within("readonly", false, func(part func(string) js.Value) {
-		names, used = part(partUsed).Call("getAllKeys"), part(partUsed).Call("getAll")
-		smallNames, smalls = part(partSmall).Call("getAllKeys"), part(partSmall).Call("getAll")
+	err := d.transact("readonly", false, func(part func(string) js.Value) {
+		names, used = part(storeUsed).Call("getAllKeys"), part(storeUsed).Call("getAll")
+		smallNames, smalls = part(storeSmall).Call("getAllKeys"), part(storeSmall).Call("getAll")
 	})
 	if err != nil {
 		return nil, err
@@ -118,17 +113,17 @@ func (d *database) list() ([]entry, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	names, used, smallNames, smalls = names.Get("result"), used.Get("result"), smallNames.Get("result"), smalls.Get("result")
-	newer := func(name string) bool { return d.changed[name] > before } // than what was read
-	maps.DeleteFunc(d.smalls, func(name string, _ []byte) bool { return !newer(name) })
+	newer := func(name string) bool { return d.changed[name] > before } // changed locally since the read began
+	maps.DeleteFunc(d.smallFiles, func(name string, _ []byte) bool { return !newer(name) })
 	for i := range smallNames.Length() {
 		if name := smallNames.Index(i).String(); !newer(name) {
-			d.smalls[name] = bytesOf(smalls.Index(i))
+			d.smallFiles[name] = bytesOf(smalls.Index(i))
 		}
 	}
 	var all []entry
 	for i := range names.Length() {
 		name, of := names.Index(i).String(), used.Index(i)
-		if _, there := d.smalls[name]; small(name) && !there {
+		if _, exists := d.smallFiles[name]; isSmall(name) && !exists {
 			continue
 		}
 		e := entry{name, int64(of.Index(0).Float()), time.UnixMilli(int64(of.Index(1).Float()))}
@@ -138,24 +133,24 @@ func (d *database) list() ([]entry, error) {
 	return all, nil
 }
 
-// within has f do something in one transaction and waits for its end.
-func (d *database) within(mode string, strict bool, f func(part func(string) js.Value)) error {
+// transact runs f in one transaction and waits for it to complete.
+func (d *database) transact(mode string, strict bool, f func(part func(string) js.Value)) error {
 	var tx js.Value
-	err := attempt(func() {
+	err := catchJS(func() {
 		options := map[string]any{"durability": "relaxed"}
 		if strict {
 			options["durability"] = "strict"
 		}
-		tx = d.db.Call("transaction", []any{partSmall, partPages, partUsed}, mode, options)
+		tx = d.db.Call("transaction", []any{storeSmall, storePages, storeUsed}, mode, options)
 		f(func(name string) js.Value { return tx.Call("objectStore", name) })
 	})
 	if err != nil {
 		if !tx.IsUndefined() {
-			_ = attempt(func() { tx.Call("abort") })
+			_ = catchJS(func() { tx.Call("abort") })
 		}
 		return err
 	}
-	_, err = awaited(tx, 0, []string{"complete"}, []string{"abort"})
+	_, err = awaitEvent(tx, 0, []string{"complete"}, []string{"abort"})
 	return err
 }
 
@@ -174,17 +169,17 @@ func arrayOf(data []byte) js.Value {
 	return out
 }
 
-func home(name string) string {
-	if small(name) {
-		return partSmall
+func objectStoreFor(name string) string {
+	if isSmall(name) {
+		return storeSmall
 	}
-	return partPages
+	return storePages
 }
 
-// read implements medium.
+// read implements backend.
 func (d *database) read(name string) ([]byte, error) {
 	d.mu.Lock()
-	data, ok := d.smalls[name]
+	data, ok := d.smallFiles[name]
 	if !ok {
 		data, ok = d.pending[name]
 	}
@@ -195,11 +190,11 @@ func (d *database) read(name string) ([]byte, error) {
 	switch {
 	case ok:
 		return data, nil
-	case small(name):
+	case isSmall(name):
 		return nil, fs.ErrNotExist
 	}
 	var request js.Value
-	err := d.within("readonly", false, func(part func(string) js.Value) { request = part(partPages).Call("get", name) })
+	err := d.transact("readonly", false, func(part func(string) js.Value) { request = part(storePages).Call("get", name) })
 	if err != nil {
 		return nil, err
 	}
@@ -211,83 +206,82 @@ func (d *database) read(name string) ([]byte, error) {
 	return data, nil
 }
 
-// write implements medium. What need not be durable is written soon; after one
-// such file could not be, it is waited for until one can.
+// write implements backend. Non-durable writes are asynchronous, except after a failure: then they block until one
+// succeeds.
 func (d *database) write(name string, data []byte, durable bool) error {
-	s := &step{name: name, kind: stepWrite, data: data, at: time.Now()}
+	s := &dbOp{name: name, kind: opWrite, data: data, at: time.Now()}
 	d.mu.Lock()
-	for !durable && d.waiting > mostWaiting {
-		d.room.Wait()
+	for !durable && d.queuedBytes > maxQueuedBytes {
+		d.queueShrunk.Wait()
 	}
 	if durable || d.failing {
 		d.mu.Unlock()
 		return d.await(s)
 	}
 	defer d.mu.Unlock()
-	d.push(s)
+	d.enqueue(s)
 	return nil
 }
 
-// create implements medium: also what another tab has written counts.
+// create implements backend. It also detects files written by other tabs.
 func (d *database) create(name string, data []byte) error {
-	err := d.await(&step{name: name, kind: stepCreate, data: data, at: time.Now()})
+	err := d.await(&dbOp{name: name, kind: opCreate, data: data, at: time.Now()})
 	if err != nil && strings.Contains(err.Error(), "ConstraintError") {
 		return fs.ErrExist
 	}
 	return err
 }
 
-// refresh implements sharer: it reads the small files anew.
+// refresh implements sharedBackend by reloading the small files.
 func (d *database) refresh() ([]entry, error) { return d.list() }
 
 func (d *database) touch(name string, at time.Time) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.push(&step{name: name, kind: stepTouch, at: at})
+	d.enqueue(&dbOp{name: name, kind: opTouch, at: at})
 }
 
-// remove implements medium: pages go soon, records before it returns.
+// remove implements backend. It removes small files synchronously and pages asynchronously.
 func (d *database) remove(name string) error {
-	s := &step{name: name, kind: stepRemove}
-	if small(name) {
+	s := &dbOp{name: name, kind: opRemove}
+	if isSmall(name) {
 		return d.await(s)
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.push(s)
+	d.enqueue(s)
 	return nil
 }
 
-// sweep implements sweeper.
-func (d *database) sweep(prefix string, but map[string]bool) error {
-	return d.await(&step{name: prefix, kind: stepSweep, but: but})
+// removePrefix implements sharedBackend.
+func (d *database) removePrefix(prefix string, except map[string]bool) error {
+	return d.await(&dbOp{name: prefix, kind: opRemovePrefix, except: except})
 }
 
-func (d *database) await(s *step) error {
-	s.heard = make(chan error, 1)
+func (d *database) await(s *dbOp) error {
+	s.result = make(chan error, 1)
 	d.mu.Lock()
-	d.push(s)
+	d.enqueue(s)
 	d.mu.Unlock()
-	return <-s.heard
+	return <-s.result
 }
 
-// push queues a step, and has what is read from now on be as if it were done.
-// The caller holds the lock.
-func (d *database) push(s *step) {
+// enqueue queues an operation and makes it visible to reads immediately. The caller holds d.mu.
+func (d *database) enqueue(s *dbOp) {
 	d.queue = append(d.queue, s)
-	if d.count++; small(s.name) {
+	if d.count++; isSmall(s.name) {
 		d.changed[s.name] = d.count
 	}
 	switch {
-	case s.kind == stepWrite && !small(s.name):
+	case s.kind == opWrite && !isSmall(s.name):
 		d.pending[s.name] = s.data
-		d.waiting += len(s.data)
-	case s.kind == stepWrite:
-		d.smalls[s.name] = s.data
-	case s.kind == stepRemove:
+		d.queuedBytes += len(s.data)
+	case s.kind == opWrite:
+		d.smallFiles[s.name] = s.data
+	case s.kind == opRemove:
 		delete(d.pending, s.name)
-		delete(d.smalls, s.name)
-		d.hot.drop(s.name)
+		delete(d.smallFiles, s.name)
+		d.hot.remove(s.name)
 	}
 	select {
 	case d.wake <- struct{}{}:
@@ -295,7 +289,7 @@ func (d *database) push(s *step) {
 	}
 }
 
-// run writes what is queued, for as long as the page in the browser lives.
+// run commits queued operations for the lifetime of the page.
 func (d *database) run() {
 	for range d.wake {
 		for d.flush() {
@@ -303,17 +297,17 @@ func (d *database) run() {
 	}
 }
 
-// flush writes what is queued now, in one transaction. Where nobody waits for
-// it, what comes within a frame goes along.
+// flush commits the queue in one transaction. If nobody is waiting, it first sleeps for batchDelay to collect more
+// operations.
 func (d *database) flush() (more bool) {
 	d.mu.Lock()
 	urgent := false
 	for _, s := range d.queue {
-		urgent = urgent || s.heard != nil
+		urgent = urgent || s.result != nil
 	}
 	d.mu.Unlock()
 	if !urgent {
-		time.Sleep(frame)
+		time.Sleep(batchDelay)
 	}
 	d.mu.Lock()
 	batch, last := d.queue, d.count
@@ -323,11 +317,11 @@ func (d *database) flush() (more bool) {
 		return false
 	}
 	if err := d.commit(batch); err == nil {
-		d.done(batch, nil)
+		d.finishBatch(batch, nil)
 	} else {
-		// One that has no room must not take the others with it.
+		// Retry one by one, so that a write that exceeds the quota does not fail the others.
 		for _, s := range batch {
-			d.done([]*step{s}, d.commit([]*step{s}))
+			d.finishBatch([]*dbOp{s}, d.commit([]*dbOp{s}))
 		}
 	}
 	d.mu.Lock()
@@ -336,52 +330,52 @@ func (d *database) flush() (more bool) {
 	return true
 }
 
-// commit does steps in one transaction: all or none.
-func (d *database) commit(batch []*step) error {
+// commit applies a batch atomically.
+func (d *database) commit(batch []*dbOp) error {
 	strict := false
 	for _, s := range batch {
-		strict = strict || s.heard != nil
+		strict = strict || s.result != nil
 	}
-	return d.within("readwrite", strict, func(part func(string) js.Value) {
+	return d.transact("readwrite", strict, func(part func(string) js.Value) {
 		for _, s := range batch {
 			d.apply(s, part)
 		}
 	})
 }
 
-func (d *database) apply(s *step, part func(string) js.Value) {
+func (d *database) apply(s *dbOp, part func(string) js.Value) {
 	used := func(size int64) {
-		part(partUsed).Call("put", []any{float64(size), float64(s.at.UnixMilli())}, s.name)
+		part(storeUsed).Call("put", []any{float64(size), float64(s.at.UnixMilli())}, s.name)
 	}
 	switch s.kind {
-	case stepWrite:
-		part(home(s.name)).Call("put", arrayOf(s.data), s.name)
+	case opWrite:
+		part(objectStoreFor(s.name)).Call("put", arrayOf(s.data), s.name)
 		used(int64(len(s.data)))
-	case stepCreate:
-		part(home(s.name)).Call("add", arrayOf(s.data), s.name)
+	case opCreate:
+		part(objectStoreFor(s.name)).Call("add", arrayOf(s.data), s.name)
 		used(int64(len(s.data)))
-	case stepTouch:
+	case opTouch:
 		d.mu.Lock()
 		size, known := d.sizes[s.name]
 		d.mu.Unlock()
 		if known {
 			used(size)
 		}
-	case stepRemove:
-		part(home(s.name)).Call("delete", s.name)
-		part(partUsed).Call("delete", s.name)
-	case stepSweep:
-		d.sweepIn(s, part)
+	case opRemove:
+		part(objectStoreFor(s.name)).Call("delete", s.name)
+		part(storeUsed).Call("delete", s.name)
+	case opRemovePrefix:
+		d.applyRemovePrefix(s, part)
 	}
 }
 
-// sweepIn removes everything whose name begins so, also what another tab has
-// written. Names that stay are few: what lies between them goes.
-func (d *database) sweepIn(s *step, part func(string) js.Value) {
+// applyRemovePrefix deletes all keys with the prefix, including other tabs' keys, by deleting the ranges between the
+// few excepted names.
+func (d *database) applyRemovePrefix(s *dbOp, part func(string) js.Value) {
 	bounds := js.Global().Get("IDBKeyRange")
-	for _, p := range []string{partPages, partSmall, partUsed} {
+	for _, p := range []string{storePages, storeSmall, storeUsed} {
 		from := s.name
-		for _, stays := range append(slices.Sorted(maps.Keys(s.but)), s.name+"\uffff") {
+		for _, stays := range append(slices.Sorted(maps.Keys(s.except)), s.name+"\uffff") {
 			if !strings.HasPrefix(stays, s.name) {
 				continue
 			}
@@ -391,14 +385,14 @@ func (d *database) sweepIn(s *step, part func(string) js.Value) {
 	}
 }
 
-// done takes over what came of steps and tells who waits.
-func (d *database) done(batch []*step, err error) {
+// finishBatch records the result of a batch and notifies its waiters.
+func (d *database) finishBatch(batch []*dbOp, err error) {
 	var lost []string
 	d.mu.Lock()
 	for _, s := range batch {
-		if s.kind == stepWrite && !small(s.name) {
+		if s.kind == opWrite && !isSmall(s.name) {
 			d.failing = err != nil
-			d.waiting -= len(s.data)
+			d.queuedBytes -= len(s.data)
 			if p, ok := d.pending[s.name]; ok && (len(p) == 0 || len(s.data) > 0 && &p[0] == &s.data[0]) {
 				delete(d.pending, s.name)
 				if err == nil {
@@ -408,40 +402,40 @@ func (d *database) done(batch []*step, err error) {
 		}
 		switch {
 		case err == nil:
-			d.settle(s)
-		case s.heard == nil && s.kind == stepWrite:
+			d.recordCommitted(s)
+		case s.result == nil && s.kind == opWrite:
 			lost = append(lost, s.name)
 		}
 	}
-	d.room.Broadcast()
+	d.queueShrunk.Broadcast()
 	d.mu.Unlock()
 	for _, name := range lost {
-		d.lost(name)
+		d.onWriteFailed(name)
 	}
 	for _, s := range batch {
-		if s.heard != nil {
-			s.heard <- err
+		if s.result != nil {
+			s.result <- err
 		}
 	}
 }
 
-// settle notes what the database has now. The caller holds the lock.
-func (d *database) settle(s *step) {
+// recordCommitted updates the in-memory state after a committed operation. The caller holds d.mu.
+func (d *database) recordCommitted(s *dbOp) {
 	switch s.kind {
-	case stepWrite, stepCreate:
+	case opWrite, opCreate:
 		d.sizes[s.name] = int64(len(s.data))
-		if s.kind == stepCreate && small(s.name) {
-			d.smalls[s.name] = s.data
+		if s.kind == opCreate && isSmall(s.name) {
+			d.smallFiles[s.name] = s.data
 		}
-	case stepRemove:
+	case opRemove:
 		delete(d.sizes, s.name)
-	case stepSweep:
+	case opRemovePrefix:
 		for name := range d.sizes {
-			if strings.HasPrefix(name, s.name) && !s.but[name] {
+			if strings.HasPrefix(name, s.name) && !s.except[name] {
 				delete(d.sizes, name)
-				delete(d.smalls, name)
+				delete(d.smallFiles, name)
 				delete(d.pending, name)
-				d.hot.drop(name)
+				d.hot.remove(name)
 			}
 		}
 	}

@@ -8,28 +8,28 @@ import (
 	"time"
 )
 
-// lasting runs a test on every medium that outlives the page.
-func lasting(t *testing.T, test func(t *testing.T, fresh func() place)) {
+// forEachPersistentBackend runs a test on every backend that survives a page reload.
+func forEachPersistentBackend(t *testing.T, test func(t *testing.T, fresh func() storeOpener)) {
 	t.Helper()
 	t.Run("database", func(t *testing.T) { test(t, freshDatabase) })
 }
 
 var databases int
 
-// freshDatabase is a place that nothing was kept in.
-func freshDatabase() place {
+// freshDatabase returns an opener for a new, empty database.
+func freshDatabase() storeOpener {
 	databases++
 	name := fmt.Sprint("test-", databases)
-	return func(most int64) *Store { return openBrowser(name, most) }
+	return func(limit int64) *Store { return openBrowser(name, limit) }
 }
 
-// What another tab has kept is seen after Refresh, and a wipe takes it along.
+// Another tab's records are visible after Refresh, and Wipe deletes them too.
 func TestTabsShareTheDatabase(t *testing.T) {
 	open := freshDatabase()
 	one, two := open(1<<20), open(1<<20)
 	a, b := one.Area("x"), two.Area("x")
 	other := two.Area("y")
-	err := errors.Join(a.Keep("outbox/1", []byte("1")), b.Put("doc", "p1", []byte("page")), other.Put("doc", "p1", []byte("page")), b.Keep("outbox/2", []byte("2")), other.Keep("r", nil))
+	err := errors.Join(a.Save("outbox/1", []byte("1")), b.Put("doc", "p1", []byte("page")), other.Put("doc", "p1", []byte("page")), b.Save("outbox/2", []byte("2")), other.Save("r", nil))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -37,7 +37,7 @@ func TestTabsShareTheDatabase(t *testing.T) {
 	if got := a.Records("outbox/"); len(got) != 2 {
 		t.Errorf("one tab knows %v", got)
 	}
-	if got, ok := a.Kept("outbox/2"); !ok || string(got) != "2" {
+	if got, ok := a.Load("outbox/2"); !ok || string(got) != "2" {
 		t.Errorf("it reads %q %v", got, ok)
 	}
 	if err := a.Wipe("outbox/2"); err != nil {
@@ -52,7 +52,7 @@ func TestTabsShareTheDatabase(t *testing.T) {
 	}
 }
 
-// A browser that lets nothing be kept takes nothing else away.
+// Without IndexedDB, the store still works in memory.
 func TestWithoutADatabase(t *testing.T) {
 	factory := js.Global().Get("IDBFactory").Get("prototype")
 	was := factory.Get("open")
@@ -60,21 +60,20 @@ func TestWithoutADatabase(t *testing.T) {
 	refuse := js.Global().Get("Function").New("throw new DOMException('no', 'SecurityError')")
 	factory.Set("open", refuse)
 	s := Open("", 0)
-	if s.Lasting() {
+	if s.IsPersistent() {
 		t.Error("it is said to last")
 	}
 	a := s.Area("x")
-	if err := errors.Join(a.Keep("r", []byte("record")), a.Put("doc", "p1", []byte("page"))); err != nil {
+	if err := errors.Join(a.Save("r", []byte("record")), a.Put("doc", "p1", []byte("page"))); err != nil {
 		t.Fatal(err)
 	}
-	if _, ok := a.Kept("r"); !ok || !a.Has("doc", "p1") {
+	if _, ok := a.Load("r"); !ok || !a.Has("doc", "p1") {
 		t.Error("it is not even in memory")
 	}
-	s.Persist()
+	s.RequestPersistence()
 }
 
-// A page that the database has no room for is not said to be there, and a
-// record that fits is kept all the same.
+// A page that does not fit is not reported as cached, and a record that fits is still saved.
 func TestAFullDatabase(t *testing.T) {
 	s := freshDatabase()(1 << 30)
 	prototype := js.Global().Get("IDBObjectStore").Get("prototype")
@@ -88,7 +87,7 @@ func TestAFullDatabase(t *testing.T) {
 	if err := a.Put("doc", "p1", make([]byte, 200_000)); err != nil {
 		t.Fatalf("it was waited for: %v", err)
 	}
-	if err := a.Keep("r", []byte("record")); err != nil {
+	if err := a.Save("r", []byte("record")); err != nil {
 		t.Errorf("a record: %v", err)
 	}
 	for deadline := time.Now().Add(time.Minute); a.Has("doc", "p1"); time.Sleep(time.Millisecond) {
@@ -107,8 +106,8 @@ func TestAFullDatabase(t *testing.T) {
 	}
 }
 
-func TestTheBoundIsAShareOfWhatTheBrowserGives(t *testing.T) {
-	m, ok := manager()
+func TestLimitIsFractionOfQuota(t *testing.T) {
+	m, ok := storageManager()
 	if !ok {
 		t.Skip("there is no storage manager")
 	}
@@ -118,25 +117,25 @@ func TestTheBoundIsAShareOfWhatTheBrowserGives(t *testing.T) {
 	t.Cleanup(func() { m.Delete("estimate") })
 	for quota, want := range map[any]int64{4e9: 500 << 20, 4e6: 1e6, 0: 0, "much": MemoryBytes} {
 		estimate(quota)
-		if got := allowed(); got != want {
+		if got := pageQuota(); got != want {
 			t.Errorf("of %v: %d, want %d", quota, got, want)
 		}
 	}
 	m.Set("estimate", js.Global().Get("Function").New("return Promise.reject(new TypeError('no'))"))
-	if got := allowed(); got != MemoryBytes {
+	if got := pageQuota(); got != MemoryBytes {
 		t.Errorf("refused: %d", got)
 	}
 }
 
-func TestRecentFilesStay(t *testing.T) {
-	r := newRecent(300)
+func TestLRUKeepsRecentFiles(t *testing.T) {
+	r := newLRUCache(300)
 	for n := range 5 {
 		r.put(fmt.Sprint(n), make([]byte, 100))
 		r.get("0")
 	}
 	r.put("huge", make([]byte, 301))
-	r.drop("3")
-	r.drop("never")
+	r.remove("3")
+	r.remove("never")
 	for name, want := range map[string]bool{"0": true, "1": false, "2": false, "3": false, "4": true, "huge": false} {
 		if _, ok := r.get(name); ok != want {
 			t.Errorf("%s: %v", name, ok)

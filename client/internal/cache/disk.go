@@ -12,39 +12,37 @@ import (
 	"time"
 )
 
-// MemoryBytes bounds the pages kept where there is no disk.
+// MemoryBytes is the default page limit of an in-memory store.
 const MemoryBytes = 256 << 20
 
-// Open opens the store in a directory, which is made where it is not there.
-// Most bounds the pages in bytes; 0 means DefaultBytes. An empty dir means in
-// memory only. Where the directory cannot be used, everything that is kept
-// fails, and nothing else does.
-func Open(dir string, most int64) *Store {
+// Open opens the store in dir, creating the directory if needed. limit caps the cached pages in bytes; 0 means
+// DefaultBytes. If dir is empty, the store is in memory. If dir is unusable, only the writes fail.
+func Open(dir string, limit int64) *Store {
 	if dir == "" {
-		if most == 0 {
-			most = MemoryBytes
+		if limit == 0 {
+			limit = MemoryBytes
 		}
-		return Memory(most)
+		return NewMemory(limit)
 	}
-	if most == 0 {
-		most = DefaultBytes
+	if limit == 0 {
+		limit = DefaultBytes
 	}
-	s := newStore(disk{dir, newKeys(dir)}, most, time.Now)
-	go s.sealOld()
+	s := newStore(disk{dir, newKeyStore(dir)}, limit, time.Now)
+	go s.encryptLegacyFiles()
 	return s
 }
 
-// Persist has nothing to ask for: a disk keeps what it is given.
-func (s *Store) Persist() {}
+// RequestPersistence does nothing, because a disk is always persistent.
+func (s *Store) RequestPersistence() {}
 
-// disk is a medium in a directory.
+// disk is a backend that stores files in a directory.
 type disk struct {
 	dir  string
-	keys *keys
+	keys *keyStore
 }
 
-// unfinished ends the names of files that are being written.
-const unfinished = ".new"
+// tempSuffix marks files that are still being written.
+const tempSuffix = ".new"
 
 func (d disk) path(name string) string { return filepath.Join(d.dir, filepath.FromSlash(name)) }
 
@@ -52,12 +50,12 @@ func (d disk) list() ([]entry, error) {
 	var out []entry
 	err := filepath.WalkDir(d.dir, func(path string, e fs.DirEntry, err error) error {
 		if err != nil || e.IsDir() {
-			if path == filepath.Join(d.dir, keysPart) {
+			if path == filepath.Join(d.dir, keysDir) {
 				return filepath.SkipDir
 			}
-			return nil //nolint:nilerr // what cannot be read is not there
+			return nil //nolint:nilerr // treat unreadable entries as missing
 		}
-		if strings.HasSuffix(path, unfinished) {
+		if strings.HasSuffix(path, tempSuffix) {
 			return ignore(os.Remove(path))
 		}
 		info, err := e.Info()
@@ -75,35 +73,35 @@ func ignore(error) error { return nil }
 func (d disk) read(name string) ([]byte, error) { return os.ReadFile(d.path(name)) }
 
 func (d disk) write(name string, data []byte, durable bool) error {
-	return d.place(name, data, durable, os.Rename)
+	return d.writeAtomic(name, data, durable, os.Rename)
 }
 
 func (d disk) create(name string, data []byte) error {
-	return d.place(name, data, true, func(from, to string) error {
-		err := os.Link(from, to) // which never takes the place of another file
+	return d.writeAtomic(name, data, true, func(from, to string) error {
+		err := os.Link(from, to) // unlike rename, link never replaces a file
 		if err == nil || errors.Is(err, fs.ErrExist) {
 			return errors.Join(err, os.Remove(from))
 		}
-		if _, there := os.Lstat(to); there == nil {
+		if _, exists := os.Lstat(to); exists == nil {
 			return errors.Join(fs.ErrExist, os.Remove(from))
 		}
-		return os.Rename(from, to) // a file system without links
+		return os.Rename(from, to) // the file system has no hard links
 	})
 }
 
-// place writes a file beside its place, and has it put there whole.
-func (d disk) place(name string, data []byte, durable bool, into func(from, to string) error) (err error) {
+// writeAtomic writes a temporary file and calls into to move it to its final path.
+func (d disk) writeAtomic(name string, data []byte, durable bool, into func(from, to string) error) (err error) {
 	path := d.path(name)
-	f, err := createIn(filepath.Dir(path))
+	f, err := createTempIn(filepath.Dir(path))
 	if errors.Is(err, fs.ErrNotExist) {
-		f, err = createIn(filepath.Dir(path)) // it was just removed as empty
+		f, err = createTempIn(filepath.Dir(path)) // the empty directory was removed concurrently
 	}
 	if err != nil {
-		return fmt.Errorf("keep on this device: %w", err)
+		return fmt.Errorf("cannot write cache file: %w", err)
 	}
 	defer func() {
 		if err != nil {
-			err = fmt.Errorf("keep on this device: %w", err)
+			err = fmt.Errorf("cannot write cache file: %w", err)
 			_ = os.Remove(f.Name())
 		}
 	}()
@@ -123,14 +121,14 @@ func (d disk) place(name string, data []byte, durable bool, into func(from, to s
 	return nil
 }
 
-func createIn(dir string) (*os.File, error) {
+func createTempIn(dir string) (*os.File, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
 	}
-	return os.CreateTemp(dir, "*"+unfinished)
+	return os.CreateTemp(dir, "*"+tempSuffix)
 }
 
-// syncDir makes a rename durable, where the system has a way to.
+// syncDir makes a rename durable, if the system supports it.
 func syncDir(dir string) {
 	f, err := os.Open(dir)
 	if err != nil {
@@ -147,7 +145,7 @@ func (d disk) remove(name string) error {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
-	// The directory of a document whose last page went away goes too.
+	// Remove the document's directory if it is now empty.
 	_ = os.Remove(filepath.Dir(d.path(name)))
 	return err
 }

@@ -11,22 +11,22 @@ import (
 	"testing"
 )
 
-// lasting runs a test on every medium that outlives the program.
-func lasting(t *testing.T, test func(t *testing.T, fresh func() place)) {
+// forEachPersistentBackend runs a test on every backend that survives a restart.
+func forEachPersistentBackend(t *testing.T, test func(t *testing.T, fresh func() storeOpener)) {
 	t.Helper()
 	t.Run("disk", func(t *testing.T) {
-		test(t, func() place {
+		test(t, func() storeOpener {
 			dir, err := os.MkdirTemp(t.TempDir(), "cache")
 			if err != nil {
 				t.Fatal(err)
 			}
-			return func(most int64) *Store { return Open(dir, most) }
+			return func(limit int64) *Store { return Open(dir, limit) }
 		})
 	})
 }
 
-func TestWhatWasNotFinishedIsCleanedUp(t *testing.T) {
-	leftover := filepath.Join(t.TempDir(), "half"+unfinished)
+func TestTempFilesAreCleanedUp(t *testing.T) {
+	leftover := filepath.Join(t.TempDir(), "half"+tempSuffix)
 	if err := os.WriteFile(leftover, []byte("half"), 0o600); err != nil {
 		t.Fatal(err)
 	}
@@ -36,7 +36,7 @@ func TestWhatWasNotFinishedIsCleanedUp(t *testing.T) {
 	}
 }
 
-func TestDamagedFilesAreDropped(t *testing.T) {
+func TestCorruptFilesAreDeleted(t *testing.T) {
 	for name, spoil := range map[string]func([]byte) []byte{
 		"bit":   func(b []byte) []byte { b[len(b)-1] ^= 1; return b },
 		"short": func(b []byte) []byte { return b[:len(b)/2] },
@@ -46,7 +46,7 @@ func TestDamagedFilesAreDropped(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
 			a := Open(dir, 1<<20).Area("x")
-			if err := errors.Join(a.Keep("r", []byte("record")), a.Put("doc", "p1", []byte("page"))); err != nil {
+			if err := errors.Join(a.Save("r", []byte("record")), a.Put("doc", "p1", []byte("page"))); err != nil {
 				t.Fatal(err)
 			}
 			err := filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
@@ -62,7 +62,7 @@ func TestDamagedFilesAreDropped(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if _, ok := a.Kept("r"); ok {
+			if _, ok := a.Load("r"); ok {
 				t.Error("a damaged record is given out")
 			}
 			if _, ok := a.Get("doc", "p1"); ok || a.Has("doc", "p1") {
@@ -78,21 +78,21 @@ func TestDamagedFilesAreDropped(t *testing.T) {
 	}
 }
 
-func TestARecordUnderAnotherNameIsNotTaken(t *testing.T) {
+func TestRenamedRecordIsRejected(t *testing.T) {
 	dir := t.TempDir()
 	s := Open(dir, 1<<20)
 	a := s.Area("x")
-	if err := errors.Join(a.Keep("one", []byte("1")), a.Keep("two", []byte("2"))); err != nil {
+	if err := errors.Join(a.Save("one", []byte("1")), a.Save("two", []byte("2"))); err != nil {
 		t.Fatal(err)
 	}
-	data, err := os.ReadFile(filepath.Join(dir, filepath.FromSlash(a.record("one"))))
+	data, err := os.ReadFile(filepath.Join(dir, filepath.FromSlash(a.recordPath("one"))))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(filepath.Join(dir, filepath.FromSlash(a.record("two"))), data, 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, filepath.FromSlash(a.recordPath("two"))), data, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if got, ok := a.Kept("two"); ok {
+	if got, ok := a.Load("two"); ok {
 		t.Errorf("got %q", got)
 	}
 }
@@ -100,7 +100,7 @@ func TestARecordUnderAnotherNameIsNotTaken(t *testing.T) {
 func TestNothingRemainsInTheDirectoryAfterAWipe(t *testing.T) {
 	dir := t.TempDir()
 	a := Open(dir, 1<<20).Area("x")
-	if err := errors.Join(a.Keep("r", []byte("tối mật")), a.Put("doc", "p1", []byte("tối mật"))); err != nil {
+	if err := errors.Join(a.Save("r", []byte("tối mật")), a.Put("doc", "p1", []byte("tối mật"))); err != nil {
 		t.Fatal(err)
 	}
 	if err := Open(dir, 1<<20).Area("x").Wipe(); err != nil {
@@ -114,25 +114,25 @@ func TestNothingRemainsInTheDirectoryAfterAWipe(t *testing.T) {
 	})
 }
 
-func TestADirectoryThatCannotBeUsedFailsOnlyToKeep(t *testing.T) {
+func TestUnusableDirectoryFailsOnlyWrites(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "file")
 	if err := os.WriteFile(file, nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	a := Open(filepath.Join(file, "below"), 0).Area("x")
-	if err := a.Keep("r", nil); err == nil {
+	if err := a.Save("r", nil); err == nil {
 		t.Error("kept nowhere")
 	}
-	if _, ok := a.Kept("r"); ok {
+	if _, ok := a.Load("r"); ok {
 		t.Error("there")
 	}
 }
 
 func FuzzUnseal(f *testing.F) {
 	f.Add([]byte("PHC1"))
-	f.Add(checked([]byte("page")))
+	f.Add(addChecksum([]byte("page")))
 	f.Fuzz(func(t *testing.T, raw []byte) {
-		if data, ok := unchecked(raw); ok && !bytes.Equal(checked(data), raw) {
+		if data, ok := verifyChecksum(raw); ok && !bytes.Equal(addChecksum(data), raw) {
 			t.Errorf("%x is taken for a whole file", raw)
 		}
 	})

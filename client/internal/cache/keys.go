@@ -16,22 +16,22 @@ import (
 	"sync"
 )
 
-// A sealed file begins with sealedMagic and the id of its key; AES-GCM does
-// what the checksum does elsewhere, and binds the content to the file's name.
+// An encrypted file starts with sealedMagic and the key ID. AES-GCM replaces the checksum and binds the content to the
+// file name.
 const (
-	sealedMagic = "PHC2"
-	keyBytes    = 32
-	idBytes     = 8
-	sealedHead  = len(sealedMagic) + idBytes
+	sealedMagic     = "PHC2"
+	keyBytes        = 32
+	idBytes         = 8
+	sealedHeaderLen = len(sealedMagic) + idBytes
 )
 
-// keysPart is the folder of the keys, apart from what they seal.
-const keysPart = "keys"
+// keysDir is the directory of the keys, separate from the encrypted files.
+const keysDir = "keys"
 
-// keys are those of a disk. Each area has one of its own, so that all it has
-// can be thrown away at once. It is made when the first file is written.
-type keys struct {
-	disk disk // of keysPart: AREA/ID
+// keyStore holds the encryption keys of a disk backend. Each area has its own key, created on the first write, so that
+// an area can be erased at once.
+type keyStore struct {
+	disk disk // rooted at keysDir; files are AREA/ID
 
 	mu      sync.Mutex
 	current map[string]*key // by area
@@ -43,11 +43,11 @@ type key struct {
 	aead cipher.AEAD
 }
 
-func newKeys(dir string) *keys {
-	return &keys{disk: disk{dir: filepath.Join(dir, keysPart)}, current: map[string]*key{}, known: map[string]*key{}}
+func newKeyStore(dir string) *keyStore {
+	return &keyStore{disk: disk{dir: filepath.Join(dir, keysDir)}, current: map[string]*key{}, known: map[string]*key{}}
 }
 
-// newKey reads a key. Its id follows from it, so that a damaged one is noticed.
+// newKey creates a key from its secret. The ID is a hash of the secret, which detects corruption.
 func newKey(secret []byte) (*key, error) {
 	block, err := aes.NewCipher(secret)
 	if err != nil {
@@ -62,10 +62,9 @@ func newKey(secret []byte) (*key, error) {
 
 func keyFile(area string, id []byte) string { return area + "/" + hex.EncodeToString(id) }
 
-// find gives the key of a file. The error is fs.ErrNotExist where it was thrown
-// away, or is damaged; any other says that there is no telling now. The caller
-// holds the lock.
-func (s *keys) find(file string) (*key, error) {
+// find loads the key stored in file. It returns fs.ErrNotExist if the key is destroyed or corrupt; other errors may be
+// temporary. The caller holds s.mu.
+func (s *keyStore) find(file string) (*key, error) {
 	if k := s.known[file]; k != nil {
 		return k, nil
 	}
@@ -87,13 +86,13 @@ func (s *keys) find(file string) (*key, error) {
 	return k, nil
 }
 
-// writing gives the key with which an area is written now.
-func (s *keys) writing(area string) (*key, error) {
+// currentKey returns the key for writing to an area, creating it if needed.
+func (s *keyStore) currentKey(area string) (*key, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if k := s.current[area]; k != nil {
 		_, err := os.Lstat(s.disk.path(keyFile(area, k.id[:])))
-		if !errors.Is(err, fs.ErrNotExist) { // as when another window has thrown it away
+		if !errors.Is(err, fs.ErrNotExist) { // another instance may have destroyed it
 			return k, nil
 		}
 	}
@@ -114,8 +113,8 @@ func (s *keys) writing(area string) (*key, error) {
 	return s.add(area)
 }
 
-// add gives an area a new key. The caller holds the lock.
-func (s *keys) add(area string) (*key, error) {
+// add creates a new key for an area. The caller holds s.mu.
+func (s *keyStore) add(area string) (*key, error) {
 	secret := make([]byte, keyBytes)
 	if _, err := rand.Read(secret); err != nil {
 		return nil, err
@@ -132,9 +131,8 @@ func (s *keys) add(area string) (*key, error) {
 	return k, nil
 }
 
-// files lists the keys that an area has on the disk, with what is left of
-// writing one.
-func (s *keys) files(area string) (out []string, err error) {
+// files lists an area's key files, including leftover temporary ones.
+func (s *keyStore) files(area string) (out []string, err error) {
 	all, err := os.ReadDir(s.disk.path(area))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
@@ -145,9 +143,9 @@ func (s *keys) files(area string) (out []string, err error) {
 	return out, err
 }
 
-// throwAway destroys keys: what they have sealed can not be read any more. They
-// are overwritten first; a flash drive may keep the old cells for a while.
-func (s *keys) throwAway(files []string) error {
+// destroy overwrites and deletes keys, which makes their files unreadable. Flash storage may retain the old blocks for
+// a while.
+func (s *keyStore) destroy(files []string) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var errs []error
@@ -169,7 +167,7 @@ func overwrite(path string) error {
 		return nil
 	}
 	if err != nil {
-		return fmt.Errorf("throw a key away: %w", err)
+		return fmt.Errorf("cannot destroy key: %w", err)
 	}
 	_, err = f.Write(make([]byte, keyBytes))
 	return errors.Join(err, f.Sync(), f.Close())
@@ -177,39 +175,39 @@ func overwrite(path string) error {
 
 // seal implements sealer.
 func (d disk) seal(area, name string, data []byte) ([]byte, error) {
-	k, err := d.keys.writing(area)
+	k, err := d.keys.currentKey(area)
 	if err != nil {
-		return nil, fmt.Errorf("keep on this device: %w", err)
+		return nil, fmt.Errorf("cannot write cache file: %w", err)
 	}
-	out := make([]byte, 0, sealedHead+len(data)+k.aead.Overhead())
+	out := make([]byte, 0, sealedHeaderLen+len(data)+k.aead.Overhead())
 	out = append(append(out, sealedMagic...), k.id[:]...)
-	return k.aead.Seal(out, nil, data, []byte(name)), nil //nolint:gosec // it draws a nonce of its own
+	return k.aead.Seal(out, nil, data, []byte(name)), nil //nolint:gosec // the AEAD generates a random nonce
 }
 
 // unseal implements sealer.
 func (d disk) unseal(area, name string, raw []byte) ([]byte, error) {
-	if len(raw) < sealedHead || string(raw[:len(sealedMagic)]) != sealedMagic {
-		return nil, errDamaged
+	if len(raw) < sealedHeaderLen || string(raw[:len(sealedMagic)]) != sealedMagic {
+		return nil, errCorrupt
 	}
 	d.keys.mu.Lock()
-	k, err := d.keys.find(keyFile(area, raw[len(sealedMagic):sealedHead]))
+	k, err := d.keys.find(keyFile(area, raw[len(sealedMagic):sealedHeaderLen]))
 	d.keys.mu.Unlock()
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, errDamaged
+		return nil, errCorrupt
 	}
 	if err != nil {
 		return nil, err
 	}
-	box := raw[sealedHead:]
+	box := raw[sealedHeaderLen:]
 	data, err := k.aead.Open(box[:0], nil, box, []byte(name))
 	if err != nil {
-		return nil, errDamaged
+		return nil, errCorrupt
 	}
 	return data, nil
 }
 
-// renew implements sealer.
-func (d disk) renew(area string, carry func() error) error {
+// rotateKey implements sealer.
+func (d disk) rotateKey(area string, carry func() error) error {
 	d.keys.mu.Lock()
 	old, err := d.keys.files(area)
 	if err == nil && carry != nil {
@@ -222,5 +220,5 @@ func (d disk) renew(area string, carry func() error) error {
 	if err != nil {
 		return err
 	}
-	return d.keys.throwAway(old)
+	return d.keys.destroy(old)
 }

@@ -16,8 +16,8 @@ import (
 
 const secret = "tối mật"
 
-// contents reads all files below a directory, by their names there.
-func contents(t *testing.T, dir string) map[string][]byte {
+// readTree reads all files under dir, keyed by relative path.
+func readTree(t *testing.T, dir string) map[string][]byte {
 	t.Helper()
 	out := map[string][]byte{}
 	err := filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
@@ -36,12 +36,12 @@ func contents(t *testing.T, dir string) map[string][]byte {
 	return out
 }
 
-// putBack writes files that were there before, as a copy of the disk has them.
-func putBack(t *testing.T, dir string, files map[string][]byte, but string) {
+// restoreFiles writes files back, as if from a disk image.
+func restoreFiles(t *testing.T, dir string, files map[string][]byte, except string) {
 	t.Helper()
 	for name, data := range files {
 		path := filepath.Join(dir, name)
-		if but != "" && strings.HasPrefix(name, but) {
+		if except != "" && strings.HasPrefix(name, except) {
 			continue
 		}
 		if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, data, 0o600)); err != nil {
@@ -50,9 +50,9 @@ func putBack(t *testing.T, dir string, files map[string][]byte, but string) {
 	}
 }
 
-func wantReadable(t *testing.T, a *Area, record, page bool) {
+func assertReadable(t *testing.T, a *Area, record, page bool) {
 	t.Helper()
-	if got, ok := a.Kept("r"); ok != record || ok && string(got) != secret {
+	if got, ok := a.Load("r"); ok != record || ok && string(got) != secret {
 		t.Errorf("the record: %q %v, want it: %v", got, ok, record)
 	}
 	if got, ok := a.Get("doc", "p1"); ok != page || ok && string(got) != secret {
@@ -60,17 +60,17 @@ func wantReadable(t *testing.T, a *Area, record, page bool) {
 	}
 }
 
-// Whoever has the files and not the key reads nothing; a wipe throws the key away.
-func TestFilesAreNothingWithoutTheirKey(t *testing.T) {
+// Wipe destroys the key, so recovered files are useless.
+func TestFilesAreUnreadableWithoutKey(t *testing.T) {
 	dir := t.TempDir()
 	s := Open(dir, 1<<20)
 	a, other := s.Area("x"), s.Area("y")
 	for _, a := range []*Area{a, other} {
-		if err := errors.Join(a.Keep("r", []byte(secret)), a.Put("doc", "p1", []byte(secret))); err != nil {
+		if err := errors.Join(a.Save("r", []byte(secret)), a.Put("doc", "p1", []byte(secret))); err != nil {
 			t.Fatal(err)
 		}
 	}
-	files := contents(t, dir)
+	files := readTree(t, dir)
 	if len(files) != 6 {
 		t.Errorf("%d files", len(files))
 	}
@@ -80,87 +80,86 @@ func TestFilesAreNothingWithoutTheirKey(t *testing.T) {
 		}
 	}
 	copied := t.TempDir()
-	putBack(t, copied, files, "")
-	wantReadable(t, Open(copied, 1<<20).Area("x"), true, true)
+	restoreFiles(t, copied, files, "")
+	assertReadable(t, Open(copied, 1<<20).Area("x"), true, true)
 	copied = t.TempDir()
-	putBack(t, copied, files, keysPart)
-	wantReadable(t, Open(copied, 1<<20).Area("x"), false, false)
+	restoreFiles(t, copied, files, keysDir)
+	assertReadable(t, Open(copied, 1<<20).Area("x"), false, false)
 
 	if err := a.Wipe(); err != nil {
 		t.Fatal(err)
 	}
-	putBack(t, dir, files, keysPart) // what a disk remembers of removed files
+	restoreFiles(t, dir, files, keysDir) // simulate recovering deleted files
 	s = Open(dir, 1<<20)
-	wantReadable(t, s.Area("x"), false, false)
-	wantReadable(t, s.Area("y"), true, true)
+	assertReadable(t, s.Area("x"), false, false)
+	assertReadable(t, s.Area("y"), true, true)
 }
 
-// What stays after a wipe gets a key of its own: the old one is gone, also for another window of the program.
-func TestWhatStaysAfterAWipeHasANewKey(t *testing.T) {
+// The old key must be gone for other instances too.
+func TestWipeRotatesKeyOfSurvivingRecords(t *testing.T) {
 	dir := t.TempDir()
 	a, window := Open(dir, 1<<20).Area("x"), Open(dir, 1<<20).Area("x")
 	for _, a := range []*Area{a, window} {
-		if err := errors.Join(a.Keep("r", []byte(secret)), a.Put("doc", "p1", []byte(secret))); err != nil {
+		if err := errors.Join(a.Save("r", []byte(secret)), a.Put("doc", "p1", []byte(secret))); err != nil {
 			t.Fatal(err)
 		}
 	}
-	files := contents(t, dir)
+	files := readTree(t, dir)
 	if err := a.Wipe("r", "never there"); err != nil {
 		t.Fatal(err)
 	}
-	wantReadable(t, a, true, false)
-	if err := window.Keep("late", []byte("wish")); err != nil {
+	assertReadable(t, a, true, false)
+	if err := window.Save("late", []byte("wish")); err != nil {
 		t.Fatal(err)
 	}
 	a = Open(dir, 1<<20).Area("x")
-	wantReadable(t, a, true, false)
-	if got, ok := a.Kept("late"); !ok || string(got) != "wish" {
+	assertReadable(t, a, true, false)
+	if got, ok := a.Load("late"); !ok || string(got) != "wish" {
 		t.Errorf("what another window kept after the wipe: %q %v", got, ok)
 	}
-	putBack(t, dir, files, keysPart)
-	wantReadable(t, Open(dir, 1<<20).Area("x"), false, false)
+	restoreFiles(t, dir, files, keysDir)
+	assertReadable(t, Open(dir, 1<<20).Area("x"), false, false)
 }
 
-// A key that cannot be read just now is no reason to drop what it seals.
-func TestAKeyThatCannotBeReadNow(t *testing.T) {
+func TestTemporaryKeyErrorKeepsFiles(t *testing.T) {
 	dir := t.TempDir()
 	a := Open(dir, 1<<20).Area("x")
-	if err := errors.Join(a.Keep("r", []byte(secret)), a.Put("doc", "p1", []byte(secret))); err != nil {
+	if err := errors.Join(a.Save("r", []byte(secret)), a.Put("doc", "p1", []byte(secret))); err != nil {
 		t.Fatal(err)
 	}
-	place := filepath.Join(dir, keysPart, a.dir)
+	place := filepath.Join(dir, keysDir, a.dir)
 	found, err := os.ReadDir(place)
 	if err != nil || len(found) != 1 {
 		t.Fatal(found, err)
 	}
 	file, aside := filepath.Join(place, found[0].Name()), filepath.Join(t.TempDir(), "key")
-	if err := errors.Join(os.Rename(file, aside), os.Mkdir(file, 0o700)); err != nil { // a read fails, and not for its absence
+	if err := errors.Join(os.Rename(file, aside), os.Mkdir(file, 0o700)); err != nil { // the read fails with an error other than fs.ErrNotExist
 		t.Fatal(err)
 	}
 	b := Open(dir, 1<<20).Area("x")
-	wantReadable(t, b, false, false)
-	if err := b.Keep("more", nil); err == nil {
+	assertReadable(t, b, false, false)
+	if err := b.Save("more", nil); err == nil {
 		t.Error("kept without a key")
 	}
 	if err := errors.Join(os.Remove(file), os.Rename(aside, file)); err != nil {
 		t.Fatal(err)
 	}
-	wantReadable(t, b, true, true)
+	assertReadable(t, b, true, true)
 }
 
-// What an earlier version has kept is there, and is sealed; when it was used last stays known.
-func TestFilesOfAnEarlierVersion(t *testing.T) {
+// Unencrypted files stay readable, get encrypted, and keep their last use time.
+func TestLegacyFilesAreEncrypted(t *testing.T) {
 	dir := t.TempDir()
-	now := newStore(disk{dir, newKeys(dir)}, 1<<20, time.Now).Area("x")
+	now := newStore(disk{dir, newKeyStore(dir)}, 1<<20, time.Now).Area("x")
 	old := disk{dir: dir}
-	record, page, used := now.record("r"), now.page("doc", "p1"), time.Unix(1_700_000_000, 0)
-	if err := errors.Join(old.write(record, checked([]byte("r\n"+secret)), true), old.write(page, checked([]byte(secret)), true)); err != nil {
+	record, page, used := now.recordPath("r"), now.pagePath("doc", "p1"), time.Unix(1_700_000_000, 0)
+	if err := errors.Join(old.write(record, addChecksum([]byte("r\n"+secret)), true), old.write(page, addChecksum([]byte(secret)), true)); err != nil {
 		t.Fatal(err)
 	}
 	old.touch(page, used)
-	s := newStore(disk{dir, newKeys(dir)}, 1<<20, time.Now)
-	s.sealOld()
-	for name, data := range contents(t, dir) {
+	s := newStore(disk{dir, newKeyStore(dir)}, 1<<20, time.Now)
+	s.encryptLegacyFiles()
+	for name, data := range readTree(t, dir) {
 		if bytes.Contains(data, []byte(secret)) {
 			t.Errorf("%s is in the clear", name)
 		}
@@ -168,21 +167,21 @@ func TestFilesOfAnEarlierVersion(t *testing.T) {
 	if info, err := os.Stat(old.path(page)); err != nil || !info.ModTime().Equal(used) {
 		t.Errorf("%v, %v", info, err)
 	}
-	wantReadable(t, s.Area("x"), true, true)
-	if err := old.write(page, checked([]byte(secret)), true); err != nil { // the one after it is read as it is, too
+	assertReadable(t, s.Area("x"), true, true)
+	if err := old.write(page, addChecksum([]byte(secret)), true); err != nil { // later unencrypted files are readable too
 		t.Fatal(err)
 	}
-	wantReadable(t, s.Area("x"), true, true)
+	assertReadable(t, s.Area("x"), true, true)
 }
 
-// BenchmarkKept is what sealing costs a page: in the clear as before, and sealed.
-func BenchmarkKept(b *testing.B) {
+// BenchmarkEncryption compares the cost of plain and encrypted pages.
+func BenchmarkEncryption(b *testing.B) {
 	page := make([]byte, 300<<10)
 	for _, sealed := range []bool{false, true} {
 		d := disk{b.TempDir(), nil}
-		var m medium = struct{ medium }{d} // no sealer
+		var m backend = struct{ backend }{d} // hides the sealer methods
 		if sealed {
-			d.keys = newKeys(d.dir)
+			d.keys = newKeyStore(d.dir)
 			m = d
 		}
 		a := newStore(m, 1<<30, time.Now).Area("x")

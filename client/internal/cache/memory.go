@@ -7,16 +7,15 @@ import (
 	"time"
 )
 
-// memory is a medium that ends with the program.
+// memory is an in-memory backend.
 type memory struct {
 	mu    sync.Mutex
 	files map[string][]byte
 }
 
-// Memory opens a store that keeps up to so many bytes of pages as long as the
-// program runs.
-func Memory(most int64) *Store {
-	return newStore(&memory{files: map[string][]byte{}}, most, time.Now)
+// NewMemory creates an in-memory store that holds up to limit bytes of pages.
+func NewMemory(limit int64) *Store {
+	return newStore(&memory{files: map[string][]byte{}}, limit, time.Now)
 }
 
 func (m *memory) list() ([]entry, error) { return nil, nil }
@@ -41,7 +40,7 @@ func (m *memory) write(name string, data []byte, _ bool) error {
 func (m *memory) create(name string, data []byte) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if _, there := m.files[name]; there {
+	if _, exists := m.files[name]; exists {
 		return fs.ErrExist
 	}
 	m.files[name] = slices.Clip(data)

@@ -7,38 +7,36 @@ import (
 	"time"
 )
 
-// errSlow says that the browser has not answered at all.
-var errSlow = errors.New("the browser does not answer")
+// errTimeout means that the browser did not respond in time.
+var errTimeout = errors.New("browser storage timed out")
 
-// outcome is what became of something that the browser did.
-type outcome struct {
+// jsResult is the result of an asynchronous browser operation.
+type jsResult struct {
 	value js.Value
 	err   error
 }
 
-// attempt calls what the browser may answer with an exception.
-func attempt(f func()) (err error) {
+// catchJS calls f and converts a JavaScript exception to an error.
+func catchJS(f func()) (err error) {
 	defer func() {
 		if r := recover(); r != nil {
-			err = fmt.Errorf("the browser: %v", r)
+			err = fmt.Errorf("browser exception: %v", r)
 		}
 	}()
 	f()
 	return nil
 }
 
-// awaited waits for the first of some events of a target, of which those in
-// good mean that it went well. It waits within the limit; 0 means for ever.
-// Only a goroutine that no callback of the browser waits for may call it: the
-// program has one thread, which the browser needs for the answer.
-func awaited(target js.Value, limit time.Duration, good, bad []string) (js.Value, error) {
-	done := make(chan outcome, len(good)+len(bad))
+// awaitEvent waits until target fires one of the good (success) or bad (failure) events. A limit of 0 means no
+// timeout. It must not be called from a JavaScript callback, which would block the only thread.
+func awaitEvent(target js.Value, limit time.Duration, good, bad []string) (js.Value, error) {
+	done := make(chan jsResult, len(good)+len(bad))
 	handlers := map[string]js.Func{}
 	hear := func(name string, err bool) {
 		f := js.FuncOf(func(js.Value, []js.Value) any {
-			o := outcome{}
+			o := jsResult{}
 			if err {
-				o.err = reason(target)
+				o.err = requestError(target)
 			}
 			done <- o
 			return nil
@@ -58,43 +56,43 @@ func awaited(target js.Value, limit time.Duration, good, bad []string) (js.Value
 			f.Release()
 		}
 	}()
-	o := <-limited(done, limit)
+	o := <-withTimeout(done, limit)
 	if o.err != nil {
 		return js.Undefined(), o.err
 	}
 	return target.Get("result"), nil
 }
 
-// limited passes on an outcome, or says after a while that there is none.
-func limited(done <-chan outcome, limit time.Duration) <-chan outcome {
+// withTimeout forwards the result from done, or errTimeout after limit.
+func withTimeout(done <-chan jsResult, limit time.Duration) <-chan jsResult {
 	if limit == 0 {
 		return done
 	}
-	out := make(chan outcome, 1)
+	out := make(chan jsResult, 1)
 	go func() {
 		select {
 		case o := <-done:
 			out <- o
 		case <-time.After(limit):
-			out <- outcome{err: errSlow}
+			out <- jsResult{err: errTimeout}
 		}
 	}()
 	return out
 }
 
-// reason is why a request or a transaction failed.
-func reason(of js.Value) error {
+// requestError returns the error of a failed request or transaction.
+func requestError(of js.Value) error {
 	e := of.Get("error")
 	if !e.Truthy() {
-		return errors.New("the browser refused")
+		return errors.New("browser rejected the request")
 	}
-	return fmt.Errorf("the browser: %s", e.Get("name").String())
+	return fmt.Errorf("browser error: %s", e.Get("name").String())
 }
 
-// promised waits for a promise within a limit, as awaited does.
-func promised(promise js.Value, limit time.Duration) (js.Value, error) {
-	done := make(chan outcome, 1)
-	say := func(o outcome) {
+// awaitPromise is like awaitEvent for a promise.
+func awaitPromise(promise js.Value, limit time.Duration) (js.Value, error) {
+	done := make(chan jsResult, 1)
+	say := func(o jsResult) {
 		select {
 		case done <- o:
 		default:
@@ -107,16 +105,16 @@ func promised(promise js.Value, limit time.Duration) (js.Value, error) {
 		if len(args) > 0 {
 			v = args[0]
 		}
-		say(outcome{value: v})
+		say(jsResult{value: v})
 		release()
 		return nil
 	})
 	broken = js.FuncOf(func(js.Value, []js.Value) any {
-		say(outcome{err: errors.New("the browser refused")})
+		say(jsResult{err: errors.New("browser rejected the request")})
 		release()
 		return nil
 	})
 	promise.Call("then", kept, broken)
-	o := <-limited(done, limit)
+	o := <-withTimeout(done, limit)
 	return o.value, o.err
 }

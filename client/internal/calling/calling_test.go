@@ -12,36 +12,36 @@ import (
 	"phonghop/shared/meeting"
 )
 
-func see(m *agendatest.Meeting, who meeting.PersonID) View {
-	return viewOf(agenda.SceneOf(m.View(who), "m", agendatest.Noon))
+func viewAs(m *agendatest.Meeting, who meeting.PersonID) View {
+	return viewOf(agenda.NewMeetingContext(m.View(who), "m", agendatest.Noon))
 }
 
-func TestACallAsEachSeesIt(t *testing.T) {
+func TestRequestViewByRole(t *testing.T) {
 	m := agendatest.New(t)
-	m.Item("1", 0)
-	if v := see(m, "van"); v.CanCall || v.Serves || v.Tells {
+	m.AddItem("1", 0)
+	if v := viewAs(m, "van"); v.CanRequest || v.CanHandle || v.CanAnnounce {
 		t.Errorf("in a draft: %+v", v)
 	}
 	m.Do("van", meeting.Publish{})
 	m.Do("ngan", meeting.RequestService{Call: "a", Type: desk.Question, Text: "Ở đâu?"})
-	if v := see(m, "ngan"); !v.CanCall || v.Serves || v.Tells || len(v.Mine) != 1 || len(v.Waiting) != 0 {
+	if v := viewAs(m, "ngan"); !v.CanRequest || v.CanHandle || v.CanAnnounce || len(v.Mine) != 1 || len(v.Waiting) != 0 {
 		t.Errorf("who called: %+v", v)
 	}
-	if v := see(m, "van"); !v.Serves || !v.Tells || len(v.Waiting) != 1 || v.Waiting[0].Who.Name != "Ngân" || len(v.Mine) != 0 {
+	if v := viewAs(m, "van"); !v.CanHandle || !v.CanAnnounce || len(v.Waiting) != 1 || v.Waiting[0].Who.Name != "Ngân" || len(v.Mine) != 0 {
 		t.Errorf("a secretary: %+v", v)
 	}
 	m.Do("van", meeting.SetServiceState{Call: "a", State: desk.Served})
-	if v := see(m, "ngan"); len(v.Mine) != 1 || v.Mine[0].State != desk.Served {
+	if v := viewAs(m, "ngan"); len(v.Mine) != 1 || v.Mine[0].State != desk.Served {
 		t.Errorf("who was served: %+v", v)
 	}
-	if v := see(m, "van"); len(v.Waiting) != 0 {
+	if v := viewAs(m, "van"); len(v.Waiting) != 0 {
 		t.Errorf("what is done waits: %+v", v)
 	}
 }
 
-func TestNoticesUntilTheyArePutAway(t *testing.T) {
+func TestAnnouncementsShowUntilDismissed(t *testing.T) {
 	m := agendatest.New(t)
-	m.Item("1", 0)
+	m.AddItem("1", 0)
 	m.Do("van", meeting.Publish{})
 	m.Do("van", meeting.Announce{Notice: "a", Text: "Cho tất cả"})
 	m.Do("van", meeting.Announce{Notice: "b", Item: "1", Text: "Cho nội dung này"})
@@ -51,9 +51,9 @@ func TestNoticesUntilTheyArePutAway(t *testing.T) {
 		c := New(d)
 		d.Enter()
 		for _, id := range away {
-			c.PutAway("m", id)
+			c.DismissAnnouncement("m", id)
 		}
-		for _, n := range c.Notices("m") {
+		for _, n := range c.Announcements("m") {
 			out += string(n.ID)
 		}
 		return out
@@ -70,8 +70,8 @@ func TestNoticesUntilTheyArePutAway(t *testing.T) {
 	if got := texts("van"); got != "" {
 		t.Errorf("who gave them reads %q", got)
 	}
-	later := devicetest.New(t, m.View("ngan"), agendatest.Noon.Add(lasts))
-	if all := New(later).Notices("m"); len(all) != 0 {
+	later := devicetest.New(t, m.View("ngan"), agendatest.Noon.Add(announcementLifetime))
+	if all := New(later).Announcements("m"); len(all) != 0 {
 		t.Errorf("hours later: %+v", all)
 	}
 }

@@ -12,14 +12,14 @@ import (
 	"phonghop/shared/meeting"
 )
 
-func TestWhoDoesWhatWithAConclusion(t *testing.T) {
+func TestConclusionPermissionsByRole(t *testing.T) {
 	m := agendatest.New(t)
-	m.Item("1", 0)
+	m.AddItem("1", 0)
 	m.Do("van", meeting.Publish{})
 	seen := func(who meeting.PersonID) View {
-		return viewOf(agenda.SceneOf(m.View(who), "m", agendatest.Noon), "1")
+		return viewOf(agenda.NewMeetingContext(m.View(who), "m", agendatest.Noon), "1")
 	}
-	if v := seen("van"); v.CanWrite || !v.There {
+	if v := seen("van"); v.CanWrite || !v.Visible {
 		t.Errorf("before the sitting: %+v", v)
 	}
 	m.Do("tuong", meeting.OpenSitting{})
@@ -31,23 +31,23 @@ func TestWhoDoesWhatWithAConclusion(t *testing.T) {
 	for _, text := range []string{"Một", "Hai"} {
 		m.Do("van", meeting.RecordConclusion{Item: "1", Text: text})
 	}
-	if v := seen("tuong"); !v.CanApprove || !v.CanShow || v.OnWall || v.Item.Conclusion.Text != "Hai" || v.Item.Conclusion.By != "Vân" || len(v.Earlier) != 1 || v.Earlier[0].Text != "Một" {
+	if v := seen("tuong"); !v.CanApprove || !v.CanShow || v.OnProjector || v.Item.Conclusion.Text != "Hai" || v.Item.Conclusion.By != "Vân" || len(v.Earlier) != 1 || v.Earlier[0].Text != "Một" {
 		t.Errorf("the chair: %+v", v)
 	}
 	m.Do("tuong", meeting.ApproveConclusion{Item: "1", Number: 2})
 	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorConclusion})
-	if v := seen("tuong"); v.CanApprove || !v.OnWall || v.Item.Conclusion.ApprovedBy != "Tường" {
+	if v := seen("tuong"); v.CanApprove || !v.OnProjector || v.Item.Conclusion.ApprovedBy != "Tường" {
 		t.Errorf("approved: %+v", v)
 	}
 	if v := seen("ngan"); v.CanWrite || v.CanApprove || v.CanShow || v.Item.Conclusion.Text != "Hai" {
 		t.Errorf("a delegate: %+v", v)
 	}
-	if v := seen("nobody"); v.There || v.Item.Conclusion.Text != "" {
+	if v := seen("nobody"); v.Visible || v.Item.Conclusion.Text != "" {
 		t.Errorf("an outsider: %+v", v)
 	}
 }
 
-func TestWhatIsWishedOfAConclusion(t *testing.T) {
+func TestConclusionCommands(t *testing.T) {
 	m := agendatest.New(t)
 	d := devicetest.New(t, m.View("van"), agendatest.Noon)
 	c := New(d)
@@ -57,7 +57,7 @@ func TestWhatIsWishedOfAConclusion(t *testing.T) {
 	c.ShowConclusion("m", false)
 	want := []meeting.Command{meeting.RecordConclusion{Item: "1", Text: "Một"}, meeting.SetProjectorView{Show: meeting.ProjectorConclusion},
 		meeting.ApproveConclusion{Item: "1", Number: 1}, meeting.SetProjectorView{}}
-	if got := d.Wishes(); !slices.Equal(got, want) {
+	if got := d.TakeCommands(); !slices.Equal(got, want) {
 		t.Errorf("%+v", got)
 	}
 }

@@ -1,21 +1,16 @@
-// Package controller puts the rooms of the client together: what a person means
-// becomes what a session does, and what a session knows becomes plain models
-// for the screens. It knows no toolkit.
+// Package controller combines the device and the feature services into the client's application layer. It turns user
+// actions into session commands, and session state into plain view models. It does not depend on Fyne.
 //
-// One Controller is one device. It stands at one of three stages: choosing a
-// room, signing in, being inside. Methods that give a model (Rooms, SignIn,
-// Meetings, Meeting, Reader, Chair, Projector, Desk, People) compute it from
-// what is known and return at once. Methods that act never wait for the
-// network either: a wish on a meeting is decided here, shown at once, kept on
-// the device and sent when the server can be reached.
+// A Controller represents one device and is in one of three stages: choosing a room, signing in, or signed in. View
+// methods (Rooms, SignIn, Meetings, Meeting, Reader, Chair, Projector, MeetingEditor, People) compute their result
+// from local state and return immediately. Action methods do not wait for the network either: a command is validated
+// locally, applied optimistically, saved, and sent when the server is reachable.
 //
-// Methods that act return a refusal code the screens have words for
-// ("refusal." + code), "" when the wish was accepted here. Should the server
-// refuse it after all (somebody else was quicker), a Notice says so and the
-// models fall back by themselves. Wishes that only the server can fulfil take
-// a function instead, which is called once with the code, on any goroutine.
+// Action methods return "" if the command was accepted locally, or an error code (message key "refusal." + code). If
+// the server rejects it later, a Notice is posted and the views roll back. Actions that need the server take a
+// callback instead, which is called once with the code, on any goroutine.
 //
-// All methods may be called from any goroutine.
+// All methods are safe for concurrent use.
 package controller
 
 import (
@@ -36,45 +31,44 @@ import (
 	"phonghop/client/internal/writing"
 )
 
-// Controller is one device with all that a person does on it.
+// Controller embeds the device and all feature services, whose exported method names must therefore be unique.
 type Controller struct {
 	*device.Device
-	*agenda.Agenda
-	*reading.Reading
-	*writing.Writing
-	*voting.Voting
-	*running.Running
-	*attending.Attending
-	*assigning.Assigning
-	*speaking.Speaking
-	*noting.Noting
-	*concluding.Concluding
-	*calling.Calling
-	*preparing.Preparing
-	*preparing.Office
+	*agenda.AgendaService
+	*reading.ReaderService
+	*writing.AnnotationService
+	*voting.VoteService
+	*running.ChairService
+	*attending.RollCallService
+	*assigning.TaskService
+	*speaking.SpeakerService
+	*noting.MinutesService
+	*concluding.ConclusionService
+	*calling.RequestService
+	*preparing.MeetingAdminService
+	*preparing.RoomAdminService
 }
 
-// New starts a controller. It goes into the last room by itself where this
-// device was left signed in. It must be closed.
-func New(opt device.Options) *Controller { return assemble(opt, nil) }
+// New creates and starts a controller, which re-enters the last room if the user is still signed in. The caller must
+// call Close.
+func New(opt device.Options) *Controller { return newWithBallotDelay(opt, nil) }
 
-// assemble has secret ballots wait for a delay before they are cast; nil means
-// the usual one.
-func assemble(opt device.Options, delay func() time.Duration) *Controller {
+// newWithBallotDelay is New with a custom delay for secret ballots; nil means the default.
+func newWithBallotDelay(opt device.Options, delay func() time.Duration) *Controller {
 	c := &Controller{Device: device.New(opt)}
-	c.Agenda = agenda.New(c.Device)
-	c.Reading = reading.New(c.Device, c.Agenda)
-	c.Writing = writing.New(c.Device, c.Agenda, c.Reading)
-	c.Voting = voting.New(c.Device, c.Agenda, delay)
-	c.Running = running.New(c.Device, c.Agenda, c.Writing, c.Voting)
-	c.Attending = attending.New(c.Device)
-	c.Speaking = speaking.New(c.Device)
-	c.Noting = noting.New(c.Device)
-	c.Concluding = concluding.New(c.Device)
-	c.Calling = calling.New(c.Device)
-	c.Preparing = preparing.New(c.Device)
-	c.Assigning = assigning.New(c.Device, c.Preparing)
-	c.Office = preparing.NewOffice(c.Device)
+	c.AgendaService = agenda.New(c.Device)
+	c.ReaderService = reading.New(c.Device, c.AgendaService)
+	c.AnnotationService = writing.New(c.Device, c.AgendaService, c.ReaderService)
+	c.VoteService = voting.New(c.Device, c.AgendaService, delay)
+	c.ChairService = running.New(c.Device, c.AgendaService, c.AnnotationService, c.VoteService)
+	c.RollCallService = attending.New(c.Device)
+	c.SpeakerService = speaking.New(c.Device)
+	c.MinutesService = noting.New(c.Device)
+	c.ConclusionService = concluding.New(c.Device)
+	c.RequestService = calling.New(c.Device)
+	c.MeetingAdminService = preparing.New(c.Device)
+	c.TaskService = assigning.New(c.Device, c.MeetingAdminService)
+	c.RoomAdminService = preparing.NewRoomAdminService(c.Device)
 	c.Start()
 	return c
 }

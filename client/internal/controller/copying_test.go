@@ -11,34 +11,33 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// A meeting made from an earlier one has its people and agenda, and its documents only where they are wanted; nothing of what
-// became of it.
+// A copy has the people, the agenda and optionally the documents, but no results.
 func TestCopyMeeting(t *testing.T) {
 	r := servertest.New(t)
-	d := start(t, t.TempDir())
-	d.enter(r, servertest.Secretary, false)
-	m := prepare(d, 2)
+	d := startDevice(t, t.TempDir())
+	d.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(d, 2)
 	gone, code := d.AddItem(m.id, preparing.ItemForm{Title: "Nội dung rút", Kind: meeting.ItemDiscussion}, "")
-	d.ok(code)
+	d.mustSucceed(code)
 	closed, code := d.AddItem(m.id, preparing.ItemForm{Title: "Công tác nhân sự", Kind: meeting.ItemVote, Minutes: 15, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}, "")
-	d.ok(code)
-	d.ok(d.WithdrawItem(m.id, gone, "chưa đủ hồ sơ"))
-	d.until("agenda", func() bool { return len(d.Desk(m.id).Items) == 3 && d.Desk(m.id).Status.Pending == 0 })
-	if n, ok := d.Copyable(m.id); !ok || n != (preparing.Copied{People: 4, Items: 2, Documents: 1}) {
+	d.mustSucceed(code)
+	d.mustSucceed(d.WithdrawItem(m.id, gone, "chưa đủ hồ sơ"))
+	d.waitFor("agenda", func() bool { return len(d.MeetingEditor(m.id).Items) == 3 && d.MeetingEditor(m.id).Status.Pending == 0 })
+	if n, ok := d.PreviewCopy(m.id); !ok || n != (preparing.CopySummary{People: 4, Items: 2, Documents: 1}) {
 		t.Errorf("copyable: %+v %t", n, ok)
 	}
-	if _, ok := d.Copyable("nowhere"); ok {
+	if _, ok := d.PreviewCopy("nowhere"); ok {
 		t.Error("a meeting that is not there can be copied")
 	}
 	starts := time.Date(2026, 12, 23, 1, 0, 0, 0, time.UTC)
 	for _, documents := range []bool{false, true} {
 		id, code := d.CopyMeeting(m.id, preparing.MeetingForm{Title: "Phiên họp tháng 12", Starts: starts}, documents)
-		d.ok(code)
-		d.until("the copy", func() bool {
-			v := d.Desk(id)
+		d.mustSucceed(code)
+		d.waitFor("the copy", func() bool {
+			v := d.MeetingEditor(id)
 			return v.Exists && v.Status.Pending == 0 && len(v.Items) == 2
 		})
-		v := d.Desk(id)
+		v := d.MeetingEditor(id)
 		want := map[bool]int{false: 0, true: 1}[documents]
 		if v.Title != "Phiên họp tháng 12" || !v.Starts.Equal(starts) || v.Phase != meeting.Draft || v.Documents != want {
 			t.Errorf("copy: %q %v %s, %d documents, want %d", v.Title, v.Starts, v.Phase, v.Documents, want)
@@ -66,9 +65,9 @@ func TestCopyMeeting(t *testing.T) {
 	}
 }
 
-// Notices are the codes told until now.
-func (d *tester) Notices() []string {
+// Notices returns the notice codes received so far.
+func (d *testDevice) Notices() []string {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	return d.codes
+	return d.noticeCodes
 }

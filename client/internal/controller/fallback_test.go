@@ -25,20 +25,20 @@ func TestAppsFindTheFallbackNode(t *testing.T) {
 	}
 	room.Stop()
 	room.Start()
-	live := func(d *tester) {
-		d.until("live at "+room.URL, func() bool { return d.Seen().Link == session.Live && d.Seen().Listed })
+	live := func(d *testDevice) {
+		d.waitFor("live at "+room.URL, func() bool { return d.SessionView().ConnState == session.Live && d.SessionView().ListLoaded })
 	}
-	stays, off := start(t, t.TempDir()), t.TempDir()
-	stays.enter(room, servertest.Delegate, false)
-	leaves := start(t, off)
-	leaves.enter(room, servertest.Chair, false)
+	stays, off := startDevice(t, t.TempDir()), t.TempDir()
+	stays.signIn(room, servertest.Delegate, false)
+	leaves := startDevice(t, off)
+	leaves.signIn(room, servertest.Chair, false)
 	live(stays)
 	live(leaves)
 	leaves.Close()
 	room.FailOver()
 	live(stays)
-	back := start(t, off)
+	back := startDevice(t, off)
 	live(back)
 	back.Close()
-	live(start(t, off)) // from now on it is known as the room's place
+	live(startDevice(t, off)) // from now on it is known as the room's place
 }

@@ -11,68 +11,67 @@ import (
 	"phonghop/shared/floor"
 )
 
-// A wish to speak that was given without the server reaches the chair once, and the floor goes on from there.
-func TestAWishToSpeakOutlivesTheNetwork(t *testing.T) {
+func TestOfflineFloorRequestArrivesOnce(t *testing.T) {
 	r := servertest.New(t)
-	desk, delegate := start(t, t.TempDir()), start(t, t.TempDir())
-	desk.enter(r, servertest.Secretary, false)
-	m := prepare(desk, 2)
-	delegate.enter(r, servertest.Delegate, false)
+	secretary, delegate := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(secretary, 2)
+	delegate.signIn(r, servertest.Delegate, false)
 	delegate.OpenMeeting(m.id)
-	delegate.until("an item to speak on", func() bool { return delegate.Floor(m.id).CanAsk })
+	delegate.waitFor("an item to speak on", func() bool { return delegate.Floor(m.id).CanAsk })
 	r.Stop()
-	delegate.until("offline", func() bool { return delegate.Meeting(m.id).Status.Link == session.Offline })
-	delegate.ok(delegate.AskFloor(m.id, "", floor.NewPoint))
-	delegate.until("his place, without the server", func() bool {
+	delegate.waitFor("offline", func() bool { return delegate.Meeting(m.id).Status.Link == session.Offline })
+	delegate.mustSucceed(delegate.RequestFloor(m.id, "", floor.NewPoint))
+	delegate.waitFor("his place, without the server", func() bool {
 		v := delegate.Floor(m.id)
-		return v.Turn == 1 && !v.CanAsk && v.CanDrop && v.Waiting == 1
+		return v.QueuePosition == 1 && !v.CanAsk && v.CanWithdraw && v.Waiting == 1
 	})
 	r.Start()
-	desk.until("the wish", func() bool { return desk.Floor(m.id).Waiting == 1 })
+	secretary.waitFor("the wish", func() bool { return secretary.Floor(m.id).Waiting == 1 })
 	r.Cut()
-	desk.AllowFloor(m.id, 5*time.Minute)
-	desk.ok(desk.GiveFloor(m.id, servertest.Delegate, false))
-	delegate.until("the floor", func() bool { return delegate.Floor(m.id).Mine })
-	if v := delegate.Floor(m.id); v.Turn != 0 || !v.Speaker.Limited || v.Speaker.Left > 5*time.Minute || v.Speaker.Left < 4*time.Minute {
+	secretary.SetSpeechTimeLimit(m.id, 5*time.Minute)
+	secretary.mustSucceed(secretary.GiveFloor(m.id, servertest.Delegate, false))
+	delegate.waitFor("the floor", func() bool { return delegate.Floor(m.id).IsSpeaking })
+	if v := delegate.Floor(m.id); v.QueuePosition != 0 || !v.Speaker.Limited || v.Speaker.Remaining > 5*time.Minute || v.Speaker.Remaining < 4*time.Minute {
 		t.Errorf("with the floor: %+v", v)
 	}
-	desk.ok(desk.ExtendFloor(m.id, 2*time.Minute))
-	delegate.until("more time", func() bool { return delegate.Floor(m.id).Speaker.Left > 5*time.Minute })
-	delegate.ok(delegate.EndFloor(m.id, ""))
-	desk.until("the end of the speech", func() bool { return desk.Floor(m.id).Speaker.ID == "" })
-	delegate.ok(delegate.AskFloor(m.id, "", floor.Reply))
-	desk.until("who spoke once", func() bool {
-		v := desk.Floor(m.id)
+	secretary.mustSucceed(secretary.ExtendFloor(m.id, 2*time.Minute))
+	delegate.waitFor("more time", func() bool { return delegate.Floor(m.id).Speaker.Remaining > 5*time.Minute })
+	delegate.mustSucceed(delegate.EndFloor(m.id, ""))
+	secretary.waitFor("the end of the speech", func() bool { return secretary.Floor(m.id).Speaker.ID == "" })
+	delegate.mustSucceed(delegate.RequestFloor(m.id, "", floor.Reply))
+	secretary.waitFor("who spoke once", func() bool {
+		v := secretary.Floor(m.id)
 		return len(v.Queue) == 1 && v.Queue[0].Times == 1 && v.Queue[0].Kind == floor.Reply
 	})
-	if len(desk.codes)+len(delegate.codes) != 0 {
-		t.Errorf("told: %v %v", desk.codes, delegate.codes)
+	if len(secretary.noticeCodes)+len(delegate.noticeCodes) != 0 {
+		t.Errorf("told: %v %v", secretary.noticeCodes, delegate.noticeCodes)
 	}
 }
 
-func TestAQuestionIsAnsweredBeforeTheRoom(t *testing.T) {
+func TestQuestionIsCalledAndAnswered(t *testing.T) {
 	r := servertest.New(t)
-	desk, delegate := start(t, t.TempDir()), start(t, t.TempDir())
-	desk.enter(r, servertest.Secretary, false)
-	m := prepare(desk, 2)
-	delegate.enter(r, servertest.Delegate, false)
+	secretary, delegate := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(secretary, 2)
+	delegate.signIn(r, servertest.Delegate, false)
 	delegate.OpenMeeting(m.id)
-	delegate.until("the floor", func() bool { return delegate.Floor(m.id).CanAsk })
+	delegate.waitFor("the floor", func() bool { return delegate.Floor(m.id).CanAsk })
 	if delegate.Questions(m.id).CanAsk {
 		t.Error("a committee takes questions without having said so")
 	}
-	desk.ok(desk.UseQuestions(m.id, true))
-	delegate.until("questions", func() bool { return delegate.Questions(m.id).CanAsk })
+	secretary.mustSucceed(secretary.SetQuestionsEnabled(m.id, true))
+	delegate.waitFor("questions", func() bool { return delegate.Questions(m.id).CanAsk })
 	to := delegate.QuestionPeople(m.id)[0].ID
 	r.Cut()
-	delegate.ok(delegate.AskQuestion(m.id, to, "Bao giờ hoàn thành?"))
-	desk.until("the question", func() bool { return len(desk.Questions(m.id).Rows) == 1 })
-	q := desk.Questions(m.id).Rows[0]
-	desk.ok(desk.CallQuestion(m.id, q.ID))
-	delegate.until("the answer", func() bool {
+	delegate.mustSucceed(delegate.AskQuestion(m.id, to, "Bao giờ hoàn thành?"))
+	secretary.waitFor("the question", func() bool { return len(secretary.Questions(m.id).Rows) == 1 })
+	q := secretary.Questions(m.id).Rows[0]
+	secretary.mustSucceed(secretary.CallQuestion(m.id, q.ID))
+	delegate.waitFor("the answer", func() bool {
 		rows := delegate.Questions(m.id).Rows
 		return len(rows) == 1 && rows[0].Answering && delegate.Floor(m.id).Speaker.ID == to
 	})
-	desk.ok(desk.SettleQuestion(m.id, q.ID))
-	delegate.until("the end", func() bool { return len(delegate.Questions(m.id).Rows) == 0 && delegate.Floor(m.id).Speaker.ID == "" })
+	secretary.mustSucceed(secretary.MarkQuestionAnswered(m.id, q.ID))
+	delegate.waitFor("the end", func() bool { return len(delegate.Questions(m.id).Rows) == 0 && delegate.Floor(m.id).Speaker.ID == "" })
 }

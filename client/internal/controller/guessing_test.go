@@ -15,11 +15,11 @@ import (
 
 func TestBlockedPersonIsAdmittedAndToldOfAReset(t *testing.T) {
 	r := servertest.New(t)
-	desk, d := start(t, t.TempDir()), start(t, t.TempDir())
-	desk.enter(r, servertest.Secretary, false)
-	d.enter(r, servertest.Guest, true) // the borrowed device
+	secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	d.signIn(r, servertest.Guest, true) // the borrowed device
 	d.SignOut()
-	d.until("the names", func() bool { return d.Stage() == device.StageSignIn && len(d.SignIn().People) > 0 })
+	d.waitFor("the names", func() bool { return d.Stage() == device.StageSignIn && len(d.SignIn().People) > 0 })
 	accounts := r.Stack().Accounts
 	if err := accounts.ResetSecret(t.Context(), servertest.Chair, "860214", roster.Person{ID: "van", Name: "Vân"}); err != nil {
 		t.Fatal(err)
@@ -30,19 +30,21 @@ func TestBlockedPersonIsAdmittedAndToldOfAReset(t *testing.T) {
 		}
 	}
 	attack()
-	desk.until("the alert", func() bool { return slices.Equal(desk.Meetings().Upkeep.Guessed, []string{"Đỗ Khắc Tường"}) })
+	secretary.waitFor("the alert", func() bool {
+		return slices.Equal(secretary.Meetings().Upkeep.Guessed, []string{"Đỗ Khắc Tường"})
+	})
 	enter := func(pin, want string) {
 		t.Helper()
 		attack()
 		d.SignInAs(servertest.Chair, pin, true)
-		d.until(want, func() bool { v := d.SignIn(); return !v.Busy && v.Code == want && v.WaitUntil.IsZero() })
+		d.waitFor(want, func() bool { v := d.SignIn(); return !v.Busy && v.Code == want && v.WaitUntil.IsZero() })
 	}
 	enter("860214", protocol.Blocked)
 	codes := make(chan string, 1)
-	desk.Admit(servertest.Chair, func(a protocol.Admission, _ string) { codes <- a.Code })
+	secretary.Admit(servertest.Chair, func(a protocol.Admission, _ string) { codes <- a.Code })
 	enter(<-codes, protocol.CodeAdmitted)
 	d.SignInAs(servertest.Chair, "860214", true)
-	d.until("the sign-in", func() bool { return d.Stage() == device.StageInside })
+	d.waitFor("the sign-in", func() bool { return d.Stage() == device.StageSignedIn })
 	if first, second := d.TakePINResets(), d.TakePINResets(); len(first) != 1 || first[0].Name != "Vân" || len(second) > 0 {
 		t.Errorf("resets: %+v, then %+v", first, second)
 	}

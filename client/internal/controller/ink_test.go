@@ -19,179 +19,188 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// pen makes a stroke of a few points.
-func pen(t testing.TB, x, y float64) ink.Stroke {
+// penStroke returns a short pen stroke.
+func penStroke(t testing.TB, x, y float64) ink.Stroke {
 	t.Helper()
 	packed, err := ink.Pack([]ink.Point{{X: x, Y: y}, {X: x + 20, Y: y + 8, Millis: 40}, {X: x + 44, Y: y, Millis: 90}}, false)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return ink.Stroke{ID: writing.NewStroke(), Tool: ink.Pen, Colour: 1, Width: 1, Ink: packed}
+	return ink.Stroke{ID: writing.NewStrokeID(), Tool: ink.Pen, Colour: 1, Width: 1, Ink: packed}
 }
 
-// table is a room with a running item, its document read by the desk, who presents, and by a delegate.
-type table struct {
-	room         *servertest.Room
-	desk, reader *tester
-	m            prepared
-	dir          string // the reader's
+// inkFixture is a room with a running item whose document the secretary presents and a delegate reads.
+type inkFixture struct {
+	room              *servertest.Room
+	secretary, reader *testDevice
+	m                 testMeeting
+	dir               string // the reader's cache directory
 }
 
-func lay(t *testing.T) *table { return layIn(t, servertest.New(t)) }
+func newInkFixture(t *testing.T) *inkFixture { return newInkFixtureIn(t, servertest.New(t)) }
 
-func layIn(t *testing.T, room *servertest.Room) *table {
+func newInkFixtureIn(t *testing.T, room *servertest.Room) *inkFixture {
 	t.Helper()
-	b := &table{room: room, dir: t.TempDir()}
-	b.desk, b.reader = start(t, t.TempDir()), start(t, b.dir)
-	b.desk.enter(b.room, servertest.Secretary, false)
-	b.m = prepare(b.desk, 5)
-	b.reader.enter(b.room, servertest.Delegate, false)
+	b := &inkFixture{room: room, dir: t.TempDir()}
+	b.secretary, b.reader = startDevice(t, t.TempDir()), startDevice(t, b.dir)
+	b.secretary.signIn(b.room, servertest.Secretary, false)
+	b.m = openTestMeeting(b.secretary, 5)
+	b.reader.signIn(b.room, servertest.Delegate, false)
 	b.reader.OpenMeeting(b.m.id)
-	b.desk.OpenMeeting(b.m.id)
-	b.desk.ok(b.desk.TakePresenter(b.m.id))
-	b.show(t, 1)
+	b.secretary.OpenMeeting(b.m.id)
+	b.secretary.mustSucceed(b.secretary.TakePresenter(b.m.id))
+	b.presentPage(t, 1)
 	return b
 }
 
-func (b *table) show(t *testing.T, page int) {
+func (b *inkFixture) presentPage(t *testing.T, page int) {
 	t.Helper()
-	b.desk.ok(b.desk.PresentPlace(b.m.id, agenda.Spot{Item: b.m.item, Place: meeting.PageRef{Document: b.m.doc, Page: page}}))
-	for _, d := range []*tester{b.desk, b.reader} {
-		d.until("the page", func() bool { return d.Reader(b.m.id).Page == page })
+	b.secretary.mustSucceed(b.secretary.PresentPosition(b.m.id, agenda.Position{Item: b.m.item, Place: meeting.PageRef{Document: b.m.doc, Page: page}}))
+	for _, d := range []*testDevice{b.secretary, b.reader} {
+		d.waitFor("the page", func() bool { return d.Reader(b.m.id).Page == page })
 	}
 }
 
-func (b *table) share(t *testing.T) {
+func (b *inkFixture) selectSharedLayer(t *testing.T) {
 	t.Helper()
-	b.desk.until("may share", func() bool { return b.desk.Ink(b.m.id).MayShare })
-	b.desk.ok(b.desk.ShareInk(b.m.id, true))
-	if !b.desk.Ink(b.m.id).Target.Shared {
+	b.secretary.waitFor("may share", func() bool { return b.secretary.Ink(b.m.id).MayShare })
+	b.secretary.mustSucceed(b.secretary.ShareInk(b.m.id, true))
+	if !b.secretary.Ink(b.m.id).Target.Shared {
 		t.Fatal("not on the shared layer")
 	}
 }
 
-func TestStrokesGrowLiveAndLand(t *testing.T) {
-	b := lay(t)
-	b.share(t)
-	to := b.desk.Ink(b.m.id).Target
-	s := pen(t, 100, 100)
+func TestLiveStrokeIsShownThenCommitted(t *testing.T) {
+	b := newInkFixture(t)
+	b.selectSharedLayer(t)
+	to := b.secretary.Ink(b.m.id).Target
+	s := penStroke(t, 100, 100)
 	points, _ := ink.Unpack(s.Ink)
-	b.reader.until("the stroke grows", func() bool {
-		b.desk.LiveInk(b.m.id, to, s, 0, points[:2]) // again: what is live may be lost
+	b.reader.waitFor("the stroke grows", func() bool {
+		b.secretary.SendLiveStroke(b.m.id, to, s, 0, points[:2]) // resend, because live segments may be lost
 		v := b.reader.Ink(b.m.id)
-		return len(v.Living) == 1 && len(v.Living[0].Points) == 2 && v.Living[0].Stroke.ID == s.ID && v.Living[0].Stroke.Author == servertest.Secretary
+		return len(v.LiveStrokes) == 1 && len(v.LiveStrokes[0].Points) == 2 && v.LiveStrokes[0].Stroke.ID == s.ID && v.LiveStrokes[0].Stroke.Author == servertest.Secretary
 	})
-	if n := len(b.desk.Ink(b.m.id).Living); n != 0 {
+	if n := len(b.secretary.Ink(b.m.id).LiveStrokes); n != 0 {
 		t.Errorf("one's own stroke came back to be drawn: %d", n)
 	}
-	b.desk.ok(b.desk.Write(b.m.id, to, s))
-	if b.desk.Ink(b.m.id).Ours() != 1 {
+	b.secretary.mustSucceed(b.secretary.AddStroke(b.m.id, to, s))
+	if b.secretary.Ink(b.m.id).SharedCount() != 1 {
 		t.Error("one's own ink waits for the network")
 	}
-	b.reader.until("it is finished", func() bool {
+	b.reader.waitFor("it is finished", func() bool {
 		v := b.reader.Ink(b.m.id)
-		return len(v.Living) == 0 && v.Ours() == 1 && v.Writers[0].Strokes == 1 && v.Writers[0].Name != ""
+		return len(v.LiveStrokes) == 0 && v.SharedCount() == 1 && v.Authors[0].Strokes == 1 && v.Authors[0].Name != ""
 	})
 }
 
 func TestPrivateInkReachesNobodyElse(t *testing.T) {
-	b := lay(t)
-	other := start(t, t.TempDir()) // the same person's second device
-	other.enter(b.room, servertest.Delegate, false)
+	b := newInkFixture(t)
+	other := startDevice(t, t.TempDir()) // the same user's second device
+	other.signIn(b.room, servertest.Delegate, false)
 	other.OpenMeeting(b.m.id)
-	s := pen(t, 50, 60)
-	b.reader.ok(b.reader.Write(b.m.id, b.reader.Ink(b.m.id).Target, s))
-	other.until("on all devices of its owner", func() bool { return other.Ink(b.m.id).Mine() == 1 })
-	b.reader.until("taken", func() bool { return b.reader.Ink(b.m.id).Waiting == 0 })
-	// What the others were told after it shows that they were told nothing of it.
-	b.show(t, 2)
-	b.show(t, 1)
-	if v := b.desk.Ink(b.m.id); v.Mine()+v.Ours() != 0 || len(v.Written) != 0 || len(b.desk.MyNotes(b.m.id)) != 0 {
+	s := penStroke(t, 50, 60)
+	b.reader.mustSucceed(b.reader.AddStroke(b.m.id, b.reader.Ink(b.m.id).Target, s))
+	other.waitFor("on all devices of its owner", func() bool { return other.Ink(b.m.id).PrivateCount() == 1 })
+	b.reader.waitFor("taken", func() bool { return b.reader.Ink(b.m.id).Pending == 0 })
+	// Later events reach the others, which shows that the stroke was not merely delayed.
+	b.presentPage(t, 2)
+	b.presentPage(t, 1)
+	if v := b.secretary.Ink(b.m.id); v.PrivateCount()+v.SharedCount() != 0 || len(v.AnnotatedPages) != 0 || len(b.secretary.MyNotes(b.m.id)) != 0 {
 		t.Errorf("the others see it: %+v", v)
 	}
-	if rows := b.reader.MyNotes(b.m.id); len(rows) != 1 || rows[0].Strokes != 1 || rows[0].Spot.Place.Page != 1 || rows[0].Number != "1" {
+	if rows := b.reader.MyNotes(b.m.id); len(rows) != 1 || rows[0].Strokes != 1 || rows[0].Position.Place.Page != 1 || rows[0].Number != "1" {
 		t.Errorf("my notes: %+v", rows)
 	}
 }
 
-func TestTheSharedLayerFallsBackToOnesOwn(t *testing.T) {
-	b := lay(t)
-	b.share(t)
-	b.desk.ok(b.desk.ShowPage(b.m.id, 2))
-	b.desk.until("page 2", func() bool { return b.desk.Reader(b.m.id).Page == 2 })
-	if b.desk.Ink(b.m.id).Target.Shared {
+func TestSharedLayerFallsBackToPrivate(t *testing.T) {
+	b := newInkFixture(t)
+	b.selectSharedLayer(t)
+	b.secretary.mustSucceed(b.secretary.ShowPage(b.m.id, 2))
+	b.secretary.waitFor("page 2", func() bool { return b.secretary.Reader(b.m.id).Page == 2 })
+	if b.secretary.Ink(b.m.id).Target.Shared {
 		t.Error("still on the shared layer after the page was turned")
 	}
-	b.share(t)
-	b.desk.ok(b.desk.GivePresenter(b.m.id, servertest.Delegate))
-	b.desk.until("no presenter any more", func() bool { v := b.desk.Ink(b.m.id); return v.WhyNot == "ink.why_not_presenter" && !v.Target.Shared })
-	b.reader.until("the presenter may", func() bool { return b.reader.Ink(b.m.id).MayShare })
-	if code := b.desk.ShareInk(b.m.id, true); code != "not_allowed" {
+	b.selectSharedLayer(t)
+	b.secretary.mustSucceed(b.secretary.GivePresenter(b.m.id, servertest.Delegate))
+	b.secretary.waitFor("no presenter any more", func() bool {
+		v := b.secretary.Ink(b.m.id)
+		return v.ShareDeniedKey == "ink.why_not_presenter" && !v.Target.Shared
+	})
+	b.reader.waitFor("the presenter may", func() bool { return b.reader.Ink(b.m.id).MayShare })
+	if code := b.secretary.ShareInk(b.m.id, true); code != "not_allowed" {
 		t.Errorf("shared all the same: %q", code)
 	}
 }
 
 func TestTheChairOpensLocksHidesAndClears(t *testing.T) {
-	b := lay(t)
+	b := newInkFixture(t)
 	if b.reader.Ink(b.m.id).MayShare {
 		t.Fatal("a delegate may write for all")
 	}
-	if code := b.reader.OpenCommon(b.m.id, true); code == "" {
+	if code := b.reader.SetInkOpenToAll(b.m.id, true); code == "" {
 		t.Error("a delegate opened common work")
 	}
-	b.desk.ok(b.desk.OpenCommon(b.m.id, true))
-	b.reader.until("common", func() bool { return b.reader.Ink(b.m.id).MayShare && b.reader.Ink(b.m.id).Common })
-	b.reader.ok(b.reader.ShareInk(b.m.id, true))
+	b.secretary.mustSucceed(b.secretary.SetInkOpenToAll(b.m.id, true))
+	b.reader.waitFor("common", func() bool { return b.reader.Ink(b.m.id).MayShare && b.reader.Ink(b.m.id).OpenToAll })
+	b.reader.mustSucceed(b.reader.ShareInk(b.m.id, true))
 	to := b.reader.Ink(b.m.id).Target
-	b.reader.ok(b.reader.Write(b.m.id, to, pen(t, 10, 10)))
-	b.desk.until("a stroke", func() bool { return b.desk.Ink(b.m.id).Ours() == 1 })
+	b.reader.mustSucceed(b.reader.AddStroke(b.m.id, to, penStroke(t, 10, 10)))
+	b.secretary.waitFor("a stroke", func() bool { return b.secretary.Ink(b.m.id).SharedCount() == 1 })
 
-	b.desk.ok(b.desk.LockInk(b.m.id, true))
-	b.reader.until("locked", func() bool {
+	b.secretary.mustSucceed(b.secretary.LockInk(b.m.id, true))
+	b.reader.waitFor("locked", func() bool {
 		v := b.reader.Ink(b.m.id)
-		return v.Locked && v.WhyNot == "ink.why_locked" && !v.Target.Shared
+		return v.Locked && v.ShareDeniedKey == "ink.why_locked" && !v.Target.Shared
 	})
-	late := pen(t, 30, 30)
-	b.reader.ok(b.reader.Write(b.m.id, to, late))
-	if v := b.reader.Ink(b.m.id); v.Ours() != 1 || v.Mine() != 1 {
-		t.Errorf("a stroke that came too late: %d shared, %d private", v.Ours(), v.Mine())
+	late := penStroke(t, 30, 30)
+	b.reader.mustSucceed(b.reader.AddStroke(b.m.id, to, late))
+	if v := b.reader.Ink(b.m.id); v.SharedCount() != 1 || v.PrivateCount() != 1 {
+		t.Errorf("a stroke that came too late: %d shared, %d private", v.SharedCount(), v.PrivateCount())
 	}
-	b.reader.until("told", func() bool { return b.reader.told("ink_private") })
+	b.reader.waitFor("told", func() bool { return b.reader.gotNotice("ink_private") })
 
-	b.desk.ok(b.desk.HideInk(b.m.id, true))
-	b.reader.until("hidden", func() bool { v := b.reader.Ink(b.m.id); return v.Hidden && v.Ours() == 0 })
-	b.desk.ok(b.desk.HideInk(b.m.id, false))
-	b.desk.ok(b.desk.ClearInk(b.m.id))
-	b.reader.until("cleared", func() bool { v := b.reader.Ink(b.m.id); return !v.Hidden && v.Ours() == 0 && v.Mine() == 1 })
+	b.secretary.mustSucceed(b.secretary.HideInk(b.m.id, true))
+	b.reader.waitFor("hidden", func() bool { v := b.reader.Ink(b.m.id); return v.Hidden && v.SharedCount() == 0 })
+	b.secretary.mustSucceed(b.secretary.HideInk(b.m.id, false))
+	b.secretary.mustSucceed(b.secretary.ClearInk(b.m.id))
+	b.reader.waitFor("cleared", func() bool {
+		v := b.reader.Ink(b.m.id)
+		return !v.Hidden && v.SharedCount() == 0 && v.PrivateCount() == 1
+	})
 }
 
-func TestInkOfALostNetworkMergesOnce(t *testing.T) {
-	b := lay(t)
-	b.share(t)
-	to := b.desk.Ink(b.m.id).Target
+func TestOfflineInkIsMergedOnce(t *testing.T) {
+	b := newInkFixture(t)
+	b.selectSharedLayer(t)
+	to := b.secretary.Ink(b.m.id).Target
 	mine := b.reader.Ink(b.m.id).Target
 	b.room.Stop()
-	b.desk.until("offline", func() bool { return b.desk.Meeting(b.m.id).Status.Link == session.Offline })
-	b.reader.until("offline", func() bool { return b.reader.Meeting(b.m.id).Status.Link == session.Offline })
+	b.secretary.waitFor("offline", func() bool { return b.secretary.Meeting(b.m.id).Status.Link == session.Offline })
+	b.reader.waitFor("offline", func() bool { return b.reader.Meeting(b.m.id).Status.Link == session.Offline })
 	for i := range 20 {
-		b.desk.ok(b.desk.Write(b.m.id, to, pen(t, 10, float64(20*i))))
-		b.reader.ok(b.reader.Write(b.m.id, mine, pen(t, 90, float64(20*i))))
+		b.secretary.mustSucceed(b.secretary.AddStroke(b.m.id, to, penStroke(t, 10, float64(20*i))))
+		b.reader.mustSucceed(b.reader.AddStroke(b.m.id, mine, penStroke(t, 90, float64(20*i))))
 	}
-	if v := b.desk.Ink(b.m.id); v.Ours() != 20 || v.Waiting < 20 {
-		t.Errorf("offline: %d strokes, %d wait", v.Ours(), v.Waiting)
+	if v := b.secretary.Ink(b.m.id); v.SharedCount() != 20 || v.Pending < 20 {
+		t.Errorf("offline: %d strokes, %d wait", v.SharedCount(), v.Pending)
 	}
 	b.room.Start()
 	for range 5 {
-		b.room.Cut() // and again while it is sent
+		b.room.Cut() // disconnect again while sending
 	}
-	b.desk.until("all sent", func() bool { return b.desk.Ink(b.m.id).Waiting == 0 })
-	b.reader.until("all there", func() bool { v := b.reader.Ink(b.m.id); return v.Ours() == 20 && v.Mine() == 20 && v.Waiting == 0 })
-	if v := b.desk.Ink(b.m.id); v.Ours() != 20 || v.Mine() != 0 {
-		t.Errorf("after all: %d shared, %d private", v.Ours(), v.Mine())
+	b.secretary.waitFor("all sent", func() bool { return b.secretary.Ink(b.m.id).Pending == 0 })
+	b.reader.waitFor("all there", func() bool {
+		v := b.reader.Ink(b.m.id)
+		return v.SharedCount() == 20 && v.PrivateCount() == 20 && v.Pending == 0
+	})
+	if v := b.secretary.Ink(b.m.id); v.SharedCount() != 20 || v.PrivateCount() != 0 {
+		t.Errorf("after all: %d shared, %d private", v.SharedCount(), v.PrivateCount())
 	}
 }
 
-// copyDir is the device as a program that was killed leaves it.
+// copyDir copies a cache directory, as a killed process would leave it.
 func copyDir(t *testing.T, from string) string {
 	t.Helper()
 	to := t.TempDir()
@@ -202,22 +211,22 @@ func copyDir(t *testing.T, from string) string {
 }
 
 func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
-	b := lay(t)
-	b.reader.SetHand(writing.Hand{Tool: writing.ToolHighlighter, Colour: 3, Width: 2, MarkColour: 1, MarkWidth: 0})
+	b := newInkFixture(t)
+	b.reader.SetPenSettings(writing.PenSettings{Tool: writing.ToolHighlighter, Colour: 3, Width: 2, MarkColour: 1, MarkWidth: 0})
 	mine := b.reader.Ink(b.m.id).Target
 	b.room.Stop()
-	b.reader.until("offline", func() bool { return b.reader.Meeting(b.m.id).Status.Link == session.Offline })
+	b.reader.waitFor("offline", func() bool { return b.reader.Meeting(b.m.id).Status.Link == session.Offline })
 	var ids []string
 	for i := range 7 {
-		s := pen(t, 30, float64(30*i))
+		s := penStroke(t, 30, float64(30*i))
 		ids = append(ids, s.ID)
-		b.reader.ok(b.reader.Write(b.m.id, mine, s))
+		b.reader.mustSucceed(b.reader.AddStroke(b.m.id, mine, s))
 	}
-	area := b.reader.Stay().Area
-	b.reader.until("kept on the device", func() bool {
+	area := b.reader.CurrentLogin().Area
+	b.reader.waitFor("kept on the device", func() bool {
 		found, meeting := 0, false
 		for _, name := range area.Records("") {
-			data, _ := area.Kept(name)
+			data, _ := area.Load(name)
 			meeting = meeting || strings.Contains(string(data), string(b.m.item)) && !strings.Contains(string(data), ids[0])
 			for _, id := range ids {
 				if strings.Contains(string(data), id) {
@@ -229,55 +238,55 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 	})
 	killed := copyDir(t, b.dir)
 	b.reader.Close()
-	again := start(t, killed)
+	again := startDevice(t, killed)
 	again.OpenMeeting(b.m.id)
-	again.until("there without the network", func() bool {
+	again.waitFor("there without the network", func() bool {
 		return len(again.MyNotes(b.m.id)) == 1 && again.MyNotes(b.m.id)[0].Strokes == 7
 	})
-	if h := again.Hand(); h.Tool != writing.ToolHighlighter || h.Colour != 3 || h.MarkColour != 1 || h.MarkWidth != 0 || h.Width != 2 {
+	if h := again.PenSettings(); h.Tool != writing.ToolHighlighter || h.Colour != 3 || h.MarkColour != 1 || h.MarkWidth != 0 || h.Width != 2 {
 		t.Errorf("the hand was forgotten: %+v", h)
 	}
 	b.room.Start()
-	again.until("sent", func() bool { return again.Meetings().Status.Link == session.Live && again.Ink(b.m.id).Waiting == 0 })
+	again.waitFor("sent", func() bool { return again.Meetings().Status.Link == session.Live && again.Ink(b.m.id).Pending == 0 })
 	again.Close()
-	// A third start, of the old copy's twin, sends the same again: nothing is there twice.
-	twin := start(t, copyDir(t, b.dir))
+	// A third device with a copy of the same cache resends the commands; nothing may be duplicated.
+	twin := startDevice(t, copyDir(t, b.dir))
 	twin.OpenMeeting(b.m.id)
-	twin.until("all there, once", func() bool {
+	twin.waitFor("all there, once", func() bool {
 		rows := twin.MyNotes(b.m.id)
-		return twin.Meetings().Status.Link == session.Live && twin.Ink(b.m.id).Waiting == 0 && len(rows) == 1 && rows[0].Strokes == 7
+		return twin.Meetings().Status.Link == session.Live && twin.Ink(b.m.id).Pending == 0 && len(rows) == 1 && rows[0].Strokes == 7
 	})
 }
 
 func TestAStrokeStaysOnThePageItWasBegunOn(t *testing.T) {
-	b := lay(t)
+	b := newInkFixture(t)
 	to := b.reader.Ink(b.m.id).Target
-	b.show(t, 3) // while the pen is down
-	b.reader.ok(b.reader.Write(b.m.id, to, pen(t, 10, 10)))
-	if v := b.reader.Ink(b.m.id); v.Mine() != 0 || fmt.Sprint(v.Written) != "[1]" {
-		t.Errorf("page 3 has %d strokes; written on %v", v.Mine(), v.Written)
+	b.presentPage(t, 3) // while the pen is down
+	b.reader.mustSucceed(b.reader.AddStroke(b.m.id, to, penStroke(t, 10, 10)))
+	if v := b.reader.Ink(b.m.id); v.PrivateCount() != 0 || fmt.Sprint(v.AnnotatedPages) != "[1]" {
+		t.Errorf("page 3 has %d strokes; written on %v", v.PrivateCount(), v.AnnotatedPages)
 	}
-	h := b.reader.Hand()
+	h := b.reader.PenSettings()
 	h.Tool, h.Colour = writing.ToolArrow, 4
-	b.reader.SetHand(h)
-	b.show(t, 4)
-	if got := b.reader.Ink(b.m.id).Hand; got.Tool != writing.ToolArrow || got.Colour != 4 {
+	b.reader.SetPenSettings(h)
+	b.presentPage(t, 4)
+	if got := b.reader.Ink(b.m.id).Pen; got.Tool != writing.ToolArrow || got.Colour != 4 {
 		t.Errorf("the tool was forgotten with the page: %+v", got)
 	}
 }
 
 func TestUndoRedoAndErase(t *testing.T) {
-	b := lay(t)
+	b := newInkFixture(t)
 	d, id := b.reader, b.m.id
 	to := d.Ink(id).Target
-	one, two := pen(t, 10, 10), pen(t, 10, 60)
-	d.ok(d.Write(id, to, one))
-	d.ok(d.Write(id, to, two))
-	piece := pen(t, 11, 11)
+	one, two := penStroke(t, 10, 10), penStroke(t, 10, 60)
+	d.mustSucceed(d.AddStroke(id, to, one))
+	d.mustSucceed(d.AddStroke(id, to, two))
+	piece := penStroke(t, 11, 11)
 	for _, s := range []*ink.Stroke{&one, &two, &piece} {
 		s.Page, s.Version = to.Page, to.Version
 	}
-	d.ok(d.Rub(id, to, []writing.Rubbed{{Stroke: one, Left: []ink.Stroke{piece}}, {Stroke: two}}))
+	d.mustSucceed(d.EraseStrokes(id, to, []writing.EraseResult{{Stroke: one, Remainder: []ink.Stroke{piece}}, {Stroke: two}}))
 	has := func(want ...ink.Stroke) {
 		t.Helper()
 		page := d.Ink(id).Private.Page(1)
@@ -295,83 +304,83 @@ func TestUndoRedoAndErase(t *testing.T) {
 		}
 	}
 	has(piece)
-	d.ok(d.UndoInk(id))
+	d.mustSucceed(d.UndoInk(id))
 	has(one, two)
-	d.ok(d.UndoInk(id))
+	d.mustSucceed(d.UndoInk(id))
 	has(one)
-	d.ok(d.RedoInk(id))
+	d.mustSucceed(d.RedoInk(id))
 	has(one, two)
-	d.ok(d.RedoInk(id))
+	d.mustSucceed(d.RedoInk(id))
 	has(piece)
 	for range 3 {
-		d.ok(d.UndoInk(id))
+		d.mustSucceed(d.UndoInk(id))
 	}
 	has()
 	if v := d.Ink(id); v.CanUndo || !v.CanRedo {
 		t.Errorf("undo %v, redo %v", v.CanUndo, v.CanRedo)
 	}
-	d.until("the server agrees", func() bool { return d.Ink(id).Waiting == 0 })
+	d.waitFor("the server agrees", func() bool { return d.Ink(id).Pending == 0 })
 	has()
-	b.show(t, 2)
+	b.presentPage(t, 2)
 	if v := d.Ink(id); v.CanUndo || v.CanRedo {
 		t.Error("undo would change a page that is not seen")
 	}
 }
 
 func TestEraseOnTheSharedLayer(t *testing.T) {
-	b := lay(t)
-	b.desk.ok(b.desk.OpenCommon(b.m.id, true))
-	b.reader.until("common", func() bool { return b.reader.Ink(b.m.id).MayShare })
-	b.reader.ok(b.reader.ShareInk(b.m.id, true))
-	b.share(t)
-	to := b.desk.Ink(b.m.id).Target
-	theirs, mine := pen(t, 10, 10), pen(t, 40, 40)
-	b.desk.ok(b.desk.Write(b.m.id, to, theirs))
-	b.reader.ok(b.reader.Write(b.m.id, b.reader.Ink(b.m.id).Target, mine))
-	b.reader.until("both", func() bool { return b.reader.Ink(b.m.id).Ours() == 2 })
+	b := newInkFixture(t)
+	b.secretary.mustSucceed(b.secretary.SetInkOpenToAll(b.m.id, true))
+	b.reader.waitFor("common", func() bool { return b.reader.Ink(b.m.id).MayShare })
+	b.reader.mustSucceed(b.reader.ShareInk(b.m.id, true))
+	b.selectSharedLayer(t)
+	to := b.secretary.Ink(b.m.id).Target
+	theirs, mine := penStroke(t, 10, 10), penStroke(t, 40, 40)
+	b.secretary.mustSucceed(b.secretary.AddStroke(b.m.id, to, theirs))
+	b.reader.mustSucceed(b.reader.AddStroke(b.m.id, b.reader.Ink(b.m.id).Target, mine))
+	b.reader.waitFor("both", func() bool { return b.reader.Ink(b.m.id).SharedCount() == 2 })
 	theirs.Author = servertest.Secretary
-	if code := b.reader.Rub(b.m.id, to, []writing.Rubbed{{Stroke: theirs}}); code != "not_allowed" {
+	if code := b.reader.EraseStrokes(b.m.id, to, []writing.EraseResult{{Stroke: theirs}}); code != "not_allowed" {
 		t.Errorf("somebody else's stroke: %q", code)
 	}
-	b.desk.until("both", func() bool { return b.desk.Ink(b.m.id).Ours() == 2 })
+	b.secretary.waitFor("both", func() bool { return b.secretary.Ink(b.m.id).SharedCount() == 2 })
 	mine.Author = servertest.Delegate
-	b.desk.ok(b.desk.Rub(b.m.id, to, []writing.Rubbed{{Stroke: mine}})) // the chair's right
-	b.reader.until("gone", func() bool { return b.reader.Ink(b.m.id).Ours() == 1 })
+	b.secretary.mustSucceed(b.secretary.EraseStrokes(b.m.id, to, []writing.EraseResult{{Stroke: mine}})) // allowed for the chair
+	b.reader.waitFor("gone", func() bool { return b.reader.Ink(b.m.id).SharedCount() == 1 })
 }
 
-func TestTheLaserIsSeenAndNotKept(t *testing.T) {
-	b := lay(t)
-	screen := start(t, t.TempDir())
-	screen.enter(b.room, servertest.Screen, false)
-	screen.until("page", func() bool { return screen.Projector().Page == 1 })
-	if b.reader.Ink(b.m.id).CanPoint || !b.desk.Ink(b.m.id).CanPoint {
+func TestLaserIsVisibleButNotStored(t *testing.T) {
+	b := newInkFixture(t)
+	screen := startDevice(t, t.TempDir())
+	screen.signIn(b.room, servertest.Screen, false)
+	screen.waitFor("page", func() bool { return screen.Projector().Page == 1 })
+	if b.reader.Ink(b.m.id).CanPoint || !b.secretary.Ink(b.m.id).CanPoint {
 		t.Fatal("who points is another one")
 	}
-	screen.until("seen on the wall", func() bool {
-		b.desk.PointAt(b.m.id, 120, 130, false)
+	screen.waitFor("seen on the wall", func() bool {
+		b.secretary.MoveLaser(b.m.id, 120, 130, false)
 		l := screen.ProjectorInk().Laser
 		return l != nil && l.X == 120 && l.Y == 130
 	})
-	screen.until("taken away", func() bool {
-		b.desk.PointAt(b.m.id, 0, 0, true)
+	screen.waitFor("taken away", func() bool {
+		b.secretary.MoveLaser(b.m.id, 0, 0, true)
 		return screen.ProjectorInk().Laser == nil
 	})
-	b.share(t)
-	b.desk.ok(b.desk.Write(b.m.id, b.desk.Ink(b.m.id).Target, pen(t, 5, 5)))
-	screen.until("the shared layer is on the wall", func() bool { return screen.ProjectorInk().Ours() == 1 })
+	b.selectSharedLayer(t)
+	b.secretary.mustSucceed(b.secretary.AddStroke(b.m.id, b.secretary.Ink(b.m.id).Target, penStroke(t, 5, 5)))
+	screen.waitFor("the shared layer is on the wall", func() bool { return screen.ProjectorInk().SharedCount() == 1 })
 }
 
 func TestCopyToTheSharedLayerAndBack(t *testing.T) {
-	b := lay(t)
-	d := b.desk
-	d.ok(d.Write(b.m.id, d.Ink(b.m.id).Target, pen(t, 10, 10)))
-	d.ok(d.CopyInk(b.m.id, true))
-	if v := d.Ink(b.m.id); v.Mine() != 1 || v.Ours() != 1 {
-		t.Errorf("%d private, %d shared", v.Mine(), v.Ours())
+	b := newInkFixture(t)
+	d := b.secretary
+	d.mustSucceed(d.AddStroke(b.m.id, d.Ink(b.m.id).Target, penStroke(t, 10, 10)))
+	d.mustSucceed(d.CopyInk(b.m.id, true))
+	if v := d.Ink(b.m.id); v.PrivateCount() != 1 || v.SharedCount() != 1 {
+		t.Errorf("%d private, %d shared", v.PrivateCount(), v.SharedCount())
 	}
-	d.ok(d.CopyInk(b.m.id, false))
-	if v := d.Ink(b.m.id); v.Mine() != 2 || v.Ours() != 1 {
-		t.Errorf("and back: %d private, %d shared", v.Mine(), v.Ours())
+	d.mustSucceed(d.CopyInk(b.m.id, false))
+	if v := d.Ink(b.m.id); v.PrivateCount() != 2 || v.SharedCount() != 1 {
+		t.Errorf("and back: %d private, %d shared", v.PrivateCount(), v.SharedCount())
 	}
 	if code := b.reader.CopyInk(b.m.id, true); code != "not_allowed" {
 		t.Errorf("a delegate copied: %q", code)
@@ -379,9 +388,9 @@ func TestCopyToTheSharedLayerAndBack(t *testing.T) {
 }
 
 func TestBadStrokesAreRefused(t *testing.T) {
-	b := lay(t)
+	b := newInkFixture(t)
 	to := b.reader.Ink(b.m.id).Target
-	good := pen(t, 10, 10)
+	good := penStroke(t, 10, 10)
 	for what, change := range map[string]func(*ink.Stroke, *writing.InkTarget){
 		"no such page":    func(_ *ink.Stroke, t *writing.InkTarget) { t.Page = 99 },
 		"no such version": func(_ *ink.Stroke, t *writing.InkTarget) { t.Version = 7 },
@@ -392,66 +401,65 @@ func TestBadStrokesAreRefused(t *testing.T) {
 	} {
 		s, at := good, to
 		change(&s, &at)
-		if code := b.reader.Write(b.m.id, at, s); code != "invalid" {
+		if code := b.reader.AddStroke(b.m.id, at, s); code != "invalid" {
 			t.Errorf("%s: %q", what, code)
 		}
 	}
-	b.reader.SetHand(writing.Hand{Tool: "?", Colour: 99, Width: -1})
-	if h := b.reader.Hand(); h.Tool != writing.ToolPen || h.Colour != ink.Colours-1 || h.Width != 0 {
+	b.reader.SetPenSettings(writing.PenSettings{Tool: "?", Colour: 99, Width: -1})
+	if h := b.reader.PenSettings(); h.Tool != writing.ToolPen || h.Colour != ink.Colours-1 || h.Width != 0 {
 		t.Errorf("hand: %+v", h)
 	}
 }
 
-func TestUnsentInkOfASharedDeviceWaitsForItsWriter(t *testing.T) {
-	b := lay(t)
+func TestUnsentInkOnSharedDeviceWaitsForItsAuthor(t *testing.T) {
+	b := newInkFixture(t)
 	dir := t.TempDir()
-	d := start(t, dir)
-	d.enter(b.room, servertest.Chair, true)
+	d := startDevice(t, dir)
+	d.signIn(b.room, servertest.Chair, true)
 	d.OpenMeeting(b.m.id)
-	d.until("the page", func() bool { return d.Reader(b.m.id).Page == 1 })
+	d.waitFor("the page", func() bool { return d.Reader(b.m.id).Page == 1 })
 	b.room.Stop()
-	d.until("offline", func() bool { return d.Meeting(b.m.id).Status.Link == session.Offline })
-	d.ok(d.Write(b.m.id, d.Ink(b.m.id).Target, pen(t, 10, 10)))
+	d.waitFor("offline", func() bool { return d.Meeting(b.m.id).Status.Link == session.Offline })
+	d.mustSucceed(d.AddStroke(b.m.id, d.Ink(b.m.id).Target, penStroke(t, 10, 10)))
 	d.Close()
 	b.room.Start()
-	d = start(t, dir)
+	d = startDevice(t, dir)
 	if d.Stage() != device.StageRooms {
 		t.Fatalf("stage %s: the sign-in outlived the program", d.Stage())
 	}
-	d.enter(b.room, servertest.Chair, true)
+	d.signIn(b.room, servertest.Chair, true)
 	d.OpenMeeting(b.m.id)
-	d.until("sent", func() bool { return len(d.MyNotes(b.m.id)) == 1 && d.Ink(b.m.id).Waiting == 0 })
+	d.waitFor("sent", func() bool { return len(d.MyNotes(b.m.id)) == 1 && d.Ink(b.m.id).Pending == 0 })
 }
 
-func TestTakeHome(t *testing.T) {
-	b := lay(t)
-	b.reader.ok(b.reader.Write(b.m.id, b.reader.Ink(b.m.id).Target, pen(t, 10, 10)))
-	b.reader.until("taken", func() bool { return b.reader.Ink(b.m.id).Waiting == 0 })
-	file, code := &paper{}, make(chan string, 1)
-	b.reader.TakeHome(b.m.id, session.WithMine, file, func(c string) { code <- c })
+func TestDownload(t *testing.T) {
+	b := newInkFixture(t)
+	b.reader.mustSucceed(b.reader.AddStroke(b.m.id, b.reader.Ink(b.m.id).Target, penStroke(t, 10, 10)))
+	b.reader.waitFor("taken", func() bool { return b.reader.Ink(b.m.id).Pending == 0 })
+	file, code := &memFile{}, make(chan string, 1)
+	b.reader.Download(b.m.id, session.WithPrivateNotes, file, func(c string) { code <- c })
 	if got := <-code; got != "" || !file.closed || !strings.HasPrefix(file.String(), "%PDF") {
 		t.Errorf("code %q, %d bytes, closed %v", got, file.Len(), file.closed)
 	}
-	original := &paper{}
-	b.reader.TakeHome(b.m.id, session.Original, original, func(c string) { code <- c })
+	original := &memFile{}
+	b.reader.Download(b.m.id, session.Original, original, func(c string) { code <- c })
 	if got := <-code; got != "" || !original.closed || !bytes.HasPrefix(file.Bytes(), original.Bytes()) || original.Len() == file.Len() {
 		t.Errorf("the original: code %q, %d bytes, with notes %d", got, original.Len(), file.Len())
 	}
 	b.room.Stop()
-	b.reader.until("offline", func() bool { return b.reader.Meeting(b.m.id).Status.Link == session.Offline })
-	b.reader.TakeHome(b.m.id, session.WithShared, &paper{}, func(c string) { code <- c })
+	b.reader.waitFor("offline", func() bool { return b.reader.Meeting(b.m.id).Status.Link == session.Offline })
+	b.reader.Download(b.m.id, session.WithSharedNotes, &memFile{}, func(c string) { code <- c })
 	if got := <-code; got != "network" {
 		t.Errorf("without the network: %q", got)
 	}
 }
 
-// paper is a file in memory.
-type paper struct {
+type memFile struct {
 	bytes.Buffer
 	closed bool
 }
 
-func (p *paper) Close() error {
+func (p *memFile) Close() error {
 	p.closed = true
 	return nil
 }

@@ -15,40 +15,40 @@ import (
 	"phonghop/shared/poll"
 )
 
-// The server's disk stands still again and again, and connections tear, while
-// people vote, call and write: all of it is done, each once, and in its order.
-func TestAServerThatStandsStillRefusesNothing(t *testing.T) { // [C6] [C9]
+// The disk stalls and connections drop while users vote, send requests and write. Every command runs exactly once, in
+// order.
+func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 	for seed := range uint64(3) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+			h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 			h.open()
-			h.memb.ok(h.memb.OpenDocument(h.id, h.item, h.doc, 0, 1))
-			rnd := rand.New(rand.NewPCG(seed, 0)) //nolint:gosec // the same trouble of the same seed
+			h.member.mustSucceed(h.member.OpenDocument(h.id, h.item, h.doc, 0, 1))
+			rnd := rand.New(rand.NewPCG(seed, 0)) //nolint:gosec // deterministic faults per seed
 			choice, calls := 0, 12
 			for range calls {
 				switch rnd.IntN(4) {
 				case 0:
-					h.room.Log().FailNext(context.DeadlineExceeded) // what a write is told after the longest wait
+					h.room.Log().FailNext(context.DeadlineExceeded) // the error a write gets after the maximum wait
 				case 1:
 					h.room.Cut()
 				}
 				choice = (choice + 1) % 3
-				h.memb.ok(h.memb.Cast(h.at, poll.Ballot{Marks: []int{choice}}))
-				h.memb.ok(h.memb.Write(h.id, h.memb.Ink(h.id).Target, pen(t, 10, 10)))
-				h.desk.ok(h.desk.RemindVoters(h.at))
+				h.member.mustSucceed(h.member.CastBallot(h.at, poll.Ballot{Marks: []int{choice}}))
+				h.member.mustSucceed(h.member.AddStroke(h.id, h.member.Ink(h.id).Target, penStroke(t, 10, 10)))
+				h.secretary.mustSucceed(h.secretary.RemindVoters(h.at))
 			}
-			for _, d := range []*tester{h.desk, h.memb} {
-				d.until("all is done", func() bool { return d.Meeting(h.id).Status.Pending == 0 })
-				if len(d.codes) > 0 {
-					t.Errorf("told %v", d.codes)
+			for _, d := range []*testDevice{h.secretary, h.member} {
+				d.waitFor("all is done", func() bool { return d.Meeting(h.id).Status.Pending == 0 })
+				if len(d.noticeCodes) > 0 {
+					t.Errorf("told %v", d.noticeCodes)
 				}
 			}
-			v, _ := h.desk.Seen().Meetings[h.id].Contents[h.item].FindVote(h.at.Vote)
-			if v.Reminded != calls || h.memb.Ink(h.id).Mine() != calls {
-				t.Errorf("%d calls and %d strokes of %d", v.Reminded, h.memb.Ink(h.id).Mine(), calls)
+			v, _ := h.secretary.SessionView().Meetings[h.id].Contents[h.item].FindVote(h.at.Vote)
+			if v.Reminded != calls || h.member.Ink(h.id).PrivateCount() != calls {
+				t.Errorf("%d calls and %d strokes of %d", v.Reminded, h.member.Ink(h.id).PrivateCount(), calls)
 			}
 			h.announce()
-			if r := h.seen(h.memb); r.Cast != 1 || r.Outcomes[choice].Count != 1 {
+			if r := h.waitForResult(h.member); r.Cast != 1 || r.Outcomes[choice].Count != 1 {
 				t.Errorf("not the last choice, %d, counts: %+v", choice, r)
 			}
 		})
@@ -56,18 +56,18 @@ func TestAServerThatStandsStillRefusesNothing(t *testing.T) { // [C6] [C9]
 }
 
 // The chair closes a secret vote while a ballot waits for its random delay.
-func TestTheCloseWaitsForBallotsOnTheirWay(t *testing.T) { // [Q9]
-	h := vote(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
-	h.memb.Close()
-	h.memb = voter(t, h.dir, time.Second)
-	h.memb.until("inside", func() bool { return h.memb.Stage() == device.StageInside })
-	h.memb.OpenMeeting(h.id)
+func TestCloseWaitsForInFlightBallots(t *testing.T) { // [Q9]
+	h := newVoteFixture(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
+	h.member.Close()
+	h.member = startVoter(t, h.dir, time.Second)
+	h.member.waitFor("inside", func() bool { return h.member.Stage() == device.StageSignedIn })
+	h.member.OpenMeeting(h.id)
 	h.open()
-	h.memb.ok(h.memb.Cast(h.at, poll.Ballot{Marks: []int{1}}))
-	h.desk.until("he takes part", func() bool { return h.row().Taken == 1 })
+	h.member.mustSucceed(h.member.CastBallot(h.at, poll.Ballot{Marks: []int{1}}))
+	h.secretary.waitFor("he takes part", func() bool { return h.row().Turnout == 1 })
 	h.announce()
-	if r := h.seen(h.memb); r.Cast != 1 || r.Outcomes[1].Count != 1 {
+	if r := h.waitForResult(h.member); r.Cast != 1 || r.Outcomes[1].Count != 1 {
 		t.Errorf("result %+v", r)
 	}
-	h.memb.until("found in the list", func() bool { b, _ := h.memb.Ballot(h.at); return b.Check == voting.ListFound })
+	h.member.waitFor("found in the list", func() bool { b, _ := h.member.Ballot(h.at); return b.Check == voting.ListFound })
 }

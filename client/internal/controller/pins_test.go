@@ -12,42 +12,42 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// People get PINs with which they can sign in, on a paper; a weak one is replaced by another, and a stranger is told of.
-func TestPINsForMany(t *testing.T) {
+// The new PINs work and are printed. A weak PIN is replaced, and an unknown person is reported.
+func TestSetPINsInBulk(t *testing.T) {
 	r := servertest.New(t)
-	desk := start(t, t.TempDir())
-	desk.enter(r, servertest.Secretary, false)
+	secretary := startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
 	pins := []string{"123456", "731904", "629305", "840217"}
 	next := func() string {
 		p := pins[0]
 		pins = pins[1:]
 		return p
 	}
-	told := make(chan preparing.PINs, 10)
-	desk.SetPINs([]meeting.PersonID{servertest.Chair, "nobody", servertest.Delegate}, next, func(p preparing.PINs) { told <- p })
-	var last preparing.PINs
-	for !last.Ended {
+	told := make(chan preparing.PINBatch, 10)
+	secretary.SetPINs([]meeting.PersonID{servertest.Chair, "nobody", servertest.Delegate}, next, func(p preparing.PINBatch) { told <- p })
+	var last preparing.PINBatch
+	for !last.Finished {
 		last = <-told
 	}
-	if last.Done != 2 || len(last.Failed) != 1 || last.Failed[0] != "nobody" || last.Code != "not_found" || !bytes.HasPrefix(last.Paper, []byte("%PDF")) {
-		t.Fatalf("at the end: done %d, failed %v, %q, %d bytes", last.Done, last.Failed, last.Code, len(last.Paper))
+	if last.Done != 2 || len(last.Failed) != 1 || last.Failed[0] != "nobody" || last.Code != "not_found" || !bytes.HasPrefix(last.HandoutPDF, []byte("%PDF")) {
+		t.Fatalf("at the end: done %d, failed %v, %q, %d bytes", last.Done, last.Failed, last.Code, len(last.HandoutPDF))
 	}
-	last.Paper = nil
-	desk.PrintPINs(last, func(p preparing.PINs) { told <- p })
-	if again := <-told; len(again.Paper) == 0 {
+	last.HandoutPDF = nil
+	secretary.PrintPINs(last, func(p preparing.PINBatch) { told <- p })
+	if again := <-told; len(again.HandoutPDF) == 0 {
 		t.Errorf("printed again: %q", again.Code)
 	}
-	d := start(t, t.TempDir())
-	d.ok(d.EnterAddress(r.URL))
-	d.until("sign-in", func() bool { return d.Stage() == device.StageSignIn })
-	d.ConfirmCode()
+	d := startDevice(t, t.TempDir())
+	d.mustSucceed(d.EnterAddress(r.URL))
+	d.waitFor("sign-in", func() bool { return d.Stage() == device.StageSignIn })
+	d.ConfirmKeyCode()
 	d.SignInAs(servertest.Delegate, "840217", false)
-	d.until("inside with the new PIN", func() bool { return d.Stage() == device.StageInside })
-	d.SetPINs([]meeting.PersonID{servertest.Chair}, func() string { return "519402" }, func(p preparing.PINs) { told <- p })
-	for last = <-told; !last.Ended; {
+	d.waitFor("inside with the new PIN", func() bool { return d.Stage() == device.StageSignedIn })
+	d.SetPINs([]meeting.PersonID{servertest.Chair}, func() string { return "519402" }, func(p preparing.PINBatch) { told <- p })
+	for last = <-told; !last.Finished; {
 		last = <-told
 	}
-	if last.Done != 0 || last.Code != "not_allowed" || last.Paper != nil {
+	if last.Done != 0 || last.Code != "not_allowed" || last.HandoutPDF != nil {
 		t.Errorf("a delegate gives PINs: %+v", last)
 	}
 }

@@ -11,56 +11,55 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// A presented document is replaced: all stay on the old version until the
-// presenter goes on to the new one, and then see the part he looks at there.
-func TestThePresenterGoesOnToTheNewVersion(t *testing.T) {
+// Followers stay on the old version until the presenter switches, and then get the presenter's viewport.
+func TestPresenterSwitchesToNewVersion(t *testing.T) {
 	r := servertest.New(t)
-	desk, reader := start(t, t.TempDir()), start(t, t.TempDir())
-	desk.enter(r, servertest.Secretary, false)
-	m := prepare(desk, 6)
-	reader.enter(r, servertest.Delegate, false)
+	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(secretary, 6)
+	reader.signIn(r, servertest.Delegate, false)
 	reader.OpenMeeting(m.id)
-	desk.ok(desk.TakePresenter(m.id))
-	desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 5}}))
-	desk.ReplaceFile(m.id, m.item, m.doc, pdf("Báo cáo mới", 4))
-	reader.until("the old one, which is replaced", func() bool {
+	secretary.mustSucceed(secretary.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 5}}))
+	secretary.ReplaceFile(m.id, m.item, m.doc, pdf("Báo cáo mới", 4))
+	reader.waitFor("the old one, which is replaced", func() bool {
 		v := reader.Reader(m.id)
-		return v.Page == 5 && v.Replaced && v.Presenting.Old
+		return v.Page == 5 && v.HasNewerVersion && v.Presenting.Outdated
 	})
 	if code := reader.PresentNewest(m.id); code == "" {
 		t.Error("who does not present puts a page up for all")
 	}
-	desk.until("replaced", func() bool { return desk.Reader(m.id).Replaced })
-	desk.ok(desk.OpenDocument(m.id, m.item, m.doc, 0, 2))
-	if v := desk.Reader(m.id); v.CanTurnForAll || !v.Presenting.Old || v.Presenting.Spot.Place.Page != 5 {
+	secretary.waitFor("replaced", func() bool { return secretary.Reader(m.id).HasNewerVersion })
+	secretary.mustSucceed(secretary.OpenDocument(m.id, m.item, m.doc, 0, 2))
+	if v := secretary.Reader(m.id); v.CanTurnForAll || !v.Presenting.Outdated || v.Presenting.Position.Place.Page != 5 {
 		t.Errorf("the presenter reads the new one by himself: %+v", v.Presenting)
 	}
-	desk.BackToPresenter(m.id)
-	desk.ok(desk.PresentNewest(m.id))
-	reader.until("the part of the new one", func() bool {
-		desk.ShowPart(m.id, 0.25, 0.5) // as while he scrolls: one that overtakes the page is passed over
+	secretary.BackToPresenter(m.id)
+	secretary.mustSucceed(secretary.PresentNewest(m.id))
+	reader.waitFor("the part of the new one", func() bool {
+		secretary.ShareViewport(m.id, 0.25, 0.5) // resend as if scrolling; a viewport that arrives before the page turn is dropped
 		v := reader.Reader(m.id)
-		return v.Spot.Place.Version == 2 && !v.Replaced && v.Part != nil && v.Part.Top == 0.25
+		return v.Position.Place.Version == 2 && !v.HasNewerVersion && v.Viewport != nil && v.Viewport.Top == 0.25
 	})
 }
 
-func TestAPageThatReachedNobodyIsNotSaidToBeSeen(t *testing.T) {
+func TestUnsentPageTurnIsFlagged(t *testing.T) {
 	r := servertest.New(t)
-	desk := start(t, t.TempDir())
-	desk.enter(r, servertest.Secretary, false)
-	m := prepare(desk, 3)
-	desk.ok(desk.TakePresenter(m.id))
-	desk.ok(desk.PresentPlace(m.id, agenda.Spot{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 1}}))
-	desk.until("presented", func() bool { v := desk.Reader(m.id); return v.Status.Pending == 0 && v.Page == 1 })
+	secretary := startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(secretary, 3)
+	secretary.mustSucceed(secretary.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 1}}))
+	secretary.waitFor("presented", func() bool { v := secretary.Reader(m.id); return v.Status.Pending == 0 && v.Page == 1 })
 	r.Stop()
-	desk.until("offline", func() bool { return desk.Reader(m.id).Status.Link == session.Offline })
-	if desk.Reader(m.id).Presenting.Unsent {
+	secretary.waitFor("offline", func() bool { return secretary.Reader(m.id).Status.Link == session.Offline })
+	if secretary.Reader(m.id).Presenting.Unsent {
 		t.Error("what was sent before is still what they see")
 	}
-	desk.ok(desk.TurnPage(m.id, 1))
-	if v := desk.Reader(m.id); v.Page != 2 || !v.Presenting.Unsent {
+	secretary.mustSucceed(secretary.TurnPage(m.id, 1))
+	if v := secretary.Reader(m.id); v.Page != 2 || !v.Presenting.Unsent {
 		t.Errorf("turned without the server: page %d, %+v", v.Page, v.Presenting)
 	}
 	r.Start()
-	desk.until("sent", func() bool { return !desk.Reader(m.id).Presenting.Unsent })
+	secretary.waitFor("sent", func() bool { return !secretary.Reader(m.id).Presenting.Unsent })
 }

@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-func TestWhatIsNoAddressIsRefusedAtOnce(t *testing.T) {
-	d := start(t, t.TempDir())
+func TestInvalidAddressIsRejectedImmediately(t *testing.T) {
+	d := startDevice(t, t.TempDir())
 	for _, text := range []string{"abc xyz", "phòng họp A", "", "http://?"} {
 		if code := d.EnterAddress(text); code != "address" {
 			t.Errorf("%q: %q", text, code)

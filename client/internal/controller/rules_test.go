@@ -11,31 +11,31 @@ import (
 	"phonghop/shared/roster"
 )
 
-func TestRulesTravelToTheVote(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+func TestCustomRuleAppliesToVote(t *testing.T) {
+	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	rule := roster.Rule{Name: "Quy chế làm việc", Source: "Quyết định số 12/QĐ-UBND", Date: "2026-09-05", Base: roster.OfMembers,
 		Need: roster.Share{Num: 2, Den: 3}, Tie: roster.TieLost, StandIns: true}
 	answered := make(chan string, 1)
-	h.desk.SetRule(rule, func(code string) { answered <- code })
-	h.desk.ok(<-answered)
-	h.memb.until("everybody knows the rule", func() bool { return len(h.memb.Rules().Own) == 1 })
-	h.desk.until("the desk, too", func() bool { return len(h.desk.Rules().Own) == 1 })
-	own := h.desk.Rules().Own[0].Rule
-	if !h.desk.Rules().CanEdit || h.memb.Rules().CanEdit || own.Version != 1 {
-		t.Errorf("%+v", h.desk.Rules())
+	h.secretary.SetRule(rule, func(code string) { answered <- code })
+	h.secretary.mustSucceed(<-answered)
+	h.member.waitFor("everybody knows the rule", func() bool { return len(h.member.Rules().Custom) == 1 })
+	h.secretary.waitFor("the desk, too", func() bool { return len(h.secretary.Rules().Custom) == 1 })
+	own := h.secretary.Rules().Custom[0].Rule
+	if !h.secretary.Rules().CanEdit || h.member.Rules().CanEdit || own.Version != 1 {
+		t.Errorf("%+v", h.secretary.Rules())
 	}
-	f, _ := h.desk.VoteForm(h.at)
+	f, _ := h.secretary.VoteForm(h.at)
 	f.Rule = own.ID
-	h.desk.ok(h.desk.PrepareVote(h.id, h.at.Item, h.at.Vote, f))
-	h.desk.RemoveRule(own.ID, func(code string) { answered <- code })
-	h.desk.ok(<-answered)
-	h.desk.until("the rule is gone", func() bool { return len(h.desk.Rules().Own) == 0 })
-	h.desk.until("the vote keeps it", func() bool { f, _ := h.desk.VoteForm(h.at); return f.Rule == own.ID && f.Frozen.Version == 1 })
-	f, _ = h.desk.VoteForm(h.at)
+	h.secretary.mustSucceed(h.secretary.PrepareVote(h.id, h.at.Item, h.at.Vote, f))
+	h.secretary.RemoveRule(own.ID, func(code string) { answered <- code })
+	h.secretary.mustSucceed(<-answered)
+	h.secretary.waitFor("the rule is gone", func() bool { return len(h.secretary.Rules().Custom) == 0 })
+	h.secretary.waitFor("the vote keeps it", func() bool { f, _ := h.secretary.VoteForm(h.at); return f.Rule == own.ID && f.Frozen.Version == 1 })
+	f, _ = h.secretary.VoteForm(h.at)
 	f.Question = "Thông qua nội dung?"
-	h.desk.ok(h.desk.PrepareVote(h.id, h.at.Item, h.at.Vote, f))
-	h.memb.until("also when it is changed", func() bool {
-		v, _ := h.memb.Seen().Meetings[h.id].Contents[h.at.Item].FindVote(h.at.Vote)
+	h.secretary.mustSucceed(h.secretary.PrepareVote(h.id, h.at.Item, h.at.Vote, f))
+	h.member.waitFor("also when it is changed", func() bool {
+		v, _ := h.member.SessionView().Meetings[h.id].Contents[h.at.Item].FindVote(h.at.Vote)
 		return v.Plan.Question == f.Question && v.Plan.Poll.Rule.Confirmed && v.Plan.Poll.Rule.Set == string(own.ID)
 	})
 }

@@ -16,123 +16,126 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// found searches and gives what was found when the search is over.
-func (d *tester) found(id string, in reading.Scope, typed string) reading.SearchView {
+// searchAndWait runs a search and returns the final results.
+func (d *testDevice) searchAndWait(id string, in reading.SearchScope, typed string) reading.SearchView {
 	d.t.Helper()
-	d.ok(d.Search(id, in, typed))
-	d.until("the search for "+typed, func() bool { return !d.Found(id).Busy })
-	return d.Found(id)
+	d.mustSucceed(d.Search(id, in, typed))
+	d.waitFor("the search for "+typed, func() bool { return !d.SearchResults(id).Busy })
+	return d.SearchResults(id)
 }
 
-// texts counts the pages of a document whose texts are on the device.
-func (d *tester) texts(m prepared, row agenda.DocumentRow) (n int) {
+// cachedTextPages counts a document's pages whose text is cached.
+func (d *testDevice) cachedTextPages(m testMeeting, row agenda.DocumentRow) (n int) {
 	for page := 1; page <= row.Pages; page++ {
-		if _, ok := d.Stay().Session.KeptText(session.Ref{Meeting: m.id, Item: m.item, Hash: row.Hash}, page); ok {
+		if _, ok := d.CurrentLogin().Session.CachedText(session.DocumentRef{Meeting: m.id, Item: m.item, Hash: row.Hash}, page); ok {
 			n++
 		}
 	}
 	return n
 }
 
-func attach(d *tester, m prepared, title string, pages int) {
+func attach(d *testDevice, m testMeeting, title string, pages int) {
 	d.t.Helper()
 	before := len(d.Meeting(m.id).Items[0].Documents)
 	d.AttachFile(m.id, m.item, pdf(title, pages))
-	d.until(title, func() bool {
+	d.waitFor(title, func() bool {
 		return len(d.Meeting(m.id).Items[0].Documents) == before+1 && d.Meeting(m.id).Status.Pending == 0
 	})
 }
 
-// The server and the device find the same.
+// Online and offline search must give the same results.
 func TestSearchWithAndWithoutTheServer(t *testing.T) {
 	r := servertest.New(t)
-	desk := start(t, t.TempDir())
-	desk.enter(r, servertest.Secretary, false)
-	m := prepare(desk, 12)
-	attach(desk, m, servertest.Scan, 3)
-	attach(desk, m, "Đầu tư công", 70)
+	secretary := startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(secretary, 12)
+	attach(secretary, m, servertest.Scan, 3)
+	attach(secretary, m, "Đầu tư công", 70)
 	dir := t.TempDir()
-	d := start(t, dir)
-	d.enter(r, servertest.Delegate, false)
+	d := startDevice(t, dir)
+	d.signIn(r, servertest.Delegate, false)
 	d.OpenMeeting(m.id)
 	rows := func() []agenda.DocumentRow { return d.Meeting(m.id).Items[0].Documents }
-	d.until("the documents", func() bool { v := d.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 3 })
+	d.waitFor("the documents", func() bool { v := d.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 3 })
 	for _, row := range rows() {
-		d.until("the texts of "+row.Title, func() bool { return d.texts(m, row) == row.Pages })
+		d.waitFor("the texts of "+row.Title, func() bool { return d.cachedTextPages(m, row) == row.Pages })
 	}
 	type asked struct {
-		in    reading.Scope
+		in    reading.SearchScope
 		typed string
 		total int
 	}
-	all := []asked{{reading.Scope{}, "ĐẦU TƯ", 70}, {reading.Scope{}, "dau tu cong", 70}, {reading.Scope{}, "đau", 0}, {reading.Scope{}, "báo cáo 7", 1},
-		{reading.Scope{Hash: rows()[0].Hash}, "bao cao", 12}, {reading.Scope{Item: m.item}, "1", 2}, {reading.Scope{Hash: rows()[1].Hash}, "bao cao", 0}}
+	all := []asked{{reading.SearchScope{}, "ĐẦU TƯ", 70}, {reading.SearchScope{}, "dau tu cong", 70}, {reading.SearchScope{}, "đau", 0}, {reading.SearchScope{}, "báo cáo 7", 1},
+		{reading.SearchScope{Hash: rows()[0].Hash}, "bao cao", 12}, {reading.SearchScope{Item: m.item}, "1", 2}, {reading.SearchScope{Hash: rows()[1].Hash}, "bao cao", 0}}
 	online := map[asked]reading.SearchView{}
 	for _, a := range all {
-		v := d.found(m.id, a.in, a.typed)
-		if v.Total != a.total || len(v.Hits()) != a.total || v.Kept || v.Code != "" || v.More {
+		v := d.searchAndWait(m.id, a.in, a.typed)
+		if v.Total != a.total || len(v.Hits()) != a.total || v.Offline || v.Code != "" || v.More {
 			t.Errorf("%+v: %d hits, %+v", a, v.Total, v)
 		}
 		online[a] = v
 	}
 	v := online[all[0]]
-	if len(v.Groups) != 1 || v.Groups[0].Title != "Đầu tư công" || v.Groups[0].Number != "1" || !v.Exact || v.Groups[0].Hits[69].Spot.Place.Page != 70 {
+	if len(v.Groups) != 1 || v.Groups[0].Title != "Đầu tư công" || v.Groups[0].Number != "1" || !v.Exact || v.Groups[0].Hits[69].Position.Place.Page != 70 {
 		t.Errorf("groups: %+v", v.Groups)
 	}
-	if len(v.Scans) != 1 || !v.Scans[0].Whole || v.Scans[0].Title != servertest.Scan {
-		t.Errorf("scans: %+v", v.Scans)
+	if len(v.Unsearchable) != 1 || !v.Unsearchable[0].Whole || v.Unsearchable[0].Title != servertest.Scan {
+		t.Errorf("scans: %+v", v.Unsearchable)
 	}
 	d.Close()
 	r.Stop()
-	d = start(t, dir)
+	d = startDevice(t, dir)
 	d.OpenMeeting(m.id)
-	d.until("offline", func() bool { return d.Meeting(m.id).Status.Link == session.Offline })
+	d.waitFor("offline", func() bool { return d.Meeting(m.id).Status.Link == session.Offline })
 	for _, a := range all {
-		v, want := d.found(m.id, a.in, a.typed), online[a]
-		if !v.Kept || v.Missing != 0 || !reflect.DeepEqual(v.Groups, want.Groups) || !reflect.DeepEqual(v.Scans, want.Scans) {
+		v, want := d.searchAndWait(m.id, a.in, a.typed), online[a]
+		if !v.Offline || v.UncachedPages != 0 || !reflect.DeepEqual(v.Groups, want.Groups) || !reflect.DeepEqual(v.Unsearchable, want.Unsearchable) {
 			t.Errorf("%+v without the server: %+v, with it %+v", a, v, want)
 		}
 	}
 }
 
-func TestSearchIsForThePersonOnly(t *testing.T) {
+func TestSearchRespectsAccess(t *testing.T) {
 	r := servertest.New(t)
-	desk, d := start(t, t.TempDir()), start(t, t.TempDir())
-	desk.enter(r, servertest.Secretary, false)
-	m := prepare(desk, 3)
-	d.enter(r, servertest.Delegate, false)
+	secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(secretary, 3)
+	d.signIn(r, servertest.Delegate, false)
 	d.OpenMeeting(m.id)
-	d.until("the document", func() bool { v := d.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 })
-	// The server reads texts in the background, page after page.
-	d.until("all hits", func() bool { return d.found(m.id, reading.Scope{}, "báo cáo").Total == 3 })
-	desk.ok(desk.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair}, false))
-	d.until("hits that are not for him any more go", func() bool { return d.Found(m.id).Total == 0 })
-	if v := d.found(m.id, reading.Scope{Item: m.item}, "báo cáo"); v.Code != protocol.CodeNotFound {
+	d.waitFor("the document", func() bool { v := d.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 })
+	// The server extracts text in the background, page by page.
+	d.waitFor("all hits", func() bool { return d.searchAndWait(m.id, reading.SearchScope{}, "báo cáo").Total == 3 })
+	secretary.mustSucceed(secretary.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair}, false))
+	d.waitFor("hits that are not for him any more go", func() bool { return d.SearchResults(m.id).Total == 0 })
+	if v := d.searchAndWait(m.id, reading.SearchScope{Item: m.item}, "báo cáo"); v.Code != protocol.CodeNotFound {
 		t.Errorf("in an item that is not for him: %+v", v)
 	}
 	for _, bad := range []string{"…", "\xff", strings.Repeat("a", 201)} {
-		if code := d.Search(m.id, reading.Scope{}, bad); code != protocol.CodeInvalid || d.Found(m.id).Typed != "" {
-			t.Errorf("%.10q: %q, %+v", bad, code, d.Found(m.id))
+		if code := d.Search(m.id, reading.SearchScope{}, bad); code != protocol.CodeInvalid || d.SearchResults(m.id).Phrase != "" {
+			t.Errorf("%.10q: %q, %+v", bad, code, d.SearchResults(m.id))
 		}
 	}
-	if code := d.Search(m.id, reading.Scope{}, "  "); code != "" || d.Found(m.id).Busy {
+	if code := d.Search(m.id, reading.SearchScope{}, "  "); code != "" || d.SearchResults(m.id).Busy {
 		t.Errorf("nothing: %q", code)
 	}
 }
 
 func TestSearchIsBounded(t *testing.T) {
 	r := servertest.New(t)
-	desk := start(t, t.TempDir())
-	desk.enter(r, servertest.Secretary, false)
-	m := prepare(desk, reading.MaxFound+30)
-	// The server reads texts in the background, page after page.
-	desk.until("all hits", func() bool {
-		v := desk.found(m.id, reading.Scope{}, "bao cao")
-		return v.Total == reading.MaxFound && v.More
+	secretary := startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(secretary, reading.MaxSearchHits+30)
+	// The server extracts text in the background, page by page.
+	secretary.waitFor("all hits", func() bool {
+		v := secretary.searchAndWait(m.id, reading.SearchScope{}, "bao cao")
+		return v.Total == reading.MaxSearchHits && v.More
 	})
-	// A search that is replaced at once tells nothing of the one before.
+	// A replaced search must not leak results into the next one.
 	for i := range 20 {
-		desk.ok(desk.Search(m.id, reading.Scope{}, fmt.Sprintf("bao cao %d", i+1)))
+		secretary.mustSucceed(secretary.Search(m.id, reading.SearchScope{}, fmt.Sprintf("bao cao %d", i+1)))
 	}
-	desk.until("the last search", func() bool { v := desk.Found(m.id); return !v.Busy && v.Typed == "bao cao 20" && v.Total == 1 })
+	secretary.waitFor("the last search", func() bool {
+		v := secretary.SearchResults(m.id)
+		return !v.Busy && v.Phrase == "bao cao 20" && v.Total == 1
+	})
 }

@@ -15,27 +15,26 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// opened is a device that has opened the first page of a document.
-func opened(t *testing.T, title string) (r *servertest.Room, d *tester, doc *reading.Document) {
+// openDocumentFixture returns a device that has opened the first page of a document.
+func openDocumentFixture(t *testing.T, title string) (r *servertest.Room, d *testDevice, doc *reading.Document) {
 	t.Helper()
 	r = servertest.New(t)
-	desk := start(t, t.TempDir())
-	desk.enter(r, servertest.Secretary, false)
-	m := prepareFile(desk, pdf(title, 2))
-	d = start(t, t.TempDir())
-	d.enter(r, servertest.Delegate, false)
+	secretary := startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeetingWith(secretary, pdf(title, 2))
+	d = startDevice(t, t.TempDir())
+	d.signIn(r, servertest.Delegate, false)
 	d.OpenMeeting(m.id)
-	d.until("all on the device", func() bool { s := d.Meeting(m.id).Status; return s.Documents == 1 && s.Ready == 1 })
-	d.ok(d.OpenDocument(m.id, m.item, m.doc, 0, 1))
-	d.until("the document", func() bool { doc, _ = d.Document(m.id, m.item, m.hash); return doc != nil })
+	d.waitFor("all on the device", func() bool { s := d.Meeting(m.id).Status; return s.Documents == 1 && s.Ready == 1 })
+	d.mustSucceed(d.OpenDocument(m.id, m.item, m.doc, 0, 1))
+	d.waitFor("the document", func() bool { doc, _ = d.Document(m.id, m.item, m.hash); return doc != nil })
 	return r, d, doc
 }
 
-// A server that refuses fine tiles, because it is older or the page has nothing to show in them, is asked for coarser ones from
-// then on.
-func TestTilesThatAreRefused(t *testing.T) {
-	_, _, doc := opened(t, servertest.Plain)
-	if got := doc.Finest(1); got != protocol.TileWidthFinest {
+// A server may reject fine tiles because it is older or the page has no such detail.
+func TestRejectedTilesLowerMaxWidth(t *testing.T) {
+	_, _, doc := openDocumentFixture(t, servertest.Plain)
+	if got := doc.MaxTileWidth(1); got != protocol.TileWidthFinest {
 		t.Fatalf("an A4 page has tiles up to %d", got)
 	}
 	for _, c := range []struct{ width, then int }{{25600, 12800}, {12800, 6400}, {6400, 6400}, {3200, 6400}} {
@@ -43,36 +42,36 @@ func TestTilesThatAreRefused(t *testing.T) {
 		if refused := c.width > 6400; refused != (err != nil) || refused != (img == nil) {
 			t.Errorf("%d: %v", c.width, err)
 		}
-		if got := doc.Finest(1); got != c.then {
+		if got := doc.MaxTileWidth(1); got != c.then {
 			t.Errorf("after %d there are tiles up to %d, want %d", c.width, got, c.then)
 		}
 	}
-	if got := doc.Finest(2); got != protocol.TileWidthFinest {
+	if got := doc.MaxTileWidth(2); got != protocol.TileWidthFinest {
 		t.Errorf("another page: %d", got)
 	}
 }
 
-// Without the server a tile is made of the best that the device has of the page, and that is told.
+// Offline, a tile is built from the best cached image and returned with an error.
 func TestTilesWithoutTheServer(t *testing.T) {
-	r, d, doc := opened(t, servertest.Dense)
+	r, d, doc := openDocumentFixture(t, servertest.Dense)
 	fine, err := doc.Tile(context.Background(), 1, 12800, 3, 3)
 	if err != nil {
 		t.Fatal(err)
 	}
 	r.Stop()
-	d.until("offline", func() bool { return d.Meetings().Status.Link == session.Offline })
+	d.waitFor("offline", func() bool { return d.Meetings().Status.Link == session.Offline })
 	again, err := doc.Tile(context.Background(), 1, 12800, 3, 3)
 	if err != nil || again.Bounds() != fine.Bounds() {
 		t.Errorf("what was read before: %v", err)
 	}
 	finer, err := doc.Tile(context.Background(), 1, 25600, 7, 6) // a quarter of it
-	if device.Code(err) != session.CodeNetwork || finer == nil || finer.Bounds() != image.Rect(0, 0, 512, 512) {
+	if device.ErrorCode(err) != session.CodeNetwork || finer == nil || finer.Bounds() != image.Rect(0, 0, 512, 512) {
 		t.Fatalf("what stands in: %v", err)
 	}
-	if near(finer.RGBAAt(10, 10), fine.RGBAAt(256+5, 5)) > 130 || doc.Finest(1) != protocol.TileWidthFinest {
-		t.Errorf("%v of %v; tiles up to %d", finer.RGBAAt(10, 10), fine.RGBAAt(256+5, 5), doc.Finest(1))
+	if near(finer.RGBAAt(10, 10), fine.RGBAAt(256+5, 5)) > 130 || doc.MaxTileWidth(1) != protocol.TileWidthFinest {
+		t.Errorf("%v of %v; tiles up to %d", finer.RGBAAt(10, 10), fine.RGBAAt(256+5, 5), doc.MaxTileWidth(1))
 	}
-	if img, err := doc.Tile(context.Background(), 1, 25600, 40, 60); device.Code(err) != session.CodeNetwork || img == nil {
+	if img, err := doc.Tile(context.Background(), 1, 25600, 40, 60); device.ErrorCode(err) != session.CodeNetwork || img == nil {
 		t.Errorf("of the picture of the whole page: %v", err)
 	}
 }

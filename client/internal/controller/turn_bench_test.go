@@ -15,74 +15,71 @@ import (
 	"phonghop/server/servertest"
 )
 
-// tapped turns to a page and returns when its picture is decoded.
-func (d *tester) tapped(m prepared, page int) time.Duration {
+// timePageTurn turns to a page and returns the time until its image is decoded.
+func (d *testDevice) timePageTurn(m testMeeting, page int) time.Duration {
 	d.t.Helper()
 	from := time.Now()
-	d.ok(d.ShowPage(m.id, page))
+	d.mustSucceed(d.ShowPage(m.id, page))
 	v := d.Reader(m.id)
 	doc, code := d.Document(m.id, m.item, v.Hash)
 	if doc == nil || v.Page != page {
 		d.t.Fatalf("page %d of %v: %q", v.Page, doc, code)
 	}
-	if img, err := doc.Picture(context.Background(), page, 1600); err != nil || img.Bounds().Dx() != 1600 {
+	if img, err := doc.PageImage(context.Background(), page, 1600); err != nil || img.Bounds().Dx() != 1600 {
 		d.t.Fatal(err)
 	}
 	return time.Since(from)
 }
 
-func (m prepared) ref() session.Ref {
-	return session.Ref{Meeting: m.id, Item: m.item, Hash: m.hash}
+func (m testMeeting) ref() session.DocumentRef {
+	return session.DocumentRef{Meeting: m.id, Item: m.item, Hash: m.hash}
 }
 
-// opens opens the document on a device that came in at an address.
-func opens(b *testing.B, at string, m prepared) *tester {
-	d := start(b, b.TempDir())
-	d.enter(&servertest.Room{URL: at}, servertest.Delegate, false)
+// openOnNewDevice starts a device, connects it to an address and opens the document.
+func openOnNewDevice(b *testing.B, at string, m testMeeting) *testDevice {
+	d := startDevice(b, b.TempDir())
+	d.signIn(&servertest.Room{URL: at}, servertest.Delegate, false)
 	d.OpenMeeting(m.id)
-	d.until("the meeting", func() bool { return d.Meeting(m.id).Current == m.item })
-	d.until("opened", func() bool { return d.OpenDocument(m.id, m.item, m.doc, 0, 1) == "" })
-	d.until("the document", func() bool { doc, _ := d.Document(m.id, m.item, m.hash); return doc != nil })
+	d.waitFor("the meeting", func() bool { return d.Meeting(m.id).Current == m.item })
+	d.waitFor("opened", func() bool { return d.OpenDocument(m.id, m.item, m.doc, 0, 1) == "" })
+	d.waitFor("the document", func() bool { doc, _ := d.Document(m.id, m.item, m.hash); return doc != nil })
 	return d
 }
 
-// BenchmarkTapToPage is what a reader waits for from the tap to the picture
-// that is painted, 1600 pixels wide. Kept: the page is on the device; the limit
-// is decoding the same picture. Link: it is not, and comes over a link of
-// 10 Mbit/s, 20 ms each way and 5 % loss (see link) while the device fetches
-// ahead as it always does; the limit is the bare transfer of as many bytes over
-// such a link.
+// BenchmarkTapToPage measures the time from a tap to a decoded 1600-pixel page image. In the cached case the baseline
+// is decoding alone. In the link case the page is fetched over slowLink while prefetching runs, and the baseline is a
+// raw transfer of the same size.
 func BenchmarkTapToPage(b *testing.B) {
 	const pages = 60
 	r := servertest.New(b)
-	desk := start(b, b.TempDir())
-	desk.enter(r, servertest.Secretary, false)
-	m := prepareFile(desk, pdf(servertest.Dense+"Báo cáo", pages))
-	// The server draws each page once: what is measured is drawn before.
-	desk.until("opened", func() bool { return desk.OpenDocument(m.id, m.item, m.doc, 0, 1) == "" })
-	desk.until("the document", func() bool { doc, _ := desk.Document(m.id, m.item, m.hash); return doc != nil })
-	doc, _ := desk.Document(m.id, m.item, m.hash)
+	secretary := startDevice(b, b.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeetingWith(secretary, pdf(servertest.Dense+"Báo cáo", pages))
+	// Warm the server's render cache first.
+	secretary.waitFor("opened", func() bool { return secretary.OpenDocument(m.id, m.item, m.doc, 0, 1) == "" })
+	secretary.waitFor("the document", func() bool { doc, _ := secretary.Document(m.id, m.item, m.hash); return doc != nil })
+	doc, _ := secretary.Document(m.id, m.item, m.hash)
 	for page := 1; page <= pages; page++ {
-		if _, err := doc.Picture(context.Background(), page, 1600); err != nil {
+		if _, err := doc.PageImage(context.Background(), page, 1600); err != nil {
 			b.Fatal(err)
 		}
 	}
 	kept := func(page int) []byte {
-		data, ok := desk.Stay().Session.KeptPicture(m.ref(), page, 1600)
+		data, ok := secretary.CurrentLogin().Session.CachedPageImage(m.ref(), page, 1600)
 		if !ok {
 			b.Fatalf("page %d is not on the device", page)
 		}
 		return data
 	}
 	b.Run("kept", func(b *testing.B) {
-		d := opens(b, r.URL, m)
+		d := openOnNewDevice(b, r.URL, m)
 		for page := 1; page <= pages; page++ {
-			d.tapped(m, page)
+			d.timePageTurn(m, page)
 		}
-		var taps, limits waits
+		var taps, limits latencies
 		for page := 1; b.Loop(); {
 			page = page%pages + 1
-			taps = append(taps, d.tapped(m, page))
+			taps = append(taps, d.timePageTurn(m, page))
 			from := time.Now()
 			if _, err := png.Decode(bytes.NewReader(kept(page))); err != nil {
 				b.Fatal(err)
@@ -96,19 +93,19 @@ func BenchmarkTapToPage(b *testing.B) {
 		if err != nil {
 			b.Fatal(err)
 		}
-		at.Host = newLink(b, at.Host).Addr().String()
-		line := newPlainLine(b)
-		var taps, limits waits
-		var d *tester
+		at.Host = newSlowLink(b, at.Host).Addr().String()
+		line := newBaselineConn(b)
+		var taps, limits latencies
+		var d *testDevice
 		page := 0
 		for b.Loop() {
-			for page == 0 || d.has(m, page) { // fetched ahead down to here: a device that has nothing yet
+			for page == 0 || d.hasPageCached(m, page) { // prefetch got this far, so start a device with an empty cache
 				if d != nil {
 					d.Close()
 				}
-				d, page = opens(b, at.String(), m), pages
+				d, page = openOnNewDevice(b, at.String(), m), pages
 			}
-			taps = append(taps, d.tapped(m, page))
+			taps = append(taps, d.timePageTurn(m, page))
 			limits = append(limits, line.fetch(b, len(kept(page))))
 			page--
 		}
@@ -116,26 +113,26 @@ func BenchmarkTapToPage(b *testing.B) {
 	})
 }
 
-// has reports whether a page is on the device.
-func (d *tester) has(m prepared, page int) bool {
-	_, ok := d.Stay().Session.KeptPicture(m.ref(), page, 1600)
+// hasPageCached reports whether a page image is cached.
+func (d *testDevice) hasPageCached(m testMeeting, page int) bool {
+	_, ok := d.CurrentLogin().Session.CachedPageImage(m.ref(), page, 1600)
 	return ok
 }
 
-// waits are how long something took, one time after the other.
-type waits []time.Duration
+// latencies is a series of measured durations.
+type latencies []time.Duration
 
-// at is the wait that a share of them, 0 to 1, does not exceed, in milliseconds.
-func (w waits) at(share float64) float64 {
+// percentileMillis returns the given quantile (0 to 1) in milliseconds.
+func (w latencies) percentileMillis(share float64) float64 {
 	slices.Sort(w)
 	return w[int(share*float64(len(w)-1))].Seconds() * 1e3
 }
 
-func report(b *testing.B, taps, limits waits) {
-	b.ReportMetric(taps.at(0.5), "p50-ms")
-	b.ReportMetric(taps.at(0.99), "p99-ms")
-	b.ReportMetric(limits.at(0.5), "limit-p50-ms")
-	b.ReportMetric(limits.at(0.99), "limit-p99-ms")
-	b.ReportMetric(taps.at(0.5)/limits.at(0.5), "p50/limit")
-	b.ReportMetric(taps.at(0.99)/limits.at(0.99), "p99/limit")
+func report(b *testing.B, taps, limits latencies) {
+	b.ReportMetric(taps.percentileMillis(0.5), "p50-ms")
+	b.ReportMetric(taps.percentileMillis(0.99), "p99-ms")
+	b.ReportMetric(limits.percentileMillis(0.5), "limit-p50-ms")
+	b.ReportMetric(limits.percentileMillis(0.99), "limit-p99-ms")
+	b.ReportMetric(taps.percentileMillis(0.5)/limits.percentileMillis(0.5), "p50/limit")
+	b.ReportMetric(taps.percentileMillis(0.99)/limits.percentileMillis(0.99), "p99/limit")
 }

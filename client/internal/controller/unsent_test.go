@@ -15,9 +15,8 @@ import (
 	"phonghop/shared/poll"
 )
 
-// A shared device whose person signs out with a ballot that could not be sent tells so, keeps it and nothing else, and sends it when
-// the same person signs in there again.
-func TestUnsentBallotOutlivesTheSignOut(t *testing.T) {
+// A shared device reports the unsent ballot, retains only that, and sends it when the same user signs in again.
+func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 	for _, mode := range []poll.Mode{poll.NamedLive, poll.NamedAfterResult, poll.Secret} {
 		for _, restarted := range []bool{false, true} {
 			name := string(mode)
@@ -25,43 +24,43 @@ func TestUnsentBallotOutlivesTheSignOut(t *testing.T) {
 				name += ", switched off"
 			}
 			t.Run(name, func(t *testing.T) {
-				h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
+				h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
 				dir := t.TempDir()
-				shared := voter(t, dir, 0)
-				shared.enter(h.room, servertest.Delegate, true)
-				h.memb = shared
+				shared := startVoter(t, dir, 0)
+				shared.signIn(h.room, servertest.Delegate, true)
+				h.member = shared
 				h.open()
-				if u := shared.Unsent(); u != (voting.Unsent{}) {
+				if u := shared.Unsent(); u != (voting.UnsentCounts{}) {
 					t.Errorf("unsent %+v before the vote", u)
 				}
 				h.room.Stop()
-				shared.until("offline", func() bool { return shared.Seen().Link == session.Offline })
-				shared.ok(shared.Cast(h.at, poll.Ballot{Marks: []int{1}}))
-				shared.ok(shared.AskPresenter(h.id))
-				if u := shared.Unsent(); u != (voting.Unsent{Ballots: 1, Wishes: 1}) {
+				shared.waitFor("offline", func() bool { return shared.SessionView().ConnState == session.Offline })
+				shared.mustSucceed(shared.CastBallot(h.at, poll.Ballot{Marks: []int{1}}))
+				shared.mustSucceed(shared.RequestPresenter(h.id))
+				if u := shared.Unsent(); u != (voting.UnsentCounts{Ballots: 1, Commands: 1}) {
 					t.Errorf("unsent %+v", u)
 				}
 				if restarted {
 					shared.Close()
-					shared = voter(t, dir, 0) // signs itself out: the device is not his
+					shared = startVoter(t, dir, 0) // a shared device signs out on restart
 				} else {
 					shared.SignOut()
 				}
 				h.room.Start()
 				other := shared
-				other.until("sign-in", func() bool { return other.Stage() != device.StageInside })
-				if u := other.Unsent(); u != (voting.Unsent{}) {
+				other.waitFor("sign-in", func() bool { return other.Stage() != device.StageSignedIn })
+				if u := other.Unsent(); u != (voting.UnsentCounts{}) {
 					t.Errorf("somebody else is told of %+v", u)
 				}
-				other.enter(h.room, servertest.Delegate, true)
-				h.desk.until("it counts", func() bool { return h.row().Taken == 1 })
-				other.until("sent", func() bool { return other.Unsent() == (voting.Unsent{}) })
-				h.desk.until("back", func() bool { return h.desk.Seen().Link == session.Live })
+				other.signIn(h.room, servertest.Delegate, true)
+				h.secretary.waitFor("it counts", func() bool { return h.row().Turnout == 1 })
+				other.waitFor("sent", func() bool { return other.Unsent() == (voting.UnsentCounts{}) })
+				h.secretary.waitFor("back", func() bool { return h.secretary.SessionView().ConnState == session.Live })
 				if mode == poll.Secret {
-					other.until("counted", func() bool { b, ok := other.Ballot(h.at); return ok && b.Ballot == voting.BallotCounted })
+					other.waitFor("counted", func() bool { b, ok := other.Ballot(h.at); return ok && b.Ballot == voting.BallotCounted })
 				}
 				h.announce()
-				if r := h.seen(other); r.Cast != 1 || r.Outcomes[1].Count != 1 {
+				if r := h.waitForResult(other); r.Cast != 1 || r.Outcomes[1].Count != 1 {
 					t.Errorf("result %+v", r)
 				}
 			})
@@ -69,35 +68,35 @@ func TestUnsentBallotOutlivesTheSignOut(t *testing.T) {
 	}
 }
 
-// Of a ballot that was cast nothing is left when its person signs out.
-func TestCastBallotsLeaveTheDevice(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
+func TestCastBallotIsWipedOnSignOut(t *testing.T) {
+	h := newVoteFixture(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.open()
-	h.cast(h.memb, 1)
-	area := h.memb.Stay().Area
-	h.memb.SignOut()
+	h.cast(h.member, 1)
+	area := h.member.CurrentLogin().Area
+	h.member.SignOut()
 	if left := area.Records("ballot/"); len(left) > 0 {
 		t.Errorf("what was chosen is still on the device: %v", left)
 	}
 }
 
-// Two tabs of one person draw one secret ballot: the second one shows what the
-// first has kept, whose seed is not lost.
-func TestTwoTabsDrawOneBallot(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
-	other := voter(t, h.dir, 0)
-	other.until("in by the same sign-in", func() bool { return other.Stage() == device.StageInside && other.Seen().Link == session.Live })
+// The second tab shows the first tab's ballot and does not overwrite its seed.
+func TestTwoTabsShareOneSecretBallot(t *testing.T) {
+	h := newVoteFixture(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
+	other := startVoter(t, h.dir, 0)
+	other.waitFor("in by the same sign-in", func() bool {
+		return other.Stage() == device.StageSignedIn && other.SessionView().ConnState == session.Live
+	})
 	h.open()
-	other.until("the vote is open", func() bool { b, ok := other.Ballot(h.at); return ok && b.MayVote })
+	other.waitFor("the vote is open", func() bool { b, ok := other.Ballot(h.at); return ok && b.MayVote })
 	h.room.Stop()
-	for _, d := range []*tester{h.memb, other} {
-		d.until("offline", func() bool { return d.Seen().Link == session.Offline })
+	for _, d := range []*testDevice{h.member, other} {
+		d.waitFor("offline", func() bool { return d.SessionView().ConnState == session.Offline })
 	}
-	h.memb.ok(h.memb.Cast(h.at, poll.Ballot{Marks: []int{1}}))
-	if code := other.Cast(h.at, poll.Ballot{Marks: []int{0}}); code != "conflict" {
+	h.member.mustSucceed(h.member.CastBallot(h.at, poll.Ballot{Marks: []int{1}}))
+	if code := other.CastBallot(h.at, poll.Ballot{Marks: []int{0}}); code != "conflict" {
 		t.Errorf("the second ballot: %q", code)
 	}
-	one, two := h.kept(h.memb), h.kept(other)
+	one, two := h.savedBallot(h.member), h.savedBallot(other)
 	if len(one.Seed) == 0 || !bytes.Equal(one.Seed, two.Seed) || !slices.Equal(two.Ballot.Marks, []int{1}) {
 		t.Errorf("drawn: %v and %v", one.Ballot, two.Ballot)
 	}

@@ -18,200 +18,199 @@ import (
 	"phonghop/shared/poll"
 )
 
-// voter starts a device whose secret ballots wait so long before they are cast.
-func voter(t *testing.T, dir string, delay time.Duration) *tester {
+// startVoter starts a device with a fixed secret ballot delay.
+func startVoter(t *testing.T, dir string, delay time.Duration) *testDevice {
 	t.Helper()
-	return startAs(t, device.Options{Dir: dir, DeviceName: "tablet"}, func() time.Duration { return delay })
+	return startDeviceWith(t, device.Options{Dir: dir, DeviceName: "tablet"}, func() time.Duration { return delay })
 }
 
-// hall is a running item with a vote, the secretary's device acting for the
-// chair, and the devices of the two members.
-type hall struct {
-	t           *testing.T
-	room        *servertest.Room
-	desk        *tester
-	chair, memb *tester
-	dir         string // of memb
-	prepared
-	at agenda.VoteAt
+// voteFixture is a running item with a vote, a secretary acting for the chair, and two members' devices.
+type voteFixture struct {
+	t             *testing.T
+	room          *servertest.Room
+	secretary     *testDevice
+	chair, member *testDevice
+	dir           string // the member's cache directory
+	testMeeting
+	at agenda.VoteRef
 }
 
-func vote(t *testing.T, f voting.VoteForm) *hall {
+func newVoteFixture(t *testing.T, f voting.VoteForm) *voteFixture {
 	t.Helper()
-	h := &hall{t: t, room: servertest.New(t), desk: start(t, t.TempDir()), dir: t.TempDir()}
-	h.desk.enter(h.room, servertest.Secretary, false)
-	h.prepared = prepare(h.desk, 1)
+	h := &voteFixture{t: t, room: servertest.New(t), secretary: startDevice(t, t.TempDir()), dir: t.TempDir()}
+	h.secretary.signIn(h.room, servertest.Secretary, false)
+	h.testMeeting = openTestMeeting(h.secretary, 1)
 	for _, who := range []meeting.PersonID{servertest.Chair, servertest.Delegate} {
 		p := meeting.Participant{Person: who, Member: true, Chairman: who == servertest.Chair}
 		if p.Chairman {
 			p.Roles = []meeting.Role{meeting.Chair}
 		}
-		h.desk.ok(h.desk.SetParticipant(h.id, p))
+		h.secretary.mustSucceed(h.secretary.SetParticipant(h.id, p))
 	}
-	h.desk.ok(h.desk.PrepareVote(h.id, h.item, "v1", f))
-	h.desk.until("prepared", func() bool { return h.desk.Desk(h.id).Status.Pending == 0 })
-	h.at = agenda.VoteAt{Meeting: h.id, Item: h.item, Vote: "v1"}
-	h.chair, h.memb = voter(t, t.TempDir(), 0), voter(t, h.dir, 0)
-	h.chair.enter(h.room, servertest.Chair, false)
-	h.memb.enter(h.room, servertest.Delegate, false)
+	h.secretary.mustSucceed(h.secretary.PrepareVote(h.id, h.item, "v1", f))
+	h.secretary.waitFor("prepared", func() bool { return h.secretary.MeetingEditor(h.id).Status.Pending == 0 })
+	h.at = agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: "v1"}
+	h.chair, h.member = startVoter(t, t.TempDir(), 0), startVoter(t, h.dir, 0)
+	h.chair.signIn(h.room, servertest.Chair, false)
+	h.member.signIn(h.room, servertest.Delegate, false)
 	return h
 }
 
-func (h *hall) row() voting.VoteRow { return rowOf(h.t, h.desk, h.at) }
+func (h *voteFixture) row() voting.VoteRow { return rowOf(h.t, h.secretary, h.at) }
 
-func rowOf(t *testing.T, d *tester, at agenda.VoteAt) voting.VoteRow {
+func rowOf(t *testing.T, d *testDevice, at agenda.VoteRef) voting.VoteRow {
 	t.Helper()
 	for _, r := range d.Votes(at.Meeting).Votes {
-		if r.VoteAt == at {
+		if r.VoteRef == at {
 			return r
 		}
 	}
 	return voting.VoteRow{}
 }
 
-// open poses the question and opens the vote on both members' devices.
-func (h *hall) open() {
+// open poses and opens the vote, and waits until both members see it.
+func (h *voteFixture) open() {
 	h.t.Helper()
-	h.desk.ok(h.desk.PoseVote(h.at))
-	h.desk.until("who is ready is known", func() bool {
-		h.desk.LookAtVote(h.at)
+	h.secretary.mustSucceed(h.secretary.PoseVote(h.at))
+	h.secretary.waitFor("who is ready is known", func() bool {
+		h.secretary.RefreshVoteStatus(h.at)
 		r := h.row()
-		return len(r.Electors) == 2 && r.Electors[0].Here && r.Electors[1].Here
+		return len(r.Electors) == 2 && r.Electors[0].Connected && r.Electors[1].Connected
 	})
-	h.desk.ok(h.desk.OpenVote(h.at))
-	h.desk.until("the vote is open", func() bool {
-		v, _ := h.desk.Seen().Meetings[h.id].Contents[h.item].FindVote(h.at.Vote)
+	h.secretary.mustSucceed(h.secretary.OpenVote(h.at))
+	h.secretary.waitFor("the vote is open", func() bool {
+		v, _ := h.secretary.SessionView().Meetings[h.id].Contents[h.item].FindVote(h.at.Vote)
 		return v.State == meeting.Polling
 	})
-	for _, d := range []*tester{h.chair, h.memb} {
-		d.until("the vote", func() bool { return len(d.Ballots()) == 1 && d.Ballots()[0].MayVote })
+	for _, d := range []*testDevice{h.chair, h.member} {
+		d.waitFor("the vote", func() bool { return len(d.ActiveBallots()) == 1 && d.ActiveBallots()[0].MayVote })
 	}
 }
 
-func (h *hall) cast(d *tester, option int) {
+func (h *voteFixture) cast(d *testDevice, option int) {
 	h.t.Helper()
-	d.ok(d.Cast(h.at, poll.Ballot{Marks: []int{option}}))
-	d.until("counted", func() bool { b, _ := d.Ballot(h.at); return b.Ballot == voting.BallotCounted && !b.At.IsZero() })
+	d.mustSucceed(d.CastBallot(h.at, poll.Ballot{Marks: []int{option}}))
+	d.waitFor("counted", func() bool { b, _ := d.Ballot(h.at); return b.Ballot == voting.BallotCounted && !b.At.IsZero() })
 }
 
-// announce closes, looks at the result and shows it.
-func (h *hall) announce() {
+// announce closes the vote, waits for the result and announces it.
+func (h *voteFixture) announce() {
 	h.t.Helper()
-	h.desk.ok(h.desk.CloseVote(h.at))
-	h.desk.until("the result, first of all on the chair's side", func() bool { return h.row().Result != nil })
+	h.secretary.mustSucceed(h.secretary.CloseVote(h.at))
+	h.secretary.waitFor("the result, first of all on the chair's side", func() bool { return h.row().Result != nil })
 	if h.row().Public {
 		h.t.Error("it is public before it was announced")
 	}
-	h.desk.ok(h.desk.AnnounceVote(h.at))
+	h.secretary.mustSucceed(h.secretary.AnnounceVote(h.at))
 }
 
-func (h *hall) seen(d *tester) voting.VoteResult {
+func (h *voteFixture) waitForResult(d *testDevice) voting.VoteResult {
 	h.t.Helper()
-	d.until("the result", func() bool { b, ok := d.Ballot(h.at); return ok && b.Result != nil })
+	d.waitFor("the result", func() bool { b, ok := d.Ballot(h.at); return ok && b.Result != nil })
 	b, _ := d.Ballot(h.at)
 	return *b.Result
 }
 
-// drawn is what a device keeps of its ballot.
-type drawn struct {
+// ballotRecord mirrors the device's saved ballot.
+type ballotRecord struct {
 	Stage  string      `json:"stage"`
 	Seed   []byte      `json:"seed"`
 	Ballot poll.Ballot `json:"ballot"`
 }
 
-func (h *hall) kept(d *tester) (b drawn) {
-	data, ok := d.Stay().Area.Kept("ballot/" + h.at.Name())
+func (h *voteFixture) savedBallot(d *testDevice) (b ballotRecord) {
+	data, ok := d.CurrentLogin().Area.Load("ballot/" + h.at.Name())
 	if ok && json.Unmarshal(data, &b) != nil {
 		h.t.Errorf("kept: %s", data)
 	}
 	return b
 }
 
-func words(p poll.Phrase) string {
+func phraseKey(p poll.Phrase) string {
 	return p.Render(func(key string, _ ...any) string { return key })
 }
 
 func TestOpenVoteWithNames(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: "", Seconds: 0})
+	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: "", Seconds: 0})
 	h.open()
-	h.cast(h.memb, 1)
-	h.desk.until("turnout", func() bool {
+	h.cast(h.member, 1)
+	h.secretary.waitFor("turnout", func() bool {
 		r := h.row()
-		return r.Taken == 1 && len(r.Waiting) == 1 && r.Waiting[0].ID == servertest.Chair
+		return r.Turnout == 1 && len(r.Waiting) == 1 && r.Waiting[0].ID == servertest.Chair
 	})
-	h.desk.ok(h.desk.RemindVoters(h.at))
-	h.chair.until("reminded", func() bool { b, _ := h.chair.Ballot(h.at); return b.Reminded == 1 })
-	if b, _ := h.memb.Ballot(h.at); !b.MayChange || b.MayVote || b.Mine == nil || b.Mine.Marks[0] != 1 || b.At.IsZero() {
+	h.secretary.mustSucceed(h.secretary.RemindVoters(h.at))
+	h.chair.waitFor("reminded", func() bool { b, _ := h.chair.Ballot(h.at); return b.Reminded == 1 })
+	if b, _ := h.member.Ballot(h.at); !b.MayChange || b.MayVote || b.Mine == nil || b.Mine.Marks[0] != 1 || b.At.IsZero() {
 		t.Errorf("the voter sees %+v", b)
 	}
-	h.memb.ok(h.memb.Cast(h.at, poll.Ballot{Marks: []int{0}}))
-	h.memb.until("changed", func() bool {
-		b, _ := h.memb.Ballot(h.at)
+	h.member.mustSucceed(h.member.CastBallot(h.at, poll.Ballot{Marks: []int{0}}))
+	h.member.waitFor("changed", func() bool {
+		b, _ := h.member.Ballot(h.at)
 		return b.Ballot == voting.BallotCounted && b.Mine.Marks[0] == 0
 	})
 	h.cast(h.chair, 0)
 	h.announce()
-	r := h.seen(h.memb)
-	if r.Verdict != poll.Passed || r.Outcomes[0].Count != 2 || len(r.Voted) != 2 || words(r.Sentence) != "vote.result.passed" {
+	r := h.waitForResult(h.member)
+	if r.Verdict != poll.Passed || r.Outcomes[0].Count != 2 || len(r.Voted) != 2 || phraseKey(r.Sentence) != "vote.result.passed" {
 		t.Errorf("result %+v", r)
 	}
-	if len(h.memb.Ballots()) != 0 {
+	if len(h.member.ActiveBallots()) != 0 {
 		t.Error("the vote still asks")
 	}
 }
 
 func TestOpenVoteWithNamesAfterTheClose(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedAfterResult})
+	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedAfterResult})
 	h.open()
-	h.cast(h.memb, 2)
-	h.desk.until("turnout", func() bool { return h.row().Taken == 1 })
-	if v, _ := h.chair.Seen().Meetings[h.id].Contents[h.item].FindVote("v1"); v.Choices.Len() > 0 {
+	h.cast(h.member, 2)
+	h.secretary.waitFor("turnout", func() bool { return h.row().Turnout == 1 })
+	if v, _ := h.chair.SessionView().Meetings[h.id].Contents[h.item].FindVote("v1"); v.Choices.Len() > 0 {
 		t.Error("a choice is known while it runs")
 	}
-	if b, _ := h.memb.Ballot(h.at); b.Mine == nil || b.Mine.Marks[0] != 2 {
+	if b, _ := h.member.Ballot(h.at); b.Mine == nil || b.Mine.Marks[0] != 2 {
 		t.Errorf("the voter does not see his own choice: %+v", b.Mine)
 	}
 	h.cast(h.chair, 0)
 	h.announce()
-	if r := h.seen(h.chair); len(r.Voted) != 2 || r.Verdict != poll.Failed {
+	if r := h.waitForResult(h.chair); len(r.Voted) != 2 || r.Verdict != poll.Failed {
 		t.Errorf("result %+v", r)
 	}
 }
 
 func TestSecretVoteIsFoundInTheList(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
+	h := newVoteFixture(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.open()
-	h.cast(h.memb, 1)
-	if code := h.memb.Cast(h.at, poll.Ballot{Marks: []int{0}}); code == "" {
+	h.cast(h.member, 1)
+	if code := h.member.CastBallot(h.at, poll.Ballot{Marks: []int{0}}); code == "" {
 		t.Error("a second secret ballot was taken")
 	}
 	h.cast(h.chair, 0)
 	h.announce()
-	r := h.seen(h.memb)
+	r := h.waitForResult(h.member)
 	if r.Cast != 2 || len(r.Voted) != 0 || r.Reason != poll.TiedSecret || !r.Repeatable || r.Digest == "" {
 		t.Errorf("result %+v", r)
 	}
-	for _, d := range []*tester{h.memb, h.chair} {
-		d.until("found in the list", func() bool { b, _ := d.Ballot(h.at); return b.Check == voting.ListFound })
+	for _, d := range []*testDevice{h.member, h.chair} {
+		d.waitFor("found in the list", func() bool { b, _ := d.Ballot(h.at); return b.Check == voting.ListFound })
 		if b, _ := d.Ballot(h.at); b.Mine != nil || b.Ballot != voting.BallotCounted {
 			t.Errorf("the choice is still on the device: %+v", b)
 		}
 	}
-	again, code := h.desk.RepeatVote(h.at, true)
-	h.desk.ok(code)
-	if all := h.desk.Votes(h.id).Votes; len(all) != 2 || all[1].Mode != poll.NamedLive || !all[1].Repeated || all[1].VoteAt != again {
+	again, code := h.secretary.RepeatVote(h.at, true)
+	h.secretary.mustSucceed(code)
+	if all := h.secretary.Votes(h.id).Votes; len(all) != 2 || all[1].Mode != poll.NamedLive || !all[1].Repeated || all[1].VoteRef != again {
 		t.Errorf("repeated openly: %+v", all)
 	}
-	// A second tap, on this device or another, makes no third vote; one that was opened can be repeated again.
-	if same, code := h.desk.RepeatVote(h.at, true); code != "" || same != again {
+	// A second tap on any device must not create a third vote, but an opened repeat can be repeated again.
+	if same, code := h.secretary.RepeatVote(h.at, true); code != "" || same != again {
 		t.Errorf("asked again: %+v %q", same, code)
 	}
-	h.desk.ok(h.desk.OpenVote(again))
-	h.desk.until("the repetition is open", func() bool {
-		v, _ := h.desk.Seen().Meetings[h.id].Contents[h.item].FindVote(again.Vote)
+	h.secretary.mustSucceed(h.secretary.OpenVote(again))
+	h.secretary.waitFor("the repetition is open", func() bool {
+		v, _ := h.secretary.SessionView().Meetings[h.id].Contents[h.item].FindVote(again.Vote)
 		return v.State == meeting.Polling
 	})
-	if third, code := h.desk.RepeatVote(h.at, true); code != "" || third == again {
+	if third, code := h.secretary.RepeatVote(h.at, true); code != "" || third == again {
 		t.Errorf("after the first repetition was opened: %+v %q", third, code)
 	}
 }
@@ -219,37 +218,36 @@ func TestSecretVoteIsFoundInTheList(t *testing.T) {
 func TestWifiLostWhileVoting(t *testing.T) {
 	for _, mode := range []poll.Mode{poll.NamedLive, poll.Secret} {
 		t.Run(string(mode), func(t *testing.T) {
-			h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
+			h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
 			h.open()
 			h.room.Stop()
-			h.memb.until("offline", func() bool { return h.memb.Seen().Link == session.Offline })
-			h.memb.ok(h.memb.Cast(h.at, poll.Ballot{Marks: []int{0}}))
-			if b, _ := h.memb.Ballot(h.at); b.Ballot != voting.BallotWaiting || len(h.memb.Ballots()) != 1 {
+			h.member.waitFor("offline", func() bool { return h.member.SessionView().ConnState == session.Offline })
+			h.member.mustSucceed(h.member.CastBallot(h.at, poll.Ballot{Marks: []int{0}}))
+			if b, _ := h.member.Ballot(h.at); b.Ballot != voting.BallotWaiting || len(h.member.ActiveBallots()) != 1 {
 				t.Errorf("without network: %+v", b)
 			}
 			h.room.Start()
-			h.memb.until("it goes out by itself", func() bool { b, _ := h.memb.Ballot(h.at); return b.Ballot == voting.BallotCounted })
-			h.desk.until("turnout", func() bool { return h.row().Taken == 1 })
+			h.member.waitFor("it goes out by itself", func() bool { b, _ := h.member.Ballot(h.at); return b.Ballot == voting.BallotCounted })
+			h.secretary.waitFor("turnout", func() bool { return h.row().Turnout == 1 })
 		})
 	}
 }
 
-// The device is switched off with a ballot that waits, and on again when the
-// vote is over.
+// The device is switched off with a pending ballot and restarts after the vote has closed.
 func TestBallotThatComesTooLate(t *testing.T) {
 	for _, mode := range []poll.Mode{poll.NamedLive, poll.Secret} {
 		t.Run(string(mode), func(t *testing.T) {
-			h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
+			h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
 			h.open()
 			h.room.Stop()
-			h.memb.until("offline", func() bool { return h.memb.Seen().Link == session.Offline })
-			h.memb.ok(h.memb.Cast(h.at, poll.Ballot{Marks: []int{0}}))
-			h.memb.Close()
+			h.member.waitFor("offline", func() bool { return h.member.SessionView().ConnState == session.Offline })
+			h.member.mustSucceed(h.member.CastBallot(h.at, poll.Ballot{Marks: []int{0}}))
+			h.member.Close()
 			h.room.Start()
-			h.desk.until("back", func() bool { return h.desk.Seen().Link == session.Live })
+			h.secretary.waitFor("back", func() bool { return h.secretary.SessionView().ConnState == session.Live })
 			h.announce()
-			back := voter(t, h.dir, 0)
-			back.until("too late", func() bool { b, ok := back.Ballot(h.at); return ok && b.Ballot == voting.BallotLate })
+			back := startVoter(t, h.dir, 0)
+			back.waitFor("too late", func() bool { b, ok := back.Ballot(h.at); return ok && b.Ballot == voting.BallotLate })
 			if r := h.row().Result; r == nil || r.Cast != 0 {
 				t.Errorf("counted all the same: %+v", r)
 			}
@@ -258,88 +256,91 @@ func TestBallotThatComesTooLate(t *testing.T) {
 }
 
 func TestRestartBetweenCredentialAndCast(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
-	h.memb.Close()
-	slow := voter(t, h.dir, time.Hour)
-	slow.until("live", func() bool { return slow.Seen().Link == session.Live })
+	h := newVoteFixture(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
+	h.member.Close()
+	slow := startVoter(t, h.dir, time.Hour)
+	slow.waitFor("live", func() bool { return slow.SessionView().ConnState == session.Live })
 	slow.OpenMeeting(h.id)
-	h.memb = slow
+	h.member = slow
 	h.open()
-	slow.ok(slow.Cast(h.at, poll.Ballot{Marks: []int{1}}))
-	slow.until("the credential", func() bool { return h.kept(slow).Stage == "signed" })
-	h.desk.until("he takes part", func() bool { return h.row().Taken == 1 })
+	slow.mustSucceed(slow.CastBallot(h.at, poll.Ballot{Marks: []int{1}}))
+	slow.waitFor("the credential", func() bool { return h.savedBallot(slow).Stage == "signed" })
+	h.secretary.waitFor("he takes part", func() bool { return h.row().Turnout == 1 })
 	slow.Close()
 	h.room.Stop()
 	h.room.Start()
-	back := voter(t, h.dir, 0)
-	back.until("counted", func() bool { b, ok := back.Ballot(h.at); return ok && b.Ballot == voting.BallotCounted })
-	h.desk.until("back", func() bool { return h.desk.Seen().Link == session.Live })
+	back := startVoter(t, h.dir, 0)
+	back.waitFor("counted", func() bool { b, ok := back.Ballot(h.at); return ok && b.Ballot == voting.BallotCounted })
+	h.secretary.waitFor("back", func() bool { return h.secretary.SessionView().ConnState == session.Live })
 	h.announce()
-	if r := h.seen(back); r.Cast != 1 || r.Outcomes[1].Count != 1 {
+	if r := h.waitForResult(back); r.Cast != 1 || r.Outcomes[1].Count != 1 {
 		t.Errorf("result %+v", r)
 	}
-	back.until("found", func() bool { b, _ := back.Ballot(h.at); return b.Check == voting.ListFound })
+	back.waitFor("found", func() bool { b, _ := back.Ballot(h.at); return b.Check == voting.ListFound })
 }
 
 // A person signed in on two devices has one secret ballot.
 func TestSecondDeviceOfAPerson(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
-	second := voter(t, t.TempDir(), 0)
-	second.enter(h.room, servertest.Delegate, false)
+	h := newVoteFixture(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
+	second := startVoter(t, t.TempDir(), 0)
+	second.signIn(h.room, servertest.Delegate, false)
 	h.open()
-	h.cast(h.memb, 0)
-	second.until("known on the other device", func() bool { b, _ := second.Ballot(h.at); return b.Ballot == voting.BallotAway && !b.MayVote })
-	if code := second.Cast(h.at, poll.Ballot{Marks: []int{1}}); code == "" {
+	h.cast(h.member, 0)
+	second.waitFor("known on the other device", func() bool { b, _ := second.Ballot(h.at); return b.Ballot == voting.BallotOnOtherDevice && !b.MayVote })
+	if code := second.CastBallot(h.at, poll.Ballot{Marks: []int{1}}); code == "" {
 		t.Error("the second device votes too")
 	}
 }
 
 func TestChairsStepsThroughAVote(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Seconds: 300})
+	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Seconds: 300})
 	step := func(want running.StepKind) {
 		t.Helper()
-		h.desk.until(string(want), func() bool { next := h.desk.Chair(h.id).Next; return next.Kind == want && next.Live })
-		h.desk.ok(h.desk.Do(h.id, h.desk.Chair(h.id).Next))
+		h.secretary.waitFor(string(want), func() bool { next := h.secretary.Chair(h.id).Next; return next.Kind == want && next.Enabled })
+		h.secretary.mustSucceed(h.secretary.PerformStep(h.id, h.secretary.Chair(h.id).Next))
 	}
 	step(running.StepPose)
-	h.chair.until("on the big screen", func() bool {
+	h.chair.waitFor("on the big screen", func() bool {
 		v := h.chair.Projector().Vote
 		return v != nil && v.State == meeting.Posed
 	})
-	step(running.StepPoll)
-	h.desk.until("it runs", func() bool { r := h.row(); return r.State == meeting.Polling && r.Timed && r.Left > 0 && r.CanExtend })
-	before := h.row().Left
-	h.desk.ok(h.desk.ExtendVote(h.at, 2*time.Minute))
-	if got := h.row().Left; got <= before {
+	step(running.StepOpenVote)
+	h.secretary.waitFor("it runs", func() bool {
+		r := h.row()
+		return r.State == meeting.Polling && r.Timed && r.Remaining > 0 && r.CanExtend
+	})
+	before := h.row().Remaining
+	h.secretary.mustSucceed(h.secretary.ExtendVote(h.at, 2*time.Minute))
+	if got := h.row().Remaining; got <= before {
 		t.Errorf("extended from %s to %s", before, got)
 	}
-	step(running.StepPollEnd)
-	h.desk.until("counted", func() bool { return h.row().State == meeting.Tallied })
+	step(running.StepCloseVote)
+	h.secretary.waitFor("counted", func() bool { return h.row().State == meeting.Tallied })
 	step(running.StepAnnounce)
-	h.chair.until("on the big screen", func() bool { v := h.chair.Projector().Vote; return v != nil && v.Result != nil })
-	h.desk.until("the step after the vote", func() bool {
-		next := h.desk.Chair(h.id).Next.Kind
+	h.chair.waitFor("on the big screen", func() bool { v := h.chair.Projector().Vote; return v != nil && v.Result != nil })
+	h.secretary.waitFor("the step after the vote", func() bool {
+		next := h.secretary.Chair(h.id).Next.Kind
 		return next == running.StepEnd || next == running.StepClose
 	})
 }
 
 func TestVoteThatIsCancelled(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
+	h := newVoteFixture(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.open()
-	h.cast(h.memb, 0)
-	if code := h.desk.CancelVote(h.at, " "); code != string(meeting.NeedsReason) {
+	h.cast(h.member, 0)
+	if code := h.secretary.CancelVote(h.at, " "); code != string(meeting.NeedsReason) {
 		t.Errorf("without reason: %q", code)
 	}
-	h.desk.ok(h.desk.CancelVote(h.at, "Nhầm nội dung"))
-	h.memb.until("cancelled", func() bool {
-		b, _ := h.memb.Ballot(h.at)
+	h.secretary.mustSucceed(h.secretary.CancelVote(h.at, "Nhầm nội dung"))
+	h.member.waitFor("cancelled", func() bool {
+		b, _ := h.member.Ballot(h.at)
 		return b.State == meeting.Cancelled && b.Reason == "Nhầm nội dung"
 	})
-	h.memb.until("the choice is forgotten", func() bool { return h.kept(h.memb).Stage == "done" })
+	h.member.waitFor("the choice is forgotten", func() bool { return h.savedBallot(h.member).Stage == "done" })
 }
 
-func TestFormsThatCannotBe(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+func TestInvalidVoteFormsAreRejected(t *testing.T) {
+	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	for name, f := range map[string]voting.VoteForm{
 		"no question": {Template: meeting.TemplateResolution, Mode: poll.NamedLive},
 		"no template": {Question: "?", Template: "own", Mode: poll.NamedLive},
@@ -348,56 +349,55 @@ func TestFormsThatCannotBe(t *testing.T) {
 		"long":        {Question: strings.Repeat("a", meeting.MaxQuestion+1), Template: meeting.TemplateResolution, Mode: poll.NamedLive},
 		"mode":        {Question: "?", Template: meeting.TemplateResolution},
 	} {
-		if code := h.desk.PrepareVote(h.id, h.item, "", f); code == "" {
+		if code := h.secretary.PrepareVote(h.id, h.item, "", f); code == "" {
 			t.Errorf("%s: accepted", name)
 		}
 	}
 	f := voting.VoteForm{Question: "Bầu?", Template: meeting.TemplateElection, Mode: poll.Secret, Options: []string{"A", "B", "C"}, Seats: 2, Seconds: 60}
-	h.desk.ok(h.desk.PrepareVote(h.id, h.item, "v2", f))
-	got, ok := h.desk.VoteForm(agenda.VoteAt{Meeting: h.id, Item: h.item, Vote: "v2"})
+	h.secretary.mustSucceed(h.secretary.PrepareVote(h.id, h.item, "v2", f))
+	got, ok := h.secretary.VoteForm(agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: "v2"})
 	if !ok || got.Template != f.Template || got.Seats != 2 || strings.Join(got.Options, "") != "ABC" || got.Seconds != 60 || got.Mode != poll.Secret {
 		t.Errorf("the form came back as %+v", got)
 	}
 }
 
-func TestProtocolOfAVote(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
-	fetch := func(d *tester, form string) (data string, code string) {
+func TestVoteReport(t *testing.T) {
+	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	fetch := func(d *testDevice, form string) (data string, code string) {
 		got := make(chan struct{})
-		d.VotePaper(h.at, form, func(b []byte, c string) { data, code = string(b), c; close(got) })
+		d.VoteReport(h.at, form, func(b []byte, c string) { data, code = string(b), c; close(got) })
 		<-got
 		return data, code
 	}
-	if _, code := fetch(h.desk, "pdf"); code != string(meeting.BadState) {
+	if _, code := fetch(h.secretary, "pdf"); code != string(meeting.BadState) {
 		t.Errorf("before the vote: %q", code)
 	}
 	h.open()
-	h.cast(h.memb, 0)
+	h.cast(h.member, 0)
 	h.announce()
-	h.seen(h.memb)
+	h.waitForResult(h.member)
 	for form, begin := range map[string]string{"pdf": "%PDF-", "csv": "\ufeff", "json": "{"} {
-		if data, code := fetch(h.memb, form); code != "" || !strings.HasPrefix(data, begin) {
+		if data, code := fetch(h.member, form); code != "" || !strings.HasPrefix(data, begin) {
 			t.Errorf("%s: %q, %.20q", form, code, data)
 		}
 	}
 }
 
-// While the server does not answer, the chair's screen says that it waits, and
-// shows no result that it does not have.
-func TestWhatTheServerHasNotSaidIsNotShown(t *testing.T) {
-	h := vote(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+// While the server does not respond, the chair sees a pending step and no result.
+func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
+	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	h.open()
-	h.cast(h.memb, 0)
+	h.cast(h.member, 0)
 	h.cast(h.chair, 0)
 	away := func() {
 		t.Helper()
 		h.room.Stop()
-		h.desk.until("offline", func() bool { return h.desk.Meeting(h.id).Status.Link == session.Offline })
+		h.secretary.waitFor("offline", func() bool { return h.secretary.Meeting(h.id).Status.Link == session.Offline })
 	}
 	waits := func(state meeting.VoteState) {
 		t.Helper()
-		r, next, shown := h.row(), h.desk.Chair(h.id).Next, h.desk.Projector().Vote
-		if r.State != state || !r.UnderWay || r.Public || next.Live || !next.UnderWay {
+		r, next, shown := h.row(), h.secretary.Chair(h.id).Next, h.secretary.Projector().Vote
+		if r.State != state || !r.Pending || r.Public || next.Enabled || !next.Pending {
 			t.Errorf("%s, and the wish waits: %+v, next %+v", state, r, next)
 		}
 		if shown != nil && shown.Result != nil {
@@ -405,16 +405,16 @@ func TestWhatTheServerHasNotSaidIsNotShown(t *testing.T) {
 		}
 	}
 	away()
-	h.desk.ok(h.desk.CloseVote(h.at))
+	h.secretary.mustSucceed(h.secretary.CloseVote(h.at))
 	waits(meeting.Polling)
 	h.room.Start()
-	h.desk.until("counted", func() bool { r := h.row(); return r.Result != nil && !r.UnderWay })
+	h.secretary.waitFor("counted", func() bool { r := h.row(); return r.Result != nil && !r.Pending })
 	away()
-	h.desk.ok(h.desk.Do(h.id, h.desk.Chair(h.id).Next))
+	h.secretary.mustSucceed(h.secretary.PerformStep(h.id, h.secretary.Chair(h.id).Next))
 	waits(meeting.Tallied)
 	if r := h.row().Result; r == nil || r.Verdict != poll.Passed || r.Outcomes[0].Count != 2 {
 		t.Errorf("what the chair knew is gone: %+v", r)
 	}
 	h.room.Start()
-	h.desk.until("announced", func() bool { r := h.row(); return r.Public && r.Result.Verdict == poll.Passed && !r.UnderWay })
+	h.secretary.waitFor("announced", func() bool { r := h.row(); return r.Public && r.Result.Verdict == poll.Passed && !r.Pending })
 }

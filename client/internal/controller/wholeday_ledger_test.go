@@ -12,17 +12,17 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// compare has a device that was never there before read what the room remembers.
-func (d *day) compare() {
+// verifyAgainstLedger loads the meeting on a new device and compares it with the ledger.
+func (d *sessionScenario) verifyAgainstLedger() {
 	d.t.Helper()
-	fresh := start(d.t, d.t.TempDir())
-	fresh.enter(d.room, servertest.Secretary, false)
+	fresh := startDevice(d.t, d.t.TempDir())
+	fresh.signIn(d.room, servertest.Secretary, false)
 	fresh.OpenMeeting(d.id)
-	fresh.until("all of it", func() bool {
-		s := fresh.Seen().Meetings[d.id]
-		return len(s.Contents) == len(d.items) && len(s.Secretariat) > len(d.items) // and one for what is on no item
+	fresh.waitFor("all of it", func() bool {
+		s := fresh.SessionView().Meetings[d.id]
+		return len(s.Contents) == len(d.items) && len(s.Secretariat) > len(d.items) // plus one for general notes
 	})
-	s := fresh.Seen().Meetings[d.id]
+	s := fresh.SessionView().Meetings[d.id]
 	if len(s.Sittings) != 1 || !slices.Equal(s.Sittings[0].Presided, d.ledger.presided) {
 		d.t.Fatalf("sittings %+v, presided %v", s.Sittings, d.ledger.presided)
 	}
@@ -35,11 +35,11 @@ func (d *day) compare() {
 		d.compareGuests(id, s)
 	}
 	for _, own := range d.devices {
-		own.until("the same on every device", func() bool { return own.Seen().Meetings[d.id].Phase == meeting.Closed })
+		own.waitFor("the same on every device", func() bool { return own.SessionView().Meetings[d.id].Phase == meeting.Closed })
 	}
 }
 
-func (d *day) compareAttendance(s meeting.Sitting) {
+func (d *sessionScenario) compareAttendance(s meeting.Sitting) {
 	d.t.Helper()
 	got := map[meeting.PersonID][]attendance.Presence{}
 	var late []meeting.PersonID
@@ -52,12 +52,12 @@ func (d *day) compareAttendance(s meeting.Sitting) {
 		}
 	}
 	slices.Sort(late)
-	if !maps.EqualFunc(got, d.ledger.there, slices.Equal) || !slices.Equal(late, d.ledger.late) {
-		d.t.Errorf("attendance %v, late %v; the ledger has %v, %v", got, late, d.ledger.there, d.ledger.late)
+	if !maps.EqualFunc(got, d.ledger.attendance, slices.Equal) || !slices.Equal(late, d.ledger.late) {
+		d.t.Errorf("attendance %v, late %v; the ledger has %v, %v", got, late, d.ledger.attendance, d.ledger.late)
 	}
 }
 
-func (d *day) compareGuests(id meeting.ItemID, s meeting.State) {
+func (d *sessionScenario) compareGuests(id meeting.ItemID, s meeting.State) {
 	d.t.Helper()
 	var guest []attendance.Presence
 	for _, marks := range s.Items[id].Guests {
@@ -77,7 +77,7 @@ func (d *day) compareGuests(id meeting.ItemID, s meeting.State) {
 	}
 }
 
-func (d *day) compareItem(id meeting.ItemID, c meeting.Content) {
+func (d *sessionScenario) compareItem(id meeting.ItemID, c meeting.Content) {
 	d.t.Helper()
 	var said []speech
 	for _, one := range c.Floor.History {
@@ -96,7 +96,7 @@ func (d *day) compareItem(id meeting.ItemID, c meeting.Content) {
 		d.t.Errorf("item %s: %d questions answered, the ledger has %d", id, answered, d.ledger.answered[id])
 	}
 	for _, v := range c.Votes {
-		got, want := count{present: v.Result.Present}, *d.ledger.votes[v.ID]
+		got, want := voteRecord{present: v.Result.Present}, *d.ledger.votes[v.ID]
 		for _, o := range v.Result.Options {
 			got.ballots = append(got.ballots, o.Count)
 		}

@@ -16,18 +16,17 @@ import (
 
 var update = flag.Bool("update", false, "write the minutes anew: read them before they are kept")
 
-// minutes are what the secretary takes home from the session: what the ledger
-// says, in the words of a paper.
-func (d *day) minutes() {
+// verifyMinutes downloads the minutes and compares them with the golden file.
+func (d *sessionScenario) verifyMinutes() {
 	d.t.Helper()
 	got := make(chan []byte, 1)
-	d.desk.SessionPaper(d.id, protocol.ReportMinutes, "docx", "", func(data []byte, code string) {
+	d.secretary.GeneratedDocument(d.id, protocol.ReportMinutes, "docx", "", func(data []byte, code string) {
 		if code != "" {
 			d.t.Errorf("the minutes: %s", code)
 		}
 		got <- data
 	})
-	text := untimed(servertest.Wording(d.t, <-got))
+	text := normalizeMinutes(servertest.Wording(d.t, <-got))
 	file := filepath.Join("testdata", "minutes.txt")
 	if *update {
 		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
@@ -45,10 +44,9 @@ func (d *day) minutes() {
 
 var times = regexp.MustCompile(`\d\d giờ \d\d|ngày \d\d tháng \d+ năm \d{4}`)
 
-// untimed has the text without its times, which are of the day on which the test
-// runs, and those who spoke one after the other in one order: two of them ask at
-// the same moment.
-func untimed(text string) string {
+// normalizeMinutes removes times and dates, which depend on the test run, and sorts adjacent speaker lines, because
+// two people ask at the same moment.
+func normalizeMinutes(text string) string {
 	lines := strings.Split(times.ReplaceAllString(text, "_"), "\n")
 	for from := 0; from < len(lines); from++ {
 		to := from

@@ -22,9 +22,8 @@ import (
 	"phonghop/shared/roster"
 )
 
-// who is a member of the committee of nineteen: the first presides, the second
-// is his deputy.
-func who(n int) meeting.PersonID {
+// memberID returns the ID of member n of nineteen. The first presides and the second is the deputy.
+func memberID(n int) meeting.PersonID {
 	switch n {
 	case 1:
 		return servertest.Chair
@@ -34,65 +33,64 @@ func who(n int) meeting.PersonID {
 	return meeting.PersonID(fmt.Sprintf("member-%02d", n))
 }
 
-// speech is one on an item, as the ledger has it.
+// speech is the ledger's record of one speech.
 type speech struct {
 	who     meeting.PersonID
 	kind    floor.Kind
 	minutes int
 }
 
-// count is a vote: the members who were there, and the ballots for each answer.
-type count struct {
+// voteRecord is the ledger's record of a vote: members present and ballots per answer.
+type voteRecord struct {
 	present int
 	ballots []int
 }
 
-// ledger is what was done in a session, kept apart from everything that keeps it.
+// ledger is the test's independent record of what happened in the session.
 type ledger struct {
-	there    map[meeting.PersonID][]attendance.Presence
-	late     []meeting.PersonID
-	speeches map[meeting.ItemID][]speech
-	answered map[meeting.ItemID]int
-	votes    map[meeting.VoteID]*count
-	guests   map[meeting.ItemID][]attendance.Presence // of its one guest
-	notes    map[meeting.ItemID][]meeting.PersonID    // who spoke when one was taken
-	presided []meeting.PersonID
+	attendance map[meeting.PersonID][]attendance.Presence
+	late       []meeting.PersonID
+	speeches   map[meeting.ItemID][]speech
+	answered   map[meeting.ItemID]int
+	votes      map[meeting.VoteID]*voteRecord
+	guests     map[meeting.ItemID][]attendance.Presence // of the item's only guest
+	notes      map[meeting.ItemID][]meeting.PersonID    // the speaker at the time of each note
+	presided   []meeting.PersonID
 }
 
-// day is a session of a committee of nineteen, with all of their devices.
-type day struct {
-	t       *testing.T
-	room    *servertest.Room
-	id      string
-	items   []meeting.ItemID
-	desk    *tester // the secretary's
-	chair   *tester // of who presides
-	devices map[meeting.PersonID]*tester
-	ledger  ledger
+// sessionScenario is a session of a committee of nineteen, with all their devices.
+type sessionScenario struct {
+	t         *testing.T
+	room      *servertest.Room
+	id        string
+	items     []meeting.ItemID
+	secretary *testDevice
+	chair     *testDevice // the presiding chair's device
+	devices   map[meeting.PersonID]*testDevice
+	ledger    ledger
 }
 
-// standIn is there for member 17.
+// standIn attends for member 17.
 const standIn = "stand-in"
 
-// A whole session, from the first who comes to the last vote: nineteen members,
-// three late, one who goes early, one by telephone, one with a stand-in; the
-// chair is handed over, his device dies, and so does the server. What the room
-// remembers is what the ledger says.
+// A full session with nineteen members: three arrive late, one leaves early, one joins by phone and one sends a
+// stand-in. The chair is handed over, the chair's device fails, and so does the server. The final state must match the
+// ledger.
 func TestAWholeSession(t *testing.T) {
 	d := convene(t)
-	d.gather()
+	d.gatherAndOpen()
 	d.firstItems()
 	d.afterTheBreak()
-	d.ok(d.chair.CloseMeeting(d.id))
-	d.chair.until("the end", func() bool {
+	d.mustSucceed(d.chair.CloseMeeting(d.id))
+	d.chair.waitFor("the end", func() bool {
 		v := d.chair.Meeting(d.id)
 		return v.Phase == meeting.Closed && v.Status.Pending == 0
 	})
-	d.compare()
-	d.minutes()
+	d.verifyAgainstLedger()
+	d.verifyMinutes()
 }
 
-func (d *day) ok(code string) {
+func (d *sessionScenario) mustSucceed(code string) {
 	d.t.Helper()
 	if code != "" {
 		d.t.Fatalf("refused: %s, on %s", code, debug.Stack())
@@ -100,49 +98,49 @@ func (d *day) ok(code string) {
 }
 
 // convene has the secretary prepare six items, each with a guest, and two votes.
-func convene(t *testing.T) *day {
+func convene(t *testing.T) *sessionScenario {
 	t.Helper()
-	d := &day{t: t, room: servertest.Durable(t), desk: start(t, t.TempDir()), devices: map[meeting.PersonID]*tester{}, ledger: ledger{
-		there: map[meeting.PersonID][]attendance.Presence{}, speeches: map[meeting.ItemID][]speech{},
-		answered: map[meeting.ItemID]int{}, votes: map[meeting.VoteID]*count{},
+	d := &sessionScenario{t: t, room: servertest.Durable(t), secretary: startDevice(t, t.TempDir()), devices: map[meeting.PersonID]*testDevice{}, ledger: ledger{
+		attendance: map[meeting.PersonID][]attendance.Presence{}, speeches: map[meeting.ItemID][]speech{},
+		answered: map[meeting.ItemID]int{}, votes: map[meeting.VoteID]*voteRecord{},
 		guests: map[meeting.ItemID][]attendance.Presence{}, notes: map[meeting.ItemID][]meeting.PersonID{},
 	}}
-	d.people()
-	d.desk.enter(d.room, servertest.Secretary, false)
+	d.addPeople()
+	d.secretary.signIn(d.room, servertest.Secretary, false)
 	var code string
-	d.id, code = d.desk.CreateMeeting(preparing.MeetingForm{Title: "Phiên họp thường kỳ tháng 12", Starts: d.room.Now().Add(30 * time.Minute)})
-	d.ok(code)
+	d.id, code = d.secretary.CreateMeeting(preparing.MeetingForm{Title: "Phiên họp thường kỳ tháng 12", Starts: d.room.Now().Add(30 * time.Minute)})
+	d.mustSucceed(code)
 	for n := 1; n <= 19; n++ {
-		p := meeting.Participant{Person: who(n), Member: true, Chairman: n == 1}
+		p := meeting.Participant{Person: memberID(n), Member: true, Chairman: n == 1}
 		if n <= 2 {
 			p.Roles = []meeting.Role{meeting.Chair}
 		}
-		d.ok(d.desk.SetParticipant(d.id, p))
+		d.mustSucceed(d.secretary.SetParticipant(d.id, p))
 	}
-	d.ok(d.desk.SetParticipant(d.id, meeting.Participant{Person: standIn, StandInFor: who(17)}))
+	d.mustSucceed(d.secretary.SetParticipant(d.id, meeting.Participant{Person: standIn, StandInFor: memberID(17)}))
 	for n := range 6 {
 		guest := meeting.PersonID(fmt.Sprintf("guest-%d", n+1))
-		d.ok(d.desk.SetParticipant(d.id, meeting.Participant{Person: guest, Roles: []meeting.Role{meeting.Guest}}))
-		item, code := d.desk.AddItem(d.id, preparing.ItemForm{
+		d.mustSucceed(d.secretary.SetParticipant(d.id, meeting.Participant{Person: guest, Roles: []meeting.Role{meeting.Guest}}))
+		item, code := d.secretary.AddItem(d.id, preparing.ItemForm{
 			Title: fmt.Sprintf("Nội dung số %d", n+1), Kind: meeting.ItemDiscussion, Minutes: 20, Reporter: guest, Audience: []meeting.PersonID{guest},
 		}, "")
-		d.ok(code)
+		d.mustSucceed(code)
 		d.items = append(d.items, item)
 	}
-	d.desk.AttachFile(d.id, d.items[0], pdf("Báo cáo", 5))
+	d.secretary.AttachFile(d.id, d.items[0], pdf("Báo cáo", 5))
 	for vote, n := range map[meeting.VoteID]int{"early": 1, "late": 4} {
-		d.ok(d.desk.PrepareVote(d.id, d.items[n], vote, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive}))
+		d.mustSucceed(d.secretary.PrepareVote(d.id, d.items[n], vote, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive}))
 	}
-	d.desk.until("all is prepared", func() bool {
-		v := d.desk.Desk(d.id)
+	d.secretary.waitFor("all is prepared", func() bool {
+		v := d.secretary.MeetingEditor(d.id)
 		return v.Status.Pending == 0 && len(v.Items) == 6 && len(v.Items[0].Documents) == 1
 	})
-	d.ok(d.desk.Publish(d.id))
+	d.mustSucceed(d.secretary.Publish(d.id))
 	return d
 }
 
-// people are those whom the test's room does not have yet.
-func (d *day) people() {
+// addPeople adds the people that the test room does not have yet.
+func (d *sessionScenario) addPeople() {
 	d.t.Helper()
 	add := func(id meeting.PersonID, name string, order int) {
 		p := roster.Person{ID: id, Kind: roster.KindPerson, Name: name, Order: order}
@@ -151,7 +149,7 @@ func (d *day) people() {
 		}
 	}
 	for n := 3; n <= 19; n++ {
-		add(who(n), fmt.Sprintf("Ủy viên %d", n), 10+n)
+		add(memberID(n), fmt.Sprintf("Ủy viên %d", n), 10+n)
 	}
 	add(standIn, "Người dự thay", 40)
 	for n := 1; n <= 6; n++ {
@@ -159,150 +157,149 @@ func (d *day) people() {
 	}
 }
 
-// comes signs somebody in and has him say that he is there.
-func (d *day) comes(p meeting.PersonID) *tester {
+// checkIn signs a person in on a new device and checks them in.
+func (d *sessionScenario) checkIn(p meeting.PersonID) *testDevice {
 	d.t.Helper()
-	own := start(d.t, d.t.TempDir())
-	own.enter(d.room, p, false)
+	own := startDevice(d.t, d.t.TempDir())
+	own.signIn(d.room, p, false)
 	own.OpenMeeting(d.id)
-	own.until("the meeting", func() bool { return own.Meeting(d.id).Exists })
-	d.ok(own.CheckIn(d.id))
-	own.until("he is there", func() bool { return own.Meeting(d.id).Status.Pending == 0 })
+	own.waitFor("the meeting", func() bool { return own.Meeting(d.id).Exists })
+	d.mustSucceed(own.CheckIn(d.id))
+	own.waitFor("he is there", func() bool { return own.Meeting(d.id).Status.Pending == 0 })
 	d.devices[p] = own
-	d.ledger.there[p] = append(d.ledger.there[p], attendance.Present)
+	d.ledger.attendance[p] = append(d.ledger.attendance[p], attendance.Present)
 	return own
 }
 
-// gather is the time before the opening and the opening itself: fourteen of
-// nineteen are there, one takes part by telephone, one has sent somebody.
-func (d *day) gather() {
+// gatherAndOpen covers arrival and opening: fourteen members are present, one joins by phone and one sends a stand-in.
+func (d *sessionScenario) gatherAndOpen() {
 	d.t.Helper()
 	for n := 1; n <= 14; n++ {
-		d.comes(who(n))
+		d.checkIn(memberID(n))
 	}
-	d.comes(standIn)
-	d.note(who(17), attendance.Absent)
-	d.note(who(18), attendance.Phone)
-	d.chair = d.devices[who(1)]
+	d.checkIn(standIn)
+	d.recordPresence(memberID(17), attendance.Absent)
+	d.recordPresence(memberID(18), attendance.Phone)
+	d.chair = d.devices[memberID(1)]
 	d.room.Later(30 * time.Minute)
-	d.chair.until("enough to open", func() bool {
+	d.chair.waitFor("enough to open", func() bool {
 		q := d.chair.Chair(d.id).Quorum
 		return q.Members == 19 && q.Present == 14 && q.Needed == 13 && q.Met()
 	})
 	d.step(running.StepOpen)
-	d.ledger.presided = append(d.ledger.presided, who(1))
-	d.ok(d.chair.AllowActing(d.id, servertest.Secretary, true))
+	d.ledger.presided = append(d.ledger.presided, memberID(1))
+	d.mustSucceed(d.chair.AllowActing(d.id, servertest.Secretary, true))
 }
 
-// note has the secretary say where somebody stands.
-func (d *day) note(p meeting.PersonID, as attendance.Presence) {
+// recordPresence has the secretary record a person's attendance.
+func (d *sessionScenario) recordPresence(p meeting.PersonID, as attendance.Presence) {
 	d.t.Helper()
-	d.ok(d.desk.NotePresence(d.id, p, as))
-	d.ledger.there[p] = append(d.ledger.there[p], as)
+	d.mustSucceed(d.secretary.RecordPresence(d.id, p, as))
+	d.ledger.attendance[p] = append(d.ledger.attendance[p], as)
 }
 
-// step takes the chair's one next step, which is to be this one.
-func (d *day) step(kind running.StepKind) {
+// step performs the chair's next step, which must be of the given kind.
+func (d *sessionScenario) step(kind running.StepKind) {
 	d.t.Helper()
-	d.chair.until("the next step is to "+string(kind), func() bool { n := d.chair.Chair(d.id).Next; return n.Kind == kind && n.Live })
+	d.chair.waitFor("the next step is to "+string(kind), func() bool { n := d.chair.Chair(d.id).Next; return n.Kind == kind && n.Enabled })
 	before := d.chair.Meeting(d.id).Current
-	d.ok(d.chair.Do(d.id, d.chair.Chair(d.id).Next))
-	d.chair.until("it is done", func() bool {
+	d.mustSucceed(d.chair.PerformStep(d.id, d.chair.Chair(d.id).Next))
+	d.chair.waitFor("it is done", func() bool {
 		v := d.chair.Chair(d.id)
 		return v.Status.Pending == 0 && (v.Next.Kind != kind || kind == running.StepNext && v.Current != before)
 	})
 }
 
-// speaks has somebody ask, and the chair give him the floor for some minutes.
-func (d *day) speaks(p meeting.PersonID, kind floor.Kind, minutes int) {
+// requestAndSpeak has a person request the floor and speak for some minutes.
+func (d *sessionScenario) requestAndSpeak(p meeting.PersonID, kind floor.Kind, minutes int) {
 	d.t.Helper()
 	now := d.chair.Meeting(d.id).Current
 	if own := d.devices[p]; own != nil {
-		own.until("he can ask", func() bool { v := own.Floor(d.id); return v.Item == now && v.CanAsk })
-		d.ok(own.AskFloor(d.id, "", kind))
+		own.waitFor("he can ask", func() bool { v := own.Floor(d.id); return v.Item == now && v.CanAsk })
+		d.mustSucceed(own.RequestFloor(d.id, "", kind))
 	} else {
-		d.desk.until("the item", func() bool { return d.desk.Floor(d.id).Item == now })
-		d.ok(d.desk.AskFloor(d.id, p, kind)) // a voice from the telephone
+		d.secretary.waitFor("the item", func() bool { return d.secretary.Floor(d.id).Item == now })
+		d.mustSucceed(d.secretary.RequestFloor(d.id, p, kind)) // a participant on the phone
 	}
-	d.chair.until("the wish of "+string(p), func() bool { q := d.chair.Floor(d.id).Queue; return len(q) == 1 && q[0].ID == p })
-	d.holds(p, kind, minutes)
+	d.chair.waitFor("the wish of "+string(p), func() bool { q := d.chair.Floor(d.id).Queue; return len(q) == 1 && q[0].ID == p })
+	d.giveFloor(p, kind, minutes)
 }
 
-// holds gives somebody the floor and lets him end by himself, or ends it.
-func (d *day) holds(p meeting.PersonID, kind floor.Kind, minutes int) {
+// giveFloor gives a person the floor. They end the speech, or the chair does if they have no device.
+func (d *sessionScenario) giveFloor(p meeting.PersonID, kind floor.Kind, minutes int) {
 	d.t.Helper()
-	d.ok(d.chair.GiveFloor(d.id, p, false))
+	d.mustSucceed(d.chair.GiveFloor(d.id, p, false))
 	ends := d.devices[p]
 	if ends == nil {
 		ends = d.chair
 	}
-	ends.until("the floor", func() bool { return ends.Floor(d.id).Speaker.ID == p && ends.Meeting(d.id).Status.Pending == 0 })
+	ends.waitFor("the floor", func() bool { return ends.Floor(d.id).Speaker.ID == p && ends.Meeting(d.id).Status.Pending == 0 })
 	d.room.Later(time.Duration(minutes) * time.Minute)
-	d.room.Cut() // with the connection the devices take up the server's time
-	d.takesNote(p)
-	d.ok(ends.EndFloor(d.id, p))
-	d.chair.until("the end of the speech", func() bool { return d.chair.Floor(d.id).Speaker.ID == "" })
+	d.room.Cut() // devices pick up the server time when they reconnect
+	d.takeNote(p)
+	d.mustSucceed(ends.EndFloor(d.id, p))
+	d.chair.waitFor("the end of the speech", func() bool { return d.chair.Floor(d.id).Speaker.ID == "" })
 	now := d.chair.Meeting(d.id).Current
 	d.ledger.speeches[now] = append(d.ledger.speeches[now], speech{p, kind, minutes})
 }
 
-// takesNote has the secretary note what is being said; by whom is not typed.
-func (d *day) takesNote(speaker meeting.PersonID) {
+// takeNote has the secretary take a note. The speaker is filled in automatically.
+func (d *sessionScenario) takeNote(speaker meeting.PersonID) {
 	d.t.Helper()
 	now := d.chair.Meeting(d.id).Current
-	d.desk.until("the server's time", func() bool { return d.room.Now().Sub(d.desk.Meeting(d.id).Now) < time.Minute })
-	d.desk.until("the speaker", func() bool {
-		return d.desk.Floor(d.id).Speaker.ID == speaker && d.desk.NotesTaken(d.id, "", 10).On.ID == now
+	d.secretary.waitFor("the server's time", func() bool { return d.room.Now().Sub(d.secretary.Meeting(d.id).Now) < time.Minute })
+	d.secretary.waitFor("the speaker", func() bool {
+		return d.secretary.Floor(d.id).Speaker.ID == speaker && d.secretary.NotesTaken(d.id, "", 10).On.ID == now
 	})
-	d.ok(d.desk.TakeNote(d.id, "", "Đề nghị bổ sung số liệu"))
-	d.desk.until("the note is kept", func() bool { return d.desk.Meeting(d.id).Status.Pending == 0 })
+	d.mustSucceed(d.secretary.TakeNote(d.id, "", "Đề nghị bổ sung số liệu"))
+	d.secretary.waitFor("the note is kept", func() bool { return d.secretary.Meeting(d.id).Status.Pending == 0 })
 	d.ledger.notes[now] = append(d.ledger.notes[now], speaker)
 }
 
-// next goes on to the next item, and calls its guest in.
-func (d *day) next() {
+// nextItem starts the next item and calls in its guest.
+func (d *sessionScenario) nextItem() {
 	d.t.Helper()
 	d.step(running.StepNext)
-	d.callsIn()
+	d.callInGuest()
 }
 
-// callsIn calls the running item's guest, who leaves with the item.
-func (d *day) callsIn() {
+// callInGuest calls in the running item's guest, who leaves when the item ends.
+func (d *sessionScenario) callInGuest() {
 	d.t.Helper()
 	now := d.chair.Meeting(d.id).Current
-	d.ok(d.chair.NoteGuests(d.id, now, attendance.Called))
-	d.desk.until("the call", func() bool { return len(d.desk.Seen().Meetings[d.id].Items[now].Guests) == 1 })
-	d.ok(d.desk.NoteGuests(d.id, now, attendance.Present))
-	d.chair.until("the guest", func() bool {
-		for p := range d.chair.Seen().Meetings[d.id].Items[now].Guests {
-			return d.chair.Seen().Meetings[d.id].Items[now].Guests.Latest(p).As == attendance.Present
+	d.mustSucceed(d.chair.SetGuestPresence(d.id, now, attendance.Called))
+	d.secretary.waitFor("the call", func() bool { return len(d.secretary.SessionView().Meetings[d.id].Items[now].Guests) == 1 })
+	d.mustSucceed(d.secretary.SetGuestPresence(d.id, now, attendance.Present))
+	d.chair.waitFor("the guest", func() bool {
+		for p := range d.chair.SessionView().Meetings[d.id].Items[now].Guests {
+			return d.chair.SessionView().Meetings[d.id].Items[now].Guests.Latest(p).As == attendance.Present
 		}
 		return false
 	})
 	d.ledger.guests[now] = []attendance.Presence{attendance.Called, attendance.Present, attendance.Left}
 }
 
-// asks has somebody ask somebody, who answers before the room.
-func (d *day) asks(p, to meeting.PersonID, minutes int) {
+// askQuestion has p ask a question that to answers on the floor.
+func (d *sessionScenario) askQuestion(p, to meeting.PersonID, minutes int) {
 	d.t.Helper()
 	own := d.devices[p]
-	own.until("questions are taken", func() bool { return own.Questions(d.id).CanAsk && own.Floor(d.id).Item == d.chair.Floor(d.id).Item })
-	d.ok(own.AskQuestion(d.id, to, "Bao giờ hoàn thành?"))
-	d.chair.until("the question", func() bool { return len(d.chair.Questions(d.id).Rows) == 1 })
+	own.waitFor("questions are taken", func() bool { return own.Questions(d.id).CanAsk && own.Floor(d.id).Item == d.chair.Floor(d.id).Item })
+	d.mustSucceed(own.AskQuestion(d.id, to, "Bao giờ hoàn thành?"))
+	d.chair.waitFor("the question", func() bool { return len(d.chair.Questions(d.id).Rows) == 1 })
 	q := d.chair.Questions(d.id).Rows[0].ID
-	d.ok(d.chair.CallQuestion(d.id, q))
-	d.chair.until("the answer", func() bool { return d.chair.Floor(d.id).Speaker.ID == to && d.chair.Meeting(d.id).Status.Pending == 0 })
+	d.mustSucceed(d.chair.CallQuestion(d.id, q))
+	d.chair.waitFor("the answer", func() bool { return d.chair.Floor(d.id).Speaker.ID == to && d.chair.Meeting(d.id).Status.Pending == 0 })
 	d.room.Later(time.Duration(minutes) * time.Minute)
-	d.ok(d.chair.SettleQuestion(d.id, q))
-	d.chair.until("it is answered", func() bool { return d.chair.Floor(d.id).Speaker.ID == "" && len(d.chair.Questions(d.id).Rows) == 0 })
+	d.mustSucceed(d.chair.MarkQuestionAnswered(d.id, q))
+	d.chair.waitFor("it is answered", func() bool { return d.chair.Floor(d.id).Speaker.ID == "" && len(d.chair.Questions(d.id).Rows) == 0 })
 	now := d.chair.Meeting(d.id).Current
 	d.ledger.speeches[now] = append(d.ledger.speeches[now], speech{to, floor.NewPoint, minutes})
 	d.ledger.answered[now]++
 }
 
-// members is how many the ledger has in the room now.
-func (d *day) members() (n int) {
-	for p, marks := range d.ledger.there {
+// presentMembers returns how many members are present according to the ledger.
+func (d *sessionScenario) presentMembers() (n int) {
+	for p, marks := range d.ledger.attendance {
 		if p != standIn && marks[len(marks)-1] == attendance.Present {
 			n++
 		}
@@ -310,134 +307,135 @@ func (d *day) members() (n int) {
 	return n
 }
 
-// votes takes the running item's vote: everybody whose device is there chooses
-// one of the three answers in turn.
-func (d *day) votes(id meeting.VoteID, voters []meeting.PersonID) {
+// runVote runs the current item's vote. The voters cycle through the three answers.
+func (d *sessionScenario) runVote(id meeting.VoteID, voters []meeting.PersonID) {
 	d.t.Helper()
-	at := agenda.VoteAt{Meeting: d.id, Item: d.chair.Meeting(d.id).Current, Vote: id}
+	at := agenda.VoteRef{Meeting: d.id, Item: d.chair.Meeting(d.id).Current, Vote: id}
 	d.step(running.StepPose)
-	d.step(running.StepPoll)
-	counted := &count{d.members(), make([]int, 3)}
+	d.step(running.StepOpenVote)
+	counted := &voteRecord{d.presentMembers(), make([]int, 3)}
 	d.ledger.votes[id] = counted
 	for n, p := range voters {
 		own, choice := d.devices[p], min(n%5, 2)
-		own.until("the vote", func() bool { b, ok := own.Ballot(at); return ok && b.MayVote })
-		d.ok(own.Cast(at, poll.Ballot{Marks: []int{choice}}))
+		own.waitFor("the vote", func() bool { b, ok := own.Ballot(at); return ok && b.MayVote })
+		d.mustSucceed(own.CastBallot(at, poll.Ballot{Marks: []int{choice}}))
 		counted.ballots[choice]++
 	}
 	for _, p := range voters {
 		own := d.devices[p]
-		own.until("counted", func() bool { b, _ := own.Ballot(at); return b.Ballot == voting.BallotCounted })
+		own.waitFor("counted", func() bool { b, _ := own.Ballot(at); return b.Ballot == voting.BallotCounted })
 	}
-	d.step(running.StepPollEnd)
+	d.step(running.StepCloseVote)
 	d.step(running.StepAnnounce)
 }
 
-// firstItems are three, with the late comers, five speeches, two questions and a vote.
-func (d *day) firstItems() {
+// firstItems runs three items, with late arrivals, five speeches, two questions and a vote.
+func (d *sessionScenario) firstItems() {
 	d.t.Helper()
 	d.step(running.StepStart)
-	d.callsIn()
-	d.ok(d.chair.GivePresenter(d.id, who(3)))
-	third := d.devices[who(3)]
-	third.until("he presents", func() bool { return third.Reader(d.id).CanTurnForAll })
-	d.ok(third.PresentPlace(d.id, agenda.Spot{Item: d.items[0], Place: meeting.PageRef{Document: d.desk.Meeting(d.id).Items[0].Documents[0].ID, Page: 4}}))
+	d.callInGuest()
+	d.mustSucceed(d.chair.GivePresenter(d.id, memberID(3)))
+	third := d.devices[memberID(3)]
+	third.waitFor("he presents", func() bool { return third.Reader(d.id).CanTurnForAll })
+	d.mustSucceed(third.PresentPosition(d.id, agenda.Position{Item: d.items[0], Place: meeting.PageRef{Document: d.secretary.Meeting(d.id).Items[0].Documents[0].ID, Page: 4}}))
 	for _, own := range d.devices {
-		own.until("page 4", func() bool { return own.Reader(d.id).Page == 4 })
+		own.waitFor("page 4", func() bool { return own.Reader(d.id).Page == 4 })
 	}
-	d.speaks(who(4), floor.NewPoint, 5)
-	d.speaks(who(5), floor.NewPoint, 3)
+	d.requestAndSpeak(memberID(4), floor.NewPoint, 5)
+	d.requestAndSpeak(memberID(5), floor.NewPoint, 3)
 	d.room.Later(2 * time.Minute)
 	for n := 15; n <= 16; n++ {
-		d.comes(who(n))
-		d.ledger.late = append(d.ledger.late, who(n))
+		d.checkIn(memberID(n))
+		d.ledger.late = append(d.ledger.late, memberID(n))
 	}
-	d.next()
-	d.speaks(who(18), floor.NewPoint, 2)
-	d.speaks(who(15), floor.Reply, 4)
-	d.votes("early", d.inRoom(1, 16))
-	d.next()
-	d.desk.until("he may say so", func() bool { return d.desk.Questions(d.id).CanChange })
-	d.ok(d.desk.UseQuestions(d.id, true))
-	d.asks(who(6), "guest-3", 6)
-	d.asks(who(7), who(2), 3)
-	d.speaks(standIn, floor.NewPoint, 4)
+	d.nextItem()
+	d.requestAndSpeak(memberID(18), floor.NewPoint, 2)
+	d.requestAndSpeak(memberID(15), floor.Reply, 4)
+	d.runVote("early", d.memberRange(1, 16))
+	d.nextItem()
+	d.secretary.waitFor("he may say so", func() bool { return d.secretary.Questions(d.id).CanChange })
+	d.mustSucceed(d.secretary.SetQuestionsEnabled(d.id, true))
+	d.askQuestion(memberID(6), "guest-3", 6)
+	d.askQuestion(memberID(7), memberID(2), 3)
+	d.requestAndSpeak(standIn, floor.NewPoint, 4)
 }
 
-func (d *day) inRoom(from, to int) (out []meeting.PersonID) {
+func (d *sessionScenario) memberRange(from, to int) (out []meeting.PersonID) {
 	for n := from; n <= to; n++ {
-		out = append(out, who(n))
+		out = append(out, memberID(n))
 	}
 	return out
 }
 
-// afterTheBreak has the rest: the server ends while people ask to speak, the
-// chair goes to the deputy, whose device dies, and comes back to the chair.
-func (d *day) afterTheBreak() {
+// afterTheBreak runs the rest: the server stops during floor requests, the deputy takes the chair, the deputy's device
+// fails, and the chair returns.
+func (d *sessionScenario) afterTheBreak() {
 	d.t.Helper()
-	d.ok(d.chair.Pause(d.id, d.room.Now().Add(15*time.Minute)))
-	d.desk.until("the break", func() bool { return d.desk.Meeting(d.id).Phase == meeting.Paused })
+	d.mustSucceed(d.chair.Pause(d.id, d.room.Now().Add(15*time.Minute)))
+	d.secretary.waitFor("the break", func() bool { return d.secretary.Meeting(d.id).Phase == meeting.Paused })
 	d.room.Later(16 * time.Minute)
-	d.comes(who(19))
-	d.ledger.late = append(d.ledger.late, who(19))
+	d.checkIn(memberID(19))
+	d.ledger.late = append(d.ledger.late, memberID(19))
 	d.step(running.StepResume)
-	d.next()
-	d.withoutTheServer()
-	d.ok(d.chair.PassChair(d.id, who(2)))
-	deputy := d.devices[who(2)]
+	d.nextItem()
+	d.requestFloorOffline()
+	d.mustSucceed(d.chair.PassChair(d.id, memberID(2)))
+	deputy := d.devices[memberID(2)]
 	d.chair = deputy
-	d.presides(who(2))
-	d.next()
-	d.speaks(who(10), floor.NewPoint, 3)
-	d.speaks(who(19), floor.NewPoint, 3)
-	d.note(who(13), attendance.Left)
-	d.chair.until("one who went", func() bool { return d.chair.Seen().Meetings[d.id].Attendance.Latest(who(13)).As == attendance.Left })
-	d.devices[who(13)].Close()
-	delete(d.devices, who(13))
-	d.votes("late", append(d.inRoom(1, 12), who(14), who(19)))
-	d.theChairsDeviceDies()
-	d.next()
-	d.speaks(who(11), floor.NewPoint, 2)
-	d.speaks(who(1), floor.NewPoint, 2)
+	d.waitUntilPresiding(memberID(2))
+	d.nextItem()
+	d.requestAndSpeak(memberID(10), floor.NewPoint, 3)
+	d.requestAndSpeak(memberID(19), floor.NewPoint, 3)
+	d.recordPresence(memberID(13), attendance.Left)
+	d.chair.waitFor("one who went", func() bool {
+		return d.chair.SessionView().Meetings[d.id].Attendance.Latest(memberID(13)).As == attendance.Left
+	})
+	d.devices[memberID(13)].Close()
+	delete(d.devices, memberID(13))
+	d.runVote("late", append(d.memberRange(1, 12), memberID(14), memberID(19)))
+	d.failChairDevice()
+	d.nextItem()
+	d.requestAndSpeak(memberID(11), floor.NewPoint, 2)
+	d.requestAndSpeak(memberID(1), floor.NewPoint, 2)
 	d.step(running.StepEnd)
 }
 
-// withoutTheServer has two wishes wait on their devices until it is back.
-func (d *day) withoutTheServer() {
+// requestFloorOffline queues two floor requests while the server is down.
+func (d *sessionScenario) requestFloorOffline() {
 	d.t.Helper()
-	d.speaks(who(8), floor.NewPoint, 4)
+	d.requestAndSpeak(memberID(8), floor.NewPoint, 4)
 	d.room.Stop()
 	for n := 9; n <= 10; n++ {
-		own := d.devices[who(n)]
-		own.until("offline", func() bool { return own.Meeting(d.id).Status.Link == session.Offline })
-		d.ok(own.AskFloor(d.id, "", floor.NewPoint))
+		own := d.devices[memberID(n)]
+		own.waitFor("offline", func() bool { return own.Meeting(d.id).Status.Link == session.Offline })
+		d.mustSucceed(own.RequestFloor(d.id, "", floor.NewPoint))
 	}
 	d.room.Start()
-	d.chair.until("both wishes", func() bool { return d.chair.Floor(d.id).Waiting == 2 })
+	d.chair.waitFor("both wishes", func() bool { return d.chair.Floor(d.id).Waiting == 2 })
 	first, second := d.chair.Floor(d.id).Queue[0].ID, d.chair.Floor(d.id).Queue[1].ID
-	d.holds(first, floor.NewPoint, 2)
-	d.holds(second, floor.NewPoint, 2)
+	d.giveFloor(first, floor.NewPoint, 2)
+	d.giveFloor(second, floor.NewPoint, 2)
 }
 
-// presides waits until the chair's device knows that its person presides.
-func (d *day) presides(p meeting.PersonID) {
+// waitUntilPresiding waits until the chair's device shows p as presiding.
+func (d *sessionScenario) waitUntilPresiding(p meeting.PersonID) {
 	d.t.Helper()
-	d.chair.until(string(p)+" presides", func() bool {
-		return d.chair.Seen().Meetings[d.id].Presiding == p && d.chair.Meeting(d.id).Status.Pending == 0
+	d.chair.waitFor(string(p)+" presides", func() bool {
+		return d.chair.SessionView().Meetings[d.id].Presiding == p && d.chair.Meeting(d.id).Status.Pending == 0
 	})
 	d.ledger.presided = append(d.ledger.presided, p)
 }
 
-// theChairsDeviceDies while nobody else may act: the other one who may preside
-// is told, and goes on with one tap.
-func (d *day) theChairsDeviceDies() {
+// failChairDevice closes the chair's device while nobody may act for them. The other eligible chair is prompted and
+// takes over.
+func (d *sessionScenario) failChairDevice() {
 	d.t.Helper()
-	d.ok(d.chair.AllowActing(d.id, servertest.Secretary, false))
-	d.chair.until("the secretary acts no more", func() bool { return d.chair.Meeting(d.id).Status.Pending == 0 })
+	d.mustSucceed(d.chair.AllowActing(d.id, servertest.Secretary, false))
+	d.chair.waitFor("the secretary acts no more", func() bool { return d.chair.Meeting(d.id).Status.Pending == 0 })
 	d.chair.Close()
-	delete(d.devices, who(2))
-	d.chair = d.devices[who(1)]
-	d.chair.until("the meeting is alone", func() bool { a := d.chair.Alone(); return a.Meeting == d.id && a.Presides })
-	d.ok(d.chair.GoOn(d.chair.Alone()))
-	d.presides(who(1))
+	delete(d.devices, memberID(2))
+	d.chair = d.devices[memberID(1)]
+	d.chair.waitFor("the meeting is alone", func() bool { a := d.chair.ChairAbsence(); return a.Meeting == d.id && a.CanPreside })
+	d.mustSucceed(d.chair.ContinueWithoutChair(d.chair.ChairAbsence()))
+	d.waitUntilPresiding(memberID(1))
 }

@@ -8,35 +8,34 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// screenCodes maps codes of the wire and of the device to those the screens
-// have words for; every other code is passed on as it is.
-var screenCodes = map[string]string{
-	protocol.CodeSignIn:    "signed_out",
-	protocol.CodeTooLarge:  "pdf_too_large",
-	"upload_too_large":     "pdf_too_large",
-	"upload_no_space":      protocol.CodeStorageFull,
-	"document_not_found":   protocol.CodeNotFound,
-	session.CodeNotKept:    session.CodeNetwork,
-	session.CodeBadAnswer:  session.CodeOther,
-	session.CodeFile:       session.CodeOther,
-	string(meeting.Exists): "conflict",
+// uiCodes maps protocol and session error codes to codes that the UI can translate. Other codes pass through
+// unchanged.
+var uiCodes = map[string]string{
+	protocol.CodeSignIn:     "signed_out",
+	protocol.CodeTooLarge:   "pdf_too_large",
+	"upload_too_large":      "pdf_too_large",
+	"upload_no_space":       protocol.CodeStorageFull,
+	"document_not_found":    protocol.CodeNotFound,
+	session.CodeNotCached:   session.CodeNetwork,
+	session.CodeBadResponse: session.CodeOther,
+	session.CodeFile:        session.CodeOther,
+	string(meeting.Exists):  "conflict",
 }
 
-// ScreenCode is a code of the wire or the device as the screens have words for it.
-func ScreenCode(code string) string {
-	if c, ok := screenCodes[code]; ok {
+// UICode converts a protocol or session error code to one that the UI can translate.
+func UICode(code string) string {
+	if c, ok := uiCodes[code]; ok {
 		return c
 	}
 	return code
 }
 
-// Code gives the refusal code the screens have words for ("refusal." + code),
-// for any error a method of this package returned: "" for nil, "canceled"
-// where the caller gave up.
-func Code(err error) string {
+// ErrorCode returns the UI code (message key "refusal." + code) for an error from this package: "" for nil and
+// "canceled" for context.Canceled.
+func ErrorCode(err error) string {
 	var refused *meeting.Refusal
 	if errors.As(err, &refused) {
-		return ScreenCode(string(refused.Code))
+		return UICode(string(refused.Code))
 	}
-	return ScreenCode(session.CodeOf(err))
+	return UICode(session.CodeOf(err))
 }

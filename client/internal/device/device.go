@@ -1,8 +1,7 @@
-// Package device is one device of a person: it knows rooms, signs in and is
-// inside one, and has there what the session sees. A wish is decided here,
-// shown at once, kept and sent when the server can be reached. It tells of
-// changes, and has notices for the person. Of what meetings are for it knows
-// nothing: the rooms of features Join it.
+// Package device is the core of the client. A Device discovers and remembers rooms, signs the user in, and owns the
+// session. Commands are validated locally, applied optimistically, saved, and sent when the server is reachable. The
+// device notifies subscribers of changes and user notices. It has no meeting features itself: feature packages use it
+// through Host and register Hooks.
 package device
 
 import (
@@ -19,135 +18,124 @@ import (
 	"phonghop/shared/replica"
 )
 
-// Stage is where a device stands on its way into a room.
+// Stage is the device's progress from choosing a room to being signed in.
 type Stage string
 
-// The stages.
+// Stages.
 const (
-	StageRooms  Stage = "rooms"   // show Rooms
-	StageSignIn Stage = "sign_in" // show SignIn
-	StageInside Stage = "inside"  // show Meetings and what is behind it
+	StageRooms    Stage = "rooms"   // show the room list
+	StageSignIn   Stage = "sign_in" // show the sign-in screen
+	StageSignedIn Stage = "inside"  // show the meeting list and its screens
 )
 
-// Finder lists the rooms on the network; *discovery.Browser is one.
-type Finder interface {
+// RoomFinder lists the rooms on the network. *discovery.Browser implements it.
+type RoomFinder interface {
 	Rooms() []discovery.Room
 	Updates() <-chan struct{}
 	Stop()
 }
 
-// Options are what a Controller is made with.
+// Options configures a Device.
 type Options struct {
-	// Dir is where the device keeps what it read and what waits to be sent.
-	// Empty: in memory only, as in a browser.
+	// Dir is the cache directory for documents and pending commands. If empty, the cache is in memory (a browser uses
+	// its own database).
 	Dir string
-	// CacheBytes bounds what is kept in Dir; 0 means 2 GB.
+	// CacheBytes limits the cached pages in Dir. The default is 2 GB.
 	CacheBytes int64
-	// Program names the client program and its version.
+	// Program is the client's name and version.
 	Program string
-	// DeviceName is what the server notes of this device, e.g. "Tablet 12".
+	// DeviceName is the name that the server records for this device, e.g. "Tablet 12".
 	DeviceName string
-	// Home is the address of the only room there is, as a browser knows it
-	// from its own page; "" to choose one. It skips StageRooms.
-	Home string
-	// Resumed says that this start goes on with the one before, as a tab does
-	// whose page is loaded anew: nobody else had the device in between.
+	// HomeURL is the address of the only room, such as the origin of the web client. If set, StageRooms is skipped.
+	HomeURL string
+	// Resumed means that this start continues the previous one, as after a page reload, so nobody else used the device
+	// in between.
 	Resumed bool
-	// Shared says that a sign-in that is found in Home is on a device that is not
-	// the person's own.
+	// Shared means that an existing sign-in found at HomeURL is on a shared device.
 	Shared bool
-	// Visit opens the page of another room at a meeting, where the client is a page
-	// itself; nil where it goes there without. The device may be shared.
-	Visit func(base, meeting string, shared bool)
+	// OpenRoomPage navigates the web client to a meeting in another room. It is nil in native clients, which switch
+	// rooms in process.
+	OpenRoomPage func(base, meeting string, shared bool)
 	// Now is the device's clock; nil means time.Now.
 	Now func() time.Time
-	// Find starts to look for rooms; nil means by multicast DNS, where the
-	// platform has it.
-	Find func(probe discovery.Prober) Finder
+	// Find starts room discovery. If nil, multicast DNS is used where the platform supports it.
+	Find func(probe discovery.Prober) RoomFinder
 }
 
-// Notice is something to tell the person, once: a wish the server refused, or
-// something that did not work behind the scenes.
+// Notice is a one-time message for the user about a rejected command or a background failure.
 type Notice struct {
-	// Code is a refusal code the screens have words for.
+	// Code is an error code that the UI can translate.
 	Code string
-	// Args are for the words.
+	// Args are the arguments for the translated message.
 	Args []string
-	// Meeting is the meeting concerned, "" for none.
+	// Meeting is the ID of the related meeting, or "".
 	Meeting string
 }
 
-// Part is what a room of the client hears from the device, which tells all of
-// them alike. What a room has no use for it leaves out.
-type Part struct {
-	// Entered: somebody comes in, and nothing is shown to him yet. What the
-	// room had of the person before him ends here.
-	Entered func(in *Stay)
-	// Changed: the session knows something new, or Renew was called.
-	Changed func(in *Stay)
-	// Settle follows changes up, one call at a time: also when the network is
-	// back.
-	Settle func(in *Stay, v session.View)
-	// Refused: the server refused a wish. taken says that the person need not
-	// be told.
-	Refused func(r replica.Refused) (taken bool)
-	// Left: the person leaves; the session still takes wishes.
-	Left func(in *Stay)
-	// Unsent names records of a person that nobody else has: they stay when the
-	// device is told to forget him.
-	Unsent func(area *cache.Area) []string
+// Hooks are the callbacks through which a feature observes the device. All are optional.
+type Hooks struct {
+	// OnEnter is called when a user signs in, before anything is shown. The feature must discard the previous user's
+	// state.
+	OnEnter func(login *Login)
+	// OnChange is called when the session's view changes or RefreshFeatures is called.
+	OnChange func(login *Login)
+	// Reconcile does follow-up work after changes, including reconnections. Calls never overlap.
+	Reconcile func(login *Login, v session.View)
+	// OnRefused is called when the server rejects a command. Returning true suppresses the notice to the user.
+	OnRefused func(r replica.Refused) (taken bool)
+	// OnLeave is called when the user leaves the room, while the session still accepts commands.
+	OnLeave func(login *Login)
+	// UnsentRecords lists cache records that exist only on this device. They survive a wipe on sign-out.
+	UnsentRecords func(area *cache.Area) []string
 }
 
-// Device is one device of a person: it knows rooms, signs in, is inside, and
-// has there what the session sees. It knows nothing of what meetings are for.
+// Device holds the known rooms, the sign-in flow and the current session of one client. It is safe for concurrent use.
 type Device struct {
-	opt    Options
-	store  *cache.Store
-	device *cache.Area
-	id     string              // the device's, random, kept across starts
-	key    string              // protocol.SignInRequest.DeviceKey: like id, but secret
-	resets []protocol.PINReset // of the last sign-in, until they are shown
-	outbox string              // this program's, see session.Options
-	fickle bool                // it was told that nothing can be kept here
-	finder Finder
-	parts  []Part // fixed before Start
-	ctx    context.Context
-	cancel context.CancelFunc
-	all    sync.WaitGroup
+	opt             Options
+	store           *cache.Store
+	deviceArea      *cache.Area
+	id              string              // random device ID, persisted across restarts
+	key             string              // protocol.SignInRequest.DeviceKey: like id, but secret
+	resets          []protocol.PINReset // of the last sign-in, until they are shown
+	outbox          string              // this instance's outbox name; see session.Options
+	warnedNoStorage bool                // the user was told that storage is not persistent
+	finder          RoomFinder
+	hooks           []Hooks // not modified after Start
+	ctx             context.Context
+	cancel          context.CancelFunc
+	wg              sync.WaitGroup
 
-	// dirty says that something may have changed, told that there is
-	// something to tell.
-	dirty, told chan struct{}
+	// dirty signals a possible change, and noticeReady a queued notice.
+	dirty, noticeReady chan struct{}
 
-	entering sync.Mutex // held while somebody comes in
-	mu       sync.Mutex
-	closed   bool
-	rooms    []knownRoom
-	answers  map[string]Answer // of known rooms, by address
-	entry    entry
-	inside   *Stay
-	moving   bool // from one room into another
-	view     session.View
-	notices  []Notice
-	hearers  map[int]func()
-	readers  map[int]func(Notice)
-	next     int // number of the next hearer
+	enterMu          sync.Mutex // held while a user enters a room
+	mu               sync.Mutex
+	closed           bool
+	rooms            []knownRoom
+	roomStatus       map[string]RoomStatus // of known rooms, by address
+	signIn           signInState
+	login            *Login
+	switchingRooms   bool
+	view             session.View
+	notices          []Notice
+	subscribers      map[int]func()
+	noticeHandlers   map[int]func(Notice)
+	nextSubscriberID int
 }
 
-// Stay is being in a room, as one person.
-type Stay struct {
+// Login is the state of one user signed in to one room.
+type Login struct {
 	device  *Device
 	Session *session.Session
 	room    knownRoom
-	Area    *cache.Area     // what is kept here for this person
-	Context context.Context // ends with it
+	Area    *cache.Area     // the user's cache area
+	Context context.Context // cancelled when the user leaves
 	cancel  context.CancelFunc
-	// opened has the meetings that a screen shows, followed those that the
-	// session was told to follow.
-	opened, followed map[string]bool
+	// displayed holds the meetings shown on a screen. subscribed holds those that the session is subscribed to.
+	displayed, subscribed map[string]bool
 }
 
-// New makes a device. The rooms of features Join it; then Start.
+// New creates a device. Features must call AddHooks before Start is called.
 func New(opt Options) *Device {
 	if opt.Now == nil {
 		opt.Now = time.Now
@@ -155,35 +143,34 @@ func New(opt Options) *Device {
 	ctx, cancel := context.WithCancel(context.Background())
 	c := &Device{
 		opt: opt, ctx: ctx, cancel: cancel,
-		dirty: make(chan struct{}, 1), told: make(chan struct{}, 1),
-		answers: map[string]Answer{}, hearers: map[int]func(){}, readers: map[int]func(Notice){},
+		dirty: make(chan struct{}, 1), noticeReady: make(chan struct{}, 1),
+		roomStatus: map[string]RoomStatus{}, subscribers: map[int]func(){}, noticeHandlers: map[int]func(Notice){},
 	}
 	c.store = cache.Open(opt.Dir, opt.CacheBytes)
-	c.device = c.store.Area()
-	c.id, c.key = deviceID(c.device, recordDevice), deviceID(c.device, recordKey)
-	c.outbox = ownOutbox()
-	c.rooms = knownRooms(c.device)
+	c.deviceArea = c.store.Area()
+	c.id, c.key = loadOrCreateDeviceID(c.deviceArea, recordDevice), loadOrCreateDeviceID(c.deviceArea, recordKey)
+	c.outbox = instanceOutboxName()
+	c.rooms = loadKnownRooms(c.deviceArea)
 	return c
 }
 
-// Join has a room of features hear what the device tells all of them, in the
-// order in which they join.
-func (c *Device) Join(p Part) { c.parts = append(c.parts, p) }
+// AddHooks registers a feature's callbacks. Hooks run in registration order.
+func (c *Device) AddHooks(p Hooks) { c.hooks = append(c.hooks, p) }
 
-// Start goes into the last room by itself where this device was left signed in.
+// Start starts room discovery and re-enters the last room if the user is still signed in.
 func (c *Device) Start() {
 	c.wipeShared()
-	c.all.Go(c.notify)
-	c.find()
+	c.wg.Go(c.dispatchLoop)
+	c.startDiscovery()
 	switch {
-	case c.opt.Home != "":
-		c.comeHome()
+	case c.opt.HomeURL != "":
+		c.resumeHome()
 	case len(c.rooms) > 0 && c.rooms[0].Token != "":
-		c.goInside(c.rooms[0], nil)
+		c.startLogin(c.rooms[0], nil)
 	}
 }
 
-// Close ends everything, waits for it, and keeps what waits to be sent.
+// Close saves the pending commands, stops all goroutines and waits for them.
 func (c *Device) Close() {
 	c.mu.Lock()
 	if c.closed {
@@ -191,127 +178,124 @@ func (c *Device) Close() {
 		return
 	}
 	c.closed = true
-	in := c.inside
+	login := c.login
 	c.mu.Unlock()
 	c.cancel()
-	c.leave(in)
+	c.leave(login)
 	c.wipeShared()
 	if c.finder != nil {
 		c.finder.Stop()
 	}
-	c.all.Wait()
+	c.wg.Wait()
 }
 
-// Subscribe has f called whenever models may have changed: on a goroutine of
-// the device's own, many changes in one call, never two calls at a time.
-// f may call every method but Close. cancel ends it.
+// Subscribe registers f to be called when the view models may have changed. Calls are coalesced and made one at a time
+// on the device's goroutine. f may call any method except Close. cancel unsubscribes.
 func (c *Device) Subscribe(f func()) (cancel func()) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	n := c.next
-	c.next++
-	c.hearers[n] = f
+	n := c.nextSubscriberID
+	c.nextSubscriberID++
+	c.subscribers[n] = f
 	return func() {
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		delete(c.hearers, n)
+		delete(c.subscribers, n)
 	}
 }
 
-// OnNotice has f called with what the person is to be told, on a goroutine of
-// the device's own.
+// OnNotice registers f to be called with each notice for the user, on the device's goroutine.
 func (c *Device) OnNotice(f func(Notice)) (cancel func()) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	n := c.next
-	c.next++
-	c.readers[n] = f
+	n := c.nextSubscriberID
+	c.nextSubscriberID++
+	c.noticeHandlers[n] = f
 	return func() {
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		delete(c.readers, n)
+		delete(c.noticeHandlers, n)
 	}
 }
 
-// Stage tells which screens to show.
+// Stage returns the stage that determines which screens to show.
 func (c *Device) Stage() Stage {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	switch {
-	case c.inside != nil || c.moving:
-		return StageInside
-	case c.entry.met || c.opt.Home != "":
+	case c.login != nil || c.switchingRooms:
+		return StageSignedIn
+	case c.signIn.connected || c.opt.HomeURL != "":
 		return StageSignIn
 	}
 	return StageRooms
 }
 
-// Wake is to be called when the device comes back from sleep, the program to
-// the foreground, or the network is said to be back: the connection is tried
-// at once.
+// Wake reconnects immediately. Call it when the device wakes from sleep, the app returns to the foreground, or the
+// network comes back.
 func (c *Device) Wake() {
-	if in := c.Stay(); in != nil {
-		in.Session.Wake()
+	if login := c.CurrentLogin(); login != nil {
+		login.Session.Wake()
 	}
 }
 
-// Stay is being inside, or nil.
-func (c *Device) Stay() *Stay {
+// CurrentLogin returns the active login, or nil if nobody is signed in.
+func (c *Device) CurrentLogin() *Login {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.inside
+	return c.login
 }
 
-// Seen is what the session knows now.
-func (c *Device) Seen() session.View {
+// SessionView returns the session's latest view.
+func (c *Device) SessionView() session.View {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.view
 }
 
-// Now is the device's clock.
+// Now returns the device's local time.
 func (c *Device) Now() time.Time { return c.opt.Now() }
 
-// Own is what the device keeps whoever uses it.
-func (c *Device) Own() *cache.Area { return c.device }
+// DeviceCache returns the cache area that is shared by all users of the device.
+func (c *Device) DeviceCache() *cache.Area { return c.deviceArea }
 
-// Touch says that models may have changed.
-func (c *Device) Touch() {
+// MarkChanged signals that the view models may have changed.
+func (c *Device) MarkChanged() {
 	select {
 	case c.dirty <- struct{}{}:
 	default:
 	}
 }
 
-// Tell gives the person a notice.
-func (c *Device) Tell(n Notice) {
+// PostNotice queues a notice for the user.
+func (c *Device) PostNotice(n Notice) {
 	c.mu.Lock()
 	c.notices = append(c.notices, n)
 	c.mu.Unlock()
 	select {
-	case c.told <- struct{}{}:
+	case c.noticeReady <- struct{}{}:
 	default:
 	}
 }
 
-// notify calls those who want to hear, and does what follows from a change.
-func (c *Device) notify() {
+// dispatchLoop reconciles after changes and calls the subscribers and notice handlers.
+func (c *Device) dispatchLoop() {
 	for {
 		select {
 		case <-c.ctx.Done():
 			return
 		case <-c.dirty:
-			c.settle()
-			for _, f := range values(&c.mu, c.hearers) {
+			c.reconcile()
+			for _, f := range snapshotValues(&c.mu, c.subscribers) {
 				f()
 			}
-		case <-c.told:
+		case <-c.noticeReady:
 			c.mu.Lock()
 			all := c.notices
 			c.notices = nil
 			c.mu.Unlock()
 			for _, n := range all {
-				for _, f := range values(&c.mu, c.readers) {
+				for _, f := range snapshotValues(&c.mu, c.noticeHandlers) {
 					f(n)
 				}
 			}
@@ -319,8 +303,8 @@ func (c *Device) notify() {
 	}
 }
 
-// values copies a map's values, so that they can be called without the lock.
-func values[F any](mu *sync.Mutex, m map[int]F) []F {
+// snapshotValues copies a map's values in key order, so that they can be called without the lock.
+func snapshotValues[F any](mu *sync.Mutex, m map[int]F) []F {
 	mu.Lock()
 	defer mu.Unlock()
 	var out []F

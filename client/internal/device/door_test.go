@@ -9,8 +9,8 @@ import (
 	"phonghop/shared/discovery"
 )
 
-// The room's screen shows an address that a person can type.
-func TestTheAddressToTypeIsTheShortOne(t *testing.T) {
+// The projector must show an address that is easy to type.
+func TestPreferIPv4(t *testing.T) {
 	port := func(s string) netip.AddrPort { return netip.MustParseAddrPort(s) }
 	for _, c := range []struct {
 		at   netip.AddrPort
@@ -21,7 +21,7 @@ func TestTheAddressToTypeIsTheShortOne(t *testing.T) {
 		{port("10.0.0.5:8443"), []netip.AddrPort{port("192.168.1.10:8443")}, "10.0.0.5:8443"},
 		{port("[2001:db8::7]:8443"), nil, "[2001:db8::7]:8443"},
 	} {
-		if got := typable(discovery.Room{Addr: c.at, Addrs: c.all}); got.String() != c.want {
+		if got := preferIPv4(discovery.Room{Addr: c.at, Addrs: c.all}); got.String() != c.want {
 			t.Errorf("%s: %s, want %s", c.at, got, c.want)
 		}
 	}

@@ -8,9 +8,9 @@ import (
 	"phonghop/shared/roster"
 )
 
-// Rooms of one installation are remembered at different hosts once a server has died, and
-// with different sign-ins once one has ended.
-func TestWhatALostDeviceDrops(t *testing.T) {
+// Rooms of one installation can have different saved hosts (after a failover) and different tokens (after a sign-in
+// ended).
+func TestLostDeviceWipesSiblingRooms(t *testing.T) {
 	c := New(Options{Dir: t.TempDir()})
 	defer c.Close()
 	me := roster.Person{ID: "p-lam"}
@@ -21,16 +21,16 @@ func TestWhatALostDeviceDrops(t *testing.T) {
 		{ID: "of-another-office", Address: "https://10.9.9.9:8443", Person: me, Token: "other"},
 	}
 	for _, r := range c.rooms {
-		if err := c.area(r, me.ID).Keep("paper", []byte("words")); err != nil {
+		if err := c.userArea(r, me.ID).Save("paper", []byte("words")); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := c.loseBeside(c.rooms[0], "now"); err != nil {
+	if err := c.wipeSiblingRooms(c.rooms[0], "now"); err != nil {
 		t.Fatal(err)
 	}
 	for _, r := range c.rooms[1:] {
 		stays := r.ID == "of-another-office"
-		if left := c.area(r, me.ID).Records(""); (len(left) > 0) != stays || (r.Token != "") != stays {
+		if left := c.userArea(r, me.ID).Records(""); (len(left) > 0) != stays || (r.Token != "") != stays {
 			t.Errorf("%s: %v, signed in as %q", r.ID, left, r.Token)
 		}
 	}

@@ -9,17 +9,15 @@ import (
 	"phonghop/shared/replica"
 )
 
-// A browser's only room is the server its page came from, and its sign-in is a
-// cookie that no script sees. The device remembers that there is one, so that
-// a page that is loaded again is inside at once, without the network too; the
-// server says with the first answer whether the sign-in still holds.
+// In a browser the only room is the server that served the page, and the sign-in is an HttpOnly cookie. The device
+// remembers that the cookie exists, so a reloaded page is signed in immediately, even offline. The server's first
+// response shows whether the sign-in is still valid.
 
-// comeHome goes into the only room: straight in where this device was left
-// signed in.
-func (c *Device) comeHome() {
+// resumeHome enters the home room directly if the user is still signed in, and starts the sign-in otherwise.
+func (c *Device) resumeHome() {
 	c.mu.Lock()
 	i := slices.IndexFunc(c.rooms, func(r knownRoom) bool {
-		return r.Address == c.opt.Home && r.Cookie && !r.Leave && r.Person.ID != "" && (!r.Shared || c.opt.Resumed)
+		return r.Address == c.opt.HomeURL && r.Cookie && !r.SignOutPending && r.Person.ID != "" && (!r.Shared || c.opt.Resumed)
 	})
 	var room knownRoom
 	if i >= 0 {
@@ -27,24 +25,24 @@ func (c *Device) comeHome() {
 	}
 	c.mu.Unlock()
 	if i < 0 {
-		c.enterHome()
+		c.beginHomeSignIn()
 		return
 	}
-	c.goInside(room, nil)
+	c.startLogin(room, nil)
 }
 
-// greeted is what comes of the first answer of the only room: whether somebody
-// is signed in here. A sign-out without the network is made up for first.
-func (c *Device) greeted(ctx context.Context, t target, server *session.Server, info protocol.RoomInfo) (in bool) {
+// resumeCookieLogin enters the home room if the browser's cookie is valid and reports whether it did. It first
+// completes a sign-out that was made offline.
+func (c *Device) resumeCookieLogin(ctx context.Context, t roomTarget, server *session.Server, info protocol.RoomInfo) (login bool) {
 	c.mu.Lock()
-	room, _ := c.known(info.Room, server.Fingerprint())
+	room, _ := c.findKnownRoom(info.Room, server.Fingerprint())
 	c.mu.Unlock()
-	if room.Leave {
+	if room.SignOutPending {
 		if err := server.SignOut(ctx); err != nil && session.CodeOf(err) != protocol.CodeSignIn {
-			return false // the sign-in that is shown now ends the other
+			return false // the next sign-in will replace the old one
 		}
-		room.Leave = false
-		c.forgetSignIn(room)
+		room.SignOutPending = false
+		c.clearSignIn(room)
 		return false
 	}
 	me, err := server.Me(ctx)
@@ -55,59 +53,57 @@ func (c *Device) greeted(ctx context.Context, t target, server *session.Server, 
 		room = knownRoom{Shared: c.opt.Shared}
 	}
 	room.ID, room.Name, room.Address, room.Person = info.Room, info.Name, t.base, me
-	c.goInside(room, server)
+	c.startLogin(room, server)
 	return true
 }
 
-// forgetSignIn notes that nobody is signed in here any more.
-func (c *Device) forgetSignIn(room knownRoom) {
+// clearSignIn records that nobody is signed in to the room.
+func (c *Device) clearSignIn(room knownRoom) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	room.Token, room.Cookie = "", false
 	c.remember(room)
 }
 
-// leftElsewhere reports whether the person has signed out in another tab, or
-// another person has signed in there, and whether it learnt there that the
-// device is lost. What the tabs know of rooms is one.
-func (c *Device) leftElsewhere(room knownRoom) (left, lost bool) {
-	if c.opt.Home == "" {
+// signedOutInOtherTab reports whether another tab signed this user out or signed in someone else, and whether that tab
+// learned that the device is lost. Tabs share the list of known rooms.
+func (c *Device) signedOutInOtherTab(room knownRoom) (left, lost bool) {
+	if c.opt.HomeURL == "" {
 		return false, false
 	}
 	c.store.Refresh()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if now := knownRooms(c.device); now != nil {
+	if now := loadKnownRooms(c.deviceArea); now != nil {
 		c.rooms = now
 	}
-	r, ok := c.known(room.ID, room.Key)
+	r, ok := c.findKnownRoom(room.ID, room.Key)
 	left = ok && (!r.Cookie || r.Person.ID != room.Person.ID)
 	return left, left && r.Lost && r.Person.ID == room.Person.ID
 }
 
-// left notes that the server knows of a sign-out, unless somebody has signed
-// in meanwhile.
-func (c *Device) left(room knownRoom) {
+// confirmSignOut records that the server has received the sign-out, unless someone signed in meanwhile.
+func (c *Device) confirmSignOut(room knownRoom) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if r, ok := c.known(room.ID, room.Key); ok && r.Leave {
-		r.Leave = false
+	if r, ok := c.findKnownRoom(room.ID, room.Key); ok && r.SignOutPending {
+		r.SignOutPending = false
 		c.remember(r)
 	}
 }
 
-// rescue lists the records of a person that nobody else has: wishes that were
-// not sent yet, those of other tabs, too, and what the rooms name.
-func (c *Device) rescue(r knownRoom) []string {
-	area := c.area(r, r.Person.ID)
+// unsentRecords lists the user's records that exist only on this device: the outboxes of all tabs with unanswered
+// commands, and the records that features name.
+func (c *Device) unsentRecords(r knownRoom) []string {
+	area := c.userArea(r, r.Person.ID)
 	area.Refresh()
 	names := slices.DeleteFunc(area.Records(session.RecordOutbox), func(name string) bool {
-		outbox, ok := area.Kept(name)
+		outbox, ok := area.Load(name)
 		return ok && !replica.HasUnacknowledged(outbox)
 	})
-	for _, p := range c.parts {
-		if p.Unsent != nil {
-			names = append(names, p.Unsent(area)...)
+	for _, p := range c.hooks {
+		if p.UnsentRecords != nil {
+			names = append(names, p.UnsentRecords(area)...)
 		}
 	}
 	return names

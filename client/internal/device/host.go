@@ -10,40 +10,38 @@ import (
 	"phonghop/shared/task"
 )
 
-// Host is what the rooms of features have the device for. A Device is one; tests
-// that need no server have another (package devicetest).
+// Host is the interface through which features use the device. *Device implements it; package devicetest has a fake
+// for tests without a server.
 type Host interface {
-	// Join has a room hear what the device tells all of them, in the order in
-	// which they join.
-	Join(p Part)
+	// AddHooks registers a feature's callbacks. Hooks run in registration order.
+	AddHooks(p Hooks)
 
-	// Seen is what the session knows now, Now the device's clock.
-	Seen() session.View
+	// SessionView returns the session's latest view, and Now the device's local time.
+	SessionView() session.View
 	Now() time.Time
-	// Stay is being inside, nil outside.
-	Stay() *Stay
-	// Own is what the device keeps whoever uses it.
-	Own() *cache.Area
-	// Door is how others come to the room that one is in.
-	Door() Door
+	// CurrentLogin returns the active login, or nil if nobody is signed in.
+	CurrentLogin() *Login
+	// DeviceCache returns the cache area that is shared by all users of the device.
+	DeviceCache() *cache.Area
+	// JoinInfo returns the details for joining the current room.
+	JoinInfo() JoinInfo
 
-	// Submit decides a wish, shows it, and has it sent. It returns why not.
+	// Submit validates a command, applies it optimistically and queues it. It returns an error code, or "" on success.
 	Submit(id string, item meeting.ItemID, cmd meeting.Command) (code string)
-	// SubmitInk is Submit for a layer of a document, or with private for one's
-	// own notes.
+	// SubmitInk is like Submit for a document's shared layer or, if private is set, the user's own notes.
 	SubmitInk(id string, sheet meeting.LayerID, private bool, cmd meeting.Command) (code string)
-	// SubmitTask is Submit for a task.
+	// SubmitTask is like Submit for a task command.
 	SubmitTask(cmd task.Command) (code string)
-	// Background asks the server; out is told why it cannot begin.
-	Background(do func(context.Context, *session.Server), out func(code string))
-	// Go runs f on a goroutine that ends before the device does.
+	// RunRequest runs do in a goroutine, or calls out with an error code if it cannot start.
+	RunRequest(do func(context.Context, *session.Server), out func(code string))
+	// Go runs f in a goroutine that the device waits for on Close.
 	Go(f func())
-	// OpenMeeting has the session follow a meeting.
+	// OpenMeeting subscribes the session to a meeting.
 	OpenMeeting(id string)
 
-	// Touch says that models may have changed, Renew that a person has gone
-	// elsewhere, which every room is told. Tell gives him a notice.
-	Touch()
-	Renew()
-	Tell(n Notice)
+	// MarkChanged signals that the view models may have changed. RefreshFeatures runs every feature's OnChange hook.
+	// PostNotice queues a notice for the user.
+	MarkChanged()
+	RefreshFeatures()
+	PostNotice(n Notice)
 }

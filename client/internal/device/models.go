@@ -7,88 +7,84 @@ import (
 	"phonghop/shared/roster"
 )
 
-// Answer says whether a room's server answers.
-type Answer string
+// RoomStatus is the reachability of a room's server.
+type RoomStatus string
 
-// The answers.
+// Room statuses.
 const (
-	Asking Answer = "asking"
-	Ready  Answer = "ready"
-	Silent Answer = "silent"
-	// Changed: something answers there that is not the room of old.
-	Changed Answer = "changed"
+	RoomChecking    RoomStatus = "asking"
+	RoomReachable   RoomStatus = "ready"
+	RoomUnreachable RoomStatus = "silent"
+	// RoomKeyChanged means that a different server responds at the room's address.
+	RoomKeyChanged RoomStatus = "changed"
 )
 
-// RoomRow is one line of the list of rooms.
+// RoomRow is one row of the room list.
 type RoomRow struct {
-	// Key names the row for Choose. It stays the same while the row does.
+	// Key is a stable identifier of the row, for ChooseRoom.
 	Key     string
-	Name    string // the address, where no name is known yet
-	Address string // host and port, for whom it helps
-	Answer  Answer
-	// Known: this device was in this room before. LastPerson is who signed
-	// in last, "" on shared devices.
+	Name    string // the address if the name is not known yet
+	Address string // host and port
+	Status  RoomStatus
+	// Known means that the device has visited this room. LastPerson is the last user's name, or "" on shared devices.
 	Known      bool
 	LastPerson string
-	// OnNetwork: found just now, not only remembered.
+	// OnNetwork means that discovery currently sees the room.
 	OnNetwork bool
-	// OtherKey: at this address the device knows a room with another key. It
-	// may be somebody who only pretends to be that room.
-	OtherKey bool
+	// KeyMismatch means that the device knows this room or address with a different key, so the server may be an
+	// impostor.
+	KeyMismatch bool
 }
 
-// RoomsView is the screen where a room is chosen. Rooms on the network come
-// first, then remembered ones, each by name.
+// RoomsView is the view model of the room list. Discovered rooms come first, then remembered ones, each sorted by
+// name.
 type RoomsView struct {
 	Rooms []RoomRow
-	// Searching stays set while the network is being listened to.
+	// Searching is true while discovery is running.
 	Searching bool
-	// Joining is the key of the room that is being asked, "" for none; the
-	// typed address where there is no such row.
+	// Joining is the key (or typed address) of the room being contacted, or "".
 	Joining string
-	// Code is why the last room asked could not be entered: network,
-	// key_changed (nothing was sent to it), version_old and so on; "" for none.
+	// Code is why the last attempt to enter a room failed, e.g. network, key_changed (nothing was sent) or
+	// version_old. It is "" if there was no error.
 	Code string
-	// Refused is the key, for ForgetRoom, of the remembered room in whose
-	// place another key answered, where Code is key_changed; "" where none is
-	// remembered.
-	Refused string
+	// MismatchedRoom is the key, for ForgetRoom, of the remembered room whose server key changed. It is set only if
+	// Code is key_changed.
+	MismatchedRoom string
 }
 
-// PersonRow is a person to pick.
+// PersonRow is one row in a list of people.
 type PersonRow struct {
 	ID       meeting.PersonID
 	Name     string
 	Position string
 	Unit     string
-	// Screen: the room's projector, not a human being.
+	// Screen is true for the room's projector account.
 	Screen bool
-	// Desk: may keep the roster and create meetings.
+	// Desk is true for an administrator, who may edit the roster and create meetings.
 	Desk bool
 	// Order is the order of precedence; smaller comes first.
 	Order int
 }
 
-// SignInView is the screen where a person picks his name.
+// SignInView is the view model of the sign-in screen.
 type SignInView struct {
-	Room string // the room's name
-	// FirstTime: this device does not know the room yet; the person compares
-	// KeyCode with the one on the room's screen, and ConfirmCode goes on.
+	Room string // room name
+	// FirstTime means that the device does not know the room yet. The user must compare KeyCode with the code on the
+	// room's screen and then call ConfirmKeyCode.
 	FirstTime bool
 	KeyCode   string
 	People    []PersonRow // by precedence
 	Last      meeting.PersonID
-	// Busy: a PIN is being checked.
+	// Busy is true while a PIN is being checked.
 	Busy bool
-	// Code is why the last try failed: wrong_pin, slow_down, network,
-	// key_changed and so on; also signed_out where the server ended the
-	// sign-in. "" for none.
+	// Code is why the last attempt failed, e.g. wrong_pin, slow_down, network or key_changed, or signed_out if the
+	// server ended the sign-in. It is "" if there was no error.
 	Code string
-	// WaitUntil is when the next PIN may be tried; zero: now.
+	// WaitUntil is when the next PIN may be tried; zero means now.
 	WaitUntil time.Time
 }
 
-// PersonOf is somebody of the room.
-func PersonOf(p roster.Person) PersonRow {
+// NewPersonRow converts a roster entry to a PersonRow.
+func NewPersonRow(p roster.Person) PersonRow {
 	return PersonRow{ID: p.ID, Name: p.Name, Position: p.Position, Unit: p.Unit, Screen: p.Kind == roster.KindProjector, Desk: p.Admin, Order: p.Order}
 }

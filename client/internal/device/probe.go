@@ -8,8 +8,8 @@ import (
 	"phonghop/shared/discovery"
 )
 
-// probe asks whether the room that was found answers, with its key.
+// probe checks that a discovered room responds with its announced key.
 func probe(ctx context.Context, r discovery.Room, at netip.AddrPort) error {
 	r.Addr = at
-	return session.Probe(ctx, base(r), r.Fingerprint, r.ID)
+	return session.Probe(ctx, roomURL(r), r.Fingerprint, r.ID)
 }

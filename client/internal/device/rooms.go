@@ -15,16 +15,15 @@ import (
 	"phonghop/shared/text"
 )
 
-// Times of asking remembered rooms whether they answer.
+// Timing of the reachability checks for remembered rooms.
 const (
-	askEvery  = 5 * time.Second
-	askAtMost = 3 * time.Second
+	probeInterval = 5 * time.Second
+	probeTimeout  = 3 * time.Second
 )
 
-// find starts to look for rooms.
-func (c *Device) find() {
-	c.all.Go(c.ask)
-	if c.opt.Home != "" {
+func (c *Device) startDiscovery() {
+	c.wg.Go(c.probeLoop)
+	if c.opt.HomeURL != "" {
 		return
 	}
 	find := c.opt.Find
@@ -33,88 +32,88 @@ func (c *Device) find() {
 	}
 	c.finder = find(probe)
 	if c.finder != nil {
-		c.all.Go(c.hear)
+		c.wg.Go(c.discoveryLoop)
 	}
 }
 
-func browse(p discovery.Prober) Finder {
+func browse(p discovery.Prober) RoomFinder {
 	return discovery.Browse(context.Background(), discovery.Options{Probe: p})
 }
 
-func base(r discovery.Room) string { return strings.TrimSuffix(r.URL(), "/") }
+func roomURL(r discovery.Room) string { return strings.TrimSuffix(r.URL(), "/") }
 
-// hear passes on what the finder finds; a room that moved is followed.
-func (c *Device) hear() {
+// discoveryLoop handles discovery updates, including address changes of the current room.
+func (c *Device) discoveryLoop() {
 	for {
 		select {
 		case <-c.ctx.Done():
 			return
 		case <-c.finder.Updates():
 		}
-		c.moved()
-		c.Touch()
+		c.followAddressChange()
+		c.MarkChanged()
 	}
 }
 
-// moved tells a session that cannot reach its room where the room is now.
-func (c *Device) moved() {
+// followAddressChange points a disconnected session to the room's newly discovered address.
+func (c *Device) followAddressChange() {
 	c.mu.Lock()
-	in, link := c.inside, c.view.Link
+	login, link := c.login, c.view.ConnState
 	c.mu.Unlock()
-	if in == nil || in.Session == nil || link == session.Live {
+	if login == nil || login.Session == nil || link == session.Live {
 		return
 	}
 	for _, r := range c.finder.Rooms() {
-		server := in.Session.Server()
-		if same(in.room, r.ID, r.Fingerprint) && r.Status == discovery.Reachable && base(r) != server.Base() {
-			server.SetBase(base(r))
-			in.Session.Wake()
+		server := login.Session.Server()
+		if isSameRoom(login.room, r.ID, r.Fingerprint) && r.Status == discovery.Reachable && roomURL(r) != server.BaseURL() {
+			server.SetBaseURL(roomURL(r))
+			login.Session.Wake()
 		}
 	}
 }
 
-// succeeded looks whether the spare has taken the place of a server that cannot be
-// reached: many networks let no multicast through.
-func (c *Device) succeeded() {
+// tryStandby switches a disconnected session to the standby server if that has taken over. Discovery is not enough,
+// because many networks block multicast.
+func (c *Device) tryStandby() {
 	c.mu.Lock()
-	in, link := c.inside, c.view.Link
+	login, link := c.login, c.view.ConnState
 	var at string
-	if in != nil {
-		r, _ := c.known(in.room.ID, in.room.Key)
-		at = r.Spare
+	if login != nil {
+		r, _ := c.findKnownRoom(login.room.ID, login.room.Key)
+		at = r.Standby
 	}
 	c.mu.Unlock()
-	if in == nil || in.Session == nil || link == session.Live || at == "" || c.opt.Home != "" {
+	if login == nil || login.Session == nil || link == session.Live || at == "" || c.opt.HomeURL != "" {
 		return
 	}
-	ctx, cancel := context.WithTimeout(c.ctx, askAtMost)
+	ctx, cancel := context.WithTimeout(c.ctx, probeTimeout)
 	defer cancel()
-	server, other := in.Session.Server(), "https://"+at
-	if server.Base() != other && session.Probe(ctx, other, in.room.Key, in.room.ID) == nil {
-		server.SetBase(other)
-		in.Session.Wake()
+	server, other := login.Session.Server(), "https://"+at
+	if server.BaseURL() != other && session.Probe(ctx, other, login.room.Key, login.room.ID) == nil {
+		server.SetBaseURL(other)
+		login.Session.Wake()
 	}
 }
 
-// ask asks remembered rooms now and then whether they answer: many networks
-// let no multicast through. A browser's only room is entered once it does.
-func (c *Device) ask() {
-	t := time.NewTicker(askEvery)
+// probeLoop periodically probes the remembered rooms, because many networks block multicast. In a browser it retries
+// the home room.
+func (c *Device) probeLoop() {
+	t := time.NewTicker(probeInterval)
 	defer t.Stop()
 	for {
 		c.mu.Lock()
-		lost := c.opt.Home != "" && c.inside == nil && !c.entry.met && c.entry.joining == "" && c.entry.server != nil
+		lost := c.opt.HomeURL != "" && c.login == nil && !c.signIn.connected && c.signIn.joining == "" && c.signIn.server != nil
 		c.mu.Unlock()
 		if lost {
-			c.enterHome()
+			c.beginHomeSignIn()
 		}
-		c.succeeded()
+		c.tryStandby()
 		if c.Stage() == StageRooms {
 			c.mu.Lock()
 			rooms := slices.Clone(c.rooms)
 			c.mu.Unlock()
 			for _, r := range rooms {
-				c.all.Go(func() { c.askOne(r) })
+				c.wg.Go(func() { c.probeKnownRoom(r) })
 			}
 		}
 		select {
@@ -125,26 +124,26 @@ func (c *Device) ask() {
 	}
 }
 
-func (c *Device) askOne(r knownRoom) {
-	ctx, cancel := context.WithTimeout(c.ctx, askAtMost)
+func (c *Device) probeKnownRoom(r knownRoom) {
+	ctx, cancel := context.WithTimeout(c.ctx, probeTimeout)
 	defer cancel()
-	answer := Ready
+	answer := RoomReachable
 	if err := session.Probe(ctx, r.Address, r.Key, r.ID); err != nil {
-		answer = Silent
+		answer = RoomUnreachable
 		if session.CodeOf(err) == session.CodeKeyChanged {
-			answer = Changed
+			answer = RoomKeyChanged
 		}
 	}
 	c.mu.Lock()
-	news := c.answers[r.Address] != answer
-	c.answers[r.Address] = answer
+	changed := c.roomStatus[r.Address] != answer
+	c.roomStatus[r.Address] = answer
 	c.mu.Unlock()
-	if news {
-		c.Touch()
+	if changed {
+		c.MarkChanged()
 	}
 }
 
-// Rooms is the screen where a room is chosen.
+// Rooms returns the view model of the room list.
 func (c *Device) Rooms() RoomsView {
 	var found []discovery.Room
 	if c.finder != nil {
@@ -152,16 +151,16 @@ func (c *Device) Rooms() RoomsView {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	out := RoomsView{Searching: c.finder != nil, Joining: c.entry.joining, Code: c.entry.code, Refused: c.entry.refused}
+	out := RoomsView{Searching: c.finder != nil, Joining: c.signIn.joining, Code: c.signIn.code, MismatchedRoom: c.signIn.mismatchedRoom}
 	listed := map[string]bool{}
 	for _, r := range found {
 		key := roomKey(r.ID, r.Fingerprint)
 		listed[key] = true
-		row := RoomRow{Key: key, Name: r.Name, Address: r.Addr.String(), Answer: foundAnswers[r.Status], OnNetwork: true}
-		if k, ok := c.known(r.ID, r.Fingerprint); ok {
+		row := RoomRow{Key: key, Name: r.Name, Address: r.Addr.String(), Status: discoveryStatuses[r.Status], OnNetwork: true}
+		if k, ok := c.findKnownRoom(r.ID, r.Fingerprint); ok {
 			row.Known, row.LastPerson = true, lastPerson(k)
 		} else {
-			row.OtherKey = slices.ContainsFunc(c.rooms, func(k knownRoom) bool { return k.ID == r.ID || k.Address == base(r) })
+			row.KeyMismatch = slices.ContainsFunc(c.rooms, func(k knownRoom) bool { return k.ID == r.ID || k.Address == roomURL(r) })
 		}
 		out.Rooms = append(out.Rooms, row)
 	}
@@ -172,7 +171,7 @@ func (c *Device) Rooms() RoomsView {
 		}
 		host := strings.TrimPrefix(r.Address, "https://")
 		out.Rooms = append(out.Rooms, RoomRow{Key: key, Name: cmp.Or(r.Name, host), Address: host, Known: true, LastPerson: lastPerson(r),
-			Answer: cmp.Or(c.answers[r.Address], Asking), OtherKey: c.answers[r.Address] == Changed})
+			Status: cmp.Or(c.roomStatus[r.Address], RoomChecking), KeyMismatch: c.roomStatus[r.Address] == RoomKeyChanged})
 	}
 	slices.SortStableFunc(out.Rooms, func(a, b RoomRow) int {
 		if a.OnNetwork != b.OnNetwork {
@@ -186,7 +185,7 @@ func (c *Device) Rooms() RoomsView {
 	return out
 }
 
-var foundAnswers = map[discovery.Status]Answer{discovery.Checking: Asking, discovery.Reachable: Ready, discovery.Unreachable: Silent}
+var discoveryStatuses = map[discovery.Status]RoomStatus{discovery.Checking: RoomChecking, discovery.Reachable: RoomReachable, discovery.Unreachable: RoomUnreachable}
 
 func roomKey(id string, key pin.Fingerprint) string { return id + " " + key.String() }
 
@@ -197,14 +196,13 @@ func lastPerson(r knownRoom) string {
 	return r.Person.Name
 }
 
-// Choose goes to a room of the list. What comes of it is seen in Rooms
-// (Joining, Code) and Stage.
-func (c *Device) Choose(key string) {
-	t := target{key: key}
+// ChooseRoom starts entering a listed room. The result appears in Rooms (Joining, Code) and Stage.
+func (c *Device) ChooseRoom(key string) {
+	t := roomTarget{key: key}
 	if c.finder != nil {
 		for _, r := range c.finder.Rooms() {
 			if roomKey(r.ID, r.Fingerprint) == key {
-				t.base, t.id, t.pin = base(r), r.ID, r.Fingerprint
+				t.base, t.id, t.pin = roomURL(r), r.ID, r.Fingerprint
 			}
 		}
 	}
@@ -214,7 +212,7 @@ func (c *Device) Choose(key string) {
 			if t.base != "" {
 				r.Address = t.base
 			}
-			t = target{key: key, base: r.Address, id: r.ID, pin: r.Key, sure: true, room: r}
+			t = roomTarget{key: key, base: r.Address, id: r.ID, pin: r.Key, keyTrusted: true, room: r}
 		}
 	}
 	c.mu.Unlock()
@@ -223,26 +221,25 @@ func (c *Device) Choose(key string) {
 	}
 }
 
-// EnterAddress goes to a room whose address was typed or whose QR code was
-// read. It returns "address" at once where the text is no address, with the
-// words of join.address_bad; else it goes on as Choose does.
+// EnterAddress is like ChooseRoom for a typed or scanned address. It returns "address" (message join.address_bad) if
+// the text is not a valid address.
 func (c *Device) EnterAddress(text string) (code string) {
 	a, err := discovery.ParseAddress(text)
 	if err != nil {
 		return codeAddress
 	}
-	// Blanks between numbers are a slip; between words they make a sentence, not a name.
+	// Spaces inside an IP address are a typo, but several words are not a host name.
 	if _, err := netip.ParseAddr(a.Host); err != nil && len(strings.Fields(text)) > 1 {
 		return codeAddress
 	}
-	t := target{key: a.URL(), base: a.URL(), id: a.Room, pin: a.Fingerprint, sure: !a.Fingerprint.IsZero()}
+	t := roomTarget{key: a.URL(), base: a.URL(), id: a.Room, pin: a.Fingerprint, keyTrusted: !a.Fingerprint.IsZero()}
 	c.mu.Lock()
 	for _, r := range c.rooms {
-		// A remembered address stands for the remembered room: another one
-		// that answers there is told of, not entered unawares.
-		if r.Address == t.base && (t.pin.IsZero() || t.pin.Equal(r.Key)) || t.sure && t.pin.Equal(r.Key) && (t.id == "" || t.id == r.ID) {
+		// A remembered address must have the remembered key, so that the user is warned if another server responds
+		// there.
+		if r.Address == t.base && (t.pin.IsZero() || t.pin.Equal(r.Key)) || t.keyTrusted && t.pin.Equal(r.Key) && (t.id == "" || t.id == r.ID) {
 			r.Address = t.base
-			t.id, t.pin, t.sure, t.room = r.ID, r.Key, true, r
+			t.id, t.pin, t.keyTrusted, t.room = r.ID, r.Key, true, r
 			break
 		}
 	}
@@ -253,48 +250,46 @@ func (c *Device) EnterAddress(text string) (code string) {
 
 const codeAddress = "address"
 
-// ForgetRoom takes a room off the list of known rooms, with everything the
-// device kept of it. The next visit is like the first one.
+// ForgetRoom removes a room from the known rooms and deletes all its cached data.
 func (c *Device) ForgetRoom(key string) {
 	c.mu.Lock()
-	var doomed []knownRoom
+	var removed []knownRoom
 	c.rooms = slices.DeleteFunc(c.rooms, func(r knownRoom) bool {
 		if roomKey(r.ID, r.Key) == key {
-			doomed = append(doomed, r)
+			removed = append(removed, r)
 			return true
 		}
 		return false
 	})
-	c.keepRooms()
+	c.saveRooms()
 	c.mu.Unlock()
-	for _, r := range doomed {
+	for _, r := range removed {
 		for _, who := range append(r.People, r.Person.ID) {
-			if err := c.area(r, who).Wipe(); err != nil {
-				c.Tell(Notice{Code: session.CodeOther})
+			if err := c.userArea(r, who).Wipe(); err != nil {
+				c.PostNotice(Notice{Code: session.CodeOther})
 			}
 		}
 	}
-	c.Touch()
+	c.MarkChanged()
 }
 
-// LeaveRoom goes back to the choice of a room, staying signed in: what is
-// kept remains, and choosing the room again enters it without a PIN. Leaving
-// a room in whose place another key answers leads to the words about that.
+// LeaveRoom returns to the room list without signing out, so the room can be re-entered without a PIN. If the server's
+// key has changed, the list shows that error.
 func (c *Device) LeaveRoom() {
 	c.mu.Lock()
-	in := c.inside
-	c.entry.cancelIfAny()
-	c.entry = entry{}
-	if in != nil && c.view.Link == session.Ended && c.view.Why != nil && c.view.Why.Code == session.CodeKeyChanged {
-		c.entry = entry{code: session.CodeKeyChanged, refused: roomKey(in.room.ID, in.room.Key)}
+	login := c.login
+	c.signIn.cancelIfAny()
+	c.signIn = signInState{}
+	if login != nil && c.view.ConnState == session.Ended && c.view.EndErr != nil && c.view.EndErr.Code == session.CodeKeyChanged {
+		c.signIn = signInState{code: session.CodeKeyChanged, mismatchedRoom: roomKey(login.room.ID, login.room.Key)}
 	}
 	c.mu.Unlock()
-	c.leave(in)
-	c.Touch()
+	c.leave(login)
+	c.MarkChanged()
 }
 
-// address splits an address for showing and for the code that others scan.
-func address(base string) discovery.Address {
+// parseBaseURL parses a base URL for display and QR codes. It returns the zero value on error.
+func parseBaseURL(base string) discovery.Address {
 	u, err := url.Parse(base)
 	if err != nil {
 		return discovery.Address{}

@@ -12,61 +12,59 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// target is a room to go to.
-type target struct {
-	key  string // of the row, or the typed address
+// roomTarget is a room to connect to.
+type roomTarget struct {
+	key  string // row key or typed address
 	base string
-	id   string // "" where not known
+	id   string // "" if unknown
 	pin  pin.Fingerprint
-	// sure: the key is known from an earlier visit or from the room's own
-	// code, not only from an announcement that anybody can make.
-	sure bool
-	room knownRoom // zero where not known
+	// keyTrusted means that the key comes from an earlier visit or the room's QR code, not just from an
+	// unauthenticated announcement.
+	keyTrusted bool
+	room       knownRoom // zero if unknown
 }
 
-// entry is the way into a room, up to the sign-in.
-type entry struct {
-	joining string
-	cancel  context.CancelFunc
-	met     bool // the server told what it is
-	server  *session.Server
-	info    protocol.RoomInfo
-	room    knownRoom
-	first   bool // the code is to be compared
-	busy    bool
-	code    string
-	refused string // the remembered room whose key another one does not have
-	wait    time.Time
+// signInState is the state of connecting and signing in to a room.
+type signInState struct {
+	joining        string
+	cancel         context.CancelFunc
+	connected      bool // the room info has been received
+	server         *session.Server
+	info           protocol.RoomInfo
+	room           knownRoom
+	needsKeyCheck  bool // the user must confirm the key code
+	busy           bool
+	code           string
+	mismatchedRoom string // key of the remembered room whose server key changed
+	waitUntil      time.Time
 }
 
-func (e *entry) cancelIfAny() {
+func (e *signInState) cancelIfAny() {
 	if e.cancel != nil {
 		e.cancel()
 	}
 }
 
-// enter goes to a room: straight in where the device is signed in there, with
-// or without the network; else as far as the sign-in.
-func (c *Device) enter(t target) {
+// enter enters a room directly, even offline, if the device has a token for it. Otherwise it starts the sign-in.
+func (c *Device) enter(t roomTarget) {
 	c.mu.Lock()
-	in := c.inside
+	login := c.login
 	c.mu.Unlock()
-	c.leave(in)
+	c.leave(login)
 	if t.room.Token != "" {
-		c.goInside(t.room, nil)
+		c.startLogin(t.room, nil)
 		return
 	}
-	c.meet(t, "")
+	c.beginSignIn(t, "")
 }
 
-// enterHome goes to the room whose page this is.
-func (c *Device) enterHome() {
-	c.meet(target{key: c.opt.Home, base: c.opt.Home, sure: true}, "")
+// beginHomeSignIn starts the sign-in for the room that served the page.
+func (c *Device) beginHomeSignIn() {
+	c.beginSignIn(roomTarget{key: c.opt.HomeURL, base: c.opt.HomeURL, keyTrusted: true}, "")
 }
 
-// meet asks a room who it is, and shows its sign-in. why is the code to show
-// there.
-func (c *Device) meet(t target, why string) {
+// beginSignIn fetches the room info and shows the sign-in screen with the error code why.
+func (c *Device) beginSignIn(t roomTarget, why string) {
 	ctx, cancel := context.WithCancel(c.ctx)
 	server := session.NewServer(t.base, pin.New(t.pin))
 	c.mu.Lock()
@@ -75,90 +73,90 @@ func (c *Device) meet(t target, why string) {
 		cancel()
 		return
 	}
-	c.entry.cancelIfAny()
-	c.entry = entry{joining: t.key, cancel: cancel, server: server, code: why}
-	c.all.Go(func() {
+	c.signIn.cancelIfAny()
+	c.signIn = signInState{joining: t.key, cancel: cancel, server: server, code: why}
+	c.wg.Go(func() {
 		defer cancel()
-		c.met(ctx, t, server)
-		for on := true; on; on = c.names(ctx, server) {
+		c.loadRoomInfo(ctx, t, server)
+		for on := true; on; on = c.refreshPeople(ctx, server) {
 			select {
 			case <-ctx.Done():
-			case <-time.After(namesEvery):
+			case <-time.After(peopleRefreshInterval):
 			}
 		}
 	})
 	c.mu.Unlock()
-	c.Touch()
+	c.MarkChanged()
 }
 
-func (c *Device) met(ctx context.Context, t target, server *session.Server) {
+func (c *Device) loadRoomInfo(ctx context.Context, t roomTarget, server *session.Server) {
 	info, err := server.RoomInfo(ctx)
 	if err == nil && t.id != "" && info.Room != t.id {
-		err = &session.Problem{Code: session.CodeKeyChanged, What: "another room"}
+		err = &session.Error{Code: session.CodeKeyChanged, Detail: "another room"}
 	}
-	if err == nil && c.opt.Home != "" {
-		if c.greeted(ctx, t, server, info) {
+	if err == nil && c.opt.HomeURL != "" {
+		if c.resumeCookieLogin(ctx, t, server, info) {
 			return
 		}
 	}
 	c.mu.Lock()
-	defer c.Touch()
+	defer c.MarkChanged()
 	defer c.mu.Unlock()
-	e := &c.entry
+	e := &c.signIn
 	if ctx.Err() != nil || e.server != server {
 		return
 	}
 	e.joining = ""
 	if err != nil {
-		e.code = Code(err)
+		e.code = ErrorCode(err)
 		if e.code == session.CodeKeyChanged && t.room.ID != "" {
-			e.refused = roomKey(t.room.ID, t.room.Key)
+			e.mismatchedRoom = roomKey(t.room.ID, t.room.Key)
 		}
 		return
 	}
 	key := server.Fingerprint()
-	room, known := c.known(info.Room, key)
+	room, known := c.findKnownRoom(info.Room, key)
 	if !known {
 		room = knownRoom{ID: info.Room, Key: key}
 	}
 	room.Name, room.Address = info.Name, t.base
-	e.met, e.info, e.room, e.first = true, info, room, !known && !t.sure
-	if !e.first {
+	e.connected, e.info, e.room, e.needsKeyCheck = true, info, room, !known && !t.keyTrusted
+	if !e.needsKeyCheck {
 		c.remember(room)
 	}
 }
 
-// namesEvery is how old the list of those who can sign in becomes: whom the secretary has just added finds himself in it.
-const namesEvery = 10 * time.Second
+// peopleRefreshInterval is how often the sign-in list is reloaded, so that newly added people appear.
+const peopleRefreshInterval = 10 * time.Second
 
-// names brings the list of those who can sign in up to date; false where it is no longer shown.
-func (c *Device) names(ctx context.Context, server *session.Server) bool {
+// refreshPeople reloads the sign-in list and reports whether it is still shown.
+func (c *Device) refreshPeople(ctx context.Context, server *session.Server) bool {
 	info, err := server.RoomInfo(ctx)
 	c.mu.Lock()
-	e := &c.entry
-	shown := ctx.Err() == nil && c.inside == nil && e.server == server && e.met
+	e := &c.signIn
+	shown := ctx.Err() == nil && c.login == nil && e.server == server && e.connected
 	renewed := shown && err == nil && info.Room == e.info.Room && !reflect.DeepEqual(info, e.info)
 	if renewed {
 		e.info = info
 	}
 	c.mu.Unlock()
 	if renewed {
-		c.Touch()
+		c.MarkChanged()
 	}
 	return shown
 }
 
-// SignIn is the screen where a person picks his name.
+// SignIn returns the view model of the sign-in screen.
 func (c *Device) SignIn() SignInView {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	e := c.entry
-	out := SignInView{Room: e.info.Name, FirstTime: e.first, Busy: e.busy, Code: e.code, WaitUntil: e.wait}
+	e := c.signIn
+	out := SignInView{Room: e.info.Name, FirstTime: e.needsKeyCheck, Busy: e.busy, Code: e.code, WaitUntil: e.waitUntil}
 	if !e.room.Key.IsZero() {
 		out.KeyCode = e.room.Key.Code()
 	}
 	for _, p := range e.info.People {
-		out.People = append(out.People, PersonOf(p))
+		out.People = append(out.People, NewPersonRow(p))
 	}
 	if !e.room.Shared {
 		out.Last = e.room.Person.ID
@@ -166,67 +164,65 @@ func (c *Device) SignIn() SignInView {
 	return out
 }
 
-// ConfirmCode says that the person compared the code of a room that is new to
-// this device with the one on the room's screen: they are the same. Only then
-// may anybody sign in.
-func (c *Device) ConfirmCode() {
+// ConfirmKeyCode records that the user verified a new room's key code against the room's screen. Sign-in is blocked
+// until then.
+func (c *Device) ConfirmKeyCode() {
 	c.mu.Lock()
-	if c.entry.met && c.entry.first {
-		c.entry.first = false
-		c.remember(c.entry.room)
+	if c.signIn.connected && c.signIn.needsKeyCheck {
+		c.signIn.needsKeyCheck = false
+		c.remember(c.signIn.room)
 	}
 	c.mu.Unlock()
-	c.Touch()
+	c.MarkChanged()
 }
 
-// SignInAs signs a person in. What comes of it is seen in SignIn (Busy, Code,
-// WaitUntil) and Stage. On a shared device nothing of the sign-in outlives the
-// program.
+// SignInAs starts signing a user in with a PIN. The result appears in SignIn (Busy, Code, WaitUntil) and Stage. On a
+// shared device the token is not saved.
 func (c *Device) SignInAs(person meeting.PersonID, code string, shared bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	e := &c.entry
-	if c.closed || !e.met || e.first || e.busy {
+	e := &c.signIn
+	if c.closed || !e.connected || e.needsKeyCheck || e.busy {
 		return
 	}
-	e.busy, e.code, e.wait = true, "", time.Time{}
+	e.busy, e.code, e.waitUntil = true, "", time.Time{}
 	server := e.server
 	ctx, cancel := context.WithCancel(c.ctx)
 	e.cancel = cancel
-	in := protocol.SignInRequest{Person: string(person), PIN: code, Device: protocol.Device{ID: c.id, Name: c.opt.DeviceName, Shared: shared}, DeviceKey: c.key}
-	c.all.Go(func() {
+	login := protocol.SignInRequest{Person: string(person), PIN: code, Device: protocol.Device{ID: c.id, Name: c.opt.DeviceName, Shared: shared}, DeviceKey: c.key}
+	c.wg.Go(func() {
 		defer cancel()
-		c.signedIn(ctx, server, in)
+		c.performSignIn(ctx, server, login)
 	})
-	c.Touch()
+	c.MarkChanged()
 }
 
-func (c *Device) signedIn(ctx context.Context, server *session.Server, in protocol.SignInRequest) {
-	got, err := server.SignIn(ctx, in)
+func (c *Device) performSignIn(ctx context.Context, server *session.Server, login protocol.SignInRequest) {
+	got, err := server.SignIn(ctx, login)
 	c.mu.Lock()
-	e := &c.entry
+	e := &c.signIn
 	if ctx.Err() != nil || e.server != server {
 		c.mu.Unlock()
 		return
 	}
 	e.busy = false
 	if err != nil {
-		e.code = Code(err)
-		var p *session.Problem
-		if errors.As(err, &p) && p.Code == protocol.CodeSlowDown && p.What == protocol.Blocked {
+		e.code = ErrorCode(err)
+		var p *session.Error
+		if errors.As(err, &p) && p.Code == protocol.CodeSlowDown && p.Detail == protocol.Blocked {
 			e.code = protocol.Blocked // no wait: the keypad is needed for an admission code
 		} else if p != nil && p.RetryAfter > 0 {
-			e.wait = c.Now().Add(p.RetryAfter)
+			e.waitUntil = c.Now().Add(p.RetryAfter)
 		}
 		c.mu.Unlock()
-		c.Touch()
+		c.MarkChanged()
 		return
 	}
 	room := e.room
-	room.Person, room.Token, room.Shared = got.Person, got.Token, in.Device.Shared
+	room.Person, room.Token, room.Shared = got.Person, got.Token, login.Device.Shared
 	c.resets = got.PINResets
 	c.mu.Unlock()
-	c.goInside(room, server)
+	c.startLogin(room, server)
 }
 
 // TakePINResets returns the PIN resets that the last sign-in reported, once.
@@ -237,37 +233,35 @@ func (c *Device) TakePINResets() (resets []protocol.PINReset) {
 	return resets
 }
 
-// tellSignOut tells the server that the person has signed out here, or that
-// the device has dropped what it was to.
-func (c *Device) tellSignOut(in *Stay, room knownRoom) {
-	server := session.NewServer(in.Session.Server().Base(), pin.New(room.Key))
-	server.SetToken(in.Session.Server().Token())
-	c.all.Go(func() {
-		ctx, cancel := context.WithTimeout(c.ctx, askAtMost)
+// sendSignOut tells the server that the user signed out or that the requested wipe is done.
+func (c *Device) sendSignOut(login *Login, room knownRoom) {
+	server := session.NewServer(login.Session.Server().BaseURL(), pin.New(room.Key))
+	server.SetToken(login.Session.Server().Token())
+	c.wg.Go(func() {
+		ctx, cancel := context.WithTimeout(c.ctx, probeTimeout)
 		defer cancel()
-		if server.SignOut(ctx) == nil { // without a network a sign-in ends by its time, a browser's later
-			c.left(room)
+		if server.SignOut(ctx) == nil { // if offline, the token expires by itself, and a browser retries later
+			c.confirmSignOut(room)
 		}
 	})
 }
 
-// SignOut ends the sign-in and takes everything of this person off the
-// device, documents included, but for what Unsent counts: that waits here
-// until the person signs in again. It works without the network too.
+// SignOut ends the sign-in and deletes the user's data, including documents. Unsent records stay until the user signs
+// in again. It also works offline.
 func (c *Device) SignOut() {
 	c.mu.Lock()
-	in := c.inside
+	login := c.login
 	c.mu.Unlock()
-	if in == nil {
+	if login == nil {
 		return
 	}
-	c.leave(in)
-	if err := errors.Join(c.wipeSent(in.room), c.leaveBeside(in)); err != nil {
-		c.Tell(Notice{Code: session.CodeOther})
+	c.leave(login)
+	if err := errors.Join(c.wipeSynced(login.room), c.signOutOfSiblingRooms(login)); err != nil {
+		c.PostNotice(Notice{Code: session.CodeOther})
 	}
-	room := in.room
-	room.Token, room.Leave = "", c.opt.Home != ""
-	c.forgetSignIn(room)
-	c.tellSignOut(in, room)
-	c.meet(target{key: roomKey(room.ID, room.Key), base: room.Address, id: room.ID, pin: room.Key, sure: true, room: room}, "")
+	room := login.room
+	room.Token, room.SignOutPending = "", c.opt.HomeURL != ""
+	c.clearSignIn(room)
+	c.sendSignOut(login, room)
+	c.beginSignIn(roomTarget{key: roomKey(room.ID, room.Key), base: room.Address, id: room.ID, pin: room.Key, keyTrusted: true, room: room}, "")
 }

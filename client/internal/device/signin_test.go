@@ -13,16 +13,15 @@ import (
 	"phonghop/shared/roster"
 )
 
-// Whom the secretary has just added finds himself in the list that stands on a tablet already.
-func TestTheListOfNamesIsLive(t *testing.T) {
+func TestSignInListShowsNewPeople(t *testing.T) {
 	r := servertest.New(t)
 	desk := session.NewServer(r.URL, pin.New(r.Fingerprint))
-	in, err := desk.SignIn(t.Context(), protocol.SignInRequest{Person: servertest.Secretary, PIN: servertest.PIN, Device: protocol.Device{ID: "11111111-2222-4333-8444-555555555555", Name: "desk"}})
+	login, err := desk.SignIn(t.Context(), protocol.SignInRequest{Person: servertest.Secretary, PIN: servertest.PIN, Device: protocol.Device{ID: "11111111-2222-4333-8444-555555555555", Name: "desk"}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	desk.SetToken(in.Token)
-	d := New(Options{Find: func(discovery.Prober) Finder { return nil }})
+	desk.SetToken(login.Token)
+	d := New(Options{Find: func(discovery.Prober) RoomFinder { return nil }})
 	d.Start()
 	t.Cleanup(d.Close)
 	changed := make(chan struct{}, 1)
@@ -43,13 +42,13 @@ func TestTheListOfNamesIsLive(t *testing.T) {
 		t.Fatal(err)
 	}
 	d.mu.Lock()
-	server := d.entry.server
+	server := d.signIn.server
 	d.mu.Unlock()
-	if !d.names(d.ctx, server) || len(d.SignIn().People) != before+1 {
+	if !d.refreshPeople(d.ctx, server) || len(d.SignIn().People) != before+1 {
 		t.Errorf("%d names, before there were %d", len(d.SignIn().People), before)
 	}
 	d.LeaveRoom()
-	if d.names(d.ctx, server) {
+	if d.refreshPeople(d.ctx, server) {
 		t.Error("goes on asking for a list that nobody sees")
 	}
 }

@@ -11,59 +11,55 @@ import (
 	"phonghop/client/internal/session"
 )
 
-// ownOutbox names the outbox of this tab, and claims it as long as the tab
-// lives. A tab that is loaded anew is a new one, which takes over what the old
-// one left.
-func ownOutbox() string {
+// instanceOutboxName creates this tab's outbox name and locks it for the tab's lifetime. A reloaded tab counts as a
+// new one and adopts the old outbox.
+func instanceOutboxName() string {
 	name := session.RecordOutbox + "/" + uuid.NewString()
 	claimOutbox(context.Background(), name, false)
 	return name
 }
 
-// claimWithin is how long the browser may take to answer who is not to wait.
-const claimWithin = 2 * time.Second
+// claimTimeout limits how long a non-blocking lock request may take.
+const claimTimeout = 2 * time.Second
 
-// granted has a channel for each outbox that was asked for, closed once this
-// page has its lock. A page has a lock for its life: it would wait for ever for
-// one that it has itself, also where the answer came too late for who asked.
-var granted = struct {
+// heldLocks has a channel per requested outbox, closed once this page holds the lock. Locks are never released, so
+// requesting one again would block forever, even if it was granted after the first caller timed out.
+var heldLocks = struct {
 	sync.Mutex
 	locks map[string]chan struct{}
 }{locks: map[string]chan struct{}{}}
 
-// claimOutbox takes the lock of an outbox: at once, if no other tab has it, or
-// with wait when the tab that has it ends, in whatever way. Browsers without
-// locks let all have it: then two tabs may send the same, which the server
-// carries out once.
+// claimOutbox acquires an outbox's Web Lock. With wait set, it blocks until the owning tab ends. Without Web Locks
+// support it always succeeds; two tabs may then send the same command, which the server executes once.
 func claimOutbox(ctx context.Context, name string, wait bool) (got bool) {
 	locks := js.Global().Get("navigator").Get("locks")
 	if !locks.Truthy() {
 		return true
 	}
-	granted.Lock()
-	mine, asked := granted.locks[name]
+	heldLocks.Lock()
+	mine, asked := heldLocks.locks[name]
 	if !asked {
 		mine = make(chan struct{})
-		granted.locks[name] = mine
+		heldLocks.locks[name] = mine
 	}
-	granted.Unlock()
+	heldLocks.Unlock()
 	select {
 	case <-mine:
 		return true
 	default:
 	}
 	defer func() {
-		if recover() != nil { // the page may have no locks
+		if recover() != nil { // the page may not be allowed to use locks
 			got = true
 		}
 	}()
-	options, late := map[string]any{"ifAvailable": true}, time.After(claimWithin)
+	options, late := map[string]any{"ifAvailable": true}, time.After(claimTimeout)
 	if wait {
 		abort := js.Global().Get("AbortController").New()
 		defer abort.Call("abort")
 		options, late = map[string]any{"signal": abort.Get("signal")}, nil
 	}
-	refused := askLock(locks, name, options, mine)
+	refused := requestLock(locks, name, options, mine)
 	select {
 	case <-mine:
 		return true
@@ -74,9 +70,8 @@ func claimOutbox(ctx context.Context, name string, wait bool) (got bool) {
 	return false
 }
 
-// askLock asks for a lock; got is closed when the page has it, refused when
-// another has it.
-func askLock(locks js.Value, name string, options map[string]any, got chan struct{}) (refused chan struct{}) {
+// requestLock requests a Web Lock. got is closed when it is granted, and refused when it is not.
+func requestLock(locks js.Value, name string, options map[string]any, got chan struct{}) (refused chan struct{}) {
 	refused = make(chan struct{})
 	var held, broken js.Func
 	release := func() { held.Release(); broken.Release() }
@@ -87,9 +82,9 @@ func askLock(locks js.Value, name string, options map[string]any, got chan struc
 			return nil
 		}
 		close(got)
-		return js.Global().Get("Promise").New(never) // for the life of the page
+		return js.Global().Get("Promise").New(neverResolve) // hold the lock for the page's lifetime
 	})
-	broken = js.FuncOf(func(js.Value, []js.Value) any { // given up, mostly
+	broken = js.FuncOf(func(js.Value, []js.Value) any { // usually an aborted request
 		release()
 		close(refused)
 		return nil
@@ -98,5 +93,5 @@ func askLock(locks js.Value, name string, options map[string]any, got chan struc
 	return refused
 }
 
-// never makes a promise that is not kept.
-var never = js.FuncOf(func(js.Value, []js.Value) any { return nil })
+// neverResolve is the executor of a promise that never settles.
+var neverResolve = js.FuncOf(func(js.Value, []js.Value) any { return nil })

@@ -6,7 +6,7 @@ import (
 	"context"
 )
 
-// ownOutbox: there is one program on the device's folder, with one outbox.
-func ownOutbox() string { return "" }
+// instanceOutboxName returns "" (the default outbox), because a native client is the only user of its directory.
+func instanceOutboxName() string { return "" }
 
 var claimOutbox func(ctx context.Context, name string, wait bool) bool

@@ -11,11 +11,11 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// sitting has ngan speak on the first of two items.
-func sitting(t *testing.T) *agendatest.Meeting {
+// meetingInSitting returns a meeting in which ngan has the floor on the first of two items.
+func meetingInSitting(t *testing.T) *agendatest.Meeting {
 	m := agendatest.New(t)
-	m.Item("1", 0)
-	m.Item("2", 0)
+	m.AddItem("1", 0)
+	m.AddItem("2", 0)
 	m.Do("van", meeting.Publish{})
 	m.Do("tuong", meeting.OpenSitting{})
 	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
@@ -23,17 +23,17 @@ func sitting(t *testing.T) *agendatest.Meeting {
 	return m
 }
 
-func TestANoteIsOfWhenItWasBegun(t *testing.T) {
-	m := sitting(t)
+func TestNoteUsesTimeOfFirstKeystroke(t *testing.T) {
+	m := meetingInSitting(t)
 	d := devicetest.New(t, m.View("van"), agendatest.Noon.Add(time.Minute))
 	c := New(d)
 	if v := c.NotesTaken("m", "", 10); !v.CanTake || v.On.ID != "1" || !v.On.Running || v.Speaker != "Ngân" || !v.Begun.IsZero() {
 		t.Errorf("before anything is written: %+v", v)
 	}
-	c.NoteUnderWay("m", "", "Đ")
+	c.UpdateNoteDraft("m", "", "Đ")
 	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
 	later := New(devicetest.New(t, m.View("van"), agendatest.Noon.Add(time.Hour)))
-	later.begun = c.begun
+	later.drafts = c.drafts
 	if v := later.NotesTaken("m", "", 10); v.On.ID != "1" || !v.Begun.Equal(agendatest.Noon.Add(time.Minute)) {
 		t.Errorf("while the next item runs: %+v", v)
 	}
@@ -49,12 +49,12 @@ func TestANoteIsOfWhenItWasBegun(t *testing.T) {
 }
 
 func TestOnlySecretariesHaveNotes(t *testing.T) {
-	m := sitting(t)
+	m := meetingInSitting(t)
 	for n, item := range []meeting.ItemID{"", "1", "2", "1"} {
 		m.Do("van", meeting.TakeNote{Item: item, Note: []meeting.TakeNote{{Note: "a"}, {Note: "b"}, {Note: "c"}, {Note: "d"}}[n].Note, At: agendatest.Noon.Add(time.Duration(n-9) * time.Minute), Text: "Ghi"})
 	}
-	order := func(who meeting.PersonID, of meeting.ItemID, most int) (out string, total int) {
-		v := viewOf(sceneOf(m.View(who), "m", agendatest.Noon), of, most, beginning{})
+	order := func(who meeting.PersonID, of meeting.ItemID, limit int) (out string, total int) {
+		v := viewOf(newMeetingContext(m.View(who), "m", agendatest.Noon), of, limit, noteDraft{})
 		for _, r := range v.Rows {
 			out += string(r.ID)
 		}

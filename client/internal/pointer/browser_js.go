@@ -7,68 +7,69 @@ import (
 	"time"
 )
 
-// Browser turns the browser's Pointer Events into the stream. The toolkit hears mouse events only, so it listens before
-// it, in the capture phase:
+// Browser converts the browser's Pointer Events to the event stream. Fyne handles only mouse events, so Browser
+// listens first, in the capture phase:
 //
-//   - A pointer going down is passed on as a mouse button going down. Whoever in the toolkit's tree gets that calls Claim and
-//     from then on has the pointer's stream, in order, with every coalesced move and with pressure.
-//   - A pointer nobody claims goes on as a mouse: so fingers press buttons and drag lists.
+//   - A pointer down is forwarded as a mouse down. The widget that receives it may call Claim to get that pointer's
+//     full stream in order, with coalesced moves and pressure.
+//   - An unclaimed pointer continues as a mouse, so fingers can press buttons and drag lists.
 //
-// Positions are CSS pixels of the page, which are the toolkit's canvas units at a canvas scale of the device's pixel ratio.
+// Positions are CSS pixels, which equal Fyne's canvas units when the canvas scale is the device pixel ratio.
 type Browser struct {
-	mu       sync.Mutex
-	down     map[int]*contact
-	waiting  []*contact // nobody has claimed them yet, the oldest first; also those that are up again
-	thrown   [2]float32 // how fast the last one went when it lifted, canvas units a second
-	rest     func(x, y float32) bool
-	target   js.Value
-	away     js.Func
-	lift     js.Func
-	handlers []handler
+	mu              sync.Mutex
+	down            map[int]*contact
+	unclaimed       []*contact // oldest first, including pointers that have lifted
+	lastVelocity    [2]float32 // of the last lifted pointer, in canvas units per second
+	stopFling       func(x, y float32) bool
+	target          js.Value
+	onLeaveTimeout  js.Func
+	onCancelTimeout js.Func
+	handlers        []handler
 }
 
-// contact is a pointer that is down, or was until a moment ago. Until it is claimed its events wait in held: the toolkit hears of
-// it with its next frame, and a quick tap is over by then.
+// contact is a pointer that is down or was just lifted. Its events are buffered until it is claimed, because Fyne sees
+// it only on the next frame, when a quick tap is already over.
 type contact struct {
-	emit func(Event)
-	held []Event
-	kind Kind
-	// stops: it was set down on what glided, which rests now. The toolkit hears of it only once it drags.
-	stops bool
+	emit     func(Event)
+	buffered []Event
+	kind     Kind
+	// stoppedFling means that the touch stopped a fling. Fyne is told about it only if it starts to drag.
+	stoppedFling bool
 }
 
-// hold keeps an event for who claims the pointer. Of a long way the beginning and the end are kept.
-func (c *contact) hold(e Event) {
-	if len(c.held) >= heldLimit {
-		c.held = slices.Delete(c.held, 1, 1+heldLimit/2)
+// buffer stores an event for a later claim. A long path keeps only its start and end.
+func (c *contact) buffer(e Event) {
+	if len(c.buffered) >= maxBufferedEvents {
+		c.buffered = slices.Delete(c.buffered, 1, 1+maxBufferedEvents/2)
 	}
-	c.held = append(c.held, e)
+	c.buffered = append(c.buffered, e)
 }
 
-// ended tells whether the pointer lifted, and when.
+// ended reports whether and when the pointer lifted.
 func (c *contact) ended() (at time.Duration, yes bool) {
-	last := c.held[len(c.held)-1]
+	last := c.buffered[len(c.buffered)-1]
 	return last.At, last.Phase == Up || last.Phase == Cancel
 }
 
-// speed is how fast the pointer went when it lifted.
-func (c *contact) speed() (v [2]float32) {
-	end := c.held[len(c.held)-1]
+// liftVelocity returns the pointer's velocity when it lifted.
+func (c *contact) liftVelocity() (v [2]float32) {
+	end := c.buffered[len(c.buffered)-1]
 	if end.Phase != Up {
 		return v
 	}
 	var trail []sample
-	for _, e := range c.held[:len(c.held)-1] {
+	for _, e := range c.buffered[:len(c.buffered)-1] {
 		trail = append(trail, sample{e.X, e.Y, e.At})
 	}
-	v[0], v[1] = speed(trail, sample{end.X, end.Y, end.At})
+	v[0], v[1] = endVelocity(trail, sample{end.X, end.Y, end.At})
 	return v
 }
 
-// near tells whether the pointer was at a place, as far as a toolkit that may have seen its next move already can tell.
-func (c *contact) near(x, y float32) bool {
+// wasNear reports whether the pointer passed near a point. Fyne may already have seen a later move, so all buffered
+// events count.
+func (c *contact) wasNear(x, y float32) bool {
 	const room = 3
-	for _, e := range c.held {
+	for _, e := range c.buffered {
 		if abs(e.X-x) <= room && abs(e.Y-y) <= room {
 			return true
 		}
@@ -81,38 +82,38 @@ type handler struct {
 	f    js.Func
 }
 
-// Bounds of what waits for a claim, which comes within a frame.
+// Limits for unclaimed pointers. A claim normally comes within one frame.
 const (
-	heldLimit    = 256
-	waitingLimit = 16
-	waitingTime  = time.Second // of those that are up again
+	maxBufferedEvents = 256
+	maxUnclaimed      = 16
+	unclaimedTimeout  = time.Second // applies to lifted pointers
 )
 
-// Browse starts listening on the document. Close stops it. rest is asked at each finger and pen that is set down: it
-// brings to rest what glides there, and reports whether anything did. It is called on the browser's own thread and must not wait.
-func Browse(rest func(x, y float32) bool) *Browser {
-	b := &Browser{down: map[int]*contact{}, rest: rest, target: js.Global().Get("document")}
-	b.style()
+// ListenToBrowser starts listening on the document until Close. rest is called on each finger or pen down; it must
+// stop any fling at that point and report whether there was one. It runs in a browser callback and must not block.
+func ListenToBrowser(rest func(x, y float32) bool) *Browser {
+	b := &Browser{down: map[int]*contact{}, stopFling: rest, target: js.Global().Get("document")}
+	b.disableNativeGestures()
 	b.listen("pointerdown", b.pointerDown)
 	b.listen("pointermove", b.pointerMove)
 	b.listen("pointerup", b.pointerUp)
 	b.listen("pointercancel", b.pointerUp)
-	// Keeps the browser's own mouse events of fingers away. Firefox tells nothing of a second finger where the first one's
-	// pointerdown was prevented instead.
+	// Suppress the browser's emulated mouse events. Preventing pointerdown instead would make Firefox drop a second
+	// finger.
 	b.listen("touchstart", func(event js.Value) { event.Call("preventDefault") })
-	b.away = js.FuncOf(func(js.Value, []js.Value) any {
-		b.leave()
+	b.onLeaveTimeout = js.FuncOf(func(js.Value, []js.Value) any {
+		b.clearHover()
 		return nil
 	})
-	b.lift = js.FuncOf(func(js.Value, []js.Value) any {
+	b.onCancelTimeout = js.FuncOf(func(js.Value, []js.Value) any {
 		b.target.Call("dispatchEvent", js.Global().Get("MouseEvent").New("mouseup", map[string]any{"bubbles": true, "clientX": -1, "clientY": -1}))
 		return nil
 	})
 	return b
 }
 
-// style keeps the browser from scrolling, zooming or selecting in the fingers' way.
-func (b *Browser) style() {
+// disableNativeGestures stops the browser from scrolling, zooming or selecting on touch.
+func (b *Browser) disableNativeGestures() {
 	s := b.target.Get("documentElement").Get("style")
 	s.Call("setProperty", "touch-action", "none")
 	s.Call("setProperty", "overscroll-behavior", "none")
@@ -120,7 +121,7 @@ func (b *Browser) style() {
 
 func (b *Browser) listen(name string, f func(event js.Value)) {
 	h := handler{name, js.FuncOf(func(_ js.Value, args []js.Value) any {
-		if !native(args[0]) {
+		if !isNativeInput(args[0]) {
 			f(args[0])
 		}
 		return nil
@@ -129,8 +130,8 @@ func (b *Browser) listen(name string, f func(event js.Value)) {
 	b.target.Call("addEventListener", name, h.f, map[string]any{"capture": true, "passive": false})
 }
 
-// native tells whether an event belongs to a part of the page that the browser looks after by itself: an input that is written in.
-func native(event js.Value) bool {
+// isNativeInput reports whether an event targets a text input, which the browser handles itself.
+func isNativeInput(event js.Value) bool {
 	target := event.Get("target")
 	if !target.Truthy() || target.Get("tagName").Type() != js.TypeString {
 		return false
@@ -139,49 +140,49 @@ func native(event js.Value) bool {
 	return tag == "INPUT" || tag == "TEXTAREA"
 }
 
-// Close stops listening; claimed pointers are heard no more.
+// Close stops listening, including for claimed pointers.
 func (b *Browser) Close() {
 	for _, h := range b.handlers {
 		b.target.Call("removeEventListener", h.name, h.f, map[string]any{"capture": true})
 		h.f.Release()
 	}
 	b.handlers = nil
-	b.away.Release()
-	b.lift.Release()
+	b.onLeaveTimeout.Release()
+	b.onCancelTimeout.Release()
 }
 
-// Thrown is how fast the pointer that nobody had claimed went when it lifted last, in canvas units a second: 0 where another finger
-// is down by now.
-func (b *Browser) Thrown() (vx, vy float32) {
+// FlingVelocity returns the velocity of the last unclaimed pointer when it lifted, in canvas units per second. It
+// returns 0 while another pointer is down.
+func (b *Browser) FlingVelocity() (vx, vy float32) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if len(b.down) > 0 {
 		return 0, 0
 	}
-	return b.thrown[0], b.thrown[1]
+	return b.lastVelocity[0], b.lastVelocity[1]
 }
 
-// Claim gives the pointer that went down at a place of the page to emit, if nobody has it: first what came since, then the rest as
-// it comes, on the browser's own thread. Further fingers that go down while a claimed one is down are the claimer's
-// too. It returns false when there is nothing to claim.
+// Claim routes the unclaimed pointer that went down at (x, y) to emit: first the buffered events, then new ones from
+// browser callbacks. Further fingers that go down meanwhile go to the same emit. It returns false if there is nothing
+// to claim.
 func (b *Browser) Claim(x, y float32, emit func(Event)) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	at := slices.IndexFunc(b.waiting, func(c *contact) bool { return c.near(x, y) })
+	at := slices.IndexFunc(b.unclaimed, func(c *contact) bool { return c.wasNear(x, y) })
 	if at < 0 {
 		return false
 	}
-	c := b.waiting[at]
-	b.waiting = b.waiting[at+1:] // those before it were somebody else's
+	c := b.unclaimed[at]
+	b.unclaimed = b.unclaimed[at+1:] // earlier ones belonged to other widgets
 	c.emit = emit
-	for _, e := range c.held {
+	for _, e := range c.buffered {
 		emit(e)
 	}
-	c.held = nil
+	c.buffered = nil
 	return true
 }
 
-// owner returns who has another pointer that is down now.
+// owner returns the receiver of a claimed pointer that is still down, or nil.
 func (b *Browser) owner() func(Event) {
 	for _, c := range b.down {
 		if c.emit != nil {
@@ -192,50 +193,51 @@ func (b *Browser) owner() func(Event) {
 }
 
 func (b *Browser) pointerDown(event js.Value) {
-	e := read(event, Down)
+	e := toEvent(event, Down)
 	b.mu.Lock()
 	c := &contact{kind: e.Kind, emit: b.owner()}
 	b.down[e.ID] = c
 	if c.emit != nil {
 		c.emit(e)
 	} else {
-		c.hold(e)
-		b.waiting = slices.DeleteFunc(b.waiting, func(old *contact) bool {
+		c.buffer(e)
+		b.unclaimed = slices.DeleteFunc(b.unclaimed, func(old *contact) bool {
 			at, up := old.ended()
-			return up && e.At-at > waitingTime // a button's, which claims nothing
+			return up && e.At-at > unclaimedTimeout // e.g. a tap on a button, which never claims
 		})
-		b.waiting = append(b.waiting, c)
-		b.waiting = b.waiting[max(0, len(b.waiting)-waitingLimit):]
+		b.unclaimed = append(b.unclaimed, c)
+		b.unclaimed = b.unclaimed[max(0, len(b.unclaimed)-maxUnclaimed):]
 	}
 	claimed := c.emit != nil
 	b.mu.Unlock()
 	b.capture(event, e.ID)
 	if e.Kind != KindFinger && (claimed || e.Kind != KindMouse) {
-		// The browser would send its own mouse events only after the pen lifts.
+		// Otherwise the browser sends its own mouse events after the pen lifts.
 		event.Call("preventDefault")
 	}
 	switch {
 	case claimed:
 		event.Call("stopPropagation")
 	case e.Kind != KindMouse:
-		if b.rest(e.X, e.Y) {
-			c.stops = true
+		if b.stopFling(e.X, e.Y) {
+			c.stoppedFling = true
 			return
 		}
-		b.mouse("mousemove", event)
-		b.mouse("mousedown", event)
+		b.dispatchMouse("mousemove", event)
+		b.dispatchMouse("mousedown", event)
 	}
 }
 
-// drags tells the toolkit of a finger that stopped what glided, once it goes so far that it drags: from where it was set down.
-func (b *Browser) drags(c *contact, event js.Value) bool {
-	first := c.held[0]
-	if square(float32(event.Get("clientX").Float())-first.X, float32(event.Get("clientY").Float())-first.Y) <= fingerSlop*fingerSlop {
+// startDragIfMoved forwards a finger that stopped a fling to Fyne, from its starting point, once it has moved far
+// enough to drag.
+func (b *Browser) startDragIfMoved(c *contact, event js.Value) bool {
+	first := c.buffered[0]
+	if distanceSquared(float32(event.Get("clientX").Float())-first.X, float32(event.Get("clientY").Float())-first.Y) <= fingerSlop*fingerSlop {
 		return false
 	}
-	c.stops = false
-	b.mouseAt("mousemove", event, first.X, first.Y)
-	b.mouseAt("mousedown", event, first.X, first.Y)
+	c.stoppedFling = false
+	b.dispatchMouseAt("mousemove", event, first.X, first.Y)
+	b.dispatchMouseAt("mousedown", event, first.X, first.Y)
 	return true
 }
 
@@ -254,11 +256,11 @@ func (b *Browser) pointerMove(event js.Value) {
 		b.mu.Unlock()
 		return
 	}
-	for _, e := range coalesced(event) {
+	for _, e := range coalescedEvents(event) {
 		if c.emit != nil {
 			c.emit(e)
 		} else {
-			c.hold(e)
+			c.buffer(e)
 		}
 	}
 	claimed := c.emit != nil
@@ -266,8 +268,8 @@ func (b *Browser) pointerMove(event js.Value) {
 	if claimed {
 		event.Call("preventDefault")
 		event.Call("stopPropagation")
-	} else if c.kind != KindMouse && (!c.stops || b.drags(c, event)) {
-		b.mouse("mousemove", event)
+	} else if c.kind != KindMouse && (!c.stoppedFling || b.startDragIfMoved(c, event)) {
+		b.dispatchMouse("mousemove", event)
 	}
 }
 
@@ -276,7 +278,7 @@ func (b *Browser) pointerUp(event js.Value) {
 	if event.Get("type").String() == "pointercancel" {
 		phase = Cancel
 	}
-	e := read(event, phase)
+	e := toEvent(event, phase)
 	b.mu.Lock()
 	c := b.down[e.ID]
 	delete(b.down, e.ID)
@@ -286,33 +288,34 @@ func (b *Browser) pointerUp(event js.Value) {
 	case c.emit != nil:
 		c.emit(e)
 	default:
-		c.hold(e)
-		b.thrown = c.speed()
+		c.buffer(e)
+		b.lastVelocity = c.liftVelocity()
 	}
 	b.mu.Unlock()
-	if c != nil && c.kind != KindMouse && !c.stops {
-		// Also for a claimed pointer: the toolkit saw the button go down and has to see it go up.
+	if c != nil && c.kind != KindMouse && !c.stoppedFling {
+		// Also for claimed pointers: Fyne saw the mouse down and needs the mouse up.
 		if phase == Cancel && !claimed {
-			b.void(event)
+			b.cancelPress(event)
 		} else {
-			b.mouse("mouseup", event)
+			b.dispatchMouse("mouseup", event)
 		}
-		js.Global().Call("setTimeout", b.away, leaveAfter)
+		js.Global().Call("setTimeout", b.onLeaveTimeout, hoverClearDelayMillis)
 	}
 }
 
-// void lets the toolkit's mouse button go up beside everything: what the system took away presses nothing. It goes there sideways,
-// which moves no list.
-func (b *Browser) void(event js.Value) {
-	b.mouseAt("mousemove", event, -1, float32(event.Get("clientY").Float()))
-	js.Global().Call("setTimeout", b.lift, 0)
+// cancelPress releases Fyne's mouse button off screen, so that a cancelled touch presses nothing. It moves sideways so
+// that no list scrolls.
+func (b *Browser) cancelPress(event js.Value) {
+	b.dispatchMouseAt("mousemove", event, -1, float32(event.Get("clientY").Float()))
+	js.Global().Call("setTimeout", b.onCancelTimeout, 0)
 }
 
-// leaveAfter is when a finger that was lifted points at nothing any more, in milliseconds: after the toolkit saw it lift.
-const leaveAfter = 120
+// hoverClearDelayMillis is the delay before the emulated mouse leaves after a finger lifts. Fyne must see the mouse up
+// first.
+const hoverClearDelayMillis = 120
 
-// leave takes the mouse that a finger was away from what it touched last, which would look as if it were still pointed at.
-func (b *Browser) leave() {
+// clearHover moves the emulated mouse off screen, so that the last touched widget does not stay hovered.
+func (b *Browser) clearHover() {
 	b.mu.Lock()
 	quiet := len(b.down) == 0
 	b.mu.Unlock()
@@ -321,12 +324,12 @@ func (b *Browser) leave() {
 	}
 }
 
-// mouse sends the toolkit a mouse event in the place of a pointer's.
-func (b *Browser) mouse(name string, event js.Value) {
-	b.mouseAt(name, event, float32(event.Get("clientX").Float()), float32(event.Get("clientY").Float()))
+// dispatchMouse sends Fyne a mouse event at the pointer event's position.
+func (b *Browser) dispatchMouse(name string, event js.Value) {
+	b.dispatchMouseAt(name, event, float32(event.Get("clientX").Float()), float32(event.Get("clientY").Float()))
 }
 
-func (b *Browser) mouseAt(name string, event js.Value, x, y float32) {
+func (b *Browser) dispatchMouseAt(name string, event js.Value, x, y float32) {
 	init := map[string]any{
 		"bubbles": true, "cancelable": true, "button": 0, "clientX": x, "clientY": y,
 		"screenX": event.Get("screenX"), "screenY": event.Get("screenY"),
@@ -336,23 +339,23 @@ func (b *Browser) mouseAt(name string, event js.Value, x, y float32) {
 	b.target.Call("dispatchEvent", js.Global().Get("MouseEvent").New(name, init))
 }
 
-func coalesced(event js.Value) []Event {
+func coalescedEvents(event js.Value) []Event {
 	if f := event.Get("getCoalescedEvents"); f.Type() == js.TypeFunction {
 		list := event.Call("getCoalescedEvents")
 		if n := list.Length(); n > 0 {
 			events := make([]Event, n)
 			for i := range events {
-				events[i] = read(list.Index(i), Move)
+				events[i] = toEvent(list.Index(i), Move)
 			}
 			return events
 		}
 	}
-	return []Event{read(event, Move)}
+	return []Event{toEvent(event, Move)}
 }
 
-func read(event js.Value, phase Phase) Event {
+func toEvent(event js.Value, phase Phase) Event {
 	e := Event{
-		ID: event.Get("pointerId").Int(), Phase: phase, Pressure: Unknown,
+		ID: event.Get("pointerId").Int(), Phase: phase, Pressure: DefaultPressure,
 		X: float32(event.Get("clientX").Float()), Y: float32(event.Get("clientY").Float()),
 		At: time.Duration(event.Get("timeStamp").Float() * float64(time.Millisecond)),
 	}

@@ -1,51 +1,50 @@
-// Package pointer makes one stream out of the ways in which devices tell of mouse, fingers and pen, and reads
-// gestures from it.
+// Package pointer unifies mouse, touch and pen input into one event stream and recognises gestures in it.
 //
-// The stream and the gestures are pure: they know no toolkit, no clock and no goroutine; time is part of each event.
-// Sources turn a platform's own events into the stream: Mouse for desktops, Touches for phones and tablets, Browser for
-// the browser's Pointer Events.
+// The stream and the recognisers are pure: they use no UI toolkit, clock or goroutine, and each event carries its
+// time. Sources convert platform events to the stream: Mouse for desktops, Touches for phones and tablets, and Browser
+// for Pointer Events.
 package pointer
 
 import "time"
 
-// Kind says what points.
+// Kind is the type of pointing device.
 type Kind uint8
 
-// The kinds.
+// Pointer kinds.
 const (
 	KindMouse Kind = iota
 	KindFinger
 	KindPen
 )
 
-// Phase says what a pointer does.
+// Phase is the type of a pointer event.
 type Phase uint8
 
-// The phases. Between Down and Up or Cancel of one ID there are Moves only; Hover comes from pointers that are not down.
+// Phases. For one ID, only Move occurs between Down and Up or Cancel. Hover comes from pointers that are not down.
 const (
 	Down Phase = iota
 	Move
 	Up
-	Cancel // the system took the pointer away: whatever it was doing is void
+	Cancel // the system interrupted the pointer; discard its action
 	Hover
 )
 
-// Unknown is the pressure of a device that cannot tell.
-const Unknown float32 = 0.5
+// DefaultPressure is reported by devices without a pressure sensor.
+const DefaultPressure float32 = 0.5
 
-// Event is one moment of one pointer.
+// Event is one sample of one pointer.
 type Event struct {
-	ID       int // the same from Down to Up; another finger has another one
+	ID       int // constant from Down to Up, and unique per finger
 	Kind     Kind
 	Phase    Phase
-	X, Y     float32       // canvas units, in the frame of whoever listens
-	Pressure float32       // 0 to 1, Unknown where the device cannot tell
-	At       time.Duration // monotonic, since some fixed moment
+	X, Y     float32       // canvas units, relative to the listener
+	Pressure float32       // 0 to 1, or DefaultPressure
+	At       time.Duration // monotonic time since an arbitrary origin
 }
 
-// Wheel is a turn of a wheel or two fingers on a touch pad.
+// Wheel is a scroll from a mouse wheel or a two-finger touchpad gesture.
 type Wheel struct {
-	X, Y   float32 // where the pointer is, canvas units
-	DX, DY float32 // canvas units; positive DY goes towards the top of what is shown
-	Zoom   bool    // the control key is held: magnify instead of moving
+	X, Y   float32 // pointer position in canvas units
+	DX, DY float32 // canvas units; positive DY scrolls up
+	Zoom   bool    // Ctrl is held: zoom instead of scrolling
 }

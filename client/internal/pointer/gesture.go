@@ -5,78 +5,78 @@ import (
 	"time"
 )
 
-// GestureKind says what a person did.
+// GestureKind is the type of a gesture.
 type GestureKind uint8
 
-// The gestures. PanStart and PinchStart are each followed by exactly one end of their kind, with any number of Pan or Pinch
-// between; at any moment at most one of the two is open.
+// Gestures and the fields that they set. Each PanStart or PinchStart is followed by any number of Pan or Pinch and
+// exactly one matching end. At most one pan or pinch is active at a time.
 const (
 	Tap        GestureKind = iota // X, Y
 	DoubleTap                     // X, Y
-	LongPress                     // X, Y; the finger is still down, its lifting is no tap
-	PanStart                      // X, Y where it began
-	Pan                           // X, Y and DX, DY since the gesture before
+	LongPress                     // X, Y; the finger is still down, and lifting it is not a tap
+	PanStart                      // X, Y of the start
+	Pan                           // X, Y; DX, DY since the previous gesture
 	PanEnd                        // X, Y, VX, VY and Swipe
-	PinchStart                    // X, Y between the fingers
-	Pinch                         // X, Y between the fingers, DX, DY of that middle and Scale since the gesture before
+	PinchStart                    // X, Y of the midpoint
+	Pinch                         // X, Y of the midpoint; DX, DY and Scale since the previous gesture
 	PinchEnd                      // X, Y
 )
 
-// Direction is where a swipe goes.
+// Direction is the direction of a swipe.
 type Direction uint8
 
-// The directions of a swipe; Left is the finger moving to the left, which turns forward.
+// Swipe directions. Left means that the finger moves left, which turns to the next page.
 const (
 	NoSwipe Direction = iota
 	Left
 	Right
 )
 
-// Gesture is what a Recognizer found. Which fields count is said with each kind.
+// Gesture is a gesture found by a Recognizer. Each GestureKind documents which fields it sets.
 type Gesture struct {
 	Kind   GestureKind
-	By     Kind    // what pointed
+	By     Kind    // pointing device
 	X, Y   float32 // canvas units
 	DX, DY float32 // canvas units
-	VX, VY float32 // canvas units a second, at the moment of lifting; 0 when it rested before
-	Scale  float32 // 1 is no change
+	VX, VY float32 // canvas units per second at lift; 0 if the pointer had stopped
+	Scale  float32 // 1 means no change
 	Swipe  Direction
 }
 
-// The measures of the hand, after what phones use.
+// Gesture thresholds, similar to those on phones.
 const (
-	fingerSlop    = 10 // canvas units a finger trembles while it rests
-	fineSlop      = 4  // the same of mouse and pen
-	longPressTime = 500 * time.Millisecond
-	doubleTime    = 300 * time.Millisecond
-	doubleReach   = 40 // canvas units between the two taps
-	flingWindow   = 100 * time.Millisecond
-	swipeReach    = 60  // canvas units
-	swipeSpeed    = 300 // canvas units a second
+	fingerSlop        = 10 // canvas units of jitter allowed for a finger
+	preciseSlop       = 4  // the same for a mouse or pen
+	longPressTime     = 500 * time.Millisecond
+	doubleTapTimeout  = 300 * time.Millisecond
+	doubleTapDistance = 40 // canvas units between the two taps
+	flingWindow       = 100 * time.Millisecond
+	minSwipeDistance  = 60  // canvas units
+	minSwipeSpeed     = 300 // canvas units per second
 )
 
-// Recognizer reads gestures from one stream. The zero value is ready and knows no double tap; it is not safe for
-// use by several goroutines.
+// Recognizer detects gestures in one event stream. The zero value is ready to use, with double taps disabled. It is
+// not safe for concurrent use.
 type Recognizer struct {
-	// Double makes it look for double taps. A single tap is then told doubleTime later, when no second one came.
-	Double bool
+	// DetectDoubleTap enables double taps. Single taps are then delayed by doubleTapTimeout.
+	DetectDoubleTap bool
 
-	touches []touch // those that are down, in the order of their coming; two at most count
-	ignored map[int]bool
-	mode    mode
-	waiting *Gesture // a tap that may become a double tap
-	until   time.Duration
-	trail   []sample // of the pan, for its speed
-	middle  sample
-	spread  float32
+	touches     []touch // pointers that are down, oldest first; at most two
+	ignored     map[int]bool
+	mode        mode
+	pendingTap  *Gesture // a tap that may become a double tap
+	tapDeadline time.Duration
+	trail       []sample // recent pan samples, for the velocity
+	midpoint    sample
+	spread      float32
 }
 
 type mode uint8
 
 const (
 	idle     mode = iota
-	pressed       // one pointer down, has not moved
-	consumed      // a long press or a second tap: nothing more until it lifts
+	pressed       // one pointer is down and has not moved
+	consumed      // after a long press or double tap, until the pointer lifts
 	panning
 	pinching
 )
@@ -94,43 +94,43 @@ type sample struct {
 	at   time.Duration
 }
 
-// Next returns when Tick has to be called if no event comes before: a long press or a single tap becomes certain by
-// time alone. ok is false when nothing waits.
-func (r *Recognizer) Next() (at time.Duration, ok bool) {
+// NextDeadline returns when Tick must be called if no event arrives earlier, to complete a long press or single tap.
+// ok is false if nothing is pending.
+func (r *Recognizer) NextDeadline() (at time.Duration, ok bool) {
 	switch {
 	case r.mode == pressed && len(r.touches) == 1:
 		return r.touches[0].start + longPressTime, true
-	case r.waiting != nil && len(r.touches) == 0:
-		return r.until, true
+	case r.pendingTap != nil && len(r.touches) == 0:
+		return r.tapDeadline, true
 	default:
 		return 0, false
 	}
 }
 
-// Tick tells the recognizer what time it is.
+// Tick advances the time and returns the gestures that complete by timeout.
 func (r *Recognizer) Tick(now time.Duration) []Gesture {
 	if r.mode == pressed && len(r.touches) == 1 && now >= r.touches[0].start+longPressTime {
 		t := r.touches[0]
 		r.mode = consumed
 		return append(r.flush(), Gesture{Kind: LongPress, By: t.kind, X: t.startX, Y: t.startY})
 	}
-	if r.waiting != nil && len(r.touches) == 0 && now >= r.until {
+	if r.pendingTap != nil && len(r.touches) == 0 && now >= r.tapDeadline {
 		return r.flush()
 	}
 	return nil
 }
 
 func (r *Recognizer) flush() []Gesture {
-	if r.waiting == nil {
+	if r.pendingTap == nil {
 		return nil
 	}
-	g := *r.waiting
-	r.waiting = nil
+	g := *r.pendingTap
+	r.pendingTap = nil
 	return []Gesture{g}
 }
 
-// Feed takes the next event and returns the gestures it completes. Events that cannot follow (a move of a pointer that is not
-// down, a second Down of one that is) are ignored, and so are fingers while a pen is down: they are the palm.
+// Feed processes an event and returns the gestures that it completes. It ignores invalid events (a Move without Down,
+// a repeated Down), and fingers while a pen is down (palm rejection).
 func (r *Recognizer) Feed(e Event) []Gesture {
 	before := r.Tick(e.At)
 	switch e.Phase {
@@ -177,25 +177,25 @@ func (r *Recognizer) down(e Event) []Gesture {
 		gestures = append(gestures, Gesture{Kind: PanEnd, By: r.touches[0].kind, X: r.touches[0].x, Y: r.touches[0].y})
 	}
 	r.mode = pinching
-	r.middle, r.spread = r.between(e.At)
-	return append(gestures, Gesture{Kind: PinchStart, By: e.Kind, X: r.middle.x, Y: r.middle.y, Scale: 1})
+	r.midpoint, r.spread = r.midpointAndSpread(e.At)
+	return append(gestures, Gesture{Kind: PinchStart, By: e.Kind, X: r.midpoint.x, Y: r.midpoint.y, Scale: 1})
 }
 
-// secondTap completes a double tap at the second touch already, which is when a person expects the answer.
+// secondTap completes a double tap on the second touch down, which is when users expect a response.
 func (r *Recognizer) secondTap(t touch) []Gesture {
-	if r.waiting == nil {
+	if r.pendingTap == nil {
 		return nil
 	}
-	first := *r.waiting
-	if square(first.X-t.x, first.Y-t.y) > doubleReach*doubleReach {
+	first := *r.pendingTap
+	if distanceSquared(first.X-t.x, first.Y-t.y) > doubleTapDistance*doubleTapDistance {
 		return r.flush()
 	}
-	r.waiting = nil
+	r.pendingTap = nil
 	r.mode = consumed
 	return []Gesture{{Kind: DoubleTap, By: t.kind, X: first.X, Y: first.Y}}
 }
 
-func (r *Recognizer) between(at time.Duration) (sample, float32) {
+func (r *Recognizer) midpointAndSpread(at time.Duration) (sample, float32) {
 	a, b := r.touches[0], r.touches[1]
 	spread := float32(math.Hypot(float64(a.x-b.x), float64(a.y-b.y)))
 	return sample{(a.x + b.x) / 2, (a.y + b.y) / 2, at}, max(spread, 1)
@@ -211,11 +211,11 @@ func (r *Recognizer) move(e Event) []Gesture {
 	t.x, t.y = e.X, e.Y
 	switch r.mode {
 	case pressed:
-		slop := float32(fineSlop)
+		slop := float32(preciseSlop)
 		if t.kind == KindFinger {
 			slop = fingerSlop
 		}
-		if square(t.x-t.startX, t.y-t.startY) <= slop*slop {
+		if distanceSquared(t.x-t.startX, t.y-t.startY) <= slop*slop {
 			return nil
 		}
 		gestures := append(r.flush(), r.startPan(*t, t.startX, t.startY, t.start)...)
@@ -223,9 +223,9 @@ func (r *Recognizer) move(e Event) []Gesture {
 	case panning:
 		return []Gesture{r.pan(*t, dx, dy, e.At)}
 	case pinching:
-		middle, spread := r.between(e.At)
-		g := Gesture{Kind: Pinch, By: t.kind, X: middle.x, Y: middle.y, DX: middle.x - r.middle.x, DY: middle.y - r.middle.y, Scale: spread / r.spread}
-		r.middle, r.spread = middle, spread
+		middle, spread := r.midpointAndSpread(e.At)
+		g := Gesture{Kind: Pinch, By: t.kind, X: middle.x, Y: middle.y, DX: middle.x - r.midpoint.x, DY: middle.y - r.midpoint.y, Scale: spread / r.spread}
+		r.midpoint, r.spread = middle, spread
 		return []Gesture{g}
 	default:
 		return nil
@@ -268,10 +268,10 @@ func (r *Recognizer) up(e Event) []Gesture {
 	case panning:
 		return []Gesture{r.endPan(t, e)}
 	case pinching:
-		// The finger that stays goes on as a pan from where it is.
+		// The remaining finger continues as a pan.
 		rest := &r.touches[0]
 		rest.startX, rest.startY, rest.start = rest.x, rest.y, e.At
-		end := Gesture{Kind: PinchEnd, By: t.kind, X: r.middle.x, Y: r.middle.y, Scale: 1}
+		end := Gesture{Kind: PinchEnd, By: t.kind, X: r.midpoint.x, Y: r.midpoint.y, Scale: 1}
 		return append([]Gesture{end}, r.startPan(*rest, rest.x, rest.y, e.At)...)
 	default:
 		return nil
@@ -280,10 +280,10 @@ func (r *Recognizer) up(e Event) []Gesture {
 
 func (r *Recognizer) tap(t touch, at time.Duration) []Gesture {
 	g := Gesture{Kind: Tap, By: t.kind, X: t.startX, Y: t.startY}
-	if !r.Double {
+	if !r.DetectDoubleTap {
 		return []Gesture{g}
 	}
-	r.waiting, r.until = &g, at+doubleTime
+	r.pendingTap, r.tapDeadline = &g, at+doubleTapTimeout
 	return nil
 }
 
@@ -292,9 +292,9 @@ func (r *Recognizer) endPan(t touch, e Event) Gesture {
 	if e.Phase == Cancel {
 		return g
 	}
-	g.VX, g.VY = speed(r.trail, sample{t.x, t.y, e.At})
+	g.VX, g.VY = endVelocity(r.trail, sample{t.x, t.y, e.At})
 	dx, dy := t.x-t.startX, t.y-t.startY
-	if abs(dx) >= swipeReach && abs(dx) > 2*abs(dy) && abs(g.VX) >= swipeSpeed && (g.VX > 0) == (dx > 0) {
+	if abs(dx) >= minSwipeDistance && abs(dx) > 2*abs(dy) && abs(g.VX) >= minSwipeSpeed && (g.VX > 0) == (dx > 0) {
 		g.Swipe = Left
 		if dx > 0 {
 			g.Swipe = Right

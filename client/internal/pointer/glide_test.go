@@ -8,38 +8,38 @@ import (
 	"pgregory.net/rapid"
 )
 
-func TestAThrowSlowsDownAndRests(t *testing.T) {
+func TestFlingSlowsDownAndStops(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		v := float32(rapid.Float64Range(-20_000, 20_000).Draw(t, "speed"))
-		g, ok := Throw(v)
-		if ok != (v >= glideLeast || v <= -glideLeast) {
+		g, ok := NewFling(v)
+		if ok != (v >= minFlingSpeed || v <= -minFlingSpeed) {
 			t.Fatalf("%v is a throw: %v", v, ok)
 		}
-		if !ok && (g.Lasts() != 0 || g.Way(time.Hour) != 0) {
-			t.Fatalf("put down, it goes %v in %v", g.Way(time.Hour), g.Lasts())
+		if !ok && (g.Duration() != 0 || g.Distance(time.Hour) != 0) {
+			t.Fatalf("put down, it goes %v in %v", g.Distance(time.Hour), g.Duration())
 		}
-		if g.Lasts() > 3*time.Second {
-			t.Fatalf("it takes %v to rest", g.Lasts())
+		if g.Duration() > 3*time.Second {
+			t.Fatalf("it takes %v to rest", g.Duration())
 		}
 		const frame = 16 * time.Millisecond
 		last := float32(math.Inf(1))
-		for at := frame; at <= g.Lasts(); at += frame {
-			step := g.Way(at) - g.Way(at-frame)
+		for at := frame; at <= g.Duration(); at += frame {
+			step := g.Distance(at) - g.Distance(at-frame)
 			if step*v < 0 || abs(step) > last+0.01 {
 				t.Fatalf("after %v a step of %v follows one of %v", at, step, last)
 			}
 			last = abs(step)
 		}
-		if ok && abs(g.Way(g.Lasts())-g.Way(time.Hour)) > 0.01 {
+		if ok && abs(g.Distance(g.Duration())-g.Distance(time.Hour)) > 0.01 {
 			t.Fatal("it goes on after it rests")
 		}
 	})
-	if g, ok := Throw(float32(math.NaN())); ok || g.Way(time.Second) != 0 {
+	if g, ok := NewFling(float32(math.NaN())); ok || g.Distance(time.Second) != 0 {
 		t.Error("no number is a throw")
 	}
 }
 
-func TestSpeedIsThatOfTheEnd(t *testing.T) {
+func TestEndVelocityUsesLastSamples(t *testing.T) {
 	line := func(each time.Duration, ys ...float32) (all []sample) {
 		for i, y := range ys {
 			all = append(all, sample{0, y, time.Duration(i) * each})
@@ -58,7 +58,7 @@ func TestSpeedIsThatOfTheEnd(t *testing.T) {
 		"in no time":            {line(0, 0, 10, 20), sample{0, 30, 0}, 0},
 		"no trail":              {nil, sample{0, 30, ms}, 0},
 	} {
-		if _, got := speed(c.trail, c.end); abs(got-c.want) > 1 {
+		if _, got := endVelocity(c.trail, c.end); abs(got-c.want) > 1 {
 			t.Errorf("%s: %v, want %v", name, got, c.want)
 		}
 	}

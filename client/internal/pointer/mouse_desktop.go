@@ -2,7 +2,8 @@ package pointer
 
 import "time"
 
-// Mouse turns a desktop's mouse into the stream. There, fingers and pens come as the mouse, without pressure.
+// Mouse converts desktop mouse events to the stream. On desktops, touch and pen input also arrives as mouse events,
+// without pressure.
 type Mouse struct {
 	down bool
 	x, y float32
@@ -10,7 +11,7 @@ type Mouse struct {
 
 const mouseID = 0
 
-// Press is the primary button going down; a second one without Release is ignored.
+// Press handles the primary button going down. A repeated press is ignored.
 func (m *Mouse) Press(x, y float32, at time.Duration) []Event {
 	if m.down {
 		return nil
@@ -19,7 +20,7 @@ func (m *Mouse) Press(x, y float32, at time.Duration) []Event {
 	return []Event{m.event(Down, at)}
 }
 
-// Motion is the mouse at a place, pressed or not.
+// Motion handles a mouse move, with or without the button pressed.
 func (m *Mouse) Motion(x, y float32, at time.Duration) []Event {
 	m.x, m.y = x, y
 	if m.down {
@@ -28,7 +29,7 @@ func (m *Mouse) Motion(x, y float32, at time.Duration) []Event {
 	return []Event{m.event(Hover, at)}
 }
 
-// Release is the primary button going up; one that was not down is ignored.
+// Release handles the primary button going up. It is ignored if the button was not down.
 func (m *Mouse) Release(x, y float32, at time.Duration) []Event {
 	if !m.down {
 		return nil
@@ -37,9 +38,9 @@ func (m *Mouse) Release(x, y float32, at time.Duration) []Event {
 	return []Event{m.event(Up, at)}
 }
 
-// ReleaseHere is Release where the mouse was seen last, for toolkits that end a drag without telling where.
+// ReleaseHere is Release at the last known position, for drag-end events that have none.
 func (m *Mouse) ReleaseHere(at time.Duration) []Event { return m.Release(m.x, m.y, at) }
 
 func (m *Mouse) event(p Phase, at time.Duration) Event {
-	return Event{ID: mouseID, Kind: KindMouse, Phase: p, X: m.x, Y: m.y, Pressure: Unknown, At: at}
+	return Event{ID: mouseID, Kind: KindMouse, Phase: p, X: m.x, Y: m.y, Pressure: DefaultPressure, At: at}
 }

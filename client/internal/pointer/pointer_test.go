@@ -12,8 +12,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// A recorded stream is a file of lines "at-ms phase kind id x y"; a line "tick ms" lets time pass; what follows after ">" is
-// the gesture that must come of it, in order.
+// A recorded stream has lines "at-ms phase kind id x y". A line "tick ms" advances the time. The text after ">" lists
+// the expected gestures in order.
 func TestRecordedStreams(t *testing.T) {
 	files, err := filepath.Glob("testdata/*.stream")
 	if err != nil || len(files) == 0 {
@@ -26,7 +26,7 @@ func TestRecordedStreams(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer func() { _ = file.Close() }()
-			r := &Recognizer{Double: true}
+			r := &Recognizer{DetectDoubleTap: true}
 			var got, want []string
 			lines := bufio.NewScanner(file)
 			for lines.Scan() {
@@ -64,7 +64,7 @@ func step(t *testing.T, r *Recognizer, line string) []Gesture {
 	if _, err := fmt.Sscanf(line, "%d %s %s %d %f %f", &ms, &phase, &kind, &id, &x, &y); err != nil {
 		t.Fatalf("%q: %v", line, err)
 	}
-	return r.Feed(Event{ID: id, Kind: kinds[kind], Phase: phases[phase], X: x, Y: y, Pressure: Unknown, At: time.Duration(ms) * time.Millisecond})
+	return r.Feed(Event{ID: id, Kind: kinds[kind], Phase: phases[phase], X: x, Y: y, Pressure: DefaultPressure, At: time.Duration(ms) * time.Millisecond})
 }
 
 func describe(g Gesture) string {
@@ -90,10 +90,10 @@ func describe(g Gesture) string {
 	}
 }
 
-// Whatever comes in whatever order, gestures open and close as the kinds promise, and speeds and scales are numbers.
-func TestAnyStream(t *testing.T) {
+// For any event order, starts and ends are paired, and velocities and scales are valid numbers.
+func TestRecognizerInvariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		r := &Recognizer{Double: rapid.Bool().Draw(t, "double")}
+		r := &Recognizer{DetectDoubleTap: rapid.Bool().Draw(t, "double")}
 		now := time.Duration(0)
 		open := GestureKind(255)
 		check := func(list []Gesture) {
@@ -143,9 +143,9 @@ func TestAnyStream(t *testing.T) {
 		if open != 255 {
 			t.Fatalf("%v stays open after all pointers lifted", open)
 		}
-		if at, ok := r.Next(); ok {
+		if at, ok := r.NextDeadline(); ok {
 			check(r.Tick(at))
-			if _, again := r.Next(); again {
+			if _, again := r.NextDeadline(); again {
 				t.Fatal("still waits after its time")
 			}
 		}
@@ -167,8 +167,7 @@ func TestMouse(t *testing.T) {
 	}
 }
 
-// As the mobile driver calls: two fingers, the drags of each told by place and distance alone; the first lifts with
-// inertia, the second goes on and lifts at rest.
+// Simulates the mobile driver with two fingers: the first lifts with inertia, the second continues and lifts at rest.
 func TestTouchesTellFingersApart(t *testing.T) {
 	s := &Touches{}
 	ms := func(n int) time.Duration { return time.Duration(n) * time.Millisecond }
@@ -182,7 +181,7 @@ func TestTouchesTellFingersApart(t *testing.T) {
 	add(s.Down(200, 192, ms(10)))
 	add(s.Drag(110, 92, 10, 0, ms(20)))
 	add(s.Drag(190, 192, -10, 0, ms(21)))
-	add(s.Drag(110, 92, 9.2, 0, ms(36))) // inertia of the first: it has lifted
+	add(s.Drag(110, 92, 9.2, 0, ms(36))) // inertia of the first finger, which has lifted
 	add(s.Drag(110, 92, 8.5, 0, ms(52)))
 	add(s.Drag(180, 182, -10, -10, ms(53)))
 	add(s.DragEnd(ms(60)))

@@ -6,10 +6,10 @@ import (
 	"time"
 )
 
-// Touches turns the touch events of the toolkit's mobile driver into the stream. That driver tells of touches
-// without an ID and of moves only as drags: a place and how far the finger came since its last place. A drag
-// belongs to the finger for which both agree. When a dragging finger lifts, the driver goes on calling with the same
-// place and a shrinking distance before it tells the end: the first such call is the lifting.
+// Touches converts the touch events of Fyne's mobile driver to the stream. The driver gives no touch IDs and reports
+// moves only as drags with a position and a delta, so each drag is matched to the finger that both fit. After a
+// dragging finger lifts, the driver keeps reporting the same position with a shrinking delta; the first such call
+// counts as the lift.
 type Touches struct {
 	fingers []finger
 	next    int
@@ -18,30 +18,30 @@ type Touches struct {
 type finger struct {
 	id    int
 	x, y  float32
-	moved time.Duration // last Down or Move
+	moved time.Duration // time of the last Down or Move
 }
 
-// lifted is how far above the finger the driver places a touch, in canvas units.
-const lifted = 8
+// driverYOffset is how far above the finger the driver reports a touch, in canvas units.
+const driverYOffset = 8
 
-// Down is a finger touching.
+// Down handles a new touch.
 func (t *Touches) Down(x, y float32, at time.Duration) []Event {
-	f := finger{id: t.next, x: x, y: y + lifted, moved: at}
+	f := finger{id: t.next, x: x, y: y + driverYOffset, moved: at}
 	t.next++
 	t.fingers = append(t.fingers, f)
 	return []Event{f.event(Down, at)}
 }
 
-// Drag is a finger at a place, having come that far.
+// Drag handles a move to (x, y) by (dx, dy).
 func (t *Touches) Drag(x, y, dx, dy float32, at time.Duration) []Event {
-	y += lifted
+	y += driverYOffset
 	best, error2 := -1, float32(math.MaxFloat32)
 	for i, f := range t.fingers {
-		if e := square(f.x+dx-x, f.y+dy-y); e < error2 {
+		if e := distanceSquared(f.x+dx-x, f.y+dy-y); e < error2 {
 			best, error2 = i, e
 		}
 	}
-	const close2 = 1.5 * 1.5 // places are whole pixels, distances sums of them
+	const close2 = 1.5 * 1.5 // positions and deltas are rounded to pixels
 	if best >= 0 && error2 <= close2 {
 		f := &t.fingers[best]
 		if f.x == x && f.y == y {
@@ -51,14 +51,15 @@ func (t *Touches) Drag(x, y, dx, dy float32, at time.Duration) []Event {
 		return []Event{f.event(Move, at)}
 	}
 	for i, f := range t.fingers {
-		if square(f.x-x, f.y-y) <= close2 {
+		if distanceSquared(f.x-x, f.y-y) <= close2 {
 			return t.end(i, Up, at)
 		}
 	}
 	return nil
 }
 
-// DragEnd is the end of a drag, of the finger that has been still for longest when its lifting was not seen before.
+// DragEnd handles the end of a drag whose lift was not detected, by lifting the finger that has been still the
+// longest.
 func (t *Touches) DragEnd(at time.Duration) []Event {
 	if len(t.fingers) == 0 {
 		return nil
@@ -72,16 +73,16 @@ func (t *Touches) DragEnd(at time.Duration) []Event {
 	return t.end(still, Up, at)
 }
 
-// Up is a finger lifting that did not drag.
+// Up handles a finger that lifts without dragging.
 func (t *Touches) Up(x, y float32, at time.Duration) []Event { return t.nearest(x, y, Up, at) }
 
-// Cancel is a finger taken away by the system, or leaving the place that listens.
+// Cancel handles a touch that the system interrupted or that left the widget.
 func (t *Touches) Cancel(x, y float32, at time.Duration) []Event { return t.nearest(x, y, Cancel, at) }
 
 func (t *Touches) nearest(x, y float32, p Phase, at time.Duration) []Event {
 	best, d := -1, float32(math.MaxFloat32)
 	for i, f := range t.fingers {
-		if e := square(f.x-x, f.y-y-lifted); e < d {
+		if e := distanceSquared(f.x-x, f.y-y-driverYOffset); e < d {
 			best, d = i, e
 		}
 	}
@@ -98,7 +99,7 @@ func (t *Touches) end(i int, p Phase, at time.Duration) []Event {
 }
 
 func (f finger) event(p Phase, at time.Duration) Event {
-	return Event{ID: f.id, Kind: KindFinger, Phase: p, X: f.x, Y: f.y, Pressure: Unknown, At: at}
+	return Event{ID: f.id, Kind: KindFinger, Phase: p, X: f.x, Y: f.y, Pressure: DefaultPressure, At: at}
 }
 
-func square(dx, dy float32) float32 { return dx*dx + dy*dy }
+func distanceSquared(dx, dy float32) float32 { return dx*dx + dy*dy }

@@ -10,46 +10,44 @@ import (
 	"phonghop/shared/roster"
 )
 
-// AnswerRow is one invited person with what was said about his coming.
+// AnswerRow is one invitee and their response.
 type AnswerRow struct {
 	device.PersonRow
 	Member bool
-	Answer meeting.RSVP // Reply "" : none yet
-	// NotedBy names the secretary who noted the answer down, "" where the
-	// person gave it himself.
-	NotedBy string
-	// StandIn names the participant who stands in for him, "" where nobody
-	// has an account for that yet.
+	Answer meeting.RSVP // Reply is "" if there is none yet
+	// RecordedBy is the name of the secretary who recorded the response, or "" if the invitee gave it.
+	RecordedBy string
+	// StandIn is the name of the participant who stands in, or "" if no account was added for them yet.
 	StandIn string
 }
 
-// AnswersView counts who comes to a meeting. Rows are by precedence.
+// AnswersView summarises the responses to a meeting's invitation. Rows are sorted by precedence.
 type AnswersView struct {
-	Coming, Absent, StandIns, None int
-	Rows                           []AnswerRow
-	// CanNote: the person may note answers down and remind.
-	CanNote bool
-	// Reminded is when those who had not answered were last asked to; zero: never.
+	Coming, Absent, StandIns, Unanswered int
+	Rows                                 []AnswerRow
+	// CanRecord means that the user may record responses and send reminders.
+	CanRecord bool
+	// Reminded is when the last reminder was sent, or zero.
 	Reminded time.Time
 }
 
-// Total is how many people are asked.
-func (v AnswersView) Total() int { return v.Coming + v.Absent + v.StandIns + v.None }
+// Total returns the number of invitees.
+func (v AnswersView) Total() int { return v.Coming + v.Absent + v.StandIns + v.Unanswered }
 
-// RemindInvited asks those who have not answered to do so.
-func (c *Preparing) RemindInvited(id string) (code string) {
+// RemindInvited sends a reminder to the invitees who have not responded.
+func (c *MeetingAdminService) RemindInvited(id string) (code string) {
 	return c.device.Submit(id, "", meeting.RemindInvited{})
 }
 
-func (c scene) answers() AnswersView {
-	out := AnswersView{CanNote: c.State.People[c.Me].Has(meeting.Secretary) && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed, Reminded: c.State.Reminded}
+func (c meetingContext) answers() AnswersView {
+	out := AnswersView{CanRecord: c.State.People[c.Me].Has(meeting.Secretary) && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed, Reminded: c.State.Reminded}
 	for _, p := range agenda.ByPrecedence(c.State) {
 		if !p.ExpectsRSVP() {
 			continue
 		}
-		row := AnswerRow{PersonRow: agenda.ParticipantOf(p), Member: p.Member, Answer: c.State.AnswerOf(p.Person)}
+		row := AnswerRow{PersonRow: agenda.PersonRowOf(p), Member: p.Member, Answer: c.State.AnswerOf(p.Person)}
 		if by := row.Answer.By; by != "" && by != p.Person {
-			row.NotedBy = c.Name(by)
+			row.RecordedBy = c.Name(by)
 		}
 		if s, ok := c.State.StandInOf(p.Person); ok {
 			row.StandIn = s.Name
@@ -62,19 +60,18 @@ func (c scene) answers() AnswersView {
 		case meeting.StandsIn:
 			out.StandIns++
 		default:
-			out.None++
+			out.Unanswered++
 		}
 		out.Rows = append(out.Rows, row)
 	}
 	return out
 }
 
-// AddStandIn takes an account of the room into the meeting for the person it
-// stands in for: it sees what that person was invited to, may speak, and has no
-// vote. What only named people may see is left for the secretary to decide. The
-// account was just made: its name may not have come here yet.
-func (c *Preparing) AddStandIn(id string, of meeting.PersonID, account roster.Person) (code string) {
-	s := c.device.Seen().Meetings[id]
+// AddStandIn adds a room account to the meeting as a stand-in for another person. The stand-in sees that person's
+// unrestricted items and may speak, but cannot vote. Access to restricted items is left to the secretary. The account
+// is passed in full, because a new one may not be in the local roster yet.
+func (c *MeetingAdminService) AddStandIn(id string, of meeting.PersonID, account roster.Person) (code string) {
+	s := c.device.SessionView().Meetings[id]
 	p := meeting.Participant{Person: account.ID, Name: account.Name, Position: account.Position, Unit: account.Unit, Order: account.Order, StandInFor: of}
 	if s.People[of].Has(meeting.Guest) {
 		p.Roles = []meeting.Role{meeting.Guest}

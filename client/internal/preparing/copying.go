@@ -8,18 +8,16 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// Copied says what a meeting made from this one would take over.
-type Copied struct {
+// CopySummary counts what copying a meeting would include.
+type CopySummary struct {
 	People, Items, Documents int
-	// Left counts what cannot be taken over: people who are not of the room
-	// any more, and items that are not for this person.
-	Left int
+	// Skipped counts what cannot be copied: people no longer on the roster and items hidden from the user.
+	Skipped int
 }
 
-// Copyable counts what CopyMeeting takes over from a meeting. ok is false
-// while the meeting has not arrived.
-func (c *Preparing) Copyable(from string) (n Copied, ok bool) {
-	v := c.device.Seen()
+// PreviewCopy counts what CopyMeeting would copy. ok is false if the meeting is not loaded yet.
+func (c *MeetingAdminService) PreviewCopy(from string) (n CopySummary, ok bool) {
+	v := c.device.SessionView()
 	s := v.Meetings[from]
 	if !s.Exists() {
 		return n, false
@@ -28,14 +26,14 @@ func (c *Preparing) Copyable(from string) (n Copied, ok bool) {
 		if _, known := v.Roster.People[id]; known {
 			n.People++
 		} else {
-			n.Left++
+			n.Skipped++
 		}
 	}
 	for _, id := range s.Agenda {
-		switch _, readable := itemBrief(s, id); {
+		switch _, readable := itemDetails(s, id); {
 		case s.Items[id].State == meeting.Withdrawn:
 		case !readable:
-			n.Left++
+			n.Skipped++
 		default:
 			n.Items++
 			n.Documents += len(s.Contents[id].Documents)
@@ -44,14 +42,11 @@ func (c *Preparing) Copyable(from string) (n Copied, ok bool) {
 	return n, true
 }
 
-// CopyMeeting makes a draft with the people and the agenda of an earlier
-// meeting, and with its documents where they are wanted. What became of the
-// earlier one is not taken over: results, votes, times used, stand-ins, items
-// that were withdrawn. It works from what is on the device, so also without
-// the server. When a later step is refused, the draft stays as far as it came,
-// and the code tells why.
-func (c *Preparing) CopyMeeting(from string, f MeetingForm, documents bool) (id, code string) {
-	v := c.device.Seen()
+// CopyMeeting creates a draft with the people, agenda and optionally the documents of an earlier meeting. It does not
+// copy results, votes, used times, stand-ins or withdrawn items. It uses cached state, so it works offline. If a step
+// is rejected, the partial draft remains and code gives the reason.
+func (c *MeetingAdminService) CopyMeeting(from string, f MeetingForm, documents bool) (id, code string) {
+	v := c.device.SessionView()
 	s := v.Meetings[from]
 	if !s.Exists() {
 		return "", string(meeting.NotFound)
@@ -59,10 +54,10 @@ func (c *Preparing) CopyMeeting(from string, f MeetingForm, documents bool) (id,
 	if id, code = c.CreateMeeting(f); code != "" {
 		return "", code
 	}
-	return id, c.fill(id, v, s, documents)
+	return id, c.copyContents(id, v, s, documents)
 }
 
-func (c *Preparing) fill(id string, v session.View, s meeting.State, documents bool) string {
+func (c *MeetingAdminService) copyContents(id string, v session.View, s meeting.State, documents bool) string {
 	in := map[meeting.PersonID]bool{v.Me.ID: true}
 	for _, p := range agenda.ByPrecedence(s) {
 		if _, known := v.Roster.People[p.Person]; !known {
@@ -79,7 +74,7 @@ func (c *Preparing) fill(id string, v session.View, s meeting.State, documents b
 	}
 	copies := map[meeting.ItemID]meeting.ItemID{}
 	for _, old := range s.Agenda {
-		brief, readable := itemBrief(s, old)
+		brief, readable := itemDetails(s, old)
 		if !readable || s.Items[old].State == meeting.Withdrawn {
 			continue
 		}
@@ -92,10 +87,9 @@ func (c *Preparing) fill(id string, v session.View, s meeting.State, documents b
 	return ""
 }
 
-// copyItem adds one item of an earlier meeting, below the copy of its parent
-// where there is one. Only who is in the new meeting can report or be in its
-// audience.
-func (c *Preparing) copyItem(id string, s meeting.State, old, parent meeting.ItemID, brief meeting.ItemDetails, in map[meeting.PersonID]bool, documents bool) (meeting.ItemID, string) {
+// copyItem copies one item, placing it under its parent's copy. Its reporter and audience are limited to participants
+// of the new meeting.
+func (c *MeetingAdminService) copyItem(id string, s meeting.State, old, parent meeting.ItemID, brief meeting.ItemDetails, in map[meeting.PersonID]bool, documents bool) (meeting.ItemID, string) {
 	i := s.Items[old]
 	if !in[brief.Reporter] {
 		brief.Reporter = ""
@@ -123,8 +117,8 @@ func (c *Preparing) copyItem(id string, s meeting.State, old, parent meeting.Ite
 	return item, ""
 }
 
-// itemBrief is an item's own text as far as it is on this device.
-func itemBrief(s meeting.State, id meeting.ItemID) (meeting.ItemDetails, bool) {
+// itemDetails returns an item's details, or false if they are restricted and not available.
+func itemDetails(s meeting.State, id meeting.ItemID) (meeting.ItemDetails, bool) {
 	i := s.Items[id]
 	if !i.Restricted {
 		return i.Details, true

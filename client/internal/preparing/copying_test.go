@@ -10,25 +10,25 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// A copy is made of wishes: people first, then the items that are left.
-func TestACopyTakesOverWhatIsLeft(t *testing.T) {
+// A copy is a series of commands: people first, then the remaining items.
+func TestCopyMeetingSkipsWithdrawnItems(t *testing.T) {
 	m := agendatest.New(t)
-	m.Item("1", 3)
-	m.Item("2", 0)
+	m.AddItem("1", 3)
+	m.AddItem("2", 0)
 	m.Do("van", meeting.Publish{})
 	m.Do("tuong", meeting.OpenSitting{})
 	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Withdrawn, Reason: "trùng"})
 	d := devicetest.New(t, m.View("van"), agendatest.Noon)
 	c := New(d)
 	d.Enter()
-	if n, ok := c.Copyable("m"); !ok || n != (Copied{People: 3, Items: 1, Documents: 1}) {
+	if n, ok := c.PreviewCopy("m"); !ok || n != (CopySummary{People: 3, Items: 1, Documents: 1}) {
 		t.Errorf("copyable: %+v", n)
 	}
 	if _, code := c.CopyMeeting("m", MeetingForm{Title: "Phiên sau"}, true); code != "" {
 		t.Fatalf("refused: %q", code)
 	}
 	count := map[string]int{}
-	for _, w := range d.Wishes() {
+	for _, w := range d.TakeCommands() {
 		count[w.Kind()]++
 	}
 	for _, want := range []struct {

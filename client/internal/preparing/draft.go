@@ -11,9 +11,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// CreateMeeting makes a draft with the person as its secretary, and follows
-// it. The id is known at once; the meeting shows up in Desk(id) at once too.
-func (c *Preparing) CreateMeeting(f MeetingForm) (id, code string) {
+// CreateMeeting creates a draft with the user as its secretary and subscribes to it. The draft appears in
+// MeetingEditor immediately.
+func (c *MeetingAdminService) CreateMeeting(f MeetingForm) (id, code string) {
 	id = uuid.NewString()
 	if code = c.device.Submit(id, "", meeting.Create{Description: f.description()}); code != "" {
 		return "", code
@@ -22,31 +22,29 @@ func (c *Preparing) CreateMeeting(f MeetingForm) (id, code string) {
 	return id, ""
 }
 
-// SetMeeting replaces what a meeting is called, where and when it is.
-func (c *Preparing) SetMeeting(id string, f MeetingForm) (code string) {
+// SetMeeting updates a meeting's title, place and time.
+func (c *MeetingAdminService) SetMeeting(id string, f MeetingForm) (code string) {
 	return c.device.Submit(id, "", meeting.Describe{Description: f.description()})
 }
 
-// DiscardMeeting deletes a draft, with a reason that its secretaries go on seeing. It
-// never waits for the server to come back: a colleague may work on the draft by then.
-// done gets the refusal code, on any goroutine.
-func (c *Preparing) DiscardMeeting(id, reason string, done func(code string)) {
+// DiscardMeeting deletes a draft, with a reason that its secretaries can still see. It is never queued offline,
+// because a colleague might edit the draft meanwhile. done receives the error code, on any goroutine.
+func (c *MeetingAdminService) DiscardMeeting(id, reason string, done func(code string)) {
 	command := uuid.NewString()
-	c.device.Background(func(ctx context.Context, s *session.Server) {
-		done(device.Code(s.Command(ctx, id, command, meeting.Discard{Reason: reason})))
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		done(device.ErrorCode(s.SendCommand(ctx, id, command, meeting.Discard{Reason: reason})))
 	}, done)
 }
 
-// BringBackMeeting brings a deleted draft back as it was.
-func (c *Preparing) BringBackMeeting(id string) (code string) {
+// RestoreMeeting restores a deleted draft.
+func (c *MeetingAdminService) RestoreMeeting(id string) (code string) {
 	return c.device.Submit(id, "", meeting.Discard{Undo: true})
 }
 
-// AddItem adds an agenda item before another, or at the end (""), of the
-// agenda or of its parent's sub-items.
-func (c *Preparing) AddItem(id string, f ItemForm, before meeting.ItemID) (item meeting.ItemID, code string) {
+// AddItem inserts an item before another one, or last among its siblings if before is "".
+func (c *MeetingAdminService) AddItem(id string, f ItemForm, before meeting.ItemID) (item meeting.ItemID, code string) {
 	item = meeting.ItemID(uuid.NewString())
-	code = c.device.Submit(id, "", meeting.AddItem{ID: item, Parent: f.Parent, Before: before, Type: f.Kind, Details: f.brief(), Minutes: f.Minutes,
+	code = c.device.Submit(id, "", meeting.AddItem{ID: item, Parent: f.Parent, Before: before, Type: f.Kind, Details: f.details(), Minutes: f.Minutes,
 		Restricted: f.Restricted, Audience: f.Audience, Wider: f.Wider})
 	if code != "" {
 		return "", code
@@ -54,70 +52,65 @@ func (c *Preparing) AddItem(id string, f ItemForm, before meeting.ItemID) (item 
 	return item, ""
 }
 
-// SetItem replaces an item's text and plan; its audience stays.
-func (c *Preparing) SetItem(id string, item meeting.ItemID, f ItemForm) (code string) {
-	return c.device.Submit(id, item, meeting.ChangeItem{ID: item, Type: f.Kind, Details: f.brief(), Minutes: f.Minutes})
+// SetItem updates an item's details and planned time, but not its audience.
+func (c *MeetingAdminService) SetItem(id string, item meeting.ItemID, f ItemForm) (code string) {
+	return c.device.Submit(id, item, meeting.ChangeItem{ID: item, Type: f.Kind, Details: f.details(), Minutes: f.Minutes})
 }
 
-// MoveItem puts an item with its sub-items below a parent, or ("") on the
-// first level: before another item there, or ("") at the end.
-func (c *Preparing) MoveItem(id string, item, parent, before meeting.ItemID) (code string) {
+// MoveItem moves an item and its sub-items under parent (top level if "") and before another item (last if "").
+func (c *MeetingAdminService) MoveItem(id string, item, parent, before meeting.ItemID) (code string) {
 	return c.device.Submit(id, item, meeting.MoveItem{ID: item, Parent: parent, Before: before})
 }
 
-// RestoreItem puts an item back that was taken off the draft.
-func (c *Preparing) RestoreItem(id string, item, parent, before meeting.ItemID) (code string) {
+// RestoreItem restores an item that was removed from the draft.
+func (c *MeetingAdminService) RestoreItem(id string, item, parent, before meeting.ItemID) (code string) {
 	return c.device.Submit(id, "", meeting.RestoreItem{ID: item, Parent: parent, Before: before})
 }
 
-// RemoveItem takes an item off a draft, with its sub-items.
-func (c *Preparing) RemoveItem(id string, item meeting.ItemID) (code string) {
+// RemoveItem removes an item and its sub-items from a draft.
+func (c *MeetingAdminService) RemoveItem(id string, item meeting.ItemID) (code string) {
 	return c.device.Submit(id, item, meeting.RemoveItem{ID: item})
 }
 
-// SetAudience says who may see an item; wider, that a sub-item may be seen by
-// people who do not see its restricted parent.
-func (c *Preparing) SetAudience(id string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, wider bool) (code string) {
+// SetAudience sets who may see an item. wider allows a sub-item's audience to exceed that of its restricted parent.
+func (c *MeetingAdminService) SetAudience(id string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, wider bool) (code string) {
 	return c.device.Submit(id, item, meeting.SetAudience{ID: item, Restricted: restricted, Audience: audience, Wider: wider})
 }
 
-// SetParticipant adds a person of the room to the meeting, or changes his
-// part. Name, position, unit and order come from the room's roster.
-func (c *Preparing) SetParticipant(id string, p meeting.Participant) (code string) {
+// SetParticipant adds a person to the meeting or changes their role. Name, position, unit and precedence come from the
+// roster.
+func (c *MeetingAdminService) SetParticipant(id string, p meeting.Participant) (code string) {
 	return c.device.Submit(id, "", meeting.SetParticipant{Participant: p})
 }
 
-// RemoveParticipant takes somebody off the meeting.
-func (c *Preparing) RemoveParticipant(id string, who meeting.PersonID) (code string) {
+// RemoveParticipant removes a person from the meeting.
+func (c *MeetingAdminService) RemoveParticipant(id string, who meeting.PersonID) (code string) {
 	return c.device.Submit(id, "", meeting.RemoveParticipant{Person: who})
 }
 
-// RemoveDocument takes a document off an item.
-func (c *Preparing) RemoveDocument(id string, item meeting.ItemID, doc meeting.DocumentID) (code string) {
+// RemoveDocument removes a document from an item.
+func (c *MeetingAdminService) RemoveDocument(id string, item meeting.ItemID, doc meeting.DocumentID) (code string) {
 	return c.device.Submit(id, item, meeting.RemoveDocument{Item: item, Document: doc})
 }
 
-// RenameDocument changes title and kind of a document.
-func (c *Preparing) RenameDocument(id string, item meeting.ItemID, doc meeting.DocumentID, title, kind string) (code string) {
+// RenameDocument changes a document's title and kind.
+func (c *MeetingAdminService) RenameDocument(id string, item meeting.ItemID, doc meeting.DocumentID, title, kind string) (code string) {
 	return c.device.Submit(id, item, meeting.RetitleDocument{Item: item, Document: doc, Title: title, Type: kind})
 }
 
-// MoveDocument puts a document before another of the same item, or at the
-// end ("").
-func (c *Preparing) MoveDocument(id string, item meeting.ItemID, doc, before meeting.DocumentID) (code string) {
+// MoveDocument moves a document before another one of the same item, or last if before is "".
+func (c *MeetingAdminService) MoveDocument(id string, item meeting.ItemID, doc, before meeting.DocumentID) (code string) {
 	return c.device.Submit(id, item, meeting.MoveDocument{Item: item, Document: doc, Before: before})
 }
 
-// DocumentOf is a document of an item with all its versions, for taking back
-// what is done to it. ok is false where it is not there.
-func (c *Preparing) DocumentOf(id string, item meeting.ItemID, doc meeting.DocumentID) (d meeting.Document, ok bool) {
-	return c.device.Seen().Meetings[id].Contents[item].Document(doc)
+// DocumentOf returns a document with all its versions, e.g. for undo. ok is false if it does not exist.
+func (c *MeetingAdminService) DocumentOf(id string, item meeting.ItemID, doc meeting.DocumentID) (d meeting.Document, ok bool) {
+	return c.device.SessionView().Meetings[id].Contents[item].Document(doc)
 }
 
-// RestoreDocument puts a document back that was taken off its item, under its
-// id, with its versions in their order, before another document or ("") at the
-// end. What was written on it is there again.
-func (c *Preparing) RestoreDocument(id string, item meeting.ItemID, doc meeting.Document, before meeting.DocumentID) (code string) {
+// RestoreDocument restores a removed document with its ID, versions and annotations. It is placed before another
+// document, or last if before is "".
+func (c *MeetingAdminService) RestoreDocument(id string, item meeting.ItemID, doc meeting.Document, before meeting.DocumentID) (code string) {
 	for n, v := range doc.Versions {
 		var cmd meeting.Command = meeting.ReplaceDocument{Item: item, Document: doc.ID, Hash: v.Hash, Name: v.Name, Pages: v.Pages, Bytes: v.Bytes}
 		if n == 0 {
@@ -133,29 +126,26 @@ func (c *Preparing) RestoreDocument(id string, item meeting.ItemID, doc meeting.
 	return c.MoveDocument(id, item, doc.ID, before)
 }
 
-// OriginalFile fetches the file of which a document was made. done is called
-// once, on any goroutine.
-func (c *Preparing) OriginalFile(id string, item meeting.ItemID, doc meeting.DocumentID, done func(data []byte, code string)) {
+// OriginalFile fetches the file from which a document was converted. done is called once, on any goroutine.
+func (c *MeetingAdminService) OriginalFile(id string, item meeting.ItemID, doc meeting.DocumentID, done func(data []byte, code string)) {
 	d, _ := c.DocumentOf(id, item, doc)
-	c.device.Background(func(ctx context.Context, s *session.Server) {
-		data, err := s.OriginalFile(ctx, session.Ref{Meeting: id, Item: item, Hash: d.Latest().Hash})
-		done(data, device.Code(err))
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		data, err := s.OriginalFile(ctx, session.DocumentRef{Meeting: id, Item: item, Hash: d.Latest().Hash})
+		done(data, device.ErrorCode(err))
 	}, func(code string) { done(nil, code) })
 }
 
-// TurnPages turns pages of a document's newest version (from 1; none means all)
-// clockwise by a multiple of 90 degrees: a new version. What was written stays
-// with the version it was written on. done gets the refusal code on any
-// goroutine.
-func (c *Preparing) TurnPages(id string, item meeting.ItemID, doc meeting.DocumentID, pages []int, degrees int, done func(code string)) {
+// RotatePages creates a new version of a document with the given pages (1-based; all if empty) rotated clockwise by a
+// multiple of 90 degrees. Annotations stay on the old version. done receives the error code, on any goroutine.
+func (c *MeetingAdminService) RotatePages(id string, item meeting.ItemID, doc meeting.DocumentID, pages []int, degrees int, done func(code string)) {
 	d, ok := c.DocumentOf(id, item, doc)
-	c.device.Background(func(ctx context.Context, s *session.Server) {
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
 		if !ok {
 			done(protocol.CodeNotFound)
 			return
 		}
-		got, err := s.Turn(ctx, session.Ref{Meeting: id, Item: item, Hash: d.Latest().Hash}, pages, degrees)
-		code := device.Code(err)
+		got, err := s.RotatePages(ctx, session.DocumentRef{Meeting: id, Item: item, Hash: d.Latest().Hash}, pages, degrees)
+		code := device.ErrorCode(err)
 		if code == "" {
 			code = c.UseVersion(id, item, doc, meeting.Version{Hash: got.Hash, Name: got.Name, Pages: got.Pages, Bytes: got.Bytes})
 		}
@@ -163,7 +153,7 @@ func (c *Preparing) TurnPages(id string, item meeting.ItemID, doc meeting.Docume
 	}, done)
 }
 
-// UseVersion makes a content that a document had before its newest version.
-func (c *Preparing) UseVersion(id string, item meeting.ItemID, doc meeting.DocumentID, v meeting.Version) (code string) {
+// UseVersion makes the given content, e.g. an earlier version, the document's latest version.
+func (c *MeetingAdminService) UseVersion(id string, item meeting.ItemID, doc meeting.DocumentID, v meeting.Version) (code string) {
 	return c.device.Submit(id, item, meeting.ReplaceDocument{Item: item, Document: doc, Hash: v.Hash, Name: v.Name, Pages: v.Pages, Bytes: v.Bytes})
 }

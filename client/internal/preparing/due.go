@@ -8,24 +8,21 @@ import (
 	"phonghop/shared/workday"
 )
 
-// How many working days before a meeting its documents are due: a regular
-// one, and one that was called at short notice.
+// Working days before a regular or an extraordinary meeting by which its documents are due.
 const (
-	dueDays      = 3
-	dueDaysExtra = 1
+	dueDays              = 3
+	dueDaysExtraordinary = 1
 )
 
-// dueDay is the last day, as its midnight in the start's zone, on which documents
-// come in time for a meeting that starts then, and how many working days that
-// is before, by the room's days off.
-// The day is zero without a start.
+// dueDay returns the document deadline for a meeting (midnight in the zone of starts) and how many working days it
+// lies before the start. The day is zero if starts is zero.
 func dueDay(off workday.Calendar, kind string, starts time.Time) (day time.Time, days int) {
 	if starts.IsZero() {
 		return day, 0
 	}
 	days = dueDays
 	if k := strings.ToLower(kind); strings.Contains(k, "đột xuất") || strings.Contains(k, "bất thường") {
-		days = dueDaysExtra
+		days = dueDaysExtraordinary
 	}
 	y, m, d := starts.Date()
 	for n := days; n > 0; {
@@ -37,19 +34,18 @@ func dueDay(off workday.Calendar, kind string, starts time.Time) (day time.Time,
 	return time.Date(y, m, d, 0, 0, 0, 0, starts.Location()), days
 }
 
-// after reports whether a time lies after a day.
-func after(t, day time.Time) bool {
+// isAfterDay reports whether t is later than the end of day.
+func isAfterDay(t, day time.Time) bool {
 	return !day.IsZero() && !t.Before(day.AddDate(0, 0, 1))
 }
 
-// late lists the documents whose newest version came after the day on which
-// they were due.
-func (c scene) late(v DeskView) Check {
-	out := Check{Key: "desk.late_documents"}
+// checkLateDocuments counts the documents whose latest version arrived after the deadline.
+func (c meetingContext) checkLateDocuments(v EditorView) PublishCheck {
+	out := PublishCheck{Key: "desk.late_documents"}
 	for _, i := range v.Items {
 		n := 0
 		for _, d := range c.State.Contents[i.ID].Documents {
-			if i.Readable && after(d.Latest().At, v.Due) {
+			if i.Readable && isAfterDay(d.Latest().At, v.Due) {
 				n++
 			}
 		}
@@ -61,10 +57,10 @@ func (c scene) late(v DeskView) Check {
 	return out
 }
 
-// alone lists the items that nobody presents; one of kind other, such as the
-// conclusions, needs nobody.
-func alone(v DeskView) Check {
-	out := Check{Key: "desk.lacking_reporter"}
+// checkMissingReporters counts the waiting items without a reporter. Items of kind Other, such as conclusions, need
+// none.
+func checkMissingReporters(v EditorView) PublishCheck {
+	out := PublishCheck{Key: "desk.lacking_reporter"}
 	for _, i := range v.Items {
 		if i.Readable && i.ReporterID == "" && i.Kind != meeting.ItemOther && i.State == meeting.Waiting {
 			out.N++

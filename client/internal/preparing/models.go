@@ -8,66 +8,65 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// Check is something that lacks before a meeting is sent to the delegates.
-type Check struct {
-	// Key and N are its words; Items are concerned.
+// PublishCheck is a problem found before a meeting is published.
+type PublishCheck struct {
+	// Key is the translation key and N its count. Items lists the affected items.
 	Key   string
 	N     int
 	Items []meeting.ItemID
-	// Blocks: the meeting cannot be sent.
+	// Blocks means that the problem prevents publishing.
 	Blocks bool
 }
 
-// ParticipantRow is one person of a meeting, for the desk.
+// ParticipantRow is one participant in the meeting editor.
 type ParticipantRow struct {
 	meeting.Participant
 	RoleKey string
-	// InRoster is false for somebody who was taken off the room's roster.
+	// InRoster is false if the person was removed from the room's roster.
 	InRoster bool
 }
 
-// DeskView is the secretary's screen for one meeting.
-type DeskView struct {
+// EditorView is the view model of the secretary's screen for one meeting.
+type EditorView struct {
 	agenda.MeetingView
-	Form    MeetingForm
-	People  []ParticipantRow   // by precedence
-	Others  []device.PersonRow // on the roster, not in the meeting
-	Checks  []Check
-	Uploads []Upload
-	// CanPublish: nothing blocks, and it was not sent yet.
+	Form            MeetingForm
+	People          []ParticipantRow   // by precedence
+	NonParticipants []device.PersonRow // on the roster, not in the meeting
+	Checks          []PublishCheck
+	Uploads         []Upload
+	// CanPublish means that the meeting is a draft and no check blocks it.
 	CanPublish bool
-	// CanEdit: the person prepares this meeting, and it is neither closed nor deleted.
+	// CanEdit means that the user is a secretary of the meeting and it is neither closed nor deleted.
 	CanEdit bool
-	// CanDiscard: it is a draft that can be deleted. Discarded says that it was;
-	// its At is zero where it was not.
+	// CanDiscard means that it is a draft that can be deleted. Discarded.At is non-zero if it was deleted.
 	CanDiscard bool
 	Discarded  Discarded
-	// CanAttach: the person adds documents, also after the close.
+	// CanAttach means that the user may add documents, even after the meeting is closed.
 	CanAttach bool
-	// Members and Guests are who gets it.
+	// $, Delegates and Guests count the invitees.
 	Members, Delegates, Guests int
 	Documents                  int
 	Minutes                    int
-	// Due is the last day on which documents come in time, zero where the
-	// start is not known; DueDays is how many working days that is before.
+	// Due is the document deadline, or zero if the start is unknown. DueDays is the number of working days from it to
+	// the start.
 	Due     time.Time
 	DueDays int
-	// Overdue: that day is past. DueUnsure: the days off of that year are not
-	// known, and a person is to check it.
-	Overdue, DueUnsure bool
-	// Answers is who said that he comes.
+	// Overdue means that the deadline has passed. DueUncertain means that the year's days off are unknown, so the user
+	// should check the date.
+	Overdue, DueUncertain bool
+	// Answers summarises the invitation responses.
 	Answers AnswersView
-	// Papers are the items whose documents somebody prepares, who is late first.
-	Papers []PapersRow
+	// Submissions lists the items with requested or pending submissions, overdue ones first.
+	Submissions []ItemSubmissionsRow
 }
 
-// Discarded says why a draft was deleted, by whom and when.
+// Discarded records why, by whom and when a draft was deleted.
 type Discarded struct {
 	Reason, By string
 	At         time.Time
 }
 
-// MeetingForm is what a secretary fills in for a meeting.
+// MeetingForm holds the editable fields of a meeting.
 type MeetingForm struct {
 	Title   string
 	Kind    string
@@ -77,18 +76,17 @@ type MeetingForm struct {
 	Address meeting.FormOfAddress
 }
 
-// ItemForm is what a secretary fills in for an agenda item.
+// ItemForm holds the editable fields of an agenda item.
 type ItemForm struct {
 	Title    string
 	Unit     string
 	Reporter meeting.PersonID
 	Kind     meeting.ItemKind
 	Minutes  int
-	// Restricted and Audience are used when the item is added; change them
-	// with SetAudience later. So is Parent; MoveItem changes it.
+	// $, Audience and Parent apply only when the item is added. Use SetAudience and MoveItem to change them later.
 	Restricted bool
 	Audience   []meeting.PersonID
-	// Wider: more people see it than its restricted parent.
+	// Wider allows a larger audience than that of the restricted parent.
 	Wider  bool
 	Parent meeting.ItemID
 }

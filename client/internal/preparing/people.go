@@ -13,32 +13,31 @@ import (
 	"phonghop/shared/roster"
 )
 
-// PeopleView is the room's roster, for its secretaries.
+// PeopleView is the view model of the room's roster, for secretaries.
 type PeopleView struct {
 	Status agenda.Status
-	Room   string             // the room's name
+	Room   string             // room name
 	People []device.PersonRow // by precedence
-	// Lists has the lists of words that the room has its own entries for.
+	// Lists holds the suggestion lists that the room has customised.
 	Lists map[roster.ListName][]string
-	// CanEdit: the person keeps the roster.
+	// CanEdit means that the user may edit the roster.
 	CanEdit bool
 }
 
-// People is the room's roster.
-func (c *Office) People() PeopleView {
-	v := c.device.Seen()
+// People returns the view model of the roster.
+func (c *RoomAdminService) People() PeopleView {
+	v := c.device.SessionView()
 	out := PeopleView{Status: agenda.StatusOf(v), Room: v.Roster.Name, Lists: v.Roster.Lists, CanEdit: v.Me.Admin}
 	for _, p := range v.Roster.Sorted() {
-		out.People = append(out.People, device.PersonOf(p))
+		out.People = append(out.People, device.NewPersonRow(p))
 	}
 	return out
 }
 
-// AddPerson adds a person to the roster, with the PIN he signs in with first and
-// how he is reached outside the room, where that is known. An empty id is filled
-// in; it is returned. done is told the refusal code, "" when he is on the roster;
-// where it is nil, a failure becomes a Notice.
-func (c *Office) AddPerson(p roster.Person, pin string, to roster.Contact, done func(code string)) (id meeting.PersonID) {
+// AddPerson adds a person to the roster with an initial PIN and optional contact details. It returns the person's ID,
+// generating one if it is empty. done receives the error code, or "" on success. If done is nil, a failure is posted
+// as a notice.
+func (c *RoomAdminService) AddPerson(p roster.Person, pin string, to roster.Contact, done func(code string)) (id meeting.PersonID) {
 	if p.ID == "" {
 		p.ID = meeting.PersonID(uuid.NewString())
 	}
@@ -48,60 +47,57 @@ func (c *Office) AddPerson(p roster.Person, pin string, to roster.Contact, done 
 	return p.ID
 }
 
-// FindPeople looks for people of all rooms of the installation. Where there is only
-// this room, the code is protocol.CodeNotFound. With an empty PIN AddPerson takes over
-// who is found.
-func (c *Office) FindPeople(typed string, done func(found []protocol.DirectoryPerson, code string)) {
-	c.device.Background(func(ctx context.Context, s *session.Server) {
-		found, err := s.Directory(ctx, typed)
-		done(found, device.Code(err))
+// FindPeople searches for people in all rooms of the installation. The code is protocol.CodeNotFound on a single-room
+// server. To add a found person to this room, call AddPerson with an empty PIN.
+func (c *RoomAdminService) FindPeople(typed string, done func(found []protocol.DirectoryPerson, code string)) {
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		found, err := s.SearchDirectory(ctx, typed)
+		done(found, device.ErrorCode(err))
 	}, func(code string) { done(nil, code) })
 }
 
-// SetPerson changes what is known of a person.
-func (c *Office) SetPerson(p roster.Person, done func(code string)) {
+// SetPerson updates a person's roster entry.
+func (c *RoomAdminService) SetPerson(p roster.Person, done func(code string)) {
 	c.request(done, func(ctx context.Context, s *session.Server) error { return s.SetPerson(ctx, p) })
 }
 
-// RemovePerson takes a person off the roster.
-func (c *Office) RemovePerson(id meeting.PersonID, done func(code string)) {
+// RemovePerson removes a person from the roster.
+func (c *RoomAdminService) RemovePerson(id meeting.PersonID, done func(code string)) {
 	c.request(done, func(ctx context.Context, s *session.Server) error { return s.RemovePerson(ctx, id) })
 }
 
-// SetPIN gives a person a new PIN. For one's own, old is the PIN used until
-// now; for others it is "".
-func (c *Office) SetPIN(id meeting.PersonID, old, pin string, done func(code string)) {
+// SetPIN sets a person's PIN. old is the current PIN when users change their own, and "" otherwise.
+func (c *RoomAdminService) SetPIN(id meeting.PersonID, old, pin string, done func(code string)) {
 	c.request(done, func(ctx context.Context, s *session.Server) error { return s.SetPIN(ctx, id, old, pin) })
 }
 
-// NameRoom gives the room its name.
-func (c *Office) NameRoom(name string, done func(code string)) {
-	c.request(done, func(ctx context.Context, s *session.Server) error { return s.NameRoom(ctx, name) })
+// SetRoomName renames the room.
+func (c *RoomAdminService) SetRoomName(name string, done func(code string)) {
+	c.request(done, func(ctx context.Context, s *session.Server) error { return s.SetRoomName(ctx, name) })
 }
 
-// SetList replaces one of the room's lists of words.
-func (c *Office) SetList(list roster.ListName, entries []string, done func(code string)) {
+// SetList replaces one of the room's suggestion lists.
+func (c *RoomAdminService) SetList(list roster.ListName, entries []string, done func(code string)) {
 	c.request(done, func(ctx context.Context, s *session.Server) error {
 		return s.SetList(ctx, list, protocol.SuggestionList{Entries: entries})
 	})
 }
 
-// ResetList gives up the room's own words of a list for those every room
-// begins with.
-func (c *Office) ResetList(list roster.ListName, done func(code string)) {
+// ResetList restores the default entries of a suggestion list.
+func (c *RoomAdminService) ResetList(list roster.ListName, done func(code string)) {
 	c.request(done, func(ctx context.Context, s *session.Server) error {
 		return s.SetList(ctx, list, protocol.SuggestionList{Defaults: true})
 	})
 }
 
-// request asks the server for what only it can do.
-func (c *Office) request(done func(code string), ask func(context.Context, *session.Server) error) {
+// request runs a server request in the background. If done is nil, a failure is posted as a notice.
+func (c *RoomAdminService) request(done func(code string), ask func(context.Context, *session.Server) error) {
 	if done == nil {
 		done = func(code string) {
 			if code != "" {
-				c.device.Tell(device.Notice{Code: code})
+				c.device.PostNotice(device.Notice{Code: code})
 			}
 		}
 	}
-	c.device.Background(func(ctx context.Context, s *session.Server) { done(device.Code(ask(ctx, s))) }, done)
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) { done(device.ErrorCode(ask(ctx, s))) }, done)
 }

@@ -10,67 +10,64 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// PINs is how far it has come to give many people new PINs. The PINs are in
-// memory only, and end with it.
-type PINs struct {
-	Done, All int
-	// Failed are those whose PIN could not be set; Code is why the last one
-	// could not, or why the paper could not be had.
+// PINBatch is the progress of setting new PINs for many people. The PINs exist only in this value and are never saved.
+type PINBatch struct {
+	Done, Total int
+	// Failed lists the people whose PIN could not be set. Code is the last such error, or the error from generating
+	// the handouts.
 	Failed []meeting.PersonID
 	Code   string
-	// Paper is a PDF with a slip for each person whose PIN was set.
-	Paper []byte
-	// Ended: nothing more comes by itself. Where there is no Paper and Done is
-	// above 0, PrintPINs tries again.
-	Ended bool
+	// HandoutPDF has one handout for each person whose PIN was set.
+	HandoutPDF []byte
+	// Finished means that no more updates follow. If Done > 0 but HandoutPDF is nil, PrintPINs can retry.
+	Finished bool
 
-	set []protocol.PINHandout
+	handouts []protocol.PINHandout
 }
 
-// weakTries is how often another PIN is made where the server finds one weak,
-// netTries how often the same one is set where the network fails.
+// Retry limits: a new PIN is generated if the server rejects one as weak, and the same PIN is resent after a network
+// error.
 const (
-	weakTries = 8
-	netTries  = 3
+	maxWeakPINRetries = 8
+	maxNetworkRetries = 3
 )
 
-// SetPINs gives people new PINs, one after the other, and then has a paper of
-// them made. told is called on a goroutine of the device's own, after each
-// person and at the end. Somebody whose PIN could not be set keeps the old one,
-// or, where the network failed at the wrong moment, may need another.
-func (c *Office) SetPINs(people []meeting.PersonID, newPIN func() string, told func(PINs)) {
+// SetPINs sets new PINs one by one and then generates the handouts. onProgress is called on a background goroutine
+// after each person and at the end. A person whose update failed keeps the old PIN, unless only the response was lost;
+// they then need another new PIN.
+func (c *RoomAdminService) SetPINs(people []meeting.PersonID, newPIN func() string, onProgress func(PINBatch)) {
 	all := append([]meeting.PersonID(nil), people...)
-	c.device.Background(func(ctx context.Context, s *session.Server) {
-		p := PINs{All: len(all)}
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		p := PINBatch{Total: len(all)}
 		for _, who := range all {
 			pin, err := setPIN(ctx, s, who, newPIN)
-			switch code := device.Code(err); code {
+			switch code := device.ErrorCode(err); code {
 			case "":
 				p.Done++
-				p.set = append(p.set, protocol.PINHandout{Person: string(who), PIN: pin})
+				p.handouts = append(p.handouts, protocol.PINHandout{Person: string(who), PIN: pin})
 			default:
 				p.Failed, p.Code = append(p.Failed, who), code
 			}
 			if ctx.Err() != nil {
 				return
 			}
-			told(p)
+			onProgress(p)
 		}
-		c.print(ctx, s, p, told)
-	}, func(code string) { told(PINs{All: len(all), Failed: all, Code: code, Ended: true}) })
+		c.generateHandouts(ctx, s, p, onProgress)
+	}, func(code string) { onProgress(PINBatch{Total: len(all), Failed: all, Code: code, Finished: true}) })
 }
 
-// setPIN sets a PIN, another one where it is too weak, the same again where the
-// network fails: a repeat does no harm.
+// setPIN sets one PIN, retrying with a new PIN if it is too weak and with the same one (which is idempotent) after a
+// network error.
 func setPIN(ctx context.Context, s *session.Server, who meeting.PersonID, newPIN func() string) (pin string, err error) {
 	pin = newPIN()
 	for weak, net := 0, 0; ; {
 		err = s.SetPIN(ctx, who, "", pin)
 		switch code := session.CodeOf(err); {
-		case code == protocol.CodeWeakPIN && weak < weakTries:
+		case code == protocol.CodeWeakPIN && weak < maxWeakPINRetries:
 			weak++
 			pin = newPIN()
-		case (code == session.CodeNetwork || code == protocol.CodeUnavailable) && net < netTries:
+		case (code == session.CodeNetwork || code == protocol.CodeUnavailable) && net < maxNetworkRetries:
 			net++
 		default:
 			return pin, err
@@ -78,24 +75,24 @@ func setPIN(ctx context.Context, s *session.Server, who meeting.PersonID, newPIN
 	}
 }
 
-// PrintPINs tries again to have the paper made.
-func (c *Office) PrintPINs(p PINs, told func(PINs)) {
-	c.device.Background(func(ctx context.Context, s *session.Server) { c.print(ctx, s, p, told) },
+// PrintPINs retries generating the handouts.
+func (c *RoomAdminService) PrintPINs(p PINBatch, onProgress func(PINBatch)) {
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) { c.generateHandouts(ctx, s, p, onProgress) },
 		func(code string) {
 			p.Code = code
-			told(p)
+			onProgress(p)
 		})
 }
 
-func (c *Office) print(ctx context.Context, s *session.Server, p PINs, told func(PINs)) {
-	p.Ended = true
+func (c *RoomAdminService) generateHandouts(ctx context.Context, s *session.Server, p PINBatch, onProgress func(PINBatch)) {
+	p.Finished = true
 	if p.Done > 0 {
-		paper, err := s.Slips(ctx, protocol.PINHandoutRequest{Address: strings.TrimPrefix(c.device.Door().Join, "https://"), Handouts: p.set})
+		paper, err := s.PINHandouts(ctx, protocol.PINHandoutRequest{Address: strings.TrimPrefix(c.device.JoinInfo().URL, "https://"), Handouts: p.handouts})
 		if err != nil {
-			p.Code = device.Code(err)
+			p.Code = device.ErrorCode(err)
 		} else {
-			p.Paper = paper
+			p.HandoutPDF = paper
 		}
 	}
-	told(p)
+	onProgress(p)
 }

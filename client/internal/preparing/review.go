@@ -11,37 +11,36 @@ import (
 	"phonghop/shared/task"
 )
 
-// ReviewTasks puts what came of the conclusions of earlier meetings of the same kind
-// at the beginning of a meeting's agenda, with a list of the open tasks and how far each has come, which every
-// screen can show. Once more it brings the list up to date. done is called once, on
-// any goroutine; the list then shows among the uploads, as every file does.
-func (c *Preparing) ReviewTasks(id string, done func(item meeting.ItemID, code string)) {
-	kind := c.device.Seen().Meetings[id].Kind
-	c.device.Background(func(ctx context.Context, s *session.Server) {
-		data, err := s.TaskList(ctx, "pdf", session.TaskLook{Review: true, Kind: kind})
+// AddTaskReviewItem adds an item at the start of the agenda that reviews tasks from earlier meetings of the same kind,
+// with a PDF of the open tasks and their progress. Calling it again updates the PDF. done is called once, on any
+// goroutine; the PDF then appears among the uploads.
+func (c *MeetingAdminService) AddTaskReviewItem(id string, done func(item meeting.ItemID, code string)) {
+	kind := c.device.SessionView().Meetings[id].Kind
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		data, err := s.TaskList(ctx, "pdf", session.TaskFilter{Review: true, Kind: kind})
 		if err != nil {
-			done("", device.Code(err))
+			done("", device.ErrorCode(err))
 			return
 		}
-		done(c.review(id, File{
+		done(c.attachTaskReview(id, File{
 			Name: task.ReviewTitle + ".pdf", Title: task.ReviewTitle, Size: int64(len(data)),
 			Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil },
 		}))
 	}, func(code string) { done("", code) })
 }
 
-// review adds the list to the item, or takes the place of that which it has.
-func (c *Preparing) review(id string, list File) (item meeting.ItemID, code string) {
-	for _, u := range c.uploadsOf(id, false) { // before the agenda: what has left this list is there
+// attachTaskReview attaches the task list to the review item, creating the item or replacing the old list as needed.
+func (c *MeetingAdminService) attachTaskReview(id string, list File) (item meeting.ItemID, code string) {
+	for _, u := range c.uploadsOf(id, false) { // check uploads first: a finished one is already in the agenda
 		switch {
 		case u.Name != list.Name:
-		case u.Stage == UploadSending, u.Stage == UploadReading:
-			return u.Item, "" // it is seconds old
+		case u.Stage == UploadSending, u.Stage == UploadProcessing:
+			return u.Item, "" // only seconds old
 		default:
 			c.CancelUpload(u.ID)
 		}
 	}
-	state := c.device.Seen().Meetings[id]
+	state := c.device.SessionView().Meetings[id]
 	for _, at := range state.Agenda {
 		if state.Contents[at].Details.Title != task.ReviewTitle {
 			continue

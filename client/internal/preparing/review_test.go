@@ -11,8 +11,7 @@ import (
 	"phonghop/shared/task"
 )
 
-// However often somebody asks for the list of tasks, it is sent once.
-func TestTheListForAReviewIsSentOnce(t *testing.T) {
+func TestTaskReviewIsUploadedOnce(t *testing.T) {
 	m := agendatest.New(t)
 	m.Do("van", meeting.AddItem{ID: "1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: task.ReviewTitle}})
 	c := New(devicetest.New(t, m.View("van"), agendatest.Noon))
@@ -20,12 +19,12 @@ func TestTheListForAReviewIsSentOnce(t *testing.T) {
 	last := ""
 	for _, x := range []struct {
 		before UploadStage
-		again  bool // it is sent anew
-	}{{UploadWaiting, true}, {UploadWaiting, true}, {UploadSending, false}, {UploadReading, false}, {UploadFailed, true}} {
+		again  bool // replaced by a new upload
+	}{{UploadWaiting, true}, {UploadWaiting, true}, {UploadSending, false}, {UploadProcessing, false}, {UploadFailed, true}} {
 		if len(c.uploads) > 0 {
 			c.uploads[0].Stage = x.before
 		}
-		if item, code := c.review("m", list); item != "1" || code != "" {
+		if item, code := c.attachTaskReview("m", list); item != "1" || code != "" {
 			t.Fatalf("%s: on item %q, %s", x.before, item, code)
 		}
 		all := c.uploadsOf("m", false)

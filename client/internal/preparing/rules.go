@@ -14,41 +14,39 @@ import (
 	"phonghop/shared/workday"
 )
 
-// RuleRow is a rule of deciding in words.
+// RuleRow describes a voting rule.
 type RuleRow struct {
-	// Rule is the committee's own rule, zero for one that the program brings.
+	// Rule is the committee's custom rule, or zero for a built-in one.
 	Rule roster.Rule
-	// Name is what the program's own rules are called; Source says where the
-	// rule stands.
+	// Name is the rule's display name. Source cites where the rule is defined.
 	Name, Source poll.Phrase
-	// Needs is the share it asks for, Examples what that means in numbers.
-	Needs    poll.Phrase
-	Examples []poll.Phrase
+	// Threshold is the required share of votes. Examples shows it as vote counts.
+	Threshold poll.Phrase
+	Examples  []poll.Phrase
 }
 
-// RulesView has the rules by which the room's committee decides, and by which
-// its working days are counted.
+// RulesView is the view model of the room's voting rules and working-day calendar.
 type RulesView struct {
-	Status agenda.Status
-	Own    []RuleRow // the committee's, by name
-	Built  []RuleRow // those that the program brings, with their sources
-	// Years are this year and the next, and later ones that the office has
-	// entered the notice of.
+	Status  agenda.Status
+	Custom  []RuleRow // sorted by name
+	BuiltIn []RuleRow // with their legal sources
+	// Years holds this year, next year, and later years whose days off were entered.
 	Years []YearRow
-	// CanEdit: the person keeps the rules.
+	// CanEdit means that the user may edit the rules.
 	CanEdit bool
 }
 
-// YearRow is how a year's working days are counted.
+// YearRow holds one year's days off.
 type YearRow struct {
 	Year int
 	workday.Schedule
-	// Entered: the office has entered the notice; Known: it is known without.
+	// Entered means that the office entered the year's days off. Known means that they are available, whether entered
+	// or built in.
 	Entered, Known bool
 }
 
-// yearsOff lists the years that are counted in, from now on.
-func yearsOff(off workday.Calendar, now time.Time) (out []YearRow) {
+// yearRows lists the current and future years of the calendar.
+func yearRows(off workday.Calendar, now time.Time) (out []YearRow) {
 	this := now.In(workday.Zone).Year()
 	years := []int{this, this + 1}
 	for year := range off {
@@ -65,51 +63,51 @@ func yearsOff(off workday.Calendar, now time.Time) (out []YearRow) {
 	return out
 }
 
-// exampleSizes are the numbers for which a rule is worked out: an odd and an
-// even one, for they differ where it is about more than half.
+// exampleSizes are the committee sizes used in examples. "More than half" works out differently for odd and even
+// sizes.
 var exampleSizes = []int{19, 20}
 
-// Rules are the rules that votes can be decided by.
-func (c *Office) Rules() RulesView {
-	v := c.device.Seen()
+// Rules returns the view model of the voting rules and days off.
+func (c *RoomAdminService) Rules() RulesView {
+	v := c.device.SessionView()
 	out := RulesView{Status: agenda.StatusOf(v), CanEdit: v.Me.Admin}
-	out.Years = yearsOff(v.Roster.DaysOff, v.Now(c.device.Now()))
+	out.Years = yearRows(v.Roster.DaysOff, v.Now(c.device.Now()))
 	for _, r := range v.Roster.SortedRules() {
-		out.Own = append(out.Own, RuleRowOf(r))
+		out.Custom = append(out.Custom, RuleRowOf(r))
 	}
 	for _, r := range poll.BuiltinRules() {
 		if r.Need != (poll.Share{}) {
-			out.Built = append(out.Built, RuleRow{Name: poll.Phrase{Key: "vote.set." + r.Set}, Source: r.SourceWithStatus(), Needs: r.Need.Phrase(r.Base), Examples: r.Examples(exampleSizes...)})
+			out.BuiltIn = append(out.BuiltIn, RuleRow{Name: poll.Phrase{Key: "vote.set." + r.Set}, Source: r.SourceWithStatus(), Threshold: r.Need.Phrase(r.Base), Examples: r.Examples(exampleSizes...)})
 		}
 	}
 	return out
 }
 
-// RuleRowOf puts a rule into words, also one that is being entered.
+// RuleRowOf describes a rule, including one that is still being edited.
 func RuleRowOf(r roster.Rule) RuleRow {
 	p := poll.RuleFromRoster(r)
-	return RuleRow{Rule: r, Name: poll.Literal(r.Name), Source: p.Phrase(), Needs: p.Need.Phrase(p.Base), Examples: p.Examples(exampleSizes...)}
+	return RuleRow{Rule: r, Name: poll.Literal(r.Name), Source: p.Phrase(), Threshold: p.Need.Phrase(p.Base), Examples: p.Examples(exampleSizes...)}
 }
 
-// SetRule enters a rule, where its id is "", or changes one.
-func (c *Office) SetRule(r roster.Rule, done func(code string)) {
+// SetRule creates a rule if its ID is "", and updates it otherwise.
+func (c *RoomAdminService) SetRule(r roster.Rule, done func(code string)) {
 	if r.ID == "" {
 		r.ID = roster.RuleID(uuid.NewString())
 	}
 	c.request(done, func(ctx context.Context, s *session.Server) error { return s.SetRule(ctx, r) })
 }
 
-// RemoveRule takes a rule off the list. Votes keep theirs.
-func (c *Office) RemoveRule(id roster.RuleID, done func(code string)) {
+// RemoveRule deletes a rule. Existing votes are not affected.
+func (c *RoomAdminService) RemoveRule(id roster.RuleID, done func(code string)) {
 	c.request(done, func(ctx context.Context, s *session.Server) error { return s.RemoveRule(ctx, id) })
 }
 
-// SetDaysOff enters the notice of a year's days off.
-func (c *Office) SetDaysOff(year int, n workday.Schedule, done func(code string)) {
+// SetDaysOff stores the official list of days off for a year.
+func (c *RoomAdminService) SetDaysOff(year int, n workday.Schedule, done func(code string)) {
 	c.request(done, func(ctx context.Context, s *session.Server) error { return s.SetDaysOff(ctx, year, n) })
 }
 
-// RemoveDaysOff takes the notice of a year away.
-func (c *Office) RemoveDaysOff(year int, done func(code string)) {
+// RemoveDaysOff deletes the list of days off for a year.
+func (c *RoomAdminService) RemoveDaysOff(year int, done func(code string)) {
 	c.request(done, func(ctx context.Context, s *session.Server) error { return s.RemoveDaysOff(ctx, year) })
 }

@@ -9,47 +9,45 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// SignInQuery says which lines of the log of sign-ins are asked for.
+// SignInQuery filters the sign-in audit log.
 type SignInQuery = session.SignInQuery
 
-// SignIns fetches a part of the log of sign-ins, for the room's secretaries.
-// done is called once, on any goroutine.
-func (c *Office) SignIns(q SignInQuery, done func(found protocol.SignInLog, code string)) {
-	c.device.Background(func(ctx context.Context, s *session.Server) {
+// SignIns fetches one page of the sign-in audit log, for the room's secretaries. done is called once, on any
+// goroutine.
+func (c *RoomAdminService) SignIns(q SignInQuery, done func(found protocol.SignInLog, code string)) {
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
 		found, err := s.SignIns(ctx, q)
-		done(found, device.Code(err))
+		done(found, device.ErrorCode(err))
 	}, func(code string) { done(protocol.SignInLog{}, code) })
 }
 
-// SignInTable fetches the log as a table that spreadsheets read. done is
-// called once, on any goroutine.
-func (c *Office) SignInTable(q SignInQuery, done func(data []byte, code string)) {
-	c.device.Background(func(ctx context.Context, s *session.Server) {
-		data, err := s.SignInTable(ctx, q)
-		done(data, device.Code(err))
+// SignInsCSV fetches the sign-in audit log as CSV. done is called once, on any goroutine.
+func (c *RoomAdminService) SignInsCSV(q SignInQuery, done func(data []byte, code string)) {
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		data, err := s.SignInsCSV(ctx, q)
+		done(data, device.ErrorCode(err))
 	}, func(code string) { done(nil, code) })
 }
 
-// Devices tells where a person is signed in, for the room's secretaries. done
-// is called once, on any goroutine.
-func (c *Office) Devices(person meeting.PersonID, done func(found []protocol.SignedInDevice, code string)) {
-	c.device.Background(func(ctx context.Context, s *session.Server) {
+// Devices lists the devices on which a person is signed in, for the room's secretaries. done is called once, on any
+// goroutine.
+func (c *RoomAdminService) Devices(person meeting.PersonID, done func(found []protocol.SignedInDevice, code string)) {
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
 		found, err := s.Devices(ctx, person)
-		done(found.Devices, device.Code(err))
+		done(found.Devices, device.ErrorCode(err))
 	}, func(code string) { done(nil, code) })
 }
 
-// LoseDevice says that a device is lost, by the id of its sign-in: it is signed
-// out, and drops everything of the person when it connects again.
-func (c *Office) LoseDevice(person meeting.PersonID, lost string, done func(code string)) {
-	c.request(done, func(ctx context.Context, s *session.Server) error { return s.LoseDevice(ctx, person, lost) })
+// ReportDeviceLost revokes the sign-in with the ID lost. The device wipes the person's data when it next connects.
+func (c *RoomAdminService) ReportDeviceLost(person meeting.PersonID, lost string, done func(code string)) {
+	c.request(done, func(ctx context.Context, s *session.Server) error { return s.ReportDeviceLost(ctx, person, lost) })
 }
 
 // Admit fetches an admission code for a blocked person. done is called once, on
 // any goroutine, with the refusal code or "".
-func (c *Office) Admit(person meeting.PersonID, done func(admission protocol.Admission, code string)) {
-	c.device.Background(func(ctx context.Context, s *session.Server) {
+func (c *RoomAdminService) Admit(person meeting.PersonID, done func(admission protocol.Admission, code string)) {
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
 		admission, err := s.Admit(ctx, person)
-		done(admission, device.Code(err))
+		done(admission, device.ErrorCode(err))
 	}, func(code string) { done(protocol.Admission{}, code) })
 }

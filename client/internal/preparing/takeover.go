@@ -13,21 +13,21 @@ import (
 	"phonghop/shared/roster"
 )
 
-// OthersRow is a meeting that other secretaries keep.
-type OthersRow struct {
+// TakeoverCandidate is a meeting that other secretaries manage.
+type TakeoverCandidate struct {
 	ID, Title string
 	PhaseKey  string
-	Starts    time.Time // zero where not planned
-	// Secretaries are the names of those who keep it.
+	Starts    time.Time // zero if not scheduled
+	// Secretaries holds the names of its secretaries.
 	Secretaries []string
 }
 
-// Others lists the meetings that a secretary of the room can take over: the first
-// to start first, and last those that are over.
-func (c *Preparing) Others() (out []OthersRow) {
-	v := c.device.Seen()
-	for _, m := range v.Others {
-		row := OthersRow{ID: m.ID, Title: m.Title, PhaseKey: agenda.PhaseKeys[meeting.Phase(m.Phase)], Starts: m.Starts}
+// TakeoverCandidates lists the meetings that a room secretary can take over, by start time and with finished ones
+// last.
+func (c *MeetingAdminService) TakeoverCandidates() (out []TakeoverCandidate) {
+	v := c.device.SessionView()
+	for _, m := range v.Reassignable {
+		row := TakeoverCandidate{ID: m.ID, Title: m.Title, PhaseKey: agenda.PhaseKeys[meeting.Phase(m.Phase)], Starts: m.Starts}
 		for _, id := range m.Secretaries {
 			if p, ok := v.Roster.People[roster.PersonID(id)]; ok {
 				row.Secretaries = append(row.Secretaries, p.Name)
@@ -38,11 +38,10 @@ func (c *Preparing) Others() (out []OthersRow) {
 	return out
 }
 
-// TakeOver makes this person a secretary of the meeting. done gets the refusal
-// code, on any goroutine.
-func (c *Preparing) TakeOver(id string, done func(code string)) {
+// TakeOverMeeting makes the user a secretary of the meeting. done receives the error code, on any goroutine.
+func (c *MeetingAdminService) TakeOverMeeting(id string, done func(code string)) {
 	command := uuid.NewString()
-	c.device.Background(func(ctx context.Context, s *session.Server) {
-		done(device.Code(s.Command(ctx, id, command, meeting.TakeOver{})))
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		done(device.ErrorCode(s.SendCommand(ctx, id, command, meeting.TakeOver{})))
 	}, done)
 }

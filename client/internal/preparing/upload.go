@@ -16,112 +16,106 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// OtherFiles are the endings of files of which the server makes PDF: of office programs, photos and scans.
-var OtherFiles = []string{".docx", ".doc", ".docm", ".rtf", ".odt", ".xlsx", ".xls", ".xlsm", ".ods", ".pptx", ".ppt", ".ppsx", ".odp",
+// ConvertibleExtensions lists the file types that the server converts to PDF: office files, photos and scans.
+var ConvertibleExtensions = []string{".docx", ".doc", ".docm", ".rtf", ".odt", ".xlsx", ".xls", ".xlsm", ".ods", ".pptx", ".ppt", ".ppsx", ".odp",
 	".jpg", ".jpeg", ".png", ".tif", ".tiff", ".heic", ".heif"}
 
-// BecomesPDF reports whether a name is that of such a file.
-func BecomesPDF(name string) bool {
-	return slices.Contains(OtherFiles, strings.ToLower(path.Ext(name)))
+// IsConvertible reports whether the server converts a file with this name to PDF.
+func IsConvertible(name string) bool {
+	return slices.Contains(ConvertibleExtensions, strings.ToLower(path.Ext(name)))
 }
 
-// File is a file to be sent. Open is called once or twice for every try, on
-// another goroutine.
+// File is a file to upload. Open is called once or twice per attempt, on another goroutine.
 type File struct {
 	Name string
-	// Folder is where it lies in the archive that it came in: "3. Dự toán/Phụ lục".
+	// Folder is the file's directory in its archive, e.g. "3. Dự toán/Phụ lục".
 	Folder string
-	// Title and Kind are what the document is called when it is added; without
-	// a title it is the name's.
+	// Title and Kind describe the new document. An empty Title is derived from Name.
 	Title, Kind string
-	Size        int64 // bytes; -1 where not known
+	Size        int64 // in bytes, or -1 if unknown
 	Open        func() (io.ReadCloser, error)
 }
 
-// sending is a file on its way.
-type sending struct {
+// uploadJob is a queued or running upload.
+type uploadJob struct {
 	Upload
-	meeting  string
-	document meeting.DocumentID
-	replaces bool
-	handsIn  bool // for the secretaries to approve
-	// then takes what is there, where it is for nothing of a meeting.
-	then   func(got protocol.UploadResponse) (code string)
-	file   File
-	cancel context.CancelFunc // set while it is being sent
-	rests  bool               // before the next try
-	tries  int                // that the network cut off
-	begun  bool               // something of it may be on the server
+	meeting      string
+	document     meeting.DocumentID
+	replaces     bool
+	isSubmission bool // needs a secretary's approval
+	// onDone receives the result of an upload that does not belong to a meeting.
+	onDone     func(got protocol.UploadResponse) (code string)
+	file       File
+	cancel     context.CancelFunc // non-nil while running
+	backingOff bool               // waiting before the next attempt
+	tries      int                // attempts that failed with a network error
+	started    bool               // the server may have partial data
 }
 
-// The network may cut an upload off so often, with so long a rest, before it
-// counts as failed; while the server is away no try is made.
+// Retry policy for uploads interrupted by the network. No attempts are made while offline.
 const (
-	uploadTries = 5
-	uploadRest  = 2 * time.Second
+	maxUploadRetries = 5
+	uploadRetryDelay = 2 * time.Second
 )
 
-// AttachFile sends a file and adds it to an item as a new document. It returns
-// the id of the Upload in Desk(id).Uploads, where progress and failure show;
-// one that succeeded leaves the list, as the document is there then: it has
-// the id of its upload. An upload goes on by itself after the network was away.
-func (c *Preparing) AttachFile(id string, item meeting.ItemID, f File) (upload string) {
+// AttachFile uploads a file and adds it to an item as a new document. It returns the upload's ID, which is also the
+// document's ID. Progress and errors appear in MeetingEditor(id).Uploads until the upload succeeds. It resumes after a
+// network failure.
+func (c *MeetingAdminService) AttachFile(id string, item meeting.ItemID, f File) (upload string) {
 	upload = uuid.NewString()
-	return c.send(upload, id, item, meeting.DocumentID(upload), false, f)
+	return c.uploadDocument(upload, id, item, meeting.DocumentID(upload), false, f)
 }
 
-// ReplaceFile sends a file as a new version of a document.
-func (c *Preparing) ReplaceFile(id string, item meeting.ItemID, doc meeting.DocumentID, f File) (upload string) {
-	return c.send(uuid.NewString(), id, item, doc, true, f)
+// ReplaceFile uploads a file as a new version of a document.
+func (c *MeetingAdminService) ReplaceFile(id string, item meeting.ItemID, doc meeting.DocumentID, f File) (upload string) {
+	return c.uploadDocument(uuid.NewString(), id, item, doc, true, f)
 }
 
-func (c *Preparing) send(upload, id string, item meeting.ItemID, doc meeting.DocumentID, replaces bool, f File) string {
-	u := newSending(upload, id, item, f)
+func (c *MeetingAdminService) uploadDocument(upload, id string, item meeting.ItemID, doc meeting.DocumentID, replaces bool, f File) string {
+	u := newUploadJob(upload, id, item, f)
 	u.document, u.replaces = doc, replaces
-	c.start(u)
+	c.enqueue(u)
 	return u.ID
 }
 
-// SendFile sends a file that is not a meeting's, under an id that the caller chose;
-// then is called when it is there, on any goroutine. FilesOf lists those of one
-// purpose that are on their way.
-func (c *Preparing) SendFile(upload, purpose string, f File, then func(got protocol.UploadResponse) (code string)) {
-	u := newSending(upload, purpose, "", f)
-	u.then = then
-	c.start(u)
+// UploadFile uploads a file that does not belong to a meeting, under a caller-chosen ID. then is called on success, on
+// any goroutine. purpose groups uploads for UploadsFor.
+func (c *MeetingAdminService) UploadFile(upload, purpose string, f File, then func(got protocol.UploadResponse) (code string)) {
+	u := newUploadJob(upload, purpose, "", f)
+	u.onDone = then
+	c.enqueue(u)
 }
 
-// FilesOf are the files of one purpose on their way.
-func (c *Preparing) FilesOf(purpose string) []Upload { return c.uploadsOf(purpose, false) }
+// UploadsFor lists the unfinished uploads with the given purpose.
+func (c *MeetingAdminService) UploadsFor(purpose string) []Upload { return c.uploadsOf(purpose, false) }
 
-func newSending(upload, id string, item meeting.ItemID, f File) *sending {
-	return &sending{Upload: Upload{ID: upload, Item: item, Name: f.Name, Bytes: f.Size, Stage: UploadWaiting}, meeting: id, file: f}
+func newUploadJob(upload, id string, item meeting.ItemID, f File) *uploadJob {
+	return &uploadJob{Upload: Upload{ID: upload, Item: item, Name: f.Name, Bytes: f.Size, Stage: UploadWaiting}, meeting: id, file: f}
 }
 
-func (c *Preparing) start(u *sending) {
+func (c *MeetingAdminService) enqueue(u *uploadJob) {
 	c.mu.Lock()
 	c.uploads = append(c.uploads, u)
-	c.sendNext()
+	c.startNextUpload()
 	c.mu.Unlock()
-	c.device.Touch()
+	c.device.MarkChanged()
 }
 
-// uploadsOf lists a meeting's uploads in the order they were given: those of its
-// desk, or those that are handed in.
-func (c *Preparing) uploadsOf(id string, handedIn bool) []Upload {
+// uploadsOf lists either a meeting's document uploads or its submissions, in the order they were queued.
+func (c *MeetingAdminService) uploadsOf(id string, handedIn bool) []Upload {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	var out []Upload
 	for _, u := range c.uploads {
-		if u.meeting == id && u.handsIn == handedIn {
+		if u.meeting == id && u.isSubmission == handedIn {
 			out = append(out, u.Upload)
 		}
 	}
 	return out
 }
 
-// CancelUpload stops an upload, or takes a failed one off the list.
-func (c *Preparing) CancelUpload(upload string) {
+// CancelUpload cancels an upload or removes a finished one from the list.
+func (c *MeetingAdminService) CancelUpload(upload string) {
 	c.mu.Lock()
 	for i, u := range c.uploads {
 		if u.ID == upload {
@@ -129,43 +123,43 @@ func (c *Preparing) CancelUpload(upload string) {
 			if u.cancel != nil {
 				u.cancel()
 			}
-			if in := c.device.Stay(); in != nil && u.begun {
-				c.device.Go(func() { _ = in.Session.Server().DropUpload(in.Context, u.ID) }) // else the server drops it tomorrow
+			if in := c.device.CurrentLogin(); in != nil && u.started {
+				c.device.Go(func() { _ = in.Session.Server().DeleteUpload(in.Context, u.ID) }) // on failure the server deletes it within a day
 			}
 			break
 		}
 	}
-	c.sendNext()
+	c.startNextUpload()
 	c.mu.Unlock()
-	c.device.Touch()
+	c.device.MarkChanged()
 }
 
-// RetryUpload tries a failed upload again.
-func (c *Preparing) RetryUpload(upload string) {
+// RetryUpload retries a failed upload.
+func (c *MeetingAdminService) RetryUpload(upload string) {
 	c.mu.Lock()
 	for _, u := range c.uploads {
 		if u.ID == upload && u.Stage == UploadFailed {
 			u.Stage, u.Code, u.tries = UploadWaiting, "", 0
 		}
 	}
-	c.sendNext()
+	c.startNextUpload()
 	c.mu.Unlock()
-	c.device.Touch()
+	c.device.MarkChanged()
 }
 
-// sendNext starts the next upload, when the server can be reached and none is
-// under way: one after the other is soonest of use. The caller holds the lock.
-func (c *Preparing) sendNext() {
-	in := c.device.Stay()
-	if in == nil || c.device.Seen().Link != session.Live {
+// startNextUpload starts the next upload if the device is online and none is running. Sequential uploads make the
+// first file usable sooner. The caller holds c.mu.
+func (c *MeetingAdminService) startNextUpload() {
+	in := c.device.CurrentLogin()
+	if in == nil || c.device.SessionView().ConnState != session.Live {
 		return
 	}
-	var next *sending
+	var next *uploadJob
 	for _, u := range c.uploads {
 		if u.cancel != nil {
 			return
 		}
-		if next == nil && u.Stage == UploadWaiting && !u.rests {
+		if next == nil && u.Stage == UploadWaiting && !u.backingOff {
 			next = u
 		}
 	}
@@ -175,36 +169,36 @@ func (c *Preparing) sendNext() {
 	ctx, cancel := context.WithCancel(in.Context)
 	next.Stage, next.cancel = UploadSending, cancel
 	c.device.Go(func() {
-		got, err := c.sendOne(ctx, in, next)
+		got, err := c.runUpload(ctx, in, next)
 		cancel()
-		c.sent(in, next, got, err)
+		c.finishUpload(in, next, got, err)
 	})
 }
 
-func (c *Preparing) sendOne(ctx context.Context, in *device.Stay, u *sending) (protocol.UploadResponse, error) {
-	return in.Session.Server().Upload(ctx, session.Sending{ID: u.ID, Name: u.file.Name, Size: u.file.Size, Again: u.begun, Open: u.file.Open,
+func (c *MeetingAdminService) runUpload(ctx context.Context, in *device.Login, u *uploadJob) (protocol.UploadResponse, error) {
+	return in.Session.Server().Upload(ctx, session.UploadFile{ID: u.ID, Name: u.file.Name, Size: u.file.Size, Resume: u.started, Open: u.file.Open,
 		Progress: func(n int64) {
 			c.mu.Lock()
-			u.Sent, u.begun = n, true
+			u.Sent, u.started = n, true
 			if n >= u.file.Size && u.file.Size >= 0 {
-				u.Stage = UploadReading
+				u.Stage = UploadProcessing
 			}
 			c.mu.Unlock()
-			c.device.Touch()
+			c.device.MarkChanged()
 		}})
 }
 
-// sent takes the outcome: the document is attached, or the upload waits for
-// the network, or it failed.
-func (c *Preparing) sent(in *device.Stay, u *sending, got protocol.UploadResponse, err error) {
-	code := device.Code(err)
+// finishUpload handles an attempt's result: it attaches the document, schedules a retry, or marks the upload as
+// failed.
+func (c *MeetingAdminService) finishUpload(in *device.Login, u *uploadJob, got protocol.UploadResponse, err error) {
+	code := device.ErrorCode(err)
 	c.mu.Lock()
 	u.cancel = nil
 	i := slices.Index(c.uploads, u)
-	if i < 0 || c.device.Stay() != in { // cancelled
-		c.sendNext()
+	if i < 0 || c.device.CurrentLogin() != in { // cancelled
+		c.startNextUpload()
 		c.mu.Unlock()
-		c.device.Touch()
+		c.device.MarkChanged()
 		return
 	}
 	c.mu.Unlock()
@@ -215,25 +209,25 @@ func (c *Preparing) sent(in *device.Stay, u *sending, got protocol.UploadRespons
 	switch {
 	case code == "":
 		u.Stage, u.LacksLetters, u.Pages, u.Replaced = UploadDone, got.MissingGlyphs, got.Pages, got.SubstitutedFonts
-		if !u.Tells() || u.then != nil {
-			c.uploads = slices.DeleteFunc(c.uploads, func(o *sending) bool { return o == u })
+		if !u.HasWarnings() || u.onDone != nil {
+			c.uploads = slices.DeleteFunc(c.uploads, func(o *uploadJob) bool { return o == u })
 		}
-	case (code == session.CodeNetwork || code == protocol.CodeUnavailable) && u.tries < uploadTries:
-		u.Stage, u.rests = UploadWaiting, true
+	case (code == session.CodeNetwork || code == protocol.CodeUnavailable) && u.tries < maxUploadRetries:
+		u.Stage, u.backingOff = UploadWaiting, true
 		u.tries++
-		in.Session.Wake() // is the socket still there?
-		c.device.Go(func() { c.rest(in, u) })
+		in.Session.Wake() // check whether the socket is still alive
+		c.device.Go(func() { c.retryAfterDelay(in, u) })
 	default:
 		u.Stage, u.Code = UploadFailed, code
 	}
-	c.sendNext()
+	c.startNextUpload()
 	c.mu.Unlock()
-	c.device.Touch()
+	c.device.MarkChanged()
 }
 
-// rest lets the network recover before the next try.
-func (c *Preparing) rest(in *device.Stay, u *sending) {
-	t := time.NewTimer(uploadRest)
+// retryAfterDelay waits for uploadRetryDelay and then makes the upload eligible again.
+func (c *MeetingAdminService) retryAfterDelay(in *device.Login, u *uploadJob) {
+	t := time.NewTimer(uploadRetryDelay)
 	defer t.Stop()
 	select {
 	case <-in.Context.Done():
@@ -241,17 +235,17 @@ func (c *Preparing) rest(in *device.Stay, u *sending) {
 	case <-t.C:
 	}
 	c.mu.Lock()
-	u.rests = false
-	c.sendNext()
+	u.backingOff = false
+	c.startNextUpload()
 	c.mu.Unlock()
 }
 
-func (c *Preparing) attach(in *device.Stay, u *sending, got protocol.UploadResponse) string {
-	if u.then != nil {
-		return u.then(got)
+func (c *MeetingAdminService) attach(in *device.Login, u *uploadJob, got protocol.UploadResponse) string {
+	if u.onDone != nil {
+		return u.onDone(got)
 	}
-	if u.handsIn {
-		return handIn(in, u, got)
+	if u.isSubmission {
+		return registerSubmission(in, u, got)
 	}
 	if u.replaces {
 		return c.device.Submit(u.meeting, u.Item, meeting.ReplaceDocument{Item: u.Item, Document: u.document, Hash: got.Hash, Name: got.Name,
@@ -259,16 +253,16 @@ func (c *Preparing) attach(in *device.Stay, u *sending, got protocol.UploadRespo
 	}
 	title := u.file.Title
 	if title == "" {
-		title = titleOf(got.Name)
+		title = titleFromFileName(got.Name)
 	}
 	return c.device.Submit(u.meeting, u.Item, meeting.AttachDocument{Item: u.Item, Document: u.document, Title: title, Type: u.file.Kind, Hash: got.Hash,
 		Name: got.Name, Pages: got.Pages, Bytes: got.Bytes})
 }
 
-// titleOf makes a document's first title of its file's name.
-func titleOf(name string) string {
+// titleFromFileName derives a document's default title by removing a known file extension.
+func titleFromFileName(name string) string {
 	title := name
-	if ext := path.Ext(name); strings.EqualFold(ext, ".pdf") || BecomesPDF(name) {
+	if ext := path.Ext(name); strings.EqualFold(ext, ".pdf") || IsConvertible(name) {
 		title = strings.TrimSpace(strings.TrimSuffix(name, ext))
 	}
 	if title == "" {

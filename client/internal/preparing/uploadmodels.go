@@ -4,7 +4,7 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// Upload is a file on its way to the server.
+// Upload is the status of one file upload.
 type Upload struct {
 	ID    string
 	Item  meeting.ItemID
@@ -12,28 +12,28 @@ type Upload struct {
 	Sent  int64
 	Bytes int64
 	Stage UploadStage
-	// Code is why it failed, when Stage is UploadFailed.
+	// Code is the error code if Stage is UploadFailed.
 	Code string
-	// LacksLetters: the document is there, but some of its letters are not seen
-	// as they were written. Such an upload stays on the list until CancelUpload.
+	// LacksLetters means that the upload succeeded but some characters do not render correctly. The upload stays
+	// listed until CancelUpload.
 	LacksLetters bool
-	// Pages is how many the document has, when Stage is UploadDone, and Replaced names fonts in whose place others are seen there.
-	// Where there are any, the upload stays on the list, too.
+	// Pages is the page count once Stage is UploadDone. Replaced lists the fonts that were substituted; if there are
+	// any, the upload also stays listed.
 	Pages    int
 	Replaced []string
 }
 
-// Tells reports whether a person should know something of an upload that went through.
-func (u Upload) Tells() bool { return u.LacksLetters || len(u.Replaced) > 0 }
+// HasWarnings reports whether a successful upload has warnings for the user.
+func (u Upload) HasWarnings() bool { return u.LacksLetters || len(u.Replaced) > 0 }
 
-// UploadStage says how far an upload is.
+// UploadStage is the state of an upload.
 type UploadStage string
 
-// The stages.
+// Upload stages.
 const (
-	UploadWaiting UploadStage = "waiting"
-	UploadSending UploadStage = "sending"
-	UploadReading UploadStage = "reading" // the server examines the file
-	UploadDone    UploadStage = "done"
-	UploadFailed  UploadStage = "failed"
+	UploadWaiting    UploadStage = "waiting"
+	UploadSending    UploadStage = "sending"
+	UploadProcessing UploadStage = "reading" // the server is processing the file
+	UploadDone       UploadStage = "done"
+	UploadFailed     UploadStage = "failed"
 )

@@ -14,36 +14,36 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Bounds of an archive. Its files are read while they are sent, never all at once.
+// Limits for ZIP archives. Entries are streamed during upload and never extracted all at once.
 const (
-	mostZipped  = 5_000   // files and folders
-	mostUnzips  = 4 << 30 // bytes of all files together
-	mostInHand  = 256 << 20
-	mostGrowth  = 200 // times that it grows, above
-	growsFreely = 100 << 20
+	maxZipEntries       = 5_000   // files and folders
+	maxUnzippedBytes    = 4 << 30 // total size
+	maxBufferedZipBytes = 256 << 20
+	maxCompressionRatio = 200 // applies above ratioCheckThreshold bytes
+	ratioCheckThreshold = 100 << 20
 )
 
-// IsZip reports whether a name is that of an archive of files.
+// IsZip reports whether name has the .zip extension.
 func IsZip(name string) bool { return strings.EqualFold(path.Ext(name), ".zip") }
 
-// Unpack lists what is in an archive: each file is read from there when it is sent. code says why nothing can be taken, as the
-// server would; "": all is well. It may take its time, and is not to be called where a browser draws.
-func Unpack(archive File) (files []File, code string) {
+// ListZip lists an archive's files, which are read lazily during upload. code is "" on success, or the error code that
+// the server would use. It can be slow, so do not call it on the UI goroutine.
+func ListZip(archive File) (files []File, code string) {
 	z, end, err := openZip(archive)
 	if err != nil {
 		return nil, "pdf_broken"
 	}
 	defer end()
-	whole, packed := uint64(0), uint64(0)
+	total, packed := uint64(0), uint64(0)
 	for _, f := range z.File {
-		whole, packed = whole+f.UncompressedSize64, packed+f.CompressedSize64
+		total, packed = total+f.UncompressedSize64, packed+f.CompressedSize64
 	}
-	if len(z.File) > mostZipped || whole > mostUnzips || whole > growsFreely && whole/mostGrowth > packed {
+	if len(z.File) > maxZipEntries || total > maxUnzippedBytes || total > ratioCheckThreshold && total/maxCompressionRatio > packed {
 		return nil, "pdf_too_large"
 	}
 	for n, f := range z.File {
 		name := zipName(f)
-		if strings.HasSuffix(name, "/") || f.Mode().IsDir() || hidden(name) {
+		if strings.HasSuffix(name, "/") || f.Mode().IsDir() || isJunkFile(name) {
 			continue
 		}
 		if f.Flags&1 != 0 {
@@ -51,33 +51,33 @@ func Unpack(archive File) (files []File, code string) {
 		}
 		folder, base := path.Split(name)
 		files = append(files, File{Name: base, Folder: strings.Trim(folder, "/"), Size: int64(f.UncompressedSize64), //nolint:gosec // bounded above
-			Open: func() (io.ReadCloser, error) { return openZipped(archive, n) }})
+			Open: func() (io.ReadCloser, error) { return openZipEntry(archive, n) }})
 	}
 	return files, ""
 }
 
-// hidden tells what programs leave in archives, and nobody has put there.
-func hidden(name string) bool {
+// isJunkFile reports whether an entry is a hidden, system or temporary file.
+func isJunkFile(name string) bool {
 	base := path.Base(name)
 	return strings.HasPrefix(name, "__MACOSX/") || strings.HasPrefix(base, ".") || strings.HasPrefix(base, "~$") || strings.EqualFold(base, "thumbs.db") || strings.EqualFold(base, "desktop.ini")
 }
 
-var errNoArchive = errors.New("the archive is not what it was")
+var errBadArchive = errors.New("archive is unreadable or has changed")
 
-// openZip reads the list of an archive. end is called when nothing more is read from it.
+// openZip opens an archive. The caller must call end when done.
 func openZip(f File) (z *zip.Reader, end func(), err error) {
 	r, err := f.Open()
 	if err != nil {
 		return nil, nil, err
 	}
-	end = func() { _ = r.Close() } // only read
+	end = func() { _ = r.Close() } // read-only
 	at, random := r.(io.ReaderAt)
 	size := f.Size
-	if !random || size < 0 { // some devices give files from their beginning only
-		data, err := io.ReadAll(io.LimitReader(r, mostInHand+1))
-		if err != nil || len(data) > mostInHand {
+	if !random || size < 0 { // some platforms offer only sequential reads
+		data, err := io.ReadAll(io.LimitReader(r, maxBufferedZipBytes+1))
+		if err != nil || len(data) > maxBufferedZipBytes {
 			end()
-			return nil, nil, errors.Join(errNoArchive, err)
+			return nil, nil, errors.Join(errBadArchive, err)
 		}
 		at, size = bytes.NewReader(data), int64(len(data))
 	}
@@ -88,48 +88,47 @@ func openZip(f File) (z *zip.Reader, end func(), err error) {
 	return z, end, nil
 }
 
-// zipped is a file that is read from an archive.
-type zipped struct {
+// zipEntryReader reads one entry and closes the archive with it.
+type zipEntryReader struct {
 	io.ReadCloser
 	end func()
 }
 
 // Close implements io.Closer.
-func (z zipped) Close() error {
+func (z zipEntryReader) Close() error {
 	defer z.end()
 	return z.ReadCloser.Close()
 }
 
-func openZipped(archive File, n int) (io.ReadCloser, error) {
+func openZipEntry(archive File, n int) (io.ReadCloser, error) {
 	z, end, err := openZip(archive)
 	if err != nil {
 		return nil, err
 	}
 	if n >= len(z.File) {
 		end()
-		return nil, errNoArchive
+		return nil, errBadArchive
 	}
 	r, err := z.File[n].Open()
 	if err != nil {
 		end()
 		return nil, err
 	}
-	return zipped{r, end}, nil
+	return zipEntryReader{r, end}, nil
 }
 
-// zipName is a file's name. Where it is not in Unicode, it is as Windows wrote it: in the alphabet of Vietnam, or, in which
-// accented letters have other numbers, in that of American machines.
+// zipName returns an entry's name in NFC with forward slashes, decoding legacy Windows code pages if needed.
 func zipName(f *zip.File) string {
 	name := f.Name
 	if f.NonUTF8 && !utf8.ValidString(name) {
-		name = fromWindows(name)
+		name = decodeLegacyName(name)
 	}
 	return norm.NFC.String(strings.ReplaceAll(strings.ToValidUTF8(name, "_"), `\`, "/"))
 }
 
-// fromWindows reads a name as Windows wrote it in Vietnam; with a byte from 0x80 to 0xa5, which are no letters there, as it did on
-// American machines.
-func fromWindows(name string) string {
+// decodeLegacyName decodes a name as Windows-1258 (Vietnamese), or as CP437 if it has a byte in 0x80-0xa5, which are
+// not Vietnamese letters.
+func decodeLegacyName(name string) string {
 	from := charmap.Windows1258
 	if slices.ContainsFunc([]byte(name), func(c byte) bool { return c >= 0x80 && c <= 0xa5 }) {
 		from = charmap.CodePage437

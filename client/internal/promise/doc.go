@@ -1,2 +1,2 @@
-// Package promise waits for what the browser has promised. Elsewhere there is nothing in it.
+// Package jspromise waits for JavaScript promises. It is empty on other platforms.
 package promise

@@ -6,5 +6,5 @@ import (
 	"image"
 )
 
-// decode makes of a picture's file what a screen can show at once.
-func decode(data []byte) (*image.RGBA, error) { return decodeHere(data) }
+// decode decodes an image to RGBA.
+func decode(data []byte) (*image.RGBA, error) { return decodeInGo(data) }

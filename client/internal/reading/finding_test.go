@@ -7,9 +7,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// The number of pages counts nothing of an item that was closed to the person
-// since the search, also where none of its places was among the first.
-func TestTheNumberOfPagesForgetsToo(t *testing.T) { // [H24a]
+// The count must exclude an item hidden since the search, even if none of its hits was listed.
+func TestPageCountExcludesHiddenItems(t *testing.T) { // [H24a]
 	state := func(restricted bool) meeting.State {
 		return meeting.State{Phase: meeting.Published, People: map[meeting.PersonID]meeting.Participant{"a": {Person: "a"}},
 			Agenda: []meeting.ItemID{"i1", "i2"}, Items: map[meeting.ItemID]meeting.AgendaItem{"i1": {}, "i2": {Restricted: restricted}}}
@@ -27,7 +26,7 @@ func TestTheNumberOfPagesForgetsToo(t *testing.T) { // [H24a]
 		{"closed, nobody knows when", meeting.State{}, state(true), 3},
 		{"not closed, nothing known of then", meeting.State{}, state(false), 7},
 	} {
-		if left := stillFor(c.then, c.now, "a", found); left.Pages != c.pages || len(left.Hits) != 3 {
+		if left := filterVisible(c.then, c.now, "a", found); left.Pages != c.pages || len(left.Hits) != 3 {
 			t.Errorf("%s: %d pages and %d places", c.name, left.Pages, len(left.Hits))
 		}
 	}

@@ -7,42 +7,40 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// Follow is whether a reader goes with the presenter, and where both are.
-// It is a value: every method gives the next one. The zero Follow follows.
+// FollowState tracks whether a reader follows the presenter, and both their positions. It is immutable: methods return
+// the next state. The zero value follows.
 //
-// The rules: a reader follows by default; turning a page or opening a document
-// by oneself means to read apart; Return, or a recall by the chair, means to
-// follow again. The presenter follows himself: his own turns are commands,
-// which change what is presented, and are not told to Follow.
-type Follow struct {
-	apart     bool
-	at        agenda.Spot
-	presented agenda.Spot
-	recalls   map[meeting.ItemID]int
+// Turning a page or opening a document stops following. Rejoin, or a recall by the chair, resumes it. The presenter
+// always follows: their page turns are commands that change the presented page and bypass this type.
+type FollowState struct {
+	independent bool
+	at          agenda.Position
+	presented   agenda.Position
+	recalls     map[meeting.ItemID]int
 }
 
-// Following reports whether the reader goes with the presenter.
-func (f Follow) Following() bool { return !f.apart }
+// Following reports whether the reader follows the presenter.
+func (f FollowState) Following() bool { return !f.independent }
 
-// At is what the reader sees. It is zero as long as there is nothing to see.
-func (f Follow) At() agenda.Spot { return f.at }
+// Position returns the page that the reader sees, or zero if there is none.
+func (f FollowState) Position() agenda.Position { return f.at }
 
-// Presented is what the presenter shows; zero while nothing is shown, or not
-// to this person.
-func (f Follow) Presented() agenda.Spot { return f.presented }
+// Presented returns the presented page, or zero if there is none or it is hidden from the user.
+func (f FollowState) Presented() agenda.Position { return f.presented }
 
-// Apart reports whether the reader reads something else than what is
-// presented, so that "back to the presented page" is of use.
-func (f Follow) Apart() bool { return f.apart && !f.presented.IsZero() && f.at != f.presented }
+// IsOffPresentedPage reports whether the reader is on another page than the presenter, so that "back to the presented
+// page" should be offered.
+func (f FollowState) IsOffPresentedPage() bool {
+	return f.independent && !f.presented.IsZero() && f.at != f.presented
+}
 
-// See takes the meeting as it is now. It may have moved on by any number of
-// steps since the last time: only what is true now counts, so that a device
-// that slept is on the right page at once.
-func (f Follow) See(s meeting.State) Follow {
-	f.presented = agenda.Presented(s)
+// Update applies the meeting's current state. It depends only on that state and not on intermediate steps, so a device
+// that slept is on the right page immediately.
+func (f FollowState) Update(s meeting.State) FollowState {
+	f.presented = agenda.PresentedPosition(s)
 	if c, ok := s.Contents[s.Current]; ok && s.Current != "" {
 		if c.Recalls > f.recalls[s.Current] {
-			f.apart = false
+			f.independent = false
 		}
 		if c.Recalls != f.recalls[s.Current] {
 			f.recalls = maps.Clone(f.recalls)
@@ -55,38 +53,37 @@ func (f Follow) See(s meeting.State) Follow {
 	if f.Following() && !f.presented.IsZero() {
 		f.at = f.presented
 	}
-	f.at = agenda.Readable(s, f.at)
+	f.at = agenda.ResolvePosition(s, f.at)
 	if f.at.IsZero() && !f.presented.IsZero() {
-		// What was read apart is gone: there is nothing left to be apart with.
-		f.apart, f.at = false, f.presented
+		// The document being read is gone, so follow the presenter again.
+		f.independent, f.at = false, f.presented
 	}
 	return f
 }
 
-// Open goes to a place by the reader's own wish. Opening exactly what is
-// presented does not end following.
-func (f Follow) Open(to agenda.Spot) Follow {
+// Open goes to a position chosen by the reader. Opening the presented page does not stop following.
+func (f FollowState) Open(to agenda.Position) FollowState {
 	f.at = to
 	if to != f.presented {
-		f.apart = true
+		f.independent = true
 	}
 	return f
 }
 
-// Turn goes to another page of the same document by the reader's own wish.
-func (f Follow) Turn(page int) Follow {
+// TurnTo goes to another page of the same document and stops following.
+func (f FollowState) TurnTo(page int) FollowState {
 	to := f.at
 	to.Place.Page = page
 	if to == f.at {
 		return f
 	}
-	f.at, f.apart = to, true
+	f.at, f.independent = to, true
 	return f
 }
 
-// Return goes back to the presenter.
-func (f Follow) Return() Follow {
-	f.apart = false
+// Rejoin resumes following the presenter.
+func (f FollowState) Rejoin() FollowState {
+	f.independent = false
 	if !f.presented.IsZero() {
 		f.at = f.presented
 	}

@@ -12,18 +12,18 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// TestFollowing does anything in any order and checks what must always hold.
-func TestFollowing(t *testing.T) {
+// TestFollowStateInvariants checks the invariants under random operations.
+func TestFollowStateInvariants(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		m := agendatest.New(t)
-		m.Item("1", 9)
-		m.Item("2", 5)
+		m.AddItem("1", 9)
+		m.AddItem("2", 5)
 		m.Do("van", meeting.Publish{})
 		m.Do("tuong", meeting.OpenSitting{})
 		m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 		m.Do("tuong", meeting.GivePresenter{Item: "1", To: "tuong"})
-		var f Follow
-		see := func() { f = f.See(m.State) }
+		var f FollowState
+		see := func() { f = f.Update(m.State) }
 		see()
 		rt.Repeat(map[string]func(*rapid.T){
 			"present": func(t *rapid.T) {
@@ -33,27 +33,27 @@ func TestFollowing(t *testing.T) {
 				pages := map[meeting.ItemID]int{"1": 9, "2": 5}[m.State.Current]
 				m.Do("tuong", meeting.ShowPage{Item: m.State.Current, PageRef: meeting.PageRef{Document: "doc", Page: rapid.IntRange(1, pages).Draw(t, "page")}})
 				see()
-				if f.Following() && f.At() != f.Presented() {
-					t.Fatalf("following, at %+v instead of %+v", f.At(), f.Presented())
+				if f.Following() && f.Position() != f.Presented() {
+					t.Fatalf("following, at %+v instead of %+v", f.Position(), f.Presented())
 				}
 			},
 			"turn": func(t *rapid.T) {
 				before := f
-				f = f.Turn(rapid.IntRange(1, 9).Draw(t, "page"))
-				if f.At() != before.At() && f.Following() {
+				f = f.TurnTo(rapid.IntRange(1, 9).Draw(t, "page"))
+				if f.Position() != before.Position() && f.Following() {
 					t.Fatal("turned away, and following")
 				}
 				see()
 			},
 			"open": func(t *rapid.T) {
 				item := rapid.SampledFrom([]meeting.ItemID{"1", "2", "none"}).Draw(t, "item")
-				f = f.Open(agenda.Spot{Item: item, Place: meeting.PageRef{Document: "doc", Page: rapid.IntRange(1, 20).Draw(t, "page")}})
+				f = f.Open(agenda.Position{Item: item, Place: meeting.PageRef{Document: "doc", Page: rapid.IntRange(1, 20).Draw(t, "page")}})
 				see()
 			},
 			"return": func(t *rapid.T) {
-				f = f.Return()
+				f = f.Rejoin()
 				see()
-				if !f.Following() || f.Apart() {
+				if !f.Following() || f.IsOffPresentedPage() {
 					t.Fatal("returned, and apart")
 				}
 			},
@@ -73,11 +73,11 @@ func TestFollowing(t *testing.T) {
 				see()
 			},
 			"": func(t *rapid.T) {
-				at := f.At()
+				at := f.Position()
 				if !at.IsZero() && (at.Place.Page < 1 || at.Place.Page > map[meeting.ItemID]int{"1": 9, "2": 5}[at.Item]) {
 					t.Fatalf("at %+v", at)
 				}
-				if again := f.See(m.State); again.At() != f.At() || again.Following() != f.Following() {
+				if again := f.Update(m.State); again.Position() != f.Position() || again.Following() != f.Following() {
 					t.Fatal("seeing the same again changes something")
 				}
 			},

@@ -7,63 +7,59 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// ReaderView is the screen where a page is read.
+// ReaderView is the view model of the document reader.
 type ReaderView struct {
 	Status agenda.Status
-	// Spot is what is on the screen; zero: nothing to read.
-	Spot      agenda.Spot
+	// Position is the displayed page, or zero if there is nothing to read.
+	Position  agenda.Position
 	ItemRow   agenda.ItemRow
 	Document  agenda.DocumentRow
-	Hash      string // of the version on the screen
-	Page      int    // from 1
+	Hash      string // of the displayed version
+	Page      int    // 1-based
 	Pages     int
 	Following bool
-	// Apart: reading something else than what is presented; offer the way
-	// back. SameDocument tells which words fit.
-	Apart        bool
-	SameDocument bool
-	Presenting   agenda.PresentingView
-	// Part is the part of the presented page the presenter looks at; set only
-	// while following and known.
-	Part *session.Part
-	// Followers is known to the presenter and the chair only.
+	// OffPresentedPage means that the user is not on the presented page and should be offered a way back. SameDocument
+	// selects the label.
+	OffPresentedPage bool
+	SameDocument     bool
+	Presenting       agenda.PresentingView
+	// Viewport is the presenter's viewport. It is nil unless the user is following and it is known.
+	Viewport *session.Viewport
+	// Followers is available only to the presenter and the chair.
 	Followers      session.Followers
 	KnowsFollowers bool
-	// Actions that are live.
-	CanPrevious, CanNext bool
-	CanTurnForAll        bool // turning a page turns it for everybody
-	CanPresentThis       bool // put this page up for everybody
-	CanAsk, CanDropAsk   bool // the presenter's role
-	CanTake              bool // take the role at once: the chair
-	CanRecall            bool
-	// Together: the chair asks everybody to look at the presented page of the
-	// running item together. Last is the last page of this document that this
-	// person is asked to turn to then, 0 without such a bound. CanTogether: he
-	// can ask for it, or let everybody go: the chair.
-	Together    bool
-	Last        int
-	CanTogether bool
-	// Phase is the meeting's; Recalls counts how often the chair called
-	// everybody back to the presented page of the running item.
+	// Enabled actions.
+	CanPrevious, CanNext                    bool
+	CanTurnForAll                           bool // page turns apply to everyone
+	CanPresentThis                          bool // present this page to everyone
+	CanRequestPresenter, CanWithdrawRequest bool // request to become the presenter
+	CanTakePresenter                        bool // become the presenter immediately (chair only)
+	CanRecall                               bool
+	// FollowersHeld means that the chair does not let readers go ahead of the presenter. MaxPage is then the last page
+	// that the user may turn to; 0 means no limit. CanHoldFollowers means that the user, as chair, can toggle this.
+	FollowersHeld    bool
+	MaxPage          int
+	CanHoldFollowers bool
+	// Phase is the meeting's phase. Recalls counts how often the chair called everyone back to the presented page in
+	// the running item.
 	Phase   meeting.Phase
 	Recalls int
-	// Wishes counts who asks to present, for whom that can be answered by; 0
-	// for everybody else.
-	Wishes int
-	// HadRole: this person presented before, in the running item.
-	HadRole bool
-	// Replaced: a newer version of this document exists.
-	Replaced bool
-	// CanGoBack and CanGoForward: there are places that were left by a jump.
+	// PresenterRequests counts the requests to present. It is 0 unless the user can act as chair.
+	PresenterRequests int
+	// HasPresented means that the user has presented in the running item.
+	HasPresented bool
+	// HasNewerVersion means that the displayed version is not the latest.
+	HasNewerVersion bool
+	// CanGoBack and CanGoForward mean that the navigation history has entries.
 	CanGoBack, CanGoForward bool
-	// Bookmarked: this page is marked to be found again.
+	// Bookmarked means that this page has a bookmark.
 	Bookmarked bool
-	// Marked are the marked pages of this document, in order.
-	Marked []int
+	// BookmarkedPages lists this document's bookmarked pages in order.
+	BookmarkedPages []int
 }
 
-// Text is a page's words with their places.
+// Text is a page's words and their positions.
 type Text = protocol.PageText
 
-// Outline is a document's own table of contents and the sizes of its pages.
+// Outline is a document's table of contents and page sizes.
 type Outline = protocol.DocumentInfo

@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-// textPage draws what a page of text in a few grays is like.
+// textPage returns an image that resembles a grayscale text page.
 func textPage(w, h int) *image.Paletted {
 	grays := make(color.Palette, 16)
 	for i := range grays {
@@ -43,7 +43,7 @@ func encoded(t testing.TB, img image.Image, asJPEG bool) []byte {
 	return b.Bytes()
 }
 
-func TestEveryKindOfPictureKeepsItsColours(t *testing.T) {
+func TestDecodePreservesColours(t *testing.T) {
 	base := textPage(64, 90)
 	rgba, gray := image.NewRGBA(base.Bounds()), image.NewGray(base.Bounds())
 	for y := range 90 {
@@ -74,13 +74,13 @@ func TestEveryKindOfPictureKeepsItsColours(t *testing.T) {
 
 func diff(a, b uint8) int { return max(int(a)-int(b), int(b)-int(a)) }
 
-func TestTilesOfASmallerPictureCoverThePage(t *testing.T) {
+func TestFallbackTilesCoverPage(t *testing.T) {
 	img := image.NewRGBA(image.Rect(0, 0, 160, 226))
 	covered := 0
 	for y := 0; ; y++ {
 		any := false
 		for x := 0; ; x++ {
-			tile, ok := enlarge(img, 3200, x, y)
+			tile, ok := tileFromPageImage(img, 3200, x, y)
 			if !ok {
 				break
 			}

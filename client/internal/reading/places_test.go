@@ -14,28 +14,27 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// A page is kept once somebody rests on it, and not more often than every ten
-// seconds; opening another document keeps the one that is left at once.
-func TestAPlaceIsKeptAtRest(t *testing.T) {
+// A position syncs after a pause and at most every ten seconds. Switching documents syncs immediately.
+func TestPositionSyncIsDebounced(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		d := device.New(device.Options{}) // nowhere
+		d := device.New(device.Options{}) // not signed in
 		c := New(d, agenda.New(d))
-		at := func(doc string, page int) agenda.Spot {
-			return agenda.Spot{Item: "i", Place: meeting.PageRef{Document: meeting.DocumentID(doc), Version: 1, Page: page}}
+		at := func(doc string, page int) agenda.Position {
+			return agenda.Position{Item: "i", Place: meeting.PageRef{Document: meeting.DocumentID(doc), Version: 1, Page: page}}
 		}
 		waits := func() int {
 			c.mu.Lock()
 			defer c.mu.Unlock()
-			return len(c.placesOf("m").turned)
+			return len(c.navigationOf("m").unsynced)
 		}
-		turn := func(to agenda.Spot) {
+		turn := func(to agenda.Position) {
 			c.mu.Lock()
-			c.went("m", agenda.Spot{}, to)
+			c.recordNavigation("m", agenda.Position{}, to)
 			c.mu.Unlock()
 		}
 		for page := range 30 {
 			turn(at("a", page+1))
-			time.Sleep(restBefore - time.Millisecond)
+			time.Sleep(syncDwellTime - time.Millisecond)
 			synctest.Wait()
 			if waits() != 1 {
 				t.Fatal("kept while turning")
@@ -47,7 +46,7 @@ func TestAPlaceIsKeptAtRest(t *testing.T) {
 			t.Fatal("not kept at rest")
 		}
 		turn(at("a", 40))
-		time.Sleep(keepEvery - time.Millisecond)
+		time.Sleep(minSyncInterval - time.Millisecond)
 		synctest.Wait()
 		if waits() != 1 {
 			t.Error("kept again too soon")
@@ -66,26 +65,26 @@ func TestAPlaceIsKeptAtRest(t *testing.T) {
 	})
 }
 
-// watched tells of places that are sent while others may be: the older one could come last.
-type watched struct {
+// lockCheckingDevice fails the test if a position is submitted without syncMu, which could reorder positions.
+type lockCheckingDevice struct {
 	*devicetest.Device
 	t *testing.T
-	c *Reading
+	c *ReaderService
 	n int
 }
 
-func (w *watched) SubmitInk(id string, sheet meeting.LayerID, private bool, cmd meeting.Command) string {
-	if w.n++; w.c.keeping.TryLock() {
-		w.c.keeping.Unlock()
+func (w *lockCheckingDevice) SubmitInk(id string, sheet meeting.LayerID, private bool, cmd meeting.Command) string {
+	if w.n++; w.c.syncMu.TryLock() {
+		w.c.syncMu.Unlock()
 		w.t.Error("a later place could overtake this one")
 	}
 	return w.Device.SubmitInk(id, sheet, private, cmd)
 }
 
-func TestTheLastPlaceIsSentLast(t *testing.T) {
+func TestPositionsAreSentInOrder(t *testing.T) {
 	m := agendatest.New(t)
-	m.Item("1", 9)
-	d := &watched{Device: devicetest.New(t, m.View("ngan"), agendatest.Noon), t: t}
+	m.AddItem("1", 9)
+	d := &lockCheckingDevice{Device: devicetest.New(t, m.View("ngan"), agendatest.Noon), t: t}
 	d.c = New(d, agenda.New(d))
 	d.Enter()
 	for page := 2; page < 5; page++ {
@@ -94,7 +93,7 @@ func TestTheLastPlaceIsSentLast(t *testing.T) {
 		}
 		d.c.LeaveReader("m")
 	}
-	d.c.keepAllReading(d.Stay())
+	d.c.syncAllPositions(d.CurrentLogin())
 	if d.n != 3 {
 		t.Errorf("%d places were sent, want 3", d.n)
 	}

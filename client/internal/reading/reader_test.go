@@ -9,20 +9,20 @@ import (
 	"phonghop/shared/meeting"
 )
 
-func TestWhoReadsIsToldOfWishes(t *testing.T) {
+func TestReaderViewCountsPresenterRequests(t *testing.T) {
 	m := agendatest.New(t)
-	m.Item("1", 0)
+	m.AddItem("1", 0)
 	m.Do("van", meeting.Publish{})
 	m.Do("tuong", meeting.OpenSitting{})
 	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
-	if r := readerView(m.View("tuong"), "m", Follow{}, agendatest.Noon); r.Phase != meeting.Open || r.Wishes != 0 {
+	if r := readerView(m.View("tuong"), "m", FollowState{}, agendatest.Noon); r.Phase != meeting.Open || r.PresenterRequests != 0 {
 		t.Errorf("%+v", r)
 	}
 	m.Do("ngan", meeting.RequestPresenter{Item: "1"})
-	if r := readerView(m.View("tuong"), "m", Follow{}, agendatest.Noon); r.Wishes != 1 {
+	if r := readerView(m.View("tuong"), "m", FollowState{}, agendatest.Noon); r.PresenterRequests != 1 {
 		t.Error("the chair who reads is not told of a wish")
 	}
-	if r := readerView(m.View("ngan"), "m", Follow{}, agendatest.Noon); r.Wishes != 0 || !r.CanDropAsk {
+	if r := readerView(m.View("ngan"), "m", FollowState{}, agendatest.Noon); r.PresenterRequests != 0 || !r.CanWithdrawRequest {
 		t.Error("who asked is told of it as if he could answer")
 	}
 }

@@ -14,68 +14,66 @@ import (
 	"phonghop/shared/text"
 )
 
-// MaxFound bounds the hits that are listed; what is looked for can be said
-// more exactly then.
-const MaxFound = 200
+// MaxSearchHits limits the listed hits. Beyond it the user should refine the search.
+const MaxSearchHits = 200
 
-// Scope is where to search: all of a meeting's documents, those of an item, or
-// one content.
-type Scope struct {
+// SearchScope limits a search to one item or one document version. The zero value searches the whole meeting.
+type SearchScope struct {
 	Item meeting.ItemID
 	Hash string
 }
 
-// SearchHit is one place where the phrase stands.
+// SearchHit is one occurrence of the phrase.
 type SearchHit struct {
-	Spot                 agenda.Spot
+	Position             agenda.Position
 	Hash                 string
 	Before, Match, After string
-	// Boxes are left, top, right, bottom in points, one for each line.
+	// Boxes holds one rectangle per text line: left, top, right, bottom in points.
 	Boxes [][4]float64
 }
 
-// SearchGroup are the hits in one document.
+// SearchGroup holds the hits in one document.
 type SearchGroup struct {
 	Item     meeting.ItemID
-	Number   string // the item's
+	Number   string // item number
 	Document meeting.DocumentID
 	Title    string
 	Hash     string
 	Hits     []SearchHit
 }
 
-// SearchScan is a document of which pages cannot be searched.
-type SearchScan struct {
+// UnsearchableDocument is a document with scanned pages that have no searchable text.
+type UnsearchableDocument struct {
 	Item     meeting.ItemID
 	Document meeting.DocumentID
 	Title    string
-	// Whole: it has no text at all. Otherwise Scanned pages have none.
+	// Whole means that no page has text. Scanned counts the pages without text.
 	Whole   bool
 	Scanned int
 }
 
-// SearchView is what a search has found so far.
+// SearchView holds the results so far of a search within a meeting.
 type SearchView struct {
-	Typed string // "" while nothing is looked for
-	Scope Scope
-	Busy  bool
-	// Code is why it failed, "" if it did not.
+	Phrase string // "" if no search is active
+	Scope  SearchScope
+	Busy   bool
+	// Code is the error code, or "".
 	Code string
-	// Exact: accents count, because some were typed.
+	// Exact means that diacritics must match, because the phrase contains some.
 	Exact  bool
 	Groups []SearchGroup
-	Total  int // hits in the groups
-	// More: there are more hits than MaxFound.
-	More  bool
-	Scans []SearchScan
-	// Kept: without the server, only what is on the device was searched;
-	// Missing pages are not on it yet. Unread pages are not ready on the server.
-	Kept    bool
-	Missing int
-	Unread  int
+	Total  int // number of hits in Groups
+	// More means that there are more than MaxSearchHits hits.
+	More         bool
+	Unsearchable []UnsearchableDocument
+	// Offline means that only cached text was searched, and UncachedPages counts the pages skipped. UnindexedPages
+	// counts those that the server has not processed yet.
+	Offline        bool
+	UncachedPages  int
+	UnindexedPages int
 }
 
-// Hits gives all hits in the order of the groups.
+// Hits returns the hits of all groups, in order.
 func (v SearchView) Hits() []SearchHit {
 	var out []SearchHit
 	for _, g := range v.Groups {
@@ -84,66 +82,63 @@ func (v SearchView) Hits() []SearchHit {
 	return out
 }
 
-// looking is a search and what it has found. The room's lock guards all
-// but the query.
-type looking struct {
+// documentSearch is a search within one meeting. The service's mutex guards all fields except query.
+type documentSearch struct {
 	query  text.Query
 	cancel context.CancelFunc
-	view   SearchView // without groups and scans
+	view   SearchView // without Groups and Unsearchable
 	hits   []SearchHit
-	scans  []SearchScan
+	scans  []UnsearchableDocument
 }
 
-// Search looks for a phrase in a meeting's documents: on the server where it
-// can be reached, else in the texts on the device. It takes the place of the
-// search before; Found tells how far it is. Text without letters and digits
-// ends searching; such text is refused with invalid where it is not empty.
-func (c *Reading) Search(id string, in Scope, typed string) (code string) {
-	typed = strings.TrimSpace(typed)
-	q, ok := text.ParseQuery(typed)
+// Search starts a search in a meeting's documents, replacing the previous one. It uses the server if reachable, and
+// the cache otherwise. Results appear in SearchResults. A phrase without letters or digits ends the search, and
+// returns "invalid" unless it is empty.
+func (c *ReaderService) Search(id string, in SearchScope, phrase string) (code string) {
+	phrase = strings.TrimSpace(phrase)
+	q, ok := text.ParseQuery(phrase)
 	c.mu.Lock()
-	defer c.device.Touch()
+	defer c.device.MarkChanged()
 	defer c.mu.Unlock()
-	if old := c.looking[id]; old != nil {
+	if old := c.searches[id]; old != nil {
 		old.cancel()
-		delete(c.looking, id)
+		delete(c.searches, id)
 	}
-	stay := c.device.Stay()
-	if !ok || stay == nil {
-		if typed == "" {
+	login := c.device.CurrentLogin()
+	if !ok || login == nil {
+		if phrase == "" {
 			return ""
 		}
 		return protocol.CodeInvalid
 	}
-	l := &looking{query: q, view: SearchView{Typed: typed, Scope: in, Busy: true, Exact: q.Exact()}}
-	ctx, cancel := context.WithCancel(stay.Context)
+	l := &documentSearch{query: q, view: SearchView{Phrase: phrase, Scope: in, Busy: true, Exact: q.Exact()}}
+	ctx, cancel := context.WithCancel(login.Context)
 	l.cancel = cancel
-	c.looking[id] = l
-	s := stay.Session
+	c.searches[id] = l
+	s := login.Session
 	c.device.Go(func() {
 		defer cancel()
-		c.seek(ctx, s, id, l)
+		c.runSearch(ctx, s, id, l)
 	})
 	return ""
 }
 
-// Found is what the search in a meeting has found so far, as far as it is for
-// this person now.
-func (c *Reading) Found(id string) SearchView {
+// SearchResults returns the results so far, limited to what the user may currently see.
+func (c *ReaderService) SearchResults(id string) SearchView {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	l := c.looking[id]
+	l := c.searches[id]
 	if l == nil {
 		return SearchView{}
 	}
-	v, m := l.view, c.device.Seen().Meetings[id]
+	v, m := l.view, c.device.SessionView().Meetings[id]
 	for _, h := range l.hits {
-		d, ok := m.Contents[h.Spot.Item].Document(h.Spot.Place.Document)
-		if !ok || agenda.Readable(m, h.Spot) != h.Spot {
+		d, ok := m.Contents[h.Position.Item].Document(h.Position.Place.Document)
+		if !ok || agenda.ResolvePosition(m, h.Position) != h.Position {
 			continue
 		}
 		if n := len(v.Groups); n == 0 || v.Groups[n-1].Document != d.ID || v.Groups[n-1].Hash != h.Hash {
-			v.Groups = append(v.Groups, SearchGroup{Item: h.Spot.Item, Number: m.Number(h.Spot.Item), Document: d.ID, Title: d.Title, Hash: h.Hash})
+			v.Groups = append(v.Groups, SearchGroup{Item: h.Position.Item, Number: m.Number(h.Position.Item), Document: d.ID, Title: d.Title, Hash: h.Hash})
 		}
 		g := &v.Groups[len(v.Groups)-1]
 		g.Hits = append(g.Hits, h)
@@ -152,82 +147,82 @@ func (c *Reading) Found(id string) SearchView {
 	for _, s := range l.scans {
 		if d, ok := m.Contents[s.Item].Document(s.Document); ok {
 			s.Title = d.Title
-			v.Scans = append(v.Scans, s)
+			v.Unsearchable = append(v.Unsearchable, s)
 		}
 	}
 	return v
 }
 
-// seek carries a search out.
-func (c *Reading) seek(ctx context.Context, s *session.Session, id string, l *looking) {
-	err := c.seekOnServer(ctx, s, id, l)
-	kept := session.CodeOf(err) == session.CodeNetwork || session.CodeOf(err) == session.CodeNotKept
+// runSearch searches on the server and falls back to the cache.
+func (c *ReaderService) runSearch(ctx context.Context, s *session.Session, id string, l *documentSearch) {
+	err := c.searchServer(ctx, s, id, l)
+	kept := session.CodeOf(err) == session.CodeNetwork || session.CodeOf(err) == session.CodeNotCached
 	if kept && ctx.Err() == nil {
-		c.seekHere(ctx, s, id, l)
+		c.searchCache(ctx, s, id, l)
 		err = nil
 	}
-	c.grow(ctx, id, l, func() {
+	c.updateSearch(ctx, id, l, func() {
 		l.view.Busy = false
 		if err != nil {
-			l.view.Code = device.Code(err)
+			l.view.Code = device.ErrorCode(err)
 		}
 	})
 }
 
-// grow changes a search that was not replaced meanwhile.
-func (c *Reading) grow(ctx context.Context, id string, l *looking, change func()) {
+// updateSearch applies change unless the search was cancelled or replaced.
+func (c *ReaderService) updateSearch(ctx context.Context, id string, l *documentSearch, change func()) {
 	c.mu.Lock()
-	if c.looking[id] == l && ctx.Err() == nil {
+	if c.searches[id] == l && ctx.Err() == nil {
 		change()
 	}
 	c.mu.Unlock()
-	c.device.Touch()
+	c.device.MarkChanged()
 }
 
-func (c *Reading) seekOnServer(ctx context.Context, s *session.Session, id string, l *looking) error {
-	if link := c.device.Seen().Link; link == session.Offline || link == session.Ended {
-		return &session.Problem{Code: session.CodeNetwork}
+func (c *ReaderService) searchServer(ctx context.Context, s *session.Session, id string, l *documentSearch) error {
+	if link := c.device.SessionView().ConnState; link == session.Offline || link == session.Ended {
+		return &session.Error{Code: session.CodeNetwork}
 	}
 	for from, total := 0, 0; ; {
-		found, err := s.Server().Search(ctx, id, string(l.view.Scope.Item), l.view.Scope.Hash, l.view.Typed, from)
+		found, err := s.Server().Search(ctx, id, string(l.view.Scope.Item), l.view.Scope.Hash, l.view.Phrase, from)
 		if err != nil {
 			return err
 		}
 		total += len(found.Hits)
-		c.grow(ctx, id, l, func() {
+		c.updateSearch(ctx, id, l, func() {
 			for _, h := range found.Hits {
-				l.add(SearchHit{Spot: agenda.Spot{Item: meeting.ItemID(h.Item), Place: meeting.PageRef{Document: meeting.DocumentID(h.Document), Version: h.Version, Page: h.Page}},
+				l.add(SearchHit{Position: agenda.Position{Item: meeting.ItemID(h.Item), Place: meeting.PageRef{Document: meeting.DocumentID(h.Document), Version: h.Version, Page: h.Page}},
 					Hash: h.Hash, Before: h.Before, Match: h.Match, After: h.After, Boxes: h.Boxes})
 			}
 			for _, u := range found.Unsearched {
-				l.view.Unread += u.Unread
+				l.view.UnindexedPages += u.Unread
 				if u.Scanned > 0 {
-					l.scans = append(l.scans, SearchScan{Item: meeting.ItemID(u.Item), Document: meeting.DocumentID(u.Document), Whole: u.Scan(), Scanned: u.Scanned})
+					l.scans = append(l.scans, UnsearchableDocument{Item: meeting.ItemID(u.Item), Document: meeting.DocumentID(u.Document), Whole: u.Scan(), Scanned: u.Scanned})
 				}
 			}
-			l.view.More = l.view.More || found.Next > 0 && total >= MaxFound
+			l.view.More = l.view.More || found.Next > 0 && total >= MaxSearchHits
 		})
-		if found.Next <= from || total >= MaxFound {
+		if found.Next <= from || total >= MaxSearchHits {
 			return nil
 		}
 		from = found.Next
 	}
 }
 
-// add lists a hit, if there is still room.
-func (l *looking) add(h SearchHit) {
-	if len(l.hits) >= MaxFound {
+// add appends a hit unless the limit is reached.
+func (l *documentSearch) add(h SearchHit) {
+	if len(l.hits) >= MaxSearchHits {
 		l.view.More = true
 		return
 	}
 	l.hits = append(l.hits, h)
 }
 
-// seekHere searches the texts on the device, and tells after each document.
-func (c *Reading) seekHere(ctx context.Context, s *session.Session, id string, l *looking) {
-	m := c.device.Seen().Meetings[id]
+// searchCache searches the cached texts and publishes results after each document.
+func (c *ReaderService) searchCache(ctx context.Context, s *session.Session, id string, l *documentSearch) {
+	m := c.device.SessionView().Meetings[id]
 	c.mu.Lock()
-	l.view.Kept, l.hits, l.scans, l.view.More, l.view.Unread = true, nil, nil, false, 0
+	l.view.Offline, l.hits, l.scans, l.view.More, l.view.UnindexedPages = true, nil, nil, false, 0
 	c.mu.Unlock()
 	seen := map[string]bool{}
 	for _, item := range m.Agenda {
@@ -239,8 +234,8 @@ func (c *Reading) seekHere(ctx context.Context, s *session.Session, id string, l
 					continue
 				}
 				seen[v.Hash] = true
-				at := agenda.Spot{Item: item, Place: meeting.PageRef{Document: d.ID, Version: v.Number}}
-				if !c.seekInto(ctx, s, id, l, at, v) {
+				at := agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Version: v.Number}}
+				if !c.searchCachedDocument(ctx, s, id, l, at, v) {
 					return
 				}
 			}
@@ -248,52 +243,51 @@ func (c *Reading) seekHere(ctx context.Context, s *session.Session, id string, l
 	}
 }
 
-// seekInto searches one content on the device; false ends the search.
-func (c *Reading) seekInto(ctx context.Context, s *session.Session, id string, l *looking, at agenda.Spot, v meeting.Version) bool {
-	ref := session.Ref{Meeting: id, Item: at.Item, Hash: v.Hash}
+// searchCachedDocument searches one cached document version. It returns false if the search should stop.
+func (c *ReaderService) searchCachedDocument(ctx context.Context, s *session.Session, id string, l *documentSearch, at agenda.Position, v meeting.Version) bool {
+	ref := session.DocumentRef{Meeting: id, Item: at.Item, Hash: v.Hash}
 	var hits []SearchHit
 	missing, scanned := 0, 0
-	for page := 1; page <= v.Pages && len(hits) <= MaxFound; page++ {
+	for page := 1; page <= v.Pages && len(hits) <= MaxSearchHits; page++ {
 		if ctx.Err() != nil {
 			return false
 		}
-		data, ok := s.KeptText(ref, page)
+		data, ok := s.CachedText(ref, page)
 		if !ok {
 			missing++
 			continue
 		}
-		places, blank := findIn(data, l.query)
+		places, blank := searchPageText(data, l.query)
 		if blank {
 			scanned++
 		}
 		at.Place.Page = page
 		for _, p := range places {
-			hits = append(hits, SearchHit{Spot: at, Hash: v.Hash, Before: p.Before, Match: p.Match, After: p.After, Boxes: p.Boxes})
+			hits = append(hits, SearchHit{Position: at, Hash: v.Hash, Before: p.Before, Match: p.Match, After: p.After, Boxes: p.Boxes})
 		}
 	}
 	full := false
-	c.grow(ctx, id, l, func() {
+	c.updateSearch(ctx, id, l, func() {
 		for _, h := range hits {
 			l.add(h)
 		}
-		l.view.Missing += missing
+		l.view.UncachedPages += missing
 		if scanned > 0 {
-			l.scans = append(l.scans, SearchScan{Item: at.Item, Document: at.Place.Document, Whole: scanned == v.Pages, Scanned: scanned})
+			l.scans = append(l.scans, UnsearchableDocument{Item: at.Item, Document: at.Place.Document, Whole: scanned == v.Pages, Scanned: scanned})
 		}
 		full = l.view.More
 	})
 	return !full
 }
 
-// nameless are the characters of which whole pages can consist without saying
-// anything.
-func nameless(r rune) bool { return r == unicode.ReplacementChar || unicode.Is(unicode.Co, r) }
+// isGarbageRune reports whether r is a replacement or private-use character, which can fill pages that have no usable
+// text.
+func isGarbageRune(r rune) bool { return r == unicode.ReplacementChar || unicode.Is(unicode.Co, r) }
 
-// findIn looks for a phrase in a page's text as it is kept. Most pages do not
-// have its words: that is seen without taking the text apart.
-func findIn(kept []byte, q text.Query) (places []protocol.PageMatch, blank bool) {
+// searchPageText searches a page's cached JSON text. A substring check skips most pages without decoding them.
+func searchPageText(kept []byte, q text.Query) (places []protocol.PageMatch, blank bool) {
 	raw := string(kept)
-	if strings.Contains(raw, `"words":[{`) && !strings.ContainsFunc(raw, nameless) {
+	if strings.Contains(raw, `"words":[{`) && !strings.ContainsFunc(raw, isGarbageRune) {
 		form := text.Fold(raw)
 		if q.Exact() {
 			form = text.Canonical(raw)

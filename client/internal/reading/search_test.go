@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// A page whose characters mean nothing is as a scan is, kept by an earlier server or not; a bullet of a font of symbols is none of it.
-func TestPagesThatSayNothing(t *testing.T) {
+// This also holds for text cached from an older server. A symbol-font bullet alone is not garbage.
+func TestGarbageTextCountsAsScan(t *testing.T) {
 	q, ok := text.ParseQuery("dự toán")
 	if !ok {
 		t.Fatal("no query")
@@ -35,7 +35,7 @@ func TestPagesThatSayNothing(t *testing.T) {
 		{page(), 0, true}, {page("\ue001\ue002", "\ue003"), 0, true}, {page("\ufffd\ufffd"), 0, true},
 		{page("\uf0b7", "Dự", "toán"), 1, false}, {page("\uf0b7", "Khác"), 0, false}, {page("Khác"), 0, false}, {[]byte("{"), 0, false},
 	} {
-		places, blank := findIn(c.kept, q)
+		places, blank := searchPageText(c.kept, q)
 		if len(places) != c.found || blank != c.blank {
 			t.Errorf("%s: %d places, blank %t", c.kept, len(places), blank)
 		}

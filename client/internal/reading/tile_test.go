@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// The four tiles that one tile is cut into are each of its own quarter.
-func TestEnlargePart(t *testing.T) {
+// Each finer tile must come from its own part of the coarser tile.
+func TestTileFromCoarserTile(t *testing.T) {
 	img := image.NewRGBA(image.Rect(0, 0, 512, 512))
 	for y := range 512 {
 		for x := range 512 {
@@ -19,7 +19,7 @@ func TestEnlargePart(t *testing.T) {
 	for n := 1; n <= 3; n++ {
 		for _, at := range []image.Point{{8, 16}, {8 + 1<<n - 1, 16}, {8, 16 + 1<<n - 1}} {
 			bounds := image.Rect(0, 0, 512, 512).Add(at.Mul(512))
-			got, ok := enlargePart(img, n, at.X, at.Y, bounds)
+			got, ok := tileFromCoarserTile(img, n, at.X, at.Y, bounds)
 			if !ok {
 				t.Fatalf("no tile %v", at)
 			}
@@ -30,7 +30,7 @@ func TestEnlargePart(t *testing.T) {
 			}
 		}
 	}
-	if _, ok := enlargePart(img, 1, 0, 0, image.Rectangle{}); ok {
+	if _, ok := tileFromCoarserTile(img, 1, 0, 0, image.Rectangle{}); ok {
 		t.Error("a tile beyond the page")
 	}
 }

@@ -6,19 +6,18 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// VersionRow is one of the contents that a document has had.
+// VersionRow is one version of a document.
 type VersionRow struct {
 	Number int
 	Hash   string
 	Pages  int
-	At     time.Time // when it came
+	At     time.Time // upload time
 }
 
-// Versions lists what a document has been, oldest first, with its title; none
-// where the document is not for this person. Whoever may read the document may
-// read all of them.
-func (c *Reading) Versions(id string, item meeting.ItemID, doc meeting.DocumentID) (title string, out []VersionRow) {
-	d, ok := c.device.Seen().Meetings[id].Contents[item].Document(doc)
+// Versions returns a document's title and versions, oldest first, or nothing if the user may not read it. Access to a
+// document covers all its versions.
+func (c *ReaderService) Versions(id string, item meeting.ItemID, doc meeting.DocumentID) (title string, out []VersionRow) {
+	d, ok := c.device.SessionView().Meetings[id].Contents[item].Document(doc)
 	if !ok {
 		return "", nil
 	}
@@ -30,10 +29,9 @@ func (c *Reading) Versions(id string, item meeting.ItemID, doc meeting.DocumentI
 	return d.Title, out
 }
 
-// CarriedPages has for each page of one version of a document that of a later
-// one with most of its words, 0 where none has. known is false while that is
-// being fetched.
-func (c *Reading) CarriedPages(id string, item meeting.ItemID, doc meeting.DocumentID, old, now int) (pages []int, known bool) {
-	m, known := c.agenda.Carried(id, meeting.LayerID{Item: item, Document: doc}, old, now)
+// PageMapping returns, for each page of version old, the page of version now that shares most of its words, or 0.
+// known is false while the map is being fetched.
+func (c *ReaderService) PageMapping(id string, item meeting.ItemID, doc meeting.DocumentID, old, now int) (pages []int, known bool) {
+	m, known := c.agenda.AnchorMap(id, meeting.LayerID{Item: item, Document: doc}, old, now)
 	return m.Pages, known
 }

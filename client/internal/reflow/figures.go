@@ -6,65 +6,65 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Picture is a drawn page: rows of red, green, blue and alpha bytes.
-type Picture struct {
+// Image is a rendered page as rows of RGBA bytes.
+type Image struct {
 	Pix    []uint8
-	Stride int // bytes of a row
+	Stride int // bytes per row
 	W, H   int // pixels
 }
 
-func (c Picture) valid() bool {
+func (c Image) valid() bool {
 	return c.W > 0 && c.H > 0 && c.Stride >= 4*c.W && len(c.Pix) >= c.Stride*(c.H-1)+4*c.W
 }
 
-// Measures, in points.
+// Figure detection parameters. Lengths are in points.
 const (
-	cell       = 4   // of the grid in which ink is looked for
-	leastSide  = 12  // of what is a figure by itself
-	signSide   = 6   // of a sign that belongs to a line, such as a box to tick
-	looked     = 800 // pixels of a row that are looked at, at most
-	mostCells  = 400 // of a side of the grid
-	differs    = 40  // by which ink differs from paper, of 255
-	throughout = 0.97
+	cellSize         = 4   // of the ink detection grid
+	minFigureSide    = 12  // of a standalone figure
+	minSymbolSide    = 6   // of an inline symbol, such as a checkbox
+	maxSamplesPerRow = 800 // pixels
+	maxCellsPerSide  = 400
+	inkThreshold     = 40 // difference from the background, out of 255
+	strikeCoverage   = 0.97
 
-	mostFigures = 500 // a page with more is one
+	maxFigures = 500 // above this, the whole page is one figure
 )
 
-// Figures finds what is drawn on a page besides its words: pictures, tables with their lines, stamps, boxes around words, words
-// struck through. Single rules are none. What it gives is within the page.
-func Figures(c Picture, t protocol.PageText, width, height float64) []Box {
+// FindFigures returns the areas of a page with non-text content: images, ruled tables, stamps, boxed words and
+// struck-through words. Single rules are ignored. All boxes lie within the page.
+func FindFigures(c Image, t protocol.PageText, width, height float64) []Box {
 	if !c.valid() || !(width > 0 && height > 0) {
 		return nil
 	}
 	g := newGrid(c, width, height)
-	g.ink(c)
+	g.markInk(c)
 	for _, l := range t.Lines {
 		for _, w := range l.Words {
-			g.wipe(w.Box)
+			g.clearWord(w.Box)
 		}
 	}
 	var out []Box
-	for _, s := range g.spots() {
+	for _, s := range g.components() {
 		w, h := s.box[2]-s.box[0], s.box[3]-s.box[1]
 		switch {
-		case g.frame(s):
-		case w >= leastSide && h >= leastSide:
+		case g.isPageBorder(s):
+		case w >= minFigureSide && h >= minFigureSide:
 			out = append(out, s.box)
-		case w >= signSide && h >= signSide:
-			if box, ok := onLine(s.box, t); ok {
+		case w >= minSymbolSide && h >= minSymbolSide:
+			if box, ok := lineWithSymbol(s.box, t); ok {
 				out = append(out, box)
 			}
 		}
 	}
-	out = append(out, unlike(c, g.paper, t, width, height)...)
-	if len(out) > mostFigures {
+	out = append(out, struckOrHiddenWords(c, g.background, t, width, height)...)
+	if len(out) > maxFigures {
 		return []Box{{0, 0, width, height}}
 	}
 	return out
 }
 
-// onLine is the line that a small sign stands on, with the sign.
-func onLine(sign Box, t protocol.PageText) (Box, bool) {
+// lineWithSymbol returns the box of the text line that a small symbol is on, including the symbol.
+func lineWithSymbol(sign Box, t protocol.PageText) (Box, bool) {
 	for _, l := range t.Lines {
 		if len(l.Words) == 0 {
 			continue
@@ -73,35 +73,35 @@ func onLine(sign Box, t protocol.PageText) (Box, bool) {
 		for _, w := range l.Words[1:] {
 			box = union(box, w.Box)
 		}
-		if beside(sign, box) {
+		if onSameLine(sign, box) {
 			return union(sign, box), true
 		}
 	}
 	return Box{}, false
 }
 
-// grid is a page in cells: which have ink.
+// grid divides a page into cells and records which contain ink.
 type grid struct {
 	w, h          int
 	width, height float64 // of the page, in points
 	inked         []bool
-	extent        []Box // of the ink in a cell, in points
-	paper         [3]uint8
+	extent        []Box // bounds of the ink in each cell, in points
+	background    [3]uint8
 }
 
-func newGrid(c Picture, width, height float64) *grid {
-	g := &grid{width: width, height: height, w: min(int(width/cell)+1, mostCells), h: min(int(height/cell)+1, mostCells)}
+func newGrid(c Image, width, height float64) *grid {
+	g := &grid{width: width, height: height, w: min(int(width/cellSize)+1, maxCellsPerSide), h: min(int(height/cellSize)+1, maxCellsPerSide)}
 	g.inked, g.extent = make([]bool, g.w*g.h), make([]Box, g.w*g.h)
-	g.paper = paperOf(c)
+	g.background = backgroundColour(c)
 	return g
 }
 
-// step is by how many pixels the picture is walked.
-func (c Picture) step() int { return max(c.W/looked, 1) }
+// sampleStep returns the sampling stride in pixels.
+func (c Image) sampleStep() int { return max(c.W/maxSamplesPerRow, 1) }
 
-// paperOf is the most frequent colour.
-func paperOf(c Picture) [3]uint8 {
-	const coarse = 4 // bits that are left out
+// backgroundColour returns the most frequent colour.
+func backgroundColour(c Image) [3]uint8 {
+	const coarse = 4 // low bits to drop
 	var count [1 << 12]int
 	best := 0
 	var out [3]uint8
@@ -117,22 +117,22 @@ func paperOf(c Picture) [3]uint8 {
 	return out
 }
 
-func isInk(p []uint8, paper [3]uint8) bool {
-	for i, v := range paper {
-		if d := int(p[i]) - int(v); d > differs || d < -differs {
+func isInk(p []uint8, background [3]uint8) bool {
+	for i, v := range background {
+		if d := int(p[i]) - int(v); d > inkThreshold || d < -inkThreshold {
 			return true
 		}
 	}
 	return false
 }
 
-func (g *grid) ink(c Picture) {
-	step := c.step()
+func (g *grid) markInk(c Image) {
+	step := c.sampleStep()
 	for y := 0; y < c.H; y += step {
 		py := float64(y) * g.height / float64(c.H)
 		row := min(y*g.h/c.H, g.h-1) * g.w
 		for x := 0; x < c.W; x += step {
-			if !isInk(c.Pix[y*c.Stride+4*x:], g.paper) {
+			if !isInk(c.Pix[y*c.Stride+4*x:], g.background) {
 				continue
 			}
 			px := float64(x) * g.width / float64(c.W)
@@ -146,8 +146,8 @@ func (g *grid) ink(c Picture) {
 	}
 }
 
-// wipe takes the ink of a word away, with its accents.
-func (g *grid) wipe(b Box) {
+// clearWord removes a word's ink, including its diacritics.
+func (g *grid) clearWord(b Box) {
 	up := 0.25 * (b[3] - b[1])
 	x0, x1 := g.column(b[0]-2), g.column(b[2]+2)
 	for y := g.row(b[1] - up); y <= g.row(b[3]+up/2); y++ {
@@ -157,32 +157,32 @@ func (g *grid) wipe(b Box) {
 	}
 }
 
-func (g *grid) column(x float64) int { return within(x*float64(g.w)/g.width, g.w) }
-func (g *grid) row(y float64) int    { return within(y*float64(g.h)/g.height, g.h) }
+func (g *grid) column(x float64) int { return clampIndex(x*float64(g.w)/g.width, g.w) }
+func (g *grid) row(y float64) int    { return clampIndex(y*float64(g.h)/g.height, g.h) }
 
-// within is a place in so many cells; what is no number is the first.
-func within(v float64, n int) int {
+// clampIndex converts v to an index in [0, n). NaN maps to 0.
+func clampIndex(v float64, n int) int {
 	if !(v > 0) {
 		return 0
 	}
 	return int(min(v, float64(n-1)))
 }
 
-// spot is ink that hangs together.
-type spot struct {
+// component is a connected area of ink.
+type component struct {
 	box   Box
 	cells []int
 }
 
-// spots finds what hangs together; a gap of one cell does not part it.
-func (g *grid) spots() []spot {
+// components finds the connected components, bridging gaps of one cell.
+func (g *grid) components() []component {
 	seen := make([]bool, len(g.inked))
-	var out []spot
+	var out []component
 	for i, inked := range g.inked {
 		if !inked || seen[i] {
 			continue
 		}
-		s := spot{box: g.extent[i], cells: []int{i}}
+		s := component{box: g.extent[i], cells: []int{i}}
 		seen[i] = true
 		for n := 0; n < len(s.cells); n++ {
 			at := s.cells[n]
@@ -202,8 +202,8 @@ func (g *grid) spots() []spot {
 	return out
 }
 
-// frame reports whether ink is but a line around the whole page.
-func (g *grid) frame(s spot) bool {
+// isPageBorder reports whether a component is only a border around the page.
+func (g *grid) isPageBorder(s component) bool {
 	if s.box[2]-s.box[0] < 0.8*g.width || s.box[3]-s.box[1] < 0.8*g.height {
 		return false
 	}
@@ -217,13 +217,13 @@ func (g *grid) frame(s spot) bool {
 	return in*200 < len(g.inked)
 }
 
-// unlike gives the words that are not on the page as they are read: with a line drawn through them, or not to be seen.
-func unlike(c Picture, paper [3]uint8, t protocol.PageText, width, height float64) []Box {
+// struckOrHiddenWords returns the boxes of words that are struck through or invisible.
+func struckOrHiddenWords(c Image, background [3]uint8, t protocol.PageText, width, height float64) []Box {
 	var out []Box
 	for _, l := range t.Lines {
 		for _, w := range l.Words {
-			n := letters(w.Text)
-			if n >= 3 && throughLine(c, paper, w.Box, width, height) || n > 0 && unseen(c, paper, w.Box, width, height) {
+			n := countAlphanumeric(w.Text)
+			if n >= 3 && isStruckThrough(c, background, w.Box, width, height) || n > 0 && isBlank(c, background, w.Box, width, height) {
 				out = append(out, w.Box)
 			}
 		}
@@ -231,12 +231,12 @@ func unlike(c Picture, paper [3]uint8, t protocol.PageText, width, height float6
 	return out
 }
 
-// unseen reports whether there is no ink at all where a word is.
-func unseen(c Picture, paper [3]uint8, b Box, width, height float64) bool {
+// isBlank reports whether a box contains no ink.
+func isBlank(c Image, background [3]uint8, b Box, width, height float64) bool {
 	sx, sy := float64(c.W)/width, float64(c.H)/height
-	for y := within(b[1]*sy, c.H); y <= within(b[3]*sy, c.H); y++ {
-		for x := within(b[0]*sx, c.W); x <= within(b[2]*sx, c.W); x++ {
-			if isInk(c.Pix[y*c.Stride+4*x:], paper) {
+	for y := clampIndex(b[1]*sy, c.H); y <= clampIndex(b[3]*sy, c.H); y++ {
+		for x := clampIndex(b[0]*sx, c.W); x <= clampIndex(b[2]*sx, c.W); x++ {
+			if isInk(c.Pix[y*c.Stride+4*x:], background) {
 				return false
 			}
 		}
@@ -244,7 +244,7 @@ func unseen(c Picture, paper [3]uint8, b Box, width, height float64) bool {
 	return true
 }
 
-func letters(s string) (n int) {
+func countAlphanumeric(s string) (n int) {
 	for _, r := range s {
 		if unicode.IsLetter(r) || unicode.IsDigit(r) {
 			n++
@@ -253,19 +253,19 @@ func letters(s string) (n int) {
 	return n
 }
 
-// throughLine looks for a row of ink from end to end in the middle of a word.
-func throughLine(c Picture, paper [3]uint8, b Box, width, height float64) bool {
+// isStruckThrough looks for a horizontal line of ink across the middle of a word.
+func isStruckThrough(c Image, background [3]uint8, b Box, width, height float64) bool {
 	sx, sy := float64(c.W)/width, float64(c.H)/height
-	x0, x1 := within(b[0]*sx+1, c.W), within(b[2]*sx-1, c.W)
+	x0, x1 := clampIndex(b[0]*sx+1, c.W), clampIndex(b[2]*sx-1, c.W)
 	high := b[3] - b[1]
-	for y := within((b[1]+0.4*high)*sy, c.H); y <= within((b[1]+0.7*high)*sy, c.H); y++ {
+	for y := clampIndex((b[1]+0.4*high)*sy, c.H); y <= clampIndex((b[1]+0.7*high)*sy, c.H); y++ {
 		inked := 0
 		for x := x0; x < x1; x++ {
-			if isInk(c.Pix[y*c.Stride+4*x:], paper) {
+			if isInk(c.Pix[y*c.Stride+4*x:], background) {
 				inked++
 			}
 		}
-		if n := x1 - x0; n > 8 && float64(inked) >= throughout*float64(n) {
+		if n := x1 - x0; n > 8 && float64(inked) >= strikeCoverage*float64(n) {
 			return true
 		}
 	}

@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/text"
 )
 
-// measure takes the page's lines in.
+// measure loads the page's lines and computes the typical height and spacing.
 func (p *page) measure(t protocol.PageText) {
 	for i, l := range t.Lines {
 		if got, ok := newLine(i, l, Box{0, 0, p.width, p.height}); ok {
@@ -27,15 +27,15 @@ func (p *page) measure(t protocol.PageText) {
 			bold += l.runes
 		}
 		for range min(l.runes, 200) / 8 {
-			heights = append(heights, l.high)
+			heights = append(heights, l.height)
 		}
 		if i > 0 {
-			if d := l.box[1] - p.lines[i-1].box[1]; above(l.box, p.lines[i-1].box) && d > 0.5*l.high && d < 3*l.high {
-				pitches = append(pitches, d/l.high)
+			if d := l.box[1] - p.lines[i-1].box[1]; overlapsHorizontally(l.box, p.lines[i-1].box) && d > 0.5*l.height && d < 3*l.height {
+				pitches = append(pitches, d/l.height)
 			}
 		}
 	}
-	p.body, p.pitch, p.boldBody = median(heights, 14), median(pitches, 1.2), 2*bold > all
+	p.bodyHeight, p.lineSpacing, p.boldBody = median(heights, 14), median(pitches, 1.2), 2*bold > all
 }
 
 func median(of []float64, otherwise float64) float64 {
@@ -46,24 +46,24 @@ func median(of []float64, otherwise float64) float64 {
 	return of[len(of)/2]
 }
 
-// newLine measures a line; one without words on the page is none. Boxes that are no boxes make it doubtful, and so does the page's
-// edge where it runs through it: of such a line is to be seen what is on the page, and no more.
+// newLine measures a line and returns false if none of its words is on the page. Invalid boxes or words beyond the
+// page edge make the line unreliable, so that only its visible part is shown.
 func newLine(i int, l protocol.TextLine, page Box) (line, bool) {
-	out := line{of: []int{i}, bold: l.Bold, doubt: l.CustomEncoding}
+	out := line{sourceLines: []int{i}, bold: l.Bold, unreliable: l.CustomEncoding}
 	seen := 0
 	var heights []float64
 	for n, w := range l.Words {
 		b := w.Box
 		for k, v := range b {
 			if math.IsNaN(v) || math.IsInf(v, 0) {
-				b[k], out.doubt = 0, true
+				b[k], out.unreliable = 0, true
 			}
 		}
 		b = Box{min(b[0], b[2]), min(b[1], b[3]), max(b[0], b[2]), max(b[1], b[3])}
 		if n == 0 {
 			out.box = b
 		}
-		if share(b, page) >= 0.5 {
+		if overlapFraction(b, page) >= 0.5 {
 			seen++
 		}
 		out.box = union(out.box, b)
@@ -71,21 +71,21 @@ func newLine(i int, l protocol.TextLine, page Box) (line, bool) {
 		heights = append(heights, b[3]-b[1])
 		out.runes += utf8.RuneCountInString(w.Text)
 	}
-	out.high = max(median(heights, 1), 1)
-	out.doubt = out.doubt || seen < len(l.Words)
+	out.height = max(median(heights, 1), 1)
+	out.unreliable = out.unreliable || seen < len(l.Words)
 	return out, seen > 0
 }
 
-// joinMarkers brings together a list's marker and the words behind it where the blank between is wide.
+// joinMarkers joins a list marker with its text when a wide gap split them into two lines.
 func (p *page) joinMarkers() {
-	const reach = 6 // heights
+	const reach = 6 // in line heights
 	out := p.lines[:0]
 	for _, l := range p.lines {
-		if n := len(out); n > 0 && len(out[n-1].of) == 1 && len(out[n-1].words) == 1 && marks(out[n-1].words[0]) == sure {
+		if n := len(out); n > 0 && len(out[n-1].sourceLines) == 1 && len(out[n-1].words) == 1 && classifyMarker(out[n-1].words[0]) == definiteMarker {
 			m := &out[n-1]
-			if gap := l.box[0] - m.box[2]; beside(m.box, l.box) && gap >= 0 && gap < reach*l.high && !m.doubt && !l.doubt {
-				m.of, m.words, m.widths = append(m.of, l.of...), append(m.words, l.words...), append(m.widths, l.widths...)
-				m.box, m.high, m.bold, m.runes = union(m.box, l.box), l.high, l.bold, m.runes+l.runes
+			if gap := l.box[0] - m.box[2]; onSameLine(m.box, l.box) && gap >= 0 && gap < reach*l.height && !m.unreliable && !l.unreliable {
+				m.sourceLines, m.words, m.widths = append(m.sourceLines, l.sourceLines...), append(m.words, l.words...), append(m.widths, l.widths...)
+				m.box, m.height, m.bold, m.runes = union(m.box, l.box), l.height, l.bold, m.runes+l.runes
 				continue
 			}
 		}
@@ -94,30 +94,29 @@ func (p *page) joinMarkers() {
 	p.lines = out
 }
 
-// doubt marks the lines that may not say what is seen.
-func (p *page) doubt() {
+// markUnreliable marks the lines whose text may differ from what is displayed.
+func (p *page) markUnreliable() {
 	for i := range p.lines {
 		l := &p.lines[i]
-		l.doubt = l.doubt || doubtful(*l)
+		l.unreliable = l.unreliable || isUnreliable(*l)
 		for k := range i {
 			o := &p.lines[k]
-			if small := min(area(l.box), area(o.box)); small > 0 && positive(common(l.box, o.box)) > 0.4*small {
-				l.doubt, o.doubt = true, true // one over the other
+			if small := min(area(l.box), area(o.box)); small > 0 && positiveArea(intersect(l.box, o.box)) > 0.4*small {
+				l.unreliable, o.unreliable = true, true // overlapping lines
 			}
 		}
 	}
 }
 
-func positive(b Box) float64 {
+func positiveArea(b Box) float64 {
 	if b[2] <= b[0] || b[3] <= b[1] {
 		return 0
 	}
 	return area(b)
 }
 
-// doubtful looks at a line by itself: characters that mean nothing, signs in place of words, and writing that does not run from left
-// to right.
-func doubtful(l line) bool {
+// isUnreliable checks one line for garbage characters, mostly symbols, and text that does not run left to right.
+func isUnreliable(l line) bool {
 	s := l.text()
 	marker, rest := splitMarker(l.words)
 	if marker != "" {
@@ -134,7 +133,7 @@ func doubtful(l line) bool {
 		case unicode.Is(unicode.Co, r), r == unicode.ReplacementChar:
 			return true
 		case unicode.In(r, unicode.Hebrew, unicode.Arabic):
-			return true // set from right to left
+			return true // right-to-left script
 		case unicode.IsLetter(r), unicode.IsNumber(r), unicode.Is(unicode.Mn, r):
 			letters++
 		}
@@ -144,13 +143,13 @@ func doubtful(l line) bool {
 		return true
 	}
 	w, h := l.box[2]-l.box[0], l.box[3]-l.box[1]
-	slants := all >= 5 && l.high*float64(all) > 4*w // the upright boxes of its words are far too high for their letters
+	slants := all >= 5 && l.height*float64(all) > 4*w // rotated text has boxes that are too tall for their width
 	return all >= 3 && h > 1.5*w || slants
 }
 
-// findMargins marks what stands above and below the page's text.
+// findMargins marks the header and footer lines.
 func (p *page) findMargins() {
-	const zone = 0.08 // of the page's height
+	const zone = 0.08 // fraction of the page height
 	top, bottom := math.Inf(1), math.Inf(-1)
 	inside := func(l line) bool { return l.box[3] > zone*p.height && l.box[1] < (1-zone)*p.height }
 	for _, l := range p.lines {
@@ -159,20 +158,20 @@ func (p *page) findMargins() {
 		}
 	}
 	if top > bottom {
-		return // nothing but margins: then they are the text
+		return // the page has only margin lines, so treat them as body text
 	}
 	for i := range p.lines {
 		l := &p.lines[i]
-		if inside(*l) || l.doubt {
+		if inside(*l) || l.unreliable {
 			continue
 		}
 		gap := max(top-l.box[3], l.box[1]-bottom)
-		l.margin = gap > 0.8*l.high || gap > -0.2*l.high && number(l.text())
+		l.margin = gap > 0.8*l.height || gap > -0.2*l.height && isPageNumber(l.text())
 	}
 }
 
-// number reports whether a text is but a page's number, with signs around it.
-func number(s string) bool {
+// isPageNumber reports whether s is only a number, possibly with punctuation.
+func isPageNumber(s string) bool {
 	digits := 0
 	for _, r := range s {
 		switch {

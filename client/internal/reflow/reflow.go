@@ -1,11 +1,10 @@
-// Package reflow makes running text of a page's lines, for screens on which the page itself is too small to read: paragraphs,
-// headings and lists, in the order of the page. It says nothing that the page does not say: every character of the page's text
-// stands in exactly one block, in its order, or lies in a part of the page that is shown as it is. Tables, figures, and lines that
-// cannot be trusted are such parts.
+// Package reflow converts a page's lines to paragraphs, headings and lists for screens too small to show the page. It
+// adds and drops nothing: every character is in exactly one block, in page order, or in a region that is shown as an
+// image. Tables, figures and unreliable lines become such regions.
 //
-// What lies outside of the page's edges is no text of the page: nobody sees it there.
+// Text outside the page edges is invisible and is ignored.
 //
-// It is pure: the same page gives the same blocks.
+// The package is pure: the same page always gives the same blocks.
 package reflow
 
 import (
@@ -14,37 +13,37 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Box is a part of a page: left, top, right, bottom in points from its upper left corner.
+// Box is a rectangle: left, top, right, bottom in points from the page's top left corner.
 type Box = [4]float64
 
-// Kind is what a block is.
+// Kind is the type of a block.
 type Kind int
 
-// The kinds.
+// Block kinds.
 const (
-	Paragraph Kind = iota
-	Heading        // Level 1 is larger than 2
-	Item           // of a list: Marker and Level, from 0
-	Margin         // what stands above or below the page's text: a running head, the page's number
-	Cut            // a part of the page that is shown as it is; it has no text
+	Paragraph   Kind = iota
+	Heading          // Level 1 is larger than 2
+	ListItem         // has a Marker and a 0-based Level
+	Margin           // header or footer, such as a page number
+	ImageRegion      // shown as an image; has no text
 )
 
-// Block is a part of the running text.
+// Block is one element of the reflowed page.
 type Block struct {
 	Kind   Kind
-	Text   string // one paragraph, words with single blanks between
-	Marker string // of an item, as it stands on the page
+	Text   string // one paragraph, with single spaces between words
+	Marker string // list marker as printed
 	Level  int
-	Box    Box   // where it is on the page, in its bounds
-	Lines  []int // the page's lines in it, from 0, rising; a figure has none
+	Box    Box   // location, clipped to the page
+	Lines  []int // ascending 0-based indexes of the source lines; none for a figure
 }
 
-// MaxLines is how many lines of a page are set anew. A page with more is one part to be shown as it is: a plan, a page of single
-// characters.
+// MaxLines is the largest number of lines to reflow. A page with more, such as a drawing, becomes a single image
+// region.
 const MaxLines = 1500
 
-// Page sets a page anew. width and height are its size in points; figures are what Figures found on its picture, nil where there
-// is no picture.
+// Page reflows a page. width and height are in points. figures is the result of FindFigures, or nil if there is no
+// page image.
 func Page(t protocol.PageText, width, height float64, figures []Box) []Block {
 	p := &page{width: width, height: height, figures: figures}
 	p.measure(t)
@@ -52,17 +51,17 @@ func Page(t protocol.PageText, width, height float64, figures []Box) []Block {
 		return nil
 	}
 	if len(t.Lines) > MaxLines {
-		return []Block{p.whole()}
+		return []Block{p.wholePageBlock()}
 	}
-	p.doubt()
+	p.markUnreliable()
 	p.findMargins()
 	p.findTables()
-	p.gather()
-	return p.set()
+	p.buildRegions()
+	return p.buildBlocks()
 }
 
-// Plain reports whether a page has text that can be set anew at all.
-func Plain(t protocol.PageText) bool {
+// CanReflow reports whether a page has any text that can be reflowed.
+func CanReflow(t protocol.PageText) bool {
 	for _, l := range t.Lines {
 		if len(l.Words) > 0 && !l.CustomEncoding {
 			return true
@@ -71,47 +70,47 @@ func Plain(t protocol.PageText) bool {
 	return false
 }
 
-// page is a page at work.
+// page is the working state while a page is analysed.
 type page struct {
 	width, height float64
 	figures       []Box
 	lines         []line
-	body          float64 // usual height of a line
-	pitch         float64 // usual distance of lines
+	bodyHeight    float64 // median line height
+	lineSpacing   float64 // median line distance, in line heights
 	boldBody      bool    // most of the text is bold
 	regions       []region
 }
 
-// line is a line of the page, or two of them: a marker and what stands behind it.
+// line is a text line, possibly joined from a list marker and its text.
 type line struct {
-	of     []int // the page's lines
-	words  []string
-	widths []float64 // of words
-	box    Box
-	high   float64 // usual height of its words
-	bold   bool
-	runes  int
-	doubt  bool // not to be trusted as text
-	margin bool
-	column bool // one of many lines that fill a column
-	table  bool
-	region int // its number from 1, 0 where it is text
+	sourceLines []int // indexes into the page's lines
+	words       []string
+	widths      []float64 // of words
+	box         Box
+	height      float64 // median word height
+	bold        bool
+	runes       int
+	unreliable  bool // must not be shown as text
+	margin      bool
+	column      bool // part of a column of running text
+	table       bool
+	region      int // 1-based region number, or 0 for text
 }
 
 func (l line) text() string { return strings.Join(l.words, " ") }
 
-// region is a part of the page that is shown as it is.
+// region is an area of the page that is shown as an image.
 type region struct {
 	box    Box
 	figure bool
-	first  int // the line, of page.lines, before which it comes
+	first  int // index in page.lines before which it is inserted
 }
 
-// whole is the page as one part.
-func (p *page) whole() Block {
-	b := Block{Kind: Cut, Box: Box{0, 0, p.width, p.height}}
+// wholePageBlock returns the whole page as one image region.
+func (p *page) wholePageBlock() Block {
+	b := Block{Kind: ImageRegion, Box: Box{0, 0, p.width, p.height}}
 	for _, l := range p.lines {
-		b.Lines = append(b.Lines, l.of...)
+		b.Lines = append(b.Lines, l.sourceLines...)
 	}
 	return b
 }
@@ -122,13 +121,13 @@ func union(a, b Box) Box {
 
 func area(b Box) float64 { return max(b[2]-b[0], 0) * max(b[3]-b[1], 0) }
 
-func common(a, b Box) Box {
+func intersect(a, b Box) Box {
 	return Box{max(a[0], b[0]), max(a[1], b[1]), min(a[2], b[2]), min(a[3], b[3])}
 }
 
-// share is how much of a lies in b, from 0 to 1.
-func share(a, b Box) float64 {
-	c := common(a, b)
+// overlapFraction returns the fraction of a that lies inside b, from 0 to 1.
+func overlapFraction(a, b Box) float64 {
+	c := intersect(a, b)
 	if c[2] < c[0] || c[3] < c[1] {
 		return 0
 	}
@@ -138,10 +137,9 @@ func share(a, b Box) float64 {
 	return area(c) / area(a)
 }
 
-// beside reports whether two stand on one baseline.
-func beside(a, b Box) bool {
+// onSameLine reports whether two boxes overlap vertically by more than half.
+func onSameLine(a, b Box) bool {
 	return min(a[3], b[3])-max(a[1], b[1]) > 0.5*min(a[3]-a[1], b[3]-b[1])
 }
 
-// above reports whether two share a part of their width.
-func above(a, b Box) bool { return min(a[2], b[2]) > max(a[0], b[0]) }
+func overlapsHorizontally(a, b Box) bool { return min(a[2], b[2]) > max(a[0], b[0]) }

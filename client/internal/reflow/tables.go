@@ -2,24 +2,23 @@ package reflow
 
 import "slices"
 
-// findTables marks lines that have others beside them on their baseline: cells. Columns of running text have that too; they are told
-// by their many full lines, one below the other.
+// findTables marks lines that share a baseline as table cells, except in columns of running text.
 func (p *page) findTables() {
 	p.findColumns()
 	for i := range p.lines {
 		for k := range i {
 			a, b := &p.lines[i], &p.lines[k]
-			if a.margin || b.margin || !beside(a.box, b.box) || a.column && b.column && !above(a.box, b.box) {
+			if a.margin || b.margin || !onSameLine(a.box, b.box) || a.column && b.column && !overlapsHorizontally(a.box, b.box) {
 				continue
 			}
 			a.table, b.table = true, true
 		}
 	}
-	p.wrappedCells()
+	p.markWrappedCells()
 }
 
-// wrappedCells marks the lines on which the words of a table's cell go on: short, and close below the line before.
-func (p *page) wrappedCells() {
+// markWrappedCells marks continuation lines of table cells: short, and directly below a cell.
+func (p *page) markWrappedCells() {
 	for i := range p.lines {
 		l := &p.lines[i]
 		if l.table || l.margin || l.column || l.box[2]-l.box[0] > 0.4*p.width {
@@ -27,17 +26,17 @@ func (p *page) wrappedCells() {
 		}
 		l.table = slices.ContainsFunc(p.lines[:i], func(o line) bool {
 			gap := l.box[1] - o.box[3]
-			return o.table && abs(o.box[0]-l.box[0]) < 0.5*l.high && gap > -0.5*l.high && gap < 0.35*l.high
+			return o.table && abs(o.box[0]-l.box[0]) < 0.5*l.height && gap > -0.5*l.height && gap < 0.35*l.height
 		})
 	}
 }
 
-// findColumns marks the lines of running text: four or more, one below the other, most of which fill their column.
+// findColumns marks running text: four or more consecutive lines, most of which fill their column.
 func (p *page) findColumns() {
 	const least = 4
 	for from := 0; from < len(p.lines); {
 		to := from + 1
-		for to < len(p.lines) && follows(p.lines[to-1], p.lines[to]) {
+		for to < len(p.lines) && isNextInColumn(p.lines[to-1], p.lines[to]) {
 			to++
 		}
 		run := p.lines[from:to]
@@ -64,42 +63,41 @@ func (p *page) findColumns() {
 	}
 }
 
-// follows reports whether b is the next line of a column.
-func follows(a, b line) bool {
+// isNextInColumn reports whether b is the line after a in a column.
+func isNextInColumn(a, b line) bool {
 	d := b.box[1] - a.box[1]
-	return above(a.box, b.box) && d > 0.5*min(a.high, b.high) && d < 3*max(a.high, b.high)
+	return overlapsHorizontally(a.box, b.box) && d > 0.5*min(a.height, b.height) && d < 3*max(a.height, b.height)
 }
 
-// gather brings what is to be shown as it is into parts: figures, with what is in them; tables with all their cells; lines by
-// themselves.
-func (p *page) gather() {
+// buildRegions builds the image regions from figures, table cells and unreliable lines.
+func (p *page) buildRegions() {
 	for _, f := range p.figures {
-		if f = common(f, Box{0, 0, p.width, p.height}); positive(f) > 0 {
+		if f = intersect(f, Box{0, 0, p.width, p.height}); positiveArea(f) > 0 {
 			p.regions = append(p.regions, region{box: f, first: -1, figure: true})
 		}
 	}
 	for _, l := range p.lines {
-		if l.doubt || l.table {
+		if l.unreliable || l.table {
 			p.regions = append(p.regions, region{box: l.box, first: -1})
 		}
 	}
 	for changed := true; changed; {
-		changed = p.absorb()
-		changed = p.merge() || changed
+		changed = p.absorbLines()
+		changed = p.mergeRegions() || changed
 	}
 	for i := range p.regions {
-		p.regions[i].first = p.placeOf(i)
+		p.regions[i].first = p.insertionLine(i)
 	}
 }
 
-// absorb takes lines into the parts that they lie in; it reports whether a part grew.
-func (p *page) absorb() bool {
+// absorbLines assigns lines to the regions that contain them and reports whether a region grew.
+func (p *page) absorbLines() bool {
 	grew := false
 	for i := range p.lines {
 		l := &p.lines[i]
 		for n := range p.regions {
 			r := &p.regions[n]
-			if share(l.box, r.box) < 0.5 && !p.label(*l, *r) {
+			if overlapFraction(l.box, r.box) < 0.5 && !p.isFigureLabel(*l, *r) {
 				continue
 			}
 			if u := union(r.box, l.box); u != r.box {
@@ -112,17 +110,17 @@ func (p *page) absorb() bool {
 	return grew
 }
 
-// label reports whether a line is but what is written at a figure: small, and close to it.
-func (p *page) label(l line, r region) bool {
-	return r.figure && !l.margin && l.high < 0.9*p.body && above(l.box, r.box) && max(r.box[1]-l.box[3], l.box[1]-r.box[3]) < p.body
+// isFigureLabel reports whether a line is small text close to a figure.
+func (p *page) isFigureLabel(l line, r region) bool {
+	return r.figure && !l.margin && l.height < 0.9*p.bodyHeight && overlapsHorizontally(l.box, r.box) && max(r.box[1]-l.box[3], l.box[1]-r.box[3]) < p.bodyHeight
 }
 
-// merge makes one of parts that overlap, or of which one follows closely on the other; it reports whether there were any.
-func (p *page) merge() bool {
+// mergeRegions joins overlapping or adjacent regions and reports whether it joined any.
+func (p *page) mergeRegions() bool {
 	var out []region
 	for _, r := range p.regions {
 		for {
-			n := slices.IndexFunc(out, func(o region) bool { return p.together(o.box, r.box) })
+			n := slices.IndexFunc(out, func(o region) bool { return p.shouldMerge(o.box, r.box) })
 			if n < 0 {
 				break
 			}
@@ -136,16 +134,17 @@ func (p *page) merge() bool {
 	return merged
 }
 
-func (p *page) together(a, b Box) bool {
-	near := 1.5 * p.body
+func (p *page) shouldMerge(a, b Box) bool {
+	near := 1.5 * p.bodyHeight
 	if a[1]-b[3] > near || b[1]-a[3] > near {
 		return false
 	}
-	return above(a, b) || beside(a, b)
+	return overlapsHorizontally(a, b) || onSameLine(a, b)
 }
 
-// placeOf is the line before which a part comes: the first of its own, else the first below its middle.
-func (p *page) placeOf(n int) int {
+// insertionLine returns the line before which a region is inserted: its own first line, or else the first line below
+// its middle.
+func (p *page) insertionLine(n int) int {
 	box, below := p.regions[n].box, -1
 	for i, l := range p.lines {
 		if l.region == n+1 {
@@ -160,7 +159,7 @@ func (p *page) placeOf(n int) int {
 	}
 	last := len(p.lines)
 	for last > 0 && p.lines[last-1].margin && p.lines[last-1].box[1] > box[3] {
-		last-- // before what stands at the foot
+		last-- // place it before the footer
 	}
 	return last
 }

@@ -12,18 +12,18 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// Every step says from where it was taken: without a connection it comes when others may have gone on.
-func TestAStepSaysFromWhereItWasTaken(t *testing.T) {
+// A command queued offline may arrive after others have moved the meeting on.
+func TestCommandsCarryPreconditions(t *testing.T) {
 	m := agendatest.New(t)
-	m.Item("1", 0)
-	m.Item("2", 0)
+	m.AddItem("1", 0)
+	m.AddItem("2", 0)
 	m.Do("van", meeting.Publish{})
 	m.Do("tuong", meeting.OpenSitting{})
 	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	d := devicetest.New(t, m.View("tuong"), agendatest.Noon)
 	c := New(d, nil, nil, nil)
 	c.StartItem("m", "2")
-	c.Do("m", chairView(m.View("tuong"), "m", agendatest.Noon).Next)
+	c.PerformStep("m", chairView(m.View("tuong"), "m", agendatest.Noon).Next)
 	c.PassChair("m", "ngan")
 	c.Pause("m", agendatest.Noon)
 	c.EndSitting("m")
@@ -31,7 +31,7 @@ func TestAStepSaysFromWhereItWasTaken(t *testing.T) {
 	next := meeting.SetItemState{Item: "2", To: meeting.Running, ExpectedState: meeting.Waiting, ExpectedCurrent: "1"}
 	want := []meeting.Command{next, next, meeting.PassChair{To: "ngan", ExpectedChair: "tuong"},
 		meeting.PauseSitting{Until: agendatest.Noon, Sitting: 1}, meeting.EndSitting{Sitting: 1}, meeting.Close{Sitting: 1}}
-	if diff := cmp.Diff(want, d.Wishes()); diff != "" {
+	if diff := cmp.Diff(want, d.TakeCommands()); diff != "" {
 		t.Error(diff)
 	}
 }

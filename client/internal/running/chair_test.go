@@ -10,10 +10,10 @@ import (
 	"phonghop/shared/meeting"
 )
 
-func TestTheChairsNextStepLeadsThroughTheMeeting(t *testing.T) {
+func TestNextStepWalksThroughMeeting(t *testing.T) {
 	m := agendatest.New(t)
-	m.Item("1", 3)
-	m.Item("2", 0)
+	m.AddItem("1", 3)
+	m.AddItem("2", 0)
 	type step struct {
 		kind StepKind
 		item meeting.ItemID
@@ -28,11 +28,11 @@ func TestTheChairsNextStepLeadsThroughTheMeeting(t *testing.T) {
 		if next.Kind == "" {
 			break
 		}
-		if !next.Live {
+		if !next.Enabled {
 			t.Fatalf("%s is not to be had", next.Kind)
 		}
 		if next.Kind == StepEnd || next.Kind == StepNext {
-			if v := chairView(m.View("ngan"), "m", agendatest.Noon).Next; v.Live {
+			if v := chairView(m.View("ngan"), "m", agendatest.Noon).Next; v.Enabled {
 				t.Errorf("a delegate may %s", v.Kind)
 			}
 		}
@@ -45,10 +45,10 @@ func TestTheChairsNextStepLeadsThroughTheMeeting(t *testing.T) {
 	}
 }
 
-func TestWhatIsLeftOutIsComeBackTo(t *testing.T) {
+func TestNextStepReturnsToSkippedItems(t *testing.T) {
 	m := agendatest.New(t)
-	m.Item("1", 0)
-	m.Item("2", 0)
+	m.AddItem("1", 0)
+	m.AddItem("2", 0)
 	m.Do("van", meeting.Publish{})
 	m.Do("tuong", meeting.OpenSitting{})
 	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
@@ -60,24 +60,23 @@ func TestWhatIsLeftOutIsComeBackTo(t *testing.T) {
 		t.Errorf("with nothing left: %+v", next)
 	}
 	m.Do("tuong", meeting.PauseSitting{})
-	if v := chairView(m.View("tuong"), "m", agendatest.Noon); v.Next.Kind != StepResume || v.CanPause || !v.CanResume || !v.CanProlong {
+	if v := chairView(m.View("tuong"), "m", agendatest.Noon); v.Next.Kind != StepResume || v.CanPause || !v.CanResume || !v.CanExtendBreak {
 		t.Errorf("in a break: %+v", v.Next)
 	}
-	if chairView(m.View("ngan"), "m", agendatest.Noon).CanProlong {
+	if chairView(m.View("ngan"), "m", agendatest.Noon).CanExtendBreak {
 		t.Error("a delegate changes the break")
 	}
 	m.Do("tuong", meeting.ResumeSitting{})
-	if v := chairView(m.View("tuong"), "m", agendatest.Noon); !v.CanPause || v.CanProlong {
+	if v := chairView(m.View("tuong"), "m", agendatest.Noon); !v.CanPause || v.CanExtendBreak {
 		t.Errorf("after the break: %+v", v.Next)
 	}
 }
 
-// A sitting that was opened by mistake is taken back until the first item begins.
-func TestTheOpeningCanBeTakenBack(t *testing.T) {
+func TestOpeningCanBeUndoneUntilFirstItem(t *testing.T) {
 	m := agendatest.New(t)
-	m.Item("1", 0)
+	m.AddItem("1", 0)
 	m.Do("van", meeting.Publish{})
-	can := func(who meeting.PersonID) bool { return chairView(m.View(who), "m", agendatest.Noon).JustOpened }
+	can := func(who meeting.PersonID) bool { return chairView(m.View(who), "m", agendatest.Noon).CanUndoOpening }
 	if can("tuong") {
 		t.Error("before it was opened")
 	}
@@ -96,18 +95,17 @@ func TestTheOpeningCanBeTakenBack(t *testing.T) {
 	}
 }
 
-// What runs with closed doors is not on the room's screen, and the chair is not told that it is.
-func TestTheChairIsToldWhatTheScreenHides(t *testing.T) {
+func TestChairSeesWhenProjectorHidesItem(t *testing.T) {
 	m := agendatest.New(t)
 	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "screen", Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}}})
-	m.Item("1", 3)
+	m.AddItem("1", 3)
 	m.Do("van", meeting.SetAudience{ID: "1", Restricted: true, Audience: []meeting.PersonID{"tuong", "ngan"}})
 	m.Do("van", meeting.Publish{})
 	m.Do("tuong", meeting.OpenSitting{})
 	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	v := chairView(m.View("tuong"), "m", agendatest.Noon)
-	if !v.ScreenHides || v.RestrictedNow {
-		t.Errorf("hides: %t, from the chair: %t", v.ScreenHides, v.RestrictedNow)
+	if !v.HiddenFromProjector || v.RestrictedNow {
+		t.Errorf("hides: %t, from the chair: %t", v.HiddenFromProjector, v.RestrictedNow)
 	}
 	if p := projectorView(m.View("screen"), "m", agendatest.Noon); !p.RestrictedNow {
 		t.Error("the screen shows it")
@@ -126,14 +124,14 @@ func TestTheReporterIsOfferedFirst(t *testing.T) {
 	}
 }
 
-// Who may preside takes the chair on his own device, and who had it takes it back, each by one tap.
+// A deputy can take the chair from their own device, and the previous chair can take it back.
 func TestADeputyTakesTheChair(t *testing.T) {
 	m := agendatest.New(t)
 	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "pho", Name: "Phó", Order: 2, Roles: []meeting.Role{meeting.Chair}}})
 	m.Do("van", meeting.Publish{})
 	can := func() (out []meeting.PersonID) {
 		for _, who := range []meeting.PersonID{"tuong", "pho", "ngan", "van"} {
-			if chairView(m.View(who), "m", agendatest.Noon).CanTake {
+			if chairView(m.View(who), "m", agendatest.Noon).CanTakeChair {
 				out = append(out, who)
 			}
 		}

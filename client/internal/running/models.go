@@ -11,157 +11,154 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// Step is the chair's next step: one big button.
+// Step is the chair's next step, shown as the console's main button.
 type Step struct {
-	Kind StepKind // "" when there is none
-	// Key and Args are the button's words.
+	Kind StepKind // "" if there is none
+	// Key and Args are the translation key and arguments of the button's label.
 	Key  string
 	Args []string
 	Item meeting.ItemID
-	Vote meeting.VoteID // of a step of a vote
-	// Confirm: ask before doing it.
+	Vote meeting.VoteID // set for vote steps
+	// Confirm means that the user must confirm first.
 	Confirm bool
-	// Live: the server would carry it out now.
-	Live bool
-	// UnderWay: it was taken, and waits for the server's answer.
-	UnderWay bool
+	// Enabled means that the server would accept the step now.
+	Enabled bool
+	// Pending means that the step was submitted and the server has not answered yet.
+	Pending bool
 
 	command meeting.Command
 }
 
-// StepKind is what a next step does.
+// StepKind is the action of a Step.
 type StepKind string
 
-// The kinds of next step.
+// Step kinds.
 const (
 	StepPublish StepKind = "publish"
 	StepOpen    StepKind = "open"
 	StepResume  StepKind = "resume"
-	StepStart   StepKind = "start" // the first item, or again after a pause of items
-	StepNext    StepKind = "next"  // ends the running item
-	StepEnd     StepKind = "end"   // the last item
+	StepStart   StepKind = "start" // start an item while none is running
+	StepNext    StepKind = "next"  // end the running item and start the next
+	StepEnd     StepKind = "end"   // end the last item
 	StepClose   StepKind = "close"
 
-	StepPose     StepKind = "pose"     // show a question to the room
-	StepPoll     StepKind = "poll"     // take ballots
-	StepPollEnd  StepKind = "poll_end" // take no more
-	StepCounting StepKind = "counting" // nothing to do: the server counts
-	StepAnnounce StepKind = "announce" // show the result to the room
+	StepPose      StepKind = "pose"     // show a question to the room
+	StepOpenVote  StepKind = "poll"     // start accepting ballots
+	StepCloseVote StepKind = "poll_end" // stop accepting ballots
+	StepCounting  StepKind = "counting" // wait while the server counts
+	StepAnnounce  StepKind = "announce" // show the result to the room
 )
 
-// Wish is somebody who asks to present.
-type Wish struct {
+// PresenterRequest is a person who asked to present.
+type PresenterRequest struct {
 	Person   meeting.PersonID
 	Name     string
 	Position string
 }
 
-// WayBack is an item that one tap leads back to.
-type WayBack struct {
+// UndoTarget is an item that ReturnToItem can go back to.
+type UndoTarget struct {
 	ID     meeting.ItemID // "" for none
 	Number string
 }
 
-// ChairView is the chair's console, also for a secretary who acts for him.
+// ChairView is the view model of the chair's console. Acting secretaries use it too.
 type ChairView struct {
 	agenda.MeetingView
-	// OnBehalf names the chair for whom the person acts; "" for himself.
+	// OnBehalf is the name of the chair for whom the user acts, or "".
 	OnBehalf string
-	// Covers: he does so without the chair having been asked. Covering names
-	// such a secretary to whom the chair is back.
-	Covers   bool
-	Covering device.PersonRow
-	Next     Step
-	// JustOpened: that the sitting was opened can be taken back.
-	JustOpened bool
-	// Back is the item that this person has left a moment ago.
-	Back WayBack
-	// CanTake: he may preside, and takes the chair by one tap.
-	CanTake bool
-	// Quorum is how many members are there.
+	// IsCovering means that the user acts without the chair's consent. CoveringSecretary names such a secretary to the
+	// chair after they return.
+	IsCovering        bool
+	CoveringSecretary device.PersonRow
+	Next              Step
+	// CanUndoOpening means that opening the sitting can still be undone.
+	CanUndoOpening bool
+	// Undo is the item that the user left a moment ago.
+	Undo UndoTarget
+	// CanTakeChair means that the user is eligible to preside and can take the chair.
+	CanTakeChair bool
+	// Quorum is the members' attendance against the quorum rule.
 	Quorum attending.Quorum
-	// Guests are those of the running item.
-	Guests    attending.GuestsView
-	Followers session.Followers
-	Wishes    []Wish
-	// Chairs lists who else could take the chair.
+	// Guests lists the running item's guests.
+	Guests            attending.GuestsView
+	Followers         session.Followers
+	PresenterRequests []PresenterRequest
+	// Chairs lists the others who are eligible to preside.
 	Chairs []device.PersonRow
-	// Presenters lists who can be given the presenter's role.
+	// Presenters lists who can be made the presenter.
 	Presenters                                   []device.PersonRow
 	CanPause, CanResume, CanEndSitting, CanClose bool
-	// CanProlong: this person can change when the break ends.
-	CanProlong              bool
+	// CanExtendBreak means that the user can change when the break ends.
+	CanExtendBreak          bool
 	CanRecall, CanPassChair bool
-	// Wall is what the chair chose for the big screens, CanWall that he can choose.
-	Wall    meeting.ProjectorView
-	CanWall bool
-	// CanApprove: the running item has a conclusion that nobody has approved.
+	// ProjectorMode is what the chair chose to show on the projectors.
+	ProjectorMode       meeting.ProjectorView
+	CanSetProjectorMode bool
+	// CanApprove means that the running item has an unapproved conclusion that the user can approve.
 	CanApprove bool
-	// HasSeats: there is a plan of who sits where, which they can show.
+	// HasSeats means that there is a seating plan for the projectors to show.
 	HasSeats bool
-	// Together: everybody is asked to look at the presented page together;
-	// CanTogether: that can be changed.
-	Together, CanTogether bool
-	// Acting lists the secretaries who may act for the chair, Secretaries all.
+	// FollowersHeld means that readers may not go ahead of the presenter. CanHoldFollowers means that the user can
+	// toggle this.
+	FollowersHeld, CanHoldFollowers bool
+	// Acting lists the secretaries who may act for the chair. Secretaries lists all of them.
 	Acting      []meeting.PersonID
 	Secretaries []device.PersonRow
-	// ScreenHides: the room's screen shows neutral words only, because what
-	// runs is not for everybody in the room.
-	ScreenHides bool
-	// HadRole: this person presented before, in the running item.
-	HadRole bool
-	// PlannedTotal and UsedTotal are over the items that are not dropped.
+	// HiddenFromProjector means that the projector shows only a neutral message, because the running item is
+	// restricted.
+	HiddenFromProjector bool
+	// HasPresented means that the user has presented in the running item.
+	HasPresented bool
+	// PlannedTotal excludes postponed and withdrawn items. UsedTotal covers all items.
 	PlannedTotal, UsedTotal time.Duration
 }
 
-// ProjectorView is the room's big screen. It names what runs by words only as
-// far as everybody in the room may know it.
+// ProjectorView is the view model of the room's projector. It contains only what everyone in the room may see.
 type ProjectorView struct {
 	Status   agenda.Status
-	Room     string // the room's name
-	Code     string // the key's code, to compare
-	Join     string // the address to type
-	JoinLink string // what the QR code says
-	// Meeting is "" while none was chosen or none runs.
+	Room     string // room name
+	KeyCode  string // short key fingerprint for users to compare
+	JoinURL  string // the address to type
+	JoinLink string // content of the QR code
+	// Meeting is the meeting's ID, or "" if there is none to show.
 	Meeting  string
 	Title    string
 	Phase    meeting.Phase
 	PhaseKey string
-	Item     agenda.ItemRow // zero while none runs
-	Spot     agenda.Spot
+	Item     agenda.ItemRow // zero if no item is running
+	Position agenda.Position
 	Document agenda.DocumentRow
 	Hash     string
 	Page     int
 	Pages    int
-	Part     *session.Part
-	// Presenter turns the pages. Reports: the agenda names him to present.
-	Presenter string
-	Reports   bool
-	// Speaker has the floor.
+	Viewport *session.Viewport
+	// Presenter is the presenter's name. PresenterIsReporter means that the agenda names them as the reporter.
+	Presenter           string
+	PresenterIsReporter bool
+	// Speaker is the name of the person who has the floor.
 	Speaker string
-	// Vote is the item's vote the room is at, or whose result it saw last.
-	Vote *voting.VoteShown
-	// RestrictedNow: show the words of state.restricted_now and nothing else.
+	// Vote is the item's current vote or its last announced result.
+	Vote *voting.ProjectedVote
+	// RestrictedNow means that only the message state.restricted_now may be shown.
 	RestrictedNow bool
-	// Awaited: the meeting's next sitting is still to begin. Then Expected and
-	// Guests tell who comes.
-	Awaited  bool
-	Starts   time.Time
-	Place    string
-	Expected []Expected
-	Guests   int
-	// Items is the agenda that is still to come, the running or next item first:
-	// between two items, and where the chair wants it.
+	// AwaitingSitting means that the next sitting has not started. Expected and Guests then describe who is coming.
+	AwaitingSitting bool
+	Starts          time.Time
+	Place           string
+	Expected        []ExpectedAttendee
+	Guests          int
+	// Items is the remaining agenda, starting with the running or next item. It is set between items and when the
+	// chair selects the agenda mode.
 	Items []agenda.ItemRow
-	// Resumes is when the break is planned to end; zero: nobody knows.
+	// Resumes is the planned end of the break, or zero if unknown.
 	Resumes time.Time
-	// Wall is what the chair chose to be shown.
-	Wall meeting.ProjectorView
-	// Seats is who sits where, where that is to be shown.
+	// Mode is what the chair chose to show.
+	Mode meeting.ProjectorView
+	// Seats is the seating plan, if that mode is selected.
 	Seats attending.SeatsView
 	Now   time.Time
 }
 
-// Expected is somebody who comes to a meeting, instead of another where For
-// names one.
-type Expected struct{ Name, Position, For string }
+// ExpectedAttendee is a person who is expected at a meeting. For names the person they stand in for, if any.
+type ExpectedAttendee struct{ Name, Position, For string }

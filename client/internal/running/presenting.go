@@ -5,37 +5,37 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// AskPresenter asks for the presenter's role of the running item.
-func (c *Running) AskPresenter(id string) (code string) {
-	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.RequestPresenter{Item: i} })
+// RequestPresenter asks to become the presenter of the running item.
+func (c *ChairService) RequestPresenter(id string) (code string) {
+	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.RequestPresenter{Item: i} })
 }
 
-// DropAsk withdraws one's own wish to present.
-func (c *Running) DropAsk(id string) (code string) { return c.DeclineAsk(id, c.device.Seen().Me.ID) }
-
-// DeclineAsk takes somebody's wish to present off the list: the chair.
-func (c *Running) DeclineAsk(id string, who meeting.PersonID) (code string) {
-	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.CancelPresenterRequest{Item: i, Person: who} })
+// WithdrawPresenterRequest withdraws the user's request to present.
+func (c *ChairService) WithdrawPresenterRequest(id string) (code string) {
+	return c.DeclinePresenterRequest(id, c.device.SessionView().Me.ID)
 }
 
-// GivePresenter hands the presenter's role over.
-func (c *Running) GivePresenter(id string, to meeting.PersonID) (code string) {
-	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.GivePresenter{Item: i, To: to} })
+// DeclinePresenterRequest removes a person's request to present. Chair only.
+func (c *ChairService) DeclinePresenterRequest(id string, who meeting.PersonID) (code string) {
+	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.CancelPresenterRequest{Item: i, Person: who} })
 }
 
-// TakePresenter takes the presenter's role: the chair.
-func (c *Running) TakePresenter(id string) (code string) {
-	return c.GivePresenter(id, c.device.Seen().Me.ID)
+// GivePresenter makes a person the presenter.
+func (c *ChairService) GivePresenter(id string, to meeting.PersonID) (code string) {
+	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.GivePresenter{Item: i, To: to} })
 }
 
-// Recall calls everybody back to the presented page: the chair.
-func (c *Running) Recall(id string) (code string) {
-	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.RecallFollowers{Item: i} })
+// TakePresenter makes the user the presenter. Chair only.
+func (c *ChairService) TakePresenter(id string) (code string) {
+	return c.GivePresenter(id, c.device.SessionView().Me.ID)
 }
 
-// HoldTogether asks everybody to look at the presented page of the running
-// item together, so that nobody goes ahead of the presenter; off lets them go
-// again: the chair.
-func (c *Running) HoldTogether(id string, on bool) (code string) {
-	return agenda.OnCurrent(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.HoldFollowers{Item: i, On: on} })
+// Recall brings everyone back to the presented page. Chair only.
+func (c *ChairService) Recall(id string) (code string) {
+	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.RecallFollowers{Item: i} })
+}
+
+// HoldFollowers sets whether readers are kept from going ahead of the presenter in the running item. Chair only.
+func (c *ChairService) HoldFollowers(id string, on bool) (code string) {
+	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.HoldFollowers{Item: i, On: on} })
 }

@@ -14,46 +14,44 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Projector is the room's big screen. It shows what is so now, whenever it was
-// switched on: the meeting in sitting; for a while one that has just ended;
-// else today's next.
-func (c *Running) Projector() ProjectorView {
-	v, clock := c.device.Seen(), c.device.Now()
+// Projector returns the view model of the projector. It depends only on the current state, and shows the meeting in
+// sitting, or else one that just ended, or else today's next one.
+func (c *ChairService) Projector() ProjectorView {
+	v, clock := c.device.SessionView(), c.device.Now()
 	out := ProjectorView{Status: agenda.StatusOf(v), Room: v.Roster.Name, Now: v.Now(clock)}
-	if m, awaited, ok := projected(v.List, out.Now); ok {
+	if m, awaited, ok := meetingToProject(v.List, out.Now); ok {
 		out = projectorView(v, m.ID, clock)
-		if out.Meeting == "" { // it has not come, or is not followed any more
+		if out.Meeting == "" { // not loaded, or no longer subscribed
 			p := meeting.Phase(m.Phase)
 			out.Meeting, out.Title, out.Phase, out.PhaseKey, out.Starts, out.Place = m.ID, m.Title, p, agenda.PhaseKeys[p], m.Starts, m.Place
 		}
-		out.Awaited = awaited && !agenda.InSitting(out.Phase)
+		out.AwaitingSitting = awaited && !agenda.InSitting(out.Phase)
 	}
-	d := c.device.Door()
-	out.Room, out.Join, out.JoinLink, out.Code = cmp.Or(out.Room, d.Room), d.Join, d.Link, d.Code
-	if out.Meeting != "" && d.Link != "" { // who scans it comes to this meeting
+	d := c.device.JoinInfo()
+	out.Room, out.JoinURL, out.JoinLink, out.KeyCode = cmp.Or(out.Room, d.Room), d.URL, d.QRLink, d.KeyCode
+	if out.Meeting != "" && d.QRLink != "" { // the QR code opens this meeting
 		out.JoinLink += "&here=" + out.Meeting
 	}
 	return out
 }
 
-// endShown is how long the big screen says that a meeting, or a sitting, has ended.
-const endShown = 15 * time.Minute
+// endedDisplayDuration is how long the projector shows that a meeting or sitting has ended.
+const endedDisplayDuration = 15 * time.Minute
 
-// projected is the meeting that the big screen is about; awaited says that its
-// next sitting is still to begin. Of several in sitting it is one in which this
-// screen takes part, then the one that was opened last. One that nobody ended
-// (agenda.Forgotten) is there only where nothing else is on.
-func projected(list []protocol.MeetingSummary, now time.Time) (m protocol.MeetingSummary, awaited, ok bool) {
+// meetingToProject picks the meeting for the projector; awaited means that its next sitting has not started. Among
+// several sittings it prefers one that this projector takes part in, then the one opened last. A stale sitting
+// (agenda.IsStaleSitting) is the last resort.
+func meetingToProject(list []protocol.MeetingSummary, now time.Time) (m protocol.MeetingSummary, awaited, ok bool) {
 	var runs, forgotten, ended, next []protocol.MeetingSummary
 	for _, m := range list {
 		switch p := meeting.Phase(m.Phase); {
-		case agenda.Forgotten(m, now):
+		case agenda.IsStaleSitting(m, now):
 			forgotten = append(forgotten, m)
 		case agenda.InSitting(p):
 			runs = append(runs, m)
-		case (p == meeting.Closed || p == meeting.Adjourned) && now.Sub(m.Since) < endShown:
+		case (p == meeting.Closed || p == meeting.Adjourned) && now.Sub(m.Since) < endedDisplayDuration:
 			ended = append(ended, m)
-		case (p == meeting.Published || p == meeting.Adjourned) && agenda.PlannedToday(m, now):
+		case (p == meeting.Published || p == meeting.Adjourned) && agenda.IsScheduledToday(m, now):
 			next = append(next, m)
 		}
 	}
@@ -69,8 +67,8 @@ func projected(list []protocol.MeetingSummary, now time.Time) (m protocol.Meetin
 	slices.SortFunc(next, func(a, b protocol.MeetingSummary) int {
 		return cmp.Or(cmp.Compare(away(a), away(b)), cmp.Compare(a.ID, b.ID))
 	})
-	if len(next) > 0 && away(next[0]) < endShown {
-		ended = nil // people come in for the next one
+	if len(next) > 0 && away(next[0]) < endedDisplayDuration {
+		ended = nil // people are arriving for the next meeting
 	}
 	switch {
 	case len(runs) > 0:
@@ -86,55 +84,54 @@ func projected(list []protocol.MeetingSummary, now time.Time) (m protocol.Meetin
 }
 
 func projectorView(v session.View, id string, device time.Time) ProjectorView {
-	c := sceneOf(v, id, device)
+	c := newMeetingContext(v, id, device)
 	out := ProjectorView{Status: c.Status(), Room: v.Roster.Name, Now: c.Now}
 	s := c.State
 	if !s.Exists() {
 		return out
 	}
 	out.Meeting, out.Title, out.Phase, out.PhaseKey = id, s.Title, s.Phase, agenda.PhaseKeys[s.Phase]
-	out.Starts, out.Place, out.Resumes, out.Wall = s.Starts, s.Place, s.Resumes, s.ProjectorView
+	out.Starts, out.Place, out.Resumes, out.Mode = s.Starts, s.Place, s.Resumes, s.ProjectorView
 	out.RestrictedNow = c.RestrictedNow()
 	if !agenda.InSitting(s.Phase) {
-		out.Expected, out.Guests = c.expected()
+		out.Expected, out.Guests = c.expectedAttendees()
 		return out
 	}
 	if out.RestrictedNow {
 		return out
 	}
 	if s.ProjectorView == meeting.ProjectorSeats {
-		out.Seats = attending.SeatsOf(c.Scene)
+		out.Seats = attending.SeatsOf(c.MeetingContext)
 		out.Seats.Status = agenda.Status{}
 	}
 	if s.Current == "" || s.ProjectorView == meeting.ProjectorAgenda {
-		out.Items = c.stillToCome()
+		out.Items = c.remainingItems()
 	}
 	if s.Current == "" {
 		return out
 	}
 	out.Item = c.Item(s.Current)
 	p := c.Presenting()
-	out.Presenter, out.Spot = p.Presenter, p.Spot
+	out.Presenter, out.Position = p.Presenter, p.Position
 	if who := s.Contents[s.Current].Floor.Speech.Person; who != "" {
 		out.Speaker = c.Name(who)
 	}
-	out.Reports = p.Presenter != "" && s.Contents[s.Current].Presenter == s.ItemDetails(s.Current).Reporter
-	out.Vote = voting.ShownVote(v, id, device, s.Current)
-	if d, ok := s.Contents[p.Spot.Item].Document(p.Spot.Place.Document); ok {
-		shown, _ := d.Version(p.Spot.Place.Version)
-		out.Document = c.Document(p.Spot.Item, d)
-		out.Hash, out.Page, out.Pages = shown.Hash, p.Spot.Place.Page, shown.Pages
+	out.PresenterIsReporter = p.Presenter != "" && s.Contents[s.Current].Presenter == s.ItemDetails(s.Current).Reporter
+	out.Vote = voting.ProjectedVoteOf(v, id, device, s.Current)
+	if d, ok := s.Contents[p.Position.Item].Document(p.Position.Place.Document); ok {
+		shown, _ := d.Version(p.Position.Place.Version)
+		out.Document = c.Document(p.Position.Item, d)
+		out.Hash, out.Page, out.Pages = shown.Hash, p.Position.Place.Page, shown.Pages
 	}
-	if part, ok := v.Parts[protocol.ItemStream(id, string(s.Current))]; ok && part.Place == p.Spot.Place {
-		out.Part = &part
+	if part, ok := v.Viewports[protocol.ItemStream(id, string(s.Current))]; ok && part.Place == p.Position.Place {
+		out.Viewport = &part
 	}
 	return out
 }
 
-// expected lists who comes, as far as people said: those on the roll and who sit
-// with them by name, guests by their number, because what they are invited to may
-// be restricted.
-func (c scene) expected() (names []Expected, guests int) {
+// expectedAttendees lists the expected attendees based on their responses. Guests are only counted, because their
+// items may be restricted.
+func (c meetingContext) expectedAttendees() (names []ExpectedAttendee, guests int) {
 	for _, p := range agenda.ByPrecedence(c.State) {
 		answer := c.State.RSVPs[p.Person]
 		switch {
@@ -143,19 +140,19 @@ func (c scene) expected() (names []Expected, guests int) {
 				guests++
 			}
 		case p.StandInFor != "":
-			names = append(names, Expected{Name: p.Name, Position: p.Position, For: c.Name(p.StandInFor)})
-		case !p.ExpectsRSVP() || answer.Reply == meeting.Absent || c.represented(p.Person):
+			names = append(names, ExpectedAttendee{Name: p.Name, Position: p.Position, For: c.Name(p.StandInFor)})
+		case !p.ExpectsRSVP() || answer.Reply == meeting.Absent || c.hasStandIn(p.Person):
 		case answer.Reply == meeting.StandsIn:
-			names = append(names, Expected{Name: answer.Name, Position: answer.Position, For: p.Name})
+			names = append(names, ExpectedAttendee{Name: answer.Name, Position: answer.Position, For: p.Name})
 		default:
-			names = append(names, Expected{Name: p.Name, Position: p.Position})
+			names = append(names, ExpectedAttendee{Name: p.Name, Position: p.Position})
 		}
 	}
 	return names, guests
 }
 
-// represented reports whether another participant stands in for somebody.
-func (c scene) represented(who meeting.PersonID) bool {
+// hasStandIn reports whether another participant stands in for the person.
+func (c meetingContext) hasStandIn(who meeting.PersonID) bool {
 	for _, p := range c.State.People {
 		if p.StandInFor == who {
 			return true
@@ -164,24 +161,23 @@ func (c scene) represented(who meeting.PersonID) bool {
 	return false
 }
 
-// stillToCome is the agenda from the running item on, or from the next one;
-// what was left out before it comes last. A screen that may show a restricted
-// item does so in its turn: the whole room reads the agenda.
-func (c scene) stillToCome() (out []agenda.ItemRow) {
+// remainingItems returns the open items from the running or next one onwards, followed by skipped ones. Restricted
+// items are redacted until they run, even if the projector may see them, because the whole room reads the agenda.
+func (c meetingContext) remainingItems() (out []agenda.ItemRow) {
 	s := c.State
-	at := slices.Index(s.Agenda, c.following(s.Current))
+	at := slices.Index(s.Agenda, c.itemAfter(s.Current))
 	if s.Current != "" {
 		at = slices.Index(s.Agenda, s.Current)
 	}
 	if at < 0 {
-		return nil // all is done
+		return nil // all items are done
 	}
 	for _, id := range slices.Concat(s.Agenda[at:], s.Agenda[:at]) {
 		switch s.Items[id].State {
 		case meeting.Waiting, meeting.Running, meeting.Suspended:
 			row := c.Item(id)
 			if row.Restricted && !row.Current {
-				row = row.Withheld()
+				row = row.Redacted()
 			}
 			out = append(out, row)
 		}
@@ -189,9 +185,8 @@ func (c scene) stillToCome() (out []agenda.ItemRow) {
 	return out
 }
 
-// ProjectorInk is what the room's big screen shows of writing: the shared
-// layer only.
-func (c *Running) ProjectorInk() writing.InkView {
+// ProjectorInk returns the annotations for the projector, which shows only the shared layer.
+func (c *ChairService) ProjectorInk() writing.InkView {
 	v := c.Projector()
-	return c.writing.Common(v.Meeting, v.Spot)
+	return c.annotations.SharedInk(v.Meeting, v.Position)
 }

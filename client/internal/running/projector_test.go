@@ -11,9 +11,8 @@ import (
 	"phonghop/shared/seating"
 )
 
-// At every moment of a day with two meetings the wall knows by itself which one
-// it is about, also when it was switched on a minute ago.
-func TestTheWallFindsItsMeeting(t *testing.T) {
+// The projector picks the right one of two meetings at any time of day, even if it was just switched on.
+func TestMeetingToProject(t *testing.T) {
 	noon := time.Date(2026, 11, 23, 12, 0, 0, 0, time.Local)
 	at := func(id string, p meeting.Phase, starts, since time.Duration, functions ...string) protocol.MeetingSummary {
 		return protocol.MeetingSummary{ID: id, Phase: string(p), Starts: noon.Add(starts), Ends: noon.Add(starts + 2*time.Hour), Since: noon.Add(since), Changed: noon, Roles: functions}
@@ -43,14 +42,14 @@ func TestTheWallFindsItsMeeting(t *testing.T) {
 		"nothing else is on":        {list{at("forgotten", meeting.Open, -27*time.Hour, -27*time.Hour)}, "forgotten", false},
 		"closed the day after":      {list{at("over", meeting.Closed, -27*time.Hour, -24*time.Hour), at("next", meeting.Published, 2*time.Hour, 0)}, "next", true},
 	} {
-		m, awaited, ok := projected(c.list, noon)
+		m, awaited, ok := meetingToProject(c.list, noon)
 		if m.ID != c.want || awaited != c.awaited || ok != (c.want != "") {
 			t.Errorf("%s: %q, awaited: %t; want %q, %t", name, m.ID, awaited, c.want, c.awaited)
 		}
 	}
 }
 
-func TestTheWelcomeNamesWhoComes(t *testing.T) {
+func TestProjectorListsExpectedAttendees(t *testing.T) {
 	m := agendatest.New(t)
 	add := func(id meeting.PersonID, order int, f ...meeting.Role) {
 		m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Order: order, Roles: f}})
@@ -67,7 +66,7 @@ func TestTheWelcomeNamesWhoComes(t *testing.T) {
 	m.Do("van", meeting.GiveRSVP{Person: "away", Reply: meeting.StandsIn, Name: "Chi"})
 	m.Do("van", meeting.GiveRSVP{Person: "two", Reply: meeting.Absent, Reason: "bận"})
 	v := projectorView(m.View("screen"), "m", agendatest.Noon)
-	want := []Expected{{Name: "Tường"}, {Name: "Ngân"}, {Name: "Chi", For: "away"}, {Name: "deputy", For: "busy"}}
+	want := []ExpectedAttendee{{Name: "Tường"}, {Name: "Ngân"}, {Name: "Chi", For: "away"}, {Name: "deputy", For: "busy"}}
 	if len(v.Expected) != len(want) || v.Guests != 1 {
 		t.Fatalf("expected %+v and %d guests", v.Expected, v.Guests)
 	}
@@ -78,12 +77,12 @@ func TestTheWelcomeNamesWhoComes(t *testing.T) {
 	}
 }
 
-// A screen of the room that takes no part has the same before it as one that does, and nothing of what is restricted.
-func TestTheRoomsScreenNeedsNoPlaceInTheMeeting(t *testing.T) {
+// A projector that is not a participant shows the same as one that is, and nothing restricted.
+func TestProjectorNeedNotBeParticipant(t *testing.T) {
 	m := agendatest.New(t)
-	m.Item("1", 3)
-	m.Item("2", 3)
-	m.Item("3", 0)
+	m.AddItem("1", 3)
+	m.AddItem("2", 3)
+	m.AddItem("3", 0)
 	m.Do("van", meeting.SetAudience{ID: "2", Restricted: true, Audience: []meeting.PersonID{"tuong"}})
 	m.Do("van", meeting.Publish{})
 	m.Do("tuong", meeting.OpenSitting{})
@@ -106,7 +105,7 @@ func TestTheRoomsScreenNeedsNoPlaceInTheMeeting(t *testing.T) {
 		t.Errorf("the first item: %+v", v)
 	}
 	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
-	if v := see(); v.Wall != meeting.ProjectorAgenda || len(v.Items) != 3 {
+	if v := see(); v.Mode != meeting.ProjectorAgenda || len(v.Items) != 3 {
 		t.Errorf("the agenda: %+v", v)
 	}
 	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
@@ -124,10 +123,10 @@ func TestTheRoomsScreenNeedsNoPlaceInTheMeeting(t *testing.T) {
 	}
 }
 
-// The seats are shown where the chair wishes, and not while an item is restricted to others than the screen.
-func TestTheWallShowsWhoSitsWhere(t *testing.T) {
+// Seats are shown at the chair's request, but not during an item that is hidden from the projector.
+func TestProjectorShowsSeatingPlan(t *testing.T) {
 	m := agendatest.New(t)
-	m.Item("1", 3)
+	m.AddItem("1", 3)
 	m.Do("van", meeting.AddItem{ID: "2", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nhân sự"}})
 	m.Do("van", meeting.SetAudience{ID: "2", Restricted: true, Audience: []meeting.PersonID{"tuong", "van"}})
 	m.Do("van", meeting.Publish{})
@@ -140,7 +139,7 @@ func TestTheWallShowsWhoSitsWhere(t *testing.T) {
 		t.Errorf("by itself the wall shows %+v", v.Seats)
 	}
 	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorSeats})
-	if v := see(); len(v.Seats.Seats) != 3 || v.Seats.Seats[0].Person.ID != "tuong" || !v.Seats.Seats[1].Speaks {
+	if v := see(); len(v.Seats.Seats) != 3 || v.Seats.Seats[0].Person.ID != "tuong" || !v.Seats.Seats[1].IsSpeaking {
 		t.Errorf("seats: %+v", v.Seats)
 	}
 	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
@@ -150,10 +149,10 @@ func TestTheWallShowsWhoSitsWhere(t *testing.T) {
 	}
 }
 
-// Who speaks is one thing, who turns the pages another.
-func TestTheWallNamesWhoHasTheFloor(t *testing.T) {
+// The speaker and the presenter can be different people.
+func TestProjectorShowsSpeaker(t *testing.T) {
 	m := agendatest.New(t)
-	m.Item("1", 3)
+	m.AddItem("1", 3)
 	m.Do("van", meeting.Publish{})
 	m.Do("tuong", meeting.OpenSitting{})
 	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
@@ -167,10 +166,9 @@ func TestTheWallNamesWhoHasTheFloor(t *testing.T) {
 	}
 }
 
-// A screen that is let see a restricted item shows it while it runs, and nobody reads its title there before.
-func TestTheWallKeepsRestrictedTitlesUntilTheirTurn(t *testing.T) {
+func TestProjectorRedactsRestrictedItemsUntilRunning(t *testing.T) {
 	m := agendatest.New(t)
-	m.Item("1", 3)
+	m.AddItem("1", 3)
 	m.Do("van", meeting.AddItem{ID: "2", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nhân sự", Unit: "Sở Nội vụ", Reporter: "ngan"}})
 	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "screen", Name: "screen", Roles: []meeting.Role{meeting.Projector}}})
 	m.Do("van", meeting.SetAudience{ID: "2", Restricted: true, Audience: []meeting.PersonID{"screen", "tuong", "van"}})

@@ -12,129 +12,124 @@ import (
 	"phonghop/shared/replica"
 )
 
-// Times of reconnecting. The server's whole room may do this at once, on the
-// room's own network: waits are short, and spread.
+// Reconnect delays. All devices of a room may reconnect at once on the local network, so the delays are short and
+// jittered.
 const (
-	firstWait   = 200 * time.Millisecond
-	longestWait = 2 * time.Second // without a network
-	busiestWait = 5 * time.Second // while the server asks for patience
-	// steadyAfter is how long a connection lasts before the next one is a
-	// first try again.
-	steadyAfter = 3 * time.Second
+	minBackoff     = 200 * time.Millisecond
+	maxBackoff     = 2 * time.Second // when the network is down
+	maxBusyBackoff = 5 * time.Second // when the server reports that it is busy
+	// stableConnDuration is how long a connection must last to reset the backoff.
+	stableConnDuration = 3 * time.Second
 )
 
-// backoff says how long to wait before the next try.
+// backoff computes the delay before the next connection attempt.
 type backoff struct{ tries int }
 
-// next is the wait after a connection or a try ended; the first is none,
-// unless the server asks for patience.
+// next returns the delay before the next attempt. The first retry is immediate unless the server is busy.
 func (b *backoff) next(retry protocol.Retry) time.Duration {
 	b.tries++
-	most := longestWait
+	limit := maxBackoff
 	if retry == retryBusy {
-		most = busiestWait
+		limit = maxBusyBackoff
 	} else if b.tries == 1 {
 		return 0
 	}
-	wait := min(firstWait<<min(max(b.tries-2, 0), 10), most)
-	return wait/2 + rand.N(wait/2+1) //nolint:gosec // so that devices do not come back all at once; no secret
+	wait := min(minBackoff<<min(max(b.tries-2, 0), 10), limit)
+	return wait/2 + rand.N(wait/2+1) //nolint:gosec // jitter, not security-sensitive
 }
 
-// lived notes how a connection went. After one that served, the next try is a
-// first one again. After a short one it is soon all the same where the network
-// tore it, but not where the server closes what it just took.
-func (b *backoff) lived(welcome bool, long time.Duration, err error) {
+// recordConnection adjusts the backoff after a connection ends. A stable connection resets it. A short one mostly
+// resets it if the network dropped it, but not if the server closed it.
+func (b *backoff) recordConnection(welcome bool, long time.Duration, err error) {
 	var closed *CloseError
 	switch {
 	case !welcome:
-	case long >= steadyAfter:
+	case long >= stableConnDuration:
 		b.tries = 0
 	case !errors.As(err, &closed):
 		b.tries = min(b.tries, 1)
 	}
 }
 
-// errLeft ends a connection that is to begin with commands that were found
-// while it was made.
-var errLeft = errors.New("session: another program's commands are to be taken over first")
+// errOrphanPending aborts a connection attempt during which an orphaned outbox was claimed, so that the next attempt
+// includes its commands.
+var errOrphanPending = errors.New("session: another program's outbox must be adopted before connecting")
 
-// retryBusy is for a server that cannot take this device now.
+// retryBusy means that the server cannot accept this device right now.
 const retryBusy protocol.Retry = -1
 
-// run connects again and again until the session is closed.
-func (s *Session) run() {
+// connectLoop keeps reconnecting until the session is closed.
+func (s *Session) connectLoop() {
 	var wait backoff
 	broken := 0
 	for s.ctx.Err() == nil {
-		began := time.Now()
+		start := time.Now()
 		welcome, err := s.connect()
 		if s.ctx.Err() != nil {
 			return
 		}
-		wait.lived(welcome, time.Since(began), err)
+		wait.recordConnection(welcome, time.Since(start), err)
 		if errors.Is(err, replica.ErrProtocol) {
-			// What is held may be what makes it fail: begin anew with nothing
-			// but the commands that wait.
+			// The cached state may be the cause: discard everything except the pending commands.
 			if broken++; broken >= 3 {
-				s.forgetStates()
+				s.resetReplica()
 				broken = 0
 			}
 		} else if welcome {
 			broken = 0
 		}
-		retry, problem := verdict(err)
-		if is(problem, protocol.CodeSignIn) && errors.As(err, new(*CloseError)) {
-			problem = s.whySignedOut()
+		retry, problem := classifyDisconnect(err)
+		if hasCode(problem, protocol.CodeSignIn) && errors.As(err, new(*CloseError)) {
+			problem = s.fetchSignOutReason()
 		}
 		if problem != nil {
-			s.end(problem)
-			if !s.pause(-1) {
+			s.setEnded(problem)
+			if !s.waitToRetry(-1) {
 				return
 			}
 			s.resume()
 			continue
 		}
-		s.offline()
-		if !s.pause(wait.next(retry)) {
+		s.setOffline()
+		if !s.waitToRetry(wait.next(retry)) {
 			return
 		}
 	}
 }
 
-func is(p *Problem, code string) bool { return p != nil && p.Code == code }
+func hasCode(p *Error, code string) bool { return p != nil && p.Code == code }
 
-// whySignedOut asks what a closed socket does not tell: whether the device is
-// to wipe. nil: nobody answers that the sign-in has ended, so that it is to be
-// tried again.
-func (s *Session) whySignedOut() *Problem {
+// fetchSignOutReason asks the server whether the device must wipe its data, which the close code does not convey. It
+// returns nil if the sign-out is not confirmed; the caller then retries.
+func (s *Session) fetchSignOutReason() *Error {
 	_, err := s.opt.Server.Me(s.ctx)
-	var p *Problem
+	var p *Error
 	if errors.As(err, &p) && p.Code == protocol.CodeSignIn {
 		return p
 	}
 	return nil
 }
 
-// verdict says what to do after a connection ended: a problem says not to try
-// again before Wake.
-func verdict(err error) (protocol.Retry, *Problem) {
+// classifyDisconnect returns the retry policy after a connection ends. A non-nil error means no retry until Wake is
+// called.
+func classifyDisconnect(err error) (protocol.Retry, *Error) {
 	var closed *CloseError
-	var p *Problem
+	var p *Error
 	switch {
 	case errors.As(err, &closed):
 		retry := protocol.RetryAfterClose(closed.Code)
 		if retry == protocol.RetryNever {
-			return retry, fromClose(closed.Code)
+			return retry, closeCodeError(closed.Code)
 		}
 		if closed.Code == protocol.CloseBusy {
 			retry = retryBusy
 		}
 		return retry, nil
 	case errors.Is(err, replica.ErrOtherRoom):
-		return protocol.RetryNever, &Problem{Code: otherPerson, What: "another room or person", Err: err}
+		return protocol.RetryNever, &Error{Code: codeWrongUser, Detail: "another room or person", Err: err}
 	case errors.As(err, &p):
 		switch p.Code {
-		case CodeKeyChanged, protocol.CodeSignIn, protocol.CodeVersion, CodeDeviceOld, CodeServerOld, protocol.CodeNotAllowed:
+		case CodeKeyChanged, protocol.CodeSignIn, protocol.CodeVersion, CodeClientTooOld, CodeServerTooOld, protocol.CodeNotAllowed:
 			return protocol.RetryNever, p
 		case protocol.CodeUnavailable, protocol.CodeSlowDown:
 			return retryBusy, nil
@@ -143,8 +138,8 @@ func verdict(err error) (protocol.Retry, *Problem) {
 	return protocol.RetryLater, nil
 }
 
-// pause waits (below 0: until Wake) and reports whether to go on.
-func (s *Session) pause(wait time.Duration) bool {
+// waitToRetry sleeps for wait (until Wake if negative) and reports whether the session is still open.
+func (s *Session) waitToRetry(wait time.Duration) bool {
 	if wait == 0 {
 		return s.ctx.Err() == nil
 	}
@@ -163,51 +158,50 @@ func (s *Session) pause(wait time.Duration) bool {
 	return true
 }
 
-func (s *Session) offline() {
+func (s *Session) setOffline() {
 	s.mu.Lock()
-	if s.link != Ended {
-		s.link = Offline
+	if s.connState != Ended {
+		s.connState = Offline
 	}
-	s.look()
+	s.rebuildView()
 	s.mu.Unlock()
-	s.opt.Server.dropIdle()
-	s.changed()
+	s.opt.Server.closeIdleConnections()
+	s.notifyChanged()
 }
 
-// end says that it goes on only when somebody wants it to.
-func (s *Session) end(p *Problem) {
+// setEnded stops automatic reconnection until Wake is called.
+func (s *Session) setEnded(p *Error) {
 	s.mu.Lock()
-	s.link, s.why = Ended, p
-	s.look()
+	s.connState, s.endErr = Ended, p
+	s.rebuildView()
 	s.mu.Unlock()
-	s.changed()
+	s.notifyChanged()
 }
 
 func (s *Session) resume() {
 	s.mu.Lock()
-	s.link, s.why = Offline, nil
-	s.look()
+	s.connState, s.endErr = Offline, nil
+	s.rebuildView()
 	s.mu.Unlock()
-	s.changed()
+	s.notifyChanged()
 }
 
-// signedOut is told by requests beside the socket that the sign-in has ended:
-// the socket finds out for itself.
-func (s *Session) signedOut() {
+// onUnauthorized closes the socket after an HTTP request found that the sign-in has ended. The connect loop then
+// handles the sign-out.
+func (s *Session) onUnauthorized() {
 	s.mu.Lock()
 	if s.conn != nil {
 		s.conn.socket.Close()
 	}
 	s.mu.Unlock()
-	poke(s.wakeDial)
+	trySignal(s.wakeDial)
 }
 
-// connect makes one connection and stays with it until it ends. welcome
-// reports whether the server took it.
+// connect opens one connection and serves it until it ends. welcome reports whether the server accepted it.
 func (s *Session) connect() (welcome bool, err error) {
 	if s.opt.Claim != nil {
-		s.claim()
-		s.takeLeft()
+		s.claimOrphans()
+		s.adoptOrphans()
 	}
 	socket, err := s.dial()
 	if err != nil {
@@ -215,22 +209,22 @@ func (s *Session) connect() (welcome bool, err error) {
 	}
 	c := newConn(socket)
 	s.mu.Lock()
-	if s.ctx.Err() != nil { // closed meanwhile: nobody else closes this socket
+	if s.ctx.Err() != nil { // closed while dialing, so nothing else will close this socket
 		s.mu.Unlock()
 		socket.Close()
 		return false, s.ctx.Err()
 	}
-	if len(s.keep.lefts(leftClaimed)) > 0 { // meanwhile: Redial had nothing to close
+	if len(s.persist.outboxesIn(orphanClaimed)) > 0 { // claimed while dialing, when Redial had no socket to close
 		s.mu.Unlock()
 		socket.Close()
-		return false, errLeft
+		return false, errOrphanPending
 	}
 	s.conn = c
 	for _, m := range s.replica.Connected(s.opt.Now()) {
 		c.queue = append(c.queue, outgoing{message: m})
 	}
 	s.mu.Unlock()
-	s.all.Go(func() { s.writer(c) })
+	s.wg.Go(func() { s.writeLoop(c) })
 	for err == nil {
 		err = s.readOne(c)
 	}
@@ -238,24 +232,24 @@ func (s *Session) connect() (welcome bool, err error) {
 	welcome = s.replica.Ready()
 	s.conn = nil
 	s.replica.Disconnected()
-	s.follow = map[string]Followers{}
-	clear(s.inking.out)
+	s.followers = map[string]Followers{}
+	clear(s.ink.unsent)
 	close(c.done)
 	s.mu.Unlock()
 	socket.Close()
 	return welcome, err
 }
 
-// dial opens a socket, unless Redial has no patience for that.
+// dial opens a socket. Redial cancels the attempt.
 func (s *Session) dial() (Socket, error) {
 	ctx, cancel := context.WithCancel(s.ctx)
 	defer cancel()
 	s.mu.Lock()
-	s.giveUpDial = cancel
+	s.cancelDial = cancel
 	s.mu.Unlock()
 	socket, err := s.opt.Dial(ctx)
 	s.mu.Lock()
-	s.giveUpDial = nil
+	s.cancelDial = nil
 	s.mu.Unlock()
 	return socket, err
 }
@@ -265,24 +259,24 @@ func (s *Session) readOne(c *conn) error {
 	if err != nil {
 		return err
 	}
-	c.heard.Add(1)
+	c.received.Add(1)
 	var m protocol.Message
 	if err := json.Unmarshal(data, &m); err != nil {
 		return fmt.Errorf("%w: %w", replica.ErrProtocol, err)
 	}
-	s.change(func(e *effects) {
+	s.update(func(e *effects) {
 		var got replica.Effects
 		got, err = s.replica.Receive(s.opt.Now(), m)
 		e.add(got)
 		if err == nil && m.Type == protocol.TypeWelcome {
-			s.address, s.spare = m.Address, m.Standby
-			s.fetching.afresh() // what could not be had may be there now
-			poke(s.wakeList)
-			poke(s.wakeFetch)
+			s.address, s.standby = m.Address, m.Standby
+			s.fetches.resetTried() // parts that failed earlier may be available now
+			trySignal(s.wakeList)
+			trySignal(s.wakeFetch)
 		}
 	})
 	if err == nil {
-		s.edition(m)
+		s.updateEdition(m)
 	}
 	return err
 }

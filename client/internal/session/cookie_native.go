@@ -4,10 +4,9 @@ package session
 
 import "net/http"
 
-// otherPerson is the code where the server takes this device for somebody
-// else's.
-const otherPerson = CodeOther
+// codeWrongUser is the error code used when the server identifies this device as another user.
+const codeWrongUser = CodeOther
 
-func forBrowser(*http.Request) {}
+func requestSessionCookie(*http.Request) {}
 
-func inNameOf(*http.Request, string) {} // the token says it
+func setPersonHeader(*http.Request, string) {} // the token identifies the user

@@ -11,19 +11,18 @@ import (
 	"phonghop/client/internal/cache"
 )
 
-// After the server has learned to draw better, the device shows what it kept
-// until it has the new pictures, under other addresses, and then nothing else.
-func TestANewEditionIsFetchedAnew(t *testing.T) {
+// Cached images stay in use until the new edition has been downloaded from its new URLs.
+func TestNewEditionIsRefetched(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f := newFake(2)
-		area := cache.Memory(1 << 20).Area("a")
-		s := device(t, f, area, nil)
-		s.Open(theMeeting)
+		f := newFakeServer(2)
+		area := cache.NewMemory(1 << 20).Area("a")
+		s := startSession(t, f, area, nil)
+		s.SubscribeMeetings(testMeeting)
 		time.Sleep(time.Minute)
-		ref := Ref{Meeting: theMeeting, Item: "item-1", Hash: hash(1)}
+		ref := DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: hash(1)}
 		width := func(s *Session, when string, want int) {
 			t.Helper()
-			data, err := s.Picture(t.Context(), ref, 1, 800)
+			data, err := s.PageImage(t.Context(), ref, 1, 800)
 			if err != nil {
 				t.Fatalf("%s: %v", when, err)
 			}
@@ -32,12 +31,12 @@ func TestANewEditionIsFetchedAnew(t *testing.T) {
 			}
 		}
 		width(s, "at first", 40)
-		f.set(func() { f.down, f.edition = true, 2 })
-		f.cut(0)
+		f.configure(func() { f.down, f.edition = true, 2 })
+		f.dropConnections(0)
 		width(s, "while the server is changed", 40)
 
 		before := len(f.requested())
-		f.set(func() { f.down = false })
+		f.configure(func() { f.down = false })
 		time.Sleep(time.Minute)
 		fetched := f.requested()[before:]
 		for _, path := range fetched {
@@ -57,7 +56,7 @@ func TestANewEditionIsFetchedAnew(t *testing.T) {
 		}
 
 		s.Close()
-		f.set(func() { f.down = true })
-		width(device(t, f, area, nil), "at the next start, without a network", 42)
+		f.configure(func() { f.down = true })
+		width(startSession(t, f, area, nil), "at the next start, without a network", 42)
 	})
 }

@@ -25,63 +25,63 @@ import (
 )
 
 const (
-	theRoom    = "room-1"
-	theMeeting = "meeting-1"
-	me         = meeting.PersonID("ngan")
+	testRoom    = "room-1"
+	testMeeting = "meeting-1"
+	testUser    = meeting.PersonID("ngan")
 )
 
-// fake is a room's server without a network, so that time can be the test's.
-type fake struct {
-	mu      sync.Mutex
-	down    bool // nobody answers
-	dialErr error
-	dials   []time.Time
-	sockets []*fakeSocket
-	state   meeting.State
-	roster  roster.State
-	seq     map[string]uint64
-	epoch   string
-	room    string
-	asked   []protocol.Position // of the last hello
-	paths   []string
-	reports []protocol.DeviceReport
-	got     []protocol.Message // commands, in order
-	silent  bool               // commands are not answered
-	refuse  string             // code for every command
-	broken  map[string][]byte  // by path: what is answered instead
-	gate    chan struct{}      // pages are drawn once it is open
-	wipe    string             // who is signed out is told to drop this
-	edition int                // pages are drawn so many pixels wider
+// fakeServer is an in-memory room server, so that tests can use a fake clock.
+type fakeServer struct {
+	mu             sync.Mutex
+	down           bool // unreachable
+	dialErr        error
+	dials          []time.Time
+	sockets        []*fakeSocket
+	state          meeting.State
+	roster         roster.State
+	seq            map[string]uint64
+	epoch          string
+	room           string
+	helloPositions []protocol.Position
+	paths          []string
+	reports        []protocol.DeviceReport
+	received       []protocol.Message // commands, in order
+	silent         bool               // commands are not answered
+	refuseCode     string             // rejects every command with this code
+	overrides      map[string][]byte  // response bodies, by path
+	gate           chan struct{}      // page requests block until it is closed
+	wipe           string             // wipe instruction sent on sign-out
+	edition        int                // also added to the width of rendered pages
 }
 
-func newFake(documents ...int) *fake {
+func newFakeServer(documents ...int) *fakeServer {
 	people := map[roster.PersonID]roster.Person{
-		me:    {ID: me, Kind: roster.KindPerson, Name: "Lưu Thị Hoài Ngân"},
-		"van": {ID: "van", Kind: roster.KindPerson, Name: "Trần Thu Vân", Admin: true},
+		testUser: {ID: testUser, Kind: roster.KindPerson, Name: "Lưu Thị Hoài Ngân"},
+		"van":    {ID: "van", Kind: roster.KindPerson, Name: "Trần Thu Vân", Admin: true},
 	}
-	f := &fake{epoch: "e1", room: theRoom, seq: map[string]uint64{}, roster: roster.State{Name: "Phòng 1", People: people}, broken: map[string][]byte{}}
+	f := &fakeServer{epoch: "e1", room: testRoom, seq: map[string]uint64{}, roster: roster.State{Name: "Phòng 1", People: people}, overrides: map[string][]byte{}}
 	van := meeting.Actor{Person: "van", Admin: true}
-	f.do(van, meeting.Create{Description: meeting.Description{Title: "Họp"}, Creator: meeting.Participant{Person: "van", Name: "Trần Thu Vân"}})
-	f.do(van, meeting.SetParticipant{Participant: meeting.Participant{Person: me, Name: "Lưu Thị Hoài Ngân", Roles: []meeting.Role{meeting.Chair}}})
+	f.execute(van, meeting.Create{Description: meeting.Description{Title: "Họp"}, Creator: meeting.Participant{Person: "van", Name: "Trần Thu Vân"}})
+	f.execute(van, meeting.SetParticipant{Participant: meeting.Participant{Person: testUser, Name: "Lưu Thị Hoài Ngân", Roles: []meeting.Role{meeting.Chair}}})
 	for i, pages := range documents {
 		item := meeting.ItemID(fmt.Sprint("item-", i+1))
-		f.do(van, meeting.AddItem{ID: item, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Mục"}})
-		f.do(van, meeting.AttachDocument{Item: item, Document: "doc", Title: "Báo cáo", Hash: hash(i + 1), Name: "a.pdf", Pages: pages, Bytes: 1})
+		f.execute(van, meeting.AddItem{ID: item, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Mục"}})
+		f.execute(van, meeting.AttachDocument{Item: item, Document: "doc", Title: "Báo cáo", Hash: hash(i + 1), Name: "a.pdf", Pages: pages, Bytes: 1})
 	}
-	f.do(van, meeting.Publish{})
+	f.execute(van, meeting.Publish{})
 	return f
 }
 
 func hash(n int) string { return fmt.Sprintf("%064x", n) }
 
-// do carries a command out, without telling anybody.
-func (f *fake) do(a meeting.Actor, c meeting.Command) []meeting.Event {
+// execute applies a command without notifying clients.
+func (f *fakeServer) execute(a meeting.Actor, c meeting.Command) []meeting.Event {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return f.doLocked(a, c)
+	return f.executeLocked(a, c)
 }
 
-func (f *fake) doLocked(a meeting.Actor, c meeting.Command) []meeting.Event {
+func (f *fakeServer) executeLocked(a meeting.Actor, c meeting.Command) []meeting.Event {
 	events, err := meeting.Decide(f.state, a, c, time.Now())
 	if err != nil {
 		panic(fmt.Sprintf("%s: %v", c.Kind(), err))
@@ -95,13 +95,13 @@ func (f *fake) doLocked(a meeting.Actor, c meeting.Command) []meeting.Event {
 
 func stream(item meeting.ItemID) string {
 	if item == "" {
-		return protocol.MeetingStream(theMeeting)
+		return protocol.MeetingStream(testMeeting)
 	}
-	return protocol.ItemStream(theMeeting, string(item))
+	return protocol.ItemStream(testMeeting, string(item))
 }
 
 // dial is a Dialer.
-func (f *fake) dial(context.Context) (Socket, error) {
+func (f *fakeServer) dial(context.Context) (Socket, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.dials = append(f.dials, time.Now())
@@ -109,50 +109,49 @@ func (f *fake) dial(context.Context) (Socket, error) {
 		return nil, f.dialErr
 	}
 	if f.down {
-		return nil, &Problem{Code: CodeNetwork, Err: errors.New("no route")}
+		return nil, &Error{Code: CodeNetwork, Err: errors.New("no route")}
 	}
 	s := &fakeSocket{f: f, in: make(chan []byte, 4*replica.MaxPending), done: make(chan struct{})}
 	f.sockets = append(f.sockets, s)
 	return s, nil
 }
 
-// set changes how the server behaves.
-func (f *fake) set(step func()) {
+// configure runs step under the lock to change the server's behaviour.
+func (f *fakeServer) configure(step func()) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	step()
 }
 
-// tries counts the times somebody dialled.
-func (f *fake) tries() int {
+func (f *fakeServer) dialCount() int {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return len(f.dials)
 }
 
-// requested lists what was fetched of documents.
-func (f *fake) requested() []string {
+// requested lists the document paths that were fetched.
+func (f *fakeServer) requested() []string {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return slices.Clone(f.paths)
 }
 
-// told lists what the device said of itself.
-func (f *fake) told() []protocol.DeviceReport {
+// deviceReports lists the reports that the device sent.
+func (f *fakeServer) deviceReports() []protocol.DeviceReport {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return slices.Clone(f.reports)
 }
 
-// commands lists those that came.
-func (f *fake) commands() []protocol.Message {
+// commands lists the commands received.
+func (f *fakeServer) commands() []protocol.Message {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return slices.Clone(f.got)
+	return slices.Clone(f.received)
 }
 
-// cut ends all sockets with a code, 0 as a network does.
-func (f *fake) cut(code int) {
+// dropConnections closes all sockets with the given code; 0 simulates a network failure.
+func (f *fakeServer) dropConnections(code int) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for _, s := range f.sockets {
@@ -161,9 +160,9 @@ func (f *fake) cut(code int) {
 	f.sockets = nil
 }
 
-// fakeSocket is one connection, both ends of it.
+// fakeSocket is both ends of an in-memory connection.
 type fakeSocket struct {
-	f    *fake
+	f    *fakeServer
 	in   chan []byte // to the client
 	once sync.Once
 	done chan struct{}
@@ -189,7 +188,7 @@ func (s *fakeSocket) Read() ([]byte, error) {
 	}
 }
 
-// Probe finds a line dead whose other end has gone silent.
+// Probe closes the socket after a delay if the server is silent.
 func (s *fakeSocket) Probe() {
 	s.f.mu.Lock()
 	silent := s.f.silent
@@ -216,7 +215,7 @@ func (s *fakeSocket) Write(data []byte) error {
 	return nil
 }
 
-func (s *fakeSocket) tell(m protocol.Message) {
+func (s *fakeSocket) push(m protocol.Message) {
 	data, err := json.Marshal(m)
 	if err != nil {
 		panic(err)
@@ -227,22 +226,22 @@ func (s *fakeSocket) tell(m protocol.Message) {
 	}
 }
 
-func (f *fake) receive(s *fakeSocket, m protocol.Message) {
+func (f *fakeServer) receive(s *fakeSocket, m protocol.Message) {
 	switch m.Type {
 	case protocol.TypeHello:
-		f.asked = m.Streams
-		s.tell(protocol.Message{Type: protocol.TypeWelcome, Now: time.Now().Add(time.Hour), Person: string(me), Room: f.room, RenderVersion: f.edition})
-		f.stand(s, m.Streams)
+		f.helloPositions = m.Streams
+		s.push(protocol.Message{Type: protocol.TypeWelcome, Now: time.Now().Add(time.Hour), Person: string(testUser), Room: f.room, RenderVersion: f.edition})
+		f.answerSubscriptions(s, m.Streams)
 	case protocol.TypeSubscribe:
-		f.stand(s, m.Streams)
+		f.answerSubscriptions(s, m.Streams)
 	case protocol.TypeCommand:
-		f.got = append(f.got, m)
-		f.answer(m)
+		f.received = append(f.received, m)
+		f.handleCommand(m)
 	}
 }
 
-// stand answers with snapshots, or with nothing new.
-func (f *fake) stand(s *fakeSocket, asks []protocol.Position) {
+// answerSubscriptions responds with a snapshot for each stream that is out of date.
+func (f *fakeServer) answerSubscriptions(s *fakeSocket, asks []protocol.Position) {
 	for _, p := range asks {
 		out := protocol.Message{Type: protocol.TypeStream, Stream: p.Stream, Epoch: f.epoch, Seq: f.seq[p.Stream]}
 		name, _ := protocol.ParseStream(p.Stream)
@@ -251,11 +250,11 @@ func (f *fake) stand(s *fakeSocket, asks []protocol.Position) {
 		case p.Epoch == f.epoch && p.Seq == out.Seq:
 		case name.Meeting == "":
 			out.Snapshot, err = f.roster.Snapshot()
-		case name.Meeting != theMeeting || !f.state.MaySeeMeeting(me):
+		case name.Meeting != testMeeting || !f.state.MaySeeMeeting(testUser):
 			out.Code = protocol.CodeNotFound
 		case name.Item == "":
 			out.Snapshot, err = f.state.Snapshot()
-		case !f.state.MaySee(me, meeting.ItemID(name.Item)):
+		case !f.state.MaySee(testUser, meeting.ItemID(name.Item)):
 			out.Code = protocol.CodeNotAllowed
 		default:
 			out.Snapshot, err = f.state.ItemSnapshot(meeting.ItemID(name.Item))
@@ -263,33 +262,33 @@ func (f *fake) stand(s *fakeSocket, asks []protocol.Position) {
 		if err != nil {
 			panic(err)
 		}
-		s.tell(out)
+		s.push(out)
 	}
 }
 
-func (f *fake) answer(m protocol.Message) {
+func (f *fakeServer) handleCommand(m protocol.Message) {
 	switch {
 	case f.silent:
 		return
-	case f.refuse != "":
-		f.tellAll(protocol.Message{Type: protocol.TypeRefused, Command: m.Command, Code: f.refuse})
+	case f.refuseCode != "":
+		f.broadcast(protocol.Message{Type: protocol.TypeRefused, Command: m.Command, Code: f.refuseCode})
 		return
 	}
 	c, err := meeting.DecodeCommand(m.Body)
 	if err != nil {
 		panic(err)
 	}
-	at := f.tellEvents(f.doLocked(meeting.Actor{Person: me}, c), string(me), m.Command)
-	f.tellAll(protocol.Message{Type: protocol.TypeDone, Command: m.Command, Positions: at})
+	at := f.broadcastEvents(f.executeLocked(meeting.Actor{Person: testUser}, c), string(testUser), m.Command)
+	f.broadcast(protocol.Message{Type: protocol.TypeDone, Command: m.Command, Positions: at})
 }
 
-func (f *fake) tellAll(m protocol.Message) {
+func (f *fakeServer) broadcast(m protocol.Message) {
 	for _, s := range f.sockets {
-		s.tell(m)
+		s.push(m)
 	}
 }
 
-func (f *fake) tellEvents(events []meeting.Event, by, command string) (at []protocol.Position) {
+func (f *fakeServer) broadcastEvents(events []meeting.Event, by, command string) (at []protocol.Position) {
 	first := map[string]uint64{}
 	for _, e := range events {
 		name := stream(e.Item)
@@ -305,21 +304,21 @@ func (f *fake) tellEvents(events []meeting.Event, by, command string) (at []prot
 		if err != nil {
 			panic(err)
 		}
-		f.tellAll(protocol.Message{Type: protocol.TypeEvent, Stream: name, Seq: first[name], At: e.At, By: by, For: string(e.For), Command: command, Body: body})
+		f.broadcast(protocol.Message{Type: protocol.TypeEvent, Stream: name, Seq: first[name], At: e.At, By: by, For: string(e.For), Command: command, Body: body})
 		at = append(at, protocol.Position{Stream: name, Epoch: f.epoch, Seq: first[name]})
 	}
 	return at
 }
 
-// say carries a command of the secretary out and tells everybody.
-func (f *fake) say(c meeting.Command) {
+// executeAsSecretary applies a command as the secretary and broadcasts its events.
+func (f *fakeServer) executeAsSecretary(c meeting.Command) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.tellEvents(f.doLocked(meeting.Actor{Person: "van", Admin: true}, c), "van", "")
+	f.broadcastEvents(f.executeLocked(meeting.Actor{Person: "van", Admin: true}, c), "van", "")
 }
 
 // RoundTrip implements http.RoundTripper.
-func (f *fake) RoundTrip(r *http.Request) (*http.Response, error) {
+func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 	if f.gate != nil && strings.Contains(r.URL.RequestURI(), "width=") {
 		select {
 		case <-f.gate:
@@ -332,12 +331,12 @@ func (f *fake) RoundTrip(r *http.Request) (*http.Response, error) {
 	if f.down {
 		return nil, errors.New("no route")
 	}
-	path := strings.TrimPrefix(r.URL.RequestURI(), "/v1/meetings/"+theMeeting+"/items/")
+	path := strings.TrimPrefix(r.URL.RequestURI(), "/v1/meetings/"+testMeeting+"/items/")
 	var body []byte
 	status := http.StatusOK
 	switch {
 	case r.URL.Path == "/v1/meetings":
-		body = must(json.Marshal(protocol.Meetings{Meetings: []protocol.MeetingSummary{{ID: theMeeting, Title: "Họp", Phase: string(f.state.Phase)}}}))
+		body = must(json.Marshal(protocol.Meetings{Meetings: []protocol.MeetingSummary{{ID: testMeeting, Title: "Họp", Phase: string(f.state.Phase)}}}))
 	case r.URL.Path == "/v1/me":
 		status, body = http.StatusUnauthorized, must(json.Marshal(protocol.Problem{Code: protocol.CodeSignIn, Wipe: f.wipe}))
 	case r.URL.Path == "/v1/devices/current":
@@ -346,10 +345,10 @@ func (f *fake) RoundTrip(r *http.Request) (*http.Response, error) {
 		if json.NewDecoder(r.Body).Decode(&report) == nil {
 			f.reports = append(f.reports, report)
 		}
-	case f.broken[path] != nil:
+	case f.overrides[path] != nil:
 		f.paths = append(f.paths, path)
-		body = f.broken[path]
-		delete(f.broken, path)
+		body = f.overrides[path]
+		delete(f.overrides, path)
 	case strings.HasSuffix(r.URL.Path, "/info"):
 		f.paths = append(f.paths, path)
 		body = f.info(path)
@@ -362,7 +361,7 @@ func (f *fake) RoundTrip(r *http.Request) (*http.Response, error) {
 	return &http.Response{StatusCode: status, Header: http.Header{}, Body: io.NopCloser(bytes.NewReader(body)), Request: r}, nil
 }
 
-func (f *fake) info(path string) []byte {
+func (f *fakeServer) info(path string) []byte {
 	for _, c := range f.state.Contents {
 		for _, d := range c.Documents {
 			if v := d.Latest(); strings.Contains(path, v.Hash) {
@@ -392,12 +391,12 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// device starts a session with the fake.
-func device(t *testing.T, f *fake, area *cache.Area, refused func(replica.Refused)) *Session {
+// startSession starts a session connected to the fake server.
+func startSession(t *testing.T, f *fakeServer, area *cache.Area, refused func(replica.Refused)) *Session {
 	t.Helper()
 	server := NewServer("https://192.0.2.1:8443", pin.New(pin.Fingerprint{}))
-	server.quick = &http.Client{Transport: f}
-	s := Start(Options{Server: server, Me: f.roster.People[me], Area: area, Client: "device-1", Program: "test", Dial: f.dial, Refused: refused})
+	server.client = &http.Client{Transport: f}
+	s := Start(Options{Server: server, Me: f.roster.People[testUser], Area: area, Client: "device-1", Program: "test", Dial: f.dial, OnRefused: refused})
 	t.Cleanup(s.Close)
 	return s
 }

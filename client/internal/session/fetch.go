@@ -18,34 +18,34 @@ import (
 	"phonghop/shared/task"
 )
 
-// Ref names one version of a document where the server has it.
-type Ref struct {
+// DocumentRef identifies one version of a document on the server.
+type DocumentRef struct {
 	Meeting string
 	Item    meeting.ItemID
 	Hash    string
-	Task    task.ID // in place of meeting and item: of a file that belongs to a task
+	Task    task.ID // set instead of Meeting and Item for a task attachment
 }
 
-func (r Ref) path() string {
+func (r DocumentRef) path() string {
 	if r.Task != "" {
 		return "/v1/tasks/" + url.PathEscape(string(r.Task)) + "/documents/" + url.PathEscape(r.Hash)
 	}
 	return "/v1/meetings/" + url.PathEscape(r.Meeting) + "/items/" + url.PathEscape(string(r.Item)) + "/documents/" + url.PathEscape(r.Hash)
 }
 
-// part is something of a document that is fetched and kept as a whole.
-type part struct {
-	ref   Ref
-	name  string // on the device
-	path  string
-	check func([]byte) error
+// docPart is a piece of a document (info, page image, tile, text) that is fetched and cached as a unit.
+type docPart struct {
+	ref      DocumentRef
+	name     string // cache name
+	path     string
+	validate func([]byte) error
 }
 
-// maxSide is the longest side of a picture that is believed, in pixels.
-const maxSide = 20000
+// maxImageSide is the largest accepted image width or height, in pixels.
+const maxImageSide = 20000
 
-func infoPart(r Ref) part {
-	return part{r, "info", r.path() + "/info", func(data []byte) error {
+func infoPart(r DocumentRef) docPart {
+	return docPart{r, "info", r.path() + "/info", func(data []byte) error {
 		var info protocol.DocumentInfo
 		if err := json.Unmarshal(data, &info); err != nil {
 			return err
@@ -55,193 +55,190 @@ func infoPart(r Ref) part {
 		}
 		for _, size := range info.Sizes {
 			if !(size[0] > 0 && size[1] > 0) {
-				return fmt.Errorf("a page of %v points", size)
+				return fmt.Errorf("invalid page size %v (points)", size)
 			}
 		}
 		return nil
 	}}
 }
 
-func pictureName(page, width int) string { return fmt.Sprintf("p%d-%d", page, width) }
+func imageName(page, width int) string { return fmt.Sprintf("p%d-%d", page, width) }
 
-func picturePart(r Ref, page, width int) part {
+func imagePart(r DocumentRef, page, width int) docPart {
 	path := fmt.Sprintf("%s/pages/%d?width=%d", r.path(), page, width)
-	return part{r, pictureName(page, width), path, checkPicture}
+	return docPart{r, imageName(page, width), path, validateImage}
 }
 
-func tilePart(r Ref, page, width, x, y int) part {
+func tilePart(r DocumentRef, page, width, x, y int) docPart {
 	path := fmt.Sprintf("%s/pages/%d/tile?width=%d&x=%d&y=%d", r.path(), page, width, x, y)
-	return part{r, fmt.Sprintf("%s%d-%d-%d-%d", cache.TilePrefix, page, width, x, y), path, checkPicture}
+	return docPart{r, fmt.Sprintf("%s%d-%d-%d-%d", cache.TilePrefix, page, width, x, y), path, validateImage}
 }
 
-func textPart(r Ref, page int) part {
-	return part{r, "x" + strconv.Itoa(page), fmt.Sprintf("%s/pages/%d/text", r.path(), page), func(data []byte) error {
+func textPart(r DocumentRef, page int) docPart {
+	return docPart{r, "x" + strconv.Itoa(page), fmt.Sprintf("%s/pages/%d/text", r.path(), page), func(data []byte) error {
 		return json.Unmarshal(data, new(protocol.PageText))
 	}}
 }
 
-// carriedPart is where the places of an earlier version, named by its hash, are
-// on this one.
-func carriedPart(r Ref, from string) part {
-	return part{r, "c-" + from, r.path() + "/carried?from=" + url.QueryEscape(from), func(data []byte) error {
+// anchorMapPart is the map from positions in an earlier version (hash from) to positions in this one.
+func anchorMapPart(r DocumentRef, from string) docPart {
+	return docPart{r, "c-" + from, r.path() + "/carried?from=" + url.QueryEscape(from), func(data []byte) error {
 		return json.Unmarshal(data, new(carry.Map))
 	}}
 }
 
-func checkPicture(data []byte) error {
+func validateImage(data []byte) error {
 	c, _, err := image.DecodeConfig(bytes.NewReader(data))
-	if err == nil && (c.Width < 1 || c.Height < 1 || c.Width > maxSide || c.Height > maxSide) {
-		err = fmt.Errorf("a picture of %d x %d", c.Width, c.Height)
+	if err == nil && (c.Width < 1 || c.Height < 1 || c.Width > maxImageSide || c.Height > maxImageSide) {
+		err = fmt.Errorf("invalid image size %d x %d", c.Width, c.Height)
 	}
 	return err
 }
 
-// Info is a document's sizes and outline: from the device, else the server.
-func (s *Session) Info(ctx context.Context, r Ref) (info protocol.DocumentInfo, err error) {
-	data, err := s.get(ctx, infoPart(r))
+// Info returns a document's page sizes and outline from the cache or the server.
+func (s *Session) Info(ctx context.Context, r DocumentRef) (info protocol.DocumentInfo, err error) {
+	data, err := s.loadPart(ctx, infoPart(r))
 	if err != nil {
 		return info, err
 	}
 	return info, s.decode(infoPart(r), data, &info)
 }
 
-// KeptInfo is Info where it is on the device.
-func (s *Session) KeptInfo(r Ref) (info protocol.DocumentInfo, ok bool) {
-	data, ok := s.stock(infoPart(r))
+// CachedInfo is like Info but reads only the cache.
+func (s *Session) CachedInfo(r DocumentRef) (info protocol.DocumentInfo, ok bool) {
+	data, ok := s.readCached(infoPart(r))
 	if !ok {
 		return info, false
 	}
-	return info, infoPart(r).check(data) == nil && json.Unmarshal(data, &info) == nil
+	return info, infoPart(r).validate(data) == nil && json.Unmarshal(data, &info) == nil
 }
 
-// Text is a page's words with their places.
-func (s *Session) Text(ctx context.Context, r Ref, page int) (t protocol.PageText, err error) {
-	data, err := s.get(ctx, textPart(r, page))
+// Text returns a page's words and their positions.
+func (s *Session) Text(ctx context.Context, r DocumentRef, page int) (t protocol.PageText, err error) {
+	data, err := s.loadPart(ctx, textPart(r, page))
 	if err != nil {
 		return t, err
 	}
 	return t, s.decode(textPart(r, page), data, &t)
 }
 
-// KeptText is Text where it is on the device, as it is kept: the JSON of a
-// protocol.PageText.
-func (s *Session) KeptText(r Ref, page int) ([]byte, bool) {
-	return s.stock(textPart(r, page))
+// CachedText is like Text but reads only the cache, and returns the raw JSON of a protocol.PageText.
+func (s *Session) CachedText(r DocumentRef, page int) ([]byte, bool) {
+	return s.readCached(textPart(r, page))
 }
 
-// Carried says where the places of an earlier version of a document are on this
-// one.
-func (s *Session) Carried(ctx context.Context, r Ref, from string) (m carry.Map, err error) {
-	data, err := s.get(ctx, carriedPart(r, from))
+// AnchorMap returns the map from positions in an earlier version of a document to positions in this one.
+func (s *Session) AnchorMap(ctx context.Context, r DocumentRef, from string) (m carry.Map, err error) {
+	data, err := s.loadPart(ctx, anchorMapPart(r, from))
 	if err != nil {
 		return m, err
 	}
-	return m, s.decode(carriedPart(r, from), data, &m)
+	return m, s.decode(anchorMapPart(r, from), data, &m)
 }
 
-// KeptCarried is Carried where it is on the device.
-func (s *Session) KeptCarried(r Ref, from string) (m carry.Map, ok bool) {
-	data, ok := s.stock(carriedPart(r, from))
+// CachedAnchorMap is like AnchorMap but reads only the cache.
+func (s *Session) CachedAnchorMap(r DocumentRef, from string) (m carry.Map, ok bool) {
+	data, ok := s.readCached(anchorMapPart(r, from))
 	return m, ok && json.Unmarshal(data, &m) == nil
 }
 
-func (s *Session) decode(p part, data []byte, out any) error {
+func (s *Session) decode(p docPart, data []byte, out any) error {
 	if err := json.Unmarshal(data, out); err != nil {
-		s.drop(p)
-		return &Problem{Code: CodeBadAnswer, What: p.name, Err: err}
+		s.evictPart(p)
+		return &Error{Code: CodeBadResponse, Detail: p.name, Err: err}
 	}
 	return nil
 }
 
-// Picture is a page drawn that many pixels wide, as the file of a picture:
-// from the device, else the server.
-func (s *Session) Picture(ctx context.Context, r Ref, page, width int) ([]byte, error) {
-	return s.get(ctx, picturePart(r, page, width))
+// PageImage returns the encoded image of a page at the given pixel width, from the cache or the server.
+func (s *Session) PageImage(ctx context.Context, r DocumentRef, page, width int) ([]byte, error) {
+	return s.loadPart(ctx, imagePart(r, page, width))
 }
 
-// KeptPicture is Picture where it is on the device.
-func (s *Session) KeptPicture(r Ref, page, width int) ([]byte, bool) {
-	return s.stock(picturePart(r, page, width))
+// CachedPageImage is like PageImage but reads only the cache.
+func (s *Session) CachedPageImage(r DocumentRef, page, width int) ([]byte, bool) {
+	return s.readCached(imagePart(r, page, width))
 }
 
-// Tile is a part of a page, as the file of a picture.
-func (s *Session) Tile(ctx context.Context, r Ref, page, width, x, y int) ([]byte, error) {
-	return s.get(ctx, tilePart(r, page, width, x, y))
+// Tile returns the encoded image of one tile of a page.
+func (s *Session) Tile(ctx context.Context, r DocumentRef, page, width, x, y int) ([]byte, error) {
+	return s.loadPart(ctx, tilePart(r, page, width, x, y))
 }
 
-// KeptTile is Tile where it is on the device.
-func (s *Session) KeptTile(r Ref, page, width, x, y int) ([]byte, bool) {
-	return s.stock(tilePart(r, page, width, x, y))
+// CachedTile is like Tile but reads only the cache.
+func (s *Session) CachedTile(r DocumentRef, page, width, x, y int) ([]byte, bool) {
+	return s.readCached(tilePart(r, page, width, x, y))
 }
 
-// DropTile takes a tile off the device that proved to be damaged.
-func (s *Session) DropTile(r Ref, page, width, x, y int) {
-	s.drop(tilePart(r, page, width, x, y))
+// EvictTile removes a corrupt tile from the cache.
+func (s *Session) EvictTile(r DocumentRef, page, width, x, y int) {
+	s.evictPart(tilePart(r, page, width, x, y))
 }
 
-// DropPicture takes a picture off the device that proved to be damaged.
-func (s *Session) DropPicture(r Ref, page, width int) {
-	s.drop(picturePart(r, page, width))
+// EvictPageImage removes a corrupt page image from the cache.
+func (s *Session) EvictPageImage(r DocumentRef, page, width int) {
+	s.evictPart(imagePart(r, page, width))
 }
 
-// flight is a fetch that is under way, for all who wait for it.
-type flight struct {
+// inflightFetch is a running download shared by all callers that want the same part.
+type inflightFetch struct {
 	done    chan struct{}
 	data    []byte
 	err     error
-	waiting int
+	waiters int
 	cancel  context.CancelFunc
 }
 
-// get reads a part for the person: whatever is fetched ahead stands back.
-func (s *Session) get(ctx context.Context, p part) ([]byte, error) {
-	if data, ok := s.fresh(p); ok {
+// loadPart returns a part that the user is waiting for, from the cache or the server. If the download fails, it falls
+// back to the previous edition.
+func (s *Session) loadPart(ctx context.Context, p docPart) ([]byte, error) {
+	if data, ok := s.readCurrent(p); ok {
 		return data, nil
 	}
-	data, err := s.bring(ctx, p)
+	data, err := s.fetchForeground(ctx, p)
 	if err != nil && ctx.Err() == nil {
-		if old, ok := s.stock(p); ok {
+		if old, ok := s.readCached(p); ok {
 			return old, nil
 		}
 	}
 	return data, err
 }
 
-// bring has the server give a part at once.
-func (s *Session) bring(ctx context.Context, p part) ([]byte, error) {
+// fetchForeground downloads a part immediately and pauses prefetching meanwhile.
+func (s *Session) fetchForeground(ctx context.Context, p docPart) ([]byte, error) {
 	s.mu.Lock()
-	if s.link == Offline || s.link == Ended {
+	if s.connState == Offline || s.connState == Ended {
 		s.mu.Unlock()
-		return nil, &Problem{Code: CodeNotKept, What: p.name}
+		return nil, &Error{Code: CodeNotCached, Detail: p.name}
 	}
-	s.fetching.foreground++
+	s.fetches.foreground++
 	s.mu.Unlock()
 	defer func() {
 		s.mu.Lock()
-		s.fetching.foreground--
+		s.fetches.foreground--
 		s.mu.Unlock()
-		poke(s.wakeFetch)
+		trySignal(s.wakeFetch)
 	}()
 	return s.fetch(ctx, p)
 }
 
-// fetch has the server's part brought once for all who want it now.
-func (s *Session) fetch(ctx context.Context, p part) ([]byte, error) {
+// fetch downloads a part. Concurrent callers share one request.
+func (s *Session) fetch(ctx context.Context, p docPart) ([]byte, error) {
 	key := p.ref.Hash + "/" + p.name
 	s.mu.Lock()
 	if s.ctx.Err() != nil {
 		s.mu.Unlock()
 		return nil, s.ctx.Err()
 	}
-	f, ok := s.fetching.flights[key]
+	f, ok := s.fetches.inflight[key]
 	if !ok {
-		f = &flight{done: make(chan struct{})}
-		var flying context.Context
-		flying, f.cancel = context.WithCancel(s.ctx)
-		s.fetching.flights[key] = f
-		s.all.Go(func() { s.fly(flying, key, f, p) })
+		f = &inflightFetch{done: make(chan struct{})}
+		var fetchCtx context.Context
+		fetchCtx, f.cancel = context.WithCancel(s.ctx)
+		s.fetches.inflight[key] = f
+		s.wg.Go(func() { s.runFetch(fetchCtx, key, f, p) })
 	}
-	f.waiting++
+	f.waiters++
 	s.mu.Unlock()
 	select {
 	case <-f.done:
@@ -249,52 +246,52 @@ func (s *Session) fetch(ctx context.Context, p part) ([]byte, error) {
 	case <-ctx.Done():
 	}
 	s.mu.Lock()
-	if f.waiting--; f.waiting == 0 {
+	if f.waiters--; f.waiters == 0 {
 		f.cancel()
-		if s.fetching.flights[key] == f {
-			delete(s.fetching.flights, key) // who comes now starts anew
+		if s.fetches.inflight[key] == f {
+			delete(s.fetches.inflight, key) // later callers start a new request
 		}
 	}
 	s.mu.Unlock()
 	return nil, ctx.Err()
 }
 
-func (s *Session) fly(ctx context.Context, key string, f *flight, p part) {
+func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p docPart) {
 	defer f.cancel()
-	edition := s.editions.now.Load()
-	data, err := s.opt.Server.fetch(ctx, p.address(edition), maxPicture)
+	edition := s.editions.current.Load()
+	data, err := s.opt.Server.fetch(ctx, p.urlPath(edition), maxImageBytes)
 	if CodeOf(err) == CodeNetwork && ctx.Err() == nil && s.connected() {
-		data, err = s.opt.Server.fetch(ctx, p.address(edition), maxPicture) // the connection was stale
+		data, err = s.opt.Server.fetch(ctx, p.urlPath(edition), maxImageBytes) // the connection was stale
 	}
 	if err == nil {
-		if bad := p.check(data); bad != nil {
-			data, err = nil, &Problem{Code: CodeBadAnswer, What: p.name, Err: bad}
+		if bad := p.validate(data); bad != nil {
+			data, err = nil, &Error{Code: CodeBadResponse, Detail: p.name, Err: bad}
 		}
 	}
 	if err == nil {
-		s.kept(p, s.put(p, edition, data))
+		s.onPartStored(p, s.storePart(p, edition, data))
 	} else if CodeOf(err) == protocol.CodeSignIn {
-		s.signedOut()
+		s.onUnauthorized()
 	}
 	s.mu.Lock()
 	f.data, f.err = data, err
-	if s.fetching.flights[key] == f {
-		delete(s.fetching.flights, key)
+	if s.fetches.inflight[key] == f {
+		delete(s.fetches.inflight, key)
 	}
 	s.mu.Unlock()
 	close(f.done)
 }
 
-// kept notes that a part came, and whether the device could keep it.
-func (s *Session) kept(p part, err error) {
+// onPartStored records a downloaded part and whether caching it succeeded.
+func (s *Session) onPartStored(p docPart, err error) {
 	s.mu.Lock()
-	s.setKept(keptParts, err)
-	came := err == nil && s.fetching.came(p.ref.Hash, p.name)
+	s.recordSaveResult(savedParts, err)
+	came := err == nil && s.fetches.countPage(p.ref.Hash, p.name)
 	if came {
-		s.look()
+		s.rebuildView()
 	}
 	s.mu.Unlock()
 	if came {
-		s.changed()
+		s.notifyChanged()
 	}
 }

@@ -15,11 +15,9 @@ import (
 	"phonghop/shared/pin"
 )
 
-// browserFetch sends requests over the browser's own fetch, which checks the
-// server's certificate itself and keeps its connections itself. net/http can
-// do that as well, but brings along all that speaks HTTP, TLS and TCP without
-// a browser: a tenth of the program. And it waits for the rest of an answer
-// for ever, where this ends with the request's context.
+// browserFetch sends requests through the browser's Fetch API, which handles certificates and connections. net/http
+// could do the same, but it links the whole HTTP, TLS and TCP stack (a tenth of the binary), and it waits forever for
+// a stalled body instead of honouring the request's context.
 type browserFetch struct{}
 
 func newHTTPClient(*pin.Pin, time.Duration) requester { return browserFetch{} }
@@ -27,14 +25,14 @@ func newHTTPClient(*pin.Pin, time.Duration) requester { return browserFetch{} }
 // CloseIdleConnections implements requester.
 func (browserFetch) CloseIdleConnections() {}
 
-// Do implements requester. A request's body is read before it is sent.
+// Do implements requester. It reads the whole request body before sending.
 func (browserFetch) Do(r *http.Request) (resp *http.Response, err error) {
 	defer func() {
-		if e := recover(); e != nil { // what the browser throws at once, such as at a header that is none
+		if e := recover(); e != nil { // synchronous JavaScript exception, e.g. an invalid header
 			resp, err = nil, fmt.Errorf("fetch: %v", e)
 		}
 	}()
-	body, err := sentBody(r)
+	body, err := readRequestBody(r)
 	if err != nil {
 		return nil, err
 	}
@@ -42,26 +40,26 @@ func (browserFetch) Do(r *http.Request) (resp *http.Response, err error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	ending := js.Global().Get("AbortController").New()
-	stop := context.AfterFunc(ctx, func() { ending.Call("abort") })
-	answer, err := promise.Await(js.Global().Call("fetch", r.URL.String(), options(r, body, ending)))
+	abort := js.Global().Get("AbortController").New()
+	stop := context.AfterFunc(ctx, func() { abort.Call("abort") })
+	answer, err := promise.Await(js.Global().Call("fetch", r.URL.String(), fetchOptions(r, body, abort)))
 	if err != nil {
 		stop()
-		return nil, because(ctx, err)
+		return nil, preferContextErr(ctx, err)
 	}
-	resp = &http.Response{StatusCode: answer.Get("status").Int(), Header: headerOf(answer), Request: r, ContentLength: -1, Body: http.NoBody}
+	resp = &http.Response{StatusCode: answer.Get("status").Int(), Header: responseHeader(answer), Request: r, ContentLength: -1, Body: http.NoBody}
 	if n, err := strconv.ParseInt(resp.Header.Get("Content-Length"), 10, 64); err == nil && n >= 0 && resp.Header.Get("Content-Encoding") == "" {
 		resp.ContentLength = n
 	}
 	if stream := answer.Get("body"); stream.Truthy() {
-		resp.Body = &coming{ctx: ctx, ending: ending, stop: stop, from: stream.Call("getReader")}
+		resp.Body = &streamBody{ctx: ctx, abort: abort, stop: stop, reader: stream.Call("getReader")}
 	} else {
 		stop()
 	}
 	return resp, nil
 }
 
-func sentBody(r *http.Request) ([]byte, error) {
+func readRequestBody(r *http.Request) ([]byte, error) {
 	if r.Body == nil {
 		return nil, nil
 	}
@@ -69,18 +67,18 @@ func sentBody(r *http.Request) ([]byte, error) {
 	return data, errors.Join(err, r.Body.Close())
 }
 
-func options(r *http.Request, body []byte, ending js.Value) js.Value {
+func fetchOptions(r *http.Request, body []byte, abort js.Value) js.Value {
 	headers := js.Global().Get("Headers").New()
 	credentials := "same-origin"
 	for key, values := range r.Header {
-		if key == credentialsOf {
+		if key == credentialsHeader {
 			credentials = values[0]
 			continue
 		}
 		headers.Call("append", key, strings.Join(values, ", "))
 	}
 	out := js.ValueOf(map[string]any{
-		"method": r.Method, "headers": headers, "credentials": credentials, "signal": ending.Get("signal"), "redirect": "error",
+		"method": r.Method, "headers": headers, "credentials": credentials, "signal": abort.Get("signal"), "redirect": "error",
 	})
 	if len(body) > 0 {
 		data := js.Global().Get("Uint8Array").New(len(body))
@@ -90,7 +88,7 @@ func options(r *http.Request, body []byte, ending js.Value) js.Value {
 	return out
 }
 
-func headerOf(answer js.Value) http.Header {
+func responseHeader(answer js.Value) http.Header {
 	h := http.Header{}
 	all := js.Global().Get("Array").Call("from", answer.Get("headers"))
 	for i := range all.Length() {
@@ -99,60 +97,60 @@ func headerOf(answer js.Value) http.Header {
 	return h
 }
 
-// because is the context's error, where that has ended the request.
-func because(ctx context.Context, err error) error {
+// preferContextErr returns ctx.Err() if the context has ended, and err otherwise.
+func preferContextErr(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
 	return err
 }
 
-// coming is the body of an answer that is on its way.
-type coming struct {
-	ctx    context.Context // the request's
-	ending js.Value        // an AbortController
-	stop   func() bool     // the context no longer ends it
-	from   js.Value        // a reader of a stream
-	part   js.Value        // has come and was not read yet
-	at     int             // bytes of part that were read
+// streamBody is a response body backed by a JavaScript ReadableStream.
+type streamBody struct {
+	ctx    context.Context // the request's context
+	abort  js.Value        // an AbortController
+	stop   func() bool     // detaches abort from ctx
+	reader js.Value        // a ReadableStreamDefaultReader
+	chunk  js.Value        // received but not yet fully read
+	offset int             // bytes of chunk already read
 	err    error
 }
 
 // Read implements io.Reader.
-func (c *coming) Read(p []byte) (int, error) {
+func (c *streamBody) Read(p []byte) (int, error) {
 	for c.err == nil && len(p) > 0 {
-		if c.part.Truthy() && c.at < c.part.Length() {
-			n := js.CopyBytesToGo(p, c.part.Call("subarray", c.at))
-			c.at += n
+		if c.chunk.Truthy() && c.offset < c.chunk.Length() {
+			n := js.CopyBytesToGo(p, c.chunk.Call("subarray", c.offset))
+			c.offset += n
 			return n, nil
 		}
-		c.next()
+		c.readChunk()
 	}
 	return 0, c.err
 }
 
-func (c *coming) next() {
-	step, err := promise.Await(c.from.Call("read"))
+func (c *streamBody) readChunk() {
+	step, err := promise.Await(c.reader.Call("read"))
 	switch {
 	case err != nil:
-		c.end(because(c.ctx, err))
+		c.end(preferContextErr(c.ctx, err))
 	case step.Get("done").Bool():
 		c.end(io.EOF)
 	default:
-		c.part, c.at = step.Get("value"), 0
+		c.chunk, c.offset = step.Get("value"), 0
 	}
 }
 
-func (c *coming) end(err error) {
-	c.err, c.part = err, js.Undefined()
+func (c *streamBody) end(err error) {
+	c.err, c.chunk = err, js.Undefined()
 	c.stop()
 }
 
-// Close implements io.Closer. What has not come yet does not come any more.
-func (c *coming) Close() error {
+// Close implements io.Closer. It aborts the rest of the download.
+func (c *streamBody) Close() error {
 	if c.err == nil {
 		c.end(http.ErrBodyReadAfterClose)
-		c.ending.Call("abort")
+		c.abort.Call("abort")
 	}
 	return nil
 }

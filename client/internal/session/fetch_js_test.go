@@ -13,9 +13,9 @@ import (
 	"time"
 )
 
-// These run in a browser's page, whose server answers as they expect.
+// doFetch sends a request to the test server. These tests run in a browser page.
 
-func fetched(t *testing.T, ctx context.Context, method, path string, body io.Reader, change func(*http.Request)) (*http.Response, error) {
+func doFetch(t *testing.T, ctx context.Context, method, path string, body io.Reader, change func(*http.Request)) (*http.Response, error) {
 	t.Helper()
 	r, err := http.NewRequestWithContext(ctx, method, js.Global().Get("location").Get("origin").String()+path, body)
 	if err != nil {
@@ -27,12 +27,12 @@ func fetched(t *testing.T, ctx context.Context, method, path string, body io.Rea
 	return newHTTPClient(nil, 0).Do(r)
 }
 
-// heard is what the server says it was asked.
-type heard struct{ Method, Header, Cookie, Body string }
+// echoedRequest is the request as the server received it.
+type echoedRequest struct{ Method, Header, Cookie, Body string }
 
-func ask(t *testing.T, body string, change func(*http.Request)) (out heard) {
+func postEcho(t *testing.T, body string, change func(*http.Request)) (out echoedRequest) {
 	t.Helper()
-	resp, err := fetched(t, t.Context(), http.MethodPost, "/heard", strings.NewReader(body), change)
+	resp, err := doFetch(t, t.Context(), http.MethodPost, "/heard", strings.NewReader(body), change)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -43,24 +43,24 @@ func ask(t *testing.T, body string, change func(*http.Request)) (out heard) {
 	return out
 }
 
-func TestBrowserFetchSendsWhatItIsGiven(t *testing.T) {
+func TestBrowserFetchSendsRequest(t *testing.T) {
 	js.Global().Get("document").Set("cookie", "who=me")
 	with := func(r *http.Request) { r.Header.Set("X-Header", "quận 1") }
-	want := heard{http.MethodPost, "", "me", strings.Repeat("Phượng", 50_000)}
-	if got := ask(t, want.Body, nil); got != want {
+	want := echoedRequest{http.MethodPost, "", "me", strings.Repeat("Phượng", 50_000)}
+	if got := postEcho(t, want.Body, nil); got != want {
 		t.Errorf("the server heard %.200v", got)
 	}
-	if got := ask(t, "", nameless); got.Cookie != "" {
+	if got := postEcho(t, "", makeAnonymous); got.Cookie != "" {
 		t.Errorf("a nameless request came with the cookie of %q", got.Cookie)
 	}
-	r, err := fetched(t, t.Context(), http.MethodPost, "/heard", nil, with)
+	r, err := doFetch(t, t.Context(), http.MethodPost, "/heard", nil, with)
 	if err == nil {
 		t.Errorf("a header that cannot be sent was: %v", r.Status)
 	}
 }
 
-func TestBrowserFetchReadsTheWholeAnswer(t *testing.T) {
-	resp, err := fetched(t, t.Context(), http.MethodGet, "/large", nil, nil)
+func TestBrowserFetchReadsWholeBody(t *testing.T) {
+	resp, err := doFetch(t, t.Context(), http.MethodGet, "/large", nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -71,11 +71,11 @@ func TestBrowserFetchReadsTheWholeAnswer(t *testing.T) {
 	if n, err := resp.Body.Read(make([]byte, 10)); n != 0 || err != io.EOF {
 		t.Errorf("after the end: %d, %v", n, err)
 	}
-	resp, err = fetched(t, t.Context(), http.MethodGet, "/missing", nil, nil)
+	resp, err = doFetch(t, t.Context(), http.MethodGet, "/missing", nil, nil)
 	if err != nil || resp.StatusCode != http.StatusNotFound || resp.Header.Get("Retry-After") != "7" {
 		t.Errorf("an answer that is an error: %+v, %v", resp, err)
 	}
-	resp, err = fetched(t, t.Context(), http.MethodDelete, "/nothing", nil, nil)
+	resp, err = doFetch(t, t.Context(), http.MethodDelete, "/nothing", nil, nil)
 	if err != nil || resp.StatusCode != http.StatusNoContent {
 		t.Fatal(resp, err)
 	}
@@ -84,12 +84,11 @@ func TestBrowserFetchReadsTheWholeAnswer(t *testing.T) {
 	}
 }
 
-// An answer that begins and does not go on ends with the request's context: a request that waits for ever would hold up all that
-// comes after it.
+// A stalled response must end with its context, or it would block all later requests.
 func TestBrowserFetchEndsWithItsContext(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
 	defer cancel()
-	resp, err := fetched(t, ctx, http.MethodGet, "/stalls", nil, nil)
+	resp, err := doFetch(t, ctx, http.MethodGet, "/stalls", nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -99,13 +98,13 @@ func TestBrowserFetchEndsWithItsContext(t *testing.T) {
 	}
 	ctx, cancel = context.WithCancel(t.Context())
 	cancel()
-	if _, err := fetched(t, ctx, http.MethodGet, "/stalls", nil, nil); !errors.Is(err, context.Canceled) {
+	if _, err := doFetch(t, ctx, http.MethodGet, "/stalls", nil, nil); !errors.Is(err, context.Canceled) {
 		t.Errorf("given up before it was sent: %v", err)
 	}
 }
 
 func TestBrowserFetchIsClosedBeforeTheEnd(t *testing.T) {
-	resp, err := fetched(t, t.Context(), http.MethodGet, "/stalls", nil, nil)
+	resp, err := doFetch(t, t.Context(), http.MethodGet, "/stalls", nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -117,8 +116,8 @@ func TestBrowserFetchIsClosedBeforeTheEnd(t *testing.T) {
 	}
 }
 
-func TestBrowserFetchGoesNowhereElse(t *testing.T) {
-	if resp, err := fetched(t, t.Context(), http.MethodGet, "/elsewhere", nil, nil); err == nil {
+func TestBrowserFetchRejectsRedirects(t *testing.T) {
+	if resp, err := doFetch(t, t.Context(), http.MethodGet, "/elsewhere", nil, nil); err == nil {
 		t.Errorf("followed: %+v", resp)
 	}
 }

@@ -14,10 +14,10 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// stateFile is the file in which a device keeps the meeting.
+// stateFile returns the path of the meeting's cache file.
 func stateFile(t *testing.T, dir string) string {
 	t.Helper()
-	name := sha256.Sum256([]byte(recordMeeting + theMeeting))
+	name := sha256.Sum256([]byte(recordMeeting + testMeeting))
 	found, err := filepath.Glob(filepath.Join(dir, "*", "record", hex.EncodeToString(name[:12])))
 	if err != nil || len(found) != 1 {
 		t.Fatalf("the state's file is not found: %v %v", found, err)
@@ -25,16 +25,14 @@ func stateFile(t *testing.T, dir string) string {
 	return found[0]
 }
 
-// Where a state cannot be kept, what was done stays among the commands until
-// it can.
-func TestWhatIsDoneStaysUntilTheStateIsKept(t *testing.T) {
+func TestCompletedCommandStaysUntilStateIsSaved(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		dir := t.TempDir()
-		f := newFake(1)
+		f := newFakeServer(1)
 		area := cache.Open(dir, 0).Area("a")
-		s := device(t, f, area, nil)
-		s.Open(theMeeting)
-		time.Sleep(2 * keepEvery)
+		s := startSession(t, f, area, nil)
+		s.SubscribeMeetings(testMeeting)
+		time.Sleep(2 * stateSaveDelay)
 		synctest.Wait()
 		state := stateFile(t, dir)
 		if err := os.Remove(state); err != nil {
@@ -43,24 +41,24 @@ func TestWhatIsDoneStaysUntilTheStateIsKept(t *testing.T) {
 		if err := os.MkdirAll(filepath.Join(state, "in the way"), 0o700); err != nil {
 			t.Fatal(err)
 		}
-		if err := s.Submit(theMeeting, "", meeting.OpenSitting{}); err != nil {
+		if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(2 * keepEvery)
+		time.Sleep(2 * stateSaveDelay)
 		synctest.Wait()
-		if data, _ := area.Kept(RecordOutbox); !strings.Contains(string(data), "sitting.open") || s.View().Pending != 0 || !s.View().Unkept {
-			t.Errorf("%d wait, unkept %v: %s", s.View().Pending, s.View().Unkept, data)
+		if data, _ := area.Load(RecordOutbox); !strings.Contains(string(data), "sitting.open") || s.View().Pending != 0 || !s.View().CacheFailing {
+			t.Errorf("%d wait, unkept %v: %s", s.View().Pending, s.View().CacheFailing, data)
 		}
 		if err := os.RemoveAll(state); err != nil {
 			t.Fatal(err)
 		}
-		if err := s.Submit(theMeeting, "item-1", meeting.SetItemState{Item: "item-1", To: meeting.Running}); err != nil {
+		if err := s.Submit(testMeeting, "item-1", meeting.SetItemState{Item: "item-1", To: meeting.Running}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(2 * keepEvery)
+		time.Sleep(2 * stateSaveDelay)
 		synctest.Wait()
-		if data, ok := area.Kept(RecordOutbox); ok || s.View().Unkept {
-			t.Errorf("unkept %v: %s", s.View().Unkept, data)
+		if data, ok := area.Load(RecordOutbox); ok || s.View().CacheFailing {
+			t.Errorf("unkept %v: %s", s.View().CacheFailing, data)
 		}
 		stateFile(t, dir)
 	})

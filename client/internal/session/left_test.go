@@ -18,13 +18,13 @@ import (
 	"phonghop/shared/replica"
 )
 
-// locks are those of a browser: each is one tab's until the tab ends.
-type locks struct {
+// fakeLocks simulates the browser's Web Locks: a tab holds a lock until it closes.
+type fakeLocks struct {
 	mu   sync.Mutex
-	held map[string]chan struct{} // closed when it is given back
+	held map[string]chan struct{} // closed on release
 }
 
-func (l *locks) claim(ctx context.Context, name string, wait bool) bool {
+func (l *fakeLocks) claim(ctx context.Context, name string, wait bool) bool {
 	for {
 		l.mu.Lock()
 		free, held := l.held[name]
@@ -43,38 +43,37 @@ func (l *locks) claim(ctx context.Context, name string, wait bool) bool {
 	}
 }
 
-func (l *locks) giveBack(name string) {
+func (l *fakeLocks) release(name string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	close(l.held[name])
 	delete(l.held, name)
 }
 
-// tab starts the program in one more tab, which follows the meeting.
-func (l *locks) tab(t *testing.T, f *fake, area *cache.Area, dial Dialer, name string) *Session {
+// openTab starts a session in a new tab and subscribes to the meeting.
+func (l *fakeLocks) openTab(t *testing.T, f *fakeServer, area *cache.Area, dial Dialer, name string) *Session {
 	t.Helper()
 	l.claim(t.Context(), "outbox/"+name, false)
 	server := NewServer("https://192.0.2.1:8443", pin.New(pin.Fingerprint{}))
-	server.quick = &http.Client{Transport: f}
-	s := Start(Options{Server: server, Me: f.roster.People[me], Area: area, Client: "device-1", Program: "test",
+	server.client = &http.Client{Transport: f}
+	s := Start(Options{Server: server, Me: f.roster.People[testUser], Area: area, Client: "device-1", Program: "test",
 		Dial: dial, Outbox: "outbox/" + name, Claim: l.claim})
 	t.Cleanup(s.Close)
-	s.Open(theMeeting)
+	s.SubscribeMeetings(testMeeting)
 	synctest.Wait()
 	return s
 }
 
-// leftByATab is an outbox with one command.
-func leftByATab(t *testing.T) []byte {
+func singleCommandOutbox(t *testing.T) []byte {
 	t.Helper()
-	return leftWith(t, "command-1")
+	return outboxWith(t, "command-1")
 }
 
-func leftWith(t *testing.T, ids ...string) []byte {
+func outboxWith(t *testing.T, ids ...string) []byte {
 	t.Helper()
-	left := replica.New(replica.Options{Person: me, Client: "device-1"})
+	left := replica.New(replica.Options{Person: testUser, Client: "device-1"})
 	for _, id := range ids {
-		if _, err := left.Submit(time.Now(), id, protocol.MeetingStream(theMeeting), meeting.OpenSitting{}); err != nil {
+		if _, err := left.Submit(time.Now(), id, protocol.MeetingStream(testMeeting), meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -85,26 +84,25 @@ func leftWith(t *testing.T, ids ...string) []byte {
 	return data
 }
 
-// What a tab that has ended wanted sent is sent once, by one of the tabs that
-// are there; what a living tab wants sent is left to it.
-func TestOutboxesOfTabsThatEnded(t *testing.T) {
+// Exactly one remaining tab sends a closed tab's commands. A running tab's outbox is not touched.
+func TestOrphanedOutboxIsSentOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f := newFake(2)
-		area := cache.Memory(1 << 20).Area("a")
-		l := locks{held: map[string]chan struct{}{}}
-		open := func(name string) *Session { return l.tab(t, f, area, f.dial, name) }
+		f := newFakeServer(2)
+		area := cache.NewMemory(1 << 20).Area("a")
+		l := fakeLocks{held: map[string]chan struct{}{}}
+		open := func(name string) *Session { return l.openTab(t, f, area, f.dial, name) }
 		dead, alive := open("dead"), open("alive")
-		f.set(func() { f.down = true })
-		f.cut(0)
+		f.configure(func() { f.down = true })
+		f.dropConnections(0)
 		synctest.Wait()
 		for _, s := range []*Session{dead, alive} {
-			if err := s.Submit(theMeeting, "", meeting.OpenSitting{}); err != nil {
+			if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
 				t.Fatal(err)
 			}
 			synctest.Wait()
 		}
 		dead.Close()
-		l.giveBack("outbox/dead") // as the browser does
+		l.release("outbox/dead") // as the browser does
 		one, two := open("one"), open("two")
 		synctest.Wait()
 		if n := one.View().Pending + two.View().Pending; n != 1 {
@@ -113,12 +111,12 @@ func TestOutboxesOfTabsThatEnded(t *testing.T) {
 		if got := area.Records(RecordOutbox); len(got) != 2 || slices.Contains(got, "outbox/dead") || !slices.Contains(got, "outbox/alive") {
 			t.Errorf("kept after that: %v", got)
 		}
-		alive.Close() // which keeps its own to itself
-		f.set(func() { f.down = false })
+		alive.Close() // which must not send the other's commands
+		f.configure(func() { f.down = false })
 		one.Wake()
 		two.Wake()
 		synctest.Wait()
-		time.Sleep(longestWait)
+		time.Sleep(maxBackoff)
 		synctest.Wait()
 		if n := one.View().Pending + two.View().Pending; n != 0 {
 			t.Errorf("%d commands still wait", n)
@@ -132,39 +130,37 @@ func TestOutboxesOfTabsThatEnded(t *testing.T) {
 	})
 }
 
-// A tab that goes on takes over what another left, when it is looked at again.
-func TestATabThatGoesOnTakesOver(t *testing.T) {
+func TestWakeAdoptsOrphanedOutbox(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f := newFake(2)
-		area := cache.Memory(1 << 20).Area("a")
-		l := locks{held: map[string]chan struct{}{}}
-		s := l.tab(t, f, area, f.dial, "mine")
-		if err := area.Keep("outbox/other", leftByATab(t)); err != nil {
+		f := newFakeServer(2)
+		area := cache.NewMemory(1 << 20).Area("a")
+		l := fakeLocks{held: map[string]chan struct{}{}}
+		s := l.openTab(t, f, area, f.dial, "mine")
+		if err := area.Save("outbox/other", singleCommandOutbox(t)); err != nil {
 			t.Fatal(err)
 		}
 		s.Wake()
 		synctest.Wait()
-		sentOnce(t, f, area)
+		assertSentOnce(t, f, area)
 	})
 }
 
-// A tab that has as much to send as one may leaves another's outbox where it is, and sends it afterwards.
-func TestATabThatIsFull(t *testing.T) {
+func TestFullOutboxDefersAdoption(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f := newFake(2)
-		area := cache.Memory(8 << 20).Area("a")
-		l := locks{held: map[string]chan struct{}{}}
+		f := newFakeServer(2)
+		area := cache.NewMemory(8 << 20).Area("a")
+		l := fakeLocks{held: map[string]chan struct{}{}}
 		var ids []string
 		for i := range replica.MaxPending {
 			ids = append(ids, fmt.Sprint("mine-", i))
 		}
-		for name, data := range map[string][]byte{"outbox/mine": leftWith(t, ids...), "outbox/other": leftByATab(t)} {
-			if err := area.Keep(name, data); err != nil {
+		for name, data := range map[string][]byte{"outbox/mine": outboxWith(t, ids...), "outbox/other": singleCommandOutbox(t)} {
+			if err := area.Save(name, data); err != nil {
 				t.Fatal(err)
 			}
 		}
-		s := l.tab(t, f, area, f.dial, "mine")
-		time.Sleep(2 * keepEvery)
+		s := l.openTab(t, f, area, f.dial, "mine")
+		time.Sleep(2 * stateSaveDelay)
 		synctest.Wait()
 		if n := s.View().Pending; n != 0 {
 			t.Errorf("%d commands still wait", n)
@@ -173,7 +169,7 @@ func TestATabThatIsFull(t *testing.T) {
 			t.Errorf("what had no room is gone: kept are %v", got)
 		}
 		s.Redial()
-		time.Sleep(longestWait)
+		time.Sleep(maxBackoff)
 		synctest.Wait()
 		if got := f.commands(); len(got) != replica.MaxPending+1 || got[len(got)-1].Command != "command-1" {
 			t.Errorf("%d commands were sent", len(got))
@@ -184,9 +180,9 @@ func TestATabThatIsFull(t *testing.T) {
 	})
 }
 
-func sentOnce(t *testing.T, f *fake, area *cache.Area) {
+func assertSentOnce(t *testing.T, f *fakeServer, area *cache.Area) {
 	t.Helper()
-	time.Sleep(2 * keepEvery) // commands that are done go with the next keeping
+	time.Sleep(2 * stateSaveDelay) // completed commands are removed on the next save
 	synctest.Wait()
 	if got := f.commands(); len(got) != 1 || got[0].Command != "command-1" {
 		t.Errorf("sent: %v", got)
@@ -196,18 +192,18 @@ func sentOnce(t *testing.T, f *fake, area *cache.Area) {
 	}
 }
 
-// A browser may give back the lock of a tab only after the others have looked:
-// they take over then, connected or not.
-func TestATabThatEndsLater(t *testing.T) {
+// The browser may release a closed tab's lock after the other tabs have checked. They must still adopt its outbox,
+// online or not.
+func TestAdoptsOutboxWhenLockIsReleasedLate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f := newFake(2)
-		area := cache.Memory(1 << 20).Area("a")
-		l := locks{held: map[string]chan struct{}{}}
-		s := l.tab(t, f, area, f.dial, "mine")
+		f := newFakeServer(2)
+		area := cache.NewMemory(1 << 20).Area("a")
+		l := fakeLocks{held: map[string]chan struct{}{}}
+		s := l.openTab(t, f, area, f.dial, "mine")
 		l.claim(t.Context(), "outbox/other", false)
 		l.claim(t.Context(), "outbox/idle", false)
-		for name, data := range map[string][]byte{"outbox/other": leftByATab(t), "outbox/idle": leftByATab(t)} {
-			if err := area.Keep(name, data); err != nil {
+		for name, data := range map[string][]byte{"outbox/other": singleCommandOutbox(t), "outbox/idle": singleCommandOutbox(t)} {
+			if err := area.Save(name, data); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -216,96 +212,91 @@ func TestATabThatEndsLater(t *testing.T) {
 		if n := len(f.commands()); n != 0 {
 			t.Errorf("%d commands of tabs that live were sent", n)
 		}
-		before := f.tries()
-		if err := area.Drop("outbox/idle"); err != nil { // it has sent them
+		before := f.dialCount()
+		if err := area.Delete("outbox/idle"); err != nil { // it has sent them
 			t.Fatal(err)
 		}
-		l.giveBack("outbox/idle")
+		l.release("outbox/idle")
 		synctest.Wait()
-		if n := f.tries() - before; n != 0 {
+		if n := f.dialCount() - before; n != 0 {
 			t.Errorf("connected anew %d times for nothing", n)
 		}
-		l.giveBack("outbox/other")
+		l.release("outbox/other")
 		synctest.Wait()
-		sentOnce(t, f, area)
+		assertSentOnce(t, f, area)
 	})
 }
 
-// A tab that ends while another connects is not forgotten once that is
-// connected.
-func TestATabThatEndsWhileAnotherConnects(t *testing.T) {
+func TestAdoptsOutboxOrphanedDuringDial(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f := newFake(2)
-		area := cache.Memory(1 << 20).Area("a")
-		l := locks{held: map[string]chan struct{}{}}
+		f := newFakeServer(2)
+		area := cache.NewMemory(1 << 20).Area("a")
+		l := fakeLocks{held: map[string]chan struct{}{}}
 		l.claim(t.Context(), "outbox/other", false)
-		if err := area.Keep("outbox/other", leftByATab(t)); err != nil {
+		if err := area.Save("outbox/other", singleCommandOutbox(t)); err != nil {
 			t.Fatal(err)
 		}
 		ended := false
-		l.tab(t, f, area, func(context.Context) (Socket, error) {
-			socket, err := f.dial(context.Background()) // which nobody gives up any more
+		l.openTab(t, f, area, func(context.Context) (Socket, error) {
+			socket, err := f.dial(context.Background()) // this dial can no longer be cancelled
 			if !ended {
 				ended = true
-				l.giveBack("outbox/other")
+				l.release("outbox/other")
 				time.Sleep(time.Millisecond)
 			}
 			return socket, err
 		}, "mine")
-		time.Sleep(longestWait)
+		time.Sleep(maxBackoff)
 		synctest.Wait()
-		sentOnce(t, f, area)
+		assertSentOnce(t, f, area)
 	})
 }
 
-// After a sleep no time goes by with a connection that is long dead.
-func TestRedialLeavesTheOldConnection(t *testing.T) {
+// After a sleep, no time may be lost on a dead connection.
+func TestRedialReplacesConnection(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f := newFake(2)
-		s := device(t, f, cache.Memory(1<<20).Area("a"), nil)
-		s.Open(theMeeting)
+		f := newFakeServer(2)
+		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
+		s.SubscribeMeetings(testMeeting)
 		synctest.Wait()
-		before := f.tries()
+		before := f.dialCount()
 		s.Redial()
 		synctest.Wait()
-		if v := s.View(); v.Link != Live || f.tries() != before+1 {
-			t.Errorf("%s after %d tries", v.Link, f.tries()-before)
+		if v := s.View(); v.ConnState != Live || f.dialCount() != before+1 {
+			t.Errorf("%s after %d tries", v.ConnState, f.dialCount()-before)
 		}
 	})
 }
 
-// firstTab is a tab of which everything is kept that was there before.
-func firstTab(t *testing.T) (*fake, *cache.Area, *locks, *Session) {
+// firstTab opens a tab and waits until its initial state is saved.
+func firstTab(t *testing.T) (*fakeServer, *cache.Area, *fakeLocks, *Session) {
 	t.Helper()
-	f, area := newFake(2), cache.Memory(1<<20).Area("a")
-	l := &locks{held: map[string]chan struct{}{}}
-	s := l.tab(t, f, area, f.dial, "mine")
-	time.Sleep(2 * keepEvery)
+	f, area := newFakeServer(2), cache.NewMemory(1<<20).Area("a")
+	l := &fakeLocks{held: map[string]chan struct{}{}}
+	s := l.openTab(t, f, area, f.dial, "mine")
+	time.Sleep(2 * stateSaveDelay)
 	return f, area, l, s
 }
 
-// oneDoneOneUnanswered submits a command that the server carries out, and one
-// that it says nothing to.
-func oneDoneOneUnanswered(t *testing.T, f *fake, s *Session) {
+// submitAckedAndUnacked submits one command that the server executes and one that it ignores.
+func submitAckedAndUnacked(t *testing.T, f *fakeServer, s *Session) {
 	t.Helper()
-	if err := s.Submit(theMeeting, "", meeting.OpenSitting{}); err != nil {
+	if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
 		t.Fatal(err)
 	}
 	synctest.Wait()
-	f.set(func() { f.silent = true })
-	if err := s.Submit(theMeeting, "item-1", meeting.SetItemState{Item: "item-1", To: meeting.Running}); err != nil {
+	f.configure(func() { f.silent = true })
+	if err := s.Submit(testMeeting, "item-1", meeting.SetItemState{Item: "item-1", To: meeting.Running}); err != nil {
 		t.Fatal(err)
 	}
 	synctest.Wait()
 }
 
-// A device that ends just after a command was acknowledged, and starts without
-// the server, shows what the command did.
-func TestWhatWasAcknowledgedIsShownAfterAnEnd(t *testing.T) {
-	for _, after := range []time.Duration{0, keepEvery / 2, 2 * keepEvery} {
+func TestAckedCommandSurvivesOfflineRestart(t *testing.T) {
+	for _, after := range []time.Duration{0, stateSaveDelay / 2, 2 * stateSaveDelay} {
 		synctest.Test(t, func(t *testing.T) {
 			f, area, l, s := firstTab(t)
-			if err := s.Submit(theMeeting, "", meeting.OpenSitting{}); err != nil {
+			if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
 				t.Fatal(err)
 			}
 			synctest.Wait()
@@ -313,42 +304,41 @@ func TestWhatWasAcknowledgedIsShownAfterAnEnd(t *testing.T) {
 				t.Fatalf("%d commands wait", n)
 			}
 			time.Sleep(after)
-			f.set(func() { f.down = true })
-			next := l.tab(t, f, area, f.dial, "next")
-			l.giveBack("outbox/mine")
+			f.configure(func() { f.down = true })
+			next := l.openTab(t, f, area, f.dial, "next")
+			l.release("outbox/mine")
 			next.Redial()
 			synctest.Wait()
-			if m := next.View().Meetings[theMeeting]; m.Phase != s.View().Meetings[theMeeting].Phase {
-				t.Errorf("%v after the answer: %q, not %q", after, m.Phase, s.View().Meetings[theMeeting].Phase)
+			if m := next.View().Meetings[testMeeting]; m.Phase != s.View().Meetings[testMeeting].Phase {
+				t.Errorf("%v after the answer: %q, not %q", after, m.Phase, s.View().Meetings[testMeeting].Phase)
 			}
 		})
 	}
 }
 
-// The same where another wish, which no server answers, is kept in between.
-func TestWhatWasAcknowledgedIsShownAfterAnEndWithAnotherWish(t *testing.T) {
+func TestAckedCommandSurvivesRestartWithPendingCommand(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f, area, l, s := firstTab(t)
-		oneDoneOneUnanswered(t, f, s)
+		submitAckedAndUnacked(t, f, s)
 		if n := s.View().Pending; n != 1 {
 			t.Fatalf("%d commands wait", n)
 		}
-		f.set(func() { f.down = true })
-		before, _ := area.Kept("outbox/mine")
-		next := l.tab(t, f, area, f.dial, "next")
-		l.giveBack("outbox/mine")
+		f.configure(func() { f.down = true })
+		before, _ := area.Load("outbox/mine")
+		next := l.openTab(t, f, area, f.dial, "next")
+		l.release("outbox/mine")
 		next.Redial()
 		synctest.Wait()
 		v := next.View()
-		if m := v.Meetings[theMeeting]; m.Phase != meeting.Open {
+		if m := v.Meetings[testMeeting]; m.Phase != meeting.Open {
 			t.Errorf("what was acknowledged is not shown: %q", m.Phase)
 		}
 		if v.Pending != 1 {
 			t.Errorf("%d commands wait, not the one that nobody answered", v.Pending)
 		}
-		f.set(func() { f.down, f.silent = false, false })
+		f.configure(func() { f.down, f.silent = false, false })
 		next.Redial()
-		time.Sleep(2 * keepEvery)
+		time.Sleep(2 * stateSaveDelay)
 		if n := next.View().Pending; n != 0 {
 			t.Errorf("with the network %d commands wait", n)
 		}
@@ -361,38 +351,36 @@ func TestWhatWasAcknowledgedIsShownAfterAnEndWithAnotherWish(t *testing.T) {
 	})
 }
 
-// What was done leaves the device once the states are kept, though something
-// else still waits, and also where the program ends.
-func TestWhatIsDoneLeavesTheDevice(t *testing.T) {
+// It is removed once the states are saved or the session closes, even if other commands are pending.
+func TestCompletedCommandIsRemovedFromOutbox(t *testing.T) {
 	for name, after := range map[string]func(s *Session){
-		"in time":    func(*Session) { time.Sleep(keepEvery + keepEvery/2); synctest.Wait() },
+		"in time":    func(*Session) { time.Sleep(stateSaveDelay + stateSaveDelay/2); synctest.Wait() },
 		"at the end": func(s *Session) { s.Close() },
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			f, area, _, s := firstTab(t)
-			oneDoneOneUnanswered(t, f, s)
+			submitAckedAndUnacked(t, f, s)
 			after(s)
-			data, _ := area.Kept("outbox/mine")
-			if kept := string(data); strings.Contains(kept, "sitting.open") || !strings.Contains(kept, "item.set_state") {
-				t.Errorf("%s: %s", name, kept)
+			data, _ := area.Load("outbox/mine")
+			if saved := string(data); strings.Contains(saved, "sitting.open") || !strings.Contains(saved, "item.set_state") {
+				t.Errorf("%s: %s", name, saved)
 			}
 		})
 	}
 }
 
-// A refusal leaves the device at once: told and sent again, it could be carried
-// out by a server that has started anew.
-func TestARefusalLeavesTheDeviceAtOnce(t *testing.T) {
+// Otherwise it could be resent and executed by a restarted server after the user was told that it failed.
+func TestRefusedCommandIsRemovedImmediately(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f, area, l, s := firstTab(t)
-		f.set(func() { f.refuse = "bad_state" })
-		if err := s.Submit(theMeeting, "", meeting.OpenSitting{}); err != nil {
+		f.configure(func() { f.refuseCode = "bad_state" })
+		if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
 		synctest.Wait()
-		f.set(func() { f.refuse = "" })
-		next := l.tab(t, f, area, f.dial, "next")
-		l.giveBack("outbox/mine")
+		f.configure(func() { f.refuseCode = "" })
+		next := l.openTab(t, f, area, f.dial, "next")
+		l.release("outbox/mine")
 		next.Redial()
 		synctest.Wait()
 		if n := len(f.commands()); n != 1 {

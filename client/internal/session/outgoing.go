@@ -9,38 +9,36 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// presenceEvery is the least time between two messages of presence.
+// presenceEvery is the minimum time between two presence messages.
 const presenceEvery = 40 * time.Millisecond
 
-// answerWithin is how long a wish waits for any sign of the server before the
-// line is tested: a network that is lost without a word is noticed by whoever
-// wishes something within answerWithin and the time of a probe.
-const answerWithin = 2 * time.Second
+// replyTimeout is how long to wait for any message after sending a command before probing the connection. A silent
+// network failure is thus detected within this time plus the probe timeout.
+const replyTimeout = 2 * time.Second
 
-// conn is one connection and what is to be sent on it.
+// conn is one connection and its send queues.
 type conn struct {
-	socket Socket
-	done   chan struct{}
-	wake   chan struct{}
-	heard  atomic.Int64 // messages that came in
-	// Under the session's lock:
+	socket   Socket
+	done     chan struct{}
+	wake     chan struct{}
+	received atomic.Int64 // number of messages received
+	// Guarded by Session.mu.
 	queue    []outgoing
-	presence []protocol.Message // the newest of each kind and stream
+	presence []protocol.Message // newest message per kind and stream
 }
 
-// outgoing is a message that may leave as soon as the wishes up to a number
-// are kept on the device.
+// outgoing is a queued message. It may be sent once the outbox is saved up to afterSeq.
 type outgoing struct {
-	message protocol.Message
-	after   uint64
+	message  protocol.Message
+	afterSeq uint64
 }
 
 func newConn(socket Socket) *conn {
 	return &conn{socket: socket, done: make(chan struct{}), wake: make(chan struct{}, 1)}
 }
 
-// send queues messages. Commands leave only once they are kept, so that none
-// is forgotten of which the server may know. The caller holds the lock.
+// send queues messages. A command is sent only after it is saved, so the device never forgets a command that the
+// server may have seen. The caller holds s.mu.
 func (s *Session) send(messages ...protocol.Message) {
 	if s.conn == nil || len(messages) == 0 {
 		return
@@ -48,21 +46,21 @@ func (s *Session) send(messages ...protocol.Message) {
 	for _, m := range messages {
 		out := outgoing{message: m}
 		if m.Type == protocol.TypeCommand {
-			out.after = s.keep.wished
+			out.afterSeq = s.persist.outboxSeq
 		}
 		s.conn.queue = append(s.conn.queue, out)
 	}
-	poke(s.conn.wake)
+	trySignal(s.conn.wake)
 }
 
-// presence queues what only counts while it is new. The caller holds the lock.
-func (s *Session) presence(stream string, p protocol.Presence) {
+// sendPresence queues a presence message, replacing an unsent one of the same kind and stream. The caller holds s.mu.
+func (s *Session) sendPresence(stream string, p protocol.Presence) {
 	if s.conn == nil || !s.replica.Ready() {
 		return
 	}
 	body, err := json.Marshal(p)
 	if err != nil {
-		return // not a number: nothing to show
+		return // NaN coordinates; nothing to show
 	}
 	m := protocol.Message{Type: protocol.TypePresence, Stream: stream, Body: body}
 	kind := func(o protocol.Message) bool {
@@ -70,14 +68,14 @@ func (s *Session) presence(stream string, p protocol.Presence) {
 		return o.Stream == stream && json.Unmarshal(o.Body, &other) == nil && other.Kind == p.Kind
 	}
 	s.conn.presence = append(slices.DeleteFunc(s.conn.presence, kind), m)
-	poke(s.conn.wake)
+	trySignal(s.conn.wake)
 }
 
-// writer sends what is queued until the connection ends.
-func (s *Session) writer(c *conn) {
-	var rest <-chan time.Time // set while presence has to wait
+// writeLoop sends queued messages until the connection ends.
+func (s *Session) writeLoop(c *conn) {
+	var rest <-chan time.Time // non-nil while presence is throttled
 	for {
-		m, presence, ok := s.nextOut(c, rest == nil)
+		m, presence, ok := s.nextOutgoing(c, rest == nil)
 		if !ok {
 			select {
 			case <-c.done:
@@ -93,7 +91,7 @@ func (s *Session) writer(c *conn) {
 			err = c.socket.Write(data)
 		}
 		if err != nil {
-			c.socket.Close() // the reader tells the rest
+			c.socket.Close() // the read loop handles the failure
 			return
 		}
 		if presence {
@@ -105,33 +103,34 @@ func (s *Session) writer(c *conn) {
 	}
 }
 
-// expectAnswer tests the line when nothing at all comes in for a while.
+// expectAnswer probes the connection if no message arrives within replyTimeout.
 func (c *conn) expectAnswer() {
-	heard := c.heard.Load()
-	time.AfterFunc(answerWithin, func() {
-		if c.heard.Load() == heard {
+	heard := c.received.Load()
+	time.AfterFunc(replyTimeout, func() {
+		if c.received.Load() == heard {
 			c.socket.Probe()
 		}
 	})
 }
 
-// nextOut takes what is to be sent next.
-func (s *Session) nextOut(c *conn, presenceToo bool) (m protocol.Message, presence, ok bool) {
+// nextOutgoing dequeues the next message to send.
+func (s *Session) nextOutgoing(c *conn, presenceToo bool) (m protocol.Message, presence, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if len(c.queue) > 0 && c.queue[0].after <= s.keep.kept {
+	if len(c.queue) > 0 && c.queue[0].afterSeq <= s.persist.savedSeq {
 		m = c.queue[0].message
 		c.queue = c.queue[1:]
 		return m, false, true
 	}
 	if presenceToo {
-		if stream, p, ok := s.liveOut(); ok {
+		if stream, p, ok := s.nextStrokeSegment(); ok {
 			if body, err := json.Marshal(p); err == nil {
 				return protocol.Message{Type: protocol.TypePresence, Stream: stream, Body: body}, true, true
 			}
 		}
 	}
-	// Where somebody looks or points is true of the page that a command before it has turned: the server drops what comes too early.
+	// Viewport and pointer updates refer to the page set by earlier commands, and the server drops those that arrive
+	// too early.
 	if presenceToo && len(c.presence) > 0 && len(c.queue) == 0 {
 		m = c.presence[0]
 		c.presence = c.presence[1:]

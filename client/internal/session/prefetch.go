@@ -12,38 +12,38 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// fetching is what is fetched, and how much of the documents is here.
-type fetching struct {
-	flights    map[string]*flight
-	foreground int // fetches a person waits for
+// fetchState tracks running downloads and how much of each document is cached.
+type fetchState struct {
+	inflight   map[string]*inflightFetch
+	foreground int // number of downloads that the user is waiting for
 	pages      map[string]map[int]bool
-	loading    map[string]Loading
+	progress   map[string]DownloadProgress
 	evictions  uint64
-	// tried has the parts fetched ahead by this session: what had to make
-	// room again, or cannot be had, is not fetched ahead twice.
+	// tried holds the parts that this session has prefetched, so that evicted or unavailable parts are not prefetched
+	// twice.
 	tried map[string]bool
-	// from is the first page of a document that was not tried yet, of each
-	// kind of its parts: those before it are not looked at one by one again.
-	from map[sweep]int
+	// firstUntried is the first untried page per document and width. It avoids rescanning earlier pages.
+	firstUntried map[pageSeries]int
 }
 
-// sweep is a document's pages in one width (0: their texts).
-type sweep struct {
+// pageSeries identifies a document's pages at one width; width 0 means their text.
+type pageSeries struct {
 	hash  string
 	width int
 }
 
-func newFetching() fetching {
-	return fetching{flights: map[string]*flight{}, pages: map[string]map[int]bool{}, tried: map[string]bool{}, from: map[sweep]int{}}
+func newFetchState() fetchState {
+	return fetchState{inflight: map[string]*inflightFetch{}, pages: map[string]map[int]bool{}, tried: map[string]bool{}, firstUntried: map[pageSeries]int{}}
 }
 
-// first is the first page of a document whose part was not tried yet.
-func (f *fetching) first(ref Ref, width int) int { return max(f.from[sweep{ref.Hash, width}], 1) }
+func (f *fetchState) firstUntriedPage(ref DocumentRef, width int) int {
+	return max(f.firstUntried[pageSeries{ref.Hash, width}], 1)
+}
 
-// try notes that a part is tried, and reports whether that is news.
-func (f *fetching) try(w want) bool {
-	if at := (sweep{w.ref.Hash, w.width}); w.page > 0 && w.page == f.first(w.ref, w.width) {
-		f.from[at] = w.page + 1
+// markTried marks a part as tried and reports whether it was untried before.
+func (f *fetchState) markTried(w prefetchItem) bool {
+	if at := (pageSeries{w.ref.Hash, w.width}); w.page > 0 && w.page == f.firstUntriedPage(w.ref, w.width) {
+		f.firstUntried[at] = w.page + 1
 	}
 	key := w.key()
 	if f.tried[key] {
@@ -53,51 +53,51 @@ func (f *fetching) try(w want) bool {
 	return true
 }
 
-// untry has a part tried again.
-func (f *fetching) untry(w want) {
+// unmarkTried makes a part eligible for prefetching again.
+func (f *fetchState) unmarkTried(w prefetchItem) {
 	delete(f.tried, w.key())
-	if w.page < f.first(w.ref, w.width) {
-		f.from[sweep{w.ref.Hash, w.width}] = w.page
+	if w.page < f.firstUntriedPage(w.ref, w.width) {
+		f.firstUntried[pageSeries{w.ref.Hash, w.width}] = w.page
 	}
 }
 
-// afresh has all parts tried again.
-func (f *fetching) afresh() {
+// resetTried makes all parts eligible for prefetching again.
+func (f *fetchState) resetTried() {
 	clear(f.tried)
-	clear(f.from)
+	clear(f.firstUntried)
 }
 
-// came counts a page and reports whether that is news.
-func (f *fetching) came(hash, name string) bool {
-	l, ok := f.loading[hash]
-	if !ok || f.pages[hash] == nil { // they are to be counted anew, and this one with them
+// countPage records a newly cached page and reports whether the progress changed.
+func (f *fetchState) countPage(hash, name string) bool {
+	l, ok := f.progress[hash]
+	if !ok || f.pages[hash] == nil { // a recount is pending and will include this page
 		return false
 	}
 	for page := range l.Pages {
-		if name == pictureName(page+1, protocol.WidthSmall) && !f.pages[hash][page+1] {
+		if name == imageName(page+1, protocol.WidthSmall) && !f.pages[hash][page+1] {
 			f.pages[hash][page+1] = true
 			l.Ready++
-			f.loading = with(f.loading, hash, l)
+			f.progress = withEntry(f.progress, hash, l)
 			return true
 		}
 	}
 	return false
 }
 
-// aheadAgain is when to go on after the server could not give something.
-const aheadAgain = 3 * time.Second
+// prefetchRetryDelay is the delay before prefetching resumes after a temporary failure.
+const prefetchRetryDelay = 3 * time.Second
 
-// want is one part to fetch ahead.
-type want struct {
-	ref   Ref
-	page  int    // 0: the document's info
-	width int    // 0: the page's text
-	from  string // the hash of an earlier version: where its places are on this one
+// prefetchItem identifies one part to prefetch.
+type prefetchItem struct {
+	ref   DocumentRef
+	page  int    // 0 means the document info
+	width int    // 0 means the page text
+	from  string // hash of an earlier version, to fetch its anchor map
 }
 
-func (w want) part() part {
+func (w prefetchItem) part() docPart {
 	if w.from != "" {
-		return carriedPart(w.ref, w.from)
+		return anchorMapPart(w.ref, w.from)
 	}
 	if w.page == 0 {
 		return infoPart(w.ref)
@@ -105,12 +105,12 @@ func (w want) part() part {
 	if w.width == 0 {
 		return textPart(w.ref, w.page)
 	}
-	return picturePart(w.ref, w.page, w.width)
+	return imagePart(w.ref, w.page, w.width)
 }
 
-// prefetch brings documents to the device, as long as the server can be
-// reached and the person waits for nothing.
-func (s *Session) prefetch() {
+// prefetchLoop downloads documents in the background while the server is reachable and no foreground download is
+// running.
+func (s *Session) prefetchLoop() {
 	var again <-chan time.Time
 	for {
 		select {
@@ -120,104 +120,103 @@ func (s *Session) prefetch() {
 		case <-again:
 		}
 		again = nil
-		s.count()
+		s.updateProgress()
 		for {
-			w, ok := s.nextWant()
+			w, ok := s.nextPrefetch()
 			if !ok {
 				break
 			}
 			_, err := s.fetch(s.ctx, w.part())
-			if err != nil && !s.giveUp(w, err) {
-				again = time.After(aheadAgain)
+			if err != nil && !s.shouldSkip(w, err) {
+				again = time.After(prefetchRetryDelay)
 				break
 			}
 		}
 	}
 }
 
-// giveUp notes that a part will not be had; not so where the network or the
-// server is to blame, which will do better later.
-func (s *Session) giveUp(w want, err error) bool {
+// shouldSkip reports whether a prefetch failure is permanent. After a temporary network or server error it marks the
+// part for a retry.
+func (s *Session) shouldSkip(w prefetchItem, err error) bool {
 	switch CodeOf(err) {
 	case CodeNetwork, protocol.CodeUnavailable, protocol.CodeSlowDown, protocol.CodeSignIn, "canceled":
 		s.mu.Lock()
-		s.fetching.untry(w)
+		s.fetches.unmarkTried(w)
 		s.mu.Unlock()
 		return false
 	}
 	return true
 }
 
-func (w want) key() string { return w.ref.Hash + "/" + w.part().name }
+func (w prefetchItem) key() string { return w.ref.Hash + "/" + w.part().name }
 
-// nextWant finds what to fetch next, if anything may be fetched now.
-func (s *Session) nextWant() (want, bool) {
+// nextPrefetch returns the next part to prefetch, or false if there is none or prefetching is paused.
+func (s *Session) nextPrefetch() (prefetchItem, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.ctx.Err() != nil || !s.replica.Ready() || s.fetching.foreground > 0 {
-		return want{}, false
+	if s.ctx.Err() != nil || !s.replica.Ready() || s.fetches.foreground > 0 {
+		return prefetchItem{}, false
 	}
-	for w := range plan(s.replica.Confirmed, s.open, s.fetching.first) {
-		if s.fetching.try(w) && !s.has(w.part()) {
+	for w := range prefetchPlan(s.replica.Confirmed, s.subscribed, s.fetches.firstUntriedPage) {
+		if s.fetches.markTried(w) && !s.isCached(w.part()) {
 			return w, true
 		}
 	}
-	return want{}, false
+	return prefetchItem{}, false
 }
 
-// count finds out how much of each document is here.
-func (s *Session) count() {
+// updateProgress counts the cached pages of each document.
+func (s *Session) updateProgress() {
 	s.mu.Lock()
-	fresh := map[string]Loading{}
+	fresh := map[string]DownloadProgress{}
 	evictions := s.opt.Area.Evictions()
-	if evictions != s.fetching.evictions {
-		clear(s.fetching.pages)
-		s.fetching.evictions = evictions
+	if evictions != s.fetches.evictions {
+		clear(s.fetches.pages)
+		s.fetches.evictions = evictions
 	}
-	for w := range documentsOf(s.replica.Confirmed, s.open) {
+	for w := range documentsByPriority(s.replica.Confirmed, s.subscribed) {
 		hash, pages := w.ref.Hash, w.page
-		have, counted := s.fetching.pages[hash]
+		have, counted := s.fetches.pages[hash]
 		if !counted {
 			have = map[int]bool{}
 			for page := 1; page <= pages; page++ {
-				if s.has(picturePart(w.ref, page, protocol.WidthSmall)) {
+				if s.isCached(imagePart(w.ref, page, protocol.WidthSmall)) {
 					have[page] = true
 				}
 			}
-			s.fetching.pages[hash] = have
+			s.fetches.pages[hash] = have
 		}
-		fresh[hash] = Loading{Ready: len(have), Pages: pages}
+		fresh[hash] = DownloadProgress{Ready: len(have), Pages: pages}
 	}
-	for hash := range s.fetching.pages {
+	for hash := range s.fetches.pages {
 		if _, ok := fresh[hash]; !ok {
-			s.fetching.lost(hash)
+			s.fetches.removeDocument(hash)
 		}
 	}
-	news := !maps.Equal(fresh, s.fetching.loading)
-	if news {
-		s.fetching.loading = fresh
-		s.look()
+	changed := !maps.Equal(fresh, s.fetches.progress)
+	if changed {
+		s.fetches.progress = fresh
+		s.rebuildView()
 	}
 	s.mu.Unlock()
-	if news {
-		s.changed()
+	if changed {
+		s.notifyChanged()
 	}
 }
 
-// lost forgets what was counted of a document that is not followed any more.
-func (f *fetching) lost(hash string) {
+// removeDocument discards the counters of a document that is no longer subscribed.
+func (f *fetchState) removeDocument(hash string) {
 	delete(f.pages, hash)
-	maps.DeleteFunc(f.from, func(at sweep, _ int) bool { return at.hash == hash })
+	maps.DeleteFunc(f.firstUntried, func(at pageSeries, _ int) bool { return at.hash == hash })
 	maps.DeleteFunc(f.tried, func(key string, _ bool) bool { return strings.HasPrefix(key, hash+"/") })
 }
 
-// meetings gives meetings as the server told them: it does not give out what
-// this device only wished for.
-type meetings func(id string) (meeting.State, bool)
+// meetingLookup returns a meeting's confirmed state. The server would not serve documents that exist only in pending
+// commands.
+type meetingLookup func(id string) (meeting.State, bool)
 
-// inOrder lists the meetings that are followed: those under way first, then
-// by their start.
-func inOrder(get meetings, open map[string]bool) []string {
+// meetingsByPriority lists the subscribed meetings: those in progress first, then by start time.
+func meetingsByPriority(get meetingLookup, open map[string]bool) []string {
 	running := func(id string) int {
 		m, _ := get(id)
 		if m.Phase == meeting.Open || m.Phase == meeting.Paused {
@@ -237,29 +236,28 @@ func inOrder(get meetings, open map[string]bool) []string {
 	return ids
 }
 
-// agenda lists a meeting's items in the order in which they will be needed:
-// from the running one on, then those before it.
-func agenda(m meeting.State) []meeting.ItemID {
+// itemsByPriority lists a meeting's items from the current one onwards, followed by the earlier ones.
+func itemsByPriority(m meeting.State) []meeting.ItemID {
 	at := max(slices.Index(m.Agenda, m.Current), 0)
 	return slices.Concat(m.Agenda[at:], m.Agenda[:at])
 }
 
-// documentsOf gives every newest version, and the presented one, with its
-// number of pages, in the order in which they will be needed.
-func documentsOf(get meetings, open map[string]bool) iter.Seq[want] {
-	return func(yield func(want) bool) {
-		for _, id := range inOrder(get, open) {
+// documentsByPriority yields the presented version and every latest version in the order they will be needed. The page
+// field holds the page count.
+func documentsByPriority(get meetingLookup, open map[string]bool) iter.Seq[prefetchItem] {
+	return func(yield func(prefetchItem) bool) {
+		for _, id := range meetingsByPriority(get, open) {
 			m, ok := get(id)
 			if !ok {
 				continue
 			}
-			if ref, _, pages, ok := shown(id, m); ok && !yield(want{ref: ref, page: pages}) {
+			if ref, _, pages, ok := presentedPage(id, m); ok && !yield(prefetchItem{ref: ref, page: pages}) {
 				return
 			}
-			for _, item := range agenda(m) {
+			for _, item := range itemsByPriority(m) {
 				for _, d := range m.Contents[item].Documents {
 					v := d.Latest()
-					if v.Pages > 0 && !yield(want{ref: Ref{Meeting: id, Item: item, Hash: v.Hash}, page: v.Pages}) {
+					if v.Pages > 0 && !yield(prefetchItem{ref: DocumentRef{Meeting: id, Item: item, Hash: v.Hash}, page: v.Pages}) {
 						return
 					}
 				}
@@ -268,35 +266,38 @@ func documentsOf(get meetings, open map[string]bool) iter.Seq[want] {
 	}
 }
 
-// shown is what is presented in a meeting.
-func shown(id string, m meeting.State) (ref Ref, page, pages int, ok bool) {
+// presentedPage returns the document and page being presented in a meeting.
+func presentedPage(id string, m meeting.State) (ref DocumentRef, page, pages int, ok bool) {
 	content := m.Contents[m.Current]
-	d, there := content.Document(content.Shown.Document)
+	d, exists := content.Document(content.Shown.Document)
 	v, known := d.Version(content.Shown.Version)
-	if m.Current == "" || !there || !known || v.Pages < 1 {
+	if m.Current == "" || !exists || !known || v.Pages < 1 {
 		return ref, 0, 0, false
 	}
-	return Ref{Meeting: id, Item: m.Current, Hash: v.Hash}, min(max(content.Shown.Page, 1), v.Pages), v.Pages, true
+	return DocumentRef{Meeting: id, Item: m.Current, Hash: v.Hash}, min(max(content.Shown.Page, 1), v.Pages), v.Pages, true
 }
 
-// plan says what to fetch ahead, in order: what is presented now, sharp, then
-// what is around it; all documents in small width, then where the places of
-// their earlier versions are, for what was written on those; then their texts,
-// for a search without the server; and last all of them sharp. Of each document
-// it begins with the page that first says.
-func plan(get meetings, open map[string]bool, first func(ref Ref, width int) int) iter.Seq[want] {
-	return func(yield func(want) bool) {
-		for _, id := range inOrder(get, open) {
+// prefetchPlan yields the parts to prefetch, in this order:
+//   - the presented page and its neighbours in high resolution
+//   - all pages in low resolution
+//   - anchor maps, for annotations on earlier versions
+//   - page texts, for offline search
+//   - all pages in high resolution
+//
+// first returns the page at which to start each document.
+func prefetchPlan(get meetingLookup, open map[string]bool, first func(ref DocumentRef, width int) int) iter.Seq[prefetchItem] {
+	return func(yield func(prefetchItem) bool) {
+		for _, id := range meetingsByPriority(get, open) {
 			m, _ := get(id)
-			if !yieldShown(id, m, yield) {
+			if !yieldPresented(id, m, yield) {
 				return
 			}
 		}
 		for _, width := range []int{protocol.WidthSmall, 0, protocol.WidthLarge} {
-			if width == 0 && !yieldCarried(get, open, yield) {
+			if width == 0 && !yieldAnchorMaps(get, open, yield) {
 				return
 			}
-			for d := range documentsOf(get, open) {
+			for d := range documentsByPriority(get, open) {
 				if !yieldDocument(d.ref, first(d.ref, width), d.page, width, yield) {
 					return
 				}
@@ -305,18 +306,18 @@ func plan(get meetings, open map[string]bool, first func(ref Ref, width int) int
 	}
 }
 
-// carriedAhead is of how many earlier versions of a document the places are
-// fetched ahead; of those before them when somebody asks.
-const carriedAhead = 5
+// maxPrefetchedAnchorMaps is the number of earlier versions whose anchor maps are prefetched. Older ones are fetched
+// on demand.
+const maxPrefetchedAnchorMaps = 5
 
-func yieldCarried(get meetings, open map[string]bool, yield func(want) bool) bool {
-	for _, id := range inOrder(get, open) {
+func yieldAnchorMaps(get meetingLookup, open map[string]bool, yield func(prefetchItem) bool) bool {
+	for _, id := range meetingsByPriority(get, open) {
 		m, _ := get(id)
-		for _, item := range agenda(m) {
+		for _, item := range itemsByPriority(m) {
 			for _, d := range m.Contents[item].Documents {
 				now := d.Latest()
-				for _, v := range d.Versions[max(len(d.Versions)-1-carriedAhead, 0):] {
-					if v.Hash != now.Hash && v.Pages > 0 && now.Pages > 0 && !yield(want{ref: Ref{Meeting: id, Item: item, Hash: now.Hash}, from: v.Hash}) {
+				for _, v := range d.Versions[max(len(d.Versions)-1-maxPrefetchedAnchorMaps, 0):] {
+					if v.Hash != now.Hash && v.Pages > 0 && now.Pages > 0 && !yield(prefetchItem{ref: DocumentRef{Meeting: id, Item: item, Hash: now.Hash}, from: v.Hash}) {
 						return false
 					}
 				}
@@ -326,31 +327,31 @@ func yieldCarried(get meetings, open map[string]bool, yield func(want) bool) boo
 	return true
 }
 
-func yieldShown(id string, m meeting.State, yield func(want) bool) bool {
-	ref, page, pages, ok := shown(id, m)
+func yieldPresented(id string, m meeting.State, yield func(prefetchItem) bool) bool {
+	ref, page, pages, ok := presentedPage(id, m)
 	if !ok {
 		return true
 	}
-	if !yield(want{ref: ref}) || !yield(want{ref: ref, page: page, width: protocol.WidthSmall}) || !yield(want{ref: ref, page: page, width: protocol.WidthLarge}) {
+	if !yield(prefetchItem{ref: ref}) || !yield(prefetchItem{ref: ref, page: page, width: protocol.WidthSmall}) || !yield(prefetchItem{ref: ref, page: page, width: protocol.WidthLarge}) {
 		return false
 	}
 	for _, near := range []int{page + 1, page - 1, page + 2} {
-		if near >= 1 && near <= pages && !yield(want{ref: ref, page: near, width: protocol.WidthLarge}) {
+		if near >= 1 && near <= pages && !yield(prefetchItem{ref: ref, page: near, width: protocol.WidthLarge}) {
 			return false
 		}
 	}
 	return true
 }
 
-func yieldDocument(ref Ref, from, pages, width int, yield func(want) bool) bool {
+func yieldDocument(ref DocumentRef, from, pages, width int, yield func(prefetchItem) bool) bool {
 	if from > pages {
 		return true
 	}
-	if !yield(want{ref: ref}) {
+	if !yield(prefetchItem{ref: ref}) {
 		return false
 	}
 	for page := from; page <= pages; page++ {
-		if !yield(want{ref: ref, page: page, width: width}) {
+		if !yield(prefetchItem{ref: ref, page: page, width: width}) {
 			return false
 		}
 	}

@@ -8,50 +8,49 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// reportEvery is how often at most the server is told what this device has.
-const reportEvery = 10 * time.Second
+// reportInterval is the minimum time between two device reports.
+const reportInterval = 10 * time.Second
 
-// reporter tells the server how much of the documents is here, when that has
-// changed: somebody may see to it before a meeting.
-func (s *Session) reporter() {
-	tick := time.NewTicker(reportEvery)
+// reportLoop reports changes in download progress to the server, so that staff can check the devices before a meeting.
+func (s *Session) reportLoop() {
+	tick := time.NewTicker(reportInterval)
 	defer tick.Stop()
-	var told *protocol.DeviceReport // over this connection
+	var reported *protocol.DeviceReport // last report sent on this connection
 	for {
 		select {
 		case <-s.ctx.Done():
 			return
 		case <-tick.C:
 		}
-		r, live := s.here()
+		r, live := s.buildReport()
 		if !live {
-			told = nil
+			reported = nil
 			continue
 		}
-		if told != nil && r == *told {
+		if reported != nil && r == *reported {
 			continue
 		}
-		if err := s.opt.Server.Report(s.ctx, r); err == nil || CodeOf(err) == protocol.CodeNotFound { // an older server does not ask
-			told = &r
+		if err := s.opt.Server.Report(s.ctx, r); err == nil || CodeOf(err) == protocol.CodeNotFound { // older servers lack this endpoint
+			reported = &r
 		}
 	}
 }
 
-// here counts the documents of the open meetings, and those that are here whole.
-func (s *Session) here() (r protocol.DeviceReport, live bool) {
+// buildReport counts the documents of the subscribed meetings and how many of them are fully cached.
+func (s *Session) buildReport() (r protocol.DeviceReport, live bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, l := range s.fetching.loading {
+	for _, l := range s.fetches.progress {
 		r.Documents++
 		if l.Complete() {
 			r.Ready++
 		}
 	}
-	r.Full = len(s.keep.failed) > 0
+	r.Full = len(s.persist.failed) > 0
 	return r, s.replica.Ready()
 }
 
-// Report tells what this device has.
+// Report sends this device's download status.
 func (s *Server) Report(ctx context.Context, r protocol.DeviceReport) error {
 	return s.call(ctx, http.MethodPut, "/v1/devices/current", r, nil)
 }

@@ -9,22 +9,22 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// The server is told how much is here, once for each change, and anew after another connection.
-func TestTheServerIsToldWhatIsHere(t *testing.T) {
+// A report is sent once per change and again after reconnecting.
+func TestReportsDownloadProgress(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f := newFake(2, 4)
-		s := device(t, f, cache.Memory(1<<20).Area("a"), nil)
-		s.Open(theMeeting)
+		f := newFakeServer(2, 4)
+		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
+		s.SubscribeMeetings(testMeeting)
 		time.Sleep(time.Minute)
-		if got := f.told(); len(got) != 1 || got[0] != (protocol.DeviceReport{Documents: 2, Ready: 2}) {
+		if got := f.deviceReports(); len(got) != 1 || got[0] != (protocol.DeviceReport{Documents: 2, Ready: 2}) {
 			t.Errorf("told %+v", got)
 		}
-		f.set(func() { f.down = true })
-		f.cut(protocol.CloseRestart)
+		f.configure(func() { f.down = true })
+		f.dropConnections(protocol.CloseRestart)
 		time.Sleep(time.Minute)
-		f.set(func() { f.down = false })
+		f.configure(func() { f.down = false })
 		time.Sleep(time.Minute)
-		if got := f.told(); len(got) != 2 {
+		if got := f.deviceReports(); len(got) != 2 {
 			t.Errorf("after another connection: %+v", got)
 		}
 	})

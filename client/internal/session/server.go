@@ -16,157 +16,150 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Bounds of requests.
+// Request limits.
 const (
-	callTimeout   = 20 * time.Second // for a whole small answer
-	answerTimeout = 10 * time.Minute // from the last byte of an upload to the answer
-	maxAnswer     = 16 << 20         // bytes of a JSON answer
-	maxPicture    = 32 << 20         // bytes of a page's picture
-	maxRetryAfter = time.Hour
+	callTimeout           = 20 * time.Second // for a complete small response
+	uploadResponseTimeout = 10 * time.Minute // from the end of an upload to the response
+	maxResponseBytes      = 16 << 20         // for a JSON response
+	maxImageBytes         = 32 << 20         // for a page image
+	maxRetryAfter         = time.Hour
 )
 
-// Server is one room's server as this device talks to it: where it is, by
-// which key it is recognised, and the sign-in. It is safe for concurrent use.
-// All its errors are *Problem, or the context's when the caller gave up.
+// Server is the HTTP client for one room's server. It holds the address, the pinned key and the sign-in token, and is
+// safe for concurrent use. Its methods return *Error, or the context's error if the caller cancels.
 type Server struct {
-	pin     *pin.Pin
-	quick   requester
-	patient requester // for uploads
+	pin            *pin.Pin
+	client         requester
+	transferClient requester // longer timeout, for uploads and downloads
 
 	mu     sync.Mutex
 	base   string
 	token  string
-	person string // whose sign-in is to be used, "" for any
+	person string // expected user, or "" for any
 }
 
-// requester sends requests; what it gets may be closed before its end. It does
-// not follow redirections.
+// requester sends HTTP requests without following redirects. Response bodies may be closed early.
 type requester interface {
 	Do(r *http.Request) (*http.Response, error)
 	CloseIdleConnections()
 }
 
-// NewServer makes a server of an address such as "https://192.168.1.10:8443"
-// and the key expected there, which is learnt with the first answer where it
-// is not known yet.
+// NewServer creates a client for an address such as "https://192.168.1.10:8443". If p has no key yet, the key of the
+// first response is pinned.
 func NewServer(base string, p *pin.Pin) *Server {
-	return &Server{pin: p, base: base, quick: newHTTPClient(p, callTimeout), patient: newHTTPClient(p, answerTimeout)}
+	return &Server{pin: p, base: base, client: newHTTPClient(p, callTimeout), transferClient: newHTTPClient(p, uploadResponseTimeout)}
 }
 
-// Fingerprint is the key the server is recognised by, zero if not known.
+// Fingerprint returns the pinned server key, or zero if it is not known yet.
 func (s *Server) Fingerprint() pin.Fingerprint { return s.pin.Fingerprint() }
 
-// Base is the server's address.
-func (s *Server) Base() string {
+// BaseURL returns the server's address.
+func (s *Server) BaseURL() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.base
 }
 
-// SetBase says that the server is at another address now. It has to show the
-// same key there.
-func (s *Server) SetBase(base string) {
+// SetBaseURL changes the server's address. The pinned key stays the same.
+func (s *Server) SetBaseURL(base string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.base = base
 }
 
-// Token is the sign-in, "" for none, or one that a browser keeps to itself.
+// Token returns the sign-in token. It is "" when signed out or when the browser holds the token in a cookie.
 func (s *Server) Token() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.token
 }
 
-// SetToken sets the sign-in.
+// SetToken sets the sign-in token.
 func (s *Server) SetToken(token string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.token = token
 }
 
-// ActAs says whose sign-in is to be used from now on: a browser has one
-// for all its tabs. "" means any.
-func (s *Server) ActAs(id string) {
+// SetExpectedPerson sets the user that requests must be authenticated as, because browser tabs share one cookie. ""
+// accepts any user.
+func (s *Server) SetExpectedPerson(id string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.person = id
 }
 
-func (s *Server) inNameOf() string {
+func (s *Server) expectedPerson() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.person
 }
 
-// Probe asks the server at an address, which has to show the key, whether it
-// is the room with this id.
+// Probe checks that the server at base has the given key and, unless room is "", serves that room.
 func Probe(ctx context.Context, base string, key pin.Fingerprint, room string) error {
 	s := NewServer(base, pin.New(key))
-	defer s.dropIdle()
+	defer s.closeIdleConnections()
 	h, err := s.Health(ctx)
 	if err == nil && room != "" && h.Room != room {
-		err = &Problem{Code: CodeKeyChanged, What: "another room"}
+		err = &Error{Code: CodeKeyChanged, Detail: "another room"}
 	}
 	return err
 }
 
-// dropIdle closes connections that may be dead since the network went away.
-func (s *Server) dropIdle() {
-	s.quick.CloseIdleConnections()
-	s.patient.CloseIdleConnections()
+// closeIdleConnections closes connections that may be dead after a network outage.
+func (s *Server) closeIdleConnections() {
+	s.client.CloseIdleConnections()
+	s.transferClient.CloseIdleConnections()
 }
 
-func (s *Server) request(ctx context.Context, method, path string, body io.Reader) (*http.Request, error) {
-	r, err := http.NewRequestWithContext(ctx, method, s.Base()+path, body)
+func (s *Server) newRequest(ctx context.Context, method, path string, body io.Reader) (*http.Request, error) {
+	r, err := http.NewRequestWithContext(ctx, method, s.BaseURL()+path, body)
 	if err != nil {
-		return nil, &Problem{Code: CodeOther, Err: err}
+		return nil, &Error{Code: CodeOther, Err: err}
 	}
 	if token := s.Token(); token != "" {
 		r.Header.Set("Authorization", "Bearer "+token)
 	}
-	inNameOf(r, s.inNameOf())
+	setPersonHeader(r, s.expectedPerson())
 	return r, nil
 }
 
-// A server that stood still for a moment answers that it could not do
-// something just now: it is asked again so often, if it does not ask for more
-// patience than that.
+// A briefly stalled server responds with "unavailable". Such a call is retried up to maxCallRetries times if
+// Retry-After is at most maxCallRetryDelay.
 const (
-	callAgain    = 3
-	callPatience = 2 * time.Second
+	maxCallRetries    = 3
+	maxCallRetryDelay = 2 * time.Second
 )
 
-// call sends in as JSON (nil: no body) and reads the answer into out (nil:
-// none is expected).
+// call sends in as JSON (no body if nil) and decodes the response into out (unless nil).
 func (s *Server) call(ctx context.Context, method, path string, in, out any) error {
-	limited, cancel := context.WithTimeout(ctx, callTimeout)
+	reqCtx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	for tries := 0; ; tries++ {
-		err := s.callOnce(ctx, limited, method, path, in, out)
-		var p *Problem
-		if tries >= callAgain || !errors.As(err, &p) || p.Code != protocol.CodeUnavailable || p.RetryAfter <= 0 || p.RetryAfter > callPatience {
+		err := s.callOnce(ctx, reqCtx, method, path, in, out)
+		var p *Error
+		if tries >= maxCallRetries || !errors.As(err, &p) || p.Code != protocol.CodeUnavailable || p.RetryAfter <= 0 || p.RetryAfter > maxCallRetryDelay {
 			return err
 		}
 		select {
-		case <-limited.Done():
+		case <-reqCtx.Done():
 			return err
 		case <-time.After(p.RetryAfter):
 		}
 	}
 }
 
-// callOnce is one try of a call within limited; ctx tells whether the caller gave up.
-func (s *Server) callOnce(ctx, limited context.Context, method, path string, in, out any) error {
+// callOnce makes one attempt under reqCtx. ctx is used only to detect cancellation by the caller.
+func (s *Server) callOnce(ctx, reqCtx context.Context, method, path string, in, out any) error {
 	var body io.Reader
 	if in != nil {
 		data, err := json.Marshal(in)
 		if err != nil {
-			return &Problem{Code: CodeOther, Err: err}
+			return &Error{Code: CodeOther, Err: err}
 		}
 		body = bytes.NewReader(data)
 	}
-	r, err := s.request(limited, method, path, body)
+	r, err := s.newRequest(reqCtx, method, path, body)
 	if err != nil {
 		return err
 	}
@@ -174,84 +167,83 @@ func (s *Server) callOnce(ctx, limited context.Context, method, path string, in,
 		r.Header.Set("Content-Type", "application/json")
 	}
 	if path == "/v1/sessions" {
-		forBrowser(r)
+		requestSessionCookie(r)
 	}
-	resp, err := s.quick.Do(r)
+	resp, err := s.client.Do(r)
 	if err != nil {
-		return fromTransport(ctx, err)
+		return wrapTransportError(ctx, err)
 	}
-	return s.answer(ctx, resp, out)
+	return s.decodeResponse(ctx, resp, out)
 }
 
-// answer reads a JSON answer and closes it.
-func (s *Server) answer(ctx context.Context, resp *http.Response, out any) error {
+// decodeResponse decodes a JSON response and closes its body.
+func (s *Server) decodeResponse(ctx context.Context, resp *http.Response, out any) error {
 	defer resp.Body.Close()
 	if resp.StatusCode < 200 || resp.StatusCode > 299 {
-		return problemOf(resp)
+		return errorFromResponse(resp)
 	}
-	data, err := io.ReadAll(io.LimitReader(resp.Body, maxAnswer+1))
+	data, err := io.ReadAll(io.LimitReader(resp.Body, maxResponseBytes+1))
 	switch {
 	case err != nil:
-		return fromTransport(ctx, err)
-	case len(data) > maxAnswer:
-		return &Problem{Code: CodeBadAnswer, What: "too long"}
+		return wrapTransportError(ctx, err)
+	case len(data) > maxResponseBytes:
+		return &Error{Code: CodeBadResponse, Detail: "too long"}
 	case out == nil:
 		return nil
 	}
 	if err := json.Unmarshal(data, out); err != nil {
-		return &Problem{Code: CodeBadAnswer, What: resp.Request.URL.Path, Err: err}
+		return &Error{Code: CodeBadResponse, Detail: resp.Request.URL.Path, Err: err}
 	}
 	return nil
 }
 
-// fetch reads an answer of at most most bytes as it is.
-func (s *Server) fetch(ctx context.Context, path string, most int64) ([]byte, error) {
-	limited, cancel := context.WithTimeout(ctx, 2*callTimeout)
+// fetch returns the raw body of a GET response of at most limit bytes.
+func (s *Server) fetch(ctx context.Context, path string, limit int64) ([]byte, error) {
+	reqCtx, cancel := context.WithTimeout(ctx, 2*callTimeout)
 	defer cancel()
-	r, err := s.request(limited, http.MethodGet, path, nil)
+	r, err := s.newRequest(reqCtx, http.MethodGet, path, nil)
 	if err != nil {
 		return nil, err
 	}
-	return s.whole(ctx, r, most)
+	return s.doAndReadAll(ctx, r, limit)
 }
 
-// post sends in as JSON and reads an answer of at most most bytes as it is.
-func (s *Server) post(ctx context.Context, path string, in any, most int64) ([]byte, error) {
-	limited, cancel := context.WithTimeout(ctx, 2*callTimeout)
+// post sends in as JSON and returns the raw response body of at most limit bytes.
+func (s *Server) post(ctx context.Context, path string, in any, limit int64) ([]byte, error) {
+	reqCtx, cancel := context.WithTimeout(ctx, 2*callTimeout)
 	defer cancel()
 	data, err := json.Marshal(in)
 	if err != nil {
-		return nil, &Problem{Code: CodeOther, Err: err}
+		return nil, &Error{Code: CodeOther, Err: err}
 	}
-	r, err := s.request(limited, http.MethodPost, path, bytes.NewReader(data))
+	r, err := s.newRequest(reqCtx, http.MethodPost, path, bytes.NewReader(data))
 	if err != nil {
 		return nil, err
 	}
 	r.Header.Set("Content-Type", "application/json")
-	return s.whole(ctx, r, most)
+	return s.doAndReadAll(ctx, r, limit)
 }
 
-func (s *Server) whole(ctx context.Context, r *http.Request, most int64) ([]byte, error) {
-	resp, err := s.quick.Do(r)
+func (s *Server) doAndReadAll(ctx context.Context, r *http.Request, limit int64) ([]byte, error) {
+	resp, err := s.client.Do(r)
 	if err != nil {
-		return nil, fromTransport(ctx, err)
+		return nil, wrapTransportError(ctx, err)
 	}
 	defer resp.Body.Close()
 	if resp.StatusCode != http.StatusOK {
-		return nil, problemOf(resp)
+		return nil, errorFromResponse(resp)
 	}
-	data, err := io.ReadAll(io.LimitReader(resp.Body, most+1))
+	data, err := io.ReadAll(io.LimitReader(resp.Body, limit+1))
 	if err != nil {
-		return nil, fromTransport(ctx, err)
+		return nil, wrapTransportError(ctx, err)
 	}
-	if int64(len(data)) > most {
-		return nil, &Problem{Code: CodeBadAnswer, What: "too long"}
+	if int64(len(data)) > limit {
+		return nil, &Error{Code: CodeBadResponse, Detail: "too long"}
 	}
 	return data, nil
 }
 
-// statusCodes are for answers that bring no Problem of their own, as those of
-// something that stands between.
+// statusCodes maps HTTP statuses to error codes for responses without an error body, such as those from a proxy.
 var statusCodes = map[int]string{
 	http.StatusBadRequest: protocol.CodeInvalid, http.StatusUnauthorized: protocol.CodeSignIn,
 	http.StatusForbidden: protocol.CodeNotAllowed, http.StatusNotFound: protocol.CodeNotFound,
@@ -260,8 +252,8 @@ var statusCodes = map[int]string{
 	http.StatusGatewayTimeout: protocol.CodeUnavailable, http.StatusInsufficientStorage: protocol.CodeStorageFull,
 }
 
-// problemOf reads an answer that is an error.
-func problemOf(resp *http.Response) error {
+// errorFromResponse converts an error response to an *Error.
+func errorFromResponse(resp *http.Response) error {
 	data, err := io.ReadAll(io.LimitReader(resp.Body, 64<<10))
 	var body protocol.Problem
 	if err != nil || json.Unmarshal(data, &body) != nil || body.Code == "" {
@@ -275,7 +267,7 @@ func problemOf(resp *http.Response) error {
 		seconds = header
 	}
 	wait := min(time.Duration(max(seconds, 0))*time.Second, maxRetryAfter)
-	p := &Problem{Code: body.Code, What: body.What, RetryAfter: wait, Wipe: body.Wipe}
+	p := &Error{Code: body.Code, Detail: body.What, RetryAfter: wait, Wipe: body.Wipe}
 	if body.Message != "" {
 		p.Err = errors.New(body.Message)
 	}

@@ -17,29 +17,29 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func serverAt(t *testing.T, h http.HandlerFunc) *Server {
+func newTestServer(t *testing.T, h http.HandlerFunc) *Server {
 	t.Helper()
 	ts := httptest.NewTLSServer(h)
 	t.Cleanup(ts.Close)
 	return NewServer(ts.URL, pin.New(pin.FingerprintOf(ts.Certificate())))
 }
 
-func TestErrorsOfTheServerKeepTheirCode(t *testing.T) {
+func TestServerErrorCodesArePreserved(t *testing.T) {
 	for name, c := range map[string]struct {
 		status int
 		header string
 		body   string
-		want   Problem
+		want   Error
 	}{
-		"problem":    {429, "", `{"code":"wrong_pin","message":"Mã PIN chưa đúng","retry_after":7}`, Problem{Code: "wrong_pin", RetryAfter: 7 * time.Second}},
-		"header":     {503, "3", `{"code":"unavailable"}`, Problem{Code: "unavailable", RetryAfter: 3 * time.Second}},
-		"proxy":      {502, "", "<html>", Problem{Code: protocol.CodeUnavailable, What: "status 502"}},
-		"unknown":    {418, "", "", Problem{Code: CodeOther, What: "status 418"}},
-		"redirected": {302, "", "", Problem{Code: CodeOther, What: "status 302"}},
-		"absurd":     {429, "", `{"code":"slow_down","retry_after":999999999}`, Problem{Code: "slow_down", RetryAfter: maxRetryAfter}},
+		"problem":    {429, "", `{"code":"wrong_pin","message":"Mã PIN chưa đúng","retry_after":7}`, Error{Code: "wrong_pin", RetryAfter: 7 * time.Second}},
+		"header":     {503, "3", `{"code":"unavailable"}`, Error{Code: "unavailable", RetryAfter: 3 * time.Second}},
+		"proxy":      {502, "", "<html>", Error{Code: protocol.CodeUnavailable, Detail: "status 502"}},
+		"unknown":    {418, "", "", Error{Code: CodeOther, Detail: "status 418"}},
+		"redirected": {302, "", "", Error{Code: CodeOther, Detail: "status 302"}},
+		"absurd":     {429, "", `{"code":"slow_down","retry_after":999999999}`, Error{Code: "slow_down", RetryAfter: maxRetryAfter}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := serverAt(t, func(w http.ResponseWriter, _ *http.Request) {
+			s := newTestServer(t, func(w http.ResponseWriter, _ *http.Request) {
 				if c.header != "" {
 					w.Header().Set("Retry-After", c.header)
 				}
@@ -48,25 +48,24 @@ func TestErrorsOfTheServerKeepTheirCode(t *testing.T) {
 				_, _ = io.WriteString(w, c.body)
 			})
 			_, err := s.Meetings(context.Background())
-			var p *Problem
-			if !errors.As(err, &p) || p.Code != c.want.Code || p.RetryAfter != c.want.RetryAfter || p.What != c.want.What {
+			var p *Error
+			if !errors.As(err, &p) || p.Code != c.want.Code || p.RetryAfter != c.want.RetryAfter || p.Detail != c.want.Detail {
 				t.Errorf("got %v", err)
 			}
 		})
 	}
 }
 
-// A server that stood still is asked again; one that asks for patience, or that
-// is broken, is not.
-func TestWhatCannotBeDoneNowIsAskedForAgain(t *testing.T) { // [F2]
+// There is no retry if Retry-After is long or missing.
+func TestCallRetriesWhenBrieflyUnavailable(t *testing.T) { // [F2]
 	for name, c := range map[string]struct {
 		after string
 		want  int
 	}{"for a moment": {"1", 2}, "for long": {"30", 1}, "broken": {"", 1}} {
 		t.Run(name, func(t *testing.T) {
-			asked := 0
-			s := serverAt(t, func(w http.ResponseWriter, _ *http.Request) {
-				if asked++; asked > 1 {
+			query := 0
+			s := newTestServer(t, func(w http.ResponseWriter, _ *http.Request) {
+				if query++; query > 1 {
 					_, _ = io.WriteString(w, `{}`)
 					return
 				}
@@ -75,14 +74,14 @@ func TestWhatCannotBeDoneNowIsAskedForAgain(t *testing.T) { // [F2]
 				}
 				w.WriteHeader(http.StatusServiceUnavailable)
 			})
-			if _, err := s.Meetings(context.Background()); asked != c.want || (err == nil) != (c.want > 1) {
-				t.Errorf("asked %d times: %v", asked, err)
+			if _, err := s.Meetings(context.Background()); query != c.want || (err == nil) != (c.want > 1) {
+				t.Errorf("asked %d times: %v", query, err)
 			}
 		})
 	}
 }
 
-func TestNothingIsSentToAnotherKey(t *testing.T) {
+func TestNothingIsSentOnKeyMismatch(t *testing.T) {
 	heard := false
 	ts := httptest.NewUnstartedServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { heard = true }))
 	ts.Config.ErrorLog = log.New(io.Discard, "", 0)
@@ -92,7 +91,7 @@ func TestNothingIsSentToAnotherKey(t *testing.T) {
 	s.SetToken("secret")
 	_, err := s.SignIn(context.Background(), protocol.SignInRequest{Person: "a", PIN: "1"})
 	_, dialled := s.Dial(context.Background())
-	_, sent := s.Upload(context.Background(), Sending{Name: "a.pdf", Size: 1, Open: opens(strings.NewReader("x"))})
+	_, sent := s.Upload(context.Background(), UploadFile{Name: "a.pdf", Size: 1, Open: openerFor(strings.NewReader("x"))})
 	for _, err := range []error{err, dialled, sent} {
 		if CodeOf(err) != CodeKeyChanged {
 			t.Errorf("got %v", err)
@@ -103,7 +102,7 @@ func TestNothingIsSentToAnotherKey(t *testing.T) {
 	}
 }
 
-func TestNoServerIsANetworkProblem(t *testing.T) {
+func TestUnreachableServerIsNetworkError(t *testing.T) {
 	s := NewServer("https://127.0.0.1:1", pin.New(pin.Fingerprint{}))
 	if _, err := s.RoomInfo(context.Background()); CodeOf(err) != CodeNetwork {
 		t.Errorf("got %v", err)
@@ -115,9 +114,9 @@ func TestNoServerIsANetworkProblem(t *testing.T) {
 	}
 }
 
-func TestAnswersThatMakeNoSense(t *testing.T) {
+func TestMalformedResponses(t *testing.T) {
 	spoken := 0
-	s := serverAt(t, func(w http.ResponseWriter, r *http.Request) {
+	s := newTestServer(t, func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
 		case "/v1/room":
 			_, _ = io.WriteString(w, `{"protocol":`+strconv.Itoa(spoken)+`}`)
@@ -127,57 +126,57 @@ func TestAnswersThatMakeNoSense(t *testing.T) {
 			_, _ = w.Write(make([]byte, 2000))
 		}
 	})
-	for v, want := range map[int]string{protocol.Version: "", 99: CodeDeviceOld, protocol.Version - 1: CodeServerOld} {
+	for v, want := range map[int]string{protocol.Version: "", 99: CodeClientTooOld, protocol.Version - 1: CodeServerTooOld} {
 		spoken = v
 		_, err := s.RoomInfo(context.Background())
-		if CodeOf(err) != want || OtherVersion(CodeOf(err)) != (v != protocol.Version) {
+		if CodeOf(err) != want || IsVersionMismatch(CodeOf(err)) != (v != protocol.Version) {
 			t.Errorf("protocol %d: %v, want %q", v, err, want)
 		}
 	}
-	if _, err := s.Meetings(context.Background()); CodeOf(err) != CodeBadAnswer {
+	if _, err := s.Meetings(context.Background()); CodeOf(err) != CodeBadResponse {
 		t.Errorf("no JSON: %v", err)
 	}
-	if _, err := s.fetch(context.Background(), "/long", 1000); CodeOf(err) != CodeBadAnswer {
+	if _, err := s.fetch(context.Background(), "/long", 1000); CodeOf(err) != CodeBadResponse {
 		t.Errorf("too long: %v", err)
 	}
 }
 
-func TestUploadTellsHowFarItIs(t *testing.T) {
-	s := serverAt(t, func(w http.ResponseWriter, r *http.Request) {
+func TestUploadReportsProgress(t *testing.T) {
+	s := newTestServer(t, func(w http.ResponseWriter, r *http.Request) {
 		data, err := io.ReadAll(r.Body)
 		if err != nil || r.URL.Query().Get("name") != "Tờ trình 1.pdf" || r.ContentLength != 100_000 || len(data) != 100_000 {
 			t.Errorf("%q, %d of %d bytes: %v", r.URL.Query().Get("name"), len(data), r.ContentLength, err)
 		}
 		_, _ = io.WriteString(w, `{"hash":"h","name":"Tờ trình 1.pdf","pages":3,"bytes":100000}`)
 	})
-	var told []int64
-	got, err := s.Upload(context.Background(), Sending{Name: "Tờ trình 1.pdf", Size: 100_000, Open: opens(bytes.NewReader(make([]byte, 100_000))),
-		Progress: func(n int64) { told = append(told, n) }})
+	var reported []int64
+	got, err := s.Upload(context.Background(), UploadFile{Name: "Tờ trình 1.pdf", Size: 100_000, Open: openerFor(bytes.NewReader(make([]byte, 100_000))),
+		Progress: func(n int64) { reported = append(reported, n) }})
 	if err != nil || got.Pages != 3 {
 		t.Fatalf("%+v %v", got, err)
 	}
-	if len(told) < 2 || told[len(told)-1] != 100_000 {
-		t.Errorf("told %v", told)
+	if len(reported) < 2 || reported[len(reported)-1] != 100_000 {
+		t.Errorf("told %v", reported)
 	}
-	for i := 1; i < len(told); i++ {
-		if told[i] <= told[i-1] {
-			t.Errorf("goes back: %v", told)
+	for i := 1; i < len(reported); i++ {
+		if reported[i] <= reported[i-1] {
+			t.Errorf("goes back: %v", reported)
 		}
 	}
 }
 
-func TestAnUploadThatFailsOnTheDeviceSaysSo(t *testing.T) {
-	s := serverAt(t, func(_ http.ResponseWriter, r *http.Request) { _, _ = io.Copy(io.Discard, r.Body) })
-	broken := io.MultiReader(strings.NewReader("%PDF"), failing{})
-	if _, err := s.Upload(context.Background(), Sending{Name: "a.pdf", Size: 100, Open: opens(broken)}); CodeOf(err) != CodeFile {
+func TestUploadReportsFileReadError(t *testing.T) {
+	s := newTestServer(t, func(_ http.ResponseWriter, r *http.Request) { _, _ = io.Copy(io.Discard, r.Body) })
+	broken := io.MultiReader(strings.NewReader("%PDF"), failingReader{})
+	if _, err := s.Upload(context.Background(), UploadFile{Name: "a.pdf", Size: 100, Open: openerFor(broken)}); CodeOf(err) != CodeFile {
 		t.Errorf("got %v", err)
 	}
 }
 
-func opens(r io.Reader) func() (io.ReadCloser, error) {
+func openerFor(r io.Reader) func() (io.ReadCloser, error) {
 	return func() (io.ReadCloser, error) { return io.NopCloser(r), nil }
 }
 
-type failing struct{}
+type failingReader struct{}
 
-func (failing) Read([]byte) (int, error) { return 0, errors.New("unplugged") }
+func (failingReader) Read([]byte) (int, error) { return 0, errors.New("unplugged") }

@@ -1,6 +1,6 @@
-// Package session is a device's connection to a room: it dials, resumes and
-// backs off, keeps what waits to be sent, follows meetings, and brings their
-// documents to the device. What it knows is a View at any moment.
+// Package session maintains a device's connection to a room. A Session dials and reconnects with backoff, saves
+// pending commands, subscribes to meetings and prefetches their documents, and exposes its state as an immutable View.
+// Server is the client for the HTTP API.
 package session
 
 import (
@@ -15,83 +15,78 @@ import (
 	"phonghop/shared/roster"
 )
 
-// Options are what a session is made for.
+// Options configures a Session.
 type Options struct {
 	Server *Server
-	// Me is who is signed in, as last known.
+	// Me is the signed-in user, as last known.
 	Me roster.Person
-	// Area is where this person's part of the device's cache is.
+	// Area is the user's area of the device cache.
 	Area *cache.Area
-	// Outbox is the record of what this program wants sent; "" means
-	// RecordOutbox, the only one on the device.
+	// Outbox is the name of this instance's outbox record. The default is RecordOutbox.
 	Outbox string
-	// Claim reports whether the outbox of this name belongs to a program that
-	// has ended, and keeps it from others as long as this one runs. With wait it
-	// answers when that is so, or with false once ctx is done. nil: there are no
-	// others.
+	// Claim tries to lock the named outbox for the lifetime of this instance, which succeeds if its owner has exited.
+	// With wait set, it blocks until then, or returns false when ctx is done. It is nil if there are no other
+	// instances.
 	Claim func(ctx context.Context, outbox string, wait bool) bool
-	// Client is the device's random id, Program the program and its version.
+	// Client is the device's random ID. Program is the client's name and version.
 	Client  string
 	Program string
 	// Now is the device's clock; nil means time.Now.
 	Now func() time.Time
 	// Dial opens the socket; nil means Server.Dial.
 	Dial Dialer
-	// Changed is called after the View changed, from any goroutine, without
-	// any lock held.
-	Changed func()
-	// Refused is called with each command that the server did not carry out.
-	Refused func(replica.Refused)
-	// PutOff is called when the server begins to put commands off, with its code.
-	// They wait here, and are given again.
-	PutOff func(code string)
+	// OnChange is called after the View changes, from any goroutine and with no lock held.
+	OnChange func()
+	// OnRefused is called for each command that the server rejects.
+	OnRefused func(replica.Refused)
+	// OnDeferred is called with the server's code when it starts deferring commands. The session resends them later.
+	OnDeferred func(code string)
 }
 
-// Session is one person's connection to a room. It is safe for concurrent use.
+// Session is one user's connection to a room. It is safe for concurrent use.
 type Session struct {
 	opt    Options
 	ctx    context.Context
 	cancel context.CancelFunc
-	all    sync.WaitGroup
+	wg     sync.WaitGroup
 
-	// Signals, each of one place: they say that there may be something to do.
-	wakeDial, wakeKeep, wakeFetch, wakeList, wakeLeft chan struct{}
+	// Wake-up signals for the background loops, each with a buffer of one.
+	wakeDial, wakePersist, wakeFetch, wakeList, wakeOrphans chan struct{}
 
-	retaining, claiming sync.Mutex // each taken before mu
+	pruneMu, claimMu sync.Mutex // acquire before mu
 
 	mu      sync.Mutex
 	replica *replica.Replica
 	conn    *conn
-	// giveUpDial ends the try to connect that is under way, nil for none.
-	giveUpDial context.CancelFunc
-	link       Link
-	address    string // what the last welcome said of others
-	spare      string // and of the machine that will take the server's place
-	why        *Problem
-	view       View
-	list       []protocol.MeetingSummary
-	toHandIn   []protocol.SubmissionRequest
-	others     []protocol.TakeoverCandidate
-	elsewhere  []protocol.OtherRoomMeeting
-	listed     bool
-	upkeep     *protocol.MaintenanceAlerts
-	restored   Restored
-	epoch      string          // of the list
-	known      map[string]bool // meetings of which the replica may hold something
-	open       map[string]bool
-	follow     map[string]Followers
-	parts      map[string]Part
-	reading    map[string]bool // by item stream: what was last told
-	keep       keeping
-	later      later
-	fetching   fetching
-	editions   editions
-	inking     inking
-	tasks      bool // they are followed
+	// cancelDial cancels the connection attempt in progress; nil if there is none.
+	cancelDial      context.CancelFunc
+	connState       ConnState
+	address         string // advertised address from the last welcome message
+	standby         string // standby address from the last welcome message
+	endErr          *Error
+	view            View
+	list            []protocol.MeetingSummary
+	submissionsDue  []protocol.SubmissionRequest
+	reassignable    []protocol.TakeoverCandidate
+	otherRooms      []protocol.OtherRoomMeeting
+	listLoaded      bool
+	maintenance     *protocol.MaintenanceAlerts
+	restoreReport   RestoreReport
+	epoch           string          // epoch of the meeting list
+	known           map[string]bool // meetings that the replica may have state for
+	subscribed      map[string]bool
+	followers       map[string]Followers
+	viewports       map[string]Viewport
+	reading         map[string]bool // last reported follow status, by item stream
+	persist         persistState
+	retry           retryState
+	fetches         fetchState
+	editions        renderEditions
+	ink             inkState
+	tasksSubscribed bool
 }
 
-// Start begins a session with what the device kept of the last one, and
-// connects. It must be closed.
+// Start creates a session from the cached state and starts connecting. The caller must call Close.
 func Start(o Options) *Session {
 	if o.Now == nil {
 		o.Now = time.Now
@@ -105,29 +100,29 @@ func Start(o Options) *Session {
 	ctx, cancel := context.WithCancel(context.Background())
 	signal := func() chan struct{} { return make(chan struct{}, 1) }
 	s := &Session{
-		opt: o, ctx: ctx, cancel: cancel, link: Connecting,
-		wakeDial: signal(), wakeKeep: signal(), wakeFetch: signal(), wakeList: signal(), wakeLeft: signal(),
+		opt: o, ctx: ctx, cancel: cancel, connState: Connecting,
+		wakeDial: signal(), wakePersist: signal(), wakeFetch: signal(), wakeList: signal(), wakeOrphans: signal(),
 		replica: replica.New(replica.Options{Person: o.Me.ID, Client: o.Client, Program: o.Program}),
-		known:   map[string]bool{}, open: map[string]bool{}, follow: map[string]Followers{}, parts: map[string]Part{},
-		reading: map[string]bool{}, keep: newKeeping(), fetching: newFetching(), inking: newInking(),
+		known:   map[string]bool{}, subscribed: map[string]bool{}, followers: map[string]Followers{}, viewports: map[string]Viewport{},
+		reading: map[string]bool{}, persist: newPersistState(), fetches: newFetchState(), ink: newInkState(),
 	}
-	s.restore()
+	s.loadFromCache()
 	s.mu.Lock()
-	s.look()
+	s.rebuildView()
 	s.mu.Unlock()
-	s.all.Go(s.run)
-	s.all.Go(s.keeper)
-	s.all.Go(s.prefetch)
-	s.all.Go(s.lister)
-	s.all.Go(s.watchNetwork)
-	s.all.Go(s.reporter)
+	s.wg.Go(s.connectLoop)
+	s.wg.Go(s.persistLoop)
+	s.wg.Go(s.prefetchLoop)
+	s.wg.Go(s.meetingListLoop)
+	s.wg.Go(s.watchNetwork)
+	s.wg.Go(s.reportLoop)
 	if o.Claim != nil {
-		s.all.Go(s.heir)
+		s.wg.Go(s.orphanLoop)
 	}
 	return s
 }
 
-// Close ends the session and waits until what waits to be sent is kept.
+// Close ends the session and waits until the pending commands are saved.
 func (s *Session) Close() {
 	s.cancel()
 	s.mu.Lock()
@@ -135,71 +130,67 @@ func (s *Session) Close() {
 		s.conn.socket.Close()
 	}
 	s.mu.Unlock()
-	s.all.Wait()
+	s.wg.Wait()
 }
 
-// View is what the session knows now.
+// View returns a snapshot of the session's state.
 func (s *Session) View() View {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.view
 }
 
-// Server is whom the session talks to.
+// Server returns the session's HTTP client.
 func (s *Session) Server() *Server { return s.opt.Server }
 
-// Wake makes a session that waits try at once, and one that seems connected
-// make sure that it is.
+// Wake retries immediately if the session is disconnected, and probes the connection otherwise.
 func (s *Session) Wake() {
 	s.mu.Lock()
 	if s.conn != nil {
 		s.conn.socket.Probe()
 	}
 	s.mu.Unlock()
-	poke(s.wakeDial)
-	poke(s.wakeLeft)
+	trySignal(s.wakeDial)
+	trySignal(s.wakeOrphans)
 }
 
-// Redial is Wake for a device that slept: whatever connection there was, or
-// was being tried, belongs to the past.
+// Redial abandons the current connection or attempt and reconnects. Call it after the device has slept.
 func (s *Session) Redial() {
 	s.mu.Lock()
 	if s.conn != nil {
 		s.conn.socket.Close()
 	}
-	if s.giveUpDial != nil {
-		s.giveUpDial()
+	if s.cancelDial != nil {
+		s.cancelDial()
 	}
 	s.mu.Unlock()
-	poke(s.wakeDial)
+	trySignal(s.wakeDial)
 }
 
-// Open follows meetings, beside those that are followed already.
-func (s *Session) Open(ids ...string) {
-	s.change(func(e *effects) {
+// SubscribeMeetings subscribes to meetings in addition to the current ones.
+func (s *Session) SubscribeMeetings(ids ...string) {
+	s.update(func(e *effects) {
 		for _, id := range ids {
-			s.known[id], s.open[id] = true, true
+			s.known[id], s.subscribed[id] = true, true
 			e.add(s.replica.Open(id))
 			e.add(s.replica.OpenNotes(id))
 		}
 	})
-	poke(s.wakeFetch) // to count what is here, which no server needs to say
+	trySignal(s.wakeFetch) // count the cached pages, which works offline too
 }
 
-// CloseMeeting stops following a meeting. What is known of it stays on the
-// device.
-func (s *Session) CloseMeeting(id string) {
-	s.change(func(e *effects) {
-		delete(s.open, id)
-		delete(s.inking.layers, id)
+// UnsubscribeMeeting unsubscribes from a meeting. Its state stays cached.
+func (s *Session) UnsubscribeMeeting(id string) {
+	s.update(func(e *effects) {
+		delete(s.subscribed, id)
+		delete(s.ink.layers, id)
 		e.add(s.replica.CloseNotes(id))
 		e.add(s.replica.Close(id))
 	})
 }
 
-// Held lists the meetings of which something is on the device, with their
-// phase as it is known here.
-func (s *Session) Held() map[string]meeting.Phase {
+// CachedMeetingPhases returns the last known phase of each cached meeting, by ID.
+func (s *Session) CachedMeetingPhases() map[string]meeting.Phase {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	out := map[string]meeting.Phase{}
@@ -211,62 +202,60 @@ func (s *Session) Held() map[string]meeting.Phase {
 	return out
 }
 
-// Has gives a meeting as far as it is on the device, followed or not.
-func (s *Session) Has(id string) (meeting.State, bool) {
+// CachedMeeting returns a meeting's last confirmed state, whether or not it is subscribed.
+func (s *Session) CachedMeeting(id string) (meeting.State, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.replica.Confirmed(id)
 }
 
-// Submit decides a command on a meeting here, and has it sent. An item's
-// commands go to the item's stream, all others to the meeting's (item ""). The
-// error is the *meeting.Refusal of the decision, or a *Problem.
+// Submit validates a command locally and queues it for the item's stream, or for the meeting's stream if item is "".
+// It returns a *meeting.Refusal or an *Error.
 func (s *Session) Submit(id string, item meeting.ItemID, c meeting.Command) error {
 	stream := protocol.MeetingStream(id)
 	if item != "" {
 		stream = protocol.ItemStream(id, string(item))
 	}
-	var failed error
-	s.change(func(e *effects) {
+	var failure error
+	s.update(func(e *effects) {
 		now := s.opt.Now()
-		if failed = s.replica.Try(now, id, c); failed != nil {
+		if failure = s.replica.Try(now, id, c); failure != nil {
 			return
 		}
-		failed = s.take(e, id, stream, c)
+		failure = s.enqueue(e, id, stream, c)
 	})
-	return failed
+	return failure
 }
 
-// Reading tells the others of an item whether this person follows the
-// presenter. It is told again after each reconnection.
-func (s *Session) Reading(id string, item meeting.ItemID, following bool) {
+// SetFollowing tells the item's subscribers whether the user follows the presenter. The status is resent after each
+// reconnection.
+func (s *Session) SetFollowing(id string, item meeting.ItemID, following bool) {
 	stream := protocol.ItemStream(id, string(item))
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if was, told := s.reading[stream]; told && was == following {
+	if was, reported := s.reading[stream]; reported && was == following {
 		return
 	}
-	clear(s.reading) // one reads in one place
+	clear(s.reading) // a user reads only one item at a time
 	s.reading[stream] = following
-	s.tellReading()
+	s.sendFollowing()
 }
 
-func (s *Session) tellReading() {
+func (s *Session) sendFollowing() {
 	for stream, following := range s.reading {
-		s.presence(stream, protocol.Presence{Kind: protocol.PresenceReading, Following: following})
+		s.sendPresence(stream, protocol.Presence{Kind: protocol.PresenceReading, Following: following})
 	}
 }
 
-// ShowPart tells the others of an item which part of the page the presenter
-// looks at. Only the newest is sent.
-func (s *Session) ShowPart(id string, item meeting.ItemID, p Part) {
+// SendViewport broadcasts the presenter's viewport to the item's subscribers. Only the latest one is sent.
+func (s *Session) SendViewport(id string, item meeting.ItemID, p Viewport) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.presence(protocol.ItemStream(id, string(item)), protocol.Presence{Kind: protocol.PresenceView, Document: string(p.Place.Document),
+	s.sendPresence(protocol.ItemStream(id, string(item)), protocol.Presence{Kind: protocol.PresenceView, Document: string(p.Place.Document),
 		Version: p.Place.Version, Page: p.Place.Page, Top: p.Top, Height: p.Height})
 }
 
-// effects gathers what has to be done after the lock is released.
+// effects collects the follow-up actions of a state change.
 type effects struct {
 	replica.Effects
 }
@@ -285,88 +274,88 @@ func (e *effects) add(o replica.Effects) {
 	e.Presence = append(e.Presence, o.Presence...)
 }
 
-// change runs a step under the lock and does what follows from it.
-func (s *Session) change(step func(e *effects)) {
+// update runs step under s.mu, applies its effects, and then calls the callbacks without the lock.
+func (s *Session) update(step func(e *effects)) {
 	var e effects
 	s.mu.Lock()
 	step(&e)
-	s.bringBack(&e)
-	s.miss(e.Missing...)
+	s.resendLostNotes(&e)
+	s.recordMissing(e.Missing...)
 	s.apply(e.Effects)
-	putOff := s.putOff(e.RetryCode)
-	s.look()
+	putOff := s.scheduleRetry(e.RetryCode)
+	s.rebuildView()
 	s.mu.Unlock()
-	if putOff && s.opt.PutOff != nil {
-		s.opt.PutOff(e.RetryCode)
+	if putOff && s.opt.OnDeferred != nil {
+		s.opt.OnDeferred(e.RetryCode)
 	}
-	if s.opt.Refused != nil {
+	if s.opt.OnRefused != nil {
 		for _, r := range e.Refused {
-			s.opt.Refused(r)
+			s.opt.OnRefused(r)
 		}
 	}
-	s.changed()
+	s.notifyChanged()
 }
 
-func (s *Session) changed() {
-	if s.opt.Changed != nil {
-		s.opt.Changed()
+func (s *Session) notifyChanged() {
+	if s.opt.OnChange != nil {
+		s.opt.OnChange()
 	}
 }
 
-// apply does what the replica asks for.
+// apply carries out the effects requested by the replica.
 func (s *Session) apply(e replica.Effects) {
 	s.send(e.Send...)
 	for _, stream := range e.Changed {
-		s.keep.touch(stream)
+		s.persist.markDirty(stream)
 		if _, held := s.replica.Position(stream); !held {
-			s.keep.urgent = true // it may be for others only now
+			s.persist.urgent = true // the user may have lost access
 		}
 	}
 	for _, l := range e.Lost {
-		s.keep.touch(l.Stream)
-		s.keep.urgent = true
+		s.persist.markDirty(l.Stream)
+		s.persist.urgent = true
 	}
 	for _, p := range e.Presence {
-		s.present(p)
+		s.receivePresence(p)
 	}
 	if len(e.Done) > 0 {
-		s.later.tries = 0
+		s.retry.tries = 0
 	}
 	if len(e.Done)+len(e.Refused) > 0 || s.replica.SettledCount() > 0 {
-		s.keep.over = true
+		s.persist.hasFinished = true
 	}
 	if e.SaveOutbox {
-		s.keep.outbox()
+		s.persist.markOutboxDirty()
 	}
 	if len(e.Changed)+len(e.Lost)+len(e.Done)+len(e.Refused) > 0 {
-		poke(s.wakeKeep)
-		poke(s.wakeFetch)
+		trySignal(s.wakePersist)
+		trySignal(s.wakeFetch)
 	}
 }
 
-func (s *Session) present(p replica.Presence) {
+func (s *Session) receivePresence(p replica.Presence) {
 	switch p.Kind {
 	case protocol.PresenceFollowers:
-		s.follow = with(s.follow, p.Stream, Followers{max(p.Followers, 0), max(p.Independent, 0)})
+		s.followers = withEntry(s.followers, p.Stream, Followers{max(p.Followers, 0), max(p.Independent, 0)})
 	case protocol.PresenceView:
 		top := min(max(p.Top, 0), 1)
-		s.parts = with(s.parts, p.Stream, Part{
+		s.viewports = withEntry(s.viewports, p.Stream, Viewport{
 			Place: meeting.PageRef{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
 			Top:   top, Height: min(max(p.Height, 0), 1-top),
 		})
 	case protocol.PresenceInk:
-		s.presentInk(p.Stream, p.Strokes)
+		s.receiveStrokeSegments(p.Stream, p.Strokes)
 	case protocol.PresenceLaser:
-		s.inking.lasers = with(s.inking.lasers, p.Stream, Laser{
+		s.ink.lasers = withEntry(s.ink.lasers, p.Stream, Laser{
 			Place: meeting.PageRef{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
-			X:     p.X, Y: p.Y, Off: p.Off, Seen: s.opt.Now(),
+			X:     p.X, Y: p.Y, Off: p.Off, UpdatedAt: s.opt.Now(),
 		})
 	case protocol.PresenceMeetings:
-		poke(s.wakeList)
+		trySignal(s.wakeList)
 	}
 }
 
-func poke(signal chan struct{}) {
+func trySignal(signal chan struct{}) {
 	select {
 	case signal <- struct{}{}:
 	default:

@@ -11,50 +11,50 @@ import (
 	"phonghop/shared/task"
 )
 
-// FollowTasks has the session follow this person's tasks, from now on.
-func (s *Session) FollowTasks() {
+// SubscribeTasks subscribes to the user's tasks for the rest of the session.
+func (s *Session) SubscribeTasks() {
 	s.mu.Lock()
-	follows := s.tasks
+	follows := s.tasksSubscribed
 	s.mu.Unlock()
 	if follows {
 		return
 	}
-	s.change(func(e *effects) {
-		s.tasks = true
+	s.update(func(e *effects) {
+		s.tasksSubscribed = true
 		e.add(s.replica.OpenTasks())
 	})
 }
 
-// SubmitTask decides a wish on a task here, shows it, keeps it and has it sent. The
-// error says why it makes no sense.
+// SubmitTask validates a task command locally, applies it optimistically and queues it. It returns an error if the
+// command is rejected.
 func (s *Session) SubmitTask(c task.Command) error {
-	var failed error
-	s.change(func(e *effects) {
+	var failure error
+	s.update(func(e *effects) {
 		now := s.opt.Now()
-		if failed = s.replica.TryTask(now, c); failed == nil {
+		if failure = s.replica.TryTask(now, c); failure == nil {
 			got, err := s.replica.SubmitTask(now, uuid.NewString(), c)
-			failed = s.taken(e, got, err)
+			failure = s.afterEnqueue(e, got, err)
 		}
 	})
-	return failed
+	return failure
 }
 
-// TaskLook says which tasks a list has.
-type TaskLook struct {
-	Meeting string // out of which they came, "" for all
-	Over    bool   // those that are over, too
-	Review  bool   // only what a meeting of this Kind may go through before everybody
-	Kind    string
+// TaskFilter selects the tasks of a list.
+type TaskFilter struct {
+	Meeting         string // source meeting, or "" for all
+	IncludeFinished bool
+	Review          bool // only tasks that a meeting of this Kind may review openly
+	Kind            string
 }
 
-func (l TaskLook) query() string {
+func (l TaskFilter) query() string {
 	q := url.Values{}
 	for name, value := range map[string]string{"meeting": l.Meeting, "kind": l.Kind} {
 		if value != "" {
 			q.Set(name, value)
 		}
 	}
-	for name, set := range map[string]bool{"over": l.Over, "review": l.Review} {
+	for name, set := range map[string]bool{"over": l.IncludeFinished, "review": l.Review} {
 		if set {
 			q.Set(name, "1")
 		}
@@ -62,21 +62,20 @@ func (l TaskLook) query() string {
 	return q.Encode()
 }
 
-// TaskList fetches the tasks that this person may look through, as "xlsx", "pdf" or
-// "docx".
-func (s *Server) TaskList(ctx context.Context, form string, look TaskLook) ([]byte, error) {
-	return s.fetch(ctx, "/v1/tasks?form="+url.QueryEscape(form)+"&"+look.query(), maxPaper)
+// TaskList fetches the tasks visible to the user as "xlsx", "pdf" or "docx".
+func (s *Server) TaskList(ctx context.Context, format string, look TaskFilter) ([]byte, error) {
+	return s.fetch(ctx, "/v1/tasks?form="+url.QueryEscape(format)+"&"+look.query(), maxReportBytes)
 }
 
-// TaskFigures counts them by unit and month.
-func (s *Server) TaskFigures(ctx context.Context, look TaskLook) ([]task.Stats, error) {
+// TaskStatistics returns task counts by unit and month.
+func (s *Server) TaskStatistics(ctx context.Context, look TaskFilter) ([]task.Stats, error) {
 	var out protocol.TaskStats
 	err := s.call(ctx, http.MethodGet, "/v1/task-figures?"+look.query(), nil, &out)
 	return out.Stats, err
 }
 
-// TaskCalendar tells at which address calendar programs find the last days of one's
-// tasks, "" for none. With renew it is a new one, and that before leads nowhere.
+// TaskCalendar returns the URL of the user's calendar feed of task deadlines, or "" if there is none. With renew set,
+// it creates a new URL and revokes the old one.
 func (s *Server) TaskCalendar(ctx context.Context, renew bool) (address string, err error) {
 	method := http.MethodGet
 	if renew {
@@ -84,13 +83,13 @@ func (s *Server) TaskCalendar(ctx context.Context, renew bool) (address string, 
 	}
 	var out protocol.TaskCalendar
 	if err = s.call(ctx, method, taskCalendarPath, nil, &out); err == nil && out.Path != "" {
-		address = s.Base() + out.Path
+		address = s.BaseURL() + out.Path
 	}
 	return address, err
 }
 
-// DropTaskCalendar ends that address.
-func (s *Server) DropTaskCalendar(ctx context.Context) error {
+// RevokeTaskCalendar revokes the URL of the task calendar feed.
+func (s *Server) RevokeTaskCalendar(ctx context.Context) error {
 	return s.call(ctx, http.MethodDelete, taskCalendarPath, nil, nil)
 }
 

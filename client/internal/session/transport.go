@@ -5,25 +5,24 @@ import (
 	"fmt"
 )
 
-// Socket is one connection to a room's server. Read is called from one
-// goroutine, Write from one other; Probe and Close from any.
+// Socket is one connection to a room's server. One goroutine may call Read and one may call Write. Probe and Close are
+// safe from any goroutine.
 type Socket interface {
-	// Read waits for the next message. It fails with a *CloseError when the
-	// other side closed the connection, and when the other side was silent
-	// for too long.
+	// Read waits for the next message. It returns a *CloseError if the peer closed the connection, and also fails if
+	// the peer is silent for too long.
 	Read() ([]byte, error)
-	// Write sends a message, and fails when that takes too long.
+	// Write sends a message and fails on timeout.
 	Write(data []byte) error
-	// Probe asks for a sign of life: Read soon fails when none comes.
+	// Probe checks that the peer is alive. If it does not respond, Read fails soon.
 	Probe()
-	// Close ends the connection, and with it Read and Write.
+	// Close closes the connection and unblocks Read and Write.
 	Close()
 }
 
-// Dialer opens the connection. Its errors are those of fromTransport.
+// Dialer opens a connection. It returns errors like those of wrapTransportError.
 type Dialer func(ctx context.Context) (Socket, error)
 
-// CloseError says with which code the other side closed.
+// CloseError holds the WebSocket close code sent by the peer.
 type CloseError struct{ Code int }
 
 func (e *CloseError) Error() string { return fmt.Sprintf("the server closed with code %d", e.Code) }

@@ -13,15 +13,15 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Times of a connection in a browser, which shows no pings: a request beside
-// the socket tells whether the server is still there.
+// Connection timing in a browser. Browsers do not expose WebSocket pings, so a separate HTTP request checks that the
+// server is alive.
 const (
 	handshakeTimeout = 15 * time.Second
-	pingEvery        = protocol.PingInterval
+	pingInterval     = protocol.PingInterval
 	probeTimeout     = 5 * time.Second
 )
 
-// Dial opens the browser's socket, with a ticket: it sends no headers.
+// Dial opens the WebSocket. It authenticates with a ticket, because browsers cannot set headers on it.
 func (s *Server) Dial(ctx context.Context) (Socket, error) {
 	ctx, cancel := context.WithTimeout(ctx, handshakeTimeout)
 	defer cancel()
@@ -30,42 +30,42 @@ func (s *Server) Dial(ctx context.Context) (Socket, error) {
 		return nil, err
 	}
 	b := &browserSocket{server: s, ready: make(chan struct{}, 1), opened: make(chan struct{}), done: make(chan struct{})}
-	url := "ws" + strings.TrimPrefix(s.Base(), "http") + "/v1/socket?ticket=" + ticket
+	url := "ws" + strings.TrimPrefix(s.BaseURL(), "http") + "/v1/socket?ticket=" + ticket
 	if err := b.open(url); err != nil {
-		return nil, fromTransport(ctx, err)
+		return nil, wrapTransportError(ctx, err)
 	}
 	select {
 	case <-b.opened:
-		go b.watch()
+		go b.pingLoop()
 		return b, nil
 	case <-b.done:
-		err = errors.New("the socket did not open")
+		err = errors.New("WebSocket failed to open")
 	case <-ctx.Done():
 		err = ctx.Err()
 	}
 	b.Close()
-	return nil, fromTransport(ctx, err)
+	return nil, wrapTransportError(ctx, err)
 }
 
-// browserSocket is a Socket over the browser's WebSocket.
+// browserSocket implements Socket with the browser's WebSocket.
 type browserSocket struct {
-	server *Server
-	value  js.Value
-	forget []func() // take back what was asked of the browser
-	opened chan struct{}
-	done   chan struct{}
-	ready  chan struct{} // something to read
+	server   *Server
+	value    js.Value
+	cleanups []func() // remove the event listeners
+	opened   chan struct{}
+	done     chan struct{}
+	ready    chan struct{} // signalled when a message arrives
 
 	mu       sync.Mutex
 	messages [][]byte
 	err      error // why it ended
 }
 
-// open makes the WebSocket; the browser throws where the address is none.
+// open creates the WebSocket. The browser throws an exception if the URL is invalid.
 func (b *browserSocket) open(url string) (err error) {
 	defer func() {
 		if r := recover(); r != nil {
-			err = errors.New("the browser opens no socket")
+			err = errors.New("browser cannot create WebSocket")
 		}
 	}()
 	b.value = js.Global().Get("WebSocket").New(url)
@@ -73,13 +73,13 @@ func (b *browserSocket) open(url string) (err error) {
 	b.on("message", func(e js.Value) {
 		data := e.Get("data")
 		if data.Type() != js.TypeString {
-			b.end(errors.New("a binary message"))
+			b.end(errors.New("unexpected binary message"))
 			return
 		}
 		b.mu.Lock()
 		b.messages = append(b.messages, []byte(data.String()))
 		b.mu.Unlock()
-		b.poke()
+		b.signalReady()
 	})
 	b.on("close", func(e js.Value) { b.end(&CloseError{e.Get("code").Int()}) })
 	return nil
@@ -91,13 +91,13 @@ func (b *browserSocket) on(name string, f func(js.Value)) {
 		return nil
 	})
 	b.value.Call("addEventListener", name, fn)
-	b.forget = append(b.forget, func() {
-		b.value.Call("removeEventListener", name, fn) // the browser tells of the end later
+	b.cleanups = append(b.cleanups, func() {
+		b.value.Call("removeEventListener", name, fn) // the close event may fire after Release
 		fn.Release()
 	})
 }
 
-func (b *browserSocket) poke() {
+func (b *browserSocket) signalReady() {
 	select {
 	case b.ready <- struct{}{}:
 	default:
@@ -113,21 +113,21 @@ func (b *browserSocket) end(err error) {
 	}
 }
 
-// watch asks the server now and then whether it is there.
-func (b *browserSocket) watch() {
-	t := time.NewTicker(pingEvery)
+// pingLoop periodically checks that the server is reachable.
+func (b *browserSocket) pingLoop() {
+	t := time.NewTicker(pingInterval)
 	defer t.Stop()
 	for {
 		select {
 		case <-b.done:
 			return
 		case <-t.C:
-			b.check()
+			b.checkAlive()
 		}
 	}
 }
 
-func (b *browserSocket) check() {
+func (b *browserSocket) checkAlive() {
 	ctx, cancel := context.WithTimeout(context.Background(), probeTimeout)
 	defer cancel()
 	if _, err := b.server.Health(ctx); err != nil && CodeOf(err) == CodeNetwork {
@@ -171,7 +171,7 @@ func (b *browserSocket) Write(data []byte) error {
 }
 
 // Probe implements Socket.
-func (b *browserSocket) Probe() { go b.check() }
+func (b *browserSocket) Probe() { go b.checkAlive() }
 
 // Close implements Socket.
 func (b *browserSocket) Close() {
@@ -179,13 +179,13 @@ func (b *browserSocket) Close() {
 	b.value.Call("close")
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for _, forget := range b.forget {
+	for _, forget := range b.cleanups {
 		forget()
 	}
-	b.forget = nil
+	b.cleanups = nil
 }
 
-// socketTicket lets the page open a socket, where it can set no header.
+// socketTicket requests a ticket that authenticates a WebSocket without headers.
 func (s *Server) socketTicket(ctx context.Context) (string, error) {
 	var out struct {
 		Ticket string `json:"ticket"`

@@ -18,14 +18,14 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Times of a connection. Dialing is short, so that a device whose network
-// comes back does not hang in a try that began before.
+// Connection timing. The dial timeout is short, so that a device whose network returns is not stuck in an earlier
+// attempt.
 const (
-	dialTimeout      = 2500 * time.Millisecond // two packets of a TCP connection may be lost
+	dialTimeout      = 2500 * time.Millisecond // allows for two lost TCP packets
 	handshakeTimeout = 15 * time.Second
 	writeTimeout     = 10 * time.Second
-	pingEvery        = 5 * time.Second
-	silence          = 2*pingEvery + 2*time.Second // then the server is gone
+	pingInterval     = 5 * time.Second
+	readIdleTimeout  = 2*pingInterval + 2*time.Second // the server is then considered unreachable
 	probeTimeout     = 3 * time.Second
 )
 
@@ -34,10 +34,9 @@ func dialTCP(ctx context.Context, network, address string) (net.Conn, error) {
 	return d.DialContext(ctx, network, address)
 }
 
-// newHTTPClient makes a client that talks to the pinned server and nobody
-// else, also not by a redirection. HTTP/1.1 only: one lost packet on a bad
-// network must not hold up the page that is waited for behind those that are
-// not. Header is how long an answer may take to begin.
+// newHTTPClient creates a client that talks only to the pinned server and does not follow redirects. It uses HTTP/1.1
+// to avoid head-of-line blocking: a lost packet of a prefetch must not delay the page that the user is waiting for.
+// header is the response header timeout.
 func newHTTPClient(p *pin.Pin, header time.Duration) requester {
 	return &http.Client{
 		Transport: &http.Transport{
@@ -53,31 +52,31 @@ func newHTTPClient(p *pin.Pin, header time.Duration) requester {
 	}
 }
 
-// Dial opens the socket of the server.
+// Dial opens the WebSocket to the server.
 func (s *Server) Dial(ctx context.Context) (Socket, error) {
 	d := websocket.Dialer{
 		NetDialContext:    dialTCP,
 		TLSClientConfig:   pin.ClientConfig(s.pin),
 		HandshakeTimeout:  handshakeTimeout,
-		EnableCompression: true, // of long messages from the server
+		EnableCompression: true, // for long messages from the server
 	}
 	header := http.Header{}
 	if token := s.Token(); token != "" {
 		header.Set("Authorization", "Bearer "+token)
 	}
-	url := "wss" + strings.TrimPrefix(s.Base(), "https") + "/v1/socket"
+	url := "wss" + strings.TrimPrefix(s.BaseURL(), "https") + "/v1/socket"
 	conn, resp, err := d.DialContext(ctx, url, header)
 	if err != nil {
 		if resp != nil && errors.Is(err, websocket.ErrBadHandshake) {
-			return nil, problemOf(resp)
+			return nil, errorFromResponse(resp)
 		}
-		return nil, fromTransport(ctx, err)
+		return nil, wrapTransportError(ctx, err)
 	}
-	_ = resp.Body.Close() // empty: what follows is the socket's
+	_ = resp.Body.Close() // the handshake response has no body
 	return newWebSocket(conn), nil
 }
 
-// webSocket is a Socket over gorilla's connection.
+// webSocket implements Socket with gorilla/websocket.
 type webSocket struct {
 	conn    *websocket.Conn
 	done    chan struct{}
@@ -89,25 +88,25 @@ func newWebSocket(conn *websocket.Conn) *webSocket {
 	w := &webSocket{conn: conn, done: make(chan struct{})}
 	conn.SetReadLimit(protocol.MaxServerMessage)
 	conn.EnableWriteCompression(false)
-	w.alive()
-	conn.SetPongHandler(func(string) error { w.alive(); return nil })
+	w.extendReadDeadline()
+	conn.SetPongHandler(func(string) error { w.extendReadDeadline(); return nil })
 	conn.SetPingHandler(func(data string) error {
-		w.alive()
+		w.extendReadDeadline()
 		_ = conn.WriteControl(websocket.PongMessage, []byte(data), time.Now().Add(writeTimeout))
-		return nil // a connection that cannot be written to ends by its silence
+		return nil // a broken connection is caught by the read deadline
 	})
-	go w.ping()
+	go w.pingLoop()
 	return w
 }
 
-// alive notes a sign of life.
-func (w *webSocket) alive() {
+// extendReadDeadline is called whenever the server shows that it is alive.
+func (w *webSocket) extendReadDeadline() {
 	w.probing.Store(false)
-	_ = w.conn.SetReadDeadline(time.Now().Add(silence))
+	_ = w.conn.SetReadDeadline(time.Now().Add(readIdleTimeout))
 }
 
-func (w *webSocket) ping() {
-	t := time.NewTicker(pingEvery)
+func (w *webSocket) pingLoop() {
+	t := time.NewTicker(pingInterval)
 	defer t.Stop()
 	for {
 		select {
@@ -129,9 +128,9 @@ func (w *webSocket) Read() ([]byte, error) {
 	case err != nil:
 		return nil, err
 	case kind != websocket.TextMessage:
-		return nil, errors.New("a binary message")
+		return nil, errors.New("unexpected binary message")
 	}
-	w.alive()
+	w.extendReadDeadline()
 	return data, nil
 }
 

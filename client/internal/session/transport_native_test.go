@@ -16,13 +16,12 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// once is a listener with one connection.
-type once struct {
+type singleConnListener struct {
 	conn chan net.Conn
 	done chan struct{}
 }
 
-func (o *once) Accept() (net.Conn, error) {
+func (o *singleConnListener) Accept() (net.Conn, error) {
 	select {
 	case c := <-o.conn:
 		return c, nil
@@ -31,14 +30,14 @@ func (o *once) Accept() (net.Conn, error) {
 	}
 }
 
-func (o *once) Close() error   { close(o.done); return nil }
-func (o *once) Addr() net.Addr { return &net.TCPAddr{} }
+func (o *singleConnListener) Close() error   { close(o.done); return nil }
+func (o *singleConnListener) Addr() net.Addr { return &net.TCPAddr{} }
 
-// pair opens a socket over a pipe; serve has its other end.
-func pair(t *testing.T, serve func(*websocket.Conn)) *webSocket {
+// dialPipe opens a socket over a pipe and passes the other end to serve.
+func dialPipe(t *testing.T, serve func(*websocket.Conn)) *webSocket {
 	t.Helper()
 	near, far := net.Pipe()
-	l := &once{conn: make(chan net.Conn, 1), done: make(chan struct{})}
+	l := &singleConnListener{conn: make(chan net.Conn, 1), done: make(chan struct{})}
 	l.conn <- far
 	server := &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		c, err := (&websocket.Upgrader{}).Upgrade(w, r, nil)
@@ -51,7 +50,7 @@ func pair(t *testing.T, serve func(*websocket.Conn)) *webSocket {
 	})}
 	go func() { _ = server.Serve(l) }()
 	t.Cleanup(func() { _ = server.Close() })
-	conn, _, err := websocket.NewClient(near, &url.URL{Scheme: "ws", Host: "room"}, nil, 0, 0) //nolint:bodyclose,staticcheck // the socket is the body; a Dialer wants a network
+	conn, _, err := websocket.NewClient(near, &url.URL{Scheme: "ws", Host: "room"}, nil, 0, 0) //nolint:bodyclose,staticcheck // the handshake response has no body to close
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,8 +59,8 @@ func pair(t *testing.T, serve func(*websocket.Conn)) *webSocket {
 	return s
 }
 
-// deaf takes everything and says nothing.
-func deaf(c *websocket.Conn) {
+// discardMessages reads everything and never responds, not even to pings.
+func discardMessages(c *websocket.Conn) {
 	c.SetPingHandler(func(string) error { return nil })
 	for {
 		if _, _, err := c.ReadMessage(); err != nil {
@@ -70,36 +69,36 @@ func deaf(c *websocket.Conn) {
 	}
 }
 
-func TestASilentServerIsGone(t *testing.T) {
+func TestReadTimesOutOnSilentServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := pair(t, deaf)
-		began := time.Now()
+		s := dialPipe(t, discardMessages)
+		start := time.Now()
 		if _, err := s.Read(); err == nil {
 			t.Fatal("something was read")
 		}
-		if took := time.Since(began); took != silence {
-			t.Errorf("given up after %s, want %s", took, silence)
+		if took := time.Since(start); took != readIdleTimeout {
+			t.Errorf("given up after %s, want %s", took, readIdleTimeout)
 		}
 	})
 }
 
 func TestAProbeEndsADeadConnectionSoon(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := pair(t, deaf)
-		began := time.Now()
+		s := dialPipe(t, discardMessages)
+		start := time.Now()
 		s.Probe()
 		if _, err := s.Read(); err == nil {
 			t.Fatal("something was read")
 		}
-		if took := time.Since(began); took != probeTimeout {
+		if took := time.Since(start); took != probeTimeout {
 			t.Errorf("given up after %s, want %s", took, probeTimeout)
 		}
 	})
 }
 
-func TestALivingConnectionStandsProbesAndHours(t *testing.T) {
+func TestHealthyConnectionSurvivesProbesAndIdling(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := pair(t, func(c *websocket.Conn) {
+		s := dialPipe(t, func(c *websocket.Conn) {
 			timer := time.AfterFunc(time.Hour, func() { _ = c.WriteMessage(websocket.TextMessage, []byte("hello")) })
 			defer timer.Stop()
 			for {
@@ -122,7 +121,7 @@ func TestALivingConnectionStandsProbesAndHours(t *testing.T) {
 	})
 }
 
-func TestCodesAndStrangeMessages(t *testing.T) {
+func TestCloseCodesAndInvalidMessages(t *testing.T) {
 	for name, c := range map[string]struct {
 		serve func(*websocket.Conn)
 		code  int
@@ -136,7 +135,7 @@ func TestCodesAndStrangeMessages(t *testing.T) {
 		}, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := pair(t, c.serve)
+			s := dialPipe(t, c.serve)
 			_, err := s.Read()
 			var closed *CloseError
 			if err == nil || errors.As(err, &closed) != (c.code != 0) || closed != nil && closed.Code != c.code {

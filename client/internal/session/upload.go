@@ -16,40 +16,38 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// stall is how long an upload may stand still before it counts as cut off.
-const stall = 30 * time.Second
+// uploadStallTimeout is how long an upload may make no progress before it is aborted.
+const uploadStallTimeout = 30 * time.Second
 
-// Sending is a file to be sent.
-type Sending struct {
-	// ID names the upload, so that it goes on where it was cut off; "" sends
-	// it in one go.
+// UploadFile describes a file to upload.
+type UploadFile struct {
+	// ID identifies a resumable upload. If it is "", the upload cannot be resumed.
 	ID   string
 	Name string
-	Size int64 // bytes, -1 where not known
-	// Open gives the file from its beginning; called once or twice for a try.
+	Size int64 // in bytes, or -1 if unknown
+	// Open opens the file at its start. It is called once or twice per attempt.
 	Open func() (io.ReadCloser, error)
-	// Progress is called with the bytes that are there so far, also when all
-	// are sent and the server examines them; from one goroutine at a time. May
-	// be nil.
+	// $, if not nil, is called with the number of bytes sent so far, from one goroutine at a time. After the last call
+	// the server may still be processing the file.
 	Progress func(sent int64)
-	// Again says that an earlier try may have left something on the server.
-	Again bool
+	// Resume means that an earlier attempt may have left partial data on the server.
+	Resume bool
 }
 
-// Upload sends a file. What it is, the server finds in it.
-func (s *Server) Upload(ctx context.Context, f Sending) (protocol.UploadResponse, error) {
+// Upload uploads a file. The server detects its type from the content.
+func (s *Server) Upload(ctx context.Context, f UploadFile) (protocol.UploadResponse, error) {
 	var out protocol.UploadResponse
-	body, from, err := s.openAt(ctx, f)
+	body, from, err := s.openForResume(ctx, f)
 	if err != nil {
 		return out, err
 	}
 	defer body.Close()
-	limited, cancel := context.WithCancel(ctx)
+	reqCtx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	counted := &countedReader{from: body, size: f.Size, sent: from, progress: f.Progress}
-	counted.watch(stall, cancel)
+	counted := &progressReader{from: body, size: f.Size, sent: from, progress: f.Progress}
+	counted.startStallTimer(uploadStallTimeout, cancel)
 	defer counted.stop()
-	r, err := s.request(limited, http.MethodPost, "/v1/documents?"+f.query(from), counted)
+	r, err := s.newRequest(reqCtx, http.MethodPost, "/v1/documents?"+f.query(from), counted)
 	if err != nil {
 		return out, err
 	}
@@ -57,17 +55,17 @@ func (s *Server) Upload(ctx context.Context, f Sending) (protocol.UploadResponse
 	if f.Size >= 0 {
 		r.ContentLength = f.Size - from
 	}
-	resp, err := s.patient.Do(r)
+	resp, err := s.transferClient.Do(r)
 	if err != nil {
 		if bad := counted.failure(); bad != nil {
-			return out, &Problem{Code: CodeFile, Err: bad}
+			return out, &Error{Code: CodeFile, Err: bad}
 		}
-		return out, fromTransport(ctx, err)
+		return out, wrapTransportError(ctx, err)
 	}
-	return out, s.answer(ctx, resp, &out)
+	return out, s.decodeResponse(ctx, resp, &out)
 }
 
-func (f Sending) query(from int64) string {
+func (f UploadFile) query(from int64) string {
 	q := url.Values{"name": {f.Name}}
 	if f.ID != "" {
 		q.Set("upload", f.ID)
@@ -79,19 +77,18 @@ func (f Sending) query(from int64) string {
 	return q.Encode()
 }
 
-// openAt opens the file behind what the server has of it. What it has is
-// compared first: a file that was changed in between, or a part that a power
-// cut has damaged there, is sent from the beginning.
-func (s *Server) openAt(ctx context.Context, f Sending) (body io.ReadCloser, from int64, err error) {
+// openForResume opens the file and skips the bytes that the server already has. If their hash differs (the file
+// changed, or a power cut damaged the partial upload), it starts from the beginning.
+func (s *Server) openForResume(ctx context.Context, f UploadFile) (body io.ReadCloser, from int64, err error) {
 	var part protocol.UploadProgress
-	if f.ID != "" && f.Again {
+	if f.ID != "" && f.Resume {
 		if err := s.call(ctx, http.MethodGet, "/v1/uploads/"+url.PathEscape(f.ID), nil, &part); err != nil {
 			return nil, 0, err
 		}
 	}
 	body, err = f.Open()
 	if err != nil {
-		return nil, 0, &Problem{Code: CodeFile, Err: err}
+		return nil, 0, &Error{Code: CodeFile, Err: err}
 	}
 	if part.Bytes <= 0 || f.Size >= 0 && part.Bytes >= f.Size {
 		return body, 0, nil
@@ -101,67 +98,66 @@ func (s *Server) openAt(ctx context.Context, f Sending) (body io.ReadCloser, fro
 	if err == nil && hex.EncodeToString(sum.Sum(nil)) == part.Hash {
 		return body, n, nil
 	}
-	_ = body.Close() // only read
+	_ = body.Close() // read-only
 	if body, err = f.Open(); err != nil {
-		return nil, 0, &Problem{Code: CodeFile, Err: err}
+		return nil, 0, &Error{Code: CodeFile, Err: err}
 	}
 	return body, 0, nil
 }
 
-// DropUpload has the server forget what came of an upload.
-func (s *Server) DropUpload(ctx context.Context, id string) error {
+// DeleteUpload deletes a partial upload from the server.
+func (s *Server) DeleteUpload(ctx context.Context, id string) error {
 	return s.call(ctx, http.MethodDelete, "/v1/uploads/"+url.PathEscape(id), nil, nil)
 }
 
-// Turn makes a document of one whose pages (from 1; none means all) are turned
-// clockwise by a multiple of 90 degrees.
-func (s *Server) Turn(ctx context.Context, r Ref, pages []int, degrees int) (protocol.UploadResponse, error) {
+// RotatePages creates a new document with the given pages (1-based; all if empty) rotated clockwise by a multiple of
+// 90 degrees.
+func (s *Server) RotatePages(ctx context.Context, r DocumentRef, pages []int, degrees int) (protocol.UploadResponse, error) {
 	var out protocol.UploadResponse
-	limited, cancel := context.WithTimeout(ctx, turnWithin)
+	reqCtx, cancel := context.WithTimeout(ctx, rotateTimeout)
 	defer cancel()
 	data, err := json.Marshal(protocol.RotatePagesRequest{Degrees: degrees, Pages: pages})
 	if err != nil {
-		return out, &Problem{Code: CodeOther, Err: err}
+		return out, &Error{Code: CodeOther, Err: err}
 	}
-	req, err := s.request(limited, http.MethodPost, r.path()+"/turned", bytes.NewReader(data))
+	req, err := s.newRequest(reqCtx, http.MethodPost, r.path()+"/turned", bytes.NewReader(data))
 	if err != nil {
 		return out, err
 	}
 	req.Header.Set("Content-Type", "application/json")
-	resp, err := s.patient.Do(req)
+	resp, err := s.transferClient.Do(req)
 	if err != nil {
-		return out, fromTransport(ctx, err)
+		return out, wrapTransportError(ctx, err)
 	}
-	return out, s.answer(ctx, resp, &out)
+	return out, s.decodeResponse(ctx, resp, &out)
 }
 
-// turnWithin is how long the server may take to turn the pages of a large scan.
-const turnWithin = 5 * time.Minute
+// rotateTimeout is how long the server may take to rotate a large scan.
+const rotateTimeout = 5 * time.Minute
 
-// countedReader reads from a file, counts, and gives up when the network
-// takes nothing any more.
-type countedReader struct {
+// progressReader reports upload progress and cancels the upload when it stalls.
+type progressReader struct {
 	from     io.Reader
 	size     int64
 	progress func(int64)
 
-	mu    sync.Mutex
-	sent  int64
-	err   error // of the file
-	timer *time.Timer
-	after time.Duration
+	mu           sync.Mutex
+	sent         int64
+	err          error // error from reading the file
+	timer        *time.Timer
+	stallTimeout time.Duration
 }
 
-func (c *countedReader) watch(after time.Duration, giveUp func()) {
-	c.after = after
+func (c *progressReader) startStallTimer(after time.Duration, giveUp func()) {
+	c.stallTimeout = after
 	c.timer = time.AfterFunc(after, giveUp)
 }
 
-// stop ends the watch; also at the file's end, from where the server works.
-func (c *countedReader) stop() { c.timer.Stop() }
+// stop stops the stall timer.
+func (c *progressReader) stop() { c.timer.Stop() }
 
 // Read implements io.Reader.
-func (c *countedReader) Read(p []byte) (int, error) {
+func (c *progressReader) Read(p []byte) (int, error) {
 	n, err := c.from.Read(p)
 	c.mu.Lock()
 	c.sent += int64(n)
@@ -171,9 +167,9 @@ func (c *countedReader) Read(p []byte) (int, error) {
 	}
 	c.mu.Unlock()
 	if err == nil && sent != c.size {
-		c.timer.Reset(c.after)
+		c.timer.Reset(c.stallTimeout)
 	} else {
-		c.timer.Stop() // the server examines the file, which takes its time
+		c.timer.Stop() // all sent; the server may need time to process the file
 	}
 	if n > 0 && c.progress != nil {
 		c.progress(sent)
@@ -181,7 +177,7 @@ func (c *countedReader) Read(p []byte) (int, error) {
 	return n, err
 }
 
-func (c *countedReader) failure() error {
+func (c *progressReader) failure() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.err

@@ -12,8 +12,8 @@ import (
 	"testing"
 )
 
-// An upload goes on from what the server has, where that is the beginning of this very file; else it begins anew.
-func TestUploadGoesOnWhereItWasCutOff(t *testing.T) {
+// An upload resumes only if the server's partial data is a prefix of the same file.
+func TestUploadResumes(t *testing.T) {
 	whole := bytes.Repeat([]byte("0123456789"), 1000)
 	sum := func(b []byte) string {
 		s := sha256.Sum256(b)
@@ -34,7 +34,7 @@ func TestUploadGoesOnWhereItWasCutOff(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var query string
 			var got []byte
-			s := serverAt(t, func(w http.ResponseWriter, r *http.Request) {
+			s := newTestServer(t, func(w http.ResponseWriter, r *http.Request) {
 				if r.Method == http.MethodGet {
 					_, _ = fmt.Fprintf(w, `{"bytes":%d,"hash":%q}`, c.bytes, c.hash)
 					return
@@ -44,7 +44,7 @@ func TestUploadGoesOnWhereItWasCutOff(t *testing.T) {
 				_, _ = io.WriteString(w, `{"hash":"h","name":"a.pdf","pages":1,"bytes":10000}`)
 			})
 			var last int64
-			_, err := s.Upload(context.Background(), Sending{ID: "u-1", Name: "a.pdf", Size: 10_000, Again: c.again,
+			_, err := s.Upload(context.Background(), UploadFile{ID: "u-1", Name: "a.pdf", Size: 10_000, Resume: c.again,
 				Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(whole)), nil }, Progress: func(n int64) { last = n }})
 			if err != nil {
 				t.Fatal(err)

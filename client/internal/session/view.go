@@ -12,112 +12,100 @@ import (
 	"phonghop/shared/task"
 )
 
-// Link says how a session stands with its server.
-type Link string
+// ConnState is the state of a session's connection to the server.
+type ConnState string
 
-// The states of the link.
+// Connection states.
 const (
-	Connecting Link = "connecting" // no answer yet since the start
-	Live       Link = "live"       // every stream asked for is up to date
-	Offline    Link = "offline"    // the server is away; trying again by itself
-	Ended      Link = "ended"      // will not try again by itself: View.Why tells why
+	Connecting ConnState = "connecting" // no response since the session started
+	Live       ConnState = "live"       // every subscribed stream is up to date
+	Offline    ConnState = "offline"    // unreachable; reconnecting automatically
+	Ended      ConnState = "ended"      // not reconnecting; see View.EndErr
 )
 
-// Followers is what a presenter or chair is told about the others of an item,
-// in people.
-type Followers struct{ Follow, Apart int }
+// Followers counts the people who do and do not follow the presenter of an item. It is shown to the presenter and the
+// chair.
+type Followers struct{ Following, NotFollowing int }
 
-// Part is the part of the presented page the presenter looks at: upper edge
-// and height as fractions of the page's height, 0 to 1.
-type Part struct {
+// Viewport is the part of the page that the presenter sees. Top and Height are fractions (0 to 1) of the page height.
+type Viewport struct {
 	Place       meeting.PageRef
 	Top, Height float64
 }
 
-// Loading tells how much of a document is on this device: pages in small
-// width, of all its pages.
-type Loading struct{ Ready, Pages int }
+// DownloadProgress counts a document's pages that are cached in low resolution (Ready) out of all its pages.
+type DownloadProgress struct{ Ready, Pages int }
 
-// Complete reports whether every page can be read without the server.
-func (l Loading) Complete() bool { return l.Pages > 0 && l.Ready >= l.Pages }
+// Complete reports whether every page can be read offline.
+func (l DownloadProgress) Complete() bool { return l.Pages > 0 && l.Ready >= l.Pages }
 
-// View is everything a session knows at one moment. It is a value: neither it
-// nor anything it refers to ever changes.
+// View is an immutable snapshot of a session's state. Nothing that it refers to is ever modified.
 type View struct {
-	Link Link
-	// Why is set once Link is Ended.
-	Why *Problem
-	// Room is the room's id, Me who signed in on this device.
+	ConnState ConnState
+	// EndErr is the reason when ConnState is Ended.
+	EndErr *Error
+	// Room is the room's ID. Me is the signed-in user.
 	Room string
 	Me   roster.Person
-	// Address is where other devices reach the room, as host:port, if not where
-	// this one does.
+	// Address is the host:port at which other devices reach the room, if it differs from the one this device uses.
 	Address string
-	// Spare is the machine, as host:port, that will serve the room if its server dies.
-	Spare string
-	// Offset is the server's clock minus the device's.
-	Offset time.Duration
+	// Standby is the host:port of the server that takes over if the primary fails.
+	Standby string
+	// ClockOffset is the server's clock minus the device's.
+	ClockOffset time.Duration
 
 	Roster roster.State
-	// List has the meetings the person takes part in. Listed is false until
-	// the list has been seen once, from the server or from this device.
-	List   []protocol.MeetingSummary
-	Listed bool
-	// ToHandIn has the items for which the person prepares the documents, as the
-	// list said it.
-	ToHandIn []protocol.SubmissionRequest
-	// Others has the meetings that a secretary of the room can take over, as the
-	// server last told.
-	Others []protocol.TakeoverCandidate
-	// Elsewhere has the person's meetings in other rooms of the installation, as the
-	// list said it.
-	Elsewhere []protocol.OtherRoomMeeting
-	// Upkeep is what a secretary of the room is to see to; nil: nothing is known.
-	Upkeep *protocol.MaintenanceAlerts
+	// List holds the user's meetings. ListLoaded is false until the list has been loaded from the server or the cache.
+	List       []protocol.MeetingSummary
+	ListLoaded bool
+	// SubmissionsDue lists the agenda items for which the user must submit documents.
+	SubmissionsDue []protocol.SubmissionRequest
+	// Reassignable lists the meetings that a secretary of the room can take over.
+	Reassignable []protocol.TakeoverCandidate
+	// OtherRoomMeetings lists the user's meetings in other rooms of the installation.
+	OtherRoomMeetings []protocol.OtherRoomMeeting
+	// Maintenance holds maintenance alerts for the room's secretaries, or nil if unknown.
+	Maintenance *protocol.MaintenanceAlerts
 	// RecoveryPage is the URL of the recovery sheet while Upkeep asks for it to be stored.
 	RecoveryPage string
-	// Meetings has the open meetings by id, as the server knows them plus
-	// what this device has asked for and the server has not answered yet.
+	// Meetings holds the subscribed meetings by ID, with this device's pending commands applied optimistically.
 	Meetings map[string]meeting.State
-	// Gone has the open meetings the server says are not to be had, with the
-	// code it gave.
-	Gone map[string]string
+	// Unavailable maps subscribed meetings that the server denied to the error code.
+	Unavailable map[string]string
 
-	// Notes has this person's own notes in the open meetings, by their ids.
-	// NotesKnown has those of them that came from the server.
-	Notes      map[string]notes.State
-	NotesKnown map[string]bool
-	// Living has the strokes that others are writing, by layer's stream.
-	Living map[string][]Living
-	Lasers map[string]Laser // by item stream
+	// Notes holds the user's private notes by meeting ID. NotesLoaded marks those confirmed by the server.
+	Notes       map[string]notes.State
+	NotesLoaded map[string]bool
+	// LiveStrokes holds other users' in-progress strokes, by layer stream.
+	LiveStrokes map[string][]LiveStroke
+	Lasers      map[string]Laser // by item stream
 
-	// Tasks are those that concern this person, known once the server or this
-	// device has told of them.
-	Tasks      task.List
-	TasksKnown bool
+	// Tasks holds the user's tasks. TasksLoaded is false until they are loaded from the server or the cache.
+	Tasks       task.List
+	TasksLoaded bool
 
 	Followers map[string]Followers // by item stream
-	Parts     map[string]Part      // by item stream
+	Viewports map[string]Viewport  // by item stream
 
-	// Restored is what was lost with a server that was restored from a backup.
-	Restored Restored
-	// Pending counts what the person wished and the server has not answered
-	// yet; Outbox has it, and the places read that are kept without a word.
+	// RestoreReport describes what was lost when the server was restored from a backup.
+	RestoreReport RestoreReport
+	// Pending counts the user's commands that the server has not answered. Outbox lists them, along with background
+	// commands such as reading positions.
 	Pending int
 	Outbox  []replica.Pending
-	// Unkept says that the device cannot keep what comes in: its disk is full
-	// or broken. Reading goes on, from the server only.
-	Unkept bool
+	// CacheFailing means that the device cannot save data because its disk is full or broken. Reading still works
+	// while online.
+	CacheFailing bool
 
-	// Documents tells by hash how far the documents of open meetings are here.
-	Documents map[string]Loading
+	// Documents holds the download progress of the subscribed meetings' documents, by hash.
+	Documents map[string]DownloadProgress
 }
 
-// Now is the server's time, given the device's.
-func (v View) Now(device time.Time) time.Time { return device.Add(v.Offset) }
+// Now converts the device's time to server time.
+func (v View) Now(device time.Time) time.Time { return device.Add(v.ClockOffset) }
 
-// with copies a map and sets one entry.
-func with[K comparable, V any](m map[K]V, k K, v V) map[K]V {
+// withEntry returns a copy of m with k set to v.
+func withEntry[K comparable, V any](m map[K]V, k K, v V) map[K]V {
 	out := make(map[K]V, len(m)+1)
 	maps.Copy(out, m)
 	out[k] = v

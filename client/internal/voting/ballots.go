@@ -21,94 +21,90 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// stage says how far a ballot of this device is.
-type stage string
+// ballotStage is the progress of a ballot cast on this device.
+type ballotStage string
 
-// The stages. An open ballot travels with the other commands and has only the
-// last ones.
+// Ballot stages. A non-secret ballot is sent as an ordinary command and starts at stageSubmitted.
 const (
-	stageDrawn   stage = "drawn"   // the choice and the seed are kept
-	stageSigned  stage = "signed"  // the credential is here
-	stageOpen    stage = "open"    // an open ballot was handed over
-	stageCounted stage = "counted" // the server has it for good
-	stageRefused stage = "refused" // it does not count
-	stageDone    stage = "done"    // counted, and found in the list; the choice is forgotten
+	stageChosen    ballotStage = "drawn"   // the choice and seed are saved
+	stageSigned    ballotStage = "signed"  // the blind signature was received
+	stageSubmitted ballotStage = "open"    // a non-secret ballot was queued
+	stageCounted   ballotStage = "counted" // the server has stored it durably
+	stageRefused   ballotStage = "refused" // rejected by the server
+	stageDone      ballotStage = "done"    // verified in the published list; the choice is erased
 )
 
-// record is what the device keeps of one ballot. Of a secret one it is the
-// only thing anywhere that ties a choice to a person: it is forgotten once
-// the ballot was found in the published list.
-type record struct {
-	agenda.VoteAt
+// ballotRecord is the device's saved state of one ballot. For a secret ballot it is the only link anywhere between a
+// person and a choice, so the choice is erased once the ballot is found in the published list.
+type ballotRecord struct {
+	agenda.VoteRef
 	Secret    bool        `json:"secret,omitempty"`
 	Key       string      `json:"key,omitempty"`
 	Seed      []byte      `json:"seed,omitempty"`
 	Signature []byte      `json:"signature,omitempty"`
 	Ballot    poll.Ballot `json:"ballot"`
-	// Before is the counted ballot that an open one is to replace.
-	Before *poll.Ballot `json:"before,omitempty"`
-	Stage  stage        `json:"stage"`
-	Code   string       `json:"code,omitempty"`
-	At     time.Time    `json:"at,omitzero"`
-	Check  ListCheck    `json:"check,omitempty"`
+	// Previous is the counted ballot that this non-secret one replaces.
+	Previous *poll.Ballot `json:"before,omitempty"`
+	Stage    ballotStage  `json:"stage"`
+	Code     string       `json:"code,omitempty"`
+	At       time.Time    `json:"at,omitzero"`
+	Check    ListCheck    `json:"check,omitempty"`
 }
 
 const recordBallot = "ballot/"
 
-// Waits of the carrier.
+// Timing of the ballot sender.
 const (
-	carryFirst = time.Second
-	carryMost  = 15 * time.Second
-	carryDelay = 3 * time.Second // a secret ballot waits up to this long before it is cast
+	minSendRetryDelay = time.Second
+	maxSendRetryDelay = 15 * time.Second
+	maxCastDelay      = 3 * time.Second // upper bound of the random delay before a secret ballot is cast
 )
 
-// restoredBallots reads what an earlier start left.
-func restoredBallots(area *cache.Area) map[agenda.VoteAt]record {
-	out := map[agenda.VoteAt]record{}
+// loadBallots loads the saved ballot records and deletes unreadable ones.
+func loadBallots(area *cache.Area) map[agenda.VoteRef]ballotRecord {
+	out := map[agenda.VoteRef]ballotRecord{}
 	for _, name := range area.Records(recordBallot) {
-		r, ok := keptBallot(area, name)
+		r, ok := loadBallot(area, name)
 		if !ok {
-			_ = area.Drop(name)
+			_ = area.Delete(name)
 			continue
 		}
-		out[r.VoteAt] = r
+		out[r.VoteRef] = r
 	}
 	return out
 }
 
-// keptBallot reads the record of one ballot; false where it cannot be read.
-func keptBallot(area *cache.Area, name string) (r record, ok bool) {
-	data, ok := area.Kept(name)
+// loadBallot loads one ballot record. It returns false if the record is unreadable.
+func loadBallot(area *cache.Area, name string) (r ballotRecord, ok bool) {
+	data, ok := area.Load(name)
 	return r, ok && json.Unmarshal(data, &r) == nil && recordBallot+r.Name() == name
 }
 
-// records copies what is known of this device's ballots.
-func (c *Voting) records() map[agenda.VoteAt]record {
+// ballotRecords returns a copy of the device's ballot records.
+func (c *VoteService) ballotRecords() map[agenda.VoteRef]ballotRecord {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	in := c.now()
+	in := c.currentState()
 	if in == nil {
 		return nil
 	}
 	return maps.Clone(in.ballots)
 }
 
-// hold keeps a record on the device and shows it. A device whose disk is full
-// goes on without: the banner of the status says so.
-func (c *Voting) hold(in *polls, r record) {
+// saveBallot saves and publishes a record. If the disk is full it continues in memory; the status banner reports that.
+func (c *VoteService) saveBallot(in *loginState, r ballotRecord) {
 	if data, err := json.Marshal(r); err == nil {
-		_ = in.Area.Keep(recordBallot+r.Name(), data)
+		_ = in.Area.Save(recordBallot+r.Name(), data)
 	}
-	c.show(in, r)
+	c.publishBallot(in, r)
 }
 
-// Cast casts this person's ballot. An open one goes out with the other wishes.
-// A secret one is kept on the device first; its credential is fetched, and it
-// is cast over a connection that knows nobody.
-func (c *Voting) Cast(at agenda.VoteAt, b poll.Ballot) (code string) {
-	v := c.device.Seen()
-	sc := sceneOf(v, at.Meeting, c.device.Now())
-	vote, ok := sc.vote(at)
+// CastBallot casts the user's ballot. A non-secret ballot is queued like any command. A secret ballot is first saved,
+// then blind-signed by the server, and finally cast over an anonymous connection.
+func (c *VoteService) CastBallot(at agenda.VoteRef, b poll.Ballot) (code string) {
+	v := c.device.SessionView()
+	mc := newMeetingContext(v, at.Meeting, c.device.Now())
+	vote, ok := mc.vote(at)
 	if !ok {
 		return protocol.CodeNotFound
 	}
@@ -117,8 +113,8 @@ func (c *Voting) Cast(at agenda.VoteAt, b poll.Ballot) (code string) {
 		return protocol.CodeInvalid
 	}
 	c.mu.Lock()
-	in := c.now()
-	var old record
+	in := c.currentState()
+	var old ballotRecord
 	if in != nil {
 		old = in.ballots[at]
 	}
@@ -130,130 +126,129 @@ func (c *Voting) Cast(at agenda.VoteAt, b poll.Ballot) (code string) {
 		if code := c.device.Submit(at.Meeting, at.Item, meeting.CastVote{Item: at.Item, Vote: at.Vote, Ballot: b}); code != "" {
 			return code
 		}
-		r := record{VoteAt: at, Ballot: b, Before: old.Before, Stage: stageOpen}
+		r := ballotRecord{VoteRef: at, Ballot: b, Previous: old.Previous, Stage: stageSubmitted}
 		if old.Stage == stageCounted {
-			r.Before = &old.Ballot
+			r.Previous = &old.Ballot
 		}
-		c.hold(in, r)
+		c.saveBallot(in, r)
 		return ""
 	}
-	view := sc.ballot(at.Item, vote, old)
-	if old.Stage != "" || view.Ballot == BallotAway {
+	view := mc.ballotView(at.Item, vote, old)
+	if old.Stage != "" || view.Ballot == BallotOnOtherDevice {
 		return "conflict"
 	}
 	if !view.MayVote {
 		return string(meeting.BadState)
 	}
 	seed := make([]byte, ballot.SeedSize)
-	_, _ = rand.Read(seed) // never fails, by its documentation
-	r := record{VoteAt: at, Secret: true, Key: vote.Key, Seed: seed, Ballot: poll.Ballot{Marks: b.Marks}, Stage: stageDrawn}
-	if !c.draw(in, r) {
+	_, _ = rand.Read(seed) // documented never to fail
+	r := ballotRecord{VoteRef: at, Secret: true, Key: vote.Key, Seed: seed, Ballot: poll.Ballot{Marks: b.Marks}, Stage: stageChosen}
+	if !c.createSecretBallot(in, r) {
 		return "conflict"
 	}
-	in.wakeBallots()
+	in.wakeSender()
 	return ""
 }
 
-// draw keeps a secret ballot before anything is done with it, unless another
-// tab of this browser has one: its seed must not be lost.
-func (c *Voting) draw(in *polls, r record) bool {
+// createSecretBallot saves a new secret ballot before it is used. It returns false if another browser tab already
+// saved one, whose seed must not be overwritten.
+func (c *VoteService) createSecretBallot(in *loginState, r ballotRecord) bool {
 	data, err := json.Marshal(r)
 	if err == nil {
-		err = in.Area.KeepFirst(recordBallot+r.Name(), data)
+		err = in.Area.Create(recordBallot+r.Name(), data)
 	}
 	if errors.Is(err, fs.ErrExist) {
 		in.Area.Refresh()
-		if other, ok := keptBallot(in.Area, recordBallot+r.Name()); ok {
-			c.show(in, other)
-			in.wakeBallots()
+		if other, ok := loadBallot(in.Area, recordBallot+r.Name()); ok {
+			c.publishBallot(in, other)
+			in.wakeSender()
 			return false
 		}
-		c.hold(in, r) // what was there cannot be read
+		c.saveBallot(in, r) // the existing record is unreadable
 		return true
 	}
-	c.show(in, r) // also where it could not be kept: the status says so
+	c.publishBallot(in, r) // even if saving failed; the status banner reports that
 	return true
 }
 
-// show takes over a record that is kept.
-func (c *Voting) show(in *polls, r record) {
+// publishBallot stores a record in memory and notifies subscribers.
+func (c *VoteService) publishBallot(in *loginState, r ballotRecord) {
 	c.mu.Lock()
-	in.ballots[r.VoteAt] = r
+	in.ballots[r.VoteRef] = r
 	c.mu.Unlock()
-	c.device.Touch()
+	c.device.MarkChanged()
 }
 
-func (in *polls) wakeBallots() {
+func (in *loginState) wakeSender() {
 	select {
-	case in.carry <- struct{}{}:
+	case in.wake <- struct{}{}:
 	default:
 	}
 }
 
-// carryBallots brings secret ballots out and looks for them in the published
-// lists, until the person leaves. What fails for the network is tried again.
-func (c *Voting) carryBallots(in *polls) {
-	wait := carryFirst
+// ballotSendLoop casts secret ballots and verifies them against the published lists until the user leaves. It retries
+// network failures with backoff.
+func (c *VoteService) ballotSendLoop(in *loginState) {
+	wait := minSendRetryDelay
 	for {
 		again := false
-		for _, r := range c.records() {
+		for _, r := range c.ballotRecords() {
 			if in.Context.Err() != nil {
 				return
 			}
-			again = c.carryOne(in, r) || again
+			again = c.advanceBallot(in, r) || again
 		}
 		var timer <-chan time.Time
 		if again {
 			timer = time.After(wait)
-			wait = min(wait*2, carryMost)
+			wait = min(wait*2, maxSendRetryDelay)
 		} else {
-			wait = carryFirst
+			wait = minSendRetryDelay
 		}
 		select {
 		case <-in.Context.Done():
 			return
-		case <-in.carry:
-			wait = carryFirst
+		case <-in.wake:
+			wait = minSendRetryDelay
 		case <-timer:
 		}
 	}
 }
 
-// carryOne does the next steps for one ballot and reports whether they have to
-// be tried again later.
-func (c *Voting) carryOne(in *polls, r record) (again bool) {
+// advanceBallot performs the next steps for one ballot and reports whether to retry later.
+func (c *VoteService) advanceBallot(in *loginState, r ballotRecord) (again bool) {
 	if !r.Secret {
-		return c.settleOpen(in, r)
+		return c.confirmOpenBallot(in, r)
 	}
 	var err error
-	if r.Stage == stageDrawn {
-		if r.Signature, err = c.credential(in, r); err == nil {
+	if r.Stage == stageChosen {
+		if r.Signature, err = c.fetchCredential(in, r); err == nil {
 			r.Stage = stageSigned
-			c.hold(in, r)
+			c.saveBallot(in, r)
 		}
 	}
 	if r.Stage == stageSigned {
 		if err = c.castSecret(in, r); err == nil {
-			r.Stage, r.At, r.Signature = stageCounted, c.device.Seen().Now(c.device.Now()), nil
-			c.hold(in, r)
+			r.Stage, r.At, r.Signature = stageCounted, c.device.SessionView().Now(c.device.Now()), nil
+			c.saveBallot(in, r)
 		}
 	}
 	if r.Stage == stageCounted {
-		return c.lookForBallot(in, r)
+		return c.verifyBallot(in, r)
 	}
 	switch {
 	case err == nil || in.Context.Err() != nil:
 		return false
-	case forLater(err):
+	case isRetryable(err):
 		return true
 	}
-	r.Stage, r.Code = stageRefused, device.Code(err)
-	c.hold(in, r)
+	r.Stage, r.Code = stageRefused, device.ErrorCode(err)
+	c.saveBallot(in, r)
 	return false
 }
 
-// forLater reports whether an error says nothing about the ballot.
-func forLater(err error) bool {
+// isRetryable reports whether an error is temporary rather than a rejection of the ballot.
+func isRetryable(err error) bool {
 	switch session.CodeOf(err) {
 	case string(meeting.BadState), string(meeting.Exists), protocol.CodeNotAllowed, protocol.CodeNotFound, protocol.CodeInvalid:
 		return false
@@ -261,8 +256,8 @@ func forLater(err error) bool {
 	return !errors.Is(err, ballot.ErrForged)
 }
 
-// blinding makes the same token of the same seed, also after a restart.
-func (r record) blinding() (*ballot.Request, error) {
+// blindingRequest derives the blinding request from the seed, so the token is the same after a restart.
+func (r ballotRecord) blindingRequest() (*ballot.Request, error) {
 	key, err := base64.StdEncoding.DecodeString(r.Key)
 	if err == nil {
 		var req *ballot.Request
@@ -270,31 +265,31 @@ func (r record) blinding() (*ballot.Request, error) {
 			return req, nil
 		}
 	}
-	return nil, &session.Problem{Code: protocol.CodeInvalid, What: "the vote's key", Err: err}
+	return nil, &session.Error{Code: protocol.CodeInvalid, Detail: "the vote's key", Err: err}
 }
 
-// credential has this device's token signed.
-func (c *Voting) credential(in *polls, r record) ([]byte, error) {
-	req, err := r.blinding()
+// fetchCredential obtains the server's blind signature for the ballot's token.
+func (c *VoteService) fetchCredential(in *loginState, r ballotRecord) ([]byte, error) {
+	req, err := r.blindingRequest()
 	if err != nil {
 		return nil, err
 	}
-	answer, err := in.Session.Server().Credential(in.Context, r.VoteAt, req.Blinded())
+	answer, err := in.Session.Server().Credential(in.Context, r.VoteRef, req.Blinded())
 	if err != nil {
 		return nil, err
 	}
 	return req.Finish(answer)
 }
 
-// castSecret casts a ballot after a while that nobody can foresee, so that the
-// order of the casts tells nothing of that of the credentials.
-func (c *Voting) castSecret(in *polls, r record) error {
-	req, err := r.blinding()
+// castSecret casts a ballot after a random delay, so that the order of ballots does not reveal the order of credential
+// requests.
+func (c *VoteService) castSecret(in *loginState, r ballotRecord) error {
+	req, err := r.blindingRequest()
 	if err != nil {
 		return err
 	}
 	select {
-	case <-time.After(c.shortened(r.VoteAt, c.delay())):
+	case <-time.After(c.capDelay(r.VoteRef, c.castDelay())):
 	case <-in.Context.Done():
 		return in.Context.Err()
 	}
@@ -303,11 +298,11 @@ func (c *Voting) castSecret(in *polls, r record) error {
 	return err
 }
 
-// shortened keeps a delay within half of the time that is left.
-func (c *Voting) shortened(at agenda.VoteAt, d time.Duration) time.Duration {
-	sc := sceneOf(c.device.Seen(), at.Meeting, c.device.Now())
-	if v, ok := sc.vote(at); ok {
-		if timed, left := sc.left(v); timed {
+// capDelay limits a delay to half of the vote's remaining time.
+func (c *VoteService) capDelay(at agenda.VoteRef, d time.Duration) time.Duration {
+	mc := newMeetingContext(c.device.SessionView(), at.Meeting, c.device.Now())
+	if v, ok := mc.vote(at); ok {
+		if timed, left := mc.timeRemaining(v); timed {
 			return min(d, left/2)
 		}
 	}
@@ -315,82 +310,81 @@ func (c *Voting) shortened(at agenda.VoteAt, d time.Duration) time.Duration {
 }
 
 func randomDelay() time.Duration {
-	n, err := rand.Int(rand.Reader, big.NewInt(int64(carryDelay)))
+	n, err := rand.Int(rand.Reader, big.NewInt(int64(maxCastDelay)))
 	if err != nil {
-		return carryDelay
+		return maxCastDelay
 	}
 	return time.Duration(n.Int64())
 }
 
-// settleOpen notes when an open ballot was counted.
-func (c *Voting) settleOpen(in *polls, r record) bool {
-	if r.Stage != stageOpen {
+// confirmOpenBallot marks a non-secret ballot as counted once the server has it.
+func (c *VoteService) confirmOpenBallot(in *loginState, r ballotRecord) bool {
+	if r.Stage != stageSubmitted {
 		return false
 	}
-	sc := sceneOf(c.device.Seen(), r.Meeting, c.device.Now())
-	v, ok := sc.vote(r.VoteAt)
-	if ok && sc.ballot(r.Item, v, r).Ballot == BallotCounted {
-		r.Stage, r.At, r.Before = stageCounted, sc.Now, nil
-		c.hold(in, r)
+	mc := newMeetingContext(c.device.SessionView(), r.Meeting, c.device.Now())
+	v, ok := mc.vote(r.VoteRef)
+	if ok && mc.ballotView(r.Item, v, r).Ballot == BallotCounted {
+		r.Stage, r.At, r.Previous = stageCounted, mc.Now, nil
+		c.saveBallot(in, r)
 	}
 	return false
 }
 
-// refusedBallot notes that the server did not take an open ballot. A change
-// that came too late leaves the ballot that was counted before.
-func (c *Voting) refusedBallot(id string, cast meeting.CastVote, code string) {
+// onBallotRefused records that the server rejected a non-secret ballot. If it was a change, the previously counted
+// ballot stays valid.
+func (c *VoteService) onBallotRefused(id string, cast meeting.CastVote, code string) {
 	c.mu.Lock()
-	in := c.now()
-	at := agenda.VoteAt{Meeting: id, Item: cast.Item, Vote: cast.Vote}
-	var r record
+	in := c.currentState()
+	at := agenda.VoteRef{Meeting: id, Item: cast.Item, Vote: cast.Vote}
+	var r ballotRecord
 	if in != nil {
 		r = in.ballots[at]
 	}
 	c.mu.Unlock()
-	if in == nil || r.Secret || cast.Person != "" && cast.Person != c.device.Seen().Me.ID {
+	if in == nil || r.Secret || cast.Person != "" && cast.Person != c.device.SessionView().Me.ID {
 		return
 	}
-	r.VoteAt, r.Stage, r.Code, r.Ballot = at, stageRefused, device.ScreenCode(code), cast.Ballot
-	if r.Before != nil {
-		r.Stage, r.Code, r.Ballot, r.Before = stageCounted, "", *r.Before, nil
+	r.VoteRef, r.Stage, r.Code, r.Ballot = at, stageRefused, device.UICode(code), cast.Ballot
+	if r.Previous != nil {
+		r.Stage, r.Code, r.Ballot, r.Previous = stageCounted, "", *r.Previous, nil
 	}
-	c.hold(in, r)
+	c.saveBallot(in, r)
 }
 
-// lookForBallot looks for a counted ballot in the published list. Once it was
-// found the device forgets what was chosen.
-func (c *Voting) lookForBallot(in *polls, r record) (again bool) {
-	sc := sceneOf(c.device.Seen(), r.Meeting, c.device.Now())
-	v, ok := sc.vote(r.VoteAt)
+// verifyBallot looks for a counted secret ballot in the published list, and erases the saved choice once it is found.
+func (c *VoteService) verifyBallot(in *loginState, r ballotRecord) (again bool) {
+	mc := newMeetingContext(c.device.SessionView(), r.Meeting, c.device.Now())
+	v, ok := mc.vote(r.VoteRef)
 	if ok && v.State == meeting.Cancelled {
 		r.Stage, r.Seed, r.Ballot = stageDone, nil, poll.Ballot{}
-		c.hold(in, r)
+		c.saveBallot(in, r)
 	}
 	if !ok || v.State != meeting.Announced || v.Digest == "" || r.Check != "" {
 		return false
 	}
-	list, err := in.Session.Server().BallotList(in.Context, r.VoteAt)
+	list, err := in.Session.Server().BallotList(in.Context, r.VoteRef)
 	if err != nil {
-		return in.Context.Err() == nil && forLater(err)
+		return in.Context.Err() == nil && isRetryable(err)
 	}
-	r.Check = r.check(list, v)
+	r.Check = r.verifyList(list, v)
 	if r.Check == ListFound {
 		r.Stage, r.Seed, r.Ballot = stageDone, nil, poll.Ballot{}
 	}
-	c.hold(in, r)
+	c.saveBallot(in, r)
 	return false
 }
 
-// check counts a published list again: it must be the list of the log, it
-// must give the result, and it must have this device's ballot.
-func (r record) check(list protocol.BallotList, v meeting.Voting) ListCheck {
-	req, err := r.blinding()
+// verifyList recounts a published list. The list must match the digest in the event log, yield the announced result
+// and contain this ballot.
+func (r ballotRecord) verifyList(list protocol.BallotList, v meeting.Voting) ListCheck {
+	req, err := r.blindingRequest()
 	if err != nil {
-		return ListWrong
+		return ListInvalid
 	}
 	again, err := ballot.Recount(list)
 	if err != nil || list.Vote != r.Name() || list.Digest != v.Digest || base64.StdEncoding.EncodeToString(list.Key) != v.Key || !again.Equal(v.Result) {
-		return ListWrong
+		return ListInvalid
 	}
 	if !ballot.Contains(list, req.Token(), r.Ballot.Marks) {
 		return ListMissing
@@ -398,10 +392,10 @@ func (r record) check(list protocol.BallotList, v meeting.Voting) ListCheck {
 	return ListFound
 }
 
-// forgetOldBallots drops records of votes that are gone with their meetings.
-func (c *Voting) forgetOldBallots(in *polls) {
+// pruneBallots deletes the records of finished ballots once there are more than 200 records.
+func (c *VoteService) pruneBallots(in *loginState) {
 	const most = 200
-	known := c.records()
+	known := c.ballotRecords()
 	if len(known) <= most {
 		return
 	}
@@ -412,6 +406,6 @@ func (c *Voting) forgetOldBallots(in *polls) {
 		c.mu.Lock()
 		delete(in.ballots, at)
 		c.mu.Unlock()
-		_ = in.Area.Drop(recordBallot + at.Name())
+		_ = in.Area.Delete(recordBallot + at.Name())
 	}
 }

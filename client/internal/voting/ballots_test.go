@@ -20,8 +20,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// A list that was changed by anybody is seen by the device.
-func TestAChangedListIsSeen(t *testing.T) {
+func TestTamperedBallotListIsDetected(t *testing.T) {
 	signer, err := rsa.GenerateKey(rand.Reader, 2048)
 	if err != nil {
 		t.Fatal(err)
@@ -30,18 +29,18 @@ func TestAChangedListIsSeen(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	at := agenda.VoteAt{Meeting: "m", Item: "i", Vote: "v"}
+	at := agenda.VoteRef{Meeting: "m", Item: "i", Vote: "v"}
 	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	members := []poll.PersonID{"a", "b"}
 	list := protocol.BallotList{Format: protocol.BallotFormat, Vote: at.Name(), Question: "Nhân sự?", Taken: 2, Key: key,
 		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule},
 		Roll: poll.Roll{Members: members, Voters: members, Chairman: "a"}}
-	var mine record
+	var mine ballotRecord
 	var listed []poll.ListedBallot
 	signatures := map[ballot.Token][]byte{}
 	for i := range members {
-		mine = record{VoteAt: at, Secret: true, Key: base64.StdEncoding.EncodeToString(key), Seed: bytes.Repeat([]byte{byte(i + 1)}, ballot.SeedSize), Ballot: poll.Ballot{Marks: []int{1}}}
-		req, err := mine.blinding()
+		mine = ballotRecord{VoteRef: at, Secret: true, Key: base64.StdEncoding.EncodeToString(key), Seed: bytes.Repeat([]byte{byte(i + 1)}, ballot.SeedSize), Ballot: poll.Ballot{Marks: []int{1}}}
+		req, err := mine.blindingRequest()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -64,21 +63,21 @@ func TestAChangedListIsSeen(t *testing.T) {
 	list.Result = poll.Tally(list.Poll, list.Roll, votes)
 	v := meeting.Voting{Key: mine.Key, Digest: list.Digest, Result: list.Result}
 
-	if got := mine.check(list, v); got != ListFound {
+	if got := mine.verifyList(list, v); got != ListFound {
 		t.Errorf("the true list: %q", got)
 	}
 	other := mine
 	other.Ballot = poll.Ballot{Marks: []int{0}}
-	if got := other.check(list, v); got != ListMissing {
+	if got := other.verifyList(list, v); got != ListMissing {
 		t.Errorf("with another choice: %q", got)
 	}
 	other = mine
 	other.Seed = bytes.Repeat([]byte("x"), ballot.SeedSize)
-	if got := other.check(list, v); got != ListMissing {
+	if got := other.verifyList(list, v); got != ListMissing {
 		t.Errorf("without the ballot: %q", got)
 	}
 	list.Ballots[0].Marks = []int{0}
-	if got := mine.check(list, v); got != ListWrong {
+	if got := mine.verifyList(list, v); got != ListInvalid {
 		t.Errorf("with a changed ballot: %q", got)
 	}
 }

@@ -7,41 +7,38 @@ import (
 	"phonghop/shared/poll"
 )
 
-// VoteChoices is what a vote's form has beyond the usual. A template proposes
-// it, and most votes stay as proposed.
-type VoteChoices struct {
-	// Answers names the set of answers, one of AnswerSets; "" where the
-	// template lists what can be chosen, or has answers of its own.
+// VoteSettings holds the advanced settings of a vote. A template provides the defaults.
+type VoteSettings struct {
+	// Answers is one of AnswerSets, or "" if the template has a list of options or its own answers.
 	Answers string
-	// Electors says who may vote; Named is for meeting.Named only.
+	// Electors selects who may vote. Named applies only to meeting.Named.
 	Electors meeting.Electors
 	Named    []meeting.PersonID
-	// Changes lets a voter change an open ballot until the end; Remarks lets
-	// every open ballot carry words. Neither is of a secret vote.
+	// Changes lets voters change their ballot until the vote closes. Remarks lets ballots carry a comment. Neither
+	// applies to secret votes.
 	Changes, Remarks bool
-	// Late lets people vote who come after the opening.
+	// Late lets people vote who arrive after the vote opens.
 	Late bool
-	// AutoClose closes when everybody who is there has voted.
+	// AutoClose closes the vote when everyone present has voted.
 	AutoClose bool
-	// Hold keeps the vote open at the end of its time while a voter is cut
-	// off; it means something only with a time limit.
+	// Hold keeps the vote open past its time limit while a voter is disconnected.
 	Hold bool
 }
 
-// AnswerSets lists the sets of answers in use, in the order they are offered.
+// AnswerSets lists the available answer sets in display order.
 func AnswerSets() []string {
 	return []string{poll.AnswersLaw, poll.AnswersOpinion, poll.AnswersCouncil}
 }
 
-// Choices are what a template proposes for a mode.
-func (t Template) Choices(mode poll.Mode) VoteChoices {
+// DefaultSettings returns the template's default settings for a mode.
+func (t Template) DefaultSettings(mode poll.Mode) VoteSettings {
 	p, _ := meeting.VoteTemplate(string(t))
-	return choicesOf(p).In(mode, p.Poll.Mode)
+	return settingsOf(p).ForMode(mode, p.Poll.Mode)
 }
 
-// In is the same for another mode than before: what a secret ballot cannot do
-// is taken away, and what every open one can do comes back.
-func (c VoteChoices) In(mode, before poll.Mode) VoteChoices {
+// ForMode adapts the settings when the mode changes from before to mode. A secret vote disables changes and remarks;
+// switching back enables changes.
+func (c VoteSettings) ForMode(mode, before poll.Mode) VoteSettings {
 	switch {
 	case mode == poll.Secret:
 		c.Changes, c.Remarks = false, false
@@ -51,13 +48,13 @@ func (c VoteChoices) In(mode, before poll.Mode) VoteChoices {
 	return c
 }
 
-// choicesOf reads the choices back out of a plan.
-func choicesOf(p meeting.VotePlan) VoteChoices {
-	return VoteChoices{Answers: answersOf(p.Poll), Electors: p.Electors, Named: slices.Clone(p.Named), Changes: p.Poll.AllowChanges,
+// settingsOf extracts the settings from a vote plan.
+func settingsOf(p meeting.VotePlan) VoteSettings {
+	return VoteSettings{Answers: answersOf(p.Poll), Electors: p.Electors, Named: slices.Clone(p.Named), Changes: p.Poll.AllowChanges,
 		Remarks: p.Poll.AllowRemarks, Late: p.AllowLate, AutoClose: p.AutoClose, Hold: p.WaitForOffline}
 }
 
-// answersOf finds the set that a poll's answers are, "" where they are none.
+// answersOf returns the answer set that matches a poll's options, or "".
 func answersOf(p poll.Poll) string {
 	if p.Method != poll.Approve {
 		return ""
@@ -70,9 +67,8 @@ func answersOf(p poll.Poll) string {
 	return ""
 }
 
-// apply puts the choices into a plan whose mode is set. What does not fit the
-// kind of vote is left out.
-func (c VoteChoices) apply(p *meeting.VotePlan) {
+// apply writes the settings into a plan whose mode is already set, ignoring those that do not apply.
+func (c VoteSettings) apply(p *meeting.VotePlan) {
 	open := p.Poll.Mode != poll.Secret
 	if answers := poll.Answers(c.Answers, open); p.Poll.Method == poll.Approve && answers != nil {
 		p.Poll.Options = answers
@@ -88,66 +84,65 @@ func (c VoteChoices) apply(p *meeting.VotePlan) {
 	p.WaitForOffline = c.Hold && !p.InAdvance
 }
 
-// Electable are the people of whom a vote of an item can choose its voters.
-type Electable struct {
-	People []ElectableRow
-	// StandIns attend for somebody and have no vote, whoever is chosen.
+// EligibleVoters lists the people from whom the voters of an item's vote can be chosen.
+type EligibleVoters struct {
+	People []EligibleVoter
+	// StandIns attend for someone else and cannot vote under any setting.
 	StandIns []StandIn
 }
 
-// ElectableRow is somebody who can be let vote.
-type ElectableRow struct {
+// EligibleVoter is a person who can be allowed to vote.
+type EligibleVoter struct {
 	ID             meeting.PersonID
 	Name, Position string
 	Member         bool // of the committee
 	Guest          bool
 }
 
-// StandIn is somebody who attends for another person.
+// StandIn is a person who attends on behalf of another.
 type StandIn struct{ Name, For string }
 
-// Electable lists who can be let vote on an item, by the order of precedence:
-// who may see it, but the big screen.
-func (c *Voting) Electable(id string, item meeting.ItemID) Electable {
-	sc := sceneOf(c.device.Seen(), id, c.device.Now())
-	return sc.electable(item)
+// EligibleVoters lists, by precedence, everyone who may see the item, except projectors.
+func (c *VoteService) EligibleVoters(id string, item meeting.ItemID) EligibleVoters {
+	mc := newMeetingContext(c.device.SessionView(), id, c.device.Now())
+	return mc.eligibleVoters(item)
 }
 
-func (c scene) electable(item meeting.ItemID) (out Electable) {
+func (c meetingContext) eligibleVoters(item meeting.ItemID) (out EligibleVoters) {
 	var all []meeting.PersonID
 	for who, p := range c.State.People {
 		if !p.Has(meeting.Projector) && c.State.MaySee(who, item) {
 			all = append(all, who)
 		}
 	}
-	c.byPrecedence(all)
+	c.sortByPrecedence(all)
 	for _, who := range all {
 		p := c.State.People[who]
 		if p.StandInFor != "" {
 			out.StandIns = append(out.StandIns, StandIn{c.Name(who), c.Name(p.StandInFor)})
 			continue
 		}
-		out.People = append(out.People, ElectableRow{ID: who, Name: c.Name(who), Position: c.position(who), Member: p.Member, Guest: p.Has(meeting.Guest)})
+		out.People = append(out.People, EligibleVoter{ID: who, Name: c.Name(who), Position: c.position(who), Member: p.Member, Guest: p.Has(meeting.Guest)})
 	}
 	return out
 }
 
-// Count is how many of the people the choices let vote.
-func (e Electable) Count(c VoteChoices) (n int) {
+// Count returns how many of the people may vote under the settings.
+func (e EligibleVoters) Count(c VoteSettings) (n int) {
 	for _, p := range e.People {
 		switch c.Electors {
 		case meeting.Members:
-			n += one(p.Member)
+			n += boolToInt(p.Member)
 		case meeting.Everybody:
-			n += one(!p.Guest)
+			n += boolToInt(!p.Guest)
 		case meeting.Named:
-			n += one(slices.Contains(c.Named, p.ID))
+			n += boolToInt(slices.Contains(c.Named, p.ID))
 		}
 	}
 	return n
 }
 
-func one(yes bool) int {
+func boolToInt(yes bool) int {
 	if yes {
 		return 1
 	}

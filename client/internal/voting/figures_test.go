@@ -18,7 +18,7 @@ func TestTheChairmansSideIsReadFromAResult(t *testing.T) {
 		want     int
 	}{{[]int{2, 2, 1}, 0, 0}, {[]int{2, 2, 1}, 1, 1}, {[]int{2, 2, 1}, 2, 2}, {[]int{2, 2, 1}, -1, -1}, {[]int{3, 1, 1}, -1, -1}} {
 		r := poll.Tally(p, roll, poll.Votes{Manual: &poll.ManualTally{Counts: c.counts, Cast: 5, Chairman: c.chairman}})
-		if got := figuresOf(p, r); got.Chairman != c.want {
+		if got := tallyFromResult(p, r); got.Chairman != c.want {
 			t.Errorf("%v with the Chairman's %d (%s): read %d", c.counts, c.chairman, r.Reason, got.Chairman)
 		}
 	}

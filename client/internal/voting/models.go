@@ -9,100 +9,99 @@ import (
 	"phonghop/shared/workday"
 )
 
-// BallotState is where this person's ballot is.
+// BallotState is the status of the user's ballot.
 type BallotState string
 
-// The states of a ballot.
+// Ballot states.
 const (
-	BallotNone    BallotState = ""        // nothing was chosen here
-	BallotWaiting BallotState = "waiting" // chosen, and on this device: it goes out when there is a connection
-	BallotSending BallotState = "sending" // on its way
-	BallotCounted BallotState = "counted" // durable on the server
-	BallotLate    BallotState = "late"    // it came after the close and does not count
-	BallotRefused BallotState = "refused" // it does not count: BallotView.Code tells why
-	BallotAway    BallotState = "away"    // given out to another device of this person
+	BallotNone          BallotState = ""        // nothing was chosen on this device
+	BallotWaiting       BallotState = "waiting" // saved; will be sent when online
+	BallotSending       BallotState = "sending"
+	BallotCounted       BallotState = "counted" // stored durably on the server
+	BallotLate          BallotState = "late"    // arrived after the vote closed; not counted
+	BallotRefused       BallotState = "refused" // not counted; see BallotView.Code
+	BallotOnOtherDevice BallotState = "away"    // issued to another of the user's devices
 )
 
-// ListCheck is what came of looking for the own secret ballot in the
-// published list.
+// ListCheck is the result of looking for the user's secret ballot in the published list.
 type ListCheck string
 
-// The results of the check.
+// List check results.
 const (
-	ListUnchecked ListCheck = ""        // not published yet, or nothing to look for
-	ListFound     ListCheck = "found"   // it is there as it was cast, and the list counts up to the result
-	ListMissing   ListCheck = "missing" // it is not there, or with another choice
-	ListWrong     ListCheck = "wrong"   // the list is not the one of the meeting's log, or does not give the result
+	ListUnchecked ListCheck = ""        // not published yet, or nothing to check
+	ListFound     ListCheck = "found"   // the ballot is listed as cast, and the list matches the result
+	ListMissing   ListCheck = "missing" // the ballot is missing or altered
+	ListInvalid   ListCheck = "wrong"   // the list does not match the event log or the result
 )
 
-// Choice is one thing to choose, in words.
+// Choice is one option on a ballot.
 type Choice struct {
-	Word   poll.Phrase
+	Label  poll.Phrase
 	Side   poll.Side
-	Remark bool // asks for a text
-	// Position is that of a person who can be chosen.
+	Remark bool // requires a comment
+	// Position is a candidate's job title.
 	Position string
 }
 
-// BallotView is a vote as somebody sees it who may vote.
+// BallotView is the view model of a vote for a voter.
 type BallotView struct {
-	agenda.VoteAt
+	agenda.VoteRef
 	Status   agenda.Status
 	Item     agenda.ItemRow
 	Question string
-	// About is the page it is about; its Item is "" where there is none.
-	About      agenda.Spot
-	AboutTitle string
-	// AboutOld: there is a newer version than the one of that page.
-	AboutOld bool
-	Method   poll.Method
-	Mode     poll.Mode
-	Choices  []Choice
-	Grades   []Choice
-	Most     int
-	Remarks  bool
-	Needs    poll.Phrase
-	State    meeting.VoteState
-	// Timed: there is an end; Left is the time to it, by the server's clock.
-	Timed bool
-	Left  time.Duration
-	// Taken of Voters have voted.
-	Taken, Voters int
-	MayVote       bool
-	MayChange     bool
-	// Changes: a ballot may be changed until the end.
-	Changes bool
-	// Ahead: an opinion in writing, answered when the person wants to, until
-	// Until; zero: until it is closed by hand.
-	Ahead bool
-	Until time.Time
+	// Subject is the page that the vote is about. Its Item is "" if there is none.
+	Subject      agenda.Position
+	SubjectTitle string
+	// SubjectOutdated means that the subject's document has a newer version.
+	SubjectOutdated bool
+	Method          poll.Method
+	Mode            poll.Mode
+	Choices         []Choice
+	Grades          []Choice
+	MaxMarks        int
+	Remarks         bool
+	Threshold       poll.Phrase
+	State           meeting.VoteState
+	// Timed means that the vote has a deadline. Remaining is the time until then, by the server's clock.
+	Timed     bool
+	Remaining time.Duration
+	// Turnout is how many of the Voters have voted.
+	Turnout, Voters int
+	MayVote         bool
+	MayChange       bool
+	// AllowsChanges means that ballots may be changed until the vote closes.
+	AllowsChanges bool
+	// IsWrittenOpinion marks a written opinion, which can be given any time before Until. A zero Until means that it
+	// is closed manually.
+	IsWrittenOpinion bool
+	Until            time.Time
 
 	Ballot BallotState
-	Code   string // of BallotRefused
-	// Mine is what was chosen, nil where this device does not know it.
+	Code   string // set for BallotRefused
+	// Mine is the user's choice, or nil if this device does not know it.
 	Mine *poll.Ballot
 	// At is when the ballot was counted, by the server's clock.
 	At       time.Time
 	Reminded int
-	Reason   string // of cancelling
-	// Result is set once it was announced.
+	Reason   string // why the vote was cancelled
+	// Result is set once the result is announced.
 	Result *VoteResult
 	Check  ListCheck
 }
 
-// Outcome is one line of a result.
+// Outcome is the result for one option.
 type Outcome struct {
 	Choice
 	Count int
-	// Grades counts each grade, for the method Grade.
+	// Grades holds the count per grade, for the Grade method.
 	Grades []int
 	Won    bool
 	Tied   bool
-	// Mark is the key of the gravest consequence that was reached.
+	// Mark is the translation key of the most serious consequence reached.
 	Mark string
 }
 
-// Voter is somebody with what he voted.
+// Voter is a voter and their choice.
 type Voter struct {
 	ID     meeting.PersonID
 	Name   string
@@ -116,37 +115,37 @@ type VoteResult struct {
 	Grades   []Choice
 	Verdict  poll.Verdict
 	Reason   poll.Reason
-	Head     poll.Phrase
+	Headline poll.Phrase
 	Sentence poll.Phrase
 	Source   poll.Phrase
-	// Members, Present: of the committee. Cast ballots, Silent who was there
-	// and sent none, Absent who was not.
-	Members, Present, Voters, Cast, Silent, Absent int
-	// Voted are the ballots with names, of an open vote.
+	// Members and Present count committee members. Cast counts ballots, NotVoted those present who cast none, and
+	// Absent those not present.
+	Members, Present, Voters, Cast, NotVoted, Absent int
+	// Voted lists the named ballots of a non-secret vote.
 	Voted []Voter
-	// Digest, of a secret vote, compares the list of ballots.
+	// Digest is the hash of a secret vote's ballot list.
 	Digest string
-	// Ahead: the result of opinions in writing, from which nobody is absent.
-	Ahead bool
-	// Repeatable: an open vote would decide what this secret one cannot.
+	// IsWrittenOpinion marks written opinions, for which nobody counts as absent.
+	IsWrittenOpinion bool
+	// Repeatable means that this secret vote is tied and a non-secret repeat could decide it.
 	Repeatable bool
 }
 
-// VoterRow is somebody on the roll, or who will be.
+// VoterRow is a person on the current or prospective roll.
 type VoterRow struct {
 	ID       meeting.PersonID
 	Name     string
 	Position string
-	// Here: a device is connected. Known says that this is known.
-	Here, Known bool
-	Absent      bool
-	Voted       bool
-	Late        bool
+	// Connected means that the person has a connected device. It is valid only if ConnectionKnown is set.
+	Connected, ConnectionKnown bool
+	Absent                     bool
+	Voted                      bool
+	Late                       bool
 }
 
-// VoteRow is one vote for those who prepare or run it.
+// VoteRow is one vote as seen by those who prepare or run it.
 type VoteRow struct {
-	agenda.VoteAt
+	agenda.VoteRef
 	ItemNumber string
 	ItemTitle  string
 	Question   string
@@ -155,70 +154,69 @@ type VoteRow struct {
 	Mode       poll.Mode
 	State      meeting.VoteState
 	Cause      meeting.CloseCause
-	Needs      poll.Phrase
+	Threshold  poll.Phrase
 	Choices    []Choice
 	Timed      bool
-	Left       time.Duration
-	Seconds    int // the time limit as prepared
+	Remaining  time.Duration
+	Seconds    int // planned time limit
 	Electors   []VoterRow
-	// StandIns attend for somebody and have no vote.
+	// StandIns attend for someone else and cannot vote.
 	StandIns []StandIn
-	// Lacks says why the vote cannot succeed if it is opened now.
-	Lacks poll.Phrase
-	// Taken of Voters have voted; Waiting lists who is there and has not.
-	Taken, Voters int
-	Waiting       []VoterRow
-	InBox         int
-	// Held lists who was cut off when the time was over.
-	Held     []string
-	Reason   string
-	Repeated bool // it repeats another
-	// Result is set once this person may see it; Public once everybody may.
+	// Shortfall explains why the vote could not pass if it opened now.
+	Shortfall poll.Phrase
+	// Turnout is how many of the Voters have voted. Waiting lists those present who have not.
+	Turnout, Voters int
+	Waiting         []VoterRow
+	InBox           int
+	// Disconnected names the voters who were offline when the time ran out.
+	Disconnected []string
+	Reason       string
+	Repeated     bool // this vote repeats another
+	// Result is set once the user may see it. Public means that everyone may.
 	Result *VoteResult
 	Public bool
-	// Runs: this person sees the result first.
-	Runs bool
-	// Ahead: an opinion in writing; nobody is absent from it.
-	Ahead bool
-	Until time.Time // its end, as prepared or as set; zero: closed by hand
-	// Unsure: the end of an opinion in writing was counted, or is when it is
-	// extended, in a year whose days off are not known.
-	Unsure bool
-	// Corrected is how often announced figures were corrected.
-	Corrected int
-	// UnderWay: a wish about how it goes on waits for the server's answer.
-	UnderWay bool
-	// What this person can do now. CanEnter and CanCorrect are about figures
-	// that people counted.
+	// IsRunByUser means that the user runs the vote and sees the result first.
+	IsRunByUser bool
+	// IsWrittenOpinion marks a written opinion, for which nobody counts as absent.
+	IsWrittenOpinion bool
+	Until            time.Time // planned or actual deadline; zero if closed manually
+	// DeadlineUncertain means that a written opinion's deadline, or its next extension, falls in a year whose days off
+	// are unknown.
+	DeadlineUncertain bool
+	// Corrections counts the corrections of the announced tally.
+	Corrections int
+	// Pending means that a command that changes the vote's state is waiting for the server.
+	Pending bool
+	// Actions available to the user. CanEnter and CanCorrect refer to the manual tally.
 	CanEnter, CanCorrect bool
-	// CanVoteFor: this person may enter the ballot of somebody in Waiting.
+	// CanVoteFor means that the user may enter a ballot for a person in Waiting.
 	CanVoteFor                                                                                              bool
 	CanEdit, CanRemove, CanPose, CanOpen, CanRemind, CanExtend, CanClose, CanCancel, CanRepeat, CanAnnounce bool
 }
 
-// VotesView has the votes of a meeting, in the agenda's order.
+// VotesView is the view model of a meeting's votes, in agenda order.
 type VotesView struct {
 	Status  agenda.Status
 	Current meeting.ItemID
 	Votes   []VoteRow
-	// Prepares: the person may add votes to the items in Items.
-	Prepares bool
-	Now      time.Time
-	// DaysOff are the room's, for deadlines.
+	// CanPrepare means that the user may add votes.
+	CanPrepare bool
+	Now        time.Time
+	// DaysOff is the room's calendar, for computing deadlines.
 	DaysOff workday.Calendar
 }
 
-// VoteShown is a vote on the room's big screen.
-type VoteShown struct {
-	agenda.VoteAt
-	Question      string
-	Mode          poll.Mode
-	State         meeting.VoteState
-	Choices       []Choice
-	Needs         poll.Phrase
-	Timed         bool
-	Left          time.Duration
-	Taken, Voters int
-	Absent        int
-	Result        *VoteResult
+// ProjectedVote is a vote as the projector shows it.
+type ProjectedVote struct {
+	agenda.VoteRef
+	Question        string
+	Mode            poll.Mode
+	State           meeting.VoteState
+	Choices         []Choice
+	Threshold       poll.Phrase
+	Timed           bool
+	Remaining       time.Duration
+	Turnout, Voters int
+	Absent          int
+	Result          *VoteResult
 }

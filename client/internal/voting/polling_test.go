@@ -10,8 +10,7 @@ import (
 	"phonghop/shared/workday"
 )
 
-// Whoever has opinions in writing sent by a day, or extends that, is told where the days off are not known, until the office has entered them.
-func TestEndsThatAreNotSureAreTold(t *testing.T) {
+func TestDeadlineUncertainUntilDaysOffAreEntered(t *testing.T) {
 	at := func(year int, month time.Month, d int) time.Time {
 		return time.Date(year, month, d, 17, 0, 0, 0, workday.Zone)
 	}
@@ -24,14 +23,14 @@ func TestEndsThatAreNotSureAreTold(t *testing.T) {
 	}{
 		{at(2027, 12, 30), meeting.Polling, nil, false},
 		{at(2027, 12, 31), meeting.Prepared, nil, false},
-		{at(2027, 12, 31), meeting.Polling, nil, true}, // one day more is in the next year
+		{at(2027, 12, 31), meeting.Polling, nil, true}, // an extension would cross into the next year
 		{at(2028, 1, 4), meeting.Polling, nil, true},
 		{at(2028, 1, 4), meeting.Polling, entered, false},
 		{at(2028, 1, 4), meeting.Announced, nil, false},
 	} {
-		var sc scene
-		sc.View.Roster.DaysOff = c.off
-		if got := sc.unsure(meeting.Voting{Plan: meeting.VotePlan{InAdvance: true}, State: c.state, Deadline: c.end}); got != c.want {
+		var mc meetingContext
+		mc.View.Roster.DaysOff = c.off
+		if got := mc.isDeadlineUncertain(meeting.Voting{Plan: meeting.VotePlan{InAdvance: true}, State: c.state, Deadline: c.end}); got != c.want {
 			t.Errorf("%s %s: told %t", c.end, c.state, got)
 		}
 	}

@@ -13,76 +13,71 @@ import (
 	"phonghop/shared/roster"
 )
 
-// Template is what a vote is prepared from; its words are the key
-// "vote.template." + name.
+// Template is a preset for a vote. Its translation key is "vote.template." + name.
 type Template string
 
-// Templates lists those that are offered, in their order.
+// Templates lists the available templates in display order.
 func Templates() []Template {
 	return []Template{meeting.TemplateResolution, meeting.TemplatePresent, meeting.TemplateTwoThirds, meeting.TemplatePersonnel,
 		meeting.TemplateConfidence, meeting.TemplateElection, meeting.TemplateChoice, meeting.TemplateStraw, meeting.TemplateOpinion}
 }
 
-// Persons reports whether the template votes on people.
-func (t Template) Persons() bool {
+// IsAboutPeople reports whether the options are people.
+func (t Template) IsAboutPeople() bool {
 	return t == meeting.TemplateConfidence || t == meeting.TemplateElection
 }
 
-// Listed reports whether the template needs a list of things to choose.
-func (t Template) Listed() bool { return t.Persons() || t == meeting.TemplateChoice }
+// NeedsOptions reports whether the template requires a list of options.
+func (t Template) NeedsOptions() bool { return t.IsAboutPeople() || t == meeting.TemplateChoice }
 
-// Elects reports whether the template fills a number of seats.
-func (t Template) Elects() bool { return t == meeting.TemplateElection }
+// IsElection reports whether the template fills a number of seats.
+func (t Template) IsElection() bool { return t == meeting.TemplateElection }
 
-// Ahead reports whether the template asks for opinions in writing before the
-// meeting: it has a deadline in place of a time limit, and always names.
-func (t Template) Ahead() bool { return t == meeting.TemplateOpinion }
+// IsWrittenOpinion reports whether the template collects written opinions before the meeting. Such a vote has a
+// deadline instead of a time limit and is never secret.
+func (t Template) IsWrittenOpinion() bool { return t == meeting.TemplateOpinion }
 
-// Needs says what the template decides by, as far as that is known without
-// the people.
-func (t Template) Needs() poll.Phrase {
+// Threshold describes the template's required majority, without a roll.
+func (t Template) Threshold() poll.Phrase {
 	p, _ := meeting.VoteTemplate(string(t))
 	return p.Poll.Requirement(poll.Roll{})
 }
 
-// Mode is how the template is usually voted on.
-func (t Template) Mode() poll.Mode {
+// DefaultMode returns the template's default voting mode.
+func (t Template) DefaultMode() poll.Mode {
 	p, _ := meeting.VoteTemplate(string(t))
 	return p.Poll.Mode
 }
 
-// VoteForm is what a secretary fills in for a vote.
+// VoteForm holds the editable fields of a vote.
 type VoteForm struct {
 	Question string
 	Template Template
 	Mode     poll.Mode
-	// Options are what can be chosen, where the template lists it: names or
-	// proposals, one each.
+	// Options lists the candidates or proposals, if the template needs them.
 	Options []string
-	// Seats is how many can be elected, where the template Elects.
+	// Seats is the number of seats to fill in an election.
 	Seats int
-	// Seconds is the time limit; 0: closed by hand.
+	// Seconds is the time limit; 0 means that the vote is closed manually.
 	Seconds int
-	// Until is the deadline, where the template is Ahead.
+	// Until is the deadline of a written opinion.
 	Until time.Time
-	// Document is what it is about, "" for nothing, Page its page.
+	// Document and Page are the vote's subject. Document is "" if there is none.
 	Document meeting.DocumentID
 	Page     int
-	// Rule is the committee's rule that decides, "" for the template's own.
+	// Rule is the committee rule to apply, or "" for the template's rule.
 	Rule roster.RuleID
-	// Frozen is the rule of a vote that was prepared: it keeps it where the
-	// room has that rule no more.
+	// Frozen is the prepared vote's copy of its rule. It is used if the room has deleted that rule.
 	Frozen poll.Rule
-	// Choices are those beyond the usual; nil: as the template proposes.
-	Choices *VoteChoices
+	// Choices holds the advanced settings; nil means the template's defaults.
+	Choices *VoteSettings
 }
 
-// PrepareVote adds a vote to an item, or changes one that was not shown yet;
-// vote is "" for a new one.
-func (c *Voting) PrepareVote(id string, item meeting.ItemID, vote meeting.VoteID, f VoteForm) (code string) {
+// PrepareVote adds a vote to an item if vote is "", or edits one that has not been posed.
+func (c *VoteService) PrepareVote(id string, item meeting.ItemID, vote meeting.VoteID, f VoteForm) (code string) {
 	plan, ok := f.plan()
-	if ok && f.Rule != "" && f.Template.Decides() {
-		plan, ok = withRule(plan, f.Rule, c.device.Seen().Roster.Rules, f.Frozen)
+	if ok && f.Rule != "" && f.Template.AllowsCustomRule() {
+		plan, ok = withRule(plan, f.Rule, c.device.SessionView().Roster.Rules, f.Frozen)
 	}
 	if !ok {
 		return protocol.CodeInvalid
@@ -90,27 +85,27 @@ func (c *Voting) PrepareVote(id string, item meeting.ItemID, vote meeting.VoteID
 	if vote == "" {
 		vote = meeting.VoteID(uuid.NewString())
 	}
-	if d, ok := c.device.Seen().Meetings[id].Contents[item].Document(plan.About.Document); ok && plan.About.Page > 0 {
-		plan.About.Version = d.Latest().Number // a page is one of a version
+	if d, ok := c.device.SessionView().Meetings[id].Contents[item].Document(plan.About.Document); ok && plan.About.Page > 0 {
+		plan.About.Version = d.Latest().Number // page numbers are specific to a version
 	}
 	return c.device.Submit(id, item, meeting.PrepareVote{Item: item, Vote: vote, Plan: plan})
 }
 
-// VoteForm is the form of a vote that was prepared.
-func (c *Voting) VoteForm(at agenda.VoteAt) (f VoteForm, ok bool) {
-	sc := sceneOf(c.device.Seen(), at.Meeting, c.device.Now())
-	v, ok := sc.vote(at)
+// VoteForm returns the form of an existing vote.
+func (c *VoteService) VoteForm(at agenda.VoteRef) (f VoteForm, ok bool) {
+	mc := newMeetingContext(c.device.SessionView(), at.Meeting, c.device.Now())
+	v, ok := mc.vote(at)
 	if !ok {
 		return f, false
 	}
 	p := v.Plan.Poll
-	about := c.agenda.PageAbout(at.Meeting, agenda.Spot{Item: at.Item, Place: v.Plan.About}, time.Time{})
-	if d, _ := sc.State.Contents[at.Item].Document(about.Place.Document); about.Place.Version > 0 && about.Place.Version < d.Latest().Number {
-		about.Place.Page = 0 // it has no place on the version the form is for
+	about := c.agenda.PositionAsOf(at.Meeting, agenda.Position{Item: at.Item, Place: v.Plan.About}, time.Time{})
+	if d, _ := mc.State.Contents[at.Item].Document(about.Place.Document); about.Place.Version > 0 && about.Place.Version < d.Latest().Number {
+		about.Place.Page = 0 // the page has no match in the latest version
 	}
 	f = VoteForm{Question: v.Plan.Question, Template: Template(v.Plan.Template), Mode: p.Mode, Seats: p.MaxChoices, Seconds: v.Plan.Seconds, Until: v.Plan.Until,
 		Document: about.Place.Document, Page: about.Place.Page}
-	if f.Template.Listed() {
+	if f.Template.NeedsOptions() {
 		for _, o := range p.Options {
 			f.Options = append(f.Options, o.Label)
 		}
@@ -118,12 +113,12 @@ func (c *Voting) VoteForm(at agenda.VoteAt) (f VoteForm, ok bool) {
 	if p.Rule.Version > 0 {
 		f.Rule, f.Frozen = roster.RuleID(p.Rule.Set), p.Rule
 	}
-	choices := choicesOf(v.Plan)
+	choices := settingsOf(v.Plan)
 	f.Choices = &choices
 	return f, true
 }
 
-// plan fills a template in.
+// plan builds a vote plan from the form and its template.
 func (f VoteForm) plan() (meeting.VotePlan, bool) {
 	p, ok := meeting.VoteTemplate(string(f.Template))
 	if !ok || !slices.Contains(Templates(), f.Template) {
@@ -133,24 +128,24 @@ func (f VoteForm) plan() (meeting.VotePlan, bool) {
 	if f.Document != "" {
 		p.About = meeting.PageRef{Document: f.Document, Page: f.Page}
 	}
-	if f.Template.Listed() {
+	if f.Template.NeedsOptions() {
 		p.Poll.Options = f.options()
 	}
-	if f.Template.Elects() {
+	if f.Template.IsElection() {
 		p.Poll.MaxChoices, p.Poll.Rule.Seats = max(1, f.Seats), max(1, f.Seats)
 	}
-	if f.Template.Ahead() {
-		// The deadline ends it, whoever has no device on then.
+	if f.Template.IsWrittenOpinion() {
+		// Only the deadline ends it, regardless of who is connected.
 		p.Seconds, p.Until = 0, f.Until
 	} else {
 		p.Poll.Mode = f.Mode
 	}
-	choices := f.Template.Choices(p.Poll.Mode)
+	choices := f.Template.DefaultSettings(p.Poll.Mode)
 	if f.Choices != nil {
 		choices = *f.Choices
 	}
 	choices.apply(&p)
-	return p, !f.Template.Ahead() || f.Mode != poll.Secret
+	return p, !f.Template.IsWrittenOpinion() || f.Mode != poll.Secret
 }
 
 func (f VoteForm) options() []poll.Option {
@@ -161,14 +156,12 @@ func (f VoteForm) options() []poll.Option {
 	return out
 }
 
-// Decides reports whether the template is decided by a rule that can be
-// chosen: opinions asked for without effect and grades have their own.
-func (t Template) Decides() bool {
+// AllowsCustomRule reports whether a committee rule can be chosen. Straw polls and confidence votes have fixed rules.
+func (t Template) AllowsCustomRule() bool {
 	return t != meeting.TemplateStraw && t != meeting.TemplateConfidence
 }
 
-// Source says where the rule stands that the template brings, empty where it
-// decides nothing.
+// Source cites the template's rule, or is empty if the vote is not binding.
 func (t Template) Source() poll.Phrase {
 	p, _ := meeting.VoteTemplate(string(t))
 	if !p.Poll.Rule.IsBinding() {
@@ -177,9 +170,8 @@ func (t Template) Source() poll.Phrase {
 	return p.Poll.Rule.SourceWithStatus()
 }
 
-// withRule gives a plan one of the committee's rules; frozen is what the plan
-// had before, which it keeps where the room has that rule no more. ok is false
-// where there is no such rule.
+// withRule applies a committee rule to a plan, falling back to frozen if the room has deleted the rule. ok is false if
+// neither matches id.
 func withRule(p meeting.VotePlan, id roster.RuleID, rules map[roster.RuleID]roster.Rule, frozen poll.Rule) (out meeting.VotePlan, ok bool) {
 	rule, known := rules[id]
 	own := poll.RuleFromRoster(rule)

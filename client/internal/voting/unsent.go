@@ -4,27 +4,26 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// Unsent counts what is on this device only: who signs out now leaves it
-// waiting here.
-type Unsent struct {
-	Ballots int // chosen and confirmed, and not yet with the server
-	Wishes  int // everything else: strokes, notes, requests
+// UnsentCounts counts data that exists only on this device and would stay here after a sign-out.
+type UnsentCounts struct {
+	Ballots  int // confirmed by the user but not yet on the server
+	Commands int // all other commands: strokes, notes, requests
 }
 
-// Unsent counts what the server has not taken yet from this person.
-func (c *Voting) Unsent() (u Unsent) {
-	v := c.device.Seen()
+// Unsent counts the user's ballots and commands that the server has not acknowledged.
+func (c *VoteService) Unsent() (u UnsentCounts) {
+	v := c.device.SessionView()
 	for _, p := range v.Outbox {
 		switch {
 		case p.Acknowledged:
 		case isBallot(p.Command):
 			u.Ballots++
 		default:
-			u.Wishes++
+			u.Commands++
 		}
 	}
-	for _, r := range c.records() {
-		if r.uncast() {
+	for _, r := range c.ballotRecords() {
+		if r.isPendingSecret() {
 			u.Ballots++
 		}
 	}
@@ -36,7 +35,7 @@ func isBallot(cmd meeting.Command) bool {
 	return ok
 }
 
-// uncast reports whether a secret ballot still waits to be cast.
-func (r record) uncast() bool {
-	return r.Secret && (r.Stage == stageDrawn || r.Stage == stageSigned)
+// isPendingSecret reports whether this is a secret ballot that has not been cast yet.
+func (r ballotRecord) isPendingSecret() bool {
+	return r.Secret && (r.Stage == stageChosen || r.Stage == stageSigned)
 }

@@ -7,22 +7,21 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// votesFor reports whether this person may enter what others say aloud, or
-// hand in on paper.
-func (c scene) votesFor(v meeting.Voting) bool {
+// canVoteForOthers reports whether the user may enter ballots that others give orally or on paper.
+func (c meetingContext) canVoteForOthers(v meeting.Voting) bool {
 	one := v.Plan.Poll.Method == poll.Approve || v.Plan.Poll.Method == poll.ChooseOne
 	return one && v.Plan.Poll.Mode != poll.Secret && v.State == meeting.Polling && c.State.People[c.Me].Has(meeting.Secretary)
 }
 
-// CastFor enters the open ballot of somebody who says it aloud, or hands it in
-// on paper; the log names both. One that he sent himself stays.
-func (c *Voting) CastFor(at agenda.VoteAt, who meeting.PersonID, b poll.Ballot) (code string) {
-	sc := sceneOf(c.device.Seen(), at.Meeting, c.device.Now())
-	v, ok := sc.vote(at)
+// CastBallotFor enters a non-secret ballot that a person gave orally or on paper. The event log names both people. It
+// does not replace a ballot that the person already cast.
+func (c *VoteService) CastBallotFor(at agenda.VoteRef, who meeting.PersonID, b poll.Ballot) (code string) {
+	mc := newMeetingContext(c.device.SessionView(), at.Meeting, c.device.Now())
+	v, ok := mc.vote(at)
 	switch {
 	case !ok:
 		return protocol.CodeNotFound
-	case !sc.votesFor(v):
+	case !mc.canVoteForOthers(v):
 		return string(meeting.NotAllowed)
 	}
 	if v.Voted.Has(who) {

@@ -1,5 +1,5 @@
-// Package watchdog notices that the program has stopped answering, and writes down what every part of it waits for, so that the next
-// person who meets it can be helped. What it writes has names of functions and no content: no names, texts or PINs.
+// Package watchdog detects when a component of the client hangs and writes a goroutine dump for diagnosis. Dumps
+// contain function names but no user data such as names, texts or PINs.
 package watchdog
 
 import (
@@ -13,40 +13,40 @@ import (
 	"time"
 )
 
-// Question is put to a part of the program again and again. Ask returns at once; answered is called when the part got to it, on any
-// goroutine.
-type Question struct {
-	Part string
-	Ask  func(answered func())
+// Probe checks one component. Ping must return immediately and call answered, on any goroutine, once the component has
+// handled it.
+type Probe struct {
+	Component string
+	Ping      func(answered func())
 }
 
 const (
-	every    = time.Second // between two rounds of questions
-	patience = 15          // rounds without an answer; a device that sleeps makes no rounds
-	mostKept = 5           // reports in the folder
-	mostText = 4 << 20     // bytes of a report
+	probeInterval   = time.Second
+	maxMissedRounds = 15 // counted in rounds, so that device sleep does not count
+	maxReports      = 5  // files in the report directory
+	maxReportBytes  = 4 << 20
 )
 
-// asked is a question with what has become of it.
-type asked struct {
-	Question
-	answers chan struct{}
-	waits   int // rounds since it was put; 0: it is to be put
-	told    bool
+// probeState is a probe and its progress.
+type probeState struct {
+	Probe
+	answers  chan struct{}
+	rounds   int // since the last ping; 0 means that one is due
+	reported bool
 }
 
-// Watch asks every second until the context ends. A part that has not answered for patience rounds is told of once, and again only
-// after it has answered.
-func Watch(ctx context.Context, questions []Question, tell func(part string, stopped bool)) {
-	all := make([]*asked, len(questions))
+// Watch probes every second until ctx ends. It calls report once when a component misses maxMissedRounds rounds, and
+// once when it recovers.
+func Watch(ctx context.Context, questions []Probe, report func(part string, stopped bool)) {
+	all := make([]*probeState, len(questions))
 	for i, q := range questions {
-		all[i] = &asked{Question: q, answers: make(chan struct{}, 1)}
+		all[i] = &probeState{Probe: q, answers: make(chan struct{}, 1)}
 	}
-	tick := time.NewTicker(every)
+	tick := time.NewTicker(probeInterval)
 	defer tick.Stop()
 	for {
 		for _, a := range all {
-			a.round(tell)
+			a.tick(report)
 		}
 		select {
 		case <-ctx.Done():
@@ -56,27 +56,28 @@ func Watch(ctx context.Context, questions []Question, tell func(part string, sto
 	}
 }
 
-func (a *asked) round(tell func(part string, stopped bool)) {
+func (a *probeState) tick(report func(part string, stopped bool)) {
 	select {
 	case <-a.answers:
-		if a.told {
-			tell(a.Part, false)
+		if a.reported {
+			report(a.Component, false)
 		}
-		a.waits, a.told = 0, false
+		a.rounds, a.reported = 0, false
 	default:
 	}
-	if a.waits == 0 {
-		a.Ask(func() { a.answers <- struct{}{} })
+	if a.rounds == 0 {
+		a.Ping(func() { a.answers <- struct{}{} })
 	}
-	a.waits++
-	if a.waits > patience && !a.told {
-		a.told = true
-		tell(a.Part, true)
+	a.rounds++
+	if a.rounds > maxMissedRounds && !a.reported {
+		a.reported = true
+		report(a.Component, true)
 	}
 }
 
-// Reports writes what Watch tells into files of a folder and a line to log. The newest few are kept. Without a folder all goes to log.
-func Reports(dir string, now func() time.Time, log io.Writer) func(part string, stopped bool) {
+// NewReporter returns a callback for Watch that writes goroutine dumps to dir and a line to log. Only the newest few
+// dumps are retained. If dir is "", dumps go to log.
+func NewReporter(dir string, now func() time.Time, log io.Writer) func(part string, stopped bool) {
 	return func(part string, stopped bool) {
 		at := now().Format("2006-01-02T15-04-05")
 		if !stopped {
@@ -88,7 +89,7 @@ func Reports(dir string, now func() time.Time, log io.Writer) func(part string, 
 			name := filepath.Join(dir, "stuck-"+at+".txt")
 			if err := os.WriteFile(name, text, 0o600); err == nil {
 				_, _ = fmt.Fprintf(log, "phonghop: %s: %s does not answer: see %s\n", at, part, name)
-				forget(dir)
+				pruneReports(dir)
 				return
 			}
 		}
@@ -96,23 +97,23 @@ func Reports(dir string, now func() time.Time, log io.Writer) func(part string, 
 	}
 }
 
-// forget removes all reports but the newest.
-func forget(dir string) {
+// pruneReports deletes all but the newest maxReports dumps.
+func pruneReports(dir string) {
 	names, err := filepath.Glob(filepath.Join(dir, "stuck-*.txt"))
-	if err != nil || len(names) <= mostKept {
+	if err != nil || len(names) <= maxReports {
 		return
 	}
 	slices.Sort(names)
-	for _, name := range names[:len(names)-mostKept] {
-		_ = os.Remove(name) // it is tried again with the next one
+	for _, name := range names[:len(names)-maxReports] {
+		_ = os.Remove(name) // retried after the next dump
 	}
 }
 
-// stacks tells of every goroutine where it is and for how long.
+// stacks returns the stack traces of all goroutines.
 func stacks() []byte {
 	for size := 64 << 10; ; size *= 4 {
 		text := make([]byte, size)
-		if n := runtime.Stack(text, true); n < size || size >= mostText {
+		if n := runtime.Stack(text, true); n < size || size >= maxReportBytes {
 			return text[:n]
 		}
 	}

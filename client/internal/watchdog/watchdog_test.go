@@ -12,14 +12,14 @@ import (
 	"time"
 )
 
-func TestAPartThatStopsIsToldOfOnce(t *testing.T) {
+func TestHangIsReportedOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var mu sync.Mutex // guards what the goroutine that watches and the test share
+		var mu sync.Mutex // guards state shared with the watchdog goroutine
 		var said []string
 		var late func()
 		stuck := false
 		ctx, end := context.WithCancel(t.Context())
-		go Watch(ctx, []Question{{"well", func(answered func()) { go answered() }}, {"screen", func(answered func()) {
+		go Watch(ctx, []Probe{{"well", func(answered func()) { go answered() }}, {"screen", func(answered func()) {
 			mu.Lock()
 			defer mu.Unlock()
 			if late = answered; !stuck {
@@ -47,7 +47,7 @@ func TestAPartThatStopsIsToldOfOnce(t *testing.T) {
 		}
 		after(time.Minute, "")
 		sticks(true)
-		after(10*time.Second, "") // a while is no standstill
+		after(10*time.Second, "") // a short delay is not a hang
 		after(time.Hour, "stopped screen")
 		sticks(false)
 		mu.Lock()
@@ -64,19 +64,19 @@ func waitsForNothing(begun, stop chan struct{}) {
 	<-stop
 }
 
-func TestAReportSaysWhatIsWaitedFor(t *testing.T) {
+func TestReportContainsBlockedGoroutine(t *testing.T) {
 	dir, begun, stop := t.TempDir(), make(chan struct{}), make(chan struct{})
 	defer close(stop)
 	go waitsForNothing(begun, stop)
 	<-begun
 	at := time.Date(2026, 11, 23, 9, 0, 0, 0, time.UTC)
 	var log bytes.Buffer
-	tell := Reports(dir, func() time.Time { at = at.Add(time.Minute); return at }, &log)
-	for range mostKept + 3 {
-		tell("screen", true)
+	report := NewReporter(dir, func() time.Time { at = at.Add(time.Minute); return at }, &log)
+	for range maxReports + 3 {
+		report("screen", true)
 	}
 	names, _ := filepath.Glob(filepath.Join(dir, "*"))
-	if len(names) != mostKept || !strings.HasSuffix(names[mostKept-1], "stuck-2026-11-23T09-08-00.txt") {
+	if len(names) != maxReports || !strings.HasSuffix(names[maxReports-1], "stuck-2026-11-23T09-08-00.txt") {
 		t.Fatalf("kept: %q", names)
 	}
 	text, err := os.ReadFile(names[0])
@@ -87,7 +87,7 @@ func TestAReportSaysWhatIsWaitedFor(t *testing.T) {
 		t.Errorf("the log does not lead there: %s", log.String())
 	}
 	log.Reset()
-	Reports("", time.Now, &log)("room", true)
+	NewReporter("", time.Now, &log)("room", true)
 	if !strings.Contains(log.String(), "waitsForNothing") {
 		t.Error("without a folder it is lost")
 	}

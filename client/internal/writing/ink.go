@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Keys of the words that tell why one may not write on the shared layer.
+// Translation keys that explain why the user may not write on the shared layer.
 const (
 	whyNotRunning   = "ink.why_not_running"
 	whyNotPresenter = "ink.why_not_presenter"
@@ -19,55 +19,53 @@ const (
 	whyHidden       = "ink.why_hidden"
 )
 
-// Ink is what is written on the page being read.
-func (c *Writing) Ink(id string) InkView {
-	at := c.reading.At(id)
+// Ink returns the annotations on the page being read.
+func (c *AnnotationService) Ink(id string) InkView {
+	at := c.reader.CurrentPosition(id)
 	c.mu.Lock()
-	shared, hand := c.sharing[id], c.hand
+	shared, hand := c.sharing[id], c.pen
 	c.mu.Unlock()
-	s := sceneOf(c.device.Seen(), id, c.device.Now())
+	s := newMeetingContext(c.device.SessionView(), id, c.device.Now())
 	out := c.inkAt(s, at)
-	out.Hand = hand
+	out.Pen = hand
 	out.Target.Shared = out.MayShare && !shared.IsZero() && shared == at
 	c.mu.Lock()
-	if h := c.histories[keyOf(id, out.Target)]; h != nil {
+	if h := c.histories[historyKeyOf(id, out.Target)]; h != nil {
 		out.CanUndo, out.CanRedo = len(h.done) > 0, len(h.undone) > 0
 	}
 	c.mu.Unlock()
 	return out
 }
 
-// Common is what everybody may see of what is written at a spot: the shared
-// layer only.
-func (c *Writing) Common(id string, at agenda.Spot) InkView {
-	out := c.inkAt(sceneOf(c.device.Seen(), id, c.device.Now()), at)
-	out.Private, out.Left = ink.Layer{}, nil
+// SharedInk returns only the shared layer at a position, which everyone may see.
+func (c *AnnotationService) SharedInk(id string, at agenda.Position) InkView {
+	out := c.inkAt(newMeetingContext(c.device.SessionView(), id, c.device.Now()), at)
+	out.Private, out.Unanchored = ink.Layer{}, nil
 	return out
 }
 
-// inkAt is what is written at a spot, each stroke where it belongs on the
-// version that is read.
-func (c *Writing) inkAt(s scene, at agenda.Spot) InkView {
-	out := s.ink(at)
+// inkAt returns the annotations at a position, re-anchored to its version.
+func (c *AnnotationService) inkAt(s meetingContext, at agenda.Position) InkView {
+	out := s.baseInkView(at)
 	t := out.Target
 	if t.Page == 0 {
 		return out
 	}
 	written := out
-	var mine, ours []LeftPage
-	out.Private, mine = c.lay(s.ID, t.Sheet, t.Version, false, written.Private)
-	out.Shared, ours = c.lay(s.ID, t.Sheet, t.Version, true, written.Shared)
+	var mine, ours []UnanchoredPage
+	out.Private, mine = c.reanchor(s.ID, t.Sheet, t.Version, false, written.Private)
+	out.Shared, ours = c.reanchor(s.ID, t.Sheet, t.Version, true, written.Shared)
 	for _, l := range slices.Concat(mine, ours) {
 		if l.near == t.Page {
-			out.Left = append(out.Left, l)
+			out.Unanchored = append(out.Unanchored, l)
 		}
 	}
-	s.count(&out, written)
-	out.CanClear = out.Any && out.Ours() > 0 && s.Does(clearing(t.Sheet, out.Shared.Page(t.Page)[:1]))
+	s.fillPageSummary(&out, written)
+	out.CanClear = out.CanEraseAny && out.SharedCount() > 0 && s.WouldChange(eraseCommand(t.Sheet, out.Shared.Page(t.Page)[:1]))
 	return out
 }
 
-func (c scene) ink(at agenda.Spot) InkView {
+func (c meetingContext) baseInkView(at agenda.Position) InkView {
 	out := InkView{Me: c.Me}
 	if at.IsZero() {
 		return out
@@ -80,29 +78,29 @@ func (c scene) ink(at agenda.Spot) InkView {
 	if !layer.Hidden {
 		out.Shared = layer
 		stream := protocol.InkStream(c.ID, string(sheet.Item), string(sheet.Document))
-		for _, l := range c.View.Living[stream] {
+		for _, l := range c.View.LiveStrokes[stream] {
 			if l.Stroke.Page == at.Place.Page && l.Stroke.Version == at.Place.Version {
-				out.Living = append(out.Living, l)
+				out.LiveStrokes = append(out.LiveStrokes, l)
 			}
 		}
 	}
 	if l, ok := c.View.Lasers[protocol.ItemStream(c.ID, string(at.Item))]; ok && l.Place == at.Place && !l.Off {
 		out.Laser = &l
 	}
-	out.Any = c.State.MayChair(c.Me)
-	out.Common = c.State.Contents[at.Item].InkOpen
-	out.WhyNot = c.whyNot(at.Item, layer)
-	out.MayShare = out.WhyNot == ""
-	out.CanPoint = at == agenda.Presented(c.State) && c.State.Contents[at.Item].Presenter == c.Me
-	out.CanCommon = c.Does(commonWork(at.Item, !out.Common))
-	out.CanLock = c.Does(meeting.LockLayer{Item: sheet.Item, Document: sheet.Document, On: !layer.Locked})
-	out.CanHide = c.Does(meeting.HideLayer{Item: sheet.Item, Document: sheet.Document, On: !layer.Hidden})
-	out.Waiting = c.View.Pending
+	out.CanEraseAny = c.State.MayChair(c.Me)
+	out.OpenToAll = c.State.Contents[at.Item].InkOpen
+	out.ShareDeniedKey = c.shareDeniedKey(at.Item, layer)
+	out.MayShare = out.ShareDeniedKey == ""
+	out.CanPoint = at == agenda.PresentedPosition(c.State) && c.State.Contents[at.Item].Presenter == c.Me
+	out.CanOpenToAll = c.WouldChange(openInkCommand(at.Item, !out.OpenToAll))
+	out.CanLock = c.WouldChange(meeting.LockLayer{Item: sheet.Item, Document: sheet.Document, On: !layer.Locked})
+	out.CanHide = c.WouldChange(meeting.HideLayer{Item: sheet.Item, Document: sheet.Document, On: !layer.Hidden})
+	out.Pending = c.View.Pending
 	return out
 }
 
-// whyNot is the key of the words that tell why one may not write for all.
-func (c scene) whyNot(item meeting.ItemID, l ink.Layer) string {
+// shareDeniedKey returns the translation key of why the user may not write on the shared layer, or "" if they may.
+func (c meetingContext) shareDeniedKey(item meeting.ItemID, l ink.Layer) string {
 	chairs := c.State.MayChair(c.Me)
 	switch {
 	case c.State.Current != item || c.State.Phase != meeting.Open:
@@ -117,9 +115,9 @@ func (c scene) whyNot(item meeting.ItemID, l ink.Layer) string {
 	return ""
 }
 
-// count finds who wrote on the page, on which version, and where one wrote
-// oneself. written has the strokes as they were written.
-func (c scene) count(out *InkView, written InkView) {
+// fillPageSummary sets the page's authors and oldest source version, and the pages with private notes. written holds
+// the strokes before re-anchoring.
+func (c meetingContext) fillPageSummary(out *InkView, written InkView) {
 	older := func(l ink.Layer, id string) {
 		if s, _ := l.Stroke(id); s.Version < out.Target.Version && (out.OldVersion == 0 || s.Version < out.OldVersion) {
 			out.OldVersion = s.Version
@@ -138,33 +136,32 @@ func (c scene) count(out *InkView, written InkView) {
 		}
 	}
 	for _, by := range order {
-		out.Writers = append(out.Writers, Writer{c.Name(by), strokes[by]})
+		out.Authors = append(out.Authors, Author{c.Name(by), strokes[by]})
 	}
-	out.Written = out.Private.Pages()
+	out.AnnotatedPages = out.Private.Pages()
 }
 
-// Hand is how this device writes.
-func (c *Writing) Hand() Hand {
+// PenSettings returns the device's pen settings.
+func (c *AnnotationService) PenSettings() PenSettings {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.hand
+	return c.pen
 }
 
-// SetHand changes how this device writes, and keeps it. What is out of bounds
-// becomes the nearest.
-func (c *Writing) SetHand(h Hand) {
-	h = sane(h)
+// SetPenSettings changes and saves the pen settings. Invalid values are clamped.
+func (c *AnnotationService) SetPenSettings(h PenSettings) {
+	h = clampPenSettings(h)
 	c.mu.Lock()
-	changed := c.hand != h
-	c.hand = h
+	changed := c.pen != h
+	c.pen = h
 	c.mu.Unlock()
 	if changed {
-		c.keepHand(h)
-		c.device.Touch()
+		c.savePenSettings(h)
+		c.device.MarkChanged()
 	}
 }
 
-func sane(h Hand) Hand {
+func clampPenSettings(h PenSettings) PenSettings {
 	if !slices.Contains(tools, h.Tool) {
 		h.Tool = ToolPen
 	}
@@ -173,15 +170,14 @@ func sane(h Hand) Hand {
 	return h
 }
 
-// ShareInk chooses the layer one writes on: the shared one, for as long as one
-// stays on this page and may write there, or one's own. The code says why
-// not.
-func (c *Writing) ShareInk(id string, on bool) (code string) {
+// ShareInk switches between the shared and the private layer. The shared layer stays selected until the user leaves
+// the page or loses permission. It returns an error code, or "".
+func (c *AnnotationService) ShareInk(id string, on bool) (code string) {
 	v := c.Ink(id)
 	if on && !v.MayShare {
 		return string(meeting.NotAllowed)
 	}
-	at := c.reading.At(id)
+	at := c.reader.CurrentPosition(id)
 	c.mu.Lock()
 	if on {
 		c.sharing[id] = at
@@ -189,71 +185,69 @@ func (c *Writing) ShareInk(id string, on bool) (code string) {
 		delete(c.sharing, id)
 	}
 	c.mu.Unlock()
-	c.device.Touch()
+	c.device.MarkChanged()
 	return ""
 }
 
-// LiveInk tells the others of a stroke that is being written on the shared
-// layer; of private ones it does nothing. from is how many points came before.
-func (c *Writing) LiveInk(id string, to InkTarget, s ink.Stroke, from int, points []ink.Point) {
-	in := c.device.Stay()
-	if in == nil || !to.Shared {
+// SendLiveStroke broadcasts part of an in-progress stroke on the shared layer, and does nothing for private strokes.
+// from is the index of the first point.
+func (c *AnnotationService) SendLiveStroke(id string, to InkTarget, s ink.Stroke, from int, points []ink.Point) {
+	login := c.device.CurrentLogin()
+	if login == nil || !to.Shared {
 		return
 	}
 	s.Page, s.Version = to.Page, to.Version
-	in.Session.WriteLive(id, to.Sheet, session.LivePart{Stroke: s, From: from, Points: points})
+	login.Session.SendStrokeSegment(id, to.Sheet, session.StrokeSegment{Stroke: s, From: from, Points: points})
 }
 
-// PointAt shows the others where the presenter points, in page points; off
-// takes the pointer away. It does nothing for others than the presenter.
-func (c *Writing) PointAt(id string, x, y float64, off bool) {
+// MoveLaser broadcasts the laser pointer's position in page points; off hides it. It does nothing unless the user is
+// presenting.
+func (c *AnnotationService) MoveLaser(id string, x, y float64, off bool) {
 	v := c.Ink(id)
-	in := c.device.Stay()
-	if in == nil || !v.CanPoint {
+	login := c.device.CurrentLogin()
+	if login == nil || !v.CanPoint {
 		return
 	}
 	t := v.Target
-	in.Session.Point(id, t.Sheet.Item, session.Laser{Place: meeting.PageRef{Document: t.Sheet.Document, Version: t.Version, Page: t.Page}, X: x, Y: y, Off: off})
+	login.Session.SendLaser(id, t.Sheet.Item, session.Laser{Place: meeting.PageRef{Document: t.Sheet.Document, Version: t.Version, Page: t.Page}, X: x, Y: y, Off: off})
 }
 
-func commonWork(item meeting.ItemID, on bool) meeting.Command {
+func openInkCommand(item meeting.ItemID, on bool) meeting.Command {
 	if on {
 		return meeting.OpenInk{Item: item}
 	}
 	return meeting.CloseInk{Item: item}
 }
 
-// OpenCommon lets everybody in the item's audience write, or ends that: the
-// chair.
-func (c *Writing) OpenCommon(id string, on bool) (code string) {
+// SetInkOpenToAll sets whether the item's whole audience may write on the shared layer. Chair only.
+func (c *AnnotationService) SetInkOpenToAll(id string, on bool) (code string) {
 	item := c.Ink(id).Target.Sheet.Item
-	return c.device.Submit(id, item, commonWork(item, on))
+	return c.device.Submit(id, item, openInkCommand(item, on))
 }
 
-// LockInk leaves the shared layer of the document to the chair.
-func (c *Writing) LockInk(id string, on bool) (code string) {
+// LockInk sets whether only the chair may write on the document's shared layer.
+func (c *AnnotationService) LockInk(id string, on bool) (code string) {
 	t := c.Ink(id).Target
 	return c.device.SubmitInk(id, t.Sheet, false, meeting.LockLayer{Item: t.Sheet.Item, Document: t.Sheet.Document, On: on})
 }
 
-// HideInk hides the shared layer of the document from all.
-func (c *Writing) HideInk(id string, on bool) (code string) {
+// HideInk hides or shows the document's shared layer for everyone.
+func (c *AnnotationService) HideInk(id string, on bool) (code string) {
 	t := c.Ink(id).Target
 	return c.device.SubmitInk(id, t.Sheet, false, meeting.HideLayer{Item: t.Sheet.Item, Document: t.Sheet.Document, On: on})
 }
 
-// ClearInk takes all strokes of this page off the shared layer: the chair. They
-// go by name: what lies elsewhere on this version may have the page's number
-// on another one.
-func (c *Writing) ClearInk(id string) (code string) {
+// ClearInk erases all shared strokes on this page. Chair only. It erases by stroke ID, because re-anchored strokes may
+// have a different page number in their own version.
+func (c *AnnotationService) ClearInk(id string) (code string) {
 	v := c.Ink(id)
 	for part := range slices.Chunk(v.Shared.Page(v.Target.Page), ink.MaxBatch) {
-		code = cmp.Or(code, c.device.SubmitInk(id, v.Target.Sheet, false, clearing(v.Target.Sheet, part)))
+		code = cmp.Or(code, c.device.SubmitInk(id, v.Target.Sheet, false, eraseCommand(v.Target.Sheet, part)))
 	}
 	return code
 }
 
-func clearing(sheet meeting.LayerID, strokes []ink.Stroke) meeting.EraseStrokes {
+func eraseCommand(sheet meeting.LayerID, strokes []ink.Stroke) meeting.EraseStrokes {
 	out := meeting.EraseStrokes{Item: sheet.Item, Document: sheet.Document}
 	for _, s := range strokes {
 		out.IDs = append(out.IDs, s.ID)
@@ -261,27 +255,26 @@ func clearing(sheet meeting.LayerID, strokes []ink.Stroke) meeting.EraseStrokes 
 	return out
 }
 
-// MyNotes lists the pages of a meeting's documents with private notes of
-// one's own, in the order of the agenda: on the newest version, and of what has
-// no sure place there on the one it was written on.
-func (c *Writing) MyNotes(id string) []NoteRow {
-	s := sceneOf(c.device.Seen(), id, c.device.Now())
+// MyNotes lists the pages with the user's private annotations, in agenda order. They refer to the latest version, or
+// to their own version if they could not be re-anchored.
+func (c *AnnotationService) MyNotes(id string) []NoteRow {
+	s := newMeetingContext(c.device.SessionView(), id, c.device.Now())
 	all := s.View.Notes[id]
 	var out []NoteRow
 	for _, item := range s.State.Agenda {
 		for _, d := range s.State.Contents[item].Documents {
 			sheet, newest := meeting.LayerID{Item: item, Document: d.ID}, d.Latest().Number
-			layer, left := c.lay(id, sheet, newest, false, all.Layer(sheet))
+			layer, left := c.reanchor(id, sheet, newest, false, all.Layer(sheet))
 			row := NoteRow{Number: s.State.Number(item), Item: s.State.ItemDetails(item).Title, Document: d.Title}
 			for _, page := range layer.Pages() {
-				row.Spot, row.Strokes, row.Text = agenda.Spot{Item: item, Place: meeting.PageRef{Document: d.ID, Version: newest, Page: page}}, layer.Count(page), ""
+				row.Position, row.Strokes, row.Text = agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Version: newest, Page: page}}, layer.Count(page), ""
 				for _, s := range layer.Page(page) {
 					row.Text = cmp.Or(row.Text, s.Text)
 				}
 				out = append(out, row)
 			}
 			for _, l := range left {
-				row.Spot, row.Strokes, row.Text, row.Old = l.Spot, l.Strokes, l.Text, true
+				row.Position, row.Strokes, row.Text, row.OnOldVersion = l.Position, l.Strokes, l.Text, true
 				out = append(out, row)
 			}
 		}
@@ -289,11 +282,10 @@ func (c *Writing) MyNotes(id string) []NoteRow {
 	return out
 }
 
-// InkAt is what is written at a place that can be read, to be looked at: what
-// was written on that version, and on earlier ones where it has a sure place.
-func (c *Writing) InkAt(id string, at agenda.Spot) InkView {
-	s := sceneOf(c.device.Seen(), id, c.device.Now())
-	if at.IsZero() || agenda.Readable(s.State, at) != at {
+// InkAt returns a read-only view of the annotations at a position, including those re-anchored from earlier versions.
+func (c *AnnotationService) InkAt(id string, at agenda.Position) InkView {
+	s := newMeetingContext(c.device.SessionView(), id, c.device.Now())
+	if at.IsZero() || agenda.ResolvePosition(s.State, at) != at {
 		return InkView{}
 	}
 	v := c.inkAt(s, at)

@@ -7,60 +7,59 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// Tool is what is in the hand.
+// Tool is an annotation tool.
 type Tool string
 
-// The tools. Those that draw have the names of package ink.
+// Tools. The drawing tools have the same values as in package ink.
 const (
-	ToolPen              = Tool(ink.Pen)
-	ToolHighlighter      = Tool(ink.Highlighter)
-	ToolMark             = Tool(ink.TextHighlight)
-	ToolLine             = Tool(ink.Line)
-	ToolArrow            = Tool(ink.Arrow)
-	ToolRect             = Tool(ink.Rect)
-	ToolEllipse          = Tool(ink.Ellipse)
-	ToolNote             = Tool(ink.Note)
-	ToolEraser      Tool = "eraser" // takes whole strokes
-	ToolRubber      Tool = "rubber" // takes what it passes over
-	ToolLasso       Tool = "lasso"  // moves or takes away what it catches
-	ToolLaser       Tool = "laser"  // points, and leaves nothing
+	ToolPen                = Tool(ink.Pen)
+	ToolHighlighter        = Tool(ink.Highlighter)
+	ToolMark               = Tool(ink.TextHighlight)
+	ToolLine               = Tool(ink.Line)
+	ToolArrow              = Tool(ink.Arrow)
+	ToolRect               = Tool(ink.Rect)
+	ToolEllipse            = Tool(ink.Ellipse)
+	ToolNote               = Tool(ink.Note)
+	ToolEraser        Tool = "eraser" // erases whole strokes
+	ToolPartialEraser Tool = "rubber" // erases only the parts that it touches
+	ToolLasso         Tool = "lasso"  // moves or deletes a selection
+	ToolLaser         Tool = "laser"  // points without drawing
 )
 
-// Drawn is what a tool makes; ok is false for those that make nothing.
-func (t Tool) Drawn() (tool ink.Tool, ok bool) {
+// InkTool returns the stroke type that the tool draws, or false if it does not draw.
+func (t Tool) InkTool() (tool ink.Tool, ok bool) {
 	switch t {
-	case ToolEraser, ToolRubber, ToolLasso, ToolLaser, "":
+	case ToolEraser, ToolPartialEraser, ToolLasso, ToolLaser, "":
 		return "", false
 	}
 	return ink.Tool(t), true
 }
 
-var tools = []Tool{ToolPen, ToolHighlighter, ToolMark, ToolLine, ToolArrow, ToolRect, ToolEllipse, ToolNote, ToolEraser, ToolRubber, ToolLasso, ToolLaser}
+var tools = []Tool{ToolPen, ToolHighlighter, ToolMark, ToolLine, ToolArrow, ToolRect, ToolEllipse, ToolNote, ToolEraser, ToolPartialEraser, ToolLasso, ToolLaser}
 
-// Hand is how this device writes. It is kept over pages, meetings and starts.
-type Hand struct {
+// PenSettings is the selected tool and its style. It is saved per device.
+type PenSettings struct {
 	Tool Tool `json:"tool"`
-	// Colour and Width are those of pens, shapes and notes; the others those
-	// of highlighters.
+	// Colour and Width apply to pens, shapes and notes. MarkColour and MarkWidth apply to highlighters.
 	Colour     int `json:"colour"`
 	Width      int `json:"width"`
 	MarkColour int `json:"mark_colour"`
 	MarkWidth  int `json:"mark_width"`
-	// Pressure: a stylus that can tell it draws thinner and thicker.
+	// Pressure lets stylus pressure vary the stroke width.
 	Pressure bool `json:"pressure,omitempty"`
 }
 
-// Look is the colour and width of what the tool in the hand makes.
-func (h Hand) Look() (colour, width int) {
-	if t, _ := h.Tool.Drawn(); t.Multiplied() {
+// Style returns the colour and width of the selected tool.
+func (h PenSettings) Style() (colour, width int) {
+	if t, _ := h.Tool.InkTool(); t.Multiplied() {
 		return h.MarkColour, h.MarkWidth
 	}
 	return h.Colour, h.Width
 }
 
-// WithColour and WithWidth change the look of the tool in the hand.
-func (h Hand) WithColour(colour int) Hand {
-	if t, _ := h.Tool.Drawn(); t.Multiplied() {
+// WithColour returns the settings with the selected tool's colour changed.
+func (h PenSettings) WithColour(colour int) PenSettings {
+	if t, _ := h.Tool.InkTool(); t.Multiplied() {
 		h.MarkColour = colour
 	} else {
 		h.Colour = colour
@@ -68,9 +67,9 @@ func (h Hand) WithColour(colour int) Hand {
 	return h
 }
 
-// WithWidth is told with WithColour.
-func (h Hand) WithWidth(width int) Hand {
-	if t, _ := h.Tool.Drawn(); t.Multiplied() {
+// WithWidth returns the settings with the selected tool's width changed.
+func (h PenSettings) WithWidth(width int) PenSettings {
+	if t, _ := h.Tool.InkTool(); t.Multiplied() {
 		h.MarkWidth = width
 	} else {
 		h.Width = width
@@ -78,9 +77,8 @@ func (h Hand) WithWidth(width int) Hand {
 	return h
 }
 
-// InkTarget is where strokes go. A screen takes it when the pen touches and
-// hands it back with the stroke, so that a page that is turned meanwhile gets
-// nothing that was not written on it.
+// InkTarget is the page and layer that a stroke goes to. The UI captures it on pen down and passes it back with the
+// stroke, so a page turn in between cannot misplace the stroke.
 type InkTarget struct {
 	Sheet   meeting.LayerID
 	Page    int
@@ -88,65 +86,63 @@ type InkTarget struct {
 	Shared  bool
 }
 
-// InkView is what is written on the page being read, and what one may do.
+// InkView is the view model of the current page's annotations and the user's permissions.
 type InkView struct {
-	// Target is where a stroke would go now; its Sheet is zero while nothing
-	// is read.
+	// Target is where a new stroke would go. Its Sheet is zero if no document is open.
 	Target InkTarget
 	Me     meeting.PersonID
-	// Private and Shared are the layers of the document; Hidden ones come
-	// empty.
+	// Private and Shared are the document's layers. A hidden layer is empty.
 	Private, Shared ink.Layer
-	Living          []session.Living // on this page
-	// Laser is where the presenter points on this page, nil when nowhere.
+	LiveStrokes     []session.LiveStroke // on this page
+	// Laser is the presenter's pointer on this page, or nil.
 	Laser *session.Laser
 
-	Hand Hand
-	// MayShare: one may write on the shared layer now; WhyNot has the key of
-	// the words that tell why not.
-	MayShare bool
-	WhyNot   string
-	// Any: one may erase anybody's shared strokes.
-	Any              bool
+	Pen PenSettings
+	// MayShare means that the user may write on the shared layer. Otherwise ShareDeniedKey is the translation key of
+	// the reason.
+	MayShare       bool
+	ShareDeniedKey string
+	// CanEraseAny means that the user may erase anyone's shared strokes.
+	CanEraseAny      bool
 	CanUndo, CanRedo bool
-	CanPoint         bool // the laser pointer is seen by others
+	CanPoint         bool // others can see the user's laser pointer
 
-	Common, Locked, Hidden bool
-	// Actions of the chair that are live.
-	CanCommon, CanLock, CanHide, CanClear bool
-	// OldVersion is the least version of the document that strokes on this
-	// page were written on, 0 when all were written on the one shown.
+	OpenToAll, Locked, Hidden bool
+	// Enabled chair actions.
+	CanOpenToAll, CanLock, CanHide, CanClear bool
+	// OldVersion is the oldest version that strokes on this page were written on, or 0 if all belong to the displayed
+	// version.
 	OldVersion int
-	// Left are the pages of earlier versions that would be this one, with
-	// strokes that have no sure place here: one's own first.
-	Left []LeftPage
-	// Written lists the pages of the document with strokes of one's own.
-	Written []int
-	// Writers are those whose strokes are on the shared layer of this page.
-	Writers []Writer
-	// Waiting counts strokes and all else that the server has not taken yet.
-	Waiting int
+	// Unanchored lists the corresponding pages of earlier versions whose strokes could not be re-anchored, private
+	// ones first.
+	Unanchored []UnanchoredPage
+	// AnnotatedPages lists the document's pages that have private strokes.
+	AnnotatedPages []int
+	// Authors lists who has strokes on this page's shared layer.
+	Authors []Author
+	// Pending counts all commands, including strokes, that the server has not acknowledged.
+	Pending int
 }
 
-// Mine is how many private strokes the page has, Ours how many shared ones.
-func (v InkView) Mine() int { return v.Private.Count(v.Target.Page) }
+// PrivateCount returns the number of private strokes on the page.
+func (v InkView) PrivateCount() int { return v.Private.Count(v.Target.Page) }
 
-// Ours is told with Mine.
-func (v InkView) Ours() int { return v.Shared.Count(v.Target.Page) }
+// SharedCount returns the number of shared strokes on the page.
+func (v InkView) SharedCount() int { return v.Shared.Count(v.Target.Page) }
 
-// Writer is somebody with strokes on a page.
-type Writer struct {
+// Author is a person and their number of strokes on a page.
+type Author struct {
 	Name    string
 	Strokes int
 }
 
-// NoteRow is a page with notes of one's own.
+// NoteRow is a page with private annotations.
 type NoteRow struct {
-	Spot     agenda.Spot
-	Number   string // of the item
-	Item     string // its title
-	Document string
-	Strokes  int
-	Text     string // the first text note on it
-	Old      bool   // Spot is on an earlier version: there is no sure place on the newest
+	Position     agenda.Position
+	Number       string // item number
+	Item         string // item title
+	Document     string
+	Strokes      int
+	Text         string // the first text note on it
+	OnOldVersion bool   // the strokes could not be re-anchored to the latest version
 }

@@ -15,52 +15,52 @@ import (
 	"phonghop/client/internal/session"
 )
 
-// folder is one in memory that may refuse a file.
-type folder struct {
-	files    map[string]*leaf
-	refuses  string
+// memFolder is an in-memory Folder that can fail for one name.
+type memFolder struct {
+	files    map[string]*memFile
+	failName string
 	discards int
 }
 
-type leaf struct {
+type memFile struct {
 	bytes.Buffer
-	gone func()
+	onDiscard func()
 }
 
-func (*leaf) Close() error { return nil }
+func (*memFile) Close() error { return nil }
 
-func (l *leaf) Discard() { l.gone() }
+func (l *memFile) Discard() { l.onDiscard() }
 
-func (f *folder) Create(name string) (NewFile, error) {
-	if name == f.refuses {
+func (f *memFolder) Create(name string) (OutputFile, error) {
+	if name == f.failName {
 		return nil, errors.New("no room")
 	}
-	l := &leaf{gone: func() { delete(f.files, name); f.discards++ }}
+	l := &memFile{onDiscard: func() { delete(f.files, name); f.discards++ }}
 	f.files[name] = l
 	return l, nil
 }
 
-func newFolder() *folder { return &folder{files: map[string]*leaf{}} }
+func newFolder() *memFolder { return &memFolder{files: map[string]*memFile{}} }
 
-// What fails does not stop the others, and leaves no half file.
-func TestARefusalDoesNotStopTheOthers(t *testing.T) {
-	var docs []takenDocument
+// A failed download must not leave a partial file.
+func TestDownloadAllContinuesAfterFailure(t *testing.T) {
+	var docs []downloadItem
 	for i := range 6 {
-		docs = append(docs, takenDocument{ref: session.Ref{Hash: fmt.Sprint(i)}, title: fmt.Sprint(i), name: fmt.Sprintf("%d.pdf", i)})
+		docs = append(docs, downloadItem{ref: session.DocumentRef{Hash: fmt.Sprint(i)}, title: fmt.Sprint(i), name: fmt.Sprintf("%d.pdf", i)})
 	}
-	run := func(refuses string, codes ...string) (TakenHome, *folder, []int) {
+	run := func(refuses string, codes ...string) (DownloadProgress, *memFolder, []int) {
 		to := newFolder()
-		to.refuses = refuses
+		to.failName = refuses
 		var steps []int
-		last := takeAll(context.Background(), docs, to, func(_ context.Context, r session.Ref, _ session.Copy, w io.Writer) error {
+		last := downloadEach(context.Background(), docs, to, func(_ context.Context, r session.DocumentRef, _ session.DownloadVariant, w io.Writer) error {
 			if _, err := io.WriteString(w, "%PDF of "+r.Hash); err != nil {
 				return err
 			}
 			if code := codes[int(r.Hash[0]-'0')]; code != "" {
-				return &session.Problem{Code: code}
+				return &session.Error{Code: code}
 			}
 			return nil
-		}, func(t TakenHome) { steps = append(steps, t.Done) })
+		}, func(t DownloadProgress) { steps = append(steps, t.Done) })
 		return last, to, steps
 	}
 	for _, c := range []struct {
@@ -77,7 +77,7 @@ func TestARefusalDoesNotStopTheOthers(t *testing.T) {
 		{"the network stays away", "", []string{"", "network", "network", "", "", ""}, "1 2 3 4 5", "network", 2},
 	} {
 		last, to, steps := run(c.refuses, c.codes...)
-		if got := strings.Join(last.Failed, " "); got != c.failed || last.Code != c.code || !last.Over || last.Done != 6 || to.discards != c.discards {
+		if got := strings.Join(last.Failed, " "); got != c.failed || last.Code != c.code || !last.Finished || last.Done != 6 || to.discards != c.discards {
 			t.Errorf("%s: %+v, %d files thrown away", c.name, last, to.discards)
 		}
 		if len(to.files) != last.Saved() {
@@ -96,11 +96,11 @@ func TestFileNames(t *testing.T) {
 		{"1", "a\x00\n<b>:\"c\"?*|\\", "1 ab-c-- (bản sao kèm ghi chú).pdf"},
 		{"1", "\xff\xfe", "1 (bản sao kèm ghi chú).pdf"},
 	} {
-		if got := fileName(c[0], c[1]); got != c[2] {
+		if got := copyFileName(c[0], c[1]); got != c[2] {
 			t.Errorf("%q %q: %q, want %q", c[0], c[1], got, c[2])
 		}
 	}
-	if got := fileName("10", strings.Repeat("ngân sách ", 100)); len(got) > 154 || !utf8.ValidString(got) || !strings.HasSuffix(got, asCopy+".pdf") {
+	if got := copyFileName("10", strings.Repeat("ngân sách ", 100)); len(got) > 154 || !utf8.ValidString(got) || !strings.HasSuffix(got, copySuffix+".pdf") {
 		t.Errorf("%d bytes: %q", len(got), got)
 	}
 }

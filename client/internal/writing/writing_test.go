@@ -14,11 +14,9 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// What was written is taken back and written again, step by step, on the page
-// that is read.
 func TestUndoAndRedo(t *testing.T) {
 	m := agendatest.New(t)
-	m.Item("1", 3)
+	m.AddItem("1", 3)
 	m.Do("van", meeting.Publish{})
 	m.Do("tuong", meeting.OpenSitting{})
 	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
@@ -35,20 +33,20 @@ func TestUndoAndRedo(t *testing.T) {
 		t.Fatalf("to write on: %+v", to)
 	}
 	kinds := func() (out []string) {
-		for _, w := range d.Wishes() {
+		for _, w := range d.TakeCommands() {
 			out = append(out, w.Kind())
 		}
 		return out
 	}
 	add, erase := meeting.AddStroke{}.Kind(), meeting.EraseStrokes{}.Kind()
-	d.Wishes()
+	d.TakeCommands()
 	for _, step := range []struct {
 		name string
 		do   func() string
 		want []string
 	}{
-		{"one", func() string { return c.Write("m", to, ink.Stroke{ID: "a"}) }, []string{add}},
-		{"two", func() string { return c.Write("m", to, ink.Stroke{ID: "b"}) }, []string{add}},
+		{"one", func() string { return c.AddStroke("m", to, ink.Stroke{ID: "a"}) }, []string{add}},
+		{"two", func() string { return c.AddStroke("m", to, ink.Stroke{ID: "b"}) }, []string{add}},
 		{"undo", func() string { return c.UndoInk("m") }, []string{erase}},
 		{"undo again", func() string { return c.UndoInk("m") }, []string{erase}},
 		{"nothing left", func() string { return c.UndoInk("m") }, nil},

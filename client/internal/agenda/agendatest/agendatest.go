@@ -1,4 +1,4 @@
-// Package agendatest makes meetings for tests that need no server.
+// Package agendatest builds meetings for tests that run without a server.
 package agendatest
 
 import (
@@ -10,18 +10,16 @@ import (
 	"phonghop/shared/roster"
 )
 
-// Noon is when everything happens.
+// Noon is the time of all test commands.
 var Noon = time.Date(2026, 11, 23, 5, 0, 0, 0, time.UTC)
 
-// Meeting builds a meeting by commands, all of them given by one secretary who
-// may act for the chair.
+// Meeting builds a meeting state by applying commands.
 type Meeting struct {
 	t     testing.TB
 	State meeting.State
 }
 
-// New is a draft of the secretary van, with the chair tuong and the member
-// ngan.
+// New creates a draft with secretary "van", chair "tuong" and member "ngan".
 func New(t testing.TB) *Meeting {
 	m := &Meeting{t: t}
 	m.Do("van", meeting.Create{Description: meeting.Description{Title: "Phiên họp", Starts: Noon}, Creator: meeting.Participant{Person: "van", Name: "Vân"}})
@@ -30,7 +28,7 @@ func New(t testing.TB) *Meeting {
 	return m
 }
 
-// Do has somebody give a command that is accepted.
+// Do applies a command as who, and fails the test if it is rejected.
 func (m *Meeting) Do(who meeting.PersonID, c meeting.Command) {
 	m.t.Helper()
 	events, err := meeting.Decide(m.State, meeting.Actor{Person: who, Admin: who == "van"}, c, Noon)
@@ -42,8 +40,8 @@ func (m *Meeting) Do(who meeting.PersonID, c meeting.Command) {
 	}
 }
 
-// Item adds an item, with a document of so many pages.
-func (m *Meeting) Item(id meeting.ItemID, pages int) {
+// AddItem adds an item, with a document of the given length if pages > 0.
+func (m *Meeting) AddItem(id meeting.ItemID, pages int) {
 	m.t.Helper()
 	m.Do("van", meeting.AddItem{ID: id, Type: meeting.ItemReport, Minutes: 10, Details: meeting.ItemDetails{Title: "Mục " + string(id)}})
 	if pages > 0 {
@@ -57,12 +55,12 @@ func hashOf(id string) string {
 	return string(h)
 }
 
-// View is what the device of a participant sees.
+// View returns the session view of a participant.
 func (m *Meeting) View(who meeting.PersonID) session.View {
 	people := map[roster.PersonID]roster.Person{}
 	for id, p := range m.State.People {
 		people[id] = roster.Person{ID: id, Name: p.Name, Admin: id == "van"}
 	}
-	return session.View{Link: session.Live, Me: people[who], Roster: roster.State{Name: "Phòng 1", People: people},
+	return session.View{ConnState: session.Live, Me: people[who], Roster: roster.State{Name: "Phòng 1", People: people},
 		Meetings: map[string]meeting.State{"m": m.State}}
 }

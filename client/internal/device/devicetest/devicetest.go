@@ -1,5 +1,4 @@
-// Package devicetest has a device for tests that need no server: it sees what a
-// test says, and notes what is wished.
+// Package devicetest provides a fake device for tests without a server. It returns a preset view and records commands.
 package devicetest
 
 import (
@@ -15,119 +14,119 @@ import (
 	"phonghop/shared/task"
 )
 
-// Device is a device.Host without a session.
+// Device is a fake device.Host without a session.
 type Device struct {
-	own   *cache.Area
-	clock time.Time
-	stay  *device.Stay
-	parts []device.Part
-	wait  sync.WaitGroup
+	deviceArea *cache.Area
+	clock      time.Time
+	login      *device.Login
+	hooks      []device.Hooks
+	wg         sync.WaitGroup
 
-	mu     sync.Mutex
-	view   session.View
-	wishes []meeting.Command
-	told   []device.Notice
+	mu       sync.Mutex
+	view     session.View
+	commands []meeting.Command
+	notices  []device.Notice
 }
 
 var _ device.Host = (*Device)(nil)
 
-// New makes a device that sees this, at that time. Rooms join it; then Enter.
+// New creates a device with the given view and time. Register the features, then call Enter.
 func New(t testing.TB, v session.View, now time.Time) *Device {
-	d := &Device{own: cache.Memory(1 << 20).Area(), clock: now, view: v}
-	t.Cleanup(d.wait.Wait)
+	d := &Device{deviceArea: cache.NewMemory(1 << 20).Area(), clock: now, view: v}
+	t.Cleanup(d.wg.Wait)
 	return d
 }
 
-// Set sets the device's clock.
-func (d *Device) Set(now time.Time) { d.clock = now }
+// SetNow sets the device's clock.
+func (d *Device) SetNow(now time.Time) { d.clock = now }
 
-// See sets what the device sees.
-func (d *Device) See(v session.View) { d.view = v }
+// SetView sets the session view.
+func (d *Device) SetView(v session.View) { d.view = v }
 
-// Rest waits for what Go runs.
-func (d *Device) Rest() { d.wait.Wait() }
+// Wait waits for the goroutines started by Go.
+func (d *Device) Wait() { d.wg.Wait() }
 
-// Enter has a person come in.
+// Enter simulates a sign-in.
 func (d *Device) Enter() {
-	in := &device.Stay{Area: cache.Memory(1 << 20).Area("somebody"), Context: context.Background()}
-	for _, p := range d.parts {
-		if p.Entered != nil {
-			p.Entered(in)
+	in := &device.Login{Area: cache.NewMemory(1 << 20).Area("somebody"), Context: context.Background()}
+	for _, p := range d.hooks {
+		if p.OnEnter != nil {
+			p.OnEnter(in)
 		}
 	}
-	d.stay = in
+	d.login = in
 }
 
-// Wishes are the commands that were given since it was asked last.
-func (d *Device) Wishes() []meeting.Command {
+// TakeCommands returns and clears the recorded commands.
+func (d *Device) TakeCommands() []meeting.Command {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	out := d.wishes
-	d.wishes = nil
+	out := d.commands
+	d.commands = nil
 	return out
 }
 
-// Told are the notices that the person was given.
-func (d *Device) Told() []device.Notice {
+// Notices returns the notices posted so far.
+func (d *Device) Notices() []device.Notice {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	return d.told
+	return d.notices
 }
 
-// Join implements device.Host, as all that follows does.
-func (d *Device) Join(p device.Part) { d.parts = append(d.parts, p) }
+// AddHooks registers hooks. It and the following methods implement device.Host.
+func (d *Device) AddHooks(p device.Hooks) { d.hooks = append(d.hooks, p) }
 
-// Seen is what New was given.
-func (d *Device) Seen() session.View { return d.view }
+// SessionView returns the view set by New or SetView.
+func (d *Device) SessionView() session.View { return d.view }
 
-// Now is the time that New or Set was given.
+// Now returns the time set by New or SetNow.
 func (d *Device) Now() time.Time { return d.clock }
 
-// Stay is set by Enter.
-func (d *Device) Stay() *device.Stay { return d.stay }
+// CurrentLogin returns the login created by Enter.
+func (d *Device) CurrentLogin() *device.Login { return d.login }
 
-// Own is in memory.
-func (d *Device) Own() *cache.Area { return d.own }
+// DeviceCache returns an in-memory cache area.
+func (d *Device) DeviceCache() *cache.Area { return d.deviceArea }
 
-// Door leads nowhere.
-func (d *Device) Door() device.Door { return device.Door{} }
+// JoinInfo returns the zero value.
+func (d *Device) JoinInfo() device.JoinInfo { return device.JoinInfo{} }
 
-// Submit notes the wish.
+// Submit records the command.
 func (d *Device) Submit(_ string, _ meeting.ItemID, cmd meeting.Command) string {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.wishes = append(d.wishes, cmd)
+	d.commands = append(d.commands, cmd)
 	return ""
 }
 
-// SubmitInk notes the wish.
+// SubmitInk records the command.
 func (d *Device) SubmitInk(_ string, _ meeting.LayerID, _ bool, cmd meeting.Command) string {
 	return d.Submit("", "", cmd)
 }
 
-// SubmitTask notes the wish.
+// SubmitTask records the command.
 func (d *Device) SubmitTask(cmd task.Command) string { return d.Submit("", "", cmd) }
 
-// Background says that there is no server.
-func (d *Device) Background(_ func(context.Context, *session.Server), out func(code string)) {
+// RunRequest always fails with a network error.
+func (d *Device) RunRequest(_ func(context.Context, *session.Server), out func(code string)) {
 	out(session.CodeNetwork)
 }
 
-// Go runs f before the test ends.
-func (d *Device) Go(f func()) { d.wait.Go(f) }
+// Go runs f in a goroutine that the test waits for.
+func (d *Device) Go(f func()) { d.wg.Go(f) }
 
-// OpenMeeting does nothing: all is seen.
+// OpenMeeting does nothing.
 func (d *Device) OpenMeeting(string) {}
 
-// Touch does nothing.
-func (d *Device) Touch() {}
+// MarkChanged does nothing.
+func (d *Device) MarkChanged() {}
 
-// Renew does nothing.
-func (d *Device) Renew() {}
+// RefreshFeatures does nothing.
+func (d *Device) RefreshFeatures() {}
 
-// Tell notes the notice.
-func (d *Device) Tell(n device.Notice) {
+// PostNotice records the notice.
+func (d *Device) PostNotice(n device.Notice) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.told = append(d.told, n)
+	d.notices = append(d.notices, n)
 }

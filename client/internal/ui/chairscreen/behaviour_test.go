@@ -230,7 +230,7 @@ func TestBigButtonRestsAfterItsWordsChanged(t *testing.T) {
 // Closing asks first; leaving the question does nothing.
 func TestClosingAsks(t *testing.T) {
 	v := sitting()
-	v.Next = running.Step{Kind: running.StepClose, Key: "chair.close_meeting", Confirm: true, Live: true}
+	v.Next = running.Step{Kind: running.StepClose, Key: "chair.close_meeting", Confirm: true, Enabled: true}
 	on(t, v, func(t *testing.T, r *room, _ *Screen, c fyne.Canvas) {
 		press(t, c, words.T("chair.close_meeting"))
 		press(t, c, words.T("common.cancel"))
@@ -266,7 +266,7 @@ func TestNoticesComeAndGo(t *testing.T) {
 			for _, v := range []running.ChairView{now, sitting()} {
 				r.view = v
 				s.Refresh()
-				want := map[bool]int{true: 1}[v.JustOpened || v.Back.ID != ""]
+				want := map[bool]int{true: 1}[v.CanUndoOpening || v.Undo.ID != ""]
 				if n := len(found[*widget.Banner](c)); n != want {
 					t.Errorf("%s: %d notices, want %d", name, n, want)
 				}

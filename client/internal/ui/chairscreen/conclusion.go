@@ -39,12 +39,12 @@ func (s *Screen) buildConclusion() fyne.CanvasObject {
 	if s.view.CanApprove {
 		buttons = append(buttons, widget.NewButton(words.T("conclusion.approve"), widget.Outlined, func() { s.took(s.actions.ApproveConclusion(s.id, item, is.Number)) }).WithIcon(icons.Check))
 	}
-	if s.view.CanWall {
+	if s.view.CanSetProjectorMode {
 		key, show := "conclusion.show", meeting.ProjectorConclusion
-		if s.view.Wall == show {
+		if s.view.ProjectorMode == show {
 			key, show = "conclusion.hide", meeting.ProjectorAuto
 		}
-		buttons = append(buttons, widget.NewButton(words.T(key), widget.Outlined, func() { s.took(s.actions.ChooseWall(s.id, show)) }).WithIcon(icons.Presentation))
+		buttons = append(buttons, widget.NewButton(words.T(key), widget.Outlined, func() { s.took(s.actions.SetProjectorMode(s.id, show)) }).WithIcon(icons.Presentation))
 	}
 	if s.leads.OnConclusion != nil {
 		buttons = append(buttons, widget.NewButton(words.T("conclusion.read"), widget.Plain, func() { s.leads.OnConclusion(item) }))

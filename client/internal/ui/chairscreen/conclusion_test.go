@@ -34,7 +34,7 @@ func TestTheConsoleShowsAndApproves(t *testing.T) {
 	if want := []string{"wall conclusion", "approve 3 of i2"}; !slices.Equal(r.asked, want) || read != "i2" {
 		t.Errorf("%q, read %q", r.asked, read)
 	}
-	r.view.Wall = meeting.ProjectorConclusion
+	r.view.ProjectorMode = meeting.ProjectorConclusion
 	s.Refresh()
 	r.asked = nil
 	press(t, c, words.T("conclusion.hide"))

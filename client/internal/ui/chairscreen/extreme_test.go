@@ -35,8 +35,8 @@ func extreme(items int) running.ChairView {
 			people[i].Name, people[i].Position = name, titles[i%2]
 		}
 	}
-	for i := range v.Wishes {
-		v.Wishes[i].Name, v.Wishes[i].Position = name, titles[i%2]
+	for i := range v.PresenterRequests {
+		v.PresenterRequests[i].Name, v.PresenterRequests[i].Position = name, titles[i%2]
 	}
 	return v
 }

@@ -34,7 +34,7 @@ func (r *room) note(format string, args ...any) string {
 }
 
 func (r *room) Chair(string) running.ChairView { return r.view }
-func (r *room) Do(_ string, st running.Step) string {
+func (r *room) PerformStep(_ string, st running.Step) string {
 	return r.note("do %s %s", st.Kind, st.Item)
 }
 func (r *room) Pause(_ string, until time.Time) string {
@@ -46,7 +46,7 @@ func (r *room) Pause(_ string, until time.Time) string {
 func (r *room) ApproveConclusion(_ string, item meeting.ItemID, number int) string {
 	return r.note("approve %d of %s", number, item)
 }
-func (r *room) ChooseWall(_ string, show meeting.ProjectorView) string {
+func (r *room) SetProjectorMode(_ string, show meeting.ProjectorView) string {
 	return r.note("wall %s", show)
 }
 func (r *room) EndSitting(string) string   { return r.note("end sitting") }
@@ -64,20 +64,22 @@ func (r *room) SuspendItem(_ string, i meeting.ItemID) string { return r.note("s
 func (r *room) PostponeItem(_ string, i meeting.ItemID, why string) string {
 	return r.note("postpone %s: %s", i, why)
 }
-func (r *room) HoldAfterAll(_ string, i meeting.ItemID) string { return r.note("hold %s", i) }
-func (r *room) ReturnToItem(string) string                     { return r.note("go back") }
+func (r *room) ReinstateItem(_ string, i meeting.ItemID) string { return r.note("hold %s", i) }
+func (r *room) ReturnToItem(string) string                      { return r.note("go back") }
 func (r *room) WithdrawItem(_ string, i meeting.ItemID, why string) string {
 	return r.note("withdraw %s: %s", i, why)
 }
-func (r *room) PresentPlace(_ string, at agenda.Spot) string {
+func (r *room) PresentPosition(_ string, at agenda.Position) string {
 	return r.note("show %s page %d", at.Place.Document, at.Place.Page)
 }
-func (r *room) Upright(string) bool                                { return r.upright }
-func (r *room) ScrollWall(_ string, top float64)                   { r.note("wall from %.2f", top) }
+func (r *room) IsPresentedPagePortrait(string) bool                { return r.upright }
+func (r *room) ScrollProjector(_ string, top float64)              { r.note("wall from %.2f", top) }
 func (r *room) GivePresenter(_ string, to meeting.PersonID) string { return r.note("give %s", to) }
-func (r *room) DeclineAsk(_ string, who meeting.PersonID) string   { return r.note("decline %s", who) }
-func (r *room) HoldTogether(_ string, on bool) string              { return r.note("together %t", on) }
-func (r *room) NoteGuests(_ string, i meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) string {
+func (r *room) DeclinePresenterRequest(_ string, who meeting.PersonID) string {
+	return r.note("decline %s", who)
+}
+func (r *room) HoldFollowers(_ string, on bool) string { return r.note("together %t", on) }
+func (r *room) SetGuestPresence(_ string, i meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) string {
 	return r.note("guests %s %s %v", i, as, who)
 }
 func (r *room) Recall(string) string { return r.note("recall") }
@@ -112,15 +114,15 @@ func sitting() running.ChairView {
 	v.Items[3].Reason = "chờ bổ sung hồ sơ"
 	v.Items[4].TitleKey, v.Items[4].Restricted, v.Items[4].Readable, v.Items[4].Documents = "state.restricted", true, false, nil
 	v.Presenting = agenda.PresentingView{Document: "Tờ trình 12/TTr-STC", Pages: 27, Presenter: "Lê Thu Hà",
-		Spot: agenda.Spot{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}}
-	v.Next = running.Step{Kind: running.StepNext, Key: "chair.next_item", Args: []string{"3"}, Item: "i3", Live: true}
-	v.Followers = session.Followers{Follow: 15, Apart: 2}
-	v.Wishes = []running.Wish{{Person: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"},
+		Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}}
+	v.Next = running.Step{Kind: running.StepNext, Key: "chair.next_item", Args: []string{"3"}, Item: "i3", Enabled: true}
+	v.Followers = session.Followers{Following: 15, NotFollowing: 2}
+	v.PresenterRequests = []running.PresenterRequest{{Person: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"},
 		{Person: "anh", Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc Sở Y tế"}}
 	v.Chairs = []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}}
 	v.Presenters = []device.PersonRow{{ID: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch"}, {ID: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"}}
 	v.Secretaries = []device.PersonRow{{ID: "lan", Name: "Đỗ Thị Lan", Position: "Chuyên viên Văn phòng"}}
-	v.CanPause, v.CanEndSitting, v.CanClose, v.CanRecall, v.CanPassChair, v.CanWall = true, true, true, true, true, true
+	v.CanPause, v.CanEndSitting, v.CanClose, v.CanRecall, v.CanPassChair, v.CanSetProjectorMode = true, true, true, true, true, true
 	v.PlannedTotal, v.UsedTotal = 140*time.Minute, 60*time.Minute
 	return v
 }
@@ -129,8 +131,8 @@ func sitting() running.ChairView {
 func inBreak() running.ChairView {
 	v := sitting()
 	v.Phase, v.PhaseKey, v.Resumes = meeting.Paused, "meetings.paused", v.Now.Add(5*time.Minute)
-	v.CanPause, v.CanProlong, v.CanResume, v.CanWall = false, true, true, false
-	v.Next = running.Step{Kind: running.StepResume, Key: "chair.resume", Live: true}
+	v.CanPause, v.CanExtendBreak, v.CanResume, v.CanSetProjectorMode = false, true, true, false
+	v.Next = running.Step{Kind: running.StepResume, Key: "chair.resume", Enabled: true}
 	return v
 }
 
@@ -140,11 +142,11 @@ func before() running.ChairView {
 	v.Phase, v.PhaseKey, v.Current, v.OpenedAt = meeting.Published, "meetings.published", "", time.Time{}
 	v.Starts = time.Date(2026, 11, 23, 8, 0, 0, 0, time.Local)
 	v.Place = "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố"
-	v.Presenting, v.Wishes, v.Presenters, v.UsedTotal = agenda.PresentingView{}, nil, nil, 0
+	v.Presenting, v.PresenterRequests, v.Presenters, v.UsedTotal = agenda.PresentingView{}, nil, nil, 0
 	for i := range v.Items {
 		v.Items[i].Used, v.Items[i].Current, v.Items[i].State, v.Items[i].StateKey, v.Items[i].Reason = 0, false, meeting.Waiting, "agenda.planned", ""
 	}
-	v.Next = running.Step{Kind: running.StepOpen, Key: "chair.open_meeting", Live: true}
+	v.Next = running.Step{Kind: running.StepOpen, Key: "chair.open_meeting", Enabled: true}
 	v.CanPause, v.CanEndSitting, v.CanClose, v.CanRecall, v.CanPassChair = false, false, false, false, false
 	return v
 }
@@ -165,7 +167,7 @@ func overfull() running.ChairView {
 		v.Items = append(v.Items, item(fmt.Sprintf("i%d", n), fmt.Sprint(n), longTitle, meeting.Waiting, 0, 15))
 	}
 	for n := range 12 {
-		v.Wishes = append(v.Wishes, running.Wish{Person: meeting.PersonID(fmt.Sprint("p", n)), Name: "Nguyễn Hoàng Phương Thảo", Position: "Phó Giám đốc Sở Nông nghiệp và Môi trường thành phố"})
+		v.PresenterRequests = append(v.PresenterRequests, running.PresenterRequest{Person: meeting.PersonID(fmt.Sprint("p", n)), Name: "Nguyễn Hoàng Phương Thảo", Position: "Phó Giám đốc Sở Nông nghiệp và Môi trường thành phố"})
 	}
 	v.Status.Link = session.Offline
 	return v
@@ -175,22 +177,22 @@ func overfull() running.ChairView {
 func deputy() running.ChairView {
 	v := sitting()
 	v.Me = meeting.Participant{Person: "tuan", Name: "Trần Anh Tuấn", Roles: []meeting.Role{meeting.Chair}}
-	v.CanTake, v.CanPassChair = true, false
-	v.CanPause, v.CanEndSitting, v.CanClose, v.CanRecall, v.CanWall, v.Next.Live, v.Presenters = false, false, false, false, false, false, nil
+	v.CanTakeChair, v.CanPassChair = true, false
+	v.CanPause, v.CanEndSitting, v.CanClose, v.CanRecall, v.CanSetProjectorMode, v.Next.Enabled, v.Presenters = false, false, false, false, false, false, nil
 	return v
 }
 
 // leftOne is the moment after the big button was pressed.
 func leftOne() running.ChairView {
 	v := sitting()
-	v.Back = running.WayBack{ID: "i1", Number: "1"}
+	v.Undo = running.UndoTarget{ID: "i1", Number: "1"}
 	return v
 }
 
 // justOpened is the moment after the sitting was opened.
 func justOpened() running.ChairView {
 	v := sitting()
-	v.JustOpened = true
+	v.CanUndoOpening = true
 	return v
 }
 

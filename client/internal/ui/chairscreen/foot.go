@@ -44,15 +44,15 @@ func (f *footer) update(v running.ChairView) {
 	if !f.next.Hidden {
 		f.next.SetLabel(stepWords(v.Next))
 	}
-	f.next.SetEnabled(v.Next.Live)
+	f.next.SetEnabled(v.Next.Enabled)
 	icon, label := icons.Pause, words.T("chair.pause")
-	if v.CanProlong {
+	if v.CanExtendBreak {
 		icon, label = icons.Clock, words.T("chair.prolong_short")
 	}
 	f.pause.SetIcon(icon)
 	f.pause.SetLabel(label)
 	f.more.SetLabel(words.T("common.more"))
-	f.pause.Hidden = !v.CanPause && !v.CanProlong
+	f.pause.Hidden = !v.CanPause && !v.CanExtendBreak
 	f.more.Hidden = !hasMore(v)
 	f.hint.SetText(hintFor(v))
 	f.Refresh()
@@ -60,7 +60,7 @@ func (f *footer) update(v running.ChairView) {
 
 // stepWords are the big button's words: those for the step, with the title of the item it leads to left to the agenda.
 func stepWords(st running.Step) string {
-	if st.UnderWay {
+	if st.Pending {
 		return words.T("chair.under_way")
 	}
 	args := make([]any, len(st.Args))
@@ -72,10 +72,10 @@ func stepWords(st running.Step) string {
 
 // hintFor says beside the button what it leads to, or why it cannot be pressed.
 func hintFor(v running.ChairView) string {
-	if v.Next.Kind == "" || v.Next.UnderWay {
+	if v.Next.Kind == "" || v.Next.Pending {
 		return ""
 	}
-	if !v.Next.Live {
+	if !v.Next.Enabled {
 		if v.Phase == meeting.Draft {
 			return words.T("chair.not_published_help")
 		}
@@ -91,7 +91,7 @@ func hintFor(v running.ChairView) string {
 
 func (f *footer) take() {
 	s, st := f.screen, f.step
-	do := func() { s.took(s.actions.Do(s.id, st)) }
+	do := func() { s.took(s.actions.PerformStep(s.id, st)) }
 	if st.Kind == running.StepOpen && !s.view.Quorum.Met() {
 		s.ask(fewQuestion(s.view.Quorum), do)
 		return
@@ -159,14 +159,14 @@ func (f *footer) plan(width float32) footPlan {
 		p.nextW = min(max(f.next.NaturalWidth(), theme.Scaled(280)), inner*0.45)
 		p.hintW = min(inner-p.nextW-f.smallWidth(p)-2*p.gap, theme.Scaled(360))
 		p.nextH, p.hintH = f.next.HeightFor(p.nextW), f.hint.HeightFor(p.hintW)
-		if f.step.Live && p.hintH > p.nextH {
+		if f.step.Enabled && p.hintH > p.nextH {
 			p.hintH = 0 // the title is in the agenda; the console's own room is worth more
 		}
 		p.height = max(p.nextH, p.hintH, p.smallH)
 	} else {
 		p.nextW, p.hintW = inner, inner
 		p.nextH = f.next.HeightFor(p.nextW)
-		if !f.step.Live && !f.step.UnderWay {
+		if !f.step.Enabled && !f.step.Pending {
 			p.hintH = f.hint.HeightFor(p.hintW) + theme.Scaled(6)
 		}
 		p.height = p.nextH + p.hintH

@@ -72,7 +72,7 @@ func (s *Screen) guestButton(step guestStep, in ...attending.GuestRow) fyne.Canv
 		who[i] = g.ID
 	}
 	item := s.view.Guests.Item
-	button := widget.NewButton(words.T(step.do), widget.Outlined, func() { s.took(s.actions.NoteGuests(s.id, item, step.to, who...)) }).WithIcon(step.icon)
+	button := widget.NewButton(words.T(step.do), widget.Outlined, func() { s.took(s.actions.SetGuestPresence(s.id, item, step.to, who...)) }).WithIcon(step.icon)
 	return widget.Flow(theme.Gap, button)
 }
 

@@ -41,7 +41,7 @@ type narrowPage struct {
 func pagesOf() map[string]narrowPage {
 	hidden := func() running.ChairView {
 		v := sitting()
-		v.ScreenHides = true
+		v.HiddenFromProjector = true
 		return v
 	}
 	return map[string]narrowPage{

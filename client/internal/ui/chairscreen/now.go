@@ -29,7 +29,7 @@ func (s *Screen) current() (agenda.ItemRow, bool) {
 func (s *Screen) nowModel() any {
 	item, ok := s.current()
 	return []any{ok, item.Number, item.Title, item.TitleKey, item.Reporter, item.Unit, item.Restricted, item.State, minutes(item.Used), item.Planned,
-		s.view.Phase, s.view.Next.Kind == running.StepClose, s.view.Exists, s.view.GoneCode, len(s.view.Items), s.view.Starts, s.view.Place}
+		s.view.Phase, s.view.Next.Kind == running.StepClose, s.view.Exists, s.view.UnavailableCode, len(s.view.Items), s.view.Starts, s.view.Place}
 }
 
 // buildNow tells in one glance what runs: which item, what it is about, and how its time stands.
@@ -76,8 +76,8 @@ func (s *Screen) buildIdle() fyne.CanvasObject {
 	var title, help string
 	icon := icons.Clock
 	switch {
-	case !v.Exists && v.GoneCode != "":
-		return widget.EmptyState(icons.Info, words.Refusal(v.GoneCode), "", nil)
+	case !v.Exists && v.UnavailableCode != "":
+		return widget.EmptyState(icons.Info, words.Refusal(v.UnavailableCode), "", nil)
 	case !v.Exists:
 		return widget.EmptyState(icons.Clock, words.T("common.loading"), "", nil)
 	case v.Phase == meeting.Draft:
@@ -140,7 +140,7 @@ func reportedBy(i agenda.ItemRow) string {
 
 func (s *Screen) showsModel() any {
 	v := s.view
-	return []any{v.Current, v.Phase, v.RestrictedNow, v.Presenting, v.Followers, v.CanRecall, v.Together, v.CanTogether, v.Presenters, v.Me.Person, v.ScreenHides, v.Wall, v.HadRole, s.voteOnWall(), s.wallTop(), v.Presenting.IsMe && s.actions.Upright(s.id)}
+	return []any{v.Current, v.Phase, v.RestrictedNow, v.Presenting, v.Followers, v.CanRecall, v.FollowersHeld, v.CanHoldFollowers, v.Presenters, v.Me.Person, v.HiddenFromProjector, v.ProjectorMode, v.HasPresented, s.voteOnWall(), s.wallTop(), v.Presenting.IsMe && s.actions.IsPresentedPagePortrait(s.id)}
 }
 
 // buildShows tells what is on everybody's screen, who turns its pages and who reads elsewhere.
@@ -164,7 +164,7 @@ func (s *Screen) buildShows() fyne.CanvasObject {
 		objects = append(objects, widget.NewText(seen, widget.StyleBody))
 	}
 	objects = append(objects, widget.Flow(8, widget.NewChip(who, widget.ChipAccent).WithIcon(icons.Presentation),
-		widget.NewChip(words.T("presenter.followers", v.Followers.Follow, v.Followers.Apart), widget.ChipNeutral).WithIcon(icons.Users)))
+		widget.NewChip(words.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).WithIcon(icons.Users)))
 	if turn := s.turnRow(); turn != nil {
 		objects = append(objects, turn)
 	}
@@ -175,23 +175,23 @@ func (s *Screen) buildShows() fyne.CanvasObject {
 func (s *Screen) shown() string {
 	p := s.view.Presenting
 	switch {
-	case s.view.RestrictedNow || s.view.ScreenHides:
+	case s.view.RestrictedNow || s.view.HiddenFromProjector:
 		return words.T("state.restricted_now")
-	case chosenForWall(s.view.Wall) != "":
-		return chosenForWall(s.view.Wall)
+	case chosenForWall(s.view.ProjectorMode) != "":
+		return chosenForWall(s.view.ProjectorMode)
 	case s.voteOnWall():
 		return words.T("vote.chair.votes")
 	case p.Document == "":
 		return words.T("projector.no_page")
 	}
-	return words.T("agenda.presenting_what", p.Document, p.Spot.Place.Page, p.Pages)
+	return words.T("agenda.presenting_what", p.Document, p.Position.Place.Page, p.Pages)
 }
 
 // voteOnWall reports whether the room's screen leaves the page for a vote, from its question to its result.
 func (s *Screen) voteOnWall() bool {
 	switch s.view.Next.Kind {
-	case running.StepPoll, running.StepPollEnd, running.StepCounting, running.StepAnnounce:
-		return s.view.Wall != meeting.ProjectorPage
+	case running.StepOpenVote, running.StepCloseVote, running.StepCounting, running.StepAnnounce:
+		return s.view.ProjectorMode != meeting.ProjectorPage
 	}
 	return false
 }
@@ -199,10 +199,10 @@ func (s *Screen) voteOnWall() bool {
 // seenInside is what those who may see the running item have before them while the room's screen hides it; "" otherwise.
 func (s *Screen) seenInside() string {
 	p := s.view.Presenting
-	if !s.view.ScreenHides || s.view.RestrictedNow || p.Document == "" {
+	if !s.view.HiddenFromProjector || s.view.RestrictedNow || p.Document == "" {
 		return ""
 	}
-	return words.T("chair.audience_sees", words.T("agenda.presenting_what", p.Document, p.Spot.Place.Page, p.Pages))
+	return words.T("chair.audience_sees", words.T("agenda.presenting_what", p.Document, p.Position.Place.Page, p.Pages))
 }
 
 // turnRow turns the pages, where this person does.
@@ -213,18 +213,18 @@ func (s *Screen) turnRow() fyne.CanvasObject {
 	}
 	turn := func(to int) func() {
 		return func() {
-			at := p.Spot
+			at := p.Position
 			at.Place.Page = to
-			s.took(s.actions.PresentPlace(s.id, at))
+			s.took(s.actions.PresentPosition(s.id, at))
 		}
 	}
-	page := p.Spot.Place.Page
+	page := p.Position.Place.Page
 	back := widget.NewButton(words.T("reader.previous"), widget.Outlined, turn(page-1)).WithIcon(icons.ChevronLeft)
 	on := widget.NewButton(words.T("reader.next"), widget.Outlined, turn(page+1)).WithIcon(icons.ChevronRight)
 	back.SetEnabled(page > 1)
 	on.SetEnabled(page < p.Pages)
 	objects := []fyne.CanvasObject{back, on}
-	if s.actions.Upright(s.id) {
+	if s.actions.IsPresentedPagePortrait(s.id) {
 		objects = append(objects, s.scrollButton())
 	}
 	return widget.Flow(10, objects...)
@@ -232,13 +232,13 @@ func (s *Screen) turnRow() fyne.CanvasObject {
 
 // wallPlace is from where on the big screen shows the presented page: of who turns pages here, nobody sees where he reads.
 type wallPlace struct {
-	at  agenda.Spot
+	at  agenda.Position
 	top float64
 }
 
 // wallTop is that height, of a page that was turned to its top.
 func (s *Screen) wallTop() float64 {
-	if s.wall.at != s.view.Presenting.Spot {
+	if s.wall.at != s.view.Presenting.Position {
 		return 0
 	}
 	return s.wall.top
@@ -246,14 +246,14 @@ func (s *Screen) wallTop() float64 {
 
 // scrollButton takes the big screen on within the page, and from its end back to the top.
 func (s *Screen) scrollButton() fyne.CanvasObject {
-	const end = 1 - reading.OnWall
+	const end = 1 - reading.ProjectorViewportHeight
 	key, icon, to := "chair.wall_down", icons.ArrowDown, min(s.wallTop()+0.3, end)
 	if s.wallTop() >= end {
 		key, icon, to = "chair.wall_top", icons.ArrowUp, 0
 	}
 	return widget.NewButton(words.T(key), widget.Outlined, func() {
-		s.wall = wallPlace{s.view.Presenting.Spot, to}
-		s.actions.ScrollWall(s.id, to)
+		s.wall = wallPlace{s.view.Presenting.Position, to}
+		s.actions.ScrollProjector(s.id, to)
 		s.Refresh()
 	}).WithIcon(icon)
 }
@@ -265,19 +265,19 @@ func (s *Screen) showButtons() fyne.CanvasObject {
 	if v.CanRecall {
 		buttons = append(buttons, widget.NewButton(words.T("presenter.bring_back"), widget.Outlined, func() { s.took(s.actions.Recall(s.id)) }).WithIcon(icons.CornerUpLeft))
 	}
-	if v.CanTogether {
+	if v.CanHoldFollowers {
 		key := "presenter.hold"
-		if v.Together {
+		if v.FollowersHeld {
 			key = "presenter.let_go"
 		}
-		buttons = append(buttons, widget.NewButton(words.T(key), widget.Outlined, func() { s.took(s.actions.HoldTogether(s.id, !v.Together)) }).WithIcon(icons.Users))
+		buttons = append(buttons, widget.NewButton(words.T(key), widget.Outlined, func() { s.took(s.actions.HoldFollowers(s.id, !v.FollowersHeld)) }).WithIcon(icons.Users))
 	}
 	if !v.RestrictedNow {
 		buttons = append(buttons, widget.NewButton(words.T("chair.read"), widget.Outlined, func() { s.read(item) }).WithIcon(icons.BookOpen))
 	}
 	if slicesHas(v.Presenters, v.Me.Person) {
 		take := words.T("presenter.take")
-		if v.HadRole {
+		if v.HasPresented {
 			take = words.T("presenter.take_back")
 		}
 		buttons = append(buttons, widget.NewButton(take, widget.Outlined, func() { s.took(s.actions.GivePresenter(s.id, s.view.Me.Person)) }).WithIcon(icons.Presentation))
@@ -303,16 +303,16 @@ func (s *Screen) buildWishes() fyne.CanvasObject {
 	if !v.Exists || v.Current == "" {
 		return nil
 	}
-	objects := []fyne.CanvasObject{widget.NewText(words.T("chair.wishes", len(v.Wishes)), widget.StyleStrong.Colored(theme.Secondary))}
-	if len(v.Wishes) == 0 {
+	objects := []fyne.CanvasObject{widget.NewText(words.T("chair.wishes", len(v.PresenterRequests)), widget.StyleStrong.Colored(theme.Secondary))}
+	if len(v.PresenterRequests) == 0 {
 		objects = append(objects, widget.NewText(words.T("chair.no_wishes"), widget.StyleSecondary))
 	}
-	for i, w := range v.Wishes {
+	for i, w := range v.PresenterRequests {
 		if i > 0 {
 			objects = append(objects, widget.Divider())
 		}
 		give := widget.NewButton(words.T("chair.invite"), widget.Outlined, func() { s.took(s.actions.GivePresenter(s.id, w.Person)) })
-		decline := widget.NewButton(words.T("chair.decline"), widget.Plain, func() { s.took(s.actions.DeclineAsk(s.id, w.Person)) })
+		decline := widget.NewButton(words.T("chair.decline"), widget.Plain, func() { s.took(s.actions.DeclinePresenterRequest(s.id, w.Person)) })
 		objects = append(objects, widget.Column(8, widget.Row(theme.Gap, 1, widget.NewIcon(icons.Hand, theme.Accent, 24),
 			widget.Column(0, widget.NewText(w.Name, widget.StyleStrong), widget.NewText(w.Position, widget.StyleSecondary))),
 			widget.Flow(8, give, decline)))

@@ -91,7 +91,7 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 		add(words.T("chair.end_item", i.Number), widget.Outlined, icons.Check, func() { s.settle(s.actions.EndItem(s.id, i.ID)) })
 	}
 	if i.State == meeting.Postponed || i.State == meeting.Withdrawn {
-		add(words.T("chair.hold_after_all"), widget.Outlined, icons.CornerUpLeft, func() { s.settle(s.actions.HoldAfterAll(s.id, i.ID)) })
+		add(words.T("chair.hold_after_all"), widget.Outlined, icons.CornerUpLeft, func() { s.settle(s.actions.ReinstateItem(s.id, i.ID)) })
 	}
 	if v.Phase != meeting.Closed && i.State != meeting.Done {
 		if i.State != meeting.Postponed {
@@ -145,7 +145,7 @@ func mayAllow(v running.ChairView) bool {
 func (s *Screen) openMore() {
 	s.push(func() (any, bool) {
 		v := s.view
-		return []any{v.CanPassChair, v.CanWall, v.CanEndSitting, v.CanClose, v.Secretaries, v.Acting, v.OnBehalf, v.Phase, v.Presiding}, hasMore(v)
+		return []any{v.CanPassChair, v.CanSetProjectorMode, v.CanEndSitting, v.CanClose, v.Secretaries, v.Acting, v.OnBehalf, v.Phase, v.Presiding}, hasMore(v)
 	}, func() fyne.CanvasObject {
 		v := s.view
 		var objects []fyne.CanvasObject
@@ -155,7 +155,7 @@ func (s *Screen) openMore() {
 		if v.CanPassChair {
 			objects = append(objects, widget.NewButton(words.T("chair.hand_over"), widget.Outlined, s.pickChair).WithIcon(icons.UserCheck))
 		}
-		if v.CanWall {
+		if v.CanSetProjectorMode {
 			objects = append(objects, widget.NewButton(words.T("chair.wall_choose"), widget.Outlined, s.pickWall).WithIcon(icons.Presentation))
 		}
 		if mayAllow(v) {

@@ -24,10 +24,10 @@ import (
 type Actions interface {
 	pane.Keeper
 	Chair(meeting string) running.ChairView
-	Do(meeting string, step running.Step) string
+	PerformStep(meeting string, step running.Step) string
 	// Pause begins a break until a time by the server's clock; zero: nobody knows.
 	Pause(meeting string, until time.Time) string
-	ChooseWall(meeting string, show meeting.ProjectorView) string
+	SetProjectorMode(meeting string, show meeting.ProjectorView) string
 	ApproveConclusion(meeting string, item meeting.ItemID, number int) string
 	EndSitting(meeting string) string
 	// UndoOpening takes back that the sitting was opened.
@@ -39,20 +39,21 @@ type Actions interface {
 	EndItem(meeting string, item meeting.ItemID) string
 	SuspendItem(meeting string, item meeting.ItemID) string
 	PostponeItem(meeting string, item meeting.ItemID, reason string) string
-	HoldAfterAll(meeting string, item meeting.ItemID) string
+	ReinstateItem(meeting string, item meeting.ItemID) string
 	// ReturnToItem takes the room back to the item that was left here a moment ago.
 	ReturnToItem(meeting string) string
 	WithdrawItem(meeting string, item meeting.ItemID, reason string) string
-	PresentPlace(meeting string, at agenda.Spot) string
-	// Upright reports whether the big screen shows the presented page part by part, ScrollWall from where on.
-	Upright(meeting string) bool
-	ScrollWall(meeting string, top float64)
+	PresentPosition(meeting string, at agenda.Position) string
+	// IsPresentedPagePortrait reports whether the big screen shows the presented page part by part, ScrollWall from
+	// where on.
+	IsPresentedPagePortrait(meeting string) bool
+	ScrollProjector(meeting string, top float64)
 	GivePresenter(meeting string, to meeting.PersonID) string
-	DeclineAsk(meeting string, who meeting.PersonID) string
+	DeclinePresenterRequest(meeting string, who meeting.PersonID) string
 	Recall(meeting string) string
-	HoldTogether(meeting string, on bool) string
-	// NoteGuests is of an item's guests; nobody named means all.
-	NoteGuests(meeting string, item meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) string
+	HoldFollowers(meeting string, on bool) string
+	// SetGuestPresence is of an item's guests; nobody named means all.
+	SetGuestPresence(meeting string, item meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) string
 }
 
 // VoteQuestions is what a Section of votes may add: the question before a vote's next step, with its figures.
@@ -171,13 +172,13 @@ func (s *Screen) Refresh() {
 	s.view = s.actions.Chair(s.id)
 	v := s.view
 	changed := s.top.Show(s.topModel(), s.buildTop)
-	changed = s.notices.Show([]any{v.Status.Link, s.failed, v.Back, v.JustOpened}, s.buildNotices) || changed
+	changed = s.notices.Show([]any{v.Status.Link, s.failed, v.Undo, v.CanUndoOpening}, s.buildNotices) || changed
 	changed = s.now.Show(s.nowModel(), s.buildNow) || changed
 	changed = s.there.Show([]any{v.Exists, v.Phase, v.Quorum}, s.buildThere) || changed
 	changed = s.guests.Show(v.Guests, s.buildGuests) || changed
-	changed = s.result.Show([]any{s.concluded(), v.Current, v.CanApprove, v.CanWall, v.Wall}, s.buildConclusion) || changed
+	changed = s.result.Show([]any{s.concluded(), v.Current, v.CanApprove, v.CanSetProjectorMode, v.ProjectorMode}, s.buildConclusion) || changed
 	changed = s.shows.Show(s.showsModel(), s.buildShows) || changed
-	changed = s.wishes.Show([]any{v.Wishes, v.Current, v.Exists}, s.buildWishes) || changed
+	changed = s.wishes.Show([]any{v.PresenterRequests, v.Current, v.Exists}, s.buildWishes) || changed
 	changed = s.agenda.Show(s.agendaModel(), s.buildAgenda) || changed
 	for _, part := range s.sections() {
 		changed = part.Refresh() || changed
@@ -206,7 +207,7 @@ func (s *Screen) ask(q widget.Question, yes func()) {
 // topModel is all that the head shows; times in minutes, so that it is not built anew every second.
 func (s *Screen) topModel() any {
 	v := s.view
-	return []any{v.Title, v.Exists, v.GoneCode, v.Phase, minutes(sinceOpened(v)), v.OnBehalf, v.Covers, v.Covering, v.CanTake, v.Presiding}
+	return []any{v.Title, v.Exists, v.UnavailableCode, v.Phase, minutes(sinceOpened(v)), v.OnBehalf, v.IsCovering, v.CoveringSecretary, v.CanTakeChair, v.Presiding}
 }
 
 func (s *Screen) buildTop() fyne.CanvasObject {
@@ -218,16 +219,16 @@ func (s *Screen) buildTop() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewTopBar(words.T("common.back"), s.leave, v.Title, chips...)}
 	if v.OnBehalf != "" {
 		how := words.T("chair.acting_for", v.OnBehalf)
-		if v.Covers {
+		if v.IsCovering {
 			how = words.T("chair.covers", v.OnBehalf)
 		}
 		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, how, words.T("chair.stop_acting"), s.stopActing)))
 	}
-	if by := v.Covering; by.ID != "" {
+	if by := v.CoveringSecretary; by.ID != "" {
 		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, words.T("chair.covered_by", by.Name), words.T("chair.stop_cover"),
 			func() { s.took(s.actions.AllowActing(s.id, by.ID, false)) })))
 	}
-	if v.CanTake {
+	if v.CanTakeChair {
 		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, words.T("meetings.chair", v.Presiding), words.T("alone.preside"),
 			func() { s.took(s.actions.PassChair(s.id, s.view.Me.Person)) })))
 	}
@@ -243,10 +244,10 @@ func (s *Screen) buildNotices() fyne.CanvasObject {
 	if s.failed != "" {
 		objects = append(objects, widget.NewBanner(widget.BannerWrong, words.Refusal(s.failed), words.T("common.close"), func() { s.took("") }))
 	}
-	if back := s.view.Back; back.ID != "" {
+	if back := s.view.Undo; back.ID != "" {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("chair.left_item", back.Number), words.T("chair.undo"), func() { s.took(s.actions.ReturnToItem(s.id)) }))
 	}
-	if s.view.JustOpened {
+	if s.view.CanUndoOpening {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("chair.opened"), words.T("chair.undo"), func() { s.took(s.actions.UndoOpening(s.id)) }))
 	}
 	if len(objects) == 0 {

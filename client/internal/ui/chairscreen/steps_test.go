@@ -24,12 +24,12 @@ func reads(c fyne.Canvas, words string) bool {
 func TestNothingIsLeftToStart(t *testing.T) {
 	v := sitting()
 	v.Current = ""
-	v.Next = running.Step{Kind: running.StepClose, Key: "chair.close_meeting", Confirm: true, Live: true}
+	v.Next = running.Step{Kind: running.StepClose, Key: "chair.close_meeting", Confirm: true, Enabled: true}
 	on(t, v, func(t *testing.T, r *room, s *Screen, c fyne.Canvas) {
 		if !reads(c, words.T("chair.all_done")) || reads(c, words.T("chair.between_items")) {
 			t.Error("the console asks for another item")
 		}
-		r.view.Next = running.Step{Kind: running.StepStart, Key: "chair.start_item", Args: []string{"3"}, Live: true}
+		r.view.Next = running.Step{Kind: running.StepStart, Key: "chair.start_item", Args: []string{"3"}, Enabled: true}
 		s.Refresh()
 		if !reads(c, words.T("chair.between_items")) {
 			t.Error("the console calls the meeting done")
@@ -51,11 +51,11 @@ func (asking) Question(vote meeting.VoteID) (widget.Question, bool) {
 func TestStepsOfVotesAreAskedInFigures(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		v := sitting()
-		v.Next = running.Step{Kind: running.StepPollEnd, Key: "vote.chair.close", Vote: "v7", Confirm: true, Live: true}
+		v.Next = running.Step{Kind: running.StepCloseVote, Key: "vote.chair.close", Vote: "v7", Confirm: true, Enabled: true}
 		r := &room{view: v}
 		s, c := show(t, r, Leads{Votes: asking{container.NewStack()}}, theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
 		page := s.view.Presenting
-		if at := words.T("agenda.presenting_what", page.Document, page.Spot.Place.Page, page.Pages); page.Document == "" || reads(c, at) || !reads(c, words.T("vote.chair.votes")) {
+		if at := words.T("agenda.presenting_what", page.Document, page.Position.Place.Page, page.Pages); page.Document == "" || reads(c, at) || !reads(c, words.T("vote.chair.votes")) {
 			t.Errorf("the big screen shows the vote, and the console says %q", at)
 		}
 		press(t, c, words.T("vote.chair.close"))

@@ -18,7 +18,7 @@ func says(c fyne.Canvas, text string) bool {
 // Of an item with closed doors the room's screen shows neutral words: the panel says so, and what those inside see.
 func TestThePanelTellsWhatTheScreenHides(t *testing.T) {
 	v := sitting()
-	v.Items[1].Restricted, v.ScreenHides = true, true
+	v.Items[1].Restricted, v.HiddenFromProjector = true, true
 	on(t, v, func(t *testing.T, r *room, s *Screen, c fyne.Canvas) {
 		what := words.T("agenda.presenting_what", "Tờ trình 12/TTr-STC", 4, 27)
 		if !says(c, words.T("state.restricted_now")) || !says(c, words.T("chair.audience_sees", what)) {
@@ -33,7 +33,7 @@ func TestThePanelTellsWhatTheScreenHides(t *testing.T) {
 // A step that was taken waits for the server: the button says so, and is not taken again.
 func TestAStepThatWaitsSaysSo(t *testing.T) {
 	v := sitting()
-	v.Next.UnderWay, v.Next.Live = true, false
+	v.Next.Pending, v.Next.Enabled = true, false
 	on(t, v, func(t *testing.T, r *room, _ *Screen, c fyne.Canvas) {
 		press(t, c, words.T("chair.under_way"))
 		if len(r.asked) > 0 {
@@ -44,7 +44,7 @@ func TestAStepThatWaitsSaysSo(t *testing.T) {
 
 func TestWhoPresentedTakesTheRoleBack(t *testing.T) {
 	v := sitting()
-	v.HadRole = true
+	v.HasPresented = true
 	on(t, v, func(t *testing.T, r *room, s *Screen, c fyne.Canvas) {
 		press(t, c, words.T("presenter.take_back"))
 		if !slices.Equal(r.asked, []string{"give minh"}) {

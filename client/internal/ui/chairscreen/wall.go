@@ -39,7 +39,7 @@ func chosenForWall(w meeting.ProjectorView) string {
 // pickWall offers what the big screens can show, one tap each.
 func (s *Screen) pickWall() {
 	s.push(func() (any, bool) {
-		return []any{s.view.Wall, s.view.HasSeats, s.concluded().Number > 0}, s.view.CanWall
+		return []any{s.view.ProjectorMode, s.view.HasSeats, s.concluded().Number > 0}, s.view.CanSetProjectorMode
 	}, func() fyne.CanvasObject {
 		var objects []fyne.CanvasObject
 		for _, c := range onWall {
@@ -47,10 +47,10 @@ func (s *Screen) pickWall() {
 				continue
 			}
 			data := widget.CardData{Mark: widget.Mark{Icon: c.icon}, Title: words.T(c.key)}
-			if c.show == s.view.Wall {
+			if c.show == s.view.ProjectorMode {
 				data.Mark.Icon = icons.Check
 			}
-			objects = append(objects, widget.NewCard(data, func() { s.settle(s.actions.ChooseWall(s.id, c.show)) }))
+			objects = append(objects, widget.NewCard(data, func() { s.settle(s.actions.SetProjectorMode(s.id, c.show)) }))
 		}
 		return pane.Sheet(words.T("chair.wall_choose"), s.back, nil, append(objects, widget.NewText(words.T("chair.wall_choose_help"), widget.StyleSecondary))...)
 	})
@@ -61,13 +61,13 @@ var breaks = []int{10, 15, 30, 60}
 
 // pickBreak begins a break with one tap, which says how long it is. In a break the same taps change when it ends.
 func (s *Screen) pickBreak() {
-	prolong := s.view.CanProlong
+	prolong := s.view.CanExtendBreak
 	title := words.T("chair.pause_ask")
 	if prolong {
 		title = words.T("chair.prolong")
 	}
 	s.push(func() (any, bool) {
-		return s.view.Now.Truncate(time.Minute), s.view.CanProlong == prolong && (prolong || s.view.CanPause)
+		return s.view.Now.Truncate(time.Minute), s.view.CanExtendBreak == prolong && (prolong || s.view.CanPause)
 	}, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(words.T("chair.pause_help"), widget.StyleSecondary)}
 		offer := func(icon icons.Name, title string, until time.Time) {

@@ -29,7 +29,7 @@ type deskRow struct {
 	StateKey   string
 }
 
-func rowsOf(v preparing.DeskView) []deskRow {
+func rowsOf(v preparing.EditorView) []deskRow {
 	uploads, failed := map[meeting.ItemID]int{}, map[meeting.ItemID]int{}
 	for _, u := range v.Uploads {
 		switch u.Stage {
@@ -45,7 +45,7 @@ func rowsOf(v preparing.DeskView) []deskRow {
 		r := deskRow{ID: i.ID, Parent: i.Parent, Number: i.Number, Title: titleOf(i), Documents: len(i.Documents), Restricted: i.Restricted, Readable: i.Readable,
 			Uploads: uploads[i.ID], Failed: failed[i.ID]}
 		minutes := ""
-		if m := preparing.FormOf(i).Minutes; m > 0 {
+		if m := preparing.ItemFormOf(i).Minutes; m > 0 {
 			minutes = words.T("agenda.minutes", m)
 		}
 		r.Subtitle = joined(i.Reporter, i.Unit, minutes)

@@ -18,7 +18,7 @@ import (
 
 // answersText counts who comes, in one line.
 func answersText(v preparing.AnswersView) string {
-	return words.T("answer.counts", v.Coming, v.Absent, v.StandIns, v.None)
+	return words.T("answer.counts", v.Coming, v.Absent, v.StandIns, v.Unanswered)
 }
 
 // replyOrder is in which order the answers are listed: what needs the secretary first.
@@ -49,24 +49,24 @@ func (d *desk) openAnswers() {
 			notices = append(notices, widget.NewBanner(widget.BannerWrong, words.Refusal(d.failed), words.T("common.close"), func() { d.took("") }))
 		case done != "":
 			notices = append(notices, widget.NewBanner(widget.BannerNotice, done, "", nil))
-		case !v.Reminded.IsZero() && v.None > 0:
+		case !v.Reminded.IsZero() && v.Unanswered > 0:
 			objects = append(objects, widget.NewText(words.T("answer.reminded_at", words.ShortDate(v.Reminded.Local()), words.Clock(v.Reminded.Local())), widget.StyleSecondary))
 		}
 		for _, r := range replyOrder {
 			objects = append(objects, d.answersOf(v, r)...)
 		}
 		var foot fyne.CanvasObject
-		if v.CanNote && v.None > 0 {
+		if v.CanRecord && v.Unanswered > 0 {
 			foot = widget.Flow(theme.Gap,
 				widget.NewButton(words.T("answer.copy_names"), widget.Outlined, func() {
 					fyne.CurrentApp().Clipboard().SetContent(unanswered(v))
 					done = words.T("desk.copied")
 					s.Refresh()
 				}).WithIcon(icons.Copy),
-				widget.NewButton(words.N("answer.remind", v.None), widget.Filled, func() {
+				widget.NewButton(words.N("answer.remind", v.Unanswered), widget.Filled, func() {
 					code := s.actions.RemindInvited(d.id)
 					if code == "" {
-						done = words.T(d.view.Status.Done("answer.remind_done"))
+						done = words.T(d.view.Status.ConfirmationKey("answer.remind_done"))
 					}
 					d.took(code)
 				}).WithIcon(icons.Bell))
@@ -84,10 +84,10 @@ func (d *desk) answersOf(v preparing.AnswersView, r meeting.RSVPReply) []fyne.Ca
 			continue
 		}
 		var open func()
-		if v.CanNote {
+		if v.CanRecord {
 			open = func() { d.openAnswer(row.ID) }
 		}
-		out = append(out, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icon}, Title: row.Name, Subtitle: answerFacts(row), Chips: answerChips(row), Chevron: v.CanNote, Compact: true}, open))
+		out = append(out, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icon}, Title: row.Name, Subtitle: answerFacts(row), Chips: answerChips(row), Chevron: v.CanRecord, Compact: true}, open))
 	}
 	if len(out) == 0 {
 		return nil
@@ -104,8 +104,8 @@ func answerFacts(row preparing.AnswerRow) string {
 	if a.Reason != "" {
 		said = joinedBy("\n", said, words.T("answer.because", a.Reason))
 	}
-	if row.NotedBy != "" {
-		said = joinedBy("\n", said, words.T("answer.noted_by", row.NotedBy))
+	if row.RecordedBy != "" {
+		said = joinedBy("\n", said, words.T("answer.noted_by", row.RecordedBy))
 	}
 	return joinedBy("\n", joined(row.Position, row.Unit), said)
 }
@@ -173,11 +173,11 @@ func (d *desk) openAnswer(id meeting.PersonID) {
 // noteAnswer notes an answer down for a person; what he had said before can be put back.
 func (d *desk) noteAnswer(row preparing.AnswerRow, a meeting.GiveRSVP) string {
 	a.Person = row.ID
-	code := d.screen.actions.GiveAnswer(d.id, a)
+	code := d.screen.actions.AnswerInvitation(d.id, a)
 	if code == "" && row.Answer.Reply != "" {
 		before := meeting.GiveRSVP{Person: row.ID, Reply: row.Answer.Reply, Reason: row.Answer.Reason, Name: row.Answer.Name, Position: row.Answer.Position}
 		give := func(a meeting.GiveRSVP) func() string {
-			return func() string { return d.screen.actions.GiveAnswer(d.id, a) }
+			return func() string { return d.screen.actions.AnswerInvitation(d.id, a) }
 		}
 		d.did(step{what: words.T("desk.did_answer", row.Name), undo: give(before), redo: give(a)})
 	}

@@ -63,7 +63,7 @@ func TestAccountOfAStandIn(t *testing.T) {
 // Who does not prepare the meeting may look, and change nothing.
 func TestAnswersWithoutTheRight(t *testing.T) {
 	v := answered()
-	v.Answers.CanNote = false
+	v.Answers.CanRecord = false
 	on(t, "m", v, func(b bench) {
 		b.s.desk.openAnswers()
 		for _, l := range labels(b.c) {

@@ -210,7 +210,7 @@ func TestProgressKeepsItsRow(t *testing.T) {
 		b.open("Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027")
 		before := found[*widget.ProgressRow](b.c)[0]
 		b.r.view.Uploads[0].Sent = 41_000_000
-		b.r.view.Uploads[0].Stage = preparing.UploadReading
+		b.r.view.Uploads[0].Stage = preparing.UploadProcessing
 		b.s.Refresh()
 		if after := found[*widget.ProgressRow](b.c)[0]; after != before || !b.says(words.T("desk.reading_file")) {
 			t.Error("the row was built anew, or stands still")
@@ -247,7 +247,7 @@ func TestDocumentsAfterTheClose(t *testing.T) {
 	closed := draft()
 	closed.CanEdit, closed.Phase = false, meeting.Closed
 	scan := closed.Items[0].Documents[0]
-	scan.ID, scan.Title, scan.Afterwards = "scan", "Thông báo kết luận", true
+	scan.ID, scan.Title, scan.AddedAfterClose = "scan", "Thông báo kết luận", true
 	closed.Items[0].Documents = append(slices.Clone(closed.Items[0].Documents), scan)
 	on(t, "m", closed, func(b bench) {
 		b.open(closed.Items[0].Title)

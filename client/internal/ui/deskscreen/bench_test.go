@@ -27,12 +27,12 @@ type bench struct {
 }
 
 // on runs f with a desk of one meeting, or with the list of all, in a bubble with a clock of its own.
-func on(t *testing.T, id string, view preparing.DeskView, f func(b bench)) {
+func on(t *testing.T, id string, view preparing.EditorView, f func(b bench)) {
 	t.Helper()
 	sized(t, id, view, fyne.NewSize(1280, 800), f)
 }
 
-func sized(t *testing.T, id string, view preparing.DeskView, size fyne.Size, f func(b bench)) {
+func sized(t *testing.T, id string, view preparing.EditorView, size fyne.Size, f func(b bench)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		restore := mainthread.Replace(inTurn)

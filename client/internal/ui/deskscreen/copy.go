@@ -48,7 +48,7 @@ func (d *desk) copyThis() {
 // meeting would be next. The desk of the new one opens when it is kept.
 func (s *Screen) copyForm(from agenda.MeetingRow) {
 	s.actions.OpenMeeting(from.ID)
-	m := preparing.MeetingForm{Kind: from.Kind, Place: from.Place, Address: s.actions.Desk(from.ID).Form.Address}
+	m := preparing.MeetingForm{Kind: from.Kind, Place: from.Place, Address: s.actions.MeetingEditor(from.ID).Form.Address}
 	m.Title, m.Starts = moved(from.Title, from.Starts, s.now())
 	if !from.Ends.IsZero() {
 		m.Ends = from.Ends.AddDate(0, 0, daysBetween(from.Starts, m.Starts))
@@ -99,8 +99,8 @@ func newCopied(s *Screen, from string) *copied {
 
 // refresh reports whether the meeting can be copied now, and whether the words have changed.
 func (x *copied) refresh() (ready, built bool) {
-	n, ok := x.screen.actions.Copyable(x.from)
-	gone := x.screen.actions.Desk(x.from).GoneCode
+	n, ok := x.screen.actions.PreviewCopy(x.from)
+	gone := x.screen.actions.MeetingEditor(x.from).UnavailableCode
 	built = x.part.Show([]any{n, ok, gone}, func() fyne.CanvasObject {
 		switch {
 		case gone != "":
@@ -114,8 +114,8 @@ func (x *copied) refresh() (ready, built bool) {
 			x.documents.paint()
 			objects = append(objects, widget.Flow(6, x.documents.buttons[0]))
 		}
-		if n.Left > 0 {
-			objects = append(objects, widget.NewText(words.N("desk.copy_left", n.Left), widget.StyleSecondary))
+		if n.Skipped > 0 {
+			objects = append(objects, widget.NewText(words.N("desk.copy_left", n.Skipped), widget.StyleSecondary))
 		}
 		return widget.NewPanel(widget.Column(theme.Gap, objects...))
 	})

@@ -21,7 +21,7 @@ type desk struct {
 	screen *Screen
 	id     string
 	leave  func()
-	view   preparing.DeskView
+	view   preparing.EditorView
 	failed string // refusal code of the last wish that has no form of its own
 	notice string // what a drop of files left to say
 
@@ -72,7 +72,7 @@ func newDesk(s *Screen, id string, leave func()) *desk {
 func (d *desk) object() fyne.CanvasObject { return d.content }
 
 // reload takes over what the controller knows now, without showing it.
-func (d *desk) reload() { d.view = d.screen.actions.Desk(d.id) }
+func (d *desk) reload() { d.view = d.screen.actions.MeetingEditor(d.id) }
 
 // refresh shows what the controller knows now.
 func (d *desk) refresh() {
@@ -87,9 +87,9 @@ func (d *desk) refresh() {
 	d.uploads.update(v.Uploads)
 	d.letters.follow()
 	d.review.follow()
-	changed := d.top.Show([]any{v.Exists, v.GoneCode, v.Title, v.PhaseKey, v.CanPublish, v.CanEdit, v.Checks, d.history.canUndo(), d.history.canRedo(), d.beside()}, d.buildTop)
+	changed := d.top.Show([]any{v.Exists, v.UnavailableCode, v.Title, v.PhaseKey, v.CanPublish, v.CanEdit, v.Checks, d.history.canUndo(), d.history.canRedo(), d.beside()}, d.buildTop)
 	changed = d.foot.Show([]any{v.Status.Link, v.Status.WhyCode, d.failed, d.notice, d.uploads.many(), d.history.told, d.history.canUndo(), d.history.canRedo(), v.CanEdit}, d.buildFoot) || changed
-	changed = d.overview.Show([]any{v.Exists, v.Form, v.Checks, v.Phase, v.Members, v.Delegates, v.Guests, v.CanEdit, v.Documents, v.Minutes, len(v.Items), v.GoneCode, v.Due, v.Overdue, v.DueUnsure, v.Answers, v.Discarded, d.letters.model()}, d.buildOverview) || changed
+	changed = d.overview.Show([]any{v.Exists, v.Form, v.Checks, v.Phase, v.Members, v.Delegates, v.Guests, v.CanEdit, v.Documents, v.Minutes, len(v.Items), v.UnavailableCode, v.Due, v.Overdue, v.DueUncertain, v.Answers, v.Discarded, d.letters.model()}, d.buildOverview) || changed
 	changed = d.agenda.Show([]any{v.Exists, len(v.Items) == 0, v.CanEdit, urgentPapers(v), d.review.model()}, d.buildAgenda) || changed
 	changed = d.showTree() || changed
 	changed = d.showPapers() || changed
@@ -202,8 +202,8 @@ func (d *desk) say(what string) {
 func (d *desk) buildOverview() fyne.CanvasObject {
 	v := d.view
 	switch {
-	case !v.Exists && v.GoneCode != "":
-		return widget.EmptyState(icons.Info, words.Refusal(v.GoneCode), "", nil)
+	case !v.Exists && v.UnavailableCode != "":
+		return widget.EmptyState(icons.Info, words.Refusal(v.UnavailableCode), "", nil)
 	case !v.Exists:
 		return widget.EmptyState(icons.Clock, words.T("common.loading"), "", nil)
 	}
@@ -251,12 +251,12 @@ func (d *desk) buildOverview() fyne.CanvasObject {
 }
 
 // dueLine tells by when documents are due, and where the days off announced for that year are not known.
-func dueLine(v preparing.DeskView) fyne.CanvasObject {
+func dueLine(v preparing.EditorView) fyne.CanvasObject {
 	text := words.T("desk.due", words.ShortDate(v.Due), v.DueDays)
 	if v.Overdue {
 		text = words.T("desk.overdue", words.ShortDate(v.Due), v.DueDays)
 	}
-	if v.DueUnsure {
+	if v.DueUncertain {
 		text += ". " + words.T("vote.ahead.deadline_lunar")
 	}
 	return iconLine(icons.Clock, text)
@@ -272,7 +272,7 @@ func iconLine(icon icons.Name, text string) fyne.CanvasObject {
 }
 
 // checks lists what lacks before the meeting can be sent; pressing one leads to where it is mended.
-func (d *desk) checks(list []preparing.Check) []fyne.CanvasObject {
+func (d *desk) checks(list []preparing.PublishCheck) []fyne.CanvasObject {
 	if len(list) == 0 {
 		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Mark: widget.Mark{Done: true}, Title: words.T("desk.complete"), Compact: true}, nil)}
 	}
@@ -287,7 +287,7 @@ func (d *desk) checks(list []preparing.Check) []fyne.CanvasObject {
 	return objects
 }
 
-func checkText(c preparing.Check) string {
+func checkText(c preparing.PublishCheck) string {
 	if c.N > 0 {
 		return words.N(c.Key, c.N)
 	}

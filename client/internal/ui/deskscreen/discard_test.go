@@ -12,7 +12,7 @@ import (
 )
 
 // thrown is a draft that was deleted.
-func thrown() preparing.DeskView {
+func thrown() preparing.EditorView {
 	v := draft()
 	v.CanEdit, v.CanAttach, v.CanPublish, v.PhaseKey, v.Checks = false, false, false, "meetings.discarded", nil
 	v.Discarded = preparing.Discarded{Reason: "Lập trùng với phiên họp tháng 11", By: "Trần Thu Vân", At: time.Date(2026, 12, 18, 2, 30, 0, 0, time.UTC)}

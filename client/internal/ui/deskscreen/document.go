@@ -24,7 +24,7 @@ func documentText(doc agenda.DocumentRow) string {
 		version = words.T("desk.version", doc.Version)
 	}
 	after := ""
-	if doc.Afterwards {
+	if doc.AddedAfterClose {
 		after = words.T("agenda.afterwards")
 	}
 	return joined(after, doc.Kind, words.T("desk.pages_size", words.Number(doc.Pages), words.Bytes(doc.Bytes)), version)
@@ -46,7 +46,7 @@ func (d *desk) openDocument(item meeting.ItemID, id meeting.DocumentID) {
 	missed := map[string]bool{} // what does not tell who signed it: nobody asks again and again
 	s.push(func() (any, bool) {
 		i, doc, ok := d.document(item, id)
-		doc.Loading.Ready = 0
+		doc.Progress.Ready = 0
 		if ok && !missed[doc.Hash] {
 			all, code := s.actions.Signatures(d.id, i.ID, doc.Hash)
 			signed, missed[doc.Hash] = all, code != ""
@@ -85,7 +85,7 @@ func (d *desk) documentButtons(i agenda.ItemRow, doc agenda.DocumentRow) []fyne.
 	if s.leads.OnRead != nil {
 		add(words.T("chair.read"), widget.Outlined, icons.BookOpen, true, func() { s.leads.OnRead(d.id, i.ID, doc.ID) })
 	}
-	if !d.view.CanEdit && !(d.view.CanAttach && doc.Afterwards) {
+	if !d.view.CanEdit && !(d.view.CanAttach && doc.AddedAfterClose) {
 		return out
 	}
 	add(words.T("desk.rename"), widget.Outlined, icons.Pencil, true, func() { d.renameDocument(i.ID, doc) })
@@ -113,7 +113,7 @@ func (d *desk) contentButtons(i agenda.ItemRow, doc agenda.DocumentRow, add func
 			}
 		})
 	})
-	if preparing.BecomesPDF(doc.Name) && s.leads.Save != nil {
+	if preparing.IsConvertible(doc.Name) && s.leads.Save != nil {
 		kind := strings.ToUpper(strings.TrimPrefix(path.Ext(doc.Name), "."))
 		add(words.T("desk.original", kind), widget.Outlined, icons.Download, true, func() { d.saveOriginal(i.ID, doc) })
 	}

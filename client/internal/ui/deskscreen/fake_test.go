@@ -25,7 +25,7 @@ import (
 type room struct {
 	uitest.Kept
 	list   agenda.MeetingsView
-	view   preparing.DeskView
+	view   preparing.EditorView
 	people preparing.PeopleView
 	tasks  []task.Stats
 	rules  preparing.RulesView
@@ -54,7 +54,7 @@ type room struct {
 	// done holds the answers that only the server could give.
 	done []func(string)
 	// told hears how far new PINs have come.
-	told func(preparing.PINs)
+	told func(preparing.PINBatch)
 }
 
 var _ Actions = (*room)(nil)
@@ -70,11 +70,11 @@ func (r *room) later(done func(string), format string, args ...any) {
 	r.done = append(r.done, done)
 }
 
-func (r *room) Meetings() agenda.MeetingsView  { return r.list }
-func (r *room) Desk(string) preparing.DeskView { return r.view }
-func (r *room) LeaveMeeting(id string)         { r.note("leave %s", id) }
-func (r *room) OpenMeeting(id string)          { r.note("open %s", id) }
-func (r *room) People() preparing.PeopleView   { return r.people }
+func (r *room) Meetings() agenda.MeetingsView             { return r.list }
+func (r *room) MeetingEditor(string) preparing.EditorView { return r.view }
+func (r *room) LeaveMeeting(id string)                    { r.note("leave %s", id) }
+func (r *room) OpenMeeting(id string)                     { r.note("open %s", id) }
+func (r *room) People() preparing.PeopleView              { return r.people }
 func (r *room) FindPeople(typed string, done func([]protocol.DirectoryPerson, string)) {
 	r.looked = append(r.looked, typed)
 	if r.directory == nil {
@@ -83,8 +83,8 @@ func (r *room) FindPeople(typed string, done func([]protocol.DirectoryPerson, st
 	}
 	done(r.directory, "")
 }
-func (r *room) Publish(string) string          { return r.note("publish") }
-func (r *room) BringBackMeeting(string) string { return r.note("bring back") }
+func (r *room) Publish(string) string        { return r.note("publish") }
+func (r *room) RestoreMeeting(string) string { return r.note("bring back") }
 func (r *room) DiscardMeeting(_, reason string, done func(string)) {
 	r.later(done, "discard: %s", reason)
 }
@@ -93,8 +93,8 @@ func (r *room) RetryUpload(u string)  { r.note("retry %s", u) }
 func (r *room) CreateMeeting(f preparing.MeetingForm) (id, code string) {
 	return "new", r.note("create %s %s", f.Title, spanText(f.Starts, f.Ends))
 }
-func (r *room) Copyable(string) (preparing.Copied, bool) {
-	return preparing.Copied{People: 6, Items: 5, Documents: 4, Left: 1}, r.view.Exists
+func (r *room) PreviewCopy(string) (preparing.CopySummary, bool) {
+	return preparing.CopySummary{People: 6, Items: 5, Documents: 4, Skipped: 1}, r.view.Exists
 }
 func (r *room) CopyMeeting(from string, f preparing.MeetingForm, documents bool) (id, code string) {
 	return "new", r.note("copy %s as %s|%s|%s|%t", from, f.Title, f.Kind, spanText(f.Starts, f.Ends), documents)
@@ -144,7 +144,7 @@ func (r *room) DocumentOf(_ string, i meeting.ItemID, d meeting.DocumentID) (mee
 func (r *room) RestoreDocument(_ string, i meeting.ItemID, d meeting.Document, before meeting.DocumentID) string {
 	return r.note("restore %s of %s before %q", d.ID, i, before)
 }
-func (r *room) SessionPaper(id, paper, form string, _ meeting.ItemID, done func([]byte, string)) {
+func (r *room) GeneratedDocument(id, paper, form string, _ meeting.ItemID, done func([]byte, string)) {
 	done([]byte(paper+" of "+id), "")
 }
 
@@ -157,7 +157,7 @@ func (r *room) OriginalFile(_ string, i meeting.ItemID, d meeting.DocumentID, do
 	done([]byte("the original of "+string(d)+" of "+string(i)), "")
 }
 
-func (r *room) TurnPages(_ string, i meeting.ItemID, d meeting.DocumentID, pages []int, degrees int, done func(string)) {
+func (r *room) RotatePages(_ string, i meeting.ItemID, d meeting.DocumentID, pages []int, degrees int, done func(string)) {
 	r.later(done, "turn %v of %s of %s by %d", pages, d, i, degrees)
 }
 func (r *room) UseVersion(_ string, i meeting.ItemID, d meeting.DocumentID, v meeting.Version) string {
@@ -178,7 +178,7 @@ func below(parent meeting.ItemID) string {
 }
 func (r *room) RemoveItem(_ string, i meeting.ItemID) string { return r.note("remove %s", i) }
 func (r *room) SetAudience(_ string, i meeting.ItemID, restricted bool, who []meeting.PersonID, wider bool) string {
-	r.changed(i, func(x *agenda.ItemRow) { x.Restricted, x.Audience, x.Wider = restricted, who, wider })
+	r.changed(i, func(x *agenda.ItemRow) { x.Restricted, x.Audience, x.WiderThanParent = restricted, who, wider })
 	return r.note("audience %s: %t %v%s", i, restricted, who, map[bool]string{true: " wider"}[wider])
 }
 func (r *room) SetParticipant(_ string, p meeting.Participant) string {
@@ -193,7 +193,7 @@ func (r *room) SetParticipant(_ string, p meeting.Participant) string {
 func (r *room) RemoveParticipant(_ string, who meeting.PersonID) string {
 	return r.note("remove participant %s", who)
 }
-func (r *room) GiveAnswer(_ string, a meeting.GiveRSVP) string {
+func (r *room) AnswerInvitation(_ string, a meeting.GiveRSVP) string {
 	return r.note("answer %s: %s|%s|%s|%s", a.Person, a.Reply, a.Reason, a.Name, a.Position)
 }
 func (r *room) RemindInvited(string) string { return r.note("remind") }
@@ -208,19 +208,19 @@ func (r *room) ReplaceFile(_ string, i meeting.ItemID, d meeting.DocumentID, f p
 	r.note("replace %s of %s by %s", d, i, f.Name)
 	return r.upload()
 }
-func (r *room) AskPapers(_ string, i meeting.ItemID, from meeting.PersonID, due string) string {
+func (r *room) RequestSubmission(_ string, i meeting.ItemID, from meeting.PersonID, due string) string {
 	return r.note("papers of %s from %s until %s", i, from, due)
 }
-func (r *room) RemindPapers(_ string, i meeting.ItemID) string {
+func (r *room) RemindSubmitter(_ string, i meeting.ItemID) string {
 	return r.note("remind papers of %s", i)
 }
-func (r *room) AcceptPaper(_ string, i meeting.ItemID, p desks.SubmissionID, title, kind string) string {
+func (r *room) AcceptSubmission(_ string, i meeting.ItemID, p desks.SubmissionID, title, kind string) string {
 	return r.note("accept %s of %s: %s|%s", p, i, title, kind)
 }
-func (r *room) ReturnPaper(_ string, i meeting.ItemID, p desks.SubmissionID, word string) string {
+func (r *room) ReturnSubmission(_ string, i meeting.ItemID, p desks.SubmissionID, word string) string {
 	return r.note("return %s of %s: %s", p, i, word)
 }
-func (r *room) PaperPage(_ string, i meeting.ItemID, hash string, page int, done func([]byte, string)) {
+func (r *room) SubmissionPageImage(_ string, i meeting.ItemID, hash string, page int, done func([]byte, string)) {
 	r.note("page %d of %s of %s", page, hash, i)
 	done(r.page, r.code)
 }
@@ -330,10 +330,10 @@ func (r *room) SetContact(person meeting.PersonID, to roster.Contact, done func(
 func (r *room) Admit(person meeting.PersonID, done func(protocol.Admission, string)) {
 	r.later(func(code string) { done(protocol.Admission{Code: "480263917"}, code) }, "admit %s", person)
 }
-func (r *room) LoseDevice(person meeting.PersonID, device string, done func(string)) {
+func (r *room) ReportDeviceLost(person meeting.PersonID, device string, done func(string)) {
 	r.later(done, "lost %s %s", person, device)
 }
-func (r *room) SignInTable(q preparing.SignInQuery, done func([]byte, string)) {
+func (r *room) SignInsCSV(q preparing.SignInQuery, done func([]byte, string)) {
 	r.note("sign-in table %+v", q)
 	done([]byte("table"), r.code)
 }
@@ -342,12 +342,12 @@ func (r *room) SetDaysOff(year int, n workday.Schedule, done func(string)) {
 	r.later(done, "days off %d %s %v %v", year, n.Source, n.Off, n.Worked)
 }
 func (r *room) RemoveDaysOff(year int, done func(string)) { r.later(done, "no days off %d", year) }
-func (r *room) SetPINs(people []meeting.PersonID, newPIN func() string, told func(preparing.PINs)) {
+func (r *room) SetPINs(people []meeting.PersonID, newPIN func() string, told func(preparing.PINBatch)) {
 	r.told = told
 	r.note("pins %v %d digits", people, len(newPIN()))
 }
-func (r *room) PrintPINs(_ preparing.PINs, told func(preparing.PINs)) { r.told = told }
-func (r *room) NameRoom(name string, done func(string)) {
+func (r *room) PrintPINs(_ preparing.PINBatch, told func(preparing.PINBatch)) { r.told = told }
+func (r *room) SetRoomName(name string, done func(string)) {
 	r.later(taken(done, func() { r.people.Room = name }), "name room %s", name)
 }
 
@@ -387,8 +387,8 @@ func person(id, name, position, unit string, member bool, fns ...meeting.Role) p
 }
 
 // draft is a meeting half prepared: two items without documents, one file on its way and one that failed.
-func draft() preparing.DeskView {
-	v := preparing.DeskView{MeetingView: agenda.MeetingView{ID: "m", Exists: true, Title: "Phiên họp thường kỳ tháng 11", Phase: meeting.Draft, PhaseKey: "meetings.draft",
+func draft() preparing.EditorView {
+	v := preparing.EditorView{MeetingView: agenda.MeetingView{ID: "m", Exists: true, Title: "Phiên họp thường kỳ tháng 11", Phase: meeting.Draft, PhaseKey: "meetings.draft",
 		IsSecretary: true, Status: agenda.Status{Link: session.Live}}, CanEdit: true, CanAttach: true}
 	v.Form = preparing.MeetingForm{Title: v.Title, Kind: "Phiên họp thường kỳ", Place: "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố", Starts: starts, Ends: starts.Add(210 * time.Minute), Address: meeting.SirMadam}
 	v.Items = []agenda.ItemRow{
@@ -410,8 +410,8 @@ func draft() preparing.DeskView {
 		person("bao", "Nguyễn Quốc Bảo", "Chánh Thanh tra", "Thanh tra thành phố", false, meeting.Guest),
 		person("screen", "Màn hình Phòng họp A", "", "", false, meeting.Projector),
 	}
-	v.Others = []device.PersonRow{{ID: "anh", Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc", Unit: "Sở Y tế"}, {ID: "hung", Name: "Đỗ Văn Hưng", Position: "Giám đốc", Unit: "Sở Xây dựng"}}
-	v.Checks = []preparing.Check{{Key: "desk.lacking_uploads", N: 1, Items: []meeting.ItemID{"i2"}, Blocks: true}, {Key: "desk.lacking", N: 3, Items: []meeting.ItemID{"i4", "i5", "i6"}},
+	v.NonParticipants = []device.PersonRow{{ID: "anh", Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc", Unit: "Sở Y tế"}, {ID: "hung", Name: "Đỗ Văn Hưng", Position: "Giám đốc", Unit: "Sở Xây dựng"}}
+	v.Checks = []preparing.PublishCheck{{Key: "desk.lacking_uploads", N: 1, Items: []meeting.ItemID{"i2"}, Blocks: true}, {Key: "desk.lacking", N: 3, Items: []meeting.ItemID{"i4", "i5", "i6"}},
 		{Key: "desk.lacking_audience", N: 1, Items: []meeting.ItemID{"i5"}},
 		{Key: "desk.lacking_reporter", N: 4, Items: []meeting.ItemID{"i1", "i3", "i4", "i5"}}, {Key: "desk.late_documents", N: 2, Items: []meeting.ItemID{"i2"}}}
 	v.Due, v.DueDays = time.Date(2026, 11, 18, 0, 0, 0, 0, time.Local), 3
@@ -425,24 +425,24 @@ func draft() preparing.DeskView {
 }
 
 // sending is a meeting to which three files are on their way.
-func sending() preparing.DeskView {
+func sending() preparing.EditorView {
 	v := draft()
 	v.Uploads = append(v.Uploads, preparing.Upload{ID: "u4", Item: "i6", Name: "Kết luận.pdf", Bytes: 700_000, Stage: preparing.UploadWaiting})
 	return v
 }
 
 // bare is a meeting just created.
-func bare() preparing.DeskView {
+func bare() preparing.EditorView {
 	v := draft()
 	v.Items, v.Uploads, v.People = nil, nil, v.People[3:4]
 	v.Form.Place, v.Form.Starts, v.Form.Ends = "", time.Time{}, time.Time{}
-	v.Checks = []preparing.Check{{Key: "desk.lacking_chair", Blocks: true}, {Key: "desk.lacking_items", Blocks: true}, {Key: "desk.lacking_time"}, {Key: "desk.lacking_people"}}
+	v.Checks = []preparing.PublishCheck{{Key: "desk.lacking_chair", Blocks: true}, {Key: "desk.lacking_items", Blocks: true}, {Key: "desk.lacking_time"}, {Key: "desk.lacking_people"}}
 	v.Members, v.Delegates, v.Guests, v.Documents, v.Minutes, v.Due = 0, 1, 0, 0, 0, time.Time{}
 	return v
 }
 
 // overfull has forty items with long titles and sixty people.
-func overfull() preparing.DeskView {
+func overfull() preparing.EditorView {
 	v := draft()
 	v.Title = longTitle
 	for n := 7; n <= 40; n++ {
@@ -455,7 +455,7 @@ func overfull() preparing.DeskView {
 }
 
 // branched has sub-items, also below a restricted item.
-func branched() preparing.DeskView {
+func branched() preparing.EditorView {
 	v := draft()
 	sub := func(id, number, parent, title string) agenda.ItemRow {
 		i := item(id, number, title, "Sở Tài chính", 10)
@@ -471,33 +471,33 @@ func branched() preparing.DeskView {
 }
 
 // complete lacks nothing.
-func complete() preparing.DeskView {
+func complete() preparing.EditorView {
 	v := draft()
 	v.Uploads, v.Checks, v.CanPublish, v.Overdue = nil, nil, true, true
 	return v
 }
 
 // sent was sent to the delegates.
-func sent() preparing.DeskView {
+func sent() preparing.EditorView {
 	v := complete()
 	v.Phase, v.PhaseKey, v.CanPublish = meeting.Published, "meetings.published", false
 	return v
 }
 
 // answered is a meeting to which some of those invited have answered.
-func answered() preparing.DeskView {
+func answered() preparing.EditorView {
 	v := sent()
 	row := func(n int, a meeting.RSVP) preparing.AnswerRow {
 		p := v.People[n]
 		return preparing.AnswerRow{PersonRow: device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit}, Member: p.Member, Answer: a}
 	}
-	v.Answers = preparing.AnswersView{Coming: 1, Absent: 1, StandIns: 1, None: 1, CanNote: true, Reminded: starts.AddDate(0, 0, -2), Rows: []preparing.AnswerRow{
+	v.Answers = preparing.AnswersView{Coming: 1, Absent: 1, StandIns: 1, Unanswered: 1, CanRecord: true, Reminded: starts.AddDate(0, 0, -2), Rows: []preparing.AnswerRow{
 		row(0, meeting.RSVP{Reply: meeting.Coming, By: "minh"}),
 		row(1, meeting.RSVP{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác", By: "tuan"}),
 		row(2, meeting.RSVP{Reply: meeting.Absent, Reason: "Lý do sức khỏe", By: "lan"}),
 		row(4, meeting.RSVP{}),
 	}}
-	v.Answers.Rows[2].NotedBy = "Đỗ Thị Lan"
+	v.Answers.Rows[2].RecordedBy = "Đỗ Thị Lan"
 	return v
 }
 
@@ -522,6 +522,6 @@ func everybody() preparing.PeopleView {
 		{ID: "screen", Name: "Màn hình Phòng họp A", Screen: true, Order: 900}}}
 }
 
-func newRoom(view preparing.DeskView) *room {
+func newRoom(view preparing.EditorView) *room {
 	return &room{list: meetings(), view: view, people: everybody(), contacts: map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha.le@hailam.gov.vn", Phone: "0912345678"}}}
 }

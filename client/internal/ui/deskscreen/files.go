@@ -54,7 +54,7 @@ func (d Dialogs) PickFolder(chosen func([]preparing.File)) {
 
 // readable reports whether a name is that of a file of which the server can show pages, or of an archive of such files.
 func readable(name string) bool {
-	return preparing.IsZip(name) || strings.EqualFold(filepath.Ext(name), ".pdf") || preparing.BecomesPDF(name)
+	return preparing.IsZip(name) || strings.EqualFold(filepath.Ext(name), ".pdf") || preparing.IsConvertible(name)
 }
 
 // unpack puts in the place of archives what is in them, and calls then with that and the names of what is not taken, unless the
@@ -72,7 +72,7 @@ func (s *Screen) unpack(files []preparing.File, refused []string, then func(file
 				out = append(out, f)
 				continue
 			}
-			inside, code := preparing.Unpack(f)
+			inside, code := preparing.ListZip(f)
 			if code != "" {
 				wrong = f.Name + ": " + words.Refusal(code)
 			}

@@ -50,7 +50,7 @@ func (d Dialogs) Pick(chosen func([]preparing.File)) {
 
 // accepted are the endings of files to choose from. An iPhone or iPad that is not asked for HEIC makes a JPG of such a photo itself.
 func accepted() []string {
-	all := append([]string{"application/pdf", ".pdf", ".zip"}, preparing.OtherFiles...)
+	all := append([]string{"application/pdf", ".pdf", ".zip"}, preparing.ConvertibleExtensions...)
 	navigator := js.Global().Get("navigator")
 	if touch := navigator.Get("maxTouchPoints"); strings.HasPrefix(navigator.Get("vendor").String(), "Apple") && touch.Truthy() {
 		all = slices.DeleteFunc(all, func(ending string) bool { return ending == ".heic" || ending == ".heif" })

@@ -18,20 +18,20 @@ import (
 )
 
 // papersOf is what an item's documents wait for.
-func (d *desk) papersOf(item meeting.ItemID) preparing.PapersRow {
-	at := slices.IndexFunc(d.view.Papers, func(r preparing.PapersRow) bool { return r.Item == item })
+func (d *desk) papersOf(item meeting.ItemID) preparing.ItemSubmissionsRow {
+	at := slices.IndexFunc(d.view.Submissions, func(r preparing.ItemSubmissionsRow) bool { return r.Item == item })
 	if at < 0 {
-		return preparing.PapersRow{Item: item}
+		return preparing.ItemSubmissionsRow{Item: item}
 	}
-	return d.view.Papers[at]
+	return d.view.Submissions[at]
 }
 
 // urgentPapers are the items that somebody is late with, and those of which documents wait for a word.
-func urgentPapers(v preparing.DeskView) (out []preparing.PapersRow) {
+func urgentPapers(v preparing.EditorView) (out []preparing.ItemSubmissionsRow) {
 	if !v.CanEdit {
 		return nil
 	}
-	for _, r := range v.Papers {
+	for _, r := range v.Submissions {
 		if r.Late || len(r.Waiting) > 0 {
 			out = append(out, r)
 		}
@@ -56,8 +56,8 @@ func (d *desk) urgentCards() []fyne.CanvasObject {
 }
 
 // remindButton asks again who was asked for documents, and says when that was done last.
-func (d *desk) remindButton(r preparing.PapersRow) fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewButton(words.T("approving.remind"), widget.Outlined, func() { d.took(d.screen.actions.RemindPapers(d.id, r.Item)) }).WithIcon(icons.Bell)}
+func (d *desk) remindButton(r preparing.ItemSubmissionsRow) fyne.CanvasObject {
+	objects := []fyne.CanvasObject{widget.NewButton(words.T("approving.remind"), widget.Outlined, func() { d.took(d.screen.actions.RemindSubmitter(d.id, r.Item)) }).WithIcon(icons.Bell)}
 	if !r.Reminded.IsZero() {
 		at := r.Reminded.Local()
 		objects = append(objects, widget.NewText(words.T("answer.reminded_at", words.ShortDate(at), words.Clock(at)), widget.StyleSecondary))
@@ -87,12 +87,12 @@ func (d *desk) askedFor(item meeting.ItemID) []fyne.CanvasObject {
 }
 
 // waitingPaper is a document that waits for a word: one tap makes it a document of the item.
-func (d *desk) waitingPaper(item meeting.ItemID, p preparing.PaperRow) fyne.CanvasObject {
+func (d *desk) waitingPaper(item meeting.ItemID, p preparing.SubmissionRow) fyne.CanvasObject {
 	at := p.At.Local()
 	objects := []fyne.CanvasObject{widget.Flow(8, widget.NewChip(words.T("approving.waits"), widget.ChipNotice)), widget.NewText(p.File, widget.StyleStrong),
 		widget.NewText(joined(p.Name, words.Clock(at)+" "+words.ShortDate(at), words.T("desk.pages_size", words.Number(p.Pages), words.Bytes(p.Bytes))), widget.StyleSecondary)}
-	if p.NextTitle != "" {
-		objects = append(objects, widget.NewText(words.T("approving.next", p.NextTitle), widget.StyleSecondary))
+	if p.ReplacesTitle != "" {
+		objects = append(objects, widget.NewText(words.T("approving.next", p.ReplacesTitle), widget.StyleSecondary))
 	}
 	if d.view.CanEdit {
 		objects = append(objects, widget.Flow(theme.Gap,
@@ -103,9 +103,9 @@ func (d *desk) waitingPaper(item meeting.ItemID, p preparing.PaperRow) fyne.Canv
 	return widget.NewPanel(widget.Column(8, objects...)).Colored(theme.Card, theme.Accent)
 }
 
-func (d *desk) acceptPaper(item meeting.ItemID, p preparing.PaperRow) {
+func (d *desk) acceptPaper(item meeting.ItemID, p preparing.SubmissionRow) {
 	kind := newFinder(nil, d.screen.listed(roster.ListDocuments)).kind(p.File)
-	d.took(d.screen.actions.AcceptPaper(d.id, item, p.ID, titled(p.File), kind))
+	d.took(d.screen.actions.AcceptSubmission(d.id, item, p.ID, titled(p.File), kind))
 }
 
 // returnPaper asks for the word with which a document goes back.
@@ -113,7 +113,7 @@ func (d *desk) returnPaper(item meeting.ItemID, paper desks.SubmissionID) {
 	f := newForm(d.screen, "return", d.id, string(item), string(paper))
 	word := f.line(words.T("approving.word"), words.T("approving.word_hint"), "", true, desks.MaxReturnText)
 	f.save = func() string {
-		code := d.screen.actions.ReturnPaper(d.id, item, paper, word.value())
+		code := d.screen.actions.ReturnSubmission(d.id, item, paper, word.value())
 		if code == "" {
 			f.away()
 			d.took("")
@@ -156,7 +156,7 @@ func (d *desk) askPapers(i agenda.ItemRow) {
 	f.rest = func() any { return from }
 	f.save = func() string {
 		day, _ := parseDay(until.value(), d.screen.now())
-		code := d.screen.actions.AskPapers(d.id, i.ID, from, day.at(12*60).Format(time.DateOnly))
+		code := d.screen.actions.RequestSubmission(d.id, i.ID, from, day.at(12*60).Format(time.DateOnly))
 		if code == "" {
 			f.away()
 			d.took("")

@@ -13,14 +13,14 @@ import (
 )
 
 // handed is a draft for which one person is late, and another one has handed in a document.
-func handed() preparing.DeskView {
+func handed() preparing.EditorView {
 	v := draft()
 	v.Uploads = nil
 	at := starts.AddDate(0, 0, -4)
-	v.Papers = []preparing.PapersRow{
+	v.Submissions = []preparing.ItemSubmissionsRow{
 		{Item: "i4", Number: "4", Title: "Đề án chuyển đổi số", From: "tuan", Name: "Trần Anh Tuấn", Due: "2026-11-18", Awaited: true, Late: true, Reminded: at},
-		{Item: "i2", Number: "2", Title: v.Items[1].Title, From: "ha", Name: "Lê Thu Hà", Due: "2026-11-18", Waiting: []preparing.PaperRow{
-			{Submission: desks.Submission{ID: "h1", Hash: "h", Pages: 28, Bytes: 1_300_000, By: "ha", At: at}, File: "Tờ trình 12.TTr-STC.docx", Name: "Lê Thu Hà", Next: "b", NextTitle: "Tờ trình 12/TTr-STC"}}},
+		{Item: "i2", Number: "2", Title: v.Items[1].Title, From: "ha", Name: "Lê Thu Hà", Due: "2026-11-18", Waiting: []preparing.SubmissionRow{
+			{Submission: desks.Submission{ID: "h1", Hash: "h", Pages: 28, Bytes: 1_300_000, By: "ha", At: at}, File: "Tờ trình 12.TTr-STC.docx", Name: "Lê Thu Hà", Replaces: "b", ReplacesTitle: "Tờ trình 12/TTr-STC"}}},
 	}
 	return v
 }

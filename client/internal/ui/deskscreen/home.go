@@ -33,7 +33,7 @@ func (h *home) refresh() {
 // prepared are the meetings of this room that one keeps as a secretary.
 func prepared(rows []agenda.MeetingRow) []agenda.MeetingRow {
 	return slices.DeleteFunc(slices.Clone(rows), func(m agenda.MeetingRow) bool {
-		return !m.Here() || !slices.Contains(m.Functions, meeting.Secretary)
+		return !m.IsInCurrentRoom() || !slices.Contains(m.Functions, meeting.Secretary)
 	})
 }
 

@@ -18,7 +18,7 @@ import (
 
 // invitation writes a meeting's invitation in the parts a Vietnamese one has. Its number, date and signature are given where the
 // document is issued. Items with restricted attendance are not named: an invitation goes to everybody.
-func invitation(v preparing.DeskView, people preparing.PeopleView) string {
+func invitation(v preparing.EditorView, people preparing.PeopleView) string {
 	var b strings.Builder
 	line := func(text string) { b.WriteString(text + "\n") }
 	line(words.T("invitation.country"))
@@ -57,7 +57,7 @@ func invitation(v preparing.DeskView, people preparing.PeopleView) string {
 }
 
 // issuer is the body that invites: the one whose chair presides, or else the first that the room has in its own list, or the room.
-func issuer(v preparing.DeskView, people preparing.PeopleView) string {
+func issuer(v preparing.EditorView, people preparing.PeopleView) string {
 	for _, p := range v.People {
 		if p.Has(meeting.Chair) && p.Unit != "" {
 			return p.Unit
@@ -69,7 +69,7 @@ func issuer(v preparing.DeskView, people preparing.PeopleView) string {
 	return people.Room
 }
 
-func chairOf(v preparing.DeskView) string {
+func chairOf(v preparing.EditorView) string {
 	for _, p := range v.People {
 		if p.Has(meeting.Chair) {
 			return joinedBy(", ", p.Name, p.Position)
@@ -79,7 +79,7 @@ func chairOf(v preparing.DeskView) string {
 }
 
 // agendaText lists the items as everybody may know them, one a line.
-func agendaText(v preparing.DeskView) string {
+func agendaText(v preparing.EditorView) string {
 	var b strings.Builder
 	for _, i := range v.Items {
 		if i.State == meeting.Withdrawn || i.State == meeting.Postponed {
@@ -90,7 +90,7 @@ func agendaText(v preparing.DeskView) string {
 		if i.Restricted {
 			text, by = words.T("invitation.restricted"), ""
 		}
-		if m := preparing.FormOf(i).Minutes; m > 0 {
+		if m := preparing.ItemFormOf(i).Minutes; m > 0 {
 			minutes = words.T("invitation.minutes", m)
 		}
 		if by = joinedBy("; ", by, minutes); by != "" {
@@ -146,7 +146,7 @@ func (d *desk) openInvitation() {
 // saveInvitation saves the invitation as a paper: to be signed, or to be worked on.
 func (d *desk) saveInvitation(form string, say func(text string)) {
 	d.saveFile("giay-moi."+form, func(id string, done func([]byte, string)) {
-		d.screen.actions.SessionPaper(id, protocol.ReportInvitation, form, "", done)
+		d.screen.actions.GeneratedDocument(id, protocol.ReportInvitation, form, "", done)
 	}, say)
 }
 

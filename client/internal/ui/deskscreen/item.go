@@ -32,7 +32,7 @@ func kindWord(k meeting.ItemKind) string {
 func (d *desk) itemModel() any {
 	i, ok := d.find(d.selected)
 	documents := len(i.Documents)
-	i.Used, i.Over, i.Documents = 0, false, nil // the documents' rows keep themselves up to date
+	i.Used, i.Overtime, i.Documents = 0, false, nil // the documents' rows keep themselves up to date
 	var moves [4]bool
 	for n := range moves {
 		moves[n] = d.canNudge(i.ID, nudge(n))
@@ -50,7 +50,7 @@ func (d *desk) buildItem() fyne.CanvasObject {
 		return widget.EmptyState(icons.FileText, words.T("desk.choose_item"), "", nil)
 	}
 	minutes := ""
-	if m := preparing.FormOf(i).Minutes; m > 0 {
+	if m := preparing.ItemFormOf(i).Minutes; m > 0 {
 		minutes = words.T("agenda.minutes", m)
 	}
 	objects := []fyne.CanvasObject{widget.NewText(joined(words.T("agenda.item", i.Number), kindWord(i.Kind), minutes), widget.StyleStrong.Colored(theme.Accent)),

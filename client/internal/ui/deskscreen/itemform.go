@@ -232,9 +232,9 @@ func (d *desk) openNewItem(f preparing.ItemForm, title string) {
 
 // editItem opens the fields of an item, each of which saves itself.
 func (d *desk) editItem(i agenda.ItemRow) {
-	x := newItemFields(d, i.ID, preparing.FormOf(i))
-	x.edit = edit[preparing.ItemForm]{desk: d, base: preparing.FormOf(i), merged: mergedItem, same: sameItem,
-		now:  func() (preparing.ItemForm, bool) { now, ok := d.find(i.ID); return preparing.FormOf(now), ok },
+	x := newItemFields(d, i.ID, preparing.ItemFormOf(i))
+	x.edit = edit[preparing.ItemForm]{desk: d, base: preparing.ItemFormOf(i), merged: mergedItem, same: sameItem,
+		now:  func() (preparing.ItemForm, bool) { now, ok := d.find(i.ID); return preparing.ItemFormOf(now), ok },
 		set:  func(now, want preparing.ItemForm) string { return d.setItem(i.ID, now, want) },
 		what: func() string { now, _ := d.find(i.ID); return words.T("desk.did_item", now.Number) }}
 	x.form.live, x.form.watch = x.keep, x.follow

@@ -20,7 +20,7 @@ import (
 )
 
 // huge has 200 items with titles of 500 letters, and 200 documents in each of five of them, one of 5,000 pages.
-func huge() preparing.DeskView {
+func huge() preparing.EditorView {
 	v := draft()
 	v.Items = nil
 	for n := range 200 {

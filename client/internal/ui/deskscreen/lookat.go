@@ -28,11 +28,11 @@ type looking struct {
 }
 
 // lookAt shows what was handed in, with the two words to be said on it.
-func (d *desk) lookAt(item meeting.ItemID, p preparing.PaperRow) {
+func (d *desk) lookAt(item meeting.ItemID, p preparing.SubmissionRow) {
 	s, x := d.screen, &looking{}
 	turn := func(page int) {
 		*x = looking{page: page}
-		s.actions.PaperPage(d.id, item, p.Hash, page, func(data []byte, code string) {
+		s.actions.SubmissionPageImage(d.id, item, p.Hash, page, func(data []byte, code string) {
 			picture, _, err := image.Decode(bytes.NewReader(data))
 			if err != nil && code == "" {
 				code = "other"

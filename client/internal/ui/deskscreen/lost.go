@@ -100,7 +100,7 @@ func (l *lostDevice) row(name string, d protocol.SignedInDevice) fyne.CanvasObje
 func (l *lostDevice) report(device string) {
 	l.under = true
 	l.refresh()
-	l.screen.actions.LoseDevice(l.person, device, func(code string) {
+	l.screen.actions.ReportDeviceLost(l.person, device, func(code string) {
 		l.screen.life.Report(func() {
 			if code == "" || code == protocol.CodeNotFound { // it has signed out meanwhile
 				l.ask()

@@ -238,7 +238,7 @@ func (m *machine) deviceButtons(d protocol.DeviceState, name string) []fyne.Canv
 	}
 	return append(out, widget.NewButton(words.T("machine.lose"), widget.Danger, func() {
 		s.ask(widget.Question{Title: words.T("lost.ask", title), Help: words.T("lost.ask_help", name), Yes: words.T("lost.report"), No: words.T("common.cancel"), Destroys: true},
-			func() { s.actions.LoseDevice(person, d.ID, m.done()) })
+			func() { s.actions.ReportDeviceLost(person, d.ID, m.done()) })
 	}).WithIcon(icons.Trash2), widget.NewText(words.T("lost.ask_help", name), widget.StyleSecondary))
 }
 

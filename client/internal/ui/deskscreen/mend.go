@@ -12,7 +12,7 @@ import (
 )
 
 // mend leads to where a check is satisfied: always to something that was not on the screen before.
-func (d *desk) mend(c preparing.Check) {
+func (d *desk) mend(c preparing.PublishCheck) {
 	switch {
 	case c.Key == "desk.lacking_audience" && len(c.Items) > 0:
 		d.chooseAudience(c.Items[0])
@@ -69,14 +69,14 @@ func (d *desk) chooseReporter(id meeting.ItemID) {
 	s := d.screen
 	p := newPicker(d.candidates(false), nil)
 	p.onPick = func(who meeting.PersonID) {
-		want := preparing.FormOf(i)
+		want := preparing.ItemFormOf(i)
 		want.Reporter = who
 		set := func(now, want preparing.ItemForm) func() string {
 			return func() string { return d.setItem(id, now, want) }
 		}
-		code := set(preparing.FormOf(i), want)()
+		code := set(preparing.ItemFormOf(i), want)()
 		if code == "" {
-			d.did(step{what: words.T("desk.did_item", i.Number), undo: set(want, preparing.FormOf(i)), redo: set(preparing.FormOf(i), want)})
+			d.did(step{what: words.T("desk.did_item", i.Number), undo: set(want, preparing.ItemFormOf(i)), redo: set(preparing.ItemFormOf(i), want)})
 		}
 		s.back()
 		d.took(code)

@@ -52,8 +52,8 @@ func participantAs(id meeting.PersonID, part int) meeting.Participant {
 func (d *desk) participantAs(id meeting.PersonID, part int) meeting.Participant {
 	p := participantAs(id, part)
 	position := ""
-	if at := slices.IndexFunc(d.view.Others, func(o device.PersonRow) bool { return o.ID == id }); at >= 0 {
-		position = d.view.Others[at].Position
+	if at := slices.IndexFunc(d.view.NonParticipants, func(o device.PersonRow) bool { return o.ID == id }); at >= 0 {
+		position = d.view.NonParticipants[at].Position
 	}
 	d.reload()
 	_, there := d.chairman()
@@ -97,7 +97,9 @@ func (d *desk) setPart(want meeting.Participant) string {
 // openPeople lists who takes part in the meeting.
 func (d *desk) openPeople() {
 	s := d.screen
-	s.push(func() (any, bool) { return []any{d.view.People, d.view.CanEdit, len(d.view.Others)}, d.view.Exists }, func() fyne.CanvasObject {
+	s.push(func() (any, bool) {
+		return []any{d.view.People, d.view.CanEdit, len(d.view.NonParticipants)}, d.view.Exists
+	}, func() fyne.CanvasObject {
 		v := d.view
 		objects := []fyne.CanvasObject{widget.NewText(d.whoText(), widget.StyleSecondary)}
 		if v.CanEdit {
@@ -164,7 +166,7 @@ func partChips(p preparing.ParticipantRow) []*widget.Chip {
 // addPeople takes people of the room into the meeting, several at once, all in the same part.
 func (d *desk) addPeople() {
 	s := d.screen
-	p := newPicker(d.view.Others, nil)
+	p := newPicker(d.view.NonParticipants, nil)
 	p.many = true
 	part := newOptions(false, partWords(), 0)
 	p.top = part.object(words.T("desk.add_as"))
@@ -233,7 +235,7 @@ func (d *desk) removeParticipant(p preparing.ParticipantRow) string {
 			code := a.SetParticipant(d.id, p.Participant)
 			for _, was := range named {
 				if i, ok := d.find(was.ID); ok && code == "" && !slices.Contains(i.Audience, p.Person) {
-					code = a.SetAudience(d.id, i.ID, i.Restricted, append(slices.Clone(i.Audience), p.Person), i.Wider)
+					code = a.SetAudience(d.id, i.ID, i.Restricted, append(slices.Clone(i.Audience), p.Person), i.WiderThanParent)
 				}
 			}
 			return code

@@ -29,7 +29,7 @@ func TestPictures(t *testing.T) {
 	for _, p := range []struct {
 		name     string
 		meeting  string
-		view     func() preparing.DeskView
+		view     func() preparing.EditorView
 		size     fyne.Size
 		language words.Language
 		options  theme.Options
@@ -126,7 +126,7 @@ func TestPictures(t *testing.T) {
 		{"pins-done-phone-en", "", draft, phone, words.English, light, func(s *Screen) {
 			s.leads.Save = func(string, []byte, func(string)) {}
 			s.givePINs([]meeting.PersonID{"minh", "ha", "hung"})
-			s.actions.(*room).told(preparing.PINs{Done: 2, All: 3, Failed: []meeting.PersonID{"hung"}, Code: "network", Ended: true, Paper: []byte{1}})
+			s.actions.(*room).told(preparing.PINBatch{Done: 2, Total: 3, Failed: []meeting.PersonID{"hung"}, Code: "network", Finished: true, HandoutPDF: []byte{1}})
 		}},
 		{"lists", "", draft, wide, words.Vietnamese, light, (*Screen).openLists},
 		{"list-phone-en", "", draft, phone, words.English, dark, func(s *Screen) { s.openList(roster.ListPositions) }},
@@ -158,13 +158,13 @@ func TestPictures(t *testing.T) {
 
 // neglected shows all that can be the matter with a room at once.
 func neglected(s *Screen) {
-	s.actions.(*room).list.Upkeep = agenda.Upkeep{BackupKey: "upkeep.backup_full", LastBackup: time.Date(2026, 12, 18, 3, 0, 0, 0, time.UTC),
+	s.actions.(*room).list.Upkeep = agenda.MaintenanceAlerts{BackupKey: "upkeep.backup_full", LastBackup: time.Date(2026, 12, 18, 3, 0, 0, 0, time.UTC),
 		Damaged: 2, Names: []string{"Phụ lục 1 Thu ngân sách", "Tờ trình 12/TTr-STC"}, Ballots: true, Certificate: time.Date(2027, 1, 30, 3, 0, 0, 0, time.UTC), Lacks: []string{"Đề án chuyển đổi số", "Phiên họp đột xuất"}}
 	s.Refresh()
 }
 
 func sheetUnconfirmed(s *Screen) {
-	s.actions.(*room).list.Upkeep = agenda.Upkeep{Recovery: "https://192.168.1.10:8443/recovery"}
+	s.actions.(*room).list.Upkeep = agenda.MaintenanceAlerts{Recovery: "https://192.168.1.10:8443/recovery"}
 	s.Refresh()
 }
 

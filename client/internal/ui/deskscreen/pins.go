@@ -56,12 +56,12 @@ func (s *Screen) choosePINs() {
 
 // givePINs shows how far it has come, and keeps the paper until it was saved.
 func (s *Screen) givePINs(who []meeting.PersonID) {
-	at := preparing.PINs{All: len(who)}
+	at := preparing.PINBatch{Total: len(who)}
 	saved, failed := false, ""
 	var save func()
-	told := func(p preparing.PINs) {
+	told := func(p preparing.PINBatch) {
 		s.life.Report(func() {
-			ready := at.Paper == nil && p.Paper != nil && s.leads.Save != nil
+			ready := at.HandoutPDF == nil && p.HandoutPDF != nil && s.leads.Save != nil
 			at = p
 			s.stack.Refresh()
 			if ready {
@@ -71,28 +71,28 @@ func (s *Screen) givePINs(who []meeting.PersonID) {
 	}
 	part := pane.NewFilling()
 	leave := func() {
-		if at.Ended && (saved || at.Done == 0) {
+		if at.Finished && (saved || at.Done == 0) {
 			s.back()
 			return
 		}
 		s.ask(widget.Question{Title: words.T("pins.leave_ask"), Help: words.T("pins.leave_help"), Yes: words.T("desk.leave"), No: words.T("desk.stay"), Destroys: true}, s.back)
 	}
 	save = func() {
-		s.leads.Save(words.T("pins.file"), at.Paper, s.life.Answer(func(code string) {
+		s.leads.Save(words.T("pins.file"), at.HandoutPDF, s.life.Answer(func(code string) {
 			saved, failed = saved || code == "", code
 			s.stack.Refresh()
 		}))
 	}
 	build := func() fyne.CanvasObject {
-		objects := []fyne.CanvasObject{widget.NewText(words.T("pins.done", at.Done, at.All), widget.StyleHeading)}
+		objects := []fyne.CanvasObject{widget.NewText(words.T("pins.done", at.Done, at.Total), widget.StyleHeading)}
 		if len(at.Failed) > 0 {
 			objects = append(objects, widget.NewBanner(widget.BannerWrong, words.N("pins.failed", len(at.Failed), s.namesOf(at.Failed), words.Refusal(at.Code)), "", nil))
 		}
 		var foot fyne.CanvasObject
 		switch {
-		case !at.Ended:
+		case !at.Finished:
 			objects = append(objects, widget.NewText(words.T("pins.wait"), widget.StyleSecondary))
-		case at.Paper != nil && s.leads.Save != nil:
+		case at.HandoutPDF != nil && s.leads.Save != nil:
 			objects = append(objects, widget.NewText(words.T("pins.once"), widget.StyleBody))
 			foot = widget.Flow(theme.Gap, widget.NewButton(words.T("pins.save"), widget.Filled, save).WithIcon(icons.Download).WithHeight(widget.Tall))
 		case at.Done > 0:
@@ -108,7 +108,7 @@ func (s *Screen) givePINs(who []meeting.PersonID) {
 		return pane.Sheet(words.T("pins.title"), leave, foot, objects...)
 	}
 	refresh := func() bool {
-		part.Show([]any{at.Done, len(at.Failed), at.Code, at.Ended, len(at.Paper), saved, failed, words.Current()}, build)
+		part.Show([]any{at.Done, len(at.Failed), at.Code, at.Finished, len(at.HandoutPDF), saved, failed, words.Current()}, build)
 		return true
 	}
 	refresh()

@@ -30,18 +30,18 @@ func TestPINsOfMany(t *testing.T) {
 		b.press(words.N("pins.give_to", 4))
 		b.press(words.T("pins.give"))
 		b.want("pins [minh ha hung screen] 6 digits")
-		b.r.told(preparing.PINs{Done: 2, All: 4})
+		b.r.told(preparing.PINBatch{Done: 2, Total: 4})
 		if !b.says(words.T("pins.done", 2, 4)) {
 			t.Error("how far it has come is not told")
 		}
 		b.s.Back()
 		b.press(words.T("desk.stay"))
-		b.r.told(preparing.PINs{Done: 3, All: 4, Failed: []meeting.PersonID{"hung"}, Code: "network", Ended: true})
+		b.r.told(preparing.PINBatch{Done: 3, Total: 4, Failed: []meeting.PersonID{"hung"}, Code: "network", Finished: true})
 		if !b.says("Đỗ Văn Hưng") {
 			t.Error("whose PIN could not be set is not told")
 		}
 		b.press(words.T("common.retry"))
-		b.r.told(preparing.PINs{Done: 3, All: 4, Failed: []meeting.PersonID{"hung"}, Code: "network", Ended: true, Paper: []byte("%PDF")})
+		b.r.told(preparing.PINBatch{Done: 3, Total: 4, Failed: []meeting.PersonID{"hung"}, Code: "network", Finished: true, HandoutPDF: []byte("%PDF")})
 		b.press(words.T("pins.save"))
 		if string(kept) != "%PDF" || !b.says(words.T("pins.saved")) {
 			t.Errorf("saved %q", kept)

@@ -27,7 +27,7 @@ func (d *desk) openPublish() {
 		send := widget.NewButton("", widget.Filled, func() {
 			code := s.actions.Publish(d.id)
 			if code == "" {
-				d.did(step{what: words.T(d.view.Status.Done("desk.did_publish"))})
+				d.did(step{what: words.T(d.view.Status.ConfirmationKey("desk.did_publish"))})
 			}
 			s.back()
 			d.took(code)
@@ -48,7 +48,7 @@ func (d *desk) openPublish() {
 }
 
 // audiences are what of the items decides who gets them.
-func audiences(v preparing.DeskView) [][]meeting.PersonID {
+func audiences(v preparing.EditorView) [][]meeting.PersonID {
 	out := make([][]meeting.PersonID, len(v.Items))
 	for n, i := range v.Items {
 		out[n] = i.Audience
@@ -137,7 +137,7 @@ func (d *desk) chooseAudience(id meeting.ItemID) {
 	var page pane.Page
 	done := widget.NewButton(words.T("common.done"), widget.Filled, func() {
 		set := func(who []meeting.PersonID) func() string {
-			return func() string { return s.actions.SetAudience(d.id, id, i.Restricted, who, i.Wider) }
+			return func() string { return s.actions.SetAudience(d.id, id, i.Restricted, who, i.WiderThanParent) }
 		}
 		code := set(p.picked())()
 		if code == "" {

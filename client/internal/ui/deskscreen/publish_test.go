@@ -32,7 +32,7 @@ func TestTheSheetSaysWhatGuestsGet(t *testing.T) {
 
 func TestChecksOpenTheChooser(t *testing.T) {
 	view := draft()
-	view.Checks = append(view.Checks, preparing.Check{Key: "desk.lacking_invitation", N: 1})
+	view.Checks = append(view.Checks, preparing.PublishCheck{Key: "desk.lacking_invitation", N: 1})
 	on(t, "m", view, func(b bench) {
 		b.open(words.N("desk.lacking_audience", 1))
 		b.open("Trần Anh Tuấn")

@@ -32,7 +32,7 @@ func (r *review) follow() {
 		return
 	}
 	r.asked, r.kind = true, kind
-	s.actions.TaskFigures(session.TaskLook{Review: true, Kind: kind}, func(all []task.Stats, code string) {
+	s.actions.TaskStatistics(session.TaskFilter{Review: true, Kind: kind}, func(all []task.Stats, code string) {
 		s.life.Report(func() {
 			if code != "" || kind != r.kind {
 				return
@@ -82,7 +82,7 @@ func (r *review) do() {
 	}
 	there := r.listed()
 	r.under = true
-	d.screen.actions.ReviewTasks(d.id, func(item meeting.ItemID, code string) {
+	d.screen.actions.AddTaskReviewItem(d.id, func(item meeting.ItemID, code string) {
 		d.screen.life.Report(func() {
 			r.under = false
 			if code == "" {

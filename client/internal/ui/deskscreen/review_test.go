@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/task"
 )
 
-// TaskFigures are those of meetings of this kind.
-func (r *room) TaskFigures(look session.TaskLook, done func([]task.Stats, string)) {
+// TaskStatistics are those of meetings of this kind.
+func (r *room) TaskStatistics(look session.TaskFilter, done func([]task.Stats, string)) {
 	if !look.Review || look.Kind != r.view.Form.Kind {
 		done(nil, "")
 		return
@@ -20,8 +20,8 @@ func (r *room) TaskFigures(look session.TaskLook, done func([]task.Stats, string
 	done(r.tasks, "")
 }
 
-// ReviewTasks adds the item when the server says so.
-func (r *room) ReviewTasks(id string, done func(meeting.ItemID, string)) {
+// AddTaskReviewItem adds the item when the server says so.
+func (r *room) AddTaskReviewItem(id string, done func(meeting.ItemID, string)) {
 	r.later(taken(func(code string) { done("review", code) }, func() {
 		if r.view.Items[0].ID != "review" {
 			r.view.Items = slices.Concat([]agenda.ItemRow{item("review", "1", task.ReviewTitle, "", 0)}, r.view.Items)

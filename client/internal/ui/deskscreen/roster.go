@@ -299,7 +299,7 @@ func (s *Screen) nameRoom() {
 	now := func() (string, bool) { return s.actions.People().Room, true }
 	name, _ := now()
 	line := f.line(words.T("desk.room_name"), "", name, true, roster.MaxName)
-	e := &roomEdit[string]{screen: s, base: name, now: now, set: s.actions.NameRoom, what: func() string { return words.T("desk.did_room_name", line.value()) },
+	e := &roomEdit[string]{screen: s, base: name, now: now, set: s.actions.SetRoomName, what: func() string { return words.T("desk.did_room_name", line.value()) },
 		merged: func(now, from, to string, careful bool) string { merge(&now, from, to, careful); return now }}
 	f.send = func(done func(string)) bool { return e.send(line.kept(e.base), done) }
 	f.watch = func() {

@@ -33,10 +33,10 @@ func (s *Screen) openRules() {
 			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(words.T("rules.add"), widget.Filled, func() { s.editRule(usualRule()) }).WithIcon(icons.Plus)))
 		}
 		objects = append(objects, widget.NewText(words.T("rules.own"), widget.StyleStrong.Colored(theme.Secondary)))
-		if len(v.Own) == 0 {
+		if len(v.Custom) == 0 {
 			objects = append(objects, widget.NewText(words.T("rules.none"), widget.StyleBody))
 		}
-		for _, r := range v.Own {
+		for _, r := range v.Custom {
 			var open func()
 			if v.CanEdit {
 				open = func() { s.openRule(r.Rule.ID) }
@@ -45,7 +45,7 @@ func (s *Screen) openRules() {
 		}
 		objects = append(objects, s.yearCards(v)...)
 		objects = append(objects, widget.Divider(), widget.NewText(words.T("rules.built"), widget.StyleStrong.Colored(theme.Secondary)))
-		for _, r := range v.Built {
+		for _, r := range v.BuiltIn {
 			objects = append(objects, widget.NewCard(ruleCard(r, false), nil))
 		}
 		return pane.Sheet(words.T("rules.title"), s.back, pane.Foot(nil, linkBanners(v.Status)...), objects...)
@@ -53,7 +53,7 @@ func (s *Screen) openRules() {
 }
 
 func ruleCard(r preparing.RuleRow, opens bool) widget.CardData {
-	return widget.CardData{Mark: widget.Mark{Icon: icons.FileText}, Title: upperFirst(say(r.Name)), Subtitle: joinedBy("\n", say(r.Source), upperFirst(say(r.Needs)), examples(r)), Chevron: opens}
+	return widget.CardData{Mark: widget.Mark{Icon: icons.FileText}, Title: upperFirst(say(r.Name)), Subtitle: joinedBy("\n", say(r.Source), upperFirst(say(r.Threshold)), examples(r)), Chevron: opens}
 }
 
 // examples says in numbers what a rule asks for.
@@ -74,7 +74,7 @@ func usualRule() roster.Rule {
 }
 
 func (s *Screen) rule(id roster.RuleID) (preparing.RuleRow, bool) {
-	all := s.actions.Rules().Own
+	all := s.actions.Rules().Custom
 	at := slices.IndexFunc(all, func(r preparing.RuleRow) bool { return r.Rule.ID == id })
 	if at < 0 {
 		return preparing.RuleRow{}, false
@@ -98,7 +98,7 @@ func (s *Screen) openRule(id roster.RuleID) {
 			s.Refresh()
 		})
 		lines := []fyne.CanvasObject{widget.NewText(r.Rule.Name, widget.StyleHeading), widget.NewText(say(r.Source), widget.StyleBody),
-			widget.NewText(upperFirst(say(r.Needs)), widget.StyleStrong), widget.NewText(examples(r), widget.StyleBody), widget.NewText(words.T("rules.tie")+": "+words.T("rules.tie."+tieKey(r.Rule.Tie)), widget.StyleBody)}
+			widget.NewText(upperFirst(say(r.Threshold)), widget.StyleStrong), widget.NewText(examples(r), widget.StyleBody), widget.NewText(words.T("rules.tie")+": "+words.T("rules.tie."+tieKey(r.Rule.Tie)), widget.StyleBody)}
 		if r.Rule.StandIns {
 			lines = append(lines, widget.NewText(words.T("rules.stand_ins"), widget.StyleBody))
 		}

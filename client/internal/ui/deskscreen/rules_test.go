@@ -21,11 +21,11 @@ func ownRules() preparing.RulesView {
 	r := usualRule()
 	r.ID, r.Version, r.Name, r.Source, r.Date, r.StandIns = "r-1", 2, "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam", "Quyết định số 12/2026/QĐ-UBND", "2026-09-05", true
 	off := workday.Calendar{2028: {Source: "Thông báo số 12/TB-BNV", Off: []string{"2028-01-25", "2028-01-26", "2028-01-27", "2028-04-04"}, Worked: []string{"2028-02-05"}}}
-	v := preparing.RulesView{CanEdit: true, Own: []preparing.RuleRow{preparing.RuleRowOf(r)}, Years: []preparing.YearRow{
+	v := preparing.RulesView{CanEdit: true, Custom: []preparing.RuleRow{preparing.RuleRowOf(r)}, Years: []preparing.YearRow{
 		{Year: 2027, Schedule: off.ScheduleFor(2027), Known: true}, {Year: 2028, Schedule: off[2028], Entered: true, Known: true}, {Year: 2029, Schedule: off.ScheduleFor(2029)}}}
 	for _, p := range poll.BuiltinRules() {
 		if p.Need != (poll.Share{}) {
-			v.Built = append(v.Built, preparing.RuleRow{Name: poll.Phrase{Key: "vote.set." + p.Set}, Source: p.SourceWithStatus(), Needs: p.Need.Phrase(p.Base), Examples: p.Examples(19, 20)})
+			v.BuiltIn = append(v.BuiltIn, preparing.RuleRow{Name: poll.Phrase{Key: "vote.set." + p.Set}, Source: p.SourceWithStatus(), Threshold: p.Need.Phrase(p.Base), Examples: p.Examples(19, 20)})
 		}
 	}
 	return v
@@ -62,9 +62,9 @@ func TestTheDeskEntersAndChangesRules(t *testing.T) {
 	s, _ := show(t, r, "", theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
 	s.openRules()
 	s.editRule(usualRule())
-	x := newRuleFields(s, r.rules.Own[0].Rule)
-	got, wrong, _ := x.read(r.rules.Own[0].Rule)
-	if wrong != nil || got != r.rules.Own[0].Rule {
+	x := newRuleFields(s, r.rules.Custom[0].Rule)
+	got, wrong, _ := x.read(r.rules.Custom[0].Rule)
+	if wrong != nil || got != r.rules.Custom[0].Rule {
 		t.Errorf("unchanged it reads as %+v", got)
 	}
 	x.name.field.SetText("Quy chế mới")
@@ -72,7 +72,7 @@ func TestTheDeskEntersAndChangesRules(t *testing.T) {
 	x.tie.pick(1)
 	x.stands.pick(0)
 	x.form.save = func() string {
-		next, _, _ := x.read(r.rules.Own[0].Rule)
+		next, _, _ := x.read(r.rules.Custom[0].Rule)
 		s.actions.SetRule(next, s.answer(x.form, nil))
 		return ""
 	}
@@ -115,7 +115,7 @@ func TestRulePictures(t *testing.T) {
 		{"days-off", upright, words.Vietnamese, light, func(s *Screen) { s.editDaysOff(ownRules().Years[0]) }},
 		{"days-off-200", upright, words.Vietnamese, large, func(s *Screen) { s.editDaysOff(ownRules().Years[1]) }},
 		{"rule", wide, words.Vietnamese, light, func(s *Screen) { s.openRule("r-1") }},
-		{"rule-form", upright, words.Vietnamese, light, func(s *Screen) { s.editRule(ownRules().Own[0].Rule) }},
+		{"rule-form", upright, words.Vietnamese, light, func(s *Screen) { s.editRule(ownRules().Custom[0].Rule) }},
 		{"rule-form-phone-200-en", phone, words.English, large, func(s *Screen) { s.editRule(roster.Rule{Base: roster.OfCast, Need: roster.Share{Num: 3, Den: 5}}) }},
 	} {
 		t.Run(p.name, func(t *testing.T) {

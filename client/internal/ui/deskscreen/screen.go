@@ -24,17 +24,17 @@ type Actions interface {
 	pane.Keeper
 	Machine
 	Meetings() agenda.MeetingsView
-	Desk(meeting string) preparing.DeskView
+	MeetingEditor(meeting string) preparing.EditorView
 	OpenMeeting(meeting string)
 	LeaveMeeting(meeting string)
 
-	Copyable(meeting string) (n preparing.Copied, ok bool)
+	PreviewCopy(meeting string) (n preparing.CopySummary, ok bool)
 	CopyMeeting(meeting string, f preparing.MeetingForm, documents bool) (id, code string)
 	CreateMeeting(preparing.MeetingForm) (id, code string)
 	SetMeeting(meeting string, f preparing.MeetingForm) string
 	Publish(meeting string) string
 	DiscardMeeting(meeting, reason string, done func(code string))
-	BringBackMeeting(meeting string) string
+	RestoreMeeting(meeting string) string
 	AddItem(meeting string, f preparing.ItemForm, before meeting.ItemID) (meeting.ItemID, string)
 	SetItem(meeting string, item meeting.ItemID, f preparing.ItemForm) string
 	MoveItem(meeting string, item, parent, before meeting.ItemID) string
@@ -43,16 +43,17 @@ type Actions interface {
 	SetAudience(meeting string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, wider bool) string
 	SetParticipant(meeting string, p meeting.Participant) string
 	RemoveParticipant(meeting string, who meeting.PersonID) string
-	GiveAnswer(meeting string, a meeting.GiveRSVP) string
+	AnswerInvitation(meeting string, a meeting.GiveRSVP) string
 	RemindInvited(meeting string) string
 	AddStandIn(meeting string, of meeting.PersonID, account roster.Person) string
 	Invitations(meeting string, done func(found protocol.Invitations, code string))
 	SendInvitations(meeting string, which protocol.SendInvitations, done func(found protocol.Invitations, code string))
 	PhoneList(meeting string, done func(data []byte, code string))
 	CalendarEntry(meeting string, done func(data []byte, code string))
-	// TaskFigures count tasks; ReviewTasks puts the open ones on the agenda, with a list that it renews the next time.
-	TaskFigures(look session.TaskLook, done func(all []task.Stats, code string))
-	ReviewTasks(meeting string, done func(item meeting.ItemID, code string))
+	// TaskStatistics count tasks; ReviewTasks puts the open ones on the agenda, with a list that it renews the next
+	// time.
+	TaskStatistics(look session.TaskFilter, done func(all []task.Stats, code string))
+	AddTaskReviewItem(meeting string, done func(item meeting.ItemID, code string))
 	Contacts(done func(found map[meeting.PersonID]roster.Contact, code string))
 	SetContact(person meeting.PersonID, to roster.Contact, done func(code string))
 
@@ -60,18 +61,18 @@ type Actions interface {
 	ReplaceFile(meeting string, item meeting.ItemID, doc meeting.DocumentID, f preparing.File) (upload string)
 	CancelUpload(upload string)
 	RetryUpload(upload string)
-	AskPapers(meeting string, item meeting.ItemID, from meeting.PersonID, due string) string
-	RemindPapers(meeting string, item meeting.ItemID) string
-	AcceptPaper(meeting string, item meeting.ItemID, paper desks.SubmissionID, title, kind string) string
-	ReturnPaper(meeting string, item meeting.ItemID, paper desks.SubmissionID, word string) string
-	PaperPage(meeting string, item meeting.ItemID, hash string, page int, done func(picture []byte, code string))
+	RequestSubmission(meeting string, item meeting.ItemID, from meeting.PersonID, due string) string
+	RemindSubmitter(meeting string, item meeting.ItemID) string
+	AcceptSubmission(meeting string, item meeting.ItemID, paper desks.SubmissionID, title, kind string) string
+	ReturnSubmission(meeting string, item meeting.ItemID, paper desks.SubmissionID, word string) string
+	SubmissionPageImage(meeting string, item meeting.ItemID, hash string, page int, done func(picture []byte, code string))
 	RemoveDocument(meeting string, item meeting.ItemID, doc meeting.DocumentID) string
 	DocumentOf(meeting string, item meeting.ItemID, doc meeting.DocumentID) (meeting.Document, bool)
 	RestoreDocument(meeting string, item meeting.ItemID, doc meeting.Document, before meeting.DocumentID) string
-	SessionPaper(meeting, paper, form string, item meeting.ItemID, done func(data []byte, code string))
+	GeneratedDocument(meeting, paper, form string, item meeting.ItemID, done func(data []byte, code string))
 	Signatures(meeting string, item meeting.ItemID, hash string) (all []protocol.Signature, code string)
 	OriginalFile(meeting string, item meeting.ItemID, doc meeting.DocumentID, done func(data []byte, code string))
-	TurnPages(meeting string, item meeting.ItemID, doc meeting.DocumentID, pages []int, degrees int, done func(code string))
+	RotatePages(meeting string, item meeting.ItemID, doc meeting.DocumentID, pages []int, degrees int, done func(code string))
 	UseVersion(meeting string, item meeting.ItemID, doc meeting.DocumentID, v meeting.Version) string
 	RenameDocument(meeting string, item meeting.ItemID, doc meeting.DocumentID, title, kind string) string
 	MoveDocument(meeting string, item meeting.ItemID, doc, before meeting.DocumentID) string
@@ -83,19 +84,19 @@ type Actions interface {
 	SetPerson(p roster.Person, done func(code string))
 	RemovePerson(id meeting.PersonID, done func(code string))
 	SetPIN(id meeting.PersonID, old, pin string, done func(code string))
-	NameRoom(name string, done func(code string))
-	SetPINs(people []meeting.PersonID, newPIN func() string, told func(preparing.PINs))
-	PrintPINs(p preparing.PINs, told func(preparing.PINs))
+	SetRoomName(name string, done func(code string))
+	SetPINs(people []meeting.PersonID, newPIN func() string, told func(preparing.PINBatch))
+	PrintPINs(p preparing.PINBatch, told func(preparing.PINBatch))
 	SetList(list roster.ListName, entries []string, done func(code string))
 	ResetList(list roster.ListName, done func(code string))
 	Rules() preparing.RulesView
 	SetRule(r roster.Rule, done func(code string))
 	RemoveRule(id roster.RuleID, done func(code string))
 	SignIns(q preparing.SignInQuery, done func(found protocol.SignInLog, code string))
-	SignInTable(q preparing.SignInQuery, done func(data []byte, code string))
+	SignInsCSV(q preparing.SignInQuery, done func(data []byte, code string))
 	Devices(person meeting.PersonID, done func(found []protocol.SignedInDevice, code string))
 	Admit(person meeting.PersonID, done func(admission protocol.Admission, code string))
-	LoseDevice(person meeting.PersonID, device string, done func(code string))
+	ReportDeviceLost(person meeting.PersonID, device string, done func(code string))
 	SetDaysOff(year int, n workday.Schedule, done func(code string))
 	RemoveDaysOff(year int, done func(code string))
 }

@@ -198,7 +198,7 @@ func signInRow(r protocol.SignInRecord) widget.CardData {
 func (l *signIns) save() {
 	q := l.query()
 	q.Before = 0
-	l.screen.actions.SignInTable(q, func(data []byte, code string) {
+	l.screen.actions.SignInsCSV(q, func(data []byte, code string) {
 		l.screen.life.Report(func() {
 			if code != "" {
 				l.failed = code

@@ -260,7 +260,7 @@ type itemLine struct {
 	documents     int
 }
 
-func itemLines(v preparing.DeskView) []itemLine {
+func itemLines(v preparing.EditorView) []itemLine {
 	out := make([]itemLine, len(v.Items))
 	for n, i := range v.Items {
 		out[n] = itemLine{i.ID, i.Number, titleOf(i), i.Readable, len(i.Documents)}

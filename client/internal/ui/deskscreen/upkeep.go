@@ -12,7 +12,7 @@ import (
 )
 
 // upkeepBanners say what the secretary is to see to; nothing where all is well.
-func upkeepBanners(u agenda.Upkeep) (out []fyne.CanvasObject) {
+func upkeepBanners(u agenda.MaintenanceAlerts) (out []fyne.CanvasObject) {
 	notice := func(text ...string) {
 		out = append(out, widget.NewBanner(widget.BannerNotice, strings.Join(text, " "), "", nil))
 	}

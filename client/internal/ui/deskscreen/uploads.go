@@ -39,7 +39,7 @@ type shownUpload struct {
 // update takes over where the uploads are. Finished ones are no rows any more, as their documents are in the list, unless there is
 // something to say about them.
 func (u *uploads) update(list []preparing.Upload) {
-	u.list = slices.DeleteFunc(slices.Clone(list), func(x preparing.Upload) bool { return x.Stage == preparing.UploadDone && !x.Tells() })
+	u.list = slices.DeleteFunc(slices.Clone(list), func(x preparing.Upload) bool { return x.Stage == preparing.UploadDone && !x.HasWarnings() })
 	under := make(map[string]bool, len(u.list))
 	for _, x := range u.list {
 		under[x.ID] = true
@@ -75,7 +75,7 @@ func (u *uploads) show(row *widget.ProgressRow, x preparing.Upload) {
 		row.Set(widget.Done, 1, text)
 	case preparing.UploadSending:
 		row.Set(widget.Running, part, words.T("desk.sent_of", words.Bytes(x.Sent), words.Bytes(max(x.Bytes, x.Sent))))
-	case preparing.UploadReading:
+	case preparing.UploadProcessing:
 		row.Set(widget.Running, 1, words.T("desk.reading_file"))
 	default:
 		row.Set(widget.Running, 0, words.T("desk.upload_waits"))
@@ -175,7 +175,7 @@ func urgency(x preparing.Upload) int {
 	switch x.Stage {
 	case preparing.UploadFailed, preparing.UploadDone:
 		return 0
-	case preparing.UploadSending, preparing.UploadReading:
+	case preparing.UploadSending, preparing.UploadProcessing:
 		return 1
 	}
 	return 2

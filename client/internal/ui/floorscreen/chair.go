@@ -22,15 +22,15 @@ import (
 type Actions interface {
 	Floor(meeting string) speaking.FloorView
 	FloorPeople(meeting string) []device.PersonRow
-	AskFloor(meeting string, who meeting.PersonID, kind floor.Kind) string
-	DropFloor(meeting string, who meeting.PersonID) string
+	RequestFloor(meeting string, who meeting.PersonID, kind floor.Kind) string
+	WithdrawFloorRequest(meeting string, who meeting.PersonID) string
 	GiveFloor(meeting string, who meeting.PersonID, present bool) string
 	ExtendFloor(meeting string, by time.Duration) string
 	EndFloor(meeting string, who meeting.PersonID) string
-	MoveFloor(meeting string, who, before meeting.PersonID) string
-	SortFloor(meeting string, by floor.Sorting) string
+	MoveInQueue(meeting string, who, before meeting.PersonID) string
+	SortQueue(meeting string, by floor.Sorting) string
 	CloseFloor(meeting string, on bool) string
-	AllowFloor(meeting string, each time.Duration)
+	SetSpeechTimeLimit(meeting string, each time.Duration)
 	QuestionActions
 }
 
@@ -77,7 +77,7 @@ func (c *Chair) Refresh() bool {
 
 // still is the view without the time that passes.
 func still(v speaking.FloorView) speaking.FloorView {
-	v.Speaker.For, v.Speaker.Left = 0, 0
+	v.Speaker.Elapsed, v.Speaker.Remaining = 0, 0
 	return v
 }
 
@@ -85,13 +85,13 @@ func still(v speaking.FloorView) speaking.FloorView {
 func clockOf(s speaking.Speaker) (string, widget.ChipKind) {
 	switch {
 	case !s.Limited:
-		return words.Span(s.For), widget.ChipNeutral
-	case s.Left < 0:
-		return words.T("floor.over", words.Span(-s.Left)), widget.ChipNotice
-	case s.Warned():
-		return words.T("floor.left", words.Span(s.Left)), widget.ChipNotice
+		return words.Span(s.Elapsed), widget.ChipNeutral
+	case s.Remaining < 0:
+		return words.T("floor.over", words.Span(-s.Remaining)), widget.ChipNotice
+	case s.InLastMinute():
+		return words.T("floor.left", words.Span(s.Remaining)), widget.ChipNotice
 	}
-	return words.T("floor.left", words.Span(s.Left)), widget.ChipNeutral
+	return words.T("floor.left", words.Span(s.Remaining)), widget.ChipNeutral
 }
 
 func (c *Chair) took(code string) {
@@ -108,7 +108,7 @@ func (c *Chair) settle(code string) {
 
 func (c *Chair) build() fyne.CanvasObject {
 	v := c.view
-	if v.Item == "" || !v.CanEnter {
+	if v.Item == "" || !v.CanAddSpeakers {
 		return nil
 	}
 	objects := []fyne.CanvasObject{widget.NewText(words.T("floor.waiting", v.Waiting), widget.StyleStrong.Colored(theme.Secondary))}
@@ -119,7 +119,7 @@ func (c *Chair) build() fyne.CanvasObject {
 	objects = append(objects, c.queue()...)
 	enter := widget.NewButton(words.T("floor.enter"), widget.Outlined, c.enter).WithIcon(icons.Plus)
 	more := widget.NewButton(words.T("floor.options"), widget.Plain, c.options).WithIcon(icons.Ellipsis)
-	if !v.Runs {
+	if !v.CanGiveFloor {
 		more.Hide()
 	}
 	objects = append(append(objects, widget.Flow(8, enter, more)), c.questions()...)
@@ -135,7 +135,7 @@ func (c *Chair) speaker() []fyne.CanvasObject {
 	out := []fyne.CanvasObject{
 		widget.Row(8, 0, widget.NewText(words.T("floor.speaks"), widget.StyleStrong.Colored(theme.Accent)), c.clock),
 		widget.Column(0, widget.NewText(s.Name, widget.StyleHeading), widget.NewText(s.Position, widget.StyleSecondary))}
-	if c.view.Runs {
+	if c.view.CanGiveFloor {
 		buttons := []fyne.CanvasObject{widget.NewButton(words.T("floor.end"), widget.Outlined, func() { c.took(c.actions.EndFloor(c.id, s.ID)) })}
 		if s.Limited {
 			buttons = append(buttons, widget.NewButton(words.T("floor.extend", int(extendBy/time.Minute)), widget.Outlined, func() { c.took(c.actions.ExtendFloor(c.id, extendBy)) }))
@@ -155,7 +155,7 @@ func (c *Chair) queue() []fyne.CanvasObject {
 	if len(v.Queue) == 0 {
 		return append(out, widget.NewText(words.T("floor.none"), widget.StyleSecondary))
 	}
-	if next := v.Queue[0]; v.Runs {
+	if next := v.Queue[0]; v.CanGiveFloor {
 		out = append(out, widget.NewButton(words.T("floor.invite", next.Name), widget.Outlined, func() { c.took(c.actions.GiveFloor(c.id, next.ID, false)) }).
 			WithHeight(widget.Tall).WithIcon(icons.Hand).Guarded())
 	}
@@ -172,7 +172,7 @@ func (c *Chair) queue() []fyne.CanvasObject {
 	return out
 }
 
-func rowOf(i int, w speaking.Waits) widget.CardData {
+func rowOf(i int, w speaking.QueueEntry) widget.CardData {
 	data := widget.CardData{Mark: widget.Mark{Text: words.Number(i + 1)}, Title: w.Name, Subtitle: lines(w.Position, spoken(w.SpeakingStats)), Chevron: true, Compact: true}
 	if w.Kind != floor.NewPoint {
 		data.Chips = []*widget.Chip{widget.NewChip(words.T("floor.kind."+string(w.Kind)), widget.ChipAccent)}

@@ -41,33 +41,37 @@ func (r *room) Floor(string) speaking.FloorView { return r.view }
 func (r *room) FloorPeople(string) []device.PersonRow {
 	return []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}, {ID: "huong", Name: "Vũ Thị Hương", Position: "Giám đốc Sở Nội vụ"}}
 }
-func (r *room) AskFloor(_ string, who meeting.PersonID, kind floor.Kind) string {
+func (r *room) RequestFloor(_ string, who meeting.PersonID, kind floor.Kind) string {
 	return r.note("ask %s %s", who, kind)
 }
-func (r *room) DropFloor(_ string, who meeting.PersonID) string { return r.note("drop %s", who) }
+func (r *room) WithdrawFloorRequest(_ string, who meeting.PersonID) string {
+	return r.note("drop %s", who)
+}
 func (r *room) GiveFloor(_ string, who meeting.PersonID, present bool) string {
 	return r.note("give %s %t", who, present)
 }
 func (r *room) ExtendFloor(_ string, by time.Duration) string  { return r.note("extend %s", by) }
 func (r *room) EndFloor(_ string, who meeting.PersonID) string { return r.note("end %s", who) }
-func (r *room) MoveFloor(_ string, who, before meeting.PersonID) string {
+func (r *room) MoveInQueue(_ string, who, before meeting.PersonID) string {
 	return r.note("move %s before %s", who, before)
 }
-func (r *room) SortFloor(_ string, by floor.Sorting) string { return r.note("sort %s", by) }
-func (r *room) CloseFloor(_ string, on bool) string         { return r.note("close %t", on) }
-func (r *room) AllowFloor(_ string, each time.Duration)     { r.note("each %s", each) }
+func (r *room) SortQueue(_ string, by floor.Sorting) string     { return r.note("sort %s", by) }
+func (r *room) CloseFloor(_ string, on bool) string             { return r.note("close %t", on) }
+func (r *room) SetSpeechTimeLimit(_ string, each time.Duration) { r.note("each %s", each) }
 
 func (r *room) Questions(string) speaking.QuestionsView { return r.questions }
 func (r *room) WithdrawQuestion(_ string, q floor.QuestionID) string {
 	return r.note("withdraw %s", q)
 }
-func (r *room) CallQuestion(_ string, q floor.QuestionID) string   { return r.note("call %s", q) }
-func (r *room) SettleQuestion(_ string, q floor.QuestionID) string { return r.note("settle %s", q) }
-func (r *room) UseQuestions(_ string, on bool) string              { return r.note("questions %t", on) }
+func (r *room) CallQuestion(_ string, q floor.QuestionID) string { return r.note("call %s", q) }
+func (r *room) MarkQuestionAnswered(_ string, q floor.QuestionID) string {
+	return r.note("settle %s", q)
+}
+func (r *room) SetQuestionsEnabled(_ string, on bool) string { return r.note("questions %t", on) }
 
 // asking is an item on which a question waits.
 func asking() speaking.QuestionsView {
-	return speaking.QuestionsView{Used: true, Rows: []speaking.QuestionRow{{ID: "q1", CanBeAsked: true,
+	return speaking.QuestionsView{Enabled: true, Rows: []speaking.QuestionRow{{ID: "q1", CanCall: true,
 		Asker: device.PersonRow{ID: "anh", Name: "Phạm Thị Ngọc Ánh"}, To: device.PersonRow{ID: "ha", Name: "Lê Thu Hà"},
 		Text: "Đề nghị cho biết vì sao tiến độ giải ngân vốn đầu tư công của thành phố đến nay mới đạt 52% kế hoạch, và giải pháp để hoàn thành trong quý IV?"}}}
 }
@@ -77,9 +81,9 @@ func discussion() speaking.FloorView {
 	person := func(id, name, position string) device.PersonRow {
 		return device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}
 	}
-	return speaking.FloorView{Item: "i2", Waiting: 3, Runs: true, CanEnter: true, Allowed: 5 * time.Minute,
-		Speaker: speaking.Speaker{PersonRow: person("ha", "Lê Thu Hà", "Giám đốc Sở Tài chính"), For: 100 * time.Second, Left: 200 * time.Second, Limited: true},
-		Queue: []speaking.Waits{
+	return speaking.FloorView{Item: "i2", Waiting: 3, CanGiveFloor: true, CanAddSpeakers: true, TimeLimit: 5 * time.Minute,
+		Speaker: speaking.Speaker{PersonRow: person("ha", "Lê Thu Hà", "Giám đốc Sở Tài chính"), Elapsed: 100 * time.Second, Remaining: 200 * time.Second, Limited: true},
+		Queue: []speaking.QueueEntry{
 			{PersonRow: person("bao", "Nguyễn Quốc Bảo", "Chánh Thanh tra thành phố"), Kind: floor.PointOfOrder},
 			{PersonRow: person("anh", "Phạm Thị Ngọc Ánh", "Giám đốc Sở Y tế"), Kind: floor.NewPoint, SpeakingStats: floor.SpeakingStats{Times: 2, Total: 6 * time.Minute}},
 			{PersonRow: person("dung", "Hoàng Văn Dũng", "Giám đốc Sở Nông nghiệp và Môi trường"), Kind: floor.Reply, SpeakingStats: floor.SpeakingStats{Times: 1, Total: 90 * time.Second}},
@@ -95,7 +99,7 @@ func discussing() speaking.FloorView {
 
 func crowded() speaking.FloorView {
 	v := discussion()
-	v.Speaker.Left, v.Closed = -20*time.Second, true
+	v.Speaker.Remaining, v.Closed = -20*time.Second, true
 	for n := range 20 {
 		w := v.Queue[2]
 		w.ID = meeting.PersonID(fmt.Sprint("p", n))
@@ -106,7 +110,7 @@ func crowded() speaking.FloorView {
 }
 
 func quiet() speaking.FloorView {
-	return speaking.FloorView{Item: "i2", Runs: true, CanEnter: true}
+	return speaking.FloorView{Item: "i2", CanGiveFloor: true, CanAddSpeakers: true}
 }
 
 func show(t *testing.T, r *room, o theme.Options, size fyne.Size) (*Chair, fyne.Canvas) {
@@ -210,14 +214,14 @@ func TestOneTapGivesTheFloor(t *testing.T) {
 func TestTheClockTicksWithoutBuildingAnew(t *testing.T) {
 	r := &room{view: discussion()}
 	c, _ := show(t, r, theme.Options{}, fyne.NewSize(360, 800))
-	r.view.Speaker.For, r.view.Speaker.Left = r.view.Speaker.For+time.Second, r.view.Speaker.Left-time.Second
+	r.view.Speaker.Elapsed, r.view.Speaker.Remaining = r.view.Speaker.Elapsed+time.Second, r.view.Speaker.Remaining-time.Second
 	if c.Refresh() {
 		t.Error("a second built the list anew")
 	}
 	if text, kind := clockOf(r.view.Speaker); text != words.T("floor.left", "3:19") || kind != widget.ChipNeutral {
 		t.Errorf("the clock says %q", text)
 	}
-	r.view.Speaker.Left = 59 * time.Second
+	r.view.Speaker.Remaining = 59 * time.Second
 	if _, kind := clockOf(r.view.Speaker); kind != widget.ChipNotice {
 		t.Error("the last minute is not told")
 	}

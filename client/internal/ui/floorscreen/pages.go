@@ -22,10 +22,10 @@ func (c *Chair) push(model func() (any, bool), build func() fyne.CanvasObject) {
 
 func (c *Chair) back() { c.stack.Back() }
 
-func (c *Chair) waits(who meeting.PersonID) (speaking.Waits, int) {
-	at := slices.IndexFunc(c.view.Queue, func(w speaking.Waits) bool { return w.ID == who })
+func (c *Chair) waits(who meeting.PersonID) (speaking.QueueEntry, int) {
+	at := slices.IndexFunc(c.view.Queue, func(w speaking.QueueEntry) bool { return w.ID == who })
 	if at < 0 {
-		return speaking.Waits{}, at
+		return speaking.QueueEntry{}, at
 	}
 	return c.view.Queue[at], at
 }
@@ -34,20 +34,20 @@ func (c *Chair) waits(who meeting.PersonID) (speaking.Waits, int) {
 func (c *Chair) open(who meeting.PersonID) {
 	c.push(func() (any, bool) {
 		w, at := c.waits(who)
-		return []any{w, at, c.view.Runs}, at >= 0
+		return []any{w, at, c.view.CanGiveFloor}, at >= 0
 	}, func() fyne.CanvasObject {
 		w, at := c.waits(who)
 		objects := []fyne.CanvasObject{widget.NewText(w.Name, widget.StyleHeading), widget.NewText(lines(w.Position, spoken(w.SpeakingStats)), widget.StyleSecondary)}
-		if c.view.Runs {
+		if c.view.CanGiveFloor {
 			objects = append(objects,
 				widget.NewButton(words.T("floor.invite_short"), widget.Filled, func() { c.settle(c.actions.GiveFloor(c.id, who, false)) }).WithHeight(widget.Tall).WithIcon(icons.Hand),
 				widget.NewButton(words.T("floor.invite_present"), widget.Outlined, func() { c.settle(c.actions.GiveFloor(c.id, who, true)) }).WithIcon(icons.Presentation))
 			if at > 0 {
 				first := c.view.Queue[0].ID
-				objects = append(objects, widget.NewButton(words.T("floor.first"), widget.Outlined, func() { c.settle(c.actions.MoveFloor(c.id, who, first)) }).WithIcon(icons.ArrowUp))
+				objects = append(objects, widget.NewButton(words.T("floor.first"), widget.Outlined, func() { c.settle(c.actions.MoveInQueue(c.id, who, first)) }).WithIcon(icons.ArrowUp))
 			}
 		}
-		objects = append(objects, widget.NewButton(words.T("floor.drop"), widget.Outlined, func() { c.settle(c.actions.DropFloor(c.id, who)) }).WithIcon(icons.X))
+		objects = append(objects, widget.NewButton(words.T("floor.drop"), widget.Outlined, func() { c.settle(c.actions.WithdrawFloorRequest(c.id, who)) }).WithIcon(icons.X))
 		return pane.Sheet(words.T("floor.title"), c.back, nil, objects...)
 	})
 }
@@ -58,7 +58,7 @@ func (c *Chair) enter() {
 		objects := []fyne.CanvasObject{widget.NewText(words.T("floor.enter_help"), widget.StyleSecondary)}
 		for _, p := range c.actions.FloorPeople(c.id) {
 			objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Compact: true},
-				func() { c.settle(c.actions.AskFloor(c.id, p.ID, floor.NewPoint)) }))
+				func() { c.settle(c.actions.RequestFloor(c.id, p.ID, floor.NewPoint)) }))
 		}
 		return pane.Sheet(words.T("floor.enter"), c.back, nil, objects...)
 	})
@@ -73,7 +73,7 @@ var (
 // options say in which order and how long people speak, and whether more may ask.
 func (c *Chair) options() {
 	c.push(func() (any, bool) {
-		return []any{c.view.Sorted, c.view.Allowed, c.view.Closed, c.asked.Used}, c.view.Runs
+		return []any{c.view.SortOrder, c.view.TimeLimit, c.view.Closed, c.asked.Enabled}, c.view.CanGiveFloor
 	}, func() fyne.CanvasObject {
 		v := c.view
 		orders := []string{words.T("floor.by_turn"), words.T("floor.by_precedence"), words.T("floor.by_least")}
@@ -86,12 +86,12 @@ func (c *Chair) options() {
 			func(i int) { c.took(c.actions.CloseFloor(c.id, i == 1)) })
 		return pane.Sheet(words.T("floor.title"), c.back, nil,
 			widget.NewText(words.T("floor.each"), widget.StyleStrong),
-			widget.NewChoice(each, slices.Index(limits, v.Allowed), func(i int) { c.actions.AllowFloor(c.id, limits[i]); c.took("") }),
+			widget.NewChoice(each, slices.Index(limits, v.TimeLimit), func(i int) { c.actions.SetSpeechTimeLimit(c.id, limits[i]); c.took("") }),
 			widget.NewText(words.T("floor.order"), widget.StyleStrong),
-			widget.NewChoice(orders, slices.Index(sortings, v.Sorted), func(i int) { c.took(c.actions.SortFloor(c.id, sortings[i])) }),
+			widget.NewChoice(orders, slices.Index(sortings, v.SortOrder), func(i int) { c.took(c.actions.SortQueue(c.id, sortings[i])) }),
 			widget.NewText(words.T("floor.list"), widget.StyleStrong), list,
 			widget.NewText(words.T("question.title"), widget.StyleStrong),
-			widget.NewChoice([]string{words.T("question.off"), words.T("question.on")}, map[bool]int{true: 1}[c.asked.Used],
-				func(i int) { c.took(c.actions.UseQuestions(c.id, i == 1)) }))
+			widget.NewChoice([]string{words.T("question.off"), words.T("question.on")}, map[bool]int{true: 1}[c.asked.Enabled],
+				func(i int) { c.took(c.actions.SetQuestionsEnabled(c.id, i == 1)) }))
 	})
 }

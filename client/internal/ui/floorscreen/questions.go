@@ -19,8 +19,8 @@ type QuestionActions interface {
 	Questions(meeting string) speaking.QuestionsView
 	WithdrawQuestion(meeting string, q floor.QuestionID) string
 	CallQuestion(meeting string, q floor.QuestionID) string
-	SettleQuestion(meeting string, q floor.QuestionID) string
-	UseQuestions(meeting string, on bool) string
+	MarkQuestionAnswered(meeting string, q floor.QuestionID) string
+	SetQuestionsEnabled(meeting string, on bool) string
 }
 
 // listed is how many runes of a question stand in the list; its page has all of it.
@@ -35,7 +35,7 @@ func begin(text string) string {
 
 // questions are those that wait for an answer, below those who wait to speak.
 func (c *Chair) questions() []fyne.CanvasObject {
-	if len(c.asked.Rows) == 0 || !c.view.Runs {
+	if len(c.asked.Rows) == 0 || !c.view.CanGiveFloor {
 		return nil
 	}
 	out := []fyne.CanvasObject{widget.Divider(), widget.NewText(words.T("question.waiting", len(c.asked.Rows)), widget.StyleStrong.Colored(theme.Secondary))}
@@ -64,11 +64,11 @@ func (c *Chair) openQuestion(id floor.QuestionID) {
 		settle := widget.Outlined
 		if q.Answering {
 			settle = widget.Filled
-		} else if q.CanBeAsked {
+		} else if q.CanCall {
 			objects = append(objects, widget.NewButton(words.T("question.call", q.To.Name), widget.Filled, func() { c.settle(c.actions.CallQuestion(c.id, id)) }).WithHeight(widget.Tall).WithIcon(icons.Hand))
 		}
 		objects = append(objects,
-			widget.NewButton(words.T("question.settle"), settle, func() { c.settle(c.actions.SettleQuestion(c.id, id)) }).WithIcon(icons.Check),
+			widget.NewButton(words.T("question.settle"), settle, func() { c.settle(c.actions.MarkQuestionAnswered(c.id, id)) }).WithIcon(icons.Check),
 			widget.NewButton(words.T("floor.drop"), widget.Outlined, func() { c.settle(c.actions.WithdrawQuestion(c.id, id)) }).WithIcon(icons.X))
 		return pane.Sheet(words.T("question.title"), c.back, nil, objects...)
 	})

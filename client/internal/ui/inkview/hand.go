@@ -72,7 +72,7 @@ const overPage = ink.EdgeMargin / 2
 func (v *View) place(e pointer.Event) ink.Point {
 	x, y := v.at.Point(fyne.NewPos(e.X, e.Y))
 	p := ink.Point{X: within(x, float64(v.at.W)), Y: within(y, float64(v.at.H)), Millis: int(e.At / time.Millisecond)}
-	if v.by == pointer.KindPen && v.shown.Hand.Pressure {
+	if v.by == pointer.KindPen && v.shown.Pen.Pressure {
 		p.Pressure = math.Max(0.02, math.Min(float64(e.Pressure), 1))
 	}
 	return p
@@ -88,9 +88,9 @@ func within(x, most float64) float64 {
 func (v *View) begin(e pointer.Event) deed {
 	p := v.place(e)
 	to := v.shown.Target
-	switch v.shown.Hand.Tool {
-	case writing.ToolEraser, writing.ToolRubber:
-		return newRubbing(v, to, p, v.shown.Hand.Tool == writing.ToolRubber)
+	switch v.shown.Pen.Tool {
+	case writing.ToolEraser, writing.ToolPartialEraser:
+		return newRubbing(v, to, p, v.shown.Pen.Tool == writing.ToolPartialEraser)
 	case writing.ToolLasso:
 		return v.beginLasso(to, p)
 	case writing.ToolLaser:
@@ -107,8 +107,8 @@ func (v *View) begin(e pointer.Event) deed {
 
 // hover shows the eraser's reach under a mouse, and points with a laser that needs no pressing.
 func (v *View) hover(e pointer.Event) {
-	switch v.shown.Hand.Tool {
-	case writing.ToolEraser, writing.ToolRubber:
+	switch v.shown.Pen.Tool {
+	case writing.ToolEraser, writing.ToolPartialEraser:
 		v.showTip(fyne.NewPos(e.X, e.Y))
 	case writing.ToolLaser:
 		v.by = e.Kind
@@ -129,9 +129,9 @@ func call3(f func(x, y float64, off bool), x, y float64, off bool) {
 
 // stroke is what the tool in the hand begins.
 func (v *View) stroke() ink.Stroke {
-	tool, _ := v.shown.Hand.Tool.Drawn()
-	s := ink.Stroke{ID: writing.NewStroke(), Page: v.shown.Target.Page, Version: v.shown.Target.Version, Tool: tool}
-	s.Colour, s.Width = v.shown.Hand.Look()
+	tool, _ := v.shown.Pen.Tool.InkTool()
+	s := ink.Stroke{ID: writing.NewStrokeID(), Page: v.shown.Target.Page, Version: v.shown.Target.Version, Tool: tool}
+	s.Colour, s.Width = v.shown.Pen.Style()
 	return s
 }
 
@@ -208,7 +208,7 @@ func (w *growing) next() {
 	last := w.raw[len(w.raw)-1]
 	s := w.wet.stroke
 	w.finish()
-	s.ID = writing.NewStroke()
+	s.ID = writing.NewStrokeID()
 	w.wet, w.raw, w.calm, w.told = w.view.moisten(s), nil, ink.OneEuro{}, 0
 	w.start += last.Millis
 	last.Millis = w.start
@@ -328,8 +328,8 @@ func (l *pointing) placed()          {}
 
 // NewNote is a note with its text at a place, in the look of the tool in the hand; ok is false where nothing was written, or more
 // than a note can hold.
-func NewNote(h writing.Hand, to writing.InkTarget, x, y float64, text string) (s ink.Stroke, ok bool) {
-	s = ink.Stroke{ID: writing.NewStroke(), Page: to.Page, Version: to.Version, Tool: ink.Note, Colour: h.Colour, Width: h.Width, Text: text}
+func NewNote(h writing.PenSettings, to writing.InkTarget, x, y float64, text string) (s ink.Stroke, ok bool) {
+	s = ink.Stroke{ID: writing.NewStrokeID(), Page: to.Page, Version: to.Version, Tool: ink.Note, Colour: h.Colour, Width: h.Width, Text: text}
 	var err error
 	if s.Ink, err = ink.Pack([]ink.Point{{X: x, Y: y}}, false); err != nil {
 		return s, false

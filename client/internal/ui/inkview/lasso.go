@@ -122,7 +122,7 @@ func (v *View) Release() {
 
 // DeleteCaught takes away what the lasso holds.
 func (v *View) DeleteCaught() {
-	all := make([]writing.Rubbed, len(v.caught))
+	all := make([]writing.EraseResult, len(v.caught))
 	for i, s := range v.caught {
 		all[i].Stroke = s
 	}
@@ -147,15 +147,15 @@ func (c *carrying) void() { c.view.frame() }
 func (c *carrying) end(p ink.Point) {
 	v := c.view
 	dx, dy := p.X-c.from.X, p.Y-c.from.Y
-	var all []writing.Rubbed
+	var all []writing.EraseResult
 	var moved []ink.Stroke
 	for _, s := range v.caught {
-		m, err := s.Translate(writing.NewStroke(), dx, dy)
+		m, err := s.Translate(writing.NewStrokeID(), dx, dy)
 		if err != nil || !m.OnPage(float64(v.at.W), float64(v.at.H)) {
 			v.frame() // it would leave the page: it stays
 			return
 		}
-		all = append(all, writing.Rubbed{Stroke: s, Left: []ink.Stroke{m}})
+		all = append(all, writing.EraseResult{Stroke: s, Remainder: []ink.Stroke{m}})
 		moved = append(moved, m)
 	}
 	if v.wishes.Rub != nil {

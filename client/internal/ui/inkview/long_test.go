@@ -62,9 +62,9 @@ func (d *desk) elsewhere(n, who int) {
 		u := float64(i)
 		points = append(points, ink.Point{X: 40 + float64((n*89+who*37)%400) + u*1.4, Y: 60 + float64((n*53+who*71)%700) + 6*math.Sin(u*0.8), Millis: i * 12})
 	}
-	d.model.Living = []session.Living{{Stroke: s, Points: points[:longPoints/2]}}
+	d.model.LiveStrokes = []session.LiveStroke{{Stroke: s, Points: points[:longPoints/2]}}
 	d.Show(d.model)
-	d.model.Living = nil
+	d.model.LiveStrokes = nil
 	var err error
 	if s.Ink, err = ink.Pack(ink.Simplify(points, ink.SimplifyTolerance), false); err != nil {
 		d.t.Fatal(err)

@@ -14,7 +14,7 @@ import (
 var tipRadius = [ink.Widths]float32{8, 14, 26}
 
 func (v *View) tipSize() float32 {
-	_, width := v.shown.Hand.Look()
+	_, width := v.shown.Pen.Style()
 	return theme.Scaled(tipRadius[min(max(width, 0), ink.Widths-1)])
 }
 
@@ -29,7 +29,7 @@ func (v *View) mine(to writing.InkTarget, whole bool) []ink.Stroke {
 		return v.shown.Private.Page(to.Page)
 	}
 	all := v.shown.Shared.Page(to.Page)
-	if whole && v.shown.Any {
+	if whole && v.shown.CanEraseAny {
 		return all
 	}
 	kept := all[:0]
@@ -86,7 +86,7 @@ func (r *rubbing) rub(id string, p ink.Point, radius float64) bool {
 	var left []ink.Stroke
 	if r.partly {
 		var touched bool
-		if left, touched = s.Erase(r.last.X, r.last.Y, p.X, p.Y, radius, func(int) string { return writing.NewStroke() }); !touched {
+		if left, touched = s.Erase(r.last.X, r.last.Y, p.X, p.Y, radius, func(int) string { return writing.NewStrokeID() }); !touched {
 			return false
 		}
 	}
@@ -112,23 +112,23 @@ func (r *rubbing) show() {
 		v.gone[id] = true
 	}
 	for _, all := range r.rubbed() {
-		v.pieces = append(v.pieces, all.Left...)
+		v.pieces = append(v.pieces, all.Remainder...)
 	}
 	v.compose(func() {})
 	v.plan()
 }
 
 // rubbed is what became of each stroke that was touched.
-func (r *rubbing) rubbed() []writing.Rubbed {
+func (r *rubbing) rubbed() []writing.EraseResult {
 	left := map[string][]ink.Stroke{}
 	for id, root := range r.roots {
 		if id != root {
 			left[root] = append(left[root], r.there[id])
 		}
 	}
-	out := make([]writing.Rubbed, 0, len(r.first))
+	out := make([]writing.EraseResult, 0, len(r.first))
 	for id, s := range r.first {
-		out = append(out, writing.Rubbed{Stroke: s, Left: inOrder(left[id])})
+		out = append(out, writing.EraseResult{Stroke: s, Remainder: inOrder(left[id])})
 	}
 	return out
 }

@@ -28,7 +28,7 @@ type Wishes struct {
 	// Live tells how a stroke grows; from is how many points came before.
 	Live func(to writing.InkTarget, s ink.Stroke, from int, points []ink.Point)
 	// Rub wants strokes taken away or replaced.
-	Rub func(to writing.InkTarget, all []writing.Rubbed)
+	Rub func(to writing.InkTarget, all []writing.EraseResult)
 	// Point shows where the laser pointer is, in page points; off takes it away.
 	Point func(x, y float64, off bool)
 	// Note asks for the text of a note at a place.
@@ -59,7 +59,7 @@ type View struct {
 	gone   map[string]bool
 	pieces []ink.Stroke
 
-	writer pointer.Writer
+	writer pointer.InkRouter
 	deed   deed
 	by     pointer.Kind
 	others map[string]*wet
@@ -103,10 +103,10 @@ func (v *View) Close() {
 
 // SetWriting says whether the pen writes, or everything moves the page.
 func (v *View) SetWriting(on bool) {
-	if v.writer.On == on {
+	if v.writer.Enabled == on {
 		return
 	}
-	v.writer.On = on
+	v.writer.Enabled = on
 	if !on {
 		v.give()
 		v.Release()
@@ -114,13 +114,13 @@ func (v *View) SetWriting(on bool) {
 }
 
 // Writing reports whether the pen writes.
-func (v *View) Writing() bool { return v.writer.On }
+func (v *View) Writing() bool { return v.writer.Enabled }
 
-// Begins reports whether a pointer that is set down begins to write.
-func (v *View) Begins(e pointer.Event) bool { return !v.closed && v.writer.Begins(e) }
+// StartsStroke reports whether a pointer that is set down begins to write.
+func (v *View) StartsStroke(e pointer.Event) bool { return !v.closed && v.writer.StartsStroke(e) }
 
 // Stylus reports whether a stylus was seen, so that fingers do not write.
-func (v *View) Stylus() bool { return v.writer.Stylus() }
+func (v *View) Stylus() bool { return v.writer.PenDetected() }
 
 // Object implements widget.Overlay.
 func (v *View) Object() fyne.CanvasObject { return v.holder }
@@ -130,9 +130,9 @@ func (v *View) Show(m writing.InkView) {
 	if v.closed {
 		return
 	}
-	tool := v.shown.Hand.Tool
+	tool := v.shown.Pen.Tool
 	v.shown = m
-	if m.Hand.Tool != tool {
+	if m.Pen.Tool != tool {
 		v.Release()
 	}
 	v.update()
@@ -253,7 +253,7 @@ func (v *View) remove(w *wet) {
 // showLiving shows how the strokes of others grow.
 func (v *View) showLiving() {
 	there := map[string]bool{}
-	for _, l := range v.shown.Living {
+	for _, l := range v.shown.LiveStrokes {
 		id := l.Stroke.ID
 		if l.Stroke.Page != v.page || v.has(id) {
 			continue
@@ -391,7 +391,7 @@ func (v *View) placeLaser() {
 	if v.laser == nil || v.at.Page == 0 || v.page == 0 {
 		return
 	}
-	old := v.now().Sub(v.laser.Seen)
+	old := v.now().Sub(v.laser.UpdatedAt)
 	left := float32(1 - float64(old-laserStays)/float64(laserFades))
 	if left <= 0 {
 		return

@@ -38,7 +38,7 @@ type lines struct{}
 func (lines) Pages() int                           { return 5 }
 func (lines) PageSize(int) (width, height float32) { return 595, 842 }
 
-func (lines) Picture(ctx context.Context, _, width int) (*image.RGBA, error) {
+func (lines) PageImage(ctx context.Context, _, width int) (*image.RGBA, error) {
 	return printed(width, image.Rect(0, 0, width, width*842/595)), ctx.Err()
 }
 
@@ -82,7 +82,7 @@ func newDesk(t testing.TB, size fyne.Size) *desk {
 	d := &desk{t: t, queue: make(chan func(), 4096), page: widget.NewPageView()}
 	restore := mainthread.Replace(func(f func()) { d.queue <- f })
 	d.model = writing.InkView{Me: "me", Target: writing.InkTarget{Sheet: meeting.LayerID{Item: "i", Document: "d"}, Page: 1, Version: 1},
-		Hand: writing.Hand{Tool: writing.ToolPen, Colour: 0, Width: 1, MarkWidth: 1}}
+		Pen: writing.PenSettings{Tool: writing.ToolPen, Colour: 0, Width: 1, MarkWidth: 1}}
 	d.View = New(d.page, Wishes{
 		Write: func(to writing.InkTarget, s ink.Stroke) {
 			s.Page, s.Version = to.Page, to.Version
@@ -94,9 +94,9 @@ func newDesk(t testing.TB, size fyne.Size) *desk {
 			*layer = layer.Apply(ink.StrokeAdded{Stroke: s}, "me", time.Time{})
 			d.Show(d.model)
 		},
-		Rub: func(_ writing.InkTarget, all []writing.Rubbed) {
+		Rub: func(_ writing.InkTarget, all []writing.EraseResult) {
 			for _, r := range all {
-				d.model.Private = d.model.Private.Apply(ink.StrokesReplaced{IDs: []string{r.Stroke.ID}, Strokes: r.Left}, "me", time.Time{})
+				d.model.Private = d.model.Private.Apply(ink.StrokesReplaced{IDs: []string{r.Stroke.ID}, Strokes: r.Remainder}, "me", time.Time{})
 			}
 			d.Show(d.model)
 		},
@@ -153,7 +153,7 @@ func (d *desk) event(kind pointer.Kind, phase pointer.Phase, x, y float64) {
 	d.at += 8 * time.Millisecond
 	at := d.View.at
 	p := fyne.NewPos(at.X+float32(x)*at.Zoom, at.Y+float32(y)*at.Zoom)
-	d.View.Point(pointer.Event{ID: 1, Kind: kind, Phase: phase, X: p.X, Y: p.Y, Pressure: pointer.Unknown, At: d.at})
+	d.View.Point(pointer.Event{ID: 1, Kind: kind, Phase: phase, X: p.X, Y: p.Y, Pressure: pointer.DefaultPressure, At: d.at})
 }
 
 // draw moves the pointer over points of the page.
@@ -171,7 +171,7 @@ func (d *desk) draw(kind pointer.Kind, points ...[2]float64) {
 }
 
 func (d *desk) use(tool writing.Tool) {
-	d.model.Hand.Tool = tool
+	d.model.Pen.Tool = tool
 	d.Show(d.model)
 }
 
@@ -234,7 +234,7 @@ func matches(file string, got image.Image) bool {
 func (d *desk) everything() {
 	d.draw(pointer.KindMouse, wave(90, 120, 160, 18)...)
 	d.draw(pointer.KindMouse, [2]float64{270, 120})
-	d.model.Hand.Colour = 1
+	d.model.Pen.Colour = 1
 	d.use(writing.ToolArrow)
 	d.draw(pointer.KindMouse, [2]float64{300, 160}, [2]float64{420, 130})
 	d.use(writing.ToolRect)
@@ -246,14 +246,14 @@ func (d *desk) everything() {
 	d.use(writing.ToolHighlighter)
 	d.draw(pointer.KindMouse, [2]float64{85, 284}, [2]float64{400, 286})
 	d.use(writing.ToolMark)
-	d.model.Hand.MarkColour = 3
+	d.model.Pen.MarkColour = 3
 	d.Show(d.model)
 	d.words = protocol.PageText{Lines: []protocol.TextLine{
 		{Words: []protocol.TextWord{{Text: "a", Box: [4]float64{80, 310, 200, 318}}, {Text: "b", Box: [4]float64{210, 310, 500, 318}}}},
 		{Words: []protocol.TextWord{{Text: "c", Box: [4]float64{80, 340, 260, 348}}, {Text: "d", Box: [4]float64{270, 340, 500, 348}}}},
 	}}
 	d.draw(pointer.KindMouse, [2]float64{230, 314}, [2]float64{150, 343})
-	s, ok := NewNote(d.model.Hand, d.model.Target, 100, 370, "Đề nghị thẩm định lại\nsố liệu quý III")
+	s, ok := NewNote(d.model.Pen, d.model.Target, 100, 370, "Đề nghị thẩm định lại\nsố liệu quý III")
 	if !ok {
 		d.t.Fatal("no note")
 	}
@@ -292,12 +292,12 @@ func TestAStrokeBeingWritten(t *testing.T) {
 		}
 		d.event(pointer.KindMouse, phase, p[0], p[1])
 	}
-	d.model.Living = []session.Living{
+	d.model.LiveStrokes = []session.LiveStroke{
 		{Stroke: ink.Stroke{ID: "o1", Page: 1, Version: 1, Tool: ink.Pen, Colour: 1, Width: 2}, Points: []ink.Point{pt(100, 300), pt(150, 260), pt(200, 300), pt(250, 280)}},
 		{Stroke: ink.Stroke{ID: "o2", Page: 1, Version: 1, Tool: ink.Highlighter, Width: 1}, Points: []ink.Point{pt(90, 224), pt(400, 224)}},
 		{Stroke: ink.Stroke{ID: "o3", Page: 2, Version: 1, Tool: ink.Pen, Width: 1}, Points: []ink.Point{pt(0, 0), pt(400, 400)}},
 	}
-	d.model.Laser = &session.Laser{X: 450, Y: 200, Seen: d.now()}
+	d.model.Laser = &session.Laser{X: 450, Y: 200, UpdatedAt: d.now()}
 	fixed := d.now()
 	d.now = func() time.Time { return fixed }
 	d.Show(d.model)
@@ -326,7 +326,7 @@ func TestTwoFingersMoveThePageAndDrawNothing(t *testing.T) {
 	d := newDesk(t, fyne.NewSize(700, 560))
 	send := func(id int, phase pointer.Phase, x, y float32) []pointer.Event {
 		d.at += 20 * time.Millisecond
-		return d.View.Point(pointer.Event{ID: id, Kind: pointer.KindFinger, Phase: phase, X: x, Y: y, Pressure: pointer.Unknown, At: d.at})
+		return d.View.Point(pointer.Event{ID: id, Kind: pointer.KindFinger, Phase: phase, X: x, Y: y, Pressure: pointer.DefaultPressure, At: d.at})
 	}
 	send(1, pointer.Down, 100, 100)
 	send(1, pointer.Move, 103, 100)
@@ -399,7 +399,7 @@ func TestEraserRubberAndLasso(t *testing.T) {
 	d := newDesk(t, fyne.NewSize(700, 560))
 	d.draw(pointer.KindMouse, [2]float64{100, 100}, [2]float64{300, 100}, [2]float64{500, 100})
 	d.draw(pointer.KindMouse, [2]float64{100, 200}, [2]float64{300, 200}, [2]float64{500, 200})
-	d.use(writing.ToolRubber)
+	d.use(writing.ToolPartialEraser)
 	d.draw(pointer.KindMouse, [2]float64{300, 150}, [2]float64{300, 230})
 	page := d.model.Private.Page(1)
 	if len(page) != 3 {
@@ -452,7 +452,7 @@ func TestLaserFades(t *testing.T) {
 	d := newDesk(t, fyne.NewSize(700, 560))
 	now := time.Now()
 	d.now = func() time.Time { return now }
-	d.model.Laser = &session.Laser{X: 100, Y: 100, Seen: now}
+	d.model.Laser = &session.Laser{X: 100, Y: 100, UpdatedAt: now}
 	d.Show(d.model)
 	if len(d.marks[laserMark].Objects) == 0 {
 		t.Fatal("not seen")

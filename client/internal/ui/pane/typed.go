@@ -8,8 +8,8 @@ import (
 
 // Keeper keeps on the device what a person is writing, under a name; "" forgets it. Typed gives it back.
 type Keeper interface {
-	KeepTyped(name, text string)
-	Typed(name string) string
+	SaveDraft(name, text string)
+	LoadDraft(name string) string
 }
 
 // Typed are fields whose words are on the device as they are typed, until they were sent or given up: a reload, a dropped tab or an
@@ -37,7 +37,7 @@ func KeepTyped(k Keeper, name string, fields ...*widget.TextField) *Typed {
 		t.before = append(t.before, f.Text())
 	}
 	var kept []typedField
-	if json.Unmarshal([]byte(k.Typed(name)), &kept) != nil || len(kept) != len(fields) {
+	if json.Unmarshal([]byte(k.LoadDraft(name)), &kept) != nil || len(kept) != len(fields) {
 		kept = nil
 	}
 	for i, was := range kept {
@@ -76,7 +76,7 @@ func (t *Typed) keep() {
 		data, _ := json.Marshal(now) // strings always can be
 		text = string(data)
 	}
-	t.keeper.KeepTyped(t.name, text)
+	t.keeper.SaveDraft(t.name, text)
 }
 
 // Saved says that what the fields hold is in safety; what is written from now on is kept again.
@@ -87,13 +87,13 @@ func (t *Typed) Saved() {
 	for i, f := range t.fields {
 		t.before[i] = f.Text()
 	}
-	t.keeper.KeepTyped(t.name, "")
+	t.keeper.SaveDraft(t.name, "")
 }
 
 // Done forgets what was written: it was sent, or given up.
 func (t *Typed) Done() {
 	if t != nil {
 		t.over = true
-		t.keeper.KeepTyped(t.name, "")
+		t.keeper.SaveDraft(t.name, "")
 	}
 }

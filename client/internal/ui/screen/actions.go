@@ -30,62 +30,62 @@ type Actions interface {
 	Stage() device.Stage
 
 	Rooms() device.RoomsView
-	Choose(key string)
+	ChooseRoom(key string)
 	EnterAddress(text string) (code string)
 	ForgetRoom(key string)
 	LeaveRoom()
 
 	SignIn() device.SignInView
-	ConfirmCode()
+	ConfirmKeyCode()
 	SignInAs(person meeting.PersonID, pin string, shared bool)
 	TakePINResets() []protocol.PINReset
 	SignOut()
 	// Wake tries the connection at once.
 	Wake()
-	Understood()
-	Unsent() voting.Unsent
+	DismissRestoreReport()
+	Unsent() voting.UnsentCounts
 	SetPIN(person meeting.PersonID, old, pin string, done func(code string))
 
 	Meetings() agenda.MeetingsView
-	// GoElsewhere leads to a meeting of another room; done is told "" once one is there.
-	GoElsewhere(to protocol.OtherRoom, meeting string, done func(code string))
+	// SwitchRoom leads to a meeting of another room; done is told "" once one is there.
+	SwitchRoom(to protocol.OtherRoom, meeting string, done func(code string))
 	OpenMeeting(id string)
 	LeaveMeeting(id string)
 	Meeting(id string) agenda.MeetingView
 	ToRead() agenda.ToReadView
-	// HandIns are the items for which this person prepares the documents.
-	HandIns() []preparing.HandInRow
-	HandIn(id string, item meeting.ItemID, f preparing.File)
-	TakeBack(id, item, paper string, done func(code string))
-	// Others are the meetings that a secretary of the room can take over.
-	Others() []preparing.OthersRow
-	TakeOver(id string, done func(code string))
+	// SubmissionsDue are the items for which this person prepares the documents.
+	SubmissionsDue() []preparing.SubmissionDueRow
+	SubmitDocument(id string, item meeting.ItemID, f preparing.File)
+	WithdrawSubmission(id, item, paper string, done func(code string))
+	// TakeoverCandidates are the meetings that a secretary of the room can take over.
+	TakeoverCandidates() []preparing.TakeoverCandidate
+	TakeOverMeeting(id string, done func(code string))
 	CancelUpload(upload string)
 	RetryUpload(upload string)
-	Saw(id string)
-	GiveAnswer(id string, a meeting.GiveRSVP) (code string)
+	MarkMeetingSeen(id string)
+	AnswerInvitation(id string, a meeting.GiveRSVP) (code string)
 	CheckIn(id string) (code string)
 	Attendance(id string) attending.AttendanceView
-	NotePresence(id string, who meeting.PersonID, as attendance.Presence) (code string)
-	AllPresent(id string) (code string)
+	RecordPresence(id string, who meeting.PersonID, as attendance.Presence) (code string)
+	MarkAllPresent(id string) (code string)
 	Seats(id string) attending.SeatsView
 	ArrangeSeats(id string, a meeting.ArrangeSeats) (code string)
 	SeatCards(id string, done func(data []byte, code string))
-	GiveSeat(id string, g meeting.AssignSeat) (code string)
-	AttendancePaper(id, form string, done func(data []byte, code string))
-	SessionPaper(id, paper, form string, item meeting.ItemID, done func(data []byte, code string))
-	PaperText(id, paper string, item meeting.ItemID, done func(t protocol.ReportText, code string))
-	ChangePaper(id, paper string, item meeting.ItemID, c protocol.PassageChange, done func(t protocol.ReportText, code string))
-	PaperForms(id string, done func(forms []protocol.ReportTemplate, code string))
-	KeepForm(paper, name string, open func() (io.ReadCloser, error), done func(code string))
-	DropForm(paper string, done func(code string))
+	AssignSeat(id string, g meeting.AssignSeat) (code string)
+	AttendanceReport(id, form string, done func(data []byte, code string))
+	GeneratedDocument(id, paper, form string, item meeting.ItemID, done func(data []byte, code string))
+	GeneratedText(id, paper string, item meeting.ItemID, done func(t protocol.ReportText, code string))
+	EditGeneratedText(id, paper string, item meeting.ItemID, c protocol.PassageChange, done func(t protocol.ReportText, code string))
+	Templates(id string, done func(forms []protocol.ReportTemplate, code string))
+	SaveTemplate(paper, name string, open func() (io.ReadCloser, error), done func(code string))
+	DeleteTemplate(paper string, done func(code string))
 	Projector() running.ProjectorView
-	// Alone is a meeting that nobody runs and that this person can help on; GoOn does so.
-	Alone() running.Alone
-	GoOn(a running.Alone) (code string)
-	// Called is the item that this person is asked to come in to; ComeIn says that he is in.
-	Called() attending.Called
-	ComeIn(to attending.Called) (code string)
+	// ChairAbsence is a meeting that nobody runs and that this person can help on; GoOn does so.
+	ChairAbsence() running.ChairAbsence
+	ContinueWithoutChair(a running.ChairAbsence) (code string)
+	// PendingGuestCall is the item that this person is asked to come in to; ComeIn says that he is in.
+	PendingGuestCall() attending.GuestCall
+	AcceptGuestCall(to attending.GuestCall) (code string)
 
 	Reader(id string) reading.ReaderView
 	TurnPage(id string, delta int) (code string)
@@ -94,28 +94,29 @@ type Actions interface {
 	BackToPresenter(id string)
 	PresentThis(id string) (code string)
 	PresentNewest(id string) (code string)
-	AskPresenter(id string) (code string)
-	DropAsk(id string) (code string)
+	RequestPresenter(id string) (code string)
+	WithdrawPresenterRequest(id string) (code string)
 	TakePresenter(id string) (code string)
 	Recall(id string) (code string)
-	HoldTogether(id string, on bool) (code string)
-	ShowPart(id string, top, height float64)
+	HoldFollowers(id string, on bool) (code string)
+	ShareViewport(id string, top, height float64)
 
 	// Search looks for words in a meeting's documents; Found tells what it has found so far.
-	Search(id string, in reading.Scope, typed string) (code string)
-	Found(id string) reading.SearchView
+	Search(id string, in reading.SearchScope, typed string) (code string)
+	SearchResults(id string) reading.SearchView
 	// FindMeetings looks for words in all meetings, FindMore goes on; MeetingsFound tells what they have found so far.
-	FindMeetings(in reading.Among, typed string) (code string)
-	FindMore()
-	MeetingsFound() reading.MeetingsFound
+	FindMeetings(in reading.MeetingFilter, typed string) (code string)
+	FindMoreMeetings()
+	MeetingSearchResults() reading.MeetingSearchView
 	// Units are those of the room's people.
 	Units() []string
 
 	// LastPage is where a document was read last on any of one's devices; LeaveReader keeps it. GoBack and GoForward lead through the places read.
 	LeaveReader(id string)
-	// DocumentTurn is how far a document is turned for reading here, in quarters clockwise; TurnDocument turns it a quarter further.
-	DocumentTurn(hash string) int
-	TurnDocument(hash string)
+	// DocumentRotation is how far a document is turned for reading here, in quarters clockwise; TurnDocument turns it
+	// a quarter further.
+	DocumentRotation(hash string) int
+	RotateDocument(hash string)
 	LastPage(id string, item meeting.ItemID, doc meeting.DocumentID) int
 	// OpenNewest goes on reading the newest version, where the words of this page are.
 	OpenNewest(id string) (code string)
@@ -135,9 +136,9 @@ type Actions interface {
 
 	// Versions lists what a document has been, oldest first; InkAt is what is written at a place, to be looked at.
 	Versions(id string, item meeting.ItemID, doc meeting.DocumentID) (title string, all []reading.VersionRow)
-	InkAt(id string, at agenda.Spot) writing.InkView
-	// CarriedPages has for each page of an older version the newer one's with its words, 0 where none has.
-	CarriedPages(id string, item meeting.ItemID, doc meeting.DocumentID, old, now int) (pages []int, known bool)
+	InkAt(id string, at agenda.Position) writing.InkView
+	// PageMapping has for each page of an older version the newer one's with its words, 0 where none has.
+	PageMapping(id string, item meeting.ItemID, doc meeting.DocumentID, old, now int) (pages []int, known bool)
 
 	// Document gives the pages of a version of a document; nil while they are not known or, with a code, not to be had.
 	Document(id string, item meeting.ItemID, hash string) (d Document, code string)

@@ -45,7 +45,7 @@ func newAgenda(s *Shell, id string) *agendaPage {
 }
 
 func (v *agendaPage) close() {
-	v.shell.act.Saw(v.id)
+	v.shell.act.MarkMeetingSeen(v.id)
 	v.shell.act.LeaveMeeting(v.id)
 }
 
@@ -61,7 +61,7 @@ func (v *agendaPage) model() any {
 	for i, row := range v.seen.Items {
 		m.Items[i] = coarseItem(row)
 	}
-	return agendaModel{m, v.answering, v.speaking.look(), v.shell.act.Questions(v.id).CanAsk, v.shell.act.Calls(v.id), v.shell.act.Notices(v.id)}
+	return agendaModel{m, v.answering, v.speaking.look(), v.shell.act.Questions(v.id).CanAsk, v.shell.act.AssistanceRequests(v.id), v.shell.act.Announcements(v.id)}
 }
 
 // coarseItem is what of an item is seen.
@@ -77,7 +77,7 @@ type agendaModel struct {
 	Speaking  speakLook
 	Questions bool
 	Calls     calling.View
-	Notices   []calling.Notice
+	Notices   []calling.Announcement
 }
 
 // coarse brings what is loaded of documents to quarters: drawing a screen for every page would cost more than the page.
@@ -85,8 +85,8 @@ func coarse(docs []agenda.DocumentRow) []agenda.DocumentRow {
 	out := make([]agenda.DocumentRow, len(docs))
 	copy(out, docs)
 	for i := range out {
-		if l := out[i].Loading; l.Pages > 0 {
-			out[i].Loading = session.Loading{Ready: l.Ready * 4 / l.Pages, Pages: 4}
+		if l := out[i].Progress; l.Pages > 0 {
+			out[i].Progress = session.DownloadProgress{Ready: l.Ready * 4 / l.Pages, Pages: 4}
 		}
 	}
 	return out
@@ -191,9 +191,9 @@ func (v *agendaPage) chips() []fyne.CanvasObject {
 func (v *agendaPage) missing() []fyne.CanvasObject {
 	out := v.shell.stateBanners(v.seen.Status)
 	switch {
-	case v.seen.GoneCode != "":
+	case v.seen.UnavailableCode != "":
 		leave := widget.NewButton(words.T("meetings.title"), widget.Outlined, v.shell.pop)
-		return append(out, widget.EmptyState(icons.Calendar, words.T("agenda.gone"), words.Refusal(v.seen.GoneCode), leave))
+		return append(out, widget.EmptyState(icons.Calendar, words.T("agenda.gone"), words.Refusal(v.seen.UnavailableCode), leave))
 	case v.seen.Status.Link == session.Offline:
 		return append(out, widget.EmptyState(icons.CloudOff, words.T("state.offline_short"), words.T("meetings.offline_help"), nil))
 	}
@@ -233,7 +233,7 @@ func (v *agendaPage) list(indent float32) []fyne.CanvasObject {
 			out = append(out, widget.Shift(subItem, c.card))
 		}
 		for _, vote := range i.Votes {
-			out = append(out, widget.Inset(indent, 0, voteLine(vote, func() { v.shell.openVote(vote.VoteAt) })))
+			out = append(out, widget.Inset(indent, 0, voteLine(vote, func() { v.shell.openVote(vote.VoteRef) })))
 		}
 		if line := v.shell.conclusionLine(v.id, i); line != nil {
 			out = append(out, widget.Inset(indent, 0, line))
@@ -308,17 +308,17 @@ func itemChips(i agenda.ItemRow) []*widget.Chip {
 	switch {
 	case i.New:
 		out = append(out, widget.NewChip(words.T("toread.new"), widget.ChipNotice))
-	case i.Late:
+	case i.AddedLate:
 		out = append(out, widget.NewChip(words.T("toread.late"), widget.ChipNeutral))
 	}
-	renewed := slices.IndexFunc(i.Documents, agenda.DocumentRow.Renewed)
+	renewed := slices.IndexFunc(i.Documents, agenda.DocumentRow.HasUnreadVersion)
 	if renewed >= 0 && !(i.Current && len(i.Documents) > 1) {
 		out = append(out, progressChips(i.Documents[renewed], false)...)
 	}
 	switch i.State {
 	case meeting.Running:
 		out = append(out, widget.NewChip(words.T(i.StateKey), widget.ChipAccent))
-		if i.Over {
+		if i.Overtime {
 			out = append(out, widget.NewChip(words.T("agenda.late", max(int((i.Used-i.Planned)/time.Minute), 1)), widget.ChipNotice).WithIcon(icons.Clock))
 		}
 	case meeting.Suspended, meeting.Postponed, meeting.Withdrawn:
@@ -326,7 +326,7 @@ func itemChips(i agenda.ItemRow) []*widget.Chip {
 	}
 	ready := 0
 	for _, d := range i.Documents {
-		if d.Loading.Complete() {
+		if d.Progress.Complete() {
 			ready++
 		}
 	}
@@ -344,14 +344,14 @@ func documentCard(d agenda.DocumentRow, tap func()) fyne.CanvasObject {
 		data.Chips = append(data.Chips, widget.NewChip(words.T("reader.presenter_on", d.PresentedPage), widget.ChipAccent))
 		data.Selected = true
 	}
-	if d.Afterwards {
+	if d.AddedAfterClose {
 		data.Chips = append(data.Chips, widget.NewChip(words.T("agenda.afterwards"), widget.ChipNotice))
 	}
 	switch {
-	case d.Loading.Complete():
+	case d.Progress.Complete():
 		data.Chips = append(data.Chips, widget.NewChip(words.T("agenda.on_device"), widget.ChipNeutral).WithIcon(icons.Check))
-	case d.Loading.Ready > 0:
-		data.Chips = append(data.Chips, widget.NewChip(words.T("agenda.loading_pages", strconv.Itoa(d.Loading.Ready), strconv.Itoa(d.Loading.Pages)), widget.ChipNeutral).WithIcon(icons.Download))
+	case d.Progress.Ready > 0:
+		data.Chips = append(data.Chips, widget.NewChip(words.T("agenda.loading_pages", strconv.Itoa(d.Progress.Ready), strconv.Itoa(d.Progress.Pages)), widget.ChipNeutral).WithIcon(icons.Download))
 	}
 	return widget.NewCard(data, tap)
 }
@@ -376,7 +376,7 @@ func (s *Shell) read(id string, d agenda.DocumentRow) {
 		return
 	}
 	s.push(newReader(s, id))
-	if d.Renewed() {
+	if d.HasUnreadVersion() {
 		s.note.show(words.T("toread.opened_new", d.ReadPage))
 	}
 }
@@ -400,7 +400,7 @@ func (v *agendaPage) panels() []fyne.CanvasObject {
 			objects = append(objects, widget.NewText(p.Presenter, widget.StyleStrong))
 		}
 		if p.Document != "" {
-			objects = append(objects, widget.NewText(words.T("agenda.presenting_what", p.Document, p.Spot.Place.Page, p.Pages), widget.StyleSecondary))
+			objects = append(objects, widget.NewText(words.T("agenda.presenting_what", p.Document, p.Position.Place.Page, p.Pages), widget.StyleSecondary))
 		}
 	case v.seen.Phase == meeting.Open:
 		objects = append(objects, widget.NewText(words.T("presenter.nobody"), widget.StyleSecondary.Colored(theme.Secondary)))
@@ -415,7 +415,7 @@ func (v *agendaPage) panels() []fyne.CanvasObject {
 
 // enter leads to the presented page, if there is one.
 func (v *agendaPage) enter() []fyne.CanvasObject {
-	if v.seen.Presenting.Spot.IsZero() || v.seen.RestrictedNow {
+	if v.seen.Presenting.Position.IsZero() || v.seen.RestrictedNow {
 		return nil
 	}
 	b := widget.NewButton(words.T("agenda.enter_presented"), widget.Filled, func() { v.shell.enterPresented(v.id) }).WithHeight(widget.Tall)

@@ -12,16 +12,16 @@ import (
 
 // tellAlone offers a meeting that this person may run, and that nobody runs because the device of who does is away.
 func (s *Shell) tellAlone(anew bool) {
-	now := running.Alone{}
-	if s.stage == device.StageInside && !s.options.Projector && !s.asks() { // a ballot comes first
-		now = s.act.Alone()
+	now := running.ChairAbsence{}
+	if s.stage == device.StageSignedIn && !s.options.Projector && !s.asks() { // a ballot comes first
+		now = s.act.ChairAbsence()
 	}
 	s.alone.tell(now, anew, s.alonePanel)
 }
 
-func (s *Shell) alonePanel(a running.Alone) fyne.CanvasObject {
+func (s *Shell) alonePanel(a running.ChairAbsence) fyne.CanvasObject {
 	help, yes := "alone.secretary_help", "alone.cover"
-	if a.Presides {
+	if a.CanPreside {
 		help, yes = "alone.chair_help", "alone.preside"
 	}
 	return widget.NewPanel(widget.Column(10,
@@ -37,8 +37,8 @@ func (s *Shell) alonePanel(a running.Alone) fyne.CanvasObject {
 }
 
 // goOn is the one tap: the person runs the meeting, and sees its console.
-func (s *Shell) goOn(a running.Alone) {
-	if code := s.act.GoOn(a); code != "" {
+func (s *Shell) goOn(a running.ChairAbsence) {
+	if code := s.act.ContinueWithoutChair(a); code != "" {
 		s.refused(code)
 		return
 	}

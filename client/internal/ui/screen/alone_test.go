@@ -11,7 +11,7 @@ import (
 // The chair's tablet has died: whoever can go on is told on every screen, and does so by one tap.
 func TestAMeetingThatNobodyRuns(t *testing.T) {
 	f := inside()
-	a := running.Alone{Meeting: "m", Chair: "Nguyễn Văn Minh", Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
+	a := running.ChairAbsence{Meeting: "m", Chair: "Nguyễn Văn Minh", Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
 	f.alone = a
 	o := vi(1)
 	o.Consoles = Consoles{}
@@ -29,7 +29,7 @@ func TestAMeetingThatNobodyRuns(t *testing.T) {
 	if !slices.Contains(f.did, "go on m") || s.shows("mất kết nối từ") {
 		t.Errorf("after the tap: %q", f.did)
 	}
-	a.Presides = true
+	a.CanPreside = true
 	f.alone = a
 	s.Update()
 	if !s.shows("Nhận điều hành") {

@@ -41,12 +41,12 @@ func answerChips(i agenda.Invitation) []*widget.Chip {
 // the invitation, and once the room sits.
 func (v *agendaPage) answerPanel() fyne.CanvasObject {
 	i := v.seen.Invitation
-	if v.seen.Phase != meeting.Published && v.seen.Phase != meeting.Adjourned || !i.Asks || v.seen.CheckIn.As != "" {
+	if v.seen.Phase != meeting.Published && v.seen.Phase != meeting.Adjourned || !i.Asks || v.seen.CheckIn.Presence != "" {
 		return nil
 	}
-	if i.Waits() || v.answering {
+	if i.NeedsAnswer() || v.answering {
 		kind := widget.Outlined
-		if v.mainConsole() == "" && !v.seen.CheckIn.Waits() { // who is in the room says that first
+		if v.mainConsole() == "" && !v.seen.CheckIn.IsPending() { // who is in the room says that first
 			kind = widget.Filled
 		}
 		objects := []fyne.CanvasObject{widget.NewText(words.T("answer.title"), widget.StyleHeading)}
@@ -86,7 +86,7 @@ func (s *Shell) answerButtons(id string, coming widget.ButtonKind, said func()) 
 
 // sayAnswer gives an answer and tells that it was taken; it reports whether it was.
 func (s *Shell) sayAnswer(id string, a meeting.GiveRSVP, said func()) bool {
-	code := s.act.GiveAnswer(id, a)
+	code := s.act.AnswerInvitation(id, a)
 	if code != "" {
 		s.refused(code)
 		return false
@@ -94,7 +94,7 @@ func (s *Shell) sayAnswer(id string, a meeting.GiveRSVP, said func()) bool {
 	if said != nil {
 		said()
 	}
-	s.note.show(words.T(s.act.Meetings().Status.Done("answer.thanks")))
+	s.note.show(words.T(s.act.Meetings().Status.ConfirmationKey("answer.thanks")))
 	s.Update()
 	return true
 }

@@ -25,7 +25,7 @@ func (s *Shell) direct() string {
 	if to.Chosen {
 		among = append(among, v.Past...)
 	}
-	if to.Meeting != "" && slices.ContainsFunc(among, func(m agenda.MeetingRow) bool { return m.ID == to.Meeting && m.Here() }) {
+	if to.Meeting != "" && slices.ContainsFunc(among, func(m agenda.MeetingRow) bool { return m.ID == to.Meeting && m.IsInCurrentRoom() }) {
 		return to.Meeting
 	}
 	return v.Direct
@@ -39,7 +39,7 @@ func (s *Shell) goElsewhere(m agenda.MeetingRow) {
 	before := s.options.Arrival
 	s.going, s.options.Arrival = m.ID, Arrival{Meeting: m.ID, Chosen: true}
 	s.redraw()
-	s.act.GoElsewhere(m.Elsewhere, m.ID, func(code string) {
+	s.act.SwitchRoom(m.Elsewhere, m.ID, func(code string) {
 		mainthread.Do(func() {
 			s.going = ""
 			if code != "" {

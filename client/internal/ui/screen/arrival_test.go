@@ -20,7 +20,7 @@ func TestTheCodeOnASeatLeadsToItsPerson(t *testing.T) {
 		t.Errorf("offered: %+v", s.top())
 	}
 	there := rolled(false)
-	f.stage, f.meetings, f.meeting = device.StageInside, there.meetings, there.meeting
+	f.stage, f.meetings, f.meeting = device.StageSignedIn, there.meetings, there.meeting
 	f.meetings.Direct = "m"
 	s.Update()
 	if at, ok := s.top().(*agendaPage); !ok || at.id != "n" {
@@ -45,7 +45,7 @@ func TestAnOldCodeLeadsWhereOneGoesAnyway(t *testing.T) {
 	if in, ok := s.top().(*signIn); !ok || in.chosen != "" {
 		t.Errorf("offered: %+v", s.top())
 	}
-	f.stage, f.meetings, f.meeting = device.StageInside, agenda.MeetingsView{Direct: "m"}, rolled(false).meeting
+	f.stage, f.meetings, f.meeting = device.StageSignedIn, agenda.MeetingsView{Direct: "m"}, rolled(false).meeting
 	s.Update()
 	if at, ok := s.top().(*agendaPage); !ok || at.id != "m" {
 		t.Errorf("led to %+v", s.top())

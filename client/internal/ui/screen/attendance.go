@@ -17,7 +17,7 @@ import (
 // checkInPanel asks whether the person is there, and then says that it is noted. nil where it is of no use.
 func (v *agendaPage) checkInPanel() fyne.CanvasObject {
 	in := v.seen.CheckIn
-	if in.Waits() {
+	if in.IsPending() {
 		kind := widget.Filled
 		if len(v.enter()) > 0 || v.mainConsole() != "" {
 			kind = widget.Outlined // one button of a screen is filled
@@ -30,7 +30,7 @@ func (v *agendaPage) checkInPanel() fyne.CanvasObject {
 		}).WithIcon(icons.UserCheck).WithHeight(widget.Tall)
 		return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(words.T("attendance.ask"), widget.StyleHeading), widget.Flow(theme.Gap, here))).Colored(theme.Card, theme.Accent)
 	}
-	if in.As != attendance.Present || !in.Asks || in.Since.IsZero() {
+	if in.Presence != attendance.Present || !in.CanCheckIn || in.Since.IsZero() {
 		return nil
 	}
 	return widget.Row(10, 1, widget.NewIcon(icons.UserCheck, theme.Accent, 24),
@@ -77,21 +77,21 @@ func (v *rollCall) draw() fyne.CanvasObject {
 		return widget.Frame(top, body(v.scroll, listWidth, widget.EmptyState(icons.Calendar, words.T("agenda.gone"), "", nil)), nil)
 	}
 	objects := append(v.shell.stateBanners(a.Status), v.figures(), v.shell.seatsCard(v.id))
-	if a.CanNote {
+	if a.CanRecord {
 		objects = append(objects, widget.NewText(words.T("attendance.tap"), widget.StyleSecondary))
 	}
 	for _, r := range a.Rows {
 		objects = append(objects, v.row(r))
 	}
-	if a.Sat && v.shell.options.Consoles.Save != nil {
+	if a.HasSitting && v.shell.options.Consoles.Save != nil {
 		get := func(key, form string) fyne.CanvasObject {
 			return widget.NewButton(words.T(key), widget.Outlined, func() { v.keep(form) }).WithIcon(icons.Download)
 		}
 		objects = append(objects, widget.Inset(0, 10, widget.Flow(theme.Gap, get("attendance.paper", "pdf"), get("attendance.table", "xlsx"))))
 	}
 	var foot fyne.CanvasObject
-	if a.CanNote && v.unnoted() > 0 {
-		foot = inFoot([]fyne.CanvasObject{widget.NewButton(words.T("attendance.all"), widget.Filled, func() { v.took(v.shell.act.AllPresent(v.id)) }).
+	if a.CanRecord && v.unnoted() > 0 {
+		foot = inFoot([]fyne.CanvasObject{widget.NewButton(words.T("attendance.all"), widget.Filled, func() { v.took(v.shell.act.MarkAllPresent(v.id)) }).
 			WithHeight(widget.Tall).WithIcon(icons.Users)})
 	}
 	return widget.Frame(top, body(v.scroll, listWidth, objects...), foot)
@@ -124,7 +124,7 @@ func (v *rollCall) figures() fyne.CanvasObject {
 // unnoted is how many would be noted down as there by the one button.
 func (v *rollCall) unnoted() (n int) {
 	for _, r := range v.seen.Rows {
-		if r.Expected() {
+		if r.IsExpected() {
 			n++
 		}
 	}
@@ -132,19 +132,19 @@ func (v *rollCall) unnoted() (n int) {
 }
 
 func (v *rollCall) row(r attending.Attendee) fyne.CanvasObject {
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.User, Done: r.As == attendance.Present}, Title: r.Name, Subtitle: r.Position, Chips: presenceChips(r)}
-	if r.For != "" {
-		data.Subtitle = dotted(r.Position, words.T("answer.account_for", r.For))
+	data := widget.CardData{Mark: widget.Mark{Icon: icons.User, Done: r.Presence == attendance.Present}, Title: r.Name, Subtitle: r.Position, Chips: presenceChips(r)}
+	if r.StandInFor != "" {
+		data.Subtitle = dotted(r.Position, words.T("answer.account_for", r.StandInFor))
 	}
-	if r.Answer.Reason != "" && r.As != attendance.Present {
+	if r.Answer.Reason != "" && r.Presence != attendance.Present {
 		data.Subtitle = dotted(data.Subtitle, words.T("answer.because", r.Answer.Reason))
 	}
-	if !v.seen.CanNote {
+	if !v.seen.CanRecord {
 		return widget.NewCard(data, nil)
 	}
 	return widget.NewCard(data, func() {
-		if r.As == "" {
-			v.took(v.shell.act.NotePresence(v.id, r.ID, attendance.Present))
+		if r.Presence == "" {
+			v.took(v.shell.act.RecordPresence(v.id, r.ID, attendance.Present))
 			return
 		}
 		v.choose(r)
@@ -165,11 +165,11 @@ var presenceWords = []struct {
 
 func presenceChips(r attending.Attendee) []*widget.Chip {
 	for _, p := range presenceWords {
-		if p.as != r.As {
+		if p.as != r.Presence {
 			continue
 		}
 		word := words.T(p.key)
-		if r.As != attendance.Absent && !r.Since.IsZero() {
+		if r.Presence != attendance.Absent && !r.Since.IsZero() {
 			word = dotted(word, words.Clock(r.Since.Local()))
 		}
 		out := []*widget.Chip{widget.NewChip(word, p.kind)}
@@ -190,12 +190,12 @@ func (v *rollCall) choose(r attending.Attendee) {
 	var sheet *widget.Sheet
 	for _, p := range presenceWords {
 		kind := widget.Outlined
-		if p.as == r.As {
+		if p.as == r.Presence {
 			kind = widget.Filled
 		}
 		objects = append(objects, widget.NewButton(words.T(p.key), kind, func() {
 			sheet.Hide()
-			v.took(v.shell.act.NotePresence(v.id, r.ID, p.as))
+			v.took(v.shell.act.RecordPresence(v.id, r.ID, p.as))
 		}).WithHeight(widget.Tall))
 	}
 	sheet = widget.NewSheet(widget.Column(theme.Gap, objects...), 420)
@@ -204,7 +204,7 @@ func (v *rollCall) choose(r attending.Attendee) {
 
 // keep fetches the list as a file and lets the person put it somewhere.
 func (v *rollCall) keep(form string) {
-	v.shell.savePaper("diem-danh."+form, func(done func([]byte, string)) { v.shell.act.AttendancePaper(v.id, form, done) }, v.took)
+	v.shell.savePaper("diem-danh."+form, func(done func([]byte, string)) { v.shell.act.AttendanceReport(v.id, form, done) }, v.took)
 }
 
 func (v *rollCall) took(code string) {

@@ -19,11 +19,11 @@ func rolled(note bool) *fake {
 	f := inside()
 	at := func(h, m int) time.Time { return time.Date(2026, 11, 23, h, m, 0, 0, time.Local) }
 	row := func(id, name, position string, as attendance.Presence, since time.Time) attending.Attendee {
-		return attending.Attendee{PersonRow: device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}, Member: true, As: as, Since: since}
+		return attending.Attendee{PersonRow: device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}, Member: true, Presence: as, Since: since}
 	}
 	f.meeting.Phase, f.meeting.IsSecretary, f.meeting.IsChair = meeting.Published, note, false
-	f.meeting.CheckIn = agenda.CheckIn{Asks: true}
-	f.attendance = attending.AttendanceView{Exists: true, Title: f.meeting.Title, CanNote: note, StandIns: 1, Others: 4,
+	f.meeting.CheckIn = agenda.CheckIn{CanCheckIn: true}
+	f.attendance = attending.AttendanceView{Exists: true, Title: f.meeting.Title, CanRecord: note, StandIns: 1, Others: 4,
 		Quorum: attending.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 11, Needed: 13}, Source: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
 		Rows: []attending.Attendee{
 			row("minh", "Nguyễn Văn Minh", "Chủ tịch Ủy ban nhân dân", attendance.Present, at(7, 52)),
@@ -49,7 +49,7 @@ func TestBeingThereIsSaidInOneTap(t *testing.T) {
 	if s.shows(words.T("attendance.title")) {
 		t.Error("a delegate is led to the attendance list")
 	}
-	f.meeting.CheckIn = agenda.CheckIn{Asks: true, As: attendance.Present, Since: time.Date(2026, 11, 23, 7, 52, 0, 0, time.Local)}
+	f.meeting.CheckIn = agenda.CheckIn{CanCheckIn: true, Presence: attendance.Present, Since: time.Date(2026, 11, 23, 7, 52, 0, 0, time.Local)}
 	s.Update()
 	if s.shows(words.T("attendance.i_am_here")) || !s.shows(words.T("attendance.noted", "07:52")) {
 		t.Error("who has said that he is there is asked again")
@@ -71,7 +71,7 @@ func TestRollCall(t *testing.T) {
 	s.wants("note m chi phone")
 	s.press(words.T("attendance.all"))
 	s.wants("all present m")
-	f.attendance.Sat = true
+	f.attendance.HasSitting = true
 	var kept string
 	s.options.Consoles.Save = func(_ fyne.Window, name string, data []byte, done func(string)) {
 		kept = name + " " + string(data)
@@ -85,7 +85,7 @@ func TestRollCall(t *testing.T) {
 	if kept != "diem-danh.xlsx xlsx" {
 		t.Errorf("kept: %q", kept)
 	}
-	f.attendance.CanNote = false // the meeting was closed meanwhile
+	f.attendance.CanRecord = false // the meeting was closed meanwhile
 	s.Update()
 	s.press("Trần Thị An")
 	s.wants()

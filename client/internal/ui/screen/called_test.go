@@ -12,7 +12,7 @@ import (
 // A guest who waits outside is asked in on every screen, says by one tap that he is there, and may put it aside.
 func TestAGuestIsCalledIn(t *testing.T) {
 	f := inside()
-	to := attending.Called{Meeting: "m", Item: "i3", Number: "3", Address: meeting.SirMadam, Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
+	to := attending.GuestCall{Meeting: "m", Item: "i3", Number: "3", Address: meeting.SirMadam, Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
 	f.called = to
 	s := newStand(t, f, vi(1), tablet)
 	s.looksLike("called-tablet")

@@ -15,26 +15,26 @@ import (
 
 // CallActions is calling for what one needs, seeing to it, and telling the others something; *controller.Controller has it.
 type CallActions interface {
-	Calls(id string) calling.View
-	Call(id string, kind desk.ServiceKind, text string) (code string)
-	MarkCall(id string, call desk.ServiceRequestID, to desk.ServiceState) (code string)
-	GiveNotice(id string, item meeting.ItemID, to meeting.PersonID, text string) (code string)
-	// NoticePeople are those to whom something can be told alone.
-	NoticePeople(id string) []device.PersonRow
-	Notices(id string) []calling.Notice
-	PutAway(id string, n desk.AnnouncementID)
+	AssistanceRequests(id string) calling.View
+	RequestAssistance(id string, kind desk.ServiceKind, text string) (code string)
+	SetRequestState(id string, call desk.ServiceRequestID, to desk.ServiceState) (code string)
+	SendAnnouncement(id string, item meeting.ItemID, to meeting.PersonID, text string) (code string)
+	// AnnouncementRecipients are those to whom something can be told alone.
+	AnnouncementRecipients(id string) []device.PersonRow
+	Announcements(id string) []calling.Announcement
+	DismissAnnouncement(id string, n desk.AnnouncementID)
 }
 
 // callCard leads to who serves, or to the calls of others; nil where there is neither.
 func (s *Shell) callCard(id string) fyne.CanvasObject {
-	v := s.act.Calls(id)
+	v := s.act.AssistanceRequests(id)
 	data := widget.CardData{Mark: widget.Mark{Icon: icons.Bell}, Title: words.T("call.title"), Subtitle: words.T("call.lead"), Chevron: true, Compact: true}
 	switch {
-	case v.Serves && len(v.Waiting) > 0:
+	case v.CanHandle && len(v.Waiting) > 0:
 		data.Subtitle = words.N("call.waiting", len(v.Waiting))
-	case v.Serves:
+	case v.CanHandle:
 		data.Subtitle = words.T("call.nobody")
-	case !v.CanCall:
+	case !v.CanRequest:
 		return nil
 	case len(v.Mine) > 0:
 		last := v.Mine[len(v.Mine)-1]
@@ -54,13 +54,13 @@ func callState(c desk.ServiceRequest) string {
 
 // noticeBanner is the oldest notice that was not put away; nil where there is none.
 func (s *Shell) noticeBanner(id string) fyne.CanvasObject {
-	all := s.act.Notices(id)
+	all := s.act.Announcements(id)
 	if len(all) == 0 {
 		return nil
 	}
 	n := all[0]
 	return widget.NewBanner(widget.BannerNotice, words.T("notice.from", n.From, n.Text), words.T("notice.read"), func() {
-		s.act.PutAway(id, n.ID)
+		s.act.DismissAnnouncement(id, n.ID)
 		s.Update()
 	})
 }
@@ -78,35 +78,35 @@ type callPage struct {
 func (v *callPage) name() string { return words.T("call.title") }
 
 func (v *callPage) model() any {
-	v.seen = v.shell.act.Calls(v.id)
+	v.seen = v.shell.act.AssistanceRequests(v.id)
 	return []any{v.seen, words.Current()}
 }
 
 func (v *callPage) draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
-	if v.seen.Tells { // first: many may wait
+	if v.seen.CanAnnounce { // first: many may wait
 		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(words.T("notice.title"), widget.Outlined, func() {
 			v.shell.push(&noticeForm{shell: v.shell, id: v.id, item: v.seen.Item, scroll: newScroll()})
 		}).WithIcon(icons.Send), widget.NewButton(words.T("notice.alone"), widget.Outlined, func() {
 			v.shell.push(&noticePeople{shell: v.shell, id: v.id, scroll: newScroll()})
 		}).WithIcon(icons.User)))
 	}
-	if v.seen.Serves && len(v.seen.Waiting) == 0 {
+	if v.seen.CanHandle && len(v.seen.Waiting) == 0 {
 		objects = append(objects, widget.NewText(words.T("call.nobody"), widget.StyleLead))
 	}
 	for _, c := range v.seen.Waiting {
 		objects = append(objects, v.waiting(c))
 	}
-	if v.seen.CanCall {
+	if v.seen.CanRequest {
 		objects = append(objects, v.own()...)
 	}
 	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), body(v.scroll, 680, objects...), nil)
 }
 
 // waiting is somebody who needs something, with what is done about it in one tap.
-func (v *callPage) waiting(c calling.Call) fyne.CanvasObject {
+func (v *callPage) waiting(c calling.Request) fyne.CanvasObject {
 	mark := func(key string, kind widget.ButtonKind, to desk.ServiceState) fyne.CanvasObject {
-		return widget.NewButton(words.T(key), kind, func() { v.took(v.shell.act.MarkCall(v.id, c.ID, to)) }).WithHeight(widget.Tall)
+		return widget.NewButton(words.T(key), kind, func() { v.took(v.shell.act.SetRequestState(v.id, c.ID, to)) }).WithHeight(widget.Tall)
 	}
 	seat := ""
 	if c.Seat > 0 {
@@ -122,7 +122,7 @@ func (v *callPage) waiting(c calling.Call) fyne.CanvasObject {
 		objects = append(objects, widget.NewText(c.Text, widget.StyleBody))
 	}
 	buttons := []fyne.CanvasObject{mark("call.done", widget.Outlined, desk.Served)}
-	if c.Kind == desk.Question && !c.Gone {
+	if c.Kind == desk.Question && !c.Removed {
 		buttons = append(buttons, widget.NewButton(words.T("call.answer"), widget.Outlined, func() {
 			v.shell.push(&noticeForm{shell: v.shell, id: v.id, to: c.Who, answers: c.ID, scroll: newScroll()})
 		}).WithHeight(widget.Tall))
@@ -142,12 +142,12 @@ func (v *callPage) own() []fyne.CanvasObject {
 			objects = append(objects, said)
 			continue
 		}
-		objects = append(objects, widget.Row(theme.Gap, 0, said, widget.NewButton(words.T("call.withdraw"), widget.Outlined, func() { v.took(v.shell.act.MarkCall(v.id, c.ID, desk.Withdrawn)) })))
+		objects = append(objects, widget.Row(theme.Gap, 0, said, widget.NewButton(words.T("call.withdraw"), widget.Outlined, func() { v.took(v.shell.act.SetRequestState(v.id, c.ID, desk.Withdrawn)) })))
 	}
 	var buttons []fyne.CanvasObject
 	for _, kind := range desk.ServiceKinds {
 		if kind != desk.Question {
-			buttons = append(buttons, widget.NewButton(callWord(kind), widget.Outlined, func() { v.took(v.shell.act.Call(v.id, kind, "")) }).WithHeight(widget.Tall))
+			buttons = append(buttons, widget.NewButton(callWord(kind), widget.Outlined, func() { v.took(v.shell.act.RequestAssistance(v.id, kind, "")) }).WithHeight(widget.Tall))
 		}
 	}
 	v.compose(v.shell, "call/"+v.id, func() *widget.TextField {
@@ -162,7 +162,7 @@ func (v *callPage) ask() {
 	if v.text.Text() == "" {
 		return // who has nothing to ask has pressed the wrong button
 	}
-	if !v.give(desk.MaxServiceText, func(text string) string { return v.shell.act.Call(v.id, desk.Question, text) }) {
+	if !v.give(desk.MaxServiceText, func(text string) string { return v.shell.act.RequestAssistance(v.id, desk.Question, text) }) {
 		v.scroll.Refresh()
 		return
 	}
@@ -212,16 +212,16 @@ func (v *noticeForm) send() {
 	if v.onItem {
 		item = v.item
 	}
-	if !v.give(desk.MaxAnnouncementText, func(text string) string { return v.shell.act.GiveNotice(v.id, item, v.to.ID, text) }) {
+	if !v.give(desk.MaxAnnouncementText, func(text string) string { return v.shell.act.SendAnnouncement(v.id, item, v.to.ID, text) }) {
 		v.scroll.Refresh()
 		return
 	}
 	if v.answers != "" {
-		v.shell.act.MarkCall(v.id, v.answers, desk.Served) // refused only where somebody was quicker
+		v.shell.act.SetRequestState(v.id, v.answers, desk.Served) // refused only where somebody was quicker
 	}
 	v.written.Done()
 	v.shell.pop()
-	v.shell.note.show(words.T(v.shell.act.Meeting(v.id).Status.Done("notice.sent")))
+	v.shell.note.show(words.T(v.shell.act.Meeting(v.id).Status.ConfirmationKey("notice.sent")))
 }
 
 // noticePeople is where who runs the meeting picks the one to whom he tells something alone.
@@ -236,7 +236,7 @@ type noticePeople struct {
 func (v *noticePeople) name() string { return words.T("notice.alone") }
 
 func (v *noticePeople) model() any {
-	v.seen = v.shell.act.NoticePeople(v.id)
+	v.seen = v.shell.act.AnnouncementRecipients(v.id)
 	return []any{v.seen, words.Current()}
 }
 

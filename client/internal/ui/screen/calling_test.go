@@ -16,23 +16,23 @@ import (
 	"phonghop/shared/meeting"
 )
 
-func (f *fake) Calls(string) calling.View { return f.calls }
-func (f *fake) Call(_ string, kind desk.ServiceKind, text string) string {
+func (f *fake) AssistanceRequests(string) calling.View { return f.calls }
+func (f *fake) RequestAssistance(_ string, kind desk.ServiceKind, text string) string {
 	return f.wish("call %s %s", kind, text)
 }
-func (f *fake) MarkCall(_ string, call desk.ServiceRequestID, to desk.ServiceState) string {
+func (f *fake) SetRequestState(_ string, call desk.ServiceRequestID, to desk.ServiceState) string {
 	return f.wish("mark %s %s", call, to)
 }
-func (f *fake) GiveNotice(_ string, item meeting.ItemID, to meeting.PersonID, text string) string {
+func (f *fake) SendAnnouncement(_ string, item meeting.ItemID, to meeting.PersonID, text string) string {
 	return f.wish("tell %q %q %s", item, to, text)
 }
-func (f *fake) NoticePeople(string) []device.PersonRow {
+func (f *fake) AnnouncementRecipients(string) []device.PersonRow {
 	return []device.PersonRow{{ID: "an", Name: "Trần Thị An"}, {ID: "binh", Name: "Lê Quốc Bình"}}
 }
-func (f *fake) Notices(string) []calling.Notice { return f.told }
-func (f *fake) PutAway(_ string, n desk.AnnouncementID) {
+func (f *fake) Announcements(string) []calling.Announcement { return f.told }
+func (f *fake) DismissAnnouncement(_ string, n desk.AnnouncementID) {
 	f.note("away %s", n)
-	f.told = slices.DeleteFunc(f.told, func(x calling.Notice) bool { return x.ID == n })
+	f.told = slices.DeleteFunc(f.told, func(x calling.Announcement) bool { return x.ID == n })
 }
 
 // called is a room in which two need something; with serve it is a secretary who sees it.
@@ -40,9 +40,9 @@ func called(serve bool) *fake {
 	f := inside()
 	f.meeting.IsChair, f.meeting.IsSecretary = false, serve
 	at := func(m int) time.Time { return time.Date(2026, 11, 23, 9, m, 0, 0, time.Local) }
-	f.calls = calling.View{CanCall: true, Mine: []desk.ServiceRequest{{ID: "c0", Kind: desk.Water, Since: at(40), State: desk.Seen}}}
+	f.calls = calling.View{CanRequest: true, Mine: []desk.ServiceRequest{{ID: "c0", Kind: desk.Water, Since: at(40), State: desk.Seen}}}
 	if serve {
-		f.calls = calling.View{CanCall: true, Serves: true, Tells: true, Item: "i2", Waiting: []calling.Call{
+		f.calls = calling.View{CanRequest: true, CanHandle: true, CanAnnounce: true, Item: "i2", Waiting: []calling.Request{
 			{ServiceRequest: desk.ServiceRequest{ID: "c1", Kind: desk.Water, Since: at(40)}, Who: device.PersonRow{ID: "an", Name: "Trần Thị An", Position: "Phó Chủ tịch Ủy ban nhân dân"}, Seat: 2},
 			{ServiceRequest: desk.ServiceRequest{ID: "c2", Kind: desk.Question, Since: at(41), State: desk.Seen, Text: "Phụ lục 3 của nội dung 5 ở đâu?"}, Who: device.PersonRow{ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Tài chính"}, Seat: 7},
 		}}
@@ -75,7 +75,7 @@ func TestCallsAreOneTapEach(t *testing.T) {
 func TestANoticeForOnePerson(t *testing.T) {
 	f := called(true)
 	f.calls.Waiting = f.calls.Waiting[1:]
-	f.calls.Waiting[0].Gone = true
+	f.calls.Waiting[0].Removed = true
 	s := newStand(t, f, vi(1), tablet)
 	s.push(newAgenda(s.Shell, "m"))
 	s.press(words.T("call.title"))
@@ -93,7 +93,7 @@ func TestANoticeForOnePerson(t *testing.T) {
 // A notice stays until it is put away.
 func TestANoticeIsPutAway(t *testing.T) {
 	f := called(false)
-	f.told = []calling.Notice{{ID: "w", From: "Vũ Thu Hà", Text: "Nghỉ giải lao 15 phút"}}
+	f.told = []calling.Announcement{{ID: "w", From: "Vũ Thu Hà", Text: "Nghỉ giải lao 15 phút"}}
 	s := newStand(t, f, vi(1), tablet)
 	s.push(newAgenda(s.Shell, "m"))
 	s.fake.did = nil

@@ -14,9 +14,9 @@ type Stay struct {
 	// Meeting is the one that is open, "" for the list.
 	Meeting string `json:"meeting,omitempty"`
 	// Reading: a page is on the screen. Apart: another one than the presented, and then At is where.
-	Reading bool        `json:"reading,omitempty"`
-	Apart   bool        `json:"apart,omitempty"`
-	At      agenda.Spot `json:"at,omitzero"`
+	Reading bool            `json:"reading,omitempty"`
+	Apart   bool            `json:"apart,omitempty"`
+	At      agenda.Position `json:"at,omitzero"`
 }
 
 // Stays keeps where a person is, for a window whose program may be started anew at any moment, as in the tab of a browser.
@@ -28,7 +28,7 @@ type Stays interface {
 
 // noteStay keeps where the person is now, if that has changed.
 func (s *Shell) noteStay() {
-	if s.options.Stays == nil || s.comeback != nil || s.stage != device.StageInside {
+	if s.options.Stays == nil || s.comeback != nil || s.stage != device.StageSignedIn {
 		return
 	}
 	now := s.stay()
@@ -47,8 +47,8 @@ func (s *Shell) stay() (at Stay) {
 			at.Meeting = v.id
 		case *reader:
 			at.Meeting, at.Reading = v.id, true
-			if r := v.seen; !r.Following && !r.Spot.IsZero() {
-				at.Apart, at.At = true, r.Spot
+			if r := v.seen; !r.Following && !r.Position.IsZero() {
+				at.Apart, at.At = true, r.Position
 			}
 		}
 	}
@@ -70,7 +70,7 @@ func (s *Shell) recall() {
 // comeBack leads to where the last start left off, as far as what is known by now allows it. A person who goes somewhere
 // else meanwhile is let go.
 func (s *Shell) comeBack() {
-	if s.stage != device.StageInside {
+	if s.stage != device.StageSignedIn {
 		return
 	}
 	s.recall()
@@ -95,7 +95,7 @@ func (s *Shell) comeBack() {
 	if at.Apart {
 		there = s.act.OpenDocument(at.Meeting, at.At.Item, at.At.Place.Document, at.At.Place.Version, at.At.Place.Page) == ""
 	} else {
-		there = !s.act.Reader(at.Meeting).Spot.IsZero()
+		there = !s.act.Reader(at.Meeting).Position.IsZero()
 	}
 	// As long as the device has not heard from the server, it may still come.
 	if there || s.act.Meeting(at.Meeting).Status.Link != session.Connecting {

@@ -37,7 +37,7 @@ func TestAWindowComesBack(t *testing.T) {
 	f := inMeeting()
 	at := &stays{}
 	s := newStand(t, f, tabOf(at), fyne.NewSize(800, 1200))
-	f.reader.Following, f.reader.Spot = true, agenda.Spot{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
+	f.reader.Following, f.reader.Position = true, agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
 	s.push(newAgenda(s.Shell, "m1"))
 	s.push(newReader(s.Shell, "m1"))
 	s.Update()
@@ -46,7 +46,7 @@ func TestAWindowComesBack(t *testing.T) {
 	}
 	f.reader.Following = false
 	s.Update()
-	if !at.at.Apart || at.at.At != f.reader.Spot {
+	if !at.at.Apart || at.at.At != f.reader.Position {
 		t.Errorf("reading apart, kept: %+v", at.at)
 	}
 	kept := at.kept
@@ -65,13 +65,13 @@ func TestAWindowComesBack(t *testing.T) {
 		"another person":       {func(_ *fake, at *Stay) { at.Person = "other" }, 1, false},
 		"the list":             {func(_ *fake, at *Stay) { at.Meeting, at.Reading, at.Apart = "", false, false }, 1, false},
 		"the agenda":           {func(_ *fake, at *Stay) { at.Reading, at.Apart = false, false }, 2, false},
-		"nothing is shown":     {func(f *fake, at *Stay) { f.reader.Spot, at.Apart = agenda.Spot{}, false }, 2, false},
+		"nothing is shown":     {func(f *fake, at *Stay) { f.reader.Position, at.Apart = agenda.Position{}, false }, 2, false},
 		"the document is gone": {func(f *fake, _ *Stay) { f.code = "not_found" }, 2, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := inMeeting()
 			f.meeting.Status.Link = session.Live
-			f.reader.Following, f.reader.Spot = true, agenda.Spot{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
+			f.reader.Following, f.reader.Position = true, agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
 			was := *at
 			c.change(f, &was.at)
 			s := newStand(t, f, tabOf(&was), fyne.NewSize(800, 1200))
@@ -86,7 +86,7 @@ func TestAWindowComesBack(t *testing.T) {
 func TestNobodyIsLedBackAgainstHisWill(t *testing.T) {
 	f := inMeeting()
 	f.meeting.Status.Link = session.Connecting
-	f.reader.Spot = agenda.Spot{}
+	f.reader.Position = agenda.Position{}
 	at := &stays{at: Stay{Person: f.meetings.Me.ID, Meeting: "m1", Reading: true}, kept: 1}
 	s := newStand(t, f, tabOf(at), fyne.NewSize(800, 1200))
 	if len(s.stack) != 2 || s.comeback == nil {
@@ -94,7 +94,7 @@ func TestNobodyIsLedBackAgainstHisWill(t *testing.T) {
 	}
 	s.pop()
 	s.Update()
-	f.reader.Spot, f.meeting.Status.Link = agenda.Spot{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}, session.Live
+	f.reader.Position, f.meeting.Status.Link = agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}, session.Live
 	s.Update()
 	if _, reads := s.top().(*reader); reads || at.at.Meeting != "" {
 		t.Errorf("led to the page after all; kept %+v", at.at)

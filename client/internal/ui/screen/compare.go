@@ -56,7 +56,7 @@ func newCompareSide(s *Shell) *compareSide {
 }
 
 // newCompare compares a version with the one before it, from a page of it on.
-func newCompare(s *Shell, id string, at agenda.Spot) *compare {
+func newCompare(s *Shell, id string, at agenda.Position) *compare {
 	c := &compare{shell: s, id: id, item: at.Item, doc: at.Place.Document, rows: []pair{{0, max(at.Place.Page, 1)}}, old: newCompareSide(s), now: newCompareSide(s), scroll: newScroll(), setScroll: newScroll()}
 	_, all := s.act.Versions(id, c.item, c.doc)
 	for i, v := range all {
@@ -78,7 +78,7 @@ func several(versions []reading.VersionRow) bool { return len(versions) > 1 }
 type compareModel struct {
 	Title    string
 	Versions []reading.VersionRow
-	Link     session.Link
+	Link     session.ConnState
 	Pages    pair
 	At, Last int
 	Old, Now compareSideModel
@@ -122,7 +122,7 @@ func (c *compare) fetch(s *compareSide) {
 }
 
 func (c *compare) showInk(s *compareSide, page int) {
-	s.ink.Show(c.shell.act.InkAt(c.id, agenda.Spot{Item: c.item, Place: meeting.PageRef{Document: c.doc, Version: s.version.Number, Page: page}}))
+	s.ink.Show(c.shell.act.InkAt(c.id, agenda.Position{Item: c.item, Place: meeting.PageRef{Document: c.doc, Version: s.version.Number, Page: page}}))
 }
 
 func (c *compare) retry() {
@@ -283,14 +283,14 @@ func (c *compare) choose(v reading.VersionRow) {
 
 // compareButton leads from a document to its versions; nil where it has but one.
 func (r *reader) compareButton() fyne.CanvasObject {
-	if r.seen.Spot.IsZero() {
+	if r.seen.Position.IsZero() {
 		return nil
 	}
-	if _, all := r.shell.act.Versions(r.id, r.seen.Spot.Item, r.seen.Spot.Place.Document); !several(all) {
+	if _, all := r.shell.act.Versions(r.id, r.seen.Position.Item, r.seen.Position.Place.Document); !several(all) {
 		return nil
 	}
 	return widget.NewButton(words.T("compare.open"), widget.Outlined, func() {
 		r.panel = noPanel
-		r.shell.push(newCompare(r.shell, r.id, r.seen.Spot))
+		r.shell.push(newCompare(r.shell, r.id, r.seen.Position))
 	}).WithIcon(icons.PanelLeft)
 }

@@ -22,7 +22,7 @@ func newCompareStand(t *testing.T, o Options, size fyne.Size) (*stand, *compare)
 	s := newStand(t, inside(), o, size)
 	s.fake.versions = versions()
 	s.act = &shelf{s.fake, map[string]*papers{}}
-	at := readingNow().Spot
+	at := readingNow().Position
 	at.Place.Version = 3
 	c := newCompare(s.Shell, "m", at)
 	s.push(c)
@@ -156,7 +156,7 @@ func TestOneVersionIsNotCompared(t *testing.T) {
 	if r.compareButton() != nil {
 		t.Error("a document with one version can be compared")
 	}
-	c := newCompare(s.Shell, "m", readingNow().Spot)
+	c := newCompare(s.Shell, "m", readingNow().Position)
 	s.push(c)
 	c.turnTo(3)
 	c.retry()

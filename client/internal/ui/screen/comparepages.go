@@ -69,7 +69,7 @@ func (c *compare) lineUp() {
 	was := c.pair()
 	rows := shifted(c.old.version.Pages, c.now.version.Pages, c.shift)
 	if !c.byHand {
-		if pages, known := c.shell.act.CarriedPages(c.id, c.item, c.doc, c.old.version.Number, c.now.version.Number); known && len(pages) == c.old.version.Pages {
+		if pages, known := c.shell.act.PageMapping(c.id, c.item, c.doc, c.old.version.Number, c.now.version.Number); known && len(pages) == c.old.version.Pages {
 			rows = paired(pages, c.now.version.Pages)
 		}
 	}

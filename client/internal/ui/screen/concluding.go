@@ -80,19 +80,19 @@ type conclusionModel struct {
 func (v *conclusionPage) model() any {
 	v.seen = v.shell.act.Conclusion(v.id, v.item)
 	m := v.seen
-	m.Item.Used, m.Item.Over, m.Item.Documents = 0, false, nil
+	m.Item.Used, m.Item.Overtime, m.Item.Documents = 0, false, nil
 	v.tasks = v.shell.fromConclusion(v.id, v.item, m.Item.Conclusion.Number)
 	return conclusionModel{m, v.tasks, v.begun(), words.Current()}
 }
 
 // begun reports whether something was written here that was not saved.
-func (v *conclusionPage) begun() bool { return v.shell.act.Typed(writtenAs(v.id, v.item)) != "" }
+func (v *conclusionPage) begun() bool { return v.shell.act.LoadDraft(writtenAs(v.id, v.item)) != "" }
 
 func writtenAs(id string, item meeting.ItemID) string { return "conclusion/" + id + "/" + string(item) }
 
 func (v *conclusionPage) draw() fyne.CanvasObject {
 	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name())
-	if !v.seen.There {
+	if !v.seen.Visible {
 		return widget.Frame(top, body(v.scroll, listWidth, widget.EmptyState(icons.Lock, words.T("agenda.gone"), words.Refusal("not_found"), nil)), nil)
 	}
 	is := v.seen.Item.Conclusion
@@ -180,10 +180,10 @@ func (v *conclusionPage) buttons() fyne.CanvasObject {
 	}
 	if v.seen.CanShow {
 		key := "conclusion.show"
-		if v.seen.OnWall {
+		if v.seen.OnProjector {
 			key = "conclusion.hide"
 		}
-		add(key, icons.Presentation, func() { v.shell.refused(v.shell.act.ShowConclusion(v.id, !v.seen.OnWall)) })
+		add(key, icons.Presentation, func() { v.shell.refused(v.shell.act.ShowConclusion(v.id, !v.seen.OnProjector)) })
 	}
 	if len(out) == 0 {
 		return nil

@@ -41,12 +41,12 @@ const concludedText = "Ủy ban nhân dân thống nhất nội dung Tờ trình
 func concluded(text string) *fake {
 	f := minuted()
 	row := f.meeting.Items[1]
-	row.Votes = []agenda.ItemVote{{VoteAt: agenda.VoteAt{Meeting: "m", Item: row.ID, Vote: "v"}, Announced: true,
+	row.Votes = []agenda.ItemVote{{VoteRef: agenda.VoteRef{Meeting: "m", Item: row.ID, Vote: "v"}, Announced: true,
 		Question: "Thông qua nội dung trình Hội đồng nhân dân về kế hoạch đầu tư công", Sentence: poll.Literal("Có 17/19 thành viên tán thành, đạt quá nửa tổng số thành viên Ủy ban nhân dân")}}
 	if text != "" {
 		row.Conclusion = agenda.Conclusion{Number: 2, Text: text, By: "Đỗ Thị Lan", At: monday}
 	}
-	f.concluding = concluding.View{There: true, CanWrite: true, Item: row, Speakers: []device.PersonRow{
+	f.concluding = concluding.View{Visible: true, CanWrite: true, Item: row, Speakers: []device.PersonRow{
 		{ID: "an", Name: "Trần Thị An", Position: "Giám đốc Sở Tài chính"}, {ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Xây dựng"}}}
 	return f
 }
@@ -103,7 +103,7 @@ func TestTheChairShowsAndApproves(t *testing.T) {
 	s.wants("show conclusion true")
 	s.press(words.T("conclusion.approve"))
 	s.wants("approve 2 of i2")
-	f.concluding.OnWall = true
+	f.concluding.OnProjector = true
 	s.Update()
 	s.press(words.T("conclusion.hide"))
 	s.wants("show conclusion false")
@@ -166,7 +166,7 @@ func TestPicturesOfConclusions(t *testing.T) {
 // The room reads every word of a conclusion, however long it is.
 func TestTheWallShowsTheConclusion(t *testing.T) {
 	f := inside()
-	f.projector.Wall, f.projector.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Number: 1, Text: concludedText}
+	f.projector.Mode, f.projector.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Number: 1, Text: concludedText}
 	see := func(change func(*running.ProjectorView)) string {
 		change(&f.projector)
 		s := newStand(t, f, Options{Preferences: vi(1).Preferences, Projector: true}, wallSizes[0])

@@ -57,7 +57,7 @@ type Over interface {
 	// Object is what is shown. It is asked for once, and empty, not hidden, while there is nothing.
 	Object() fyne.CanvasObject
 	// Open shows a vote that the person asks for: an opinion to give, or a result.
-	Open(at agenda.VoteAt)
+	Open(at agenda.VoteRef)
 	// Refresh is called when models, language or look may have changed.
 	Refresh()
 	// Low is how much of the lower edge it takes while it is but a line there, known once it was laid out.
@@ -121,7 +121,7 @@ func (s *Shell) covered() bool { return s.asks() || s.window.Canvas().Overlays()
 
 // askForBallot brings what lies over the screens up to date.
 func (s *Shell) askForBallot() {
-	if s.ballot == nil || s.stage != device.StageInside {
+	if s.ballot == nil || s.stage != device.StageSignedIn {
 		return
 	}
 	before := s.asks()
@@ -133,7 +133,7 @@ func (s *Shell) askForBallot() {
 }
 
 // openVote shows a vote that was tapped, where there is something to show it with.
-func (s *Shell) openVote(at agenda.VoteAt) {
+func (s *Shell) openVote(at agenda.VoteRef) {
 	if s.ballot == nil {
 		return
 	}
@@ -146,8 +146,8 @@ func (s *Shell) openVote(at agenda.VoteAt) {
 
 // seeVote shows the page that a vote is about.
 func (s *Shell) seeVote(v voting.BallotView) {
-	at := v.About.Place
-	if code := s.act.OpenDocument(v.Meeting, v.About.Item, at.Document, at.Version, max(at.Page, 1)); code != "" {
+	at := v.Subject.Place
+	if code := s.act.OpenDocument(v.Meeting, v.Subject.Item, at.Document, at.Version, max(at.Page, 1)); code != "" {
 		s.refused(code)
 		return
 	}
@@ -176,7 +176,7 @@ func (s *Shell) leads() Leads {
 // readFor shows what a console wants to be read: the presented page where the item has no other document to choose.
 func (s *Shell) readFor(id string, item meeting.ItemID, doc meeting.DocumentID) {
 	s.act.OpenMeeting(id)
-	at := s.act.Meeting(id).Presenting.Spot
+	at := s.act.Meeting(id).Presenting.Position
 	switch {
 	case doc != "":
 		if code := s.act.OpenDocument(id, item, doc, 0, 1); code != "" {

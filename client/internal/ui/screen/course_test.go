@@ -63,7 +63,7 @@ func TestWishesReachAChairWhoReads(t *testing.T) {
 	if s.icon(words.T("presenter.wishes", 2)) {
 		t.Fatal("told before anybody asked")
 	}
-	f.reader.Wishes = 2
+	f.reader.PresenterRequests = 2
 	s.Update()
 	if !s.icon(words.T("presenter.wishes", 2)) || opened != "m" {
 		t.Error("no way to the console with one press")
@@ -80,7 +80,7 @@ func TestWhoAskedSeesThatItWaits(t *testing.T) {
 	if !s.shows(words.T("presenter.asked")) {
 		t.Error("it is not told that the wish was sent")
 	}
-	f.reader.CanAsk, f.reader.CanDropAsk = false, true
+	f.reader.CanRequestPresenter, f.reader.CanWithdrawRequest = false, true
 	s.Update()
 	if !s.shows(words.T("presenter.ask_waits")) {
 		t.Error("it is not seen that the wish waits")
@@ -141,7 +141,7 @@ func TestAnotherKeyLeadsToNoSignIn(t *testing.T) {
 	s.press(words.T("join.other_room"))
 	s.wants("leave room")
 	f.stage, f.rooms = device.StageRooms, roomsView()
-	f.rooms.Code, f.rooms.Refused = session.CodeKeyChanged, "c"
+	f.rooms.Code, f.rooms.MismatchedRoom = session.CodeKeyChanged, "c"
 	s.Update()
 	s.press(words.T("join.forget"))
 	if s.window.Canvas().Overlays().Top() == nil {
@@ -151,7 +151,7 @@ func TestAnotherKeyLeadsToNoSignIn(t *testing.T) {
 
 // A server of another version says what is to be done; nobody is led to sign out, by which what waits to be sent would be lost.
 func TestAnotherVersionSaysWhatIsToBeDone(t *testing.T) {
-	for _, why := range []string{protocol.CodeVersion, session.CodeDeviceOld, session.CodeServerOld} {
+	for _, why := range []string{protocol.CodeVersion, session.CodeClientTooOld, session.CodeServerTooOld} {
 		f := inside()
 		f.meetings.Status = agenda.Status{Link: session.Ended, WhyCode: why}
 		s := newStand(t, f, vi(1), tablet)
@@ -166,7 +166,7 @@ func TestAnotherVersionSaysWhatIsToBeDone(t *testing.T) {
 func TestARoomWithAnotherKeyIsNotReady(t *testing.T) {
 	f := &fake{stage: device.StageRooms, rooms: roomsView()}
 	f.rooms.Rooms = f.rooms.Rooms[:1]
-	f.rooms.Rooms[0].OtherKey = true
+	f.rooms.Rooms[0].KeyMismatch = true
 	s := newStand(t, f, vi(1), tablet)
 	if !s.shows(words.T("join.was_other_key")) || s.shows(words.T("join.answers")) {
 		t.Error("the other key is not told")
@@ -229,15 +229,19 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 		}
 	}
 	asked := readingNow()
-	asked.Wishes, asked.CanDropAsk = 2, true
+	asked.PresenterRequests, asked.CanWithdrawRequest = 2, true
 	ended := reading.ReaderView{Phase: meeting.Closed}
 	for name, p := range map[string]struct {
 		fake func() *fake
 		then func(*stand)
 	}{
 		"rooms": {rooms, nil}, "names": {names, nil},
-		"other key": {func() *fake { f := rooms(); f.rooms.Rooms[0].OtherKey = true; return f }, nil},
-		"refused":   {func() *fake { f := rooms(); f.rooms.Code, f.rooms.Refused = session.CodeKeyChanged, "c"; return f }, nil},
+		"other key": {func() *fake { f := rooms(); f.rooms.Rooms[0].KeyMismatch = true; return f }, nil},
+		"refused": {func() *fake {
+			f := rooms()
+			f.rooms.Code, f.rooms.MismatchedRoom = session.CodeKeyChanged, "c"
+			return f
+		}, nil},
 		"code": {func() *fake {
 			f := names()
 			f.signIn.FirstTime, f.signIn.KeyCode = true, "KH7Q-2M4T-XW9P"

@@ -59,7 +59,7 @@ func TestOneTapLeadsIntoAnotherRoom(t *testing.T) {
 	f.meetings.Coming[0].Elsewhere, f.meetings.Coming[1].Elsewhere = protocol.OtherRoom{Name: "Tỉnh", Port: 9101}, protocol.OtherRoom{}
 	f.went("")
 	s.settle()
-	if at, ok := s.top().(*agendaPage); !ok || at.id != "w" || s.stage != device.StageInside {
+	if at, ok := s.top().(*agendaPage); !ok || at.id != "w" || s.stage != device.StageSignedIn {
 		t.Fatalf("led to %+v", s.top())
 	}
 	s.pop()

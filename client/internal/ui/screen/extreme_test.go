@@ -28,8 +28,8 @@ func extreme() *fake {
 	titles := []string{longWords, longWord, "Báo cáo"}
 	who := device.PersonRow{ID: "long", Name: longName, Position: longWords, Unit: longWord}
 	f.rooms = device.RoomsView{Rooms: []device.RoomRow{
-		{Key: "a", Name: longWord, Address: "phong-hop-" + strings.Repeat("a", 200) + ".local:8443", Answer: device.Ready, LastPerson: longName},
-		{Key: "b", Name: longWords, Address: "[2001:db8:ffff:ffff:ffff:ffff:ffff:ffff]:8443", Answer: device.Silent, Known: true, OtherKey: true},
+		{Key: "a", Name: longWord, Address: "phong-hop-" + strings.Repeat("a", 200) + ".local:8443", Status: device.RoomReachable, LastPerson: longName},
+		{Key: "b", Name: longWords, Address: "[2001:db8:ffff:ffff:ffff:ffff:ffff:ffff]:8443", Status: device.RoomUnreachable, Known: true, KeyMismatch: true},
 	}}
 	f.signIn = device.SignInView{Room: longWords, People: append([]device.PersonRow{who, {ID: "word", Name: longWord}}, people()...)}
 	f.meetings.Me = who
@@ -55,8 +55,8 @@ func extreme() *fake {
 	f.meeting.Status.Link = session.Offline
 	f.reader = apart()
 	f.reader.SameDocument, f.reader.ItemRow, f.reader.Document, f.reader.Presenting = false, items[1], items[1].Documents[1], f.meeting.Presenting
-	f.reader.Page, f.reader.Spot.Place.Page, f.reader.Pages, f.reader.Replaced, f.reader.Together, f.reader.Last = 4999, 4999, 5000, true, true, 5000
-	f.reader.CanDropAsk, f.reader.Wishes, f.reader.Status.Link, f.reader.CanTake = true, 99, session.Offline, true
+	f.reader.Page, f.reader.Position.Place.Page, f.reader.Pages, f.reader.HasNewerVersion, f.reader.FollowersHeld, f.reader.MaxPage = 4999, 4999, 5000, true, true, 5000
+	f.reader.CanWithdrawRequest, f.reader.PresenterRequests, f.reader.Status.Link, f.reader.CanTakePresenter = true, 99, session.Offline, true
 	f.doc.pages = 5000
 	f.found = found()
 	for g := range f.found.Groups {
@@ -105,11 +105,11 @@ func TestExtremesAreSeenWhole(t *testing.T) {
 		{"settings", extreme, func(s *stand) { s.push(newSettings(s.Shell)) }},
 		{"compare", extreme, func(s *stand) {
 			s.fake.versions = versions()
-			s.push(newCompare(s.Shell, "m", readingNow().Spot))
+			s.push(newCompare(s.Shell, "m", readingNow().Position))
 		}},
 		{"compare, set", extreme, func(s *stand) {
 			s.fake.versions = versions()
-			c := newCompare(s.Shell, "m", readingNow().Spot)
+			c := newCompare(s.Shell, "m", readingNow().Position)
 			s.push(c)
 			c.setting = true
 		}},

@@ -36,17 +36,17 @@ type meetingFinder struct {
 	shell *Shell
 	field *widget.TextField
 	timer *time.Timer
-	among reading.Among
+	among reading.MeetingFilter
 	most  int // past meetings listed
-	seen  reading.MeetingsFound
+	seen  reading.MeetingSearchView
 	// language is that of the field's own words.
 	language words.Language
 }
 
 func newMeetingFinder(s *Shell) *meetingFinder {
 	f := &meetingFinder{shell: s, most: pastShown}
-	f.among = f.look().Among
-	f.fill(f.seen.Typed)
+	f.among = f.look().Filter
+	f.fill(f.seen.Phrase)
 	return f
 }
 
@@ -70,8 +70,8 @@ func (f *meetingFinder) draw() fyne.CanvasObject {
 	return f.field
 }
 
-func (f *meetingFinder) look() reading.MeetingsFound {
-	f.seen = f.shell.act.MeetingsFound()
+func (f *meetingFinder) look() reading.MeetingSearchView {
+	f.seen = f.shell.act.MeetingSearchResults()
 	return f.seen
 }
 
@@ -85,7 +85,7 @@ func (f *meetingFinder) rest() {
 // search looks for what is typed, unless that was done.
 func (f *meetingFinder) search() {
 	f.rest()
-	if f.look(); f.field.Text() == f.seen.Typed && f.among == f.seen.Among && f.seen.Code == "" {
+	if f.look(); f.field.Text() == f.seen.Phrase && f.among == f.seen.Filter && f.seen.Code == "" {
 		return
 	}
 	if f.shell.act.FindMeetings(f.among, f.field.Text()) != "" {
@@ -98,16 +98,16 @@ func (f *meetingFinder) search() {
 func (f *meetingFinder) end() {
 	f.field.SetText("")
 	f.rest()
-	f.among, f.most = reading.Among{}, pastShown
+	f.among, f.most = reading.MeetingFilter{}, pastShown
 	f.shell.window.Canvas().Unfocus()
 	f.shell.act.FindMeetings(f.among, "")
 	f.shell.redraw()
 }
 
 // choose narrows the choice, and looks again for what is typed.
-func (f *meetingFinder) choose(in reading.Among) {
+func (f *meetingFinder) choose(in reading.MeetingFilter) {
 	f.among, f.most = in, pastShown
-	if f.seen.On() || in.Unit != "" {
+	if f.seen.IsActive() || in.Unit != "" {
 		f.search()
 	}
 	f.shell.redraw()
@@ -174,7 +174,7 @@ func (f *meetingFinder) results() []fyne.CanvasObject {
 			if p.In == protocol.InPage {
 				number, pages = strconv.Itoa(p.Page), pages+1
 			}
-			rows = append(rows, widget.NewExcerpt(number, p.Before, p.Match, p.After, false, func() { f.shell.seek(m.Meeting.ID, p, v.Typed) }))
+			rows = append(rows, widget.NewExcerpt(number, p.Before, p.Match, p.After, false, func() { f.shell.seek(m.Meeting.ID, p, v.Phrase) }))
 		}
 		if m.Pages > pages {
 			rows = append(rows, widget.Flow(theme.Gap, widget.NewButton(words.N("finding.pages", m.Pages), widget.Outlined, func() { f.all(m.Meeting.ID) })))
@@ -184,7 +184,7 @@ func (f *meetingFinder) results() []fyne.CanvasObject {
 		}
 	}
 	if v.More && !v.Busy {
-		out = append(out, widget.Flow(theme.Gap, widget.NewButton(words.T("finding.more"), widget.Outlined, f.shell.act.FindMore)))
+		out = append(out, widget.Flow(theme.Gap, widget.NewButton(words.T("finding.more"), widget.Outlined, f.shell.act.FindMoreMeetings)))
 	}
 	return out
 }
@@ -192,7 +192,7 @@ func (f *meetingFinder) results() []fyne.CanvasObject {
 // all shows every place in one meeting's documents.
 func (f *meetingFinder) all(id string) {
 	f.shell.push(newAgenda(f.shell, id))
-	f.shell.act.Search(id, reading.Scope{}, f.seen.Typed)
+	f.shell.act.Search(id, reading.SearchScope{}, f.seen.Phrase)
 	f.shell.push(newSearch(f.shell, id))
 }
 
@@ -216,15 +216,15 @@ func (f *meetingFinder) notes() (out []fyne.CanvasObject) {
 		out = append(out, widget.NewBanner(widget.BannerWrong, words.Refusal(v.Code), words.T("common.retry"), f.search))
 	case v.Busy && len(v.Meetings) == 0:
 		out = append(out, widget.NewText(words.T("search.busy"), widget.StyleSecondary))
-	case len(v.Meetings) == 0 && v.Typed == "":
+	case len(v.Meetings) == 0 && v.Phrase == "":
 		out = append(out, widget.NewText(words.T("finding.none"), widget.StyleStrong))
 	case len(v.Meetings) == 0:
-		out = append(out, widget.NewText(words.T("search.none", v.Typed), widget.StyleStrong))
+		out = append(out, widget.NewText(words.T("search.none", v.Phrase), widget.StyleStrong))
 		if v.Exact {
 			out = append(out, widget.NewText(words.T("search.none_exact"), widget.StyleSecondary))
 		}
 	}
-	if v.Kept {
+	if v.Offline {
 		out = append(out, widget.NewBanner(widget.BannerOffline, words.T("finding.kept"), "", nil))
 	}
 	return out
@@ -240,7 +240,7 @@ type goal struct {
 // seek goes to a place that was found, with the agenda behind it; on a page what was looked for is marked.
 func (s *Shell) seek(id string, at protocol.MeetingHit, typed string) {
 	s.goal = &goal{id, at, time.Now().Add(arriveWithin)}
-	s.act.Search(id, reading.Scope{}, typed)
+	s.act.Search(id, reading.SearchScope{}, typed)
 	s.push(newAgenda(s, id))
 	s.arrive()
 }

@@ -43,7 +43,7 @@ func investment() *fake {
 	page := func(n int, before, match, after string) protocol.MeetingHit {
 		return protocol.MeetingHit{In: protocol.InPage, Item: "i2", Number: "2", Title: "Tờ trình về dự toán ngân sách năm 2027", Document: "d1", Version: 1, Page: n, Before: before, Match: match, After: after}
 	}
-	f.finding = reading.MeetingsFound{Typed: "đầu tư", Exact: true, More: true, Meetings: []protocol.MeetingMatch{
+	f.finding = reading.MeetingSearchView{Phrase: "đầu tư", Exact: true, More: true, Meetings: []protocol.MeetingMatch{
 		{Meeting: line(0), Pages: 14, Hits: []protocol.MeetingHit{
 			{In: protocol.InConclusion, Item: "i2", Number: "2", Title: "Dự toán", Before: "Thống nhất kế hoạch", Match: "đầu tư", After: "công trung hạn; giao Sở Tài chính hoàn thiện tờ trình."},
 			page(6, "Tổng mức", "đầu tư", "công nguồn ngân sách địa phương năm 2027 dự kiến là 4.215 tỷ đồng"), page(11, "…theo Luật", "Đầu tư", "công")}},
@@ -92,7 +92,7 @@ func TestFindingAmongManyMeetings(t *testing.T) {
 		t.Errorf("did %v", s.fake.did)
 	}
 	s.key(fyne.KeyEscape)
-	if !s.saw(`find "" in 0 ""`) || home.find.field.Text() != "" || home.find.among != (reading.Among{}) {
+	if !s.saw(`find "" in 0 ""`) || home.find.field.Text() != "" || home.find.among != (reading.MeetingFilter{}) {
 		t.Errorf("the search goes on: %v", s.fake.did)
 	}
 }

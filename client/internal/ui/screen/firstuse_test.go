@@ -45,7 +45,7 @@ func TestTheFirstMeeting(t *testing.T) {
 func TestTheConsoleLeadsToEveryDocument(t *testing.T) {
 	f := inside()
 	s := newStand(t, f, vi(1), tablet)
-	at := f.meeting.Presenting.Spot.Item
+	at := f.meeting.Presenting.Position.Item
 	i := slices.IndexFunc(f.meeting.Items, func(r agenda.ItemRow) bool { return r.ID == at })
 	if i < 0 || len(f.meeting.Items[i].Documents) < 2 {
 		t.Fatal("the sample has no item with several documents that is presented")

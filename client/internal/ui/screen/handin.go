@@ -18,8 +18,8 @@ import (
 )
 
 // handIns are the documents that this person prepares, as far as the screen shows them: a file on its way moves in steps.
-func (s *Shell) handIns() []preparing.HandInRow {
-	all := s.act.HandIns()
+func (s *Shell) handIns() []preparing.SubmissionDueRow {
+	all := s.act.SubmissionsDue()
 	for n := range all {
 		for m := range all[n].Uploads {
 			inSteps(&all[n].Uploads[m])
@@ -44,7 +44,7 @@ func sentSteps(u preparing.Upload) int {
 }
 
 // handInPanels are the cards of what is to be handed in, each with its one button.
-func (s *Shell) handInPanels(all []preparing.HandInRow) []fyne.CanvasObject {
+func (s *Shell) handInPanels(all []preparing.SubmissionDueRow) []fyne.CanvasObject {
 	if len(all) == 0 || s.options.Consoles.Pick == nil {
 		return nil
 	}
@@ -55,7 +55,7 @@ func (s *Shell) handInPanels(all []preparing.HandInRow) []fyne.CanvasObject {
 	return out
 }
 
-func (s *Shell) handInPanel(x preparing.HandInRow) fyne.CanvasObject {
+func (s *Shell) handInPanel(x preparing.SubmissionDueRow) fyne.CanvasObject {
 	of := x.MeetingTitle
 	if !x.Starts.IsZero() {
 		of = dotted(of, words.ShortDate(x.Starts.Local()))
@@ -97,7 +97,7 @@ func dueText(due string) string {
 }
 
 // handedIn is one of his files and where it stands; what waits can be taken back.
-func (s *Shell) handedIn(x preparing.HandInRow, p protocol.Submission) fyne.CanvasObject {
+func (s *Shell) handedIn(x preparing.SubmissionDueRow, p protocol.Submission) fyne.CanvasObject {
 	icon, color, said := icons.Clock, theme.Secondary, words.T("handin.waits")
 	switch desk.SubmissionState(p.State) {
 	case desk.Accepted:
@@ -108,7 +108,7 @@ func (s *Shell) handedIn(x preparing.HandInRow, p protocol.Submission) fyne.Canv
 	ways := []fyne.CanvasObject{widget.NewIconButton(icons.BookOpen, words.T("handin.read"), func() { s.push(newOwnPaper(s, x.SubmissionRequest, p)) }).Beside()}
 	if p.State == string(desk.Submitted) {
 		ways = append(ways, widget.NewIconButton(icons.X, words.T("handin.take_back"), func() {
-			s.act.TakeBack(x.Meeting, x.Item, p.ID, func(code string) { s.answered(code) })
+			s.act.WithdrawSubmission(x.Meeting, x.Item, p.ID, func(code string) { s.answered(code) })
 		}).Beside())
 	}
 	what := widget.Column(2, widget.NewText(p.Name, widget.StyleStrong), widget.NewText(said, widget.StyleBody))
@@ -141,7 +141,7 @@ func (s *Shell) uploadRow(u preparing.Upload, cancel func()) fyne.CanvasObject {
 		row.Set(widget.Failed, part, words.Refusal(u.Code))
 	case preparing.UploadDone:
 		row.Set(widget.Done, 1, words.T("desk.lacks_letters"))
-	case preparing.UploadReading:
+	case preparing.UploadProcessing:
 		row.Set(widget.Running, 1, words.T("desk.reading_file"))
 	default:
 		row.Set(widget.Running, part, words.T("handin.sending"))
@@ -156,7 +156,7 @@ func (s *Shell) uploadRow(u preparing.Upload, cancel func()) fyne.CanvasObject {
 func (s *Shell) handIn(x protocol.SubmissionRequest) {
 	s.options.Consoles.Pick(s.window, func(files []preparing.File) {
 		for _, f := range files {
-			s.act.HandIn(x.Meeting, meeting.ItemID(x.Item), f)
+			s.act.SubmitDocument(x.Meeting, meeting.ItemID(x.Item), f)
 		}
 		s.Update()
 	})

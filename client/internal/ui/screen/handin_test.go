@@ -18,7 +18,7 @@ func preparer() *fake {
 	f := inside()
 	f.meetings.Running, f.meetings.Coming, f.meetings.CanCreate = nil, f.meetings.Coming[:1], false
 	starts := monday.AddDate(0, 0, 28)
-	f.gives = []preparing.HandInRow{
+	f.gives = []preparing.SubmissionDueRow{
 		{Late: true, SubmissionRequest: protocol.SubmissionRequest{Meeting: "x", Item: "i4", Title: "Đề án chuyển đổi số giai đoạn 2027 - 2030", MeetingTitle: "Phiên họp thường kỳ tháng 12", Starts: starts,
 			Due: "2026-12-16", Awaited: true, Reminded: monday, Submissions: []protocol.Submission{{ID: "h1", Name: "Đề án.docx", Pages: 31, At: monday, State: "returned", Text: "Thiếu phụ lục 2"}}}},
 		{SubmissionRequest: protocol.SubmissionRequest{Meeting: "x", Item: "i5", Title: "Kế hoạch đầu tư công năm 2027", MeetingTitle: "Phiên họp thường kỳ tháng 12", Starts: starts,

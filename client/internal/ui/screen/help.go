@@ -59,7 +59,7 @@ func (v *help) model() any { return helpModel{v.roles(), words.Current()} }
 // roles are those the person has in any meeting, everybody's first.
 func (v *help) roles() []string {
 	out := []string{"role.delegate", "role.presenter"}
-	if v.shell.stage != device.StageInside {
+	if v.shell.stage != device.StageSignedIn {
 		return out[:1]
 	}
 	m := v.shell.act.Meetings()

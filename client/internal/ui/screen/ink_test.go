@@ -34,8 +34,8 @@ func written(t *testing.T) *fake {
 	f := inside()
 	f.reader = presenting()
 	f.ink = writing.InkView{Me: "hoa", Target: writing.InkTarget{Sheet: meeting.LayerID{Item: "i2", Document: "d1"}, Page: 6, Version: 1},
-		Hand: writing.Hand{Tool: writing.ToolPen, Colour: 1, Width: 1, MarkWidth: 1}, MayShare: true, CanPoint: true, CanUndo: true,
-		CanCommon: true, CanLock: true, CanHide: true, CanClear: true, Written: []int{6}, Writers: []writing.Writer{{Name: "Lê Thu Hà", Strokes: 1}}}
+		Pen: writing.PenSettings{Tool: writing.ToolPen, Colour: 1, Width: 1, MarkWidth: 1}, MayShare: true, CanPoint: true, CanUndo: true,
+		CanOpenToAll: true, CanLock: true, CanHide: true, CanClear: true, AnnotatedPages: []int{6}, Authors: []writing.Author{{Name: "Lê Thu Hà", Strokes: 1}}}
 	var loop []ink.Point
 	for i := range 40 {
 		a := float64(i) / 6
@@ -46,15 +46,15 @@ func written(t *testing.T) *fake {
 	mark.Tool = ink.Highlighter
 	f.ink.Shared = f.ink.Shared.Apply(ink.StrokeAdded{Stroke: mark}, "ha", monday)
 	f.notes = []writing.NoteRow{
-		{Spot: f.reader.Spot, Number: "2", Document: "Tờ trình về dự toán ngân sách năm 2027", Strokes: 12, Text: "Hỏi lại số liệu thu nội địa"},
-		{Spot: agenda.Spot{Item: "i2", Place: meeting.PageRef{Document: "d2", Version: 1, Page: 3}}, Number: "2", Document: "Phụ lục 1: Biểu thu, chi ngân sách", Strokes: 1, Old: true},
+		{Position: f.reader.Position, Number: "2", Document: "Tờ trình về dự toán ngân sách năm 2027", Strokes: 12, Text: "Hỏi lại số liệu thu nội địa"},
+		{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d2", Version: 1, Page: 3}}, Number: "2", Document: "Phụ lục 1: Biểu thu, chi ngân sách", Strokes: 1, OnOldVersion: true},
 	}
 	return f
 }
 
 // left is a page where notes of the version before have no place.
 func left(f *fake) *fake {
-	f.ink.Left = []writing.LeftPage{{Spot: agenda.Spot{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 5}}, Strokes: 2}}
+	f.ink.Unanchored = []writing.UnanchoredPage{{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 5}}, Strokes: 2}}
 	return f
 }
 
@@ -66,7 +66,7 @@ func TestNotesOfAnEarlierVersion(t *testing.T) {
 	if !s.icon(words.T("ink.left_on", 1)) || !s.saw("document i2 d1 1 5") {
 		t.Errorf("done: %q", s.fake.did)
 	}
-	s.fake.reader.Replaced, s.fake.reader.CanTurnForAll = true, false
+	s.fake.reader.HasNewerVersion, s.fake.reader.CanTurnForAll = true, false
 	s.redraw()
 	s.press(words.T("reader.open_new"))
 	if !s.saw("newest") {
@@ -122,7 +122,7 @@ func TestPicturesOfWriting(t *testing.T) {
 		{"notes-left-vi-phone", func() *fake { return left(written(t)) }, vi(1), phone, func(s *stand) { s.push(newReader(s.Shell, "m")) }},
 		{"notes-pages-vi", func() *fake {
 			f := written(t)
-			f.ink.Written, f.reader.Marked = []int{2, 3, 6}, []int{3, 5}
+			f.ink.AnnotatedPages, f.reader.BookmarkedPages = []int{2, 3, 6}, []int{3, 5}
 			return f
 		}, vi(1), tablet, pages},
 		{"notes-pages-en-dark", func() *fake { return written(t) }, en(theme.Dark), phone, pages},
@@ -133,7 +133,7 @@ func TestPicturesOfWriting(t *testing.T) {
 		{"projector-ink-vi", func() *fake {
 			f := written(t)
 			f.ink.Private = ink.Layer{}
-			f.ink.Laser = &session.Laser{X: 300, Y: 200, Seen: time.Now().Add(time.Hour)}
+			f.ink.Laser = &session.Laser{X: 300, Y: 200, UpdatedAt: time.Now().Add(time.Hour)}
 			return f
 		}, Options{Preferences: vi(1).Preferences, Projector: true}, fyne.NewSize(1280, 720), nil},
 	} {
@@ -164,23 +164,23 @@ func TestThePenWritesAndTheSwitchStays(t *testing.T) {
 		touch(pointer.Up, 200, 300, 20)
 	}
 	line()
-	if f.ink.Mine() != 1 {
+	if f.ink.PrivateCount() != 1 {
 		t.Fatal("reading, and something was written")
 	}
 	r.typedRune('p')
 	line()
-	if f.ink.Mine() != 2 {
-		t.Fatalf("%d strokes of one's own", f.ink.Mine())
+	if f.ink.PrivateCount() != 2 {
+		t.Fatalf("%d strokes of one's own", f.ink.PrivateCount())
 	}
 	r.pen.share(true)
 	line()
-	if f.ink.Mine() != 2 || f.ink.Ours() != 2 {
-		t.Errorf("%d of one's own, %d of all", f.ink.Mine(), f.ink.Ours())
+	if f.ink.PrivateCount() != 2 || f.ink.SharedCount() != 2 {
+		t.Errorf("%d of one's own, %d of all", f.ink.PrivateCount(), f.ink.SharedCount())
 	}
 	if !r.back() || r.pen.view.Writing() || f.ink.Target.Shared {
 		t.Error("the way back does not lead from writing to reading, on one's own layer")
 	}
-	f.ink.MayShare, f.ink.WhyNot = false, "ink.why_locked"
+	f.ink.MayShare, f.ink.ShareDeniedKey = false, "ink.why_locked"
 	s.Update()
 	r.pen.share(true)
 	if f.ink.Target.Shared {
@@ -208,7 +208,7 @@ func TestANoteHasLines(t *testing.T) {
 	r := newReader(s.Shell, "m")
 	s.push(r)
 	r.pen.set(true)
-	before := f.ink.Mine()
+	before := f.ink.PrivateCount()
 	r.pen.askNote(f.ink.Target, 100, 300)
 	field := s.window.Canvas().Focused()
 	if field == nil {
@@ -222,7 +222,7 @@ func TestANoteHasLines(t *testing.T) {
 	typed("Số liệu")
 	field.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 	typed("Thời hạn")
-	if f.ink.Mine() != before {
+	if f.ink.PrivateCount() != before {
 		t.Fatal("the Enter key has ended the note")
 	}
 	for _, o := range test.LaidOutObjects(s.window.Canvas().Overlays().Top()) {
@@ -232,17 +232,17 @@ func TestANoteHasLines(t *testing.T) {
 		}
 	}
 	page := f.ink.Private.Page(6)
-	if f.ink.Mine() != before+1 || page[len(page)-1].Text != "Số liệu\nThời hạn" {
-		t.Errorf("%d notes, the last is %q", f.ink.Mine()-before, page[len(page)-1].Text)
+	if f.ink.PrivateCount() != before+1 || page[len(page)-1].Text != "Số liệu\nThời hạn" {
+		t.Errorf("%d notes, the last is %q", f.ink.PrivateCount()-before, page[len(page)-1].Text)
 	}
 }
 
 // Papers of the state have a stroke in their numbers: a file's name has none.
 func TestADocumentIsSavedUnderItsName(t *testing.T) {
 	words.Use(words.Vietnamese)
-	for which, want := range map[session.Copy]string{
-		session.Original: "Tờ trình 112-TTr-UBND.pdf",
-		session.WithMine: "Tờ trình 112-TTr-UBND (bản sao kèm ghi chú).pdf",
+	for which, want := range map[session.DownloadVariant]string{
+		session.Original:         "Tờ trình 112-TTr-UBND.pdf",
+		session.WithPrivateNotes: "Tờ trình 112-TTr-UBND (bản sao kèm ghi chú).pdf",
 	} {
 		if got := takeHomeName("Tờ trình 112/TTr-UBND", which); got != want {
 			t.Errorf("%q, want %q", got, want)

@@ -65,7 +65,7 @@ func (v *item) draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewText(facts, widget.StyleSecondary.Colored(theme.Secondary)))
 	}
 	for _, vote := range v.row.Votes {
-		objects = append(objects, voteLine(vote, func() { v.shell.openVote(vote.VoteAt) }))
+		objects = append(objects, voteLine(vote, func() { v.shell.openVote(vote.VoteRef) }))
 	}
 	if line := v.shell.conclusionLine(v.meeting, v.row); line != nil {
 		objects = append(objects, line)

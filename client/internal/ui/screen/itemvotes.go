@@ -20,11 +20,11 @@ func voteLine(v agenda.ItemVote, tap func()) fyne.CanvasObject {
 		data.Subtitle = v.Sentence.Render(words.T)
 	case v.Answered:
 		data.Chips = []*widget.Chip{widget.NewChip(words.T("vote.ahead.answered"), widget.ChipLive).WithIcon(icons.Check)}
-	case v.Asks:
+	case v.NeedsOpinion:
 		data.Chips = []*widget.Chip{widget.NewChip(words.T("vote.ahead.waits"), widget.ChipNotice)}
 	}
-	if !v.Announced && !v.Until.IsZero() {
-		end := v.Until.Local()
+	if !v.Announced && !v.Deadline.IsZero() {
+		end := v.Deadline.Local()
 		data.Subtitle = words.T("vote.ahead.until", words.Clock(end)+", "+words.Date(end))
 	}
 	return widget.NewCard(data, tap)

@@ -24,7 +24,7 @@ type overlay struct {
 }
 
 func (*overlay) Object() fyne.CanvasObject                        { return widget.Column(0) }
-func (o *overlay) Open(at agenda.VoteAt)                          { o.opened = append(o.opened, string(at.Vote)) }
+func (o *overlay) Open(at agenda.VoteRef)                         { o.opened = append(o.opened, string(at.Vote)) }
 func (*overlay) Refresh()                                         {}
 func (*overlay) Low() float32                                     { return 0 }
 func (*overlay) Asks() bool                                       { return false }
@@ -37,18 +37,18 @@ func (o *overlay) make(fyne.Window, func(voting.BallotView)) Over { return o }
 func withVotes() *fake {
 	f := inside()
 	f.meeting = meetingNow()
-	at := func(vote string) agenda.VoteAt {
-		return agenda.VoteAt{Meeting: "m", Item: "i1", Vote: meeting.VoteID(vote)}
+	at := func(vote string) agenda.VoteRef {
+		return agenda.VoteRef{Meeting: "m", Item: "i1", Vote: meeting.VoteID(vote)}
 	}
 	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	p := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
 	result := poll.Result{Rule: rule, Members: 19, Present: 17, Cast: 17, For: 12, Base: 19, Needed: 10, Verdict: poll.Passed, Reason: poll.Majority,
 		Options: []poll.Outcome{{Count: 12}, {Count: 3}, {Count: 2}}}
 	f.meeting.Items = slices.Clone(f.meeting.Items)
-	f.meeting.Items[0].Votes = []agenda.ItemVote{{VoteAt: at("past"), Question: "Thông qua báo cáo tình hình kinh tế - xã hội", Announced: true, Verdict: poll.Passed, Sentence: result.Sentence(p)}}
+	f.meeting.Items[0].Votes = []agenda.ItemVote{{VoteRef: at("past"), Question: "Thông qua báo cáo tình hình kinh tế - xã hội", Announced: true, Verdict: poll.Passed, Sentence: result.Sentence(p)}}
 	f.meeting.Items[2].Votes = []agenda.ItemVote{
-		{VoteAt: at("asked"), Question: "Cho ý kiến dự thảo Nghị quyết", Asks: true, Until: monday.AddDate(0, 0, 3)},
-		{VoteAt: at("answered"), Question: strings.Repeat("Cho ý kiến dự thảo Quyết định ", 20), Answered: true, Until: monday.AddDate(0, 0, 3)},
+		{VoteRef: at("asked"), Question: "Cho ý kiến dự thảo Nghị quyết", NeedsOpinion: true, Deadline: monday.AddDate(0, 0, 3)},
+		{VoteRef: at("answered"), Question: strings.Repeat("Cho ý kiến dự thảo Quyết định ", 20), Answered: true, Deadline: monday.AddDate(0, 0, 3)},
 	}
 	return f
 }

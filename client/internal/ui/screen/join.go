@@ -126,16 +126,16 @@ func (j *join) roomCard(r device.RoomRow, twin bool) fyne.CanvasObject {
 	switch {
 	case r.Key == j.seen.Joining:
 		data.Chips = []*widget.Chip{widget.NewChip(words.T("state.connecting"), widget.ChipAccent)}
-	case r.OtherKey:
+	case r.KeyMismatch:
 		data.Chips = []*widget.Chip{widget.NewChip(words.T("join.was_other_key"), widget.ChipNotice).WithIcon(icons.TriangleAlert)}
-	case r.Answer == device.Ready:
+	case r.Status == device.RoomReachable:
 		data.Chips = []*widget.Chip{widget.NewChip(words.T("join.answers"), widget.ChipLive)}
-	case r.Answer == device.Silent:
+	case r.Status == device.RoomUnreachable:
 		data.Chips = []*widget.Chip{widget.NewChip(words.T("join.silent"), widget.ChipOffline)}
 	}
 	return widget.NewCard(data, func() {
 		j.asked, j.dismissed = r.Key, false
-		j.shell.act.Choose(r.Key)
+		j.shell.act.ChooseRoom(r.Key)
 		j.shell.Update()
 	})
 }
@@ -165,8 +165,8 @@ func (j *join) drawRefusal() fyne.CanvasObject {
 
 // known is the key of the refused room in the list, "" if it is not there.
 func (j *join) known() string {
-	if j.seen.Refused != "" {
-		return j.seen.Refused
+	if j.seen.MismatchedRoom != "" {
+		return j.seen.MismatchedRoom
 	}
 	for _, r := range j.seen.Rooms {
 		if r.Known && (r.Key == j.asked || r.Address == j.asked) {

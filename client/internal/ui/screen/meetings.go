@@ -23,7 +23,7 @@ type meetings struct {
 	shell  *Shell
 	seen   agenda.MeetingsView
 	read   agenda.ToReadView
-	gives  []preparing.HandInRow
+	gives  []preparing.SubmissionDueRow
 	tasks  tasksLook
 	others int
 	scroll *widget.Scroll
@@ -36,26 +36,26 @@ func newMeetings(s *Shell) *meetings {
 
 func (v *meetings) model() any {
 	v.seen, v.read, v.gives = v.shell.act.Meetings(), v.shell.act.ToRead(), v.shell.handIns()
-	v.read.News, v.read.First = coarseErrands(v.read.News), coarseErrands(v.read.First)
-	v.tasks, v.others = v.shell.tasksLook(), len(v.shell.act.Others())
+	v.read.Updates, v.read.Priority = coarseErrands(v.read.Updates), coarseErrands(v.read.Priority)
+	v.tasks, v.others = v.shell.tasksLook(), len(v.shell.act.TakeoverCandidates())
 	return meetingsModel{v.seen, v.read, v.gives, v.tasks, v.others, v.find.look()}
 }
 
 type meetingsModel struct {
 	List agenda.MeetingsView
 	Read agenda.ToReadView
-	Give []preparing.HandInRow
+	Give []preparing.SubmissionDueRow
 	Task tasksLook
 	// Others is how many meetings can be taken over.
 	Others int
-	Find   reading.MeetingsFound
+	Find   reading.MeetingSearchView
 }
 
 func (v *meetings) name() string { return words.T("meetings.title") }
 
 // back keeps the keys from leading out of the room: that is done on the screen only.
 func (v *meetings) back() bool {
-	if v.find.seen.On() {
+	if v.find.seen.IsActive() {
 		v.find.end()
 	}
 	return true
@@ -80,7 +80,7 @@ func (v *meetings) typedRune(r rune) {
 }
 
 func (v *meetings) draw() fyne.CanvasObject {
-	if v.many() && v.find.seen.On() {
+	if v.many() && v.find.seen.IsActive() {
 		return v.found()
 	}
 	top := widget.NewTopBar(words.T("join.rooms"), v.shell.leaveRoom(), "", v.shell.meButton())
@@ -105,8 +105,8 @@ func (v *meetings) draw() fyne.CanvasObject {
 		}
 	}
 	objects = append(objects, v.section("meetings.today", today)...)
-	objects = append(objects, v.shell.errandRows("toread.news", func(r agenda.ToReadView) []agenda.Errand { return r.News }, v.read)...)
-	objects = append(objects, v.shell.errandRows("toread.first", func(r agenda.ToReadView) []agenda.Errand { return r.First }, v.read)...)
+	objects = append(objects, v.shell.errandRows("toread.news", func(r agenda.ToReadView) []agenda.ToReadEntry { return r.Updates }, v.read)...)
+	objects = append(objects, v.shell.errandRows("toread.first", func(r agenda.ToReadView) []agenda.ToReadEntry { return r.Priority }, v.read)...)
 	objects = append(objects, v.section("meetings.coming", later)...)
 	if v.seen.CanCreate && v.shell.options.Consoles.Desk != nil {
 		buttons := []fyne.CanvasObject{widget.NewButton(words.T("desk.title"), widget.Outlined, func() {
@@ -184,7 +184,7 @@ func (v *meetings) past() []fyne.CanvasObject {
 	out = append(out, v.find.choices(v.seen.Past)...)
 	month, listed := "", 0
 	for i, m := range v.seen.Past {
-		if !v.find.among.Has(m.Kind, m.Starts) {
+		if !v.find.among.Matches(m.Kind, m.Starts) {
 			continue
 		}
 		if listed == v.find.most {
@@ -229,7 +229,7 @@ func (v *meetings) cards(rows []agenda.MeetingRow, answers bool) (out []fyne.Can
 			data.Chips = append(data.Chips, widget.NewChip(words.T(functionKey(f)), widget.ChipAccent))
 		}
 		out = append(out, widget.NewCard(data, func() { v.open(m) }))
-		if m.Invitation.Waits() && answers {
+		if m.Invitation.NeedsAnswer() && answers {
 			out = append(out, v.shell.answerButtons(m.ID, widget.Outlined, nil))
 		}
 	}
@@ -237,7 +237,7 @@ func (v *meetings) cards(rows []agenda.MeetingRow, answers bool) (out []fyne.Can
 }
 
 func (v *meetings) open(m agenda.MeetingRow) {
-	if m.Here() {
+	if m.IsInCurrentRoom() {
 		v.shell.push(newAgenda(v.shell, m.ID))
 		return
 	}

@@ -34,7 +34,7 @@ func (p *pen) keepNote(n typedNote) {
 		data, _ := json.Marshal(n) // numbers and strings always can be
 		text = string(data)
 	}
-	p.reader.shell.act.KeepTyped(p.noteName(), text)
+	p.reader.shell.act.SaveDraft(p.noteName(), text)
 }
 
 // takeUpNote goes on with a note that was being written when the program ended, once its document is on the screen.
@@ -45,7 +45,7 @@ func (p *pen) takeUpNote() {
 	}
 	p.again = r.hash
 	var n typedNote
-	if json.Unmarshal([]byte(r.shell.act.Typed(p.noteName())), &n) != nil || n.To.Sheet != p.seen.Target.Sheet || n.To.Version != p.seen.Target.Version {
+	if json.Unmarshal([]byte(r.shell.act.LoadDraft(p.noteName())), &n) != nil || n.To.Sheet != p.seen.Target.Sheet || n.To.Version != p.seen.Target.Version {
 		return
 	}
 	mainthread.Do(func() { // not while the screen is being drawn
@@ -83,12 +83,12 @@ func (p *pen) writeNote(n typedNote) {
 		if r.doc != nil {
 			w, _ = r.doc.PageSize(n.To.Page)
 		}
-		s, ok := inkview.NewNote(p.seen.Hand, n.To, n.X, n.Y, folded(text, lettersFor(p.seen.Hand, float64(w)-n.X)))
+		s, ok := inkview.NewNote(p.seen.Pen, n.To, n.X, n.Y, folded(text, lettersFor(p.seen.Pen, float64(w)-n.X)))
 		if !ok {
 			field.SetError(words.T("ink.note_long"))
 			return
 		}
-		if code := r.shell.act.Write(r.id, n.To, s); code != "" {
+		if code := r.shell.act.AddStroke(r.id, n.To, s); code != "" {
 			field.SetError(words.Refusal(code))
 			return
 		}

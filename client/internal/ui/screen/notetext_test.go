@@ -36,7 +36,7 @@ func (s *stand) types(text string) {
 // A click takes the keyboard from everything that is not under it, also the one by which the note was placed.
 func TestANoteTakesAllThatIsTyped(t *testing.T) {
 	s, f := noteAsked(t)
-	before := f.ink.Mine()
+	before := f.ink.PrivateCount()
 	s.window.Canvas().Unfocus()
 	for s.run(0) {
 	}
@@ -48,8 +48,8 @@ func TestANoteTakesAllThatIsTyped(t *testing.T) {
 	s.types(" phố?")
 	s.window.Canvas().Overlays().Top().(*widget.Sheet).Tapped(&fyne.PointEvent{})
 	page := f.ink.Private.Page(6)
-	if f.ink.Mine() != before+1 || page[len(page)-1].Text != "Nhà phố?" {
-		t.Errorf("%d notes after a touch beside the sheet, the last is %q", f.ink.Mine()-before, page[len(page)-1].Text)
+	if f.ink.PrivateCount() != before+1 || page[len(page)-1].Text != "Nhà phố?" {
+		t.Errorf("%d notes after a touch beside the sheet, the last is %q", f.ink.PrivateCount()-before, page[len(page)-1].Text)
 	}
 	if s.window.Canvas().Overlays().Top() != nil {
 		t.Error("the sheet stays over the page")
@@ -58,7 +58,7 @@ func TestANoteTakesAllThatIsTyped(t *testing.T) {
 
 func TestTheEscapeKeyAsksBeforeItDropsANote(t *testing.T) {
 	s, f := noteAsked(t)
-	before := f.ink.Mine()
+	before := f.ink.PrivateCount()
 	escape := func() { s.window.Canvas().Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape}) }
 	answer := func(label string) {
 		for _, o := range test.LaidOutObjects(s.window.Canvas().Overlays().Top()) {
@@ -75,7 +75,7 @@ func TestTheEscapeKeyAsksBeforeItDropsANote(t *testing.T) {
 	s.types(" phố")
 	s.window.Canvas().Overlays().Top().(*widget.Sheet).Tapped(&fyne.PointEvent{})
 	page := f.ink.Private.Page(6)
-	if f.ink.Mine() != before+1 || page[len(page)-1].Text != "Nhà phố" {
-		t.Errorf("%d notes, the last is %q", f.ink.Mine()-before, page[len(page)-1].Text)
+	if f.ink.PrivateCount() != before+1 || page[len(page)-1].Text != "Nhà phố" {
+		t.Errorf("%d notes, the last is %q", f.ink.PrivateCount()-before, page[len(page)-1].Text)
 	}
 }

@@ -17,10 +17,10 @@ import (
 type NotingActions interface {
 	// NotesTaken and the others take the item that was chosen, "" for the running one and all notes.
 	NotesTaken(id string, of meeting.ItemID, most int) noting.View
-	NotePlaces(id string) []noting.Place
-	NoteUnderWay(id string, of meeting.ItemID, text string)
+	NoteTargets(id string) []noting.NoteTarget
+	UpdateNoteDraft(id string, of meeting.ItemID, text string)
 	TakeNote(id string, of meeting.ItemID, text string) (code string)
-	MendNote(id string, r noting.Row, text string) (code string)
+	EditNote(id string, r noting.Row, text string) (code string)
 	RemoveNote(id string, r noting.Row) (code string)
 	RestoreNote(id string, r noting.Row) (code string)
 }
@@ -83,7 +83,7 @@ func (v *notingPage) follow() {
 	on := v.seen
 	on.Rows, on.Total, on.On.Notes = nil, 0, 0
 	changed := v.head.Show(on, v.about)
-	if v.notes.Show([]any{v.seen.On.ID, v.seen.Rows, v.seen.Total, v.removed, v.shell.act.Calls(v.id).Waiting}, v.list) || changed {
+	if v.notes.Show([]any{v.seen.On.ID, v.seen.Rows, v.seen.Total, v.removed, v.shell.act.AssistanceRequests(v.id).Waiting}, v.list) || changed {
 		v.scroll.Refresh()
 	}
 }
@@ -97,10 +97,10 @@ func (v *notingPage) draw() fyne.CanvasObject {
 		v.language = words.Current()
 		v.field = widget.NewTextField("", words.T("noting.hint"))
 		v.written = pane.KeepTyped(v.shell.act, "noting/"+v.id, v.field)
-		v.field.OnChanged = func(text string) { v.shell.act.NoteUnderWay(v.id, v.of, text) }
+		v.field.OnChanged = func(text string) { v.shell.act.UpdateNoteDraft(v.id, v.of, text) }
 		v.field.OnSubmitted = func(string) { v.take() }
 		v.field.OnCancelled = v.shell.pop
-		v.shell.act.NoteUnderWay(v.id, v.of, v.field.Text())
+		v.shell.act.UpdateNoteDraft(v.id, v.of, v.field.Text())
 	}
 	v.head, v.notes = pane.NewPart(), pane.NewPart()
 	b := body(v.scroll, notingWidth, v.head.Object(), widget.Row(theme.Gap, 0, v.field,
@@ -130,7 +130,7 @@ func (v *notingPage) about() fyne.CanvasObject {
 }
 
 // placeName is an item with its number, or that it is none.
-func placeName(p noting.Place) string {
+func placeName(p noting.NoteTarget) string {
 	if p.ID == "" {
 		return words.T("noting.no_item")
 	}
@@ -166,7 +166,7 @@ func (v *notingPage) list() fyne.CanvasObject {
 		ways = append(ways, widget.NewButton(words.T("conclusion.of", on.Number), widget.Outlined, func() { v.shell.openConclusion(v.id, on.ID) }).WithIcon(icons.FileText))
 	}
 	objects := []fyne.CanvasObject{widget.Inset(0, 6, widget.Flow(theme.Gap, ways...))}
-	if len(v.shell.act.Calls(v.id).Waiting) > 0 { // who writes here sees who needs him
+	if len(v.shell.act.AssistanceRequests(v.id).Waiting) > 0 { // who writes here sees who needs him
 		objects = append(objects, v.shell.callCard(v.id))
 	}
 	if r := v.removed; r != nil {
@@ -220,14 +220,14 @@ type notePlaces struct {
 	still
 	shell  *Shell
 	page   *notingPage
-	places []noting.Place
+	places []noting.NoteTarget
 	scroll *widget.Scroll
 }
 
 func (v *notePlaces) name() string { return words.T("noting.which") }
 
 func (v *notePlaces) model() any {
-	v.places = v.shell.act.NotePlaces(v.page.id)
+	v.places = v.shell.act.NoteTargets(v.page.id)
 	return []any{v.places, words.Current()}
 }
 
@@ -278,7 +278,7 @@ func (v *noteMending) draw() fyne.CanvasObject {
 }
 
 func (v *noteMending) save() {
-	if !v.give(desk.MaxNoteText, func(text string) string { return v.shell.act.MendNote(v.page.id, v.row, text) }) {
+	if !v.give(desk.MaxNoteText, func(text string) string { return v.shell.act.EditNote(v.page.id, v.row, text) }) {
 		v.scroll.Refresh()
 		return
 	}

@@ -19,16 +19,16 @@ func (f *fake) NotesTaken(_ string, of meeting.ItemID, most int) noting.View {
 	out.Total = len(out.Rows)
 	out.Rows = slices.Clone(out.Rows[:min(most, len(out.Rows))])
 	if of != "" {
-		out.On = f.NotePlaces("")[0]
+		out.On = f.NoteTargets("")[0]
 	}
 	return out
 }
 
-func (f *fake) NotePlaces(string) []noting.Place {
-	return []noting.Place{{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Notes: 2}, {ID: "i2", Number: "2", Title: "Kế hoạch đầu tư công năm 2027", Running: true, Notes: 14}}
+func (f *fake) NoteTargets(string) []noting.NoteTarget {
+	return []noting.NoteTarget{{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Notes: 2}, {ID: "i2", Number: "2", Title: "Kế hoạch đầu tư công năm 2027", Running: true, Notes: 14}}
 }
 
-func (f *fake) NoteUnderWay(_ string, of meeting.ItemID, text string) {
+func (f *fake) UpdateNoteDraft(_ string, of meeting.ItemID, text string) {
 	f.note("writing %q %s", of, text)
 }
 
@@ -38,7 +38,7 @@ func (f *fake) TakeNote(_ string, of meeting.ItemID, text string) string {
 	}
 	return f.wish("take %q %s", of, text)
 }
-func (f *fake) MendNote(_ string, r noting.Row, text string) string {
+func (f *fake) EditNote(_ string, r noting.Row, text string) string {
 	return f.wish("mend %s %s", r.ID, text)
 }
 func (f *fake) RemoveNote(_ string, r noting.Row) string  { return f.wish("remove %s", r.ID) }
@@ -49,7 +49,7 @@ func minuted() *fake {
 	f := inside()
 	f.meeting.Phase, f.meeting.IsSecretary, f.meeting.IsChair = meeting.Open, true, false
 	at := func(m int) time.Time { return time.Date(2026, 11, 23, 9, m, 0, 0, time.Local) }
-	f.noting = noting.View{CanTake: true, On: f.NotePlaces("")[1], Speaker: "Trần Thị An", Rows: []noting.Row{
+	f.noting = noting.View{CanTake: true, On: f.NoteTargets("")[1], Speaker: "Trần Thị An", Rows: []noting.Row{
 		{ID: "d", Item: "i2", Number: "2", At: at(40), Speaker: "Trần Thị An", Text: "Đề nghị rà soát danh mục dự án chậm tiến độ trước ngày 10/12"},
 		{ID: "c", Item: "i2", Number: "2", At: at(38), Speaker: "Trần Thị An", Text: "Thống nhất tổng mức đầu tư", Mended: true},
 		{ID: "b", Item: "i2", Number: "2", At: at(33), Speaker: "Lê Quốc Bình", By: "Vũ Thu Hà", Text: "Giải trình: vướng mặt bằng tại 3 dự án giao thông, đã có văn bản gửi các xã, phường"},

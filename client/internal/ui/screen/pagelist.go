@@ -164,10 +164,10 @@ func (l *pageList) thumbs() fyne.CanvasObject {
 	if l.grid == nil || l.grid.doc != r.doc {
 		l.close()
 		l.grid = newThumbGrid(r.doc, r.seen.Page, l.goTo)
-		l.grid.mark(r.pen.seen.Written, r.seen.Marked)
+		l.grid.mark(r.pen.seen.AnnotatedPages, r.seen.BookmarkedPages)
 		return l.grid.GridWrap
 	}
-	l.grid.mark(r.pen.seen.Written, r.seen.Marked)
+	l.grid.mark(r.pen.seen.AnnotatedPages, r.seen.BookmarkedPages)
 	l.grid.show(r.seen.Page, l.grid.current != r.seen.Page)
 	return l.grid.GridWrap
 }
@@ -215,14 +215,14 @@ func (l *pageList) bookmarks() []fyne.CanvasObject {
 		return append(out, widget.NewText(words.T("reader.no_bookmarks"), widget.StyleSecondary))
 	}
 	for _, b := range all {
-		at := b.Spot.Place
+		at := b.Position.Place
 		data := widget.CardData{Mark: widget.Mark{Text: strconv.Itoa(at.Page)}, Title: b.Title, Subtitle: markedIn(b), Compact: true,
-			Selected: b.Spot == r.seen.Spot}
+			Selected: b.Position == r.seen.Position}
 		out = append(out, widget.NewCard(data, func() {
 			if l.narrow() {
 				r.panel = noPanel
 			}
-			r.shell.refused(r.shell.act.OpenDocument(r.id, b.Spot.Item, at.Document, at.Version, at.Page))
+			r.shell.refused(r.shell.act.OpenDocument(r.id, b.Position.Item, at.Document, at.Version, at.Page))
 			r.shell.redraw()
 		}))
 	}
@@ -231,8 +231,8 @@ func (l *pageList) bookmarks() []fyne.CanvasObject {
 
 // markedIn tells of which item a marked page is, and of which version if not of the newest.
 func markedIn(b reading.Bookmark) string {
-	if b.Old {
-		return dotted(words.T("agenda.item", b.Number), words.T("reader.marked_old", b.Spot.Place.Version))
+	if b.OnOldVersion {
+		return dotted(words.T("agenda.item", b.Number), words.T("reader.marked_old", b.Position.Place.Version))
 	}
 	return words.T("agenda.item", b.Number)
 }

@@ -29,7 +29,7 @@ var penTools = []penTool{
 	{writing.ToolHighlighter, icons.Highlighter, "reader.highlighter"},
 	{writing.ToolMark, icons.ScanText, "ink.mark"},
 	{writing.ToolEraser, icons.Eraser, "reader.eraser"},
-	{writing.ToolRubber, icons.Delete, "ink.rubber"},
+	{writing.ToolPartialEraser, icons.Delete, "ink.rubber"},
 	{writing.ToolNote, icons.Type, "ink.note"},
 	{writing.ToolLine, icons.Slash, "ink.line"},
 	{writing.ToolArrow, icons.MoveUpRight, "ink.arrow"},
@@ -67,8 +67,8 @@ func (p *pen) layerWords() fyne.CanvasObject {
 	switch {
 	case p.seen.Target.Shared:
 		return widget.NewText(words.T("reader.shared_note"), widget.StyleSecondary.Colored(theme.Shared))
-	case p.seen.WhyNot != "" && p.seen.WhyNot != "ink.why_not_running" && p.seen.WhyNot != "ink.why_not_presenter":
-		return widget.NewText(words.T(p.seen.WhyNot), widget.StyleSecondary)
+	case p.seen.ShareDeniedKey != "" && p.seen.ShareDeniedKey != "ink.why_not_running" && p.seen.ShareDeniedKey != "ink.why_not_presenter":
+		return widget.NewText(words.T(p.seen.ShareDeniedKey), widget.StyleSecondary)
 	}
 	return widget.NewText(words.T("ink.private_note"), widget.StyleSecondary)
 }
@@ -101,11 +101,11 @@ func (p *pen) tools() fyne.CanvasObject {
 			continue
 		}
 		b := widget.NewIconButton(t.icon, words.T(t.key), func() {
-			h := p.seen.Hand
+			h := p.seen.Pen
 			h.Tool = t.tool
 			p.take(h)
 		})
-		b.SetChosen(p.seen.Hand.Tool == t.tool)
+		b.SetChosen(p.seen.Pen.Tool == t.tool)
 		all = append(all, b)
 	}
 	return widget.Flow(4, all...)
@@ -113,9 +113,9 @@ func (p *pen) tools() fyne.CanvasObject {
 
 // looks are the colours and widths of the tool in the hand; an eraser has sizes only.
 func (p *pen) looks() []fyne.CanvasObject {
-	h := p.seen.Hand
-	tool, draws := h.Tool.Drawn()
-	colour, width := h.Look()
+	h := p.seen.Pen
+	tool, draws := h.Tool.InkTool()
+	colour, width := h.Style()
 	if h.Tool == writing.ToolLasso || h.Tool == writing.ToolLaser {
 		return nil
 	}
@@ -169,7 +169,7 @@ func (p *pen) undo() fyne.CanvasObject {
 func (p *pen) narrowRow() fyne.CanvasObject {
 	tool := penTools[0]
 	for _, t := range penTools {
-		if t.tool == p.seen.Hand.Tool {
+		if t.tool == p.seen.Pen.Tool {
 			tool = t
 		}
 	}
@@ -214,10 +214,10 @@ func (p *pen) panel() []fyne.CanvasObject {
 		}
 	}
 	out = append(out, widget.NewButton(words.T("ink.my_notes"), widget.Outlined, func() { p.reader.open(notesPanel) }).WithIcon(icons.List))
-	add(v.MayShare && v.Mine() > 0, "ink.copy_to_shared", icons.Copy, func() string { return act.CopyInk(id, true) })
-	add(v.Ours() > 0, "ink.copy_to_private", icons.Copy, func() string { return act.CopyInk(id, false) })
-	add(v.CanCommon && !v.Common, "ink.open_common", icons.Users, func() string { return act.OpenCommon(id, true) })
-	add(v.CanCommon && v.Common, "ink.close_common", icons.Users, func() string { return act.OpenCommon(id, false) })
+	add(v.MayShare && v.PrivateCount() > 0, "ink.copy_to_shared", icons.Copy, func() string { return act.CopyInk(id, true) })
+	add(v.SharedCount() > 0, "ink.copy_to_private", icons.Copy, func() string { return act.CopyInk(id, false) })
+	add(v.CanOpenToAll && !v.OpenToAll, "ink.open_common", icons.Users, func() string { return act.SetInkOpenToAll(id, true) })
+	add(v.CanOpenToAll && v.OpenToAll, "ink.close_common", icons.Users, func() string { return act.SetInkOpenToAll(id, false) })
 	add(v.CanLock && !v.Locked, "ink.lock", icons.Lock, func() string { return act.LockInk(id, true) })
 	add(v.CanLock && v.Locked, "ink.unlock", icons.Lock, func() string { return act.LockInk(id, false) })
 	add(v.CanHide && !v.Hidden, "ink.hide", icons.EyeOff, func() string { return act.HideInk(id, true) })
@@ -241,9 +241,9 @@ func (p *pen) askClear() {
 // facts are who wrote, on which version, and how a stylus is taken.
 func (p *pen) facts() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	if len(p.seen.Writers) > 0 {
+	if len(p.seen.Authors) > 0 {
 		out = append(out, widget.NewText(words.T("ink.writers"), widget.StyleStrong))
-		for _, w := range p.seen.Writers {
+		for _, w := range p.seen.Authors {
 			out = append(out, widget.NewText(words.T("ink.writer", w.Name, w.Strokes), widget.StyleBody))
 		}
 	}
@@ -253,11 +253,11 @@ func (p *pen) facts() []fyne.CanvasObject {
 	if p.view.Stylus() {
 		out = append(out, widget.NewText(words.T("ink.stylus"), widget.StyleSecondary))
 		press := widget.NewButton(words.T("ink.pressure_on"), widget.Outlined, func() {
-			h := p.seen.Hand
+			h := p.seen.Pen
 			h.Pressure = !h.Pressure
 			p.take(h)
 		})
-		if p.seen.Hand.Pressure {
+		if p.seen.Pen.Pressure {
 			press.SetLabel(words.T("ink.pressure_off"))
 		}
 		out = append(out, press)
@@ -271,8 +271,8 @@ func (p *pen) notes() []fyne.CanvasObject {
 	rows := r.shell.act.MyNotes(r.id)
 	out := []fyne.CanvasObject{}
 	if r.doc != nil {
-		out = append(out, widget.NewButton(words.T("ink.take_mine"), widget.Outlined, func() { p.takeHome(session.WithMine) }).WithIcon(icons.Download),
-			widget.NewButton(words.T("ink.take_shared"), widget.Outlined, func() { p.takeHome(session.WithShared) }).WithIcon(icons.Download),
+		out = append(out, widget.NewButton(words.T("ink.take_mine"), widget.Outlined, func() { p.takeHome(session.WithPrivateNotes) }).WithIcon(icons.Download),
+			widget.NewButton(words.T("ink.take_shared"), widget.Outlined, func() { p.takeHome(session.WithSharedNotes) }).WithIcon(icons.Download),
 			widget.NewButton(words.T("ink.take_original"), widget.Outlined, func() { p.takeHome(session.Original) }).WithIcon(icons.Download))
 	}
 	if len(rows) == 0 {
@@ -282,20 +282,20 @@ func (p *pen) notes() []fyne.CanvasObject {
 		out = append(out, b)
 	}
 	for _, n := range rows {
-		at := n.Spot.Place
+		at := n.Position.Place
 		sub := dotted(words.T("agenda.item", n.Number), words.N("ink.strokes", n.Strokes))
 		if n.Text != "" {
 			sub = dotted(sub, n.Text)
 		}
-		if n.Old {
+		if n.OnOldVersion {
 			sub = dotted(sub, words.T("ink.of_old", at.Version))
 		}
-		data := widget.CardData{Mark: widget.Mark{Text: words.Number(at.Page)}, Title: n.Document, Subtitle: sub, Compact: true, Selected: n.Spot == r.seen.Spot}
+		data := widget.CardData{Mark: widget.Mark{Text: words.Number(at.Page)}, Title: n.Document, Subtitle: sub, Compact: true, Selected: n.Position == r.seen.Position}
 		out = append(out, widget.NewCard(data, func() {
 			if r.shell.narrowBar() {
 				r.panel = noPanel
 			}
-			r.shell.refused(r.shell.act.OpenDocument(r.id, n.Spot.Item, at.Document, at.Version, at.Page))
+			r.shell.refused(r.shell.act.OpenDocument(r.id, n.Position.Item, at.Document, at.Version, at.Page))
 			r.shell.redraw()
 		}))
 	}

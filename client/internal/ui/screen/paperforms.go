@@ -40,7 +40,7 @@ func (v *formList) row(paper string) fyne.CanvasObject {
 	said, word, ways := words.T("papers.own_usual"), "papers.own_choose", []fyne.CanvasObject{}
 	if own {
 		said, word = dotted(f.Name, f.By, words.ShortDate(f.At.Local())), "papers.own_replace"
-		ways = append(ways, widget.NewButton(words.T("papers.own_drop"), widget.Outlined, func() { v.shell.act.DropForm(paper, v.took) }).WithIcon(icons.Trash2))
+		ways = append(ways, widget.NewButton(words.T("papers.own_drop"), widget.Outlined, func() { v.shell.act.DeleteTemplate(paper, v.took) }).WithIcon(icons.Trash2))
 	}
 	choose := widget.NewButton(words.T(word), widget.Outlined, func() { v.choose(paper) }).WithIcon(icons.Upload)
 	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(words.T("papers.kind."+paper), widget.StyleHeading), widget.NewText(said, widget.StyleBody),
@@ -50,7 +50,7 @@ func (v *formList) row(paper string) fyne.CanvasObject {
 func (v *formList) choose(paper string) {
 	v.shell.options.Consoles.Pick(v.shell.window, func(files []preparing.File) {
 		if len(files) > 0 {
-			v.shell.act.KeepForm(paper, files[0].Name, files[0].Open, v.took)
+			v.shell.act.SaveTemplate(paper, files[0].Name, files[0].Open, v.took)
 		}
 	})
 }

@@ -85,7 +85,7 @@ func (v *paperList) draw() fyne.CanvasObject {
 
 // load asks which forms the office has of its own. Without an answer the usual ones are there.
 func (v *paperList) load() {
-	v.shell.act.PaperForms(v.id, func(forms []protocol.ReportTemplate, _ string) {
+	v.shell.act.Templates(v.id, func(forms []protocol.ReportTemplate, _ string) {
 		mainthread.Do(func() {
 			v.forms = forms
 			v.shell.Update()
@@ -113,17 +113,17 @@ func (v *paperList) row(title, paper string, item meeting.ItemID) fyne.CanvasObj
 	read := widget.NewButton(words.T(look), widget.Outlined, func() { v.shell.push(newPaperText(v, paper, item, title)) }).WithIcon(icons.Pencil)
 	ways := []fyne.CanvasObject{read, get("papers.pdf", "pdf"), get("papers.word", "docx")}
 	if _, own := v.form(paper); own {
-		ways = append(ways, get("papers.word_own", session.InOwnForm))
+		ways = append(ways, get("papers.word_own", session.FormatCustomTemplate))
 	}
 	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(title, widget.StyleHeading), widget.Flow(theme.Gap, ways...)))
 }
 
 func (v *paperList) keep(paper, form string, item meeting.ItemID) {
 	kind := form
-	if form == session.InOwnForm {
+	if form == session.FormatCustomTemplate {
 		kind = "docx"
 	}
-	v.shell.savePaper(paperFiles[paper]+"."+kind, func(done func([]byte, string)) { v.shell.act.SessionPaper(v.id, paper, form, item, done) }, func(code string) {
+	v.shell.savePaper(paperFiles[paper]+"."+kind, func(done func([]byte, string)) { v.shell.act.GeneratedDocument(v.id, paper, form, item, done) }, func(code string) {
 		if code != "" {
 			v.shell.refused(code)
 		}

@@ -46,7 +46,7 @@ func (v *paperText) load() { v.reload(func() {}) }
 // reload fetches the text anew, and goes on when it has come or failed.
 func (v *paperText) reload(then func()) {
 	v.code = ""
-	v.shell.act.PaperText(v.list.id, v.paper, v.item, func(t protocol.ReportText, code string) {
+	v.shell.act.GeneratedText(v.list.id, v.paper, v.item, func(t protocol.ReportText, code string) {
 		mainthread.Do(func() {
 			v.took(t, code)
 			then()
@@ -175,7 +175,7 @@ func (v *paperText) gone() (out []fyne.CanvasObject) {
 
 // change sends a change; done is told on the main goroutine what came of it, after the text has followed.
 func (v *paperText) change(c protocol.PassageChange, done func(code string)) {
-	v.shell.act.ChangePaper(v.list.id, v.paper, v.item, c, func(t protocol.ReportText, code string) {
+	v.shell.act.EditGeneratedText(v.list.id, v.paper, v.item, c, func(t protocol.ReportText, code string) {
 		mainthread.Do(func() {
 			if code == "" {
 				v.took(t, "")
@@ -192,7 +192,7 @@ func (v *paperText) ways() []fyne.CanvasObject {
 	}
 	ways := []fyne.CanvasObject{get("papers.pdf", "pdf", widget.Filled), get("papers.word", "docx", widget.Outlined)}
 	if slices.ContainsFunc(v.list.forms, func(f protocol.ReportTemplate) bool { return f.Report == v.paper }) {
-		ways = append(ways, get("papers.word_own", session.InOwnForm, widget.Outlined))
+		ways = append(ways, get("papers.word_own", session.FormatCustomTemplate, widget.Outlined))
 	}
 	return ways
 }

@@ -125,7 +125,7 @@ func (s *Shell) stateBanners(st agenda.Status) []fyne.CanvasObject {
 		if st.More > 0 {
 			text = append(text, words.N("restored.more", st.More))
 		}
-		out = append(out, widget.NewBanner(widget.BannerNotice, strings.Join(text, " "), words.T("restored.understood"), s.act.Understood))
+		out = append(out, widget.NewBanner(widget.BannerNotice, strings.Join(text, " "), words.T("restored.understood"), s.act.DismissRestoreReport))
 	}
 	if st.Unkept {
 		out = append(out, widget.NewBanner(widget.BannerNotice, words.T("state.unkept"), "", nil))
@@ -145,7 +145,7 @@ func offlineLine(pending int) fyne.CanvasObject {
 // endedBanner says why the server is not spoken to any more. Where another key answers nobody is led to give his PIN: the way
 // leads to the words about the key.
 func (s *Shell) endedBanner(why string) fyne.CanvasObject {
-	if session.OtherVersion(why) { // signing in changes nothing, and what waits to be sent is not to be lost by it
+	if session.IsVersionMismatch(why) { // signing in changes nothing, and what waits to be sent is not to be lost by it
 		return widget.NewBanner(widget.BannerWrong, words.Refusal(why), words.T("common.retry"), s.act.Wake)
 	}
 	if why != session.CodeKeyChanged {

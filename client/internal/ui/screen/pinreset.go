@@ -11,7 +11,7 @@ import (
 
 // showPINResets reports after a sign-in who has reset the person's PIN, and when.
 func (s *Shell) showPINResets() {
-	if s.stage != device.StageInside {
+	if s.stage != device.StageSignedIn {
 		return
 	}
 	resets := s.act.TakePINResets()
@@ -25,7 +25,7 @@ func (s *Shell) showPINResets() {
 	}
 	help := strings.Join(append(lines, words.T("signin.reset_help")), "\n")
 	sheet := widget.NewConfirmSheet(widget.Question{Title: words.T("signin.reset_title"), Help: help, Yes: words.T("signin.change_pin"), No: words.T("signin.reset_seen")}, func() {
-		if s.stage == device.StageInside {
+		if s.stage == device.StageSignedIn {
 			s.push(newOwnPIN(s))
 		}
 	})

@@ -11,7 +11,7 @@ import (
 
 // Whoever presents is told what the others have before them, not what he has himself.
 func TestThePresenterIsToldWhatTheOthersSee(t *testing.T) {
-	at := agenda.PresentingView{IsMe: true, Document: "Tờ trình", Spot: agenda.Spot{Item: "i", Place: meeting.PageRef{Document: "d", Version: 1, Page: 3}}}
+	at := agenda.PresentingView{IsMe: true, Document: "Tờ trình", Position: agenda.Position{Item: "i", Place: meeting.PageRef{Document: "d", Version: 1, Page: 3}}}
 	for _, c := range []struct {
 		name string
 		view reading.ReaderView
@@ -19,7 +19,7 @@ func TestThePresenterIsToldWhatTheOthersSee(t *testing.T) {
 	}{
 		{"with them", reading.ReaderView{Presenting: at, CanTurnForAll: true}, words.T("presenter.you")},
 		{"apart", reading.ReaderView{Presenting: at}, words.T("presenter.you_apart", "Tờ trình", 3)},
-		{"in the new version", reading.ReaderView{Presenting: with(at, func(p *agenda.PresentingView) { p.Old = true })}, words.T("presenter.you_apart", words.T("presenter.old_version", "Tờ trình"), 3)},
+		{"in the new version", reading.ReaderView{Presenting: with(at, func(p *agenda.PresentingView) { p.Outdated = true })}, words.T("presenter.you_apart", words.T("presenter.old_version", "Tờ trình"), 3)},
 		{"without the server", reading.ReaderView{Presenting: with(at, func(p *agenda.PresentingView) { p.Unsent = true }), CanTurnForAll: true}, words.T("presenter.unsent")},
 		{"nothing yet", reading.ReaderView{Presenting: agenda.PresentingView{IsMe: true}}, words.T("projector.no_page")},
 	} {

@@ -36,10 +36,10 @@ type projector struct {
 	tried time.Time
 	link  string
 	qr    image.Image
-	part  session.Part
+	part  session.Viewport
 	// told is the announced vote that was shown last, and the place that was presented then: another page ends it.
-	told agenda.VoteAt
-	at   agenda.Spot
+	told agenda.VoteRef
+	at   agenda.Position
 }
 
 func newProjector(s *Shell) *projector {
@@ -71,12 +71,12 @@ func (p *projector) turn() int {
 // about reports whether the wall is about the running item: its vote or page.
 func (p *projector) about() bool {
 	v := p.seen
-	return v.Phase == meeting.Open && !v.RestrictedNow && v.Item.ID != "" && v.Wall != meeting.ProjectorAgenda && v.Wall != meeting.ProjectorTitle && !p.concludes() && len(v.Seats.Seats) == 0
+	return v.Phase == meeting.Open && !v.RestrictedNow && v.Item.ID != "" && v.Mode != meeting.ProjectorAgenda && v.Mode != meeting.ProjectorTitle && !p.concludes() && len(v.Seats.Seats) == 0
 }
 
 // concludes reports whether the room reads the running item's conclusion.
 func (p *projector) concludes() bool {
-	return p.seen.Wall == meeting.ProjectorConclusion && p.seen.Item.Conclusion.Number > 0
+	return p.seen.Mode == meeting.ProjectorConclusion && p.seen.Item.Conclusion.Number > 0
 }
 
 func (p *projector) model() any {
@@ -90,15 +90,15 @@ func (p *projector) model() any {
 	p.showInk()
 	m := p.seen
 	m.Now = m.Now.Truncate(time.Minute)
-	m.Part = nil
+	m.Viewport = nil
 	if v := m.Vote; v != nil {
 		shown := *v
-		shown.Left = shown.Left.Truncate(time.Second)
+		shown.Remaining = shown.Remaining.Truncate(time.Second)
 		m.Vote = &shown
 	}
-	m.Item.Used, m.Item.Over, m.Item.Documents = 0, false, nil
+	m.Item.Used, m.Item.Overtime, m.Item.Documents = 0, false, nil
 	m.Items = coarseItems(m.Items)
-	m.Document.Loading = session.Loading{}
+	m.Document.Progress = session.DownloadProgress{}
 	m.Status = agenda.Status{Link: m.Status.Link}
 	return projectorModel{m, p.hash, scale, p.turn()}
 }
@@ -115,7 +115,7 @@ func (p *projector) fetch() {
 	if want == p.hash || p.seen.Now.Sub(p.tried) < again && p.seen.Now.After(p.tried) {
 		return
 	}
-	doc, code := p.shell.act.Document(p.seen.Meeting, p.seen.Spot.Item, want)
+	doc, code := p.shell.act.Document(p.seen.Meeting, p.seen.Position.Item, want)
 	if doc != nil {
 		p.doc, p.hash = doc, want
 	} else if code != "" {
@@ -125,9 +125,9 @@ func (p *projector) fetch() {
 
 // followPart shows the page by the width of its text, from where the presenter reads; the whole page where he wishes for that.
 func (p *projector) followPart() {
-	part := session.Part{}
-	if p.seen.Part != nil {
-		part = *p.seen.Part
+	part := session.Viewport{}
+	if p.seen.Viewport != nil {
+		part = *p.seen.Viewport
 	}
 	if part == p.part || p.doc == nil {
 		return
@@ -184,7 +184,7 @@ func (p *projector) draw() fyne.CanvasObject {
 		p.page.SetSource(nil, 1)
 	}
 	switch {
-	case v.Meeting == "" || v.Awaited || v.Phase == meeting.Published || v.Phase == meeting.Draft:
+	case v.Meeting == "" || v.AwaitingSitting || v.Phase == meeting.Published || v.Phase == meeting.Draft:
 		return p.welcome()
 	case v.Phase == meeting.Paused:
 		return p.recess()
@@ -194,7 +194,7 @@ func (p *projector) draw() fyne.CanvasObject {
 		return p.card(v.Title, words.T("chair.adjourned"), words.T("projector.thanks"))
 	case v.RestrictedNow:
 		return p.card(v.Title, words.T("state.restricted_now"), "")
-	case v.Wall == meeting.ProjectorTitle:
+	case v.Mode == meeting.ProjectorTitle:
 		return p.card("", v.Title, "")
 	case len(v.Seats.Seats) > 0:
 		return p.seats()
@@ -202,7 +202,7 @@ func (p *projector) draw() fyne.CanvasObject {
 		return p.conclusion()
 	case !p.about():
 		return p.agenda()
-	case v.Vote != nil && v.Wall != meeting.ProjectorPage:
+	case v.Vote != nil && v.Mode != meeting.ProjectorPage:
 		top := widget.Inset(28, 10, widget.NewText(v.Title, widget.StyleSecondary.Colored(theme.Secondary)))
 		return widget.Frame(top, votescreen.OnProjector(*v.Vote, p.turn()), p.foot())
 	case v.Page == 0:
@@ -220,10 +220,10 @@ func (p *projector) endOfResult() {
 	if v == nil || v.Result == nil {
 		return
 	}
-	if v.VoteAt != p.told {
-		p.told, p.at = v.VoteAt, p.seen.Spot
+	if v.VoteRef != p.told {
+		p.told, p.at = v.VoteRef, p.seen.Position
 	}
-	if p.at != p.seen.Spot {
+	if p.at != p.seen.Position {
 		p.seen.Vote = nil
 	}
 }
@@ -237,7 +237,7 @@ func (p *projector) showPage() {
 	} else {
 		return
 	}
-	p.part = session.Part{} // another page begins at its top: the presenter's place on it is gone to anew
+	p.part = session.Viewport{} // another page begins at its top: the presenter's place on it is gone to anew
 	p.followPart()
 }
 
@@ -276,7 +276,7 @@ func (p *projector) head() fyne.CanvasObject {
 	}
 	objects := append(titles, widget.NewText(item, style))
 	stretch := len(objects) - 1
-	if utf8.RuneCountInString(item) <= slimTitle || v.Reports || v.Speaker != "" { // a long title needs the room of who only turns pages
+	if utf8.RuneCountInString(item) <= slimTitle || v.PresenterIsReporter || v.Speaker != "" { // a long title needs the room of who only turns pages
 		objects = append(objects, p.people()...)
 	}
 	objects = append(objects, widget.NewText(words.T("projector.page", v.Page, v.Pages), widget.StyleStrong.Colored(theme.Secondary)))
@@ -298,7 +298,7 @@ func (p *projector) people() []fyne.CanvasObject {
 	}
 	// Whoever turns the pages need not be the one who speaks: only the agenda names that one.
 	who := "projector.turns"
-	if v.Reports {
+	if v.PresenterIsReporter {
 		who = "presenter.is"
 	}
 	return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Presentation, theme.Ink, 22), widget.NewText(words.T(who, v.Presenter), widget.StyleStrong))}

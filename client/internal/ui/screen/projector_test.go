@@ -23,7 +23,7 @@ func walls() []struct {
 	name   string
 	change func(*running.ProjectorView)
 } {
-	comes := []running.Expected{
+	comes := []running.ExpectedAttendee{
 		{Name: "Trần Minh Khôi", Position: "Chủ tịch Ủy ban nhân dân"}, {Name: "Nguyễn Thị Hòa", Position: "Phó Chủ tịch Ủy ban nhân dân"},
 		{Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", For: "Vũ Đình Nam"}, {Name: "Lê Thu Hà", Position: "Giám đốc Sở Tài chính"},
 		{Name: "Đỗ Văn Hưng", Position: "Giám đốc Sở Xây dựng"}, {Name: "Hoàng Quốc Việt", Position: "Giám đốc Sở Y tế"},
@@ -31,11 +31,11 @@ func walls() []struct {
 	}
 	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	p := poll.Poll{Method: poll.Approve, Mode: poll.NamedLive, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
-	vote := func(v *running.ProjectorView) *voting.VoteShown {
-		out := &voting.VoteShown{VoteAt: agenda.VoteAt{Meeting: "m", Item: "i2", Vote: "v"}, Question: "Thông qua nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027",
-			Mode: poll.NamedLive, State: meeting.Polling, Taken: 14, Voters: 19}
+	vote := func(v *running.ProjectorView) *voting.ProjectedVote {
+		out := &voting.ProjectedVote{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v"}, Question: "Thông qua nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027",
+			Mode: poll.NamedLive, State: meeting.Polling, Turnout: 14, Voters: 19}
 		for _, o := range p.Options {
-			out.Choices = append(out.Choices, voting.Choice{Word: o.Phrase(), Side: o.Side})
+			out.Choices = append(out.Choices, voting.Choice{Label: o.Phrase(), Side: o.Side})
 		}
 		v.Vote = out
 		return out
@@ -46,7 +46,7 @@ func walls() []struct {
 	}{
 		{"room", func(v *running.ProjectorView) { v.Meeting, v.Title, v.Phase = "", "", "" }},
 		{"welcome", func(v *running.ProjectorView) {
-			v.Phase, v.Awaited, v.Starts, v.Place, v.Expected, v.Guests = meeting.Published, true, monday.Add(30*time.Minute), "Phòng họp A", comes, 12
+			v.Phase, v.AwaitingSitting, v.Starts, v.Place, v.Expected, v.Guests = meeting.Published, true, monday.Add(30*time.Minute), "Phòng họp A", comes, 12
 		}},
 		{"agenda", func(v *running.ProjectorView) {
 			v.Item, v.Page, v.Items = agenda.ItemRow{}, 0, meetingNow().Items[1:]
@@ -65,14 +65,14 @@ func walls() []struct {
 				votes.Named[id] = poll.Ballot{Marks: []int{i / 16}}
 			}
 			t := poll.Tally(p, roll, votes)
-			shown.Result = &voting.VoteResult{Verdict: t.Verdict, Head: t.Headline(p), Sentence: t.Sentence(p), Source: t.Rule.Phrase(),
+			shown.Result = &voting.VoteResult{Verdict: t.Verdict, Headline: t.Headline(p), Sentence: t.Sentence(p), Source: t.Rule.Phrase(),
 				Members: t.Members, Present: t.Present, Voters: t.Voters, Cast: t.Cast}
 			for i, o := range t.Options {
 				shown.Result.Outcomes = append(shown.Result.Outcomes, voting.Outcome{Choice: shown.Choices[i], Count: o.Count})
 			}
 		}},
 		{"conclusion", func(v *running.ProjectorView) {
-			v.Wall, v.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Number: 1, Text: concludedText}
+			v.Mode, v.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Number: 1, Text: concludedText}
 		}},
 		{"restricted", func(v *running.ProjectorView) {
 			v.RestrictedNow, v.Item, v.Page, v.Document, v.Presenter = true, agenda.ItemRow{}, 0, agenda.DocumentRow{}, ""
@@ -140,7 +140,7 @@ func TestTheWallShowsWhatTheChairChose(t *testing.T) {
 	s := newStand(t, f, Options{Preferences: vi(1).Preferences, Projector: true}, hall)
 	question := f.projector.Vote.Question[:20]
 	see := func(w meeting.ProjectorView) string {
-		f.projector.Wall = w
+		f.projector.Mode = w
 		s.Update()
 		var out []string
 		for _, x := range uitest.Seen(s.window.Canvas()) {

@@ -164,11 +164,11 @@ func (p *projector) door() (out []fyne.CanvasObject) {
 	if code := p.code(); code != nil {
 		out = append(out, code, widget.NewText(words.T("projector.join_help"), widget.StyleLead.Centered()))
 	}
-	if v.Join != "" {
-		out = append(out, widget.NewText(v.Join, widget.StyleLead.Centered()))
+	if v.JoinURL != "" {
+		out = append(out, widget.NewText(v.JoinURL, widget.StyleLead.Centered()))
 	}
-	if v.Code != "" {
-		out = append(out, widget.NewText(words.T("projector.code")+": "+v.Code, widget.StyleLead.Centered().Colored(theme.Secondary)))
+	if v.KeyCode != "" {
+		out = append(out, widget.NewText(words.T("projector.code")+": "+v.KeyCode, widget.StyleLead.Centered().Colored(theme.Secondary)))
 	}
 	return out
 }
@@ -199,7 +199,7 @@ func (p *projector) code() fyne.CanvasObject {
 func coarseItems(all []agenda.ItemRow) []agenda.ItemRow {
 	out := slices.Clone(all)
 	for i := range out {
-		out[i].Used, out[i].Over, out[i].Documents, out[i].Votes = 0, false, nil, nil
+		out[i].Used, out[i].Overtime, out[i].Documents, out[i].Votes = 0, false, nil, nil
 	}
 	return out
 }

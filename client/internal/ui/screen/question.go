@@ -75,7 +75,7 @@ func (v *questions) own(q speaking.QuestionRow) fyne.CanvasObject {
 		state = "question.called"
 	}
 	objects := []fyne.CanvasObject{widget.NewText(words.T(state, q.To.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleStrong)}
-	if q.CanRecall {
+	if q.CanWithdraw {
 		objects = append(objects, widget.Flow(8, widget.NewButton(words.T("question.withdraw"), widget.Outlined, func() { v.shell.refused(v.shell.act.WithdrawQuestion(v.id, q.ID)) })))
 	}
 	return widget.NewPanel(widget.Column(8, objects...))
@@ -113,5 +113,5 @@ func (v *questionForm) send() {
 	}
 	v.written.Done()
 	v.shell.pop()
-	v.shell.note.show(words.T(v.shell.act.Meeting(v.id).Status.Done("question.thanks")))
+	v.shell.note.show(words.T(v.shell.act.Meeting(v.id).Status.ConfirmationKey("question.thanks")))
 }

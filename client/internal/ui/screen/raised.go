@@ -28,7 +28,7 @@ func newRaised(s *Shell, id string) *raised { return &raised{shell: s, id: id, s
 
 func (v *raised) model() any {
 	v.seen = raisedModel{Waiting: v.shell.act.Floor(v.id).Waiting}
-	if v.shell.act.Floor(v.id).CanEnter {
+	if v.shell.act.Floor(v.id).CanAddSpeakers {
 		v.seen.People = v.shell.act.FloorPeople(v.id)
 	}
 	return v.seen
@@ -45,7 +45,7 @@ func (v *raised) draw() fyne.CanvasObject {
 }
 
 func (v *raised) enter(p device.PersonRow) {
-	code := v.shell.act.AskFloor(v.id, p.ID, floor.NewPoint)
+	code := v.shell.act.RequestFloor(v.id, p.ID, floor.NewPoint)
 	v.shell.refused(code)
 	if code == "" {
 		v.shell.note.show(words.T("floor.entered", p.Name))

@@ -48,8 +48,8 @@ type reader struct {
 	hash    string // of doc
 	failed  string // why there is no doc, with failedHash
 	failure string // hash of the document that failed
-	part    session.Part
-	told    agenda.Spot // the presented place of which the others know the part that is looked at here
+	part    session.Viewport
+	told    agenda.Position // the presented place of which the others know the part that is looked at here
 	course  course
 
 	bare   bool // the bars are hidden
@@ -113,7 +113,7 @@ type readerModel struct {
 	Words     wordsLook
 	Tabs      []tabLook
 	Speaking  speakLook
-	Notices   []calling.Notice
+	Notices   []calling.Announcement
 	Short     bool // while the tools are listed: some have no room in the row
 	Signed    bool // who signed stands below the page
 }
@@ -128,15 +128,15 @@ func (r *reader) model() any {
 	r.fetch()
 	m := r.seen
 	m.Status = agenda.Status{Link: m.Status.Link, Pending: m.Status.Pending}
-	m.ItemRow.Used, m.ItemRow.Over = 0, false
-	m.Part = nil
+	m.ItemRow.Used, m.ItemRow.Overtime = 0, false
+	m.Viewport = nil
 	if r.panel != pagesPanel {
 		m.ItemRow.Documents = nil
 	}
 	m.ItemRow.Documents = coarse(m.ItemRow.Documents)
-	m.Document.Loading = session.Loading{}
+	m.Document.Progress = session.DownloadProgress{}
 	r.followPart()
-	r.drawn = readerModel{m, len(r.seen.ItemRow.Documents), r.failed, r.hash, r.bare, r.panel, r.page.Fit(), r.offered, r.bookmarks(), r.low, r.tiny, r.shell.narrowBar(), r.phone(), r.covered(), r.find.look(), r.find.at, r.find.most, r.pen.model(), r.text.look(), r.words.look(), r.tabs.look(), r.speaking.look(), r.shell.act.Notices(r.id), false, r.saysSigned()}
+	r.drawn = readerModel{m, len(r.seen.ItemRow.Documents), r.failed, r.hash, r.bare, r.panel, r.page.Fit(), r.offered, r.bookmarks(), r.low, r.tiny, r.shell.narrowBar(), r.phone(), r.covered(), r.find.look(), r.find.at, r.find.most, r.pen.model(), r.text.look(), r.words.look(), r.tabs.look(), r.speaking.look(), r.shell.act.Announcements(r.id), false, r.saysSigned()}
 	r.drawn.Short = r.panel == morePanel && r.shortRow()
 	return r.drawn
 }
@@ -152,7 +152,7 @@ func (r *reader) fetch() {
 		return
 	}
 	r.doc, r.failed = nil, ""
-	doc, code := r.shell.act.Document(r.id, r.seen.Spot.Item, want)
+	doc, code := r.shell.act.Document(r.id, r.seen.Position.Item, want)
 	switch {
 	case doc != nil:
 		r.doc, r.hash, r.failure = doc, want, ""
@@ -261,7 +261,7 @@ func (r *reader) draw() fyne.CanvasObject {
 	r.showPage()
 	middle := r.words.over(r.pen.over(r.page))
 	switch {
-	case r.seen.Spot.IsZero():
+	case r.seen.Position.IsZero():
 		middle = r.nothing()
 	case r.failed != "":
 		again := widget.NewButton(words.T("common.retry"), widget.Outlined, r.retry).WithIcon(icons.RefreshCw)
@@ -327,7 +327,7 @@ func (r *reader) nothing() fyne.CanvasObject {
 		return body(r.scroll, listWidth, widget.EmptyState(icons.CircleCheck, ended, "", agenda))
 	}
 	title, help := words.T("reader.no_document"), ""
-	if r.seen.Presenting.Spot.IsZero() {
+	if r.seen.Presenting.Position.IsZero() {
 		title = words.T("projector.no_page")
 	}
 	return body(r.scroll, listWidth, widget.EmptyState(icons.BookOpen, title, help, nil))
@@ -372,9 +372,9 @@ func (cornerLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 
 // tellNewPart tells the part of a place that has come to be presented from here: another page, another version, or the role was taken.
 func (r *reader) tellNewPart() {
-	at := agenda.Spot{}
+	at := agenda.Position{}
 	if r.seen.CanTurnForAll {
-		at = r.seen.Spot
+		at = r.seen.Position
 	}
 	if r.told != at {
 		r.told = at

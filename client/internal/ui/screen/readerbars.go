@@ -79,7 +79,7 @@ func (r *reader) chips() []fyne.CanvasObject {
 	switch {
 	case v.CanTurnForAll:
 		out = append(out, r.presentingChip().WithIcon(icons.Presentation))
-	case v.Presenting.Spot.IsZero():
+	case v.Presenting.Position.IsZero():
 	case v.Following:
 		out = append(out, widget.NewChip(words.T("state.following_short"), widget.ChipAccent).WithIcon(icons.Eye))
 	default:
@@ -88,8 +88,8 @@ func (r *reader) chips() []fyne.CanvasObject {
 	if offer := r.partOffer(); offer != nil {
 		out = append(out, offer)
 	}
-	if v.KnowsFollowers && !r.pen.view.Writing() && v.Followers.Follow+v.Followers.Apart > 0 {
-		out = append(out, widget.NewChip(words.T("presenter.followers", v.Followers.Follow, v.Followers.Apart), widget.ChipNeutral).WithIcon(icons.Users))
+	if v.KnowsFollowers && !r.pen.view.Writing() && v.Followers.Following+v.Followers.NotFollowing > 0 {
+		out = append(out, widget.NewChip(words.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).WithIcon(icons.Users))
 	}
 	if chip := r.pen.chip(); chip != nil {
 		out = append(out, chip)
@@ -100,7 +100,7 @@ func (r *reader) chips() []fyne.CanvasObject {
 	if r.covered() {
 		return out
 	}
-	if v.CanDropAsk {
+	if v.CanWithdrawRequest {
 		out = append(out, widget.NewChip(words.T("presenter.ask_waits"), widget.ChipAccent).WithIcon(icons.Hand))
 	}
 	if chip := linkChip(v.Status); chip != nil {
@@ -170,15 +170,15 @@ func (r *reader) footLine() fyne.CanvasObject {
 		return widget.Column(0, widget.Divider(), widget.Inset(12, 0, widget.Narrow(760, bar)))
 	}
 	switch {
-	case r.course.ended(r.seen.Phase) && !r.bare && !r.seen.Spot.IsZero():
+	case r.course.ended(r.seen.Phase) && !r.bare && !r.seen.Position.IsZero():
 		return notice(endedWords(r.seen.Phase), words.T("agenda.title"), r.leave)
 	case r.backInRow():
-	case r.seen.Apart && !(over && low):
+	case r.seen.OffPresentedPage && !(over && low):
 		return r.backButton()
 	case over:
-	case r.seen.Replaced && !r.bare:
+	case r.seen.HasNewerVersion && !r.bare:
 		return widget.Inset(12, 4, r.replaced())
-	case r.seen.Together && r.seen.Last > 0 && r.saysTogether():
+	case r.seen.FollowersHeld && r.seen.MaxPage > 0 && r.saysTogether():
 		return notice(words.T("presenter.together"), "", nil)
 	}
 	return r.signedFoot(low || over)
@@ -195,18 +195,18 @@ func (r *reader) backButton() fyne.CanvasObject {
 func (r *reader) wayBack() string {
 	at := r.seen.Presenting
 	if r.tiny {
-		return words.T("reader.back_short", at.Spot.Place.Page)
+		return words.T("reader.back_short", at.Position.Place.Page)
 	}
 	if r.seen.SameDocument {
-		return words.T("reader.back_to_presenter", at.Spot.Place.Page)
+		return words.T("reader.back_to_presenter", at.Position.Place.Page)
 	}
-	return words.T("reader.back_to_document", presentedTitle(at), at.Spot.Place.Page)
+	return words.T("reader.back_to_document", presentedTitle(at), at.Position.Place.Page)
 }
 
 // presentedTitle names the presented document, and its version where there is a newer one.
 func presentedTitle(at agenda.PresentingView) string {
 	title := ellipsis(at.Document, barTitle)
-	if at.Old {
+	if at.Outdated {
 		return words.T("presenter.old_version", title)
 	}
 	return title
@@ -216,14 +216,14 @@ func presentedTitle(at agenda.PresentingView) string {
 func othersSee(v reading.ReaderView) string {
 	at := v.Presenting
 	switch {
-	case at.Spot.IsZero():
+	case at.Position.IsZero():
 		return words.T("projector.no_page")
 	case at.Unsent:
 		return words.T("presenter.unsent")
 	case v.CanTurnForAll:
 		return words.T("presenter.you")
 	}
-	return words.T("presenter.you_apart", presentedTitle(at), at.Spot.Place.Page)
+	return words.T("presenter.you_apart", presentedTitle(at), at.Position.Place.Page)
 }
 
 func (r *reader) openNew() {
@@ -392,13 +392,13 @@ func (r *reader) presentParts() []fyne.CanvasObject {
 		out = append(out, widget.NewText(words.T("presenter.nobody"), widget.StyleStrong))
 	}
 	if v.KnowsFollowers {
-		out = append(out, widget.NewText(words.T("presenter.followers", v.Followers.Follow, v.Followers.Apart), widget.StyleSecondary))
+		out = append(out, widget.NewText(words.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.StyleSecondary))
 	}
 	if v.CanTurnForAll {
 		out = append(out, widget.NewText(words.T("presenter.wall_help"), widget.StyleSecondary), r.partButton())
 	}
 	take := "presenter.take"
-	if v.HadRole {
+	if v.HasPresented {
 		take = "presenter.take_back"
 	}
 	for _, w := range []struct {
@@ -408,12 +408,12 @@ func (r *reader) presentParts() []fyne.CanvasObject {
 		do   func(string) string
 	}{
 		{v.CanPresentThis && !v.CanTurnForAll, "presenter.present_page", icons.Presentation, act.PresentThis},
-		{v.CanTake && !v.Presenting.IsMe, take, icons.UserCheck, act.TakePresenter},
+		{v.CanTakePresenter && !v.Presenting.IsMe, take, icons.UserCheck, act.TakePresenter},
 		{v.CanRecall, "presenter.bring_back", icons.CornerUpLeft, act.Recall},
-		{v.CanTogether && !v.Together, "presenter.hold", icons.Users, func(id string) string { return act.HoldTogether(id, true) }},
-		{v.CanTogether && v.Together, "presenter.let_go", icons.Users, func(id string) string { return act.HoldTogether(id, false) }},
-		{v.CanAsk, "presenter.ask", icons.Hand, act.AskPresenter},
-		{v.CanDropAsk, "presenter.drop_ask", icons.X, act.DropAsk},
+		{v.CanHoldFollowers && !v.FollowersHeld, "presenter.hold", icons.Users, func(id string) string { return act.HoldFollowers(id, true) }},
+		{v.CanHoldFollowers && v.FollowersHeld, "presenter.let_go", icons.Users, func(id string) string { return act.HoldFollowers(id, false) }},
+		{v.CanRequestPresenter, "presenter.ask", icons.Hand, act.RequestPresenter},
+		{v.CanWithdrawRequest, "presenter.drop_ask", icons.X, act.WithdrawPresenterRequest},
 	} {
 		if w.live {
 			out = append(out, widget.NewButton(words.T(w.key), widget.Outlined, func() {
@@ -421,7 +421,7 @@ func (r *reader) presentParts() []fyne.CanvasObject {
 				code := w.do(id)
 				r.shell.refused(code)
 				if code == "" && w.key == "presenter.ask" {
-					r.shell.note.show(words.T(v.Status.Done("presenter.asked")))
+					r.shell.note.show(words.T(v.Status.ConfirmationKey("presenter.asked")))
 				}
 				r.shell.redraw()
 			}).WithIcon(w.icon))

@@ -35,7 +35,7 @@ func TestToolsAreSeenWhole(t *testing.T) {
 			s.push(r)
 			r.fit(widget.FitPage) // its tool has the longest words
 			for _, at := range [][2]int{{1, 9}, {11, 77}, {100, 1000}} {
-				f.reader.Page, f.reader.Spot.Place.Page, f.reader.Pages = at[0], at[0], at[1]
+				f.reader.Page, f.reader.Position.Place.Page, f.reader.Pages = at[0], at[0], at[1]
 				for width := float32(320); width <= 1400; width += step {
 					s.window.Resize(fyne.NewSize(width, 900))
 					s.Update()
@@ -55,7 +55,7 @@ func TestToolsAreSeenWhole(t *testing.T) {
 // The words at the arrows go first; the tools stay in the row as long as there is room.
 func TestArrowsLoseTheirWordsFirst(t *testing.T) {
 	f := inside()
-	f.reader.Page, f.reader.Spot.Place.Page, f.reader.Pages = 11, 11, 77
+	f.reader.Page, f.reader.Position.Place.Page, f.reader.Pages = 11, 11, 77
 	s := newStand(t, f, vi(1), tablet)
 	r := newReader(s.Shell, "m")
 	s.push(r)

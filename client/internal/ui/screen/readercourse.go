@@ -22,14 +22,14 @@ type course struct {
 // hear takes what is so now, and tells whoever the chair has just called back why another page is there.
 func (c *course) hear(r *reader) {
 	v := r.seen
-	item := v.Presenting.Spot.Item
+	item := v.Presenting.Position.Item
 	if c.began && item == c.item && v.Recalls > c.recalls && item != "" && !v.Presenting.IsMe && !v.CanRecall {
-		r.shell.note.show(words.T("presenter.recalled", v.Presenting.Spot.Place.Page))
+		r.shell.note.show(words.T("presenter.recalled", v.Presenting.Position.Place.Page))
 	}
-	if v.Last > 0 && !c.together && !r.saysTogether() {
+	if v.MaxPage > 0 && !c.together && !r.saysTogether() {
 		r.shell.note.show(words.T("presenter.together"))
 	}
-	c.together = v.Last > 0
+	c.together = v.MaxPage > 0
 	c.began, c.item, c.recalls = true, item, v.Recalls
 	c.open = c.open || v.Phase == meeting.Open || v.Phase == meeting.Paused
 }
@@ -53,10 +53,10 @@ func endedWords(p meeting.Phase) string {
 
 // wishes tells who can answer them that people ask to present, and leads to the console; nil where there is nothing to answer.
 func (r *reader) wishes() fyne.CanvasObject {
-	if r.seen.Wishes == 0 || r.shell.options.Consoles.Chair == nil {
+	if r.seen.PresenterRequests == 0 || r.shell.options.Consoles.Chair == nil {
 		return nil
 	}
-	b := widget.NewIconButton(icons.Hand, words.T("presenter.wishes", r.seen.Wishes), r.toConsole).Beside()
+	b := widget.NewIconButton(icons.Hand, words.T("presenter.wishes", r.seen.PresenterRequests), r.toConsole).Beside()
 	b.SetChosen(true)
 	return b
 }

@@ -21,11 +21,11 @@ func (r *reader) openHit(_ int, h reading.SearchHit) {
 		r.panel = noPanel
 	}
 	r.text.on = false // a hit is marked on the page
-	at := h.Spot.Place
+	at := h.Position.Place
 	var code string
 	switch {
 	case h.Hash != r.seen.Hash:
-		code = s.act.OpenDocument(r.id, h.Spot.Item, at.Document, at.Version, at.Page)
+		code = s.act.OpenDocument(r.id, h.Position.Item, at.Document, at.Version, at.Page)
 	case at.Page != r.seen.Page:
 		code = s.act.ShowPage(r.id, at.Page)
 	}
@@ -46,7 +46,7 @@ func (r *reader) mark() {
 func (r *reader) marksOf(page int) []widget.PageMark {
 	marks := r.wallMark(page)
 	for i, h := range r.find.seen.Hits() {
-		if h.Hash != r.hash || h.Spot.Place.Page != page {
+		if h.Hash != r.hash || h.Position.Place.Page != page {
 			continue
 		}
 		for _, b := range h.Boxes {
@@ -58,7 +58,7 @@ func (r *reader) marksOf(page int) []widget.PageMark {
 
 // reveal brings a hit into view, where its page is shown.
 func (r *reader) reveal(h reading.SearchHit) {
-	if h.Hash == r.hash && h.Spot.Place.Page == r.page.Page() && len(h.Boxes) > 0 {
+	if h.Hash == r.hash && h.Position.Place.Page == r.page.Page() && len(h.Boxes) > 0 {
 		r.page.Reveal(partOf(h.Boxes[0]))
 	}
 }

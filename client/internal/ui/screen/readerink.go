@@ -29,23 +29,23 @@ import (
 type InkActions interface {
 	Ink(id string) writing.InkView
 	ProjectorInk() writing.InkView
-	SetHand(h writing.Hand)
+	SetPenSettings(h writing.PenSettings)
 	ShareInk(id string, on bool) (code string)
-	Write(id string, to writing.InkTarget, s ink.Stroke) (code string)
-	LiveInk(id string, to writing.InkTarget, s ink.Stroke, from int, points []ink.Point)
-	Rub(id string, to writing.InkTarget, all []writing.Rubbed) (code string)
-	PointAt(id string, x, y float64, off bool)
+	AddStroke(id string, to writing.InkTarget, s ink.Stroke) (code string)
+	SendLiveStroke(id string, to writing.InkTarget, s ink.Stroke, from int, points []ink.Point)
+	EraseStrokes(id string, to writing.InkTarget, all []writing.EraseResult) (code string)
+	MoveLaser(id string, x, y float64, off bool)
 	UndoInk(id string) (code string)
 	RedoInk(id string) (code string)
-	OpenCommon(id string, on bool) (code string)
+	SetInkOpenToAll(id string, on bool) (code string)
 	LockInk(id string, on bool) (code string)
 	HideInk(id string, on bool) (code string)
 	ClearInk(id string) (code string)
 	CopyInk(id string, toShared bool) (code string)
 	MyNotes(id string) []writing.NoteRow
-	TakeHome(id string, which session.Copy, to io.WriteCloser, done func(code string))
-	TakeHomeURL(id string, which session.Copy) string
-	TakeHomeAll(id string, to writing.Folder, told func(writing.TakenHome))
+	Download(id string, which session.DownloadVariant, to io.WriteCloser, done func(code string))
+	DownloadURL(id string, which session.DownloadVariant) string
+	DownloadAll(id string, to writing.Folder, told func(writing.DownloadProgress))
 }
 
 // pen is the reader's writing: the ink over its page, the palette, and what is asked before a note is there.
@@ -58,7 +58,7 @@ type pen struct {
 	words   map[pageOf]protocol.PageText
 	reading map[pageOf]bool
 	scroll  *widget.Scroll
-	taking  *writing.TakenHome // the documents being taken home, nil while none are
+	taking  *writing.DownloadProgress // the documents being taken home, nil while none are
 	cancel  context.CancelFunc
 	ctx     context.Context
 }
@@ -77,12 +77,12 @@ func newPen(r *reader) *pen {
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	act, id := r.shell.act, r.id
 	p.view = inkview.New(r.page, inkview.Wishes{
-		Write: func(to writing.InkTarget, s ink.Stroke) { p.did(act.Write(id, to, s)) },
-		Rub:   func(to writing.InkTarget, all []writing.Rubbed) { p.did(act.Rub(id, to, all)) },
+		Write: func(to writing.InkTarget, s ink.Stroke) { p.did(act.AddStroke(id, to, s)) },
+		Rub:   func(to writing.InkTarget, all []writing.EraseResult) { p.did(act.EraseStrokes(id, to, all)) },
 		Live: func(to writing.InkTarget, s ink.Stroke, from int, points []ink.Point) {
-			act.LiveInk(id, to, s, from, points)
+			act.SendLiveStroke(id, to, s, from, points)
 		},
-		Point:  func(x, y float64, off bool) { act.PointAt(id, x, y, off) },
+		Point:  func(x, y float64, off bool) { act.MoveLaser(id, x, y, off) },
 		Note:   p.askNote,
 		Words:  p.pageWords,
 		Caught: func() { r.shell.refresh() },
@@ -101,7 +101,7 @@ func (p *pen) did(code string) { p.reader.shell.refused(code) }
 // look is what of writing can be seen besides the ink itself.
 type penLook struct {
 	On                                    bool
-	Hand                                  writing.Hand
+	Hand                                  writing.PenSettings
 	Shared, MayShare                      bool
 	WhyNot                                string
 	CanUndo, CanRedo, CanPoint            bool
@@ -111,7 +111,7 @@ type penLook struct {
 	Written                               string
 	Writers                               string
 	Stylus                                bool
-	Left                                  agenda.Spot // of strokes that have no place on this version
+	Left                                  agenda.Position // of strokes that have no place on this version
 }
 
 // model takes what is written now and shows it.
@@ -126,14 +126,14 @@ func (p *pen) model() penLook {
 	r.showOthers()
 	v := p.seen
 	var pages, people []string
-	for _, n := range v.Written {
+	for _, n := range v.AnnotatedPages {
 		pages = append(pages, words.Number(n))
 	}
-	for _, w := range v.Writers {
+	for _, w := range v.Authors {
 		people = append(people, words.T("ink.writer", w.Name, w.Strokes))
 	}
-	return penLook{p.view.Writing(), v.Hand, v.Target.Shared, v.MayShare, v.WhyNot, v.CanUndo, v.CanRedo, v.CanPoint, v.Common, v.Locked, v.Hidden,
-		v.CanCommon, v.CanLock, v.CanHide, v.CanClear, v.OldVersion, p.view.Caught(), strings.Join(pages, ", "), strings.Join(people, "\n"), p.view.Stylus(), p.left()}
+	return penLook{p.view.Writing(), v.Pen, v.Target.Shared, v.MayShare, v.ShareDeniedKey, v.CanUndo, v.CanRedo, v.CanPoint, v.OpenToAll, v.Locked, v.Hidden,
+		v.CanOpenToAll, v.CanLock, v.CanHide, v.CanClear, v.OldVersion, p.view.Caught(), strings.Join(pages, ", "), strings.Join(people, "\n"), p.view.Stylus(), p.left()}
 }
 
 // toggle turns between reading and writing.
@@ -159,7 +159,7 @@ func (p *pen) set(on bool) {
 func (p *pen) share(on bool) {
 	r := p.reader
 	if on && !p.seen.MayShare {
-		r.shell.note.show(words.T(p.seen.WhyNot))
+		r.shell.note.show(words.T(p.seen.ShareDeniedKey))
 		r.shell.redraw()
 		return
 	}
@@ -167,8 +167,8 @@ func (p *pen) share(on bool) {
 	r.shell.redraw()
 }
 
-func (p *pen) take(h writing.Hand) {
-	p.reader.shell.act.SetHand(h)
+func (p *pen) take(h writing.PenSettings) {
+	p.reader.shell.act.SetPenSettings(h)
 	if p.reader.panel == inkPanel && p.reader.shell.narrowBar() {
 		p.reader.panel = noPanel
 	}
@@ -204,7 +204,7 @@ func (p *pen) pageWords() (protocol.PageText, bool) {
 }
 
 // lettersFor is how many letters of a note stand in so many points.
-func lettersFor(h writing.Hand, points float64) int {
+func lettersFor(h writing.PenSettings, points float64) int {
 	size := ink.Stroke{Tool: ink.Note, Width: h.Width}.Thickness()
 	return max(int(points/(size*0.58)), 8)
 }
@@ -250,23 +250,23 @@ func (p *pen) chip() fyne.CanvasObject {
 }
 
 // takeHome saves the document at hand as a PDF. A copy is named as one: a signature is the original's.
-func (p *pen) takeHome(which session.Copy) {
+func (p *pen) takeHome(which session.DownloadVariant) {
 	r := p.reader
 	if fyne.CurrentDevice().IsBrowser() {
-		if u, err := url.Parse(r.shell.act.TakeHomeURL(r.id, which)); err == nil {
+		if u, err := url.Parse(r.shell.act.DownloadURL(r.id, which)); err == nil {
 			_ = fyne.CurrentApp().OpenURL(u) // the browser says what it does with it
 		}
 		return
 	}
 	save := dialog.NewFileSave(func(to fyne.URIWriteCloser, err error) {
 		if err != nil {
-			r.shell.refused(device.Code(err))
+			r.shell.refused(device.ErrorCode(err))
 			return
 		}
 		if to == nil {
 			return // thought better of it
 		}
-		r.shell.act.TakeHome(r.id, which, to, func(code string) {
+		r.shell.act.Download(r.id, which, to, func(code string) {
 			mainthread.Do(func() {
 				if code != "" {
 					r.shell.refused(code)
@@ -280,8 +280,8 @@ func (p *pen) takeHome(which session.Copy) {
 	save.Show()
 }
 
-func takeHomeName(title string, which session.Copy) string {
-	name := writing.FileName(title)
+func takeHomeName(title string, which session.DownloadVariant) string {
+	name := writing.SanitizeFileName(title)
 	if which != session.Original {
 		name = words.T("ink.copy_name", name)
 	}

@@ -57,10 +57,10 @@ func (r *reader) drawBars() (top, bottom fyne.CanvasObject) {
 // barModel is what of the reader can be seen in its bars, but for the page number and its arrows.
 func barModel(m readerModel) readerModel {
 	v := &m.View
-	v.Page, v.Spot.Place.Page = 0, min(v.Spot.Place.Page, 1)
+	v.Page, v.Position.Place.Page = 0, min(v.Position.Place.Page, 1)
 	v.CanPrevious, v.CanNext, v.Bookmarked, v.CanGoBack, v.CanGoForward = false, false, false, false, false
-	if !v.Apart { // the way back is not shown
-		v.Presenting.Spot.Place.Page = min(v.Presenting.Spot.Place.Page, 1)
+	if !v.OffPresentedPage { // the way back is not shown
+		v.Presenting.Position.Place.Page = min(v.Presenting.Position.Place.Page, 1)
 	}
 	m.Words = wordsLook{}
 	m.Tabs = slices.Clone(m.Tabs)

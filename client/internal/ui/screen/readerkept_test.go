@@ -21,10 +21,10 @@ func TestBarsStayWhileOneLeafs(t *testing.T) {
 	r := newReader(s.Shell, "m")
 	s.push(r)
 	leaf := func(page int) {
-		f.reader.Page, f.reader.Spot.Place.Page = page, page
+		f.reader.Page, f.reader.Position.Place.Page = page, page
 		f.reader.CanPrevious, f.reader.CanNext = page > 1, page < 27
-		if !f.reader.Apart {
-			f.reader.Presenting.Spot.Place.Page = page
+		if !f.reader.OffPresentedPage {
+			f.reader.Presenting.Position.Place.Page = page
 		}
 		s.Update()
 	}
@@ -49,9 +49,9 @@ func TestBarsStayWhileOneLeafs(t *testing.T) {
 	}
 	changes := map[string]func(){
 		"a longer number": func() { leaf(10) },
-		"apart":           func() { f.reader.Following, f.reader.Apart = false, true },
+		"apart":           func() { f.reader.Following, f.reader.OffPresentedPage = false, true },
 		"presenter's page while apart": func() {
-			f.reader.Presenting.Spot.Place.Page = 3
+			f.reader.Presenting.Position.Place.Page = 3
 		},
 		"another title": func() { f.reader.Document.Title = "Tên khác" },
 		"the network":   func() { f.reader.Status = agenda.Status{} },

@@ -26,8 +26,8 @@ func (r *reader) lay() {
 	if l != widget.Rolling && !r.roomForTwo() {
 		l = widget.OnePage
 	}
-	r.page.SetLast(r.seen.Last)
-	r.page.SetTurn(r.shell.act.DocumentTurn(r.hash))
+	r.page.SetLast(r.seen.MaxPage)
+	r.page.SetTurn(r.shell.act.DocumentRotation(r.hash))
 	r.page.SetLayout(l)
 }
 
@@ -51,7 +51,7 @@ func (r *reader) beginLeaves() {
 func (r *reader) showOthers() {
 	for _, l := range r.page.Leaves() {
 		m := r.pen.seen
-		m.Target.Page, m.Living, m.Laser = l.Page(), nil, nil
+		m.Target.Page, m.LiveStrokes, m.Laser = l.Page(), nil, nil
 		r.others[l].Show(m)
 	}
 }
@@ -123,7 +123,7 @@ func (r *reader) turn(delta int) {
 // turnButton turns the document by a quarter, for this device alone.
 func (r *reader) turnButton() fyne.CanvasObject {
 	b := widget.NewButton(words.T("reader.rotate"), widget.Outlined, func() {
-		r.shell.act.TurnDocument(r.hash)
+		r.shell.act.RotateDocument(r.hash)
 		r.shell.redraw()
 	}).WithIcon(icons.RotateCw)
 	b.SetEnabled(r.doc != nil)
@@ -132,7 +132,7 @@ func (r *reader) turnButton() fyne.CanvasObject {
 
 // partSeen reports whether enough of the part that the presenter looks at is in view.
 func (r *reader) partSeen() bool {
-	p := r.seen.Part
+	p := r.seen.Viewport
 	if p == nil || r.doc == nil {
 		return true
 	}
@@ -158,8 +158,8 @@ func (r *reader) movedOwn() {
 // goToPart shows the part that the presenter looks at, at the size at hand, and goes on with it.
 func (r *reader) goToPart() {
 	r.own, r.offered = false, false
-	r.part = session.Part{}
-	if p := r.seen.Part; p != nil && r.doc != nil {
+	r.part = session.Viewport{}
+	if p := r.seen.Viewport; p != nil && r.doc != nil {
 		_, h := r.doc.PageSize(r.seen.Page)
 		r.page.ScrollTo(float32(p.Top) * h)
 		r.part = *p
@@ -169,7 +169,7 @@ func (r *reader) goToPart() {
 
 // partOffer leads to the part that the presenter looks at; nil where it is in view, or gone to by itself.
 func (r *reader) partOffer() fyne.CanvasObject {
-	if !r.offered || r.seen.Part == nil || !r.seen.Following {
+	if !r.offered || r.seen.Viewport == nil || !r.seen.Following {
 		return nil
 	}
 	return widget.NewIconButton(icons.Eye, words.T("reader.presenter_part"), r.goToPart).Beside()
@@ -183,7 +183,7 @@ func (r *reader) partButton() fyne.CanvasObject {
 	}
 	return widget.NewButton(words.T(key), widget.Outlined, func() {
 		if !r.alone {
-			r.shell.act.ShowPart(r.id, 0, 1) // the whole page
+			r.shell.act.ShareViewport(r.id, 0, 1) // the whole page
 		}
 		r.alone = !r.alone
 		r.tellPart()
@@ -194,7 +194,7 @@ func (r *reader) partButton() fyne.CanvasObject {
 // followPart goes where the presenter is on the page, for those who read the page's width and did not move it themselves; to the
 // others it is offered.
 func (r *reader) followPart() {
-	p := r.seen.Part
+	p := r.seen.Viewport
 	if p == nil || *p == r.part || r.doc == nil || r.seen.Presenting.IsMe {
 		return
 	}

@@ -10,11 +10,11 @@ import (
 )
 
 // left is the page of an earlier version that would be this one, with notes that have no sure place here.
-func (p *pen) left() agenda.Spot {
-	if len(p.seen.Left) == 0 {
-		return agenda.Spot{}
+func (p *pen) left() agenda.Position {
+	if len(p.seen.Unanchored) == 0 {
+		return agenda.Position{}
 	}
-	return p.seen.Left[0].Spot
+	return p.seen.Unanchored[0].Position
 }
 
 // leftBehind leads to the notes that stayed on an earlier version; nil where there are none.

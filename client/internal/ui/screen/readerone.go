@@ -30,7 +30,7 @@ func (r *reader) rowsWithBack() []fyne.CanvasObject {
 	row := func(withWords bool) fyne.CanvasObject {
 		label := words.T("reader.back_to_other")
 		if r.seen.SameDocument {
-			label = words.T("reader.back_to_presenter", r.seen.Presenting.Spot.Place.Page)
+			label = words.T("reader.back_to_presenter", r.seen.Presenting.Position.Place.Page)
 		}
 		back := widget.NewButton(label, widget.Filled, r.backToPresenter).WithIcon(icons.CornerUpLeft)
 		return roomy(handed(widget.Row(16, -1, back, r.turner(withWords, true)), widget.Row(8, -1, append(r.wideTools(), r.moreTool())...)))
@@ -40,7 +40,7 @@ func (r *reader) rowsWithBack() []fyne.CanvasObject {
 
 // backInRow tells whether they have room for it.
 func (r *reader) backInRow() bool {
-	if !r.seen.Apart || r.bare || r.tiny || r.shell.narrowBar() {
+	if !r.seen.OffPresentedPage || r.bare || r.tiny || r.shell.narrowBar() {
 		return false
 	}
 	rows := measured(r.rowsWithBack())

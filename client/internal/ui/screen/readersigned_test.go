@@ -14,7 +14,7 @@ import (
 
 func signedPaper() *fake {
 	f := inside()
-	f.reader.Page, f.reader.Spot.Place.Page, f.reader.CanPrevious = 1, 1, false
+	f.reader.Page, f.reader.Position.Place.Page, f.reader.CanPrevious = 1, 1, false
 	at := time.Date(2026, 11, 20, 9, 30, 0, 0, time.Local)
 	f.doc.signed = []protocol.Signature{
 		{State: protocol.SignatureIntact, Name: "Nguyễn Văn Minh", Unit: "Ủy ban nhân dân tỉnh", Issuer: "CA phục vụ các cơ quan nhà nước G2", At: at, Trusted: true},
@@ -61,7 +61,7 @@ func TestWhoSignedIsToldOnTheFirstPage(t *testing.T) {
 	if !s.shows(line) {
 		t.Errorf("does not say %q", line)
 	}
-	f.reader.Page, f.reader.Spot.Place.Page = 2, 2
+	f.reader.Page, f.reader.Position.Place.Page = 2, 2
 	s.Update()
 	if s.shows(line) {
 		t.Error("it is on the second page, too")

@@ -16,12 +16,12 @@ const maxTabs = 6
 
 // openTab is a document that is open: where it is read, and how. Its pages are in memory only while it is the one shown.
 type openTab struct {
-	spot  agenda.Spot
+	spot  agenda.Position
 	stand widget.Stand
 	seen  int // when it was looked at last, by count
 }
 
-func (t openTab) is(spot agenda.Spot) bool {
+func (t openTab) is(spot agenda.Position) bool {
 	return t.spot.Item == spot.Item && t.spot.Place.Document == spot.Place.Document
 }
 
@@ -32,7 +32,7 @@ type openTabs struct {
 }
 
 // visit notes where one reads.
-func (t *openTabs) visit(spot agenda.Spot) {
+func (t *openTabs) visit(spot agenda.Position) {
 	if spot.IsZero() {
 		return
 	}
@@ -54,7 +54,7 @@ func (t *openTabs) visit(spot agenda.Spot) {
 }
 
 // find gives the number of a document's tab, -1 where it is not open.
-func (t *openTabs) find(spot agenda.Spot) int {
+func (t *openTabs) find(spot agenda.Position) int {
 	for i, o := range t.all {
 		if o.is(spot) {
 			return i
@@ -66,7 +66,7 @@ func (t *openTabs) find(spot agenda.Spot) int {
 func (t *openTabs) remove(at int) { t.all = append(t.all[:at:at], t.all[at+1:]...) }
 
 // keep drops the documents that are not to be read any more.
-func (t *openTabs) keep(has func(agenda.Spot) bool) {
+func (t *openTabs) keep(has func(agenda.Position) bool) {
 	out := t.all[:0:0]
 	for _, o := range t.all {
 		if has(o.spot) {
@@ -77,7 +77,7 @@ func (t *openTabs) keep(has func(agenda.Spot) bool) {
 }
 
 // left notes how a document was being read.
-func (t *openTabs) left(spot agenda.Spot, stand widget.Stand) {
+func (t *openTabs) left(spot agenda.Position, stand widget.Stand) {
 	if at := t.find(spot); at >= 0 {
 		t.all[at].stand = stand
 	}
@@ -98,7 +98,7 @@ func (s *Shell) tabsOf(id string) *openTabs {
 
 // tabLook is what of a tab can be seen.
 type tabLook struct {
-	Spot      agenda.Spot
+	Spot      agenda.Position
 	Title     string
 	Current   bool
 	Presented bool
@@ -108,8 +108,8 @@ type tabLook struct {
 type tabStrip struct {
 	reader *reader
 	open   *openTabs
-	at     agenda.Spot // of the document that the page view has
-	gone   agenda.Spot // of the document that was closed, until another one is at hand
+	at     agenda.Position // of the document that the page view has
+	gone   agenda.Position // of the document that was closed, until another one is at hand
 	shown  []tabLook
 }
 
@@ -118,27 +118,27 @@ func newTabStrip(r *reader) *tabStrip { return &tabStrip{reader: r, open: r.shel
 // look notes where one reads and lists what is open; nothing while it is but one document.
 func (t *tabStrip) look() []tabLook {
 	r := t.reader
-	if was := (openTab{spot: t.gone}); t.gone.IsZero() || !was.is(r.seen.Spot) {
-		t.gone = agenda.Spot{}
-		t.open.visit(r.seen.Spot)
+	if was := (openTab{spot: t.gone}); t.gone.IsZero() || !was.is(r.seen.Position) {
+		t.gone = agenda.Position{}
+		t.open.visit(r.seen.Position)
 	}
 	if t.shown = nil; len(t.open.all) < 2 {
 		return nil
 	}
-	titles := map[agenda.Spot]string{}
+	titles := map[agenda.Position]string{}
 	for _, item := range r.shell.act.Meeting(r.id).Items {
 		for _, d := range item.Documents {
-			titles[agenda.Spot{Item: item.ID, Place: meeting.PageRef{Document: d.ID}}] = d.Title
+			titles[agenda.Position{Item: item.ID, Place: meeting.PageRef{Document: d.ID}}] = d.Title
 		}
 	}
-	name := func(s agenda.Spot) (string, bool) {
-		title, ok := titles[agenda.Spot{Item: s.Item, Place: meeting.PageRef{Document: s.Place.Document}}]
+	name := func(s agenda.Position) (string, bool) {
+		title, ok := titles[agenda.Position{Item: s.Item, Place: meeting.PageRef{Document: s.Place.Document}}]
 		return title, ok
 	}
-	t.open.keep(func(s agenda.Spot) bool { _, ok := name(s); return ok })
+	t.open.keep(func(s agenda.Position) bool { _, ok := name(s); return ok })
 	for _, o := range t.open.all {
 		title, _ := name(o.spot)
-		t.shown = append(t.shown, tabLook{o.spot, title, o.is(r.seen.Spot), o.is(r.seen.Presenting.Spot)})
+		t.shown = append(t.shown, tabLook{o.spot, title, o.is(r.seen.Position), o.is(r.seen.Presenting.Position)})
 	}
 	if len(t.shown) < 2 {
 		t.shown = nil
@@ -155,7 +155,7 @@ func (t *tabStrip) leave() {
 
 // enter shows the document that has come as it was being read before.
 func (t *tabStrip) enter() {
-	t.at = t.reader.seen.Spot
+	t.at = t.reader.seen.Position
 	if i := t.open.find(t.at); i >= 0 {
 		t.reader.page.Resume(t.open.all[i].stand)
 	}
@@ -192,7 +192,7 @@ func (t *tabStrip) shut(l tabLook) {
 			}
 		}
 		if next != nil {
-			t.at, t.gone = agenda.Spot{}, l.Spot
+			t.at, t.gone = agenda.Position{}, l.Spot
 			t.choose(*next)
 			return
 		}
@@ -200,7 +200,7 @@ func (t *tabStrip) shut(l tabLook) {
 	r.shell.redraw()
 }
 
-func (t *tabStrip) seen(s agenda.Spot) int {
+func (t *tabStrip) seen(s agenda.Position) int {
 	if i := t.open.find(s); i >= 0 {
 		return t.open.all[i].seen
 	}

@@ -18,8 +18,8 @@ import (
 // second is the item's other document, read by oneself.
 func second() reading.ReaderView {
 	v := readingNow()
-	v.Spot.Place, v.Document, v.Hash, v.Page, v.Pages = meeting.PageRef{Document: "d2", Version: 1, Page: 3}, v.ItemRow.Documents[1], "h2", 3, 12
-	v.Following, v.Apart, v.SameDocument = false, true, false
+	v.Position.Place, v.Document, v.Hash, v.Page, v.Pages = meeting.PageRef{Document: "d2", Version: 1, Page: 3}, v.ItemRow.Documents[1], "h2", 3, 12
+	v.Following, v.OffPresentedPage, v.SameDocument = false, true, false
 	return v
 }
 
@@ -79,7 +79,7 @@ func TestTabsStayAndAreClosed(t *testing.T) {
 	}
 	s.fake.reader = readingNow()
 	s.Update()
-	if len(r.tabs.shown) != 0 || r.tabs.open.find(second().Spot) >= 0 {
+	if len(r.tabs.shown) != 0 || r.tabs.open.find(second().Position) >= 0 {
 		t.Errorf("the tab stays: %+v", r.tabs.open.all)
 	}
 	s.fake.stage = device.StageSignIn
@@ -91,19 +91,19 @@ func TestTabsStayAndAreClosed(t *testing.T) {
 
 func TestTabsAreBounded(t *testing.T) {
 	var tabs openTabs
-	at := func(n int) agenda.Spot {
-		return agenda.Spot{Item: "i", Place: meeting.PageRef{Document: meeting.DocumentID(fmt.Sprint(n)), Version: 1, Page: 1}}
+	at := func(n int) agenda.Position {
+		return agenda.Position{Item: "i", Place: meeting.PageRef{Document: meeting.DocumentID(fmt.Sprint(n)), Version: 1, Page: 1}}
 	}
 	for n := range maxTabs {
 		tabs.visit(at(n))
 	}
-	tabs.visit(agenda.Spot{})
+	tabs.visit(agenda.Position{})
 	tabs.visit(at(0))
 	tabs.visit(at(99))
 	if len(tabs.all) != maxTabs || tabs.find(at(0)) < 0 || tabs.find(at(1)) >= 0 {
 		t.Errorf("open are %+v", tabs.all)
 	}
-	tabs.keep(func(s agenda.Spot) bool { return s != at(99) })
+	tabs.keep(func(s agenda.Position) bool { return s != at(99) })
 	if tabs.find(at(99)) >= 0 || len(tabs.all) != maxTabs-1 {
 		t.Errorf("what is gone stays: %+v", tabs.all)
 	}

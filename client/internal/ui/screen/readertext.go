@@ -47,7 +47,7 @@ type readPage struct {
 // blank reports whether a page has nothing to be set anew.
 func (p *readPage) blank() bool {
 	for _, b := range p.blocks {
-		if b.Kind != reflow.Cut && b.Kind != reflow.Margin {
+		if b.Kind != reflow.ImageRegion && b.Kind != reflow.Margin {
 			return false
 		}
 	}
@@ -146,14 +146,14 @@ func (v *textView) read() {
 func readText(ctx context.Context, doc Document, page int, paper widget.Paper) *readPage {
 	t, err := doc.Text(ctx, page)
 	var img *image.RGBA
-	if err == nil && reflow.Plain(t) {
-		img, err = doc.Picture(ctx, page, widget.PictureLarge)
+	if err == nil && reflow.CanReflow(t) {
+		img, err = doc.PageImage(ctx, page, widget.PictureLarge)
 	}
 	switch {
 	case ctx.Err() != nil:
 		return nil
 	case err != nil:
-		return &readPage{code: device.Code(err)}
+		return &readPage{code: device.ErrorCode(err)}
 	case img == nil:
 		return &readPage{}
 	}
@@ -163,14 +163,14 @@ func readText(ctx context.Context, doc Document, page int, paper widget.Paper) *
 
 func setPage(t protocol.PageText, img *image.RGBA, w, h float32, paper widget.Paper) *readPage {
 	b := img.Bounds()
-	figures := reflow.Figures(reflow.Picture{Pix: img.Pix, Stride: img.Stride, W: b.Dx(), H: b.Dy()}, t, float64(w), float64(h))
+	figures := reflow.FindFigures(reflow.Image{Pix: img.Pix, Stride: img.Stride, W: b.Dx(), H: b.Dy()}, t, float64(w), float64(h))
 	out := &readPage{blocks: reflow.Page(t, float64(w), float64(h), figures)}
 	out.cuts = make([]*widget.CutPicture, len(out.blocks))
 	if out.blank() {
 		return out // the page is shown instead
 	}
 	for i, k := range out.blocks {
-		if k.Kind == reflow.Cut {
+		if k.Kind == reflow.ImageRegion {
 			out.cuts[i] = widget.NewCutPicture(img, partOf(k.Box), w, h, paper)
 		}
 	}
@@ -260,11 +260,11 @@ func (v *textView) block(i int, b reflow.Block, by float32) fyne.CanvasObject {
 			style = widget.StyleHeading
 		}
 		return widget.Inset(0, 4, widget.NewText(b.Text, style.Grown(by)))
-	case reflow.Item:
+	case reflow.ListItem:
 		return indented(float32(b.Level)*16, widget.Hanging(8, marker(b.Marker, by), widget.NewText(b.Text, widget.StyleBody.Grown(by))))
 	case reflow.Margin:
 		return widget.NewText(b.Text, widget.StyleSecondary)
-	case reflow.Cut:
+	case reflow.ImageRegion:
 		const zoom = 1.2 // a table's letters of 11 points are then as large as small words of the screens
 		if p := v.page.cuts[i]; p != nil {
 			return widget.NewCutOut(p, zoom*max(by/textSizes[usualTextSize], 1), v.scroll, v.leave)

@@ -27,7 +27,7 @@ type letterPaper struct {
 
 func (p *letterPaper) Text(context.Context, int) (protocol.PageText, error) { return p.text, p.err }
 
-func (p *letterPaper) Picture(ctx context.Context, _, width int) (*image.RGBA, error) {
+func (p *letterPaper) PageImage(ctx context.Context, _, width int) (*image.RGBA, error) {
 	scale := float64(width) / 595
 	out := image.NewRGBA(image.Rect(0, 0, width, int(842*scale)))
 	draw.Draw(out, out.Rect, image.White, image.Point{}, draw.Src)
@@ -152,7 +152,7 @@ func TestTextFollowsThePage(t *testing.T) {
 		t.Fatal("no text is shown")
 	}
 	r.text.scroll.Scrolled(down(100))
-	s.fake.reader.Page, s.fake.reader.Spot.Place.Page = 7, 7
+	s.fake.reader.Page, s.fake.reader.Position.Place.Page = 7, 7
 	s.Update()
 	for i := 0; i < 100 && (r.text.page == nil || r.text.at.page != 7); i++ {
 		s.run(50 * time.Millisecond)
@@ -194,7 +194,7 @@ func TestTextFollowsThePage(t *testing.T) {
 // What cannot be fetched says so, shows the page and is tried again.
 func TestTextThatFails(t *testing.T) {
 	paper := submission()
-	paper.err = &session.Problem{Code: session.CodeNetwork}
+	paper.err = &session.Error{Code: session.CodeNetwork}
 	s, r := newTextStand(t, paper, vi(1), phone)
 	s.readsText(r)
 	if r.text.page.code == "" || r.text.showing() {

@@ -35,7 +35,7 @@ func (r *reader) moreParts() []fyne.CanvasObject {
 			widget.NewButton(words.T("reader.search"), widget.Outlined, r.openSearch).WithIcon(icons.Search),
 			r.fitButton())
 	}
-	if r.shell.act.Calls(r.id).CanCall {
+	if r.shell.act.AssistanceRequests(r.id).CanRequest {
 		out = append(out, widget.NewButton(words.T("call.title"), widget.Outlined, func() { r.shell.push(&callPage{shell: r.shell, id: r.id, scroll: newScroll()}) }).WithIcon(icons.Bell))
 	}
 	out = append(out, r.bookmarkButton(), widget.NewButton(words.T("ink.my_notes"), widget.Outlined, func() { r.open(notesPanel) }).WithIcon(icons.List))
@@ -67,7 +67,7 @@ func (r *reader) bookmarkButton() fyne.CanvasObject {
 		key = "reader.unmark_page"
 	}
 	b := widget.NewButton(words.T(key, r.seen.Page), widget.Outlined, r.bookmark).WithIcon(icons.Bookmark)
-	b.SetEnabled(!r.seen.Spot.IsZero())
+	b.SetEnabled(!r.seen.Position.IsZero())
 	return b
 }
 

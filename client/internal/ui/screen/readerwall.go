@@ -6,7 +6,7 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-const onWall = reading.OnWall
+const onWall = reading.ProjectorViewportHeight
 
 // tellPart lets the others, and the wall, see where the presenter reads.
 func (r *reader) tellPart() {
@@ -14,7 +14,7 @@ func (r *reader) tellPart() {
 		return
 	}
 	top, height := r.wallPart()
-	r.shell.act.ShowPart(r.id, top, height)
+	r.shell.act.ShareViewport(r.id, top, height)
 	r.mark()
 	if height == onWall && !r.toldWall && !r.tiny { // there the panel says it
 		r.toldWall = true

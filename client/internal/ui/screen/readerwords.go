@@ -128,7 +128,7 @@ func (w *pageWords) copy() {
 		return
 	}
 	width, height := r.doc.PageSize(w.at.page)
-	widget.CopyText(reflow.Said(w.text, float64(width), float64(height), first, last))
+	widget.CopyText(reflow.SelectedText(w.text, float64(width), float64(height), first, last))
 	r.page.Unchoose()
 	r.shell.note.show(words.T("reader.copied"))
 }

@@ -106,17 +106,17 @@ func TestLinks(t *testing.T) {
 	if !r.words.tapped(130, 215) || !s.saw("page 14") {
 		t.Errorf("did %v", s.fake.did)
 	}
-	s.fake.reader.Page, s.fake.reader.Spot.Place.Page = 14, 14
+	s.fake.reader.Page, s.fake.reader.Position.Place.Page = 14, 14
 	s.Update()
 	if r.words.bar() == nil || r.words.from != 6 {
 		t.Errorf("no way back from the link: %d", r.words.from)
 	}
-	s.fake.reader.Page, s.fake.reader.Spot.Place.Page = 15, 15
+	s.fake.reader.Page, s.fake.reader.Position.Place.Page = 15, 15
 	s.Update()
 	if r.words.from != 0 {
 		t.Error("the way back stays after turning on")
 	}
-	s.fake.reader.Page, s.fake.reader.Spot.Place.Page = 6, 6
+	s.fake.reader.Page, s.fake.reader.Position.Place.Page = 6, 6
 	s.hasWords(r)
 	if !r.words.tapped(130, 240) || r.words.link == "" || r.words.bar() == nil {
 		t.Errorf("the address is not shown")
@@ -154,7 +154,7 @@ func TestWordPictures(t *testing.T) {
 		{"link-vi", linked(), vi(1), tablet, func(_ *stand, r *reader) { r.words.tapped(130, 240) }},
 		{"link-followed-vi-phone", linked(), vi(1), phone, func(s *stand, r *reader) {
 			r.words.tapped(130, 215)
-			s.fake.reader.Page, s.fake.reader.Spot.Place.Page = 14, 14
+			s.fake.reader.Page, s.fake.reader.Position.Place.Page = 14, 14
 			s.Update()
 			s.hasWords(r)
 		}},

@@ -46,7 +46,7 @@ func newFinder(s *Shell, id string, hash func() string, open func(int, reading.S
 	f.field = widget.NewTextField("", words.T("search.hint"))
 	f.look()
 	f.all = f.seen.Scope.Hash == ""
-	f.field.SetText(f.seen.Typed)
+	f.field.SetText(f.seen.Phrase)
 	f.field.OnChanged = func(string) { f.later() }
 	f.field.OnSubmitted = func(string) { f.search() }
 	f.field.OnCancelled = func() {
@@ -58,7 +58,7 @@ func newFinder(s *Shell, id string, hash func() string, open func(int, reading.S
 
 // look takes over what was found so far.
 func (f *finder) look() reading.SearchView {
-	f.seen = f.shell.act.Found(f.id)
+	f.seen = f.shell.act.SearchResults(f.id)
 	if f.at >= f.seen.Total {
 		f.at = -1
 	}
@@ -77,18 +77,18 @@ func (f *finder) later() {
 	f.timer = time.AfterFunc(typingPause, func() { mainthread.Do(f.search) })
 }
 
-func (f *finder) scope() reading.Scope {
+func (f *finder) scope() reading.SearchScope {
 	if f.all {
-		return reading.Scope{}
+		return reading.SearchScope{}
 	}
-	return reading.Scope{Hash: f.hash()}
+	return reading.SearchScope{Hash: f.hash()}
 }
 
 // search looks for what is typed, unless that was done.
 func (f *finder) search() {
 	f.close()
 	in := f.scope()
-	if f.field.Text() == f.seen.Typed && in == f.seen.Scope && f.seen.Code == "" {
+	if f.field.Text() == f.seen.Phrase && in == f.seen.Scope && f.seen.Code == "" {
 		return
 	}
 	f.most, f.at = hitsShown, -1
@@ -103,7 +103,7 @@ func (f *finder) end() {
 	f.field.SetText("")
 	f.close()
 	f.at = -1
-	f.shell.act.Search(f.id, reading.Scope{}, "")
+	f.shell.act.Search(f.id, reading.SearchScope{}, "")
 	f.shell.Update()
 }
 
@@ -143,7 +143,7 @@ func (f *finder) draw() []fyne.CanvasObject {
 
 func (f *finder) results() []fyne.CanvasObject {
 	v := f.seen
-	if v.Typed == "" {
+	if v.Phrase == "" {
 		return []fyne.CanvasObject{widget.NewText(words.T("search.help"), widget.StyleSecondary)}
 	}
 	out := f.notes()
@@ -161,7 +161,7 @@ func (f *finder) results() []fyne.CanvasObject {
 			}
 			n := index
 			index++
-			rows = append(rows, widget.NewExcerpt(strconv.Itoa(h.Spot.Place.Page), h.Before, h.Match, h.After, n == f.at, func() { f.take(n, hits) }))
+			rows = append(rows, widget.NewExcerpt(strconv.Itoa(h.Position.Place.Page), h.Before, h.Match, h.After, n == f.at, func() { f.take(n, hits) }))
 		}
 		out = append(out, widget.Column(0, rows...))
 	}
@@ -182,13 +182,13 @@ func (f *finder) notes() []fyne.CanvasObject {
 	switch {
 	case v.Code != "":
 		out = append(out, widget.NewBanner(widget.BannerWrong, words.Refusal(v.Code), words.T("common.retry"), func() {
-			f.seen.Typed = ""
+			f.seen.Phrase = ""
 			f.search()
 		}))
 	case v.Busy && v.Total == 0:
 		say(words.T("search.busy"))
 	case v.Total == 0:
-		out = append(out, widget.NewText(words.T("search.none", v.Typed), widget.StyleStrong))
+		out = append(out, widget.NewText(words.T("search.none", v.Phrase), widget.StyleStrong))
 		if v.Exact {
 			say(words.T("search.none_exact"))
 		}
@@ -197,19 +197,19 @@ func (f *finder) notes() []fyne.CanvasObject {
 	default:
 		say(words.N("search.hits_in", v.Total, words.N("agenda.documents", len(v.Groups))))
 	}
-	if v.Kept {
+	if v.Offline {
 		text := words.T("search.kept")
-		if v.Missing > 0 {
-			text += " " + words.N("search.missing", v.Missing)
+		if v.UncachedPages > 0 {
+			text += " " + words.N("search.missing", v.UncachedPages)
 		}
 		out = append(out, widget.NewBanner(widget.BannerOffline, text, "", nil))
 	}
-	if v.Unread > 0 {
-		say(words.N("search.unread", v.Unread))
+	if v.UnindexedPages > 0 {
+		say(words.N("search.unread", v.UnindexedPages))
 	}
-	for i, s := range v.Scans {
+	for i, s := range v.Unsearchable {
 		if i == mostScans {
-			say(words.N("search.more_scans", len(v.Scans)-i))
+			say(words.N("search.more_scans", len(v.Unsearchable)-i))
 			break
 		}
 		text := words.T("search.scan", s.Title)
@@ -231,7 +231,7 @@ func (f *finder) bar(narrow bool) fyne.CanvasObject {
 		text = words.N("search.hits", f.seen.Total)
 	}
 	if !narrow {
-		text = "“" + f.seen.Typed + "” · " + text
+		text = "“" + f.seen.Phrase + "” · " + text
 	}
 	word := func(key string) string {
 		if narrow {
@@ -255,8 +255,8 @@ type searchScreen struct {
 func newSearch(s *Shell, id string) *searchScreen {
 	v := &searchScreen{scroll: newScroll()}
 	v.finder = newFinder(s, id, func() string { return "" }, func(index int, h reading.SearchHit) {
-		at := h.Spot.Place
-		if code := s.act.OpenDocument(id, h.Spot.Item, at.Document, at.Version, at.Page); code != "" {
+		at := h.Position.Place
+		if code := s.act.OpenDocument(id, h.Position.Item, at.Document, at.Version, at.Page); code != "" {
 			s.refused(code)
 			return
 		}

@@ -16,10 +16,10 @@ import (
 // found is a search in two documents, of which a third is a scan. The first hits are on the page that is read.
 func found() reading.SearchView {
 	hit := func(doc meeting.DocumentID, hash string, page int, before, match, after string, y float64) reading.SearchHit {
-		return reading.SearchHit{Spot: agenda.Spot{Item: "i2", Place: meeting.PageRef{Document: doc, Version: 1, Page: page}}, Hash: hash,
+		return reading.SearchHit{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: doc, Version: 1, Page: page}}, Hash: hash,
 			Before: before, Match: match, After: after, Boxes: [][4]float64{{230, y, 300, y + 14}}}
 	}
-	return reading.SearchView{Typed: "đầu tư", Exact: true, Total: 4,
+	return reading.SearchView{Phrase: "đầu tư", Exact: true, Total: 4,
 		Groups: []reading.SearchGroup{
 			{Item: "i2", Number: "2", Document: "d1", Title: "Tờ trình về dự toán ngân sách năm 2027", Hash: "h1", Hits: []reading.SearchHit{
 				hit("d1", "h1", 6, "Tổng mức", "đầu tư", "công nguồn ngân sách địa phương năm 2027 dự kiến là 4.215 tỷ đồng, trong đó", 205),
@@ -28,13 +28,13 @@ func found() reading.SearchView {
 			{Item: "i2", Number: "2", Document: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", Hash: "h2", Hits: []reading.SearchHit{
 				hit("d2", "h2", 3, "I. Chi", "đầu tư", "phát triển", 120)}},
 		},
-		Scans: []reading.SearchScan{{Item: "i2", Document: "d3", Title: "Công văn 412/STC-NS", Whole: true}, {Item: "i2", Document: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", Scanned: 2}},
+		Unsearchable: []reading.UnsearchableDocument{{Item: "i2", Document: "d3", Title: "Công văn 412/STC-NS", Whole: true}, {Item: "i2", Document: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", Scanned: 2}},
 	}
 }
 
 func foundOffline() reading.SearchView {
 	v := found()
-	v.Typed, v.Exact, v.Kept, v.Missing = "dau tu", false, true, 31
+	v.Phrase, v.Exact, v.Offline, v.UncachedPages = "dau tu", false, true, 31
 	return v
 }
 
@@ -154,7 +154,7 @@ func TestSearchSaysWhatIsWrong(t *testing.T) {
 	v.finder.field.SetText("…")
 	v.finder.search()
 	f.code = ""
-	f.found = reading.SearchView{Typed: "x", Code: session.CodeNetwork}
+	f.found = reading.SearchView{Phrase: "x", Code: session.CodeNetwork}
 	s.Update()
 	if n := len(v.finder.results()); n == 0 {
 		t.Error("a failed search says nothing")

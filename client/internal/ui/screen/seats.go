@@ -83,20 +83,20 @@ func (v *seatMap) draw() fyne.CanvasObject {
 	switch {
 	case !s.Exists:
 		return widget.Frame(top, body(v.scroll, listWidth, widget.EmptyState(icons.Calendar, words.T("agenda.gone"), "", nil)), nil)
-	case s.Shape == seating.None && !s.CanSeat:
+	case s.Shape == seating.None && !s.CanAssignSeats:
 		return widget.Frame(top, body(v.scroll, listWidth, widget.EmptyState(icons.LayoutGrid, words.T("seats.none"), "", nil)), nil)
 	case s.Shape == seating.None || v.shapes:
 		return widget.Frame(top, body(v.scroll, listWidth, v.rooms()...), nil)
 	}
 	objects := append(v.shell.stateBanners(s.Status), v.legend(), v.room())
-	if s.CanSeat && v.chosen.ID == "" {
+	if s.CanAssignSeats && v.chosen.ID == "" {
 		objects = append(objects, v.tools())
 	}
-	if len(s.Without) > 0 {
-		objects = append(objects, widget.NewText(words.N("seats.without", len(s.Without)), widget.StyleHeading))
-		for _, p := range s.Without {
+	if len(s.Unseated) > 0 {
+		objects = append(objects, widget.NewText(words.N("seats.without", len(s.Unseated)), widget.StyleHeading))
+		for _, p := range s.Unseated {
 			var choose func()
-			if s.CanSeat {
+			if s.CanAssignSeats {
 				choose = func() { v.choose(p) }
 			}
 			objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Selected: p.ID == v.chosen.ID}, choose))
@@ -131,11 +131,11 @@ func lookOf(s attending.SeatRow) widget.SeatLook {
 	switch {
 	case s.Person.ID == "":
 		return widget.SeatFree
-	case s.Speaks:
+	case s.IsSpeaking:
 		return widget.SeatSpeaks
-	case s.As == attendance.Present:
+	case s.Presence == attendance.Present:
 		return widget.SeatHere
-	case s.As == "":
+	case s.Presence == "":
 		return widget.SeatExpected
 	}
 	return widget.SeatAway
@@ -173,7 +173,7 @@ func (v *seatMap) legend() fyne.CanvasObject {
 			chips = append(chips, chip)
 		}
 	}
-	if n := len(v.seen.Without); n > 0 {
+	if n := len(v.seen.Unseated); n > 0 {
 		chips = append(chips, widget.NewChip(words.N("seats.without", n), widget.ChipNotice))
 	}
 	return widget.Flow(8, chips...)
@@ -236,9 +236,9 @@ func (v *seatMap) tapped(number int, small bool) {
 	case v.chosen.ID != "":
 		who := v.chosen.ID
 		v.chosen = device.PersonRow{}
-		v.took(v.shell.act.GiveSeat(v.id, meeting.AssignSeat{Person: who, Seat: number, ExpectedOccupant: seat.Person.ID}))
+		v.took(v.shell.act.AssignSeat(v.id, meeting.AssignSeat{Person: who, Seat: number, ExpectedOccupant: seat.Person.ID}))
 	case seat.Person.ID == "":
-	case v.seen.CanSeat:
+	case v.seen.CanAssignSeats:
 		v.choose(seat.Person)
 	default:
 		widget.NewSheet(widget.Column(8, widget.NewText(seat.Person.Name, widget.StyleHeading), widget.NewText(seat.Person.Position, widget.StyleBody)), 420).ShowOn(v.shell.window.Canvas())
@@ -257,7 +257,7 @@ func (v *seatMap) tools() fyne.CanvasObject {
 	}
 	return widget.Flow(theme.Gap, append(v.cards(),
 		button("seats.more", icons.Plus, func() {
-			v.took(v.shell.act.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: v.seen.Shape, Seats: len(v.seen.Seats) + max(1, len(v.seen.Without))}))
+			v.took(v.shell.act.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: v.seen.Shape, Seats: len(v.seen.Seats) + max(1, len(v.seen.Unseated))}))
 		}),
 		button("seats.by_precedence", icons.Users, func() {
 			v.shell.confirm(widget.Question{Title: words.T("seats.by_precedence_ask"), Yes: words.T("seats.by_precedence"), No: words.T("common.cancel")}, func() {
@@ -296,7 +296,7 @@ func (v *seatMap) foot() fyne.CanvasObject {
 	if slices.ContainsFunc(v.seen.Seats, func(s attending.SeatRow) bool { return s.Person.ID == who }) {
 		add("seats.take_away", icons.X, func() {
 			v.chosen = device.PersonRow{}
-			v.took(v.shell.act.GiveSeat(v.id, meeting.AssignSeat{Person: who}))
+			v.took(v.shell.act.AssignSeat(v.id, meeting.AssignSeat{Person: who}))
 		})
 	}
 	add("common.cancel", icons.CornerUpLeft, func() { v.choose(device.PersonRow{}) })

@@ -28,14 +28,14 @@ func seatedIn(shape seating.Shape, seats int, canSeat bool) func() *fake {
 	return func() *fake {
 		f := rolled(canSeat)
 		room := seating.NewLayout(shape, seats)
-		f.seats = attending.SeatsView{Exists: true, Shape: shape, Width: room.Width, Height: room.Height, CanSeat: canSeat,
-			Without: []device.PersonRow{{ID: "late", Name: "Tạ Bích Vân", Position: "Phó Giám đốc Sở Xây dựng"}}}
+		f.seats = attending.SeatsView{Exists: true, Shape: shape, Width: room.Width, Height: room.Height, CanAssignSeats: canSeat,
+			Unseated: []device.PersonRow{{ID: "late", Name: "Tạ Bích Vân", Position: "Phó Giám đốc Sở Xây dựng"}}}
 		for i, at := range room.Seats {
 			row := attending.SeatRow{Number: i + 1, At: at}
 			if i < seats-2 {
 				row.Person = device.PersonRow{ID: meeting.PersonID(fmt.Sprint("p", i+1)), Name: seated[i%len(seated)], Position: "Ủy viên Ủy ban nhân dân"}
-				row.As = []attendance.Presence{attendance.Present, attendance.Present, attendance.Present, "", attendance.Absent}[i%5]
-				row.Speaks = i == 5
+				row.Presence = []attendance.Presence{attendance.Present, attendance.Present, attendance.Present, "", attendance.Absent}[i%5]
+				row.IsSpeaking = i == 5
 			}
 			f.seats.Seats = append(f.seats.Seats, row)
 		}
@@ -58,13 +58,13 @@ func seatStates() []state {
 	}
 	none := func() *fake {
 		f := rolled(true)
-		f.seats = attending.SeatsView{Exists: true, CanSeat: true}
+		f.seats = attending.SeatsView{Exists: true, CanAssignSeats: true}
 		return f
 	}
 	onWall := func(shape seating.Shape, seats int) func() *fake {
 		return func() *fake {
 			f := seatedIn(shape, seats, false)()
-			f.projector = running.ProjectorView{Meeting: "m", Title: f.meeting.Title, Phase: meeting.Open, Wall: meeting.ProjectorSeats, Seats: f.seats, Speaker: seated[5], Now: monday}
+			f.projector = running.ProjectorView{Meeting: "m", Title: f.meeting.Title, Phase: meeting.Open, Mode: meeting.ProjectorSeats, Seats: f.seats, Speaker: seated[5], Now: monday}
 			return f
 		}
 	}
@@ -108,7 +108,7 @@ func TestSeatingInTaps(t *testing.T) { synctest.Test(t, seatingInTaps) }
 
 func seatingInTaps(t *testing.T) {
 	f := rolled(true)
-	f.seats = attending.SeatsView{Exists: true, CanSeat: true}
+	f.seats = attending.SeatsView{Exists: true, CanAssignSeats: true}
 	s := newStand(t, f, vi(1), tablet)
 	var kept string
 	s.options.Consoles.Save = func(_ fyne.Window, name string, data []byte, _ func(string)) { kept = name + " " + string(data) }

@@ -33,7 +33,7 @@ type settingsModel struct {
 func (v *settings) model() any {
 	v.me, v.room = device.PersonRow{}, ""
 	switch v.shell.stage {
-	case device.StageInside:
+	case device.StageSignedIn:
 		v.me, v.room = v.shell.act.Meetings().Me, v.shell.act.Projector().Room
 	case device.StageSignIn:
 		v.room = v.shell.act.SignIn().Room
@@ -148,8 +148,8 @@ func (s *Shell) unsent() (lines []string) {
 	if u.Ballots > 0 {
 		lines = append(lines, words.N("signin.unsent_ballots", u.Ballots))
 	}
-	if u.Wishes > 0 {
-		lines = append(lines, words.N("signin.unsent_wishes", u.Wishes))
+	if u.Commands > 0 {
+		lines = append(lines, words.N("signin.unsent_wishes", u.Commands))
 	}
 	if len(lines) > 0 {
 		lines = append(lines, words.T("signin.unsent_help"))

@@ -81,8 +81,8 @@ type Shell struct {
 	goal     *goal // what a search leads to; nil: nothing is waited for
 	holder   *fyne.Container
 	note     *note
-	alone    *edge[running.Alone]
-	called   *edge[attending.Called]
+	alone    *edge[running.ChairAbsence]
+	called   *edge[attending.GuestCall]
 	mark     *widget.Banner // what stands above every screen; nil: nothing
 	ballot   Over           // nil on the room's big screen
 	under    *above         // the screens, and the ballot over them
@@ -97,7 +97,7 @@ type Shell struct {
 
 // New makes the Shell of a window and shows the first screen in it. Close ends it.
 func New(act Actions, window fyne.Window, options Options) *Shell {
-	s := &Shell{act: act, window: window, options: options, chosen: options.Preferences, holder: container.New(wholeLayout{}), note: newNote(), alone: newEdge[running.Alone](), called: newEdge[attending.Called](), updated: make(chan func(), 1)}
+	s := &Shell{act: act, window: window, options: options, chosen: options.Preferences, holder: container.New(wholeLayout{}), note: newNote(), alone: newEdge[running.ChairAbsence](), called: newEdge[attending.GuestCall](), updated: make(chan func(), 1)}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	words.Use(s.chosen.Language)
 	s.look(0)
@@ -192,7 +192,7 @@ func (s *Shell) Update() {
 func (s *Shell) begin() {
 	s.clear()
 	s.visited, s.shown = "", nil
-	if s.stage != device.StageInside {
+	if s.stage != device.StageSignedIn {
 		s.tabs = nil // another person has other documents
 	}
 	if s.ballot != nil {
@@ -202,7 +202,7 @@ func (s *Shell) begin() {
 	switch s.stage {
 	case device.StageSignIn:
 		s.stack = []view{newSignIn(s)}
-	case device.StageInside:
+	case device.StageSignedIn:
 		s.stack = []view{s.home()}
 	default:
 		s.stack = []view{newJoin(s)}
@@ -219,7 +219,7 @@ func (s *Shell) home() view {
 
 // goDirect leads into the meeting at hand, once: whoever then goes back to the list stays there.
 func (s *Shell) goDirect() {
-	if s.stage != device.StageInside || len(s.stack) != 1 {
+	if s.stage != device.StageSignedIn || len(s.stack) != 1 {
 		return
 	}
 	if _, list := s.stack[0].(*meetings); !list {
@@ -290,7 +290,7 @@ func (s *Shell) title() string {
 	if len(s.stack) > 0 {
 		parts = append(parts, s.top().name())
 	}
-	if s.stage == device.StageInside {
+	if s.stage == device.StageSignedIn {
 		parts = append(parts, s.act.Meetings().Me.Name)
 	}
 	if s.stage != device.StageRooms {

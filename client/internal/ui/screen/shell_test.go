@@ -78,7 +78,7 @@ func TestStagesLeadToTheirScreens(t *testing.T) {
 	if !s.shows(words.T("signin.choose_name")) {
 		t.Error("no names to choose from after a room was entered")
 	}
-	f.stage = device.StageInside
+	f.stage = device.StageSignedIn
 	f.meetings, f.meeting = meetingsList(), meetingNow()
 	f.meetings.Direct = "m"
 	s.Update()
@@ -227,12 +227,12 @@ func TestManyNamesStayFewRows(t *testing.T) {
 func TestReaderWishes(t *testing.T) {
 	f := inside()
 	f.reader = apart()
-	f.reader.CanTake, f.reader.CanRecall, f.reader.CanPresentThis, f.reader.Replaced = true, true, true, true
+	f.reader.CanTakePresenter, f.reader.CanRecall, f.reader.CanPresentThis, f.reader.HasNewerVersion = true, true, true, true
 	s := newStand(t, f, vi(1), tablet)
 	r := newReader(s.Shell, "m")
 	s.push(r)
 	s.press(words.T("reader.back_to_presenter", 6))
-	s.fake.reader.Apart = false // one line at a time: the way back comes first
+	s.fake.reader.OffPresentedPage = false // one line at a time: the way back comes first
 	s.redraw()
 	s.press(words.T("reader.open_new"))
 	s.wants("back to presenter", "newest")
@@ -311,7 +311,7 @@ func TestFollowersGoWithThePart(t *testing.T) {
 	r := newReader(s.Shell, "m")
 	s.push(r)
 	r.fit(widget.FitWidth)
-	f.reader.Part = &session.Part{Place: f.reader.Spot.Place, Top: 0.4, Height: 0.3}
+	f.reader.Viewport = &session.Viewport{Place: f.reader.Position.Place, Top: 0.4, Height: 0.3}
 	s.Update()
 	if y := r.page.VisiblePart().Y; y < 300 || y > 370 {
 		t.Errorf("the page begins at %.0f of 842 points, want about 337", y)
@@ -396,7 +396,7 @@ func TestSinglePagesThatComeInDrawNothing(t *testing.T) {
 	before := s.holder.Objects[0]
 	for page := range 101 {
 		d := docs("i3")
-		d[1].Loading = session.Loading{Ready: page, Pages: 100}
+		d[1].Progress = session.DownloadProgress{Ready: page, Pages: 100}
 		f.meeting.Items[2].Documents = d
 		s.Update()
 		if s.holder.Objects[0] != before {
@@ -448,7 +448,7 @@ func TestThePresentersPartIsOffered(t *testing.T) {
 	for s.run(100 * time.Millisecond) {
 	}
 	part := func(top float64) {
-		s.fake.reader.Part = &session.Part{Place: s.fake.reader.Spot.Place, Top: top, Height: 0.2}
+		s.fake.reader.Viewport = &session.Viewport{Place: s.fake.reader.Position.Place, Top: top, Height: 0.2}
 		s.Update()
 	}
 	part(0.3)
@@ -468,7 +468,7 @@ func TestThePresentersPartIsOffered(t *testing.T) {
 		t.Errorf("at %v, zoom %v", r.page.VisiblePart(), r.page.Zoom())
 	}
 	r.own, r.offered = true, true
-	s.fake.reader.Page, s.fake.reader.Spot.Place.Page, s.fake.reader.Part = 7, 7, nil
+	s.fake.reader.Page, s.fake.reader.Position.Place.Page, s.fake.reader.Viewport = 7, 7, nil
 	s.Update()
 	if r.own || r.offered {
 		t.Error("another page does not begin anew")

@@ -148,7 +148,7 @@ func (v *signIn) draw() fyne.CanvasObject {
 // drawCode asks to compare the room's code.
 func (v *signIn) drawCode() fyne.CanvasObject {
 	same := widget.NewButton(words.T("join.fingerprint_same"), widget.Filled, func() {
-		v.shell.act.ConfirmCode()
+		v.shell.act.ConfirmKeyCode()
 		v.shell.Update()
 	}).WithHeight(widget.Tall).WithIcon(icons.ShieldCheck)
 	differs := widget.NewButton(words.T("join.fingerprint_differs"), widget.Outlined, func() { v.back() }).WithHeight(widget.Tall)

@@ -20,8 +20,8 @@ type FloorActions interface {
 	Floor(id string) speaking.FloorView
 	// FloorPeople are those whose raised hand a secretary can enter.
 	FloorPeople(id string) []device.PersonRow
-	AskFloor(id string, who meeting.PersonID, kind floor.Kind) (code string)
-	DropFloor(id string, who meeting.PersonID) (code string)
+	RequestFloor(id string, who meeting.PersonID, kind floor.Kind) (code string)
+	WithdrawFloorRequest(id string, who meeting.PersonID) (code string)
 	EndFloor(id string, who meeting.PersonID) (code string)
 }
 
@@ -43,29 +43,31 @@ type speakLook struct {
 
 func (s *speakPart) look() speakLook {
 	s.view = s.shell.act.Floor(s.id)
-	return speakLook{Can: s.can(), Enters: s.enters(), Last: s.view.Speaker.Warned(), Turn: s.view.Turn, Kind: s.view.Kind, Mine: s.mine()}
+	return speakLook{Can: s.can(), Enters: s.enters(), Last: s.view.Speaker.InLastMinute(), Turn: s.view.QueuePosition, Kind: s.view.Kind, Mine: s.mine()}
 }
 
 // can tells whether there is a button: this person waits, or may ask.
-func (s *speakPart) can() bool { return s.view.CanAsk || s.view.CanObject || s.view.CanDrop }
+func (s *speakPart) can() bool {
+	return s.view.CanAsk || s.view.CanRaisePointOfOrder || s.view.CanWithdraw
+}
 
 // enters tells whether this person enters the hands that others raise, and has no console to do so.
-func (s *speakPart) enters() bool { return s.view.CanEnter && !s.view.Runs }
+func (s *speakPart) enters() bool { return s.view.CanAddSpeakers && !s.view.CanGiveFloor }
 
 // mine says that this person has the floor, and for how long; "" while he has not.
 func (s *speakPart) mine() string {
 	at := s.view.Speaker
 	switch {
-	case !s.view.Mine:
+	case !s.view.IsSpeaking:
 		return ""
 	case !at.Limited:
 		return words.T("floor.yours")
-	case at.Left <= 0:
+	case at.Remaining <= 0:
 		return words.T("floor.time_over")
-	case at.Warned():
+	case at.InLastMinute():
 		return words.T("floor.last_minute")
 	}
-	return words.T("floor.yours_left", int((at.Left+time.Minute-1)/time.Minute))
+	return words.T("floor.yours_left", int((at.Remaining+time.Minute-1)/time.Minute))
 }
 
 // banner is the sign while this person has the floor, with the way to end; nil while he has not.
@@ -79,15 +81,15 @@ func (s *speakPart) banner() fyne.CanvasObject {
 
 // button asks to speak, or tells this person's place; nil where there is nothing to ask.
 func (s *speakPart) button() fyne.CanvasObject {
-	if s.enters() && s.view.Turn == 0 { // he is in that list, too
+	if s.enters() && s.view.QueuePosition == 0 { // he is in that list, too
 		return widget.NewButton(words.T("floor.enter"), widget.Outlined, func() { s.shell.push(newRaised(s.shell, s.id)) }).WithHeight(widget.Tall).WithIcon(icons.Hand)
 	}
 	if !s.can() {
 		return nil
 	}
 	word := words.T("floor.ask")
-	if s.view.Turn > 0 {
-		word = words.T("floor.turn", s.view.Turn)
+	if s.view.QueuePosition > 0 {
+		word = words.T("floor.turn", s.view.QueuePosition)
 	}
 	return widget.NewButton(word, widget.Outlined, s.press).WithHeight(widget.Tall).WithIcon(icons.Hand)
 }
@@ -98,11 +100,11 @@ func (s *speakPart) tool() *widget.IconButton {
 		return nil
 	}
 	word := words.T("floor.ask_short")
-	if s.view.Turn > 0 {
-		word = words.T("floor.turn_short", s.view.Turn)
+	if s.view.QueuePosition > 0 {
+		word = words.T("floor.turn_short", s.view.QueuePosition)
 	}
 	b := widget.NewIconButton(icons.Hand, word, s.press)
-	b.SetChosen(s.view.Turn > 0)
+	b.SetChosen(s.view.QueuePosition > 0)
 	return b
 }
 
@@ -116,10 +118,10 @@ func (s *speakPart) press() {
 }
 
 func (s *speakPart) ask(kind floor.Kind) {
-	code := s.shell.act.AskFloor(s.id, "", kind)
+	code := s.shell.act.RequestFloor(s.id, "", kind)
 	s.shell.refused(code)
 	if code == "" {
-		s.shell.note.show(words.T(s.shell.act.Meeting(s.id).Status.Done("floor.asked")))
+		s.shell.note.show(words.T(s.shell.act.Meeting(s.id).Status.ConfirmationKey("floor.asked")))
 	}
 }
 
@@ -127,11 +129,11 @@ func (s *speakPart) ask(kind floor.Kind) {
 func (s *speakPart) open() {
 	var sheet *widget.Sheet
 	title := words.T("floor.closed")
-	if s.view.Turn > 0 {
-		title = words.T("floor.turn", s.view.Turn)
+	if s.view.QueuePosition > 0 {
+		title = words.T("floor.turn", s.view.QueuePosition)
 	}
 	objects := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading)}
-	if s.view.Turn > 0 {
+	if s.view.QueuePosition > 0 {
 		objects = append(objects, widget.NewText(words.T("floor.change"), widget.StyleSecondary))
 	}
 	add := func(key string, icon icons.Name, do func()) {
@@ -145,8 +147,8 @@ func (s *speakPart) open() {
 			add("floor.kind."+string(kind), icons.Hand, func() { s.ask(kind) })
 		}
 	}
-	if s.view.CanDrop {
-		add("floor.withdraw", icons.X, func() { s.shell.refused(s.shell.act.DropFloor(s.id, "")) })
+	if s.view.CanWithdraw {
+		add("floor.withdraw", icons.X, func() { s.shell.refused(s.shell.act.WithdrawFloorRequest(s.id, "")) })
 	}
 	objects = append(objects, widget.NewButton(words.T("common.close"), widget.Plain, func() { sheet.Hide() }))
 	sheet = widget.NewSheet(widget.Column(theme.Gap, objects...), 460)

@@ -15,11 +15,11 @@ import (
 
 func (f *fake) Floor(string) speaking.FloorView       { return f.floor }
 func (f *fake) FloorPeople(string) []device.PersonRow { return people()[:4] }
-func (f *fake) AskFloor(_ string, who meeting.PersonID, kind floor.Kind) string {
+func (f *fake) RequestFloor(_ string, who meeting.PersonID, kind floor.Kind) string {
 	return f.wish("speak %s%s", who, kind)
 }
-func (f *fake) DropFloor(string, meeting.PersonID) string { return f.wish("drop speak") }
-func (f *fake) EndFloor(string, meeting.PersonID) string  { return f.wish("end speech") }
+func (f *fake) WithdrawFloorRequest(string, meeting.PersonID) string { return f.wish("drop speak") }
+func (f *fake) EndFloor(string, meeting.PersonID) string             { return f.wish("end speech") }
 
 func (f *fake) Questions(string) speaking.QuestionsView  { return f.questions }
 func (f *fake) QuestionPeople(string) []device.PersonRow { return people()[:4] }
@@ -31,13 +31,13 @@ func (f *fake) WithdrawQuestion(_ string, q floor.QuestionID) string {
 }
 
 var (
-	maySpeak = speaking.FloorView{Item: "i2", CanAsk: true, CanObject: true}
-	waits    = speaking.FloorView{Item: "i2", Turn: 3, Waiting: 5, Kind: floor.NewPoint, CanDrop: true, CanObject: true}
+	maySpeak = speaking.FloorView{Item: "i2", CanAsk: true, CanRaisePointOfOrder: true}
+	waits    = speaking.FloorView{Item: "i2", QueuePosition: 3, Waiting: 5, Kind: floor.NewPoint, CanWithdraw: true, CanRaisePointOfOrder: true}
 )
 
 // speaks is a person who has the floor for so long still.
 func speaks(left time.Duration) speaking.FloorView {
-	return speaking.FloorView{Item: "i2", Mine: true, Speaker: speaking.Speaker{Left: left, Limited: true}}
+	return speaking.FloorView{Item: "i2", IsSpeaking: true, Speaker: speaking.Speaker{Remaining: left, Limited: true}}
 }
 
 func delegated(v speaking.FloorView) *fake {
@@ -105,7 +105,7 @@ func TestAskingToSpeakIsOneTap(t *testing.T) {
 
 func questioned() *fake {
 	f := delegated(maySpeak)
-	f.questions = speaking.QuestionsView{Used: true, CanAsk: true, Rows: []speaking.QuestionRow{{ID: "q1", Mine: true, CanRecall: true,
+	f.questions = speaking.QuestionsView{Enabled: true, CanAsk: true, Rows: []speaking.QuestionRow{{ID: "q1", Mine: true, CanWithdraw: true,
 		To: people()[0], Text: "Đề nghị cho biết khi nào hoàn thành việc giải ngân vốn đầu tư công?"}}}
 	return f
 }
@@ -154,7 +154,7 @@ func TestAQuestionIsSentToSomebody(t *testing.T) {
 
 // A secretary enters one raised hand after the other, each with one tap.
 func TestASecretaryEntersRaisedHands(t *testing.T) {
-	f := delegated(speaking.FloorView{Item: "i2", CanAsk: true, CanEnter: true, Waiting: 2})
+	f := delegated(speaking.FloorView{Item: "i2", CanAsk: true, CanAddSpeakers: true, Waiting: 2})
 	s := newStand(t, f, vi(1), tablet)
 	s.pop()
 	s.push(newAgenda(s.Shell, "m"))

@@ -77,8 +77,8 @@ func states(t *testing.T) []state {
 		f := inside()
 		f.reader.Bookmarked = true
 		for i, page := range []int{6, 14} {
-			f.marks = append(f.marks, reading.Bookmark{Spot: f.reader.Spot, Number: "2", Title: f.meeting.Items[1].Documents[0].Title})
-			f.marks[i].Spot.Place.Page, f.marks[i].Old = page, page > 10
+			f.marks = append(f.marks, reading.Bookmark{Position: f.reader.Position, Number: "2", Title: f.meeting.Items[1].Documents[0].Title})
+			f.marks[i].Position.Place.Page, f.marks[i].OnOldVersion = page, page > 10
 		}
 		return f
 	}
@@ -120,7 +120,7 @@ func states(t *testing.T) []state {
 		f.meetings.Coming[0].Today = true
 		f.meeting.Items[0].Documents[0].ReadPage, f.meeting.Items[0].Documents[0].ReadVersion = 12, 0
 		f.meeting.Items[1].Documents[1].ReadPage, f.meeting.Items[1].Documents[1].ReadVersion = 4, 1
-		f.meeting.Items[2].New, f.meeting.Items[2].Late = true, true
+		f.meeting.Items[2].New, f.meeting.Items[2].AddedLate = true, true
 		return f
 	}
 	unsaid, gone := agenda.Invitation{Asks: true, Reminded: true}, agenda.Invitation{Asks: true, Answer: meeting.RSVP{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác"}}
@@ -165,7 +165,7 @@ func states(t *testing.T) []state {
 		{"meetings-news-vi", informed, vi(1), tablet, nil},
 		{"meetings-news-en-phone", informed, en(theme.Light), phone, nil},
 		{"errands-vi-200", informed, vi(2), tablet, func(s *stand) {
-			s.push(&errands{shell: s.Shell, scroll: newScroll(), key: "toread.news", all: func(r agenda.ToReadView) []agenda.Errand { return r.News }})
+			s.push(&errands{shell: s.Shell, scroll: newScroll(), key: "toread.news", all: func(r agenda.ToReadView) []agenda.ToReadEntry { return r.Updates }})
 		}},
 		{"agenda-news-vi", informed, vi(1), tablet, toMeeting},
 		{"meetings-invited-vi", invited(unsaid), vi(1), tablet, nil},
@@ -203,7 +203,7 @@ func states(t *testing.T) []state {
 		{"reader-presenting-en", with(presenting()), en(theme.Dark), tablet, readerPanel(presentPanel)},
 		{"search-vi", looked(found()), vi(1), tablet, func(s *stand) { s.push(newSearch(s.Shell, "m")) }},
 		{"search-offline-en-phone", looked(foundOffline()), en(theme.Dark), phone, func(s *stand) { s.push(newSearch(s.Shell, "m")) }},
-		{"search-none-vi", looked(reading.SearchView{Typed: "đâu tư", Exact: true}), vi(1), tablet, func(s *stand) { s.push(newSearch(s.Shell, "m")) }},
+		{"search-none-vi", looked(reading.SearchView{Phrase: "đâu tư", Exact: true}), vi(1), tablet, func(s *stand) { s.push(newSearch(s.Shell, "m")) }},
 		{"reader-search-vi", looked(found()), vi(1), tablet, func(s *stand) {
 			r := newReader(s.Shell, "m")
 			s.push(r)
@@ -245,12 +245,12 @@ func states(t *testing.T) []state {
 		{"reader-ended-vi", with(reading.ReaderView{Phase: meeting.Closed}), vi(1), tablet, toReader},
 		{"reader-wishes-vi-phone", func() *fake {
 			f := inside()
-			f.reader.Wishes, f.reader.CanDropAsk = 2, true
+			f.reader.PresenterRequests, f.reader.CanWithdrawRequest = 2, true
 			return f
 		}, vi(1), phone, toReader},
 		{"reader-two-vi", func() *fake {
 			f := written(t) // on page 6, which is not the one at hand
-			f.reader.Page, f.reader.Spot.Place.Page, f.ink.Target.Page = 5, 5, 5
+			f.reader.Page, f.reader.Position.Place.Page, f.ink.Target.Page = 5, 5, 5
 			return f
 		}, layout(widget.TwoPages), fyne.NewSize(1280, 800), func(s *stand) {
 			r := newReader(s.Shell, "m")
@@ -268,7 +268,7 @@ func states(t *testing.T) []state {
 			s.push(r)
 			for s.run(100 * time.Millisecond) {
 			}
-			s.fake.reader.Part = &session.Part{Place: s.fake.reader.Spot.Place, Top: 0.6, Height: 0.3}
+			s.fake.reader.Viewport = &session.Viewport{Place: s.fake.reader.Position.Place, Top: 0.6, Height: 0.3}
 			r.own = true
 			s.refresh()
 		}},
@@ -282,24 +282,24 @@ func states(t *testing.T) []state {
 		{"reader-tools-two-vi", with(readingNow()), layout(widget.TwoPages), fyne.NewSize(1280, 800), readerPanel(morePanel)},
 		{"reader-together-vi", func() *fake {
 			f := inside()
-			f.reader.Together, f.reader.Last = true, 6
+			f.reader.FollowersHeld, f.reader.MaxPage = true, 6
 			return f
 		}, vi(1), tablet, toReader},
 		{"reader-together-en-phone", func() *fake {
 			f := inside()
 			f.reader = apart()
-			f.reader.Together, f.reader.Last = true, 6
+			f.reader.FollowersHeld, f.reader.MaxPage = true, 6
 			return f
 		}, en(theme.Dark), phone, toReader},
 		{"reader-hold-vi", func() *fake {
 			f := inside()
 			f.reader = presenting()
-			f.reader.CanTogether = true
+			f.reader.CanHoldFollowers = true
 			return f
 		}, vi(1), tablet, readerPanel(presentPanel)},
 		{"join-other-key-vi", func() *fake {
 			f := rooms()
-			f.rooms.Rooms[0].OtherKey = true
+			f.rooms.Rooms[0].KeyMismatch = true
 			return f
 		}, vi(1), tablet, nil},
 		{"settings-vi-phone", inside, vi(1), phone, func(s *stand) { s.push(newSettings(s.Shell)) }},

@@ -23,7 +23,7 @@ func (p *pen) takeAllButton() fyne.CanvasObject {
 	}
 	label := words.T("ink.take_all")
 	if t := p.taking; t != nil {
-		label = words.T("ink.taking_all", min(t.Done+1, max(t.All, 1)), max(t.All, 1))
+		label = words.T("ink.taking_all", min(t.Done+1, max(t.Total, 1)), max(t.Total, 1))
 	}
 	b := widget.NewButton(label, widget.Outlined, p.chooseFolder).WithIcon(icons.Download)
 	b.SetEnabled(p.taking == nil)
@@ -47,12 +47,12 @@ func (p *pen) takeAll(to writing.Folder) {
 		return
 	}
 	s := p.reader.shell
-	p.taking = &writing.TakenHome{}
+	p.taking = &writing.DownloadProgress{}
 	s.redraw()
-	s.act.TakeHomeAll(p.reader.id, to, func(t writing.TakenHome) {
+	s.act.DownloadAll(p.reader.id, to, func(t writing.DownloadProgress) {
 		mainthread.Do(func() {
 			p.taking = &t
-			if t.Over {
+			if t.Finished {
 				p.taking = nil
 				s.note.show(takenWords(t))
 			}
@@ -62,11 +62,11 @@ func (p *pen) takeAll(to writing.Folder) {
 }
 
 // takenWords say what came of it in the end.
-func takenWords(t writing.TakenHome) string {
+func takenWords(t writing.DownloadProgress) string {
 	switch {
 	case t.Code == "":
 		return words.T("ink.taken_all", t.Done)
-	case t.All == 0:
+	case t.Total == 0:
 		return words.Refusal(t.Code)
 	}
 	const most = 3
@@ -74,7 +74,7 @@ func takenWords(t writing.TakenHome) string {
 	if len(failed) > most {
 		failed = append(failed[:most:most], "…")
 	}
-	return words.T("ink.taken_some", t.Saved(), t.All, strings.Join(failed, "; "), words.Refusal(t.Code))
+	return words.T("ink.taken_some", t.Saved(), t.Total, strings.Join(failed, "; "), words.Refusal(t.Code))
 }
 
 // directory is a folder of the device.
@@ -84,7 +84,7 @@ type directory struct{ fyne.ListableURI }
 const namesTried = 1000
 
 // Create implements controller.Folder: a name that is taken gets a number.
-func (d directory) Create(name string) (writing.NewFile, error) {
+func (d directory) Create(name string) (writing.OutputFile, error) {
 	stem, extension := strings.TrimSuffix(name, ".pdf"), ".pdf"
 	for n := 1; n <= namesTried; n++ {
 		if n > 1 {

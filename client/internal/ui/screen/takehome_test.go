@@ -36,13 +36,13 @@ func TestTakingAllHome(t *testing.T) {
 	if n := strings.Count(strings.Join(f.did, "\n"), "take all home"); n != 1 {
 		t.Fatalf("begun %d times", n)
 	}
-	f.taken(writing.TakenHome{All: 3, Done: 1})
+	f.taken(writing.DownloadProgress{Total: 3, Done: 1})
 	for s.run(0) {
 	}
 	if !s.shows(words.T("ink.taking_all", 2, 3)) {
 		t.Errorf("does not say %q", words.T("ink.taking_all", 2, 3))
 	}
-	f.taken(writing.TakenHome{All: 3, Done: 3, Failed: []string{"Phụ lục 1"}, Code: "network", Over: true})
+	f.taken(writing.DownloadProgress{Total: 3, Done: 3, Failed: []string{"Phụ lục 1"}, Code: "network", Finished: true})
 	for s.run(0) {
 	}
 	if !s.shows(words.T("ink.take_all")) {
@@ -94,13 +94,13 @@ func TestNothingIsWrittenOver(t *testing.T) {
 
 func TestWordsOfWhatWasTaken(t *testing.T) {
 	newStand(t, inside(), vi(1), fyne.NewSize(360, 640))
-	if got := takenWords(writing.TakenHome{All: 2, Done: 2, Over: true}); got != words.T("ink.taken_all", 2) {
+	if got := takenWords(writing.DownloadProgress{Total: 2, Done: 2, Finished: true}); got != words.T("ink.taken_all", 2) {
 		t.Error(got)
 	}
-	if got := takenWords(writing.TakenHome{Code: "not_found", Over: true}); got != words.Refusal("not_found") {
+	if got := takenWords(writing.DownloadProgress{Code: "not_found", Finished: true}); got != words.Refusal("not_found") {
 		t.Error(got)
 	}
-	many := takenWords(writing.TakenHome{All: 9, Done: 9, Failed: []string{"a", "b", "c", "d", "e"}, Code: "network"})
+	many := takenWords(writing.DownloadProgress{Total: 9, Done: 9, Failed: []string{"a", "b", "c", "d", "e"}, Code: "network"})
 	if !strings.Contains(many, "a; b; c; …") || strings.Contains(many, "d;") {
 		t.Error(many)
 	}

@@ -18,18 +18,18 @@ import (
 type colleagueList struct {
 	still
 	shell  *Shell
-	rows   []preparing.OthersRow
+	rows   []preparing.TakeoverCandidate
 	asking bool // the server is asked
 	scroll *widget.Scroll
 }
 
 type colleagueModel struct {
-	Rows   []preparing.OthersRow
+	Rows   []preparing.TakeoverCandidate
 	Asking bool
 }
 
 func (v *colleagueList) model() any {
-	v.rows = v.shell.act.Others()
+	v.rows = v.shell.act.TakeoverCandidates()
 	return colleagueModel{v.rows, v.asking}
 }
 
@@ -57,13 +57,13 @@ func takenOverChips(m agenda.MeetingRow) []*widget.Chip {
 	return []*widget.Chip{widget.NewChip(words.T("takeover.told", m.TakenOver.Name, words.ShortDate(m.TakenOver.At.Local())), widget.ChipNotice)}
 }
 
-func (v *colleagueList) ask(m preparing.OthersRow) {
+func (v *colleagueList) ask(m preparing.TakeoverCandidate) {
 	if v.asking {
 		return
 	}
 	v.shell.confirm(widget.Question{Title: words.T("takeover.ask", m.Title), Help: words.T("takeover.ask_help"), Yes: words.T("takeover.yes"), No: words.T("common.cancel")}, func() {
 		v.asking = true
-		v.shell.act.TakeOver(m.ID, func(code string) {
+		v.shell.act.TakeOverMeeting(m.ID, func(code string) {
 			mainthread.Do(func() { v.taken(m.ID, code) })
 		})
 	})

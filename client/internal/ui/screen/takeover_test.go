@@ -14,7 +14,7 @@ import (
 // colleagues keep two meetings.
 func colleagues() *fake {
 	f := inside()
-	f.others = []preparing.OthersRow{
+	f.others = []preparing.TakeoverCandidate{
 		{ID: "x", Title: "Họp chuyên đề về phòng chống thiên tai", PhaseKey: "meetings.draft", Starts: monday.AddDate(0, 0, 2), Secretaries: []string{"Vũ Thu Hà"}},
 		{ID: "y", Title: "Giao ban tuần", PhaseKey: "meetings.published", Starts: monday.AddDate(0, 0, 7), Secretaries: []string{"Vũ Thu Hà", "Trần Văn Bình"}},
 	}
@@ -24,7 +24,7 @@ func colleagues() *fake {
 // Who kept a meeting that a colleague has taken over is told so in the list.
 func TestATakeoverIsTold(t *testing.T) {
 	f := inside()
-	f.meetings.Coming[0].TakenOver = agenda.TakenOver{Name: "Vũ Thu Hà", At: monday}
+	f.meetings.Coming[0].TakenOver = agenda.Takeover{Name: "Vũ Thu Hà", At: monday}
 	if s := newStand(t, f, vi(1), tablet); !s.shows(words.T("takeover.told", "Vũ Thu Hà", words.ShortDate(monday))) {
 		t.Error("nobody is told")
 	}

@@ -24,7 +24,7 @@ type taskPage struct {
 type taskModel struct {
 	Row      assigning.Row
 	There    bool
-	Past     []assigning.Past
+	Past     []assigning.HistoryEntry
 	Family   taskFamily
 	Origin   assigning.Origin
 	Status   agenda.Status
@@ -41,7 +41,7 @@ func (v *taskPage) model() any {
 	act := v.shell.act
 	row, there := act.Task(v.id)
 	if row.New && v.shell.top() == view(v) {
-		act.SawTask(v.id)
+		act.MarkTaskSeen(v.id)
 	}
 	row.New = false
 	v.seen = taskModel{row, there, act.TaskHistory(v.id), v.family(row), act.TaskOrigin(v.id), act.Meetings().Status, words.Current()}
@@ -114,8 +114,8 @@ func (v *taskPage) facts() fyne.CanvasObject {
 	}
 	add("task.helpers", helpers)
 	add("task.giver", partyText(r.Assigner))
-	add("task.paper", v.seen.Origin.Paper)
-	if r.Decides && r.Rules != nil && !r.IsFinished() {
+	add("task.paper", v.seen.Origin.Document)
+	if r.IsApprover && r.Rules != nil && !r.IsFinished() {
 		add("task.remind", remindingOf(r.Rules))
 	}
 	return widget.NewPanel(widget.Column(theme.Gap, lines...))
@@ -167,7 +167,7 @@ var pastLook = map[string]struct {
 }
 
 // past is one step: who, what, when, and his words.
-func (v *taskPage) past(p assigning.Past) fyne.CanvasObject {
+func (v *taskPage) past(p assigning.HistoryEntry) fyne.CanvasObject {
 	look, known := pastLook[p.Kind]
 	if !known { // of a newer server
 		look.icon, look.word = icons.Info, "task.did.other"

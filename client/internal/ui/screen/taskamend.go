@@ -68,7 +68,7 @@ func (v *taskAmend) called(id meeting.PersonID) string {
 	if at := slices.IndexFunc(v.task.Helpers, func(p task.Party) bool { return p.Person == id }); at >= 0 {
 		return v.task.Helpers[at].Name
 	}
-	people := v.shell.act.GivingTasks().People
+	people := v.shell.act.TaskAssignOptions().People
 	if at := slices.IndexFunc(people, func(p device.PersonRow) bool { return p.ID == id }); at >= 0 {
 		return people[at].Name
 	}
@@ -82,5 +82,5 @@ func (v *taskAmend) save() {
 	}
 	v.written.Done()
 	v.shell.pop()
-	v.shell.note.show(words.T(v.shell.act.Meetings().Status.Done("task.sent")))
+	v.shell.note.show(words.T(v.shell.act.Meetings().Status.ConfirmationKey("task.sent")))
 }

@@ -16,11 +16,11 @@ func (f *fake) AmendTask(id task.ID, what string, helpers []meeting.PersonID) st
 	return f.wish("amend %s: %s, %s", id, what, helpers)
 }
 
-func (f *fake) RemindOfTask(id task.ID, rules *task.ReminderRules) string {
+func (f *fake) SetTaskReminders(id task.ID, rules *task.ReminderRules) string {
 	code := f.wish("remind of %s", id)
-	for i := range f.board.Given {
-		if f.board.Given[i].ID == id && code == "" {
-			f.board.Given[i].Rules = rules
+	for i := range f.board.Assigned {
+		if f.board.Assigned[i].ID == id && code == "" {
+			f.board.Assigned[i].Rules = rules
 		}
 	}
 	return code
@@ -29,7 +29,7 @@ func (f *fake) RemindOfTask(id task.ID, rules *task.ReminderRules) string {
 // helped has a task of hers with which somebody helps.
 func helped() *fake {
 	f := busy()
-	f.board.Given[2].Helpers = []task.Party{{Person: "nam", Name: "Nguyễn Hoài Nam"}}
+	f.board.Assigned[2].Helpers = []task.Party{{Person: "nam", Name: "Nguyễn Hoài Nam"}}
 	return f
 }
 

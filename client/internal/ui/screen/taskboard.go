@@ -33,7 +33,7 @@ func (s *Shell) givenCard(given []assigning.Row) fyne.CanvasObject {
 type taskBoard struct {
 	still
 	shell    *Shell
-	asked    assigning.Asked
+	asked    assigning.Query
 	scroll   *widget.Scroll
 	find     *widget.TextField
 	language words.Language // of the field
@@ -59,14 +59,14 @@ func (v *taskBoard) model() any {
 func (v *taskBoard) draw() fyne.CanvasObject {
 	if v.find == nil || v.language != words.Current() {
 		v.language, v.find = words.Current(), widget.NewTextField("", words.T("task.find"))
-		v.find.SetText(v.asked.Typed)
-		v.find.OnChanged = func(typed string) { v.ask(func(a *assigning.Asked) { a.Typed = typed }) }
+		v.find.SetText(v.asked.Search)
+		v.find.OnChanged = func(typed string) { v.ask(func(a *assigning.Query) { a.Search = typed }) }
 		v.find.OnCancelled = v.shell.pop
 	}
 	v.list = pane.NewPart()
 	b := body(v.scroll, listWidth, v.find, v.choices(), v.list.Object())
 	v.follow()
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name(), v.shell.boardWays(v.asked.Stand == assigning.OverOnes)...), widget.Noted(b, notices(v.shell.stateBanners(v.status))), nil)
+	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name(), v.shell.boardWays(v.asked.Status == assigning.FilterFinished)...), widget.Noted(b, notices(v.shell.stateBanners(v.status))), nil)
 }
 
 // choices say which tasks, and in which order. A phone has them behind a button: the tasks need its room.
@@ -74,15 +74,15 @@ func (v *taskBoard) choices() fyne.CanvasObject {
 	stands := []string{words.T("task.going"), words.T("task.late"), words.T("task.waiting"), words.T("task.over")}
 	orders := []string{words.T("task.by_day"), words.T("task.by_unit"), words.T("task.by_meeting")}
 	if v.shell.narrow() && !v.unfolded {
-		return widget.Flow(8, widget.NewButton(dotted(stands[v.asked.Stand], orders[v.asked.Order]), widget.Outlined, func() { v.fold(false) }).WithIcon(icons.ChevronDown))
+		return widget.Flow(8, widget.NewButton(dotted(stands[v.asked.Status], orders[v.asked.GroupBy]), widget.Outlined, func() { v.fold(false) }).WithIcon(icons.ChevronDown))
 	}
 	return widget.Column(8,
-		widget.NewChoice(stands, int(v.asked.Stand), func(i int) {
-			v.ask(func(a *assigning.Asked) { a.Stand = assigning.Stand(i) })
+		widget.NewChoice(stands, int(v.asked.Status), func(i int) {
+			v.ask(func(a *assigning.Query) { a.Status = assigning.StatusFilter(i) })
 			v.fold(true)
 		}),
-		widget.NewChoice(orders, int(v.asked.Order), func(i int) {
-			v.ask(func(a *assigning.Asked) { a.Order = assigning.Order(i) })
+		widget.NewChoice(orders, int(v.asked.GroupBy), func(i int) {
+			v.ask(func(a *assigning.Query) { a.GroupBy = assigning.Grouping(i) })
 			v.fold(true)
 		}))
 }
@@ -95,7 +95,7 @@ func (v *taskBoard) fold(away bool) {
 	}
 }
 
-func (v *taskBoard) ask(change func(*assigning.Asked)) {
+func (v *taskBoard) ask(change func(*assigning.Query)) {
 	change(&v.asked)
 	v.most = 0
 	v.follow()
@@ -106,7 +106,7 @@ func (v *taskBoard) follow() {
 		return
 	}
 	v.most = max(v.most, tasksShown)
-	groups := v.shell.act.GivenTasks(v.asked)
+	groups := v.shell.act.AssignedTasks(v.asked)
 	if v.list.Show([]any{groups, v.most}, func() fyne.CanvasObject { return v.groups(groups) }) {
 		v.scroll.Refresh()
 	}
@@ -116,7 +116,7 @@ func (v *taskBoard) groups(groups []assigning.Group) fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	left := v.most
 	for _, g := range groups {
-		if v.asked.Order != assigning.ByDay {
+		if v.asked.GroupBy != assigning.ByDeadline {
 			name := g.Name
 			if name == "" {
 				name = words.T("task.no_meeting")

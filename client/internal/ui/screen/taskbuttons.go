@@ -38,7 +38,7 @@ func taskFoot(buttons fyne.CanvasObject) fyne.CanvasObject {
 // asks are what waits for this person's word as the giver, each with the answers to it.
 func (v *taskPage) asks() (out []fyne.CanvasObject) {
 	r, act := v.seen.Row, v.shell.act
-	if !r.Decides || r.IsFinished() {
+	if !r.IsApprover || r.IsFinished() {
 		return nil
 	}
 	var files []task.File
@@ -62,7 +62,7 @@ func (v *taskPage) asks() (out []fyne.CanvasObject) {
 	}
 	no := func(w taskWish) taskWay {
 		return taskWay{"task.decline", icons.X, func() {
-			v.write(taskStep{word: "task.decline", optional: true, send: func(f *taskForm) string { return act.DeclineTaskWish(v.id, w.ID, f.said()) }})
+			v.write(taskStep{word: "task.decline", optional: true, send: func(f *taskForm) string { return act.DeclineTaskRequest(v.id, w.ID, f.said()) }})
 		}}
 	}
 	for _, w := range wishesOf(r) {
@@ -76,10 +76,10 @@ func (v *taskPage) asks() (out []fyne.CanvasObject) {
 			}
 			panel(words.T(w.said, who, until), w.Text, taskWay{"task.grant", icons.Check, func() { v.done(act.SetTaskDue(v.id, w.Due, "")) }}, no(w))
 		case task.ReassignRequested{}.Kind():
-			panel(words.T(w.said, who, dotted(w.To.Name, w.To.Position)), w.Text, taskWay{"task.grant", icons.Check, func() { v.done(act.PassTaskOn(v.id, w.To.Person, "")) }}, no(w))
+			panel(words.T(w.said, who, dotted(w.To.Name, w.To.Position)), w.Text, taskWay{"task.grant", icons.Check, func() { v.done(act.ReassignTask(v.id, w.To.Person, "")) }}, no(w))
 		}
 	}
-	if !r.Assignee.RemovedAt.IsZero() && !r.Leads {
+	if !r.Assignee.RemovedAt.IsZero() && !r.IsAssignee {
 		panel(words.T("task.leaderless", r.Assignee.Name), "", taskWay{"task.do.change_lead", icons.Users, v.form(passStep)})
 	}
 	return out
@@ -116,26 +116,26 @@ func (v *taskPage) ways() (ways, more []taskWay) {
 	judge := []taskWay{{"task.do.amend", icons.Pencil, v.amend}, {"task.do.set_due", icons.Clock, v.form(timeStep)}, {"task.do.change_lead", icons.Users, v.form(passStep)},
 		{"task.remind", icons.Bell, v.remind}, {"task.do.withdraw", icons.X, v.form(withdrawStep)}}
 	confirm := taskWay{"task.confirm", icons.Check, func() { v.done(act.ConfirmTask(r)) }}
-	if r.Divides {
+	if r.CanDivide {
 		part := taskWay{"task.do.part", icons.Users, v.givePart}
 		wish, judge = append([]taskWay{part}, wish...), append([]taskWay{part}, judge...)
 	}
 	switch {
-	case r.State == task.Confirmed && r.Decides:
+	case r.State == task.Confirmed && r.IsApprover:
 		return nil, []taskWay{{"task.return", icons.Undo2, v.form(returnStep)}}
 	case r.IsFinished():
 		return nil, nil
-	case r.Leads && r.Decides: // nobody else has a word in it
+	case r.IsAssignee && r.IsApprover: // nobody else has a word in it
 		return []taskWay{confirm, report}, judge
-	case r.Leads && r.State == task.Open:
+	case r.IsAssignee && r.State == task.Open:
 		return []taskWay{{"task.do.accept", icons.Check, func() { v.done(act.AcceptTask(v.id)) }}, ask}, wish
-	case r.Leads && r.State == task.Submitted:
+	case r.IsAssignee && r.State == task.Submitted:
 		return []taskWay{report}, nil
-	case r.Leads:
+	case r.IsAssignee:
 		return []taskWay{{"task.do.hand_in", icons.Check, v.form(handInStep)}, report}, append(wish, ask)
-	case r.Decides && r.State == task.Submitted:
+	case r.IsApprover && r.State == task.Submitted:
 		return nil, judge
-	case r.Decides:
+	case r.IsApprover:
 		return []taskWay{{"task.do.tell", icons.Pencil, v.form(answerStep)}}, append([]taskWay{confirm}, judge...)
 	}
 	return []taskWay{report, ask}, nil
@@ -160,6 +160,6 @@ func (v *taskPage) more(ways []taskWay) {
 func (v *taskPage) done(code string) {
 	v.shell.refused(code)
 	if code == "" {
-		v.shell.note.show(words.T(v.seen.Status.Done("task.sent")))
+		v.shell.note.show(words.T(v.seen.Status.ConfirmationKey("task.sent")))
 	}
 }

@@ -44,7 +44,7 @@ func (v *taskCalendar) ask(renew bool) {
 
 func (v *taskCalendar) drop() {
 	v.under, v.code = true, ""
-	v.shell.act.DropTaskCalendar(func(code string) {
+	v.shell.act.RevokeTaskCalendar(func(code string) {
 		mainthread.Do(func() { v.took("", code) })
 	})
 	v.shell.Update()

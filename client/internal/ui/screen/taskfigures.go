@@ -43,7 +43,7 @@ func newTaskFigures(s *Shell) *taskFigures {
 
 func (v *taskFigures) load() {
 	v.code = ""
-	v.shell.act.TaskFigures(session.TaskLook{Over: true}, func(all []task.Stats, code string) {
+	v.shell.act.TaskStatistics(session.TaskFilter{IncludeFinished: true}, func(all []task.Stats, code string) {
 		mainthread.Do(func() {
 			v.all, v.code, v.known = all, code, code == ""
 			v.shell.Update()

@@ -36,7 +36,7 @@ func reportStep(v *taskPage) taskStep {
 }
 
 func handInStep(v *taskPage) taskStep {
-	return taskStep{word: "task.do.hand_in", optional: true, files: func(text string, files []task.File) string { return v.shell.act.HandInTask(v.id, text, files...) }}
+	return taskStep{word: "task.do.hand_in", optional: true, files: func(text string, files []task.File) string { return v.shell.act.SubmitTaskResult(v.id, text, files...) }}
 }
 
 func askStep(v *taskPage) taskStep {
@@ -62,15 +62,15 @@ func withdrawStep(v *taskPage) taskStep {
 
 func timeStep(v *taskPage) taskStep {
 	s := taskStep{word: "task.do.more_time", days: true, send: func(f *taskForm) string { return v.shell.act.SetTaskDue(v.id, f.due, f.said()) }}
-	if v.seen.Row.Decides {
+	if v.seen.Row.IsApprover {
 		s.word, s.optional = "task.do.set_due", true
 	}
 	return s
 }
 
 func passStep(v *taskPage) taskStep {
-	s := taskStep{word: "task.do.pass", people: true, send: func(f *taskForm) string { return v.shell.act.PassTaskOn(v.id, f.person.ID, f.said()) }}
-	if v.seen.Row.Decides {
+	s := taskStep{word: "task.do.pass", people: true, send: func(f *taskForm) string { return v.shell.act.ReassignTask(v.id, f.person.ID, f.said()) }}
+	if v.seen.Row.IsApprover {
 		s.word, s.optional = "task.do.change_lead", true
 	}
 	return s
@@ -162,7 +162,7 @@ func (f *taskForm) draw() fyne.CanvasObject {
 
 // showFiles draws what goes with the step, and the way to add more.
 func (f *taskForm) showFiles() {
-	with := f.shell.act.Attached(f.keptAs())
+	with := f.shell.act.StepAttachments(f.keptAs())
 	for i := range with.Files {
 		inSteps(&with.Files[i])
 	}
@@ -171,7 +171,7 @@ func (f *taskForm) showFiles() {
 	}
 }
 
-func (f *taskForm) files(with assigning.Parcel) fyne.CanvasObject {
+func (f *taskForm) files(with assigning.Attachments) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	for _, u := range with.Files {
 		leave := func() { f.shell.act.DetachFromStep(f.keptAs(), u.ID) }
@@ -200,7 +200,7 @@ func (f *taskForm) files(with assigning.Parcel) fyne.CanvasObject {
 
 func (f *taskForm) send() {
 	var why string
-	with := f.shell.act.Attached(f.keptAs())
+	with := f.shell.act.StepAttachments(f.keptAs())
 	switch {
 	case f.step.people && f.person.ID == "":
 		f.shell.note.show(words.T("task.choose_person"))
@@ -234,15 +234,15 @@ func (f *taskForm) send() {
 
 // changed has a step that waits for its files wait for the person again, who writes something else now.
 func (f *taskForm) changed() {
-	if f.with != nil && f.shell.act.Attached(f.keptAs()).Waits {
-		f.shell.act.HoldStep(f.keptAs())
+	if f.with != nil && f.shell.act.StepAttachments(f.keptAs()).Waits {
+		f.shell.act.CancelSendStep(f.keptAs())
 		f.showFiles()
 	}
 }
 
 // cancel leaves the step unsent; what was written is there the next time.
 func (f *taskForm) cancel() {
-	f.shell.act.HoldStep(f.keptAs())
+	f.shell.act.CancelSendStep(f.keptAs())
 	f.shell.pop()
 }
 
@@ -259,7 +259,7 @@ func (f *taskForm) sendWithFiles() (waits bool, code string) {
 	return act.SendStep(name, func(files []task.File) string {
 		code := f.step.files(text, files)
 		if code == "" {
-			act.KeepTyped(name, "")
+			act.SaveDraft(name, "")
 			mainthread.Do(f.gone)
 		}
 		return code

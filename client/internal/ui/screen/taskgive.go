@@ -20,18 +20,18 @@ import (
 
 // giveButton leads to a new task.
 func (s *Shell) giveButton() fyne.CanvasObject {
-	return widget.Flow(theme.Gap, widget.NewButton(words.T("task.give"), widget.Outlined, func() { s.giveTask(assigning.Wish{}) }).WithIcon(icons.Plus))
+	return widget.Flow(theme.Gap, widget.NewButton(words.T("task.give"), widget.Outlined, func() { s.giveTask(assigning.Draft{}) }).WithIcon(icons.Plus))
 }
 
 // giveTask has a task given: a sentence, and who is to do it. What the sentence says of who and when is filled in by itself.
-func (s *Shell) giveTask(w assigning.Wish) {
+func (s *Shell) giveTask(w assigning.Draft) {
 	v := &taskGive{shell: s, from: w, wish: w, scroll: newScroll()}
-	if g := v.gives(); w.Giver == "" && !g.Own && len(g.Names) > 0 {
-		v.wish.Giver = g.Names[0].ID
+	if g := v.gives(); w.Assigner == "" && !g.InOwnName && len(g.OnBehalfOf) > 0 {
+		v.wish.Assigner = g.OnBehalfOf[0].ID
 	}
-	v.byHand.lead, v.byHand.due = w.Lead != "", w.Due != "" && w.Whole == "" // a part's own day comes first
+	v.byHand.lead, v.byHand.due = w.Assignee != "", w.Due != "" && w.Parent == "" // a part's own day comes first
 	s.push(v)
-	if w.What == "" {
+	if w.Description == "" {
 		s.window.Canvas().Focus(v.text.Focusable())
 	}
 }
@@ -41,16 +41,16 @@ type taskGive struct {
 	still
 	composing
 	shell  *Shell
-	from   assigning.Wish // as it was begun
-	wish   assigning.Wish
+	from   assigning.Draft // as it was begun
+	wish   assigning.Draft
 	byHand struct{ lead, due bool } // chosen by a person: the sentence changes it no more
-	giving assigning.Giving
+	giving assigning.AssignOptions
 	scroll *widget.Scroll
 	about  *pane.Part
 }
 
 func (v *taskGive) name() string {
-	if v.from.Whole != "" {
+	if v.from.Parent != "" {
 		return words.T("task.do.part")
 	}
 	return words.T("task.give")
@@ -61,28 +61,28 @@ func (v *taskGive) model() any {
 	if v.about != nil && v.language == words.Current() {
 		v.follow()
 	}
-	return []any{words.Current(), theme.Scale(), v.giving.May}
+	return []any{words.Current(), theme.Scale(), v.giving.CanAssign}
 }
 
 // gives are the people and names from whom to choose.
-func (v *taskGive) gives() assigning.Giving {
-	if v.from.Whole != "" {
-		return v.shell.act.GivingPart(v.from.Whole)
+func (v *taskGive) gives() assigning.AssignOptions {
+	if v.from.Parent != "" {
+		return v.shell.act.SubtaskAssignOptions(v.from.Parent)
 	}
-	return v.shell.act.GivingTasks()
+	return v.shell.act.TaskAssignOptions()
 }
 
 // typedAs is what the sentence is kept under on the device.
 func (v *taskGive) typedAs() string {
-	if v.from.Whole != "" {
-		return keptStep(v.from.Whole, "task.do.part")
+	if v.from.Parent != "" {
+		return keptStep(v.from.Parent, "task.do.part")
 	}
-	return "task-new/" + v.from.Source.Meeting + "/" + string(v.from.Source.Item) + "/" + ellipsis(v.from.What, 40)
+	return "task-new/" + v.from.Source.Meeting + "/" + string(v.from.Source.Item) + "/" + ellipsis(v.from.Description, 40)
 }
 
 func (v *taskGive) draw() fyne.CanvasObject {
 	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name())
-	if !v.giving.May {
+	if !v.giving.CanAssign {
 		return widget.Frame(top, body(v.scroll, listWidth, widget.EmptyState(icons.Lock, words.T("task.not_yours"), words.T("task.not_yours_help"), nil)), nil)
 	}
 	before := v.text
@@ -98,12 +98,12 @@ func (v *taskGive) draw() fyne.CanvasObject {
 		return text
 	})
 	if v.text != before && v.text.Text() == "" {
-		v.written.Offer(v.from.What)
+		v.written.Offer(v.from.Description)
 	}
 	v.about = pane.NewPart()
 	give := widget.NewButton(words.T("task.give_now"), widget.Filled, v.give).WithHeight(widget.Tall).WithIcon(icons.Send)
 	objects, foot := []fyne.CanvasObject{v.text, v.about.Object()}, fyne.CanvasObject(nil)
-	if whole, there := v.shell.act.Task(v.from.Whole); there {
+	if whole, there := v.shell.act.Task(v.from.Parent); there {
 		objects = append([]fyne.CanvasObject{widget.NewText(taskTitle(whole.Task), widget.StyleStrong.Colored(theme.Secondary))}, objects...)
 	}
 	if v.shell.narrow() { // a phone's keyboard leaves no room for a foot
@@ -118,10 +118,10 @@ func (v *taskGive) draw() fyne.CanvasObject {
 
 // read takes from the sentence what no person has chosen.
 func (v *taskGive) read() {
-	lead, helpers, due := v.shell.act.ReadTask(v.text.Text(), v.from.Source)
+	lead, helpers, due := v.shell.act.ParseTaskSentence(v.text.Text(), v.from.Source)
 	if !v.byHand.lead {
-		if v.wish.Lead, v.wish.Helpers = lead, helpers; !v.takes(lead) {
-			v.wish.Lead = ""
+		if v.wish.Assignee, v.wish.Helpers = lead, helpers; !v.takes(lead) {
+			v.wish.Assignee = ""
 		}
 	}
 	if !v.byHand.due {
@@ -146,7 +146,7 @@ func (v *taskGive) takes(id meeting.PersonID) bool {
 func (v *taskGive) pick(key string, then func(device.PersonRow)) {
 	v.shell.pickFrom(key, func() (all, usual []device.PersonRow) {
 		g := v.gives()
-		return g.People, g.Usual
+		return g.People, g.Recent
 	}, then)
 }
 
@@ -163,18 +163,18 @@ func (v *taskGive) person(id meeting.PersonID) device.PersonRow {
 // people are who leads and helps, by when, and in whose name.
 func (v *taskGive) people() fyne.CanvasObject {
 	lead := device.PersonRow{}
-	if v.wish.Lead != "" {
-		lead = v.person(v.wish.Lead)
+	if v.wish.Assignee != "" {
+		lead = v.person(v.wish.Assignee)
 	}
 	choose := func(p device.PersonRow) {
-		v.wish.Lead, v.byHand.lead = p.ID, true
+		v.wish.Assignee, v.byHand.lead = p.ID, true
 		v.wish.Helpers = slices.DeleteFunc(slices.Clone(v.wish.Helpers), func(h meeting.PersonID) bool { return h == p.ID })
 		v.shell.redraw()
 	}
 	objects := []fyne.CanvasObject{v.shell.chosenCard("task.lead", lead, func() { v.pick("task.lead", choose) })}
-	if lead.ID == "" && len(v.giving.Usual) > 0 { // one tap, not two
+	if lead.ID == "" && len(v.giving.Recent) > 0 { // one tap, not two
 		var usual []fyne.CanvasObject
-		for _, p := range v.giving.Usual {
+		for _, p := range v.giving.Recent {
 			usual = append(usual, widget.NewButton(p.Name, widget.Outlined, func() { choose(p) }).WithIcon(icons.User))
 		}
 		objects = append(objects, widget.Flow(theme.Gap, usual...))
@@ -183,7 +183,7 @@ func (v *taskGive) people() fyne.CanvasObject {
 		v.wish.Due, v.byHand.due = due, true
 		v.shell.redraw()
 	}), v.helpers())
-	if len(v.giving.Names) > 0 {
+	if len(v.giving.OnBehalfOf) > 0 {
 		objects = append(objects, v.giver())
 	}
 	return widget.Column(theme.Gap, objects...)
@@ -191,7 +191,7 @@ func (v *taskGive) people() fyne.CanvasObject {
 
 func (v *taskGive) helpers() fyne.CanvasObject {
 	add := func(then func(device.PersonRow)) { v.pick("task.helpers", then) }
-	return helperButtons(v.wish.Helpers, v.wish.Lead, func(id meeting.PersonID) string { return v.person(id).Name }, add, func(to []meeting.PersonID) {
+	return helperButtons(v.wish.Helpers, v.wish.Assignee, func(id meeting.PersonID) string { return v.person(id).Name }, add, func(to []meeting.PersonID) {
 		v.wish.Helpers, v.byHand.lead = to, true
 		v.shell.redraw()
 	})
@@ -201,21 +201,21 @@ func (v *taskGive) helpers() fyne.CanvasObject {
 func (v *taskGive) giver() fyne.CanvasObject {
 	me := v.shell.act.Meetings().Me
 	now := me
-	for _, p := range v.giving.Names {
-		if p.ID == v.wish.Giver {
+	for _, p := range v.giving.OnBehalfOf {
+		if p.ID == v.wish.Assigner {
 			now = p
 		}
 	}
 	return v.shell.chosenCard("task.giver", now, func() {
 		v.shell.pickFrom("task.giver", func() (all, usual []device.PersonRow) {
-			all = v.giving.Names
-			if v.giving.Own {
+			all = v.giving.OnBehalfOf
+			if v.giving.InOwnName {
 				all = append([]device.PersonRow{me}, all...)
 			}
 			return all, nil
 		}, func(p device.PersonRow) {
-			if v.wish.Giver = p.ID; p.ID == me.ID {
-				v.wish.Giver = ""
+			if v.wish.Assigner = p.ID; p.ID == me.ID {
+				v.wish.Assigner = ""
 			}
 			v.shell.redraw()
 		})
@@ -223,21 +223,21 @@ func (v *taskGive) giver() fyne.CanvasObject {
 }
 
 func (v *taskGive) give() {
-	if v.wish.Lead == "" && strings.TrimSpace(v.text.Text()) != "" {
+	if v.wish.Assignee == "" && strings.TrimSpace(v.text.Text()) != "" {
 		v.shell.note.show(words.T("task.choose_lead"))
 		return
 	}
 	if !v.composing.give(task.MaxText, func(text string) string {
-		v.wish.What = text
-		_, code := v.shell.act.GiveTask(v.wish)
+		v.wish.Description = text
+		_, code := v.shell.act.AssignTask(v.wish)
 		return code
 	}) {
 		v.scroll.Refresh()
 		return
 	}
 	v.written.Done()
-	said := words.T("task.given_to", v.person(v.wish.Lead).Name)
-	if key := v.shell.act.Meetings().Status.Done(""); key != "" {
+	said := words.T("task.given_to", v.person(v.wish.Assignee).Name)
+	if key := v.shell.act.Meetings().Status.ConfirmationKey(""); key != "" {
 		said = words.T(key)
 	}
 	v.shell.pop()
@@ -246,8 +246,8 @@ func (v *taskGive) give() {
 
 // fromConclusion are the tasks that come from an item's conclusion.
 type fromConclusion struct {
-	Begin  assigning.Wish   // one that the sentences do not have
-	Wishes []assigning.Wish // as its sentences have them
+	Begin  assigning.Draft   // one that the sentences do not have
+	Wishes []assigning.Draft // as its sentences have them
 	Given  []assigning.Row
 	People []device.PersonRow
 	May    bool
@@ -258,14 +258,14 @@ func (s *Shell) fromConclusion(id string, item meeting.ItemID, number int) (f fr
 		return f
 	}
 	b := s.act.Tasks()
-	for _, r := range slices.Concat(b.Given, b.Mine) {
+	for _, r := range slices.Concat(b.Assigned, b.Mine) {
 		if r.Source.Meeting == id && r.Source.Item == item {
 			f.Given = append(f.Given, r)
 		}
 	}
-	if g := s.act.GivingTasks(); g.May {
-		f.May, f.People, f.Wishes = true, g.People, s.act.ConclusionTasks(id, item)
-		f.Begin = s.act.ConclusionTask(id, item)
+	if g := s.act.TaskAssignOptions(); g.CanAssign {
+		f.May, f.People, f.Wishes = true, g.People, s.act.SuggestConclusionTasks(id, item)
+		f.Begin = s.act.NewConclusionTask(id, item)
 	}
 	return f
 }
@@ -278,13 +278,13 @@ func (s *Shell) conclusionTasks(f fromConclusion) (out []fyne.CanvasObject) {
 	out = append(out, widget.Inset(0, 8, widget.NewText(words.T("task.from_conclusion"), widget.StyleHeading)))
 	for _, w := range f.Wishes {
 		lead, due := "", words.T("task.no_due")
-		if at := slices.IndexFunc(f.People, func(p device.PersonRow) bool { return p.ID == w.Lead }); at >= 0 {
+		if at := slices.IndexFunc(f.People, func(p device.PersonRow) bool { return p.ID == w.Assignee }); at >= 0 {
 			lead = f.People[at].Name
 		}
 		if w.Due != "" {
 			due = words.T("task.due", dueText(w.Due))
 		}
-		data := widget.CardData{Mark: widget.Mark{Icon: icons.Plus}, Title: ellipsis(w.What, longestTask), Subtitle: dotted(lead, due), Chevron: true}
+		data := widget.CardData{Mark: widget.Mark{Icon: icons.Plus}, Title: ellipsis(w.Description, longestTask), Subtitle: dotted(lead, due), Chevron: true}
 		out = append(out, widget.NewCard(data, func() { s.giveTask(w) }))
 	}
 	for _, r := range f.Given {

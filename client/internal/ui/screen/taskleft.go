@@ -12,7 +12,7 @@ import (
 // takeOver asks a secretary of the office to take the place of a giver who has left the room. The button is filled where it is the next step.
 func (v *taskPage) takeOver(first bool) []fyne.CanvasObject {
 	r := v.seen.Row
-	if !r.TakesOver {
+	if !r.CanTakeOver {
 		return nil
 	}
 	way := taskWay{"task.do.take_over", icons.UserCheck, func() { v.done(v.shell.act.TakeOverTask(v.id)) }}

@@ -17,8 +17,8 @@ func leftBehind() *fake {
 	f := busy()
 	gone := khoi
 	gone.RemovedAt = monday
-	f.board.Given = append([]assigning.Row{{TakesOver: true, Waits: true, Decides: true, Days: 9, Task: task.Task{ID: "left", Description: "Rà soát quy hoạch sử dụng đất của các xã sau sắp xếp", Due: "2026-12-04",
-		Assigner: gone, Clerk: hoa.ID, Assignee: ha, State: task.Accepted, AssignedAt: monday.AddDate(0, 0, -9), UpdatedAt: monday}}}, f.board.Given...)
+	f.board.Assigned = append([]assigning.Row{{CanTakeOver: true, NeedsAction: true, IsApprover: true, Days: 9, Task: task.Task{ID: "left", Description: "Rà soát quy hoạch sử dụng đất của các xã sau sắp xếp", Due: "2026-12-04",
+		Assigner: gone, Clerk: hoa.ID, Assignee: ha, State: task.Accepted, AssignedAt: monday.AddDate(0, 0, -9), UpdatedAt: monday}}}, f.board.Assigned...)
 	f.past = f.past[3:]
 	return f
 }
@@ -43,10 +43,10 @@ func TestATaskIsTakenOver(t *testing.T) {
 	if !s.shows(words.T("task.no_giver")) {
 		t.Error("the list does not say what it waits for")
 	}
-	s.press(taskTitle(f.board.Given[0].Task))
+	s.press(taskTitle(f.board.Assigned[0].Task))
 	s.press(words.T("task.do.take_over"))
 	s.wants("take over left")
-	f.board.Given[0].TakesOver = false
+	f.board.Assigned[0].CanTakeOver = false
 	s.Update()
 	if s.shows(words.T("task.do.take_over")) {
 		t.Error("it is asked for again")

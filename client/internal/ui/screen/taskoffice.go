@@ -14,12 +14,12 @@ import (
 
 // TaskOfficeActions are what only the server can tell of tasks: those of many people at once. done is called on any goroutine.
 type TaskOfficeActions interface {
-	// TaskFigures count tasks by unit and month.
-	TaskFigures(look session.TaskLook, done func(all []task.Stats, code string))
+	// TaskStatistics count tasks by unit and month.
+	TaskStatistics(look session.TaskFilter, done func(all []task.Stats, code string))
 	// TaskCalendar is where a calendar program finds one's last days, "" for nowhere; renewed, it is another address.
 	TaskCalendar(renew bool, done func(address, code string))
-	DropTaskCalendar(done func(code string))
-	TaskPaper(form string, look session.TaskLook, done func(data []byte, code string))
+	RevokeTaskCalendar(done func(code string))
+	TaskReport(form string, look session.TaskFilter, done func(data []byte, code string))
 }
 
 // boardWays lead from the tasks that somebody gave to what an office makes of them.
@@ -62,8 +62,8 @@ func (v *taskSave) draw() fyne.CanvasObject {
 }
 
 func (v *taskSave) save(form string) {
-	look := session.TaskLook{Over: v.over}
-	v.shell.savePaper("danh-sach-viec."+form, func(done func([]byte, string)) { v.shell.act.TaskPaper(form, look, done) }, func(code string) {
+	look := session.TaskFilter{IncludeFinished: v.over}
+	v.shell.savePaper("danh-sach-viec."+form, func(done func([]byte, string)) { v.shell.act.TaskReport(form, look, done) }, func(code string) {
 		if code != "" {
 			v.shell.refused(code)
 		}

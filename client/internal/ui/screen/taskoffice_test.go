@@ -17,8 +17,8 @@ import (
 	"phonghop/shared/task"
 )
 
-func (f *fake) TaskPaper(form string, look session.TaskLook, done func([]byte, string)) {
-	f.note("tasks as %s, over: %t", form, look.Over)
+func (f *fake) TaskReport(form string, look session.TaskFilter, done func([]byte, string)) {
+	f.note("tasks as %s, over: %t", form, look.IncludeFinished)
 	done([]byte(form), f.code)
 }
 
@@ -32,7 +32,7 @@ var someFigures = []task.Stats{
 	{Unit: "Sở Xây dựng", Month: "2026-11", InTime: 2, Late: 4, Open: 3, Overdue: 5},
 }
 
-func (f *fake) TaskFigures(_ session.TaskLook, done func([]task.Stats, string)) {
+func (f *fake) TaskStatistics(_ session.TaskFilter, done func([]task.Stats, string)) {
 	if f.code != "" {
 		done(nil, f.code)
 		return
@@ -48,7 +48,7 @@ func (f *fake) TaskCalendar(renew bool, done func(address, code string)) {
 	done(f.calendar, f.code)
 }
 
-func (f *fake) DropTaskCalendar(done func(string)) {
+func (f *fake) RevokeTaskCalendar(done func(string)) {
 	if f.code == "" {
 		f.calendar = ""
 	}

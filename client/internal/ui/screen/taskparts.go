@@ -18,7 +18,7 @@ type taskFamily struct {
 }
 
 func (v *taskPage) family(r assigning.Row) taskFamily {
-	f := taskFamily{Parts: v.shell.act.TaskParts(v.id)}
+	f := taskFamily{Parts: v.shell.act.Subtasks(v.id)}
 	if r.Parent != "" {
 		f.Whole, _ = v.shell.act.Task(r.Parent)
 	}
@@ -26,7 +26,7 @@ func (v *taskPage) family(r assigning.Row) taskFamily {
 }
 
 // givePart has a part of the task given to somebody.
-func (v *taskPage) givePart() { v.shell.giveTask(v.shell.act.PartOf(v.id)) }
+func (v *taskPage) givePart() { v.shell.giveTask(v.shell.act.NewSubtask(v.id)) }
 
 // parts are those into which the task was divided: who has each, and how far it is.
 func (v *taskPage) parts() (out []fyne.CanvasObject) {
@@ -47,7 +47,7 @@ func (v *taskPage) parts() (out []fyne.CanvasObject) {
 	for _, r := range parts {
 		out = append(out, v.shell.partCard(r))
 	}
-	if v.seen.Row.Divides {
+	if v.seen.Row.CanDivide {
 		out = append(out, widget.Flow(theme.Gap, widget.NewButton(words.T("task.do.part"), widget.Outlined, v.givePart).WithIcon(icons.Plus)))
 	}
 	return out

@@ -12,33 +12,33 @@ import (
 	"phonghop/shared/task"
 )
 
-func (f *fake) TaskParts(id task.ID) []assigning.Row {
-	return slices.DeleteFunc(slices.Concat(f.board.Mine, f.board.Given), func(r assigning.Row) bool { return r.Parent != id })
+func (f *fake) Subtasks(id task.ID) []assigning.Row {
+	return slices.DeleteFunc(slices.Concat(f.board.Mine, f.board.Assigned), func(r assigning.Row) bool { return r.Parent != id })
 }
 
-// GivingPart leaves out the chairman, who gave it, and herself.
-func (f *fake) GivingPart(task.ID) assigning.Giving {
+// SubtaskAssignOptions leaves out the chairman, who gave it, and herself.
+func (f *fake) SubtaskAssignOptions(task.ID) assigning.AssignOptions {
 	no := func(p device.PersonRow) bool { return p.ID == "khoi" || p.ID == hoa.ID || p.Screen }
-	return assigning.Giving{May: true, Own: true, People: slices.DeleteFunc(people(), no), Usual: people()[2:3]}
+	return assigning.AssignOptions{CanAssign: true, InOwnName: true, People: slices.DeleteFunc(people(), no), Recent: people()[2:3]}
 }
 
-func (f *fake) PartOf(whole task.ID) assigning.Wish {
+func (f *fake) NewSubtask(whole task.ID) assigning.Draft {
 	r, _ := f.Task(whole)
-	return assigning.Wish{Whole: whole, Due: r.Due}
+	return assigning.Draft{Parent: whole, Due: r.Due}
 }
 
 // divided has a task that she leads, and what she gave of it to others.
 func divided() *fake {
 	f := busy()
 	going := &f.board.Mine[3]
-	going.Divides = true
+	going.CanDivide = true
 	part := func(id, what, due string, lead task.Party, state task.State) assigning.Row {
-		return assigning.Row{Decides: true, Days: 12, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: me, Assignee: lead, State: state, Parent: going.ID, AssignedAt: monday, UpdatedAt: monday}}
+		return assigning.Row{IsApprover: true, Days: 12, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: me, Assignee: lead, State: state, Parent: going.ID, AssignedAt: monday, UpdatedAt: monday}}
 	}
 	nam := task.Party{Person: "nam", Name: "Nguyễn Hoài Nam", Position: "Chánh Văn phòng"}
 	late := part("p2", "Lập dự toán kinh phí chuyển đổi số", "2026-11-19", ha, task.Accepted)
 	late.Late, late.Days = true, 2
-	f.board.Given = append(f.board.Given, late,
+	f.board.Assigned = append(f.board.Assigned, late,
 		part("p1", "Tổng hợp hiện trạng hạ tầng số của các xã, phường", "2026-12-10", nam, task.Accepted),
 		part("p3", "Lấy ý kiến các sở về dự thảo kế hoạch", "2026-12-18", nam, task.Open),
 		part("p4", "Mời chuyên gia góp ý", "", ha, task.Confirmed))
@@ -82,7 +82,7 @@ func TestATaskIsDivided(t *testing.T) {
 	s.press(words.T("task.do.part"))
 	s.types("Sở Tài chính lập dự toán")
 	s.press(words.T("task.give_now"))
-	if want := (assigning.Wish{What: "Sở Tài chính lập dự toán", Lead: "ha", Due: "2026-12-31", Whole: "going"}); len(f.given) != 1 || !slices.EqualFunc(f.given, []assigning.Wish{want}, sameWish) {
+	if want := (assigning.Draft{Description: "Sở Tài chính lập dự toán", Assignee: "ha", Due: "2026-12-31", Parent: "going"}); len(f.given) != 1 || !slices.EqualFunc(f.given, []assigning.Draft{want}, sameWish) {
 		t.Fatalf("%+v", f.given)
 	}
 	if _, back := s.top().(*taskPage); !back {
@@ -111,6 +111,6 @@ func TestAPartIsNotGivenBack(t *testing.T) {
 	}
 }
 
-func sameWish(a, b assigning.Wish) bool {
-	return a.What == b.What && a.Lead == b.Lead && a.Due == b.Due && a.Giver == b.Giver && a.Whole == b.Whole
+func sameWish(a, b assigning.Draft) bool {
+	return a.Description == b.Description && a.Assignee == b.Assignee && a.Due == b.Due && a.Assigner == b.Assigner && a.Parent == b.Parent
 }

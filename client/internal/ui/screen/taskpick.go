@@ -33,8 +33,8 @@ func (s *Shell) chosenCard(key string, chosen device.PersonRow, change func()) f
 
 func (s *Shell) pickPerson(key string, then func(device.PersonRow)) {
 	s.pickFrom(key, func() (all, usual []device.PersonRow) {
-		g := s.act.GivingTasks()
-		return g.People, g.Usual
+		g := s.act.TaskAssignOptions()
+		return g.People, g.Recent
 	}, then)
 }
 
@@ -159,7 +159,7 @@ type dayPick struct {
 }
 
 type dayPickModel struct {
-	Giving   assigning.Days
+	Giving   assigning.MonthCalendar
 	Month    time.Time
 	Language words.Language
 }
@@ -167,7 +167,7 @@ type dayPickModel struct {
 func newDayPick(s *Shell, due string, then func(string)) *dayPick {
 	v := &dayPick{shell: s, due: due, then: then, scroll: newScroll()}
 	from := due
-	if today := s.act.TaskDays(time.Time{}).Today; from < today {
+	if today := s.act.TaskMonthCalendar(time.Time{}).Today; from < today {
 		from = today
 	}
 	day, _ := time.ParseInLocation(time.DateOnly, from, workday.Zone)
@@ -178,7 +178,7 @@ func newDayPick(s *Shell, due string, then func(string)) *dayPick {
 func (v *dayPick) name() string { return words.T("task.due_label") }
 
 func (v *dayPick) model() any {
-	v.seen = dayPickModel{v.shell.act.TaskDays(v.month), v.month, words.Current()}
+	v.seen = dayPickModel{v.shell.act.TaskMonthCalendar(v.month), v.month, words.Current()}
 	return v.seen
 }
 

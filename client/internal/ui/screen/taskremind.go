@@ -73,7 +73,7 @@ func (v *taskRemind) draw() fyne.CanvasObject {
 			data.Mark, data.Selected = widget.Mark{Done: true}, true
 		}
 		objects = append(objects, widget.NewCard(data, func() {
-			code := s.act.RemindOfTask(v.page.id, r.rules)
+			code := s.act.SetTaskReminders(v.page.id, r.rules)
 			if code == "" {
 				s.pop()
 			}

@@ -23,33 +23,34 @@ import (
 type TaskActions interface {
 	Tasks() assigning.Board
 	Task(id task.ID) (r assigning.Row, ok bool)
-	SawTask(id task.ID)
-	// TaskWord is what is to be told now of tasks; it is told once.
-	TaskWord() assigning.Word
-	GivenTasks(in assigning.Asked) []assigning.Group
-	MayGiveTasks() bool
-	GivingTasks() assigning.Giving
-	GiveTask(w assigning.Wish) (id task.ID, code string)
-	// ReadTask reads out of a sentence who is to do it, and until when, among those who may know what it comes from.
-	ReadTask(sentence string, of task.Source) (lead meeting.PersonID, helpers []meeting.PersonID, due string)
-	// ConclusionTasks are what an item's conclusion gives to whom, and was not given yet.
-	ConclusionTasks(id string, item meeting.ItemID) []assigning.Wish
-	ConclusionTask(id string, item meeting.ItemID) assigning.Wish
-	TaskDays(month time.Time) assigning.Days
-	TaskHistory(id task.ID) []assigning.Past
-	TaskParts(id task.ID) []assigning.Row
-	// GivingPart is what a part of a task is given with; PartOf is how it begins.
-	GivingPart(whole task.ID) assigning.Giving
-	PartOf(whole task.ID) assigning.Wish
+	MarkTaskSeen(id task.ID)
+	// TakeTaskAlerts is what is to be told now of tasks; it is told once.
+	TakeTaskAlerts() assigning.Alerts
+	AssignedTasks(in assigning.Query) []assigning.Group
+	CanAssignTasks() bool
+	TaskAssignOptions() assigning.AssignOptions
+	AssignTask(w assigning.Draft) (id task.ID, code string)
+	// ParseTaskSentence reads out of a sentence who is to do it, and until when, among those who may know what it
+	// comes from.
+	ParseTaskSentence(sentence string, of task.Source) (lead meeting.PersonID, helpers []meeting.PersonID, due string)
+	// SuggestConclusionTasks are what an item's conclusion gives to whom, and was not given yet.
+	SuggestConclusionTasks(id string, item meeting.ItemID) []assigning.Draft
+	NewConclusionTask(id string, item meeting.ItemID) assigning.Draft
+	TaskMonthCalendar(month time.Time) assigning.MonthCalendar
+	TaskHistory(id task.ID) []assigning.HistoryEntry
+	Subtasks(id task.ID) []assigning.Row
+	// SubtaskAssignOptions is what a part of a task is given with; PartOf is how it begins.
+	SubtaskAssignOptions(whole task.ID) assigning.AssignOptions
+	NewSubtask(whole task.ID) assigning.Draft
 	TaskOrigin(id task.ID) assigning.Origin
 
 	// AttachToStep sends a file with a step that is being written; SendStep takes the step away, or has it wait for its files;
 	// HoldStep has it wait for the person again.
 	AttachToStep(step string, f preparing.File)
 	DetachFromStep(step, upload string)
-	Attached(step string) assigning.Parcel
+	StepAttachments(step string) assigning.Attachments
 	SendStep(step string, send func(files []task.File) (code string)) (waits bool, code string)
-	HoldStep(step string)
+	CancelSendStep(step string)
 	TaskDocument(id task.ID, hash string) (d Document, code string)
 
 	AcceptTask(id task.ID) (code string)
@@ -57,16 +58,16 @@ type TaskActions interface {
 	AskOnTask(id task.ID, text string) (code string)
 	AnswerOnTask(id task.ID, text string) (code string)
 	SetTaskDue(id task.ID, due, text string) (code string)
-	PassTaskOn(id task.ID, to meeting.PersonID, text string) (code string)
-	DeclineTaskWish(id task.ID, wish task.StepID, text string) (code string)
-	HandInTask(id task.ID, text string, files ...task.File) (code string)
+	ReassignTask(id task.ID, to meeting.PersonID, text string) (code string)
+	DeclineTaskRequest(id task.ID, wish task.StepID, text string) (code string)
+	SubmitTaskResult(id task.ID, text string, files ...task.File) (code string)
 	ConfirmTask(r assigning.Row) (code string)
 	ReturnTask(r assigning.Row, text string) (code string)
 	WithdrawTask(id task.ID, text string) (code string)
 	TakeOverTask(id task.ID) (code string)
 	AmendTask(id task.ID, what string, helpers []meeting.PersonID) (code string)
-	// RemindOfTask says when people are reminded; nil: as the room does.
-	RemindOfTask(id task.ID, rules *task.ReminderRules) (code string)
+	// SetTaskReminders says when people are reminded; nil: as the room does.
+	SetTaskReminders(id task.ID, rules *task.ReminderRules) (code string)
 }
 
 // soonDays are so many working days before its last one that a task is due soon.
@@ -80,7 +81,7 @@ type tasksLook struct {
 
 func (s *Shell) tasksLook() tasksLook {
 	b := s.act.Tasks()
-	return tasksLook{len(b.Mine)+len(b.Given) > 0, s.act.MayGiveTasks(), b.Waiting, b.Late, b.New}
+	return tasksLook{len(b.Mine)+len(b.Assigned) > 0, s.act.CanAssignTasks(), b.Waiting, b.Late, b.New}
 }
 
 // tasksCard leads to a person's tasks, and says in a word whether one asks for him. Who has none, and gives none, has no use for it.
@@ -126,7 +127,7 @@ type tasksModel struct {
 }
 
 func (v *tasks) model() any {
-	v.seen, v.status, v.gives = v.shell.act.Tasks(), v.shell.act.Meetings().Status, v.shell.act.MayGiveTasks()
+	v.seen, v.status, v.gives = v.shell.act.Tasks(), v.shell.act.Meetings().Status, v.shell.act.CanAssignTasks()
 	return tasksModel{v.seen, v.status, v.gives, words.Current()}
 }
 
@@ -141,7 +142,7 @@ func (v *tasks) draw() fyne.CanvasObject {
 	if v.gives {
 		objects = append(objects, v.shell.giveButton())
 	}
-	if len(v.seen.Mine)+len(v.seen.Given) > 0 {
+	if len(v.seen.Mine)+len(v.seen.Assigned) > 0 {
 		objects = append(objects, v.shell.calendarButton())
 	}
 	return widget.Frame(top, widget.Noted(body(v.scroll, listWidth, objects...), notices(v.shell.stateBanners(v.status))), nil)
@@ -149,7 +150,7 @@ func (v *tasks) draw() fyne.CanvasObject {
 
 func (v *tasks) empty() fyne.CanvasObject {
 	switch {
-	case v.seen.Known:
+	case v.seen.Loaded:
 		return widget.EmptyState(icons.Check, words.T("task.none"), words.T("task.none_help"), nil)
 	case v.status.Link == session.Offline:
 		return widget.EmptyState(icons.CloudOff, words.T("state.offline_short"), words.T("task.offline_help"), nil)
@@ -160,11 +161,11 @@ func (v *tasks) empty() fyne.CanvasObject {
 // groups sort the tasks by what they ask of him.
 func (v *tasks) groups() []fyne.CanvasObject {
 	var waiting, late, soon, going, over []assigning.Row
-	for _, r := range slices.Concat(v.seen.Mine, v.seen.Given) {
+	for _, r := range slices.Concat(v.seen.Mine, v.seen.Assigned) {
 		switch {
-		case r.Waits:
+		case r.NeedsAction:
 			waiting = append(waiting, r)
-		case r.Decides && !r.Leads: // the others that he gave have a place of their own
+		case r.IsApprover && !r.IsAssignee: // the others that he gave have a place of their own
 		case r.IsFinished():
 			over = append(over, r)
 		case r.Late:
@@ -188,8 +189,8 @@ func (v *tasks) groups() []fyne.CanvasObject {
 	group("task.late", late)
 	group("task.soon", soon)
 	group("task.going", going)
-	if len(v.seen.Given) > 0 {
-		out = append(out, v.shell.givenCard(v.seen.Given))
+	if len(v.seen.Assigned) > 0 {
+		out = append(out, v.shell.givenCard(v.seen.Assigned))
 	}
 	if v.over {
 		group("task.over", over)
@@ -214,7 +215,7 @@ func taskTitle(t task.Task) string {
 // taskCard is a task in a list: what, who, by when, and what it waits for.
 func (s *Shell) taskCard(r assigning.Row) fyne.CanvasObject {
 	who := words.T("task.from", r.Assigner.Name)
-	if r.Decides && !r.Leads {
+	if r.IsApprover && !r.IsAssignee {
 		who = words.T("task.by", r.Assignee.Name)
 	}
 	data := widget.CardData{Mark: taskMark(r), Title: taskTitle(r.Task), Subtitle: dotted(who, dueWords(r)), Chips: taskChips(r), Chevron: true}
@@ -252,7 +253,7 @@ func taskChips(r assigning.Row) []*widget.Chip {
 	for _, w := range wishesOf(r) {
 		add(words.T(w.short), widget.ChipAccent, w.icon)
 	}
-	if r.TakesOver {
+	if r.CanTakeOver {
 		add(words.T("task.no_giver"), widget.ChipAccent, icons.Users)
 	}
 	switch {
@@ -262,7 +263,7 @@ func taskChips(r assigning.Row) []*widget.Chip {
 		add(words.T("task.withdrawn"), widget.ChipNeutral, icons.X)
 	case r.State == task.Submitted:
 		add(words.T("task.handed_in"), widget.ChipAccent, icons.Send)
-	case r.State == task.Open && r.Leads:
+	case r.State == task.Open && r.IsAssignee:
 		add(words.T("task.open"), widget.ChipAccent, icons.Bell)
 	case r.State == task.Open:
 		add(words.T("task.not_accepted"), widget.ChipNeutral, icons.Clock)
@@ -276,7 +277,7 @@ func taskChips(r assigning.Row) []*widget.Chip {
 	case r.Days <= soonDays:
 		add(words.N("task.days_left", r.Days), widget.ChipNeutral, icons.Clock)
 	}
-	if r.New && !r.Waits {
+	if r.New && !r.NeedsAction {
 		add(words.T("toread.new"), widget.ChipNotice, icons.Bell)
 	}
 	if r.Unsent {

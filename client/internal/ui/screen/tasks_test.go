@@ -24,12 +24,12 @@ import (
 type fakeTasks struct {
 	board   assigning.Board
 	mayGive bool
-	wishes  []assigning.Wish // of the conclusion
-	given   []assigning.Wish
-	past    []assigning.Past
-	with    assigning.Parcel
-	word    assigning.Word
-	asked   assigning.Asked
+	wishes  []assigning.Draft // of the conclusion
+	given   []assigning.Draft
+	past    []assigning.HistoryEntry
+	with    assigning.Attachments
+	word    assigning.Alerts
+	asked   assigning.Query
 	leaves  func([]task.File) string // the step that waits for its files
 	from    assigning.Origin
 	// calendar is where one's last days are, renewed how often it was another address.
@@ -38,54 +38,54 @@ type fakeTasks struct {
 }
 
 func (f *fake) Tasks() assigning.Board { return f.board }
-func (f *fake) TaskWord() assigning.Word {
+func (f *fake) TakeTaskAlerts() assigning.Alerts {
 	w := f.word
-	f.word = assigning.Word{}
+	f.word = assigning.Alerts{}
 	return w
 }
-func (f *fake) GivenTasks(in assigning.Asked) []assigning.Group {
+func (f *fake) AssignedTasks(in assigning.Query) []assigning.Group {
 	f.asked = in
-	if in.Order == assigning.ByUnit {
-		return []assigning.Group{{Name: "Sở Tài chính", Rows: f.board.Given, Late: 1}}
+	if in.GroupBy == assigning.ByUnit {
+		return []assigning.Group{{Name: "Sở Tài chính", Rows: f.board.Assigned, Late: 1}}
 	}
-	return []assigning.Group{{Rows: f.board.Given}}
+	return []assigning.Group{{Rows: f.board.Assigned}}
 }
-func (f *fake) MayGiveTasks() bool                       { return f.mayGive }
-func (f *fake) TaskHistory(task.ID) []assigning.Past     { return f.past }
-func (f *fake) TaskOrigin(task.ID) assigning.Origin      { return f.from }
-func (f *fake) AcceptTask(id task.ID) string             { return f.wish("accept %s", id) }
-func (f *fake) AskOnTask(id task.ID, text string) string { return f.wish("ask on %s: %s", id, text) }
+func (f *fake) CanAssignTasks() bool                         { return f.mayGive }
+func (f *fake) TaskHistory(task.ID) []assigning.HistoryEntry { return f.past }
+func (f *fake) TaskOrigin(task.ID) assigning.Origin          { return f.from }
+func (f *fake) AcceptTask(id task.ID) string                 { return f.wish("accept %s", id) }
+func (f *fake) AskOnTask(id task.ID, text string) string     { return f.wish("ask on %s: %s", id, text) }
 func (f *fake) Task(id task.ID) (assigning.Row, bool) {
-	all := slices.Concat(f.board.Mine, f.board.Given)
+	all := slices.Concat(f.board.Mine, f.board.Assigned)
 	at := slices.IndexFunc(all, func(r assigning.Row) bool { return r.ID == id })
 	if at < 0 {
 		return assigning.Row{}, false
 	}
 	return all[at], true
 }
-func (f *fake) SawTask(id task.ID) {
+func (f *fake) MarkTaskSeen(id task.ID) {
 	f.note("saw task %s", id)
 	for i := range f.board.Mine {
 		f.board.Mine[i].New = f.board.Mine[i].New && f.board.Mine[i].ID != id
 	}
 }
-func (f *fake) GivingTasks() assigning.Giving {
-	return assigning.Giving{May: f.mayGive, Own: f.mayGive, People: people(), Usual: people()[2:3]}
+func (f *fake) TaskAssignOptions() assigning.AssignOptions {
+	return assigning.AssignOptions{CanAssign: f.mayGive, InOwnName: f.mayGive, People: people(), Recent: people()[2:3]}
 }
-func (f *fake) TaskDays(month time.Time) assigning.Days {
-	d := assigning.Days{Today: monday.Format(time.DateOnly)}
+func (f *fake) TaskMonthCalendar(month time.Time) assigning.MonthCalendar {
+	d := assigning.MonthCalendar{Today: monday.Format(time.DateOnly)}
 	for day := month; !month.IsZero() && day.Month() == month.Month(); day = day.AddDate(0, 0, 1) {
 		d.Off = append(d.Off, day.Weekday() == time.Saturday || day.Weekday() == time.Sunday)
 	}
 	return d
 }
-func (f *fake) GiveTask(w assigning.Wish) (task.ID, string) {
+func (f *fake) AssignTask(w assigning.Draft) (task.ID, string) {
 	f.given = append(f.given, w)
 	return "t", f.code
 }
 
-// ReadTask knows one name and one day.
-func (f *fake) ReadTask(sentence string, _ task.Source) (lead meeting.PersonID, helpers []meeting.PersonID, due string) {
+// ParseTaskSentence knows one name and one day.
+func (f *fake) ParseTaskSentence(sentence string, _ task.Source) (lead meeting.PersonID, helpers []meeting.PersonID, due string) {
 	if strings.Contains(sentence, "Sở Tài chính") {
 		lead = "ha"
 	}
@@ -94,9 +94,9 @@ func (f *fake) ReadTask(sentence string, _ task.Source) (lead meeting.PersonID, 
 	}
 	return lead, nil, due
 }
-func (f *fake) ConclusionTasks(string, meeting.ItemID) []assigning.Wish { return f.wishes }
-func (f *fake) ConclusionTask(id string, item meeting.ItemID) assigning.Wish {
-	return assigning.Wish{Giver: "khoi", Source: task.Source{Meeting: id, Item: item, Conclusion: 2}}
+func (f *fake) SuggestConclusionTasks(string, meeting.ItemID) []assigning.Draft { return f.wishes }
+func (f *fake) NewConclusionTask(id string, item meeting.ItemID) assigning.Draft {
+	return assigning.Draft{Assigner: "khoi", Source: task.Source{Meeting: id, Item: item, Conclusion: 2}}
 }
 func (f *fake) AttachToStep(_ string, x preparing.File) {
 	f.with.Files = append(f.with.Files, preparing.Upload{ID: x.Name, Name: x.Name, Bytes: 4_000_000, Sent: 2_000_000, Stage: preparing.UploadSending})
@@ -104,10 +104,10 @@ func (f *fake) AttachToStep(_ string, x preparing.File) {
 func (f *fake) DetachFromStep(_, upload string) {
 	f.with.Files = slices.DeleteFunc(f.with.Files, func(u preparing.Upload) bool { return u.ID == upload })
 }
-func (f *fake) Attached(string) assigning.Parcel {
-	return assigning.Parcel{Files: slices.Clone(f.with.Files), Waits: f.with.Waits}
+func (f *fake) StepAttachments(string) assigning.Attachments {
+	return assigning.Attachments{Files: slices.Clone(f.with.Files), Waits: f.with.Waits}
 }
-func (f *fake) HoldStep(string) { f.with.Waits, f.leaves = false, nil }
+func (f *fake) CancelSendStep(string) { f.with.Waits, f.leaves = false, nil }
 func (f *fake) SendStep(_ string, send func([]task.File) string) (bool, string) {
 	if slices.ContainsFunc(f.with.Files, func(u preparing.Upload) bool { return u.Stage != preparing.UploadDone }) {
 		f.with.Waits, f.leaves = true, send
@@ -127,13 +127,13 @@ func (f *fake) AnswerOnTask(id task.ID, text string) string {
 func (f *fake) SetTaskDue(id task.ID, due, text string) string {
 	return f.wish("due of %s: %s, %s", id, due, text)
 }
-func (f *fake) PassTaskOn(id task.ID, to meeting.PersonID, text string) string {
+func (f *fake) ReassignTask(id task.ID, to meeting.PersonID, text string) string {
 	return f.wish("pass %s on to %s: %s", id, to, text)
 }
-func (f *fake) DeclineTaskWish(id task.ID, wish task.StepID, text string) string {
+func (f *fake) DeclineTaskRequest(id task.ID, wish task.StepID, text string) string {
 	return f.wish("decline %s of %s: %s", wish, id, text)
 }
-func (f *fake) HandInTask(id task.ID, text string, files ...task.File) string {
+func (f *fake) SubmitTaskResult(id task.ID, text string, files ...task.File) string {
 	return f.wish("hand in %s: %s, %d files", id, text, len(files))
 }
 func (f *fake) ConfirmTask(r assigning.Row) string {
@@ -156,28 +156,28 @@ var (
 func busy() *fake {
 	f := inside()
 	mine := func(id, what, due string, state task.State, days int, late bool) assigning.Row {
-		return assigning.Row{Leads: true, Late: late, Days: days, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: khoi, Assignee: me, State: state, AssignedAt: monday.AddDate(0, 0, -20), UpdatedAt: monday}}
+		return assigning.Row{IsAssignee: true, Late: late, Days: days, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: khoi, Assignee: me, State: state, AssignedAt: monday.AddDate(0, 0, -20), UpdatedAt: monday}}
 	}
 	fresh := mine("new", "Chủ trì rà soát phương án sắp xếp, xử lý trụ sở dôi dư sau khi sắp xếp đơn vị hành chính, báo cáo Ủy ban nhân dân tỉnh", "2026-12-11", task.Open, 14, false)
-	fresh.Waits, fresh.New = true, true
+	fresh.NeedsAction, fresh.New = true, true
 	given := func(id, what, due string, state task.State) assigning.Row {
-		return assigning.Row{Decides: true, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: me, Assignee: ha, State: state, AssignedAt: monday.AddDate(0, 0, -9), UpdatedAt: monday}}
+		return assigning.Row{IsApprover: true, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: me, Assignee: ha, State: state, AssignedAt: monday.AddDate(0, 0, -9), UpdatedAt: monday}}
 	}
 	judge := given("judge", "Hoàn thiện dự toán ngân sách năm 2027 theo ý kiến tại phiên họp", "2026-11-24", task.Submitted)
-	judge.Waits, judge.Result = true, task.Step{Files: []task.File{{Hash: "h", Name: "Tờ trình 131.pdf", Pages: 27}}, ID: "h1", Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: monday, Text: "Đã tiếp thu đủ ý kiến của các thành viên, trình tại Tờ trình số 131/TTr-STC."}
+	judge.NeedsAction, judge.Result = true, task.Step{Files: []task.File{{Hash: "h", Name: "Tờ trình 131.pdf", Pages: 27}}, ID: "h1", Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: monday, Text: "Đã tiếp thu đủ ý kiến của các thành viên, trình tại Tờ trình số 131/TTr-STC."}
 	asks := given("asks", "Báo cáo tình hình giải ngân vốn đầu tư công của các xã, phường", "2026-11-27", task.Accepted)
-	asks.Waits, asks.Days = true, 4
+	asks.NeedsAction, asks.Days = true, 4
 	asks.Extension = task.Request{ID: "w1", By: "ha", At: monday, Due: "2026-12-04", Text: "Còn 12 xã chưa gửi số liệu."}
 	theirs := given("theirs", "Lập danh mục dự án trọng điểm", "2026-12-18", task.Accepted)
 	theirs.Days = 19
-	f.board = assigning.Board{Known: true, Waiting: 3, Late: 1, New: 1,
+	f.board = assigning.Board{Loaded: true, Waiting: 3, Late: 1, New: 1,
 		Mine: []assigning.Row{fresh,
 			mine("late", "Làm việc với Sở Xây dựng về tiến độ khu đô thị ven sông", "2026-11-18", task.Accepted, 3, true),
 			mine("soon", "Chuẩn bị nội dung tiếp công dân tháng 12", "2026-11-25", task.Accepted, 2, false),
 			mine("going", "Chỉ đạo xây dựng kế hoạch chuyển đổi số giai đoạn 2027 - 2030", "2026-12-31", task.Accepted, 28, false),
 			mine("done", "Dự lễ khởi công trường trung học phổ thông Tân Mai", "2026-11-10", task.Confirmed, 0, false)},
-		Given: []assigning.Row{judge, asks, theirs}}
-	f.past = []assigning.Past{
+		Assigned: []assigning.Row{judge, asks, theirs}}
+	f.past = []assigning.HistoryEntry{
 		{Step: task.Step{Kind: task.Reported{}.Kind(), By: hoa.ID, At: monday, Text: "Đã họp với các sở, đang tổng hợp ý kiến."}, By: hoa.Name},
 		{Step: task.Step{Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: monday.Add(-time.Hour), Text: "Đã tiếp thu đủ ý kiến của các thành viên."}, By: ha.Name},
 		{Step: task.Step{Kind: task.TaskAccepted{}.Kind(), By: hoa.ID, At: monday.AddDate(0, 0, -2)}, By: hoa.Name},
@@ -211,7 +211,7 @@ func taskScreens() map[string]taskScreen {
 	upright := fyne.NewSize(800, 1280)
 	nobody := func() *fake {
 		f := inside()
-		f.board, f.mayGive = assigning.Board{Known: true}, true
+		f.board, f.mayGive = assigning.Board{Loaded: true}, true
 		return f
 	}
 	gives := func() *fake {
@@ -222,7 +222,7 @@ func taskScreens() map[string]taskScreen {
 	away := func() *fake {
 		f := busy()
 		f.meetings.Status.Link, f.meetings.Status.Pending = session.Offline, 1
-		f.board.Mine[0].State, f.board.Mine[0].Waits, f.board.Mine[0].Unsent = task.Accepted, false, true
+		f.board.Mine[0].State, f.board.Mine[0].NeedsAction, f.board.Mine[0].Unsent = task.Accepted, false, true
 		return f
 	}
 	return map[string]taskScreen{
@@ -237,24 +237,24 @@ func taskScreens() map[string]taskScreen {
 		"task-judge":           {upright, vi(1), busy, open("judge")},
 		"task-more-time-phone": {phone, vi(1), busy, open("asks")},
 		"task-200":             {phone, vi(2), busy, open("late")},
-		"task-give":            {upright, vi(1), gives, func(s *stand) { s.giveTask(assigning.Wish{}); s.window.Canvas().Unfocus() }},
+		"task-give":            {upright, vi(1), gives, func(s *stand) { s.giveTask(assigning.Draft{}); s.window.Canvas().Unfocus() }},
 		"task-give-phone": {phone, vi(1), gives, func(s *stand) {
-			s.giveTask(assigning.Wish{What: "Sở Tài chính báo cáo phương án trước ngày 15/12"})
+			s.giveTask(assigning.Draft{Description: "Sở Tài chính báo cáo phương án trước ngày 15/12"})
 		}},
 		"task-conclusion": {upright, vi(1), func() *fake {
 			f := concluded(concludedText)
-			f.mayGive, f.wishes = true, []assigning.Wish{{What: "Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026.", Lead: "ha", Due: "2026-12-10", Giver: "khoi"}}
+			f.mayGive, f.wishes = true, []assigning.Draft{{Description: "Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026.", Assignee: "ha", Due: "2026-12-10", Assigner: "khoi"}}
 			return f
 		}, func(s *stand) { s.openConclusion("m", "i2") }},
 		"task-write-phone": {phone, vi(1), busy, writeOn("late", timeStep)},
 		"task-files": {phone, vi(1), func() *fake {
 			f := busy()
-			f.with = assigning.Parcel{Waits: true, Files: []preparing.Upload{{ID: "a", Name: "Báo cáo tiến độ khu đô thị.docx", Stage: preparing.UploadDone},
+			f.with = assigning.Attachments{Waits: true, Files: []preparing.Upload{{ID: "a", Name: "Báo cáo tiến độ khu đô thị.docx", Stage: preparing.UploadDone},
 				{ID: "b", Name: "Ảnh hiện trường.jpg", Sent: 2_000_000, Bytes: 4_000_000, Stage: preparing.UploadSending}}}
 			return f
 		}, writeOn("late", reportStep)},
 		"tasks-given": {upright, vi(1), busy, func(s *stand) {
-			s.push(&taskBoard{shell: s.Shell, scroll: newScroll(), asked: assigning.Asked{Order: assigning.ByUnit}})
+			s.push(&taskBoard{shell: s.Shell, scroll: newScroll(), asked: assigning.Query{GroupBy: assigning.ByUnit}})
 		}},
 		"tasks-given-phone": {phone, vi(1), busy, func(s *stand) { s.push(&taskBoard{shell: s.Shell, scroll: newScroll()}) }},
 		"task-day":          {phone, vi(1), busy, func(s *stand) { s.push(newDayPick(s.Shell, "2026-11-27", func(string) {})) }},
@@ -270,7 +270,7 @@ func TestTwoTapsAndASentence(t *testing.T) {
 	s.press(words.T("task.give"))
 	s.types("Sở Tài chính báo cáo phương án trước ngày 15/12")
 	s.press(words.T("task.give_now"))
-	if len(f.given) != 1 || f.given[0].Lead != "ha" || f.given[0].Due != "2026-12-15" || f.given[0].What != "Sở Tài chính báo cáo phương án trước ngày 15/12" {
+	if len(f.given) != 1 || f.given[0].Assignee != "ha" || f.given[0].Due != "2026-12-15" || f.given[0].Description != "Sở Tài chính báo cáo phương án trước ngày 15/12" {
 		t.Fatalf("%+v", f.given)
 	}
 	if len(s.stack) != 1 || len(f.Texts) != 0 {
@@ -299,10 +299,10 @@ func TestTwoTapsAndASentence(t *testing.T) {
 // What a conclusion gives to whom is filled in; one tap more gives it, in the chair's name.
 func TestAConclusionBecomesATask(t *testing.T) {
 	f := concluded(concludedText)
-	f.mayGive, f.wishes = true, []assigning.Wish{{What: "Giao Sở Tài chính hoàn thiện hồ sơ.", Lead: "ha", Due: "2026-12-10", Giver: "khoi"}}
+	f.mayGive, f.wishes = true, []assigning.Draft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ.", Assignee: "ha", Due: "2026-12-10", Assigner: "khoi"}}
 	s := newStand(t, f, vi(1), tablet)
 	s.openConclusion("m", "i2")
-	s.press(f.wishes[0].What)
+	s.press(f.wishes[0].Description)
 	s.press(words.T("task.give_now"))
 	if len(f.given) != 1 || !reflect.DeepEqual(f.given[0], f.wishes[0]) {
 		t.Errorf("%+v", f.given)
@@ -361,7 +361,7 @@ func TestTheStepsOfATask(t *testing.T) {
 	s.press(words.T("task.decline"))
 	s.press(words.T("common.send"))
 	s.wants("decline w1 of asks: ")
-	f.board.Given = nil
+	f.board.Assigned = nil
 	s.Update()
 	if !s.shows(words.T("task.gone")) {
 		t.Error("a task that is somebody else's by now is still shown")
@@ -422,8 +422,8 @@ func TestGivenTasksAreFound(t *testing.T) {
 	s.press(words.T("task.given"))
 	v := s.top().(*taskBoard)
 	v.find.SetText("ngân sách")
-	v.ask(func(a *assigning.Asked) { a.Order, a.Stand = assigning.ByUnit, assigning.LateOnes })
-	if want := (assigning.Asked{Stand: assigning.LateOnes, Order: assigning.ByUnit, Typed: "ngân sách"}); s.fake.asked != want || !s.shows("Sở Tài chính") {
+	v.ask(func(a *assigning.Query) { a.GroupBy, a.Status = assigning.ByUnit, assigning.FilterLate })
+	if want := (assigning.Query{Status: assigning.FilterLate, GroupBy: assigning.ByUnit, Search: "ngân sách"}); s.fake.asked != want || !s.shows("Sở Tài chính") {
 		t.Errorf("asked for %+v", s.fake.asked)
 	}
 }

@@ -198,7 +198,7 @@ func (g *thumbGrid) fetch(ctx context.Context) {
 				break
 			}
 			g.poke() // the other goroutine helps
-			img, err := g.doc.Picture(ctx, page, protocol.WidthThumb)
+			img, err := g.doc.PageImage(ctx, page, protocol.WidthThumb)
 			if err == nil {
 				mainthread.Do(func() { g.take(page, img) })
 			}

@@ -16,7 +16,7 @@ import (
 
 func longReader(t *testing.T, pages int) (*stand, *reader) {
 	f := inside()
-	f.doc.pages, f.reader.Pages, f.reader.Page, f.reader.Spot.Place.Page = pages, pages, 500, 500
+	f.doc.pages, f.reader.Pages, f.reader.Page, f.reader.Position.Place.Page = pages, pages, 500, 500
 	s := newStand(t, f, vi(1), tablet)
 	r := newReader(s.Shell, "m")
 	s.push(r)
@@ -112,7 +112,7 @@ func TestThumbsShowWhereOneWrote(t *testing.T) {
 	g.ScrollTo(499)
 	check := func(written ...int) {
 		t.Helper()
-		s.fake.ink.Written = written
+		s.fake.ink.AnnotatedPages = written
 		s.Update()
 		seen := 0
 		for page, place := range g.bound {
@@ -162,7 +162,7 @@ func BenchmarkThumbs(b *testing.B) {
 func TestPlacesInTheReader(t *testing.T) {
 	f := inside()
 	f.reader.CanGoBack, f.reader.CanGoForward = true, true
-	f.marks = []reading.Bookmark{{Spot: agenda.Spot{Item: "i1", Place: meeting.PageRef{Document: "d7", Version: 2, Page: 9}}, Number: "1", Title: "Báo cáo"}}
+	f.marks = []reading.Bookmark{{Position: agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d7", Version: 2, Page: 9}}, Number: "1", Title: "Báo cáo"}}
 	s := newStand(t, f, vi(1), tablet)
 	s.push(newAgenda(s.Shell, "m"))
 	f.last = 12

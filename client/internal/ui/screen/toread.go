@@ -16,7 +16,7 @@ import (
 const mostErrands = 3
 
 // errandRows are the first of a list of things to read, with a way to all of them; nothing where there are none.
-func (s *Shell) errandRows(key string, all func(agenda.ToReadView) []agenda.Errand, seen agenda.ToReadView) []fyne.CanvasObject {
+func (s *Shell) errandRows(key string, all func(agenda.ToReadView) []agenda.ToReadEntry, seen agenda.ToReadView) []fyne.CanvasObject {
 	rows := all(seen)
 	if len(rows) == 0 {
 		return nil
@@ -34,31 +34,31 @@ func (s *Shell) errandRows(key string, all func(agenda.ToReadView) []agenda.Erra
 }
 
 // errandCard is one thing to read: a tap leads to it.
-func (s *Shell) errandCard(e agenda.Errand) fyne.CanvasObject {
+func (s *Shell) errandCard(e agenda.ToReadEntry) fyne.CanvasObject {
 	at := ""
 	if e.Number != "" {
 		at = words.T("agenda.item", e.Number)
 	}
 	data := widget.CardData{Mark: widget.Mark{Icon: icons.FileText}, Title: e.Document.Title, Subtitle: dotted(at, e.Title, when(e.Starts, time.Time{})), Chevron: true}
 	switch e.Kind {
-	case agenda.NewsTime:
+	case agenda.UpdateSchedule:
 		data.Mark.Icon, data.Title = icons.Clock, e.Title
 		data.Subtitle = dotted(when(e.Starts, time.Time{}), s.placeOf(e.Meeting))
 		data.Chips = append(data.Chips, widget.NewChip(words.T("toread.time"), widget.ChipNotice))
-	case agenda.NewsItem:
+	case agenda.UpdateItem:
 		data.Mark = widget.Mark{Text: e.Number}
 		if data.Title = e.ItemTitle; e.ItemTitle == "" {
 			data.Title = words.T("state.restricted")
 		}
 		data.Subtitle = dotted(e.Title, when(e.Starts, time.Time{}))
 		data.Chips = append(data.Chips, widget.NewChip(words.T("toread.item"), widget.ChipNotice))
-	case agenda.NewsDocument:
+	case agenda.UpdateDocument:
 		data.Chips = append(data.Chips, widget.NewChip(words.T("toread.document"), widget.ChipNotice))
 	}
 	if e.Duty != "" {
 		data.Chips = append(data.Chips, widget.NewChip(words.T("toread."+string(e.Duty)), widget.ChipAccent))
 	}
-	if e.Kind == "" || e.Kind == agenda.NewsVersion {
+	if e.Kind == "" || e.Kind == agenda.UpdateVersion {
 		data.Chips = append(data.Chips, progressChips(e.Document, true)...)
 	}
 	return widget.NewCard(data, func() { s.follow(e) })
@@ -73,7 +73,7 @@ func (s *Shell) placeOf(id string) string {
 }
 
 // follow goes where an errand leads, with the agenda behind it.
-func (s *Shell) follow(e agenda.Errand) {
+func (s *Shell) follow(e agenda.ToReadEntry) {
 	s.push(newAgenda(s, e.Meeting))
 	switch {
 	case e.Document.ID != "":
@@ -90,7 +90,7 @@ func (s *Shell) follow(e agenda.Errand) {
 // progressChips tell how far a document was read: a newer version, or, where that is asked for, that it was never opened.
 func progressChips(d agenda.DocumentRow, untouched bool) []*widget.Chip {
 	switch {
-	case d.Renewed():
+	case d.HasUnreadVersion():
 		return []*widget.Chip{widget.NewChip(words.T("toread.version"), widget.ChipNotice).WithIcon(icons.RefreshCw)}
 	case d.ReadPage == 0 && untouched:
 		return []*widget.Chip{widget.NewChip(words.T("toread.unread"), widget.ChipNeutral)}
@@ -101,7 +101,7 @@ func progressChips(d agenda.DocumentRow, untouched bool) []*widget.Chip {
 // progressText says how far a document was read, "" where it was not.
 func progressText(d agenda.DocumentRow) string {
 	switch {
-	case d.Renewed():
+	case d.HasUnreadVersion():
 		return words.T("toread.read_old", d.ReadPage)
 	case d.ReadPage > 0:
 		return words.T("toread.read_to", d.ReadPage)
@@ -115,12 +115,12 @@ type errands struct {
 	shell  *Shell
 	scroll *widget.Scroll
 	key    string
-	all    func(agenda.ToReadView) []agenda.Errand
-	rows   []agenda.Errand
+	all    func(agenda.ToReadView) []agenda.ToReadEntry
+	rows   []agenda.ToReadEntry
 }
 
 type errandsModel struct {
-	Rows     []agenda.Errand
+	Rows     []agenda.ToReadEntry
 	Language words.Language
 }
 
@@ -130,8 +130,8 @@ func (v *errands) model() any {
 }
 
 // coarseErrands leave out what of loading changes with every page.
-func coarseErrands(all []agenda.Errand) []agenda.Errand {
-	out := make([]agenda.Errand, len(all))
+func coarseErrands(all []agenda.ToReadEntry) []agenda.ToReadEntry {
+	out := make([]agenda.ToReadEntry, len(all))
 	copy(out, all)
 	for i := range out {
 		out[i].Document = coarse([]agenda.DocumentRow{out[i].Document})[0]

@@ -16,19 +16,19 @@ func errandsNow() agenda.ToReadView {
 	renewed.Version, renewed.ReadVersion, renewed.ReadPage, renewed.PresentedPage = 2, 1, 14, 0
 	fresh := two[1]
 	fresh.ReadPage = 0
-	e := func(m, title, number string, at time.Time) agenda.Errand {
-		return agenda.Errand{Meeting: m, Title: title, Starts: at, Item: "i2", Number: number, ItemTitle: "Dự toán ngân sách nhà nước năm 2027"}
+	e := func(m, title, number string, at time.Time) agenda.ToReadEntry {
+		return agenda.ToReadEntry{Meeting: m, Title: title, Starts: at, Item: "i2", Number: number, ItemTitle: "Dự toán ngân sách nhà nước năm 2027"}
 	}
-	of := func(e agenda.Errand, k agenda.NewsKind, d agenda.DocumentRow, duty agenda.Duty) agenda.Errand {
+	of := func(e agenda.ToReadEntry, k agenda.UpdateKind, d agenda.DocumentRow, duty agenda.Duty) agenda.ToReadEntry {
 		e.Kind, e.Document, e.Duty = k, d, duty
 		return e
 	}
 	now, later := e("m", title, "2", monday), e("n", next, "1", monday.Add(48*time.Hour))
-	moved := of(later, agenda.NewsTime, agenda.DocumentRow{}, "")
+	moved := of(later, agenda.UpdateSchedule, agenda.DocumentRow{}, "")
 	moved.Item, moved.Number = "", ""
 	return agenda.ToReadView{
-		News: []agenda.Errand{of(now, agenda.NewsVersion, renewed, ""), of(now, agenda.NewsDocument, fresh, ""), of(later, agenda.NewsItem, agenda.DocumentRow{}, ""), moved},
-		First: []agenda.Errand{of(now, "", fresh, agenda.DutyVote), of(now, "", renewed, agenda.DutyReport),
+		Updates: []agenda.ToReadEntry{of(now, agenda.UpdateVersion, renewed, ""), of(now, agenda.UpdateDocument, fresh, ""), of(later, agenda.UpdateItem, agenda.DocumentRow{}, ""), moved},
+		Priority: []agenda.ToReadEntry{of(now, "", fresh, agenda.DutyVote), of(now, "", renewed, agenda.DutyReport),
 			of(later, "", fresh, agenda.DutyDecide), of(later, "", fresh, agenda.DutyVote)},
 	}
 }
@@ -37,10 +37,10 @@ func errandsNow() agenda.ToReadView {
 func TestErrandsLeadToWhatTheyAreAbout(t *testing.T) {
 	f := inside()
 	f.toRead = errandsNow()
-	f.toRead.First = nil
+	f.toRead.Priority = nil
 	f.meetings.Running, f.meetings.Direct = nil, ""
 	s := newStand(t, f, vi(1), tablet)
-	s.press(f.toRead.News[0].Document.Title)
+	s.press(f.toRead.Updates[0].Document.Title)
 	if _, ok := s.top().(*reader); !ok {
 		t.Fatalf("a document leads to %T", s.top())
 	}

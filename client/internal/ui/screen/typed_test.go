@@ -14,7 +14,7 @@ import (
 // A tablet drops the tab while a note is being written: it is there again on the same page of the same document, once, and as long as it was not saved.
 func TestANoteOutlivesTheProgram(t *testing.T) {
 	s, f := noteAsked(t)
-	before := f.ink.Mine()
+	before := f.ink.PrivateCount()
 	s.types("Hỏi lại ngu")
 	again := func() *stand {
 		s := newStand(t, f, vi(1), phone)
@@ -44,8 +44,8 @@ func TestANoteOutlivesTheProgram(t *testing.T) {
 	f.code = ""
 	top.Tapped(&fyne.PointEvent{})
 	page := f.ink.Private.Page(6)
-	if f.ink.Mine() != before+1 || page[len(page)-1].Text != "Hỏi lại nguồn" {
-		t.Errorf("%d notes, the last is %q", f.ink.Mine()-before, page[len(page)-1].Text)
+	if f.ink.PrivateCount() != before+1 || page[len(page)-1].Text != "Hỏi lại nguồn" {
+		t.Errorf("%d notes, the last is %q", f.ink.PrivateCount()-before, page[len(page)-1].Text)
 	}
 	if len(f.Texts) != 0 || again().window.Canvas().Overlays().Top() != nil {
 		t.Errorf("it was saved, and the device keeps %v", f.Texts)

@@ -39,15 +39,15 @@ func (s *stand) answer(label string) {
 // Who signs out while something was not sent is told what, and what becomes of it, before anything happens.
 func TestSignOutWarnsOfWhatWasNotSent(t *testing.T) {
 	for name, c := range map[string]struct {
-		unsent voting.Unsent
+		unsent voting.UnsentCounts
 		draft  bool
 		says   []string
 		ask    string
 	}{
-		"nothing": {voting.Unsent{}, false, []string{words.T("signin.sign_out_help")}, "signin.sign_out"},
-		"a ballot and notes": {voting.Unsent{Ballots: 1, Wishes: 2}, false,
+		"nothing": {voting.UnsentCounts{}, false, []string{words.T("signin.sign_out_help")}, "signin.sign_out"},
+		"a ballot and notes": {voting.UnsentCounts{Ballots: 1, Commands: 2}, false,
 			[]string{words.N("signin.unsent_ballots", 1), words.N("signin.unsent_wishes", 2), words.T("signin.unsent_help")}, "signin.unsent_out"},
-		"a ballot half filled in": {voting.Unsent{}, true, []string{words.T("signin.unsent_draft")}, "signin.unsent_out"},
+		"a ballot half filled in": {voting.UnsentCounts{}, true, []string{words.T("signin.unsent_draft")}, "signin.unsent_out"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := inside()
@@ -87,7 +87,7 @@ func TestUnsentPictures(t *testing.T) {
 	} {
 		t.Run(p.name, func(t *testing.T) {
 			f := p.fake()
-			f.unsent = voting.Unsent{Ballots: 1, Wishes: 3}
+			f.unsent = voting.UnsentCounts{Ballots: 1, Commands: 3}
 			s := newStand(t, f, p.options, p.size)
 			s.push(newSettings(s.Shell))
 			s.press(words.T("signin.sign_out"))

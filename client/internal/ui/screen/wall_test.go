@@ -23,8 +23,8 @@ func TestTheWallFollowsThePresentersPlace(t *testing.T) {
 		t.Fatal("no wall")
 	}
 	place := func(page int, top, height float64) widget.PagePart {
-		f.projector.Page, f.projector.Spot.Place.Page = page, page
-		f.projector.Part = &session.Part{Place: meeting.PageRef{Document: f.projector.Spot.Place.Document, Page: page}, Top: top, Height: height}
+		f.projector.Page, f.projector.Position.Place.Page = page, page
+		f.projector.Viewport = &session.Viewport{Place: meeting.PageRef{Document: f.projector.Position.Place.Document, Page: page}, Top: top, Height: height}
 		s.Update()
 		return p.page.VisiblePart()
 	}
@@ -39,7 +39,7 @@ func TestTheWallFollowsThePresentersPlace(t *testing.T) {
 		t.Errorf("the whole page was wished for, seen %+v", v)
 	}
 	place(5, 0, onWall)
-	f.ink.Laser = &session.Laser{X: 300, Y: 700, Seen: time.Now().Add(time.Hour)}
+	f.ink.Laser = &session.Laser{X: 300, Y: 700, UpdatedAt: time.Now().Add(time.Hour)}
 	s.Update()
 	if v := p.page.VisiblePart(); v.Y > 700 || v.Y+v.H < 700 {
 		t.Errorf("the presenter points at 700, seen is %+v", v)

@@ -21,15 +21,15 @@ import (
 
 // BallotActions is the device as a ballot needs it.
 type BallotActions interface {
-	// Ballots lists the votes that ask for this person now.
-	Ballots() []voting.BallotView
+	// ActiveBallots lists the votes that ask for this person now.
+	ActiveBallots() []voting.BallotView
 	// Ballot is one of them, or one that was.
-	Ballot(at agenda.VoteAt) (voting.BallotView, bool)
-	// Cast casts a ballot and returns a refusal code, "" when it was taken.
-	Cast(at agenda.VoteAt, b poll.Ballot) string
+	Ballot(at agenda.VoteRef) (voting.BallotView, bool)
+	// CastBallot casts a ballot and returns a refusal code, "" when it was taken.
+	CastBallot(at agenda.VoteRef, b poll.Ballot) string
 	pane.Keeper
 	// OpinionForm fetches the form of an opinion in writing; "" is that of this person.
-	OpinionForm(at agenda.VoteAt, who meeting.PersonID, done func(data []byte, code string))
+	OpinionForm(at agenda.VoteRef, who meeting.PersonID, done func(data []byte, code string))
 }
 
 // step is what the person is doing with a ballot.
@@ -61,10 +61,10 @@ type Ballot struct {
 	remark *widget.TextField
 	failed string // refusal code of the last try
 	// over has the votes this person is done with, in the state they had.
-	over map[agenda.VoteAt]meeting.VoteState
+	over map[agenda.VoteRef]meeting.VoteState
 	news news
 	// aside has the opinions in writing that were put off, with the reminders there had been.
-	aside    map[agenda.VoteAt]int
+	aside    map[agenda.VoteRef]int
 	drafts   drafts
 	written  string // what the device keeps of the opinion that is shown
 	reminded int
@@ -81,7 +81,7 @@ type Ballot struct {
 
 // NewBallot makes one; nothing is shown until Refresh finds a vote.
 func NewBallot(actions BallotActions) *Ballot {
-	b := &Ballot{actions: actions, over: map[agenda.VoteAt]meeting.VoteState{}, aside: map[agenda.VoteAt]int{},
+	b := &Ballot{actions: actions, over: map[agenda.VoteRef]meeting.VoteState{}, aside: map[agenda.VoteRef]int{},
 		drafts: drafts{}, life: pane.NewLife(), named: newNameList(8)}
 	b.layer = newLayer()
 	return b
@@ -115,8 +115,8 @@ func (b *Ballot) Back() bool {
 // Close forgets what is shown, as when the person leaves the room.
 func (b *Ballot) Close() {
 	b.on = false
-	b.over, b.news = map[agenda.VoteAt]meeting.VoteState{}, news{}
-	b.aside, b.drafts = map[agenda.VoteAt]int{}, drafts{}
+	b.over, b.news = map[agenda.VoteRef]meeting.VoteState{}, news{}
+	b.aside, b.drafts = map[agenda.VoteRef]int{}, drafts{}
 	b.layer.show(nil, false)
 }
 
@@ -130,9 +130,9 @@ func (b *Ballot) minimize() {
 
 // done leaves the vote as it is now; it comes back when something new is to be said.
 func (b *Ballot) done() {
-	b.over[b.view.VoteAt] = b.view.State
-	b.news.seen(b.view.VoteAt)
-	delete(b.drafts, b.view.VoteAt)
+	b.over[b.view.VoteRef] = b.view.State
+	b.news.seen(b.view.VoteRef)
+	delete(b.drafts, b.view.VoteRef)
 	b.on, b.step, b.marks, b.remark, b.failed, b.small, b.saved = false, choosing, nil, nil, "", false, false
 	b.Refresh()
 }
@@ -140,7 +140,7 @@ func (b *Ballot) done() {
 // Refresh shows what the controller knows now. What has not changed is not built anew.
 func (b *Ballot) Refresh() {
 	if b.on {
-		v, ok := b.actions.Ballot(b.view.VoteAt)
+		v, ok := b.actions.Ballot(b.view.VoteRef)
 		if b.on = ok; ok {
 			b.take(v)
 		}
@@ -148,7 +148,7 @@ func (b *Ballot) Refresh() {
 	b.news.hear(b.actions)
 	if b.on && b.yields() {
 		b.setAside()
-		b.news.seen(b.view.VoteAt)
+		b.news.seen(b.view.VoteRef)
 		b.on, b.small = false, false
 	}
 	if !b.on {
@@ -171,13 +171,13 @@ func (b *Ballot) Refresh() {
 // find takes up the first vote that asks for this person, or has news for him.
 func (b *Ballot) find() {
 	for _, v := range b.inOrder() {
-		if state, over := b.over[v.VoteAt]; over && state == v.State && !v.MayVote {
+		if state, over := b.over[v.VoteRef]; over && state == v.State && !v.MayVote {
 			continue
 		}
 		if b.laidAside(v) {
 			continue
 		}
-		b.on, b.small, b.reminded = true, v.Ahead, v.Reminded
+		b.on, b.small, b.reminded = true, v.IsWrittenOpinion, v.Reminded
 		b.takeUp(v)
 		b.take(v)
 		return
@@ -197,7 +197,7 @@ func (b *Ballot) take(v voting.BallotView) {
 		b.step = sent
 	}
 	if v.Reminded > b.reminded && v.MayVote {
-		b.reminded, b.small = v.Reminded, b.small && v.Ahead
+		b.reminded, b.small = v.Reminded, b.small && v.IsWrittenOpinion
 	}
 	b.reminded = v.Reminded
 }
@@ -205,7 +205,7 @@ func (b *Ballot) take(v voting.BallotView) {
 // model is all that the page shows but the time and the turnout, which keep themselves up to date.
 func (b *Ballot) model() any {
 	v := b.view
-	v.Left, v.Taken, v.Voters = 0, 0, 0
+	v.Remaining, v.Turnout, v.Voters = 0, 0, 0
 	v.Status = agenda.Status{Link: v.Status.Link}
 	if v.Status.Link != session.Offline {
 		v.Status.Link = session.Live
@@ -216,10 +216,10 @@ func (b *Ballot) model() any {
 // tick brings time and turnout up to date.
 func (b *Ballot) tick() {
 	if b.left != nil {
-		b.left.Set(timeLeft(b.view.Left), widget.ChipNeutral)
+		b.left.Set(timeLeft(b.view.Remaining), widget.ChipNeutral)
 	}
 	if b.turnout != nil {
-		b.turnout.SetText(words.T("vote.turnout", b.view.Taken, b.view.Voters))
+		b.turnout.SetText(words.T("vote.turnout", b.view.Turnout, b.view.Voters))
 	}
 }
 
@@ -250,10 +250,10 @@ func (b *Ballot) cast() {
 		b.layer.Refresh()
 		return
 	}
-	b.failed = b.actions.Cast(b.view.VoteAt, ballot)
+	b.failed = b.actions.CastBallot(b.view.VoteRef, ballot)
 	if b.failed == "" {
 		b.step = sent
-		delete(b.drafts, b.view.VoteAt)
+		delete(b.drafts, b.view.VoteRef)
 		b.keep()
 	}
 	b.Refresh()

@@ -38,7 +38,7 @@ func TestFiveHundredOptionsAndALongQuestion(t *testing.T) {
 	v := election()
 	v.Choices = nil
 	for i := range 500 {
-		v.Choices = append(v.Choices, voting.Choice{Word: poll.Literal(fmt.Sprint("Phương án ", i))})
+		v.Choices = append(v.Choices, voting.Choice{Label: poll.Literal(fmt.Sprint("Phương án ", i))})
 	}
 	v.Question = strings.Repeat("Thông qua nội dung. ", 500)
 	d := &fake{views: []voting.BallotView{v}}

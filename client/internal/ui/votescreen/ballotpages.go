@@ -70,12 +70,12 @@ func (b *Ballot) build() *page {
 func (b *Ballot) head() []fyne.CanvasObject {
 	v := b.view
 	kind := "vote.title"
-	if v.Ahead {
+	if v.IsWrittenOpinion {
 		kind = "vote.ahead.answer"
 	}
 	chips := []fyne.CanvasObject{widget.NewText(strings.ToUpper(words.T(kind)), widget.StyleStrong.Colored(theme.Accent)), modeChip(v.Mode)}
-	if v.Timed && b.stillOpen() && !v.Ahead {
-		b.left = widget.NewChip(timeLeft(v.Left), widget.ChipNeutral).WithIcon(icons.Clock)
+	if v.Timed && b.stillOpen() && !v.IsWrittenOpinion {
+		b.left = widget.NewChip(timeLeft(v.Remaining), widget.ChipNeutral).WithIcon(icons.Clock)
 		chips = append(chips, b.left)
 	}
 	if v.Reminded > 0 && v.MayVote {
@@ -114,16 +114,16 @@ func modeChip(m poll.Mode) fyne.CanvasObject {
 // facts are what a decision needs, and the way to the document.
 func (b *Ballot) facts() []fyne.CanvasObject {
 	v := b.view
-	out := append(until(v.Ahead, v.Until), widget.NewText(say(v.Needs), widget.StyleSecondary.Colored(theme.Secondary)))
-	if v.About.Item == "" {
+	out := append(until(v.IsWrittenOpinion, v.Until), widget.NewText(say(v.Threshold), widget.StyleSecondary.Colored(theme.Secondary)))
+	if v.Subject.Item == "" {
 		return out
 	}
 	label := words.T("vote.see_document")
-	if v.About.Place.Page > 0 {
-		label = words.T("vote.see_page", v.About.Place.Page)
+	if v.Subject.Place.Page > 0 {
+		label = words.T("vote.see_page", v.Subject.Place.Page)
 	}
-	if v.AboutOld {
-		label += " (" + words.T("vote.of_version", v.About.Place.Version) + ")"
+	if v.SubjectOutdated {
+		label += " (" + words.T("vote.of_version", v.Subject.Place.Version) + ")"
 	}
 	return append(out, widget.Flow(8, widget.NewButton(label, widget.Outlined, b.see).WithIcon(icons.FileText)))
 }
@@ -166,11 +166,11 @@ func (b *Ballot) oneOf() fyne.CanvasObject {
 	v := b.view
 	long := len(v.Choices) > 5
 	for _, c := range v.Choices {
-		long = long || len([]rune(say(c.Word))) > 40
+		long = long || len([]rune(say(c.Label))) > 40
 	}
 	buttons := make([]fyne.CanvasObject, len(v.Choices))
 	for i, c := range v.Choices {
-		button := widget.NewBallotButton(toneOf(c.Side), say(c.Word), func() { b.choose([]int{i}) })
+		button := widget.NewBallotButton(toneOf(c.Side), say(c.Label), func() { b.choose([]int{i}) })
 		if long && v.Method == poll.ChooseOne {
 			button.InRow(c.Position)
 		} else if b.narrowerThan(600) || b.low() {
@@ -189,7 +189,7 @@ func (b *Ballot) someOf() []fyne.CanvasObject {
 	v := b.view
 	lines := make([]fyne.CanvasObject, len(v.Choices))
 	for i, c := range v.Choices {
-		button := widget.NewBallotButton(widget.TonePlain, say(c.Word), nil).InRow(c.Position)
+		button := widget.NewBallotButton(widget.TonePlain, say(c.Label), nil).InRow(c.Position)
 		button.SetChosen(hasMark(b.marks, i))
 		button.OnTapped = func() { b.toggle(i) }
 		lines[i] = button
@@ -198,7 +198,7 @@ func (b *Ballot) someOf() []fyne.CanvasObject {
 	b.count = widget.NewText("", widget.StyleStrong)
 	b.goOn = widget.NewButton(words.T("vote.go_on"), widget.Filled, func() { b.choose(b.marks) }).WithHeight(widget.Tall)
 	b.countPicks()
-	return []fyne.CanvasObject{widget.NewText(words.T("vote.pick_up_to", v.Most), widget.StyleStrong), widget.Column(8, lines...)}
+	return []fyne.CanvasObject{widget.NewText(words.T("vote.pick_up_to", v.MaxMarks), widget.StyleStrong), widget.Column(8, lines...)}
 }
 
 func (b *Ballot) toggle(i int) {
@@ -208,7 +208,7 @@ func (b *Ballot) toggle(i int) {
 			next = append(next, j)
 		}
 	}
-	if len(next) > b.view.Most {
+	if len(next) > b.view.MaxMarks {
 		return // one has to be taken back first: the line above says how many
 	}
 	b.marks = next
@@ -216,7 +216,7 @@ func (b *Ballot) toggle(i int) {
 	b.countPicks()
 }
 
-func (b *Ballot) countPicks() { b.count.SetText(words.T("vote.picked", len(b.marks), b.view.Most)) }
+func (b *Ballot) countPicks() { b.count.SetText(words.T("vote.picked", len(b.marks), b.view.MaxMarks)) }
 
 func hasMark(marks []int, i int) bool {
 	for _, m := range marks {
@@ -240,14 +240,14 @@ func (b *Ballot) grades() []fyne.CanvasObject {
 	b.goOn = widget.NewButton(words.T("vote.go_on"), widget.Filled, func() { b.choose(b.marks) }).WithHeight(widget.Tall)
 	var out []fyne.CanvasObject
 	for i, c := range v.Choices {
-		name := []fyne.CanvasObject{widget.NewText(say(c.Word), widget.StyleLead)}
+		name := []fyne.CanvasObject{widget.NewText(say(c.Label), widget.StyleLead)}
 		if c.Position != "" {
 			name = append(name, widget.NewText(c.Position, widget.StyleSecondary.Colored(theme.Secondary)))
 		}
 		row := make([]*widget.BallotButton, len(v.Grades))
 		objects := make([]fyne.CanvasObject, len(v.Grades))
 		for g, grade := range v.Grades {
-			row[g] = widget.NewBallotButton(widget.TonePlain, say(grade.Word), nil).InRow("")
+			row[g] = widget.NewBallotButton(widget.TonePlain, say(grade.Label), nil).InRow("")
 			row[g].SetChosen(b.marks[i] == g)
 			row[g].OnTapped = func() {
 				b.marks[i] = g
@@ -291,9 +291,9 @@ func (b *Ballot) chosen(marks []int) []fyne.CanvasObject {
 	for i, m := range marks {
 		switch {
 		case v.Method == poll.Grade && i < len(v.Choices) && m >= 0 && m < len(v.Grades):
-			line(widget.TonePlain, fmt.Sprintf("%s: %s", say(v.Choices[i].Word), say(v.Grades[m].Word)))
+			line(widget.TonePlain, fmt.Sprintf("%s: %s", say(v.Choices[i].Label), say(v.Grades[m].Label)))
 		case v.Method != poll.Grade && m >= 0 && m < len(v.Choices):
-			line(toneOf(v.Choices[m].Side), say(v.Choices[m].Word))
+			line(toneOf(v.Choices[m].Side), say(v.Choices[m].Label))
 		}
 	}
 	if len(out) == 0 {
@@ -318,7 +318,7 @@ func (b *Ballot) confirm() *page {
 	switch {
 	case v.Mode == poll.Secret:
 		help = words.T("vote.no_change_later")
-	case !v.Changes:
+	case !v.AllowsChanges:
 		help = words.T("vote.final")
 	}
 	objects = append(objects, widget.NewText(help, widget.StyleSecondary.Colored(theme.Secondary)))
@@ -357,7 +357,7 @@ func (b *Ballot) state() *page {
 		return b.outcome(icons.Clock, theme.No, words.T("vote.late"), words.T("vote.late_help"))
 	case voting.BallotRefused:
 		return b.outcome(icons.TriangleAlert, theme.No, words.T("vote.refused"), words.Refusal(v.Code))
-	case voting.BallotAway:
+	case voting.BallotOnOtherDevice:
 		return b.outcome(icons.Info, theme.Notice, words.T("vote.away"), words.T("vote.away_help"))
 	case voting.BallotNone:
 	}
@@ -375,11 +375,11 @@ func (b *Ballot) outcome(icon icons.Name, color fyne.ThemeColorName, title, help
 		objects = append(objects, widget.NewText(help, widget.StyleBody.Centered()))
 	}
 	objects = append(objects, widget.NewText(v.Question, widget.StyleSecondary.Centered().Colored(theme.Secondary)))
-	if v.Mine != nil && v.Ballot != voting.BallotAway && (v.Mode != poll.Secret || v.Ballot != voting.BallotCounted) {
+	if v.Mine != nil && v.Ballot != voting.BallotOnOtherDevice && (v.Mode != poll.Secret || v.Ballot != voting.BallotCounted) {
 		objects = append(objects, widget.NewText(words.T("vote.yours", b.shortly(v.Mine.Marks)), widget.StyleStrong.Centered()))
 	}
 	if v.State == meeting.Polling && v.Voters > 0 && v.Ballot != voting.BallotWaiting { // what this device foresees nobody has counted
-		b.turnout = widget.NewText(words.T("vote.turnout", v.Taken, v.Voters), widget.StyleSecondary.Centered().Colored(theme.Secondary))
+		b.turnout = widget.NewText(words.T("vote.turnout", v.Turnout, v.Voters), widget.StyleSecondary.Centered().Colored(theme.Secondary))
 		objects = append(objects, b.turnout)
 	}
 	objects = append(objects, b.ownForm()...)
@@ -398,9 +398,9 @@ func (b *Ballot) shortly(marks []int) string {
 	for i, m := range marks {
 		switch {
 		case v.Method == poll.Grade && i < len(v.Choices) && m >= 0 && m < len(v.Grades):
-			parts = append(parts, say(v.Choices[i].Word)+": "+say(v.Grades[m].Word))
+			parts = append(parts, say(v.Choices[i].Label)+": "+say(v.Grades[m].Label))
 		case v.Method != poll.Grade && m >= 0 && m < len(v.Choices):
-			parts = append(parts, say(v.Choices[m].Word))
+			parts = append(parts, say(v.Choices[m].Label))
 		}
 	}
 	if len(parts) == 0 {
@@ -424,7 +424,7 @@ func (b *Ballot) result() *page {
 	switch v.Check {
 	case voting.ListFound:
 		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.ShieldCheck, theme.Yes, 24), widget.NewText(words.T("vote.check.found"), widget.StyleSecondary.Colored(theme.Yes))))
-	case voting.ListMissing, voting.ListWrong:
+	case voting.ListMissing, voting.ListInvalid:
 		objects = append(objects, widget.NewBanner(widget.BannerWrong, words.T("vote.check."+string(v.Check)), "", nil))
 	case voting.ListUnchecked:
 	}
@@ -441,7 +441,7 @@ func (b *Ballot) line() *page {
 	switch {
 	case v.State == meeting.Announced:
 		text, action = say(v.Result.Sentence), words.T("vote.result")
-	case v.MayVote && v.Ahead:
+	case v.MayVote && v.IsWrittenOpinion:
 		text, action = words.T("vote.ahead.asked")+": "+v.Question, words.T("vote.ahead.answer")
 	case v.MayVote:
 		text, action = words.T("vote.pending_banner")+": "+v.Question, words.T("vote.return")
@@ -452,18 +452,18 @@ func (b *Ballot) line() *page {
 	if b.narrowerThan(420) {
 		most = 60
 	}
-	if b.narrowerThan(240) && v.MayVote && !v.Ahead {
+	if b.narrowerThan(240) && v.MayVote && !v.IsWrittenOpinion {
 		text = words.T("vote.pending_banner")
 	}
 	if r := []rune(text); len(r) > most {
 		text = string(r[:most-1]) + "…"
 	}
 	buttons := []fyne.CanvasObject{widget.NewButton(action, widget.Filled, open)}
-	if v.Timed && b.stillOpen() && !v.Ahead {
-		b.left = widget.NewChip(timeLeft(v.Left), widget.ChipNeutral).WithIcon(icons.Clock)
+	if v.Timed && b.stillOpen() && !v.IsWrittenOpinion {
+		b.left = widget.NewChip(timeLeft(v.Remaining), widget.ChipNeutral).WithIcon(icons.Clock)
 		buttons = append([]fyne.CanvasObject{b.left}, buttons...)
 	}
-	if v.MayVote && v.Ahead {
+	if v.MayVote && v.IsWrittenOpinion {
 		buttons = append(buttons, widget.NewButton(words.T("vote.ahead.later"), widget.Outlined, b.layAside))
 	}
 	if !v.MayVote {

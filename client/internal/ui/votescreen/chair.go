@@ -22,29 +22,29 @@ import (
 type ChairActions interface {
 	pane.Keeper
 	Votes(meeting string) voting.VotesView
-	// LookAtVote asks the server who is ready; it is called while that is shown.
-	LookAtVote(at agenda.VoteAt)
-	MarkAbsent(at agenda.VoteAt, who meeting.PersonID, absent bool)
-	PoseVote(at agenda.VoteAt) string
-	OpenVote(at agenda.VoteAt) string
-	RemindVoters(at agenda.VoteAt) string
-	ExtendVote(at agenda.VoteAt, by time.Duration) string
-	CloseVote(at agenda.VoteAt) string
-	CancelVote(at agenda.VoteAt, reason string) string
+	// RefreshVoteStatus asks the server who is ready; it is called while that is shown.
+	RefreshVoteStatus(at agenda.VoteRef)
+	MarkAbsent(at agenda.VoteRef, who meeting.PersonID, absent bool)
+	PoseVote(at agenda.VoteRef) string
+	OpenVote(at agenda.VoteRef) string
+	RemindVoters(at agenda.VoteRef) string
+	ExtendVote(at agenda.VoteRef, by time.Duration) string
+	CloseVote(at agenda.VoteRef) string
+	CancelVote(at agenda.VoteRef, reason string) string
 	// RepeatVote prepares the vote once more, and tells which vote that is.
-	RepeatVote(at agenda.VoteAt, openly bool) (again agenda.VoteAt, code string)
-	AnnounceVote(at agenda.VoteAt) string
-	// Figures is the form for what people counted; ok is false where there is none for this person.
-	Figures(at agenda.VoteAt) (f voting.FiguresView, ok bool)
-	EnterFigures(at agenda.VoteAt, f poll.ManualTally) string
-	CorrectFigures(at agenda.VoteAt, f poll.ManualTally, reason string) string
-	// CastFor enters the ballot of somebody who says it aloud.
-	CastFor(at agenda.VoteAt, who meeting.PersonID, b poll.Ballot) string
-	VotePaper(at agenda.VoteAt, form string, done func(data []byte, code string))
+	RepeatVote(at agenda.VoteRef, openly bool) (again agenda.VoteRef, code string)
+	AnnounceVote(at agenda.VoteRef) string
+	// ManualTally is the form for what people counted; ok is false where there is none for this person.
+	ManualTally(at agenda.VoteRef) (f voting.ManualTallyView, ok bool)
+	EnterManualTally(at agenda.VoteRef, f poll.ManualTally) string
+	CorrectManualTally(at agenda.VoteRef, f poll.ManualTally, reason string) string
+	// CastBallotFor enters the ballot of somebody who says it aloud.
+	CastBallotFor(at agenda.VoteRef, who meeting.PersonID, b poll.Ballot) string
+	VoteReport(at agenda.VoteRef, form string, done func(data []byte, code string))
 	// The papers of opinions in writing: the table, the forms of all, and of one person.
-	OpinionSummary(at agenda.VoteAt, done func(data []byte, code string))
-	OpinionForms(at agenda.VoteAt, done func(data []byte, code string))
-	OpinionForm(at agenda.VoteAt, who meeting.PersonID, done func(data []byte, code string))
+	OpinionSummary(at agenda.VoteRef, done func(data []byte, code string))
+	OpinionForms(at agenda.VoteRef, done func(data []byte, code string))
+	OpinionForm(at agenda.VoteRef, who meeting.PersonID, done func(data []byte, code string))
 }
 
 // extendBy is how much one tap extends a vote.
@@ -96,7 +96,7 @@ func (c *Chair) Refresh() bool {
 	rows := c.rows()
 	for _, r := range rows {
 		if r.State == meeting.Posed || r.State == meeting.Polling || r.State == meeting.PollClosed || r.State == meeting.Tallied && r.Result == nil {
-			c.actions.LookAtVote(r.VoteAt)
+			c.actions.RefreshVoteStatus(r.VoteRef)
 		}
 	}
 	still := make([]voting.VoteRow, len(rows))
@@ -108,8 +108,8 @@ func (c *Chair) Refresh() bool {
 
 // shownLeft keeps of the time that is left what a row of a list shows of it.
 func shownLeft(r voting.VoteRow) voting.VoteRow {
-	if r.Left = r.Left.Truncate(time.Second); r.Ahead {
-		r.Left = 0 // it tells the deadline
+	if r.Remaining = r.Remaining.Truncate(time.Second); r.IsWrittenOpinion {
+		r.Remaining = 0 // it tells the deadline
 	}
 	return r
 }
@@ -132,7 +132,7 @@ func (c *Chair) build(rows []voting.VoteRow) fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(words.T("vote.chair.votes"), widget.StyleStrong.Colored(theme.Secondary))}
 	for _, r := range rows {
-		objects = append(objects, voteCard(r, func() { c.open(r.VoteAt) }))
+		objects = append(objects, voteCard(r, func() { c.open(r.VoteRef) }))
 	}
 	if len(rows) < len(c.view.Votes) || len(rows) > 1 {
 		objects = append(objects, c.allButton())
@@ -156,16 +156,16 @@ func rowFacts(r voting.VoteRow) string {
 	parts := []string{words.T("vote.mode." + string(r.Mode))}
 	switch {
 	case r.State == meeting.Prepared || r.State == meeting.Posed:
-		if n, known := ready(r); known && !r.Ahead {
+		if n, known := ready(r); known && !r.IsWrittenOpinion {
 			parts = append(parts, words.T("vote.chair.ready", n, len(r.Electors)))
 		}
 	case r.State == meeting.Polling:
-		parts = append(parts, words.T("vote.turnout", r.Taken, r.Voters))
+		parts = append(parts, words.T("vote.turnout", r.Turnout, r.Voters))
 		switch {
-		case r.Ahead && !r.Until.IsZero():
+		case r.IsWrittenOpinion && !r.Until.IsZero():
 			parts = append(parts, words.T("vote.ahead.until", moment(r.Until)))
 		case r.Timed:
-			parts = append(parts, timeLeft(r.Left))
+			parts = append(parts, timeLeft(r.Remaining))
 		}
 	case r.State == meeting.Cancelled:
 		parts = append(parts, r.Reason)
@@ -189,16 +189,16 @@ func rowChips(r voting.VoteRow) []*widget.Chip {
 // ready counts the voters with a device; known says whether that is known.
 func ready(r voting.VoteRow) (n int, known bool) {
 	for _, e := range r.Electors {
-		known = known || e.Known
-		if e.Here {
+		known = known || e.ConnectionKnown
+		if e.Connected {
 			n++
 		}
 	}
 	return n, known
 }
 
-func (c *Chair) row(at agenda.VoteAt) (voting.VoteRow, bool) {
-	i := slices.IndexFunc(c.view.Votes, func(r voting.VoteRow) bool { return r.VoteAt == at })
+func (c *Chair) row(at agenda.VoteRef) (voting.VoteRow, bool) {
+	i := slices.IndexFunc(c.view.Votes, func(r voting.VoteRow) bool { return r.VoteRef == at })
 	if i < 0 {
 		return voting.VoteRow{}, false
 	}
@@ -206,14 +206,14 @@ func (c *Chair) row(at agenda.VoteAt) (voting.VoteRow, bool) {
 }
 
 // open puts the page of one vote over the console.
-func (c *Chair) open(at agenda.VoteAt) {
+func (c *Chair) open(at agenda.VoteRef) {
 	part := pane.NewFilling()
 	refresh := func() bool {
-		c.actions.LookAtVote(at)
+		c.actions.RefreshVoteStatus(at)
 		r, ok := c.row(at)
 		if ok {
-			c.left.Set(timeLeft(r.Left), widget.ChipNeutral)
-			r.Left = 0 // the time passes without the page being built anew: a press half done would be lost with each second
+			c.left.Set(timeLeft(r.Remaining), widget.ChipNeutral)
+			r.Remaining = 0 // the time passes without the page being built anew: a press half done would be lost with each second
 			part.Show([]any{r, c.failed, c.said}, func() fyne.CanvasObject { return c.page(r) })
 		}
 		return ok
@@ -229,15 +229,15 @@ func (c *Chair) open(at agenda.VoteAt) {
 
 func (c *Chair) page(r voting.VoteRow) fyne.CanvasObject {
 	chips := []fyne.CanvasObject{rowChips(r)[0], modeChip(r.Mode)}
-	if r.Timed && !r.Ahead {
+	if r.Timed && !r.IsWrittenOpinion {
 		chips = append(chips, c.left)
 	}
-	if r.Corrected > 0 {
+	if r.Corrections > 0 {
 		chips = append(chips, widget.NewChip(upperFirst(words.T("vote.corrected")), widget.ChipNotice))
 	}
-	objects := []fyne.CanvasObject{widget.Flow(8, chips...), widget.NewText(r.Question, widget.StyleHeading), widget.NewText(say(r.Needs), widget.StyleSecondary)}
-	objects = append(objects, until(r.Ahead, r.Until)...)
-	if r.Unsure {
+	objects := []fyne.CanvasObject{widget.Flow(8, chips...), widget.NewText(r.Question, widget.StyleHeading), widget.NewText(say(r.Threshold), widget.StyleSecondary)}
+	objects = append(objects, until(r.IsWrittenOpinion, r.Until)...)
+	if r.DeadlineUncertain {
 		objects = append(objects, widget.NewText(words.T("vote.ahead.deadline_lunar"), widget.StyleSecondary))
 	}
 	if r.State == meeting.Polling || r.State == meeting.Prepared || r.State == meeting.Posed {
@@ -259,7 +259,7 @@ func (c *Chair) middle(r voting.VoteRow) []fyne.CanvasObject {
 		return c.running(r)
 	case meeting.PollClosed:
 		out := []fyne.CanvasObject{widget.NewText(words.T("vote.chair.counting"), widget.StyleLead)}
-		if n := r.Taken - r.InBox; r.Mode == poll.Secret && n > 0 {
+		if n := r.Turnout - r.InBox; r.Mode == poll.Secret && n > 0 {
 			out = append(out, widget.NewText(words.T("vote.chair.on_their_way", n), widget.StyleBody))
 		}
 		return out
@@ -268,7 +268,7 @@ func (c *Chair) middle(r voting.VoteRow) []fyne.CanvasObject {
 	}
 	if r.Result == nil {
 		key := "vote.chair.wait_result"
-		if !r.Runs {
+		if !r.IsRunByUser {
 			key = "vote.wait_announce"
 		}
 		return []fyne.CanvasObject{widget.NewText(words.T(key), widget.StyleLead)}
@@ -283,7 +283,7 @@ func (c *Chair) middle(r voting.VoteRow) []fyne.CanvasObject {
 
 // readiness lists the voters with their devices; a tap says that somebody is absent after all, or present.
 func (c *Chair) readiness(r voting.VoteRow) []fyne.CanvasObject {
-	if r.Ahead {
+	if r.IsWrittenOpinion {
 		return addressees(c.electors, r)
 	}
 	n, known := ready(r)
@@ -292,8 +292,8 @@ func (c *Chair) readiness(r voting.VoteRow) []fyne.CanvasObject {
 		title = words.T("vote.chair.ready", n, len(r.Electors))
 	}
 	out := []fyne.CanvasObject{widget.NewText(title, widget.StyleLead)}
-	if !r.Lacks.Empty() {
-		out = append([]fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, words.T("vote.chair.hopeless", say(r.Lacks)), "", nil)}, out...)
+	if !r.Shortfall.Empty() {
+		out = append([]fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, words.T("vote.chair.hopeless", say(r.Shortfall)), "", nil)}, out...)
 	}
 	if r.CanOpen || r.CanPose {
 		out = append(out, widget.NewText(words.T("vote.chair.tap_absent"), widget.StyleSecondary))
@@ -302,7 +302,7 @@ func (c *Chair) readiness(r voting.VoteRow) []fyne.CanvasObject {
 	for i, e := range r.Electors {
 		rows[i] = listed{e.Name, func() []fyne.CanvasObject {
 			return []fyne.CanvasObject{widget.NewCard(c.elector(e), func() {
-				c.actions.MarkAbsent(r.VoteAt, e.ID, !e.Absent)
+				c.actions.MarkAbsent(r.VoteRef, e.ID, !e.Absent)
 				c.took("")
 			})}
 		}}
@@ -321,9 +321,9 @@ func (c *Chair) elector(e voting.VoterRow) widget.CardData {
 		presence = widget.NewChip(words.T("vote.chair.absent"), widget.ChipNeutral)
 	}
 	data.Chips = []*widget.Chip{presence}
-	if e.Known {
+	if e.ConnectionKnown {
 		device := widget.NewChip(words.T("vote.chair.here"), widget.ChipNeutral).WithIcon(icons.Wifi)
-		if !e.Here {
+		if !e.Connected {
 			device = widget.NewChip(words.T("vote.chair.not_here"), widget.ChipOffline)
 		}
 		data.Chips = append(data.Chips, device)
@@ -333,13 +333,13 @@ func (c *Chair) elector(e voting.VoterRow) widget.CardData {
 
 // running shows how many have voted and who has not; never what.
 func (c *Chair) running(r voting.VoteRow) []fyne.CanvasObject {
-	bar := widget.NewResultBar(44, widget.Segment{Count: r.Taken, Tone: widget.TonePlain}, widget.Segment{Count: max(r.Voters-r.Taken, 0), Empty: true})
-	out := []fyne.CanvasObject{widget.NewText(words.T("vote.turnout", r.Taken, r.Voters), widget.StyleTitle), bar}
+	bar := widget.NewResultBar(44, widget.Segment{Count: r.Turnout, Tone: widget.TonePlain}, widget.Segment{Count: max(r.Voters-r.Turnout, 0), Empty: true})
+	out := []fyne.CanvasObject{widget.NewText(words.T("vote.turnout", r.Turnout, r.Voters), widget.StyleTitle), bar}
 	if r.Mode == poll.Secret {
 		out = append(out, widget.NewText(words.T("vote.chair.in_box", r.InBox), widget.StyleSecondary))
 	}
-	if len(r.Held) > 0 {
-		out = append(out, widget.NewBanner(widget.BannerNotice, words.T("vote.chair.held", strings.Join(r.Held, ", ")), words.T("vote.chair.extend"), func() { c.extend(r) }))
+	if len(r.Disconnected) > 0 {
+		out = append(out, widget.NewBanner(widget.BannerNotice, words.T("vote.chair.held", strings.Join(r.Disconnected, ", ")), words.T("vote.chair.extend"), func() { c.extend(r) }))
 	}
 	if len(r.Waiting) == 0 {
 		return append(out, widget.Flow(8, widget.NewChip(words.T("vote.chair.all_voted"), widget.ChipLive).WithIcon(icons.Check)))
@@ -352,7 +352,7 @@ func (c *Chair) running(r voting.VoteRow) []fyne.CanvasObject {
 	for i, e := range r.Waiting {
 		rows[i] = listed{e.Name, func() []fyne.CanvasObject {
 			data := widget.CardData{Mark: widget.Mark{Icon: icons.User}, Title: e.Name, Subtitle: e.Position, Compact: true}
-			if e.Known && !e.Here {
+			if e.ConnectionKnown && !e.Connected {
 				data.Chips = []*widget.Chip{widget.NewChip(words.T("vote.chair.not_here"), widget.ChipOffline)}
 			}
 			if r.CanVoteFor {
@@ -367,10 +367,10 @@ func (c *Chair) running(r voting.VoteRow) []fyne.CanvasObject {
 
 func (c *Chair) extend(r voting.VoteRow) {
 	by := extendBy
-	if r.Ahead {
+	if r.IsWrittenOpinion {
 		by = extendOpinionBy
 	}
-	c.took(c.actions.ExtendVote(r.VoteAt, by))
+	c.took(c.actions.ExtendVote(r.VoteRef, by))
 }
 
 // next is the one step that comes next with a vote, as a large button; nil where there is none. It is the same button all the time:
@@ -379,32 +379,32 @@ func (c *Chair) next(r voting.VoteRow) fyne.CanvasObject {
 	step := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
 		c.big.OnTapped = do
 		c.big.SetIcon(icon)
-		if r.UnderWay { // what comes of it is the server's to say
+		if r.Pending { // what comes of it is the server's to say
 			key = "chair.under_way"
 		}
 		c.big.SetLabel(words.T(key))
-		c.big.SetEnabled(!r.UnderWay)
+		c.big.SetEnabled(!r.Pending)
 		return c.big
 	}
 	switch {
 	case r.CanPose:
-		return step("vote.chair.pose", icons.Presentation, func() { c.took(c.actions.PoseVote(r.VoteAt)) })
-	case r.CanOpen && r.Ahead:
-		return step("vote.ahead.send", icons.Send, func() { c.took(c.actions.OpenVote(r.VoteAt)) })
+		return step("vote.chair.pose", icons.Presentation, func() { c.took(c.actions.PoseVote(r.VoteRef)) })
+	case r.CanOpen && r.IsWrittenOpinion:
+		return step("vote.ahead.send", icons.Send, func() { c.took(c.actions.OpenVote(r.VoteRef)) })
 	case r.CanOpen:
 		return step("vote.chair.open", icons.Play, func() { c.askOpen(r) })
-	case r.CanClose && !r.Ahead:
+	case r.CanClose && !r.IsWrittenOpinion:
 		return step("vote.chair.close", icons.Check, func() { c.askClose(r) })
 	case r.CanAnnounce && r.Result != nil:
-		return step("vote.chair.announce", icons.Tv, func() { c.took(c.actions.AnnounceVote(r.VoteAt)) })
+		return step("vote.chair.announce", icons.Tv, func() { c.took(c.actions.AnnounceVote(r.VoteRef)) })
 	}
 	return nil
 }
 
 // askOpen begins to take ballots; where they could not decide anything, the chair is asked first.
 func (c *Chair) askOpen(r voting.VoteRow) {
-	open := func() { c.took(c.actions.OpenVote(r.VoteAt)) }
-	if r.Lacks.Empty() {
+	open := func() { c.took(c.actions.OpenVote(r.VoteRef)) }
+	if r.Shortfall.Empty() {
 		open()
 		return
 	}
@@ -412,7 +412,7 @@ func (c *Chair) askOpen(r voting.VoteRow) {
 }
 
 func (c *Chair) askClose(r voting.VoteRow) {
-	c.ask(closeQuestion(r), func() { c.took(c.actions.CloseVote(r.VoteAt)) })
+	c.ask(closeQuestion(r), func() { c.took(c.actions.CloseVote(r.VoteRef)) })
 }
 
 // buttons are the other things that can be done with a vote.
@@ -423,21 +423,21 @@ func (c *Chair) buttons(r voting.VoteRow) fyne.CanvasObject {
 			out = append(out, widget.NewButton(words.T(key), kind, do).WithIcon(icon))
 		}
 	}
-	add(r.CanRemind, "vote.chair.remind", widget.Outlined, icons.Bell, func() { c.took(c.actions.RemindVoters(r.VoteAt)) })
-	add(r.CanClose && r.Ahead, "vote.ahead.close", widget.Outlined, icons.Check, func() { c.askClose(r) })
-	add(r.CanExtend && r.Ahead, "vote.ahead.extend", widget.Outlined, icons.Clock, func() { c.extend(r) })
-	add(r.CanExtend && !r.Ahead, "vote.chair.extend", widget.Outlined, icons.Clock, func() { c.extend(r) })
-	add(r.CanEnter, "vote.figures.enter", widget.Outlined, icons.Pencil, func() { c.figures(r.VoteAt) })
-	add(r.CanCorrect, "vote.figures.correct", widget.Outlined, icons.Pencil, func() { c.figures(r.VoteAt) })
-	add(r.CanRepeat, "vote.chair.repeat", widget.Outlined, icons.RefreshCw, func() { c.repeat(r.VoteAt, false) })
-	add(r.CanRepeat && r.Result != nil && r.Result.Repeatable, "vote.chair.repeat_openly", widget.Outlined, icons.Users, func() { c.repeat(r.VoteAt, true) })
+	add(r.CanRemind, "vote.chair.remind", widget.Outlined, icons.Bell, func() { c.took(c.actions.RemindVoters(r.VoteRef)) })
+	add(r.CanClose && r.IsWrittenOpinion, "vote.ahead.close", widget.Outlined, icons.Check, func() { c.askClose(r) })
+	add(r.CanExtend && r.IsWrittenOpinion, "vote.ahead.extend", widget.Outlined, icons.Clock, func() { c.extend(r) })
+	add(r.CanExtend && !r.IsWrittenOpinion, "vote.chair.extend", widget.Outlined, icons.Clock, func() { c.extend(r) })
+	add(r.CanEnter, "vote.figures.enter", widget.Outlined, icons.Pencil, func() { c.figures(r.VoteRef) })
+	add(r.CanCorrect, "vote.figures.correct", widget.Outlined, icons.Pencil, func() { c.figures(r.VoteRef) })
+	add(r.CanRepeat, "vote.chair.repeat", widget.Outlined, icons.RefreshCw, func() { c.repeat(r.VoteRef, false) })
+	add(r.CanRepeat && r.Result != nil && r.Result.Repeatable, "vote.chair.repeat_openly", widget.Outlined, icons.Users, func() { c.repeat(r.VoteRef, true) })
 	c.papers(r, add)
 	add(r.CanCancel, "vote.chair.cancel", widget.Danger, icons.X, func() { c.askCancel(r) })
 	return widget.Flow(10, out...)
 }
 
 // repeat prepares a vote once more and shows it in the place of the old one.
-func (c *Chair) repeat(at agenda.VoteAt, openly bool) {
+func (c *Chair) repeat(at agenda.VoteRef, openly bool) {
 	again, code := c.actions.RepeatVote(at, openly)
 	if code != "" {
 		c.took(code)
@@ -452,7 +452,7 @@ func (c *Chair) repeat(at agenda.VoteAt, openly bool) {
 // askCancel takes the reason that cancelling needs.
 func (c *Chair) askCancel(r voting.VoteRow) {
 	field := widget.NewTextArea(words.T("vote.chair.cancel_reason"), words.T("chair.reason_hint"), 3)
-	typed := pane.KeepTyped(c.actions, "reason/cancel/"+typedName(r.VoteAt), field)
+	typed := pane.KeepTyped(c.actions, "reason/cancel/"+typedName(r.VoteRef), field)
 	leave := func() { c.stack.Back() }
 	submit := func() {
 		reason := strings.TrimSpace(field.Text())
@@ -460,7 +460,7 @@ func (c *Chair) askCancel(r voting.VoteRow) {
 			field.SetError(words.T("chair.reason_needed"))
 			return
 		}
-		if code := c.actions.CancelVote(r.VoteAt, reason); code != "" {
+		if code := c.actions.CancelVote(r.VoteRef, reason); code != "" {
 			field.SetError(words.Refusal(code))
 			return
 		}

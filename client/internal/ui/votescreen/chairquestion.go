@@ -8,12 +8,12 @@ import (
 )
 
 func openQuestion(r voting.VoteRow) widget.Question {
-	return widget.Question{Title: words.T("vote.chair.open_anyway"), Help: words.T("vote.chair.hopeless", say(r.Lacks)), Yes: words.T("vote.chair.open"), No: words.T("common.cancel")}
+	return widget.Question{Title: words.T("vote.chair.open_anyway"), Help: words.T("vote.chair.hopeless", say(r.Shortfall)), Yes: words.T("vote.chair.open"), No: words.T("common.cancel")}
 }
 
 func closeQuestion(r voting.VoteRow) widget.Question {
 	help, key := "", "vote.chair.close"
-	if r.Ahead {
+	if r.IsWrittenOpinion {
 		key = "vote.ahead.close"
 	}
 	if n := len(r.Waiting); n > 0 {
@@ -30,7 +30,7 @@ func (c *Chair) Question(id meeting.VoteID) (q widget.Question, ok bool) {
 		switch {
 		case r.Vote != id:
 			continue
-		case r.State == meeting.Posed && !r.Lacks.Empty():
+		case r.State == meeting.Posed && !r.Shortfall.Empty():
 			return openQuestion(r), true
 		case r.State == meeting.Polling:
 			return closeQuestion(r), true

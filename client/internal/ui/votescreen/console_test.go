@@ -31,7 +31,7 @@ type office struct {
 	form  voting.VoteForm
 	rules preparing.RulesView // of the committee
 	// figures is the form for what people counted; none where nobody is there.
-	figures voting.FiguresView
+	figures voting.ManualTallyView
 	until   time.Time // of the form that was saved last
 	forms   []voting.VoteForm
 	did     []string
@@ -49,44 +49,44 @@ func (o *office) note(format string, args ...any) string {
 	return o.code
 }
 
-func (o *office) Votes(string) voting.VotesView { return o.view }
-func (o *office) LookAtVote(agenda.VoteAt)      {}
-func (o *office) MarkAbsent(_ agenda.VoteAt, who meeting.PersonID, absent bool) {
+func (o *office) Votes(string) voting.VotesView    { return o.view }
+func (o *office) RefreshVoteStatus(agenda.VoteRef) {}
+func (o *office) MarkAbsent(_ agenda.VoteRef, who meeting.PersonID, absent bool) {
 	o.note("absent %s %t", who, absent)
 }
-func (o *office) PoseVote(at agenda.VoteAt) string     { return o.note("pose %s", at.Vote) }
-func (o *office) OpenVote(at agenda.VoteAt) string     { return o.note("open %s", at.Vote) }
-func (o *office) RemindVoters(at agenda.VoteAt) string { return o.note("remind %s", at.Vote) }
-func (o *office) ExtendVote(at agenda.VoteAt, by time.Duration) string {
+func (o *office) PoseVote(at agenda.VoteRef) string     { return o.note("pose %s", at.Vote) }
+func (o *office) OpenVote(at agenda.VoteRef) string     { return o.note("open %s", at.Vote) }
+func (o *office) RemindVoters(at agenda.VoteRef) string { return o.note("remind %s", at.Vote) }
+func (o *office) ExtendVote(at agenda.VoteRef, by time.Duration) string {
 	return o.note("extend %s %s", at.Vote, by)
 }
-func (o *office) CloseVote(at agenda.VoteAt) string { return o.note("close %s", at.Vote) }
-func (o *office) CancelVote(at agenda.VoteAt, reason string) string {
+func (o *office) CloseVote(at agenda.VoteRef) string { return o.note("close %s", at.Vote) }
+func (o *office) CancelVote(at agenda.VoteRef, reason string) string {
 	return o.note("cancel %s: %s", at.Vote, reason)
 }
-func (o *office) RepeatVote(at agenda.VoteAt, openly bool) (agenda.VoteAt, string) {
+func (o *office) RepeatVote(at agenda.VoteRef, openly bool) (agenda.VoteRef, string) {
 	code := o.note("repeat %s %t", at.Vote, openly)
 	again := prepared()
 	again.Vote, again.Repeated = "v2", true
 	if code == "" {
 		o.view.Votes = append(o.view.Votes, again)
 	}
-	return again.VoteAt, code
+	return again.VoteRef, code
 }
-func (o *office) AnnounceVote(at agenda.VoteAt) string { return o.note("announce %s", at.Vote) }
-func (o *office) VotePaper(_ agenda.VoteAt, form string, done func([]byte, string)) {
+func (o *office) AnnounceVote(at agenda.VoteRef) string { return o.note("announce %s", at.Vote) }
+func (o *office) VoteReport(_ agenda.VoteRef, form string, done func([]byte, string)) {
 	o.note("paper %s", form)
 	done([]byte("data"), o.code)
 }
-func (o *office) OpinionSummary(_ agenda.VoteAt, done func([]byte, string)) {
+func (o *office) OpinionSummary(_ agenda.VoteRef, done func([]byte, string)) {
 	o.note("summary")
 	done([]byte("data"), o.code)
 }
-func (o *office) OpinionForms(_ agenda.VoteAt, done func([]byte, string)) {
+func (o *office) OpinionForms(_ agenda.VoteRef, done func([]byte, string)) {
 	o.note("forms")
 	done([]byte("data"), o.code)
 }
-func (o *office) OpinionForm(_ agenda.VoteAt, who meeting.PersonID, done func([]byte, string)) {
+func (o *office) OpinionForm(_ agenda.VoteRef, who meeting.PersonID, done func([]byte, string)) {
 	o.note("form %s", who)
 	done([]byte("data"), o.code)
 }
@@ -94,21 +94,21 @@ func (o *office) PrepareVote(_ string, item meeting.ItemID, vote meeting.VoteID,
 	o.until, o.forms = f.Until, append(o.forms, f)
 	return o.note("prepare %s %s %s %s %q %v %d %d", item, vote, f.Template, f.Mode, f.Question, f.Options, f.Seats, f.Seconds)
 }
-func (o *office) Rules() preparing.RulesView                        { return o.rules }
-func (o *office) VoteForm(agenda.VoteAt) (voting.VoteForm, bool)    { return o.form, true }
-func (o *office) Electable(string, meeting.ItemID) voting.Electable { return people() }
-func (o *office) RemoveVote(at agenda.VoteAt) string                { return o.note("remove %s", at.Vote) }
+func (o *office) Rules() preparing.RulesView                                  { return o.rules }
+func (o *office) VoteForm(agenda.VoteRef) (voting.VoteForm, bool)             { return o.form, true }
+func (o *office) EligibleVoters(string, meeting.ItemID) voting.EligibleVoters { return people() }
+func (o *office) RemoveVote(at agenda.VoteRef) string                         { return o.note("remove %s", at.Vote) }
 
 func electors(voted, away int) (out []voting.VoterRow) {
 	for i, n := range append(slices.Clone(names), "Hoàng Thị Lan Chi", "Vũ Đức Thành", "Bùi Thanh Hà") {
-		out = append(out, voting.VoterRow{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: n, Position: "Giám đốc Sở", Known: true, Here: i >= away, Absent: i < away, Voted: i < voted})
+		out = append(out, voting.VoterRow{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: n, Position: "Giám đốc Sở", ConnectionKnown: true, Connected: i >= away, Absent: i < away, Voted: i < voted})
 	}
 	return out
 }
 
 func prepared() voting.VoteRow {
-	return voting.VoteRow{VoteAt: agenda.VoteAt{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: question, Mode: poll.NamedLive, State: meeting.Prepared,
-		Needs: committee(poll.NamedLive).Requirement(roll(19, 2)), Electors: electors(0, 2), Voters: 8, CanPose: true, CanEdit: true, CanRemove: true, CanCancel: true}
+	return voting.VoteRow{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: question, Mode: poll.NamedLive, State: meeting.Prepared,
+		Threshold: committee(poll.NamedLive).Requirement(roll(19, 2)), Electors: electors(0, 2), Voters: 8, CanPose: true, CanEdit: true, CanRemove: true, CanCancel: true}
 }
 
 func row(f func(*voting.VoteRow)) voting.VoteRow {
@@ -120,7 +120,7 @@ func row(f func(*voting.VoteRow)) voting.VoteRow {
 
 func polling() voting.VoteRow {
 	return row(func(r *voting.VoteRow) {
-		r.State, r.Timed, r.Left, r.Taken = meeting.Polling, true, 85*time.Second, 5
+		r.State, r.Timed, r.Remaining, r.Turnout = meeting.Polling, true, 85*time.Second, 5
 		r.Waiting = electors(0, 1)[:3]
 		r.CanRemind, r.CanExtend, r.CanClose = true, true, true
 	})
@@ -128,7 +128,7 @@ func polling() voting.VoteRow {
 
 // counting is a secret vote that was closed while two ballots were on their way.
 func counting() voting.VoteRow {
-	return row(func(r *voting.VoteRow) { r.State, r.Mode, r.Taken, r.InBox = meeting.PollClosed, poll.Secret, 8, 6 })
+	return row(func(r *voting.VoteRow) { r.State, r.Mode, r.Turnout, r.InBox = meeting.PollClosed, poll.Secret, 8, 6 })
 }
 
 func tallied() voting.VoteRow {
@@ -142,14 +142,14 @@ func public() voting.VoteRow {
 	return row(func(r *voting.VoteRow) {
 		r.State, r.Result, r.Public, r.CanRepeat, r.CanCancel = meeting.Announced, approval(12, 3, 2), true, true, false
 		for i, n := range names {
-			r.Result.Voted = append(r.Result.Voted, voting.Voter{Name: n, Choice: []poll.Phrase{law()[i%3].Word}})
+			r.Result.Voted = append(r.Result.Voted, voting.Voter{Name: n, Choice: []poll.Phrase{law()[i%3].Label}})
 		}
 		r.Result.Voted[1].Remark = "Đề nghị làm rõ nguồn vốn bố trí cho công trình chuyển tiếp."
 	})
 }
 
 func votes(rows ...voting.VoteRow) voting.VotesView {
-	return voting.VotesView{Current: "i2", Votes: rows, Prepares: true}
+	return voting.VotesView{Current: "i2", Votes: rows, CanPrepare: true}
 }
 
 func showChair(t *testing.T, o *office, opt theme.Options, size fyne.Size, save Saver) (*Chair, fyne.Canvas) {
@@ -188,7 +188,7 @@ func showDesk(t *testing.T, o *office, opt theme.Options, size fyne.Size) (*Desk
 
 func TestConsolePictures(t *testing.T) {
 	uitest.Pictures(t)
-	at := prepared().VoteAt
+	at := prepared().VoteRef
 	open := func(c *Chair) { c.open(at) }
 	for _, p := range []struct {
 		name     string
@@ -308,7 +308,7 @@ func TestChairRunsAVote(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &office{view: votes(prepared())}
 		c, canvas := showChair(t, o, light, tablet, nil)
-		c.open(prepared().VoteAt)
+		c.open(prepared().VoteRef)
 		step := func(key string, next voting.VoteRow) {
 			t.Helper()
 			time.Sleep(widget.DeadTime)
@@ -344,7 +344,7 @@ func TestChairRunsAVote(t *testing.T) {
 func TestChairCancelsWithAReason(t *testing.T) {
 	o := &office{view: votes(polling())}
 	c, canvas := showChair(t, o, light, tablet, nil)
-	c.open(polling().VoteAt)
+	c.open(polling().VoteRef)
 	tap(t, canvas, "vote.chair.cancel")
 	tap(t, canvas, "vote.chair.cancel")
 	did(t, o.did)
@@ -360,7 +360,7 @@ func TestChairSavesTheProtocol(t *testing.T) {
 		saved = append(saved, name+" "+string(data))
 		done("")
 	})
-	c.open(public().VoteAt)
+	c.open(public().VoteRef)
 	tap(t, canvas, "vote.chair.paper")
 	tap(t, canvas, "vote.chair.word")
 	did(t, saved, "bieu-quyet-2.pdf data", "bieu-quyet-2.docx data")
@@ -440,8 +440,8 @@ func TestOtherVotesDisturbNothing(t *testing.T) {
 	shown := b.layer.content
 	other := with(open(), func(v *voting.BallotView) { v.Vote = "other" })
 	d.views = append(d.views, other)
-	d.views[0].Left -= time.Second
-	d.views[0].Taken++
+	d.views[0].Remaining -= time.Second
+	d.views[0].Turnout++
 	b.Refresh()
 	if b.layer.content != shown || b.view.Vote != "v1" || !hasMark(b.marks, 1) {
 		t.Error("what was filled in is gone")
@@ -459,7 +459,7 @@ func TestSmallWhileReadingAndBackWhenReminded(t *testing.T) {
 	d := &fake{views: []voting.BallotView{open()}}
 	b, canvas := showBallot(t, d, light, tablet)
 	seen := ""
-	b.OnSee = func(v voting.BallotView) { seen = string(v.About.Place.Document) }
+	b.OnSee = func(v voting.BallotView) { seen = string(v.Subject.Place.Document) }
 	b.see()
 	if seen != "d1" || b.Asks() {
 		t.Errorf("read %q, in the way %t", seen, b.Asks())
@@ -483,13 +483,13 @@ func TestAVoteIsClosedWhileBallotsCome(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &office{view: votes(polling())}
 		c, canvas := showChair(t, o, light, tablet, nil)
-		c.open(polling().VoteAt)
+		c.open(polling().VoteRef)
 		for range 10 {
 			time.Sleep(widget.DeadTime / 4)
 			o.view = votes(row(func(r *voting.VoteRow) {
 				*r = o.view.Votes[0]
-				r.Left -= time.Second
-				r.Taken++
+				r.Remaining -= time.Second
+				r.Turnout++
 			}))
 			c.Refresh()
 			c.stack.Refresh()

@@ -21,12 +21,12 @@ import (
 type DeskActions interface {
 	ChairActions
 	PrepareVote(meeting string, item meeting.ItemID, vote meeting.VoteID, f voting.VoteForm) string
-	VoteForm(at agenda.VoteAt) (voting.VoteForm, bool)
-	RemoveVote(at agenda.VoteAt) string
+	VoteForm(at agenda.VoteRef) (voting.VoteForm, bool)
+	RemoveVote(at agenda.VoteRef) string
 	// Rules are those by which the committee decides.
 	Rules() preparing.RulesView
-	// Electable lists who can be let vote on an item.
-	Electable(meeting string, item meeting.ItemID) voting.Electable
+	// EligibleVoters lists who can be let vote on an item.
+	EligibleVoters(meeting string, item meeting.ItemID) voting.EligibleVoters
 }
 
 // Desk is the part of an item's votes on the secretary's desk. All methods are for the main goroutine.
@@ -69,7 +69,7 @@ func (d *Desk) Refresh(id string, item agenda.ItemRow) bool {
 	for _, r := range rows {
 		model = append(model, rowFacts(r), r.Question, r.State, r.CanEdit, r.CanRemove)
 	}
-	return d.part.Show(append(model, len(d.view.Votes), item.ID, item.Readable, d.view.Prepares, d.failed), func() fyne.CanvasObject { return d.build(rows) })
+	return d.part.Show(append(model, len(d.view.Votes), item.ID, item.Readable, d.view.CanPrepare, d.failed), func() fyne.CanvasObject { return d.build(rows) })
 }
 
 func (d *Desk) took(code string) {
@@ -78,7 +78,7 @@ func (d *Desk) took(code string) {
 }
 
 func (d *Desk) build(rows []voting.VoteRow) fyne.CanvasObject {
-	if d.item.ID == "" || !d.item.Readable || !d.view.Prepares && len(rows) == 0 {
+	if d.item.ID == "" || !d.item.Readable || !d.view.CanPrepare && len(rows) == 0 {
 		return nil
 	}
 	objects := []fyne.CanvasObject{widget.Divider(), widget.NewText(words.T("vote.chair.votes"), widget.StyleLead)}
@@ -90,7 +90,7 @@ func (d *Desk) build(rows []voting.VoteRow) fyne.CanvasObject {
 			func() { d.open(r) }))
 		var buttons []fyne.CanvasObject
 		if r.CanEdit {
-			buttons = append(buttons, widget.NewIconButton(icons.Pencil, words.T("common.edit"), func() { d.edit(r.VoteAt) }).Beside())
+			buttons = append(buttons, widget.NewIconButton(icons.Pencil, words.T("common.edit"), func() { d.edit(r.VoteRef) }).Beside())
 		}
 		if r.CanRemove {
 			buttons = append(buttons, widget.NewIconButton(icons.Trash2, words.T("common.delete"), func() { d.askRemove(r) }).Beside())
@@ -102,7 +102,7 @@ func (d *Desk) build(rows []voting.VoteRow) fyne.CanvasObject {
 	if len(rows) < len(d.view.Votes) {
 		objects = append(objects, d.chair.allButton())
 	}
-	if d.view.Prepares {
+	if d.view.CanPrepare {
 		objects = append(objects, widget.NewButton(words.T("vote.desk.add"), widget.Outlined, func() {
 			d.form("", voting.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: d.committeesRule()})
 		}).WithIcon(icons.Plus))
@@ -113,14 +113,14 @@ func (d *Desk) build(rows []voting.VoteRow) fyne.CanvasObject {
 	return widget.Column(10, objects...)
 }
 
-func (d *Desk) open(r voting.VoteRow) { d.chair.open(r.VoteAt) }
+func (d *Desk) open(r voting.VoteRow) { d.chair.open(r.VoteRef) }
 
 func (d *Desk) askRemove(r voting.VoteRow) {
 	d.chair.ask(widget.Question{Title: words.T("vote.desk.remove_ask"), Help: r.Question, Yes: words.T("common.delete"), No: words.T("common.cancel"), Destroys: true},
-		func() { d.took(d.actions.RemoveVote(r.VoteAt)) })
+		func() { d.took(d.actions.RemoveVote(r.VoteRef)) })
 }
 
-func (d *Desk) edit(at agenda.VoteAt) {
+func (d *Desk) edit(at agenda.VoteRef) {
 	if f, ok := d.actions.VoteForm(at); ok {
 		d.form(at.Vote, f)
 	}
@@ -128,7 +128,7 @@ func (d *Desk) edit(at agenda.VoteAt) {
 
 // committeesRule is the rule that new votes begin with: the committee's own, where it has entered one and no more.
 func (d *Desk) committeesRule() roster.RuleID {
-	if own := d.actions.Rules().Own; len(own) == 1 {
+	if own := d.actions.Rules().Custom; len(own) == 1 {
 		return own[0].Rule.ID
 	}
 	return ""

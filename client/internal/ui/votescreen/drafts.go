@@ -17,18 +17,18 @@ type draft struct {
 }
 
 // drafts are the ballots that make room for another vote, or for what the person wants to read first.
-type drafts map[agenda.VoteAt]draft
+type drafts map[agenda.VoteRef]draft
 
 // setAside keeps what was filled in of the vote that is shown, for when it is shown again.
 func (b *Ballot) setAside() {
 	if b.step != sent && filled(b.marks) {
-		b.drafts[b.view.VoteAt] = draft{b.step, b.marks, b.remark}
+		b.drafts[b.view.VoteRef] = draft{b.step, b.marks, b.remark}
 	}
 }
 
 // takeUp goes on with what was filled in of a vote, or begins.
 func (b *Ballot) takeUp(v voting.BallotView) {
-	d, here := b.drafts[v.VoteAt]
+	d, here := b.drafts[v.VoteRef]
 	b.step, b.marks, b.remark, b.written = d.step, d.marks, d.remark, ""
 	if !here && keepable(v) {
 		b.restore(v)
@@ -42,10 +42,10 @@ type written struct {
 	Remark string `json:"remark,omitempty"`
 }
 
-func keepable(v voting.BallotView) bool { return v.Ahead && v.Mode != poll.Secret }
+func keepable(v voting.BallotView) bool { return v.IsWrittenOpinion && v.Mode != poll.Secret }
 
 // typedName is what the device keeps an opinion under.
-func typedName(at agenda.VoteAt) string {
+func typedName(at agenda.VoteRef) string {
 	return "opinion/" + at.Meeting + "/" + string(at.Item) + "/" + string(at.Vote)
 }
 
@@ -73,14 +73,14 @@ func (b *Ballot) keep() {
 	}
 	if text != b.written {
 		b.written = text
-		b.actions.KeepTyped(typedName(b.view.VoteAt), text)
+		b.actions.SaveDraft(typedName(b.view.VoteRef), text)
 	}
 }
 
 // restore goes on with what was filled in before the program started anew.
 func (b *Ballot) restore(v voting.BallotView) {
 	var o written
-	b.written = b.actions.Typed(typedName(v.VoteAt))
+	b.written = b.actions.LoadDraft(typedName(v.VoteRef))
 	if b.written == "" || json.Unmarshal([]byte(b.written), &o) != nil || !v.MayVote {
 		return
 	}

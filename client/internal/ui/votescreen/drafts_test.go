@@ -19,16 +19,16 @@ import (
 
 // happen lets all that a meeting has go on around a ballot that is being filled in.
 func happen(b *Ballot, d *fake) {
-	other := with(open(), func(v *voting.BallotView) { v.Vote, v.VoteAt.Item = "other", "i9" })
+	other := with(open(), func(v *voting.BallotView) { v.Vote, v.VoteRef.Item = "other", "i9" })
 	change := func(f func(v *voting.BallotView)) {
 		f(&d.views[0])
 		b.Refresh()
 	}
-	change(func(v *voting.BallotView) { v.Taken++; v.Left -= time.Second })
+	change(func(v *voting.BallotView) { v.Turnout++; v.Remaining -= time.Second })
 	change(func(v *voting.BallotView) { v.Status = agenda.Status{Link: session.Offline} })
 	change(func(v *voting.BallotView) { v.Status = agenda.Status{Link: session.Live, Pending: 3} })
 	change(func(v *voting.BallotView) { v.Reminded++ })
-	change(func(v *voting.BallotView) { v.Left += 2 * time.Minute; v.Voters++ })
+	change(func(v *voting.BallotView) { v.Remaining += 2 * time.Minute; v.Voters++ })
 	d.views = slices.Insert(d.views, 0, other)
 	b.Refresh()
 	d.views[0].State, d.views[0].MayVote = meeting.PollClosed, false
@@ -84,7 +84,7 @@ func TestNothingResetsWhatIFillIn(t *testing.T) {
 func TestAHalfWrittenOpinionComesBack(t *testing.T) {
 	d := &fake{views: []voting.BallotView{opinion()}}
 	b, canvas := showBallot(t, d, light, tablet)
-	b.Open(opinion().VoteAt)
+	b.Open(opinion().VoteRef)
 	b.choose([]int{1})
 	b.remark.SetText("Chưa rõ nguồn vốn")
 	b.see()
@@ -104,7 +104,7 @@ func TestAHalfWrittenOpinionComesBack(t *testing.T) {
 	}
 	b.minimize()
 	tap(t, canvas, "vote.ahead.later")
-	b.Open(opinion().VoteAt) // from the agenda
+	b.Open(opinion().VoteRef) // from the agenda
 	if b.remark == nil || b.remark.Text() != "Chưa rõ nguồn vốn" {
 		t.Error("what was written is gone when it was put off")
 	}
@@ -119,7 +119,7 @@ func TestAHalfWrittenOpinionComesBack(t *testing.T) {
 func TestWordsGoOnlyWithTheAnswerThatAsksForThem(t *testing.T) {
 	d := &fake{views: []voting.BallotView{opinion()}}
 	b, canvas := showBallot(t, d, light, tablet)
-	b.Open(opinion().VoteAt)
+	b.Open(opinion().VoteRef)
 	b.choose([]int{1})
 	b.remark.SetText("Chưa rõ nguồn vốn")
 	b.Back()
@@ -143,7 +143,7 @@ func TestWordsGoOnlyWithTheAnswerThatAsksForThem(t *testing.T) {
 func TestWordsHaveLines(t *testing.T) {
 	d := &fake{views: []voting.BallotView{opinion()}}
 	b, canvas := showBallot(t, d, light, tablet)
-	b.Open(opinion().VoteAt)
+	b.Open(opinion().VoteRef)
 	b.choose([]int{1})
 	canvas.Focus(b.remark.Focusable())
 	for _, line := range []string{"Một", "Hai"} {

@@ -51,7 +51,7 @@ func TestExtremesAreSeenWhole(t *testing.T) {
 		"result":    ballot(open(), become(with(announced(approval(12, 3, 2), voting.ListMissing), func(v *voting.BallotView) { v.Question = longWord }))),
 		"of the chair": func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			c, canvas := showChair(t, &office{view: votes(over)}, o, size, nil)
-			c.open(over.VoteAt)
+			c.open(over.VoteRef)
 			return canvas
 		},
 		"list of the chair": func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {

@@ -22,26 +22,26 @@ type fake struct {
 	uitest.Kept
 }
 
-func (d *fake) Ballots() []voting.BallotView {
+func (d *fake) ActiveBallots() []voting.BallotView {
 	return slices.DeleteFunc(slices.Clone(d.views), func(v voting.BallotView) bool {
 		return !v.MayVote && v.Ballot != voting.BallotWaiting && v.Ballot != voting.BallotSending
 	})
 }
 
-func (d *fake) Ballot(at agenda.VoteAt) (voting.BallotView, bool) {
-	i := slices.IndexFunc(d.views, func(v voting.BallotView) bool { return v.VoteAt == at })
+func (d *fake) Ballot(at agenda.VoteRef) (voting.BallotView, bool) {
+	i := slices.IndexFunc(d.views, func(v voting.BallotView) bool { return v.VoteRef == at })
 	if i < 0 {
 		return voting.BallotView{}, false
 	}
 	return d.views[i], true
 }
 
-func (d *fake) Cast(at agenda.VoteAt, b poll.Ballot) string {
+func (d *fake) CastBallot(at agenda.VoteRef, b poll.Ballot) string {
 	d.did = append(d.did, fmt.Sprintf("cast %s %v %q", at.Vote, b.Marks, b.Remark))
 	return d.code
 }
 
-func (d *fake) OpinionForm(at agenda.VoteAt, who meeting.PersonID, done func([]byte, string)) {
+func (d *fake) OpinionForm(at agenda.VoteRef, who meeting.PersonID, done func([]byte, string)) {
 	d.did = append(d.did, fmt.Sprintf("form %s %q", at.Vote, who))
 	done([]byte("form"), d.code)
 }
@@ -53,7 +53,7 @@ const question = "Thông qua nội dung trình Hội đồng nhân dân thành p
 func law() []voting.Choice {
 	var out []voting.Choice
 	for _, o := range poll.Answers(poll.AnswersLaw, false) {
-		out = append(out, voting.Choice{Word: o.Phrase(), Side: o.Side})
+		out = append(out, voting.Choice{Label: o.Phrase(), Side: o.Side})
 	}
 	return out
 }
@@ -78,9 +78,9 @@ func committee(mode poll.Mode) poll.Poll {
 
 // open is a vote that has just been opened.
 func open() voting.BallotView {
-	return voting.BallotView{VoteAt: agenda.VoteAt{Meeting: "m", Item: "i2", Vote: "v1"}, Status: agenda.Status{Link: session.Live}, Question: question,
-		About: agenda.Spot{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamedLive, Choices: law(),
-		Needs: committee(poll.NamedLive).Requirement(roll(19, 2)), State: meeting.Polling, Timed: true, Left: 85 * time.Second, Taken: 3, Voters: 19, MayVote: true, Changes: true}
+	return voting.BallotView{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, Status: agenda.Status{Link: session.Live}, Question: question,
+		Subject: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamedLive, Choices: law(),
+		Threshold: committee(poll.NamedLive).Requirement(roll(19, 2)), State: meeting.Polling, Timed: true, Remaining: 85 * time.Second, Turnout: 3, Voters: 19, MayVote: true, AllowsChanges: true}
 }
 
 func with(v voting.BallotView, change func(*voting.BallotView)) voting.BallotView {
@@ -90,7 +90,7 @@ func with(v voting.BallotView, change func(*voting.BallotView)) voting.BallotVie
 
 func voted(state voting.BallotState, mode poll.Mode) voting.BallotView {
 	return with(open(), func(v *voting.BallotView) {
-		v.Mode, v.Ballot, v.MayVote, v.Taken = mode, state, false, 14
+		v.Mode, v.Ballot, v.MayVote, v.Turnout = mode, state, false, 14
 		v.MayChange = mode != poll.Secret
 		v.Mine = &poll.Ballot{Marks: []int{0}}
 		if state == voting.BallotCounted {
@@ -102,14 +102,14 @@ func voted(state voting.BallotState, mode poll.Mode) voting.BallotView {
 // result is a real count put into words.
 func result(p poll.Poll, r poll.Roll, votes poll.Votes) *voting.VoteResult {
 	t := poll.Tally(p, r, votes)
-	out := &voting.VoteResult{Verdict: t.Verdict, Reason: t.Reason, Head: t.Headline(p), Sentence: t.Sentence(p), Source: t.Rule.Phrase(),
-		Members: t.Members, Present: t.Present, Voters: t.Voters, Cast: t.Cast, Silent: t.Silent, Absent: t.Absent, Repeatable: t.Reason == poll.TiedSecret}
+	out := &voting.VoteResult{Verdict: t.Verdict, Reason: t.Reason, Headline: t.Headline(p), Sentence: t.Sentence(p), Source: t.Rule.Phrase(),
+		Members: t.Members, Present: t.Present, Voters: t.Voters, Cast: t.Cast, NotVoted: t.Silent, Absent: t.Absent, Repeatable: t.Reason == poll.TiedSecret}
 	for i, o := range p.Options {
-		out.Outcomes = append(out.Outcomes, voting.Outcome{Choice: voting.Choice{Word: o.Phrase(), Side: o.Side}, Count: t.Options[i].Count,
+		out.Outcomes = append(out.Outcomes, voting.Outcome{Choice: voting.Choice{Label: o.Phrase(), Side: o.Side}, Count: t.Options[i].Count,
 			Grades: t.Options[i].Grades, Won: t.Options[i].Won, Tied: t.Options[i].Tied, Mark: t.Options[i].Mark})
 	}
 	for _, g := range p.Grades {
-		out.Grades = append(out.Grades, voting.Choice{Word: g.Phrase()})
+		out.Grades = append(out.Grades, voting.Choice{Label: g.Phrase()})
 	}
 	return out
 }
@@ -142,16 +142,16 @@ func persons() (out []poll.Option) {
 
 func choices(options []poll.Option) (out []voting.Choice) {
 	for _, o := range options {
-		out = append(out, voting.Choice{Word: o.Phrase(), Position: "Phó Giám đốc Sở Tài chính"})
+		out = append(out, voting.Choice{Label: o.Phrase(), Position: "Phó Giám đốc Sở Tài chính"})
 	}
 	return out
 }
 
 func election() voting.BallotView {
 	return with(open(), func(v *voting.BallotView) {
-		v.Method, v.Mode, v.Most, v.Choices = poll.ChooseMany, poll.Secret, 3, choices(persons())
+		v.Method, v.Mode, v.MaxMarks, v.Choices = poll.ChooseMany, poll.Secret, 3, choices(persons())
 		v.Question = "Bầu 3 đại biểu dự Hội nghị toàn quốc"
-		v.Needs = poll.Poll{Method: poll.ChooseMany, Rule: poll.Rule{Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}, Plurality: true}}.Requirement(poll.Roll{})
+		v.Threshold = poll.Poll{Method: poll.ChooseMany, Rule: poll.Rule{Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}, Plurality: true}}.Requirement(poll.Roll{})
 	})
 }
 
@@ -160,10 +160,10 @@ func confidence() voting.BallotView {
 		v.Method, v.Mode, v.Choices = poll.Grade, poll.Secret, choices(persons())[:3]
 		v.Grades = nil
 		for _, g := range poll.ConfidenceGrades() {
-			v.Grades = append(v.Grades, voting.Choice{Word: g.Phrase()})
+			v.Grades = append(v.Grades, voting.Choice{Label: g.Phrase()})
 		}
 		v.Question = "Lấy phiếu tín nhiệm đối với các chức danh do Ủy ban nhân dân bổ nhiệm"
-		v.Needs = poll.Poll{Method: poll.Grade}.Requirement(poll.Roll{})
+		v.Threshold = poll.Poll{Method: poll.Grade}.Requirement(poll.Roll{})
 	})
 }
 

@@ -19,7 +19,7 @@ import (
 // figuresForm takes what people counted, of hands or of paper, and checks it against who is there before it is sent.
 type figuresForm struct {
 	chair    *Chair
-	view     voting.FiguresView
+	view     voting.ManualTallyView
 	counts   []*widget.TextField
 	grades   []gradeRow        // instead of counts, of the method Grade
 	cast     *widget.TextField // nil where every hand is for one of the options
@@ -34,22 +34,22 @@ type figuresForm struct {
 }
 
 // figures opens the form of a vote.
-func (c *Chair) figures(at agenda.VoteAt) {
-	view, ok := c.actions.Figures(at)
+func (c *Chair) figures(at agenda.VoteRef) {
+	view, ok := c.actions.ManualTally(at)
 	if !ok {
 		c.took("bad_state")
 		return
 	}
 	f := &figuresForm{chair: c, view: view, tie: pane.NewPart(), failure: pane.NewPart(), chairman: -1, sum: widget.NewText("", widget.StyleStrong)}
-	if view.Before != nil {
-		f.chairman = view.Before.Chairman
+	if view.Current != nil {
+		f.chairman = view.Current.Chairman
 	}
 	f.fields()
 	title, yes := "vote.figures.enter", "common.save"
 	if view.Correcting {
 		title, yes = "vote.figures.correct", "vote.figures.correct"
 	}
-	objects := []fyne.CanvasObject{widget.NewText(view.Question, widget.StyleLead), widget.NewText(words.T("vote.figures.there", view.There), widget.StyleSecondary)}
+	objects := []fyne.CanvasObject{widget.NewText(view.Question, widget.StyleLead), widget.NewText(words.T("vote.figures.there", view.Present), widget.StyleSecondary)}
 	if view.Method == poll.Grade {
 		objects = append(append(objects, f.cast), f.gradeObjects()...)
 	} else {
@@ -104,7 +104,7 @@ func (f *figuresForm) first() *widget.TextField {
 // field makes one for a count, with the figure that stands now.
 func (f *figuresForm) field(label string, number int) *widget.TextField {
 	field := widget.NewTextField(label, "0")
-	if f.view.Before != nil {
+	if f.view.Current != nil {
 		field.SetText(strconv.Itoa(number))
 	}
 	field.OnChanged = func(string) { f.changed() }
@@ -117,14 +117,14 @@ func (f *figuresForm) field(label string, number int) *widget.TextField {
 // or spoilt, so how many there were is asked for.
 func (f *figuresForm) fields() {
 	before := poll.ManualTally{Counts: make([]int, len(f.view.Choices))}
-	if b := f.view.Before; b != nil && (f.view.Method == poll.Grade || len(b.Counts) == len(f.view.Choices)) {
+	if b := f.view.Current; b != nil && (f.view.Method == poll.Grade || len(b.Counts) == len(f.view.Choices)) {
 		before = *b
 	}
 	if f.view.Method == poll.Grade {
 		f.gradeFields(before)
 	} else {
 		for i, choice := range f.view.Choices {
-			f.counts = append(f.counts, f.field(say(choice.Word), before.Counts[i]))
+			f.counts = append(f.counts, f.field(say(choice.Label), before.Counts[i]))
 		}
 	}
 	if f.view.Method != poll.Approve || f.view.Mode == poll.Secret {
@@ -159,7 +159,7 @@ func (f *figuresForm) changed() {
 			sides[f.view.Choices[i].Side] += n
 		}
 	}
-	f.sum.SetText(words.T("vote.figures.sum", sum, f.view.There))
+	f.sum.SetText(words.T("vote.figures.sum", sum, f.view.Present))
 	asks := f.view.AsksChairman && sides[poll.For] == sides[poll.Against] && sides[poll.For] > 0
 	f.asks = asks
 	f.tie.Show([]any{asks, f.chairman}, func() fyne.CanvasObject {
@@ -177,7 +177,7 @@ func (f *figuresForm) changed() {
 func (f *figuresForm) chairmanChoice() fyne.CanvasObject {
 	labels := make([]string, 0, len(f.view.Choices)+1)
 	for _, choice := range f.view.Choices {
-		labels = append(labels, say(choice.Word))
+		labels = append(labels, say(choice.Label))
 	}
 	labels = append(labels, words.T("vote.figures.chairman_unknown"))
 	chosen := f.chairman
@@ -203,7 +203,7 @@ func (f *figuresForm) read() (out poll.ManualTally, wrong *widget.TextField) {
 		field.SetError(words.T(key, values...))
 		return out, field
 	}
-	sum, there := 0, f.view.There
+	sum, there := 0, f.view.Present
 	if f.cast != nil {
 		n, ok := number(f.cast)
 		if !ok || n > there {
@@ -231,8 +231,8 @@ func (f *figuresForm) read() (out poll.ManualTally, wrong *widget.TextField) {
 		if at := slices.IndexFunc(out.Counts, func(count int) bool { return count > out.Cast }); at >= 0 {
 			return refuse(f.counts[at], "vote.figures.more_than_cast", out.Cast)
 		}
-		if sum > f.view.Each*out.Cast {
-			return refuse(f.cast, "vote.figures.too_many_marks", sum, f.view.Each*out.Cast)
+		if sum > f.view.MaxMarks*out.Cast {
+			return refuse(f.cast, "vote.figures.too_many_marks", sum, f.view.MaxMarks*out.Cast)
 		}
 	}
 	if out.Chairman >= 0 && out.Counts[out.Chairman] == 0 {
@@ -258,9 +258,9 @@ func (f *figuresForm) save() {
 	}
 	var code string
 	if f.view.Correcting {
-		code = f.chair.actions.CorrectFigures(f.view.VoteAt, figures, reason)
+		code = f.chair.actions.CorrectManualTally(f.view.VoteRef, figures, reason)
 	} else {
-		code = f.chair.actions.EnterFigures(f.view.VoteAt, figures)
+		code = f.chair.actions.EnterManualTally(f.view.VoteRef, figures)
 	}
 	if code != "" {
 		f.failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerWrong, words.Refusal(code), "", nil) })

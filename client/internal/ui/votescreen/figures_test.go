@@ -15,19 +15,19 @@ import (
 	"phonghop/shared/poll"
 )
 
-func (o *office) Figures(agenda.VoteAt) (voting.FiguresView, bool) {
-	return o.figures, o.figures.There > 0
+func (o *office) ManualTally(agenda.VoteRef) (voting.ManualTallyView, bool) {
+	return o.figures, o.figures.Present > 0
 }
 
-func (o *office) EnterFigures(at agenda.VoteAt, f poll.ManualTally) string {
+func (o *office) EnterManualTally(at agenda.VoteRef, f poll.ManualTally) string {
 	return o.note("figures %s %v of %d, chairman %d", at.Vote, both(f), f.Cast, f.Chairman)
 }
 
-func (o *office) CorrectFigures(at agenda.VoteAt, f poll.ManualTally, reason string) string {
+func (o *office) CorrectManualTally(at agenda.VoteRef, f poll.ManualTally, reason string) string {
 	return o.note("correct %s %v of %d: %s", at.Vote, both(f), f.Cast, reason)
 }
 
-func (o *office) CastFor(at agenda.VoteAt, who meeting.PersonID, b poll.Ballot) string {
+func (o *office) CastBallotFor(at agenda.VoteRef, who meeting.PersonID, b poll.Ballot) string {
 	return o.note("for %s on %s %v %q", who, at.Vote, b.Marks, b.Remark)
 }
 
@@ -40,26 +40,26 @@ func both(f poll.ManualTally) any {
 }
 
 // hands is the form of a show of hands of 17 people.
-func hands() voting.FiguresView {
-	return voting.FiguresView{VoteAt: prepared().VoteAt, Question: question, Method: poll.Approve, Mode: poll.NamedLive, Choices: law(), There: 17, Each: 1, AsksChairman: true}
+func hands() voting.ManualTallyView {
+	return voting.ManualTallyView{VoteRef: prepared().VoteRef, Question: question, Method: poll.Approve, Mode: poll.NamedLive, Choices: law(), Present: 17, MaxMarks: 1, AsksChairman: true}
 }
 
 // paper is the form of an election on paper.
-func paper() voting.FiguresView {
+func paper() voting.ManualTallyView {
 	f := hands()
-	f.Method, f.Mode, f.Choices, f.Each, f.AsksChairman = poll.ChooseMany, poll.Secret, choices(persons()), 3, false
+	f.Method, f.Mode, f.Choices, f.MaxMarks, f.AsksChairman = poll.ChooseMany, poll.Secret, choices(persons()), 3, false
 	return f
 }
 
 // confidencePaper is the form of a vote of confidence on paper.
-func confidencePaper() voting.FiguresView {
+func confidencePaper() voting.ManualTallyView {
 	f := paper()
-	f.Method, f.Choices, f.Grades, f.Each = poll.Grade, f.Choices[:3], confidence().Grades, 1
+	f.Method, f.Choices, f.Grades, f.MaxMarks = poll.Grade, f.Choices[:3], confidence().Grades, 1
 	return f
 }
 
 // secretPaper is the form of one question on paper.
-func secretPaper() voting.FiguresView {
+func secretPaper() voting.ManualTallyView {
 	f := hands()
 	f.Mode, f.AsksChairman = poll.Secret, false
 	return f
@@ -73,7 +73,7 @@ func enterable() voting.VoteRow {
 
 func counted17() voting.VoteRow {
 	r := public()
-	r.Cause, r.CanCorrect, r.Corrected = meeting.ClosedByManualTally, true, 1
+	r.Cause, r.CanCorrect, r.Corrections = meeting.ClosedByManualTally, true, 1
 	return r
 }
 
@@ -87,7 +87,7 @@ func write(c fyne.Canvas, texts ...string) {
 func TestFiguresAreCheckedBeforeTheyGo(t *testing.T) {
 	for _, c := range []struct {
 		name  string
-		view  voting.FiguresView
+		view  voting.ManualTallyView
 		texts []string
 		want  string // the message, or what was wished
 	}{
@@ -113,7 +113,7 @@ func TestFiguresAreCheckedBeforeTheyGo(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			o := &office{view: votes(enterable()), figures: c.view}
 			chair, canvas := showChair(t, o, light, tablet, nil)
-			chair.open(enterable().VoteAt)
+			chair.open(enterable().VoteRef)
 			tap(t, canvas, "vote.figures.enter")
 			write(canvas, c.texts...)
 			tap(t, canvas, "common.save")
@@ -130,7 +130,7 @@ func TestFiguresAreCheckedBeforeTheyGo(t *testing.T) {
 func TestFiguresAskForTheChairmanAtEqualVotes(t *testing.T) {
 	o := &office{view: votes(enterable()), figures: hands()}
 	chair, canvas := showChair(t, o, light, tablet, nil)
-	chair.open(enterable().VoteAt)
+	chair.open(enterable().VoteRef)
 	tap(t, canvas, "vote.figures.enter")
 	write(canvas, "9", "8", "0")
 	if says(canvas, words.T("vote.figures.chairman")) {
@@ -145,7 +145,7 @@ func TestFiguresAskForTheChairmanAtEqualVotes(t *testing.T) {
 func TestFiguresForgetTheChairmanWhenVotesAreEqualNoMore(t *testing.T) {
 	o := &office{view: votes(enterable()), figures: hands()}
 	chair, canvas := showChair(t, o, light, tablet, nil)
-	chair.figures(enterable().VoteAt)
+	chair.figures(enterable().VoteRef)
 	write(canvas, "8", "8", "1")
 	tap(t, canvas, "vote.option.approve")
 	write(canvas, "9", "7")
@@ -155,10 +155,10 @@ func TestFiguresForgetTheChairmanWhenVotesAreEqualNoMore(t *testing.T) {
 
 func TestTheChairmansSideIsToldOnce(t *testing.T) {
 	view := hands()
-	view.Before = &poll.ManualTally{Counts: []int{8, 8, 1}, Cast: 17, Chairman: 1}
+	view.Current = &poll.ManualTally{Counts: []int{8, 8, 1}, Cast: 17, Chairman: 1}
 	o := &office{view: votes(enterable()), figures: view}
 	chair, canvas := showChair(t, o, light, tablet, nil)
-	chair.figures(enterable().VoteAt)
+	chair.figures(enterable().VoteRef)
 	write(canvas, "9", "7", "1")
 	write(canvas, "7", "7", "3")
 	tap(t, canvas, "common.save")
@@ -167,10 +167,10 @@ func TestTheChairmansSideIsToldOnce(t *testing.T) {
 
 func TestCorrectionNeedsAReason(t *testing.T) {
 	view := hands()
-	view.Correcting, view.Before = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
+	view.Correcting, view.Current = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
 	o := &office{view: votes(counted17()), figures: view}
 	chair, canvas := showChair(t, o, light, tablet, nil)
-	chair.open(counted17().VoteAt)
+	chair.open(counted17().VoteRef)
 	if chips := found[*widget.Chip](canvas); len(chips) != 3 {
 		t.Errorf("%d chips: nothing says that it was corrected", len(chips))
 	}
@@ -186,14 +186,14 @@ func TestCorrectionNeedsAReason(t *testing.T) {
 func TestRefusedFiguresStay(t *testing.T) {
 	o := &office{view: votes(enterable()), figures: hands(), code: "in_use"}
 	chair, canvas := showChair(t, o, light, tablet, nil)
-	chair.figures(enterable().VoteAt)
+	chair.figures(enterable().VoteRef)
 	write(canvas, "12", "3", "2")
 	tap(t, canvas, "common.save")
 	if found[*widget.TextField](canvas)[0].Text() != "12" {
 		t.Error("what was filled in is gone")
 	}
-	o.figures = voting.FiguresView{} // somebody opened the vote meanwhile
-	chair.figures(enterable().VoteAt)
+	o.figures = voting.ManualTallyView{} // somebody opened the vote meanwhile
+	chair.figures(enterable().VoteRef)
 	if chair.failed == "" {
 		t.Error("nothing says why there is no form")
 	}
@@ -202,10 +202,10 @@ func TestRefusedFiguresStay(t *testing.T) {
 func TestFiguresPictures(t *testing.T) {
 	uitest.Pictures(t)
 	again := hands()
-	again.Correcting, again.Before = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
+	again.Correcting, again.Current = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
 	for _, p := range []struct {
 		name     string
-		view     voting.FiguresView
+		view     voting.ManualTallyView
 		size     fyne.Size
 		language words.Language
 		options  theme.Options
@@ -225,7 +225,7 @@ func TestFiguresPictures(t *testing.T) {
 	} {
 		uitest.Shot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			chair, canvas := showChair(t, &office{view: votes(enterable()), figures: p.view}, o, size, nil)
-			chair.figures(enterable().VoteAt)
+			chair.figures(enterable().VoteRef)
 			write(canvas, p.texts...)
 			if p.then != "" {
 				tap(t, canvas, p.then)

@@ -24,7 +24,7 @@ func (f *figuresForm) gradeFields(before poll.ManualTally) {
 			if i < len(before.Grades) && g < len(before.Grades[i]) {
 				n = before.Grades[i][g]
 			}
-			row.fields = append(row.fields, f.field(say(grade.Word), n))
+			row.fields = append(row.fields, f.field(say(grade.Label), n))
 		}
 		f.grades = append(f.grades, row)
 	}
@@ -33,7 +33,7 @@ func (f *figuresForm) gradeFields(before poll.ManualTally) {
 // gradeObjects puts each person's fields under his name.
 func (f *figuresForm) gradeObjects() (out []fyne.CanvasObject) {
 	for i, choice := range f.view.Choices {
-		head := []fyne.CanvasObject{widget.NewText(say(choice.Word), widget.StyleLead)}
+		head := []fyne.CanvasObject{widget.NewText(say(choice.Label), widget.StyleLead)}
 		if choice.Position != "" {
 			head = append(head, widget.NewText(choice.Position, widget.StyleSecondary))
 		}

@@ -92,8 +92,8 @@ func (v *voteForm) summary() string {
 	return strings.Join(parts, " · ")
 }
 
-func (v *voteForm) electable() voting.Electable {
-	return v.desk.actions.Electable(v.desk.id, v.desk.item.ID)
+func (v *voteForm) electable() voting.EligibleVoters {
+	return v.desk.actions.EligibleVoters(v.desk.id, v.desk.item.ID)
 }
 
 // answers are the sets of answers in use, each told by its words.
@@ -136,7 +136,7 @@ func (v *voteForm) electors() []fyne.CanvasObject {
 }
 
 // electorCard is one person who can be let vote; a tap takes him in or out.
-func (v *voteForm) electorCard(p voting.ElectableRow) fyne.CanvasObject {
+func (v *voteForm) electorCard(p voting.EligibleVoter) fyne.CanvasObject {
 	c := v.form.Choices
 	has := slices.Contains(c.Named, p.ID)
 	return widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.User, Done: has}, Title: p.Name, Subtitle: p.Position, Compact: true, Selected: has}, func() {
@@ -175,7 +175,7 @@ func (v *voteForm) allSwitches() []formSwitch {
 		{"vote.desk.remarks", &c.Remarks, open},
 		{"vote.desk.late", &c.Late, true},
 		{"vote.desk.auto_close", &c.AutoClose, true},
-		{"vote.desk.hold", &c.Hold, !v.form.Template.Ahead() && v.form.Seconds > 0},
+		{"vote.desk.hold", &c.Hold, !v.form.Template.IsWrittenOpinion() && v.form.Seconds > 0},
 	}
 }
 

@@ -17,7 +17,7 @@ import (
 
 // rule shows by which rule the vote is decided and leads to the others; a vote that decides nothing by a rule asks nothing.
 func (v *voteForm) rule() []fyne.CanvasObject {
-	if !v.form.Template.Decides() {
+	if !v.form.Template.AllowsCustomRule() {
 		return nil
 	}
 	card := v.ruleCard(v.form.Rule)
@@ -29,17 +29,17 @@ func (v *voteForm) rule() []fyne.CanvasObject {
 func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
 	card := widget.CardData{Mark: widget.Mark{Icon: icons.FileText, Done: id == v.form.Rule}}
 	if id == "" {
-		card.Title, card.Subtitle = words.T("vote.desk.rule_of_kind"), lines(say(v.form.Template.Needs()), say(v.form.Template.Source()))
+		card.Title, card.Subtitle = words.T("vote.desk.rule_of_kind"), lines(say(v.form.Template.Threshold()), say(v.form.Template.Source()))
 		return card
 	}
-	own := v.desk.actions.Rules().Own
+	own := v.desk.actions.Rules().Custom
 	if i := slices.IndexFunc(own, func(r preparing.RuleRow) bool { return r.Rule.ID == id }); i >= 0 {
 		r := own[i]
 		parts := make([]string, len(r.Examples))
 		for i, e := range r.Examples {
 			parts[i] = say(e)
 		}
-		card.Title, card.Subtitle = r.Rule.Name, lines(say(r.Source), upperFirst(say(r.Needs)), upperFirst(strings.Join(parts, "; ")))
+		card.Title, card.Subtitle = r.Rule.Name, lines(say(r.Source), upperFirst(say(r.Threshold)), upperFirst(strings.Join(parts, "; ")))
 		return card
 	}
 	// The room has it no more, and the vote keeps its copy.
@@ -51,12 +51,12 @@ func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
 // standIns says what becomes of those who stand in for somebody: they vote only where the rule says so.
 func (v *voteForm) standIns(all []voting.StandIn) fyne.CanvasObject {
 	votes := v.form.Frozen.StandIns && v.form.Rule == roster.RuleID(v.form.Frozen.Set)
-	for _, r := range v.desk.actions.Rules().Own {
+	for _, r := range v.desk.actions.Rules().Custom {
 		if r.Rule.ID == v.form.Rule {
 			votes = r.Rule.StandIns
 		}
 	}
-	if votes && v.form.Rule != "" && v.form.Template.Decides() {
+	if votes && v.form.Rule != "" && v.form.Template.AllowsCustomRule() {
 		return widget.NewText(words.T("rules.stand_ins"), widget.StyleSecondary)
 	}
 	return standIns(all)
@@ -71,7 +71,7 @@ func (v *voteForm) pickRule() {
 	stack := v.desk.stack
 	leave := func() { stack.Back() }
 	ids := []roster.RuleID{""}
-	for _, r := range v.desk.actions.Rules().Own {
+	for _, r := range v.desk.actions.Rules().Custom {
 		ids = append(ids, r.Rule.ID)
 	}
 	if !slices.Contains(ids, v.form.Rule) {

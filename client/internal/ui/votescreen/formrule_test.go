@@ -16,7 +16,7 @@ import (
 )
 
 func committeeRules() preparing.RulesView {
-	return preparing.RulesView{Own: []preparing.RuleRow{preparing.RuleRowOf(roster.Rule{ID: "r-1", Version: 1, Name: "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam",
+	return preparing.RulesView{Custom: []preparing.RuleRow{preparing.RuleRowOf(roster.Rule{ID: "r-1", Version: 1, Name: "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam",
 		Source: "Quyết định số 12/2026/QĐ-UBND", Date: "2026-09-05", Base: roster.OfMembers, Need: roster.Share{Num: 1, Den: 2, More: true}, Quorum: roster.Share{Num: 2, Den: 3}})}}
 }
 
@@ -26,7 +26,7 @@ func TestTheRuleOfAVoteIsChosen(t *testing.T) {
 	d.form("", voting.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	found[*widget.TextField](canvas)[0].SetText("Thông qua?")
 	tapCard(t, canvas, words.T("vote.desk.rule_of_kind"))
-	tapCard(t, canvas, committeeRules().Own[0].Rule.Name)
+	tapCard(t, canvas, committeeRules().Custom[0].Rule.Name)
 	tap(t, canvas, "common.save")
 	if len(o.forms) != 1 || o.forms[0].Rule != "r-1" {
 		t.Errorf("saved %+v", o.forms)
@@ -42,7 +42,7 @@ func TestAVoteWithoutDecisionAsksForNoRule(t *testing.T) {
 }
 
 func TestARuleThatIsGoneStays(t *testing.T) {
-	frozen := poll.RuleFromRoster(committeeRules().Own[0].Rule)
+	frozen := poll.RuleFromRoster(committeeRules().Custom[0].Rule)
 	d, canvas := showDesk(t, &office{view: votes()}, light, tablet)
 	d.form("v1", voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: "r-1", Frozen: frozen})
 	tapCard(t, canvas, frozen.Source)
@@ -67,7 +67,7 @@ func TestRuleOfVotePictures(t *testing.T) {
 		defer words.Use(words.Vietnamese)
 		d, canvas := showDesk(t, &office{view: votes(), rules: committeeRules()}, dark, phone)
 		d.form("", form)
-		tapCard(t, canvas, committeeRules().Own[0].Rule.Name)
+		tapCard(t, canvas, committeeRules().Custom[0].Rule.Name)
 		test.AssertRendersToImage(t, "form-rules-phone-en.png", canvas)
 	})
 }

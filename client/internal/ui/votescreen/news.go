@@ -9,8 +9,8 @@ import (
 // news is the newest thing that became of the votes a person took part in here. There is one at a time: what an older vote came to is
 // found on the agenda, and never returns by itself.
 type news struct {
-	of   agenda.VoteAt
-	mine map[agenda.VoteAt]part
+	of   agenda.VoteRef
+	mine map[agenda.VoteRef]part
 }
 
 // part is a vote that the person took part in, the how manieth it was, and how it stood when it was looked at last.
@@ -20,15 +20,15 @@ type part struct {
 	check voting.ListCheck
 }
 
-func (n *news) any() bool { return n.of != agenda.VoteAt{} }
+func (n *news) any() bool { return n.of != agenda.VoteRef{} }
 
 // takePart notes a vote from the first time it is shown.
 func (n *news) takePart(v voting.BallotView) {
 	if n.mine == nil {
-		n.mine = map[agenda.VoteAt]part{}
+		n.mine = map[agenda.VoteRef]part{}
 	}
-	if _, ok := n.mine[v.VoteAt]; !ok {
-		n.mine[v.VoteAt] = part{len(n.mine), v.State, v.Check}
+	if _, ok := n.mine[v.VoteRef]; !ok {
+		n.mine[v.VoteRef] = part{len(n.mine), v.State, v.Check}
 	}
 }
 
@@ -41,7 +41,7 @@ func (n *news) hear(actions BallotActions) {
 			continue
 		}
 		ended := v.State != p.state && (v.State == meeting.Announced || v.State == meeting.Cancelled)
-		wrong := v.Check != p.check && (v.Check == voting.ListMissing || v.Check == voting.ListWrong)
+		wrong := v.Check != p.check && (v.Check == voting.ListMissing || v.Check == voting.ListInvalid)
 		n.mine[at] = part{p.nth, v.State, v.Check}
 		if (ended || wrong) && p.nth > newest {
 			newest, n.of = p.nth, at
@@ -50,8 +50,8 @@ func (n *news) hear(actions BallotActions) {
 }
 
 // seen ends the news of a vote.
-func (n *news) seen(at agenda.VoteAt) {
+func (n *news) seen(at agenda.VoteRef) {
 	if n.of == at {
-		n.of = agenda.VoteAt{}
+		n.of = agenda.VoteRef{}
 	}
 }

@@ -88,9 +88,9 @@ func until(ahead bool, end time.Time) []fyne.CanvasObject {
 }
 
 // Open shows a vote that the person asks for: an opinion to give or to change, or a result.
-func (b *Ballot) Open(at agenda.VoteAt) {
+func (b *Ballot) Open(at agenda.VoteRef) {
 	v, ok := b.actions.Ballot(at)
-	if !ok || b.Asks() && b.asksStill() && b.view.VoteAt != at {
+	if !ok || b.Asks() && b.asksStill() && b.view.VoteRef != at {
 		return // what is being filled in stays
 	}
 	if b.on {
@@ -109,25 +109,25 @@ func (b *Ballot) Open(at agenda.VoteAt) {
 
 // laidAside reports whether the person has put an opinion off since he was last reminded: it interrupts nobody, and is found on the agenda.
 func (b *Ballot) laidAside(v voting.BallotView) bool {
-	seen, ok := b.aside[v.VoteAt]
-	return v.Ahead && ok && v.Reminded <= seen
+	seen, ok := b.aside[v.VoteRef]
+	return v.IsWrittenOpinion && ok && v.Reminded <= seen
 }
 
 // layAside puts an opinion off until the next reminder.
 func (b *Ballot) layAside() {
-	b.aside[b.view.VoteAt] = b.view.Reminded
+	b.aside[b.view.VoteRef] = b.view.Reminded
 	b.setAside()
-	kept, ok := b.drafts[b.view.VoteAt]
+	kept, ok := b.drafts[b.view.VoteRef]
 	b.done()
 	if ok {
-		b.drafts[b.view.VoteAt] = kept
+		b.drafts[b.view.VoteRef] = kept
 	}
 }
 
 // lacksReason reports whether the answer needs words that are not there: an opinion against says why, another one says what.
 func (b *Ballot) lacksReason() bool {
 	v := b.view
-	if !v.Ahead || b.remark == nil || len(b.marks) != 1 || b.marks[0] >= len(v.Choices) || !v.Choices[b.marks[0]].Remark {
+	if !v.IsWrittenOpinion || b.remark == nil || len(b.marks) != 1 || b.marks[0] >= len(v.Choices) || !v.Choices[b.marks[0]].Remark {
 		return false
 	}
 	return strings.TrimSpace(b.remark.Text()) == ""
@@ -136,7 +136,7 @@ func (b *Ballot) lacksReason() bool {
 // remarkLabel names the field for words.
 func (b *Ballot) remarkLabel() string {
 	v := b.view
-	if !v.Ahead || len(b.marks) != 1 || b.marks[0] >= len(v.Choices) {
+	if !v.IsWrittenOpinion || len(b.marks) != 1 || b.marks[0] >= len(v.Choices) {
 		return words.T("vote.remark")
 	}
 	if v.Choices[b.marks[0]].Side == poll.Against {
@@ -147,12 +147,12 @@ func (b *Ballot) remarkLabel() string {
 
 // inOrder lists the votes that ask for this person; those that the room waits for come before opinions in writing.
 func (b *Ballot) inOrder() []voting.BallotView {
-	all := slices.Clone(b.actions.Ballots())
+	all := slices.Clone(b.actions.ActiveBallots())
 	slices.SortStableFunc(all, func(x, y voting.BallotView) int {
 		switch {
-		case x.Ahead == y.Ahead:
+		case x.IsWrittenOpinion == y.IsWrittenOpinion:
 			return 0
-		case y.Ahead:
+		case y.IsWrittenOpinion:
 			return -1
 		}
 		return 1
@@ -163,11 +163,11 @@ func (b *Ballot) inOrder() []voting.BallotView {
 // yields reports whether what is shown makes room for a vote that the room waits for: the line of an opinion, or a result.
 func (b *Ballot) yields() bool {
 	over := b.view.State == meeting.Announced || b.view.State == meeting.Cancelled
-	if over && b.small && b.news.any() && b.news.of != b.view.VoteAt {
+	if over && b.small && b.news.any() && b.news.of != b.view.VoteRef {
 		return true // something newer is to be told
 	}
-	if !over && !(b.view.Ahead && b.small) {
+	if !over && !(b.view.IsWrittenOpinion && b.small) {
 		return false
 	}
-	return slices.ContainsFunc(b.actions.Ballots(), func(v voting.BallotView) bool { return v.MayVote && !v.Ahead && v.VoteAt != b.view.VoteAt })
+	return slices.ContainsFunc(b.actions.ActiveBallots(), func(v voting.BallotView) bool { return v.MayVote && !v.IsWrittenOpinion && v.VoteRef != b.view.VoteRef })
 }

@@ -25,17 +25,17 @@ var due = time.Date(2026, 11, 30, 17, 0, 0, 0, workday.Zone)
 // opinion is an opinion in writing that is asked for.
 func opinion() voting.BallotView {
 	return with(open(), func(v *voting.BallotView) {
-		v.Vote, v.Ahead, v.Until, v.Timed, v.Left, v.Mode = "o1", true, due, true, 72*time.Hour, poll.NamedAfterResult
+		v.Vote, v.IsWrittenOpinion, v.Until, v.Timed, v.Remaining, v.Mode = "o1", true, due, true, 72*time.Hour, poll.NamedAfterResult
 		v.Question, v.Choices = "Cho ý kiến dự thảo Quyết định ban hành Quy chế làm việc", nil
 		for _, o := range poll.Answers(poll.AnswersOpinion, true) {
-			v.Choices = append(v.Choices, voting.Choice{Word: o.Phrase(), Side: o.Side, Remark: o.Remark})
+			v.Choices = append(v.Choices, voting.Choice{Label: o.Phrase(), Side: o.Side, Remark: o.Remark})
 		}
 	})
 }
 
 func sentOut() voting.VoteRow {
 	r := polling()
-	r.Ahead, r.Until, r.Mode, r.CanCancel = true, due, poll.NamedAfterResult, true
+	r.IsWrittenOpinion, r.Until, r.Mode, r.CanCancel = true, due, poll.NamedAfterResult, true
 	return r
 }
 
@@ -119,7 +119,7 @@ func TestAnOpinionAgainstSaysWhy(t *testing.T) {
 func TestAgreeingNeedsNoWords(t *testing.T) {
 	d := &fake{views: []voting.BallotView{opinion()}}
 	b, _ := showBallot(t, d, light, tablet)
-	b.Open(opinion().VoteAt)
+	b.Open(opinion().VoteRef)
 	b.choose([]int{0})
 	b.cast()
 	did(t, d.did, `cast o1 [0] ""`)
@@ -127,14 +127,14 @@ func TestAgreeingNeedsNoWords(t *testing.T) {
 
 func TestAResultIsOpenedAndMakesRoom(t *testing.T) {
 	past := announced(approval(12, 3, 2), voting.ListUnchecked)
-	past.Vote, past.Result.Voted = "past", []voting.Voter{{Name: names[0], Choice: []poll.Phrase{law()[0].Word}}}
+	past.Vote, past.Result.Voted = "past", []voting.Voter{{Name: names[0], Choice: []poll.Phrase{law()[0].Label}}}
 	d := &fake{views: []voting.BallotView{past}}
 	b, canvas := showBallot(t, d, light, tablet)
-	b.Open(agenda.VoteAt{Vote: "none"})
+	b.Open(agenda.VoteRef{Vote: "none"})
 	if b.on {
 		t.Error("a vote that is not there was opened")
 	}
-	b.Open(past.VoteAt)
+	b.Open(past.VoteRef)
 	if !b.Asks() || !says(canvas, names[0]) {
 		t.Error("the figures are not shown")
 	}
@@ -143,7 +143,7 @@ func TestAResultIsOpenedAndMakesRoom(t *testing.T) {
 	if b.view.Vote != "v1" || !b.Asks() {
 		t.Error("the result hides a vote that was opened")
 	}
-	b.Open(past.VoteAt)
+	b.Open(past.VoteRef)
 	if b.view.Vote != "v1" {
 		t.Error("what is being filled in is gone")
 	}
@@ -151,10 +151,10 @@ func TestAResultIsOpenedAndMakesRoom(t *testing.T) {
 
 func TestTheSecretarySendsOutAndExtendsByADay(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		before := row(func(r *voting.VoteRow) { r.Ahead, r.Until, r.CanOpen = true, due, true })
+		before := row(func(r *voting.VoteRow) { r.IsWrittenOpinion, r.Until, r.CanOpen = true, due, true })
 		o := &office{view: votes(before)}
 		c, canvas := showChair(t, o, light, tablet, nil)
-		c.open(before.VoteAt)
+		c.open(before.VoteRef)
 		if says(canvas, words.T("vote.chair.tap_absent")) {
 			t.Error("it asks who is there")
 		}
@@ -215,9 +215,9 @@ func TestOpinionPictures(t *testing.T) {
 		then     func(*Ballot)
 	}{
 		{"opinion-line", tablet, words.Vietnamese, light, nil},
-		{"opinion-phone", phone, words.Vietnamese, light, func(b *Ballot) { b.Open(opinion().VoteAt) }},
-		{"opinion-reason", tablet, words.Vietnamese, light, func(b *Ballot) { b.Open(opinion().VoteAt); b.choose([]int{1}) }},
-		{"opinion-other-en-dark", tablet, words.English, dark, func(b *Ballot) { b.Open(opinion().VoteAt); b.choose([]int{2}) }},
+		{"opinion-phone", phone, words.Vietnamese, light, func(b *Ballot) { b.Open(opinion().VoteRef) }},
+		{"opinion-reason", tablet, words.Vietnamese, light, func(b *Ballot) { b.Open(opinion().VoteRef); b.choose([]int{1}) }},
+		{"opinion-other-en-dark", tablet, words.English, dark, func(b *Ballot) { b.Open(opinion().VoteRef); b.choose([]int{2}) }},
 	} {
 		uitest.Shot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			b, canvas := showBallot(t, &fake{views: []voting.BallotView{opinion()}}, o, size)
@@ -229,7 +229,7 @@ func TestOpinionPictures(t *testing.T) {
 	}
 	t.Run("opinion-sent-out", func(t *testing.T) {
 		c, canvas := showChair(t, &office{view: votes(sentOut())}, light, tablet, nil)
-		c.open(sentOut().VoteAt)
+		c.open(sentOut().VoteRef)
 		test.AssertRendersToImage(t, "opinion-sent-out.png", canvas)
 	})
 	t.Run("opinion-form", func(t *testing.T) {

@@ -43,14 +43,14 @@ func (c *Chair) papers(r voting.VoteRow, add func(can bool, key string, kind wid
 	saves := r.Result != nil && c.save != nil
 	get := func(name string, fetch fetcher) func() { return func() { c.paper(name, fetch) } }
 	protocolOf := func(form string) fetcher {
-		return func(done func([]byte, string)) { c.actions.VotePaper(r.VoteAt, form, done) }
+		return func(done func([]byte, string)) { c.actions.VoteReport(r.VoteRef, form, done) }
 	}
-	add(saves && r.Ahead, "vote.ahead.summary", widget.Outlined, icons.Download, get("tong-hop-y-kien-"+simple(r.ItemNumber)+".pdf",
-		func(done func([]byte, string)) { c.actions.OpinionSummary(r.VoteAt, done) }))
-	add(saves && r.Ahead && r.Runs && len(r.Result.Voted) > 0, "vote.ahead.forms", widget.Outlined, icons.Download, get("phieu-lay-y-kien-"+simple(r.ItemNumber)+".pdf",
-		func(done func([]byte, string)) { c.actions.OpinionForms(r.VoteAt, done) }))
-	add(saves && !r.Ahead, "vote.chair.paper", widget.Outlined, icons.Download, get(fileName(r, "pdf"), protocolOf("pdf")))
-	add(saves && !r.Ahead, "vote.chair.word", widget.Outlined, icons.Download, get(fileName(r, "docx"), protocolOf("docx")))
+	add(saves && r.IsWrittenOpinion, "vote.ahead.summary", widget.Outlined, icons.Download, get("tong-hop-y-kien-"+simple(r.ItemNumber)+".pdf",
+		func(done func([]byte, string)) { c.actions.OpinionSummary(r.VoteRef, done) }))
+	add(saves && r.IsWrittenOpinion && r.IsRunByUser && len(r.Result.Voted) > 0, "vote.ahead.forms", widget.Outlined, icons.Download, get("phieu-lay-y-kien-"+simple(r.ItemNumber)+".pdf",
+		func(done func([]byte, string)) { c.actions.OpinionForms(r.VoteRef, done) }))
+	add(saves && !r.IsWrittenOpinion, "vote.chair.paper", widget.Outlined, icons.Download, get(fileName(r, "pdf"), protocolOf("pdf")))
+	add(saves && !r.IsWrittenOpinion, "vote.chair.word", widget.Outlined, icons.Download, get(fileName(r, "docx"), protocolOf("docx")))
 	add(saves, "vote.chair.table", widget.Outlined, icons.Download, get(fileName(r, "csv"), protocolOf("csv")))
 }
 
@@ -107,18 +107,18 @@ func voterLines(v voting.Voter, form func(voting.Voter)) []fyne.CanvasObject {
 
 // formOf fetches the form of one person's opinion; nil where this person may not have it.
 func (c *Chair) formOf(r voting.VoteRow) func(voting.Voter) {
-	if !r.Ahead || !r.Runs || c.save == nil {
+	if !r.IsWrittenOpinion || !r.IsRunByUser || c.save == nil {
 		return nil
 	}
 	return func(v voting.Voter) {
-		c.paper("phieu-lay-y-kien-"+simple(r.ItemNumber)+"-"+simple(string(v.ID))+".pdf", func(done func([]byte, string)) { c.actions.OpinionForm(r.VoteAt, v.ID, done) })
+		c.paper("phieu-lay-y-kien-"+simple(r.ItemNumber)+"-"+simple(string(v.ID))+".pdf", func(done func([]byte, string)) { c.actions.OpinionForm(r.VoteRef, v.ID, done) })
 	}
 }
 
 // ownForm is the way to the form of one's own opinion, as it was sent.
 func (b *Ballot) ownForm() []fyne.CanvasObject {
 	v := b.view
-	if !v.Ahead || b.Save == nil || v.Ballot != voting.BallotCounted || v.State == meeting.Cancelled {
+	if !v.IsWrittenOpinion || b.Save == nil || v.Ballot != voting.BallotCounted || v.State == meeting.Cancelled {
 		return nil
 	}
 	out := []fyne.CanvasObject{widget.NewButton(words.T("vote.ahead.form"), widget.Outlined, b.fetchForm).WithIcon(icons.Download)}
@@ -129,9 +129,9 @@ func (b *Ballot) ownForm() []fyne.CanvasObject {
 }
 
 func (b *Ballot) fetchForm() {
-	at := b.view.VoteAt
+	at := b.view.VoteRef
 	told := b.life.Answer(func(code string) {
-		if b.view.VoteAt == at {
+		if b.view.VoteRef == at {
 			b.failed, b.saved = code, code == ""
 			b.Refresh()
 		}

@@ -21,7 +21,7 @@ import (
 // opinionsIn is an opinion in writing whose count the desk sees.
 func opinionsIn() voting.VoteRow {
 	r := sentOut()
-	r.State, r.Runs, r.CanClose, r.CanExtend, r.CanRemind, r.CanCancel, r.Question = meeting.Tallied, true, false, false, false, false, opinion().Question
+	r.State, r.IsRunByUser, r.CanClose, r.CanExtend, r.CanRemind, r.CanCancel, r.Question = meeting.Tallied, true, false, false, false, false, opinion().Question
 	r.CanAnnounce, r.ItemNumber = true, "7a"
 	p := committee(poll.NamedAfterResult)
 	p.Options = poll.Answers(poll.AnswersOpinion, true)
@@ -30,7 +30,7 @@ func opinionsIn() voting.VoteRow {
 		all[poll.PersonID(fmt.Sprintf("p%02d", i))] = poll.Ballot{Marks: []int{mark}, Remark: []string{"", "Chưa rõ nguồn vốn.\nĐề nghị giải trình.", "Bổ sung quy định về họp trực tuyến"}[mark]}
 	}
 	r.Result = result(p, roll(19, 0), poll.Votes{Named: all})
-	r.Result.Ahead = true
+	r.Result.IsWrittenOpinion = true
 	for i, name := range names {
 		b := all[poll.PersonID(fmt.Sprintf("p%02d", i))]
 		r.Result.Voted = append(r.Result.Voted, voting.Voter{ID: meeting.PersonID(fmt.Sprintf("p%02d", i)), Name: name, Choice: p.DescribeBallot(b), Remark: b.Remark})
@@ -49,7 +49,7 @@ func (s *sink) save(name string, data []byte, done func(string)) {
 func TestTheDeskTakesThePapersOfOpinions(t *testing.T) {
 	o, kept := &office{view: votes(opinionsIn())}, &sink{}
 	c, canvas := showChair(t, o, light, tablet, kept.save)
-	c.open(opinionsIn().VoteAt)
+	c.open(opinionsIn().VoteRef)
 	tap(t, canvas, "vote.ahead.summary")
 	tap(t, canvas, "vote.ahead.forms")
 	for _, card := range found[*widget.Card](canvas) {
@@ -74,9 +74,9 @@ func TestTheDeskTakesThePapersOfOpinions(t *testing.T) {
 
 func TestWhoDoesNotRunTheVoteHasNoFormsOfOthers(t *testing.T) {
 	r := opinionsIn()
-	r.Runs, r.Public, r.State = false, true, meeting.Announced
+	r.IsRunByUser, r.Public, r.State = false, true, meeting.Announced
 	c, canvas := showChair(t, &office{view: votes(r)}, light, tablet, (&sink{}).save)
-	c.open(r.VoteAt)
+	c.open(r.VoteRef)
 	if offers(canvas, "vote.ahead.forms") || says(canvas, words.T("vote.ahead.tap_form")) {
 		t.Error("forms of others are offered")
 	}
@@ -93,12 +93,12 @@ func answered() voting.BallotView {
 func TestEverybodyTakesHisOwnForm(t *testing.T) {
 	d, kept := &fake{views: []voting.BallotView{answered()}}, &sink{}
 	b, canvas := showBallot(t, d, light, tablet)
-	b.Open(answered().VoteAt)
+	b.Open(answered().VoteRef)
 	if offers(canvas, "vote.ahead.form") {
 		t.Error("it is offered where nothing can be saved")
 	}
 	b.Save = kept.save
-	b.Open(answered().VoteAt)
+	b.Open(answered().VoteRef)
 	b.shown = nil
 	b.Refresh()
 	tap(t, canvas, "vote.ahead.form")
@@ -116,7 +116,7 @@ func TestEverybodyTakesHisOwnForm(t *testing.T) {
 // thousand is the open result of so many voters.
 func thousand(n int) voting.VoteRow {
 	r := polling()
-	r.State, r.Runs, r.Public, r.Taken, r.Voters, r.Question = meeting.Announced, true, true, n, n, "Thông qua chương trình phiên họp"
+	r.State, r.IsRunByUser, r.Public, r.Turnout, r.Voters, r.Question = meeting.Announced, true, true, n, n, "Thông qua chương trình phiên họp"
 	r.CanClose, r.CanExtend, r.CanRemind, r.CanCancel = false, false, false, false
 	p, all := committee(poll.NamedLive), map[poll.PersonID]poll.Ballot{}
 	roll := poll.Roll{}
@@ -136,7 +136,7 @@ func thousand(n int) voting.VoteRow {
 
 func TestALongListIsShownInParts(t *testing.T) {
 	c, canvas := showChair(t, &office{view: votes(thousand(1000))}, light, tablet, nil)
-	c.open(thousand(1).VoteAt)
+	c.open(thousand(1).VoteRef)
 	shows := func(want, not string) {
 		t.Helper()
 		if !says(canvas, want) || says(canvas, not) {
@@ -181,7 +181,7 @@ func TestPaperPictures(t *testing.T) {
 	} {
 		uitest.Shot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			c, canvas := showChair(t, &office{view: votes(p.row)}, o, size, (&sink{}).save)
-			c.open(p.row.VoteAt)
+			c.open(p.row.VoteRef)
 			down(canvas, p.down)
 			return canvas
 		})
@@ -189,7 +189,7 @@ func TestPaperPictures(t *testing.T) {
 	t.Run("opinion-own-form", func(t *testing.T) {
 		b, canvas := showBallot(t, &fake{views: []voting.BallotView{answered()}}, light, phone)
 		b.Save = (&sink{}).save
-		b.Open(answered().VoteAt)
+		b.Open(answered().VoteRef)
 		test.AssertRendersToImage(t, "opinion-own-form.png", canvas)
 	})
 }
@@ -213,7 +213,7 @@ func BenchmarkThousandNames(b *testing.B) {
 		w := chairWindow(b, c, tablet)
 		w.Canvas().Capture() // nothing of the console itself is counted
 		at := time.Now()
-		c.open(row.VoteAt)
+		c.open(row.VoteRef)
 		show = append(show, time.Since(at))
 		for range 5 {
 			at = time.Now()

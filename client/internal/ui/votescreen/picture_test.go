@@ -70,7 +70,7 @@ func TestBallotPictures(t *testing.T) {
 		{"waiting", one(with(voted(voting.BallotWaiting, poll.NamedLive), func(v *voting.BallotView) { v.Status.Link = session.Offline })), tablet, words.Vietnamese, light, nil},
 		{"waiting-phone-200", one(with(voted(voting.BallotWaiting, poll.Secret), func(v *voting.BallotView) { v.Status.Link = session.Offline })), phone, words.Vietnamese, large, nil},
 		{"late", one(voted(voting.BallotSending, poll.NamedLive)), tablet, words.Vietnamese, light, become(with(voted(voting.BallotLate, poll.NamedLive), func(v *voting.BallotView) { v.State, v.MayChange = meeting.PollClosed, false }))},
-		{"away-en", one(open()), tablet, words.English, light, become(with(voted(voting.BallotAway, poll.Secret), func(v *voting.BallotView) { v.Mine = nil }))},
+		{"away-en", one(open()), tablet, words.English, light, become(with(voted(voting.BallotOnOtherDevice, poll.Secret), func(v *voting.BallotView) { v.Mine = nil }))},
 		{"ended", one(open()), tablet, words.Vietnamese, light, become(with(open(), func(v *voting.BallotView) { v.State, v.MayVote = meeting.PollClosed, false }))},
 		{"election", one(election()), tablet, words.Vietnamese, light, func(b *Ballot) { b.toggle(0); b.toggle(2) }},
 		{"election-phone-200", one(election()), phone, words.Vietnamese, large, nil},
@@ -107,25 +107,25 @@ func become(v voting.BallotView) func(*Ballot) {
 func TestProjectorPictures(t *testing.T) {
 	uitest.Pictures(t)
 	hall := fyne.NewSize(1920, 1080)
-	shown := func(f func(*voting.VoteShown)) voting.VoteShown {
-		v := voting.VoteShown{Question: question, Mode: poll.NamedLive, State: meeting.Polling, Choices: law(), Needs: committee(poll.NamedLive).Requirement(roll(19, 2)),
-			Timed: true, Left: 85 * time.Second, Taken: 14, Voters: 19}
+	shown := func(f func(*voting.ProjectedVote)) voting.ProjectedVote {
+		v := voting.ProjectedVote{Question: question, Mode: poll.NamedLive, State: meeting.Polling, Choices: law(), Threshold: committee(poll.NamedLive).Requirement(roll(19, 2)),
+			Timed: true, Remaining: 85 * time.Second, Turnout: 14, Voters: 19}
 		f(&v)
 		return v
 	}
-	done := func(r *voting.VoteResult, mode poll.Mode) func(*voting.VoteShown) {
-		return func(v *voting.VoteShown) { v.State, v.Result, v.Mode = meeting.Announced, r, mode }
+	done := func(r *voting.VoteResult, mode poll.Mode) func(*voting.ProjectedVote) {
+		return func(v *voting.ProjectedVote) { v.State, v.Result, v.Mode = meeting.Announced, r, mode }
 	}
 	for _, p := range []struct {
 		name     string
-		view     voting.VoteShown
+		view     voting.ProjectedVote
 		size     fyne.Size
 		language words.Language
 		scale    float32
 	}{
-		{"hall-posed", shown(func(v *voting.VoteShown) { v.State = meeting.Posed }), hall, words.Vietnamese, 1.6},
-		{"hall-polling", shown(func(*voting.VoteShown) {}), hall, words.Vietnamese, 1.6},
-		{"hall-polling-en", shown(func(v *voting.VoteShown) { v.Timed, v.Mode = false, poll.Secret }), hall, words.English, 1.6},
+		{"hall-posed", shown(func(v *voting.ProjectedVote) { v.State = meeting.Posed }), hall, words.Vietnamese, 1.6},
+		{"hall-polling", shown(func(*voting.ProjectedVote) {}), hall, words.Vietnamese, 1.6},
+		{"hall-polling-en", shown(func(v *voting.ProjectedVote) { v.Timed, v.Mode = false, poll.Secret }), hall, words.English, 1.6},
 		{"hall-passed", shown(done(approval(12, 3, 2), poll.Secret)), hall, words.Vietnamese, 1.6},
 		{"hall-failed-en", shown(done(approval(9, 6, 2), poll.Secret)), hall, words.English, 1.6},
 		{"hall-equal", shown(done(approval(8, 8, 1), poll.Secret)), hall, words.Vietnamese, 1.6},

@@ -17,7 +17,7 @@ import (
 
 // OnProjector is a vote on the room's big screen: the question before, time and turnout while it runs, and the result once it was
 // announced. Nobody scrolls there: it is set as large as it fits, and what is still too much comes part by part, as turn counts up.
-func OnProjector(v voting.VoteShown, turn int) fyne.CanvasObject {
+func OnProjector(v voting.ProjectedVote, turn int) fyne.CanvasObject {
 	return OnWall(turn, sizesOnWall, func(size int) fyne.CanvasObject {
 		return widget.Inset(40, 12, widget.Column(20-4*float32(size), onWall(v, size, turn)...))
 	})
@@ -51,7 +51,7 @@ func questionOnWall(question string, size int) widget.Style {
 	return styles[min(size, len(styles)-1)]
 }
 
-func onWall(v voting.VoteShown, size, turn int) []fyne.CanvasObject {
+func onWall(v voting.ProjectedVote, size, turn int) []fyne.CanvasObject {
 	title := words.T("vote.question_posed")
 	switch {
 	case v.Result != nil:
@@ -107,29 +107,29 @@ func resultOnWall(r voting.VoteResult, size, turn int) []fyne.CanvasObject {
 }
 
 // posed shows what can be chosen and what a decision needs.
-func posed(v voting.VoteShown, turn int) []fyne.CanvasObject {
-	out := []fyne.CanvasObject{widget.NewText(say(v.Needs), widget.StyleHeading.Colored(theme.Secondary))}
+func posed(v voting.ProjectedVote, turn int) []fyne.CanvasObject {
+	out := []fyne.CanvasObject{widget.NewText(say(v.Threshold), widget.StyleHeading.Colored(theme.Secondary))}
 	var lines []fyne.CanvasObject
 	part, from := Share(v.Choices, mostPosed, turn)
 	for _, c := range part {
 		tone := toneOf(c.Side)
 		strong, _ := tone.Colors()
-		lines = append(lines, widget.Row(10, -1, widget.NewIcon(tone.Mark(), strong, 30), widget.NewText(say(c.Word), widget.StyleHeading.Colored(strong))))
+		lines = append(lines, widget.Row(10, -1, widget.NewIcon(tone.Mark(), strong, 30), widget.NewText(say(c.Label), widget.StyleHeading.Colored(strong))))
 	}
 	out = append(out, PartOf(from, len(part), len(v.Choices))...)
 	return append(out, widget.Flow(28, lines...))
 }
 
 // turnout shows the time and how many have voted, never what.
-func turnout(v voting.VoteShown) []fyne.CanvasObject {
+func turnout(v voting.ProjectedVote) []fyne.CanvasObject {
 	var figures []fyne.CanvasObject
 	if v.Timed {
 		color := theme.Ink
-		figures = append(figures, figure(words.Span(v.Left), words.T("vote.time_left"), color, icons.Clock))
+		figures = append(figures, figure(words.Span(v.Remaining), words.T("vote.time_left"), color, icons.Clock))
 	}
-	figures = append(figures, figure(strconv.Itoa(v.Taken)+" / "+strconv.Itoa(v.Voters), words.T("vote.have_voted"), theme.Accent, icons.Vote))
-	bar := widget.NewResultBar(40, widget.Segment{Count: v.Taken, Tone: widget.TonePlain}, widget.Segment{Count: max(v.Voters-v.Taken, 0), Empty: true})
-	return []fyne.CanvasObject{widget.Even(24, 300, figures...), bar, widget.NewText(say(v.Needs), widget.StyleHeading.Colored(theme.Secondary))}
+	figures = append(figures, figure(strconv.Itoa(v.Turnout)+" / "+strconv.Itoa(v.Voters), words.T("vote.have_voted"), theme.Accent, icons.Vote))
+	bar := widget.NewResultBar(40, widget.Segment{Count: v.Turnout, Tone: widget.TonePlain}, widget.Segment{Count: max(v.Voters-v.Turnout, 0), Empty: true})
+	return []fyne.CanvasObject{widget.Even(24, 300, figures...), bar, widget.NewText(say(v.Threshold), widget.StyleHeading.Colored(theme.Secondary))}
 }
 
 func figure(number, word string, color fyne.ThemeColorName, icon icons.Name) fyne.CanvasObject {

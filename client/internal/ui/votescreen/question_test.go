@@ -13,7 +13,7 @@ import (
 // Before each step the chair reads in figures what it does: the console's big button asks the same as the vote's own page.
 func TestTheChairIsAskedWithFigures(t *testing.T) {
 	lacks := poll.Phrase{Key: "vote.chair.hopeless"}
-	posed := row(func(r *voting.VoteRow) { r.State, r.CanOpen, r.Lacks = meeting.Posed, true, lacks })
+	posed := row(func(r *voting.VoteRow) { r.State, r.CanOpen, r.Shortfall = meeting.Posed, true, lacks })
 	sure := row(func(r *voting.VoteRow) { r.State, r.CanOpen = meeting.Posed, true })
 	for name, p := range map[string]struct {
 		row  voting.VoteRow

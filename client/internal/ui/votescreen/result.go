@@ -60,14 +60,14 @@ func approvalBar(r voting.VoteResult, big bool) []fyne.CanvasObject {
 	for _, o := range r.Outcomes {
 		tone := toneOf(o.Side)
 		strong, _ := tone.Colors()
-		add(widget.Segment{Count: o.Count, Tone: tone}, say(o.Word), strong)
+		add(widget.Segment{Count: o.Count, Tone: tone}, say(o.Label), strong)
 	}
-	if r.Silent > 0 {
+	if r.NotVoted > 0 {
 		silent := words.T("vote.silent")
-		if r.Ahead {
+		if r.IsWrittenOpinion {
 			silent = words.T("vote.ahead.silent")
 		}
-		add(widget.Segment{Count: r.Silent, Empty: true}, silent, theme.Secondary)
+		add(widget.Segment{Count: r.NotVoted, Empty: true}, silent, theme.Secondary)
 	}
 	if r.Absent > 0 {
 		add(widget.Segment{Count: r.Absent, Empty: true}, words.T("vote.absent"), theme.Secondary)
@@ -89,7 +89,7 @@ func countLines(r voting.VoteResult, big bool) []fyne.CanvasObject {
 	for _, o := range r.Outcomes {
 		bar := widget.NewBar()
 		bar.Set(float32(o.Count)/float32(max(r.Cast, 1)), map[bool]fyne.ThemeColorName{true: theme.Yes, false: theme.Abstain}[o.Won])
-		head := []fyne.CanvasObject{widget.NewText(say(o.Word), name)}
+		head := []fyne.CanvasObject{widget.NewText(say(o.Label), name)}
 		stretch := 0
 		if o.Won {
 			head, stretch = append([]fyne.CanvasObject{widget.NewIcon(icons.CircleCheck, theme.Yes, 26)}, head...), 1
@@ -112,7 +112,7 @@ func gradeLines(r voting.VoteResult, wall bool) []fyne.CanvasObject {
 	var lines, legend []fyne.CanvasObject
 	for g, grade := range r.Grades {
 		strong, _ := toneAt(g).Colors()
-		legend = append(legend, widget.Row(6, -1, widget.NewIcon(toneAt(g).Mark(), strong, 24), widget.NewText(say(grade.Word), widget.StyleStrong.Colored(strong))))
+		legend = append(legend, widget.Row(6, -1, widget.NewIcon(toneAt(g).Mark(), strong, 24), widget.NewText(say(grade.Label), widget.StyleStrong.Colored(strong))))
 	}
 	if wall {
 		lines = append(lines, widget.Flow(24, legend...))
@@ -123,10 +123,10 @@ func gradeLines(r voting.VoteResult, wall bool) []fyne.CanvasObject {
 		for g, n := range o.Grades {
 			segments = append(segments, widget.Segment{Count: n, Tone: toneAt(g)})
 			if g < len(r.Grades) {
-				parts = append(parts, say(r.Grades[g].Word)+" "+strconv.Itoa(n))
+				parts = append(parts, say(r.Grades[g].Label)+" "+strconv.Itoa(n))
 			}
 		}
-		head := []fyne.CanvasObject{widget.NewText(say(o.Word), widget.StyleStrong)}
+		head := []fyne.CanvasObject{widget.NewText(say(o.Label), widget.StyleStrong)}
 		if o.Mark != "" {
 			head = append(head, widget.NewChip(words.T("vote.mark."+o.Mark), widget.ChipNotice))
 		}
@@ -156,7 +156,7 @@ func verdict(r voting.VoteResult, big bool) fyne.CanvasObject {
 		head, sentence, side = widget.StyleFigure, widget.StyleHeading, 48
 	}
 	objects := []fyne.CanvasObject{
-		widget.Row(12, 1, widget.NewIcon(icon, color, side), widget.NewText(strings.ToUpper(say(r.Head)), head.Colored(color))),
+		widget.Row(12, 1, widget.NewIcon(icon, color, side), widget.NewText(strings.ToUpper(say(r.Headline)), head.Colored(color))),
 		widget.NewText(say(r.Sentence), sentence),
 		widget.NewText(upperFirst(say(r.Source)), widget.StyleSecondary),
 	}

@@ -22,7 +22,7 @@ func saver(on fyne.Window, then func(fyne.URI)) Saver {
 	return func(name string, data []byte, done func(code string)) {
 		save := dialog.NewFileSave(func(w fyne.URIWriteCloser, err error) {
 			if err != nil {
-				done(device.Code(err))
+				done(device.ErrorCode(err))
 				return
 			}
 			if w == nil {
@@ -45,7 +45,7 @@ func keepIn(w fyne.URIWriteCloser, data []byte, then func(fyne.URI)) (code strin
 	if err == nil {
 		then(w.URI())
 	}
-	return device.Code(err)
+	return device.ErrorCode(err)
 }
 
 // view opens a file in the device's own viewer. Where there is none it stays where it was saved.

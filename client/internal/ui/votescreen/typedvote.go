@@ -25,7 +25,7 @@ func (d *Desk) typedName(vote meeting.VoteID) string {
 func (d *Desk) restored(vote meeting.VoteID, f voting.VoteForm) (out typedVote) {
 	before, _ := json.Marshal(f)
 	var kept typedVote
-	if json.Unmarshal([]byte(d.actions.Typed(d.typedName(vote))), &kept) == nil && (vote == "" || string(kept.Before) == string(before)) {
+	if json.Unmarshal([]byte(d.actions.LoadDraft(d.typedName(vote))), &kept) == nil && (vote == "" || string(kept.Before) == string(before)) {
 		if kept.Form.Choices != nil {
 			kept.Before = before
 			return kept
@@ -52,9 +52,9 @@ func (v *voteForm) keep() {
 		now.Form.Options = append(now.Form.Options, o.Text())
 	}
 	if data, err := json.Marshal(now); err == nil {
-		v.desk.actions.KeepTyped(v.desk.typedName(v.vote), string(data))
+		v.desk.actions.SaveDraft(v.desk.typedName(v.vote), string(data))
 	}
 }
 
 // forget is for what was saved, or given up.
-func (v *voteForm) forget() { v.desk.actions.KeepTyped(v.desk.typedName(v.vote), "") }
+func (v *voteForm) forget() { v.desk.actions.SaveDraft(v.desk.typedName(v.vote), "") }

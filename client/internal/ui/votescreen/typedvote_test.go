@@ -58,7 +58,7 @@ func TestReasonsAndFiguresOutliveTheProgram(t *testing.T) {
 	}
 	count := func() fyne.Canvas {
 		ch, c := showChair(t, o, light, tablet, nil)
-		ch.figures(o.view.Votes[0].VoteAt)
+		ch.figures(o.view.Votes[0].VoteRef)
 		return c
 	}
 	write(count(), "11", "4", "2")

@@ -13,10 +13,10 @@ import (
 func TestAStepThatWaitsIsNotTakenTwice(t *testing.T) {
 	for name, r := range map[string]voting.VoteRow{"open": row(func(r *voting.VoteRow) { r.CanOpen = true }), "close": polling(), "announce": tallied()} {
 		synctest.Test(t, func(t *testing.T) {
-			r.UnderWay = true
+			r.Pending = true
 			o := &office{view: votes(r)}
 			c, canvas := showChair(t, o, light, tablet, nil)
-			c.open(r.VoteAt)
+			c.open(r.VoteRef)
 			time.Sleep(widget.DeadTime)
 			tap(t, canvas, "chair.under_way")
 			did(t, o.did)

@@ -16,7 +16,7 @@ func (c *Chair) voteFor(r voting.VoteRow, e voting.VoterRow) {
 	leave := func() { c.stack.Back() }
 	objects := []fyne.CanvasObject{widget.NewText(e.Name, widget.StyleHeading), widget.NewText(r.Question, widget.StyleBody)}
 	remark := widget.NewTextArea(words.T("vote.for.remark"), "", 3)
-	typed := pane.KeepTyped(c.actions, "remark/"+typedName(r.VoteAt)+"/"+string(e.ID), remark)
+	typed := pane.KeepTyped(c.actions, "remark/"+typedName(r.VoteRef)+"/"+string(e.ID), remark)
 	remarks := false
 	for i, choice := range r.Choices {
 		tone := toneOf(choice.Side)
@@ -26,15 +26,15 @@ func (c *Chair) voteFor(r voting.VoteRow, e voting.VoterRow) {
 			if choice.Remark {
 				b.Remark = remark.Text()
 			}
-			code := c.actions.CastFor(r.VoteAt, e.ID, b)
+			code := c.actions.CastBallotFor(r.VoteRef, e.ID, b)
 			if code == "" {
 				typed.Done()
 				leave()
 			}
 			c.took(code)
 		}
-		objects = append(objects, widget.NewButton(say(choice.Word), widget.Outlined, func() {
-			c.ask(widget.Question{Title: words.T("vote.for.ask", e.Name, say(choice.Word)), Help: words.T("vote.for.help"),
+		objects = append(objects, widget.NewButton(say(choice.Label), widget.Outlined, func() {
+			c.ask(widget.Question{Title: words.T("vote.for.ask", e.Name, say(choice.Label)), Help: words.T("vote.for.help"),
 				Yes: words.T("vote.for.yes"), No: words.T("common.cancel")}, send)
 		}).WithHeight(widget.Tall).WithIcon(tone.Mark()))
 	}

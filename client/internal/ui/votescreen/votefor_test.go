@@ -26,11 +26,11 @@ func TestTheSecretaryEntersWhatIsSaidAloud(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &office{view: votes(aloud())}
 		c, canvas := showChair(t, o, light, tablet, nil)
-		c.open(o.view.Votes[0].VoteAt)
+		c.open(o.view.Votes[0].VoteRef)
 		who := o.view.Votes[0].Waiting[0]
 		tapCard(t, canvas, who.Name)
-		tapWords(t, canvas, say(law()[1].Word))
-		if len(o.did) != 0 || !says(canvas, words.T("vote.for.ask", who.Name, say(law()[1].Word))) {
+		tapWords(t, canvas, say(law()[1].Label))
+		if len(o.did) != 0 || !says(canvas, words.T("vote.for.ask", who.Name, say(law()[1].Label))) {
 			t.Fatalf("did %q without a question", o.did)
 		}
 		time.Sleep(widget.DeadTime)

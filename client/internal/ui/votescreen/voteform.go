@@ -41,7 +41,7 @@ type voteForm struct {
 
 func (d *Desk) form(vote meeting.VoteID, f voting.VoteForm) {
 	if f.Choices == nil {
-		choices := f.Template.Choices(f.Mode)
+		choices := f.Template.DefaultSettings(f.Mode)
 		f.Choices = &choices
 	}
 	kept := d.restored(vote, f)
@@ -88,7 +88,7 @@ func (v *voteForm) addOption(text string) {
 }
 
 func (v *voteForm) optionLabel(i int) string {
-	if v.form.Template.Persons() {
+	if v.form.Template.IsAboutPeople() {
 		return words.T("vote.desk.person", i+1)
 	}
 	return words.T("vote.desk.option", i+1)
@@ -97,22 +97,22 @@ func (v *voteForm) optionLabel(i int) string {
 // show builds what follows the question, as the template wants it.
 func (v *voteForm) show() {
 	v.built++
-	for v.form.Template.Listed() && len(v.options) < 2 {
+	for v.form.Template.NeedsOptions() && len(v.options) < 2 {
 		v.addOption("")
 	}
 	v.rest.Show(v.built, func() fyne.CanvasObject {
 		objects := append([]fyne.CanvasObject{v.template()}, v.rule()...)
-		if v.form.Template.Listed() {
+		if v.form.Template.NeedsOptions() {
 			objects = append(objects, widget.NewText(words.T("vote.desk.options"), widget.StyleStrong))
 			for _, o := range v.options {
 				objects = append(objects, o)
 			}
 			objects = append(objects, widget.Flow(8, widget.NewButton(words.T("vote.desk.more_options"), widget.Outlined, func() { v.addOption(""); v.show() }).WithIcon(icons.Plus)))
 		}
-		if v.form.Template.Elects() {
+		if v.form.Template.IsElection() {
 			objects = append(objects, v.seats)
 		}
-		if v.form.Template.Ahead() {
+		if v.form.Template.IsWrittenOpinion() {
 			objects = append(objects, v.deadline())
 		} else {
 			objects = append(objects, v.modes(), v.times())
@@ -145,7 +145,7 @@ func choiceOf(label string, labels []string, chosen int, pick func(i int)) fyne.
 func (v *voteForm) template() fyne.CanvasObject {
 	t := v.form.Template
 	return widget.Column(4, widget.NewText(words.T("vote.desk.template"), widget.StyleStrong),
-		widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.Vote}, Title: words.T("vote.template." + string(t)), Subtitle: say(t.Needs()), Chevron: true}, v.pickTemplate))
+		widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.Vote}, Title: words.T("vote.template." + string(t)), Subtitle: say(t.Threshold()), Chevron: true}, v.pickTemplate))
 }
 
 func (v *voteForm) pickTemplate() {
@@ -153,7 +153,7 @@ func (v *voteForm) pickTemplate() {
 	leave := func() { stack.Back() }
 	var cards []fyne.CanvasObject
 	for _, t := range voting.Templates() {
-		cards = append(cards, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.Vote, Done: t == v.form.Template}, Title: words.T("vote.template." + string(t)), Subtitle: say(t.Needs())},
+		cards = append(cards, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.Vote, Done: t == v.form.Template}, Title: words.T("vote.template." + string(t)), Subtitle: say(t.Threshold())},
 			func() {
 				leave()
 				v.choose(t)
@@ -167,11 +167,11 @@ func (v *voteForm) choose(t voting.Template) {
 	if t == v.form.Template {
 		return
 	}
-	choices := t.Choices(t.Mode())
+	choices := t.DefaultSettings(t.DefaultMode())
 	if v.form.Choices.Electors == meeting.Named {
 		choices.Electors, choices.Named = meeting.Named, v.form.Choices.Named
 	}
-	v.form.Template, v.form.Mode, v.form.Choices = t, t.Mode(), &choices
+	v.form.Template, v.form.Mode, v.form.Choices = t, t.DefaultMode(), &choices
 	for i, o := range v.options {
 		o.SetLabel(v.optionLabel(i))
 	}
@@ -185,7 +185,7 @@ func (v *voteForm) modes() fyne.CanvasObject {
 		labels[i] = words.T("vote.mode." + string(m))
 	}
 	choice := choiceOf(words.T("vote.desk.mode"), labels, slices.Index(all, v.form.Mode), func(i int) {
-		choices := v.form.Choices.In(all[i], v.form.Mode)
+		choices := v.form.Choices.ForMode(all[i], v.form.Mode)
 		v.form.Mode, v.form.Choices = all[i], &choices
 		v.show()
 	})
@@ -223,7 +223,7 @@ func (v *voteForm) save() {
 		return
 	}
 	f.Options = nil
-	if f.Template.Listed() {
+	if f.Template.NeedsOptions() {
 		for _, o := range v.options {
 			if text := strings.TrimSpace(o.Text()); text != "" {
 				f.Options = append(f.Options, text)
@@ -235,7 +235,7 @@ func (v *voteForm) save() {
 			return
 		}
 	}
-	if f.Template.Elects() {
+	if f.Template.IsElection() {
 		n, err := strconv.Atoi(strings.TrimSpace(v.seats.Text()))
 		if err != nil || n < 1 || n > len(f.Options) {
 			v.seats.SetError(words.T("vote.desk.seats_range"))

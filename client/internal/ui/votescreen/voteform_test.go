@@ -25,9 +25,9 @@ func item() agenda.ItemRow {
 }
 
 // people are those who can be let vote, one who cannot, and a guest.
-func people() (e voting.Electable) {
+func people() (e voting.EligibleVoters) {
 	for i, n := range names {
-		e.People = append(e.People, voting.ElectableRow{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: n, Position: "Giám đốc Sở", Member: i != 4, Guest: i == 4})
+		e.People = append(e.People, voting.EligibleVoter{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: n, Position: "Giám đốc Sở", Member: i != 4, Guest: i == 4})
 	}
 	e.StandIns = []voting.StandIn{{Name: "Hoàng Thị Lan Chi", For: "Vũ Đức Thành"}}
 	return e
@@ -67,7 +67,7 @@ func resolution() voting.VoteForm {
 }
 
 func TestTheFormHasEveryChoice(t *testing.T) {
-	usual := voting.Template(meeting.TemplateResolution).Choices(poll.NamedLive)
+	usual := voting.Template(meeting.TemplateResolution).DefaultSettings(poll.NamedLive)
 	for _, c := range []struct {
 		name string
 		form voting.VoteForm
@@ -217,7 +217,7 @@ func TestVoteFormPictures(t *testing.T) {
 	uitest.Pictures(t)
 	about := resolution()
 	about.Document, about.Page, about.Seconds = "d1", 4, 180
-	named := voting.Template(meeting.TemplateResolution).Choices(poll.NamedLive)
+	named := voting.Template(meeting.TemplateResolution).DefaultSettings(poll.NamedLive)
 	named.Electors, named.Named = meeting.Named, []meeting.PersonID{"p0", "p2"}
 	chosen := about
 	chosen.Choices = &named

@@ -33,7 +33,7 @@ func (c *Chair) openAll() {
 		rows := make([]voting.VoteRow, len(c.view.Votes))
 		for i, r := range c.view.Votes {
 			if startable(r) || r.State == meeting.Polling {
-				c.actions.LookAtVote(r.VoteAt)
+				c.actions.RefreshVoteStatus(r.VoteRef)
 			}
 			rows[i] = shownLeft(r)
 		}
@@ -47,7 +47,7 @@ func (c *Chair) openAll() {
 }
 
 // startable reports whether this person can put a vote to the room now.
-func startable(r voting.VoteRow) bool { return (r.CanPose || r.CanOpen) && !r.Ahead }
+func startable(r voting.VoteRow) bool { return (r.CanPose || r.CanOpen) && !r.IsWrittenOpinion }
 
 // list shows the votes in the agenda's order, under their items.
 func (c *Chair) list(rows []voting.VoteRow) fyne.CanvasObject {
@@ -77,7 +77,7 @@ func itemHead(r voting.VoteRow, runs bool) fyne.CanvasObject {
 
 // listed is a vote of the list; one that can be put to the room says who has no device yet, and is opened with one tap.
 func (c *Chair) listed(r voting.VoteRow) fyne.CanvasObject {
-	card := voteCard(r, func() { c.open(r.VoteAt) })
+	card := voteCard(r, func() { c.open(r.VoteRef) })
 	if !startable(r) {
 		return card
 	}
@@ -87,26 +87,26 @@ func (c *Chair) listed(r voting.VoteRow) fyne.CanvasObject {
 	}
 	var buttons []fyne.CanvasObject
 	add := func(key string, kind widget.ButtonKind, icon icons.Name, do func()) {
-		b := c.step(stepAt{r.VoteAt, key, kind}, icon, do)
-		b.SetEnabled(!r.UnderWay)
+		b := c.step(stepAt{r.VoteRef, key, kind}, icon, do)
+		b.SetEnabled(!r.Pending)
 		buttons = append(buttons, b)
 	}
 	if r.CanPose {
-		add("vote.chair.pose", widget.Outlined, icons.Presentation, func() { c.took(c.actions.PoseVote(r.VoteAt)) })
+		add("vote.chair.pose", widget.Outlined, icons.Presentation, func() { c.took(c.actions.PoseVote(r.VoteRef)) })
 	}
 	if r.CanOpen {
 		kind := widget.Outlined
 		if r.State == meeting.Posed {
 			kind = widget.Filled // the question is before the room: this comes next
 		}
-		add("vote.chair.open", kind, icons.Play, func() { c.took(c.actions.OpenVote(r.VoteAt)) })
+		add("vote.chair.open", kind, icons.Play, func() { c.took(c.actions.OpenVote(r.VoteRef)) })
 	}
 	return widget.Column(8, append(objects, widget.Flow(8, buttons...))...)
 }
 
 // stepAt is a button of the list: what it does with which vote, and how much it stands out.
 type stepAt struct {
-	vote agenda.VoteAt
+	vote agenda.VoteRef
 	key  string
 	kind widget.ButtonKind
 }
@@ -127,7 +127,7 @@ func (c *Chair) step(at stepAt, icon icons.Name, do func()) *widget.Button {
 func notReady(r voting.VoteRow) string {
 	var names []string
 	for _, e := range r.Electors {
-		if e.Known && !e.Here {
+		if e.ConnectionKnown && !e.Connected {
 			names = append(names, e.Name)
 		}
 	}

@@ -123,7 +123,7 @@ func TestTheListIsUsedWhileBallotsCome(t *testing.T) {
 		c.openAll()
 		for range 10 {
 			time.Sleep(widget.DeadTime / 4)
-			running.Taken++
+			running.Turnout++
 			o.view = votes(running, prepared())
 			c.Refresh()
 			c.stack.Refresh()
@@ -137,7 +137,7 @@ func TestTheListIsUsedWhileBallotsCome(t *testing.T) {
 func TestRepeatingLeadsToTheNewVote(t *testing.T) {
 	o := &office{view: votes(public())}
 	c, canvas := showChair(t, o, light, tablet, nil)
-	c.open(public().VoteAt)
+	c.open(public().VoteRef)
 	tap(t, canvas, "vote.chair.repeat")
 	did(t, o.did, "repeat v1 false")
 	if c.stack.Depth() != 1 || !says(canvas, words.T("vote.chair.pose")) || says(canvas, words.T("vote.chair.repeat")) {
@@ -145,7 +145,7 @@ func TestRepeatingLeadsToTheNewVote(t *testing.T) {
 	}
 	o.code = "bad_state"
 	o.view = votes(public())
-	c.open(public().VoteAt)
+	c.open(public().VoteRef)
 	tap(t, canvas, "vote.chair.repeat")
 	if !says(canvas, words.Refusal("bad_state")) {
 		t.Error("a refusal is not told")

@@ -15,7 +15,7 @@ import (
 )
 
 // seenOnWall gives all words that a wall shows while its turns go by.
-func seenOnWall(t *testing.T, v voting.VoteShown, turns int) map[string]bool {
+func seenOnWall(t *testing.T, v voting.ProjectedVote, turns int) map[string]bool {
 	t.Helper()
 	uitest.App(light)
 	seen := map[string]bool{}
@@ -39,10 +39,10 @@ func TestNothingOnTheWallIsCut(t *testing.T) {
 	uitest.Measures(t)
 	var elected, many []voting.Outcome
 	for i := range 15 {
-		elected = append(elected, voting.Outcome{Choice: voting.Choice{Word: poll.Literal(fmt.Sprintf("Người%02d", i))}, Count: 19 - i, Won: true})
+		elected = append(elected, voting.Outcome{Choice: voting.Choice{Label: poll.Literal(fmt.Sprintf("Người%02d", i))}, Count: 19 - i, Won: true})
 	}
 	for i := range 40 {
-		many = append(many, voting.Outcome{Choice: voting.Choice{Word: poll.Literal(fmt.Sprintf("Dòng%02d", i))}, Count: i})
+		many = append(many, voting.Outcome{Choice: voting.Choice{Label: poll.Literal(fmt.Sprintf("Dòng%02d", i))}, Count: i})
 	}
 	long := make([]string, 300)
 	for i := range long {
@@ -55,18 +55,18 @@ func TestNothingOnTheWallIsCut(t *testing.T) {
 	}
 	var choices []voting.Choice
 	for i := range 30 {
-		choices = append(choices, voting.Choice{Word: poll.Literal(fmt.Sprintf("Chọn%02d", i))})
+		choices = append(choices, voting.Choice{Label: poll.Literal(fmt.Sprintf("Chọn%02d", i))})
 	}
 	for name, c := range map[string]struct {
-		view  voting.VoteShown
+		view  voting.ProjectedVote
 		turns int
 		want  string
 		n     int
 	}{
-		"15 elected":         {voting.VoteShown{Question: question, Mode: poll.Secret, State: meeting.Announced, Result: result(elected)}, 2, "Người%02d", 15},
-		"40 options":         {voting.VoteShown{Question: question, Mode: poll.Secret, State: meeting.Announced, Result: result(many)}, 5, "Dòng%02d", 40},
-		"30 choices":         {voting.VoteShown{Question: question, Mode: poll.Secret, State: meeting.Posed, Choices: choices}, 3, "Chọn%02d", 30},
-		"a very long motion": {voting.VoteShown{Question: strings.Join(long, " "), Mode: poll.NamedLive, State: meeting.Posed, Choices: law()}, 6, "chữ%03d", 300},
+		"15 elected":         {voting.ProjectedVote{Question: question, Mode: poll.Secret, State: meeting.Announced, Result: result(elected)}, 2, "Người%02d", 15},
+		"40 options":         {voting.ProjectedVote{Question: question, Mode: poll.Secret, State: meeting.Announced, Result: result(many)}, 5, "Dòng%02d", 40},
+		"30 choices":         {voting.ProjectedVote{Question: question, Mode: poll.Secret, State: meeting.Posed, Choices: choices}, 3, "Chọn%02d", 30},
+		"a very long motion": {voting.ProjectedVote{Question: strings.Join(long, " "), Mode: poll.NamedLive, State: meeting.Posed, Choices: law()}, 6, "chữ%03d", 300},
 	} {
 		t.Run(name, func(t *testing.T) {
 			seen := seenOnWall(t, c.view, c.turns)

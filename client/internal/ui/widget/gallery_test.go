@@ -165,13 +165,13 @@ type silent struct{}
 func (silent) Pages() int                           { return 27 }
 func (silent) PageSize(int) (width, height float32) { return 595, 842 }
 
-func (silent) Picture(ctx context.Context, _, _ int) (*image.RGBA, error) {
+func (silent) PageImage(ctx context.Context, _, _ int) (*image.RGBA, error) {
 	<-ctx.Done()
 	return nil, ctx.Err()
 }
 
 func (s silent) Tile(ctx context.Context, page, width, _, _ int) (*image.RGBA, error) {
-	return s.Picture(ctx, page, width)
+	return s.PageImage(ctx, page, width)
 }
 
 // A question over a screen: the veil, the sheet, and a red button for what destroys.

@@ -30,7 +30,7 @@ func Glide(list fyne.CanvasObject, by func(float32) bool) {
 
 // glide lets a list go on at so many canvas units a second.
 func glide(list fyne.CanvasObject, speed float32, by func(float32) bool) {
-	g, ok := pointer.Throw(speed)
+	g, ok := pointer.NewFling(speed)
 	if !ok || theme.Still() {
 		return
 	}
@@ -38,10 +38,10 @@ func glide(list fyne.CanvasObject, speed float32, by func(float32) bool) {
 	if before := gliding.Swap(now); before != nil {
 		before.stopped.Store(true)
 	}
-	lasts, gone := g.Lasts(), float32(0)
+	lasts, gone := g.Duration(), float32(0)
 	var run *fyne.Animation
 	run = fyne.NewAnimation(lasts, func(part float32) {
-		way := g.Way(time.Duration(float64(part) * float64(lasts)))
+		way := g.Distance(time.Duration(float64(part) * float64(lasts)))
 		step := way - gone
 		gone = way
 		if now.stopped.Load() || step != 0 && !by(step) || part == 1 {

@@ -37,8 +37,8 @@ func TestAThrownListGlides(t *testing.T) {
 		t.Errorf("what was put down went on by %v", s.Offset.Y)
 	}
 	glide(s, -1500, s.drag)
-	g, _ := pointer.Throw(-1500)
-	if want := -g.Way(g.Lasts()); s.Offset.Y < want-1 || s.Offset.Y > want+1 {
+	g, _ := pointer.NewFling(-1500)
+	if want := -g.Distance(g.Duration()); s.Offset.Y < want-1 || s.Offset.Y > want+1 {
 		t.Errorf("it went on by %v, want %v", s.Offset.Y, want)
 	}
 	if gliding.Load() != nil {

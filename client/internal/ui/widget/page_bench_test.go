@@ -14,7 +14,7 @@ type blank struct{ pages int }
 
 func (b blank) Pages() int                           { return b.pages }
 func (b blank) PageSize(int) (width, height float32) { return 595, 842 }
-func (b blank) Picture(_ context.Context, _, width int) (*image.RGBA, error) {
+func (b blank) PageImage(_ context.Context, _, width int) (*image.RGBA, error) {
 	return image.NewRGBA(image.Rect(0, 0, width, width*842/595)), nil
 }
 

@@ -28,7 +28,7 @@ type pageInput struct {
 
 func (in *pageInput) init(v *PageView) {
 	in.view, in.begin, in.away = v, time.Now(), map[pointed]bool{}
-	in.reader.Double = true
+	in.reader.DetectDoubleTap = true
 }
 
 func (in *pageInput) now() time.Duration { return time.Since(in.begin) }
@@ -62,7 +62,7 @@ func (in *pageInput) feed(events []pointer.Event) {
 }
 
 // beginning is an overlay that can be written on; Begins reports whether a pointer that is set down begins to write.
-type beginning interface{ Begins(e pointer.Event) bool }
+type beginning interface{ StartsStroke(e pointer.Event) bool }
 
 // pointed is a pointer between its Down and its Up.
 type pointed struct {
@@ -96,7 +96,7 @@ func (in *pageInput) elsewhere(e pointer.Event) bool {
 
 // otherPage is the page beside the one at hand on which a pointer would begin to write, 0 for none.
 func (in *pageInput) otherPage(e pointer.Event) int {
-	if w, ok := in.view.overlay.(beginning); !ok || len(in.away) > 0 || !w.Begins(e) {
+	if w, ok := in.view.overlay.(beginning); !ok || len(in.away) > 0 || !w.StartsStroke(e) {
 		return 0
 	}
 	return in.view.leafAt(fyne.NewPos(e.X, e.Y))
@@ -110,7 +110,7 @@ func (in *pageInput) done(gestures []pointer.Gesture) {
 		in.timer.Stop()
 	}
 	in.heard = false
-	if at, ok := in.reader.Next(); ok {
+	if at, ok := in.reader.NextDeadline(); ok {
 		in.timer = time.AfterFunc(max(at-in.now(), 0), func() { mainthread.Do(in.tick) })
 	}
 }
@@ -125,7 +125,7 @@ const (
 
 // tick runs on the main goroutine when something may have become certain.
 func (in *pageInput) tick() {
-	at, ok := in.reader.Next()
+	at, ok := in.reader.NextDeadline()
 	if !ok {
 		return
 	}

@@ -27,7 +27,7 @@ func (m *mixed) PageSize(page int) (w, h float32) {
 	return s[0], s[1]
 }
 
-func (m *mixed) Picture(context.Context, int, int) (*image.RGBA, error) {
+func (m *mixed) PageImage(context.Context, int, int) (*image.RGBA, error) {
 	return image.NewRGBA(image.Rect(0, 0, 8, 8)), nil
 }
 
@@ -38,7 +38,7 @@ func (m *mixed) Tile(context.Context, int, int, int, int) (*image.RGBA, error) {
 // unseen are pages whose pictures do not come.
 type unseen struct{ mixed }
 
-func (*unseen) Picture(ctx context.Context, _, _ int) (*image.RGBA, error) {
+func (*unseen) PageImage(ctx context.Context, _, _ int) (*image.RGBA, error) {
 	<-ctx.Done()
 	return nil, ctx.Err()
 }
@@ -278,7 +278,7 @@ func TestALayoutLetsItsPagesGo(t *testing.T) {
 // pad is an overlay that is written on.
 type pad struct {
 	placed
-	pointer.Writer
+	pointer.InkRouter
 	strokes int
 }
 
@@ -318,15 +318,15 @@ func TestWritingBesideThePageAtHand(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			p := &pad{}
-			p.On = true
+			p.Enabled = true
 			d := newDesk(t, blank{6}, fyne.NewSize(1200, 700))
 			d.overlay = p
 			d.SetLayout(TwoPages)
 			var turns []int
 			d.OnTurn = func(page int) { turns = append(turns, page); d.SetPage(page) }
 			d.input.feed(c.events)
-			if !slices.Equal(turns, c.turns) || p.strokes != c.strokes || p.Writing() && len(c.events) != 3 {
-				t.Errorf("turned to %v, %d strokes, one under way %t", turns, p.strokes, p.Writing())
+			if !slices.Equal(turns, c.turns) || p.strokes != c.strokes || p.IsWriting() && len(c.events) != 3 {
+				t.Errorf("turned to %v, %d strokes, one under way %t", turns, p.strokes, p.IsWriting())
 			}
 		})
 	}

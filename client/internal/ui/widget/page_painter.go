@@ -132,7 +132,7 @@ func (p *pagePainter) goesOn(page int) func() bool {
 		if time.Since(from) < atOnce {
 			return true
 		}
-		breath.Take()
+		breath.Yield()
 		from = time.Now()
 		p.mu.Lock()
 		defer p.mu.Unlock()
@@ -266,7 +266,7 @@ func (p *pagePainter) picture(k pictureKey) (*image.RGBA, error) {
 		return nil, context.Canceled
 	}
 	defer p.end()
-	img, err := p.source.Picture(ctx, k.page, k.width)
+	img, err := p.source.PageImage(ctx, k.page, k.width)
 	if err == nil && (img == nil || img.Bounds().Empty()) {
 		err = errNoPicture
 	}

@@ -22,8 +22,9 @@ type Source interface {
 	Pages() int
 	// PageSize is a page's size in points, both above 0. It does not wait.
 	PageSize(page int) (width, height float32)
-	// Picture is the whole page drawn that many pixels wide: PictureSmall or PictureLarge. A very tall page may come smaller.
-	Picture(ctx context.Context, page, width int) (*image.RGBA, error)
+	// PageImage is the whole page drawn that many pixels wide: PictureSmall or PictureLarge. A very tall page may come
+	// smaller.
+	PageImage(ctx context.Context, page, width int) (*image.RGBA, error)
 	// Tile is the part in column x and row y, from 0, of a grid of TileSide pixels over the page drawn TilesLarge or
 	// TilesLargest pixels wide, or what Finest says. Tiles at the right and lower edge are smaller. What comes together with an
 	// error stands in for the tile, which cannot be had now: it is shown, and not kept.
@@ -32,9 +33,9 @@ type Source interface {
 
 // Finer is a Source that has finer tiles for some pages.
 type Finer interface {
-	// Finest is the widest page in pixels of which it has tiles: TilesLargest, or a double of it. It does not wait. It may become
-	// less, when a tile was refused: the page is then painted from what there is.
-	Finest(page int) int
+	// MaxTileWidth is the widest page in pixels of which it has tiles: TilesLargest, or a double of it. It does not
+	// wait. It may become less, when a tile was refused: the page is then painted from what there is.
+	MaxTileWidth(page int) int
 }
 
 // PagePart is a part of a page in points from its upper left corner. Parts can reach beyond the page's edges.

@@ -31,7 +31,7 @@ func (p painted) continues(plan pagePlan) bool {
 func (p *pagePainter) tileWidth(plan pagePlan) int {
 	width, finest := TilesLarge, TilesLargest
 	if f, ok := p.source.(Finer); ok {
-		finest = max(f.Finest(plan.page), TilesLargest)
+		finest = max(f.MaxTileWidth(plan.page), TilesLargest)
 	}
 	for !fits(plan.w, width) && width*2 <= finest {
 		width *= 2

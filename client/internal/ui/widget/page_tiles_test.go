@@ -37,11 +37,11 @@ func newLarge(w, h float32) *large {
 func (l *large) Pages() int                           { return 1 }
 func (l *large) PageSize(int) (width, height float32) { return l.w, l.h }
 func (l *large) height(width int) int                 { return max(round(float32(width)*l.h/l.w), 1) }
-func (l *large) Picture(_ context.Context, _, width int) (*image.RGBA, error) {
+func (l *large) PageImage(_ context.Context, _, width int) (*image.RGBA, error) {
 	return image.NewRGBA(image.Rect(0, 0, width, l.height(width))), nil
 }
 
-func (l *large) Finest(int) int {
+func (l *large) MaxTileWidth(int) int {
 	finest := protocol.MaxTileWidth(float64(l.w), float64(l.h))
 	if known := int(l.finest.Load()); known > 0 && known < finest && l.refusedOnce() {
 		return known
@@ -129,7 +129,7 @@ func TestTilesAreAsFineAsTheScreen(t *testing.T) {
 		if plan.w <= PictureLarge {
 			return // whole pages
 		}
-		got, finest := p.tileWidth(plan), l.Finest(1)
+		got, finest := p.tileWidth(plan), l.MaxTileWidth(1)
 		if float64(got) < float64(plan.w)/1.05-1 && got < finest {
 			t.Fatalf("tiles of %d for %d pixels; there are some of %d", got, plan.w, finest)
 		}

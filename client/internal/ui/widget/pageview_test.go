@@ -53,7 +53,7 @@ func (s *sheets) wait(ctx context.Context, k pictureKey) error {
 	return nil
 }
 
-func (s *sheets) Picture(ctx context.Context, page, width int) (*image.RGBA, error) {
+func (s *sheets) PageImage(ctx context.Context, page, width int) (*image.RGBA, error) {
 	if err := s.wait(ctx, pictureKey{page: page, width: width}); err != nil {
 		return nil, err
 	}

@@ -1,0 +1,73 @@
+package cache
+
+import (
+	"container/list"
+	"sync"
+)
+
+// lruCache is a size-limited in-memory LRU cache. It is safe for concurrent use. Callers must not modify the slices
+// that they pass or receive.
+type lruCache struct {
+	maxBytes int
+
+	mu    sync.Mutex
+	order list.List // of *lruEntry, most recent first
+	files map[string]*list.Element
+	bytes int
+}
+
+type lruEntry struct {
+	name string
+	data []byte
+}
+
+func newLRUCache(limit int) *lruCache {
+	return &lruCache{maxBytes: limit, files: map[string]*list.Element{}}
+}
+
+func (r *lruCache) get(name string) ([]byte, bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	e, ok := r.files[name]
+	if !ok {
+		return nil, false
+	}
+	r.order.MoveToFront(e)
+	f, _ := e.Value.(*lruEntry)
+	return f.data, true
+}
+
+// put adds a file unless it is larger than the whole cache.
+func (r *lruCache) put(name string, data []byte) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.removeLocked(name)
+	if len(data) > r.maxBytes {
+		return
+	}
+	r.files[name] = r.order.PushFront(&lruEntry{name, data})
+	r.bytes += len(data)
+	for r.bytes > r.maxBytes {
+		if f, ok := r.order.Back().Value.(*lruEntry); ok {
+			r.removeLocked(f.name)
+		}
+	}
+}
+
+func (r *lruCache) remove(name string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.removeLocked(name)
+}
+
+func (r *lruCache) removeLocked(name string) {
+	e, ok := r.files[name]
+	if !ok {
+		return
+	}
+	if f, ok := e.Value.(*lruEntry); ok {
+		r.bytes -= len(f.data)
+	}
+	r.order.Remove(e)
+	delete(r.files, name)
+}

@@ -1,0 +1,64 @@
+//go:build !js
+
+package controller
+
+import (
+	"strings"
+	"testing"
+
+	"phonghop/client/internal/agenda"
+	"phonghop/client/internal/writing"
+	"phonghop/shared/meeting"
+)
+
+type memFolder map[string]*memFile
+
+func (h memFolder) Create(name string) (writing.OutputFile, error) {
+	h[name] = &memFile{}
+	return h[name], nil
+}
+
+func (*memFile) Discard() {}
+
+func TestDownloadAll(t *testing.T) {
+	b := newInkFixture(t)
+	b.secretary.AttachFile(b.m.id, b.m.item, pdf("Phụ lục", 2))
+	var docs []agenda.DocumentRow
+	b.reader.waitFor("a second document", func() bool {
+		docs = b.reader.Meeting(b.m.id).Items[0].Documents
+		return len(docs) == 2
+	})
+	to := memFolder{}
+	told := make(chan writing.DownloadProgress, 100)
+	end := func() (t writing.DownloadProgress) {
+		for t = range told {
+			if t.Finished {
+				break
+			}
+		}
+		return t
+	}
+	b.reader.DownloadAll(b.m.id, to, func(t writing.DownloadProgress) { told <- t })
+	if got := end(); got.Code != "not_found" || got.Total != 0 {
+		t.Fatalf("without notes: %+v", got)
+	}
+	for _, d := range docs {
+		for page := 1; page <= 2; page++ {
+			b.reader.mustSucceed(b.reader.AddStroke(b.m.id, writing.InkTarget{Sheet: meeting.LayerID{Item: b.m.item, Document: d.ID}, Page: page, Version: 1}, penStroke(t, 10, 10)))
+		}
+	}
+	b.reader.waitFor("taken", func() bool { return b.reader.Ink(b.m.id).Pending == 0 })
+	b.reader.DownloadAll(b.m.id, to, func(t writing.DownloadProgress) { told <- t })
+	if got := end(); got.Total != 2 || got.Saved() != 2 || got.Code != "" || len(to) != 2 {
+		t.Fatalf("%+v, files %v", got, to)
+	}
+	for name, f := range to {
+		if !f.closed || !strings.HasPrefix(f.String(), "%PDF") || !strings.HasPrefix(name, "1 ") {
+			t.Errorf("%s: closed %t, %d bytes", name, f.closed, f.Len())
+		}
+	}
+	b.reader.DownloadAll("nowhere", to, func(t writing.DownloadProgress) { told <- t })
+	if got := end(); got.Code != "not_found" {
+		t.Errorf("of no meeting: %+v", got)
+	}
+}

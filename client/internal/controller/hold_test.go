@@ -1,0 +1,72 @@
+//go:build !js
+
+package controller
+
+import (
+	"testing"
+
+	"phonghop/client/internal/agenda"
+	"phonghop/client/internal/session"
+	"phonghop/server/servertest"
+	"phonghop/shared/meeting"
+)
+
+// While followers are held, a delegate can go back but not ahead of the presenter. There is no limit offline.
+func TestHoldFollowers(t *testing.T) {
+	r := servertest.New(t)
+	secretary := startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(secretary, 30)
+	secretary.mustSucceed(secretary.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 5}}))
+	d := startDevice(t, t.TempDir())
+	d.signIn(r, servertest.Delegate, false)
+	d.OpenMeeting(m.id)
+	d.waitFor("the presented page", func() bool { return d.Reader(m.id).Page == 5 })
+	d.mustSucceed(d.ShowPage(m.id, 20))
+	if v := secretary.Reader(m.id); !v.CanHoldFollowers || v.FollowersHeld {
+		t.Fatalf("the chair sees %+v", v)
+	}
+	if d.Reader(m.id).CanHoldFollowers {
+		t.Error("a delegate may hold the room")
+	}
+	secretary.mustSucceed(secretary.HoldFollowers(m.id, true))
+	d.waitFor("back at the presented page", func() bool {
+		v := d.Reader(m.id)
+		return v.FollowersHeld && v.MaxPage == 5 && v.Page == 5 && v.Following && !v.OffPresentedPage
+	})
+	if v := secretary.Reader(m.id); v.MaxPage != 0 {
+		t.Errorf("the presenter is held at %d", v.MaxPage)
+	}
+	for _, code := range []string{d.TurnPage(m.id, 1), d.ShowPage(m.id, 30)} {
+		if code != "together" || d.Reader(m.id).Page != 5 {
+			t.Errorf("ahead: %q, page %d", code, d.Reader(m.id).Page)
+		}
+	}
+	d.mustSucceed(d.ShowPage(m.id, 2))
+	d.mustSucceed(d.OpenDocument(m.id, m.item, m.doc, 0, 28))
+	if v := d.Reader(m.id); v.Page != 5 {
+		t.Errorf("opened at %d", v.Page)
+	}
+	d.mustSucceed(d.ShowPage(m.id, 2))
+	secretary.mustSucceed(secretary.ShowPage(m.id, 9))
+	secretary.mustSucceed(secretary.ShowPage(m.id, 7))
+	d.waitFor("as far as the presenter was", func() bool { return d.Reader(m.id).MaxPage == 9 })
+	if v := d.Reader(m.id); v.Page != 2 || v.Following {
+		t.Errorf("who was behind is at %d", v.Page)
+	}
+	d.mustSucceed(d.ShowPage(m.id, 9))
+
+	r.Stop()
+	d.waitFor("offline", func() bool { return d.Reader(m.id).Status.Link == session.Offline })
+	d.mustSucceed(d.ShowPage(m.id, 25))
+	if v := d.Reader(m.id); v.Page != 25 || v.MaxPage != 0 {
+		t.Errorf("without the server at %d, held at %d", v.Page, v.MaxPage)
+	}
+	r.Start()
+	d.waitFor("held again", func() bool { v := d.Reader(m.id); return v.MaxPage == 9 && v.Page == 9 })
+	secretary.waitFor("back", func() bool { return secretary.Reader(m.id).Status.Link == session.Live })
+	secretary.mustSucceed(secretary.HoldFollowers(m.id, false))
+	d.waitFor("free", func() bool { v := d.Reader(m.id); return !v.FollowersHeld && v.MaxPage == 0 })
+	d.mustSucceed(d.ShowPage(m.id, 25))
+}

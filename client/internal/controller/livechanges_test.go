@@ -1,0 +1,128 @@
+//go:build !js
+
+package controller
+
+import (
+	"testing"
+
+	"golang.org/x/text/unicode/norm"
+
+	"phonghop/client/internal/agenda"
+	"phonghop/client/internal/device"
+	"phonghop/client/internal/preparing"
+	"phonghop/server/servertest"
+	"phonghop/shared/meeting"
+	"phonghop/shared/roster"
+)
+
+// vietnamese contains every Vietnamese letter with every tone, split into names of valid length.
+var vietnamese = []string{
+	"AÀẢÃÁẠ ĂẰẲẴẮẶ ÂẦẨẪẤẬ BCDĐ EÈẺẼÉẸ ÊỀỂỄẾỆ GHIÌỈĨÍỊ KLMN OÒỎÕÓỌ ÔỒỔỖỐỘ ƠỜỞỠỚỢ PQRST UÙỦŨÚỤ ƯỪỬỮỨỰ VX YỲỶỸÝỴ",
+	"aàảãáạ ăằẳẵắặ âầẩẫấậ bcdđ eèẻẽéẹ êềểễếệ ghiìỉĩíị klmn oòỏõóọ ôồổỗốộ ơờởỡớợ pqrst uùủũúụ ưừửữứự vx yỳỷỹýỵ",
+}
+
+// Names are the same on every device regardless of Unicode composition, and their owners can sign in.
+func TestNamesOfEveryVietnameseLetter(t *testing.T) {
+	r := servertest.New(t)
+	secretary := startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	id := publishFutureMeeting(secretary)
+	for _, name := range vietnamese {
+		codes := make(chan string, 1)
+		p := person(norm.NFD.String(name))
+		p.ID = secretary.AddPerson(p, servertest.PIN, roster.Contact{}, func(code string) { codes <- code })
+		secretary.mustSucceed(<-codes)
+		other := startDevice(t, t.TempDir())
+		other.signIn(r, p.ID, false)
+		other.waitFor("his name", func() bool { return other.Meetings().Me.Name == name })
+		secretary.waitFor("on the roster", func() bool { return secretary.SessionView().Roster.People[p.ID].Name == name })
+		secretary.mustSucceed(secretary.SetParticipant(id, meeting.Participant{Person: p.ID}))
+		secretary.mustSucceed(secretary.AnswerInvitation(id, meeting.GiveRSVP{Person: p.ID, Reply: meeting.StandsIn, Name: norm.NFD.String(name)}))
+		other.waitFor("the answer", func() bool { return other.Meeting(id).Invitation.Answer.Name == name })
+	}
+}
+
+// A user removed from the room is signed out and cannot return. A user removed from a meeting loses its documents but
+// stays signed in.
+func TestPersonRemovedWhileSignedIn(t *testing.T) {
+	r := servertest.New(t)
+	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(secretary, 4)
+	reader.signIn(r, servertest.Delegate, false)
+	reader.OpenMeeting(m.id)
+	reader.waitFor("the document", func() bool { v := reader.Meeting(m.id); return len(v.Items) == 1 && v.Status.Ready == 1 })
+	secretary.mustSucceed(secretary.RemoveParticipant(m.id, servertest.Delegate))
+	reader.waitFor("off the meeting", func() bool { v := reader.Meeting(m.id); return !v.Exists && v.UnavailableCode != "" })
+	reader.waitFor("off the list", func() bool { return len(reader.Meetings().Running) == 0 })
+	if reader.Stage() != device.StageSignedIn {
+		t.Errorf("at stage %s", reader.Stage())
+	}
+	codes := make(chan string, 1)
+	secretary.RemovePerson(servertest.Delegate, func(code string) { codes <- code })
+	secretary.mustSucceed(<-codes)
+	reader.waitFor("signed out", func() bool { return reader.Stage() == device.StageSignIn })
+	reader.SignInAs(servertest.Delegate, servertest.PIN, false)
+	reader.waitFor("refused", func() bool { return reader.SignIn().Code != "" && !reader.SignIn().Busy })
+	if reader.Stage() == device.StageSignedIn {
+		t.Error("who was taken off comes in again")
+	}
+}
+
+// Editing the agenda must not change the presented page, its followers or the running item.
+func TestAgendaEditedWhilePresented(t *testing.T) {
+	r := servertest.New(t)
+	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(secretary, 6)
+	reader.signIn(r, servertest.Delegate, false)
+	reader.OpenMeeting(m.id)
+	secretary.mustSucceed(secretary.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 3}}))
+	reader.waitFor("page 3", func() bool { return reader.Reader(m.id).Page == 3 && reader.Reader(m.id).Following })
+	added, code := secretary.AddItem(m.id, preparing.ItemForm{Title: "Nội dung bổ sung", Kind: meeting.ItemOther}, m.item)
+	secretary.mustSucceed(code)
+	secretary.mustSucceed(secretary.MoveItem(m.id, added, "", ""))
+	form := preparing.ItemFormOf(secretary.Meeting(m.id).Items[0])
+	form.Title = "Báo cáo đã sửa tên"
+	secretary.mustSucceed(secretary.SetItem(m.id, m.item, form))
+	secretary.AttachFile(m.id, m.item, pdf("Phụ lục", 2))
+	if code := secretary.RemoveDocument(m.id, m.item, m.doc); code != string(meeting.InUse) {
+		t.Errorf("the presented document was taken away: %q", code)
+	}
+	reader.waitFor("the edited agenda", func() bool {
+		v := reader.Meeting(m.id)
+		return len(v.Items) == 2 && v.Items[0].Title == form.Title && len(v.Items[0].Documents) == 2
+	})
+	if v := reader.Reader(m.id); v.Page != 3 || !v.Following || reader.Meeting(m.id).Current != m.item {
+		t.Errorf("the reader is on page %d, following %t, item %s", v.Page, v.Following, reader.Meeting(m.id).Current)
+	}
+	secretary.mustSucceed(secretary.TurnPage(m.id, 1))
+	reader.waitFor("the next page", func() bool { return reader.Reader(m.id).Page == 4 })
+}
+
+// The reader stays on the same page and version until they open the new one.
+func TestDocumentReplacedWhileRead(t *testing.T) {
+	r := servertest.New(t)
+	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(secretary, 6)
+	reader.signIn(r, servertest.Delegate, false)
+	reader.OpenMeeting(m.id)
+	reader.waitFor("the document", func() bool {
+		return len(reader.Meeting(m.id).Items) == 1 && len(reader.Meeting(m.id).Items[0].Documents) == 1
+	})
+	reader.mustSucceed(reader.OpenDocument(m.id, m.item, m.doc, 0, 5))
+	reader.LeaveReader(m.id)
+	secretary.ReplaceFile(m.id, m.item, m.doc, pdf("Báo cáo (sửa)", 3))
+	reader.waitFor("the new version", func() bool { return reader.Reader(m.id).HasNewerVersion })
+	if v := reader.Reader(m.id); v.Page != 5 || v.Pages != 6 || v.Hash != m.hash || !reader.Meeting(m.id).Items[0].Documents[0].HasUnreadVersion() {
+		t.Errorf("the reader is on page %d of %d, %s", v.Page, v.Pages, v.Hash)
+	}
+	reader.mustSucceed(reader.TurnPage(m.id, -1)) // continue reading the old version
+	reader.mustSucceed(reader.OpenDocument(m.id, m.item, m.doc, 0, 4))
+	reader.LeaveReader(m.id)
+	if v := reader.Reader(m.id); v.HasNewerVersion || v.Page != 3 || v.Pages != 3 || !reader.Meeting(m.id).Items[0].Documents[0].HasOpenedLatest() {
+		t.Errorf("the new version: page %d of %d, replaced %t", v.Page, v.Pages, v.HasNewerVersion)
+	}
+}

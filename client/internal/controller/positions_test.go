@@ -1,0 +1,192 @@
+//go:build !js
+
+package controller
+
+import (
+	"fmt"
+	"testing"
+
+	"phonghop/client/internal/agenda"
+	"phonghop/client/internal/session"
+	"phonghop/server/servertest"
+	"phonghop/shared/meeting"
+)
+
+func TestReadingPositionsAndBookmarks(t *testing.T) {
+	r := servertest.New(t)
+	secretary := startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(secretary, 30)
+	attach(secretary, m, "Phụ lục", 9)
+	dir := t.TempDir()
+	d := startDevice(t, dir)
+	d.signIn(r, servertest.Delegate, false)
+	d.OpenMeeting(m.id)
+	d.waitFor("the documents", func() bool { v := d.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 2 })
+	other := d.Meeting(m.id).Items[0].Documents[1].ID
+	at := func(want string) {
+		t.Helper()
+		v := d.Reader(m.id)
+		got := fmt.Sprintf("%s/%d %t %t", map[meeting.DocumentID]string{m.doc: "a", other: "b"}[v.Position.Place.Document], v.Page, v.CanGoBack, v.CanGoForward)
+		if got != want {
+			t.Errorf("at %s, want %s", got, want)
+		}
+	}
+	d.mustSucceed(d.OpenDocument(m.id, m.item, m.doc, 0, 3))
+	d.mustSucceed(d.TurnPage(m.id, 1))
+	d.mustSucceed(d.TurnPage(m.id, 1))
+	at("a/5 false false") // a page turn is not a jump
+	d.mustSucceed(d.ShowPage(m.id, 20))
+	d.mustSucceed(d.OpenDocument(m.id, m.item, other, 0, 7))
+	at("b/7 true false")
+	d.mustSucceed(d.GoBack(m.id))
+	at("a/20 true true")
+	d.mustSucceed(d.GoBack(m.id))
+	at("a/5 false true")
+	d.mustSucceed(d.GoBack(m.id))
+	at("a/5 false true")
+	d.mustSucceed(d.GoForward(m.id))
+	d.mustSucceed(d.GoForward(m.id))
+	at("b/7 true false")
+	d.mustSucceed(d.GoBack(m.id))
+	d.mustSucceed(d.ShowPage(m.id, 10))
+	at("a/10 true false") // a new jump clears the forward history
+
+	for _, page := range []int{10, 2, 4} {
+		d.mustSucceed(d.ShowPage(m.id, page))
+		d.mustSucceed(d.ToggleBookmark(m.id))
+	}
+	if !d.Reader(m.id).Bookmarked {
+		t.Error("the page is not marked")
+	}
+	d.mustSucceed(d.ToggleBookmark(m.id))
+	marks := func() (out string) {
+		for _, b := range d.Bookmarks(m.id) {
+			out += fmt.Sprintf("%s %s %d;", b.Number, b.Title, b.Position.Place.Page)
+		}
+		return out
+	}
+	const want = "1 Báo cáo 2;1 Báo cáo 10;"
+	if got := marks(); got != want {
+		t.Errorf("bookmarks %q, want %q", got, want)
+	}
+	for range 70 {
+		d.mustSucceed(d.ShowPage(m.id, 1))
+		d.mustSucceed(d.ShowPage(m.id, 25))
+	}
+	back := 0
+	for ; d.Reader(m.id).CanGoBack; back++ {
+		d.mustSucceed(d.GoBack(m.id))
+	}
+	if back != 50 {
+		t.Errorf("%d places to go back to", back)
+	}
+	d.mustSucceed(d.ShowPage(m.id, 25))
+
+	// Bookmarks and positions sync to the user's other device.
+	d.LeaveReader(m.id)
+	second := startDevice(t, t.TempDir())
+	second.signIn(r, servertest.Delegate, false)
+	second.OpenMeeting(m.id)
+	second.waitFor("the other device's places", func() bool {
+		return len(second.Bookmarks(m.id)) == 2 && second.LastPage(m.id, m.item, m.doc) == 25 && second.LastPage(m.id, m.item, other) == 7
+	})
+	second.mustSucceed(second.OpenDocument(m.id, m.item, m.doc, 0, 12))
+	second.mustSucceed(second.ToggleBookmark(m.id))
+	second.LeaveReader(m.id)
+	d.waitFor("the second device's place", func() bool {
+		return len(d.Bookmarks(m.id)) == 3 && d.LastPage(m.id, m.item, m.doc) == 12
+	})
+	second.mustSucceed(second.ToggleBookmark(m.id))
+	d.mustSucceed(d.ShowPage(m.id, 24))
+	d.waitFor("the mark taken away", func() bool { return len(d.Bookmarks(m.id)) == 2 })
+
+	// They survive an offline restart.
+	d.Close()
+	r.Stop()
+	d = startDevice(t, dir)
+	d.OpenMeeting(m.id)
+	d.waitFor("offline", func() bool { return d.Meeting(m.id).Status.Link == session.Offline && d.Meeting(m.id).Exists })
+	if got := marks(); got != want {
+		t.Errorf("after a restart: bookmarks %q, want %q", got, want)
+	}
+	if a, b, none := d.LastPage(m.id, m.item, m.doc), d.LastPage(m.id, m.item, other), d.LastPage(m.id, "x", "y"); a != 24 || b != 7 || none != 1 {
+		t.Errorf("after a restart: last pages %d %d %d", a, b, none)
+	}
+}
+
+func TestPresenterGoesBackForAll(t *testing.T) {
+	r := servertest.New(t)
+	secretary := startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(secretary, 30)
+	secretary.mustSucceed(secretary.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 3}}))
+	secretary.mustSucceed(secretary.ShowPage(m.id, 20))
+	secretary.waitFor("turned", func() bool { v := secretary.Reader(m.id); return v.Page == 20 && v.CanGoBack && v.Status.Pending == 0 })
+	secretary.mustSucceed(secretary.GoBack(m.id))
+	if v := secretary.Reader(m.id); v.Page != 3 || !v.CanTurnForAll || v.Presenting.Position.Place.Page != 3 {
+		t.Errorf("page %d of %+v", v.Page, v.Presenting)
+	}
+}
+
+// Only one position per document is queued, and it is not shown as pending.
+func TestOfflinePositionsAreCoalesced(t *testing.T) {
+	r := servertest.New(t)
+	secretary := startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(secretary, 30)
+	attach(secretary, m, "Phụ lục", 9)
+	d := startDevice(t, t.TempDir())
+	d.signIn(r, servertest.Delegate, false)
+	d.OpenMeeting(m.id)
+	d.waitFor("the documents", func() bool { v := d.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 2 })
+	other := d.Meeting(m.id).Items[0].Documents[1].ID
+	r.Stop()
+	d.waitFor("offline", func() bool { return d.Meeting(m.id).Status.Link == session.Offline })
+	for n := range 40 {
+		d.mustSucceed(d.OpenDocument(m.id, m.item, []meeting.DocumentID{m.doc, other}[n%2], 0, n%9+1))
+		d.LeaveReader(m.id)
+	}
+	d.mustSucceed(d.ToggleBookmark(m.id))
+	v := d.SessionView()
+	if v.Pending != 1 || len(v.Outbox) != 3 {
+		t.Errorf("%d wishes are told to wait, %d wait", v.Pending, len(v.Outbox))
+	}
+	r.Start()
+	second := startDevice(t, t.TempDir())
+	second.signIn(r, servertest.Delegate, false)
+	second.OpenMeeting(m.id)
+	second.waitFor("what was read without the server", func() bool {
+		return second.LastPage(m.id, m.item, m.doc) == 38%9+1 && second.LastPage(m.id, m.item, other) == 39%9+1 && len(second.Bookmarks(m.id)) == 1
+	})
+}
+
+// Corrupt legacy records are ignored.
+func TestLegacyPositionsAreMigrated(t *testing.T) {
+	r := servertest.New(t)
+	secretary := startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(secretary, 30)
+	for _, kept := range []string{"{", `{"pages":[]}`, `null`, `{"marks":[{"page":-4}]}`,
+		fmt.Sprintf(`{"pages":{"%s/%s":11,"x/y":3},"marks":[{"item":%q,"document":%q,"page":6},{"item":"x","document":"y","page":2},{"item":%q,"document":%q,"page":900}]}`,
+			m.item, m.doc, m.item, m.doc, m.item, m.doc)} {
+		dir := t.TempDir()
+		d := startDevice(t, dir)
+		d.signIn(r, servertest.Delegate, false)
+		if err := d.CurrentLogin().Area.Save("places/"+m.id, []byte(kept)); err != nil {
+			t.Fatal(err)
+		}
+		d.Close()
+		d = startDevice(t, dir)
+		d.OpenMeeting(m.id)
+		d.waitFor("taken over", func() bool { _, there := d.CurrentLogin().Area.Load("places/" + m.id); return !there })
+		if len(kept) < 80 {
+			if len(d.Bookmarks(m.id)) != 0 || d.LastPage(m.id, m.item, m.doc) != 1 {
+				t.Errorf("%q is taken for something", kept)
+			}
+			continue
+		}
+		d.waitFor("the marks", func() bool { return len(d.Bookmarks(m.id)) == 1 && d.LastPage(m.id, m.item, m.doc) == 11 })
+	}
+}

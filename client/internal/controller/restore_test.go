@@ -1,0 +1,184 @@
+//go:build !js
+
+package controller
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"phonghop/client/internal/device"
+	"phonghop/client/internal/preparing"
+	"phonghop/client/internal/session"
+	"phonghop/client/internal/writing"
+	"phonghop/server/servertest"
+	"phonghop/shared/ink"
+	"phonghop/shared/meeting"
+)
+
+// signInAgain waits for the sign-out that follows a restore, and signs in.
+func (d *testDevice) signInAgain(who meeting.PersonID, shared bool) {
+	d.t.Helper()
+	d.waitFor("signed out", func() bool { return d.Stage() == device.StageSignIn && len(d.SignIn().People) > 0 })
+	d.SignInAs(who, servertest.PIN, shared)
+	d.waitFor("inside", func() bool { return d.Stage() == device.StageSignedIn })
+}
+
+// A restore ends all sign-ins. A note that only the lost server had, and one that was
+// never sent, both stay on the device and reach the server after the next sign-in.
+func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
+	for name, shared := range map[string]bool{"own device": false, "shared device": true} {
+		t.Run(name, func(t *testing.T) {
+			room := servertest.Durable(t)
+			secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+			secretary.signIn(room, servertest.Secretary, false)
+			m := openTestMeeting(secretary, 3)
+			d.signIn(room, servertest.Delegate, shared)
+			d.OpenMeeting(m.id)
+			d.waitFor("the meeting", func() bool { return len(d.Meeting(m.id).Items) == 1 && d.SessionView().NotesLoaded[m.id] })
+			to := writing.InkTarget{Sheet: meeting.LayerID{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
+			file := room.Backup()
+			d.mustSucceed(d.AddStroke(m.id, to, penStroke(t, 50, 50)))
+			d.waitFor("sent", func() bool { return d.Meetings().Status.Pending == 0 })
+			room.Stop()
+			d.mustSucceed(d.AddStroke(m.id, to, penStroke(t, 90, 90)))
+			room.SetBack(file)
+			d.signInAgain(servertest.Delegate, shared)
+			d.OpenMeeting(m.id)
+			d.waitFor("both notes on the server", func() bool {
+				held, err := room.Stack().Notes.Notes(t.Context(), servertest.Delegate, m.id)
+				return err == nil && held.Layer(to.Sheet).Len() == 2
+			})
+		})
+	}
+}
+
+// After a restore from backup, devices resend newer notes and bookmarks, even if they were off. What was erased before
+// the backup stays erased.
+func TestOwnNotesSurviveARestoredServer(t *testing.T) {
+	b := newInkFixtureIn(t, servertest.Durable(t))
+	id, sheet := b.m.id, meeting.LayerID{Item: b.m.item, Document: b.m.doc}
+	to := writing.InkTarget{Sheet: sheet, Page: 1, Version: 1}
+	written := func(d *testDevice) (out int) {
+		v := d.SessionView()
+		return v.Notes[id].Layer(sheet).Len()
+	}
+	sent := func(d *testDevice) { d.waitFor("sent", func() bool { return d.Meetings().Status.Pending == 0 }) }
+	early, late := penStroke(t, 50, 50), []ink.Stroke{penStroke(t, 90, 90), penStroke(t, 90, 190)}
+	b.reader.mustSucceed(b.reader.AddStroke(id, to, early))
+	sent(b.reader)
+	file := b.room.Backup()
+	for _, s := range late {
+		b.reader.mustSucceed(b.reader.AddStroke(id, to, s))
+	}
+	sent(b.reader)
+	b.reader.Close() // its cache has the newer state
+	b.room.SetBack(file)
+	b.reader = startDevice(t, b.dir)
+	b.reader.signInAgain(servertest.Delegate, false)
+	b.reader.OpenMeeting(id)
+	b.reader.waitFor("live", func() bool {
+		v := b.reader.SessionView()
+		return v.ConnState == session.Live && v.Pending == 0 && v.NotesLoaded[id] && v.RestoreReport.Notes == len(late)
+	})
+	if n := written(b.reader); n != 3 {
+		t.Errorf("%d strokes on the device, want 3", n)
+	}
+	held, err := b.room.Stack().Notes.Notes(t.Context(), servertest.Delegate, id)
+	if err != nil || held.Layer(sheet).Len() != 3 {
+		t.Errorf("%d strokes on the server, want 3: %v", held.Layer(sheet).Len(), err)
+	}
+}
+
+// A move to another machine loses nothing, so a device that was off must not bring back erased strokes.
+func TestWhatWasErasedStaysErasedInANewEpoch(t *testing.T) {
+	b := newInkFixtureIn(t, servertest.Durable(t))
+	id, dir := b.m.id, t.TempDir()
+	to := writing.InkTarget{Sheet: meeting.LayerID{Item: b.m.item, Document: b.m.doc}, Page: 1, Version: 1}
+	gone, stays := penStroke(t, 50, 50), penStroke(t, 90, 90)
+	b.reader.mustSucceed(b.reader.AddStroke(id, to, gone))
+	b.reader.mustSucceed(b.reader.AddStroke(id, to, stays))
+	count := func(d *testDevice) int { return d.SessionView().Notes[id].Layer(to.Sheet).Len() }
+	second := startDevice(t, dir)
+	second.signIn(b.room, servertest.Delegate, false)
+	second.OpenMeeting(id)
+	second.waitFor("both strokes", func() bool { return count(second) == 2 && second.SessionView().NotesLoaded[id] })
+	second.Close()
+
+	b.reader.mustSucceed(b.reader.EraseStrokes(id, to, []writing.EraseResult{{Stroke: gone}}))
+	b.reader.waitFor("erased", func() bool { return b.reader.Meetings().Status.Pending == 0 })
+	b.room.SetBack(b.room.Backup())
+	second = startDevice(t, dir)
+	second.signInAgain(servertest.Delegate, false)
+	second.OpenMeeting(id)
+	second.waitFor("live", func() bool {
+		return second.SessionView().ConnState == session.Live && count(second) == 1 && second.SessionView().Pending == 0
+	})
+	if n := second.SessionView().RestoreReport.Notes; n != 0 {
+		t.Errorf("%d notes were brought back", n)
+	}
+}
+
+// The report names a lost item and a lost meeting, and survives restarts until it is dismissed.
+func TestRestoreReportListsLostItems(t *testing.T) {
+	room, dir := servertest.Durable(t), t.TempDir()
+	secretary := startDevice(t, dir)
+	secretary.signIn(room, servertest.Secretary, false)
+	m := openTestMeeting(secretary, 3)
+	secretary.OpenMeeting(m.id)
+	file := room.Backup()
+	_, code := secretary.AddItem(m.id, preparing.ItemForm{Title: "Đề án chuyển đổi số", Kind: meeting.ItemReport}, "")
+	secretary.mustSucceed(code)
+	_, code = secretary.CreateMeeting(preparing.MeetingForm{Title: "Phiên họp đột xuất", Starts: time.Now()})
+	secretary.mustSucceed(code)
+	secretary.waitFor("all of it", func() bool {
+		v := secretary.Meetings()
+		return v.Status.Pending == 0 && len(v.Running)+len(v.Coming)+len(v.Past) == 2 && len(secretary.Meeting(m.id).Items) == 2
+	})
+	room.SetBack(file)
+	secretary.signInAgain(servertest.Secretary, false)
+	const lacks = "Phiên họp đột xuất; Đề án chuyển đổi số"
+	told := func() bool {
+		all := strings.Split(secretary.Meetings().Status.Lacks, "; ")
+		slices.Sort(all)
+		return strings.Join(all, "; ") == lacks
+	}
+	secretary.waitFor("what is missing", told)
+	secretary.Close()
+	secretary = startDevice(t, dir)
+	secretary.waitFor("the same again", told)
+	secretary.DismissRestoreReport()
+	secretary.Close()
+	secretary = startDevice(t, dir)
+	secretary.waitFor("live", func() bool { return secretary.Meetings().Status.Link == session.Live })
+	if s := secretary.Meetings().Status; s.Lacks != "" || s.Restored != 0 {
+		t.Errorf("told again: %+v", s)
+	}
+}
+
+// The user is told whether or not the meeting was open on their device.
+func TestRestoreReportListsLostMeetingWithNotes(t *testing.T) {
+	for name, away := range map[string]bool{"on the screen": false, "off": true} {
+		t.Run(name, func(t *testing.T) {
+			room := servertest.Durable(t)
+			b := newInkFixtureIn(t, room)
+			file := room.Backup()
+			m := openTestMeeting(b.secretary, 3)
+			b.reader.OpenMeeting(m.id)
+			b.reader.waitFor("the meeting", func() bool { return b.reader.Meeting(m.id).Exists && len(b.reader.Meeting(m.id).Items) == 1 })
+			to := writing.InkTarget{Sheet: meeting.LayerID{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
+			b.reader.mustSucceed(b.reader.AddStroke(m.id, to, penStroke(t, 50, 50)))
+			b.reader.waitFor("sent", func() bool { return b.reader.Meetings().Status.Pending == 0 })
+			if away {
+				b.reader.Close()
+			}
+			room.SetBack(file)
+			if away {
+				b.reader = startDevice(t, b.dir)
+			}
+			b.reader.signInAgain(servertest.Delegate, false)
+			b.reader.waitFor("told", func() bool { return b.reader.Meetings().Status.Lacks == "Phiên họp tháng 11" })
+		})
+	}
+}

@@ -1,0 +1,48 @@
+//go:build !js
+
+package controller
+
+import (
+	"fmt"
+	"testing"
+)
+
+// Rotations survive a restart, corrupt records are ignored, and the number is limited.
+func TestDocumentRotation(t *testing.T) {
+	dir := t.TempDir()
+	d := startDevice(t, dir)
+	for range 5 {
+		d.RotateDocument("a")
+	}
+	d.RotateDocument("b")
+	for range 4 {
+		d.RotateDocument("c")
+	}
+	d.RotateDocument("")
+	d.Close()
+	d = startDevice(t, dir)
+	if a, b, c := d.DocumentRotation("a"), d.DocumentRotation("b"), d.DocumentRotation("c"); a != 1 || b != 1 || c != 0 {
+		t.Errorf("turned %d %d %d", a, b, c)
+	}
+	for n := range 1500 {
+		d.RotateDocument(fmt.Sprint(n))
+	}
+	kept := 0
+	for n := range 1500 {
+		kept += min(d.DocumentRotation(fmt.Sprint(n)), 1)
+	}
+	if kept == 0 || kept > 500 {
+		t.Errorf("%d are kept", kept)
+	}
+	for _, kept := range []string{"{", "null", `{"a":-3}`, `{"a":9}`} {
+		dir := t.TempDir()
+		d := startDevice(t, dir)
+		if err := d.DeviceCache().Save("turns", []byte(kept)); err != nil {
+			t.Fatal(err)
+		}
+		d.Close()
+		if got := startDevice(t, dir).DocumentRotation("a"); got < 0 || got > 3 {
+			t.Errorf("%s: turned %d", kept, got)
+		}
+	}
+}

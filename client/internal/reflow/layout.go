@@ -1,0 +1,270 @@
+package reflow
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// buildBlocks groups the lines into paragraphs and inserts the image regions.
+func (p *page) buildBlocks() []Block {
+	order := make([]int, len(p.regions))
+	for i := range order {
+		order[i] = i
+	}
+	slices.SortStableFunc(order, func(a, b int) int { return byFirst(p.regions[a], p.regions[b]) })
+	var out []Block
+	var open *paragraph
+	end := func() {
+		if open != nil {
+			out = append(out, open.block(p))
+			open = nil
+		}
+	}
+	for i, l := range p.lines {
+		for len(order) > 0 && p.regions[order[0]].first <= i {
+			end()
+			out = append(out, p.regionBlock(order[0]))
+			order = order[1:]
+		}
+		if l.region > 0 {
+			continue
+		}
+		if open == nil || !p.continues(*open, l) {
+			end()
+			open = &paragraph{}
+		}
+		open.lines = append(open.lines, l)
+	}
+	end()
+	for _, n := range order {
+		out = append(out, p.regionBlock(n))
+	}
+	return out
+}
+
+// regionBlock returns the block for region n, with a small margin.
+func (p *page) regionBlock(n int) Block {
+	const room = 3 // points
+	r := p.regions[n].box
+	b := Block{Kind: ImageRegion}
+	for _, l := range p.lines {
+		if l.region == n+1 {
+			b.Lines = append(b.Lines, l.sourceLines...)
+			r = union(r, l.box)
+		}
+	}
+	b.Box = intersect(Box{r[0] - room, r[1] - room, r[2] + room, r[3] + room}, Box{0, 0, p.width, p.height})
+	return b
+}
+
+// paragraph collects the lines of one paragraph.
+type paragraph struct{ lines []line }
+
+func (g paragraph) last() line { return g.lines[len(g.lines)-1] }
+
+// continues reports whether a line continues a paragraph: it is directly below, has the same style, and its first word
+// would not have fitted on the previous line.
+func (p *page) continues(g paragraph, l line) bool {
+	last := g.last()
+	d := l.box[1] - last.box[1]
+	most := max(1.35*p.lineSpacing, 1.35) * max(l.height, last.height)
+	if len(g.lines) > 1 { // use the paragraph's own spacing
+		most = max(g.lines[1].box[1]-g.lines[0].box[1], 0.9*l.height) * 1.3
+	}
+	switch {
+	case last.margin || l.margin:
+		return false
+	case l.box[2] < last.box[0]-4*l.height, l.box[0] > last.box[2], d < 0.5*l.height, d > most: // a short line may end left of an indented first line
+		return false
+	case l.bold != last.bold, l.height > 1.15*last.height, last.height > 1.15*l.height:
+		return false
+	case p.nextWordWouldFit(g, l):
+		return false
+	}
+	switch classifyMarker(l.words[0]) {
+	case definiteMarker:
+		return false
+	case maybeMarker: // an ambiguous number continues the paragraph if it is not indented
+		return abs(l.box[0]-last.box[0]) < 0.5*l.height
+	}
+	// An indented line starts a new paragraph.
+	return l.box[0] <= last.box[0]+1.2*l.height || haveSameCentre(last.box, l.box, l.height)
+}
+
+func haveSameCentre(a, b Box, high float64) bool {
+	return abs(a[0]+a[2]-b[0]-b[2]) < high
+}
+
+// nextWordWouldFit reports whether the next line's first word would have fitted on the previous line, which indicates
+// a deliberate break.
+func (p *page) nextWordWouldFit(g paragraph, next line) bool {
+	right := next.box[2]
+	for _, l := range g.lines {
+		right = max(right, l.box[2])
+	}
+	for _, l := range p.lines { // extend to the right edge of the nearby column
+		if l.region == 0 && !l.margin && l.column && overlapsHorizontally(l.box, g.last().box) && abs(l.box[1]-g.last().box[1]) < 40*p.bodyHeight && l.box[0] < g.last().box[2] {
+			right = max(right, l.box[2])
+		}
+	}
+	const slack = 1.2 // in line heights
+	last := g.last()
+	return last.box[2]+0.3*last.height+next.widths[0]+slack*last.height < right
+}
+
+func abs(v float64) float64 { return max(v, -v) }
+
+// block converts the paragraph to a block.
+func (g paragraph) block(p *page) Block {
+	first := g.lines[0]
+	out := Block{Box: first.box}
+	var b strings.Builder
+	for i, l := range g.lines {
+		words := l.words
+		if i == 0 {
+			if m, rest := splitMarker(words); m != "" && !first.margin {
+				out.Kind, out.Marker, out.Level = ListItem, m, p.indentLevel(first)
+				words = strings.Split(rest, " ")
+			}
+		}
+		text := strings.Join(words, " ")
+		if before := b.String(); before != "" && !endsWithHyphen(before) {
+			b.WriteByte(' ')
+		}
+		b.WriteString(text)
+		out.Box, out.Lines = union(out.Box, l.box), append(out.Lines, l.sourceLines...)
+	}
+	out.Text = b.String()
+	switch {
+	case first.margin:
+		out.Kind = Margin
+	case p.isHeading(g, out.Text):
+		// A heading keeps its number as part of its text.
+		if out.Kind == ListItem {
+			out.Text, out.Marker = strings.TrimSpace(out.Marker+" "+out.Text), ""
+		}
+		out.Kind, out.Level = Heading, 2
+		if first.height > 1.45*p.bodyHeight {
+			out.Level = 1
+		}
+	}
+	return out
+}
+
+// endsWithHyphen reports whether s ends with a letter and a hyphen, so the word continues on the next line. The hyphen
+// is retained, because it may be part of the word.
+func endsWithHyphen(s string) bool {
+	for _, hyphen := range []string{"-", "\u2010", "\u00ad"} {
+		if before, ok := strings.CutSuffix(s, hyphen); ok {
+			r, _ := utf8.DecodeLastRuneInString(before)
+			return unicode.IsLetter(r)
+		}
+	}
+	return false
+}
+
+// indentLevel returns a list item's indentation relative to the body text, from 0 to 3.
+func (p *page) indentLevel(first line) int {
+	left := first.box[0]
+	for _, l := range p.lines {
+		if l.region == 0 && !l.margin && overlapsHorizontally(l.box, first.box) {
+			left = min(left, l.box[0])
+		}
+	}
+	return min(int((first.box[0]-left)/(2*p.bodyHeight)+0.4), 3)
+}
+
+// isHeading reports whether a short paragraph is larger than the body text, bold, or in capitals.
+func (p *page) isHeading(g paragraph, text string) bool {
+	const longest = 200
+	runes := utf8.RuneCountInString(text)
+	first := g.lines[0]
+	if runes > longest || !strings.ContainsFunc(text, unicode.IsLetter) {
+		return false
+	}
+	return first.height > 1.18*p.bodyHeight && runes > 1 || first.bold && !p.boldBody || len(g.lines) <= 3 && isAllCaps(text)
+}
+
+func isAllCaps(s string) bool {
+	upper := 0
+	for _, r := range s {
+		switch {
+		case unicode.IsLower(r):
+			return false
+		case unicode.IsUpper(r):
+			upper++
+		}
+	}
+	return upper >= 5
+}
+
+// markerCertainty is how likely a word is to be a list marker.
+type markerCertainty int
+
+const (
+	notMarker markerCertainty = iota
+	maybeMarker
+	definiteMarker
+)
+
+// bullets are the bullet characters. Symbol fonts add more in the private use area.
+const bullets = "-–—+*•●▪◦○■□▫‣·➢✓❖"
+
+// classifyMarker checks whether a word is a bullet, a number or letter followed by a dot or bracket, or a dotted
+// number.
+func classifyMarker(word string) markerCertainty {
+	r, size := utf8.DecodeRuneInString(word)
+	switch {
+	case size > 0 && size == len(word) && (strings.ContainsRune(bullets, r) || r >= 0xF000 && r <= 0xF0FF), isEnumerator(word):
+		return definiteMarker
+	case isDottedNumber(word):
+		return maybeMarker
+	}
+	return notMarker
+}
+
+// isEnumerator matches "1.", "12)", "(a)", "Đ)", "iv." and similar.
+func isEnumerator(word string) bool {
+	word = strings.TrimPrefix(word, "(")
+	if !strings.HasSuffix(word, ".") && !strings.HasSuffix(word, ")") {
+		return false
+	}
+	word = word[:len(word)-1]
+	_, size := utf8.DecodeRuneInString(word)
+	switch {
+	case consistsOf(word, 3, isDigit), consistsOf(word, 5, func(r rune) bool { return strings.ContainsRune("ivxIVX", r) }):
+		return true
+	case size > 0 && size == len(word):
+		return consistsOf(word, 2, func(r rune) bool { return r == 'đ' || r == 'Đ' || r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' })
+	}
+	return false
+}
+
+// isDottedNumber matches two to four parts of one or two digits, such as "1.2" or "3.1.4.".
+func isDottedNumber(word string) bool {
+	parts := strings.Split(strings.TrimSuffix(word, "."), ".")
+	for _, p := range parts {
+		if !consistsOf(p, 2, isDigit) {
+			return false
+		}
+	}
+	return len(parts) >= 2 && len(parts) <= 4
+}
+
+func isDigit(r rune) bool { return r >= '0' && r <= '9' }
+
+// consistsOf reports whether text is non-empty, has at most the given number of bytes, and has only runes that satisfy
+// of.
+func consistsOf(text string, most int, of func(rune) bool) bool {
+	return text != "" && len(text) <= most && !strings.ContainsFunc(text, func(r rune) bool { return !of(r) })
+}
+
+// splitMarker splits a line into its list marker ("" if none) and the rest.
+func splitMarker(words []string) (marker, rest string) {
+	if len(words) < 2 || classifyMarker(words[0]) == notMarker {
+		return "", strings.Join(words, " ")
+	}
+	return words[0], strings.Join(words[1:], " ")
+}

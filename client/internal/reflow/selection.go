@@ -1,0 +1,55 @@
+package reflow
+
+import (
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+
+	"phonghop/shared/protocol"
+)
+
+// SelectedText returns the words from first to last (0-based across all lines) as NFC text for the clipboard. Lines of
+// a paragraph are joined by a space, table cells by a tab, and other lines by a newline. Out-of-range indexes are
+// clamped.
+func SelectedText(t protocol.PageText, width, height float64, first, last int) string {
+	of := map[int]int{} // block number of each line
+	cut := map[int]bool{}
+	for n, b := range Page(t, width, height, nil) {
+		for _, l := range b.Lines {
+			of[l], cut[l] = n+1, b.Kind == ImageRegion
+		}
+	}
+	var b strings.Builder
+	at, before := 0, -1
+	for i, l := range t.Lines {
+		for _, w := range l.Words {
+			if at >= first && at <= last {
+				if before >= 0 {
+					b.WriteString(separator(t, b.String(), before, i, of, cut))
+				}
+				b.WriteString(w.Text)
+				before = i
+			}
+			at++
+		}
+	}
+	return norm.NFC.String(b.String())
+}
+
+// separator returns the text to put between a word on line a and the next on line b.
+func separator(t protocol.PageText, text string, a, b int, of map[int]int, cut map[int]bool) string {
+	switch {
+	case a == b:
+		return " "
+	case of[a] == 0 || of[a] != of[b]:
+		return "\n"
+	case cut[a]:
+		if onSameLine(t.Lines[a].Words[0].Box, t.Lines[b].Words[0].Box) {
+			return "\t"
+		}
+		return "\n"
+	case endsWithHyphen(text):
+		return ""
+	}
+	return " "
+}

@@ -1,0 +1,63 @@
+package session
+
+import (
+	"syscall/js"
+	"time"
+)
+
+const (
+	// heartbeatInterval is how often the page records that it is running.
+	heartbeatInterval = 2 * time.Second
+	// suspendThreshold is the heartbeat gap after which the page counts as suspended. Background pages still run once
+	// a minute.
+	suspendThreshold = 75 * time.Second
+)
+
+// watchNetwork wakes the session when the browser goes online or offline, or when the page is shown again or resumes
+// after being frozen.
+func (s *Session) watchNetwork() {
+	at := make(chan bool, 1) // true if the page was frozen
+	listen := func(target js.Value, event string, frozen bool) (end func()) {
+		f := js.FuncOf(func(js.Value, []js.Value) any {
+			select { // browser callbacks must not block
+			case at <- frozen:
+			default:
+			}
+			return nil
+		})
+		target.Call("addEventListener", event, f)
+		return func() {
+			target.Call("removeEventListener", event, f)
+			f.Release()
+		}
+	}
+	for _, event := range []string{"online", "offline", "pageshow", "focus"} {
+		defer listen(js.Global(), event, event == "online")()
+	}
+	defer listen(js.Global().Get("document"), "visibilitychange", false)()
+	defer listen(js.Global().Get("document"), "resume", true)()
+	t := time.NewTicker(heartbeatInterval)
+	defer t.Stop()
+	now := func() time.Time { return time.Now().Round(0) } // wall clock, which advances during sleep
+	last := now()
+	for {
+		frozen := false
+		select {
+		case <-s.ctx.Done():
+			return
+		case frozen = <-at:
+		case <-t.C:
+			if now().Sub(last) < suspendThreshold {
+				last = now()
+				continue
+			}
+			frozen = true
+		}
+		if frozen || now().Sub(last) >= suspendThreshold {
+			s.Redial()
+		} else {
+			s.Wake()
+		}
+		last = now()
+	}
+}

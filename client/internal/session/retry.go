@@ -1,0 +1,43 @@
+package session
+
+import (
+	"math/rand/v2"
+	"time"
+)
+
+// A command is dropped only if it can never succeed. Commands that the server defers (its disk is full or stalled)
+// stay on the device and are resent in order.
+const (
+	minRetryDelay = 500 * time.Millisecond
+	maxRetryDelay = 10 * time.Second
+)
+
+// retryState is the backoff state for commands that the server deferred.
+type retryState struct {
+	scheduled bool
+	tries     int
+}
+
+// scheduleRetry schedules resending the deferred commands and reports whether this is the first deferral in a row. The
+// caller holds s.mu.
+func (s *Session) scheduleRetry(code string) (changed bool) {
+	if code == "" || s.retry.scheduled {
+		return false
+	}
+	wait := min(minRetryDelay<<min(s.retry.tries, 10), maxRetryDelay)
+	wait = wait/2 + rand.N(wait/2+1) //nolint:gosec // jitter, not security-sensitive
+	s.retry.scheduled = true
+	s.retry.tries++
+	s.wg.Go(func() {
+		select {
+		case <-s.ctx.Done():
+			return
+		case <-time.After(wait):
+		}
+		s.update(func(e *effects) {
+			s.retry.scheduled = false
+			e.add(s.replica.Retry())
+		})
+	})
+	return s.retry.tries == 1
+}
