@@ -21,11 +21,11 @@ type acmeFlags struct {
 }
 
 // issuer is the authority for a room with these names; nil where none is named.
-func (f acmeFlags) issuer(names []string) (*pki.Issuer, error) {
+func (f acmeFlags) issuer(names []string) (*pki.ACMEConfig, error) {
 	if f.ACME == "" {
 		return nil, nil //nolint:nilnil // none is asked for
 	}
-	out := &pki.Issuer{Directory: f.ACME, KeyID: f.KeyID}
+	out := &pki.ACMEConfig{Directory: f.ACME, KeyID: f.KeyID}
 	for _, n := range names {
 		if _, err := netip.ParseAddr(n); err != nil {
 			out.Name = strings.ToLower(n)

@@ -39,9 +39,9 @@ func (c demoCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (
 	if f.Hall.Lobby().State().Name != "" {
 		return errHasRoom
 	}
-	people, err := sample.Fill(ctx, f.Stack, c.Day)
+	people, err := sample.Seed(ctx, f.Stack, c.Day)
 	if err == nil && c.Prepared {
-		err = f.Documents.Settled(ctx)
+		err = f.Documents.WaitIdle(ctx)
 	}
 	if err != nil {
 		return err

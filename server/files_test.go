@@ -21,7 +21,7 @@ func TestDocumentsInS3(t *testing.T) {
 	open := func(files string) (*serve.Folder, error) {
 		return serve.Open(t.Context(), serve.Place{Folder: dir, Files: files}, slog.New(slog.DiscardHandler))
 	}
-	if compiled := pdftest.Compiled(); os.MkdirAll(compiled, 0o700) == nil && os.MkdirAll(filepath.Join(dir, "cache"), 0o700) == nil {
+	if compiled := pdftest.CacheDir(); os.MkdirAll(compiled, 0o700) == nil && os.MkdirAll(filepath.Join(dir, "cache"), 0o700) == nil {
 		_ = os.Symlink(compiled, filepath.Join(dir, "cache", "code")) // else it is compiled anew
 	}
 	f, err := open(store.Address)

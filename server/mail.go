@@ -15,7 +15,7 @@ import (
 
 // mail is the office's mail server, and from whom letters are. The carrier is
 // nil where none is named.
-func (c serveCommand) mail() (outbox.Carrier, mail.Address, error) {
+func (c serveCommand) mail() (outbox.Transport, mail.Address, error) {
 	if c.SMTP == "" {
 		return nil, mail.Address{}, nil
 	}
@@ -44,11 +44,11 @@ func (c serveCommand) mail() (outbox.Carrier, mail.Address, error) {
 }
 
 // hook is the institution's messaging service, nil where none is named.
-func (c serveCommand) hook() (*reminding.Hook, error) {
+func (c serveCommand) hook() (*reminding.Webhook, error) {
 	if c.Hook == "" {
 		return nil, nil
 	}
-	out, err := reminding.NewHook(c.Hook, c.HookSecret)
+	out, err := reminding.NewWebhook(c.Hook, c.HookSecret)
 	if err != nil {
 		return nil, fmt.Errorf("--hook: %w", err)
 	}

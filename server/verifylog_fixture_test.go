@@ -28,7 +28,7 @@ import (
 	"phonghop/shared/task"
 )
 
-const passagesFile = drawer.Passages + "m/minutes/"
+const passagesFile = drawer.PassagePrefix + "m/minutes/"
 
 func noError(t *testing.T, err error) {
 	t.Helper()
@@ -52,10 +52,10 @@ func auditedRoom(t *testing.T, database string) (dir string) {
 	f.secretVote()
 	f.privateNotes()
 	f.tasks()
-	for _, name := range []string{passagesFile, drawer.Forms + "minutes", drawer.Forms + "dropped", "calendar/" + firstID} {
-		noError(t, f.Drawer.Keep(t.Context(), drawer.File{Name: name, Title: "Mẫu", By: firstID, At: time.Now(), Data: []byte("cấp 2 tỷ")}))
+	for _, name := range []string{passagesFile, drawer.TemplatePrefix + "minutes", drawer.TemplatePrefix + "dropped", "calendar/" + firstID} {
+		noError(t, f.Drawer.Put(t.Context(), drawer.File{Name: name, Title: "Mẫu", By: firstID, At: time.Now(), Data: []byte("cấp 2 tỷ")}))
 	}
-	noError(t, f.Drawer.Drop(t.Context(), drawer.Forms+"dropped"))
+	noError(t, f.Drawer.Delete(t.Context(), drawer.TemplatePrefix+"dropped"))
 	noError(t, f.Close())
 	return dir
 }
@@ -73,7 +73,7 @@ func putDocument(t *testing.T, at serve.Place) (hash string) {
 	store, db := documentStore(t, at)
 	info := document.Info{Title: "cấp 2 tỷ", Sizes: []document.Size{{W: 595, H: 842}, {W: 595, H: 842}}}
 	text := func(word string) document.Text {
-		return document.Text{Edition: document.Edition, Lines: []document.Line{{Words: []document.Word{{Text: word}}}}}
+		return document.Text{RendererVersion: document.RendererVersion, Lines: []document.Line{{Words: []document.Word{{Text: word}}}}}
 	}
 	noError(t, errors.Join(
 		store.PutDocument(ctx, document.Record{Hash: pdf.Hash, Bytes: pdf.Bytes, Info: info}),
@@ -197,7 +197,7 @@ func (f *auditFixture) privateNotes() {
 		wishes = append(wishes, meeting.SaveReadingPosition{Item: "i", PageRef: meeting.PageRef{Document: "d", Version: 1, Page: n%2 + 1}})
 	}
 	for _, wish := range wishes {
-		_, err := f.Notes.Submit(f.t.Context(), notebook.Command{Book: notebook.Book{Person: firstID, Meeting: "m"}, Client: "c", Command: f.key().Command, Wish: wish})
+		_, err := f.Notes.Submit(f.t.Context(), notebook.Command{BookID: notebook.BookID{Person: firstID, Meeting: "m"}, Client: "c", Command: f.key().Command, Payload: wish})
 		noError(f.t, err)
 	}
 }

@@ -154,7 +154,7 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 		sqlitetest.Alter(t, dir, "UPDATE drawer SET title = 'x'")
 		f := &auditFixture{t: t}
 		f.open(serve.Place{Folder: dir})
-		noError(t, errors.Join(f.Drawer.Keep(t.Context(), drawer.File{Name: passagesFile, At: time.Now()}), f.Close()))
+		noError(t, errors.Join(f.Drawer.Put(t.Context(), drawer.File{Name: passagesFile, At: time.Now()}), f.Close()))
 		wantMismatch(t, `"drawer/form/minutes" differs`, "--data", dir)
 		wantMismatch(t, `"drawer/text/m/minutes/" was changed outside the server`, "--data", dir)
 	})

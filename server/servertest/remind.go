@@ -16,9 +16,9 @@ func (r *Room) Remind() map[string]string {
 	r.t.Helper()
 	sent := letters{r, map[string]string{}}
 	s := reminding.Service{
-		Tasks: r.stack.Hall.Tasks(), Marks: r.marks, Way: reminding.Mail{Letters: sent, Room: r.stack.Hall.Lobby().State}, Now: r.Now, Log: slog.New(slog.DiscardHandler),
+		Tasks: r.stack.Hall.Tasks(), Settings: r.marks, Notifier: reminding.EmailNotifier{Queue: sent, Room: r.stack.Hall.Lobby().State}, Now: r.Now, Log: slog.New(slog.DiscardHandler),
 	}
-	if err := s.Look(context.Background()); err != nil {
+	if err := s.SendDue(context.Background()); err != nil {
 		r.t.Fatal(err)
 	}
 	return sent.by
@@ -27,13 +27,13 @@ func (r *Room) Remind() map[string]string {
 // marks are settings that stay over restarts.
 type marks map[string]string
 
-// Setting implements reminding.Marks.
+// Setting implements reminding.Settings.
 func (m marks) Setting(_ context.Context, name string) (string, bool, error) {
 	value, ok := m[name]
 	return value, ok, nil
 }
 
-// SetSetting implements reminding.Marks.
+// SetSetting implements reminding.Settings.
 func (m marks) SetSetting(_ context.Context, name, value string) error {
 	m[name] = value
 	return nil
@@ -44,7 +44,7 @@ type letters struct {
 	by   map[string]string
 }
 
-// Contacts implements reminding.Letters.
+// Contacts implements reminding.MailQueue.
 func (l letters) Contacts(context.Context) (map[roster.PersonID]roster.Contact, error) {
 	out := map[roster.PersonID]roster.Contact{}
 	for id := range l.room.stack.Hall.Lobby().State().People {
@@ -53,9 +53,9 @@ func (l letters) Contacts(context.Context) (map[roster.PersonID]roster.Contact, 
 	return out, nil
 }
 
-// Send implements reminding.Letters.
+// Send implements reminding.MailQueue.
 func (l letters) Send(_ context.Context, m outbox.Mailing) error {
-	for _, x := range m.Letters {
+	for _, x := range m.Emails {
 		l.by[string(x.Person)] = x.Subject + "\n" + x.Text
 	}
 	return nil

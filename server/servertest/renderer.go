@@ -81,9 +81,9 @@ func (Renderer) Inspect(_ context.Context, file string) (document.Info, error) {
 	if err != nil {
 		return document.Info{}, err
 	}
-	info := document.Info{Title: title, LacksLetters: strings.HasPrefix(title, Unset), Outline: []document.OutlineEntry{{Title: title, Page: 1}}}
+	info := document.Info{Title: title, MissingGlyphs: strings.HasPrefix(title, Unset), Outline: []document.OutlineEntry{{Title: title, Page: 1}}}
 	if strings.Contains(title, Signed) {
-		info.Signatures = []document.Signature{{State: document.SignatureWhole, Name: Signer}}
+		info.Signatures = []document.Signature{{State: document.SignatureIntact, Name: Signer}}
 	}
 	for range pages {
 		info.Sizes = append(info.Sizes, document.Size{W: 595, H: 842})
@@ -111,8 +111,8 @@ func (r Renderer) Annotate(_ context.Context, file, out string, strokes []export
 	return os.WriteFile(out, append(append(data, '\n'), more...), 0o600) //nolint:gosec // a file of the test
 }
 
-// Turn implements web.Annotator: the file, and behind it how it was turned.
-func (Renderer) Turn(_ context.Context, file, out string, pages []int, degrees int) error {
+// Rotate implements web.Annotator: the file, and behind it how it was turned.
+func (Renderer) Rotate(_ context.Context, file, out string, pages []int, degrees int) error {
 	if _, _, err := open(file); err != nil {
 		return document.Refuse(document.CodeNoExport, "%v", err)
 	}
@@ -124,20 +124,20 @@ func (Renderer) Turn(_ context.Context, file, out string, pages []int, degrees i
 }
 
 // Draw implements document.Renderer.
-func (Renderer) Draw(_ context.Context, file string, page, width int, tile document.Rect) (document.Picture, error) {
+func (Renderer) Draw(_ context.Context, file string, page, width int, tile document.Rect) (document.Image, error) {
 	title, _, err := open(file)
 	if err != nil {
-		return document.Picture{}, err
+		return document.Image{}, err
 	}
 	if strings.HasPrefix(title, Plain) && width > protocol.TileWidthXL {
-		return document.Picture{}, document.Refuse(document.CodeBadRequest, "width %d", width)
+		return document.Image{}, document.Refuse(document.CodeBadRequest, "width %d", width)
 	}
 	w, h := document.Grid(document.Size{W: 595, H: 842}, width)
 	if !tile.Empty() {
 		w, h = tile.W, tile.H
 	}
 	data, err := sheet{w, h, page, strings.HasPrefix(title, Dense)}.encoded()
-	return document.Picture{ContentType: "image/png", Width: w, Height: h, Data: data}, err
+	return document.Image{ContentType: "image/png", Width: w, Height: h, Data: data}, err
 }
 
 // sheet is all that makes one picture differ from another.

@@ -170,7 +170,7 @@ func (r *Room) Start() {
 	figures := prometheus.NewRegistry()
 	letters := outbox.New(outbox.Config{Store: r.stack.Letters, From: mail.Address{Name: "Văn phòng", Address: "vanphong@hailam.gov.vn"}, Now: r.Now, Log: r.parts.Logger})
 	if !r.WithoutMail {
-		letters.Carrier = &outbox.SMTP{Host: "mail.test", Port: "25", Dial: r.Mail.Dial}
+		letters.Transport = &outbox.SMTP{Host: "mail.test", Port: "25", Dial: r.Mail.Dial}
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	left := make(chan struct{})

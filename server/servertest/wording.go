@@ -7,4 +7,4 @@ import (
 )
 
 // Wording is the text of a DOCX file that the server gave, a paragraph a line.
-func Wording(t testing.TB, file []byte) string { return officialtest.Wording(t, file) }
+func Wording(t testing.TB, file []byte) string { return officialtest.DOCXText(t, file) }

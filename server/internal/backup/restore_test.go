@@ -152,8 +152,8 @@ func TestRecoveryByHandWithAge(t *testing.T) {
 func TestOpenVoteIsLeftOut(t *testing.T) {
 	r := newRoom(t)
 	for _, vote := range []string{"m/i/closed", "m/i/open"} {
-		must(r.boxes.Make(t.Context(), ballotbox.Box{Vote: vote, Private: []byte("private key of " + vote), Public: []byte("q")}))
-		noErr(t, r.boxes.Furnish(t.Context(), vote, []byte("{}"), 1, 5))
+		must(r.boxes.Create(t.Context(), ballotbox.Box{Vote: vote, Private: []byte("private key of " + vote), Public: []byte("q")}))
+		noErr(t, r.boxes.Allocate(t.Context(), vote, []byte("{}"), 1, 5))
 	}
 	must(r.boxes.Seal(t.Context(), "m/i/closed"))
 	s := r.scheduler(t.TempDir())

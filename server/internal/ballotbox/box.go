@@ -1,10 +1,8 @@
-// Package ballotbox keeps the ballots of secret votes, apart from everything
-// else the server knows.
+// Package ballotbox stores the ballots of secret votes, separately from all other server data.
 //
-// It signs one blinded token for each person who takes part, without seeing
-// the token, and takes ballots that carry a signed token, without asking from
-// whom. Between the two there is nothing that could be joined: the box knows
-// who asked, and what was cast, and neither an order nor a time of either.
+// It signs one blinded token per voter without seeing the token, and accepts ballots that carry a signed token without
+// identifying the sender. The two steps cannot be linked: a box records who requested a token and what was cast, but
+// no order or time for either.
 package ballotbox
 
 import (
@@ -26,52 +24,51 @@ import (
 	"phonghop/shared/poll"
 )
 
-// Errors of a box.
+// Errors returned by a Service or Store.
 var (
-	ErrNoVote  = errors.New("there is no such secret vote")
-	ErrSealed  = errors.New("the vote is closed")
-	ErrClaimed = errors.New("this person was given a ballot on another device")
-	ErrIllegal = errors.New("the ballot is not one of this vote")
-	ErrUsed    = errors.New("the token was used for another choice")
-	ErrClosed  = errors.New("the ballot box is closing")
+	ErrNoVote         = errors.New("there is no such secret vote")
+	ErrSealed         = errors.New("the vote is closed")
+	ErrAlreadyClaimed = errors.New("this person was given a ballot on another device")
+	ErrInvalidBallot  = errors.New("the ballot is not one of this vote")
+	ErrTokenUsed      = errors.New("the token was used for another choice")
+	ErrClosed         = errors.New("the ballot box is closing")
 )
 
-// Store keeps the boxes. What returns without an error is durable. Writes of
-// several goroutines may come at once.
+// Store persists ballot boxes. A write is durable when it returns nil. Implementations must be safe for concurrent
+// use.
 type Store interface {
-	// Make keeps a new box, or returns the one that is there already.
-	Make(ctx context.Context, b Box) (Box, error)
-	// Find returns ErrNoVote, wrapped, where there is no box.
+	// Create saves a new box, or returns the existing one.
+	Create(ctx context.Context, b Box) (Box, error)
+	// Find returns a vote's box, or an error that wraps ErrNoVote.
 	Find(ctx context.Context, vote string) (Box, error)
-	// Furnish makes room for the ballots of so many voters, once. Later calls
-	// change nothing.
-	Furnish(ctx context.Context, vote string, poll []byte, marks, voters int) error
-	// Claim keeps what a person wants to be signed, and returns the first
-	// that he ever wanted in this vote. A sealed box is ErrSealed, wrapped.
+	// Allocate saves the poll and reserves space for the given number of voters. Later calls do nothing.
+	Allocate(ctx context.Context, vote string, poll []byte, marks, voters int) error
+	// Claim saves a person's blinded token and returns the first one they submitted in this vote. For a sealed box,
+	// the error wraps ErrSealed.
 	Claim(ctx context.Context, vote, person string, blinded []byte) ([]byte, error)
-	// Add adds ballots to furnished boxes, all in one write; there is one
-	// answer for each: nil, ErrSealed, ErrUsed, ErrNoVote, or ErrAlready.
+	// Add adds ballots to allocated boxes in one write. It returns one result per ballot: nil, ErrSealed,
+	// ErrTokenUsed, ErrNoVote or ErrDuplicate.
 	Add(ctx context.Context, all []Ballot) ([]error, error)
-	// Count counts the ballots in a box.
+	// Count returns the number of ballots in a box.
 	Count(ctx context.Context, vote string) (int, error)
-	// Seal ends a vote: its private key and its claims are gone for good. It
-	// returns the ballots by their tokens, and does so again and again.
+	// Seal ends a vote, permanently deletes its private key and claims, and returns the ballots sorted by token. It is
+	// idempotent.
 	Seal(ctx context.Context, vote string) ([]Ballot, error)
-	// Ballots returns what Seal did; a box that is open is ErrNoVote.
+	// Ballots returns the same ballots as Seal, or ErrNoVote if the box is still open.
 	Ballots(ctx context.Context, vote string) ([]Ballot, error)
-	// Discard forgets a vote and everything in its box.
+	// Discard deletes a vote's box and its contents.
 	Discard(ctx context.Context, vote string) error
 }
 
-// ErrAlready is the answer of Store.Add for a ballot that is in the box.
-var ErrAlready = errors.New("already in the box")
+// ErrDuplicate is the result of Store.Add for a ballot that is already in the box.
+var ErrDuplicate = errors.New("already in the box")
 
-// Box is a vote's box.
+// Box is the ballot box of one vote.
 type Box struct {
 	Vote    string
-	Private []byte // PKCS #8; empty when it is sealed
+	Private []byte // PKCS #8; empty once sealed
 	Public  []byte // SubjectPublicKeyInfo
-	Poll    []byte // JSON; empty before it is furnished
+	Poll    []byte // JSON; empty until allocated
 	Sealed  bool
 }
 
@@ -83,69 +80,65 @@ type Ballot struct {
 	Marks     []int
 }
 
-// KeyBits is the size of a vote's key.
+// KeyBits is the RSA key size for a vote.
 //
-// A key lives as long as its vote, and whoever would break it could only add
-// ballots while the vote is open, which the count of those who took part shows:
-// never open a ballot, because the blinding does not rest on the key's size.
-// 2048 bits are held safe until 2030 for keys that live for years. Of the
-// usual sizes it is the fastest by far: signing takes a third of the time of
-// 3072 bits, and a seventh of 4096 (BenchmarkKeySizes of shared/ballot).
+// A key is used only during its vote. Breaking it would allow adding ballots while the vote is open, which the
+// participant count reveals, but not linking a ballot to a voter, because blinding does not depend on the key size.
+// 2048 bits are considered safe until 2030 even for long-lived keys. Signing takes a third of the time of 3072 bits
+// and a seventh of 4096 (BenchmarkKeySizes in shared/ballot).
 const KeyBits = 2048
 
-// keysAhead are made before they are needed: one takes 0.2 s and more.
-const keysAhead = 2
+// pregeneratedKeys is the number of keys generated in advance, because one takes 0.2 s or more.
+const pregeneratedKeys = 2
 
-// keysAfter is how long after the start that begins: at first the processor
-// is the devices', which all come back at once.
-const keysAfter = 20 * time.Second
+// keygenDelay postpones key generation at startup, when all devices reconnect at once and need the CPU.
+const keygenDelay = 20 * time.Second
 
-// Service is all boxes. Its methods may be called from any goroutine.
+// Service manages all ballot boxes. It is safe for concurrent use.
 type Service struct {
 	store Store
 	keys  chan *rsa.PrivateKey
-	casts chan cast
+	casts chan pendingBallot
 	quit  chan struct{}
-	wait  sync.WaitGroup
+	wg    sync.WaitGroup
 
-	// signing bounds the signatures that are made at a time, so that the
-	// meeting goes on beside them.
+	// signing limits concurrent signing, to leave CPU for the meeting.
 	signing chan struct{}
 
-	mu      sync.Mutex
-	known   map[string]*open
-	private map[string]*rsa.PrivateKey // of open votes
+	mu          sync.Mutex
+	verifiers   map[string]*ballotVerifier
+	privateKeys map[string]*rsa.PrivateKey // of open votes
 }
 
-// open is what casting in a box needs, of a vote whose poll is known.
-type open struct {
+// ballotVerifier holds what is needed to check the ballots of one vote.
+type ballotVerifier struct {
 	checker *ballot.Verifier
 	poll    poll.Poll
 }
 
-// Open starts the service. The store stays the caller's.
+// Open starts the service. The caller remains responsible for closing store.
 func Open(store Store) *Service {
 	s := &Service{
-		store: store, keys: make(chan *rsa.PrivateKey, keysAhead), casts: make(chan cast), quit: make(chan struct{}),
-		signing: make(chan struct{}, max(1, runtime.GOMAXPROCS(0)-1)),
-		known:   map[string]*open{}, private: map[string]*rsa.PrivateKey{},
+		store: store, keys: make(chan *rsa.PrivateKey, pregeneratedKeys), casts: make(chan pendingBallot), quit: make(chan struct{}),
+		signing:   make(chan struct{}, max(1, runtime.GOMAXPROCS(0)-1)),
+		verifiers: map[string]*ballotVerifier{}, privateKeys: map[string]*rsa.PrivateKey{},
 	}
-	s.wait.Go(s.makeKeys)
-	s.wait.Go(s.take)
+	s.wg.Go(s.generateKeys)
+	s.wg.Go(s.writeLoop)
 	return s
 }
 
-// Close ends the service; ballots under way are answered first.
+// Close stops the service after answering the ballots being written.
 func (s *Service) Close() {
 	close(s.quit)
-	s.wait.Wait()
+	s.wg.Wait()
 }
 
-func (s *Service) makeKeys() {
+func (s *Service) generateKeys() {
 	select {
 	case <-s.quit:
 		return
-	case <-time.After(keysAfter):
+	case <-time.After(keygenDelay):
 	}
 	for {
 		select {
@@ -155,7 +148,7 @@ func (s *Service) makeKeys() {
 		}
 		k, err := newKey()
 		if err != nil {
-			return // Key makes its own, and says why that fails
+			return // Key generates its own and reports the error
 		}
 		select {
 		case s.keys <- k:
@@ -169,8 +162,7 @@ func newKey() (*rsa.PrivateKey, error) {
 	return rsa.GenerateKey(rand.Reader, KeyBits)
 }
 
-// Key returns the public key of a vote, the DER of a SubjectPublicKeyInfo,
-// making the vote's box the first time.
+// Key returns the public key of a vote as a DER SubjectPublicKeyInfo. It creates the box on first use.
 func (s *Service) Key(ctx context.Context, vote string) ([]byte, error) {
 	b, err := s.store.Find(ctx, vote)
 	if err == nil {
@@ -184,7 +176,7 @@ func (s *Service) Key(ctx context.Context, vote string) ([]byte, error) {
 	case k = <-s.keys:
 	default:
 		if k, err = newKey(); err != nil {
-			return nil, fmt.Errorf("make the vote's key: %w", err)
+			return nil, fmt.Errorf("generate vote key: %w", err)
 		}
 	}
 	b = Box{Vote: vote}
@@ -194,15 +186,14 @@ func (s *Service) Key(ctx context.Context, vote string) ([]byte, error) {
 	if b.Public, err = x509.MarshalPKIXPublicKey(&k.PublicKey); err != nil {
 		return nil, err
 	}
-	if b, err = s.store.Make(ctx, b); err != nil {
-		return nil, fmt.Errorf("keep the vote's key: %w", err)
+	if b, err = s.store.Create(ctx, b); err != nil {
+		return nil, fmt.Errorf("save vote key: %w", err)
 	}
 	return b.Public, nil
 }
 
-// Claim keeps what a person wants to be signed. A person gets one signature
-// in a vote: another wish is ErrClaimed, the same one is welcome again.
-// Voters is how many people may vote.
+// Claim records the blinded token that a person wants signed. Each person gets one signature per vote: repeating the
+// same token succeeds, and another token returns ErrAlreadyClaimed. voters is the number of people who may vote.
 func (s *Service) Claim(ctx context.Context, vote string, p poll.Poll, voters int, person string, blinded []byte) error {
 	b, err := s.store.Find(ctx, vote)
 	if err != nil {
@@ -221,29 +212,29 @@ func (s *Service) Claim(ctx context.Context, vote string, p poll.Poll, voters in
 		if err != nil {
 			return err
 		}
-		if err := s.store.Furnish(ctx, vote, data, marksSize(p), voters); err != nil {
+		if err := s.store.Allocate(ctx, vote, data, maxMarks(p), voters); err != nil {
 			return err
 		}
 	}
-	kept, err := s.store.Claim(ctx, vote, person, blinded)
+	stored, err := s.store.Claim(ctx, vote, person, blinded)
 	if err != nil {
 		return err
 	}
-	if string(kept) != string(blinded) {
-		return ErrClaimed
+	if string(stored) != string(blinded) {
+		return ErrAlreadyClaimed
 	}
 	return nil
 }
 
-// Sign signs what was claimed. It must come after the record that the person
-// took part is durable, so that there are never more ballots than people.
+// Sign signs a claimed token. Call it only after the person's participation is durably recorded, so that ballots never
+// outnumber participants.
 func (s *Service) Sign(ctx context.Context, vote, person string, blinded []byte) ([]byte, error) {
-	kept, err := s.store.Claim(ctx, vote, person, blinded)
+	stored, err := s.store.Claim(ctx, vote, person, blinded)
 	if err != nil {
 		return nil, err
 	}
-	if string(kept) != string(blinded) {
-		return nil, ErrClaimed
+	if string(stored) != string(blinded) {
+		return nil, ErrAlreadyClaimed
 	}
 	b, err := s.store.Find(ctx, vote)
 	if err != nil {
@@ -261,49 +252,49 @@ func (s *Service) Sign(ctx context.Context, vote, person string, blinded []byte)
 	}
 	signature, err := blindrsa.NewSigner(k).BlindSign(blinded)
 	if err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrIllegal, err)
+		return nil, fmt.Errorf("%w: %w", ErrInvalidBallot, err)
 	}
 	return signature, nil
 }
 
-// privateKey reads the key of a box that is not sealed.
+// privateKey returns the private key of an unsealed box.
 func (s *Service) privateKey(b Box) (*rsa.PrivateKey, error) {
 	if len(b.Private) == 0 {
 		return nil, ErrSealed
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if k, ok := s.private[b.Vote]; ok {
+	if k, ok := s.privateKeys[b.Vote]; ok {
 		return k, nil
 	}
 	parsed, err := x509.ParsePKCS8PrivateKey(b.Private)
 	if err != nil {
-		return nil, fmt.Errorf("the key of %s: %w", b.Vote, err)
+		return nil, fmt.Errorf("parse key of %s: %w", b.Vote, err)
 	}
 	k, ok := parsed.(*rsa.PrivateKey)
 	if !ok {
-		return nil, fmt.Errorf("the key of %s is none of RSA", b.Vote)
+		return nil, fmt.Errorf("key of %s is not an RSA key", b.Vote)
 	}
-	if len(s.private) >= knownVotes {
-		clear(s.private)
+	if len(s.privateKeys) >= maxCachedVotes {
+		clear(s.privateKeys)
 	}
-	s.private[b.Vote] = k
+	s.privateKeys[b.Vote] = k
 	return k, nil
 }
 
-// checkSize checks what is to be signed before anything is kept of it.
+// checkSize validates a blinded token before it is stored.
 func checkSize(k *rsa.PrivateKey, blinded []byte) error {
 	if len(blinded) != k.Size() {
-		return fmt.Errorf("%w: %d bytes to sign, not %d", ErrIllegal, len(blinded), k.Size())
+		return fmt.Errorf("%w: %d bytes to sign, not %d", ErrInvalidBallot, len(blinded), k.Size())
 	}
 	if new(big.Int).SetBytes(blinded).Cmp(k.N) >= 0 {
-		return fmt.Errorf("%w: what is to be signed is larger than the key", ErrIllegal)
+		return fmt.Errorf("%w: blinded token is not less than the key modulus", ErrInvalidBallot)
 	}
 	return nil
 }
 
-// marksSize is the most marks that a ballot of a poll has.
-func marksSize(p poll.Poll) int {
+// maxMarks returns the largest number of marks that a ballot of the poll can have.
+func maxMarks(p poll.Poll) int {
 	switch p.Method {
 	case poll.ChooseMany:
 		return p.MaxChoices
@@ -314,19 +305,18 @@ func marksSize(p poll.Poll) int {
 	}
 }
 
-// Count counts the ballots in a box.
+// Count returns the number of ballots in a box.
 func (s *Service) Count(ctx context.Context, vote string) (int, error) {
 	return s.store.Count(ctx, vote)
 }
 
-// Seal ends a vote and returns its ballots, sorted by their tokens. The key
-// with which further ones could be signed is gone then.
+// Seal ends a vote, deletes its signing key and returns the ballots sorted by token.
 func (s *Service) Seal(ctx context.Context, vote string) ([]poll.ListedBallot, error) {
 	all, err := s.store.Seal(ctx, vote)
 	if err != nil {
 		return nil, err
 	}
-	s.forget(vote)
+	s.evict(vote)
 	list := make([]poll.ListedBallot, len(all))
 	for i, b := range all {
 		list[i] = poll.ListedBallot{Token: b.Token, Marks: b.Marks}
@@ -340,15 +330,15 @@ func (s *Service) Ballots(ctx context.Context, vote string) ([]Ballot, error) {
 	return s.store.Ballots(ctx, vote)
 }
 
-// Discard forgets a vote that was cancelled. Again, it does nothing.
+// Discard deletes a cancelled vote. It is idempotent.
 func (s *Service) Discard(ctx context.Context, vote string) error {
-	s.forget(vote)
+	s.evict(vote)
 	return s.store.Discard(ctx, vote)
 }
 
-func (s *Service) forget(vote string) {
+func (s *Service) evict(vote string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	delete(s.known, vote)
-	delete(s.private, vote)
+	delete(s.verifiers, vote)
+	delete(s.privateKeys, vote)
 }

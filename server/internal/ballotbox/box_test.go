@@ -27,22 +27,22 @@ import (
 
 const vote = "m/i/v"
 
-// desk is a service on a store that survives it.
-type desk struct {
+// fixture is a Service with a store on disk.
+type fixture struct {
 	*ballotbox.Service
 	store *ballots.Store
 }
 
-func openAt(t testing.TB, folder string) *desk {
+func openAt(t testing.TB, folder string) *fixture {
 	t.Helper()
 	store, err := ballots.Open(context.Background(), folder)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &desk{ballotbox.Open(store), store}
+	return &fixture{ballotbox.Open(store), store}
 }
 
-func (d *desk) close(t testing.TB) {
+func (d *fixture) close(t testing.TB) {
 	t.Helper()
 	d.Close()
 	if err := d.store.Close(); err != nil {
@@ -55,7 +55,7 @@ func question() poll.Poll {
 	return poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
 }
 
-func key(t testing.TB, d *desk, name string) []byte {
+func key(t testing.TB, d *fixture, name string) []byte {
 	t.Helper()
 	k, err := d.Key(context.Background(), name)
 	if err != nil {
@@ -64,8 +64,8 @@ func key(t testing.TB, d *desk, name string) []byte {
 	return k
 }
 
-// credential gets a signed token as a device does.
-func credential(t testing.TB, d *desk, name, person string, seed byte) ballotbox.Ballot {
+// credential obtains a signed token as a device does.
+func credential(t testing.TB, d *fixture, name, person string, seed byte) ballotbox.Ballot {
 	t.Helper()
 	r, err := ballot.NewRequest(name, key(t, d, name), append(make([]byte, ballot.SeedSize-1), seed))
 	if err != nil {
@@ -85,12 +85,12 @@ func credential(t testing.TB, d *desk, name, person string, seed byte) ballotbox
 	return ballotbox.Ballot{Vote: name, Token: r.Token(), Signature: signature}
 }
 
-func with(b ballotbox.Ballot, marks ...int) ballotbox.Ballot {
+func withMarks(b ballotbox.Ballot, marks ...int) ballotbox.Ballot {
 	b.Marks = marks
 	return b
 }
 
-func cast(t testing.TB, d *desk, b ballotbox.Ballot, wantAgain bool, want error) {
+func pendingBallot(t testing.TB, d *fixture, b ballotbox.Ballot, wantAgain bool, want error) {
 	t.Helper()
 	again, err := d.Cast(context.Background(), b)
 	if again != wantAgain || !errors.Is(err, want) {
@@ -105,23 +105,23 @@ func TestSecretBallots(t *testing.T) {
 	an := credential(t, d, vote, "an", 1)
 	binh := credential(t, d, vote, "binh", 2)
 	other := credential(t, d, "m/i/w", "an", 3)
-	cast(t, d, with(an, 0), false, nil)
-	cast(t, d, with(an, 0), true, nil)
-	cast(t, d, with(an, 1), false, ballotbox.ErrUsed)
-	cast(t, d, with(binh), false, ballotbox.ErrIllegal)
-	cast(t, d, with(binh, 3), false, ballotbox.ErrIllegal)
-	cast(t, d, with(binh, 0, 1), false, ballotbox.ErrIllegal)
+	pendingBallot(t, d, withMarks(an, 0), false, nil)
+	pendingBallot(t, d, withMarks(an, 0), true, nil)
+	pendingBallot(t, d, withMarks(an, 1), false, ballotbox.ErrTokenUsed)
+	pendingBallot(t, d, withMarks(binh), false, ballotbox.ErrInvalidBallot)
+	pendingBallot(t, d, withMarks(binh, 3), false, ballotbox.ErrInvalidBallot)
+	pendingBallot(t, d, withMarks(binh, 0, 1), false, ballotbox.ErrInvalidBallot)
 	forged := binh
 	forged.Token[3] ^= 1
-	cast(t, d, with(forged, 0), false, ballot.ErrForged)
+	pendingBallot(t, d, withMarks(forged, 0), false, ballot.ErrForged)
 	moved := other
 	moved.Vote = vote
-	cast(t, d, with(moved, 0), false, ballot.ErrForged)
+	pendingBallot(t, d, withMarks(moved, 0), false, ballot.ErrForged)
 	nowhere := binh
 	nowhere.Vote = "m/i/none"
-	cast(t, d, with(nowhere, 0), false, ballotbox.ErrNoVote)
+	pendingBallot(t, d, withMarks(nowhere, 0), false, ballotbox.ErrNoVote)
 
-	// The server starts again between credential and ballot.
+	// The server restarts between issuing the token and casting.
 	d.close(t)
 	d = openAt(t, folder)
 	defer d.close(t)
@@ -132,29 +132,29 @@ func TestSecretBallots(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := d.Claim(ctx, vote, question(), 20, "binh", r.Blinded()); !errors.Is(err, ballotbox.ErrClaimed) {
+	if err := d.Claim(ctx, vote, question(), 20, "binh", r.Blinded()); !errors.Is(err, ballotbox.ErrAlreadyClaimed) {
 		t.Errorf("a second ballot of one person: %v", err)
 	}
-	if _, err := d.Sign(ctx, vote, "binh", r.Blinded()); !errors.Is(err, ballotbox.ErrClaimed) {
+	if _, err := d.Sign(ctx, vote, "binh", r.Blinded()); !errors.Is(err, ballotbox.ErrAlreadyClaimed) {
 		t.Errorf("a second signature of one person: %v", err)
 	}
-	cast(t, d, with(binh, 2), false, nil)
+	pendingBallot(t, d, withMarks(binh, 2), false, nil)
 
 	list, err := d.Seal(ctx, vote)
 	if err != nil || len(list) != 2 {
 		t.Fatal(list, err)
 	}
-	cast(t, d, with(binh, 2), true, nil)
-	late := with(credential(t, d, "m/i/w", "chi", 9), 0)
+	pendingBallot(t, d, withMarks(binh, 2), true, nil)
+	late := withMarks(credential(t, d, "m/i/w", "chi", 9), 0)
 	late.Vote = vote
-	cast(t, d, late, false, ballot.ErrForged)
+	pendingBallot(t, d, late, false, ballot.ErrForged)
 	if err := d.Claim(ctx, vote, question(), 20, "dung", r.Blinded()); !errors.Is(err, ballotbox.ErrSealed) {
 		t.Errorf("a claim after the close: %v", err)
 	}
 	if err := d.Discard(ctx, vote); err != nil {
 		t.Error(err)
 	}
-	cast(t, d, with(binh, 2), false, ballotbox.ErrNoVote)
+	pendingBallot(t, d, withMarks(binh, 2), false, ballotbox.ErrNoVote)
 }
 
 func TestClaimsRefused(t *testing.T) {
@@ -163,7 +163,7 @@ func TestClaimsRefused(t *testing.T) {
 	ctx := context.Background()
 	key(t, d, vote)
 	for name, blinded := range map[string][]byte{"none": nil, "short": make([]byte, 255), "long": make([]byte, 257), "too large": bytes.Repeat([]byte{0xff}, 256)} {
-		if err := d.Claim(ctx, vote, question(), 20, "an", blinded); !errors.Is(err, ballotbox.ErrIllegal) {
+		if err := d.Claim(ctx, vote, question(), 20, "an", blinded); !errors.Is(err, ballotbox.ErrInvalidBallot) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -172,9 +172,8 @@ func TestClaimsRefused(t *testing.T) {
 	}
 }
 
-// signedTokens makes n ballots with the vote's own key: blind signatures are
-// the same as these, and take longer.
-func signedTokens(t testing.TB, d *desk, n int) []ballotbox.Ballot {
+// signedTokens signs n ballots directly with the vote's key. Blind signing gives equivalent signatures but is slower.
+func signedTokens(t testing.TB, d *fixture, n int) []ballotbox.Ballot {
 	t.Helper()
 	key(t, d, vote)
 	b, err := d.store.Find(context.Background(), vote)
@@ -211,8 +210,7 @@ func signedTokens(t testing.TB, d *desk, n int) []ballotbox.Ballot {
 	return out
 }
 
-// Thousands of ballots at once, each of them twice: all are counted, none
-// twice, and many are kept by one write.
+// Thousands of ballots are cast at once, each twice. Each counts exactly once, and writes are batched.
 func TestBurst(t *testing.T) {
 	n := 5000
 	if testing.Short() {
@@ -268,21 +266,20 @@ func TestCastingChild(t *testing.T) {
 	for _, b := range signedTokens(t, d, 2000) {
 		go func() {
 			if _, err := d.Cast(context.Background(), b); err == nil {
-				fmt.Printf("counted %x\n", b.Token) // one write: lines stay whole
+				fmt.Printf("counted %x\n", b.Token) // one write, so lines do not interleave
 			}
 		}()
 	}
 	select {}
 }
 
-// A kill in the middle loses no ballot that was acknowledged, and the vote
-// goes on.
+// Killing the process loses no acknowledged ballot, and the vote continues.
 func TestKilledWhileCasting(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts a process")
 	}
 	folder := t.TempDir()
-	child := exec.Command(os.Args[0], "-test.run", "^TestCastingChild$") //nolint:gosec // this test itself
+	child := exec.Command(os.Args[0], "-test.run", "^TestCastingChild$") //nolint:gosec // the test binary
 	child.Env = append(os.Environ(), childFolder+"="+folder)
 	out, err := child.StdoutPipe()
 	if err != nil {
@@ -297,7 +294,7 @@ func TestKilledWhileCasting(t *testing.T) {
 			counted = append(counted, token)
 		}
 		if len(counted) == 300 {
-			_ = child.Process.Kill() // what it has said by then comes all the same
+			_ = child.Process.Kill() // its earlier output still arrives
 		}
 	}
 	_ = child.Wait()
@@ -307,26 +304,25 @@ func TestKilledWhileCasting(t *testing.T) {
 	d := openAt(t, folder)
 	defer d.close(t)
 	more := credential(t, d, vote, "an", 1)
-	cast(t, d, with(more, 1), false, nil)
+	pendingBallot(t, d, withMarks(more, 1), false, nil)
 	list, err := d.Seal(context.Background(), vote)
 	if err != nil {
 		t.Fatal(err)
 	}
-	kept := map[string]bool{}
+	stored := map[string]bool{}
 	for _, b := range list {
-		kept[hex.EncodeToString(b.Token[:])] = true
+		stored[hex.EncodeToString(b.Token[:])] = true
 	}
 	for _, token := range counted {
-		if !kept[token] {
+		if !stored[token] {
 			t.Errorf("%s was acknowledged and is lost", token)
 		}
 	}
 	t.Logf("%d acknowledged, %d kept", len(counted), len(list))
 }
 
-// BenchmarkCredential gives credentials to voters one after the other, from
-// the blinded token to the signature, durably, but for the meeting's record
-// that they take part.
+// BenchmarkCredential measures issuing tokens sequentially, from blinded token to durable signature, without the
+// meeting's participation record.
 func BenchmarkCredential(b *testing.B) {
 	d := openAt(b, b.TempDir())
 	defer d.close(b)

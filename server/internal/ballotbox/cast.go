@@ -12,32 +12,31 @@ import (
 )
 
 const (
-	groupSize   = 512              // ballots kept together
-	knownVotes  = 64               // open votes of which the key is held ready
-	writeWithin = 10 * time.Second // a disk slower than that is broken
+	maxBatchSize   = 512              // ballots per write
+	maxCachedVotes = 64               // open votes with cached keys
+	writeTimeout   = 10 * time.Second // a slower disk is considered failed
 )
 
-// cast is a checked ballot that waits to be kept.
-type cast struct {
+// pendingBallot is a verified ballot waiting to be written.
+type pendingBallot struct {
 	ballot Ballot
-	answer chan error
+	result chan error
 }
 
-// Cast puts a ballot into its box. When it returns nil, the ballot is durable
-// and counts; again is true for one that was there already. An error of the
-// context leaves open what happened: the same ballot may be cast again.
+// Cast adds a ballot to its box. If err is nil, the ballot is durable and counted, and again reports whether it was
+// already there. After a context error the outcome is unknown, and the same ballot may be cast again.
 func (s *Service) Cast(ctx context.Context, b Ballot) (again bool, err error) {
-	o, err := s.open(ctx, b.Vote)
+	o, err := s.verifierFor(ctx, b.Vote)
 	if err != nil {
 		return false, err
 	}
 	if _, what := o.poll.NormalizeBallot(poll.Ballot{Marks: b.Marks}); what != "" {
-		return false, fmt.Errorf("%w: %s", ErrIllegal, what)
+		return false, fmt.Errorf("%w: %s", ErrInvalidBallot, what)
 	}
 	if err := o.checker.Verify(b.Token, b.Signature); err != nil {
 		return false, err
 	}
-	c := cast{b, make(chan error, 1)}
+	c := pendingBallot{b, make(chan error, 1)}
 	select {
 	case s.casts <- c:
 	case <-ctx.Done():
@@ -46,20 +45,20 @@ func (s *Service) Cast(ctx context.Context, b Ballot) (again bool, err error) {
 		return false, ErrClosed
 	}
 	select {
-	case err = <-c.answer:
+	case err = <-c.result:
 	case <-ctx.Done():
 		return false, ctx.Err()
 	}
-	if errors.Is(err, ErrAlready) {
+	if errors.Is(err, ErrDuplicate) {
 		return true, nil
 	}
 	return false, err
 }
 
-// open finds what checking a ballot needs.
-func (s *Service) open(ctx context.Context, vote string) (*open, error) {
+// verifierFor returns the verifier of a vote, cached while the vote is open.
+func (s *Service) verifierFor(ctx context.Context, vote string) (*ballotVerifier, error) {
 	s.mu.Lock()
-	o := s.known[vote]
+	o := s.verifiers[vote]
 	s.mu.Unlock()
 	if o != nil {
 		return o, nil
@@ -69,42 +68,42 @@ func (s *Service) open(ctx context.Context, vote string) (*open, error) {
 		return nil, err
 	}
 	if len(b.Poll) == 0 {
-		return nil, ErrNoVote // nobody was given a ballot yet
+		return nil, ErrNoVote // no token has been claimed yet
 	}
-	o = &open{}
+	o = &ballotVerifier{}
 	if err := json.Unmarshal(b.Poll, &o.poll); err != nil {
-		return nil, fmt.Errorf("the poll of %s: %w", vote, err)
+		return nil, fmt.Errorf("parse poll of %s: %w", vote, err)
 	}
 	if o.checker, err = ballot.NewVerifier(vote, b.Public); err != nil {
 		return nil, err
 	}
 	if b.Sealed {
-		return o, nil // the store refuses what is new, and knows what is not
+		return o, nil // the store rejects new ballots and recognizes duplicates
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if len(s.known) >= knownVotes {
-		clear(s.known)
+	if len(s.verifiers) >= maxCachedVotes {
+		clear(s.verifiers)
 	}
-	s.known[vote] = o
+	s.verifiers[vote] = o
 	return o, nil
 }
 
-// take keeps what waits, together.
-func (s *Service) take() {
+// writeLoop writes waiting ballots in batches.
+func (s *Service) writeLoop() {
 	for {
 		select {
 		case c := <-s.casts:
-			s.keep(s.group(c))
+			s.writeBatch(s.collectBatch(c))
 		case <-s.quit:
 			return
 		}
 	}
 }
 
-func (s *Service) group(first cast) []cast {
-	all := []cast{first}
-	for len(all) < groupSize {
+func (s *Service) collectBatch(first pendingBallot) []pendingBallot {
+	all := []pendingBallot{first}
+	for len(all) < maxBatchSize {
 		select {
 		case c := <-s.casts:
 			all = append(all, c)
@@ -116,19 +115,19 @@ func (s *Service) group(first cast) []cast {
 	return all
 }
 
-func (s *Service) keep(all []cast) {
+func (s *Service) writeBatch(all []pendingBallot) {
 	ballots := make([]Ballot, len(all))
 	for i, c := range all {
 		ballots[i] = c.ballot
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), writeWithin)
+	ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
 	defer cancel()
 	answers, err := s.store.Add(ctx, ballots)
 	for i, c := range all {
 		if err != nil {
-			c.answer <- fmt.Errorf("keep the ballot: %w", err)
+			c.result <- fmt.Errorf("save ballot: %w", err)
 			continue
 		}
-		c.answer <- answers[i]
+		c.result <- answers[i]
 	}
 }

@@ -11,11 +11,10 @@ import (
 	"time"
 )
 
-// index is the page that a browser shows at once. It has no script and no
-// style of its own, so that the policy below can refuse any that is smuggled
-// in. The input is where the client's text fields are written in: the
-// keyboards of tablets open for elements of the page only.
-var index = template.Must(template.New("index").Parse(`<!DOCTYPE html>
+// indexTemplate is the start page. It has no inline script or style, so that the content security policy can block
+// injected ones. The input element backs the client's text fields, because tablets open their keyboard only for DOM
+// elements.
+var indexTemplate = template.Must(template.New("index").Parse(`<!DOCTYPE html>
 <html lang="{{.T "language.code"}}"><head><meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1, maximum-scale=1, user-scalable=no, interactive-widget=resizes-content">
 <title>{{.Room}}</title>
@@ -37,57 +36,55 @@ var index = template.Must(template.New("index").Parse(`<!DOCTYPE html>
 </body></html>
 `))
 
-// pageData is what the page is made of.
+// pageData is the data for indexTemplate.
 type pageData struct {
 	Room  string
-	C     links
-	words map[string]string
+	C     assetLinks
+	texts map[string]string
 }
 
-// T is a text of the page.
-func (d pageData) T(key string) string { return d.words[key] }
+// T returns the translated text for key.
+func (d pageData) T(key string) string { return d.texts[key] }
 
-// links are the addresses of the client's files.
-type links struct{ c *Client }
+// assetLinks gives the template the URLs and sizes of the client's files.
+type assetLinks struct{ c *Client }
 
-func (l links) Program() string           { return l.c.program.address }
-func (l links) Bytes() int64              { return l.c.program.bytes }
-func (l links) Worker() string            { return Folder + worker }
-func (l links) Wire() int                 { return len(l.c.program.brotli) }
-func (l links) Runtime() string           { return l.c.runtime }
-func (l links) Script(name string) string { return l.c.scripts[name] }
-func (l links) Style() string             { return l.c.style }
-func (l links) Manifest() string          { return l.c.links }
-func (l links) Icon(name string) string   { return l.c.icons[name] }
+func (l assetLinks) Program() string           { return l.c.program.url }
+func (l assetLinks) Bytes() int64              { return l.c.program.bytes }
+func (l assetLinks) Worker() string            { return PathPrefix + serviceWorkerFile }
+func (l assetLinks) Wire() int                 { return len(l.c.program.brotli) }
+func (l assetLinks) Runtime() string           { return l.c.runtimeURL }
+func (l assetLinks) Script(name string) string { return l.c.scripts[name] }
+func (l assetLinks) Style() string             { return l.c.styleURL }
+func (l assetLinks) Manifest() string          { return l.c.manifestURL }
+func (l assetLinks) Icon(name string) string   { return l.c.icons[name] }
 
-// plainHost is a Host header that can stand in a policy as it is.
-var plainHost = regexp.MustCompile(`^[A-Za-z0-9.\-]{1,253}(:[0-9]{1,5})?$|^\[[0-9A-Fa-f:]{2,45}\](:[0-9]{1,5})?$`)
+// safeHostPattern matches a Host header that is safe to embed in a content security policy.
+var safeHostPattern = regexp.MustCompile(`^[A-Za-z0-9.\-]{1,253}(:[0-9]{1,5})?$|^\[[0-9A-Fa-f:]{2,45}\](:[0-9]{1,5})?$`)
 
-// policy says what the page may do: its own files, its own server, pictures
-// that it has made itself. Older Safari does not take the socket for a part
-// of 'self', so that it is named.
-func policy(host string) string {
+// contentSecurityPolicy allows only the page's own files and server, and images it creates itself. It names the
+// WebSocket host, because older Safari does not treat it as 'self'.
+func contentSecurityPolicy(host string) string {
 	socket := ""
-	if plainHost.MatchString(host) {
+	if safeHostPattern.MatchString(host) {
 		socket = " wss://" + host
 	}
 	return "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' blob: data:; font-src 'self'; " +
 		"connect-src 'self'" + socket + "; manifest-src 'self'; worker-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'; object-src 'none'"
 }
 
-// Page serves the page that starts the client, in words of the reader's
-// language. It is checked again on each visit, so that a new server's client
-// replaces the old one.
+// Page serves the start page with the given translated texts. Browsers revalidate it on each visit, so that an
+// upgraded server's client replaces the old one.
 func (c *Client) Page(w http.ResponseWriter, r *http.Request, room string, words map[string]string) {
 	var out bytes.Buffer
-	if err := index.Execute(&out, pageData{room, links{c}, words}); err != nil {
+	if err := indexTemplate.Execute(&out, pageData{room, assetLinks{c}, words}); err != nil {
 		http.Error(w, "the page could not be made", http.StatusInternalServerError)
 		return
 	}
 	sum := sha256.Sum256(out.Bytes())
 	h := w.Header()
 	h.Set("Content-Type", "text/html; charset=utf-8")
-	h.Set("Content-Security-Policy", policy(r.Host))
+	h.Set("Content-Security-Policy", contentSecurityPolicy(r.Host))
 	h.Set("Cross-Origin-Opener-Policy", "same-origin")
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 	h.Set("Permissions-Policy", "camera=(), microphone=(), geolocation=(), payment=(), usb=(), screen-wake-lock=(self), fullscreen=(self)")
@@ -101,8 +98,8 @@ func (c *Client) Page(w http.ResponseWriter, r *http.Request, room string, words
 		return
 	}
 	h.Set("Content-Length", strconv.Itoa(out.Len()))
-	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(partWithin))
+	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(chunkTimeout))
 	if r.Method != http.MethodHead {
-		_, _ = w.Write(out.Bytes()) // a browser that has gone misses nothing it can be told
+		_, _ = w.Write(out.Bytes()) // the client has disconnected
 	}
 }

@@ -11,20 +11,19 @@ import (
 	"time"
 )
 
-// Folder is where the client's files are found.
-const Folder = "/client/"
+// PathPrefix is the URL path under which the client's files are served.
+const PathPrefix = "/client/"
 
-// partWithin is how long a part of a file may take on its way: a slow
-// network gets all the time it needs, one that is gone does not.
+// chunkTimeout limits the time to write one chunk. A slow download can continue, while a dead connection is closed.
 const (
-	partWithin = 30 * time.Second
-	part       = 64 << 10 // bytes
+	chunkTimeout = 30 * time.Second
+	chunkSize    = 64 << 10 // bytes
 )
 
-// File serves the file named by the path's value "file", or answers false
-// where there is none: an old page asks for those of an old server.
+// File serves the file named by the "file" path value. It returns false if there is none, as when an old page requests
+// an old version's files.
 func (c *Client) File(w http.ResponseWriter, r *http.Request) bool {
-	if r.PathValue("file") == worker {
+	if r.PathValue("file") == serviceWorkerFile {
 		c.serveWorker(w, r)
 		return true
 	}
@@ -33,26 +32,26 @@ func (c *Client) File(w http.ResponseWriter, r *http.Request) bool {
 		return false
 	}
 	h := w.Header()
-	h.Set("Content-Type", f.kind)
+	h.Set("Content-Type", f.contentType)
 	h.Set("Cache-Control", "public, max-age=31536000, immutable")
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 	h.Set("Vary", "Accept-Encoding")
-	body, encoding := f.best(r.Header.Get("Accept-Encoding"))
-	etag := `"` + f.hash[:16] + tail(encoding) + `"`
+	body, encoding := f.negotiate(r.Header.Get("Accept-Encoding"))
+	etag := `"` + f.hash[:16] + etagSuffix(encoding) + `"`
 	h.Set("ETag", etag)
 	if r.Header.Get("If-None-Match") == etag {
 		w.WriteHeader(http.StatusNotModified)
 		return true
 	}
 	if body == nil {
-		f.unpack(w, r)
+		f.serveDecompressed(w, r)
 		return true
 	}
 	if encoding != "" {
 		h.Set("Content-Encoding", encoding)
 	}
 	h.Set("Accept-Ranges", "bytes")
-	if from, to, ok := asked(r, etag, len(body)); ok {
+	if from, to, ok := parseRange(r, etag, len(body)); ok {
 		h.Set("Content-Range", fmt.Sprintf("bytes %d-%d/%d", from, to, len(body)))
 		body = body[from : to+1]
 		h.Set("Content-Length", strconv.Itoa(len(body)))
@@ -60,14 +59,13 @@ func (c *Client) File(w http.ResponseWriter, r *http.Request) bool {
 	} else {
 		h.Set("Content-Length", strconv.Itoa(len(body)))
 	}
-	send(w, r, bytes.NewReader(body))
+	sendChunked(w, r, bytes.NewReader(body))
 	return true
 }
 
-// asked reads which part of a body of so many bytes is asked for: a browser
-// whose download broke off has the beginning. Anything but one part of this
-// very form gets the whole.
-func asked(r *http.Request, etag string, length int) (from, to int, ok bool) {
+// parseRange returns the byte range that a browser requests to resume a download. ok is false, meaning the whole body,
+// for anything but a single range of the same representation.
+func parseRange(r *http.Request, etag string, length int) (from, to int, ok bool) {
 	part, found := strings.CutPrefix(r.Header.Get("Range"), "bytes=")
 	if !found {
 		return 0, 0, false
@@ -91,32 +89,31 @@ func asked(r *http.Request, etag string, length int) (from, to int, ok bool) {
 	return from, to, true
 }
 
-func tail(encoding string) string {
+func etagSuffix(encoding string) string {
 	if encoding == "" {
 		return ""
 	}
 	return "-" + encoding
 }
 
-// best chooses the form that suits an Accept-Encoding best: its bytes and
-// their encoding. Without bytes the file has to be unpacked.
-func (f *file) best(accept string) (body []byte, encoding string) {
-	takes := accepted(accept)
+// negotiate returns the best body and encoding for an Accept-Encoding header. A nil body means that the file must be
+// decompressed.
+func (f *asset) negotiate(accept string) (body []byte, encoding string) {
+	encodings := parseAcceptEncoding(accept)
 	switch {
-	case f.brotli != nil && takes["br"]:
+	case f.brotli != nil && encodings["br"]:
 		return f.brotli, "br"
-	case f.gzip != nil && takes["gzip"]:
+	case f.gzip != nil && encodings["gzip"]:
 		return f.gzip, "gzip"
 	}
 	return f.plain, ""
 }
 
-// accepted reads an Accept-Encoding. What is refused by a weight of 0 is not
-// in it.
-func accepted(header string) map[string]bool {
-	takes := map[string]bool{}
+// parseAcceptEncoding returns the accepted encodings, without those with q=0.
+func parseAcceptEncoding(header string) map[string]bool {
+	encodings := map[string]bool{}
 	if len(header) > 500 {
-		return takes
+		return encodings
 	}
 	for entry := range strings.SplitSeq(header, ",") {
 		name, weight, _ := strings.Cut(strings.TrimSpace(entry), ";")
@@ -126,36 +123,36 @@ func accepted(header string) map[string]bool {
 				continue
 			}
 		}
-		takes[strings.ToLower(strings.TrimSpace(name))] = true
+		encodings[strings.ToLower(strings.TrimSpace(name))] = true
 	}
-	return takes
+	return encodings
 }
 
-// unpack sends the file to who takes no compression, which no browser does.
-func (f *file) unpack(w http.ResponseWriter, r *http.Request) {
+// serveDecompressed serves clients that accept no compression. Browsers always accept it.
+func (f *asset) serveDecompressed(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Length", strconv.FormatInt(f.bytes, 10))
 	from, err := gzip.NewReader(bytes.NewReader(f.gzip))
 	if err != nil {
 		http.Error(w, "the browser client is damaged", http.StatusInternalServerError)
 		return
 	}
-	send(w, r, from)
+	sendChunked(w, r, from)
 }
 
-// send sends a body in parts, each within its time.
-func send(w http.ResponseWriter, r *http.Request, from io.Reader) {
+// sendChunked writes a body in chunks, each with its own deadline.
+func sendChunked(w http.ResponseWriter, r *http.Request, from io.Reader) {
 	control := http.NewResponseController(w)
-	_ = control.SetWriteDeadline(time.Now().Add(partWithin)) // a test's writer has none
+	_ = control.SetWriteDeadline(time.Now().Add(chunkTimeout)) // unsupported by test recorders
 	if r.Method == http.MethodHead {
 		return
 	}
-	buffer := make([]byte, part)
+	buffer := make([]byte, chunkSize)
 	for {
 		n, err := from.Read(buffer)
 		if n > 0 {
-			_ = control.SetWriteDeadline(time.Now().Add(partWithin))
-			if _, gone := w.Write(buffer[:n]); gone != nil {
-				return // a browser that has gone misses nothing it can be told
+			_ = control.SetWriteDeadline(time.Now().Add(chunkTimeout))
+			if _, writeErr := w.Write(buffer[:n]); writeErr != nil {
+				return // the client has disconnected
 			}
 		}
 		if err != nil {

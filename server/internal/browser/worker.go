@@ -13,31 +13,30 @@ import (
 	"time"
 )
 
-// The worker is a script that browsers run beside the page: it starts the
-// client where the server cannot be reached. It has one name for good, so that
-// a browser finds the worker of a new server, and is checked on each visit.
-const worker = "worker.js"
+// The service worker starts the client while the server is unreachable. Its name never changes, so that browsers find
+// the worker of an upgraded server. It is revalidated on each visit.
+const serviceWorkerFile = "worker.js"
 
-// versionHeader tells the worker which set of files a page belongs to.
+// versionHeader tells the service worker which version a page belongs to.
 const versionHeader = "X-Phonghop-Client"
 
-// readWorker makes the worker of the files there are, after all of them.
-func (c *Client) readWorker() error {
-	text, err := fs.ReadFile(page, "page/"+worker)
+// buildServiceWorker generates the service worker's script. Call it after all files are registered.
+func (c *Client) buildServiceWorker() error {
+	text, err := fs.ReadFile(page, "page/"+serviceWorkerFile)
 	if err != nil {
 		return err
 	}
 	var all []string
 	for _, f := range c.files {
-		all = append(all, f.address)
+		all = append(all, f.url)
 	}
 	slices.Sort(all)
 	list, err := json.Marshal(all)
 	if err != nil {
 		return err
 	}
-	var looks bytes.Buffer // the page's own form is a part of the version
-	if err := index.Execute(&looks, pageData{C: links{c}}); err != nil {
+	var looks bytes.Buffer // the page template is part of the version
+	if err := indexTemplate.Execute(&looks, pageData{C: assetLinks{c}}); err != nil {
 		return err
 	}
 	sum := sha256.Sum256(slices.Concat(list, looks.Bytes(), text))
@@ -46,10 +45,10 @@ func (c *Client) readWorker() error {
 	return nil
 }
 
-// serveWorker answers with the worker's script.
+// serveWorker serves the service worker's script.
 func (c *Client) serveWorker(w http.ResponseWriter, r *http.Request) {
 	h := w.Header()
-	h.Set("Content-Type", kinds[".js"])
+	h.Set("Content-Type", contentTypes[".js"])
 	h.Set("Cache-Control", "no-cache")
 	h.Set("Service-Worker-Allowed", "/")
 	h.Set("Content-Security-Policy", "default-src 'none'; connect-src 'self'")
@@ -61,8 +60,8 @@ func (c *Client) serveWorker(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	h.Set("Content-Length", strconv.Itoa(len(c.worker)))
-	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(partWithin))
+	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(chunkTimeout))
 	if r.Method != http.MethodHead {
-		_, _ = w.Write(c.worker) // a browser that has gone misses nothing it can be told
+		_, _ = w.Write(c.worker) // the client has disconnected
 	}
 }

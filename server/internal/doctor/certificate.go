@@ -37,7 +37,7 @@ func certificate(chain []*x509.Certificate, own bool, err error, names []string,
 		return bad(id, "ended", issuer(leaf), day(leaf.NotAfter))
 	case now.Before(leaf.NotBefore):
 		return bad(id, "early", issuer(leaf), day(leaf.NotBefore))
-	case pki.EndsSoon(leaf, now):
+	case pki.ExpiresSoon(leaf, now):
 		return warning(id, "ends", issuer(leaf), left, day(leaf.NotAfter))
 	}
 	for _, name := range names {

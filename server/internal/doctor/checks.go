@@ -116,9 +116,9 @@ func (c Config) written() time.Time {
 	return info.ModTime()
 }
 
-func (c Config) office() office.Means {
+func (c Config) office() office.Capabilities {
 	if c.Inside == nil {
-		return office.Look()
+		return office.DetectCapabilities()
 	}
 	return c.Inside.Office()
 }

@@ -42,7 +42,7 @@ type Config struct {
 // Inside is what the running server knows of itself.
 type Inside struct {
 	Backup  func() (last time.Time, problem backup.Problem) // nil: none are made
-	Office  func() office.Means
+	Office  func() office.Capabilities
 	Ask     func(context.Context) error // the database something
 	Damaged func() int                  // documents
 	// Institution is the certificate beside the room's own, nil where there is none, and

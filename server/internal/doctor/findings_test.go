@@ -36,11 +36,11 @@ const (
 
 var (
 	today = time.Date(2026, 11, 24, 1, 30, 0, 0, time.UTC)
-	lan   = pki.Place{Addr: netip.MustParseAddr("192.168.1.10")}
-	aside = pki.Place{Addr: netip.MustParseAddr("172.17.0.1"), Aside: true}
-	own   = pki.Place{Addr: netip.MustParseAddr("169.254.7.9")}
+	lan   = pki.LocalAddr{Addr: netip.MustParseAddr("192.168.1.10")}
+	aside = pki.LocalAddr{Addr: netip.MustParseAddr("172.17.0.1"), Virtual: true}
+	own   = pki.LocalAddr{Addr: netip.MustParseAddr("169.254.7.9")}
 	ours  = answer{at: "127.0.0.1:8443", server: protocol.Health{Room: "room-4tq", Name: "Phòng họp số 1", Program: "phonghop-server 1.0"}}
-	equip = office.Means{LibreOffice: true, HEIC: true, Cage: true, Clock: true, Fonts: true}
+	equip = office.Capabilities{LibreOffice: true, HEIC: true, Sandbox: true, Faketime: true, Fonts: true}
 )
 
 // given is a certificate of an institution for one name.
@@ -75,10 +75,10 @@ func verdicts() []struct {
 		{version("phonghop-server 1.1", ours), isWarning, "other"},
 		{version("phonghop-server 1.1", answer{}), isGood, "same"},
 
-		{network([]pki.Place{lan, aside}, nil), isGood, "fixed"},
-		{network([]pki.Place{lan}, lent), isGood, "lent"},
-		{network([]pki.Place{own}, lent), isBad, "own"},
-		{network([]pki.Place{aside}, nil), isBad, "none"},
+		{network([]pki.LocalAddr{lan, aside}, nil), isGood, "fixed"},
+		{network([]pki.LocalAddr{lan}, lent), isGood, "lent"},
+		{network([]pki.LocalAddr{own}, lent), isBad, "own"},
+		{network([]pki.LocalAddr{aside}, nil), isBad, "none"},
 		{network(nil, nil), isBad, "none"},
 
 		{firewall(true, "ufw", "8443"), isGood, "reached"},
@@ -149,9 +149,9 @@ func verdicts() []struct {
 		{clock(time.Unix(0, 0), yesterday, true, true), isBad, "wrong"},
 
 		{files(equip), isGood, "whole"},
-		{files(office.Means{Cage: true}), isWarning, "none"},
-		{files(office.Means{LibreOffice: true}), isWarning, "open"},
-		{files(office.Means{LibreOffice: true, Cage: true, Clock: true, Fonts: true}), isWarning, "lacks"},
+		{files(office.Capabilities{Sandbox: true}), isWarning, "none"},
+		{files(office.Capabilities{LibreOffice: true}), isWarning, "open"},
+		{files(office.Capabilities{LibreOffice: true, Sandbox: true, Faketime: true, Fonts: true}), isWarning, "lacks"},
 	}
 }
 

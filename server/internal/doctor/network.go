@@ -10,12 +10,12 @@ import (
 
 // network says whether devices have an address to come to. lent says of an address
 // whether it is lent for a time only, by a router; nil: nobody knows.
-func network(places []pki.Place, lent func(netip.Addr) bool) Finding {
+func network(places []pki.LocalAddr, lent func(netip.Addr) bool) Finding {
 	const id = "network"
 	var out []string
 	given := false
 	for _, p := range places {
-		if p.Aside {
+		if p.Virtual {
 			continue
 		}
 		out = append(out, p.String())

@@ -3,24 +3,24 @@ package doctor
 import "phonghop/server/internal/office"
 
 // files says whether files other than PDF can be read, and behind bars.
-func files(m office.Means) Finding {
+func files(m office.Capabilities) Finding {
 	const id = "office"
 	var lacks []string
 	for _, part := range []struct {
 		name  string
 		there bool
-	}{{"faketime", m.Clock}, {"Carlito", m.Fonts}, {"libheif", m.HEIC}} {
+	}{{"faketime", m.Faketime}, {"Carlito", m.Fonts}, {"libheif", m.HEIC}} {
 		if !part.there {
 			lacks = append(lacks, part.name)
 		}
 	}
 	switch {
 	case !m.LibreOffice:
-		return warning(id, "none", office.Packages)
-	case !m.Cage:
+		return warning(id, "none", office.InstallCommand)
+	case !m.Sandbox:
 		return warning(id, "open")
 	case len(lacks) > 0:
-		return warning(id, "lacks", office.Packages, lacks)
+		return warning(id, "lacks", office.InstallCommand, lacks)
 	}
 	return good(id, "whole")
 }

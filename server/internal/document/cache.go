@@ -18,59 +18,57 @@ import (
 	"phonghop/server/internal/blob"
 )
 
-// Edition counts up whenever Renderers draw or read pages better than before:
-// every picture is made anew then, here and, by the edition in its address, on
-// the devices.
-const Edition = 3
+// RendererVersion must be incremented whenever rendering or text extraction improves. It invalidates the server's
+// image cache and, as part of the image URL, the client caches.
+const RendererVersion = 3
 
-// pictures keeps drawn pictures on disk up to a number of bytes and drops
-// those that were not asked for the longest. Files appear whole or not at
-// all; one that a power cut damaged counts as missing.
-type pictures struct {
-	dir   string
-	limit int64
-	spare func() bool // whether the disk has room to spare
+// imageCache is a size-limited LRU disk cache of rendered images. Files are written atomically. A file corrupted by a
+// power failure counts as a miss.
+type imageCache struct {
+	dir          string
+	limit        int64
+	hasFreeSpace func() bool // reports whether the disk has enough free space
 
 	mu      sync.Mutex
 	entries map[string]*list.Element // by key
-	recent  *list.List               // of *entry, the last used first
+	lru     *list.List               // of *cacheEntry, most recently used first
 	bytes   int64
 }
 
-type entry struct {
-	key   string
-	bytes int64
-	used  time.Time // as noted on disk
+type cacheEntry struct {
+	key      string
+	bytes    int64
+	lastUsed time.Time // the file's modification time
 }
 
-// noted is how old the time of use on disk may be: it orders the pictures
-// after a restart, and need not be exact.
-const noted = time.Hour
+// touchInterval is how often a file's modification time is refreshed on use. It only restores the LRU order after a
+// restart, so it need not be exact.
+const touchInterval = time.Hour
 
-func openPictures(dir string, limit int64) (*pictures, error) {
-	c := &pictures{dir: filepath.Join(dir, fmt.Sprintf("v%d-keyed", Edition)), limit: limit, entries: map[string]*list.Element{}, recent: list.New()}
-	c.spare = func() bool { return blob.Spare(c.dir) }
+func openImageCache(dir string, limit int64) (*imageCache, error) {
+	c := &imageCache{dir: filepath.Join(dir, fmt.Sprintf("v%d-keyed", RendererVersion)), limit: limit, entries: map[string]*list.Element{}, lru: list.New()}
+	c.hasFreeSpace = func() bool { return blob.Spare(c.dir) }
 	if err := os.MkdirAll(c.dir, 0o700); err != nil {
-		return nil, fmt.Errorf("picture cache: %w", err)
+		return nil, fmt.Errorf("image cache: %w", err)
 	}
-	if err := c.dropOlder(); err != nil {
-		return nil, fmt.Errorf("picture cache: %w", err)
+	if err := c.removeOldVersions(); err != nil {
+		return nil, fmt.Errorf("image cache: %w", err)
 	}
 	found, err := c.scan()
 	if err != nil {
-		return nil, fmt.Errorf("picture cache: %w", err)
+		return nil, fmt.Errorf("image cache: %w", err)
 	}
-	slices.SortFunc(found, func(a, b *entry) int { return cmp.Or(a.used.Compare(b.used), cmp.Compare(a.key, b.key)) })
+	slices.SortFunc(found, func(a, b *cacheEntry) int { return cmp.Or(a.lastUsed.Compare(b.lastUsed), cmp.Compare(a.key, b.key)) })
 	for _, e := range found {
-		c.entries[e.key] = c.recent.PushFront(e)
+		c.entries[e.key] = c.lru.PushFront(e)
 		c.bytes += e.bytes
 	}
-	c.drop(c.overdue())
+	c.deleteFiles(c.evictOverLimit())
 	return c, nil
 }
 
-// dropOlder gives back the room of pictures that nobody will ask for again.
-func (c *pictures) dropOlder() error {
+// removeOldVersions deletes the cache directories of other renderer versions.
+func (c *imageCache) removeOldVersions() error {
 	root := filepath.Dir(c.dir)
 	all, err := os.ReadDir(root)
 	for _, d := range all {
@@ -81,14 +79,14 @@ func (c *pictures) dropOlder() error {
 	return err
 }
 
-// scan lists the pictures on disk and removes half-written ones.
-func (c *pictures) scan() ([]*entry, error) {
-	var found []*entry
+// scan lists the cached files and removes leftover temporary files.
+func (c *imageCache) scan() ([]*cacheEntry, error) {
+	var found []*cacheEntry
 	err := filepath.WalkDir(c.dir, func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
 			return err
 		}
-		if strings.HasSuffix(path, partSuffix) {
+		if strings.HasSuffix(path, tempSuffix) {
 			return os.Remove(path)
 		}
 		info, err := d.Info()
@@ -96,96 +94,94 @@ func (c *pictures) scan() ([]*entry, error) {
 			return err
 		}
 		key := filepath.Base(filepath.Dir(path)) + "/" + d.Name()
-		found = append(found, &entry{key: key, bytes: info.Size(), used: info.ModTime()})
+		found = append(found, &cacheEntry{key: key, bytes: info.Size(), lastUsed: info.ModTime()})
 		return nil
 	})
 	return found, err
 }
 
-const partSuffix = ".part"
+const tempSuffix = ".part"
 
-// path returns the file of a key, which is "HASH/NAME".
-func (c *pictures) path(key string) string {
+// path returns the file path for a key of the form "HASH/NAME".
+func (c *imageCache) path(key string) string {
 	return filepath.Join(c.dir, key[:2], filepath.FromSlash(key))
 }
 
-// get returns a picture, or false when it is not there or damaged.
-func (c *pictures) get(key string) (Picture, bool) {
+// get returns a cached image, or false if it is missing or corrupt.
+func (c *imageCache) get(key string) (Image, bool) {
 	c.mu.Lock()
 	at, ok := c.entries[key]
 	var note bool
 	now := time.Now()
 	if ok {
-		c.recent.MoveToFront(at)
-		e := at.Value.(*entry)
-		if note = now.Sub(e.used) > noted; note {
-			e.used = now
+		c.lru.MoveToFront(at)
+		e := at.Value.(*cacheEntry)
+		if note = now.Sub(e.lastUsed) > touchInterval; note {
+			e.lastUsed = now
 		}
 	}
 	c.mu.Unlock()
 	if !ok {
-		return Picture{}, false
+		return Image{}, false
 	}
 	data, err := os.ReadFile(c.path(key))
 	if err == nil {
-		var p Picture
-		if p, err = unpack(key, data); err == nil {
+		var p Image
+		if p, err = decodeCacheFile(key, data); err == nil {
 			if note {
-				_ = os.Chtimes(c.path(key), now, now) // only the order after a restart
+				_ = os.Chtimes(c.path(key), now, now) // affects only the LRU order after a restart
 			}
 			return p, true
 		}
 	}
 	c.remove(key)
-	return Picture{}, false
+	return Image{}, false
 }
 
-// has says whether a picture is there, without using it.
-func (c *pictures) has(key string) bool {
+// has reports whether an image is cached, without changing the LRU order.
+func (c *imageCache) has(key string) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	_, ok := c.entries[key]
 	return ok
 }
 
-// givenBack is how many of the oldest pictures go for each new one while the
-// disk has no room to spare.
-const givenBack = 4
+// lowDiskEvictions is the number of old images evicted per put while disk space is low.
+const lowDiskEvictions = 4
 
-// put keeps a picture. On a disk that is nearly full it does not, and gives
-// room back instead: pictures can be drawn again.
-func (c *pictures) put(key string, p Picture) error {
-	if !c.spare() {
+// put caches an image. If disk space is low, it evicts old images instead, because they can be rendered again.
+func (c *imageCache) put(key string, p Image) error {
+	if !c.hasFreeSpace() {
 		c.mu.Lock()
-		keys := c.oldest(givenBack)
+		keys := c.evictOldest(lowDiskEvictions)
 		c.mu.Unlock()
-		c.drop(keys)
+		c.deleteFiles(keys)
 		return nil
 	}
-	data := pack(key, p)
+	data := encodeCacheFile(key, p)
 	path := c.path(key)
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
 	}
-	if err := writeWhole(path, data); err != nil {
+	if err := writeFileAtomic(path, data); err != nil {
 		return err
 	}
 	c.mu.Lock()
 	if at, ok := c.entries[key]; ok {
-		c.forget(at)
+		c.unindex(at)
 	}
-	c.entries[key] = c.recent.PushFront(&entry{key: key, bytes: int64(len(data)), used: time.Now()})
+	c.entries[key] = c.lru.PushFront(&cacheEntry{key: key, bytes: int64(len(data)), lastUsed: time.Now()})
 	c.bytes += int64(len(data))
-	drop := c.overdue()
+	drop := c.evictOverLimit()
 	c.mu.Unlock()
-	c.drop(drop)
+	c.deleteFiles(drop)
 	return nil
 }
 
-// writeWhole writes a file beside its place and moves it there. It does not
-// wait for the disk: get finds out what a power cut damaged.
-func writeWhole(path string, data []byte) (err error) {
-	f, err := os.CreateTemp(filepath.Dir(path), "*"+partSuffix)
+// writeFileAtomic writes a temporary file and renames it. It does not fsync: get detects corruption after a power
+// failure.
+func writeFileAtomic(path string, data []byte) (err error) {
+	f, err := os.CreateTemp(filepath.Dir(path), "*"+tempSuffix)
 	if err != nil {
 		return err
 	}
@@ -204,84 +200,84 @@ func writeWhole(path string, data []byte) (err error) {
 	return os.Rename(f.Name(), path)
 }
 
-// forget takes an entry out of the index. The caller holds the lock.
-func (c *pictures) forget(at *list.Element) {
-	e := at.Value.(*entry)
-	c.recent.Remove(at)
+// unindex removes an entry from the index. The caller must hold c.mu.
+func (c *imageCache) unindex(at *list.Element) {
+	e := at.Value.(*cacheEntry)
+	c.lru.Remove(at)
 	delete(c.entries, e.key)
 	c.bytes -= e.bytes
 }
 
-// overdue forgets the pictures that are too many, but never the newest, and
-// returns their keys. The caller holds the lock, or is alone.
-func (c *pictures) overdue() []string {
+// evictOverLimit unindexes images until the cache fits its limit, but never the newest, and returns their keys. The
+// caller must have exclusive access.
+func (c *imageCache) evictOverLimit() []string {
 	var keys []string
-	for c.bytes > c.limit && c.recent.Len() > 1 {
-		keys = append(keys, c.oldest(1)...)
+	for c.bytes > c.limit && c.lru.Len() > 1 {
+		keys = append(keys, c.evictOldest(1)...)
 	}
 	return keys
 }
 
-// oldest forgets the pictures that were not used the longest, and returns
-// their keys. The caller holds the lock, or is alone.
-func (c *pictures) oldest(n int) (keys []string) {
-	for ; n > 0 && c.recent.Len() > 0; n-- {
-		last := c.recent.Back()
-		keys = append(keys, last.Value.(*entry).key)
-		c.forget(last)
+// evictOldest unindexes the n least recently used images and returns their keys. The caller must have exclusive
+// access.
+func (c *imageCache) evictOldest(n int) (keys []string) {
+	for ; n > 0 && c.lru.Len() > 0; n-- {
+		last := c.lru.Back()
+		keys = append(keys, last.Value.(*cacheEntry).key)
+		c.unindex(last)
 	}
 	return keys
 }
 
-// drop removes files. One that cannot be removed is found by the next scan.
-func (c *pictures) drop(keys []string) {
+// deleteFiles deletes the files of keys. The next scan finds any that could not be deleted.
+func (c *imageCache) deleteFiles(keys []string) {
 	for _, key := range keys {
 		_ = os.Remove(c.path(key))
-		_ = os.Remove(filepath.Dir(c.path(key))) // fails while others are there
+		_ = os.Remove(filepath.Dir(c.path(key))) // fails unless the directory is empty
 	}
 }
 
-func (c *pictures) remove(key string) {
+func (c *imageCache) remove(key string) {
 	c.mu.Lock()
 	if at, ok := c.entries[key]; ok {
-		c.forget(at)
+		c.unindex(at)
 	}
 	c.mu.Unlock()
-	c.drop([]string{key})
+	c.deleteFiles([]string{key})
 }
 
-// removeDocument removes every picture of a document.
-func (c *pictures) removeDocument(hash string) {
+// removeDocument removes all cached images of a document.
+func (c *imageCache) removeDocument(hash string) {
 	c.mu.Lock()
 	var keys []string
 	for key, at := range c.entries {
 		if strings.HasPrefix(key, hash+"/") {
 			keys = append(keys, key)
-			c.forget(at)
+			c.unindex(at)
 		}
 	}
 	c.mu.Unlock()
-	c.drop(keys)
+	c.deleteFiles(keys)
 }
 
-// A cached file is a header of 20 bytes and the picture: "php1", the CRC-32C
-// of the key and all that follows, the kind (1 PNG, 2 JPEG) and width and height in px.
-const packedHeader = 20
+// A cache file is a 20-byte header followed by the image. The header holds "php1", the CRC-32C of the key and all
+// following bytes, the format (1 PNG, 2 JPEG), and width and height in px.
+const cacheHeaderSize = 20
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// checksum includes the key, so that a file copied or renamed to another page's place
-// is drawn again. It does not protect against someone who recomputes it.
+// checksum includes the key, so that a file copied or renamed to another page's path is rendered again. It does not
+// protect against deliberate tampering.
 func checksum(key string, data []byte) uint32 {
 	return crc32.Update(crc32.Checksum([]byte(key), castagnoli), castagnoli, data)
 }
 
-func pack(key string, p Picture) []byte {
+func encodeCacheFile(key string, p Image) []byte {
 	kind := uint32(1)
 	if p.ContentType == "image/jpeg" {
 		kind = 2
 	}
-	out := make([]byte, packedHeader, packedHeader+len(p.Data))
+	out := make([]byte, cacheHeaderSize, cacheHeaderSize+len(p.Data))
 	copy(out, "php1")
 	binary.BigEndian.PutUint32(out[8:], kind)
 	binary.BigEndian.PutUint32(out[12:], uint32(p.Width))
@@ -291,13 +287,13 @@ func pack(key string, p Picture) []byte {
 	return out
 }
 
-func unpack(key string, data []byte) (Picture, error) {
-	if len(data) <= packedHeader || string(data[:4]) != "php1" ||
+func decodeCacheFile(key string, data []byte) (Image, error) {
+	if len(data) <= cacheHeaderSize || string(data[:4]) != "php1" ||
 		binary.BigEndian.Uint32(data[4:]) != checksum(key, data[8:]) {
-		return Picture{}, errors.New("a damaged picture")
+		return Image{}, errors.New("corrupt image cache file")
 	}
-	p := Picture{
-		ContentType: "image/png", Data: data[packedHeader:],
+	p := Image{
+		ContentType: "image/png", Data: data[cacheHeaderSize:],
 		Width: int(binary.BigEndian.Uint32(data[12:])), Height: int(binary.BigEndian.Uint32(data[16:])),
 	}
 	if binary.BigEndian.Uint32(data[8:]) == 2 {

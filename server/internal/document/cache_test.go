@@ -14,11 +14,11 @@ import (
 
 func testKey(i int) string { return fmt.Sprintf("%064x/p1-w%d", i%3, i) }
 
-func testPicture(size int) Picture {
-	return Picture{ContentType: "image/jpeg", Width: 3, Height: 4, Data: []byte(strings.Repeat("x", size))}
+func testImage(size int) Image {
+	return Image{ContentType: "image/jpeg", Width: 3, Height: 4, Data: []byte(strings.Repeat("x", size))}
 }
 
-// diskBytes adds up the files below a folder.
+// diskBytes returns the total size and number of files under dir.
 func diskBytes(t testing.TB, dir string) (bytes int64, files int) {
 	t.Helper()
 	err := filepath.WalkDir(dir, func(_ string, d fs.DirEntry, err error) error {
@@ -36,31 +36,30 @@ func diskBytes(t testing.TB, dir string) (bytes int64, files int) {
 	return bytes, files
 }
 
-// On a disk that is nearly full the cache grows no more, and gives room back.
-func TestCacheGivesRoomBack(t *testing.T) {
+func TestCacheShrinksWhenDiskIsLow(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	c, err := openPictures(dir, 1<<20)
+	c, err := openImageCache(dir, 1<<20)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for i := range 10 {
-		if err := c.put(testKey(i), testPicture(1000)); err != nil {
+		if err := c.put(testKey(i), testImage(1000)); err != nil {
 			t.Fatal(err)
 		}
 	}
-	c.spare = func() bool { return false }
+	c.hasFreeSpace = func() bool { return false }
 	for i := range 4 {
-		if err := c.put(testKey(100+i), testPicture(1000)); err != nil {
+		if err := c.put(testKey(100+i), testImage(1000)); err != nil {
 			t.Fatal(err)
 		}
 		bytes, files := diskBytes(t, dir)
-		if want := max(0, 10-(i+1)*givenBack); files != want || bytes != c.bytes {
+		if want := max(0, 10-(i+1)*lowDiskEvictions); files != want || bytes != c.bytes {
 			t.Errorf("%d files, %d bytes, want %d files; counted %d", files, bytes, want, c.bytes)
 		}
 	}
-	c.spare = func() bool { return true }
-	if err := c.put(testKey(1), testPicture(1000)); err != nil {
+	c.hasFreeSpace = func() bool { return true }
+	if err := c.put(testKey(1), testImage(1000)); err != nil {
 		t.Fatal(err)
 	}
 	if _, ok := c.get(testKey(1)); !ok {
@@ -68,15 +67,15 @@ func TestCacheGivesRoomBack(t *testing.T) {
 	}
 }
 
-func TestCacheKeepsTheLastUsed(t *testing.T) {
+func TestCacheEvictsLeastRecentlyUsed(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	c, err := openPictures(dir, 10*(1000+packedHeader))
+	c, err := openImageCache(dir, 10*(1000+cacheHeaderSize))
 	if err != nil {
 		t.Fatal(err)
 	}
 	for i := range 15 {
-		if err := c.put(testKey(i), testPicture(1000)); err != nil {
+		if err := c.put(testKey(i), testImage(1000)); err != nil {
 			t.Fatal(err)
 		}
 		if _, ok := c.get(testKey(0)); !ok { // used all the time
@@ -96,13 +95,13 @@ func TestCacheKeepsTheLastUsed(t *testing.T) {
 func TestCacheSurvivesARestart(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	c, err := openPictures(dir, 1<<20)
+	c, err := openImageCache(dir, 1<<20)
 	if err != nil {
 		t.Fatal(err)
 	}
 	long := time.Now().Add(-48 * time.Hour)
 	for i := range 10 {
-		if err := c.put(testKey(i), testPicture(1000)); err != nil {
+		if err := c.put(testKey(i), testImage(1000)); err != nil {
 			t.Fatal(err)
 		}
 		at := long.Add(time.Duration(i) * time.Minute)
@@ -110,16 +109,16 @@ func TestCacheSurvivesARestart(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if c, err = openPictures(dir, 1<<20); err != nil {
+	if c, err = openImageCache(dir, 1<<20); err != nil {
 		t.Fatal(err)
 	}
 	if got, ok := c.get(testKey(0)); !ok || got.ContentType != "image/jpeg" || got.Width != 3 || got.Height != 4 || len(got.Data) != 1000 {
 		t.Fatalf("got %+v, %v", got, ok)
 	}
-	if err := os.WriteFile(filepath.Join(filepath.Dir(c.path(testKey(1))), "1"+partSuffix), []byte("half"), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(filepath.Dir(c.path(testKey(1))), "1"+tempSuffix), []byte("half"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if c, err = openPictures(dir, 3*(1000+packedHeader)); err != nil { // a smaller bound now
+	if c, err = openImageCache(dir, 3*(1000+cacheHeaderSize)); err != nil { // lower limit
 		t.Fatal(err)
 	}
 	for i := range 10 {
@@ -132,7 +131,7 @@ func TestCacheSurvivesARestart(t *testing.T) {
 	}
 }
 
-func TestCacheFindsDamage(t *testing.T) {
+func TestCacheDetectsCorruption(t *testing.T) {
 	t.Parallel()
 	for name, damage := range map[string]func(string) error{
 		"cut":      func(path string) error { return os.Truncate(path, 500) },
@@ -142,11 +141,11 @@ func TestCacheFindsDamage(t *testing.T) {
 		"extended": func(path string) error { return os.Truncate(path, 5000) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			c, err := openPictures(t.TempDir(), 1<<20)
+			c, err := openImageCache(t.TempDir(), 1<<20)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if err := c.put(testKey(1), testPicture(1000)); err != nil {
+			if err := c.put(testKey(1), testImage(1000)); err != nil {
 				t.Fatal(err)
 			}
 			if err := damage(c.path(testKey(1))); err != nil {
@@ -162,15 +161,14 @@ func TestCacheFindsDamage(t *testing.T) {
 	}
 }
 
-// Whatever happens, the count is that of the disk and within the bound.
-func TestCacheCounts(t *testing.T) {
+func TestCacheSizeMatchesDiskAndLimit(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(rt *rapid.T) {
 		dir, err := os.MkdirTemp(t.TempDir(), "")
 		if err != nil {
 			rt.Fatal(err)
 		}
-		c, err := openPictures(dir, 5000)
+		c, err := openImageCache(dir, 5000)
 		if err != nil {
 			rt.Fatal(err)
 		}
@@ -178,7 +176,7 @@ func TestCacheCounts(t *testing.T) {
 			key := testKey(rapid.IntRange(0, 8).Draw(rt, "key"))
 			switch rapid.IntRange(0, 3).Draw(rt, "step") {
 			case 0, 1:
-				if err := c.put(key, testPicture(rapid.IntRange(1, 3000).Draw(rt, "size"))); err != nil {
+				if err := c.put(key, testImage(rapid.IntRange(1, 3000).Draw(rt, "size"))); err != nil {
 					rt.Fatal(err)
 				}
 			case 2:
@@ -193,18 +191,17 @@ func TestCacheCounts(t *testing.T) {
 	})
 }
 
-// Pictures of an earlier edition are neither shown nor kept.
-func TestCacheBeginsAnewWithAnEdition(t *testing.T) {
+func TestCacheRemovesOldRendererVersions(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	old := filepath.Join(dir, "v1", "00")
 	if err := os.MkdirAll(old, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(filepath.Join(old, "p1-w800"), pack("", testPicture(1000)), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(old, "p1-w800"), encodeCacheFile("", testImage(1000)), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := openPictures(dir, 1<<20); err != nil {
+	if _, err := openImageCache(dir, 1<<20); err != nil {
 		t.Fatal(err)
 	}
 	if bytes, files := diskBytes(t, dir); files != 0 {
@@ -212,14 +209,14 @@ func TestCacheBeginsAnewWithAnEdition(t *testing.T) {
 	}
 }
 
-func TestCacheRejectsThePictureOfAnotherPage(t *testing.T) {
+func TestCacheRejectsImageOfAnotherPage(t *testing.T) {
 	t.Parallel()
-	c, err := openPictures(t.TempDir(), 1<<20)
+	c, err := openImageCache(t.TempDir(), 1<<20)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for i := range 2 {
-		if err := c.put(testKey(i), testPicture(100+i)); err != nil {
+		if err := c.put(testKey(i), testImage(100+i)); err != nil {
 			t.Fatal(err)
 		}
 	}

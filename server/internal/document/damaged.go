@@ -9,17 +9,17 @@ import (
 	"phonghop/server/internal/blob"
 )
 
-// path finds the file of a document that is to be read.
-func (s *Service) path(hash string) (string, error) {
+// blobPath returns the path of a document's file.
+func (s *Service) blobPath(hash string) (string, error) {
 	path, err := s.config.Blobs.Path(hash)
-	return path, s.unreadable(hash, err)
+	return path, s.trackDamage(hash, err)
 }
 
-// unreadable notes that a document's file is damaged or missing, and makes a
-// refusal of it: the same file, uploaded again, takes its place.
-func (s *Service) unreadable(hash string, err error) error {
+// trackDamage converts a missing or corrupt file error to a CodeDamaged refusal and records the document as damaged. A
+// nil err clears that state. Uploading the same file again repairs it.
+func (s *Service) trackDamage(hash string, err error) error {
 	if err == nil {
-		s.whole(hash)
+		s.clearDamaged(hash)
 	}
 	if !errors.Is(err, blob.ErrDamaged) && !errors.Is(err, fs.ErrNotExist) {
 		return err
@@ -27,30 +27,28 @@ func (s *Service) unreadable(hash string, err error) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if _, known := s.damaged[hash]; !known {
-		s.config.Log.Error("a document is damaged or missing on this disk: upload the same file again", "document", hash, "error", err)
+		s.config.Log.Error("document file is corrupt or missing; upload the same file again", "document", hash, "error", err)
 		s.damaged[hash] = struct{}{}
 	}
 	return Refuse(CodeDamaged, "%s", hash)
 }
 
-// whole notes that a document's file is as it should be, and reports whether it
-// was not.
-func (s *Service) whole(hash string) (mended bool) {
+// clearDamaged marks a document's file as intact and reports whether it was marked as damaged.
+func (s *Service) clearDamaged(hash string) (wasDamaged bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	_, mended = s.damaged[hash]
+	_, wasDamaged = s.damaged[hash]
 	delete(s.damaged, hash)
-	return mended
+	return wasDamaged
 }
 
-// Doubt has a document's file read through, whatever is known of it.
-func (s *Service) Doubt(hash string) {
+// Reverify checks a document's file against its hash, ignoring any cached result.
+func (s *Service) Reverify(hash string) {
 	s.config.Blobs.Doubt(hash)
-	_, _ = s.path(hash) // what is wrong is noted
+	_, _ = s.blobPath(hash) // records any damage
 }
 
-// Damaged lists the documents whose files were found damaged or missing since
-// the start, and were not uploaded again.
+// Damaged returns the hashes of documents found corrupt or missing since startup and not uploaded again.
 func (s *Service) Damaged() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -13,19 +13,18 @@ import (
 	"phonghop/server/internal/blob"
 )
 
-// fakeRenderer takes files of the form "PAGES pages ..." for documents. It
-// counts what it is asked for, and can be held.
+// fakeRenderer treats files of the form "N pages ..." as documents. It records calls and can block them.
 type fakeRenderer struct {
-	mu      sync.Mutex
-	calls   []string       // in the order in which they began
-	count   map[string]int // by call
-	running int
-	most    int
-	gate    chan struct{} // when not nil, every call takes a token
-	fail    map[string]error
+	mu         sync.Mutex
+	calls      []string       // in start order
+	count      map[string]int // by call
+	running    int
+	maxRunning int
+	gate       chan struct{} // when not nil, every call takes a token
+	fail       map[string]error
 }
 
-func newFake() *fakeRenderer {
+func newFakeRenderer() *fakeRenderer {
 	return &fakeRenderer{count: map[string]int{}, fail: map[string]error{}}
 }
 
@@ -34,7 +33,7 @@ func (f *fakeRenderer) begin(ctx context.Context, call string) error {
 	f.calls = append(f.calls, call)
 	f.count[call]++
 	f.running++
-	f.most = max(f.most, f.running)
+	f.maxRunning = max(f.maxRunning, f.running)
 	gate, err := f.gate, f.fail[call]
 	f.mu.Unlock()
 	defer func() {
@@ -71,16 +70,16 @@ func (f *fakeRenderer) Inspect(ctx context.Context, file string) (Info, error) {
 	return info, nil
 }
 
-func (f *fakeRenderer) Draw(ctx context.Context, _ string, page, width int, tile Rect) (Picture, error) {
+func (f *fakeRenderer) Draw(ctx context.Context, _ string, page, width int, tile Rect) (Image, error) {
 	call := fmt.Sprintf("draw %d %d %v", page, width, tile)
 	if err := f.begin(ctx, call); err != nil {
-		return Picture{}, err
+		return Image{}, err
 	}
 	kind := "image/png"
 	if page%2 == 0 {
 		kind = "image/jpeg"
 	}
-	return Picture{ContentType: kind, Width: width, Height: 2 * width, Data: []byte(strings.Repeat(call, 50))}, nil
+	return Image{ContentType: kind, Width: width, Height: 2 * width, Data: []byte(strings.Repeat(call, 50))}, nil
 }
 
 func (f *fakeRenderer) Text(ctx context.Context, _ string, page int) (Text, error) {
@@ -90,13 +89,13 @@ func (f *fakeRenderer) Text(ctx context.Context, _ string, page int) (Text, erro
 	return Text{Lines: []Line{{Words: []Word{{Text: fmt.Sprintf("page-%d", page)}}}}}, nil
 }
 
-func (f *fakeRenderer) counted(call string) int {
+func (f *fakeRenderer) callCount(call string) int {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.count[call]
 }
 
-func (f *fakeRenderer) order() []string {
+func (f *fakeRenderer) callOrder() []string {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return append([]string(nil), f.calls...)
@@ -109,15 +108,15 @@ type fixture struct {
 	blobs *blob.Store
 }
 
-// newService makes a service with a fake renderer that ends with the test.
+// newService creates a Service with a fake renderer and closes it when the test ends.
 func newService(t testing.TB, change func(*Config)) fixture {
 	t.Helper()
 	blobs, err := blob.Open(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
-	fake, store := newFake(), NewMemoryStore()
-	config := Config{Store: store, Blobs: blobs, Renderer: fake, CacheDir: t.TempDir(), PreparePages: -1}
+	fake, store := newFakeRenderer(), NewMemoryStore()
+	config := Config{Store: store, Blobs: blobs, Renderer: fake, CacheDir: t.TempDir(), PrerenderPages: -1}
 	if change != nil {
 		change(&config)
 	}

@@ -7,25 +7,24 @@ import (
 	"sync"
 )
 
-// ErrClosed is returned by a Service that was closed.
-var ErrClosed = errors.New("the document service is stopped")
+// ErrClosed is returned by a Service after Close.
+var ErrClosed = errors.New("document service is closed")
 
-// jobs runs work on a fixed number of goroutines. Work that somebody waits
-// for goes before background work, which never takes the last goroutine where
-// there are several. Equal keys are the same work: it runs once, and all who
-// asked get its result. Work that nobody waits for any more is not begun.
-type jobs struct {
+// jobQueue runs jobs on a fixed number of goroutines. Foreground jobs run first, and background jobs leave one
+// goroutine free if there are several. Jobs with the same key run once and share the result. A queued job is dropped
+// when its last waiter leaves.
+type jobQueue struct {
 	ctx    context.Context
 	cancel context.CancelFunc
-	wait   sync.WaitGroup
+	wg     sync.WaitGroup
 
-	mu            sync.Mutex
-	changed       *sync.Cond
-	closed        bool
-	byKey         map[string]*job
-	queue         [2][]*job // urgent, background
-	background    int       // running
-	maxBackground int
+	mu                sync.Mutex
+	changed           *sync.Cond
+	closed            bool
+	byKey             map[string]*job
+	queue             [2][]*job // foreground, background
+	runningBackground int
+	maxBackground     int
 }
 
 type job struct {
@@ -39,19 +38,19 @@ type job struct {
 	err        error
 }
 
-func newJobs(workers int) *jobs {
-	q := &jobs{byKey: map[string]*job{}, maxBackground: max(1, workers-1)}
+func newJobQueue(workers int) *jobQueue {
+	q := &jobQueue{byKey: map[string]*job{}, maxBackground: max(1, workers-1)}
 	q.changed = sync.NewCond(&q.mu)
 	q.ctx, q.cancel = context.WithCancel(context.Background())
 	for range workers {
-		q.wait.Go(q.work)
+		q.wg.Go(q.work)
 	}
 	return q
 }
 
-// do has run executed, or joins who did so under the same key, and returns
-// the result. When ctx ends first, the work goes on if it is running.
-func do[T any](ctx context.Context, q *jobs, key string, background bool, run func(context.Context) (T, error)) (T, error) {
+// runJob queues run, or joins the job with the same key, and returns the result. If ctx is done first, a job that has
+// started keeps running.
+func runJob[T any](ctx context.Context, q *jobQueue, key string, background bool, run func(context.Context) (T, error)) (T, error) {
 	var none T
 	j, err := q.join(key, background, func(ctx context.Context) (any, error) { return run(ctx) })
 	if err != nil {
@@ -69,7 +68,7 @@ func do[T any](ctx context.Context, q *jobs, key string, background bool, run fu
 	return j.value.(T), nil
 }
 
-func (q *jobs) join(key string, background bool, run func(context.Context) (any, error)) (*job, error) {
+func (q *jobQueue) join(key string, background bool, run func(context.Context) (any, error)) (*job, error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if q.closed {
@@ -82,7 +81,7 @@ func (q *jobs) join(key string, background bool, run func(context.Context) (any,
 		q.byKey[key] = j
 		q.push(j)
 	case j.background && !background && !j.running:
-		q.take(j)
+		q.remove(j)
 		j.background = false
 		q.push(j)
 	}
@@ -90,35 +89,35 @@ func (q *jobs) join(key string, background bool, run func(context.Context) (any,
 	return j, nil
 }
 
-// leave is for who does not want the result any more.
-func (q *jobs) leave(j *job) {
+// leave removes a waiter, and drops the job if it has no waiters and has not started.
+func (q *jobQueue) leave(j *job) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if j.waiters--; j.waiters == 0 && !j.running {
-		q.take(j)
+		q.remove(j)
 		delete(q.byKey, j.key)
 	}
 }
 
-func (j *job) class() int {
+func (j *job) queueIndex() int {
 	if j.background {
 		return 1
 	}
 	return 0
 }
 
-// push and take change the queue. The caller holds the lock.
-func (q *jobs) push(j *job) {
-	q.queue[j.class()] = append(q.queue[j.class()], j)
+// push appends a job to its queue. The caller must hold q.mu.
+func (q *jobQueue) push(j *job) {
+	q.queue[j.queueIndex()] = append(q.queue[j.queueIndex()], j)
 	q.changed.Broadcast()
 }
 
-func (q *jobs) take(j *job) {
-	of := &q.queue[j.class()]
+func (q *jobQueue) remove(j *job) {
+	of := &q.queue[j.queueIndex()]
 	*of = slices.DeleteFunc(*of, func(o *job) bool { return o == j })
 }
 
-func (q *jobs) work() {
+func (q *jobQueue) work() {
 	for {
 		j := q.next()
 		if j == nil {
@@ -129,8 +128,8 @@ func (q *jobs) work() {
 	}
 }
 
-// next waits for work and marks it as running; nil means the end.
-func (q *jobs) next() *job {
+// next waits for a job and marks it as running. It returns nil after close.
+func (q *jobQueue) next() *job {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	for {
@@ -140,24 +139,24 @@ func (q *jobs) next() *job {
 			return nil
 		case len(q.queue[0]) > 0:
 			j = q.queue[0][0]
-		case len(q.queue[1]) > 0 && q.background < q.maxBackground:
+		case len(q.queue[1]) > 0 && q.runningBackground < q.maxBackground:
 			j = q.queue[1][0]
-			q.background++
+			q.runningBackground++
 		default:
 			q.changed.Wait()
 			continue
 		}
-		q.take(j)
+		q.remove(j)
 		j.running = true
 		return j
 	}
 }
 
-func (q *jobs) finish(j *job, value any, err error) {
+func (q *jobQueue) finish(j *job, value any, err error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if j.background {
-		q.background--
+		q.runningBackground--
 		q.changed.Broadcast()
 	}
 	delete(q.byKey, j.key)
@@ -171,8 +170,8 @@ func (q *jobs) finish(j *job, value any, err error) {
 	close(j.done)
 }
 
-// close ends what runs, answers what waits, and returns when all is still.
-func (q *jobs) close() {
+// close cancels running jobs, fails queued ones with ErrClosed and waits for the workers.
+func (q *jobQueue) close() {
 	q.mu.Lock()
 	q.closed = true
 	q.cancel()
@@ -186,5 +185,5 @@ func (q *jobs) close() {
 	}
 	q.changed.Broadcast()
 	q.mu.Unlock()
-	q.wait.Wait()
+	q.wg.Wait()
 }

@@ -10,20 +10,20 @@ import (
 	"phonghop/shared/text"
 )
 
-// MemoryStore is a Store without a disk, for tests.
+// MemoryStore is an in-memory Store for tests.
 type MemoryStore struct {
-	mu      sync.Mutex
-	records map[string]Record
-	texts   map[string]map[int]Text
-	senders map[string]map[string]bool // who uploaded it, by hash
-	made    map[string]Original        // of what it was made, by hash
-	order   map[string]int             // in which they came, from 1
-	came    int
+	mu        sync.Mutex
+	records   map[string]Record
+	texts     map[string]map[int]Text
+	uploaders map[string]map[string]bool // by document hash
+	originals map[string]Original        // by document hash
+	order     map[string]int             // insertion order, from 1
+	lastSeq   int
 }
 
 // NewMemoryStore returns an empty store.
 func NewMemoryStore() *MemoryStore {
-	return &MemoryStore{records: map[string]Record{}, texts: map[string]map[int]Text{}, senders: map[string]map[string]bool{}, made: map[string]Original{}, order: map[string]int{}}
+	return &MemoryStore{records: map[string]Record{}, texts: map[string]map[int]Text{}, uploaders: map[string]map[string]bool{}, originals: map[string]Original{}, order: map[string]int{}}
 }
 
 // PutDocument implements Store.
@@ -33,8 +33,8 @@ func (m *MemoryStore) PutDocument(_ context.Context, r Record) error {
 	m.records[r.Hash] = r
 	if m.texts[r.Hash] == nil {
 		m.texts[r.Hash] = map[int]Text{}
-		m.came++
-		m.order[r.Hash] = m.came
+		m.lastSeq++
+		m.order[r.Hash] = m.lastSeq
 	}
 	return nil
 }
@@ -57,10 +57,10 @@ func (m *MemoryStore) PutUploader(_ context.Context, hash, person string) error 
 	if _, ok := m.records[hash]; !ok {
 		return ErrUnknown
 	}
-	if m.senders[hash] == nil {
-		m.senders[hash] = map[string]bool{}
+	if m.uploaders[hash] == nil {
+		m.uploaders[hash] = map[string]bool{}
 	}
-	m.senders[hash][person] = true
+	m.uploaders[hash][person] = true
 	return nil
 }
 
@@ -68,7 +68,7 @@ func (m *MemoryStore) PutUploader(_ context.Context, hash, person string) error 
 func (m *MemoryStore) UploadedBy(_ context.Context, hash, person string) (bool, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return m.senders[hash][person], nil
+	return m.uploaders[hash][person], nil
 }
 
 // DeleteDocument implements Store.
@@ -77,8 +77,8 @@ func (m *MemoryStore) DeleteDocument(_ context.Context, hash string) error {
 	defer m.mu.Unlock()
 	delete(m.records, hash)
 	delete(m.texts, hash)
-	delete(m.senders, hash)
-	delete(m.made, hash)
+	delete(m.uploaders, hash)
+	delete(m.originals, hash)
 	return nil
 }
 
@@ -89,7 +89,7 @@ func (m *MemoryStore) PutOriginal(_ context.Context, hash string, o Original) er
 	if _, ok := m.records[hash]; !ok {
 		return ErrUnknown
 	}
-	m.made[hash] = o
+	m.originals[hash] = o
 	return nil
 }
 
@@ -97,18 +97,18 @@ func (m *MemoryStore) PutOriginal(_ context.Context, hash string, o Original) er
 func (m *MemoryStore) Original(_ context.Context, hash string) (Original, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	o, ok := m.made[hash]
+	o, ok := m.originals[hash]
 	if !ok {
 		return Original{}, ErrUnknown
 	}
 	return o, nil
 }
 
-// MadeOf implements Store.
-func (m *MemoryStore) MadeOf(_ context.Context, original string) (hash string, err error) {
+// ConvertedFrom implements Store.
+func (m *MemoryStore) ConvertedFrom(_ context.Context, original string) (hash string, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	for made, o := range m.made {
+	for made, o := range m.originals {
 		if o.Hash == original && m.order[made] > m.order[hash] {
 			hash = made
 		}
@@ -141,37 +141,37 @@ func (m *MemoryStore) Text(_ context.Context, hash string, page int) (Text, erro
 	return text, nil
 }
 
-// Unread implements Store.
-func (m *MemoryStore) Unread(context.Context) ([]Unread, error) {
+// ListPendingText implements Store.
+func (m *MemoryStore) ListPendingText(context.Context) ([]PendingText, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	var out []Unread
+	var out []PendingText
 	for hash, r := range m.records {
 		for page := 1; page <= r.Info.Pages(); page++ {
 			if _, ok := m.texts[hash][page]; !ok {
-				out = append(out, Unread{Hash: hash, Next: page})
+				out = append(out, PendingText{Hash: hash, NextPage: page})
 				break
 			}
 		}
 	}
-	slices.SortFunc(out, func(a, b Unread) int { return cmp.Compare(a.Hash, b.Hash) })
+	slices.SortFunc(out, func(a, b PendingText) int { return cmp.Compare(a.Hash, b.Hash) })
 	return out, nil
 }
 
-// Outdated implements Store.
-func (m *MemoryStore) Outdated(_ context.Context, edition int) ([]Unread, error) {
+// ListOutdatedText implements Store.
+func (m *MemoryStore) ListOutdatedText(_ context.Context, edition int) ([]PendingText, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	var out []Unread
+	var out []PendingText
 	for hash, pages := range m.texts {
 		for _, page := range slices.Sorted(maps.Keys(pages)) {
-			if pages[page].Edition < edition {
-				out = append(out, Unread{Hash: hash, Next: page})
+			if pages[page].RendererVersion < edition {
+				out = append(out, PendingText{Hash: hash, NextPage: page})
 				break
 			}
 		}
 	}
-	slices.SortFunc(out, func(a, b Unread) int { return cmp.Compare(m.order[b.Hash], m.order[a.Hash]) })
+	slices.SortFunc(out, func(a, b PendingText) int { return cmp.Compare(m.order[b.Hash], m.order[a.Hash]) })
 	return out, nil
 }
 

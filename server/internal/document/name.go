@@ -12,16 +12,14 @@ import (
 const (
 	maxNameRunes      = 200
 	maxExtensionRunes = 10
-	nameless          = "document.pdf"
+	defaultName       = "document.pdf"
 )
 
-// CleanName makes a file name fit to be shown and saved anywhere: one line of
-// NFC text of at most 200 runes, without slashes (they become hyphens:
-// "12/TTr" is a document's number), invisible characters and marks that turn
-// the direction of writing. A name that is too long loses its end, not its
-// extension. The result is never empty.
+// CleanName sanitizes a file name for display and saving. The result is one non-empty line of NFC text of at most 200
+// runes, without invisible or bidirectional control characters. Slashes become hyphens, because document numbers such
+// as "12/TTr" contain them. Truncation keeps the extension.
 func CleanName(name string) string {
-	// Bounded before it is normalised; the extension is at the end.
+	// Limit the input before normalizing it; keep the end, which has the extension.
 	const most = 4 * utf8.UTFMax * maxNameRunes
 	if len(name) > most {
 		name = name[:most/2] + name[len(name)-most/2:]
@@ -40,7 +38,7 @@ func CleanName(name string) string {
 	}, name)
 	name = strings.TrimLeft(strings.Join(strings.Fields(name), " "), ".- ")
 	if name == "" || strings.EqualFold(name, "pdf") {
-		return nameless
+		return defaultName
 	}
 	return norm.NFC.String(shorten(name))
 }

@@ -11,17 +11,16 @@ import (
 	"phonghop/server/internal/blob"
 )
 
-// converted makes a PDF of a stored file that is none, and keeps both: people
-// read the one and take home the other. A file that came before is not
-// converted again.
-func (s *Service) converted(ctx context.Context, name string, file blob.Info) (Record, error) {
-	record, err := do(ctx, s.office, file.Hash, false, func(ctx context.Context) (Record, error) {
-		from, err := s.path(file.Hash)
+// convertUpload converts a stored non-PDF file and keeps both: the PDF for reading and the original for download. A
+// file is converted only once.
+func (s *Service) convertUpload(ctx context.Context, name string, file blob.Info) (Record, error) {
+	record, err := runJob(ctx, s.conversions, file.Hash, false, func(ctx context.Context) (Record, error) {
+		from, err := s.blobPath(file.Hash)
 		if err != nil {
 			return Record{}, err
 		}
-		if made, err := s.config.Store.MadeOf(ctx, file.Hash); err == nil {
-			if _, err := s.path(made); err == nil {
+		if made, err := s.config.Store.ConvertedFrom(ctx, file.Hash); err == nil {
+			if _, err := s.blobPath(made); err == nil {
 				return s.record(ctx, made)
 			}
 		} else if !errors.Is(err, ErrUnknown) {
@@ -29,7 +28,7 @@ func (s *Service) converted(ctx context.Context, name string, file blob.Info) (R
 		}
 		var record Record
 		err = s.config.Converter.Convert(ctx, from, func(pdf string, replaced []string) (err error) {
-			record, err = s.made(ctx, pdf, replaced)
+			record, err = s.storeConverted(ctx, pdf, replaced)
 			return err
 		})
 		return record, err
@@ -38,27 +37,27 @@ func (s *Service) converted(ctx context.Context, name string, file blob.Info) (R
 		return Record{}, err
 	}
 	if err := s.config.Store.PutOriginal(ctx, record.Hash, Original{Hash: file.Hash, Name: CleanName(name), Bytes: file.Bytes}); err != nil {
-		return Record{}, fmt.Errorf("keep what a document was made of: %w", err)
+		return Record{}, fmt.Errorf("cannot save original file record: %w", err)
 	}
 	return record, nil
 }
 
-// made takes in a PDF that was made here.
-func (s *Service) made(ctx context.Context, pdf string, replaced []string) (Record, error) {
-	f, err := os.Open(pdf) //nolint:gosec // made by the converter
+// storeConverted stores and inspects a PDF produced by the Converter.
+func (s *Service) storeConverted(ctx context.Context, pdf string, replaced []string) (Record, error) {
+	f, err := os.Open(pdf) //nolint:gosec // path from the converter
 	if err != nil {
 		return Record{}, err
 	}
-	defer func() { _ = f.Close() }() // only read
+	defer func() { _ = f.Close() }() // read-only
 	info, err := s.config.Blobs.Put(ctx, f, s.config.MaxBytes)
 	if err != nil {
-		return Record{}, s.unstored(err)
+		return Record{}, s.mapBlobError(err)
 	}
-	return s.keep(ctx, info, func() (Record, error) { return s.inspected(ctx, info, replaced) })
+	return s.keepIfValid(ctx, info, func() (Record, error) { return s.inspectOnce(ctx, info, replaced) })
 }
 
-// OpenOriginal opens the file of which a document was made, and tells its name.
-// The error is a *Refusal with CodeNotFound where the document came as it is.
+// OpenOriginal opens the file that a document was converted from and returns its name. It returns a *Refusal with
+// CodeNotFound if the document was uploaded as a PDF.
 func (s *Service) OpenOriginal(ctx context.Context, hash string) (f *File, name string, err error) {
 	o, err := s.config.Store.Original(ctx, hash)
 	if errors.Is(err, ErrUnknown) {
@@ -69,12 +68,12 @@ func (s *Service) OpenOriginal(ctx context.Context, hash string) (f *File, name 
 	}
 	file, err := s.config.Blobs.Open(o.Hash)
 	if err != nil {
-		return nil, "", s.unreadable(o.Hash, err)
+		return nil, "", s.trackDamage(o.Hash, err)
 	}
 	return &File{File: file, Bytes: o.Bytes, ETag: `"` + o.Hash + `"`}, o.Name, nil
 }
 
-// PDFName is what a document is called as a file, whatever it was made of.
+// PDFName returns name with a .pdf extension.
 func PDFName(name string) string {
 	if strings.EqualFold(path.Ext(name), ".pdf") {
 		return name

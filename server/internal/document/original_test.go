@@ -14,13 +14,13 @@ import (
 	"testing"
 )
 
-// wordy makes "office N pages" a PDF of N pages, and counts.
-type wordy struct {
+// fakeConverter converts "office N pages" to a fake PDF of N pages and counts its calls.
+type fakeConverter struct {
 	dir  string
 	runs atomic.Int32
 }
 
-func (w *wordy) Convert(_ context.Context, file string, take func(string, []string) error) error {
+func (w *fakeConverter) Convert(_ context.Context, file string, take func(string, []string) error) error {
 	w.runs.Add(1)
 	data, err := os.ReadFile(file)
 	if err != nil {
@@ -37,17 +37,16 @@ func (w *wordy) Convert(_ context.Context, file string, take func(string, []stri
 	return take(pdf, []string{"Tahoma"})
 }
 
-// A file of an office program is kept as it came, beside the PDF that is read.
-func TestAnOfficeFileIsKept(t *testing.T) {
+func TestOriginalIsStoredWithConvertedPDF(t *testing.T) {
 	t.Parallel()
-	w := &wordy{dir: t.TempDir()}
+	w := &fakeConverter{dir: t.TempDir()}
 	s := newService(t, func(c *Config) { c.Converter = w })
 	const came = "office 3 pages"
 	var wait sync.WaitGroup
-	for range 5 { // the same file, again and at once
+	for range 5 { // concurrent uploads of the same file
 		wait.Go(func() {
 			d, err := s.Upload(t.Context(), "Tờ trình.docx", strings.NewReader(came))
-			if err != nil || d.Hash != hashOf("3 pages") || d.Bytes != 7 || d.Info.Pages() != 3 || d.Name != "Tờ trình.docx" || !slices.Equal(d.Info.Replaced, []string{"Tahoma"}) {
+			if err != nil || d.Hash != hashOf("3 pages") || d.Bytes != 7 || d.Info.Pages() != 3 || d.Name != "Tờ trình.docx" || !slices.Equal(d.Info.ReplacedFonts, []string{"Tahoma"}) {
 				t.Errorf("%+v, %v", d, err)
 			}
 		})

@@ -2,18 +2,17 @@ package document
 
 import "math"
 
-// Bounds on what a document may say about itself. A renderer cuts what is
-// longer, so that no file can fill the store.
+// Limits on data extracted from a document. A Renderer truncates anything longer, so that no file can fill the store.
 const (
-	MaxTitleRunes   = 500   // of the document's title and of every outline title
-	MaxOutline      = 2_000 // entries of an outline
-	MaxOutlineLevel = 16    // nesting of an outline; deeper entries are left out
+	MaxTitleRunes   = 500   // document title and each outline title
+	MaxOutline      = 2_000 // outline entries
+	MaxOutlineLevel = 16    // outline depth; deeper entries are omitted
 	MaxWordsPerPage = 20_000
 	MaxRunesPerPage = 200_000
-	MaxSidePoints   = 100_000 // longest side of a page that is reported; longer ones are cut to it
+	MaxSidePoints   = 100_000 // longer page sides are clamped
 	MinSidePoints   = 1
-	MaxLinks        = 500   // of a page; further ones are left out
-	MaxURIRunes     = 2_000 // of a link; one with a longer address is left out
+	MaxLinks        = 500   // per page; further links are omitted
+	MaxURIRunes     = 2_000 // links with a longer URI are omitted
 )
 
 // Size is a page as displayed (the page's own rotation applied), in points:
@@ -27,24 +26,23 @@ type Size struct {
 // order.
 type OutlineEntry struct {
 	Title string `json:"title"` // NFC, at most MaxTitleRunes
-	Page  int    `json:"page"`  // 1-based; 0 when the entry leads to no page
-	Level int    `json:"level"` // 0 is the top
+	Page  int    `json:"page"`  // 1-based; 0 if the entry has no target page
+	Level int    `json:"level"` // 0 is the top level
 }
 
-// Info is what opening a document tells.
+// Info is the metadata of a document.
 type Info struct {
 	Title   string         `json:"title,omitempty"` // from the file's metadata, NFC; often empty or wrong
 	Sizes   []Size         `json:"sizes"`           // one per page, in order
 	Outline []OutlineEntry `json:"outline,omitempty"`
-	// NoCopy: the author does not allow to copy text out of the document.
+	// NoCopy means that the author forbids copying text from the document.
 	NoCopy bool `json:"noCopy,omitempty"`
-	// LacksLetters: some letters are not seen as they were written, for the file
-	// does not bring their typeface.
-	LacksLetters bool `json:"lacksLetters,omitempty"`
-	// Replaced names fonts of the file it was made of that were not there: others
-	// took their place, and lines may break elsewhere.
-	Replaced []string `json:"replaced,omitempty"`
-	// Signatures are the first MaxSignatures that the file has, the earliest first.
+	// MissingGlyphs means that some characters render incorrectly because their font is not embedded.
+	MissingGlyphs bool `json:"lacksLetters,omitempty"`
+	// ReplacedFonts lists fonts of the original file that were substituted during conversion. Line breaks may differ
+	// as a result.
+	ReplacedFonts []string `json:"replaced,omitempty"`
+	// Signatures holds up to MaxSignatures digital signatures, earliest first.
 	Signatures []Signature `json:"signatures,omitempty"`
 }
 
@@ -73,19 +71,19 @@ type Word struct {
 	Box  Box    `json:"b"`
 }
 
-// Line is a row of words that stand on the same baseline, in reading order.
+// Line is a row of words on the same baseline, in reading order.
 type Line struct {
 	Words []Word `json:"words"`
-	Bold  bool   `json:"bold,omitempty"` // all of it
-	// Coded: its font has an alphabet of its own, as the Vietnamese ones before
-	// Unicode have: what the words say is not what is seen.
-	Coded bool `json:"coded,omitempty"`
+	Bold  bool   `json:"bold,omitempty"` // the whole line is bold
+	// LegacyEncoded means that the font has its own encoding, as pre-Unicode Vietnamese fonts do, so the extracted
+	// text differs from what is displayed.
+	LegacyEncoded bool `json:"coded,omitempty"`
 }
 
-// Link is a place of a page that leads to another page or out of the document.
+// Link is an area of a page that links to another page or to a URI.
 type Link struct {
 	Box  Box    `json:"b"`
-	Page int    `json:"page,omitempty"` // from 1; 0 where it leads out
+	Page int    `json:"page,omitempty"` // 1-based; 0 for an external link
 	URI  string `json:"uri,omitempty"`  // http, https or mailto, at most MaxURIRunes
 }
 
@@ -104,15 +102,14 @@ func (l Line) Box() Box {
 // Text is the text of one page, at most MaxWordsPerPage words and
 // MaxRunesPerPage runes.
 type Text struct {
-	Lines []Line `json:"lines"`
-	Cut   bool   `json:"cut,omitempty"`   // the page had more than fits the bounds
-	Links []Link `json:"links,omitempty"` // at most MaxLinks
-	// Edition is the one that the page was read in; a Renderer leaves it out.
-	Edition int `json:"-"`
+	Lines     []Line `json:"lines"`
+	Truncated bool   `json:"cut,omitempty"`   // the page exceeded the limits
+	Links     []Link `json:"links,omitempty"` // at most MaxLinks
+	// RendererVersion is the version that extracted the text. The Service sets it, not the Renderer.
+	RendererVersion int `json:"-"`
 }
 
-// String returns the words with a space between them, one line of the page
-// per line.
+// String returns the text with words separated by spaces and one line per page line.
 func (t Text) String() string {
 	var out []byte
 	for _, line := range t.Lines {
@@ -127,7 +124,7 @@ func (t Text) String() string {
 	return string(out)
 }
 
-// Strings gives the words in reading order.
+// Strings returns the words in reading order.
 func (t Text) Strings() []string {
 	var out []string
 	for _, line := range t.Lines {
@@ -138,7 +135,7 @@ func (t Text) Strings() []string {
 	return out
 }
 
-// Rect is a rectangle in pixels of the whole drawn page.
+// Rect is a rectangle in pixels of the whole rendered page.
 type Rect struct {
 	X int `json:"x"`
 	Y int `json:"y"`
@@ -146,22 +143,21 @@ type Rect struct {
 	H int `json:"h"`
 }
 
-// Empty says whether the rectangle has no area.
+// Empty reports whether the rectangle has no area.
 func (r Rect) Empty() bool { return r.W <= 0 || r.H <= 0 }
 
-// Picture is an encoded picture of a page or of a part of it.
-type Picture struct {
+// Image is an encoded image of a page or tile.
+type Image struct {
 	ContentType string // "image/png" or "image/jpeg"
-	Width       int    // pixels; of a whole page that is extremely tall, less than was asked for
+	Width       int    // px; less than requested for an extremely tall page
 	Height      int
 	Data        []byte
 }
 
-// maxGridSide bounds the height of a page from which tiles are cut.
+// maxGridSide limits the height in px of a page that is split into tiles.
 const maxGridSide = 4_000_000
 
-// Grid returns the size in pixels of a whole page drawn at a width, from
-// which tiles are cut.
+// Grid returns the pixel size of a whole page rendered at width, for splitting into tiles.
 func Grid(size Size, width int) (w, h int) {
 	height := math.Round(float64(width) * float64(size.H) / float64(size.W))
 	return width, int(min(max(height, 1), maxGridSide))

@@ -11,93 +11,89 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// What of a page is drawn, in pixels. Every client shows the same pictures,
-// so that each is drawn once.
+// Rendering sizes in pixels. All clients use the same sizes, so each image is rendered once.
 const (
 	WidthThumb = 200
 	WidthSmall = 800
 	WidthLarge = 1600
-	TileSize   = 512 // of a tile's sides; those at the right and lower edge are smaller
+	TileSize   = 512 // tiles at the right and bottom edges are smaller
 )
 
-// Widths are those of whole pages, TileWidths those of pages cut into tiles.
+// Widths lists the valid widths of whole pages, and TileWidths those of tiled pages.
 var (
 	Widths     = []int{WidthThumb, WidthSmall, WidthLarge}
 	TileWidths = protocol.TileWidths
 )
 
-// Drawn is a picture as it is sent.
-type Drawn struct {
-	Picture
-	ETag string // strong, with its quotes
+// RenderedImage is an Image with its HTTP ETag.
+type RenderedImage struct {
+	Image
+	ETag string // strong ETag, including quotes
 }
 
-// view is a picture that can be asked for.
-type view struct {
+// imageRequest identifies a page or tile image.
+type imageRequest struct {
 	hash  string
 	page  int
 	width int
 	tile  bool
-	x, y  int // of the tile in the grid, from 0
+	x, y  int // 0-based tile column and row
 }
 
-// key names the picture in the cache and among the jobs.
-func (v view) key() string {
+// key returns the cache and job key of the image.
+func (v imageRequest) key() string {
 	if v.tile {
 		return fmt.Sprintf("%s/p%d-w%d-x%d-y%d", v.hash, v.page, v.width, v.x, v.y)
 	}
 	return fmt.Sprintf("%s/p%d-w%d", v.hash, v.page, v.width)
 }
 
-// Page returns the picture of a whole page (from 1), width pixels wide: one
-// of Widths. A page that is extremely tall comes smaller. The error is a
-// *Refusal when it cannot be drawn or does not exist.
-func (s *Service) Page(ctx context.Context, hash string, page, width int) (Drawn, error) {
+// Page returns the image of a whole page (1-based). width must be one of Widths; an extremely tall page is scaled
+// down. It returns a *Refusal if the page does not exist or cannot be rendered.
+func (s *Service) Page(ctx context.Context, hash string, page, width int) (RenderedImage, error) {
 	if !slices.Contains(Widths, width) {
-		return Drawn{}, Refuse(CodeBadRequest, "width %d: pages are drawn at %v", width, Widths)
+		return RenderedImage{}, Refuse(CodeBadRequest, "width %d: pages are drawn at %v", width, Widths)
 	}
-	return s.show(ctx, view{hash: hash, page: page, width: width}, false)
+	return s.getOrRender(ctx, imageRequest{hash: hash, page: page, width: width}, false)
 }
 
-// Tile returns a part of a page (from 1) drawn at one of TileWidths: the tile
-// in column x and row y, from 0, of a grid of TileSize pixels that starts at
-// the upper left corner; see Grid. Pages that do not need the finest widths,
-// or have nothing to show at them, are refused there. The error is a *Refusal when it cannot be
-// drawn or does not exist.
-func (s *Service) Tile(ctx context.Context, hash string, page, width, x, y int) (Drawn, error) {
+// Tile returns one tile of a page (1-based) rendered at one of TileWidths. x and y are the 0-based column and row in a
+// grid of TileSize pixels from the top left; see Grid. It returns a *Refusal if the tile does not exist or cannot be
+// rendered, or if the width is finer than the page needs.
+func (s *Service) Tile(ctx context.Context, hash string, page, width, x, y int) (RenderedImage, error) {
 	if !slices.Contains(TileWidths, width) {
-		return Drawn{}, Refuse(CodeBadRequest, "width %d: tiles are drawn at %v", width, TileWidths)
+		return RenderedImage{}, Refuse(CodeBadRequest, "width %d: tiles are drawn at %v", width, TileWidths)
 	}
-	return s.show(ctx, view{hash: hash, page: page, width: width, tile: true, x: x, y: y}, false)
+	return s.getOrRender(ctx, imageRequest{hash: hash, page: page, width: width, tile: true, x: x, y: y}, false)
 }
 
-func (s *Service) show(ctx context.Context, v view, background bool) (Drawn, error) {
+func (s *Service) getOrRender(ctx context.Context, v imageRequest, background bool) (RenderedImage, error) {
 	record, err := s.record(ctx, v.hash)
 	if err != nil {
-		return Drawn{}, err
+		return RenderedImage{}, err
 	}
 	if v.page < 1 || v.page > record.Info.Pages() {
-		return Drawn{}, Refuse(CodeNoSuchPage, "page %d of %d", v.page, record.Info.Pages())
+		return RenderedImage{}, Refuse(CodeNoSuchPage, "page %d of %d", v.page, record.Info.Pages())
 	}
-	part, err := v.part(record.Info.Sizes[v.page-1])
+	part, err := v.tileRect(record.Info.Sizes[v.page-1])
 	if err != nil {
-		return Drawn{}, err
+		return RenderedImage{}, err
 	}
 	key := v.key()
-	if p, ok := s.pictures.get(key); ok {
-		return sent(p), nil
+	if p, ok := s.images.get(key); ok {
+		return withETag(p), nil
 	}
-	p, err := do(ctx, s.jobs, key, background, func(ctx context.Context) (Picture, error) {
-		return s.draw(ctx, v, part)
+	p, err := runJob(ctx, s.jobs, key, background, func(ctx context.Context) (Image, error) {
+		return s.renderAndCache(ctx, v, part)
 	})
 	if err != nil {
-		return Drawn{}, err
+		return RenderedImage{}, err
 	}
-	return sent(p), nil
+	return withETag(p), nil
 }
 
-// part returns the tile's rectangle, or nothing for a whole page.
-func (v view) part(size Size) (Rect, error) {
+// tileRect returns the tile's rectangle, or a zero Rect for a whole page.
+func (v imageRequest) tileRect(size Size) (Rect, error) {
 	if !v.tile {
 		return Rect{}, nil
 	}
@@ -112,34 +108,33 @@ func (v view) part(size Size) (Rect, error) {
 	return Rect{X: x, Y: y, W: min(TileSize, w-x), H: min(TileSize, h-y)}, nil
 }
 
-// draw draws a picture and keeps it. That it cannot be kept is no reason not
-// to show it.
-func (s *Service) draw(ctx context.Context, v view, part Rect) (Picture, error) {
+// renderAndCache renders an image and caches it. A cache write failure is only logged.
+func (s *Service) renderAndCache(ctx context.Context, v imageRequest, part Rect) (Image, error) {
 	key := v.key()
-	if p, ok := s.pictures.get(key); ok { // drawn while this one waited
+	if p, ok := s.images.get(key); ok { // rendered while this job waited
 		return p, nil
 	}
-	path, err := s.path(v.hash)
+	path, err := s.blobPath(v.hash)
 	if err != nil {
-		return Picture{}, err
+		return Image{}, err
 	}
 	p, err := s.config.Renderer.Draw(ctx, path, v.page, v.width, part)
 	if err != nil {
-		return Picture{}, err
+		return Image{}, err
 	}
-	if err := s.pictures.put(key, p); err != nil {
-		s.config.Log.Warn("a page's picture was not kept", "error", err)
+	if err := s.images.put(key, p); err != nil {
+		s.config.Log.Warn("cannot cache page image", "error", err)
 	}
 	return p, nil
 }
 
-func sent(p Picture) Drawn {
+func withETag(p Image) RenderedImage {
 	sum := sha256.Sum256(p.Data)
-	return Drawn{Picture: p, ETag: `"` + hex.EncodeToString(sum[:16]) + `"`}
+	return RenderedImage{Image: p, ETag: `"` + hex.EncodeToString(sum[:16]) + `"`}
 }
 
-// Text returns the words of a page (from 1), reading it first if that was not
-// done yet, or not in this Edition. A page that cannot be read has no words, and Cut is set.
+// Text returns the text of a page (1-based), extracting it first if it is missing or from an older RendererVersion. An
+// unreadable page has no words and Truncated set.
 func (s *Service) Text(ctx context.Context, hash string, page int) (Text, error) {
 	return s.text(ctx, hash, page, false)
 }
@@ -152,43 +147,43 @@ func (s *Service) text(ctx context.Context, hash string, page int, background bo
 	if page < 1 || page > record.Info.Pages() {
 		return Text{}, Refuse(CodeNoSuchPage, "page %d of %d", page, record.Info.Pages())
 	}
-	earlier, err := s.config.Store.Text(ctx, hash, page)
+	previous, err := s.config.Store.Text(ctx, hash, page)
 	known := err == nil
-	if known && earlier.Edition >= Edition || !known && !errors.Is(err, ErrUnknown) {
-		return earlier, err
+	if known && previous.RendererVersion >= RendererVersion || !known && !errors.Is(err, ErrUnknown) {
+		return previous, err
 	}
-	text, err := do(ctx, s.jobs, fmt.Sprintf("%s/p%d-text", hash, page), background, func(ctx context.Context) (Text, error) {
-		return s.read(ctx, hash, page, earlier)
+	text, err := runJob(ctx, s.jobs, fmt.Sprintf("%s/p%d-text", hash, page), background, func(ctx context.Context) (Text, error) {
+		return s.extractText(ctx, hash, page, previous)
 	})
-	var unkept *unkeptError
+	var saveErr *textSaveError
 	switch {
 	case err == nil || background:
 		return text, err
-	case errors.As(err, &unkept):
-		s.config.Log.Warn("a page's text was not kept", "error", unkept.err)
-		return unkept.text, nil // who wants to read it is not kept from it
+	case errors.As(err, &saveErr):
+		s.config.Log.Warn("cannot save page text", "error", saveErr.err)
+		return saveErr.text, nil // still return the text to the caller
 	case known && ctx.Err() == nil:
-		s.config.Log.Warn("a page was not read again", "page", page, "error", err)
-		return earlier, nil
+		s.config.Log.Warn("cannot extract page text again", "page", page, "error", err)
+		return previous, nil
 	}
 	return text, err
 }
 
-// unkeptError is that of a text which was read and could not be kept.
-type unkeptError struct {
+// textSaveError carries text that was extracted but could not be saved.
+type textSaveError struct {
 	text Text
 	err  error
 }
 
-func (e *unkeptError) Error() string { return fmt.Sprintf("keep a page's text: %v", e.err) }
-func (e *unkeptError) Unwrap() error { return e.err }
+func (e *textSaveError) Error() string { return fmt.Sprintf("keep a page's text: %v", e.err) }
+func (e *textSaveError) Unwrap() error { return e.err }
 
-// read has a page read and keeps its text; where it cannot be read now, what was
-// read earlier. The error is an *unkeptError where only the keeping failed.
-func (s *Service) read(ctx context.Context, hash string, page int, earlier Text) (Text, error) {
-	path, err := s.path(hash)
-	if errors.Is(err, &Refusal{Code: CodeDamaged}) && earlier.Edition > 0 {
-		return earlier, nil
+// extractText extracts and saves the text of a page, falling back to the previous text if the page is unreadable. It
+// returns a *textSaveError if only saving failed.
+func (s *Service) extractText(ctx context.Context, hash string, page int, previous Text) (Text, error) {
+	path, err := s.blobPath(hash)
+	if errors.Is(err, &Refusal{Code: CodeDamaged}) && previous.RendererVersion > 0 {
+		return previous, nil
 	}
 	if err != nil {
 		return Text{}, err
@@ -196,18 +191,18 @@ func (s *Service) read(ctx context.Context, hash string, page int, earlier Text)
 	text, err := s.config.Renderer.Text(ctx, path, page)
 	var refusal *Refusal
 	if errors.As(err, &refusal) {
-		s.config.Log.Info("a page cannot be read", "page", page, "code", refusal.Code)
-		text, err = earlier, nil
-		if earlier.Edition == 0 {
-			text = Text{Cut: true}
+		s.config.Log.Info("cannot extract page text", "page", page, "code", refusal.Code)
+		text, err = previous, nil
+		if previous.RendererVersion == 0 {
+			text = Text{Truncated: true}
 		}
 	}
 	if err != nil {
 		return Text{}, err
 	}
-	text.Edition = Edition
+	text.RendererVersion = RendererVersion
 	if err := s.config.Store.PutText(ctx, hash, page, text); err != nil {
-		return Text{}, &unkeptError{text, err}
+		return Text{}, &textSaveError{text, err}
 	}
 	return text, nil
 }

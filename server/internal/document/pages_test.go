@@ -16,7 +16,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func TestEachPictureIsDrawnOnce(t *testing.T) {
+func TestEachImageIsRenderedOnce(t *testing.T) {
 	t.Parallel()
 	s := newService(t, nil)
 	doc := s.upload(t, "5 pages")
@@ -36,7 +36,7 @@ func TestEachPictureIsDrawnOnce(t *testing.T) {
 	}
 	wait.Wait()
 	for page := 1; page <= 5; page++ {
-		if n := s.fake.counted(fmt.Sprintf("draw %d 800 {0 0 0 0}", page)); n != 1 {
+		if n := s.fake.callCount(fmt.Sprintf("draw %d 800 {0 0 0 0}", page)); n != 1 {
 			t.Errorf("page %d was drawn %d times", page, n)
 		}
 	}
@@ -46,7 +46,7 @@ func TestETags(t *testing.T) {
 	t.Parallel()
 	s := newService(t, nil)
 	doc := s.upload(t, "2 pages")
-	show := func(page int) Drawn {
+	show := func(page int) RenderedImage {
 		d, err := s.Page(t.Context(), doc.Hash, page, 200)
 		if err != nil {
 			t.Fatal(err)
@@ -62,7 +62,7 @@ func TestETags(t *testing.T) {
 	}
 }
 
-func TestWhatIsNotDrawn(t *testing.T) {
+func TestInvalidImageRequestsAreRefused(t *testing.T) {
 	t.Parallel()
 	s := newService(t, nil)
 	doc := s.upload(t, "2 pages")
@@ -88,14 +88,13 @@ func TestWhatIsNotDrawn(t *testing.T) {
 	}
 }
 
-// The tiles of a page cover it, and none lies outside.
 func TestTilesCoverThePage(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		size := Size{W: rapid.Float32Range(MinSidePoints, MaxSidePoints).Draw(t, "w"), H: rapid.Float32Range(MinSidePoints, MaxSidePoints).Draw(t, "h")}
-		v := view{width: rapid.SampledFrom(TileWidths).Draw(t, "width"), tile: true}
+		v := imageRequest{width: rapid.SampledFrom(TileWidths).Draw(t, "width"), tile: true}
 		if finest := protocol.MaxTileWidth(float64(size.W), float64(size.H)); v.width > finest {
-			if _, err := v.part(size); !errors.Is(err, &Refusal{Code: CodeBadRequest}) {
+			if _, err := v.tileRect(size); !errors.Is(err, &Refusal{Code: CodeBadRequest}) {
 				t.Fatalf("%d of a page of %v: %v", v.width, size, err)
 			}
 			v.width = finest
@@ -103,7 +102,7 @@ func TestTilesCoverThePage(t *testing.T) {
 		w, h := Grid(size, v.width)
 		last := Rect{}
 		for v.x = 0; ; v.x++ {
-			part, err := v.part(size)
+			part, err := v.tileRect(size)
 			if err != nil {
 				break
 			}
@@ -116,23 +115,22 @@ func TestTilesCoverThePage(t *testing.T) {
 			t.Fatalf("the last column ends at %d of %d", last.X+last.W, w)
 		}
 		v.x, v.y = 0, (h-1)/TileSize
-		if part, err := v.part(size); err != nil || part.Y+part.H != h {
+		if part, err := v.tileRect(size); err != nil || part.Y+part.H != h {
 			t.Fatalf("the last row is %+v of %d, %v", part, h, err)
 		}
 	})
 }
 
-// Who waits goes before the background, also when it asks for what the
-// background has queued.
-func TestUrgentGoesFirst(t *testing.T) {
+// Foreground jobs run first, including a job that was first queued as background work.
+func TestForegroundJobsRunFirst(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		q := newJobs(1)
+		q := newJobQueue(1)
 		var order []string
 		var wait sync.WaitGroup
 		ask := func(key string, background bool) {
 			wait.Go(func() {
-				_, err := do(t.Context(), q, key, background, func(context.Context) (string, error) {
+				_, err := runJob(t.Context(), q, key, background, func(context.Context) (string, error) {
 					time.Sleep(time.Second)
 					order = append(order, key)
 					return key, nil
@@ -157,11 +155,10 @@ func TestUrgentGoesFirst(t *testing.T) {
 	})
 }
 
-// The background leaves one of several workers free.
-func TestBackgroundLeavesAWorker(t *testing.T) {
+func TestBackgroundJobsLeaveOneWorkerFree(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		q := newJobs(3)
+		q := newJobQueue(3)
 		running := map[bool]int{}
 		most := map[bool]int{}
 		var mu sync.Mutex
@@ -169,7 +166,7 @@ func TestBackgroundLeavesAWorker(t *testing.T) {
 		for i := range 20 {
 			background := i%2 == 0
 			wait.Go(func() {
-				_, err := do(t.Context(), q, fmt.Sprint(i), background, func(context.Context) (int, error) {
+				_, err := runJob(t.Context(), q, fmt.Sprint(i), background, func(context.Context) (int, error) {
 					mu.Lock()
 					running[background]++
 					most[background] = max(most[background], running[background])
@@ -193,17 +190,16 @@ func TestBackgroundLeavesAWorker(t *testing.T) {
 	})
 }
 
-// What nobody waits for any more is not begun, and what runs is finished for
-// those who still wait.
+// A queued job without waiters never starts. A running job finishes for the remaining waiters.
 func TestAbandonedWork(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		q := newJobs(1)
+		q := newJobQueue(1)
 		var ran []string
 		ask := func(ctx context.Context, key string) chan error {
 			done := make(chan error, 1)
 			go func() {
-				_, err := do(ctx, q, key, false, func(context.Context) (int, error) {
+				_, err := runJob(ctx, q, key, false, func(context.Context) (int, error) {
 					time.Sleep(time.Second)
 					ran = append(ran, key)
 					return 0, nil
@@ -233,9 +229,9 @@ func TestAbandonedWork(t *testing.T) {
 	})
 }
 
-func TestNoGoroutineIsLeft(t *testing.T) {
+func TestCloseLeaksNoGoroutines(t *testing.T) {
 	before := runtime.NumGoroutine()
-	s := newService(t, func(c *Config) { c.PreparePages = 3 })
+	s := newService(t, func(c *Config) { c.PrerenderPages = 3 })
 	s.upload(t, "20 pages")
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
@@ -249,16 +245,16 @@ func TestNoGoroutineIsLeft(t *testing.T) {
 	}
 }
 
-// unwritable is a store on a full disk.
-type unwritable struct{ Store }
+// fullDiskStore is a Store whose PutText always fails.
+type fullDiskStore struct{ Store }
 
-func (unwritable) PutText(context.Context, string, int, Text) error {
+func (fullDiskStore) PutText(context.Context, string, int, Text) error {
 	return errors.New("the disk is full")
 }
 
-func TestTextIsReadWhereItCannotBeKept(t *testing.T) {
+func TestTextIsReturnedWhenSaveFails(t *testing.T) {
 	t.Parallel()
-	s := newService(t, func(c *Config) { c.Store = unwritable{c.Store} })
+	s := newService(t, func(c *Config) { c.Store = fullDiskStore{c.Store} })
 	d, err := s.Upload(t.Context(), "a.pdf", strings.NewReader("2 pages"))
 	if err != nil {
 		t.Fatal(err)

@@ -10,79 +10,69 @@ import (
 	"phonghop/shared/text"
 )
 
-// ErrUnknown is returned by a Store for what it does not have.
+// ErrUnknown is returned by a Store when the requested item does not exist.
 var ErrUnknown = errors.New("not in the store")
 
-// Record is what is kept of a document for good.
+// Record is the stored, immutable metadata of a document.
 type Record struct {
 	Hash  string // SHA-256 of the file, 64 lower-case hexadecimal digits
 	Bytes int64
 	Info  Info
 }
 
-// Original is a file of an office program of which a document was made.
+// Original describes the uploaded file that a document was converted from.
 type Original struct {
 	Hash  string // SHA-256 of its bytes
 	Name  string // see CleanName
 	Bytes int64
 }
 
-// Unread is a document of which some pages were not read yet, or not as well as
-// they could be now.
-type Unread struct {
-	Hash string
-	Next int // the first such page, from 1
+// PendingText identifies a document with pages whose text is missing or outdated.
+type PendingText struct {
+	Hash     string
+	NextPage int // first such page, 1-based
 }
 
-// Store keeps records and texts. Writes are durable when they return, and
-// repeating one changes nothing.
+// Store persists document records and page texts. Writes are idempotent, and durable when they return.
 type Store interface {
-	// PutDocument keeps a record.
+	// PutDocument saves a record.
 	PutDocument(ctx context.Context, r Record) error
 	// Document returns a record, or ErrUnknown.
 	Document(ctx context.Context, hash string) (Record, error)
-	// PutUploader notes that a person has uploaded a content; several may
-	// have. ErrUnknown: there is no such document.
+	// PutUploader records that a person uploaded the document. A document may have several uploaders. It returns
+	// ErrUnknown if the document does not exist.
 	PutUploader(ctx context.Context, hash, person string) error
-	// UploadedBy reports whether a person has.
+	// UploadedBy reports whether the person uploaded the document.
 	UploadedBy(ctx context.Context, hash, person string) (bool, error)
-	// PutOriginal notes of which file a document was made; a later one takes
-	// its place. ErrUnknown: there is no such document.
+	// PutOriginal records the file that a document was converted from, replacing any earlier one. It returns
+	// ErrUnknown if the document does not exist.
 	PutOriginal(ctx context.Context, hash string, o Original) error
-	// Original returns that file, or ErrUnknown where the document came as it is.
+	// Original returns the file that a document was converted from, or ErrUnknown if it was uploaded as a PDF.
 	Original(ctx context.Context, hash string) (Original, error)
-	// MadeOf returns the document that was last made of a file, or ErrUnknown.
-	MadeOf(ctx context.Context, original string) (hash string, err error)
-	// DeleteDocument removes a record with its texts and uploaders, if they
-	// are there.
+	// ConvertedFrom returns the hash of the latest document converted from a file, or ErrUnknown.
+	ConvertedFrom(ctx context.Context, original string) (hash string, err error)
+	// DeleteDocument removes a record with its texts and uploaders, if it exists.
 	DeleteDocument(ctx context.Context, hash string) error
-	// PutText keeps the text of a page (from 1), also an empty one, and makes
-	// it ready for search. ErrUnknown: there is no such document.
+	// PutText saves and indexes the text of a page (1-based), even if empty. It returns ErrUnknown if the document
+	// does not exist.
 	PutText(ctx context.Context, hash string, page int, text Text) error
-	// Text returns the text of a page, or ErrUnknown when the page was not
-	// read yet or does not exist.
+	// Text returns the text of a page, or ErrUnknown if none is stored.
 	Text(ctx context.Context, hash string, page int) (Text, error)
-	// Unread lists the documents that have pages without a text, in a stable
-	// order.
-	Unread(ctx context.Context) ([]Unread, error)
-	// Outdated lists the documents that have texts of an earlier edition, the
-	// latest document first; Next is the first such page.
-	Outdated(ctx context.Context, edition int) ([]Unread, error)
-	// Search calls found for each page whose text has the phrase: document
-	// after document in the order given, page after page, from the one with
-	// index skip (from 0) on, until found returns false. Documents that are
-	// not there have no pages.
+	// ListPendingText returns the documents that have pages without stored text, in a stable order.
+	ListPendingText(ctx context.Context) ([]PendingText, error)
+	// ListOutdatedText returns the documents that have text from an older renderer version, newest document first.
+	ListOutdatedText(ctx context.Context, edition int) ([]PendingText, error)
+	// Search calls found for each page that matches q, in the order of hashes and then of pages, until found returns
+	// false. It skips the first skip matches and ignores unknown documents.
 	Search(ctx context.Context, hashes []string, q text.Query, skip int, found func(hash string, page int, text Text) bool) error
-	// SearchAll counts the pages that have the phrase, by document, of all that
-	// there are. Those without any are left out.
+	// SearchAll returns the number of matching pages per document, across all documents. Documents without a match are
+	// omitted.
 	SearchAll(ctx context.Context, q text.Query) (pages map[string]int, err error)
-	// Coverage counts the pages of documents; those that are not there are
-	// left out.
+	// Coverage returns page counts per document. Unknown documents are omitted.
 	Coverage(ctx context.Context, hashes []string) (map[string]Coverage, error)
 }
 
-// Blobs keeps the files themselves. Package blob says what its methods
-// promise.
+// Blobs stores the document files. See package blob for the contract of each method.
 type Blobs interface {
 	Put(ctx context.Context, r io.Reader, limit int64) (blob.Info, error)
 	Continue(ctx context.Context, key string, from, size int64, r io.Reader, limit int64, interrupt func()) (blob.Info, error)
@@ -94,24 +84,20 @@ type Blobs interface {
 	Delete(hash string) error
 }
 
-// Converter makes PDF of files that are none. It gives the result to take, with
-// the names of fonts that others took the place of, and removes it then. Its
-// errors are *Refusal when the file is at fault: with CodeNotPDF where it knows no
-// such kind.
+// Converter converts other file formats to PDF. Convert calls take with the PDF's path and the names of substituted
+// fonts, then deletes the PDF. It returns a *Refusal if the file is at fault, with CodeNotPDF for an unknown format.
 type Converter interface {
 	Convert(ctx context.Context, file string, take func(pdf string, replaced []string) error) error
 }
 
-// Renderer opens PDF files. Its errors are *Refusal when the file is at
-// fault. Pages count from 1.
+// Renderer reads PDF files. Its methods return a *Refusal if the file is at fault. Page numbers are 1-based.
 type Renderer interface {
-	// Inspect returns a document's pages, at least one, its outline and title.
+	// Inspect returns a document's page sizes (at least one), outline and title.
 	Inspect(ctx context.Context, file string) (Info, error)
-	// Draw draws a page so that the whole of it is width pixels wide; when
-	// tile is not zero, only this part of Grid(size, width). A tile of a page
-	// made of pictures alone, at more than twice their own pixels, is refused
-	// (CodeBadRequest) above TileWidthXL.
-	Draw(ctx context.Context, file string, page, width int, tile Rect) (Picture, error)
-	// Text returns the words of a page.
+	// Draw renders a page scaled to width pixels. If tile is not zero, it renders only that part of Grid(size, width).
+	// Above TileWidthXL, it returns CodeBadRequest for a tile of an image-only page at more than twice the images' own
+	// resolution.
+	Draw(ctx context.Context, file string, page, width int, tile Rect) (Image, error)
+	// Text returns the text of a page.
 	Text(ctx context.Context, file string, page int) (Text, error)
 }

@@ -27,14 +27,14 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// newReal makes a service that draws with pdfium.
-func newReal(t testing.TB) *document.Service {
+// newPdfiumService creates a Service that renders with pdfium.
+func newPdfiumService(t testing.TB) *document.Service {
 	t.Helper()
 	blobs, err := blob.Open(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
-	pool, err := pdf.NewPool(pdf.Config{CacheDir: pdftest.Compiled(), StartTimeout: 15 * time.Minute}) // the race detector compiles slowly
+	pool, err := pdf.NewPool(pdf.Config{CacheDir: pdftest.CacheDir(), StartTimeout: 15 * time.Minute}) // compilation is slow under the race detector
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -53,8 +53,8 @@ func newReal(t testing.TB) *document.Service {
 	return s
 }
 
-// report makes a document of many pages of writing.
-func report(t testing.TB, pages int) []byte {
+// textPDF generates a PDF with the given number of text pages.
+func textPDF(t testing.TB, pages int) []byte {
 	t.Helper()
 	doc := fpdf.New("P", "mm", "A4", "")
 	doc.SetFont("Times", "", 13)
@@ -73,8 +73,8 @@ func report(t testing.TB, pages int) []byte {
 
 func TestRealDocument(t *testing.T) {
 	t.Parallel()
-	s := newReal(t)
-	doc, err := s.Upload(t.Context(), "report.pdf", bytes.NewReader(report(t, 12)))
+	s := newPdfiumService(t)
+	doc, err := s.Upload(t.Context(), "report.pdf", bytes.NewReader(textPDF(t, 12)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -98,7 +98,7 @@ func TestRealDocument(t *testing.T) {
 			}
 		}
 	}
-	if err := s.Settled(t.Context()); err != nil {
+	if err := s.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	text, err := s.Text(t.Context(), doc.Hash, 7)
@@ -109,21 +109,21 @@ func TestRealDocument(t *testing.T) {
 
 func TestRealRefusal(t *testing.T) {
 	t.Parallel()
-	s := newReal(t)
+	s := newPdfiumService(t)
 	_, err := s.Upload(t.Context(), "picture.pdf", strings.NewReader("\x89PNG\r\n\x1a\n"))
 	if !errors.Is(err, &document.Refusal{Code: document.CodeNotPDF}) {
 		t.Errorf("got %v", err)
 	}
 }
 
-// BenchmarkUploadToFirstPicture is the time from the first byte of a file of
-// 300 pages to its first page's picture at 800 px, the file being new.
-func BenchmarkUploadToFirstPicture(b *testing.B) {
-	s, file := newReal(b), report(b, 300)
-	if _, err := s.Upload(b.Context(), "warm.pdf", bytes.NewReader(report(b, 1))); err != nil {
+// BenchmarkUploadToFirstImage measures the time from the first byte of a new 300-page file to its first page image at
+// 800 px.
+func BenchmarkUploadToFirstImage(b *testing.B) {
+	s, file := newPdfiumService(b), textPDF(b, 300)
+	if _, err := s.Upload(b.Context(), "warm.pdf", bytes.NewReader(textPDF(b, 1))); err != nil {
 		b.Fatal(err)
 	}
-	if err := s.Settled(b.Context()); err != nil {
+	if err := s.WaitIdle(b.Context()); err != nil {
 		b.Fatal(err)
 	}
 	var put time.Duration
@@ -149,26 +149,24 @@ func BenchmarkUploadToFirstPicture(b *testing.B) {
 	b.ReportMetric(float64(put.Milliseconds())/float64(b.N), "ms-upload")
 }
 
-// BenchmarkReadAhead is the work in the background on a file of 300 pages:
-// all of it drawn at 800 px and read.
-func BenchmarkReadAhead(b *testing.B) {
-	s, file := newReal(b), report(b, 300)
+// BenchmarkPrefetch measures background rendering at 800 px and text extraction for a 300-page file.
+func BenchmarkPrefetch(b *testing.B) {
+	s, file := newPdfiumService(b), textPDF(b, 300)
 	i := 0
 	for b.Loop() {
 		i++
 		if _, err := s.Upload(b.Context(), "report.pdf", bytes.NewReader(append(bytes.Clone(file), fmt.Sprintf("%%%d\n", i)...))); err != nil {
 			b.Fatal(err)
 		}
-		if err := s.Settled(b.Context()); err != nil {
+		if err := s.WaitIdle(b.Context()); err != nil {
 			b.Fatal(err)
 		}
 	}
 }
 
-// BenchmarkCachedPage is a picture that was drawn before.
 func BenchmarkCachedPage(b *testing.B) {
-	s := newReal(b)
-	doc, err := s.Upload(b.Context(), "report.pdf", bytes.NewReader(report(b, 1)))
+	s := newPdfiumService(b)
+	doc, err := s.Upload(b.Context(), "report.pdf", bytes.NewReader(textPDF(b, 1)))
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -179,9 +177,9 @@ func BenchmarkCachedPage(b *testing.B) {
 	}
 }
 
-// scans makes a document of pictures: a page for each letter, of noise that is the letter's own; with "-" an empty one, with "T"
-// one of writing.
-func scans(t testing.TB, pages string) []byte {
+// scannedPDF generates one page per character of pages: blank for "-", text for "T", otherwise a noise image seeded by
+// the character.
+func scannedPDF(t testing.TB, pages string) []byte {
 	t.Helper()
 	doc := fpdf.New("P", "mm", "A4", "")
 	doc.SetFont("Times", "", 13)
@@ -193,9 +191,9 @@ func scans(t testing.TB, pages string) []byte {
 			doc.MultiCell(0, 6, strings.Repeat("A cover sheet that says which papers lie below it, and for whom. ", 9), "", "L", false)
 		default:
 			img := image.NewGray(image.Rect(0, 0, 60, 80))
-			random := rand.New(rand.NewPCG(uint64(p), 1)) //nolint:gosec // the same letter is the same page
+			random := rand.New(rand.NewPCG(uint64(p), 1)) //nolint:gosec // equal characters give equal pages
 			for i := range img.Pix {
-				img.Pix[i] = uint8(random.Uint64()) //nolint:gosec // eight bits of it
+				img.Pix[i] = uint8(random.Uint64()) //nolint:gosec // low 8 bits
 			}
 			var data bytes.Buffer
 			if err := png.Encode(&data, img); err != nil {
@@ -212,26 +210,25 @@ func scans(t testing.TB, pages string) []byte {
 	return out.Bytes()
 }
 
-// Pages of pictures are found again by what they look like.
-func TestRealScansAreFoundAgain(t *testing.T) {
+func TestScannedPagesAreMatchedByAppearance(t *testing.T) {
 	t.Parallel()
-	s := newReal(t)
+	s := newPdfiumService(t)
 	var hashes []string
 	for _, pages := range []string{"AB-CD", "TAB-XD"} {
-		doc, err := s.Upload(t.Context(), "scan.pdf", bytes.NewReader(scans(t, pages)))
+		doc, err := s.Upload(t.Context(), "scan.pdf", bytes.NewReader(scannedPDF(t, pages)))
 		if err != nil {
 			t.Fatal(err)
 		}
 		hashes = append(hashes, doc.Hash)
 	}
-	m, err := s.Carried(t.Context(), hashes[0], hashes[1])
+	m, err := s.ReanchorMap(t.Context(), hashes[0], hashes[1])
 	if err != nil || fmt.Sprint(m.Pages) != "[2 3 4 0 6]" {
 		t.Errorf("pages %v, %v", m.Pages, err)
 	}
-	if m, err = s.Carried(t.Context(), hashes[0], hashes[0]); err != nil || fmt.Sprint(m.Pages) != "[1 2 3 4 5]" {
+	if m, err = s.ReanchorMap(t.Context(), hashes[0], hashes[0]); err != nil || fmt.Sprint(m.Pages) != "[1 2 3 4 5]" {
 		t.Errorf("on itself: pages %v, %v", m.Pages, err)
 	}
-	if _, err = s.Carried(t.Context(), hashes[0], strings.Repeat("0", 64)); !errors.Is(err, &document.Refusal{Code: document.CodeNotFound}) {
+	if _, err = s.ReanchorMap(t.Context(), hashes[0], strings.Repeat("0", 64)); !errors.Is(err, &document.Refusal{Code: document.CodeNotFound}) {
 		t.Errorf("on nothing: %v", err)
 	}
 }

@@ -6,29 +6,26 @@ import (
 	"phonghop/shared/text"
 )
 
-// Coverage says how much of a document a search can look through.
+// Coverage describes how much of a document is searchable.
 type Coverage struct {
-	Pages int // of the document
-	Read  int // whose text was read so far
-	Blank int // of those, pages without any text: scans
+	Pages int // total
+	Read  int // pages whose text has been extracted
+	Blank int // extracted pages without text, such as scans
 }
 
-// Search calls found for each page with the phrase: document after document
-// in the order given, page after page, from the one with index skip on, until
-// found returns false. It sees only pages that were read; see Coverage. It
-// must not be kept waiting by found.
+// Search calls found for each page that matches q, in the order of hashes and then of pages, until found returns
+// false. It skips the first skip matches. Only pages with extracted text are searched; see Coverage. found must not
+// block.
 func (s *Service) Search(ctx context.Context, hashes []string, q text.Query, skip int, found func(hash string, page int, text Text) bool) error {
 	return s.config.Store.Search(ctx, hashes, q, skip, found)
 }
 
-// SearchAll counts the pages that have the phrase, by document. Whose documents
-// they are is up to the caller.
+// SearchAll returns the number of matching pages per document. The caller must check access rights.
 func (s *Service) SearchAll(ctx context.Context, q text.Query) (pages map[string]int, err error) {
 	return s.config.Store.SearchAll(ctx, q)
 }
 
-// Coverage tells how much of documents can be searched. Unknown ones are left
-// out.
+// Coverage returns how much of each document is searchable. Unknown documents are omitted.
 func (s *Service) Coverage(ctx context.Context, hashes []string) (map[string]Coverage, error) {
 	return s.config.Store.Coverage(ctx, hashes)
 }

@@ -1,6 +1,5 @@
-// Package document takes in the files of a meeting and shows their pages: it
-// keeps each content once, by its hash, has it inspected, draws pages when
-// they are asked for and ahead of it, and reads their text.
+// Package document stores uploaded meeting documents and serves their pages. [Service] stores each file once by its
+// hash, inspects it, renders pages on demand and in the background, and extracts their text.
 package document
 
 import (
@@ -16,22 +15,21 @@ import (
 	"phonghop/server/internal/blob"
 )
 
-// Config says what a Service works with. The zero value of a bound stands for
-// its default.
+// Config configures a Service. A zero limit selects its default.
 type Config struct {
 	Store    Store
 	Blobs    Blobs
 	Renderer Renderer
-	// Converter, where there is one, makes PDF of the other files that are uploaded.
+	// Converter converts non-PDF uploads. It is optional.
 	Converter Converter
-	Log       *slog.Logger // of background work; nil: none
+	Log       *slog.Logger // for background work; nil disables logging
 
-	CacheDir     string // of drawn pictures
-	CacheBytes   int64  // bound on them; default 2 GiB
-	MaxBytes     int64  // of an upload; default 500 MiB
-	MaxPages     int    // of a document; default 5,000
-	Workers      int    // calls to the Renderer at a time; default 2
-	PreparePages int    // of each document that are drawn ahead; default 400, negative: none
+	CacheDir       string // directory for rendered images
+	CacheBytes     int64  // image cache size; default 2 GiB
+	MaxBytes       int64  // per upload; default 500 MiB
+	MaxPages       int    // per document; default 5,000
+	Workers        int    // concurrent Renderer calls; default 2
+	PrerenderPages int    // per document; default 400, negative disables
 }
 
 func (c Config) withDefaults() Config {
@@ -47,8 +45,8 @@ func (c Config) withDefaults() Config {
 	if c.Workers <= 0 {
 		c.Workers = 2
 	}
-	if c.PreparePages == 0 {
-		c.PreparePages = 400
+	if c.PrerenderPages == 0 {
+		c.PrerenderPages = 400
 	}
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)
@@ -56,8 +54,7 @@ func (c Config) withDefaults() Config {
 	return c
 }
 
-// Document is an uploaded file. The name belongs to the upload, everything
-// else to the content.
+// Document is an uploaded file. Name is specific to the upload; the other fields depend only on the content.
 type Document struct {
 	Hash  string
 	Name  string // see CleanName
@@ -65,66 +62,62 @@ type Document struct {
 	Info  Info
 }
 
-// Service takes in documents and shows them. Its methods may be called from
-// any goroutine. Who may see what is the caller's to decide.
+// Service stores and renders documents. It is safe for concurrent use. The caller must check access rights.
 type Service struct {
-	config   Config
-	pictures *pictures
-	jobs     *jobs
-	office   *jobs // files to be converted, one after the other
-	ahead    *ahead
-	carried  *carried
+	config      Config
+	images      *imageCache
+	jobs        *jobQueue
+	conversions *jobQueue // runs one conversion at a time
+	prefetcher  *prefetcher
+	pageMaps    *pageMapCache
 
-	mu         sync.Mutex
-	known      map[string]Record        // a few records of the store, which never change
-	taking     map[string]int           // uploads under way whose bytes are here, by hash
-	discarding map[string]chan struct{} // closed when the file of a refused upload is gone
-	damaged    map[string]struct{}      // documents whose files were found damaged or missing
+	mu            sync.Mutex
+	records       map[string]Record        // cache; records are immutable
+	activeUploads map[string]int           // received uploads being inspected, by hash
+	discarding    map[string]chan struct{} // closed once a refused upload's file is deleted
+	damaged       map[string]struct{}      // hashes of corrupt or missing files
 }
 
-// New makes a Service, and lets it go on with what an earlier run left undone.
+// New creates a Service and resumes unfinished background work.
 func New(config Config) (*Service, error) {
 	config = config.withDefaults()
-	cache, err := openPictures(config.CacheDir, config.CacheBytes)
+	cache, err := openImageCache(config.CacheDir, config.CacheBytes)
 	if err != nil {
 		return nil, err
 	}
-	s := &Service{config: config, pictures: cache, jobs: newJobs(config.Workers), office: newJobs(1), carried: newCarried(), known: map[string]Record{},
-		taking: map[string]int{}, discarding: map[string]chan struct{}{}, damaged: map[string]struct{}{}}
-	s.ahead = newAhead(s)
+	s := &Service{config: config, images: cache, jobs: newJobQueue(config.Workers), conversions: newJobQueue(1), pageMaps: newPageMapCache(), records: map[string]Record{},
+		activeUploads: map[string]int{}, discarding: map[string]chan struct{}{}, damaged: map[string]struct{}{}}
+	s.prefetcher = newPrefetcher(s)
 	return s, nil
 }
 
-// Close ends the work in the background and waits for it, and for calls that
-// draw. Calls that wait return ErrClosed.
+// Close stops background work and waits for it and for running renders. Queued calls return ErrClosed.
 func (s *Service) Close() error {
-	s.ahead.stop()
-	s.office.close()
+	s.prefetcher.stop()
+	s.conversions.close()
 	s.jobs.close()
-	s.ahead.wait.Wait()
+	s.prefetcher.wg.Wait()
 	return nil
 }
 
-// Upload stores a file and inspects it. The error is a *Refusal when the file
-// can not be taken; nothing of it is kept then. What r or ctx return comes
-// back as it is. A content that is there already is neither stored nor
-// inspected again.
+// Upload stores and inspects a file. If the file is rejected, it returns a *Refusal and stores nothing. Errors from r
+// and ctx are returned unchanged. Known content is not stored or inspected again.
 func (s *Service) Upload(ctx context.Context, name string, r io.Reader) (Document, error) {
 	info, err := s.config.Blobs.Put(ctx, r, s.config.MaxBytes)
-	return s.uploaded(ctx, name, info, err)
+	return s.finishUpload(ctx, name, info, err)
 }
 
-// uploaded examines the file that has come and keeps what it is.
-func (s *Service) uploaded(ctx context.Context, name string, info blob.Info, err error) (Document, error) {
+// finishUpload inspects a fully received file, converts it if needed and saves its record.
+func (s *Service) finishUpload(ctx context.Context, name string, info blob.Info, err error) (Document, error) {
 	if err != nil {
-		return Document{}, s.unstored(err)
+		return Document{}, s.mapBlobError(err)
 	}
-	// The bytes are here: a client that hangs up now changes nothing.
+	// The file is complete, so a client disconnect must not cancel the rest.
 	ctx = context.WithoutCancel(ctx)
-	record, err := s.keep(ctx, info, func() (Record, error) {
-		record, err := s.inspected(ctx, info, nil)
+	record, err := s.keepIfValid(ctx, info, func() (Record, error) {
+		record, err := s.inspectOnce(ctx, info, nil)
 		if s.config.Converter != nil && errors.Is(err, &Refusal{Code: CodeNotPDF}) {
-			return s.converted(ctx, name, info)
+			return s.convertUpload(ctx, name, info)
 		}
 		return record, err
 	})
@@ -134,8 +127,8 @@ func (s *Service) uploaded(ctx context.Context, name string, info blob.Info, err
 	return Document{Hash: record.Hash, Name: CleanName(name), Bytes: record.Bytes, Info: record.Info}, nil
 }
 
-// unstored makes a refusal of what the disk or the bounds do not take.
-func (s *Service) unstored(err error) error {
+// mapBlobError converts size limit and disk full errors to refusals.
+func (s *Service) mapBlobError(err error) error {
 	switch {
 	case errors.Is(err, blob.ErrTooLarge):
 		return Refuse(CodeTooLarge, "more than %d bytes", s.config.MaxBytes)
@@ -145,25 +138,25 @@ func (s *Service) unstored(err error) error {
 	return err
 }
 
-// keep has a file stay that was just stored, unless examine refuses it.
-func (s *Service) keep(ctx context.Context, info blob.Info, examine func() (Record, error)) (Record, error) {
-	s.take(info.Hash)
+// keepIfValid runs examine on a newly stored file and deletes the file if it fails.
+func (s *Service) keepIfValid(ctx context.Context, info blob.Info, examine func() (Record, error)) (Record, error) {
+	s.beginUpload(info.Hash)
 	record, err := examine()
-	if gone := s.taken(ctx, info.Hash, err != nil); gone != nil {
-		s.config.Log.Warn("a refused upload was not removed", "error", gone)
+	if gone := s.endUpload(ctx, info.Hash, err != nil); gone != nil {
+		s.config.Log.Warn("cannot remove refused upload", "error", gone)
 	}
 	return record, err
 }
 
-func (s *Service) inspected(ctx context.Context, info blob.Info, replaced []string) (Record, error) {
-	return do(ctx, s.jobs, info.Hash+"/inspect", false, func(ctx context.Context) (Record, error) { return s.admit(ctx, info, replaced) })
+func (s *Service) inspectOnce(ctx context.Context, info blob.Info, replaced []string) (Record, error) {
+	return runJob(ctx, s.jobs, info.Hash+"/inspect", false, func(ctx context.Context) (Record, error) { return s.inspectAndSave(ctx, info, replaced) })
 }
 
-// admit inspects a stored file and keeps the result.
-func (s *Service) admit(ctx context.Context, file blob.Info, replaced []string) (Record, error) {
+// inspectAndSave inspects a stored file and saves its record.
+func (s *Service) inspectAndSave(ctx context.Context, file blob.Info, replaced []string) (Record, error) {
 	if record, err := s.record(ctx, file.Hash); err == nil {
-		if s.whole(file.Hash) {
-			s.ahead.add(file.Hash) // what could not be drawn and read meanwhile
+		if s.clearDamaged(file.Hash) {
+			s.prefetcher.add(file.Hash) // redo work that failed while the file was damaged
 		}
 		return record, nil
 	} else if !errors.Is(err, &Refusal{Code: CodeNotFound}) {
@@ -183,18 +176,18 @@ func (s *Service) admit(ctx context.Context, file blob.Info, replaced []string) 
 	if info.Pages() > s.config.MaxPages {
 		return Record{}, Refuse(CodeTooManyPages, "%d pages; at most %d are allowed", info.Pages(), s.config.MaxPages)
 	}
-	info.Replaced = replaced
+	info.ReplacedFonts = replaced
 	record := Record{Hash: file.Hash, Bytes: file.Bytes, Info: info}
 	if err := s.config.Store.PutDocument(ctx, record); err != nil {
-		return Record{}, fmt.Errorf("keep a document: %w", err)
+		return Record{}, fmt.Errorf("cannot save document: %w", err)
 	}
-	s.ahead.add(file.Hash)
+	s.prefetcher.add(file.Hash)
 	return record, nil
 }
 
-// take notes that the bytes of an upload are here. It waits while the same
-// content is being removed: what is admitted now must not go with it.
-func (s *Service) take(hash string) {
+// beginUpload registers a received upload. It waits while the same content is being deleted, so that the deletion
+// cannot remove a newly accepted file.
+func (s *Service) beginUpload(hash string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for s.discarding[hash] != nil {
@@ -203,18 +196,17 @@ func (s *Service) take(hash string) {
 		<-gone
 		s.mu.Lock()
 	}
-	s.taking[hash]++
+	s.activeUploads[hash]++
 }
 
-// taken ends what take began. The last of the uploads of a content removes the
-// file if it was refused.
-func (s *Service) taken(ctx context.Context, hash string, refused bool) error {
+// endUpload undoes beginUpload. The last concurrent upload of a file deletes it if it was refused.
+func (s *Service) endUpload(ctx context.Context, hash string, refused bool) error {
 	s.mu.Lock()
-	if s.taking[hash]--; s.taking[hash] > 0 {
+	if s.activeUploads[hash]--; s.activeUploads[hash] > 0 {
 		s.mu.Unlock()
 		return nil
 	}
-	delete(s.taking, hash)
+	delete(s.activeUploads, hash)
 	if !refused {
 		s.mu.Unlock()
 		return nil
@@ -230,27 +222,26 @@ func (s *Service) taken(ctx context.Context, hash string, refused bool) error {
 	return err
 }
 
-// discard removes a file that was not admitted, unless another upload of the
-// same content was.
+// discard deletes a refused file, unless another upload of the same content was accepted.
 func (s *Service) discard(ctx context.Context, hash string) error {
 	if _, err := s.config.Store.Document(ctx, hash); !errors.Is(err, ErrUnknown) {
 		return err
 	}
-	// The room may have another server by now, which takes the same content again. Then
-	// nothing can be written any more, and the file is that one's.
+	// Another server may own the tenant by now and be receiving the same file. In that case this write fails, and the
+	// file is left for that server.
 	if err := s.config.Store.DeleteDocument(ctx, hash); err != nil {
 		return err
 	}
 	return s.config.Blobs.Delete(hash)
 }
 
-// maxKnown bounds the records in memory; the longest is 100 kB.
-const maxKnown = 200
+// maxCachedRecords limits the records held in memory. A record takes at most 100 kB.
+const maxCachedRecords = 200
 
 // record returns a document's record, or a refusal with CodeNotFound.
 func (s *Service) record(ctx context.Context, hash string) (Record, error) {
 	s.mu.Lock()
-	r, ok := s.known[hash]
+	r, ok := s.records[hash]
 	s.mu.Unlock()
 	if ok {
 		return r, nil
@@ -267,41 +258,39 @@ func (s *Service) record(ctx context.Context, hash string) (Record, error) {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for other := range s.known {
-		if len(s.known) < maxKnown {
+	for other := range s.records {
+		if len(s.records) < maxCachedRecords {
 			break
 		}
-		delete(s.known, other)
+		delete(s.records, other)
 	}
-	s.known[hash] = r
+	s.records[hash] = r
 	return r, nil
 }
 
-// Document returns what is known of a content. The error is a *Refusal with
-// CodeNotFound when there is none. The caller must not change the Info.
+// Document returns a document's record, or a *Refusal with CodeNotFound. The caller must not modify its Info.
 func (s *Service) Document(ctx context.Context, hash string) (Record, error) {
 	return s.record(ctx, hash)
 }
 
-// SentBy notes durably that a person has uploaded a content.
-func (s *Service) SentBy(ctx context.Context, hash, person string) error {
+// RecordUploader durably records that a person uploaded the document.
+func (s *Service) RecordUploader(ctx context.Context, hash, person string) error {
 	return s.config.Store.PutUploader(ctx, hash, person)
 }
 
-// HasSent reports whether a person has uploaded a content.
-func (s *Service) HasSent(ctx context.Context, hash, person string) (bool, error) {
+// UploadedBy reports whether a person uploaded the document.
+func (s *Service) UploadedBy(ctx context.Context, hash, person string) (bool, error) {
 	return s.config.Store.UploadedBy(ctx, hash, person)
 }
 
-// File is a document's bytes. Who opens it closes it.
+// File is an open document file. The caller must close it.
 type File struct {
 	*os.File
 	Bytes int64
-	ETag  string // strong, with its quotes
+	ETag  string // strong ETag, including quotes
 }
 
-// Open opens a document for reading from any place in it. The error is a
-// *Refusal with CodeNotFound when there is none.
+// Open opens a document for random access. It returns a *Refusal with CodeNotFound if there is none.
 func (s *Service) Open(ctx context.Context, hash string) (*File, error) {
 	record, err := s.record(ctx, hash)
 	if err != nil {
@@ -309,32 +298,31 @@ func (s *Service) Open(ctx context.Context, hash string) (*File, error) {
 	}
 	f, err := s.config.Blobs.Open(hash)
 	if err != nil {
-		return nil, s.unreadable(hash, err)
+		return nil, s.trackDamage(hash, err)
 	}
 	return &File{File: f, Bytes: record.Bytes, ETag: `"` + hash + `"`}, nil
 }
 
-// Delete removes a document with its texts and pictures. One that is not
-// there is no error.
+// Delete removes a document with its texts and cached images. A missing document is not an error.
 func (s *Service) Delete(ctx context.Context, hash string) error {
 	if !blob.Valid(hash) {
 		return nil
 	}
-	s.ahead.remove(hash)
+	s.prefetcher.remove(hash)
 	original, _ := s.config.Store.Original(ctx, hash)
 	if err := s.config.Store.DeleteDocument(ctx, hash); err != nil {
-		return fmt.Errorf("delete a document: %w", err)
+		return fmt.Errorf("cannot delete document: %w", err)
 	}
-	if _, err := s.config.Store.MadeOf(ctx, original.Hash); original.Hash != "" && errors.Is(err, ErrUnknown) {
-		_ = s.config.Blobs.Delete(original.Hash) // a file that nothing leads to does no harm
+	if _, err := s.config.Store.ConvertedFrom(ctx, original.Hash); original.Hash != "" && errors.Is(err, ErrUnknown) {
+		_ = s.config.Blobs.Delete(original.Hash) // an orphaned file is harmless
 	}
 	s.mu.Lock()
-	delete(s.known, hash)
+	delete(s.records, hash)
 	s.mu.Unlock()
-	s.pictures.removeDocument(hash)
+	s.images.removeDocument(hash)
 	if err := s.config.Blobs.Delete(hash); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("delete a document: %w", err)
+		return fmt.Errorf("cannot delete document: %w", err)
 	}
-	s.whole(hash)
+	s.clearDamaged(hash)
 	return nil
 }

@@ -58,7 +58,7 @@ func TestUploadTwiceInspectsOnce(t *testing.T) {
 		})
 	}
 	wait.Wait()
-	if n := s.fake.counted("inspect"); n != 1 {
+	if n := s.fake.callCount("inspect"); n != 1 {
 		t.Errorf("inspected %d times", n)
 	}
 }
@@ -98,9 +98,7 @@ func TestUploadRefusals(t *testing.T) {
 	}
 }
 
-// A failure that is not the file's fault leaves nothing, and the next try
-// succeeds.
-func TestUploadFailureIsNotForGood(t *testing.T) {
+func TestUploadCanBeRetriedAfterTransientFailure(t *testing.T) {
 	t.Parallel()
 	s := newService(t, nil)
 	s.fake.fail["inspect"] = errors.New("no worker")
@@ -134,20 +132,20 @@ func TestDelete(t *testing.T) {
 	wantCode(t, err, CodeNotFound)
 	_, err = s.Text(t.Context(), doc.Hash, 1)
 	wantCode(t, err, CodeNotFound)
-	if s.pictures.bytes != 0 {
-		t.Errorf("%d bytes of pictures are left", s.pictures.bytes)
+	if s.images.bytes != 0 {
+		t.Errorf("%d bytes of pictures are left", s.images.bytes)
 	}
 	s.upload(t, "2 pages")
 }
 
 func TestTextInTheBackground(t *testing.T) {
 	t.Parallel()
-	s := newService(t, func(c *Config) { c.PreparePages = 5 })
+	s := newService(t, func(c *Config) { c.PrerenderPages = 5 })
 	doc := s.upload(t, "12 pages")
-	if err := s.Settled(t.Context()); err != nil {
+	if err := s.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if unread, err := s.store.Unread(t.Context()); err != nil || len(unread) != 0 {
+	if unread, err := s.store.ListPendingText(t.Context()); err != nil || len(unread) != 0 {
 		t.Errorf("unread: %v, %v", unread, err)
 	}
 	for page := 1; page <= 12; page++ {
@@ -158,38 +156,36 @@ func TestTextInTheBackground(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	order := s.fake.order()
-	if order[1] != "draw 1 800 {0 0 0 0}" || s.fake.counted("text 12") != 1 || s.fake.counted("draw 5 800 {0 0 0 0}") != 1 {
+	order := s.fake.callOrder()
+	if order[1] != "draw 1 800 {0 0 0 0}" || s.fake.callCount("text 12") != 1 || s.fake.callCount("draw 5 800 {0 0 0 0}") != 1 {
 		t.Errorf("calls: %v", order)
 	}
 }
 
-// Pages that cannot be read or drawn do not keep the others from it.
 func TestBackgroundSkipsBadPages(t *testing.T) {
 	t.Parallel()
-	s := newService(t, func(c *Config) { c.PreparePages = 10 })
+	s := newService(t, func(c *Config) { c.PrerenderPages = 10 })
 	s.fake.fail["text 2"] = Refuse(CodeBroken, "")
 	s.fake.fail["draw 1 800 {0 0 0 0}"] = Refuse(CodeTimeout, "")
 	doc := s.upload(t, "3 pages")
-	if err := s.Settled(t.Context()); err != nil {
+	if err := s.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	text, err := s.Text(t.Context(), doc.Hash, 2)
-	if err != nil || !text.Cut || len(text.Lines) != 0 {
+	if err != nil || !text.Truncated || len(text.Lines) != 0 {
 		t.Errorf("got %+v, %v", text, err)
 	}
-	if s.fake.counted("text 3") != 1 || s.fake.counted("draw 3 800 {0 0 0 0}") != 1 {
-		t.Errorf("calls: %v", s.fake.order())
+	if s.fake.callCount("text 3") != 1 || s.fake.callCount("draw 3 800 {0 0 0 0}") != 1 {
+		t.Errorf("calls: %v", s.fake.callOrder())
 	}
 }
 
-// What was not read when the server ended is read after its next start.
-func TestReadingResumes(t *testing.T) {
+func TestTextExtractionResumesAfterRestart(t *testing.T) {
 	t.Parallel()
 	store := NewMemoryStore()
 	s := newService(t, func(c *Config) { c.Store = store })
 	doc := s.upload(t, "4 pages")
-	if err := s.Settled(t.Context()); err != nil {
+	if err := s.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	if err := s.Close(); err != nil {
@@ -200,45 +196,44 @@ func TestReadingResumes(t *testing.T) {
 	delete(store.texts[doc.Hash], 4)
 	store.mu.Unlock()
 	again := newService(t, func(c *Config) { c.Store, c.Blobs = store, s.blobs })
-	if err := again.Settled(t.Context()); err != nil {
+	if err := again.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if got := strings.Join(again.fake.order(), ","); got != "text 3,text 4" {
+	if got := strings.Join(again.fake.callOrder(), ","); got != "text 3,text 4" {
 		t.Errorf("calls: %s", got)
 	}
 }
 
-// What an earlier program read is read again, after a start or as soon as
-// somebody wants it; a page that cannot be read now keeps what it had.
-func TestReadingAgain(t *testing.T) {
+// Outdated text is extracted again at startup or on request. A page that is now unreadable keeps its old text.
+func TestOutdatedTextIsExtractedAgain(t *testing.T) {
 	t.Parallel()
 	store := NewMemoryStore()
 	s := newService(t, func(c *Config) { c.Store = store })
 	doc := s.upload(t, "4 pages")
-	if err := errors.Join(s.Settled(t.Context()), s.Close()); err != nil {
+	if err := errors.Join(s.WaitIdle(t.Context()), s.Close()); err != nil {
 		t.Fatal(err)
 	}
-	earlier := Text{Lines: []Line{{Words: []Word{{Text: "th"}, {Text: "nh"}}}}, Edition: 1}
+	previous := Text{Lines: []Line{{Words: []Word{{Text: "th"}, {Text: "nh"}}}}, RendererVersion: 1}
 	age := func(pages ...int) {
 		store.mu.Lock()
 		defer store.mu.Unlock()
 		for _, page := range pages {
-			store.texts[doc.Hash][page] = earlier
+			store.texts[doc.Hash][page] = previous
 		}
 	}
 	age(2, 3)
 	again := newService(t, func(c *Config) { c.Store, c.Blobs = store, s.blobs })
 	again.fake.fail["text 3"] = Refuse(CodeBroken, "")
-	if err := again.Settled(t.Context()); err != nil {
+	if err := again.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if got := strings.Join(again.fake.order(), ","); got != "text 2,text 3" {
+	if got := strings.Join(again.fake.callOrder(), ","); got != "text 2,text 3" {
 		t.Errorf("calls: %s", got)
 	}
 	age(4)
 	for page, want := range map[int]bool{2: false, 3: true, 4: false} {
 		text, err := again.Text(t.Context(), doc.Hash, page)
-		if err != nil || text.Edition != Edition || (text.String() == earlier.String()) != want {
+		if err != nil || text.RendererVersion != RendererVersion || (text.String() == previous.String()) != want {
 			t.Errorf("page %d: %+v, %v", page, text, err)
 		}
 	}
@@ -248,7 +243,7 @@ func TestClose(t *testing.T) {
 	t.Parallel()
 	s := newService(t, nil)
 	doc := s.upload(t, "30 pages")
-	if err := s.Settled(t.Context()); err != nil {
+	if err := s.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	s.fake.mu.Lock()
@@ -277,31 +272,29 @@ func TestClose(t *testing.T) {
 	}
 }
 
-// between is a store that lets something happen when it is asked for the
-// second time.
-type between struct {
+// hookStore is a Store that runs a hook on the second call to Document.
+type hookStore struct {
 	Store
-	asked atomic.Int32
-	then  func()
+	calls atomic.Int32
+	hook  func()
 }
 
-func (b *between) Document(ctx context.Context, hash string) (Record, error) {
+func (b *hookStore) Document(ctx context.Context, hash string) (Record, error) {
 	r, err := b.Store.Document(ctx, hash)
-	if b.asked.Add(1) == 2 {
-		b.then()
+	if b.calls.Add(1) == 2 {
+		b.hook()
 	}
 	return r, err
 }
 
-// An upload that is acknowledged keeps its file, also while an earlier one of
-// the same content, that failed, is being cleaned up.
+// An acknowledged upload keeps its file, even while a failed upload of the same content is being cleaned up.
 func TestAcknowledgedUploadKeepsItsFile(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		store := &between{}
+		store := &hookStore{}
 		s := newService(t, func(c *Config) { store.Store, c.Store = c.Store, store })
 		s.fake.fail["inspect"] = errors.New("the worker has died")
 		second := make(chan error, 1)
-		store.then = func() { // the first one is about to remove the file
+		store.hook = func() { // the first upload is about to delete the file
 			s.fake.mu.Lock()
 			delete(s.fake.fail, "inspect")
 			s.fake.mu.Unlock()
@@ -309,7 +302,7 @@ func TestAcknowledgedUploadKeepsItsFile(t *testing.T) {
 				_, err := s.Upload(context.Background(), "b.pdf", strings.NewReader("2 pages"))
 				second <- err
 			}()
-			synctest.Wait() // as far as it comes meanwhile
+			synctest.Wait() // let the second upload run until it blocks
 		}
 		if _, err := s.Upload(t.Context(), "a.pdf", strings.NewReader("2 pages")); err == nil {
 			t.Fatal("the first was taken")
@@ -329,8 +322,7 @@ func TestAcknowledgedUploadKeepsItsFile(t *testing.T) {
 	})
 }
 
-// A document whose file is damaged or gone is refused in plain words, until the
-// same file is uploaded again; pages that were drawn before are still shown.
+// A corrupt or missing file is refused until it is uploaded again. Cached pages are still served.
 func TestDamagedDocument(t *testing.T) {
 	t.Parallel()
 	s := newService(t, nil)
@@ -363,18 +355,18 @@ func TestDamagedDocument(t *testing.T) {
 	}
 }
 
-// lostStore is the database of a room that has another server by now: it can be read.
-type lostStore struct{ Store }
+// fencedStore is the read-only Store of a tenant that another server has taken over.
+type fencedStore struct{ Store }
 
-var errLost = errors.New("the room has another server")
+var errFenced = errors.New("the room has another server")
 
-func (lostStore) PutDocument(context.Context, Record) error    { return errLost }
-func (lostStore) DeleteDocument(context.Context, string) error { return errLost }
+func (fencedStore) PutDocument(context.Context, Record) error    { return errFenced }
+func (fencedStore) DeleteDocument(context.Context, string) error { return errFenced }
 
-// A server that has lost its room during an upload leaves the file to the next one.
-func TestALostRoomKeepsItsFiles(t *testing.T) {
-	f := newService(t, func(c *Config) { c.Store = lostStore{c.Store} })
-	if _, err := f.Upload(t.Context(), "a.pdf", strings.NewReader("3 pages")); !errors.Is(err, errLost) {
+// A server that loses its tenant during an upload leaves the file for the new owner.
+func TestFencedServerDoesNotDeleteUpload(t *testing.T) {
+	f := newService(t, func(c *Config) { c.Store = fencedStore{c.Store} })
+	if _, err := f.Upload(t.Context(), "a.pdf", strings.NewReader("3 pages")); !errors.Is(err, errFenced) {
 		t.Fatal(err)
 	}
 	sum := sha256.Sum256([]byte("3 pages"))

@@ -2,39 +2,35 @@ package document
 
 import "time"
 
-// Signature is a digital signature of a file, as far as it can be judged in a
-// room without the outside: whether its certificate was revoked is not known.
+// Signature is the result of verifying a digital signature offline. Certificate revocation is not checked.
 type Signature struct {
 	State SignatureState `json:"state"`
-	// Name and Unit are those of the certificate; they may be empty. Issuer is who
-	// gave it out.
+	// Name and Unit come from the certificate's subject and may be empty. Issuer is the CA that issued it.
 	Name   string `json:"name,omitempty"`
 	Unit   string `json:"unit,omitempty"`
 	Issuer string `json:"issuer,omitempty"`
-	// At is when it was signed, by the clock of whoever did; zero: it does not say.
+	// At is the signing time according to the signer's clock, or zero if absent.
 	At time.Time `json:"at,omitzero"`
-	// Known: the certificate leads to an authority that this room was told to trust.
-	Known bool `json:"known,omitempty"`
-	// Expired: At is not within the time that the certificate is good for.
+	// Trusted means that the certificate chains to a CA that this tenant trusts.
+	Trusted bool `json:"known,omitempty"`
+	// Expired means that At is outside the certificate's validity period.
 	Expired bool `json:"expired,omitempty"`
 }
 
-// SignatureState says what a signature tells of the file.
+// SignatureState is the outcome of verifying a signature.
 type SignatureState string
 
-// The states.
+// Signature states.
 const (
-	// SignatureWhole: the file is as it was signed, but for signatures that came later.
-	SignatureWhole SignatureState = "whole"
-	// SignatureChanged: something of the file is not as it was signed.
+	// SignatureIntact means that the file is unchanged since signing, apart from later signatures.
+	SignatureIntact SignatureState = "whole"
+	// SignatureChanged means that the file was modified after signing.
 	SignatureChanged SignatureState = "changed"
-	// SignatureInvalid: it is not the signature of whom the certificate names, or
-	// leaves out parts of the file.
+	// SignatureInvalid means that the signature does not match its certificate, or does not cover the whole file.
 	SignatureInvalid SignatureState = "invalid"
-	// SignatureUnchecked: of a kind that is not known here, or damaged, or of a
-	// file too large for it.
+	// SignatureUnchecked means that the signature is unsupported or corrupt, or the file is too large to verify.
 	SignatureUnchecked SignatureState = "unchecked"
 )
 
-// MaxSignatures bounds the signatures of a file that are told of; the first ones are.
+// MaxSignatures limits the signatures reported per file. The first ones are kept.
 const MaxSignatures = 32

@@ -10,14 +10,14 @@ import (
 	"phonghop/shared/ink"
 )
 
-// appearance draws a stroke as a form of its own, and says how far it reaches
-// on the page as shown. form is nil where there is nothing to see.
-func (w *writer) appearance(s Stroke, points []ink.Point, v view) (form *types.IndirectRef, box ink.Box, err error) {
+// appearance draws a stroke as a form XObject and returns its bounds on the displayed page. form is nil if nothing is
+// visible.
+func (w *writer) appearance(s Stroke, points []ink.Point, v pageTransform) (form *types.IndirectRef, box ink.Box, err error) {
 	var b bytes.Buffer
 	resources := types.Dict{}
 	fmt.Fprintf(&b, "q %s cm %s RG %s rg\n", v.matrix(), rgb(s.RGB()), rgb(s.RGB()))
 	if s.Tool.Multiplied() {
-		ref, err := w.multiply()
+		ref, err := w.multiplyState()
 		if err != nil {
 			return nil, box, err
 		}
@@ -28,31 +28,31 @@ func (w *writer) appearance(s Stroke, points []ink.Point, v view) (form *types.I
 		if len(points) != 1 {
 			return nil, box, nil
 		}
-		ref, err := w.face()
+		ref, err := w.embedFont()
 		if err != nil {
 			return nil, box, err
 		}
 		resources["Font"] = types.Dict{"F": *ref}
-		box = w.note(&b, s, points[0])
+		box = w.drawNote(&b, s, points[0])
 	} else {
 		paths := s.Paths(ink.DrawTolerance)
 		if len(paths) == 0 {
 			return nil, box, nil
 		}
-		lines(&b, s, paths)
-		box = s.Bounds().Grow(1) // viewers that soften edges do so within the box
+		drawPaths(&b, s, paths)
+		box = s.Bounds().Grow(1) // room for anti-aliasing
 	}
 	b.WriteString("Q\n")
-	form, err = w.form(b.Bytes(), v.rect(box), resources, s.Tool.Multiplied())
+	form, err = w.newFormXObject(b.Bytes(), v.rect(box), resources, s.Tool.Multiplied())
 	return form, box, err
 }
 
-// lines draws paths: strokes of one width as lines, others as areas.
-func lines(b *bytes.Buffer, s Stroke, paths []ink.Path) {
+// drawPaths draws constant-width strokes as lines, and all others as filled outlines.
+func drawPaths(b *bytes.Buffer, s Stroke, paths []ink.Path) {
 	if ink.HasPressure(s.Ink) && s.Tool.Curved() {
 		for _, p := range paths {
 			for _, edge := range p.Outline(ink.DrawTolerance) {
-				polygon(b, edge)
+				drawPolygon(b, edge)
 			}
 		}
 		b.WriteString("f\n")
@@ -61,24 +61,24 @@ func lines(b *bytes.Buffer, s Stroke, paths []ink.Path) {
 	if paths[0].Filled {
 		for _, p := range paths {
 			for _, edge := range p.Outline(ink.DrawTolerance) {
-				polygon(b, edge)
+				drawPolygon(b, edge)
 			}
 		}
 		b.WriteString("f\n")
 		return
 	}
-	fmt.Fprintf(b, "%s w 1 J 1 j\n", decimal(s.Thickness()))
+	fmt.Fprintf(b, "%s w 1 J 1 j\n", formatNumber(s.Thickness()))
 	for _, p := range paths {
 		for i, v := range p.Vertices {
 			op := "l"
 			if i == 0 {
 				op = "m"
 			}
-			fmt.Fprintf(b, "%s %s %s\n", decimal(v.X), decimal(v.Y), op)
+			fmt.Fprintf(b, "%s %s %s\n", formatNumber(v.X), formatNumber(v.Y), op)
 		}
 		switch {
-		case len(p.Vertices) == 1: // a dot is a line to where it is
-			fmt.Fprintf(b, "%s %s l\n", decimal(p.Vertices[0].X), decimal(p.Vertices[0].Y))
+		case len(p.Vertices) == 1: // a dot is a zero-length line
+			fmt.Fprintf(b, "%s %s l\n", formatNumber(p.Vertices[0].X), formatNumber(p.Vertices[0].Y))
 		case p.Closed:
 			b.WriteString("h\n")
 		}
@@ -86,33 +86,32 @@ func lines(b *bytes.Buffer, s Stroke, paths []ink.Path) {
 	b.WriteString("S\n")
 }
 
-func polygon(b *bytes.Buffer, edge ink.Polygon) {
+func drawPolygon(b *bytes.Buffer, edge ink.Polygon) {
 	for i, p := range edge {
 		op := "l"
 		if i == 0 {
 			op = "m"
 		}
-		fmt.Fprintf(b, "%s %s %s\n", decimal(p[0]), decimal(p[1]), op)
+		fmt.Fprintf(b, "%s %s %s\n", formatNumber(p[0]), formatNumber(p[1]), op)
 	}
 	b.WriteString("h\n")
 }
 
-// note writes text from its upper left corner. The view turns y over, and the
-// text back.
-func (w *writer) note(b *bytes.Buffer, s Stroke, at ink.Point) ink.Box {
+// drawNote draws text from its top left corner. The text matrix undoes the y flip of the page transform.
+func (w *writer) drawNote(b *bytes.Buffer, s Stroke, at ink.Point) ink.Box {
 	size := s.Thickness()
 	widest, y := 0.0, at.Y
 	for _, line := range strings.Split(s.Text, "\n") {
 		hex, width := w.font.encode(line)
-		fmt.Fprintf(b, "BT /F %s Tf 1 0 0 -1 %s %s Tm <%s> Tj ET\n", decimal(size), decimal(at.X), decimal(y+size*ink.Baseline), hex)
+		fmt.Fprintf(b, "BT /F %s Tf 1 0 0 -1 %s %s Tm <%s> Tj ET\n", formatNumber(size), formatNumber(at.X), formatNumber(y+size*ink.Baseline), hex)
 		widest = max(widest, width*size)
 		y += size * ink.LineHeight
 	}
 	return ink.Box{MinX: at.X, MinY: at.Y, MaxX: at.X + widest, MaxY: y}.Grow(2)
 }
 
-// form makes a form XObject of drawing operators.
-func (w *writer) form(content []byte, box types.Array, resources types.Dict, group bool) (*types.IndirectRef, error) {
+// newFormXObject creates a form XObject from a content stream.
+func (w *writer) newFormXObject(content []byte, box types.Array, resources types.Dict, group bool) (*types.IndirectRef, error) {
 	sd, err := w.ctx.NewStreamDictForBuf(content)
 	if err != nil {
 		return nil, err
@@ -128,8 +127,8 @@ func (w *writer) form(content []byte, box types.Array, resources types.Dict, gro
 	return w.ctx.IndRefForNewObject(*sd)
 }
 
-// multiply is the graphics state of a highlighter: what is dark stays dark.
-func (w *writer) multiply() (*types.IndirectRef, error) {
+// multiplyState returns the Multiply graphics state for highlighters, which keeps dark text dark.
+func (w *writer) multiplyState() (*types.IndirectRef, error) {
 	if w.multiplyRef == nil {
 		var err error
 		w.multiplyRef, err = w.ctx.IndRefForNewObject(types.Dict{"Type": types.Name("ExtGState"), "BM": types.Name("Multiply")})

@@ -17,21 +17,21 @@ import (
 	"phonghop/shared/ink"
 )
 
-// face is the part of a font that the notes of one file need. Glyphs keep
-// their numbers, so that text is written in them.
-type face struct {
+// fontSubset is the part of the font that a file's text notes need. Glyphs keep their IDs, which the content streams
+// use.
+type fontSubset struct {
 	glyphs map[rune]uint16
-	widths map[uint16]float64 // in type sizes
-	data   []byte             // the font's file, with the outlines of these glyphs only
+	widths map[uint16]float64 // in em
+	data   []byte             // font file with only these glyph outlines
 }
 
-// newFace makes the face for the notes among the strokes. A letter that the
-// font does not have is shown as its empty box.
-func newFace(strokes []Stroke) (*face, error) {
-	f := &face{glyphs: map[rune]uint16{}, widths: map[uint16]float64{}}
+// newFontSubset builds the subset for the text notes among the strokes. Characters missing from the font use its
+// .notdef glyph.
+func newFontSubset(strokes []Stroke) (*fontSubset, error) {
+	f := &fontSubset{glyphs: map[rune]uint16{}, widths: map[uint16]float64{}}
 	whole, err := sfnt.Parse(fonts.NotoSansRegular)
 	if err != nil {
-		return nil, fmt.Errorf("export: font: %w", err)
+		return nil, fmt.Errorf("annotate: font: %w", err)
 	}
 	var buf sfnt.Buffer
 	used := map[uint16]bool{0: true}
@@ -45,11 +45,11 @@ func newFace(strokes []Stroke) (*face, error) {
 			}
 			g, err := whole.GlyphIndex(&buf, r)
 			if err != nil {
-				return nil, fmt.Errorf("export: font: %w", err)
+				return nil, fmt.Errorf("annotate: font: %w", err)
 			}
 			width, err := whole.GlyphAdvance(&buf, g, fixed.I(1000), font.HintingNone)
 			if err != nil {
-				return nil, fmt.Errorf("export: font: %w", err)
+				return nil, fmt.Errorf("annotate: font: %w", err)
 			}
 			f.glyphs[r] = uint16(g)
 			f.widths[uint16(g)] = float64(width) / 64 / 1000
@@ -62,8 +62,8 @@ func newFace(strokes []Stroke) (*face, error) {
 	return f, err
 }
 
-// encode writes a line in the numbers of glyphs, and says how wide it is.
-func (f *face) encode(line string) (hex string, width float64) {
+// encode returns a line as hexadecimal glyph IDs, and its width in em.
+func (f *fontSubset) encode(line string) (hex string, width float64) {
 	var b strings.Builder
 	for _, r := range line {
 		g := f.glyphs[r]
@@ -73,8 +73,8 @@ func (f *face) encode(line string) (hex string, width float64) {
 	return b.String(), width
 }
 
-// face puts the font into the file, once.
-func (w *writer) face() (*types.IndirectRef, error) {
+// embedFont embeds the font on first use and returns its reference.
+func (w *writer) embedFont() (*types.IndirectRef, error) {
 	if w.fontRef != nil {
 		return w.fontRef, nil
 	}
@@ -103,7 +103,7 @@ func (w *writer) face() (*types.IndirectRef, error) {
 	}
 	slices.Sort(glyphs)
 	for _, g := range glyphs {
-		widths = append(widths, types.Integer(g), types.Array{number(w.font.widths[g] * 1000)})
+		widths = append(widths, types.Integer(g), types.Array{pdfNumber(w.font.widths[g] * 1000)})
 	}
 	cid, err := w.ctx.IndRefForNewObject(types.Dict{
 		"Type": types.Name("Font"), "Subtype": types.Name("CIDFontType2"), "BaseFont": name, "CIDToGIDMap": types.Name("Identity"),
@@ -134,8 +134,8 @@ func (w *writer) stream(data []byte, entries types.Dict) (*types.IndirectRef, er
 	return w.ctx.IndRefForNewObject(*sd)
 }
 
-// toUnicode lets viewers search and copy the text of notes.
-func (f *face) toUnicode() []byte {
+// toUnicode returns the CMap that lets viewers search and copy note text.
+func (f *fontSubset) toUnicode() []byte {
 	runes := make([]rune, 0, len(f.glyphs))
 	for r, g := range f.glyphs {
 		if g != 0 && r < 0x10000 {
@@ -158,18 +158,18 @@ func (f *face) toUnicode() []byte {
 	return b.Bytes()
 }
 
-var errFont = errors.New("export: the font's file is not understood")
+var errFont = errors.New("annotate: unsupported font file")
 
-// subset keeps of a TrueType file the outlines of the used glyphs and of
-// those they are composed of; the others become empty.
+// subset returns a TrueType file with only the outlines of the used glyphs and their components. All other glyphs
+// become empty.
 func subset(data []byte, used map[uint16]bool) ([]byte, error) {
-	tables, err := tablesOf(data)
+	tables, err := parseTables(data)
 	if err != nil {
 		return nil, err
 	}
 	head, loca, glyf := tables["head"], tables["loca"], tables["glyf"]
 	if len(head) < 54 || len(loca) < 4 || binary.BigEndian.Uint16(head[50:]) != 1 {
-		return nil, errFont // our own fonts have long offsets
+		return nil, errFont // the bundled fonts use long offsets
 	}
 	count := len(loca)/4 - 1
 	outline := func(g int) []byte {
@@ -199,7 +199,7 @@ func subset(data []byte, used map[uint16]bool) ([]byte, error) {
 	var outlines []byte
 	offsets := make([]byte, 0, len(loca))
 	for g := range count {
-		offsets = binary.BigEndian.AppendUint32(offsets, uint32(len(outlines))) //nolint:gosec // a font of ours
+		offsets = binary.BigEndian.AppendUint32(offsets, uint32(len(outlines))) //nolint:gosec // bundled font
 		if used[uint16(g)] {                                                    //nolint:gosec // count is below 65,536
 			outlines = append(outlines, outline(g)...)
 			for len(outlines)%4 != 0 {
@@ -211,7 +211,7 @@ func subset(data []byte, used map[uint16]bool) ([]byte, error) {
 	return assemble(tables), nil
 }
 
-func tablesOf(data []byte) (map[string][]byte, error) {
+func parseTables(data []byte) (map[string][]byte, error) {
 	if len(data) < 12 {
 		return nil, errFont
 	}
@@ -230,9 +230,9 @@ func tablesOf(data []byte) (map[string][]byte, error) {
 	return out, nil
 }
 
-// components lists the glyphs that a composed one is made of.
+// components returns the glyphs that a composite glyph is made of.
 func components(outline []byte) (out []uint16) {
-	if len(outline) < 10 || int16(binary.BigEndian.Uint16(outline)) >= 0 { //nolint:gosec // negative says composed
+	if len(outline) < 10 || int16(binary.BigEndian.Uint16(outline)) >= 0 { //nolint:gosec // negative means composite
 		return nil
 	}
 	for at := 10; at+4 <= len(outline); {
@@ -240,7 +240,7 @@ func components(outline []byte) (out []uint16) {
 		out = append(out, binary.BigEndian.Uint16(outline[at+2:]))
 		at += 6
 		if flags&1 != 0 {
-			at += 2 // two words of arguments, not two bytes
+			at += 2 // arguments are words, not bytes
 		}
 		switch {
 		case flags&8 != 0:
@@ -257,7 +257,7 @@ func components(outline []byte) (out []uint16) {
 	return out
 }
 
-// assemble writes the tables that a PDF needs as one TrueType file.
+// assemble writes the tables that PDF needs as a TrueType file.
 func assemble(tables map[string][]byte) []byte {
 	names := []string{"cvt ", "fpgm", "glyf", "head", "hhea", "hmtx", "loca", "maxp", "prep"}
 	names = slices.DeleteFunc(names, func(n string) bool { return len(tables[n]) == 0 })
@@ -274,7 +274,7 @@ func assemble(tables map[string][]byte) []byte {
 	for _, name := range names {
 		t := tables[name]
 		out = append(out, name...)
-		for _, v := range []uint32{checksum(t), uint32(at), uint32(len(t))} { //nolint:gosec // a font of ours
+		for _, v := range []uint32{checksum(t), uint32(at), uint32(len(t))} { //nolint:gosec // bundled font
 			out = binary.BigEndian.AppendUint32(out, v)
 		}
 		at += (len(t) + 3) &^ 3

@@ -8,25 +8,25 @@ import (
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
 )
 
-// Line is how a program wants a line or polygon to look that it noted without
-// an appearance of its own (ISO 32000-1, 12.5.6.7).
-type Line struct {
+// LineStyle is the style of a line or polygon annotation, for drawing one that has no appearance stream (ISO 32000-1,
+// 12.5.6.7).
+type LineStyle struct {
 	Width float64
 	Ends  [2]string // e.g. "OpenArrow"; "" or "None" for none
 }
 
-// Lines reads those of a page, by their index among its annotations.
-func Lines(in io.ReadSeeker, page int) (out map[int]Line, err error) {
+// ReadLineStyles returns the styles of a page's line and polygon annotations, by annotation index.
+func ReadLineStyles(in io.ReadSeeker, page int) (out map[int]LineStyle, err error) {
 	defer func() {
 		if v := recover(); v != nil {
 			out, err = nil, fmt.Errorf("%w: %v", ErrFile, v)
 		}
 	}()
-	ctx, err := read(in)
+	ctx, err := parsePDF(in)
 	if err != nil {
 		return nil, err
 	}
-	dict, _, _, err := ctx.PageDict(unbounded, page, false)
+	dict, _, _, err := ctx.PageDict(noDeadline, page, false)
 	if err != nil {
 		return nil, fmt.Errorf("%w: page %d: %w", ErrFile, page, err)
 	}
@@ -34,7 +34,7 @@ func Lines(in io.ReadSeeker, page int) (out map[int]Line, err error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w: page %d: %w", ErrFile, page, err)
 	}
-	out = map[int]Line{}
+	out = map[int]LineStyle{}
 	for i, o := range notes {
 		d, err := ctx.DereferenceDict(o)
 		if err != nil || d == nil {
@@ -42,14 +42,14 @@ func Lines(in io.ReadSeeker, page int) (out map[int]Line, err error) {
 		}
 		switch name, _ := ctx.DereferenceName(d["Subtype"], model.V10, nil); name {
 		case "Line", "PolyLine", "Polygon":
-			out[i] = lineOf(ctx, d)
+			out[i] = parseLineStyle(ctx, d)
 		}
 	}
 	return out, nil
 }
 
-func lineOf(ctx *model.Context, d types.Dict) Line {
-	l := Line{Width: 1} // what counts where nothing is said
+func parseLineStyle(ctx *model.Context, d types.Dict) LineStyle {
+	l := LineStyle{Width: 1} // PDF default
 	if border, err := ctx.DereferenceArray(d["Border"]); err == nil && len(border) > 2 {
 		l.Width = numberOr(ctx, border[2], l.Width)
 	}
@@ -58,7 +58,7 @@ func lineOf(ctx *model.Context, d types.Dict) Line {
 	}
 	if ends, err := ctx.DereferenceArray(d["LE"]); err == nil && len(ends) == len(l.Ends) {
 		for i, o := range ends {
-			name, _ := ctx.DereferenceName(o, model.V10, nil) // else it has none
+			name, _ := ctx.DereferenceName(o, model.V10, nil) // no line ending on error
 			l.Ends[i] = name.Value()
 		}
 	}

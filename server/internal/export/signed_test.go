@@ -9,8 +9,8 @@ import (
 	"phonghop/shared/ink"
 )
 
-// letter is a file of one page with a signature's field; of more than one block, where much stands before it.
-func letter(before int) []byte {
+// signedPDF returns a one-page PDF with a signature field after the given amount of padding.
+func signedPDF(before int) []byte {
 	objects := []string{
 		"<</Type/Catalog/Pages 2 0 R/AcroForm<</SigFlags 3/Fields[4 0 R]>>>>",
 		"<</Type/Pages/Kids[3 0 R]/Count 1>>",
@@ -34,7 +34,7 @@ func letter(before int) []byte {
 	return b.Bytes()
 }
 
-// What was signed stays byte for byte, with the notes behind it.
+// The signed bytes are unchanged, and the annotations follow them.
 func TestASignedFileKeepsItsSignature(t *testing.T) {
 	packed, err := ink.Pack([]ink.Point{{X: 72, Y: 96}, {X: 300, Y: 197, Millis: 120}}, false)
 	if err != nil {
@@ -42,9 +42,9 @@ func TestASignedFileKeepsItsSignature(t *testing.T) {
 	}
 	stroke := Stroke{Stroke: ink.Stroke{ID: "s", Page: 1, Version: 1, Tool: ink.Pen, Ink: packed}, Name: "An"}
 	for _, before := range []int{0, 65_000, 65_120, 200_000} {
-		file := letter(before)
+		file := signedPDF(before)
 		var out bytes.Buffer
-		if err := Annotate(bytes.NewReader(file), &out, []Stroke{stroke}); err != nil {
+		if err := Write(bytes.NewReader(file), &out, []Stroke{stroke}); err != nil {
 			t.Fatal(err)
 		}
 		if !bytes.HasPrefix(out.Bytes(), file) {
@@ -56,11 +56,11 @@ func TestASignedFileKeepsItsSignature(t *testing.T) {
 		}
 	}
 	var same bytes.Buffer
-	if err := Annotate(bytes.NewReader(letter(0)), &same, nil); err != nil || !bytes.Equal(same.Bytes(), letter(0)) {
+	if err := Write(bytes.NewReader(signedPDF(0)), &same, nil); err != nil || !bytes.Equal(same.Bytes(), signedPDF(0)) {
 		t.Errorf("without notes it is another file: %v", err)
 	}
-	unsigned := bytes.Replace(letter(0), []byte("/ByteRange"), []byte("/AnyRanges"), 1)
-	if signed, err := Signed(bytes.NewReader(unsigned)); signed || err != nil {
+	unsigned := bytes.Replace(signedPDF(0), []byte("/ByteRange"), []byte("/AnyRanges"), 1)
+	if signed, err := IsSigned(bytes.NewReader(unsigned)); signed || err != nil {
 		t.Errorf("a file without a signature is signed: %t, %v", signed, err)
 	}
 }

@@ -10,19 +10,18 @@ import (
 	ics "github.com/arran4/golang-ical"
 )
 
-// Calendar is the meeting as an entry for anybody's calendar, such as for a chat;
-// nil while it has no time.
-func (o Occasion) Calendar() ([]byte, error) {
-	return o.calendar(mail.Address{}, mail.Address{}, o.Before, o.Edition.Cancelled)
+// Calendar returns the meeting as an iCalendar file for any recipient, for example to share in a chat. It returns nil
+// if the meeting has no start time.
+func (o Invitation) Calendar() ([]byte, error) {
+	return o.calendarFor(mail.Address{}, mail.Address{}, o.Previous, o.Revision.Cancelled)
 }
 
-// calendar is the entry for one person. Every edition of it has the same UID and
-// replaces those before. Times are in UTC, which each calendar shows in the zone
-// of its owner.
-func (o Occasion) calendar(from, to mail.Address, had Edition, withdrawn bool) ([]byte, error) {
-	e := o.Edition
+// calendarFor returns the iCalendar entry for one person. All revisions share one UID, so each replaces the earlier
+// ones. Times are in UTC; calendars show them in their own zone.
+func (o Invitation) calendarFor(from, to mail.Address, lastSent Revision, withdrawn bool) ([]byte, error) {
+	e := o.Revision
 	if withdrawn {
-		e = had.or(e) // as it stands in the calendar
+		e = lastSent.orIfUnscheduled(e) // cancel the entry as the recipient has it
 	}
 	if e.Starts.IsZero() {
 		return nil, nil
@@ -30,29 +29,29 @@ func (o Occasion) calendar(from, to mail.Address, had Edition, withdrawn bool) (
 	c := ics.NewCalendar()
 	c.SetProductId("-//phonghop//phonghop//VI")
 	c.SetCalscale("GREGORIAN")
-	c.SetMethod(ics.Method(method(to, withdrawn)))
+	c.SetMethod(ics.Method(itipMethod(to, withdrawn)))
 	v := c.AddEvent(o.Meeting + "@phonghop")
 	v.SetDtStampTime(o.At)
-	v.SetSequence(o.Edition.Sequence)
+	v.SetSequence(o.Revision.Sequence)
 	v.SetStartAt(e.Starts)
 	ends := e.Ends
 	if !ends.After(e.Starts) {
-		ends = e.Starts.Add(usualLength)
+		ends = e.Starts.Add(defaultDuration)
 	}
 	v.SetEndAt(ends)
-	v.SetSummary(said(o.Session.Meeting.Title))
+	v.SetSummary(sanitizeText(o.Data.Meeting.Title))
 	if e.Place != "" {
-		v.SetLocation(said(e.Place))
+		v.SetLocation(sanitizeText(e.Place))
 	}
 	v.SetStatus(ics.ObjectStatusConfirmed)
 	if withdrawn {
 		v.SetStatus(ics.ObjectStatusCancelled)
 	} else {
-		v.SetDescription(said(strings.Join(append(append(o.facts(), o.programme()...), o.Session.Issuer()), "\n")))
+		v.SetDescription(sanitizeText(strings.Join(append(append(o.detailLines(), o.agendaLines()...), o.Data.Issuer()), "\n")))
 	}
 	if to.Address != "" {
-		v.SetOrganizer(from.Address, ics.WithCN(named(from.Name)))
-		v.AddAttendee(to.Address, ics.WithCN(named(to.Name)), ics.ParticipationRoleReqParticipant, ics.ParticipationStatusNeedsAction, ics.WithRSVP(!withdrawn))
+		v.SetOrganizer(from.Address, ics.WithCN(sanitizeParam(from.Name)))
+		v.AddAttendee(to.Address, ics.WithCN(sanitizeParam(to.Name)), ics.ParticipationRoleReqParticipant, ics.ParticipationStatusNeedsAction, ics.WithRSVP(!withdrawn))
 	}
 	var b bytes.Buffer
 	if err := c.SerializeTo(&b, ics.WithNewLineWindows); err != nil {
@@ -61,11 +60,11 @@ func (o Occasion) calendar(from, to mail.Address, had Edition, withdrawn bool) (
 	return b.Bytes(), nil
 }
 
-// usualLength is what calendars keep free for a meeting whose end is not planned.
-const usualLength = 3 * time.Hour
+// defaultDuration is used for meetings without a planned end.
+const defaultDuration = 3 * time.Hour
 
-// method is what a calendar is to do with an entry.
-func method(to mail.Address, withdrawn bool) string {
+// itipMethod returns the calendar method: PUBLISH, REQUEST or CANCEL.
+func itipMethod(to mail.Address, withdrawn bool) string {
 	switch {
 	case withdrawn:
 		return string(ics.MethodCancel)
@@ -75,11 +74,11 @@ func method(to mail.Address, withdrawn bool) string {
 	return string(ics.MethodRequest)
 }
 
-// said is text that the library can fold: it counts the bytes of UTF-8.
-func said(s string) string { return strings.ToValidUTF8(strings.ReplaceAll(s, "\r", ""), "?") }
+// sanitizeText returns valid UTF-8 without carriage returns, which the library needs to fold lines.
+func sanitizeText(s string) string { return strings.ToValidUTF8(strings.ReplaceAll(s, "\r", ""), "?") }
 
-// named is a name as a parameter can have it. The marks with which a parameter
-// ends become blanks: calendars differ in how they read them escaped.
-func named(s string) string {
-	return strings.Join(strings.FieldsFunc(said(s), func(r rune) bool { return r <= ' ' || strings.ContainsRune(`,;:"'\`, r) }), " ")
+// sanitizeParam replaces parameter delimiters in a name with spaces, because calendars differ in how they read
+// escapes.
+func sanitizeParam(s string) string {
+	return strings.Join(strings.FieldsFunc(sanitizeText(s), func(r rune) bool { return r <= ' ' || strings.ContainsRune(`,;:"'\`, r) }), " ")
 }

@@ -1,6 +1,5 @@
-// Package invite makes what leaves the room so that people come to it: a letter
-// with the invitation as PDF, an entry for calendars, and a text to paste into
-// SMS or Zalo.
+// Package invite builds meeting invitations: e-mails with the invitation as PDF, iCalendar entries, and a short text
+// for SMS or Zalo.
 package invite
 
 import (
@@ -16,9 +15,9 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// Edition tells calendars which of several invitations to one meeting holds.
-type Edition struct {
-	// Sequence rises with every change of what somebody's calendar must know.
+// Revision is one version of a meeting's time and place, as sent in invitations.
+type Revision struct {
+	// Sequence increases with every change that calendars must apply.
 	Sequence  int       `json:"sequence"`
 	Starts    time.Time `json:"starts,omitzero"`
 	Ends      time.Time `json:"ends,omitzero"`
@@ -26,127 +25,126 @@ type Edition struct {
 	Cancelled bool      `json:"cancelled,omitempty"`
 }
 
-// Next is the edition after this one, which is empty where nobody was invited
-// yet. An invitation that says the same keeps its number.
-func (e Edition) Next(m meeting.Description, cancelled bool) Edition {
-	out := Edition{Sequence: e.Sequence, Starts: m.Starts, Ends: m.Ends, Place: m.Place, Cancelled: cancelled}
+// Next returns the revision that follows e, which is zero before the first invitation. Sequence stays the same if
+// nothing changed.
+func (e Revision) Next(m meeting.Description, cancelled bool) Revision {
+	out := Revision{Sequence: e.Sequence, Starts: m.Starts, Ends: m.Ends, Place: m.Place, Cancelled: cancelled}
 	if !e.Starts.Equal(out.Starts) || !e.Ends.Equal(out.Ends) || e.Place != out.Place || e.Cancelled != cancelled {
 		out.Sequence++
 	}
 	return out
 }
 
-// Occasion is a meeting, as those hear of it who are outside the room.
-type Occasion struct {
-	// Session is the meeting as a secretary has it.
-	Session report.Session
-	// Words are those of the invitation that somebody changed by hand, by passage.
-	Words   map[string]string
-	Meeting string // its id, by which a calendar knows it
-	Edition Edition
-	Before  Edition   // the last one that was sent to anybody
-	At      time.Time // of sending
+// Invitation holds the data for inviting people to a meeting.
+type Invitation struct {
+	// Data is the meeting as a secretary sees it.
+	Data report.MeetingData
+	// Edits holds manual edits to the invitation, by passage ID.
+	Edits    map[string]string
+	Meeting  string // meeting ID, used in the calendar UID
+	Revision Revision
+	Previous Revision  // last revision sent to anyone
+	At       time.Time // time of sending
 }
 
-// Guest is somebody who is to have a letter.
-type Guest struct {
+// Recipient is a person who gets an e-mail.
+type Recipient struct {
 	meeting.Participant
-	Address string
-	Had     Edition // the last one that he was sent
+	Address  string
+	LastSent Revision // last revision sent to this person
 }
 
-// Paper is the invitation that hangs on each letter.
-func (o Occasion) Paper() (outbox.File, error) {
-	p, err := o.Session.Invitation()
+// Attachment returns the invitation PDF that is attached to the e-mails.
+func (o Invitation) Attachment() (outbox.Attachment, error) {
+	p, err := o.Data.Invitation()
 	if err != nil {
-		return outbox.File{}, err
+		return outbox.Attachment{}, err
 	}
 	var b bytes.Buffer
-	if err := p.With(o.Words).PDF(&b); err != nil {
-		return outbox.File{}, fmt.Errorf("invitation: %w", err)
+	if err := p.WithEdits(o.Edits).PDF(&b); err != nil {
+		return outbox.Attachment{}, fmt.Errorf("invitation: %w", err)
 	}
-	return outbox.File{Name: "Giấy mời.pdf", Type: "application/pdf", Data: b.Bytes()}, nil
+	return outbox.Attachment{Name: "Giấy mời.pdf", Type: "application/pdf", Data: b.Bytes()}, nil
 }
 
-// Letter is for one of those in the meeting, or for one who was. Whoever is no
-// longer asked to come gets it as withdrawn.
-func (o Occasion) Letter(from mail.Address, who Guest) (outbox.Letter, error) {
-	withdrawn := o.withdrawn(who.Person)
+// Email returns the e-mail for a current or former participant. Someone who is no longer invited gets a withdrawal.
+func (o Invitation) Email(from mail.Address, who Recipient) (outbox.Email, error) {
+	withdrawn := o.isWithdrawnFor(who.Person)
 	to := mail.Address{Name: who.Name, Address: who.Address}
-	entry, err := o.calendar(from, to, who.Had, withdrawn)
+	entry, err := o.calendarFor(from, to, who.LastSent, withdrawn)
 	if err != nil {
-		return outbox.Letter{}, err
+		return outbox.Email{}, err
 	}
-	return outbox.Letter{Person: who.Person, To: to, Subject: o.subject(who.Had, withdrawn), Text: o.text(who, withdrawn),
-		Calendar: entry, Method: method(to, withdrawn), Bare: withdrawn}, nil
+	return outbox.Email{Person: who.Person, To: to, Subject: o.subject(who.LastSent, withdrawn), Text: o.emailBody(who, withdrawn),
+		Calendar: entry, Method: itipMethod(to, withdrawn), NoAttachments: withdrawn}, nil
 }
 
-func (o Occasion) withdrawn(who meeting.PersonID) bool {
-	p, there := o.Session.Meeting.People[who]
-	return o.Edition.Cancelled || !there || !p.ExpectsRSVP()
+func (o Invitation) isWithdrawnFor(who meeting.PersonID) bool {
+	p, there := o.Data.Meeting.People[who]
+	return o.Revision.Cancelled || !there || !p.ExpectsRSVP()
 }
 
-// replaces tells whether somebody who had another edition has to change his plans.
-func (e Edition) replaces(had Edition) bool {
-	return had.Sequence > 0 && !had.Cancelled && had.Sequence != e.Sequence
+// supersedes reports whether e changes an invitation that was already sent.
+func (e Revision) supersedes(lastSent Revision) bool {
+	return lastSent.Sequence > 0 && !lastSent.Cancelled && lastSent.Sequence != e.Sequence
 }
 
-func (o Occasion) subject(had Edition, withdrawn bool) string {
-	title := o.Session.Meeting.Title
+func (o Invitation) subject(lastSent Revision, withdrawn bool) string {
+	title := o.Data.Meeting.Title
 	switch {
 	case withdrawn:
 		return "Thu hồi giấy mời: " + title
-	case o.Edition.replaces(had):
+	case o.Revision.supersedes(lastSent):
 		return "Thay đổi thời gian, địa điểm: " + title
 	}
 	return "Giấy mời: " + title
 }
 
-// text is what the letter says where nobody opens what hangs on it.
-func (o Occasion) text(who Guest, withdrawn bool) string {
-	m, issuer := o.Session.Meeting, o.Session.Issuer()
-	out := []string{"Kính gửi: " + titled(who.Participant), ""}
+// emailBody returns the plain text, which is complete without the attachments.
+func (o Invitation) emailBody(who Recipient, withdrawn bool) string {
+	m, issuer := o.Data.Meeting, o.Data.Issuer()
+	out := []string{"Kính gửi: " + nameWithPosition(who.Participant), ""}
 	if withdrawn {
-		return strings.Join(append(out, o.withdrawal(who.Had), "", issuer), "\n")
+		return strings.Join(append(out, o.withdrawalText(who.LastSent), "", issuer), "\n")
 	}
-	if o.Edition.replaces(who.Had) {
+	if o.Revision.supersedes(who.LastSent) {
 		out = append(out, m.Title+" có thay đổi so với giấy mời đã gửi. Nay kính mời đại biểu dự theo thời gian, địa điểm mới:")
 	} else {
 		out = append(out, issuer+" trân trọng kính mời đại biểu dự "+m.Title+".")
 	}
-	out = append(append(out, ""), o.facts()...)
-	if items := invitedTo(m, who.Participant); len(items) > 0 {
+	out = append(append(out, ""), o.detailLines()...)
+	if items := guestItemLines(m, who.Participant); len(items) > 0 {
 		out = append(append(out, "", "Nội dung mời đại biểu dự:"), items...)
 	}
 	out = append(out, "", "Giấy mời và chương trình ở tệp PDF kèm theo.")
-	if !o.Edition.Starts.IsZero() {
+	if !o.Revision.Starts.IsZero() {
 		out = append(out, "Mở tệp lịch kèm theo để ghi cuộc họp vào lịch của điện thoại hoặc máy tính.")
 	}
 	return strings.Join(append(out, "", issuer), "\n")
 }
 
-func (o Occasion) withdrawal(had Edition) string {
-	return o.Session.Issuer() + " xin thu hồi giấy mời dự " + o.Session.Meeting.Title + when(" dự kiến ", o.Session, had.or(o.Edition).Starts) + ". Mong đại biểu thông cảm."
+func (o Invitation) withdrawalText(lastSent Revision) string {
+	return o.Data.Issuer() + " xin thu hồi giấy mời dự " + o.Data.Meeting.Title + formatDateTime(" dự kiến ", o.Data, lastSent.orIfUnscheduled(o.Revision).Starts) + ". Mong đại biểu thông cảm."
 }
 
-func titled(p meeting.Participant) string {
+func nameWithPosition(p meeting.Participant) string {
 	if p.Position == "" {
 		return p.Name
 	}
 	return p.Name + ", " + p.Position
 }
 
-func (e Edition) or(other Edition) Edition {
+func (e Revision) orIfUnscheduled(other Revision) Revision {
 	if e.Starts.IsZero() {
 		return other
 	}
 	return e
 }
 
-// facts are when and where, a line each, and who presides.
-func (o Occasion) facts() (out []string) {
-	s := o.Session
-	if at := when("", s, s.Meeting.Starts); at != "" {
+// detailLines returns one line each for the time, the venue and the chair.
+func (o Invitation) detailLines() (out []string) {
+	s := o.Data
+	if at := formatDateTime("", s, s.Meeting.Starts); at != "" {
 		out = append(out, "Thời gian: "+at)
 	}
 	if s.Meeting.Place != "" {
@@ -154,15 +152,15 @@ func (o Occasion) facts() (out []string) {
 	}
 	for _, id := range s.Meeting.Precedence() {
 		if p := s.Meeting.People[id]; p.Has(meeting.Chair) {
-			return append(out, "Chủ trì: "+titled(p))
+			return append(out, "Chủ trì: "+nameWithPosition(p))
 		}
 	}
 	return out
 }
 
-// programme lists the items as everybody may know them.
-func (o Occasion) programme() (out []string) {
-	m := o.Session.Meeting
+// agendaLines lists the public agenda items.
+func (o Invitation) agendaLines() (out []string) {
+	m := o.Data.Meeting
 	for _, id := range m.Agenda {
 		i := m.Items[id]
 		if i.Restricted || i.State == meeting.Withdrawn || i.State == meeting.Postponed {
@@ -176,9 +174,9 @@ func (o Occasion) programme() (out []string) {
 	return out
 }
 
-// invitedTo lists the items to which a guest is asked, none for somebody who is
-// there all the time. What few may know is named by its number alone.
-func invitedTo(m meeting.State, who meeting.Participant) (out []string) {
+// guestItemLines lists the items that a guest is invited to, or nil for other participants. Restricted items show only
+// their number.
+func guestItemLines(m meeting.State, who meeting.Participant) (out []string) {
 	if !who.Has(meeting.Guest) {
 		return nil
 	}
@@ -197,8 +195,8 @@ func invitedTo(m meeting.State, who meeting.Participant) (out []string) {
 	return out
 }
 
-// when is a time with its day of the week, by which people plan; "" for none.
-func when(before string, s report.Session, t time.Time) string {
+// formatDateTime formats a time with its weekday after the given prefix. It returns "" for the zero time.
+func formatDateTime(before string, s report.MeetingData, t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
@@ -207,17 +205,17 @@ func when(before string, s report.Session, t time.Time) string {
 	return before + t.Format("15 giờ 04") + ", " + day + ", " + paper.LongDate(t)
 }
 
-// Short is the invitation as a text to paste into SMS or Zalo, for all at once.
-func (o Occasion) Short() string {
-	m, issuer := o.Session.Meeting, o.Session.Issuer()
-	facts := strings.Join(o.facts(), ". ")
+// ShortText returns the invitation as one text for all recipients, to paste into SMS or Zalo.
+func (o Invitation) ShortText() string {
+	m, issuer := o.Data.Meeting, o.Data.Issuer()
+	facts := strings.Join(o.detailLines(), ". ")
 	if facts != "" {
 		facts += "."
 	}
 	switch {
-	case o.Edition.Cancelled:
-		return o.withdrawal(o.Before)
-	case o.Edition.replaces(o.Before):
+	case o.Revision.Cancelled:
+		return o.withdrawalText(o.Previous)
+	case o.Revision.supersedes(o.Previous):
 		return m.Title + " có thay đổi. " + facts + " " + issuer + " trân trọng kính mời."
 	}
 	return strings.TrimSpace(issuer + " trân trọng kính mời đại biểu dự " + m.Title + ". " + facts)

@@ -17,10 +17,10 @@ import (
 	"phonghop/shared/workday"
 )
 
-var office = mail.Address{Name: `Văn phòng UBND, thành phố "Hải Lam"`, Address: "vanphong@hailam.gov.vn"}
+var sender = mail.Address{Name: `Văn phòng UBND, thành phố "Hải Lam"`, Address: "vanphong@hailam.gov.vn"}
 
-// session is on a Tuesday at eight, with a chair, a member and a guest to one item.
-func session() meeting.State {
+// sampleMeeting is on a Tuesday at 08:00, with a chair, a member and a guest for one item.
+func sampleMeeting() meeting.State {
 	return meeting.State{
 		Description: meeting.Description{Title: "Phiên họp thường kỳ tháng 11; nhiệm kỳ 2026-2031 của Ủy ban nhân dân thành phố Hải Lam", Place: "Phòng họp số 1, tầng 2",
 			Starts: time.Date(2026, 11, 24, 1, 0, 0, 0, time.UTC), Ends: time.Date(2026, 11, 24, 4, 30, 0, 0, time.UTC)},
@@ -40,17 +40,17 @@ func session() meeting.State {
 	}
 }
 
-func occasion(m meeting.State, before Edition) Occasion {
-	return Occasion{Session: report.Session{Room: "UBND thành phố Hải Lam", Meeting: m, Zone: workday.Zone}, Meeting: "m",
-		Before: before, Edition: before.Next(m.Description, false), At: time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC)}
+func newInvitation(m meeting.State, before Revision) Invitation {
+	return Invitation{Data: report.MeetingData{Room: "UBND thành phố Hải Lam", Meeting: m, Zone: workday.Zone}, Meeting: "m",
+		Previous: before, Revision: before.Next(m.Description, false), At: time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC)}
 }
 
-func guest(m meeting.State, id meeting.PersonID, had Edition) Guest {
-	return Guest{Participant: m.People[id], Address: string(id) + "@hailam.gov.vn", Had: had}
+func recipient(m meeting.State, id meeting.PersonID, lastSent Revision) Recipient {
+	return Recipient{Participant: m.People[id], Address: string(id) + "@hailam.gov.vn", LastSent: lastSent}
 }
 
-// entry is what a calendar reads.
-func entry(t *testing.T, data []byte) (*ics.Calendar, func(ics.ComponentProperty) string) {
+// parseEvent parses a calendar with one event and returns a getter for its properties.
+func parseEvent(t *testing.T, data []byte) (*ics.Calendar, func(ics.ComponentProperty) string) {
 	t.Helper()
 	c, err := ics.ParseCalendar(bytes.NewReader(data))
 	if err != nil || len(c.Events()) != 1 {
@@ -64,13 +64,13 @@ func entry(t *testing.T, data []byte) (*ics.Calendar, func(ics.ComponentProperty
 	}
 }
 
-func TestAnEntryForACalendar(t *testing.T) {
-	m := session()
-	l, err := occasion(m, Edition{}).Letter(office, guest(m, "an", Edition{}))
+func TestCalendarEntry(t *testing.T) {
+	m := sampleMeeting()
+	l, err := newInvitation(m, Revision{}).Email(sender, recipient(m, "an", Revision{}))
 	if err != nil {
 		t.Fatal(err)
 	}
-	c, value := entry(t, l.Calendar)
+	c, value := parseEvent(t, l.Calendar)
 	for p, want := range map[ics.ComponentProperty]string{
 		ics.ComponentPropertyUniqueId: "m@phonghop", ics.ComponentPropertySequence: "1", ics.ComponentPropertyStatus: "CONFIRMED",
 		ics.ComponentPropertyDtStart: "20261124T010000Z", ics.ComponentPropertyDtEnd: "20261124T043000Z",
@@ -89,12 +89,12 @@ func TestAnEntryForACalendar(t *testing.T) {
 	}
 }
 
-// Lines have at most 75 bytes and end with CRLF, and no letter is broken.
-func TestLinesOfAnEntry(t *testing.T) {
-	m := session()
-	for range 60 { // a letter of three bytes meets each place
+// Lines have at most 75 bytes, end with CRLF and never split a character.
+func TestCalendarLineFolding(t *testing.T) {
+	m := sampleMeeting()
+	for range 60 { // moves a three-byte character through every position
 		m.Title, m.Place = "a"+m.Title, strings.Repeat("ở", len(m.Title)%80)
-		data, err := occasion(m, Edition{}).Calendar()
+		data, err := newInvitation(m, Revision{}).Calendar()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -103,16 +103,15 @@ func TestLinesOfAnEntry(t *testing.T) {
 				t.Fatalf("%d bytes: %q", len(line), line)
 			}
 		}
-		if _, value := entry(t, data); value(ics.ComponentPropertySummary) != m.Title || value(ics.ComponentPropertyLocation) != m.Place {
+		if _, value := parseEvent(t, data); value(ics.ComponentPropertySummary) != m.Title || value(ics.ComponentPropertyLocation) != m.Place {
 			t.Fatal("it is read as something else")
 		}
 	}
 }
 
-// A calendar keeps one entry, and takes each change.
-func TestEditions(t *testing.T) {
-	m := session()
-	first := Edition{}.Next(m.Description, false)
+func TestRevisionsUpdateOneCalendarEntry(t *testing.T) {
+	m := sampleMeeting()
+	first := Revision{}.Next(m.Description, false)
 	if again := first.Next(m.Description, false); again != first {
 		t.Errorf("the same is %+v", again)
 	}
@@ -140,78 +139,77 @@ func TestEditions(t *testing.T) {
 	}
 }
 
-func TestChangesAreSaid(t *testing.T) {
-	m := session()
-	first := Edition{}.Next(m.Description, false)
+func TestEmailAnnouncesChanges(t *testing.T) {
+	m := sampleMeeting()
+	first := Revision{}.Next(m.Description, false)
 	m.Starts, m.Place = m.Starts.Add(24*time.Hour), "Hội trường"
-	o := occasion(m, first)
-	moved, err := o.Letter(office, guest(m, "an", first))
+	o := newInvitation(m, first)
+	moved, err := o.Email(sender, recipient(m, "an", first))
 	if err != nil {
 		t.Fatal(err)
 	}
 	if !strings.HasPrefix(moved.Subject, "Thay đổi") || !strings.Contains(moved.Text, "08 giờ 00, thứ Tư, ngày 25 tháng 11 năm 2026") || !strings.Contains(moved.Text, "Hội trường") {
 		t.Errorf("%s\n%s", moved.Subject, moved.Text)
 	}
-	if _, value := entry(t, moved.Calendar); value(ics.ComponentPropertySequence) != "2" || value(ics.ComponentPropertyUniqueId) != "m@phonghop" {
+	if _, value := parseEvent(t, moved.Calendar); value(ics.ComponentPropertySequence) != "2" || value(ics.ComponentPropertyUniqueId) != "m@phonghop" {
 		t.Errorf("%s", moved.Calendar)
 	}
-	// Nobody is told of a change of what he never had.
-	fresh, err := o.Letter(office, guest(m, "moi", Edition{}))
+	// A new recipient gets a plain invitation, not a change notice.
+	fresh, err := o.Email(sender, recipient(m, "moi", Revision{}))
 	if err != nil || !strings.HasPrefix(fresh.Subject, "Giấy mời: ") || strings.Contains(fresh.Text, "thay đổi") {
 		t.Errorf("%v, %s\n%s", err, fresh.Subject, fresh.Text)
 	}
 }
 
-// Whoever is not asked any more loses the entry at the time at which he has it.
+// The withdrawal cancels the entry with the time that the recipient has.
 func TestAWithdrawnInvitation(t *testing.T) {
-	m := session()
-	first := Edition{}.Next(m.Description, false)
-	gone := guest(m, "moi", first)
+	m := sampleMeeting()
+	first := Revision{}.Next(m.Description, false)
+	gone := recipient(m, "moi", first)
 	delete(m.People, "moi")
 	m.Starts = m.Starts.Add(time.Hour)
-	o := occasion(m, first)
-	check := func(o Occasion, who Guest) {
+	o := newInvitation(m, first)
+	check := func(o Invitation, who Recipient) {
 		t.Helper()
-		l, err := o.Letter(office, who)
+		l, err := o.Email(sender, who)
 		if err != nil {
 			t.Fatal(err)
 		}
-		_, value := entry(t, l.Calendar)
-		if l.Method != "CANCEL" || !l.Bare || value(ics.ComponentPropertyStatus) != "CANCELLED" || value(ics.ComponentPropertySequence) != "2" ||
+		_, value := parseEvent(t, l.Calendar)
+		if l.Method != "CANCEL" || !l.NoAttachments || value(ics.ComponentPropertyStatus) != "CANCELLED" || value(ics.ComponentPropertySequence) != "2" ||
 			value(ics.ComponentPropertyDtStart) != "20261124T010000Z" || !strings.Contains(l.Text, "thu hồi giấy mời") || !strings.Contains(l.Text, "08 giờ 00, thứ Ba") {
 			t.Errorf("%s\n%s\n%s", l.Subject, l.Text, l.Calendar)
 		}
 	}
 	check(o, gone)
-	m = session()
-	o = occasion(m, first)
-	o.Edition = first.Next(m.Description, true)
-	check(o, guest(m, "an", first))
-	if s := o.Short(); !strings.Contains(s, "thu hồi") {
+	m = sampleMeeting()
+	o = newInvitation(m, first)
+	o.Revision = first.Next(m.Description, true)
+	check(o, recipient(m, "an", first))
+	if s := o.ShortText(); !strings.Contains(s, "thu hồi") {
 		t.Error(s)
 	}
 }
 
-// Whoever alone is written to, because he is not asked any more, does not call the meeting off.
-func TestOneWithdrawnIsNotAll(t *testing.T) {
-	m, last := session(), Edition{}
-	var letters []outbox.Record
+func TestWithdrawingOnePersonDoesNotCancelMeeting(t *testing.T) {
+	m, last := sampleMeeting(), Revision{}
+	var deliveries []outbox.Delivery
 	send := func(withdraw bool) {
 		t.Helper()
-		people, before, err := Standings(m, map[roster.PersonID]roster.Contact{"an": {Mail: "an@hailam.gov.vn"}}, letters)
+		people, before, err := Statuses(m, map[roster.PersonID]roster.Contact{"an": {Mail: "an@hailam.gov.vn"}}, deliveries)
 		if err != nil {
 			t.Fatal(err)
 		}
-		o := occasion(m, before)
-		o.Edition = before.Next(m.Description, withdraw)
-		people = slices.DeleteFunc(people, func(p Standing) bool { return !p.Due(o.Edition) })
-		sent, err := o.Mailing("", office, people)
-		if err != nil || len(sent.Letters) != 1 {
-			t.Fatalf("%v, %d letters", err, len(sent.Letters))
+		o := newInvitation(m, before)
+		o.Revision = before.Next(m.Description, withdraw)
+		people = slices.DeleteFunc(people, func(p Status) bool { return !p.NeedsEmail(o.Revision) })
+		sent, err := o.Mailing("", sender, people)
+		if err != nil || len(sent.Emails) != 1 {
+			t.Fatalf("%v, %d letters", err, len(sent.Emails))
 		}
-		l := sent.Letters[0]
-		letters = append(letters, outbox.Record{Person: l.Person, Address: l.To.Address, State: outbox.Sent, About: l.About})
-		if _, last, err = Standings(m, nil, letters); err != nil {
+		l := sent.Emails[0]
+		deliveries = append(deliveries, outbox.Delivery{Person: l.Person, Address: l.To.Address, State: outbox.Sent, Metadata: l.Metadata})
+		if _, last, err = Statuses(m, nil, deliveries); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -231,9 +229,9 @@ func TestOneWithdrawnIsNotAll(t *testing.T) {
 	}
 }
 
-func TestWhatALetterSays(t *testing.T) {
-	m := session()
-	l, err := occasion(m, Edition{}).Letter(office, guest(m, "moi", Edition{}))
+func TestEmailBody(t *testing.T) {
+	m := sampleMeeting()
+	l, err := newInvitation(m, Revision{}).Email(sender, recipient(m, "moi", Revision{}))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -259,22 +257,21 @@ Mở tệp lịch kèm theo để ghi cuộc họp vào lịch của điện tho
 	if strings.Contains(l.Text+string(l.Calendar), "nhân sự") {
 		t.Error("the letter tells what few may know")
 	}
-	p, err := occasion(m, Edition{}).Paper()
+	p, err := newInvitation(m, Revision{}).Attachment()
 	if err != nil || !bytes.HasPrefix(p.Data, []byte("%PDF-")) {
 		t.Errorf("%s, %v", p.Name, err)
 	}
 }
 
-// Before a time is fixed there is a letter, and no entry.
-func TestWithoutATime(t *testing.T) {
-	m := session()
+func TestNoCalendarEntryWithoutStartTime(t *testing.T) {
+	m := sampleMeeting()
 	m.Starts, m.Ends, m.Place = time.Time{}, time.Time{}, ""
-	l, err := occasion(m, Edition{}).Letter(office, guest(m, "an", Edition{}))
+	l, err := newInvitation(m, Revision{}).Email(sender, recipient(m, "an", Revision{}))
 	if err != nil || l.Calendar != nil || strings.Contains(l.Text, "tệp lịch") || strings.Contains(l.Text, "Thời gian") {
 		t.Errorf("%v\n%s", err, l.Text)
 	}
 	const want = "Ủy ban nhân dân thành phố Hải Lam trân trọng kính mời đại biểu dự Phiên họp. Chủ trì: Nguyễn Văn Minh, Chủ tịch."
-	if got := strings.ReplaceAll(occasion(m, Edition{}).Short(), m.Title, "Phiên họp"); got != want {
+	if got := strings.ReplaceAll(newInvitation(m, Revision{}).ShortText(), m.Title, "Phiên họp"); got != want {
 		t.Error(got)
 	}
 }

@@ -18,7 +18,7 @@ func TestDeadlines(t *testing.T) {
 	others[0].Assignee.Person, others[1].Due, others[2].State, others[3].State = "chi", "", task.Submitted, task.Withdrawn
 	entry := func(x task.Task) string {
 		t.Helper()
-		data, err := Deadlines("Phòng họp số 1", "binh", append(others, x))
+		data, err := DeadlineCalendar("Phòng họp số 1", "binh", append(others, x))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -8,10 +8,10 @@ import (
 
 // AnswersOf names the owner of a book's answers, which lie with the receipts of
 // the meetings' logs.
-func AnswersOf(b notebook.Book) string { return "notes/" + b.Meeting }
+func AnswersOf(b notebook.BookID) string { return "notes/" + b.Meeting }
 
 // ReceiptOf is the receipt in whose form an answer is kept.
-func ReceiptOf(b notebook.Book, a notebook.Answer) room.Receipt {
+func ReceiptOf(b notebook.BookID, a notebook.Result) room.Receipt {
 	r := room.Receipt{Key: room.Key{Person: b.Person, Client: a.Client, Command: a.Command}, Code: a.Code, What: a.What}
 	if a.Seq > 0 {
 		r.Positions = []protocol.Position{{Seq: a.Seq}} // whose stream it is the book knows
@@ -20,8 +20,8 @@ func ReceiptOf(b notebook.Book, a notebook.Answer) room.Receipt {
 }
 
 // AnswerOf is the answer that a receipt keeps.
-func AnswerOf(r room.Receipt) notebook.Answer {
-	a := notebook.Answer{Client: r.Client, Command: r.Command, Code: r.Code, What: r.What}
+func AnswerOf(r room.Receipt) notebook.Result {
+	a := notebook.Result{Client: r.Client, Command: r.Command, Code: r.Code, What: r.What}
 	if len(r.Positions) > 0 {
 		a.Seq = r.Positions[0].Seq
 	}

@@ -28,25 +28,25 @@ type Mailings struct {
 // Add takes the next letter.
 func (m *Mailings) Add(l Letter) error {
 	if len(m.All) == 0 || l.mailing != m.last {
-		next := outbox.Mailing{ID: l.name, Meeting: l.meeting, At: time.UnixMilli(l.at).UTC(), Until: time.UnixMilli(l.until).UTC()}
+		next := outbox.Mailing{ID: l.name, Meeting: l.meeting, At: time.UnixMilli(l.at).UTC(), Expires: time.UnixMilli(l.until).UTC()}
 		if err := json.Unmarshal([]byte(l.files), &next.Files); err != nil {
 			return err
 		}
 		m.All, m.last = append(m.All, next), l.mailing
 	}
-	var letter outbox.Letter
+	var letter outbox.Email
 	if err := json.Unmarshal([]byte(l.body), &letter); err != nil {
 		return err
 	}
-	letter.About = json.RawMessage(l.about)
+	letter.Metadata = json.RawMessage(l.about)
 	to := &m.All[len(m.All)-1]
-	to.Letters = append(to.Letters, letter)
+	to.Emails = append(to.Emails, letter)
 	return nil
 }
 
 // Mailed is what became of a letter, as it lies in a database.
 type Mailed struct {
-	record outbox.Record
+	record outbox.Delivery
 	at     int64
 	about  string
 }
@@ -55,11 +55,11 @@ type Mailed struct {
 // code, the mail server's words and what the letter is about (JSON).
 func (m *Mailed) Fields() []any {
 	r := &m.record
-	return []any{&r.Mailing, &r.Person, &r.Address, &r.State, &m.at, &r.Code, &r.Said, &m.about}
+	return []any{&r.Mailing, &r.Person, &r.Address, &r.State, &m.at, &r.Code, &r.ServerReply, &m.about}
 }
 
 // Record is what was kept.
-func (m *Mailed) Record() outbox.Record {
-	m.record.At, m.record.About = time.UnixMilli(m.at).UTC(), json.RawMessage(m.about)
+func (m *Mailed) Record() outbox.Delivery {
+	m.record.At, m.record.Metadata = time.UnixMilli(m.at).UTC(), json.RawMessage(m.about)
 	return m.record
 }

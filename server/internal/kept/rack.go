@@ -51,9 +51,9 @@ func (r Rack) Known(data []byte, b ballotbox.Ballot) (answer, err error) {
 		return nil, err
 	}
 	if !slices.Equal(old.Marks, b.Marks) {
-		return ballotbox.ErrUsed, nil
+		return ballotbox.ErrTokenUsed, nil
 	}
-	return ballotbox.ErrAlready, nil
+	return ballotbox.ErrDuplicate, nil
 }
 
 // Insert puts a packed ballot that is new into its place, and returns the whole.

@@ -47,7 +47,7 @@ type Scope struct {
 const (
 	pageKey = `d.hash || '/' || CAST(p.number AS text)`
 	// Other drawer files are secrets or statistics, and are not part of any document.
-	officialFiles = `(name LIKE '` + drawer.Forms + `%' OR name LIKE '` + drawer.Passages + `%')`
+	officialFiles = `(name LIKE '` + drawer.TemplatePrefix + `%' OR name LIKE '` + drawer.PassagePrefix + `%')`
 )
 
 var (

@@ -34,7 +34,7 @@ var errWords = errors.New("the words of a page are damaged")
 // PackWords gives the form in which a page's words are kept.
 func PackWords(text document.Text) ([]byte, error) {
 	raw := []byte{linksForm, 0}
-	if text.Cut {
+	if text.Truncated {
 		raw[1] = 1
 	}
 	raw = binary.AppendUvarint(raw, uint64(len(text.Lines)))
@@ -79,7 +79,7 @@ func signs(l document.Line) (out byte) {
 	if l.Bold {
 		out |= boldLine
 	}
-	if l.Coded {
+	if l.LegacyEncoded {
 		out |= codedLine
 	}
 	return out
@@ -99,12 +99,12 @@ func UnpackWords(packed []byte) (text document.Text, err error) {
 		return document.Text{}, errWords
 	}
 	r := wordReader{rest: raw[2:]}
-	text.Cut = raw[1] == 1
+	text.Truncated = raw[1] == 1
 	for range r.count() {
 		line := document.Line{Words: r.words()}
 		if raw[0] == linksForm {
 			s := r.signs()
-			line.Bold, line.Coded = s&boldLine != 0, s&codedLine != 0
+			line.Bold, line.LegacyEncoded = s&boldLine != 0, s&codedLine != 0
 		}
 		text.Lines = append(text.Lines, line)
 	}

@@ -14,14 +14,14 @@ func pageOfWords() document.Text {
 	word := func(text string, v float32) document.Word {
 		return document.Word{Text: text, Box: document.Box{X: v, Y: 1.0 / 3, W: 1e-7, H: 12.5}}
 	}
-	return document.Text{Cut: true, Lines: []document.Line{{Words: []document.Word{word("Ủy", -3), word("", 0), word("\x00\"", 1e30)}, Bold: true}, {}, {Words: []document.Word{word("ban", 2)}, Coded: true}},
+	return document.Text{Truncated: true, Lines: []document.Line{{Words: []document.Word{word("Ủy", -3), word("", 0), word("\x00\"", 1e30)}, Bold: true}, {}, {Words: []document.Word{word("ban", 2)}, LegacyEncoded: true}},
 		Links: []document.Link{{Box: document.Box{X: 1, W: 20, H: 3}, Page: 5_000}, {URI: "https://example.vn/ủy-ban"}}}
 }
 
 // A page that was kept before lines had signs and pages links is read as ever.
 func TestWordsOfTheFirstForm(t *testing.T) {
 	raw := []byte{wordsForm, 1, 1, 1, 3, 'a', 'b', 'c', 0, 0, 128, 63, 0, 0, 0, 64, 0, 0, 64, 64, 0, 0, 128, 64}
-	want := document.Text{Cut: true, Lines: []document.Line{{Words: []document.Word{{Text: "abc", Box: document.Box{X: 1, Y: 2, W: 3, H: 4}}}}}}
+	want := document.Text{Truncated: true, Lines: []document.Line{{Words: []document.Word{{Text: "abc", Box: document.Box{X: 1, Y: 2, W: 3, H: 4}}}}}}
 	if got, err := UnpackWords(deflated(t, raw)); err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("%+v, %v, want %+v", got, err, want)
 	}
@@ -49,7 +49,7 @@ func deflated(t testing.TB, raw []byte) []byte {
 
 // What was kept in the form before is read, too.
 func TestWordsInBothForms(t *testing.T) {
-	for _, want := range []document.Text{pageOfWords(), {}, {Cut: true}} {
+	for _, want := range []document.Text{pageOfWords(), {}, {Truncated: true}} {
 		packed, err := PackWords(want)
 		if err != nil {
 			t.Fatal(err)

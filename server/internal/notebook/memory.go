@@ -7,24 +7,24 @@ import (
 	"sync"
 )
 
-// MemoryStore is a Store in memory, for tests.
+// MemoryStore is an in-memory Store for tests.
 type MemoryStore struct {
 	mu    sync.Mutex
-	books map[Book]*memoryBook
+	books map[BookID]*memoryBook
 	fail  []error
 }
 
 type memoryBook struct {
 	entries  []Entry
-	quiet    []Answer
+	results  []Result
 	snapshot *Snapshot
 	reducer  int
 }
 
-// NewMemoryStore makes an empty one.
-func NewMemoryStore() *MemoryStore { return &MemoryStore{books: map[Book]*memoryBook{}} }
+// NewMemoryStore returns an empty store.
+func NewMemoryStore() *MemoryStore { return &MemoryStore{books: map[BookID]*memoryBook{}} }
 
-// FailNext makes the next Append return an error, wrapped, and keep nothing.
+// FailNext makes the next Append fail with an error that wraps err, storing nothing.
 func (m *MemoryStore) FailNext(err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -32,7 +32,7 @@ func (m *MemoryStore) FailNext(err error) {
 }
 
 // Load implements Store.
-func (m *MemoryStore) Load(ctx context.Context, b Book, reducer int) (Saved, error) {
+func (m *MemoryStore) Load(ctx context.Context, b BookID, reducer int) (Saved, error) {
 	if err := ctx.Err(); err != nil {
 		return Saved{}, err
 	}
@@ -54,7 +54,7 @@ func (m *MemoryStore) Load(ctx context.Context, b Book, reducer int) (Saved, err
 }
 
 // Append implements Store.
-func (m *MemoryStore) Append(ctx context.Context, b Book, e Entry, quiet ...Answer) error {
+func (m *MemoryStore) Append(ctx context.Context, b BookID, e Entry, noOps ...Result) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
@@ -70,11 +70,11 @@ func (m *MemoryStore) Append(ctx context.Context, b Book, e Entry, quiet ...Answ
 		k = &memoryBook{}
 	}
 	same := func(o Entry) bool { return o.Client == e.Client && o.Command == e.Command }
-	if e.Seq != k.last()+1 || slices.ContainsFunc(k.entries, same) {
+	if e.Seq != k.lastSeq()+1 || slices.ContainsFunc(k.entries, same) {
 		return ErrConflict
 	}
 	e.At, e.Body = e.At.UTC(), slices.Clone(e.Body)
-	if !k.settle(quiet) {
+	if !k.addResults(noOps) {
 		return ErrConflict
 	}
 	k.entries = append(k.entries, e)
@@ -82,8 +82,8 @@ func (m *MemoryStore) Append(ctx context.Context, b Book, e Entry, quiet ...Answ
 	return nil
 }
 
-// Settle implements Store.
-func (m *MemoryStore) Settle(ctx context.Context, b Book, quiet ...Answer) error {
+// SaveResults implements Store.
+func (m *MemoryStore) SaveResults(ctx context.Context, b BookID, noOps ...Result) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
@@ -93,84 +93,84 @@ func (m *MemoryStore) Settle(ctx context.Context, b Book, quiet ...Answer) error
 	if k == nil {
 		k = &memoryBook{}
 	}
-	if !k.settle(quiet) {
+	if !k.addResults(noOps) {
 		return ErrConflict
 	}
 	m.books[b] = k
 	return nil
 }
 
-// settle keeps answers: all of them, or none where a wish was answered before.
-func (k *memoryBook) settle(quiet []Answer) bool {
-	for _, a := range quiet {
-		if slices.ContainsFunc(k.quiet, func(o Answer) bool { return o.Client == a.Client && o.Command == a.Command }) {
+// addResults adds all results, or none if a command already has one.
+func (k *memoryBook) addResults(noOps []Result) bool {
+	for _, a := range noOps {
+		if slices.ContainsFunc(k.results, func(o Result) bool { return o.Client == a.Client && o.Command == a.Command }) {
 			return false
 		}
 	}
-	k.quiet = append(k.quiet, quiet...)
+	k.results = append(k.results, noOps...)
 	return true
 }
 
 // Find implements Store.
-func (m *MemoryStore) Find(ctx context.Context, b Book, client, command string) (Answer, bool, error) {
+func (m *MemoryStore) Find(ctx context.Context, b BookID, client, command string) (Result, bool, error) {
 	if err := ctx.Err(); err != nil {
-		return Answer{}, false, err
+		return Result{}, false, err
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if k, ok := m.books[b]; ok {
 		for _, e := range k.entries {
 			if e.Client == client && e.Command == command {
-				return Answer{Client: client, Command: command, Seq: e.Seq}, true, nil
+				return Result{Client: client, Command: command, Seq: e.Seq}, true, nil
 			}
 		}
-		for _, a := range k.quiet {
+		for _, a := range k.results {
 			if a.Client == client && a.Command == command {
 				return a, true, nil
 			}
 		}
 	}
-	return Answer{}, false, nil
+	return Result{}, false, nil
 }
 
 // SaveSnapshot implements Store.
-func (m *MemoryStore) SaveSnapshot(ctx context.Context, b Book, reducer int, s Snapshot) error {
+func (m *MemoryStore) SaveSnapshot(ctx context.Context, b BookID, reducer int, s Snapshot) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	k, ok := m.books[b]
-	if !ok || s.Seq > k.last() {
-		return fmt.Errorf("the snapshot is ahead of its book")
+	if !ok || s.Seq > k.lastSeq() {
+		return fmt.Errorf("snapshot is ahead of the log")
 	}
 	s.State = slices.Clone(s.State)
 	k.snapshot, k.reducer = &s, reducer
 	return nil
 }
 
-// last is the number of the newest entry.
-func (k *memoryBook) last() uint64 {
+// lastSeq returns the sequence number of the newest entry, or 0.
+func (k *memoryBook) lastSeq() uint64 {
 	if len(k.entries) == 0 {
 		return 0
 	}
 	return k.entries[len(k.entries)-1].Seq
 }
 
-// Drop implements Store.
-func (m *MemoryStore) Drop(ctx context.Context, b Book, seqs []uint64) error {
+// Compact implements Store.
+func (m *MemoryStore) Compact(ctx context.Context, b BookID, seqs []uint64) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if k, ok := m.books[b]; ok {
-		last := k.last()
+		last := k.lastSeq()
 		k.entries = slices.DeleteFunc(k.entries, func(e Entry) bool {
 			if e.Seq == last || !slices.Contains(seqs, e.Seq) {
 				return false
 			}
-			k.quiet = append(k.quiet, Answer{Client: e.Client, Command: e.Command, Seq: e.Seq})
+			k.results = append(k.results, Result{Client: e.Client, Command: e.Command, Seq: e.Seq})
 			return true
 		})
 	}

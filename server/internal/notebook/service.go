@@ -16,37 +16,36 @@ import (
 )
 
 const (
-	keepWithin    = 10 * time.Second // a disk slower than that is broken
-	snapshotEvery = 500              // entries between two stored snapshots
-	booksHeld     = 300              // books in memory that nobody reads
-	booksLooked   = 32               // at, to find one of them
-	quietHeld     = 200              // answers of a book that wait for a change to be kept with
+	writeTimeout       = 10 * time.Second // a slower disk is considered failed
+	snapshotInterval   = 500              // entries between snapshots
+	maxCachedBooks     = 300              // above this, books without subscribers are evicted
+	evictionSampleSize = 32               // books examined per eviction
+	maxPendingResults  = 200              // no-op results per book that may wait for the next write
 )
 
-// Meetings tells what a book's owner may know of the meeting.
+// Meetings provides what a book's owner may know about a meeting.
 type Meetings interface {
-	// Sheet says whether the person takes part in the meeting, and what is
-	// known of a document that he may see: nothing of any other.
-	Sheet(ctx context.Context, person, meeting, item, document string) (on ink.PageBounds, takesPart bool, err error)
+	// Sheet reports whether the person takes part in the meeting, and returns the page bounds of a document only if
+	// they may see it.
+	Sheet(ctx context.Context, person, meeting, item, document string) (on ink.PageBounds, isParticipant bool, err error)
 }
 
-// Epoch names the history, as that of the room.
+// Epoch identifies the tenant's current event history.
 type Epoch interface {
 	Name() string
-	// Ahead is told of a reader who has more of a stream than there is.
+	// Ahead is called when a subscriber's position is beyond the end of the stream.
 	Ahead(person string, at protocol.Position, have uint64)
-	// Before tells how much of another epoch's stream is in this one; nil where
-	// nobody knows.
+	// Before returns how much of another epoch's stream this epoch contains, or nil if unknown.
 	Before(person string, at protocol.Position) *protocol.Position
 }
 
-// Reader is a connection. Send never blocks.
-type Reader interface {
+// Subscriber is a client connection. Send must not block.
+type Subscriber interface {
 	Person() string
 	Send(protocol.Message)
 }
 
-// Config says what a Service works with. All of it must be set, but for Log.
+// Config configures a Service. All fields except Log are required.
 type Config struct {
 	Store    Store
 	Meetings Meetings
@@ -55,58 +54,58 @@ type Config struct {
 	Log      *slog.Logger
 }
 
-// Service keeps the books. Its methods may be called from any goroutine.
+// Service manages the books. It is safe for concurrent use.
 type Service struct {
 	config Config
 
 	mu    sync.Mutex
-	books map[Book]*book
+	books map[BookID]*book
 }
 
-// book is one person's notes in one meeting, in memory.
+// book is the in-memory state of one person's notes in one meeting.
 type book struct {
-	id    Book
-	users int // calls that hold it; guarded by Service.mu
+	id   BookID
+	refs int // calls in progress; guarded by Service.mu
 
-	mu      sync.Mutex
-	loaded  bool
-	state   notes.State
-	seq     uint64
-	lastAt  time.Time
-	recent  []protocol.Event
-	unsaved int
-	readers map[Reader]struct{}
-	// placed has by document the number of the last place that was kept since
-	// the book was loaded, passed those before it, which are of no use.
-	placed map[meeting.LayerID]uint64
-	passed []uint64
-	// quiet has what wishes were answered that changed nothing. It is kept with
-	// the next entry: until then they mean the same when they come again.
-	quiet []Answer
+	mu          sync.Mutex
+	loaded      bool
+	state       notes.State
+	seq         uint64
+	lastAt      time.Time
+	recent      []protocol.Event
+	unsaved     int
+	subscribers map[Subscriber]struct{}
+	// lastPositionSeq holds, per document, the newest reading position entry since loading. obsoleteSeqs lists the
+	// position entries that newer ones replaced.
+	lastPositionSeq map[meeting.LayerID]uint64
+	obsoleteSeqs    []uint64
+	// pendingResults holds the results of commands that changed nothing. They are stored with the next entry; until
+	// then, repeating those commands gives the same result.
+	pendingResults []Result
 }
 
-// New makes a Service.
+// New creates a Service.
 func New(config Config) *Service {
 	if config.Log == nil {
 		config.Log = slog.New(slog.DiscardHandler)
 	}
-	return &Service{config: config, books: map[Book]*book{}}
+	return &Service{config: config, books: map[BookID]*book{}}
 }
 
-// use runs f on a book that is loaded, alone.
-func (s *Service) use(ctx context.Context, id Book, f func(*book) error) error {
+// withBook loads a book if needed and runs f with exclusive access to it.
+func (s *Service) withBook(ctx context.Context, id BookID, f func(*book) error) error {
 	s.mu.Lock()
 	b, ok := s.books[id]
 	if !ok {
 		s.evict()
-		b = &book{id: id, readers: map[Reader]struct{}{}, placed: map[meeting.LayerID]uint64{}}
+		b = &book{id: id, subscribers: map[Subscriber]struct{}{}, lastPositionSeq: map[meeting.LayerID]uint64{}}
 		s.books[id] = b
 	}
-	b.users++
+	b.refs++
 	s.mu.Unlock()
 	defer func() {
 		s.mu.Lock()
-		b.users--
+		b.refs--
 		s.mu.Unlock()
 	}()
 	b.mu.Lock()
@@ -119,27 +118,26 @@ func (s *Service) use(ctx context.Context, id Book, f func(*book) error) error {
 	return f(b)
 }
 
-// evict forgets books that nobody uses, when there are many. The store has
-// all of them. It looks at a few, any: in a full hall all are read, and each who
-// comes would look at all before him.
+// evict removes unused books from a full cache. It examines only a random sample: in a large meeting all books are in
+// use, and full scans would take quadratic time.
 func (s *Service) evict() {
-	if len(s.books) < booksHeld {
+	if len(s.books) < maxCachedBooks {
 		return
 	}
-	left := booksLooked
+	left := evictionSampleSize
 	for id, b := range s.books {
 		if left--; left < 0 {
 			return
 		}
-		if b.users > 0 || !b.mu.TryLock() {
+		if b.refs > 0 || !b.mu.TryLock() {
 			continue
 		}
-		if len(b.readers) == 0 {
-			s.save(b)
+		if len(b.subscribers) == 0 {
+			s.saveSnapshot(b)
 			delete(s.books, id)
 		}
 		b.mu.Unlock()
-		if len(s.books) < booksHeld {
+		if len(s.books) < maxCachedBooks {
 			return
 		}
 	}
@@ -157,40 +155,40 @@ func (s *Service) load(ctx context.Context, b *book) error {
 		}
 		seq = saved.Snapshot.Seq
 	}
-	b.recent, b.placed, b.passed = nil, map[meeting.LayerID]uint64{}, nil
+	b.recent, b.lastPositionSeq, b.obsoleteSeqs = nil, map[meeting.LayerID]uint64{}, nil
 	for _, e := range saved.Entries {
 		event, err := notes.Decode(e.Body, e.At)
 		if err != nil {
 			return fmt.Errorf("note %d: %w", e.Seq, err)
 		}
 		if e.Seq <= seq {
-			return fmt.Errorf("notes: number %d after %d", e.Seq, seq)
+			return fmt.Errorf("notes: sequence number %d after %d", e.Seq, seq)
 		}
 		if e.Seq != seq+1 {
-			b.recent = nil // places were dropped here: nobody is resumed across that
+			b.recent = nil // compacted gap: clients cannot resume across it
 		}
 		seq = e.Seq
 		state = notes.Apply(state, event)
-		b.remember(e)
-		b.pass(event, e.Seq)
+		b.addRecent(e)
+		b.trackPosition(event, e.Seq)
 	}
 	b.state, b.seq, b.unsaved, b.loaded = state, seq, len(saved.Entries), true
 	return nil
 }
 
-// pass notes that a place which is kept makes the one before it of no use.
-func (b *book) pass(e notes.Event, seq uint64) {
+// trackPosition marks a document's previous reading position entry as obsolete if e is a new one.
+func (b *book) trackPosition(e notes.Event, seq uint64) {
 	if _, ok := e.Body.(notes.PositionSaved); !ok {
 		return
 	}
-	if before, ok := b.placed[e.Layer]; ok {
-		b.passed = append(b.passed, before)
+	if before, ok := b.lastPositionSeq[e.Layer]; ok {
+		b.obsoleteSeqs = append(b.obsoleteSeqs, before)
 	}
-	b.placed[e.Layer] = seq
+	b.lastPositionSeq[e.Layer] = seq
 }
 
-// remember keeps an entry for those who resume.
-func (b *book) remember(e Entry) protocol.Event {
+// addRecent buffers an entry for clients that resume.
+func (b *book) addRecent(e Entry) protocol.Event {
 	if len(b.recent) >= 2*protocol.MaxResume {
 		b.recent = append(b.recent[:0:0], b.recent[len(b.recent)-protocol.MaxResume:]...)
 	}
@@ -202,44 +200,43 @@ func (b *book) remember(e Entry) protocol.Event {
 	return event
 }
 
-// Subscribe tells a reader where its person's book of a meeting stands, and
-// from then on every event.
-func (s *Service) Subscribe(ctx context.Context, r Reader, at protocol.Position) error {
+// Subscribe sends r the missed events or a snapshot of its person's book, and then every new event.
+func (s *Service) Subscribe(ctx context.Context, r Subscriber, at protocol.Position) error {
 	name, ok := protocol.ParseStream(at.Stream)
 	refuse := func(code string) { r.Send(protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Code: code}) }
 	if !ok || !name.Private {
 		refuse(protocol.CodeNotFound)
 		return nil
 	}
-	_, takesPart, err := s.config.Meetings.Sheet(ctx, r.Person(), name.Meeting, "", "")
+	_, isParticipant, err := s.config.Meetings.Sheet(ctx, r.Person(), name.Meeting, "", "")
 	if err != nil {
 		return err
 	}
-	err = s.use(ctx, Book{r.Person(), name.Meeting}, func(b *book) error {
+	err = s.withBook(ctx, BookID{r.Person(), name.Meeting}, func(b *book) error {
 		if at.Seq > b.seq {
 			s.config.Epoch.Ahead(b.id.Person, at, b.seq)
 		}
-		if !takesPart && b.seq == 0 {
-			refuse(protocol.CodeNotFound) // whoever left the meeting keeps what he wrote
+		if !isParticipant && b.seq == 0 {
+			refuse(protocol.CodeNotFound) // people removed from a meeting keep their notes
 			return nil
 		}
-		m, err := s.standing(b, at)
+		m, err := s.catchUpMessage(b, at)
 		if err != nil {
 			return err
 		}
-		b.readers[r] = struct{}{}
+		b.subscribers[r] = struct{}{}
 		r.Send(m)
 		return nil
 	})
 	if err != nil && ctx.Err() == nil {
-		s.config.Log.Error("notes not sent", "err", err)
+		s.config.Log.Error("cannot send private notes", "err", err)
 		refuse(protocol.CodeUnavailable)
 		return nil
 	}
 	return err
 }
 
-func (s *Service) standing(b *book, at protocol.Position) (protocol.Message, error) {
+func (s *Service) catchUpMessage(b *book, at protocol.Position) (protocol.Message, error) {
 	m := protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Epoch: s.config.Epoch.Name(), Seq: b.seq}
 	if n := b.seq - at.Seq; at.Epoch == m.Epoch && at.Seq > 0 && at.Seq <= b.seq && n <= min(uint64(len(b.recent)), protocol.MaxResume) {
 		if missed := b.recent[uint64(len(b.recent))-n:]; protocol.TotalBodySize(missed) <= protocol.MaxResumeSize {
@@ -253,20 +250,20 @@ func (s *Service) standing(b *book, at protocol.Position) (protocol.Message, err
 	return m, err
 }
 
-// Unsubscribe takes a reader off its person's book of a meeting.
-func (s *Service) Unsubscribe(r Reader, meeting string) {
+// Unsubscribe ends r's subscription to its person's book of a meeting.
+func (s *Service) Unsubscribe(r Subscriber, meeting string) {
 	s.mu.Lock()
-	b, ok := s.books[Book{r.Person(), meeting}]
+	b, ok := s.books[BookID{r.Person(), meeting}]
 	s.mu.Unlock()
 	if ok {
 		b.mu.Lock()
-		delete(b.readers, r)
+		delete(b.subscribers, r)
 		b.mu.Unlock()
 	}
 }
 
-// Leave takes a reader off everything, when its connection has ended.
-func (s *Service) Leave(r Reader) {
+// UnsubscribeAll ends all subscriptions of r. Call it when the connection closes.
+func (s *Service) UnsubscribeAll(r Subscriber) {
 	s.mu.Lock()
 	var mine []*book
 	for id, b := range s.books {
@@ -277,40 +274,39 @@ func (s *Service) Leave(r Reader) {
 	s.mu.Unlock()
 	for _, b := range mine {
 		b.mu.Lock()
-		delete(b.readers, r)
+		delete(b.subscribers, r)
 		b.mu.Unlock()
 	}
 }
 
-// Command is a wish of a book's owner.
+// Command is a request from a book's owner.
 type Command struct {
-	Book
+	BookID
 	Client, Command string
-	Wish            meeting.Command
-	// After is the id of an earlier wish of the same client, or empty. This one is
-	// refused with ErrEarly until that one has its answer.
+	Payload         meeting.Command
+	// After is the ID of an earlier command of the same client, or empty. Until that command has a result, this one
+	// fails with ErrOutOfOrder.
 	After string
 }
 
-// ErrEarly says that the wish before this one is to be given again first.
-var ErrEarly = errors.New("notebook: the wish before it is not answered")
+// ErrOutOfOrder means that the preceding command must be submitted again first.
+var ErrOutOfOrder = errors.New("privatenotes: preceding command has no result")
 
-// Submit carries out a wish: when it returns positions, the change is durable
-// and its owner's devices were told. The error is a *meeting.Refusal, or wraps
-// room.ErrFull, or is another one after which nothing has changed; the same
-// wish may be given again.
+// Submit executes a command. When it returns positions, the change is durable and was sent to the owner's devices. The
+// error is a *meeting.Refusal, wraps room.ErrFull, or is another error after which nothing has changed. The same
+// command may be submitted again.
 func (s *Service) Submit(ctx context.Context, c Command) ([]protocol.Position, error) {
-	sheet := meeting.TargetLayer(c.Wish)
-	on, takesPart, err := s.config.Meetings.Sheet(ctx, c.Person, c.Meeting, string(sheet.Item), string(sheet.Document))
+	sheet := meeting.TargetLayer(c.Payload)
+	on, isParticipant, err := s.config.Meetings.Sheet(ctx, c.Person, c.Meeting, string(sheet.Item), string(sheet.Document))
 	if err != nil {
 		return nil, err
 	}
 	var out []protocol.Position
-	err = s.use(ctx, c.Book, func(b *book) error {
-		if !takesPart && b.seq == 0 {
+	err = s.withBook(ctx, c.BookID, func(b *book) error {
+		if !isParticipant && b.seq == 0 {
 			return &meeting.Refusal{Code: meeting.NotFound, What: "meeting"}
 		}
-		a, err := s.answer(ctx, b, c, on)
+		a, err := s.executeOnce(ctx, b, c, on)
 		if err != nil {
 			return err
 		}
@@ -325,64 +321,64 @@ func (s *Service) Submit(ctx context.Context, c Command) ([]protocol.Position, e
 	return out, err
 }
 
-// find finds what a wish was answered.
-func (s *Service) find(ctx context.Context, b *book, client, command string) (a Answer, done bool, err error) {
-	for _, a := range b.quiet {
+// findResult returns the earlier result of a command, if any.
+func (s *Service) findResult(ctx context.Context, b *book, client, command string) (a Result, done bool, err error) {
+	for _, a := range b.pendingResults {
 		if a.Client == client && a.Command == command {
 			return a, true, nil
 		}
 	}
 	if a, done, err = s.config.Store.Find(ctx, b.id, client, command); err != nil {
-		return a, false, fmt.Errorf("look for a wish: %w", err)
+		return a, false, fmt.Errorf("look up command result: %w", err)
 	}
 	return a, done, nil
 }
 
-// answer finds what a wish was answered, or carries it out.
-func (s *Service) answer(ctx context.Context, b *book, c Command, on ink.PageBounds) (Answer, error) {
-	a, done, err := s.find(ctx, b, c.Client, c.Command)
+// executeOnce returns the earlier result of a command, or executes it.
+func (s *Service) executeOnce(ctx context.Context, b *book, c Command, on ink.PageBounds) (Result, error) {
+	a, done, err := s.findResult(ctx, b, c.Client, c.Command)
 	if err != nil || done {
 		return a, err
 	}
 	if c.After != "" {
-		if _, done, err := s.find(ctx, b, c.Client, c.After); err != nil || !done {
-			return a, errors.Join(ErrEarly, err)
+		if _, done, err := s.findResult(ctx, b, c.Client, c.After); err != nil || !done {
+			return a, errors.Join(ErrOutOfOrder, err)
 		}
 	}
-	a = Answer{Client: c.Client, Command: c.Command}
-	a.Seq, err = s.carryOut(ctx, b, c, on)
+	a = Result{Client: c.Client, Command: c.Command}
+	a.Seq, err = s.execute(ctx, b, c, on)
 	var refusal *meeting.Refusal
 	if errors.As(err, &refusal) {
 		a.Code, a.What, err = string(refusal.Code), refusal.What, nil
 	}
 	if err == nil && a.Seq == 0 {
-		if b.quiet = append(b.quiet, a); len(b.quiet) > quietHeld {
-			s.settle(b)
+		if b.pendingResults = append(b.pendingResults, a); len(b.pendingResults) > maxPendingResults {
+			s.flushResults(b)
 		}
 	}
 	return a, err
 }
 
-// settle keeps the answers for which no entry has come.
-func (s *Service) settle(b *book) {
-	if len(b.quiet) == 0 {
+// flushResults stores the pending results without an entry.
+func (s *Service) flushResults(b *book) {
+	if len(b.pendingResults) == 0 {
 		return
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), keepWithin)
+	ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
 	defer cancel()
-	if err := s.config.Store.Settle(ctx, b.id, b.quiet...); err != nil {
-		s.config.Log.Warn("answers not kept", "err", err) // their wishes still change nothing
+	if err := s.config.Store.SaveResults(ctx, b.id, b.pendingResults...); err != nil {
+		s.config.Log.Warn("cannot save command results", "err", err) // those commands changed nothing
 	}
-	b.quiet = nil
+	b.pendingResults = nil
 }
 
-// carryOut decides a wish, keeps what it means, and tells the devices.
-func (s *Service) carryOut(ctx context.Context, b *book, c Command, on ink.PageBounds) (uint64, error) {
+// execute decides a command, stores its event and notifies the subscribers.
+func (s *Service) execute(ctx context.Context, b *book, c Command, on ink.PageBounds) (uint64, error) {
 	at := s.config.Now().UTC().Truncate(time.Millisecond)
 	if at.Before(b.lastAt) {
 		at = b.lastAt
 	}
-	event, err := notes.Decide(b.state, c.Wish, on, at)
+	event, err := notes.Decide(b.state, c.Payload, on, at)
 	if err != nil || event == nil {
 		return 0, err
 	}
@@ -391,67 +387,67 @@ func (s *Service) carryOut(ctx context.Context, b *book, c Command, on ink.PageB
 		return 0, err
 	}
 	e := Entry{Seq: b.seq + 1, Client: c.Client, Command: c.Command, At: at, Body: body}
-	keep, cancel := context.WithTimeout(context.WithoutCancel(ctx), keepWithin)
+	keep, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
 	defer cancel()
-	if err := s.config.Store.Append(keep, b.id, e, b.quiet...); err != nil {
-		// What is known here may be wrong now: it is read again next time.
+	if err := s.config.Store.Append(keep, b.id, e, b.pendingResults...); err != nil {
+		// After a conflict the cached state is stale, so reload it next time.
 		b.loaded = !errors.Is(err, ErrConflict)
-		return 0, fmt.Errorf("keep a note: %w", err)
+		return 0, fmt.Errorf("save note: %w", err)
 	}
-	b.quiet = nil
+	b.pendingResults = nil
 	b.state, b.seq = notes.Apply(b.state, *event), e.Seq
-	sent := b.remember(e)
-	b.pass(*event, e.Seq)
-	for r := range b.readers {
+	sent := b.addRecent(e)
+	b.trackPosition(*event, e.Seq)
+	for r := range b.subscribers {
 		r.Send(protocol.Message{
 			Type: protocol.TypeEvent, Stream: protocol.PrivateStream(b.id.Meeting), Seq: sent.Seq,
 			Command: sent.Command, At: sent.At, By: sent.By, Body: sent.Body,
 		})
 	}
-	if b.unsaved++; b.unsaved >= snapshotEvery {
-		s.save(b)
+	if b.unsaved++; b.unsaved >= snapshotInterval {
+		s.saveSnapshot(b)
 	}
 	return e.Seq, nil
 }
 
-func (s *Service) save(b *book) {
-	s.settle(b)
+func (s *Service) saveSnapshot(b *book) {
+	s.flushResults(b)
 	if b.unsaved == 0 || !b.loaded {
 		return
 	}
 	state, err := b.state.Snapshot()
 	if err == nil {
-		ctx, cancel := context.WithTimeout(context.Background(), keepWithin)
+		ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
 		defer cancel()
 		err = s.config.Store.SaveSnapshot(ctx, b.id, notes.ReducerVersion, Snapshot{Seq: b.seq, State: state})
-		if err == nil && len(b.passed) > 0 {
-			err = s.config.Store.Drop(ctx, b.id, b.passed)
-			b.passed = nil // else they stay in the log, where they do no harm
+		if err == nil && len(b.obsoleteSeqs) > 0 {
+			err = s.config.Store.Compact(ctx, b.id, b.obsoleteSeqs)
+			b.obsoleteSeqs = nil // on failure they stay in the log, which is harmless
 		}
 	}
 	if err != nil {
-		s.config.Log.Warn("snapshot of notes not stored", "err", err) // the entries have everything
+		s.config.Log.Warn("cannot save notes snapshot", "err", err) // the log is still complete
 	}
 	b.unsaved = 0
 }
 
-// Notes are a person's own notes in a meeting, for taking them home.
+// Notes returns a person's private notes in a meeting, for export.
 func (s *Service) Notes(ctx context.Context, person, meeting string) (notes.State, error) {
 	var out notes.State
-	err := s.use(ctx, Book{person, meeting}, func(b *book) error {
+	err := s.withBook(ctx, BookID{person, meeting}, func(b *book) error {
 		out = b.state
 		return nil
 	})
 	return out, err
 }
 
-// Close stores the snapshots that are due. No other method is called after it.
+// Close saves pending snapshots. No method may be called afterwards.
 func (s *Service) Close() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, b := range s.books {
 		b.mu.Lock()
-		s.save(b)
+		s.saveSnapshot(b)
 		b.mu.Unlock()
 	}
 }

@@ -15,29 +15,29 @@ import (
 	"phonghop/shared/protocol"
 )
 
-type everybody struct{}
+type fakeMeetings struct{}
 
-func (everybody) Sheet(_ context.Context, _, id, _, _ string) (ink.PageBounds, bool, error) {
+func (fakeMeetings) Sheet(_ context.Context, _, id, _, _ string) (ink.PageBounds, bool, error) {
 	return ink.PageBounds{}, id == "m1", nil
 }
 
-type reader struct {
+type fakeSubscriber struct {
 	person string
 	mu     sync.Mutex
 	all    []protocol.Message
 }
 
-func (r *reader) Person() string { return r.person }
+func (r *fakeSubscriber) Person() string { return r.person }
 
-func (r *reader) Revision() int { return protocol.Revision }
+func (r *fakeSubscriber) Revision() int { return protocol.Revision }
 
-func (r *reader) Send(m protocol.Message) {
+func (r *fakeSubscriber) Send(m protocol.Message) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.all = append(r.all, m)
 }
 
-func (r *reader) take() []protocol.Message {
+func (r *fakeSubscriber) take() []protocol.Message {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	out := r.all
@@ -45,32 +45,32 @@ func (r *reader) take() []protocol.Message {
 	return out
 }
 
-type epoch string
+type fakeEpoch string
 
-func (e epoch) Name() string                          { return string(e) }
-func (epoch) Ahead(string, protocol.Position, uint64) {}
-func (epoch) Before(string, protocol.Position) *protocol.Position {
+func (e fakeEpoch) Name() string                          { return string(e) }
+func (fakeEpoch) Ahead(string, protocol.Position, uint64) {}
+func (fakeEpoch) Before(string, protocol.Position) *protocol.Position {
 	return nil
 }
 
-func service(store notebook.Store) *notebook.Service {
-	return notebook.New(notebook.Config{Store: store, Meetings: everybody{}, Epoch: epoch("e1"), Now: time.Now})
+func newService(store notebook.Store) *notebook.Service {
+	return notebook.New(notebook.Config{Store: store, Meetings: fakeMeetings{}, Epoch: fakeEpoch("e1"), Now: time.Now})
 }
 
-func write(t testing.TB, s *notebook.Service, person, id string) error {
+func addStroke(t testing.TB, s *notebook.Service, person, id string) error {
 	t.Helper()
 	packed, err := ink.Pack([]ink.Point{{X: 1, Y: 1}}, false)
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, err = s.Submit(t.Context(), notebook.Command{
-		Book: notebook.Book{Person: person, Meeting: "m1"}, Client: "c", Command: "k-" + id,
-		Wish: meeting.AddStroke{Item: "i", Document: "d", Stroke: ink.Stroke{ID: id, Page: 1, Version: 1, Tool: ink.Pen, Ink: packed}},
+		BookID: notebook.BookID{Person: person, Meeting: "m1"}, Client: "c", Command: "k-" + id,
+		Payload: meeting.AddStroke{Item: "i", Document: "d", Stroke: ink.Stroke{ID: id, Page: 1, Version: 1, Tool: ink.Pen, Ink: packed}},
 	})
 	return err
 }
 
-func subscribe(t testing.TB, s *notebook.Service, r *reader, at protocol.Position) protocol.Message {
+func subscribe(t testing.TB, s *notebook.Service, r *fakeSubscriber, at protocol.Position) protocol.Message {
 	t.Helper()
 	at.Stream = "person/m1"
 	if err := s.Subscribe(t.Context(), r, at); err != nil {
@@ -83,25 +83,24 @@ func subscribe(t testing.TB, s *notebook.Service, r *reader, at protocol.Positio
 	return all[0]
 }
 
-// A note that could not be kept is not there, nobody is told of it, and it may
-// be given again.
-func TestNothingIsToldThatIsNotKept(t *testing.T) {
+// A note that cannot be stored is neither applied nor sent, and may be submitted again.
+func TestFailedWriteIsNotBroadcast(t *testing.T) {
 	store := notebook.NewMemoryStore()
-	s := service(store)
-	r := &reader{person: "an"}
+	s := newService(store)
+	r := &fakeSubscriber{person: "an"}
 	subscribe(t, s, r, protocol.Position{})
 	store.FailNext(room.ErrFull)
-	if err := write(t, s, "an", "s1"); !errors.Is(err, room.ErrFull) {
+	if err := addStroke(t, s, "an", "s1"); !errors.Is(err, room.ErrFull) {
 		t.Fatal(err)
 	}
 	if got := r.take(); len(got) != 0 {
 		t.Errorf("told: %+v", got)
 	}
 	store.FailNext(notebook.ErrConflict)
-	if err := write(t, s, "an", "s1"); !errors.Is(err, notebook.ErrConflict) {
+	if err := addStroke(t, s, "an", "s1"); !errors.Is(err, notebook.ErrConflict) {
 		t.Fatal(err)
 	}
-	if err := write(t, s, "an", "s1"); err != nil {
+	if err := addStroke(t, s, "an", "s1"); err != nil {
 		t.Fatal(err)
 	}
 	if got := r.take(); len(got) != 1 || got[0].Seq != 1 {
@@ -111,23 +110,23 @@ func TestNothingIsToldThatIsNotKept(t *testing.T) {
 
 func TestResume(t *testing.T) {
 	store := notebook.NewMemoryStore()
-	s := service(store)
-	const all = 1100 // beyond one stored snapshot, and beyond what is resumed
+	s := newService(store)
+	const all = 1100 // more than one snapshot interval and the resume limit
 	for n := range all {
-		if err := write(t, s, "an", fmt.Sprint("s", n)); err != nil {
+		if err := addStroke(t, s, "an", fmt.Sprint("s", n)); err != nil {
 			t.Fatal(err)
 		}
 	}
-	for name, s := range map[string]*notebook.Service{"live": s, "started again": service(store)} {
+	for name, s := range map[string]*notebook.Service{"live": s, "started again": newService(store)} {
 		for _, c := range []struct {
 			at     protocol.Position
-			events int // -1: a snapshot
+			events int // -1 expects a snapshot
 		}{
 			{protocol.Position{Epoch: "e1", Seq: all - 7}, 7}, {protocol.Position{Epoch: "e1", Seq: all}, 0},
 			{protocol.Position{Epoch: "e1", Seq: 3}, -1}, {protocol.Position{Epoch: "e0", Seq: all - 7}, -1},
 			{protocol.Position{}, -1}, {protocol.Position{Epoch: "e1", Seq: all + 5}, -1}, {protocol.Position{Epoch: "e1", Seq: 1 << 63}, -1},
 		} {
-			m := subscribe(t, s, &reader{person: "an"}, c.at)
+			m := subscribe(t, s, &fakeSubscriber{person: "an"}, c.at)
 			if m.Seq != all || c.events >= 0 && (len(m.Events) != c.events || len(m.Snapshot) > 0) || c.events < 0 && len(m.Snapshot) == 0 {
 				t.Errorf("%s, from %+v: %d events to %d, snapshot of %d bytes", name, c.at, len(m.Events), m.Seq, len(m.Snapshot))
 			}
@@ -139,10 +138,9 @@ func TestResume(t *testing.T) {
 	}
 }
 
-// Few events may be more than a message takes: who got them all the same would
-// lose the connection, and come back to the same.
+// A few events can exceed the message size limit. Sending them would disconnect the client on every reconnect.
 func TestMissedNotesFitIntoAMessage(t *testing.T) {
-	s := service(notebook.NewMemoryStore())
+	s := newService(notebook.NewMemoryStore())
 	var points []ink.Point
 	for i := range ink.MaxPoints {
 		points = append(points, ink.Point{X: float64(i * 7919 % 397), Y: float64(i * 7907 % 397), Millis: i * 100})
@@ -154,7 +152,7 @@ func TestMissedNotesFitIntoAMessage(t *testing.T) {
 	last := 0
 	give := func(c meeting.Command) {
 		last++
-		_, err := s.Submit(t.Context(), notebook.Command{Book: notebook.Book{Person: "an", Meeting: "m1"}, Client: "c", Command: fmt.Sprint("k", last), Wish: c})
+		_, err := s.Submit(t.Context(), notebook.Command{BookID: notebook.BookID{Person: "an", Meeting: "m1"}, Client: "c", Command: fmt.Sprint("k", last), Payload: c})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -165,30 +163,28 @@ func TestMissedNotesFitIntoAMessage(t *testing.T) {
 		give(meeting.EraseStrokes{Item: "i", Document: "d", IDs: []string{id}})
 	}
 	for from, whole := range map[int]bool{1: true, last - 10: false} {
-		m := subscribe(t, s, &reader{person: "an"}, protocol.Position{Epoch: "e1", Seq: uint64(from)}) //nolint:gosec // counted here
-		if (len(m.Snapshot) > 0) != whole || int(m.Seq) != last {                                      //nolint:gosec // as above
+		m := subscribe(t, s, &fakeSubscriber{person: "an"}, protocol.Position{Epoch: "e1", Seq: uint64(from)}) //nolint:gosec // small test value
+		if (len(m.Snapshot) > 0) != whole || int(m.Seq) != last {                                              //nolint:gosec // as above
 			t.Errorf("from %d: %d events to %d of %d, snapshot of %d bytes", from, len(m.Events), m.Seq, last, len(m.Snapshot))
 		}
 	}
 }
 
-// A wish that is sent again, also to a server that was started again, is
-// carried out once, and answered as it was, even when its stroke was erased
-// meanwhile.
-func TestWishSentAgain(t *testing.T) {
+// A repeated command runs once and gets the same result, even after a restart or after its stroke was erased.
+func TestCommandsAreIdempotent(t *testing.T) {
 	store := notebook.NewMemoryStore()
-	s := service(store)
-	erase := notebook.Command{Book: notebook.Book{Person: "an", Meeting: "m1"}, Client: "c", Command: "erase",
-		Wish: meeting.EraseStrokes{Item: "i", Document: "d", IDs: []string{"s1"}}}
-	if err := write(t, s, "an", "s1"); err != nil {
+	s := newService(store)
+	erase := notebook.Command{BookID: notebook.BookID{Person: "an", Meeting: "m1"}, Client: "c", Command: "erase",
+		Payload: meeting.EraseStrokes{Item: "i", Document: "d", IDs: []string{"s1"}}}
+	if err := addStroke(t, s, "an", "s1"); err != nil {
 		t.Fatal(err)
 	}
 	first, err := s.Submit(t.Context(), erase)
 	if err != nil || len(first) != 1 || first[0] != (protocol.Position{Stream: "person/m1", Epoch: "e1", Seq: 2}) {
 		t.Fatalf("%+v, %v", first, err)
 	}
-	for name, s := range map[string]*notebook.Service{"live": s, "started again": service(store)} {
-		if err := write(t, s, "an", "s1"); err != nil {
+	for name, s := range map[string]*notebook.Service{"live": s, "started again": newService(store)} {
+		if err := addStroke(t, s, "an", "s1"); err != nil {
 			t.Errorf("%s: %v", name, err)
 		}
 		if again, err := s.Submit(t.Context(), erase); err != nil || len(again) != 1 || again[0] != first[0] {
@@ -200,23 +196,23 @@ func TestWishSentAgain(t *testing.T) {
 	}
 }
 
-func TestReadersLeave(t *testing.T) {
-	s := service(notebook.NewMemoryStore())
-	left, off, stays := &reader{person: "an"}, &reader{person: "an"}, &reader{person: "an"}
-	for _, r := range []*reader{left, off, stays} {
+func TestUnsubscribe(t *testing.T) {
+	s := newService(notebook.NewMemoryStore())
+	left, off, stays := &fakeSubscriber{person: "an"}, &fakeSubscriber{person: "an"}, &fakeSubscriber{person: "an"}
+	for _, r := range []*fakeSubscriber{left, off, stays} {
 		subscribe(t, s, r, protocol.Position{})
 	}
-	s.Leave(left)
+	s.UnsubscribeAll(left)
 	s.Unsubscribe(off, "m1")
 	s.Unsubscribe(off, "never")
-	if err := write(t, s, "an", "s1"); err != nil {
+	if err := addStroke(t, s, "an", "s1"); err != nil {
 		t.Fatal(err)
 	}
 	if len(left.take())+len(off.take()) != 0 || len(stays.take()) != 1 {
 		t.Error("told the wrong devices")
 	}
 	for _, stream := range []string{"person/none", "meeting/m1", "nonsense"} {
-		r := &reader{person: "an"}
+		r := &fakeSubscriber{person: "an"}
 		if err := s.Subscribe(t.Context(), r, protocol.Position{Stream: stream}); err != nil {
 			t.Fatal(err)
 		}
@@ -226,25 +222,24 @@ func TestReadersLeave(t *testing.T) {
 	}
 }
 
-// Many people at once, more than are held in memory: each has his own.
-// counting is a store that counts the books that are read from it.
-type counting struct {
+// loadCountingStore counts the calls to Load.
+type loadCountingStore struct {
 	*notebook.MemoryStore
 	loads *int
 }
 
-func (c counting) Load(ctx context.Context, book notebook.Book, reducer int) (notebook.Saved, error) {
+func (c loadCountingStore) Load(ctx context.Context, book notebook.BookID, reducer int) (notebook.Saved, error) {
 	*c.loads++
 	return c.MemoryStore.Load(ctx, book, reducer)
 }
 
-func TestBooksAreForgottenWhenNobodyReadsThem(t *testing.T) {
+func TestBooksWithoutSubscribersAreEvicted(t *testing.T) {
 	const hall = 1000
 	loads := 0
-	s := service(counting{notebook.NewMemoryStore(), &loads})
-	come := func(name string) (all []*reader) {
+	s := newService(loadCountingStore{notebook.NewMemoryStore(), &loads})
+	come := func(name string) (all []*fakeSubscriber) {
 		for i := range hall {
-			all = append(all, &reader{person: fmt.Sprint(name, i)})
+			all = append(all, &fakeSubscriber{person: fmt.Sprint(name, i)})
 			subscribe(t, s, all[i], protocol.Position{})
 		}
 		return all
@@ -254,7 +249,7 @@ func TestBooksAreForgottenWhenNobodyReadsThem(t *testing.T) {
 		t.Fatalf("%d books were read for %d people who stay", loads, hall)
 	}
 	for _, r := range all {
-		s.Leave(r)
+		s.UnsubscribeAll(r)
 	}
 	come("b")
 	loads = 0
@@ -265,12 +260,12 @@ func TestBooksAreForgottenWhenNobodyReadsThem(t *testing.T) {
 
 func TestManyBooks(t *testing.T) {
 	store := notebook.NewMemoryStore()
-	s := service(store)
+	s := newService(store)
 	var wait sync.WaitGroup
 	for w := range 8 {
 		wait.Go(func() {
 			for n := range 120 {
-				if err := write(t, s, fmt.Sprintf("p%d", n*8+w), fmt.Sprint("s", w)); err != nil {
+				if err := addStroke(t, s, fmt.Sprintf("p%d", n*8+w), fmt.Sprint("s", w)); err != nil {
 					t.Error(err)
 					return
 				}
@@ -280,7 +275,7 @@ func TestManyBooks(t *testing.T) {
 	wait.Wait()
 	s.Close()
 	for n := range 960 {
-		got, err := service(store).Notes(t.Context(), fmt.Sprintf("p%d", n), "m1")
+		got, err := newService(store).Notes(t.Context(), fmt.Sprintf("p%d", n), "m1")
 		if err != nil || got.Layer(meeting.LayerID{Item: "i", Document: "d"}).Len() != 1 {
 			t.Fatalf("p%d: %v, %v", n, got.LayerIDs(), err)
 		}

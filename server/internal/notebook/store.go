@@ -1,6 +1,5 @@
-// Package notebook keeps what people write for themselves alone: one book per
-// person and meeting, apart from the meetings' log. Who asks is always whoever
-// has signed in; there is no way to name somebody else's book.
+// Package privatenotes stores each person's private notes: one event log (a book) per person and meeting, separate
+// from the meeting's log. Callers always pass the signed-in person, so nobody can address another person's book.
 package notebook
 
 import (
@@ -9,25 +8,23 @@ import (
 	"time"
 )
 
-// ErrConflict says that an entry's number is taken, or leaves a gap: another
-// server writes to the same store.
-var ErrConflict = errors.New("notebook: sequence conflict")
+// ErrConflict means that an entry's sequence number is taken or leaves a gap, because another server writes to the
+// same store.
+var ErrConflict = errors.New("privatenotes: sequence conflict")
 
-// Book names the notes of a person in a meeting.
-type Book struct{ Person, Meeting string }
+// BookID identifies the notes of one person in one meeting.
+type BookID struct{ Person, Meeting string }
 
-// Entry is one event as it is kept. Client and Command name the wish it came
-// from: the same names are the same wish.
+// Entry is a stored event. Client and Command together are the idempotency key of the command that caused it.
 type Entry struct {
-	Seq             uint64 // from 1, per book; without gaps but for what was dropped
+	Seq             uint64 // from 1, per book; gaps come only from compaction
 	Client, Command string
 	At              time.Time // UTC, milliseconds
 	Body            []byte
 }
 
-// Answer is what a wish was answered. Seq is 0 where it changed nothing, and
-// Code is not empty where it was refused.
-type Answer struct {
+// Result is the outcome of a command. Seq is 0 if it changed nothing, and Code is set if it was refused.
+type Result struct {
 	Client, Command string
 	Seq             uint64
 	Code, What      string
@@ -39,33 +36,28 @@ type Snapshot struct {
 	State []byte
 }
 
-// Saved is what Load returns.
+// Saved is the stored content of a book, as returned by Load.
 type Saved struct {
-	Snapshot *Snapshot // nil: none by this reducer
+	Snapshot *Snapshot // nil if there is none for this reducer version
 	Entries  []Entry   // after the snapshot, in order
 }
 
-// Store keeps books. Its methods may be called from any goroutine.
+// Store persists books. Implementations must be safe for concurrent use.
 type Store interface {
-	// Load returns a book. One that was never written in is empty.
-	Load(ctx context.Context, b Book, reducer int) (Saved, error)
-	// Append keeps an entry durably: when it returns nil the entry survives a
-	// power cut; when it returns an error, it is not there. ErrConflict: its
-	// number is not the next one, or its wish was kept before. room.ErrFull:
-	// the disk is full. With it, or without, it keeps what wishes were answered
-	// that changed nothing.
-	Append(ctx context.Context, b Book, e Entry, quiet ...Answer) error
-	// Settle keeps such answers without an entry.
-	Settle(ctx context.Context, b Book, quiet ...Answer) error
-	// Find returns what a wish was answered before.
-	Find(ctx context.Context, b Book, client, command string) (a Answer, ok bool, err error)
-	// SaveSnapshot replaces a book's snapshot. It is a cache: losing it loses
-	// nothing.
-	SaveSnapshot(ctx context.Context, b Book, reducer int, s Snapshot) error
-	// Drop takes entries out for good, of which later ones have everything;
-	// those that are not there are passed over. The newest entry stays,
-	// whatever is asked: it has the number that the next one goes on from. What
-	// their wishes were answered stays known: one that comes again would else be
-	// carried out over what came since.
-	Drop(ctx context.Context, b Book, seqs []uint64) error
+	// Load returns a book. An unknown book is empty.
+	Load(ctx context.Context, b BookID, reducer int) (Saved, error)
+	// Append durably stores an entry, together with the results of commands that changed nothing. If it returns an
+	// error, the entry is not stored. It returns ErrConflict if the sequence number is not the next one or the command
+	// is already stored, and room.ErrFull if the disk is full.
+	Append(ctx context.Context, b BookID, e Entry, noOps ...Result) error
+	// SaveResults stores the results of commands that changed nothing, without an entry.
+	SaveResults(ctx context.Context, b BookID, noOps ...Result) error
+	// Find returns the stored result of a command.
+	Find(ctx context.Context, b BookID, client, command string) (a Result, ok bool, err error)
+	// SaveSnapshot replaces a book's snapshot. Snapshots are only a cache.
+	SaveSnapshot(ctx context.Context, b BookID, reducer int, s Snapshot) error
+	// Compact permanently deletes entries that later ones have made obsolete, ignoring missing ones. It always keeps
+	// the newest entry, which holds the last sequence number. It also keeps the commands' results, so that a repeated
+	// command cannot overwrite later changes.
+	Compact(ctx context.Context, b BookID, seqs []uint64) error
 }

@@ -4,5 +4,5 @@ package office
 
 import "os/exec"
 
-// together does nothing here: the program itself is started, and is killed.
-func together(*exec.Cmd) error { return nil }
+// useProcessGroup does nothing on this platform: the program is started and killed directly.
+func useProcessGroup(*exec.Cmd) error { return nil }

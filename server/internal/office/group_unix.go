@@ -7,18 +7,17 @@ import (
 	"syscall"
 )
 
-// lifeline runs a command beside a shell that waits for the end of a pipe from this
-// server, and then kills both. bubblewrap's --die-with-parent is not enough: it comes
-// too late for a server that dies before it, and reaches LibreOffice's starter alone
-// where the cage has no processes of its own.
-const lifeline = `exec 3<&0; { read _ <&3; kill -9 0; } >/dev/null 2>&1 & exec "$@" </dev/null 3<&-`
+// watchdogScript runs a command next to a shell that kills the process group when the pipe from the server closes.
+// bubblewrap's --die-with-parent is not enough: it misses a server that dies first, and without a PID namespace it
+// kills only LibreOffice's launcher.
+const watchdogScript = `exec 3<&0; { read _ <&3; kill -9 0; } >/dev/null 2>&1 & exec "$@" </dev/null 3<&-`
 
-// together has the processes of a command end together, and with this server:
-// LibreOffice's starter would leave the program itself behind.
-func together(cmd *exec.Cmd) error {
-	cmd.Path, cmd.Args = "/bin/sh", append([]string{"/bin/sh", "-c", lifeline, "sh"}, cmd.Args...)
+// useProcessGroup makes all processes of cmd exit together, and with the server. Killing only LibreOffice's launcher
+// would leave the main process running.
+func useProcessGroup(cmd *exec.Cmd) error {
+	cmd.Path, cmd.Args = "/bin/sh", append([]string{"/bin/sh", "-c", watchdogScript, "sh"}, cmd.Args...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
-	_, err := cmd.StdinPipe() // nothing is written; it is open until the command has ended
+	_, err := cmd.StdinPipe() // never written; stays open until the command exits
 	return err
 }

@@ -13,23 +13,22 @@ import (
 	"time"
 )
 
-// Nothing outlives a server that is killed: neither a cage that stands, nor one
-// whose first process had only begun.
+// No child process outlives a killed server, whether the sandbox is fully running or only starting.
 func TestNothingOutlivesTheServer(t *testing.T) {
-	if command := os.Getenv("PHONGHOP_TEST_COMMAND"); command != "" { // this is the server
-		cmd, err := cage{dir: t.TempDir()}.process(t.Context(), ".", strings.Split(command, "\n"))
+	if command := os.Getenv("PHONGHOP_TEST_COMMAND"); command != "" { // child process acting as the server
+		cmd, err := sandbox{dir: t.TempDir()}.process(t.Context(), ".", strings.Split(command, "\n"))
 		if err != nil {
 			t.Fatal(err)
 		}
 		cmd.Stderr = os.Stderr
-		_ = cmd.Run() // it is killed before that
+		_ = cmd.Run() // killed before it returns
 	}
 	dir := t.TempDir()
 	gate := filepath.Join(dir, "gate")
 	if err := syscall.Mkfifo(gate, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	open, err := os.OpenFile(gate, os.O_RDWR, 0) //nolint:gosec // of this test
+	open, err := os.OpenFile(gate, os.O_RDWR, 0) //nolint:gosec // test file
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -38,36 +37,36 @@ func TestNothingOutlivesTheServer(t *testing.T) {
 		return append([]string{"/bin/sh", "-c", "echo here >&2; " + script, "/bin/sh"}, args...)
 	}
 	inside := shell("sleep 60; true")
-	for _, bars := range cages(&Converter{dir: dir}) {
+	for _, bwrap := range availableSandboxes(&Converter{dir: dir}) {
 		for when, command := range map[string][]string{
-			"at work":           append(bars, inside...),
-			"still to be built": shell("read _ <"+gate+` && exec "$@"`, append(bars, inside...)...),
+			"at work":           append(bwrap, inside...),
+			"still to be built": shell("read _ <"+gate+` && exec "$@"`, append(bwrap, inside...)...),
 		} {
-			left := kill(t, command, open)
+			left := killServer(t, command, open)
 			if left {
-				t.Errorf("%s, %d bars: it is still there", when, len(bars))
+				t.Errorf("%s, %d bars: it is still there", when, len(bwrap))
 			}
 		}
 	}
 }
 
-// kill has a server start a command, kills it as soon as that says a word, and
-// opens the gate; it reports whether anything of the command stays.
-func kill(t *testing.T, command []string, gate *os.File) (left bool) {
+// killServer starts a server that runs command, kills the server at the first output and opens the gate. It reports
+// whether any process survived.
+func killServer(t *testing.T, command []string, gate *os.File) (left bool) {
 	t.Helper()
-	said, stderr, err := os.Pipe()
+	output, stderr, err := os.Pipe()
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer func() { _ = said.Close() }()
-	server := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^TestNothingOutlivesTheServer$") //nolint:gosec // this test
+	defer func() { _ = output.Close() }()
+	server := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^TestNothingOutlivesTheServer$") //nolint:gosec // the test binary
 	server.Env = append(os.Environ(), "PHONGHOP_TEST_COMMAND="+strings.Join(command, "\n"))
 	server.Stderr = stderr
 	if err := server.Start(); err != nil {
 		t.Fatal(err)
 	}
-	_ = stderr.Close() // the server has its own
-	lines := bufio.NewReader(said)
+	_ = stderr.Close() // the child has its own copy
+	lines := bufio.NewReader(output)
 	if _, err := lines.ReadString('\n'); err != nil {
 		t.Fatal(err)
 	}
@@ -76,7 +75,7 @@ func kill(t *testing.T, command []string, gate *os.File) (left bool) {
 	if _, err := gate.WriteString("\n"); err != nil {
 		t.Fatal(err)
 	}
-	_ = said.SetReadDeadline(time.Now().Add(10 * time.Second)) // as long as one of them lives, the pipe does not end
+	_ = output.SetReadDeadline(time.Now().Add(10 * time.Second)) // the pipe stays open while any process lives
 	for err == nil {
 		_, err = lines.ReadString('\n')
 	}

@@ -1,8 +1,6 @@
-// Package office makes PDF of the files of office programs, so that their pages
-// look as they did to their authors. LibreOffice does it, where it is installed:
-// as a prisoner that has a bound on time and memory, starts with a profile of
-// its own each time, and, where the system allows it, sees neither the network
-// nor the room's files.
+// Package office converts office documents to PDF so that pages look as their authors saw them. [Converter] runs
+// LibreOffice, if installed, with time and memory limits and a fresh profile for each run. Where the system allows it,
+// a sandbox blocks access to the network and to tenant files.
 package office
 
 import (
@@ -18,49 +16,48 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// within bounds one run of LibreOffice.
-const within = 2 * time.Minute
+// runTimeout limits one run of LibreOffice.
+const runTimeout = 2 * time.Minute
 
-// vietnam is the zone of dates in papers, whatever the machine's.
-var vietnam = time.FixedZone("+07", 7*60*60)
+// vietnamZone is the time zone for dates in documents, regardless of the host's zone.
+var vietnamZone = time.FixedZone("+07", 7*60*60)
 
-// Converter makes PDF. It may be used from any goroutine.
+// Converter converts files to PDF. It is safe for concurrent use.
 type Converter struct {
-	program string // LibreOffice; "" where it is not installed
-	heic    string // likewise what reads photos of telephones
-	cage    cage
-	fonts   map[string]bool // installed families in small letters; nil: not known
-	dir     string
-	photos  Photos
-	spare   spare
-	log     *slog.Logger
+	program   string // path of LibreOffice; "" if not installed
+	heic      string // path of the HEIC decoder; "" if not installed
+	sandbox   sandbox
+	fonts     map[string]bool // installed families in lower case; nil if unknown
+	dir       string
+	photos    ImageConverter
+	prewarmer prewarmer
+	log       *slog.Logger
 }
 
-// Photos makes PDF of photos and scans, which need no LibreOffice. Its errors
-// are *document.Refusal when the file is at fault.
-type Photos interface {
-	FromPicture(ctx context.Context, file, out string) error
+// ImageConverter converts photos and scans to PDF without LibreOffice. It returns a *document.Refusal if the file is
+// at fault.
+type ImageConverter interface {
+	FromImage(ctx context.Context, file, out string) error
 }
 
-// Open looks for LibreOffice and works in a folder of its own, of which it
-// removes what an earlier run has left.
-func Open(dir string, photos Photos, log *slog.Logger) (*Converter, error) {
-	c := &Converter{program: find(), heic: findHEIC(), dir: dir, photos: photos, log: log}
-	c.spare.c = c
-	if err := emptied(dir); err != nil {
+// Open creates a Converter that works in dir. It deletes any previous contents of dir.
+func Open(dir string, photos ImageConverter, log *slog.Logger) (*Converter, error) {
+	c := &Converter{program: findLibreOffice(), heic: findHEICDecoder(), dir: dir, photos: photos, log: log}
+	c.prewarmer.c = c
+	if err := removeAllWithRetry(dir); err != nil {
 		return nil, err
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
 	}
 	if c.heic == "" {
-		log.Warn("libheif's heif-convert is not installed: photos as iPhones keep them (HEIC) are refused, JPG files are taken. On Debian: apt install libheif-examples")
+		log.Warn("HEIC photos will be refused because libheif's heif-convert is not installed; on Debian: apt install libheif-examples")
 	}
 	if c.program == "" {
-		log.Warn("LibreOffice is not installed: files of Word, Excel and PowerPoint are refused, PDF files are taken. On Debian: " + Packages)
+		log.Warn("LibreOffice is not installed: files of Word, Excel and PowerPoint are refused, PDF files are taken. On Debian: " + InstallCommand)
 	}
 	if c.program != "" || c.heic != "" {
-		c.cage = newCage(dir, log)
+		c.sandbox = newSandbox(dir, log)
 	}
 	if c.program == "" {
 		return c, nil
@@ -71,13 +68,13 @@ func Open(dir string, photos Photos, log *slog.Logger) (*Converter, error) {
 	if err := writeProfile(filepath.Join(dir, "profile")); err != nil {
 		return nil, fmt.Errorf("prepare LibreOffice: %w", err)
 	}
-	c.fonts = c.cage.fonts()
+	c.fonts = c.sandbox.fonts()
 	return c, nil
 }
 
-// emptied removes what an earlier run has left. Where the server was killed just
-// now, its LibreOffice may still write for a moment.
-func emptied(dir string) (err error) {
+// removeAllWithRetry deletes dir. It retries because the LibreOffice of a server that was just killed may still be
+// writing.
+func removeAllWithRetry(dir string) (err error) {
 	for range 20 {
 		if err = os.RemoveAll(dir); err == nil {
 			break
@@ -87,18 +84,18 @@ func emptied(dir string) (err error) {
 	return err
 }
 
-// Packages installs what is needed.
-const Packages = "apt install --no-install-recommends libreoffice-writer-nogui libreoffice-calc-nogui libreoffice-impress-nogui bubblewrap faketime fonts-crosextra-carlito libheif-examples"
+// InstallCommand is the Debian command that installs the required tools.
+const InstallCommand = "apt install --no-install-recommends libreoffice-writer-nogui libreoffice-calc-nogui libreoffice-impress-nogui bubblewrap faketime fonts-crosextra-carlito libheif-examples"
 
 // Convert implements document.Converter.
 func (c *Converter) Convert(ctx context.Context, file string, take func(pdf string, replaced []string) error) error {
-	of, err := kindOf(file)
+	of, err := detectFormat(file)
 	switch {
 	case err != nil:
 		return err
 	case of == unknown:
 		return document.Refuse(document.CodeNotPDF, "of no known kind")
-	case of == locked:
+	case of == encrypted:
 		return document.Refuse(document.CodeEncrypted, "an office file")
 	case of == heic && c.heic == "":
 		return document.Refuse(document.CodeHEIC, "heif-convert is not installed")
@@ -109,62 +106,62 @@ func (c *Converter) Convert(ctx context.Context, file string, take func(pdf stri
 	if err != nil {
 		return err
 	}
-	defer func() { _ = os.RemoveAll(work) }() // the next start removes what is left
+	defer func() { _ = os.RemoveAll(work) }() // the next startup removes leftovers
 	if of == heic {
-		if file, err = c.asJPEG(ctx, file, work); err != nil {
+		if file, err = c.heicToJPEG(ctx, file, work); err != nil {
 			return err
 		}
 	}
 	if of == photo || of == heic {
 		made := filepath.Join(work, "photo.pdf")
-		if err := c.photos.FromPicture(ctx, file, made); err != nil {
+		if err := c.photos.FromImage(ctx, file, made); err != nil {
 			return err
 		}
 		return take(made, nil)
 	}
-	r := run{fonts: map[string]bool{}, dated: true, c: c, dir: work, kind: of, saved: savedAt(file, of)}
-	if err := r.take(file); err != nil {
+	r := conversion{fonts: map[string]bool{}, usesCurrentDate: true, c: c, dir: work, format: of, savedAt: lastSaveTime(file, of)}
+	if err := r.copyIn(file); err != nil {
 		return err
 	}
-	if err := r.pdf(ctx); err != nil {
+	if err := r.toPDF(ctx); err != nil {
 		return err
 	}
-	c.spare.start() // while this one is looked at
-	if err := settle(r.file()); err != nil {
+	c.prewarmer.start() // warm up while this result is inspected
+	if err := makeDeterministic(r.file()); err != nil {
 		return err
 	}
-	return take(r.file(), c.lacking(r.fonts))
+	return take(r.file(), c.missingFonts(r.fonts))
 }
 
-// run is one conversion, from step to step. The file is always DIR/N.KIND.
-type run struct {
-	c     *Converter
-	dir   string
-	kind  kind
-	step  int
-	saved time.Time       // last, as the file says; zero: it does not
-	dated bool            // it may show the day of its conversion
-	early bool            // the last step was done by one that had waited
-	fonts map[string]bool // that text stands in, as far as that is known
+// conversion is the state of one multi-step conversion. The current file is DIR/STEP/document.FORMAT.
+type conversion struct {
+	c               *Converter
+	dir             string
+	format          fileFormat
+	step            int
+	savedAt         time.Time       // from the file's metadata; zero if unknown
+	usesCurrentDate bool            // the file may show the current date
+	usedWarmProcess bool            // in the last step
+	fonts           map[string]bool // fonts known to be used by text
 }
 
-func (r *run) file() string { return r.at(r.step, r.kind) }
+func (r *conversion) file() string { return r.pathFor(r.step, r.format) }
 
-func (r *run) at(step int, of kind) string {
+func (r *conversion) pathFor(step int, of fileFormat) string {
 	return filepath.Join(r.dir, fmt.Sprintf("%d", step), "document."+string(of))
 }
 
-// next is where the next step puts its file.
-func (r *run) next(of kind) (string, error) {
-	path := r.at(r.step+1, of)
+// nextPath returns the output path of the next step and creates its directory.
+func (r *conversion) nextPath(of fileFormat) (string, error) {
+	path := r.pathFor(r.step+1, of)
 	return path, os.MkdirAll(filepath.Dir(path), 0o700)
 }
 
-func (r *run) done(of kind) { r.step, r.kind = r.step+1, of }
+func (r *conversion) advance(of fileFormat) { r.step, r.format = r.step+1, of }
 
-// take copies the file into the prison.
-func (r *run) take(file string) (err error) {
-	path, err := r.next(r.kind)
+// copyIn copies the input file into the work directory.
+func (r *conversion) copyIn(file string) (err error) {
+	path, err := r.nextPath(r.format)
 	if err != nil {
 		return err
 	}
@@ -172,26 +169,26 @@ func (r *run) take(file string) (err error) {
 	if err != nil {
 		return err
 	}
-	defer func() { _ = in.Close() }()                                       // only read
-	out, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY|os.O_EXCL, 0o600) //nolint:gosec // in a folder of our own
+	defer func() { _ = in.Close() }()                                       // read-only
+	out, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY|os.O_EXCL, 0o600) //nolint:gosec // private work directory
 	if err != nil {
 		return err
 	}
 	_, err = io.Copy(out, in)
-	r.done(r.kind)
+	r.advance(r.format)
 	return errors.Join(err, out.Close())
 }
 
-// newer is what an old kind of file is made first: what we can look into.
-var newer = map[kind]kind{doc: docx, rtf: docx, xls: xlsx, ods: xlsx, ppt: pptx}
+// intermediateFormats maps formats that this package cannot edit to the format they are converted to first.
+var intermediateFormats = map[fileFormat]fileFormat{doc: docx, rtf: docx, xls: xlsx, ods: xlsx, ppt: pptx}
 
-// filters name how LibreOffice writes a kind of file.
-var filters = map[kind]string{docx: "MS Word 2007 XML", xlsx: "Calc MS Excel 2007 XML", pptx: "Impress MS PowerPoint 2007 XML"}
+// exportFilters maps formats to LibreOffice export filter names.
+var exportFilters = map[fileFormat]string{docx: "MS Word 2007 XML", xlsx: "Calc MS Excel 2007 XML", pptx: "Impress MS PowerPoint 2007 XML"}
 
-// pdf goes all the way from the file to its pages.
-func (r *run) pdf(ctx context.Context) error {
-	if to, old := newer[r.kind]; old {
-		if err := r.convert(ctx, to, string(to)+":"+filters[to]); err != nil {
+// toPDF runs all steps from the input file to the PDF.
+func (r *conversion) toPDF(ctx context.Context) error {
+	if to, old := intermediateFormats[r.format]; old {
+		if err := r.convert(ctx, to, string(to)+":"+exportFilters[to]); err != nil {
 			return err
 		}
 	}
@@ -201,58 +198,58 @@ func (r *run) pdf(ctx context.Context) error {
 	return r.convert(ctx, "pdf", "pdf")
 }
 
-// prepare settles in the file what LibreOffice would change silently.
-func (r *run) prepare() error {
-	if r.kind == xlsx {
-		if err := sound(r.file()); err != nil {
+// prepare validates the file and fixes content that LibreOffice would silently change.
+func (r *conversion) prepare() error {
+	if r.format == xlsx {
+		if err := validateWorkbook(r.file()); err != nil {
 			return document.Refuse(document.CodeBroken, "%v", err)
 		}
 	}
-	if r.kind == docx && leavesOut(r.file()) {
+	if r.format == docx && hasUnsupportedAltChunk(r.file()) {
 		return document.Refuse(document.CodeBroken, "some of its text is a page of HTML")
 	}
-	edit := r.edits()
+	edit := r.partEditors()
 	if edit == nil {
 		return nil
 	}
-	path, err := r.next(r.kind)
+	path, err := r.nextPath(r.format)
 	if err != nil {
 		return err
 	}
-	if err := rewrite(r.file(), path, r.watched(edit)); err != nil {
+	if err := rewriteArchive(r.file(), path, r.withDateDetection(edit)); err != nil {
 		return document.Refuse(document.CodeBroken, "%v", err)
 	}
-	r.done(r.kind)
+	r.advance(r.format)
 	return nil
 }
 
-// edits are what is changed in the file's parts before its pages are made; nil: nothing.
-func (r *run) edits() func(part string) func([]byte) []byte {
-	switch r.kind {
+// partEditors returns a function that selects the edit for each part of the file, or nil if the format needs no edits.
+func (r *conversion) partEditors() func(part string) func([]byte) []byte {
+	switch r.format {
 	case docx:
-		return both(stylesOf(r.file()), r.fonts)
+		return wordEditors(readWordStyles(r.file()), r.fonts)
 	case xlsx:
-		return r.cells().edit(editSheets(r.saved))
+		return r.scanCellFonts().wrapEditors(editSheets(r.savedAt))
 	case pptx:
-		return editSlides(themesOf(r.file()), r.fonts)
+		return editSlides(readSlideFonts(r.file()), r.fonts)
 	case odt, odp:
-		return editOpen(facesOf(r.file()), r.fonts)
+		return editODF(readODFStyles(r.file()), r.fonts)
 	}
 	return nil
 }
 
-// convert has LibreOffice write the file anew. Its exit status says nothing:
-// what counts is whether there is a file.
-func (r *run) convert(ctx context.Context, to kind, how string) error {
-	path, err := r.next(to)
+// convert runs LibreOffice to produce another format. Its exit status is unreliable, so success means that the output
+// file exists.
+func (r *conversion) convert(ctx context.Context, to fileFormat, how string) error {
+	path, err := r.nextPath(to)
 	if err != nil {
 		return err
 	}
 	args := []string{"--convert-to", how, "--outdir", filepath.Dir(path), r.file()}
-	if r.kind == html {
+	if r.format == html {
 		args = append([]string{"--infilter=HTML (StarWriter)"}, args...)
 	}
-	said, err := r.c.cage.run(ctx, r, args)
+	output, err := r.c.sandbox.run(ctx, r, args)
 	if errors.Is(err, errTimeout) {
 		return document.Refuse(document.CodeTimeout, "%v", err)
 	}
@@ -260,13 +257,13 @@ func (r *run) convert(ctx context.Context, to kind, how string) error {
 		return context.Cause(ctx)
 	}
 	if info, missing := os.Stat(path); missing != nil || info.Size() == 0 {
-		if r.early { // the fault may be with the one that had waited
-			r.dated = true
+		if r.usedWarmProcess { // the pre-warmed process may be at fault; retry with a new one
+			r.usesCurrentDate = true
 			return r.convert(ctx, to, how)
 		}
-		r.c.log.Info("LibreOffice made nothing of a file", "kind", r.kind, "error", err, "said", said)
+		r.c.log.Info("LibreOffice produced no output", "kind", r.format, "error", err, "said", output)
 		return document.Refuse(document.CodeBroken, "LibreOffice cannot read it")
 	}
-	r.done(to)
+	r.advance(to)
 	return nil
 }

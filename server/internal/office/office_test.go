@@ -23,24 +23,24 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// open makes a converter; a machine without LibreOffice tells nothing.
-func open(t testing.TB) *Converter {
+// newTestConverter creates a Converter, or skips the test if LibreOffice is missing.
+func newTestConverter(t testing.TB) *Converter {
 	t.Helper()
 	for _, program := range []string{"soffice", "pdftotext"} {
 		if _, err := exec.LookPath(program); err != nil {
-			lacks(t, program)
+			skipMissingTool(t, program)
 		}
 	}
-	c, err := Open(filepath.Join(t.TempDir(), "Phòng họp & 1"), &album{}, slog.New(slog.NewTextHandler(t.Output(), nil)))
+	c, err := Open(filepath.Join(t.TempDir(), "Phòng họp & 1"), &fakeImageConverter{}, slog.New(slog.NewTextHandler(t.Output(), nil)))
 	if err != nil {
 		t.Fatal(err)
 	}
-	c.spare.closed = true // most tests have one file
+	c.prewarmer.closed = true // most tests convert one file
 	return c
 }
 
-// lacks ends a test that a machine can tell nothing by; one that checks changes has to.
-func lacks(t testing.TB, program string) {
+// skipMissingTool skips the test because program is missing. In CI it fails instead.
+func skipMissingTool(t testing.TB, program string) {
 	t.Helper()
 	if os.Getenv("CI") != "" {
 		t.Fatalf("%s is not installed", program)
@@ -48,12 +48,12 @@ func lacks(t testing.TB, program string) {
 	t.Skipf("%s is not installed: packaging/debian-packages.sh office", program)
 }
 
-// archive writes a file of parts.
-func archive(t testing.TB, name string, parts map[string]string) string {
+// writeArchive writes a ZIP file with the given parts.
+func writeArchive(t testing.TB, name string, parts map[string]string) string {
 	t.Helper()
 	var out bytes.Buffer
 	z := zip.NewWriter(&out)
-	for _, first := range []bool{true, false} { // OpenDocument wants its type first, and not packed
+	for _, first := range []bool{true, false} { // OpenDocument requires mimetype first and uncompressed
 		for name, text := range parts {
 			if (name == "mimetype") != first {
 				continue
@@ -74,10 +74,10 @@ func archive(t testing.TB, name string, parts map[string]string) string {
 	if err := z.Close(); err != nil {
 		t.Fatal(err)
 	}
-	return file(t, name, out.Bytes())
+	return writeTempFile(t, name, out.Bytes())
 }
 
-func file(t testing.TB, name string, data []byte) string {
+func writeTempFile(t testing.TB, name string, data []byte) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), name)
 	if err := os.WriteFile(path, data, 0o600); err != nil {
@@ -107,10 +107,10 @@ func contentTypes(main, of string, more ...string) string {
 		main + `" ContentType="application/vnd.openxmlformats-officedocument.` + of + `.main+xml"/>` + strings.Join(more, "") + `</Types>`
 }
 
-// letter is a document of Word with some paragraphs.
-func letter(t testing.TB, body string, links ...string) string {
+// writeDocx writes a Word document with the given body.
+func writeDocx(t testing.TB, body string, links ...string) string {
 	t.Helper()
-	return archive(t, "x.docx", map[string]string{
+	return writeArchive(t, "x.docx", map[string]string{
 		"[Content_Types].xml":          contentTypes("word/document.xml", "wordprocessingml.document", `<Override PartName="/word/settings.xml" ContentType="application/vnd.openxmlformats-officedocument.wordprocessingml.settings+xml"/>`, coreType),
 		"_rels/.rels":                  rels(rel("r1", "officeDocument", "word/document.xml"), coreRel),
 		"docProps/core.xml":            core,
@@ -123,29 +123,29 @@ func letter(t testing.TB, body string, links ...string) string {
 
 func paragraph(runs string) string { return "<w:p>" + runs + "</w:p>" }
 
-func plain(text string) string {
+func plainRun(text string) string {
 	return `<w:r><w:rPr><w:rFonts w:ascii="Times New Roman" w:hAnsi="Times New Roman"/></w:rPr><w:t xml:space="preserve">` + text + `</w:t></w:r>`
 }
 
-// cages are all that this system can build, and none.
-func cages(c *Converter) [][]string {
+// availableSandboxes returns every sandbox that works on this system, and nil for no sandbox.
+func availableSandboxes(c *Converter) [][]string {
 	out := [][]string{nil}
-	for _, alone := range walls {
-		if bars := barsOf(c.dir, alone); holds(bars) {
-			out = append(out, bars)
+	for _, isolation := range isolationLevels {
+		if bwrap := bwrapCommand(c.dir, isolation); canSandbox(bwrap) {
+			out = append(out, bwrap)
 		}
 	}
 	return out
 }
 
-// A word is drawn in one font, with all its letters.
-func TestVietnameseInTheFontsOfOffices(t *testing.T) {
-	c := open(t)
+// Each word is rendered in a single font, with all its glyphs.
+func TestVietnameseInCommonOfficeFonts(t *testing.T) {
+	c := newTestConverter(t)
 	var body string
 	for _, font := range []string{"Times New Roman", "Arial", "Calibri", "Cambria"} {
-		body += paragraph(strings.ReplaceAll(plain("Ủy ban nhân dân phường"), "Times New Roman", font))
+		body += paragraph(strings.ReplaceAll(plainRun("Ủy ban nhân dân phường"), "Times New Roman", font))
 	}
-	err := c.Convert(t.Context(), letter(t, body), func(pdf string, _ []string) error {
+	err := c.Convert(t.Context(), writeDocx(t, body), func(pdf string, _ []string) error {
 		out, err := exec.CommandContext(t.Context(), "pdffonts", pdf).Output()
 		for _, line := range strings.Split(string(out), "\n")[2:] {
 			if line != "" && !strings.Contains(line, "Tinos") && !strings.Contains(line, "Arimo") && !strings.Contains(line, "Carlito") {
@@ -161,11 +161,11 @@ func TestVietnameseInTheFontsOfOffices(t *testing.T) {
 
 func complexField(instruction, result string) string {
 	mark := func(of string) string { return `<w:r><w:fldChar w:fldCharType="` + of + `"/></w:r>` }
-	return mark("begin") + `<w:r><w:instrText xml:space="preserve"> ` + instruction + ` </w:instrText></w:r>` + mark("separate") + plain(result) + mark("end")
+	return mark("begin") + `<w:r><w:instrText xml:space="preserve"> ` + instruction + ` </w:instrText></w:r>` + mark("separate") + plainRun(result) + mark("end")
 }
 
-// shown converts a file and reads its pages.
-func shown(t testing.TB, c *Converter, from string) (text string, pages int) {
+// convertToText converts a file and returns its text and page count.
+func convertToText(t testing.TB, c *Converter, from string) (text string, pages int) {
 	t.Helper()
 	err := c.Convert(t.Context(), from, func(pdf string, replaced []string) error {
 		data, err := exec.CommandContext(t.Context(), "pdftotext", "-layout", pdf, "-").Output()
@@ -181,7 +181,7 @@ func shown(t testing.TB, c *Converter, from string) (text string, pages int) {
 	return text, strings.Count(text, "\f")
 }
 
-func has(t testing.TB, text string, want []string, not ...string) {
+func assertText(t testing.TB, text string, want []string, not ...string) {
 	t.Helper()
 	for _, w := range want {
 		if !strings.Contains(text, w) {
@@ -195,76 +195,75 @@ func has(t testing.TB, text string, want []string, not ...string) {
 	}
 }
 
-// An official letter keeps its date, whenever it is uploaded.
-func TestALetterStaysWhatItWas(t *testing.T) {
-	c := open(t)
-	text, _ := shown(t, c, letter(t,
-		paragraph(plain("Hà Nội, ")+complexField(`DATE \@ "d/M/yyyy"`, "ngày 9 tháng 5 năm 2026"))+
-			paragraph(plain("Ký: ")+`<w:fldSimple w:instr=" TIME \@ &quot;HH:mm&quot; ">`+plain("07:45")+`</w:fldSimple>`)+
-			paragraph(plain("Tổng số trang: ")+complexField("NUMPAGES", "17"))+
-			paragraph(plain("Tệp: ")+complexField("FILENAME", "Tờ trình 12.docx"))+
-			paragraph(plain("In ngày ")+complexField(`PRINTDATE \@ "d/M/yyyy"`, "8/5/2026"))+
-			paragraph(plain("Trang ")+complexField("PAGE", "9"))+
-			paragraph(`<w:del w:id="1" w:author="A"><w:r><w:delText>đoạn đã xóa</w:delText></w:r></w:del><w:ins w:id="2" w:author="A">`+plain("đoạn mới thêm")+`</w:ins>`)))
-	has(t, text, []string{"ngày 9 tháng 5 năm 2026", "07:45", "trang: 17", "Tờ trình 12.docx", "In ngày 8/5/2026", "Trang 1", "đoạn mới thêm"}, "đoạn đã xóa")
+// An official document keeps its date, whenever it is uploaded.
+func TestWordFieldsKeepStoredText(t *testing.T) {
+	c := newTestConverter(t)
+	text, _ := convertToText(t, c, writeDocx(t,
+		paragraph(plainRun("Hà Nội, ")+complexField(`DATE \@ "d/M/yyyy"`, "ngày 9 tháng 5 năm 2026"))+
+			paragraph(plainRun("Ký: ")+`<w:fldSimple w:instr=" TIME \@ &quot;HH:mm&quot; ">`+plainRun("07:45")+`</w:fldSimple>`)+
+			paragraph(plainRun("Tổng số trang: ")+complexField("NUMPAGES", "17"))+
+			paragraph(plainRun("Tệp: ")+complexField("FILENAME", "Tờ trình 12.docx"))+
+			paragraph(plainRun("In ngày ")+complexField(`PRINTDATE \@ "d/M/yyyy"`, "8/5/2026"))+
+			paragraph(plainRun("Trang ")+complexField("PAGE", "9"))+
+			paragraph(`<w:del w:id="1" w:author="A"><w:r><w:delText>đoạn đã xóa</w:delText></w:r></w:del><w:ins w:id="2" w:author="A">`+plainRun("đoạn mới thêm")+`</w:ins>`)))
+	assertText(t, text, []string{"ngày 9 tháng 5 năm 2026", "07:45", "trang: 17", "Tờ trình 12.docx", "In ngày 8/5/2026", "Trang 1", "đoạn mới thêm"}, "đoạn đã xóa")
 }
 
-// A field without a kept text shows the day of the last saving, where the clock can be told.
-func TestTheDayOfTheLastSaving(t *testing.T) {
-	c := open(t)
-	if c.cage.clock == "" {
-		lacks(t, "faketime")
+func TestEmptyDateFieldShowsSaveDate(t *testing.T) {
+	c := newTestConverter(t)
+	if c.sandbox.faketime == "" {
+		skipMissingTool(t, "faketime")
 	}
-	text, _ := shown(t, c, letter(t, paragraph(`<w:fldSimple w:instr=" DATE \@ &quot;dd/MM/yyyy&quot; "/>`)))
-	has(t, text, []string{"09/05/2026"}) // 18:30 UTC is the next day in Vietnam
+	text, _ := convertToText(t, c, writeDocx(t, paragraph(`<w:fldSimple w:instr=" DATE \@ &quot;dd/MM/yyyy&quot; "/>`)))
+	assertText(t, text, []string{"09/05/2026"}) // 18:30 UTC is the next day in Vietnam
 }
 
-// The same file is the same document, whenever it comes: so a damaged one is whole again.
-func TestTheSameFileIsTheSameDocument(t *testing.T) {
-	c := open(t)
-	from := letter(t, paragraph(plain("Tờ trình")))
+// Conversion is deterministic, so that a new upload repairs a damaged document.
+func TestConversionIsDeterministic(t *testing.T) {
+	c := newTestConverter(t)
+	from := writeDocx(t, paragraph(plainRun("Tờ trình")))
 	var made [2][]byte
 	for i := range made {
-		if i == 1 && len(c.cage.bars) > 0 { // also when it is made by one that had waited
-			c.spare.closed = false
+		if i == 1 && len(c.sandbox.bwrap) > 0 { // also with a pre-warmed process
+			c.prewarmer.closed = false
 			t.Cleanup(c.Close)
-			c.spare.start()
-			c.patient(t)
+			c.prewarmer.start()
+			c.waitForWarmProcess(t)
 		}
 		err := c.Convert(t.Context(), from, func(pdf string, _ []string) (err error) {
-			made[i], err = os.ReadFile(pdf) //nolint:gosec // made by the converter
+			made[i], err = os.ReadFile(pdf) //nolint:gosec // path from the converter
 			return err
 		})
 		if err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(time.Second) // of which the file would tell
+		time.Sleep(time.Second) // so that timestamps would differ
 	}
 	if !bytes.Equal(made[0], made[1]) || !bytes.Contains(made[0], []byte("(D:20000101000000")) {
 		t.Error("two documents")
 	}
 }
 
-func TestNothingIsLoadedFromOutside(t *testing.T) {
-	c := open(t)
+func TestLinkedResourcesAreNotLoaded(t *testing.T) {
+	c := newTestConverter(t)
 	var asked atomic.Int32
 	s := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { asked.Add(1) }))
 	t.Cleanup(s.Close)
 	link := `<Relationship Id="r9" Type="` + relation + `/image" Target="` + s.URL + `/x.png" TargetMode="External"/>`
 	body := paragraph(`<w:r><w:pict><v:shape xmlns:v="urn:schemas-microsoft-com:vml" style="width:50pt;height:50pt"><v:imagedata r:link="r9"/></v:shape></w:pict></w:r>`) +
-		paragraph(plain("Nội dung"))
-	for _, bars := range cages(c) { // also where the system allows no cage
-		c.cage.bars = bars
-		text, _ := shown(t, c, letter(t, body, link))
-		has(t, text, []string{"Nội dung"})
+		paragraph(plainRun("Nội dung"))
+	for _, bwrap := range availableSandboxes(c) { // also without a sandbox
+		c.sandbox.bwrap = bwrap
+		text, _ := convertToText(t, c, writeDocx(t, body, link))
+		assertText(t, text, []string{"Nội dung"})
 	}
 	if n := asked.Load(); n != 0 {
 		t.Errorf("asked %d times", n)
 	}
 }
 
-// table is a workbook whose second sheet is hidden.
-func table(t testing.TB, rows string) string {
+// writeXlsx writes a workbook whose second sheet is hidden.
+func writeXlsx(t testing.TB, rows string) string {
 	t.Helper()
 	sheet := func(rows string) string {
 		return header + `<worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><cols><col min="2" max="2" width="12"/></cols><sheetData>` + rows +
@@ -273,7 +272,7 @@ func table(t testing.TB, rows string) string {
 	override := func(name, of string) string {
 		return `<Override PartName="/xl/` + name + `" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.` + of + `+xml"/>`
 	}
-	return archive(t, "x.xlsx", map[string]string{
+	return writeArchive(t, "x.xlsx", map[string]string{
 		"[Content_Types].xml":        contentTypes("xl/workbook.xml", "spreadsheetml.sheet", override("worksheets/sheet1.xml", "worksheet"), override("worksheets/sheet2.xml", "worksheet"), override("styles.xml", "styles"), coreType),
 		"_rels/.rels":                rels(rel("r1", "officeDocument", "xl/workbook.xml"), coreRel),
 		"docProps/core.xml":          core,
@@ -286,8 +285,8 @@ func table(t testing.TB, rows string) string {
 	})
 }
 
-// A wide table is one page wide; its numbers are written as in Vietnam, and "today" is the day it was saved.
-func TestATableStaysWhatItWas(t *testing.T) {
+// A wide sheet fits one page, numbers use Vietnamese formatting, and "today" is the save date.
+func TestWorkbookKeepsValuesAndFitsPage(t *testing.T) {
 	var cells strings.Builder
 	for i := range 30 {
 		name := string(rune('A' + i%26))
@@ -297,18 +296,17 @@ func TestATableStaysWhatItWas(t *testing.T) {
 		fmt.Fprintf(&cells, `<c r="%s1" t="inlineStr"><is><t>Cột %d</t></is></c>`, name, i+1)
 	}
 	rows := `<row r="1">` + cells.String() + `</row><row r="2"><c r="A2" s="1"><v>1234.5</v></c><c r="B2" s="2"><f>TODAY()</f><v>46100</v></c></row>`
-	text, pages := shown(t, open(t), table(t, rows))
-	has(t, text, []string{"Cột 1 ", "Cột 30", "1.234,50", "19/03/2026", "Ngày in 09/05/2026"}, "số nháp")
+	text, pages := convertToText(t, newTestConverter(t), writeXlsx(t, rows))
+	assertText(t, text, []string{"Cột 1 ", "Cột 30", "1.234,50", "19/03/2026", "Ngày in 09/05/2026"}, "số nháp")
 	if pages != 1 {
 		t.Errorf("%d pages: %s", pages, text)
 	}
 
 }
 
-// HTML that is named .doc keeps its first line; rich text becomes a document of
-// Word on its way. Several files at once do not disturb each other.
-func TestWhatIsNamedDoc(t *testing.T) {
-	c := open(t)
+// HTML named .doc keeps its first line, and RTF is converted through DOCX. Concurrent conversions do not interfere.
+func TestHTMLAndRTFNamedDoc(t *testing.T) {
+	c := newTestConverter(t)
 	var all sync.WaitGroup
 	defer all.Wait()
 	for name, made := range map[string]struct{ text, want string }{
@@ -316,11 +314,11 @@ func TestWhatIsNamedDoc(t *testing.T) {
 		"more text": {`{\rtf1\ansi\uc1 B\u225?o c\u225?o}`, "Báo cáo"},
 		"HTML":      {"<html><head><meta charset=\"utf-8\"></head><body><p>CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM</p><p>Độc lập</p></body></html>", "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"},
 	} {
-		from := file(t, "x.doc", []byte(made.text))
+		from := writeTempFile(t, "x.doc", []byte(made.text))
 		all.Go(func() {
 			err := c.Convert(t.Context(), from, func(pdf string, _ []string) error {
 				text, err := exec.CommandContext(t.Context(), "pdftotext", pdf, "-").Output()
-				has(t, string(text), []string{made.want})
+				assertText(t, string(text), []string{made.want})
 				if pages := bytes.Count(text, []byte("\f")); pages != 1 {
 					t.Errorf("%s: %d pages", name, pages)
 				}
@@ -333,39 +331,39 @@ func TestWhatIsNamedDoc(t *testing.T) {
 	}
 }
 
-func TestWhatCannotBeShownIsRefused(t *testing.T) {
-	whole := letter(t, paragraph(plain("x")))
-	data, err := os.ReadFile(whole) //nolint:gosec // of this test
+func TestUnconvertibleFilesAreRefused(t *testing.T) {
+	ok := writeDocx(t, paragraph(plainRun("x")))
+	data, err := os.ReadFile(ok) //nolint:gosec // test file
 	if err != nil {
 		t.Fatal(err)
 	}
-	noMain := archive(t, "x.docx", map[string]string{"[Content_Types].xml": contentTypes("word/document.xml", "wordprocessingml.document")})
-	sealed := archive(t, "x.odt", map[string]string{"mimetype": "application/vnd.oasis.opendocument.text", "META-INF/manifest.xml": "<manifest:encryption-data/>"})
+	noMain := writeArchive(t, "x.docx", map[string]string{"[Content_Types].xml": contentTypes("word/document.xml", "wordprocessingml.document")})
+	sealed := writeArchive(t, "x.odt", map[string]string{"mimetype": "application/vnd.oasis.opendocument.text", "META-INF/manifest.xml": "<manifest:encryption-data/>"})
 	secret := filepath.Join(t.TempDir(), "x.xlsx")
 	if err := excelize.NewFile().SaveAs(secret, excelize.Options{Password: "1"}); err != nil {
 		t.Fatal(err)
 	}
-	page := letter(t, paragraph(plain("x"))+`<w:altChunk r:id="r9"/>`, rel("r9", "aFChunk", "page.mht"))
-	c := open(t)
+	page := writeDocx(t, paragraph(plainRun("x"))+`<w:altChunk r:id="r9"/>`, rel("r9", "aFChunk", "page.mht"))
+	c := newTestConverter(t)
 	for name, want := range map[string]struct {
 		file string
 		code document.Code
 	}{
-		"nothing":      {file(t, "x.docx", nil), document.CodeNotPDF},
-		"text":         {file(t, "x.docx", []byte("chữ")), document.CodeNotPDF},
-		"a sound":      {file(t, "x.docx", []byte("RIFF\x00\x00\x00\x00WAVEfmt ")), document.CodeNotPDF},
-		"cut off":      {file(t, "x.docx", data[:len(data)/2]), document.CodeNotPDF},
+		"nothing":      {writeTempFile(t, "x.docx", nil), document.CodeNotPDF},
+		"text":         {writeTempFile(t, "x.docx", []byte("chữ")), document.CodeNotPDF},
+		"a sound":      {writeTempFile(t, "x.docx", []byte("RIFF\x00\x00\x00\x00WAVEfmt ")), document.CodeNotPDF},
+		"cut off":      {writeTempFile(t, "x.docx", data[:len(data)/2]), document.CodeNotPDF},
 		"no text":      {noMain, document.CodeBroken},
 		"encrypted":    {sealed, document.CodeEncrypted},
 		"a password":   {secret, document.CodeEncrypted},
 		"HTML in Word": {page, document.CodeBroken},
 	} {
-		if err := c.Convert(t.Context(), want.file, none(t)); !errors.Is(err, &document.Refusal{Code: want.code}) {
+		if err := c.Convert(t.Context(), want.file, expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: want.code}) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
 	c.program = ""
-	if err := c.Convert(t.Context(), whole, none(t)); !errors.Is(err, &document.Refusal{Code: document.CodeNoOffice}) {
+	if err := c.Convert(t.Context(), ok, expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: document.CodeNoOffice}) {
 		t.Errorf("without LibreOffice: %v", err)
 	}
 	if left, _ := filepath.Glob(filepath.Join(c.dir, "run-*")); len(left) > 0 {
@@ -373,34 +371,33 @@ func TestWhatCannotBeShownIsRefused(t *testing.T) {
 	}
 }
 
-// none takes no PDF.
-func none(t *testing.T) func(string, []string) error {
+// expectNoPDF returns a callback that fails the test if it is called.
+func expectNoPDF(t *testing.T) func(string, []string) error {
 	return func(string, []string) error { t.Error("there is a PDF"); return nil }
 }
 
-// Who hangs up leaves no process behind.
-func TestNothingRunsOnAfterTheEnd(t *testing.T) {
-	c := open(t)
-	for _, bars := range cages(c) {
-		c.cage.bars = bars
+func TestCancelLeavesNoProcess(t *testing.T) {
+	c := newTestConverter(t)
+	for _, bwrap := range availableSandboxes(c) {
+		c.sandbox.bwrap = bwrap
 		find := func(pattern string) string {
-			out, _ := exec.CommandContext(t.Context(), "pgrep", "-f", pattern).Output() // fails where there is none
+			out, _ := exec.CommandContext(t.Context(), "pgrep", "-f", pattern).Output() // fails if nothing matches
 			return string(out)
 		}
 		running := func() string { return find(c.dir) }
 		ctx, cancel := context.WithCancel(t.Context())
-		go func() { // once the program itself runs, which is a grandchild
+		go func() { // wait for the main process, a grandchild
 			for ctx.Err() == nil && find(`^\S*soffice\.bin .*`+c.dir) == "" {
 				time.Sleep(10 * time.Millisecond)
 			}
 			cancel()
 		}()
-		err := c.Convert(ctx, letter(t, strings.Repeat(paragraph(plain("Nội dung")), 2000)), none(t))
+		err := c.Convert(ctx, writeDocx(t, strings.Repeat(paragraph(plainRun("Nội dung")), 2000)), expectNoPDF(t))
 		cancel()
 		if !errors.Is(err, context.Canceled) {
 			t.Fatalf("it was not ended, but: %v", err)
 		}
-		for until := time.Now().Add(10 * time.Second); running() != "" && time.Now().Before(until); { // what is killed takes a moment to be gone
+		for until := time.Now().Add(10 * time.Second); running() != "" && time.Now().Before(until); { // killed processes take a moment to exit
 			time.Sleep(10 * time.Millisecond)
 		}
 		if left := running(); left != "" {

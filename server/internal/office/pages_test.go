@@ -13,19 +13,19 @@ import (
 	"time"
 )
 
-// sample is a file as some program writes it, and what is on its pages.
+// sample is an input file and its expected output.
 type sample struct {
-	name  string
-	file  string
-	saved kind // LibreOffice saves it as this kind first; "": it is as it is
-	pages int
-	wants []string // "lacks X": another font took the place of X
-	nots  []string
+	name     string
+	file     string
+	saved    fileFormat // format that LibreOffice first saves it in; "" for none
+	pages    int
+	wants    []string // "lacks X" means that font X was substituted
+	unwanted []string
 }
 
-// batch has one LibreOffice do a step for many files: starting it takes longer
-// than the files do. Everything else is done to them as to any other.
-func batch(t *testing.T, c *Converter, to kind, how string, runs []*run, at time.Time) {
+// convertBatch runs one step for many files in a single LibreOffice process, because startup dominates the time. All
+// other steps are the normal ones.
+func convertBatch(t *testing.T, c *Converter, to fileFormat, how string, runs []*conversion, at time.Time) {
 	t.Helper()
 	if len(runs) == 0 {
 		return
@@ -36,54 +36,53 @@ func batch(t *testing.T, c *Converter, to kind, how string, runs []*run, at time
 	}
 	args := []string{"--convert-to", how, "--outdir", filepath.Join(dir, "out")}
 	for n, r := range runs {
-		from := filepath.Join(dir, fmt.Sprintf("%02d.%s", n, r.kind))
+		from := filepath.Join(dir, fmt.Sprintf("%02d.%s", n, r.format))
 		if err := os.Rename(r.file(), from); err != nil {
 			t.Fatal(err)
 		}
 		args = append(args, from)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), within)
+	ctx, cancel := context.WithTimeout(t.Context(), runTimeout)
 	defer cancel()
-	cmd, err := c.cage.command(ctx, c.program, dir, c.cage.bars, at, args)
+	cmd, err := c.sandbox.command(ctx, c.program, dir, c.sandbox.bwrap, at, args)
 	if err != nil {
 		t.Fatal(err)
 	}
-	said, err := cmd.CombinedOutput()
+	output, err := cmd.CombinedOutput()
 	for n, r := range runs {
-		path, bad := r.next(to)
+		path, bad := r.nextPath(to)
 		if bad == nil {
 			bad = os.Rename(filepath.Join(dir, "out", fmt.Sprintf("%02d.%s", n, to)), path)
 		}
 		if bad != nil {
-			t.Fatalf("%v, %v: %s", bad, err, said)
+			t.Fatalf("%v, %v: %s", bad, err, output)
 		}
-		r.done(to)
+		r.advance(to)
 	}
 }
 
-// then is when the old files were saved last: what asks for today in them shows
-// it for ever. Their makes say 18:30 UTC, LibreOffice writes that of its own zone.
-var then = time.Date(2026, 5, 8, 18, 30, 0, 0, vietnam)
+// sampleSaveTime is the last save time of the samples, which date fields must show. The sources say 18:30 UTC;
+// LibreOffice writes it in its own zone.
+var sampleSaveTime = time.Date(2026, 5, 8, 18, 30, 0, 0, vietnamZone)
 
-// Files of different makes show what their authors saw.
-func TestFilesOfDifferentMakes(t *testing.T) {
-	c := open(t)
-	if c.cage.clock == "" {
-		lacks(t, "faketime")
+func TestFilesFromDifferentProducers(t *testing.T) {
+	c := newTestConverter(t)
+	if c.sandbox.faketime == "" {
+		skipMissingTool(t, "faketime")
 	}
-	samples := slices.Concat(ofWord(t), ofExcel(t), ofPowerPoint(t))
+	samples := slices.Concat(wordSamples(t), excelSamples(t), powerPointSamples(t))
 	if len(samples) < 20 {
 		t.Errorf("%d files", len(samples))
 	}
-	runs := make([]*run, len(samples))
-	saved := map[kind][]*run{}
+	runs := make([]*conversion, len(samples))
+	saved := map[fileFormat][]*conversion{}
 	for n, s := range samples {
-		of, err := kindOf(s.file)
+		of, err := detectFormat(s.file)
 		if err != nil || of == unknown {
 			t.Fatalf("%s: %q, %v", s.name, of, err)
 		}
-		runs[n] = &run{c: c, dir: filepath.Join(c.dir, fmt.Sprintf("run-%d", n)), kind: of, fonts: map[string]bool{}}
-		if err := runs[n].take(s.file); err != nil {
+		runs[n] = &conversion{c: c, dir: filepath.Join(c.dir, fmt.Sprintf("run-%d", n)), format: of, fonts: map[string]bool{}}
+		if err := runs[n].copyIn(s.file); err != nil {
 			t.Fatal(err)
 		}
 		if s.saved != "" {
@@ -91,31 +90,31 @@ func TestFilesOfDifferentMakes(t *testing.T) {
 		}
 	}
 	for to, some := range saved {
-		batch(t, c, to, string(to), some, then)
+		convertBatch(t, c, to, string(to), some, sampleSaveTime)
 	}
-	withPassword(t, runs[slices.IndexFunc(samples, func(s sample) bool { return s.saved == doc })].file())
-	old := map[kind][]*run{}
+	checkPasswordDetection(t, runs[slices.IndexFunc(samples, func(s sample) bool { return s.saved == doc })].file())
+	old := map[fileFormat][]*conversion{}
 	for n, r := range runs {
-		if of, err := kindOf(r.file()); err != nil || of != r.kind {
+		if of, err := detectFormat(r.file()); err != nil || of != r.format {
 			t.Errorf("%s is taken for %q: %v", samples[n].name, of, err)
 		}
-		r.saved = savedAt(r.file(), r.kind)
-		if old := []kind{doc, xls, ppt}; slices.Contains(old, r.kind) && !r.saved.Equal(then) {
-			t.Errorf("%s was saved at %v", samples[n].name, r.saved)
+		r.savedAt = lastSaveTime(r.file(), r.format)
+		if old := []fileFormat{doc, xls, ppt}; slices.Contains(old, r.format) && !r.savedAt.Equal(sampleSaveTime) {
+			t.Errorf("%s was saved at %v", samples[n].name, r.savedAt)
 		}
-		if to, is := newer[r.kind]; is {
+		if to, is := intermediateFormats[r.format]; is {
 			old[to] = append(old[to], r)
 		}
 	}
 	for to, some := range old {
-		batch(t, c, to, string(to)+":"+filters[to], some, then)
+		convertBatch(t, c, to, string(to)+":"+exportFilters[to], some, sampleSaveTime)
 	}
 	for n, r := range runs {
 		if err := r.prepare(); err != nil {
 			t.Fatalf("%s: %v", samples[n].name, err)
 		}
 	}
-	batch(t, c, "pdf", "pdf", runs, time.Time{})
+	convertBatch(t, c, "pdf", "pdf", runs, time.Time{})
 	for n, s := range samples {
 		t.Run(s.name, func(t *testing.T) {
 			data, err := exec.CommandContext(t.Context(), "pdftotext", "-layout", runs[n].file(), "-").Output()
@@ -123,10 +122,10 @@ func TestFilesOfDifferentMakes(t *testing.T) {
 				t.Fatal(err)
 			}
 			text := strings.Join(strings.FieldsFunc(string(data), func(r rune) bool { return r == ' ' || r == '\n' }), " ")
-			for _, font := range c.lacking(runs[n].fonts) {
+			for _, font := range c.missingFonts(runs[n].fonts) {
 				text += " lacks " + font
 			}
-			has(t, text, s.wants, s.nots...)
+			assertText(t, text, s.wants, s.unwanted...)
 			if pages := strings.Count(text, "\f"); pages != s.pages {
 				t.Errorf("%d pages instead of %d: %s", pages, s.pages, text)
 			}
@@ -134,12 +133,11 @@ func TestFilesOfDifferentMakes(t *testing.T) {
 	}
 }
 
-// withPassword checks that a document of Word 97 is known to need a password
-// where its first bytes say so.
-func withPassword(t *testing.T, from string) {
+// checkPasswordDetection checks that a Word 97 document is detected as encrypted when its header flag is set.
+func checkPasswordDetection(t *testing.T, from string) {
 	t.Helper()
-	data, err := os.ReadFile(from) //nolint:gosec // of this test
-	at := 512                      // its parts begin at the borders of sectors, small ones at those of small ones
+	data, err := os.ReadFile(from) //nolint:gosec // test file
+	at := 512                      // streams start at sector or mini-sector boundaries
 	for at+64 < len(data) && !bytes.HasPrefix(data[at:], []byte("\xec\xa5")) {
 		at += 64
 	}
@@ -147,7 +145,7 @@ func withPassword(t *testing.T, from string) {
 		t.Fatal(at, err)
 	}
 	data[at+11] |= 1
-	if of, err := kindOf(file(t, "x.doc", data)); of != locked || err != nil {
+	if of, err := detectFormat(writeTempFile(t, "x.doc", data)); of != encrypted || err != nil {
 		t.Errorf("a document with a password is %q: %v", of, err)
 	}
 }

@@ -14,15 +14,15 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// album stands for the workers that read photos.
-type album struct {
+// fakeImageConverter replaces the PDF worker pool.
+type fakeImageConverter struct {
 	asked []string
 	last  []byte
 }
 
-func (a *album) FromPicture(_ context.Context, file, out string) error {
+func (a *fakeImageConverter) FromImage(_ context.Context, file, out string) error {
 	a.asked = append(a.asked, file)
-	data, err := os.ReadFile(file) //nolint:gosec // of a test
+	data, err := os.ReadFile(file) //nolint:gosec // test file
 	if err != nil {
 		return err
 	}
@@ -30,9 +30,9 @@ func (a *album) FromPicture(_ context.Context, file, out string) error {
 	return os.WriteFile(out, []byte("%PDF-"), 0o600)
 }
 
-// Photos and scans need no LibreOffice, and are told by their content.
+// Photos and scans are detected by content and need no LibreOffice.
 func TestPhotosNeedNoOffice(t *testing.T) {
-	a := &album{}
+	a := &fakeImageConverter{}
 	c, err := Open(filepath.Join(t.TempDir(), "office"), a, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
@@ -40,8 +40,8 @@ func TestPhotosNeedNoOffice(t *testing.T) {
 	c.program = ""
 	for n, head := range []string{"\xff\xd8\xff\xe1 and more of it", "\x89PNG\r\n\x1a\n and more", "II*\x00 and more of it", "MM\x00* and more of it"} {
 		taken := false
-		err := c.Convert(t.Context(), file(t, "x.docx", []byte(head)), func(pdf string, _ []string) error {
-			data, err := os.ReadFile(pdf) //nolint:gosec // made by the converter
+		err := c.Convert(t.Context(), writeTempFile(t, "x.docx", []byte(head)), func(pdf string, _ []string) error {
+			data, err := os.ReadFile(pdf) //nolint:gosec // path from the converter
 			taken = string(data) == "%PDF-"
 			return err
 		})
@@ -51,27 +51,25 @@ func TestPhotosNeedNoOffice(t *testing.T) {
 	}
 }
 
-// heldUpright is a photo as an iPhone keeps one that was held upright: 400 x 300
-// white pixels, the first 100 x 100 of them red, the order to turn them to the
-// right, and the same order once more in its Exif, where it does not count.
+// portraitHEIC is an iPhone-style portrait photo: 400 x 300 white pixels with a red 100 x 100 first corner. It has a
+// clockwise rotation, repeated in its EXIF data, where it must be ignored.
 //
 //go:embed testdata/held-upright.heic
-var heldUpright []byte
+var portraitHEIC []byte
 
-// A photo of a telephone is turned once, not twice and not never.
-func TestPhotosOfTelephones(t *testing.T) {
-	if findHEIC() == "" {
-		lacks(t, "heif-convert")
+func TestHEICIsRotatedExactlyOnce(t *testing.T) {
+	if findHEICDecoder() == "" {
+		skipMissingTool(t, "heif-convert")
 	}
-	a := &album{}
+	a := &fakeImageConverter{}
 	c, err := Open(filepath.Join(t.TempDir(), "office"), a, slog.New(slog.NewTextHandler(t.Output(), nil)))
 	if err != nil {
 		t.Fatal(err)
 	}
 	c.program = "" // it needs no LibreOffice
-	from := file(t, "IMG_0001.HEIC", heldUpright)
-	for _, bars := range cages(c) {
-		c.cage.bars = bars
+	from := writeTempFile(t, "IMG_0001.HEIC", portraitHEIC)
+	for _, bwrap := range availableSandboxes(c) {
+		c.sandbox.bwrap = bwrap
 		if err := c.Convert(t.Context(), from, func(string, []string) error { return nil }); err != nil {
 			t.Fatal(err)
 		}
@@ -88,12 +86,12 @@ func TestPhotosOfTelephones(t *testing.T) {
 			t.Error("the page would be turned once more")
 		}
 	}
-	err = c.Convert(t.Context(), file(t, "x.heic", heldUpright[:500]), none(t))
+	err = c.Convert(t.Context(), writeTempFile(t, "x.heic", portraitHEIC[:500]), expectNoPDF(t))
 	if !errors.Is(err, &document.Refusal{Code: document.CodeBroken}) {
 		t.Errorf("cut off: %v", err)
 	}
 	c.heic = ""
-	if err := c.Convert(t.Context(), from, none(t)); !errors.Is(err, &document.Refusal{Code: document.CodeHEIC}) {
+	if err := c.Convert(t.Context(), from, expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: document.CodeHEIC}) {
 		t.Errorf("where nothing reads it: %v", err)
 	}
 }

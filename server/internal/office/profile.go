@@ -9,9 +9,8 @@ import (
 	"phonghop/assets/fonts"
 )
 
-// settings of LibreOffice: numbers and dates are written as in Vietnam; no
-// macros run, nothing that a document links to is loaded.
-var settings = []struct{ path, name, value string }{
+// profileSettings selects the Vietnamese locale, disables macros and blocks linked resources.
+var profileSettings = []struct{ path, name, value string }{
 	{"/org.openoffice.Setup/L10N", "ooSetupSystemLocale", "vi-VN"},
 	{"/org.openoffice.Office.Common/Security/Scripting", "BlockUntrustedRefererLinks", "true"},
 	{"/org.openoffice.Office.Common/Security/Scripting", "DisableMacrosExecution", "true"},
@@ -24,18 +23,16 @@ func writeProfile(dir string) error {
 	b.WriteString(`<?xml version="1.0" encoding="UTF-8"?>
 <oor:items xmlns:oor="http://openoffice.org/2001/registry" xmlns:xs="http://www.w3.org/2001/XMLSchema" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance">
 `)
-	for _, s := range settings {
+	for _, s := range profileSettings {
 		fmt.Fprintf(&b, `<item oor:path="%s"><prop oor:name="%s" oor:op="fuse"><value>%s</value></prop></item>`+"\n", s.path, s.name, s.value)
 	}
 	b.WriteString("</oor:items>\n")
-	return write(filepath.Join(dir, "user", "registrymodifications.xcu"), []byte(b.String()))
+	return writeFile(filepath.Join(dir, "user", "registrymodifications.xcu"), []byte(b.String()))
 }
 
-// fontRules give documents the project's own families in the place of those that
-// offices use and the system may lack. Free ones that are as wide, letter by
-// letter, but have no Vietnamese letters are kept out: a word would be drawn in two.
-// What the system knows of its fonts already is read, and not found out again.
-const fontRules = `<?xml version="1.0"?>
+// fontconfigTemplate substitutes the bundled fonts for common office fonts. It excludes metric-compatible free fonts
+// that lack Vietnamese glyphs, because one word would then use two fonts. It reuses the system's font cache.
+const fontconfigTemplate = `<?xml version="1.0"?>
 <!DOCTYPE fontconfig SYSTEM "urn:fontconfig:fonts.dtd">
 <fontconfig>
 <dir>%s</dir><dir>/usr/share/fonts</dir><dir>/usr/local/share/fonts</dir><cachedir>%s</cachedir><cachedir>/var/cache/fontconfig</cachedir>
@@ -47,8 +44,8 @@ const fontRules = `<?xml version="1.0"?>
 %s</fontconfig>
 `
 
-// families are given for those asked for, the first that is there.
-var families = map[string][]string{
+// fontAliases maps a requested family to its substitutes, in order of preference.
+var fontAliases = map[string][]string{
 	"Times New Roman": {"Tinos"}, "Liberation Serif": {"Tinos"}, "Times": {"Tinos"}, "serif": {"Tinos"}, "Cambria": {"Tinos"}, "Caladea": {"Tinos"},
 	"Arial": {"Arimo"}, "Liberation Sans": {"Arimo"}, "Helvetica": {"Arimo"}, "sans-serif": {"Arimo"}, "Calibri": {"Carlito", "Arimo"},
 }
@@ -58,18 +55,18 @@ func writeFonts(dir string) error {
 		"Tinos-Regular.ttf": fonts.TinosRegular, "Tinos-Bold.ttf": fonts.TinosBold, "Tinos-Italic.ttf": fonts.TinosItalic, "Tinos-BoldItalic.ttf": fonts.TinosBoldItalic,
 		"Arimo-Regular.ttf": fonts.ArimoRegular, "Arimo-Bold.ttf": fonts.ArimoBold, "Arimo-Italic.ttf": fonts.ArimoItalic, "Arimo-BoldItalic.ttf": fonts.ArimoBoldItalic,
 	} {
-		if err := write(filepath.Join(dir, name), data); err != nil {
+		if err := writeFile(filepath.Join(dir, name), data); err != nil {
 			return err
 		}
 	}
 	var b strings.Builder
-	for asked, given := range families {
+	for asked, given := range fontAliases {
 		fmt.Fprintf(&b, "<alias binding=\"same\"><family>%s</family><accept><family>%s</family></accept></alias>\n", asked, strings.Join(given, "</family><family>"))
 	}
-	return write(filepath.Join(dir, "fonts.conf"), fmt.Appendf(nil, fontRules, escaped(dir), escaped(filepath.Join(dir, "cache")), b.String()))
+	return writeFile(filepath.Join(dir, "fonts.conf"), fmt.Appendf(nil, fontconfigTemplate, escapeXML(dir), escapeXML(filepath.Join(dir, "cache")), b.String()))
 }
 
-func write(path string, data []byte) error {
+func writeFile(path string, data []byte) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
 	}

@@ -17,11 +17,11 @@ const (
 	pageBreak = `<w:r><w:br w:type="page"/></w:r>`
 )
 
-// piece is a part of a document of Word beside its text, to which that refers as x0, x1 and so on.
-type piece struct{ name, text string }
+// docxPart is an extra part of a Word document, referenced from the body as x0, x1 and so on.
+type docxPart struct{ name, text string }
 
-// word is a letter with other parts.
-func word(t *testing.T, body string, pieces ...piece) string {
+// writeDocxWithParts writes a Word document with extra parts.
+func writeDocxWithParts(t *testing.T, body string, pieces ...docxPart) string {
 	t.Helper()
 	var links []string
 	types := ""
@@ -30,20 +30,20 @@ func word(t *testing.T, body string, pieces ...piece) string {
 		links = append(links, rel(fmt.Sprintf("x%d", n), of, p.name+".xml"))
 		types += `<Override PartName="/word/` + p.name + `.xml" ContentType="` + wordType + of + `+xml"/>`
 	}
-	from := parts(t, letter(t, body, links...))
+	from := readParts(t, writeDocx(t, body, links...))
 	from["[Content_Types].xml"] = strings.Replace(from["[Content_Types].xml"], "</Types>", types+"</Types>", 1)
 	for _, p := range pieces {
 		from["word/"+p.name+".xml"] = header + p.text
 	}
-	return archive(t, "x.docx", from)
+	return writeArchive(t, "x.docx", from)
 }
 
 func inFont(font, text string) string {
-	return strings.ReplaceAll(plain(text), "Times New Roman", font)
+	return strings.ReplaceAll(plainRun(text), "Times New Roman", font)
 }
 
-// ofWord are what Word, and programs that do as it does, write.
-func ofWord(t *testing.T) []sample {
+// wordSamples returns files as written by Word and compatible programs.
+func wordSamples(t *testing.T) []sample {
 	t.Helper()
 	root := func(name, body string) string { return "<w:" + name + wordNames + ">" + body + "</w:" + name + ">" }
 	grid := func(width int, cells ...string) string {
@@ -53,14 +53,14 @@ func ofWord(t *testing.T) []sample {
 		}
 		return out + `</w:tr></w:tbl>`
 	}
-	changed := paragraph(plain("Điều 1 ")+`<w:del w:id="1" w:author="A"><w:r><w:delText>đã xóa </w:delText></w:r></w:del><w:ins w:id="2" w:author="A">`+plain("mới thêm ")+
-		`</w:ins><w:moveFrom w:id="3" w:author="A">`+plain("chỗ cũ ")+`</w:moveFrom>`+plain("và ")+`<w:moveTo w:id="4" w:author="A">`+plain("chỗ mới")+`</w:moveTo>`) +
-		paragraph(`<w:commentRangeStart w:id="0"/>`+plain("Điều 2")+`<w:commentRangeEnd w:id="0"/><w:r><w:commentReference w:id="0"/></w:r>`)
-	box := `<w:txbxContent>` + paragraph(plain("CÔNG VĂN ĐẾN số 15")) + `</w:txbxContent>`
+	changed := paragraph(plainRun("Điều 1 ")+`<w:del w:id="1" w:author="A"><w:r><w:delText>đã xóa </w:delText></w:r></w:del><w:ins w:id="2" w:author="A">`+plainRun("mới thêm ")+
+		`</w:ins><w:moveFrom w:id="3" w:author="A">`+plainRun("chỗ cũ ")+`</w:moveFrom>`+plainRun("và ")+`<w:moveTo w:id="4" w:author="A">`+plainRun("chỗ mới")+`</w:moveTo>`) +
+		paragraph(`<w:commentRangeStart w:id="0"/>`+plainRun("Điều 2")+`<w:commentRangeEnd w:id="0"/><w:r><w:commentReference w:id="0"/></w:r>`)
+	box := `<w:txbxContent>` + paragraph(plainRun("CÔNG VĂN ĐẾN số 15")) + `</w:txbxContent>`
 	shape := `<w:r><mc:AlternateContent xmlns:mc="http://schemas.openxmlformats.org/markup-compatibility/2006"><mc:Choice Requires="wps"><w:drawing><wp:inline xmlns:wp="http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing"><wp:extent cx="2000000" cy="600000"/><wp:docPr id="1" name="x"/><a:graphic xmlns:a="http://schemas.openxmlformats.org/drawingml/2006/main"><a:graphicData uri="http://schemas.microsoft.com/office/word/2010/wordprocessingShape"><wps:wsp xmlns:wps="http://schemas.microsoft.com/office/word/2010/wordprocessingShape"><wps:cNvSpPr txBox="1"/><wps:spPr><a:xfrm><a:off x="0" y="0"/><a:ext cx="2000000" cy="600000"/></a:xfrm><a:prstGeom prst="rect"><a:avLst/></a:prstGeom></wps:spPr><wps:txbx>` +
 		box + `</wps:txbx><wps:bodyPr/></wps:wsp></a:graphicData></a:graphic></wp:inline></w:drawing></mc:Choice><mc:Fallback><w:pict><v:shape xmlns:v="urn:schemas-microsoft-com:vml" style="width:150pt;height:40pt"><v:textbox>` + box + `</v:textbox></v:shape></w:pict></mc:Fallback></mc:AlternateContent></w:r>`
 	article := func(level int, text string) string {
-		return paragraph(fmt.Sprintf(`<w:pPr><w:numPr><w:ilvl w:val="%d"/><w:numId w:val="1"/></w:numPr></w:pPr>`, level) + plain(text))
+		return paragraph(fmt.Sprintf(`<w:pPr><w:numPr><w:ilvl w:val="%d"/><w:numId w:val="1"/></w:numPr></w:pPr>`, level) + plainRun(text))
 	}
 	level := func(n int, form, text string) string {
 		return fmt.Sprintf(`<w:lvl w:ilvl="%d"><w:start w:val="1"/><w:numFmt w:val="%s"/><w:suff w:val="space"/><w:lvlText w:val="%s"/></w:lvl>`, n, form, text)
@@ -68,7 +68,7 @@ func ofWord(t *testing.T) []sample {
 	note := func(id, of, text string) string {
 		return `<w:footnote w:id="` + id + `"` + of + `>` + paragraph(text) + `</w:footnote>`
 	}
-	macros := parts(t, letter(t, paragraph(plain("Tờ trình về ")+complexField("NUMPAGES", "12"))))
+	macros := readParts(t, writeDocx(t, paragraph(plainRun("Tờ trình về ")+complexField("NUMPAGES", "12"))))
 	for name, text := range macros { // other prefixes, as some programs write them, and macros
 		text = strings.ReplaceAll(text, "openxmlformats-officedocument.wordprocessingml.document.main", "ms-word.document.macroEnabled.main")
 		if strings.HasPrefix(name, "word/") && !strings.HasSuffix(name, ".rels") {
@@ -76,54 +76,54 @@ func ofWord(t *testing.T) []sample {
 		}
 		macros[name] = text
 	}
-	strict := parts(t, letter(t, paragraph(plain("Quyết định số 12"))+changed[:strings.Index(changed, "<w:p><w:commentRange")]))
+	strict := readParts(t, writeDocx(t, paragraph(plainRun("Quyết định số 12"))+changed[:strings.Index(changed, "<w:p><w:commentRange")]))
 	for name, text := range strict {
 		strict[name] = strings.NewReplacer(relation, "http://purl.oclc.org/ooxml/officeDocument/relationships", "http://schemas.openxmlformats.org/wordprocessingml/2006/main", "http://purl.oclc.org/ooxml/wordprocessingml/main").Replace(text)
 	}
-	remarks := piece{"comments", root("comments", `<w:comment w:id="0" w:author="A">`+paragraph(plain("ý kiến riêng"))+`</w:comment>`)}
+	remarks := docxPart{"comments", root("comments", `<w:comment w:id="0" w:author="A">`+paragraph(plainRun("ý kiến riêng"))+`</w:comment>`)}
 	changes := []string{"Điều 1 mới thêm và chỗ mới"}
 	hidden := []string{"đã xóa", "chỗ cũ", "ý kiến riêng"}
 	return []sample{
 		{name: "Word: header, footer and another first page", pages: 2, wants: []string{"mở đầu 1 \fHỘI ĐỒNG NHÂN DÂN TỈNH phần sau Trang 2"},
-			file: word(t, paragraph(plain("mở đầu")+pageBreak)+paragraph(plain("phần sau"))+`<w:sectPr><w:headerReference w:type="default" r:id="x0"/><w:footerReference w:type="default" r:id="x1"/><w:footerReference w:type="first" r:id="x2"/><w:pgSz w:w="11906" w:h="16838"/><w:titlePg/></w:sectPr>`,
-				piece{"header1", root("hdr", paragraph(plain("HỘI ĐỒNG NHÂN DÂN TỈNH")))}, piece{"footer1", root("ftr", paragraph(plain("Trang ")+complexField("PAGE", "9")))}, piece{"footer2", root("ftr", paragraph(complexField("PAGE", "9")))})},
-		{name: "Word: tracked changes and comments", pages: 1, wants: append([]string{"Điều 2"}, changes...), nots: hidden,
-			file: word(t, changed, remarks)},
+			file: writeDocxWithParts(t, paragraph(plainRun("mở đầu")+pageBreak)+paragraph(plainRun("phần sau"))+`<w:sectPr><w:headerReference w:type="default" r:id="x0"/><w:footerReference w:type="default" r:id="x1"/><w:footerReference w:type="first" r:id="x2"/><w:pgSz w:w="11906" w:h="16838"/><w:titlePg/></w:sectPr>`,
+				docxPart{"header1", root("hdr", paragraph(plainRun("HỘI ĐỒNG NHÂN DÂN TỈNH")))}, docxPart{"footer1", root("ftr", paragraph(plainRun("Trang ")+complexField("PAGE", "9")))}, docxPart{"footer2", root("ftr", paragraph(complexField("PAGE", "9")))})},
+		{name: "Word: tracked changes and comments", pages: 1, wants: append([]string{"Điều 2"}, changes...), unwanted: hidden,
+			file: writeDocxWithParts(t, changed, remarks)},
 		{name: "Word: a table in a table", pages: 1, wants: []string{"Thu 1.200 Chi 950"},
-			file: word(t, grid(4000, paragraph(plain("Thu")), grid(1800, paragraph(plain("1.200")), paragraph(plain("Chi 950")))+"<w:p/>")+"<w:p/>")},
-		{name: "Word: a box of text", pages: 1, wants: []string{"trước CÔNG VĂN ĐẾN số 15 sau"}, file: word(t, paragraph(plain("trước"))+paragraph(shape)+paragraph(plain("sau")))},
+			file: writeDocxWithParts(t, grid(4000, paragraph(plainRun("Thu")), grid(1800, paragraph(plainRun("1.200")), paragraph(plainRun("Chi 950")))+"<w:p/>")+"<w:p/>")},
+		{name: "Word: a box of text", pages: 1, wants: []string{"trước CÔNG VĂN ĐẾN số 15 sau"}, file: writeDocxWithParts(t, paragraph(plainRun("trước"))+paragraph(shape)+paragraph(plainRun("sau")))},
 		{name: "Word: numbered articles", pages: 1, wants: []string{"Điều 1. Phạm vi a) xã b) phường Điều 2. Hiệu lực"},
-			file: word(t, article(0, "Phạm vi")+article(1, "xã")+article(1, "phường")+article(0, "Hiệu lực"),
-				piece{"numbering", root("numbering", `<w:abstractNum w:abstractNumId="0">`+level(0, "decimal", "Điều %1.")+level(1, "lowerLetter", "%2)")+`</w:abstractNum><w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num>`)})},
+			file: writeDocxWithParts(t, article(0, "Phạm vi")+article(1, "xã")+article(1, "phường")+article(0, "Hiệu lực"),
+				docxPart{"numbering", root("numbering", `<w:abstractNum w:abstractNumId="0">`+level(0, "decimal", "Điều %1.")+level(1, "lowerLetter", "%2)")+`</w:abstractNum><w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num>`)})},
 		{name: "Word: footnotes", pages: 1, wants: []string{"Dự toán1 năm 2027", "1 Đã trừ phần bổ sung"},
-			file: word(t, paragraph(plain("Dự toán")+`<w:r><w:rPr><w:vertAlign w:val="superscript"/></w:rPr><w:footnoteReference w:id="2"/></w:r>`+plain(" năm 2027")),
-				piece{"footnotes", root("footnotes", note("0", ` w:type="separator"`, "<w:r><w:separator/></w:r>")+note("1", ` w:type="continuationSeparator"`, "<w:r><w:continuationSeparator/></w:r>")+note("2", "", `<w:r><w:footnoteRef/></w:r>`+plain(" Đã trừ phần bổ sung")))})},
-		{name: "Word: fields of the file and of letters to many", pages: 1, nots: []string{"Error"},
+			file: writeDocxWithParts(t, paragraph(plainRun("Dự toán")+`<w:r><w:rPr><w:vertAlign w:val="superscript"/></w:rPr><w:footnoteReference w:id="2"/></w:r>`+plainRun(" năm 2027")),
+				docxPart{"footnotes", root("footnotes", note("0", ` w:type="separator"`, "<w:r><w:separator/></w:r>")+note("1", ` w:type="continuationSeparator"`, "<w:r><w:continuationSeparator/></w:r>")+note("2", "", `<w:r><w:footnoteRef/></w:r>`+plainRun(" Đã trừ phần bổ sung")))})},
+		{name: "Word: fields of the file and of letters to many", pages: 1, unwanted: []string{"Error"},
 			wants: []string{"Kính gửi ông Nguyễn Văn A: Tờ trình số 12, xem Phụ lục 2 trang 7, mục lục trang 1"},
-			file: word(t, paragraph(plain("Kính gửi ")+complexField(`IF "Nam" = "Nam" "ông" "bà"`, "ông")+plain(" ")+complexField("MERGEFIELD Ten", "Nguyễn Văn A")+plain(": ")+complexField("TITLE", "Tờ trình")+plain(" số ")+
-				complexField("DOCPROPERTY So", "12")+plain(", xem ")+complexField(`REF _Ref1 \h`, "Phụ lục 2")+plain(" trang ")+complexField(`PAGEREF _Ref1 \h`, "7")+plain(", mục lục trang ")+complexField(`PAGEREF _Toc1 \h`, "3"))+paragraph(`<w:bookmarkStart w:id="7" w:name="_Toc1"/>`+plain("Điều 1")+`<w:bookmarkEnd w:id="7"/>`))},
+			file: writeDocxWithParts(t, paragraph(plainRun("Kính gửi ")+complexField(`IF "Nam" = "Nam" "ông" "bà"`, "ông")+plainRun(" ")+complexField("MERGEFIELD Ten", "Nguyễn Văn A")+plainRun(": ")+complexField("TITLE", "Tờ trình")+plainRun(" số ")+
+				complexField("DOCPROPERTY So", "12")+plainRun(", xem ")+complexField(`REF _Ref1 \h`, "Phụ lục 2")+plainRun(" trang ")+complexField(`PAGEREF _Ref1 \h`, "7")+plainRun(", mục lục trang ")+complexField(`PAGEREF _Toc1 \h`, "3"))+paragraph(`<w:bookmarkStart w:id="7" w:name="_Toc1"/>`+plainRun("Điều 1")+`<w:bookmarkEnd w:id="7"/>`))},
 		{name: "Word: forms to fill in", pages: 1, wants: []string{"Hà Nội, ngày 9 tháng 5 năm 2026", "Độ mật: Thường"},
-			file: word(t, paragraph(plain("Hà Nội, ")+`<w:sdt><w:sdtPr><w:date w:fullDate="2026-05-09T00:00:00Z"><w:dateFormat w:val="dd/MM/yyyy"/><w:lid w:val="vi-VN"/></w:date></w:sdtPr><w:sdtContent>`+plain("ngày 9 tháng 5 năm 2026")+`</w:sdtContent></w:sdt>`)+
-				paragraph(plain("Độ mật: ")+`<w:sdt><w:sdtPr><w:dropDownList><w:listItem w:displayText="Mật" w:value="1"/><w:listItem w:displayText="Thường" w:value="2"/></w:dropDownList></w:sdtPr><w:sdtContent>`+plain("Thường")+`</w:sdtContent></w:sdt>`))},
+			file: writeDocxWithParts(t, paragraph(plainRun("Hà Nội, ")+`<w:sdt><w:sdtPr><w:date w:fullDate="2026-05-09T00:00:00Z"><w:dateFormat w:val="dd/MM/yyyy"/><w:lid w:val="vi-VN"/></w:date></w:sdtPr><w:sdtContent>`+plainRun("ngày 9 tháng 5 năm 2026")+`</w:sdtContent></w:sdt>`)+
+				paragraph(plainRun("Độ mật: ")+`<w:sdt><w:sdtPr><w:dropDownList><w:listItem w:displayText="Mật" w:value="1"/><w:listItem w:displayText="Thường" w:value="2"/></w:dropDownList></w:sdtPr><w:sdtContent>`+plainRun("Thường")+`</w:sdtContent></w:sdt>`))},
 		{name: "Google Docs", pages: 1, wants: []string{"Kế hoạch chuyển đổi số", "Cổng dịch vụ công", "lacks Montserrat"},
-			file: word(t, paragraph(`<w:pPr><w:rPr/></w:pPr><w:r w:rsidDel="00000000" w:rsidR="00000000" w:rsidRPr="00000000"><w:rPr><w:rFonts w:ascii="Montserrat" w:cs="Montserrat" w:eastAsia="Montserrat" w:hAnsi="Montserrat"/><w:rtl w:val="0"/></w:rPr><w:t xml:space="preserve">Kế hoạch chuyển đổi số</w:t></w:r>`)+
-				paragraph(`<w:hyperlink w:anchor="a">`+plain("Cổng dịch vụ công")+`</w:hyperlink>`)+`<w:sectPr><w:pgSz w:h="16834" w:w="11909" w:orient="portrait"/><w:pgNumType w:start="1"/></w:sectPr>`)},
-		{name: "WPS Office", pages: 1, wants: []string{"Thông báo kết luận của Chủ tịch Ủy ban"}, nots: []string{"lacks"},
-			file: word(t, paragraph(`<w:r><w:rPr><w:rFonts w:hint="default" w:ascii="Times New Roman" w:hAnsi="Times New Roman" w:eastAsia="SimSun" w:cs="Times New Roman"/><w:lang w:val="vi-VN" w:eastAsia="zh-CN"/></w:rPr><w:t>Thông báo kết luận của Chủ tịch Ủy ban</w:t></w:r>`)+
+			file: writeDocxWithParts(t, paragraph(`<w:pPr><w:rPr/></w:pPr><w:r w:rsidDel="00000000" w:rsidR="00000000" w:rsidRPr="00000000"><w:rPr><w:rFonts w:ascii="Montserrat" w:cs="Montserrat" w:eastAsia="Montserrat" w:hAnsi="Montserrat"/><w:rtl w:val="0"/></w:rPr><w:t xml:space="preserve">Kế hoạch chuyển đổi số</w:t></w:r>`)+
+				paragraph(`<w:hyperlink w:anchor="a">`+plainRun("Cổng dịch vụ công")+`</w:hyperlink>`)+`<w:sectPr><w:pgSz w:h="16834" w:w="11909" w:orient="portrait"/><w:pgNumType w:start="1"/></w:sectPr>`)},
+		{name: "WPS Office", pages: 1, wants: []string{"Thông báo kết luận của Chủ tịch Ủy ban"}, unwanted: []string{"lacks"},
+			file: writeDocxWithParts(t, paragraph(`<w:r><w:rPr><w:rFonts w:hint="default" w:ascii="Times New Roman" w:hAnsi="Times New Roman" w:eastAsia="SimSun" w:cs="Times New Roman"/><w:lang w:val="vi-VN" w:eastAsia="zh-CN"/></w:rPr><w:t>Thông báo kết luận của Chủ tịch Ủy ban</w:t></w:r>`)+
 				`<w:sectPr><w:pgSz w:w="11906" w:h="16838"/><w:cols w:space="720" w:num="1"/><w:docGrid w:type="lines" w:linePitch="312" w:charSpace="0"/></w:sectPr>`)},
-		{name: "a program with macros and prefixes of its own", pages: 1, wants: []string{"Tờ trình về 12"}, file: archive(t, "x.docm", macros)},
-		{name: "Word: strict Open XML", pages: 1, wants: append([]string{"Quyết định số 12"}, changes...), nots: hidden, file: archive(t, "x.docx", strict)},
-		{name: "Word 97, in TCVN3", saved: doc, pages: 1, wants: append([]string{"UỶ BAN NHÂN DÂN phường", "lacks UTM Avo", "Hà Nội, 08/05/2026"}, changes...), nots: hidden,
-			file: word(t, changed+paragraph(plain("Hà Nội, ")+complexField(`DATE \@ "dd/MM/yyyy"`, "9/5/2026"))+paragraph(inFont(".VnTimeH", "Uû ban nh©n d©n ")+inFont(".VnTime", "ph\u00adêng")+inFont("UTM Avo", " số 5")), remarks)},
+		{name: "a program with macros and prefixes of its own", pages: 1, wants: []string{"Tờ trình về 12"}, file: writeArchive(t, "x.docm", macros)},
+		{name: "Word: strict Open XML", pages: 1, wants: append([]string{"Quyết định số 12"}, changes...), unwanted: hidden, file: writeArchive(t, "x.docx", strict)},
+		{name: "Word 97, in TCVN3", saved: doc, pages: 1, wants: append([]string{"UỶ BAN NHÂN DÂN phường", "lacks UTM Avo", "Hà Nội, 08/05/2026"}, changes...), unwanted: hidden,
+			file: writeDocxWithParts(t, changed+paragraph(plainRun("Hà Nội, ")+complexField(`DATE \@ "dd/MM/yyyy"`, "9/5/2026"))+paragraph(inFont(".VnTimeH", "Uû ban nh©n d©n ")+inFont(".VnTime", "ph\u00adêng")+inFont("UTM Avo", " số 5")), remarks)},
 		{name: "rich text in two fonts", pages: 1, wants: []string{"Tờ trình Uỷ ban", "lacks UVN Bay Buom"},
-			file: file(t, "x.doc", []byte(`{\rtf1\ansi\ansicpg1252\uc1{\fonttbl{\f0\froman\fcharset0 Times New Roman;}{\f1\fnil\fcharset0 .VnTime;}{\f2\fnil\fcharset0 UVN Bay Buom;}}\f0 T\u7901? tr\'ecnh \f1 U\'fb ban \f2 x}`))},
-		{name: "LibreOffice Writer", saved: odt, pages: 1, wants: append([]string{"lacks UTM Avo", "UỶ BAN", "Hà Nội, 08/05/2026"}, changes...), nots: hidden,
-			file: word(t, changed+paragraph(plain("Hà Nội, ")+complexField(`DATE \@ "dd/MM/yyyy"`, "9/5/2026"))+paragraph(inFont("UTM Avo", "số 5 ")+inFont(".VnTimeH", "Uû ban")), remarks)},
+			file: writeTempFile(t, "x.doc", []byte(`{\rtf1\ansi\ansicpg1252\uc1{\fonttbl{\f0\froman\fcharset0 Times New Roman;}{\f1\fnil\fcharset0 .VnTime;}{\f2\fnil\fcharset0 UVN Bay Buom;}}\f0 T\u7901? tr\'ecnh \f1 U\'fb ban \f2 x}`))},
+		{name: "LibreOffice Writer", saved: odt, pages: 1, wants: append([]string{"lacks UTM Avo", "UỶ BAN", "Hà Nội, 08/05/2026"}, changes...), unwanted: hidden,
+			file: writeDocxWithParts(t, changed+paragraph(plainRun("Hà Nội, ")+complexField(`DATE \@ "dd/MM/yyyy"`, "9/5/2026"))+paragraph(inFont("UTM Avo", "số 5 ")+inFont(".VnTimeH", "Uû ban")), remarks)},
 	}
 }
 
-// ofExcel are what Excel, and programs that do as it does, write.
-func ofExcel(t *testing.T) []sample {
+// excelSamples returns files as written by Excel and compatible programs.
+func excelSamples(t *testing.T) []sample {
 	t.Helper()
 	text := func(cell, text string) string {
 		return `<c r="` + cell + `" t="inlineStr"><is><t>` + text + `</t></is></c>`
@@ -134,35 +134,34 @@ func ofExcel(t *testing.T) []sample {
 		}
 	}
 	book := func(rows string, change func(map[string]string)) string {
-		p := maps.Clone(parts(t, table(t, rows)))
+		p := maps.Clone(readParts(t, writeXlsx(t, rows)))
 		if change != nil {
 			change(p)
 		}
-		return archive(t, "x.xlsx", p)
+		return writeArchive(t, "x.xlsx", p)
 	}
 	long := `<row r="1">` + text("A1", "STT") + `</row>`
 	for n := 2; n <= 70; n++ {
 		long += fmt.Sprintf(`<row r="%d"><c r="A%d"><v>%d</v></c></row>`, n, n, n)
 	}
-	rare := written(t, "UTM Avo", "Tờ trình về dự toán")
+	rare := singleCellWorkbook(t, "UTM Avo", "Tờ trình về dự toán")
 	return []sample{
-		{name: "Excel: an area to print, hidden rows and columns", pages: 1, wants: []string{"trong vùng"}, nots: []string{"ngoài vùng", "dòng ẩn", "cột ẩn", "số nháp"},
+		{name: "Excel: an area to print, hidden rows and columns", pages: 1, wants: []string{"trong vùng"}, unwanted: []string{"ngoài vùng", "dòng ẩn", "cột ẩn", "số nháp"},
 			file: book(`<row r="1">`+text("A1", "trong vùng")+text("C1", "cột ẩn")+text("F1", "ngoài vùng")+`</row><row r="2" hidden="1">`+text("A2", "dòng ẩn")+`</row>`, func(p map[string]string) {
 				named("Print_Area", "$A$1:$D$3")(p)
 				p["xl/worksheets/sheet1.xml"] = strings.Replace(p["xl/worksheets/sheet1.xml"], "</cols>", `<col min="3" max="3" width="12" hidden="1"/></cols>`, 1)
 			})},
 		{name: "Excel: titles on each page", pages: 2, wants: []string{"STT 2 3", "STT 58"}, file: book(long, named("Print_Titles", "$1:$1"))},
-		{name: "Excel: a sum in a column as wide as it is in Calibri", pages: 1, wants: []string{"1.234.567.890,50"}, nots: []string{"#"}, file: written(t, "Calibri", 1234567890.5)},
+		{name: "Excel: a sum in a column as wide as it is in Calibri", pages: 1, wants: []string{"1.234.567.890,50"}, unwanted: []string{"#"}, file: singleCellWorkbook(t, "Calibri", 1234567890.5)},
 		{name: "Excel: a font that is not there", pages: 1, wants: []string{"Tờ trình", "lacks UTM Avo"}, file: rare},
 		{name: "a library's workbook", pages: 1, wants: []string{"Quý 1 ", "Quý 30"}, file: workbook(t)},
-		{name: "Excel 97", saved: xls, pages: 1, wants: []string{"Tờ trình về dự toán", "dự toán 08/05/2026", "Ngày in 08/05/2026"}, nots: []string{"số nháp", "19/03/2026"},
+		{name: "Excel 97", saved: xls, pages: 1, wants: []string{"Tờ trình về dự toán", "dự toán 08/05/2026", "Ngày in 08/05/2026"}, unwanted: []string{"số nháp", "19/03/2026"},
 			file: book(`<row r="1">`+text("A1", "Tờ trình về dự toán")+`</row><row r="2"><c r="B2" s="2"><f>TODAY()</f><v>46100</v></c></row>`, nil)},
 		{name: "LibreOffice Calc", saved: ods, pages: 1, wants: []string{"Tờ trình về dự toán", "lacks UTM Avo"}, file: rare},
 	}
 }
 
-// written is a workbook of one cell.
-func written(t *testing.T, font string, value any) string {
+func singleCellWorkbook(t *testing.T, font string, value any) string {
 	t.Helper()
 	f := excelize.NewFile()
 	style, err := f.NewStyle(&excelize.Style{Font: &excelize.Font{Family: font, Size: 11}, NumFmt: 4})

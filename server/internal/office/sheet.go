@@ -10,73 +10,71 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// editSheets has the sheets of a workbook shown as their author saw them, each
-// as wide as a page. saved takes the place of "today" in headers.
+// editSheets returns edits that keep sheets as their author saw them and fit each to one page wide. saved replaces the
+// current date in headers and footers.
 func editSheets(saved time.Time) func(name string) func([]byte) []byte {
 	return func(name string) func([]byte) []byte {
 		if path.Dir(name) != "xl/worksheets" || path.Ext(name) != ".xml" {
 			return nil
 		}
 		return func(data []byte) []byte {
-			s := &sheet{markup: markup{data: data}, saved: saved}
-			if !s.walk(s.see) {
+			s := &sheetEditor{xmlEditor: xmlEditor{data: data}, saved: saved}
+			if !s.walk(s.visit) {
 				return data
 			}
-			s.fit()
+			s.fitToPageWidth()
 			return s.bytes()
 		}
 	}
 }
 
-// The width of a page of A4 with Excel's usual margins, and of a column of
-// which the sheet says nothing, in the unit of a column's width: characters.
+// Width of an A4 page with Excel's default margins, and default column width, in characters.
 const (
-	pageWidth   = 90
-	columnWidth = 9.14
+	pageWidth          = 90
+	defaultColumnWidth = 9.14
 )
 
-// after are the parts of a sheet that come behind its page setup (ECMA-376,
-// Part 1, 18.3.1.99).
-var after = []string{
+// elementsAfterPageSetup lists the worksheet elements that must follow pageSetup (ECMA-376, Part 1, 18.3.1.99).
+var elementsAfterPageSetup = []string{
 	"headerFooter", "rowBreaks", "colBreaks", "customProperties", "cellWatches", "ignoredErrors", "smartTags", "drawing", "legacyDrawing", "legacyDrawingHF",
 	"drawingHF", "picture", "oleObjects", "controls", "webPublishItems", "tableParts", "extLst",
 }
 
-// sheet is one of a workbook, and what was found in it.
-type sheet struct {
-	markup
+// sheetEditor holds the state collected while editing one worksheet.
+type sheetEditor struct {
+	xmlEditor
 	saved time.Time
 
-	root, props, fitProps, setup element // start tags; to is 0 where there is none
-	place                        int     // where a page setup would stand
-	placed                       bool
+	root, props, fitProps, setup xmlToken // start tags; to is 0 if absent
+	setupOffset                  int      // where to insert a pageSetup element
+	hasSetupOffset               bool
 	path                         []string
-	formula                      edit
-	value                        bool
+	formula                      textEdit
+	hasValue                     bool
 	columns                      int
 	widths                       map[int]float64
-	broken                       bool // the author has broken it into columns of pages
+	hasColumnBreaks              bool // manual page breaks between columns
 }
 
-func (s *sheet) see(e element) {
+func (s *sheetEditor) visit(e xmlToken) {
 	switch {
 	case e.start != nil:
 		s.path = append(s.path, e.start.Name.Local)
-		s.begins(e)
+		s.onStart(e)
 	case e.end != "":
-		s.ends(e)
+		s.onEnd(e)
 		s.path = s.path[:max(0, len(s.path)-1)]
 	case len(s.path) > 1 && s.path[len(s.path)-2] == "headerFooter":
-		if day := s.saved.In(vietnam); !s.saved.IsZero() { // two ampersands are a letter
+		if day := s.saved.In(vietnamZone); !s.saved.IsZero() { // && is a literal ampersand
 			codes := strings.NewReplacer("&amp;&amp;", "&amp;&amp;", "&amp;D", day.Format("02/01/2006"), "&amp;T", day.Format("15:04"))
-			s.put(e.from, e.to, codes.Replace(string(s.data[e.from:e.to])))
+			s.replace(e.from, e.to, codes.Replace(string(s.data[e.from:e.to])))
 		}
 	case len(s.path) > 1 && s.path[len(s.path)-1] == "v" && len(e.text) > 0:
-		s.value = true
+		s.hasValue = true
 	}
 }
 
-func (s *sheet) begins(e element) {
+func (s *sheetEditor) onStart(e xmlToken) {
 	name := e.start.Name.Local
 	switch name {
 	case "worksheet":
@@ -88,39 +86,39 @@ func (s *sheet) begins(e element) {
 	case "pageSetup":
 		s.setup = e
 	case "colBreaks":
-		s.broken = true
+		s.hasColumnBreaks = true
 	case "c":
-		s.formula, s.value = edit{}, false
+		s.formula, s.hasValue = textEdit{}, false
 		if column, _, err := excelize.CellNameToCoordinates(e.attr("r")); err == nil {
 			s.columns = max(s.columns, column)
 		}
 	case "f":
 		s.formula.from = e.from
 	case "col":
-		s.column(e)
+		s.recordColumnWidth(e)
 	}
-	if len(s.path) == 2 && !s.placed && slices.Contains(after, name) {
-		s.place, s.placed = e.from, true
+	if len(s.path) == 2 && !s.hasSetupOffset && slices.Contains(elementsAfterPageSetup, name) {
+		s.setupOffset, s.hasSetupOffset = e.from, true
 	}
 }
 
-func (s *sheet) ends(e element) {
+func (s *sheetEditor) onEnd(e xmlToken) {
 	switch e.end {
 	case "f":
 		s.formula.to = e.to
-	case "c": // what was counted stays: today is the day of the last saving
-		if s.value && s.formula.to > 0 {
-			s.put(s.formula.from, s.formula.to, "")
+	case "c": // drop the formula and keep its cached value, so that TODAY() does not change
+		if s.hasValue && s.formula.to > 0 {
+			s.replace(s.formula.from, s.formula.to, "")
 		}
 	case "worksheet":
-		if !s.placed {
-			s.place, s.placed = e.from, true
+		if !s.hasSetupOffset {
+			s.setupOffset, s.hasSetupOffset = e.from, true
 		}
 	}
 }
 
-// column notes the width of some columns; a hidden one has none.
-func (s *sheet) column(e element) {
+// recordColumnWidth records the width of a column range. Hidden columns have width 0.
+func (s *sheetEditor) recordColumnWidth(e xmlToken) {
 	first, err := strconv.Atoi(e.attr("min"))
 	last, bad := strconv.Atoi(e.attr("max"))
 	width, odd := strconv.ParseFloat(e.attr("width"), 64)
@@ -138,41 +136,41 @@ func (s *sheet) column(e element) {
 	}
 }
 
-func (s *sheet) wide() bool {
+func (s *sheetEditor) isWiderThanPage() bool {
 	sum := 0.0
 	for c := 1; c <= s.columns; c++ {
 		if w, ok := s.widths[c]; ok {
 			sum += w
 		} else {
-			sum += columnWidth
+			sum += defaultColumnWidth
 		}
 	}
 	return sum > pageWidth
 }
 
-// fit makes the sheet one page wide, turned where it is wide and the author has
-// not said how it lies. Where he has fitted it to pages himself, it stays.
-func (s *sheet) fit() {
+// fitToPageWidth scales the sheet to one page wide, in landscape if it is wide and has no orientation set. The
+// author's own fit or column breaks are kept.
+func (s *sheetEditor) fitToPageWidth() {
 	fitted := s.fitProps.to > 0 && (s.fitProps.attr("fitToPage") == "1" || s.fitProps.attr("fitToPage") == "true")
-	if s.root.to == 0 || s.broken || fitted {
+	if s.root.to == 0 || s.hasColumnBreaks || fitted {
 		return
 	}
 	p := s.prefix(s.root)
 	fit := "<" + p + `pageSetUpPr fitToPage="1"/>`
 	switch {
 	case s.fitProps.to > 0:
-		s.set(s.fitProps, map[string]string{"fitToPage": "1"})
+		s.setAttrs(s.fitProps, map[string]string{"fitToPage": "1"})
 	case s.props.to == 0:
-		s.put(s.root.to, s.root.to, "<"+p+"sheetPr>"+fit+"</"+p+"sheetPr>")
+		s.replace(s.root.to, s.root.to, "<"+p+"sheetPr>"+fit+"</"+p+"sheetPr>")
 	default:
-		s.inside(s.props, fit)
+		s.prependChild(s.props, fit)
 	}
 	setup := map[string]string{"fitToWidth": "1", "fitToHeight": "0"}
-	if s.wide() && (s.setup.to == 0 || s.setup.attr("orientation") == "" || s.setup.attr("orientation") == "default") {
+	if s.isWiderThanPage() && (s.setup.to == 0 || s.setup.attr("orientation") == "" || s.setup.attr("orientation") == "default") {
 		setup["orientation"] = "landscape"
 	}
 	if s.setup.to > 0 {
-		s.set(s.setup, setup)
+		s.setAttrs(s.setup, setup)
 		return
 	}
 	tag := "<" + p + `pageSetup paperSize="9"`
@@ -181,11 +179,11 @@ func (s *sheet) fit() {
 			tag += " " + name + `="` + v + `"`
 		}
 	}
-	s.put(s.place, s.place, tag+"/>")
+	s.replace(s.setupOffset, s.setupOffset, tag+"/>")
 }
 
-// set gives a start tag other attributes.
-func (s *sheet) set(e element, to map[string]string) {
+// setAttrs sets attributes on a start tag.
+func (s *sheetEditor) setAttrs(e xmlToken, to map[string]string) {
 	tag := string(s.data[e.from:e.to])
 	end := ">"
 	if strings.HasSuffix(tag, "/>") {
@@ -198,7 +196,7 @@ func (s *sheet) set(e element, to map[string]string) {
 			if a.Name.Space != "" {
 				name = a.Name.Space + ":" + name
 			}
-			out += " " + name + `="` + escaped(a.Value) + `"`
+			out += " " + name + `="` + escapeXML(a.Value) + `"`
 		}
 	}
 	for _, name := range []string{"orientation", "fitToPage", "fitToWidth", "fitToHeight"} {
@@ -206,9 +204,9 @@ func (s *sheet) set(e element, to map[string]string) {
 			out += " " + name + `="` + v + `"`
 		}
 	}
-	s.put(e.from, e.to, out+end)
+	s.replace(e.from, e.to, out+end)
 }
 
-func escaped(text string) string {
+func escapeXML(text string) string {
 	return strings.NewReplacer("&", "&amp;", "<", "&lt;", `"`, "&quot;").Replace(text)
 }

@@ -5,41 +5,41 @@ import (
 	"strings"
 )
 
-// editSlides keeps the dates and letters of a presentation as its author saw
-// them, and notes which fonts are used.
-func editSlides(t themes, used map[string]bool) func(name string) func([]byte) []byte {
+// editSlides returns edits that keep the dates and text of a presentation as its author saw them, and records the
+// fonts in use.
+func editSlides(t slideFontMap, used map[string]bool) func(name string) func([]byte) []byte {
 	return func(name string) func([]byte) []byte {
 		switch folder := path.Dir(name); {
 		case path.Ext(name) != ".xml" || !strings.HasPrefix(folder, "ppt/slide"):
 			return nil
 		case folder == "ppt/slides":
-			return func(data []byte) []byte { return translateSlide(freezeDates(data), t[name], used) }
+			return func(data []byte) []byte { return transcodeSlide(freezeDates(data), t[name], used) }
 		}
-		return func(data []byte) []byte { return translateSlide(freezeDates(data), theme{}, map[string]bool{}) } // its text stands for that of slides
+		return func(data []byte) []byte { return transcodeSlide(freezeDates(data), slideFonts{}, map[string]bool{}) } // layouts and masters hold only placeholder text
 	}
 }
 
-// freezeDates makes plain text of date fields (ECMA-376, Part 1, 21.1.2.2.4).
+// freezeDates converts date fields to plain text (ECMA-376, Part 1, 21.1.2.2.4).
 func freezeDates(data []byte) []byte {
-	m := &markup{data: data}
+	m := &xmlEditor{data: data}
 	dated, paragraph := false, -1
-	whole := m.walk(func(e element) {
+	ok := m.walk(func(e xmlToken) {
 		switch {
 		case e.start != nil && e.start.Name.Local == "fld" && strings.HasPrefix(e.attr("type"), "datetime") && data[e.to-2] != '/':
 			dated = true
-			m.put(e.from, e.to, "<"+m.prefix(e)+"r>")
+			m.replace(e.from, e.to, "<"+m.prefix(e)+"r>")
 		case dated && e.start != nil && e.start.Name.Local == "pPr":
-			paragraph = e.from // a field may have it, plain text not
+			paragraph = e.from // allowed in a field but not in a run
 		case dated && e.end == "pPr" && paragraph >= 0:
-			m.put(paragraph, e.to, "")
+			m.replace(paragraph, e.to, "")
 			paragraph = -1
 		case dated && e.end == "fld":
 			dated = false
 			tag := string(data[e.from:e.to])
-			m.put(e.from, e.to, strings.Replace(tag, "fld", "r", 1))
+			m.replace(e.from, e.to, strings.Replace(tag, "fld", "r", 1))
 		}
 	})
-	if !whole {
+	if !ok {
 		return data
 	}
 	return m.bytes()

@@ -12,8 +12,8 @@ func slideTree(shapes string) string {
 	return `<p:cSld><p:spTree><p:nvGrpSpPr><p:cNvPr id="1" name=""/><p:cNvGrpSpPr/><p:nvPr/></p:nvGrpSpPr><p:grpSpPr/>` + shapes + `</p:spTree></p:cSld>`
 }
 
-// words is a shape of a slide with a paragraph: its title, or some lines below.
-func words(below int, runs string) string {
+// textShape returns a slide shape with one paragraph: the title if below is 0, otherwise text further down.
+func textShape(below int, runs string) string {
 	of := ""
 	if below == 0 {
 		of = `<p:ph type="title"/>`
@@ -22,10 +22,10 @@ func words(below int, runs string) string {
 		2+below, of, 500_000+below*1_000_000, runs)
 }
 
-func said(text string) string { return `<a:r><a:rPr lang="vi-VN"/><a:t>` + text + `</a:t></a:r>` }
+func slideRun(text string) string { return `<a:r><a:rPr lang="vi-VN"/><a:t>` + text + `</a:t></a:r>` }
 
-// deck is a presentation. Its theme has titles in UTM Avo. The last slide is hidden, and the first has notes.
-func deck(t *testing.T, slides ...string) string {
+// writePptx writes a presentation with titles in UTM Avo. The first slide has notes and the last is hidden.
+func writePptx(t *testing.T, slides ...string) string {
 	t.Helper()
 	override := func(name, of string) string {
 		return `<Override PartName="/ppt/` + name + `" ContentType="application/vnd.openxmlformats-officedocument.` + of + `+xml"/>`
@@ -48,13 +48,13 @@ func deck(t *testing.T, slides ...string) string {
 	from := map[string]string{
 		"_rels/.rels":                                  rels(rel("r1", "officeDocument", "ppt/presentation.xml"), coreRel),
 		"docProps/core.xml":                            core,
-		"ppt/slideMasters/slideMaster1.xml":            header + `<p:sldMaster` + slideNames + `>` + slideTree(words(0, said("tiêu đề mẫu"))) + `<p:clrMap bg1="lt1" tx1="dk1" bg2="lt2" tx2="dk2" accent1="accent1" accent2="accent2" accent3="accent3" accent4="accent4" accent5="accent5" accent6="accent6" hlink="hlink" folHlink="folHlink"/><p:sldLayoutIdLst><p:sldLayoutId id="2147483649" r:id="r1"/></p:sldLayoutIdLst><p:txStyles><p:titleStyle><a:lvl1pPr><a:defRPr sz="2400"><a:latin typeface="+mj-lt"/></a:defRPr></a:lvl1pPr></p:titleStyle><p:bodyStyle/><p:otherStyle/></p:txStyles></p:sldMaster>`,
+		"ppt/slideMasters/slideMaster1.xml":            header + `<p:sldMaster` + slideNames + `>` + slideTree(textShape(0, slideRun("tiêu đề mẫu"))) + `<p:clrMap bg1="lt1" tx1="dk1" bg2="lt2" tx2="dk2" accent1="accent1" accent2="accent2" accent3="accent3" accent4="accent4" accent5="accent5" accent6="accent6" hlink="hlink" folHlink="folHlink"/><p:sldLayoutIdLst><p:sldLayoutId id="2147483649" r:id="r1"/></p:sldLayoutIdLst><p:txStyles><p:titleStyle><a:lvl1pPr><a:defRPr sz="2400"><a:latin typeface="+mj-lt"/></a:defRPr></a:lvl1pPr></p:titleStyle><p:bodyStyle/><p:otherStyle/></p:txStyles></p:sldMaster>`,
 		"ppt/slideMasters/_rels/slideMaster1.xml.rels": rels(rel("r1", "slideLayout", "../slideLayouts/slideLayout1.xml"), rel("r2", "theme", "../theme/theme1.xml")),
-		"ppt/slideLayouts/slideLayout1.xml":            header + `<p:sldLayout` + slideNames + `>` + slideTree(words(0, said("tiêu đề mẫu"))) + `</p:sldLayout>`,
+		"ppt/slideLayouts/slideLayout1.xml":            header + `<p:sldLayout` + slideNames + `>` + slideTree(textShape(0, slideRun("tiêu đề mẫu"))) + `</p:sldLayout>`,
 		"ppt/slideLayouts/_rels/slideLayout1.xml.rels": rels(rel("r1", "slideMaster", "../slideMasters/slideMaster1.xml")),
 		"ppt/theme/theme1.xml": header + `<a:theme` + slideNames + ` name="x"><a:themeElements><a:clrScheme name="x">` + colour + `</a:clrScheme><a:fontScheme name="x">` + face("majorFont", "UTM Avo") + face("minorFont", "Arial") + `</a:fontScheme><a:fmtScheme name="x"><a:fillStyleLst>` + fill + `</a:fillStyleLst><a:lnStyleLst>` +
 			strings.Repeat(`<a:ln/>`, 3) + `</a:lnStyleLst><a:effectStyleLst>` + strings.Repeat(`<a:effectStyle><a:effectLst/></a:effectStyle>`, 3) + `</a:effectStyleLst><a:bgFillStyleLst>` + fill + `</a:bgFillStyleLst></a:fmtScheme></a:themeElements></a:theme>`,
-		"ppt/notesSlides/notesSlide1.xml":            header + `<p:notes` + slideNames + `>` + slideTree(words(1, said("lời dặn người nói"))) + `</p:notes>`,
+		"ppt/notesSlides/notesSlide1.xml":            header + `<p:notes` + slideNames + `>` + slideTree(textShape(1, slideRun("lời dặn người nói"))) + `</p:notes>`,
 		"ppt/notesSlides/_rels/notesSlide1.xml.rels": rels(rel("r1", "slide", "../slides/slide1.xml")),
 	}
 	for n, shapes := range slides {
@@ -74,21 +74,21 @@ func deck(t *testing.T, slides ...string) string {
 	from["[Content_Types].xml"] = contentTypes("ppt/presentation.xml", "presentationml.presentation", types...)
 	from["ppt/_rels/presentation.xml.rels"] = rels(links...)
 	from["ppt/presentation.xml"] = header + `<p:presentation` + slideNames + `><p:sldMasterIdLst><p:sldMasterId id="2147483648" r:id="r1"/></p:sldMasterIdLst><p:sldIdLst>` + list + `</p:sldIdLst><p:sldSz cx="9144000" cy="6858000"/><p:notesSz cx="6858000" cy="9144000"/></p:presentation>`
-	return archive(t, "x.pptx", from)
+	return writeArchive(t, "x.pptx", from)
 }
 
-// ofPowerPoint are what PowerPoint, and programs that do as it does, write.
-func ofPowerPoint(t *testing.T) []sample {
+// powerPointSamples returns files as written by PowerPoint and compatible programs.
+func powerPointSamples(t *testing.T) []sample {
 	t.Helper()
-	dated := words(1, said("Báo cáo kinh tế, ngày ")+`<a:fld id="{5BCAD085-E8A6-8845-BD4E-CB4CCA059FC4}" type="datetime1"><a:rPr lang="vi-VN"/><a:pPr/><a:t>9/5/2026</a:t></a:fld>`) +
-		words(2, `<a:r><a:rPr lang="en-US"><a:latin typeface=".VnTimeH" pitchFamily="34"/></a:rPr><a:t>Uû ban nh©n d©n</a:t></a:r>`)
-	titled := words(0, said("Tình hình quý III"))
+	dated := textShape(1, slideRun("Báo cáo kinh tế, ngày ")+`<a:fld id="{5BCAD085-E8A6-8845-BD4E-CB4CCA059FC4}" type="datetime1"><a:rPr lang="vi-VN"/><a:pPr/><a:t>9/5/2026</a:t></a:fld>`) +
+		textShape(2, `<a:r><a:rPr lang="en-US"><a:latin typeface=".VnTimeH" pitchFamily="34"/></a:rPr><a:t>Uû ban nh©n d©n</a:t></a:r>`)
+	titled := textShape(0, slideRun("Tình hình quý III"))
 	nots := []string{"trang ẩn", "lời dặn", "mẫu"}
 	shown := []string{"ngày 9/5/2026", "UỶ BAN NHÂN DÂN"}
 	return []sample{
-		{name: "PowerPoint: dates, notes and a hidden slide", pages: 2, wants: append([]string{"sau"}, shown...), nots: append([]string{"lacks"}, nots...), file: deck(t, dated, words(1, said("sau")), words(1, said("trang ẩn")))},
-		{name: "PowerPoint: a theme's font that is not there", pages: 1, wants: []string{"Tình hình quý III", "lacks UTM Avo"}, nots: nots, file: deck(t, titled)},
-		{name: "PowerPoint 97", saved: ppt, pages: 1, wants: append([]string{"Tình hình quý III", "lacks UTM Avo", "ngày 08/05/2026"}, shown[1:]...), nots: nots, file: deck(t, titled+dated, words(1, said("trang ẩn")))},
-		{name: "LibreOffice Impress", saved: odp, pages: 1, wants: append([]string{"Tình hình quý III", "lacks UTM Avo", "ngày 08/05/2026"}, shown[1:]...), nots: nots, file: deck(t, titled+dated, words(1, said("trang ẩn")))},
+		{name: "PowerPoint: dates, notes and a hidden slide", pages: 2, wants: append([]string{"sau"}, shown...), unwanted: append([]string{"lacks"}, nots...), file: writePptx(t, dated, textShape(1, slideRun("sau")), textShape(1, slideRun("trang ẩn")))},
+		{name: "PowerPoint: a theme's font that is not there", pages: 1, wants: []string{"Tình hình quý III", "lacks UTM Avo"}, unwanted: nots, file: writePptx(t, titled)},
+		{name: "PowerPoint 97", saved: ppt, pages: 1, wants: append([]string{"Tình hình quý III", "lacks UTM Avo", "ngày 08/05/2026"}, shown[1:]...), unwanted: nots, file: writePptx(t, titled+dated, textShape(1, slideRun("trang ẩn")))},
+		{name: "LibreOffice Impress", saved: odp, pages: 1, wants: append([]string{"Tình hình quý III", "lacks UTM Avo", "ngày 08/05/2026"}, shown[1:]...), unwanted: nots, file: writePptx(t, titled+dated, textShape(1, slideRun("trang ẩn")))},
 	}
 }

@@ -8,16 +8,15 @@ import (
 	"strings"
 )
 
-// frozen are the fields of Word whose text is to stay as the author saw it:
-// LibreOffice would put in the day of the conversion, its own count of pages,
-// the name of a temporary file, or nothing.
-var frozen = []string{
+// frozenFields lists the Word fields that must keep their stored text. LibreOffice would replace it with the
+// conversion date, its own page count, a temporary file name or nothing.
+var frozenFields = []string{
 	"DATE", "TIME", "SAVEDATE", "CREATEDATE", "PRINTDATE", "EDITTIME", "NUMPAGES", "SECTIONPAGES", "NUMWORDS", "NUMCHARS", "FILENAME", "FILESIZE",
 	"TITLE", "SUBJECT", "KEYWORDS", "COMMENTS", "INFO", "DOCPROPERTY", "REVNUM", "TEMPLATE", "IF", "MERGEREC", "MERGESEQ", "REF",
 }
 
-// editWord has a document of Word shown as its author saw it: fields keep their
-// text, and what was deleted under tracked changes is not shown.
+// editWord returns the edit that keeps a Word part as its author saw it: fields keep their text and tracked deletions
+// are hidden.
 func editWord(name string) func([]byte) []byte {
 	switch {
 	case name == "word/settings.xml":
@@ -28,63 +27,63 @@ func editWord(name string) func([]byte) []byte {
 	return nil
 }
 
-// field is a complex or simple field (ECMA-376, Part 1, 17.16): its marks go,
-// its result stays.
+// field is a complex or simple Word field (ECMA-376, Part 1, 17.16). Freezing removes its markers and keeps its
+// result.
 type field struct {
 	instruction strings.Builder
-	marks       []edit
+	marks       []textEdit
 	simple      bool
-	result      bool // we are in it,
-	text        bool // and it has some
+	inResult    bool
+	hasText     bool // the result is not empty
 }
 
-// freezes reports whether the field's text is to stay. The number of a page is
-// counted anew, where there still is what it leads to.
-func (f *field) freezes(part []byte) bool {
+// shouldFreeze reports whether the field must keep its text. A page reference is recomputed if its bookmark still
+// exists.
+func (f *field) shouldFreeze(part []byte) bool {
 	words := strings.Fields(f.instruction.String())
-	if !f.text || len(words) == 0 {
+	if !f.hasText || len(words) == 0 {
 		return false
 	}
 	name := strings.ToUpper(words[0])
 	lost := name == "PAGEREF" && len(words) > 1 && !bytes.Contains(part, []byte(`"`+words[1]+`"`))
-	return lost || slices.Contains(frozen, name)
+	return lost || slices.Contains(frozenFields, name)
 }
 
-// fields follows the fields of a part, which lie in one another.
-type fields struct {
-	markup
+// fieldFreezer tracks the nested fields of a part.
+type fieldFreezer struct {
+	xmlEditor
 	open []*field
-	mark int    // where the mark or instruction under way began
-	kind string // of the mark under way
+	mark int    // start offset of the current marker or instruction
+	kind string // type of the current marker
 }
 
 func freezeFields(data []byte) []byte {
-	f := &fields{markup: markup{data: data}}
-	if !f.walk(f.see) {
+	f := &fieldFreezer{xmlEditor: xmlEditor{data: data}}
+	if !f.walk(f.visit) {
 		return data
 	}
 	return f.bytes()
 }
 
-func (f *fields) see(e element) {
+func (f *fieldFreezer) visit(e xmlToken) {
 	switch {
 	case e.start != nil:
-		f.begins(e)
+		f.onStart(e)
 	case e.end != "":
-		f.ends(e)
+		f.onEnd(e)
 	case len(f.open) > 0 && f.kind == "instrText":
 		f.open[len(f.open)-1].instruction.Write(e.text)
 	case f.kind == "t":
 		for _, o := range f.open {
-			o.text = o.text || o.result
+			o.hasText = o.hasText || o.inResult
 		}
 	}
 }
 
-func (f *fields) begins(e element) {
+func (f *fieldFreezer) onStart(e xmlToken) {
 	switch name := e.start.Name.Local; name {
 	case "fldSimple":
-		s := &field{simple: true, result: true, marks: []edit{{from: e.from, to: e.to}}}
+		s := &field{simple: true, inResult: true, marks: []textEdit{{from: e.from, to: e.to}}}
 		s.instruction.WriteString(e.attr("instr"))
 		f.open = append(f.open, s)
 	case "fldChar":
@@ -99,7 +98,7 @@ func (f *fields) begins(e element) {
 	}
 }
 
-func (f *fields) ends(e element) {
+func (f *fieldFreezer) onEnd(e xmlToken) {
 	if len(f.open) == 0 {
 		f.kind = ""
 		return
@@ -115,49 +114,47 @@ func (f *fields) ends(e element) {
 			f.close(top, f.mark, e.to)
 			break
 		}
-		top.result = f.kind == "separate"
-		top.marks = append(top.marks, edit{from: f.mark, to: e.to})
+		top.inResult = f.kind == "separate"
+		top.marks = append(top.marks, textEdit{from: f.mark, to: e.to})
 	case "instrText":
-		top.marks = append(top.marks, edit{from: f.mark, to: e.to})
+		top.marks = append(top.marks, textEdit{from: f.mark, to: e.to})
 	}
 	f.kind = ""
 }
 
-// close ends the innermost field with its last mark.
-func (f *fields) close(top *field, from, to int) {
+// close ends the innermost field, given the range of its last marker.
+func (f *fieldFreezer) close(top *field, from, to int) {
 	f.open = f.open[:len(f.open)-1]
-	if top.freezes(f.data) {
-		f.edits = append(append(f.edits, top.marks...), edit{from: from, to: to})
+	if top.shouldFreeze(f.data) {
+		f.edits = append(append(f.edits, top.marks...), textEdit{from: from, to: to})
 	}
 }
 
-// hideDeleted has the settings say that insertions are shown as text and
-// deletions not at all (17.15.1.69).
+// hideDeleted edits the settings so that tracked insertions show as plain text and deletions are hidden (17.15.1.69).
 func hideDeleted(data []byte) []byte {
-	m := &markup{data: data}
+	m := &xmlEditor{data: data}
 	from := -1
-	m.walk(func(e element) {
+	m.walk(func(e xmlToken) {
 		switch {
 		case e.start != nil && e.start.Name.Local == "settings":
-			m.inside(e, "<"+m.prefix(e)+`revisionView `+m.prefix(e)+`insDel="0"/>`)
+			m.prependChild(e, "<"+m.prefix(e)+`revisionView `+m.prefix(e)+`insDel="0"/>`)
 		case e.start != nil && e.start.Name.Local == "revisionView":
 			from = e.from
 		case e.end == "revisionView" && from >= 0:
-			m.put(from, e.to, "")
+			m.replace(from, e.to, "")
 		}
 	})
 	return m.bytes()
 }
 
-// leavesOut reports whether LibreOffice would leave out text without a word: some
-// programs put a page of HTML into a document, which Word takes in when it opens
-// it (17.17.2.1).
-func leavesOut(file string) bool {
+// hasUnsupportedAltChunk reports whether the document embeds non-DOCX content, such as HTML, that Word imports on
+// opening (17.17.2.1). LibreOffice would silently omit it.
+func hasUnsupportedAltChunk(file string) bool {
 	z, err := zip.OpenReader(file)
 	if err != nil {
-		return false // it is refused later
+		return false // refused in a later step
 	}
-	defer func() { _ = z.Close() }() // only read
-	chunk := related(&z.Reader, "word/document.xml", "aFChunk")
+	defer func() { _ = z.Close() }() // read-only
+	chunk := relatedPart(&z.Reader, "word/document.xml", "aFChunk")
 	return chunk != "" && path.Ext(chunk) != ".docx"
 }

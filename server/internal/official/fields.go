@@ -6,11 +6,10 @@ import (
 	"phonghop/shared/text"
 )
 
-// Fields are the parts of a paper by their names, a paragraph a line, to be put
-// into an office's own DOCX. What a paper tells in the form "Địa điểm: …" is a
-// field, and so is what stands under a heading. Names count without accents,
-// capitals and numbering.
-func (p Paper) Fields() map[string][]string {
+// Fields returns the document's values by field name, one string per paragraph, for use with Fill. Each labelled
+// paragraph such as "Địa điểm: …" is a field, and so is the content under each top-level heading. Names ignore
+// accents, case and numbering.
+func (p Document) Fields() map[string][]string {
 	out := map[string][]string{}
 	add := func(name string, lines ...string) {
 		name = text.Fold(name)
@@ -18,9 +17,9 @@ func (p Paper) Fields() map[string][]string {
 	}
 	add("cơ quan", strings.Join(append(p.Head.Superior, p.Head.Issuer...), " "))
 	add("số", p.Head.Number)
-	add("địa danh, ngày", p.Head.When)
+	add("địa danh, ngày", p.Head.PlaceAndDate)
 	add("loại văn bản", p.Kind)
-	add("trích yếu", strings.Join(p.About, " "))
+	add("trích yếu", strings.Join(p.Subject, " "))
 	add("người ký", p.Right.Name)
 	add("quyền hạn, chức vụ", p.Right.Lines...)
 	add("người ký bên trái", p.Left.Name)
@@ -36,7 +35,7 @@ func (p Paper) Fields() map[string][]string {
 			part = strings.TrimSuffix(part, ":")
 			continue
 		}
-		lines := plain(b)
+		lines := plainLines(b)
 		add("toàn văn", lines...)
 		if part != "" {
 			add(part, lines...)
@@ -50,8 +49,8 @@ func (p Paper) Fields() map[string][]string {
 	return out
 }
 
-// plain is a block without its type.
-func plain(b Block) (out []string) {
+// plainLines returns the text of a block without formatting.
+func plainLines(b Block) (out []string) {
 	switch b := b.(type) {
 	case Text:
 		line := ""
@@ -61,7 +60,7 @@ func plain(b Block) (out []string) {
 		return []string{line}
 	case Heading:
 		return []string{b.Text}
-	case Lines:
+	case BlankLines:
 		for range int(b) {
 			out = append(out, strings.Repeat("…", 40))
 		}

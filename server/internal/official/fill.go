@@ -13,34 +13,33 @@ import (
 	"phonghop/shared/text"
 )
 
-// ErrTemplate says that a file is no DOCX that can be filled in.
-var ErrTemplate = errors.New("the file is no DOCX with fields")
+// ErrTemplate is returned if a file is not a usable DOCX template.
+var ErrTemplate = errors.New("file is not a DOCX template with fields")
 
-// Bounds of an office's own file.
+// Limits on custom templates.
 const (
 	maxTemplateParts = 2000
-	maxTemplateText  = 32 << 20 // bytes of all its parts with text
-	maxFilled        = 32 << 20 // bytes of a part that is filled in
+	maxTemplateText  = 32 << 20 // bytes, total of all text parts
+	maxFilled        = 32 << 20 // bytes per part after filling
 )
 
 var (
-	withText  = regexp.MustCompile(`^word/(document|header\d*|footer\d*)\.xml$`)
-	paragraph = regexp.MustCompile(`(?s)<w:p(?: [^>]*[^/>])?>.*?</w:p>`)
-	ownIDs    = regexp.MustCompile(` w14:(?:paraId|textId)="[^"]*"`)
-	letters   = regexp.MustCompile(`<w:t(?: [^>]*)?>([^<]*)</w:t>`)
-	field     = regexp.MustCompile(`\{\{([^{}]{1,200})\}\}`)
+	textPartPattern    = regexp.MustCompile(`^word/(document|header\d*|footer\d*)\.xml$`)
+	paragraphPattern   = regexp.MustCompile(`(?s)<w:p(?: [^>]*[^/>])?>.*?</w:p>`)
+	paragraphIDPattern = regexp.MustCompile(` w14:(?:paraId|textId)="[^"]*"`)
+	textRunPattern     = regexp.MustCompile(`<w:t(?: [^>]*)?>([^<]*)</w:t>`)
+	fieldPattern       = regexp.MustCompile(`\{\{([^{}]{1,200})\}\}`)
 )
 
-// Fill writes an office's own DOCX with texts in the place of its fields, such
-// as {{địa điểm}}: in the type that the field has there, however Word has cut it
-// into runs. A field alone in its paragraph becomes as many paragraphs as its text
-// has. One that nobody knows stays, to be seen.
+// Fill writes a custom DOCX template with its fields, such as {{địa điểm}}, replaced by values. A value keeps the
+// field's formatting, even if Word split the field into several runs. A field alone in its paragraph becomes one
+// paragraph per line. Unknown fields stay visible.
 func Fill(w io.Writer, template []byte, fields map[string][]string) error {
 	return fill(w, template, func(name string) []string { return fields[name] })
 }
 
-// Check reports with ErrTemplate that a file has no field at all, or is no DOCX.
-func Check(template []byte) error {
+// ValidateTemplate returns ErrTemplate if a file is not a DOCX file or has no fields.
+func ValidateTemplate(template []byte) error {
 	return fill(io.Discard, template, func(name string) []string { return []string{name} })
 }
 
@@ -51,19 +50,19 @@ func fill(w io.Writer, template []byte, fields func(name string) []string) error
 	}
 	out, filled, left := zip.NewWriter(w), 0, maxTemplateText
 	for _, part := range in.File {
-		if !withText.MatchString(part.Name) {
+		if !textPartPattern.MatchString(part.Name) {
 			if err := out.Copy(part); err != nil {
 				return ErrTemplate
 			}
 			continue
 		}
-		data, err := whole(part, left)
+		data, err := readPart(part, left)
 		if err != nil {
 			return ErrTemplate
 		}
 		left -= len(data)
 		f := filler{fields: fields}
-		data = paragraph.ReplaceAllFunc(data, f.paragraph)
+		data = paragraphPattern.ReplaceAllFunc(data, f.paragraph)
 		if f.size > maxFilled {
 			return ErrTemplate
 		}
@@ -82,22 +81,22 @@ func fill(w io.Writer, template []byte, fields func(name string) []string) error
 	return out.Close()
 }
 
-// whole reads a part of at most so many bytes.
-func whole(part *zip.File, most int) ([]byte, error) {
+// readPart reads a part of at most limit bytes.
+func readPart(part *zip.File, limit int) ([]byte, error) {
 	r, err := part.Open()
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = r.Close() }() // only read
-	data, err := io.ReadAll(io.LimitReader(r, int64(most)+1))
-	if len(data) > most {
+	defer func() { _ = r.Close() }() // read-only
+	data, err := io.ReadAll(io.LimitReader(r, int64(limit)+1))
+	if len(data) > limit {
 		return nil, ErrTemplate
 	}
 	return data, err
 }
 
-// place is where a known field stands in what a paragraph says, and what it is to say.
-type place struct {
+// fieldMatch is the range of a known field in a paragraph's text, with its value.
+type fieldMatch struct {
 	from, to int
 	value    []string
 }
@@ -109,17 +108,17 @@ type filler struct {
 
 func (f *filler) paragraph(all []byte) []byte {
 	if f.size > maxFilled {
-		return all // it ends in an error
+		return all // the caller returns an error
 	}
-	runs := letters.FindAllSubmatchIndex(all, -1)
-	said := ""
+	runs := textRunPattern.FindAllSubmatchIndex(all, -1)
+	content := ""
 	for _, r := range runs {
-		said += string(all[r[2]:r[3]])
+		content += string(all[r[2]:r[3]])
 	}
-	var found []place
-	for _, at := range field.FindAllStringSubmatchIndex(said, -1) {
-		if value := f.fields(text.Fold(strings.TrimSpace(html.UnescapeString(said[at[2]:at[3]])))); len(value) > 0 {
-			found = append(found, place{at[0], at[1], value})
+	var found []fieldMatch
+	for _, at := range fieldPattern.FindAllStringSubmatchIndex(content, -1) {
+		if value := f.fields(text.Fold(strings.TrimSpace(html.UnescapeString(content[at[2]:at[3]])))); len(value) > 0 {
+			found = append(found, fieldMatch{at[0], at[1], value})
 			for _, line := range value {
 				f.size += len(line) + len(all)
 			}
@@ -129,25 +128,25 @@ func (f *filler) paragraph(all []byte) []byte {
 		return all
 	}
 	var out bytes.Buffer
-	switch alone := len(found) == 1 && strings.TrimSpace(said) == said[found[0].from:found[0].to]; {
+	switch alone := len(found) == 1 && strings.TrimSpace(content) == content[found[0].from:found[0].to]; {
 	case len(found) == 0:
 		return all
 	case alone && len(found[0].value) > 1 && bytes.Count(all, []byte("</w:p>")) == 1 && !bytes.Contains(all, []byte("<w:txbxContent")):
 		f.found++
 		for _, line := range found[0].value {
-			out.Write(ownIDs.ReplaceAll(filledIn(all, runs, []place{{found[0].from, found[0].to, []string{line}}}), nil))
+			out.Write(paragraphIDPattern.ReplaceAll(replaceFields(all, runs, []fieldMatch{{found[0].from, found[0].to, []string{line}}}), nil))
 		}
 	default:
 		f.found += len(found)
-		out.Write(filledIn(all, runs, found))
+		out.Write(replaceFields(all, runs, found))
 	}
 	return out.Bytes()
 }
 
-// filledIn puts values in the places of fields, each into the run in which its field begins.
-func filledIn(all []byte, runs [][]int, found []place) []byte {
+// replaceFields writes each value into the run in which its field starts.
+func replaceFields(all []byte, runs [][]int, found []fieldMatch) []byte {
 	var out bytes.Buffer
-	from, at := 0, 0 // in the file, and in what is said
+	from, at := 0, 0 // offsets in the XML and in the paragraph's text
 	for _, r := range runs {
 		out.Write(all[from:r[0]])
 		out.WriteString(`<w:t xml:space="preserve">`)
@@ -158,7 +157,7 @@ func filledIn(all []byte, runs [][]int, found []place) []byte {
 					continue
 				}
 				if inside = true; at == p.from {
-					out.WriteString(escaped(strings.Join(p.value, " ")))
+					out.WriteString(escapeXML(strings.Join(p.value, " ")))
 				}
 			}
 			if !inside {

@@ -8,9 +8,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// Part is a block of blocks that belong to one thing of the meeting, such as a
-// vote. Its ID is that thing's: what stands in it keeps its names, whatever comes
-// before it.
+// Part groups the blocks about one thing in the meeting, such as a vote. ID identifies that thing, so passage IDs
+// inside it do not depend on earlier content.
 type Part struct {
 	ID     string
 	Blocks []Block
@@ -18,73 +17,73 @@ type Part struct {
 
 func (Part) isBlock() {}
 
-// As is what a passage is in its paper.
-type As string
+// PassageKind is the role of a passage in its document.
+type PassageKind string
 
-// What passages are.
+// Passage kinds.
 const (
-	AsIssuer    As = "issuer"
-	AsNumber    As = "number"
-	AsWhen      As = "when"
-	AsTitle     As = "title"
-	AsText      As = "text"
-	AsCentered  As = "centered"
-	AsHeading   As = "heading"
-	AsSubtitle  As = "subheading"
-	AsBlank     As = "blank" // lines to be written on by hand
-	AsTable     As = "table" // its words cannot be changed, only left out
-	AsSigned    As = "signed"
-	AsRecipient As = "recipients"
+	KindIssuer       PassageKind = "issuer"
+	KindNumber       PassageKind = "number"
+	KindPlaceAndDate PassageKind = "when"
+	KindTitle        PassageKind = "title"
+	KindText         PassageKind = "text"
+	KindCentered     PassageKind = "centered"
+	KindHeading      PassageKind = "heading"
+	KindSubheading   PassageKind = "subheading"
+	KindBlank        PassageKind = "blank" // lines to fill in by hand
+	KindTable        PassageKind = "table" // can be omitted but not edited
+	KindSignature    PassageKind = "signed"
+	KindRecipients   PassageKind = "recipients"
 )
 
-// Passage is a place of a paper whose words somebody may change.
+// Passage is an editable piece of a document.
 type Passage struct {
-	// ID names it within its paper, as long as the meeting has what it is about.
-	ID string
-	As As
-	// Text is what it says, a line each paragraph.
+	// ID is unique within the document, and stable while its subject exists in the meeting.
+	ID   string
+	Kind PassageKind
+	// Text has one line per paragraph.
 	Text string
 }
 
-// InBody reports whether it stands in the body, where more can be said behind it.
-func (a As) InBody() bool {
+// InBody reports whether this kind of passage is in the body, where text can be added after it.
+func (a PassageKind) InBody() bool {
 	switch a {
-	case AsText, AsCentered, AsHeading, AsSubtitle, AsBlank, AsTable:
+	case KindText, KindCentered, KindHeading, KindSubheading, KindBlank, KindTable:
 		return true
-	case AsIssuer, AsNumber, AsWhen, AsTitle, AsSigned, AsRecipient:
+	case KindIssuer, KindNumber, KindPlaceAndDate, KindTitle, KindSignature, KindRecipients:
 	}
 	return false
 }
 
-// placed is a block with the name of its place.
-type placed struct {
+// identifiedBlock is a block with its passage ID.
+type identifiedBlock struct {
 	id string
 	Block
 }
 
-// flat are all blocks without the parts around them.
-func flat(in string, all []Block) (out []placed) {
+// flatten expands all parts and assigns passage IDs with the prefix in.
+func flatten(in string, all []Block) (out []identifiedBlock) {
 	count := map[string]int{}
 	for _, b := range all {
 		if p, ok := b.(Part); ok {
-			out = append(out, flat(in+p.ID+"/", p.Blocks)...)
+			out = append(out, flatten(in+p.ID+"/", p.Blocks)...)
 			continue
 		}
-		name := string(as(b))
+		name := string(kindOf(b))
 		if t, ok := b.(Text); ok && len(t.Runs) > 1 && t.Runs[0].Bold {
 			if fact, is := strings.CutSuffix(t.Runs[0].Text, ": "); is {
-				name = text.Fold(fact) // what it is about names it best
+				name = text.Fold(fact) // the label is the most stable name
 			}
 		}
-		out = append(out, placed{fmt.Sprintf("%s%s.%d", in, name, count[name]), b})
+		out = append(out, identifiedBlock{fmt.Sprintf("%s%s.%d", in, name, count[name]), b})
 		count[name]++
 	}
 	return out
 }
 
-// blocks are those of the body, for who writes them.
-func (p Paper) blocks() []Block {
-	all := flat("", p.Body)
+// blocks returns the body with all parts expanded.
+func (p Document) blocks() []Block {
+	all := flatten("", p.Body)
 	out := make([]Block, len(all))
 	for i, b := range all {
 		out[i] = b.Block
@@ -92,107 +91,106 @@ func (p Paper) blocks() []Block {
 	return out
 }
 
-func as(b Block) As {
+func kindOf(b Block) PassageKind {
 	switch b := b.(type) {
 	case Heading:
-		return map[bool]As{true: AsHeading, false: AsSubtitle}[b.Level == 1]
-	case Lines:
-		return AsBlank
+		return map[bool]PassageKind{true: KindHeading, false: KindSubheading}[b.Level == 1]
+	case BlankLines:
+		return KindBlank
 	case Table:
-		return AsTable
+		return KindTable
 	case Text:
 		if b.Center {
-			return AsCentered
+			return KindCentered
 		}
 	}
-	return AsText
+	return KindText
 }
 
-// spot is a place outside the body: one line, or several.
-type spot struct {
+// textSlot points to a text outside the body, either one line or several.
+type textSlot struct {
 	id    string
-	as    As
+	kind  PassageKind
 	line  *string
 	lines *[]string
 }
 
-func (s spot) text() string {
+func (s textSlot) text() string {
 	if s.line != nil {
 		return *s.line
 	}
 	return strings.Join(*s.lines, "\n")
 }
 
-func (s spot) set(said string) {
+func (s textSlot) set(content string) {
 	if s.line != nil {
-		*s.line = strings.Join(strings.Fields(said), " ")
+		*s.line = strings.Join(strings.Fields(content), " ")
 		return
 	}
 	*s.lines = nil
-	for line := range strings.Lines(said) {
+	for line := range strings.Lines(content) {
 		if line = strings.TrimSpace(line); line != "" {
 			*s.lines = append(*s.lines, line)
 		}
 	}
 }
 
-// around are the places before the body and behind it, as far as this paper has them.
-func (p *Paper) around() (before, behind []spot) {
+// outerSlots returns the document's text slots before and after the body.
+func (p *Document) outerSlots() (before, after []textSlot) {
 	if len(p.Head.Superior) > 0 {
-		before = append(before, spot{id: "superior", as: AsIssuer, lines: &p.Head.Superior})
+		before = append(before, textSlot{id: "superior", kind: KindIssuer, lines: &p.Head.Superior})
 	}
-	before = append(before, spot{id: "issuer", as: AsIssuer, lines: &p.Head.Issuer})
+	before = append(before, textSlot{id: "issuer", kind: KindIssuer, lines: &p.Head.Issuer})
 	if p.Head.Number != "" {
-		before = append(before, spot{id: "number", as: AsNumber, line: &p.Head.Number})
+		before = append(before, textSlot{id: "number", kind: KindNumber, line: &p.Head.Number})
 	}
-	if p.Head.When != "" {
-		before = append(before, spot{id: "when", as: AsWhen, line: &p.Head.When})
+	if p.Head.PlaceAndDate != "" {
+		before = append(before, textSlot{id: "when", kind: KindPlaceAndDate, line: &p.Head.PlaceAndDate})
 	}
-	before = append(before, spot{id: "kind", as: AsTitle, line: &p.Kind}, spot{id: "about", as: AsTitle, lines: &p.About})
+	before = append(before, textSlot{id: "kind", kind: KindTitle, line: &p.Kind}, textSlot{id: "about", kind: KindTitle, lines: &p.Subject})
 	if len(p.Left.Lines) > 0 {
-		behind = append(behind, spot{id: "left", as: AsSigned, lines: &p.Left.Lines}, spot{id: "left name", as: AsSigned, line: &p.Left.Name})
+		after = append(after, textSlot{id: "left", kind: KindSignature, lines: &p.Left.Lines}, textSlot{id: "left name", kind: KindSignature, line: &p.Left.Name})
 	}
-	behind = append(behind, spot{id: "right", as: AsSigned, lines: &p.Right.Lines}, spot{id: "right name", as: AsSigned, line: &p.Right.Name})
+	after = append(after, textSlot{id: "right", kind: KindSignature, lines: &p.Right.Lines}, textSlot{id: "right name", kind: KindSignature, line: &p.Right.Name})
 	if len(p.Recipients) > 0 {
-		behind = append(behind, spot{id: "recipients", as: AsRecipient, lines: &p.Recipients})
+		after = append(after, textSlot{id: "recipients", kind: KindRecipients, lines: &p.Recipients})
 	}
-	return before, behind
+	return before, after
 }
 
-// Passages are all that the paper says, in its order.
-func (p Paper) Passages() []Passage {
-	before, behind := p.around()
-	out := make([]Passage, 0, len(before)+len(p.Body)+len(behind))
+// Passages returns all passages in document order.
+func (p Document) Passages() []Passage {
+	before, after := p.outerSlots()
+	out := make([]Passage, 0, len(before)+len(p.Body)+len(after))
 	for _, s := range before {
-		out = append(out, Passage{s.id, s.as, s.text()})
+		out = append(out, Passage{s.id, s.kind, s.text()})
 	}
-	for _, b := range flat("", p.Body) {
-		said := ""
-		if kind := as(b.Block); kind != AsBlank {
-			said = strings.Join(plain(b.Block), "\n")
+	for _, b := range flatten("", p.Body) {
+		content := ""
+		if kind := kindOf(b.Block); kind != KindBlank {
+			content = strings.Join(plainLines(b.Block), "\n")
 		}
-		out = append(out, Passage{b.id, as(b.Block), said})
+		out = append(out, Passage{b.id, kindOf(b.Block), content})
 	}
-	for _, s := range behind {
-		out = append(out, Passage{s.id, s.as, s.text()})
+	for _, s := range after {
+		out = append(out, Passage{s.id, s.kind, s.text()})
 	}
 	return out
 }
 
-// With is the paper with other words at the places with these names, and with more behind those of the body, by the
-// names of protocol.AppendedPassageID. What says nothing any more is not in it. Names that the paper does not have
-// mean nothing.
-func (p Paper) With(words map[string]string) Paper {
-	before, behind := p.around()
-	for _, s := range append(before, behind...) {
-		if said, changed := words[s.id]; changed {
-			s.set(said)
+// WithEdits returns a copy with passages replaced by ID. A key from protocol.AppendedPassageID adds text after a body
+// passage. An empty text removes the passage, and unknown IDs are ignored.
+func (p Document) WithEdits(words map[string]string) Document {
+	before, after := p.outerSlots()
+	for _, s := range append(before, after...) {
+		if content, changed := words[s.id]; changed {
+			s.set(content)
 		}
 	}
 	var body []Block
-	for _, b := range flat("", p.Body) {
-		if said, changed := words[b.id]; changed {
-			body = append(body, reworded(b.Block, said)...)
+	for _, b := range flatten("", p.Body) {
+		if content, changed := words[b.id]; changed {
+			body = append(body, replaceText(b.Block, content)...)
 		} else {
 			body = append(body, b.Block)
 		}
@@ -202,28 +200,29 @@ func (p Paper) With(words map[string]string) Paper {
 	return p
 }
 
-// reworded says something else in the type of a block.
-func reworded(b Block, said string) (out []Block) {
-	for _, line := range Paragraphs(said) {
-		said := line.(Text).Runs[0].Text // as Paragraphs makes them
+// replaceText returns blocks with new text in the style of b.
+func replaceText(b Block, content string) (out []Block) {
+	for _, line := range Paragraphs(content) {
+		content := line.(Text).Runs[0].Text // Paragraphs returns only Text
 		switch b := b.(type) {
 		case Heading:
-			out = append(out, Heading{said, b.Level})
+			out = append(out, Heading{content, b.Level})
 		case Text:
-			out = append(out, Text{retyped(b.Runs, said), b.Center})
-			b.Runs = b.Runs[len(b.Runs)-1:] // what begins the first line does not begin the others
+			out = append(out, Text{reuseRunStyles(b.Runs, content), b.Center})
+			b.Runs = b.Runs[len(b.Runs)-1:] // only the first line keeps the leading runs
 		default:
-			out = append(out, Say(said))
+			out = append(out, Paragraph(content))
 		}
 	}
 	return out
 }
 
-// retyped keeps the runs that the text still begins with, and says the rest in the type of the last one.
-func retyped(runs []Run, said string) (out []Run) {
-	for len(runs) > 1 && runs[0].Text != "" && strings.HasPrefix(said, runs[0].Text) {
-		out, said, runs = append(out, runs[0]), said[len(runs[0].Text):], runs[1:]
+// reuseRunStyles keeps the leading runs that the new text still starts with, and gives the rest the style of the last
+// run.
+func reuseRunStyles(runs []Run, content string) (out []Run) {
+	for len(runs) > 1 && runs[0].Text != "" && strings.HasPrefix(content, runs[0].Text) {
+		out, content, runs = append(out, runs[0]), content[len(runs[0].Text):], runs[1:]
 	}
 	last := runs[len(runs)-1]
-	return append(out, Run{said, last.Bold, last.Italic})
+	return append(out, Run{content, last.Bold, last.Italic})
 }

@@ -7,69 +7,69 @@ import (
 	"phonghop/assets/paper"
 )
 
-// The longest words in runes, of a line and of a table's cell.
+// Maximum word lengths in runes, for a line and for a table cell.
 const (
-	longestWord = 30
-	longestCell = 10
+	maxWordRunes     = 30
+	maxCellWordRunes = 10
 )
 
-// PDF writes the paper as it is to be printed.
-func (p Paper) PDF(w io.Writer) error {
-	d := paper.New(paper.Options{Title: p.Title, Author: p.Author, Subject: strings.Join(p.About, " "), Date: p.Made, BodySize: p.size(),
+// PDF writes the document for printing.
+func (p Document) PDF(w io.Writer) error {
+	d := paper.New(paper.Options{Title: p.Title, Author: p.Author, Subject: strings.Join(p.Subject, " "), Date: p.Created, BodySize: p.fontSize(),
 		Margins: [4]float64{marginTop, marginRight, marginBottom, marginLeft}})
-	d.Heading(paper.Head{Superior: sets(p.Head.Superior), Issuer: sets(p.Head.Issuer), Number: set(p.Head.Number), When: set(p.Head.When), Draft: p.Head.Draft,
-		Unnumbered: p.Head.Number == "" && p.Head.When == ""})
-	d.Title(set(p.Kind), sets(p.About)...)
+	d.Heading(paper.Head{Superior: sanitizeAll(p.Head.Superior), Issuer: sanitizeAll(p.Head.Issuer), Number: sanitize(p.Head.Number), When: sanitize(p.Head.PlaceAndDate), Draft: p.Head.Draft,
+		Unnumbered: p.Head.Number == "" && p.Head.PlaceAndDate == ""})
+	d.Title(sanitize(p.Kind), sanitizeAll(p.Subject)...)
 	body := p.blocks()
 	for i, b := range body {
-		p.block(d, b, i == len(body)-1)
+		p.drawBlock(d, b, i == len(body)-1)
 	}
-	p.signed(d)
+	p.drawSignatures(d)
 	return d.Write(w)
 }
 
-func set(text string) string { return paper.Plain(text, longestWord) }
+func sanitize(text string) string { return paper.Plain(text, maxWordRunes) }
 
-func sets(lines []string) []string {
+func sanitizeAll(lines []string) []string {
 	out := make([]string, len(lines))
 	for i, line := range lines {
-		out[i] = set(line)
+		out[i] = sanitize(line)
 	}
 	return out
 }
 
-func (p Paper) block(d *paper.Doc, b Block, last bool) {
+func (p Document) drawBlock(d *paper.Doc, b Block, last bool) {
 	switch b := b.(type) {
 	case Text:
 		switch {
 		case b.Center:
-			d.Paragraph(marked(b.Runs), paper.Para{Align: "C"})
+			d.Paragraph(toMarkup(b.Runs), paper.Para{Align: "C"})
 		case last:
-			d.Last(marked(b.Runs))
+			d.Last(toMarkup(b.Runs))
 		default:
-			d.Text(marked(b.Runs))
+			d.Text(toMarkup(b.Runs))
 		}
 	case Heading:
-		d.Section(set(b.Text), b.Level-1)
-	case Lines:
+		d.Section(sanitize(b.Text), b.Level-1)
+	case BlankLines:
 		d.Blank(int(b))
 	case Table:
 		t := paper.Table{Size: tableSize, White: true}
 		for _, c := range b.Columns {
-			t.Columns = append(t.Columns, paper.Column{Title: paper.Plain(c.Title, longestCell), Width: c.Width, Align: map[bool]string{true: "C"}[c.Center]})
+			t.Columns = append(t.Columns, paper.Column{Title: paper.Plain(c.Title, maxCellWordRunes), Width: c.Width, Align: map[bool]string{true: "C"}[c.Center]})
 		}
 		rows := make([]paper.Row, len(b.Rows))
 		for i, cells := range b.Rows {
 			for _, c := range cells {
-				rows[i].Cells = append(rows[i].Cells, paper.Plain(c, longestCell))
+				rows[i].Cells = append(rows[i].Cells, paper.Plain(c, maxCellWordRunes))
 			}
 		}
 		d.DrawTable(t, rows)
 	}
 }
 
-// marked joins runs with the marks of their styles. The spaces between them stay.
-func marked(runs []Run) string {
+// toMarkup joins runs with the typesetter's bold and italic markers, keeping the spaces between them.
+func toMarkup(runs []Run) string {
 	var b strings.Builder
 	for _, r := range runs {
 		mark := ""
@@ -82,7 +82,7 @@ func marked(runs []Run) string {
 		if strings.HasPrefix(r.Text, " ") {
 			b.WriteByte(' ')
 		}
-		b.WriteString(mark + set(r.Text) + mark)
+		b.WriteString(mark + sanitize(r.Text) + mark)
 		if strings.HasSuffix(r.Text, " ") {
 			b.WriteByte(' ')
 		}
@@ -90,16 +90,16 @@ func marked(runs []Run) string {
 	return b.String()
 }
 
-func (p Paper) signed(d *paper.Doc) {
-	if p.unsigned() {
+func (p Document) drawSignatures(d *paper.Doc) {
+	if p.isUnsigned() {
 		return
 	}
-	to := sets(p.Recipients)
+	to := sanitizeAll(p.Recipients)
 	if len(p.Left.Lines) == 0 {
-		d.Sign(paper.Signature{Lines: sets(p.Right.Lines), Name: set(p.Right.Name), Recipients: to})
+		d.Sign(paper.Signature{Lines: sanitizeAll(p.Right.Lines), Name: sanitize(p.Right.Name), Recipients: to})
 		return
 	}
-	d.SignPair(paper.Signature{Lines: sets(p.Left.Lines), Name: set(p.Left.Name)}, paper.Signature{Lines: sets(p.Right.Lines), Name: set(p.Right.Name)})
+	d.SignPair(paper.Signature{Lines: sanitizeAll(p.Left.Lines), Name: sanitize(p.Left.Name)}, paper.Signature{Lines: sanitizeAll(p.Right.Lines), Name: sanitize(p.Right.Name)})
 	if len(to) > 0 {
 		d.Recipients(to...)
 	}

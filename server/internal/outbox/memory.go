@@ -10,17 +10,17 @@ import (
 	"phonghop/shared/roster"
 )
 
-// MemoryStore is a Store without a disk, for tests.
+// MemoryStore is an in-memory Store for tests.
 type MemoryStore struct {
 	mu       sync.Mutex
-	mailings []Mailing // with the letters that wait
-	records  map[string][]Record
+	mailings []Mailing // with only their pending e-mails
+	records  map[string][]Delivery
 	contacts map[roster.PersonID]roster.Contact
 }
 
 // NewMemoryStore returns an empty store.
 func NewMemoryStore() *MemoryStore {
-	return &MemoryStore{records: map[string][]Record{}, contacts: map[roster.PersonID]roster.Contact{}}
+	return &MemoryStore{records: map[string][]Delivery{}, contacts: map[roster.PersonID]roster.Contact{}}
 }
 
 // Add implements Store.
@@ -30,68 +30,68 @@ func (s *MemoryStore) Add(_ context.Context, m Mailing) error {
 	if slices.ContainsFunc(s.mailings, func(old Mailing) bool { return old.ID == m.ID }) {
 		return nil
 	}
-	for _, l := range m.Letters {
+	for _, l := range m.Emails {
 		for i := range s.mailings {
 			if old := s.mailings[i]; old.Meeting == m.Meeting {
-				s.settle(Record{Mailing: old.ID, Person: l.Person, State: Replaced, At: m.At})
+				s.saveOutcome(Delivery{Mailing: old.ID, Person: l.Person, State: Replaced, At: m.At})
 			}
 		}
-		s.records[m.Meeting] = append(s.records[m.Meeting], Record{Mailing: m.ID, Person: l.Person, Address: l.To.Address, State: Waiting, At: m.At, About: l.About})
+		s.records[m.Meeting] = append(s.records[m.Meeting], Delivery{Mailing: m.ID, Person: l.Person, Address: l.To.Address, State: Pending, At: m.At, Metadata: l.Metadata})
 	}
-	m.Letters = slices.Clone(m.Letters)
+	m.Emails = slices.Clone(m.Emails)
 	s.mailings = append(s.mailings, m)
 	return nil
 }
 
-// Waiting implements Store.
-func (s *MemoryStore) Waiting(context.Context) (out []Mailing, err error) {
+// ListPending implements Store.
+func (s *MemoryStore) ListPending(context.Context) (out []Mailing, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, m := range s.mailings {
-		if len(m.Letters) > 0 {
-			m.Letters = slices.SortedFunc(slices.Values(m.Letters), func(a, b Letter) int { return strings.Compare(string(a.Person), string(b.Person)) })
+		if len(m.Emails) > 0 {
+			m.Emails = slices.SortedFunc(slices.Values(m.Emails), func(a, b Email) int { return strings.Compare(string(a.Person), string(b.Person)) })
 			out = append(out, m)
 		}
 	}
 	return out, nil
 }
 
-// Waits implements Store.
-func (s *MemoryStore) Waits(_ context.Context, mailing string, person roster.PersonID) (bool, error) {
+// IsPending implements Store.
+func (s *MemoryStore) IsPending(_ context.Context, mailing string, person roster.PersonID) (bool, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return slices.ContainsFunc(s.mailings, func(m Mailing) bool {
-		return m.ID == mailing && slices.ContainsFunc(m.Letters, func(l Letter) bool { return l.Person == person })
+		return m.ID == mailing && slices.ContainsFunc(m.Emails, func(l Email) bool { return l.Person == person })
 	}), nil
 }
 
-// Settle implements Store.
-func (s *MemoryStore) Settle(_ context.Context, r Record) error {
+// SaveOutcome implements Store.
+func (s *MemoryStore) SaveOutcome(_ context.Context, r Delivery) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.settle(r)
+	s.saveOutcome(r)
 	return nil
 }
 
-func (s *MemoryStore) settle(r Record) {
+func (s *MemoryStore) saveOutcome(r Delivery) {
 	for i := range s.mailings {
 		m := &s.mailings[i]
 		if m.ID != r.Mailing {
 			continue
 		}
-		m.Letters = slices.DeleteFunc(slices.Clone(m.Letters), func(l Letter) bool { return l.Person == r.Person })
+		m.Emails = slices.DeleteFunc(slices.Clone(m.Emails), func(l Email) bool { return l.Person == r.Person })
 		for j, old := range s.records[m.Meeting] {
-			open := old.State == Waiting || old.State == Replaced && r.State == Sent
+			open := old.State == Pending || old.State == Replaced && r.State == Sent
 			if open && old.Mailing == r.Mailing && old.Person == r.Person {
-				r.Address, r.About = old.Address, old.About
+				r.Address, r.Metadata = old.Address, old.Metadata
 				s.records[m.Meeting][j] = r
 			}
 		}
 	}
 }
 
-// Records implements Store.
-func (s *MemoryStore) Records(_ context.Context, meeting string) ([]Record, error) {
+// Deliveries implements Store.
+func (s *MemoryStore) Deliveries(_ context.Context, meeting string) ([]Delivery, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	out := slices.Clone(s.records[meeting])
@@ -101,7 +101,7 @@ func (s *MemoryStore) Records(_ context.Context, meeting string) ([]Record, erro
 			first[r.Mailing] = i
 		}
 	}
-	slices.SortStableFunc(out, func(a, b Record) int {
+	slices.SortStableFunc(out, func(a, b Delivery) int {
 		if a.Mailing != b.Mailing {
 			return first[a.Mailing] - first[b.Mailing]
 		}

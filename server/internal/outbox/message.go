@@ -1,5 +1,5 @@
-// Package outbox takes letters to the office's mail server: each of them until
-// that server has taken or refused it, also over restarts.
+// Package mailqueue is a persistent queue for outgoing e-mail. [Service] retries each e-mail, also across restarts,
+// until the SMTP server accepts or rejects it or it expires.
 package outbox
 
 import (
@@ -15,44 +15,42 @@ import (
 	gomail "github.com/wneessen/go-mail"
 )
 
-// File is what hangs on a letter.
-type File struct {
-	Name string `json:"name"` // as it is shown, in any language
-	Type string `json:"type"` // its media type
+// Attachment is a file attached to an e-mail.
+type Attachment struct {
+	Name string `json:"name"` // display name; may be non-ASCII
+	Type string `json:"type"` // media type
 	Data []byte `json:"data"`
 }
 
-// Message is a letter as mail servers carry it.
+// Message is a complete e-mail message.
 type Message struct {
-	// ID names it, such as "x@phonghop.invalid"; it stays when the letter is sent
-	// again, so that a mailbox keeps one.
+	// ID is the Message-ID, such as "x@phonghop.invalid". Retries reuse it, so that mailboxes can drop duplicates.
 	ID       string
 	From, To mail.Address
-	Date     time.Time // in the zone that is to be shown
+	Date     time.Time // in the time zone to display
 	Subject  string
 	Text     string
-	// Calendar is an iCalendar object, which calendars take by its Method; empty:
-	// the letter has none.
+	// Calendar is an optional iCalendar object, and Method is its iTIP method.
 	Calendar []byte
 	Method   string
-	Files    []File
+	Files    []Attachment
 }
 
-// Write writes it in the form of RFC 5322, in lines of ASCII ended by CRLF.
+// Write writes the message in RFC 5322 format, as ASCII lines ending in CRLF.
 func (m Message) Write(w io.Writer) error {
-	from, to := named(m.From), named(m.To)
+	from, to := sanitizeAddress(m.From), sanitizeAddress(m.To)
 	out := gomail.NewMsg(gomail.WithNoDefaultUserAgent())
 	out.FromMailAddress(&from)
 	out.ToMailAddress(&to)
-	out.Subject(oneLine(m.Subject))
+	out.Subject(sanitizeHeader(m.Subject))
 	out.SetDateWithValue(m.Date)
-	out.SetMessageIDWithValue(oneLine(m.ID))
+	out.SetMessageIDWithValue(sanitizeHeader(m.ID))
 	out.SetBodyString(gomail.TypeTextPlain, strings.ToValidUTF8(m.Text, "?"))
-	if len(m.Calendar) > 0 { // another form of the text: this is where Outlook and Gmail look for one
+	if len(m.Calendar) > 0 { // Outlook and Gmail expect the calendar as an alternative to the text
 		out.AddAlternativeString(gomail.ContentType("text/calendar; method="+m.Method), string(m.Calendar), gomail.WithPartEncoding(gomail.EncodingB64))
 	}
 	for _, f := range m.Files {
-		if err := out.AttachReader("", bytes.NewReader(f.Data), attached(f)); err != nil {
+		if err := out.AttachReader("", bytes.NewReader(f.Data), attachmentHeaders(f)); err != nil {
 			return fmt.Errorf("attach %s: %w", f.Name, err)
 		}
 	}
@@ -60,25 +58,23 @@ func (m Message) Write(w io.Writer) error {
 	return err
 }
 
-// attached writes a name beyond ASCII as RFC 2231 has it: the library's own way
-// is read by some mail programs only.
-func attached(f File) gomail.FileOption {
-	named := mime.FormatMediaType("attachment", map[string]string{"filename": oneLine(f.Name)})
+// attachmentHeaders encodes non-ASCII file names as in RFC 2231. Only some mail clients understand go-mail's own
+// encoding.
+func attachmentHeaders(f Attachment) gomail.FileOption {
+	named := mime.FormatMediaType("attachment", map[string]string{"filename": sanitizeHeader(f.Name)})
 	return func(out *gomail.File) {
 		out.Header.Set("Content-Type", f.Type)
 		out.Header.Set("Content-Disposition", strings.Replace(named, "; ", ";\r\n ", 1))
 	}
 }
 
-// named is an address whose name any reader takes: a backslash would escape what
-// follows it.
-func named(a mail.Address) mail.Address {
-	return mail.Address{Name: oneLine(strings.ReplaceAll(a.Name, `\`, " ")), Address: oneLine(a.Address)}
+// sanitizeAddress also removes backslashes from the name, which would escape the next character.
+func sanitizeAddress(a mail.Address) mail.Address {
+	return mail.Address{Name: sanitizeHeader(strings.ReplaceAll(a.Name, `\`, " ")), Address: sanitizeHeader(a.Address)}
 }
 
-// oneLine keeps a text from beginning a header of its own, and from being taken
-// for one that is encoded.
-func oneLine(s string) string {
+// sanitizeHeader prevents header injection, and prevents the text from being decoded as an encoded word.
+func sanitizeHeader(s string) string {
 	words := strings.FieldsFunc(strings.ToValidUTF8(s, "?"), func(r rune) bool { return r == 0x7f || !unicode.IsGraphic(r) || unicode.IsSpace(r) })
 	return strings.ReplaceAll(strings.Join(words, " "), "=?", "= ?")
 }

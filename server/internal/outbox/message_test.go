@@ -15,18 +15,18 @@ import (
 	"phonghop/shared/workday"
 )
 
-func letter() Message {
+func sampleMessage() Message {
 	return Message{
 		ID: "a1.p7@hailam.gov.vn", From: mail.Address{Name: "Văn phòng Ủy ban nhân dân thành phố Hải Lam, tỉnh Quảng Ninh", Address: "vanphong@hailam.gov.vn"},
 		To:   mail.Address{Name: "Nguyễn Thị Hồng Hạnh", Address: "hanh@hailam.gov.vn"},
 		Date: time.Date(2026, 11, 20, 8, 30, 0, 0, workday.Zone), Subject: "Giấy mời dự Phiên họp thường kỳ tháng 11 của Ủy ban nhân dân thành phố Hải Lam nhiệm kỳ 2026-2031",
 		Text:     "Kính gửi: Nguyễn Thị Hồng Hạnh\n\nTrân trọng kính mời.\n.\nMột dòng = một ý.",
 		Calendar: []byte("BEGIN:VCALENDAR\r\nEND:VCALENDAR\r\n"), Method: "REQUEST",
-		Files: []File{{Name: "Giấy mời.pdf", Type: "application/pdf", Data: bytes.Repeat([]byte("%PDF-"), 100)}, {Name: "lich.ics", Type: "application/ics", Data: []byte("x")}},
+		Files: []Attachment{{Name: "Giấy mời.pdf", Type: "application/pdf", Data: bytes.Repeat([]byte("%PDF-"), 100)}, {Name: "lich.ics", Type: "application/ics", Data: []byte("x")}},
 	}
 }
 
-func written(t *testing.T, m Message) []byte {
+func encodeMessage(t *testing.T, m Message) []byte {
 	t.Helper()
 	var b bytes.Buffer
 	if err := m.Write(&b); err != nil {
@@ -35,10 +35,9 @@ func written(t *testing.T, m Message) []byte {
 	return b.Bytes()
 }
 
-// A reader that knows the standards finds every word as it was written.
-func TestALetterIsReadAsItWasWritten(t *testing.T) {
-	m := letter()
-	got, err := mail.ReadMessage(bytes.NewReader(written(t, m)))
+func TestMessageRoundTrip(t *testing.T) {
+	m := sampleMessage()
+	got, err := mail.ReadMessage(bytes.NewReader(encodeMessage(t, m)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -53,32 +52,32 @@ func TestALetterIsReadAsItWasWritten(t *testing.T) {
 	if at, err := got.Header.Date(); err != nil || !at.Equal(m.Date) {
 		t.Errorf("the date is %v, %v", at, err)
 	}
-	mixed := opened(t, got.Header.Get("Content-Type"), got.Body, "multipart/mixed")
-	first := next(t, mixed)
-	forms := opened(t, first.Header.Get("Content-Type"), first, "multipart/alternative")
-	text := next(t, forms)
-	// NextRawPart leaves the encoding to us.
+	mixed := multipartReader(t, got.Header.Get("Content-Type"), got.Body, "multipart/mixed")
+	first := nextPart(t, mixed)
+	forms := multipartReader(t, first.Header.Get("Content-Type"), first, "multipart/alternative")
+	text := nextPart(t, forms)
+	// NextRawPart does not decode the body.
 	said, err := io.ReadAll(quotedprintable.NewReader(text))
 	if err != nil || strings.ReplaceAll(string(said), "\r\n", "\n") != m.Text {
 		t.Errorf("the text is %q, %v", said, err)
 	}
-	entry := next(t, forms)
+	entry := nextPart(t, forms)
 	kind, with, err := mime.ParseMediaType(entry.Header.Get("Content-Type"))
-	if err != nil || kind != "text/calendar" || with["method"] != "REQUEST" || with["charset"] != "UTF-8" || !bytes.Equal(decoded(t, entry), m.Calendar) {
+	if err != nil || kind != "text/calendar" || with["method"] != "REQUEST" || with["charset"] != "UTF-8" || !bytes.Equal(decodeBase64(t, entry), m.Calendar) {
 		t.Errorf("the calendar's entry is %s with %v, %v", kind, with, err)
 	}
 	for _, want := range m.Files {
-		f := next(t, mixed)
-		if f.FileName() != want.Name || f.Header.Get("Content-Type") != want.Type || !bytes.Equal(decoded(t, f), want.Data) {
+		f := nextPart(t, mixed)
+		if f.FileName() != want.Name || f.Header.Get("Content-Type") != want.Type || !bytes.Equal(decodeBase64(t, f), want.Data) {
 			t.Errorf("%s came as %s", want.Name, f.FileName())
 		}
 	}
-	if _, err := mixed.NextRawPart(); err != io.EOF { //nolint:errorlint // as the package says it
+	if _, err := mixed.NextRawPart(); err != io.EOF { //nolint:errorlint // returned unwrapped
 		t.Errorf("and then: %v", err)
 	}
 }
 
-func opened(t *testing.T, kind string, body io.Reader, want string) *multipart.Reader {
+func multipartReader(t *testing.T, kind string, body io.Reader, want string) *multipart.Reader {
 	t.Helper()
 	got, with, err := mime.ParseMediaType(kind)
 	if err != nil || got != want {
@@ -87,7 +86,7 @@ func opened(t *testing.T, kind string, body io.Reader, want string) *multipart.R
 	return multipart.NewReader(body, with["boundary"])
 }
 
-func next(t *testing.T, from *multipart.Reader) *multipart.Part {
+func nextPart(t *testing.T, from *multipart.Reader) *multipart.Part {
 	t.Helper()
 	p, err := from.NextRawPart()
 	if err != nil {
@@ -96,7 +95,7 @@ func next(t *testing.T, from *multipart.Reader) *multipart.Part {
 	return p
 }
 
-func decoded(t *testing.T, p io.Reader) []byte {
+func decodeBase64(t *testing.T, p io.Reader) []byte {
 	t.Helper()
 	data, err := io.ReadAll(base64.NewDecoder(base64.StdEncoding, p))
 	if err != nil {
@@ -105,9 +104,9 @@ func decoded(t *testing.T, p io.Reader) []byte {
 	return data
 }
 
-// Old servers cut long lines and know ASCII alone.
-func TestLinesOfALetter(t *testing.T) {
-	raw := written(t, letter())
+// Old servers cut long lines and support only ASCII.
+func TestMessageLinesAreShortASCII(t *testing.T) {
+	raw := encodeMessage(t, sampleMessage())
 	for line := range strings.SplitSeq(strings.TrimSuffix(string(raw), "\r\n"), "\r\n") {
 		if len(line) > 78 || strings.ContainsAny(line, "\r\n") {
 			t.Errorf("%d bytes: %q", len(line), line)
@@ -120,16 +119,15 @@ func TestLinesOfALetter(t *testing.T) {
 	}
 }
 
-// Nobody's name or title begins a header, or ends them.
-func TestNoHeaderIsSmuggledIn(t *testing.T) {
-	m := letter()
+func TestNoHeaderInjection(t *testing.T) {
+	m := sampleMessage()
 	m.Subject, m.To.Name, m.ID = "x\r\nBcc: a@b.vn", "An\r\n\r\nthân", "1\r\nBcc: c@d.vn"
 	m.Files[0].Name = "a\r\nX-Y: z.pdf"
-	got, err := mail.ReadMessage(bytes.NewReader(written(t, m)))
+	got, err := mail.ReadMessage(bytes.NewReader(encodeMessage(t, m)))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got.Header.Get("Bcc") != "" || got.Header.Get("Content-Type") == "" || bytes.Contains(written(t, m), []byte("\nX-Y")) {
+	if got.Header.Get("Bcc") != "" || got.Header.Get("Content-Type") == "" || bytes.Contains(encodeMessage(t, m), []byte("\nX-Y")) {
 		t.Errorf("%v", got.Header)
 	}
 }
@@ -139,13 +137,13 @@ func FuzzHeaders(f *testing.F) {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
-		m := letter()
+		m := sampleMessage()
 		m.Subject, m.To.Name = s, s
-		got, err := mail.ReadMessage(bytes.NewReader(written(t, m)))
+		got, err := mail.ReadMessage(bytes.NewReader(encodeMessage(t, m)))
 		if err != nil {
 			t.Fatal(err)
 		}
-		want, name := oneLine(s), named(m.To).Name
+		want, name := sanitizeHeader(s), sanitizeAddress(m.To).Name
 		if said, err := new(mime.WordDecoder).DecodeHeader(got.Header.Get("Subject")); err != nil || said != want {
 			t.Errorf("%q became %q, %v", s, said, err)
 		}

@@ -15,83 +15,82 @@ import (
 	"phonghop/shared/roster"
 )
 
-// Failure says why a letter has not left.
+// Failure is the reason why an e-mail was not sent.
 type Failure struct {
-	Code string // see package protocol
-	Said string // the mail server's own words
-	// Again says that it may leave later.
-	Again bool
-	// All says that it is not about this letter: none will leave for now.
-	All bool
+	Code        string // see package protocol
+	ServerReply string
+	// Temporary means that a retry may succeed.
+	Temporary bool
+	// AffectsAll means that the failure is not specific to this e-mail: none can be sent now.
+	AffectsAll bool
 }
 
-func (f *Failure) Error() string { return strings.TrimSpace(f.Code + ": " + f.Said) }
+func (f *Failure) Error() string { return strings.TrimSpace(f.Code + ": " + f.ServerReply) }
 
-// Carrier reaches a mail server. Its errors are a *Failure.
-type Carrier interface {
-	Open(ctx context.Context) (Line, error)
+// Transport connects to a mail server. Its errors are of type *Failure.
+type Transport interface {
+	Open(ctx context.Context) (Conn, error)
 }
 
-// Line is an open connection to a mail server.
-type Line interface {
-	// Send returns nil once the server has taken the message.
+// Conn is an open connection to a mail server.
+type Conn interface {
+	// Send returns nil once the server has accepted the message.
 	Send(ctx context.Context, m Message) error
 	Close()
 }
 
-// Waits between two tries: from the first, doubled each time, to the last.
+// The retry delay starts at minRetryDelay and doubles up to maxRetryDelay.
 const (
-	firstWait = time.Minute
-	lastWait  = time.Hour
+	minRetryDelay = time.Minute
+	maxRetryDelay = time.Hour
 )
 
-func wait(tries int) time.Duration { return min(firstWait<<min(tries, 10), lastWait) }
+func backoff(tries int) time.Duration { return min(minRetryDelay<<min(tries, 10), maxRetryDelay) }
 
-// Config is what a Service works with.
+// Config configures a Service.
 type Config struct {
-	Store   Store
-	Carrier Carrier // nil: no mail leaves this room
-	From    mail.Address
-	Now     func() time.Time
-	Log     *slog.Logger
+	Store     Store
+	Transport Transport // nil disables sending
+	From      mail.Address
+	Now       func() time.Time
+	Log       *slog.Logger
 }
 
-// Service sends what its store has. A letter leaves once: it is sent again only
-// where the server went down, or the line broke, before anybody could know
-// that it had been taken; it then has the same ID, by which a mailbox knows it.
+// Service sends the e-mails in its store. An e-mail is sent again only if a crash or a broken connection left its
+// acceptance unknown. It then has the same Message-ID, so that mailboxes can drop the duplicate.
 //
-// Its methods may be called from any goroutine.
+// Service is safe for concurrent use.
 type Service struct {
 	Config
 	wake chan struct{}
 
-	mu      sync.Mutex
-	tried   map[key]*tries
-	trouble *Failure // of the mail server; nil: none is known
-	stuck   int      // rounds that ended with trouble, since a letter left
+	mu            sync.Mutex
+	retries       map[emailKey]*retryState
+	serverFailure *Failure // nil if the mail server works
+	failedRounds  int      // consecutive
 }
 
-type key struct {
+type emailKey struct {
 	mailing string
 	person  roster.PersonID
 }
 
-// tries are those of a letter that were in vain.
-type tries struct {
-	n    int
-	next time.Time
-	last *Failure
+// retryState tracks the failed attempts of one e-mail.
+type retryState struct {
+	attempts int
+	next     time.Time
+	last     *Failure
 }
 
-// New returns a Service; Run sends.
+// New creates a Service. Call Run to start sending.
 func New(c Config) *Service {
-	return &Service{Config: c, wake: make(chan struct{}, 1), tried: map[key]*tries{}}
+	return &Service{Config: c, wake: make(chan struct{}, 1), retries: map[emailKey]*retryState{}}
 }
 
-// Ready reports whether mail can leave the room.
-func (s *Service) Ready() bool { return s.Carrier != nil }
+// Enabled reports whether a Transport is configured.
+func (s *Service) Enabled() bool { return s.Transport != nil }
 
-// Send has a mailing sent. It is kept when Send returns.
+// Send queues a mailing. It is stored durably when Send returns.
 func (s *Service) Send(ctx context.Context, m Mailing) error {
 	if err := s.Store.Add(ctx, m); err != nil {
 		return err
@@ -103,45 +102,44 @@ func (s *Service) Send(ctx context.Context, m Mailing) error {
 	return nil
 }
 
-// Records is Store.Records, with what is in the way of those that wait.
-func (s *Service) Records(ctx context.Context, meeting string) ([]Record, error) {
-	all, err := s.Store.Records(ctx, meeting)
+// Deliveries is like Store.Deliveries, but adds the last failure to pending e-mails.
+func (s *Service) Deliveries(ctx context.Context, meeting string) ([]Delivery, error) {
+	all, err := s.Store.Deliveries(ctx, meeting)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for i, r := range all {
-		if r.State != Waiting {
+		if r.State != Pending {
 			continue
 		}
-		if f := s.why(key{r.Mailing, r.Person}); f != nil {
-			all[i].Code, all[i].Said = f.Code, f.Said
+		if f := s.lastFailure(emailKey{r.Mailing, r.Person}); f != nil {
+			all[i].Code, all[i].ServerReply = f.Code, f.ServerReply
 		}
 	}
 	return all, err
 }
 
-// why is the last failure that a letter knows; the caller holds the lock.
-func (s *Service) why(k key) *Failure {
-	if s.trouble != nil {
-		return s.trouble
+// lastFailure returns the last failure that affects an e-mail. The caller must hold s.mu.
+func (s *Service) lastFailure(k emailKey) *Failure {
+	if s.serverFailure != nil {
+		return s.serverFailure
 	}
-	if t := s.tried[k]; t != nil {
+	if t := s.retries[k]; t != nil {
 		return t.last
 	}
 	return nil
 }
 
-// Run sends until the context ends. A letter that is under way then has a few
-// seconds to arrive.
+// Run sends e-mails until ctx is done. An e-mail in transit then gets a few seconds to finish.
 func (s *Service) Run(ctx context.Context) {
-	if !s.Ready() {
+	if !s.Enabled() {
 		return
 	}
 	for {
 		select {
-		case <-s.wake: // what it is for is in the store already
+		case <-s.wake: // the round below sees that mailing
 		default:
 		}
-		next := s.round(ctx)
+		next := s.runRound(ctx)
 		timer := time.NewTimer(next)
 		select {
 		case <-ctx.Done():
@@ -154,33 +152,32 @@ func (s *Service) Run(ctx context.Context) {
 	}
 }
 
-// idle is how often the store is looked at where nobody has asked for anything.
-const idle = 24 * time.Hour
+// idlePollInterval is how often the store is checked when nothing is queued.
+const idlePollInterval = 24 * time.Hour
 
-// due is a letter to be sent now.
-type due struct {
-	key
+type dueEmail struct {
+	emailKey
 	mailing *Mailing
-	letter  Letter
+	email   Email
 	tries   int
 }
 
-// round sends what is due, and says when to look again.
-func (s *Service) round(ctx context.Context) time.Duration {
-	all, err := s.Store.Waiting(ctx)
+// runRound sends the e-mails that are due and returns the delay until the next round.
+func (s *Service) runRound(ctx context.Context) time.Duration {
+	all, err := s.Store.ListPending(ctx)
 	if err != nil {
-		s.Log.Error("letters cannot be read", "err", err)
-		return firstWait
+		s.Log.Error("cannot read mail queue", "err", err)
+		return minRetryDelay
 	}
-	now, next := s.Now(), idle
-	var list []due
+	now, next := s.Now(), idlePollInterval
+	var list []dueEmail
 	s.mu.Lock()
 	for i := range all {
-		for _, l := range all[i].Letters {
-			d := due{key: key{all[i].ID, l.Person}, mailing: &all[i], letter: l}
-			if t := s.tried[d.key]; t != nil {
-				d.tries = t.n
-				if left := t.next.Sub(now); left > 0 && now.Before(all[i].Until) {
+		for _, l := range all[i].Emails {
+			d := dueEmail{emailKey: emailKey{all[i].ID, l.Person}, mailing: &all[i], email: l}
+			if t := s.retries[d.emailKey]; t != nil {
+				d.tries = t.attempts
+				if left := t.next.Sub(now); left > 0 && now.Before(all[i].Expires) {
 					next = min(next, left)
 					continue
 				}
@@ -189,54 +186,54 @@ func (s *Service) round(ctx context.Context) time.Duration {
 		}
 	}
 	s.mu.Unlock()
-	// One on which the server breaks off does not stand in the way of the others.
-	slices.SortStableFunc(list, func(a, b due) int { return cmp.Compare(a.tries, b.tries) })
-	return min(next, s.send(ctx, list))
+	// Send retries last, so that an e-mail that breaks the connection does not block the others.
+	slices.SortStableFunc(list, func(a, b dueEmail) int { return cmp.Compare(a.tries, b.tries) })
+	return min(next, s.sendBatch(ctx, list))
 }
 
-// send sends letters over one line, and says when to try those that are left.
-func (s *Service) send(ctx context.Context, list []due) time.Duration {
-	var line Line
+// sendBatch sends e-mails over one connection and returns the delay until the next retry.
+func (s *Service) sendBatch(ctx context.Context, list []dueEmail) time.Duration {
+	var line Conn
 	defer func() {
 		if line != nil {
 			line.Close()
 		}
 	}()
-	next := idle
+	next := idlePollInterval
 	for _, d := range list {
 		if ctx.Err() != nil {
 			return next
 		}
 		var err error
-		if now := s.Now(); !now.Before(d.mailing.Until) {
-			s.settle(ctx, d, s.tooLate(d.key))
+		if now := s.Now(); !now.Before(d.mailing.Expires) {
+			s.saveOutcome(ctx, d, s.expiryFailure(d.emailKey))
 			continue
 		}
 		if line == nil {
-			line, err = s.Carrier.Open(ctx)
+			line, err = s.Transport.Open(ctx)
 		}
 		if err == nil {
-			waits, unread := s.Store.Waits(ctx, d.key.mailing, d.person)
-			if unread != nil {
-				s.Log.Error("letters cannot be read", "err", unread)
-				return firstWait
+			pending, readErr := s.Store.IsPending(ctx, d.emailKey.mailing, d.person)
+			if readErr != nil {
+				s.Log.Error("cannot read mail queue", "err", readErr)
+				return minRetryDelay
 			}
-			if !waits { // a newer one has replaced it since the round began
+			if !pending { // replaced since the round started
 				continue
 			}
-			err = line.Send(ctx, s.message(d))
+			err = line.Send(ctx, s.buildMessage(d))
 		}
 		f := failureOf(err)
 		switch {
-		case f == nil, !f.Again:
-			s.settle(ctx, d, f)
+		case f == nil, !f.Temporary:
+			s.saveOutcome(ctx, d, f)
 		default:
-			next = min(next, s.later(d.key, f))
+			next = min(next, s.scheduleRetry(d.emailKey, f))
 		}
-		if f != nil && f.All {
-			return s.stop(ctx, f)
+		if f != nil && f.AffectsAll {
+			return s.recordServerFailure(ctx, f)
 		}
-		s.fine()
+		s.clearServerFailure()
 	}
 	return next
 }
@@ -249,86 +246,84 @@ func failureOf(err error) *Failure {
 	if errors.As(err, &f) {
 		return f
 	}
-	return &Failure{Code: protocol.MailNoServer, Said: err.Error(), Again: true, All: true}
+	return &Failure{Code: protocol.MailNoServer, ServerReply: err.Error(), Temporary: true, AffectsAll: true}
 }
 
-// later notes a try that was in vain, and says when the next is.
-func (s *Service) later(k key, f *Failure) time.Duration {
+// scheduleRetry records a failed attempt and returns the delay until the next one.
+func (s *Service) scheduleRetry(k emailKey, f *Failure) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	t := s.tried[k]
+	t := s.retries[k]
 	if t == nil {
-		t = &tries{}
-		s.tried[k] = t
+		t = &retryState{}
+		s.retries[k] = t
 	}
-	left := wait(t.n)
-	if f.All {
-		left = 0 // the line's wait counts
+	left := backoff(t.attempts)
+	if f.AffectsAll {
+		left = 0 // the server backoff applies instead
 	}
-	t.n, t.next, t.last = t.n+1, s.Now().Add(left), f
+	t.attempts, t.next, t.last = t.attempts+1, s.Now().Add(left), f
 	return left
 }
 
-// stop ends a round with trouble that is nobody's alone.
-func (s *Service) stop(ctx context.Context, f *Failure) time.Duration {
+// recordServerFailure records a failure that affects all e-mails and returns the backoff delay.
+func (s *Service) recordServerFailure(ctx context.Context, f *Failure) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	left := wait(s.stuck)
+	left := backoff(s.failedRounds)
 	if ctx.Err() == nil {
-		s.trouble = f
-		s.stuck++
-		s.Log.Warn("the office's mail server takes no letters; they wait", "err", f, "again_in", left)
+		s.serverFailure = f
+		s.failedRounds++
+		s.Log.Warn("mail server is not accepting e-mail; will retry", "err", f, "again_in", left)
 	}
 	return left
 }
 
-// fine forgets the trouble: the mail server answers.
-func (s *Service) fine() {
+func (s *Service) clearServerFailure() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.trouble, s.stuck = nil, 0
+	s.serverFailure, s.failedRounds = nil, 0
 }
 
-// tooLate is why a letter did not leave in time.
-func (s *Service) tooLate(k key) *Failure {
+// expiryFailure returns the reason why an e-mail was not sent before it expired.
+func (s *Service) expiryFailure(k emailKey) *Failure {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if f := s.why(k); f != nil {
+	if f := s.lastFailure(k); f != nil {
 		return f
 	}
 	return &Failure{Code: protocol.MailNoServer}
 }
 
-// settle keeps what became of a letter, and goes on trying while the store
-// refuses: the letter would be sent again.
-func (s *Service) settle(ctx context.Context, d due, f *Failure) {
-	r := Record{Mailing: d.key.mailing, Person: d.person, State: Sent, At: s.Now()}
+// saveOutcome saves the outcome of an e-mail. It retries until the store succeeds, because the e-mail would otherwise
+// be sent again.
+func (s *Service) saveOutcome(ctx context.Context, d dueEmail, f *Failure) {
+	r := Delivery{Mailing: d.emailKey.mailing, Person: d.person, State: Sent, At: s.Now()}
 	if f != nil {
-		r.State, r.Code, r.Said = Refused, f.Code, f.Said
+		r.State, r.Code, r.ServerReply = Refused, f.Code, f.ServerReply
 	}
 	for n := 0; ; n++ {
-		err := s.Store.Settle(context.WithoutCancel(ctx), r)
+		err := s.Store.SaveOutcome(context.WithoutCancel(ctx), r)
 		if err == nil {
 			break
 		}
-		s.Log.Error("what became of a letter is not kept", "err", err)
+		s.Log.Error("cannot save e-mail delivery status", "err", err)
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(min(time.Second<<min(n, 10), firstWait)):
+		case <-time.After(min(time.Second<<min(n, 10), minRetryDelay)):
 		}
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	delete(s.tried, d.key)
+	delete(s.retries, d.emailKey)
 }
 
-// message is a letter as it leaves.
-func (s *Service) message(d due) Message {
+func (s *Service) buildMessage(d dueEmail) Message {
 	_, domain, _ := strings.Cut(s.From.Address, "@")
-	m := Message{ID: d.key.mailing + "." + string(d.person) + "@" + domain, From: s.From, To: d.letter.To, Date: d.mailing.At,
-		Subject: d.letter.Subject, Text: d.letter.Text, Calendar: d.letter.Calendar, Method: d.letter.Method}
-	if !d.letter.Bare {
+	m := Message{ID: d.emailKey.mailing + "." + string(d.person) + "@" + domain, From: s.From, To: d.email.To, Date: d.mailing.At,
+		Subject: d.email.Subject, Text: d.email.Text, Calendar: d.email.Calendar, Method: d.email.Method}
+	if !d.email.NoAttachments {
 		m.Files = d.mailing.Files
 	}
 	return m

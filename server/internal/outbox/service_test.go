@@ -19,8 +19,8 @@ import (
 	"phonghop/shared/roster"
 )
 
-// office is a room's outbox, with a mail server that it reaches without a network.
-type office struct {
+// fixture is a Service connected to an in-memory mail server.
+type fixture struct {
 	t     *testing.T
 	mail  *smtptest.Server
 	store outbox.Store
@@ -29,16 +29,16 @@ type office struct {
 	stop func()
 }
 
-func open(t *testing.T) *office {
-	o := &office{t: t, mail: &smtptest.Server{Answers: map[string]string{}}, store: outbox.NewMemoryStore()}
+func newFixture(t *testing.T) *fixture {
+	o := &fixture{t: t, mail: &smtptest.Server{RcptReplies: map[string]string{}}, store: outbox.NewMemoryStore()}
 	o.start()
 	t.Cleanup(func() { o.stop() })
 	return o
 }
 
-// start begins anew with what the store has.
-func (o *office) start() {
-	o.Service = outbox.New(outbox.Config{Store: o.store, Carrier: &outbox.SMTP{Host: "mail.test", Port: "25", Dial: o.mail.Dial},
+// start starts a new Service on the same store.
+func (o *fixture) start() {
+	o.Service = outbox.New(outbox.Config{Store: o.store, Transport: &outbox.SMTP{Host: "mail.test", Port: "25", Dial: o.mail.Dial},
 		From: mail.Address{Name: "Văn phòng", Address: "vanphong@hailam.gov.vn"}, Now: time.Now, Log: slog.New(slog.NewTextHandler(&o.log, nil))})
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan struct{})
@@ -48,23 +48,23 @@ func (o *office) start() {
 
 func address(n int) string { return "p" + strconv.Itoa(n) + "@hailam.gov.vn" }
 
-// ask has a letter sent to each of the first n people, within two days.
-func (o *office) ask(id string, n int) {
+// enqueue queues an e-mail to each of the first n people, expiring in two days.
+func (o *fixture) enqueue(id string, n int) {
 	o.t.Helper()
-	m := outbox.Mailing{ID: id, Meeting: "m", At: time.Now(), Until: time.Now().Add(48 * time.Hour),
-		Files: []outbox.File{{Name: "Giấy mời.pdf", Type: "application/pdf", Data: []byte("%PDF-")}}}
+	m := outbox.Mailing{ID: id, Meeting: "m", At: time.Now(), Expires: time.Now().Add(48 * time.Hour),
+		Files: []outbox.Attachment{{Name: "Giấy mời.pdf", Type: "application/pdf", Data: []byte("%PDF-")}}}
 	for i := range n {
-		m.Letters = append(m.Letters, outbox.Letter{Person: roster.PersonID("p" + strconv.Itoa(i)), To: mail.Address{Name: "Trần Thị An", Address: address(i)}, Subject: "Giấy mời", Text: "Kính mời"})
+		m.Emails = append(m.Emails, outbox.Email{Person: roster.PersonID("p" + strconv.Itoa(i)), To: mail.Address{Name: "Trần Thị An", Address: address(i)}, Subject: "Giấy mời", Text: "Kính mời"})
 	}
 	if err := o.Send(o.t.Context(), m); err != nil {
 		o.t.Fatal(err)
 	}
 }
 
-// stand lists where each letter stands: state, and why.
-func (o *office) stand() (out []string) {
+// states returns the state and code of each e-mail.
+func (o *fixture) states() (out []string) {
 	o.t.Helper()
-	all, err := o.Records(o.t.Context(), "m")
+	all, err := o.Deliveries(o.t.Context(), "m")
 	if err != nil {
 		o.t.Fatal(err)
 	}
@@ -74,18 +74,18 @@ func (o *office) stand() (out []string) {
 	return out
 }
 
-func (o *office) stands(want ...string) {
+func (o *fixture) wantStates(want ...string) {
 	o.t.Helper()
-	if got := o.stand(); !slices.Equal(got, want) {
+	if got := o.states(); !slices.Equal(got, want) {
 		o.t.Errorf("the letters are %q, not %q", got, want)
 	}
 }
 
-// took checks to whom letters came, in any order.
-func (o *office) took(want ...string) {
+// wantRecipients checks who received e-mails, in any order.
+func (o *fixture) wantRecipients(want ...string) {
 	o.t.Helper()
 	var got []string
-	for _, g := range o.mail.Got() {
+	for _, g := range o.mail.Messages() {
 		got = append(got, g.To)
 	}
 	slices.Sort(got)
@@ -94,39 +94,39 @@ func (o *office) took(want ...string) {
 	}
 }
 
-// Each refusal is told at its person, and the others get theirs, once.
-func TestHalfOfTheLettersAreRefused(t *testing.T) {
+// Each rejection is recorded for its recipient, and the others get one e-mail each.
+func TestSomeRecipientsAreRefused(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		o := open(t)
-		o.mail.Answers = map[string]string{address(0): "550 5.1.1 <p0>: no such user here", address(2): "552 5.2.2 mailbox full", address(4): "554 5.7.1 relay access denied"}
-		o.ask("one", 6)
-		o.ask("one", 6) // the answer was lost, and the wish comes again
+		o := newFixture(t)
+		o.mail.RcptReplies = map[string]string{address(0): "550 5.1.1 <p0>: no such user here", address(2): "552 5.2.2 mailbox full", address(4): "554 5.7.1 relay access denied"}
+		o.enqueue("one", 6)
+		o.enqueue("one", 6) // the client retries after a lost reply
 		synctest.Wait()
 		want := []string{"refused " + protocol.MailNoMailbox, "sent ", "refused " + protocol.MailFull, "sent ", "refused " + protocol.MailRefused, "sent "}
-		o.stands(want...)
-		o.took(address(1), address(3), address(5))
-		if all, _ := o.Records(t.Context(), "m"); all[0].Said != "550 5.1.1 <p0>: no such user here" {
-			t.Errorf("the server said %q", all[0].Said)
+		o.wantStates(want...)
+		o.wantRecipients(address(1), address(3), address(5))
+		if all, _ := o.Deliveries(t.Context(), "m"); all[0].ServerReply != "550 5.1.1 <p0>: no such user here" {
+			t.Errorf("the server said %q", all[0].ServerReply)
 		}
 		o.stop()
 		o.start()
 		time.Sleep(72 * time.Hour)
-		o.stands(want...)
-		o.took(address(1), address(3), address(5))
+		o.wantStates(want...)
+		o.wantRecipients(address(1), address(3), address(5))
 	})
 }
 
-// The log, which the IT officer passes on, names nobody.
-func TestAServerThatHangsUp(t *testing.T) {
+// The log, which administrators may share, must not name any recipient.
+func TestServerClosesConnection(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		o := open(t)
-		o.mail.Answers[address(1)] = "421 4.3.2 no more for " + address(1)
-		o.ask("one", 3)
+		o := newFixture(t)
+		o.mail.RcptReplies[address(1)] = "421 4.3.2 no more for " + address(1)
+		o.enqueue("one", 3)
 		synctest.Wait()
-		o.stands("sent ", "waiting "+protocol.MailLater, "waiting "+protocol.MailLater)
-		o.mail.Set(func(s *smtptest.Server) { delete(s.Answers, address(1)) })
+		o.wantStates("sent ", "waiting "+protocol.MailLater, "waiting "+protocol.MailLater)
+		o.mail.Set(func(s *smtptest.Server) { delete(s.RcptReplies, address(1)) })
 		time.Sleep(time.Hour)
-		o.stands("sent ", "sent ", "sent ")
+		o.wantStates("sent ", "sent ", "sent ")
 		o.stop()
 		if said := o.log.String(); said == "" || strings.Contains(said, address(1)) {
 			t.Errorf("the log: %s", said)
@@ -134,68 +134,66 @@ func TestAServerThatHangsUp(t *testing.T) {
 	})
 }
 
-// Many servers ask everybody unknown to come again.
-func TestALetterThatIsToComeAgain(t *testing.T) {
+func TestGreylistedEmailIsRetried(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		o := open(t)
-		o.mail.Answers[address(0)] = "451 4.7.1 greylisted, try again later"
-		o.ask("one", 2)
+		o := newFixture(t)
+		o.mail.RcptReplies[address(0)] = "451 4.7.1 greylisted, try again later"
+		o.enqueue("one", 2)
 		synctest.Wait()
-		o.stands("waiting "+protocol.MailLater, "sent ")
+		o.wantStates("waiting "+protocol.MailLater, "sent ")
 		time.Sleep(30 * time.Second)
-		o.mail.Set(func(s *smtptest.Server) { delete(s.Answers, address(0)) })
+		o.mail.Set(func(s *smtptest.Server) { delete(s.RcptReplies, address(0)) })
 		time.Sleep(time.Minute)
-		o.stands("sent ", "sent ")
-		o.took(address(0), address(1))
+		o.wantStates("sent ", "sent ")
+		o.wantRecipients(address(0), address(1))
 	})
 }
 
-// The mail server is away over a night and a restart: all letters wait, and leave once.
-func TestLettersWaitForTheMailServer(t *testing.T) {
+// The mail server is down overnight and across a restart. All e-mails wait and are sent once.
+func TestEmailsWaitForMailServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		o := open(t)
+		o := newFixture(t)
 		o.mail.Down = true
-		o.ask("one", 3)
+		o.enqueue("one", 3)
 		time.Sleep(5 * time.Hour)
-		o.stands("waiting "+protocol.MailNoServer, "waiting "+protocol.MailNoServer, "waiting "+protocol.MailNoServer)
+		o.wantStates("waiting "+protocol.MailNoServer, "waiting "+protocol.MailNoServer, "waiting "+protocol.MailNoServer)
 		o.stop()
 		o.start()
 		time.Sleep(5 * time.Hour)
 		o.mail.Set(func(s *smtptest.Server) { s.Down = false })
 		time.Sleep(time.Hour)
-		o.stands("sent ", "sent ", "sent ")
-		o.took(address(0), address(1), address(2))
+		o.wantStates("sent ", "sent ", "sent ")
+		o.wantRecipients(address(0), address(1), address(2))
 	})
 }
 
-// After the meeting has begun nobody is invited to it.
-func TestALetterThatComesTooLate(t *testing.T) {
+func TestExpiredEmailIsNotSent(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		o := open(t)
+		o := newFixture(t)
 		o.mail.Down = true
-		o.ask("one", 1)
+		o.enqueue("one", 1)
 		time.Sleep(49 * time.Hour)
-		o.stands("refused " + protocol.MailNoServer)
+		o.wantStates("refused " + protocol.MailNoServer)
 		o.mail.Set(func(s *smtptest.Server) { s.Down = false })
 		time.Sleep(24 * time.Hour)
-		o.took()
+		o.wantRecipients()
 	})
 }
 
-// A letter whose answer was lost comes again, by the same name: mailboxes keep one.
-// One on which the server always breaks off does not keep the others.
-func TestALineThatBreaks(t *testing.T) {
+// An e-mail whose reply was lost is sent again with the same ID. One that always breaks the connection does not block
+// the others.
+func TestBrokenConnection(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		o := open(t)
-		o.mail.Took = func(to string) bool { return to != address(0) }
-		o.ask("one", 3)
+		o := newFixture(t)
+		o.mail.OnMessage = func(to string) bool { return to != address(0) }
+		o.enqueue("one", 3)
 		time.Sleep(90 * time.Second)
-		o.stands("waiting "+protocol.MailNoServer, "sent ", "sent ")
-		o.mail.Set(func(s *smtptest.Server) { s.Took = nil })
+		o.wantStates("waiting "+protocol.MailNoServer, "sent ", "sent ")
+		o.mail.Set(func(s *smtptest.Server) { s.OnMessage = nil })
 		time.Sleep(time.Hour)
-		o.stands("sent ", "sent ", "sent ")
+		o.wantStates("sent ", "sent ", "sent ")
 		ids := map[string]string{}
-		for _, g := range o.mail.Got() {
+		for _, g := range o.mail.Messages() {
 			if known := ids[g.To]; known != "" && known != g.ID {
 				t.Errorf("%s is %s and %s", g.To, known, g.ID)
 			}
@@ -207,125 +205,121 @@ func TestALineThatBreaks(t *testing.T) {
 	})
 }
 
-// The server ends while letters leave: the one under way arrives, the others
-// follow after the start.
-func TestARestartAmongLetters(t *testing.T) {
+// On shutdown, the e-mail in transit completes. The rest are sent after the restart.
+func TestRestartDuringSending(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		o := open(t)
-		o.mail.Took = func(to string) bool {
+		o := newFixture(t)
+		o.mail.OnMessage = func(to string) bool {
 			if to == address(2) {
-				time.Sleep(time.Second) // the mail server thinks
+				time.Sleep(time.Second) // slow mail server
 			}
 			return true
 		}
-		o.ask("one", 5)
+		o.enqueue("one", 5)
 		time.Sleep(500 * time.Millisecond)
 		o.stop()
-		o.stands("sent ", "sent ", "sent ", "waiting ", "waiting ")
+		o.wantStates("sent ", "sent ", "sent ", "waiting ", "waiting ")
 		o.start()
 		synctest.Wait()
-		o.stands("sent ", "sent ", "sent ", "sent ", "sent ")
-		o.took(address(0), address(1), address(2), address(3), address(4))
+		o.wantStates("sent ", "sent ", "sent ", "sent ", "sent ")
+		o.wantRecipients(address(0), address(1), address(2), address(3), address(4))
 	})
 }
 
-// A server that thinks for minutes gets nothing twice; one that never answers does
-// not hold the letters for ever.
+// A slow server gets nothing twice, and a hung one does not block the queue forever.
 func TestASlowMailServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		o := open(t)
-		o.mail.Took = func(string) bool { time.Sleep(5 * time.Minute); return true }
-		o.ask("one", 2)
+		o := newFixture(t)
+		o.mail.OnMessage = func(string) bool { time.Sleep(5 * time.Minute); return true }
+		o.enqueue("one", 2)
 		time.Sleep(time.Hour)
-		o.stands("sent ", "sent ")
-		o.took(address(0), address(1))
-		o.mail.Set(func(s *smtptest.Server) { s.Took, s.Silent = nil, true })
-		o.ask("two", 1)
+		o.wantStates("sent ", "sent ")
+		o.wantRecipients(address(0), address(1))
+		o.mail.Set(func(s *smtptest.Server) { s.OnMessage, s.Silent = nil, true })
+		o.enqueue("two", 1)
 		time.Sleep(time.Hour)
-		o.stands("sent ", "sent ", "waiting "+protocol.MailNoServer)
+		o.wantStates("sent ", "sent ", "waiting "+protocol.MailNoServer)
 		o.mail.Set(func(s *smtptest.Server) { s.Silent = false })
 		time.Sleep(time.Hour)
-		o.stands("sent ", "sent ", "sent ")
+		o.wantStates("sent ", "sent ", "sent ")
 	})
 }
 
-// The server is killed after a letter has left and before that is noted: it comes
-// again by the same name, and mailboxes keep one.
-func TestAKillBetweenSendingAndNoting(t *testing.T) {
+// After a crash between sending and saving the outcome, the e-mail is sent again with the same ID.
+func TestCrashBeforeSavingOutcome(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		o := open(t)
+		o := newFixture(t)
 		o.stop()
 		disk := o.store
-		o.store = &forgetful{Store: disk, full: 1 << 30}
+		o.store = &flakyStore{Store: disk, full: 1 << 30}
 		o.start()
-		o.ask("one", 1)
+		o.enqueue("one", 1)
 		time.Sleep(time.Minute)
 		o.stop()
 		o.store = disk
 		o.start()
 		synctest.Wait()
-		o.stands("sent ")
-		got := o.mail.Got()
+		o.wantStates("sent ")
+		got := o.mail.Messages()
 		if len(got) != 2 || got[0].ID != got[1].ID || got[0].ID == "" {
 			t.Errorf("%d letters came, or by different names", len(got))
 		}
 	})
 }
 
-// forgetful is a store whose disk is full for a while.
-type forgetful struct {
+// flakyStore fails a number of times, like a temporarily full disk.
+type flakyStore struct {
 	outbox.Store
 	mu   sync.Mutex
 	full int
 }
 
-func (f *forgetful) Settle(ctx context.Context, r outbox.Record) error {
+func (f *flakyStore) SaveOutcome(ctx context.Context, r outbox.Delivery) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.full--; f.full >= 0 {
 		return errors.New("the disk is full")
 	}
-	return f.Store.Settle(ctx, r)
+	return f.Store.SaveOutcome(ctx, r)
 }
 
 func TestAFullDiskSendsNothingTwice(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		o := open(t)
+		o := newFixture(t)
 		o.stop()
-		o.store = &forgetful{Store: o.store, full: 5}
+		o.store = &flakyStore{Store: o.store, full: 5}
 		o.start()
-		o.ask("one", 2)
+		o.enqueue("one", 2)
 		time.Sleep(time.Hour)
-		o.stands("sent ", "sent ")
-		o.took(address(0), address(1))
+		o.wantStates("sent ", "sent ")
+		o.wantRecipients(address(0), address(1))
 	})
 }
 
-// What has changed before a letter left is sent as it is now.
-func TestANewerLetterReplacesOneThatWaits(t *testing.T) {
+func TestNewerEmailReplacesPendingOne(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		o := open(t)
+		o := newFixture(t)
 		o.mail.Down = true
-		o.ask("one", 2)
+		o.enqueue("one", 2)
 		synctest.Wait()
-		o.ask("two", 1)
+		o.enqueue("two", 1)
 		o.mail.Set(func(s *smtptest.Server) { s.Down = false })
 		time.Sleep(time.Hour)
-		o.stands("replaced ", "sent ", "sent ")
-		o.took(address(0), address(1))
+		o.wantStates("replaced ", "sent ", "sent ")
+		o.wantRecipients(address(0), address(1))
 	})
 }
 
-// What was replaced while others leave does not follow them; what was under way by then did leave, and is told so.
-func TestALetterThatIsReplacedWhileOthersLeave(t *testing.T) {
+// An e-mail replaced during a round is skipped. One already in transit is recorded as sent.
+func TestEmailReplacedDuringRound(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		o := open(t)
-		o.mail.Took = func(string) bool { time.Sleep(10 * time.Second); return true }
-		o.ask("one", 2)
+		o := newFixture(t)
+		o.mail.OnMessage = func(string) bool { time.Sleep(10 * time.Second); return true }
+		o.enqueue("one", 2)
 		time.Sleep(5 * time.Second)
-		o.ask("two", 2)
+		o.enqueue("two", 2)
 		time.Sleep(time.Hour)
-		o.stands("sent ", "replaced ", "sent ", "sent ")
-		o.took(address(0), address(0), address(1))
+		o.wantStates("sent ", "replaced ", "sent ", "sent ")
+		o.wantRecipients(address(0), address(0), address(1))
 	})
 }

@@ -16,89 +16,86 @@ import (
 	"phonghop/shared/text"
 )
 
-// SMTP is the office's mail server.
+// SMTP is a Transport that connects to an SMTP server.
 type SMTP struct {
 	Host, Port string
-	// User and Password sign in, where the server asks for it. They never travel
-	// without encryption.
+	// User and Password are optional credentials. They are never sent unencrypted.
 	User, Password string
 
-	Dial  func(ctx context.Context, network, address string) (net.Conn, error) // nil: the system's
-	Roots *x509.CertPool                                                       // nil: the system's
+	Dial  func(ctx context.Context, network, address string) (net.Conn, error) // nil uses the system default
+	Roots *x509.CertPool                                                       // nil uses the system default
 }
 
-// implicitTLS is the port at which encryption comes before the first word.
-const implicitTLS = "465"
+// implicitTLSPort is the port that uses TLS from the start instead of STARTTLS.
+const implicitTLSPort = "465"
 
-// Times within which the server answers, and within which it has to once the
-// room's server ends.
+// SMTP timeouts. shutdownGrace applies once the context is done.
 const (
-	openWithin  = 30 * time.Second
-	sendWithin  = 2 * time.Minute // a letter of some megabytes, on a slow line
-	leaveWithin = 3 * time.Second
-	// Some servers look for viruses before they say that they have a letter. Who
-	// does not wait for that sends it twice; RFC 5321, 4.5.3.2.6, has ten minutes.
-	takeWithin = 10 * time.Minute
+	connectTimeout = 30 * time.Second
+	sendTimeout    = 2 * time.Minute // a few megabytes on a slow link
+	shutdownGrace  = 3 * time.Second
+	// Some servers scan for viruses before they accept a message. Giving up early would send it twice. RFC 5321,
+	// 4.5.3.2.6, specifies ten minutes.
+	acceptTimeout = 10 * time.Minute
 )
 
 // Open implements Carrier.
-func (s *SMTP) Open(ctx context.Context) (Line, error) {
+func (s *SMTP) Open(ctx context.Context) (Conn, error) {
 	dial := s.Dial
 	if dial == nil {
 		dial = new(net.Dialer).DialContext
 	}
-	short, cancel := context.WithTimeout(ctx, openWithin)
+	short, cancel := context.WithTimeout(ctx, connectTimeout)
 	defer cancel()
 	conn, err := dial(short, "tcp", net.JoinHostPort(s.Host, s.Port))
 	if err != nil {
-		return nil, failed(protocol.MailNoServer, err)
+		return nil, newServerFailure(protocol.MailNoServer, err)
 	}
-	l := &smtpLine{conn: conn}
-	l.unwatch = context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Now().Add(leaveWithin)) })
-	if err := l.within(ctx, openWithin); err != nil {
+	l := &smtpConn{conn: conn}
+	l.unwatch = context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Now().Add(shutdownGrace)) })
+	if err := l.setDeadline(ctx, connectTimeout); err != nil {
 		l.Close()
 		return nil, err
 	}
-	if err := s.greet(l); err != nil {
+	if err := s.handshake(l); err != nil {
 		l.Close()
 		return nil, err
 	}
 	return l, nil
 }
 
-// greet begins encryption wherever there is any, and signs in.
-func (s *SMTP) greet(l *smtpLine) (err error) {
+// handshake starts TLS if available, and authenticates.
+func (s *SMTP) handshake(l *smtpConn) (err error) {
 	conf := &tls.Config{ServerName: s.Host, RootCAs: s.Roots, MinVersion: tls.VersionTLS12}
 	conn := l.conn
-	if s.Port == implicitTLS {
+	if s.Port == implicitTLSPort {
 		conn = tls.Client(conn, conf)
 	}
 	if l.client, err = smtp.NewClient(conn, s.Host); err != nil {
-		return failed(protocol.MailNoServer, err)
+		return newServerFailure(protocol.MailNoServer, err)
 	}
-	if ok, _ := l.client.Extension("STARTTLS"); ok && s.Port != implicitTLS {
+	if ok, _ := l.client.Extension("STARTTLS"); ok && s.Port != implicitTLSPort {
 		if err := l.client.StartTLS(conf); err != nil {
-			return failed(protocol.MailNoServer, err)
+			return newServerFailure(protocol.MailNoServer, err)
 		}
 	}
 	if s.User == "" {
 		return nil
 	}
 	if _, encrypted := l.client.TLSConnectionState(); !encrypted {
-		return &Failure{Code: protocol.MailCertificate, Said: "the mail server offers no encryption: the password is not sent", Again: true, All: true}
+		return &Failure{Code: protocol.MailCertificate, ServerReply: "the mail server offers no encryption: the password is not sent", Temporary: true, AffectsAll: true}
 	}
-	if err := l.client.Auth(signIn{s.User, s.Password}); err != nil {
-		return failed(protocol.MailSignIn, err)
+	if err := l.client.Auth(smtpAuth{s.User, s.Password}); err != nil {
+		return newServerFailure(protocol.MailSignIn, err)
 	}
 	return nil
 }
 
-// signIn is AUTH PLAIN, or LOGIN where the server knows nothing better. Only an
-// encrypted line comes here.
-type signIn struct{ user, password string }
+// smtpAuth implements AUTH PLAIN, with LOGIN as a fallback. It is used only over TLS.
+type smtpAuth struct{ user, password string }
 
 // Start implements smtp.Auth.
-func (a signIn) Start(server *smtp.ServerInfo) (string, []byte, error) {
+func (a smtpAuth) Start(server *smtp.ServerInfo) (string, []byte, error) {
 	for _, kind := range server.Auth {
 		if strings.EqualFold(kind, "PLAIN") {
 			return "PLAIN", []byte("\x00" + a.user + "\x00" + a.password), nil
@@ -108,7 +105,7 @@ func (a signIn) Start(server *smtp.ServerInfo) (string, []byte, error) {
 }
 
 // Next implements smtp.Auth.
-func (a signIn) Next(asked []byte, more bool) ([]byte, error) {
+func (a smtpAuth) Next(asked []byte, more bool) ([]byte, error) {
 	switch {
 	case !more:
 		return nil, nil
@@ -117,49 +114,49 @@ func (a signIn) Next(asked []byte, more bool) ([]byte, error) {
 	case strings.HasPrefix(strings.ToLower(string(asked)), "pass"):
 		return []byte(a.password), nil
 	}
-	return nil, fmt.Errorf("the mail server asks for %q", asked)
+	return nil, fmt.Errorf("unexpected SMTP auth challenge %q", asked)
 }
 
-type smtpLine struct {
+type smtpConn struct {
 	conn    net.Conn
 	client  *smtp.Client
 	unwatch func() bool
 }
 
-// within bounds what follows; less is left once the context has ended.
-func (l *smtpLine) within(ctx context.Context, limit time.Duration) error {
+// setDeadline sets the connection deadline, shortened to shutdownGrace once ctx is done.
+func (l *smtpConn) setDeadline(ctx context.Context, limit time.Duration) error {
 	err := l.conn.SetDeadline(time.Now().Add(limit))
 	if ctx.Err() != nil {
-		err = l.conn.SetDeadline(time.Now().Add(leaveWithin))
+		err = l.conn.SetDeadline(time.Now().Add(shutdownGrace))
 	}
 	if err != nil {
-		return failed(protocol.MailNoServer, err)
+		return newServerFailure(protocol.MailNoServer, err)
 	}
 	return nil
 }
 
-// Send implements Line.
-func (l *smtpLine) Send(ctx context.Context, m Message) error {
-	if err := l.within(ctx, sendWithin); err != nil {
+// Send implements Conn.
+func (l *smtpConn) Send(ctx context.Context, m Message) error {
+	if err := l.setDeadline(ctx, sendTimeout); err != nil {
 		return err
 	}
 	if err := l.client.Mail(m.From.Address); err != nil {
-		return failed(protocol.MailSender, err)
+		return newServerFailure(protocol.MailSender, err)
 	}
 	err := l.client.Rcpt(m.To.Address)
 	if err != nil {
-		err = refused(err, protocol.MailNoMailbox)
-	} else if err = l.data(ctx, m); err != nil {
-		err = refused(err, protocol.MailRefused)
+		err = newMessageFailure(err, protocol.MailNoMailbox)
+	} else if err = l.sendData(ctx, m); err != nil {
+		err = newMessageFailure(err, protocol.MailRefused)
 	}
 	var f *Failure
-	if errors.As(err, &f) && !f.All {
-		_ = l.client.Reset() // where the line is broken, the next letter finds it out
+	if errors.As(err, &f) && !f.AffectsAll {
+		_ = l.client.Reset() // the next e-mail detects a broken connection
 	}
 	return err
 }
 
-func (l *smtpLine) data(ctx context.Context, m Message) error {
+func (l *smtpConn) sendData(ctx context.Context, m Message) error {
 	w, err := l.client.Data()
 	if err != nil {
 		return err
@@ -167,26 +164,26 @@ func (l *smtpLine) data(ctx context.Context, m Message) error {
 	if err := m.Write(w); err != nil {
 		return err
 	}
-	if err := l.within(ctx, takeWithin); err != nil {
+	if err := l.setDeadline(ctx, acceptTimeout); err != nil {
 		return err
 	}
-	return w.Close() // the server's answer
+	return w.Close() // reads the server's reply
 }
 
-// Close implements Line.
-func (l *smtpLine) Close() {
+// Close implements Conn.
+func (l *smtpConn) Close() {
 	l.unwatch()
 	if l.client != nil {
-		_ = l.client.Quit() // whatever it says: each letter has its answer
+		_ = l.client.Quit() // every e-mail already has its outcome
 	}
 	_ = l.conn.Close()
 }
 
-// longestSaid is how much of the mail server's words is kept, in runes.
-const longestSaid = 300
+// maxReplyRunes limits the stored reply text.
+const maxReplyRunes = 300
 
-// failed is trouble with the mail server as a whole.
-func failed(code string, err error) *Failure {
+// newServerFailure classifies an error that affects the mail server as a whole.
+func newServerFailure(code string, err error) *Failure {
 	var bad *tls.CertificateVerificationError
 	if errors.As(err, &bad) {
 		code = protocol.MailCertificate
@@ -196,35 +193,35 @@ func failed(code string, err error) *Failure {
 	case code == protocol.MailCertificate:
 	case !errors.As(err, &answer):
 		code = protocol.MailNoServer
-	case answer.Code == 530: // it wants somebody to sign in
+	case answer.Code == 530: // authentication required
 		code = protocol.MailSignIn
 	case answer.Code < 500:
 		code = protocol.MailLater
 	}
-	return &Failure{Code: code, Said: said(err), Again: true, All: true}
+	return &Failure{Code: code, ServerReply: replyText(err), Temporary: true, AffectsAll: true}
 }
 
-// refused is the server's answer to one letter; usual is what one means that
-// says no more than no.
-func refused(err error, usual string) *Failure {
+// newMessageFailure classifies the server's rejection of one e-mail. defaultCode applies if the reply gives no
+// specific reason.
+func newMessageFailure(err error, defaultCode string) *Failure {
 	var answer *textproto.Error
 	if !errors.As(err, &answer) {
-		return failed(protocol.MailNoServer, err)
+		return newServerFailure(protocol.MailNoServer, err)
 	}
-	if answer.Code == 421 { // it hangs up; what it says may name the person, and this failure is everybody's
-		return &Failure{Code: protocol.MailLater, Said: "421", Again: true, All: true}
+	if answer.Code == 421 { // the server closes the connection; omit its text, which may name the recipient, because all e-mails show this failure
+		return &Failure{Code: protocol.MailLater, ServerReply: "421", Temporary: true, AffectsAll: true}
 	}
-	f := &Failure{Code: usual, Said: said(err), Again: answer.Code < 500}
+	f := &Failure{Code: defaultCode, ServerReply: replyText(err), Temporary: answer.Code < 500}
 	status, _, _ := strings.Cut(answer.Msg, " ") // such as 5.1.1, see RFC 3463
 	_, detail, _ := strings.Cut(status, ".")
 	switch {
 	case detail == "2.2":
 		f.Code = protocol.MailFull
-	case detail == "3.4", detail == "2.3", answer.Code == 552 && usual == protocol.MailRefused:
+	case detail == "3.4", detail == "2.3", answer.Code == 552 && defaultCode == protocol.MailRefused:
 		f.Code = protocol.MailTooLarge
 	case answer.Code == 552:
 		f.Code = protocol.MailFull
-	case f.Again:
+	case f.Temporary:
 		f.Code = protocol.MailLater
 	case strings.HasPrefix(detail, "7."), answer.Code == 554:
 		f.Code = protocol.MailRefused
@@ -232,14 +229,14 @@ func refused(err error, usual string) *Failure {
 	return f
 }
 
-// said are the server's words on one line.
-func said(err error) string {
+// replyText returns the server's reply as one line of limited length.
+func replyText(err error) string {
 	words := err.Error()
 	var answer *textproto.Error
 	if errors.As(err, &answer) {
 		words = fmt.Sprintf("%d %s", answer.Code, answer.Msg)
 	}
 	s := []rune(strings.ToValidUTF8(words, "?"))
-	out, _ := text.CleanLine(string(s[:min(len(s), longestSaid)]), 0, longestSaid)
+	out, _ := text.CleanLine(string(s[:min(len(s), maxReplyRunes)]), 0, maxReplyRunes)
 	return out
 }

@@ -16,8 +16,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// encrypted is a certificate of 127.0.0.1, and what trusts it.
-func encrypted(t *testing.T) (*tls.Config, *x509.CertPool) {
+// testTLS returns a server configuration for 127.0.0.1 and the roots that trust it.
+func testTLS(t *testing.T) (*tls.Config, *x509.CertPool) {
 	t.Helper()
 	s := httptest.NewTLSServer(nil)
 	defer s.Close()
@@ -26,14 +26,14 @@ func encrypted(t *testing.T) (*tls.Config, *x509.CertPool) {
 	return &tls.Config{Certificates: s.TLS.Certificates, MinVersion: tls.VersionTLS12}, roots
 }
 
-// sendBy sends a letter, and returns the code of the failure.
-func sendBy(t *testing.T, c *outbox.SMTP, server *smtptest.Server) string {
+// sendVia sends one e-mail and returns the failure code.
+func sendVia(t *testing.T, c *outbox.SMTP, server *smtptest.Server) string {
 	t.Helper()
 	var err error
 	if c.Host, c.Port, err = net.SplitHostPort(server.Listen(t)); err != nil {
 		t.Fatal(err)
 	}
-	if server.AtOnce { // at the port by which this is known
+	if server.ImplicitTLS { // implicit TLS is selected by the port number
 		address := net.JoinHostPort(c.Host, c.Port)
 		c.Port, c.Dial = "465", func(ctx context.Context, network, _ string) (net.Conn, error) {
 			return new(net.Dialer).DialContext(ctx, network, address)
@@ -54,8 +54,8 @@ func sendBy(t *testing.T, c *outbox.SMTP, server *smtptest.Server) string {
 	return ""
 }
 
-func TestSigningInToTheMailServer(t *testing.T) {
-	conf, roots := encrypted(t)
+func TestSMTPAuth(t *testing.T) {
+	conf, roots := testTLS(t)
 	for _, c := range []struct {
 		name   string
 		server *smtptest.Server
@@ -63,9 +63,9 @@ func TestSigningInToTheMailServer(t *testing.T) {
 		want   string
 	}{
 		{"plain", &smtptest.Server{TLS: conf, User: "vp", Password: "mật khẩu"}, &outbox.SMTP{User: "vp", Password: "mật khẩu", Roots: roots}, ""},
-		{"login", &smtptest.Server{TLS: conf, User: "vp", Password: "1", Login: true}, &outbox.SMTP{User: "vp", Password: "1", Roots: roots}, ""},
-		{"encrypted at once", &smtptest.Server{TLS: conf, AtOnce: true, User: "vp", Password: "1"}, &outbox.SMTP{User: "vp", Password: "1", Roots: roots}, ""},
-		{"encrypted at once by another", &smtptest.Server{TLS: conf, AtOnce: true}, &outbox.SMTP{}, protocol.MailCertificate},
+		{"login", &smtptest.Server{TLS: conf, User: "vp", Password: "1", LoginOnly: true}, &outbox.SMTP{User: "vp", Password: "1", Roots: roots}, ""},
+		{"encrypted at once", &smtptest.Server{TLS: conf, ImplicitTLS: true, User: "vp", Password: "1"}, &outbox.SMTP{User: "vp", Password: "1", Roots: roots}, ""},
+		{"encrypted at once by another", &smtptest.Server{TLS: conf, ImplicitTLS: true}, &outbox.SMTP{}, protocol.MailCertificate},
 		{"wrong password", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &outbox.SMTP{User: "vp", Password: "2", Roots: roots}, protocol.MailSignIn},
 		{"no password", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &outbox.SMTP{Roots: roots}, protocol.MailSignIn},
 		{"no encryption", &smtptest.Server{User: "vp", Password: "1"}, &outbox.SMTP{User: "vp", Password: "1"}, protocol.MailCertificate},
@@ -73,13 +73,13 @@ func TestSigningInToTheMailServer(t *testing.T) {
 		{"a server of the house", &smtptest.Server{}, &outbox.SMTP{}, ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if got := sendBy(t, c.client, c.server); got != c.want {
+			if got := sendVia(t, c.client, c.server); got != c.want {
 				t.Errorf("%q, not %q", got, c.want)
 			}
-			if c.server.Overheard() {
+			if c.server.SawPlaintextAuth() {
 				t.Error("the password was sent without encryption")
 			}
-			if came := len(c.server.Got()) == 1; came != (c.want == "") {
+			if came := len(c.server.Messages()) == 1; came != (c.want == "") {
 				t.Errorf("the letter came: %t", came)
 			}
 		})

@@ -11,9 +11,8 @@ import (
 
 const benchPages = 20
 
-// BenchmarkTextPage1600 draws pages of writing at 1,600 px, encoded, through
-// a worker, and has pdftoppm draw the same pages in the same run: into bare
-// pixels, and into PNG as we do. The ratios are our time over theirs.
+// BenchmarkTextPage1600 renders and encodes text pages at 1,600 px, and reports the time as a ratio to pdftoppm's raw
+// and PNG output in the same run.
 func BenchmarkTextPage1600(b *testing.B) {
 	p, file := newPool(b, func(c *Config) { c.Workers = 1 }), textPDF(b, benchPages)
 	if _, err := p.Draw(b.Context(), file, benchPages, 1600, document.Rect{}); err != nil {
@@ -45,7 +44,7 @@ func BenchmarkTextPage1600(b *testing.B) {
 	}
 }
 
-// pdftoppm returns the time of one page, the program's start shared by all.
+// pdftoppm returns the time per page, with start-up spread over all pages.
 func pdftoppm(b *testing.B, tool, file string, args ...string) (time.Duration, error) {
 	args = append(args, "-scale-to-x", "1600", "-scale-to-y", "-1", "-f", "1", "-l", strconv.Itoa(benchPages), file, b.TempDir()+"/page")
 	started := time.Now()
@@ -53,7 +52,6 @@ func pdftoppm(b *testing.B, tool, file string, args ...string) (time.Duration, e
 	return time.Since(started) / benchPages, err
 }
 
-// BenchmarkTextOfPage reads the words of pages of writing.
 func BenchmarkTextOfPage(b *testing.B) {
 	p, file := newPool(b, func(c *Config) { c.Workers = 1 }), textPDF(b, benchPages)
 	page := 0
@@ -65,8 +63,8 @@ func BenchmarkTextOfPage(b *testing.B) {
 	}
 }
 
-// BenchmarkWorkerStart starts a worker on a filled cache and has it open a
-// small file: what a call costs after a worker was killed.
+// BenchmarkWorkerStart measures the first call after a worker was killed: starting with a warm cache and opening a
+// small file.
 func BenchmarkWorkerStart(b *testing.B) {
 	file := textPDF(b, 1)
 	if _, err := newPool(b, nil).Inspect(b.Context(), file); err != nil { // fills the cache

@@ -1,14 +1,11 @@
-// Package pdf draws and reads PDF files with pdfium.
+// Package pdf renders PDF pages and extracts their text with pdfium.
 //
-// A PDF comes from outside and may be hostile, so none is ever opened in the
-// server's own process. A [Pool] keeps a few worker processes: the same binary
-// started with [WorkerArg] as its first argument. In there pdfium runs as
-// WebAssembly, with a bounded memory and a file system of nothing but some
-// typefaces. The parent
-// gives a worker one request at a time over a pipe, watches its time and its
-// memory, and kills and replaces it when it takes too much of either.
+// Uploaded files are untrusted, so the server never opens one in its own process. A [Pool] runs sandboxed worker
+// processes: the same binary with [WorkerArg] as its first argument. In a worker, pdfium runs as WebAssembly with a
+// memory limit and a file system that holds only fonts. The pool sends one request at a time over a pipe, and kills
+// and replaces a worker that exceeds its time or memory limit.
 //
-// The program's main must hand over before it does anything else:
+// The program's main function must start with:
 //
 //	if pdf.IsWorker(os.Args) {
 //		os.Exit(pdf.WorkerMain())
@@ -18,8 +15,7 @@ package pdf
 // WorkerArg is the hidden first argument that makes the binary a worker.
 const WorkerArg = "pdf-worker"
 
-// IsWorker says whether a command line (with the program's name in front)
-// asks for a worker.
+// IsWorker reports whether args, which include the program name, select worker mode.
 func IsWorker(args []string) bool {
 	return len(args) == 2 && args[1] == WorkerArg
 }

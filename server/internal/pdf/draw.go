@@ -11,24 +11,21 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// Bounds on pictures. A page of 1,600 px is 3.6 million pixels in A4; the
-// bound on a whole page leaves room for tall ones. Taller pages are drawn
-// smaller than asked for, never distorted.
+// Limits on rendered images. An A4 page 1,600 px wide has 3.6 million pixels. Pages over the pixel limit are scaled
+// down and keep their aspect ratio.
 const (
 	MinWidth    = 16     // px of the whole page
 	MaxWidth    = 25_600 // px of the whole page
 	MaxTileSide = 2_048  // px
 	maxPixels   = 24_000_000
-	maxSide     = 32_000 // px of a whole page's picture; JPEG ends at 65,535
-	// pdfium shifts a glyph that begins left of or above the picture by a pixel;
-	// tiles are drawn with a margin that is cut off again, so that letters match
-	// across their edges.
+	maxSide     = 32_000 // px per side of a whole page; JPEG allows 65,535
+	// pdfium shifts a glyph by one pixel if it starts left of or above the bitmap. Tiles are rendered with a margin
+	// and then cropped, so that glyphs match at tile edges.
 	tileMargin = 64 // px
 )
 
-// fit returns the size of a picture of the whole page: the grid's, or smaller
-// where that would be too many pixels.
-func fit(size document.Size, width int) (w, h int) {
+// fitPixelLimit returns the pixel size of a whole page, scaled down if it would exceed maxPixels or maxSide.
+func fitPixelLimit(size document.Size, width int) (w, h int) {
 	w, h = document.Grid(size, width)
 	shrink := min(1, math.Sqrt(maxPixels/(float64(w)*float64(h))), maxSide/float64(h))
 	if shrink < 1 {
@@ -38,9 +35,9 @@ func fit(size document.Size, width int) (w, h int) {
 	return w, h
 }
 
-// draw draws a page, or the tile of it, on white.
-func (e *engine) draw(path string, page, width int, tile document.Rect) (document.Picture, error) {
-	var picture document.Picture
+// draw renders a page, or one tile of it, on a white background.
+func (e *engine) draw(path string, page, width int, tile document.Rect) (document.Image, error) {
+	var picture document.Image
 	err := e.call(path, func(o *openFile) error {
 		view, err := o.view(page, width, tile)
 		if err != nil {
@@ -52,8 +49,7 @@ func (e *engine) draw(path string, page, width int, tile document.Rect) (documen
 	return picture, err
 }
 
-// view is what to draw: the page scaled to pageW x pageH, and of it the
-// rectangle that becomes the picture.
+// view selects what to render: the rectangle rect of the page scaled to pageW x pageH.
 type view struct {
 	page         requests.Page
 	pageW, pageH int
@@ -73,13 +69,13 @@ func (o *openFile) view(number, width int, tile document.Rect) (view, error) {
 		return view{}, err
 	}
 	if tile == (document.Rect{}) {
-		w, h := fit(size, width)
+		w, h := fitPixelLimit(size, width)
 		return view{page: page, pageW: w, pageH: h, rect: document.Rect{W: w, H: h}}, nil
 	}
-	if most, err := o.worth(number, size); err != nil {
+	if limit, err := o.maxUsefulWidth(number, size); err != nil {
 		return view{}, err
-	} else if width > most {
-		return view{}, document.Refuse(document.CodeBadRequest, "width %d: the pictures of this page are worth %d", width, most)
+	} else if width > limit {
+		return view{}, document.Refuse(document.CodeBadRequest, "width %d: the pictures of this page are worth %d", width, limit)
 	}
 	w, h := document.Grid(size, width)
 	if tile.Empty() || tile.X < 0 || tile.Y < 0 || tile.W > MaxTileSide || tile.H > MaxTileSide ||
@@ -89,30 +85,29 @@ func (o *openFile) view(number, width int, tile document.Rect) (view, error) {
 	return view{page: page, pageW: w, pageH: h, rect: tile}, nil
 }
 
-func (o *openFile) render(v view) (document.Picture, error) {
+func (o *openFile) render(v view) (document.Image, error) {
 	left, top := min(tileMargin, v.rect.X), min(tileMargin, v.rect.Y)
 	w, h := v.rect.W+left, v.rect.H+top
-	made, err := o.lib.FPDFBitmap_Create(&requests.FPDFBitmap_Create{Width: w, Height: h})
+	created, err := o.lib.FPDFBitmap_Create(&requests.FPDFBitmap_Create{Width: w, Height: h})
 	if err != nil {
-		return document.Picture{}, err
+		return document.Image{}, err
 	}
-	var picture document.Picture
-	pix, err := o.paint(v, made.Bitmap, left, top)
+	var picture document.Image
+	pix, err := o.paint(v, created.Bitmap, left, top)
 	if err == nil && len(pix) < 4*w*h {
 		err = fmt.Errorf("%d bytes of pixels for %dx%d", len(pix), w, h)
 	}
 	if err == nil {
-		// pix is pdfium's own memory: it is gone with the bitmap.
+		// pix points into pdfium's memory and is freed with the bitmap.
 		picture, err = encode(pixels{pix: pix[4*(top*w+left):], stride: 4 * w, w: v.rect.W, h: v.rect.H})
 	}
-	if _, gone := o.lib.FPDFBitmap_Destroy(&requests.FPDFBitmap_Destroy{Bitmap: made.Bitmap}); err == nil {
-		err = gone
+	if _, closeErr := o.lib.FPDFBitmap_Destroy(&requests.FPDFBitmap_Destroy{Bitmap: created.Bitmap}); err == nil {
+		err = closeErr
 	}
 	return picture, err
 }
 
-// paint draws a view, with margins to its left and above it, and returns
-// pdfium's pixels.
+// paint renders v with the given left and top margins and returns pdfium's pixel buffer.
 func (o *openFile) paint(v view, bitmap references.FPDF_BITMAP, left, top int) ([]byte, error) {
 	_, err := o.lib.FPDFBitmap_FillRect(&requests.FPDFBitmap_FillRect{
 		Bitmap: bitmap, Width: v.rect.W + left, Height: v.rect.H + top, Color: 0xFFFFFFFF,
@@ -120,11 +115,11 @@ func (o *openFile) paint(v view, bitmap references.FPDF_BITMAP, left, top int) (
 	if err != nil {
 		return nil, err
 	}
-	form, err := o.withForm(v.page)
+	form, err := o.initForm(v.page)
 	if err != nil {
 		return nil, err
 	}
-	if err := o.shapeNotes(v.page); err != nil {
+	if err := o.addShapeAppearances(v.page); err != nil {
 		return nil, err
 	}
 	x, y := left-v.rect.X, top-v.rect.Y

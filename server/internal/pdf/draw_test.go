@@ -17,7 +17,7 @@ import (
 	"phonghop/server/internal/document"
 )
 
-func decode(t testing.TB, p document.Picture) image.Image {
+func decode(t testing.TB, p document.Image) image.Image {
 	t.Helper()
 	img, format, err := image.Decode(bytes.NewReader(p.Data))
 	if err != nil {
@@ -32,9 +32,9 @@ func decode(t testing.TB, p document.Picture) image.Image {
 	return img
 }
 
-func drawPage(t testing.TB, p *Pool, file string, page, width int) (document.Picture, image.Image) {
+func drawPage(t testing.TB, p *Pool, file string, page, width int) (document.Image, image.Image) {
 	t.Helper()
-	picture, err := p.Draw(background(t), file, page, width, document.Rect{})
+	picture, err := p.Draw(testContext(t), file, page, width, document.Rect{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -59,26 +59,25 @@ func TestDrawTextPage(t *testing.T) {
 	}
 }
 
-// A page cut into tiles shows the same as the page drawn whole.
-func TestTilesMakeThePage(t *testing.T) {
+func TestTilesMatchWholePage(t *testing.T) {
 	t.Parallel()
 	p, file := newPool(t, nil), textPDF(t, 1)
 	picture, whole := drawPage(t, p, file, 1, 1600)
 	for y := 0; y < picture.Height; y += 512 {
 		for x := 0; x < picture.Width; x += 512 {
 			tile := document.Rect{X: x, Y: y, W: min(512, picture.Width-x), H: min(512, picture.Height-y)}
-			part, err := p.Draw(background(t), file, 1, 1600, tile)
+			part, err := p.Draw(testContext(t), file, 1, 1600, tile)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if at, ok := differ(decode(t, part), whole, tile); ok {
+			if at, ok := firstDifference(decode(t, part), whole, tile); ok {
 				t.Fatalf("tile %+v differs at %v", tile, at)
 			}
 		}
 	}
 }
 
-func differ(part, whole image.Image, tile document.Rect) (image.Point, bool) {
+func firstDifference(part, whole image.Image, tile document.Rect) (image.Point, bool) {
 	for y := range tile.H {
 		for x := range tile.W {
 			a := color.GrayModel.Convert(part.At(x, y)).(color.Gray).Y
@@ -99,7 +98,7 @@ func TestDrawColours(t *testing.T) {
 	if picture.ContentType != "image/png" {
 		t.Errorf("writing with a stamp is %s", picture.ContentType)
 	}
-	if !has(img, func(r, g, b uint32) bool { return r > 0xb000 && g < 0x3000 && b < 0x3000 }) {
+	if !hasPixel(img, func(r, g, b uint32) bool { return r > 0xb000 && g < 0x3000 && b < 0x3000 }) {
 		t.Error("the stamp lost its red")
 	}
 	photo, _ := drawPage(t, p, photoPDF(t), 1, 800)
@@ -108,7 +107,7 @@ func TestDrawColours(t *testing.T) {
 	}
 }
 
-func has(img image.Image, want func(r, g, b uint32) bool) bool {
+func hasPixel(img image.Image, want func(r, g, b uint32) bool) bool {
 	b := img.Bounds()
 	for y := b.Min.Y; y < b.Max.Y; y++ {
 		for x := b.Min.X; x < b.Max.X; x++ {
@@ -120,7 +119,7 @@ func has(img image.Image, want func(r, g, b uint32) bool) bool {
 	return false
 }
 
-// photoPDF makes a page that is a noisy picture.
+// photoPDF creates a page that holds a noisy image.
 func photoPDF(t testing.TB) string {
 	t.Helper()
 	random := rand.New(rand.NewPCG(1, 2))
@@ -166,7 +165,7 @@ func TestDrawSizes(t *testing.T) {
 	} {
 		t.Run(fmt.Sprintf("%.5gx%.5g", c.w, c.h), func(t *testing.T) {
 			file := onePageFile(t, fmt.Sprintf("/MediaBox[0 0 %f %f]", c.w, c.h), "0 0 1 1 re f")
-			info, err := p.Inspect(background(t), file)
+			info, err := p.Inspect(testContext(t), file)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -181,7 +180,7 @@ func TestDrawSizes(t *testing.T) {
 			}
 			w, h := document.Grid(info.Sizes[0], 6400)
 			tile := document.Rect{X: max(0, w-512), Y: max(0, h-512), W: min(512, w), H: min(512, h)}
-			if _, err := p.Draw(background(t), file, 1, 6400, tile); err != nil {
+			if _, err := p.Draw(testContext(t), file, 1, 6400, tile); err != nil {
 				t.Errorf("last tile of %dx%d: %v", w, h, err)
 			}
 		})
@@ -207,7 +206,7 @@ func TestDrawRefusals(t *testing.T) {
 		{"tile huge", 1, 12_800, document.Rect{W: 12_800, H: 12_800}, document.CodeBadRequest},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			_, err := p.Draw(background(t), file, c.page, c.width, c.tile)
+			_, err := p.Draw(testContext(t), file, c.page, c.width, c.tile)
 			wantCode(t, err, c.code)
 		})
 	}

@@ -12,11 +12,11 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// A0 in points, lying.
+// A0 landscape, in points.
 const a0Wide, a0High = 3370.0, 2384.0
 
-// drawing makes a page as a surveyor's drawing: so many parcels of land with their numbers, letters of 1.8 mm and lines of 0.13 mm.
-func drawing(t testing.TB, wide, high float64, parcels int) string {
+// surveyDrawingPDF creates a cadastral drawing with numbered parcels, 1.8 mm text and 0.13 mm lines.
+func surveyDrawingPDF(t testing.TB, wide, high float64, parcels int) string {
 	t.Helper()
 	random := rand.New(rand.NewPCG(7, 7))
 	var out strings.Builder
@@ -33,10 +33,10 @@ func drawing(t testing.TB, wide, high float64, parcels int) string {
 	return onePageFile(t, fmt.Sprintf("/MediaBox[0 0 %g %g]", wide, high), out.String())
 }
 
-// A tile of the finest widths has the pixels of the page drawn whole: here a strip as wide as an A0 drawing, which can be.
-func TestFineTilesMakeThePage(t *testing.T) {
+// The page is a strip as wide as A0, so that it can also be rendered whole.
+func TestHighResolutionTilesMatchWholePage(t *testing.T) {
 	t.Parallel()
-	p, file := newPool(t, nil), drawing(t, a0Wide, 60, 400)
+	p, file := newPool(t, nil), surveyDrawingPDF(t, a0Wide, 60, 400)
 	for _, width := range []int{12_800, 25_600} {
 		picture, whole := drawPage(t, p, file, 1, width)
 		if picture.Width != width {
@@ -45,20 +45,20 @@ func TestFineTilesMakeThePage(t *testing.T) {
 		last := (width - 1) / document.TileSize * document.TileSize
 		for _, x := range []int{0, 2 * document.TileSize, width / 2 / document.TileSize * document.TileSize, last} {
 			tile := document.Rect{X: x, W: min(document.TileSize, width-x), H: min(document.TileSize, picture.Height)}
-			part, err := p.Draw(background(t), file, 1, width, tile)
+			part, err := p.Draw(testContext(t), file, 1, width, tile)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if most, share := difference(decode(t, part), whole, tile); most > 17 || share > 0.01 {
-				t.Errorf("at %d, tile %+v differs by up to %d in %.2f %% of its pixels", width, tile, most, 100*share)
+			if limit, share := difference(decode(t, part), whole, tile); limit > 17 || share > 0.01 {
+				t.Errorf("at %d, tile %+v differs by up to %d in %.2f %% of its pixels", width, tile, limit, 100*share)
 			}
 		}
 	}
 }
 
-// difference tells by how much a tile differs from the whole, of 255, and in which share of its pixels. pdfium rounds the places of
-// lines to 1/256 pixel from the picture's corner, and so a pixel at an edge may become the next of 16 grays.
-func difference(part, whole image.Image, tile document.Rect) (most int, share float64) {
+// difference returns the largest pixel difference (0 to 255) and the fraction of pixels that differ. pdfium rounds
+// positions to 1/256 px from the bitmap's corner, so an edge pixel can be one gray level off.
+func difference(part, whole image.Image, tile document.Rect) (limit int, share float64) {
 	other := 0
 	for y := range tile.H {
 		for x := range tile.W {
@@ -66,21 +66,21 @@ func difference(part, whole image.Image, tile document.Rect) (most int, share fl
 			b := color.GrayModel.Convert(whole.At(tile.X+x, tile.Y+y)).(color.Gray).Y
 			if a != b {
 				other++
-				most = max(most, int(a)-int(b), int(b)-int(a))
+				limit = max(limit, int(a)-int(b), int(b)-int(a))
 			}
 		}
 	}
-	return most, float64(other) / float64(tile.W*tile.H)
+	return limit, float64(other) / float64(tile.W*tile.H)
 }
 
-// scan makes a page of wide x high points with a picture of so many pixels across it, and what is given beside it.
-func scan(t testing.TB, wide, high float64, pixels int, beside string) string {
+// scanPDF creates a page of wide x high points with an image of the given pixel width, plus extra content.
+func scanPDF(t testing.TB, wide, high float64, pixels int, beside string) string {
 	t.Helper()
 	rows := int(float64(pixels) * high / wide)
 	picture := stream(fmt.Sprintf("/Type/XObject/Subtype/Image/Width %d/Height %d/ColorSpace/DeviceGray/BitsPerComponent 1", pixels, rows),
 		strings.Repeat("\xaa", (pixels+7)/8*rows))
 	content := fmt.Sprintf("q %g 0 0 %g 0 0 cm /I Do Q %s", wide, high, beside)
-	return write(t, "scan.pdf", assemble(
+	return writeTempFile(t, "scan.pdf", buildPDF(
 		"<</Type/Catalog/Pages 2 0 R>>",
 		"<</Type/Pages/Kids[3 0 R]/Count 1>>",
 		fmt.Sprintf("<</Type/Page/Parent 2 0 R/Contents 4 0 R/MediaBox[0 0 %g %g]/Resources<</Font<</F 5 0 R>>/XObject<</I 6 0 R>>>>>>", wide, high),
@@ -90,8 +90,8 @@ func scan(t testing.TB, wide, high float64, pixels int, beside string) string {
 	))
 }
 
-// A scan is not drawn at more than twice its own pixels; with letters or lines on it, it is.
-func TestScansAreWorthTheirPixels(t *testing.T) {
+// A scan is rendered at up to twice its resolution, unless it also has visible text or lines.
+func TestScanResolutionLimit(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
 	const words = "BT %s /F 12 Tf 20 20 Td (words) Tj ET"
@@ -108,9 +108,9 @@ func TestScansAreWorthTheirPixels(t *testing.T) {
 		{"with a line", 1654, "0 0 m 100 100 l S", 25_600},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			file := scan(t, 595, 100, c.pixels, c.beside)
+			file := scanPDF(t, 595, 100, c.pixels, c.beside)
 			for _, width := range document.TileWidths {
-				_, err := p.Draw(background(t), file, 1, width, document.Rect{X: 512, W: 512, H: 512})
+				_, err := p.Draw(testContext(t), file, 1, width, document.Rect{X: 512, W: 512, H: 512})
 				if width <= c.finest && err != nil {
 					t.Errorf("%d: %v", width, err)
 				}
@@ -122,10 +122,9 @@ func TestScansAreWorthTheirPixels(t *testing.T) {
 	}
 }
 
-// BenchmarkDrawingTile draws tiles of a dense A0 drawing, each another one. The time at the coarsest width of the same run is the
-// measure: a finer tile shows less of the page, and must not take longer.
+// BenchmarkDrawingTile renders tiles of a dense A0 drawing, as a ratio to the lowest zoom level in the same run.
 func BenchmarkDrawingTile(b *testing.B) {
-	p, file := newPool(b, func(c *Config) { c.Workers = 1 }), drawing(b, a0Wide, a0High, 20_000)
+	p, file := newPool(b, func(c *Config) { c.Workers = 1 }), surveyDrawingPDF(b, a0Wide, a0High, 20_000)
 	per := func(width, tiles int) time.Duration {
 		w, h := document.Grid(document.Size{W: a0Wide, H: a0High}, width)
 		began := time.Now()
@@ -137,7 +136,7 @@ func BenchmarkDrawingTile(b *testing.B) {
 		}
 		return time.Since(began) / time.Duration(tiles)
 	}
-	per(3_200, 1) // reads the page
+	per(3_200, 1) // loads the page
 	for b.Loop() {
 		coarse := per(3_200, 5)
 		b.ReportMetric(float64(per(12_800, 15))/float64(coarse), "12800/3200")

@@ -23,36 +23,34 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// engine is pdfium in this process with at most one file open. It serves one
-// call at a time. It runs in worker processes only.
+// engine wraps pdfium inside a worker process. It has at most one file open and is not safe for concurrent use.
 type engine struct {
-	set    settings
-	arena  arena
-	pdfium pdfium.Pool
-	open   *openFile
+	settings settings
+	arena    arena
+	pdfium   pdfium.Pool
+	open     *openFile
 }
 
-// openFile is a file that pdfium has open, with the instance made for it: an
-// instance never gives memory back, so none serves two files.
+// openFile is an open document with its own pdfium instance. An instance never releases memory, so it is not reused
+// for another file.
 type openFile struct {
-	path   string
-	stat   os.FileInfo
-	file   *os.File
-	lib    pdfium.Pdfium
-	doc    references.FPDF_DOCUMENT
-	pages  int
-	worths map[int]int                // by page; see worth
-	form   references.FPDF_FORMHANDLE // see withForm; empty before a page needs it
-	shaped map[int]bool               // by index; see shapeNotes
+	path      string
+	stat      os.FileInfo
+	file      *os.File
+	lib       pdfium.Pdfium
+	doc       references.FPDF_DOCUMENT
+	pages     int
+	maxWidths map[int]int                // by page number; see maxUsefulWidth
+	form      references.FPDF_FORMHANDLE // see initForm; empty until a page needs it
+	shaped    map[int]bool               // by page index; see addShapeAppearances
 }
 
-// newEngine compiles pdfium, or takes it from the cache: 2 s against 60 ms.
+// newEngine compiles pdfium (2 s) or loads it from the compilation cache (60 ms).
 func newEngine(ctx context.Context, set settings) (*engine, error) {
-	e := &engine{set: set, arena: arena{limit: uint64(set.Memory)}}
+	e := &engine{settings: set, arena: arena{limit: uint64(set.Memory)}}
 	config := wazero.NewRuntimeConfig().
 		WithCoreFeatures(api.CoreFeaturesV2 | experimental.CoreFeaturesExceptionHandling)
-	// WithMemoryLimitPages would refuse before the arena is asked and notes it:
-	// the arena is the limit.
+	// The arena enforces the memory limit. WithMemoryLimitPages would refuse before the arena could record it.
 	if set.CacheDir != "" {
 		cache, err := wazero.NewCompilationCacheWithDir(set.CacheDir)
 		if err != nil {
@@ -63,7 +61,7 @@ func newEngine(ctx context.Context, set settings) (*engine, error) {
 	pool, err := webassembly.Init(webassembly.Config{
 		Context:       e.arena.context(ctx),
 		MaxTotal:      1,
-		FSConfig:      wazero.NewFSConfig().WithFSMount(typefaces(), "/"), // nothing of the host
+		FSConfig:      wazero.NewFSConfig().WithFSMount(fallbackFonts(), "/"), // no host files
 		RuntimeConfig: config,
 		Stdout:        io.Discard,
 		Stderr:        io.Discard,
@@ -75,8 +73,8 @@ func newEngine(ctx context.Context, set settings) (*engine, error) {
 	return e, nil
 }
 
-// use makes the request's file the open one.
-func (e *engine) use(path string) (*openFile, error) {
+// ensureOpen opens the file at path, unless it is already open and unchanged.
+func (e *engine) ensureOpen(path string) (*openFile, error) {
 	stat, err := os.Stat(path)
 	if err != nil {
 		return nil, err
@@ -89,19 +87,19 @@ func (e *engine) use(path string) (*openFile, error) {
 	}
 	o, err := e.load(path, stat)
 	if err != nil {
-		return nil, e.explain(err)
+		return nil, e.classifyError(err)
 	}
 	e.open = o
 	if o.pages, err = o.countPages(); err != nil {
-		return nil, e.explain(err)
+		return nil, e.classifyError(err)
 	}
 	switch {
 	case o.pages == 0:
 		e.close()
 		return nil, document.Refuse(document.CodeBroken, "no page is found in it")
-	case o.pages > e.set.MaxPages:
+	case o.pages > e.settings.MaxPages:
 		e.close()
-		return nil, document.Refuse(document.CodeTooManyPages, "%d pages; at most %d are allowed", o.pages, e.set.MaxPages)
+		return nil, document.Refuse(document.CodeTooManyPages, "%d pages; at most %d are allowed", o.pages, e.settings.MaxPages)
 	}
 	return o, nil
 }
@@ -120,7 +118,7 @@ func (e *engine) load(path string, stat os.FileInfo) (_ *openFile, err error) {
 			o.close()
 		}
 	}()
-	bytes, size, err := fromHeader(f, stat.Size())
+	bytes, size, err := normalizeHeader(f, stat.Size())
 	if err != nil {
 		return nil, err
 	}
@@ -129,7 +127,7 @@ func (e *engine) load(path string, stat os.FileInfo) (_ *openFile, err error) {
 		return nil, fmt.Errorf("pdfium instance: %w", err)
 	}
 	doc, err := o.lib.FPDF_LoadCustomDocument(&requests.FPDF_LoadCustomDocument{
-		Reader: newBlocks(bytes, size), Size: size,
+		Reader: newBlockReader(bytes, size), Size: size,
 	})
 	if err != nil {
 		return nil, err
@@ -146,8 +144,7 @@ func (o *openFile) countPages() (int, error) {
 	return n.PageCount, nil
 }
 
-// close gives everything back. Errors are of no interest: the instance and
-// its memory are gone either way.
+// close releases the instance and the file. Errors are ignored, because the memory is freed either way.
 func (o *openFile) close() {
 	if o.lib != nil {
 		_ = o.lib.Close()
@@ -164,10 +161,9 @@ func (e *engine) close() {
 	debug.FreeOSMemory()
 }
 
-// call runs one operation on a file and makes sure that an instance that
-// trapped, or had to do without memory, is not used again.
+// call runs one operation on a file. An instance that trapped or ran out of memory is discarded.
 func (e *engine) call(path string, do func(*openFile) error) error {
-	o, err := e.use(path)
+	o, err := e.ensureOpen(path)
 	if err != nil {
 		return err
 	}
@@ -176,20 +172,20 @@ func (e *engine) call(path string, do func(*openFile) error) error {
 	if err == nil && !e.arena.refused {
 		return nil
 	}
-	return e.explain(err)
+	return e.classifyError(err)
 }
 
-// explain turns pdfium's errors into refusals. A trap leaves the instance in
-// an unknown state: it is closed.
-func (e *engine) explain(err error) error {
+// classifyError converts a pdfium error to a *document.Refusal. It closes the instance after a trap, which leaves its
+// state unknown.
+func (e *engine) classifyError(err error) error {
 	refused := e.arena.refused
-	if refused || trapped(err) {
+	if refused || isTrap(err) {
 		e.close()
 	}
 	var refusal *document.Refusal
 	switch {
 	case refused:
-		return document.Refuse(document.CodeMemory, "needs more than %d MiB", e.set.Memory>>20)
+		return document.Refuse(document.CodeMemory, "needs more than %d MiB", e.settings.Memory>>20)
 	case errors.As(err, &refusal), errors.Is(err, fs.ErrNotExist), errors.Is(err, fs.ErrPermission):
 		return err
 	case errors.Is(err, pdfiumerr.ErrPassword), errors.Is(err, pdfiumerr.ErrSecurity):
@@ -199,9 +195,9 @@ func (e *engine) explain(err error) error {
 	}
 }
 
-// trapped says whether an error left the WebAssembly instance unusable.
-// wazero has no type for traps; the text is all there is.
-func trapped(err error) bool {
+// isTrap reports whether err left the WebAssembly instance unusable. wazero has no error type for traps, so it matches
+// the text.
+func isTrap(err error) bool {
 	if err == nil {
 		return false
 	}
@@ -214,7 +210,7 @@ func firstLine(err error) string {
 	return line
 }
 
-// page checks a 1-based page number and returns how pdfium names the page.
+// page validates a 1-based page number and returns pdfium's reference to the page.
 func (o *openFile) page(number int) (requests.Page, error) {
 	if number < 1 || number > o.pages {
 		return requests.Page{}, document.Refuse(document.CodeNoSuchPage, "page %d of %d", number, o.pages)
@@ -222,17 +218,17 @@ func (o *openFile) page(number int) (requests.Page, error) {
 	return requests.Page{ByIndex: &requests.PageByIndex{Document: o.doc, Index: number - 1}}, nil
 }
 
-// size returns a page's size as displayed, within the bounds of a document.
+// size returns the displayed size of a page in points, clamped to the document limits.
 func (o *openFile) size(number int) (document.Size, error) {
 	got, err := o.lib.FPDF_GetPageSizeByIndex(&requests.FPDF_GetPageSizeByIndex{Document: o.doc, Index: number - 1})
 	if err != nil {
 		return document.Size{}, err
 	}
-	return document.Size{W: side(got.Width), H: side(got.Height)}, nil
+	return document.Size{W: clampSide(got.Width), H: clampSide(got.Height)}, nil
 }
 
-func side(v float64) float32 {
-	if !(v > document.MinSidePoints) { // also what is not a number
+func clampSide(v float64) float32 {
+	if !(v > document.MinSidePoints) { // also catches NaN
 		return document.MinSidePoints
 	}
 	return float32(min(v, document.MaxSidePoints))

@@ -7,33 +7,31 @@ import (
 	"github.com/klippa-app/go-pdfium/structs"
 )
 
-// Fields of forms, and with them the seals of digital signatures, are drawn by
-// pdfium's form filler alone. It is there to draw: no action of a file is ever
-// carried out, and nobody fills anything in.
+// Only pdfium's form filler renders form fields, including the seals of digital signatures. It is used for rendering
+// only: document actions never run.
 
-// withForm readies the fields of a page. The handle is empty where a page has
-// nothing but its content.
-func (o *openFile) withForm(page requests.Page) (references.FPDF_FORMHANDLE, error) {
+// initForm prepares the form fields of a page. It returns an empty handle if the page has no annotations.
+func (o *openFile) initForm(page requests.Page) (references.FPDF_FORMHANDLE, error) {
 	notes, err := o.lib.FPDFPage_GetAnnotCount(&requests.FPDFPage_GetAnnotCount{Page: page})
 	if err != nil || notes.Count == 0 {
 		return "", onlyTraps(err)
 	}
 	if o.form == "" {
-		made, err := o.lib.FPDFDOC_InitFormFillEnvironment(&requests.FPDFDOC_InitFormFillEnvironment{
-			Document: o.doc, FormFillInfo: deaf(),
+		created, err := o.lib.FPDFDOC_InitFormFillEnvironment(&requests.FPDFDOC_InitFormFillEnvironment{
+			Document: o.doc, FormFillInfo: noopFormCallbacks(),
 		})
 		if err != nil {
 			return "", onlyTraps(err)
 		}
-		o.form = made.FormHandle
+		o.form = created.FormHandle
 	}
 	_, err = o.lib.FORM_OnAfterLoadPage(&requests.FORM_OnAfterLoadPage{Page: page, FormHandle: o.form})
 	return o.form, err
 }
 
-// deaf is a viewer that does nothing of what a form asks it for. pdfium asks
-// only while somebody fills one in, but wants to know whom.
-func deaf() structs.FPDF_FORMFILLINFO {
+// noopFormCallbacks returns callbacks that do nothing. pdfium requires them, but calls them only when a form is
+// edited.
+func noopFormCallbacks() structs.FPDF_FORMFILLINFO {
 	return structs.FPDF_FORMFILLINFO{
 		FFI_Invalidate:         func(references.FPDF_PAGE, float64, float64, float64, float64) {},
 		FFI_OutputSelectedRect: func(references.FPDF_PAGE, float64, float64, float64, float64) {},
@@ -52,16 +50,15 @@ func deaf() structs.FPDF_FORMFILLINFO {
 	}
 }
 
-// unseen are the flags of what a page has but does not show on a screen.
-const unseen = enums.FPDF_ANNOT_FLAG_INVISIBLE | enums.FPDF_ANNOT_FLAG_HIDDEN | enums.FPDF_ANNOT_FLAG_NOVIEW
+// hiddenFlags are the annotation flags that hide an annotation on screen.
+const hiddenFlags = enums.FPDF_ANNOT_FLAG_INVISIBLE | enums.FPDF_ANNOT_FLAG_HIDDEN | enums.FPDF_ANNOT_FLAG_NOVIEW
 
-// mergeWords makes what is written in fields, stamps and notes a part of the
-// page's content, so that it is read with the words around it. merged says that
-// the page is no longer as it is in the file: it is good for reading alone.
-// Characters from the index own on are not the content's.
-func (o *openFile) mergeWords(page requests.Page) (own int, merged bool, err error) {
+// flattenAnnotationText flattens fields, stamps and text notes into the page content, so that text extraction includes
+// them. Characters from index own onwards come from annotations. If merged is true, the page was modified and must be
+// used only for text extraction.
+func (o *openFile) flattenAnnotationText(page requests.Page) (own int, merged bool, err error) {
 	own = maxChars
-	if _, err := o.withForm(page); err != nil { // makes looks that are missing
+	if _, err := o.initForm(page); err != nil { // generates missing appearances
 		return own, false, err
 	}
 	notes, err := o.lib.FPDFPage_GetAnnotCount(&requests.FPDFPage_GetAnnotCount{Page: page})
@@ -70,7 +67,7 @@ func (o *openFile) mergeWords(page requests.Page) (own int, merged bool, err err
 	}
 	var other []int
 	for i := range notes.Count {
-		written, err := o.written(page, i)
+		written, err := o.hasVisibleText(page, i)
 		if err != nil {
 			return own, false, err
 		}
@@ -86,7 +83,7 @@ func (o *openFile) mergeWords(page requests.Page) (own int, merged bool, err err
 	}
 	for i := len(other) - 1; i >= 0; i-- {
 		_, err := o.lib.FPDFPage_RemoveAnnot(&requests.FPDFPage_RemoveAnnot{Page: page, Index: other[i]})
-		if trapped(err) {
+		if isTrap(err) {
 			return own, true, err
 		}
 	}
@@ -94,15 +91,15 @@ func (o *openFile) mergeWords(page requests.Page) (own int, merged bool, err err
 	return own, true, onlyTraps(err)
 }
 
-// countChars counts the characters of a page's content.
+// countChars returns the number of characters in the page content.
 func (o *openFile) countChars(page requests.Page) (int, error) {
 	loaded, err := o.lib.FPDFText_LoadPage(&requests.FPDFText_LoadPage{Page: page})
 	if err != nil {
 		return 0, err
 	}
 	count, err := o.lib.FPDFText_CountChars(&requests.FPDFText_CountChars{TextPage: loaded.TextPage})
-	if _, gone := o.lib.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage}); err == nil {
-		err = gone
+	if _, closeErr := o.lib.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage}); err == nil {
+		err = closeErr
 	}
 	if err != nil {
 		return 0, err
@@ -110,14 +107,14 @@ func (o *openFile) countChars(page requests.Page) (int, error) {
 	return count.Count, nil
 }
 
-// written says whether an annotation may have words that are seen on the page.
-func (o *openFile) written(page requests.Page, at int) (bool, error) {
+// hasVisibleText reports whether the annotation at the given index can show text on the page.
+func (o *openFile) hasVisibleText(page requests.Page, at int) (bool, error) {
 	got, err := o.lib.FPDFPage_GetAnnot(&requests.FPDFPage_GetAnnot{Page: page, Index: at})
 	if err != nil {
 		return false, onlyTraps(err)
 	}
 	defer func() {
-		_, _ = o.lib.FPDFPage_CloseAnnot(&requests.FPDFPage_CloseAnnot{Annotation: got.Annotation}) // gone with the file at the latest
+		_, _ = o.lib.FPDFPage_CloseAnnot(&requests.FPDFPage_CloseAnnot{Annotation: got.Annotation}) // freed with the document at the latest
 	}()
 	kind, err := o.lib.FPDFAnnot_GetSubtype(&requests.FPDFAnnot_GetSubtype{Annotation: got.Annotation})
 	if err != nil {
@@ -129,5 +126,5 @@ func (o *openFile) written(page requests.Page, at int) (bool, error) {
 		return false, nil
 	}
 	flags, err := o.lib.FPDFAnnot_GetFlags(&requests.FPDFAnnot_GetFlags{Annotation: got.Annotation})
-	return err == nil && flags.Flags&unseen == 0, onlyTraps(err)
+	return err == nil && flags.Flags&hiddenFlags == 0, onlyTraps(err)
 }

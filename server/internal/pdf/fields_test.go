@@ -8,18 +8,17 @@ import (
 	"phonghop/server/internal/document"
 )
 
-func red(r, g, b uint32) bool { return r > 0xb000 && g < 0x3000 && b < 0x3000 }
+func isRed(r, g, b uint32) bool { return r > 0xb000 && g < 0x3000 && b < 0x3000 }
 
-// signed makes a letter with a number and a red seal that are fields, as a
-// signing program leaves it, and a red one that is not to be seen. catalog is
-// what the file says of its form.
-func signed(t testing.TB, page, catalog string) string {
+// signedPDF creates a document whose number and red seal are signature fields, plus one hidden field. catalog holds
+// the AcroForm entry.
+func signedPDF(t testing.TB, page, catalog string) string {
 	t.Helper()
 	const look = "/Type/XObject/Subtype/Form/BBox[0 0 80 20]/Resources<</Font<</F 5 0 R>>>>"
 	field := func(name, box, more string, look int) string {
 		return fmt.Sprintf("<</Type/Annot/Subtype/Widget/FT/Sig/T(%s)/Rect[%s]%s/AP<</N %d 0 R>>>>", name, box, more, look)
 	}
-	return write(t, "signed.pdf", assemble(
+	return writeTempFile(t, "signed.pdf", buildPDF(
 		"<</Type/Catalog/Pages 2 0 R"+catalog+">>",
 		"<</Type/Pages/Kids[3 0 R]/Count 1>>",
 		"<</Type/Page/Parent 2 0 R/Contents 4 0 R/Resources<</Font<</F 5 0 R>>>>/Annots[6 0 R 7 0 R 8 0 R]"+page+">>",
@@ -34,9 +33,8 @@ func signed(t testing.TB, page, catalog string) string {
 	))
 }
 
-// What stands in the fields of a form is drawn and read, also where the file
-// has lost its form: a letter that was signed looks signed.
-func TestFieldsAreSeen(t *testing.T) {
+// This must also work when the AcroForm dictionary is missing.
+func TestFormFieldsAreRenderedAndExtracted(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, func(c *Config) { c.Workers = 1 })
 	for _, c := range []struct{ name, page, catalog string }{
@@ -47,7 +45,7 @@ func TestFieldsAreSeen(t *testing.T) {
 		{"turned", a4Box + "/Rotate 90", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			file := signed(t, c.page, c.catalog)
+			file := signedPDF(t, c.page, c.catalog)
 			text := readText(t, p, file, 1)
 			if got := slices.Sorted(slices.Values(text.Strings())); !slices.Equal(got, []string{"/UBND", "482", "No"}) {
 				t.Errorf("read %q", got)
@@ -56,12 +54,12 @@ func TestFieldsAreSeen(t *testing.T) {
 			reds := 0
 			for y := range picture.Height {
 				for x := range picture.Width {
-					if r, g, b, _ := img.At(x, y).RGBA(); red(r, g, b) {
+					if r, g, b, _ := img.At(x, y).RGBA(); isRed(r, g, b) {
 						reds++
 					}
 				}
 			}
-			info, err := p.Inspect(background(t), file)
+			info, err := p.Inspect(testContext(t), file)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -73,21 +71,20 @@ func TestFieldsAreSeen(t *testing.T) {
 	}
 }
 
-// Fields are drawn in tiles as on the whole page.
 func TestFieldsInTiles(t *testing.T) {
 	t.Parallel()
-	p, file := newPool(t, nil), signed(t, a4Box, "")
+	p, file := newPool(t, nil), signedPDF(t, a4Box, "")
 	_, whole := drawPage(t, p, file, 1, 1600)
 	tile := document.Rect{X: 512, Y: 512, W: 512, H: 512}
-	part, err := p.Draw(background(t), file, 1, 1600, tile)
+	part, err := p.Draw(testContext(t), file, 1, 1600, tile)
 	if err != nil {
 		t.Fatal(err)
 	}
 	img := decode(t, part)
-	if !has(img, red) {
+	if !hasPixel(img, isRed) {
 		t.Error("no seal")
 	}
-	if at, ok := differ(img, whole, tile); ok {
+	if at, ok := firstDifference(img, whole, tile); ok {
 		t.Errorf("differs at %v", at)
 	}
 }

@@ -11,13 +11,13 @@ import (
 	"time"
 )
 
-// folder is a file system in memory, for reading: files by their path.
-type folder map[string][]byte
+// memFS is a read-only in-memory fs.FS that maps paths to contents.
+type memFS map[string][]byte
 
 // Open implements fs.FS.
-func (f folder) Open(name string) (fs.File, error) {
+func (f memFS) Open(name string) (fs.File, error) {
 	if data, ok := f[name]; ok {
-		return &openLeaf{bytes.NewReader(data), leaf{path.Base(name), int64(len(data))}}, nil
+		return &memFile{bytes.NewReader(data), memFileInfo{path.Base(name), int64(len(data))}}, nil
 	}
 	entries := map[string]fs.DirEntry{}
 	for at, data := range f {
@@ -29,9 +29,9 @@ func (f folder) Open(name string) (fs.File, error) {
 			continue
 		}
 		if first, _, deeper := strings.Cut(rest, "/"); deeper {
-			entries[first] = fs.FileInfoToDirEntry(leaf{first, -1})
+			entries[first] = fs.FileInfoToDirEntry(memFileInfo{first, -1})
 		} else {
-			entries[first] = fs.FileInfoToDirEntry(leaf{first, int64(len(data))})
+			entries[first] = fs.FileInfoToDirEntry(memFileInfo{first, int64(len(data))})
 		}
 	}
 	if len(entries) == 0 || !fs.ValidPath(name) {
@@ -41,48 +41,48 @@ func (f folder) Open(name string) (fs.File, error) {
 	for _, n := range slices.Sorted(maps.Keys(entries)) {
 		list = append(list, entries[n])
 	}
-	return &openBranch{leaf{path.Base(name), -1}, list}, nil
+	return &memDir{memFileInfo{path.Base(name), -1}, list}, nil
 }
 
-// leaf is what is known of a file, or, with a size below 0, of a folder.
-type leaf struct {
+// memFileInfo implements fs.FileInfo. A negative size marks a directory.
+type memFileInfo struct {
 	name string
 	size int64
 }
 
-func (l leaf) Name() string       { return l.name }
-func (l leaf) Size() int64        { return max(l.size, 0) }
-func (l leaf) ModTime() time.Time { return time.Time{} }
-func (l leaf) IsDir() bool        { return l.size < 0 }
-func (l leaf) Sys() any           { return nil }
-func (l leaf) Mode() fs.FileMode {
+func (l memFileInfo) Name() string       { return l.name }
+func (l memFileInfo) Size() int64        { return max(l.size, 0) }
+func (l memFileInfo) ModTime() time.Time { return time.Time{} }
+func (l memFileInfo) IsDir() bool        { return l.size < 0 }
+func (l memFileInfo) Sys() any           { return nil }
+func (l memFileInfo) Mode() fs.FileMode {
 	if l.IsDir() {
 		return fs.ModeDir | 0o555
 	}
 	return 0o444
 }
 
-type openLeaf struct {
+type memFile struct {
 	*bytes.Reader
-	info leaf
+	info memFileInfo
 }
 
-func (o *openLeaf) Stat() (fs.FileInfo, error) { return o.info, nil }
-func (o *openLeaf) Close() error               { return nil }
+func (o *memFile) Stat() (fs.FileInfo, error) { return o.info, nil }
+func (o *memFile) Close() error               { return nil }
 
-type openBranch struct {
-	info leaf
+type memDir struct {
+	info memFileInfo
 	rest []fs.DirEntry
 }
 
-func (o *openBranch) Stat() (fs.FileInfo, error) { return o.info, nil }
-func (o *openBranch) Close() error               { return nil }
-func (o *openBranch) Read([]byte) (int, error) {
+func (o *memDir) Stat() (fs.FileInfo, error) { return o.info, nil }
+func (o *memDir) Close() error               { return nil }
+func (o *memDir) Read([]byte) (int, error) {
 	return 0, &fs.PathError{Op: "read", Path: o.info.name, Err: fs.ErrInvalid}
 }
 
 // ReadDir implements fs.ReadDirFile.
-func (o *openBranch) ReadDir(n int) ([]fs.DirEntry, error) {
+func (o *memDir) ReadDir(n int) ([]fs.DirEntry, error) {
 	if n > 0 && len(o.rest) == 0 {
 		return nil, io.EOF
 	}

@@ -9,32 +9,32 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// fonts notes how each line is set, after a few of its glyphs: to ask of all
-// would take as long again as reading the page.
-func (o *openFile) fonts(page references.FPDF_TEXTPAGE, lines []document.Line, samples [][]int) error {
+// detectLineFonts sets Bold and Coded on each line from a few sample glyphs. Querying every glyph would double the
+// extraction time.
+func (o *openFile) detectLineFonts(page references.FPDF_TEXTPAGE, lines []document.Line, samples [][]int) error {
 	for i := range lines {
 		bold, coded := true, false
 		for _, at := range samples[i] {
 			info, err := o.lib.FPDFText_GetFontInfo(&requests.FPDFText_GetFontInfo{TextPage: page, Index: at})
-			if trapped(err) {
+			if isTrap(err) {
 				return err
 			}
 			if err != nil { // a font without a name
 				bold = false
 				continue
 			}
-			bold = bold && boldFont(info.FontName, info.Flags)
-			coded = coded || codedFont(info.FontName)
+			bold = bold && isBoldFont(info.FontName, info.Flags)
+			coded = coded || isLegacyEncodedFont(info.FontName)
 		}
-		lines[i].Bold, lines[i].Coded = bold, coded
+		lines[i].Bold, lines[i].LegacyEncoded = bold, coded
 	}
 	return nil
 }
 
-// forceBold is a font's flag, see PDF 1.7, table 123.
+// forceBold is a font descriptor flag (PDF 1.7, table 123).
 const forceBold = 1 << 18
 
-func boldFont(name string, flags int) bool {
+func isBoldFont(name string, flags int) bool {
 	if flags&forceBold != 0 {
 		return true
 	}
@@ -47,14 +47,14 @@ func boldFont(name string, flags int) bool {
 	return false
 }
 
-// codedFont tells the fonts of TCVN 3 and VNI, whose letters have the codes of
-// others.
-func codedFont(name string) bool {
+// isLegacyEncodedFont reports whether name is a TCVN 3 or VNI font, which put Vietnamese letters at the codes of other
+// characters.
+func isLegacyEncodedFont(name string) bool {
 	name = strings.ToUpper(baseName(name))
 	return strings.HasPrefix(name, ".VN") || strings.HasPrefix(name, "VNI-")
 }
 
-// baseName is a font's name without the tag of a subset ("ABCDEF+").
+// baseName strips the subset tag ("ABCDEF+") from a font name.
 func baseName(name string) string {
 	const tag = 6
 	if len(name) > tag && name[tag] == '+' {

@@ -11,9 +11,8 @@ import (
 	"phonghop/server/internal/export"
 )
 
-// The two ends of a pipe are always of the same build, so the protocol needs
-// no versions: frames of two lengths (32 bits, big endian), a JSON header and
-// raw bytes.
+// A frame is two big-endian 32-bit lengths, a JSON header and a raw body. Both ends are the same binary, so the
+// protocol has no version.
 const (
 	maxHeader = 16 << 20
 	maxBody   = 64 << 20
@@ -29,17 +28,17 @@ type settings struct {
 type operation string
 
 const (
-	opInspect operation = "inspect"
-	opDraw    operation = "draw"
-	opText    operation = "text"
-	opWrite   operation = "write"   // with annotations, into another file
-	opTurn    operation = "turn"    // with pages turned, into another file
-	opPicture operation = "picture" // of photos and scans, into another file
+	opInspect   operation = "inspect"
+	opDraw      operation = "draw"
+	opText      operation = "text"
+	opAnnotate  operation = "write"   // copy with annotations added
+	opRotate    operation = "turn"    // copy with pages rotated
+	opFromImage operation = "picture" // convert a photo or scan to PDF
 
 	opSignatures operation = "signatures"
 )
 
-// request asks a worker for one thing about one file.
+// request is one operation on one file.
 type request struct {
 	Op    operation     `json:"op"`
 	File  string        `json:"file"` // absolute path
@@ -52,25 +51,24 @@ type request struct {
 	Pages   []int           `json:"pages,omitempty"`
 	Degrees int             `json:"degrees,omitempty"`
 
-	Authorities string `json:"authorities,omitempty"` // the folder of their certificates
+	Authorities string `json:"authorities,omitempty"` // directory of trusted CA certificates
 }
 
-// response is a worker's answer; the first one, with nothing but Ready,
-// says that the worker has read its settings and compiled pdfium.
+// response is a worker's reply. The first one has only Ready set, and is sent once pdfium is compiled.
 type response struct {
 	Ready   bool           `json:"ready,omitempty"`
-	Code    document.Code  `json:"code,omitempty"`    // a refusal
+	Code    document.Code  `json:"code,omitempty"`    // set for a document.Refusal
 	Failure string         `json:"failure,omitempty"` // any other error
 	Detail  string         `json:"detail,omitempty"`
 	Info    *document.Info `json:"info,omitempty"`
 	Text    *document.Text `json:"text,omitempty"`
-	Picture *pictureHeader `json:"picture,omitempty"`
+	Picture *imageHeader   `json:"picture,omitempty"`
 
 	Signatures []document.Signature `json:"signatures,omitempty"`
 }
 
-// pictureHeader describes the picture in a frame's body.
-type pictureHeader struct {
+// imageHeader describes the image in a frame's body.
+type imageHeader struct {
 	ContentType string `json:"contentType"`
 	Width       int    `json:"width"`
 	Height      int    `json:"height"`
@@ -111,19 +109,19 @@ func readFrame(r io.Reader, header any) (body []byte, err error) {
 	}
 	h := make([]byte, hn)
 	if _, err := io.ReadFull(r, h); err != nil {
-		return nil, unexpected(err)
+		return nil, toUnexpectedEOF(err)
 	}
 	if err := json.Unmarshal(h, header); err != nil {
 		return nil, fmt.Errorf("frame header: %w", err)
 	}
 	body = make([]byte, bn)
 	if _, err := io.ReadFull(r, body); err != nil {
-		return nil, unexpected(err)
+		return nil, toUnexpectedEOF(err)
 	}
 	return body, nil
 }
 
-func unexpected(err error) error {
+func toUnexpectedEOF(err error) error {
 	if errors.Is(err, io.EOF) {
 		return io.ErrUnexpectedEOF
 	}

@@ -10,10 +10,10 @@ import (
 	forms "phonghop/shared/text"
 )
 
-// maxChars bounds the characters of a page that are looked at.
+// maxChars limits how many characters of a page are read.
 const maxChars = 2 * document.MaxRunesPerPage
 
-// text reads the words of a page with their boxes.
+// text extracts the words of a page with their bounding boxes.
 func (e *engine) text(path string, number int) (*document.Text, error) {
 	var text document.Text
 	merged := false
@@ -22,7 +22,7 @@ func (e *engine) text(path string, number int) (*document.Text, error) {
 		if err != nil {
 			return err
 		}
-		frame, err := o.frame(page)
+		frame, err := o.transform(page)
 		if err != nil {
 			return err
 		}
@@ -31,7 +31,7 @@ func (e *engine) text(path string, number int) (*document.Text, error) {
 			return err
 		}
 		var own int
-		if own, merged, err = o.mergeWords(page); err != nil {
+		if own, merged, err = o.flattenAnnotationText(page); err != nil {
 			return err
 		}
 		loaded, err := o.lib.FPDFText_LoadPage(&requests.FPDFText_LoadPage{Page: page})
@@ -40,15 +40,15 @@ func (e *engine) text(path string, number int) (*document.Text, error) {
 		}
 		var cut bool
 		text, cut, err = o.lines(loaded.TextPage, frame, own)
-		text.Cut = text.Cut || cut
-		if _, gone := o.lib.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage}); err == nil {
-			err = gone
+		text.Truncated = text.Truncated || cut
+		if _, closeErr := o.lib.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage}); err == nil {
+			err = closeErr
 		}
 		text.Links = links
 		return err
 	})
 	if merged {
-		e.close() // drawn and written is the page of the file
+		e.close() // flattening modified the page, so reload it for the next request
 	}
 	if err != nil {
 		return nil, err
@@ -56,9 +56,9 @@ func (e *engine) text(path string, number int) (*document.Text, error) {
 	return &text, nil
 }
 
-// lines reads the lines of a page. One on which hardly a character means
-// anything has none: it is as a scan is.
-func (o *openFile) lines(page references.FPDF_TEXTPAGE, f frame, own int) (document.Text, bool, error) {
+// lines extracts the lines of a page. A page whose characters are mostly meaningless is treated as a scan and has no
+// lines.
+func (o *openFile) lines(page references.FPDF_TEXTPAGE, f pageTransform, own int) (document.Text, bool, error) {
 	glyphs, cut, err := o.glyphs(page, f)
 	if err != nil {
 		return document.Text{}, false, err
@@ -70,37 +70,36 @@ func (o *openFile) lines(page references.FPDF_TEXTPAGE, f frame, own int) (docum
 	if !forms.IsLegible(text.String()) {
 		return document.Text{}, cut, nil
 	}
-	return text, cut, o.fonts(page, text.Lines, samples)
+	return text, cut, o.detectLineFonts(page, text.Lines, samples)
 }
 
-// frame turns a page's own coordinates (origin at the bottom left, before its
-// rotation) into those of the page as displayed.
-type frame struct {
+// pageTransform converts PDF coordinates (origin at the bottom left, before rotation) to displayed coordinates.
+type pageTransform struct {
 	left, bottom, right, top float64
-	quarter                  int // the page's rotation in quarter turns, clockwise
+	quarterTurns             int // the page's rotation in quarter turns, clockwise
 }
 
-func (o *openFile) frame(page requests.Page) (frame, error) {
+func (o *openFile) transform(page requests.Page) (pageTransform, error) {
 	box, err := o.lib.FPDF_GetPageBoundingBox(&requests.FPDF_GetPageBoundingBox{Page: page})
 	if err != nil {
-		return frame{}, err
+		return pageTransform{}, err
 	}
 	rotation, err := o.lib.FPDFPage_GetRotation(&requests.FPDFPage_GetRotation{Page: page})
 	if err != nil {
-		return frame{}, err
+		return pageTransform{}, err
 	}
 	r := box.Rect
-	return frame{
+	return pageTransform{
 		left: float64(r.Left), bottom: float64(r.Bottom), right: float64(r.Right), top: float64(r.Top),
-		quarter: int(rotation.PageRotation) & 3,
+		quarterTurns: int(rotation.PageRotation) & 3,
 	}, nil
 }
 
 // rect is a rectangle by its edges; y grows downwards.
 type rect struct{ x0, y0, x1, y1 float64 }
 
-func (f frame) point(x, y float64) (float64, float64) {
-	switch f.quarter {
+func (f pageTransform) point(x, y float64) (float64, float64) {
+	switch f.quarterTurns {
 	case 1:
 		return y - f.bottom, x - f.left
 	case 2:
@@ -111,55 +110,53 @@ func (f frame) point(x, y float64) (float64, float64) {
 	return x - f.left, f.top - y
 }
 
-func (f frame) rect(left, bottom, right, top float64) rect {
+func (f pageTransform) rect(left, bottom, right, top float64) rect {
 	x0, y0 := f.point(left, bottom)
 	x1, y1 := f.point(right, top)
 	return rect{min(x0, x1), min(y0, y1), max(x0, x1), max(y0, y1)}
 }
 
-// shows reports whether the middle of a box is on the page: what was cut off it
-// may still be in the file.
-func (f frame) shows(r rect) bool {
+// contains reports whether the centre of r is on the page. Cropped content can still be in the file.
+func (f pageTransform) contains(r rect) bool {
 	w, h := f.right-f.left, f.top-f.bottom
-	if f.quarter%2 == 1 {
+	if f.quarterTurns%2 == 1 {
 		w, h = h, w
 	}
 	x, y := (r.x0+r.x1)/2, (r.y0+r.y1)/2
 	return x >= 0 && x <= w && y >= 0 && y <= h
 }
 
-// direction is where a reader's eye moves along a line, in quarter turns
-// clockwise from "to the right", on the page as displayed.
-func (f frame) direction(angle float64) int {
+// direction converts a text angle in radians to the displayed reading direction, in clockwise quarter turns from
+// left-to-right.
+func (f pageTransform) direction(angle float64) int {
 	quarters := int(math.Round(angle / (math.Pi / 2)))
-	return ((quarters+f.quarter)%4 + 4) % 4
+	return ((quarters+f.quarterTurns)%4 + 4) % 4
 }
 
-// glyph is a character of a page as displayed.
+// glyph is one character with its displayed position.
 type glyph struct {
 	char      rune
 	box       rect
 	direction int
-	index     int // by which pdfium names it
-	// spaced says that a space stands in front of the glyph in the file, around
-	// the point blankX, blankY; hinted that pdfium believes there should be one.
+	index     int // pdfium's character index
+	// spaced is set if the file has a space before the glyph, centred on blankX, blankY. hinted is set if pdfium
+	// inferred one.
 	spaced, hinted bool
 	blankX, blankY float64
-	field          bool   // written into the page, not its content
-	slant          *slant // nil: along one of the four directions
+	field          bool   // comes from an annotation, not from the page content
+	slant          *slant // nil for horizontal or vertical text
 }
 
-// glyphs reads the characters of a page. pdfium also invents characters
-// (spaces and line ends); they are no more than a hint, because it breaks
-// lines within words where a file places characters one by one.
-func (o *openFile) glyphs(page references.FPDF_TEXTPAGE, f frame) (glyphs []glyph, cut bool, err error) {
+// glyphs reads the characters of a page. The spaces and line breaks that pdfium generates are only hints, because it
+// breaks words in files that position each character separately.
+func (o *openFile) glyphs(page references.FPDF_TEXTPAGE, f pageTransform) (glyphs []glyph, cut bool, err error) {
 	count, err := o.lib.FPDFText_CountChars(&requests.FPDFText_CountChars{TextPage: page})
 	if err != nil {
 		return nil, false, err
 	}
 	n := min(max(count.Count, 0), maxChars)
 	glyphs = make([]glyph, 0, n)
-	var front glyph // what is known of the next glyph from the blanks in front of it
+	var front glyph // the spacing before the next glyph
 	var high rune   // the first half of a surrogate pair
 	for i := range n {
 		code, err := o.lib.FPDFText_GetUnicode(&requests.FPDFText_GetUnicode{TextPage: page, Index: i})
@@ -172,21 +169,21 @@ func (o *openFile) glyphs(page references.FPDF_TEXTPAGE, f frame) (glyphs []glyp
 		}
 		kind, char := classify(rune(code.Unicode), &high)
 		switch {
-		case kind == isSpace && invented.IsGenerated:
+		case kind == classSpace && invented.IsGenerated:
 			front.hinted = true
-		case kind == isSpace:
+		case kind == classSpace:
 			blank, err := o.box(page, i, f)
 			if err != nil {
 				return nil, false, err
 			}
 			front.spaced, front.blankX, front.blankY = true, (blank.x0+blank.x1)/2, (blank.y0+blank.y1)/2
-		case kind == isGlyph && !invented.IsGenerated:
+		case kind == classGlyph && !invented.IsGenerated:
 			g, err := o.glyph(page, i, f)
 			if err != nil {
 				return nil, false, err
 			}
-			if !f.shows(g.box) {
-				break // nobody sees it
+			if !f.contains(g.box) {
+				break // outside the visible page
 			}
 			g.index, g.char = i, char
 			g.spaced, g.hinted, g.blankX, g.blankY = front.spaced, front.hinted, front.blankX, front.blankY
@@ -196,14 +193,14 @@ func (o *openFile) glyphs(page references.FPDF_TEXTPAGE, f frame) (glyphs []glyp
 	return glyphs, count.Count > n, nil
 }
 
-func (o *openFile) glyph(page references.FPDF_TEXTPAGE, i int, f frame) (g glyph, err error) {
+func (o *openFile) glyph(page references.FPDF_TEXTPAGE, i int, f pageTransform) (g glyph, err error) {
 	angle, err := o.lib.FPDFText_GetCharAngle(&requests.FPDFText_GetCharAngle{TextPage: page, Index: i})
-	if trapped(err) {
+	if isTrap(err) {
 		return glyph{}, err
 	}
 	if err == nil {
 		g.direction = f.direction(float64(angle.CharAngle))
-		if slants(float64(angle.CharAngle)) {
+		if isDiagonal(float64(angle.CharAngle)) {
 			if g.slant, err = o.slant(page, i, f); err != nil {
 				return glyph{}, err
 			}
@@ -213,10 +210,10 @@ func (o *openFile) glyph(page references.FPDF_TEXTPAGE, i int, f frame) (g glyph
 	return g, err
 }
 
-// box is where a character is on the page.
-func (o *openFile) box(page references.FPDF_TEXTPAGE, i int, f frame) (box rect, err error) {
+// box returns the bounding box of character i.
+func (o *openFile) box(page references.FPDF_TEXTPAGE, i int, f pageTransform) (box rect, err error) {
 	loose, err := o.lib.FPDFText_GetLooseCharBox(&requests.FPDFText_GetLooseCharBox{TextPage: page, Index: i})
-	if trapped(err) {
+	if isTrap(err) {
 		return rect{}, err
 	}
 	if err == nil {
@@ -226,9 +223,9 @@ func (o *openFile) box(page references.FPDF_TEXTPAGE, i int, f frame) (box rect,
 			return box, nil
 		}
 	}
-	// A font without metrics: the ink itself is all there is.
+	// The font has no metrics, so use the outline's bounds.
 	ink, err := o.lib.FPDFText_GetCharBox(&requests.FPDFText_GetCharBox{TextPage: page, Index: i})
-	if trapped(err) {
+	if isTrap(err) {
 		return rect{}, err
 	}
 	if err == nil {

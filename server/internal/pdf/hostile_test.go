@@ -22,7 +22,7 @@ import (
 func TestInspect(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
-	info, err := p.Inspect(background(t), textPDF(t, 3))
+	info, err := p.Inspect(testContext(t), textPDF(t, 3))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,23 +60,23 @@ func TestInspectRefusals(t *testing.T) {
 		{"cut in the first object", whole[:60], document.CodeBroken},
 		{"zeros after the header", append([]byte("%PDF-1.7\n"), make([]byte, 1<<20)...), document.CodeBroken},
 		{"a password", protectedPDF(t), document.CodeEncrypted},
-		{"no pages", assemble("<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Kids[]/Count 0>>"), document.CodeBroken},
+		{"no pages", buildPDF("<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Kids[]/Count 0>>"), document.CodeBroken},
 		{"nothing but blanks", bytes.Repeat([]byte(" \n"), 1000), document.CodeNotPDF},
 		{"a program behind a comment", []byte("%!PS-Adobe-3.0\n%%BoundingBox: 0 0 1 1\nshowpage\n"), document.CodeNotPDF},
 		{"a million pages", millionPages(), document.CodeTooManyPages},
 		{"5,001 pages", manyPages(5001), document.CodeTooManyPages},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			_, err := p.Inspect(background(t), write(t, "file.pdf", c.data))
+			_, err := p.Inspect(testContext(t), writeTempFile(t, "file.pdf", c.data))
 			wantCode(t, err, c.code)
 		})
 	}
-	if info, err := p.Inspect(background(t), write(t, "file.pdf", manyPages(5000))); err != nil || info.Pages() != 5000 {
+	if info, err := p.Inspect(testContext(t), writeTempFile(t, "file.pdf", manyPages(5000))); err != nil || info.Pages() != 5000 {
 		t.Errorf("5,000 pages: %d, %v", info.Pages(), err)
 	}
 }
 
-// Other viewers open files whose header is far behind blanks, or missing.
+// Other viewers open files whose header is missing or follows white space.
 func TestHeaders(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
@@ -91,7 +91,7 @@ func TestHeaders(t *testing.T) {
 		"missing":             slices.Concat([]byte("%\xe2\xe3\xcf\xd3\n"), body),
 		"missing, some lines": slices.Concat([]byte("%\xe2\xe3\xcf\xd3\r\n\r\n"), body),
 	} {
-		info, err := p.Inspect(background(t), write(t, "file.pdf", data))
+		info, err := p.Inspect(testContext(t), writeTempFile(t, "file.pdf", data))
 		if err != nil || info.Pages() != 2 {
 			t.Errorf("%s: %d pages, %v", name, info.Pages(), err)
 		}
@@ -110,8 +110,7 @@ func protectedPDF(t testing.TB) []byte {
 	return out.Bytes()
 }
 
-// millionPages is a page tree of six levels with ten children each: 10 nodes
-// that stand for a million pages.
+// millionPages builds a six-level page tree with ten children per node.
 func millionPages() []byte {
 	objects := []string{"<</Type/Catalog/Pages 2 0 R>>"}
 	count := 1_000_000
@@ -120,7 +119,7 @@ func millionPages() []byte {
 		objects = append(objects, fmt.Sprintf("<</Type/Pages/Kids[%s]/Count %d/MediaBox[0 0 100 100]>>", kids, count))
 		count /= 10
 	}
-	return assemble(append(objects, "<</Type/Page>>")...)
+	return buildPDF(append(objects, "<</Type/Page>>")...)
 }
 
 func manyPages(n int) []byte {
@@ -131,16 +130,15 @@ func manyPages(n int) []byte {
 		objects = append(objects, "<</Type/Page/Parent 2 0 R/MediaBox[0 0 100 100]>>")
 	}
 	objects[1] = fmt.Sprintf("<</Type/Pages/Kids[%s]/Count %d>>", kids.String(), n)
-	return assemble(objects...)
+	return buildPDF(objects...)
 }
 
-// A page tree that promises more than it has does not make pages.
-func TestPageTreeLies(t *testing.T) {
+func TestWrongPageCountIsIgnored(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
-	file := write(t, "file.pdf", assemble("<</Type/Catalog/Pages 2 0 R>>",
+	file := writeTempFile(t, "file.pdf", buildPDF("<</Type/Catalog/Pages 2 0 R>>",
 		"<</Type/Pages/Kids[3 0 R]/Count 4000>>", "<</Type/Page/Parent 2 0 R/MediaBox[0 0 100 100]>>"))
-	info, err := p.Inspect(background(t), file)
+	info, err := p.Inspect(testContext(t), file)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -149,16 +147,15 @@ func TestPageTreeLies(t *testing.T) {
 	}
 }
 
-// An outline that is a ring ends.
-func TestOutlineRing(t *testing.T) {
+func TestCyclicOutlineTerminates(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
-	file := write(t, "file.pdf", assemble("<</Type/Catalog/Pages 2 0 R/Outlines 4 0 R>>",
+	file := writeTempFile(t, "file.pdf", buildPDF("<</Type/Catalog/Pages 2 0 R/Outlines 4 0 R>>",
 		"<</Type/Pages/Kids[3 0 R]/Count 1>>", "<</Type/Page/Parent 2 0 R/MediaBox[0 0 100 100]>>",
 		"<</Type/Outlines/First 5 0 R/Last 6 0 R/Count 2>>",
 		"<</Title(a)/Parent 4 0 R/Next 6 0 R/First 5 0 R/Dest[3 0 R/Fit]>>",
 		"<</Title(b)/Parent 4 0 R/Next 5 0 R/Dest[3 0 R/Fit]>>"))
-	info, err := p.Inspect(background(t), file)
+	info, err := p.Inspect(testContext(t), file)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -167,7 +164,7 @@ func TestOutlineRing(t *testing.T) {
 	}
 }
 
-// A file cut anywhere is refused or read, and the worker lives on.
+// A truncated file is refused or read, and the worker survives.
 func TestTruncated(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
@@ -176,21 +173,20 @@ func TestTruncated(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i := 1; i < 12; i++ {
-		file := write(t, "cut.pdf", whole[:len(whole)*i/12])
-		if _, err := p.Inspect(background(t), file); err != nil {
+		file := writeTempFile(t, "cut.pdf", whole[:len(whole)*i/12])
+		if _, err := p.Inspect(testContext(t), file); err != nil {
 			wantCode(t, err, document.CodeBroken)
 			continue
 		}
 		for page := 1; page <= 3; page++ {
-			if _, err := p.Draw(background(t), file, page, 200, document.Rect{}); err != nil {
+			if _, err := p.Draw(testContext(t), file, page, 200, document.Rect{}); err != nil {
 				wantRefusal(t, file, err)
 			}
 		}
 	}
 }
 
-// A page that needs more memory than allowed is refused; the next document is
-// not.
+// A page over the memory limit is refused, and the next document still works.
 func TestMemoryLimit(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, func(c *Config) { c.Memory = 48 << 20; c.Workers = 1 })
@@ -204,20 +200,20 @@ func TestMemoryLimit(t *testing.T) {
 	if err := z.Close(); err != nil {
 		t.Fatal(err)
 	}
-	bomb := write(t, "bomb.pdf", assemble(
+	bomb := writeTempFile(t, "bomb.pdf", buildPDF(
 		"<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Kids[3 0 R]/Count 1>>",
 		"<</Type/Page/Parent 2 0 R/MediaBox[0 0 100 100]/Contents 4 0 R>>",
 		stream("/Filter/FlateDecode", packed.String())))
-	_, err := p.Draw(background(t), bomb, 1, 1600, document.Rect{})
+	_, err := p.Draw(testContext(t), bomb, 1, 1600, document.Rect{})
 	wantCode(t, err, document.CodeMemory)
 	drawPage(t, p, textPDF(t, 1), 1, 800)
 }
 
-// A page that draws for ever is given up in time.
+// A page that takes too long to render times out.
 func TestDeadline(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, func(c *Config) { c.Timeout = 5 * time.Second; c.Workers = 1 })
-	drawPage(t, p, textPDF(t, 1), 1, 800) // also on a busy machine
+	drawPage(t, p, textPDF(t, 1), 1, 800) // must succeed on a busy machine too
 	form := func(next int) string {
 		return stream(fmt.Sprintf("/Type/XObject/Subtype/Form/BBox[0 0 100 100]/Resources<</XObject<</X %d 0 R>>>>", next),
 			strings.Repeat("/X Do ", 60))
@@ -230,7 +226,7 @@ func TestDeadline(t *testing.T) {
 	}
 	objects = append(objects, stream("/Type/XObject/Subtype/Form/BBox[0 0 100 100]", strings.Repeat("0 0 90 90 re f ", 200)))
 	started := time.Now()
-	_, err := p.Draw(background(t), write(t, "slow.pdf", assemble(objects...)), 1, 1600, document.Rect{})
+	_, err := p.Draw(testContext(t), writeTempFile(t, "slow.pdf", buildPDF(objects...)), 1, 1600, document.Rect{})
 	wantCode(t, err, document.CodeTimeout)
 	if took := time.Since(started); took > 20*time.Second {
 		t.Errorf("given up after %v", took)
@@ -248,7 +244,7 @@ func wantRefusal(t testing.TB, file string, err error) {
 	t.Errorf("%s: %v", filepath.Base(file), err)
 }
 
-// Every file of a collection of odd ones is read or refused.
+// Every file in the corpus is either rendered or refused.
 func TestCorpus(t *testing.T) {
 	files := corpus(t)
 	p := newPool(t, func(c *Config) { c.Timeout = 60 * time.Second })
@@ -259,7 +255,7 @@ func TestCorpus(t *testing.T) {
 	for range 2 {
 		wait.Go(func() {
 			for file := range work {
-				verdict := read(t, p, file)
+				verdict := renderOrRefuse(t, p, file)
 				mu.Lock()
 				count[verdict]++
 				mu.Unlock()
@@ -277,9 +273,9 @@ func TestCorpus(t *testing.T) {
 	}
 }
 
-// read inspects a file, draws and reads its first and last page, and returns
-// "drawn" or the code of the refusal.
-func read(t *testing.T, p *Pool, file string) string {
+// renderOrRefuse inspects a file, draws and reads its first and last page, and returns "drawn" or the code of the
+// refusal.
+func renderOrRefuse(t *testing.T, p *Pool, file string) string {
 	started := time.Now()
 	defer func() {
 		if took := time.Since(started); took > 20*time.Second {
@@ -292,19 +288,19 @@ func read(t *testing.T, p *Pool, file string) string {
 		code, _, _ := strings.Cut(err.Error(), ":")
 		return code
 	}
-	info, err := p.Inspect(background(t), file)
+	info, err := p.Inspect(testContext(t), file)
 	if err != nil {
 		return verdict(err)
 	}
 	for _, page := range []int{1, info.Pages()} {
-		picture, err := p.Draw(background(t), file, page, 800, document.Rect{})
+		picture, err := p.Draw(testContext(t), file, page, 800, document.Rect{})
 		if err != nil {
 			return verdict(err)
 		}
 		if picture.Width < 1 || len(picture.Data) == 0 {
 			t.Errorf("%s: an empty picture", file)
 		}
-		if _, err := p.Text(background(t), file, page); err != nil {
+		if _, err := p.Text(testContext(t), file, page); err != nil {
 			return verdict(err)
 		}
 	}

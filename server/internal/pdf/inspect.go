@@ -11,11 +11,11 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// a4 stands for pages that pdfium cannot open but whose successors it can.
+// a4 is the placeholder size of an unreadable page that precedes readable ones.
 var a4 = document.Size{W: 595.28, H: 841.89}
 
-// inspect reads what a document says about itself. Damaged metadata and
-// outlines are left out; a document of which no page opens is broken.
+// inspect reads page sizes, title, permissions and outline. It skips damaged metadata, and refuses a document with no
+// readable page.
 func (e *engine) inspect(path string) (*document.Info, error) {
 	var info document.Info
 	err := e.call(path, func(o *openFile) error {
@@ -25,20 +25,20 @@ func (e *engine) inspect(path string) (*document.Info, error) {
 		}
 		if title, err := o.lib.FPDF_GetMetaText(&requests.FPDF_GetMetaText{Document: o.doc, Tag: "Title"}); err == nil {
 			info.Title = cleanTitle(title.Value)
-		} else if trapped(err) {
+		} else if isTrap(err) {
 			return err
 		}
 		rights, err := o.lib.FPDF_GetDocPermissions(&requests.FPDF_GetDocPermissions{Document: o.doc})
-		if trapped(err) {
+		if isTrap(err) {
 			return err
 		}
 		info.NoCopy = err == nil && !rights.CopyOrExtractText
 		walk := outlineWalk{file: o, pages: len(info.Sizes)}
-		if err := walk.children(nil, 0); trapped(err) {
+		if err := walk.children(nil, 0); isTrap(err) {
 			return err
 		}
 		info.Outline = walk.entries
-		info.LacksLetters, err = o.lacksLetters()
+		info.MissingGlyphs, err = o.hasMissingGlyphs()
 		return err
 	})
 	if err != nil {
@@ -47,8 +47,7 @@ func (e *engine) inspect(path string) (*document.Info, error) {
 	return &info, nil
 }
 
-// sizes returns the size of every page. A page tree may promise more pages
-// than it has: what is missing at the end is not counted.
+// sizes returns the size of every page. Pages missing at the end of the page tree are not counted.
 func (o *openFile) sizes() ([]document.Size, error) {
 	sizes := make([]document.Size, 0, o.pages)
 	readable := 0
@@ -58,7 +57,7 @@ func (o *openFile) sizes() ([]document.Size, error) {
 		switch {
 		case err == nil:
 			readable = n
-		case trapped(err):
+		case isTrap(err):
 			return nil, err
 		default:
 			size = a4
@@ -80,8 +79,7 @@ type outlineWalk struct {
 	entries []document.OutlineEntry
 }
 
-// children adds the entries below parent. Outlines of damaged files can be
-// endless rings: the bounds on entries and levels end the walk.
+// children adds the entries below parent. The entry and depth limits stop cycles in damaged outlines.
 func (w *outlineWalk) children(parent *references.FPDF_BOOKMARK, level int) error {
 	if level >= document.MaxOutlineLevel {
 		return nil
@@ -131,7 +129,7 @@ func (w *outlineWalk) add(mark references.FPDF_BOOKMARK, level int) error {
 	return nil
 }
 
-// cleanTitle makes one line of NFC text of a title.
+// cleanTitle normalises s to one line of NFC text, at most document.MaxTitleRunes long.
 func cleanTitle(s string) string {
 	s = strings.Map(func(r rune) rune {
 		switch {

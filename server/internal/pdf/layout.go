@@ -12,81 +12,78 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// Distances in heights of a line (a font's height from its lowest to its
-// highest point, about 1.15 times the font's size).
+// Distances in line heights (about 1.15 times the font size).
 const (
-	wordGap    = 0.18 // a wider gap separates words
-	hintedGap  = 0.06 // as does this one where pdfium sees a space
-	trackedGap = 0.13 // and this one more than usual in a condensed line
-	tracked    = 0.04 // a line is condensed when its letters overlap by more
-	lineGap    = 2.0  // a wider gap separates lines, such as columns and cells
-	joinGap    = 0.5  // pieces that far apart on a baseline are one line, whatever their order
-	overlap    = 0.6  // of the smaller height must be shared by what stands on one baseline
-	kerning    = 0.5  // how far a character may reach back over the one before
+	wordGap          = 0.18 // a wider gap separates words
+	hintedGap        = 0.06 // word gap where pdfium infers a space
+	trackedGap       = 0.13 // word gap beyond the usual spacing in a condensed line
+	condensedOverlap = 0.04 // letters overlapping by more make a line condensed
+	lineGap          = 2.0  // a wider gap separates lines, such as columns and cells
+	joinGap          = 0.5  // runs this close on one baseline are one line
+	overlap          = 0.6  // fraction of the smaller height that glyphs on one baseline share
+	kerning          = 0.5  // how far a glyph may overlap the previous one
 )
 
-type kind int
+type charClass int
 
 const (
-	isNothing kind = iota
-	isSpace
-	isGlyph
+	classIgnored charClass = iota
+	classSpace
+	classGlyph
 )
 
-// classify sorts a UTF-16 or UTF-32 unit. high keeps the first half of a
-// surrogate pair between two calls.
-func classify(r rune, high *rune) (kind, rune) {
+// classify classifies a UTF-16 or UTF-32 code unit. high holds the first half of a surrogate pair between calls.
+func classify(r rune, high *rune) (charClass, rune) {
 	before := *high
 	*high = 0
 	switch {
 	case r >= 0xD800 && r < 0xDC00:
 		*high = r
-		return isNothing, 0
+		return classIgnored, 0
 	case r >= 0xDC00 && r < 0xE000:
 		if before == 0 {
-			return isNothing, 0
+			return classIgnored, 0
 		}
-		return isGlyph, (before-0xD800)<<10 + (r - 0xDC00) + 0x10000
+		return classGlyph, (before-0xD800)<<10 + (r - 0xDC00) + 0x10000
 	case r == 2: // pdfium's mark for a hyphen at the end of a line
-		return isGlyph, '-'
+		return classGlyph, '-'
 	case unicode.IsSpace(r):
-		return isSpace, ' '
+		return classSpace, ' '
 	case !utf8.ValidRune(r), unicode.IsControl(r), unicode.Is(unicode.Cf, r), r&0xFFFE == 0xFFFE, r == unicode.ReplacementChar:
-		return isNothing, 0
+		return classIgnored, 0
 	}
-	return isGlyph, r
+	return classGlyph, r
 }
 
-// placed is a glyph in its line's own frame: u along the line, v across it,
-// both growing in reading direction.
-type placed struct {
+// placedGlyph is a glyph in line coordinates: u runs along the line and v across it, both in reading direction.
+type placedGlyph struct {
 	glyph
 	u0, v0, u1, v1 float64
 }
 
-func (g glyph) place() placed {
+func (g glyph) place() placedGlyph {
 	b := g.box
 	if s := g.slant; s != nil {
-		return placed{g, s.u0, s.v0, s.u1, s.v1}
+		return placedGlyph{g, s.u0, s.v0, s.u1, s.v1}
 	}
 	switch g.direction {
 	case 1:
-		return placed{g, b.y0, -b.x1, b.y1, -b.x0}
+		return placedGlyph{g, b.y0, -b.x1, b.y1, -b.x0}
 	case 2:
-		return placed{g, -b.x1, -b.y1, -b.x0, -b.y0}
+		return placedGlyph{g, -b.x1, -b.y1, -b.x0, -b.y0}
 	case 3:
-		return placed{g, -b.y1, b.x0, -b.y0, b.x1}
+		return placedGlyph{g, -b.y1, b.x0, -b.y0, b.x1}
 	}
-	return placed{g, b.x0, b.y0, b.x1, b.y1}
+	return placedGlyph{g, b.x0, b.y0, b.x1, b.y1}
 }
 
-// piece is a run of glyphs that follow one another on a baseline.
-type piece struct {
-	glyphs         []placed
+// textRun is a sequence of adjacent glyphs on one baseline.
+type textRun struct {
+	glyphs         []placedGlyph
 	u0, v0, u1, v1 float64
 }
 
-func (p *piece) add(g placed) {
+func (p *textRun) add(g placedGlyph) {
 	if len(p.glyphs) == 0 {
 		p.u0, p.v0, p.u1, p.v1 = g.u0, g.v0, g.u1, g.v1
 	} else {
@@ -95,14 +92,12 @@ func (p *piece) add(g placed) {
 	p.glyphs = append(p.glyphs, g)
 }
 
-func (p *piece) last() placed { return p.glyphs[len(p.glyphs)-1] }
+func (p *textRun) last() placedGlyph { return p.glyphs[len(p.glyphs)-1] }
 
-// layOut builds lines and words from glyphs in the order of the file. Lines
-// keep that order, because it is the one the author's program wrote; what was
-// written into fields comes behind what it answers.
-// samples are the glyphs of each line by which its font is told.
+// layOut groups glyphs into lines and words. Lines keep the file's order, except that field values follow their
+// labels. samples holds, per line, the glyph indexes used to detect its font.
 func layOut(glyphs []glyph) (text document.Text, samples [][]int) {
-	pieces := seat(withoutWatermarks(join(split(glyphs))))
+	pieces := reorderFields(withoutWatermarks(joinRuns(splitRuns(glyphs))))
 	words, runes := 0, 0
 	for _, p := range pieces {
 		line := p.line()
@@ -111,38 +106,36 @@ func layOut(glyphs []glyph) (text document.Text, samples [][]int) {
 			runes += utf8.RuneCountInString(w.Text)
 			if words > document.MaxWordsPerPage || runes > document.MaxRunesPerPage {
 				line.Words = line.Words[:i]
-				text.Cut = true
+				text.Truncated = true
 				break
 			}
 		}
 		if len(line.Words) > 0 {
 			text.Lines = append(text.Lines, line)
-			samples = append(samples, p.samples())
+			samples = append(samples, p.sampleIndexes())
 		}
-		if text.Cut {
+		if text.Truncated {
 			break
 		}
 	}
 	return text, samples
 }
 
-// samples are the first glyph, one in the middle and the last one, by their
-// index.
-func (p *piece) samples() []int {
+// sampleIndexes returns the indexes of the first, middle and last glyph.
+func (p *textRun) sampleIndexes() []int {
 	n := len(p.glyphs)
 	return []int{p.glyphs[0].index, p.glyphs[n/2].index, p.glyphs[n-1].index}
 }
 
-// split cuts the glyphs where one does not continue the baseline of the one
-// before.
-func split(glyphs []glyph) []*piece {
-	var pieces []*piece
-	var current *piece
+// splitRuns starts a new run wherever a glyph does not continue the previous one.
+func splitRuns(glyphs []glyph) []*textRun {
+	var pieces []*textRun
+	var current *textRun
 	for _, g := range glyphs {
 		p := g.place()
 		if current == nil || !continues(current.last(), p) {
-			p.spaced = p.spaced && p.follows(p.blank())
-			current = &piece{}
+			p.spaced = p.spaced && p.follows(p.spacePosition())
+			current = &textRun{}
 			pieces = append(pieces, current)
 		}
 		current.add(p)
@@ -150,11 +143,11 @@ func split(glyphs []glyph) []*piece {
 	return pieces
 }
 
-func continues(last, next placed) bool {
+func continues(last, next placedGlyph) bool {
 	if !parallel(last, next) {
 		return false
 	}
-	if unicode.Is(unicode.Mn, next.char) || ligature(last, next) {
+	if unicode.Is(unicode.Mn, next.char) || isLigature(last, next) {
 		return true
 	}
 	if !sameBaseline(last.v0, last.v1, next.v0, next.v1) {
@@ -164,12 +157,14 @@ func continues(last, next placed) bool {
 	return gap >= -kerning*height && gap <= lineGap*height
 }
 
-// ligature reports whether two characters are drawn as one.
-func ligature(last, next placed) bool { return last.box == next.box && last.index+1 == next.index }
+// isLigature reports whether two characters are drawn as one.
+func isLigature(last, next placedGlyph) bool {
+	return last.box == next.box && last.index+1 == next.index
+}
 
 // distance is the gap between two glyphs in reading direction, which is
 // mirrored for scripts written from right to left.
-func distance(last, next placed) float64 {
+func distance(last, next placedGlyph) float64 {
 	if unicode.In(next.char, unicode.Hebrew, unicode.Arabic) && unicode.In(last.char, unicode.Hebrew, unicode.Arabic) {
 		return last.u0 - next.u1
 	}
@@ -181,10 +176,10 @@ func sameBaseline(a0, a1, b0, b1 float64) bool {
 	return shared >= overlap*min(a1-a0, b1-b0)
 }
 
-// line cuts a piece into words.
-func (p *piece) line() document.Line {
+// line splits a run into words.
+func (p *textRun) line() document.Line {
 	var line document.Line
-	var word []placed
+	var word []placedGlyph
 	height, tracking := p.v1-p.v0, p.tracking()
 	for i, g := range p.glyphs {
 		if i > 0 && separates(p.glyphs[i-1], g, height, tracking) {
@@ -197,8 +192,8 @@ func (p *piece) line() document.Line {
 	return line
 }
 
-func separates(last, next placed, height, tracking float64) bool {
-	if unicode.Is(unicode.Mn, next.char) || ligature(last, next) {
+func separates(last, next placedGlyph, height, tracking float64) bool {
+	if unicode.Is(unicode.Mn, next.char) || isLigature(last, next) {
 		return false
 	}
 	height = min(height, max(last.v1-last.v0, next.v1-next.v0))
@@ -209,16 +204,16 @@ func separates(last, next placed, height, tracking float64) bool {
 	return next.spaced || gap > wordGap*height || next.hinted && gap > hintedGap*height
 }
 
-// tracking is the distance that all letters of a condensed line have, below
-// zero; 0 in a usual one, and where spaces tell the words apart.
-func (p *piece) tracking() float64 {
+// tracking returns the negative letter spacing of a condensed line. It returns 0 for normal lines and for lines with
+// explicit spaces.
+func (p *textRun) tracking() float64 {
 	const few = 4
 	var gaps []float64
 	for i, g := range p.glyphs[1:] {
 		if g.spaced {
 			return 0
 		}
-		if last := p.glyphs[i]; !unicode.Is(unicode.Mn, g.char) && !ligature(last, g) {
+		if last := p.glyphs[i]; !unicode.Is(unicode.Mn, g.char) && !isLigature(last, g) {
 			gaps = append(gaps, distance(last, g))
 		}
 	}
@@ -226,20 +221,20 @@ func (p *piece) tracking() float64 {
 		return 0
 	}
 	slices.Sort(gaps)
-	if usual := gaps[len(gaps)/2]; usual < -tracked*(p.v1-p.v0) {
+	if usual := gaps[len(gaps)/2]; usual < -condensedOverlap*(p.v1-p.v0) {
 		return usual
 	}
 	return 0
 }
 
-func appendWord(words []document.Word, glyphs []placed) []document.Word {
+func appendWord(words []document.Word, glyphs []placedGlyph) []document.Word {
 	if len(glyphs) == 0 {
 		return words
 	}
 	var text strings.Builder
 	box := glyphs[0].box
 	for _, g := range glyphs {
-		if g.char >= 0xFB00 && g.char <= 0xFB06 { // Latin ligatures: nobody searches for them
+		if g.char >= 0xFB00 && g.char <= 0xFB06 { // expand Latin ligatures so that search matches them
 			text.WriteString(norm.NFKC.String(string(g.char)))
 		} else {
 			text.WriteRune(g.char)
@@ -249,12 +244,12 @@ func appendWord(words []document.Word, glyphs []placed) []document.Word {
 	return append(words, document.Word{Text: norm.NFC.String(text.String()), Box: box.box()})
 }
 
-// box rounds to hundredths of a point and keeps what is not finite out.
+// box converts r to a document.Box, rounded to 0.01 pt. NaN and infinity become 0.
 func (r rect) box() document.Box {
-	return document.Box{X: hundredths(r.x0), Y: hundredths(r.y0), W: hundredths(r.x1 - r.x0), H: hundredths(r.y1 - r.y0)}
+	return document.Box{X: roundCoordinate(r.x0), Y: roundCoordinate(r.y0), W: roundCoordinate(r.x1 - r.x0), H: roundCoordinate(r.y1 - r.y0)}
 }
 
-func hundredths(v float64) float32 {
+func roundCoordinate(v float64) float32 {
 	if math.IsNaN(v) || math.IsInf(v, 0) {
 		return 0
 	}

@@ -13,11 +13,11 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// maxAnnotations bounds how many annotations are looked at for links.
+// maxAnnotations limits how many annotations of a page are read.
 const maxAnnotations = 4 * document.MaxLinks
 
-// links reads where a page leads. Links of damaged files are left out.
-func (o *openFile) links(page requests.Page, f frame) (out []document.Link, err error) {
+// links returns the links of a page, skipping damaged ones.
+func (o *openFile) links(page requests.Page, f pageTransform) (out []document.Link, err error) {
 	for at, looked := 0, 0; looked < maxAnnotations && len(out) < document.MaxLinks; looked++ {
 		next, err := o.lib.FPDFLink_Enumerate(&requests.FPDFLink_Enumerate{Page: page, StartPos: at})
 		if err != nil {
@@ -38,8 +38,8 @@ func (o *openFile) links(page requests.Page, f frame) (out []document.Link, err 
 	return out, nil
 }
 
-// link reads one link; ok is false where it leads nowhere that is shown.
-func (o *openFile) link(ref references.FPDF_LINK, f frame) (out document.Link, ok bool, err error) {
+// link reads one link. ok is false if its target is missing or unsupported.
+func (o *openFile) link(ref references.FPDF_LINK, f pageTransform) (out document.Link, ok bool, err error) {
 	area, err := o.lib.FPDFLink_GetAnnotRect(&requests.FPDFLink_GetAnnotRect{Link: ref})
 	if err != nil || area.Rect == nil {
 		return out, false, onlyTraps(err)
@@ -50,7 +50,7 @@ func (o *openFile) link(ref references.FPDF_LINK, f frame) (out document.Link, o
 		return out, false, nil
 	}
 	direct, err := o.lib.FPDFLink_GetDest(&requests.FPDFLink_GetDest{Document: o.doc, Link: ref})
-	if trapped(err) {
+	if isTrap(err) {
 		return out, false, err
 	}
 	if err == nil && direct.Dest != nil {
@@ -61,12 +61,11 @@ func (o *openFile) link(ref references.FPDF_LINK, f frame) (out document.Link, o
 	if err != nil || act.Action == nil {
 		return out, false, onlyTraps(err)
 	}
-	return o.follow(out, *act.Action)
+	return o.resolveAction(out, *act.Action)
 }
 
-// follow reads what a link's action does. Programs and other files are never
-// led to.
-func (o *openFile) follow(out document.Link, act references.FPDF_ACTION) (document.Link, bool, error) {
+// resolveAction resolves a link's action. Launch actions and links to other files are rejected.
+func (o *openFile) resolveAction(out document.Link, act references.FPDF_ACTION) (document.Link, bool, error) {
 	kind, err := o.lib.FPDFAction_GetType(&requests.FPDFAction_GetType{Action: act})
 	if err != nil {
 		return out, false, onlyTraps(err)
@@ -90,7 +89,7 @@ func (o *openFile) follow(out document.Link, act references.FPDF_ACTION) (docume
 	return out, false, nil
 }
 
-// pageOf is the page, from 1, that a destination is on; 0 where there is none.
+// pageOf returns the 1-based page of a destination, or 0 if it has none.
 func (o *openFile) pageOf(dest references.FPDF_DEST) (int, error) {
 	at, err := o.lib.FPDFDest_GetDestPageIndex(&requests.FPDFDest_GetDestPageIndex{Document: o.doc, Dest: dest})
 	if err != nil || at.Index < 0 || at.Index >= o.pages {
@@ -99,16 +98,15 @@ func (o *openFile) pageOf(dest references.FPDF_DEST) (int, error) {
 	return at.Index + 1, nil
 }
 
-// onlyTraps forgets the errors of a damaged file.
+// onlyTraps returns err if it is a trap, and ignores errors caused by a damaged file.
 func onlyTraps(err error) error {
-	if trapped(err) {
+	if isTrap(err) {
 		return err
 	}
 	return nil
 }
 
-// cleanURI gives an address that a person may be shown, else "": of the web
-// or of mail, printable, bounded.
+// cleanURI returns s if it is a printable http, https or mailto URI within the length limit, and "" otherwise.
 func cleanURI(s string) string {
 	s = strings.TrimSpace(s)
 	if len(s) > 4*document.MaxURIRunes || !utf8.ValidString(s) || utf8.RuneCountInString(s) > document.MaxURIRunes {

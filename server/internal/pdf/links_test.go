@@ -73,7 +73,7 @@ func TestFonts(t *testing.T) {
 		"Times-Roman": {}, "Times-Bold": {true}, "ABCDEF+TimesNewRomanPS-BoldMT": {true}, "Arial-Black": {true}, "Boldoni": {true},
 		".VnTime": {false, true}, "ABCDEF+.VnTimeH": {false, true}, "VNI-Times": {false, true}, "Vnexpress": {},
 	} {
-		if got := [2]bool{boldFont(name, 0), codedFont(name)}; got != want {
+		if got := [2]bool{isBoldFont(name, 0), isLegacyEncodedFont(name)}; got != want {
 			t.Errorf("%s: bold, coded %v, want %v", name, got, want)
 		}
 	}
@@ -100,8 +100,8 @@ func TestFonts(t *testing.T) {
 	}
 }
 
-// A page that has only what a font of symbols means is as a scan is.
-func TestPrivateAlphabetIsNoText(t *testing.T) {
+// A page with only symbol-font characters is treated as a scan.
+func TestPrivateUseCharactersAreNotText(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
 	file := onePageFile(t, a4Box, "BT /F 12 Tf 50 700 Td (ABC) Tj 0 -20 Td (CBA) Tj ET", 0xE001, 0xE002, 0xF0B7)
@@ -114,7 +114,7 @@ func TestPrivateAlphabetIsNoText(t *testing.T) {
 	}
 }
 
-func TestRightToCopy(t *testing.T) {
+func TestCopyPermission(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
 	for name, c := range map[string]struct {
@@ -128,7 +128,7 @@ func TestRightToCopy(t *testing.T) {
 		if err := doc.OutputFileAndClose(path); err != nil {
 			t.Fatal(err)
 		}
-		info, err := p.Inspect(background(t), path)
+		info, err := p.Inspect(testContext(t), path)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -136,7 +136,7 @@ func TestRightToCopy(t *testing.T) {
 			t.Errorf("%s: no copy is %t", name, info.NoCopy)
 		}
 	}
-	info, err := p.Inspect(background(t), textPDF(t, 1))
+	info, err := p.Inspect(testContext(t), textPDF(t, 1))
 	if err != nil || info.NoCopy {
 		t.Errorf("a document without a lock: %t, %v", info.NoCopy, err)
 	}

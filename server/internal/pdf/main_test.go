@@ -17,7 +17,7 @@ import (
 	"phonghop/server/internal/pdf/pdftest"
 )
 
-var cacheDir = pdftest.Compiled()
+var cacheDir = pdftest.CacheDir()
 
 func TestMain(m *testing.M) {
 	if IsWorker(os.Args) {
@@ -30,18 +30,18 @@ func TestMain(m *testing.M) {
 	if err != nil {
 		panic(err)
 	}
-	worker = sync.OnceValues(func() ([]string, error) { return unwatched(folder) })
+	worker = sync.OnceValues(func() ([]string, error) { return buildWorkerWithoutRace(folder) })
 	code := m.Run()
 	_ = os.RemoveAll(folder)
 	os.Exit(code)
 }
 
-// worker starts the workers of tests; nil is this program.
+// worker returns the command for test workers; nil means the test binary.
 var worker func() ([]string, error)
 
-// unwatched builds a worker where this program has the race detector, with which each takes seconds to start. A worker serves one
-// call at a time; the tests of the documents' service and of the whole server have theirs watched.
-func unwatched(folder string) ([]string, error) {
+// buildWorkerWithoutRace builds a separate worker if the tests run under the race detector, which makes worker
+// start-up take seconds. Other packages' tests still run workers under it.
+func buildWorkerWithoutRace(folder string) ([]string, error) {
 	info, _ := debug.ReadBuildInfo()
 	if info == nil || !slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
 		return nil, nil
@@ -55,7 +55,7 @@ func unwatched(folder string) ([]string, error) {
 	return []string{program}, nil
 }
 
-// newPool makes a pool that ends with the test.
+// newPool creates a pool that is closed when the test ends.
 func newPool(t testing.TB, change func(*Config)) *Pool {
 	t.Helper()
 	command, err := worker()
@@ -78,8 +78,7 @@ func newPool(t testing.TB, change func(*Config)) *Pool {
 	return p
 }
 
-// write puts a file into the test's own folder.
-func write(t testing.TB, name string, data []byte) string {
+func writeTempFile(t testing.TB, name string, data []byte) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), name)
 	if err := os.WriteFile(path, data, 0o600); err != nil {
@@ -88,7 +87,7 @@ func write(t testing.TB, name string, data []byte) string {
 	return path
 }
 
-// textPDF makes a document with pages of writing, an outline and a title.
+// textPDF creates a document with text pages, an outline and a title.
 func textPDF(t testing.TB, pages int) string {
 	t.Helper()
 	doc := fpdf.New("P", "mm", "A4", "")
@@ -127,7 +126,7 @@ func corpus(t testing.TB) []string {
 	return files
 }
 
-func background(t testing.TB) context.Context {
+func testContext(t testing.TB) context.Context {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	t.Cleanup(cancel)

@@ -8,23 +8,21 @@ import (
 
 const wasmPage = 64 << 10
 
-// arena gives pdfium its linear memory, up to a limit, and remembers whether
-// pdfium ever asked for more. A refused request makes malloc fail inside
-// pdfium, which ends in a trap or in a picture with parts missing; the mark
-// tells both from a file that is merely damaged.
+// arena allocates pdfium's linear memory up to a limit, and records whether the limit was hit. A failed malloc causes
+// a trap or an incomplete image; the flag distinguishes that from a damaged file.
 type arena struct {
 	limit   uint64
 	refused bool
 }
 
-// context makes modules instantiated with the result take their memory from a.
+// context returns a context whose WebAssembly modules allocate from a.
 func (a *arena) context(ctx context.Context) context.Context {
 	return experimental.WithMemoryAllocator(ctx, experimental.MemoryAllocatorFunc(
-		func(_, _ uint64) experimental.LinearMemory { return newLinear(a) },
+		func(_, _ uint64) experimental.LinearMemory { return newLinearMemory(a) },
 	))
 }
 
-// allows records and answers whether a memory may grow to size bytes.
+// allows reports whether the memory may grow to size bytes, and records a refusal.
 func (a *arena) allows(size uint64) bool {
 	if size > a.limit {
 		a.refused = true

@@ -4,16 +4,16 @@ package pdf
 
 import "github.com/tetratelabs/wazero/experimental"
 
-// linear is a slice that doubles.
-type linear struct {
+// linearMemory is backed by a slice that doubles as it grows.
+type linearMemory struct {
 	arena *arena
 	mem   []byte
 }
 
-func newLinear(a *arena) experimental.LinearMemory { return &linear{arena: a} }
+func newLinearMemory(a *arena) experimental.LinearMemory { return &linearMemory{arena: a} }
 
 // Reallocate implements experimental.LinearMemory.
-func (l *linear) Reallocate(size uint64) []byte {
+func (l *linearMemory) Reallocate(size uint64) []byte {
 	if !l.arena.allows(size) {
 		return nil
 	}
@@ -27,4 +27,4 @@ func (l *linear) Reallocate(size uint64) []byte {
 }
 
 // Free implements experimental.LinearMemory.
-func (l *linear) Free() { l.mem = nil }
+func (l *linearMemory) Free() { l.mem = nil }

@@ -8,25 +8,24 @@ import (
 	"github.com/tetratelabs/wazero/experimental"
 )
 
-// linear reserves addresses for the whole limit at once: it grows without
-// copying, the system commits only what is touched, and everything goes back
-// to the system when the instance ends.
-type linear struct {
+// linearMemory maps address space for the whole limit at once, so it grows without copying. The OS commits only
+// touched pages, and gets all of them back on Free.
+type linearMemory struct {
 	arena *arena
 	mem   []byte
 }
 
-func newLinear(a *arena) experimental.LinearMemory {
+func newLinearMemory(a *arena) experimental.LinearMemory {
 	mem, err := syscall.Mmap(-1, 0, int(a.limit),
 		syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_ANON|syscall.MAP_PRIVATE)
 	if err != nil {
 		mem = nil
 	}
-	return &linear{arena: a, mem: mem}
+	return &linearMemory{arena: a, mem: mem}
 }
 
 // Reallocate implements experimental.LinearMemory.
-func (l *linear) Reallocate(size uint64) []byte {
+func (l *linearMemory) Reallocate(size uint64) []byte {
 	if !l.arena.allows(size) || size > uint64(len(l.mem)) {
 		return nil
 	}
@@ -34,7 +33,7 @@ func (l *linear) Reallocate(size uint64) []byte {
 }
 
 // Free implements experimental.LinearMemory.
-func (l *linear) Free() {
+func (l *linearMemory) Free() {
 	if l.mem == nil {
 		return
 	}

@@ -10,30 +10,29 @@ import (
 	"phonghop/server/internal/picture"
 )
 
-// FromPicture makes a PDF of a photo or of the pages of a scan (JPEG, PNG,
-// TIFF), to out, which it makes or overwrites. The error is a
-// *document.Refusal when the file is at fault.
-func (p *Pool) FromPicture(ctx context.Context, file, out string) error {
+// FromImage converts a JPEG, PNG or TIFF file to a PDF at out, overwriting it. It returns a *document.Refusal if the
+// input is invalid.
+func (p *Pool) FromImage(ctx context.Context, file, out string) error {
 	out, err := filepath.Abs(out)
 	if err != nil {
 		return err
 	}
-	_, _, err = p.call(ctx, request{Op: opPicture, File: file, Out: out})
+	_, _, err = p.call(ctx, request{Op: opFromImage, File: file, Out: out})
 	return err
 }
 
-// pictures serves opPicture.
-func (e *engine) pictures(req request) error {
-	e.close() // makes room
+// fromImage handles opFromImage.
+func (e *engine) fromImage(req request) error {
+	e.close() // free pdfium's memory first
 	defer debug.FreeOSMemory()
 	in, err := os.Open(req.File)
 	if err != nil {
 		return err
 	}
-	defer func() { _ = in.Close() }() // only read
+	defer func() { _ = in.Close() }() // read-only
 	info, err := in.Stat()
 	if err != nil {
 		return err
 	}
-	return toFile(req.Out, func(w io.Writer) error { return picture.Write(in, info.Size(), e.set.MaxPages, w) })
+	return writeFile(req.Out, func(w io.Writer) error { return picture.Write(in, info.Size(), e.settings.MaxPages, w) })
 }

@@ -16,11 +16,11 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// The corners of a picture that stands upright, from the left of the upper ones.
+// The corner colours of an upright image, in reading order.
 var corners = [4]color.RGBA{{220, 30, 30, 255}, {30, 170, 30, 255}, {30, 30, 220, 255}, {20, 20, 20, 255}}
 
-// held is the picture as a camera keeps it that was held in one of the eight ways.
-func held(turned, w, h int) *image.RGBA {
+// orientedImage returns the test image as stored for EXIF orientation 1 to 8.
+func orientedImage(turned, w, h int) *image.RGBA {
 	size := image.Rect(0, 0, w, h)
 	if turned >= 5 {
 		size = image.Rect(0, 0, h, w)
@@ -47,27 +47,27 @@ func asJPEG(t *testing.T, i image.Image) []byte {
 	return out.Bytes()
 }
 
-// photo is a JPEG that says how it was held.
+// photo returns a JPEG with an EXIF orientation.
 func photo(t *testing.T, turned, w, h int) []byte {
 	t.Helper()
-	data := asJPEG(t, held(turned, w, h))
+	data := asJPEG(t, orientedImage(turned, w, h))
 	exif := append([]byte("Exif\x00\x00MM\x00*\x00\x00\x00\x08\x00\x01\x01\x12\x00\x03\x00\x00\x00\x01\x00"), byte(turned), 0, 0, 0, 0, 0, 0)
 	head := binary.BigEndian.AppendUint16([]byte("\xff\xd8\xff\xe1"), uint16(len(exif)+2)) //nolint:gosec // short
 	return append(append(head, exif...), data[2:]...)
 }
 
-// pages has a file made into a PDF, and gives its pages as they are seen.
-func (p *Pool) pages(t *testing.T, data []byte) []image.Image {
+// convertAndRender converts an image to PDF and renders its pages.
+func (p *Pool) convertAndRender(t *testing.T, data []byte) []image.Image {
 	t.Helper()
 	out := filepath.Join(t.TempDir(), "out.pdf")
-	if err := p.FromPicture(background(t), write(t, "in", data), out); err != nil {
+	if err := p.FromImage(testContext(t), writeTempFile(t, "in", data), out); err != nil {
 		t.Fatal(err)
 	}
-	check(t, out)
-	if made, err := os.ReadFile(out); err != nil || bytes.Contains(made, []byte("Exif\x00")) { //nolint:gosec // of this test
+	checkWithQPDF(t, out)
+	if created, err := os.ReadFile(out); err != nil || bytes.Contains(created, []byte("Exif\x00")) { //nolint:gosec // of this test
 		t.Errorf("it tells where the photo was taken, or nothing: %v", err)
 	}
-	info, err := p.Inspect(background(t), out)
+	info, err := p.Inspect(testContext(t), out)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -79,9 +79,8 @@ func (p *Pool) pages(t *testing.T, data []byte) []image.Image {
 	return all
 }
 
-// upright reports whether the corners of a picture are where they belong, in
-// the part of the page that it takes.
-func upright(page image.Image, part image.Rectangle) bool {
+// isUpright reports whether the corner colours are in the right places within part.
+func isUpright(page image.Image, part image.Rectangle) bool {
 	for n, want := range corners {
 		at := part.Min.Add(image.Pt(part.Dx()*(1+n%2*2)/4, part.Dy()*(1+n/2*2)/4))
 		r, g, b, _ := page.At(at.X, at.Y).RGBA()
@@ -94,11 +93,11 @@ func upright(page image.Image, part image.Rectangle) bool {
 	return true
 }
 
-func TestPhotosStandUpright(t *testing.T) {
+func TestPhotosFollowEXIFOrientation(t *testing.T) {
 	p := newPool(t, nil)
 	for turned := 1; turned <= 8; turned++ {
 		for _, size := range []image.Point{{1200, 900}, {900, 1200}} {
-			all := p.pages(t, photo(t, turned, size.X, size.Y))
+			all := p.convertAndRender(t, photo(t, turned, size.X, size.Y))
 			if len(all) != 1 {
 				t.Fatalf("%d pages", len(all))
 			}
@@ -106,7 +105,7 @@ func TestPhotosStandUpright(t *testing.T) {
 			if (b.Dx() > b.Dy()) != (size.X > size.Y) {
 				t.Errorf("held %d, %v: the page lies as %v", turned, size, b)
 			}
-			if !upright(all[0], b) {
+			if !isUpright(all[0], b) {
 				t.Errorf("held %d, %v: not upright", turned, size)
 			}
 		}
@@ -120,7 +119,7 @@ type tiffPage struct {
 	tables []byte
 }
 
-// asTIFF writes pages one after the other.
+// asTIFF encodes a multi-page TIFF.
 func asTIFF(pages ...tiffPage) []byte {
 	o := binary.LittleEndian
 	out := []byte("II*\x00\x00\x00\x00\x00")
@@ -166,11 +165,10 @@ func asTIFF(pages ...tiffPage) []byte {
 	return out
 }
 
-// All pages of a scan are there, however each is packed: plain, or as JPEG in
-// strips that have their tables in common. A thumbnail is no page.
-func TestAllPagesOfAScan(t *testing.T) {
+// Pages are uncompressed, or JPEG strips with shared tables. A thumbnail is not a page.
+func TestMultiPageTIFF(t *testing.T) {
 	const w, h = 800, 1120
-	whole := held(1, w, h)
+	whole := orientedImage(1, w, h)
 	var plain []byte
 	for at := 0; at < len(whole.Pix); at += 4 {
 		plain = append(plain, whole.Pix[at:at+3]...)
@@ -191,18 +189,18 @@ func TestAllPagesOfAScan(t *testing.T) {
 	third := tiffPage{tags: append([][3]uint32{{259, 3, 7}, {278, 4, h / 2}}, size...), strips: strips, tables: tables}
 	third.tags[5] = [3]uint32{262, 3, 6}
 	small := tiffPage{tags: append([][3]uint32{{254, 4, 1}, {259, 3, 1}, {278, 4, h}}, size...), strips: [][]byte{plain}}
-	all := newPool(t, nil).pages(t, asTIFF(first, small, first, third))
+	all := newPool(t, nil).convertAndRender(t, asTIFF(first, small, first, third))
 	if len(all) != 3 {
 		t.Fatalf("%d pages", len(all))
 	}
 	for n, page := range all {
-		if !upright(page, page.Bounds()) {
+		if !isUpright(page, page.Bounds()) {
 			t.Errorf("page %d is another one", n+1)
 		}
 	}
 }
 
-func TestPicturesThatAreNone(t *testing.T) {
+func TestInvalidImagesAreRefused(t *testing.T) {
 	p := newPool(t, nil)
 	whole := photo(t, 1, 400, 300)
 	var wide bytes.Buffer
@@ -210,7 +208,7 @@ func TestPicturesThatAreNone(t *testing.T) {
 		t.Fatal(err)
 	}
 	large := bytes.Clone(wide.Bytes())
-	copy(large[16:], "\x00\x01\x00\x00\x00\x01\x00\x00") // 65,536 x 65,536, and no such sum
+	copy(large[16:], "\x00\x01\x00\x00\x00\x01\x00\x00") // 65,536 x 65,536, with a wrong checksum
 	for name, c := range map[string]struct {
 		data []byte
 		code document.Code
@@ -218,7 +216,7 @@ func TestPicturesThatAreNone(t *testing.T) {
 		"cut off": {whole[:len(whole)/2], document.CodeBroken}, "a promise": {large, document.CodeBroken}, "no page": {[]byte("II*\x00\x00\x00\x00\x00\x00\x00\x00\x00"), document.CodeBroken},
 		"text": {[]byte("chỉ là chữ thôi"), document.CodeNotPDF},
 	} {
-		err := p.FromPicture(background(t), write(t, "in", c.data), filepath.Join(t.TempDir(), "out.pdf"))
+		err := p.FromImage(testContext(t), writeTempFile(t, "in", c.data), filepath.Join(t.TempDir(), "out.pdf"))
 		if !errors.Is(err, &document.Refusal{Code: c.code}) {
 			t.Errorf("%s: %v", name, err)
 		}

@@ -13,31 +13,27 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// ErrClosed is returned by a Pool that was closed.
-var ErrClosed = errors.New("the PDF workers are stopped")
+// ErrClosed is returned by calls on a closed Pool.
+var ErrClosed = errors.New("PDF worker pool is closed")
 
-// Config says how a Pool works. The zero value of a field stands for the
-// default.
+// Config configures a Pool. Zero fields take their defaults.
 type Config struct {
 	// Command starts a worker. Default: this binary with WorkerArg.
 	Command []string
-	// CacheDir keeps pdfium's compiled code, so that a worker starts in 60 ms
-	// instead of 2 s. It must be writable by nobody else. Empty: no cache.
+	// CacheDir caches pdfium's compiled code, so that a worker starts in 60 ms instead of 2 s. It must not be writable
+	// by other users. Empty disables the cache.
 	CacheDir string
 	// Workers is the number of processes. Default 2.
 	Workers int
-	// Memory bounds what pdfium may use for one document, in bytes. A worker
-	// whose physical memory grows by 256 MiB more than that is killed (Linux).
-	// Default 512 MiB, at most 3 GiB.
+	// Memory limits pdfium's memory per document, in bytes. On Linux, a worker is killed if its resident memory grows
+	// by 256 MiB more than this. Default 512 MiB, at most 3 GiB.
 	Memory int64
-	// Authorities is the folder with the certificates of those whose word on
-	// signatures is taken; it need not be there.
+	// Authorities is the directory of CA certificates trusted for signatures. It need not exist.
 	Authorities string
 	// MaxPages is the number of pages above which a document is refused.
 	// Default 5,000.
 	MaxPages int
-	// Timeout bounds one call, without the wait for a free worker.
-	// Default 30 s.
+	// Timeout limits one call, not counting the wait for a free worker. Default 30 s.
 	Timeout time.Duration
 	// StartTimeout bounds the start of a worker. Default 2 min.
 	StartTimeout time.Duration
@@ -49,7 +45,7 @@ func (c Config) withDefaults() (Config, error) {
 	if len(c.Command) == 0 {
 		self, err := os.Executable()
 		if err != nil {
-			return c, fmt.Errorf("find this program: %w", err)
+			return c, fmt.Errorf("locate executable: %w", err)
 		}
 		c.Command = []string{self, WorkerArg}
 	}
@@ -74,20 +70,18 @@ func (c Config) withDefaults() (Config, error) {
 	return c, nil
 }
 
-// overhead is what a call may need beside pdfium's memory: pixels are there
-// twice while a picture is encoded.
-const overhead = 256 << 20
+// memoryOverhead is the memory allowed beyond pdfium's own, in bytes. Encoding holds two copies of the pixels.
+const memoryOverhead = 256 << 20
 
-// Pool draws and reads PDF files in worker processes. Its methods may be
-// called from any goroutine. It implements document.Renderer.
+// Pool renders and reads PDF files in worker processes. It implements document.Renderer and is safe for concurrent
+// use.
 //
-// All methods take the path of a file that does not change, and return a
-// *document.Refusal when the file or the request is at fault. A context that
-// ends stops the wait, not the work. Calls for a file that a worker has open
-// go to this worker.
+// All methods take the path of an immutable file, and return a *document.Refusal if the file or the request is
+// invalid. Cancelling the context stops the wait, but not the worker. Calls prefer the worker that already has the
+// file open.
 type Pool struct {
 	config   Config
-	starting sync.Mutex // one start at a time: the first one fills the cache
+	starting sync.Mutex // serialises starts, so that the first one fills the cache
 	calls    sync.WaitGroup
 	stopped  chan struct{}
 
@@ -97,22 +91,22 @@ type Pool struct {
 	waiting []*waiter
 }
 
-// slot is the place of one worker. Its fields belong to whoever holds it.
+// slot holds one worker. Its fields are owned by the goroutine that acquired it.
 type slot struct {
 	process *process // nil: not running
-	file    string   // what it has open
+	file    string   // the file that the worker has open
 	busy    bool     // guarded by Pool.mu, as are the two below
 	used    time.Time
 	running *process // the process to kill on Close
 }
 
 type waiter struct {
-	file   string
-	passed int // how often others were served first
-	given  chan *slot
+	file    string
+	skipped int // how many later calls were served first
+	granted chan *slot
 }
 
-// NewPool makes a Pool. Workers start when they are needed.
+// NewPool creates a Pool. Workers start on demand.
 func NewPool(config Config) (*Pool, error) {
 	config, err := config.withDefaults()
 	if err != nil {
@@ -138,35 +132,34 @@ func (p *Pool) Inspect(ctx context.Context, file string) (document.Info, error) 
 		return document.Info{}, err
 	}
 	if res.Info == nil || len(res.Info.Sizes) == 0 || len(res.Info.Sizes) > p.config.MaxPages {
-		return document.Info{}, errors.New("the PDF worker gave a wrong answer")
+		return document.Info{}, errors.New("invalid response from PDF worker")
 	}
 	res.Info.Signatures, err = p.signatures(ctx, file)
 	return *res.Info, err
 }
 
-// Draw draws a page (from 1) so that the whole page is width pixels wide
-// (MinWidth to MaxWidth), or the tile of it when tile is not zero. A tile must
-// lie within document.Grid(size, width), and its sides be at most MaxTileSide.
-func (p *Pool) Draw(ctx context.Context, file string, page, width int, tile document.Rect) (document.Picture, error) {
+// Draw renders a 1-based page at width pixels (MinWidth to MaxWidth), or only the given tile if it is not zero. A tile
+// must lie within document.Grid(size, width), with sides of at most MaxTileSide.
+func (p *Pool) Draw(ctx context.Context, file string, page, width int, tile document.Rect) (document.Image, error) {
 	res, body, err := p.call(ctx, request{Op: opDraw, File: file, Page: page, Width: width, Tile: tile})
 	if err != nil {
-		return document.Picture{}, err
+		return document.Image{}, err
 	}
 	if res.Picture == nil || len(body) == 0 {
-		return document.Picture{}, errors.New("the PDF worker gave a wrong answer")
+		return document.Image{}, errors.New("invalid response from PDF worker")
 	}
 	h := res.Picture
-	return document.Picture{ContentType: h.ContentType, Width: h.Width, Height: h.Height, Data: body}, nil
+	return document.Image{ContentType: h.ContentType, Width: h.Width, Height: h.Height, Data: body}, nil
 }
 
-// Text returns the words of a page (from 1) with their boxes.
+// Text returns the words of a 1-based page with their bounding boxes.
 func (p *Pool) Text(ctx context.Context, file string, page int) (document.Text, error) {
 	res, _, err := p.call(ctx, request{Op: opText, File: file, Page: page})
 	if err != nil {
 		return document.Text{}, err
 	}
 	if res.Text == nil {
-		return document.Text{}, errors.New("the PDF worker gave a wrong answer")
+		return document.Text{}, errors.New("invalid response from PDF worker")
 	}
 	return *res.Text, nil
 }
@@ -201,7 +194,7 @@ type result struct {
 	err  error
 }
 
-// call finds a worker and has it answer the request.
+// call acquires a worker and runs the request on it.
 func (p *Pool) call(ctx context.Context, req request) (response, []byte, error) {
 	path, err := filepath.Abs(req.File)
 	if err != nil {
@@ -214,7 +207,7 @@ func (p *Pool) call(ctx context.Context, req request) (response, []byte, error) 
 	}
 	answered := make(chan result, 1)
 	go func() {
-		defer p.calls.Done() // counted by acquire
+		defer p.calls.Done() // matches the Add in acquire
 		var r result
 		r.res, r.body, r.err = p.run(s, req)
 		p.release(s) // first, so that the caller's next call finds this worker
@@ -228,8 +221,7 @@ func (p *Pool) call(ctx context.Context, req request) (response, []byte, error) 
 	}
 }
 
-// run performs a request on a slot. A worker that dies of itself may have
-// been ended by somebody else: the request is tried once more.
+// run runs a request on a slot. It retries once if the worker dies, because something else may have killed it.
 func (p *Pool) run(s *slot, req request) (response, []byte, error) {
 	var res response
 	var body []byte
@@ -244,9 +236,9 @@ func (p *Pool) run(s *slot, req request) (response, []byte, error) {
 	case err != nil && p.isClosed():
 		return response{}, nil, ErrClosed
 	case errors.Is(err, errTimeout):
-		return response{}, nil, document.Refuse(document.CodeTimeout, "not done within %v", p.within(req))
+		return response{}, nil, document.Refuse(document.CodeTimeout, "not done within %v", p.timeoutFor(req))
 	case errors.Is(err, errMemory):
-		return response{}, nil, document.Refuse(document.CodeMemory, "the worker took more than %d MiB", (p.config.Memory+overhead)>>20)
+		return response{}, nil, document.Refuse(document.CodeMemory, "the worker took more than %d MiB", (p.config.Memory+memoryOverhead)>>20)
 	case errors.Is(err, errDied):
 		return response{}, nil, document.Refuse(document.CodeBroken, "%v", err)
 	case err != nil:
@@ -254,14 +246,13 @@ func (p *Pool) run(s *slot, req request) (response, []byte, error) {
 	case res.Code != "":
 		return response{}, nil, &document.Refusal{Code: res.Code, Detail: res.Detail}
 	case res.Failure != "":
-		return response{}, nil, p.failure(req, res.Failure)
+		return response{}, nil, p.workerError(req, res.Failure)
 	}
 	return res, body, nil
 }
 
-// failure is a worker's error that is not the document's fault. The usual one
-// keeps its meaning across the pipe.
-func (p *Pool) failure(req request, text string) error {
+// workerError converts a worker error that the document did not cause. It preserves fs.ErrNotExist across the pipe.
+func (p *Pool) workerError(req request, text string) error {
 	if _, err := os.Stat(req.File); errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("PDF worker: %w", err)
 	}
@@ -275,28 +266,28 @@ func (p *Pool) try(s *slot, req request) (response, []byte, error) {
 		}
 	}
 	var res response
-	body, err := s.process.exchange(req, &res, p.limits(p.within(req)))
+	body, err := s.process.exchange(req, &res, p.limits(p.timeoutFor(req)))
 	if err != nil {
 		if last := s.process.stderr.String(); last != "" && errors.Is(err, errDied) {
 			err = fmt.Errorf("%w: %s", err, last)
 		}
-		p.hold(s, nil)
+		p.setProcess(s, nil)
 		return response{}, nil, err
 	}
 	s.file = req.File
 	return res, body, nil
 }
 
-// within bounds a call. A scan has many pages, each of which takes as long as a photo.
-func (p *Pool) within(req request) time.Duration {
-	if req.Op == opPicture {
+// timeoutFor returns the timeout of a request. Multi-page scans get more time.
+func (p *Pool) timeoutFor(req request) time.Duration {
+	if req.Op == opFromImage {
 		return 4 * p.config.Timeout
 	}
 	return p.config.Timeout
 }
 
 func (p *Pool) limits(t time.Duration) limits {
-	return limits{time: t, resident: p.config.Memory + overhead, every: 100 * time.Millisecond}
+	return limits{time: t, resident: p.config.Memory + memoryOverhead, pollInterval: 100 * time.Millisecond}
 }
 
 func (p *Pool) start(s *slot) error {
@@ -309,18 +300,18 @@ func (p *Pool) start(s *slot) error {
 	if err != nil {
 		return err
 	}
-	p.hold(s, started)
+	p.setProcess(s, started)
 	set := settings{CacheDir: p.config.CacheDir, Memory: p.config.Memory, MaxPages: p.config.MaxPages}
 	if err := started.prepare(set, p.limits(p.config.StartTimeout)); err != nil {
-		p.hold(s, nil)
-		// Not errDied and the like: those would be blamed on the document.
+		p.setProcess(s, nil)
+		// Do not wrap: errDied and similar errors would be blamed on the document.
 		return errors.New("start a PDF worker: " + err.Error() + ": " + started.stderr.String())
 	}
 	return nil
 }
 
-// hold makes a process (or none) the slot's.
-func (p *Pool) hold(s *slot, process *process) {
+// setProcess assigns a process, or nil, to the slot.
+func (p *Pool) setProcess(s *slot, process *process) {
 	s.process, s.file = process, ""
 	p.mu.Lock()
 	s.running = process

@@ -26,10 +26,10 @@ func stubPool(t testing.TB, change func(*Config)) *Pool {
 	})
 }
 
-// ask returns the number of the process that answered.
-func ask(t testing.TB, p *Pool, file string) int {
+// workerPID returns the PID of the worker that handled the file.
+func workerPID(t testing.TB, p *Pool, file string) int {
 	t.Helper()
-	info, err := p.Inspect(background(t), file)
+	info, err := p.Inspect(testContext(t), file)
 	if err != nil {
 		t.Fatalf("%s: %v", file, err)
 	}
@@ -60,40 +60,40 @@ func TestPoolMisbehaviour(t *testing.T) {
 		t.Run(c.file, func(t *testing.T) {
 			t.Parallel()
 			p := stubPool(t, func(c *Config) { c.Workers, c.Timeout = 1, time.Second })
-			before := ask(t, p, "/good")
-			_, err := p.Inspect(background(t), "/"+c.file)
+			before := workerPID(t, p, "/good")
+			_, err := p.Inspect(testContext(t), "/"+c.file)
 			wantCode(t, err, c.code)
-			if after := ask(t, p, "/good"); after == before {
+			if after := workerPID(t, p, "/good"); after == before {
 				t.Error("the worker was not replaced")
 			}
 		})
 	}
 }
 
-func TestPoolMemoryWatch(t *testing.T) {
+func TestPoolEnforcesMemoryLimit(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("the memory of another process is read on Linux only")
 	}
 	t.Parallel()
 	p := stubPool(t, func(c *Config) { c.Workers, c.Memory, c.Timeout = 1, 16<<20, 2*time.Minute })
-	_, err := p.Inspect(background(t), "/eat")
+	_, err := p.Inspect(testContext(t), "/eat")
 	wantCode(t, err, document.CodeMemory)
-	ask(t, p, "/good")
+	workerPID(t, p, "/good")
 }
 
-func TestPoolTriesOnceMore(t *testing.T) {
+func TestPoolRetriesOnce(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, nil)
-	ask(t, p, filepath.Join(t.TempDir(), "die-once"))
+	workerPID(t, p, filepath.Join(t.TempDir(), "die-once"))
 }
 
 func TestPoolKilledInACall(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, func(c *Config) { c.Workers = 1 })
-	before := ask(t, p, "/good")
+	before := workerPID(t, p, "/good")
 	var after int
 	var wait sync.WaitGroup
-	wait.Go(func() { after = ask(t, p, "/slow") })
+	wait.Go(func() { after = workerPID(t, p, "/slow") })
 	for !anyBusy(p) {
 		runtime.Gosched()
 	}
@@ -121,15 +121,15 @@ func anyBusy(p *Pool) bool {
 	return false
 }
 
-func TestPoolKeepsAFileWithItsWorker(t *testing.T) {
+func TestPoolFileAffinity(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, nil)
-	a, b := ask(t, p, "/a"), ask(t, p, "/b")
+	a, b := workerPID(t, p, "/a"), workerPID(t, p, "/b")
 	if a == b {
 		t.Error("two files share a worker while another is free")
 	}
 	for range 5 {
-		if ask(t, p, "/a") != a || ask(t, p, "/b") != b {
+		if workerPID(t, p, "/a") != a || workerPID(t, p, "/b") != b {
 			t.Fatal("a file moved to another worker")
 		}
 	}
@@ -138,7 +138,7 @@ func TestPoolKeepsAFileWithItsWorker(t *testing.T) {
 func TestPoolContextStopsTheWait(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, func(c *Config) { c.Workers = 1 })
-	pid := ask(t, p, "/good")
+	pid := workerPID(t, p, "/good")
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
 	defer cancel()
 	if _, err := p.Inspect(ctx, "/slow"); !errors.Is(err, context.DeadlineExceeded) {
@@ -147,7 +147,7 @@ func TestPoolContextStopsTheWait(t *testing.T) {
 	if _, err := p.Inspect(ctx, "/queued"); !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("got %v", err)
 	}
-	if ask(t, p, "/good") != pid {
+	if workerPID(t, p, "/good") != pid {
 		t.Error("the worker was not let finish")
 	}
 }
@@ -157,7 +157,7 @@ func TestPoolManyCallers(t *testing.T) {
 	p := stubPool(t, nil)
 	var wait sync.WaitGroup
 	for i := range 60 {
-		wait.Go(func() { ask(t, p, "/"+string(rune('a'+i%5))) })
+		wait.Go(func() { workerPID(t, p, "/"+string(rune('a'+i%5))) })
 	}
 	wait.Wait()
 	p.mu.Lock()
@@ -170,7 +170,7 @@ func TestPoolManyCallers(t *testing.T) {
 func TestPoolClose(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, func(c *Config) { c.Workers = 1 })
-	ask(t, p, "/good")
+	workerPID(t, p, "/good")
 	errs := make(chan error, 3)
 	for range cap(errs) { // one in a worker, two in the queue
 		go func() {
@@ -189,28 +189,28 @@ func TestPoolClose(t *testing.T) {
 			t.Errorf("got %v", err)
 		}
 	}
-	if _, err := p.Inspect(background(t), "/good"); !errors.Is(err, ErrClosed) {
+	if _, err := p.Inspect(testContext(t), "/good"); !errors.Is(err, ErrClosed) {
 		t.Errorf("after Close: %v", err)
 	}
 }
 
-func TestPoolEndsIdleWorkers(t *testing.T) {
+func TestPoolStopsIdleWorkers(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, func(c *Config) { c.IdleTimeout = 50 * time.Millisecond })
-	first := ask(t, p, "/good")
+	first := workerPID(t, p, "/good")
 	deadline := time.Now().Add(10 * time.Second)
-	for running(p) && time.Now().Before(deadline) {
+	for anyRunning(p) && time.Now().Before(deadline) {
 		time.Sleep(10 * time.Millisecond)
 	}
-	if running(p) {
+	if anyRunning(p) {
 		t.Fatal("the worker is still there")
 	}
-	if ask(t, p, "/good") == first {
+	if workerPID(t, p, "/good") == first {
 		t.Error("answered by a dead process")
 	}
 }
 
-func running(p *Pool) bool {
+func anyRunning(p *Pool) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, s := range p.slots {
@@ -224,7 +224,7 @@ func running(p *Pool) bool {
 func TestPoolStartFails(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, func(c *Config) { c.Command = []string{filepath.Join(t.TempDir(), "missing")} })
-	_, err := p.Inspect(background(t), "/good")
+	_, err := p.Inspect(testContext(t), "/good")
 	var refusal *document.Refusal
 	if err == nil || errors.As(err, &refusal) {
 		t.Errorf("got %v: the document is not at fault", err)

@@ -11,32 +11,32 @@ import (
 	"time"
 )
 
-// Why a process was killed. errDied is everything that was not our doing.
+// Reasons why a worker ended. errDied means that the pool did not kill it.
 var (
-	errTimeout = errors.New("took too long")
-	errMemory  = errors.New("took too much memory")
+	errTimeout = errors.New("time limit exceeded")
+	errMemory  = errors.New("memory limit exceeded")
 	errDied    = errors.New("the worker process died")
 )
 
 // process is one running worker. It serves one call at a time.
 type process struct {
-	cmd    *exec.Cmd
-	in     io.WriteCloser
-	out    *bufio.Reader
-	stderr tail
-	ready  int64 // its physical memory when it was ready, in bytes
+	cmd         *exec.Cmd
+	in          io.WriteCloser
+	out         *bufio.Reader
+	stderr      tailBuffer
+	baselineRSS int64 // resident memory after start-up, in bytes
 }
 
-// limits of one call.
+// limits are the resource limits of one call.
 type limits struct {
-	time     time.Duration
-	resident int64 // bytes of physical memory beyond those of a worker that is ready
-	every    time.Duration
+	time         time.Duration
+	resident     int64 // bytes of resident memory above the baseline
+	pollInterval time.Duration
 }
 
-// launch starts a worker process. It serves no calls before prepare.
+// launch starts a worker process. Call prepare before sending requests.
 func launch(command []string) (*process, error) {
-	p := &process{cmd: exec.Command(command[0], command[1:]...)} //nolint:gosec,noctx // the program itself, and it outlives the call
+	p := &process{cmd: exec.Command(command[0], command[1:]...)} //nolint:gosec,noctx // runs our own binary, which outlives the call
 	p.cmd.Env = environment()
 	p.cmd.Stderr = &p.stderr
 	dieWithParent(p.cmd)
@@ -55,8 +55,7 @@ func launch(command []string) (*process, error) {
 	return p, nil
 }
 
-// prepare gives a worker its settings and waits until it is ready. After an
-// error the process is gone.
+// prepare sends the settings and waits until the worker is ready. On error the process has been stopped.
 func (p *process) prepare(set settings, lim limits) error {
 	var ready response
 	if _, err := p.exchange(set, &ready, lim); err != nil {
@@ -64,13 +63,13 @@ func (p *process) prepare(set settings, lim limits) error {
 	}
 	if !ready.Ready {
 		p.stop()
-		return errors.New("it did not say that it is ready")
+		return errors.New("worker did not report ready")
 	}
-	p.ready = resident(p.cmd.Process.Pid)
+	p.baselineRSS = residentBytes(p.cmd.Process.Pid)
 	return nil
 }
 
-// environment is what a worker sees of ours: nothing that could be secret.
+// environment returns the worker's environment, which must not contain secrets.
 func environment() []string {
 	env := []string{}
 	for _, name := range []string{"SYSTEMROOT", "TEMP", "TMP", "TMPDIR", "GOCOVERDIR", "GODEBUG"} {
@@ -81,10 +80,10 @@ func environment() []string {
 	return env
 }
 
-// exchange sends a frame and reads the answer. After an error (errTimeout,
-// errMemory, or errDied with the reason) the process is gone.
+// exchange sends a frame and reads the reply. On error (errTimeout, errMemory or errDied) the process has been
+// stopped.
 func (p *process) exchange(message any, answer *response, lim limits) (body []byte, err error) {
-	watch := p.guard(lim)
+	watch := p.startWatchdog(lim)
 	err = writeFrame(p.in, message, nil)
 	if err == nil {
 		body, err = readFrame(p.out, answer)
@@ -104,17 +103,17 @@ func (p *process) exchange(message any, answer *response, lim limits) (body []by
 // stop kills the process and waits for its end.
 func (p *process) stop() {
 	_ = p.in.Close()
-	_ = p.cmd.Process.Kill() // fails only when it is gone already
-	_ = p.cmd.Wait()         // says that it was killed
+	_ = p.cmd.Process.Kill() // fails only if it has already exited
+	_ = p.cmd.Wait()         // reports the kill
 }
 
-// guard watches one call and kills the process when it goes too far.
-func (p *process) guard(lim limits) *guard {
-	g := &guard{done: make(chan struct{})}
+// startWatchdog monitors one call and kills the process if it exceeds a limit.
+func (p *process) startWatchdog(lim limits) *watchdog {
+	g := &watchdog{done: make(chan struct{})}
 	g.wait.Go(func() {
 		deadline := time.NewTimer(lim.time)
 		defer deadline.Stop()
-		look := time.NewTicker(lim.every)
+		look := time.NewTicker(lim.pollInterval)
 		defer look.Stop()
 		for {
 			select {
@@ -123,8 +122,8 @@ func (p *process) guard(lim limits) *guard {
 			case <-deadline.C:
 				g.reason = errTimeout
 			case <-look.C:
-				// Before it is ready it opens nothing but pdfium itself.
-				if p.ready == 0 || resident(p.cmd.Process.Pid)-p.ready <= lim.resident {
+				// During start-up the worker opens no untrusted file.
+				if p.baselineRSS == 0 || residentBytes(p.cmd.Process.Pid)-p.baselineRSS <= lim.resident {
 					continue
 				}
 				g.reason = errMemory
@@ -136,21 +135,21 @@ func (p *process) guard(lim limits) *guard {
 	return g
 }
 
-type guard struct {
+type watchdog struct {
 	done   chan struct{}
 	wait   sync.WaitGroup
 	reason error
 }
 
-// end stops the watch and says why it killed the process, if it did.
-func (g *guard) end() error {
+// end stops the watchdog and returns why it killed the process, or nil.
+func (g *watchdog) end() error {
 	close(g.done)
 	g.wait.Wait()
 	return g.reason
 }
 
-// tail keeps the last bytes written to it.
-type tail struct {
+// tailBuffer keeps the last bytes written to it.
+type tailBuffer struct {
 	mu   sync.Mutex
 	data []byte
 }
@@ -158,7 +157,7 @@ type tail struct {
 const tailSize = 2 << 10
 
 // Write implements io.Writer.
-func (t *tail) Write(p []byte) (int, error) {
+func (t *tailBuffer) Write(p []byte) (int, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.data = append(t.data, p...)
@@ -168,8 +167,8 @@ func (t *tail) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// String returns what is kept.
-func (t *tail) String() string {
+// String returns the retained bytes.
+func (t *tailBuffer) String() string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return string(t.data)

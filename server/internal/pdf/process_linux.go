@@ -8,22 +8,18 @@ import (
 	"syscall"
 )
 
-// dieWithParent makes the system end a worker that its parent cannot end any
-// more, even in the middle of a page.
+// dieWithParent makes the kernel kill the worker when its parent exits.
 func dieWithParent(cmd *exec.Cmd) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 }
 
-// yieldToOthers makes this process the first that the system ends when it
-// runs out of memory, before the server. Without the right to, nothing
-// changes.
-func yieldToOthers() {
+// raiseOOMScore makes the OOM killer choose this worker before the server. Failure is ignored.
+func raiseOOMScore() {
 	_ = os.WriteFile("/proc/self/oom_score_adj", []byte("500"), 0)
 }
 
-// resident returns the physical memory of a process in bytes, or 0 when it
-// cannot be told.
-func resident(pid int) int64 {
+// residentBytes returns the resident memory of a process, or 0 if it is unknown.
+func residentBytes(pid int) int64 {
 	data, err := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/statm")
 	if err != nil {
 		return 0

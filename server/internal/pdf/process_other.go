@@ -4,11 +4,11 @@ package pdf
 
 import "os/exec"
 
-// dieWithParent does nothing here: a worker ends when its input does.
+// dieWithParent is a no-op on this platform. A worker exits when its input is closed.
 func dieWithParent(*exec.Cmd) {}
 
-// yieldToOthers does nothing here.
-func yieldToOthers() {}
+// raiseOOMScore is a no-op on this platform.
+func raiseOOMScore() {}
 
-// resident cannot tell here; pdfium's own memory is bounded all the same.
-func resident(int) int64 { return 0 }
+// residentBytes returns 0 on this platform. The limit on pdfium's own memory still applies.
+func residentBytes(int) int64 { return 0 }

@@ -6,31 +6,29 @@ import (
 	"time"
 )
 
-// maxPassed is how often a waiting call lets calls for the file that a worker
-// has open go first.
-const maxPassed = 8
+// maxSkips limits how often a waiting call is passed over for calls on a file that is already open.
+const maxSkips = 8
 
-// acquire takes a slot for a file, waiting for one when all are busy, and
-// counts the call.
+// acquire returns a slot for file, waiting if all are busy, and adds the call to p.calls.
 func (p *Pool) acquire(ctx context.Context, file string) (*slot, error) {
 	p.mu.Lock()
 	if p.closed {
 		p.mu.Unlock()
 		return nil, ErrClosed
 	}
-	if s := p.idle(file); s != nil {
+	if s := p.bestIdleSlot(file); s != nil {
 		s.busy = true
 		p.calls.Add(1)
 		p.mu.Unlock()
 		return s, nil
 	}
-	w := &waiter{file: file, given: make(chan *slot, 1)}
+	w := &waiter{file: file, granted: make(chan *slot, 1)}
 	p.waiting = append(p.waiting, w)
 	p.mu.Unlock()
 
 	var err error
 	select {
-	case s := <-w.given:
+	case s := <-w.granted:
 		return s, nil
 	case <-ctx.Done():
 		err = context.Cause(ctx)
@@ -41,7 +39,7 @@ func (p *Pool) acquire(ctx context.Context, file string) (*slot, error) {
 	p.waiting = slices.DeleteFunc(p.waiting, func(o *waiter) bool { return o == w })
 	p.mu.Unlock()
 	select {
-	case s := <-w.given: // it came at the same moment
+	case s := <-w.granted: // granted concurrently with the cancellation
 		p.release(s)
 		p.calls.Done()
 	default:
@@ -49,10 +47,9 @@ func (p *Pool) acquire(ctx context.Context, file string) (*slot, error) {
 	return nil, err
 }
 
-// idle finds the best free slot: one that has the file open, one that has no
-// file open, one that is not running, the one unused for longest. The caller
-// holds the lock; the fields of free slots are nobody else's.
-func (p *Pool) idle(file string) *slot {
+// bestIdleSlot prefers a slot that has the file open, then one with no file, then one not running, then the least
+// recently used. The caller holds p.mu.
+func (p *Pool) bestIdleSlot(file string) *slot {
 	var best *slot
 	rank := func(s *slot) int {
 		switch {
@@ -76,8 +73,7 @@ func (p *Pool) idle(file string) *slot {
 	return best
 }
 
-// release gives a slot to the next waiting call, preferring one for the file
-// it has open, or makes it free.
+// release passes the slot to a waiting call, preferably one for its open file, or marks it idle.
 func (p *Pool) release(s *slot) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -87,22 +83,21 @@ func (p *Pool) release(s *slot) {
 		return
 	}
 	next := 0
-	if p.waiting[0].passed < maxPassed {
+	if p.waiting[0].skipped < maxSkips {
 		if same := slices.IndexFunc(p.waiting, func(w *waiter) bool { return w.file == s.file }); same > 0 {
 			next = same
 			for _, w := range p.waiting[:same] {
-				w.passed++
+				w.skipped++
 			}
 		}
 	}
 	w := p.waiting[next]
 	p.waiting = slices.Delete(p.waiting, next, next+1)
 	p.calls.Add(1)
-	w.given <- s
+	w.granted <- s
 }
 
-// reap ends workers that nobody used for a while: each keeps a document in
-// memory and its file open.
+// reap stops idle workers, because each holds a document in memory and its file open.
 func (p *Pool) reap() {
 	tick := time.NewTicker(max(p.config.IdleTimeout/2, time.Millisecond))
 	defer tick.Stop()
@@ -111,17 +106,17 @@ func (p *Pool) reap() {
 		case <-p.stopped:
 			return
 		case now := <-tick.C:
-			for _, s := range p.unused(now) {
+			for _, s := range p.acquireExpired(now) {
 				s.process.stop()
-				p.hold(s, nil)
+				p.setProcess(s, nil)
 				p.release(s)
 			}
 		}
 	}
 }
 
-// unused takes the slots whose processes should end.
-func (p *Pool) unused(now time.Time) []*slot {
+// acquireExpired acquires the slots that have been idle for IdleTimeout.
+func (p *Pool) acquireExpired(now time.Time) []*slot {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	var out []*slot

@@ -13,9 +13,9 @@ import (
 	"phonghop/server/internal/export"
 )
 
-// shapeNotes gives lines and polygons that somebody noted on a page the look
-// that their program left to the viewer. pdfium does so for other notes alone.
-func (o *openFile) shapeNotes(page requests.Page) error {
+// addShapeAppearances generates appearance streams for line and polygon annotations that have none. pdfium does this
+// only for other types.
+func (o *openFile) addShapeAppearances(page requests.Page) error {
 	number := page.ByIndex.Index
 	if o.shaped[number] {
 		return nil
@@ -24,19 +24,19 @@ func (o *openFile) shapeNotes(page requests.Page) error {
 	if err != nil {
 		return onlyTraps(err)
 	}
-	looks := sync.OnceValue(func() map[int]export.Line { return o.lineLooks(number + 1) })
+	looks := sync.OnceValue(func() map[int]export.LineStyle { return o.lineStyles(number + 1) })
 	for i := range min(notes.Count, maxAnnotations) {
 		got, err := o.lib.FPDFPage_GetAnnot(&requests.FPDFPage_GetAnnot{Page: page, Index: i})
 		if err == nil {
-			err = o.shapeNote(got.Annotation, func() export.Line {
+			err = o.addShapeAppearance(got.Annotation, func() export.LineStyle {
 				if look, ok := looks()[i]; ok {
 					return look
 				}
-				return export.Line{Width: 1}
+				return export.LineStyle{Width: 1}
 			})
-			_, _ = o.lib.FPDFPage_CloseAnnot(&requests.FPDFPage_CloseAnnot{Annotation: got.Annotation}) // gone with the file at the latest
+			_, _ = o.lib.FPDFPage_CloseAnnot(&requests.FPDFPage_CloseAnnot{Annotation: got.Annotation}) // freed with the document at the latest
 		}
-		if trapped(err) {
+		if isTrap(err) {
 			return err
 		}
 	}
@@ -47,27 +47,27 @@ func (o *openFile) shapeNotes(page requests.Page) error {
 	return nil
 }
 
-// maxLineFile is how long a file may be that is read a second time, for what
-// pdfium does not tell of lines: how thick they are, and how they end.
-const maxLineFile = 64 << 20
+// maxLineStyleFileSize is the largest file, in bytes, that is parsed again for line widths and endings, which pdfium
+// does not expose.
+const maxLineStyleFileSize = 64 << 20
 
-// lineLooks reads that for a page. Where it cannot be read, lines are plain.
-func (o *openFile) lineLooks(page int) map[int]export.Line {
-	if o.stat.Size() > maxLineFile {
+// lineStyles returns the line styles of a page by annotation index, or nil if they cannot be read.
+func (o *openFile) lineStyles(page int) map[int]export.LineStyle {
+	if o.stat.Size() > maxLineStyleFileSize {
 		return nil
 	}
 	in, err := os.Open(o.path)
 	if err != nil {
 		return nil
 	}
-	defer func() { _ = in.Close() }() // only read
-	got, _ := export.Lines(in, page)
+	defer func() { _ = in.Close() }() // read-only
+	got, _ := export.ReadLineStyles(in, page)
 	return got
 }
 
-// shapeNote does so for one note, if it needs that.
-func (o *openFile) shapeNote(note references.FPDF_ANNOTATION, look func() export.Line) error {
-	points, closed, err := o.shape(note)
+// addShapeAppearance generates the appearance of one line or polygon annotation, if it has none.
+func (o *openFile) addShapeAppearance(note references.FPDF_ANNOTATION, look func() export.LineStyle) error {
+	points, closed, err := o.shapeVertices(note)
 	if err != nil || len(points) < 2 {
 		return err
 	}
@@ -75,29 +75,29 @@ func (o *openFile) shapeNote(note references.FPDF_ANNOTATION, look func() export
 	if err != nil || has.HasKey {
 		return err
 	}
-	paint, err := o.paintsOf(note)
+	paint, err := o.readPaintState(note)
 	if err != nil {
 		return err
 	}
-	path := linePath{points: points, closed: closed, filled: paint.filled, Line: look()}
-	if err := o.frameNote(note, points, path.reach()); err != nil {
+	path := linePath{points: points, closed: closed, filled: paint.filled, LineStyle: look()}
+	if err := o.fitAnnotationRect(note, points, path.padding()); err != nil {
 		return err
 	}
-	value := paint.operators + path.draw()
+	value := paint.operators + path.operators()
 	_, err = o.lib.FPDFAnnot_SetAP(&requests.FPDFAnnot_SetAP{
 		Annotation: note, AppearanceMode: enums.FPDF_ANNOT_APPEARANCEMODE_NORMAL, Value: &value,
 	})
 	return err
 }
 
-type paints struct {
+type paintState struct {
 	operators string
 	filled    bool
 }
 
-// paintsOf reads a note's colours and how much of the page shows through.
-func (o *openFile) paintsOf(note references.FPDF_ANNOTATION) (p paints, err error) {
-	line, err := o.paintOf(note, enums.FPDFANNOT_COLORTYPE_Color, "RG")
+// readPaintState reads an annotation's colours and opacity.
+func (o *openFile) readPaintState(note references.FPDF_ANNOTATION) (p paintState, err error) {
+	line, err := o.colorOperator(note, enums.FPDFANNOT_COLORTYPE_Color, "RG")
 	if err != nil {
 		return p, err
 	}
@@ -106,12 +106,12 @@ func (o *openFile) paintsOf(note references.FPDF_ANNOTATION) (p paints, err erro
 	if err != nil {
 		return p, err
 	}
-	if has.HasKey { // else pdfium calls it black
-		inside, err := o.paintOf(note, enums.FPDFANNOT_COLORTYPE_InteriorColor, "rg")
+	if has.HasKey { // without the key, pdfium reports black
+		inside, err := o.colorOperator(note, enums.FPDFANNOT_COLORTYPE_InteriorColor, "rg")
 		if err != nil {
 			return p, err
 		}
-		p = paints{line + inside, inside != ""}
+		p = paintState{line + inside, inside != ""}
 	}
 	has, err = o.lib.FPDFAnnot_HasKey(&requests.FPDFAnnot_HasKey{Annotation: note, Key: "CA"})
 	if err != nil || !has.HasKey {
@@ -119,15 +119,14 @@ func (o *openFile) paintsOf(note references.FPDF_ANNOTATION) (p paints, err erro
 	}
 	opaque, err := o.lib.FPDFAnnot_GetNumberValue(&requests.FPDFAnnot_GetNumberValue{Annotation: note, Key: "CA"})
 	if err == nil && opaque.Value < 1 {
-		p.operators = "/GS gs " + p.operators // pdfium puts it among the resources of what it is given
+		p.operators = "/GS gs " + p.operators // pdfium adds /GS to the stream's resources
 	}
 	return p, onlyTraps(err)
 }
 
-// frameNote puts a note's rectangle around its points and what reaches beyond
-// them: some programs write one that lies elsewhere, and what is outside is not
-// drawn.
-func (o *openFile) frameNote(note references.FPDF_ANNOTATION, points []structs.FPDF_FS_POINTF, reach float32) error {
+// fitAnnotationRect sets the annotation's rectangle to enclose its points plus padding. Some programs write a wrong
+// rectangle, which would clip the drawing.
+func (o *openFile) fitAnnotationRect(note references.FPDF_ANNOTATION, points []structs.FPDF_FS_POINTF, reach float32) error {
 	r := structs.FPDF_FS_RECTF{Left: points[0].X, Right: points[0].X, Bottom: points[0].Y, Top: points[0].Y}
 	for _, p := range points {
 		r.Left, r.Right = min(r.Left, p.X-reach), max(r.Right, p.X+reach)
@@ -137,8 +136,8 @@ func (o *openFile) frameNote(note references.FPDF_ANNOTATION, points []structs.F
 	return err
 }
 
-// shape reads the corners of a line or polygon, none of other notes.
-func (o *openFile) shape(note references.FPDF_ANNOTATION) (points []structs.FPDF_FS_POINTF, closed bool, err error) {
+// shapeVertices returns the vertices of a line or polygon annotation, and nil for other types.
+func (o *openFile) shapeVertices(note references.FPDF_ANNOTATION) (points []structs.FPDF_FS_POINTF, closed bool, err error) {
 	kind, err := o.lib.FPDFAnnot_GetSubtype(&requests.FPDFAnnot_GetSubtype{Annotation: note})
 	if err != nil {
 		return nil, false, err
@@ -160,8 +159,8 @@ func (o *openFile) shape(note references.FPDF_ANNOTATION) (points []structs.FPDF
 	return nil, false, nil
 }
 
-// paintOf gives the operator that sets one of a note's colours, "" for none.
-func (o *openFile) paintOf(note references.FPDF_ANNOTATION, which enums.FPDFANNOT_COLORTYPE, operator string) (string, error) {
+// colorOperator returns the operator that sets one of the annotation's colours, or "" if it has none.
+func (o *openFile) colorOperator(note references.FPDF_ANNOTATION, which enums.FPDFANNOT_COLORTYPE, operator string) (string, error) {
 	c, err := o.lib.FPDFAnnot_GetColor(&requests.FPDFAnnot_GetColor{Annotation: note, ColorType: which})
 	if err != nil {
 		return "", onlyTraps(err)

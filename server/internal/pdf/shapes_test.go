@@ -5,12 +5,11 @@ import (
 	"testing"
 )
 
-// Lines and polygons that a program noted without saying how they look are
-// drawn in their colours, and those that say it as they say.
-func TestShapesAreSeen(t *testing.T) {
+// Shapes without an appearance stream are drawn in their colours; existing streams are kept.
+func TestShapeAnnotationsAreRendered(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
-	file := write(t, "notes.pdf", assemble(
+	file := writeTempFile(t, "notes.pdf", buildPDF(
 		"<</Type/Catalog/Pages 2 0 R>>",
 		"<</Type/Pages/Kids[3 0 R]/Count 1>>",
 		"<</Type/Page/Parent 2 0 R/MediaBox[0 0 400 400]/Annots[4 0 R 5 0 R 6 0 R 7 0 R]>>",
@@ -42,8 +41,7 @@ func TestShapesAreSeen(t *testing.T) {
 	}
 }
 
-// Lines end as they say, and the page shows through where it shall.
-func TestLinesEndAndShineThrough(t *testing.T) {
+func TestLineEndingsAndOpacity(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
 	notes := []string{
@@ -60,7 +58,7 @@ func TestLinesEndAndShineThrough(t *testing.T) {
 	for _, n := range notes {
 		objects = append(objects, "<</Type/Annot/Rect[0 0 400 400]/C[1 0 0]/F 4/Subtype"+n+">>")
 	}
-	_, img := drawPage(t, p, write(t, "ends.pdf", assemble(objects...)), 1, 400)
+	_, img := drawPage(t, p, writeTempFile(t, "ends.pdf", buildPDF(objects...)), 1, 400)
 	for _, c := range []struct {
 		what string
 		x, y int // from the lower left corner, as in the file
@@ -85,9 +83,9 @@ func TestLinesEndAndShineThrough(t *testing.T) {
 func colourAt(img image.Image, x, y int) string {
 	r, g, b, _ := img.At(x, y).RGBA()
 	switch {
-	case red(r, g, b):
+	case isRed(r, g, b):
 		return "red"
-	case red(b, g, r):
+	case isRed(b, g, r):
 		return "blue"
 	case min(r, g, b) > 0xf000:
 		return "white"

@@ -11,34 +11,34 @@ import (
 	"phonghop/server/internal/signature"
 )
 
-// signatures has the signatures of a file checked. That it does not come to an
-// end of that is no reason to refuse the file: it is told that there are some.
+// signatures verifies the signatures of a file. If verification cannot finish, it reports an unchecked signature
+// instead of refusing the file.
 func (p *Pool) signatures(ctx context.Context, file string) ([]document.Signature, error) {
 	res, _, err := p.call(ctx, request{Op: opSignatures, File: file, Authorities: p.config.Authorities})
 	if err == nil {
 		return res.Signatures, nil
 	}
-	if _, refused := err.(*document.Refusal); refused { //nolint:errorlint // as call returns it
-		return unchecked(), nil
+	if _, refused := err.(*document.Refusal); refused { //nolint:errorlint // call never wraps it
+		return uncheckedSignatures(), nil
 	}
 	return nil, err
 }
 
-func unchecked() []document.Signature {
+func uncheckedSignatures() []document.Signature {
 	return []document.Signature{{State: document.SignatureUnchecked}}
 }
 
-// signatures serves opSignatures.
+// signatures handles opSignatures.
 func (e *engine) signatures(req request) ([]document.Signature, error) {
 	in, err := os.Open(req.File)
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = in.Close() }() // only read
-	if signed, err := export.Signed(in); err != nil || !signed {
+	defer func() { _ = in.Close() }() // read-only
+	if signed, err := export.IsSigned(in); err != nil || !signed {
 		return nil, err
 	}
-	e.close() // what pdfium holds of a file makes room
+	e.close() // free pdfium's memory first
 	defer debug.FreeOSMemory()
 	stat, err := in.Stat()
 	if err != nil {
@@ -46,11 +46,11 @@ func (e *engine) signatures(req request) ([]document.Signature, error) {
 	}
 	var authorities *x509.CertPool
 	if req.Authorities != "" {
-		authorities = signature.Authorities(os.DirFS(req.Authorities))
+		authorities = signature.LoadTrustedCAs(os.DirFS(req.Authorities))
 	}
-	all, err := signature.Check(in, stat.Size(), authorities)
+	all, err := signature.Verify(in, stat.Size(), authorities)
 	if err != nil {
-		return unchecked(), nil //nolint:nilerr // the file is shown all the same
+		return uncheckedSignatures(), nil //nolint:nilerr // the document is still usable
 	}
 	for i := range all {
 		s := &all[i]

@@ -8,35 +8,32 @@ import (
 	"github.com/klippa-app/go-pdfium/requests"
 )
 
-// slant is the place of a glyph on a line that runs neither level nor upright,
-// such as a watermark or the labels below a chart: u along the line, v across
-// it, as placed has them.
+// slant is the position of a glyph on a diagonal line, such as a watermark or chart label, in the line coordinates of
+// placedGlyph.
 type slant struct {
-	angle          float64 // clockwise from "to the right", on the page as displayed
+	angle          float64 // radians clockwise from left-to-right, as displayed
 	u0, v0, u1, v1 float64
 }
 
-// leaning is how far, in radians, a line may lean and count as straight: scans
-// are put in by hand.
-const leaning = 0.04
+// skewTolerance is the largest angle, in radians, that still counts as straight. Scans are often slightly skewed.
+const skewTolerance = 0.04
 
-// slants reports whether an angle is none of the four directions.
-func slants(angle float64) bool {
-	return math.Abs(math.Remainder(angle, math.Pi/2)) > leaning
+// isDiagonal reports whether angle is neither horizontal nor vertical.
+func isDiagonal(angle float64) bool {
+	return math.Abs(math.Remainder(angle, math.Pi/2)) > skewTolerance
 }
 
-// parallel reports whether two glyphs may stand on one line.
-func parallel(a, b placed) bool {
+// parallel reports whether two glyphs have the same text direction.
+func parallel(a, b placedGlyph) bool {
 	if a.slant == nil || b.slant == nil {
 		return a.slant == b.slant && a.direction == b.direction
 	}
-	return math.Abs(math.Remainder(a.slant.angle-b.slant.angle, 2*math.Pi)) <= leaning
+	return math.Abs(math.Remainder(a.slant.angle-b.slant.angle, 2*math.Pi)) <= skewTolerance
 }
 
-// slant places a glyph along its own line; nil where only its letters lean, as
-// those of italics do. The box that pdfium gives says little here: it is
-// upright and holds the glyph's own.
-func (o *openFile) slant(page references.FPDF_TEXTPAGE, i int, f frame) (*slant, error) {
+// slant returns the position of a glyph along its diagonal baseline, or nil if it is merely italic. pdfium's box is
+// axis-aligned and so cannot be used.
+func (o *openFile) slant(page references.FPDF_TEXTPAGE, i int, f pageTransform) (*slant, error) {
 	got, err := o.lib.FPDFText_GetMatrix(&requests.FPDFText_GetMatrix{TextPage: page, Index: i})
 	if err != nil {
 		return nil, onlyTraps(err)
@@ -44,7 +41,7 @@ func (o *openFile) slant(page references.FPDF_TEXTPAGE, i int, f frame) (*slant,
 	m := got.Matrix
 	angle := -math.Atan2(float64(m.B), float64(m.A))
 	size, err := o.lib.FPDFText_GetFontSize(&requests.FPDFText_GetFontSize{TextPage: page, Index: i})
-	if err != nil || !slants(angle) {
+	if err != nil || !isDiagonal(angle) {
 		return nil, onlyTraps(err)
 	}
 	at, err := o.lib.FPDFText_GetCharOrigin(&requests.FPDFText_GetCharOrigin{TextPage: page, Index: i})
@@ -52,46 +49,46 @@ func (o *openFile) slant(page references.FPDF_TEXTPAGE, i int, f frame) (*slant,
 		return nil, onlyTraps(err)
 	}
 	em := size.FontSize * math.Hypot(float64(m.C), float64(m.D))
-	s := &slant{angle: angle + float64(f.quarter)*math.Pi/2}
-	u, v := s.along(f.point(at.X, at.Y))
+	s := &slant{angle: angle + float64(f.quarterTurns)*math.Pi/2}
+	u, v := s.toLine(f.point(at.X, at.Y))
 	s.u0, s.u1, s.v0, s.v1 = u, u+em/2, v-0.75*em, v+0.25*em
-	// The next character, even one that pdfium invents, begins where this one ends.
+	// The next character, even a generated one, starts where this one ends.
 	next, err := o.lib.FPDFText_GetCharOrigin(&requests.FPDFText_GetCharOrigin{TextPage: page, Index: i + 1})
-	if trapped(err) {
+	if isTrap(err) {
 		return nil, err
 	}
 	if err == nil {
-		if end, across := s.along(f.point(next.X, next.Y)); end > u && end < u+1.5*em && math.Abs(across-v) < em/4 {
+		if end, across := s.toLine(f.point(next.X, next.Y)); end > u && end < u+1.5*em && math.Abs(across-v) < em/4 {
 			s.u1 = end
 		}
 	}
 	return s, nil
 }
 
-// along turns a point of the page into the line's own frame.
-func (s *slant) along(x, y float64) (u, v float64) {
+// toLine converts a page point to line coordinates.
+func (s *slant) toLine(x, y float64) (u, v float64) {
 	sin, cos := math.Sincos(s.angle)
 	return x*cos + y*sin, y*cos - x*sin
 }
 
-// withoutWatermarks leaves out what runs across the page's lines: it names who
-// printed the page, and would stand in the middle of a sentence.
-func withoutWatermarks(pieces []*piece) []*piece {
-	const most = 200 // slanting lines; a page with more is a drawing
+// withoutWatermarks removes diagonal runs that cross normal text, because they would appear in the middle of
+// sentences.
+func withoutWatermarks(pieces []*textRun) []*textRun {
+	const limit = 200 // diagonal runs; a page with more is a drawing
 	across := 0
 	for _, p := range pieces {
 		if p.glyphs[0].slant != nil {
 			across++
 		}
 	}
-	if across == 0 || across > most {
+	if across == 0 || across > limit {
 		return pieces
 	}
-	return slices.DeleteFunc(slices.Clone(pieces), func(p *piece) bool { return p.crosses(pieces) })
+	return slices.DeleteFunc(slices.Clone(pieces), func(p *textRun) bool { return p.overlapsText(pieces) })
 }
 
-// crosses reports whether a slanting piece lies on straight lines.
-func (p *piece) crosses(pieces []*piece) bool {
+// overlapsText reports whether a diagonal run overlaps straight text.
+func (p *textRun) overlapsText(pieces []*textRun) bool {
 	const few = 2 // glyphs; a label may touch one
 	s, on := p.glyphs[0].slant, 0
 	if s == nil {
@@ -102,7 +99,7 @@ func (p *piece) crosses(pieces []*piece) bool {
 			continue
 		}
 		for _, g := range other.glyphs {
-			if u, v := s.along((g.box.x0+g.box.x1)/2, (g.box.y0+g.box.y1)/2); u > p.u0 && u < p.u1 && v > p.v0 && v < p.v1 {
+			if u, v := s.toLine((g.box.x0+g.box.x1)/2, (g.box.y0+g.box.y1)/2); u > p.u0 && u < p.u1 && v > p.v0 && v < p.v1 {
 				on++
 			}
 		}

@@ -10,8 +10,7 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// stubArg makes the test binary a worker that does what file names say, to
-// try the pool against every way to misbehave.
+// stubArg makes the test binary act as a worker that misbehaves according to the file name.
 const stubArg = "stub-worker"
 
 func stubWorker() int {
@@ -45,7 +44,7 @@ func stubWorker() int {
 			fmt.Print("this is no frame at all, and rather long for a length")
 			time.Sleep(time.Hour)
 		case strings.HasSuffix(req.File, "eat"):
-			eat()
+			exhaustMemory()
 		}
 		info := document.Info{Title: detail, Sizes: []document.Size{{W: 1, H: 1}}}
 		if err := writeFrame(os.Stdout, response{Info: &info}, nil); err != nil {
@@ -54,8 +53,8 @@ func stubWorker() int {
 	}
 }
 
-// eat takes physical memory until it is stopped.
-func eat() {
+// exhaustMemory allocates memory until the process is killed.
+func exhaustMemory() {
 	var held [][]byte
 	for range 200 {
 		piece := make([]byte, 16<<20)

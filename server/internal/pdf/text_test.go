@@ -13,7 +13,7 @@ import (
 
 func readText(t testing.TB, p *Pool, file string, page int) document.Text {
 	t.Helper()
-	text, err := p.Text(background(t), file, page)
+	text, err := p.Text(testContext(t), file, page)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -34,9 +34,11 @@ func TestTextLines(t *testing.T) {
 
 const a4Box = "/MediaBox[0 0 595 842]"
 
-// lent is a line as office programs write it whose font lacks letters: its own
-// first, with gaps, then those of another font.
-func lent(own, others string) string { return "BT /F 12 Tf 50 700 Td " + own + " " + others + " ET" }
+// withFallbackFont writes a line as office programs do when the font lacks glyphs: first with gaps, then the glyphs
+// from a fallback font.
+func withFallbackFont(own, others string) string {
+	return "BT /F 12 Tf 50 700 Td " + own + " " + others + " ET"
+}
 
 func TestTextContent(t *testing.T) {
 	t.Parallel()
@@ -58,10 +60,10 @@ func TestTextContent(t *testing.T) {
 		{"upside down", "BT /F 12 Tf -1 0 0 -1 300 300 Tm (turned over) Tj ET", nil, "turned over"},
 		{"right to left", "BT /F 12 Tf 50 700 Td (CBA) Tj ET", []rune{'א', 'ב', 'ג'}, "אבג"},
 		{"beside the page", "BT /F 12 Tf 50 700 Td (on the page) Tj 0 200 Td (above it) Tj 600 -300 Td (beside it) Tj ET", nil, "on the page"},
-		{"letters lent by another font", lent("[(th) -556 (nh ph)] TJ", "1 0 0 1 60.01 700 Tm (a) Tj 1 0 0 1 96.7 700 Tm (o) Tj"), nil, "thanh pho"},
-		{"a lent letter after a space", lent("[(la ) -556 (y ban)] TJ", "1 0 0 1 62.67 700 Tm (u) Tj"), nil, "la uy ban"},
-		{"a lent letter at the beginning", lent("6.672 0 Td (n dinh) Tj", "1 0 0 1 50 700 Tm (o) Tj"), nil, "on dinh"},
-		{"lent letters that go on", lent("[(v) -556 (n d) -556 (u t)] TJ", "1 0 0 1 56 700 Tm (o) Tj 1 0 0 1 79.35 700 Tm (a) Tj 1 0 0 1 99.36 700 Tm (u) Tj"), nil, "von dau tu"},
+		{"letters lent by another font", withFallbackFont("[(th) -556 (nh ph)] TJ", "1 0 0 1 60.01 700 Tm (a) Tj 1 0 0 1 96.7 700 Tm (o) Tj"), nil, "thanh pho"},
+		{"a lent letter after a space", withFallbackFont("[(la ) -556 (y ban)] TJ", "1 0 0 1 62.67 700 Tm (u) Tj"), nil, "la uy ban"},
+		{"a lent letter at the beginning", withFallbackFont("6.672 0 Td (n dinh) Tj", "1 0 0 1 50 700 Tm (o) Tj"), nil, "on dinh"},
+		{"lent letters that go on", withFallbackFont("[(v) -556 (n d) -556 (u t)] TJ", "1 0 0 1 56 700 Tm (o) Tj 1 0 0 1 79.35 700 Tm (a) Tj 1 0 0 1 99.36 700 Tm (u) Tj"), nil, "von dau tu"},
 		{"a field between two words", "BT /F 12 Tf 50 700 Td (No.) Tj 60 0 Td (/TB) Tj -39 0 Td (48211) Tj ET", nil, "No. 48211 /TB"},
 		{"a condensed heading", "BT /F 12 Tf -1 Tc 50 700 Td [(SEVERAL) -167 (WORDS) -167 (TOGETHER)] TJ ET", nil, "SEVERAL WORDS TOGETHER"},
 		{"letters wider than their places", "BT /F 12 Tf -1 Tc 50 700 Td [(SEVER) -167 (AL WORDS)] TJ ET", nil, "SEVERAL WORDS"},
@@ -82,9 +84,8 @@ func TestTextContent(t *testing.T) {
 	}
 }
 
-// The boxes of words lie where their ink is drawn, whatever the page's
-// rotation and crop.
-func TestTextBoxesLieOnTheInk(t *testing.T) {
+// This must hold for every page rotation and crop box.
+func TestWordBoxesMatchRendering(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
 	for _, box := range []string{"/MediaBox[0 0 400 300]", "/MediaBox[-100 50 500 450]/CropBox[20 80 420 380]"} {
@@ -96,7 +97,7 @@ func TestTextBoxesLieOnTheInk(t *testing.T) {
 					if len(text.Lines) != 1 || len(text.Lines[0].Words) != 1 || text.Lines[0].Words[0].Text != "Hgwxpq" {
 						t.Fatalf("got %+v", text)
 					}
-					info, err := p.Inspect(background(t), file)
+					info, err := p.Inspect(testContext(t), file)
 					if err != nil {
 						t.Fatal(err)
 					}
@@ -122,7 +123,7 @@ func inkBox(img image.Image) image.Rectangle {
 	return ink
 }
 
-// checkInk wants the ink within the box, and the box not much larger.
+// checkInk checks that box encloses the rendered pixels closely.
 func checkInk(t *testing.T, box document.Box, ink image.Rectangle) {
 	t.Helper()
 	const slack = 8 // a loose box is as high as the font
@@ -140,7 +141,7 @@ func TestClassify(t *testing.T) {
 	var high rune
 	var got []rune
 	for _, r := range []rune{0, 0xD83D, 0xDE00, 0xDC00, 'a', 2, 0x200B, 0xFFFE, 0x1FFFF, 0x110000, -5, 0xA0, 0xAD} {
-		if kind, c := classify(r, &high); kind == isGlyph {
+		if kind, c := classify(r, &high); kind == classGlyph {
 			got = append(got, c)
 		}
 	}
@@ -149,7 +150,7 @@ func TestClassify(t *testing.T) {
 	}
 }
 
-// Any heap of glyphs becomes a text within its bounds.
+// Any input must produce text within the document limits.
 func FuzzLayOut(f *testing.F) {
 	f.Add([]byte("some bytes that stand for places"), uint8(3))
 	f.Fuzz(func(t *testing.T, data []byte, step uint8) {

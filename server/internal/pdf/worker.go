@@ -12,13 +12,12 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// WorkerMain is the whole life of a worker process: it serves the requests
-// that arrive on the standard input and ends when the input does. It returns
-// the process's exit status.
+// WorkerMain runs a worker process. It serves requests from standard input until that is closed, and returns the exit
+// status.
 func WorkerMain() int {
 	in, out := os.Stdin, os.Stdout
-	os.Stdout = os.Stderr // nothing else may write between the frames
-	yieldToOthers()
+	os.Stdout = os.Stderr // keep stray output out of the frame stream
+	raiseOOMScore()
 	if err := serve(context.Background(), bufio.NewReader(in), out); err != nil {
 		fmt.Fprintln(os.Stderr, "pdf worker:", err)
 		return 1
@@ -32,7 +31,7 @@ func serve(ctx context.Context, r io.Reader, w io.Writer) error {
 	if _, err := readFrame(r, &set); err != nil {
 		return fmt.Errorf("settings: %w", err)
 	}
-	// pdfium's memory is not the collector's; what is left are pictures.
+	// The Go heap holds only images; pdfium's memory is outside it.
 	debug.SetMemoryLimit(set.Memory)
 	e, err := newEngine(ctx, set)
 	if err != nil {
@@ -50,14 +49,14 @@ func serve(ctx context.Context, r io.Reader, w io.Writer) error {
 		} else if err != nil {
 			return err
 		}
-		res, body := e.answer(req)
+		res, body := e.handle(req)
 		if err := writeFrame(w, res, body); err != nil {
 			return err
 		}
 	}
 }
 
-func (e *engine) answer(req request) (response, []byte) {
+func (e *engine) handle(req request) (response, []byte) {
 	var res response
 	var body []byte
 	var err error
@@ -66,18 +65,18 @@ func (e *engine) answer(req request) (response, []byte) {
 		res.Info, err = e.inspect(req.File)
 	case opSignatures:
 		res.Signatures, err = e.signatures(req)
-	case opWrite:
-		err = e.write(req)
-	case opTurn:
-		err = e.turn(req)
-	case opPicture:
-		err = e.pictures(req)
+	case opAnnotate:
+		err = e.annotateFile(req)
+	case opRotate:
+		err = e.rotate(req)
+	case opFromImage:
+		err = e.fromImage(req)
 	case opText:
 		res.Text, err = e.text(req.File, req.Page)
 	case opDraw:
-		var p document.Picture
+		var p document.Image
 		if p, err = e.draw(req.File, req.Page, req.Width, req.Tile); err == nil {
-			res.Picture = &pictureHeader{ContentType: p.ContentType, Width: p.Width, Height: p.Height}
+			res.Picture = &imageHeader{ContentType: p.ContentType, Width: p.Width, Height: p.Height}
 			body = p.Data
 		}
 	default:

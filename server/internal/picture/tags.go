@@ -7,7 +7,7 @@ import (
 	"io"
 )
 
-// Tags of TIFF 6.0 and its supplements that are looked at.
+// Tags used from TIFF 6.0 and its supplements.
 const (
 	tagSubfile       = 254
 	tagWidth         = 256
@@ -31,27 +31,27 @@ const (
 
 const (
 	maxTags   = 1_000
-	maxValues = 100_000 // of a tag
+	maxValues = 100_000 // per tag
 )
 
-var errTags = errors.New("its list of tags is damaged")
+var errTags = errors.New("corrupt TIFF directory")
 
-// tags is a directory of a TIFF file, as EXIF has one, too.
-type tags struct {
+// directory is a TIFF image file directory (IFD). EXIF uses the same structure.
+type directory struct {
 	values map[int][]int
-	raw    map[int][]byte // of tags that are bytes
-	next   int64          // where the next directory is; 0: nowhere
+	raw    map[int][]byte // values of byte tags
+	next   int64          // offset of the next directory; 0 if none
 }
 
-func (t tags) get(tag, without int) int {
+func (t directory) get(tag, without int) int {
 	if v := t.values[tag]; len(v) > 0 {
 		return v[0]
 	}
 	return without
 }
 
-// order is that of a file's bytes, told by its first ones.
-func order(file io.ReaderAt) (binary.ByteOrder, int64, error) {
+// readHeader returns the byte order and the offset of the first directory.
+func readHeader(file io.ReaderAt) (binary.ByteOrder, int64, error) {
 	head := make([]byte, 8)
 	if _, err := file.ReadAt(head, 0); err != nil {
 		return nil, 0, errTags
@@ -63,9 +63,9 @@ func order(file io.ReaderAt) (binary.ByteOrder, int64, error) {
 	return o, int64(o.Uint32(head[4:])), nil
 }
 
-// readTags reads the directory at a place of a file.
-func readTags(file io.ReaderAt, o binary.ByteOrder, at int64) (tags, error) {
-	t := tags{values: map[int][]int{}, raw: map[int][]byte{}}
+// readDirectory reads the directory at the given offset.
+func readDirectory(file io.ReaderAt, o binary.ByteOrder, at int64) (directory, error) {
+	t := directory{values: map[int][]int{}, raw: map[int][]byte{}}
 	count := make([]byte, 2)
 	if _, err := file.ReadAt(count, at); err != nil {
 		return t, errTags
@@ -75,29 +75,28 @@ func readTags(file io.ReaderAt, o binary.ByteOrder, at int64) (tags, error) {
 		return t, errTags
 	}
 	entries := make([]byte, 12*n+4)
-	if got, _ := file.ReadAt(entries, at+2); got < 12*n { // some writers leave out the end
+	if got, _ := file.ReadAt(entries, at+2); got < 12*n { // some writers omit the next-directory offset
 		return t, errTags
 	}
 	for i := range n {
 		e := entries[12*i:]
-		t.take(file, o, int(o.Uint16(e)), o.Uint16(e[2:]), int64(o.Uint32(e[4:])), e[8:12])
+		t.readEntry(file, o, int(o.Uint16(e)), o.Uint16(e[2:]), int64(o.Uint32(e[4:])), e[8:12])
 	}
 	t.next = int64(o.Uint32(entries[12*n:]))
 	return t, nil
 }
 
-// take reads the values of a tag, which lie in it or elsewhere in the file.
-// A fraction becomes thousandths.
-func (t tags) take(file io.ReaderAt, o binary.ByteOrder, tag int, of uint16, count int64, value []byte) {
+// readEntry reads the values of a tag, stored inline or at an offset. Rationals are converted to thousandths.
+func (t directory) readEntry(file io.ReaderAt, o binary.ByteOrder, tag int, of uint16, count int64, value []byte) {
 	size := map[uint16]int64{1: 1, 3: 2, 4: 4, 5: 8, 7: 1}[of]
 	if size == 0 || count > maxValues {
-		return // not one that is looked at
+		return // unused type or too many values
 	}
 	if size*count > int64(len(value)) {
 		at := int64(o.Uint32(value))
 		value = make([]byte, size*count)
 		if n, _ := file.ReadAt(value, at); n < len(value) {
-			return // it lies outside the file
+			return // offset is outside the file
 		}
 	}
 	value = value[:size*count]
@@ -121,18 +120,17 @@ func (t tags) take(file io.ReaderAt, o binary.ByteOrder, tag int, of uint16, cou
 	}
 }
 
-// orientation is how a JPEG says that it was held (Exif 2.3, 4.6.4); 1 where it
-// says nothing.
-func orientation(data []byte) int {
+// exifOrientation returns the EXIF orientation of a JPEG (Exif 2.3, 4.6.4), or 1 if absent.
+func exifOrientation(data []byte) int {
 	for at := 2; at+4 <= len(data) && data[at] == 0xff; {
 		kind, length := data[at+1], int(binary.BigEndian.Uint16(data[at+2:]))
-		if kind == 0xda || length < 2 || at+2+length > len(data) { // the picture itself
+		if kind == 0xda || length < 2 || at+2+length > len(data) { // start of image data
 			break
 		}
 		if body := data[at+4 : at+2+length]; kind == 0xe1 && bytes.HasPrefix(body, []byte("Exif\x00\x00")) {
 			in := bytes.NewReader(body[6:])
-			if o, first, err := order(in); err == nil {
-				if t, err := readTags(in, o, first); err == nil {
+			if o, first, err := readHeader(in); err == nil {
+				if t, err := readDirectory(in, o, first); err == nil {
 					return t.get(tagOrientation, 1)
 				}
 			}
@@ -142,14 +140,13 @@ func orientation(data []byte) int {
 	return 1
 }
 
-// WithoutExif takes from a JPEG what the camera wrote beside the picture: when,
-// where and by whose telephone it was taken is nobody's business.
-func WithoutExif(data []byte) []byte {
+// StripExif returns a JPEG without its EXIF segments, which reveal when, where and with which phone it was taken.
+func StripExif(data []byte) []byte {
 	if len(data) < 2 {
 		return data
 	}
 	out, at := append([]byte{}, data[:2]...), 2
-	for at+4 <= len(data) && data[at] == 0xff && data[at+1] != 0xda { // then comes the picture itself
+	for at+4 <= len(data) && data[at] == 0xff && data[at+1] != 0xda { // 0xda starts the image data
 		next := at + 2 + int(binary.BigEndian.Uint16(data[at+2:]))
 		if next > len(data) {
 			break

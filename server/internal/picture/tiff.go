@@ -15,36 +15,36 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// How a page is packed, where the library does not read it.
+// TIFF compression types that the tiff package does not support.
 const (
-	packedOldJPEG = 6
-	packedJPEG    = 7
+	compressionOldJPEG = 6
+	compressionJPEG    = 7
 )
 
-// eachPage reads a TIFF file page by page.
-func eachPage(file io.ReaderAt, size int64, maxPages int, take func(scan) error) error {
-	o, at, err := order(file)
+// forEachPage decodes a TIFF file and calls take for each page.
+func forEachPage(file io.ReaderAt, size int64, maxPages int, take func(sourceImage) error) error {
+	o, at, err := readHeader(file)
 	if err != nil {
-		return broken(err)
+		return toRefusal(err)
 	}
 	seen := map[int64]bool{}
 	pages := 0
 	for at != 0 && !seen[at] {
 		seen[at] = true
-		t, err := readTags(file, o, at)
+		t, err := readDirectory(file, o, at)
 		if err != nil && pages > 0 {
-			break // what follows the last page
+			break // trailing garbage after the last page
 		}
 		if err != nil {
-			return broken(err)
+			return toRefusal(err)
 		}
-		if t.get(tagSubfile, 0)&1 == 0 { // else a smaller picture of another page
+		if t.get(tagSubfile, 0)&1 == 0 { // otherwise a thumbnail of another page
 			if pages++; pages > maxPages {
 				return document.Refuse(document.CodeTooManyPages, "more than %d pages", maxPages)
 			}
 			s, err := readPage(file, size, o, at, t)
 			if err != nil {
-				return broken(fmt.Errorf("page %d: %w", pages, err))
+				return toRefusal(fmt.Errorf("page %d: %w", pages, err))
 			}
 			if err := take(s); err != nil {
 				return err
@@ -58,35 +58,35 @@ func eachPage(file io.ReaderAt, size int64, maxPages int, take func(scan) error)
 	return nil
 }
 
-func readPage(file io.ReaderAt, size int64, o binary.ByteOrder, at int64, t tags) (s scan, err error) {
-	if err := bounded(t.get(tagWidth, 0), t.get(tagHeight, 0)); err != nil {
+func readPage(file io.ReaderAt, size int64, o binary.ByteOrder, at int64, t directory) (s sourceImage, err error) {
+	if err := checkDimensions(t.get(tagWidth, 0), t.get(tagHeight, 0)); err != nil {
 		return s, err
 	}
-	s.turned = t.get(tagOrientation, 1)
+	s.orientation = t.get(tagOrientation, 1)
 	if x, y := t.get(tagXResolution, 0), t.get(tagYResolution, 0); x > 0 && y > 0 && x < 5*y && y < 5*x {
-		s.square = float64(y) / float64(x) // a telefax has half as many lines
+		s.pixelAspect = float64(y) / float64(x) // faxes have half the vertical resolution
 	}
 	switch t.get(tagCompression, 1) {
-	case packedJPEG:
+	case compressionJPEG:
 		s.image, err = readTiles(file, t)
-	case packedOldJPEG:
+	case compressionOldJPEG:
 		s.image, err = readJPEG(file, t, t.get(tagOldJPEG, 0), t.get(tagOldJPEGLength, 0))
 	default:
 		first := make([]byte, 4)
 		o.PutUint32(first, uint32(at)) //nolint:gosec // it was read from 32 bits
-		s.image, err = tiff.Decode(io.NewSectionReader(from{file, first}, 0, size))
+		s.image, err = tiff.Decode(io.NewSectionReader(pageReader{file, first}, 0, size))
 	}
 	return s, err
 }
 
-// from shows a TIFF file as if a later page were the first.
-type from struct {
+// pageReader patches the TIFF header so that a later page appears to be the first.
+type pageReader struct {
 	io.ReaderAt
 	first []byte
 }
 
 // ReadAt implements io.ReaderAt.
-func (f from) ReadAt(p []byte, at int64) (int, error) {
+func (f pageReader) ReadAt(p []byte, at int64) (int, error) {
 	n, err := f.ReaderAt.ReadAt(p, at)
 	for i := range f.first {
 		if to := int64(i) + 4 - at; to >= 0 && to < int64(n) {
@@ -96,10 +96,10 @@ func (f from) ReadAt(p []byte, at int64) (int, error) {
 	return n, err
 }
 
-var errParts = errors.New("its parts are damaged")
+var errCorruptTiles = errors.New("corrupt TIFF strips or tiles")
 
-// readTiles puts a page together whose strips or tiles are JPEG each.
-func readTiles(file io.ReaderAt, t tags) (image.Image, error) {
+// readTiles assembles a page from JPEG-compressed strips or tiles.
+func readTiles(file io.ReaderAt, t directory) (image.Image, error) {
 	width, height := t.get(tagWidth, 0), t.get(tagHeight, 0)
 	places, lengths := t.values[tagStrips], t.values[tagStripBytes]
 	w, h := width, min(t.get(tagRowsPerStrip, height), height)
@@ -108,7 +108,7 @@ func readTiles(file io.ReaderAt, t tags) (image.Image, error) {
 		w, h = t.get(tagTileWidth, 0), t.get(tagTileHeight, 0)
 	}
 	if w <= 0 || h <= 0 || len(places) != len(lengths) || len(places) < ((width+w-1)/w)*((height+h-1)/h) {
-		return nil, errParts
+		return nil, errCorruptTiles
 	}
 	if len(places) == 1 {
 		return readJPEG(file, t, places[0], lengths[0])
@@ -126,17 +126,17 @@ func readTiles(file io.ReaderAt, t tags) (image.Image, error) {
 	return page, nil
 }
 
-// readJPEG reads one JPEG of a page; the tables that all have in common stand apart.
-func readJPEG(file io.ReaderAt, t tags, at, length int) (image.Image, error) {
+// readJPEG decodes one JPEG strip or tile, adding the shared tables that TIFF stores separately.
+func readJPEG(file io.ReaderAt, t directory, at, length int) (image.Image, error) {
 	if length < 4 || length > 1<<28 {
-		return nil, errParts
+		return nil, errCorruptTiles
 	}
 	data := make([]byte, length)
 	if _, err := file.ReadAt(data, int64(at)); err != nil {
 		return nil, err
 	}
 	whole := []byte("\xff\xd8")
-	if t.get(tagPhotometric, 0) == 2 { // red, green and blue as they are, which Adobe's mark says
+	if t.get(tagPhotometric, 0) == 2 { // plain RGB, signalled by an Adobe marker
 		whole = append(whole, "\xff\xee\x00\x0eAdobe\x00\x64\x00\x00\x00\x00\x00"...)
 	}
 	if tables := t.raw[tagJPEGTables]; len(tables) > 4 {
@@ -145,7 +145,7 @@ func readJPEG(file io.ReaderAt, t tags, at, length int) (image.Image, error) {
 	whole = append(whole, data[2:]...)
 	config, err := jpeg.DecodeConfig(bytes.NewReader(whole))
 	if err == nil {
-		err = bounded(config.Width, config.Height)
+		err = checkDimensions(config.Width, config.Height)
 	}
 	if err != nil {
 		return nil, err

@@ -22,8 +22,8 @@ import (
 	"phonghop/shared/pin"
 )
 
-// namesHere answers that every host name leads to this machine.
-func namesHere(t *testing.T) string {
+// startLoopbackDNS starts a DNS server that resolves every name to this machine.
+func startLoopbackDNS(t *testing.T) string {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -48,9 +48,8 @@ func portOf(l net.Listener) int {
 	return 0
 }
 
-// An authority of the institution gives out the certificate by itself, whether it
-// asks over TLS or over HTTP; apps notice nothing.
-func TestACertificateFromAnAuthority(t *testing.T) {
+// Both tls-alpn-01 and http-01 work, and apps are not affected.
+func TestACMECertificate(t *testing.T) {
 	t.Setenv("PEBBLE_VA_NOSLEEP", "1")
 	t.Setenv("PEBBLE_WFE_NONCEREJECT", "0")
 	t.Setenv("PEBBLE_AUTHZREUSE", "0")
@@ -72,36 +71,36 @@ func TestACertificateFromAnAuthority(t *testing.T) {
 		}
 		var answers http.Handler
 		plain := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			r.Host = name // at port 80, which no test has, the port is not named
+			r.Host = name // on port 80, which tests cannot use, Host has no port
 			answers.ServeHTTP(w, r)
 		}))
 		defer plain.Close()
 		tlsPort := portOf(room)
 		if way == "HTTP" {
-			tlsPort = portOf(plain.Listener) // where nobody speaks TLS
+			tlsPort = portOf(plain.Listener) // a port without TLS
 		}
 		office := ca.New(quiet, store, "", "ecdsa", 0, 1, map[string]ca.Profile{"default": {ValidityPeriod: 86400 * 90}})
-		front := wfe.New(quiet, store, va.New(quiet, portOf(plain.Listener), tlsPort, false, namesHere(t), store), office, nil, false, true, 0, 0)
+		front := wfe.New(quiet, store, va.New(quiet, portOf(plain.Listener), tlsPort, false, startLoopbackDNS(t), store), office, nil, false, true, 0, 0)
 		directory := httptest.NewTLSServer(front.Handler())
 		defer directory.Close()
 
-		r, err := a.RenewFrom(Issuer{
+		r, err := a.EnableACME(ACMEConfig{
 			Directory: directory.URL + wfe.DirectoryPath, Name: name, KeyID: account, HMACKey: key,
 			Roots: pem.EncodeToMemory(&pem.Block{Type: blockCert, Bytes: directory.Certificate().Raw}),
 		}, slog.New(slog.DiscardHandler))
 		if err != nil {
 			t.Fatal(err)
 		}
-		answers = r.Answer(http.NotFoundHandler())
-		server := &http.Server{Handler: http.NotFoundHandler(), TLSConfig: a.TLS(time.Now), ErrorLog: quiet} //nolint:gosec // of this test
+		answers = r.HTTPHandler(http.NotFoundHandler())
+		server := &http.Server{Handler: http.NotFoundHandler(), TLSConfig: a.TLS(time.Now), ErrorLog: quiet} //nolint:gosec // test server
 		go func() { _ = server.ServeTLS(room, "", "") }()
 		defer func() { _ = server.Close() }()
 
-		if err := r.ask(t.Context()); err != nil {
+		if err := r.refresh(t.Context()); err != nil {
 			t.Fatalf("%s: %v", way, err)
 		}
 		root := office.GetRootCert(0).PEM()
-		c := browser(t, root, name, time.Now())
+		c := browserConfig(t, root, name, time.Now())
 		c.NextProtos = []string{"h2", "http/1.1"}
 		conn, err := tls.Dial("tcp", room.Addr().String(), c)
 		if err != nil {
@@ -115,14 +114,14 @@ func TestACertificateFromAnAuthority(t *testing.T) {
 		}
 		_ = conn.Close()
 
-		// A restart asks nobody.
+		// A restart does not contact the CA.
 		directory.Close()
 		again := open(t, dir, time.Now(), "127.0.0.1")
-		r, err = again.RenewFrom(Issuer{Directory: directory.URL, Name: name}, slog.New(slog.DiscardHandler))
+		r, err = again.EnableACME(ACMEConfig{Directory: directory.URL, Name: name}, slog.New(slog.DiscardHandler))
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := r.ask(t.Context()); err != nil || !again.Institution().Equal(a.Institution()) {
+		if err := r.refresh(t.Context()); err != nil || !again.Institution().Equal(a.Institution()) {
 			t.Errorf("%s: after a restart: %v", way, err)
 		}
 	}

@@ -17,60 +17,58 @@ const (
 	blockKey  = "PRIVATE KEY"
 	blockCert = "CERTIFICATE"
 
-	maxFile = 1 << 20 // bytes; a key with its chain has a few thousand
+	maxFileBytes = 1 << 20 // a key with its chain takes a few kB
 )
 
-// errPair says that a file is not a key with its certificate.
-var errPair = errors.New("not a key with its certificate in PEM")
+var errInvalidKeyPair = errors.New("not a PEM key and certificate")
 
-// readPair reads what writePair wrote. The error wraps errPair, or is the
-// file system's.
-func readPair(path string) (pair, error) {
+// readKeyPair reads a file written by writeKeyPair. It returns a file system error or wraps errInvalidKeyPair.
+func readKeyPair(path string) (keyPair, error) {
 	b, err := readFile(path)
 	if err != nil {
-		return pair{}, err
+		return keyPair{}, err
 	}
 	key, rest := pem.Decode(b)
 	cert, _ := pem.Decode(rest)
 	if key == nil || key.Type != blockKey || cert == nil || cert.Type != blockCert {
-		return pair{}, errPair
+		return keyPair{}, errInvalidKeyPair
 	}
 	parsed, err := x509.ParsePKCS8PrivateKey(key.Bytes)
 	if err != nil {
-		return pair{}, fmt.Errorf("%w: %w", errPair, err)
+		return keyPair{}, fmt.Errorf("%w: %w", errInvalidKeyPair, err)
 	}
-	var p pair
+	var p keyPair
 	var ok bool
 	if p.key, ok = parsed.(*ecdsa.PrivateKey); !ok || p.key.Curve != elliptic.P256() {
-		return pair{}, fmt.Errorf("%w: the key is not an ECDSA P-256 one", errPair)
+		return keyPair{}, fmt.Errorf("%w: the key is not an ECDSA P-256 one", errInvalidKeyPair)
 	}
 	if p.cert, err = x509.ParseCertificate(cert.Bytes); err != nil {
-		return pair{}, fmt.Errorf("%w: %w", errPair, err)
+		return keyPair{}, fmt.Errorf("%w: %w", errInvalidKeyPair, err)
 	}
 	if !p.key.PublicKey.Equal(p.cert.PublicKey) {
-		return pair{}, fmt.Errorf("%w: the certificate belongs to another key", errPair)
+		return keyPair{}, fmt.Errorf("%w: the certificate belongs to another key", errInvalidKeyPair)
 	}
 	return p, nil
 }
 
-// readFile reads a small file whole.
+// readFile reads a file of at most maxFileBytes.
 func readFile(path string) ([]byte, error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return nil, err
 	}
-	b, err := io.ReadAll(io.LimitReader(f, maxFile+1))
+	b, err := io.ReadAll(io.LimitReader(f, maxFileBytes+1))
 	if e := f.Close(); err == nil {
 		err = e
 	}
-	if err == nil && len(b) > maxFile {
-		err = fmt.Errorf("%s: %w: it is larger than %d bytes", path, errPair, maxFile)
+	if err == nil && len(b) > maxFileBytes {
+		err = fmt.Errorf("%s: %w: it is larger than %d bytes", path, errInvalidKeyPair, maxFileBytes)
 	}
 	return b, err
 }
 
-// writePair keeps a key with its certificate.
-func writePair(path string, p pair) error {
+// writeKeyPair saves a key and its certificate as PEM.
+func writeKeyPair(path string, p keyPair) error {
 	key, err := x509.MarshalPKCS8PrivateKey(p.key)
 	if err != nil {
 		return err
@@ -80,9 +78,9 @@ func writePair(path string, p pair) error {
 	return writeFile(path, b)
 }
 
-// writeFile replaces a file whole, durably, readable by its owner only.
+// writeFile replaces a file atomically and durably, with owner-only permissions.
 func writeFile(path string, b []byte) (err error) {
-	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+".*"+partEnd) // 0600
+	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+".*"+tempSuffix) // 0600
 	if err != nil {
 		return err
 	}
@@ -104,20 +102,19 @@ func writeFile(path string, b []byte) (err error) {
 	if err := os.Rename(f.Name(), path); err != nil {
 		return err
 	}
-	return syncFolder(filepath.Dir(path))
+	return syncDir(filepath.Dir(path))
 }
 
-// partEnd ends the names of files that are being written.
-const partEnd = ".part"
+const tempSuffix = ".part"
 
-// removeParts removes what an earlier run left half written; it may hold keys.
-func removeParts(dir string) error {
+// removeTempFiles deletes temporary files left by an earlier run. They may contain keys.
+func removeTempFiles(dir string) error {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
 		return err
 	}
 	for _, e := range entries {
-		if !strings.HasSuffix(e.Name(), partEnd) {
+		if !strings.HasSuffix(e.Name(), tempSuffix) {
 			continue
 		}
 		if err := os.Remove(filepath.Join(dir, e.Name())); err != nil {
@@ -127,20 +124,19 @@ func removeParts(dir string) error {
 	return nil
 }
 
-// makeFolder makes a folder that is its owner's only, durably.
-func makeFolder(dir string) error {
+// makePrivateDir durably creates a directory with owner-only permissions.
+func makePrivateDir(dir string) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
 	}
-	if err := closeToOthers(dir, 0o700); err != nil {
+	if err := restrictPermissions(dir, 0o700); err != nil {
 		return err
 	}
-	return syncFolder(filepath.Dir(dir))
+	return syncDir(filepath.Dir(dir))
 }
 
-// closeToOthers takes away the permissions of others, as a backup that was
-// copied back may have brought them.
-func closeToOthers(path string, mode os.FileMode) error {
+// restrictPermissions removes group and other permissions, which a restored backup may have added.
+func restrictPermissions(path string, mode os.FileMode) error {
 	info, err := os.Stat(path)
 	if err != nil || info.Mode().Perm()&0o077 == 0 {
 		return err

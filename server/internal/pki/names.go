@@ -13,8 +13,7 @@ import (
 	"strings"
 )
 
-// ErrName says that something is neither a host name nor an IP address, or
-// that there are too many.
+// ErrName is returned for an invalid host name or IP address, or for too many names.
 var ErrName = errors.New("not a host name or an IP address")
 
 const (
@@ -22,19 +21,18 @@ const (
 	maxHostName = 253
 )
 
-// names is what a certificate is for, sorted, each once.
-type names struct {
+// subjectNames holds the subject alternative names of a certificate, sorted and without duplicates.
+type subjectNames struct {
 	hosts []string
 	addrs []netip.Addr
 }
 
-// parseNames sorts host names and IP addresses, and adds those by which the
-// machine calls itself. Zones of addresses are dropped.
-func parseNames(list []string) (names, error) {
+// parseNames splits a list into host names and IP addresses, and adds the loopback names. It drops IPv6 zones.
+func parseNames(list []string) (subjectNames, error) {
 	if len(list) > maxNames {
-		return names{}, fmt.Errorf("%w: %d names, and %d is the most", ErrName, len(list), maxNames)
+		return subjectNames{}, fmt.Errorf("%w: %d names exceed the limit of %d", ErrName, len(list), maxNames)
 	}
-	n := names{
+	n := subjectNames{
 		hosts: []string{"localhost"},
 		addrs: []netip.Addr{netip.AddrFrom4([4]byte{127, 0, 0, 1}), netip.IPv6Loopback()},
 	}
@@ -44,29 +42,29 @@ func parseNames(list []string) (names, error) {
 			continue
 		}
 		host := strings.ToLower(strings.TrimSuffix(s, "."))
-		if !isHost(host) {
-			return names{}, fmt.Errorf("%w: %.100q", ErrName, s)
+		if !isValidHostName(host) {
+			return subjectNames{}, fmt.Errorf("%w: %.100q", ErrName, s)
 		}
 		n.hosts = append(n.hosts, host)
 	}
-	return n.tidy(), nil
+	return n.normalize(), nil
 }
 
-func (n names) tidy() names {
+func (n subjectNames) normalize() subjectNames {
 	slices.Sort(n.hosts)
 	slices.SortFunc(n.addrs, netip.Addr.Compare)
-	return names{slices.Compact(n.hosts), slices.Compact(n.addrs)}
+	return subjectNames{slices.Compact(n.hosts), slices.Compact(n.addrs)}
 }
 
-func (n names) has(ip netip.Addr) bool { return slices.Contains(n.addrs, ip) }
+func (n subjectNames) has(ip netip.Addr) bool { return slices.Contains(n.addrs, ip) }
 
-// with returns the names with some more addresses.
-func (n names) with(more []netip.Addr) names {
-	return names{slices.Clone(n.hosts), slices.Concat(n.addrs, more)}.tidy()
+// with returns a copy with more addresses.
+func (n subjectNames) with(more []netip.Addr) subjectNames {
+	return subjectNames{slices.Clone(n.hosts), slices.Concat(n.addrs, more)}.normalize()
 }
 
-// equal says whether a certificate is for these names and no others.
-func (n names) equal(cert *x509.Certificate) bool {
+// matches reports whether cert has exactly these names.
+func (n subjectNames) matches(cert *x509.Certificate) bool {
 	return slices.Equal(n.hosts, cert.DNSNames) &&
 		slices.EqualFunc(n.addrs, cert.IPAddresses, func(a netip.Addr, b net.IP) bool {
 			ip, ok := netip.AddrFromSlice(b)
@@ -74,9 +72,9 @@ func (n names) equal(cert *x509.Certificate) bool {
 		})
 }
 
-// isHost says whether a host name can stand in a certificate: labels of 1 to
-// 63 lower-case letters, digits, hyphens and underscores.
-func isHost(s string) bool {
+// isValidHostName reports whether s is valid in a certificate: labels of 1 to 63 lower-case letters, digits, hyphens
+// and underscores.
+func isValidHostName(s string) bool {
 	if len(s) > maxHostName {
 		return false
 	}
@@ -91,16 +89,15 @@ func isHost(s string) bool {
 	return true
 }
 
-// Names returns under what this machine may be reached, for Open: its host
-// name, alone and as mDNS has it (with .local), its addresses, and extra. A
-// host name that cannot stand in a certificate is left out.
-func Names(extra ...string) ([]string, error) {
+// LocalNames returns the names to pass to Open: extra, this machine's host name (also with .local, for mDNS) and its
+// addresses. An invalid host name is omitted.
+func LocalNames(extra ...string) ([]string, error) {
 	out := slices.Clone(extra)
 	if host, err := os.Hostname(); err == nil {
 		host = strings.ToLower(strings.TrimSuffix(host, "."))
 		first, _, _ := strings.Cut(host, ".")
 		for _, h := range []string{host, first, first + ".local"} {
-			if isHost(h) && !slices.Contains(out, h) {
+			if isValidHostName(h) && !slices.Contains(out, h) {
 				out = append(out, h)
 			}
 		}
@@ -118,63 +115,57 @@ func Names(extra ...string) ([]string, error) {
 	return out, nil
 }
 
-// Place is an address of this machine.
-type Place struct {
+// LocalAddr is an IP address of this machine.
+type LocalAddr struct {
 	netip.Addr
-	// Aside says that it leads to machines and programs inside this one, or to
-	// a VPN, but not to the devices of a room.
-	Aside bool
-	usual bool // other networks are spoken to by it
+	// Virtual means that the address leads to local VMs, containers or a VPN instead of to devices in the room.
+	Virtual        bool
+	isDefaultRoute bool
 }
 
-// Addresses returns the addresses of this machine's interfaces that are up, in
-// the order in which to show them: those that devices of a room reach before
-// those of containers, virtual machines and VPNs, IPv4 before IPv6, private
-// networks first, those a device gave itself for want of a DHCP server last.
-// Loopback is not among them, nor IPv6 addresses that only work with an
-// interface's name.
-func Addresses() ([]Place, error) {
+// Addresses returns the addresses of the interfaces that are up, in display order: physical before virtual, IPv4
+// before IPv6, private first and link-local last. It omits loopback and IPv6 link-local addresses.
+func Addresses() ([]LocalAddr, error) {
 	ifaces, err := net.Interfaces()
 	if err != nil {
 		return nil, fmt.Errorf("list the network interfaces: %w", err)
 	}
-	var out []Place
-	gateway := usual()
+	var out []LocalAddr
+	gateway := defaultRouteAddr()
 	for _, ifi := range ifaces {
 		if ifi.Flags&net.FlagUp == 0 || ifi.Flags&net.FlagLoopback != 0 {
 			continue
 		}
 		list, err := ifi.Addrs()
 		if err != nil {
-			continue // it has gone meanwhile
+			continue // the interface was just removed
 		}
-		aside := isAside(ifi)
+		aside := isVirtual(ifi)
 		for _, a := range list {
-			if p, err := netip.ParsePrefix(a.String()); err == nil && isNamed(p.Addr().Unmap()) {
+			if p, err := netip.ParsePrefix(a.String()); err == nil && isReachable(p.Addr().Unmap()) {
 				ip := p.Addr().Unmap()
-				out = append(out, Place{Addr: ip, Aside: aside, usual: ip == gateway})
+				out = append(out, LocalAddr{Addr: ip, Virtual: aside, isDefaultRoute: ip == gateway})
 			}
 		}
 	}
-	return inOrder(out), nil
+	return sortAddrs(out), nil
 }
 
-// inOrder sorts places, the best to show first. Where all are aside, as inside
-// a container, none is.
-func inOrder(all []Place) []Place {
-	if !slices.ContainsFunc(all, func(p Place) bool { return !p.Aside }) {
+// sortAddrs sorts addresses in display order. If all are virtual, as in a container, it clears their Virtual flags.
+func sortAddrs(all []LocalAddr) []LocalAddr {
+	if !slices.ContainsFunc(all, func(p LocalAddr) bool { return !p.Virtual }) {
 		for i := range all {
-			all[i].Aside = false
+			all[i].Virtual = false
 		}
 	}
-	slices.SortFunc(all, func(a, b Place) int {
-		return cmp.Or(last(a.Aside, b.Aside), cmp.Compare(rank(a.Addr), rank(b.Addr)), last(!a.usual, !b.usual), a.Compare(b.Addr))
+	slices.SortFunc(all, func(a, b LocalAddr) int {
+		return cmp.Or(compareTrueLast(a.Virtual, b.Virtual), cmp.Compare(rank(a.Addr), rank(b.Addr)), compareTrueLast(!a.isDefaultRoute, !b.isDefaultRoute), a.Compare(b.Addr))
 	})
-	return slices.CompactFunc(all, func(a, b Place) bool { return a.Addr == b.Addr })
+	return slices.CompactFunc(all, func(a, b LocalAddr) bool { return a.Addr == b.Addr })
 }
 
-// last compares two that go last where something is so.
-func last(a, b bool) int {
+// compareTrueLast orders false before true.
+func compareTrueLast(a, b bool) int {
 	switch {
 	case a == b:
 		return 0
@@ -184,9 +175,8 @@ func last(a, b bool) int {
 	return -1
 }
 
-// isNamed says whether an address is one under which other devices can reach
-// a machine.
-func isNamed(ip netip.Addr) bool {
+// isReachable reports whether other devices can reach a machine at ip.
+func isReachable(ip netip.Addr) bool {
 	return ip.IsGlobalUnicast() || ip.Is4() && ip.IsLinkLocalUnicast()
 }
 
@@ -204,8 +194,8 @@ func rank(ip netip.Addr) int {
 	return r
 }
 
-// local returns the address to which a connection came, or the zero one.
-func local(hello *tls.ClientHelloInfo) netip.Addr {
+// localAddrOf returns the local address of a connection, or the zero Addr.
+func localAddrOf(hello *tls.ClientHelloInfo) netip.Addr {
 	if hello == nil || hello.Conn == nil {
 		return netip.Addr{}
 	}

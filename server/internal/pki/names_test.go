@@ -56,16 +56,16 @@ func FuzzParseNames(f *testing.F) {
 		if _, err := parseNames([]string{s}); err != nil {
 			return
 		}
-		// Whatever is a name can stand in a certificate and be read back.
+		// Every accepted name survives a round trip through a certificate.
 		a := open(t, dir, today, s)
-		if !a.names.equal(a.server.cert) {
+		if !a.names.matches(a.server.cert) {
 			t.Errorf("%q became %v %v", s, a.server.cert.DNSNames, a.server.cert.IPAddresses)
 		}
 	})
 }
 
 func TestNamesOfThisMachine(t *testing.T) {
-	list, err := Names("hop.ubnd.gov.vn", "10.9.8.7")
+	list, err := LocalNames("hop.ubnd.gov.vn", "10.9.8.7")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -97,32 +97,31 @@ func TestOrderOfAddresses(t *testing.T) {
 		"192.168.1.2": true, "169.254.1.1": true, "2001:db8::1": true,
 		"127.0.0.1": false, "::1": false, "fe80::1": false, "0.0.0.0": false, "224.0.0.1": false, "ff02::1": false,
 	} {
-		if isNamed(netip.MustParseAddr(s)) != want {
+		if isReachable(netip.MustParseAddr(s)) != want {
 			t.Errorf("isNamed(%s) is not %v", s, want)
 		}
 	}
 }
 
-// A server with containers and a VPN shows the address that a tablet reaches.
 func TestContainersAndVPNsComeLast(t *testing.T) {
-	at := func(s string, aside, usual bool) Place { return Place{netip.MustParseAddr(s), aside, usual} }
+	at := func(s string, aside, usual bool) LocalAddr { return LocalAddr{netip.MustParseAddr(s), aside, usual} }
 	for name, test := range map[string]struct {
-		all  []Place
+		all  []LocalAddr
 		want string
 	}{
-		"Docker":      {[]Place{at("172.17.0.1", true, false), at("192.168.1.10", false, true)}, "192.168.1.10"},
-		"a VPN":       {[]Place{at("10.8.0.6", true, true), at("192.168.1.10", false, false)}, "192.168.1.10"},
-		"two cards":   {[]Place{at("10.0.0.5", false, false), at("192.168.1.10", false, true)}, "192.168.1.10"},
-		"a container": {[]Place{at("172.17.0.2", true, true), at("172.18.0.2", true, false)}, "172.17.0.2"},
-		"only IPv6":   {[]Place{at("172.17.0.1", true, false), at("fd00::5", false, false)}, "fd00::5"},
+		"Docker":      {[]LocalAddr{at("172.17.0.1", true, false), at("192.168.1.10", false, true)}, "192.168.1.10"},
+		"a VPN":       {[]LocalAddr{at("10.8.0.6", true, true), at("192.168.1.10", false, false)}, "192.168.1.10"},
+		"two cards":   {[]LocalAddr{at("10.0.0.5", false, false), at("192.168.1.10", false, true)}, "192.168.1.10"},
+		"a container": {[]LocalAddr{at("172.17.0.2", true, true), at("172.18.0.2", true, false)}, "172.17.0.2"},
+		"only IPv6":   {[]LocalAddr{at("172.17.0.1", true, false), at("fd00::5", false, false)}, "fd00::5"},
 	} {
-		if got := inOrder(test.all); got[0].String() != test.want || got[0].Aside {
+		if got := sortAddrs(test.all); got[0].String() != test.want || got[0].Virtual {
 			t.Errorf("%s: %v first, want %s", name, got[0], test.want)
 		}
 	}
 }
 
-func TestInterfacesWithACard(t *testing.T) {
+func TestHasHardware(t *testing.T) {
 	file := &fstest.MapFile{}
 	sys := fstest.MapFS{
 		"eth0/device/vendor": file, "eth0/address": file,
@@ -133,7 +132,7 @@ func TestInterfacesWithACard(t *testing.T) {
 	for name, want := range map[string]bool{
 		"eth0": true, "vmbr0": true, "bond0.5": true, "docker0": false, "veth1": false, "wg0": false, "loop": false, "none": false,
 	} {
-		if hasCard(sys, name, 4) != want {
+		if hasHardware(sys, name, 4) != want {
 			t.Errorf("%s: a card is not %v", name, want)
 		}
 	}
@@ -141,7 +140,7 @@ func TestInterfacesWithACard(t *testing.T) {
 		"Ethernet": false, "Wi-Fi": false, "en0": false, "vEthernet (WSL)": true, "VMware Network Adapter VMnet8": true,
 		"utun3": true, "Tailscale": true, "bridge100": true, "bridge0": false,
 	} {
-		if asideNames.MatchString(name) != want {
+		if virtualNamePattern.MatchString(name) != want {
 			t.Errorf("%s: aside is not %v", name, want)
 		}
 	}

@@ -1,7 +1,6 @@
-// Package pki gives a room's server its TLS identity: an authority of its own,
-// made at the first start, whose key is what devices remember (see package
-// pin), with a server certificate that is renewed by itself; or a certificate
-// that the institution provides.
+// Package pki provides the server's TLS identity. [Authority] is a private CA, created at first start, whose key
+// devices pin (see package pin); it issues and renews the server certificate. [FileCertificate] serves a certificate
+// provided by the institution instead.
 package pki
 
 import (
@@ -29,159 +28,155 @@ import (
 	"phonghop/shared/pin"
 )
 
-// The files in the folder. Each holds a key and its certificate, in PEM.
+// Files in the key directory. Each holds a key and its certificate in PEM.
 const (
-	AuthorityFile = "authority.pem" // must not be lost: every device would have to join anew
-	ServerFile    = "server.pem"    // made again where it is missing
+	AuthorityFile = "authority.pem" // if lost, every device must join again
+	ServerFile    = "server.pem"    // recreated if missing
 )
 
-// How long certificates are valid. Browsers refuse one of more than 398 days.
-// All begin well in the past, for devices whose clock is behind.
+// Certificate lifetimes. Browsers reject more than 398 days. Certificates are backdated for devices whose clock is
+// behind.
 const (
-	authorityPast = 365 * 24 * time.Hour
-	authorityLife = 10 * 365 * 24 * time.Hour // from when it is made
-	serverPast    = 60 * 24 * time.Hour
-	serverLife    = 330 * 24 * time.Hour // from when it is made
-	renewBefore   = 60 * 24 * time.Hour  // the end
+	authorityBackdate = 365 * 24 * time.Hour
+	authorityLifetime = 10 * 365 * 24 * time.Hour // from creation
+	serverBackdate    = 60 * 24 * time.Hour
+	serverLifetime    = 330 * 24 * time.Hour // from creation
+	renewBefore       = 60 * 24 * time.Hour  // before expiry
 )
 
-// written is when this program was: a clock that says less is wrong.
-var written = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
+// minPlausibleTime predates this program. A clock that shows an earlier time is wrong.
+var minPlausibleTime = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 
-// ErrDamaged says that the authority's file cannot be read as one. It is never
-// replaced by itself, since every device would have to join anew.
+// ErrDamaged means that the CA file is invalid. It is never replaced automatically, because every device would have to
+// join again.
 var ErrDamaged = errors.New("the room's authority is damaged: restore the file from a backup, " +
 	"or remove it to make a new authority, which every device has to join anew")
 
-// Authority is a room's own authority with its server certificate. Its methods
-// may be called from any goroutine.
+// Authority is the room's private CA with its server certificate. It is safe for concurrent use.
 type Authority struct {
 	dir         string
 	fingerprint pin.Fingerprint
-	institution atomic.Pointer[tls.Certificate] // nil: none
-	renewal     *Renewal                        // nil: it is given by hand
+	institution atomic.Pointer[tls.Certificate] // nil if none
+	renewal     *ACMERenewer                    // nil without ACME
 
-	mu     sync.Mutex
-	ca     pair
-	server pair
-	names  names
-	seen   []netip.Addr // addresses that connections came to, not in names; the newest last
-	chain  *tls.Certificate
+	mu        sync.Mutex
+	ca        keyPair
+	server    keyPair
+	names     subjectNames
+	seenAddrs []netip.Addr // local addresses of connections that are not in names; newest last
+	chain     *tls.Certificate
 }
 
-// pair is a key and its certificate.
-type pair struct {
+// keyPair is a private key and its certificate.
+type keyPair struct {
 	key  *ecdsa.PrivateKey
 	cert *x509.Certificate
 }
 
-// Open opens the authority in a folder, and makes the folder and the authority
-// where they are missing. names are the host names and IP addresses under which
-// the server is reached, besides localhost: see Names. The error wraps
-// ErrDamaged, or ErrName, or tells why files cannot be read or written.
+// Open loads the CA from dir, creating both if needed. names lists the server's host names and IP addresses besides
+// localhost; see LocalNames. The error wraps ErrDamaged, ErrName or a file system error.
 func Open(dir string, now time.Time, names []string) (*Authority, error) {
 	wanted, err := parseNames(names)
 	if err != nil {
 		return nil, err
 	}
-	if err := makeFolder(dir); err != nil {
-		return nil, fmt.Errorf("make the folder for the room's keys: %w", err)
+	if err := makePrivateDir(dir); err != nil {
+		return nil, fmt.Errorf("create key directory: %w", err)
 	}
-	if err := removeParts(dir); err != nil {
-		return nil, fmt.Errorf("clean the folder for the room's keys: %w", err)
+	if err := removeTempFiles(dir); err != nil {
+		return nil, fmt.Errorf("clean key directory: %w", err)
 	}
 	a := &Authority{dir: dir, names: wanted}
 	if err := a.openAuthority(now); err != nil {
 		return nil, err
 	}
 	a.fingerprint = pin.FingerprintOf(a.ca.cert)
-	// What cannot be used is made again: nobody remembers this key.
-	if a.server, err = readPair(filepath.Join(dir, ServerFile)); err != nil || !a.verifies(a.server.cert) {
-		a.server = pair{}
+	// Recreate an unusable server certificate. Devices do not pin its key.
+	if a.server, err = readKeyPair(filepath.Join(dir, ServerFile)); err != nil || !a.isValidServerCert(a.server.cert) {
+		a.server = keyPair{}
 	}
-	if err := a.keepServer(now); err != nil {
+	if err := a.ensureServerCert(now); err != nil {
 		return nil, err
 	}
 	return a, a.openInstitution(now)
 }
 
-// openAuthority reads the authority, or makes one where there is none.
+// openAuthority loads the CA, or creates it if it does not exist.
 func (a *Authority) openAuthority(now time.Time) error {
 	path := filepath.Join(a.dir, AuthorityFile)
-	ca, err := readPair(path)
+	ca, err := readKeyPair(path)
 	if err == nil {
-		err = closeToOthers(path, 0o600)
+		err = restrictPermissions(path, 0o600)
 	}
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		if ca.key, err = ecdsa.GenerateKey(elliptic.P256(), rand.Reader); err != nil {
-			return fmt.Errorf("make the room's key: %w", err)
+			return fmt.Errorf("generate CA key: %w", err)
 		}
-	case errors.Is(err, errPair):
+	case errors.Is(err, errInvalidKeyPair):
 		return fmt.Errorf("%s: %w (%w)", path, ErrDamaged, err)
 	case err != nil:
 		return fmt.Errorf("read the room's authority: %w", err)
 	case !pin.IsRoomCA(ca.cert):
-		return fmt.Errorf("%s: %w (its certificate is not a room authority's)", path, ErrDamaged)
+		return fmt.Errorf("%s: %w (not a room CA certificate)", path, ErrDamaged)
 	}
 	a.ca = ca
-	return a.keepAuthority(now)
+	return a.ensureCACert(now)
 }
 
-// keepAuthority makes the authority's certificate where there is none, or none
-// that is good for a whole life of a server certificate. The key stays.
-func (a *Authority) keepAuthority(now time.Time) error {
-	if a.ca.cert != nil && !outdated(a.ca.cert, now, serverLife) {
+// ensureCACert issues the CA certificate if it is missing or would expire within a server certificate's lifetime. The
+// key does not change.
+func (a *Authority) ensureCACert(now time.Time) error {
+	if a.ca.cert != nil && !needsRenewal(a.ca.cert, now, serverLifetime) {
 		return nil
 	}
 	ca, err := signAuthority(a.ca.key, now)
 	if err != nil {
-		return fmt.Errorf("make the room's authority: %w", err)
+		return fmt.Errorf("create the room's authority: %w", err)
 	}
-	if err := writePair(filepath.Join(a.dir, AuthorityFile), ca); err != nil {
-		return fmt.Errorf("keep the room's authority: %w", err)
+	if err := writeKeyPair(filepath.Join(a.dir, AuthorityFile), ca); err != nil {
+		return fmt.Errorf("save the room's authority: %w", err)
 	}
 	a.ca = ca
 	return nil
 }
 
-// keepServer makes the server certificate where there is none for these names
-// and this time. Its key stays where there is one.
-func (a *Authority) keepServer(now time.Time) error {
-	all := a.names.with(a.seen)
-	if a.server.cert != nil && !outdated(a.server.cert, now, renewBefore) && all.equal(a.server.cert) {
-		a.serve(a.server)
+// ensureServerCert issues the server certificate if it is missing, about to expire or has other names. It reuses the
+// existing key.
+func (a *Authority) ensureServerCert(now time.Time) error {
+	all := a.names.with(a.seenAddrs)
+	if a.server.cert != nil && !needsRenewal(a.server.cert, now, renewBefore) && all.matches(a.server.cert) {
+		a.setChain(a.server)
 		return nil
 	}
-	if err := a.keepAuthority(now); err != nil {
+	if err := a.ensureCACert(now); err != nil {
 		return err
 	}
 	key := a.server.key
 	if key == nil {
 		var err error
 		if key, err = ecdsa.GenerateKey(elliptic.P256(), rand.Reader); err != nil {
-			return fmt.Errorf("make the server's key: %w", err)
+			return fmt.Errorf("generate server key: %w", err)
 		}
 	}
 	server, err := signServer(a.ca, key, all, now)
 	if err != nil {
-		return fmt.Errorf("make the server's certificate: %w", err)
+		return fmt.Errorf("create server certificate: %w", err)
 	}
 	a.server = server
-	a.serve(server)
-	if err := writePair(filepath.Join(a.dir, ServerFile), server); err != nil {
-		return fmt.Errorf("keep the server's certificate: %w", err)
+	a.setChain(server)
+	if err := writeKeyPair(filepath.Join(a.dir, ServerFile), server); err != nil {
+		return fmt.Errorf("save server certificate: %w", err)
 	}
 	return nil
 }
 
-// verifies says whether devices that remember the authority accept a server
-// certificate.
-func (a *Authority) verifies(cert *x509.Certificate) bool {
+// isValidServerCert reports whether devices that pin the CA accept cert.
+func (a *Authority) isValidServerCert(cert *x509.Certificate) bool {
 	return pin.VerifyChain(pin.FingerprintOf(a.ca.cert), []*x509.Certificate{cert, a.ca.cert}) == nil
 }
 
-func (a *Authority) serve(server pair) {
+func (a *Authority) setChain(server keyPair) {
 	if a.chain != nil && a.chain.Leaf == server.cert {
 		return
 	}
@@ -192,31 +187,30 @@ func (a *Authority) serve(server pair) {
 	}
 }
 
-// outdated says whether a certificate is to be made again: it ends within
-// left, or begins later, because the clock was ahead when it was made. Of a
-// clock that is certainly wrong nothing is concluded.
-func outdated(cert *x509.Certificate, now time.Time, left time.Duration) bool {
-	if now.Before(written) {
+// needsRenewal reports whether cert expires within left, or is not yet valid because the clock was ahead when it was
+// issued. It returns false if now is implausible.
+func needsRenewal(cert *x509.Certificate, now time.Time, left time.Duration) bool {
+	if now.Before(minPlausibleTime) {
 		return false
 	}
 	return now.Before(cert.NotBefore) || now.Add(left).After(cert.NotAfter)
 }
 
-func signAuthority(key *ecdsa.PrivateKey, now time.Time) (pair, error) {
-	now = plausible(now)
+func signAuthority(key *ecdsa.PrivateKey, now time.Time) (keyPair, error) {
+	now = clampToPlausible(now)
 	spki, err := x509.MarshalPKIXPublicKey(key.Public())
 	if err != nil {
-		return pair{}, err
+		return keyPair{}, err
 	}
 	t := &x509.Certificate{
-		// The same for each certificate of this key, so that one that a
-		// browser trusts already goes on to vouch for the server.
+		// The subject depends only on the key, so that a browser that trusts an older CA certificate still accepts the
+		// server.
 		Subject: pkix.Name{
 			CommonName:         "phonghop " + pin.Fingerprint(sha256.Sum256(spki)).Code(),
 			OrganizationalUnit: []string{pin.RoomCAUnit},
 		},
-		NotBefore:             now.Add(-authorityPast),
-		NotAfter:              now.Add(authorityLife),
+		NotBefore:             now.Add(-authorityBackdate),
+		NotAfter:              now.Add(authorityLifetime),
 		KeyUsage:              x509.KeyUsageCertSign | x509.KeyUsageCRLSign,
 		ExtKeyUsage:           []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 		BasicConstraintsValid: true,
@@ -226,12 +220,12 @@ func signAuthority(key *ecdsa.PrivateKey, now time.Time) (pair, error) {
 	return sign(t, t, key, key)
 }
 
-func signServer(ca pair, key *ecdsa.PrivateKey, n names, now time.Time) (pair, error) {
-	now = plausible(now)
+func signServer(ca keyPair, key *ecdsa.PrivateKey, n subjectNames, now time.Time) (keyPair, error) {
+	now = clampToPlausible(now)
 	t := &x509.Certificate{
 		Subject:               pkix.Name{CommonName: "phonghop server"},
-		NotBefore:             later(now.Add(-serverPast), ca.cert.NotBefore),
-		NotAfter:              earlier(now.Add(serverLife), ca.cert.NotAfter),
+		NotBefore:             later(now.Add(-serverBackdate), ca.cert.NotBefore),
+		NotAfter:              earlier(now.Add(serverLifetime), ca.cert.NotAfter),
 		KeyUsage:              x509.KeyUsageDigitalSignature,
 		ExtKeyUsage:           []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 		BasicConstraintsValid: true,
@@ -243,21 +237,21 @@ func signServer(ca pair, key *ecdsa.PrivateKey, n names, now time.Time) (pair, e
 	return sign(t, ca.cert, key, ca.key)
 }
 
-func sign(t, parent *x509.Certificate, key, by *ecdsa.PrivateKey) (pair, error) {
+func sign(t, parent *x509.Certificate, key, by *ecdsa.PrivateKey) (keyPair, error) {
 	serial, err := rand.Int(rand.Reader, new(big.Int).Lsh(big.NewInt(1), 127))
 	if err != nil {
-		return pair{}, err
+		return keyPair{}, err
 	}
 	t.SerialNumber = serial.Add(serial, big.NewInt(1))
 	der, err := x509.CreateCertificate(rand.Reader, t, parent, key.Public(), by)
 	if err != nil {
-		return pair{}, err
+		return keyPair{}, err
 	}
 	cert, err := x509.ParseCertificate(der)
-	return pair{key, cert}, err
+	return keyPair{key, cert}, err
 }
 
-func plausible(now time.Time) time.Time { return later(now, written).UTC() }
+func clampToPlausible(now time.Time) time.Time { return later(now, minPlausibleTime).UTC() }
 
 func later(a, b time.Time) time.Time {
 	if a.After(b) {
@@ -273,36 +267,32 @@ func earlier(a, b time.Time) time.Time {
 	return b
 }
 
-// Fingerprint returns what devices remember the room by, in the form of
-// pin.Fingerprint.String. It stays the same as long as the authority's file.
+// Fingerprint returns the key fingerprint that devices pin, formatted by pin.Fingerprint.String. It is stable as long
+// as the CA file exists.
 func (a *Authority) Fingerprint() string { return a.fingerprint.String() }
 
-// Code returns the short code that people compare.
+// Code returns the short fingerprint that people compare.
 func (a *Authority) Code() string { return a.fingerprint.Code() }
 
-// CertificatePEM returns the authority's certificate for the trust store of a
-// browser or system.
+// CertificatePEM returns the CA certificate for a browser or system trust store.
 func (a *Authority) CertificatePEM() []byte {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	return pem.EncodeToMemory(&pem.Block{Type: blockCert, Bytes: a.ca.cert.Raw})
 }
 
-// TLS returns a server's configuration: TLS 1.2 or newer, the certificate with
-// the authority behind it, and only HTTP/1.1 in NextProtos, which is what web
-// sockets need; the caller may change it. A certificate that is about to end,
-// or that lacks the address to which a connection came, is made again before
-// the connection is answered. Browsers that ask for a name of the institution's
-// certificate are shown that.
+// TLS returns a server configuration with TLS 1.2 or newer and only HTTP/1.1 in NextProtos, as WebSockets require. The
+// caller may modify it. The server certificate is reissued during a handshake if it is about to expire or lacks the
+// connection's local address. Browsers that ask for a name in the institution's certificate get that one.
 func (a *Authority) TLS(now func() time.Time) *tls.Config {
-	c := config(func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
-		if a.renewal.asks(hello) {
+	c := newTLSConfig(func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
+		if a.renewal.isChallenge(hello) {
 			return a.renewal.manager.GetCertificate(hello)
 		}
-		if c := a.named(hello, now()); c != nil {
+		if c := a.institutionCertFor(hello, now()); c != nil {
 			return c, nil
 		}
-		return a.certificate(now(), local(hello))
+		return a.certificate(now(), localAddrOf(hello))
 	})
 	if a.renewal != nil {
 		c.NextProtos = append(c.NextProtos, acme.ALPNProto)
@@ -310,28 +300,26 @@ func (a *Authority) TLS(now func() time.Time) *tls.Config {
 	return c
 }
 
-func config(get func(*tls.ClientHelloInfo) (*tls.Certificate, error)) *tls.Config {
+func newTLSConfig(get func(*tls.ClientHelloInfo) (*tls.Certificate, error)) *tls.Config {
 	return &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{"http/1.1"}, GetCertificate: get}
 }
 
-// maxSeen bounds the addresses that are in the certificate only because
-// connections came to them.
-const maxSeen = 16
+// maxSeenAddrs limits the addresses added to the certificate because connections arrived on them.
+const maxSeenAddrs = 16
 
-// certificate returns the chain for a connection that came to an address of
-// this machine, which may be the zero one.
-func (a *Authority) certificate(now time.Time, came netip.Addr) (*tls.Certificate, error) {
+// certificate returns the chain for a connection on the given local address, which may be zero.
+func (a *Authority) certificate(now time.Time, localIP netip.Addr) (*tls.Certificate, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if isNamed(came) && !a.names.has(came) && !slices.Contains(a.seen, came) {
-		if len(a.seen) == maxSeen {
-			a.seen = a.seen[1:]
+	if isReachable(localIP) && !a.names.has(localIP) && !slices.Contains(a.seenAddrs, localIP) {
+		if len(a.seenAddrs) == maxSeenAddrs {
+			a.seenAddrs = a.seenAddrs[1:]
 		}
-		a.seen = append(slices.Clone(a.seen), came)
+		a.seenAddrs = append(slices.Clone(a.seenAddrs), localIP)
 	}
-	// A certificate that could not be kept is served all the same. A device
-	// refuses none for being old, and so the old one is better than nothing.
-	if err := a.keepServer(now); err != nil && a.chain == nil {
+	// Serve a certificate even if saving or renewing it failed. Devices accept expired certificates, so an old one is
+	// better than none.
+	if err := a.ensureServerCert(now); err != nil && a.chain == nil {
 		return nil, err
 	}
 	return a.chain, nil

@@ -35,7 +35,7 @@ func open(t *testing.T, dir string, now time.Time, names ...string) *Authority {
 
 func clock(at time.Time) func() time.Time { return func() time.Time { return at } }
 
-// handshake connects a client to a server on an address of this machine.
+// handshake connects a client to a server over loopback.
 func handshake(t *testing.T, server, client *tls.Config) (tls.ConnectionState, error) {
 	t.Helper()
 	ln, err := tls.Listen("tcp", "127.0.0.1:0", server)
@@ -48,7 +48,7 @@ func handshake(t *testing.T, server, client *tls.Config) (tls.ConnectionState, e
 		if err != nil {
 			return
 		}
-		_ = conn.(*tls.Conn).Handshake() // the client's view is what is tested
+		_ = conn.(*tls.Conn).Handshake() // only the client's result is checked
 		_ = conn.Close()
 	})
 	defer wg.Wait()
@@ -61,8 +61,8 @@ func handshake(t *testing.T, server, client *tls.Config) (tls.ConnectionState, e
 	return conn.ConnectionState(), nil
 }
 
-// served returns the certificates that a connection gets.
-func served(t *testing.T, a *Authority, now time.Time) []*x509.Certificate {
+// servedChain returns the certificates that a connection receives.
+func servedChain(t *testing.T, a *Authority, now time.Time) []*x509.Certificate {
 	t.Helper()
 	cs, err := handshake(t, a.TLS(clock(now)), pin.ClientConfig(pinned(t, a)))
 	if err != nil {
@@ -80,8 +80,8 @@ func pinned(t *testing.T, a interface{ Fingerprint() string }) *pin.Pin {
 	return pin.New(f)
 }
 
-// browser is a client that trusts what it was given, as browsers do.
-func browser(t *testing.T, ca []byte, name string, now time.Time) *tls.Config {
+// browserConfig returns a client configuration that trusts only ca.
+func browserConfig(t *testing.T, ca []byte, name string, now time.Time) *tls.Config {
 	t.Helper()
 	roots := x509.NewCertPool()
 	if !roots.AppendCertsFromPEM(ca) {
@@ -132,20 +132,20 @@ func TestBrowsersThatTrustTheAuthority(t *testing.T) {
 	room := open(t, t.TempDir(), today, "192.168.1.10", "fd00::10", "Phonghop", "phonghop.local", "hop.ubnd.gov.vn.")
 	for _, name := range []string{"192.168.1.10", "fd00::10", "phonghop", "phonghop.local", "hop.ubnd.gov.vn", "localhost", "127.0.0.1", "::1"} {
 		for _, at := range []time.Time{today.Add(-50 * day), today, today.Add(200 * day)} {
-			if _, err := handshake(t, room.TLS(clock(today)), browser(t, room.CertificatePEM(), name, at)); err != nil {
+			if _, err := handshake(t, room.TLS(clock(today)), browserConfig(t, room.CertificatePEM(), name, at)); err != nil {
 				t.Errorf("%s at %s: %v", name, at, err)
 			}
 		}
 	}
 	for _, name := range []string{"192.168.1.11", "bank.example"} {
-		if _, err := handshake(t, room.TLS(clock(today)), browser(t, room.CertificatePEM(), name, today)); err == nil {
+		if _, err := handshake(t, room.TLS(clock(today)), browserConfig(t, room.CertificatePEM(), name, today)); err == nil {
 			t.Errorf("the certificate is good for %s", name)
 		}
 	}
 }
 
-func TestLives(t *testing.T) {
-	chain := served(t, open(t, t.TempDir(), today), today)
+func TestCertificateLifetimes(t *testing.T) {
+	chain := servedChain(t, open(t, t.TempDir(), today), today)
 	if life := chain[0].NotAfter.Sub(chain[0].NotBefore); life > 398*day || life < 300*day {
 		t.Errorf("the server's certificate is valid for %v", life)
 	}
@@ -164,7 +164,7 @@ func TestRestartKeepsEverything(t *testing.T) {
 	if again.Fingerprint() != first.Fingerprint() {
 		t.Error("the fingerprint has changed")
 	}
-	if !served(t, first, today)[0].Equal(served(t, again, today.Add(day))[0]) {
+	if !servedChain(t, first, today)[0].Equal(servedChain(t, again, today.Add(day))[0]) {
 		t.Error("the server's certificate was made again for nothing")
 	}
 	if !bytes.Equal(first.CertificatePEM(), again.CertificatePEM()) {
@@ -207,19 +207,19 @@ func TestFilesAreTheOwnersOnly(t *testing.T) {
 func TestRenewal(t *testing.T) {
 	dir := t.TempDir()
 	room := open(t, dir, today)
-	first := served(t, room, today)
-	if !served(t, room, today.Add(serverLife-renewBefore-day))[0].Equal(first[0]) {
+	first := servedChain(t, room, today)
+	if !servedChain(t, room, today.Add(serverLifetime-renewBefore-day))[0].Equal(first[0]) {
 		t.Error("renewed too early")
 	}
-	then := today.Add(serverLife - renewBefore + day)
-	next := served(t, room, then)
+	then := today.Add(serverLifetime - renewBefore + day)
+	next := servedChain(t, room, then)
 	if next[0].Equal(first[0]) || !next[0].NotAfter.After(then.Add(300*day)) {
 		t.Errorf("not renewed: valid until %s", next[0].NotAfter)
 	}
 	if pin.FingerprintOf(next[0]) != pin.FingerprintOf(first[0]) || !next[1].Equal(first[1]) {
 		t.Error("a renewal changed a key or the authority")
 	}
-	if !served(t, open(t, dir, then), then)[0].Equal(next[0]) {
+	if !servedChain(t, open(t, dir, then), then)[0].Equal(next[0]) {
 		t.Error("the renewed certificate was not kept")
 	}
 }
@@ -229,14 +229,14 @@ func TestAuthorityOutlivesItsCertificate(t *testing.T) {
 	room := open(t, dir, today)
 	fingerprint, old := room.Fingerprint(), room.CertificatePEM()
 	for at := today; at.Before(today.AddDate(11, 0, 0)); at = at.AddDate(0, 5, 0) {
-		served(t, room, at) // devices that remember the key accept each
+		servedChain(t, room, at) // devices that pin the key accept each one
 	}
 	if bytes.Equal(room.CertificatePEM(), old) {
 		t.Error("the authority's certificate has expired")
 	}
-	// A browser that trusts the old one goes on while that is valid.
-	late := today.Add(authorityLife - 30*day)
-	if _, err := handshake(t, open(t, dir, late).TLS(clock(late)), browser(t, old, "localhost", late)); err != nil {
+	// A browser that trusts the old CA certificate works until that expires.
+	late := today.Add(authorityLifetime - 30*day)
+	if _, err := handshake(t, open(t, dir, late).TLS(clock(late)), browserConfig(t, old, "localhost", late)); err != nil {
 		t.Errorf("a browser with the authority's first certificate: %v", err)
 	}
 	if open(t, dir, today.AddDate(11, 0, 0)).Fingerprint() != fingerprint {
@@ -261,27 +261,27 @@ func TestWrongClocks(t *testing.T) {
 			if room.Fingerprint() != fingerprint {
 				t.Errorf("%s: the fingerprint has changed", name)
 			}
-			served(t, room, now)
+			servedChain(t, room, now)
 		}
 		last := clocks[len(clocks)-1]
 		room := open(t, dir, last)
-		if _, err := handshake(t, room.TLS(clock(last)), browser(t, room.CertificatePEM(), "localhost", last)); err != nil {
+		if _, err := handshake(t, room.TLS(clock(last)), browserConfig(t, room.CertificatePEM(), "localhost", last)); err != nil {
 			t.Errorf("%s: a browser, once the clock is right: %v", name, err)
 		}
 	}
-	// Of an impossible time nothing is concluded.
+	// An implausible time triggers no renewal.
 	dir := t.TempDir()
-	before := served(t, open(t, dir, today), today)
-	if after := served(t, open(t, dir, time.Unix(0, 0)), time.Unix(0, 0)); !after[0].Equal(before[0]) {
+	before := servedChain(t, open(t, dir, today), today)
+	if after := servedChain(t, open(t, dir, time.Unix(0, 0)), time.Unix(0, 0)); !after[0].Equal(before[0]) {
 		t.Error("a good certificate was replaced because of an empty battery")
 	}
 }
 
 func TestNamesThatChange(t *testing.T) {
 	dir := t.TempDir()
-	first := served(t, open(t, dir, today, "10.0.0.1"), today)[0]
+	first := servedChain(t, open(t, dir, today, "10.0.0.1"), today)[0]
 	room := open(t, dir, today, "10.0.0.2", "room.local")
-	next := served(t, room, today)[0]
+	next := servedChain(t, room, today)[0]
 	if next.VerifyHostname("10.0.0.2") != nil || next.VerifyHostname("room.local") != nil || next.VerifyHostname("10.0.0.1") == nil {
 		t.Errorf("the certificate is for %v %v", next.DNSNames, next.IPAddresses)
 	}
@@ -291,12 +291,12 @@ func TestNamesThatChange(t *testing.T) {
 	if _, err := Open(dir, today, []string{"not a name"}); !errors.Is(err, ErrName) {
 		t.Errorf("a bad name: %v", err)
 	}
-	if !served(t, open(t, dir, today, "room.local", "10.0.0.2"), today)[0].Equal(next) {
+	if !servedChain(t, open(t, dir, today, "room.local", "10.0.0.2"), today)[0].Equal(next) {
 		t.Error("made again for the same names")
 	}
 }
 
-func TestAddressThatConnectionsComeTo(t *testing.T) {
+func TestConnectionAddressIsAddedToCertificate(t *testing.T) {
 	room := open(t, t.TempDir(), today, "10.0.0.1")
 	get := func(ip string) *x509.Certificate {
 		t.Helper()
@@ -316,7 +316,7 @@ func TestAddressThatConnectionsComeTo(t *testing.T) {
 	for i := range 100 {
 		get(netip.AddrFrom4([4]byte{10, 1, 0, byte(i)}).String())
 	}
-	if last := get("10.1.0.99"); len(last.IPAddresses) != 3+maxSeen || last.VerifyHostname("192.168.7.7") == nil {
+	if last := get("10.1.0.99"); len(last.IPAddresses) != 3+maxSeenAddrs || last.VerifyHostname("192.168.7.7") == nil {
 		t.Errorf("%d addresses after many", len(last.IPAddresses))
 	}
 }
@@ -362,7 +362,7 @@ func TestBrokenAuthority(t *testing.T) {
 		"the server's own":       server,
 		"key that is none":       append(pem.EncodeToMemory(&pem.Block{Type: blockKey, Bytes: []byte("x")}), cert...),
 		"certificate of nothing": append(pem.EncodeToMemory(key), pem.EncodeToMemory(&pem.Block{Type: blockCert, Bytes: []byte("x")})...),
-		"far too large":          append(slices.Clone(good), make([]byte, maxFile)...),
+		"far too large":          append(slices.Clone(good), make([]byte, maxFileBytes)...),
 	} {
 		if err := os.WriteFile(path, b, 0o600); err != nil {
 			t.Fatal(err)
@@ -376,7 +376,7 @@ func TestBrokenAuthority(t *testing.T) {
 	}
 }
 
-func TestBrokenServerCertificateIsMadeAgain(t *testing.T) {
+func TestCorruptServerCertificateIsRecreated(t *testing.T) {
 	dir, elsewhere := t.TempDir(), t.TempDir()
 	room := open(t, dir, today)
 	open(t, elsewhere, today)
@@ -392,11 +392,11 @@ func TestBrokenServerCertificateIsMadeAgain(t *testing.T) {
 		if again.Fingerprint() != room.Fingerprint() {
 			t.Errorf("%s: the fingerprint has changed", name)
 		}
-		served(t, again, today)
+		servedChain(t, again, today)
 	}
 }
 
-func TestFolderThatCannotBe(t *testing.T) {
+func TestOpenFailsIfDirIsAFile(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "file")
 	if err := os.WriteFile(path, nil, 0o600); err != nil {
 		t.Fatal(err)
@@ -413,7 +413,7 @@ func TestRenewalWithoutDisk(t *testing.T) {
 		t.Fatal(err)
 	}
 	then := today.AddDate(1, 0, 0)
-	if leaf := served(t, room, then)[0]; !leaf.NotAfter.After(then) {
+	if leaf := servedChain(t, room, then)[0]; !leaf.NotAfter.After(then) {
 		t.Errorf("serves a certificate that ended on %s", leaf.NotAfter)
 	}
 	chain, err := room.certificate(then, netip.MustParseAddr("10.0.0.9"))
@@ -423,13 +423,13 @@ func TestRenewalWithoutDisk(t *testing.T) {
 }
 
 func TestLocalAddress(t *testing.T) {
-	if ip := local(nil); ip.IsValid() {
+	if ip := localAddrOf(nil); ip.IsValid() {
 		t.Errorf("of no connection: %v", ip)
 	}
 	a, b := net.Pipe()
 	defer a.Close()
 	defer b.Close()
-	if ip := local(&tls.ClientHelloInfo{Conn: a}); ip.IsValid() {
+	if ip := localAddrOf(&tls.ClientHelloInfo{Conn: a}); ip.IsValid() {
 		t.Errorf("of a connection without addresses: %v", ip)
 	}
 }

@@ -8,8 +8,8 @@ import (
 	"syscall"
 )
 
-// syncFolder makes the names in a folder durable.
-func syncFolder(path string) error {
+// syncDir makes the directory's entries durable.
+func syncDir(path string) error {
 	f, err := os.Open(path)
 	if err != nil {
 		return err

@@ -1,4 +1,4 @@
 package pki
 
-// syncFolder does nothing: NTFS journals the names of files.
-func syncFolder(string) error { return nil }
+// syncDir does nothing, because NTFS journals directory entries.
+func syncDir(string) error { return nil }

@@ -111,8 +111,8 @@ func (s *Boxes) open(ctx context.Context, q asks, vote string, ballots bool) (b 
 	return b, k, err
 }
 
-// Make implements ballotbox.Store.
-func (s *Boxes) Make(ctx context.Context, b ballotbox.Box) (ballotbox.Box, error) {
+// Create implements ballotbox.Store.
+func (s *Boxes) Create(ctx context.Context, b ballotbox.Box) (ballotbox.Box, error) {
 	name, k, err := s.keys.New(ctx, s.db.room.Schema)
 	if err != nil {
 		return b, err
@@ -144,8 +144,8 @@ func (s *Boxes) Find(ctx context.Context, vote string) (ballotbox.Box, error) {
 	return b.Box, err
 }
 
-// Furnish implements ballotbox.Store.
-func (s *Boxes) Furnish(ctx context.Context, vote string, poll []byte, marks, voters int) error {
+// Allocate implements ballotbox.Store.
+func (s *Boxes) Allocate(ctx context.Context, vote string, poll []byte, marks, voters int) error {
 	return s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		b, k, err := s.open(ctx, tx, vote, false)
 		if err != nil || len(b.Poll) > 0 || b.Sealed {
@@ -269,7 +269,7 @@ func (w *adding) add(ctx context.Context, x ballotbox.Ballot) (answer, err error
 	}
 	record, err := b.rack.Pack(x)
 	if err != nil {
-		return ballotbox.ErrIllegal, nil //nolint:nilerr // the answer for this one ballot
+		return ballotbox.ErrInvalidBallot, nil //nolint:nilerr // the answer for this one ballot
 	}
 	if answer, err := b.rack.Known(b.ballots, x); answer != nil || err != nil {
 		return answer, err

@@ -92,7 +92,7 @@ func TestBallotsOutliveTheirServer(t *testing.T) {
 		t.Errorf("a second wish of one person: %s, %v", got, err)
 	}
 	for i, err := range storetest.Add(t, second, ballots...) {
-		if want := []error{ballotbox.ErrAlready, ballotbox.ErrAlready, nil}[i]; !errors.Is(err, want) {
+		if want := []error{ballotbox.ErrDuplicate, ballotbox.ErrDuplicate, nil}[i]; !errors.Is(err, want) {
 			t.Errorf("ballot %d again: %v", i, err)
 		}
 	}

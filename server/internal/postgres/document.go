@@ -106,8 +106,8 @@ func (d *Documents) Original(ctx context.Context, hash string) (o document.Origi
 	return o, nil
 }
 
-// MadeOf implements document.Store.
-func (d *Documents) MadeOf(ctx context.Context, original string) (hash string, err error) {
+// ConvertedFrom implements document.Store.
+func (d *Documents) ConvertedFrom(ctx context.Context, original string) (hash string, err error) {
 	err = d.db.read.QueryRow(ctx, `SELECT d.hash FROM original o JOIN document d ON d.id = o.document WHERE o.hash = $1 ORDER BY d.id DESC LIMIT 1`, original).Scan(&hash)
 	if err != nil {
 		return "", fmt.Errorf("what was made of %s: %w", original, d.unknown(err))
@@ -134,7 +134,7 @@ func (d *Documents) PutText(ctx context.Context, hash string, page int, text doc
 	return d.update(ctx, doing, kept.PageRecord(hash, page), func(ctx context.Context, tx pgx.Tx) error {
 		err := some(tx.Exec(ctx, `INSERT INTO page (document, number, blank, words, edition) SELECT id, $1, $2, $3, $4 FROM document WHERE hash = $5
 			ON CONFLICT (document, number) DO UPDATE SET blank = excluded.blank, words = excluded.words, edition = excluded.edition`,
-			page, read == "", words, text.Edition, hash))
+			page, read == "", words, text.RendererVersion, hash))
 		if err != nil {
 			return err
 		}
@@ -151,7 +151,7 @@ func (d *Documents) Text(ctx context.Context, hash string, page int) (document.T
 		WHERE d.hash = $1 AND p.number = $2`, hash, page).Scan(&words, &edition)
 	if err == nil {
 		text, err = kept.UnpackWords(words)
-		text.Edition = edition
+		text.RendererVersion = edition
 	}
 	if err != nil {
 		return document.Text{}, fmt.Errorf("text of page %d of %s: %w", page, hash, d.unknown(err))
@@ -159,8 +159,8 @@ func (d *Documents) Text(ctx context.Context, hash string, page int) (document.T
 	return text, nil
 }
 
-// Unread implements document.Store.
-func (d *Documents) Unread(ctx context.Context) ([]document.Unread, error) {
+// ListPendingText implements document.Store.
+func (d *Documents) ListPendingText(ctx context.Context) ([]document.PendingText, error) {
 	return d.unread(ctx, "list the unread documents", `
 		SELECT d.hash, (SELECT min(n) FROM generate_series(1, d.pages) n
 			WHERE NOT EXISTS (SELECT 1 FROM page WHERE document = d.id AND number = n)) AS next
@@ -169,16 +169,16 @@ func (d *Documents) Unread(ctx context.Context) ([]document.Unread, error) {
 		ORDER BY d.hash`)
 }
 
-// Outdated implements document.Store.
-func (d *Documents) Outdated(ctx context.Context, edition int) ([]document.Unread, error) {
+// ListOutdatedText implements document.Store.
+func (d *Documents) ListOutdatedText(ctx context.Context, edition int) ([]document.PendingText, error) {
 	return d.unread(ctx, "list the outdated texts", `
 		SELECT d.hash, min(p.number) FROM page p JOIN document d ON d.id = p.document
 		WHERE p.edition < $1 GROUP BY d.id ORDER BY d.id DESC`, edition)
 }
 
-func (d *Documents) unread(ctx context.Context, doing, query string, args ...any) ([]document.Unread, error) {
+func (d *Documents) unread(ctx context.Context, doing, query string, args ...any) ([]document.PendingText, error) {
 	rows, _ := d.db.read.Query(ctx, query, args...)
-	out, err := collect(rows, func(u *document.Unread) []any { return []any{&u.Hash, &u.Next} })
+	out, err := collect(rows, func(u *document.PendingText) []any { return []any{&u.Hash, &u.NextPage} })
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", doing, d.db.explain(err))
 	}

@@ -40,8 +40,8 @@ func (d *Drawer) Open(ctx context.Context, name string) (drawer.File, bool, erro
 	return f, true, nil
 }
 
-// Keep implements drawer.Store.
-func (d *Drawer) Keep(ctx context.Context, f drawer.File) error {
+// Put implements drawer.Store.
+func (d *Drawer) Put(ctx context.Context, f drawer.File) error {
 	err := d.db.updateRecords(ctx, kept.DrawerRecord(f.Name), func(ctx context.Context, tx pgx.Tx) error {
 		_, err := tx.Exec(ctx, `INSERT INTO drawer (name, title, by, at, data) VALUES ($1, $2, $3, $4, $5)
 			ON CONFLICT (name) DO UPDATE SET title = excluded.title, by = excluded.by, at = excluded.at, data = excluded.data`,
@@ -54,8 +54,8 @@ func (d *Drawer) Keep(ctx context.Context, f drawer.File) error {
 	return nil
 }
 
-// Drop implements drawer.Store.
-func (d *Drawer) Drop(ctx context.Context, name string) error {
+// Delete implements drawer.Store.
+func (d *Drawer) Delete(ctx context.Context, name string) error {
 	err := d.db.updateRecords(ctx, kept.DrawerRecord(name), func(ctx context.Context, tx pgx.Tx) error {
 		_, err := tx.Exec(ctx, `DELETE FROM drawer WHERE name = $1`, name)
 		return err

@@ -51,7 +51,7 @@ func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
 	url := p.both + "&application_name=second" // waits for fresh probes
 	second := among(t, url, "a").Boxes(others)
 	for i, err := range storetest.Add(t, second, ballots...) {
-		if want := []error{ballotbox.ErrAlready, ballotbox.ErrAlready, nil}[i]; !errors.Is(err, want) {
+		if want := []error{ballotbox.ErrDuplicate, ballotbox.ErrDuplicate, nil}[i]; !errors.Is(err, want) {
 			t.Errorf("ballot %d: %v, want %v", i, err, want)
 		}
 	}

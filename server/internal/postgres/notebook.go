@@ -19,7 +19,7 @@ type Notes struct{ db *DB }
 func (db *DB) Notes() *Notes { return &Notes{db} }
 
 // Load implements notebook.Store.
-func (n *Notes) Load(ctx context.Context, b notebook.Book, reducer int) (notebook.Saved, error) {
+func (n *Notes) Load(ctx context.Context, b notebook.BookID, reducer int) (notebook.Saved, error) {
 	var saved notebook.Saved
 	err := n.db.view(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		var s notebook.Snapshot
@@ -45,7 +45,7 @@ func (n *Notes) Load(ctx context.Context, b notebook.Book, reducer int) (noteboo
 }
 
 // Append implements notebook.Store.
-func (n *Notes) Append(ctx context.Context, b notebook.Book, e notebook.Entry, quiet ...notebook.Answer) error {
+func (n *Notes) Append(ctx context.Context, b notebook.BookID, e notebook.Entry, quiet ...notebook.Result) error {
 	err := n.db.change(ctx, func(c *change) error {
 		_, err := c.tx.Exec(c.ctx, `INSERT INTO note_book (person, meeting) VALUES ($1, $2) ON CONFLICT (person, meeting) DO NOTHING`, b.Person, b.Meeting)
 		if err != nil {
@@ -72,8 +72,8 @@ func (n *Notes) Append(ctx context.Context, b notebook.Book, e notebook.Entry, q
 	return nil
 }
 
-// Settle implements notebook.Store.
-func (n *Notes) Settle(ctx context.Context, b notebook.Book, quiet ...notebook.Answer) error {
+// SaveResults implements notebook.Store.
+func (n *Notes) SaveResults(ctx context.Context, b notebook.BookID, quiet ...notebook.Result) error {
 	err := n.db.change(ctx, func(c *change) error { return c.settle(&pgx.Batch{}, b, quiet) })
 	if err != nil {
 		return fmt.Errorf("keep answers: %w", err)
@@ -82,7 +82,7 @@ func (n *Notes) Settle(ctx context.Context, b notebook.Book, quiet ...notebook.A
 }
 
 // settle keeps answers among the receipts of the log, with what is queued already.
-func (c *change) settle(out *pgx.Batch, b notebook.Book, quiet []notebook.Answer) error {
+func (c *change) settle(out *pgx.Batch, b notebook.BookID, quiet []notebook.Result) error {
 	all := make([]room.Receipt, 0, len(quiet))
 	for _, a := range quiet {
 		all = append(all, kept.ReceiptOf(b, a))
@@ -98,26 +98,26 @@ func (c *change) settle(out *pgx.Batch, b notebook.Book, quiet []notebook.Answer
 }
 
 // Find implements notebook.Store.
-func (n *Notes) Find(ctx context.Context, b notebook.Book, client, command string) (notebook.Answer, bool, error) {
-	a := notebook.Answer{Client: client, Command: command}
+func (n *Notes) Find(ctx context.Context, b notebook.BookID, client, command string) (notebook.Result, bool, error) {
+	a := notebook.Result{Client: client, Command: command}
 	err := n.db.read.QueryRow(ctx, `SELECT e.seq FROM note_book b JOIN note_entry e ON e.book = b.id
 		WHERE b.person = $1 AND b.meeting = $2 AND e.client = $3 AND e.command = $4`, b.Person, b.Meeting, client, command).Scan(&a.Seq)
 	if err == nil {
 		return a, true, nil
 	}
 	if !errors.Is(err, pgx.ErrNoRows) {
-		return notebook.Answer{}, false, fmt.Errorf("look for a note: %w", n.db.explain(err))
+		return notebook.Result{}, false, fmt.Errorf("look for a note: %w", n.db.explain(err))
 	}
 	r, ok, err := n.db.Log().Receipt(ctx, kept.AnswersOf(b), room.Key{Person: b.Person, Client: client, Command: command})
 	if err != nil || !ok {
-		return notebook.Answer{}, false, err
+		return notebook.Result{}, false, err
 	}
 	return kept.AnswerOf(r), true, nil
 }
 
 // SaveSnapshot implements notebook.Store. One that is ahead of its book is
 // refused.
-func (n *Notes) SaveSnapshot(ctx context.Context, b notebook.Book, reducer int, s notebook.Snapshot) error {
+func (n *Notes) SaveSnapshot(ctx context.Context, b notebook.BookID, reducer int, s notebook.Snapshot) error {
 	err := n.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		done, err := tx.Exec(ctx, `INSERT INTO note_snapshot (book, seq, reducer, state)
 			SELECT b.id, $3, $4, $5 FROM note_book b WHERE b.person = $1 AND b.meeting = $2
@@ -135,14 +135,14 @@ func (n *Notes) SaveSnapshot(ctx context.Context, b notebook.Book, reducer int, 
 	return nil
 }
 
-// Drop implements notebook.Store.
-func (n *Notes) Drop(ctx context.Context, b notebook.Book, seqs []uint64) error {
+// Compact implements notebook.Store.
+func (n *Notes) Compact(ctx context.Context, b notebook.BookID, seqs []uint64) error {
 	err := n.db.change(ctx, func(c *change) error {
 		rows, _ := c.tx.Query(c.ctx, `DELETE FROM note_entry e USING note_book b
 			WHERE b.person = $1 AND b.meeting = $2 AND e.book = b.id AND e.seq = ANY ($3)
 				AND e.seq < (SELECT max(seq) FROM note_entry WHERE book = b.id)
 			RETURNING e.seq, e.client, e.command`, b.Person, b.Meeting, seqs)
-		answers, err := collect(rows, func(a *notebook.Answer) []any { return []any{&a.Seq, &a.Client, &a.Command} })
+		answers, err := collect(rows, func(a *notebook.Result) []any { return []any{&a.Seq, &a.Client, &a.Command} })
 		if err != nil {
 			return err
 		}

@@ -28,7 +28,7 @@ func (o *Outbox) Add(ctx context.Context, m outbox.Mailing) error {
 	err = o.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		var id int64
 		err := tx.QueryRow(ctx, `INSERT INTO mailing (name, meeting, at, until, files) VALUES ($1, $2, $3, $4, $5) ON CONFLICT (name) DO NOTHING RETURNING id`,
-			m.ID, m.Meeting, m.At.UnixMilli(), m.Until.UnixMilli(), string(files)).Scan(&id)
+			m.ID, m.Meeting, m.At.UnixMilli(), m.Expires.UnixMilli(), string(files)).Scan(&id)
 		if errors.Is(err, pgx.ErrNoRows) {
 			return nil // it is there
 		}
@@ -49,7 +49,7 @@ func (o *Outbox) Add(ctx context.Context, m outbox.Mailing) error {
 // addLetters puts those of a mailing in the place of earlier ones that still wait.
 func addLetters(ctx context.Context, tx pgx.Tx, mailing int64, m outbox.Mailing) error {
 	var all pgx.Batch
-	for _, l := range m.Letters {
+	for _, l := range m.Emails {
 		body, err := json.Marshal(l)
 		if err != nil {
 			return err
@@ -57,7 +57,7 @@ func addLetters(ctx context.Context, tx pgx.Tx, mailing int64, m outbox.Mailing)
 		all.Queue(`UPDATE letter SET state = 'replaced', at = $1, body = '' WHERE state = 'waiting' AND person = $2
 			AND mailing IN (SELECT id FROM mailing WHERE meeting = $3)`, m.At.UnixMilli(), l.Person, m.Meeting)
 		all.Queue(`INSERT INTO letter (mailing, person, address, state, at, about, body) VALUES ($1, $2, $3, 'waiting', $4, $5, $6)`,
-			mailing, l.Person, l.To.Address, m.At.UnixMilli(), string(l.About), string(body))
+			mailing, l.Person, l.To.Address, m.At.UnixMilli(), string(l.Metadata), string(body))
 	}
 	return tx.SendBatch(ctx, &all).Close()
 }
@@ -68,8 +68,8 @@ func dropFiles(ctx context.Context, tx pgx.Tx) error {
 	return err
 }
 
-// Waiting implements outbox.Store.
-func (o *Outbox) Waiting(ctx context.Context) ([]outbox.Mailing, error) {
+// ListPending implements outbox.Store.
+func (o *Outbox) ListPending(ctx context.Context) ([]outbox.Mailing, error) {
 	rows, _ := o.db.read.Query(ctx, `SELECT m.id, m.name, m.meeting, m.at, m.until, m.files, l.about, l.body
 		FROM letter l JOIN mailing m ON m.id = l.mailing WHERE l.state = 'waiting' ORDER BY m.id, l.person`)
 	var found kept.Mailings
@@ -79,8 +79,8 @@ func (o *Outbox) Waiting(ctx context.Context) ([]outbox.Mailing, error) {
 	return found.All, nil
 }
 
-// Waits implements outbox.Store.
-func (o *Outbox) Waits(ctx context.Context, mailing string, person roster.PersonID) (waits bool, err error) {
+// IsPending implements outbox.Store.
+func (o *Outbox) IsPending(ctx context.Context, mailing string, person roster.PersonID) (waits bool, err error) {
 	err = o.db.read.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM letter l JOIN mailing m ON m.id = l.mailing
 		WHERE m.name = $1 AND l.person = $2 AND l.state = 'waiting')`, mailing, person).Scan(&waits)
 	if err != nil {
@@ -89,12 +89,12 @@ func (o *Outbox) Waits(ctx context.Context, mailing string, person roster.Person
 	return waits, nil
 }
 
-// Settle implements outbox.Store.
-func (o *Outbox) Settle(ctx context.Context, r outbox.Record) error {
+// SaveOutcome implements outbox.Store.
+func (o *Outbox) SaveOutcome(ctx context.Context, r outbox.Delivery) error {
 	err := o.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		_, err := tx.Exec(ctx, `UPDATE letter SET state = $1, at = $2, code = $3, said = $4, body = ''
 			WHERE (state = 'waiting' OR state = 'replaced' AND $1 = 'sent') AND person = $5 AND mailing = (SELECT id FROM mailing WHERE name = $6)`,
-			string(r.State), r.At.UnixMilli(), r.Code, clean(r.Said), r.Person, r.Mailing)
+			string(r.State), r.At.UnixMilli(), r.Code, clean(r.ServerReply), r.Person, r.Mailing)
 		if err != nil {
 			return err
 		}
@@ -106,11 +106,11 @@ func (o *Outbox) Settle(ctx context.Context, r outbox.Record) error {
 	return nil
 }
 
-// Records implements outbox.Store.
-func (o *Outbox) Records(ctx context.Context, meeting string) ([]outbox.Record, error) {
+// Deliveries implements outbox.Store.
+func (o *Outbox) Deliveries(ctx context.Context, meeting string) ([]outbox.Delivery, error) {
 	rows, _ := o.db.read.Query(ctx, `SELECT m.name, l.person, l.address, l.state, l.at, l.code, l.said, l.about
 		FROM letter l JOIN mailing m ON m.id = l.mailing WHERE m.meeting = $1 ORDER BY m.id, l.person`, meeting)
-	var out []outbox.Record
+	var out []outbox.Delivery
 	err := each(rows, (*kept.Mailed).Fields, func(m kept.Mailed) error {
 		out = append(out, m.Record())
 		return nil

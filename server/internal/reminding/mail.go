@@ -13,48 +13,48 @@ import (
 	"phonghop/shared/workday"
 )
 
-// late is how long after a morning a letter about it still makes sense.
-const late = 12 * time.Hour
+// reminderExpiry is how long a reminder is still worth sending.
+const reminderExpiry = 12 * time.Hour
 
-// Letters send what the room has to say to people outside of it.
-type Letters interface {
-	// Contacts tells how people are reached.
+// MailQueue queues outgoing e-mail.
+type MailQueue interface {
+	// Contacts returns contact details by person.
 	Contacts(ctx context.Context) (map[roster.PersonID]roster.Contact, error)
-	// Send has a mailing sent, once by its ID.
+	// Send queues a mailing. It is idempotent per mailing ID.
 	Send(ctx context.Context, m outbox.Mailing) error
 }
 
-// Mail reminds by letters. They leave the room, so that they name no task by what
-// is written in it: they say how many wait, since when, and by which paper.
-type Mail struct {
-	Letters Letters
-	// Room is the room's state, for names.
+// EmailNotifier sends reminders by e-mail. E-mail leaves the system, so it omits task content and gives only counts,
+// due dates and source documents.
+type EmailNotifier struct {
+	Queue MailQueue
+	// Room returns the roster, for names.
 	Room func() roster.State
 }
 
-// Remind implements Way.
-func (w Mail) Remind(ctx context.Context, m Morning) error {
-	contacts, err := w.Letters.Contacts(ctx)
+// Remind implements Notifier.
+func (w EmailNotifier) Remind(ctx context.Context, m Batch) error {
+	contacts, err := w.Queue.Contacts(ctx)
 	if err != nil {
-		return fmt.Errorf("how people are reached: %w", err)
+		return fmt.Errorf("read contacts: %w", err)
 	}
 	room := w.Room()
-	out := outbox.Mailing{ID: m.ID, Meeting: m.ID, At: m.At, Until: m.At.Add(late)}
+	out := outbox.Mailing{ID: m.ID, Meeting: m.ID, At: m.At, Expires: m.At.Add(reminderExpiry)}
 	for _, d := range m.Digests {
 		person, there := room.People[d.To]
 		if address := contacts[d.To].Mail; there && address != "" {
-			out.Letters = append(out.Letters, outbox.Letter{
-				Person: d.To, To: mail.Address{Name: person.Name, Address: address}, Subject: subject(m, d), Text: text(room.Name, person, m, d),
+			out.Emails = append(out.Emails, outbox.Email{
+				Person: d.To, To: mail.Address{Name: person.Name, Address: address}, Subject: formatSubject(m, d), Text: formatBody(room.Name, person, m, d),
 			})
 		}
 	}
-	if len(out.Letters) == 0 {
+	if len(out.Emails) == 0 {
 		return nil
 	}
-	return w.Letters.Send(ctx, out)
+	return w.Queue.Send(ctx, out)
 }
 
-func subject(m Morning, d task.Digest) string {
+func formatSubject(m Batch, d task.Digest) string {
 	overdue := 0
 	for _, r := range d.Reminders {
 		if r.Reason == task.PastDue || r.Reason == task.Escalated {
@@ -68,20 +68,20 @@ func subject(m Morning, d task.Digest) string {
 	return out
 }
 
-func text(room string, to roster.Person, m Morning, d task.Digest) string {
+func formatBody(room string, to roster.Person, m Batch, d task.Digest) string {
 	name := to.Name
 	if to.Position != "" {
 		name += ", " + to.Position
 	}
 	out := []string{"Kính gửi: " + name, ""}
 	for _, r := range d.Reminders {
-		out = append(out, "- "+line(m.Tasks[r.Task], r))
+		out = append(out, "- "+formatReminder(m.Tasks[r.Task], r))
 	}
 	return strings.Join(append(out, "", "Nội dung từng việc có trong ứng dụng Phòng họp không giấy.", "", room), "\n")
 }
 
-// line says what there is to do about a task.
-func line(x task.Task, r task.Reminder) string {
+// formatReminder describes the action that a task needs.
+func formatReminder(x task.Task, r task.Reminder) string {
 	due := "Việc không có hạn"
 	if day, err := time.Parse(time.DateOnly, x.Due); err == nil {
 		due = "Việc có hạn ngày " + day.Format("02/01/2006")

@@ -16,22 +16,21 @@ import (
 	"phonghop/shared/text"
 )
 
-// Attendance is the attendance list of one sitting.
+// Attendance holds the data for the attendance list of one sitting.
 type Attendance struct {
 	Room    string
 	Meeting meeting.State
 	Sitting meeting.Sitting
-	// Number is the sitting's among those of the meeting, from 1; 0 where there
-	// was but one.
+	// Number is the 1-based number of the sitting, or 0 if the meeting had only one.
 	Number int
 	Zone   *time.Location
 }
 
-// attendee is one line of the list.
-type attendee struct{ name, position, came, went, note string }
+// attendanceRow is one row of the attendance list.
+type attendanceRow struct{ name, position, arrived, left, note string }
 
-// lines lists the members first, then everybody else, by precedence.
-func (a Attendance) lines() []attendee {
+// rows returns members first, then everyone else, in order of precedence.
+func (a Attendance) rows() []attendanceRow {
 	var all []meeting.Participant
 	for _, from := range []map[meeting.PersonID]meeting.Participant{a.Meeting.People, a.Meeting.Former} {
 		for id, p := range from {
@@ -47,23 +46,23 @@ func (a Attendance) lines() []attendee {
 		}
 		return order, p.Name, string(p.Person)
 	})
-	out := make([]attendee, len(all))
+	out := make([]attendanceRow, len(all))
 	for i, p := range all {
-		out[i] = a.line(p)
+		out[i] = a.rowFor(p)
 	}
 	return out
 }
 
-func (a Attendance) line(p meeting.Participant) attendee {
+func (a Attendance) rowFor(p meeting.Participant) attendanceRow {
 	marks := a.Sitting.Attendance[p.Person]
-	out := attendee{name: p.Name, position: p.Position}
+	out := attendanceRow{name: p.Name, position: p.Position}
 	var notes []string
 	if p.StandInFor != "" {
 		member, _ := a.Meeting.Person(p.StandInFor)
 		notes = append(notes, "Dự thay "+member.Name)
 	}
 	if at := a.Sitting.Attendance.Arrived(p.Person); !at.IsZero() {
-		out.came = a.clock(at)
+		out.arrived = a.formatTime(at)
 	}
 	if a.Sitting.Attendance.IsLate(p.Person, a.Sitting.Started) {
 		notes = append(notes, "Đến muộn")
@@ -74,41 +73,40 @@ func (a Attendance) line(p meeting.Participant) attendee {
 		}
 		back := ", sau đó vào lại"
 		if at := marks[i+1].At; !at.IsZero() {
-			back = ", vào " + a.clock(at)
+			back = ", vào " + a.formatTime(at)
 		}
-		notes = append(notes, "Ra "+a.clock(m.At)+back)
+		notes = append(notes, "Ra "+a.formatTime(m.At)+back)
 	}
 	switch last := a.Sitting.Attendance.Latest(p.Person); last.As {
 	case attendance.Left:
-		out.went = a.clock(last.At)
+		out.left = a.formatTime(last.At)
 	case attendance.Absent:
-		notes = append(notes, absence(a.Meeting.AnswerOf(p.Person)))
+		notes = append(notes, absenceNote(a.Meeting.AnswerOf(p.Person)))
 	case attendance.Phone:
 		notes = append(notes, "Dự qua điện thoại")
 	case attendance.Present:
-		if out.came == "" {
+		if out.arrived == "" {
 			notes = append(notes, "Có mặt khi biểu quyết")
 		}
-	default: // nobody has noted him, and the list does not say more than is known
+	default: // nothing was recorded, so state nothing
 	}
 	out, notes = a.withVisits(out, notes, p.Person)
 	out.note = strings.Join(notes, "; ")
 	return out
 }
 
-// absence says whether there was a reason, and never which: the list is passed
-// round.
-func absence(a meeting.RSVP) string {
+// absenceNote states whether a reason was given, but never the reason, because the list is circulated.
+func absenceNote(a meeting.RSVP) string {
 	if a.Reason != "" {
 		return "Vắng mặt có lý do"
 	}
 	return "Vắng mặt"
 }
 
-func (a Attendance) clock(t time.Time) string { return t.In(a.Zone).Format("15:04") }
+func (a Attendance) formatTime(t time.Time) string { return t.In(a.Zone).Format("15:04") }
 
-// facts say which sitting it was, and how many members were there at its opening.
-func (a Attendance) facts() []string {
+// introLines returns the time and venue of the sitting, and the quorum at its opening.
+func (a Attendance) introLines() []string {
 	from := a.Sitting.Started.In(a.Zone)
 	when := "Khai mạc lúc " + from.Format("15 giờ 04") + ", " + paper.LongDate(from)
 	if end := a.Sitting.Ended.In(a.Zone); !a.Sitting.Ended.IsZero() {
@@ -134,36 +132,36 @@ func (a Attendance) subject() string {
 	return a.Meeting.Title
 }
 
-const attendanceKind = "DANH SÁCH ĐIỂM DANH"
+const attendanceTitle = "DANH SÁCH ĐIỂM DANH"
 
-var attendanceHead = []string{"STT", "Họ và tên", "Chức vụ", "Đến", "Về", "Ghi chú", "Ký tên"}
+var attendanceColumns = []string{"STT", "Họ và tên", "Chức vụ", "Đến", "Về", "Ghi chú", "Ký tên"}
 
-// Paper is the list in the form of Decree 30/2020, with room for signatures.
-func (a Attendance) Paper() official.Paper {
+// Document returns the list in the Decree 30/2020 format, with space for signatures.
+func (a Attendance) Document() official.Document {
 	day := a.Sitting.Started.In(a.Zone)
-	who := body(a.Room, a.Meeting.Place)
-	out := official.Paper{Title: "Danh sách điểm danh " + a.subject(), Author: a.Room, Made: day, Size: 13,
-		Head: official.Head{Issuer: issuer(who), When: town(a.Room, a.Meeting.Place) + ", " + paper.LongDate(day)}, Kind: attendanceKind, About: []string{a.subject()}}
-	for _, f := range a.facts() {
-		out.Body = append(out.Body, official.Say(f))
+	who := issuingBody(a.Room, a.Meeting.Place)
+	out := official.Document{Title: "Danh sách điểm danh " + a.subject(), Author: a.Room, Created: day, FontSize: 13,
+		Head: official.Head{Issuer: issuerLines(who), PlaceAndDate: townName(a.Room, a.Meeting.Place) + ", " + paper.LongDate(day)}, Kind: attendanceTitle, Subject: []string{a.subject()}}
+	for _, f := range a.introLines() {
+		out.Body = append(out.Body, official.Paragraph(f))
 	}
-	list := official.Table{Columns: make([]official.Column, len(attendanceHead))}
+	list := official.Table{Columns: make([]official.Column, len(attendanceColumns))}
 	for i, width := range []float64{12, 38, 36, 14, 14, 32, 24} {
-		list.Columns[i] = official.Column{Title: attendanceHead[i], Width: width, Center: i == 0 || i == 3 || i == 4}
+		list.Columns[i] = official.Column{Title: attendanceColumns[i], Width: width, Center: i == 0 || i == 3 || i == 4}
 	}
-	for i, l := range a.lines() {
-		list.Rows = append(list.Rows, []string{strconv.Itoa(i + 1), l.name, l.position, l.came, l.went, l.note, ""})
+	for i, l := range a.rows() {
+		list.Rows = append(list.Rows, []string{strconv.Itoa(i + 1), l.name, l.position, l.arrived, l.left, l.note, ""})
 	}
 	out.Body = append(out.Body, list)
-	out.Left, out.Right = official.Signature{Lines: []string{"THƯ KÝ"}}, official.Signature{Lines: []string{"CHỦ TỌA"}, Name: a.presiding()}
+	out.Left, out.Right = official.Signature{Lines: []string{"THƯ KÝ"}}, official.Signature{Lines: []string{"CHỦ TỌA"}, Name: a.chairName()}
 	return out
 }
 
 // PDF writes the list.
-func (a Attendance) PDF(w io.Writer) error { return a.Paper().PDF(w) }
+func (a Attendance) PDF(w io.Writer) error { return a.Document().PDF(w) }
 
-// presiding is who presided when the sitting ended.
-func (a Attendance) presiding() string {
+// chairName returns the name of the person presiding when the sitting ended.
+func (a Attendance) chairName() string {
 	if n := len(a.Sitting.Presided); n > 0 {
 		p, _ := a.Meeting.Person(a.Sitting.Presided[n-1])
 		return p.Name
@@ -171,26 +169,25 @@ func (a Attendance) presiding() string {
 	return ""
 }
 
-// XLSX writes the same list as a workbook. Every cell is text: none is taken
-// for a formula.
+// XLSX writes the list as a workbook. All cells are text, so none is treated as a formula.
 func (a Attendance) XLSX(w io.Writer) error {
 	out, bold, err := newWorkbook("Điểm danh")
 	if err != nil {
 		return err
 	}
 	defer out.close()
-	out.row(bold, attendanceKind)
-	out.row(0, a.subject())
-	for _, line := range a.facts() {
-		out.row(0, line)
+	out.addRow(bold, attendanceTitle)
+	out.addRow(0, a.subject())
+	for _, line := range a.introLines() {
+		out.addRow(0, line)
 	}
-	out.row(0)
-	out.row(bold, attendanceHead...)
-	for i, l := range a.lines() {
-		out.row(0, strconv.Itoa(i+1), l.name, l.position, l.came, l.went, l.note)
+	out.addRow(0)
+	out.addRow(bold, attendanceColumns...)
+	for i, l := range a.rows() {
+		out.addRow(0, strconv.Itoa(i+1), l.name, l.position, l.arrived, l.left, l.note)
 	}
-	out.widths(6, 28, 40, 8, 8, 40, 20)
-	out.keep(out.f.SetDocProps(&excelize.DocProperties{Title: attendanceKind, Creator: a.Room, LastModifiedBy: a.Room,
+	out.setColumnWidths(6, 28, 40, 8, 8, 40, 20)
+	out.recordErr(out.f.SetDocProps(&excelize.DocProperties{Title: attendanceTitle, Creator: a.Room, LastModifiedBy: a.Room,
 		Created: a.Sitting.Started.UTC().Format(time.RFC3339), Modified: a.Sitting.Started.UTC().Format(time.RFC3339)}))
 	if out.err != nil {
 		return fmt.Errorf("attendance list: %w", out.err)
@@ -198,7 +195,7 @@ func (a Attendance) XLSX(w io.Writer) error {
 	return out.f.Write(w)
 }
 
-// workbook writes rows one below the other and keeps the first error.
+// workbook appends rows to one sheet and records the first error.
 type workbook struct {
 	f     *excelize.File
 	sheet string
@@ -206,7 +203,7 @@ type workbook struct {
 	err   error
 }
 
-// newWorkbook makes one with a single sheet; bold is the style of its headings.
+// newWorkbook creates a workbook with one sheet. bold is the style ID for headings.
 func newWorkbook(sheet string) (out *workbook, bold int, err error) {
 	f := excelize.NewFile()
 	if err := f.SetSheetName("Sheet1", sheet); err != nil {
@@ -216,30 +213,30 @@ func newWorkbook(sheet string) (out *workbook, bold int, err error) {
 	return &workbook{f: f, sheet: sheet}, bold, err
 }
 
-// close drops it: nothing of it is on a disk.
+// close releases the workbook, which exists only in memory.
 func (b *workbook) close() { _ = b.f.Close() }
 
-func (b *workbook) widths(all ...float64) {
+func (b *workbook) setColumnWidths(all ...float64) {
 	for i, width := range all {
-		column, _ := excelize.ColumnNumberToName(i + 1) // a number from 1 has a name
-		b.keep(b.f.SetColWidth(b.sheet, column, column, width))
+		column, _ := excelize.ColumnNumberToName(i + 1) // cannot fail for a positive number
+		b.recordErr(b.f.SetColWidth(b.sheet, column, column, width))
 	}
 }
 
-func (b *workbook) keep(err error) {
+func (b *workbook) recordErr(err error) {
 	if b.err == nil {
 		b.err = err
 	}
 }
 
-func (b *workbook) row(style int, cells ...string) {
+func (b *workbook) addRow(style int, cells ...string) {
 	b.rows++
 	for i, c := range cells {
 		at, err := excelize.CoordinatesToCellName(i+1, b.rows)
-		b.keep(err)
-		b.keep(b.f.SetCellStr(b.sheet, at, c))
+		b.recordErr(err)
+		b.recordErr(b.f.SetCellStr(b.sheet, at, c))
 		if style != 0 {
-			b.keep(b.f.SetCellStyle(b.sheet, at, at, style))
+			b.recordErr(b.f.SetCellStyle(b.sheet, at, at, style))
 		}
 	}
 }

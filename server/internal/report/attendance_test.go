@@ -14,8 +14,8 @@ import (
 	"phonghop/shared/workday"
 )
 
-// morning is a sitting with somebody of each kind.
-func morning() Attendance {
+// sampleAttendance returns a sitting with every kind of attendance.
+func sampleAttendance() Attendance {
 	at := func(h, m int) time.Time { return time.Date(2026, 11, 24, h-7, m, 0, 0, time.UTC) }
 	mark := func(as attendance.Presence, t time.Time) attendance.Entry { return attendance.Entry{As: as, At: t} }
 	people := map[meeting.PersonID]meeting.Participant{}
@@ -51,7 +51,7 @@ func morning() Attendance {
 
 func TestAttendanceListAsAWorkbook(t *testing.T) {
 	var out bytes.Buffer
-	if err := morning().XLSX(&out); err != nil {
+	if err := sampleAttendance().XLSX(&out); err != nil {
 		t.Fatal(err)
 	}
 	f, err := excelize.OpenReader(&out)
@@ -92,12 +92,12 @@ func TestAttendanceListAsAWorkbook(t *testing.T) {
 	}
 }
 
-func TestAttendanceListHasRoomForSignatures(t *testing.T) {
+func TestAttendanceListPDF(t *testing.T) {
 	var out, again bytes.Buffer
-	if err := morning().PDF(&out); err != nil {
+	if err := sampleAttendance().PDF(&out); err != nil {
 		t.Fatal(err)
 	}
-	if err := morning().PDF(&again); err != nil || !bytes.Equal(out.Bytes(), again.Bytes()) {
+	if err := sampleAttendance().PDF(&again); err != nil || !bytes.Equal(out.Bytes(), again.Bytes()) {
 		t.Errorf("the same list gives other bytes: %v", err)
 	}
 	if dir := os.Getenv("PHONGHOP_PAPERS"); dir != "" {
@@ -107,29 +107,28 @@ func TestAttendanceListHasRoomForSignatures(t *testing.T) {
 	}
 }
 
-// Who votes and never says that he is there is in the list and in the minutes,
-// and neither says when he came.
-func TestWhoVotedIsInThePapers(t *testing.T) {
-	s := held(t)
+// A voter who never checked in appears in the list and the minutes, without an arrival time.
+func TestVoterWithoutCheckInIsListed(t *testing.T) {
+	s := sampleMeeting(t)
 	sat := &s.Meeting.Sittings[0]
 	voted := s.Meeting.Contents["a"].Votes[0]
 	voted.Opened, voted.Closed, voted.Voted = sat.Started.Add(time.Hour), sat.Started.Add(2*time.Hour), meeting.NewPersonSet("binh", "chi", "minh")
 	s.Meeting.Contents["a"].Votes[0] = voted
 	sat.Attendance = attendance.Register{"binh": {{As: attendance.Present, At: sat.Started}, {As: attendance.Left, At: sat.Started.Add(time.Minute)}}}
 	var got []string
-	for _, a := range s.attended() {
-		if a.there && a.Member && len(a.notes) > 0 {
+	for _, a := range s.participations() {
+		if a.present && a.Member && len(a.notes) > 0 {
 			got = append(got, string(a.Person)+"("+strings.Join(a.notes, "; ")+")")
-		} else if a.there && a.Member {
+		} else if a.present && a.Member {
 			got = append(got, string(a.Person))
 		}
 	}
 	if want := "minh binh(vắng một lúc từ 08 giờ 01) chi"; strings.Join(got, " ") != want {
 		t.Errorf("the minutes have %q, want %q", got, want)
 	}
-	list, got := s.sitting(0), nil
-	for _, l := range list.lines()[:4] {
-		got = append(got, l.came+"|"+l.went+"|"+l.note)
+	list, got := s.sittingAttendance(0), nil
+	for _, l := range list.rows()[:4] {
+		got = append(got, l.arrived+"|"+l.left+"|"+l.note)
 	}
 	if want := "||Có mặt khi biểu quyết, ||, 08:00||Ra 08:01, sau đó vào lại, ||Có mặt khi biểu quyết"; strings.Join(got, ", ") != want {
 		t.Errorf("the list has %q", got)

@@ -9,35 +9,34 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// visit is one stay of a guest at an item; came is zero where he was called and
-// nobody has said that he was in.
-type visit struct {
-	item               meeting.ItemID
-	called, came, went time.Time
+// guestVisit is one period that a guest attended an item. entered is zero if the guest was called but no entry was
+// recorded.
+type guestVisit struct {
+	item                  meeting.ItemID
+	called, entered, left time.Time
 }
 
-// slip is how long the room can be at a wrong item before a tap takes it back.
-// Guests went out and in by it on the devices alone.
-const slip = time.Minute
+// mistakeWindow is how long a wrongly selected item may last before it is corrected. Guest entries and exits within it
+// did not really happen.
+const mistakeWindow = time.Minute
 
-func (v visit) began() time.Time {
+func (v guestVisit) start() time.Time {
 	if v.called.IsZero() {
-		return v.came
+		return v.entered
 	}
 	return v.called
 }
 
-func (v visit) short() bool { return !v.went.IsZero() && v.went.Sub(v.began()) < slip }
+func (v guestVisit) isShort() bool { return !v.left.IsZero() && v.left.Sub(v.start()) < mistakeWindow }
 
-// atOne has the stays at one item without the moments in which the room had
-// left it by mistake.
-func atOne(stays []visit) (out []visit) {
+// mergeVisits merges visits to one item that are less than mistakeWindow apart.
+func mergeVisits(stays []guestVisit) (out []guestVisit) {
 	for _, v := range stays {
-		if n := len(out) - 1; n >= 0 && !out[n].went.IsZero() && v.began().Sub(out[n].went) < slip {
-			if out[n].came.IsZero() {
-				out[n].came = v.came
+		if n := len(out) - 1; n >= 0 && !out[n].left.IsZero() && v.start().Sub(out[n].left) < mistakeWindow {
+			if out[n].entered.IsZero() {
+				out[n].entered = v.entered
 			}
-			out[n].went = v.went
+			out[n].left = v.left
 			continue
 		}
 		out = append(out, v)
@@ -45,20 +44,19 @@ func atOne(stays []visit) (out []visit) {
 	return out
 }
 
-// visits are a guest's stays at the items of this sitting, by the agenda. Of who
-// was there for longer, the moments at a wrong item are none.
-func (a Attendance) visits(who meeting.PersonID) (out []visit) {
+// visits returns a guest's visits in this sitting, in agenda order. Short visits are dropped if there is a longer one.
+func (a Attendance) visits(who meeting.PersonID) (out []guestVisit) {
 	for _, id := range a.Meeting.Agenda {
-		out = append(out, atOne(a.stays(id, who))...)
+		out = append(out, mergeVisits(a.itemVisits(id, who))...)
 	}
-	if slices.ContainsFunc(out, func(v visit) bool { return !v.short() }) {
-		out = slices.DeleteFunc(out, visit.short)
+	if slices.ContainsFunc(out, func(v guestVisit) bool { return !v.isShort() }) {
+		out = slices.DeleteFunc(out, guestVisit.isShort)
 	}
 	return out
 }
 
-func (a Attendance) stays(id meeting.ItemID, who meeting.PersonID) (out []visit) {
-	now := visit{item: id}
+func (a Attendance) itemVisits(id meeting.ItemID, who meeting.PersonID) (out []guestVisit) {
+	now := guestVisit{item: id}
 	for _, m := range a.Meeting.Items[id].Guests[who] {
 		if m.At.Before(a.Sitting.Started) || !a.Sitting.Ended.IsZero() && m.At.After(a.Sitting.Ended) {
 			continue
@@ -67,45 +65,45 @@ func (a Attendance) stays(id meeting.ItemID, who meeting.PersonID) (out []visit)
 		case attendance.Called:
 			now.called = m.At
 		case attendance.Present:
-			now.came = m.At
+			now.entered = m.At
 		case attendance.Left:
-			now.went = m.At
-			out, now = append(out, now), visit{item: id}
+			now.left = m.At
+			out, now = append(out, now), guestVisit{item: id}
 		}
 	}
-	if !now.called.IsZero() || !now.came.IsZero() {
+	if !now.called.IsZero() || !now.entered.IsZero() {
 		out = append(out, now)
 	}
 	return out
 }
 
-// visited tells when a guest came in to an item and left it, as far as that is known.
-func (a Attendance) visited(v visit) string {
+// visitNote describes when a guest entered and left an item, as far as known.
+func (a Attendance) visitNote(v guestVisit) string {
 	item := "Nội dung " + a.Meeting.Number(v.item)
 	switch {
-	case v.came.IsZero():
-		return fmt.Sprintf("%s: được mời lúc %s", item, a.clock(v.called))
-	case v.went.IsZero():
-		return fmt.Sprintf("%s: vào %s", item, a.clock(v.came))
+	case v.entered.IsZero():
+		return fmt.Sprintf("%s: được mời lúc %s", item, a.formatTime(v.called))
+	case v.left.IsZero():
+		return fmt.Sprintf("%s: vào %s", item, a.formatTime(v.entered))
 	}
-	return fmt.Sprintf("%s: vào %s, ra %s", item, a.clock(v.came), a.clock(v.went))
+	return fmt.Sprintf("%s: vào %s, ra %s", item, a.formatTime(v.entered), a.formatTime(v.left))
 }
 
-// withVisits adds a guest's stays. Who has not said before that he was there came
-// with the first of them, and left with the last.
-func (a Attendance) withVisits(line attendee, notes []string, who meeting.PersonID) (attendee, []string) {
-	alone := line.came == ""
+// withVisits adds a guest's visits to a row. Without a check-in, arrival and departure come from the first and last
+// visit.
+func (a Attendance) withVisits(line attendanceRow, notes []string, who meeting.PersonID) (attendanceRow, []string) {
+	alone := line.arrived == ""
 	for _, v := range a.visits(who) {
-		notes = append(notes, a.visited(v))
-		if !alone || v.came.IsZero() {
+		notes = append(notes, a.visitNote(v))
+		if !alone || v.entered.IsZero() {
 			continue
 		}
-		if line.came == "" {
-			line.came = a.clock(v.came)
+		if line.arrived == "" {
+			line.arrived = a.formatTime(v.entered)
 		}
-		line.went = ""
-		if !v.went.IsZero() {
-			line.went = a.clock(v.went)
+		line.left = ""
+		if !v.left.IsZero() {
+			line.left = a.formatTime(v.left)
 		}
 	}
 	return line, notes

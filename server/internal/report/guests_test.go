@@ -8,9 +8,9 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// The room left the item by a wrong tap and was back in seconds: the guest never got up.
-func TestAWrongStepIsNoVisit(t *testing.T) {
-	a := morning()
+// The chair left the item by mistake and returned within seconds, so the guest never left.
+func TestMistakenItemChangeDoesNotSplitVisit(t *testing.T) {
+	a := sampleAttendance()
 	at := func(m, s int) time.Time {
 		return a.Sitting.Started.Add(time.Duration(m)*time.Minute + time.Duration(s)*time.Second)
 	}
@@ -22,10 +22,10 @@ func TestAWrongStepIsNoVisit(t *testing.T) {
 	}
 	second.Guests = attendance.Register{"moi": {mark(attendance.Present, at(20, 0)), mark(attendance.Left, at(20, 8))}}
 	a.Meeting.Items = map[meeting.ItemID]meeting.AgendaItem{"a": first, "b": second}
-	if got := a.visits("moi"); len(got) != 2 || !got[0].came.Equal(at(3, 0)) || !got[0].went.Equal(at(40, 0)) || !got[1].came.Equal(at(50, 0)) {
+	if got := a.visits("moi"); len(got) != 2 || !got[0].entered.Equal(at(3, 0)) || !got[0].left.Equal(at(40, 0)) || !got[1].entered.Equal(at(50, 0)) {
 		t.Errorf("%+v", got)
 	}
-	if got := a.visits("cho"); len(got) != 1 || !got[0].called.Equal(at(1, 0)) || !got[0].came.Equal(at(22, 0)) || !got[0].went.IsZero() {
+	if got := a.visits("cho"); len(got) != 1 || !got[0].called.Equal(at(1, 0)) || !got[0].entered.Equal(at(22, 0)) || !got[0].left.IsZero() {
 		t.Errorf("%+v", got)
 	}
 }

@@ -17,16 +17,16 @@ func TestIssuerAndTownComeFromTheRoomAndThePlace(t *testing.T) {
 		{"HĐND Phường 1", "", "Hội đồng nhân dân Phường 1", "Phường 1"},
 		{"Phòng họp A", "Trụ sở UBND thị xã Tân Lập, số 2 đường Lê Lợi", "Ủy ban nhân dân thị xã Tân Lập", "Tân Lập"},
 		{"Phòng họp A", "Nhà văn hóa xã Bình Minh", "Phòng họp A", "Bình Minh"},
-		{"Phòng họp A", "Tầng 2", "Phòng họp A", unknownPlace},
-		{"Tổ công tác chính xãhội", "", "Tổ công tác chính xãhội", unknownPlace},
-		{"UBND xã", "", "Ủy ban nhân dân xã", unknownPlace},
-		{"UBND xã " + strings.Repeat("a", 100), "", "Ủy ban nhân dân xã " + strings.Repeat("a", 100), unknownPlace},
-		{"", "", "", unknownPlace},
+		{"Phòng họp A", "Tầng 2", "Phòng họp A", placeBlank},
+		{"Tổ công tác chính xãhội", "", "Tổ công tác chính xãhội", placeBlank},
+		{"UBND xã", "", "Ủy ban nhân dân xã", placeBlank},
+		{"UBND xã " + strings.Repeat("a", 100), "", "Ủy ban nhân dân xã " + strings.Repeat("a", 100), placeBlank},
+		{"", "", "", placeBlank},
 	} {
-		if got := body(c.room, c.place); got != c.body {
+		if got := issuingBody(c.room, c.place); got != c.body {
 			t.Errorf("%q, %q: the body is %q, want %q", c.room, c.place, got, c.body)
 		}
-		if got := town(c.room, c.place); got != c.town {
+		if got := townName(c.room, c.place); got != c.town {
 			t.Errorf("%q, %q: the town is %q, want %q", c.room, c.place, got, c.town)
 		}
 	}
@@ -36,16 +36,16 @@ func FuzzIssuer(f *testing.F) {
 	f.Add("Phòng họp UBND phường Hòa An", "trụ sở, tỉnh İ")
 	f.Add("\xff ubnd xã \xff", "ẞ xã 1")
 	f.Fuzz(func(t *testing.T, room, place string) {
-		got := town(room, place)
+		got := townName(room, place)
 		if got == "" || utf8.ValidString(room+place) && !utf8.ValidString(got) {
 			t.Errorf("town %q", got)
 		}
-		issuer(body(room, place))
+		issuerLines(issuingBody(room, place))
 	})
 }
 
-func TestThePlaceChangesThePaper(t *testing.T) {
-	v := vote(t, poll.NamedLive, 12, 3, 2)
+func TestHeadingDependsOnRoomName(t *testing.T) {
+	v := sampleVote(t, poll.NamedLive, 12, 3, 2)
 	known := pdf(t, v)
 	v.Room = "Phòng họp số 1"
 	if string(known) == string(pdf(t, v)) {

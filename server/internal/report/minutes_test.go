@@ -23,10 +23,10 @@ import (
 
 var update = flag.Bool("update", false, "write the golden texts anew")
 
-// held is the sitting of morning, with speeches, notes and a vote on its items.
-func held(t *testing.T) Session {
+// sampleMeeting extends sampleAttendance with speeches, notes and a vote.
+func sampleMeeting(t *testing.T) MeetingData {
 	t.Helper()
-	list := morning()
+	list := sampleAttendance()
 	m := list.Meeting
 	at := func(h, minute int) time.Time { return time.Date(2026, 11, 24, h-7, minute, 0, 0, time.UTC) }
 	m.Phase, m.Sittings, m.Presiding = meeting.Closed, []meeting.Sitting{list.Sitting}, "minh"
@@ -35,8 +35,8 @@ func held(t *testing.T) Session {
 	m.Agenda = append(m.Agenda, "c", "d")
 	m.Items["c"] = meeting.AgendaItem{ID: "c", Number: "8", Restricted: true, State: meeting.Done}
 	m.Items["d"] = meeting.AgendaItem{ID: "d", Number: "9", State: meeting.Postponed}
-	voted := vote(t, poll.NamedLive, 12, 3, 2).Voting
-	voted.Result = vote(t, poll.NamedLive, 12, 3, 2).Result
+	voted := sampleVote(t, poll.NamedLive, 12, 3, 2).Voting
+	voted.Result = sampleVote(t, poll.NamedLive, 12, 3, 2).Result
 	m.Contents = map[meeting.ItemID]meeting.Content{
 		"a": {Details: meeting.ItemDetails{Title: "Dự toán ngân sách năm 2027", Unit: "Sở Tài chính", Reporter: "binh"}, Votes: []meeting.Voting{voted},
 			Floor: floor.Floor{History: []floor.PastSpeech{{Person: "an", Kind: floor.NewPoint, From: at(8, 42), To: at(8, 47)}, {Person: "moi", Kind: floor.Reply, From: at(8, 50), To: at(8, 50)}},
@@ -49,12 +49,12 @@ func held(t *testing.T) Session {
 	m.Secretariat = map[meeting.ItemID]desk.State{"a": {Notes: []desk.Note{
 		{ID: "1", At: at(8, 43), Speaker: "an", By: "lan", Text: "Đề nghị bổ sung số liệu thu tiền sử dụng đất.\nGiao các phường rà soát."},
 		{ID: "2", At: at(8, 55), By: "lan", Text: "Phòng họp nghe trình chiếu."}}}}
-	return Session{Room: list.Room, Recipients: lists.Recipients(), Meeting: m, Zone: list.Zone, Say: vietnamese(t)}
+	return MeetingData{Room: list.Room, Recipients: lists.Recipients(), Meeting: m, Zone: list.Zone, Translate: vietnameseTranslator(t)}
 }
 
-func TestPapersSayWhatWasHeld(t *testing.T) {
-	s := held(t)
-	for name, write := range map[string]func() (official.Paper, error){"minutes": s.Minutes, "notice": s.Notice, "resolution": s.Resolution, "invitation": s.Invitation} {
+func TestDocumentsMatchGoldenFiles(t *testing.T) {
+	s := sampleMeeting(t)
+	for name, write := range map[string]func() (official.Document, error){"minutes": s.Minutes, "notice": s.ConclusionNotice, "resolution": s.Resolution, "invitation": s.Invitation} {
 		t.Run(name, func(t *testing.T) {
 			paper, err := write()
 			if err != nil {
@@ -70,7 +70,7 @@ func TestPapersSayWhatWasHeld(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			got, file := officialtest.Wording(t, docx.Bytes()), filepath.Join("testdata", name+".txt")
+			got, file := officialtest.DOCXText(t, docx.Bytes()), filepath.Join("testdata", name+".txt")
 			if *update {
 				if err := os.WriteFile(file, []byte(got), 0o600); err != nil {
 					t.Fatal(err)
@@ -87,10 +87,9 @@ func TestPapersSayWhatWasHeld(t *testing.T) {
 	}
 }
 
-// What only some may know is in no paper for everybody, and has minutes of its
-// own with nobody in them who may not know it.
+// A restricted item is omitted from public documents. Its own minutes name only its audience.
 func TestARestrictedItemHasItsOwnMinutes(t *testing.T) {
-	s := held(t)
+	s := sampleMeeting(t)
 	apart := s.Meeting.Items["c"]
 	apart.Audience = []meeting.PersonID{"an", "lan", "minh"}
 	s.Meeting.Items["c"] = apart
@@ -101,7 +100,7 @@ func TestARestrictedItemHasItsOwnMinutes(t *testing.T) {
 		if err := errors.Join(err, paper.DOCX(&out)); err != nil {
 			t.Fatal(err)
 		}
-		return officialtest.Wording(t, out.Bytes())
+		return officialtest.DOCXText(t, out.Bytes())
 	}
 	if all := words(); strings.Contains(all, "nhân sự") {
 		t.Errorf("the minutes for everybody have\n%s", all)
@@ -115,30 +114,28 @@ func TestARestrictedItemHasItsOwnMinutes(t *testing.T) {
 func TestNumbersInWords(t *testing.T) {
 	for n, want := range map[int]string{0: "không", 5: "năm", 10: "mười", 15: "mười lăm", 19: "mười chín", 20: "hai mươi", 21: "hai mươi mốt", 55: "năm mươi lăm", 101: "một trăm linh một",
 		105: "một trăm linh năm", 110: "một trăm mười", 500: "năm trăm", 1000: "một nghìn", 1005: "một nghìn không trăm linh năm", 12345: "mười hai nghìn ba trăm bốn mươi lăm"} {
-		if got := inWords(n); got != want {
+		if got := numberInWords(n); got != want {
 			t.Errorf("%d is %q, want %q", n, got, want)
 		}
 	}
 }
 
-// Who signs does so in his capacity.
-func TestCapacities(t *testing.T) {
+func TestSigningCapacity(t *testing.T) {
 	for position, want := range map[string]string{
 		"Chủ tịch": "TM. ỦY BAN NHÂN DÂN|CHỦ TỊCH", "Chủ tịch UBND thành phố": "TM. ỦY BAN NHÂN DÂN|CHỦ TỊCH",
 		"Phó Chủ tịch Thường trực": "TM. ỦY BAN NHÂN DÂN|KT. CHỦ TỊCH|PHÓ CHỦ TỊCH", "Quyền Chủ tịch": "TM. ỦY BAN NHÂN DÂN|Q. CHỦ TỊCH",
 		"Chánh Văn phòng": "TL. CHỦ TỊCH|CHÁNH VĂN PHÒNG", "Phó Chánh Văn phòng": "TL. CHỦ TỊCH|KT. CHÁNH VĂN PHÒNG|PHÓ CHÁNH VĂN PHÒNG",
 		"Giám đốc Sở Tài chính": "TUQ. CHỦ TỊCH|GIÁM ĐỐC SỞ TÀI CHÍNH",
 	} {
-		if got := strings.Join(capacity("ỦY BAN NHÂN DÂN", position), "|"); got != want {
+		if got := strings.Join(signingCapacity("ỦY BAN NHÂN DÂN", position), "|"); got != want {
 			t.Errorf("%s signs as %s, want %s", position, got, want)
 		}
 	}
 }
 
-// A meeting of two days, with a member who missed one of them, and nobody who
-// takes the minutes.
+// A two-day meeting without a secretary, where one member missed a day.
 func TestSeveralSittings(t *testing.T) {
-	s := held(t)
+	s := sampleMeeting(t)
 	second := s.Meeting.Sittings[0]
 	second.Started, second.Ended = second.Started.Add(24*time.Hour), time.Time{}
 	s.Meeting.Sittings, s.Meeting.Attendance = append(s.Meeting.Sittings, second), s.Meeting.Sittings[0].Attendance
@@ -151,7 +148,7 @@ func TestSeveralSittings(t *testing.T) {
 	if err := errors.Join(err, paper.DOCX(&out)); err != nil {
 		t.Fatal(err)
 	}
-	got := officialtest.Wording(t, out.Bytes())
+	got := officialtest.DOCXText(t, out.Bytes())
 	for _, want := range []string{"Buổi 1: từ 08 giờ 00, ngày 24 tháng 11 năm 2026 đến 11 giờ 30.", "Buổi 2: từ 08 giờ 00, ngày 25 tháng 11 năm 2026 đến …… giờ ……", "Lê Quốc Bình, Giám đốc Sở Tài chính (vắng buổi 2; đến lúc 08 giờ 17 (buổi 1)",
 		"Thư ký: …", "kết thúc lúc …… giờ ……, ngày …… tháng …… năm 20……./."} {
 		if !strings.Contains(got, want) {
@@ -160,9 +157,9 @@ func TestSeveralSittings(t *testing.T) {
 	}
 }
 
-// At equal votes the chair confirms what is proposed, and announces it so.
-func TestAnAnnouncedVoteIsNoProposal(t *testing.T) {
-	v := vote(t, poll.NamedLive, 8, 8, 1)
+// In a tie, the chair confirms the proposed result, and it is announced as final.
+func TestAnnouncedVerdictIsNotWordedAsProposal(t *testing.T) {
+	v := sampleVote(t, poll.NamedLive, 8, 8, 1)
 	v.Result.Verdict, v.Result.Reason = poll.Passed, poll.ChairmanFor
 	if got, want := v.verdict(), "Thông qua: số phiếu ngang nhau (8 và 8), Chủ tịch tán thành."; got != want {
 		t.Errorf("%q, want %q", got, want)
@@ -171,22 +168,21 @@ func TestAnAnnouncedVoteIsNoProposal(t *testing.T) {
 
 func TestTheOfficeOfAWardServesItsCouncilToo(t *testing.T) {
 	for room, want := range map[string]string{"UBND phường Hòa An": "VĂN PHÒNG HĐND VÀ UBND", "Ủy ban nhân dân thành phố Hải Lam": "VĂN PHÒNG", "UBND xã Xuân Thủy": "VĂN PHÒNG HĐND VÀ UBND"} {
-		if got := strings.Join(Session{Room: room}.officeName(), " "); got != want {
+		if got := strings.Join(MeetingData{Room: room}.officeName(), " "); got != want {
 			t.Errorf("%s: %s, want %s", room, got, want)
 		}
 	}
 }
 
-// Every field that SPEC.md tells of is one.
-func TestFieldsAreAsTold(t *testing.T) { // [H32]
+func TestTemplateFieldsMatchSpec(t *testing.T) { // [H32]
 	spec, err := os.ReadFile("../../../shared/protocol/SPEC.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, told, _ := strings.Cut(string(spec), "**[H32]**")
 	told, _, _ = strings.Cut(told, "\n\n")
-	minutes, first := held(t).Minutes()
-	invitation, second := held(t).Invitation()
+	minutes, first := sampleMeeting(t).Minutes()
+	invitation, second := sampleMeeting(t).Invitation()
 	if err := errors.Join(first, second); err != nil {
 		t.Fatal(err)
 	}
@@ -207,27 +203,26 @@ func TestFieldsAreAsTold(t *testing.T) { // [H32]
 	}
 }
 
-func TestWhoIssues(t *testing.T) {
+func TestResolveIssuer(t *testing.T) {
 	chair := meeting.Participant{Person: "a", Name: "A", Unit: "Ủy ban nhân dân phường Hòa An", Roles: []meeting.Role{meeting.Chair}}
 	for name, c := range map[string]struct {
-		s    Session
+		s    MeetingData
 		want string
 	}{
-		"the room":              {Session{Room: "Ủy ban nhân dân thành phố Hải Lam", Issuers: []string{"Văn phòng UBND tỉnh A"}}, "Ủy ban nhân dân thành phố Hải Lam"},
-		"the list":              {Session{Room: "Phòng họp Ủy ban nhân dân", Issuers: []string{"Sở Tài chính", "UBND tỉnh A"}}, "Ủy ban nhân dân tỉnh A"},
-		"the chair":             {Session{Room: "Phòng họp số 1", Meeting: meeting.State{People: map[meeting.PersonID]meeting.Participant{"a": chair}}}, "Ủy ban nhân dân phường Hòa An"},
-		"one without its place": {Session{Room: "Phòng họp Ủy ban nhân dân"}, "Ủy ban nhân dân"},
-		"no committee":          {Session{Room: "Phòng họp số 1", Issuers: []string{"Sở Tài chính"}}, "Sở Tài chính"},
-		"nobody else":           {Session{Room: "Phòng họp số 1"}, "Phòng họp số 1"},
+		"the room":              {MeetingData{Room: "Ủy ban nhân dân thành phố Hải Lam", Issuers: []string{"Văn phòng UBND tỉnh A"}}, "Ủy ban nhân dân thành phố Hải Lam"},
+		"the list":              {MeetingData{Room: "Phòng họp Ủy ban nhân dân", Issuers: []string{"Sở Tài chính", "UBND tỉnh A"}}, "Ủy ban nhân dân tỉnh A"},
+		"the chair":             {MeetingData{Room: "Phòng họp số 1", Meeting: meeting.State{People: map[meeting.PersonID]meeting.Participant{"a": chair}}}, "Ủy ban nhân dân phường Hòa An"},
+		"one without its place": {MeetingData{Room: "Phòng họp Ủy ban nhân dân"}, "Ủy ban nhân dân"},
+		"no committee":          {MeetingData{Room: "Phòng họp số 1", Issuers: []string{"Sở Tài chính"}}, "Sở Tài chính"},
+		"nobody else":           {MeetingData{Room: "Phòng họp số 1"}, "Phòng họp số 1"},
 	} {
-		if got := c.s.issuing(); got != c.want {
+		if got := c.s.resolveIssuer(); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}
 }
 
-// A unit that the position names already is not said twice.
-func TestElsewhere(t *testing.T) {
+func TestUnitUnlessImplied(t *testing.T) {
 	for _, c := range []struct{ position, unit, want string }{
 		{"Phó Chủ tịch UBND thành phố", "UBND thành phố Hải Lam", ""},
 		{"Giám đốc Sở Tài chính", "Sở Tài chính", ""},
@@ -235,7 +230,7 @@ func TestElsewhere(t *testing.T) {
 		{"Chuyên viên Sở", "Sở Tài chính", "Sở Tài chính"},
 		{"Chủ tịch", "", ""},
 	} {
-		if got := elsewhere(meeting.Participant{Position: c.position, Unit: c.unit}); got != c.want {
+		if got := unitUnlessImplied(meeting.Participant{Position: c.position, Unit: c.unit}); got != c.want {
 			t.Errorf("%s, %s: %q", c.position, c.unit, got)
 		}
 	}

@@ -16,8 +16,8 @@ import (
 	"phonghop/server/internal/office"
 )
 
-// lines are the words of a PDF, as pdftotext reads them.
-func lines(t *testing.T, file string) string {
+// pdfText extracts the text of a PDF with pdftotext.
+func pdfText(t *testing.T, file string) string {
 	t.Helper()
 	out, err := exec.CommandContext(t.Context(), "pdftotext", "-nopgbrk", file, "-").Output()
 	if err != nil {
@@ -26,16 +26,16 @@ func lines(t *testing.T, file string) string {
 	return string(out)
 }
 
-// word is one with its place on a page, in points.
-type word struct {
+// placedWord is a word and its position on a page, in points.
+type placedWord struct {
 	text string
 	page int
 	x, y float64
 }
 
-var oneWord = regexp.MustCompile(`<word xMin="([0-9.]+)" yMin="([0-9.]+)".*>(.*)</word>`)
+var wordPattern = regexp.MustCompile(`<word xMin="([0-9.]+)" yMin="([0-9.]+)".*>(.*)</word>`)
 
-func placed(t *testing.T, file string) (out []word) {
+func pdfWords(t *testing.T, file string) (out []placedWord) {
 	t.Helper()
 	told, err := exec.CommandContext(t.Context(), "pdftotext", "-bbox", file, "-").Output()
 	if err != nil {
@@ -46,24 +46,23 @@ func placed(t *testing.T, file string) (out []word) {
 		if strings.Contains(line, "<page ") {
 			page++
 		}
-		if m := oneWord.FindStringSubmatch(line); m != nil {
+		if m := wordPattern.FindStringSubmatch(line); m != nil {
 			x, errX := strconv.ParseFloat(m[1], 64)
 			y, errY := strconv.ParseFloat(m[2], 64)
 			if errX != nil || errY != nil {
 				t.Fatal(line)
 			}
-			out = append(out, word{m[3], page, x, y})
+			out = append(out, placedWord{m[3], page, x, y})
 		}
 	}
 	return out
 }
 
-// samePages looks for each word of one file in the other, at its place give or
-// take a line.
-func samePages(t *testing.T, one, other []word) {
+// assertSameLayout checks that each word of one file is at about the same position in the other.
+func assertSameLayout(t *testing.T, one, other []placedWord) {
 	t.Helper()
 	for _, w := range one {
-		if !slices.ContainsFunc(other, func(o word) bool {
+		if !slices.ContainsFunc(other, func(o placedWord) bool {
 			return o.text == w.text && o.page == w.page && math.Abs(o.x-w.x) < 6 && math.Abs(o.y-w.y) < 20
 		}) {
 			t.Errorf("%+v is not there in the other file", w)
@@ -71,8 +70,8 @@ func samePages(t *testing.T, one, other []word) {
 	}
 }
 
-// LibreOffice opens the file for Word, and has the same words on its pages as the PDF, at the same places.
-func TestBothFilesSayTheSame(t *testing.T) {
+// LibreOffice renders the DOCX with the same words at the same positions as the PDF.
+func TestDOCXAndPDFHaveSameLayout(t *testing.T) {
 	for _, program := range []string{"soffice", "pdftotext"} {
 		if _, err := exec.LookPath(program); err != nil {
 			t.Skipf("%s is not installed: packaging/debian-packages.sh office", program)
@@ -87,7 +86,7 @@ func TestBothFilesSayTheSame(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(c.Close)
-	paper, err := held(t).Minutes()
+	paper, err := sampleMeeting(t).Minutes()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -103,10 +102,10 @@ func TestBothFilesSayTheSame(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	want, got := sorted(lines(t, printed)), ""
+	want, got := sortedWords(pdfText(t, printed)), ""
 	if err := c.Convert(t.Context(), worked, func(pdf string, _ []string) error {
-		got = sorted(lines(t, pdf))
-		samePages(t, placed(t, printed), placed(t, pdf))
+		got = sortedWords(pdfText(t, pdf))
+		assertSameLayout(t, pdfWords(t, printed), pdfWords(t, pdf))
 		if os.Getenv("PHONGHOP_PAPERS") == "" {
 			return nil
 		}
@@ -123,7 +122,7 @@ func TestBothFilesSayTheSame(t *testing.T) {
 	}
 }
 
-// sorted are the words in an order of their own: columns are read in several.
-func sorted(text string) string {
+// sortedWords sorts the words, because the reading order of columns varies.
+func sortedWords(text string) string {
 	return strings.Join(slices.Sorted(slices.Values(strings.Fields(text))), " ")
 }

@@ -9,25 +9,25 @@ import (
 	"phonghop/shared/roster"
 )
 
-// Phones lists how those who are asked to a meeting are reached, with what they
-// have answered: whoever has no mail is called.
-type Phones struct {
+// ContactList holds the contact details and replies of a meeting's invitees, so that those without e-mail can be
+// phoned.
+type ContactList struct {
 	Meeting  meeting.State
 	Contacts map[meeting.PersonID]roster.Contact
 }
 
-var phonesHead = []string{"STT", "Họ và tên", "Chức vụ", "Đơn vị", "Điện thoại", "Thư điện tử", "Trả lời"}
+var phonesColumns = []string{"STT", "Họ và tên", "Chức vụ", "Đơn vị", "Điện thoại", "Thư điện tử", "Trả lời"}
 
-// XLSX writes it as a workbook whose cells are text: each number keeps its 0.
-func (p Phones) XLSX(w io.Writer) error {
+// XLSX writes the list as a workbook. Cells are text, so phone numbers keep their leading 0.
+func (p ContactList) XLSX(w io.Writer) error {
 	out, bold, err := newWorkbook("Danh bạ")
 	if err != nil {
 		return err
 	}
 	defer out.close()
-	out.row(bold, p.Meeting.Title)
-	out.row(0)
-	out.row(bold, phonesHead...)
+	out.addRow(bold, p.Meeting.Title)
+	out.addRow(0)
+	out.addRow(bold, phonesColumns...)
 	n := 0
 	for _, id := range p.Meeting.Precedence() {
 		who := p.Meeting.People[id]
@@ -36,23 +36,23 @@ func (p Phones) XLSX(w io.Writer) error {
 		}
 		n++
 		c := p.Contacts[id]
-		out.row(0, strconv.Itoa(n), who.Name, who.Position, who.Unit, c.Phone, c.Mail, answered(p.Meeting.RSVPs[id]))
+		out.addRow(0, strconv.Itoa(n), who.Name, who.Position, who.Unit, c.Phone, c.Mail, replyText(p.Meeting.RSVPs[id]))
 	}
-	out.widths(6, 28, 36, 28, 16, 32, 30)
+	out.setColumnWidths(6, 28, 36, 28, 16, 32, 30)
 	if out.err != nil {
 		return fmt.Errorf("telephone list: %w", out.err)
 	}
 	return out.f.Write(w)
 }
 
-func answered(a meeting.RSVP) string {
+func replyText(a meeting.RSVP) string {
 	switch a.Reply {
 	case meeting.Coming:
 		return "Dự họp"
 	case meeting.Absent:
 		return "Vắng mặt"
 	case meeting.StandsIn:
-		return "Cử người dự thay: " + titled(a.Name, a.Position)
+		return "Cử người dự thay: " + withPosition(a.Name, a.Position)
 	}
 	return ""
 }

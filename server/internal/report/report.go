@@ -1,8 +1,8 @@
-// Package report writes the papers of a meeting: the protocol of a vote as a
-// PDF in the form of Decree 30/2020, and the same figures as a table and as
-// JSON.
+// Package report generates the documents of a meeting in Vietnamese: minutes, notices, resolutions and invitations
+// ([MeetingData]), vote records ([Vote]), attendance and task lists, seat cards and PIN slips. Official documents
+// follow Decree 30/2020.
 //
-// The same vote gives the same bytes, whenever it is asked for.
+// The same vote always produces the same bytes.
 package report
 
 import (
@@ -21,28 +21,28 @@ import (
 	"phonghop/shared/text"
 )
 
-// ErrNoResult says that a vote has no result yet, or none for this person.
+// ErrNoResult is returned if a vote has no result yet, or none that this person may see.
 var ErrNoResult = errors.New("the vote has no result that may be shown")
 
-// Named is somebody in a paper.
-type Named struct{ Name, Position string }
+// Person is a person named in a document.
+type Person struct{ Name, Position string }
 
-// Vote is what the protocol of a vote is written from.
+// Vote holds the data for the record of a vote.
 type Vote struct {
 	Room, Meeting, Place string
 	Number, Item         string
-	Presiding, Secretary Named
+	Presiding, Secretary Person
 	Voting               meeting.Voting
 	Result               poll.Result
 	Digest               string
 	People               map[meeting.PersonID]meeting.Participant
-	// Zone is the room's.
+	// Zone is the tenant's time zone.
 	Zone *time.Location
-	// Say fills a key of the words with values.
-	Say func(key string, values ...any) string
+	// Translate returns the translated text for a message key and its arguments.
+	Translate func(key string, values ...any) string
 }
 
-func (v Vote) say(p poll.Phrase) string { return p.Render(v.Say) }
+func (v Vote) translatePhrase(p poll.Phrase) string { return p.Render(v.Translate) }
 
 func (v Vote) name(who meeting.PersonID) string {
 	if p, ok := v.People[who]; ok {
@@ -51,58 +51,57 @@ func (v Vote) name(who meeting.PersonID) string {
 	return string(who)
 }
 
-// sorted lists people by the order of precedence.
-func (v Vote) sorted(who []meeting.PersonID) []meeting.PersonID {
+// byPrecedence returns the people sorted in order of precedence.
+func (v Vote) byPrecedence(who []meeting.PersonID) []meeting.PersonID {
 	out := slices.Clone(who)
 	text.SortPeople(out, func(id meeting.PersonID) (int, string, string) { return v.People[id].Order, v.name(id), string(id) })
 	return out
 }
 
-// voted lists who has an open ballot that may be shown.
-func (v Vote) voted() []meeting.PersonID {
+// openVoters returns the people whose open ballots may be shown.
+func (v Vote) openVoters() []meeting.PersonID {
 	out := make([]meeting.PersonID, 0, v.Voting.Choices.Len())
 	for who := range v.Voting.Choices.All() {
 		out = append(out, who)
 	}
-	return v.sorted(out)
+	return v.byPrecedence(out)
 }
 
-// ballot is a person's open ballot, empty where there is none.
+// ballot returns a person's open ballot, or the zero Ballot.
 func (v Vote) ballot(who meeting.PersonID) poll.Ballot {
 	b, _ := v.Voting.Choices.Get(who)
 	return b
 }
 
-func (v Vote) marked(who meeting.PersonID) string {
+func (v Vote) choiceText(who meeting.PersonID) string {
 	var parts []string
 	for _, p := range v.Voting.Plan.Poll.DescribeBallot(v.ballot(who)) {
-		parts = append(parts, v.say(p))
+		parts = append(parts, v.translatePhrase(p))
 	}
 	return strings.Join(parts, "; ")
 }
 
-// line is one line of a result: what, how many, and of a graded one how many
-// of each grade.
-type line struct {
-	word   string
+// resultRow is the result for one option: its count, or its count per grade.
+type resultRow struct {
+	label  string
 	count  int
 	grades []int
 	note   string
 }
 
-func (v Vote) lines() []line {
+func (v Vote) resultRows() []resultRow {
 	p := v.Voting.Plan.Poll
-	out := make([]line, 0, len(p.Options))
+	out := make([]resultRow, 0, len(p.Options))
 	for i, o := range p.Options {
-		l := line{word: v.say(o.Phrase())}
+		l := resultRow{label: v.translatePhrase(o.Phrase())}
 		if i < len(v.Result.Options) {
 			got := v.Result.Options[i]
 			l.count, l.grades = got.Count, got.Grades
 			switch {
 			case got.Won:
-				l.note = v.Say("vote.head.elected")
+				l.note = v.Translate("vote.head.elected")
 			case got.Mark != "":
-				l.note = v.Say("vote.mark." + got.Mark)
+				l.note = v.Translate("vote.mark." + got.Mark)
 			}
 		}
 		out = append(out, l)
@@ -110,8 +109,8 @@ func (v Vote) lines() []line {
 	return out
 }
 
-// CSV writes the result as a table with a byte order mark, so that
-// spreadsheets take it for UTF-8. A cell never is a formula.
+// CSV writes the result with a byte order mark, so that spreadsheets read it as UTF-8. Cells are escaped against
+// formula injection.
 func (v Vote) CSV(w io.Writer) error {
 	if v.Result.Verdict == "" {
 		return ErrNoResult
@@ -123,30 +122,30 @@ func (v Vote) CSV(w io.Writer) error {
 	out.UseCRLF = true
 	row := func(cells ...string) {
 		for i, c := range cells {
-			cells[i] = harmless(c)
+			cells[i] = escapeFormula(c)
 		}
-		_ = out.Write(cells) // kept by the writer until Error
+		_ = out.Write(cells) // reported by Error
 	}
 	r := v.Result
-	row(v.Say("vote.title"), v.Voting.Plan.Question)
-	row(v.Say("vote.paper.result"), v.say(r.Sentence(v.Voting.Plan.Poll)))
-	row(v.Say("vote.paper.members"), strconv.Itoa(r.Members))
-	row(v.Say("vote.paper.present"), strconv.Itoa(r.Present))
-	row(v.Say("vote.paper.voters"), strconv.Itoa(r.Voters))
-	row(v.Say("vote.paper.cast"), strconv.Itoa(r.Cast))
-	row(v.Say("vote.silent"), strconv.Itoa(r.Silent))
-	row(v.Say("vote.absent"), strconv.Itoa(r.Absent))
+	row(v.Translate("vote.title"), v.Voting.Plan.Question)
+	row(v.Translate("vote.paper.result"), v.translatePhrase(r.Sentence(v.Voting.Plan.Poll)))
+	row(v.Translate("vote.paper.members"), strconv.Itoa(r.Members))
+	row(v.Translate("vote.paper.present"), strconv.Itoa(r.Present))
+	row(v.Translate("vote.paper.voters"), strconv.Itoa(r.Voters))
+	row(v.Translate("vote.paper.cast"), strconv.Itoa(r.Cast))
+	row(v.Translate("vote.silent"), strconv.Itoa(r.Silent))
+	row(v.Translate("vote.absent"), strconv.Itoa(r.Absent))
 	row("")
-	head := []string{v.Say("vote.paper.choice"), v.Say("vote.paper.count")}
+	head := []string{v.Translate("vote.paper.choice"), v.Translate("vote.paper.count")}
 	if len(v.Voting.Plan.Poll.Grades) > 0 {
 		head = head[:1]
 		for _, g := range v.Voting.Plan.Poll.Grades {
-			head = append(head, v.say(g.Phrase()))
+			head = append(head, v.translatePhrase(g.Phrase()))
 		}
 	}
-	row(append(head, v.Say("vote.paper.note"))...)
-	for _, l := range v.lines() {
-		cells := []string{l.word}
+	row(append(head, v.Translate("vote.paper.note"))...)
+	for _, l := range v.resultRows() {
+		cells := []string{l.label}
 		if l.grades == nil {
 			cells = append(cells, strconv.Itoa(l.count))
 		}
@@ -155,31 +154,31 @@ func (v Vote) CSV(w io.Writer) error {
 		}
 		row(append(cells, l.note)...)
 	}
-	if all := v.voted(); len(all) > 0 {
+	if all := v.openVoters(); len(all) > 0 {
 		row("")
-		row(v.Say("vote.paper.name"), v.Say("vote.paper.position"), v.Say("vote.paper.choice"), v.Say("vote.remark_of"))
+		row(v.Translate("vote.paper.name"), v.Translate("vote.paper.position"), v.Translate("vote.paper.choice"), v.Translate("vote.remark_of"))
 		for _, who := range all {
-			row(v.name(who), v.People[who].Position, v.marked(who), v.ballot(who).Remark)
+			row(v.name(who), v.People[who].Position, v.choiceText(who), v.ballot(who).Remark)
 		}
 	}
 	if v.Digest != "" {
 		row("")
-		row(v.Say("vote.check_code"), v.Digest)
+		row(v.Translate("vote.check_code"), v.Digest)
 	}
 	out.Flush()
 	return out.Error()
 }
 
-// harmless keeps a spreadsheet from taking a text for a formula.
-func harmless(cell string) string {
+// escapeFormula prevents a spreadsheet from treating a cell as a formula.
+func escapeFormula(cell string) string {
 	if cell != "" && strings.ContainsRune("=+-@\t\r", rune(cell[0])) {
 		return "'" + cell
 	}
 	return cell
 }
 
-// Export is a vote for other programs.
-type Export struct {
+// VoteExport is the JSON representation of a vote for other programs.
+type VoteExport struct {
 	Meeting  string                           `json:"meeting"`
 	Item     string                           `json:"item"`
 	Question string                           `json:"question"`
@@ -194,19 +193,19 @@ type Export struct {
 	Result   poll.Result                      `json:"result"`
 	Sentence string                           `json:"sentence"`
 	Digest   string                           `json:"digest,omitempty"`
-	// Corrected has the results that were announced before.
+	// Corrected holds the earlier results that were corrected.
 	Corrected []meeting.Correction `json:"corrected,omitempty"`
 }
 
-// JSON writes the vote for other programs.
+// JSON writes the vote as a VoteExport.
 func (v Vote) JSON(w io.Writer) error {
 	if v.Result.Verdict == "" {
 		return ErrNoResult
 	}
 	x := v.Voting
-	out := Export{Meeting: v.Meeting, Item: v.Item, Question: x.Plan.Question, Poll: x.Plan.Poll, State: x.State, Opened: x.Opened, Closed: x.Closed,
+	out := VoteExport{Meeting: v.Meeting, Item: v.Item, Question: x.Plan.Question, Poll: x.Plan.Poll, State: x.State, Opened: x.Opened, Closed: x.Closed,
 		Roll: x.Roll, Names: map[meeting.PersonID]string{}, Taken: x.Voted.List(), Choices: x.Choices.Map(), Result: v.Result,
-		Sentence: v.say(v.Result.Sentence(x.Plan.Poll)), Digest: v.Digest, Corrected: x.Corrected}
+		Sentence: v.translatePhrase(v.Result.Sentence(x.Plan.Poll)), Digest: v.Digest, Corrected: x.Corrected}
 	for _, list := range [][]meeting.PersonID{x.Roll.Members, x.Roll.Voters, x.Roll.Late} {
 		for _, who := range list {
 			out.Names[who] = v.name(who)
@@ -215,7 +214,7 @@ func (v Vote) JSON(w io.Writer) error {
 	e := json.NewEncoder(w)
 	e.SetIndent("", "  ")
 	if err := e.Encode(out); err != nil {
-		return fmt.Errorf("export of a vote: %w", err)
+		return fmt.Errorf("vote export: %w", err)
 	}
 	return nil
 }

@@ -19,7 +19,7 @@ import (
 	"phonghop/shared/poll"
 )
 
-func vietnamese(t *testing.T) func(string, ...any) string {
+func vietnameseTranslator(t *testing.T) func(string, ...any) string {
 	t.Helper()
 	table := map[string]string{}
 	if err := json.Unmarshal(translations.Vietnamese, &table); err != nil {
@@ -37,13 +37,13 @@ func vietnamese(t *testing.T) func(string, ...any) string {
 	}
 }
 
-// vote is one of 19 members, two of them absent; counts are by option.
-func vote(t *testing.T, mode poll.Mode, counts ...int) Vote {
+// sampleVote returns a vote of 19 members, two of them absent, with the given count per option.
+func sampleVote(t *testing.T, mode poll.Mode, counts ...int) Vote {
 	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	p := poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
 	v := Vote{Room: "Ủy ban nhân dân thành phố Hải Lam", Meeting: "Phiên họp thường kỳ tháng 11", Place: "Phòng họp số 1", Number: "2",
-		Item: "Dự toán ngân sách", Presiding: Named{Name: "Nguyễn Văn Minh"}, Secretary: Named{Name: "Đỗ Thị Lan"}, Zone: time.FixedZone("", 7*3600),
-		Say: vietnamese(t), People: map[meeting.PersonID]meeting.Participant{}}
+		Item: "Dự toán ngân sách", Presiding: Person{Name: "Nguyễn Văn Minh"}, Secretary: Person{Name: "Đỗ Thị Lan"}, Zone: time.FixedZone("", 7*3600),
+		Translate: vietnameseTranslator(t), People: map[meeting.PersonID]meeting.Participant{}}
 	opened := time.Date(2026, 11, 25, 2, 38, 0, 0, time.UTC)
 	v.Voting = meeting.Voting{ID: "v1", State: meeting.Announced, Opened: opened, Closed: opened.Add(3 * time.Minute),
 		Plan: meeting.VotePlan{Question: "Thông qua dự toán ngân sách năm 2027", Poll: p}}
@@ -74,18 +74,17 @@ func vote(t *testing.T, mode poll.Mode, counts ...int) Vote {
 	return v
 }
 
-// A picture of the paper is looked at by hand: PHONGHOP_PAPERS names the folder
-// to leave it in.
-func TestPapersToLookAt(t *testing.T) {
+// Writes sample PDFs for manual review to the directory in PHONGHOP_PAPERS.
+func TestWriteSamplesForReview(t *testing.T) {
 	folder := os.Getenv("PHONGHOP_PAPERS")
 	if folder == "" {
 		t.Skip("nobody looks")
 	}
 	for _, mode := range []poll.Mode{poll.NamedLive, poll.Secret} {
-		if err := os.WriteFile(filepath.Join(folder, string(mode)+".pdf"), pdf(t, vote(t, mode, 12, 3, 2)), 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(folder, string(mode)+".pdf"), pdf(t, sampleVote(t, mode, 12, 3, 2)), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if err := os.WriteFile(filepath.Join(folder, string(mode)+".docx"), docx(t, vote(t, mode, 12, 3, 2)), 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(folder, string(mode)+".docx"), docx(t, sampleVote(t, mode, 12, 3, 2)), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -100,10 +99,9 @@ func docx(t *testing.T, v Vote) []byte {
 	return b.Bytes()
 }
 
-// Who works on the protocol in Word has all that the printed one says.
-func TestTheProtocolToBeWorkedOn(t *testing.T) {
+func TestVoteRecordDOCXIsComplete(t *testing.T) {
 	for _, mode := range []poll.Mode{poll.NamedLive, poll.Secret} {
-		v := vote(t, mode, 12, 3, 2)
+		v := sampleVote(t, mode, 12, 3, 2)
 		file := docx(t, v)
 		if !bytes.Equal(file, docx(t, v)) {
 			t.Errorf("%s: other bytes the second time", mode)
@@ -139,23 +137,23 @@ func pdf(t *testing.T, v Vote) []byte {
 	return b.Bytes()
 }
 
-func TestPDFIsTheSameAgain(t *testing.T) {
+func TestPDFIsDeterministic(t *testing.T) {
 	for _, mode := range []poll.Mode{poll.NamedLive, poll.Secret} {
-		if !bytes.Equal(pdf(t, vote(t, mode, 12, 3, 2)), pdf(t, vote(t, mode, 12, 3, 2))) {
+		if !bytes.Equal(pdf(t, sampleVote(t, mode, 12, 3, 2)), pdf(t, sampleVote(t, mode, 12, 3, 2))) {
 			t.Errorf("%s: other bytes the second time", mode)
 		}
-		if bytes.Equal(pdf(t, vote(t, mode, 12, 3, 2)), pdf(t, vote(t, mode, 12, 2, 3))) {
+		if bytes.Equal(pdf(t, sampleVote(t, mode, 12, 3, 2)), pdf(t, sampleVote(t, mode, 12, 2, 3))) {
 			t.Errorf("%s: another result gives the same paper", mode)
 		}
 	}
 }
 
-func TestHostileTextsAreSet(t *testing.T) {
+func TestHostileTextsAreTypeset(t *testing.T) {
 	for name, text := range map[string]string{
 		"long word": strings.Repeat("a", 10_000), "marks": "**đậm __nghiêng ** __", "long": strings.Repeat("Thông qua nội dung ", 500),
 		"strange": "😀 \u202e đảo \u0301 ‰ 漢字", "one": "x",
 	} {
-		v := vote(t, poll.NamedLive, 9, 9)
+		v := sampleVote(t, poll.NamedLive, 9, 9)
 		v.Voting.Plan.Question, v.Meeting, v.Item, v.Room, v.Place = text, text, text, text, text
 		v.Presiding.Name = text
 		for id, p := range v.People {
@@ -168,7 +166,7 @@ func TestHostileTextsAreSet(t *testing.T) {
 }
 
 func TestManyOptionsAndGrades(t *testing.T) {
-	v := vote(t, poll.Secret, 10)
+	v := sampleVote(t, poll.Secret, 10)
 	v.Voting.Plan.Poll.Method, v.Voting.Plan.Poll.MaxChoices = poll.ChooseMany, 3
 	v.Voting.Plan.Poll.Options = nil
 	v.Voting.Plan.Poll.Rule = poll.Rule{Set: poll.SetOwn, Plurality: true, Seats: 3}
@@ -184,8 +182,8 @@ func TestManyOptionsAndGrades(t *testing.T) {
 	pdf(t, v)
 }
 
-func TestTable(t *testing.T) {
-	v := vote(t, poll.NamedLive, 12, 3, 2)
+func TestVoteCSV(t *testing.T) {
+	v := sampleVote(t, poll.NamedLive, 12, 3, 2)
 	id := v.Voting.Roll.Members[0]
 	p := v.People[id]
 	p.Name = "=HYPERLINK(\"x\")"
@@ -217,13 +215,13 @@ func TestTable(t *testing.T) {
 	has("Thành viên 13", "Giám đốc Sở", "Không tán thành", "")
 }
 
-func TestJSONHasWhatCanBeCountedAgain(t *testing.T) {
-	v := vote(t, poll.NamedLive, 8, 9)
+func TestJSONAllowsRecount(t *testing.T) {
+	v := sampleVote(t, poll.NamedLive, 8, 9)
 	var b bytes.Buffer
 	if err := v.JSON(&b); err != nil {
 		t.Fatal(err)
 	}
-	var out Export
+	var out VoteExport
 	if err := json.Unmarshal(b.Bytes(), &out); err != nil {
 		t.Fatal(err)
 	}
@@ -236,8 +234,8 @@ func TestJSONHasWhatCanBeCountedAgain(t *testing.T) {
 	}
 }
 
-func TestNoPaperWithoutResult(t *testing.T) {
-	v := vote(t, poll.NamedLive, 1)
+func TestNoDocumentWithoutResult(t *testing.T) {
+	v := sampleVote(t, poll.NamedLive, 1)
 	v.Result = poll.Result{}
 	for name, write := range map[string]func() error{
 		"pdf": func() error { return v.PDF(&bytes.Buffer{}) }, "csv": func() error { return v.CSV(&bytes.Buffer{}) },
@@ -249,8 +247,8 @@ func TestNoPaperWithoutResult(t *testing.T) {
 	}
 }
 
-func TestSharesAreRounded(t *testing.T) {
-	v := vote(t, poll.NamedLive, 1)
+func TestPercentIsRounded(t *testing.T) {
+	v := sampleVote(t, poll.NamedLive, 1)
 	for _, c := range []struct {
 		n, of int
 		want  string

@@ -9,30 +9,29 @@ import (
 	"phonghop/shared/discovery"
 )
 
-// SeatCard lies on somebody's seat. Its Link leads to his name, and has no PIN:
-// whoever passes by can scan it.
+// SeatCard is a card placed on a person's seat. Link preselects their name but holds no PIN, because anyone passing by
+// can scan it.
 type SeatCard struct {
-	Seat           int // 0: none yet
+	Seat           int // 0 if not assigned
 	Name, Position string
 	Link           string
 }
 
-// SeatCards are a sheet for the door of a meeting and a card for every seat.
-// They are in Vietnamese, as all papers are.
+// SeatCards holds the data for a door poster and one card per seat. The output is in Vietnamese.
 type SeatCards struct {
 	Room, Title, Place string
-	Starts             time.Time // zero: not planned; else in the room's zone
-	Address            string    // to be typed, such as "192.168.1.10:8443"
-	Link               string    // what the door's QR code says
-	Code               string    // of the room's key, to be compared by eye
+	Starts             time.Time // in the tenant's time zone; zero if not planned
+	Address            string    // for typing, such as "192.168.1.10:8443"
+	Link               string    // content of the poster's QR code
+	Code               string    // short key fingerprint, for visual comparison
 	Date               time.Time
 	People             []SeatCard
 }
 
-// PDF writes the sheet, and the cards in the order given, eight on a page.
+// PDF writes the poster, then the cards in the given order, eight per page.
 func (s SeatCards) PDF(w io.Writer) error {
-	d := paper.New(paper.Options{Title: "Mã QR báo có mặt", Author: plain(s.Room), Subject: plain(shortened(s.Title)), Date: s.Date, Sans: true, Unnumbered: true, Margins: [4]float64{10, 10, 10, 10}})
-	if err := s.door(d); err != nil {
+	d := paper.New(paper.Options{Title: "Mã QR báo có mặt", Author: sanitize(s.Room), Subject: sanitize(truncate(s.Title)), Date: s.Date, Sans: true, Unnumbered: true, Margins: [4]float64{10, 10, 10, 10}})
+	if err := s.drawPoster(d); err != nil {
 		return err
 	}
 	for n, p := range s.People {
@@ -41,10 +40,10 @@ func (s SeatCards) PDF(w io.Writer) error {
 			d.NewPage()
 		}
 		name := fmt.Sprint("seat", n)
-		if err := keepCode(d, name, p.Link, 3); err != nil {
+		if err := registerQRCode(d, name, p.Link, 3); err != nil {
 			return err
 		}
-		s.card(d, p, name, slipLeft+float64(at%slipColumns)*slipWidth, slipTop+float64(at/slipColumns)*slipHeight)
+		s.drawCard(d, p, name, slipLeft+float64(at%slipColumns)*slipWidth, slipTop+float64(at/slipColumns)*slipHeight)
 	}
 	if err := d.Write(w); err != nil {
 		return fmt.Errorf("seat cards: %w", err)
@@ -52,8 +51,8 @@ func (s SeatCards) PDF(w io.Writer) error {
 	return nil
 }
 
-// keepCode takes a link into the paper as a QR code.
-func keepCode(d *paper.Doc, name, link string, scale int) error {
+// registerQRCode adds the QR code of link to the document as a named image.
+func registerQRCode(d *paper.Doc, name, link string, scale int) error {
 	code, err := discovery.QRPNG(link, scale)
 	if err != nil {
 		return fmt.Errorf("seat cards: %w", err)
@@ -62,15 +61,15 @@ func keepCode(d *paper.Doc, name, link string, scale int) error {
 	return nil
 }
 
-// door is read from two metres.
-func (s SeatCards) door(d *paper.Doc) error {
-	if err := keepCode(d, "door", s.Link, 8); err != nil {
+// drawPoster draws the door poster, readable from two metres.
+func (s SeatCards) drawPoster(d *paper.Doc) error {
+	if err := registerQRCode(d, "door", s.Link, 8); err != nil {
 		return err
 	}
 	const left, wide, side = 20.0, 170.0, 140.0
 	top := 18.0
-	line := func(text, style string, size float64, most int) {
-		for _, l := range fitted(d, plain(text), style, size, wide, most) {
+	line := func(text, style string, size float64, limit int) {
+		for _, l := range wrapToWidth(d, sanitize(text), style, size, wide, limit) {
 			d.TextIn(left, top, wide, l, style, size, "C")
 			top += paper.LineHeight(size)
 		}
@@ -93,21 +92,21 @@ func (s SeatCards) door(d *paper.Doc) error {
 	return nil
 }
 
-func (s SeatCards) card(d *paper.Doc, p SeatCard, code string, x, y float64) {
+func (s SeatCards) drawCard(d *paper.Doc, p SeatCard, code string, x, y float64) {
 	d.CutLine(x, y, slipWidth, slipHeight)
-	left, wide := x+slipInside, slipWidth-2*slipInside
+	left, wide := x+slipPadding, slipWidth-2*slipPadding
 	top := y + 4
-	line := func(text, style string, size, width float64, most int) {
-		for _, l := range fitted(d, plain(text), style, size, width, most) {
+	line := func(text, style string, size, width float64, limit int) {
+		for _, l := range wrapToWidth(d, sanitize(text), style, size, width, limit) {
 			d.TextAt(left, top, l, style, size)
 			top += paper.LineHeight(size)
 		}
 	}
 	line(p.Name, "B", 17, wide, 2)
 	line(p.Position, "", 10, wide, 2)
-	d.Picture(code, x+slipWidth-slipInside-slipQR, y+slipFoot, slipQR, slipQR)
-	top = y + slipFoot
-	narrow := wide - slipQR - 3
+	d.Picture(code, x+slipWidth-slipPadding-slipQRSize, y+slipPINTop, slipQRSize, slipQRSize)
+	top = y + slipPINTop
+	narrow := wide - slipQRSize - 3
 	if p.Seat > 0 {
 		line("Chỗ số "+fmt.Sprint(p.Seat), "B", 17, narrow, 1)
 	}

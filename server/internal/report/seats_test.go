@@ -11,21 +11,21 @@ import (
 	"phonghop/server/internal/report"
 )
 
-const arrival = "https://192.168.1.10:8443/join?as=p-0123456789abcdef&fp=q83vEjRWeJCrze8SNFZ4kKvN7xI0VniQq83vEjRWeJA&here=m-0123456789abcdef&id=room-4tq"
+const checkInLink = "https://192.168.1.10:8443/join?as=p-0123456789abcdef&fp=q83vEjRWeJCrze8SNFZ4kKvN7xI0VniQq83vEjRWeJA&here=m-0123456789abcdef&id=room-4tq"
 
 func seatCards(people int) report.SeatCards {
 	s := report.SeatCards{Room: "Phòng họp A - Trụ sở Ủy ban nhân dân", Title: "Phiên họp thường kỳ tháng 11 năm 2026", Place: "Phòng họp số 1", Address: "192.168.1.10:8443",
-		Link: arrival, Code: "KH7Q-2M4T-XW9P", Date: time.Date(2026, 11, 23, 8, 0, 0, 0, time.UTC), Starts: time.Date(2026, 11, 24, 8, 0, 0, 0, time.UTC)}
+		Link: checkInLink, Code: "KH7Q-2M4T-XW9P", Date: time.Date(2026, 11, 23, 8, 0, 0, 0, time.UTC), Starts: time.Date(2026, 11, 24, 8, 0, 0, 0, time.UTC)}
 	for n := range people {
-		s.People = append(s.People, report.SeatCard{Seat: n + 1, Name: "Nguyễn Thị Ưỡn Ễnh", Position: "Phó Chủ tịch Ủy ban nhân dân tỉnh", Link: arrival + fmt.Sprint(n)})
+		s.People = append(s.People, report.SeatCard{Seat: n + 1, Name: "Nguyễn Thị Ưỡn Ễnh", Position: "Phó Chủ tịch Ủy ban nhân dân tỉnh", Link: checkInLink + fmt.Sprint(n)})
 	}
 	return s
 }
 
-// A sheet for the door, and eight cards on each further page, whatever the names are.
+// One door poster, then eight cards per page, even with very long names.
 func TestSeatCards(t *testing.T) {
 	s := seatCards(9)
-	s.People[3] = report.SeatCard{Name: strings.Repeat("Công Tằng Tôn Nữ ", 7), Position: strings.Repeat("Phó Trưởng ban ", 12), Link: arrival}
+	s.People[3] = report.SeatCard{Name: strings.Repeat("Công Tằng Tôn Nữ ", 7), Position: strings.Repeat("Phó Trưởng ban ", 12), Link: checkInLink}
 	var out bytes.Buffer
 	if err := s.PDF(&out); err != nil {
 		t.Fatal(err)
@@ -33,7 +33,7 @@ func TestSeatCards(t *testing.T) {
 	if n := bytes.Count(out.Bytes(), []byte("/Type /Page\n")); n != 3 {
 		t.Errorf("%d pages", n)
 	}
-	if file := os.Getenv("SEATS_PDF"); file != "" { // to look at
+	if file := os.Getenv("SEATS_PDF"); file != "" { // for manual review
 		if err := os.WriteFile(file, out.Bytes(), 0o600); err != nil {
 			t.Fatal(err)
 		}
@@ -44,8 +44,7 @@ func TestSeatCards(t *testing.T) {
 	}
 }
 
-// A full hall has 2,000 cards.
-func TestCardsOfAFullHall(t *testing.T) {
+func TestSeatCardsFor2000People(t *testing.T) {
 	var out bytes.Buffer
 	began := time.Now()
 	if err := seatCards(2000).PDF(&out); err != nil {

@@ -13,29 +13,27 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// Session is what the papers of a whole meeting are written from: as much of it
-// as their reader may know. What nobody has entered is left to be filled in by
-// hand.
-type Session struct {
+// MeetingData holds the data for the documents of a whole meeting, limited to what the reader may see. Missing values
+// are printed as blanks to fill in by hand.
+type MeetingData struct {
 	Room string
-	// Issuers and Recipients are the room's lists.
+	// Issuers and Recipients are the tenant's configured lists.
 	Issuers, Recipients []string
 	Meeting             meeting.State
 	Zone                *time.Location
-	// Item is whose minutes alone are written; empty: those of the whole meeting.
+	// Item limits the minutes to one item. Empty means the whole meeting.
 	Item meeting.ItemID
-	// Say fills a key of the words with values.
-	Say func(key string, values ...any) string
+	// Translate returns the translated text for a message key and its arguments.
+	Translate func(key string, values ...any) string
 }
 
-// dots are left to be filled in by hand.
-const dots = "……"
+// blank marks a value to be filled in by hand.
+const blank = "……"
 
-// issuing is the body whose meeting it was: named by the room or its place, by
-// the room's list of issuers, or by the unit of who presides. One with its place
-// comes before "Ủy ban nhân dân" alone.
-func (s Session) issuing() string {
-	named := append([]string{body(s.Room, s.Meeting.Place)}, s.Issuers...)
+// resolveIssuer returns the body that held the meeting, from the room name or venue, the configured issuers or the
+// chair's unit. A name with a place is preferred to a bare "Ủy ban nhân dân".
+func (s MeetingData) resolveIssuer() string {
+	named := append([]string{issuingBody(s.Room, s.Meeting.Place)}, s.Issuers...)
 	unit := ""
 	for _, id := range s.Meeting.Precedence() {
 		if p := s.Meeting.People[id]; p.Has(meeting.Chair) && unit == "" {
@@ -44,8 +42,8 @@ func (s Session) issuing() string {
 	}
 	general := ""
 	for _, n := range append(named, unit) {
-		full := body(n, "")
-		name, _ := collective(full)
+		full := issuingBody(n, "")
+		name, _ := collectiveBody(full)
 		switch {
 		case name != "" && utf8.RuneCountInString(full) > utf8.RuneCountInString(name):
 			return full
@@ -56,10 +54,10 @@ func (s Session) issuing() string {
 	return cmp.Or(append(append([]string{general, unit}, s.Issuers...), s.Room)...)
 }
 
-// collective is a body that signs by "TM.", with the short word of its papers;
-// both are empty where the issuer is none.
-func collective(issuer string) (name, short string) {
-	switch low := lower(issuer); {
+// collectiveBody returns the name and abbreviation of a body that signs with "TM.", or empty strings for other
+// issuers.
+func collectiveBody(issuer string) (name, short string) {
+	switch low := lowerSameLength(issuer); {
 	case strings.HasPrefix(low, "ủy ban nhân dân"):
 		return "ỦY BAN NHÂN DÂN", "UBND"
 	case strings.HasPrefix(low, "hội đồng nhân dân"):
@@ -68,25 +66,25 @@ func collective(issuer string) (name, short string) {
 	return "", ""
 }
 
-// number is a number to be filled in, with the symbol of a kind of paper.
-func (s Session) number(kind string) string {
-	if _, short := collective(s.issuing()); short != "" {
+// documentNumber returns a blank document number with the symbol of the document type.
+func (s MeetingData) documentNumber(kind string) string {
+	if _, short := collectiveBody(s.resolveIssuer()); short != "" {
 		kind += "-" + short
 	}
-	return dots + "/" + kind
+	return blank + "/" + kind
 }
 
-// when is place and day of a paper; the day is open where it is not known yet.
-func (s Session) when(day time.Time) string {
-	place := town(s.issuing(), s.Meeting.Place) + ", "
+// placeAndDate returns the place and date line. A zero day is left blank.
+func (s MeetingData) placeAndDate(day time.Time) string {
+	place := townName(s.resolveIssuer(), s.Meeting.Place) + ", "
 	if day.IsZero() {
-		return place + "ngày " + dots + " tháng " + dots + " năm 20" + dots
+		return place + "ngày " + blank + " tháng " + blank + " năm 20" + blank
 	}
 	return place + paper.LongDate(day.In(s.Zone))
 }
 
-// made is the time that a file of this meeting bears.
-func (s Session) made() time.Time {
+// documentTime returns the timestamp for the file's metadata.
+func (s MeetingData) documentTime() time.Time {
 	if n := len(s.Meeting.Sittings); n > 0 {
 		if last := s.Meeting.Sittings[n-1]; !last.Ended.IsZero() {
 			return last.Ended.In(s.Zone)
@@ -96,13 +94,13 @@ func (s Session) made() time.Time {
 	return s.Meeting.Starts.In(s.Zone)
 }
 
-// person is somebody with his position, "" for nobody.
-func (s Session) person(id meeting.PersonID) string {
+// describePerson returns a person's name and position, or "" if unknown.
+func (s MeetingData) describePerson(id meeting.PersonID) string {
 	p, _ := s.Meeting.Person(id)
-	return titled(p.Name, p.Position)
+	return withPosition(p.Name, p.Position)
 }
 
-func titled(name, position string) string {
+func withPosition(name, position string) string {
 	if name == "" {
 		return position
 	}
@@ -112,8 +110,8 @@ func titled(name, position string) string {
 	return name + ", " + position
 }
 
-// chairs lists who presided, each once, in order.
-func (s Session) chairs() (out []meeting.PersonID) {
+// chairs returns everyone who presided, in order and without duplicates.
+func (s MeetingData) chairs() (out []meeting.PersonID) {
 	for _, sat := range s.Meeting.Sittings {
 		for _, who := range sat.Presided {
 			if !slices.Contains(out, who) {
@@ -124,8 +122,8 @@ func (s Session) chairs() (out []meeting.PersonID) {
 	return out
 }
 
-// chairman is the head of the body, as a person.
-func (s Session) chairman() (meeting.Participant, bool) {
+// chairman returns the participant who heads the body.
+func (s MeetingData) chairman() (meeting.Participant, bool) {
 	for _, id := range s.Meeting.Precedence() {
 		if p := s.Meeting.People[id]; p.Chairman {
 			return p, true
@@ -134,10 +132,9 @@ func (s Session) chairman() (meeting.Participant, bool) {
 	return meeting.Participant{}, false
 }
 
-// signs is the signature of who presided last, in the capacity in which he signs
-// for the body.
-func (s Session) signs() official.Signature {
-	name, _ := collective(s.issuing())
+// chairSignature returns the signature block of the last person who presided, signing for the body.
+func (s MeetingData) chairSignature() official.Signature {
+	name, _ := collectiveBody(s.resolveIssuer())
 	who, known := s.chairman()
 	if all := s.chairs(); len(all) > 0 {
 		who, known = s.Meeting.Person(all[len(all)-1])
@@ -145,14 +142,13 @@ func (s Session) signs() official.Signature {
 	if !known || who.Position == "" {
 		who.Position = map[bool]string{true: "Chủ tọa", false: "Chủ tịch"}[name == ""]
 	}
-	return official.Signature{Lines: capacity(name, who.Position), Name: who.Name}
+	return official.Signature{Lines: signingCapacity(name, who.Position), Name: who.Name}
 }
 
-// capacity is how somebody with a position signs for a body: in its name (TM.),
-// in its head's place (KT.), on his order (TL.), or authorised by him (TUQ.). A
-// deputy signs as deputy, whichever of them he is.
-func capacity(of, position string) []string {
-	low := lower(position)
+// signingCapacity returns the signature lines for a position: on behalf of the body (TM.), for its head (KT.), by
+// order of the head (TL.) or by authorization (TUQ.). All deputies use the same title.
+func signingCapacity(of, position string) []string {
+	low := lowerSameLength(position)
 	if of == "" {
 		return []string{strings.ToUpper(position)}
 	}
@@ -170,13 +166,13 @@ func capacity(of, position string) []string {
 			return c.lines
 		}
 	}
-	return append([]string{"TUQ. CHỦ TỊCH"}, folded(strings.ToUpper(position), 28)...)
+	return append([]string{"TUQ. CHỦ TỊCH"}, wrapLines(strings.ToUpper(position), 28)...)
 }
 
-// folded breaks a text into lines of at most so many letters.
-func folded(text string, most int) (lines []string) {
+// wrapLines wraps text at spaces into lines of at most limit runes.
+func wrapLines(text string, limit int) (lines []string) {
 	for _, w := range strings.Fields(text) {
-		if n := len(lines); n > 0 && utf8.RuneCountInString(lines[n-1])+1+utf8.RuneCountInString(w) <= most {
+		if n := len(lines); n > 0 && utf8.RuneCountInString(lines[n-1])+1+utf8.RuneCountInString(w) <= limit {
 			lines[n-1] += " " + w
 			continue
 		}
@@ -185,15 +181,15 @@ func folded(text string, most int) (lines []string) {
 	return lines
 }
 
-// office is the signature of the body's office, which issues on its head's order;
-// a body that is no committee signs itself.
-func (s Session) office() official.Signature {
-	if name, _ := collective(s.issuing()); name == "" {
-		return s.signs()
+// officeSignature returns the signature block of the body's office, which signs by order of the head. Bodies other
+// than a committee or council sign for themselves.
+func (s MeetingData) officeSignature() official.Signature {
+	if name, _ := collectiveBody(s.resolveIssuer()); name == "" {
+		return s.chairSignature()
 	}
-	out := official.Signature{Lines: capacity("ỦY BAN NHÂN DÂN", "Chánh Văn phòng")}
+	out := official.Signature{Lines: signingCapacity("ỦY BAN NHÂN DÂN", "Chánh Văn phòng")}
 	for _, id := range s.Meeting.Precedence() {
-		if p := s.Meeting.People[id]; strings.HasPrefix(lower(p.Position), "chánh văn phòng") {
+		if p := s.Meeting.People[id]; strings.HasPrefix(lowerSameLength(p.Position), "chánh văn phòng") {
 			out.Name = p.Name
 			break
 		}
@@ -201,12 +197,12 @@ func (s Session) office() official.Signature {
 	return out
 }
 
-// recipients are some and then those of the room's list. The archive is the last.
-func (s Session) recipients(first ...string) []string {
+// recipients returns first, then the configured recipients, with the archive last.
+func (s MeetingData) recipients(first ...string) []string {
 	archive := "Lưu: VT"
 	out := slices.Clone(first)
 	for _, r := range s.Recipients {
-		if r = strings.TrimRight(r, ".; "); strings.HasPrefix(lower(r), "lưu") {
+		if r = strings.TrimRight(r, ".; "); strings.HasPrefix(lowerSameLength(r), "lưu") {
 			archive = r
 		} else {
 			out = append(out, r)
@@ -215,16 +211,16 @@ func (s Session) recipients(first ...string) []string {
 	return append(out, archive)
 }
 
-// clock is a time of day as papers have it.
-func (s Session) clock(t time.Time) string { return t.In(s.Zone).Format("15 giờ 04") }
+// formatTime formats a time of day as in official documents.
+func (s MeetingData) formatTime(t time.Time) string { return t.In(s.Zone).Format("15 giờ 04") }
 
-// moment is a time with its day.
-func (s Session) moment(t time.Time) string {
-	return s.clock(t) + ", " + paper.LongDate(t.In(s.Zone))
+// formatDateTime formats a time with its date.
+func (s MeetingData) formatDateTime(t time.Time) string {
+	return s.formatTime(t) + ", " + paper.LongDate(t.In(s.Zone))
 }
 
-// shown lists the items of the agenda that go into a paper for everybody.
-func (s Session) shown() (out []meeting.AgendaItem) {
+// publicItems returns the agenda items that are neither restricted nor withdrawn.
+func (s MeetingData) publicItems() (out []meeting.AgendaItem) {
 	for _, id := range s.Meeting.Agenda {
 		if i := s.Meeting.Items[id]; !i.Restricted && i.State != meeting.Withdrawn {
 			out = append(out, i)
@@ -233,7 +229,7 @@ func (s Session) shown() (out []meeting.AgendaItem) {
 	return out
 }
 
-// numbered is an item's number with its title.
-func (s Session) numbered(id meeting.ItemID) string {
+// itemTitle returns an item's number and title.
+func (s MeetingData) itemTitle(id meeting.ItemID) string {
 	return fmt.Sprintf("%s. %s", s.Meeting.Number(id), s.Meeting.ItemDetails(id).Title)
 }

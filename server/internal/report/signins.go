@@ -9,18 +9,17 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// SignIns is the log of sign-ins, or what was asked for of it.
+// SignIns holds the requested part of the sign-in audit log.
 type SignIns struct {
-	Room  string
-	Made  time.Time
-	Lines []protocol.SignInRecord // the newest first
-	Head  string
-	Zone  *time.Location
-	Say   func(key string, values ...any) string
+	Room      string
+	Made      time.Time
+	Lines     []protocol.SignInRecord // newest first
+	Head      string
+	Zone      *time.Location
+	Translate func(key string, values ...any) string
 }
 
-// CSV writes it as a table with a byte order mark, so that spreadsheets read
-// Vietnamese right.
+// CSV writes the log with a byte order mark, so that spreadsheets read it as UTF-8.
 func (l SignIns) CSV(w io.Writer) error {
 	if _, err := io.WriteString(w, "\ufeff"); err != nil {
 		return err
@@ -29,32 +28,32 @@ func (l SignIns) CSV(w io.Writer) error {
 	out.UseCRLF = true
 	row := func(cells ...string) {
 		for i, c := range cells {
-			cells[i] = harmless(c)
+			cells[i] = escapeFormula(c)
 		}
-		_ = out.Write(cells) // kept by the writer until Error
+		_ = out.Write(cells) // reported by Error
 	}
-	row(l.Say("sign_ins.title"), l.Room)
-	row(l.Say("sign_ins.made"), l.time(l.Made))
-	row(l.Say("sign_ins.head"), l.Head)
+	row(l.Translate("sign_ins.title"), l.Room)
+	row(l.Translate("sign_ins.made"), l.time(l.Made))
+	row(l.Translate("sign_ins.head"), l.Head)
 	row("")
-	row(l.Say("sign_ins.when"), l.Say("sign_ins.name"), l.Say("sign_ins.what"), l.Say("sign_ins.times"), l.Say("sign_ins.device"), l.Say("sign_ins.device_id"), l.Say("sign_ins.from"), l.Say("sign_ins.by"))
+	row(l.Translate("sign_ins.when"), l.Translate("sign_ins.name"), l.Translate("sign_ins.what"), l.Translate("sign_ins.times"), l.Translate("sign_ins.device"), l.Translate("sign_ins.device_id"), l.Translate("sign_ins.from"), l.Translate("sign_ins.by"))
 	for _, s := range l.Lines {
-		times, what := "", l.Say("sign_ins.did."+s.What)
+		times, what := "", l.Translate("sign_ins.did."+s.What)
 		if s.What == protocol.SignInRefused {
-			times, what = strconv.Itoa(s.Times), what+": "+l.Say("sign_ins.code."+s.Code)
+			times, what = strconv.Itoa(s.Times), what+": "+l.Translate("sign_ins.code."+s.Code)
 		} else if s.Times > 1 {
 			times = strconv.Itoa(s.Times)
 		}
 		from := ""
 		if s.From != "" {
-			from = l.Say("sign_ins.from." + s.From)
+			from = l.Translate("sign_ins.from." + s.From)
 		}
 		if s.Unencrypted {
-			from += ", " + l.Say("sign_ins.clear")
+			from += ", " + l.Translate("sign_ins.clear")
 		}
 		name := s.Name
 		if name == "" && s.What != protocol.GuessingSeen {
-			name = l.Say("sign_ins.nobody")
+			name = l.Translate("sign_ins.nobody")
 		}
 		row(l.time(s.At), name, what, times, s.Device.Name, s.Device.ID, from, s.By)
 	}

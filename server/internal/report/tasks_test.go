@@ -13,8 +13,8 @@ import (
 	"phonghop/shared/workday"
 )
 
-// concluded are tasks in each state, on a Wednesday.
-func concluded() Tasks {
+// sampleTasks returns tasks in every state, as of a Wednesday.
+func sampleTasks() TaskList {
 	now := time.Date(2027, 3, 10, 9, 0, 0, 0, workday.Zone)
 	x := func(what, due string, state task.State) task.Task {
 		return task.Task{ID: task.ID(what), Description: what, Due: due, State: state, AssignedAt: now.AddDate(0, -1, 0), Assigner: task.Party{Name: "Nguyễn Văn Minh"},
@@ -23,7 +23,7 @@ func concluded() Tasks {
 	wished := x("Xây dựng kế hoạch đầu tư công trung hạn giai đoạn 2026-2030, trình Ủy ban nhân dân thành phố xem xét", "2027-03-12", task.Accepted)
 	wished.Extension = task.Request{ID: "w", Due: "2027-03-26"}
 	wished.Helpers = []task.Party{{Name: "Sở Nội vụ", Unit: "Sở Nội vụ"}}
-	return Tasks{Room: "Ủy ban nhân dân thành phố Hải Lam", Now: now, All: []task.Task{
+	return TaskList{Room: "Ủy ban nhân dân thành phố Hải Lam", Now: now, All: []task.Task{
 		x("Rà soát quỹ đất", "2027-02-26", task.Confirmed), x("=Tham mưu văn bản", "", task.Open), wished,
 		x("Hoàn thiện phương án sắp xếp trụ sở làm việc của các cơ quan, đơn vị", "2027-03-05", task.Accepted), x("Báo cáo tiến độ giải ngân", "2027-03-04", task.Submitted),
 		x("Tổ chức lễ công bố", "2027-03-01", task.Withdrawn),
@@ -32,7 +32,7 @@ func concluded() Tasks {
 
 func TestTasksAsAWorkbook(t *testing.T) {
 	var out bytes.Buffer
-	if err := concluded().XLSX(&out); err != nil {
+	if err := sampleTasks().XLSX(&out); err != nil {
 		t.Fatal(err)
 	}
 	f, err := excelize.OpenReader(&out)
@@ -68,12 +68,12 @@ func TestTasksAsAWorkbook(t *testing.T) {
 	}
 }
 
-func TestTasksAsAPaper(t *testing.T) {
+func TestTaskListPDF(t *testing.T) {
 	var out, again bytes.Buffer
-	if err := concluded().Paper().PDF(&out); err != nil {
+	if err := sampleTasks().Document().PDF(&out); err != nil {
 		t.Fatal(err)
 	}
-	if err := concluded().Paper().PDF(&again); err != nil || !bytes.Equal(out.Bytes(), again.Bytes()) {
+	if err := sampleTasks().Document().PDF(&again); err != nil || !bytes.Equal(out.Bytes(), again.Bytes()) {
 		t.Errorf("the same list gives other bytes: %v", err)
 	}
 	if dir := os.Getenv("PHONGHOP_PAPERS"); dir != "" {

@@ -1,4 +1,4 @@
-// Package sample fills an empty room with the sample meeting.
+// Package sample seeds an empty tenant with the demo people, meetings and documents.
 package sample
 
 import (
@@ -16,7 +16,7 @@ import (
 	"phonghop/shared/roster"
 )
 
-// Person is somebody of the sample, and how he signs in.
+// Person is a demo person with their sign-in PIN.
 type Person struct {
 	ID       string `json:"id"`
 	Name     string `json:"name"`
@@ -25,19 +25,19 @@ type Person struct {
 	PIN      string `json:"pin"`
 }
 
-// Fill makes the sample's room: its people, and its meetings on and after a
-// day, with their documents. It returns the people in order of precedence.
-func Fill(ctx context.Context, s *serve.Stack, day time.Time) ([]Person, error) {
+// Seed creates the demo people, and the meetings on and after day with their documents. It returns the people in order
+// of precedence.
+func Seed(ctx context.Context, s *serve.Stack, day time.Time) ([]Person, error) {
 	people, err := addPeople(ctx, s)
 	if err != nil {
 		return nil, err
 	}
-	files, err := upload(ctx, s)
+	files, err := uploadDocuments(ctx, s)
 	if err != nil {
 		return nil, err
 	}
 	for _, m := range demo.Meetings(day) {
-		if err := hold(ctx, s, m, files); err != nil {
+		if err := createMeeting(ctx, s, m, files); err != nil {
 			return nil, fmt.Errorf("sample meeting %s: %w", m.Key, err)
 		}
 	}
@@ -66,20 +66,20 @@ func addPeople(ctx context.Context, s *serve.Stack) ([]Person, error) {
 	return out, nil
 }
 
-// file is an uploaded document of the sample.
-type file struct {
+// uploadedFile is a demo document with its stored hash.
+type uploadedFile struct {
 	demo.Document
 	hash string
 }
 
-func upload(ctx context.Context, s *serve.Stack) (map[string]file, error) {
-	out := map[string]file{}
+func uploadDocuments(ctx context.Context, s *serve.Stack) (map[string]uploadedFile, error) {
+	out := map[string]uploadedFile{}
 	for _, d := range demo.Documents() {
 		stored, err := uploadOne(ctx, s, d)
 		if err != nil {
 			return nil, fmt.Errorf("sample document %s: %w", d.Key, err)
 		}
-		out[d.Key] = file{d, stored.Hash}
+		out[d.Key] = uploadedFile{d, stored.Hash}
 	}
 	return out, nil
 }
@@ -89,23 +89,23 @@ func uploadOne(ctx context.Context, s *serve.Stack, d demo.Document) (document.D
 	made := make(chan struct{})
 	go func() {
 		defer close(made)
-		_ = w.CloseWithError(d.Make(w)) // never fails, by its documentation
+		_ = w.CloseWithError(d.Make(w)) // always returns nil
 	}()
 	stored, err := s.Documents.Upload(ctx, d.FileName, r)
-	_ = r.CloseWithError(io.ErrClosedPipe) // so that Make ends where the upload gave up
+	_ = r.CloseWithError(io.ErrClosedPipe) // unblocks the writer if the upload stopped early
 	<-made
 	return stored, err
 }
 
-// writer submits commands to one meeting as its secretary does.
-type writer struct {
+// commandSubmitter submits commands to one meeting as its secretary.
+type commandSubmitter struct {
 	stack   *serve.Stack
 	meeting string
 	by      string
 	count   int
 }
 
-func (w *writer) do(ctx context.Context, commands ...meeting.Command) error {
+func (w *commandSubmitter) submit(ctx context.Context, commands ...meeting.Command) error {
 	for _, c := range commands {
 		w.count++
 		answered := make(chan room.Result, 1)
@@ -130,24 +130,24 @@ func (w *writer) do(ctx context.Context, commands ...meeting.Command) error {
 	return nil
 }
 
-func hold(ctx context.Context, s *serve.Stack, m demo.Meeting, files map[string]file) error {
+func createMeeting(ctx context.Context, s *serve.Stack, m demo.Meeting, files map[string]uploadedFile) error {
 	at := slices.IndexFunc(m.Participants, func(p demo.Participant) bool { return p.Role == demo.RoleSecretary })
 	if at < 0 {
 		return fmt.Errorf("has no secretary")
 	}
-	w := &writer{stack: s, meeting: m.Key, by: m.Participants[at].Person}
+	w := &commandSubmitter{stack: s, meeting: m.Key, by: m.Participants[at].Person}
 	minutes := 0
 	for _, i := range m.Items {
 		minutes += i.Minutes
 	}
-	err := w.do(ctx, meeting.Create{Description: meeting.Description{
+	err := w.submit(ctx, meeting.Create{Description: meeting.Description{
 		Title: m.Title, Place: m.Place, Starts: m.Start.UTC(),
 		Ends: m.Start.Add(time.Duration(minutes) * time.Minute).UTC(), Address: meeting.Comrade,
 	}})
 	if err != nil {
 		return err
 	}
-	if err := invite(ctx, w, m); err != nil {
+	if err := addParticipants(ctx, w, m); err != nil {
 		return err
 	}
 	for i, item := range m.Items {
@@ -156,12 +156,12 @@ func hold(ctx context.Context, s *serve.Stack, m demo.Meeting, files map[string]
 		}
 	}
 	if m.Status == demo.StatusPublished {
-		return w.do(ctx, meeting.Publish{})
+		return w.submit(ctx, meeting.Publish{})
 	}
 	return nil
 }
 
-func invite(ctx context.Context, w *writer, m demo.Meeting) error {
+func addParticipants(ctx context.Context, w *commandSubmitter, m demo.Meeting) error {
 	members := map[string]bool{}
 	for _, p := range demo.People() {
 		members[p.Key] = p.Member
@@ -174,14 +174,14 @@ func invite(ctx context.Context, w *writer, m demo.Meeting) error {
 		if p.Role != demo.RoleDelegate {
 			part.Roles = []meeting.Role{meeting.Role(p.Role)}
 		}
-		if err := w.do(ctx, meeting.SetParticipant{Participant: part}); err != nil {
+		if err := w.submit(ctx, meeting.SetParticipant{Participant: part}); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func addItem(ctx context.Context, w *writer, id string, m demo.Meeting, i demo.Item, files map[string]file) error {
+func addItem(ctx context.Context, w *commandSubmitter, id string, m demo.Meeting, i demo.Item, files map[string]uploadedFile) error {
 	add := meeting.AddItem{
 		ID: meeting.ItemID(id), Type: meeting.ItemKind(i.Kind), Minutes: i.Minutes, Restricted: i.Restricted,
 		Details: meeting.ItemDetails{Title: i.Title, Unit: i.Unit, Reporter: meeting.PersonID(i.Reporter)},
@@ -190,17 +190,17 @@ func addItem(ctx context.Context, w *writer, id string, m demo.Meeting, i demo.I
 		add.Audience = append(add.Audience, meeting.PersonID(guest))
 	}
 	if i.Restricted {
-		add.Audience = append(add.Audience, keepers(m)...)
+		add.Audience = append(add.Audience, restrictedAudience(m)...)
 	}
-	if err := w.do(ctx, add); err != nil {
+	if err := w.submit(ctx, add); err != nil {
 		return err
 	}
 	for n, key := range i.Documents {
 		f := files[key]
-		if err := w.stack.Documents.SentBy(ctx, f.hash, w.by); err != nil {
+		if err := w.stack.Documents.RecordUploader(ctx, f.hash, w.by); err != nil {
 			return err
 		}
-		err := w.do(ctx, meeting.AttachDocument{
+		err := w.submit(ctx, meeting.AttachDocument{
 			Item: add.ID, Document: meeting.DocumentID(fmt.Sprintf("%s-%d", id, n+1)),
 			Title: f.Title, Type: f.Kind, Hash: f.hash, Name: document.CleanName(f.FileName),
 		})
@@ -218,11 +218,10 @@ func addItem(ctx context.Context, w *writer, id string, m demo.Meeting, i demo.I
 	if len(i.Documents) > 0 {
 		plan.About = meeting.PageRef{Document: meeting.DocumentID(id + "-1"), Page: 1}
 	}
-	return w.do(ctx, meeting.PrepareVote{Item: add.ID, Vote: meeting.VoteID(id + "-vote"), Plan: plan})
+	return w.submit(ctx, meeting.PrepareVote{Item: add.ID, Vote: meeting.VoteID(id + "-vote"), Plan: plan})
 }
 
-// votePlan is the plan of a sample's vote: a resolution of the committee, or,
-// about personnel, a secret one.
+// votePlan returns the plan of a demo vote: a committee resolution, or a secret personnel vote.
 func votePlan(b demo.Ballot) (meeting.VotePlan, error) {
 	name := meeting.TemplateResolution
 	if b.Secret {
@@ -230,14 +229,14 @@ func votePlan(b demo.Ballot) (meeting.VotePlan, error) {
 	}
 	plan, ok := meeting.VoteTemplate(name)
 	if !ok {
-		return plan, fmt.Errorf("there is no template %s of votes", name)
+		return plan, fmt.Errorf("unknown vote template %s", name)
 	}
 	plan.Question = b.Question
 	return plan, nil
 }
 
-// keepers are who may see a restricted item: the members and the secretaries.
-func keepers(m demo.Meeting) []meeting.PersonID {
+// restrictedAudience returns who may see a restricted item: the members and the secretaries.
+func restrictedAudience(m demo.Meeting) []meeting.PersonID {
 	members := map[string]bool{}
 	for _, p := range demo.People() {
 		members[p.Key] = p.Member

@@ -61,7 +61,7 @@ func (s *Server) addressesAt(only net.IP, port int) []discovery.Address {
 // by a container's network or a VPN, or by IPv6, which nobody types.
 func (s *Server) elsewhere(local, remote netip.Addr) string {
 	local, remote = local.Unmap().WithZone(""), remote.Unmap().WithZone("")
-	if len(s.opt.Names) == 0 && s.opt.Cluster.Host == "" && local != remote && local.Is4() && !slices.ContainsFunc(s.places(), func(p pki.Place) bool { return p.Aside && p.Addr == local }) {
+	if len(s.opt.Names) == 0 && s.opt.Cluster.Host == "" && local != remote && local.Is4() && !slices.ContainsFunc(s.places(), func(p pki.LocalAddr) bool { return p.Virtual && p.Addr == local }) {
 		return ""
 	}
 	for _, a := range s.Addresses() {
@@ -77,7 +77,7 @@ func (s *Server) elsewhere(local, remote netip.Addr) string {
 const placesFor = 3 * time.Second
 
 // places are the machine's own addresses.
-func (s *Server) places() []pki.Place {
+func (s *Server) places() []pki.LocalAddr {
 	s.own.Lock()
 	defer s.own.Unlock()
 	if now := time.Now(); s.own.at.IsZero() || now.Sub(s.own.at) > placesFor {
@@ -91,6 +91,6 @@ func (s *Server) places() []pki.Place {
 // own are the machine's addresses as they were a moment ago.
 type own struct {
 	sync.Mutex
-	all []pki.Place
+	all []pki.LocalAddr
 	at  time.Time
 }

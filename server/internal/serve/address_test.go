@@ -18,7 +18,7 @@ func TestWhereOthersReachTheServer(t *testing.T) {
 	l = fixedPort{l}
 	docker, lan := netip.MustParseAddr("172.17.0.1"), netip.MustParseAddr("192.168.1.10")
 	s := &Server{listener: l, folder: &Folder{}}
-	s.own = own{at: time.Now().Add(time.Hour), all: []pki.Place{{Addr: lan}, {Addr: docker, Aside: true}}}
+	s.own = own{at: time.Now().Add(time.Hour), all: []pki.LocalAddr{{Addr: lan}, {Addr: docker, Virtual: true}}}
 	for name, test := range map[string]struct{ local, remote, want string }{
 		"a tablet":                   {"192.168.1.10", "192.168.1.23", ""},
 		"the server's own machine":   {"127.0.0.1", "127.0.0.1", "192.168.1.10:8443"},

@@ -24,7 +24,7 @@ func (s *Server) institution() web.Institution {
 // upkeep is what the room's secretaries are to see to; nil where all is well.
 func (s *Server) upkeep(now time.Time) *protocol.MaintenanceAlerts {
 	out := s.folder.upkeep(s.opt.Backups, now)
-	if c := s.identity.Institution(); c != nil && pki.EndsSoon(c, now) {
+	if c := s.identity.Institution(); c != nil && pki.ExpiresSoon(c, now) {
 		if out == nil {
 			out = &protocol.MaintenanceAlerts{}
 		}
@@ -49,7 +49,7 @@ func (s *Server) watchCertificate(ctx context.Context) {
 	day := time.NewTicker(24 * time.Hour)
 	defer day.Stop()
 	for {
-		if c := s.identity.Institution(); c != nil && pki.EndsSoon(c, time.Now()) {
+		if c := s.identity.Institution(); c != nil && pki.ExpiresSoon(c, time.Now()) {
 			s.opt.Log.Warn("the institution's certificate ends soon, and browsers will not open the room after that: ask for a new one, and upload it at /certificate, or replace the file of --cert", "names", c.DNSNames, "ends", c.NotAfter)
 			s.folder.Hall.ListChanged() // which tells the secretaries
 		}

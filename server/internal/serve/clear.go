@@ -22,7 +22,7 @@ type plainServer struct {
 func (s *Server) openPlain(ctx context.Context) (err error) {
 	inClear := s.door.InClear()
 	if s.renewal != nil {
-		inClear = s.renewal.Answer(inClear)
+		inClear = s.renewal.HTTPHandler(inClear)
 	}
 	if s.clear, err = s.plainAt(ctx, s.opt.Clear, inClear); err != nil {
 		return fmt.Errorf("listen without encryption on %s: %w", s.opt.Clear, err)
@@ -53,7 +53,7 @@ func (s *Server) openAnswers(ctx context.Context) {
 	}
 	room := "https://" + net.JoinHostPort(s.opt.Issuer.Name, strconv.Itoa(s.Port())) + "/"
 	var err error
-	s.answers, err = s.plainAt(ctx, s.opt.AnswerAt, s.renewal.Answer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	s.answers, err = s.plainAt(ctx, s.opt.AnswerAt, s.renewal.HTTPHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, room, http.StatusTemporaryRedirect)
 	})))
 	if err != nil {

@@ -78,7 +78,7 @@ func UnknownHost(data string, opt Options) (func(c net.Conn, host string), error
 	var identity Identity
 	var err error
 	if opt.Cert != "" {
-		identity, err = pki.Institution(opt.Cert, opt.Key)
+		identity, err = pki.LoadFileCertificate(opt.Cert, opt.Key)
 	} else {
 		identity, err = pki.Open(filepath.Join(data, "tls-unknown-host"), time.Now(), opt.Names)
 	}

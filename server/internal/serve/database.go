@@ -39,7 +39,7 @@ type Place struct {
 
 // database is what the folder needs beyond the stores.
 type database interface {
-	reminding.Marks
+	reminding.Settings
 	RoomID(ctx context.Context) (string, error)
 	Sound(ctx context.Context) error
 	Query(ctx context.Context) kept.Query

@@ -25,7 +25,7 @@ func (s *Server) health(ctx context.Context, language string) (protocol.HealthRe
 // examined is what there is to look at.
 func (s *Server) examined() doctor.Config {
 	inside := &doctor.Inside{
-		Office:  s.folder.tools.paper.Means,
+		Office:  s.folder.tools.paper.Capabilities,
 		Ask:     func(ctx context.Context) error { _, err := s.folder.db.RoomID(ctx); return err },
 		Damaged: func() int { return len(s.folder.Documents.Damaged()) },
 		Reached: s.reached.Load,
@@ -55,7 +55,7 @@ func (s *Server) visited(c net.Conn, _ http.ConnState) {
 		return
 	}
 	at := local.AddrPort().Addr().Unmap().WithZone("")
-	if !slices.ContainsFunc(s.places(), func(p pki.Place) bool { return p.Aside && p.Addr == at }) {
+	if !slices.ContainsFunc(s.places(), func(p pki.LocalAddr) bool { return p.Virtual && p.Addr == at }) {
 		s.reached.Store(true)
 	}
 }

@@ -36,8 +36,8 @@ func TestWhoReachedTheServer(t *testing.T) {
 		{"[::ffff:192.168.1.10]:8443", "[::ffff:192.168.1.23]:50000", true},
 		{"[fe80::1%eth0]:8443", "[fe80::2%eth0]:50000", true},
 	} {
-		s := &Server{own: own{at: time.Now().Add(time.Hour), all: []pki.Place{
-			{Addr: netip.MustParseAddr("192.168.1.10")}, {Addr: netip.MustParseAddr("172.17.0.1"), Aside: true},
+		s := &Server{own: own{at: time.Now().Add(time.Hour), all: []pki.LocalAddr{
+			{Addr: netip.MustParseAddr("192.168.1.10")}, {Addr: netip.MustParseAddr("172.17.0.1"), Virtual: true},
 		}}}
 		s.visited(between{local: test.local, remote: test.remote}, http.StateNew)
 		if s.reached.Load() != test.reached {

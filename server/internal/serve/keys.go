@@ -95,17 +95,17 @@ type keptAuthority struct {
 	keep func() error
 }
 
-// Take implements web.Institution.
-func (a *keptAuthority) Take(g *pki.Given) error {
-	if err := a.Authority.Take(g); err != nil {
+// InstallInstitution implements web.Institution.
+func (a *keptAuthority) InstallInstitution(g *pki.Bundle) error {
+	if err := a.Authority.InstallInstitution(g); err != nil {
 		return err
 	}
 	return a.keep()
 }
 
-// Drop implements web.Institution.
-func (a *keptAuthority) Drop() error {
-	if err := a.Authority.Drop(); err != nil {
+// RemoveInstitution implements web.Institution.
+func (a *keptAuthority) RemoveInstitution() error {
+	if err := a.Authority.RemoveInstitution(); err != nil {
 		return err
 	}
 	return a.keep()

@@ -189,12 +189,12 @@ func addDocument(t *testing.T, folder string) (hash string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	words := document.Text{Edition: 1_000, Lines: []document.Line{{Words: []document.Word{{Text: "Ngân"}, {Text: "sách"}}}}}
+	words := document.Text{RendererVersion: 1_000, Lines: []document.Line{{Words: []document.Word{{Text: "Ngân"}, {Text: "sách"}}}}}
 	store := db.Documents()
 	err = errors.Join(
 		store.PutDocument(t.Context(), document.Record{Hash: info.Hash, Bytes: info.Bytes, Info: document.Info{Sizes: make([]document.Size, 2)}}),
 		store.PutUploader(t.Context(), info.Hash, "somebody"), store.PutOriginal(t.Context(), info.Hash, document.Original{Hash: info.Hash, Name: "a.docx", Bytes: 7}),
-		store.PutText(t.Context(), info.Hash, 1, words), store.PutText(t.Context(), info.Hash, 2, document.Text{Edition: 1_000}), db.Close(),
+		store.PutText(t.Context(), info.Hash, 1, words), store.PutText(t.Context(), info.Hash, 2, document.Text{RendererVersion: 1_000}), db.Close(),
 	)
 	if err != nil {
 		t.Fatal(err)

@@ -26,7 +26,7 @@ func TestRoomsRemindApart(t *testing.T) {
 		told[r.Header.Get("Webhook-Id")] = m.Data.Text
 	}))
 	defer service.Close()
-	hook, err := reminding.NewHook(service.URL, "whsec_"+strings.Repeat("AAAA", 8))
+	hook, err := reminding.NewWebhook(service.URL, "whsec_"+strings.Repeat("AAAA", 8))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -36,7 +36,7 @@ func TestRoomsRemindApart(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = tools.Close() }()
-	var ways []reminding.Way
+	var ways []reminding.Notifier
 	for _, name := range names {
 		f, err := Open(t.Context(), Place{Folder: t.TempDir(), Tools: tools}, log)
 		if err != nil {
@@ -46,9 +46,9 @@ func TestRoomsRemindApart(t *testing.T) {
 		if _, err := f.MakeRoom(t.Context(), FirstStart{Room: name, Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
 			t.Fatal(err)
 		}
-		ways = append(ways, f.reminders(outbox.New(outbox.Config{Store: f.Letters}), hook, log)[0].Way)
+		ways = append(ways, f.reminders(outbox.New(outbox.Config{Store: f.Letters}), hook, log)[0].Notifier)
 	}
-	m := reminding.Morning{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{"t": {}}}
+	m := reminding.Batch{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{"t": {}}}
 	m.Digests = []task.Digest{{To: "tran-thu-van", Reminders: []task.Reminder{{To: "tran-thu-van", Task: "t", Reason: task.DueToday}}}}
 	for _, way := range ways {
 		if err := way.Remind(t.Context(), m); err != nil {

@@ -40,21 +40,21 @@ import (
 
 // Options say how a folder is served.
 type Options struct {
-	Listen    string            // host:port; without a host on all addresses, IPv4 and IPv6
-	Listener  net.Listener      // in its place, where the caller leads devices to the room
-	Another   func() string     // host:port of another server where devices find the room; nil: there is none
-	Cluster   Cluster           // zero on a single server
-	Names     []string          // host names and addresses by which devices reach the server, the best first
-	Cert, Key string            // the institution's own certificate, PEM files; both or none
-	Issuer    *pki.Issuer       // the institution's authority, which gives out certificates by itself; nil: none
-	AnswerAt  string            // host:port at which it finds out whether the room has its name
-	Clear     string            // host:port to serve without encryption as well; "": nowhere
-	Metrics   string            // host:port to serve the figures for Prometheus at, without encryption; "": nowhere
-	Announce  bool              // by mDNS
-	Mail      outbox.Carrier    // the office's mail server; nil: no mail leaves the room
-	MailFrom  mail.Address      // without a name the room's
-	Hook      *reminding.Hook   // the institution's messaging service; nil: there is none
-	Backups   *backup.Scheduler // started by the caller after New; nil disables scheduled backups
+	Listen    string             // host:port; without a host on all addresses, IPv4 and IPv6
+	Listener  net.Listener       // in its place, where the caller leads devices to the room
+	Another   func() string      // host:port of another server where devices find the room; nil: there is none
+	Cluster   Cluster            // zero on a single server
+	Names     []string           // host names and addresses by which devices reach the server, the best first
+	Cert, Key string             // the institution's own certificate, PEM files; both or none
+	Issuer    *pki.ACMEConfig    // the institution's authority, which gives out certificates by itself; nil: none
+	AnswerAt  string             // host:port at which it finds out whether the room has its name
+	Clear     string             // host:port to serve without encryption as well; "": nowhere
+	Metrics   string             // host:port to serve the figures for Prometheus at, without encryption; "": nowhere
+	Announce  bool               // by mDNS
+	Mail      outbox.Transport   // the office's mail server; nil: no mail leaves the room
+	MailFrom  mail.Address       // without a name the room's
+	Hook      *reminding.Webhook // the institution's messaging service; nil: there is none
+	Backups   *backup.Scheduler  // started by the caller after New; nil disables scheduled backups
 	Program   string
 	Log       *slog.Logger
 
@@ -96,7 +96,7 @@ type Server struct {
 	doctor   *doctor.Doctor
 	reached  atomic.Bool // by another machine
 
-	renewal *pki.Renewal // nil: no authority is asked
+	renewal *pki.ACMERenewer // nil: no authority is asked
 
 	clear, metrics, answers *plainServer // nil: none
 }
@@ -119,7 +119,7 @@ func New(ctx context.Context, f *Folder, opt Options) (*Server, error) {
 	s.careForCertificate(reg)
 	from := opt.MailFrom
 	from.Name = cmp.Or(from.Name, f.Hall.Lobby().State().Name)
-	s.letters = outbox.New(outbox.Config{Store: f.Letters, Carrier: opt.Mail, From: from, Now: time.Now, Log: opt.Log})
+	s.letters = outbox.New(outbox.Config{Store: f.Letters, Transport: opt.Mail, From: from, Now: time.Now, Log: opt.Log})
 	s.remind = f.reminders(s.letters, opt.Hook, opt.Log)
 	client, err := browserClient(opt.Log)
 	if err != nil {
@@ -137,7 +137,7 @@ func New(ctx context.Context, f *Folder, opt Options) (*Server, error) {
 		Recovery:       recovery{f},
 		Health:         s.health,
 		Upkeep:         func() *protocol.MaintenanceAlerts { return s.upkeep(time.Now()) },
-		Trouble:        func() []protocol.LogEntry { return logbook.Of(opt.Log) },
+		Trouble:        func() []protocol.LogEntry { return logbook.Entries(opt.Log) },
 	}
 	s.door, err = web.New(door)
 	if err != nil {
@@ -174,15 +174,15 @@ func browserClient(log *slog.Logger) (web.Browser, error) {
 
 func (s *Server) identify() (err error) {
 	if s.opt.Cert != "" || s.opt.Key != "" {
-		s.identity, err = pki.Institution(s.opt.Cert, s.opt.Key)
+		s.identity, err = pki.LoadFileCertificate(s.opt.Cert, s.opt.Key)
 	} else {
 		var names []string
-		if names, err = pki.Names(slices.Concat(s.opt.Names, s.opt.Cluster.hosts(), []string{discovery.HostName(s.folder.RoomID)})...); err != nil {
+		if names, err = pki.LocalNames(slices.Concat(s.opt.Names, s.opt.Cluster.hosts(), []string{discovery.HostName(s.folder.RoomID)})...); err != nil {
 			return err
 		}
 		var own *pki.Authority
 		if own, err = pki.Open(filepath.Join(s.folder.Path, "tls"), time.Now(), names); err == nil && s.opt.Issuer != nil {
-			s.renewal, err = own.RenewFrom(*s.opt.Issuer, s.opt.Log)
+			s.renewal, err = own.EnableACME(*s.opt.Issuer, s.opt.Log)
 		}
 		s.identity = own
 	}

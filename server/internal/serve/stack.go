@@ -91,7 +91,7 @@ func (s *Stack) Close() error {
 
 // HasSent implements room.Files.
 func (f files) HasSent(ctx context.Context, hash, person string) (bool, error) {
-	return f.documents.HasSent(ctx, hash, person)
+	return f.documents.UploadedBy(ctx, hash, person)
 }
 
 // files tells the room what is known of uploaded files.

@@ -41,7 +41,7 @@ func (f *Folder) care(reg prometheus.Registerer, backups *backup.Scheduler) {
 		return
 	}
 	backups.Room, backups.Sittings = f.RoomID, f.Hall.Sittings
-	backups.Changed, backups.Damaged = f.Hall.ListChanged, f.Documents.Doubt
+	backups.Changed, backups.Damaged = f.Hall.ListChanged, f.Documents.Reverify
 	gauge("phonghop_backup_last_timestamp_seconds", "When the last good backup was made; 0 where none is known.", func() float64 {
 		last, _ := backups.Status()
 		return float64(max(0, last.Unix()))

@@ -17,52 +17,51 @@ import (
 	"golang.org/x/sys/windows/svc/mgr"
 )
 
-// Install makes this program a service that starts with the computer, or a
-// newer program the old service's, and starts it.
+// Install installs this program as a service that starts at boot, or restarts the existing service after an upgrade,
+// and starts it.
 func Install(ctx context.Context, out io.Writer) error {
 	program, err := os.Executable()
 	if err != nil {
 		return err
 	}
-	if err := prepare(folder()); err != nil {
-		return fmt.Errorf("the folder %s: %w", folder(), err)
+	if err := prepareDir(baseDir()); err != nil {
+		return fmt.Errorf("prepare directory %s: %w", baseDir(), err)
 	}
 	m, err := mgr.Connect()
 	if err != nil {
-		return fmt.Errorf("services are for administrators (start the terminal as one): %w", err)
+		return fmt.Errorf("managing services requires a terminal run as administrator: %w", err)
 	}
 	defer func() { _ = m.Disconnect() }()
 	s, err := m.OpenService(Name)
 	if err != nil {
-		// An account of its own, without a password and without rights but those
-		// to its folder.
+		// Use a virtual service account: it has no password and can access only its own directory.
 		s, err = m.CreateService(Name, program, mgr.Config{
 			StartType: mgr.StartAutomatic, ErrorControl: mgr.ErrorNormal, ServiceStartName: `NT SERVICE\` + Name,
-			DisplayName: "Máy chủ phòng họp không giấy", Description: "phonghop: tài liệu, trình bày và biểu quyết của phòng họp. Dữ liệu: " + folder(),
+			DisplayName: "Máy chủ phòng họp không giấy", Description: "phonghop: tài liệu, trình bày và biểu quyết của phòng họp. Dữ liệu: " + baseDir(),
 		}, "service", "run")
 	}
 	if err != nil {
-		return fmt.Errorf("make the service: %w", err)
+		return fmt.Errorf("create service: %w", err)
 	}
 	defer func() { _ = s.Close() }()
 	if err := stop(ctx, s); err != nil {
 		return err
 	}
-	if err := comesBack(s); err != nil {
+	if err := enableAutoRestart(s); err != nil {
 		_, _ = fmt.Fprintf(out, "Should the server ever fail, Windows may not start it again by itself; set that in services.msc, Recovery: %s\n", err)
 	}
 	if err := openFirewall(ctx, program); err != nil {
 		_, _ = fmt.Fprintf(out, "The firewall was not opened; allow TCP 8443 and UDP 5353 for %s by hand: %s\n", program, err)
 	}
 	if err := s.Start(); err != nil {
-		return fmt.Errorf("start the service: %w", err)
+		return fmt.Errorf("start service: %w", err)
 	}
-	_, err = fmt.Fprintf(out, "The service %s runs. Its data, settings and log are in %s\n", Name, folder())
+	_, err = fmt.Fprintf(out, "The service %s runs. Its data, settings and log are in %s\n", Name, baseDir())
 	return err
 }
 
-// comesBack has the system start the service again, however often it ends.
-func comesBack(s *mgr.Service) error {
+// enableAutoRestart makes Windows restart the service after every failure.
+func enableAutoRestart(s *mgr.Service) error {
 	again := mgr.RecoveryAction{Type: mgr.ServiceRestart, Delay: time.Second}
 	if err := s.SetRecoveryActions([]mgr.RecoveryAction{again, again, again}, 60); err != nil {
 		return err
@@ -70,28 +69,28 @@ func comesBack(s *mgr.Service) error {
 	return s.SetRecoveryActionsOnNonCrashFailures(true)
 }
 
-// Remove ends the service and takes it from the system. The room stays.
+// Remove stops and uninstalls the service. The data is kept.
 func Remove(ctx context.Context, out io.Writer) error {
 	m, err := mgr.Connect()
 	if err != nil {
-		return fmt.Errorf("services are for administrators (start the terminal as one): %w", err)
+		return fmt.Errorf("managing services requires a terminal run as administrator: %w", err)
 	}
 	defer func() { _ = m.Disconnect() }()
 	s, err := m.OpenService(Name)
 	if err != nil {
-		return fmt.Errorf("the service %s: %w", Name, err)
+		return fmt.Errorf("open service %s: %w", Name, err)
 	}
 	defer func() { _ = s.Close() }()
 	if err := errors.Join(stop(ctx, s), s.Delete()); err != nil {
 		return err
 	}
-	_ = netsh(ctx, "delete", "rule", "name="+rule)
-	_, err = fmt.Fprintf(out, "The service is removed. The room is still in %s\n", folder())
+	_ = netsh(ctx, "delete", "rule", "name="+firewallRuleName)
+	_, err = fmt.Fprintf(out, "The service is removed. The room is still in %s\n", baseDir())
 	return err
 }
 
 func stop(ctx context.Context, s *mgr.Service) error {
-	ctx, cancel := context.WithTimeout(ctx, 2*endingWithin)
+	ctx, cancel := context.WithTimeout(ctx, 2*stopTimeout)
 	defer cancel()
 	for {
 		now, err := s.Query()
@@ -100,26 +99,25 @@ func stop(ctx context.Context, s *mgr.Service) error {
 		}
 		if now.State == svc.Running {
 			if _, err := s.Control(svc.Stop); err != nil && !errors.Is(err, windows.ERROR_SERVICE_NOT_ACTIVE) {
-				return fmt.Errorf("end the service: %w", err)
+				return fmt.Errorf("stop service: %w", err)
 			}
 		}
 		select {
 		case <-time.After(200 * time.Millisecond):
 		case <-ctx.Done():
-			return errors.New("the service does not end: restart the computer, then try again")
+			return errors.New("service did not stop: restart the computer, then try again")
 		}
 	}
 }
 
-// rule is the name of the firewall's rules.
-const rule = "phonghop server"
+// firewallRuleName names the service's Windows Firewall rules.
+const firewallRuleName = "phonghop server"
 
-// openFirewall lets devices reach the program, at whatever port it is told to
-// listen, and ask for rooms.
+// openFirewall allows inbound TCP to the program on any port, and mDNS from the local subnet.
 func openFirewall(ctx context.Context, program string) error {
-	_ = netsh(ctx, "delete", "rule", "name="+rule) // of an earlier version; there may be none
+	_ = netsh(ctx, "delete", "rule", "name="+firewallRuleName) // from an earlier installation, if any
 	for _, what := range [][]string{{"protocol=TCP"}, {"protocol=UDP", "localport=5353", "remoteip=localsubnet"}} {
-		if err := netsh(ctx, append([]string{"add", "rule", "name=" + rule, "dir=in", "action=allow", "profile=any", "program=" + program}, what...)...); err != nil {
+		if err := netsh(ctx, append([]string{"add", "rule", "name=" + firewallRuleName, "dir=in", "action=allow", "profile=any", "program=" + program}, what...)...); err != nil {
 			return err
 		}
 	}
@@ -131,17 +129,17 @@ func netsh(ctx context.Context, args ...string) error {
 	if err != nil {
 		return err
 	}
-	said, err := exec.CommandContext(ctx, filepath.Join(system, "netsh.exe"), append([]string{"advfirewall", "firewall"}, args...)...).CombinedOutput() //nolint:gosec // the system's own
+	said, err := exec.CommandContext(ctx, filepath.Join(system, "netsh.exe"), append([]string{"advfirewall", "firewall"}, args...)...).CombinedOutput() //nolint:gosec // system program
 	if err != nil {
 		return fmt.Errorf("%w: %s", err, said)
 	}
 	return nil
 }
 
-// prepare makes the room's folder with its settings, for the system, for
-// administrators and for the service, and for nobody else.
-func prepare(path string) error {
-	rights, err := windows.SecurityDescriptorFromString("O:BAG:BAD:PAI(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)(A;OICI;0x1301bf;;;" + sid(Name) + ")")
+// prepareDir creates the service's directory and default settings, accessible only to the system, administrators and
+// the service.
+func prepareDir(path string) error {
+	rights, err := windows.SecurityDescriptorFromString("O:BAG:BAD:PAI(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)(A;OICI;0x1301bf;;;" + serviceSID(Name) + ")")
 	if err != nil {
 		return err
 	}
@@ -151,7 +149,7 @@ func prepare(path string) error {
 	}
 	err = windows.CreateDirectory(name, &windows.SecurityAttributes{Length: 24, SecurityDescriptor: rights})
 	if errors.Is(err, windows.ERROR_ALREADY_EXISTS) {
-		err = takeBack(path, rights)
+		err = restoreACL(path, rights)
 	}
 	if err != nil {
 		return err
@@ -165,7 +163,7 @@ func prepare(path string) error {
 	}
 	f, err := os.OpenFile(Settings(), os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
 	if errors.Is(err, fs.ErrExist) {
-		return nil // the officer's own
+		return nil // keep the existing settings
 	}
 	if err != nil {
 		return err
@@ -174,9 +172,9 @@ func prepare(path string) error {
 	return errors.Join(err, f.Close())
 }
 
-// takeBack gives a folder of an earlier installation its rights again. Every
-// user may make folders there, so one that belongs to another is not ours.
-func takeBack(path string, rights *windows.SECURITY_DESCRIPTOR) error {
+// restoreACL resets the permissions of an existing directory. Any user can create directories there, so it refuses one
+// owned by someone else.
+func restoreACL(path string, rights *windows.SECURITY_DESCRIPTOR) error {
 	now, err := windows.GetNamedSecurityInfo(path, windows.SE_FILE_OBJECT, windows.OWNER_SECURITY_INFORMATION)
 	if err != nil {
 		return err
@@ -190,7 +188,7 @@ func takeBack(path string, rights *windows.SECURITY_DESCRIPTOR) error {
 		return err
 	}
 	if !owner.IsWellKnown(windows.WinBuiltinAdministratorsSid) && !owner.IsWellKnown(windows.WinLocalSystemSid) && !owner.Equals(self.User.Sid) {
-		return errors.New("it belongs to a user who is no administrator's account: look what is in it, move it away, and try again")
+		return errors.New("it is owned by a non-administrator: inspect it, move it away and try again")
 	}
 	dacl, _, err := rights.DACL()
 	if err != nil {

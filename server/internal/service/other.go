@@ -2,8 +2,8 @@
 
 package service
 
-// Settings is the file where settings are looked for.
+// Settings returns the default path of the settings file.
 func Settings() string { return "/etc/phonghop/server.json" }
 
-// Data is the data folder of the installed service.
+// Data returns the data directory of the installed service.
 func Data() string { return "/var/lib/phonghop" }

@@ -11,12 +11,11 @@ import (
 	"golang.org/x/sys/windows/svc"
 )
 
-// Name is the service's name to the system.
+// Name is the Windows service name.
 const Name = "phonghop"
 
-// folder is where the room, its settings and its log are; only administrators
-// and the service get in.
-func folder() string {
+// baseDir returns the directory for data, settings and log. Only administrators and the service can access it.
+func baseDir() string {
 	all, err := windows.KnownFolderPath(windows.FOLDERID_ProgramData, 0)
 	if err != nil {
 		all = `C:\ProgramData`
@@ -24,25 +23,25 @@ func folder() string {
 	return filepath.Join(all, "phonghop")
 }
 
-// Settings is the file where settings are looked for.
-func Settings() string { return filepath.Join(folder(), "server.json") }
+// Settings returns the default path of the settings file.
+func Settings() string { return filepath.Join(baseDir(), "server.json") }
 
-// Data is the data folder of the installed service.
-func Data() string { return filepath.Join(folder(), "data") }
+// Data returns the data directory of the installed service.
+func Data() string { return filepath.Join(baseDir(), "data") }
 
-// logBound is how large a log grows, in bytes.
-const logBound = 10 << 20
+// maxLogBytes is the size at which the log is rotated.
+const maxLogBytes = 10 << 20
 
-// Run runs a program until the system ends the service. The program ends when
-// its context does, and has nobody to ask. Only the system can start it so.
+// Run runs program as a Windows service until the service is stopped, which cancels its context. program must not
+// prompt for input. Run works only when started by the service manager.
 func Run(program func(ctx context.Context, out io.Writer) (code int)) error {
 	var out io.Writer = io.Discard
-	if l, err := openLog(filepath.Join(folder(), "log", "server.log"), logBound); err == nil {
+	if l, err := openLog(filepath.Join(baseDir(), "log", "server.log"), maxLogBytes); err == nil {
 		defer func() { _ = l.Close() }()
 		out = l
 	}
 	if err := svc.Run(Name, handler{program, out}); err != nil {
-		return fmt.Errorf("this is for the system, which starts the service: %w", err)
+		return fmt.Errorf("this command must be started by the Windows service manager: %w", err)
 	}
 	return nil
 }
@@ -52,12 +51,11 @@ type handler struct {
 	out     io.Writer
 }
 
-// endingWithin is how long the system is asked to wait for the end: requests
-// under way are answered first.
-const endingWithin = 25 * time.Second
+// stopTimeout is how long Windows is asked to wait for requests in progress to finish.
+const stopTimeout = 25 * time.Second
 
-// Execute implements svc.Handler. A server that ends by itself has failed,
-// and the system starts it again.
+// Execute implements svc.Handler. An exit without a stop request counts as a failure, so that Windows restarts the
+// service.
 func (h handler) Execute(_ []string, asked <-chan svc.ChangeRequest, status chan<- svc.Status) (ofService bool, code uint32) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
@@ -75,7 +73,7 @@ func (h handler) Execute(_ []string, asked <-chan svc.ChangeRequest, status chan
 		case r := <-asked:
 			switch r.Cmd {
 			case svc.Stop, svc.Shutdown:
-				now = svc.Status{State: svc.StopPending, WaitHint: uint32(endingWithin.Milliseconds())}
+				now = svc.Status{State: svc.StopPending, WaitHint: uint32(stopTimeout.Milliseconds())}
 				cancel()
 				status <- now
 			case svc.Interrogate:

@@ -1,5 +1,4 @@
-// Package service lets the server live as a service of Windows. Elsewhere the
-// system starts it as any program, and there is nothing to do.
+// Package service runs the server as a Windows service. On other systems it only provides the default paths.
 package service
 
 import (
@@ -14,9 +13,8 @@ import (
 	"unicode/utf16"
 )
 
-// sid is the identity that Windows gives a service of this name, also before
-// there is one: the hash of the name in capitals.
-func sid(name string) string {
+// serviceSID returns the SID that Windows assigns to a service, even before it exists: a hash of the upper-case name.
+func serviceSID(name string) string {
 	var wide []byte
 	for _, u := range utf16.Encode([]rune(strings.ToUpper(name))) {
 		wide = binary.LittleEndian.AppendUint16(wide, u)
@@ -29,23 +27,22 @@ func sid(name string) string {
 	return out
 }
 
-// logFile is where a service writes what others say in their terminal. Of what
-// is older than its bound, as much again is kept beside it.
-type logFile struct {
-	path  string
-	bound int64 // bytes
+// rotatingLog is the service's log file. At maxSize it is rotated, and one old file is kept.
+type rotatingLog struct {
+	path    string
+	maxSize int64 // bytes
 
 	mu   sync.Mutex
 	file *os.File
 	size int64
 }
 
-func openLog(path string, bound int64) (*logFile, error) {
-	l := &logFile{path: path, bound: bound}
+func openLog(path string, bound int64) (*rotatingLog, error) {
+	l := &rotatingLog{path: path, maxSize: bound}
 	return l, l.open()
 }
 
-func (l *logFile) open() (err error) {
+func (l *rotatingLog) open() (err error) {
 	if l.file, err = os.OpenFile(l.path, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600); err != nil {
 		return err
 	}
@@ -57,13 +54,12 @@ func (l *logFile) open() (err error) {
 	return nil
 }
 
-// Write implements io.Writer. What cannot be written is dropped: a log may not
-// stop a meeting.
-func (l *logFile) Write(p []byte) (int, error) {
+// Write implements io.Writer. It ignores write errors, because logging must not stop a meeting.
+func (l *rotatingLog) Write(p []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.size > 0 && l.size+int64(len(p)) > l.bound {
-		l.turn()
+	if l.size > 0 && l.size+int64(len(p)) > l.maxSize {
+		l.rotate()
 	}
 	if l.file != nil {
 		n, _ := l.file.Write(p)
@@ -72,8 +68,8 @@ func (l *logFile) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// turn begins a new file, or goes on with the old one where somebody holds it.
-func (l *logFile) turn() {
+// rotate starts a new file, or continues the old one if another process holds it open.
+func (l *rotatingLog) rotate() {
 	if l.file != nil {
 		_ = l.file.Close()
 	}
@@ -87,7 +83,7 @@ func (l *logFile) turn() {
 }
 
 // Close closes the file.
-func (l *logFile) Close() error {
+func (l *rotatingLog) Close() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.file == nil {

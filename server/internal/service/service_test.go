@@ -7,17 +7,17 @@ import (
 	"testing"
 )
 
-// The identity of this service is the same on every Windows, and written in its documentation.
-func TestIdentityOfAService(t *testing.T) {
-	if got := sid("TrustedInstaller"); got != "S-1-5-80-956008885-3418522649-1831038044-1853292631-2271478464" {
+// This SID is documented and the same on every Windows system.
+func TestServiceSID(t *testing.T) {
+	if got := serviceSID("TrustedInstaller"); got != "S-1-5-80-956008885-3418522649-1831038044-1853292631-2271478464" {
 		t.Error(got)
 	}
 }
 
-func TestTheLogStaysSmall(t *testing.T) {
+func TestLogRotation(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "server.log")
 	line := strings.Repeat("x", 9) + "\n"
-	for range 2 { // as many starts
+	for range 2 { // two starts
 		l, err := openLog(path, 100)
 		if err != nil {
 			t.Fatal(err)
@@ -32,7 +32,7 @@ func TestTheLogStaysSmall(t *testing.T) {
 		}
 	}
 	for name, want := range map[string]int{path: 40, path + ".old": 100} {
-		if data, err := os.ReadFile(name); err != nil || len(data) != want { //nolint:gosec // of this test
+		if data, err := os.ReadFile(name); err != nil || len(data) != want { //nolint:gosec // test file
 			t.Errorf("%s: %v, %d bytes, not %d", name, err, len(data), want)
 		}
 	}

@@ -14,18 +14,17 @@ import (
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
 )
 
-// certificate is that of a signer, with those that came along, and the time
-// that was signed with the file.
-type certificate struct {
+// signerCert is a signer's certificate, with the other embedded certificates and the signed signing time.
+type signerCert struct {
 	*x509.Certificate
-	others []*x509.Certificate
-	at     time.Time
+	others   []*x509.Certificate
+	signedAt time.Time
 }
 
-var signingTime = asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 9, 5}
+var oidSigningTime = asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 9, 5}
 
-// certificateOf finds the signer's certificate; nil where there is none.
-func certificateOf(value types.Dict) *certificate {
+// parseSignerCert returns the signer's certificate from a signature dictionary, or nil.
+func parseSignerCert(value types.Dict) *signerCert {
 	text := value.HexLiteralEntry("Contents")
 	if text == nil {
 		return nil
@@ -43,35 +42,35 @@ func certificateOf(value types.Dict) *certificate {
 	if err != nil || own == nil {
 		return nil
 	}
-	c := &certificate{Certificate: own, others: message.Certificates}
+	c := &signerCert{Certificate: own, others: message.Certificates}
 	for _, a := range by.AuthenticatedAttributes {
-		if a.Type.Equal(signingTime) {
-			if _, err := asn1.Unmarshal(a.Value.Bytes, &c.at); err != nil {
-				c.at = time.Time{}
+		if a.Type.Equal(oidSigningTime) {
+			if _, err := asn1.Unmarshal(a.Value.Bytes, &c.signedAt); err != nil {
+				c.signedAt = time.Time{}
 			}
 		}
 	}
 	return c
 }
 
-// name takes over whose certificate it is.
-func (s *signed) name(c *certificate, at time.Time, authorities *x509.CertPool) {
+// setSigner fills in the signer's identity and whether the certificate is trusted.
+func (s *foundSignature) setSigner(c *signerCert, at time.Time, authorities *x509.CertPool) {
 	s.At = at
-	s.Name = first(c.Subject.CommonName, c.Subject.Organization, c.Subject.OrganizationalUnit)
+	s.Name = firstName(c.Subject.CommonName, c.Subject.Organization, c.Subject.OrganizationalUnit)
 	s.Unit = strings.Join(slices.Concat(c.Subject.OrganizationalUnit, c.Subject.Organization), ", ")
 	if s.Unit == s.Name {
 		s.Unit = ""
 	}
-	s.Issuer = first(c.Issuer.CommonName, c.Issuer.Organization, c.Issuer.OrganizationalUnit)
+	s.Issuer = firstName(c.Issuer.CommonName, c.Issuer.Organization, c.Issuer.OrganizationalUnit)
 	s.Expired = !at.IsZero() && (at.Before(c.NotBefore) || at.After(c.NotAfter))
 	if at.IsZero() || s.Expired {
-		at = c.NotAfter // whose it is does not change when it expires
+		at = c.NotAfter // expiry does not change the signer's identity
 	}
 	_, err := pkcs7.VerifyCertChain(c.Certificate, c.others, authorities, at)
-	s.Known = err == nil
+	s.Trusted = err == nil
 }
 
-func first(name string, more ...[]string) string {
+func firstName(name string, more ...[]string) string {
 	for _, list := range more {
 		if name == "" && len(list) > 0 {
 			name = list[0]
@@ -80,27 +79,27 @@ func first(name string, more ...[]string) string {
 	return name
 }
 
-// Bounds on the folder of Authorities.
+// Limits on the directory of trusted CA certificates.
 const (
 	maxAuthorities    = 500
 	maxAuthorityBytes = 256 << 10
 )
 
-// Authorities reads the certificates of those that a room trusts: the files of
-// a folder, each with one (DER) or several (PEM). What is no certificate is
-// passed over.
-func Authorities(folder fs.FS) *x509.CertPool {
+// LoadTrustedCAs reads the trusted CA certificates from a directory. Each file holds one (DER) or several (PEM).
+// Invalid files are ignored.
+func LoadTrustedCAs(folder fs.FS) *x509.CertPool {
 	pool := x509.NewCertPool()
 	files, err := fs.ReadDir(folder, ".")
 	if err != nil {
-		return pool // there need not be any
+		return pool // the directory is optional
 	}
 	for _, f := range files[:min(len(files), maxAuthorities)] {
-		data, err := read(folder, f.Name())
+		data, err := readCertFile(folder, f.Name())
 		if err != nil {
 			continue
 		}
-		// Some programs put a line's end behind it. What is cut off must not be sought by its look: a certificate ends in any byte.
+		// Some programs append a newline. Use the ASN.1 length instead of trimming whitespace, because DER can end in
+		// any byte.
 		var der asn1.RawValue
 		if _, err := asn1.Unmarshal(data, &der); err == nil {
 			if one, err := x509.ParseCertificate(der.FullBytes); err == nil {
@@ -117,11 +116,11 @@ func Authorities(folder fs.FS) *x509.CertPool {
 	return pool
 }
 
-func read(folder fs.FS, name string) ([]byte, error) {
+func readCertFile(folder fs.FS, name string) ([]byte, error) {
 	f, err := folder.Open(name)
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = f.Close() }() // only read
+	defer func() { _ = f.Close() }() // read-only
 	return io.ReadAll(io.LimitReader(f, maxAuthorityBytes))
 }

@@ -8,11 +8,11 @@ import (
 	"phonghop/server/internal/signature/signaturetest"
 )
 
-// What hangs in the tree of pages, or covers a page, is no signature only because
-// it calls itself a place for one. All that is added here is blank.
-func TestAPlaceForASignatureHidesNoChange(t *testing.T) {
-	root := signaturetest.Authority(t, "CA")
-	an := root.Person(t, "An", "", 2024, 2029)
+// An object in the page tree, or one that covers a page, is a change even if it claims to be a signature field. All
+// added fields here are unsigned.
+func TestFakeSignatureFieldCannotHideChanges(t *testing.T) {
+	root := signaturetest.NewCA(t, "CA")
+	an := root.Issue(t, "An", "", 2024, 2029)
 	page := func(marks string) string {
 		return "<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R/Resources<</Font<</F 5 0 R>>>>/Annots[6 0 R " + marks + "]>>"
 	}
@@ -43,7 +43,7 @@ func TestAPlaceForASignatureHidesNoChange(t *testing.T) {
 		}, "whole"},
 	} {
 		p := signaturetest.New(t, "To trinh")
-		p.Sign(an, morning)
+		p.Sign(an, signedAt)
 		p.Save(c.added)
 		if got := states(check(t, p.Bytes(), root)); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
@@ -51,13 +51,12 @@ func TestAPlaceForASignatureHidesNoChange(t *testing.T) {
 	}
 }
 
-// A certificate that merely lies in a file vouches for nobody.
-func TestNobodyIsKnownByACertificateAlone(t *testing.T) {
-	root := signaturetest.Authority(t, "CA")
+func TestEmbeddedCertificateAloneIsNotTrusted(t *testing.T) {
+	root := signaturetest.NewCA(t, "CA")
 	p := signaturetest.New(t, "To trinh")
-	p.Sign(root.Person(t, "An", "", 2024, 2029), morning)
+	p.Sign(root.Issue(t, "An", "", 2024, 2029), signedAt)
 	other := bytes.Replace(p.Bytes(), []byte("/SubFilter/adbe.pkcs7.detached"), []byte("/SubFilter/test.unknown.kind00"), 1)
-	if got := check(t, other, root); len(got) != 1 || got[0].State != document.SignatureUnchecked || got[0].Known {
+	if got := check(t, other, root); len(got) != 1 || got[0].State != document.SignatureUnchecked || got[0].Trusted {
 		t.Errorf("of a kind that is not checked: %+v", got)
 	}
 }

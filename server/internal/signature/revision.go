@@ -17,56 +17,56 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// A file that was signed is changed by adding to it: its beginning is the file
-// as it was signed (ISO 32000-1, 7.5.6). revision is such a state.
+// revision is one saved state of a PDF. Signed files change by incremental updates, so each revision is a prefix of
+// the file (ISO 32000-1, 7.5.6).
 type revision struct {
 	ctx    *model.Context
 	root   types.Dict
-	fields map[int]field // those for signatures, by the number of their object
+	fields map[int]signatureField // signature fields by object number
 }
 
-// field is a place for a signature.
-type field struct {
-	value types.Dict // the signature; nil before somebody has signed
-	seals []int      // what is seen of it on the pages
-	hides float64    // the largest of them, in square points; 0: nothing is seen
+// signatureField is a signature form field.
+type signatureField struct {
+	value       types.Dict // the signature; nil if unsigned
+	widgets     []int      // object numbers of its widget annotations
+	coveredArea float64    // of the largest widget, in square points; 0 if invisible
 }
 
-// largestSeal is what a signature may add to a page, in square points: an eighth
-// of A4. What is larger, or nobody's, may hide what was signed before.
-const largestSeal = 595 * 842 / 8
+// maxSealArea is the area that a later signature may cover, in square points: an eighth of A4. A larger or unsigned
+// widget could hide signed content.
+const maxSealArea = 595 * 842 / 8
 
-// harmless says whether a field may have come after others signed.
-func (f field) harmless() bool {
-	return f.hides == 0 || f.value != nil && !stamp(f.value) && f.hides <= largestSeal
+// isHarmless reports whether the field may be added after earlier signatures.
+func (f signatureField) isHarmless() bool {
+	return f.coveredArea == 0 || f.value != nil && !isTimestamp(f.value) && f.coveredArea <= maxSealArea
 }
 
-// open reads the first size bytes of a file.
-func open(in io.ReaderAt, size int64) (*revision, error) {
-	conf := model.NewStatelessConfiguration() // others write into the home folder
-	conf.Offline = true                       // else certificates are asked about at addresses that they name
-	ctx, err := api.ReadContext(unbounded, io.NewSectionReader(in, 0, size), conf)
+// openRevision parses the first size bytes of a file.
+func openRevision(in io.ReaderAt, size int64) (*revision, error) {
+	conf := model.NewStatelessConfiguration() // other configurations write to the home directory
+	conf.Offline = true                       // otherwise pdfcpu contacts URLs named in certificates
+	ctx, err := api.ReadContext(noDeadline, io.NewSectionReader(in, 0, size), conf)
 	if err != nil {
 		return nil, fmt.Errorf("signatures: %w", err)
 	}
-	r := &revision{ctx: ctx, fields: map[int]field{}}
+	r := &revision{ctx: ctx, fields: map[int]signatureField{}}
 	if r.root, err = ctx.Catalog(); err != nil {
 		return nil, fmt.Errorf("signatures: %w", err)
 	}
 	seen := map[int]bool{}
-	if form := r.form(); form != nil {
-		r.collect(form["Fields"], nil, seen)
+	if form := r.acroForm(); form != nil {
+		r.collectFields(form["Fields"], nil, seen)
 	}
-	for number, entry := range ctx.Table { // some programs leave them out of the form, or break it
+	for number, entry := range ctx.Table { // some programs omit fields from the form, or corrupt it
 		if d, ok := entry.Object.(types.Dict); ok && !seen[number] && d["FT"] == types.Name("Sig") {
-			r.collect(types.Array{*types.NewIndirectRef(number, 0)}, nil, seen)
+			r.collectFields(types.Array{*types.NewIndirectRef(number, 0)}, nil, seen)
 		}
 	}
 	return r, nil
 }
 
-// form is what the fields hang on; nil where there are none.
-func (r *revision) form() types.Dict {
+// acroForm returns the AcroForm dictionary, or nil.
+func (r *revision) acroForm() types.Dict {
 	form, err := r.ctx.DereferenceDict(r.root["AcroForm"])
 	if err != nil {
 		return nil
@@ -74,8 +74,8 @@ func (r *revision) form() types.Dict {
 	return form
 }
 
-// list gives an array, which may stand elsewhere; nil where there is none.
-func (r *revision) list(o types.Object) types.Array {
+// array resolves o to an array, or returns nil.
+func (r *revision) array(o types.Object) types.Array {
 	if o == nil {
 		return nil
 	}
@@ -86,10 +86,9 @@ func (r *revision) list(o types.Object) types.Array {
 	return all
 }
 
-// collect notes the fields for signatures among those of a list and below them.
-// kind is what the fields above say to be.
-func (r *revision) collect(list types.Object, kind types.Object, seen map[int]bool) {
-	for _, o := range r.list(list) {
+// collectFields records the signature fields in list and its descendants. kind is the inherited field type.
+func (r *revision) collectFields(list types.Object, kind types.Object, seen map[int]bool) {
+	for _, o := range r.array(list) {
 		ref, ok := o.(types.IndirectRef)
 		if !ok || seen[ref.ObjectNumber.Value()] {
 			continue
@@ -97,16 +96,16 @@ func (r *revision) collect(list types.Object, kind types.Object, seen map[int]bo
 		number := ref.ObjectNumber.Value()
 		seen[number] = true
 		d, err := r.ctx.DereferenceDict(ref)
-		if err != nil || !ofForm(d) {
+		if err != nil || !isFieldOrWidget(d) {
 			continue
 		}
 		own := kind
 		if said, ok := d.Find("FT"); ok {
 			own = said
 		}
-		seals, more := r.below(d)
+		widgets, more := r.splitKids(d)
 		if len(more) > 0 {
-			r.collect(more, own, seen)
+			r.collectFields(more, own, seen)
 			continue
 		}
 		if own != types.Name("Sig") {
@@ -116,30 +115,29 @@ func (r *revision) collect(list types.Object, kind types.Object, seen map[int]bo
 		if err != nil {
 			value = nil
 		}
-		f := field{value: value, seals: seals, hides: r.hides(d)}
-		for _, seal := range seals {
+		f := signatureField{value: value, widgets: widgets, coveredArea: r.coveredArea(d)}
+		for _, seal := range widgets {
 			if kid, err := r.ctx.DereferenceDict(*types.NewIndirectRef(seal, 0)); err == nil {
-				f.hides = max(f.hides, r.hides(kid))
+				f.coveredArea = max(f.coveredArea, r.coveredArea(kid))
 			}
 		}
 		r.fields[number] = f
 	}
 }
 
-// ofForm says whether something is a field or a seal and nothing else: a page may
-// call itself one.
-func ofForm(d types.Dict) bool {
+// isFieldOrWidget reports whether d is only a field or a widget. A page object could claim to be a field.
+func isFieldOrWidget(d types.Dict) bool {
 	kind, look := d["Type"], d["Subtype"]
 	return d != nil && (kind == nil || kind == types.Name("Annot")) && (look == nil || look == types.Name("Widget"))
 }
 
-// hides is how much of a page something covers, in square points.
-func (r *revision) hides(d types.Dict) float64 {
+// coveredArea returns the page area that an annotation covers, in square points.
+func (r *revision) coveredArea(d types.Dict) float64 {
 	if _, drawn := d.Find("AP"); !drawn {
 		return 0
 	}
 	var at [4]float64
-	sides := r.list(d["Rect"])
+	sides := r.array(d["Rect"])
 	for i := range at {
 		if len(sides) != len(at) {
 			return math.Inf(1)
@@ -156,28 +154,28 @@ func (r *revision) hides(d types.Dict) float64 {
 	return math.Abs(at[2]-at[0]) * math.Abs(at[3]-at[1])
 }
 
-// below parts what is below a field: seals on pages, and more fields.
-func (r *revision) below(d types.Dict) (seals []int, fields types.Array) {
-	for _, o := range r.list(d["Kids"]) {
+// splitKids splits a field's children into widgets and fields.
+func (r *revision) splitKids(d types.Dict) (widgets []int, fields types.Array) {
+	for _, o := range r.array(d["Kids"]) {
 		ref, ok := o.(types.IndirectRef)
 		if !ok {
 			continue
 		}
 		kid, err := r.ctx.DereferenceDict(ref)
-		if err != nil || !ofForm(kid) {
+		if err != nil || !isFieldOrWidget(kid) {
 			continue
 		}
 		if _, named := kid.Find("T"); named {
 			fields = append(fields, ref)
 		} else {
-			seals = append(seals, ref.ObjectNumber.Value())
+			widgets = append(widgets, ref.ObjectNumber.Value())
 		}
 	}
-	return seals, fields
+	return widgets, fields
 }
 
-// signed lists the fields that have a signature.
-func (r *revision) signed() map[int]bool {
+// signedFields returns the object numbers of the fields that hold a signature.
+func (r *revision) signedFields() map[int]bool {
 	out := map[int]bool{}
 	for number, f := range r.fields {
 		if f.value != nil {
@@ -187,43 +185,41 @@ func (r *revision) signed() map[int]bool {
 	return out
 }
 
-// sums are those of all that a state shows, by the number of the object; the
-// root has 0.
-type sums map[int][sha256.Size]byte
+// objectHashes maps object numbers to hashes for all visible content of a revision. The root has number 0.
+type objectHashes map[int][sha256.Size]byte
 
-// later are the objects of fields that came after those that are kept, or were
-// signed after them, and hide nothing.
-func (r *revision) later(kept map[int]bool) map[int]bool {
+// harmlessAdditions returns the objects of harmless fields that are not in signedBefore.
+func (r *revision) harmlessAdditions(signedBefore map[int]bool) map[int]bool {
 	out := map[int]bool{}
 	for number, f := range r.fields {
-		if kept[number] || !f.harmless() {
+		if signedBefore[number] || !f.isHarmless() {
 			continue
 		}
 		out[number] = true
-		for _, seal := range f.seals {
+		for _, seal := range f.widgets {
 			out[seal] = true
 		}
 	}
 	return out
 }
 
-// sums leaves out what may come with a signature: the objects that are left out,
-// and what proves that certificates were good. kept are fields that are there.
-func (r *revision) sums(kept, left map[int]bool) (sums, error) {
-	w := &walk{revision: r, out: sums{}, left: left, next: slices.Sorted(maps.Keys(kept))}
+// hashObjects hashes the revision without what a later signature may add: the excluded objects and certificate
+// validation data. The fields in signedBefore are always included.
+func (r *revision) hashObjects(signedBefore, excluded map[int]bool) (objectHashes, error) {
+	w := &objectHasher{revision: r, out: objectHashes{}, excluded: excluded, pending: slices.Sorted(maps.Keys(signedBefore))}
 	root := maps.Clone(r.root)
 	for _, name := range []string{"AcroForm", "DSS", "Extensions", "MarkInfo", "Metadata", "Perms", "StructTreeRoot", "Version"} {
 		delete(root, name)
 	}
-	if form := w.others(); form != nil {
+	if form := w.formWithoutSignatures(); form != nil {
 		root["AcroForm"] = form
 	}
 	if err := w.add(0, root); err != nil {
 		return nil, err
 	}
-	for len(w.next) > 0 {
-		number := w.next[len(w.next)-1]
-		w.next = w.next[:len(w.next)-1]
+	for len(w.pending) > 0 {
+		number := w.pending[len(w.pending)-1]
+		w.pending = w.pending[:len(w.pending)-1]
 		if _, known := w.out[number]; known {
 			continue
 		}
@@ -238,24 +234,24 @@ func (r *revision) sums(kept, left map[int]bool) (sums, error) {
 	return w.out, nil
 }
 
-// walk goes through all that can be reached.
-type walk struct {
+// objectHasher hashes all objects reachable from the root.
+type objectHasher struct {
 	*revision
-	out  sums
-	left map[int]bool // left out
-	next []int
-	into hash.Hash
+	out      objectHashes
+	excluded map[int]bool
+	pending  []int
+	into     hash.Hash
 }
 
-// others is the form without signatures: nothing where it has nothing else.
-func (w *walk) others() types.Dict {
-	form := w.form()
+// formWithoutSignatures returns the AcroForm without the excluded signature fields, or nil if nothing else remains.
+func (w *objectHasher) formWithoutSignatures() types.Dict {
+	form := w.acroForm()
 	if form == nil {
 		return nil
 	}
 	form = maps.Clone(form)
 	delete(form, "SigFlags")
-	if len(w.without(form["Fields"])) > 0 {
+	if len(w.filterExcluded(form["Fields"])) > 0 {
 		return form
 	}
 	out := types.Dict{}
@@ -268,15 +264,15 @@ func (w *walk) others() types.Dict {
 	return out
 }
 
-// without is a list without what is left out.
-func (w *walk) without(list types.Object) types.Array {
-	return slices.DeleteFunc(slices.Clone(w.list(list)), func(o types.Object) bool {
+// filterExcluded returns an array without the excluded objects.
+func (w *objectHasher) filterExcluded(list types.Object) types.Array {
+	return slices.DeleteFunc(slices.Clone(w.array(list)), func(o types.Object) bool {
 		ref, ok := o.(types.IndirectRef)
-		return ok && w.left[ref.ObjectNumber.Value()]
+		return ok && w.excluded[ref.ObjectNumber.Value()]
 	})
 }
 
-func (w *walk) add(number int, o types.Object) error {
+func (w *objectHasher) add(number int, o types.Object) error {
 	w.into = sha256.New()
 	if err := w.write(o, 0); err != nil {
 		return err
@@ -285,24 +281,24 @@ func (w *walk) add(number int, o types.Object) error {
 	return nil
 }
 
-// maxDepth bounds what is within one another in one object.
+// maxDepth limits nesting within one object.
 const maxDepth = 100
 
-var errDeep = errors.New("signatures: an object is too deep")
+var errDeep = errors.New("signatures: object is nested too deeply")
 
-// write adds an object to the sum, and the objects that it names to those to come.
-func (w *walk) write(o types.Object, depth int) error {
+// write adds an object to the hash and queues the objects it references.
+func (w *objectHasher) write(o types.Object, depth int) error {
 	if depth > maxDepth {
 		return errDeep
 	}
 	switch o := o.(type) {
 	case nil:
-		w.say("null")
+		w.printf("null")
 	case types.IndirectRef:
-		w.say("%d R", o.ObjectNumber.Value())
-		w.next = append(w.next, o.ObjectNumber.Value())
+		w.printf("%d R", o.ObjectNumber.Value())
+		w.pending = append(w.pending, o.ObjectNumber.Value())
 	case types.Array:
-		w.say("[%d", len(o))
+		w.printf("[%d", len(o))
 		for _, one := range o {
 			if err := w.write(one, depth+1); err != nil {
 				return err
@@ -311,107 +307,108 @@ func (w *walk) write(o types.Object, depth int) error {
 	case types.Dict:
 		return w.dict(o, depth)
 	case types.StreamDict:
-		w.say("stream %d", len(o.Raw))
-		_, _ = w.into.Write(o.Raw) // a sum takes all
+		w.printf("stream %d", len(o.Raw))
+		_, _ = w.into.Write(o.Raw) // a hash never fails
 		return w.dict(o.Dict, depth)
 	default:
 		text := o.PDFString()
-		w.say("%T %d %s", o, len(text), text)
+		w.printf("%T %d %s", o, len(text), text)
 	}
 	return nil
 }
 
-func (w *walk) dict(d types.Dict, depth int) error {
-	w.say("<<")
-	_, pages := d.Find("Count") // a part of the tree of pages, which no signature enters
+func (w *objectHasher) dict(d types.Dict, depth int) error {
+	w.printf("<<")
+	_, pages := d.Find("Count") // a page tree node, which signing never changes
 	for _, name := range slices.Sorted(maps.Keys(d)) {
 		value := d[name]
 		switch {
-		case name == "Annots", name == "Fields", name == "Kids" && !pages: // a signature enters these lists
-			all := w.without(value)
+		case name == "Annots", name == "Fields", name == "Kids" && !pages: // signing adds to these arrays
+			all := w.filterExcluded(value)
 			if len(all) == 0 {
 				continue
 			}
 			value = all
 		}
-		w.say("/%d %s", len(name), name)
+		w.printf("/%d %s", len(name), name)
 		if err := w.write(value, depth+1); err != nil {
 			return err
 		}
 	}
-	w.say(">>")
+	w.printf(">>")
 	return nil
 }
 
-func (w *walk) say(format string, args ...any) { _, _ = fmt.Fprintf(w.into, format+"\n", args...) }
+func (w *objectHasher) printf(format string, args ...any) {
+	_, _ = fmt.Fprintf(w.into, format+"\n", args...)
+}
 
-// follow goes through the states in which a file was signed, up to today's. The
-// function that it returns tells what became of what was signed.
-func follow(in io.ReaderAt, size int64, all []*signed) (func(*signed) document.SignatureState, error) {
+// compareRevisions compares each signed revision with the next, up to the current file. The returned function gives
+// the final state of a signature.
+func compareRevisions(in io.ReaderAt, size int64, all []*foundSignature) (func(*foundSignature) document.SignatureState, error) {
 	var ends []int64
 	for _, s := range all {
-		if s.State == document.SignatureWhole && (len(ends) == 0 || ends[len(ends)-1] != s.end) {
+		if s.State == document.SignatureIntact && (len(ends) == 0 || ends[len(ends)-1] != s.end) {
 			ends = append(ends, s.end)
 		}
 	}
 	if len(ends) == 0 {
-		return nil, nil // there is nothing to be told
+		return nil, nil // no intact signature
 	}
-	changed := int64(-1) // the last state after which something changed
+	changed := int64(-1) // end of the last revision after which content changed
 	there := map[int64]map[int]bool{}
-	var kept map[int]bool
+	var signedBefore map[int]bool
 	for i, end := range append(ends, size) {
 		if i > 0 && i == len(ends) && ends[i-1] == size {
 			break
 		}
-		now, err := open(in, end)
+		now, err := openRevision(in, end)
 		if err != nil {
 			return nil, err
 		}
 		if i > 0 {
-			same, err := unchanged(in, ends[i-1], now, kept)
+			same, err := isUnchanged(in, ends[i-1], now, signedBefore)
 			if err != nil {
 				return nil, err
 			}
-			if !same || i == len(ends) && !ended(in, size) {
+			if !same || i == len(ends) && !hasCleanEnd(in, size) {
 				changed = ends[i-1]
 			}
 		}
-		kept = now.signed()
-		there[end] = kept
+		signedBefore = now.signedFields()
+		there[end] = signedBefore
 	}
-	return func(s *signed) document.SignatureState {
+	return func(s *foundSignature) document.SignatureState {
 		switch {
 		case !there[s.end][s.field]:
-			return document.SignatureInvalid // it is not in the file that it is of
+			return document.SignatureInvalid // the signature is not part of the revision it covers
 		case s.end <= changed:
 			return document.SignatureChanged
 		}
-		return document.SignatureWhole
+		return document.SignatureIntact
 	}, nil
 }
 
-// unchanged says whether a state shows what an earlier one did, in which kept were
-// signed. What may have come since is seen by the later one, so the earlier is read
-// again: two at a time would take twice the memory.
-func unchanged(in io.ReaderAt, earlier int64, now *revision, kept map[int]bool) (bool, error) {
-	left := now.later(kept)
-	after, err := now.sums(kept, left)
+// isUnchanged reports whether now has the same content as the revision that ends at earlier. The allowed additions
+// depend on now, so the earlier revision is parsed again; keeping it would double the memory use.
+func isUnchanged(in io.ReaderAt, earlier int64, now *revision, signedBefore map[int]bool) (bool, error) {
+	excluded := now.harmlessAdditions(signedBefore)
+	after, err := now.hashObjects(signedBefore, excluded)
 	if err != nil {
 		return false, err
 	}
-	was, err := open(in, earlier)
+	was, err := openRevision(in, earlier)
 	if err != nil {
 		return false, err
 	}
-	maps.Copy(left, was.later(kept)) // places that are gone since, with nothing to be seen
-	before, err := was.sums(kept, left)
+	maps.Copy(excluded, was.harmlessAdditions(signedBefore)) // invisible fields that were removed later
+	before, err := was.hashObjects(signedBefore, excluded)
 	return maps.Equal(before, after), err
 }
 
-// ended says whether a file ends as it should: what hangs on behind may be
-// taken for a part of it by one program, and passed over by another.
-func ended(in io.ReaderAt, size int64) bool {
-	tail, err := part(in, max(0, size-1024), size)
-	return err == nil && ending.Match(tail)
+// hasCleanEnd reports whether the file has no data after %%EOF. Viewers disagree on whether such data belongs to the
+// file.
+func hasCleanEnd(in io.ReaderAt, size int64) bool {
+	tail, err := readRange(in, max(0, size-1024), size)
+	return err == nil && trailerPattern.Match(tail)
 }

@@ -1,9 +1,7 @@
-// Package signature checks the digital signatures of PDF files.
+// Package signature verifies the digital signatures of PDF files offline.
 //
-// Nothing is asked of the outside: a room has none. What a signature is of is
-// compared with what the file shows today; more signatures, and what belongs to
-// them, are no change. A file may be hostile: nothing here is called outside a
-// worker process with bounds on time and memory.
+// It compares each signed revision with the current content. Later signatures and their supporting data do not count
+// as changes. Input files are untrusted: call this package only in a worker process with time and memory limits.
 package signature
 
 import (
@@ -23,16 +21,15 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// MaxBytes bounds the files that are checked.
+// MaxBytes is the size of the largest file that is verified.
 const MaxBytes = 100 << 20
 
-// unbounded is what the library gets: whoever must not wait ends the process.
-var unbounded = context.Background()
+// noDeadline is passed to pdfcpu. Timeouts are enforced by killing the worker process.
+var noDeadline = context.Background()
 
-// Check judges the signatures of a file, the earliest first, at most
-// document.MaxSignatures. authorities are those that the room trusts; nil: none.
-// The error says that the file cannot be read well enough.
-func Check(in io.ReaderAt, size int64, authorities *x509.CertPool) (out []document.Signature, err error) {
+// Verify verifies up to document.MaxSignatures signatures of a file, earliest first. authorities holds the trusted
+// CAs; nil trusts none. It returns an error if the file is too large or cannot be parsed.
+func Verify(in io.ReaderAt, size int64, authorities *x509.CertPool) (out []document.Signature, err error) {
 	defer func() {
 		if v := recover(); v != nil {
 			out, err = nil, fmt.Errorf("signatures: %v", v)
@@ -42,18 +39,18 @@ func Check(in io.ReaderAt, size int64, authorities *x509.CertPool) (out []docume
 		return nil, fmt.Errorf("signatures: the file has more than %d bytes", MaxBytes)
 	}
 	if authorities == nil {
-		authorities = x509.NewCertPool() // nil would stand for those of the machine
+		authorities = x509.NewCertPool() // nil would select the system roots
 	}
-	all, err := find(in, size, authorities)
+	all, err := findSignatures(in, size, authorities)
 	if err != nil {
 		return nil, err
 	}
-	since, err := follow(in, size, all)
+	since, err := compareRevisions(in, size, all)
 	if err != nil {
 		return nil, err
 	}
 	for _, s := range all {
-		if s.State == document.SignatureWhole {
+		if s.State == document.SignatureIntact {
 			s.State = since(s)
 		}
 		out = append(out, s.Signature)
@@ -61,56 +58,55 @@ func Check(in io.ReaderAt, size int64, authorities *x509.CertPool) (out []docume
 	return out, nil
 }
 
-// signed is a signature with its place in the file.
-type signed struct {
+// foundSignature is a signature with its location in the file.
+type foundSignature struct {
 	document.Signature
-	field int   // the number of its field's object
-	end   int64 // of the bytes that it is of
+	field int   // object number
+	end   int64 // end of the signed bytes
 }
 
-// find lists the signatures, each with what it says of its own bytes.
-func find(in io.ReaderAt, size int64, authorities *x509.CertPool) ([]*signed, error) {
-	r, err := open(in, size)
+// findSignatures returns the signatures, each verified against its own byte range.
+func findSignatures(in io.ReaderAt, size int64, authorities *x509.CertPool) ([]*foundSignature, error) {
+	r, err := openRevision(in, size)
 	if err != nil {
 		return nil, err
 	}
-	var out []*signed
+	var out []*foundSignature
 	for number, f := range r.fields {
-		if f.value == nil || stamp(f.value) {
+		if f.value == nil || isTimestamp(f.value) {
 			continue
 		}
-		s := &signed{field: number}
-		s.end, err = covered(in, size, f.value)
+		s := &foundSignature{field: number}
+		s.end, err = signedRangeEnd(in, size, f.value)
 		if err != nil {
 			s.State = document.SignatureInvalid
 		}
-		s.judge(in, r.ctx, f.value, authorities)
+		s.verify(in, r.ctx, f.value, authorities)
 		out = append(out, s)
 	}
-	slices.SortFunc(out, func(a, b *signed) int {
+	slices.SortFunc(out, func(a, b *foundSignature) int {
 		if a.end != b.end {
-			return int(a.end - b.end) // of at most MaxBytes
+			return int(a.end - b.end) // at most MaxBytes
 		}
 		return a.field - b.field
 	})
 	return out[:min(len(out), document.MaxSignatures)], nil
 }
 
-// stamp tells of a signature that only says when the file was there: it is a
-// clock's, and nobody's.
-func stamp(value types.Dict) bool {
+// isTimestamp reports whether a signature is a document timestamp, which has no human signer.
+func isTimestamp(value types.Dict) bool {
 	kind := value.NameEntry("SubFilter")
 	return kind != nil && *kind == "ETSI.RFC3161"
 }
 
-var errRange = errors.New("signatures: the signature leaves out parts of the file")
+var errRange = errors.New("signatures: signature does not cover the whole revision")
 
-// ending is how each state of a file ends that was ever saved (ISO 32000-1, 7.5.5).
-var ending = regexp.MustCompile(`startxref\s+\d+\s+%%EOF\s*$`)
+// trailerPattern matches the end of every saved revision (ISO 32000-1, 7.5.5).
+var trailerPattern = regexp.MustCompile(`startxref\s+\d+\s+%%EOF\s*$`)
 
-// covered returns the end of the bytes that a signature is of: all from the
-// file's first to the end of one of its states, without the signature itself.
-func covered(in io.ReaderAt, size int64, value types.Dict) (end int64, err error) {
+// signedRangeEnd returns the end of the signed bytes. They must span from the start of the file to the end of a
+// revision, except for the signature value.
+func signedRangeEnd(in io.ReaderAt, size int64, value types.Dict) (end int64, err error) {
 	list := value.ArrayEntry("ByteRange")
 	if len(list) != 4 {
 		return 0, errRange
@@ -127,33 +123,32 @@ func covered(in io.ReaderAt, size int64, value types.Dict) (end int64, err error
 	if at[0] != 0 || at[1] == 0 || at[2] <= at[1] || end > size {
 		return 0, errRange
 	}
-	if hole, err := part(in, at[1], at[2]); err != nil || !digits.Match(hole) {
+	if hole, err := readRange(in, at[1], at[2]); err != nil || !hexStringPattern.Match(hole) {
 		return 0, errRange
 	}
-	tail, err := part(in, max(at[2], end-1024), end)
-	if err != nil || !ending.Match(tail) {
+	tail, err := readRange(in, max(at[2], end-1024), end)
+	if err != nil || !trailerPattern.Match(tail) {
 		return 0, errRange
 	}
 	return end, nil
 }
 
-// digits is a string as what a signature leaves out must be: itself.
-var digits = regexp.MustCompile(`^<[0-9A-Fa-f\s]*>$`)
+// hexStringPattern matches the only content allowed in the unsigned gap: the signature value.
+var hexStringPattern = regexp.MustCompile(`^<[0-9A-Fa-f\s]*>$`)
 
-// part reads the bytes from one place to another.
-func part(in io.ReaderAt, from, to int64) ([]byte, error) {
+// readRange reads the bytes in [from, to).
+func readRange(in io.ReaderAt, from, to int64) ([]byte, error) {
 	out := make([]byte, to-from)
 	_, err := io.ReadFull(io.NewSectionReader(in, from, to-from), out)
 	return out, err
 }
 
-// judge fills in who signed, and whether the signature fits its bytes. A state
-// that is there already stays.
-func (s *signed) judge(in io.ReaderAt, ctx *model.Context, value types.Dict, authorities *x509.CertPool) {
+// verify fills in the signer and checks the signature against its bytes. A state that is already set is kept.
+func (s *foundSignature) verify(in io.ReaderAt, ctx *model.Context, value types.Dict, authorities *x509.CertPool) {
 	stated := s.State
 	s.State = document.SignatureUnchecked
-	if c := certificateOf(value); c != nil {
-		s.name(c, claimed(c, value).UTC(), authorities)
+	if c := parseSignerCert(value); c != nil {
+		s.setSigner(c, claimedTime(c, value).UTC(), authorities)
 	}
 	authentic := false
 	var found model.SignatureValidationResult
@@ -162,35 +157,35 @@ func (s *signed) judge(in io.ReaderAt, ctx *model.Context, value types.Dict, aut
 	}
 	switch found.Details.SubFilter {
 	case "adbe.pkcs7.detached", "ETSI.CAdES.detached", "adbe.pkcs7.sha1":
-		err := sign.ValidatePKCS7Signatures(unbounded, in, value, false, false, true, 0, authorities, &found, ctx)
+		err := sign.ValidatePKCS7Signatures(noDeadline, in, value, false, false, true, 0, authorities, &found, ctx)
 		if err == nil && len(found.Details.Signers) == 1 {
 			evidence := found.Details.Signers[0].Evidence
-			s.State, authentic = state(evidence), evidence.SignatureAuthenticated == model.True
+			s.State, authentic = stateFromEvidence(evidence), evidence.SignatureAuthenticated == model.True
 		}
 	}
 	if stated != "" {
 		s.State = stated
 	}
-	s.Known = s.Known && authentic // anybody can put another's certificate into a file
+	s.Trusted = s.Trusted && authentic // anyone can embed someone else's certificate
 }
 
-// state is what the evidence for one signer comes to.
-func state(e model.SignerValidationEvidence) document.SignatureState {
+// stateFromEvidence maps pdfcpu's evidence for one signer to a state.
+func stateFromEvidence(e model.SignerValidationEvidence) document.SignatureState {
 	switch {
 	case e.DigestVerified == model.False:
 		return document.SignatureChanged
 	case e.SignatureAuthenticated == model.False, e.ProfileValidated == model.False:
 		return document.SignatureInvalid
 	case e.DigestVerified == model.True && e.SignatureAuthenticated == model.True && e.ProfileValidated == model.True:
-		return document.SignatureWhole
+		return document.SignatureIntact
 	}
 	return document.SignatureUnchecked
 }
 
-// claimed is when somebody says to have signed; zero where nothing is said.
-func claimed(c *certificate, value types.Dict) time.Time {
-	if !c.at.IsZero() {
-		return c.at
+// claimedTime returns the signing time stated by the signer, or zero.
+func claimedTime(c *signerCert, value types.Dict) time.Time {
+	if !c.signedAt.IsZero() {
+		return c.signedAt
 	}
 	o, ok := value.Find("M")
 	if !ok {

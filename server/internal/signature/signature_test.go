@@ -17,7 +17,7 @@ import (
 	"phonghop/server/internal/signature/signaturetest"
 )
 
-var morning = time.Date(2026, 11, 20, 2, 30, 0, 0, time.UTC)
+var signedAt = time.Date(2026, 11, 20, 2, 30, 0, 0, time.UTC)
 
 func check(t *testing.T, file []byte, trusted ...*signaturetest.Signer) []document.Signature {
 	t.Helper()
@@ -25,7 +25,7 @@ func check(t *testing.T, file []byte, trusted ...*signaturetest.Signer) []docume
 	for _, a := range trusted {
 		pool.AddCert(a.Certificate)
 	}
-	got, err := signature.Check(bytes.NewReader(file), int64(len(file)), pool)
+	got, err := signature.Verify(bytes.NewReader(file), int64(len(file)), pool)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -40,65 +40,65 @@ func states(all []document.Signature) string {
 	return strings.Join(out, " ")
 }
 
-func TestWhoSignedAndWhen(t *testing.T) {
-	root := signaturetest.Authority(t, "CA của phòng")
-	person := root.Person(t, "Nguyễn Thị Ánh Tuyết", "UBND tỉnh Thừa Thiên Huế", 2024, 2029)
+func TestSignerAndTime(t *testing.T) {
+	root := signaturetest.NewCA(t, "CA của phòng")
+	person := root.Issue(t, "Nguyễn Thị Ánh Tuyết", "UBND tỉnh Thừa Thiên Huế", 2024, 2029)
 	paper := signaturetest.New(t, "To trinh")
 	if got := check(t, paper.Bytes()); len(got) != 0 {
 		t.Errorf("nobody signed, yet: %v", got)
 	}
-	paper.Sign(person, morning)
-	want := document.Signature{State: document.SignatureWhole, Name: "Nguyễn Thị Ánh Tuyết", Unit: "UBND tỉnh Thừa Thiên Huế", Issuer: "CA của phòng", At: morning, Known: true}
+	paper.Sign(person, signedAt)
+	want := document.Signature{State: document.SignatureIntact, Name: "Nguyễn Thị Ánh Tuyết", Unit: "UBND tỉnh Thừa Thiên Huế", Issuer: "CA của phòng", At: signedAt, Trusted: true}
 	if diff := cmp.Diff([]document.Signature{want}, check(t, paper.Bytes(), root)); diff != "" {
 		t.Error(diff)
 	}
-	want.Known = false
-	for _, trusted := range [][]*signaturetest.Signer{nil, {signaturetest.Authority(t, "CA của phòng")}} {
+	want.Trusted = false
+	for _, trusted := range [][]*signaturetest.Signer{nil, {signaturetest.NewCA(t, "CA của phòng")}} {
 		if diff := cmp.Diff([]document.Signature{want}, check(t, paper.Bytes(), trusted...)); diff != "" {
 			t.Errorf("by an authority that the room does not know: %s", diff)
 		}
 	}
 	late := signaturetest.New(t, "To trinh")
-	late.Sign(root.Person(t, "Trần Văn Bình", "", 2021, 2023), morning)
+	late.Sign(root.Issue(t, "Trần Văn Bình", "", 2021, 2023), signedAt)
 	got := check(t, late.Bytes(), root)
-	if len(got) != 1 || !got[0].Expired || !got[0].Known || got[0].State != document.SignatureWhole {
+	if len(got) != 1 || !got[0].Expired || !got[0].Trusted || got[0].State != document.SignatureIntact {
 		t.Errorf("with a certificate that had expired: %+v", got)
 	}
 }
 
-func TestWhatHappenedSince(t *testing.T) {
-	root := signaturetest.Authority(t, "CA")
-	an, binh := root.Person(t, "An", "", 2024, 2029), root.Person(t, "Bình", "", 2024, 2029)
+func TestChangesAfterSigning(t *testing.T) {
+	root := signaturetest.NewCA(t, "CA")
+	an, binh := root.Issue(t, "An", "", 2024, 2029), root.Issue(t, "Bình", "", 2024, 2029)
 	for _, c := range []struct {
 		name, want string
-		do         func(p *signaturetest.Paper)
+		do         func(p *signaturetest.PDF)
 	}{
-		{"a second signature", "whole whole", func(p *signaturetest.Paper) { p.Sign(binh, morning.Add(time.Hour)) }},
-		{"a second signature where a place was left for it", "whole whole", func(p *signaturetest.Paper) {
-			p.Place()
-			p.Sign(binh, morning.Add(time.Hour))
-			p.Place()
+		{"a second signature", "whole whole", func(p *signaturetest.PDF) { p.Sign(binh, signedAt.Add(time.Hour)) }},
+		{"a second signature where a place was left for it", "whole whole", func(p *signaturetest.PDF) {
+			p.AddEmptyField()
+			p.Sign(binh, signedAt.Add(time.Hour))
+			p.AddEmptyField()
 		}},
-		{"other words", "changed", func(p *signaturetest.Paper) { p.Rewrite("Quyet dinh") }},
-		{"other words, then a second signature", "changed whole", func(p *signaturetest.Paper) {
-			p.Rewrite("Quyet dinh")
-			p.Sign(binh, morning.Add(time.Hour))
+		{"other words", "changed", func(p *signaturetest.PDF) { p.SetText("Quyet dinh") }},
+		{"other words, then a second signature", "changed whole", func(p *signaturetest.PDF) {
+			p.SetText("Quyet dinh")
+			p.Sign(binh, signedAt.Add(time.Hour))
 		}},
-		{"a second signature, then other words", "changed changed", func(p *signaturetest.Paper) {
-			p.Sign(binh, morning.Add(time.Hour))
-			p.Rewrite("Quyet dinh")
+		{"a second signature, then other words", "changed changed", func(p *signaturetest.PDF) {
+			p.Sign(binh, signedAt.Add(time.Hour))
+			p.SetText("Quyet dinh")
 		}},
-		{"the same words again", "whole", func(p *signaturetest.Paper) { p.Rewrite("To trinh") }},
-		{"a note on the page", "changed", func(p *signaturetest.Paper) {
+		{"the same words again", "whole", func(p *signaturetest.PDF) { p.SetText("To trinh") }},
+		{"a note on the page", "changed", func(p *signaturetest.PDF) {
 			p.Save(map[int]string{3: "<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R/Resources<</Font<</F 5 0 R>>>>/Annots[6 0 R 9 0 R]>>",
 				9: "<</Type/Annot/Subtype/Text/Rect[10 10 30 30]/Contents(x)>>"})
 		}},
-		{"another seal", "changed", func(p *signaturetest.Paper) {
+		{"another seal", "changed", func(p *signaturetest.PDF) {
 			p.Save(map[int]string{8: "<</Type/XObject/Subtype/Form/BBox[0 0 160 50]/Length 0>>\nstream\n\nendstream"})
 		}},
 	} {
 		p := signaturetest.New(t, "To trinh")
-		p.Sign(an, morning)
+		p.Sign(an, signedAt)
 		c.do(p)
 		if got := states(check(t, p.Bytes(), root)); got != c.want {
 			t.Errorf("%s: %q, want %q", c.name, got, c.want)
@@ -106,12 +106,11 @@ func TestWhatHappenedSince(t *testing.T) {
 	}
 }
 
-// A signature tells only of what it is of.
-func TestWhatASignatureIsOf(t *testing.T) {
+func TestByteRangeMustCoverRevision(t *testing.T) {
 	p := signaturetest.New(t, "To trinh")
-	p.Sign(signaturetest.Authority(t, "CA").Person(t, "An", "", 2024, 2029), morning)
+	p.Sign(signaturetest.NewCA(t, "CA").Issue(t, "An", "", 2024, 2029), signedAt)
 	whole := p.Bytes()
-	ranged := func(from, to, end int) string { // how much more or less than it says
+	ranged := func(from, to, end int) string { // offsets from the real range
 		var at [3]int
 		begin := bytes.Index(whole, []byte("/ByteRange"))
 		if _, err := fmt.Sscanf(string(whole[begin:]), "/ByteRange[0 %d %d %d]", &at[0], &at[1], &at[2]); err != nil {
@@ -136,18 +135,18 @@ func TestWhatASignatureIsOf(t *testing.T) {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}
-	if got, err := signature.Check(strings.NewReader("no paper"), 8, nil); err == nil {
+	if got, err := signature.Verify(strings.NewReader("no paper"), 8, nil); err == nil {
 		t.Errorf("of a file that is none: %v", got)
 	}
 }
 
-func TestAuthorities(t *testing.T) {
-	a, b, c := signaturetest.Authority(t, "A"), signaturetest.Authority(t, "B"), signaturetest.Authority(t, "C")
+func TestLoadTrustedCAs(t *testing.T) {
+	a, b, c := signaturetest.NewCA(t, "A"), signaturetest.NewCA(t, "B"), signaturetest.NewCA(t, "C")
 	text := func(s *signaturetest.Signer) []byte {
 		return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: s.Certificate.Raw})
 	}
 	line := bytes.Clone(a.Certificate.Raw)
-	line[len(line)-1] = '\n' // as one signature of 40 ends in a byte that looks like space
+	line[len(line)-1] = '\n' // about one signature in 40 ends in a whitespace byte
 	space, err := x509.ParseCertificate(line)
 	if err != nil {
 		t.Fatal(err)
@@ -156,7 +155,7 @@ func TestAuthorities(t *testing.T) {
 	for _, one := range []*x509.Certificate{a.Certificate, b.Certificate, c.Certificate, space} {
 		want.AddCert(one)
 	}
-	got := signature.Authorities(fstest.MapFS{
+	got := signature.LoadTrustedCAs(fstest.MapFS{
 		"a.cer": {Data: append(bytes.Clone(a.Certificate.Raw), "\r\n"...)}, "space.cer": {Data: line}, "two.pem": {Data: append(text(b), text(c)...)}, "README.txt": {Data: []byte("x")}, "more/d.pem": {Data: text(a)},
 	})
 	if !got.Equal(want) {

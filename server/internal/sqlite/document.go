@@ -107,8 +107,8 @@ func (d *Documents) Original(ctx context.Context, hash string) (o document.Origi
 	return o, nil
 }
 
-// MadeOf implements document.Store.
-func (d *Documents) MadeOf(ctx context.Context, original string) (hash string, err error) {
+// ConvertedFrom implements document.Store.
+func (d *Documents) ConvertedFrom(ctx context.Context, original string) (hash string, err error) {
 	err = d.db.read.QueryRowContext(ctx, `SELECT d.hash FROM original o JOIN document d ON d.id = o.document WHERE o.hash = ? ORDER BY d.id DESC LIMIT 1`, original).Scan(&hash)
 	if err != nil {
 		return "", fmt.Errorf("what was made of %s: %w", original, d.unknown(err))
@@ -135,7 +135,7 @@ func (d *Documents) PutText(ctx context.Context, hash string, page int, text doc
 		return fmt.Errorf("keep page %d of %s: %w", page, hash, err)
 	}
 	err = d.db.updateRecords(ctx, kept.PageRecord(hash, page), func(c *change) error {
-		r, err := c.exec(c.w.putText, page, text.String(), words, text.Edition, hash)
+		r, err := c.exec(c.w.putText, page, text.String(), words, text.RendererVersion, hash)
 		if err = d.some(r, err); err != nil {
 			return err
 		}
@@ -156,7 +156,7 @@ func (d *Documents) Text(ctx context.Context, hash string, page int) (document.T
 		WHERE d.hash = ? AND p.number = ?`, hash, page).Scan(&words, &edition)
 	if err == nil {
 		text, err = kept.UnpackWords(words)
-		text.Edition = edition
+		text.RendererVersion = edition
 	}
 	if err != nil {
 		return document.Text{}, fmt.Errorf("text of page %d of %s: %w", page, hash, d.unknown(err))
@@ -164,8 +164,8 @@ func (d *Documents) Text(ctx context.Context, hash string, page int) (document.T
 	return text, nil
 }
 
-// Unread implements document.Store.
-func (d *Documents) Unread(ctx context.Context) ([]document.Unread, error) {
+// ListPendingText implements document.Store.
+func (d *Documents) ListPendingText(ctx context.Context) ([]document.PendingText, error) {
 	rows, err := d.db.read.QueryContext(ctx, `
 		SELECT d.hash, CASE
 			WHEN NOT EXISTS (SELECT 1 FROM page WHERE document = d.id AND number = 1) THEN 1
@@ -175,9 +175,9 @@ func (d *Documents) Unread(ctx context.Context) ([]document.Unread, error) {
 		FROM document d
 		WHERE (SELECT count(*) FROM page WHERE document = d.id AND number <= d.pages) < d.pages
 		ORDER BY d.hash`)
-	var out []document.Unread
+	var out []document.PendingText
 	if err == nil {
-		out, err = collect(rows, func(u *document.Unread) []any { return []any{&u.Hash, &u.Next} })
+		out, err = collect(rows, func(u *document.PendingText) []any { return []any{&u.Hash, &u.NextPage} })
 	}
 	if err != nil {
 		return nil, fmt.Errorf("list the unread documents: %w", d.db.closed(err))
@@ -185,14 +185,14 @@ func (d *Documents) Unread(ctx context.Context) ([]document.Unread, error) {
 	return out, nil
 }
 
-// Outdated implements document.Store.
-func (d *Documents) Outdated(ctx context.Context, edition int) ([]document.Unread, error) {
+// ListOutdatedText implements document.Store.
+func (d *Documents) ListOutdatedText(ctx context.Context, edition int) ([]document.PendingText, error) {
 	rows, err := d.db.read.QueryContext(ctx, `
 		SELECT d.hash, min(p.number) FROM page p JOIN document d ON d.id = p.document
 		WHERE p.edition < ? GROUP BY d.id ORDER BY d.id DESC`, edition)
-	var out []document.Unread
+	var out []document.PendingText
 	if err == nil {
-		out, err = collect(rows, func(u *document.Unread) []any { return []any{&u.Hash, &u.Next} })
+		out, err = collect(rows, func(u *document.PendingText) []any { return []any{&u.Hash, &u.NextPage} })
 	}
 	if err != nil {
 		return nil, fmt.Errorf("list the outdated texts: %w", d.db.closed(err))

@@ -42,8 +42,8 @@ func (d *Drawer) Open(ctx context.Context, name string) (drawer.File, bool, erro
 	return f, true, nil
 }
 
-// Keep implements drawer.Store.
-func (d *Drawer) Keep(ctx context.Context, f drawer.File) error {
+// Put implements drawer.Store.
+func (d *Drawer) Put(ctx context.Context, f drawer.File) error {
 	err := d.db.updateRecords(ctx, kept.DrawerRecord(f.Name), func(c *change) error {
 		_, err := c.run(`INSERT INTO drawer (name, title, by, at, data) VALUES (?, ?, ?, ?, ?)
 			ON CONFLICT (name) DO UPDATE SET title = excluded.title, by = excluded.by, at = excluded.at, data = excluded.data`,
@@ -56,8 +56,8 @@ func (d *Drawer) Keep(ctx context.Context, f drawer.File) error {
 	return nil
 }
 
-// Drop implements drawer.Store.
-func (d *Drawer) Drop(ctx context.Context, name string) error {
+// Delete implements drawer.Store.
+func (d *Drawer) Delete(ctx context.Context, name string) error {
 	err := d.db.updateRecords(ctx, kept.DrawerRecord(name), func(c *change) error {
 		_, err := c.run(`DELETE FROM drawer WHERE name = ?`, name)
 		return err

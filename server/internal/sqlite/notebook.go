@@ -18,7 +18,7 @@ type Notes struct{ db *DB }
 func (db *DB) Notes() *Notes { return &Notes{db} }
 
 // Load implements notebook.Store.
-func (n *Notes) Load(ctx context.Context, b notebook.Book, reducer int) (notebook.Saved, error) {
+func (n *Notes) Load(ctx context.Context, b notebook.BookID, reducer int) (notebook.Saved, error) {
 	var saved notebook.Saved
 	err := n.db.view(ctx, func(tx *sql.Tx) error {
 		var book int64
@@ -54,7 +54,7 @@ func (n *Notes) Load(ctx context.Context, b notebook.Book, reducer int) (noteboo
 }
 
 // Append implements notebook.Store.
-func (n *Notes) Append(ctx context.Context, b notebook.Book, e notebook.Entry, quiet ...notebook.Answer) error {
+func (n *Notes) Append(ctx context.Context, b notebook.BookID, e notebook.Entry, quiet ...notebook.Result) error {
 	err := n.db.update(ctx, func(c *change) error {
 		if err := c.settle(b, quiet); err != nil {
 			return err
@@ -86,8 +86,8 @@ func (n *Notes) Append(ctx context.Context, b notebook.Book, e notebook.Entry, q
 	return nil
 }
 
-// Settle implements notebook.Store.
-func (n *Notes) Settle(ctx context.Context, b notebook.Book, quiet ...notebook.Answer) error {
+// SaveResults implements notebook.Store.
+func (n *Notes) SaveResults(ctx context.Context, b notebook.BookID, quiet ...notebook.Result) error {
 	err := n.db.update(ctx, func(c *change) error { return c.settle(b, quiet) })
 	if err != nil {
 		return fmt.Errorf("keep answers: %w", err)
@@ -95,7 +95,7 @@ func (n *Notes) Settle(ctx context.Context, b notebook.Book, quiet ...notebook.A
 	return nil
 }
 
-func (c *change) settle(b notebook.Book, quiet []notebook.Answer) error {
+func (c *change) settle(b notebook.BookID, quiet []notebook.Result) error {
 	all := make([]room.Receipt, 0, len(quiet))
 	for _, a := range quiet {
 		all = append(all, kept.ReceiptOf(b, a))
@@ -108,26 +108,26 @@ func (c *change) settle(b notebook.Book, quiet []notebook.Answer) error {
 }
 
 // Find implements notebook.Store.
-func (n *Notes) Find(ctx context.Context, b notebook.Book, client, command string) (notebook.Answer, bool, error) {
-	a := notebook.Answer{Client: client, Command: command}
+func (n *Notes) Find(ctx context.Context, b notebook.BookID, client, command string) (notebook.Result, bool, error) {
+	a := notebook.Result{Client: client, Command: command}
 	err := n.db.read.QueryRowContext(ctx, `SELECT e.seq FROM note_book b JOIN note_entry e ON e.book = b.id
 		WHERE b.person = ? AND b.meeting = ? AND e.client = ? AND e.command = ?`, b.Person, b.Meeting, client, command).Scan(&a.Seq)
 	if err == nil {
 		return a, true, nil
 	}
 	if !errors.Is(err, sql.ErrNoRows) {
-		return notebook.Answer{}, false, fmt.Errorf("look for a note: %w", n.db.closed(err))
+		return notebook.Result{}, false, fmt.Errorf("look for a note: %w", n.db.closed(err))
 	}
 	r, ok, err := n.db.Log().Receipt(ctx, kept.AnswersOf(b), room.Key{Person: b.Person, Client: client, Command: command})
 	if err != nil || !ok {
-		return notebook.Answer{}, false, err
+		return notebook.Result{}, false, err
 	}
 	return kept.AnswerOf(r), true, nil
 }
 
 // SaveSnapshot implements notebook.Store. One that is ahead of its book is
 // refused.
-func (n *Notes) SaveSnapshot(ctx context.Context, b notebook.Book, reducer int, s notebook.Snapshot) error {
+func (n *Notes) SaveSnapshot(ctx context.Context, b notebook.BookID, reducer int, s notebook.Snapshot) error {
 	err := n.db.update(ctx, func(c *change) error {
 		r, err := c.run(`INSERT INTO note_snapshot (book, seq, reducer, state)
 			SELECT b.id, ?, ?, ? FROM note_book b WHERE b.person = ? AND b.meeting = ?
@@ -148,12 +148,12 @@ func (n *Notes) SaveSnapshot(ctx context.Context, b notebook.Book, reducer int, 
 	return nil
 }
 
-// Drop implements notebook.Store.
-func (n *Notes) Drop(ctx context.Context, b notebook.Book, seqs []uint64) error {
+// Compact implements notebook.Store.
+func (n *Notes) Compact(ctx context.Context, b notebook.BookID, seqs []uint64) error {
 	err := n.db.update(ctx, func(c *change) error {
-		var answers []notebook.Answer
+		var answers []notebook.Result
 		for _, seq := range seqs {
-			a := notebook.Answer{Seq: seq}
+			a := notebook.Result{Seq: seq}
 			err := c.db.QueryRowContext(c.ctx, `DELETE FROM note_entry WHERE book = (SELECT id FROM note_book WHERE person = ? AND meeting = ?)
 				AND seq = ? AND seq < (SELECT max(seq) FROM note_entry e WHERE e.book = note_entry.book)
 				RETURNING client, command`, b.Person, b.Meeting, int64(seq)).Scan(&a.Client, &a.Command)

@@ -24,7 +24,7 @@ func (o *Outbox) Add(ctx context.Context, m outbox.Mailing) error {
 	}
 	err = o.db.update(ctx, func(c *change) error {
 		r, err := c.run(`INSERT INTO mailing (name, meeting, at, until, files) VALUES (?, ?, ?, ?, ?) ON CONFLICT (name) DO NOTHING`,
-			m.ID, m.Meeting, m.At.UnixMilli(), m.Until.UnixMilli(), string(files))
+			m.ID, m.Meeting, m.At.UnixMilli(), m.Expires.UnixMilli(), string(files))
 		if err != nil {
 			return err
 		}
@@ -35,7 +35,7 @@ func (o *Outbox) Add(ctx context.Context, m outbox.Mailing) error {
 		if err != nil {
 			return err
 		}
-		for _, l := range m.Letters {
+		for _, l := range m.Emails {
 			body, err := json.Marshal(l)
 			if err != nil {
 				return err
@@ -46,7 +46,7 @@ func (o *Outbox) Add(ctx context.Context, m outbox.Mailing) error {
 				return err
 			}
 			_, err = c.run(`INSERT INTO letter (mailing, person, address, state, at, about, body) VALUES (?, ?, ?, 'waiting', ?, ?, ?)`,
-				id, l.Person, l.To.Address, m.At.UnixMilli(), string(l.About), string(body))
+				id, l.Person, l.To.Address, m.At.UnixMilli(), string(l.Metadata), string(body))
 			if err != nil {
 				return err
 			}
@@ -65,8 +65,8 @@ func (c *change) dropFiles() error {
 	return err
 }
 
-// Waiting implements outbox.Store.
-func (o *Outbox) Waiting(ctx context.Context) ([]outbox.Mailing, error) {
+// ListPending implements outbox.Store.
+func (o *Outbox) ListPending(ctx context.Context) ([]outbox.Mailing, error) {
 	rows, err := o.db.read.QueryContext(ctx, `SELECT m.id, m.name, m.meeting, m.at, m.until, m.files, l.about, l.body
 		FROM letter l JOIN mailing m ON m.id = l.mailing WHERE l.state = 'waiting' ORDER BY m.id, l.person`)
 	var found kept.Mailings
@@ -79,8 +79,8 @@ func (o *Outbox) Waiting(ctx context.Context) ([]outbox.Mailing, error) {
 	return found.All, nil
 }
 
-// Waits implements outbox.Store.
-func (o *Outbox) Waits(ctx context.Context, mailing string, person roster.PersonID) (waits bool, err error) {
+// IsPending implements outbox.Store.
+func (o *Outbox) IsPending(ctx context.Context, mailing string, person roster.PersonID) (waits bool, err error) {
 	err = o.db.read.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM letter l JOIN mailing m ON m.id = l.mailing
 		WHERE m.name = ? AND l.person = ? AND l.state = 'waiting')`, mailing, person).Scan(&waits)
 	if err != nil {
@@ -89,12 +89,12 @@ func (o *Outbox) Waits(ctx context.Context, mailing string, person roster.Person
 	return waits, nil
 }
 
-// Settle implements outbox.Store.
-func (o *Outbox) Settle(ctx context.Context, r outbox.Record) error {
+// SaveOutcome implements outbox.Store.
+func (o *Outbox) SaveOutcome(ctx context.Context, r outbox.Delivery) error {
 	err := o.db.update(ctx, func(c *change) error {
 		_, err := c.run(`UPDATE letter SET state = ?, at = ?, code = ?, said = ?, body = ''
 			WHERE (state = 'waiting' OR state = 'replaced' AND ? = 'sent') AND person = ? AND mailing = (SELECT id FROM mailing WHERE name = ?)`,
-			string(r.State), r.At.UnixMilli(), r.Code, r.Said, string(r.State), r.Person, r.Mailing)
+			string(r.State), r.At.UnixMilli(), r.Code, r.ServerReply, string(r.State), r.Person, r.Mailing)
 		if err != nil {
 			return err
 		}
@@ -106,11 +106,11 @@ func (o *Outbox) Settle(ctx context.Context, r outbox.Record) error {
 	return nil
 }
 
-// Records implements outbox.Store.
-func (o *Outbox) Records(ctx context.Context, meeting string) ([]outbox.Record, error) {
+// Deliveries implements outbox.Store.
+func (o *Outbox) Deliveries(ctx context.Context, meeting string) ([]outbox.Delivery, error) {
 	rows, err := o.db.read.QueryContext(ctx, `SELECT m.name, l.person, l.address, l.state, l.at, l.code, l.said, l.about
 		FROM letter l JOIN mailing m ON m.id = l.mailing WHERE m.meeting = ? ORDER BY m.id, l.person`, meeting)
-	var out []outbox.Record
+	var out []outbox.Delivery
 	if err == nil {
 		err = each(rows, (*kept.Mailed).Fields, func(m kept.Mailed) error {
 			out = append(out, m.Record())

@@ -155,11 +155,11 @@ func TestSearchOfOlderTexts(t *testing.T) {
 			t.Errorf("%q is found on %q, %v, want %q", typed, got, err, want)
 		}
 	}
-	old, err := again.Outdated(t.Context(), 2)
-	if err != nil || len(old) != 1 || old[0].Next != 1 {
+	old, err := again.ListOutdatedText(t.Context(), 2)
+	if err != nil || len(old) != 1 || old[0].NextPage != 1 {
 		t.Errorf("outdated: %v, %v", old, err)
 	}
-	if old, err = again.Outdated(t.Context(), 1); err != nil || len(old) != 0 {
+	if old, err = again.ListOutdatedText(t.Context(), 1); err != nil || len(old) != 0 {
 		t.Errorf("older than the first edition: %v, %v", old, err)
 	}
 }

@@ -25,10 +25,10 @@ func Ballots(t *testing.T, place func(t *testing.T) (open func() ballotbox.Store
 func Box(t testing.TB, s ballotbox.Store, vote string, marks, voters int) {
 	t.Helper()
 	b := ballotbox.Box{Vote: vote, Private: bytes.Repeat([]byte("private-key-"), 100), Public: []byte("public")}
-	if _, err := s.Make(t.Context(), b); err != nil {
+	if _, err := s.Create(t.Context(), b); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.Furnish(t.Context(), vote, []byte("{}"), marks, voters); err != nil {
+	if err := s.Allocate(t.Context(), vote, []byte("{}"), marks, voters); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -60,7 +60,7 @@ func ballotsAreKept(t *testing.T, open func() ballotbox.Store) {
 	Box(t, s, vote, 1, 20)
 	first, second := cast(1, 0), cast(2, 1)
 	for i, err := range Add(t, s, first, second, first) {
-		if want := []error{nil, nil, ballotbox.ErrAlready}[i]; !errors.Is(err, want) {
+		if want := []error{nil, nil, ballotbox.ErrDuplicate}[i]; !errors.Is(err, want) {
 			t.Errorf("ballot %d: %v", i, err)
 		}
 	}
@@ -68,11 +68,11 @@ func ballotsAreKept(t *testing.T, open func() ballotbox.Store) {
 	other.Marks = []int{2}
 	stray := cast(3, 0)
 	stray.Vote = "m/i/w"
-	if got := Add(t, s, other, stray); !errors.Is(got[0], ballotbox.ErrUsed) || !errors.Is(got[1], ballotbox.ErrNoVote) {
+	if got := Add(t, s, other, stray); !errors.Is(got[0], ballotbox.ErrTokenUsed) || !errors.Is(got[1], ballotbox.ErrNoVote) {
 		t.Errorf("%v", got)
 	}
 	s = open()
-	if got := Add(t, s, first)[0]; !errors.Is(got, ballotbox.ErrAlready) {
+	if got := Add(t, s, first)[0]; !errors.Is(got, ballotbox.ErrDuplicate) {
 		t.Errorf("after a restart: %v", got)
 	}
 	if _, err := s.Ballots(ctx, vote); !errors.Is(err, ballotbox.ErrNoVote) {
@@ -91,7 +91,7 @@ func ballotsAreKept(t *testing.T, open func() ballotbox.Store) {
 			t.Errorf("%+v", b)
 		}
 	}
-	if got := Add(t, s, cast(4, 0), second); !errors.Is(got[0], ballotbox.ErrSealed) || !errors.Is(got[1], ballotbox.ErrAlready) {
+	if got := Add(t, s, cast(4, 0), second); !errors.Is(got[0], ballotbox.ErrSealed) || !errors.Is(got[1], ballotbox.ErrDuplicate) {
 		t.Errorf("after the close: %v", got)
 	}
 	if again, err := s.Seal(ctx, vote); err != nil || len(again) != 2 {
@@ -127,7 +127,7 @@ func boxKeys(t *testing.T, open func() ballotbox.Store) {
 	s := open()
 	first := ballotbox.Box{Vote: vote, Private: []byte("first"), Public: []byte("public 1")}
 	for _, b := range []ballotbox.Box{first, {Vote: vote, Private: []byte("second"), Public: []byte("public 2")}} {
-		if got, err := s.Make(t.Context(), b); err != nil || string(got.Private) != "first" || string(got.Public) != "public 1" {
+		if got, err := s.Create(t.Context(), b); err != nil || string(got.Private) != "first" || string(got.Public) != "public 1" {
 			t.Errorf("made %+v, %v", got, err)
 		}
 	}
@@ -186,7 +186,7 @@ func manyMarks(t *testing.T, open func() ballotbox.Store) {
 	more.Marks = append(slices.Clone(b.Marks), 450)
 	beyond := cast(4, 500)
 	got := Add(t, s, b, blank, more, beyond)
-	if got[0] != nil || got[1] != nil || !errors.Is(got[2], ballotbox.ErrIllegal) || !errors.Is(got[3], ballotbox.ErrIllegal) {
+	if got[0] != nil || got[1] != nil || !errors.Is(got[2], ballotbox.ErrInvalidBallot) || !errors.Is(got[3], ballotbox.ErrInvalidBallot) {
 		t.Fatalf("%v", got)
 	}
 	list, err := s.Seal(t.Context(), vote)

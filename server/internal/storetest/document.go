@@ -101,8 +101,8 @@ func documentTexts(t *testing.T, open func() document.Store) {
 	}
 	want := map[int]document.Text{
 		1: pageText("Ủy", "ban", "nhân", "dân", `"`, "\x00"),
-		2: {Edition: 3},
-		3: {Cut: true, Lines: pageText(strings.Repeat("ữ", 100_000)).Lines},
+		2: {RendererVersion: 3},
+		3: {Truncated: true, Lines: pageText(strings.Repeat("ữ", 100_000)).Lines},
 	}
 	for range 2 {
 		for page, text := range want {
@@ -132,9 +132,9 @@ func documentTexts(t *testing.T, open func() document.Store) {
 
 func documentUnread(t *testing.T, open func() document.Store) {
 	s := open()
-	check := func(want ...document.Unread) {
+	check := func(want ...document.PendingText) {
 		t.Helper()
-		got, err := s.Unread(t.Context())
+		got, err := s.ListPendingText(t.Context())
 		if err != nil || fmt.Sprint(got) != fmt.Sprint(want) {
 			t.Fatalf("Unread: %v, %v, want %v", got, err, want)
 		}
@@ -144,14 +144,14 @@ func documentUnread(t *testing.T, open func() document.Store) {
 		putDocument(t, s, r)
 	}
 	a, b, c := hash("a"), hash("b"), hash("c")
-	check(document.Unread{Hash: a, Next: 1}, document.Unread{Hash: b, Next: 1}, document.Unread{Hash: c, Next: 1})
+	check(document.PendingText{Hash: a, NextPage: 1}, document.PendingText{Hash: b, NextPage: 1}, document.PendingText{Hash: c, NextPage: 1})
 	putText(t, s, a, 1, document.Text{})
 	putText(t, s, b, 1, pageText("x"))
 	putText(t, s, c, 2, pageText("x"))
-	check(document.Unread{Hash: a, Next: 2}, document.Unread{Hash: c, Next: 1})
+	check(document.PendingText{Hash: a, NextPage: 2}, document.PendingText{Hash: c, NextPage: 1})
 	putText(t, s, c, 1, pageText("x"))
 	s = open()
-	check(document.Unread{Hash: a, Next: 2}, document.Unread{Hash: c, Next: 3})
+	check(document.PendingText{Hash: a, NextPage: 2}, document.PendingText{Hash: c, NextPage: 3})
 	putText(t, s, a, 2, pageText("x"))
 	putText(t, s, c, 3, pageText("x"))
 	check()
@@ -164,12 +164,12 @@ func documentOutdated(t *testing.T, open func() document.Store) {
 	}
 	at := func(digit string, page, edition int) {
 		text := pageText("x")
-		text.Edition = edition
+		text.RendererVersion = edition
 		putText(t, s, hash(digit), page, text)
 	}
-	check := func(edition int, want ...document.Unread) {
+	check := func(edition int, want ...document.PendingText) {
 		t.Helper()
-		got, err := s.Outdated(t.Context(), edition)
+		got, err := s.ListOutdatedText(t.Context(), edition)
 		if err != nil || fmt.Sprint(got) != fmt.Sprint(want) {
 			t.Fatalf("Outdated: %v, %v, want %v", got, err, want)
 		}
@@ -182,11 +182,11 @@ func documentOutdated(t *testing.T, open func() document.Store) {
 	at("c", 2, 3)
 	s = open()
 	check(1)
-	check(2, document.Unread{Hash: hash("a"), Next: 2})
-	check(3, document.Unread{Hash: hash("a"), Next: 2}, document.Unread{Hash: hash("b"), Next: 1})
+	check(2, document.PendingText{Hash: hash("a"), NextPage: 2})
+	check(3, document.PendingText{Hash: hash("a"), NextPage: 2}, document.PendingText{Hash: hash("b"), NextPage: 1})
 	at("a", 2, 3)
 	at("b", 1, 3)
-	check(3, document.Unread{Hash: hash("a"), Next: 3}, document.Unread{Hash: hash("b"), Next: 2})
+	check(3, document.PendingText{Hash: hash("a"), NextPage: 3}, document.PendingText{Hash: hash("b"), NextPage: 2})
 }
 
 func documentOriginals(t *testing.T, open func() document.Store) {
@@ -209,7 +209,7 @@ func documentOriginals(t *testing.T, open func() document.Store) {
 		if got, err := s.Original(t.Context(), hash(digit)); err != nil || got != of {
 			t.Errorf("Original: %v, %v, want %v", got, err, of)
 		}
-		if got, err := s.MadeOf(t.Context(), of.Hash); err != nil || got != hash(last) {
+		if got, err := s.ConvertedFrom(t.Context(), of.Hash); err != nil || got != hash(last) {
 			t.Errorf("MadeOf: %s, %v, want %s", got, err, last)
 		}
 	}
@@ -228,7 +228,7 @@ func documentOriginals(t *testing.T, open func() document.Store) {
 	if err := s.DeleteDocument(t.Context(), hash("b")); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.MadeOf(t.Context(), first.Hash); !errors.Is(err, document.ErrUnknown) {
+	if _, err := s.ConvertedFrom(t.Context(), first.Hash); !errors.Is(err, document.ErrUnknown) {
 		t.Errorf("MadeOf after the document is gone: %v, want ErrUnknown", err)
 	}
 }

@@ -15,7 +15,7 @@ func Drawer(t *testing.T, place func(t *testing.T) (open func() drawer.Store)) {
 	other := drawer.File{Name: "form/notice", Title: "Mẫu.docx", By: "p2", At: noon, Data: []byte{0}}
 	apart := drawer.File{Name: "forms", Title: "_", By: "p2", At: noon, Data: []byte("x")}
 	for _, f := range []drawer.File{apart, other, {Name: first.Name, Title: "cũ", By: "p2", At: noon, Data: []byte("old")}, first} {
-		if err := s.Keep(t.Context(), f); err != nil {
+		if err := s.Put(t.Context(), f); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -31,7 +31,7 @@ func Drawer(t *testing.T, place func(t *testing.T) (open func() drawer.Store)) {
 		t.Errorf("listed %+v, %v", got, err)
 	}
 	for range 2 {
-		if err := s.Drop(t.Context(), first.Name); err != nil {
+		if err := s.Delete(t.Context(), first.Name); err != nil {
 			t.Error(err)
 		}
 	}

@@ -25,13 +25,13 @@ func Notes(t *testing.T, place func(t *testing.T) (open func() notebook.Store)) 
 	}
 }
 
-var mine = notebook.Book{Person: "an", Meeting: "m1"}
+var mine = notebook.BookID{Person: "an", Meeting: "m1"}
 
 func note(seq uint64) notebook.Entry {
 	return notebook.Entry{Seq: seq, Client: "c", Command: fmt.Sprint("k", seq), At: noon, Body: fmt.Appendf(nil, `{"n":%d}`, seq)}
 }
 
-func keepNotes(t *testing.T, s notebook.Store, b notebook.Book, all ...notebook.Entry) {
+func keepNotes(t *testing.T, s notebook.Store, b notebook.BookID, all ...notebook.Entry) {
 	t.Helper()
 	for _, e := range all {
 		if err := s.Append(t.Context(), b, e); err != nil {
@@ -40,7 +40,7 @@ func keepNotes(t *testing.T, s notebook.Store, b notebook.Book, all ...notebook.
 	}
 }
 
-func wantNotes(t *testing.T, s notebook.Store, b notebook.Book, reducer int, want notebook.Saved) {
+func wantNotes(t *testing.T, s notebook.Store, b notebook.BookID, reducer int, want notebook.Saved) {
 	t.Helper()
 	got, err := s.Load(t.Context(), b, reducer)
 	if err != nil {
@@ -73,7 +73,7 @@ func notesConflict(t *testing.T, open func() notebook.Store) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if err := s.Append(t.Context(), notebook.Book{Person: "new", Meeting: "m1"}, note(2)); !errors.Is(err, notebook.ErrConflict) {
+	if err := s.Append(t.Context(), notebook.BookID{Person: "new", Meeting: "m1"}, note(2)); !errors.Is(err, notebook.ErrConflict) {
 		t.Errorf("a new book from 2: %v", err)
 	}
 	keepNotes(t, s, mine, note(3))
@@ -84,13 +84,13 @@ func notesWishes(t *testing.T, open func() notebook.Store) {
 	s := open()
 	keepNotes(t, s, mine, note(1), note(2))
 	for _, c := range []struct {
-		book            notebook.Book
+		book            notebook.BookID
 		client, command string
 		seq             uint64
 		ok              bool
 	}{
 		{mine, "c", "k2", 2, true}, {mine, "c", "k3", 0, false}, {mine, "other", "k2", 0, false},
-		{notebook.Book{Person: "an", Meeting: "m2"}, "c", "k2", 0, false}, {notebook.Book{Person: "binh", Meeting: "m1"}, "c", "k2", 0, false},
+		{notebook.BookID{Person: "an", Meeting: "m2"}, "c", "k2", 0, false}, {notebook.BookID{Person: "binh", Meeting: "m1"}, "c", "k2", 0, false},
 	} {
 		if a, ok, err := s.Find(t.Context(), c.book, c.client, c.command); a.Seq != c.seq || ok != c.ok || err != nil {
 			t.Errorf("Find %+v: %+v, %t, %v", c, a, ok, err)
@@ -101,23 +101,23 @@ func notesWishes(t *testing.T, open func() notebook.Store) {
 // notesAnswers: what changed nothing is kept too, with an entry or alone.
 func notesAnswers(t *testing.T, open func() notebook.Store) {
 	s := open()
-	nothing := notebook.Answer{Client: "c", Command: "nothing"}
-	refused := notebook.Answer{Client: "c", Command: "refused", Code: "not_found", What: "document"}
+	nothing := notebook.Result{Client: "c", Command: "nothing"}
+	refused := notebook.Result{Client: "c", Command: "refused", Code: "not_found", What: "document"}
 	if err := s.Append(t.Context(), mine, note(1), nothing); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.Settle(t.Context(), mine, refused); err != nil {
+	if err := s.SaveResults(t.Context(), mine, refused); err != nil {
 		t.Fatal(err)
 	}
 	if err := s.Append(t.Context(), mine, note(2), nothing); !errors.Is(err, notebook.ErrConflict) {
 		t.Errorf("an answer twice: %v", err)
 	}
 	s = open()
-	for _, want := range []notebook.Answer{nothing, refused} {
+	for _, want := range []notebook.Result{nothing, refused} {
 		if a, ok, err := s.Find(t.Context(), mine, want.Client, want.Command); a != want || !ok || err != nil {
 			t.Errorf("Find: %+v, %t, %v", a, ok, err)
 		}
-		if a, ok, err := s.Find(t.Context(), notebook.Book{Person: "binh", Meeting: "m1"}, want.Client, want.Command); ok || err != nil {
+		if a, ok, err := s.Find(t.Context(), notebook.BookID{Person: "binh", Meeting: "m1"}, want.Client, want.Command); ok || err != nil {
 			t.Errorf("Find in another book: %+v, %v", a, err)
 		}
 	}
@@ -127,7 +127,7 @@ func notesAnswers(t *testing.T, open func() notebook.Store) {
 // notesBooks: nothing of one book is in another, also where names look alike.
 func notesBooks(t *testing.T, open func() notebook.Store) {
 	s := open()
-	all := []notebook.Book{
+	all := []notebook.BookID{
 		{Person: "an", Meeting: "m1"}, {Person: "an", Meeting: "m2"}, {Person: "binh", Meeting: "m1"},
 		{Person: "a", Meeting: "nm1"}, {Person: "anm", Meeting: "1"}, {Person: "An", Meeting: "m1"},
 	}
@@ -182,7 +182,7 @@ func notesConcurrent(t *testing.T, open func() notebook.Store) {
 	s := open()
 	var wait sync.WaitGroup
 	for w := range 4 {
-		b := notebook.Book{Person: fmt.Sprint("p", w), Meeting: "m"}
+		b := notebook.BookID{Person: fmt.Sprint("p", w), Meeting: "m"}
 		wait.Go(func() {
 			for n := range uint64(30) {
 				if err := s.Append(t.Context(), b, note(n+1)); err != nil {
@@ -194,7 +194,7 @@ func notesConcurrent(t *testing.T, open func() notebook.Store) {
 	}
 	wait.Wait()
 	for w := range 4 {
-		got, err := s.Load(t.Context(), notebook.Book{Person: fmt.Sprint("p", w), Meeting: "m"}, 1)
+		got, err := s.Load(t.Context(), notebook.BookID{Person: fmt.Sprint("p", w), Meeting: "m"}, 1)
 		if err != nil || len(got.Entries) != 30 {
 			t.Errorf("%d entries, %v", len(got.Entries), err)
 		}
@@ -205,18 +205,18 @@ func notesConcurrent(t *testing.T, open func() notebook.Store) {
 // entry, other books, and what the wishes were answered stay.
 func notesDrop(t *testing.T, open func() notebook.Store) {
 	s := open()
-	other := notebook.Book{Person: "an", Meeting: "m2"}
+	other := notebook.BookID{Person: "an", Meeting: "m2"}
 	keepNotes(t, s, mine, note(1), note(2), note(3), note(4), note(5))
 	keepNotes(t, s, other, note(1), note(2))
 	if err := s.SaveSnapshot(t.Context(), mine, 1, notebook.Snapshot{Seq: 2, State: []byte("s")}); err != nil {
 		t.Fatal(err)
 	}
 	for range 2 {
-		if err := s.Drop(t.Context(), mine, []uint64{2, 4, 5, 77}); err != nil {
+		if err := s.Compact(t.Context(), mine, []uint64{2, 4, 5, 77}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := s.Drop(t.Context(), notebook.Book{Person: "none", Meeting: "m1"}, []uint64{1}); err != nil {
+	if err := s.Compact(t.Context(), notebook.BookID{Person: "none", Meeting: "m1"}, []uint64{1}); err != nil {
 		t.Error(err)
 	}
 	s = open()

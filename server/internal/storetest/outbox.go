@@ -21,15 +21,15 @@ func Outbox(t *testing.T, place func(t *testing.T) (open func() outbox.Store)) {
 
 func outboxLetters(t *testing.T, open func() outbox.Store) {
 	at := time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC)
-	letter := func(person roster.PersonID, about string) outbox.Letter {
-		return outbox.Letter{Person: person, To: mail.Address{Name: "Trần Thị " + string(person), Address: string(person) + "@hailam.gov.vn"},
-			Subject: "Giấy mời", Text: "Kính mời", Calendar: []byte("BEGIN"), Method: "REQUEST", About: json.RawMessage(about)}
+	letter := func(person roster.PersonID, about string) outbox.Email {
+		return outbox.Email{Person: person, To: mail.Address{Name: "Trần Thị " + string(person), Address: string(person) + "@hailam.gov.vn"},
+			Subject: "Giấy mời", Text: "Kính mời", Calendar: []byte("BEGIN"), Method: "REQUEST", Metadata: json.RawMessage(about)}
 	}
-	first := outbox.Mailing{ID: "one", Meeting: "m", At: at, Until: at.Add(time.Hour),
-		Files: []outbox.File{{Name: "Giấy mời.pdf", Type: "application/pdf", Data: []byte{0, 1, 255}}}, Letters: []outbox.Letter{letter("a", "1"), letter("b", "1"), letter("c", "1")}}
+	first := outbox.Mailing{ID: "one", Meeting: "m", At: at, Expires: at.Add(time.Hour),
+		Files: []outbox.Attachment{{Name: "Giấy mời.pdf", Type: "application/pdf", Data: []byte{0, 1, 255}}}, Emails: []outbox.Email{letter("a", "1"), letter("b", "1"), letter("c", "1")}}
 	s := open()
 	again := first
-	again.Letters = []outbox.Letter{letter("d", "1")}
+	again.Emails = []outbox.Email{letter("d", "1")}
 	for _, m := range []outbox.Mailing{first, again} {
 		if err := s.Add(t.Context(), m); err != nil {
 			t.Fatal(err)
@@ -37,23 +37,23 @@ func outboxLetters(t *testing.T, open func() outbox.Store) {
 	}
 	s = open()
 	waits(t, s, first)
-	settle := func(r outbox.Record) {
+	settle := func(r outbox.Delivery) {
 		t.Helper()
-		if err := s.Settle(t.Context(), r); err != nil {
+		if err := s.SaveOutcome(t.Context(), r); err != nil {
 			t.Fatal(err)
 		}
 	}
-	sent := outbox.Record{Mailing: "one", Person: "a", State: outbox.Sent, At: at.Add(time.Second)}
-	refused := outbox.Record{Mailing: "one", Person: "b", State: outbox.Refused, At: at.Add(2 * time.Second), Code: protocol.MailNoMailbox, Said: "550 không có"}
+	sent := outbox.Delivery{Mailing: "one", Person: "a", State: outbox.Sent, At: at.Add(time.Second)}
+	refused := outbox.Delivery{Mailing: "one", Person: "b", State: outbox.Refused, At: at.Add(2 * time.Second), Code: protocol.MailNoMailbox, ServerReply: "550 không có"}
 	settle(sent)
 	settle(refused)
-	settle(outbox.Record{Mailing: "one", Person: "a", State: outbox.Refused, At: at.Add(time.Minute)}) // it has left: nothing changes that
-	first.Letters = first.Letters[2:]
+	settle(outbox.Delivery{Mailing: "one", Person: "a", State: outbox.Refused, At: at.Add(time.Minute)}) // it has left: nothing changes that
+	first.Emails = first.Emails[2:]
 	s = open()
 	waits(t, s, first)
 
-	second := outbox.Mailing{ID: "two", Meeting: "m", At: at.Add(time.Minute), Until: at.Add(time.Hour), Letters: []outbox.Letter{letter("a", "2"), letter("c", "2")}}
-	other := outbox.Mailing{ID: "three", Meeting: "n", At: at, Until: at.Add(time.Hour), Letters: []outbox.Letter{letter("c", "1")}}
+	second := outbox.Mailing{ID: "two", Meeting: "m", At: at.Add(time.Minute), Expires: at.Add(time.Hour), Emails: []outbox.Email{letter("a", "2"), letter("c", "2")}}
+	other := outbox.Mailing{ID: "three", Meeting: "n", At: at, Expires: at.Add(time.Hour), Emails: []outbox.Email{letter("c", "1")}}
 	for _, m := range []outbox.Mailing{other, second} {
 		if err := s.Add(t.Context(), m); err != nil {
 			t.Fatal(err)
@@ -61,20 +61,20 @@ func outboxLetters(t *testing.T, open func() outbox.Store) {
 	}
 	waits(t, s, other, second)
 	for mailing, want := range map[string]bool{"one": false, "two": true, "four": false} {
-		if got, err := s.Waits(t.Context(), mailing, "c"); err != nil || got != want {
+		if got, err := s.IsPending(t.Context(), mailing, "c"); err != nil || got != want {
 			t.Errorf("waits in %s: %v, %v", mailing, got, err)
 		}
 	}
-	settle(outbox.Record{Mailing: "one", Person: "c", State: outbox.Refused, At: at.Add(time.Hour)}) // it was replaced: that stays
+	settle(outbox.Delivery{Mailing: "one", Person: "c", State: outbox.Refused, At: at.Add(time.Hour)}) // it was replaced: that stays
 	s = open()
-	records, err := s.Records(t.Context(), "m")
+	records, err := s.Deliveries(t.Context(), "m")
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := []outbox.Record{sent, refused, {Mailing: "one", Person: "c", State: outbox.Replaced, At: second.At},
-		{Mailing: "two", Person: "a", State: outbox.Waiting, At: second.At}, {Mailing: "two", Person: "c", State: outbox.Waiting, At: second.At}}
+	want := []outbox.Delivery{sent, refused, {Mailing: "one", Person: "c", State: outbox.Replaced, At: second.At},
+		{Mailing: "two", Person: "a", State: outbox.Pending, At: second.At}, {Mailing: "two", Person: "c", State: outbox.Pending, At: second.At}}
 	for i := range want {
-		want[i].Address, want[i].About = string(want[i].Person)+"@hailam.gov.vn", json.RawMessage(map[bool]string{true: "1", false: "2"}[i < 3])
+		want[i].Address, want[i].Metadata = string(want[i].Person)+"@hailam.gov.vn", json.RawMessage(map[bool]string{true: "1", false: "2"}[i < 3])
 	}
 	if !reflect.DeepEqual(records, want) {
 		t.Errorf("%+v\nnot\n%+v", records, want)
@@ -82,7 +82,7 @@ func outboxLetters(t *testing.T, open func() outbox.Store) {
 	// It was under way when it was replaced.
 	want[2].State, want[2].At = outbox.Sent, at.Add(2*time.Hour)
 	settle(want[2])
-	if records, err = s.Records(t.Context(), "m"); err != nil || !reflect.DeepEqual(records, want) {
+	if records, err = s.Deliveries(t.Context(), "m"); err != nil || !reflect.DeepEqual(records, want) {
 		t.Errorf("%v, %+v\nnot\n%+v", err, records, want)
 	}
 	waits(t, s, other, second)
@@ -91,7 +91,7 @@ func outboxLetters(t *testing.T, open func() outbox.Store) {
 // waits checks what is to be sent.
 func waits(t *testing.T, s outbox.Store, want ...outbox.Mailing) {
 	t.Helper()
-	got, err := s.Waiting(t.Context())
+	got, err := s.ListPending(t.Context())
 	if err != nil || !reflect.DeepEqual(got, want) {
 		t.Fatalf("%v, %+v\nnot\n%+v", err, got, want)
 	}

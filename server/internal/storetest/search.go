@@ -136,7 +136,7 @@ func documentCoverage(t *testing.T, open func() document.Store) {
 	s := open()
 	putDocument(t, s, record("a", 4))
 	putDocument(t, s, record("b", 2))
-	for i, text := range []document.Text{page("chữ"), {}, {Cut: true}} {
+	for i, text := range []document.Text{page("chữ"), {}, {Truncated: true}} {
 		putText(t, s, hash("a"), i+1, text)
 	}
 	want := map[string]document.Coverage{hash("a"): {Pages: 4, Read: 3, Blank: 2}, hash("b"): {Pages: 2}}

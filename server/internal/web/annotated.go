@@ -124,7 +124,7 @@ func (s *Server) onVersion(ctx context.Context, all []ink.Stroke, files map[int]
 		if was := stroke.Version; was < version {
 			m, ok := known[was]
 			if !ok {
-				if m, err = s.Documents.Carried(ctx, files[was], files[version]); err != nil {
+				if m, err = s.Documents.ReanchorMap(ctx, files[was], files[version]); err != nil {
 					return nil, err
 				}
 				known[was] = m

@@ -31,7 +31,7 @@ func (s *Server) carried(w http.ResponseWriter, r *http.Request, who caller) (in
 	limitTime(w, carriedWithin+answerWithin, 0)
 	ctx, cancel := context.WithTimeout(r.Context(), carriedWithin)
 	defer cancel()
-	m, err := s.Documents.Carried(ctx, from, hash)
+	m, err := s.Documents.ReanchorMap(ctx, from, hash)
 	if errors.Is(err, context.DeadlineExceeded) && r.Context().Err() == nil {
 		p := trouble(http.StatusServiceUnavailable, protocol.CodeUnavailable, "the pages are still being read")
 		p.RetryAfter = 5

@@ -21,8 +21,8 @@ import (
 // trust without anything being installed.
 type Institution interface {
 	Institution() *x509.Certificate // nil: there is none
-	Take(g *pki.Given) error
-	Drop() error
+	InstallInstitution(g *pki.Bundle) error
+	RemoveInstitution() error
 	// Renews says that it comes by itself, and cannot be given.
 	Renews() bool
 }
@@ -101,12 +101,12 @@ func (s *Server) describe(r *http.Request, data *certificateData, cert *x509.Cer
 		data.Address += ":" + port
 	}
 	ends := "certificate.ends"
-	if data.Soon = pki.EndsSoon(cert, s.Now()); data.Soon {
+	if data.Soon = pki.ExpiresSoon(cert, s.Now()); data.Soon {
 		if ends = "certificate.ends_soon"; data.Renews {
 			ends = "certificate.not_renewed"
 		}
 	}
-	data.Ends = fillIn(data.T(ends), pki.IssuerOf(cert), daySaid(cert.NotAfter))
+	data.Ends = fillIn(data.T(ends), pki.IssuerName(cert), daySaid(cert.NotAfter))
 	local, _ := r.Context().Value(http.LocalAddrContextKey).(net.Addr)
 	if !leadsHere(r.Context(), name, ipOf(local).Unmap()) {
 		data.Lost = fillIn(data.T("certificate.lost"), name, hostOf(s.outside(r)))
@@ -137,7 +137,7 @@ func leadsHere(ctx context.Context, name string, here netip.Addr) bool {
 	own, _ := pki.Addresses()
 	return slices.ContainsFunc(found, func(a netip.Addr) bool {
 		a = a.Unmap()
-		return a == here || slices.ContainsFunc(own, func(p pki.Place) bool { return p.Addr == a })
+		return a == here || slices.ContainsFunc(own, func(p pki.LocalAddr) bool { return p.Addr == a })
 	})
 }
 
@@ -159,23 +159,23 @@ func (s *Server) takeCertificate(w http.ResponseWriter, r *http.Request, who cal
 	if err != nil {
 		return err
 	}
-	given, err := pki.ReadGiven(files, r.PostFormValue("password"), s.Now())
-	var flaw *pki.FlawError
+	given, err := pki.ParseBundle(files, r.PostFormValue("password"), s.Now())
+	var flaw *pki.BundleError
 	switch {
 	case errors.As(err, &flaw):
-		s.showCertificate(w, r, http.StatusUnprocessableEntity, fillIn(s.saidIn(r).T("certificate.flaw."+string(flaw.Flaw)), daySaid(flaw.At)), "")
+		s.showCertificate(w, r, http.StatusUnprocessableEntity, fillIn(s.saidIn(r).T("certificate.flaw."+string(flaw.Problem)), daySaid(flaw.At)), "")
 		return nil
 	case err != nil:
 		return err
 	}
-	if err := s.Institution.Take(given); err != nil {
+	if err := s.Institution.InstallInstitution(given); err != nil {
 		return err
 	}
 	s.Hall.ListChanged() // where it was said that one is needed
 	s.Log.Info("a certificate in the institution's name was taken into use", "names", given.Chain[0].DNSNames, "ends", given.Chain[0].NotAfter)
 	done := s.saidIn(r).T("certificate.taken")
-	if given.Lacks != "" {
-		done += " " + fillIn(s.saidIn(r).T("certificate.lacks"), given.Lacks)
+	if given.UnknownIssuer != "" {
+		done += " " + fillIn(s.saidIn(r).T("certificate.lacks"), given.UnknownIssuer)
 	}
 	s.showCertificate(w, r, http.StatusOK, "", done)
 	return nil
@@ -204,7 +204,7 @@ func (s *Server) dropCertificate(w http.ResponseWriter, r *http.Request, who cal
 	if s.Institution == nil || s.Institution.Renews() {
 		return errNotFound
 	}
-	if err := s.Institution.Drop(); err != nil {
+	if err := s.Institution.RemoveInstitution(); err != nil {
 		return err
 	}
 	s.Hall.ListChanged()

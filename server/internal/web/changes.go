@@ -106,7 +106,7 @@ func (s *Server) invitationWords(r *http.Request, state meeting.State, who calle
 	if err != nil {
 		return nil, err
 	}
-	a := asked{Paper: paper, state: state, name: protocol.ReportInvitation}
+	a := asked{Document: paper, state: state, name: protocol.ReportInvitation}
 	byHand, _, err := s.changesFor(r, a, who)
 	return byHand.current(paper.Passages()).words(), err
 }

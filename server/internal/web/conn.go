@@ -135,7 +135,7 @@ func (c *conn) weigh(n int64) int64 {
 	return c.share.waiting.Add(n)
 }
 
-// Send implements notebook.Reader: a message for this socket, for which somebody waits.
+// Send implements notebook.Subscriber: a message for this socket, for which somebody waits.
 func (c *conn) Send(m protocol.Message) {
 	data, err := json.Marshal(m)
 	if err != nil {

@@ -43,10 +43,10 @@ func (s *Server) upload(w http.ResponseWriter, r *http.Request, who caller) (int
 		}
 		return 0, nil, err
 	}
-	if err := s.Documents.SentBy(r.Context(), d.Hash, who.id()); err != nil {
+	if err := s.Documents.RecordUploader(r.Context(), d.Hash, who.id()); err != nil {
 		return 0, nil, err
 	}
-	return http.StatusCreated, protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.Pages(), Bytes: d.Bytes, MissingGlyphs: d.Info.LacksLetters, SubstitutedFonts: d.Info.Replaced}, nil
+	return http.StatusCreated, protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.Pages(), Bytes: d.Bytes, MissingGlyphs: d.Info.MissingGlyphs, SubstitutedFonts: d.Info.ReplacedFonts}, nil
 }
 
 // patient reads a long body: each part has its own time.
@@ -193,7 +193,7 @@ func (s *Server) documentInfo(w http.ResponseWriter, r *http.Request, who caller
 func signatures(info document.Info) []protocol.Signature {
 	var out []protocol.Signature
 	for _, s := range info.Signatures {
-		out = append(out, protocol.Signature{State: string(s.State), Name: s.Name, Unit: s.Unit, Issuer: s.Issuer, At: s.At, Trusted: s.Known, Expired: s.Expired})
+		out = append(out, protocol.Signature{State: string(s.State), Name: s.Name, Unit: s.Unit, Issuer: s.Issuer, At: s.At, Trusted: s.Trusted, Expired: s.Expired})
 	}
 	return out
 }
@@ -226,7 +226,7 @@ func (s *Server) pageTile(w http.ResponseWriter, r *http.Request, who caller) (i
 	return picture(w, r, drawn, err)
 }
 
-func picture(w http.ResponseWriter, r *http.Request, drawn document.Drawn, err error) (int, any, error) {
+func picture(w http.ResponseWriter, r *http.Request, drawn document.RenderedImage, err error) (int, any, error) {
 	if err != nil {
 		return 0, nil, err
 	}

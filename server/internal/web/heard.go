@@ -130,7 +130,7 @@ func (h *heard) keep(ctx context.Context, last bool) error {
 	if err != nil {
 		return err
 	}
-	return h.drawer.Keep(ctx, drawer.File{Name: heardFile, At: now.UTC().Truncate(time.Second), Data: data})
+	return h.drawer.Put(ctx, drawer.File{Name: heardFile, At: now.UTC().Truncate(time.Second), Data: data})
 }
 
 // systems are the marks by which browsers tell their system, the first that

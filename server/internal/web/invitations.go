@@ -47,20 +47,20 @@ func (s *Server) setContact(w http.ResponseWriter, r *http.Request, who caller) 
 }
 
 // paperSession is what a meeting's papers are written from.
-func (s *Server) paperSession(state meeting.State) report.Session {
+func (s *Server) paperSession(state meeting.State) report.MeetingData {
 	room := s.Hall.Lobby().State()
 	recipients, own := room.Lists[roster.ListRecipients]
 	if !own {
 		recipients = lists.Recipients()
 	}
-	return report.Session{Room: room.Name, Issuers: room.Lists[roster.ListIssuers], Recipients: recipients, Meeting: state, Zone: workday.Zone, Say: s.words.say}
+	return report.MeetingData{Room: room.Name, Issuers: room.Lists[roster.ListIssuers], Recipients: recipients, Meeting: state, Zone: workday.Zone, Translate: s.words.say}
 }
 
 // correspondence is a meeting with what those outside the room know of it.
 type correspondence struct {
-	invite.Occasion
-	people   []invite.Standing
-	letters  []outbox.Record
+	invite.Invitation
+	people   []invite.Status
+	letters  []outbox.Delivery
 	contacts map[roster.PersonID]roster.Contact
 }
 
@@ -74,7 +74,7 @@ func (s *Server) correspondence(r *http.Request, who caller) (c correspondence, 
 	if !state.People[who.person.ID].Has(meeting.Secretary) {
 		return c, errNotAllowed
 	}
-	if c.letters, err = s.Letters.Records(r.Context(), id); err != nil {
+	if c.letters, err = s.Letters.Deliveries(r.Context(), id); err != nil {
 		return c, err
 	}
 	if c.contacts, err = s.Letters.Store.Contacts(r.Context()); err != nil {
@@ -84,11 +84,11 @@ func (s *Server) correspondence(r *http.Request, who caller) (c correspondence, 
 	if err != nil {
 		return c, err
 	}
-	c.Occasion = invite.Occasion{Session: s.paperSession(state), Words: byHand, Meeting: id, At: s.Now()}
-	if c.people, c.Before, err = invite.Standings(state, c.contacts, c.letters); err != nil {
+	c.Invitation = invite.Invitation{Data: s.paperSession(state), Edits: byHand, Meeting: id, At: s.Now()}
+	if c.people, c.Previous, err = invite.Statuses(state, c.contacts, c.letters); err != nil {
 		return c, err
 	}
-	c.Edition = c.Before.Next(state.Description, false)
+	c.Revision = c.Previous.Next(state.Description, false)
 	return c, nil
 }
 
@@ -102,21 +102,21 @@ func (s *Server) invitations(_ http.ResponseWriter, r *http.Request, who caller)
 }
 
 func (s *Server) invited(c correspondence) protocol.Invitations {
-	said := c.Occasion
-	if c.Before.Cancelled { // that is what is to be told, until somebody invites again
-		said.Edition = c.Before
+	said := c.Invitation
+	if c.Previous.Cancelled { // that is what is to be told, until somebody invites again
+		said.Revision = c.Previous
 	}
-	out := protocol.Invitations{Mail: s.Letters.Ready(), Withdrawn: c.Before.Cancelled, Text: said.Short(), People: []protocol.Invitee{}}
+	out := protocol.Invitations{Mail: s.Letters.Enabled(), Withdrawn: c.Previous.Cancelled, Text: said.ShortText(), People: []protocol.Invitee{}}
 	for _, p := range c.people {
-		if p.Due(c.Edition) {
+		if p.NeedsEmail(c.Revision) {
 			out.Due++
 		}
 		line := protocol.Invitee{Person: p.Person, Name: p.Name, Mail: p.Address, Phone: c.contacts[p.Person].Phone,
-			State: string(p.Last.State), At: p.Last.At, Code: p.Last.Code, ServerReply: p.Last.Said}
+			State: string(p.Last.State), At: p.Last.At, Code: p.Last.Code, ServerReply: p.Last.ServerReply}
 		if p.Last.State != "" {
-			line.Outdated = p.Says.Sequence != c.Edition.Sequence && !p.Says.Cancelled
+			line.Outdated = p.LastRevision.Sequence != c.Revision.Sequence && !p.LastRevision.Cancelled
 		}
-		if p.Last.State == outbox.Sent && p.Says.Cancelled {
+		if p.Last.State == outbox.Sent && p.LastRevision.Cancelled {
 			line.State = protocol.EmailWithdrawn
 		}
 		out.People = append(out.People, line)
@@ -140,18 +140,18 @@ func (s *Server) sendInvitations(w http.ResponseWriter, r *http.Request, who cal
 	if err != nil {
 		return 0, nil, err
 	}
-	switch phase := c.Session.Meeting.Phase; {
-	case !s.Letters.Ready():
+	switch phase := c.Data.Meeting.Phase; {
+	case !s.Letters.Enabled():
 		return 0, nil, trouble(http.StatusConflict, string(meeting.BadState), "mail")
 	case phase == meeting.Draft, phase == meeting.Closed:
 		return 0, nil, trouble(http.StatusConflict, string(meeting.BadState), string(phase))
 	case !text.ValidID(body.ID):
 		return 0, nil, invalid("id")
-	case slices.ContainsFunc(c.letters, func(l outbox.Record) bool { return l.Mailing == body.ID }):
+	case slices.ContainsFunc(c.letters, func(l outbox.Delivery) bool { return l.Mailing == body.ID }):
 		return http.StatusOK, s.invited(c), nil // the same wish, sent again
 	}
 	if body.Withdraw {
-		c.Edition = c.Before.Next(c.Session.Meeting.Description, true)
+		c.Revision = c.Previous.Next(c.Data.Meeting.Description, true)
 	}
 	to, err := c.chosen(body.People)
 	if err != nil {
@@ -170,14 +170,14 @@ func (s *Server) sendInvitations(w http.ResponseWriter, r *http.Request, who cal
 }
 
 // chosen are those who are to be written to: some, or all who do not know yet.
-func (c correspondence) chosen(some []roster.PersonID) (to []invite.Standing, err error) {
+func (c correspondence) chosen(some []roster.PersonID) (to []invite.Status, err error) {
 	for _, p := range c.people {
-		if len(some) == 0 && p.Due(c.Edition) || slices.Contains(some, p.Person) && p.Reach(c.Edition) != "" {
+		if len(some) == 0 && p.NeedsEmail(c.Revision) || slices.Contains(some, p.Person) && p.AddressFor(c.Revision) != "" {
 			to = append(to, p)
 		}
 	}
 	for _, id := range some {
-		if !slices.ContainsFunc(to, func(p invite.Standing) bool { return p.Person == id }) {
+		if !slices.ContainsFunc(to, func(p invite.Status) bool { return p.Person == id }) {
 			return nil, invalid("people")
 		}
 	}
@@ -191,7 +191,7 @@ func (s *Server) phones(w http.ResponseWriter, r *http.Request, who caller) (int
 		return 0, nil, err
 	}
 	var out bytes.Buffer
-	if err := (report.Phones{Meeting: c.Session.Meeting, Contacts: c.contacts}).XLSX(&out); err != nil {
+	if err := (report.ContactList{Meeting: c.Data.Meeting, Contacts: c.contacts}).XLSX(&out); err != nil {
 		return 0, nil, err
 	}
 	sendPaper(w, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "Danh bạ đại biểu.xlsx", out.Bytes())
@@ -205,15 +205,15 @@ func (s *Server) calendar(w http.ResponseWriter, r *http.Request, who caller) (i
 	if err != nil {
 		return 0, nil, err
 	}
-	letters, err := s.Letters.Store.Records(r.Context(), id)
+	letters, err := s.Letters.Store.Deliveries(r.Context(), id)
 	if err != nil {
 		return 0, nil, err
 	}
-	o := invite.Occasion{Session: s.paperSession(state), Meeting: id, At: s.Now()}
-	if _, o.Before, err = invite.Standings(state, nil, letters); err != nil {
+	o := invite.Invitation{Data: s.paperSession(state), Meeting: id, At: s.Now()}
+	if _, o.Previous, err = invite.Statuses(state, nil, letters); err != nil {
 		return 0, nil, err
 	}
-	o.Edition = o.Before.Next(state.Description, false)
+	o.Revision = o.Previous.Next(state.Description, false)
 	entry, err := o.Calendar()
 	if err != nil {
 		return 0, nil, err

@@ -76,7 +76,7 @@ func states(i protocol.Invitations) string {
 // everybody has what he must know, once.
 func TestInvitationsLeaveTheRoom(t *testing.T) { // [H33] [H34]
 	r := servertest.New(t)
-	r.Mail.Answers = map[string]string{"ngan@hailam.gov.vn": "550 5.1.1 no such user"}
+	r.Mail.RcptReplies = map[string]string{"ngan@hailam.gov.vn": "550 5.1.1 no such user"}
 	d := correspondent(t, r)
 	d.refused("POST", invitationsPath, protocol.SendInvitations{ID: "s0"}, http.StatusConflict, string(meeting.BadState))
 	d.command(theMeeting, meeting.Publish{})
@@ -91,12 +91,12 @@ func TestInvitationsLeaveTheRoom(t *testing.T) { // [H33] [H34]
 	}
 	sendNow(t, d, protocol.SendInvitations{ID: "s1"}) // the answer was lost
 	sendNow(t, d, protocol.SendInvitations{ID: "s2"}) // somebody is impatient
-	if n := len(r.Mail.Got()); n != 1 {
+	if n := len(r.Mail.Messages()); n != 1 {
 		t.Errorf("%d letters came", n)
 	}
 
 	d.call("PUT", "/v1/people/delegate/contact", roster.Contact{Mail: "ngan.luu@hailam.gov.vn"}, nil)
-	if got = sendNow(t, d, protocol.SendInvitations{ID: "s3"}); states(got) != "chair:sent delegate:sent guest:" || len(r.Mail.Got()) != 2 {
+	if got = sendNow(t, d, protocol.SendInvitations{ID: "s3"}); states(got) != "chair:sent delegate:sent guest:" || len(r.Mail.Messages()) != 2 {
 		t.Errorf("with the right address: %s", states(got))
 	}
 
@@ -111,19 +111,19 @@ func TestInvitationsLeaveTheRoom(t *testing.T) { // [H33] [H34]
 	}
 	// What he has is taken back where he has it, also from one whose last letter was refused.
 	r.Mail.Set(func(s *smtptest.Server) {
-		s.Answers = map[string]string{"tuong@hailam.gov.vn": "552 5.2.2 mailbox full"}
+		s.RcptReplies = map[string]string{"tuong@hailam.gov.vn": "552 5.2.2 mailbox full"}
 	})
 	d.command(theMeeting, meeting.Describe{Description: plannedFor(15)})
 	if got = sendNow(t, d, protocol.SendInvitations{ID: "s4a"}); states(got) != "chair:refusedmailbox_full guest: delegate:withdrawn" {
 		t.Errorf("to a full mailbox: %s", states(got))
 	}
-	r.Mail.Set(func(s *smtptest.Server) { s.Answers = nil })
+	r.Mail.Set(func(s *smtptest.Server) { s.RcptReplies = nil })
 	d.call("PUT", "/v1/people/chair/contact", roster.Contact{}, nil)
 	got = sendNow(t, d, protocol.SendInvitations{ID: "s5", Withdraw: true})
 	if states(got) != "chair:withdrawn guest: delegate:withdrawn" || !got.Withdrawn || !strings.Contains(got.Text, "thu hồi giấy mời") {
 		t.Errorf("withdrawn: %s, %+v", states(got), got)
 	}
-	if n := len(r.Mail.Got()); n != 5 {
+	if n := len(r.Mail.Messages()); n != 5 {
 		t.Errorf("%d letters came", n)
 	}
 	d.refused("POST", invitationsPath, protocol.SendInvitations{ID: "s6", People: []roster.PersonID{servertest.Guest}}, http.StatusBadRequest, protocol.CodeInvalid)

@@ -13,7 +13,7 @@ import (
 )
 
 // formsDrawer begins the names of the office's own forms; the paper's follows.
-const formsDrawer = drawer.Forms
+const formsDrawer = drawer.TemplatePrefix
 
 // paperList says which papers the office has forms of its own for.
 func (s *Server) paperList(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
@@ -57,10 +57,10 @@ func (s *Server) keepForm(w http.ResponseWriter, r *http.Request, who caller) (i
 	if err != nil {
 		return 0, nil, err
 	}
-	if official.Check(data) != nil {
+	if official.ValidateTemplate(data) != nil {
 		return 0, nil, invalid("form")
 	}
-	return http.StatusNoContent, nil, s.Drawer.Keep(r.Context(), drawer.File{Name: name, Title: title, By: who.id(), At: s.Now(), Data: data})
+	return http.StatusNoContent, nil, s.Drawer.Put(r.Context(), drawer.File{Name: name, Title: title, By: who.id(), At: s.Now(), Data: data})
 }
 
 // dropForm takes it away: the paper is there in the usual form only.
@@ -69,5 +69,5 @@ func (s *Server) dropForm(_ http.ResponseWriter, r *http.Request, who caller) (i
 	if err != nil {
 		return 0, nil, err
 	}
-	return http.StatusNoContent, nil, s.Drawer.Drop(r.Context(), name)
+	return http.StatusNoContent, nil, s.Drawer.Delete(r.Context(), name)
 }

@@ -16,13 +16,13 @@ import (
 // sessionPapers are the papers of a whole meeting, with the names of their files.
 var sessionPapers = map[string]struct {
 	file  string
-	write func(report.Session) (official.Paper, error)
+	write func(report.MeetingData) (official.Document, error)
 }{
-	protocol.ReportMinutes:     {"Biên bản", report.Session.Minutes},
-	protocol.ReportConclusions: {"Thông báo kết luận", report.Session.Notice},
-	protocol.ReportResolution:  {"Dự thảo nghị quyết", report.Session.Resolution},
-	protocol.ReportInvitation:  {"Giấy mời", report.Session.Invitation},
-	protocol.ReportAttendance:  {"Danh sách điểm danh", report.Session.List},
+	protocol.ReportMinutes:     {"Biên bản", report.MeetingData.Minutes},
+	protocol.ReportConclusions: {"Thông báo kết luận", report.MeetingData.ConclusionNotice},
+	protocol.ReportResolution:  {"Dự thảo nghị quyết", report.MeetingData.Resolution},
+	protocol.ReportInvitation:  {"Giấy mời", report.MeetingData.Invitation},
+	protocol.ReportAttendance:  {"Danh sách điểm danh", report.MeetingData.AttendanceList},
 }
 
 // papersOf is the meeting of a request, for those who may have its papers.
@@ -36,7 +36,7 @@ func (s *Server) papersOf(r *http.Request, who caller) (meeting.State, error) {
 
 // asked is a paper as the meeting has it, with what it was asked for by.
 type asked struct {
-	official.Paper
+	official.Document
 	state      meeting.State
 	name, file string // of the kind of paper, and of its file
 	item       meeting.ItemID
@@ -55,7 +55,7 @@ func (s *Server) source(r *http.Request, who caller, name string) (asked, error)
 	}
 	session := s.paperSession(state)
 	session.Item = out.item
-	out.Paper, err = kind.write(session)
+	out.Document, err = kind.write(session)
 	if errors.Is(err, report.ErrNotHeld) {
 		err = trouble(http.StatusConflict, string(meeting.BadState), string(state.Phase))
 	}
@@ -87,7 +87,7 @@ func (s *Server) sessionPaper(w http.ResponseWriter, r *http.Request, who caller
 	if err != nil {
 		return 0, nil, err
 	}
-	paper := as.With(byHand.words())
+	paper := as.WithEdits(byHand.words())
 	write, mime := paper.PDF, "application/pdf"
 	if form == "docx" {
 		write, mime = paper.DOCX, official.ContentType

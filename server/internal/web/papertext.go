@@ -43,7 +43,7 @@ func (c changes) words() map[string]string {
 
 // changesFile is where those of a paper lie.
 func changesFile(of, paper string, item meeting.ItemID) string {
-	return drawer.Passages + of + "/" + paper + "/" + string(item)
+	return drawer.PassagePrefix + of + "/" + paper + "/" + string(item)
 }
 
 func (s *Server) changes(r *http.Request, paper string, item meeting.ItemID) (changes, error) {
@@ -74,7 +74,7 @@ func (s *Server) paperText(_ http.ResponseWriter, r *http.Request, who caller) (
 func (s *Server) wordsOf(a asked, all changes, who caller) protocol.ReportText {
 	out := protocol.ReportText{Passages: []protocol.Passage{}, MayChange: a.mayChange(who)}
 	people, left := s.Hall.Lobby().State().People, maps.Clone(all)
-	take := func(id string, as official.As, source string) {
+	take := func(id string, as official.PassageKind, source string) {
 		p := protocol.Passage{ID: id, Style: string(as), Text: source, CanAppend: as.InBody() && !strings.HasSuffix(id, protocol.AppendedPassageID(""))}
 		if c, changed := left[id]; changed {
 			p.Text, p.Source, p.SourceChanged, p.At, p.By = c.Text, source, c.Source != source, c.At, people[roster.PersonID(c.By)].Name
@@ -84,9 +84,9 @@ func (s *Server) wordsOf(a asked, all changes, who caller) protocol.ReportText {
 		out.Passages = append(out.Passages, p)
 	}
 	for _, x := range a.Passages() {
-		take(x.ID, x.As, x.Text)
+		take(x.ID, x.Kind, x.Text)
 		if added := protocol.AppendedPassageID(x.ID); left[added].Text != "" {
-			take(added, official.AsText, "")
+			take(added, official.KindText, "")
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(left)) {
@@ -141,7 +141,7 @@ func (s *Server) changeText(w http.ResponseWriter, r *http.Request, who caller) 
 		if len(kept) > protocol.MaxPassages || len(data) > protocol.MaxEditedSize {
 			return 0, nil, trouble(http.StatusConflict, string(meeting.TooMany), "passages")
 		}
-		err = s.Drawer.Keep(r.Context(), drawer.File{Name: changesFile(r.PathValue("meeting"), a.name, a.item), By: who.id(), At: s.Now(), Data: data})
+		err = s.Drawer.Put(r.Context(), drawer.File{Name: changesFile(r.PathValue("meeting"), a.name, a.item), By: who.id(), At: s.Now(), Data: data})
 		if err != nil {
 			return 0, nil, err
 		}
@@ -171,7 +171,7 @@ func (s *Server) changed(a asked, all changes, who caller, c protocol.PassageCha
 		return all, nil // it says so already
 	case c.ETag != p.ETag:
 		return nil, trouble(http.StatusConflict, string(meeting.Changed), "passage")
-	case p.Style == string(official.AsTable) && !c.Undo && body != "":
+	case p.Style == string(official.KindTable) && !c.Undo && body != "":
 		return nil, invalid("id") // it can be left out only
 	case c.Undo || body == source:
 		delete(next, c.ID)
@@ -192,5 +192,5 @@ func find(all []protocol.Passage, id string) (protocol.Passage, bool) {
 	if !added || at < 0 || !all[at].CanAppend {
 		return protocol.Passage{}, false
 	}
-	return protocol.Passage{ID: id, Style: string(official.AsText)}, true
+	return protocol.Passage{ID: id, Style: string(official.KindText)}, true
 }

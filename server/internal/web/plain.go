@@ -246,7 +246,7 @@ func (d plainPageData) Next() int {
 // Picture is where the page's picture is, up to its width.
 func (d plainPageData) Picture() string {
 	return "/v1/meetings/" + d.ID + "/items/" + d.Item + "/documents/" + d.Hash + "/pages/" + strconv.Itoa(d.Page) +
-		"?edition=" + strconv.Itoa(document.Edition) + "&width="
+		"?edition=" + strconv.Itoa(document.RendererVersion) + "&width="
 }
 
 func (s *Server) plainPage(w http.ResponseWriter, r *http.Request, who caller) error {

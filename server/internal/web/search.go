@@ -98,7 +98,7 @@ func textOf(page int, found document.Text) protocol.PageText {
 			words = append(words, protocol.TextWord{Text: word.Text,
 				Box: [4]float64{points(b.X), points(b.Y), points(b.X + b.W), points(b.Y + b.H)}})
 		}
-		out.Lines = append(out.Lines, protocol.TextLine{Words: words, Bold: line.Bold, CustomEncoding: line.Coded})
+		out.Lines = append(out.Lines, protocol.TextLine{Words: words, Bold: line.Bold, CustomEncoding: line.LegacyEncoded})
 	}
 	for _, l := range found.Links {
 		b := l.Box

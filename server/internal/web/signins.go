@@ -101,7 +101,7 @@ func (s *Server) signIns(w http.ResponseWriter, r *http.Request, who caller) (in
 	}
 	if form == "csv" {
 		var out bytes.Buffer
-		table := report.SignIns{Room: s.Hall.Lobby().State().Name, Made: s.Now(), Lines: lines, Head: head, Zone: workday.Zone, Say: s.words.say}
+		table := report.SignIns{Room: s.Hall.Lobby().State().Name, Made: s.Now(), Lines: lines, Head: head, Zone: workday.Zone, Translate: s.words.say}
 		if err := table.CSV(&out); err != nil {
 			return 0, nil, err
 		}

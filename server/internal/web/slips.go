@@ -32,7 +32,7 @@ func (s *Server) slips(w http.ResponseWriter, r *http.Request, who caller) (int,
 		return 0, nil, trouble(http.StatusUnprocessableEntity, protocol.CodeTooMany, "slips")
 	}
 	room := s.Hall.Lobby().State()
-	paper := report.Slips{
+	paper := report.PINSlips{
 		Room: room.Name, Address: body.Address, Code: s.Code, Date: s.Now(),
 		Link: s.joinLink(body.Address, nil),
 	}
@@ -44,7 +44,7 @@ func (s *Server) slips(w http.ResponseWriter, r *http.Request, who caller) (int,
 		if len(slip.PIN) > protocol.MaxPIN {
 			return 0, nil, invalid("pin")
 		}
-		paper.People = append(paper.People, report.Slip{Name: p.Name, Position: p.Position, Unit: p.Unit, PIN: slip.PIN})
+		paper.People = append(paper.People, report.PINSlip{Name: p.Name, Position: p.Position, Unit: p.Unit, PIN: slip.PIN})
 	}
 	// Many slips are much to write: one at a time.
 	select {

@@ -91,7 +91,7 @@ func (s *Server) socket(w http.ResponseWriter, r *http.Request) {
 	s.converse(c)
 	close(c.quiet)
 	s.Hall.Leave(c)
-	s.Notes.Leave(c)
+	s.Notes.UnsubscribeAll(c)
 	<-c.done
 }
 
@@ -254,7 +254,7 @@ func (d *dialogue) hello(ctx context.Context, m protocol.Message) error {
 	}
 	d.say(protocol.Message{Type: protocol.TypeWelcome, Version: protocol.Version, Revision: d.conn.revision, Now: d.server.Hall.Now(),
 		Person: d.conn.person, Room: d.server.Room, Program: d.server.Program, Address: d.conn.address,
-		Standby: d.server.fallback(), RenderVersion: document.Edition})
+		Standby: d.server.fallback(), RenderVersion: document.RendererVersion})
 	return d.subscribe(ctx, m.Streams)
 }
 
@@ -334,7 +334,7 @@ func (d *dialogue) command(ctx context.Context, m protocol.Message) error {
 // note carries out a command on the person's own notes.
 func (d *dialogue) note(ctx context.Context, m protocol.Message, id string, wish meeting.Command, refuse func(code, what string)) error {
 	positions, err := d.server.Notes.Submit(ctx, notebook.Command{
-		Book: notebook.Book{Person: d.conn.person, Meeting: id}, Client: d.client, Command: m.Command, Wish: wish, After: m.After,
+		BookID: notebook.BookID{Person: d.conn.person, Meeting: id}, Client: d.client, Command: m.Command, Payload: wish, After: m.After,
 	})
 	var refused *meeting.Refusal
 	switch {
@@ -344,7 +344,7 @@ func (d *dialogue) note(ctx context.Context, m protocol.Message, id string, wish
 		refuse(string(refused.Code), refused.What)
 	case errors.Is(err, room.ErrFull):
 		refuse(protocol.CodeStorageFull, "")
-	case errors.Is(err, notebook.ErrEarly):
+	case errors.Is(err, notebook.ErrOutOfOrder):
 		refuse(protocol.CodeUnavailable, "after")
 	case errors.Is(err, room.ErrClosed), ctx.Err() != nil:
 		return err

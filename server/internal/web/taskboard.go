@@ -25,15 +25,15 @@ func (s *Server) taskList(w http.ResponseWriter, r *http.Request, who caller) (i
 		return 0, nil, err
 	}
 	state := s.Hall.Lobby().State()
-	list := report.Tasks{Room: state.Name, All: all, DaysOff: state.DaysOff, Now: s.Now()}
+	list := report.TaskList{Room: state.Name, All: all, DaysOff: state.DaysOff, Now: s.Now()}
 	form := r.URL.Query().Get("form")
 	write, mime := list.XLSX, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 	switch form {
 	case "xlsx":
 	case "pdf":
-		write, mime = list.Paper().PDF, "application/pdf"
+		write, mime = list.Document().PDF, "application/pdf"
 	case "docx":
-		write, mime = list.Paper().DOCX, official.ContentType
+		write, mime = list.Document().DOCX, official.ContentType
 	default:
 		return 0, nil, invalid("form")
 	}

@@ -67,12 +67,12 @@ func (s *Server) newTaskCalendar(_ http.ResponseWriter, r *http.Request, who cal
 		return 0, nil, err
 	}
 	key := rand.Text()
-	err = s.Drawer.Keep(r.Context(), drawer.File{Name: calendarDrawer + who.id(), Title: generationTag(generation), By: who.id(), At: s.Now(), Data: []byte(key)})
+	err = s.Drawer.Put(r.Context(), drawer.File{Name: calendarDrawer + who.id(), Title: generationTag(generation), By: who.id(), At: s.Now(), Data: []byte(key)})
 	return http.StatusOK, calendarOf(who.id(), key), err
 }
 
 func (s *Server) dropTaskCalendar(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	return http.StatusNoContent, nil, s.Drawer.Drop(r.Context(), calendarDrawer+who.id())
+	return http.StatusNoContent, nil, s.Drawer.Delete(r.Context(), calendarDrawer+who.id())
 }
 
 // calendarFeed is for a calendar program, which cannot sign in: whoever has the
@@ -91,7 +91,7 @@ func (s *Server) calendarFeed(w http.ResponseWriter, r *http.Request) (int, any,
 	if err != nil {
 		return 0, nil, err
 	}
-	data, err := invite.Deadlines(state.Name, who, all)
+	data, err := invite.DeadlineCalendar(state.Name, who, all)
 	if err != nil {
 		return 0, nil, err
 	}

@@ -32,9 +32,9 @@ func (s *Server) turned(w http.ResponseWriter, r *http.Request, who caller) (int
 	}
 	var d document.Document
 	err = s.rewritten(w, r, hash, func(ctx context.Context, file, out string) error {
-		return s.Annotator.Turn(ctx, file, out, body.Pages, body.Degrees)
+		return s.Annotator.Rotate(ctx, file, out, body.Pages, body.Degrees)
 	}, func(ctx context.Context, made *os.File) error {
-		signed, err := export.Signed(made)
+		signed, err := export.IsSigned(made)
 		if err != nil {
 			return err
 		}
@@ -47,7 +47,7 @@ func (s *Server) turned(w http.ResponseWriter, r *http.Request, who caller) (int
 		if d, err = s.Documents.Upload(ctx, name, made); err != nil {
 			return err
 		}
-		return s.Documents.SentBy(ctx, d.Hash, who.id())
+		return s.Documents.RecordUploader(ctx, d.Hash, who.id())
 	})
 	if err != nil {
 		return 0, nil, err

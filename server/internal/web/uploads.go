@@ -26,7 +26,7 @@ func (s *Server) takeIn(r *http.Request, who caller, body *patient) (document.Do
 	if !text.ValidID(id) || errors.Join(err, bad) != nil || from < 0 || size < -1 || size >= 0 && from > size {
 		return document.Document{}, trouble(http.StatusBadRequest, protocol.CodeInvalid, "upload, from, size")
 	}
-	return s.Documents.Continue(r.Context(), uploadKey(who, id), q.Get("name"), from, size, body, body.wake)
+	return s.Documents.ResumeUpload(r.Context(), uploadKey(who, id), q.Get("name"), from, size, body, body.wake)
 }
 
 // uploadKey names an upload: each person has his own.
@@ -41,7 +41,7 @@ func (s *Server) uploadPart(_ http.ResponseWriter, r *http.Request, who caller) 
 	if !text.ValidID(id) {
 		return 0, nil, errNotFound
 	}
-	part, err := s.Documents.Come(r.Context(), uploadKey(who, id))
+	part, err := s.Documents.UploadProgress(r.Context(), uploadKey(who, id))
 	return http.StatusOK, protocol.UploadProgress{Bytes: part.Bytes, Hash: part.Hash}, err
 }
 
@@ -54,5 +54,5 @@ func (s *Server) dropUpload(_ http.ResponseWriter, r *http.Request, who caller) 
 	if !text.ValidID(id) {
 		return 0, nil, errNotFound
 	}
-	return http.StatusNoContent, nil, s.Documents.Forget(r.Context(), uploadKey(who, id))
+	return http.StatusNoContent, nil, s.Documents.AbortUpload(r.Context(), uploadKey(who, id))
 }

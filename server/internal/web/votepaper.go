@@ -63,13 +63,13 @@ func sendPaper(w http.ResponseWriter, kind, name string, data []byte) {
 
 // paperOf gathers what a protocol is written from.
 func (s *Server) paperOf(sheet room.VoteSheet) report.Vote {
-	named := func(id meeting.PersonID) report.Named {
+	named := func(id meeting.PersonID) report.Person {
 		p := sheet.People[id]
-		return report.Named{Name: p.Name, Position: p.Position}
+		return report.Person{Name: p.Name, Position: p.Position}
 	}
 	return report.Vote{Room: sheet.Room, Meeting: sheet.Title, Place: sheet.Place, Number: sheet.Number, Item: sheet.Item,
 		Presiding: named(sheet.Presiding), Secretary: named(sheet.Secretary), Voting: sheet.Voting, Result: *sheet.Result, Digest: sheet.Digest, People: sheet.People,
-		Zone: workday.Zone, Say: s.words.say}
+		Zone: workday.Zone, Translate: s.words.say}
 }
 
 // say fills a key's Vietnamese words with values.

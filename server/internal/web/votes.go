@@ -199,11 +199,11 @@ func ofBox(err error) error {
 		return trouble(http.StatusNotFound, protocol.CodeNotFound, "vote")
 	case errors.Is(err, ballotbox.ErrSealed):
 		return trouble(http.StatusConflict, string(meeting.BadState), "closed")
-	case errors.Is(err, ballotbox.ErrClaimed):
+	case errors.Is(err, ballotbox.ErrAlreadyClaimed):
 		return trouble(http.StatusConflict, string(meeting.Exists), "ballot of another device")
-	case errors.Is(err, ballotbox.ErrUsed):
+	case errors.Is(err, ballotbox.ErrTokenUsed):
 		return trouble(http.StatusConflict, string(meeting.Exists), "token")
-	case errors.Is(err, ballotbox.ErrIllegal):
+	case errors.Is(err, ballotbox.ErrInvalidBallot):
 		return invalid("ballot")
 	case errors.Is(err, ballot.ErrForged):
 		return trouble(http.StatusForbidden, protocol.CodeNotAllowed, "signature")

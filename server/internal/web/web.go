@@ -105,8 +105,8 @@ type Config struct {
 // The error is a *document.Refusal where this file cannot be written anew.
 type Annotator interface {
 	Annotate(ctx context.Context, file, out string, strokes []export.Stroke) error
-	// Turn writes it with pages (from 1; none means all) turned clockwise.
-	Turn(ctx context.Context, file, out string, pages []int, degrees int) error
+	// Rotate writes it with pages (from 1; none means all) turned clockwise.
+	Rotate(ctx context.Context, file, out string, pages []int, degrees int) error
 }
 
 // Server serves a room. Its methods may be called from any goroutine.

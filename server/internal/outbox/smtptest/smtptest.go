@@ -16,59 +16,57 @@ import (
 	"testing"
 )
 
-// Server takes mail. Its fields are set before it is reached, or by Set.
+// Server is a fake SMTP server. Set its fields before use, or through Set.
 type Server struct {
-	// Answers has for an address what RCPT gets instead of yes, such as
-	// "550 5.1.1 unknown".
-	Answers map[string]string
-	// Down has nobody answer; Silent takes the connection, and says nothing.
+	// RcptReplies maps an address to its RCPT reply, such as "550 5.1.1 unknown". Other addresses are accepted.
+	RcptReplies map[string]string
+	// Down refuses connections. Silent accepts them and never responds.
 	Down, Silent bool
-	// TLS has it offer STARTTLS, or with AtOnce encrypt from the first word on.
-	TLS    *tls.Config
-	AtOnce bool
-	// User and Password are asked for where there is a User. Login has it know
-	// AUTH LOGIN alone.
+	// TLS enables STARTTLS, or TLS from the start if ImplicitTLS is set.
+	TLS         *tls.Config
+	ImplicitTLS bool
+	// Authentication is required if User is set. LoginOnly offers only AUTH LOGIN.
 	User, Password string
-	Login          bool
-	// Took is called with the address once a letter is in, before the answer; where
-	// it returns false, the line breaks instead.
-	Took func(to string) bool
+	LoginOnly      bool
+	// OnMessage is called with the recipient after a message arrives, before the reply. If it returns false, the
+	// connection is closed instead.
+	OnMessage func(to string) bool
 
-	mu        sync.Mutex
-	got       []Got
-	overheard bool
+	mu            sync.Mutex
+	messages      []Message
+	plaintextAuth bool
 }
 
-// Got is a letter that was taken.
-type Got struct {
+// Message is a received e-mail.
+type Message struct {
 	To     string
 	ID     string
 	Header mail.Header
 	Body   []byte
 }
 
-// Set changes how it answers, while it may be in use.
+// Set changes the settings of a server that may be in use.
 func (s *Server) Set(change func(*Server)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	change(s)
 }
 
-// Got lists the letters that were taken, in order.
-func (s *Server) Got() []Got {
+// Messages returns the received e-mails in order.
+func (s *Server) Messages() []Message {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return append([]Got(nil), s.got...)
+	return append([]Message(nil), s.messages...)
 }
 
-// Overheard reports whether somebody signed in without encryption.
-func (s *Server) Overheard() bool {
+// SawPlaintextAuth reports whether a client authenticated without TLS.
+func (s *Server) SawPlaintextAuth() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.overheard
+	return s.plaintextAuth
 }
 
-// Dial reaches it without a network.
+// Dial connects through an in-memory pipe.
 func (s *Server) Dial(context.Context, string, string) (net.Conn, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -83,11 +81,10 @@ func (s *Server) Dial(context.Context, string, string) (net.Conn, error) {
 	return here, nil
 }
 
-// Listen has it reached over the loopback until the test ends; the address is
-// host:port.
+// Listen serves on a loopback port until the test ends, and returns host:port.
 func (s *Server) Listen(t testing.TB) string {
 	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0") //nolint:noctx // it is the test's
+	l, err := net.Listen("tcp", "127.0.0.1:0") //nolint:noctx // test listener
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -104,131 +101,131 @@ func (s *Server) Listen(t testing.TB) string {
 	return l.Addr().String()
 }
 
-// talk is one connection.
-type talk struct {
+// session is the state of one connection.
+type session struct {
 	*Server
-	conn   net.Conn
-	text   *textproto.Conn
-	secret bool // it is encrypted
-	known  bool // somebody has signed in
-	to     string
+	conn          net.Conn
+	text          *textproto.Conn
+	encrypted     bool
+	authenticated bool
+	to            string
 }
 
 func (s *Server) serve(conn net.Conn) {
-	if s.AtOnce {
+	if s.ImplicitTLS {
 		conn = tls.Server(conn, s.TLS)
 	}
-	t := &talk{Server: s, conn: conn, text: textproto.NewConn(conn), secret: s.AtOnce}
+	t := &session{Server: s, conn: conn, text: textproto.NewConn(conn), encrypted: s.ImplicitTLS}
 	defer func() { _ = t.conn.Close() }()
-	t.say("220 mail.test ESMTP")
+	t.reply("220 mail.test ESMTP")
 	for {
 		line, err := t.text.ReadLine()
-		if err != nil || !t.hear(line) {
+		if err != nil || !t.handleCommand(line) {
 			return
 		}
 	}
 }
 
-func (t *talk) say(line string) { _ = t.text.PrintfLine("%s", line) }
+func (t *session) reply(line string) { _ = t.text.PrintfLine("%s", line) }
 
-// hear answers a command; false ends the connection.
-func (t *talk) hear(line string) bool {
+// handleCommand answers one command. It returns false to close the connection.
+func (t *session) handleCommand(line string) bool {
 	verb, rest, _ := strings.Cut(line, " ")
 	switch strings.ToUpper(verb) {
 	case "EHLO":
-		t.greet()
+		t.handleEHLO()
 	case "STARTTLS":
-		t.say("220 go ahead")
-		t.conn, t.secret = tls.Server(t.conn, t.TLS), true
+		t.reply("220 go ahead")
+		t.conn, t.encrypted = tls.Server(t.conn, t.TLS), true
 		t.text = textproto.NewConn(t.conn)
 	case "AUTH":
-		t.auth(rest)
+		t.handleAuth(rest)
 	case "MAIL":
 		switch {
-		case t.User != "" && !t.known:
-			t.say("530 5.7.0 Authentication required")
+		case t.User != "" && !t.authenticated:
+			t.reply("530 5.7.0 Authentication required")
 		case t.to != "":
-			t.say("503 5.5.1 nested MAIL command")
+			t.reply("503 5.5.1 nested MAIL command")
 		default:
-			t.say("250 ok")
+			t.reply("250 ok")
 			t.to = "?"
 		}
 	case "RCPT":
 		to := strings.Trim(strings.TrimPrefix(rest, "TO:"), "<>")
 		t.mu.Lock()
-		answer := t.Answers[to]
+		answer := t.RcptReplies[to]
 		t.mu.Unlock()
 		if answer == "" {
 			t.to, answer = to, "250 ok"
 		}
-		t.say(answer)
+		t.reply(answer)
 	case "DATA":
-		return t.data()
+		return t.handleData()
 	case "RSET":
 		t.to = ""
-		t.say("250 ok")
+		t.reply("250 ok")
 	case "QUIT":
-		t.say("221 bye")
+		t.reply("221 bye")
 		return false
 	default:
-		t.say("502 5.5.2 unknown command")
+		t.reply("502 5.5.2 unknown command")
 	}
 	return true
 }
 
-func (t *talk) greet() {
-	t.say("250-mail.test")
-	if t.TLS != nil && !t.secret {
-		t.say("250-STARTTLS")
+func (t *session) handleEHLO() {
+	t.reply("250-mail.test")
+	if t.TLS != nil && !t.encrypted {
+		t.reply("250-STARTTLS")
 	}
 	if t.User != "" {
-		t.say(map[bool]string{true: "250-AUTH LOGIN", false: "250-AUTH LOGIN PLAIN"}[t.Login])
+		t.reply(map[bool]string{true: "250-AUTH LOGIN", false: "250-AUTH LOGIN PLAIN"}[t.LoginOnly])
 	}
-	t.say("250 8BITMIME")
+	t.reply("250 8BITMIME")
 }
 
-func (t *talk) auth(rest string) {
+func (t *session) handleAuth(rest string) {
 	t.mu.Lock()
-	t.overheard = t.overheard || !t.secret
+	t.plaintextAuth = t.plaintextAuth || !t.encrypted
 	t.mu.Unlock()
 	kind, first, _ := strings.Cut(rest, " ")
-	said := decoded(first)
+	credentials := decodeBase64(first)
 	if kind == "LOGIN" {
 		for _, ask := range []string{"Username:", "Password:"} {
-			t.say("334 " + base64.StdEncoding.EncodeToString([]byte(ask)))
+			t.reply("334 " + base64.StdEncoding.EncodeToString([]byte(ask)))
 			answer, _ := t.text.ReadLine()
-			said += "\x00" + decoded(answer)
+			credentials += "\x00" + decodeBase64(answer)
 		}
 	}
-	t.known = said == "\x00"+t.User+"\x00"+t.Password
-	t.say(map[bool]string{true: "235 2.7.0 welcome", false: "535 5.7.8 wrong name or password"}[t.known])
+	t.authenticated = credentials == "\x00"+t.User+"\x00"+t.Password
+	t.reply(map[bool]string{true: "235 2.7.0 welcome", false: "535 5.7.8 wrong name or password"}[t.authenticated])
 }
 
-func decoded(s string) string {
+func decodeBase64(s string) string {
 	out, _ := base64.StdEncoding.DecodeString(s)
 	return string(out)
 }
 
-func (t *talk) data() bool {
-	t.say("354 go ahead")
+func (t *session) handleData() bool {
+	t.reply("354 go ahead")
 	raw, err := t.text.ReadDotBytes()
 	if err != nil {
 		return false
 	}
 	m, err := mail.ReadMessage(bytes.NewReader(raw))
 	if err != nil {
-		t.say("554 5.6.0 no letter")
+		t.reply("554 5.6.0 no letter")
 		return true
 	}
 	body, _ := io.ReadAll(m.Body)
 	t.mu.Lock()
-	t.got = append(t.got, Got{To: t.to, ID: m.Header.Get("Message-ID"), Header: m.Header, Body: body})
-	took := t.Took
+	t.messages = append(t.messages, Message{To: t.to, ID: m.Header.Get("Message-ID"), Header: m.Header, Body: body})
+	took := t.OnMessage
 	t.mu.Unlock()
 	if took != nil && !took(t.to) {
 		return false
 	}
 	t.to = ""
-	t.say("250 2.0.0 taken")
+	t.reply("250 2.0.0 taken")
 	return true
 }

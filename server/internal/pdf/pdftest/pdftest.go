@@ -1,4 +1,4 @@
-// Package pdftest is for tests that draw with the real pdfium.
+// Package pdftest supports tests that use the real pdfium.
 package pdftest
 
 import (
@@ -6,12 +6,12 @@ import (
 	"path/filepath"
 )
 
-// Compiled is a folder in which pdfium's compiled code is kept for all tests of a user, as Go keeps its own: compiling takes longer
-// than they do. What lies there is named by the code and the compiler that it came from. The sample of the demo compiles it anew.
-func Compiled() string {
+// CacheDir returns a per-user directory that caches compiled pdfium code across test runs, because compiling takes
+// longer than the tests. Entries are keyed by code and compiler. The demo sample does not use this cache.
+func CacheDir() string {
 	dir, err := os.UserCacheDir()
 	if err != nil {
-		return "" // nothing is kept
+		return "" // no caching
 	}
 	return filepath.Join(dir, "phonghop", "tests", "pdfium")
 }

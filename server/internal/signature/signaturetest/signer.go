@@ -15,22 +15,21 @@ import (
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/pkcs7"
 )
 
-// Signer is somebody with a certificate: a person, or an authority.
+// Signer is a person or CA with a certificate and key.
 type Signer struct {
 	Certificate *x509.Certificate
 	key         *ecdsa.PrivateKey
 }
 
-// Authority makes one that answers for itself, from 2020 to 2040.
-func Authority(t testing.TB, name string) *Signer {
+// NewCA creates a self-signed CA, valid from 2020 to 2040.
+func NewCA(t testing.TB, name string) *Signer {
 	t.Helper()
 	return issue(t, nil, &x509.Certificate{Subject: pkix.Name{CommonName: name}, IsCA: true, BasicConstraintsValid: true,
 		KeyUsage: x509.KeyUsageCertSign, NotBefore: day(2020), NotAfter: day(2040)})
 }
 
-// Person gives out a certificate that is good from the beginning of one year to
-// that of another.
-func (s *Signer) Person(t testing.TB, name, unit string, from, to int) *Signer {
+// Issue issues a personal certificate, valid from the start of year from to the start of year to.
+func (s *Signer) Issue(t testing.TB, name, unit string, from, to int) *Signer {
 	t.Helper()
 	return issue(t, s, &x509.Certificate{Subject: pkix.Name{CommonName: name, Organization: []string{unit}},
 		KeyUsage: x509.KeyUsageDigitalSignature, NotBefore: day(from), NotAfter: day(to)})
@@ -63,7 +62,7 @@ func issue(t testing.TB, by *Signer, c *x509.Certificate) *Signer {
 	return &Signer{Certificate: made, key: key}
 }
 
-// sign signs data as programs for papers do.
+// sign returns a detached PKCS #7 signature, as PDF signing tools produce.
 func (s *Signer) sign(t testing.TB, data []byte, at time.Time) []byte {
 	t.Helper()
 	message, err := pkcs7.NewSignedData()

@@ -196,8 +196,8 @@ func full(err error) error {
 	return err
 }
 
-// Make implements ballotbox.Store.
-func (s *Store) Make(ctx context.Context, b ballotbox.Box) (out ballotbox.Box, err error) {
+// Create implements ballotbox.Store.
+func (s *Store) Create(ctx context.Context, b ballotbox.Box) (out ballotbox.Box, err error) {
 	err = s.update(ctx, func(c *change) error {
 		c.run(`INSERT INTO box (vote, private, public, poll, size, room, slots, sealed) VALUES (?, ?, ?, x'', 0, 0, 0, 0)
 			ON CONFLICT (vote) DO NOTHING`, b.Vote, b.Private, b.Public)
@@ -238,8 +238,8 @@ func find(ctx context.Context, q querier, vote string) (b box, err error) {
 	return b, err
 }
 
-// Furnish implements ballotbox.Store.
-func (s *Store) Furnish(ctx context.Context, vote string, poll []byte, marks, voters int) error {
+// Allocate implements ballotbox.Store.
+func (s *Store) Allocate(ctx context.Context, vote string, poll []byte, marks, voters int) error {
 	return s.update(ctx, func(c *change) error {
 		b, err := find(c.ctx, c.tx, vote)
 		if err != nil || len(b.Poll) > 0 || b.Sealed {
@@ -409,7 +409,7 @@ func (w *writing) add(x ballotbox.Ballot) (answer, err error) {
 	}
 	record, err := b.Pack(x)
 	if err != nil {
-		return ballotbox.ErrIllegal, nil //nolint:nilerr // the answer for this one ballot
+		return ballotbox.ErrInvalidBallot, nil //nolint:nilerr // the answer for this one ballot
 	}
 	at := place{x.Vote, b.slotOf(x.Token)}
 	s, ok := w.slots[at]

@@ -1,4 +1,4 @@
-// Command worker is a PDF worker and nothing else, for tests that are themselves watched by the race detector.
+// Command worker is a standalone PDF worker for tests that run under the race detector.
 package main
 
 import (

@@ -1,0 +1,49 @@
+package office
+
+import "bytes"
+
+// mayUseCurrentDate reports whether a file part may have a field or formula that shows the current date. Such a file
+// must be converted with the clock set to its last save time. An equivalent regexp takes seconds on a long file.
+func mayUseCurrentDate(data []byte) bool {
+	for _, name := range []string{"SAVEDATE", "CREATEDATE", "PRINTDATE", `"datetime`} {
+		if bytes.Contains(data, []byte(name)) {
+			return true
+		}
+	}
+	for _, name := range []string{"DATE", "TIME", "TODAY", "NOW"} {
+		if hasWord(data, []byte(name)) {
+			return true
+		}
+	}
+	for { // any case counts before a field switch: date \@ "dd/MM"
+		before, after, found := bytes.Cut(data, []byte(`\`))
+		if !found {
+			return false
+		}
+		before = bytes.TrimRight(before, " \t\n\f\r")
+		if end := before[max(0, len(before)-4):]; bytes.EqualFold(end, []byte("date")) || bytes.EqualFold(end, []byte("time")) {
+			return true
+		}
+		data = after
+	}
+}
+
+// hasWord reports whether data contains word as a whole word.
+func hasWord(data, word []byte) bool {
+	letter := func(i int) bool {
+		if i < 0 || i >= len(data) {
+			return false
+		}
+		c := data[i]
+		return c == '_' || '0' <= c && c <= '9' || 'A' <= c && c <= 'Z' || 'a' <= c && c <= 'z'
+	}
+	for at := 0; ; at++ {
+		next := bytes.Index(data[at:], word)
+		if next < 0 {
+			return false
+		}
+		if at += next; !letter(at-1) && !letter(at+len(word)) {
+			return true
+		}
+	}
+}

@@ -1,0 +1,46 @@
+package office
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/hex"
+	"os"
+	"regexp"
+)
+
+// volatilePDFFields matches the timestamp and IDs that change on every LibreOffice run. Replacements keep their
+// length, so that offsets stay valid.
+var volatilePDFFields = []*regexp.Regexp{
+	regexp.MustCompile(`/CreationDate\(D:(\d{14})`),
+	regexp.MustCompile(`/ID \[ <([0-9A-F]{32})>\s*<([0-9A-F]{32})> \]`),
+	regexp.MustCompile(`/DocChecksum /([0-9A-F]{32})`),
+}
+
+// makeDeterministic rewrites a PDF so that the same input always gives the same bytes. Uploading a file again then
+// gives the same document, and repairs a damaged one.
+func makeDeterministic(file string) error {
+	data, err := os.ReadFile(file) //nolint:gosec // private work directory
+	if err != nil {
+		return err
+	}
+	var places [][]byte
+	for _, stamp := range volatilePDFFields {
+		all := stamp.FindAllSubmatch(data, -1)
+		if len(all) > 0 { // earlier matches belong to embedded files
+			places = append(places, all[len(all)-1][1:]...)
+		}
+	}
+	for _, p := range places {
+		copy(p, bytes.Repeat([]byte("0"), len(p)))
+	}
+	sum := sha256.Sum256(data)
+	number := bytes.ToUpper([]byte(hex.EncodeToString(sum[:16])))
+	for _, p := range places {
+		if len(p) == len(number) {
+			copy(p, number)
+		} else {
+			copy(p, "20000101")
+		}
+	}
+	return os.WriteFile(file, data, 0o600) //nolint:gosec // private work directory
+}

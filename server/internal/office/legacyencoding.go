@@ -1,0 +1,92 @@
+package office
+
+import (
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+)
+
+// Before Unicode, Vietnamese used fonts that draw Vietnamese glyphs at Western code points. Such files are still in
+// use. Without those fonts, "Uỷ ban" shows as "Uû ban".
+
+// tcvn3Runes maps the codes 0xa1 to 0xfe of TCVN 5712:1993, used by fonts whose names start with ".Vn".
+var tcvn3Runes = []rune("ĂÂÊÔƠƯĐăâêôơưđẰ\u0300\u0309\u0303\u0301\u0323àảãáạẲằẳẵắẴẮẦẨẪẤỀặầẩẫấậèỂẻẽéẹềểễếệìỉỄẾỒĩíịòỔỏõóọồổỗốộờởỡớợùỖủũúụừửữứựỳỷỹýỵ")
+
+// vniMarks maps the characters that follow a vowel in "VNI-" fonts to combining marks.
+var vniMarks = map[rune]string{
+	'ø': "\u0300", 'ù': "\u0301", 'û': "\u0309", 'õ': "\u0303", 'ï': "\u0323",
+	'ê': "\u0306", 'è': "\u0306\u0300", 'é': "\u0306\u0301", 'ú': "\u0306\u0309", 'ü': "\u0306\u0303", 'ë': "\u0306\u0323",
+	'â': "\u0302", 'à': "\u0302\u0300", 'á': "\u0302\u0301", 'å': "\u0302\u0309", 'ã': "\u0302\u0303", 'ä': "\u0302\u0323",
+}
+
+// vniLetters maps the characters that are complete letters in "VNI-" fonts.
+var vniLetters = map[rune]rune{'ñ': 'đ', 'ô': 'ơ', 'ö': 'ư', 'ì': 'ì', 'í': 'í', 'æ': 'ỉ', 'ó': 'ĩ', 'ò': 'ị', 'î': 'ỵ'}
+
+// legacyFont is a font with a pre-Unicode Vietnamese encoding.
+type legacyFont struct {
+	toUnicode   func(string) string
+	replacement string // name of a Unicode font
+}
+
+// lookupLegacyFont returns the legacy font with the given name, if it is one.
+func lookupLegacyFont(name string) (legacyFont, bool) {
+	lower := strings.ToLower(name)
+	f := legacyFont{replacement: "Times New Roman"}
+	for _, plain := range []string{"arial", "helve", "avant", "univer", "swiss", "tahoma", "verdana"} {
+		if strings.Contains(lower, plain) {
+			f.replacement = "Arial"
+		}
+	}
+	switch {
+	case strings.HasPrefix(lower, ".vn") && strings.HasSuffix(name, "H"): // upper-case-only font
+		f.toUnicode = func(text string) string { return strings.ToUpper(decodeTCVN3(text)) }
+	case strings.HasPrefix(lower, ".vn"):
+		f.toUnicode = decodeTCVN3
+	case strings.HasPrefix(lower, "vni-"):
+		f.toUnicode = decodeVNI
+	}
+	return f, f.toUnicode != nil
+}
+
+// fromPrivateUse returns the font's own code for r. Word stores characters of symbol fonts in the Unicode private use
+// area.
+func fromPrivateUse(r rune) rune {
+	if r >= 0xf020 && r <= 0xf0ff {
+		return r - 0xf000
+	}
+	return r
+}
+
+func decodeTCVN3(text string) string {
+	return norm.NFC.String(strings.Map(func(r rune) rune {
+		r = fromPrivateUse(r)
+		if at := int(r) - 0xa1; at >= 0 && at < len(tcvn3Runes) {
+			return tcvn3Runes[at]
+		}
+		return r
+	}, text))
+}
+
+func decodeVNI(text string) string {
+	var out strings.Builder
+	before := rune(0)
+	for _, r := range text {
+		r = fromPrivateUse(r)
+		small := unicode.ToLower(r)
+		mark, isMark := vniMarks[small]
+		one, isLetter := vniLetters[small]
+		switch {
+		case isMark && (before == 0 || strings.ContainsRune("aeouyôöAEOUYÔÖ", before)):
+			out.WriteString(mark)
+		case isLetter && r != small:
+			out.WriteRune(unicode.ToUpper(one))
+		case isLetter:
+			out.WriteRune(one)
+		default:
+			out.WriteRune(r)
+		}
+		before = r
+	}
+	return norm.NFC.String(out.String())
+}

@@ -1,0 +1,154 @@
+package office
+
+import (
+	"archive/zip"
+	"path"
+	"strings"
+)
+
+// slideFonts holds the default fonts of a slide's text. Fonts set by an individual layout are ignored.
+type slideFonts struct{ title, text, other string }
+
+// slideFontMap maps slide part names to their default fonts.
+type slideFontMap map[string]slideFonts
+
+// readSlideFonts follows each slide to its layout, master and theme (ECMA-376, Part 1, 13.3 and 20.1.4.1).
+func readSlideFonts(file string) slideFontMap {
+	out := slideFontMap{}
+	z, err := zip.OpenReader(file)
+	if err != nil {
+		return out
+	}
+	defer func() { _ = z.Close() }() // read-only
+	known := slideFontMap{}          // by the master's name
+	for _, f := range z.File {
+		if path.Dir(f.Name) != "ppt/slides" {
+			continue
+		}
+		master := relatedPart(&z.Reader, relatedPart(&z.Reader, f.Name, "slideLayout"), "slideMaster")
+		if _, seen := known[master]; !seen {
+			known[master] = readMasterFonts(&z.Reader, master)
+		}
+		out[f.Name] = known[master]
+	}
+	return out
+}
+
+// relatedPart returns the target of a part's relationship of the given type, or "".
+func relatedPart(z *zip.Reader, from, of string) (to string) {
+	data, _ := readPart(z, path.Join(path.Dir(from), "_rels", path.Base(from)+".rels"))
+	m := &xmlEditor{data: data}
+	m.walk(func(e xmlToken) {
+		if e.start == nil || e.start.Name.Local != "Relationship" || path.Base(e.attr("Type")) != of {
+			return
+		}
+		if to = e.attr("Target"); !strings.HasPrefix(to, "/") {
+			to = path.Join(path.Dir(from), to)
+		}
+		to = strings.TrimPrefix(to, "/")
+	})
+	return to
+}
+
+// readMasterFonts reads the title, body and other fonts of a slide master.
+func readMasterFonts(z *zip.Reader, master string) slideFonts {
+	faces := map[string]string{} // from the theme, then from the master's styles
+	read := func(name string, in ...string) {
+		data, _ := readPart(z, name)
+		m := &xmlEditor{data: data}
+		now := ""
+		m.walk(func(e xmlToken) {
+			if e.start == nil {
+				return
+			}
+			for _, one := range in {
+				if e.start.Name.Local == one {
+					now = one
+				}
+			}
+			if e.start.Name.Local == "latin" && now != "" && faces[now] == "" {
+				faces[now] = e.attr("typeface")
+			}
+		})
+	}
+	read(relatedPart(z, master, "theme"), "majorFont", "minorFont")
+	read(master, "titleStyle", "bodyStyle", "otherStyle")
+	named := func(style, otherwise string) string {
+		switch face := faces[style]; face {
+		case "+mj-lt":
+			return faces["majorFont"]
+		case "+mn-lt":
+			return faces["minorFont"]
+		case "":
+			return faces[otherwise]
+		default:
+			return face
+		}
+	}
+	return slideFonts{named("titleStyle", "majorFont"), named("bodyStyle", "minorFont"), named("otherStyle", "minorFont")}
+}
+
+// resolve returns the font for text, given its explicit font name and placeholder type.
+func (t slideFonts) resolve(named, place string) string {
+	switch {
+	case named == "+mj-lt":
+		return t.title
+	case named == "+mn-lt":
+		return t.text
+	case named != "":
+		return named
+	case place == "title" || place == "ctrTitle":
+		return t.title
+	case place != "":
+		return t.text
+	}
+	return t.other
+}
+
+// transcodeSlide converts legacy text and fonts in a slide to Unicode (ECMA-376, Part 1, 21.1.2.3.7) and records the
+// fonts in use.
+func transcodeSlide(data []byte, t slideFonts, used map[string]bool) []byte {
+	m := &xmlEditor{data: data}
+	run, text, name, place := false, false, "", ""
+	ok := m.walk(func(e xmlToken) {
+		switch {
+		case e.start != nil:
+			switch e.start.Name.Local {
+			case "sp", "graphicFrame":
+				place = ""
+			case "ph":
+				if place = e.attr("type"); place == "" {
+					place = "body"
+				}
+			case "r":
+				run, name = true, ""
+			case "t":
+				text = run
+			case "latin":
+				face := e.attr("typeface")
+				font, old := lookupLegacyFont(face)
+				if run {
+					name = face
+				}
+				if old {
+					m.replace(e.from, e.to, strings.Replace(string(data[e.from:e.to]), `"`+escapeXML(face)+`"`, `"`+font.replacement+`"`, 1))
+				}
+			}
+		case e.end != "":
+			text = false
+			run = run && e.end != "r"
+		case text:
+			face := t.resolve(name, place)
+			if strings.TrimSpace(string(e.text)) != "" {
+				used[face] = true
+			}
+			if font, old := lookupLegacyFont(face); old {
+				m.replace(e.from, e.to, escapeXML(font.toUnicode(string(e.text))))
+			}
+		}
+	})
+	if !ok {
+		return data
+	}
+	return m.bytes()
+}

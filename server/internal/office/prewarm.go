@@ -1,0 +1,205 @@
+package office
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+)
+
+// warmProcess is a LibreOffice process started in advance. It handles one request.
+type warmProcess struct {
+	dir       string
+	startedAt time.Time
+	idle      *time.Timer // kills the process if it stays unused
+	cancel    context.CancelFunc
+	exited    chan struct{}
+}
+
+// prewarmer keeps one LibreOffice process ready while files keep arriving, because startup takes most of the time for
+// a short document.
+type prewarmer struct {
+	c *Converter
+
+	mu      sync.Mutex
+	waiting *warmProcess
+	closed  bool
+}
+
+// warmIdleTimeout is how long an unused process is kept. It uses 140 MB.
+const warmIdleTimeout = 5 * time.Minute
+
+// LibreOffice accepts command lines from later instances with the same profile through a socket in its /tmp (see its
+// desktop/source/app/officeipcthread.cxx).
+const (
+	socketPrefix      = "OSL_PIPE_"
+	ipcSendArguments  = "InternalIPC::SendArguments\x00"
+	ipcArguments      = "InternalIPC::Arguments1"
+	ipcProcessingDone = "InternalIPC::ProcessingDone\x00"
+	handshakeTimeout  = 3 * time.Second
+	minStartupTime    = 2 * time.Second // it does not listen earlier
+)
+
+// start starts a process unless one is already waiting. It requires the sandbox, which provides a private /tmp.
+func (s *prewarmer) start() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.closed || s.waiting != nil || len(s.c.sandbox.bwrap) == 0 {
+		return
+	}
+	dir, err := os.MkdirTemp(s.c.dir, "run-")
+	if err != nil {
+		return // the next conversion is only slower
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	w := &warmProcess{dir: dir, startedAt: time.Now(), idle: time.AfterFunc(warmIdleTimeout, cancel), cancel: cancel, exited: make(chan struct{})}
+	bwrap, own := slices.Clone(s.c.sandbox.bwrap), filepath.Join(dir, "tmp")
+	at := slices.Index(bwrap, "--tmpfs") // replace the tmpfs with a directory that the server can see
+	bwrap = slices.Replace(bwrap, at, at+2, "--bind", own, "/tmp")
+	err = os.Mkdir(own, 0o700)
+	var cmd *exec.Cmd
+	if err == nil {
+		cmd, err = s.c.sandbox.command(ctx, s.c.program, dir, bwrap, time.Time{}, nil)
+	}
+	if err == nil {
+		cmd.Stdout = io.Discard // uses a pipe, so Wait waits for all child processes, not only bubblewrap
+		err = cmd.Start()
+	}
+	if err != nil {
+		cancel()
+		_ = os.RemoveAll(dir) // the next startup removes leftovers
+		return
+	}
+	s.waiting = w
+	go s.reap(w, cmd)
+}
+
+// reap waits for the process to exit and cleans up after it.
+func (s *prewarmer) reap(w *warmProcess, cmd *exec.Cmd) {
+	_ = cmd.Wait()          // the process is killed anyway
+	_ = os.RemoveAll(w.dir) // the next startup removes leftovers
+	s.mu.Lock()
+	if s.waiting == w {
+		s.waiting = nil
+	}
+	s.mu.Unlock()
+	close(w.exited)
+}
+
+// take removes and returns the waiting process, or nil if none is ready.
+func (s *prewarmer) take() *warmProcess {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	w := s.waiting
+	if w == nil || time.Since(w.startedAt) < minStartupTime || w.socketName() == "" || !w.idle.Stop() {
+		return nil
+	}
+	s.waiting = nil
+	return w
+}
+
+// socketName returns the name of the IPC socket, or "" if it does not exist yet.
+func (w *warmProcess) socketName() string {
+	found, _ := os.ReadDir(filepath.Join(w.dir, "tmp")) // treat as empty
+	for _, e := range found {
+		if strings.HasPrefix(e.Name(), socketPrefix) {
+			return e.Name()
+		}
+	}
+	return ""
+}
+
+// connect dials the IPC socket and waits for the handshake.
+func (w *warmProcess) connect(ctx context.Context) (net.Conn, error) {
+	folder, err := os.Open(filepath.Join(w.dir, "tmp"))
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = folder.Close() }()                                   // read-only
+	path := fmt.Sprintf("/proc/self/fd/%d/%s", folder.Fd(), w.socketName()) // a socket path is limited to 107 bytes
+	c, err := (&net.Dialer{}).DialContext(ctx, "unix", path)
+	if err != nil {
+		return nil, err
+	}
+	if err := errors.Join(c.SetReadDeadline(time.Now().Add(handshakeTimeout)), expectReply(c, ipcSendArguments), c.SetReadDeadline(time.Time{})); err != nil {
+		_ = c.Close() // nothing was sent
+		return nil, err
+	}
+	return c, nil
+}
+
+// execute sends a command line to the process and waits for completion.
+func (w *warmProcess) execute(ctx context.Context, args []string) error {
+	c, err := w.connect(ctx)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = c.Close() }() // the process is killed anyway
+	defer context.AfterFunc(ctx, func() { _ = c.Close() })()
+	line := ipcArguments + fileURL(w.dir)
+	for _, a := range args {
+		line += "," + strings.NewReplacer(`\`, `\\`, ",", `\,`).Replace(a)
+	}
+	if _, err := io.WriteString(c, line+"\x00"); err != nil {
+		return err
+	}
+	err = expectReply(c, ipcProcessingDone)
+	if errors.Is(context.Cause(ctx), errTimeout) {
+		return errTimeout
+	}
+	return err
+}
+
+var errUnexpectedReply = errors.New("LibreOffice says something else")
+
+func expectReply(r io.Reader, words string) error {
+	heard := make([]byte, len(words))
+	if _, err := io.ReadFull(r, heard); err != nil {
+		return err
+	}
+	if string(heard) != words {
+		return errUnexpectedReply
+	}
+	return nil
+}
+
+// kill kills the process and waits for it to exit.
+func (w *warmProcess) kill() {
+	w.cancel()
+	<-w.exited
+}
+
+// Close stops the pre-warmed LibreOffice process.
+func (c *Converter) Close() {
+	c.prewarmer.mu.Lock()
+	c.prewarmer.closed = true
+	w := c.prewarmer.waiting
+	c.prewarmer.mu.Unlock()
+	if w != nil {
+		w.kill()
+	}
+}
+
+// withDateDetection wraps edit so that it also records whether the file may use the current date.
+func (r *conversion) withDateDetection(edit func(string) func([]byte) []byte) func(string) func([]byte) []byte {
+	r.usesCurrentDate = !slices.Contains([]fileFormat{docx, xlsx, pptx}, r.format)
+	return func(name string) func([]byte) []byte {
+		one := edit(name)
+		if one == nil {
+			return nil
+		}
+		return func(data []byte) []byte {
+			data = one(data)
+			r.usesCurrentDate = r.usesCurrentDate || mayUseCurrentDate(data)
+			return data
+		}
+	}
+}

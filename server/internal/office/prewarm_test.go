@@ -1,0 +1,112 @@
+package office
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/xuri/excelize/v2"
+)
+
+// workbook returns a workbook written by a library, like the exports of other programs.
+func workbook(t *testing.T) string {
+	t.Helper()
+	f := excelize.NewFile()
+	for n := range 30 {
+		cell, err := excelize.CoordinatesToCellName(n+1, 1)
+		if err == nil {
+			err = f.SetCellValue("Sheet1", cell, fmt.Sprintf("Quý %d", n+1))
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	path := filepath.Join(t.TempDir(), "x.xlsx")
+	if err := f.SaveAs(path); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+// waitForWarmProcess waits until the pre-warmed LibreOffice is ready.
+func (c *Converter) waitForWarmProcess(t testing.TB) {
+	t.Helper()
+	c.prewarmer.mu.Lock()
+	w := c.prewarmer.waiting
+	c.prewarmer.mu.Unlock()
+	for until := time.Now().Add(time.Minute); w != nil && time.Now().Before(until); time.Sleep(50 * time.Millisecond) {
+		if time.Since(w.startedAt) < minStartupTime || w.socketName() == "" {
+			continue
+		}
+		if conn, err := w.connect(t.Context()); err == nil {
+			_ = conn.Close() // nothing was sent
+			return
+		}
+	}
+	t.Fatal("none is ready")
+}
+
+// A pre-warmed process gives the same result. It is not used for a file that needs the save date.
+func TestWarmProcessConvertsNextFile(t *testing.T) {
+	c := newTestConverter(t)
+	if len(c.sandbox.bwrap) == 0 {
+		t.Skip("this system allows no cage")
+	}
+	c.prewarmer.closed = false
+	t.Cleanup(c.Close)
+	c.prewarmer.start()
+	c.waitForWarmProcess(t)
+	first := c.prewarmer.waiting.dir
+	if text, _ := convertToText(t, c, writeDocx(t, paragraph(`<w:fldSimple w:instr=" DATE \@ &quot;dd/MM/yyyy&quot; "/>`))); c.sandbox.faketime != "" {
+		assertText(t, text, []string{"09/05/2026"})
+	}
+	if c.prewarmer.waiting == nil || c.prewarmer.waiting.dir != first {
+		t.Error("who needs a day has taken the one that has none")
+	}
+	c.program = "/nowhere" // no new process can start
+	text, _ := convertToText(t, c, writeDocx(t, paragraph(plainRun("Tờ trình"))))
+	assertText(t, text, []string{"Tờ trình"})
+	if _, err := os.Stat(first); !os.IsNotExist(err) {
+		t.Error("it was not asked, or lives on")
+	}
+	c.Close()
+	if left, _ := filepath.Glob(filepath.Join(c.dir, "run-*")); len(left) > 0 {
+		t.Errorf("left behind: %v", left)
+	}
+}
+
+// BenchmarkConvertWord converts ten pages and reports the time relative to plain LibreOffice, without (x-first) and
+// with (x-second) a pre-warmed process.
+func BenchmarkConvertWord(b *testing.B) {
+	c := newTestConverter(b)
+	page := strings.Repeat(paragraph(plainRun("Căn cứ Luật Tổ chức chính quyền địa phương, Ủy ban nhân dân trình Hội đồng nhân dân xem xét, quyết định.")), 18)
+	from := writeDocx(b, page+strings.Repeat(paragraph(`<w:r><w:br w:type="page"/></w:r>`)+page, 9))
+	timed := func(f func() error) time.Duration {
+		begun := time.Now()
+		if err := f(); err != nil {
+			b.Fatal(err)
+		}
+		return time.Since(begun)
+	}
+	ours := func() error { return c.Convert(b.Context(), from, func(string, []string) error { return nil }) }
+	var bare, first, second time.Duration
+	for b.Loop() {
+		bare += timed(func() error {
+			return exec.CommandContext(b.Context(), c.program, "-env:UserInstallation=file://"+b.TempDir(), "--headless", "--convert-to", "pdf", "--outdir", b.TempDir(), from).Run() //nolint:gosec // LibreOffice
+		})
+		first += timed(ours)
+		if len(c.sandbox.bwrap) > 0 {
+			c.prewarmer.closed = false
+			c.prewarmer.start()
+			c.waitForWarmProcess(b)
+			c.prewarmer.closed = true // do not start another
+			second += timed(ours)
+		}
+	}
+	b.ReportMetric(float64(first)/float64(bare), "x-first")
+	b.ReportMetric(float64(second)/float64(bare), "x-second")
+}

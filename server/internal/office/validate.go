@@ -1,0 +1,88 @@
+package office
+
+import (
+	"archive/zip"
+	"errors"
+	"fmt"
+	"path"
+	"strings"
+)
+
+var errNoSheet = errors.New("workbook has no sheets")
+
+// validateWorkbook returns an error for a corrupt workbook, which LibreOffice would show as an empty page or with rows
+// missing.
+func validateWorkbook(file string) error {
+	z, err := zip.OpenReader(file)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = z.Close() }() // read-only
+	parts := map[string]*zip.File{}
+	for _, f := range z.File {
+		parts[strings.ToLower(f.Name)] = f
+	}
+	sheets := 0
+	for name, f := range parts {
+		if path.Ext(name) != ".rels" {
+			continue
+		}
+		data, err := readZipFile(f)
+		if err != nil {
+			return fmt.Errorf("%s: %w", name, err)
+		}
+		for needed, sheet := range requiredParts(name, data) {
+			f := parts[needed]
+			if f == nil {
+				return fmt.Errorf("%s is missing", needed)
+			}
+			if data, err := readZipFile(f); err != nil && !errors.Is(err, errPartTooLarge) || err == nil && !isBalancedXML(data) {
+				return fmt.Errorf("%s is damaged: %w", needed, err)
+			}
+			if sheet {
+				sheets++
+			}
+		}
+	}
+	if sheets == 0 {
+		return errNoSheet
+	}
+	return nil
+}
+
+// requiredParts returns the parts in a relationships file that are needed to show all rows. The value is true for
+// sheets.
+func requiredParts(name string, relations []byte) map[string]bool {
+	out := map[string]bool{}
+	folder := path.Dir(path.Dir(name))
+	m := &xmlEditor{data: relations}
+	m.walk(func(e xmlToken) {
+		if e.start == nil || e.start.Name.Local != "Relationship" || e.attr("TargetMode") == "External" {
+			return
+		}
+		switch of := path.Base(e.attr("Type")); of {
+		case "worksheet", "chartsheet", "sharedStrings", "officeDocument":
+			target := strings.ToLower(strings.ReplaceAll(e.attr("Target"), `\`, "/"))
+			if !strings.HasPrefix(target, "/") {
+				target = path.Join(folder, target)
+			}
+			out[strings.TrimPrefix(target, "/")] = of == "worksheet" || of == "chartsheet"
+		}
+	})
+	return out
+}
+
+// isBalancedXML reports whether data has at least one element and all elements are closed.
+func isBalancedXML(data []byte) bool {
+	m := &xmlEditor{data: data}
+	open, some := 0, false
+	ok := m.walk(func(e xmlToken) {
+		switch {
+		case e.start != nil:
+			open, some = open+1, true
+		case e.end != "":
+			open--
+		}
+	})
+	return ok && some && open == 0
+}

@@ -1,0 +1,105 @@
+package office
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/xml"
+	"io"
+	"slices"
+	"strings"
+)
+
+// xmlEditor edits XML by byte offsets and leaves all other bytes unchanged.
+type xmlEditor struct {
+	data  []byte
+	edits []textEdit
+}
+
+// textEdit replaces the bytes in [from, to) with text.
+type textEdit struct {
+	from, to int
+	text     string
+}
+
+func (m *xmlEditor) replace(from, to int, text string) {
+	m.edits = append(m.edits, textEdit{from, to, text})
+}
+
+// bytes returns the edited XML. If two edits overlap, the first wins.
+func (m *xmlEditor) bytes() []byte {
+	slices.SortStableFunc(m.edits, func(a, b textEdit) int { return cmp.Compare(a.from, b.from) })
+	var out bytes.Buffer
+	at := 0
+	for _, e := range m.edits {
+		if e.from < at {
+			continue
+		}
+		out.Write(m.data[at:e.from])
+		out.WriteString(e.text)
+		at = e.to
+	}
+	out.Write(m.data[at:])
+	return out.Bytes()
+}
+
+// prependChild inserts text after a start tag, expanding a self-closing tag if needed.
+func (m *xmlEditor) prependChild(e xmlToken, text string) {
+	if m.data[e.to-2] == '/' {
+		m.replace(e.to-2, e.to, ">"+text+"</"+m.prefix(e)+e.start.Name.Local+">")
+		return
+	}
+	m.replace(e.to, e.to, text)
+}
+
+// xmlToken is a start tag, end tag or text, with its byte range.
+type xmlToken struct {
+	start    *xml.StartElement
+	end      string // name of the end tag
+	text     []byte
+	from, to int
+}
+
+// attr returns the value of an attribute, or "" if it is absent.
+func (e xmlToken) attr(name string) string {
+	for _, a := range e.start.Attr {
+		if a.Name.Local == name {
+			return a.Value
+		}
+	}
+	return ""
+}
+
+// walk calls visit for each token and reports whether the whole input was parsed.
+func (m *xmlEditor) walk(visit func(xmlToken)) bool {
+	d := xml.NewDecoder(bytes.NewReader(m.data))
+	d.Strict = false
+	d.CharsetReader = func(_ string, r io.Reader) (io.Reader, error) { return r, nil } // only ASCII is inspected
+	for {
+		from := int(d.InputOffset())
+		t, err := d.RawToken()
+		if err != nil {
+			return err == io.EOF //nolint:errorlint // the decoder does not wrap it
+		}
+		e := xmlToken{from: from, to: int(d.InputOffset())}
+		switch t := t.(type) {
+		case xml.StartElement:
+			e.start = &t
+		case xml.EndElement:
+			e.end = t.Name.Local
+		case xml.CharData:
+			e.text = t
+		default:
+			continue
+		}
+		visit(e)
+	}
+}
+
+// prefix returns the namespace prefix of a tag, such as "w:".
+func (m *xmlEditor) prefix(e xmlToken) string {
+	tag, _, _ := strings.Cut(strings.TrimLeft(string(m.data[e.from:e.to]), "<"), " ")
+	if space, _, ok := strings.Cut(tag, ":"); ok {
+		return space + ":"
+	}
+	return ""
+}

@@ -1,0 +1,100 @@
+package pdf
+
+import (
+	"errors"
+	"io"
+)
+
+// pdfium reads about 512 bytes at a time, jumping between the cross-reference table and the objects. A cache of larger
+// blocks bounds both memory and system calls.
+const (
+	blockSize  = 128 << 10
+	blockCount = 32
+)
+
+type block struct {
+	data     []byte
+	lastUsed uint64
+}
+
+// blockReader is an io.ReadSeeker over a fixed-size file, with an LRU cache of blocks.
+type blockReader struct {
+	src    io.ReaderAt
+	size   int64
+	pos    int64
+	clock  uint64
+	blocks map[int64]*block
+}
+
+func newBlockReader(src io.ReaderAt, size int64) *blockReader {
+	return &blockReader{src: src, size: size, blocks: make(map[int64]*block, blockCount)}
+}
+
+// Seek implements io.Seeker.
+func (b *blockReader) Seek(offset int64, whence int) (int64, error) {
+	switch whence {
+	case io.SeekCurrent:
+		offset += b.pos
+	case io.SeekEnd:
+		offset += b.size
+	}
+	if offset < 0 {
+		return 0, errors.New("seek before the start of the file")
+	}
+	b.pos = offset
+	return offset, nil
+}
+
+// Read implements io.Reader.
+func (b *blockReader) Read(p []byte) (int, error) {
+	if len(p) == 0 {
+		return 0, nil
+	}
+	if b.pos >= b.size {
+		return 0, io.EOF
+	}
+	index := b.pos / blockSize
+	data, err := b.block(index)
+	if err != nil {
+		return 0, err
+	}
+	at := b.pos - index*blockSize
+	if at >= int64(len(data)) {
+		return 0, io.EOF
+	}
+	n := copy(p, data[at:])
+	b.pos += int64(n)
+	return n, nil
+}
+
+func (b *blockReader) block(index int64) ([]byte, error) {
+	b.clock++
+	if got, ok := b.blocks[index]; ok {
+		got.lastUsed = b.clock
+		return got.data, nil
+	}
+	data := b.evictOrAllocate()
+	start := index * blockSize
+	n, err := b.src.ReadAt(data[:min(blockSize, b.size-start)], start)
+	if err != nil && !errors.Is(err, io.EOF) {
+		return nil, err
+	}
+	b.blocks[index] = &block{data: data[:n], lastUsed: b.clock}
+	return data[:n], nil
+}
+
+// evictOrAllocate returns the buffer of the least recently used block, or a new one if the cache is not full.
+func (b *blockReader) evictOrAllocate() []byte {
+	if len(b.blocks) < blockCount {
+		return make([]byte, blockSize)
+	}
+	oldest := int64(-1)
+	for i, got := range b.blocks {
+		if oldest < 0 || got.lastUsed < b.blocks[oldest].lastUsed {
+			oldest = i
+		}
+	}
+	data := b.blocks[oldest].data
+	delete(b.blocks, oldest)
+	return data[:blockSize]
+}

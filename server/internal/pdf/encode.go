@@ -1,0 +1,166 @@
+package pdf
+
+import (
+	"bytes"
+	"fmt"
+	"image"
+	"image/color"
+	"image/jpeg"
+	"image/png"
+
+	"phonghop/server/internal/document"
+)
+
+const (
+	// grayTolerance is the largest channel difference that counts as gray. It covers a scan's colour fringes, but not
+	// a seal or signature.
+	grayTolerance = 20
+	// maxMidTones is the fraction of mid-gray pixels above which a page counts as a photo, where 16 levels would show
+	// banding.
+	maxMidTones = 0.25
+	// maxBytesPerPixel is the PNG size above which JPEG is also tried. Text needs 0.03, a noisy scan 0.3.
+	maxBytesPerPixel = 0.08
+	jpegQuality      = 80
+)
+
+// nearestLevel maps an 8-bit value to the nearest of 16 levels.
+var nearestLevel = func() (t [256]uint16) {
+	for v := range t {
+		t[v] = uint16((v*15 + 127) / 255)
+	}
+	return t
+}()
+
+// pixels is an RGBX bitmap with 4 bytes per pixel.
+type pixels struct {
+	pix          []byte
+	stride, w, h int
+}
+
+func (p pixels) row(y int) []byte { return p.pix[y*p.stride : y*p.stride+4*p.w] }
+
+// encode compresses a bitmap. Text pages become a PNG with 16 grays and up to 240 colours; other pages become a JPEG.
+func encode(p pixels) (document.Image, error) {
+	picture := document.Image{Width: p.w, Height: p.h}
+	q := quantise(p)
+	if q.page != nil {
+		data, err := encodePNG(q.page)
+		if err != nil {
+			return picture, err
+		}
+		picture.ContentType, picture.Data = "image/png", data
+		if len(data) <= int(maxBytesPerPixel*float64(p.w)*float64(p.h))+1024 {
+			return picture, nil
+		}
+	}
+	data, err := encodeJPEG(p, q.colours)
+	if err != nil {
+		return picture, err
+	}
+	if picture.Data == nil || len(data) < len(picture.Data) {
+		picture.ContentType, picture.Data = "image/jpeg", data
+	}
+	return picture, nil
+}
+
+// quantised is the result of quantise. page is nil if the bitmap has too many colours.
+type quantised struct {
+	page    *image.Paletted
+	colours bool // not only grays
+}
+
+// palette collects the colours of a page: 16 grays, then other colours in order of appearance.
+type palette struct {
+	colors  color.Palette
+	seen    [4096]uint8 // index in colors, or 0 if not seen yet
+	colours bool
+	full    bool
+}
+
+func newPalette() *palette {
+	p := &palette{}
+	for v := range 16 {
+		p.colors = append(p.colors, color.Gray{Y: uint8(v * 17)})
+	}
+	return p
+}
+
+// index returns the palette index of the nearest colour. It sets full if a 257th entry would be needed.
+func (p *palette) index(r, g, b uint8) uint8 {
+	if max(r, g, b)-min(r, g, b) <= grayTolerance {
+		return uint8(nearestLevel[luma(r, g, b)])
+	}
+	p.colours = true
+	key := nearestLevel[r]<<8 | nearestLevel[g]<<4 | nearestLevel[b]
+	if p.seen[key] == 0 {
+		if len(p.colors) == 256 {
+			p.full = true
+			return 0
+		}
+		p.seen[key] = uint8(len(p.colors))
+		p.colors = append(p.colors, color.RGBA{R: uint8(key>>8) * 17, G: uint8(key>>4&15) * 17, B: uint8(key&15) * 17, A: 255})
+	}
+	return p.seen[key]
+}
+
+// quantise maps every pixel to one of 16 grays or of 4,096 colours, and gives
+// up when more than 256 of them occur or when there are too many mid-tones.
+func quantise(p pixels) quantised {
+	img := &image.Paletted{Pix: make([]byte, p.w*p.h), Stride: p.w, Rect: image.Rect(0, 0, p.w, p.h)}
+	colors := newPalette()
+	mid := 0
+	for y := range p.h {
+		row, out := p.row(y), img.Pix[y*p.w:(y+1)*p.w]
+		var last [3]byte
+		var index uint8 // black, the zero value of last
+		for x := range out {
+			if now := [3]byte(row[4*x:]); now != last {
+				last = now
+				if index = colors.index(now[0], now[1], now[2]); colors.full {
+					return quantised{colours: true}
+				}
+			}
+			out[x] = index
+			if index >= 3 && index <= 12 {
+				mid++
+			}
+		}
+	}
+	if float64(mid) > maxMidTones*float64(p.w)*float64(p.h) {
+		return quantised{colours: colors.colours}
+	}
+	img.Palette = colors.colors
+	return quantised{page: img, colours: colors.colours}
+}
+
+func luma(r, g, b byte) byte {
+	return byte((299*uint32(r) + 587*uint32(g) + 114*uint32(b) + 500) / 1000)
+}
+
+func encodePNG(img image.Image) ([]byte, error) {
+	var out bytes.Buffer
+	encoder := png.Encoder{CompressionLevel: png.BestSpeed}
+	if err := encoder.Encode(&out, img); err != nil {
+		return nil, fmt.Errorf("png: %w", err)
+	}
+	return out.Bytes(), nil
+}
+
+func encodeJPEG(p pixels, colours bool) ([]byte, error) {
+	var img image.Image = &image.RGBA{Pix: p.pix, Stride: p.stride, Rect: image.Rect(0, 0, p.w, p.h)}
+	if !colours {
+		gray := image.NewGray(image.Rect(0, 0, p.w, p.h))
+		for y := range p.h {
+			row := p.row(y)
+			for x := range p.w {
+				gray.Pix[y*p.w+x] = luma(row[4*x], row[4*x+1], row[4*x+2])
+			}
+		}
+		img = gray
+	}
+	var out bytes.Buffer
+	if err := jpeg.Encode(&out, img, &jpeg.Options{Quality: jpegQuality}); err != nil {
+		return nil, fmt.Errorf("jpeg: %w", err)
+	}
+	return out.Bytes(), nil
+}

@@ -1,0 +1,75 @@
+package pdf
+
+import (
+	"encoding/binary"
+	"slices"
+	"strings"
+
+	"phonghop/assets/fonts"
+)
+
+// fallbackFonts returns metric-compatible substitutes for Times New Roman and Arial, under those names. pdfium also
+// takes missing glyphs of other fonts, such as Vietnamese letters, from Arial.
+func fallbackFonts() memFS {
+	out := memFS{}
+	for _, face := range []struct {
+		family, style string
+		font          []byte
+	}{
+		{"Times New Roman", "Regular", fonts.TinosRegular},
+		{"Times New Roman", "Bold", fonts.TinosBold},
+		{"Times New Roman", "Italic", fonts.TinosItalic},
+		{"Times New Roman", "Bold Italic", fonts.TinosBoldItalic},
+		{"Arial", "Regular", fonts.ArimoRegular},
+		{"Arial", "Bold", fonts.ArimoBold},
+		{"Arial", "Italic", fonts.ArimoItalic},
+		{"Arial", "Bold Italic", fonts.ArimoBoldItalic},
+	} {
+		// The WebAssembly build of pdfium searches the Linux font directory.
+		name := "usr/share/fonts/" + strings.ReplaceAll(face.family+" "+face.style, " ", "-") + ".ttf"
+		out[name] = renameFont(face.font, face.family, face.style)
+	}
+	return out
+}
+
+// A TrueType file has a 12-byte header and a 16-byte entry per table: tag, checksum, offset and length. See "Table
+// Directory" and "name" in the OpenType specification.
+const (
+	sfntHeader = 12
+	sfntEntry  = 16
+)
+
+// renameFont returns a copy of a TrueType font with another name. The copy never leaves the worker's memory.
+func renameFont(font []byte, family, style string) []byte {
+	order := binary.BigEndian
+	out := slices.Clone(font)
+	for len(out)%4 != 0 {
+		out = append(out, 0)
+	}
+	names := nameTable(family, style)
+	for i := range int(order.Uint16(out[4:])) {
+		entry := out[sfntHeader+i*sfntEntry:]
+		if string(entry[:4]) == "name" {
+			order.PutUint32(entry[8:], uint32(len(out)))
+			order.PutUint32(entry[12:], uint32(len(names)))
+		}
+	}
+	return append(out, names...)
+}
+
+// nameTable builds a name table with the family and style in Mac Roman encoding, which pdfium reads.
+func nameTable(family, style string) []byte {
+	const macintosh, roman, english = 1, 0, 0
+	const familyName, styleName = 1, 2
+	order := binary.BigEndian
+	var table []byte
+	put := func(values ...int) {
+		for _, v := range values {
+			table = order.AppendUint16(table, uint16(v)) //nolint:gosec // names are short
+		}
+	}
+	put(0, 2, 6+2*12) // version, record count, string offset
+	put(macintosh, roman, english, familyName, len(family), 0)
+	put(macintosh, roman, english, styleName, len(style), len(family))
+	return append(table, family+style...)
+}

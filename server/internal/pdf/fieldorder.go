@@ -1,0 +1,53 @@
+package pdf
+
+import (
+	"math"
+	"slices"
+)
+
+// maxReorderedFields limits how many field lines are reordered. On a page with more, they stay at the end.
+const maxReorderedFields = 1_000
+
+// reorderFields moves the text of form fields from the end of the page into reading order.
+func reorderFields(pieces []*textRun) []*textRun {
+	var fields, out []*textRun
+	for _, p := range pieces {
+		if p.glyphs[0].field {
+			fields = append(fields, p)
+		} else {
+			out = append(out, p)
+		}
+	}
+	if len(fields) == 0 || len(fields) > maxReorderedFields {
+		return pieces
+	}
+	for _, p := range fields {
+		out = slices.Insert(out, p.readingIndex(out), p)
+	}
+	return out
+}
+
+// readingIndex returns where p belongs among others: after the nearest run to its left, else after the nearest above
+// it, else at the end.
+func (p *textRun) readingIndex(others []*textRun) int {
+	left, above := -1, -1
+	farthest, lowest := math.Inf(-1), math.Inf(-1)
+	for i, o := range others {
+		switch {
+		case !parallel(o.glyphs[0], p.glyphs[0]):
+		case sameBaseline(o.v0, o.v1, p.v0, p.v1):
+			if o.u0 < p.u0 && o.u1 > farthest {
+				left, farthest = i, o.u1
+			}
+		case o.v1 < p.v1 && o.u0 < p.u1 && o.u1 > p.u0 && o.v1 > lowest:
+			above, lowest = i, o.v1
+		}
+	}
+	switch {
+	case left >= 0:
+		return left + 1
+	case above >= 0:
+		return above + 1
+	}
+	return len(others)
+}

@@ -1,0 +1,94 @@
+package pdf
+
+import (
+	"bytes"
+	"errors"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"phonghop/server/internal/document"
+)
+
+// Rotation swaps the page's sides and moves the word boxes; four rotations restore the page.
+func TestRotate(t *testing.T) {
+	p := newPool(t, nil)
+	file := textPDF(t, 3)
+	before, err := p.Inspect(testContext(t), file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	turn := func(file string, pages []int, degrees int) (string, document.Info) {
+		t.Helper()
+		out := filepath.Join(t.TempDir(), "turned.pdf")
+		if err := p.Rotate(testContext(t), file, out, pages, degrees); err != nil {
+			t.Fatal(err)
+		}
+		info, err := p.Inspect(testContext(t), out)
+		if err != nil {
+			t.Fatal(err)
+		}
+		checkWithQPDF(t, out)
+		return out, info
+	}
+	one, info := turn(file, []int{2}, 90)
+	if s := info.Sizes; s[0] != before.Sizes[0] || s[1].W != before.Sizes[1].H || s[1].H != before.Sizes[1].W || s[2] != before.Sizes[2] {
+		t.Errorf("the second page turned: %v, before %v", s, before.Sizes)
+	}
+	words, err := p.Text(testContext(t), one, 2)
+	if err != nil {
+		t.Fatal(err)
+	}
+	was, err := p.Text(testContext(t), file, 2)
+	if err != nil || len(words.Strings()) != len(was.Strings()) {
+		t.Fatalf("%d words, before %d, %v", len(words.Strings()), len(was.Strings()), err)
+	}
+	for _, line := range words.Lines {
+		for _, w := range line.Words {
+			if b := w.Box; b.X < 0 || b.Y < 0 || b.X+b.W > info.Sizes[1].W+1 || b.Y+b.H > info.Sizes[1].H+1 {
+				t.Errorf("a word lies beyond the turned page: %+v", w)
+			}
+		}
+	}
+	if _, info := turn(one, []int{2}, -90); info.Sizes[1] != before.Sizes[1] {
+		t.Errorf("turned back it is %v", info.Sizes[1])
+	}
+	if _, info := turn(file, nil, 270); info.Sizes[0].W != before.Sizes[0].H || info.Sizes[2].W != before.Sizes[2].H {
+		t.Errorf("all pages turned: %v", info.Sizes)
+	}
+	// The worker must not reuse the rotated pages for the original file.
+	if again, err := p.Inspect(testContext(t), file); err != nil || again.Sizes[1] != before.Sizes[1] {
+		t.Errorf("the file itself is %v now, %v", again.Sizes, err)
+	}
+}
+
+func TestRotateKeepsSignedBytes(t *testing.T) {
+	p := newPool(t, nil)
+	file := signedPDF(t, a4Box, "/AcroForm<</SigFlags 3/Fields[6 0 R]/X<</ByteRange[0 9 20 9]>>>>")
+	out := filepath.Join(t.TempDir(), "turned.pdf")
+	if err := p.Rotate(testContext(t), file, out, nil, 90); err != nil {
+		t.Fatal(err)
+	}
+	was, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	is, err := os.ReadFile(out)
+	if err != nil || !bytes.HasPrefix(is, was) {
+		t.Errorf("%d bytes became %d others, %v", len(was), len(is), err)
+	}
+	if info, err := p.Inspect(testContext(t), out); err != nil || info.Sizes[0].W <= info.Sizes[0].H {
+		t.Errorf("turned: %+v, %v", info.Sizes, err)
+	}
+}
+
+func TestRotateRefusesInvalidInput(t *testing.T) {
+	p := newPool(t, nil)
+	out := filepath.Join(t.TempDir(), "turned.pdf")
+	if err := p.Rotate(testContext(t), textPDF(t, 2), out, []int{3}, 90); !errors.Is(err, &document.Refusal{Code: document.CodeNoSuchPage}) {
+		t.Error(err)
+	}
+	if err := p.Rotate(testContext(t), writeTempFile(t, "x.pdf", []byte("no PDF")), out, nil, 90); err == nil {
+		t.Error("what is no PDF was turned")
+	}
+}

@@ -1,0 +1,133 @@
+// Package signaturetest builds and signs PDF files for tests, with temporary keys and CAs.
+package signaturetest
+
+import (
+	"bytes"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+)
+
+// PDF is a one-page PDF file that changes by incremental updates.
+type PDF struct {
+	t          testing.TB
+	data       []byte
+	objects    map[int]string // current version of each object
+	xref       int            // offset of the last xref table
+	fields     []int
+	emptyField int // object number; 0 if none
+}
+
+// Numbers of the objects that every file has.
+const (
+	catalog = iota + 1
+	pages
+	page
+	content
+	font
+)
+
+// New creates a PDF with one line of Latin text.
+func New(t testing.TB, text string) *PDF {
+	p := &PDF{t: t, data: []byte("%PDF-1.7\n%\xe2\xe3\xcf\xd3\n"), objects: map[int]string{}}
+	p.Save(map[int]string{
+		catalog: "<</Type/Catalog/Pages 2 0 R>>",
+		pages:   "<</Type/Pages/Kids[3 0 R]/Count 1>>",
+		page:    "<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R/Resources<</Font<</F 5 0 R>>>>>>",
+		content: stream(text),
+		font:    "<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>",
+	})
+	return p
+}
+
+func stream(text string) string {
+	s := "BT /F 24 Tf 72 700 Td (" + text + ") Tj ET"
+	return fmt.Sprintf("<</Length %d>>\nstream\n%s\nendstream", len(s), s)
+}
+
+// Bytes returns a copy of the current file.
+func (p *PDF) Bytes() []byte { return bytes.Clone(p.data) }
+
+// Save appends an update that adds or replaces objects.
+func (p *PDF) Save(objects map[int]string) {
+	var b bytes.Buffer
+	b.Write(p.data)
+	at := map[int]int{}
+	for _, n := range slices.Sorted(maps.Keys(objects)) {
+		p.objects[n], at[n] = objects[n], b.Len()
+		fmt.Fprintf(&b, "%d 0 obj\n%s\nendobj\n", n, objects[n])
+	}
+	before := ""
+	if p.xref > 0 {
+		before = fmt.Sprintf("/Prev %d", p.xref)
+	}
+	p.xref = b.Len()
+	b.WriteString("xref\n0 1\n0000000000 65535 f \n")
+	for _, n := range slices.Sorted(maps.Keys(at)) {
+		fmt.Fprintf(&b, "%d 1\n%010d 00000 n \n", n, at[n])
+	}
+	fmt.Fprintf(&b, "trailer\n<</Size %d/Root 1 0 R%s>>\nstartxref\n%d\n%%%%EOF\n", len(p.objects)+1, before, p.xref)
+	p.data = b.Bytes()
+}
+
+// SetText replaces the text of the page.
+func (p *PDF) SetText(text string) { p.Save(map[int]string{content: stream(text)}) }
+
+const maxSignatureBytes = 8 << 10
+
+// AddEmptyField adds an unsigned field, which the next Sign uses.
+func (p *PDF) AddEmptyField() {
+	p.emptyField = len(p.objects) + 1
+	p.fields = append(p.fields, p.emptyField)
+	form, sheet := p.catalogAndPage()
+	p.Save(map[int]string{catalog: form, page: sheet, p.emptyField: p.field(p.emptyField, "")})
+}
+
+// catalogAndPage returns the catalog and page objects with the current fields.
+func (p *PDF) catalogAndPage() (form, sheet string) {
+	var refs strings.Builder
+	for _, f := range p.fields {
+		fmt.Fprintf(&refs, " %d 0 R", f)
+	}
+	sheet, _, _ = strings.Cut(strings.TrimSuffix(p.objects[page], ">>"), "/Annots")
+	return fmt.Sprintf("<</Type/Catalog/Pages 2 0 R/AcroForm<</SigFlags 3/Fields[%s]>>>>", refs.String()), fmt.Sprintf("%s/Annots[%s]>>", sheet, refs.String())
+}
+
+func (p *PDF) field(number int, more string) string {
+	left := 40 + 200*slices.Index(p.fields, number)
+	return fmt.Sprintf("<</Type/Annot/Subtype/Widget/FT/Sig/T(s%d)/F 132/Rect[%d 100 %d 150]/P 3 0 R%s>>", number, left, left+160, more)
+}
+
+// Sign adds a signature with a visible seal.
+func (p *PDF) Sign(by *Signer, at time.Time) {
+	p.t.Helper()
+	next := len(p.objects) + 1
+	field := p.emptyField
+	if p.emptyField = 0; field == 0 {
+		field = next
+		p.fields = append(p.fields, field)
+		next++
+	}
+	form, sheet := p.catalogAndPage()
+	seal := fmt.Sprintf("0.8 0 0 RG 2 w 1 1 158 48 re S 0.8 0 0 rg BT /F 12 Tf 10 20 Td (Seal %d) Tj ET", len(p.fields))
+	const ranges = "/ByteRange[0 0000000000 0000000000 0000000000]"
+	p.Save(map[int]string{
+		catalog:  form,
+		page:     sheet,
+		field:    p.field(field, fmt.Sprintf("/V %d 0 R/AP<</N %d 0 R>>", next, next+1)),
+		next:     "<</Type/Sig/Filter/Adobe.PPKLite/SubFilter/adbe.pkcs7.detached" + ranges + "/Contents<" + strings.Repeat("0", 2*maxSignatureBytes) + ">>>",
+		next + 1: fmt.Sprintf("<</Type/XObject/Subtype/Form/BBox[0 0 160 50]/Resources<</Font<</F 5 0 R>>>>/Length %d>>\nstream\n%s\nendstream", len(seal), seal),
+	})
+	from := bytes.LastIndex(p.data, []byte("/Contents<0000")) + len("/Contents")
+	to := from + 2*maxSignatureBytes + 2
+	said := fmt.Sprintf("/ByteRange[0 %010d %010d %010d]", from, to, len(p.data)-to)
+	copy(p.data[bytes.LastIndex(p.data, []byte(ranges)):], said)
+	signature := by.sign(p.t, slices.Concat(p.data[:from], p.data[to:]), at)
+	if len(signature) > maxSignatureBytes {
+		p.t.Fatalf("a signature of %d bytes", len(signature))
+	}
+	copy(p.data[from+1:], fmt.Sprintf("%x", signature))
+}
