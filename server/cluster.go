@@ -57,7 +57,7 @@ func (c serveCommand) clusterConfig(opt serve.Options) (config cluster.Config, e
 	if host, port, err := net.SplitHostPort(c.Cluster); err != nil || host == "" || port == "0" || net.ParseIP(host).IsUnspecified() {
 		return config, errClusterAddress
 	}
-	if _, err := (serve.Place{Files: c.Files}).Among("", nil); err != nil {
+	if _, err := (serve.Location{Files: c.Files}).ForRoom("", nil); err != nil {
 		return config, err
 	}
 	timeouts := cluster.Timeouts(c.clusterTimeouts)
@@ -106,20 +106,20 @@ func (c serveCommand) serveCluster(ctx context.Context, opt serve.Options, out i
 		return fmt.Errorf("listen on %s: %w", c.Cluster, err)
 	}
 	config.Registry = register
-	node := newNode(config, serve.Place{Folder: c.Data, Database: c.Database, Files: c.Files, Keys: keys, Tools: tools, Register: register}, opt)
+	node := newNode(config, serve.Location{Dir: c.Data, Database: c.Database, Files: c.Files, Keys: keys, Tools: tools, Register: register}, opt)
 	_, err = fmt.Fprintf(out, "Cluster node started; the other nodes reach it at %s\n", c.Cluster)
 	return errors.Join(err, node.Run(ctx))
 }
 
 // newNode returns a node that opens its rooms below the given place.
-func newNode(config cluster.Config, at serve.Place, opt serve.Options) (node *cluster.Node) {
+func newNode(config cluster.Config, at serve.Location, opt serve.Options) (node *cluster.Node) {
 	config.Open = func(ctx context.Context, r cluster.Room, l net.Listener, lease *cluster.Lease) (cluster.Tenant, error) {
-		place, err := at.Among(r.Name, &r)
+		place, err := at.ForRoom(r.Name, &r)
 		if err != nil {
 			return nil, err
 		}
 		opt := opt
-		opt.Listener, opt.Another = l, func() string { return node.Fallback(r.Port) }
+		opt.Listener, opt.Fallback = l, func() string { return node.Fallback(r.Port) }
 		opt.Cluster = serve.Cluster{
 			Lease: lease, Misdirected: func(req *http.Request) bool { return node.Misdirected(r.Name, req) },
 			SharedPort: uint16(config.SharedPort), HostOnly: r.Port == 0, //nolint:gosec // parsed as 16 bits
@@ -128,7 +128,7 @@ func newNode(config cluster.Config, at serve.Place, opt serve.Options) (node *cl
 			opt.Cluster.Host = r.Host
 		}
 		opt.Log = slog.New(logbook.New(opt.Log.With("room", r.Name).Handler())) // secretaries see only their own room's log
-		return serve.OpenHouse(ctx, place, opt)
+		return serve.OpenTenant(ctx, place, opt)
 	}
 	return cluster.New(config)
 }
@@ -195,7 +195,7 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
-	at, err := serve.Place{Folder: folder, Database: c.Database, Files: c.Files, Register: register}.Among(c.Name, nil)
+	at, err := serve.Location{Dir: folder, Database: c.Database, Files: c.Files, Register: register}.ForRoom(c.Name, nil)
 	if err != nil {
 		return err
 	}
@@ -217,18 +217,18 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 }
 
 // initialize creates the room's first secretary and keys, and returns its id and fingerprint.
-func (c addRoomCommand) initialize(ctx context.Context, at serve.Place, log *slog.Logger) (made discovery.Address, err error) {
+func (c addRoomCommand) initialize(ctx context.Context, at serve.Location, log *slog.Logger) (made discovery.Address, err error) {
 	f, err := serve.Open(ctx, at, log)
 	if err != nil {
 		return made, err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
-	if !f.HasKeeper() {
-		first, err := askFirst(serve.FirstStart{Room: cmp.Or(f.Hall.Lobby().State().Name, c.Room), Secretary: c.Secretary, PIN: c.PIN}, os.Stdout)
+	if !f.HasAdmin() {
+		first, err := askFirst(serve.RoomSetup{Room: cmp.Or(f.Registry.Roster().State().Name, c.Room), Secretary: c.Secretary, PIN: c.PIN}, os.Stdout)
 		if err != nil {
 			return made, err
 		}
-		if _, err := f.MakeRoom(ctx, first); err != nil {
+		if _, err := f.CreateRoom(ctx, first); err != nil {
 			return made, err
 		}
 	}

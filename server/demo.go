@@ -31,15 +31,15 @@ func (c demoCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (
 	if c.Day.IsZero() {
 		c.Day = time.Now().In(workday.Zone) // as the devices have it
 	}
-	f, err := serve.Open(ctx, serve.Place{Folder: c.Data, Database: c.Database, Files: c.Files}, log)
+	f, err := serve.Open(ctx, serve.Location{Dir: c.Data, Database: c.Database, Files: c.Files}, log)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
-	if f.Hall.Lobby().State().Name != "" {
+	if f.Registry.Roster().State().Name != "" {
 		return errHasRoom
 	}
-	people, err := sample.Seed(ctx, f.Stack, c.Day)
+	people, err := sample.Seed(ctx, f.Services, c.Day)
 	if err == nil && c.Prepared {
 		err = f.Documents.WaitIdle(ctx)
 	}

@@ -18,8 +18,8 @@ import (
 // A document that was taken is in the store: it outlives what the server had near.
 func TestDocumentsInS3(t *testing.T) {
 	store, dir := s3test.New(t), filepath.Join(t.TempDir(), "data")
-	open := func(files string) (*serve.Folder, error) {
-		return serve.Open(t.Context(), serve.Place{Folder: dir, Files: files}, slog.New(slog.DiscardHandler))
+	open := func(files string) (*serve.DataDir, error) {
+		return serve.Open(t.Context(), serve.Location{Dir: dir, Files: files}, slog.New(slog.DiscardHandler))
 	}
 	if compiled := pdftest.CacheDir(); os.MkdirAll(compiled, 0o700) == nil && os.MkdirAll(filepath.Join(dir, "cache"), 0o700) == nil {
 		_ = os.Symlink(compiled, filepath.Join(dir, "cache", "code")) // else it is compiled anew
@@ -57,7 +57,7 @@ func TestDocumentsInS3(t *testing.T) {
 	if err := errors.Join(file.Close(), f.Close()); err != nil {
 		t.Fatal(err)
 	}
-	if f, err := open(""); !errors.Is(err, serve.ErrFilesElsewhere) {
+	if f, err := open(""); !errors.Is(err, serve.ErrDocumentStoreMismatch) {
 		t.Errorf("without the store: %v, %v", f, err)
 	}
 }

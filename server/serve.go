@@ -98,7 +98,7 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 		return err
 	}
 	opt := serve.Options{
-		Listen: c.Listen, Clear: c.HTTP, Metrics: c.Metrics, Names: c.Name, Cert: c.Cert, Key: c.Key, Issuer: issuer, AnswerAt: c.acmeFlags.HTTP, Announce: c.MDNS, Mail: carrier, MailFrom: from, Hook: hook, Program: program(), Log: log,
+		Listen: c.Listen, PlainHTTPListen: c.HTTP, Metrics: c.Metrics, Names: c.Name, Cert: c.Cert, Key: c.Key, Issuer: issuer, ACMEListen: c.acmeFlags.HTTP, Announce: c.MDNS, Mail: carrier, MailFrom: from, Hook: hook, Program: program(), Log: log,
 	}
 	if opt.TrustedProxies, err = parseTrustedProxies(c.TrustedProxy); err != nil {
 		return err
@@ -117,7 +117,7 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 // serve serves the room of the data folder.
 func (c serveCommand) serve(ctx context.Context, opt serve.Options, out io.Writer) (err error) {
 	log := opt.Log
-	f, err := serve.Open(ctx, serve.Place{Folder: c.Data, Database: c.Database, Files: c.Files}, log)
+	f, err := serve.Open(ctx, serve.Location{Dir: c.Data, Database: c.Database, Files: c.Files}, log)
 	if err != nil {
 		return err
 	}
@@ -135,11 +135,11 @@ func (c serveCommand) serve(ctx context.Context, opt serve.Options, out io.Write
 	if err != nil {
 		return err
 	}
-	if err := greet(out, f.Hall.Lobby().State().Name, s); err != nil {
+	if err := greet(out, f.Registry.Roster().State().Name, s); err != nil {
 		return err
 	}
 	if opt.Backups != nil {
-		offerRecoverySheet(out, c.Data, f.Hall.Lobby().State().Name, newKey)
+		offerRecoverySheet(out, c.Data, f.Registry.Roster().State().Name, newKey)
 		defer runScheduler(ctx, opt.Backups)()
 	} else if c.Database != "" {
 		log.Info("backups are made by the database's own tools, and of the data folder by yours: see docs/admin/postgresql.md")
@@ -150,22 +150,22 @@ func (c serveCommand) serve(ctx context.Context, opt serve.Options, out io.Write
 }
 
 // makeRoom makes the room of what the flags, the terminal or the first page say. There is none still where the context ended before.
-func (c serveCommand) makeRoom(ctx context.Context, f *serve.Folder, opt serve.Options, out io.Writer) error {
+func (c serveCommand) makeRoom(ctx context.Context, f *serve.DataDir, opt serve.Options, out io.Writer) error {
 	if c.FirstPage && (c.Room == "" || c.Secretary == "" || c.PIN == "") {
-		return serve.FirstPage(ctx, f, opt, func(url string) {
+		return serve.RunSetupPage(ctx, f, opt, func(url string) {
 			_, _ = fmt.Fprintf(out, "Chưa có phòng họp. Tại máy này, mở (no room yet; at this machine, open) %s\nHoặc chạy (or run): phonghop-server setup\n", url)
 		})
 	}
-	first, err := askFirst(serve.FirstStart{Room: c.Room, Secretary: c.Secretary, PIN: c.PIN}, out)
+	first, err := askFirst(serve.RoomSetup{Room: c.Room, Secretary: c.Secretary, PIN: c.PIN}, out)
 	if err != nil {
 		return err
 	}
-	_, err = f.MakeRoom(ctx, first)
+	_, err = f.CreateRoom(ctx, first)
 	return err
 }
 
 // askFirst asks in a terminal for what is not known yet.
-func askFirst(first serve.FirstStart, out io.Writer) (serve.FirstStart, error) {
+func askFirst(first serve.RoomSetup, out io.Writer) (serve.RoomSetup, error) {
 	if first.Room != "" && first.Secretary != "" && first.PIN != "" {
 		return first, nil
 	}
@@ -237,7 +237,7 @@ func greet(out io.Writer, name string, s *serve.Server) error {
 	for _, a := range addresses {
 		fmt.Fprintf(&b, "  Địa chỉ (address)      %s\n", a.URL())
 	}
-	if port := s.ClearPort(); port != 0 {
+	if port := s.PlainHTTPPort(); port != 0 {
 		fmt.Fprintf(&b, "  Không mã hóa (not encrypted) cổng (port) %d: http://…:%d\n", port, port)
 	}
 	fmt.Fprintf(&b, "  Mã phòng (room's code) %s\n", s.Fingerprint().Code())
@@ -278,7 +278,7 @@ func explain(err error) string {
 		hint = "make an empty database for the room, and name it"
 	case errors.Is(err, postgres.ErrLost):
 		hint = "another server may have the room now. If this one is to have it, start it again: devices go on by themselves"
-	case errors.Is(err, postgres.ErrElsewhere), errors.Is(err, serve.ErrFilesElsewhere):
+	case errors.Is(err, postgres.ErrElsewhere), errors.Is(err, serve.ErrDocumentStoreMismatch):
 		hint = "give the folder, --database (PHONGHOP_DATABASE) and --files (PHONGHOP_FILES) as they were when the room was made"
 	case errors.Is(err, s3.ErrRefused):
 		hint = "see that the bucket is there, and that these keys may read, write, delete and list in it"

@@ -30,7 +30,7 @@ func (c setupCommand) Run(ctx context.Context, out io.Writer) error {
 	if status, _, err := c.send(ctx, http.MethodGet, nil); err != nil || status != http.StatusOK {
 		return errors.Join(fmt.Errorf("%s: %w", c.At, errNobodyWaits), err)
 	}
-	first, err := askFirst(serve.FirstStart{Room: c.Room, Secretary: c.Secretary, PIN: c.PIN}, out)
+	first, err := askFirst(serve.RoomSetup{Room: c.Room, Secretary: c.Secretary, PIN: c.PIN}, out)
 	if err != nil {
 		return err
 	}

@@ -59,14 +59,14 @@ func (c verifyLogCommand) verify(ctx context.Context, out io.Writer) (found serv
 	switch {
 	case c.File != "":
 		err = c.withFolder(ctx, c.File, out, func(dir string) (err error) {
-			found, err = serve.Verify(ctx, serve.Place{Folder: dir}, "", c.Seen)
+			found, err = serve.Verify(ctx, serve.Location{Dir: dir}, "", c.Seen)
 			return err
 		})
 		return found, err
 	case c.Database == "" && c.Data == "":
 		return found, errors.New("say which log: --data DIR, or a backup")
 	}
-	return serve.Verify(ctx, serve.Place{Folder: c.Data, Database: c.Database, Files: c.Files}, c.Room, c.Seen)
+	return serve.Verify(ctx, serve.Location{Dir: c.Data, Database: c.Database, Files: c.Files}, c.Room, c.Seen)
 }
 
 // printer prints until it cannot.

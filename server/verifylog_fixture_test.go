@@ -42,9 +42,9 @@ func noError(t *testing.T, err error) {
 func auditedRoom(t *testing.T, database string) (dir string) {
 	t.Helper()
 	dir = filepath.Join(t.TempDir(), "data")
-	f, at := &auditFixture{t: t}, serve.Place{Folder: dir, Database: database}
+	f, at := &auditFixture{t: t}, serve.Location{Dir: dir, Database: database}
 	f.open(at)
-	_, err := f.MakeRoom(t.Context(), serve.FirstStart{Room: "Phòng họp", Secretary: firstSecretary, PIN: firstPIN})
+	_, err := f.CreateRoom(t.Context(), serve.RoomSetup{Room: "Phòng họp", Secretary: firstSecretary, PIN: firstPIN})
 	noError(t, errors.Join(err, f.Close()))
 	hash := putDocument(t, at)
 	f.open(at)
@@ -53,18 +53,18 @@ func auditedRoom(t *testing.T, database string) (dir string) {
 	f.privateNotes()
 	f.tasks()
 	for _, name := range []string{passagesFile, drawer.TemplatePrefix + "minutes", drawer.TemplatePrefix + "dropped", "calendar/" + firstID} {
-		noError(t, f.Drawer.Put(t.Context(), drawer.File{Name: name, Title: "Mẫu", By: firstID, At: time.Now(), Data: []byte("cấp 2 tỷ")}))
+		noError(t, f.KV.Put(t.Context(), drawer.File{Name: name, Title: "Mẫu", By: firstID, At: time.Now(), Data: []byte("cấp 2 tỷ")}))
 	}
-	noError(t, f.Drawer.Delete(t.Context(), drawer.TemplatePrefix+"dropped"))
+	noError(t, f.KV.Delete(t.Context(), drawer.TemplatePrefix+"dropped"))
 	noError(t, f.Close())
 	return dir
 }
 
 // putDocument stores a document directly, which avoids compiling the PDF renderer.
-func putDocument(t *testing.T, at serve.Place) (hash string) {
+func putDocument(t *testing.T, at serve.Location) (hash string) {
 	t.Helper()
 	ctx := t.Context()
-	files, err := blob.Open(filepath.Join(at.Folder, "documents"))
+	files, err := blob.Open(filepath.Join(at.Dir, "documents"))
 	noError(t, err)
 	pdf, err := files.Put(ctx, bytes.NewReader([]byte("cấp 2 tỷ")), 100)
 	noError(t, err)
@@ -86,41 +86,41 @@ func putDocument(t *testing.T, at serve.Place) (hash string) {
 	return pdf.Hash
 }
 
-func documentStore(t *testing.T, at serve.Place) (document.Store, io.Closer) {
+func documentStore(t *testing.T, at serve.Location) (document.Store, io.Closer) {
 	t.Helper()
 	if at.Database != "" {
 		db, err := postgres.Open(t.Context(), at.Database)
 		noError(t, err)
 		return db.Documents(), db
 	}
-	db, err := sqlite.Open(t.Context(), at.Folder)
+	db, err := sqlite.Open(t.Context(), at.Dir)
 	noError(t, err)
 	return db.Documents(), db
 }
 
 type auditFixture struct {
-	*serve.Folder
+	*serve.DataDir
 	t        *testing.T
 	commands int
 }
 
-func (f *auditFixture) open(at serve.Place) {
+func (f *auditFixture) open(at serve.Location) {
 	var err error
-	f.Folder, err = serve.Open(f.t.Context(), at, slog.New(slog.DiscardHandler))
+	f.DataDir, err = serve.Open(f.t.Context(), at, slog.New(slog.DiscardHandler))
 	noError(f.t, err)
 }
 
-func (f *auditFixture) key() room.Key {
+func (f *auditFixture) key() room.CommandKey {
 	f.commands++
-	return room.Key{Person: firstID, Client: "c", Command: fmt.Sprint(f.commands)}
+	return room.CommandKey{Person: firstID, Client: "c", Command: fmt.Sprint(f.commands)}
 }
 
 func (f *auditFixture) do(commands ...meeting.Command) {
 	f.t.Helper()
 	for _, c := range commands {
 		answer := make(chan room.Result, 1)
-		noError(f.t, f.Hall.Submit(f.t.Context(), "m", room.Command{
-			Key: f.key(), Actor: meeting.Actor{Person: firstID}, Wish: c, Answer: func(r room.Result) { answer <- r },
+		noError(f.t, f.Registry.Submit(f.t.Context(), "m", room.Command{
+			Key: f.key(), Actor: meeting.Actor{Person: firstID}, Payload: c, OnResult: func(r room.Result) { answer <- r },
 		}))
 		if r := <-answer; r.Code != "" {
 			f.t.Fatal(c.Kind(), r)
@@ -181,7 +181,7 @@ func (f *auditFixture) secretVote() {
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Minute)
 	defer cancel()
 	for ; ; time.Sleep(10 * time.Millisecond) {
-		sight, _, err := f.Hall.Vote(ctx, firstID, "m", "i", "secret")
+		sight, _, err := f.Registry.Vote(ctx, firstID, "m", "i", "secret")
 		noError(f.t, err)
 		if sight.Voting.HasResult() {
 			break
@@ -206,7 +206,7 @@ func (f *auditFixture) privateNotes() {
 func (f *auditFixture) tasks() {
 	for n := range 300 {
 		give := task.Assign{Ref: task.Ref{Task: task.ID(fmt.Sprint("t", n))}, Description: "cấp 2 tỷ", Assigner: task.Party{Person: firstID}, Assignee: task.Party{Person: firstID}}
-		r, err := f.Hall.Tasks().Do(f.t.Context(), room.TaskCommand{Key: f.key(), Wish: give})
+		r, err := f.Registry.Tasks().Do(f.t.Context(), room.TaskCommand{Key: f.key(), Payload: give})
 		if err != nil || r.Code != "" {
 			f.t.Fatal(r, err)
 		}

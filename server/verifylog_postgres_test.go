@@ -60,12 +60,12 @@ func TestVerifyLogFindsTamperingInAClusterRoom(t *testing.T) {
 	database := server.Database(t)
 	register, err := postgres.OpenRegister(t.Context(), database)
 	noError(t, err)
-	at, err := serve.Place{Folder: t.TempDir(), Database: database, Register: register}.Among("a", nil)
+	at, err := serve.Location{Dir: t.TempDir(), Database: database, Register: register}.ForRoom("a", nil)
 	noError(t, errors.Join(err, register.Prepare(t.Context(), cluster.Room{Name: "a", Port: 9001})))
 	noError(t, serve.Move(t.Context(), auditedRoom(t, ""), at, slog.New(slog.DiscardHandler)))
 	f := &auditFixture{t: t}
 	f.open(at)
-	_, err = f.Hall.View(t.Context(), firstID, "m") // closing then stores its snapshots
+	_, err = f.Registry.View(t.Context(), firstID, "m") // closing then stores its snapshots
 	noError(t, errors.Join(err, f.Close()))
 	register.Close()
 	checkTamperings(t, server, database, postgres.SchemaOf("a"), []tampering{

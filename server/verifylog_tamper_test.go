@@ -153,8 +153,8 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 		dir := copyFolder(t, honest)
 		sqlitetest.Alter(t, dir, "UPDATE drawer SET title = 'x'")
 		f := &auditFixture{t: t}
-		f.open(serve.Place{Folder: dir})
-		noError(t, errors.Join(f.Drawer.Put(t.Context(), drawer.File{Name: passagesFile, At: time.Now()}), f.Close()))
+		f.open(serve.Location{Dir: dir})
+		noError(t, errors.Join(f.KV.Put(t.Context(), drawer.File{Name: passagesFile, At: time.Now()}), f.Close()))
 		wantMismatch(t, `"drawer/form/minutes" differs`, "--data", dir)
 		wantMismatch(t, `"drawer/text/m/minutes/" was changed outside the server`, "--data", dir)
 	})
@@ -199,10 +199,10 @@ func TestFirstStartAddsOldDataToTheChain(t *testing.T) {
 		UPDATE summary SET body = CAST(json_remove(CAST(body AS TEXT), '$.items') AS BLOB);
 		UPDATE task SET body = CAST(json_remove(CAST(body AS TEXT), '$.what') AS BLOB)`)
 	f := &auditFixture{t: t}
-	f.open(serve.Place{Folder: dir})
+	f.open(serve.Location{Dir: dir})
 	noError(t, f.Close())
 	head := verifiedHead(t, "--data", dir)
-	f.open(serve.Place{Folder: dir})
+	f.open(serve.Location{Dir: dir})
 	noError(t, f.Close())
 	if again := verifiedHead(t, "--data", dir); again != head {
 		t.Error("the second start wrote to the log")

@@ -1,6 +1,5 @@
-// Package servertest runs a whole room's server inside a test: the real door,
-// the real meetings, TLS on the loopback, and stores in memory. Only pages are
-// not really drawn, because that needs worker processes.
+// Package servertest runs a complete room server inside a test, with the real handlers and engine, TLS on loopback,
+// and in-memory stores. Only page rendering is faked, because it needs worker processes.
 package servertest
 
 import (
@@ -37,41 +36,41 @@ import (
 	"phonghop/shared/roster"
 )
 
-// Room is what the stores of a test's room keep while its server is restarted.
+// Room is a test server. Its stores survive Stop and Start.
 type Room struct {
-	// URL is the server's, https://127.0.0.1:port; it stays over restarts.
+	// URL is https://127.0.0.1:port. It does not change across restarts.
 	URL         string
 	Fingerprint pin.Fingerprint
 	ID          string
 	// Annotating, if set, runs before an annotated file is written.
 	Annotating func()
-	// Elsewhere is where the server says that other devices reach it; it counts from the next Start.
-	Elsewhere string
-	// Health, if set, is what the server says of itself in a language, vi or en.
+	// AdvertisedAddress is the host:port that the server advertises for other devices.
+	AdvertisedAddress string
+	// $, if set, supplies the health report in language "vi" or "en".
 	Health func(language string) protocol.HealthReport
 	// Fallback is the host:port that the server advertises as another cluster node, from the next Start on.
 	Fallback string
-	// Mail is the office's mail server. WithoutMail has the server do without it from the next Start.
+	// Mail is the fake SMTP server. WithoutMail disables it from the next Start on.
 	Mail        smtptest.Server
 	WithoutMail bool
 
-	t       testing.TB
-	parts   serve.Parts
-	dir     string
-	address string
-	stack   *serve.Stack
-	door    *web.Server
-	http    *http.Server
-	lines   *lines
-	served  chan struct{}
-	endMail func()
-	ahead   atomic.Int64 // of the machine's clock
-	marks   marks
+	t           testing.TB
+	deps        serve.Dependencies
+	dir         string
+	address     string
+	services    *serve.Services
+	web         *web.Server
+	http        *http.Server
+	listener    *trackingListener
+	served      chan struct{}
+	stopMail    func()
+	clockOffset atomic.Int64 // nanoseconds ahead of the system clock
+	settings    memorySettings
 }
 
-// The people of a new room and the PIN of all of them.
+// IDs of the people in a new room, and their common PIN.
 const (
-	Secretary = "secretary" // keeps the room
+	Secretary = "secretary" // the room's administrator
 	Chair     = "chair"
 	Delegate  = "delegate"
 	Guest     = "guest"
@@ -79,7 +78,7 @@ const (
 	PIN       = "205814"
 )
 
-// People are those of a new room, by precedence.
+// People returns the people of a new room, in order of precedence.
 func People() []roster.Person {
 	return []roster.Person{
 		{ID: Chair, Kind: roster.KindPerson, Name: "Đỗ Khắc Tường", Position: "Chủ tịch", Order: 1},
@@ -90,23 +89,23 @@ func People() []roster.Person {
 	}
 }
 
-// New starts a room's server, which ends with the test.
+// New starts a server that stops when the test ends.
 func New(t testing.TB) *Room {
 	t.Helper()
-	return begin(t, t.TempDir(), memlog.New("test-epoch"), account.NewMemoryStore(), document.NewMemoryStore(), notebook.NewMemoryStore(), signin.NewMemoryStore(), outbox.NewMemoryStore(), drawer.NewMemoryStore())
+	return newRoom(t, t.TempDir(), memlog.New("test-epoch"), account.NewMemoryStore(), document.NewMemoryStore(), notebook.NewMemoryStore(), signin.NewMemoryStore(), outbox.NewMemoryStore(), drawer.NewMemoryStore())
 }
 
-// Beside starts another room of the same installation: a sign-in holds in both.
-func (r *Room) Beside() *Room {
+// NewSibling starts another room that shares this one's accounts and sessions.
+func (r *Room) NewSibling() *Room {
 	r.t.Helper()
-	return begin(r.t, r.t.TempDir(), memlog.New("epoch-beside"), r.parts.Secrets, document.NewMemoryStore(), notebook.NewMemoryStore(), signin.NewMemoryStore(), outbox.NewMemoryStore(), drawer.NewMemoryStore())
+	return newRoom(r.t, r.t.TempDir(), memlog.New("epoch-beside"), r.deps.Accounts, document.NewMemoryStore(), notebook.NewMemoryStore(), signin.NewMemoryStore(), outbox.NewMemoryStore(), drawer.NewMemoryStore())
 }
 
-// Port is where the room is on its host.
+// Port returns the server's port.
 func (r *Room) Port() uint16 { return netip.MustParseAddrPort(r.address).Port() }
 
-// Durable is New with the real database: what is acknowledged is on the disk.
-func Durable(t testing.TB) *Room {
+// NewDurable is like New, but uses SQLite on disk.
+func NewDurable(t testing.TB) *Room {
 	t.Helper()
 	dir := t.TempDir()
 	db, err := sqlite.Open(context.Background(), dir)
@@ -118,10 +117,10 @@ func Durable(t testing.TB) *Room {
 			t.Error(err)
 		}
 	})
-	return begin(t, dir, db.Log(), db.Accounts(), db.Documents(), db.Notes(), db.SignIns(), db.Outbox(), db.Drawer())
+	return newRoom(t, dir, db.Log(), db.Accounts(), db.Documents(), db.Notes(), db.SignIns(), db.Outbox(), db.Drawer())
 }
 
-func begin(t testing.TB, dir string, log room.Log, secrets account.Store, records document.Store, notes notebook.Store, signIns signin.Store, letters outbox.Store, kept drawer.Store) *Room {
+func newRoom(t testing.TB, dir string, log room.Log, secrets account.Store, records document.Store, notes notebook.Store, signIns signin.Store, letters outbox.Store, kept drawer.Store) *Room {
 	t.Helper()
 	blobs, err := blob.Open(filepath.Join(dir, "documents"))
 	if err != nil {
@@ -136,31 +135,31 @@ func begin(t testing.TB, dir string, log room.Log, secrets account.Store, record
 			t.Error(err)
 		}
 	})
-	r := &Room{ID: "test-room", t: t, dir: dir, address: "127.0.0.1:0", marks: marks{}, parts: serve.Parts{
-		Log: log, Secrets: secrets, SignIns: signIns, Drawer: kept, Records: records, Notes: notes, Boxes: boxes, Letters: letters,
-		Blobs: blobs, Renderer: Renderer{}, PictureDir: filepath.Join(dir, "pages"),
-		Cost: account.Params{Memory: 64, Passes: 1}, Logger: slog.New(slog.DiscardHandler),
+	r := &Room{ID: "test-room", t: t, dir: dir, address: "127.0.0.1:0", settings: memorySettings{}, deps: serve.Dependencies{
+		Log: log, Accounts: secrets, SignIns: signIns, KV: kept, Documents: records, Notes: notes, Ballots: boxes, Mail: letters,
+		Blobs: blobs, Renderer: Renderer{}, ImageCacheDir: filepath.Join(dir, "pages"),
+		HashParams: account.Params{Memory: 64, Passes: 1}, Logger: slog.New(slog.DiscardHandler),
 	}}
-	r.parts.Now = r.Now
+	r.deps.Now = r.Now
 	r.Start()
 	t.Cleanup(r.Stop)
 	ctx := context.Background()
-	if err := r.stack.Hall.Lobby().Do(ctx, roster.Actor{Owner: true}, roster.SetRoomName{Name: "Phòng họp số 1"}); err != nil {
+	if err := r.services.Registry.Roster().Do(ctx, roster.Actor{Owner: true}, roster.SetRoomName{Name: "Phòng họp số 1"}); err != nil {
 		t.Fatal(err)
 	}
 	for _, p := range People() {
-		if err := r.stack.AddPerson(ctx, p, PIN); err != nil {
+		if err := r.services.AddPerson(ctx, p, PIN); err != nil {
 			t.Fatal(err)
 		}
 	}
 	return r
 }
 
-// Start starts the server again where it was.
+// Start starts the server, at its previous address if it ran before.
 func (r *Room) Start() {
 	r.t.Helper()
 	var err error
-	if r.stack, err = serve.Build(context.Background(), r.parts); err != nil {
+	if r.services, err = serve.NewServices(context.Background(), r.deps); err != nil {
 		r.t.Fatal(err)
 	}
 	identity, err := pki.Open(filepath.Join(r.dir, "tls"), time.Now(), []string{"localhost", "127.0.0.1"})
@@ -168,21 +167,21 @@ func (r *Room) Start() {
 		r.t.Fatal(err)
 	}
 	figures := prometheus.NewRegistry()
-	letters := outbox.New(outbox.Config{Store: r.stack.Letters, From: mail.Address{Name: "Văn phòng", Address: "vanphong@hailam.gov.vn"}, Now: r.Now, Log: r.parts.Logger})
+	letters := outbox.New(outbox.Config{Store: r.services.Mail, From: mail.Address{Name: "Văn phòng", Address: "vanphong@hailam.gov.vn"}, Now: r.Now, Log: r.deps.Logger})
 	if !r.WithoutMail {
 		letters.Transport = &outbox.SMTP{Host: "mail.test", Port: "25", Dial: r.Mail.Dial}
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	left := make(chan struct{})
 	go func() { letters.Run(ctx); close(left) }()
-	r.endMail = func() { cancel(); <-left }
-	r.door, err = web.New(web.Config{
-		Hall: r.stack.Hall, Accounts: r.stack.Accounts, SignIns: r.stack.SignIns, Drawer: r.stack.Drawer, Documents: r.stack.Documents, Notes: r.stack.Notes, Letters: letters, Annotator: Renderer{Annotating: r.annotating}, Ballots: r.stack.Ballots, Room: r.ID, Program: "test",
-		Fingerprint: identity.Fingerprint(), Code: identity.Code(), Authority: identity.CertificatePEM(), Institution: identity, Now: r.Now,
-		Metrics: figures, Gather: figures,
-		Health:    r.health,
-		Elsewhere: func(netip.Addr, netip.Addr) string { return r.Elsewhere },
-		Fallback:  func() string { return r.Fallback },
+	r.stopMail = func() { cancel(); <-left }
+	r.web, err = web.New(web.Config{
+		Registry: r.services.Registry, Accounts: r.services.Accounts, SignIns: r.services.SignIns, KV: r.services.KV, Documents: r.services.Documents, Notes: r.services.Notes, Mail: letters, Annotator: Renderer{Annotating: r.annotating}, Ballots: r.services.Ballots, Room: r.ID, Program: "test",
+		Fingerprint: identity.Fingerprint(), Code: identity.Code(), Authority: identity.CertificatePEM(), Certificates: identity, Now: r.Now,
+		Metrics: figures, Gatherer: figures,
+		Health:            r.health,
+		AdvertisedAddress: func(netip.Addr, netip.Addr) string { return r.AdvertisedAddress },
+		Fallback:          func() string { return r.Fallback },
 	})
 	if err != nil {
 		r.t.Fatal(err)
@@ -190,19 +189,19 @@ func (r *Room) Start() {
 	if r.Fingerprint, err = pin.Parse(identity.Fingerprint()); err != nil {
 		r.t.Fatal(err)
 	}
-	r.http = serve.HTTP(r.door, identity, r.parts.Logger)
-	if r.lines, err = listen(r.address); err != nil {
+	r.http = serve.NewHTTPServer(r.web, identity, r.deps.Logger)
+	if r.listener, err = listen(r.address); err != nil {
 		r.t.Fatal(err)
 	}
-	r.address = r.lines.Addr().String()
+	r.address = r.listener.Addr().String()
 	r.URL = "https://" + r.address
 	r.served = make(chan struct{})
-	go func(h *http.Server, l *lines, served chan struct{}) {
+	go func(h *http.Server, l *trackingListener, served chan struct{}) {
 		defer close(served)
 		if err := h.ServeTLS(l, "", ""); !errors.Is(err, http.ErrServerClosed) {
 			r.t.Errorf("serve: %v", err)
 		}
-	}(r.http, r.lines, r.served)
+	}(r.http, r.listener, r.served)
 }
 
 func (r *Room) health(_ context.Context, language string) (protocol.HealthReport, error) {
@@ -226,72 +225,72 @@ func (r *Room) annotating() {
 	}
 }
 
-// Stop ends the server as a graceful end does; what it keeps stays for Start.
+// Stop shuts the server down gracefully. The stores are kept for Start.
 func (r *Room) Stop() {
-	if r.stack == nil {
+	if r.services == nil {
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 	defer cancel()
-	if err := r.door.Close(ctx); err != nil {
+	if err := r.web.Close(ctx); err != nil {
 		r.t.Errorf("sockets did not end: %v", err)
 	}
 	if err := r.http.Close(); err != nil {
 		r.t.Errorf("close the door: %v", err)
 	}
 	<-r.served
-	r.endMail()
-	if err := r.stack.Close(); err != nil {
+	r.stopMail()
+	if err := r.services.Close(); err != nil {
 		r.t.Errorf("close: %v", err)
 	}
-	r.stack = nil
+	r.services = nil
 }
 
-// Now is the time by the server's clock.
-func (r *Room) Now() time.Time { return time.Now().Add(time.Duration(r.ahead.Load())) }
+// Now returns the server's time.
+func (r *Room) Now() time.Time { return time.Now().Add(time.Duration(r.clockOffset.Load())) }
 
-// Later has so much more time pass by the server's clock, at once.
-func (r *Room) Later(by time.Duration) { r.ahead.Add(int64(by)) }
+// AdvanceClock moves the server's clock forward.
+func (r *Room) AdvanceClock(by time.Duration) { r.clockOffset.Add(int64(by)) }
 
-// Cut tears all connections, as a failing network does.
-func (r *Room) Cut() { r.lines.cut() }
+// DropConnections resets all connections, as a network failure would.
+func (r *Room) DropConnections() { r.listener.dropAll() }
 
-// Stack is the room behind the door.
-func (r *Room) Stack() *serve.Stack { return r.stack }
+// Services returns the room's services, for direct calls.
+func (r *Room) Services() *serve.Services { return r.services }
 
-// Log is where the room's events are kept, to make it fail.
+// Log returns the in-memory event log, for fault injection.
 func (r *Room) Log() *memlog.Log {
-	l, ok := r.parts.Log.(*memlog.Log)
+	l, ok := r.deps.Log.(*memlog.Log)
 	if !ok {
 		r.t.Fatal("the log is another one")
 	}
 	return l
 }
 
-// Secrets is where PINs and sessions are kept, to make it fail.
-func (r *Room) Secrets() *account.MemoryStore {
-	s, ok := r.parts.Secrets.(*account.MemoryStore)
+// AccountStore returns the in-memory store of PINs and sessions, for fault injection.
+func (r *Room) AccountStore() *account.MemoryStore {
+	s, ok := r.deps.Accounts.(*account.MemoryStore)
 	if !ok {
 		r.t.Fatal("the store of secrets is another one")
 	}
 	return s
 }
 
-// Records is what the room keeps of its documents.
-func (r *Room) Records() document.Store { return r.parts.Records }
+// DocumentStore returns the store of document metadata.
+func (r *Room) DocumentStore() document.Store { return r.deps.Documents }
 
-// Door is the server's handler, for requests without a network.
-func (r *Room) Door() http.Handler { return r.door }
+// Handler returns the server's handler, for requests without a network.
+func (r *Room) Handler() http.Handler { return r.web }
 
-// SignIn signs somebody in and returns the token.
+// SignIn signs a person in and returns the session token.
 func (r *Room) SignIn(person string) string {
 	r.t.Helper()
-	token, _, err := r.stack.Accounts.SignIn(context.Background(), roster.PersonID(person), PIN, device(person), "127.0.0.1")
+	token, _, err := r.services.Accounts.SignIn(context.Background(), roster.PersonID(person), PIN, device(person), "127.0.0.1")
 	if err != nil {
 		r.t.Fatal(err)
 	}
 	return token
 }
 
-// Dir is the room's folder.
+// Dir returns the room's data directory.
 func (r *Room) Dir() string { return r.dir }

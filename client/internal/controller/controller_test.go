@@ -368,7 +368,7 @@ func TestUploadWarnsOfMissingGlyphs(t *testing.T) {
 	secretary.mustSucceed(code)
 	item, code := secretary.AddItem(id, preparing.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(code)
-	body := servertest.PDF(servertest.Unset+" "+servertest.Signed, 2)
+	body := servertest.PDF(servertest.TitleMissingGlyphs+" "+servertest.TitleSigned, 2)
 	upload := secretary.AttachFile(id, item, preparing.File{Name: "a.pdf", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
 		return io.NopCloser(bytes.NewReader(body)), nil
 	}})

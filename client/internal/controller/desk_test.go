@@ -48,7 +48,7 @@ func TestInterruptedUploadResumes(t *testing.T) {
 		if opened == 1 {
 			left = len(body) / 2
 		}
-		return io.NopCloser(&disconnectingReader{bytes.NewReader(body), left, r.Cut}), nil
+		return io.NopCloser(&disconnectingReader{bytes.NewReader(body), left, r.DropConnections}), nil
 	}})
 	secretary.waitFor("attached", func() bool {
 		v := secretary.MeetingEditor(id)

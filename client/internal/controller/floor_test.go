@@ -28,7 +28,7 @@ func TestOfflineFloorRequestArrivesOnce(t *testing.T) {
 	})
 	r.Start()
 	secretary.waitFor("the wish", func() bool { return secretary.Floor(m.id).Waiting == 1 })
-	r.Cut()
+	r.DropConnections()
 	secretary.SetSpeechTimeLimit(m.id, 5*time.Minute)
 	secretary.mustSucceed(secretary.GiveFloor(m.id, servertest.Delegate, false))
 	delegate.waitFor("the floor", func() bool { return delegate.Floor(m.id).IsSpeaking })
@@ -63,7 +63,7 @@ func TestQuestionIsCalledAndAnswered(t *testing.T) {
 	secretary.mustSucceed(secretary.SetQuestionsEnabled(m.id, true))
 	delegate.waitFor("questions", func() bool { return delegate.Questions(m.id).CanAsk })
 	to := delegate.QuestionPeople(m.id)[0].ID
-	r.Cut()
+	r.DropConnections()
 	delegate.mustSucceed(delegate.AskQuestion(m.id, to, "Bao giờ hoàn thành?"))
 	secretary.waitFor("the question", func() bool { return len(secretary.Questions(m.id).Rows) == 1 })
 	q := secretary.Questions(m.id).Rows[0]

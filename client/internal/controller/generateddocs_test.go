@@ -71,7 +71,7 @@ func TestEditAndDownloadGeneratedDocument(t *testing.T) {
 	data := awaitResult(t, func(done func([]byte, string)) {
 		secretary.GeneratedDocument(id, paper, session.FormatCustomTemplate, "", done)
 	})
-	if said := servertest.Wording(t, data); !strings.Contains(said, "Mời họp tại Hội trường") {
+	if said := servertest.DOCXText(t, data); !strings.Contains(said, "Mời họp tại Hội trường") {
 		t.Errorf("the paper says %s", said)
 	}
 	awaitResult(t, func(done func(bool, string)) { secretary.DeleteTemplate(paper, func(code string) { done(true, code) }) })

@@ -20,7 +20,7 @@ func TestBlockedPersonIsAdmittedAndToldOfAReset(t *testing.T) {
 	d.signIn(r, servertest.Guest, true) // the borrowed device
 	d.SignOut()
 	d.waitFor("the names", func() bool { return d.Stage() == device.StageSignIn && len(d.SignIn().People) > 0 })
-	accounts := r.Stack().Accounts
+	accounts := r.Services().Accounts
 	if err := accounts.ResetSecret(t.Context(), servertest.Chair, "860214", roster.Person{ID: "van", Name: "Vân"}); err != nil {
 		t.Fatal(err)
 	}

@@ -188,7 +188,7 @@ func TestOfflineInkIsMergedOnce(t *testing.T) {
 	}
 	b.room.Start()
 	for range 5 {
-		b.room.Cut() // disconnect again while sending
+		b.room.DropConnections() // disconnect again while sending
 	}
 	b.secretary.waitFor("all sent", func() bool { return b.secretary.Ink(b.m.id).Pending == 0 })
 	b.reader.waitFor("all there", func() bool {

@@ -28,7 +28,7 @@ func TestDroppedConnectionLosesNothing(t *testing.T) {
 	reader.OpenMeeting(m.id)
 	secretary.mustSucceed(secretary.TakePresenter(m.id))
 	for page := 1; page <= 4; page++ {
-		r.Cut()
+		r.DropConnections()
 		secretary.mustSucceed(secretary.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: page}}))
 		reader.waitFor("the page", func() bool { return reader.Reader(m.id).Page == page })
 	}
@@ -204,7 +204,7 @@ func TestTheProjectorShowsTheRunningMeeting(t *testing.T) {
 // The projector need not be a participant, and shows nothing of restricted items.
 func TestProjectorShowsAnyOpenMeeting(t *testing.T) {
 	r := servertest.New(t)
-	if err := r.Stack().AddPerson(t.Context(), roster.Person{ID: "left", Kind: roster.KindProjector, Name: "Màn hình bên trái"}, servertest.PIN); err != nil {
+	if err := r.Services().AddPerson(t.Context(), roster.Person{ID: "left", Kind: roster.KindProjector, Name: "Màn hình bên trái"}, servertest.PIN); err != nil {
 		t.Fatal(err)
 	}
 	secretary, screen := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
@@ -232,7 +232,7 @@ func TestProjectorShowsAnyOpenMeeting(t *testing.T) {
 // A projector on the server's own machine must show an address that tablets can reach.
 func TestProjectorShowsAdvertisedAddress(t *testing.T) {
 	r := servertest.New(t)
-	r.Elsewhere = "192.168.1.10:8443"
+	r.AdvertisedAddress = "192.168.1.10:8443"
 	r.Stop()
 	r.Start()
 	screen := startDevice(t, t.TempDir())

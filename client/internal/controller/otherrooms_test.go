@@ -28,7 +28,7 @@ func (d *testDevice) isIn(r *servertest.Room) bool {
 // A user switches rooms without a PIN, reads cached data there offline, and signs out of both.
 func TestSwitchRoom(t *testing.T) {
 	province := servertest.New(t)
-	ward := province.Beside()
+	ward := province.NewSibling()
 	secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(ward, servertest.Secretary, false)
 	id := publishFutureMeeting(secretary)
@@ -67,13 +67,13 @@ func TestSwitchRoom(t *testing.T) {
 
 func TestRemovalFromOtherRoomKeepsSignIn(t *testing.T) {
 	province := servertest.New(t)
-	ward := province.Beside()
+	ward := province.NewSibling()
 	secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(ward, servertest.Secretary, false)
 	d.signIn(province, servertest.Delegate, false)
 	d.mustSucceed(d.switchRoom(ward, "any"))
 	d.waitFor("the other room", func() bool { return d.isIn(ward) && d.Meetings().Status.Link == session.Live })
-	ward.Secrets().FailNext(errors.New("his sign-in is another room's")) // as in an installation with a shared directory
+	ward.AccountStore().FailNext(errors.New("his sign-in is another room's")) // as in an installation with a shared directory
 	told := make(chan string, 1)
 	secretary.RemovePerson(servertest.Delegate, func(code string) { told <- code })
 	<-told
@@ -89,7 +89,7 @@ func TestRemovalFromOtherRoomKeepsSignIn(t *testing.T) {
 // This includes rooms that were entered with a different sign-in.
 func TestLostDeviceWipesAllRooms(t *testing.T) {
 	province := servertest.New(t)
-	ward := province.Beside()
+	ward := province.NewSibling()
 	secretary, office, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(ward, servertest.Secretary, false)
 	id := publishFutureMeeting(secretary)
@@ -113,7 +113,7 @@ func TestLostDeviceWipesAllRooms(t *testing.T) {
 // An impostor on the other room's port must not receive the token.
 func TestSwitchRoomRejectsWrongKey(t *testing.T) {
 	province := servertest.New(t)
-	ward := province.Beside()
+	ward := province.NewSibling()
 	d := startDevice(t, t.TempDir())
 	d.signIn(province, servertest.Delegate, false)
 	ward.Fingerprint = province.Fingerprint
@@ -125,7 +125,7 @@ func TestSwitchRoomRejectsWrongKey(t *testing.T) {
 // It does not navigate while offline.
 func TestWebClientNavigatesToOtherRoom(t *testing.T) {
 	province := servertest.New(t)
-	ward := province.Beside()
+	ward := province.NewSibling()
 	var went []any
 	d := startDeviceWith(t, device.Options{Dir: t.TempDir(), HomeURL: province.URL, OpenRoomPage: func(base, meeting string, shared bool) { went = []any{base, meeting, shared} }}, nil)
 	d.signInToHomeRoom(true)
@@ -153,7 +153,7 @@ func TestSingleRoomHasNoDirectory(t *testing.T) {
 
 func TestLinkToARoomWithItsOwnHostName(t *testing.T) {
 	province := servertest.New(t)
-	ward := province.Beside()
+	ward := province.NewSibling()
 	d := startDevice(t, t.TempDir())
 	d.signIn(province, servertest.Delegate, false)
 	code := make(chan string, 1)

@@ -30,7 +30,7 @@ func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 				case 0:
 					h.room.Log().FailNext(context.DeadlineExceeded) // the error a write gets after the maximum wait
 				case 1:
-					h.room.Cut()
+					h.room.DropConnections()
 				}
 				choice = (choice + 1) % 3
 				h.member.mustSucceed(h.member.CastBallot(h.at, poll.Ballot{Marks: []int{choice}}))

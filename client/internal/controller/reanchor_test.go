@@ -22,7 +22,7 @@ import (
 func setupReplacedDocument(t *testing.T) *inkFixture {
 	t.Helper()
 	b := newInkFixture(t)
-	b.secretary.ReplaceFile(b.m.id, b.m.item, b.m.doc, pdf(servertest.Paged+" budget roads schools", 3))
+	b.secretary.ReplaceFile(b.m.id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+" budget roads schools", 3))
 	b.reader.waitFor("the second version", func() bool { _, all := b.reader.Versions(b.m.id, b.m.item, b.m.doc); return len(all) == 2 })
 	for page := 1; page <= 3; page++ {
 		b.reader.mustSucceed(b.reader.OpenDocument(b.m.id, b.m.item, b.m.doc, 2, page))
@@ -31,7 +31,7 @@ func setupReplacedDocument(t *testing.T) *inkFixture {
 	}
 	b.reader.LeaveReader(b.m.id)
 	b.reader.waitFor("taken", func() bool { return b.reader.Ink(b.m.id).Pending == 0 })
-	b.secretary.ReplaceFile(b.m.id, b.m.item, b.m.doc, pdf(servertest.Paged+" cover budget bridges schools", 4))
+	b.secretary.ReplaceFile(b.m.id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+" cover budget bridges schools", 4))
 	b.reader.waitFor("the third version", func() bool { _, all := b.reader.Versions(b.m.id, b.m.item, b.m.doc); return len(all) == 3 })
 	return b
 }
@@ -140,7 +140,7 @@ func TestAnnotationsAreReanchoredOffline(t *testing.T) {
 func TestClearingAPageOfANewVersion(t *testing.T) {
 	b := newInkFixture(t)
 	d, id := b.secretary, b.m.id
-	d.ReplaceFile(id, b.m.item, b.m.doc, pdf(servertest.Paged+" budget roads", 2))
+	d.ReplaceFile(id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+" budget roads", 2))
 	d.waitFor("the second version", func() bool { _, all := d.Versions(id, b.m.item, b.m.doc); return len(all) == 2 })
 	for page := 1; page <= 2; page++ {
 		d.mustSucceed(d.PresentPosition(id, agenda.Position{Item: b.m.item, Place: meeting.PageRef{Document: b.m.doc, Version: 2, Page: page}}))
@@ -149,7 +149,7 @@ func TestClearingAPageOfANewVersion(t *testing.T) {
 		b.selectSharedLayer(t)
 		d.mustSucceed(d.AddStroke(id, d.Ink(id).Target, penStroke(t, 100, 110)))
 	}
-	d.ReplaceFile(id, b.m.item, b.m.doc, pdf(servertest.Paged+" cover budget roads", 3))
+	d.ReplaceFile(id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+" cover budget roads", 3))
 	d.waitFor("the third version", func() bool { _, all := d.Versions(id, b.m.item, b.m.doc); return len(all) == 3 })
 	d.waitFor("the third version's ink", func() bool { return describeAnnotations(d, b, 3, 3) == "0 1 1" })
 	d.mustSucceed(d.OpenDocument(id, b.m.item, b.m.doc, 3, 2))
@@ -167,7 +167,7 @@ func TestVoteSubjectIsReanchored(t *testing.T) {
 	b := newInkFixture(t)
 	d, id := b.secretary, b.m.id
 	replace := func(title string, pages, version int) {
-		d.ReplaceFile(id, b.m.item, b.m.doc, pdf(servertest.Paged+title, pages))
+		d.ReplaceFile(id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+title, pages))
 		d.waitFor("the version", func() bool { _, all := d.Versions(id, b.m.item, b.m.doc); return len(all) == version })
 	}
 	replace(" budget roads schools", 3, 2)

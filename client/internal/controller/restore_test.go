@@ -30,7 +30,7 @@ func (d *testDevice) signInAgain(who meeting.PersonID, shared bool) {
 func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 	for name, shared := range map[string]bool{"own device": false, "shared device": true} {
 		t.Run(name, func(t *testing.T) {
-			room := servertest.Durable(t)
+			room := servertest.NewDurable(t)
 			secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 			secretary.signIn(room, servertest.Secretary, false)
 			m := openTestMeeting(secretary, 3)
@@ -43,11 +43,11 @@ func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 			d.waitFor("sent", func() bool { return d.Meetings().Status.Pending == 0 })
 			room.Stop()
 			d.mustSucceed(d.AddStroke(m.id, to, penStroke(t, 90, 90)))
-			room.SetBack(file)
+			room.RestoreBackup(file)
 			d.signInAgain(servertest.Delegate, shared)
 			d.OpenMeeting(m.id)
 			d.waitFor("both notes on the server", func() bool {
-				held, err := room.Stack().Notes.Notes(t.Context(), servertest.Delegate, m.id)
+				held, err := room.Services().Notes.Notes(t.Context(), servertest.Delegate, m.id)
 				return err == nil && held.Layer(to.Sheet).Len() == 2
 			})
 		})
@@ -57,7 +57,7 @@ func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 // After a restore from backup, devices resend newer notes and bookmarks, even if they were off. What was erased before
 // the backup stays erased.
 func TestOwnNotesSurviveARestoredServer(t *testing.T) {
-	b := newInkFixtureIn(t, servertest.Durable(t))
+	b := newInkFixtureIn(t, servertest.NewDurable(t))
 	id, sheet := b.m.id, meeting.LayerID{Item: b.m.item, Document: b.m.doc}
 	to := writing.InkTarget{Sheet: sheet, Page: 1, Version: 1}
 	written := func(d *testDevice) (out int) {
@@ -74,7 +74,7 @@ func TestOwnNotesSurviveARestoredServer(t *testing.T) {
 	}
 	sent(b.reader)
 	b.reader.Close() // its cache has the newer state
-	b.room.SetBack(file)
+	b.room.RestoreBackup(file)
 	b.reader = startDevice(t, b.dir)
 	b.reader.signInAgain(servertest.Delegate, false)
 	b.reader.OpenMeeting(id)
@@ -85,7 +85,7 @@ func TestOwnNotesSurviveARestoredServer(t *testing.T) {
 	if n := written(b.reader); n != 3 {
 		t.Errorf("%d strokes on the device, want 3", n)
 	}
-	held, err := b.room.Stack().Notes.Notes(t.Context(), servertest.Delegate, id)
+	held, err := b.room.Services().Notes.Notes(t.Context(), servertest.Delegate, id)
 	if err != nil || held.Layer(sheet).Len() != 3 {
 		t.Errorf("%d strokes on the server, want 3: %v", held.Layer(sheet).Len(), err)
 	}
@@ -93,7 +93,7 @@ func TestOwnNotesSurviveARestoredServer(t *testing.T) {
 
 // A move to another machine loses nothing, so a device that was off must not bring back erased strokes.
 func TestWhatWasErasedStaysErasedInANewEpoch(t *testing.T) {
-	b := newInkFixtureIn(t, servertest.Durable(t))
+	b := newInkFixtureIn(t, servertest.NewDurable(t))
 	id, dir := b.m.id, t.TempDir()
 	to := writing.InkTarget{Sheet: meeting.LayerID{Item: b.m.item, Document: b.m.doc}, Page: 1, Version: 1}
 	gone, stays := penStroke(t, 50, 50), penStroke(t, 90, 90)
@@ -108,7 +108,7 @@ func TestWhatWasErasedStaysErasedInANewEpoch(t *testing.T) {
 
 	b.reader.mustSucceed(b.reader.EraseStrokes(id, to, []writing.EraseResult{{Stroke: gone}}))
 	b.reader.waitFor("erased", func() bool { return b.reader.Meetings().Status.Pending == 0 })
-	b.room.SetBack(b.room.Backup())
+	b.room.RestoreBackup(b.room.Backup())
 	second = startDevice(t, dir)
 	second.signInAgain(servertest.Delegate, false)
 	second.OpenMeeting(id)
@@ -122,7 +122,7 @@ func TestWhatWasErasedStaysErasedInANewEpoch(t *testing.T) {
 
 // The report names a lost item and a lost meeting, and survives restarts until it is dismissed.
 func TestRestoreReportListsLostItems(t *testing.T) {
-	room, dir := servertest.Durable(t), t.TempDir()
+	room, dir := servertest.NewDurable(t), t.TempDir()
 	secretary := startDevice(t, dir)
 	secretary.signIn(room, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 3)
@@ -136,7 +136,7 @@ func TestRestoreReportListsLostItems(t *testing.T) {
 		v := secretary.Meetings()
 		return v.Status.Pending == 0 && len(v.Running)+len(v.Coming)+len(v.Past) == 2 && len(secretary.Meeting(m.id).Items) == 2
 	})
-	room.SetBack(file)
+	room.RestoreBackup(file)
 	secretary.signInAgain(servertest.Secretary, false)
 	const lacks = "Phiên họp đột xuất; Đề án chuyển đổi số"
 	told := func() bool {
@@ -161,7 +161,7 @@ func TestRestoreReportListsLostItems(t *testing.T) {
 func TestRestoreReportListsLostMeetingWithNotes(t *testing.T) {
 	for name, away := range map[string]bool{"on the screen": false, "off": true} {
 		t.Run(name, func(t *testing.T) {
-			room := servertest.Durable(t)
+			room := servertest.NewDurable(t)
 			b := newInkFixtureIn(t, room)
 			file := room.Backup()
 			m := openTestMeeting(b.secretary, 3)
@@ -173,7 +173,7 @@ func TestRestoreReportListsLostMeetingWithNotes(t *testing.T) {
 			if away {
 				b.reader.Close()
 			}
-			room.SetBack(file)
+			room.RestoreBackup(file)
 			if away {
 				b.reader = startDevice(t, b.dir)
 			}

@@ -49,7 +49,7 @@ func TestSearchWithAndWithoutTheServer(t *testing.T) {
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 12)
-	attach(secretary, m, servertest.Scan, 3)
+	attach(secretary, m, servertest.TitleScan, 3)
 	attach(secretary, m, "Đầu tư công", 70)
 	dir := t.TempDir()
 	d := startDevice(t, dir)
@@ -79,7 +79,7 @@ func TestSearchWithAndWithoutTheServer(t *testing.T) {
 	if len(v.Groups) != 1 || v.Groups[0].Title != "Đầu tư công" || v.Groups[0].Number != "1" || !v.Exact || v.Groups[0].Hits[69].Position.Place.Page != 70 {
 		t.Errorf("groups: %+v", v.Groups)
 	}
-	if len(v.Unsearchable) != 1 || !v.Unsearchable[0].Whole || v.Unsearchable[0].Title != servertest.Scan {
+	if len(v.Unsearchable) != 1 || !v.Unsearchable[0].Whole || v.Unsearchable[0].Title != servertest.TitleScan {
 		t.Errorf("scans: %+v", v.Unsearchable)
 	}
 	d.Close()

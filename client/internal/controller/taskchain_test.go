@@ -29,7 +29,7 @@ type taskScenario struct {
 // ("" if none).
 func (c *taskScenario) advanceToMorning(day int) func(who string) string {
 	c.Helper()
-	c.room.Later(time.Date(2040, 2, day, 8, 0, 0, 0, workday.Zone).Sub(c.room.Now()))
+	c.room.AdvanceClock(time.Date(2040, 2, day, 8, 0, 0, 0, workday.Zone).Sub(c.room.Now()))
 	letters := c.room.Remind()
 	return func(who string) string { return letters[who] }
 }
@@ -44,10 +44,10 @@ func (c *taskScenario) assertEmail(letter, want string) {
 // A task from a conclusion is finished late and reviewed at the next meeting, over two weeks that include the Lunar
 // New Year holidays.
 func TestTaskLifecycle(t *testing.T) {
-	r := servertest.Durable(t)
-	r.Later(time.Date(2040, 1, 30, 9, 0, 0, 0, workday.Zone).Sub(r.Now())) // a Monday
+	r := servertest.NewDurable(t)
+	r.AdvanceClock(time.Date(2040, 1, 30, 9, 0, 0, 0, workday.Zone).Sub(r.Now())) // a Monday
 	holidays := workday.Schedule{Source: "Thông báo số 12/TB-BNV", Off: []string{"2040-02-10", "2040-02-13", "2040-02-14", "2040-02-15", "2040-02-16"}}
-	if err := r.Stack().Hall.Lobby().Do(context.Background(), roster.Actor{Owner: true}, roster.SetDaysOff{Year: 2040, Notice: holidays}); err != nil {
+	if err := r.Services().Registry.Roster().Do(context.Background(), roster.Actor{Owner: true}, roster.SetDaysOff{Year: 2040, Notice: holidays}); err != nil {
 		t.Fatal(err)
 	}
 	c := &taskScenario{T: t, room: r, secretary: startDevice(t, t.TempDir()), d: startDevice(t, t.TempDir())}
@@ -112,7 +112,7 @@ func (c *taskScenario) acceptAndReport() {
 // submitAndConfirm submits the result late and confirms it.
 func (c *taskScenario) submitAndConfirm() {
 	c.Helper()
-	c.room.Cut() // reconnect, so that the device learns the server time
+	c.room.DropConnections() // reconnect, so that the device learns the server time
 	c.d.waitFor("late", func() bool { row, _ := c.d.Task(c.id); return row.Late && row.Days == 3 })
 	c.d.mustSucceed(c.d.SubmitTaskResult(c.id, "Đã trình phương án"))
 	c.secretary.waitFor("it was handed in", func() bool { row, _ := c.secretary.Task(c.id); return row.State == task.Submitted })
@@ -144,7 +144,7 @@ func (c *taskScenario) review() {
 		}
 		list <- data
 	})
-	text := servertest.Wording(c, <-list)
+	text := servertest.DOCXText(c, <-list)
 	for _, want := range []string{"có 1 việc chưa kết thúc", "tham mưu văn bản", "Chưa tiếp nhận", "hoàn thiện phương án", "15/02/2040", "Đã hoàn thành"} {
 		if !strings.Contains(text, want) {
 			c.Errorf("the list lacks %q:\n%s", want, text)

@@ -13,7 +13,7 @@ import (
 
 // Steps made offline, with a restart in between, each arrive exactly once.
 func TestTaskStepsWorkOffline(t *testing.T) {
-	r := servertest.Durable(t)
+	r := servertest.NewDurable(t)
 	secretary, dir := startDevice(t, t.TempDir()), t.TempDir()
 	d := startDevice(t, dir)
 	secretary.signIn(r, servertest.Secretary, false)

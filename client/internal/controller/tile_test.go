@@ -33,7 +33,7 @@ func openDocumentFixture(t *testing.T, title string) (r *servertest.Room, d *tes
 
 // A server may reject fine tiles because it is older or the page has no such detail.
 func TestRejectedTilesLowerMaxWidth(t *testing.T) {
-	_, _, doc := openDocumentFixture(t, servertest.Plain)
+	_, _, doc := openDocumentFixture(t, servertest.TitleLimitedZoom)
 	if got := doc.MaxTileWidth(1); got != protocol.TileWidthFinest {
 		t.Fatalf("an A4 page has tiles up to %d", got)
 	}
@@ -53,7 +53,7 @@ func TestRejectedTilesLowerMaxWidth(t *testing.T) {
 
 // Offline, a tile is built from the best cached image and returned with an error.
 func TestTilesWithoutTheServer(t *testing.T) {
-	r, d, doc := openDocumentFixture(t, servertest.Dense)
+	r, d, doc := openDocumentFixture(t, servertest.TitleDense)
 	fine, err := doc.Tile(context.Background(), 1, 12800, 3, 3)
 	if err != nil {
 		t.Fatal(err)

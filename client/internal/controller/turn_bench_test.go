@@ -54,7 +54,7 @@ func BenchmarkTapToPage(b *testing.B) {
 	r := servertest.New(b)
 	secretary := startDevice(b, b.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	m := openTestMeetingWith(secretary, pdf(servertest.Dense+"Báo cáo", pages))
+	m := openTestMeetingWith(secretary, pdf(servertest.TitleDense+"Báo cáo", pages))
 	// Warm the server's render cache first.
 	secretary.waitFor("opened", func() bool { return secretary.OpenDocument(m.id, m.item, m.doc, 0, 1) == "" })
 	secretary.waitFor("the document", func() bool { doc, _ := secretary.Document(m.id, m.item, m.hash); return doc != nil })

@@ -26,7 +26,7 @@ func (d *sessionScenario) verifyMinutes() {
 		}
 		got <- data
 	})
-	text := normalizeMinutes(servertest.Wording(d.t, <-got))
+	text := normalizeMinutes(servertest.DOCXText(d.t, <-got))
 	file := filepath.Join("testdata", "minutes.txt")
 	if *update {
 		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {

@@ -100,7 +100,7 @@ func (d *sessionScenario) mustSucceed(code string) {
 // convene has the secretary prepare six items, each with a guest, and two votes.
 func convene(t *testing.T) *sessionScenario {
 	t.Helper()
-	d := &sessionScenario{t: t, room: servertest.Durable(t), secretary: startDevice(t, t.TempDir()), devices: map[meeting.PersonID]*testDevice{}, ledger: ledger{
+	d := &sessionScenario{t: t, room: servertest.NewDurable(t), secretary: startDevice(t, t.TempDir()), devices: map[meeting.PersonID]*testDevice{}, ledger: ledger{
 		attendance: map[meeting.PersonID][]attendance.Presence{}, speeches: map[meeting.ItemID][]speech{},
 		answered: map[meeting.ItemID]int{}, votes: map[meeting.VoteID]*voteRecord{},
 		guests: map[meeting.ItemID][]attendance.Presence{}, notes: map[meeting.ItemID][]meeting.PersonID{},
@@ -144,7 +144,7 @@ func (d *sessionScenario) addPeople() {
 	d.t.Helper()
 	add := func(id meeting.PersonID, name string, order int) {
 		p := roster.Person{ID: id, Kind: roster.KindPerson, Name: name, Order: order}
-		if err := d.room.Stack().AddPerson(context.Background(), p, servertest.PIN); err != nil {
+		if err := d.room.Services().AddPerson(context.Background(), p, servertest.PIN); err != nil {
 			d.t.Fatal(err)
 		}
 	}
@@ -181,7 +181,7 @@ func (d *sessionScenario) gatherAndOpen() {
 	d.recordPresence(memberID(17), attendance.Absent)
 	d.recordPresence(memberID(18), attendance.Phone)
 	d.chair = d.devices[memberID(1)]
-	d.room.Later(30 * time.Minute)
+	d.room.AdvanceClock(30 * time.Minute)
 	d.chair.waitFor("enough to open", func() bool {
 		q := d.chair.Chair(d.id).Quorum
 		return q.Members == 19 && q.Present == 14 && q.Needed == 13 && q.Met()
@@ -234,8 +234,8 @@ func (d *sessionScenario) giveFloor(p meeting.PersonID, kind floor.Kind, minutes
 		ends = d.chair
 	}
 	ends.waitFor("the floor", func() bool { return ends.Floor(d.id).Speaker.ID == p && ends.Meeting(d.id).Status.Pending == 0 })
-	d.room.Later(time.Duration(minutes) * time.Minute)
-	d.room.Cut() // devices pick up the server time when they reconnect
+	d.room.AdvanceClock(time.Duration(minutes) * time.Minute)
+	d.room.DropConnections() // devices pick up the server time when they reconnect
 	d.takeNote(p)
 	d.mustSucceed(ends.EndFloor(d.id, p))
 	d.chair.waitFor("the end of the speech", func() bool { return d.chair.Floor(d.id).Speaker.ID == "" })
@@ -289,7 +289,7 @@ func (d *sessionScenario) askQuestion(p, to meeting.PersonID, minutes int) {
 	q := d.chair.Questions(d.id).Rows[0].ID
 	d.mustSucceed(d.chair.CallQuestion(d.id, q))
 	d.chair.waitFor("the answer", func() bool { return d.chair.Floor(d.id).Speaker.ID == to && d.chair.Meeting(d.id).Status.Pending == 0 })
-	d.room.Later(time.Duration(minutes) * time.Minute)
+	d.room.AdvanceClock(time.Duration(minutes) * time.Minute)
 	d.mustSucceed(d.chair.MarkQuestionAnswered(d.id, q))
 	d.chair.waitFor("it is answered", func() bool { return d.chair.Floor(d.id).Speaker.ID == "" && len(d.chair.Questions(d.id).Rows) == 0 })
 	now := d.chair.Meeting(d.id).Current
@@ -343,7 +343,7 @@ func (d *sessionScenario) firstItems() {
 	}
 	d.requestAndSpeak(memberID(4), floor.NewPoint, 5)
 	d.requestAndSpeak(memberID(5), floor.NewPoint, 3)
-	d.room.Later(2 * time.Minute)
+	d.room.AdvanceClock(2 * time.Minute)
 	for n := 15; n <= 16; n++ {
 		d.checkIn(memberID(n))
 		d.ledger.late = append(d.ledger.late, memberID(n))
@@ -373,7 +373,7 @@ func (d *sessionScenario) afterTheBreak() {
 	d.t.Helper()
 	d.mustSucceed(d.chair.Pause(d.id, d.room.Now().Add(15*time.Minute)))
 	d.secretary.waitFor("the break", func() bool { return d.secretary.Meeting(d.id).Phase == meeting.Paused })
-	d.room.Later(16 * time.Minute)
+	d.room.AdvanceClock(16 * time.Minute)
 	d.checkIn(memberID(19))
 	d.ledger.late = append(d.ledger.late, memberID(19))
 	d.step(running.StepResume)

@@ -93,7 +93,7 @@ func listRows(query kept.Query, owner string, stored map[string]room.Summary) (r
 	}
 	switch r := replay.(type) {
 	case *room.TasksReplay:
-		batch.Tasks, err = r.Lines()
+		batch.Tasks, err = r.Rows()
 	case *room.MeetingReplay:
 		if r.CheckSummary(stored[r.ID].Body) != nil {
 			batch.Summary = &room.Summary{Meeting: r.ID, Changed: last}

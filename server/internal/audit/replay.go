@@ -23,7 +23,7 @@ import (
 // accounted for yet.
 type lists struct {
 	meetings map[string]room.Summary
-	tasks    map[string]room.TaskLine
+	tasks    map[string]room.TaskRow
 }
 
 func readSummaries(query kept.Query) (map[string]room.Summary, error) {
@@ -50,7 +50,7 @@ func (a *auditor) checkOwners() error {
 	if err != nil {
 		return err
 	}
-	left := lists{summaries, map[string]room.TaskLine{}}
+	left := lists{summaries, map[string]room.TaskRow{}}
 	for _, l := range lines {
 		left.tasks[l.Task] = l
 	}
@@ -137,13 +137,13 @@ func (a *auditor) checkSummary(r *room.MeetingReplay, times []int64, left lists)
 }
 
 func (a *auditor) checkTasks(r *room.TasksReplay, left lists) error {
-	lines, err := r.Lines()
+	lines, err := r.Rows()
 	for _, want := range lines {
 		stored, ok := left.tasks[want.Task]
 		delete(left.tasks, want.Task)
 		if !ok {
 			a.problem("task list: %q is missing", want.Task)
-		} else if err := room.CheckTaskLine(stored, want); err != nil {
+		} else if err := room.CheckTaskRow(stored, want); err != nil {
 			a.problem("task list: %q: %v", want.Task, err)
 		}
 	}

@@ -12,7 +12,7 @@ func AnswersOf(b notebook.BookID) string { return "notes/" + b.Meeting }
 
 // ReceiptOf is the receipt in whose form an answer is kept.
 func ReceiptOf(b notebook.BookID, a notebook.Result) room.Receipt {
-	r := room.Receipt{Key: room.Key{Person: b.Person, Client: a.Client, Command: a.Command}, Code: a.Code, What: a.What}
+	r := room.Receipt{CommandKey: room.CommandKey{Person: b.Person, Client: a.Client, Command: a.Command}, Code: a.Code, What: a.What}
 	if a.Seq > 0 {
 		r.Positions = []protocol.Position{{Seq: a.Seq}} // whose stream it is the book knows
 	}

@@ -13,7 +13,7 @@ type View struct {
 	// LoadSnapshots returns the snapshots of an owner exactly as room.Log.Load does.
 	LoadSnapshots func(owner string, reducer int) ([]room.Snapshot, error)
 	// Tasks returns every row of the task list.
-	Tasks func() ([]room.TaskLine, error)
+	Tasks func() ([]room.TaskRow, error)
 	// BadIndexes describes the rows of store-specific lookup tables and columns that
 	// disagree with the data they index.
 	BadIndexes func() ([]string, error)

@@ -25,18 +25,18 @@ const (
 
 // Meetings provides what a book's owner may know about a meeting.
 type Meetings interface {
-	// Sheet reports whether the person takes part in the meeting, and returns the page bounds of a document only if
-	// they may see it.
-	Sheet(ctx context.Context, person, meeting, item, document string) (on ink.PageBounds, isParticipant bool, err error)
+	// PageBounds reports whether the person takes part in the meeting, and returns the page bounds of a document only
+	// if they may see it.
+	PageBounds(ctx context.Context, person, meeting, item, document string) (on ink.PageBounds, isParticipant bool, err error)
 }
 
 // Epoch identifies the tenant's current event history.
 type Epoch interface {
 	Name() string
-	// Ahead is called when a subscriber's position is beyond the end of the stream.
-	Ahead(person string, at protocol.Position, have uint64)
-	// Before returns how much of another epoch's stream this epoch contains, or nil if unknown.
-	Before(person string, at protocol.Position) *protocol.Position
+	// HandleClientAhead is called when a subscriber's position is beyond the end of the stream.
+	HandleClientAhead(person string, at protocol.Position, have uint64)
+	// CommonPrefix returns how much of another epoch's stream this epoch contains, or nil if unknown.
+	CommonPrefix(person string, at protocol.Position) *protocol.Position
 }
 
 // Subscriber is a client connection. Send must not block.
@@ -208,13 +208,13 @@ func (s *Service) Subscribe(ctx context.Context, r Subscriber, at protocol.Posit
 		refuse(protocol.CodeNotFound)
 		return nil
 	}
-	_, isParticipant, err := s.config.Meetings.Sheet(ctx, r.Person(), name.Meeting, "", "")
+	_, isParticipant, err := s.config.Meetings.PageBounds(ctx, r.Person(), name.Meeting, "", "")
 	if err != nil {
 		return err
 	}
 	err = s.withBook(ctx, BookID{r.Person(), name.Meeting}, func(b *book) error {
 		if at.Seq > b.seq {
-			s.config.Epoch.Ahead(b.id.Person, at, b.seq)
+			s.config.Epoch.HandleClientAhead(b.id.Person, at, b.seq)
 		}
 		if !isParticipant && b.seq == 0 {
 			refuse(protocol.CodeNotFound) // people removed from a meeting keep their notes
@@ -246,7 +246,7 @@ func (s *Service) catchUpMessage(b *book, at protocol.Position) (protocol.Messag
 	}
 	var err error
 	m.Snapshot, err = b.state.Snapshot()
-	m.Before = s.config.Epoch.Before(b.id.Person, at)
+	m.Before = s.config.Epoch.CommonPrefix(b.id.Person, at)
 	return m, err
 }
 
@@ -297,7 +297,7 @@ var ErrOutOfOrder = errors.New("privatenotes: preceding command has no result")
 // command may be submitted again.
 func (s *Service) Submit(ctx context.Context, c Command) ([]protocol.Position, error) {
 	sheet := meeting.TargetLayer(c.Payload)
-	on, isParticipant, err := s.config.Meetings.Sheet(ctx, c.Person, c.Meeting, string(sheet.Item), string(sheet.Document))
+	on, isParticipant, err := s.config.Meetings.PageBounds(ctx, c.Person, c.Meeting, string(sheet.Item), string(sheet.Document))
 	if err != nil {
 		return nil, err
 	}

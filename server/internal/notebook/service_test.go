@@ -17,7 +17,7 @@ import (
 
 type fakeMeetings struct{}
 
-func (fakeMeetings) Sheet(_ context.Context, _, id, _, _ string) (ink.PageBounds, bool, error) {
+func (fakeMeetings) PageBounds(_ context.Context, _, id, _, _ string) (ink.PageBounds, bool, error) {
 	return ink.PageBounds{}, id == "m1", nil
 }
 
@@ -47,9 +47,9 @@ func (r *fakeSubscriber) take() []protocol.Message {
 
 type fakeEpoch string
 
-func (e fakeEpoch) Name() string                          { return string(e) }
-func (fakeEpoch) Ahead(string, protocol.Position, uint64) {}
-func (fakeEpoch) Before(string, protocol.Position) *protocol.Position {
+func (e fakeEpoch) Name() string                                      { return string(e) }
+func (fakeEpoch) HandleClientAhead(string, protocol.Position, uint64) {}
+func (fakeEpoch) CommonPrefix(string, protocol.Position) *protocol.Position {
 	return nil
 }
 

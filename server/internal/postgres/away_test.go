@@ -25,7 +25,7 @@ func one(owner string, seq uint64) room.Batch {
 	return room.Batch{
 		Owner:    owner,
 		Entries:  []room.Entry{{Stream: owner, Seq: seq, Command: fmt.Sprint(seq), At: time.UnixMilli(1_790_000_000_000), Body: []byte("{}")}},
-		Receipts: []room.Receipt{{Key: room.Key{Person: "p", Client: "c", Command: fmt.Sprint(seq)}}},
+		Receipts: []room.Receipt{{CommandKey: room.CommandKey{Person: "p", Client: "c", Command: fmt.Sprint(seq)}}},
 	}
 }
 

@@ -104,7 +104,7 @@ func TestLocalCommitIsNotAcknowledged(t *testing.T) {
 			p.standby.Disconnect(t)
 			done := background(func() error { return l.Append(t.Context(), one("meeting/m", 2)) })
 			endWait(t, p)
-			if _, found, _ := l.Receipt(briefly(t), "meeting/m", one("meeting/m", 2).Receipts[0].Key); found {
+			if _, found, _ := l.Receipt(briefly(t), "meeting/m", one("meeting/m", 2).Receipts[0].CommandKey); found {
 				t.Error("a repeated command would be answered from the local commit")
 			}
 			if saved, _ := l.Load(briefly(t), "meeting/m", 1); len(saved.Entries) > 1 {

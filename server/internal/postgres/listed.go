@@ -12,11 +12,11 @@ import (
 
 // list has the other rooms know of a meeting, as long as it is not over.
 func (c *Common) list(out *pgx.Batch, s room.Summary) error {
-	l, err := room.ReadListed(s)
+	l, err := room.ParseListing(s)
 	if err != nil {
 		return err
 	}
-	if l.Over() {
+	if l.IsFinished() {
 		out.Queue(`DELETE FROM phonghop.listed WHERE room = $1 AND meeting = $2`, c.room, s.Meeting)
 		return nil
 	}
@@ -52,7 +52,7 @@ func (db *DB) relist(ctx context.Context) error {
 // Elsewhere is a meeting of another room in which people of this one take part.
 type Elsewhere struct {
 	Room    protocol.OtherRoom
-	Meeting room.Listed
+	Meeting room.Listing
 	People  []string // whom both rooms have
 }
 
@@ -74,7 +74,7 @@ func (c *Common) Elsewhere(ctx context.Context) ([]Elsewhere, error) {
 		at := &r.Room
 		return []any{&at.ID, &at.Name, &at.Port, &at.Host, &at.Fingerprint, &r.Summary.Meeting, (*millis)(&r.Changed), &r.Body, &r.People}
 	}, func(r row) (err error) {
-		r.Elsewhere.Meeting, err = room.ReadListed(r.Summary)
+		r.Elsewhere.Meeting, err = room.ParseListing(r.Summary)
 		out = append(out, r.Elsewhere)
 		return err
 	})

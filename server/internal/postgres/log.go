@@ -176,8 +176,8 @@ func (c *change) stream(owner, name string) (*head, error) {
 
 // Load implements room.Log. Snapshots come in the order in which their
 // streams were made.
-func (l *Log) Load(ctx context.Context, owner string, reducer int) (room.Saved, error) {
-	var saved room.Saved
+func (l *Log) Load(ctx context.Context, owner string, reducer int) (room.LoadResult, error) {
+	var saved room.LoadResult
 	var ask pgx.Batch // one question, of one moment
 	ask.Queue(loadSnapshots, owner, reducer)
 	ask.Queue(loadEntries, owner, reducer)
@@ -187,13 +187,13 @@ func (l *Log) Load(ctx context.Context, owner string, reducer int) (room.Saved, 
 		return err
 	})
 	if err != nil {
-		return room.Saved{}, fmt.Errorf("load %s: %w", owner, l.db.explain(err))
+		return room.LoadResult{}, fmt.Errorf("load %s: %w", owner, l.db.explain(err))
 	}
 	return saved, nil
 }
 
 // readSaved reads and closes the results of the queries of Load.
-func readSaved(answers pgx.BatchResults) (saved room.Saved, err error) {
+func readSaved(answers pgx.BatchResults) (saved room.LoadResult, err error) {
 	rows, _ := answers.Query() // they have its error
 	saved.Snapshots, err = collect(rows, func(s *room.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
 	if err == nil {
@@ -233,7 +233,7 @@ const lastTime = `
 	WHERE o.name = $1`
 
 // Receipt implements room.Log.
-func (l *Log) Receipt(ctx context.Context, owner string, k room.Key) (room.Receipt, bool, error) {
+func (l *Log) Receipt(ctx context.Context, owner string, k room.CommandKey) (room.Receipt, bool, error) {
 	var answer string
 	err := l.db.read.QueryRow(ctx, `
 		SELECT positions FROM receipt
@@ -242,7 +242,7 @@ func (l *Log) Receipt(ctx context.Context, owner string, k room.Key) (room.Recei
 	if errors.Is(err, pgx.ErrNoRows) {
 		return room.Receipt{}, false, nil
 	}
-	r := room.Receipt{Key: k}
+	r := room.Receipt{CommandKey: k}
 	if err == nil {
 		err = kept.ReadAnswer(answer, &r)
 	}
@@ -252,8 +252,8 @@ func (l *Log) Receipt(ctx context.Context, owner string, k room.Key) (room.Recei
 	return r, true, nil
 }
 
-// Attached implements room.Log.
-func (l *Log) Attached(ctx context.Context, hash string) ([]string, error) {
+// StreamsWithFile implements room.Log.
+func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error) {
 	rows, _ := l.db.read.Query(ctx, `SELECT s.name FROM entry e JOIN stream s ON s.id = e.stream
 		WHERE e.file = $1 GROUP BY s.id ORDER BY max(e.id) DESC`, hash)
 	out, err := pgx.CollectRows(rows, pgx.RowTo[string])
@@ -303,5 +303,5 @@ func (l *Log) Summaries(ctx context.Context) ([]room.Summary, error) {
 // Epoch implements room.Log.
 func (l *Log) Epoch(ctx context.Context) (string, error) { return l.db.must(ctx, settingEpoch) }
 
-// Renew implements room.Log.
-func (l *Log) Renew(ctx context.Context) (string, error) { return l.db.renew(ctx) }
+// RenewEpoch implements room.Log.
+func (l *Log) RenewEpoch(ctx context.Context) (string, error) { return l.db.renew(ctx) }

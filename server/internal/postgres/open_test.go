@@ -95,7 +95,7 @@ func TestRestored(t *testing.T) {
 	if now == epoch || err != nil {
 		t.Errorf("the epoch is still %s, %v", now, err)
 	}
-	if before, err := db.Log().Inherited(t.Context(), "", "meeting/m"); before != (protocol.Position{Stream: "meeting/m", Epoch: epoch, Seq: 3}) || err != nil {
+	if before, err := db.Log().PreviousEpoch(t.Context(), "", "meeting/m"); before != (protocol.Position{Stream: "meeting/m", Epoch: epoch, Seq: 3}) || err != nil {
 		t.Errorf("of the epoch before: %+v, %v", before, err)
 	}
 	if err := db.Log().Append(t.Context(), one("meeting/m", 4)); err != nil {

@@ -82,8 +82,8 @@ func (db *DB) renew(ctx context.Context) (string, error) {
 	return name, nil
 }
 
-// Inherited implements room.Log.
-func (l *Log) Inherited(ctx context.Context, person, stream string) (protocol.Position, error) {
+// PreviousEpoch implements room.Log.
+func (l *Log) PreviousEpoch(ctx context.Context, person, stream string) (protocol.Position, error) {
 	at := protocol.Position{Stream: stream}
 	err := l.db.read.QueryRow(ctx, `SELECT coalesce((SELECT value FROM setting WHERE name = $1), ''),
 		coalesce((SELECT seq FROM inherited WHERE person = $2 AND stream = $3), 0)`, settingBefore, person, stream).Scan(&at.Epoch, &at.Seq)

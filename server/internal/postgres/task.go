@@ -11,15 +11,15 @@ import (
 )
 
 // queueTask keeps the line of a task.
-func queueTask(out *pgx.Batch, t room.TaskLine) {
+func queueTask(out *pgx.Batch, t room.TaskRow) {
 	out.Queue(`INSERT INTO task (id, top, giver, meeting, due, over, changed, people, body) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
 		ON CONFLICT (id) DO UPDATE SET top = excluded.top, giver = excluded.giver, meeting = excluded.meeting, due = excluded.due,
 			over = excluded.over, changed = excluded.changed, people = excluded.people, body = excluded.body`,
-		t.Task, t.Top, t.Giver, t.Meeting, t.Due, t.Over, t.Changed.UnixMilli(), append([]string{}, t.People...), bytesOf(t.Body))
+		t.Task, t.Root, t.Assigner, t.Meeting, t.Due, t.Finished, t.Changed.UnixMilli(), append([]string{}, t.People...), bytesOf(t.Body))
 }
 
 // Tasks implements room.Log.
-func (l *Log) Tasks(ctx context.Context, of room.TaskFilter) ([]room.TaskLine, error) {
+func (l *Log) Tasks(ctx context.Context, of room.TaskFilter) ([]room.TaskRow, error) {
 	out, err := tasks(ctx, l.db.read, of)
 	if err != nil {
 		return nil, fmt.Errorf("list tasks: %w", l.db.explain(err))
@@ -27,11 +27,11 @@ func (l *Log) Tasks(ctx context.Context, of room.TaskFilter) ([]room.TaskLine, e
 	return out, nil
 }
 
-func tasks(ctx context.Context, db rowsQuerier, of room.TaskFilter) ([]room.TaskLine, error) {
+func tasks(ctx context.Context, db rowsQuerier, of room.TaskFilter) ([]room.TaskRow, error) {
 	query, args := tasksQuery(of)
 	rows, _ := db.Query(ctx, query, args...)
-	return collect(rows, func(t *room.TaskLine) []any {
-		return []any{&t.Task, &t.Top, &t.Giver, &t.Meeting, &t.Due, &t.Over, (*millis)(&t.Changed), &t.People, &t.Body}
+	return collect(rows, func(t *room.TaskRow) []any {
+		return []any{&t.Task, &t.Root, &t.Assigner, &t.Meeting, &t.Due, &t.Finished, (*millis)(&t.Changed), &t.People, &t.Body}
 	})
 }
 
@@ -41,7 +41,7 @@ func tasksQuery(of room.TaskFilter) (query string, args []any) {
 	b.WriteString(`SELECT id, top, giver, meeting, due, over, changed, people, body FROM task WHERE true`)
 	for _, f := range []struct{ text, value string }{
 		{` AND id = $%d`, of.Task},
-		{` AND giver = $%d`, of.Giver},
+		{` AND giver = $%d`, of.Assigner},
 		{` AND meeting <> '' AND meeting = $%d`, of.Meeting},
 		{` AND people @> ARRAY[$%d]`, of.Person},
 	} {

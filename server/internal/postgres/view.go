@@ -20,7 +20,7 @@ func viewOf(ctx context.Context, tx pgx.Tx, name string, chains kept.Chains) kep
 			rows, _ := tx.Query(ctx, loadSnapshots, owner, reducer)
 			return collect(rows, func(s *room.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
 		},
-		Tasks: func() ([]room.TaskLine, error) { return tasks(ctx, tx, room.TaskFilter{}) },
+		Tasks: func() ([]room.TaskRow, error) { return tasks(ctx, tx, room.TaskFilter{}) },
 		BadIndexes: func() ([]string, error) {
 			bad, err := badFileColumns(ctx, tx)
 			if err != nil || name == "" {
@@ -57,7 +57,7 @@ func badListings(ctx context.Context, tx pgx.Tx, name string) (bad []string, err
 	rows, _ := tx.Query(ctx, `SELECT l.meeting, l.body, l.people, coalesce(s.body = l.body AND s.changed = l.changed, false)
 		FROM phonghop.listed l LEFT JOIN summary s ON s.meeting = l.meeting WHERE l.room = $1 ORDER BY l.meeting`, name)
 	_, err = pgx.ForEachRow(rows, []any{&s.Meeting, &s.Body, &people, &same}, func() error {
-		if l, err := room.ReadListed(s); err != nil || !same || !slices.Equal(people, l.People()) {
+		if l, err := room.ParseListing(s); err != nil || !same || !slices.Equal(people, l.People()) {
 			bad = append(bad, fmt.Sprintf("meeting list of the cluster: %q differs from the room's own list", s.Meeting))
 		}
 		return nil

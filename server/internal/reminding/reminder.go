@@ -26,8 +26,8 @@ const settingPrefix = "reminded"
 
 // Tasks provides the tenant's tasks.
 type Tasks interface {
-	// Open returns the unfinished tasks, possibly without their steps.
-	Open(ctx context.Context) ([]task.Task, error)
+	// ListOpen returns the unfinished tasks, possibly without their steps.
+	ListOpen(ctx context.Context) ([]task.Task, error)
 	// DaysOff returns the calendar from the yearly holiday decrees.
 	DaysOff() workday.Calendar
 }
@@ -136,7 +136,7 @@ func (s *Service) saveProgress(ctx context.Context, all ...time.Time) error {
 
 // remind sends the reminders for the mornings between from and to.
 func (s *Service) remind(ctx context.Context, from, to time.Time) error {
-	open, err := s.Tasks.Open(ctx)
+	open, err := s.Tasks.ListOpen(ctx)
 	if err != nil {
 		return fmt.Errorf("read tasks: %w", err)
 	}

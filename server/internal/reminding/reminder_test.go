@@ -28,8 +28,8 @@ type fixture struct {
 	ahead    time.Duration // clock offset
 }
 
-func (d *fixture) Open(context.Context) ([]task.Task, error) { return d.open, nil }
-func (d *fixture) DaysOff() workday.Calendar                 { return nil }
+func (d *fixture) ListOpen(context.Context) ([]task.Task, error) { return d.open, nil }
+func (d *fixture) DaysOff() workday.Calendar                     { return nil }
 
 func (d *fixture) Setting(_ context.Context, name string) (string, bool, error) {
 	v, ok := d.settings[name]

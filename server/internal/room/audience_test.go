@@ -13,56 +13,56 @@ import (
 
 var everybody = []string{"desk", "clerk", "head", "deputy", "member", "guest", "wall", "outsider", "nobody"}
 
-// readable lists who is let into a stream.
-func (p *place) readable(stream string) (who []string) {
+// allowedReaders lists the people who may subscribe to a stream.
+func (p *fixture) allowedReaders(stream string) (who []string) {
 	p.t.Helper()
 	for _, w := range everybody {
-		r := p.joins(w, stream)
+		r := p.join(w, stream)
 		m := r.take(p.t)[0]
 		if m.Code == "" {
 			who = append(who, w)
 		} else if m.Code != protocol.CodeNotFound || m.Snapshot != nil || m.Events != nil || m.Seq != 0 {
 			p.t.Errorf("%s is refused with %+v", w, m)
 		}
-		p.hall.Leave(r)
+		p.registry.UnsubscribeAll(r)
 	}
 	return who
 }
 
 func TestADraftIsSeenByItsSecretaries(t *testing.T) { // [A2]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.drafted()
-		same(t, "the meeting", p.readable("meeting/m1"), []string{"desk", "clerk"})
-		same(t, "an item", p.readable("item/m1/i1"), []string{"desk", "clerk"})
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.createDraft()
+		assertEqual(t, "the meeting", p.allowedReaders("meeting/m1"), []string{"desk", "clerk"})
+		assertEqual(t, "an item", p.allowedReaders("item/m1/i1"), []string{"desk", "clerk"})
 		if v := p.view("head", "m1"); len(v) != 0 {
 			t.Errorf("the head's view of a draft: %v", v)
 		}
-		if _, ok, err := p.hall.MayRead(context.Background(), "head", "m1", "i1", hash("a")); ok || err != nil {
+		if _, ok, err := p.registry.MayRead(context.Background(), "head", "m1", "i1", hash("a")); ok || err != nil {
 			t.Errorf("the head may read a draft's document: %v %v", ok, err)
 		}
 		p.must("desk", "m1", meeting.Publish{})
-		same(t, "published", p.readable("meeting/m1"), []string{"desk", "clerk", "head", "deputy", "member", "guest", "wall"})
+		assertEqual(t, "published", p.allowedReaders("meeting/m1"), []string{"desk", "clerk", "head", "deputy", "member", "guest", "wall"})
 	})
 }
 
-func TestWhoReadsWhat(t *testing.T) { // [A3] [A4] [S5]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
+func TestStreamAccess(t *testing.T) { // [A3] [A4] [S5]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
 		all := []string{"desk", "clerk", "head", "deputy", "member", "guest", "wall"}
 		for stream, want := range map[string][]string{
 			"meeting/m1": all, "item/m1/i1": all, "item/m1/i2": {"desk", "deputy"}, "item/m1/i3": slices.DeleteFunc(slices.Clone(all), func(w string) bool { return w == "guest" }),
 			"item/m1/i9": nil, "desk/m1": {"desk", "clerk"}, "desk/m1/i1": {"desk", "clerk"}, "desk/m1/i2": {"desk"}, "desk/m1/i9": nil, "box/m1/member": {"member"}, "box/m1/wall": nil, "box/m1/nobody": nil, "desk/m9": nil, "meeting/m9": nil, "item/m9/i1": nil, "meeting/": nil, "document/m1": nil, "": nil,
 		} {
-			same(t, stream, p.readable(stream), want)
+			assertEqual(t, stream, p.allowedReaders(stream), want)
 		}
 		for who, want := range map[string]bool{"deputy": true, "desk": true, "head": false, "guest": false, "nobody": false} {
-			name, ok, err := p.hall.MayRead(context.Background(), who, "m1", "i2", hash("b"))
+			name, ok, err := p.registry.MayRead(context.Background(), who, "m1", "i2", hash("b"))
 			if ok != want || err != nil || ok && name != "kin.pdf" {
 				t.Errorf("%s may read: %q %v %v", who, name, ok, err)
 			}
 		}
 		for _, c := range [][3]string{{"m1", "i1", hash("b")}, {"m1", "i9", hash("a")}} {
-			if _, ok, err := p.hall.MayRead(context.Background(), "desk", c[0], c[1], c[2]); ok || err != nil {
+			if _, ok, err := p.registry.MayRead(context.Background(), "desk", c[0], c[1], c[2]); ok || err != nil {
 				t.Errorf("%v: %v %v", c, ok, err)
 			}
 		}
@@ -73,7 +73,7 @@ func TestWhoReadsWhat(t *testing.T) { // [A3] [A4] [S5]
 	})
 }
 
-func TestWhoLeavesTheAudienceIsDroppedFirst(t *testing.T) { // [A6]
+func TestExcludedSubscriberIsDroppedFirst(t *testing.T) { // [A6]
 	for name, c := range map[string]struct {
 		wish    meeting.Command
 		by      string
@@ -88,11 +88,11 @@ func TestWhoLeavesTheAudienceIsDroppedFirst(t *testing.T) { // [A6]
 		"now a guest":        {meeting.SetParticipant{Participant: meeting.Participant{Person: "member", Roles: []meeting.Role{meeting.Guest}}}, "desk", []string{"member"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inRoom(t, func(t *testing.T, p *place) {
-				p.opened()
-				readers := map[string]*reader{}
+			withFixture(t, func(t *testing.T, p *fixture) {
+				p.openSitting()
+				readers := map[string]*fakeSubscriber{}
 				for _, who := range []string{"head", "deputy", "member", "guest", "wall"} {
-					readers[who] = p.joins(who, "item/m1/i1")
+					readers[who] = p.join(who, "item/m1/i1")
 					readers[who].take(t)
 				}
 				p.must(c.by, "m1", c.wish)
@@ -114,11 +114,10 @@ func TestWhoLeavesTheAudienceIsDroppedFirst(t *testing.T) { // [A6]
 	}
 }
 
-// What is decided together with the exclusion is not told to who is out.
 func TestTheExcludedGetNothingOfTheSameBatch(t *testing.T) { // [A6]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		r := p.joins("member", "meeting/m1", "item/m1/i3")
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		r := p.join("member", "meeting/m1", "item/m1/i3")
 		r.take(t)
 		release := p.log.hold()
 		p.send(p.key("head"), "m1", show(2))
@@ -128,8 +127,8 @@ func TestTheExcludedGetNothingOfTheSameBatch(t *testing.T) { // [A6]
 		last := p.send(p.key("desk"), "m1", meeting.RemoveParticipant{Person: "member"})
 		release()
 		<-last
-		got := seen(withoutPresence(r.take(t)))
+		got := describe(withoutPresence(r.take(t)))
 		slices.Sort(got)
-		same(t, "the member", got, []string{"dropped item/m1/i3 not_found", "dropped meeting/m1 not_found"})
+		assertEqual(t, "the member", got, []string{"dropped item/m1/i3 not_found", "dropped meeting/m1 not_found"})
 	})
 }

@@ -10,23 +10,22 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Where many vote one after the other, each device gets a few messages and not
-// one for each ballot. The voter hears of his own before its answer, and nothing
-// else waits for ballots.
-func TestManyBallotsAreFewMessages(t *testing.T) { // [S3a] [C5]
+// Ballots are batched for other devices. A voter receives their own ballot before its result, and other events are not
+// delayed.
+func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 	for _, mode := range []poll.Mode{poll.NamedLive, poll.NamedAfterResult} {
 		t.Run(string(mode), func(t *testing.T) {
-			inRoom(t, func(t *testing.T, p *place) {
-				people := p.crowded(100)
-				p.ask(mode, nil)
+			withFixture(t, func(t *testing.T, p *fixture) {
+				people := p.openWithVoters(100)
+				p.openVote(mode, nil)
 				const stream = "item/m1/i1"
-				joins := func(who string, revision int) *reader {
-					r := &reader{who: who, revision: revision}
+				joins := func(who string, revision int) *fakeSubscriber {
+					r := &fakeSubscriber{who: who, revision: revision}
 					p.subscribe(r, protocol.Position{Stream: stream})
 					return r
 				}
 				now, older := joins("member", protocol.Revision), joins("member", 0)
-				var voters []*reader
+				var voters []*fakeSubscriber
 				for _, who := range people {
 					voters = append(voters, joins(who, protocol.Revision))
 				}
@@ -67,14 +66,13 @@ func TestManyBallotsAreFewMessages(t *testing.T) { // [S3a] [C5]
 	}
 }
 
-// The larger the hall, the less often it hears of ballots, and none of them late by more than a moment.
-func TestALargeHallHearsOfBallotsLessOften(t *testing.T) { // [S3a]
-	inRoom(t, func(t *testing.T, p *place) {
-		people := p.crowded(100)
-		p.ask(poll.NamedLive, nil)
-		var r *reader
+func TestBallotIntervalGrowsWithAudience(t *testing.T) { // [S3a]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		people := p.openWithVoters(100)
+		p.openVote(poll.NamedLive, nil)
+		var r *fakeSubscriber
 		for range 1000 {
-			r = &reader{who: "member", revision: protocol.Revision}
+			r = &fakeSubscriber{who: "member", revision: protocol.Revision}
 			p.subscribe(r, protocol.Position{Stream: "item/m1/i1"})
 		}
 		r.take(t)
@@ -89,15 +87,14 @@ func TestALargeHallHearsOfBallotsLessOften(t *testing.T) { // [S3a]
 	})
 }
 
-// Who comes while ballots are still to be told misses none.
-func TestWhoComesBetweenBallots(t *testing.T) { // [S3] [R3]
-	inRoom(t, func(t *testing.T, p *place) {
-		people := p.crowded(3)
-		p.ask(poll.NamedLive, nil)
-		first := p.joins("member", "item/m1/i1")
+func TestLateSubscriberMissesNoBallot(t *testing.T) { // [S3] [R3]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		people := p.openWithVoters(3)
+		p.openVote(poll.NamedLive, nil)
+		first := p.join("member", "item/m1/i1")
 		p.cast(people[0], 0)
 		p.cast(people[1], 0)
-		late := p.joins("member", "item/m1/i1")
+		late := p.join("member", "item/m1/i1")
 		p.cast(people[2], 0)
 		time.Sleep(time.Second)
 		if n := len(events(first.take(t))); n != 3 {
@@ -111,14 +108,13 @@ func TestWhoComesBetweenBallots(t *testing.T) { // [S3] [R3]
 	})
 }
 
-// An older program gets one event in a message, and only so many find room in
-// what waits for a device: it hears of each ballot at once.
-func TestAnOlderProgramHearsOfEachBallotAtOnce(t *testing.T) { // [S3a]
-	inRoom(t, func(t *testing.T, p *place) {
-		people := p.crowded(20)
-		p.ask(poll.NamedLive, nil)
-		voter, other := p.joins(people[3], "item/m1/i1"), p.joins("member", "item/m1/i1")
-		for _, r := range []*reader{voter, other} {
+// Old clients take one event per message and have a bounded queue, so their ballots are not buffered.
+func TestOldClientGetsBallotsUnbuffered(t *testing.T) { // [S3a]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		people := p.openWithVoters(20)
+		p.openVote(poll.NamedLive, nil)
+		voter, other := p.join(people[3], "item/m1/i1"), p.join("member", "item/m1/i1")
+		for _, r := range []*fakeSubscriber{voter, other} {
 			r.take(t)
 		}
 		for _, who := range people { // within a moment

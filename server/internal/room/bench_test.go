@@ -10,13 +10,13 @@ import (
 	"phonghop/shared/roster"
 )
 
-// crowded is the opened meeting with more people, each of whom may vote.
-func (p *place) crowded(n int) (people []string) {
+// openWithVoters is the opened meeting with more people, each of whom may vote.
+func (p *fixture) openWithVoters(n int) (people []string) {
 	p.t.Helper()
-	p.opened()
+	p.openSitting()
 	for i := range n {
 		who := roster.Person{ID: roster.PersonID(fmt.Sprint("voter", i)), Name: fmt.Sprint("Đại biểu ", i), Position: "Phó Giám đốc Sở"}
-		must(p.t, p.hall.Lobby().Do(context.Background(), owner, roster.SetPerson{Person: who}))
+		must(p.t, p.registry.Roster().Do(context.Background(), owner, roster.SetPerson{Person: who}))
 		p.must("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: who.ID, Member: true}})
 		people = append(people, string(who.ID))
 	}
@@ -27,9 +27,9 @@ func (p *place) crowded(n int) (people []string) {
 func BenchmarkCommand(b *testing.B) {
 	for _, n := range []int{10, 1000} {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
-			p := newPlace(b)
-			defer func() { p.hall.Close() }()
-			p.crowded(n)
+			p := newFixture(b)
+			defer func() { p.registry.Close() }()
+			p.openWithVoters(n)
 			b.ReportAllocs()
 			for i := 0; b.Loop(); i++ {
 				p.must("head", "m1", show(2+i%2))
@@ -42,9 +42,9 @@ func BenchmarkCommand(b *testing.B) {
 func BenchmarkBallots(b *testing.B) {
 	for _, live := range []bool{true, false} {
 		b.Run(map[bool]string{true: "live", false: "after"}[live], func(b *testing.B) {
-			p := newPlace(b)
-			defer func() { p.hall.Close() }()
-			people := p.crowded(1000)
+			p := newFixture(b)
+			defer func() { p.registry.Close() }()
+			people := p.openWithVoters(1000)
 			b.ReportAllocs()
 			for i := 0; b.Loop(); i++ {
 				b.StopTimer()

@@ -8,11 +8,11 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Knowing a hash is not having the file: it gets into a meeting only by who
-// uploaded it or may read it now, and back by who took it off.
+// Knowing a hash is not enough: only the uploader or a current reader may attach a file, and a secretary may restore a
+// removed one.
 func TestWhoMayAttachAFile(t *testing.T) {
-	inRoom(t, func(t *testing.T, p *place) {
-		p.drafted() // the desk has uploaded a (in i1) and b (in i2, which is the deputy's and the desk's)
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.createDraft() // the desk has uploaded a (in i1) and b (in i2, which is the deputy's and the desk's)
 		secretary := func(who string) meeting.Command {
 			return meeting.SetParticipant{Participant: meeting.Participant{Person: meeting.PersonID(who), Roles: []meeting.Role{meeting.Secretary}}}
 		}
@@ -37,7 +37,7 @@ func TestWhoMayAttachAFile(t *testing.T) {
 		// Of another meeting, and of an item of the same one that is not for him:
 		// as if it were not there.
 		foreign := try("outsider", "m2", attach("x", "o1", "a"), protocol.CodeNotFound)
-		same(t, "a file that is there, and one that is not", foreign, p.do("outsider", "m2", attach("x", "o1", "c")))
+		assertEqual(t, "a file that is there, and one that is not", foreign, p.do("outsider", "m2", attach("x", "o1", "c")))
 		try("clerk", "m1", attach("i1", "c1", "b"), protocol.CodeNotFound)
 		try("clerk", "m2", attach("x", "c1", "b"), protocol.CodeNotFound)
 		try("clerk", "m1", replace("i1", "d1", "b"), protocol.CodeNotFound)

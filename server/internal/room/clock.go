@@ -5,40 +5,39 @@ import (
 	"time"
 )
 
-// clock is the time that the room tells its devices and writes into the log.
-// It follows the machine's, which somebody may set at any moment; but not while
-// a vote counts down: then it only goes on.
+// clock provides the time that is sent to devices and written to the log. It follows the system clock, which may jump,
+// except during a vote countdown, when it advances monotonically.
 type clock struct {
-	machine func() time.Time
-	began   time.Time // what has passed since then is measured without the machine's clock
+	system  func() time.Time
+	started time.Time // base for monotonic time
 
-	mu    sync.Mutex
-	at    time.Time     // what the machine's clock showed when it was last followed,
-	since time.Duration // and how long after began that was
-	held  int           // the meetings with a vote that counts down
+	mu      sync.Mutex
+	at      time.Time     // system time at the last sync
+	since   time.Duration // monotonic time of the last sync
+	freezes int           // number of meetings with a running countdown
 }
 
 func newClock(machine func() time.Time) *clock {
-	return &clock{machine: machine, began: time.Now(), at: machine().Round(0)}
+	return &clock{system: machine, started: time.Now(), at: machine().Round(0)}
 }
 
 func (c *clock) now() time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	passed := time.Since(c.began)
-	if c.held == 0 {
-		c.at, c.since = c.machine().Round(0), passed // Round takes away the reading that does not jump
+	passed := time.Since(c.started)
+	if c.freezes == 0 {
+		c.at, c.since = c.system().Round(0), passed // Round strips the monotonic reading
 	}
 	return c.at.Add(passed - c.since)
 }
 
-// hold keeps the clock from jumping until it was let go as often.
-func (c *clock) hold(on bool) {
+// freezeOffset stops (true) or resumes (false) following the system clock. Calls nest.
+func (c *clock) freezeOffset(on bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if on {
-		c.held++
+		c.freezes++
 	} else {
-		c.held--
+		c.freezes--
 	}
 }

@@ -16,16 +16,16 @@ import (
 	"phonghop/shared/roster"
 )
 
-func TestCloseAnswersWhatWaits(t *testing.T) { // [C10]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
+func TestCloseAnswersQueuedCommands(t *testing.T) { // [C10]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
 		release := p.log.hold()
 		var answers []<-chan room.Result
 		for page := 2; page < 9; page++ {
 			answers = append(answers, p.send(p.key("head"), "m1", show(page)))
 		}
 		closed := make(chan struct{})
-		go func() { p.hall.Close(); close(closed) }()
+		go func() { p.registry.Close(); close(closed) }()
 		synctest.Wait()
 		release()
 		<-closed
@@ -43,19 +43,18 @@ func TestCloseAnswersWhatWaits(t *testing.T) { // [C10]
 	})
 }
 
-// Whoever has left is told nothing more, also while the room closes.
-func TestLeaveWhileTheRoomCloses(t *testing.T) {
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		r := p.joins("member", "item/m1/i1")
+func TestNoDeliveryAfterUnsubscribeDuringClose(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		r := p.join("member", "item/m1/i1")
 		r.take(t)
 		release := p.log.hold()
 		answer := p.send(p.key("head"), "m1", show(2))
-		hall, closed, left := p.hall, make(chan struct{}), make(chan []protocol.Message, 1)
+		hall, closed, left := p.registry, make(chan struct{}), make(chan []protocol.Message, 1)
 		go func() { hall.Close(); close(closed) }()
 		synctest.Wait()
 		go func() {
-			hall.Leave(r)
+			hall.UnsubscribeAll(r)
 			left <- r.take(t)
 		}()
 		synctest.Wait()
@@ -70,11 +69,11 @@ func TestLeaveWhileTheRoomCloses(t *testing.T) {
 }
 
 func TestAfterClose(t *testing.T) { // [C10]
-	inRoom(t, func(t *testing.T, p *place) {
+	withFixture(t, func(t *testing.T, p *fixture) {
 		ctx := context.Background()
-		p.opened()
-		r := p.joins("head", "room", "meeting/m1", "item/m1/i1")
-		closed := p.hall
+		p.openSitting()
+		r := p.join("head", "room", "meeting/m1", "item/m1/i1")
+		closed := p.registry
 		closed.Close()
 		closed.Close()
 		r.take(t)
@@ -82,11 +81,11 @@ func TestAfterClose(t *testing.T) { // [C10]
 		_, view := closed.View(ctx, "head", "m1")
 		_, _, read := closed.MayRead(ctx, "head", "m1", "i1", hash("a"))
 		for name, err := range map[string]error{
-			"submit":    closed.Submit(ctx, "m1", room.Command{Key: p.key("head"), Actor: meeting.Actor{Person: "head"}, Wish: show(2), Answer: answer}),
+			"submit":    closed.Submit(ctx, "m1", room.Command{Key: p.key("head"), Actor: meeting.Actor{Person: "head"}, Payload: show(2), OnResult: answer}),
 			"subscribe": closed.Subscribe(ctx, r, protocol.Position{Stream: "meeting/m1"}),
 			"the room":  closed.Subscribe(ctx, r, protocol.Position{Stream: "room"}),
-			"tell":      closed.Tell(ctx, r, "item/m1/i1", reading(true)),
-			"roster":    closed.Lobby().Do(ctx, owner, roster.SetRoomName{Name: "x"}),
+			"tell":      closed.SendPresence(ctx, r, "item/m1/i1", reading(true)),
+			"roster":    closed.Roster().Do(ctx, owner, roster.SetRoomName{Name: "x"}),
 			"view":      view,
 			"read":      read,
 		} {
@@ -94,27 +93,26 @@ func TestAfterClose(t *testing.T) { // [C10]
 				t.Errorf("%s: %v", name, err)
 			}
 		}
-		closed.Leave(r)
+		closed.UnsubscribeAll(r)
 		expect(t, "the reader", r.take(t))
 		p.open()
 	})
 }
 
-// Whatever is handed in while the room closes is either not taken, or
-// answered once; and what was answered is there afterwards.
-func TestCloseInTheMidstOfWork(t *testing.T) { // [C10]
+// A command submitted during shutdown is either rejected or answered exactly once, and answered commands are durable.
+func TestCloseUnderLoad(t *testing.T) { // [C10]
 	for range 20 {
-		p := newPlace(t)
-		p.opened()
+		p := newFixture(t)
+		p.openSitting()
 		var answers, taken atomic.Int64
 		var done sync.WaitGroup
 		for i := range 8 {
 			done.Go(func() {
 				for n := 0; ; n++ {
-					err := p.hall.Submit(context.Background(), "m1", room.Command{
-						Key:   room.Key{Person: "head", Client: fmt.Sprint("c", i), Command: fmt.Sprint("k", n)},
-						Actor: meeting.Actor{Person: "head"}, Wish: meeting.RecallFollowers{Item: "i1"},
-						Answer: func(r room.Result) {
+					err := p.registry.Submit(context.Background(), "m1", room.Command{
+						Key:   room.CommandKey{Person: "head", Client: fmt.Sprint("c", i), Command: fmt.Sprint("k", n)},
+						Actor: meeting.Actor{Person: "head"}, Payload: meeting.RecallFollowers{Item: "i1"},
+						OnResult: func(r room.Result) {
 							if r.Code != "" {
 								t.Errorf("%+v", r)
 							}
@@ -134,7 +132,7 @@ func TestCloseInTheMidstOfWork(t *testing.T) { // [C10]
 		for taken.Load() < 500 {
 			time.Sleep(time.Microsecond)
 		}
-		p.hall.Close()
+		p.registry.Close()
 		if n := answers.Load(); n < 500 {
 			t.Errorf("%d answers", n)
 		}
@@ -148,6 +146,6 @@ func TestCloseInTheMidstOfWork(t *testing.T) { // [C10]
 		if int64(c.Recalls) != answers.Load() {
 			t.Fatalf("%d were carried out, %d are there", answers.Load(), c.Recalls)
 		}
-		p.hall.Close()
+		p.registry.Close()
 	}
 }

@@ -13,134 +13,132 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Result is the answer to a command. Code is empty when it was carried out:
-// then it is durable, and Positions say how far the streams came with it.
+// Result is the outcome of a command. An empty Code means success: the change is durable, and Positions holds the
+// resulting stream positions.
 type Result struct {
 	Positions []protocol.Position
 	Code      string
 	What      string
 }
 
-// Command is a command as it comes from a connection or an HTTP request.
+// Command is a meeting command received over a WebSocket or HTTP.
 type Command struct {
-	Key   Key
-	Actor meeting.Actor
-	Wish  meeting.Command
-	// After is the id of an earlier command of the same client. This one is put
-	// off until that one has its answer: it may have been refused for the moment.
+	Key     CommandKey
+	Actor   meeting.Actor
+	Payload meeting.Command
+	// After is the ID of an earlier command from the same client. Until that command has a final result, this one
+	// fails with a retryable error, which preserves their order.
 	After string
-	// Answer is called once, from the meeting's goroutine, after the events
-	// were delivered. It must not block.
-	Answer func(Result)
+	// OnResult is called once, on the actor's goroutine, after the events have been delivered. It must not block.
+	OnResult func(Result)
 
-	refusal *meeting.Refusal // why it makes no sense, unless it was carried out before
-	file    *claim           // nil: it names no uploaded file
+	refusal *meeting.Refusal // validation failure; ignored if the command already has a receipt
+	file    *fileClaim       // nil if the command names no uploaded file
 }
 
-// batch is what was decided and is not yet durable.
-type batch struct {
-	state    meeting.State
-	started  bool
-	commands []*Command // that wait for their answers, in their order
-	entries  []Entry
-	events   []meeting.Event
-	receipts []Receipt
-	answers  []func()
-	failed   []func(Result)
-	seqs     map[string]uint64
+// pendingBatch holds commands that are decided but not yet durable.
+type pendingBatch struct {
+	state     meeting.State
+	started   bool
+	commands  []*Command // awaiting their results, in order
+	entries   []Entry
+	events    []meeting.Event
+	receipts  []Receipt
+	onSuccess []func()
+	onFailure []func(Result)
+	seqs      map[string]uint64
 }
 
-func (c *Command) handle(l *Live) {
+func (c *Command) handle(l *MeetingActor) {
 	b := &l.batch
 	if !b.started {
 		b.started, b.state = true, l.state
 		b.seqs = map[string]uint64{}
 	}
 	if !c.Actor.Server {
-		l.awake()
+		l.extendVotesAfterStall()
 	}
-	if !l.careful && l.carriedOut(c) {
+	if !l.checkReceipts && l.tryFastPath(c) {
 		return
 	}
 	if done, ok, err := l.receipt(c.Key); err != nil {
-		slog.Error("receipt not read", "owner", l.owner, "err", err)
-		c.Answer(Result{Code: protocol.CodeUnavailable})
+		slog.Error("cannot read command receipt", "owner", l.owner, "err", err)
+		c.OnResult(Result{Code: protocol.CodeUnavailable})
 		return
 	} else if ok {
-		l.again(c, done)
+		l.replyFromReceipt(c, done)
 		return
 	}
-	if l.tooEarly(c) {
-		c.Answer(Result{Code: protocol.CodeUnavailable, What: "after"})
+	if l.isOutOfOrder(c) {
+		c.OnResult(Result{Code: protocol.CodeUnavailable, What: "after"})
 		return
 	}
-	at := l.time()
-	if why := l.unfounded(c, at); why != nil {
+	at := l.eventTime()
+	if why := l.checkFacts(c, at); why != nil {
 		if protocol.IsTransient(string(why.Code)) {
-			c.Answer(Result{Code: string(why.Code), What: why.What})
+			c.OnResult(Result{Code: string(why.Code), What: why.What})
 		} else {
 			l.refuse(c, why)
 		}
 		return
 	}
 	c.Actor.Room = l.opt.roomName()
-	events, err := meeting.Decide(b.state, c.Actor, c.Wish, at)
+	events, err := meeting.Decide(b.state, c.Actor, c.Payload, at)
 	if err != nil {
 		var refusal *meeting.Refusal
 		if errors.As(err, &refusal) {
 			l.refuse(c, refusal)
 		} else {
-			l.later(c, Result{Code: protocol.CodeUnavailable})
+			l.replyAfterCommit(c, Result{Code: protocol.CodeUnavailable})
 		}
 		return
 	}
-	l.carryOut(c, events)
+	l.stageEvents(c, events)
 }
 
-// carriedOut carries out a command that changes something, without asking the
-// log whether it was answered before. If it was, its receipt cannot be kept a
-// second time, nor anything decided with it: see decideAnew.
-func (l *Live) carriedOut(c *Command) bool {
-	if _, ok := l.recent(c.Key); ok || l.tooEarly(c) {
+// tryFastPath executes a state-changing command without looking up its receipt in the log, and reports whether it did.
+// If the command is a duplicate, storing the receipt conflicts and the whole batch is decided again; see
+// retryWithReceipts.
+func (l *MeetingActor) tryFastPath(c *Command) bool {
+	if _, ok := l.recentReceipt(c.Key); ok || l.isOutOfOrder(c) {
 		return false
 	}
-	at := l.time()
-	if l.unfounded(c, at) != nil {
+	at := l.eventTime()
+	if l.checkFacts(c, at) != nil {
 		return false
 	}
 	c.Actor.Room = l.opt.roomName()
-	events, err := meeting.Decide(l.batch.state, c.Actor, c.Wish, at)
+	events, err := meeting.Decide(l.batch.state, c.Actor, c.Payload, at)
 	if err != nil || len(events) == 0 {
 		return false
 	}
-	l.carryOut(c, events)
+	l.stageEvents(c, events)
 	return true
 }
 
-// decideAnew decides commands once more, one of which was answered before, and
-// looks for the answer of each.
-func (l *Live) decideAnew(all []*Command) {
-	l.careful = true
-	defer func() { l.careful = false }()
+// retryWithReceipts decides a batch again after a receipt conflict, this time looking up the receipt of every command.
+func (l *MeetingActor) retryWithReceipts(all []*Command) {
+	l.checkReceipts = true
+	defer func() { l.checkReceipts = false }()
 	for _, c := range all {
 		c.handle(l)
 	}
 	l.commit()
 }
 
-// carryOut takes the events of a command into the batch.
-func (l *Live) carryOut(c *Command, events []meeting.Event) {
+// stageEvents adds the events of a command to the pending batch.
+func (l *MeetingActor) stageEvents(c *Command, events []meeting.Event) {
 	b := &l.batch
-	entries, err := l.entries(c.Key.Command, events)
+	entries, err := l.encodeEvents(c.Key.Command, events)
 	if err != nil {
-		slog.Error("event not encoded", "command", c.Wish.Kind(), "err", err)
-		l.later(c, Result{Code: protocol.CodeUnavailable})
+		slog.Error("cannot encode event", "command", c.Payload.Kind(), "err", err)
+		l.replyAfterCommit(c, Result{Code: protocol.CodeUnavailable})
 		return
 	}
-	receipt := Receipt{Key: c.Key}
+	receipt := Receipt{CommandKey: c.Key}
 	for i, e := range events {
 		b.state = meeting.Apply(b.state, e)
-		if b.state.MayReceive(c.Actor.Person, e) { // else the client would wait for nothing
+		if b.state.MayReceive(c.Actor.Person, e) { // otherwise the client would wait for an event it never receives
 			receipt.Positions = setPosition(receipt.Positions, entries[i].Stream, entries[i].Seq)
 		}
 	}
@@ -149,67 +147,65 @@ func (l *Live) carryOut(c *Command, events []meeting.Event) {
 	if len(events) > 0 || !c.Actor.Server {
 		b.receipts = append(b.receipts, receipt)
 	}
-	l.later(c, receipt.result(l.epoch.Name()))
+	l.replyAfterCommit(c, receipt.result(l.epoch.Name()))
 }
 
-// unfounded refuses a command that the facts speak against: a file that is not
-// there, a point beside the page. Whoever may not do it anyway, or not see what
-// it is about, is told that and nothing of the facts.
-func (l *Live) unfounded(c *Command, at time.Time) *meeting.Refusal {
+// checkFacts refuses a command that contradicts server-side facts, such as a missing file or a point outside the page.
+// Permission errors take precedence, so that the facts do not leak.
+func (l *MeetingActor) checkFacts(c *Command, at time.Time) *meeting.Refusal {
 	why := c.refusal
 	if why == nil {
-		why = l.withoutKey(c.Wish)
+		why = l.checkVoteKey(c.Payload)
 	}
-	if why == nil && !c.file.holds(l.batch.state, c.Actor.Person) {
-		why = &meeting.Refusal{Code: meeting.NotFound, What: "hash"} // as one that is not there
+	if why == nil && !c.file.isValid(l.batch.state, c.Actor.Person) {
+		why = &meeting.Refusal{Code: meeting.NotFound, What: "hash"} // indistinguishable from a missing file
 	}
 	if why == nil {
-		return l.offPage(c.Actor.Person, c.Wish)
+		return l.checkStrokeBounds(c.Actor.Person, c.Payload)
 	}
-	var sooner *meeting.Refusal
-	_, err := meeting.Decide(l.batch.state, c.Actor, c.Wish, at)
-	if errors.As(err, &sooner) && sooner.Code != meeting.Invalid { // the client's own facts are not looked at
-		return sooner
+	var earlier *meeting.Refusal
+	_, err := meeting.Decide(l.batch.state, c.Actor, c.Payload, at)
+	if errors.As(err, &earlier) && earlier.Code != meeting.Invalid { // ignore validation of client-supplied facts
+		return earlier
 	}
 	return why
 }
 
-// again answers a command that was answered already: in its turn, and if
-// that was earlier in this batch, only when it is durable.
-func (l *Live) again(c *Command, done Receipt) {
+// replyFromReceipt answers a duplicate command in order. If the original is in the same batch, the result is valid
+// only once that batch is durable.
+func (l *MeetingActor) replyFromReceipt(c *Command, done Receipt) {
 	r := done.result(l.epoch.Name())
-	l.later(c, r)
-	if !slices.ContainsFunc(l.batch.receipts, func(x Receipt) bool { return x.Key == c.Key }) {
-		l.batch.failed[len(l.batch.failed)-1] = func(Result) { c.Answer(r) }
+	l.replyAfterCommit(c, r)
+	if !slices.ContainsFunc(l.batch.receipts, func(x Receipt) bool { return x.CommandKey == c.Key }) {
+		l.batch.onFailure[len(l.batch.onFailure)-1] = func(Result) { c.OnResult(r) }
 	}
 }
 
-// refuse answers that a command was refused, now and when it comes again. What
-// the server itself wants is tried again instead.
-func (l *Live) refuse(c *Command, why *meeting.Refusal) {
-	r := Receipt{Key: c.Key, Code: string(why.Code), What: why.What}
+// refuse answers with a refusal and records it for retries. Refusals of the server's own commands are not recorded, so
+// they can be tried again.
+func (l *MeetingActor) refuse(c *Command, why *meeting.Refusal) {
+	r := Receipt{CommandKey: c.Key, Code: string(why.Code), What: why.What}
 	if !c.Actor.Server {
 		l.batch.receipts = append(l.batch.receipts, r)
 	}
-	l.later(c, r.result(l.epoch.Name()))
+	l.replyAfterCommit(c, r.result(l.epoch.Name()))
 }
 
-// later answers when the batch is durable; if it fails, with the failure.
-func (l *Live) later(c *Command, r Result) {
-	l.batch.answers = append(l.batch.answers, func() { c.Answer(r) })
-	l.batch.failed = append(l.batch.failed, c.Answer)
+// replyAfterCommit queues r for when the batch is durable. If the commit fails, the command gets that failure instead.
+func (l *MeetingActor) replyAfterCommit(c *Command, r Result) {
+	l.batch.onSuccess = append(l.batch.onSuccess, func() { c.OnResult(r) })
+	l.batch.onFailure = append(l.batch.onFailure, c.OnResult)
 	l.batch.commands = append(l.batch.commands, c)
 }
 
-// time is the room's time in milliseconds, and never before what the meeting's
-// log has: where the clock was set back, it stands still until it is there
-// again, but for votes, whose time goes on.
-func (l *Live) time() time.Time {
+// eventTime returns the current time at millisecond precision, never earlier than the last logged event. If the clock
+// was set back, the result stays constant until the clock catches up, except during a vote countdown.
+func (l *MeetingActor) eventTime() time.Time {
 	now := l.opt.clock.now().UTC().Truncate(time.Millisecond)
-	if !l.teller.counts {
-		l.ahead = max(0, l.lastAt.Sub(now))
+	if !l.votes.inCountdown {
+		l.clockOffset = max(0, l.lastAt.Sub(now))
 	}
-	return latest(now.Add(l.ahead), l.lastAt)
+	return latest(now.Add(l.clockOffset), l.lastAt)
 }
 
 func latest(a, b time.Time) time.Time {
@@ -219,12 +215,12 @@ func latest(a, b time.Time) time.Time {
 	return a
 }
 
-// entries encodes the events of one command: all of them, or none.
-func (l *Live) entries(command string, events []meeting.Event) ([]Entry, error) {
+// encodeEvents encodes the events of one command, all or nothing.
+func (l *MeetingActor) encodeEvents(command string, events []meeting.Event) ([]Entry, error) {
 	before := maps.Clone(l.batch.seqs)
 	out := make([]Entry, 0, len(events))
 	for _, e := range events {
-		entry, err := l.entry(command, e)
+		entry, err := l.encodeEvent(command, e)
 		if err != nil {
 			l.batch.seqs = before
 			return nil, fmt.Errorf("%s: %w", e.Body.Kind(), err)
@@ -234,7 +230,7 @@ func (l *Live) entries(command string, events []meeting.Event) ([]Entry, error) 
 	return out, nil
 }
 
-func (l *Live) entry(command string, e meeting.Event) (Entry, error) {
+func (l *MeetingActor) encodeEvent(command string, e meeting.Event) (Entry, error) {
 	body, err := meeting.EncodeBody(e.Body)
 	if err != nil {
 		return Entry{}, err
@@ -255,7 +251,7 @@ func (l *Live) entry(command string, e meeting.Event) (Entry, error) {
 	}
 	seq, ok := l.batch.seqs[stream]
 	if !ok {
-		if f, old := l.feeds[stream]; old { // a new one begins when it is durable
+		if f, old := l.feeds[stream]; old { // a new feed is created only after the commit
 			seq = f.seq
 		}
 	}
@@ -265,19 +261,18 @@ func (l *Live) entry(command string, e meeting.Event) (Entry, error) {
 	return Entry{Stream: stream, Seq: seq, Command: command, At: e.At, By: string(e.By), For: string(e.For), Body: body}, nil
 }
 
-// commit makes the batch durable, then visible: first the events, then the
-// answers. If it cannot be kept, nothing of it has happened, and everybody
-// who asked is told so.
-func (l *Live) commit() {
+// commit persists the pending batch, then delivers its events, then its results. If the write fails, the batch has no
+// effect and its commands get the error.
+func (l *MeetingActor) commit() {
 	b := l.batch
-	l.batch = batch{}
+	l.batch = pendingBatch{}
 	if !b.started {
 		return
 	}
 	if len(b.entries) > 0 {
 		err := l.append(b)
-		if errors.Is(err, ErrConflict) && !l.careful {
-			l.decideAnew(b.commands)
+		if errors.Is(err, ErrConflict) && !l.checkReceipts {
+			l.retryWithReceipts(b.commands)
 			return
 		}
 		if err != nil {
@@ -286,10 +281,10 @@ func (l *Live) commit() {
 				code = protocol.CodeStorageFull
 			}
 			slog.Error("not kept", "owner", l.owner, "events", len(b.entries), "err", err)
-			for i, answer := range b.failed {
+			for i, answer := range b.onFailure {
 				res := Result{Code: code}
 				if done, ok, err := l.receipt(b.commands[i].Key); ok && err == nil {
-					res = done.result(l.epoch.Name()) // it was carried out before
+					res = done.result(l.epoch.Name()) // already executed earlier
 				}
 				answer(res)
 			}
@@ -297,19 +292,19 @@ func (l *Live) commit() {
 		}
 		l.publish(b)
 	} else {
-		l.settled(b.receipts)
+		l.deferReceipts(b.receipts)
 	}
-	for _, answer := range b.answers {
+	for _, answer := range b.onSuccess {
 		answer()
 	}
 }
 
-func (l *Live) append(b batch) error {
-	ctx, cancel := context.WithTimeout(context.Background(), commitWithin)
+func (l *MeetingActor) append(b pendingBatch) error {
+	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	out := Batch{Owner: l.owner, Entries: b.entries, Receipts: slices.Concat(l.quiet, b.receipts)}
+	out := Batch{Owner: l.owner, Entries: b.entries, Receipts: slices.Concat(l.unsavedReceipts, b.receipts)}
 	summary, changed := l.summary, false
-	if l.relist || slices.ContainsFunc(b.events, listed) {
+	if l.summaryStale || slices.ContainsFunc(b.events, affectsSummary) {
 		var err error
 		if summary, err = summaryOf(l.id, b.state); err != nil {
 			return err
@@ -322,28 +317,28 @@ func (l *Live) append(b batch) error {
 	if err := l.opt.Log.Append(ctx, out); err != nil {
 		return err
 	}
-	l.quiet, l.relist = nil, false
+	l.unsavedReceipts, l.summaryStale = nil, false
 	for _, r := range b.receipts {
 		l.receipts.put(r)
 	}
 	if changed {
 		l.summary = summary
-		l.opt.summarised(*out.Summary)
+		l.opt.onSummary(*out.Summary)
 	}
 	return nil
 }
 
-// publish shows a durable batch to the readers. Whoever left an audience in
-// this batch is dropped first, so that he gets nothing decided after that.
-func (l *Live) publish(b batch) {
+// publish delivers a committed batch to subscribers. Those who lost access in this batch are dropped first, so they
+// receive no later event.
+func (l *MeetingActor) publish(b pendingBatch) {
 	l.state = b.state
-	l.durable.set(b.state)
-	l.edition = l.opt.editions.Add(1)
+	l.committed.set(b.state)
+	l.stateVersion = l.opt.stateVersions.Add(1)
 	l.saver.unsaved += len(b.entries)
 	l.opt.Stats.Events.Add(int64(len(b.entries)))
-	ballots := ofBallots(b.events)
+	ballots := onlyBallots(b.events)
 	if !ballots {
-		l.catchUp()
+		l.flushBallots()
 	}
 	for _, e := range b.events {
 		if changesAudience(e.Body) {
@@ -351,23 +346,23 @@ func (l *Live) publish(b batch) {
 			break
 		}
 	}
-	g := l.unheard.group
+	g := l.ballots.eventGroup
 	for i, e := range b.entries {
 		f := l.feed(e.Stream)
-		l.remember(f, e, b.events[i])
-		if f.readers.len() == 0 {
+		l.recordEntry(f, e, b.events[i])
+		if f.subscribers.len() == 0 {
 			continue
 		}
-		if !g.takes(f, e, b.events[i]) {
-			l.tell(g, nil)
-			g = group{}
+		if !g.accepts(f, e, b.events[i]) {
+			l.broadcast(g, nil)
+			g = eventGroup{}
 		}
 		g.add(f, e, b.events[i])
 	}
 	if ballots {
-		l.tellBallots(g, b.events)
+		l.broadcastBallots(g, b.events)
 	} else {
-		l.tell(g, nil)
+		l.broadcast(g, nil)
 	}
 	l.presence.stateChanged(l.state)
 }

@@ -7,22 +7,20 @@ import (
 )
 
 const (
-	// beat is how often a meeting looks at a vote that counts down.
-	beat = time.Second
-	// missed is how much too late a look shows that the server was not there.
-	missed = 2 * time.Second
-	// comeBack is how long devices have after that to hand over what people did
-	// meanwhile: they connect again within some seconds.
-	comeBack = 10 * time.Second
-	// findOut is how long an opinion in writing is taken on when its date passed
-	// in that time. Somebody may have set the clock to another year by mistake,
-	// and answers that are shut out cannot be let in again.
-	findOut = 10 * time.Minute
+	// countdownInterval is how often a running countdown is checked.
+	countdownInterval = time.Second
+	// stallThreshold is how late a timer must fire for the server to count as stalled.
+	stallThreshold = 2 * time.Second
+	// reconnectGrace is how long devices have after a stall to reconnect and send their queued commands.
+	reconnectGrace = 10 * time.Second
+	// writtenOpinionGrace extends a written opinion poll whose deadline passed during a stall. The clock may have been
+	// set wrongly, and a closed poll cannot be reopened.
+	writtenOpinionGrace = 10 * time.Minute
 )
 
-// countsDown reports whether a vote is open that ends when its seconds have
-// passed. An opinion in writing ends on a date, whatever has passed until then.
-func countsDown(s meeting.State) bool {
+// hasCountdown reports whether a vote with a time limit in seconds is open. Written opinion polls end on a date and do
+// not count.
+func hasCountdown(s meeting.State) bool {
 	for _, c := range s.Contents {
 		if v, ok := c.ActiveVote(); ok && !v.Deadline.IsZero() && len(v.OfflineVoters) == 0 && !v.Plan.InAdvance {
 			return true
@@ -31,27 +29,25 @@ func countsDown(s meeting.State) bool {
 	return false
 }
 
-// keepTime has the room's clock not jump as long as a vote counts down here.
-func (l *Live) keepTime(on bool) {
-	if l.teller.counts != on {
-		l.teller.counts = on
-		l.opt.clock.hold(on)
+// setCountdown keeps the clock monotonic while a countdown runs in this meeting.
+func (l *MeetingActor) setCountdown(on bool) {
+	if l.votes.inCountdown != on {
+		l.votes.inCountdown = on
+		l.opt.clock.freezeOffset(on)
 	}
 }
 
-// awake is called before anything is decided. Where the server was not there
-// for a while (the machine slept, the disk stood still, the program was started
-// again), people went on all the same: no vote ends before their devices could
-// tell. It reports whether a vote was given time for that.
-func (l *Live) awake() (waits bool) {
-	t, now := &l.teller, l.opt.Now()
-	// A machine that sleeps may stop the one clock or the other.
-	if !t.look.IsZero() && max(now.Sub(t.look), now.Round(0).Sub(t.look.Round(0))) >= missed {
-		t.look, t.alone, t.back = time.Time{}, time.Time{}, l.time()
-		clear(t.closed)
+// extendVotesAfterStall runs before any decision. After a stall (system sleep, hung disk, restart) it extends open
+// votes so that devices can deliver the ballots cast meanwhile. It reports whether it extended a vote.
+func (l *MeetingActor) extendVotesAfterStall() (waits bool) {
+	t, now := &l.votes, l.opt.Now()
+	// System sleep may stop either the monotonic or the wall clock.
+	if !t.nextCheck.IsZero() && max(now.Sub(t.nextCheck), now.Round(0).Sub(t.nextCheck.Round(0))) >= stallThreshold {
+		t.nextCheck, t.chairAbsentSince, t.resumedAt = time.Time{}, time.Time{}, l.eventTime()
+		clear(t.waitingSince)
 	}
-	soon, at := t.back.Add(comeBack), l.time()
-	if t.back.IsZero() || !at.Before(soon) {
+	soon, at := t.resumedAt.Add(reconnectGrace), l.eventTime()
+	if t.resumedAt.IsZero() || !at.Before(soon) {
 		return false
 	}
 	s := l.state
@@ -60,14 +56,14 @@ func (l *Live) awake() (waits bool) {
 	}
 	for item, c := range s.Contents {
 		v, ok := c.ActiveVote()
-		if !ok || v.Deadline.IsZero() || len(v.OfflineVoters) > 0 || !v.Deadline.Before(soon) || !v.Opened.Before(t.back) {
+		if !ok || v.Deadline.IsZero() || len(v.OfflineVoters) > 0 || !v.Deadline.Before(soon) || !v.Opened.Before(t.resumedAt) {
 			continue
 		}
 		until := soon
 		if v.Plan.InAdvance {
-			until = t.back.Add(findOut)
+			until = t.resumedAt.Add(writtenOpinionGrace)
 		}
-		l.serve("wait", item, v, meeting.ExtendVote{Item: item, Vote: v.ID, Until: until})
+		l.issueVoteCommand("wait", item, v, meeting.ExtendVote{Item: item, Vote: v.ID, Until: until})
 		waits = true
 	}
 	return waits

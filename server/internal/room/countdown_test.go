@@ -12,8 +12,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// neverBack checks that no event of the meeting is earlier than the one before it.
-func (p *place) neverBack() {
+// checkTimeMonotonic checks that no event of the meeting is earlier than the one before it.
+func (p *fixture) checkTimeMonotonic() {
 	p.t.Helper()
 	saved, err := p.log.Load(context.Background(), protocol.MeetingStream("m1"), -1)
 	if err != nil || len(saved.Entries) == 0 {
@@ -34,32 +34,32 @@ func (p *place) neverBack() {
 func TestClockSetDuringAVote(t *testing.T) { // [E4] [Q17]
 	for name, by := range map[string]time.Duration{"forward": 3 * time.Hour, "back": -3 * time.Hour} {
 		t.Run(name, func(t *testing.T) {
-			inRoom(t, func(t *testing.T, p *place) {
-				p.opened()
-				p.ask(poll.NamedLive, minute)
+			withFixture(t, func(t *testing.T, p *fixture) {
+				p.openSitting()
+				p.openVote(poll.NamedLive, minute)
 				time.Sleep(20 * time.Second)
 				synctest.Wait()
-				p.set.Store(int64(by))
+				p.clockOffset.Store(int64(by))
 				time.Sleep(39 * time.Second)
 				synctest.Wait()
 				p.cast("member", 0)
-				s := p.sight("head")
-				if left := s.Voting.Deadline.Sub(p.hall.Now()); s.Voting.State != meeting.Polling || left != time.Second {
+				s := p.voteView("head")
+				if left := s.Voting.Deadline.Sub(p.registry.Now()); s.Voting.State != meeting.Polling || left != time.Second {
 					t.Fatalf("%s after 59 seconds, with %v left", s.Voting.State, left)
 				}
 				time.Sleep(time.Second)
 				synctest.Wait()
-				s = p.sight("head")
+				s = p.voteView("head")
 				if s.Voting.State != meeting.Tallied || s.Voting.Closed.Sub(s.Voting.Opened) != time.Minute {
 					t.Errorf("%s, closed %v after its opening", s.Voting.State, s.Voting.Closed.Sub(s.Voting.Opened))
 				}
-				if d := time.Until(p.hall.Now()); d != by {
+				if d := time.Until(p.registry.Now()); d != by {
 					t.Errorf("after the vote the room is %v from the machine's clock, not %v", d, by)
 				}
-				p.set.Store(-int64(time.Hour))
+				p.clockOffset.Store(-int64(time.Hour))
 				p.reopen()
 				p.must("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
-				p.neverBack()
+				p.checkTimeMonotonic()
 			})
 		})
 	}
@@ -67,29 +67,28 @@ func TestClockSetDuringAVote(t *testing.T) { // [E4] [Q17]
 
 // The clock was set back before a vote is opened: its minute is one all the same.
 func TestVoteAfterTheClockWasSetBack(t *testing.T) {
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		p.set.Store(int64(-time.Hour))
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		p.clockOffset.Store(int64(-time.Hour))
 		time.Sleep(time.Minute)
-		p.ask(poll.NamedLive, minute)
+		p.openVote(poll.NamedLive, minute)
 		time.Sleep(59 * time.Second)
 		synctest.Wait()
 		p.cast("member", 0)
 		time.Sleep(time.Second)
 		synctest.Wait()
-		if s := p.sight("head"); s.Voting.State != meeting.Tallied || s.Result.Cast != 1 {
+		if s := p.voteView("head"); s.Voting.State != meeting.Tallied || s.Result.Cast != 1 {
 			t.Errorf("%s after a minute", s.Voting.State)
 		}
-		p.neverBack()
+		p.checkTimeMonotonic()
 	})
 }
 
-// The disk stands still over the end of a vote: what people did meanwhile
-// counts, also of those whose devices have to connect again first.
-func TestVoteWaitsAfterThePauseOfTheServer(t *testing.T) { // [Q17]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		p.ask(poll.NamedLive, minute)
+// The disk hangs past a vote's deadline. Ballots cast meanwhile count, even from devices that must reconnect first.
+func TestVoteIsExtendedAfterStall(t *testing.T) { // [Q17]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		p.openVote(poll.NamedLive, minute)
 		time.Sleep(55 * time.Second)
 		cast := func(who string) <-chan room.Result {
 			return p.send(p.key(who), "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}})
@@ -114,7 +113,7 @@ func TestVoteWaitsAfterThePauseOfTheServer(t *testing.T) { // [Q17]
 		p.cast("member", 0)
 		time.Sleep(3 * time.Second)
 		synctest.Wait()
-		if s := p.sight("head"); s.Voting.State != meeting.Tallied || s.Result.Cast != 3 {
+		if s := p.voteView("head"); s.Voting.State != meeting.Tallied || s.Result.Cast != 3 {
 			t.Errorf("%s %+v", s.Voting.State, s.Result)
 		}
 	})
@@ -125,16 +124,16 @@ func TestVoteWaitsAfterThePauseOfTheServer(t *testing.T) { // [Q17]
 func TestAnOpinionEndsOnItsDate(t *testing.T) { // [Q17]
 	const day = 24 * time.Hour
 	for name, c := range map[string]struct {
-		meanwhile func(*place)
+		meanwhile func(*fixture)
 		open      time.Duration // after its date
 	}{
-		"as it comes":              {func(*place) { time.Sleep(day) }, 0},
-		"the server was off":       {func(p *place) { p.hall.Close(); time.Sleep(day); p.open() }, findOut},
-		"the clock was set beyond": {func(p *place) { p.set.Store(int64(day)); time.Sleep(time.Minute) }, findOut - time.Minute},
+		"as it comes":              {func(*fixture) { time.Sleep(day) }, 0},
+		"the server was off":       {func(p *fixture) { p.registry.Close(); time.Sleep(day); p.open() }, writtenOpinionGrace},
+		"the clock was set beyond": {func(p *fixture) { p.clockOffset.Store(int64(day)); time.Sleep(time.Minute) }, writtenOpinionGrace - time.Minute},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inRoom(t, func(t *testing.T, p *place) {
-				p.drafted()
+			withFixture(t, func(t *testing.T, p *fixture) {
+				p.createDraft()
 				p.must("desk", "m1", meeting.Publish{})
 				rule, _ := poll.BuiltinRule(poll.SetCommittee)
 				plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members, InAdvance: true, Until: time.Now().Add(day),
@@ -149,13 +148,13 @@ func TestAnOpinionEndsOnItsDate(t *testing.T) { // [Q17]
 					time.Sleep(c.open - time.Minute)
 					synctest.Wait()
 					p.cast("deputy", 0)
-					time.Sleep(time.Minute + 2*lookEvery)
+					time.Sleep(time.Minute + 2*maxDeadlineWait)
 					synctest.Wait()
 				}
-				if s := p.sight("head"); s.Voting.State != meeting.Tallied {
+				if s := p.voteView("head"); s.Voting.State != meeting.Tallied {
 					t.Errorf("%s, until %v", s.Voting.State, s.Voting.Deadline)
 				}
-				p.neverBack()
+				p.checkTimeMonotonic()
 			})
 		})
 	}
@@ -163,6 +162,6 @@ func TestAnOpinionEndsOnItsDate(t *testing.T) { // [Q17]
 
 // As in the room.
 const (
-	findOut   = 10 * time.Minute
-	lookEvery = 30 * time.Second
+	writtenOpinionGrace = 10 * time.Minute
+	maxDeadlineWait     = 30 * time.Second
 )

@@ -23,9 +23,9 @@ func answered(c <-chan room.Result) (room.Result, bool) {
 }
 
 func TestNothingIsSeenBeforeItIsDurable(t *testing.T) { // [C5]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		r := p.joins("member", "item/m1/i1")
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		r := p.join("member", "item/m1/i1")
 		synctest.Wait()
 		r.take(t)
 		release := p.log.hold()
@@ -40,62 +40,62 @@ func TestNothingIsSeenBeforeItIsDurable(t *testing.T) { // [C5]
 		synctest.Wait()
 		expect(t, "afterwards", withoutPresence(r.take(t)), "event item/m1/i1 page.shown")
 		want := []protocol.Position{{Stream: "item/m1/i1", Epoch: "epoch-1", Seq: p.view("head", "m1")["item/m1/i1"].Seq}}
-		same(t, "positions", got, room.Result{Positions: want})
+		assertEqual(t, "positions", got, room.Result{Positions: want})
 	})
 }
 
 // While a commit waits, pages are read on, by the rights that are durable; the new ones
 // count from its answer on.
-func TestReadingWaitsForNoCommit(t *testing.T) { // [C5] [A1]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
+func TestReadsDoNotWaitForCommit(t *testing.T) { // [C5] [A1]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
 		reads := func() [4]bool {
 			ctx, cancel := context.WithTimeout(context.Background(), time.Millisecond)
 			defer cancel()
-			_, page, err := p.hall.MayRead(ctx, "member", "m1", "i1", hash("a"))
+			_, page, err := p.registry.MayRead(ctx, "member", "m1", "i1", hash("a"))
 			must(t, err)
-			_, search, err := p.hall.Readable(ctx, "member", "m1", "i1", "")
+			_, search, err := p.registry.ReadableFiles(ctx, "member", "m1", "i1", "")
 			must(t, err)
-			_, home, err := p.hall.Drawn(ctx, "member", "m1", "i1", hash("a"))
+			_, home, err := p.registry.SharedAnnotations(ctx, "member", "m1", "i1", hash("a"))
 			must(t, err)
-			seen, _, err := p.hall.Seen(ctx, "member", "m1")
+			seen, _, err := p.registry.VisibleState(ctx, "member", "m1")
 			must(t, err)
 			return [4]bool{page, search, home, len(seen.Contents["i1"].Documents) > 0}
 		}
 		release := p.log.hold()
 		answer := p.send(p.key("desk"), "m1", meeting.SetAudience{ID: "i1", Restricted: true, Audience: []meeting.PersonID{"head"}})
 		synctest.Wait()
-		same(t, "while it is written", reads(), [4]bool{true, true, true, true})
+		assertEqual(t, "while it is written", reads(), [4]bool{true, true, true, true})
 		release()
-		same(t, "refusal", (<-answer).Code, "")
-		same(t, "once it is answered", reads(), [4]bool{})
+		assertEqual(t, "refusal", (<-answer).Code, "")
+		assertEqual(t, "once it is answered", reads(), [4]bool{})
 	})
 }
 
-func TestWhatCannotBeKeptHasNotHappened(t *testing.T) { // [C6]
+func TestFailedCommitHasNoEffect(t *testing.T) { // [C6]
 	for name, c := range map[string]struct {
-		fail func(p *place)
+		fail func(p *fixture)
 		code string
 	}{
-		"the log fails":    {func(p *place) { p.log.FailNext(errors.New("broken")) }, protocol.CodeUnavailable},
-		"the disk is full": {func(p *place) { p.log.FailNext(room.ErrFull) }, protocol.CodeStorageFull},
-		"the disk hangs": {func(p *place) {
+		"the log fails":    {func(p *fixture) { p.log.FailNext(errors.New("broken")) }, protocol.CodeUnavailable},
+		"the disk is full": {func(p *fixture) { p.log.FailNext(room.ErrFull) }, protocol.CodeStorageFull},
+		"the disk hangs": {func(p *fixture) {
 			release := p.log.hold()
 			go func() { time.Sleep(15 * time.Second); release() }()
 		}, protocol.CodeUnavailable},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inRoom(t, func(t *testing.T, p *place) {
-				p.opened()
-				r := p.joins("member", "meeting/m1", "item/m1/i1")
-				before, list := p.view("desk", "m1"), p.hall.Meetings("desk")
+			withFixture(t, func(t *testing.T, p *fixture) {
+				p.openSitting()
+				r := p.join("member", "meeting/m1", "item/m1/i1")
+				before, list := p.view("desk", "m1"), p.registry.Meetings("desk")
 				r.take(t)
 				c.fail(p)
 				key := p.key("head")
-				same(t, "answer", <-p.send(key, "m1", show(2)), room.Result{Code: c.code})
+				assertEqual(t, "answer", <-p.send(key, "m1", show(2)), room.Result{Code: c.code})
 				expect(t, "the reader", withoutPresence(r.take(t)))
-				same(t, "state", p.view("desk", "m1"), before)
-				same(t, "list", p.hall.Meetings("desk"), list)
+				assertEqual(t, "state", p.view("desk", "m1"), before)
+				assertEqual(t, "list", p.registry.Meetings("desk"), list)
 				time.Sleep(20 * time.Second)
 				// The same command may be given again, under the same id.
 				if again := <-p.send(key, "m1", show(2)); again.Code != "" {
@@ -107,8 +107,8 @@ func TestWhatCannotBeKeptHasNotHappened(t *testing.T) { // [C6]
 }
 
 func TestABatchFailsAsOne(t *testing.T) { // [C6]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
 		release := p.log.hold()
 		first := p.send(p.key("head"), "m1", show(2))
 		synctest.Wait() // it is being written; what comes now is the next batch
@@ -122,7 +122,7 @@ func TestABatchFailsAsOne(t *testing.T) { // [C6]
 		release()
 		for _, a := range append(answers, first) {
 			// Nobody is told that the meeting is closed, because it is not.
-			same(t, "answer", <-a, room.Result{Code: protocol.CodeUnavailable})
+			assertEqual(t, "answer", <-a, room.Result{Code: protocol.CodeUnavailable})
 		}
 		if n := p.log.Appends() - before; n != 0 {
 			t.Errorf("%d batches were written", n)
@@ -131,9 +131,9 @@ func TestABatchFailsAsOne(t *testing.T) { // [C6]
 	})
 }
 
-func TestAnItemThatWasNotKeptCanBeAddedLater(t *testing.T) { // [C6]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.drafted()
+func TestAddItemAfterFailedCommit(t *testing.T) { // [C6]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.createDraft()
 		add := meeting.AddItem{ID: "i9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Chín"}}
 		p.log.FailNext(errors.New("broken"))
 		if r := p.do("desk", "m1", add); r.Code != protocol.CodeUnavailable {
@@ -144,21 +144,21 @@ func TestAnItemThatWasNotKeptCanBeAddedLater(t *testing.T) { // [C6]
 	})
 }
 
-func TestTheSameKeyIsTheSameWish(t *testing.T) { // [C4]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
+func TestCommandKeyIsIdempotent(t *testing.T) { // [C4]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
 		key := p.key("head")
 		first := <-p.send(key, "m1", meeting.RecallFollowers{Item: "i1"})
 		if len(first.Positions) != 1 {
 			t.Fatalf("%+v", first)
 		}
-		r := p.joins("member", "item/m1/i1")
+		r := p.join("member", "item/m1/i1")
 		r.take(t)
-		same(t, "again", <-p.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), first)
+		assertEqual(t, "again", <-p.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), first)
 		p.reopen()
-		same(t, "after a restart", <-p.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), first)
+		assertEqual(t, "after a restart", <-p.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), first)
 		expect(t, "the reader", withoutPresence(r.take(t)))
-		for _, other := range []room.Key{
+		for _, other := range []room.CommandKey{
 			{Person: "head", Client: "c-other", Command: key.Command},
 			{Person: "head", Client: key.Client, Command: "k-other"},
 		} {
@@ -172,8 +172,8 @@ func TestTheSameKeyIsTheSameWish(t *testing.T) { // [C4]
 // A command of an older connection of the same client may come after it was
 // given again and refused.
 func TestARefusedCommandStaysRefused(t *testing.T) { // [C4]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
 		turn, add := p.key("member"), p.key("desk")
 		refused := <-p.send(turn, "m1", show(2))
 		if refused.Code != protocol.CodeNotAllowed {
@@ -181,9 +181,9 @@ func TestARefusedCommandStaysRefused(t *testing.T) { // [C4]
 		}
 		unknown := <-p.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: hash("c"), Name: "c.pdf"})
 		p.must("head", "m1", meeting.GivePresenter{Item: "i1", To: "member"})
-		p.files[hash("c")] = room.File{Pages: 1, Bytes: 1}
-		same(t, "again", <-p.send(turn, "m1", show(2)), refused)
-		same(t, "again", <-p.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: hash("c"), Name: "c.pdf"}), unknown)
+		p.files[hash("c")] = room.FileInfo{Pages: 1, Bytes: 1}
+		assertEqual(t, "again", <-p.send(turn, "m1", show(2)), refused)
+		assertEqual(t, "again", <-p.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: hash("c"), Name: "c.pdf"}), unknown)
 		p.must("member", "m1", show(2)) // as another command
 
 		release := p.log.hold() // and in one batch
@@ -194,13 +194,13 @@ func TestARefusedCommandStaysRefused(t *testing.T) { // [C4]
 		p.send(p.key("member"), "m1", meeting.GivePresenter{Item: "i1", To: "head"})
 		second := p.send(turn, "m1", show(4))
 		release()
-		same(t, "the second", <-second, <-first)
+		assertEqual(t, "the second", <-second, <-first)
 	})
 }
 
 func TestTheSameKeyTwiceInOneBatch(t *testing.T) { // [C4]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
 		release := p.log.hold()
 		p.send(p.key("head"), "m1", show(2))
 		synctest.Wait()
@@ -208,7 +208,7 @@ func TestTheSameKeyTwiceInOneBatch(t *testing.T) { // [C4]
 		one, two := p.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), p.send(key, "m1", meeting.RecallFollowers{Item: "i1"})
 		before := p.log.Appends()
 		release()
-		same(t, "the second", <-two, <-one)
+		assertEqual(t, "the second", <-two, <-one)
 		if n := p.log.Appends() - before; n != 2 {
 			t.Errorf("%d batches were written", n)
 		}
@@ -217,49 +217,49 @@ func TestTheSameKeyTwiceInOneBatch(t *testing.T) { // [C4]
 
 // A command that was carried out is never refused afterwards, whatever has
 // changed since.
-func TestACarriedOutCommandStaysCarriedOut(t *testing.T) { // [C4]
-	inRoom(t, func(t *testing.T, p *place) {
+func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
+	withFixture(t, func(t *testing.T, p *fixture) {
 		ctx := context.Background()
-		p.drafted()
+		p.createDraft()
 		create, set, attach := p.key("desk"), p.key("desk"), p.key("desk")
-		wishes := map[room.Key]meeting.Command{
+		cmds := map[room.CommandKey]meeting.Command{
 			create: meeting.Create{Description: meeting.Description{Title: "Họp"}},
 			set:    meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider"}},
 			attach: meeting.AttachDocument{Item: "i1", Document: "d9", Hash: hash("b"), Name: "x.pdf"},
 		}
-		meetings := map[room.Key]string{create: "m2", set: "m1", attach: "m1"}
-		first := map[room.Key]room.Result{}
-		for key, c := range wishes {
+		meetings := map[room.CommandKey]string{create: "m2", set: "m1", attach: "m1"}
+		first := map[room.CommandKey]room.Result{}
+		for key, c := range cmds {
 			if first[key] = <-p.send(key, meetings[key], c); first[key].Code != "" {
 				t.Fatalf("%s: %+v", c.Kind(), first[key])
 			}
 		}
-		must(t, p.hall.Lobby().Do(ctx, owner, person("second", true)))
-		must(t, p.hall.Lobby().Do(ctx, owner, person("desk", false)))
-		must(t, p.hall.Lobby().Do(ctx, owner, removed("outsider")))
+		must(t, p.registry.Roster().Do(ctx, owner, person("second", true)))
+		must(t, p.registry.Roster().Do(ctx, owner, person("desk", false)))
+		must(t, p.registry.Roster().Do(ctx, owner, removed("outsider")))
 		delete(p.files, hash("b"))
-		for key, c := range wishes {
-			same(t, c.Kind(), <-p.send(key, meetings[key], c), first[key])
+		for key, c := range cmds {
+			assertEqual(t, c.Kind(), <-p.send(key, meetings[key], c), first[key])
 		}
 		// Nor because the disk fails for another command of its batch.
 		release := p.log.hold()
 		p.send(p.key("desk"), "m1", meeting.MoveItem{ID: "i1"})
 		synctest.Wait()
 		other := p.send(p.key("desk"), "m1", meeting.MoveItem{ID: "i2"})
-		again := p.send(set, "m1", wishes[set])
+		again := p.send(set, "m1", cmds[set])
 		p.log.FailNext(errors.New("broken"))
 		p.log.FailNext(errors.New("broken"))
 		release()
 		if r := <-other; r.Code != protocol.CodeUnavailable {
 			t.Errorf("the other one: %+v", r)
 		}
-		same(t, "with a failing batch", <-again, first[set])
+		assertEqual(t, "with a failing batch", <-again, first[set])
 	})
 }
 
-func TestFactsAreTheServers(t *testing.T) { // [C7]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.drafted()
+func TestServerOverridesClientFacts(t *testing.T) { // [C7]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.createDraft()
 		p.must("desk", "m1", meeting.AttachDocument{Item: "i3", Document: "d1", Hash: hash("a"), Name: "của-tôi.pdf", Pages: 1, Bytes: 1})
 		p.must("desk", "m1", meeting.ReplaceDocument{Item: "i3", Document: "d1", Hash: hash("b"), Name: "hai.pdf", Pages: 1, Bytes: 1})
 		p.must("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider", Name: "Ai đó", Position: "Bí thư", Order: 77}})
@@ -290,14 +290,14 @@ func TestFactsAreTheServers(t *testing.T) { // [C7]
 
 func TestTimeNeverRunsBackwards(t *testing.T) { // [E4]
 	now := time.Date(2026, 11, 24, 1, 0, 0, 123_456_789, time.UTC)
-	p := newPlace(t)
-	p.hall.Close()
+	p := newFixture(t)
+	p.registry.Close()
 	var err error
-	p.hall, err = room.Open(context.Background(), room.Options{Log: p.log, Files: p.files, Now: func() time.Time { return now }})
+	p.registry, err = room.Open(context.Background(), room.Options{Log: p.log, Files: p.files, Now: func() time.Time { return now }})
 	must(t, err)
-	defer p.hall.Close()
-	p.opened()
-	r := p.joins("head", "item/m1/i1")
+	defer p.registry.Close()
+	p.openSitting()
+	r := p.join("head", "item/m1/i1")
 	now = now.Add(-time.Hour)
 	p.must("head", "m1", show(3))
 	all := withoutPresence(r.take(t))

@@ -10,15 +10,14 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Epoch is the name of the history that the room serves, one for all its
-// streams. Its methods may be called from any goroutine.
+// Epoch identifies the history that a room serves. It is shared by all streams and is safe for concurrent use.
 type Epoch struct {
 	log  Log
 	name atomic.Pointer[string]
 
-	mu    sync.Mutex
-	spent bool // a device was believed
-	told  func()
+	mu      sync.Mutex
+	renewed bool // a client has already triggered a renewal
+	onRenew func()
 }
 
 func openEpoch(ctx context.Context, log Log) (*Epoch, error) {
@@ -26,34 +25,34 @@ func openEpoch(ctx context.Context, log Log) (*Epoch, error) {
 	if err != nil {
 		return nil, fmt.Errorf("epoch: %w", err)
 	}
-	e := &Epoch{log: log, told: func() {}}
+	e := &Epoch{log: log, onRenew: func() {}}
 	e.name.Store(&name)
 	return e, nil
 }
 
-// Name is the present epoch.
+// Name returns the name of the current epoch.
 func (e *Epoch) Name() string { return *e.name.Load() }
 
-// OnNew sets what is called after an epoch has begun: it ends all connections,
-// so that every device says anew how far it has come.
-func (e *Epoch) OnNew(f func()) {
+// OnRenew sets the function called after a new epoch begins. It should close all connections, so that devices report
+// their positions again.
+func (e *Epoch) OnRenew(f func()) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	e.told = f
+	e.onRenew = f
 }
 
-// Before tells a reader who holds something of another epoch how much of it is
-// in this one; nil where he does not, or nobody knows. The person is given for
-// his own notes only.
-func (e *Epoch) Before(person string, at protocol.Position) *protocol.Position {
+// CommonPrefix returns, for a client positioned in another epoch, how much of the previous epoch's stream is part of
+// the current one. It returns nil if at is in the current epoch or the answer is unknown. person is set only for
+// private notes.
+func (e *Epoch) CommonPrefix(person string, at protocol.Position) *protocol.Position {
 	if at.Epoch == "" || at.Epoch == e.Name() {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), commitWithin)
+	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	was, err := e.log.Inherited(ctx, person, at.Stream)
+	was, err := e.log.PreviousEpoch(ctx, person, at.Stream)
 	if err != nil {
-		slog.Warn("a device is not told how much of its history is still true", "err", err) // it takes it for lost, which is safe
+		slog.Warn("cannot read the stream position of the previous epoch", "err", err) // the device then treats its history as lost, which is safe
 		return nil
 	}
 	if was.Epoch == "" {
@@ -62,30 +61,27 @@ func (e *Epoch) Before(person string, at protocol.Position) *protocol.Position {
 	return &was
 }
 
-// Ahead is called for a reader who says that he has come further in a stream
-// than it goes. Nobody is told what is not durable, so the log was set back: a
-// new epoch begins, before the numbers that are missing are given to something
-// else.
+// HandleClientAhead handles a client whose position is beyond the end of a stream. Clients receive only durable
+// events, so the log must have been rolled back. A new epoch begins before the missing sequence numbers are reused.
 //
-// Anybody who has signed in can say so. He is believed once in the life of a
-// server, which is enough: a log is set back while no server runs on it, and
-// what devices hold from before means nothing in the new epoch.
-func (e *Epoch) Ahead(person string, at protocol.Position, have uint64) {
+// Any signed-in client can trigger this, so it happens at most once per server run. That is enough: a log is only
+// rolled back while the server is stopped, and old positions mean nothing in the new epoch.
+func (e *Epoch) HandleClientAhead(person string, at protocol.Position, have uint64) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	if e.spent || at.Epoch != e.Name() {
+	if e.renewed || at.Epoch != e.Name() {
 		return
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), commitWithin)
+	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	name, err := e.log.Renew(ctx)
+	name, err := e.log.RenewEpoch(ctx)
 	if err != nil {
-		slog.Error("a device has more than the log, and no new epoch could begin", "err", err) // the next device tries again
+		slog.Error("a device is ahead of the log, and starting a new epoch failed", "err", err) // retried for the next such device
 		return
 	}
-	slog.Warn("a device has more than the log: an older copy of the data folder is served. Every device gets everything anew",
+	slog.Warn("a device is ahead of the log: the data directory is an older copy; all devices will resync",
 		"person", person, "stream", at.Stream, "device_has", at.Seq, "log_has", have)
-	e.spent = true
+	e.renewed = true
 	e.name.Store(&name)
-	e.told()
+	e.onRenew()
 }

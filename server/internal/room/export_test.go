@@ -10,40 +10,39 @@ import (
 // SummaryOf is what the list of meetings keeps of one.
 var SummaryOf = summaryOf
 
-// RestLook is how often a meeting looks whether anybody needs it.
-const RestLook = restLook
+// IdleCheckInterval exposes idleCheckInterval to tests.
+const IdleCheckInterval = idleCheckInterval
 
-// MeetingsHeld is from how many on meetings are let go sooner.
-const MeetingsHeld = meetingsHeld
+// MaxResidentMeetings exposes maxResidentMeetings to tests.
+const MaxResidentMeetings = maxResidentMeetings
 
 // Running lists the meetings that are in memory.
-func (h *Hall) Running() []string {
+func (h *Registry) Running() []string {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return slices.Sorted(maps.Keys(h.meetings))
 }
 
-// LetGo lets all meetings go that may rest, as if nobody had asked them anything
-// for long.
-func (h *Hall) LetGo() {
+// EvictIdle evicts every meeting that can be evicted, as if it had long been idle.
+func (h *Registry) EvictIdle() {
 	for _, id := range h.Running() {
-		for l := h.running(id); l.letGoNow(); {
+		for l := h.runningActor(id); l.evictNow(); {
 		}
 	}
 }
 
-// letGoNow lets a meeting go if it may rest. It is to be called again where
-// somebody asked something meanwhile, such as the hall after it has opened.
-func (l *Live) letGoNow() (again bool) {
+// evictNow evicts the meeting if possible. It returns true if a concurrent request interfered and it must be called
+// again.
+func (l *MeetingActor) evictNow() (again bool) {
 	rests := false
-	err := l.ask(context.Background(), func() {
-		l.rest.asked.Store(false)
-		rests = l.mayRest()
+	err := l.call(context.Background(), func() {
+		l.idle.used.Store(false)
+		rests = l.canEvict()
 	})
 	if err != nil || !rests {
 		return false
 	}
-	l.rest.timer.Reset(0) // now that nobody is asking
+	l.idle.timer.Reset(0) // now that nobody is asking
 	select {
 	case <-l.done:
 		return false

@@ -11,17 +11,15 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Frame is one message, encoded once for all who get it: at once, or when the
-// first of them is about to send it. Its methods may be called from any
-// goroutine.
+// Frame is a message that is encoded once for all recipients, either eagerly or on first send. It is safe for
+// concurrent use.
 type Frame struct {
 	weight  int64
 	ready   bool
 	content func() (data []byte, prepared any)
 }
 
-// NewFrame is an encoded message. It is for one reader alone, unless it was
-// prepared for many.
+// NewFrame wraps an encoded message. The frame is for a single subscriber unless prepared is set.
 func NewFrame(data []byte, prepared any) *Frame {
 	f := &Frame{ready: true, content: func() ([]byte, any) { return data, prepared }}
 	if prepared == nil {
@@ -30,32 +28,31 @@ func NewFrame(data []byte, prepared any) *Frame {
 	return f
 }
 
-// Content is the encoded message, and what Options.Prepare made of it.
+// Content returns the encoded message and the result of Options.Prepare.
 func (f *Frame) Content() (data []byte, prepared any) { return f.content() }
 
-// Ready reports whether it was encoded when it was made: then Content never waits.
+// Ready reports whether the frame was encoded eagerly, so that Content never blocks.
 func (f *Frame) Ready() bool { return f.ready }
 
-// Weight is the memory that the frame takes for each reader in whose queue it
-// is, as far as that was known when it was made. It never changes.
+// Weight returns the bytes that the frame counts against each subscriber's queue, as estimated at creation. It never
+// changes.
 func (f *Frame) Weight() int64 { return f.weight }
 
-// Reader is a connection. Its methods never block.
-type Reader interface {
-	// Revision is the protocol's, as both ends of the connection know it. It
-	// never changes after the first stream was asked for.
+// Subscriber is a client connection that receives stream messages. Its methods must not block.
+type Subscriber interface {
+	// Revision returns the negotiated protocol revision. It does not change after the first subscription.
 	Revision() int
-	// Deliver queues a frame. A reader that cannot keep up closes itself and
-	// resumes later; nothing is lost, because it knows its position.
+	// Deliver queues a frame. A subscriber that cannot keep up closes itself and later resumes from its position, so
+	// nothing is lost.
 	Deliver(*Frame)
-	// Person is whose connection it is.
+	// Person returns the ID of the connected person.
 	Person() string
 }
 
-// maker encodes messages.
-type maker struct{ prepare func([]byte) any }
+// frameEncoder encodes messages into frames.
+type frameEncoder struct{ prepare func([]byte) any }
 
-func (m maker) frame(msg protocol.Message) (*Frame, error) {
+func (m frameEncoder) frame(msg protocol.Message) (*Frame, error) {
 	data, err := json.Marshal(msg)
 	if err != nil {
 		return nil, fmt.Errorf("encode %s: %w", msg.Type, err)
@@ -66,9 +63,9 @@ func (m maker) frame(msg protocol.Message) (*Frame, error) {
 	return NewFrame(data, m.prepare(data)), nil
 }
 
-// later is a frame that is encoded by whoever sends it first, in his
-// goroutine. What cannot be encoded becomes the refusal.
-func (m maker) later(weight int64, encode func() (protocol.Message, error), refusal protocol.Message) *Frame {
+// lazyFrame returns a frame that is encoded by the first goroutine to send it. If encoding fails, refusal is sent
+// instead.
+func (m frameEncoder) lazyFrame(weight int64, encode func() (protocol.Message, error), refusal protocol.Message) *Frame {
 	return &Frame{weight: weight, content: sync.OnceValues(func() ([]byte, any) {
 		msg, err := encode()
 		var fr *Frame
@@ -76,61 +73,61 @@ func (m maker) later(weight int64, encode func() (protocol.Message, error), refu
 			fr, err = m.frame(msg)
 		}
 		if err != nil {
-			slog.Error("stream not sent", "stream", refusal.Stream, "err", err)
+			slog.Error("cannot encode stream message", "stream", refusal.Stream, "err", err)
 			if fr, err = m.frame(refusal); err != nil {
-				return nil, nil // of a message with a name and a code, which does not happen
+				return nil, nil // cannot happen: the refusal has only a name and a code
 			}
 		}
 		return fr.Content()
 	})}
 }
 
-// feed is one stream: its number, its newest events for those who resume, and
-// who reads it. It belongs to the goroutine of its owner.
+// feed is the in-memory side of one stream: its sequence number, recent events for resuming, and subscribers. Only its
+// owner's goroutine may use it.
 type feed struct {
-	name    string
-	epoch   *Epoch
-	seq     uint64
-	recent  []protocol.Event // the newest, consecutive, the last is seq
-	horizon uint64           // whoever is before it gets a snapshot
-	readers readers
+	name         string
+	epoch        *Epoch
+	seq          uint64
+	recent       []protocol.Event // consecutive, ending at seq
+	minResumeSeq uint64           // clients before this position get a snapshot
+	subscribers  subscriberSet
 
-	snapshot func() ([]byte, error) // at seq, once somebody has asked for it
-	views    map[viewKey]*Frame     // at seq
-	size     *atomic.Int64          // of the snapshot that was encoded last
-	keep     keep
+	snapshot  func() ([]byte, error) // at seq; created on first use
+	responses map[responseKey]*Frame // cached subscribe responses at seq
+	size      *atomic.Int64          // of the last encoded snapshot
+	stored    storedSnapshot
 }
 
-// viewKey is what an answer to who asks where the stream stands depends on.
-type viewKey struct {
-	epoch string
-	after uint64 // the events after it; 0: a snapshot
-	old   bool   // for who holds something of another epoch
+// responseKey holds everything that a subscribe response depends on.
+type responseKey struct {
+	epoch      string
+	after      uint64 // send the events after this number; 0 means a snapshot
+	otherEpoch bool   // the client's position is in another epoch
 }
 
-// viewsKept bounds the answers that are held for one number of a stream: who
-// comes back after a torn network has come as far as most others.
-const viewsKept = 16
+// maxCachedResponses limits the responses cached per sequence number. Clients that reconnect after an outage mostly
+// share one position.
+const maxCachedResponses = 16
 
 func newFeed(name string, epoch *Epoch, seq uint64) *feed {
 	return &feed{name: name, epoch: epoch, seq: seq, size: new(atomic.Int64)}
 }
 
-// moves takes the stream to a number.
-func (f *feed) moves(seq uint64) { f.seq, f.snapshot, f.views = seq, nil, nil }
+// setSeq moves the stream to seq and clears its caches.
+func (f *feed) setSeq(seq uint64) { f.seq, f.snapshot, f.responses = seq, nil, nil }
 
-// remember keeps an event for those who resume.
-func (f *feed) remember(e protocol.Event) {
-	f.moves(e.Seq)
+// addRecent records an event for clients that resume.
+func (f *feed) addRecent(e protocol.Event) {
+	f.setSeq(e.Seq)
 	if len(f.recent) >= 2*protocol.MaxResume {
 		f.recent = append(f.recent[:0:0], f.recent[len(f.recent)-protocol.MaxResume:]...)
 	}
 	f.recent = append(f.recent, e)
 }
 
-// missed lists the events after a number, or says that only a snapshot will do.
-func (f *feed) missed(at uint64) (events []protocol.Event, ok bool) {
-	if at > f.seq || at < f.horizon {
+// eventsAfter returns the events after at. ok is false if the client needs a snapshot instead.
+func (f *feed) eventsAfter(at uint64) (events []protocol.Event, ok bool) {
+	if at > f.seq || at < f.minResumeSeq {
 		return nil, false
 	}
 	n := f.seq - at
@@ -141,45 +138,43 @@ func (f *feed) missed(at uint64) (events []protocol.Event, ok bool) {
 	return events, protocol.TotalBodySize(events) <= protocol.MaxResumeSize
 }
 
-// standing says where the stream stands for a reader who has come to at. All
-// who have come as far get the same frame, and none of them is waited for:
-// snapshot is called when the first one's is sent, from any goroutine.
-func (f *feed) standing(r Reader, at protocol.Position, m maker, snapshot func() ([]byte, error)) *Frame {
+// subscribeResponse returns the response to a subscription at position at: the missed events or a snapshot. Clients at
+// the same position share a frame. It does not block: snapshot is called on first send, from any goroutine.
+func (f *feed) subscribeResponse(r Subscriber, at protocol.Position, m frameEncoder, snapshot func() ([]byte, error)) *Frame {
 	if at.Seq > f.seq {
-		f.epoch.Ahead(r.Person(), at, f.seq)
+		f.epoch.HandleClientAhead(r.Person(), at, f.seq)
 	}
-	k := viewKey{epoch: f.epoch.Name()}
-	events, ok := f.missed(at.Seq)
+	k := responseKey{epoch: f.epoch.Name()}
+	events, ok := f.eventsAfter(at.Seq)
 	if ok && at.Seq > 0 && at.Epoch == k.epoch {
 		k.after = at.Seq
 	} else {
-		k.old = at.Epoch != "" && at.Epoch != k.epoch
+		k.otherEpoch = at.Epoch != "" && at.Epoch != k.epoch
 	}
-	if fr, ok := f.views[k]; ok {
+	if fr, ok := f.responses[k]; ok {
 		return fr
 	}
 	msg := protocol.Message{Type: protocol.TypeStream, Stream: f.name, Epoch: k.epoch, Seq: f.seq}
 	weight, encode := int64(protocol.TotalBodySize(events)), func() (protocol.Message, error) { msg.Events = events; return msg, nil }
 	if k.after == 0 {
 		weight = f.size.Load()
-		kept, epoch := f.kept(snapshot), f.epoch
+		kept, epoch := f.cachedSnapshot(snapshot), f.epoch
 		encode = func() (_ protocol.Message, err error) {
-			msg.Before = epoch.Before("", protocol.Position{Stream: msg.Stream, Epoch: at.Epoch})
+			msg.Before = epoch.CommonPrefix("", protocol.Position{Stream: msg.Stream, Epoch: at.Epoch})
 			msg.Snapshot, err = kept()
 			return msg, err
 		}
 	}
-	if len(f.views) >= viewsKept || f.views == nil {
-		f.views = map[viewKey]*Frame{}
+	if len(f.responses) >= maxCachedResponses || f.responses == nil {
+		f.responses = map[responseKey]*Frame{}
 	}
-	fr := m.later(weight, encode, refusedStream(f.name, protocol.CodeUnavailable))
-	f.views[k] = fr
+	fr := m.lazyFrame(weight, encode, refusedStream(f.name, protocol.CodeUnavailable))
+	f.responses[k] = fr
 	return fr
 }
 
-// kept is the stream's snapshot at its present number: made once, by who needs
-// it first.
-func (f *feed) kept(snapshot func() ([]byte, error)) func() ([]byte, error) {
+// cachedSnapshot returns a function that encodes the snapshot at the current sequence number at most once.
+func (f *feed) cachedSnapshot(snapshot func() ([]byte, error)) func() ([]byte, error) {
 	if f.snapshot == nil {
 		name, size := f.name, f.size
 		f.snapshot = sync.OnceValues(func() ([]byte, error) {
@@ -195,7 +190,7 @@ func (f *feed) kept(snapshot func() ([]byte, error)) func() ([]byte, error) {
 }
 
 func (f *feed) deliver(fr *Frame) {
-	for r := range f.readers.all() {
+	for r := range f.subscribers.all() {
 		r.Deliver(fr)
 	}
 }

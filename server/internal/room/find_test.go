@@ -13,14 +13,14 @@ import (
 	"phonghop/shared/text"
 )
 
-// finds gives where a phrase stands in what is written of the meetings that a
-// person may see, as "meeting: place item".
-func (p *place) finds(who, typed string, w room.Wanted) (out []string) {
+// search gives where a phrase stands in what is written of the meetings that a person may see, as "meeting: place
+// item".
+func (p *fixture) search(who, typed string, w room.MeetingFilter) (out []string) {
 	p.t.Helper()
 	q, _ := text.ParseQuery(typed)
-	err := p.hall.Search(context.Background(), who, w, func(m room.Searched) bool {
-		for _, at := range m.Texts(q, 9) {
-			out = append(out, fmt.Sprintf("%s: %s %s", m.Line.ID, at.In, at.Item))
+	err := p.registry.Search(context.Background(), who, w, func(m room.SearchableMeeting) bool {
+		for _, at := range m.FindText(q, 9) {
+			out = append(out, fmt.Sprintf("%s: %s %s", m.Summary.ID, at.In, at.Item))
 		}
 		return true
 	})
@@ -30,32 +30,31 @@ func (p *place) finds(who, typed string, w room.Wanted) (out []string) {
 	return out
 }
 
-// searchedAsRead wants that each person's search has just the documents that he
-// can read.
-func (p *place) searchedAsRead(when string) {
+// checkSearchMatchesAccess checks that each person's search covers exactly the documents they may read.
+func (p *fixture) checkSearchMatchesAccess(when string) {
 	p.t.Helper()
 	for _, who := range everybody {
-		found := map[string][]room.Readable{}
-		if err := p.hall.Search(context.Background(), who, room.Wanted{}, func(m room.Searched) bool {
-			found[m.Line.ID] = m.Documents()
+		found := map[string][]room.ReadableFile{}
+		if err := p.registry.Search(context.Background(), who, room.MeetingFilter{}, func(m room.SearchableMeeting) bool {
+			found[m.Summary.ID] = m.Documents()
 			return true
 		}); err != nil {
 			p.t.Fatal(err)
 		}
-		want, ok, err := p.hall.Readable(context.Background(), who, "m1", "", "")
+		want, ok, err := p.registry.ReadableFiles(context.Background(), who, "m1", "", "")
 		if _, listed := found["m1"]; err != nil || listed != ok {
 			p.t.Errorf("%s: %s finds the meeting: %v, may read it: %v, %v", when, who, listed, ok, err)
 		}
-		same(p.t, when+": "+who+" searches", found["m1"], want)
+		assertEqual(p.t, when+": "+who+" searches", found["m1"], want)
 	}
 }
 
 // Whoever searches all meetings finds what he may read at that moment, whether
 // they run or were only kept.
-func TestASearchHasWhatItsPersonMayRead(t *testing.T) { // [H24a] [A1] [A2]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.drafted()
-		p.searchedAsRead("draft")
+func TestSearchRespectsAccess(t *testing.T) { // [H24a] [A1] [A2]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.createDraft()
+		p.checkSearchMatchesAccess("draft")
 		for _, step := range []struct {
 			who string
 			c   meeting.Command
@@ -67,25 +66,25 @@ func TestASearchHasWhatItsPersonMayRead(t *testing.T) { // [H24a] [A1] [A2]
 			{"head", meeting.EndSitting{}}, {"head", meeting.Close{}},
 		} {
 			p.must(step.who, "m1", step.c)
-			p.searchedAsRead(step.c.Kind())
+			p.checkSearchMatchesAccess(step.c.Kind())
 			if step.c.Kind() == "sitting.end" {
-				p.hall.Close()
+				p.registry.Close()
 				p.open()
-				same(t, "after a start", p.finds("deputy", "kin", room.Wanted{}), []string{"m1: item i2", "m1: document i2"})
-				p.searchedAsRead("after a start")
+				assertEqual(t, "after a start", p.search("deputy", "kin", room.MeetingFilter{}), []string{"m1: item i2", "m1: document i2"})
+				p.checkSearchMatchesAccess("after a start")
 			}
 		}
 		p.crash()
-		p.hall.ReadAhead(context.Background())
-		p.searchedAsRead("at the end")
+		p.registry.WarmSearchCache(context.Background())
+		p.checkSearchMatchesAccess("at the end")
 	})
 }
 
 // Titles, kinds, places, documents' titles and the conclusion that stands are
 // found, those of restricted items by their audience only.
-func TestWhatIsWrittenIsFound(t *testing.T) { // [H24a]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
+func TestSearchFindsMeetingText(t *testing.T) { // [H24a]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
 		p.must("desk", "m1", meeting.ChangeItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Ba", Unit: "Sở Tài chính"}})
 		p.must("desk", "m1", meeting.RecordConclusion{Item: "i1", Text: "Giao lập phương án cũ"})
 		p.must("desk", "m1", meeting.RecordConclusion{Item: "i1", Text: "Thống nhất chủ trương.\n\nGiao Sở Xây dựng hoàn thiện."})
@@ -93,33 +92,33 @@ func TestWhatIsWrittenIsFound(t *testing.T) { // [H24a]
 		p.must("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Họp giao ban", Kind: "Giao ban", Place: "Phòng họp số 2", Starts: starts}})
 		for _, c := range []struct {
 			who, typed string
-			w          room.Wanted
+			w          room.MeetingFilter
 			want       string
 		}{
-			{"member", "thuong ky", room.Wanted{}, "m1: meeting "},
-			{"member", "thường kỳ", room.Wanted{}, "m1: meeting "},
-			{"member", "thưởng ky", room.Wanted{}, ""},
-			{"member", "chủ trương giao sở", room.Wanted{}, "m1: conclusion i1"},
-			{"member", "phuong an", room.Wanted{}, ""},
-			{"guest", "xay dung", room.Wanted{}, "m1: conclusion i1"},
-			{"member", "kín", room.Wanted{}, ""},
-			{"clerk", "kín", room.Wanted{}, ""},
-			{"deputy", "kin", room.Wanted{}, "m1: item i2|m1: document i2"},
-			{"member", "giao ban", room.Wanted{}, ""}, // a draft
-			{"desk", "giao ban", room.Wanted{}, "m2: meeting |m2: meeting "},
-			{"desk", "hop", room.Wanted{Kind: "Giao ban"}, "m2: meeting |m2: meeting "},
-			{"desk", "hop", room.Wanted{After: starts, Before: starts.Add(1)}, "m2: meeting |m2: meeting "},
-			{"desk", "hop", room.Wanted{Before: starts}, "m1: meeting "},
-			{"desk", "hop", room.Wanted{Unit: query("tai chinh")}, "m1: meeting "},
-			{"guest", "hop", room.Wanted{Unit: query("tai chinh")}, ""}, // not his item
+			{"member", "thuong ky", room.MeetingFilter{}, "m1: meeting "},
+			{"member", "thường kỳ", room.MeetingFilter{}, "m1: meeting "},
+			{"member", "thưởng ky", room.MeetingFilter{}, ""},
+			{"member", "chủ trương giao sở", room.MeetingFilter{}, "m1: conclusion i1"},
+			{"member", "phuong an", room.MeetingFilter{}, ""},
+			{"guest", "xay dung", room.MeetingFilter{}, "m1: conclusion i1"},
+			{"member", "kín", room.MeetingFilter{}, ""},
+			{"clerk", "kín", room.MeetingFilter{}, ""},
+			{"deputy", "kin", room.MeetingFilter{}, "m1: item i2|m1: document i2"},
+			{"member", "giao ban", room.MeetingFilter{}, ""}, // a draft
+			{"desk", "giao ban", room.MeetingFilter{}, "m2: meeting |m2: meeting "},
+			{"desk", "hop", room.MeetingFilter{Kind: "Giao ban"}, "m2: meeting |m2: meeting "},
+			{"desk", "hop", room.MeetingFilter{After: starts, Before: starts.Add(1)}, "m2: meeting |m2: meeting "},
+			{"desk", "hop", room.MeetingFilter{Before: starts}, "m1: meeting "},
+			{"desk", "hop", room.MeetingFilter{Unit: query("tai chinh")}, "m1: meeting "},
+			{"guest", "hop", room.MeetingFilter{Unit: query("tai chinh")}, ""}, // not his item
 		} {
-			if got := strings.Join(p.finds(c.who, c.typed, c.w), "|"); got != c.want {
+			if got := strings.Join(p.search(c.who, c.typed, c.w), "|"); got != c.want {
 				t.Errorf("%s finds %q in %+v: %q, want %q", c.who, c.typed, c.w, got, c.want)
 			}
 		}
 		q := query("chu truong")
-		_ = p.hall.Search(context.Background(), "member", room.Wanted{}, func(m room.Searched) bool {
-			same(t, "the place", m.Texts(q, 9), []protocol.MeetingHit{{In: protocol.InConclusion, Item: "i1", Number: "1", Title: "Một",
+		_ = p.registry.Search(context.Background(), "member", room.MeetingFilter{}, func(m room.SearchableMeeting) bool {
+			assertEqual(t, "the place", m.FindText(q, 9), []protocol.MeetingHit{{In: protocol.InConclusion, Item: "i1", Number: "1", Title: "Một",
 				Before: "Thống nhất", Match: "chủ trương.", After: "Giao Sở Xây dựng hoàn thiện."}})
 			return false
 		})

@@ -30,18 +30,18 @@ type tester interface {
 	Fatal(args ...any)
 }
 
-// disk is a log whose writes can be held up.
-type disk struct {
+// faultyLog is a Log whose writes can be blocked or made to fail.
+type faultyLog struct {
 	*memlog.Log
-	mu     sync.Mutex
-	held   chan struct{}
-	killed bool // no snapshots are stored any more
-	saving func([]room.Snapshot)
-	asks   int  // for receipts
-	lost   bool // answers without a change, when no write was left to go with
+	mu             sync.Mutex
+	held           chan struct{}
+	killed         bool // no snapshots are stored any more
+	saving         func([]room.Snapshot)
+	receiptLookups int  // for receipts
+	lost           bool // answers without a change, when no write was left to go with
 }
 
-func (d *disk) SaveSnapshots(ctx context.Context, owner string, reducer int, all []room.Snapshot) error {
+func (d *faultyLog) SaveSnapshots(ctx context.Context, owner string, reducer int, all []room.Snapshot) error {
 	d.mu.Lock()
 	killed, saving := d.killed, d.saving
 	d.mu.Unlock()
@@ -54,28 +54,28 @@ func (d *disk) SaveSnapshots(ctx context.Context, owner string, reducer int, all
 	return d.Log.SaveSnapshots(ctx, owner, reducer, all)
 }
 
-func (d *disk) Receipt(ctx context.Context, owner string, k room.Key) (room.Receipt, bool, error) {
+func (d *faultyLog) Receipt(ctx context.Context, owner string, k room.CommandKey) (room.Receipt, bool, error) {
 	d.mu.Lock()
-	d.asks++
+	d.receiptLookups++
 	d.mu.Unlock()
 	return d.Log.Receipt(ctx, owner, k)
 }
 
-// asked is how often the log was asked for a receipt.
-func (d *disk) asked() int {
+// receiptLookupCount is how often the log was asked for a receipt.
+func (d *faultyLog) receiptLookupCount() int {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	return d.asks
+	return d.receiptLookups
 }
 
-func (d *disk) kill(on bool) {
+func (d *faultyLog) kill(on bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.killed = on
 }
 
 // hold lets every Append wait until release is called, or its context ends.
-func (d *disk) hold() (release func()) {
+func (d *faultyLog) hold() (release func()) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	held := make(chan struct{})
@@ -88,7 +88,7 @@ func (d *disk) hold() (release func()) {
 	}
 }
 
-func (d *disk) Append(ctx context.Context, b room.Batch) error {
+func (d *faultyLog) Append(ctx context.Context, b room.Batch) error {
 	d.mu.Lock()
 	held := d.held
 	d.mu.Unlock()
@@ -110,37 +110,37 @@ func (d *disk) Append(ctx context.Context, b room.Batch) error {
 
 // lostAnswers reports whether the disk failed for answers that had no change
 // to go with: their commands may be decided again.
-func (d *disk) lostAnswers() bool {
+func (d *faultyLog) lostAnswers() bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.lost
 }
 
-// archive is what was uploaded: the hashes of one letter 64 times.
-type archive map[string]room.File
+// fakeFiles holds the uploaded files. Each hash is one character repeated 64 times.
+type fakeFiles map[string]room.FileInfo
 
-func (a archive) File(_ context.Context, hash string) (room.File, bool, error) {
+func (a fakeFiles) File(_ context.Context, hash string) (room.FileInfo, bool, error) {
 	f, ok := a[hash]
 	return f, ok, nil
 }
 
 // HasSent says that the desk has uploaded everything, and the member e.
-func (a archive) HasSent(_ context.Context, of, person string) (bool, error) {
+func (a fakeFiles) HasSent(_ context.Context, of, person string) (bool, error) {
 	return person == "desk" || person == "member" && of == hash("e"), nil
 }
 
 func hash(c string) string { return strings.Repeat(c, 64) }
 
-// place is a room under test: what survives, and the hall that runs on it.
-type place struct {
-	t     tester
-	log   *disk
-	files archive
-	stats room.Stats
-	box   *box
-	set   atomic.Int64 // how far the clock was set, in nanoseconds
-	hall  *room.Hall
-	ids   int
+// fixture is a room under test: its persistent stores and the registry running on them.
+type fixture struct {
+	t           tester
+	log         *faultyLog
+	files       fakeFiles
+	stats       room.Stats
+	box         *fakeBallotBox
+	clockOffset atomic.Int64 // how far the clock was set, in nanoseconds
+	registry    *room.Registry
+	ids         int
 	// prepared counts the messages that were encoded for many readers.
 	prepared map[string]int
 	mu       sync.Mutex
@@ -148,29 +148,29 @@ type place struct {
 
 // The room's people: desk and clerk are secretaries of the meeting, head and
 // deputy may preside, guest is invited to single items.
-var roll = []roster.Person{
+var testPeople = []roster.Person{
 	{ID: "desk", Name: "Văn phòng", Admin: true}, {ID: "clerk", Name: "Thư ký", Order: 9}, {ID: "head", Name: "Chủ tịch", Order: 1},
 	{ID: "deputy", Name: "Phó Chủ tịch", Order: 2}, {ID: "member", Name: "Ủy viên", Order: 3}, {ID: "guest", Name: "Khách mời", Order: 4},
 	{ID: "wall", Name: "Màn hình", Kind: roster.KindProjector}, {ID: "outsider", Name: "Người ngoài", Order: 8},
 }
 
-func newPlace(t tester) *place {
-	p := &place{t: t, log: &disk{Log: memlog.New("epoch-1")}, box: &box{}, prepared: map[string]int{}, files: archive{
+func newFixture(t tester) *fixture {
+	p := &fixture{t: t, log: &faultyLog{Log: memlog.New("epoch-1")}, box: &fakeBallotBox{}, prepared: map[string]int{}, files: fakeFiles{
 		hash("a"): {Pages: 9, Bytes: 900}, hash("b"): {Pages: 4, Bytes: 400},
 	}}
 	p.open()
-	for _, who := range roll {
-		if err := p.hall.Lobby().Do(context.Background(), roster.Actor{Owner: true}, roster.SetPerson{Person: who}); err != nil {
+	for _, who := range testPeople {
+		if err := p.registry.Roster().Do(context.Background(), roster.Actor{Owner: true}, roster.SetPerson{Person: who}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	return p
 }
 
-func (p *place) open() {
+func (p *fixture) open() {
 	p.t.Helper()
 	hall, err := room.Open(context.Background(), room.Options{
-		Log: p.log, Files: p.files, Box: p.box, Now: func() time.Time { return time.Now().Add(time.Duration(p.set.Load())) }, Stats: &p.stats,
+		Log: p.log, Files: p.files, BallotBox: p.box, Now: func() time.Time { return time.Now().Add(time.Duration(p.clockOffset.Load())) }, Stats: &p.stats,
 		Prepare: func(data []byte) any {
 			p.mu.Lock()
 			defer p.mu.Unlock()
@@ -181,39 +181,38 @@ func (p *place) open() {
 	if err != nil {
 		p.t.Fatal(err)
 	}
-	p.hall = hall
+	p.registry = hall
 }
 
-// reopen is a restart of the server.
-func (p *place) reopen() {
+// reopen simulates a clean restart.
+func (p *fixture) reopen() {
 	p.t.Helper()
-	p.hall.Close()
+	p.registry.Close()
 	p.open()
 }
 
-// crash is a restart of a server that was killed: the stored snapshots are
-// old, or there are none.
-func (p *place) crash() {
+// crash simulates a restart after a kill, with stale or missing snapshots.
+func (p *fixture) crash() {
 	p.t.Helper()
 	p.log.kill(true)
-	p.hall.Close()
+	p.registry.Close()
 	p.log.kill(false)
 	p.open()
 }
 
 // send hands a command in and returns where its answer will be.
-func (p *place) send(key room.Key, id string, c meeting.Command) <-chan room.Result {
+func (p *fixture) send(key room.CommandKey, id string, c meeting.Command) <-chan room.Result {
 	p.t.Helper()
 	return p.sendAfter("", key, id, c)
 }
 
 // sendAfter hands in a command that may not overtake another one.
-func (p *place) sendAfter(before string, key room.Key, id string, c meeting.Command) <-chan room.Result {
+func (p *fixture) sendAfter(before string, key room.CommandKey, id string, c meeting.Command) <-chan room.Result {
 	p.t.Helper()
 	answer := make(chan room.Result, 2)
-	err := p.hall.Submit(context.Background(), id, room.Command{
-		Key: key, Actor: meeting.Actor{Person: meeting.PersonID(key.Person)}, Wish: c, After: before,
-		Answer: func(r room.Result) { answer <- r },
+	err := p.registry.Submit(context.Background(), id, room.Command{
+		Key: key, Actor: meeting.Actor{Person: meeting.PersonID(key.Person)}, Payload: c, After: before,
+		OnResult: func(r room.Result) { answer <- r },
 	})
 	if err != nil {
 		p.t.Fatal(err)
@@ -221,19 +220,19 @@ func (p *place) sendAfter(before string, key room.Key, id string, c meeting.Comm
 	return answer
 }
 
-func (p *place) key(who string) room.Key {
+func (p *fixture) key(who string) room.CommandKey {
 	p.ids++
-	return room.Key{Person: who, Client: "c-" + who, Command: fmt.Sprint("k", p.ids)}
+	return room.CommandKey{Person: who, Client: "c-" + who, Command: fmt.Sprint("k", p.ids)}
 }
 
 // do gives a command and waits for its answer.
-func (p *place) do(who, id string, c meeting.Command) room.Result {
+func (p *fixture) do(who, id string, c meeting.Command) room.Result {
 	p.t.Helper()
 	return <-p.send(p.key(who), id, c)
 }
 
 // must is do for commands that the test relies on.
-func (p *place) must(who, id string, c meeting.Command) room.Result {
+func (p *fixture) must(who, id string, c meeting.Command) room.Result {
 	p.t.Helper()
 	r := p.do(who, id, c)
 	if r.Code != "" {
@@ -242,9 +241,9 @@ func (p *place) must(who, id string, c meeting.Command) room.Result {
 	return r
 }
 
-// drafted prepares the meeting "m1": i1 is open and the guest is invited, i2
-// is restricted to the deputy, i3 is open to all but guests.
-func (p *place) drafted() {
+// createDraft prepares the meeting "m1": i1 is open and the guest is invited, i2 is restricted to the deputy, i3 is
+// open to all but guests.
+func (p *fixture) createDraft() {
 	p.t.Helper()
 	in := func(who string, member bool, f ...meeting.Role) meeting.Command {
 		return meeting.SetParticipant{Participant: meeting.Participant{Person: meeting.PersonID(who), Member: member, Roles: f}}
@@ -263,11 +262,10 @@ func (p *place) drafted() {
 	}
 }
 
-// opened is the meeting in its first sitting, with i1 running and presented
-// by the head.
-func (p *place) opened() {
+// openSitting is the meeting in its first sitting, with i1 running and presented by the head.
+func (p *fixture) openSitting() {
 	p.t.Helper()
-	p.drafted()
+	p.createDraft()
 	p.must("desk", "m1", meeting.Publish{})
 	p.must("head", "m1", meeting.OpenSitting{})
 	p.must("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
@@ -277,8 +275,8 @@ func show(page int) meeting.Command {
 	return meeting.ShowPage{Item: "i1", PageRef: meeting.PageRef{Document: "d1", Page: page}}
 }
 
-// reader is a connection that takes everything.
-type reader struct {
+// fakeSubscriber records every frame it receives.
+type fakeSubscriber struct {
 	who      string
 	revision int
 	mu       sync.Mutex
@@ -286,11 +284,11 @@ type reader struct {
 	closed   bool // a reader that could not keep up takes nothing more
 }
 
-func (r *reader) Person() string { return r.who }
+func (r *fakeSubscriber) Person() string { return r.who }
 
-func (r *reader) Revision() int { return r.revision }
+func (r *fakeSubscriber) Revision() int { return r.revision }
 
-func (r *reader) Deliver(f *room.Frame) {
+func (r *fakeSubscriber) Deliver(f *room.Frame) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if !r.closed {
@@ -299,7 +297,7 @@ func (r *reader) Deliver(f *room.Frame) {
 }
 
 // take returns what came since the last call.
-func (r *reader) take(t tester) []protocol.Message {
+func (r *fakeSubscriber) take(t tester) []protocol.Message {
 	t.Helper()
 	r.mu.Lock()
 	frames := r.frames
@@ -317,29 +315,28 @@ func (r *reader) take(t tester) []protocol.Message {
 	return out
 }
 
-// joins subscribes a new reader to streams.
-func (p *place) joins(who string, streams ...string) *reader {
+// join subscribes a new reader to streams.
+func (p *fixture) join(who string, streams ...string) *fakeSubscriber {
 	p.t.Helper()
-	r := &reader{who: who}
+	r := &fakeSubscriber{who: who}
 	for _, s := range streams {
 		p.subscribe(r, protocol.Position{Stream: s})
 	}
 	return r
 }
 
-func (p *place) subscribe(r *reader, at protocol.Position) {
+func (p *fixture) subscribe(r *fakeSubscriber, at protocol.Position) {
 	p.t.Helper()
-	if err := p.hall.Subscribe(context.Background(), r, at); err != nil {
+	if err := p.registry.Subscribe(context.Background(), r, at); err != nil {
 		p.t.Fatal(err)
 	}
 	if name, ok := protocol.ParseStream(at.Stream); ok && name.Meeting != "" {
-		p.settled(name.Meeting)
+		p.waitIdle(name.Meeting)
 	}
 }
 
-// seen lists messages shortly: the type, and the event's kind, code or
-// presence.
-func seen(all []protocol.Message) []string {
+// describe summarizes each message as its type, stream, and kind or code.
+func describe(all []protocol.Message) []string {
 	out := []string{}
 	for _, m := range all {
 		var body struct {
@@ -353,7 +350,7 @@ func seen(all []protocol.Message) []string {
 
 func expect(t tester, what string, got []protocol.Message, want ...string) {
 	t.Helper()
-	if s := seen(got); !slices.Equal(s, want) {
+	if s := describe(got); !slices.Equal(s, want) {
 		t.Errorf("%s:\ngot  %q\nwant %q", what, s, want)
 	}
 }
@@ -363,9 +360,9 @@ func withoutPresence(all []protocol.Message) []protocol.Message {
 	return slices.DeleteFunc(all, func(m protocol.Message) bool { return m.Type == protocol.TypePresence })
 }
 
-func (p *place) view(who, id string) map[string]protocol.StreamView {
+func (p *fixture) view(who, id string) map[string]protocol.StreamView {
 	p.t.Helper()
-	all, err := p.hall.View(context.Background(), who, id)
+	all, err := p.registry.View(context.Background(), who, id)
 	if err != nil {
 		p.t.Fatal(err)
 	}
@@ -376,27 +373,26 @@ func (p *place) view(who, id string) map[string]protocol.StreamView {
 	return out
 }
 
-// inRoom runs a test on a room in a bubble: time goes on when all wait, and a
-// goroutine that is left over fails the test.
-func inRoom(t *testing.T, test func(t *testing.T, p *place)) {
+// withFixture runs a test in a synctest bubble, with fake time and goroutine leak detection.
+func withFixture(t *testing.T, test func(t *testing.T, p *fixture)) {
 	synctest.Test(t, func(t *testing.T) {
-		p := newPlace(t)
-		defer func() { p.hall.Close() }()
+		p := newFixture(t)
+		defer func() { p.registry.Close() }()
 		test(t, p)
 	})
 }
 
-func same(t tester, what string, got, want any) {
+func assertEqual(t tester, what string, got, want any) {
 	t.Helper()
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("%s:\ngot  %+v\nwant %+v", what, got, want)
 	}
 }
 
-// settled waits until a meeting has handled what came in.
-func (p *place) settled(id string) {
+// waitIdle waits until a meeting has handled what came in.
+func (p *fixture) waitIdle(id string) {
 	p.t.Helper()
-	if _, err := p.hall.View(context.Background(), "desk", id); err != nil && !errors.As(err, new(*meeting.Refusal)) {
+	if _, err := p.registry.View(context.Background(), "desk", id); err != nil && !errors.As(err, new(*meeting.Refusal)) {
 		p.t.Fatal(err)
 	}
 }

@@ -12,18 +12,18 @@ import (
 
 // A person who sees nothing of a draft hands in a document for it; nobody but he
 // and the secretaries learns of it until it is approved.
-func TestADocumentIsHandedInForADraft(t *testing.T) { // [C34] [A8a] [H14]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.drafted()
-		p.files[hash("e")] = room.File{Pages: 3, Bytes: 300}
+func TestSubmissionToDraftMeeting(t *testing.T) { // [C34] [A8a] [H14]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.createDraft()
+		p.files[hash("e")] = room.FileInfo{Pages: 3, Bytes: 300}
 		in := meeting.Submit{Item: "i2", Submission: "h1", Hash: hash("e"), Name: "to-trinh.docx"}
-		if r := p.do("member", "m1", in); r.Code != protocol.CodeNotFound || p.hall.MayUpload("member") {
+		if r := p.do("member", "m1", in); r.Code != protocol.CodeNotFound || p.registry.MayUpload("member") {
 			t.Errorf("nobody asked him: %+v", r)
 		}
 		p.must("desk", "m1", meeting.RequestSubmission{Item: "i2", From: "member", Due: "2026-11-20"})
 		p.must("desk", "m1", meeting.RequestSubmission{Item: "i3", From: "guest", Due: "2026-11-19"})
-		same(t, "to hand in", p.hall.ToHandIn("member"), []protocol.SubmissionRequest{{Meeting: "m1", Item: "i2", Title: "Kín", MeetingTitle: "Phiên họp thường kỳ", Due: "2026-11-20", Awaited: true}})
-		if !p.hall.MayUpload("member") || p.hall.MayPrepare("member") || len(p.hall.Meetings("member")) != 0 {
+		assertEqual(t, "to hand in", p.registry.SubmissionRequests("member"), []protocol.SubmissionRequest{{Meeting: "m1", Item: "i2", Title: "Kín", MeetingTitle: "Phiên họp thường kỳ", Due: "2026-11-20", Awaited: true}})
+		if !p.registry.MayUpload("member") || p.registry.MayPrepare("member") || len(p.registry.Meetings("member")) != 0 {
 			t.Error("he may not upload, or more than that")
 		}
 		if r := p.must("member", "m1", in); len(r.Positions) != 0 {
@@ -35,16 +35,16 @@ func TestADocumentIsHandedInForADraft(t *testing.T) { // [C34] [A8a] [H14]
 		}
 		readers := func() (out []string) {
 			for _, who := range everybody {
-				if name, ok, err := p.hall.MayRead(context.Background(), who, "m1", "i2", hash("e")); ok && err == nil && name == "to-trinh.docx" {
+				if name, ok, err := p.registry.MayRead(context.Background(), who, "m1", "i2", hash("e")); ok && err == nil && name == "to-trinh.docx" {
 					out = append(out, who)
 				}
 			}
 			return out
 		}
-		same(t, "readers", readers(), []string{"desk", "member"})
-		same(t, "its stream", p.readable("desk/m1/i2"), []string{"desk"})
+		assertEqual(t, "readers", readers(), []string{"desk", "member"})
+		assertEqual(t, "its stream", p.allowedReaders("desk/m1/i2"), []string{"desk"})
 		p.reopen()
-		line := p.hall.ToHandIn("member")[0]
+		line := p.registry.SubmissionRequests("member")[0]
 		if line.Awaited || len(line.Submissions) != 1 || line.Submissions[0].Pages != 3 || line.Submissions[0].State != "" {
 			t.Errorf("after a restart: %+v", line)
 		}
@@ -53,14 +53,14 @@ func TestADocumentIsHandedInForADraft(t *testing.T) { // [C34] [A8a] [H14]
 			t.Errorf("the meeting reads %s", s)
 		}
 		p.must("desk", "m1", meeting.AcceptSubmission{Item: "i2", Submission: "h1", Document: "d9"})
-		same(t, "approved", readers(), []string{"desk", "deputy", "member"})
+		assertEqual(t, "approved", readers(), []string{"desk", "deputy", "member"})
 		p.must("desk", "m1", meeting.RemoveParticipant{Person: "member"})
-		if len(p.hall.ToHandIn("member")) != 0 || p.hall.MayUpload("member") {
+		if len(p.registry.SubmissionRequests("member")) != 0 || p.registry.MayUpload("member") {
 			t.Error("who takes part no more still hands in")
 		}
 		p.must("head", "m1", meeting.OpenSitting{})
 		p.must("head", "m1", meeting.Close{})
-		if len(p.hall.ToHandIn("guest")) != 0 {
+		if len(p.registry.SubmissionRequests("guest")) != 0 {
 			t.Error("for a closed meeting documents are waited for")
 		}
 	})

@@ -10,58 +10,57 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func sheetOf(n protocol.StreamName) meeting.LayerID {
+func layerIDOf(n protocol.StreamName) meeting.LayerID {
 	return meeting.LayerID{Item: meeting.ItemID(n.Item), Document: meeting.DocumentID(n.Document)}
 }
 
-// concealedEpoch is of what is told of a hidden layer. As no position of it
-// counts, whoever followed it is given the whole layer once it is shown.
-const concealedEpoch = "hidden"
+// hiddenLayerEpoch is the epoch sent for a hidden layer. It matches no real epoch, so subscribers get a full snapshot
+// once the layer is shown.
+const hiddenLayerEpoch = "hidden"
 
-// conceals reports whether a stream is of a layer that is hidden from a
-// person: its strokes do not travel to him.
-func (l *Live) conceals(who meeting.PersonID, name protocol.StreamName) bool {
-	return name.Document != "" && l.state.Layers[sheetOf(name)].Hidden && !l.state.MayChair(who)
+// isLayerHiddenFrom reports whether the stream is an annotation layer whose strokes must not be sent to who.
+func (l *MeetingActor) isLayerHiddenFrom(who meeting.PersonID, name protocol.StreamName) bool {
+	return name.Document != "" && l.state.Layers[layerIDOf(name)].Hidden && !l.state.MayChair(who)
 }
 
-// concealed says of a layer that it is hidden, and nothing else.
-func concealed(stream string) (protocol.Message, error) {
+// hiddenLayerMessage returns a snapshot that reveals only that the layer is hidden.
+func hiddenLayerMessage(stream string) (protocol.Message, error) {
 	data, err := json.Marshal(ink.Layer{Hidden: true})
-	return protocol.Message{Type: protocol.TypeStream, Stream: stream, Epoch: concealedEpoch, Snapshot: data}, err
+	return protocol.Message{Type: protocol.TypeStream, Stream: stream, Epoch: hiddenLayerEpoch, Snapshot: data}, err
 }
 
-// deliverInk passes on what concerns the strokes of a layer.
-func (l *Live) deliverInk(f *feed, fr *Frame) {
+// deliverInk sends a frame to the subscribers who may see the layer's strokes.
+func (l *MeetingActor) deliverInk(f *feed, fr *Frame) {
 	name, _ := protocol.ParseStream(f.name)
-	for r := range f.readers.all() {
-		if !l.conceals(meeting.PersonID(r.Person()), name) {
+	for r := range f.subscribers.all() {
+		if !l.isLayerHiddenFrom(meeting.PersonID(r.Person()), name) {
 			r.Deliver(fr)
 		}
 	}
 }
 
-// Bounds of what is being written between two frames of presence. What is
-// more is dropped: the finished strokes come as events.
+// Limits on in-progress stroke segments between two presence frames. The excess is dropped; finished strokes arrive as
+// events.
 const (
-	livePerWriter = 4
-	livePerLayer  = 128
+	maxLiveStrokesPerWriter = 4
+	maxLiveStrokesPerLayer  = 128
 )
 
-// writing takes a part of a stroke that somebody is writing on a shared layer.
-func (t *tell) writing(l *Live, f *feed) {
-	who := meeting.PersonID(t.reader.Person())
+// handleLiveStroke buffers a segment of a stroke that is being drawn on a shared layer.
+func (t *presenceRequest) handleLiveStroke(l *MeetingActor, f *feed) {
+	who := meeting.PersonID(t.subscriber.Person())
 	if t.body.Kind != protocol.PresenceInk || len(t.body.Strokes) != 1 || !l.state.MayAnnotate(who, meeting.ItemID(t.name.Item)) {
 		return
 	}
-	if layer := l.state.Layers[sheetOf(t.name)]; (layer.Locked || layer.Hidden) && !l.state.MayChair(who) {
+	if layer := l.state.Layers[layerIDOf(t.name)]; (layer.Locked || layer.Hidden) && !l.state.MayChair(who) {
 		return
 	}
 	s := t.body.Strokes[0]
-	if !sensible(s) {
+	if !isValidLiveStroke(s) {
 		return
 	}
 	s.By = string(who)
-	all := l.presence.live[f.name]
+	all := l.presence.liveStrokes[f.name]
 	mine, oldest := 0, -1
 	for i, o := range all {
 		if o.By == s.By {
@@ -71,17 +70,17 @@ func (t *tell) writing(l *Live, f *feed) {
 		}
 	}
 	switch {
-	case mine >= livePerWriter:
+	case mine >= maxLiveStrokesPerWriter:
 		all = append(all[:oldest], all[oldest+1:]...)
-	case len(all) >= livePerLayer:
+	case len(all) >= maxLiveStrokesPerLayer:
 		return
 	}
-	l.presence.live[f.name] = append(all, s)
+	l.presence.liveStrokes[f.name] = append(all, s)
 	l.presence.arm()
 }
 
-// sensible checks a part of a stroke as a stroke of its own.
-func sensible(s protocol.LiveStroke) bool {
+// isValidLiveStroke validates a segment as if it were a complete stroke.
+func isValidLiveStroke(s protocol.LiveStroke) bool {
 	if s.From < 0 || s.From > ink.MaxPoints || ink.Tool(s.Tool) == ink.Note || len(s.Ink) > 16*protocol.MaxLivePoints {
 		return false
 	}
@@ -93,12 +92,11 @@ func sensible(s protocol.LiveStroke) bool {
 	return err == nil && len(points) <= protocol.MaxLivePoints
 }
 
-// speakStrokes tells all who follow a layer what was written on it since the
-// last time: one frame for all writers.
-func (l *Live) speakStrokes() {
-	for stream, all := range l.presence.live {
-		delete(l.presence.live, stream)
-		if f, ok := l.feeds[stream]; ok && f.readers.len() > 0 {
+// flushLiveStrokes sends the buffered segments of each layer, in one frame for all writers.
+func (l *MeetingActor) flushLiveStrokes() {
+	for stream, all := range l.presence.liveStrokes {
+		delete(l.presence.liveStrokes, stream)
+		if f, ok := l.feeds[stream]; ok && f.subscribers.len() > 0 {
 			if fr := l.presenceFrame(stream, protocol.Presence{Kind: protocol.PresenceInk, Strokes: all}); fr != nil {
 				l.deliverInk(f, fr)
 			}
@@ -106,23 +104,22 @@ func (l *Live) speakStrokes() {
 	}
 }
 
-// pointing takes the presenter's pointer on the presented page.
-func (t *tell) pointing(l *Live, i *itemPresence) {
+// handleLaser records the presenter's laser pointer on the presented page.
+func (t *presenceRequest) handleLaser(l *MeetingActor, i *itemPresence) {
 	b := t.body
 	c := l.state.Contents[meeting.ItemID(t.name.Item)]
 	here := meeting.PageRef{Document: meeting.DocumentID(b.Document), Version: b.Version, Page: b.Page}
-	if c.Presenter != meeting.PersonID(t.reader.Person()) || here != c.Shown || !reachable(b.X) || !reachable(b.Y) {
+	if c.Presenter != meeting.PersonID(t.subscriber.Person()) || here != c.Shown || !isValidCoordinate(b.X) || !isValidCoordinate(b.Y) {
 		return
 	}
 	i.laser = &protocol.Presence{Kind: b.Kind, Document: b.Document, Version: b.Version, Page: b.Page, X: b.X, Y: b.Y, Off: b.Off}
 	l.presence.arm()
 }
 
-func reachable(x float64) bool { return x >= -ink.EdgeMargin && x <= ink.MaxCoordinate }
+func isValidCoordinate(x float64) bool { return x >= -ink.EdgeMargin && x <= ink.MaxCoordinate }
 
-// offPage refuses strokes that leave their page, where its size is known and
-// the page is for the writer.
-func (l *Live) offPage(who meeting.PersonID, c meeting.Command) *meeting.Refusal {
+// checkStrokeBounds refuses strokes outside their page, if the page size is known and the writer may see the page.
+func (l *MeetingActor) checkStrokeBounds(who meeting.PersonID, c meeting.Command) *meeting.Refusal {
 	var sheet meeting.LayerID
 	var strokes []ink.Stroke
 	switch c := c.(type) {
@@ -135,36 +132,36 @@ func (l *Live) offPage(who meeting.PersonID, c meeting.Command) *meeting.Refusal
 	}
 	doc, ok := l.batch.state.Contents[sheet.Item].Document(sheet.Document)
 	if !ok || len(strokes) > ink.MaxBatch || !l.batch.state.MaySee(who, sheet.Item) {
-		return nil // refused for that
+		return nil // Decide refuses these
 	}
 	for _, s := range strokes {
 		v, ok := doc.Version(s.Version)
 		if !ok || s.Page < 1 || s.Page > v.Pages {
 			continue
 		}
-		if sizes := l.sizesOf(v.Hash); s.Page <= len(sizes) && !s.OnPage(sizes[s.Page-1][0], sizes[s.Page-1][1]) {
+		if sizes := l.pageSizes(v.Hash); s.Page <= len(sizes) && !s.OnPage(sizes[s.Page-1][0], sizes[s.Page-1][1]) {
 			return &meeting.Refusal{Code: meeting.Invalid, What: "place of a point"}
 		}
 	}
 	return nil
 }
 
-// sizesKnown bounds the files whose pages' sizes are held.
-const sizesKnown = 500
+// maxCachedPageSizes limits the number of files whose page sizes are cached.
+const maxCachedPageSizes = 500
 
-// sizesOf are the sizes of a file's pages, asked for once.
-func (l *Live) sizesOf(hash string) [][2]float64 {
+// pageSizes returns the page sizes of a file, with caching.
+func (l *MeetingActor) pageSizes(hash string) [][2]float64 {
 	if sizes, ok := l.sizes[hash]; ok {
 		return sizes
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), commitWithin)
+	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
 	f, ok, err := l.opt.Files.File(ctx, hash)
 	if err != nil {
-		slog.Warn("sizes of pages not read", "owner", l.owner, "err", err)
+		slog.Warn("cannot read page sizes", "owner", l.owner, "err", err)
 		return nil
 	}
-	if l.sizes == nil || len(l.sizes) >= sizesKnown {
+	if l.sizes == nil || len(l.sizes) >= maxCachedPageSizes {
 		l.sizes = map[string][][2]float64{}
 	}
 	if !ok {

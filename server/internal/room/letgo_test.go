@@ -14,28 +14,27 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// What nobody follows is let go after a while, and comes back whole.
-func TestAMeetingThatNobodyFollowsIsLetGo(t *testing.T) {
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		r := p.joins("member", "item/m1/i1")
-		time.Sleep(10 * room.RestLook)
-		if got := p.hall.Running(); !slices.Equal(got, []string{"m1"}) {
+func TestIdleMeetingIsEvicted(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		r := p.join("member", "item/m1/i1")
+		time.Sleep(10 * room.IdleCheckInterval)
+		if got := p.registry.Running(); !slices.Equal(got, []string{"m1"}) {
 			t.Fatalf("running: %q, and somebody follows m1", got)
 		}
-		p.hall.Leave(r)
+		p.registry.UnsubscribeAll(r)
 		key := p.key("head")
 		first := <-p.send(key, "m1", show(3))
-		before, list := p.view("desk", "m1"), p.hall.Meetings("desk")
-		time.Sleep(3 * room.RestLook)
-		if got := p.hall.Running(); len(got) > 0 {
+		before, list := p.view("desk", "m1"), p.registry.Meetings("desk")
+		time.Sleep(3 * room.IdleCheckInterval)
+		if got := p.registry.Running(); len(got) > 0 {
 			t.Fatalf("still in memory: %q", got)
 		}
-		same(t, "the list", p.hall.Meetings("desk"), list)
-		same(t, "what is in it", p.view("desk", "m1"), before)
-		same(t, "the same command again", <-p.send(key, "m1", show(3)), first)
-		same(t, "and what is in it then", p.view("desk", "m1"), before)
-		r = p.joins("member", "item/m1/i1")
+		assertEqual(t, "the list", p.registry.Meetings("desk"), list)
+		assertEqual(t, "what is in it", p.view("desk", "m1"), before)
+		assertEqual(t, "the same command again", <-p.send(key, "m1", show(3)), first)
+		assertEqual(t, "and what is in it then", p.view("desk", "m1"), before)
+		r = p.join("member", "item/m1/i1")
 		r.take(t)
 		p.must("head", "m1", show(4))
 		expect(t, "the next page", withoutPresence(r.take(t)), "event item/m1/i1 page.shown")
@@ -43,34 +42,33 @@ func TestAMeetingThatNobodyFollowsIsLetGo(t *testing.T) {
 }
 
 // In a room that is in use devices leave all the time. That keeps no meeting but their own.
-func TestWhoLeavesKeepsOnlyHisOwnMeeting(t *testing.T) {
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		r := p.joins("member", "item/m1/i1")
-		time.Sleep(3*room.RestLook - time.Second)
-		p.hall.Leave(r)
+func TestDisconnectDoesNotDelayOtherEvictions(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		r := p.join("member", "item/m1/i1")
+		time.Sleep(3*room.IdleCheckInterval - time.Second)
+		p.registry.UnsubscribeAll(r)
 		time.Sleep(time.Minute)
-		same(t, "he may be back at once", p.hall.Running(), []string{"m1"})
+		assertEqual(t, "he may be back at once", p.registry.Running(), []string{"m1"})
 		for range 10 {
-			p.hall.Leave(&reader{who: "head"})
-			time.Sleep(room.RestLook / 4)
+			p.registry.UnsubscribeAll(&fakeSubscriber{who: "head"})
+			time.Sleep(room.IdleCheckInterval / 4)
 		}
-		if got := p.hall.Running(); len(got) > 0 {
+		if got := p.registry.Running(); len(got) > 0 {
 			t.Errorf("still in memory: %q", got)
 		}
 	})
 }
 
-// Who opens one old meeting after the other does not fill the memory meanwhile.
-func TestManyMeetingsAreLetGoSooner(t *testing.T) {
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		r := p.joins("member", "item/m1/i1")
-		const many = 10 * room.MeetingsHeld
+func TestEvictionIsFasterAboveLimit(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		r := p.join("member", "item/m1/i1")
+		const many = 10 * room.MaxResidentMeetings
 		for i := range many {
 			p.must("desk", fmt.Sprint("old", i), meeting.Create{Description: meeting.Description{Title: "Phiên họp cũ"}})
 			synctest.Wait()
-			if got := p.hall.Running(); len(got) > 3*room.MeetingsHeld || !slices.Contains(got, "m1") {
+			if got := p.registry.Running(); len(got) > 3*room.MaxResidentMeetings || !slices.Contains(got, "m1") {
 				t.Fatalf("after %d: %q", i, got)
 			}
 		}
@@ -85,50 +83,48 @@ func TestManyMeetingsAreLetGoSooner(t *testing.T) {
 	})
 }
 
-// A vote that ends by itself keeps its meeting, whoever is there.
-func TestAVoteUnderWayKeepsItsMeeting(t *testing.T) {
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
+func TestTimedVotePreventsEviction(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
 		long := plan(true, false)
-		long.Seconds = int((4 * room.RestLook).Seconds())
+		long.Seconds = int((4 * room.IdleCheckInterval).Seconds())
 		p.must("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: long})
 		p.must("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
-		time.Sleep(3 * room.RestLook)
-		if got := p.hall.Running(); len(got) != 1 {
+		time.Sleep(3 * room.IdleCheckInterval)
+		if got := p.registry.Running(); len(got) != 1 {
 			t.Fatalf("running: %q", got)
 		}
-		time.Sleep(4 * room.RestLook)
-		if got := p.hall.Running(); len(got) > 0 {
+		time.Sleep(4 * room.IdleCheckInterval)
+		if got := p.registry.Running(); len(got) > 0 {
 			t.Errorf("after the vote still in memory: %q", got)
 		}
-		if s := p.sight("head"); s.Voting.State != meeting.Tallied {
+		if s := p.voteView("head"); s.Voting.State != meeting.Tallied {
 			t.Errorf("the vote is %s", s.Voting.State)
 		}
 	})
 }
 
-// Whoever comes at the very moment at which a meeting is let go loses nothing.
-func TestWhoComesAsAMeetingIsLetGo(t *testing.T) { // [C5] [S3]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
+func TestRequestDuringEvictionIsNotLost(t *testing.T) { // [C5] [S3]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
 		start := p.view("head", "m1")["item/m1/i1"].Seq
 		const rounds, at = 50, 3
 		for i := range rounds {
-			p.hall.LetGo()
+			p.registry.EvictIdle()
 			p.view("head", "m1") // starts it: its second look is the first that finds it unasked
-			r := &reader{who: "member"}
+			r := &fakeSubscriber{who: "member"}
 			done := make(chan room.Result, at)
 			for n := range at {
 				go func() {
-					time.Sleep(2 * room.RestLook)
+					time.Sleep(2 * room.IdleCheckInterval)
 					if n == 0 {
-						if err := p.hall.Subscribe(context.Background(), r, protocol.Position{Stream: "item/m1/i1"}); err != nil {
+						if err := p.registry.Subscribe(context.Background(), r, protocol.Position{Stream: "item/m1/i1"}); err != nil {
 							t.Error(err)
 						}
 					}
-					err := p.hall.Submit(context.Background(), "m1", room.Command{
-						Key: room.Key{Person: "head", Client: "c", Command: string(rune('a'+n)) + time.Now().Format("150405")}, Actor: meeting.Actor{Person: "head"},
-						Wish: meeting.RecallFollowers{Item: "i1"}, Answer: func(r room.Result) { done <- r },
+					err := p.registry.Submit(context.Background(), "m1", room.Command{
+						Key: room.CommandKey{Person: "head", Client: "c", Command: string(rune('a'+n)) + time.Now().Format("150405")}, Actor: meeting.Actor{Person: "head"},
+						Payload: meeting.RecallFollowers{Item: "i1"}, OnResult: func(r room.Result) { done <- r },
 					})
 					if err != nil {
 						t.Error(err)
@@ -146,35 +142,34 @@ func TestWhoComesAsAMeetingIsLetGo(t *testing.T) { // [C5] [S3]
 			}
 			all := withoutPresence(r.take(t))
 			if len(all) == 0 || all[0].Type != protocol.TypeStream || all[0].Seq+uint64(len(all)-1) != now {
-				t.Fatalf("the reader has %q up to %d, want all to %d", seen(all), all[0].Seq, now)
+				t.Fatalf("the reader has %q up to %d, want all to %d", describe(all), all[0].Seq, now)
 			}
-			p.hall.Leave(r)
+			p.registry.UnsubscribeAll(r)
 		}
 	})
 }
 
-// absent lets meetings go while a file is looked at.
-type absent struct {
-	archive
-	letGo func()
+// evictingFiles evicts meetings during a file lookup.
+type evictingFiles struct {
+	fakeFiles
+	evict func()
 }
 
-func (a absent) File(ctx context.Context, hash string) (room.File, bool, error) {
-	a.letGo()
-	return a.archive.File(ctx, hash)
+func (a evictingFiles) File(ctx context.Context, hash string) (room.FileInfo, bool, error) {
+	a.evict()
+	return a.fakeFiles.File(ctx, hash)
 }
 
-// A command that is on its way while its meeting is let go starts it again.
-func TestACommandOnItsWayStartsTheMeetingAgain(t *testing.T) { // [C5]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		p.hall.Close()
+func TestInFlightCommandReloadsEvictedMeeting(t *testing.T) { // [C5]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		p.registry.Close()
 		times := 0
 		var err error
-		p.hall, err = room.Open(context.Background(), room.Options{Log: p.log, Now: time.Now, Files: absent{p.files, func() {
+		p.registry, err = room.Open(context.Background(), room.Options{Log: p.log, Now: time.Now, Files: evictingFiles{p.files, func() {
 			if times++; times == 1 {
-				p.hall.LetGo()
-				if got := p.hall.Running(); len(got) > 0 {
+				p.registry.EvictIdle()
+				if got := p.registry.Running(); len(got) > 0 {
 					t.Errorf("running: %q", got)
 				}
 			}
@@ -188,16 +183,15 @@ func TestACommandOnItsWayStartsTheMeetingAgain(t *testing.T) { // [C5]
 	})
 }
 
-// A secret vote that is cancelled while its last ballots are awaited holds nothing up.
-func TestACancelledVoteLetsItsMeetingGo(t *testing.T) {
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		p.ask(poll.Secret, nil)
+func TestCancelledVoteAllowsEviction(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		p.openVote(poll.Secret, nil)
 		p.must("member", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 		p.must("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 		p.must("head", "m1", meeting.CancelVote{Item: "i1", Vote: "v1", Reason: "Mở nhầm"})
-		time.Sleep(4 * room.RestLook)
-		if got := p.hall.Running(); len(got) > 0 {
+		time.Sleep(4 * room.IdleCheckInterval)
+		if got := p.registry.Running(); len(got) > 0 {
 			t.Errorf("still in memory: %q", got)
 		}
 	})

@@ -37,9 +37,9 @@ func decode(t tester, data []byte, into any) {
 }
 
 func TestTheRoster(t *testing.T) { // [T1] [T3]
-	inRoom(t, func(t *testing.T, p *place) {
-		ctx, lobby := context.Background(), p.hall.Lobby()
-		r := p.joins("member", "room")
+	withFixture(t, func(t *testing.T, p *fixture) {
+		ctx, lobby := context.Background(), p.registry.Roster()
+		r := p.join("member", "room")
 		expect(t, "joined", r.take(t), "stream room")
 		must(t, lobby.Do(ctx, roster.Actor{Person: "desk"}, roster.SetRoomName{Name: "Phòng họp số 1"}))
 		must(t, lobby.Do(ctx, roster.Actor{Person: "desk"}, person("new", false)))
@@ -63,21 +63,21 @@ func TestTheRoster(t *testing.T) { // [T1] [T3]
 		expect(t, "after refusals", r.take(t))
 		want := lobby.State()
 		p.reopen()
-		same(t, "after a restart", p.hall.Lobby().State(), want)
+		assertEqual(t, "after a restart", p.registry.Roster().State(), want)
 	})
 }
 
 func TestTheRosterIsDurableBeforeItIsVisible(t *testing.T) { // [C5] [C6]
-	inRoom(t, func(t *testing.T, p *place) {
-		ctx, lobby := context.Background(), p.hall.Lobby()
-		r := p.joins("member", "room")
+	withFixture(t, func(t *testing.T, p *fixture) {
+		ctx, lobby := context.Background(), p.registry.Roster()
+		r := p.join("member", "room")
 		r.take(t)
 		before := lobby.State()
 		release := p.log.hold()
 		done := make(chan error, 1)
 		go func() { done <- lobby.Do(ctx, owner, person("new", false)) }()
 		synctest.Wait()
-		same(t, "while the disk is writing", lobby.State(), before)
+		assertEqual(t, "while the disk is writing", lobby.State(), before)
 		expect(t, "while the disk is writing", r.take(t))
 		release()
 		must(t, <-done)
@@ -88,26 +88,24 @@ func TestTheRosterIsDurableBeforeItIsVisible(t *testing.T) { // [C5] [C6]
 		if err := lobby.Do(ctx, owner, person("other", false)); !errors.Is(err, room.ErrFull) {
 			t.Errorf("%v", err)
 		}
-		same(t, "after a full disk", lobby.State(), before)
+		assertEqual(t, "after a full disk", lobby.State(), before)
 		expect(t, "after a full disk", r.take(t))
 		must(t, lobby.Do(ctx, owner, person("other", false)))
 	})
 }
 
-// Somebody who does not wait for the answer takes nothing from the one who
-// writes it.
-func TestWhoeverAskedMayLeave(t *testing.T) {
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
+func TestCancelledCallerDoesNotRaceWithActor(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		defer cancel()
 		release := p.log.hold()
 		p.send(p.key("head"), "m1", show(2))
 		go func() { time.Sleep(2 * time.Second); release() }()
 		done := make(chan error, 3)
-		go func() { done <- p.hall.Lobby().Do(ctx, owner, person("new", true)) }()
-		go func() { _, err := p.hall.View(ctx, "head", "m1"); done <- err }()
-		go func() { _, _, err := p.hall.Sheet(ctx, "head", "m1", "i1", "d1"); done <- err }()
+		go func() { done <- p.registry.Roster().Do(ctx, owner, person("new", true)) }()
+		go func() { _, err := p.registry.View(ctx, "head", "m1"); done <- err }()
+		go func() { _, _, err := p.registry.PageBounds(ctx, "head", "m1", "i1", "d1"); done <- err }()
 		for range 3 {
 			if err := <-done; !errors.Is(err, context.DeadlineExceeded) {
 				t.Errorf("%v", err)
@@ -119,14 +117,14 @@ func TestWhoeverAskedMayLeave(t *testing.T) {
 
 // Since when a meeting sits, or has ended, does not move with what else changes in the list.
 func TestTheListSaysWhenASittingBeganAndEnded(t *testing.T) { // [H14]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.drafted()
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.createDraft()
 		p.must("desk", "m1", meeting.Publish{})
-		since := func() time.Time { return p.hall.Meetings("member")[0].Since }
-		same(t, "before the first", since(), time.Time{})
+		since := func() time.Time { return p.registry.Meetings("member")[0].Since }
+		assertEqual(t, "before the first", since(), time.Time{})
 		for _, c := range []meeting.Command{meeting.OpenSitting{}, meeting.EndSitting{}} {
 			time.Sleep(time.Hour)
-			at := p.hall.Now()
+			at := p.registry.Now()
 			p.must("head", "m1", c)
 			time.Sleep(time.Hour)
 			p.must("member", "m1", meeting.GiveRSVP{Reply: meeting.StandsIn, Name: c.Kind()})
@@ -138,42 +136,42 @@ func TestTheListSaysWhenASittingBeganAndEnded(t *testing.T) { // [H14]
 }
 
 func TestTheListOfMeetings(t *testing.T) { // [H14] [N4]
-	inRoom(t, func(t *testing.T, p *place) {
-		r := p.joins("member", "room")
+	withFixture(t, func(t *testing.T, p *fixture) {
+		r := p.join("member", "room")
 		r.take(t)
-		p.drafted()
+		p.createDraft()
 		p.must("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Họp sau", Starts: time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)}})
 		time.Sleep(time.Second)
 		expect(t, "many changes", r.take(t), "presence room meetings")
 		ids := func(who string) (out []string) {
-			for _, m := range p.hall.Meetings(who) {
+			for _, m := range p.registry.Meetings(who) {
 				out = append(out, m.ID)
 			}
 			return out
 		}
-		same(t, "desk", ids("desk"), []string{"m2", "m1"})
-		same(t, "clerk", ids("clerk"), []string{"m1"})
-		same(t, "member, of a draft", ids("member"), []string(nil))
+		assertEqual(t, "desk", ids("desk"), []string{"m2", "m1"})
+		assertEqual(t, "clerk", ids("clerk"), []string{"m1"})
+		assertEqual(t, "member, of a draft", ids("member"), []string(nil))
 		p.must("desk", "m1", meeting.Publish{})
-		same(t, "member", ids("member"), []string{"m1"})
-		same(t, "outsider", ids("outsider"), []string(nil))
-		line := p.hall.Meetings("head")[0]
+		assertEqual(t, "member", ids("member"), []string{"m1"})
+		assertEqual(t, "outsider", ids("outsider"), []string(nil))
+		line := p.registry.Meetings("head")[0]
 		want := protocol.MeetingSummary{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "published", Items: 3, Changed: line.Changed, Roles: []string{"chair"}, RSVP: protocol.RSVPPending}
-		same(t, "line", line, want)
-		list := p.hall.Meetings("desk")
+		assertEqual(t, "line", line, want)
+		list := p.registry.Meetings("desk")
 		p.reopen()
-		same(t, "after a restart", p.hall.Meetings("desk"), list)
+		assertEqual(t, "after a restart", p.registry.Meetings("desk"), list)
 		for who, may := range map[string]bool{"desk": true, "clerk": true, "head": false, "outsider": false, "nobody": false} {
-			if p.hall.MayUpload(who) != may || p.hall.MayPrepare(who) != may {
+			if p.registry.MayUpload(who) != may || p.registry.MayPrepare(who) != may {
 				t.Errorf("%s may upload: %v", who, !may)
 			}
 		}
 	})
 }
 
-func TestWhoIsNotOnTheRoster(t *testing.T) { // [C8]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.drafted()
+func TestUnknownPersonIsRefused(t *testing.T) { // [C8]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.createDraft()
 		create := meeting.Create{Description: meeting.Description{Title: "Họp"}}
 		for who, c := range map[string]meeting.Command{"nobody": show(1), "member": create} {
 			if r := p.do(who, "m3", c); r.Code != protocol.CodeNotAllowed {

@@ -8,64 +8,55 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Errors a Log may return, wrapped.
+// Errors that a Log may return, wrapped.
 var (
-	// ErrFull says that the disk is full. Nothing was written.
+	// ErrFull reports that the disk is full. Nothing was written.
 	ErrFull = errors.New("storage is full")
-	// ErrConflict says that a sequence number is taken: another server
-	// writes to the same log.
+	// ErrConflict reports that a sequence number or receipt already exists: another server writes to the log, or a
+	// command is a duplicate.
 	ErrConflict = errors.New("log: sequence conflict")
 )
 
-// Log keeps the events of all streams. The streams of one meeting (its own
-// and its items') have one owner, "meeting/ID"; the room's stream has the
-// owner "room".
+// Log is the durable event store. Streams are grouped by owner: all streams of a meeting have the owner "meeting/ID",
+// and the room's stream has the owner "room".
 type Log interface {
-	// Load returns what is kept of an owner's streams: the newest snapshots
-	// made by this reducer version, and for each stream the entries after its
-	// snapshot, in the order they were appended across the owner's streams.
-	// An owner that does not exist loads empty.
-	Load(ctx context.Context, owner string, reducer int) (Saved, error)
+	// Load returns an owner's newest snapshots for this reducer version, and the entries after each stream's snapshot
+	// in append order across streams. An unknown owner loads as empty.
+	Load(ctx context.Context, owner string, reducer int) (LoadResult, error)
 
-	// Append writes a batch durably and atomically, with those beside it: when it
-	// returns nil all of it survives a power cut; when it returns an error nothing
-	// of it is there. Entries of a stream have consecutive numbers after the last one
-	// kept, else ErrConflict.
+	// Append writes b and b.With atomically and durably. On success all of it survives a power cut; on error none of
+	// it is written. A stream's entries must continue its sequence without gaps, or Append returns ErrConflict.
 	Append(ctx context.Context, b Batch) error
 
-	// Receipt finds the receipt of a command that was answered before.
-	Receipt(ctx context.Context, owner string, k Key) (Receipt, bool, error)
+	// Receipt returns the stored receipt of a command, if any.
+	Receipt(ctx context.Context, owner string, k CommandKey) (Receipt, bool, error)
 
-	// Attached lists the streams of items to which a document with this
-	// content, by its hash, was ever attached or added as a version, the
-	// latest first.
-	Attached(ctx context.Context, hash string) (streams []string, err error)
+	// StreamsWithFile lists, latest first, the item streams to which the file with this hash was ever added as a
+	// document or version.
+	StreamsWithFile(ctx context.Context, hash string) (streams []string, err error)
 
-	// SaveSnapshots puts snapshots in the place of those that these streams of
-	// the owner had; those of its other streams stay. They are a cache: losing
-	// them loses nothing.
+	// SaveSnapshots replaces the snapshots of the given streams and leaves the owner's others alone. Snapshots are
+	// only a cache.
 	SaveSnapshots(ctx context.Context, owner string, reducer int, all []Snapshot) error
 
-	// Summaries lists the newest summary of every meeting.
+	// Summaries returns the latest summary of every meeting.
 	Summaries(ctx context.Context) ([]Summary, error)
 
-	// Tasks lists what is kept of tasks, by their ids.
-	Tasks(ctx context.Context, of TaskFilter) ([]TaskLine, error)
+	// Tasks returns the matching task rows, ordered by ID.
+	Tasks(ctx context.Context, of TaskFilter) ([]TaskRow, error)
 
-	// Epoch is the random name of this history. It is another one when the
-	// log is not the one that was closed last.
+	// Epoch returns the random name of this history. It changes when the log is not the one that was last closed.
 	Epoch(ctx context.Context) (string, error)
 
-	// Renew begins a new epoch, and returns its name.
-	Renew(ctx context.Context) (string, error)
+	// RenewEpoch starts a new epoch and returns its name.
+	RenewEpoch(ctx context.Context) (string, error)
 
-	// Inherited tells the epoch before the present one, and how much of a stream
-	// is from that; its name is empty where there was none. The person is whose
-	// notes the stream has, "" for streams of meetings.
-	Inherited(ctx context.Context, person, stream string) (protocol.Position, error)
+	// PreviousEpoch returns the previous epoch and how far the stream had advanced in it. The epoch is empty if there
+	// was none. person is the owner of a private notes stream, or "" for other streams.
+	PreviousEpoch(ctx context.Context, person, stream string) (protocol.Position, error)
 }
 
-// Entry is one event as it is kept.
+// Entry is a stored event.
 type Entry struct {
 	Stream  string
 	Seq     uint64 // from 1, without gaps, per stream
@@ -75,16 +66,16 @@ type Entry struct {
 	Body    []byte // {"kind":…,"v":…,"data":…}
 }
 
-// Key names a command: the same key is the same wish.
-type Key struct {
+// CommandKey is the idempotency key of a command.
+type CommandKey struct {
 	Person  string
 	Client  string
 	Command string
 }
 
-// Receipt is what a command was answered. Code is empty unless it was refused.
+// Receipt is the stored result of a command. Code is empty unless it was refused.
 type Receipt struct {
-	Key
+	CommandKey
 	Positions  []protocol.Position // Epoch is left empty
 	Code, What string
 }
@@ -96,50 +87,49 @@ type Snapshot struct {
 	State  []byte
 }
 
-// Summary is what the list of meetings needs to know of one.
+// Summary is a meeting's row in the meeting list.
 type Summary struct {
 	Meeting string
 	Changed time.Time
-	Body    []byte // JSON, up to the writer
+	Body    []byte // JSON, opaque to the Log
 }
 
-// Batch is what is written together.
+// Batch is the unit of an atomic write.
 type Batch struct {
 	Owner    string
 	Entries  []Entry
 	Receipts []Receipt
 	Summary  *Summary // nil: unchanged
-	Tasks    []TaskLine
-	// With are batches of other owners, which have none themselves.
+	Tasks    []TaskRow
+	// With holds batches of other owners to write in the same transaction. They must not be nested further.
 	With []Batch
 }
 
-// TaskLine is what lists of tasks, and those who remind of them, need to know of
-// one. A later line takes the place of an earlier one.
-type TaskLine struct {
+// TaskRow is the index row of a task, used for lists and reminders. A later row replaces an earlier one.
+type TaskRow struct {
 	Task string
-	// Top is the task that it came of, or itself: their events have one owner.
-	Top     string
-	Giver   string
-	Meeting string
-	Due     string   // 2006-01-02, or empty
-	People  []string // whom it concerns, in order, each once
-	Over    bool
-	Changed time.Time
-	Body    []byte // JSON, up to the writer
+	// Root is the top-level task of its family, possibly itself. A family's events share one owner.
+	Root     string
+	Assigner string
+	Meeting  string
+	Due      string   // 2006-01-02, or empty
+	People   []string // people involved, sorted and unique
+	Finished bool
+	Changed  time.Time
+	Body     []byte // JSON, opaque to the Log
 }
 
-// TaskFilter says which lines are meant: those for which all that is set is true.
+// TaskFilter selects the task rows that match all non-zero fields.
 type TaskFilter struct {
-	Task, Giver, Person, Meeting string
-	// Open leaves out what is over.
+	Task, Assigner, Person, Meeting string
+	// Open excludes finished tasks.
 	Open bool
 }
 
-// Saved is what Load returns.
-type Saved struct {
+// LoadResult is the result of Log.Load.
+type LoadResult struct {
 	Snapshots []Snapshot
 	Entries   []Entry
-	// Last is the latest time of all entries, also of those in the snapshots.
+	// Last is the time of the latest entry, including those covered by snapshots.
 	Last time.Time
 }

@@ -10,31 +10,29 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// presenceEvery is how often gathered presence is spoken: one frame for all
-// that has changed, so that a thousand readers cost a presenter no more than
-// one.
+// presenceEvery is how often presence changes are sent. They are coalesced into one frame, so the cost does not grow
+// with the audience.
 const presenceEvery = 50 * time.Millisecond
 
-// presence is what is true now and not history: who follows, and which part
-// of the page the presenter looks at.
+// presence holds transient state that is never logged: who follows the presenter, and the presenter's viewport.
 type presence struct {
-	timer  *time.Timer
-	armed  bool
-	byItem map[string]*itemPresence
-	live   map[string][]protocol.LiveStroke // by layer's stream, not yet spoken
+	timer       *time.Timer
+	armed       bool
+	byItem      map[string]*itemPresence
+	liveStrokes map[string][]protocol.LiveStroke // unsent segments by layer stream
 }
 
 type itemPresence struct {
-	following map[Reader]bool
-	view      *protocol.Presence
-	viewDirty bool
-	countsDue bool
-	laser     *protocol.Presence // not yet spoken
+	following   map[Subscriber]bool
+	view        *protocol.Presence
+	viewDirty   bool
+	countsDirty bool
+	laser       *protocol.Presence // not yet sent
 }
 
 func (p *presence) init() {
 	p.byItem = map[string]*itemPresence{}
-	p.live = map[string][]protocol.LiveStroke{}
+	p.liveStrokes = map[string][]protocol.LiveStroke{}
 	p.timer = time.NewTimer(time.Hour)
 	p.timer.Stop()
 }
@@ -52,18 +50,18 @@ func (p *presence) arm() {
 func (p *presence) item(id string) *itemPresence {
 	i, ok := p.byItem[id]
 	if !ok {
-		i = &itemPresence{following: map[Reader]bool{}}
+		i = &itemPresence{following: map[Subscriber]bool{}}
 		p.byItem[id] = i
 	}
 	return i
 }
 
-// joined tells who has come to an item where the presenter looks; the others know it.
-func (l *Live) joined(r Reader, name protocol.StreamName) {
+// sendInitialPresence sends the presenter's viewport to a new subscriber of an item.
+func (l *MeetingActor) sendInitialPresence(r Subscriber, name protocol.StreamName) {
 	i := l.presence.item(name.Item)
-	i.countsDue = true
+	i.countsDirty = true
 	l.presence.arm()
-	if i.view == nil || i.viewDirty { // all are about to be told
+	if i.view == nil || i.viewDirty { // the next flush sends it to everyone
 		return
 	}
 	if fr := l.presenceFrame(name.String(), *i.view); fr != nil {
@@ -71,19 +69,19 @@ func (l *Live) joined(r Reader, name protocol.StreamName) {
 	}
 }
 
-func (p *presence) left(item string, r Reader) {
+func (p *presence) removeSubscriber(item string, r Subscriber) {
 	i, ok := p.byItem[item]
 	if !ok {
 		return
 	}
 	if _, had := i.following[r]; had {
 		delete(i.following, r)
-		i.countsDue = true
+		i.countsDirty = true
 		p.arm()
 	}
 }
 
-// stateChanged forgets a view of a page that is no longer presented.
+// stateChanged clears the viewport of a page that is no longer presented.
 func (p *presence) stateChanged(s meeting.State) {
 	for id, i := range p.byItem {
 		shown := s.Contents[meeting.ItemID(id)].Shown
@@ -91,45 +89,45 @@ func (p *presence) stateChanged(s meeting.State) {
 			i.view = nil
 		}
 		if string(s.Current) == id {
-			i.countsDue = true
+			i.countsDirty = true
 			p.arm()
 		}
 	}
 }
 
-// tell is presence that came from a connection.
-type tell struct {
-	reader Reader
-	name   protocol.StreamName
-	body   protocol.Presence
+// presenceRequest is a presence update from a connection.
+type presenceRequest struct {
+	subscriber Subscriber
+	name       protocol.StreamName
+	body       protocol.Presence
 }
 
-func (t *tell) handle(l *Live) {
+func (t *presenceRequest) handle(l *MeetingActor) {
 	f, ok := l.feeds[t.name.String()]
 	if !ok {
 		return
 	}
-	if !f.readers.has(t.reader) {
+	if !f.subscribers.has(t.subscriber) {
 		return
 	}
 	if t.name.Document != "" {
-		t.writing(l, f)
+		t.handleLiveStroke(l, f)
 		return
 	}
 	i := l.presence.item(t.name.Item)
 	switch t.body.Kind {
 	case protocol.PresenceLaser:
-		t.pointing(l, i)
+		t.handleLaser(l, i)
 	case protocol.PresenceReading:
-		if was, had := i.following[t.reader]; !had || was != t.body.Following {
-			i.following[t.reader] = t.body.Following
-			i.countsDue = true
+		if was, had := i.following[t.subscriber]; !had || was != t.body.Following {
+			i.following[t.subscriber] = t.body.Following
+			i.countsDirty = true
 			l.presence.arm()
 		}
 	case protocol.PresenceView:
 		c := l.state.Contents[meeting.ItemID(t.name.Item)]
 		here := meeting.PageRef{Document: meeting.DocumentID(t.body.Document), Version: t.body.Version, Page: t.body.Page}
-		if c.Presenter != meeting.PersonID(t.reader.Person()) || here != c.Shown || !fraction(t.body.Top) || !fraction(t.body.Height) {
+		if c.Presenter != meeting.PersonID(t.subscriber.Person()) || here != c.Shown || !isFraction(t.body.Top) || !isFraction(t.body.Height) {
 			return
 		}
 		v := t.body
@@ -139,19 +137,19 @@ func (t *tell) handle(l *Live) {
 	}
 }
 
-func fraction(x float64) bool { return !math.IsNaN(x) && x >= 0 && x <= 1 }
+func isFraction(x float64) bool { return !math.IsNaN(x) && x >= 0 && x <= 1 }
 
-func (l *Live) speakPresence() {
+func (l *MeetingActor) flushPresence() {
 	l.presence.armed = false
-	l.speakStrokes()
+	l.flushLiveStrokes()
 	for id, i := range l.presence.byItem {
 		f, ok := l.feeds[protocol.ItemStream(l.id, id)]
 		if !ok {
 			continue
 		}
-		if i.countsDue {
-			i.countsDue = false
-			l.speakCounts(id, i, f)
+		if i.countsDirty {
+			i.countsDirty = false
+			l.sendFollowerCounts(id, i, f)
 		}
 		if i.laser != nil {
 			fr := l.presenceFrame(f.name, *i.laser)
@@ -169,9 +167,9 @@ func (l *Live) speakPresence() {
 	}
 }
 
-// speakCounts tells the presenter and whoever chairs how many people follow.
-// Several devices of one person count once, and follow if one of them does.
-func (l *Live) speakCounts(item string, i *itemPresence, f *feed) {
+// sendFollowerCounts sends follower counts to the presenter and the chair. A person with several devices counts once,
+// and follows if any device does.
+func (l *MeetingActor) sendFollowerCounts(item string, i *itemPresence, f *feed) {
 	presenter := l.state.Contents[meeting.ItemID(item)].Presenter
 	people := map[meeting.PersonID]bool{}
 	for r, following := range i.following {
@@ -193,7 +191,7 @@ func (l *Live) speakCounts(item string, i *itemPresence, f *feed) {
 	if fr == nil {
 		return
 	}
-	for r := range f.readers.all() {
+	for r := range f.subscribers.all() {
 		who := meeting.PersonID(r.Person())
 		if who == presenter || l.state.MayChair(who) {
 			r.Deliver(fr)
@@ -201,14 +199,14 @@ func (l *Live) speakCounts(item string, i *itemPresence, f *feed) {
 	}
 }
 
-func (l *Live) presenceFrame(stream string, p protocol.Presence) *Frame {
+func (l *MeetingActor) presenceFrame(stream string, p protocol.Presence) *Frame {
 	body, err := json.Marshal(p)
 	if err == nil {
 		var fr *Frame
-		if fr, err = l.make.frame(protocol.Message{Type: protocol.TypePresence, Stream: stream, Body: body}); err == nil {
+		if fr, err = l.encoder.frame(protocol.Message{Type: protocol.TypePresence, Stream: stream, Body: body}); err == nil {
 			return fr
 		}
 	}
-	slog.Error("presence not sent", "stream", stream, "err", err)
+	slog.Error("cannot encode presence message", "stream", stream, "err", err)
 	return nil
 }

@@ -10,9 +10,9 @@ import (
 )
 
 // The rule that a sitting is opened by is the committee's, whatever a client says.
-func TestAClientIsNotBelievedHowManyMustBeThere(t *testing.T) {
-	inRoom(t, func(t *testing.T, p *place) {
-		p.drafted()
+func TestClientQuorumRuleIsIgnored(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.createDraft()
 		p.must("desk", "m1", meeting.Publish{})
 		p.must("member", "m1", meeting.RecordPresence{As: attendance.Present})
 		p.must("head", "m1", meeting.OpenSitting{Rule: poll.Rule{Set: poll.SetStraw}})

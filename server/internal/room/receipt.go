@@ -7,39 +7,37 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// receiptCache keeps the newest receipts, so that a command sent twice in a
-// row is answered without asking the log.
+// receiptCache holds the newest receipts, so that a quick retry needs no log lookup.
 type receiptCache struct {
-	byKey map[Key]Receipt
-	order []Key
+	byKey map[CommandKey]Receipt
+	order []CommandKey
 }
 
 const (
-	receiptsKept = 2048
-	// quietKept bounds the answers that wait for a change to be kept with. The
-	// cache has at least as many of the newest.
-	quietKept = receiptsKept/2 - batchSize
+	maxCachedReceipts = 2048
+	// maxUnsavedReceipts limits the receipts waiting for the next write. The cache always holds at least that many.
+	maxUnsavedReceipts = maxCachedReceipts/2 - batchSize
 )
 
-func newReceiptCache() *receiptCache { return &receiptCache{byKey: map[Key]Receipt{}} }
+func newReceiptCache() *receiptCache { return &receiptCache{byKey: map[CommandKey]Receipt{}} }
 
 func (c *receiptCache) put(r Receipt) {
-	if _, ok := c.byKey[r.Key]; !ok {
-		c.order = append(c.order, r.Key)
+	if _, ok := c.byKey[r.CommandKey]; !ok {
+		c.order = append(c.order, r.CommandKey)
 	}
-	c.byKey[r.Key] = r
-	if len(c.order) > receiptsKept {
-		for _, k := range c.order[:receiptsKept/2] {
+	c.byKey[r.CommandKey] = r
+	if len(c.order) > maxCachedReceipts {
+		for _, k := range c.order[:maxCachedReceipts/2] {
 			delete(c.byKey, k)
 		}
-		c.order = append(c.order[:0:0], c.order[receiptsKept/2:]...)
+		c.order = append(c.order[:0:0], c.order[maxCachedReceipts/2:]...)
 	}
 }
 
-// recent finds what a command was answered in this batch, or lately.
-func (l *Live) recent(k Key) (Receipt, bool) {
+// recentReceipt looks up a receipt in the pending batch and the cache.
+func (l *MeetingActor) recentReceipt(k CommandKey) (Receipt, bool) {
 	for _, r := range l.batch.receipts {
-		if r.Key == k {
+		if r.CommandKey == k {
 			return r, true
 		}
 	}
@@ -47,19 +45,18 @@ func (l *Live) recent(k Key) (Receipt, bool) {
 	return r, ok
 }
 
-// receipt finds what a command was answered, lately or ever.
-func (l *Live) receipt(k Key) (Receipt, bool, error) {
-	if r, ok := l.recent(k); ok {
+// receipt looks up a receipt in memory, then in the log.
+func (l *MeetingActor) receipt(k CommandKey) (Receipt, bool, error) {
+	if r, ok := l.recentReceipt(k); ok {
 		return r, true, nil
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), commitWithin)
+	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
 	return l.opt.Log.Receipt(ctx, l.owner, k)
 }
 
-// tooEarly reports whether a command would overtake the one before it, which
-// the client is to give again first.
-func (l *Live) tooEarly(c *Command) bool {
+// isOutOfOrder reports whether c would overtake its predecessor, which the client must resend first.
+func (l *MeetingActor) isOutOfOrder(c *Command) bool {
 	if c.After == "" {
 		return false
 	}
@@ -69,41 +66,39 @@ func (l *Live) tooEarly(c *Command) bool {
 	return err != nil || !answered
 }
 
-// settled takes the receipts of commands that changed nothing. They are kept
-// with the next change, in one write with it: until then, the same command
-// finds the same meeting and means the same. After it, it would be carried out
-// late, over what came since.
-func (l *Live) settled(all []Receipt) {
+// deferReceipts queues the receipts of commands that changed nothing, to be written with the next change. Until then a
+// retry sees the same state and has the same result. After it, a retry without a receipt could overwrite newer
+// changes.
+func (l *MeetingActor) deferReceipts(all []Receipt) {
 	for _, r := range all {
 		l.receipts.put(r)
 	}
-	l.quiet = append(l.quiet, all...)
-	if len(l.quiet) > quietKept {
-		l.keepQuiet()
+	l.unsavedReceipts = append(l.unsavedReceipts, all...)
+	if len(l.unsavedReceipts) > maxUnsavedReceipts {
+		l.flushReceipts()
 	}
 }
 
-// keepQuiet keeps the answers for which no change has come. It reports whether
-// none is left.
-func (l *Live) keepQuiet() bool {
-	if len(l.quiet) == 0 {
+// flushReceipts writes the deferred receipts and reports whether it succeeded.
+func (l *MeetingActor) flushReceipts() bool {
+	if len(l.unsavedReceipts) == 0 {
 		return true
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), commitWithin)
+	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	if err := l.opt.Log.Append(ctx, Batch{Owner: l.owner, Receipts: l.quiet}); err != nil {
-		// What they were about has not changed since: carried out again, they change nothing.
-		slog.Warn("answers not kept", "owner", l.owner, "answers", len(l.quiet), "err", err)
-		if len(l.quiet) > quietKept {
-			l.quiet = nil
+	if err := l.opt.Log.Append(ctx, Batch{Owner: l.owner, Receipts: l.unsavedReceipts}); err != nil {
+		// Losing them is harmless for now: the state is unchanged, so a retry still changes nothing.
+		slog.Warn("cannot save command receipts", "owner", l.owner, "answers", len(l.unsavedReceipts), "err", err)
+		if len(l.unsavedReceipts) > maxUnsavedReceipts {
+			l.unsavedReceipts = nil
 		}
 		return false
 	}
-	l.quiet = nil
+	l.unsavedReceipts = nil
 	return true
 }
 
-// result is what a receipt answers.
+// result converts the receipt to a Result.
 func (r Receipt) result(epoch string) Result {
 	if r.Code != "" {
 		return Result{Code: r.Code, What: r.What}

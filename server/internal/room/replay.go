@@ -33,9 +33,9 @@ type Replay interface {
 func NewReplay(owner string) Replay {
 	name, ok := protocol.ParseStream(owner)
 	switch {
-	case owner == lobbyOwner:
+	case owner == rosterOwner:
 		return &rosterReplay{}
-	case strings.HasPrefix(owner, familyStreams):
+	case strings.HasPrefix(owner, familyStreamPrefix):
 		return &TasksReplay{book: task.List{}.Unbounded(), family: true}
 	case ok && name.IsTasks():
 		return &TasksReplay{}
@@ -69,9 +69,9 @@ func (r *MeetingReplay) Check(s Snapshot) error {
 	if err != nil {
 		return err
 	}
-	name, sealed, _ := parseKept(s.Stream)
+	name, sealed, _ := parseLogStream(s.Stream)
 	return sameState(s.State, want, func(data []byte) ([]byte, error) {
-		state, err := restored(meeting.State{}, name, sealed, data)
+		state, err := restoreSnapshot(meeting.State{}, name, sealed, data)
 		if err != nil {
 			return nil, err
 		}
@@ -120,14 +120,13 @@ func (r *TasksReplay) Check(s Snapshot) error {
 	return CheckSnapshot(s.State, r.current(), task.Restore)
 }
 
-// Lines returns the rows that a family contributes to the task list. A person's
-// stream contributes none.
-func (r *TasksReplay) Lines() (out []TaskLine, err error) {
+// Rows returns the rows that a family contributes to the task list. A person's stream contributes none.
+func (r *TasksReplay) Rows() (out []TaskRow, err error) {
 	if !r.family {
 		return nil, nil
 	}
 	for _, t := range r.current().All() {
-		line, err := lineOf(t)
+		line, err := taskRowOf(t)
 		if err != nil {
 			return nil, err
 		}
@@ -136,11 +135,10 @@ func (r *TasksReplay) Lines() (out []TaskLine, err error) {
 	return out, nil
 }
 
-// CheckTaskLine returns an error unless a stored row of the task list is equivalent
-// to a replayed one.
-func CheckTaskLine(stored, want TaskLine) error {
-	columns := func(l TaskLine) string {
-		return fmt.Sprintf("%q %q %v %d", []string{l.Task, l.Top, l.Giver, l.Meeting, l.Due}, l.People, l.Over, l.Changed.UnixMilli())
+// CheckTaskRow returns an error unless a stored row of the task list is equivalent to a replayed one.
+func CheckTaskRow(stored, want TaskRow) error {
+	columns := func(l TaskRow) string {
+		return fmt.Sprintf("%q %q %v %d", []string{l.Task, l.Root, l.Assigner, l.Meeting, l.Due}, l.People, l.Finished, l.Changed.UnixMilli())
 	}
 	if columns(stored) != columns(want) {
 		return ErrDiffers
@@ -151,7 +149,7 @@ func CheckTaskLine(stored, want TaskLine) error {
 type rosterReplay struct{ state roster.State }
 
 // Reducer implements Replay.
-func (*rosterReplay) Reducer() int { return lobbyReducer }
+func (*rosterReplay) Reducer() int { return rosterReducer }
 
 // Apply implements Replay.
 func (r *rosterReplay) Apply(e Entry) error {

@@ -15,85 +15,82 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// TestReplayEqualsLive lets random people give random commands, with a disk
-// that fails at times and a server that starts again. The room after a restart
-// is the room before it, for everybody; it is what the log folds to; and a
-// command given again, whatever it was answered, is answered the same and
-// changes nothing.
+// TestReplayEqualsLive runs random commands with disk failures and restarts. The state must survive restarts and equal
+// a replay of the log, and retried commands must get the same result without changing anything.
 func TestReplayEqualsLive(t *testing.T) { // [R3] [C4] [C6]
 	rapid.Check(t, func(t *rapid.T) {
-		p := newPlace(t)
-		defer func() { p.hall.Close() }()
+		p := newFixture(t)
+		defer func() { p.registry.Close() }()
 		if rapid.Bool().Draw(t, "begun") {
-			p.opened()
+			p.openSitting()
 		}
-		all := []given{}
+		all := []issuedCommand{}
 		for range rapid.IntRange(1, 40).Draw(t, "steps") {
 			switch rapid.IntRange(0, 19).Draw(t, "step") {
 			case 0:
-				p.sameAfterRestart(p.reopen)
+				p.checkSameAfterRestart(p.reopen)
 			case 4:
-				p.sameAfterRestart(p.crash)
+				p.checkSameAfterRestart(p.crash)
 			case 5:
-				p.sameAfterRestart(p.hall.LetGo)
+				p.checkSameAfterRestart(p.registry.EvictIdle)
 			case 1:
 				p.log.FailNext(errors.New("broken"))
 			case 2:
 				if len(all) > 0 {
-					p.sameAgain(rapid.SampledFrom(all).Draw(t, "again"))
+					p.checkRetryResult(rapid.SampledFrom(all).Draw(t, "again"))
 				}
 			case 3:
-				who := rapid.SampledFrom(roll).Draw(t, "person")
+				who := rapid.SampledFrom(testPeople).Draw(t, "person")
 				who.Name = rapid.SampledFrom([]string{"Một", "Hai"}).Draw(t, "name")
-				_ = p.hall.Lobby().Do(context.Background(), owner, setPerson(who)) // the disk may fail
+				_ = p.registry.Roster().Do(context.Background(), owner, setPerson(who)) // the disk may fail
 			default:
-				g := draw(t)
-				g.result = <-p.send(g.key, g.meeting, g.wish)
-				again := slices.ContainsFunc(all, func(o given) bool { return o.key == g.key && o.meeting == g.meeting })
+				g := drawCommand(t)
+				g.result = <-p.send(g.key, g.meeting, g.cmd)
+				again := slices.ContainsFunc(all, func(o issuedCommand) bool { return o.key == g.key && o.meeting == g.meeting })
 				if !again && g.result.Code != protocol.CodeUnavailable && g.result.What != "meeting" { // nobody keeps what a meeting that is not there was asked
 					all = append(all, g)
 				}
 			}
 		}
-		p.sameAfterRestart(p.crash)
-		p.sameAfterRestart(p.reopen)
-		p.sameAfterRestart(p.hall.LetGo)
-		before := p.look()
+		p.checkSameAfterRestart(p.crash)
+		p.checkSameAfterRestart(p.reopen)
+		p.checkSameAfterRestart(p.registry.EvictIdle)
+		before := p.observe()
 		for _, g := range all {
-			p.sameAgain(g)
+			p.checkRetryResult(g)
 		}
-		same(t, "after all was given again", p.look(), before)
+		assertEqual(t, "after all was given again", p.observe(), before)
 	})
 }
 
-// given is a command and its answer.
-type given struct {
-	key     room.Key
+// issuedCommand is a command and its answer.
+type issuedCommand struct {
+	key     room.CommandKey
 	meeting string
-	wish    meeting.Command
+	cmd     meeting.Command
 	result  room.Result
 }
 
-func (p *place) sameAgain(g given) {
+func (p *fixture) checkRetryResult(g issuedCommand) {
 	p.t.Helper()
 	if len(g.result.Positions) > 0 || !p.log.lostAnswers() {
-		same(p.t, "given again", <-p.send(g.key, g.meeting, g.wish), g.result)
+		assertEqual(p.t, "given again", <-p.send(g.key, g.meeting, g.cmd), g.result)
 	}
 }
 
-// outlook is all that anybody can see of the room.
-type outlook struct {
+// observation is everything that clients can see of the room.
+type observation struct {
 	views  map[string]map[string]protocol.StreamView
 	lists  map[string][]protocol.MeetingSummary
 	roster any
 }
 
-func (p *place) look() outlook {
-	o := outlook{map[string]map[string]protocol.StreamView{}, map[string][]protocol.MeetingSummary{}, p.hall.Lobby().State()}
+func (p *fixture) observe() observation {
+	o := observation{map[string]map[string]protocol.StreamView{}, map[string][]protocol.MeetingSummary{}, p.registry.Roster().State()}
 	for _, who := range everybody {
-		o.lists[who] = p.hall.Meetings(who)
+		o.lists[who] = p.registry.Meetings(who)
 		for _, id := range []string{"m1", "m2"} {
-			all, err := p.hall.View(context.Background(), who, id)
+			all, err := p.registry.View(context.Background(), who, id)
 			if err != nil && !errors.As(err, new(*meeting.Refusal)) {
 				p.t.Fatal(err)
 			}
@@ -108,14 +105,14 @@ func (p *place) look() outlook {
 	return o
 }
 
-func (p *place) sameAfterRestart(restart func()) {
+func (p *fixture) checkSameAfterRestart(restart func()) {
 	p.t.Helper()
-	before := p.look()
-	p.isWhatTheLogFoldsTo()
+	before := p.observe()
+	p.checkMatchesReplay()
 	restart()
-	after := p.look()
-	same(p.t, "the roster after a restart", after.roster, before.roster)
-	same(p.t, "the lists after a restart", after.lists, before.lists)
+	after := p.observe()
+	assertEqual(p.t, "the roster after a restart", after.roster, before.roster)
+	assertEqual(p.t, "the lists after a restart", after.lists, before.lists)
 	for _, who := range everybody {
 		for stream, was := range before.views[who] {
 			now := after.views[who][stream]
@@ -129,7 +126,7 @@ func (p *place) sameAfterRestart(restart func()) {
 	}
 }
 
-func (p *place) isWhatTheLogFoldsTo() {
+func (p *fixture) checkMatchesReplay() {
 	p.t.Helper()
 	const noReducer = -1 // so that every entry is read
 	summaries, err := p.log.Summaries(context.Background())
@@ -171,8 +168,8 @@ func (p *place) isWhatTheLogFoldsTo() {
 	}
 }
 
-// draw draws a command that often makes sense, by somebody who often may.
-func draw(t *rapid.T) given {
+// drawCommand generates a command that is often valid and permitted.
+func drawCommand(t *rapid.T) issuedCommand {
 	pick := func(label string, all ...string) string { return rapid.SampledFrom(all).Draw(t, label) }
 	who := pick("who", "desk", "desk", "desk", "clerk", "head", "head", "head", "deputy", "member", "guest", "wall", "outsider")
 	someone := meeting.PersonID(pick("someone", "clerk", "head", "deputy", "member", "guest", "outsider"))
@@ -184,7 +181,7 @@ func draw(t *rapid.T) given {
 	page := rapid.IntRange(1, 10).Draw(t, "page")
 	state := meeting.ItemState(pick("state", "running", "running", "done", "suspended", "postponed", "withdrawn", "waiting"))
 	function := meeting.Role(pick("function", "chair", "secretary", "guest", "projector"))
-	wishes := []meeting.Command{
+	cmds := []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: brief.Title}}, meeting.Describe{Description: meeting.Description{Title: brief.Title}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: someone, Roles: []meeting.Role{function}}},
 		meeting.RemoveParticipant{Person: someone},
@@ -205,16 +202,16 @@ func draw(t *rapid.T) given {
 	}
 	vote := meeting.VoteID(pick("vote", "v1", "v2"))
 	mine := ballot(page)
-	wishes = append(wishes, meeting.PrepareVote{Item: item, Vote: vote, Plan: plan(yes, page%2 == 0)}, meeting.OpenVote{Item: item, Vote: vote},
+	cmds = append(cmds, meeting.PrepareVote{Item: item, Vote: vote, Plan: plan(yes, page%2 == 0)}, meeting.OpenVote{Item: item, Vote: vote},
 		meeting.CastVote{Item: item, Vote: vote, Ballot: mine}, meeting.CastVote{Item: item, Vote: vote, Ballot: mine},
 		meeting.CloseVote{Item: item, Vote: vote}, meeting.AnnounceVote{Item: item, Vote: vote}, meeting.RequestFloor{Item: item})
 	if rapid.IntRange(0, 30).Draw(t, "the end") == 0 {
-		wishes = []meeting.Command{meeting.Close{}}
+		cmds = []meeting.Command{meeting.Close{}}
 	}
-	return given{
-		key:     room.Key{Person: who, Client: pick("client", "c1", "c2"), Command: fmt.Sprint("k", rapid.Uint64().Draw(t, "command"))},
+	return issuedCommand{
+		key:     room.CommandKey{Person: who, Client: pick("client", "c1", "c2"), Command: fmt.Sprint("k", rapid.Uint64().Draw(t, "command"))},
 		meeting: pick("meeting", "m1", "m1", "m1", "m1", "m2"),
-		wish:    rapid.SampledFrom(wishes).Draw(t, "wish"),
+		cmd:     rapid.SampledFrom(cmds).Draw(t, "wish"),
 	}
 }
 

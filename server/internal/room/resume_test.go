@@ -14,19 +14,19 @@ import (
 )
 
 // stream takes the one stream message that a subscription is answered by.
-func stream(t tester, r *reader) protocol.Message {
+func stream(t tester, r *fakeSubscriber) protocol.Message {
 	t.Helper()
 	all := withoutPresence(r.take(t))
 	if len(all) != 1 || all[0].Type != protocol.TypeStream {
-		t.Fatalf("got %q", seen(all))
+		t.Fatalf("got %q", describe(all))
 	}
 	return all[0]
 }
 
 func TestAReaderGetsASnapshotThenEveryEvent(t *testing.T) { // [S3] [R3]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		r := p.joins("member", "item/m1/i1")
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		r := p.join("member", "item/m1/i1")
 		m := stream(t, r)
 		if m.Epoch != "epoch-1" || m.Seq == 0 || len(m.Events) != 0 {
 			t.Fatalf("%+v", m)
@@ -59,8 +59,8 @@ func event(t tester, m protocol.Message) meeting.Event {
 }
 
 func TestResume(t *testing.T) { // [R2]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
 		start := p.view("member", "m1")["item/m1/i1"].Seq
 		for i := range uint64(protocol.MaxResume) {
 			p.must("head", "m1", show(2+int(i%2)))
@@ -68,7 +68,7 @@ func TestResume(t *testing.T) { // [R2]
 		last := start + protocol.MaxResume
 		check := func(when string, cases map[string]resumed) {
 			for name, c := range cases {
-				r := &reader{who: "member"}
+				r := &fakeSubscriber{who: "member"}
 				c.at.Stream = "item/m1/i1"
 				p.subscribe(r, c.at)
 				m := stream(t, r)
@@ -102,24 +102,23 @@ func TestResume(t *testing.T) { // [R2]
 	})
 }
 
-// A log that was set back gives its numbers a second time: whoever holds some
-// of the first must not go on with them.
-func TestADeviceWithMoreThanTheLog(t *testing.T) { // [R1]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
+// A rolled-back log reuses sequence numbers, so clients holding the old ones must not resume.
+func TestClientAheadOfLogRenewsEpoch(t *testing.T) { // [R1]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
 		const item = "item/m1/i1"
 		seq := p.view("member", "m1")[item].Seq
 		told := 0
-		p.hall.Epoch().OnNew(func() { told++ })
+		p.registry.Epoch().OnRenew(func() { told++ })
 		ask := func(who, name, epoch string, seq uint64) protocol.Message {
-			r := &reader{who: who}
+			r := &fakeSubscriber{who: who}
 			p.subscribe(r, protocol.Position{Stream: name, Epoch: epoch, Seq: seq})
 			return stream(t, r)
 		}
 		for _, m := range []protocol.Message{
 			ask("member", item, "epoch-0", seq+1), ask("outsider", item, "epoch-1", seq+1), ask("member", item, "epoch-1", seq),
 		} {
-			if m.Epoch == "" && m.Code == "" || told > 0 || p.hall.Epoch().Name() != "epoch-1" {
+			if m.Epoch == "" && m.Code == "" || told > 0 || p.registry.Epoch().Name() != "epoch-1" {
 				t.Errorf("%+v proves nothing", m)
 			}
 		}
@@ -140,11 +139,11 @@ func TestADeviceWithMoreThanTheLog(t *testing.T) { // [R1]
 			}
 		}
 		p.reopen()
-		if is := p.hall.Epoch().Name(); is != m.Epoch {
+		if is := p.registry.Epoch().Name(); is != m.Epoch {
 			t.Errorf("after a restart the epoch is %s, not %s", is, m.Epoch)
 		}
 		ask("member", "meeting/m2", m.Epoch, 7)
-		if p.hall.Epoch().Name() == m.Epoch {
+		if p.registry.Epoch().Name() == m.Epoch {
 			t.Error("a meeting is missing, and nothing was noticed")
 		}
 	})
@@ -157,8 +156,8 @@ type resumed struct {
 }
 
 func TestNobodyIsResumedAcrossAPublicTitle(t *testing.T) { // [R4]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.drafted()
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.createDraft()
 		p.must("desk", "m1", meeting.Publish{})
 		p.must("desk", "m1", meeting.AddItem{ID: "i9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Nhân sự chủ chốt"}})
 		before := p.view("member", "m1")["meeting/m1"]
@@ -166,7 +165,7 @@ func TestNobodyIsResumedAcrossAPublicTitle(t *testing.T) { // [R4]
 		p.must("desk", "m1", meeting.SetAudience{ID: "i9", Restricted: true})
 		p.must("desk", "m1", meeting.MoveItem{ID: "i1"})
 		for _, when := range []string{"live", "after a crash"} {
-			r := &reader{who: "member"}
+			r := &fakeSubscriber{who: "member"}
 			p.subscribe(r, protocol.Position{Stream: "meeting/m1", Epoch: before.Epoch, Seq: before.Seq})
 			m := stream(t, r)
 			if data, _ := json.Marshal(m); m.Snapshot == nil || strings.Contains(string(data), "chủ chốt") {
@@ -177,10 +176,10 @@ func TestNobodyIsResumedAcrossAPublicTitle(t *testing.T) { // [R4]
 	})
 }
 
-func TestASlowReaderHoldsUpNobody(t *testing.T) { // [R7]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		slow, quick := p.joins("member", "item/m1/i1"), p.joins("deputy", "item/m1/i1")
+func TestSlowSubscriberDoesNotBlockOthers(t *testing.T) { // [R7]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		slow, quick := p.join("member", "item/m1/i1"), p.join("deputy", "item/m1/i1")
 		at := stream(t, slow)
 		quick.take(t)
 		p.must("head", "m1", show(2))
@@ -194,8 +193,8 @@ func TestASlowReaderHoldsUpNobody(t *testing.T) { // [R7]
 		if n := len(withoutPresence(quick.take(t))); n != 7 {
 			t.Errorf("the other one got %d events", n)
 		}
-		p.hall.Leave(slow)
-		again := &reader{who: "member"}
+		p.registry.UnsubscribeAll(slow)
+		again := &fakeSubscriber{who: "member"}
 		p.subscribe(again, protocol.Position{Stream: at.Stream, Epoch: at.Epoch, Seq: at.Seq + 1})
 		if m := stream(t, again); len(m.Events) != 6 || m.Snapshot != nil {
 			t.Errorf("resumed with %d events", len(m.Events))
@@ -204,11 +203,11 @@ func TestASlowReaderHoldsUpNobody(t *testing.T) { // [R7]
 }
 
 func TestOneEncodingForManyReaders(t *testing.T) {
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		var all []*reader
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		var all []*fakeSubscriber
 		for range 50 {
-			all = append(all, p.joins("member", "item/m1/i1"))
+			all = append(all, p.join("member", "item/m1/i1"))
 		}
 		for _, r := range all {
 			r.take(t)
@@ -232,31 +231,30 @@ func TestOneEncodingForManyReaders(t *testing.T) {
 }
 
 func TestUnsubscribeAndLeave(t *testing.T) { // [S4]
-	inRoom(t, func(t *testing.T, p *place) {
+	withFixture(t, func(t *testing.T, p *fixture) {
 		ctx := context.Background()
-		p.opened()
-		r := p.joins("member", "room", "meeting/m1", "item/m1/i1")
+		p.openSitting()
+		r := p.join("member", "room", "meeting/m1", "item/m1/i1")
 		r.take(t)
-		must(t, p.hall.Unsubscribe(ctx, r, "item/m1/i1"))
-		must(t, p.hall.Unsubscribe(ctx, r, "item/m9/i1"))
-		must(t, p.hall.Unsubscribe(ctx, r, "no such stream"))
+		must(t, p.registry.Unsubscribe(ctx, r, "item/m1/i1"))
+		must(t, p.registry.Unsubscribe(ctx, r, "item/m9/i1"))
+		must(t, p.registry.Unsubscribe(ctx, r, "no such stream"))
 		p.must("head", "m1", show(2))
 		p.must("head", "m1", meeting.PauseSitting{})
 		expect(t, "after unsubscribe", withoutPresence(r.take(t)), "event meeting/m1 sitting.paused")
-		p.hall.Leave(r)
+		p.registry.UnsubscribeAll(r)
 		p.must("head", "m1", meeting.ResumeSitting{})
-		must(t, p.hall.Lobby().Do(ctx, owner, person("new", false)))
+		must(t, p.registry.Roster().Do(ctx, owner, person("new", false)))
 		expect(t, "after leaving", r.take(t))
-		must(t, p.hall.Unsubscribe(ctx, r, "room"))
+		must(t, p.registry.Unsubscribe(ctx, r, "room"))
 	})
 }
 
-// What is missed may be little in number, and more than a message takes: who got
-// it all the same would lose the connection, and come back to the same.
+// A few missed events can exceed the message size limit. Sending them would disconnect the client on every retry.
 func TestMissedEventsFitIntoAMessage(t *testing.T) { // [R2]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		p.must("head", "m1", write(t, "first"))
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		p.must("head", "m1", addStroke(t, "first"))
 		var points []ink.Point
 		for i := range ink.MaxPoints {
 			points = append(points, ink.Point{X: 100 + float64(i*7919%397), Y: 100 + float64(i*7907%397), Millis: i * 100})
@@ -265,14 +263,14 @@ func TestMissedEventsFitIntoAMessage(t *testing.T) { // [R2]
 		for size := 0; size < protocol.MaxResumeSize; {
 			var ids []string
 			for i := range 100 {
-				s := write(t, fmt.Sprint(size, "-", i))
+				s := addStroke(t, fmt.Sprint(size, "-", i))
 				s.Stroke.Ink = long
 				p.must("head", "m1", s)
 				ids, size = append(ids, s.Stroke.ID), size+len(long)
 			}
 			p.must("head", "m1", meeting.EraseStrokes{Item: "i1", Document: "d1", IDs: ids})
 		}
-		r := &reader{who: "member"}
+		r := &fakeSubscriber{who: "member"}
 		p.subscribe(r, protocol.Position{Stream: layer, Epoch: "epoch-1", Seq: 1})
 		if m := stream(t, r); m.Snapshot == nil || len(m.Events) > 0 {
 			t.Errorf("%d events", len(m.Events))
@@ -280,14 +278,13 @@ func TestMissedEventsFitIntoAMessage(t *testing.T) { // [R2]
 	})
 }
 
-// What waits for a device is as much as it is sent, however large the stream is.
-func TestAResumedStreamWeighsWhatIsSent(t *testing.T) {
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
+func TestResumeFrameWeightMatchesEvents(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
 		seq := p.view("member", "m1")["item/m1/i1"].Seq
 		p.must("head", "m1", show(2))
-		p.joins("member", "item/m1/i1").take(t) // the snapshot is encoded, and its size known
-		r := &reader{who: "member"}
+		p.join("member", "item/m1/i1").take(t) // the snapshot is encoded, and its size known
+		r := &fakeSubscriber{who: "member"}
 		p.subscribe(r, protocol.Position{Stream: "item/m1/i1", Epoch: "epoch-1", Seq: seq + 1})
 		if n := r.frames[0].Weight(); n != 0 {
 			t.Errorf("%d bytes for who has missed nothing", n)

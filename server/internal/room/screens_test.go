@@ -12,38 +12,38 @@ import (
 	"phonghop/shared/roster"
 )
 
-// hang puts a big screen into the room that takes part in no meeting.
-func (p *place) hang(who string, kind roster.Kind) {
+// addAccount puts a big screen into the room that takes part in no meeting.
+func (p *fixture) addAccount(who string, kind roster.Kind) {
 	p.t.Helper()
 	person := roster.Person{ID: roster.PersonID(who), Kind: kind, Name: "Màn hình " + who}
-	if err := p.hall.Lobby().Do(context.Background(), roster.Actor{Owner: true}, roster.SetPerson{Person: person}); err != nil {
+	if err := p.registry.Roster().Do(context.Background(), roster.Actor{Owner: true}, roster.SetPerson{Person: person}); err != nil {
 		p.t.Fatal(err)
 	}
 }
 
-// listed are the ids of the meetings that somebody's list has.
-func (p *place) listed(who string) (ids []string) {
-	for _, m := range p.hall.Meetings(who) {
+// listedMeetings are the ids of the meetings that somebody's list has.
+func (p *fixture) listedMeetings(who string) (ids []string) {
+	for _, m := range p.registry.Meetings(who) {
 		ids = append(ids, m.ID)
 	}
 	return ids
 }
 
-func TestARoomsScreenIsSentWhatTheRoomMaySee(t *testing.T) { // [A1a]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.hang("left", roster.KindProjector)
-		p.hang("right", roster.KindProjector)
-		p.drafted()
+func TestProjectorReceivesPublicStreams(t *testing.T) { // [A1a]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.addAccount("left", roster.KindProjector)
+		p.addAccount("right", roster.KindProjector)
+		p.createDraft()
 		for _, screen := range []string{"left", "right"} {
-			same(t, "drafts on "+screen, p.listed(screen), []string(nil))
-			same(t, "a draft's streams for "+screen, len(p.view(screen, "m1")), 0)
+			assertEqual(t, "drafts on "+screen, p.listedMeetings(screen), []string(nil))
+			assertEqual(t, "a draft's streams for "+screen, len(p.view(screen, "m1")), 0)
 		}
 		p.must("desk", "m1", meeting.Publish{})
-		same(t, "published", p.listed("left"), []string{"m1"})
-		same(t, "streams before the sitting", len(p.view("left", "m1")), 1)
+		assertEqual(t, "published", p.listedMeetings("left"), []string{"m1"})
+		assertEqual(t, "streams before the sitting", len(p.view("left", "m1")), 1)
 		p.must("head", "m1", meeting.OpenSitting{})
 		p.must("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
-		both := []*reader{p.joins("left", "meeting/m1", "item/m1/i1"), p.joins("right", "meeting/m1", "item/m1/i1", "item/m1/i2")}
+		both := []*fakeSubscriber{p.join("left", "meeting/m1", "item/m1/i1"), p.join("right", "meeting/m1", "item/m1/i1", "item/m1/i2")}
 		for _, r := range both {
 			r.take(t)
 		}
@@ -51,24 +51,24 @@ func TestARoomsScreenIsSentWhatTheRoomMaySee(t *testing.T) { // [A1a]
 		for _, r := range both {
 			expect(t, r.who, withoutPresence(r.take(t)), "event item/m1/i1 page.shown")
 		}
-		if _, ok, err := p.hall.MayRead(context.Background(), "left", "m1", "i1", hash("a")); !ok || err != nil {
+		if _, ok, err := p.registry.MayRead(context.Background(), "left", "m1", "i1", hash("a")); !ok || err != nil {
 			t.Errorf("the presented document: %v, %v", ok, err)
 		}
 		p.must("head", "m1", meeting.EndSitting{})
-		same(t, "streams after the sitting", len(p.view("left", "m1")), 1)
+		assertEqual(t, "streams after the sitting", len(p.view("left", "m1")), 1)
 		p.must("head", "m1", meeting.Close{})
-		same(t, "just closed", p.listed("left"), []string{"m1"})
+		assertEqual(t, "just closed", p.listedMeetings("left"), []string{"m1"})
 		time.Sleep(24 * time.Hour)
-		same(t, "the day after", p.listed("left"), []string(nil))
-		same(t, "the member's", p.listed("member"), []string{"m1"})
+		assertEqual(t, "the day after", p.listedMeetings("left"), []string(nil))
+		assertEqual(t, "the member's", p.listedMeetings("member"), []string{"m1"})
 	})
 }
 
-func TestNothingOfARestrictedItemIsSentToTheRoomsScreen(t *testing.T) { // [A1a] [A4]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.hang("left", roster.KindProjector)
-		p.opened()
-		r := p.joins("left", "meeting/m1", "item/m1/i1", "item/m1/i2", "item/m1/i3")
+func TestProjectorReceivesNoRestrictedItem(t *testing.T) { // [A1a] [A4]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.addAccount("left", roster.KindProjector)
+		p.openSitting()
+		r := p.join("left", "meeting/m1", "item/m1/i1", "item/m1/i2", "item/m1/i3")
 		all := r.take(t)
 		p.must("desk", "m1", meeting.PassChair{To: "deputy"})
 		p.must("deputy", "m1", meeting.SetItemState{Item: "i2", To: meeting.Running})
@@ -82,7 +82,7 @@ func TestNothingOfARestrictedItemIsSentToTheRoomsScreen(t *testing.T) { // [A1a]
 				t.Errorf("it says: %s", text)
 			}
 		}
-		if _, ok, err := p.hall.MayRead(context.Background(), "left", "m1", "i2", hash("b")); ok || err != nil {
+		if _, ok, err := p.registry.MayRead(context.Background(), "left", "m1", "i2", hash("b")); ok || err != nil {
 			t.Errorf("the restricted document: %v, %v", ok, err)
 		}
 		// One that becomes restricted while it is on the wall.
@@ -100,32 +100,32 @@ func TestNothingOfARestrictedItemIsSentToTheRoomsScreen(t *testing.T) { // [A1a]
 	})
 }
 
-func TestAnAccountThatIsNoScreenAnyMoreIsSentNothing(t *testing.T) {
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		p.hang("left", roster.KindPerson)
-		r := p.joins("left", "meeting/m1")
+func TestFormerProjectorIsUnsubscribed(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		p.addAccount("left", roster.KindPerson)
+		r := p.join("left", "meeting/m1")
 		expect(t, "a person", r.take(t), "stream meeting/m1 "+protocol.CodeNotFound)
-		p.hang("left", roster.KindProjector)
+		p.addAccount("left", roster.KindProjector)
 		synctest.Wait()
-		r = p.joins("left", "meeting/m1", "item/m1/i1")
+		r = p.join("left", "meeting/m1", "item/m1/i1")
 		r.take(t)
-		p.hang("left", roster.KindPerson)
+		p.addAccount("left", roster.KindPerson)
 		synctest.Wait()
-		same(t, "dropped", len(withoutPresence(r.take(t))), 2)
+		assertEqual(t, "dropped", len(withoutPresence(r.take(t))), 2)
 		p.must("head", "m1", show(2))
 		expect(t, "afterwards", withoutPresence(r.take(t)))
-		same(t, "the list", p.listed("left"), []string(nil))
+		assertEqual(t, "the list", p.listedMeetings("left"), []string(nil))
 	})
 }
 
-func TestTheRoomsScreenIsNobodyWhoFollows(t *testing.T) { // [N5]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.hang("left", roster.KindProjector)
-		p.opened()
-		head := p.joins("head", "item/m1/i1")
+func TestProjectorIsNotCountedAsFollower(t *testing.T) { // [N5]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.addAccount("left", roster.KindProjector)
+		p.openSitting()
+		head := p.join("head", "item/m1/i1")
 		for _, who := range []string{"left", "wall", "member"} {
-			p.tell(p.joins(who, "item/m1/i1"), "item/m1/i1", protocol.Presence{Kind: protocol.PresenceReading, Following: true})
+			p.sendPresence(p.join(who, "item/m1/i1"), "item/m1/i1", protocol.Presence{Kind: protocol.PresenceReading, Following: true})
 		}
 		time.Sleep(time.Second)
 		var last string
@@ -134,6 +134,6 @@ func TestTheRoomsScreenIsNobodyWhoFollows(t *testing.T) { // [N5]
 				last = string(m.Body)
 			}
 		}
-		same(t, "followers", last, `{"kind":"followers","follow":1}`)
+		assertEqual(t, "followers", last, `{"kind":"followers","follow":1}`)
 	})
 }

@@ -6,15 +6,14 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// sealedPrefix begins the names of the streams that stay with the server: one
-// for each item with hidden ballots or results. They are kept like any other,
-// and the protocol has no name for them, so that nobody can ask for one.
+// sealedPrefix starts the names of server-only streams, one per item with hidden ballots or results. They are stored
+// like other streams, but the protocol cannot name them, so no client can subscribe.
 const sealedPrefix = "sealed/"
 
 func sealedStream(meeting, item string) string { return sealedPrefix + meeting + "/" + item }
 
-// parseKept parses the name of a stream in the log.
-func parseKept(stream string) (name protocol.StreamName, sealed, ok bool) {
+// parseLogStream parses a stream name from the log, including sealed streams.
+func parseLogStream(stream string) (name protocol.StreamName, sealed, ok bool) {
 	if rest, yes := strings.CutPrefix(stream, sealedPrefix); yes {
 		name, ok = protocol.ParseStream("item/" + rest)
 		return name, true, ok && name.Item != ""

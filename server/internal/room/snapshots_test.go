@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// saves notes which streams' snapshots are stored, and may hold them up.
-func (d *disk) saves(hold chan struct{}) (stored func() []string) {
+// recordSnapshots notes which streams' snapshots are stored, and may hold them up.
+func (d *faultyLog) recordSnapshots(hold chan struct{}) (stored func() []string) {
 	all := map[string]int{}
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -33,13 +33,12 @@ func (d *disk) saves(hold chan struct{}) (stored func() []string) {
 	}
 }
 
-// Nobody waits for a snapshot, and only streams that have moved on get one.
-func TestSnapshotsAreInNobodysWay(t *testing.T) {
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
+func TestSnapshotsDoNotBlockCommands(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
 		p.reopen() // all are stored
 		hold := make(chan struct{})
-		stored := p.log.saves(hold)
+		stored := p.log.recordSnapshots(hold)
 		for i := range 1100 {
 			p.must("head", "m1", show(2+i%2)) // also while one is being stored
 		}
@@ -56,12 +55,12 @@ func TestSnapshotsAreInNobodysWay(t *testing.T) {
 		if len(saved.Snapshots) < 2 || len(saved.Entries) > 1000 {
 			t.Errorf("%d snapshots, %d entries", len(saved.Snapshots), len(saved.Entries))
 		}
-		p.hall.Close()
+		p.registry.Close()
 		if got := stored(); !slices.Equal(got, []string{"item/m1/i1"}) {
 			t.Errorf("at the end stored %q", got)
 		}
 		p.open()
-		p.hall.Close()
+		p.registry.Close()
 		if got := stored(); len(got) > 0 {
 			t.Errorf("stored %q, and nothing has happened", got)
 		}

@@ -8,63 +8,61 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// subscribe adds a reader to one of the meeting's streams and tells it where
-// the stream stands, in one step, so that it misses nothing in between.
-type subscribe struct {
-	reader Reader
-	name   protocol.StreamName
-	at     protocol.Position
+// subscribeRequest subscribes to a stream and sends its current position in one step, so that no event is missed.
+type subscribeRequest struct {
+	subscriber Subscriber
+	name       protocol.StreamName
+	at         protocol.Position
 }
 
-func (s *subscribe) handle(l *Live) {
+func (s *subscribeRequest) handle(l *MeetingActor) {
 	stream := s.name.String()
-	who := meeting.PersonID(s.reader.Person())
-	// What is decided and not yet durable comes as events, as to all others: a
-	// crowd that joins has no commit of its own for each of its streams. Only who
-	// may not read the stream yet waits for what was decided before he asked.
+	who := meeting.PersonID(s.subscriber.Person())
+	// Pending changes arrive later as events, so a burst of subscriptions does not force a commit each. Commit only if
+	// the subscriber has no access yet, as a pending command may grant it.
 	if !mayRead(l.state, who, s.name) {
 		l.commit()
 	}
 	if !mayRead(l.state, who, s.name) {
-		s.tell(refusedStream(stream, protocol.CodeNotFound))
+		s.reply(refusedStream(stream, protocol.CodeNotFound))
 		return
 	}
 	f := l.feed(stream)
-	if l.conceals(who, s.name) {
-		msg, err := concealed(stream)
+	if l.isLayerHiddenFrom(who, s.name) {
+		msg, err := hiddenLayerMessage(stream)
 		if err != nil {
-			slog.Error("stream not sent", "stream", stream, "err", err)
+			slog.Error("cannot encode stream message", "stream", stream, "err", err)
 			return
 		}
-		s.tell(msg)
+		s.reply(msg)
 	} else {
-		s.reader.Deliver(f.standing(s.reader, s.at, l.make, l.snapshotOf(stream)))
+		s.subscriber.Deliver(f.subscribeResponse(s.subscriber, s.at, l.encoder, l.snapshotEncoder(stream)))
 	}
-	f.readers.add(s.reader)
-	if ofItem(s.name) {
-		l.joined(s.reader, s.name)
+	f.subscribers.add(s.subscriber)
+	if isItemStream(s.name) {
+		l.sendInitialPresence(s.subscriber, s.name)
 	}
 }
 
-// tell answers with a short message.
-func (s *subscribe) tell(msg protocol.Message) {
-	fr, err := maker{}.frame(msg)
+// reply sends a short message to the subscriber.
+func (s *subscribeRequest) reply(msg protocol.Message) {
+	fr, err := frameEncoder{}.frame(msg)
 	if err != nil {
-		slog.Error("stream not sent", "stream", msg.Stream, "err", err)
+		slog.Error("cannot encode stream message", "stream", msg.Stream, "err", err)
 		return
 	}
-	s.reader.Deliver(fr)
+	s.subscriber.Deliver(fr)
 }
 
-// ofItem reports whether a stream is an item's own, whose readers are counted.
-func ofItem(name protocol.StreamName) bool {
+// isItemStream reports whether name is an item's main stream, whose subscribers are counted.
+func isItemStream(name protocol.StreamName) bool {
 	return name.Item != "" && name.Document == "" && !name.Desk
 }
 
 func mayRead(s meeting.State, who meeting.PersonID, name protocol.StreamName) bool {
 	switch {
 	case name.Private:
-		return false // the meeting knows nobody's notes
+		return false // private notes are not part of the meeting
 	case name.Person != "":
 		return s.MaySeeInbox(who, meeting.PersonID(name.Person))
 	case name.Absence:
@@ -73,14 +71,14 @@ func mayRead(s meeting.State, who meeting.PersonID, name protocol.StreamName) bo
 		return s.MaySeeSecretariat(who, meeting.ItemID(name.Item))
 	case name.Item == "":
 		return s.MaySeeMeeting(who)
-	case name.Document != "" && !s.HasLayerDocument(sheetOf(name)):
+	case name.Document != "" && !s.HasLayerDocument(layerIDOf(name)):
 		return false
 	}
 	return s.MaySee(who, meeting.ItemID(name.Item))
 }
 
-// streamsFor are those of a meeting that somebody may read, without the layers.
-func streamsFor(s meeting.State, id string, who meeting.PersonID) []protocol.StreamName {
+// readableStreams lists the streams of a meeting that who may read, except annotation layers.
+func readableStreams(s meeting.State, id string, who meeting.PersonID) []protocol.StreamName {
 	names := []protocol.StreamName{{Meeting: id}}
 	for _, item := range s.Agenda {
 		names = append(names, protocol.StreamName{Meeting: id, Item: string(item)})
@@ -92,46 +90,46 @@ func streamsFor(s meeting.State, id string, who meeting.PersonID) []protocol.Str
 	return slices.DeleteFunc(names, func(n protocol.StreamName) bool { return !mayRead(s, who, n) })
 }
 
-// unsubscribe takes a reader off one stream, or off all of them.
-type unsubscribe struct {
-	reader Reader
-	stream string // empty: all
+// unsubscribeRequest removes a subscriber from one stream or from all.
+type unsubscribeRequest struct {
+	subscriber Subscriber
+	stream     string // empty: all
 }
 
-func (u *unsubscribe) handle(l *Live) {
+func (u *unsubscribeRequest) handle(l *MeetingActor) {
 	for name, f := range l.feeds {
 		if u.stream == "" || u.stream == name {
-			f.readers.remove(u.reader)
-			if n, ok := protocol.ParseStream(name); ok && ofItem(n) {
-				l.presence.left(n.Item, u.reader)
+			f.subscribers.remove(u.subscriber)
+			if n, ok := protocol.ParseStream(name); ok && isItemStream(n) {
+				l.presence.removeSubscriber(n.Item, u.subscriber)
 			}
 		}
 	}
 }
 
-// dropExcluded takes readers off the streams that are no longer for them.
-func (l *Live) dropExcluded() {
+// dropExcluded unsubscribes everyone who has lost access to a stream.
+func (l *MeetingActor) dropExcluded() {
 	for stream, f := range l.feeds {
-		if f.readers.len() == 0 {
+		if f.subscribers.len() == 0 {
 			continue
 		}
 		name, _ := protocol.ParseStream(stream)
 		var fr *Frame
-		for _, r := range slices.Collect(f.readers.all()) {
+		for _, r := range slices.Collect(f.subscribers.all()) {
 			if mayRead(l.state, meeting.PersonID(r.Person()), name) {
 				continue
 			}
 			if fr == nil {
 				var err error
-				fr, err = l.make.frame(protocol.Message{Type: protocol.TypeDropped, Stream: stream, Code: protocol.CodeNotFound})
+				fr, err = l.encoder.frame(protocol.Message{Type: protocol.TypeDropped, Stream: stream, Code: protocol.CodeNotFound})
 				if err != nil {
-					slog.Error("drop not sent", "stream", stream, "err", err)
+					slog.Error("cannot encode dropped message", "stream", stream, "err", err)
 					return
 				}
 			}
-			f.readers.remove(r)
-			if ofItem(name) {
-				l.presence.left(name.Item, r)
+			f.subscribers.remove(r)
+			if isItemStream(name) {
+				l.presence.removeSubscriber(name.Item, r)
 			}
 			r.Deliver(fr)
 		}

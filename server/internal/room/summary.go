@@ -16,12 +16,12 @@ import (
 // replay, so a new field needs the stored rows rebuilt (see audit.EnsureBaseline).
 type summaryBody struct {
 	protocol.MeetingSummary
-	People map[string][]string `json:"people"` // functions by person
-	// Answers has what those invited said about coming, by person.
+	People map[string][]string `json:"people"` // roles by person
+	// Answers holds the replies to the invitation, by person.
 	Answers map[string]string `json:"answers,omitempty"`
-	// Due says that the meeting has to run for its votes.
+	// Due is true if the meeting must run to close or count a vote.
 	Due bool `json:"due,omitempty"`
-	// ToHandIn has what documents are to be handed in, by person.
+	// ToHandIn holds the open submission requests, by person.
 	ToHandIn map[string][]protocol.SubmissionRequest `json:"to_hand_in,omitempty"`
 }
 
@@ -34,7 +34,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		},
 		People:  make(map[string][]string, len(s.People)),
 		Answers: map[string]string{},
-		Due:     due(s), ToHandIn: toHandIn(id, s),
+		Due:     hasPendingVote(s), ToHandIn: submissionRequests(id, s),
 	}
 	if n := len(s.Sittings); n > 0 {
 		b.Since = s.Sittings[n-1].Ended
@@ -43,11 +43,11 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		}
 	}
 	for id, p := range s.People {
-		functions := make([]string, len(p.Roles))
+		roles := make([]string, len(p.Roles))
 		for i, f := range p.Roles {
-			functions[i] = string(f)
+			roles[i] = string(f)
 		}
-		b.People[string(id)] = functions
+		b.People[string(id)] = roles
 		if a, ok := s.RSVPs[id]; ok {
 			b.Answers[string(id)] = string(a.Reply)
 		} else if s.MayRSVP(id) {
@@ -61,9 +61,9 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 	return out, nil
 }
 
-// listed reports whether an event may change the summary. Those that come often
-// while people meet do not, and cost nothing for each participant.
-func listed(e meeting.Event) bool {
+// affectsSummary reports whether an event may change the summary. Frequent in-sitting events do not, which avoids work
+// per participant.
+func affectsSummary(e meeting.Event) bool {
 	if e.Document != "" || e.Sealed {
 		return false
 	}
@@ -77,34 +77,33 @@ func listed(e meeting.Event) bool {
 	return true
 }
 
-// seenBy is the line of the list that a person gets, if any.
-func (b summaryBody) seenBy(person string, changed Summary) (protocol.MeetingSummary, bool) {
-	functions, ok := b.People[person]
+// forPerson returns the list entry for person, and whether they may see it.
+func (b summaryBody) forPerson(person string, changed Summary) (protocol.MeetingSummary, bool) {
+	roles, ok := b.People[person]
 	if !ok {
 		return protocol.MeetingSummary{}, false
 	}
 	out := b.MeetingSummary
-	out.Roles, out.RSVP = functions, b.Answers[person]
+	out.Roles, out.RSVP = roles, b.Answers[person]
 	out.Changed = changed.Changed
-	if slices.Contains(functions, string(meeting.Secretary)) {
+	if slices.Contains(roles, string(meeting.Secretary)) {
 		return out, true
 	}
 	out.TakenOver = protocol.TakenOver{}
 	return out, out.Phase != string(meeting.Draft)
 }
 
-// Meetings lists the meetings a person takes part in, the latest first; to a big
-// screen of the room all that it may show.
-func (h *Hall) Meetings(person string) []protocol.MeetingSummary {
-	wall := slices.Contains(h.lobby.Screens(), roster.PersonID(person))
+// Meetings lists person's meetings, latest first. For a projector it lists all meetings that it may show.
+func (h *Registry) Meetings(person string) []protocol.MeetingSummary {
+	wall := slices.Contains(h.rosterActor.Projectors(), roster.PersonID(person))
 	now := h.Now()
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	out := []protocol.MeetingSummary{}
 	for _, s := range h.summaries {
-		line, ok := s.body.seenBy(person, s.Summary)
+		line, ok := s.body.forPerson(person, s.Summary)
 		if _, takesPart := s.body.People[person]; wall && !takesPart {
-			line, ok = s.body.onScreen(s.Summary, now)
+			line, ok = s.body.forProjector(s.Summary, now)
 		}
 		if ok {
 			out = append(out, line)
@@ -116,31 +115,30 @@ func (h *Hall) Meetings(person string) []protocol.MeetingSummary {
 	return out
 }
 
-// unfinished is how long a meeting that is over is offered to other secretaries:
-// conclusions may still be missing.
-const unfinished = 90 * 24 * time.Hour
+// takeOverWindow is how long a closed meeting is still offered to other secretaries, as conclusions may be missing.
+const takeOverWindow = 90 * 24 * time.Hour
 
-// Others lists the meetings of which a person is no secretary, with who is: the
-// first to start first, and after them those that were over lately, the last first.
-func (h *Hall) Others(person string) (out []protocol.TakeoverCandidate) {
+// OtherMeetings lists the meetings of which person is not a secretary, with their secretaries: unfinished ones by
+// start time, then recently closed ones, latest first.
+func (h *Registry) OtherMeetings(person string) (out []protocol.TakeoverCandidate) {
 	now := h.Now()
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for id, s := range h.summaries {
 		secretaries := []string{}
-		for who, functions := range s.body.People {
-			if slices.Contains(functions, string(meeting.Secretary)) {
+		for who, roles := range s.body.People {
+			if slices.Contains(roles, string(meeting.Secretary)) {
 				secretaries = append(secretaries, who)
 			}
 		}
-		if closed(s.body.Phase) && now.Sub(s.Changed) >= unfinished || s.body.Discarded != "" || slices.Contains(secretaries, person) {
+		if isClosed(s.body.Phase) && now.Sub(s.Changed) >= takeOverWindow || s.body.Discarded != "" || slices.Contains(secretaries, person) {
 			continue
 		}
 		slices.Sort(secretaries)
 		out = append(out, protocol.TakeoverCandidate{ID: id, Title: s.body.Title, Phase: s.body.Phase, Starts: s.body.Starts, Secretaries: secretaries})
 	}
 	slices.SortFunc(out, func(a, b protocol.TakeoverCandidate) int {
-		if over := closed(a.Phase); over != closed(b.Phase) {
+		if over := isClosed(a.Phase); over != isClosed(b.Phase) {
 			if over {
 				return 1
 			}
@@ -153,41 +151,39 @@ func (h *Hall) Others(person string) (out []protocol.TakeoverCandidate) {
 	return out
 }
 
-func closed(phase string) bool { return phase == string(meeting.Closed) }
+func isClosed(phase string) bool { return phase == string(meeting.Closed) }
 
-// ListChanged lets the devices know that the answer with the list of meetings
-// is another one.
-func (h *Hall) ListChanged() { h.lobby.meetingsChanged() }
+// NotifyListChanged notifies devices that they should fetch the meeting list again.
+func (h *Registry) NotifyListChanged() { h.rosterActor.meetingsChanged() }
 
-// summarised is called by a meeting's goroutine after a commit that changed
-// what the list shows.
-func (h *Hall) summarised(s Summary) {
-	if err := h.keepSummary(s); err == nil {
-		h.lobby.meetingsChanged()
+// onSummary is called by an actor after a commit that changed its summary.
+func (h *Registry) onSummary(s Summary) {
+	if err := h.cacheSummary(s); err == nil {
+		h.rosterActor.meetingsChanged()
 	}
 }
 
-func (h *Hall) keepSummary(s Summary) error {
+func (h *Registry) cacheSummary(s Summary) error {
 	e := summaryEntry{Summary: s}
 	if err := json.Unmarshal(s.Body, &e.body); err != nil {
 		return fmt.Errorf("summary of %s: %w", s.Meeting, err)
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if was := h.summaries[s.Meeting].body.Phase; was != e.body.Phase && was != "" && interrupted(e.body.Phase) {
+	if was := h.summaries[s.Meeting].body.Phase; was != e.body.Phase && was != "" && isInterrupted(e.body.Phase) {
 		h.breaks++
 	}
 	h.summaries[s.Meeting] = e
 	return nil
 }
 
-func interrupted(phase string) bool {
-	return phase == string(meeting.Paused) || phase == string(meeting.Adjourned) || closed(phase)
+func isInterrupted(phase string) bool {
+	return phase == string(meeting.Paused) || phase == string(meeting.Adjourned) || isClosed(phase)
 }
 
 // Sittings reports whether any meeting is in a sitting (a break counts as part of
 // it), and how often a meeting has been paused, adjourned or closed since Open.
-func (h *Hall) Sittings() (active bool, breaks uint64) {
+func (h *Registry) Sittings() (active bool, breaks uint64) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for _, s := range h.summaries {
@@ -198,7 +194,7 @@ func (h *Hall) Sittings() (active bool, breaks uint64) {
 	return false, h.breaks
 }
 
-func (h *Hall) listedAs(id string) []byte {
+func (h *Registry) storedSummary(id string) []byte {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.summaries[id].Body

@@ -16,57 +16,55 @@ import (
 )
 
 const (
-	tasksOwner    = "tasks" // of the answers to commands
-	foldersHeld   = 500     // families and books in memory that nobody reads
-	folderSaving  = 300     // events after which a snapshot is kept
-	familyStreams = "task/" // with the first task of a family; no client has a name for it
+	tasksOwner           = "tasks" // owner of task command receipts
+	maxCachedTaskStreams = 500     // above this, streams without subscribers are evicted
+	taskSnapshotEvents   = 300     // events between snapshots
+	familyStreamPrefix   = "task/" // followed by the root task's ID; clients cannot name it
 )
 
-// Tasks owns the order of all tasks. Those that came of one are decided together,
-// in a stream of their own that nobody reads. What concerns a person is written
-// into his stream with it, in one step.
+// Tasks serializes all task commands. A task and its subtasks (a family) are decided together in a server-only stream.
+// Events are copied to the streams of the people involved in the same transaction.
 type Tasks struct {
-	hall   *Hall
-	behind sync.WaitGroup // what nobody waits for
+	registry   *Registry
+	background sync.WaitGroup // background work
 
 	mu       sync.Mutex
 	closed   bool
-	folders  map[string]*folder
+	streams  map[string]*taskStream
 	receipts *receiptCache
 	last     time.Time // of the newest event
 }
 
-// folder is a stream of tasks, and what its events came to.
-type folder struct {
+// taskStream is a task stream and its current state.
+type taskStream struct {
 	feed    *feed
 	book    task.List
 	unsaved int
 }
 
-func newTasks(h *Hall) *Tasks {
-	return &Tasks{hall: h, folders: map[string]*folder{}, receipts: newReceiptCache()}
+func newTasks(h *Registry) *Tasks {
+	return &Tasks{registry: h, streams: map[string]*taskStream{}, receipts: newReceiptCache()}
 }
 
-// TaskCommand is a wish on a task.
+// TaskCommand is a task command with its idempotency key.
 type TaskCommand struct {
-	Key  Key
-	Wish task.Command
+	Key     CommandKey
+	Payload task.Command
 	// After is the id of an earlier command of the same client, as in Command.
 	After string
 }
 
-// Do carries out a command: when it returns positions, the change is durable and
-// visible. The error says that the room is closed, or ctx is over: the same
-// command may be given again.
+// Do executes a command. If the result has positions, the change is durable and visible. An error means that the room
+// is closed or ctx is done, and the command may be retried.
 func (t *Tasks) Do(ctx context.Context, c TaskCommand) (Result, error) {
-	who := t.hall.lobby.State().People[roster.PersonID(c.Key.Person)]
+	who := t.registry.rosterActor.State().People[roster.PersonID(c.Key.Person)]
 	if who.ID == "" {
 		return Result{Code: protocol.CodeNotAllowed, What: "person"}, nil
 	}
-	order := taskOrder{command: c.Key.Command, raw: c.Wish}
+	order := resolvedTaskCommand{command: c.Key.Command, raw: c.Payload}
 	var err error
-	if order.actor, err = t.hall.taskActor(ctx, who, c.Wish); err == nil {
-		order.wish, err = t.hall.taskFacts(ctx, who, c.Wish)
+	if order.actor, err = t.registry.taskActor(ctx, who, c.Payload); err == nil {
+		order.resolved, err = t.registry.taskFacts(ctx, who, c.Payload)
 	}
 	if err != nil && !errors.As(err, &order.refusal) {
 		return Result{}, err
@@ -85,52 +83,52 @@ func (t *Tasks) Do(ctx context.Context, c TaskCommand) (Result, error) {
 		}
 	}
 	if err == nil && !answered {
-		r, err = t.carryOut(ctx, c.Key, order)
+		r, err = t.execute(ctx, c.Key, order)
 	}
 	switch {
 	case err == nil:
-		return r.result(t.hall.epoch.Name()), nil
+		return r.result(t.registry.epoch.Name()), nil
 	case errors.Is(err, ErrFull):
 		return Result{Code: protocol.CodeStorageFull}, nil
 	case ctx.Err() != nil:
 		return Result{}, ctx.Err()
 	}
-	slog.Error("task not kept", "command", c.Wish.Kind(), "err", err)
+	slog.Error("cannot save task command", "command", c.Payload.Kind(), "err", err)
 	return Result{Code: protocol.CodeUnavailable}, nil
 }
 
-func (t *Tasks) receipt(ctx context.Context, k Key) (Receipt, bool, error) {
+func (t *Tasks) receipt(ctx context.Context, k CommandKey) (Receipt, bool, error) {
 	if r, ok := t.receipts.byKey[k]; ok {
 		return r, true, nil
 	}
-	return t.hall.opt.Log.Receipt(ctx, tasksOwner, k)
+	return t.registry.opt.Log.Receipt(ctx, tasksOwner, k)
 }
 
-// taskOrder is a command with the facts that the server knows.
-type taskOrder struct {
-	command string
-	actor   task.Actor
-	raw     task.Command // as it was given
-	wish    task.Command // with names and figures
-	refusal *meeting.Refusal
+// resolvedTaskCommand is a task command with server-side facts added.
+type resolvedTaskCommand struct {
+	command  string
+	actor    task.Actor
+	raw      task.Command // as received
+	resolved task.Command // with names and file sizes filled in
+	refusal  *meeting.Refusal
 }
 
-// decide says what an order means. Whoever may not do it anyway is told that, and
-// nothing of the facts that speak against it.
-func (o taskOrder) decide(b task.List, at time.Time) ([]task.Event, error) {
+// decide returns the command's events. Permission errors take precedence over refusals based on facts, so that the
+// facts do not leak.
+func (o resolvedTaskCommand) decide(b task.List, at time.Time) ([]task.Event, error) {
 	if o.refusal == nil {
-		return task.Decide(b, o.actor, o.wish, at)
+		return task.Decide(b, o.actor, o.resolved, at)
 	}
-	var sooner *meeting.Refusal
-	if _, err := task.Decide(b, o.actor, o.raw, at); errors.As(err, &sooner) && sooner.Code != meeting.Invalid {
-		return nil, sooner
+	var earlier *meeting.Refusal
+	if _, err := task.Decide(b, o.actor, o.raw, at); errors.As(err, &earlier) && earlier.Code != meeting.Invalid {
+		return nil, earlier
 	}
 	return nil, o.refusal
 }
 
-// carryOut decides and keeps, with the answer.
-func (t *Tasks) carryOut(ctx context.Context, k Key, o taskOrder) (Receipt, error) {
-	r := Receipt{Key: k}
+// execute decides a command and commits its events and receipt.
+func (t *Tasks) execute(ctx context.Context, k CommandKey, o resolvedTaskCommand) (Receipt, error) {
+	r := Receipt{CommandKey: k}
 	family, err := t.familyOf(ctx, o.raw)
 	if err != nil {
 		return r, err
@@ -142,29 +140,28 @@ func (t *Tasks) carryOut(ctx context.Context, k Key, o taskOrder) (Receipt, erro
 	} else if err != nil {
 		return r, err
 	}
-	all, err := t.grow(ctx, family, o.command, events)
+	all, err := t.planChanges(ctx, family, o.command, events)
 	if err != nil {
 		return r, err
 	}
-	for _, g := range all.growths {
+	for _, g := range all.changes {
 		if g.feed.name == protocol.TasksStream(k.Person) {
 			r.Positions = setPosition(r.Positions, g.feed.name, g.entries[len(g.entries)-1].Seq)
 		}
 	}
-	if k != (Key{}) {
+	if k != (CommandKey{}) {
 		all.batch.Receipts = []Receipt{r}
 	}
 	return r, t.commit(all)
 }
 
-// now is the room's time, and never before that of the newest event.
+// now returns the room's time, never earlier than the newest event.
 func (t *Tasks) now() time.Time {
-	return latest(t.hall.opt.clock.now().UTC().Truncate(time.Millisecond), t.last)
+	return latest(t.registry.opt.clock.now().UTC().Truncate(time.Millisecond), t.last)
 }
 
-// familyOf gives the tasks by which a command is decided: all that came of one
-// with the task that is meant.
-func (t *Tasks) familyOf(ctx context.Context, c task.Command) (*folder, error) {
+// familyOf returns the stream of the task family that c refers to.
+func (t *Tasks) familyOf(ctx context.Context, c task.Command) (*taskStream, error) {
 	ids := []task.ID{c.TaskID()}
 	if give, ok := c.(task.Assign); ok && give.Parent != "" {
 		ids = append(ids, give.Parent)
@@ -173,34 +170,34 @@ func (t *Tasks) familyOf(ctx context.Context, c task.Command) (*folder, error) {
 		if id == "" {
 			continue
 		}
-		lines, err := t.hall.opt.Log.Tasks(ctx, TaskFilter{Task: string(id)})
+		lines, err := t.registry.opt.Log.Tasks(ctx, TaskFilter{Task: string(id)})
 		if err != nil {
 			return nil, err
 		}
 		if len(lines) > 0 {
-			return t.folder(ctx, familyStreams+lines[0].Top)
+			return t.loadStream(ctx, familyStreamPrefix+lines[0].Root)
 		}
 	}
-	return &folder{feed: newFeed(familyStreams+string(c.TaskID()), t.hall.epoch, 0), book: task.List{}.Unbounded()}, nil // a new one is held once it is durable
+	return &taskStream{feed: newFeed(familyStreamPrefix+string(c.TaskID()), t.registry.epoch, 0), book: task.List{}.Unbounded()}, nil // a new family is cached after its first commit
 }
 
-// folder gives a stream of tasks, from memory or the log.
-func (t *Tasks) folder(ctx context.Context, name string) (*folder, error) {
-	if f, ok := t.folders[name]; ok {
+// loadStream returns a task stream from the cache or the log.
+func (t *Tasks) loadStream(ctx context.Context, name string) (*taskStream, error) {
+	if f, ok := t.streams[name]; ok {
 		return f, nil
 	}
-	saved, err := t.hall.opt.Log.Load(ctx, name, task.ReducerVersion)
+	saved, err := t.registry.opt.Log.Load(ctx, name, task.ReducerVersion)
 	if err != nil {
 		return nil, err
 	}
-	f := &folder{feed: newFeed(name, t.hall.epoch, 0), unsaved: len(saved.Entries)}
+	f := &taskStream{feed: newFeed(name, t.registry.epoch, 0), unsaved: len(saved.Entries)}
 	for _, s := range saved.Snapshots {
 		if f.book, err = task.Restore(s.State); err != nil {
 			return nil, fmt.Errorf("%s: %w", name, err)
 		}
 		f.feed.seq = s.Seq
 	}
-	if strings.HasPrefix(name, familyStreams) {
+	if strings.HasPrefix(name, familyStreamPrefix) {
 		f.book = f.book.Unbounded()
 	}
 	events := make([]task.Event, 0, len(saved.Entries))
@@ -210,30 +207,30 @@ func (t *Tasks) folder(ctx context.Context, name string) (*folder, error) {
 			return nil, err
 		}
 		events = append(events, event)
-		f.feed.remember(protocol.Event{Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body})
+		f.feed.addRecent(protocol.Event{Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body})
 	}
 	f.book = task.Apply(f.book, events...)
 	t.last = latest(t.last, saved.Last)
-	t.hold(f)
+	t.cacheStream(f)
 	return f, nil
 }
 
-// hold keeps a folder in memory. Of those that nobody reads some leave it.
-func (t *Tasks) hold(f *folder) {
-	for name, old := range t.folders {
-		if len(t.folders) < foldersHeld {
+// cacheStream caches f, evicting streams without subscribers if the cache is full.
+func (t *Tasks) cacheStream(f *taskStream) {
+	for name, old := range t.streams {
+		if len(t.streams) < maxCachedTaskStreams {
 			break
 		}
-		if old.feed.readers.len() == 0 {
-			delete(t.folders, name)
+		if old.feed.subscribers.len() == 0 {
+			delete(t.streams, name)
 		}
 	}
-	t.folders[f.feed.name] = f
+	t.streams[f.feed.name] = f
 }
 
 func (t *Tasks) close() {
 	t.mu.Lock()
 	t.closed = true
 	t.mu.Unlock()
-	t.behind.Wait()
+	t.background.Wait()
 }

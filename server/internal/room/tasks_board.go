@@ -16,29 +16,27 @@ import (
 	"phonghop/shared/task"
 )
 
-// Look is what somebody wants to look through of the tasks.
-type Look struct {
-	Meeting string // out of which they came; "": of all, and of none
-	Over    bool   // those that are over, too
-	Own     bool   // only those that concern him
-	// Review is what a meeting of a Kind goes through before everybody: whole tasks
-	// that came out of meetings of the same kind, which are those of the same people,
-	// of items that were not restricted, with those that were done lately.
+// TaskQuery selects tasks for the task board.
+type TaskQuery struct {
+	Meeting         string // source meeting; "" matches every task
+	IncludeFinished bool   // also list finished tasks
+	OnlyOwn         bool   // only tasks that involve the person
+	// Review selects the tasks to review in public at a meeting of Kind: top-level tasks from unrestricted items of
+	// meetings of that kind (which have the same participants), including recently finished ones.
 	Review bool
 	Kind   string
 }
 
-// lately is how long after its end a task is still gone through.
-const lately = 40 * 24 * time.Hour
+// reviewWindow is how long a finished task stays in the review.
+const reviewWindow = 40 * 24 * time.Hour
 
-// Board lists the tasks that somebody may look through, without their steps, as
-// they were given: those that concern him, and those that came out of meetings
-// that he prepares or may preside over, of the items that he sees.
-func (t *Tasks) Board(ctx context.Context, who roster.PersonID, look Look) ([]task.Task, error) {
-	look.Over = look.Over || look.Review
-	found := map[string]TaskLine{}
+// Board lists the tasks that who may browse, without steps and in order of assignment: those involving them, and those
+// from visible items of meetings where they are a secretary or chair.
+func (t *Tasks) Board(ctx context.Context, who roster.PersonID, look TaskQuery) ([]task.Task, error) {
+	look.IncludeFinished = look.IncludeFinished || look.Review
+	found := map[string]TaskRow{}
 	add := func(f TaskFilter, keep func(task.Source) bool) error {
-		lines, err := t.hall.opt.Log.Tasks(ctx, f)
+		lines, err := t.registry.opt.Log.Tasks(ctx, f)
 		for _, line := range lines {
 			var of struct {
 				Source task.Source `json:"source"`
@@ -53,31 +51,30 @@ func (t *Tasks) Board(ctx context.Context, who roster.PersonID, look Look) ([]ta
 		}
 		return err
 	}
-	if err := add(TaskFilter{Person: string(who), Meeting: look.Meeting, Open: !look.Over}, nil); err != nil {
+	if err := add(TaskFilter{Person: string(who), Meeting: look.Meeting, Open: !look.IncludeFinished}, nil); err != nil {
 		return nil, err
 	}
-	for _, id := range t.hall.runs(who) {
-		if look.Own || look.Meeting != "" && id != look.Meeting {
+	for _, id := range t.registry.meetingsRunBy(who) {
+		if look.OnlyOwn || look.Meeting != "" && id != look.Meeting {
 			continue
 		}
-		if err := add(TaskFilter{Meeting: id, Open: !look.Over}, t.hall.seer(ctx, who, id)); err != nil {
+		if err := add(TaskFilter{Meeting: id, Open: !look.IncludeFinished}, t.registry.sourceFilter(ctx, who, id)); err != nil {
 			return nil, err
 		}
 	}
-	all, err := TasksOf(slices.Collect(maps.Values(found)))
+	all, err := DecodeTasks(slices.Collect(maps.Values(found)))
 	if look.Review {
-		since := t.hall.Now().Add(-lately)
+		since := t.registry.Now().Add(-reviewWindow)
 		all = slices.DeleteFunc(all, func(x task.Task) bool {
 			old := x.IsFinished() && (x.State == task.Withdrawn || x.Since.Before(since))
-			return old || x.Parent != "" || !t.hall.public(ctx, x.Source, look.Kind)
+			return old || x.Parent != "" || !t.registry.isPublicSource(ctx, x.Source, look.Kind)
 		})
 	}
 	return all, err
 }
 
-// public reports whether something came out of what everybody in a meeting of this
-// kind saw.
-func (h *Hall) public(ctx context.Context, of task.Source, kind string) bool {
+// isPublicSource reports whether a task comes from an unrestricted part of a meeting of this kind.
+func (h *Registry) isPublicSource(ctx context.Context, of task.Source, kind string) bool {
 	if of.Meeting == "" {
 		return false
 	}
@@ -86,18 +83,17 @@ func (h *Hall) public(ctx context.Context, of task.Source, kind string) bool {
 	return err == nil && s.Exists() && s.Kind == kind && (of.Item == "" || there && !item.Restricted)
 }
 
-// readAtOnce is how many lines one goroutine reads: those of a whole city are many.
-const readAtOnce = 1000
+// rowsPerGoroutine is how many task rows one goroutine decodes. A whole city has many.
+const rowsPerGoroutine = 1000
 
-// TasksOf reads what lines have of their tasks, in the order in which they were
-// given.
-func TasksOf(lines []TaskLine) ([]task.Task, error) {
+// DecodeTasks decodes task rows and sorts the tasks by time of assignment.
+func DecodeTasks(lines []TaskRow) ([]task.Task, error) {
 	out := make([]task.Task, len(lines))
-	errs := make([]error, len(lines)/readAtOnce+1)
+	errs := make([]error, len(lines)/rowsPerGoroutine+1)
 	var all sync.WaitGroup
 	for part := range errs {
 		all.Go(func() {
-			for i := part * readAtOnce; i < min((part+1)*readAtOnce, len(lines)) && errs[part] == nil; i++ {
+			for i := part * rowsPerGoroutine; i < min((part+1)*rowsPerGoroutine, len(lines)) && errs[part] == nil; i++ {
 				if err := json.Unmarshal(lines[i].Body, &out[i]); err != nil {
 					errs[part] = fmt.Errorf("task %s: %w", lines[i].Task, err)
 				}
@@ -109,8 +105,8 @@ func TasksOf(lines []TaskLine) ([]task.Task, error) {
 	return out, errors.Join(errs...)
 }
 
-// runs lists the meetings that somebody prepares, or may preside over.
-func (h *Hall) runs(who roster.PersonID) (out []string) {
+// meetingsRunBy lists the meetings in which who is a secretary or chair.
+func (h *Registry) meetingsRunBy(who roster.PersonID) (out []string) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for id, s := range h.summaries {
@@ -122,14 +118,14 @@ func (h *Hall) runs(who roster.PersonID) (out []string) {
 	return out
 }
 
-// seer tells which sources in a meeting somebody sees. The meeting is read when
-// the first is asked for: most have no tasks.
-func (h *Hall) seer(ctx context.Context, who roster.PersonID, id string) func(task.Source) bool {
+// sourceFilter returns a predicate for the task sources that who may see in a meeting. It loads the meeting lazily, as
+// most have no tasks.
+func (h *Registry) sourceFilter(ctx context.Context, who roster.PersonID, id string) func(task.Source) bool {
 	known := map[meeting.ItemID]bool{}
 	return func(of task.Source) bool {
 		sees, asked := known[of.Item]
 		if !asked {
-			sees = h.seesSource(ctx, who, task.Source{Meeting: id, Item: of.Item}) == nil
+			sees = h.checkSourceVisible(ctx, who, task.Source{Meeting: id, Item: of.Item}) == nil
 			known[of.Item] = sees
 		}
 		return sees

@@ -10,13 +10,13 @@ import (
 	"phonghop/shared/task"
 )
 
-func TestManyLinesAreReadInTheirOrder(t *testing.T) {
-	lines := make([]room.TaskLine, 2500)
+func TestDecodeTasksSortsManyRows(t *testing.T) {
+	lines := make([]room.TaskRow, 2500)
 	start := time.Date(2027, 1, 4, 0, 0, 0, 0, time.UTC)
 	for i := range lines {
-		lines[i] = room.TaskLine{Task: fmt.Sprint(i), Body: fmt.Appendf(nil, `{"id":"%d","given":%q}`, i, start.Add(-time.Duration(i)*time.Minute).Format(time.RFC3339))}
+		lines[i] = room.TaskRow{Task: fmt.Sprint(i), Body: fmt.Appendf(nil, `{"id":"%d","given":%q}`, i, start.Add(-time.Duration(i)*time.Minute).Format(time.RFC3339))}
 	}
-	all, err := room.TasksOf(lines)
+	all, err := room.DecodeTasks(lines)
 	if err != nil || len(all) != len(lines) {
 		t.Fatal(len(all), err)
 	}
@@ -26,7 +26,7 @@ func TestManyLinesAreReadInTheirOrder(t *testing.T) {
 		}
 	}
 	lines[2400].Body = []byte("{")
-	if _, err := room.TasksOf(lines); err == nil || !strings.Contains(err.Error(), "task 2400") {
+	if _, err := room.DecodeTasks(lines); err == nil || !strings.Contains(err.Error(), "task 2400") {
 		t.Errorf("a damaged line: %v", err)
 	}
 }

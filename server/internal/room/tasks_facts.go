@@ -13,10 +13,9 @@ import (
 	"phonghop/shared/workday"
 )
 
-// taskActor says what somebody may do. In his own name gives tasks who chairs a
-// meeting of the room, or prepares meetings; and a meeting's secretary in the
-// names of those who chair it.
-func (h *Hall) taskActor(ctx context.Context, who roster.Person, c task.Command) (task.Actor, error) {
+// taskActor returns a person's task permissions. Chairs and administrators may assign tasks in their own name, and a
+// meeting's secretary in the name of its chairs.
+func (h *Registry) taskActor(ctx context.Context, who roster.Person, c task.Command) (task.Actor, error) {
 	a := task.Actor{Person: who.ID, Admin: who.Admin, MayAssign: who.Admin}
 	give, ok := c.(task.Assign)
 	if !ok {
@@ -29,8 +28,8 @@ func (h *Hall) taskActor(ctx context.Context, who roster.Person, c task.Command)
 		if !slices.Contains(mine, string(meeting.Secretary)) {
 			continue
 		}
-		for other, functions := range s.body.People {
-			if slices.Contains(functions, string(meeting.Chair)) {
+		for other, roles := range s.body.People {
+			if slices.Contains(roles, string(meeting.Chair)) {
 				a.MayAssignFor = append(a.MayAssignFor, roster.PersonID(other))
 			}
 		}
@@ -40,37 +39,36 @@ func (h *Hall) taskActor(ctx context.Context, who roster.Person, c task.Command)
 	if !give.Assigner.IsZero() {
 		giver = give.Assigner.Person
 	}
-	open, err := h.opt.Log.Tasks(ctx, TaskFilter{Giver: string(giver), Open: true})
+	open, err := h.opt.Log.Tasks(ctx, TaskFilter{Assigner: string(giver), Open: true})
 	a.OpenTasks = len(open)
 	return a, err
 }
 
-// taskFacts fills in what a client is not believed: names come from the roster,
-// pages and bytes from uploaded files, which are his own. What a task comes from
-// is something that he sees.
-func (h *Hall) taskFacts(ctx context.Context, who roster.Person, c task.Command) (task.Command, error) {
+// taskFacts overwrites the fields that clients are not trusted with: names come from the roster, page and byte counts
+// from the user's own uploads. The user must be able to see the task's source.
+func (h *Registry) taskFacts(ctx context.Context, who roster.Person, c task.Command) (task.Command, error) {
 	var err error
 	switch c := c.(type) {
 	case task.Assign:
 		if c.Assigner.IsZero() {
 			c.Assigner.Person = who.ID
 		}
-		if err = h.nameParties("people", &c.Assigner, &c.Assignee); err == nil {
-			c.Helpers, err = h.nameHelpers(c.Helpers)
+		if err = h.resolveParties("people", &c.Assigner, &c.Assignee); err == nil {
+			c.Helpers, err = h.resolveHelpers(c.Helpers)
 		}
 		if err == nil {
-			err = h.seesSource(ctx, who.ID, c.Source)
+			err = h.checkSourceVisible(ctx, who.ID, c.Source)
 		}
 		return c, err
 	case task.Reassign:
-		err = h.nameParties("to", &c.To)
+		err = h.resolveParties("to", &c.To)
 		return c, err
 	case task.Amend:
-		c.Helpers, err = h.nameHelpers(c.Helpers)
+		c.Helpers, err = h.resolveHelpers(c.Helpers)
 		return c, err
 	case task.TakeOver:
 		c.By.Person = who.ID
-		err = h.nameParties("by", &c.By)
+		err = h.resolveParties("by", &c.By)
 		return c, err
 	case task.Report:
 		c.Files, err = h.taskFiles(ctx, who.ID, c.Files)
@@ -88,9 +86,9 @@ func (h *Hall) taskFacts(ctx context.Context, who roster.Person, c task.Command)
 	return c, nil
 }
 
-// nameParties fills in what the roster knows of people. Big screens have no tasks.
-func (h *Hall) nameParties(field string, all ...*task.Party) error {
-	people := h.lobby.State().People
+// resolveParties fills in people's details from the roster. It refuses projectors.
+func (h *Registry) resolveParties(field string, all ...*task.Party) error {
+	people := h.rosterActor.State().People
 	for _, p := range all {
 		r, there := people[p.Person]
 		if !there || r.Kind == roster.KindProjector {
@@ -101,21 +99,21 @@ func (h *Hall) nameParties(field string, all ...*task.Party) error {
 	return nil
 }
 
-func (h *Hall) nameHelpers(all []task.Party) ([]task.Party, error) {
+func (h *Registry) resolveHelpers(all []task.Party) ([]task.Party, error) {
 	if len(all) > task.MaxHelpers {
 		return all, &meeting.Refusal{Code: meeting.TooMany, What: "helpers"}
 	}
 	all = slices.Clone(all)
 	for i := range all {
-		if err := h.nameParties("helpers", &all[i]); err != nil {
+		if err := h.resolveParties("helpers", &all[i]); err != nil {
 			return all, err
 		}
 	}
 	return all, nil
 }
 
-// seesSource refuses a source that its giver does not see.
-func (h *Hall) seesSource(ctx context.Context, who roster.PersonID, of task.Source) error {
+// checkSourceVisible refuses a task source that who may not see.
+func (h *Registry) checkSourceVisible(ctx context.Context, who roster.PersonID, of task.Source) error {
 	if of.Meeting == "" {
 		return nil
 	}
@@ -127,9 +125,8 @@ func (h *Hall) seesSource(ctx context.Context, who roster.PersonID, of task.Sour
 	return err
 }
 
-// taskFiles fills in what is known of files. Whoever knows a hash does not have
-// the file yet: he must have uploaded it.
-func (h *Hall) taskFiles(ctx context.Context, who roster.PersonID, all []task.File) ([]task.File, error) {
+// taskFiles fills in file metadata. Knowing a hash is not enough: who must have uploaded the file.
+func (h *Registry) taskFiles(ctx context.Context, who roster.PersonID, all []task.File) ([]task.File, error) {
 	if len(all) > task.MaxFiles {
 		return all, &meeting.Refusal{Code: meeting.TooMany, What: "files"}
 	}
@@ -151,12 +148,11 @@ func (h *Hall) taskFiles(ctx context.Context, who roster.PersonID, all []task.Fi
 	return all, nil
 }
 
-// left notes on all open tasks of somebody that he has left the room, while
-// everybody goes on. What is not done when the room closes is done at the next
-// start.
-func (t *Tasks) left(who roster.PersonID) {
-	t.later(func() {
-		lines, err := t.hall.opt.Log.Tasks(context.Background(), TaskFilter{Person: string(who), Open: true})
+// onPersonRemoved records in the background, on all of a person's open tasks, that they were removed from the roster.
+// Work interrupted by shutdown resumes at the next start.
+func (t *Tasks) onPersonRemoved(who roster.PersonID) {
+	t.goBackground(func() {
+		lines, err := t.registry.opt.Log.Tasks(context.Background(), TaskFilter{Person: string(who), Open: true})
 		for _, line := range lines {
 			if err == nil {
 				err = t.leave(task.RemovePerson{Ref: task.Ref{Task: task.ID(line.Task)}, Person: who})
@@ -168,12 +164,12 @@ func (t *Tasks) left(who roster.PersonID) {
 	})
 }
 
-// later runs what nobody waits for but the room's end; after that not at all.
-func (t *Tasks) later(f func()) {
+// goBackground runs f in a goroutine that close waits for. It does nothing after close.
+func (t *Tasks) goBackground(f func()) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if !t.closed {
-		t.behind.Go(f)
+		t.background.Go(f)
 	}
 }
 
@@ -183,35 +179,34 @@ func (t *Tasks) leave(c task.RemovePerson) error {
 	if t.closed {
 		return ErrClosed
 	}
-	_, err := t.carryOut(context.Background(), Key{}, taskOrder{actor: task.Actor{Server: true}, raw: c, wish: c})
+	_, err := t.execute(context.Background(), CommandKey{}, resolvedTaskCommand{actor: task.Actor{Server: true}, raw: c, resolved: c})
 	return err
 }
 
-// lookForLeft finds out who left the room while nobody could be told: the server
-// went down in between.
-func (t *Tasks) lookForLeft() {
-	t.later(func() {
-		lines, err := t.hall.opt.Log.Tasks(context.Background(), TaskFilter{Open: true})
+// reconcileRemovedPeople updates the tasks of people whose removal was interrupted by a shutdown.
+func (t *Tasks) reconcileRemovedPeople() {
+	t.goBackground(func() {
+		lines, err := t.registry.opt.Log.Tasks(context.Background(), TaskFilter{Open: true})
 		if err != nil {
-			slog.Warn("tasks are not looked at", "err", err)
+			slog.Warn("cannot list open tasks", "err", err)
 			return
 		}
-		people, gone := t.hall.lobby.State().People, map[roster.PersonID]bool{}
+		people, gone := t.registry.rosterActor.State().People, map[roster.PersonID]bool{}
 		for _, line := range lines {
 			for _, id := range line.People {
-				if _, there := people[roster.PersonID(id)]; !there && unaware(line, roster.PersonID(id)) {
+				if _, there := people[roster.PersonID(id)]; !there && stillInvolves(line, roster.PersonID(id)) {
 					gone[roster.PersonID(id)] = true
 				}
 			}
 		}
 		for who := range gone {
-			t.left(who)
+			t.onPersonRemoved(who)
 		}
 	})
 }
 
-// unaware reports whether a task still counts on somebody.
-func unaware(line TaskLine, who roster.PersonID) bool {
+// stillInvolves reports whether a task still has who in an active role.
+func stillInvolves(line TaskRow, who roster.PersonID) bool {
 	var x task.Task
 	if err := json.Unmarshal(line.Body, &x); err != nil {
 		return false
@@ -220,14 +215,14 @@ func unaware(line TaskLine, who roster.PersonID) bool {
 	return counts(x.Assigner) || counts(x.Assignee) || x.IsHelper(who) || x.Clerk == who
 }
 
-// Open lists the tasks that are not over, without their steps.
-func (t *Tasks) Open(ctx context.Context) ([]task.Task, error) {
-	lines, err := t.hall.opt.Log.Tasks(ctx, TaskFilter{Open: true})
+// ListOpen returns all unfinished tasks, without their steps.
+func (t *Tasks) ListOpen(ctx context.Context) ([]task.Task, error) {
+	lines, err := t.registry.opt.Log.Tasks(ctx, TaskFilter{Open: true})
 	if err != nil {
 		return nil, err
 	}
-	return TasksOf(lines)
+	return DecodeTasks(lines)
 }
 
-// DaysOff are the room's yearly notices, by which working days are counted.
-func (t *Tasks) DaysOff() workday.Calendar { return t.hall.lobby.State().DaysOff }
+// DaysOff returns the room's holiday calendar, used to count working days.
+func (t *Tasks) DaysOff() workday.Calendar { return t.registry.rosterActor.State().DaysOff }

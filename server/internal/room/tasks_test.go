@@ -15,20 +15,20 @@ import (
 
 var t1 = task.Ref{Task: "t1"}
 
-// assign gives a command on a task, and says how it was answered.
-func (p *place) assign(key room.Key, c task.Command) room.Result {
+// doTask gives a command on a task, and says how it was answered.
+func (p *fixture) doTask(key room.CommandKey, c task.Command) room.Result {
 	p.t.Helper()
-	r, err := p.hall.Tasks().Do(context.Background(), room.TaskCommand{Key: key, Wish: c})
+	r, err := p.registry.Tasks().Do(context.Background(), room.TaskCommand{Key: key, Payload: c})
 	if err != nil {
 		p.t.Fatal(err)
 	}
 	return r
 }
 
-func (p *place) assigns(who string, all ...task.Command) {
+func (p *fixture) mustDoTasks(who string, all ...task.Command) {
 	p.t.Helper()
 	for _, c := range all {
-		if r := p.assign(p.key(who), c); r.Code != "" || len(r.Positions) != 1 {
+		if r := p.doTask(p.key(who), c); r.Code != "" || len(r.Positions) != 1 {
 			p.t.Fatalf("%s by %s: %+v", c.Kind(), who, r)
 		}
 	}
@@ -39,9 +39,9 @@ func give(lead roster.PersonID) task.Assign {
 }
 
 // tasksOf are the tasks as a device that comes new gets them.
-func (p *place) tasksOf(who string) task.List {
+func (p *fixture) tasksOf(who string) task.List {
 	p.t.Helper()
-	r := p.joins(who, protocol.TasksStream(who))
+	r := p.join(who, protocol.TasksStream(who))
 	all := r.take(p.t)
 	if len(all) != 1 || all[0].Snapshot == nil {
 		p.t.Fatalf("%s gets %+v", who, all)
@@ -53,14 +53,14 @@ func (p *place) tasksOf(who string) task.List {
 
 // What a meeting's secretary writes down for the chair is at once with him who
 // does it, and comes after a while away as what he missed.
-func TestATaskReachesWhoDoesIt(t *testing.T) { // [Z1] [Z3]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		member, head, guest := p.joins("member", "tasks/member"), p.joins("head", "tasks/head"), p.joins("guest", "tasks/guest", "tasks/member")
+func TestTaskReachesAssignee(t *testing.T) { // [Z1] [Z3]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		member, head, guest := p.join("member", "tasks/member"), p.join("head", "tasks/head"), p.join("guest", "tasks/guest", "tasks/member")
 		expect(t, "nobody has any", member.take(t), "stream tasks/member")
 		expect(t, "another's are not his", guest.take(t), "stream tasks/guest", "stream tasks/member not_found")
 		head.take(t)
-		p.assigns("clerk", give("member"))
+		p.mustDoTasks("clerk", give("member"))
 		told := member.take(t)
 		expect(t, "who leads it", told, "event tasks/member task.given")
 		expect(t, "who gives it", head.take(t), "event tasks/head task.given")
@@ -68,11 +68,11 @@ func TestATaskReachesWhoDoesIt(t *testing.T) { // [Z1] [Z3]
 		if told[0].By != "clerk" || told[0].For != "head" {
 			t.Errorf("given by %q for %q", told[0].By, told[0].For)
 		}
-		must(t, p.hall.Unsubscribe(context.Background(), member, "tasks/member"))
-		p.assigns("member", task.Accept{Ref: t1}, task.Submit{Ref: t1, Message: task.Message{Step: "s1", Text: "Xong"}})
-		p.assigns("head", task.Confirm{Ref: t1, Result: "s1"})
+		must(t, p.registry.Unsubscribe(context.Background(), member, "tasks/member"))
+		p.mustDoTasks("member", task.Accept{Ref: t1}, task.Submit{Ref: t1, Message: task.Message{Step: "s1", Text: "Xong"}})
+		p.mustDoTasks("head", task.Confirm{Ref: t1, Result: "s1"})
 		expect(t, "away", member.take(t))
-		at := protocol.Position{Stream: "tasks/member", Epoch: p.hall.Epoch().Name(), Seq: 1}
+		at := protocol.Position{Stream: "tasks/member", Epoch: p.registry.Epoch().Name(), Seq: 1}
 		p.subscribe(member, at)
 		missed := member.take(t)
 		if len(missed) != 1 || len(missed[0].Events) != 3 || missed[0].Seq != 4 {
@@ -85,42 +85,42 @@ func TestATaskReachesWhoDoesIt(t *testing.T) { // [Z1] [Z3]
 	})
 }
 
-func TestATaskIsDoneOnce(t *testing.T) { // [C4] [C5] [C6]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		p.assigns("clerk", give("member"))
+func TestTaskCommandIsIdempotent(t *testing.T) { // [C4] [C5] [C6]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		p.mustDoTasks("clerk", give("member"))
 		key := p.key("member")
 		report := task.Report{Ref: t1, Message: task.Message{Step: "s1", Text: "Đang làm"}}
 		p.log.FailNext(room.ErrFull)
-		if r := p.assign(key, report); r.Code != protocol.CodeStorageFull {
+		if r := p.doTask(key, report); r.Code != protocol.CodeStorageFull {
 			t.Errorf("on a full disk: %+v", r)
 		}
-		first := p.assign(key, report)
+		first := p.doTask(key, report)
 		refused := p.key("guest")
-		if r := p.assign(refused, task.Accept{Ref: t1}); r.Code != protocol.CodeNotFound {
+		if r := p.doTask(refused, task.Accept{Ref: t1}); r.Code != protocol.CodeNotFound {
 			t.Errorf("not his: %+v", r)
 		}
 		for name, restart := range map[string]func(){"at once": func() {}, "after a restart": p.reopen, "after a crash": p.crash} {
 			restart()
-			same(t, name, p.assign(key, report), first)
-			if r := p.assign(refused, task.Accept{Ref: t1}); r.Code != protocol.CodeNotFound {
+			assertEqual(t, name, p.doTask(key, report), first)
+			if r := p.doTask(refused, task.Accept{Ref: t1}); r.Code != protocol.CodeNotFound {
 				t.Errorf("%s: %+v", name, r)
 			}
 			if got, _ := p.tasksOf("member").Task("t1"); len(got.Steps) != 2 || got.State != task.Accepted {
 				t.Errorf("%s: %+v", name, got)
 			}
 		}
-		early := room.TaskCommand{Key: p.key("member"), Wish: task.Accept{Ref: t1}, After: "unheard"}
-		if r, err := p.hall.Tasks().Do(context.Background(), early); err != nil || r.Code != protocol.CodeUnavailable {
+		early := room.TaskCommand{Key: p.key("member"), Payload: task.Accept{Ref: t1}, After: "unheard"}
+		if r, err := p.registry.Tasks().Do(context.Background(), early); err != nil || r.Code != protocol.CodeUnavailable {
 			t.Errorf("it has overtaken another: %+v, %v", r, err)
 		}
 	})
 }
 
 // Names, rights and files are the server's.
-func TestFactsOfTasks(t *testing.T) { // [C7] [Z2]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
+func TestServerOverridesTaskFacts(t *testing.T) { // [C7] [Z2]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
 		file := func(c string) task.Command {
 			return task.Report{Ref: t1, Message: task.Message{Step: "s1", Files: []task.File{{Hash: hash(c), Name: "a.pdf", Pages: 77}}}}
 		}
@@ -141,38 +141,38 @@ func TestFactsOfTasks(t *testing.T) { // [C7] [Z2]
 			"a task that is not there":      {"head", task.Withdraw{Ref: t1, Text: "Thôi"}, "not_found"},
 			"what only the server can know": {"head", task.RemovePerson{Ref: t1, Person: "member"}, "not_found"},
 		} {
-			if r := p.assign(p.key(c.who), c.wish); r.Code != c.code {
+			if r := p.doTask(p.key(c.who), c.wish); r.Code != c.code {
 				t.Errorf("%s: %+v, want %s", name, r, c.code)
 			}
 		}
-		p.assigns("clerk", give("member"))
-		if r := p.assign(p.key("member"), file("a")); r.Code != protocol.CodeNotFound {
+		p.mustDoTasks("clerk", give("member"))
+		if r := p.doTask(p.key("member"), file("a")); r.Code != protocol.CodeNotFound {
 			t.Errorf("a file that he only knows the hash of: %+v", r)
 		}
-		p.files[hash("e")] = room.File{Pages: 3, Bytes: 30}
-		p.assigns("member", file("e"))
+		p.files[hash("e")] = room.FileInfo{Pages: 3, Bytes: 30}
+		p.mustDoTasks("member", file("e"))
 		if got, _ := p.tasksOf("head").Task("t1"); got.Steps[1].Files[0] != (task.File{Hash: hash("e"), Name: "a.pdf", Pages: 3, Bytes: 30}) {
 			t.Errorf("the file is %+v", got.Steps[1].Files)
 		}
 	})
 }
 
-func TestWhoLeavesTheRoomLeavesHisTasks(t *testing.T) { // [Z4]
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		p.assigns("clerk", give("member"))
-		must(t, p.hall.Lobby().Do(context.Background(), owner, removed("member")))
+func TestRemovedPersonIsMarkedOnTasks(t *testing.T) { // [Z4]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		p.mustDoTasks("clerk", give("member"))
+		must(t, p.registry.Roster().Do(context.Background(), owner, removed("member")))
 		synctest.Wait()
 		if got, _ := p.tasksOf("head").Task("t1"); got.Assignee.RemovedAt.IsZero() {
 			t.Errorf("nobody knows that he is gone: %+v", got.Assignee)
 		}
 		// The server was killed before the tasks knew.
-		p.assigns("head", task.Reassign{Ref: t1, To: task.Party{Person: "guest"}})
+		p.mustDoTasks("head", task.Reassign{Ref: t1, To: task.Party{Person: "guest"}})
 		body, err := roster.EncodeEvent(roster.PersonRemoved{Person: "guest"})
 		must(t, err)
 		saved, err := p.log.Load(context.Background(), "room", 0)
 		must(t, err)
-		p.hall.Close()
+		p.registry.Close()
 		must(t, p.log.Append(context.Background(), room.Batch{Owner: "room", Entries: []room.Entry{{Stream: "room", Seq: uint64(len(saved.Entries)) + 1, At: saved.Last, Body: body}}}))
 		p.open()
 		synctest.Wait()
@@ -184,13 +184,13 @@ func TestWhoLeavesTheRoomLeavesHisTasks(t *testing.T) { // [Z4]
 }
 
 // A book that is read from its snapshot and what came since is the same.
-func TestManyStepsAreReadAgain(t *testing.T) {
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		p.assigns("clerk", give("member"))
+func TestTaskStreamReloadsFromSnapshot(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		p.mustDoTasks("clerk", give("member"))
 		for n := range 350 {
 			time.Sleep(time.Minute)
-			p.assigns("head", task.Amend{Ref: t1, Description: "Việc " + string(rune('a'+n%20))})
+			p.mustDoTasks("head", task.Amend{Ref: t1, Description: "Việc " + string(rune('a'+n%20))})
 		}
 		want, err := json.Marshal(p.tasksOf("member").All())
 		must(t, err)
@@ -199,9 +199,9 @@ func TestManyStepsAreReadAgain(t *testing.T) {
 			t.Errorf("after a crash\n%s\nwant\n%s", got, want)
 		}
 		part := task.Assign{Ref: task.Ref{Task: "t2"}, Description: "Một phần", Assignee: task.Party{Person: "guest"}, Parent: "t1"}
-		p.assigns("member", part)
+		p.mustDoTasks("member", part)
 		p.crash()
-		p.assigns("head", task.Withdraw{Ref: t1, Text: "Thôi"})
+		p.mustDoTasks("head", task.Withdraw{Ref: t1, Text: "Thôi"})
 		if got, _ := p.tasksOf("guest").Task("t2"); got.State != task.Withdrawn {
 			t.Errorf("a part has outlived its whole: %+v", got)
 		}

@@ -15,16 +15,16 @@ import (
 
 // When somebody voted is told with what he voted, and sooner to himself alone:
 // the order in which ballots came must not say whose is whose.
-func TestTimesOfBallotsAreToldWithTheChoices(t *testing.T) {
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
-		p.ask(poll.NamedAfterResult, nil)
+func TestBallotTimesAreRevealedWithChoices(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		p.openVote(poll.NamedAfterResult, nil)
 		p.cast("member", 0)
 		p.cast("deputy", 1)
 		told := func(when string, want map[string][]meeting.PersonID) {
 			t.Helper()
 			for who, people := range want {
-				s, ok, err := p.hall.VoteSheet(context.Background(), who, "m1", "i1", "v1")
+				s, ok, err := p.registry.VoteReport(context.Background(), who, "m1", "i1", "v1")
 				if err != nil || !ok {
 					t.Fatalf("%s, %s: %t, %v", when, who, ok, err)
 				}
@@ -45,24 +45,24 @@ func TestTimesOfBallotsAreToldWithTheChoices(t *testing.T) {
 
 // A paper of a counted vote is final: who leaves afterwards keeps his name on
 // it, and who takes over does not sign it.
-func TestThePaperOfACountedVoteIsFinal(t *testing.T) {
-	inRoom(t, func(t *testing.T, p *place) {
-		p.opened()
+func TestReportOfCountedVoteIsFinal(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
 		name := func(to string) {
 			t.Helper()
-			if err := p.hall.Lobby().Do(context.Background(), roster.Actor{Owner: true}, roster.SetRoomName{Name: to}); err != nil {
+			if err := p.registry.Roster().Do(context.Background(), roster.Actor{Owner: true}, roster.SetRoomName{Name: to}); err != nil {
 				t.Fatal(err)
 			}
 		}
 		const before = "Ủy ban nhân dân thành phố Hải Lam"
 		name(before)
-		p.ask(poll.NamedAfterResult, nil)
+		p.openVote(poll.NamedAfterResult, nil)
 		p.cast("member", 0)
 		p.must("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 		p.must("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
-		sheet := func() (s room.VoteSheet) {
+		sheet := func() (s room.VoteReport) {
 			t.Helper()
-			s, ok, err := p.hall.VoteSheet(context.Background(), "head", "m1", "i1", "v1")
+			s, ok, err := p.registry.VoteReport(context.Background(), "head", "m1", "i1", "v1")
 			if err != nil || !ok {
 				t.Fatal(ok, err)
 			}

@@ -27,7 +27,7 @@ type Person struct {
 
 // Seed creates the demo people, and the meetings on and after day with their documents. It returns the people in order
 // of precedence.
-func Seed(ctx context.Context, s *serve.Stack, day time.Time) ([]Person, error) {
+func Seed(ctx context.Context, s *serve.Services, day time.Time) ([]Person, error) {
 	people, err := addPeople(ctx, s)
 	if err != nil {
 		return nil, err
@@ -44,8 +44,8 @@ func Seed(ctx context.Context, s *serve.Stack, day time.Time) ([]Person, error) 
 	return people, nil
 }
 
-func addPeople(ctx context.Context, s *serve.Stack) ([]Person, error) {
-	if err := s.Hall.Lobby().Do(ctx, roster.Actor{Owner: true}, roster.SetRoomName{Name: demo.Room}); err != nil {
+func addPeople(ctx context.Context, s *serve.Services) ([]Person, error) {
+	if err := s.Registry.Roster().Do(ctx, roster.Actor{Owner: true}, roster.SetRoomName{Name: demo.Room}); err != nil {
 		return nil, fmt.Errorf("sample room: %w", err)
 	}
 	var out []Person
@@ -72,7 +72,7 @@ type uploadedFile struct {
 	hash string
 }
 
-func uploadDocuments(ctx context.Context, s *serve.Stack) (map[string]uploadedFile, error) {
+func uploadDocuments(ctx context.Context, s *serve.Services) (map[string]uploadedFile, error) {
 	out := map[string]uploadedFile{}
 	for _, d := range demo.Documents() {
 		stored, err := uploadOne(ctx, s, d)
@@ -84,7 +84,7 @@ func uploadDocuments(ctx context.Context, s *serve.Stack) (map[string]uploadedFi
 	return out, nil
 }
 
-func uploadOne(ctx context.Context, s *serve.Stack, d demo.Document) (document.Document, error) {
+func uploadOne(ctx context.Context, s *serve.Services, d demo.Document) (document.Document, error) {
 	r, w := io.Pipe()
 	made := make(chan struct{})
 	go func() {
@@ -99,7 +99,7 @@ func uploadOne(ctx context.Context, s *serve.Stack, d demo.Document) (document.D
 
 // commandSubmitter submits commands to one meeting as its secretary.
 type commandSubmitter struct {
-	stack   *serve.Stack
+	stack   *serve.Services
 	meeting string
 	by      string
 	count   int
@@ -109,11 +109,11 @@ func (w *commandSubmitter) submit(ctx context.Context, commands ...meeting.Comma
 	for _, c := range commands {
 		w.count++
 		answered := make(chan room.Result, 1)
-		err := w.stack.Hall.Submit(ctx, w.meeting, room.Command{
-			Key:    room.Key{Person: w.by, Client: "sample", Command: fmt.Sprintf("sample-%d", w.count)},
-			Actor:  meeting.Actor{Person: meeting.PersonID(w.by)},
-			Wish:   c,
-			Answer: func(r room.Result) { answered <- r },
+		err := w.stack.Registry.Submit(ctx, w.meeting, room.Command{
+			Key:      room.CommandKey{Person: w.by, Client: "sample", Command: fmt.Sprintf("sample-%d", w.count)},
+			Actor:    meeting.Actor{Person: meeting.PersonID(w.by)},
+			Payload:  c,
+			OnResult: func(r room.Result) { answered <- r },
 		})
 		if err != nil {
 			return err
@@ -130,7 +130,7 @@ func (w *commandSubmitter) submit(ctx context.Context, commands ...meeting.Comma
 	return nil
 }
 
-func createMeeting(ctx context.Context, s *serve.Stack, m demo.Meeting, files map[string]uploadedFile) error {
+func createMeeting(ctx context.Context, s *serve.Services, m demo.Meeting, files map[string]uploadedFile) error {
 	at := slices.IndexFunc(m.Participants, func(p demo.Participant) bool { return p.Role == demo.RoleSecretary })
 	if at < 0 {
 		return fmt.Errorf("has no secretary")

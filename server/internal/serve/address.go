@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/discovery"
 )
 
-// Port is where the server listens.
+// Port returns the TLS port.
 func (s *Server) Port() int {
 	if a, ok := s.listener.Addr().(*net.TCPAddr); ok {
 		return a.Port
@@ -19,12 +19,12 @@ func (s *Server) Port() int {
 	return 0
 }
 
-// Addresses lists how the server is reached, the best first: what the operator
-// named, then the machine's own.
+// Addresses lists the addresses at which devices reach the server, best first: configured names, then the machine's
+// own addresses.
 func (s *Server) Addresses() []discovery.Address {
 	var named []discovery.Address
 	if c := s.opt.Cluster; c.Host != "" {
-		named = append(named, discovery.Address{Host: c.Host, Port: c.SharedPort, Fingerprint: s.Fingerprint(), Room: s.folder.RoomID})
+		named = append(named, discovery.Address{Host: c.Host, Port: c.SharedPort, Fingerprint: s.Fingerprint(), Room: s.data.RoomID})
 	}
 	if s.opt.Cluster.HostOnly {
 		return named
@@ -36,13 +36,13 @@ func (s *Server) Addresses() []discovery.Address {
 	return append(named, s.addressesAt(only, s.Port())...)
 }
 
-// addressesAt are those of a server that listens at one address only, or at all.
+// addressesAt lists the addresses of a server that listens on only, or on all interfaces if only is nil.
 func (s *Server) addressesAt(only net.IP, port int) []discovery.Address {
 	hosts := slices.Clone(s.opt.Names)
 	if only != nil {
 		hosts = append(hosts, only.String())
 	} else {
-		for _, a := range s.places() {
+		for _, a := range s.localAddresses() {
 			if !slices.Contains(hosts, a.String()) {
 				hosts = append(hosts, a.String())
 			}
@@ -51,17 +51,17 @@ func (s *Server) addressesAt(only net.IP, port int) []discovery.Address {
 	out := make([]discovery.Address, 0, len(hosts))
 	for _, h := range hosts {
 		out = append(out, discovery.Address{Host: h, Port: uint16(port), //nolint:gosec // a port has 16 bits
-			Fingerprint: s.Fingerprint(), Room: s.folder.RoomID})
+			Fingerprint: s.Fingerprint(), Room: s.data.RoomID})
 	}
 	return out
 }
 
-// elsewhere is where other devices reach the server, if not where this
-// connection came: the operator said so, or it is from the server's own machine,
-// by a container's network or a VPN, or by IPv6, which nobody types.
-func (s *Server) elsewhere(local, remote netip.Addr) string {
+// advertisedAddress returns the host:port that other devices should use, or "" if this connection's local address will
+// do. It will not if the operator configured a name, or the connection is local, via a container network or VPN, or
+// IPv6.
+func (s *Server) advertisedAddress(local, remote netip.Addr) string {
 	local, remote = local.Unmap().WithZone(""), remote.Unmap().WithZone("")
-	if len(s.opt.Names) == 0 && s.opt.Cluster.Host == "" && local != remote && local.Is4() && !slices.ContainsFunc(s.places(), func(p pki.LocalAddr) bool { return p.Virtual && p.Addr == local }) {
+	if len(s.opt.Names) == 0 && s.opt.Cluster.Host == "" && local != remote && local.Is4() && !slices.ContainsFunc(s.localAddresses(), func(p pki.LocalAddr) bool { return p.Virtual && p.Addr == local }) {
 		return ""
 	}
 	for _, a := range s.Addresses() {
@@ -72,24 +72,23 @@ func (s *Server) elsewhere(local, remote netip.Addr) string {
 	return ""
 }
 
-// placesFor is how long the machine's addresses are taken to be the same: a whole
-// room connects at once.
-const placesFor = 3 * time.Second
+// addressCacheTTL is how long the machine's addresses are cached, as many devices connect at once.
+const addressCacheTTL = 3 * time.Second
 
-// places are the machine's own addresses.
-func (s *Server) places() []pki.LocalAddr {
-	s.own.Lock()
-	defer s.own.Unlock()
-	if now := time.Now(); s.own.at.IsZero() || now.Sub(s.own.at) > placesFor {
+// localAddresses returns the machine's IP addresses.
+func (s *Server) localAddresses() []pki.LocalAddr {
+	s.addresses.Lock()
+	defer s.addresses.Unlock()
+	if now := time.Now(); s.addresses.at.IsZero() || now.Sub(s.addresses.at) > addressCacheTTL {
 		if all, err := pki.Addresses(); err == nil {
-			s.own.all, s.own.at = all, now
+			s.addresses.all, s.addresses.at = all, now
 		}
 	}
-	return s.own.all
+	return s.addresses.all
 }
 
-// own are the machine's addresses as they were a moment ago.
-type own struct {
+// addressCache caches the machine's IP addresses.
+type addressCache struct {
 	sync.Mutex
 	all []pki.LocalAddr
 	at  time.Time

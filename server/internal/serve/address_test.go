@@ -9,7 +9,7 @@ import (
 	"phonghop/server/internal/pki"
 )
 
-func TestWhereOthersReachTheServer(t *testing.T) {
+func TestAdvertisedAddress(t *testing.T) {
 	l, err := net.Listen("tcp", ":0")
 	if err != nil {
 		t.Fatal(err)
@@ -17,8 +17,8 @@ func TestWhereOthersReachTheServer(t *testing.T) {
 	defer func() { _ = l.Close() }()
 	l = fixedPort{l}
 	docker, lan := netip.MustParseAddr("172.17.0.1"), netip.MustParseAddr("192.168.1.10")
-	s := &Server{listener: l, folder: &Folder{}}
-	s.own = own{at: time.Now().Add(time.Hour), all: []pki.LocalAddr{{Addr: lan}, {Addr: docker, Virtual: true}}}
+	s := &Server{listener: l, data: &DataDir{}}
+	s.addresses = addressCache{at: time.Now().Add(time.Hour), all: []pki.LocalAddr{{Addr: lan}, {Addr: docker, Virtual: true}}}
 	for name, test := range map[string]struct{ local, remote, want string }{
 		"a tablet":                   {"192.168.1.10", "192.168.1.23", ""},
 		"the server's own machine":   {"127.0.0.1", "127.0.0.1", "192.168.1.10:8443"},
@@ -29,12 +29,12 @@ func TestWhereOthersReachTheServer(t *testing.T) {
 		"an address mapped to here":  {"10.1.2.3", "10.1.2.1", ""},
 		"a port without an address?": {"0.0.0.0", "0.0.0.0", "192.168.1.10:8443"},
 	} {
-		if got := s.elsewhere(netip.MustParseAddr(test.local), netip.MustParseAddr(test.remote)); got != test.want {
+		if got := s.advertisedAddress(netip.MustParseAddr(test.local), netip.MustParseAddr(test.remote)); got != test.want {
 			t.Errorf("%s: %q, want %q", name, got, test.want)
 		}
 	}
 	s.opt.Names = []string{"hop.ubnd.gov.vn"}
-	if got := s.elsewhere(lan, netip.MustParseAddr("192.168.1.23")); got != "hop.ubnd.gov.vn:8443" {
+	if got := s.advertisedAddress(lan, netip.MustParseAddr("192.168.1.23")); got != "hop.ubnd.gov.vn:8443" {
 		t.Errorf("the operator's name: %q", got)
 	}
 	if a := s.Addresses(); len(a) != 3 || a[0].Host != "hop.ubnd.gov.vn" || a[1].Host != "192.168.1.10" {

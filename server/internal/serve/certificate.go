@@ -12,18 +12,17 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// institution is what a certificate can be given to while the room runs: nil
-// where it came with the start.
-func (s *Server) institution() web.Institution {
+// certificateStore returns the store for certificates uploaded at run time, or nil if one was given at startup.
+func (s *Server) certificateStore() web.CertificateStore {
 	if a, ok := s.identity.(*pki.Authority); ok {
-		return &keptAuthority{a, s.folder.keepKeys}
+		return &persistentAuthority{a, s.data.saveKeys}
 	}
 	return nil
 }
 
-// upkeep is what the room's secretaries are to see to; nil where all is well.
-func (s *Server) upkeep(now time.Time) *protocol.MaintenanceAlerts {
-	out := s.folder.upkeep(s.opt.Backups, now)
+// alerts returns the maintenance alerts for administrators, or nil if there are none.
+func (s *Server) alerts(now time.Time) *protocol.MaintenanceAlerts {
+	out := s.data.alerts(s.opt.Backups, now)
 	if c := s.identity.Institution(); c != nil && pki.ExpiresSoon(c, now) {
 		if out == nil {
 			out = &protocol.MaintenanceAlerts{}
@@ -33,7 +32,7 @@ func (s *Server) upkeep(now time.Time) *protocol.MaintenanceAlerts {
 	return out
 }
 
-func (s *Server) careForCertificate(reg prometheus.Registerer) {
+func (s *Server) registerCertificateMetrics(reg prometheus.Registerer) {
 	reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "phonghop_certificate_days", Help: "Days until the institution's certificate ends, and browsers do not open the room any more; +Inf without one: the room's own is renewed by itself.",
 	}, func() float64 {
@@ -44,14 +43,14 @@ func (s *Server) careForCertificate(reg prometheus.Registerer) {
 	}))
 }
 
-// watchCertificate has the log say each day that a new certificate is needed.
+// watchCertificate logs a daily warning while the certificate is about to expire.
 func (s *Server) watchCertificate(ctx context.Context) {
 	day := time.NewTicker(24 * time.Hour)
 	defer day.Stop()
 	for {
 		if c := s.identity.Institution(); c != nil && pki.ExpiresSoon(c, time.Now()) {
-			s.opt.Log.Warn("the institution's certificate ends soon, and browsers will not open the room after that: ask for a new one, and upload it at /certificate, or replace the file of --cert", "names", c.DNSNames, "ends", c.NotAfter)
-			s.folder.Hall.ListChanged() // which tells the secretaries
+			s.opt.Log.Warn("the institution's certificate expires soon; upload a new one at /certificate or replace the --cert file", "names", c.DNSNames, "ends", c.NotAfter)
+			s.data.Registry.NotifyListChanged() // so that administrators fetch the alert
 		}
 		select {
 		case <-ctx.Done():

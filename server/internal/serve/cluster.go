@@ -37,12 +37,12 @@ func (c Cluster) hosts() []string {
 	return []string{c.Host}
 }
 
-// others returns the directory of the cluster, or nil on a single server.
-func (s *Server) others() web.Directory {
-	if s.folder.directory == nil {
+// webDirectory returns the directory of the cluster, or nil on a single server.
+func (s *Server) webDirectory() web.Directory {
+	if s.data.directory == nil {
 		return nil
 	}
-	return linkedDirectory{s.folder.directory, s.opt}
+	return linkedDirectory{s.data.directory, s.opt}
 }
 
 // linkedDirectory completes the addresses in links to other rooms.
@@ -51,9 +51,9 @@ type linkedDirectory struct {
 	opt Options
 }
 
-// Elsewhere implements web.Directory.
-func (d linkedDirectory) Elsewhere(person roster.PersonID) []protocol.OtherRoomMeeting {
-	meetings := d.Directory.Elsewhere(person)
+// RemoteMeetings implements web.Directory.
+func (d linkedDirectory) RemoteMeetings(person roster.PersonID) []protocol.OtherRoomMeeting {
+	meetings := d.Directory.RemoteMeetings(person)
 	for i := range meetings {
 		switch to := &meetings[i].Room; {
 		case to.Host != "":
@@ -113,7 +113,7 @@ func answerUnknownHost(c net.Conn, config *tls.Config) {
 		in = bufio.NewReader(c)
 	}
 	defer func() { _ = c.Close() }()
-	if _, err := http.ReadRequest(bufio.NewReader(io.LimitReader(in, maxPlain))); err != nil {
+	if _, err := http.ReadRequest(bufio.NewReader(io.LimitReader(in, maxPlainRequestBytes))); err != nil {
 		return
 	}
 	resp := http.Response{

@@ -16,34 +16,33 @@ import (
 	"phonghop/server/internal/sqlite"
 )
 
-func opened(t *testing.T, path string) *serve.Folder {
+func mustOpen(t *testing.T, path string) *serve.DataDir {
 	t.Helper()
-	f, err := serve.OpenFolder(t.Context(), path, slog.New(slog.DiscardHandler))
+	f, err := serve.OpenDataDir(t.Context(), path, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
 	return f
 }
 
-func closed(t *testing.T, f *serve.Folder) {
+func mustClose(t *testing.T, f *serve.DataDir) {
 	t.Helper()
 	if err := f.Close(); err != nil {
 		t.Fatal(err)
 	}
 }
 
-// A room keeps going whatever happens to the ballots of its secret votes, and
-// takes no loss of its database for a beginning.
+// Damaged ballots do not stop the room, and a lost database is not mistaken for a first start.
 func TestDamageIsContained(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "data")
-	f := opened(t, path)
-	if _, err := f.MakeRoom(t.Context(), serve.FirstStart{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
+	f := mustOpen(t, path)
+	if _, err := f.CreateRoom(t.Context(), serve.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := f.Ballots.Key(t.Context(), "m/i/v"); err != nil {
 		t.Fatal(err)
 	}
-	closed(t, f)
+	mustClose(t, f)
 
 	boxes := filepath.Join(path, "ballots.db")
 	data, err := os.ReadFile(boxes)
@@ -56,10 +55,10 @@ func TestDamageIsContained(t *testing.T) {
 		if err := os.WriteFile(boxes, []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		f = opened(t, path)
-		kept, err := os.ReadFile(f.BoxesAside)
+		f = mustOpen(t, path)
+		kept, err := os.ReadFile(f.QuarantinedBallots)
 		if err != nil || string(kept) != content || !f.HasRoom() {
-			t.Errorf("%s: aside in %q, %v", name, f.BoxesAside, err)
+			t.Errorf("%s: aside in %q, %v", name, f.QuarantinedBallots, err)
 		}
 		if _, err := f.Ballots.Ballots(t.Context(), "m/i/v"); !errors.Is(err, ballotbox.ErrNoVote) {
 			t.Errorf("%s: the old vote: %v", name, err)
@@ -67,7 +66,7 @@ func TestDamageIsContained(t *testing.T) {
 		if _, err := f.Ballots.Key(t.Context(), "m/i/w"); err != nil {
 			t.Errorf("%s: no new vote: %v", name, err)
 		}
-		closed(t, f)
+		mustClose(t, f)
 	}
 
 	document := filepath.Join(path, "documents", "ab", strings.Repeat("ab", 32))
@@ -77,7 +76,7 @@ func TestDamageIsContained(t *testing.T) {
 	if err := os.WriteFile(document, []byte("%PDF"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	closed(t, opened(t, path))
+	mustClose(t, mustOpen(t, path))
 	db := filepath.Join(path, "phonghop.db")
 	for name, lose := range map[string]func() error{
 		"missing":        func() error { return os.Remove(db) },
@@ -87,7 +86,7 @@ func TestDamageIsContained(t *testing.T) {
 		if err := lose(); err != nil {
 			t.Fatal(err)
 		}
-		f, err := serve.OpenFolder(t.Context(), path, slog.New(slog.DiscardHandler))
+		f, err := serve.OpenDataDir(t.Context(), path, slog.New(slog.DiscardHandler))
 		if !errors.Is(err, serve.ErrNoDatabase) || !strings.Contains(err.Error(), "1 documents") {
 			t.Errorf("a database that is %s: %v, %v", name, f, err)
 		}
@@ -97,7 +96,7 @@ func TestDamageIsContained(t *testing.T) {
 // emptyDatabase is the database of a folder in which no room was made.
 func emptyDatabase(t *testing.T) string {
 	path := filepath.Join(t.TempDir(), "other")
-	closed(t, opened(t, path))
+	mustClose(t, mustOpen(t, path))
 	return filepath.Join(path, "phonghop.db")
 }
 
@@ -109,15 +108,14 @@ func copyFile(to, from string) error {
 	return os.WriteFile(to, data, 0o600)
 }
 
-// What is found in the database while people are in the room ends the server, as
-// it would have refused to start; so does the next start.
+// Damage found at run time stops the server, and so does the next start.
 func TestTheServerEndsWhenItsDatabaseIsDamaged(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "data")
-	f := opened(t, path)
-	if _, err := f.MakeRoom(t.Context(), serve.FirstStart{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
+	f := mustOpen(t, path)
+	if _, err := f.CreateRoom(t.Context(), serve.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
 		t.Fatal(err)
 	}
-	closed(t, f)
+	mustClose(t, f)
 	db, err := sqlite.Open(t.Context(), path)
 	if err != nil {
 		t.Fatal(err)
@@ -146,7 +144,7 @@ func TestTheServerEndsWhenItsDatabaseIsDamaged(t *testing.T) {
 	}
 	afterPowerCut(t, path)
 
-	f = opened(t, path)
+	f = mustOpen(t, path)
 	s, err := serve.New(t.Context(), f, serve.Options{Listen: "127.0.0.1:0", Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		t.Fatal(err)
@@ -154,13 +152,13 @@ func TestTheServerEndsWhenItsDatabaseIsDamaged(t *testing.T) {
 	if err := s.Run(t.Context()); !errors.Is(err, sqlite.ErrDamaged) {
 		t.Errorf("the server ended with %v", err)
 	}
-	closed(t, f)
-	if again, err := serve.OpenFolder(t.Context(), path, slog.New(slog.DiscardHandler)); !errors.Is(err, sqlite.ErrDamaged) {
+	mustClose(t, f)
+	if again, err := serve.OpenDataDir(t.Context(), path, slog.New(slog.DiscardHandler)); !errors.Is(err, sqlite.ErrDamaged) {
 		t.Errorf("the next start: %v, %v", again, err)
 	}
 }
 
-// afterPowerCut leaves a closed folder as one whose server had no last word.
+// afterPowerCut makes a closed data directory look as if the server had crashed.
 func afterPowerCut(t *testing.T, path string) {
 	t.Helper()
 	name := filepath.Join(path, "phonghop.lock")

@@ -15,29 +15,28 @@ import (
 	"phonghop/server/internal/sqlite"
 )
 
-// Place is where a room is kept.
-type Place struct {
-	Folder string // the data folder
-	// Database is the URL of a PostgreSQL database that has what phonghop.db has
-	// otherwise.
+// Location describes where a room's data is stored.
+type Location struct {
+	Dir string // the data directory
+	// Database is the URL of a PostgreSQL database to use instead of phonghop.db.
 	Database string
 	// Files is where the documents are stored: s3://BUCKET/FOLDER?endpoint=https://HOST
 	// or, in a cluster, the absolute path of a shared folder. If it is empty, a cluster
 	// uses the database and a single server its data folder.
 	Files string
 
-	// Register has the rooms of a database with many; nil: there is one, and it is alone.
+	// Register lists the rooms of a cluster. It is nil on a single server.
 	Register *postgres.Register
-	// Room says which one of the database it is, where that has many.
+	// Room selects the room in a database that has several.
 	Room postgres.Room
-	// Keys are those of secret votes, which the servers of a cluster have together. With
-	// them the ballots are in the database; nil: in a file of the data folder.
+	// Keys holds the secret-vote keys shared by the cluster's nodes. If it is set, ballots are stored in the database,
+	// otherwise in the data directory.
 	Keys *keyring.Ring
-	// Tools are those of all rooms of a program; nil: the room has its own.
+	// Tools are shared by all rooms of the process. If it is nil, the room opens its own.
 	Tools *Tools
 }
 
-// database is what the folder needs beyond the stores.
+// database is what a data directory needs from its database besides the stores.
 type database interface {
 	reminding.Settings
 	RoomID(ctx context.Context) (string, error)
@@ -46,68 +45,69 @@ type database interface {
 	Close() error
 }
 
-// openDatabase opens where the room is kept, and names the stores in it.
-func openDatabase(ctx context.Context, at Place) (database, Parts, error) {
+// openDatabase opens the room's database and returns its stores.
+func openDatabase(ctx context.Context, at Location) (database, Dependencies, error) {
 	if at.Database == "" {
-		db, err := openFile(ctx, at.Folder)
+		db, err := openSQLite(ctx, at.Dir)
 		if err != nil {
-			return nil, Parts{}, err
+			return nil, Dependencies{}, err
 		}
-		return db, Parts{Log: db.Log(), Secrets: db.Accounts(), SignIns: db.SignIns(), Drawer: db.Drawer(), Records: db.Documents(), Notes: db.Notes(), Letters: db.Outbox()}, nil
+		return db, Dependencies{Log: db.Log(), Accounts: db.Accounts(), SignIns: db.SignIns(), KV: db.Drawer(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.Outbox()}, nil
 	}
-	if _, err := os.Stat(filepath.Join(at.Folder, sqlite.FileName)); err == nil {
-		return nil, Parts{}, fmt.Errorf("%w: in its own file %s; give an empty folder for one in PostgreSQL", postgres.ErrElsewhere, sqlite.FileName)
+	if _, err := os.Stat(filepath.Join(at.Dir, sqlite.FileName)); err == nil {
+		return nil, Dependencies{}, fmt.Errorf("%w: in the SQLite file %s; use an empty directory for a room in PostgreSQL", postgres.ErrElsewhere, sqlite.FileName)
 	}
-	release, err := sqlite.LockFolder(at.Folder)
+	release, err := sqlite.LockFolder(at.Dir)
 	if err != nil {
-		return nil, Parts{}, err
+		return nil, Dependencies{}, err
 	}
 	db, err := at.Room.Open(ctx, at.Database)
 	if err != nil {
-		return nil, Parts{}, errors.Join(err, release())
+		return nil, Dependencies{}, errors.Join(err, release())
 	}
-	held := &holding{DB: db, release: release}
+	held := &postgresDB{DB: db, release: release}
 	id, err := db.RoomID(ctx)
 	if err == nil {
-		err = postgres.Mark(at.Folder, id)
+		err = postgres.Mark(at.Dir, id)
 	}
 	if err == nil && at.Room.Schema != "" {
-		err = errors.Join(whole(ctx, db), held.bringKeys(ctx, at.Folder))
+		err = errors.Join(checkMoveComplete(ctx, db), held.restoreKeys(ctx, at.Dir))
 	}
 	if err != nil {
-		return nil, Parts{}, errors.Join(err, held.Close())
+		return nil, Dependencies{}, errors.Join(err, held.Close())
 	}
-	parts := Parts{Log: db.Log(), Secrets: db.Accounts(), SignIns: db.SignIns(), Drawer: db.Drawer(), Records: db.Documents(), Notes: db.Notes(), Letters: db.Outbox()}
+	parts := Dependencies{Log: db.Log(), Accounts: db.Accounts(), SignIns: db.SignIns(), KV: db.Drawer(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.Outbox()}
 	if at.Keys != nil {
 		boxes := db.Boxes(at.Keys)
 		if err := boxes.Ready(ctx); err != nil {
-			return nil, Parts{}, errors.Join(err, held.Close())
+			return nil, Dependencies{}, errors.Join(err, held.Close())
 		}
-		parts.Boxes = boxes
+		parts.Ballots = boxes
 	}
 	if c := at.Room.Common; c != nil {
-		parts.Secrets, parts.Letters, parts.Directory = c.Accounts(), c.Outbox(parts.Letters), &directory{Common: c}
+		parts.Accounts, parts.Mail, parts.Directory = c.Accounts(), c.Outbox(parts.Mail), &directory{Common: c}
 	}
 	return held, parts, nil
 }
 
-// holding is a database elsewhere with the data folder that belongs to it.
-type holding struct {
+// postgresDB is a PostgreSQL database together with the lock on its data directory.
+type postgresDB struct {
 	*postgres.DB
-	release func() error // gives the folder back
-	keys    string       // the folder of the room's keys, where the database has them, too
+	release func() error // unlocks the directory
+	keysDir string       // the TLS key directory, if it is mirrored in the database
 }
 
 // Close implements database.
-func (h *holding) Close() error { return errors.Join(h.DB.Close(), h.release()) }
+func (h *postgresDB) Close() error { return errors.Join(h.DB.Close(), h.release()) }
 
-// openFile opens the database in a folder, unless that has lost its room.
-func openFile(ctx context.Context, folder string) (*sqlite.DB, error) {
+// openSQLite opens the SQLite database in folder. It refuses a directory that belongs to PostgreSQL, or that has
+// documents but no database.
+func openSQLite(ctx context.Context, folder string) (*sqlite.DB, error) {
 	if id, err := postgres.RoomOf(folder); err != nil || id != "" {
 		return nil, errors.Join(err, fmt.Errorf("%w: in PostgreSQL", postgres.ErrElsewhere))
 	}
 	if info, err := os.Stat(filepath.Join(folder, sqlite.FileName)); errors.Is(err, fs.ErrNotExist) || err == nil && info.Size() == 0 {
-		if err := hadRoom(folder); err != nil {
+		if err := checkNoDocuments(folder); err != nil {
 			return nil, err
 		}
 	}

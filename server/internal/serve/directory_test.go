@@ -28,20 +28,19 @@ import (
 	"phonghop/shared/roster"
 )
 
-// house is one of several rooms of an installation, with its first secretary's sign-in.
-type house struct {
-	t       *testing.T
-	address string
-	desk    string // his token
-	person  string // his id
-	idle    func() bool
+// testTenant is one of several rooms of an installation, with its first secretary's sign-in.
+type testTenant struct {
+	t          *testing.T
+	address    string
+	adminToken string // his token
+	person     string // his id
+	idle       func() bool
 }
 
 const pin = "480263"
 
-// openHouses opens rooms of one database as a server of a cluster does. All have a first
-// secretary of the same name.
-func openHouses(t *testing.T, names ...string) (out []*house) {
+// openTenants opens rooms of one database as a server of a cluster does. All have a first secretary of the same name.
+func openTenants(t *testing.T, names ...string) (out []*testTenant) {
 	t.Helper()
 	url, folder, log := pgtest.Start(t).Database(t), t.TempDir(), slog.New(slog.DiscardHandler)
 	register, err := postgres.OpenRegister(t.Context(), url)
@@ -54,12 +53,12 @@ func openHouses(t *testing.T, names ...string) (out []*house) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = tools.Close() })
-	all := serve.Place{Folder: filepath.Join(folder, "data"), Database: url, Files: filepath.Join(folder, "files"), Tools: tools, Register: register}
+	all := serve.Location{Dir: filepath.Join(folder, "data"), Database: url, Files: filepath.Join(folder, "files"), Tools: tools, Register: register}
 	for i, name := range names {
 		if err := register.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
-		at, err := all.Among(name, nil)
+		at, err := all.ForRoom(name, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -67,31 +66,31 @@ func openHouses(t *testing.T, names ...string) (out []*house) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		first, err := f.MakeRoom(t.Context(), serve.FirstStart{Room: "Phòng " + name, Secretary: "Trần Thu Vân", PIN: pin})
+		first, err := f.CreateRoom(t.Context(), serve.RoomSetup{Room: "Phòng " + name, Secretary: "Trần Thu Vân", PIN: pin})
 		if err != nil {
 			t.Fatal(err)
 		}
-		closed(t, f)
+		mustClose(t, f)
 		if err := register.AddRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
 		tenant, address := run(t, at, log)
-		h := &house{t: t, address: address, person: string(first.ID), idle: tenant.Idle}
-		h.desk = h.signIn(h.person)
+		h := &testTenant{t: t, address: address, person: string(first.ID), idle: tenant.Idle}
+		h.adminToken = h.signIn(h.person)
 		out = append(out, h)
 	}
 	return out
 }
 
 // run serves a room until the test ends.
-func run(t *testing.T, at serve.Place, log *slog.Logger) (_ *serve.House, address string) {
+func run(t *testing.T, at serve.Location, log *slog.Logger) (_ *serve.Tenant, address string) {
 	t.Helper()
 	var lc net.ListenConfig
 	l, err := lc.Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	h, err := serve.OpenHouse(t.Context(), at, serve.Options{Listener: l, Log: log})
+	h, err := serve.OpenTenant(t.Context(), at, serve.Options{Listener: l, Log: log})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -109,12 +108,12 @@ func run(t *testing.T, at serve.Place, log *slog.Logger) (_ *serve.House, addres
 
 // A cluster moves idle rooms between nodes, which would disconnect a meeting in progress.
 func TestRoomWithAConnectedClientIsNotIdle(t *testing.T) {
-	room := openHouses(t, "a")[0]
+	room := openTenants(t, "a")[0]
 	if !room.idle() {
 		t.Fatal("a room without clients is not idle")
 	}
 	dialer := websocket.Dialer{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}
-	conn, resp, err := dialer.DialContext(t.Context(), "wss://"+room.address+"/v1/socket", http.Header{"Authorization": {"Bearer " + room.desk}})
+	conn, resp, err := dialer.DialContext(t.Context(), "wss://"+room.address+"/v1/socket", http.Header{"Authorization": {"Bearer " + room.adminToken}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -130,7 +129,7 @@ func TestRoomWithAConnectedClientIsNotIdle(t *testing.T) {
 var client = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} //nolint:gosec // the key is not what is tested
 
 // ask sends a request, and returns the status and the code of a refusal.
-func (h *house) ask(token, method, path string, body, answer any) (status int, said protocol.Problem) {
+func (h *testTenant) ask(token, method, path string, body, answer any) (status int, said protocol.Problem) {
 	h.t.Helper()
 	data, err := json.Marshal(body)
 	if err != nil {
@@ -161,41 +160,40 @@ func (h *house) ask(token, method, path string, body, answer any) (status int, s
 }
 
 // want is ask for what has to be answered so.
-func (h *house) want(status int, code, token, method, path string, body, answer any) {
+func (h *testTenant) want(status int, code, token, method, path string, body, answer any) {
 	h.t.Helper()
 	if got, said := h.ask(token, method, path, body, answer); got != status || said.Code != code {
 		h.t.Fatalf("%s %s: %d %s %s, want %d %s", method, path, got, said.Code, said.What, status, code)
 	}
 }
 
-func (h *house) signIn(person string) string {
+func (h *testTenant) signIn(person string) string {
 	h.t.Helper()
 	var s protocol.Session
 	h.want(http.StatusCreated, "", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: pin, Device: protocol.Device{ID: "tablet-of-" + person}}, &s)
 	return s.Token
 }
 
-// A person of one room is found by the secretary of another, comes there with the
-// sign-in that he has, and stays his own room's.
+// A person added from another room keeps their session and still belongs to their home room.
 func TestOnePersonOfTwoRooms(t *testing.T) {
-	all := openHouses(t, "a", "b")
+	all := openTenants(t, "a", "b")
 	a, b := all[0], all[1]
 	if a.person == b.person {
 		t.Fatalf("the secretaries of two rooms are both %s", a.person)
 	}
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm", Order: 7}
-	a.want(http.StatusCreated, "", a.desk, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin, Contact: roster.Contact{Mail: "lam@hailam.gov.vn"}}, nil)
-	b.want(http.StatusConflict, "exists", b.desk, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: "730591"}, nil)
+	a.want(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin, Contact: roster.Contact{Mail: "lam@hailam.gov.vn"}}, nil)
+	b.want(http.StatusConflict, "exists", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: "730591"}, nil)
 	token := a.signIn("p-lam")
 	b.want(http.StatusUnauthorized, protocol.CodeSignIn, token, "GET", "/v1/me", nil, nil)
 
 	var found protocol.Directory
-	b.want(http.StatusOK, "", b.desk, "GET", "/v1/directory?q=l%C3%A2m", nil, &found)
+	b.want(http.StatusOK, "", b.adminToken, "GET", "/v1/directory?q=l%C3%A2m", nil, &found)
 	if len(found.People) != 1 || found.People[0] != (protocol.DirectoryPerson{Person: lam, Room: "Phòng a"}) {
 		t.Fatalf("found are %+v", found.People)
 	}
 	for range 2 { // sent again after a lost answer
-		b.want(http.StatusCreated, "", b.desk, "POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: "p-lam"}}, nil)
+		b.want(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: "p-lam"}}, nil)
 	}
 	var me roster.Person
 	b.want(http.StatusOK, "", token, "GET", "/v1/me", nil, &me)
@@ -203,14 +201,14 @@ func TestOnePersonOfTwoRooms(t *testing.T) {
 		t.Errorf("he is %+v", me)
 	}
 	var reached protocol.Contacts
-	b.want(http.StatusOK, "", b.desk, "GET", "/v1/contacts", nil, &reached)
+	b.want(http.StatusOK, "", b.adminToken, "GET", "/v1/contacts", nil, &reached)
 	if reached.Contacts["p-lam"].Mail != "lam@hailam.gov.vn" {
 		t.Errorf("contacts are %+v", reached)
 	}
-	b.keepsHandsOff(lam)
+	b.checkGuestIsReadOnly(lam)
 	lam.Position, lam.Kind = "Chủ tịch", roster.KindProjector
-	a.want(http.StatusOK, "", a.desk, "PUT", "/v1/people/p-lam", lam, nil)
-	a.want(http.StatusNoContent, "", a.desk, "PUT", "/v1/people/p-lam/pin", protocol.ChangePINRequest{New: "730591"}, nil)
+	a.want(http.StatusOK, "", a.adminToken, "PUT", "/v1/people/p-lam", lam, nil)
+	a.want(http.StatusNoContent, "", a.adminToken, "PUT", "/v1/people/p-lam/pin", protocol.ChangePINRequest{New: "730591"}, nil)
 	for { // until the other room has noticed
 		if status, said := b.ask(token, "GET", "/v1/me", nil, nil); status == http.StatusUnauthorized {
 			if said.Wipe != protocol.WipeSynced {
@@ -230,34 +228,34 @@ func TestOnePersonOfTwoRooms(t *testing.T) {
 
 // The same person may return to a room, but no room gives the id to somebody else.
 func TestNoRoomReusesAnID(t *testing.T) {
-	all := openHouses(t, "a", "b")
+	all := openTenants(t, "a", "b")
 	a, b := all[0], all[1]
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
-	a.want(http.StatusCreated, "", a.desk, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
+	a.want(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
 	for range 2 { // the same one may come back
-		b.want(http.StatusCreated, "", b.desk, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
-		b.want(http.StatusNoContent, "", b.desk, "DELETE", "/v1/people/p-lam", nil, nil)
+		b.want(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
+		b.want(http.StatusNoContent, "", b.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
 	}
-	a.want(http.StatusNoContent, "", a.desk, "DELETE", "/v1/people/p-lam", nil, nil)
+	a.want(http.StatusNoContent, "", a.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
 	for _, h := range all {
-		h.want(http.StatusConflict, "exists", h.desk, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
+		h.want(http.StatusConflict, "exists", h.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
 	}
-	b.hasNoPlaceFor("p-lam", "lam")
+	b.checkCannotAdd("p-lam", "lam")
 }
 
-// hasNoPlaceFor checks that somebody of another room is neither offered nor let in.
-func (h *house) hasNoPlaceFor(id roster.PersonID, name string) {
+// checkCannotAdd checks that somebody of another room is neither offered nor let in.
+func (h *testTenant) checkCannotAdd(id roster.PersonID, name string) {
 	h.t.Helper()
 	var found protocol.Directory
-	if h.want(http.StatusOK, "", h.desk, "GET", "/v1/directory?q="+name, nil, &found); len(found.People) > 0 {
+	if h.want(http.StatusOK, "", h.adminToken, "GET", "/v1/directory?q="+name, nil, &found); len(found.People) > 0 {
 		h.t.Errorf("offered are %+v", found.People)
 	}
-	h.want(http.StatusNotFound, protocol.CodeNotFound, h.desk, "POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: id}}, nil)
+	h.want(http.StatusNotFound, protocol.CodeNotFound, h.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: id}}, nil)
 }
 
-// A room that had a server of its own has somebody with the id of another room's person.
-// That one never gets his meetings and notes, also after he was taken off.
-func TestAnIdOfTwoPeople(t *testing.T) {
+// An imported room has a person whose ID is taken in another room. That other person never gets their meetings or
+// notes, even after the removal.
+func TestPersonIDConflict(t *testing.T) {
 	url, folder, log := pgtest.Start(t).Database(t), t.TempDir(), slog.New(slog.DiscardHandler)
 	register, err := postgres.OpenRegister(t.Context(), url)
 	if err != nil {
@@ -269,13 +267,13 @@ func TestAnIdOfTwoPeople(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = tools.Close() })
-	var b serve.Place
+	var b serve.Location
 	for i, name := range []string{"a", "b"} {
 		if err := register.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
-		all := serve.Place{Folder: filepath.Join(folder, "data"), Database: url, Files: filepath.Join(folder, "files"), Tools: tools, Register: register}
-		if b, err = all.Among(name, nil); err != nil {
+		all := serve.Location{Dir: filepath.Join(folder, "data"), Database: url, Files: filepath.Join(folder, "files"), Tools: tools, Register: register}
+		if b, err = all.ForRoom(name, nil); err != nil {
 			t.Fatal(err)
 		}
 		alone := b
@@ -286,40 +284,40 @@ func TestAnIdOfTwoPeople(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		_, err = f.MakeRoom(t.Context(), serve.FirstStart{Room: "Phòng " + name, Secretary: "Trần Thu Vân", PIN: pin})
+		_, err = f.CreateRoom(t.Context(), serve.RoomSetup{Room: "Phòng " + name, Secretary: "Trần Thu Vân", PIN: pin})
 		if err == nil {
 			err = f.AddPerson(t.Context(), roster.Person{ID: roster.PersonID("nam-" + name), Name: "Lê Nam", Admin: true}, pin)
 		}
 		if err != nil {
 			t.Fatal(err)
 		}
-		closed(t, f)
+		mustClose(t, f)
 	}
 	_, address := run(t, b, log)
-	h := &house{t: t, address: address}
-	h.desk = h.signIn("nam-b")
+	h := &testTenant{t: t, address: address}
+	h.adminToken = h.signIn("nam-b")
 	const two = "tran-thu-van"
 	h.want(http.StatusUnauthorized, "wrong_pin", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: two, PIN: pin, Device: protocol.Device{ID: "d"}}, nil)
-	h.want(http.StatusNoContent, "", h.desk, "DELETE", "/v1/people/"+two, nil, nil)
-	h.hasNoPlaceFor(two, "van")
+	h.want(http.StatusNoContent, "", h.adminToken, "DELETE", "/v1/people/"+two, nil, nil)
+	h.checkCannotAdd(two, "van")
 }
 
 // Who takes part in a meeting of another room sees it in his own, as long as it is not
 // over, and no one else does.
 func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
-	all := openHouses(t, "a", "b")
+	all := openTenants(t, "a", "b")
 	a, b := all[0], all[1]
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
-	a.want(http.StatusCreated, "", a.desk, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
-	b.want(http.StatusCreated, "", b.desk, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
+	a.want(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
+	b.want(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
 	token := a.signIn("p-lam")
-	for i, wish := range []string{
+	for i, preferred := range []string{
 		`{"kind":"meeting.create","data":{"title":"Họp giao ban","starts":"2030-01-07T01:00:00Z"}}`,
 		`{"kind":"participant.set","data":{"participant":{"person":"p-lam","functions":["chair"]}}}`,
 		`{"kind":"item.add","data":{"id":"i-1","type":"other","brief":{"title":"Báo cáo"}}}`,
 		`{"kind":"meeting.publish"}`,
 	} {
-		b.want(http.StatusOK, "", b.desk, "POST", "/v1/meetings/m-1/commands", protocol.CommandRequest{Client: "c", Command: fmt.Sprint("k", i), Body: json.RawMessage(wish)}, nil)
+		b.want(http.StatusOK, "", b.adminToken, "POST", "/v1/meetings/m-1/commands", protocol.CommandRequest{Client: "c", Command: fmt.Sprint("k", i), Body: json.RawMessage(preferred)}, nil)
 	}
 	var here, there protocol.Meetings
 	for len(here.OtherRooms) == 0 { // until it has noticed
@@ -333,11 +331,11 @@ func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
 		t.Errorf("he sees\n%+v\nwant\n%+v", here, want)
 	}
 	var others protocol.Meetings
-	a.want(http.StatusOK, "", a.desk, "GET", "/v1/meetings", nil, &others)
+	a.want(http.StatusOK, "", a.adminToken, "GET", "/v1/meetings", nil, &others)
 	if len(others.OtherRooms) > 0 {
 		t.Errorf("who does not take part sees %+v", others.OtherRooms)
 	}
-	b.want(http.StatusNoContent, "", b.desk, "DELETE", "/v1/people/p-lam", nil, nil)
+	b.want(http.StatusNoContent, "", b.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
 	for len(here.OtherRooms) > 0 {
 		here = protocol.Meetings{}
 		a.want(http.StatusOK, "", token, "GET", "/v1/meetings", nil, &here)
@@ -353,23 +351,22 @@ func mustJSON(t *testing.T, v any) []byte {
 	return out
 }
 
-// keepsHandsOff checks what the secretaries of a room may not change of a guest, and
-// what is theirs.
-func (h *house) keepsHandsOff(guest roster.Person) {
+// checkGuestIsReadOnly checks what the secretaries of a room may not change of a guest, and what is theirs.
+func (h *testTenant) checkGuestIsReadOnly(guest roster.Person) {
 	h.t.Helper()
 	path := "/v1/people/" + string(guest.ID)
 	renamed := guest
 	renamed.Name = "Người khác"
 	for what, body := range map[string]any{"": renamed, "/pin": protocol.ChangePINRequest{New: "730591"}, "/contact": roster.Contact{Phone: "0912345678"}} {
-		if status, said := h.ask(h.desk, "PUT", path+what, body, nil); status != http.StatusForbidden || said.Code != protocol.CodeOtherRoom || said.What != "Phòng a" {
+		if status, said := h.ask(h.adminToken, "PUT", path+what, body, nil); status != http.StatusForbidden || said.Code != protocol.CodeOtherRoom || said.What != "Phòng a" {
 			h.t.Errorf("PUT %s%s: %d %+v", path, what, status, said)
 		}
 	}
 	var his protocol.Devices
-	h.want(http.StatusOK, "", h.desk, "GET", path+"/devices", nil, &his)
+	h.want(http.StatusOK, "", h.adminToken, "GET", path+"/devices", nil, &his)
 	for _, what := range []string{"", "/sign-in"} {
-		h.want(http.StatusForbidden, protocol.CodeOtherRoom, h.desk, "DELETE", path+"/devices/"+his.Devices[0].ID+what, nil, nil)
+		h.want(http.StatusForbidden, protocol.CodeOtherRoom, h.adminToken, "DELETE", path+"/devices/"+his.Devices[0].ID+what, nil, nil)
 	}
 	guest.Order = 99
-	h.want(http.StatusOK, "", h.desk, "PUT", path, guest, nil)
+	h.want(http.StatusOK, "", h.adminToken, "PUT", path, guest, nil)
 }

@@ -17,18 +17,16 @@ import (
 	"phonghop/server/internal/postgres"
 )
 
-// filesName is a file in the data folder of a room whose documents are in an S3
-// store. The folder alone is not the room.
-const filesName = "documents-in-s3"
+// s3MarkerFile marks a data directory whose documents are in S3, so the directory alone is incomplete.
+const s3MarkerFile = "documents-in-s3"
 
-// ErrFilesElsewhere says that a data folder and a store of documents do not belong
-// together.
-var ErrFilesElsewhere = errors.New("the documents of this data folder are kept elsewhere")
+// ErrDocumentStoreMismatch reports that the data directory belongs to a different document store.
+var ErrDocumentStoreMismatch = errors.New("the documents of this data folder are kept elsewhere")
 
 // openDocuments opens the room's document store. With PostgreSQL the data folder cannot
 // tell which store that is, so the choice is checked against the database.
-func (f *Folder) openDocuments(ctx context.Context, at Place, log *slog.Logger) (document.Blobs, error) {
-	held, ok := f.db.(*holding)
+func (f *DataDir) openDocuments(ctx context.Context, at Location, log *slog.Logger) (document.Blobs, error) {
+	held, ok := f.db.(*postgresDB)
 	if !ok {
 		return openFiles(ctx, at, nil, f.RoomID, log)
 	}
@@ -48,7 +46,7 @@ const (
 )
 
 // storeName identifies the document store. It contains no credentials.
-func (p Place) storeName() string {
+func (p Location) storeName() string {
 	switch {
 	case p.Files != "":
 		return p.Files
@@ -83,7 +81,7 @@ func checkStore(ctx context.Context, db *postgres.DB, name string, files documen
 		return fmt.Errorf("check the new document store: %w", err)
 	case missing > 0 && (recorded || missing == len(newest)):
 		return fmt.Errorf("%w: %s lacks %d of the %d newest documents; the room last used %s",
-			ErrFilesElsewhere, name, missing, len(newest), cmp.Or(last, "another value of --files"))
+			ErrDocumentStoreMismatch, name, missing, len(newest), cmp.Or(last, "another value of --files"))
 	}
 	return db.SetSetting(ctx, settingStore, name)
 }
@@ -107,25 +105,25 @@ func countMissing(ctx context.Context, files document.Blobs, hashes []string) (m
 }
 
 // openFiles opens the document store that at names. db is nil for a room in SQLite.
-func openFiles(ctx context.Context, at Place, db *postgres.DB, room string, log *slog.Logger) (document.Blobs, error) {
+func openFiles(ctx context.Context, at Location, db *postgres.DB, room string, log *slog.Logger) (document.Blobs, error) {
 	switch {
 	case at.Room.Schema != "" && at.Files == "":
 		remote, err := db.Blobs(ctx)
 		if err != nil {
 			return nil, err
 		}
-		return blob.OpenCache(filepath.Join(at.Folder, "cache", "documents"), remote)
+		return blob.OpenCache(filepath.Join(at.Dir, "cache", "documents"), remote)
 	case at.Room.Schema != "" && filepath.IsAbs(at.Files):
 		if _, err := os.Stat(at.Files); err != nil && at.Room.Claim != nil { // add-room created it
-			return nil, fmt.Errorf("%w: is the shared folder mounted? %w", ErrFilesElsewhere, err)
+			return nil, fmt.Errorf("%w: is the shared folder mounted? %w", ErrDocumentStoreMismatch, err)
 		}
 		return blob.Open(at.Files)
 	}
 	return openLocalOrS3(ctx, at, room, log)
 }
 
-func openLocalOrS3(ctx context.Context, at Place, room string, log *slog.Logger) (document.Blobs, error) {
-	mark := filepath.Join(at.Folder, filesName)
+func openLocalOrS3(ctx context.Context, at Location, room string, log *slog.Logger) (document.Blobs, error) {
+	mark := filepath.Join(at.Dir, s3MarkerFile)
 	_, err := os.Stat(mark)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
@@ -133,29 +131,29 @@ func openLocalOrS3(ctx context.Context, at Place, room string, log *slog.Logger)
 	known := err == nil
 	switch {
 	case at.Files == "" && known:
-		return nil, fmt.Errorf("%w: in an S3 store", ErrFilesElsewhere)
+		return nil, fmt.Errorf("%w: in an S3 store", ErrDocumentStoreMismatch)
 	case at.Files == "":
-		files, err := blob.Open(filepath.Join(at.Folder, "documents"))
+		files, err := blob.Open(filepath.Join(at.Dir, "documents"))
 		if err != nil {
 			return nil, fmt.Errorf("open the documents' folder: %w", err)
 		}
 		return files, nil
-	case !known && hadRoom(at.Folder) != nil:
-		return nil, fmt.Errorf("%w: in its own folder documents; copy what is in there into the bucket, and move that folder away", ErrFilesElsewhere)
+	case !known && checkNoDocuments(at.Dir) != nil:
+		return nil, fmt.Errorf("%w: in the local documents directory; copy its contents to the bucket and move the directory away", ErrDocumentStoreMismatch)
 	}
-	files, err := s3.Open(ctx, at.Files, filepath.Join(at.Folder, "cache", "documents"), room, func(err error) error {
+	files, err := s3.Open(ctx, at.Files, filepath.Join(at.Dir, "cache", "documents"), room, func(err error) error {
 		if !known && at.Room.Claim == nil { // a claimed room is only new to this server
 			return err
 		}
-		log.Warn("the store of the documents does not answer: those that were read are here, and nothing can be uploaded until it does", "err", err)
+		log.Warn("the document store is unreachable: only cached documents can be read, and uploads will fail", "err", err)
 		return nil
 	})
 	if err != nil {
 		return nil, err
 	}
 	if !known {
-		// Who copies a room looks for documents in their folder, and finds none.
-		err = errors.Join(os.MkdirAll(filepath.Join(at.Folder, "documents"), 0o700), os.WriteFile(mark, nil, 0o600))
+		// Backups and copies expect this directory, even if it is empty.
+		err = errors.Join(os.MkdirAll(filepath.Join(at.Dir, "documents"), 0o700), os.WriteFile(mark, nil, 0o600))
 	}
 	return files, err
 }

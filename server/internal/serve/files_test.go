@@ -18,14 +18,14 @@ import (
 func folderWithDocument(t *testing.T) (folder, hash string) {
 	t.Helper()
 	folder = filepath.Join(t.TempDir(), "data")
-	f, err := serve.OpenFolder(t.Context(), folder, slog.New(slog.DiscardHandler))
+	f, err := serve.OpenDataDir(t.Context(), folder, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := f.MakeRoom(t.Context(), serve.FirstStart{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
+	if _, err := f.CreateRoom(t.Context(), serve.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
 		t.Fatal(err)
 	}
-	closed(t, f)
+	mustClose(t, f)
 	return folder, addDocument(t, folder)
 }
 
@@ -37,8 +37,8 @@ func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
 		t.Run(home, func(t *testing.T) {
 			url, node := server.Database(t), t.TempDir()
 			pgtest.Take(t, url, "a")
-			place := func(files string) serve.Place {
-				at, err := serve.Place{Folder: node, Database: url, Files: files}.Among("a", nil)
+			place := func(files string) serve.Location {
+				at, err := serve.Location{Dir: node, Database: url, Files: files}.ForRoom("a", nil)
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -57,8 +57,8 @@ func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
 					}
 					if f, err := serve.Open(t.Context(), place(files), quiet); err == nil {
 						t.Errorf("opened with the empty %s (store recorded: %t)", name, recorded)
-						closed(t, f)
-					} else if !errors.Is(err, serve.ErrFilesElsewhere) {
+						mustClose(t, f)
+					} else if !errors.Is(err, serve.ErrDocumentStoreMismatch) {
 						t.Errorf("%s: %v", name, err)
 					}
 				}
@@ -69,7 +69,7 @@ func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
 				if file, err := f.Documents.Open(t.Context(), hash); err != nil || file.Close() != nil {
 					t.Errorf("the document: %v", err)
 				}
-				closed(t, f)
+				mustClose(t, f)
 			}
 		})
 	}
@@ -80,11 +80,11 @@ func TestMoveRefusesDocumentsInS3(t *testing.T) {
 	url := pgtest.Database(t)
 	pgtest.Take(t, url, "a")
 	folder, _ := folderWithDocument(t)
-	to, err := serve.Place{Folder: t.TempDir(), Database: url}.Among("a", nil)
+	to, err := serve.Location{Dir: t.TempDir(), Database: url}.ForRoom("a", nil)
 	if err = errors.Join(err, os.WriteFile(filepath.Join(folder, "documents-in-s3"), nil, 0o600)); err != nil {
 		t.Fatal(err)
 	}
-	if err := serve.Move(t.Context(), folder, to, slog.New(slog.DiscardHandler)); !errors.Is(err, serve.ErrFilesElsewhere) {
+	if err := serve.Move(t.Context(), folder, to, slog.New(slog.DiscardHandler)); !errors.Is(err, serve.ErrDocumentStoreMismatch) {
 		t.Errorf("Move: %v, want ErrFilesElsewhere", err)
 	}
 }

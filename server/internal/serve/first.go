@@ -11,13 +11,11 @@ import (
 	"phonghop/server/internal/web"
 )
 
-// FirstPage waits until somebody at this machine has named the room and its
-// first secretary, at the port that the server will have. Other machines do not
-// reach it. tell is given its address. It returns when the room is made, or the
-// context has ended.
-func FirstPage(ctx context.Context, f *Folder, opt Options, tell func(url string)) error {
-	s := &Server{folder: f, opt: opt}
-	if err := s.identify(); err != nil {
+// RunSetupPage serves the first-run page on the server's port, on loopback only, and passes its URL to tell. It
+// returns when the room has been created or ctx ends.
+func RunSetupPage(ctx context.Context, f *DataDir, opt Options, tell func(url string)) error {
+	s := &Server{data: f, opt: opt}
+	if err := s.loadIdentity(); err != nil {
 		return fmt.Errorf("the room's certificate: %w", err)
 	}
 	host, port, err := net.SplitHostPort(opt.Listen)
@@ -26,10 +24,10 @@ func FirstPage(ctx context.Context, f *Folder, opt Options, tell func(url string
 	}
 	var lc net.ListenConfig
 	if s.listener, err = lc.Listen(ctx, "tcp", net.JoinHostPort("127.0.0.1", port)); err != nil {
-		return fmt.Errorf("wait for the room's name: %w", err)
+		return fmt.Errorf("listen for the setup page: %w", err)
 	}
-	first := &web.First{Code: s.Fingerprint().Code(), Recovery: recovery{f}, Make: func(ctx context.Context, room, secretary, pin string) error {
-		_, err := f.MakeRoom(ctx, FirstStart{Room: room, Secretary: secretary, PIN: pin})
+	first := &web.Setup{Code: s.Fingerprint().Code(), Recovery: recovery{f}, CreateRoom: func(ctx context.Context, room, secretary, pin string) error {
+		_, err := f.CreateRoom(ctx, RoomSetup{Room: room, Secretary: secretary, PIN: pin})
 		return err
 	}}
 	only := net.ParseIP(host)
@@ -39,29 +37,29 @@ func FirstPage(ctx context.Context, f *Folder, opt Options, tell func(url string
 	for _, a := range s.addressesAt(only, s.Port()) {
 		first.Addresses = append(first.Addresses, a.URL())
 	}
-	page, err := web.NewFirst(first, web.Config{Log: opt.Log, TrustedProxies: opt.TrustedProxies})
+	page, err := web.NewSetupHandler(first, web.Config{Log: opt.Log, TrustedProxies: opt.TrustedProxies})
 	if err != nil {
 		return errors.Join(err, s.listener.Close())
 	}
-	h := &http.Server{} //nolint:gosec // bound sets the timeouts
-	bound(h, page, opt.Log)
+	h := &http.Server{} //nolint:gosec // configureHTTP sets the timeouts
+	configureHTTP(h, page, opt.Log)
 	ended := make(chan error, 1)
 	go func() { ended <- h.Serve(s.listener) }()
 	tell("http://" + s.listener.Addr().String())
 	select {
 	case err := <-ended:
-		return servedOn(s.listener, err)
+		return wrapServeError(s.listener, err)
 	case <-ctx.Done():
-	case <-first.Made():
+	case <-first.Done():
 	}
-	return end(context.WithoutCancel(ctx), h)
+	return shutdownSetupPage(context.WithoutCancel(ctx), h)
 }
 
-// pageWithin is how long the last answer of the first page may take to arrive.
-const pageWithin = 5 * time.Second
+// setupShutdownTimeout is how long the setup page's last response may take.
+const setupShutdownTimeout = 5 * time.Second
 
-func end(ctx context.Context, h *http.Server) error {
-	ctx, cancel := context.WithTimeout(ctx, pageWithin)
+func shutdownSetupPage(ctx context.Context, h *http.Server) error {
+	ctx, cancel := context.WithTimeout(ctx, setupShutdownTimeout)
 	defer cancel()
 	if err := h.Shutdown(ctx); err != nil {
 		return h.Close()

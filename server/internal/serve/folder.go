@@ -14,92 +14,89 @@ import (
 	"phonghop/server/internal/sqlite/ballots"
 )
 
-// Folder is an open data folder:
+// DataDir is an open data directory:
 //
-//	phonghop.db   the database: events, people, sessions, texts
-//	ballots.db    the ballots of secret votes, apart from everything else
-//	documents/    the files, by their hash
-//	tls/          the room's authority and certificate
-//	cache/        what can be made again: page pictures, compiled code
+//	phonghop.db   events, people, sessions, texts
+//	ballots.db    secret ballots, separate from everything else
+//	documents/    files by hash
+//	tls/          the room's CA and certificate
+//	cache/        page images and compiled code; can be rebuilt
 //
-// The database may be PostgreSQL's instead, and the documents in an S3 store, see
-// Place.
-type Folder struct {
-	*Stack
+// The database may instead be in PostgreSQL and the documents in S3; see Location.
+type DataDir struct {
+	*Services
 	Path   string
 	RoomID string
 
-	// BoxesAside is where the ballots of earlier secret votes lie, if they were
-	// damaged when the folder was opened.
-	BoxesAside string
+	// QuarantinedBallots is where the ballot database was moved, if it was found damaged on opening.
+	QuarantinedBallots string
 
 	opened time.Time
 
-	db    database
-	boxes *ballots.Store // nil: the ballots are in the database
-	tools *Tools
-	own   bool // the tools are this folder's alone
+	db          database
+	ballotStore *ballots.Store // nil if the ballots are in PostgreSQL
+	tools       *Tools
+	ownsTools   bool // close the tools with the directory
 }
 
-// Tools draw pages and read the files of office programs, for one room or for all of
-// a program.
+// Tools holds the PDF renderer pool and the office converter. Several rooms may share it.
 type Tools struct {
-	pool  *pdf.Pool
-	paper *office.Converter
+	pool      *pdf.Pool
+	converter *office.Converter
 }
 
-// OpenTools makes the tools; a folder keeps what they would have to make again.
+// OpenTools starts the tools, with their caches under folder.
 func OpenTools(folder string, log *slog.Logger) (t *Tools, err error) {
 	t = &Tools{}
 	t.pool, err = pdf.NewPool(pdf.Config{CacheDir: filepath.Join(folder, "cache", "code"), Authorities: filepath.Join(folder, "authorities")})
 	if err != nil {
 		return nil, err
 	}
-	if t.paper, err = office.Open(filepath.Join(folder, "cache", "office"), t.pool, log); err != nil {
-		return nil, errors.Join(fmt.Errorf("open what reads office files: %w", err), t.pool.Close())
+	if t.converter, err = office.Open(filepath.Join(folder, "cache", "office"), t.pool, log); err != nil {
+		return nil, errors.Join(fmt.Errorf("open the office converter: %w", err), t.pool.Close())
 	}
 	return t, nil
 }
 
-// Close ends their work.
+// Close stops the tools.
 func (t *Tools) Close() error {
-	t.paper.Close()
+	t.converter.Close()
 	return t.pool.Close()
 }
 
-// OpenFolder opens a data folder, making it where there is none. It belongs to
-// this process until it is closed. ErrNoDatabase: it had a room.
-func OpenFolder(ctx context.Context, path string, log *slog.Logger) (*Folder, error) {
-	return Open(ctx, Place{Folder: path}, log)
+// OpenDataDir opens a data directory, creating it if needed, and locks it until Close. It returns ErrNoDatabase if
+// there are documents but no room.
+func OpenDataDir(ctx context.Context, path string, log *slog.Logger) (*DataDir, error) {
+	return Open(ctx, Location{Dir: path}, log)
 }
 
-// Open is OpenFolder for a room that may have its database or documents elsewhere.
-func Open(ctx context.Context, at Place, log *slog.Logger) (*Folder, error) {
-	path := at.Folder
+// Open is like OpenDataDir, but the database and documents may be stored elsewhere.
+func Open(ctx context.Context, at Location, log *slog.Logger) (*DataDir, error) {
+	path := at.Dir
 	db, parts, err := openDatabase(ctx, at)
 	if err != nil {
 		return nil, err
 	}
-	f := &Folder{Path: path, db: db, opened: time.Now()}
+	f := &DataDir{Path: path, db: db, opened: time.Now()}
 	err = f.open(ctx, at, parts, log)
 	if err == nil && !f.HasRoom() {
-		if err = hadRoom(path); err != nil {
-			err = errors.Join(err, f.Stack.Close())
+		if err = checkNoDocuments(path); err != nil {
+			err = errors.Join(err, f.Services.Close())
 		}
 	}
 	if err != nil {
-		if f.own {
+		if f.ownsTools {
 			err = errors.Join(err, f.tools.Close())
 		}
-		if f.boxes != nil {
-			err = errors.Join(err, f.boxes.Close())
+		if f.ballotStore != nil {
+			err = errors.Join(err, f.ballotStore.Close())
 		}
 		return nil, errors.Join(err, db.Close())
 	}
 	return f, nil
 }
 
-func (f *Folder) open(ctx context.Context, at Place, parts Parts, log *slog.Logger) (err error) {
+func (f *DataDir) open(ctx context.Context, at Location, parts Dependencies, log *slog.Logger) (err error) {
 	if f.RoomID, err = f.db.RoomID(ctx); err != nil {
 		return err
 	}
@@ -110,33 +107,33 @@ func (f *Folder) open(ctx context.Context, at Place, parts Parts, log *slog.Logg
 	if err != nil {
 		return err
 	}
-	if parts.Boxes == nil {
-		if err = f.openBoxes(ctx, log); err != nil {
+	if parts.Ballots == nil {
+		if err = f.openBallots(ctx, log); err != nil {
 			return err
 		}
-		parts.Boxes = f.boxes
+		parts.Ballots = f.ballotStore
 	}
 	if f.tools = at.Tools; f.tools == nil {
 		if f.tools, err = OpenTools(f.Path, log); err != nil {
 			return err
 		}
-		f.own = true
+		f.ownsTools = true
 	}
-	parts.Blobs, parts.Renderer, parts.Converter = blobs, f.tools.pool, f.tools.paper
-	parts.PictureDir, parts.Now, parts.Logger = filepath.Join(f.Path, "cache", "pages"), time.Now, log
-	if f.Stack, err = Build(ctx, parts); err != nil {
+	parts.Blobs, parts.Renderer, parts.Converter = blobs, f.tools.pool, f.tools.converter
+	parts.ImageCacheDir, parts.Now, parts.Logger = filepath.Join(f.Path, "cache", "pages"), time.Now, log
+	if f.Services, err = NewServices(ctx, parts); err != nil {
 		return err
 	}
-	if err = f.meetOthers(ctx, log); err != nil {
-		err = errors.Join(err, f.Stack.Close())
+	if err = f.publishPeople(ctx, log); err != nil {
+		err = errors.Join(err, f.Services.Close())
 	}
 	return err
 }
 
-// openBoxes opens the ballots of secret votes. Damaged ones are set aside: the
-// results are in the log, and the room goes on.
-func (f *Folder) openBoxes(ctx context.Context, log *slog.Logger) (err error) {
-	f.boxes, err = ballots.Open(ctx, f.Path)
+// openBallots opens the ballot database. A damaged one is moved aside and replaced, since vote results are in the
+// event log.
+func (f *DataDir) openBallots(ctx context.Context, log *slog.Logger) (err error) {
+	f.ballotStore, err = ballots.Open(ctx, f.Path)
 	if !errors.Is(err, ballots.ErrDamaged) {
 		return err
 	}
@@ -146,18 +143,17 @@ func (f *Folder) openBoxes(ctx context.Context, log *slog.Logger) (err error) {
 	}
 	log.Error("the ballots of secret votes were damaged, and are set aside; the room goes on. Repeat a secret vote that was under way. "+
 		"The lists of earlier ones are in the last backup, their results in the room", "file", aside, "err", err)
-	f.BoxesAside = aside
-	f.boxes, err = ballots.Open(ctx, f.Path)
+	f.QuarantinedBallots = aside
+	f.ballotStore, err = ballots.Open(ctx, f.Path)
 	return err
 }
 
-// ErrNoDatabase says that a data folder has documents, and no room to which
-// they belong.
+// ErrNoDatabase reports that a data directory has documents but no room.
 var ErrNoDatabase = errors.New("the room's database is missing or empty")
 
-// hadRoom refuses a folder in which documents were kept: a room that was made
-// there now would hide that its meetings are missing.
-func hadRoom(path string) error {
+// checkNoDocuments returns ErrNoDatabase if path has documents. Creating a new room there would hide the loss of its
+// meetings.
+func checkNoDocuments(path string) error {
 	found, err := filepath.Glob(filepath.Join(path, "documents", "[0-9a-f][0-9a-f]", "*"))
 	if err != nil || len(found) == 0 {
 		return err
@@ -165,14 +161,14 @@ func hadRoom(path string) error {
 	return fmt.Errorf("%w: %s has %d documents and no meetings", ErrNoDatabase, path, len(found))
 }
 
-// Close ends all work and closes the folder.
-func (f *Folder) Close() error {
-	err := f.Stack.Close()
-	if f.own {
+// Close stops all services and unlocks the directory.
+func (f *DataDir) Close() error {
+	err := f.Services.Close()
+	if f.ownsTools {
 		err = errors.Join(err, f.tools.Close())
 	}
-	if f.boxes != nil {
-		err = errors.Join(err, f.boxes.Close())
+	if f.ballotStore != nil {
+		err = errors.Join(err, f.ballotStore.Close())
 	}
 	return errors.Join(err, f.db.Close())
 }

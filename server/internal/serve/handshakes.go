@@ -7,44 +7,43 @@ import (
 	"time"
 )
 
-// turnWithin is how long a turn is waited for: less than a handshake may take, so that no
-// turn is spent on one that is over. The device tries again.
-const turnWithin = 8 * time.Second
+// handshakeSlotTimeout limits the wait for a slot. It is shorter than the handshake timeout, so that no slot goes to
+// an expired handshake. The client retries.
+const handshakeSlotTimeout = 8 * time.Second
 
-// admitting is a listener whose connections take turns at the beginning of their
-// handshakes, where the server computes keys: a crowd that arrives leaves a processor to the
-// meeting that is under way. A turn lasts from a read until the connection is next used,
-// and so never while a peer is waited for.
-type admitting struct {
+// handshakeLimiter is a listener that limits concurrent TLS key computations, so that a burst of connections leaves a
+// CPU for the running meeting. A slot is held from a read until the connection's next use, never while waiting for the
+// peer.
+type handshakeLimiter struct {
 	net.Listener
-	turns chan struct{}
+	slots chan struct{}
 }
 
-// admit lets all processors but one compute handshakes, and at least one.
-func admit(l net.Listener, processors int) admitting {
-	return admitting{l, make(chan struct{}, max(1, processors-1))}
+// limitHandshakes lets handshakes use all processors but one, and at least one.
+func limitHandshakes(l net.Listener, processors int) handshakeLimiter {
+	return handshakeLimiter{l, make(chan struct{}, max(1, processors-1))}
 }
 
 // Accept implements net.Listener.
-func (l admitting) Accept() (net.Conn, error) {
+func (l handshakeLimiter) Accept() (net.Conn, error) {
 	c, err := l.Listener.Accept()
 	if err != nil {
 		return nil, err
 	}
-	return &admitted{Conn: c, turns: l.turns}, nil
+	return &limitedConn{Conn: c, slots: l.slots}, nil
 }
 
-// admitted is such a connection.
-type admitted struct {
+// limitedConn is a connection accepted by a handshakeLimiter.
+type limitedConn struct {
 	net.Conn
-	turns   chan struct{}
-	holds   atomic.Bool // it has a turn
-	through atomic.Bool // it was answered or closed, and needs none any more
+	slots   chan struct{}
+	hasSlot atomic.Bool
+	exempt  atomic.Bool // set by the first write or by Close
 }
 
 // Read implements net.Conn.
-func (c *admitted) Read(p []byte) (int, error) {
-	if c.through.Load() {
+func (c *limitedConn) Read(p []byte) (int, error) {
+	if c.exempt.Load() {
 		return c.Conn.Read(p)
 	}
 	c.release()
@@ -53,38 +52,38 @@ func (c *admitted) Read(p []byte) (int, error) {
 		return n, err
 	}
 	select {
-	case c.turns <- struct{}{}:
-	case <-time.After(turnWithin):
+	case c.slots <- struct{}{}:
+	case <-time.After(handshakeSlotTimeout):
 		return 0, os.ErrDeadlineExceeded
 	}
-	c.holds.Store(true)
-	if c.through.Load() { // closed while it waited
+	c.hasSlot.Store(true)
+	if c.exempt.Load() { // closed while it waited
 		c.release()
 	}
 	return n, nil
 }
 
 // Write implements net.Conn.
-func (c *admitted) Write(p []byte) (int, error) {
-	if !c.through.Load() {
-		c.pass()
+func (c *limitedConn) Write(p []byte) (int, error) {
+	if !c.exempt.Load() {
+		c.stopLimiting()
 	}
 	return c.Conn.Write(p)
 }
 
 // Close implements net.Conn.
-func (c *admitted) Close() error {
-	c.pass()
+func (c *limitedConn) Close() error {
+	c.stopLimiting()
 	return c.Conn.Close()
 }
 
-func (c *admitted) pass() {
-	c.through.Store(true)
+func (c *limitedConn) stopLimiting() {
+	c.exempt.Store(true)
 	c.release()
 }
 
-func (c *admitted) release() {
-	if c.holds.Swap(false) {
-		<-c.turns
+func (c *limitedConn) release() {
+	if c.hasSlot.Swap(false) {
+		<-c.slots
 	}
 }

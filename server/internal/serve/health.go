@@ -13,7 +13,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// health says how the server and its machine are.
+// health checks the server and its host.
 func (s *Server) health(ctx context.Context, language string) (protocol.HealthReport, error) {
 	found, err := s.doctor.Examine(ctx)
 	if err != nil {
@@ -22,19 +22,19 @@ func (s *Server) health(ctx context.Context, language string) (protocol.HealthRe
 	return found.Report(s.opt.Program, doctor.Speaks(language)), nil
 }
 
-// examined is what there is to look at.
-func (s *Server) examined() doctor.Config {
+// doctorConfig describes the running server to the health checks.
+func (s *Server) doctorConfig() doctor.Config {
 	inside := &doctor.Inside{
-		Office:  s.folder.tools.paper.Capabilities,
-		Ask:     func(ctx context.Context) error { _, err := s.folder.db.RoomID(ctx); return err },
-		Damaged: func() int { return len(s.folder.Documents.Damaged()) },
+		Office:  s.data.tools.converter.Capabilities,
+		Ask:     func(ctx context.Context) error { _, err := s.data.db.RoomID(ctx); return err },
+		Damaged: func() int { return len(s.data.Documents.Damaged()) },
 		Reached: s.reached.Load,
 	}
 	c := doctor.Config{
-		Data: s.folder.Path, Listen: s.listener.Addr().String(), Names: s.opt.Names, Cert: s.opt.Cert, Announce: s.opt.Announce,
+		Data: s.data.Path, Listen: s.listener.Addr().String(), Names: s.opt.Names, Cert: s.opt.Cert, Announce: s.opt.Announce,
 		Program: s.opt.Program, Inside: inside, Now: time.Now,
 	}
-	if i := s.institution(); i != nil {
+	if i := s.certificateStore(); i != nil {
 		inside.Institution = func() (*x509.Certificate, bool) { return i.Institution(), i.Renews() }
 	}
 	if k := s.opt.Backups; k != nil {
@@ -43,9 +43,8 @@ func (s *Server) examined() doctor.Config {
 	return c
 }
 
-// visited notes that another machine has come as far as here: no firewall keeps all
-// of them away.
-func (s *Server) visited(c net.Conn, _ http.ConnState) {
+// recordRemoteConn records that another machine has connected, which shows that no firewall blocks all devices.
+func (s *Server) recordRemoteConn(c net.Conn, _ http.ConnState) {
 	if s.reached.Load() {
 		return
 	}
@@ -55,7 +54,7 @@ func (s *Server) visited(c net.Conn, _ http.ConnState) {
 		return
 	}
 	at := local.AddrPort().Addr().Unmap().WithZone("")
-	if !slices.ContainsFunc(s.places(), func(p pki.LocalAddr) bool { return p.Virtual && p.Addr == at }) {
+	if !slices.ContainsFunc(s.localAddresses(), func(p pki.LocalAddr) bool { return p.Virtual && p.Addr == at }) {
 		s.reached.Store(true)
 	}
 }

@@ -10,20 +10,19 @@ import (
 	"phonghop/server/internal/pki"
 )
 
-// between is a connection between two addresses.
-type between struct {
+// fakeConn is a connection between two addresses.
+type fakeConn struct {
 	net.Conn
 	local, remote string
 }
 
-func (c between) LocalAddr() net.Addr  { return at(c.local) }
-func (c between) RemoteAddr() net.Addr { return at(c.remote) }
+func (c fakeConn) LocalAddr() net.Addr  { return at(c.local) }
+func (c fakeConn) RemoteAddr() net.Addr { return at(c.remote) }
 
 func at(s string) net.Addr { return net.TCPAddrFromAddrPort(netip.MustParseAddrPort(s)) }
 
-// That another machine came says that the firewall lets devices in; programs on this
-// one, in containers too, say nothing.
-func TestWhoReachedTheServer(t *testing.T) {
+// Only a connection from another machine shows that the firewall is open. Local programs and containers do not count.
+func TestRecordRemoteConn(t *testing.T) {
 	for _, test := range []struct {
 		local, remote string
 		reached       bool
@@ -36,10 +35,10 @@ func TestWhoReachedTheServer(t *testing.T) {
 		{"[::ffff:192.168.1.10]:8443", "[::ffff:192.168.1.23]:50000", true},
 		{"[fe80::1%eth0]:8443", "[fe80::2%eth0]:50000", true},
 	} {
-		s := &Server{own: own{at: time.Now().Add(time.Hour), all: []pki.LocalAddr{
+		s := &Server{addresses: addressCache{at: time.Now().Add(time.Hour), all: []pki.LocalAddr{
 			{Addr: netip.MustParseAddr("192.168.1.10")}, {Addr: netip.MustParseAddr("172.17.0.1"), Virtual: true},
 		}}}
-		s.visited(between{local: test.local, remote: test.remote}, http.StateNew)
+		s.recordRemoteConn(fakeConn{local: test.local, remote: test.remote}, http.StateNew)
 		if s.reached.Load() != test.reached {
 			t.Errorf("%s to %s: %t", test.remote, test.local, s.reached.Load())
 		}

@@ -13,21 +13,19 @@ import (
 	"phonghop/server/internal/pki"
 )
 
-// A room that can have any of several servers has its keys in the database, too: to
-// devices it is the same room wherever it is.
+// In a cluster the room's TLS keys are also stored in the database, so devices see the same identity on every node.
 
-// settingKeys has the files of the folder tls, by name.
+// settingKeys is the setting that holds the files of the tls directory, by name.
 const settingKeys = "keys"
 
-// keysWithin is how long the database may take to keep them.
-const keysWithin = 10 * time.Second
+const keySaveTimeout = 10 * time.Second
 
-// keysAside are made again where they are missing.
-var keysAside = map[string]bool{pki.ServerFile: true}
+// regeneratedKeyFiles are not saved, because they are recreated when missing.
+var regeneratedKeyFiles = map[string]bool{pki.ServerFile: true}
 
-// bringKeys puts the room's keys into its folder, as the last server had them.
-func (h *holding) bringKeys(ctx context.Context, folder string) error {
-	h.keys = filepath.Join(folder, "tls")
+// restoreKeys replaces the local TLS keys with those in the database, if it has any.
+func (h *postgresDB) restoreKeys(ctx context.Context, folder string) error {
+	h.keysDir = filepath.Join(folder, "tls")
 	said, ok, err := h.Setting(ctx, settingKeys)
 	if err != nil || !ok {
 		return err
@@ -36,35 +34,35 @@ func (h *holding) bringKeys(ctx context.Context, folder string) error {
 	if err := json.Unmarshal([]byte(said), &files); err != nil {
 		return fmt.Errorf("the room's keys in the database: %w", err)
 	}
-	if err := os.RemoveAll(h.keys); err != nil {
+	if err := os.RemoveAll(h.keysDir); err != nil {
 		return err
 	}
-	if err := os.MkdirAll(h.keys, 0o700); err != nil {
+	if err := os.MkdirAll(h.keysDir, 0o700); err != nil {
 		return err
 	}
 	for name, data := range files {
-		if err := os.WriteFile(filepath.Join(h.keys, filepath.Base(name)), data, 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(h.keysDir, filepath.Base(name)), data, 0o600); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// keepKeys keeps the keys in the database as they are in the folder now.
-func (h *holding) keepKeys() error {
-	if h.keys == "" {
+// saveKeys copies the local TLS keys to the database.
+func (h *postgresDB) saveKeys() error {
+	if h.keysDir == "" {
 		return nil
 	}
 	files := map[string][]byte{}
-	found, err := os.ReadDir(h.keys)
+	found, err := os.ReadDir(h.keysDir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	for _, f := range found {
-		if f.IsDir() || keysAside[f.Name()] {
+		if f.IsDir() || regeneratedKeyFiles[f.Name()] {
 			continue
 		}
-		if files[f.Name()], err = os.ReadFile(filepath.Join(h.keys, f.Name())); err != nil {
+		if files[f.Name()], err = os.ReadFile(filepath.Join(h.keysDir, f.Name())); err != nil {
 			return err
 		}
 	}
@@ -72,7 +70,7 @@ func (h *holding) keepKeys() error {
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), keysWithin)
+	ctx, cancel := context.WithTimeout(context.Background(), keySaveTimeout)
 	defer cancel()
 	if was, ok, err := h.Setting(ctx, settingKeys); err != nil || ok && was == string(said) {
 		return err
@@ -80,33 +78,32 @@ func (h *holding) keepKeys() error {
 	return h.SetSetting(ctx, settingKeys, string(said))
 }
 
-// keepKeys does so where the room can have another server.
-func (f *Folder) keepKeys() error {
-	if h, ok := f.db.(*holding); ok {
-		return h.keepKeys()
+// saveKeys copies the TLS keys to the database if the room is in a cluster.
+func (f *DataDir) saveKeys() error {
+	if h, ok := f.db.(*postgresDB); ok {
+		return h.saveKeys()
 	}
 	return nil
 }
 
-// keptAuthority is an authority whose certificates are kept elsewhere as well. What
-// it was given is not acknowledged before.
-type keptAuthority struct {
+// persistentAuthority is a CA that saves certificate changes to the database before acknowledging them.
+type persistentAuthority struct {
 	*pki.Authority
-	keep func() error
+	save func() error
 }
 
-// InstallInstitution implements web.Institution.
-func (a *keptAuthority) InstallInstitution(g *pki.Bundle) error {
+// InstallInstitution implements web.CertificateStore.
+func (a *persistentAuthority) InstallInstitution(g *pki.Bundle) error {
 	if err := a.Authority.InstallInstitution(g); err != nil {
 		return err
 	}
-	return a.keep()
+	return a.save()
 }
 
-// RemoveInstitution implements web.Institution.
-func (a *keptAuthority) RemoveInstitution() error {
+// RemoveInstitution implements web.CertificateStore.
+func (a *persistentAuthority) RemoveInstitution() error {
 	if err := a.Authority.RemoveInstitution(); err != nil {
 		return err
 	}
-	return a.keep()
+	return a.save()
 }

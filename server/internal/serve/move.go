@@ -17,24 +17,22 @@ import (
 	"phonghop/server/internal/sqlite/ballots"
 )
 
-// errHalf says that Move was cut short.
-var errHalf = errors.New("only a part of the room has been brought here: repeat add-room with --from")
+// errMoveIncomplete reports that Move was interrupted.
+var errMoveIncomplete = errors.New("only a part of the room has been brought here: repeat add-room with --from")
 
-// whole refuses a room that is still on its way.
-func whole(ctx context.Context, db *postgres.DB) error {
+// checkMoveComplete returns an error if the room is only partly imported.
+func checkMoveComplete(ctx context.Context, db *postgres.DB) error {
 	half, err := db.Filling(ctx)
 	if half {
-		err = errHalf
+		err = errMoveIncomplete
 	}
 	return err
 }
 
-// Move brings the room of a data folder, whose server has ended, to a place with its
-// database in PostgreSQL: everything it has, the keys by which devices know it and
-// their sessions. A secret vote that is under way has to end first.
-// The folder stays as it is, and no server opens it by mistake. Move may be repeated
-// where it was cut short, and does nothing where it was not.
-func Move(ctx context.Context, folder string, to Place, log *slog.Logger) (err error) {
+// Move copies a stopped room from its data directory to PostgreSQL, including its keys and sessions. Open secret votes
+// must be closed first. The directory keeps its data and is marked so that no server opens it by mistake. Move can be
+// repeated after an interruption, and does nothing after success.
+func Move(ctx context.Context, folder string, to Location, log *slog.Logger) (err error) {
 	mark, err := postgres.RoomOf(folder)
 	if err != nil {
 		return err
@@ -44,9 +42,9 @@ func Move(ctx context.Context, folder string, to Place, log *slog.Logger) (err e
 	} else if err != nil {
 		return fmt.Errorf("no room there: %w", err)
 	}
-	if _, err := os.Stat(filepath.Join(folder, filesName)); err == nil && !strings.HasPrefix(to.Files, "s3:") {
+	if _, err := os.Stat(filepath.Join(folder, s3MarkerFile)); err == nil && !strings.HasPrefix(to.Files, "s3:") {
 		return fmt.Errorf("%w: in an S3 store; copy the bucket's folders into %s, delete the file %s and try again",
-			ErrFilesElsewhere, filepath.Join(folder, "documents"), filepath.Join(folder, filesName))
+			ErrDocumentStoreMismatch, filepath.Join(folder, "documents"), filepath.Join(folder, s3MarkerFile))
 	}
 	old, err := sqlite.Open(ctx, folder)
 	if err != nil {
@@ -90,17 +88,17 @@ func Move(ctx context.Context, folder string, to Place, log *slog.Logger) (err e
 	return err
 }
 
-// moveRest brings what is beside the database, and says that all of it is there.
-func moveRest(ctx context.Context, folder, id string, db *postgres.DB, to Place, log *slog.Logger) error {
+// moveRest copies the documents and keys, then marks the move as complete.
+func moveRest(ctx context.Context, folder, id string, db *postgres.DB, to Location, log *slog.Logger) error {
 	files, err := openFiles(ctx, to, db, id, log)
 	if err != nil {
 		return err
 	}
 	if err := moveFiles(ctx, filepath.Join(folder, "documents"), files); err != nil {
-		return fmt.Errorf("bring the documents over: %w", err)
+		return fmt.Errorf("copy documents: %w", err)
 	}
-	if err := (&holding{DB: db, keys: filepath.Join(folder, "tls")}).keepKeys(); err != nil {
-		return fmt.Errorf("bring the room's keys over: %w", err)
+	if err := (&postgresDB{DB: db, keysDir: filepath.Join(folder, "tls")}).saveKeys(); err != nil {
+		return fmt.Errorf("copy TLS keys: %w", err)
 	}
 	if err := postgres.Mark(folder, id); err != nil {
 		return err
@@ -108,7 +106,7 @@ func moveRest(ctx context.Context, folder, id string, db *postgres.DB, to Place,
 	return db.Filled(ctx)
 }
 
-// moveVotes brings the lists of secret votes that are over.
+// moveVotes copies the ballots of closed secret votes.
 func moveVotes(ctx context.Context, votes []string, from *ballots.Store, to *postgres.Boxes) error {
 	for _, vote := range votes {
 		b, err := from.Find(ctx, vote)
@@ -120,13 +118,13 @@ func moveVotes(ctx context.Context, votes []string, from *ballots.Store, to *pos
 			err = to.Bring(ctx, b, all)
 		}
 		if err != nil {
-			return fmt.Errorf("bring the ballots of %s over: %w", vote, err)
+			return fmt.Errorf("copy ballots of %s: %w", vote, err)
 		}
 	}
 	return nil
 }
 
-// moveFiles puts all files of a folder of package blob into another store.
+// moveFiles copies all files of a blob directory to another store.
 func moveFiles(ctx context.Context, folder string, to document.Blobs) error {
 	found, err := filepath.Glob(filepath.Join(folder, "[0-9a-f][0-9a-f]", "*"))
 	for _, path := range found {
@@ -138,14 +136,14 @@ func moveFiles(ctx context.Context, folder string, to document.Blobs) error {
 }
 
 func moveFile(ctx context.Context, path string, to document.Blobs) error {
-	f, err := os.Open(path) //nolint:gosec // of the room's own folder
+	f, err := os.Open(path) //nolint:gosec // inside the data directory
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
 	if err != nil {
 		return err
 	}
-	defer func() { _ = f.Close() }() // only read
+	defer func() { _ = f.Close() }() // read-only
 	info, err := f.Stat()
 	if err != nil || info.IsDir() {
 		return err

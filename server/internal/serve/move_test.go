@@ -33,24 +33,24 @@ import (
 func TestMove(t *testing.T) {
 	url, quiet := pgtest.Database(t), slog.New(slog.DiscardHandler)
 	folder := filepath.Join(t.TempDir(), "data")
-	f, err := serve.OpenFolder(t.Context(), folder, quiet)
+	f, err := serve.OpenDataDir(t.Context(), folder, quiet)
 	if err != nil {
 		t.Fatal(err)
 	}
-	who, err := f.MakeRoom(t.Context(), serve.FirstStart{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"})
+	who, err := f.CreateRoom(t.Context(), serve.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"})
 	if err != nil {
 		t.Fatal(err)
 	}
 	create(t, f, who.ID)
-	closed(t, f)
+	mustClose(t, f)
 	hash := addDocument(t, folder)
 	// As an earlier version began the log: only the last entry is in the chain.
 	sqlitetest.Alter(t, folder, `UPDATE entry SET hash = NULL WHERE id < (SELECT max(id) FROM entry)`)
-	if f, err = serve.OpenFolder(t.Context(), folder, quiet); err != nil {
+	if f, err = serve.OpenDataDir(t.Context(), folder, quiet); err != nil {
 		t.Fatal(err)
 	}
-	was := seen(t, f, who.ID)
-	closed(t, f)
+	was := viewRoom(t, f, who.ID)
+	mustClose(t, f)
 
 	register, err := postgres.OpenRegister(t.Context(), url)
 	if err != nil {
@@ -60,7 +60,7 @@ func TestMove(t *testing.T) {
 	if err := errors.Join(register.Prepare(t.Context(), cluster.Room{Name: "old", Port: 9001}), register.Prepare(t.Context(), cluster.Room{Name: "other", Port: 9002})); err != nil {
 		t.Fatal(err)
 	}
-	to, err := serve.Place{Folder: t.TempDir(), Database: url}.Among("old", nil)
+	to, err := serve.Location{Dir: t.TempDir(), Database: url}.ForRoom("old", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -68,8 +68,8 @@ func TestMove(t *testing.T) {
 	if f, err = serve.Open(t.Context(), to, quiet); err != nil {
 		t.Fatal(err)
 	}
-	defer closed(t, f)
-	now := seen(t, f, who.ID)
+	defer mustClose(t, f)
+	now := viewRoom(t, f, who.ID)
 	if now.room != was.room || now.key != was.key || now.found == 0 || now.found != was.found || !reflect.DeepEqual(now.meetings, was.meetings) {
 		t.Errorf("the room was\n%+v\nand is\n%+v", was, now)
 	}
@@ -86,7 +86,7 @@ func TestMove(t *testing.T) {
 	} else if err := file.Close(); err != nil {
 		t.Error(err)
 	}
-	if again, err := serve.OpenFolder(t.Context(), folder, quiet); !errors.Is(err, postgres.ErrElsewhere) {
+	if again, err := serve.OpenDataDir(t.Context(), folder, quiet); !errors.Is(err, postgres.ErrElsewhere) {
 		t.Errorf("the old folder: %v, %v", again, err)
 	}
 	if found, err := postgres.VerifyChains(t.Context(), url, "old", nil); err != nil || found.Events.Broken != nil || found.Events.Lines == 0 {
@@ -96,7 +96,7 @@ func TestMove(t *testing.T) {
 
 // moveAgain moves a room whose document is damaged at first, and then once more, as who
 // was interrupted does: each time to a place of which only the database is kept.
-func moveAgain(t *testing.T, folder, hash string, to serve.Place) {
+func moveAgain(t *testing.T, folder, hash string, to serve.Location) {
 	t.Helper()
 	quiet, paper := slog.New(slog.DiscardHandler), filepath.Join(folder, "documents", hash[:2], hash)
 	sound, err := os.ReadFile(paper)
@@ -111,7 +111,7 @@ func moveAgain(t *testing.T, folder, hash string, to serve.Place) {
 			t.Fatal(err)
 		}
 		at := to
-		at.Folder = t.TempDir()
+		at.Dir = t.TempDir()
 		if err := serve.Move(t.Context(), folder, at, quiet); (err != nil) != step.fails {
 			t.Fatalf("the document is %q: %v", step.content, err)
 		}
@@ -121,7 +121,7 @@ func moveAgain(t *testing.T, folder, hash string, to serve.Place) {
 			}
 		}
 	}
-	other, err := serve.Place{Folder: t.TempDir(), Database: to.Database, Files: t.TempDir()}.Among("other", nil)
+	other, err := serve.Location{Dir: t.TempDir(), Database: to.Database, Files: t.TempDir()}.ForRoom("other", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -135,7 +135,7 @@ func moveAgain(t *testing.T, folder, hash string, to serve.Place) {
 func TestShareThatIsNotMounted(t *testing.T) {
 	url, share, quiet := pgtest.Database(t), filepath.Join(t.TempDir(), "share"), slog.New(slog.DiscardHandler)
 	pgtest.Take(t, url, "xa_1")
-	at, err := serve.Place{Folder: t.TempDir(), Database: url, Files: share}.Among("xa_1", nil)
+	at, err := serve.Location{Dir: t.TempDir(), Database: url, Files: share}.ForRoom("xa_1", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -143,14 +143,14 @@ func TestShareThatIsNotMounted(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := f.MakeRoom(t.Context(), serve.FirstStart{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
+	if _, err := f.CreateRoom(t.Context(), serve.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
 		t.Fatal(err)
 	}
-	closed(t, f)
+	mustClose(t, f)
 	if err := os.Rename(share, share+"-away"); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := serve.OpenHouse(t.Context(), at, serve.Options{Listen: "127.0.0.1:0", Log: quiet}); !errors.Is(err, fs.ErrNotExist) {
+	if _, err := serve.OpenTenant(t.Context(), at, serve.Options{Listen: "127.0.0.1:0", Log: quiet}); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("the room was opened: %v", err)
 	}
 	if _, err := os.Stat(share); err == nil {
@@ -159,12 +159,12 @@ func TestShareThatIsNotMounted(t *testing.T) {
 }
 
 // create makes a meeting.
-func create(t *testing.T, f *serve.Folder, by roster.PersonID) {
+func create(t *testing.T, f *serve.DataDir, by roster.PersonID) {
 	t.Helper()
 	answer := make(chan room.Result, 1)
-	err := f.Hall.Submit(t.Context(), "m", room.Command{
-		Key: room.Key{Person: string(by), Client: "c", Command: "1"}, Actor: meeting.Actor{Person: by}, Wish: meeting.Create{Description: meeting.Description{Title: "Phiên họp tháng 12"}},
-		Answer: func(r room.Result) { answer <- r },
+	err := f.Registry.Submit(t.Context(), "m", room.Command{
+		Key: room.CommandKey{Person: string(by), Client: "c", Command: "1"}, Actor: meeting.Actor{Person: by}, Payload: meeting.Create{Description: meeting.Description{Title: "Phiên họp tháng 12"}},
+		OnResult: func(r room.Result) { answer <- r },
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -202,25 +202,25 @@ func addDocument(t *testing.T, folder string) (hash string) {
 	return info.Hash
 }
 
-// sight is what somebody sees of a room.
-type sight struct {
+// roomView is what somebody sees of a room.
+type roomView struct {
 	room, key string
 	meetings  []protocol.MeetingSummary
 	view      []protocol.StreamView
 	found     int
 }
 
-func seen(t *testing.T, f *serve.Folder, who roster.PersonID) (s sight) {
+func viewRoom(t *testing.T, f *serve.DataDir, who roster.PersonID) (s roomView) {
 	t.Helper()
 	key, err := f.Fingerprint(nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.room, s.key, s.meetings = f.RoomID, key.String(), f.Hall.Meetings(string(who))
+	s.room, s.key, s.meetings = f.RoomID, key.String(), f.Registry.Meetings(string(who))
 	if len(s.meetings) == 0 {
 		t.Fatal("there is no meeting")
 	}
-	if s.view, err = f.Hall.View(t.Context(), string(who), s.meetings[0].ID); err != nil {
+	if s.view, err = f.Registry.View(t.Context(), string(who), s.meetings[0].ID); err != nil {
 		t.Fatal(err)
 	}
 	for i := range s.view {

@@ -28,39 +28,39 @@ func TestRoomInPostgreSQL(t *testing.T) {
 	server := pgtest.Start(t)
 	here, other := server.Database(t), server.Database(t)
 	folder, empty := filepath.Join(t.TempDir(), "data"), filepath.Join(t.TempDir(), "data")
-	open := func(at serve.Place) (*serve.Folder, error) {
+	open := func(at serve.Location) (*serve.DataDir, error) {
 		return serve.Open(t.Context(), at, slog.New(slog.DiscardHandler))
 	}
-	f, err := open(serve.Place{Folder: folder, Database: here})
+	f, err := open(serve.Location{Dir: folder, Database: here})
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := f.MakeRoom(t.Context(), serve.FirstStart{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"})
+	p, err := f.CreateRoom(t.Context(), serve.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"})
 	if err != nil {
 		t.Fatal(err)
 	}
 	for name, c := range map[string]struct {
-		at   serve.Place
+		at   serve.Location
 		want error
 	}{
-		"two servers, one folder":   {serve.Place{Folder: folder, Database: other}, sqlite.ErrLocked},
-		"two servers, one database": {serve.Place{Folder: empty, Database: here}, postgres.ErrLocked},
+		"two servers, one folder":   {serve.Location{Dir: folder, Database: other}, sqlite.ErrLocked},
+		"two servers, one database": {serve.Location{Dir: empty, Database: here}, postgres.ErrLocked},
 	} {
 		if f, err := open(c.at); !errors.Is(err, c.want) {
 			t.Errorf("%s: %v, %v", name, f, err)
 		}
 	}
-	closed(t, f)
-	for name, at := range map[string]serve.Place{"the folder alone": {Folder: folder}, "another database": {Folder: folder, Database: other}} {
+	mustClose(t, f)
+	for name, at := range map[string]serve.Location{"the folder alone": {Dir: folder}, "another database": {Dir: folder, Database: other}} {
 		if f, err := open(at); !errors.Is(err, postgres.ErrElsewhere) {
 			t.Errorf("%s: %v, %v", name, f, err)
 		}
 	}
-	if f, err = open(serve.Place{Folder: folder, Database: here}); err != nil {
+	if f, err = open(serve.Location{Dir: folder, Database: here}); err != nil {
 		t.Fatal(err)
 	}
-	defer closed(t, f)
-	if again := f.Hall.Lobby().State().People[p.ID]; !f.HasRoom() || again.Name != "Trần Thu Vân" {
+	defer mustClose(t, f)
+	if again := f.Registry.Roster().State().People[p.ID]; !f.HasRoom() || again.Name != "Trần Thu Vân" {
 		t.Errorf("after a start the secretary is %+v", again)
 	}
 }
@@ -69,7 +69,7 @@ func TestRoomInPostgreSQL(t *testing.T) {
 func TestRoomWithoutItsDocuments(t *testing.T) {
 	url, store, folder := pgtest.Database(t), s3test.New(t), t.TempDir()
 	store.Away(true)
-	at, err := serve.Place{Folder: folder, Database: url, Files: store.Address}.Among("xa_1", pgtest.Take(t, url, "xa_1"))
+	at, err := serve.Location{Dir: folder, Database: url, Files: store.Address}.ForRoom("xa_1", pgtest.Take(t, url, "xa_1"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -77,11 +77,11 @@ func TestRoomWithoutItsDocuments(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	closed(t, f)
+	mustClose(t, f)
 }
 
-// member is a server of a cluster, with the room on it.
-func member(t *testing.T, url, name string) (room *serve.Folder, folder string) {
+// openNode is a server of a cluster, with the room on it.
+func openNode(t *testing.T, url, name string) (room *serve.DataDir, folder string) {
 	t.Helper()
 	register, err := postgres.OpenRegister(t.Context(), url)
 	if err != nil {
@@ -97,11 +97,11 @@ func member(t *testing.T, url, name string) (room *serve.Folder, folder string) 
 	ended := make(chan struct{})
 	go func() { keys.Run(ctx); close(ended) }()
 	t.Cleanup(func() { cancel(); <-ended })
-	at, err := serve.Place{Folder: folder, Database: url, Files: filepath.Join(folder, "documents"), Keys: keys}.Among(name, pgtest.Take(t, url, name))
+	at, err := serve.Location{Dir: folder, Database: url, Files: filepath.Join(folder, "documents"), Keys: keys}.ForRoom(name, pgtest.Take(t, url, name))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if room, err := serve.Open(t.Context(), at, slog.New(slog.DiscardHandler)); !errors.Is(err, serve.ErrFilesElsewhere) {
+	if room, err := serve.Open(t.Context(), at, slog.New(slog.DiscardHandler)); !errors.Is(err, serve.ErrDocumentStoreMismatch) {
 		t.Fatalf("without the folder that all servers see: %v, %v", room, err)
 	}
 	if err := os.MkdirAll(at.Files, 0o700); err != nil {
@@ -116,7 +116,7 @@ func member(t *testing.T, url, name string) (room *serve.Folder, folder string) 
 const vote = "m/i/v"
 
 // credential gets a ballot that is signed, as a device does.
-func credential(t *testing.T, at *serve.Folder, person string, seed byte) ballotbox.Ballot {
+func credential(t *testing.T, at *serve.DataDir, person string, seed byte) ballotbox.Ballot {
 	t.Helper()
 	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	question := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
@@ -146,8 +146,8 @@ func credential(t *testing.T, at *serve.Folder, person string, seed byte) ballot
 // one takes the room: between the credential and the ballot, and after it.
 func TestSecretVoteOutlivesItsServer(t *testing.T) {
 	url := pgtest.Start(t).Database(t)
-	first, folder := member(t, url, "a")
-	cast := func(at *serve.Folder, b ballotbox.Ballot, known bool) {
+	first, folder := openNode(t, url, "a")
+	cast := func(at *serve.DataDir, b ballotbox.Ballot, known bool) {
 		t.Helper()
 		if again, err := at.Ballots.Cast(t.Context(), b); again != known || err != nil {
 			t.Errorf("cast: again %t, %v", again, err)
@@ -156,8 +156,8 @@ func TestSecretVoteOutlivesItsServer(t *testing.T) {
 	an, binh := credential(t, first, "an", 1), credential(t, first, "binh", 2)
 	cast(first, an, false)
 
-	second, _ := member(t, url, "a")
-	defer closed(t, second)
+	second, _ := openNode(t, url, "a")
+	defer mustClose(t, second)
 	if _, err := first.Ballots.Cast(t.Context(), binh); !errors.Is(err, postgres.ErrLost) {
 		t.Errorf("the server that lost the room: %v", err)
 	}
@@ -178,11 +178,11 @@ func TestSecretVoteOutlivesItsServer(t *testing.T) {
 func TestMoveBringsSecretVotes(t *testing.T) {
 	url, quiet := pgtest.Database(t), slog.New(slog.DiscardHandler)
 	folder := filepath.Join(t.TempDir(), "data")
-	f, err := serve.OpenFolder(t.Context(), folder, quiet)
+	f, err := serve.OpenDataDir(t.Context(), folder, quiet)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := f.MakeRoom(t.Context(), serve.FirstStart{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
+	if _, err := f.CreateRoom(t.Context(), serve.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := f.Fingerprint(nil); err != nil {
@@ -193,8 +193,8 @@ func TestMoveBringsSecretVotes(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	closed(t, f)
-	to, err := serve.Place{Folder: t.TempDir(), Database: url, Files: t.TempDir()}.Among("moved", pgtest.Take(t, url, "moved"))
+	mustClose(t, f)
+	to, err := serve.Location{Dir: t.TempDir(), Database: url, Files: t.TempDir()}.ForRoom("moved", pgtest.Take(t, url, "moved"))
 	if err == nil {
 		err = os.MkdirAll(to.Files, 0o700)
 	}
@@ -204,7 +204,7 @@ func TestMoveBringsSecretVotes(t *testing.T) {
 	if err := serve.Move(t.Context(), folder, to, quiet); !errors.Is(err, ballots.ErrVoting) {
 		t.Fatalf("during the vote: %v", err)
 	}
-	if f, err = serve.OpenFolder(t.Context(), folder, quiet); err != nil {
+	if f, err = serve.OpenDataDir(t.Context(), folder, quiet); err != nil {
 		t.Fatal(err)
 	}
 	_, err = f.Ballots.Seal(t.Context(), vote)
@@ -212,12 +212,12 @@ func TestMoveBringsSecretVotes(t *testing.T) {
 	if err = errors.Join(err, failed); err != nil || len(want) != 2 {
 		t.Fatal(want, err)
 	}
-	closed(t, f)
+	mustClose(t, f)
 	if err := serve.Move(t.Context(), folder, to, quiet); err != nil {
 		t.Fatal(err)
 	}
-	f, _ = member(t, url, "moved")
-	defer closed(t, f)
+	f, _ = openNode(t, url, "moved")
+	defer mustClose(t, f)
 	if got, err := f.Ballots.Ballots(t.Context(), vote); err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("the list is %v, %v, want %v", got, err, want)
 	}

@@ -14,84 +14,81 @@ import (
 	"phonghop/server/internal/web"
 )
 
-// redirecting is the listener of the encrypted port. Who types the room's
-// address without https:// has a browser speak plain HTTP there: it is sent on
-// to the same place over TLS, instead of an error that says nothing. How a
-// browser comes to trust the room is answered at once.
-type redirecting struct {
+// redirectListener wraps the TLS port's listener. It redirects plain HTTP requests, from users who omit https://, to
+// the same URL over TLS. The pages needed to trust the room's CA are served directly.
+type redirectListener struct {
 	net.Listener
-	door http.Handler
+	handler http.Handler
 }
 
 // Accept implements net.Listener.
-func (l redirecting) Accept() (net.Conn, error) {
+func (l redirectListener) Accept() (net.Conn, error) {
 	c, err := l.Listener.Accept()
 	if err != nil {
 		return nil, err
 	}
-	return &greeted{Conn: c, door: l.door}, nil
+	return &sniffingConn{Conn: c, handler: l.handler}, nil
 }
 
-// greeted is a connection whose first byte says what it speaks. It is looked
-// at by the first read, which is the handshake's and has its time limit; TLS
-// has one read at a time.
-type greeted struct {
+// sniffingConn detects plain HTTP from the first byte. That read belongs to the TLS handshake, so it has the
+// handshake's deadline and is not concurrent.
+type sniffingConn struct {
 	net.Conn
-	door  http.Handler
-	spoke bool
+	handler http.Handler
+	sniffed bool
 }
 
 // Read implements net.Conn.
-func (c *greeted) Read(p []byte) (int, error) {
+func (c *sniffingConn) Read(p []byte) (int, error) {
 	n, err := c.Conn.Read(p)
-	if c.spoke || n == 0 {
+	if c.sniffed || n == 0 {
 		return n, err
 	}
-	c.spoke = true
+	c.sniffed = true
 	if p[0] < 'A' || p[0] > 'Z' { // TLS begins with 22 (RFC 8446, 5.1), HTTP with a method
 		return n, err
 	}
-	c.plain(io.MultiReader(bytes.NewReader(p[:n]), c.Conn))
+	c.servePlainHTTP(io.MultiReader(bytes.NewReader(p[:n]), c.Conn))
 	return 0, io.EOF
 }
 
-// maxPlain is how many bytes are read of a plain request.
-const maxPlain = 16 << 10
+// maxPlainRequestBytes limits the size of a plain HTTP request.
+const maxPlainRequestBytes = 16 << 10
 
-// plain answers a request without encryption. Errors are of a peer that has
-// gone, or that speaks something else.
-func (c *greeted) plain(from io.Reader) {
-	r, err := http.ReadRequest(bufio.NewReader(io.LimitReader(from, maxPlain)))
+// servePlainHTTP answers one plain HTTP request. It ignores errors, which mean that the peer has gone or does not
+// speak HTTP.
+func (c *sniffingConn) servePlainHTTP(from io.Reader) {
+	r, err := http.ReadRequest(bufio.NewReader(io.LimitReader(from, maxPlainRequestBytes)))
 	if err != nil {
 		return
 	}
-	if !web.BeforeTrust(r) {
-		sendOn(c.Conn, r)
+	if !web.IsTrustBootstrap(r) {
+		redirectToHTTPS(c.Conn, r)
 		return
 	}
 	r.RemoteAddr = c.RemoteAddr().String()
-	a := &answer{header: http.Header{}, status: http.StatusOK}
-	c.door.ServeHTTP(a, r.WithContext(context.WithValue(r.Context(), http.LocalAddrContextKey, c.LocalAddr())))
+	a := &bufferedResponse{header: http.Header{}, status: http.StatusOK}
+	c.handler.ServeHTTP(a, r.WithContext(context.WithValue(r.Context(), http.LocalAddrContextKey, c.LocalAddr())))
 	resp := http.Response{StatusCode: a.status, ProtoMajor: 1, ProtoMinor: 1, Header: a.header, Body: io.NopCloser(&a.body), ContentLength: int64(a.body.Len()), Close: true}
 	_ = resp.Write(c.Conn)
 }
 
-// answer keeps a small answer until it can be sent whole.
-type answer struct {
+// bufferedResponse is an http.ResponseWriter that buffers a small response.
+type bufferedResponse struct {
 	header http.Header
 	status int
 	body   bytes.Buffer
 }
 
-// Header implements http.ResponseWriter, as the other two do.
-func (a *answer) Header() http.Header { return a.header }
+// Header implements http.ResponseWriter.
+func (a *bufferedResponse) Header() http.Header { return a.header }
 
-func (a *answer) WriteHeader(status int) { a.status = status }
+func (a *bufferedResponse) WriteHeader(status int) { a.status = status }
 
-func (a *answer) Write(p []byte) (int, error) { return a.body.Write(p) }
+func (a *bufferedResponse) Write(p []byte) (int, error) { return a.body.Write(p) }
 
-// sendOn answers a plain request with the address that it should have had.
-func sendOn(c net.Conn, r *http.Request) {
+// redirectToHTTPS redirects a plain HTTP request to its https URL.
+func redirectToHTTPS(c net.Conn, r *http.Request) {
 	host := r.Host
 	if u, err := url.Parse("https://" + host); err != nil || u.Host != host || u.Hostname() == "" {
 		host = c.LocalAddr().String()
@@ -100,6 +97,6 @@ func sendOn(c net.Conn, r *http.Request) {
 	if !strings.HasPrefix(r.URL.RequestURI(), "/") {
 		to = "https://" + host + "/"
 	}
-	// Not for good (308): browsers would keep it, and the operator may change the port's meaning.
+	// Not 308: browsers would cache it, and the operator may reconfigure the port.
 	_, _ = fmt.Fprintf(c, "HTTP/1.1 307 Temporary Redirect\r\nLocation: %s\r\nCache-Control: no-store\r\nContent-Length: 0\r\nConnection: close\r\n\r\n", to)
 }

@@ -11,22 +11,21 @@ import (
 	"testing"
 )
 
-// door is a TLS server behind the listener of the encrypted port.
-func door(t *testing.T) *httptest.Server {
+// newTestServer is a TLS server behind the listener of the encrypted port.
+func newTestServer(t *testing.T) *httptest.Server {
 	t.Helper()
 	inside := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		_, _ = io.WriteString(w, "within "+r.URL.Path)
 	})
 	s := httptest.NewUnstartedServer(inside)
-	s.Listener = admit(redirecting{s.Listener, inside}, 1)
+	s.Listener = limitHandshakes(redirectListener{s.Listener, inside}, 1)
 	s.StartTLS()
 	t.Cleanup(s.Close)
 	return s
 }
 
-// Who types the address without https:// comes to the same page all the same.
-func TestPlainHTTPIsSentOn(t *testing.T) {
-	s := door(t)
+func TestPlainHTTPIsRedirected(t *testing.T) {
+	s := newTestServer(t)
 	resp, err := s.Client().Get(strings.Replace(s.URL, "https://", "http://", 1) + "/read?a=b")
 	if err != nil {
 		t.Fatal(err)
@@ -38,9 +37,8 @@ func TestPlainHTTPIsSentOn(t *testing.T) {
 	}
 }
 
-// What a browser needs before it trusts the room comes without a warning.
-func TestHelpComesBeforeTrust(t *testing.T) {
-	s := door(t)
+func TestHelpIsServedWithoutTLS(t *testing.T) {
+	s := newTestServer(t)
 	for path, want := range map[string]string{"/help": "http", "/phonghop.mobileconfig": "http", "/authority.pem": "http", "/help/more": "https", "/": "https"} {
 		resp, err := s.Client().Get(strings.Replace(s.URL, "https://", "http://", 1) + path)
 		if err != nil {
@@ -54,19 +52,19 @@ func TestHelpComesBeforeTrust(t *testing.T) {
 	}
 }
 
-func TestPlainRequestsByHand(t *testing.T) {
-	s := door(t)
+func TestRedirectOfRawRequests(t *testing.T) {
+	s := newTestServer(t)
 	at := s.Listener.Addr().String()
 	for request, want := range map[string]string{
-		"GET / HTTP/1.1\r\nHost: 192.168.1.10:8443\r\n\r\n":       "https://192.168.1.10:8443/",
-		"GET /join HTTP/1.1\r\nHost: [fd00::1]:8443\r\n\r\n":      "https://[fd00::1]:8443/join",
-		"GET /a HTTP/1.0\r\n\r\n":                                 "https://" + at + "/a",
-		"GET /a HTTP/1.1\r\nHost: x/y?z\r\n\r\n":                  "https://" + at + "/a",
-		"GET http://x/a HTTP/1.1\r\nHost: x:8443\r\n\r\n":         "https://x/a",
-		"OPTIONS * HTTP/1.1\r\nHost: x:8443\r\n\r\n":              "https://x:8443/",
-		"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n":                        "https://" + at + "/",
-		"GARBAGE\r\n\r\n":                                         "",
-		"GET / HTTP/1.1\r\nX: " + strings.Repeat("y", 2*maxPlain): "",
+		"GET / HTTP/1.1\r\nHost: 192.168.1.10:8443\r\n\r\n":                   "https://192.168.1.10:8443/",
+		"GET /join HTTP/1.1\r\nHost: [fd00::1]:8443\r\n\r\n":                  "https://[fd00::1]:8443/join",
+		"GET /a HTTP/1.0\r\n\r\n":                                             "https://" + at + "/a",
+		"GET /a HTTP/1.1\r\nHost: x/y?z\r\n\r\n":                              "https://" + at + "/a",
+		"GET http://x/a HTTP/1.1\r\nHost: x:8443\r\n\r\n":                     "https://x/a",
+		"OPTIONS * HTTP/1.1\r\nHost: x:8443\r\n\r\n":                          "https://x:8443/",
+		"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n":                                    "https://" + at + "/",
+		"GARBAGE\r\n\r\n":                                                     "",
+		"GET / HTTP/1.1\r\nX: " + strings.Repeat("y", 2*maxPlainRequestBytes): "",
 	} {
 		c, err := net.Dial("tcp", at)
 		if err != nil {

@@ -16,7 +16,7 @@ import (
 
 // Two rooms of one program tell the same person by the same messaging service, each in
 // its own name.
-func TestRoomsRemindApart(t *testing.T) {
+func TestReminderIDsAreScopedByRoom(t *testing.T) {
 	told := map[string]string{} // by the message's id
 	service := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 		var m struct{ Data struct{ Text string } }
@@ -38,15 +38,15 @@ func TestRoomsRemindApart(t *testing.T) {
 	defer func() { _ = tools.Close() }()
 	var ways []reminding.Notifier
 	for _, name := range names {
-		f, err := Open(t.Context(), Place{Folder: t.TempDir(), Tools: tools}, log)
+		f, err := Open(t.Context(), Location{Dir: t.TempDir(), Tools: tools}, log)
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer func() { _ = f.Close() }()
-		if _, err := f.MakeRoom(t.Context(), FirstStart{Room: name, Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
+		if _, err := f.CreateRoom(t.Context(), RoomSetup{Room: name, Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
 			t.Fatal(err)
 		}
-		ways = append(ways, f.reminders(outbox.New(outbox.Config{Store: f.Letters}), hook, log)[0].Notifier)
+		ways = append(ways, f.reminders(outbox.New(outbox.Config{Store: f.Mail}), hook, log)[0].Notifier)
 	}
 	m := reminding.Batch{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{"t": {}}}
 	m.Digests = []task.Digest{{To: "tran-thu-van", Reminders: []task.Reminder{{To: "tran-thu-van", Task: "t", Reason: task.DueToday}}}}

@@ -38,76 +38,73 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Options say how a folder is served.
+// Options configures a Server.
 type Options struct {
-	Listen    string             // host:port; without a host on all addresses, IPv4 and IPv6
-	Listener  net.Listener       // in its place, where the caller leads devices to the room
-	Another   func() string      // host:port of another server where devices find the room; nil: there is none
-	Cluster   Cluster            // zero on a single server
-	Names     []string           // host names and addresses by which devices reach the server, the best first
-	Cert, Key string             // the institution's own certificate, PEM files; both or none
-	Issuer    *pki.ACMEConfig    // the institution's authority, which gives out certificates by itself; nil: none
-	AnswerAt  string             // host:port at which it finds out whether the room has its name
-	Clear     string             // host:port to serve without encryption as well; "": nowhere
-	Metrics   string             // host:port to serve the figures for Prometheus at, without encryption; "": nowhere
-	Announce  bool               // by mDNS
-	Mail      outbox.Transport   // the office's mail server; nil: no mail leaves the room
-	MailFrom  mail.Address       // without a name the room's
-	Hook      *reminding.Webhook // the institution's messaging service; nil: there is none
-	Backups   *backup.Scheduler  // started by the caller after New; nil disables scheduled backups
-	Program   string
-	Log       *slog.Logger
+	Listen          string             // host:port; an empty host means all IPv4 and IPv6 addresses
+	Listener        net.Listener       // used instead of Listen if set
+	Fallback        func() string      // returns the host:port of another node that serves the room; may be nil
+	Cluster         Cluster            // zero on a single server
+	Names           []string           // host names and addresses for devices, best first
+	Cert, Key       string             // PEM files of the institution's certificate; set both or neither
+	Issuer          *pki.ACMEConfig    // the institution's ACME CA; may be nil
+	ACMEListen      string             // host:port for ACME HTTP challenges
+	PlainHTTPListen string             // host:port for plain HTTP; "" disables it
+	Metrics         string             // host:port for Prometheus metrics over plain HTTP; "" disables it
+	Announce        bool               // announce the room by mDNS
+	Mail            outbox.Transport   // the mail server; nil disables email
+	MailFrom        mail.Address       // the name defaults to the room's
+	Hook            *reminding.Webhook // webhook for reminders; may be nil
+	Backups         *backup.Scheduler  // started by the caller after New; nil disables scheduled backups
+	Program         string
+	Log             *slog.Logger
 
 	TrustedProxies []netip.Prefix // see web.Config
 }
 
-// Identity is by what devices recognise the server: the room's own authority,
-// or the institution's certificate.
+// Identity is the server's TLS identity: the room's own CA or the institution's certificate.
 type Identity interface {
 	TLS(now func() time.Time) *tls.Config
-	Fingerprint() string // of the key that clients pin, for package pin
-	Code() string        // the same, short
-	// CertificatePEM is what a browser may be told to trust; nil where it
-	// trusts the certificate already.
+	Fingerprint() string // of the key that clients pin
+	Code() string        // short form of the fingerprint
+	// CertificatePEM returns the CA certificate for browsers to install, or nil if they already trust the server.
 	CertificatePEM() []byte
-	// Institution is the certificate in the institution's name, nil where there
-	// is none.
+	// Institution returns the institution's certificate, or nil if there is none.
 	Institution() *x509.Certificate
 }
 
-// Times of an ending.
+// Graceful shutdown timeouts.
 const (
-	socketsWithin  = 3 * time.Second
-	requestsWithin = 15 * time.Second
+	socketShutdownTimeout  = 3 * time.Second
+	requestShutdownTimeout = 15 * time.Second
 )
 
-// Server serves an open folder.
+// Server serves one room from an open data directory.
 type Server struct {
-	folder   *Folder
-	opt      Options
-	identity Identity
-	pin      pin.Fingerprint
-	listener net.Listener
-	door     *web.Server
-	http     *http.Server
-	own      own
-	letters  *outbox.Service
-	remind   []*reminding.Service
-	doctor   *doctor.Doctor
-	reached  atomic.Bool // by another machine
+	data        *DataDir
+	opt         Options
+	identity    Identity
+	fingerprint pin.Fingerprint
+	listener    net.Listener
+	web         *web.Server
+	http        *http.Server
+	addresses   addressCache
+	mail        *outbox.Service
+	reminders   []*reminding.Service
+	doctor      *doctor.Doctor
+	reached     atomic.Bool // another machine has connected
 
-	renewal *pki.ACMERenewer // nil: no authority is asked
+	renewal *pki.ACMERenewer // nil without ACME
 
-	clear, metrics, answers *plainServer // nil: none
+	plainHTTP, metrics, acme *plainServer // nil if disabled
 }
 
-// New listens, but answers nobody yet. The folder stays the caller's.
-func New(ctx context.Context, f *Folder, opt Options) (*Server, error) {
+// New opens the listeners; Run starts serving. The caller must still close f.
+func New(ctx context.Context, f *DataDir, opt Options) (*Server, error) {
 	if !f.HasRoom() {
 		return nil, ErrNoRoom
 	}
-	s := &Server{folder: f, opt: opt}
-	if err := s.identify(); err != nil {
+	s := &Server{data: f, opt: opt}
+	if err := s.loadIdentity(); err != nil {
 		return nil, fmt.Errorf("the room's certificate: %w", err)
 	}
 	reg := prometheus.NewRegistry()
@@ -115,31 +112,31 @@ func New(ctx context.Context, f *Folder, opt Options) (*Server, error) {
 	reg.MustRegister(prometheus.NewCounterFunc(prometheus.CounterOpts{
 		Name: "phonghop_events_total", Help: "Events made durable.",
 	}, func() float64 { return float64(f.Stats.Events.Load()) }))
-	f.care(reg, opt.Backups)
-	s.careForCertificate(reg)
+	f.setUpMaintenance(reg, opt.Backups)
+	s.registerCertificateMetrics(reg)
 	from := opt.MailFrom
-	from.Name = cmp.Or(from.Name, f.Hall.Lobby().State().Name)
-	s.letters = outbox.New(outbox.Config{Store: f.Letters, Transport: opt.Mail, From: from, Now: time.Now, Log: opt.Log})
-	s.remind = f.reminders(s.letters, opt.Hook, opt.Log)
+	from.Name = cmp.Or(from.Name, f.Registry.Roster().State().Name)
+	s.mail = outbox.New(outbox.Config{Store: f.Mail, Transport: opt.Mail, From: from, Now: time.Now, Log: opt.Log})
+	s.reminders = f.reminders(s.mail, opt.Hook, opt.Log)
 	client, err := browserClient(opt.Log)
 	if err != nil {
 		return nil, err
 	}
-	door := web.Config{
-		Hall: f.Hall, Accounts: f.Accounts, SignIns: f.SignIns, Drawer: f.Drawer, Documents: f.Documents, Ballots: f.Ballots, Notes: f.Notes, Letters: s.letters, Annotator: f.tools.pool, Room: f.RoomID, Program: opt.Program, Directory: s.others(),
-		Fingerprint: s.identity.Fingerprint(), Code: s.identity.Code(), Authority: s.identity.CertificatePEM(), Elsewhere: s.elsewhere,
-		Browser: client, AlsoInClear: opt.Clear != "", Now: time.Now, Log: opt.Log, Metrics: reg, Gather: reg,
-		Institution:    s.institution(),
-		Fallback:       opt.Another,
+	handler := web.Config{
+		Registry: f.Registry, Accounts: f.Accounts, SignIns: f.SignIns, KV: f.KV, Documents: f.Documents, Ballots: f.Ballots, Notes: f.Notes, Mail: s.mail, Annotator: f.tools.pool, Room: f.RoomID, Program: opt.Program, Directory: s.webDirectory(),
+		Fingerprint: s.identity.Fingerprint(), Code: s.identity.Code(), Authority: s.identity.CertificatePEM(), AdvertisedAddress: s.advertisedAddress,
+		Browser: client, PlainHTTPEnabled: opt.PlainHTTPListen != "", Now: time.Now, Log: opt.Log, Metrics: reg, Gatherer: reg,
+		Certificates:   s.certificateStore(),
+		Fallback:       opt.Fallback,
 		TrustedProxies: opt.TrustedProxies,
 		Lease:          opt.Cluster.Lease,
 		Misdirected:    opt.Cluster.Misdirected,
 		Recovery:       recovery{f},
 		Health:         s.health,
-		Upkeep:         func() *protocol.MaintenanceAlerts { return s.upkeep(time.Now()) },
-		Trouble:        func() []protocol.LogEntry { return logbook.Entries(opt.Log) },
+		Alerts:         func() *protocol.MaintenanceAlerts { return s.alerts(time.Now()) },
+		RecentLogs:     func() []protocol.LogEntry { return logbook.Entries(opt.Log) },
 	}
-	s.door, err = web.New(door)
+	s.web, err = web.New(handler)
 	if err != nil {
 		return nil, err
 	}
@@ -149,21 +146,20 @@ func New(ctx context.Context, f *Folder, opt Options) (*Server, error) {
 			return nil, fmt.Errorf("listen on %s: %w", opt.Listen, err)
 		}
 	}
-	s.http = HTTP(s.door, s.identity, opt.Log)
-	s.http.ConnState = s.visited
-	s.doctor = doctor.New(s.examined())
-	if err := s.openPlain(ctx); err != nil {
+	s.http = NewHTTPServer(s.web, s.identity, opt.Log)
+	s.http.ConnState = s.recordRemoteConn
+	s.doctor = doctor.New(s.doctorConfig())
+	if err := s.listenPlain(ctx); err != nil {
 		return nil, errors.Join(err, s.listener.Close())
 	}
 	return s, nil
 }
 
-// browserClient is the client for browsers, nil where the server was built
-// without.
-func browserClient(log *slog.Logger) (web.Browser, error) {
+// browserClient returns the browser client, or nil if it was not built in.
+func browserClient(log *slog.Logger) (web.WebClient, error) {
 	c, err := browser.Open()
 	if errors.Is(err, browser.ErrNotBuilt) {
-		log.Warn("browsers cannot join, apps can", "err", err)
+		log.Warn("the browser client is not built in; only native apps can join", "err", err)
 		return nil, nil
 	}
 	if err != nil {
@@ -172,43 +168,43 @@ func browserClient(log *slog.Logger) (web.Browser, error) {
 	return c, nil
 }
 
-func (s *Server) identify() (err error) {
+func (s *Server) loadIdentity() (err error) {
 	if s.opt.Cert != "" || s.opt.Key != "" {
 		s.identity, err = pki.LoadFileCertificate(s.opt.Cert, s.opt.Key)
 	} else {
 		var names []string
-		if names, err = pki.LocalNames(slices.Concat(s.opt.Names, s.opt.Cluster.hosts(), []string{discovery.HostName(s.folder.RoomID)})...); err != nil {
+		if names, err = pki.LocalNames(slices.Concat(s.opt.Names, s.opt.Cluster.hosts(), []string{discovery.HostName(s.data.RoomID)})...); err != nil {
 			return err
 		}
 		var own *pki.Authority
-		if own, err = pki.Open(filepath.Join(s.folder.Path, "tls"), time.Now(), names); err == nil && s.opt.Issuer != nil {
+		if own, err = pki.Open(filepath.Join(s.data.Path, "tls"), time.Now(), names); err == nil && s.opt.Issuer != nil {
 			s.renewal, err = own.EnableACME(*s.opt.Issuer, s.opt.Log)
 		}
 		s.identity = own
 	}
 	if err == nil {
-		err = s.folder.keepKeys()
+		err = s.data.saveKeys()
 	}
 	if err != nil {
 		return err
 	}
-	s.pin, err = pin.Parse(s.identity.Fingerprint())
+	s.fingerprint, err = pin.Parse(s.identity.Fingerprint())
 	return err
 }
 
-// HTTP makes the HTTP server of a door, with the bounds of its connections.
-func HTTP(door http.Handler, identity Identity, log *slog.Logger) *http.Server {
-	s := &http.Server{} //nolint:gosec // bound sets the timeouts
-	bound(s, door, log)
+// NewHTTPServer returns a TLS server for handler, with timeouts set.
+func NewHTTPServer(handler http.Handler, identity Identity, log *slog.Logger) *http.Server {
+	s := &http.Server{} //nolint:gosec // configureHTTP sets the timeouts
+	configureHTTP(s, handler, log)
 	s.TLSConfig = identity.TLS(time.Now)
 	return s
 }
 
-// Fingerprint is of the key that clients pin.
-func (s *Server) Fingerprint() pin.Fingerprint { return s.pin }
+// Fingerprint returns the fingerprint of the key that clients pin.
+func (s *Server) Fingerprint() pin.Fingerprint { return s.fingerprint }
 
-// Run serves until the context ends, then ends gracefully: sockets are told
-// that the server will be back, requests under way are answered.
+// Run serves until ctx ends, then shuts down gracefully: WebSockets get a restart code and pending requests are
+// completed.
 func (s *Server) Run(ctx context.Context) error {
 	var wait sync.WaitGroup
 	defer wait.Wait()
@@ -217,31 +213,31 @@ func (s *Server) Run(ctx context.Context) error {
 	if s.opt.Announce && !s.opt.Cluster.HostOnly { // mDNS announces IP addresses
 		wait.Go(func() { s.announce(ctx) })
 	}
-	wait.Go(func() { s.folder.Hall.ReadAhead(ctx) })
-	wait.Go(func() { s.letters.Run(ctx) })
+	wait.Go(func() { s.data.Registry.WarmSearchCache(ctx) })
+	wait.Go(func() { s.mail.Run(ctx) })
 	wait.Go(func() { s.watchCertificate(ctx) })
 	if s.renewal != nil {
 		wait.Go(func() { s.renewal.Run(ctx) })
 	}
-	if s.folder.directory != nil {
-		wait.Go(func() { s.heedOthers(ctx) })
+	if s.data.directory != nil {
+		wait.Go(func() { s.pollCluster(ctx) })
 	}
-	for _, r := range s.remind {
+	for _, r := range s.reminders {
 		wait.Go(func() { r.Run(ctx) })
 	}
 	ended := make(chan error, 5)
 	wait.Go(func() {
-		if err := s.folder.db.Sound(ctx); errors.Is(err, sqlite.ErrDamaged) || errors.Is(err, postgres.ErrLost) {
-			ended <- err // nothing more is written to it; the program's last words say what to do
+		if err := s.data.db.Sound(ctx); errors.Is(err, sqlite.ErrDamaged) || errors.Is(err, postgres.ErrLost) {
+			ended <- err // stop writing to it; the exit message explains what to do
 		} else if err != nil && ctx.Err() == nil {
-			s.opt.Log.Warn("not all of the database could be checked", "err", err)
+			s.opt.Log.Warn("the database integrity check did not finish", "err", err)
 		}
 	})
-	door := admit(redirecting{s.listener, s.door}, runtime.GOMAXPROCS(0))
-	go func() { ended <- servedOn(s.listener, s.http.ServeTLS(door, "", "")) }()
-	for _, p := range []*plainServer{s.clear, s.metrics, s.answers} {
+	handler := limitHandshakes(redirectListener{s.listener, s.web}, runtime.GOMAXPROCS(0))
+	go func() { ended <- wrapServeError(s.listener, s.http.ServeTLS(handler, "", "")) }()
+	for _, p := range []*plainServer{s.plainHTTP, s.metrics, s.acme} {
 		if p != nil {
-			go func() { ended <- servedOn(p.listener, p.Serve(p.listener)) }()
+			go func() { ended <- wrapServeError(p.listener, p.Serve(p.listener)) }()
 		}
 	}
 	s.opt.Log.Info("serving", "address", s.listener.Addr().String(), "version", s.opt.Program)
@@ -254,17 +250,19 @@ func (s *Server) Run(ctx context.Context) error {
 	return s.shutdown(context.WithoutCancel(ctx))
 }
 
-// servedOn says which port an error is of.
-func servedOn(l net.Listener, err error) error { return fmt.Errorf("serve on %s: %w", l.Addr(), err) }
+// wrapServeError adds the listener's address to err.
+func wrapServeError(l net.Listener, err error) error {
+	return fmt.Errorf("serve on %s: %w", l.Addr(), err)
+}
 
 func (s *Server) shutdown(ctx context.Context) error {
-	short, cancel := context.WithTimeout(ctx, socketsWithin)
+	short, cancel := context.WithTimeout(ctx, socketShutdownTimeout)
 	defer cancel()
-	err := s.door.Close(short)
-	long, cancelLong := context.WithTimeout(ctx, requestsWithin)
+	err := s.web.Close(short)
+	long, cancelLong := context.WithTimeout(ctx, requestShutdownTimeout)
 	defer cancelLong()
 	all := []*http.Server{s.http}
-	for _, p := range []*plainServer{s.clear, s.metrics, s.answers} {
+	for _, p := range []*plainServer{s.plainHTTP, s.metrics, s.acme} {
 		if p != nil {
 			all = append(all, &p.Server)
 		}
@@ -278,12 +276,12 @@ func (s *Server) shutdown(ctx context.Context) error {
 }
 
 func (s *Server) announce(ctx context.Context) {
-	name := []rune(s.folder.Hall.Lobby().State().Name)
+	name := []rune(s.data.Registry.Roster().State().Name)
 	if len(name) > discovery.MaxName {
 		name = name[:discovery.MaxName]
 	}
 	err := discovery.Advertise(ctx, discovery.Service{
-		ID: s.folder.RoomID, Name: string(name), Version: protocol.Version, Fingerprint: s.Fingerprint(),
+		ID: s.data.RoomID, Name: string(name), Version: protocol.Version, Fingerprint: s.Fingerprint(),
 		Port: uint16(s.Port()), //nolint:gosec // a port has 16 bits
 	}, func(err error) {
 		s.opt.Log.Warn("the room is not announced on the network; devices can still join by QR code or address", "err", err)

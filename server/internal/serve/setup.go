@@ -15,19 +15,19 @@ import (
 	"phonghop/shared/text"
 )
 
-// FirstStart is what makes a room of an empty data folder.
-type FirstStart struct {
-	Room      string // its name
+// RoomSetup holds the values needed to create a room.
+type RoomSetup struct {
+	Room      string // the room's name
 	Secretary string // the full name of the first secretary
-	PIN       string // his
+	PIN       string // the secretary's PIN
 }
 
-// ErrNoRoom says that the data folder has no room yet.
+// ErrNoRoom reports that the data directory has no room yet.
 var ErrNoRoom = errors.New("the data folder has no room yet")
 
-// HasRoom reports whether there is a room with somebody who keeps it.
-func (s *Stack) HasRoom() bool {
-	state := s.Hall.Lobby().State()
+// HasRoom reports whether the room has a name and an administrator.
+func (s *Services) HasRoom() bool {
+	state := s.Registry.Roster().State()
 	if state.Name == "" {
 		return false
 	}
@@ -39,14 +39,13 @@ func (s *Stack) HasRoom() bool {
 	return false
 }
 
-// MakeRoom names the room and adds its first secretary. It may be repeated
-// when it was cut short.
-func (s *Stack) MakeRoom(ctx context.Context, f FirstStart) (roster.Person, error) {
+// CreateRoom names the room and adds its first secretary. It can be repeated after an interruption.
+func (s *Services) CreateRoom(ctx context.Context, f RoomSetup) (roster.Person, error) {
 	owner := roster.Actor{Owner: true}
-	if err := s.Hall.Lobby().Do(ctx, owner, roster.SetRoomName{Name: f.Room}); err != nil {
+	if err := s.Registry.Roster().Do(ctx, owner, roster.SetRoomName{Name: f.Room}); err != nil {
 		return roster.Person{}, fmt.Errorf("the room's name: %w", err)
 	}
-	id, err := s.free(ctx, personID(f.Secretary))
+	id, err := s.claimFreeID(ctx, personID(f.Secretary))
 	if err != nil {
 		return roster.Person{}, fmt.Errorf("the first secretary: %w", err)
 	}
@@ -54,27 +53,25 @@ func (s *Stack) MakeRoom(ctx context.Context, f FirstStart) (roster.Person, erro
 	if err := s.AddPerson(ctx, p, f.PIN); err != nil {
 		return roster.Person{}, fmt.Errorf("the first secretary: %w", err)
 	}
-	return s.Hall.Lobby().State().People[p.ID], nil
+	return s.Registry.Roster().State().People[p.ID], nil
 }
 
-// AddPerson adds somebody as the server's own administration does: the secret
-// first, so that nobody is ever there without one.
-func (s *Stack) AddPerson(ctx context.Context, p roster.Person, pin string) error {
+// AddPerson adds a person without a permission check. It stores the PIN first, so that no person ever lacks one.
+func (s *Services) AddPerson(ctx context.Context, p roster.Person, pin string) error {
 	owner := roster.Actor{Owner: true}
-	if _, err := roster.Decide(s.Hall.Lobby().State(), owner, roster.SetPerson{Person: p}); err != nil {
+	if _, err := roster.Decide(s.Registry.Roster().State(), owner, roster.SetPerson{Person: p}); err != nil {
 		return err
 	}
-	if free, err := s.claim(ctx, p.ID); err != nil || !free {
-		return errors.Join(err, ErrTaken)
+	if free, err := s.claimPersonID(ctx, p.ID); err != nil || !free {
+		return errors.Join(err, ErrIDTaken)
 	}
 	if err := s.Accounts.SetSecret(ctx, p.ID, pin); err != nil {
 		return err
 	}
-	return s.Hall.Lobby().Do(ctx, owner, roster.SetPerson{Person: p})
+	return s.Registry.Roster().Do(ctx, owner, roster.SetPerson{Person: p})
 }
 
-// personID makes an id that can be read from a name: "Nguyễn Thị Vân" becomes
-// "nguyen-thi-van".
+// personID derives a readable ID from a name: "Nguyễn Thị Vân" becomes "nguyen-thi-van".
 func personID(name string) roster.PersonID {
 	plain, _, err := transform.String(transform.Chain(norm.NFD, runes.Remove(runes.In(unicode.Mn)), norm.NFC), name)
 	if err != nil {

@@ -18,9 +18,9 @@ import (
 // The daily backup reads every document: one that has changed on the disk is
 // known before anybody opens it.
 func TestTheBackupFindsDamagedDocuments(t *testing.T) {
-	f := opened(t, filepath.Join(t.TempDir(), "data"))
-	defer closed(t, f)
-	if _, err := f.MakeRoom(t.Context(), serve.FirstStart{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
+	f := mustOpen(t, filepath.Join(t.TempDir(), "data"))
+	defer mustClose(t, f)
+	if _, err := f.CreateRoom(t.Context(), serve.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
 		t.Fatal(err)
 	}
 	hash := strings.Repeat("ab", 32)

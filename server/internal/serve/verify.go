@@ -28,14 +28,14 @@ type Verified struct {
 // at gives Folder, Database and Files as for Open; what is left out is reported as
 // unchecked. room is the room's name in a cluster, otherwise "". seen are heads that
 // were noted earlier.
-func Verify(ctx context.Context, at Place, room string, seen []string) (out Verified, err error) {
+func Verify(ctx context.Context, at Location, room string, seen []string) (out Verified, err error) {
 	settings := map[string]string{}
 	inspect := func(view kept.View) (err error) {
 		if view.Chains.Events.Broken != nil {
 			return nil // there is nothing trustworthy to compare with
 		}
-		if room == "" && at.Folder != "" {
-			view.Ballots = func(vote string) ([]ballotbox.Ballot, error) { return ballots.Read(ctx, at.Folder, vote) }
+		if room == "" && at.Dir != "" {
+			view.Ballots = func(vote string) ([]ballotbox.Ballot, error) { return ballots.Read(ctx, at.Dir, vote) }
 		}
 		if out.Report, err = audit.Verify(view); err != nil {
 			return err
@@ -50,7 +50,7 @@ func Verify(ctx context.Context, at Place, room string, seen []string) (out Veri
 	if at.Database != "" {
 		out.Chains, err = postgres.VerifyChains(ctx, at.Database, room, seen, inspect)
 	} else {
-		out.Chains, err = sqlite.VerifyChains(ctx, filepath.Join(at.Folder, sqlite.FileName), seen, inspect)
+		out.Chains, err = sqlite.VerifyChains(ctx, filepath.Join(at.Dir, sqlite.FileName), seen, inspect)
 	}
 	if err != nil || out.Events.Broken != nil {
 		return out, err
@@ -63,26 +63,26 @@ func Verify(ctx context.Context, at Place, room string, seen []string) (out Veri
 const settingRoomID = "room"
 
 // checkFiles finds the documents as openFiles does, but leaves the server's folders alone.
-func checkFiles(ctx context.Context, at Place, room string, settings map[string]string, report *audit.Report) (err error) {
+func checkFiles(ctx context.Context, at Location, room string, settings map[string]string, report *audit.Report) (err error) {
 	if room != "" {
-		if at, err = at.Among(room, nil); err != nil {
+		if at, err = at.ForRoom(room, nil); err != nil {
 			return err
 		}
 	}
-	_, notS3 := os.Stat(filepath.Join(at.Folder, filesName))
+	_, notS3 := os.Stat(filepath.Join(at.Dir, s3MarkerFile))
 	root := at.Files
 	switch {
 	case at.Files == "" && room != "" && settings[settingStore] == storeInDatabase:
 		return postgres.VerifyBlobs(ctx, at.Database, room, report.CheckFiles)
-	case at.Files == "" && at.Folder == "":
+	case at.Files == "" && at.Dir == "":
 		return report.CheckFiles(nil)
 	case at.Files == "" && (room != "" || notS3 == nil):
 		// The chain covers neither the setting nor the marker file, so they must not turn the check off.
 		report.Problems = append(report.Problems, "document files: the room names another store; give --files as for serve. "+
-			"If serve has no --files, the setting "+settingStore+" or the file "+filesName+" was tampered with")
+			"If serve has no --files, the setting "+settingStore+" or the file "+s3MarkerFile+" was tampered with")
 		return nil
 	case at.Files == "":
-		root = filepath.Join(at.Folder, "documents")
+		root = filepath.Join(at.Dir, "documents")
 	case !filepath.IsAbs(at.Files):
 		return checkBucket(ctx, at.Files, settings[settingRoomID], report)
 	}

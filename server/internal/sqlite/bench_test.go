@@ -28,8 +28,8 @@ func commandBatch(seq uint64, size int) room.Batch {
 			By: "0198f0b2-0000-7cc1-9d5e-1f2a3b4c5d6e", Body: benchBody,
 		})
 		b.Receipts = append(b.Receipts, room.Receipt{
-			Key:       room.Key{Person: "0198f0b2-0000-7cc1-9d5e-1f2a3b4c5d6e", Client: "0198f0b2-1111-7cc1-9d5e-1f2a3b4c5d6e", Command: command},
-			Positions: []protocol.Position{{Stream: meeting, Seq: seq + i}},
+			CommandKey: room.CommandKey{Person: "0198f0b2-0000-7cc1-9d5e-1f2a3b4c5d6e", Client: "0198f0b2-1111-7cc1-9d5e-1f2a3b4c5d6e", Command: command},
+			Positions:  []protocol.Position{{Stream: meeting, Seq: seq + i}},
 		})
 	}
 	return b

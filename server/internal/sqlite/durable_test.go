@@ -82,8 +82,8 @@ func killedEntry(stream string, seq uint64) room.Entry {
 
 func killedReceipt(seq uint64) room.Receipt {
 	return room.Receipt{
-		Key:       room.Key{Person: "p", Client: "c", Command: fmt.Sprint(seq)},
-		Positions: []protocol.Position{{Stream: "a", Seq: seq}},
+		CommandKey: room.CommandKey{Person: "p", Client: "c", Command: fmt.Sprint(seq)},
+		Positions:  []protocol.Position{{Stream: "a", Seq: seq}},
 	}
 }
 
@@ -175,7 +175,7 @@ func checkKilled(t *testing.T, folder string, acknowledged uint64) uint64 {
 	}
 	for _, seq := range []uint64{acknowledged, kept} {
 		want := killedReceipt(seq)
-		got, ok, err := db.Log().Receipt(t.Context(), killedOwner, want.Key)
+		got, ok, err := db.Log().Receipt(t.Context(), killedOwner, want.CommandKey)
 		if !ok || err != nil || len(got.Positions) != 1 || got.Positions[0].Seq != seq {
 			t.Errorf("receipt of %d: %v, %t, %v", seq, got, ok, err)
 		}

@@ -102,7 +102,7 @@ func fillBatch(seq uint64) room.Batch {
 	return room.Batch{
 		Owner:    "room",
 		Entries:  []room.Entry{{Stream: "room", Seq: seq, Body: make([]byte, 9_000)}},
-		Receipts: []room.Receipt{{Key: room.Key{Command: fmt.Sprint(seq)}}},
+		Receipts: []room.Receipt{{CommandKey: room.CommandKey{Command: fmt.Sprint(seq)}}},
 	}
 }
 

@@ -111,8 +111,8 @@ func (c *change) receipts(owner string, all []room.Receipt) error {
 
 // Load implements room.Log. Snapshots come in the order in which their
 // streams were made.
-func (l *Log) Load(ctx context.Context, owner string, reducer int) (room.Saved, error) {
-	var saved room.Saved
+func (l *Log) Load(ctx context.Context, owner string, reducer int) (room.LoadResult, error) {
+	var saved room.LoadResult
 	err := l.db.view(ctx, func(tx *sql.Tx) error {
 		var err error
 		if saved.Snapshots, err = snapshots(ctx, tx, owner, reducer); err != nil {
@@ -127,7 +127,7 @@ func (l *Log) Load(ctx context.Context, owner string, reducer int) (room.Saved, 
 		return err
 	})
 	if err != nil {
-		return room.Saved{}, fmt.Errorf("load %s: %w", owner, err)
+		return room.LoadResult{}, fmt.Errorf("load %s: %w", owner, err)
 	}
 	return saved, nil
 }
@@ -158,7 +158,7 @@ func entries(ctx context.Context, tx *sql.Tx, owner string, reducer int) ([]room
 }
 
 // Receipt implements room.Log.
-func (l *Log) Receipt(ctx context.Context, owner string, k room.Key) (room.Receipt, bool, error) {
+func (l *Log) Receipt(ctx context.Context, owner string, k room.CommandKey) (room.Receipt, bool, error) {
 	var answer string
 	err := l.db.read.QueryRowContext(ctx, `
 		SELECT positions FROM receipt
@@ -167,7 +167,7 @@ func (l *Log) Receipt(ctx context.Context, owner string, k room.Key) (room.Recei
 	if errors.Is(err, sql.ErrNoRows) {
 		return room.Receipt{}, false, nil
 	}
-	r := room.Receipt{Key: k}
+	r := room.Receipt{CommandKey: k}
 	if err == nil {
 		err = kept.ReadAnswer(answer, &r)
 	}
@@ -184,8 +184,8 @@ const findAttached = `
 	AND json_extract(CAST(e.body AS TEXT), '$.data.hash') = ?
 	GROUP BY s.id ORDER BY max(e.id) DESC`
 
-// Attached implements room.Log.
-func (l *Log) Attached(ctx context.Context, hash string) ([]string, error) {
+// StreamsWithFile implements room.Log.
+func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error) {
 	rows, err := l.db.read.QueryContext(ctx, findAttached, hash)
 	var out []string
 	if err == nil {
@@ -215,8 +215,8 @@ func (l *Log) Epoch(ctx context.Context) (string, error) {
 	return l.db.must(ctx, settingEpoch)
 }
 
-// Renew implements room.Log.
-func (l *Log) Renew(ctx context.Context) (string, error) { return l.db.renew(ctx) }
+// RenewEpoch implements room.Log.
+func (l *Log) RenewEpoch(ctx context.Context) (string, error) { return l.db.renew(ctx) }
 
 // millis reads a time that is kept in milliseconds since 1970.
 type millis time.Time

@@ -118,7 +118,7 @@ func (n *Notes) Find(ctx context.Context, b notebook.BookID, client, command str
 	if !errors.Is(err, sql.ErrNoRows) {
 		return notebook.Result{}, false, fmt.Errorf("look for a note: %w", n.db.closed(err))
 	}
-	r, ok, err := n.db.Log().Receipt(ctx, kept.AnswersOf(b), room.Key{Person: b.Person, Client: client, Command: command})
+	r, ok, err := n.db.Log().Receipt(ctx, kept.AnswersOf(b), room.CommandKey{Person: b.Person, Client: client, Command: command})
 	if err != nil || !ok {
 		return notebook.Result{}, false, err
 	}

@@ -73,8 +73,8 @@ func (db *DB) renew(ctx context.Context) (string, error) {
 	return name, nil
 }
 
-// Inherited implements room.Log.
-func (l *Log) Inherited(ctx context.Context, person, stream string) (protocol.Position, error) {
+// PreviousEpoch implements room.Log.
+func (l *Log) PreviousEpoch(ctx context.Context, person, stream string) (protocol.Position, error) {
 	at := protocol.Position{Stream: stream}
 	err := l.db.read.QueryRowContext(ctx, `SELECT ifnull((SELECT value FROM setting WHERE name = ?), ''),
 		ifnull((SELECT seq FROM inherited WHERE person = ? AND stream = ?), 0)`, settingBefore, person, stream).Scan(&at.Epoch, &at.Seq)

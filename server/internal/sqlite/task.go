@@ -10,7 +10,7 @@ import (
 )
 
 // task keeps the line of a task.
-func (c *change) task(t room.TaskLine) error {
+func (c *change) task(t room.TaskRow) error {
 	people := strings.Join(t.People, " ") // ids have no blanks
 	var was string
 	if err := c.db.QueryRowContext(c.ctx, `SELECT ifnull((SELECT people FROM task WHERE id = ?), '')`, t.Task).Scan(&was); err != nil {
@@ -19,7 +19,7 @@ func (c *change) task(t room.TaskLine) error {
 	_, err := c.run(`INSERT INTO task (id, top, giver, meeting, due, over, changed, people, body) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
 		ON CONFLICT (id) DO UPDATE SET top = excluded.top, giver = excluded.giver, meeting = excluded.meeting, due = excluded.due,
 			over = excluded.over, changed = excluded.changed, people = excluded.people, body = excluded.body`,
-		t.Task, t.Top, t.Giver, t.Meeting, t.Due, t.Over, t.Changed.UnixMilli(), people, bytesOf(t.Body))
+		t.Task, t.Root, t.Assigner, t.Meeting, t.Due, t.Finished, t.Changed.UnixMilli(), people, bytesOf(t.Body))
 	if err != nil || was == people {
 		return err
 	}
@@ -35,7 +35,7 @@ func (c *change) task(t room.TaskLine) error {
 }
 
 // Tasks implements room.Log.
-func (l *Log) Tasks(ctx context.Context, of room.TaskFilter) ([]room.TaskLine, error) {
+func (l *Log) Tasks(ctx context.Context, of room.TaskFilter) ([]room.TaskRow, error) {
 	out, err := tasks(ctx, l.db.read, of)
 	if err != nil {
 		return nil, fmt.Errorf("list tasks: %w", l.db.closed(err))
@@ -43,25 +43,25 @@ func (l *Log) Tasks(ctx context.Context, of room.TaskFilter) ([]room.TaskLine, e
 	return out, nil
 }
 
-func tasks(ctx context.Context, db rowsQuerier, of room.TaskFilter) ([]room.TaskLine, error) {
+func tasks(ctx context.Context, db rowsQuerier, of room.TaskFilter) ([]room.TaskRow, error) {
 	query, args := tasksQuery(of)
 	type row struct {
-		room.TaskLine
+		room.TaskRow
 		people string
 	}
 	rows, err := db.QueryContext(ctx, query, args...)
-	var out []room.TaskLine
+	var out []room.TaskRow
 	if err == nil {
 		err = each(rows, func(r *row) []any {
-			return []any{&r.Task, &r.Top, &r.Giver, &r.Meeting, &r.Due, &r.Over, (*millis)(&r.Changed), &r.people, &r.Body}
+			return []any{&r.Task, &r.Root, &r.Assigner, &r.Meeting, &r.Due, &r.Finished, (*millis)(&r.Changed), &r.people, &r.Body}
 		}, func(r row) error {
 			r.People = strings.Fields(r.people)
-			out = append(out, r.TaskLine)
+			out = append(out, r.TaskRow)
 			return nil
 		})
 	}
 	// In the order of the file they are read in one go, which an index would not be.
-	slices.SortFunc(out, func(a, b room.TaskLine) int { return strings.Compare(a.Task, b.Task) })
+	slices.SortFunc(out, func(a, b room.TaskRow) int { return strings.Compare(a.Task, b.Task) })
 	return out, err
 }
 
@@ -71,7 +71,7 @@ func tasksQuery(of room.TaskFilter) (query string, args []any) {
 	b.WriteString(`SELECT t.id, t.top, t.giver, t.meeting, t.due, t.over, t.changed, t.people, t.body FROM task t WHERE 1`)
 	for _, f := range []struct{ text, value string }{
 		{` AND t.id = ?`, of.Task},
-		{` AND t.giver = ?`, of.Giver},
+		{` AND t.giver = ?`, of.Assigner},
 		{` AND t.meeting != '' AND t.meeting = ?`, of.Meeting},
 		{` AND t.id IN (SELECT task FROM task_person WHERE person = ?)`, of.Person},
 	} {

@@ -99,15 +99,15 @@ func report(b *testing.B, own, sql, most time.Duration) {
 	b.ReportMetric(float64(each)/float64(most), "of-limit")
 }
 
-func tasksOf(b *testing.B, lines []room.TaskLine) []task.Task {
-	out, err := room.TasksOf(lines)
+func tasksOf(b *testing.B, lines []room.TaskRow) []task.Task {
+	out, err := room.DecodeTasks(lines)
 	if err != nil {
 		b.Fatal(err)
 	}
 	return out
 }
 
-func cityTask(b *testing.B, n int, now time.Time) room.TaskLine {
+func cityTask(b *testing.B, n int, now time.Time) room.TaskRow {
 	who := func(n int) task.Party {
 		return task.Party{Person: task.PersonID(fmt.Sprint("p-", n%500)), Name: "Nguyễn Văn An", Position: "Giám đốc", Unit: "Sở Tài chính"}
 	}
@@ -120,7 +120,7 @@ func cityTask(b *testing.B, n int, now time.Time) room.TaskLine {
 	if err != nil {
 		b.Fatal(err)
 	}
-	line := room.TaskLine{Task: string(x.ID), Top: string(x.ID), Giver: string(x.Assigner.Person), Meeting: fmt.Sprint("m-", n/50), Due: x.Due, Changed: given, Body: body}
+	line := room.TaskRow{Task: string(x.ID), Root: string(x.ID), Assigner: string(x.Assigner.Person), Meeting: fmt.Sprint("m-", n/50), Due: x.Due, Changed: given, Body: body}
 	for _, p := range x.People() {
 		line.People = append(line.People, string(p))
 	}

@@ -41,7 +41,7 @@ func TestUploadsFromBeforeUploadersWereNoted(t *testing.T) {
 			t.Errorf("%.1s is anybody's: %t, %v, want %t", hash, got, err, want)
 		}
 	}
-	if streams, err := again.Log().Attached(t.Context(), attached); len(streams) != 1 || err != nil {
+	if streams, err := again.Log().StreamsWithFile(t.Context(), attached); len(streams) != 1 || err != nil {
 		t.Errorf("Attached: %v, %v", streams, err)
 	}
 }

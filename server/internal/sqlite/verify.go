@@ -77,7 +77,7 @@ func viewOf(ctx context.Context, tx *sql.Tx, chains kept.Chains) kept.View {
 	return kept.View{
 		Chains: chains, Query: query,
 		LoadSnapshots: func(owner string, reducer int) ([]room.Snapshot, error) { return snapshots(ctx, tx, owner, reducer) },
-		Tasks: func() ([]room.TaskLine, error) {
+		Tasks: func() ([]room.TaskRow, error) {
 			lines, err := tasks(ctx, tx, room.TaskFilter{})
 			return lines, ignoreMissingTable(err)
 		},

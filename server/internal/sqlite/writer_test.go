@@ -87,7 +87,7 @@ func TestWritingReadsNothing(t *testing.T) {
 	defer func() { _ = db.Close() }()
 	write := func(seq uint64) error {
 		return db.Log().Append(t.Context(), room.Batch{
-			Owner: "room", Entries: []room.Entry{{Stream: "room", Seq: seq}}, Receipts: []room.Receipt{{Key: room.Key{Command: strconv.FormatUint(seq, 10)}}},
+			Owner: "room", Entries: []room.Entry{{Stream: "room", Seq: seq}}, Receipts: []room.Receipt{{CommandKey: room.CommandKey{Command: strconv.FormatUint(seq, 10)}}},
 		})
 	}
 	if err := write(1); err != nil {

@@ -76,7 +76,7 @@ func appendOK(t *testing.T, l room.Log, b room.Batch) {
 	}
 }
 
-func load(t *testing.T, l room.Log, owner string, reducer int) room.Saved {
+func load(t *testing.T, l room.Log, owner string, reducer int) room.LoadResult {
 	t.Helper()
 	saved, err := l.Load(t.Context(), owner, reducer)
 	if err != nil {
@@ -85,7 +85,7 @@ func load(t *testing.T, l room.Log, owner string, reducer int) room.Saved {
 	return saved
 }
 
-func wantEntries(t *testing.T, got room.Saved, want ...room.Entry) {
+func wantEntries(t *testing.T, got room.LoadResult, want ...room.Entry) {
 	t.Helper()
 	if len(got.Entries) == 0 && len(want) == 0 {
 		return
@@ -107,7 +107,7 @@ func logEmpty(t *testing.T, open func() room.Log) {
 	if saved := load(t, l, owner, reducer); len(saved.Entries)+len(saved.Snapshots) != 0 {
 		t.Errorf("an unknown owner loads %v", saved)
 	}
-	if _, ok, err := l.Receipt(t.Context(), owner, room.Key{Person: "p", Client: "c", Command: "x"}); ok || err != nil {
+	if _, ok, err := l.Receipt(t.Context(), owner, room.CommandKey{Person: "p", Client: "c", Command: "x"}); ok || err != nil {
 		t.Errorf("Receipt of an unknown owner: %t, %v", ok, err)
 	}
 	if all, err := l.Summaries(t.Context()); len(all) != 0 || err != nil {
@@ -142,7 +142,7 @@ func logAttached(t *testing.T, open func() room.Log) {
 	))
 	for range 2 {
 		for digit, want := range map[string]string{"a": "[item/m1/i2 item/m1/i1]", "b": "[item/m1/i2]", "c": "[]"} {
-			if got, err := l.Attached(t.Context(), hash(digit)); fmt.Sprint(got) != want || err != nil {
+			if got, err := l.StreamsWithFile(t.Context(), hash(digit)); fmt.Sprint(got) != want || err != nil {
 				t.Errorf("Attached %s: %v, %v, want %s", digit, got, err, want)
 			}
 		}
@@ -199,11 +199,11 @@ func logConflict(t *testing.T, open func() room.Log) {
 // logAtomic: a batch that is refused leaves nothing of any kind.
 func logAtomic(t *testing.T, open func() room.Log) {
 	l := open()
-	key := room.Key{Person: "p", Client: "c", Command: "x"}
+	key := room.CommandKey{Person: "p", Client: "c", Command: "x"}
 	bad := room.Batch{
 		Owner:    owner,
 		Entries:  []room.Entry{entry(item, 1), entry(item, 2), entry(stream, 7)},
-		Receipts: []room.Receipt{{Key: key, Positions: []protocol.Position{{Stream: item, Seq: 2}}}},
+		Receipts: []room.Receipt{{CommandKey: key, Positions: []protocol.Position{{Stream: item, Seq: 2}}}},
 		Summary:  &room.Summary{Meeting: "m1", Changed: noon, Body: []byte("{}")},
 	}
 	if err := l.Append(t.Context(), bad); !errors.Is(err, room.ErrConflict) {
@@ -245,8 +245,8 @@ func logReopen(t *testing.T, open func() room.Log) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	key := room.Key{Person: "p", Client: "c", Command: "x"}
-	receipt := room.Receipt{Key: key, Positions: []protocol.Position{{Stream: item, Seq: 1}, {Stream: stream, Seq: 2}}}
+	key := room.CommandKey{Person: "p", Client: "c", Command: "x"}
+	receipt := room.Receipt{CommandKey: key, Positions: []protocol.Position{{Stream: item, Seq: 1}, {Stream: stream, Seq: 2}}}
 	summary := room.Summary{Meeting: "m1", Changed: noon, Body: []byte(`{"title":"Phiên họp"}`)}
 	appendOK(t, l, room.Batch{
 		Owner: owner, Entries: []room.Entry{entry(stream, 1), entry(item, 1), entry(stream, 2)},

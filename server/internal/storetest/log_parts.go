@@ -15,7 +15,7 @@ import (
 )
 
 func receipt(command string, positions ...protocol.Position) room.Receipt {
-	return room.Receipt{Key: room.Key{Person: "p1", Client: "c1", Command: command}, Positions: positions}
+	return room.Receipt{CommandKey: room.CommandKey{Person: "p1", Client: "c1", Command: command}, Positions: positions}
 }
 
 func logReceipts(t *testing.T, open func() room.Log) {
@@ -28,12 +28,12 @@ func logReceipts(t *testing.T, open func() room.Log) {
 	b.Receipts = []room.Receipt{one, two, no, receipt("nothing")}
 	appendOK(t, l, b)
 	for _, want := range b.Receipts {
-		got, ok, err := l.Receipt(t.Context(), owner, want.Key)
+		got, ok, err := l.Receipt(t.Context(), owner, want.CommandKey)
 		if !ok || err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("Receipt: %v, %t, %v, want %v", got, ok, err, want)
 		}
 	}
-	for _, k := range []room.Key{
+	for _, k := range []room.CommandKey{
 		{Person: "p2", Client: "c1", Command: "x"}, {Person: "p1", Client: "c2", Command: "x"},
 		{Person: "p1", Client: "c1", Command: "z"}, {Person: "p1", Client: "c1"},
 	} {
@@ -41,7 +41,7 @@ func logReceipts(t *testing.T, open func() room.Log) {
 			t.Errorf("Receipt of %v: %v, %v", k, got, err)
 		}
 	}
-	if _, ok, err := l.Receipt(t.Context(), "meeting/m2", one.Key); ok || err != nil {
+	if _, ok, err := l.Receipt(t.Context(), "meeting/m2", one.CommandKey); ok || err != nil {
 		t.Errorf("Receipt of another owner: %t, %v", ok, err)
 	}
 }
@@ -53,7 +53,7 @@ func logReceiptsAlone(t *testing.T, open func() room.Log) {
 	b.Receipts = []room.Receipt{receipt("x")}
 	appendOK(t, l, b)
 	wantEntries(t, load(t, l, owner, reducer))
-	if _, ok, err := l.Receipt(t.Context(), owner, b.Receipts[0].Key); !ok || err != nil {
+	if _, ok, err := l.Receipt(t.Context(), owner, b.Receipts[0].CommandKey); !ok || err != nil {
 		t.Errorf("Receipt: %t, %v", ok, err)
 	}
 	appendOK(t, l, batch(entry(stream, 1)))
@@ -107,7 +107,7 @@ func save(t *testing.T, l room.Log, reducer int, all ...room.Snapshot) {
 }
 
 // wantSnapshots compares without regard to order.
-func wantSnapshots(t *testing.T, got room.Saved, want ...room.Snapshot) {
+func wantSnapshots(t *testing.T, got room.LoadResult, want ...room.Snapshot) {
 	t.Helper()
 	byStream := func(all []room.Snapshot) map[string]room.Snapshot {
 		out := map[string]room.Snapshot{}

@@ -16,10 +16,10 @@ func logTogether(t *testing.T, open func() room.Log) {
 	beside := func(name string, seq uint64) room.Batch {
 		return room.Batch{Owner: name, Entries: []room.Entry{entry(name, seq)}}
 	}
-	receipt := room.Receipt{Key: room.Key{Person: "an", Client: "c", Command: "k1"}}
+	receipt := room.Receipt{CommandKey: room.CommandKey{Person: "an", Client: "c", Command: "k1"}}
 	appendOK(t, l, room.Batch{Owner: "tasks", Receipts: []room.Receipt{receipt}, With: []room.Batch{beside("task/t1", 1), beside("tasks/an", 1), beside("tasks/binh", 1)}})
-	line := room.TaskLine{Task: "t9", Top: "t9", People: []string{"an"}}
-	err := l.Append(t.Context(), room.Batch{Owner: "tasks", Tasks: []room.TaskLine{line}, With: []room.Batch{beside("task/t1", 2), beside("tasks/an", 2), beside("tasks/binh", 1)}})
+	line := room.TaskRow{Task: "t9", Root: "t9", People: []string{"an"}}
+	err := l.Append(t.Context(), room.Batch{Owner: "tasks", Tasks: []room.TaskRow{line}, With: []room.Batch{beside("task/t1", 2), beside("tasks/an", 2), beside("tasks/binh", 1)}})
 	if !errors.Is(err, room.ErrConflict) {
 		t.Fatalf("a number that is taken: %v", err)
 	}
@@ -27,7 +27,7 @@ func logTogether(t *testing.T, open func() room.Log) {
 		for _, name := range []string{"task/t1", "tasks/an", "tasks/binh"} {
 			wantEntries(t, load(t, l, name, reducer), entry(name, 1))
 		}
-		if _, ok, err := l.Receipt(t.Context(), "tasks", receipt.Key); !ok || err != nil {
+		if _, ok, err := l.Receipt(t.Context(), "tasks", receipt.CommandKey); !ok || err != nil {
 			t.Errorf("the receipt: %t, %v", ok, err)
 		}
 		if all, err := l.Tasks(t.Context(), room.TaskFilter{}); len(all) != 0 || err != nil {
@@ -39,15 +39,15 @@ func logTogether(t *testing.T, open func() room.Log) {
 
 func logTasks(t *testing.T, open func() room.Log) {
 	l := open()
-	line := func(id, giver, meeting string, over bool, people ...string) room.TaskLine {
-		return room.TaskLine{Task: id, Top: "t1", Giver: giver, Meeting: meeting, Due: "2026-12-15", People: people, Over: over, Changed: noon, Body: fmt.Appendf(nil, "{%q}", id)}
+	line := func(id, giver, meeting string, over bool, people ...string) room.TaskRow {
+		return room.TaskRow{Task: id, Root: "t1", Assigner: giver, Meeting: meeting, Due: "2026-12-15", People: people, Finished: over, Changed: noon, Body: fmt.Appendf(nil, "{%q}", id)}
 	}
-	all := []room.TaskLine{
+	all := []room.TaskRow{
 		line("t1", "an", "m1", false, "an", "binh"), line("t2", "an", "", true, "an", "binh"), line("t3", "binh", "m1", false, "binh", "chi"), line("t4", "chi", "m2", false, "chi"),
 	}
 	local := all[3]
 	local.Changed = noon.In(time.FixedZone("", 7*3600))
-	appendOK(t, l, room.Batch{Owner: "tasks", Tasks: []room.TaskLine{line("t1", "dung", "m9", true, "dung", "an"), all[1], all[2], local}})
+	appendOK(t, l, room.Batch{Owner: "tasks", Tasks: []room.TaskRow{line("t1", "dung", "m9", true, "dung", "an"), all[1], all[2], local}})
 	appendOK(t, l, room.Batch{Owner: "tasks", Tasks: all[:1]}) // takes the place of the first
 	for range 2 {
 		for _, c := range []struct {
@@ -55,11 +55,11 @@ func logTasks(t *testing.T, open func() room.Log) {
 			want []int
 		}{
 			{room.TaskFilter{}, []int{0, 1, 2, 3}}, {room.TaskFilter{Task: "t3"}, []int{2}}, {room.TaskFilter{Task: "t"}, nil},
-			{room.TaskFilter{Giver: "an"}, []int{0, 1}}, {room.TaskFilter{Giver: "an", Open: true}, []int{0}}, {room.TaskFilter{Giver: "dung"}, nil},
+			{room.TaskFilter{Assigner: "an"}, []int{0, 1}}, {room.TaskFilter{Assigner: "an", Open: true}, []int{0}}, {room.TaskFilter{Assigner: "dung"}, nil},
 			{room.TaskFilter{Person: "binh"}, []int{0, 1, 2}}, {room.TaskFilter{Person: "binh", Meeting: "m1"}, []int{0, 2}}, {room.TaskFilter{Person: "dung"}, nil},
 			{room.TaskFilter{Meeting: "m2"}, []int{3}}, {room.TaskFilter{Meeting: "m9"}, nil}, {room.TaskFilter{Open: true}, []int{0, 2, 3}},
 		} {
-			var want []room.TaskLine
+			var want []room.TaskRow
 			for _, n := range c.want {
 				want = append(want, all[n])
 			}

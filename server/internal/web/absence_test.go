@@ -31,7 +31,7 @@ func everyStream(person string, meetingAt protocol.Position) []protocol.Position
 // one more subscription, which the meeting sends after everything before it.
 func (s *socket) rawUntilQuiet() (all []byte) {
 	s.t.Helper()
-	s.say(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: "item/m1/marker"}}})
+	s.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: "item/m1/marker"}}})
 	for !bytes.Contains(all, []byte("item/m1/marker")) {
 		_ = s.ws.SetReadDeadline(time.Now().Add(time.Minute))
 		_, data, err := s.ws.ReadMessage()
@@ -92,7 +92,7 @@ func checkReasonAudience(t *testing.T, r *servertest.Room, before protocol.Posit
 
 func TestAbsenceReasonReachesOnlyItsAudience(t *testing.T) { // [C17]
 	r := servertest.New(t)
-	secretary, _, _ := prepared(t, r)
+	secretary, _, _ := prepareMeeting(t, r)
 	secretary.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}})
 	before, live := secretary.meetingPosition(), map[string]*socket{}
 	for person := range mayKnowReason {
@@ -118,7 +118,7 @@ func TestAbsenceReasonReachesOnlyItsAudience(t *testing.T) { // [C17]
 // Earlier versions wrote the reason into the meeting's own stream and snapshot.
 func TestAbsenceReasonOfAnOlderVersionIsPrivateToo(t *testing.T) { // [C17]
 	r := servertest.New(t)
-	secretary, _, _ := prepared(t, r)
+	secretary, _, _ := prepareMeeting(t, r)
 	secretary.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}})
 	signedIn(t, r, servertest.Chair).command(theMeeting, meeting.OpenSitting{})
 	before := secretary.meetingPosition()
@@ -131,7 +131,7 @@ func TestAbsenceReasonOfAnOlderVersionIsPrivateToo(t *testing.T) { // [C17]
 	for range 2 { // from the events, then from the new snapshots
 		r.Start()
 		checkReasonAudience(t, r, before)
-		minutes := servertest.Wording(t, signedIn(t, r, servertest.Secretary).rawGet("/v1/meetings/m1/papers/minutes.docx"))
+		minutes := servertest.DOCXText(t, signedIn(t, r, servertest.Secretary).rawGet("/v1/meetings/m1/papers/minutes.docx"))
 		if !strings.Contains(minutes, privateReason) {
 			t.Errorf("the minutes have lost the reason: %s", minutes)
 		}

@@ -49,13 +49,12 @@ var contentRoutes = []struct {
 		[5]int{404, 404, 404, 404, 401}},
 }
 
-// No way leads to a document but by being in the audience of an item that has
-// it, and no browser keeps any of it.
-func TestWhoIsServedDocuments(t *testing.T) {
+// Only the audience of an item can fetch its documents, and browsers must not cache them.
+func TestDocumentAccess(t *testing.T) {
 	r := servertest.New(t)
-	secretary, hash, _ := prepared(t, r)
+	secretary, hash, _ := prepareMeeting(t, r)
 	for _, who := range []string{"foreign", "former"} {
-		if err := r.Stack().AddPerson(t.Context(), roster.Person{ID: roster.PersonID(who), Kind: roster.KindPerson, Name: "Lê Văn Sáu"}, servertest.PIN); err != nil {
+		if err := r.Services().AddPerson(t.Context(), roster.Person{ID: roster.PersonID(who), Kind: roster.KindPerson, Name: "Lê Văn Sáu"}, servertest.PIN); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -66,9 +65,9 @@ func TestWhoIsServedDocuments(t *testing.T) {
 	secretary.command("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: "foreign", Roles: []meeting.Role{meeting.Secretary}}})
 	secretary.command("m2", meeting.AddItem{ID: "mine", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Của tôi"}})
 	on, office := task.Ref{Task: "t-1"}, secretary.connect()
-	office.tell(servertest.Secretary, "k1", task.Assign{Ref: on, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}})
+	office.taskCommand(servertest.Secretary, "k1", task.Assign{Ref: on, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}})
 	file := task.Message{Step: "s1", Files: []task.File{{Hash: hash, Name: "bao-cao.pdf"}}}
-	if m := office.tell(servertest.Secretary, "k2", task.Answer{Ref: on, Message: file}); m.Type != protocol.TypeDone {
+	if m := office.taskCommand(servertest.Secretary, "k2", task.Answer{Ref: on, Message: file}); m.Type != protocol.TypeDone {
 		t.Fatalf("%+v", m)
 	}
 
@@ -104,7 +103,7 @@ func TestWhoIsServedDocuments(t *testing.T) {
 }
 
 // The table above has every route of SPEC.md that names a document.
-func TestContentRoutesAreAllOfThem(t *testing.T) {
+func TestContentRoutesTableIsComplete(t *testing.T) {
 	spec, err := os.ReadFile("../../../shared/protocol/SPEC.md")
 	if err != nil {
 		t.Fatal(err)
@@ -124,10 +123,9 @@ func TestContentRoutesAreAllOfThem(t *testing.T) {
 	}
 }
 
-// The operator's figures are for programs on the server's machine, and for who
-// reaches an address of his own.
+// Metrics are served only to local programs and on the operator's own port.
 func TestMetricsAreForTheOperator(t *testing.T) {
-	door, ok := servertest.New(t).Door().(interface {
+	door, ok := servertest.New(t).Handler().(interface {
 		http.Handler
 		Metrics() http.Handler
 	})

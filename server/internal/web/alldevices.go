@@ -11,19 +11,18 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// allDevices lists the devices of the whole room, for its secretaries: those
-// that are connected first, then who was heard of last.
+// allDevices lists all signed-in devices for administrators: connected ones first, then by last contact.
 func (s *Server) allDevices(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
 	if !who.person.Admin {
 		return 0, nil, errNotAllowed
 	}
-	known, err := s.heard.all(r.Context())
+	known, err := s.deviceTracker.all(r.Context())
 	if err != nil {
 		return 0, nil, err
 	}
 	online := s.hub.sessions()
 	out := protocol.AllDevices{Program: s.Program, Devices: []protocol.DeviceState{}}
-	for id := range s.Hall.Lobby().State().People {
+	for id := range s.Registry.Roster().State().People {
 		sessions, err := s.Accounts.Sessions(r.Context(), id)
 		if err != nil {
 			return 0, nil, err
@@ -39,37 +38,36 @@ func (s *Server) allDevices(_ http.ResponseWriter, r *http.Request, who caller) 
 			})
 		}
 	}
-	slices.SortFunc(out.Devices, laterHeard)
+	slices.SortFunc(out.Devices, compareLastSeen)
 	if more := len(out.Devices) - protocol.MaxDevices; more > 0 {
 		out.Devices, out.More = out.Devices[:protocol.MaxDevices], more
 	}
 	return http.StatusOK, out, nil
 }
 
-func laterHeard(a, b protocol.DeviceState) int {
+func compareLastSeen(a, b protocol.DeviceState) int {
 	if a.Online != b.Online {
 		if a.Online {
 			return -1
 		}
 		return 1
 	}
-	return lastOf(b).Compare(lastOf(a))
+	return lastSeen(b).Compare(lastSeen(a))
 }
 
-// lastOf is when a device is known to have been here last.
-func lastOf(d protocol.DeviceState) time.Time {
+// lastSeen returns the later of a device's last contact and its sign-in time.
+func lastSeen(d protocol.DeviceState) time.Time {
 	if d.Seen.After(d.Since) {
 		return d.Seen
 	}
 	return d.Since
 }
 
-// signOutDevice ends somebody's sign-in on one device. What is on the device
-// stays there for him, as when his time has run out.
+// signOutDevice ends a person's session on one device. The device keeps its data, as when a session expires.
 func (s *Server) signOutDevice(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
 	p, err := s.personOf(r, who)
 	if err == nil {
-		err = s.ours(r, p.ID) // a sign-in holds in all rooms
+		err = s.requireHomeRoom(r, p.ID) // a session is valid in all rooms
 	}
 	if err != nil {
 		return 0, nil, err
@@ -85,40 +83,39 @@ func (s *Server) signOutDevice(_ http.ResponseWriter, r *http.Request, who calle
 	return http.StatusNoContent, nil, s.SignIns.Note(r.Context(), line, r.RemoteAddr)
 }
 
-// deviceReport takes what a device tells of itself.
+// deviceReport records a device's report of its downloaded documents.
 func (s *Server) deviceReport(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	body, err := read[protocol.DeviceReport](w, r)
+	body, err := readJSON[protocol.DeviceReport](w, r)
 	if err != nil {
 		return 0, nil, err
 	}
 	if body.Documents < 0 || body.Documents > protocol.MaxReported || body.Ready < 0 || body.Ready > body.Documents {
 		return 0, nil, invalid("documents")
 	}
-	s.heard.note(who.session.ID, func(c *contact) { c.Report = body })
+	s.deviceTracker.touch(who.session.ID, func(c *deviceRecord) { c.Report = body })
 	return http.StatusNoContent, nil, nil
 }
 
-// rememberWithin bounds how long an end waits for a database that has gone away.
-const rememberWithin = 3 * time.Second
+// deviceSaveTimeout limits how long shutdown waits for an unreachable database.
+const deviceSaveTimeout = 3 * time.Second
 
-// rememberDevices keeps when devices were heard of. Nobody waits for it, and
-// nobody is told of a failure but the log.
-func (s *Server) rememberDevices(last bool) {
-	ctx, cancel := context.WithTimeout(context.Background(), rememberWithin)
+// saveDevices saves the devices' last-seen times. Failures are only logged.
+func (s *Server) saveDevices(last bool) {
+	ctx, cancel := context.WithTimeout(context.Background(), deviceSaveTimeout)
 	defer cancel()
-	if err := s.heard.keep(ctx, last); err != nil {
-		s.Log.Warn("when devices were last here is not kept", "err", err)
+	if err := s.deviceTracker.save(ctx, last); err != nil {
+		s.Log.Warn("cannot save device last-seen times", "err", err)
 	}
 }
 
-// serverLog shows the last warnings and errors to the room's secretaries.
+// serverLog returns recent warnings and errors to administrators.
 func (s *Server) serverLog(_ http.ResponseWriter, _ *http.Request, who caller) (int, any, error) {
 	if !who.person.Admin {
 		return 0, nil, errNotAllowed
 	}
 	out := protocol.ServerLog{Since: s.started, Lines: []protocol.LogEntry{}}
-	if s.Trouble != nil {
-		out.Lines = append(out.Lines, s.Trouble()...)
+	if s.RecentLogs != nil {
+		out.Lines = append(out.Lines, s.RecentLogs()...)
 	}
 	return http.StatusOK, out, nil
 }

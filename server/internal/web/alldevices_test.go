@@ -18,7 +18,7 @@ func (d *device) allDevices() []protocol.DeviceState {
 	return found.Devices
 }
 
-func of(t *testing.T, all []protocol.DeviceState, person string) protocol.DeviceState {
+func deviceOf(t *testing.T, all []protocol.DeviceState, person string) protocol.DeviceState {
 	t.Helper()
 	at := slices.IndexFunc(all, func(d protocol.DeviceState) bool { return d.Person == person })
 	if at < 0 {
@@ -28,7 +28,7 @@ func of(t *testing.T, all []protocol.DeviceState, person string) protocol.Device
 }
 
 func TestDevicesOfTheRoom(t *testing.T) { // [H37] [H38]
-	r := servertest.Durable(t)
+	r := servertest.NewDurable(t)
 	desk, chair, delegate := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
 	socket := chair.connect()
 	if status := chair.call("PUT", "/v1/devices/current", protocol.DeviceReport{Documents: 14, Ready: 11}, nil); status != http.StatusNoContent {
@@ -42,10 +42,10 @@ func TestDevicesOfTheRoom(t *testing.T) { // [H37] [H38]
 	if c := all[0]; !c.Online || c.Program == "" || c.Documents != 14 || c.Ready != 11 || c.Seen.IsZero() {
 		t.Errorf("%+v", c)
 	}
-	if d := of(t, all, servertest.Delegate); d.Online || d.Current || !d.Seen.IsZero() {
+	if d := deviceOf(t, all, servertest.Delegate); d.Online || d.Current || !d.Seen.IsZero() {
 		t.Errorf("%+v", d)
 	}
-	if !of(t, all, servertest.Secretary).Current {
+	if !deviceOf(t, all, servertest.Secretary).Current {
 		t.Error("the device in hand is not told from the others")
 	}
 	delegate.refused("GET", "/v1/devices", nil, http.StatusForbidden, protocol.CodeNotAllowed)
@@ -53,14 +53,14 @@ func TestDevicesOfTheRoom(t *testing.T) { // [H37] [H38]
 	_ = socket.ws.Close()
 	r.Stop()
 	r.Start()
-	if c := of(t, desk.allDevices(), servertest.Chair); c.Online || c.Seen.IsZero() || c.Ready != 11 {
+	if c := deviceOf(t, desk.allDevices(), servertest.Chair); c.Online || c.Seen.IsZero() || c.Ready != 11 {
 		t.Errorf("after a restart: %+v", c)
 	}
 }
 
-// Whoever is signed out from elsewhere keeps what is on his device; it is in the log.
-func TestSignedOutFromElsewhere(t *testing.T) { // [H37]
-	r := servertest.Durable(t)
+// A remote sign-out is logged and does not wipe the device.
+func TestRemoteSignOut(t *testing.T) { // [H37]
+	r := servertest.NewDurable(t)
 	desk, chair := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
 	socket := chair.connect()
 	id := desk.devicesOf(servertest.Chair)[0].ID
@@ -73,13 +73,13 @@ func TestSignedOutFromElsewhere(t *testing.T) { // [H37]
 	if code := socket.closed(); code != protocol.CloseSignIn {
 		t.Errorf("its socket was closed with %d", code)
 	}
-	chair.toldToWipe("")
+	chair.expectWipe("")
 	if lines := desk.signIns("person=" + servertest.Chair); lines[0].What != protocol.SignedOut || lines[0].By == "" {
 		t.Errorf("%+v", lines)
 	}
 }
 
-// Somebody who was told to wipe is not let off by a mere sign-out.
+// A sign-out does not cancel a wipe order.
 func TestALostDeviceStaysLost(t *testing.T) { // [H28] [H37]
 	r := servertest.New(t)
 	desk, chair := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
@@ -88,5 +88,5 @@ func TestALostDeviceStaysLost(t *testing.T) { // [H28] [H37]
 		t.Fatal(status)
 	}
 	desk.refused("DELETE", path+"/sign-in", nil, http.StatusNotFound, protocol.CodeNotFound)
-	chair.toldToWipe(protocol.WipeAll)
+	chair.expectWipe(protocol.WipeAll)
 }

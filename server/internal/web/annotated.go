@@ -20,47 +20,46 @@ import (
 	"phonghop/shared/notes"
 )
 
-// annotated sends a document with what is written on it: by the caller for
-// himself (layer=mine), or for all to see (layer=shared).
-func (s *Server) annotated(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	hash, name, err := s.mayRead(r, who)
+// exportAnnotated sends a document with the caller's private annotations (layer=mine) or the shared ones
+// (layer=shared).
+func (s *Server) exportAnnotated(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
+	hash, name, err := s.authorizeDocument(r, who)
 	if err != nil {
 		return 0, nil, err
 	}
-	strokes, err := s.strokes(r, who, hash)
+	strokes, err := s.exportStrokes(r, who, hash)
 	if err != nil {
 		return 0, nil, err
 	}
-	return 0, nil, s.rewritten(w, r, hash, func(ctx context.Context, file, out string) error {
+	return 0, nil, s.rewriteDocument(w, r, hash, func(ctx context.Context, file, out string) error {
 		return s.Annotator.Annotate(ctx, file, out, strokes)
 	}, func(_ context.Context, made *os.File) error {
-		// That has taken its time: it is for whoever may have it now.
-		if who, err = s.caller(r); err != nil {
+		// The export may have taken minutes, so check access again.
+		if who, err = s.authenticate(r); err != nil {
 			return err
 		}
-		if _, _, err := s.mayRead(r, who); err != nil {
+		if _, _, err := s.authorizeDocument(r, who); err != nil {
 			return err
 		}
 		h := w.Header()
 		h.Set("Content-Type", "application/pdf")
 		h.Set("Content-Disposition", "attachment; filename*=UTF-8''"+url.PathEscape(copyName(name, "kèm ghi chú")))
-		http.ServeContent(&steady{ResponseWriter: w, c: http.NewResponseController(w)}, r, "", time.Time{}, made)
+		http.ServeContent(&idleTimeoutWriter{ResponseWriter: w, c: http.NewResponseController(w)}, r, "", time.Time{}, made)
 		return nil
 	})
 }
 
-// copyName says of a file that it is not the document itself, and what was done
-// to it.
+// copyName returns a file name that marks the file as a copy and says how it was changed.
 func copyName(name, what string) string {
 	const is = " (bản sao "
 	name, _, _ = strings.Cut(strings.TrimSuffix(name, filepath.Ext(name)), is)
 	return name + is + what + ").pdf"
 }
 
-// strokes are those that the request asks for, with their writers' names.
-func (s *Server) strokes(r *http.Request, who caller, hash string) ([]export.Stroke, error) {
+// exportStrokes returns the strokes of the requested layer, with their authors' names.
+func (s *Server) exportStrokes(r *http.Request, who caller, hash string) ([]export.Stroke, error) {
 	id, item := r.PathValue("meeting"), r.PathValue("item")
-	drawn, ok, err := s.Hall.Drawn(r.Context(), who.id(), id, item, hash)
+	drawn, ok, err := s.Registry.SharedAnnotations(r.Context(), who.id(), id, item, hash)
 	if err != nil {
 		return nil, err
 	}
@@ -85,7 +84,7 @@ func (s *Server) strokes(r *http.Request, who caller, hash string) ([]export.Str
 		if !shared {
 			all = mine.Layer(meeting.LayerID{Item: meeting.ItemID(item), Document: d}).Page(0)
 		}
-		here, err := s.onVersion(r.Context(), all, drawn.Files[d], drawn.Versions[d])
+		here, err := s.reanchorStrokes(r.Context(), all, drawn.Files[d], drawn.Versions[d])
 		if err != nil {
 			return nil, err
 		}
@@ -99,22 +98,19 @@ func (s *Server) strokes(r *http.Request, who caller, hash string) ([]export.Str
 	if len(out) == 0 {
 		return nil, nil
 	}
-	return append(out[:min(len(out), export.MaxStrokes-1)], inMargin("copy", 1, 0, "Bản sao có ghi chú, không thay bản gốc")), nil
+	return append(out[:min(len(out), export.MaxStrokes-1)], marginNote("copy", 1, 0, "Bản sao có ghi chú, không thay bản gốc")), nil
 }
 
-// inMargin is a note of the server's at the top of the first page, below some
-// lines of other ones.
-func inMargin(id string, version, below int, text string) export.Stroke {
+// marginNote returns a server-generated note at the top of the first page, offset by below lines.
+func marginNote(id string, version, below int, text string) export.Stroke {
 	s := ink.Stroke{ID: id, Page: 1, Version: version, Tool: ink.Note, Colour: 1, Text: text}
-	s.Ink, _ = ink.Pack([]ink.Point{{X: 12, Y: 8 + float64(below)*s.Thickness()*ink.LineHeight}}, false) // one point on a page can always be packed
+	s.Ink, _ = ink.Pack([]ink.Point{{X: 12, Y: 8 + float64(below)*s.Thickness()*ink.LineHeight}}, false) // packing a single point cannot fail
 	return export.Stroke{Stroke: s}
 }
 
-// onVersion puts the strokes of a document where they belong on one of its
-// versions, and says from which they are. Those of earlier versions without a
-// sure place are told of in the first page's margin; those of later ones are
-// not on this version at all.
-func (s *Server) onVersion(ctx context.Context, all []ink.Stroke, files map[int]string, version int) (out []export.Stroke, err error) {
+// reanchorStrokes maps strokes onto one version of a document and labels those from earlier versions. Strokes that
+// cannot be placed reliably are listed in a margin note. Strokes of later versions are omitted.
+func (s *Server) reanchorStrokes(ctx context.Context, all []ink.Stroke, files map[int]string, version int) (out []export.Stroke, err error) {
 	known, left := map[int]carry.Map{}, map[int][]int{}
 	for _, stroke := range all {
 		if stroke.Version > version {
@@ -139,14 +135,13 @@ func (s *Server) onVersion(ctx context.Context, all []ink.Stroke, files map[int]
 		out = append(out, e)
 	}
 	if len(left) > 0 {
-		out = append(out, leftBehind(left, version))
+		out = append(out, unplacedStrokesNote(left, version))
 	}
 	return out, nil
 }
 
-// leftBehind is a note in the first page's margin that tells where the strokes
-// are that have no sure place on this version.
-func leftBehind(left map[int][]int, version int) export.Stroke {
+// unplacedStrokesNote returns a margin note that lists the versions and pages of the strokes that could not be placed.
+func unplacedStrokesNote(left map[int][]int, version int) export.Stroke {
 	var lines []string
 	for _, was := range slices.Sorted(maps.Keys(left)) {
 		pages := left[was]
@@ -155,16 +150,16 @@ func leftBehind(left map[int][]int, version int) export.Stroke {
 		for _, p := range slices.Compact(pages) {
 			names = append(names, strconv.Itoa(p))
 		}
-		if len(names) > pagesNamed {
-			names = append(names[:pagesNamed], "…")
+		if len(names) > maxNotePages {
+			names = append(names[:maxNotePages], "…")
 		}
 		lines = append(lines, fmt.Sprintf("Còn %d ghi chú trên bản %d, trang %s", len(pages), was, strings.Join(names, ", ")))
 	}
-	return inMargin("left-behind", version, 1, strings.Join(lines[:min(len(lines), linesNamed)], "\n"))
+	return marginNote("left-behind", version, 1, strings.Join(lines[:min(len(lines), maxNoteLines)], "\n"))
 }
 
-// pagesNamed and linesNamed keep what is said in a margin short.
+// Limits on the length of a margin note.
 const (
-	pagesNamed = 12
-	linesNamed = 3
+	maxNotePages = 12
+	maxNoteLines = 3
 )

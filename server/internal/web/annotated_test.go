@@ -17,8 +17,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// takeHome fetches an annotated copy, which says that it is one.
-func (d *device) takeHome(item, hash, layer string) (header http.Header, strokes []export.Stroke) {
+// exportAnnotated fetches an annotated copy, which says that it is one.
+func (d *device) exportAnnotated(item, hash, layer string) (header http.Header, strokes []export.Stroke) {
 	d.t.Helper()
 	resp := d.do("GET", "/v1/meetings/"+theMeeting+"/items/"+item+"/documents/"+hash+"/annotated?layer="+layer, nil, nil)
 	defer func() { _ = resp.Body.Close() }()
@@ -48,18 +48,18 @@ func taken(all []export.Stroke) string {
 	return strings.Join(out, ", ")
 }
 
-func TestTakeHome(t *testing.T) { // [W8]
+func TestExportAnnotated(t *testing.T) { // [W8]
 	r := servertest.New(t)
-	_, open, closed := prepared(t, r)
+	_, open, closed := prepareMeeting(t, r)
 	chair, delegate := signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
 	chair.command(theMeeting, meeting.OpenSitting{})
 	chair.command(theMeeting, meeting.SetItemState{Item: "open", To: meeting.Running})
-	chair.command(theMeeting, inked(t, "open", "d1", "of-the-chair", 2))
+	chair.command(theMeeting, noteStroke(t, "open", "d1", "of-the-chair", 2))
 	s := delegate.connect(protocol.Position{Stream: myNotes})
-	s.wish(myNotes, "k1", inked(t, "open", "d1", "mine", 2))
-	s.wish(myNotes, "k2", inked(t, "open", "other", "elsewhere", 2))
+	s.command(myNotes, "k1", noteStroke(t, "open", "d1", "mine", 2))
+	s.command(myNotes, "k2", noteStroke(t, "open", "other", "elsewhere", 2))
 
-	header, strokes := delegate.takeHome("open", open, "shared")
+	header, strokes := delegate.exportAnnotated("open", open, "shared")
 	if got := taken(strokes); got != "of-the-chair by Đỗ Khắc Tường" {
 		t.Errorf("shared: %s", got)
 	}
@@ -67,18 +67,18 @@ func TestTakeHome(t *testing.T) { // [W8]
 		!strings.Contains(header.Get("Content-Disposition"), "bao-cao%20%28b%E1%BA%A3n%20sao%20k%C3%A8m%20ghi%20ch%C3%BA%29.pdf") {
 		t.Errorf("%v", header)
 	}
-	if _, strokes = delegate.takeHome("open", open, "mine"); taken(strokes) != "mine by Lưu Thị Hoài Ngân" {
+	if _, strokes = delegate.exportAnnotated("open", open, "mine"); taken(strokes) != "mine by Lưu Thị Hoài Ngân" {
 		t.Errorf("mine: %s", taken(strokes))
 	}
-	if _, strokes = chair.takeHome("open", open, "mine"); len(strokes) != 0 {
+	if _, strokes = chair.exportAnnotated("open", open, "mine"); len(strokes) != 0 {
 		t.Errorf("the chair has the delegate's: %s", taken(strokes))
 	}
 
 	chair.command(theMeeting, meeting.HideLayer{Item: "open", Document: "d1", On: true})
-	if _, strokes = delegate.takeHome("open", open, "shared"); len(strokes) != 0 {
+	if _, strokes = delegate.exportAnnotated("open", open, "shared"); len(strokes) != 0 {
 		t.Errorf("a hidden layer: %s", taken(strokes))
 	}
-	if _, strokes = chair.takeHome("open", open, "shared"); len(strokes) != 1 {
+	if _, strokes = chair.exportAnnotated("open", open, "shared"); len(strokes) != 1 {
 		t.Errorf("the chair's copy: %s", taken(strokes))
 	}
 
@@ -92,10 +92,10 @@ func TestTakeHome(t *testing.T) { // [W8]
 	signedIn(t, r, "").refused("GET", path("open", open, "?layer=shared"), nil, http.StatusUnauthorized, protocol.CodeSignIn)
 }
 
-// On a new version strokes are where the words are that they were written on; the copy tells of those that have no place there.
-func TestTakeHomeANewVersion(t *testing.T) { // [W8] [W10]
+// Strokes move with their text to a new version, and a note lists those that cannot be placed.
+func TestExportReanchorsStrokes(t *testing.T) { // [W8] [W10]
 	r := servertest.New(t)
-	secretary, open, closed := prepared(t, r)
+	secretary, open, closed := prepareMeeting(t, r)
 	replace := func(title string, pages int) string {
 		hash := secretary.upload("bao-cao.pdf", servertest.PDF(title, pages)).Hash
 		secretary.command(theMeeting, meeting.ReplaceDocument{Item: "open", Document: "d1", Hash: hash, Name: "bao-cao.pdf"})
@@ -106,12 +106,12 @@ func TestTakeHomeANewVersion(t *testing.T) { // [W8] [W10]
 	delegate := signedIn(t, r, servertest.Delegate)
 	s := delegate.connect(protocol.Position{Stream: myNotes})
 	for i, page := range []int{1, 2, 3} {
-		wish := inked(t, "open", "d1", []string{"budget", "roads", "schools"}[i], page)
-		wish.Stroke.Version = 2
-		s.wish(myNotes, "k"+strconv.Itoa(page), wish)
+		cmd := noteStroke(t, "open", "d1", []string{"budget", "roads", "schools"}[i], page)
+		cmd.Stroke.Version = 2
+		s.command(myNotes, "k"+strconv.Itoa(page), cmd)
 	}
 	where := func(hash string) (out string) {
-		_, strokes := delegate.takeHome("open", hash, "mine")
+		_, strokes := delegate.exportAnnotated("open", hash, "mine")
 		for _, stroke := range strokes {
 			out += fmt.Sprintf("%s on %d %s%s; ", stroke.ID, stroke.Page, stroke.Subject, strings.TrimPrefix(stroke.Text, "bí mật "+stroke.ID))
 		}
@@ -139,11 +139,10 @@ func TestTakeHomeANewVersion(t *testing.T) { // [W8] [W10]
 	}
 }
 
-// Making the file may take minutes: whoever is out of the audience or the room
-// by then does not get it.
-func TestTakeHomeIsForTheAudienceOfNow(t *testing.T) {
+// An export may take minutes, so access is checked again afterwards.
+func TestExportRechecksAccess(t *testing.T) {
 	r := servertest.New(t)
-	secretary, open, _ := prepared(t, r)
+	secretary, open, _ := prepareMeeting(t, r)
 	delegate, guest := signedIn(t, r, servertest.Delegate), signedIn(t, r, servertest.Guest)
 	path := "/v1/meetings/m1/items/open/documents/" + open + "/annotated?layer=mine"
 	r.Annotating = func() {

@@ -6,12 +6,12 @@ import (
 	"testing"
 )
 
-// aClient stands for the client for browsers, of which a redirect needs no more than that it is there.
-type aClient struct{ Browser }
+// fakeWebClient stands for the client for browsers, of which a redirect needs no more than that it is there.
+type fakeWebClient struct{ WebClient }
 
-// Who scans the code at the door goes straight to the client, which is told the meeting and whose seat it was, and nothing else.
-func TestTheCodeAtTheDoorLeadsIntoTheMeeting(t *testing.T) { // [J5]
-	s := &Server{Config: Config{Browser: aClient{}}}
+// A check-in link redirects to the client with only the meeting and the person.
+func TestCheckInLinkRedirectsToMeeting(t *testing.T) { // [J5]
+	s := &Server{Config: Config{Browser: fakeWebClient{}}}
 	for from, want := range map[string]string{
 		"fp=x&id=y&here=m1":         "/?here=m1",
 		"here=m1&as=p-an&pin=48021": "/?as=p-an&here=m1",
@@ -25,7 +25,7 @@ func TestTheCodeAtTheDoorLeadsIntoTheMeeting(t *testing.T) { // [J5]
 	}
 	for _, from := range []string{"here=//evil.example", "as=p-an", ""} {
 		r := httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/join?"+from, nil)
-		if got := arrival(r.URL.Query()); got != "" {
+		if got := checkInQuery(r.URL.Query()); got != "" {
 			t.Errorf("%q leads to %q", from, got)
 		}
 	}

@@ -11,11 +11,10 @@ import (
 	"phonghop/shared/workday"
 )
 
-// attendance sends the attendance list of a sitting to the secretaries of the
-// meeting and to who may preside: as a PDF or as a workbook. It is in
-// Vietnamese, as official papers are.
+// attendance sends a sitting's attendance list, as PDF or XLSX, to the meeting's secretaries and chairs. Like all
+// official documents, it is in Vietnamese.
 func (s *Server) attendance(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	state, err := s.papersOf(r, who)
+	state, err := s.meetingForDocs(r, who)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -23,16 +22,16 @@ func (s *Server) attendance(w http.ResponseWriter, r *http.Request, who caller) 
 	if err != nil {
 		return 0, nil, err
 	}
-	list.Room, list.Zone = s.Hall.Lobby().State().Name, workday.Zone
+	list.Room, list.Zone = s.Registry.Roster().State().Name, workday.Zone
 	var out bytes.Buffer
 	switch form := r.URL.Query().Get("form"); form {
 	case "", "pdf":
 		if err = list.PDF(&out); err == nil {
-			sendPaper(w, "application/pdf", "Danh sách điểm danh.pdf", out.Bytes())
+			sendDownload(w, "application/pdf", "Danh sách điểm danh.pdf", out.Bytes())
 		}
 	case "xlsx":
 		if err = list.XLSX(&out); err == nil {
-			sendPaper(w, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "Danh sách điểm danh.xlsx", out.Bytes())
+			sendDownload(w, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "Danh sách điểm danh.xlsx", out.Bytes())
 		}
 	default:
 		return 0, nil, invalid("form")
@@ -40,9 +39,9 @@ func (s *Server) attendance(w http.ResponseWriter, r *http.Request, who caller) 
 	return 0, nil, err
 }
 
-// meetingOf is a meeting's own part as a person may read it.
+// meetingOf returns the state of a meeting's main stream, if the caller may read it.
 func (s *Server) meetingOf(r *http.Request, who caller, id string) (meeting.State, error) {
-	views, err := s.Hall.View(r.Context(), who.id(), id)
+	views, err := s.Registry.View(r.Context(), who.id(), id)
 	if err != nil {
 		return meeting.State{}, err
 	}
@@ -54,8 +53,8 @@ func (s *Server) meetingOf(r *http.Request, who caller, id string) (meeting.Stat
 	return meeting.State{}, errNotFound
 }
 
-// sittingOf finds a sitting by its number, from 1; "" is the last one. That
-// under way has who is there now.
+// sittingOf returns the attendance of a sitting by its 1-based number, or of the last one if asked is "". A sitting in
+// progress shows current attendance.
 func sittingOf(s meeting.State, asked string) (report.Attendance, error) {
 	number := len(s.Sittings)
 	if asked != "" {
@@ -66,7 +65,7 @@ func sittingOf(s meeting.State, asked string) (report.Attendance, error) {
 		number = n
 	}
 	if len(s.Sittings) == 0 {
-		return report.Attendance{}, trouble(http.StatusConflict, string(meeting.BadState), string(s.Phase))
+		return report.Attendance{}, newProblem(http.StatusConflict, string(meeting.BadState), string(s.Phase))
 	}
 	if number > len(s.Sittings) {
 		return report.Attendance{}, errNotFound

@@ -10,19 +10,17 @@ import (
 	"phonghop/shared/roster"
 )
 
-// cookieName is the cookie that holds a browser's token. The prefix makes
-// browsers take it over TLS and for this host only.
+// cookieName names the session cookie. The __Host- prefix restricts it to TLS and to this host.
 const cookieName = "__Host-phonghop"
 
-// cookieWish is the header by which a browser's client asks for the cookie:
-// no other site's page can send it.
+// cookieWish is sent by the browser client to request a session cookie. Cross-site pages cannot set it.
 const cookieWish = "X-Phonghop-Cookie"
 
-// personWish is the header by which a browser's client says whom it takes
-// itself for: all tabs share the cookie, which may be another person's by now.
-const personWish = "X-Phonghop-Person"
+// personHeader names the person that the browser client believes is signed in. All tabs share the cookie, which may
+// now belong to someone else.
+const personHeader = "X-Phonghop-Person"
 
-// caller is who asks.
+// caller is the authenticated user of a request.
 type caller struct {
 	token   string
 	session account.Session
@@ -31,7 +29,7 @@ type caller struct {
 
 func (c caller) id() string { return string(c.person.ID) }
 
-// token is the request's: from its header, or its cookie.
+// token returns the session token from the Authorization header or the cookie.
 func token(r *http.Request) string {
 	if h := r.Header.Get("Authorization"); h != "" {
 		scheme, value, _ := strings.Cut(h, " ")
@@ -40,14 +38,14 @@ func token(r *http.Request) string {
 		}
 		return ""
 	}
-	if c, err := r.Cookie(cookieOf(r)); err == nil {
+	if c, err := r.Cookie(cookieNameFor(r)); err == nil {
 		return c.Value
 	}
 	return ""
 }
 
-// caller finds out who asks; the error is errSignIn where nobody has signed in.
-func (s *Server) caller(r *http.Request) (caller, error) {
+// authenticate returns the caller of a request, or errSignIn if nobody is signed in.
+func (s *Server) authenticate(r *http.Request) (caller, error) {
 	t := token(r)
 	if t == "" {
 		return caller{}, errSignIn
@@ -59,32 +57,32 @@ func (s *Server) caller(r *http.Request) (caller, error) {
 	} else if err != nil {
 		return caller{}, err
 	}
-	if wish := r.Header.Get(personWish); wish != "" && wish != string(session.Person) {
-		return caller{}, errSignIn // whose device is to wipe is that person's matter
+	if cmd := r.Header.Get(personHeader); cmd != "" && cmd != string(session.Person) {
+		return caller{}, errSignIn // a wipe order applies only to the session's owner
 	}
 	if err != nil {
 		return caller{}, err
 	}
-	return s.known(t, session)
+	return s.callerFor(t, session)
 }
 
-// known finds the person of a session. Somebody who was taken off the roster
-// has none any more, also where the end of his sessions was not yet kept.
-func (s *Server) known(t string, session account.Session) (caller, error) {
-	p, ok := s.Hall.Lobby().State().People[session.Person]
+// callerFor resolves a session's person. It rejects a person removed from the roster, even if their sessions are not
+// yet revoked.
+func (s *Server) callerFor(t string, session account.Session) (caller, error) {
+	p, ok := s.Registry.Roster().State().People[session.Person]
 	if !ok {
 		return caller{}, errRemoved
 	}
-	if s.Directory != nil && s.Directory.Stranger(session.Person) {
+	if s.Directory != nil && s.Directory.HasIDConflict(session.Person) {
 		return caller{}, errSignIn
 	}
 	return caller{token: t, session: session, person: p}, nil
 }
 
-// setCookie keeps a browser's token where no script can read it.
+// setCookie stores the session token in an HttpOnly cookie.
 func setCookie(w http.ResponseWriter, r *http.Request, value string, expires time.Time) {
-	http.SetCookie(w, &http.Cookie{ //nolint:gosec // Secure wherever there is an encrypted connection
-		Name: cookieOf(r), Value: value, Path: "/", Expires: expires,
-		Secure: !inClear(r), HttpOnly: true, SameSite: http.SameSiteStrictMode,
+	http.SetCookie(w, &http.Cookie{ //nolint:gosec // Secure is set on every TLS connection
+		Name: cookieNameFor(r), Value: value, Path: "/", Expires: expires,
+		Secure: !isPlainHTTP(r), HttpOnly: true, SameSite: http.SameSiteStrictMode,
 	})
 }

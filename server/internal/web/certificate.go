@@ -17,20 +17,19 @@ import (
 	"phonghop/shared/workday"
 )
 
-// Institution keeps the certificate in the institution's name, which browsers
-// trust without anything being installed.
-type Institution interface {
-	Institution() *x509.Certificate // nil: there is none
+// CertificateStore holds the institution's TLS certificate, which browsers trust without installing anything.
+type CertificateStore interface {
+	Institution() *x509.Certificate // nil if there is none
 	InstallInstitution(g *pki.Bundle) error
 	RemoveInstitution() error
-	// Renews says that it comes by itself, and cannot be given.
+	// Renews reports whether the certificate is renewed automatically and cannot be uploaded.
 	Renews() bool
 }
 
 const certificatePath = "/certificate"
 
-// certificatePage is for who looks after the room's server.
-var certificatePage = pageOf("certificate", `<body><main><p><a href="/help">{{.T "help.browser"}}</a></p><h1>{{.T "certificate.title"}}</h1>
+// certificatePage lets administrators manage the TLS certificate.
+var certificatePage = newPageTemplate("certificate", `<body><main><p><a href="/help">{{.T "help.browser"}}</a></p><h1>{{.T "certificate.title"}}</h1>
 {{with .Wrong}}<p class="wrong" role="alert">{{.}}</p>{{end}}{{with .Done}}<p class="done" role="status">{{.}}</p>{{end}}
 {{if .Address}}<p>{{.T "certificate.open"}}</p><p><code><a href="{{.Address}}">{{.Address}}</a></code></p>
 {{if .Lost}}<p class="wrong">{{.Lost}}</p>{{end}}
@@ -46,19 +45,19 @@ var certificatePage = pageOf("certificate", `<body><main><p><a href="/help">{{.T
 {{else}}<p class="help">{{if .Renews}}{{.T "certificate.renews"}}{{else}}{{.T "certificate.elsewhere"}}{{end}}</p>{{end}}</main></body>`)
 
 type certificateData struct {
-	said
+	pageBase
 	Wrong, Done   string
-	Address, Ends string // of the certificate in use; "": there is none
-	Lost          string // the name leads elsewhere
-	Soon          bool   // it ends soon
-	Mine          bool   // files can be given here
-	Renews        bool   // it comes by itself
+	Address, Ends string // of the current certificate; "" if there is none
+	Lost          string // set if the host name does not resolve to this server
+	Soon          bool   // the certificate expires soon
+	Mine          bool   // a certificate can be uploaded
+	Renews        bool   // renewed automatically
 }
 
-// maxCertificate bounds the files that are sent, in bytes.
-const maxCertificate = 1 << 20
+// maxCertificateBytes limits the size of a certificate upload.
+const maxCertificateBytes = 1 << 20
 
-// certificate shows the page to the room's secretaries.
+// certificate shows the certificate page to administrators.
 func (s *Server) certificate(w http.ResponseWriter, r *http.Request, who caller) error {
 	if !who.person.Admin {
 		return errNotAllowed
@@ -67,31 +66,30 @@ func (s *Server) certificate(w http.ResponseWriter, r *http.Request, who caller)
 	return nil
 }
 
-// encrypted says where the page is, to who comes by a connection on which a key
-// would be read, before he types his PIN there.
-func (s *Server) encrypted(next http.HandlerFunc) http.HandlerFunc {
+// requireTLS rejects plain HTTP with an explanatory page, before the user can enter a PIN or a private key.
+func (s *Server) requireTLS(next http.HandlerFunc) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
-		if !inClear(r) {
+		if !isPlainHTTP(r) {
 			next(w, r)
 			return
 		}
-		limitTime(w, bodyWithin, answerWithin)
-		said := s.saidIn(r)
-		s.show(w, r, http.StatusForbidden, plainFailPage, plainFailData{said, said.T("certificate.in_clear")})
+		setDeadlines(w, bodyTimeout, responseTimeout)
+		said := s.pageBaseFor(r)
+		s.renderPage(w, r, http.StatusForbidden, errorPage, errorPageData{said, said.T("certificate.in_clear")})
 	}
 }
 
 func (s *Server) showCertificate(w http.ResponseWriter, r *http.Request, status int, wrong, done string) {
-	data := certificateData{said: s.saidIn(r), Wrong: wrong, Done: done, Mine: s.Institution != nil && !s.Institution.Renews()}
-	if s.Institution != nil {
-		data.Renews = s.Institution.Renews()
-		s.describe(r, &data, s.Institution.Institution())
+	data := certificateData{pageBase: s.pageBaseFor(r), Wrong: wrong, Done: done, Mine: s.Certificates != nil && !s.Certificates.Renews()}
+	if s.Certificates != nil {
+		data.Renews = s.Certificates.Renews()
+		s.describeCertificate(r, &data, s.Certificates.Institution())
 	}
-	s.show(w, r, status, certificatePage, data)
+	s.renderPage(w, r, status, certificatePage, data)
 }
 
-// describe says what is in use, and whether devices find it.
-func (s *Server) describe(r *http.Request, data *certificateData, cert *x509.Certificate) {
+// describeCertificate fills in the certificate's address and expiry, and whether its name resolves to this server.
+func (s *Server) describeCertificate(r *http.Request, data *certificateData, cert *x509.Certificate) {
 	if cert == nil {
 		return
 	}
@@ -106,29 +104,28 @@ func (s *Server) describe(r *http.Request, data *certificateData, cert *x509.Cer
 			ends = "certificate.not_renewed"
 		}
 	}
-	data.Ends = fillIn(data.T(ends), pki.IssuerName(cert), daySaid(cert.NotAfter))
+	data.Ends = fillPlaceholders(data.T(ends), pki.IssuerName(cert), formatDay(cert.NotAfter))
 	local, _ := r.Context().Value(http.LocalAddrContextKey).(net.Addr)
-	if !leadsHere(r.Context(), name, ipOf(local).Unmap()) {
-		data.Lost = fillIn(data.T("certificate.lost"), name, hostOf(s.outside(r)))
+	if !resolvesToThisHost(r.Context(), name, ipOf(local).Unmap()) {
+		data.Lost = fillPlaceholders(data.T("certificate.lost"), name, hostOf(s.externalAddress(r)))
 	}
 }
 
-func daySaid(t time.Time) string { return t.In(workday.Zone).Format("02/01/2006") }
+func formatDay(t time.Time) string { return t.In(workday.Zone).Format("02/01/2006") }
 
-// fillIn puts values into a text's places {0}, {1}.
-func fillIn(text string, values ...string) string {
+// fillPlaceholders replaces {0}, {1}, ... in text with values.
+func fillPlaceholders(text string, values ...string) string {
 	for i, v := range values {
 		text = strings.ReplaceAll(text, "{"+string(rune('0'+i))+"}", v)
 	}
 	return text
 }
 
-// lookUpWithin is how long the network's name server may take to answer.
-const lookUpWithin = 2 * time.Second
+const dnsTimeout = 2 * time.Second
 
-// leadsHere says whether a name leads to this machine.
-func leadsHere(ctx context.Context, name string, here netip.Addr) bool {
-	ctx, cancel := context.WithTimeout(ctx, lookUpWithin)
+// resolvesToThisHost reports whether name resolves to an address of this machine.
+func resolvesToThisHost(ctx context.Context, name string, here netip.Addr) bool {
+	ctx, cancel := context.WithTimeout(ctx, dnsTimeout)
 	defer cancel()
 	found, err := net.DefaultResolver.LookupNetIP(ctx, "ip", name)
 	if err != nil {
@@ -141,21 +138,21 @@ func leadsHere(ctx context.Context, name string, here netip.Addr) bool {
 	})
 }
 
-// takeCertificate takes a certificate into use.
-func (s *Server) takeCertificate(w http.ResponseWriter, r *http.Request, who caller) error {
+// installCertificate validates an uploaded certificate and starts using it.
+func (s *Server) installCertificate(w http.ResponseWriter, r *http.Request, who caller) error {
 	if !who.person.Admin {
 		return errNotAllowed
 	}
-	if s.Institution == nil || s.Institution.Renews() {
+	if s.Certificates == nil || s.Certificates.Renews() {
 		return errNotFound
 	}
-	r.Body = http.MaxBytesReader(w, r.Body, maxCertificate)
-	if err := r.ParseMultipartForm(maxCertificate); err != nil { //nolint:gosec // bounded above
+	r.Body = http.MaxBytesReader(w, r.Body, maxCertificateBytes)
+	if err := r.ParseMultipartForm(maxCertificateBytes); err != nil { //nolint:gosec // bounded above
 		// No certificate is that large.
-		s.showCertificate(w, r, http.StatusUnprocessableEntity, s.saidIn(r).T("certificate.flaw."+string(pki.NoCertificate)), "")
-		return nil //nolint:nilerr // the page has said it
+		s.showCertificate(w, r, http.StatusUnprocessableEntity, s.pageBaseFor(r).T("certificate.flaw."+string(pki.NoCertificate)), "")
+		return nil //nolint:nilerr // the page shows the error
 	}
-	files, err := contents(r.MultipartForm.File["files"])
+	files, err := readUploads(r.MultipartForm.File["files"])
 	if err != nil {
 		return err
 	}
@@ -163,25 +160,25 @@ func (s *Server) takeCertificate(w http.ResponseWriter, r *http.Request, who cal
 	var flaw *pki.BundleError
 	switch {
 	case errors.As(err, &flaw):
-		s.showCertificate(w, r, http.StatusUnprocessableEntity, fillIn(s.saidIn(r).T("certificate.flaw."+string(flaw.Problem)), daySaid(flaw.At)), "")
+		s.showCertificate(w, r, http.StatusUnprocessableEntity, fillPlaceholders(s.pageBaseFor(r).T("certificate.flaw."+string(flaw.Problem)), formatDay(flaw.At)), "")
 		return nil
 	case err != nil:
 		return err
 	}
-	if err := s.Institution.InstallInstitution(given); err != nil {
+	if err := s.Certificates.InstallInstitution(given); err != nil {
 		return err
 	}
-	s.Hall.ListChanged() // where it was said that one is needed
-	s.Log.Info("a certificate in the institution's name was taken into use", "names", given.Chain[0].DNSNames, "ends", given.Chain[0].NotAfter)
-	done := s.saidIn(r).T("certificate.taken")
+	s.Registry.NotifyListChanged() // clears the administrators' certificate warning
+	s.Log.Info("institution certificate installed", "names", given.Chain[0].DNSNames, "ends", given.Chain[0].NotAfter)
+	done := s.pageBaseFor(r).T("certificate.taken")
 	if given.UnknownIssuer != "" {
-		done += " " + fillIn(s.saidIn(r).T("certificate.lacks"), given.UnknownIssuer)
+		done += " " + fillPlaceholders(s.pageBaseFor(r).T("certificate.lacks"), given.UnknownIssuer)
 	}
 	s.showCertificate(w, r, http.StatusOK, "", done)
 	return nil
 }
 
-func contents(all []*multipart.FileHeader) (out [][]byte, err error) {
+func readUploads(all []*multipart.FileHeader) (out [][]byte, err error) {
 	for _, h := range all {
 		f, err := h.Open()
 		if err != nil {
@@ -196,19 +193,19 @@ func contents(all []*multipart.FileHeader) (out [][]byte, err error) {
 	return out, nil
 }
 
-// dropCertificate goes back to the room's own.
-func (s *Server) dropCertificate(w http.ResponseWriter, r *http.Request, who caller) error {
+// removeCertificate reverts to the certificate from the room's own CA.
+func (s *Server) removeCertificate(w http.ResponseWriter, r *http.Request, who caller) error {
 	if !who.person.Admin {
 		return errNotAllowed
 	}
-	if s.Institution == nil || s.Institution.Renews() {
+	if s.Certificates == nil || s.Certificates.Renews() {
 		return errNotFound
 	}
-	if err := s.Institution.RemoveInstitution(); err != nil {
+	if err := s.Certificates.RemoveInstitution(); err != nil {
 		return err
 	}
-	s.Hall.ListChanged()
-	s.Log.Info("the certificate in the institution's name was removed")
+	s.Registry.NotifyListChanged()
+	s.Log.Info("institution certificate removed")
 	http.Redirect(w, r, certificatePath, http.StatusSeeOther)
 	return nil
 }

@@ -20,8 +20,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// issued is a certificate of an institution's authority, with its key.
-func issued(t *testing.T, host string, ends time.Time) (root *x509.Certificate, files map[string][]byte) {
+// issueCertificate is a certificate of an institution's authority, with its key.
+func issueCertificate(t *testing.T, host string, ends time.Time) (root *x509.Certificate, files map[string][]byte) {
 	t.Helper()
 	sign := func(tpl, parent *x509.Certificate, public, by *ecdsa.PrivateKey) *x509.Certificate {
 		tpl.SerialNumber, tpl.NotBefore = big.NewInt(time.Now().UnixNano()), time.Now().Add(-48*time.Hour)
@@ -53,7 +53,7 @@ func issued(t *testing.T, host string, ends time.Time) (root *x509.Certificate, 
 }
 
 // sendFiles sends a form with files, as a browser does.
-func (b *reader) sendFiles(path string, files map[string][]byte) (int, string) {
+func (b *noScriptBrowser) sendFiles(path string, files map[string][]byte) (int, string) {
 	b.t.Helper()
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)
@@ -76,13 +76,12 @@ func (b *reader) sendFiles(path string, files map[string][]byte) (int, string) {
 	return b.ask(req)
 }
 
-// A secretary of the room gives it the institution's certificate: browsers trust
-// it at once, and nobody who is connected notices.
-func TestTheInstitutionsCertificateIsGiven(t *testing.T) {
+// An uploaded certificate takes effect at once without dropping connections.
+func TestCertificateUpload(t *testing.T) {
 	r := servertest.New(t)
 	d := signedIn(t, r, servertest.Delegate)
 	socket := d.connect()
-	b := readerOf(t, r)
+	b := newNoScriptBrowser(t, r)
 	if _, page := b.open("/certificate"); !strings.Contains(page, `name="then" value="/certificate"`) {
 		t.Fatalf("who comes without signing in: %s", page)
 	}
@@ -90,7 +89,7 @@ func TestTheInstitutionsCertificateIsGiven(t *testing.T) {
 	if status != http.StatusOK || !strings.Contains(page, `enctype="multipart/form-data"`) {
 		t.Fatalf("signed in: %d %s", status, page)
 	}
-	root, files := issued(t, "localhost", time.Now().AddDate(1, 0, 0))
+	root, files := issueCertificate(t, "localhost", time.Now().AddDate(1, 0, 0))
 	without := map[string][]byte{"phonghop.cer": files["phonghop.cer"]}
 	if status, page = b.sendFiles("/certificate", without); status != http.StatusUnprocessableEntity || !strings.Contains(page, "Thiếu khóa riêng") {
 		t.Errorf("without a key: %d %s", status, page)
@@ -121,30 +120,30 @@ func TestTheInstitutionsCertificateIsGiven(t *testing.T) {
 	if first, _, _ := strings.Cut(page, `action="/certificate/drop"`); strings.Count(first, "<details>") != strings.Count(first, "</details>")+1 {
 		t.Error("one tap removes it")
 	}
-	socket.say(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: protocol.RoomStream}}})
+	socket.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: protocol.RoomStream}}})
 	socket.until(protocol.TypeStream)
 	if _, page = b.send("/certificate/drop", nil, b.base); strings.Contains(page, "https://localhost:") || trusted() == nil {
 		t.Errorf("removed: %s", page)
 	}
 
 	// One that ends soon is said to, and a name that nobody finds.
-	_, files = issued(t, "phonghop.invalid", time.Now().Add(12*time.Hour))
+	_, files = issueCertificate(t, "phonghop.invalid", time.Now().Add(12*time.Hour))
 	if _, page = b.sendFiles("/certificate", files); strings.Count(page, `class="wrong"`) != 2 || !strings.Contains(page, "phonghop.invalid → 127.0.0.1") {
 		t.Errorf("ends soon: %s", page)
 	}
 }
 
-// A private key is not taken where others read it, nor from who looks after no server.
-func TestWhoGivesNoCertificate(t *testing.T) {
+// A private key is accepted only over TLS and only from administrators.
+func TestCertificateUploadRequiresTLSAndAdmin(t *testing.T) {
 	r := servertest.New(t)
 	s, c := inClearAs(t, r, servertest.Secretary)
 	for _, method := range []string{"GET", "POST"} {
-		if resp := plainly(t, method, s.URL+"/certificate", nil, map[string]string{"Cookie": c.Name + "=" + c.Value, "Origin": s.URL}); resp.StatusCode != http.StatusForbidden {
+		if resp := plainHTTPRequest(t, method, s.URL+"/certificate", nil, map[string]string{"Cookie": c.Name + "=" + c.Value, "Origin": s.URL}); resp.StatusCode != http.StatusForbidden {
 			t.Errorf("%s without encryption: %d", method, resp.StatusCode)
 		}
 	}
-	b := readerOf(t, r)
-	plain := readerOf(t, r)
+	b := newNoScriptBrowser(t, r)
+	plain := newNoScriptBrowser(t, r)
 	plain.base = s.URL
 	if _, page := plain.open("/help"); !strings.Contains(page, `class="open"`) || strings.Contains(page, `href="/certificate"`) {
 		t.Error("without encryption people are sent where they are refused")
@@ -153,7 +152,7 @@ func TestWhoGivesNoCertificate(t *testing.T) {
 		t.Errorf("a PIN is asked for in vain: %s", page)
 	}
 	b.signIn(servertest.Delegate)
-	_, files := issued(t, "localhost", time.Now().AddDate(1, 0, 0))
+	_, files := issueCertificate(t, "localhost", time.Now().AddDate(1, 0, 0))
 	if status, page := b.sendFiles("/certificate", files); status != http.StatusForbidden {
 		t.Errorf("from a delegate: %d %s", status, page)
 	}

@@ -9,7 +9,7 @@ import (
 	"phonghop/shared/meeting"
 )
 
-func wordsFor(d *device, paper string) *editor {
+func newEditor(d *device, paper string) *editor {
 	e := &editor{device: d, path: "/v1/meetings/" + theMeeting + "/papers/" + paper + "/text"}
 	e.load()
 	return e
@@ -24,15 +24,15 @@ func (e *editor) must(id, text string) {
 
 // What was written by hand of an item is in no paper for all once the item is
 // restricted, and is told to nobody else; it is there again when the item is open.
-func TestChangedWordsOfARestrictedItem(t *testing.T) {
+func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
 	r := servertest.New(t)
-	d, other := correspondent(t, r), signedIn(t, r, servertest.Delegate)
+	d, other := setUpInvitations(t, r), signedIn(t, r, servertest.Delegate)
 	d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
 	d.command(theMeeting, meeting.Publish{})
-	invitation := wordsFor(d, "invitation")
+	invitation := newEditor(d, "invitation")
 	invitation.must("programme/item a/text.0", "1. Xem xét việc của ông Y.")
 	signedIn(t, r, servertest.Chair).command(theMeeting, meeting.OpenSitting{})
-	minutes := wordsFor(d, "minutes")
+	minutes := newEditor(d, "minutes")
 	minutes.must("item a/subheading.0", "Nội dung 1. Việc của ông Y")
 	minutes.must("item a/concluded/blank.0", "Đồng ý với ông Y.")
 
@@ -42,7 +42,7 @@ func TestChangedWordsOfARestrictedItem(t *testing.T) {
 			t.Errorf("the %s for all has it", name)
 		}
 	}
-	his := wordsFor(other, "minutes")
+	his := newEditor(other, "minutes")
 	for _, p := range append(his.now.Passages, his.now.Orphaned...) {
 		if strings.Contains(p.Text, "ông Y") {
 			t.Errorf("a secretary who may not see the item reads %s: %q", p.ID, p.Text)
@@ -55,16 +55,15 @@ func TestChangedWordsOfARestrictedItem(t *testing.T) {
 	}
 }
 
-// A paragraph that comes before others takes no place of what was changed there.
-func TestAChangeFollowsItsParagraph(t *testing.T) {
+func TestEditFollowsMovedParagraph(t *testing.T) {
 	r := servertest.New(t)
-	d := correspondent(t, r)
+	d := setUpInvitations(t, r)
 	d.command(theMeeting, meeting.Publish{})
 	signedIn(t, r, servertest.Chair).command(theMeeting, meeting.OpenSitting{})
 	d.command(theMeeting, meeting.RecordConclusion{Item: "a", Text: "Giao Sở Tài chính.\nGiao Sở Xây dựng."})
-	wordsFor(d, "notice").must("item a/text.1", "Giao Sở Xây dựng chủ trì.")
+	newEditor(d, "notice").must("item a/text.1", "Giao Sở Xây dựng chủ trì.")
 	d.command(theMeeting, meeting.RecordConclusion{Item: "a", Text: "Thống nhất chủ trương.\nGiao Sở Tài chính.\nGiao Sở Xây dựng."})
-	e := wordsFor(d, "notice")
+	e := newEditor(d, "notice")
 	if got := e.at("item a/text.1").Text + e.at("item a/text.2").Text; got != "Giao Sở Tài chính.Giao Sở Xây dựng chủ trì." {
 		t.Errorf("it says %q", got)
 	}
@@ -74,14 +73,13 @@ func TestAChangeFollowsItsParagraph(t *testing.T) {
 	}
 }
 
-// Notes are for secretaries, also those that they have worded for the minutes.
-func TestTheChairReadsNoChangedNotes(t *testing.T) {
+func TestChairCannotReadEditedNotes(t *testing.T) {
 	r := servertest.New(t)
-	d, chair := correspondent(t, r), signedIn(t, r, servertest.Chair)
+	d, chair := setUpInvitations(t, r), signedIn(t, r, servertest.Chair)
 	d.command(theMeeting, meeting.Publish{})
 	chair.command(theMeeting, meeting.OpenSitting{})
 	d.command(theMeeting, meeting.TakeNote{Item: "a", Note: "n1", Text: "Hỏi về kinh phí"})
-	e := wordsFor(d, "minutes")
+	e := newEditor(d, "minutes")
 	for _, p := range e.now.Passages {
 		if strings.Contains(p.Text, "kinh phí") {
 			e.must(p.ID, "Hỏi về kinh phí năm 2027.")
@@ -90,7 +88,7 @@ func TestTheChairReadsNoChangedNotes(t *testing.T) {
 	if !strings.Contains(e.printed(), "2027") {
 		t.Fatal("it was not changed")
 	}
-	if his := wordsFor(chair, "minutes"); len(his.now.Orphaned) > 0 || strings.Contains(his.printed(), "2027") {
+	if his := newEditor(chair, "minutes"); len(his.now.Orphaned) > 0 || strings.Contains(his.printed(), "2027") {
 		t.Errorf("he reads them: %v", his.now.Orphaned)
 	}
 }

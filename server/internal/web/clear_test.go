@@ -15,26 +15,25 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// inClear serves a room without encryption, and signs somebody in there: his
-// cookie.
-func inClear(t *testing.T, r *servertest.Room) (*httptest.Server, *http.Cookie) {
+// isPlainHTTP serves a room without encryption, and signs somebody in there: his cookie.
+func isPlainHTTP(t *testing.T, r *servertest.Room) (*httptest.Server, *http.Cookie) {
 	t.Helper()
 	return inClearAs(t, r, servertest.Delegate)
 }
 
 func inClearAs(t *testing.T, r *servertest.Room, person string) (*httptest.Server, *http.Cookie) {
 	t.Helper()
-	door, ok := r.Door().(interface{ InClear() http.Handler })
+	door, ok := r.Handler().(interface{ PlainHTTPHandler() http.Handler })
 	if !ok {
 		t.Fatal("the door has no side without encryption")
 	}
-	s := httptest.NewServer(door.InClear())
+	s := httptest.NewServer(door.PlainHTTPHandler())
 	t.Cleanup(s.Close)
 	body, err := json.Marshal(protocol.SignInRequest{Person: person, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	resp := plainly(t, "POST", s.URL+"/v1/sessions", body, map[string]string{"X-Phonghop-Cookie": "1", "Origin": s.URL, "Content-Type": "application/json"})
+	resp := plainHTTPRequest(t, "POST", s.URL+"/v1/sessions", body, map[string]string{"X-Phonghop-Cookie": "1", "Origin": s.URL, "Content-Type": "application/json"})
 	if resp.StatusCode != http.StatusCreated || len(resp.cookies) != 1 {
 		t.Fatalf("sign in: %d %v", resp.StatusCode, resp.cookies)
 	}
@@ -48,7 +47,7 @@ type answer struct {
 	cookies    []*http.Cookie
 }
 
-func plainly(t *testing.T, method, url string, body []byte, header map[string]string) answer {
+func plainHTTPRequest(t *testing.T, method, url string, body []byte, header map[string]string) answer {
 	t.Helper()
 	req, err := http.NewRequestWithContext(t.Context(), method, url, bytes.NewReader(body))
 	if err != nil {
@@ -67,11 +66,10 @@ func plainly(t *testing.T, method, url string, body []byte, header map[string]st
 	return answer{resp.StatusCode, resp.Header, resp.Cookies()}
 }
 
-// A browser takes the cookie of the port without encryption, and neither port
-// takes the other's.
-func TestCookieInClear(t *testing.T) {
+// Each port accepts only its own cookie.
+func TestPlainHTTPCookie(t *testing.T) {
 	r := servertest.New(t)
-	s, c := inClear(t, r)
+	s, c := isPlainHTTP(t, r)
 	if c.Secure || strings.HasPrefix(c.Name, "__Host-") || strings.HasPrefix(c.Name, "__Secure-") {
 		t.Errorf("no browser would keep %v", c)
 	}
@@ -79,11 +77,11 @@ func TestCookieInClear(t *testing.T) {
 		t.Errorf("%v is open to scripts or other sites", c)
 	}
 	own := map[string]string{"Cookie": c.Name + "=" + c.Value}
-	if resp := plainly(t, "GET", s.URL+"/v1/me", nil, own); resp.StatusCode != http.StatusOK {
+	if resp := plainHTTPRequest(t, "GET", s.URL+"/v1/me", nil, own); resp.StatusCode != http.StatusOK {
 		t.Errorf("with its cookie: %d", resp.StatusCode)
 	}
 	other := map[string]string{"Cookie": "__Host-phonghop=" + c.Value}
-	if resp := plainly(t, "GET", s.URL+"/v1/me", nil, other); resp.StatusCode != http.StatusUnauthorized {
+	if resp := plainHTTPRequest(t, "GET", s.URL+"/v1/me", nil, other); resp.StatusCode != http.StatusUnauthorized {
 		t.Errorf("with the encrypted port's cookie: %d", resp.StatusCode)
 	}
 	d := signedIn(t, r, "")
@@ -92,20 +90,19 @@ func TestCookieInClear(t *testing.T) {
 	if resp.StatusCode != http.StatusUnauthorized {
 		t.Errorf("the cookie in the clear at the encrypted port: %d", resp.StatusCode)
 	}
-	if resp := plainly(t, "GET", s.URL+"/join", nil, nil); resp.Header.Get("Strict-Transport-Security") != "" {
+	if resp := plainHTTPRequest(t, "GET", s.URL+"/join", nil, nil); resp.Header.Get("Strict-Transport-Security") != "" {
 		t.Error("a browser would never come again without encryption")
 	}
 }
 
-// Other sites are kept out there too, although browsers say less of where a
-// request comes from when it is not encrypted.
-func TestOtherSitesInClear(t *testing.T) {
+// Cross-site requests are rejected over plain HTTP too, where browsers send fewer origin headers.
+func TestPlainHTTPRejectsCrossSiteRequests(t *testing.T) {
 	r := servertest.New(t)
-	s, c := inClear(t, r)
+	s, c := isPlainHTTP(t, r)
 	cookie := c.Name + "=" + c.Value
 	for _, origin := range []string{"http://evil.example", "null", "http://127.0.0.1:1", r.URL} {
 		for _, path := range []string{"/v1/socket-ticket", "/v1/sessions", "/read/sign-in", "/read/sign-out", "/v1/documents?name=a.pdf"} {
-			resp := plainly(t, "POST", s.URL+path, nil, map[string]string{"Cookie": cookie, "Origin": origin})
+			resp := plainHTTPRequest(t, "POST", s.URL+path, nil, map[string]string{"Cookie": cookie, "Origin": origin})
 			if resp.StatusCode != http.StatusForbidden {
 				t.Errorf("%s from %s: %d", path, origin, resp.StatusCode)
 			}
@@ -125,43 +122,40 @@ func TestOtherSitesInClear(t *testing.T) {
 	_ = ws.Close()
 }
 
-// A secret ballot that anybody can read is none.
-func TestNoSecretBallotsInClear(t *testing.T) {
+func TestPlainHTTPRejectsSecretBallots(t *testing.T) {
 	r := servertest.New(t)
-	s, c := inClear(t, r)
+	s, c := isPlainHTTP(t, r)
 	for path, cookie := range map[string]string{"/v1/ballots": "", "/v1/meetings/m1/items/open/votes/v1/credential": c.Name + "=" + c.Value} {
-		resp := plainly(t, "POST", s.URL+path, []byte("{}"), map[string]string{"Cookie": cookie, "Origin": s.URL, "Content-Type": "application/json"})
+		resp := plainHTTPRequest(t, "POST", s.URL+path, []byte("{}"), map[string]string{"Cookie": cookie, "Origin": s.URL, "Content-Type": "application/json"})
 		if resp.StatusCode != http.StatusForbidden {
 			t.Errorf("%s: %d", path, resp.StatusCode)
 		}
 	}
 }
 
-// Nor are PINs printed for whoever listens: a secretary, who may print them, does it over the other port.
-func TestNoSlipsInClear(t *testing.T) {
+func TestPlainHTTPRejectsPINHandouts(t *testing.T) {
 	r := servertest.New(t)
 	s, c := inClearAs(t, r, servertest.Secretary)
 	body, err := json.Marshal(protocol.PINHandoutRequest{Address: "192.168.1.10:8443", Handouts: []protocol.PINHandout{{Person: servertest.Chair, PIN: "480217"}}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	resp := plainly(t, "POST", s.URL+"/v1/slips", body, map[string]string{"Cookie": c.Name + "=" + c.Value, "Origin": s.URL, "Content-Type": "application/json"})
+	resp := plainHTTPRequest(t, "POST", s.URL+"/v1/slips", body, map[string]string{"Cookie": c.Name + "=" + c.Value, "Origin": s.URL, "Content-Type": "application/json"})
 	if resp.StatusCode != http.StatusForbidden {
 		t.Errorf("slips of PINs in the clear: %d", resp.StatusCode)
 	}
 }
 
-// Each page of such a connection says what it is.
-func TestPagesInClearSayIt(t *testing.T) {
+func TestPlainHTTPPagesShowWarning(t *testing.T) {
 	r := servertest.New(t)
-	s, _ := inClear(t, r)
-	b := &reader{t, s.URL, &http.Client{}}
+	s, _ := isPlainHTTP(t, r)
+	b := &noScriptBrowser{t, s.URL, &http.Client{}}
 	for _, path := range []string{"/join", "/help", "/read"} {
 		if _, page := b.open(path); !strings.Contains(page, "Kết nối không mã hóa") {
 			t.Errorf("%s: %s", path, page)
 		}
 	}
-	secure := &reader{t, r.URL, &http.Client{Transport: &http.Transport{TLSClientConfig: pin.ClientConfig(pin.New(r.Fingerprint))}}}
+	secure := &noScriptBrowser{t, r.URL, &http.Client{Transport: &http.Transport{TLSClientConfig: pin.ClientConfig(pin.New(r.Fingerprint))}}}
 	if _, page := secure.open("/join"); strings.Contains(page, "Kết nối không mã hóa") {
 		t.Errorf("the encrypted one: %s", page)
 	}

@@ -19,7 +19,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// device is a client of the tests: nothing but what SPEC.md says.
+// device is a test client that uses only what SPEC.md defines.
 type device struct {
 	t     testing.TB
 	room  *servertest.Room
@@ -139,9 +139,9 @@ func (d *device) upload(name string, data []byte) protocol.UploadResponse {
 
 const theMeeting = "m1"
 
-// prepared makes a published meeting: item "open" with a document of 20
-// pages, and item "closed" for the chair and the secretary only.
-func prepared(t testing.TB, r *servertest.Room) (secretary *device, open, closed string) {
+// prepareMeeting makes a published meeting: item "open" with a document of 20 pages, and item "closed" for the chair
+// and the secretary only.
+func prepareMeeting(t testing.TB, r *servertest.Room) (secretary *device, open, closed string) {
 	t.Helper()
 	s := signedIn(t, r, servertest.Secretary)
 	s.command(theMeeting, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
@@ -206,21 +206,21 @@ var sockets atomic.Int64
 func (d *device) connectAs(client string, streams ...protocol.Position) *socket {
 	d.t.Helper()
 	s := d.dial()
-	s.say(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Client: client, Program: "test", Streams: streams})
-	if m := s.hear(); m.Type != protocol.TypeWelcome || m.Room != d.room.ID || m.Now.IsZero() {
+	s.send(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Client: client, Program: "test", Streams: streams})
+	if m := s.receive(); m.Type != protocol.TypeWelcome || m.Room != d.room.ID || m.Now.IsZero() {
 		d.t.Fatalf("welcome: %+v", m)
 	}
 	return s
 }
 
-func (s *socket) say(m protocol.Message) {
+func (s *socket) send(m protocol.Message) {
 	s.t.Helper()
 	if err := s.ws.WriteJSON(m); err != nil {
 		s.t.Fatal(err)
 	}
 }
 
-func (s *socket) hear() (m protocol.Message) {
+func (s *socket) receive() (m protocol.Message) {
 	s.t.Helper()
 	_ = s.ws.SetReadDeadline(time.Now().Add(20 * time.Second))
 	if err := s.ws.ReadJSON(&m); err != nil {
@@ -233,7 +233,7 @@ func (s *socket) hear() (m protocol.Message) {
 func (s *socket) until(kind string) protocol.Message {
 	s.t.Helper()
 	for {
-		if m := s.hear(); m.Type == kind {
+		if m := s.receive(); m.Type == kind {
 			return m
 		}
 	}

@@ -17,13 +17,13 @@ import (
 	"phonghop/server/internal/room"
 )
 
-// counted counts what comes in over a line.
-type counted struct {
+// countingConn counts what comes in over a line.
+type countingConn struct {
 	net.Conn
 	n *atomic.Int64
 }
 
-func (c counted) Read(p []byte) (int, error) {
+func (c countingConn) Read(p []byte) (int, error) {
 	n, err := c.Conn.Read(p)
 	c.n.Add(int64(n))
 	return n, err
@@ -60,7 +60,7 @@ func TestLongMessagesAreCompressedForApps(t *testing.T) { // [M1]
 		var n atomic.Int64
 		d := websocket.Dialer{EnableCompression: want.offers, NetDialContext: func(ctx context.Context, network, addr string) (net.Conn, error) {
 			c, err := (&net.Dialer{}).DialContext(ctx, network, addr)
-			return counted{c, &n}, err
+			return countingConn{c, &n}, err
 		}}
 		header := http.Header{}
 		if want.origin != "" {

@@ -14,233 +14,230 @@ import (
 	"phonghop/shared/text"
 )
 
-// longMessage is from how many bytes on a message that many get is compressed,
-// where the other side takes that.
-const longMessage = 2 << 10
+// minCompressBytes is the size from which a broadcast message is compressed, if the client supports it.
+const minCompressBytes = 2 << 10
 
-// Times of a socket.
+// WebSocket timeouts.
 const (
-	closeWithin = time.Second // for the last words to leave
-	silence     = 3 * protocol.PingInterval
+	closeTimeout = time.Second // for sending the close frame
+	readTimeout  = 3 * protocol.PingInterval
 )
 
-// maxProgram bounds a client program's name and version, in runes: a longer one is not remembered.
-const maxProgram = 80
+// maxProgramRunes limits a client's program name and version. Longer ones are not stored.
+const maxProgramRunes = 80
 
-// conn is one socket: what is to be sent waits in its queue, until one of the
-// senders writes it. It implements room.Reader.
+// conn is one WebSocket connection. Frames wait in its queue until a goroutine of the sender pool writes them. It
+// implements room.Subscriber.
 type conn struct {
-	ws       *websocket.Conn
-	line     *line // under it
-	person   string
-	session  string
-	expires  time.Time
-	now      func() time.Time
-	client   string        // from the hello on; guarded by the hub
-	agent    string        // what a browser says of itself
-	address  string        // for join links, see Server.elsewhere
-	page     bool          // it is a browser's
-	revision int           // of the protocol; set by the hello
-	quiet    chan struct{} // closed when nothing more is read
-	gone     chan struct{} // closed when nothing of the socket is left
-	share    *share        // of the person; from the join on
-	senders  *senders      // from the join on
-	flush    func()        // c.write
+	ws        *websocket.Conn
+	netConn   *coalescingConn // the underlying connection
+	person    string
+	session   string
+	expires   time.Time
+	now       func() time.Time
+	client    string // set by the hello; guarded by the hub
+	userAgent string
+	address   string // for join links, see Server.advertisedAddress
+	isBrowser bool
+	revision  int           // of the protocol; set by the hello
+	readDone  chan struct{} // closed when reading has ended
+	released  chan struct{} // closed when the hub has released the connection
+	quota     *personQuota  // the person's; set by hub.join
+	senders   *senderPool   // set by hub.join
+	flush     func()        // c.write
 
-	waiting atomic.Int64 // bytes in the queue that are for this socket alone
+	queuedBytes atomic.Int64 // size of the queued frames that are not shared with other connections
 
-	mu      sync.Mutex
-	queue   fifo[*room.Frame]
-	pinging bool // a ping is due
-	called  bool // a sender will come
-	writing bool // one is here, and no other writes
-	code    int  // the close code; not 0: the socket is to end
+	mu        sync.Mutex
+	queue     fifo[*room.Frame]
+	pingDue   bool
+	scheduled bool // a sender has been scheduled
+	writing   bool // a sender is writing; there is only one at a time
+	closeCode int  // non-zero once the connection is closing
 
-	ctx  context.Context // ends when the socket is to
+	ctx  context.Context // cancelled when the connection starts closing
 	stop context.CancelFunc
-	done chan struct{} // closed when nothing more is written
+	done chan struct{} // closed when writing has ended
 }
 
 func newConn(ws *websocket.Conn, who caller, now func() time.Time) *conn {
 	c := &conn{
 		ws: ws, person: who.id(), session: who.session.ID, expires: who.session.Expires, now: now,
-		done: make(chan struct{}), gone: make(chan struct{}), quiet: make(chan struct{}),
+		done: make(chan struct{}), released: make(chan struct{}), readDone: make(chan struct{}),
 	}
 	c.ctx, c.stop = context.WithCancel(context.Background())
 	c.flush = c.write
-	c.line, _ = ws.NetConn().(*line) // as upgrade makes it
-	c.line.watched = true
+	c.netConn, _ = ws.NetConn().(*coalescingConn) // upgrade always creates this type
+	c.netConn.ignoreDeadlines = true
 	return c
 }
 
-// introduce notes by what program somebody is here.
-func (c *conn) introduce(to *contact, program string) {
-	program, ok := text.CleanLine(program, 0, maxProgram)
+// recordClientInfo records the client's program and operating system.
+func (c *conn) recordClientInfo(to *deviceRecord, program string) {
+	program, ok := text.CleanLine(program, 0, maxProgramRunes)
 	if !ok {
 		program = ""
 	}
-	to.Browser = c.page
-	if to.Program, to.System = toldBy(program); c.page {
-		to.System = systemOf(c.agent)
+	to.Browser = c.isBrowser
+	if to.Program, to.System = parseProgram(program); c.isBrowser {
+		to.System = systemOf(c.userAgent)
 	}
 }
 
-// Person implements room.Reader.
+// Person implements room.Subscriber.
 func (c *conn) Person() string { return c.person }
 
-// Revision implements room.Reader.
+// Revision implements room.Subscriber.
 func (c *conn) Revision() int { return c.revision }
 
-// Deliver implements room.Reader. A socket whose queue is full, or whose person
-// has too much waiting, is closed: the client connects again and goes on from
-// where it is. What waits first is taken whatever its size.
+// Deliver implements room.Subscriber. If the queue is full or the person's quota is exceeded, it closes the
+// connection; the client then reconnects and resumes. A frame of any size is accepted into an empty queue.
 func (c *conn) Deliver(f *room.Frame) { c.deliver(f, false) }
 
-// deliver queues a frame. With an urgent one the socket does not wait for its turn among
-// all to whom something is being told.
+// deliver queues a frame. An urgent frame moves the connection ahead of those waiting for broadcasts.
 func (c *conn) deliver(f *room.Frame, urgent bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.code != 0 {
+	if c.closeCode != 0 {
 		return // it would never be sent
 	}
 	n, before := f.Weight(), c.queue.len()
-	if c.weigh(n) > maxWaiting && before > 0 || before >= protocol.MaxQueuedMessages {
-		c.sent(f)
-		c.ending(protocol.CloseSlow)
+	if c.chargeQuota(n) > maxQueuedBytes && before > 0 || before >= protocol.MaxQueuedMessages {
+		c.releaseQuota(f)
+		c.closeWithLocked(protocol.CloseSlow)
 		return
 	}
 	c.queue.push(f)
-	c.wake(urgent)
+	c.scheduleWrite(urgent)
 }
 
-// wake has a sender look at the socket. The caller holds the lock.
-func (c *conn) wake(urgent bool) {
-	if !c.writing && (!c.called || urgent) {
-		c.called = true
+// scheduleWrite asks the sender pool to flush the connection. The caller must hold c.mu.
+func (c *conn) scheduleWrite(urgent bool) {
+	if !c.writing && (!c.scheduled || urgent) {
+		c.scheduled = true
 		c.senders.add(c.flush, urgent)
 	}
 }
 
-// sent gives back what a frame took of the person's share.
-func (c *conn) sent(f *room.Frame) { c.weigh(-f.Weight()) }
+// releaseQuota returns a frame's bytes to the person's quota.
+func (c *conn) releaseQuota(f *room.Frame) { c.chargeQuota(-f.Weight()) }
 
-// weigh adds to what waits for the person, and tells how much that is; 0 for a frame
-// that is there once for all.
-func (c *conn) weigh(n int64) int64 {
+// chargeQuota adds n to the person's queued bytes and returns the total. It returns 0 if n is 0, as for a shared
+// frame.
+func (c *conn) chargeQuota(n int64) int64 {
 	if n == 0 {
 		return 0
 	}
-	c.waiting.Add(n)
-	return c.share.waiting.Add(n)
+	c.queuedBytes.Add(n)
+	return c.quota.queuedBytes.Add(n)
 }
 
-// Send implements notebook.Subscriber: a message for this socket, for which somebody waits.
+// Send implements notebook.Subscriber. It sends an urgent message to this connection only.
 func (c *conn) Send(m protocol.Message) {
 	data, err := json.Marshal(m)
 	if err != nil {
-		c.end(websocket.CloseInternalServerErr) // of a body that is no JSON, which nothing here makes
+		c.closeWith(websocket.CloseInternalServerErr) // cannot happen: all bodies are valid JSON
 		return
 	}
 	c.deliver(room.NewFrame(data, nil), true)
 }
 
-// end lets the socket end with a close code, soon. The first code counts.
-func (c *conn) end(code int) {
+// closeWith starts closing the connection. The first code wins.
+func (c *conn) closeWith(code int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.ending(code)
+	c.closeWithLocked(code)
 }
 
-// ending is end for who holds the lock.
-func (c *conn) ending(code int) {
-	if c.code != 0 {
+// closeWithLocked is closeWith for callers that hold c.mu.
+func (c *conn) closeWithLocked(code int) {
+	if c.closeCode != 0 {
 		return
 	}
-	c.code = code
+	c.closeCode = code
 	c.stop()
-	c.line.cutSoon() // a write may hang on it
-	c.wake(false)
+	c.netConn.setCloseDeadline() // unblock a pending write
+	c.scheduleWrite(false)
 }
 
-// ping asks the peer for a sign of life again and again, until the socket ends. That
-// it does with its session, and when a ping has found no way out until the next is due.
-func (c *conn) ping() {
+// startPings pings the client periodically. It closes the connection when the session expires, or when a ping is still
+// unsent at the time of the next.
+func (c *conn) startPings() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	var again *time.Timer
 	again = time.AfterFunc(protocol.PingInterval, func() {
 		if c.now().After(c.expires) {
-			c.end(protocol.CloseSignIn)
+			c.closeWith(protocol.CloseSignIn)
 		}
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		if c.pinging {
-			c.ending(websocket.CloseGoingAway)
+		if c.pingDue {
+			c.closeWithLocked(websocket.CloseGoingAway)
 		}
-		if c.code == 0 {
-			c.pinging = true
-			c.wake(false)
+		if c.closeCode == 0 {
+			c.pingDue = true
+			c.scheduleWrite(false)
 			again.Reset(protocol.PingInterval)
 		}
 	})
 	context.AfterFunc(c.ctx, func() { again.Stop() })
 }
 
-// write sends what waits. If the socket is to end, it is the last to do so.
+// write writes the queued frames. If the connection is closing, it sends the close frame and closes it.
 func (c *conn) write() {
-	if !c.begin() {
+	if !c.beginWrite() {
 		return
 	}
 	for {
-		f, more, ended := c.take()
-		c.line.more.Store(more)
+		f, more, ended := c.nextFrame()
+		c.netConn.more.Store(more)
 		var err error
 		switch {
 		case ended:
-			c.bye()
+			c.sendClose()
 			_ = c.ws.Close()
 			close(c.done)
 			return
 		case f == nil:
 			return
-		case f == aPing:
+		case f == pingFrame:
 			err = c.ws.WriteControl(websocket.PingMessage, nil, time.Time{})
 		default:
 			err = c.send(f)
-			c.sent(f)
+			c.releaseQuota(f)
 		}
 		if err != nil {
-			c.end(websocket.CloseGoingAway)
+			c.closeWith(websocket.CloseGoingAway)
 		}
 	}
 }
 
-// begin gives the socket to the first of the senders that were called for it.
-func (c *conn) begin() bool {
+// beginWrite reports whether this sender is the first to claim the connection.
+func (c *conn) beginWrite() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	first := c.called
+	first := c.scheduled
 	if first {
-		c.called, c.writing = false, true
+		c.scheduled, c.writing = false, true
 	}
 	return first
 }
 
-// aPing stands for one among the frames.
-var aPing = new(room.Frame)
+// pingFrame is a sentinel that stands for a ping.
+var pingFrame = new(room.Frame)
 
-// take gives what is to be written next, a ping before all else, and whether more can
-// follow at once. With nil and not ended, the next Deliver calls another sender.
-func (c *conn) take() (f *room.Frame, more, ended bool) {
+// nextFrame returns the next frame to write, pings first, and whether another is ready to follow. After it returns nil
+// without ended, the next Deliver schedules a new sender.
+func (c *conn) nextFrame() (f *room.Frame, more, ended bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	switch {
-	case c.code != 0:
+	case c.closeCode != 0:
 		return nil, false, true
-	case c.pinging:
-		c.pinging = false
-		return aPing, false, false
+	case c.pingDue:
+		c.pingDue = false
+		return pingFrame, false, false
 	case c.queue.len() == 0:
 		c.writing = false
 		return nil, false, false
@@ -250,40 +247,38 @@ func (c *conn) take() (f *room.Frame, more, ended bool) {
 }
 
 func (c *conn) send(f *room.Frame) error {
-	data, prepared := f.Content() // this may take a while
+	data, prepared := f.Content() // may block while encoding
 	if c.ctx.Err() != nil {
-		c.line.cutSoon() // anew: a write that comes too late would take the close code with it
+		c.netConn.setCloseDeadline() // renew the deadline: a timed-out write would also lose the close frame
 	}
 	if p, ok := prepared.(*websocket.PreparedMessage); ok {
-		c.ws.EnableWriteCompression(len(data) >= longMessage)
+		c.ws.EnableWriteCompression(len(data) >= minCompressBytes)
 		return c.ws.WritePreparedMessage(p)
 	}
 	c.ws.EnableWriteCompression(false)
 	return c.ws.WriteMessage(websocket.TextMessage, data)
 }
 
-// bye sends the close code. What is still queued is left: the client asks for
-// it when it is back.
-func (c *conn) bye() {
-	c.line.cutSoon() // it may have waited for its turn
-	data := websocket.FormatCloseMessage(c.code, "")
-	err := c.ws.WriteControl(websocket.CloseMessage, data, time.Now().Add(closeWithin))
-	if err != nil || c.code == protocol.CloseSlow || c.code == protocol.CloseReplaced {
-		return // nobody is there who reads
+// sendClose sends the close frame. Queued frames are dropped; the client resumes after reconnecting.
+func (c *conn) sendClose() {
+	c.netConn.setCloseDeadline() // the deadline may have passed while waiting for a sender
+	data := websocket.FormatCloseMessage(c.closeCode, "")
+	err := c.ws.WriteControl(websocket.CloseMessage, data, time.Now().Add(closeTimeout))
+	if err != nil || c.closeCode == protocol.CloseSlow || c.closeCode == protocol.CloseReplaced {
+		return // the peer is not reading
 	}
-	// The other side answers the close. Until it has read so far, closing the
-	// line could tear away the code before it is seen.
+	// Wait for the peer's close frame. Closing the TCP connection earlier could discard the code unread.
 	select {
-	case <-c.quiet:
-	case <-time.After(closeWithin):
+	case <-c.readDone:
+	case <-time.After(closeTimeout):
 	}
 }
 
-// Prepare encodes a frame once for all sockets; it is room.Options.Prepare.
+// Prepare encodes a WebSocket frame once for all connections. Use it as room.Options.Prepare.
 func Prepare(data []byte) any {
 	p, err := websocket.NewPreparedMessage(websocket.TextMessage, data)
 	if err != nil {
-		return nil // sent as it is
+		return nil // the data is then sent unprepared
 	}
 	return p
 }

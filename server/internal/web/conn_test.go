@@ -21,8 +21,8 @@ import (
 	"phonghop/shared/roster"
 )
 
-// piped is a socket of a hub over a line that holds nothing: a write waits until the peer reads.
-type piped struct {
+// pipeConn is a socket of a hub over a line that holds nothing: a write waits until the peer reads.
+type pipeConn struct {
 	*conn
 	peer   *websocket.Conn
 	writes *atomic.Int64 // to the line, since it is a socket
@@ -46,10 +46,10 @@ func (w taken) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 }
 
 // pipe connects somebody whose session lasts for an hour.
-func pipe(t *testing.T, h *hub, person string) piped {
+func pipe(t *testing.T, h *hub, person string) pipeConn {
 	t.Helper()
 	here, there := net.Pipe()
-	p, dialed := piped{writes: new(atomic.Int64)}, make(chan error)
+	p, dialed := pipeConn{writes: new(atomic.Int64)}, make(chan error)
 	go func() {
 		d := websocket.Dialer{NetDial: func(_, _ string) (net.Conn, error) { return there, nil }}
 		peer, resp, err := d.Dial("ws://room/", nil)
@@ -74,13 +74,13 @@ func pipe(t *testing.T, h *hub, person string) piped {
 	}
 	t.Cleanup(func() {
 		_ = there.Close()
-		p.end(websocket.CloseGoingAway)
+		p.closeWith(websocket.CloseGoingAway)
 	})
 	return p
 }
 
-// unread is a socket of a hub whose queue nobody empties.
-func unread(t *testing.T, h *hub, person string) *conn {
+// stalledConn is a socket of a hub whose queue nobody empties.
+func stalledConn(t *testing.T, h *hub, person string) *conn {
 	t.Helper()
 	c := pipe(t, h, person).conn
 	c.writing = true
@@ -99,15 +99,15 @@ func (c *conn) over() bool {
 	}
 }
 
-// say delivers numbered messages.
-func (p piped) say(from, to int) {
+// deliverRange delivers numbered messages.
+func (p pipeConn) deliverRange(from, to int) {
 	for i := from; i < to; i++ {
 		p.Deliver(room.NewFrame([]byte(strconv.Itoa(i)), nil))
 	}
 }
 
-// hears reads them.
-func (p piped) hears(t *testing.T, from, to int) {
+// expectRange reads them.
+func (p pipeConn) expectRange(t *testing.T, from, to int) {
 	t.Helper()
 	for i := from; i < to; i++ {
 		if _, got, err := p.peer.ReadMessage(); err != nil || string(got) != strconv.Itoa(i) {
@@ -116,25 +116,25 @@ func (p piped) hears(t *testing.T, from, to int) {
 	}
 }
 
-func TestFullLinesHoldUpNobody(t *testing.T) { // [R7]
+func TestBlockedConnectionsDoNotDelayOthers(t *testing.T) { // [R7]
 	synctest.Test(t, func(t *testing.T) {
 		h := newHub(1000)
-		var all []piped
+		var all []pipeConn
 		for i := range 200 {
 			all = append(all, pipe(t, h, strconv.Itoa(i)))
 		}
 		began := time.Now()
 		for _, p := range all {
-			p.ping()
-			p.say(0, 3)
+			p.startPings()
+			p.deliverRange(0, 3)
 		}
 		last := all[len(all)-1] // nobody before him reads
-		if last.hears(t, 0, 3); time.Since(began) > 0 {
+		if last.expectRange(t, 0, 3); time.Since(began) > 0 {
 			t.Errorf("he waited for %s", time.Since(began))
 		}
 		last.peer.SetPingHandler(func(string) error { return nil })
 		go func() { _, _, _ = last.peer.ReadMessage() }() // he takes his pings
-		time.Sleep(2*protocol.PingInterval + closeWithin)
+		time.Sleep(2*protocol.PingInterval + closeTimeout)
 		synctest.Wait()
 		for i, p := range all {
 			if p.over() == (p == last) {
@@ -144,73 +144,72 @@ func TestFullLinesHoldUpNobody(t *testing.T) { // [R7]
 	})
 }
 
-func TestAMessageThatTookLongKeepsNoCloseCodeAway(t *testing.T) {
+func TestSlowEncodingDoesNotLoseCloseCode(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := pipe(t, newHub(1), "one")
 		p.writing = true // a sender has the message, and waits for its content
-		p.end(protocol.CloseRestart)
-		time.Sleep(2 * closeWithin)
-		go func() { _ = p.send(room.NewFrame([]byte("0"), nil)); p.bye(); _ = p.ws.Close() }()
-		p.hears(t, 0, 1)
+		p.closeWith(protocol.CloseRestart)
+		time.Sleep(2 * closeTimeout)
+		go func() { _ = p.send(room.NewFrame([]byte("0"), nil)); p.sendClose(); _ = p.ws.Close() }()
+		p.expectRange(t, 0, 1)
 		if _, _, err := p.peer.ReadMessage(); !websocket.IsCloseError(err, protocol.CloseRestart) {
 			t.Error(err)
 		}
-		time.Sleep(closeWithin)
+		time.Sleep(closeTimeout)
 	})
 }
 
-// Who has voted is answered while a thousand are still being told of those before him.
-func TestAnAnswerGoesFirst(t *testing.T) {
+// A voter's result is sent before pending broadcasts.
+func TestCommandResultHasPriority(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h := newHub(2)
 		other, voter := pipe(t, h, "other"), pipe(t, h, "voter")
-		h.senders.coming = true // and has not begun
-		other.say(0, 1)
-		voter.say(0, 1)
+		h.senders.starting = true // and has not begun
+		other.deliverRange(0, 1)
+		voter.deliverRange(0, 1)
 		voter.Send(protocol.Message{Type: protocol.TypeDone})
 		go h.senders.next().pop()()
-		voter.hears(t, 0, 1)
+		voter.expectRange(t, 0, 1)
 		if _, got, err := voter.peer.ReadMessage(); err != nil || !bytes.Contains(got, []byte(protocol.TypeDone)) || other.writes.Load() > 0 {
 			t.Errorf("%s, %v, after %d writes to the other", got, err, other.writes.Load())
 		}
 		go h.senders.run()
-		other.hears(t, 0, 1)
+		other.expectRange(t, 0, 1)
 		if synctest.Wait(); voter.writes.Load() != 1 {
 			t.Errorf("%d writes to the voter", voter.writes.Load())
 		}
 	})
 }
 
-func TestWhatWaitsLeavesInOneWrite(t *testing.T) {
+func TestQueuedMessagesAreCoalesced(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := pipe(t, newHub(1), "one")
-		p.say(0, 1)
+		p.deliverRange(0, 1)
 		synctest.Wait() // that one is on the line
-		p.say(1, 100)
-		if p.hears(t, 0, 100); p.writes.Load() != 2 {
+		p.deliverRange(1, 100)
+		if p.expectRange(t, 0, 100); p.writes.Load() != 2 {
 			t.Errorf("%d writes", p.writes.Load())
 		}
 	})
 }
 
-// What is longer than a line holds keeps its place among the rest.
-func TestLongMessagesKeepTheirPlace(t *testing.T) {
+func TestLongMessagesKeepOrder(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := pipe(t, newHub(1), "one")
-		p.say(0, 1)
+		p.deliverRange(0, 1)
 		synctest.Wait()
-		long := bytes.Repeat([]byte("họp "), lineHolds)
-		p.say(1, 5)
+		long := bytes.Repeat([]byte("họp "), maxCoalescedBytes)
+		p.deliverRange(1, 5)
 		p.Deliver(room.NewFrame(long, nil))
 		p.Deliver(room.NewFrame(long, Prepare(long)))
-		p.say(5, 9)
-		p.hears(t, 0, 5)
+		p.deliverRange(5, 9)
+		p.expectRange(t, 0, 5)
 		for range 2 {
 			if _, got, err := p.peer.ReadMessage(); err != nil || !bytes.Equal(got, long) {
 				t.Fatalf("%d bytes, %v", len(got), err)
 			}
 		}
-		p.hears(t, 5, 9)
+		p.expectRange(t, 5, 9)
 	})
 }
 
@@ -218,7 +217,7 @@ func TestASocketIsPingedUntilItsSessionEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p, pings, began := pipe(t, newHub(1), "one"), 0, time.Now()
 		p.peer.SetPingHandler(func(string) error { pings++; return nil })
-		p.ping()
+		p.startPings()
 		_, _, err := p.peer.ReadMessage()
 		if !websocket.IsCloseError(err, protocol.CloseSignIn) || time.Since(began) > time.Hour+2*protocol.PingInterval {
 			t.Errorf("after %s: %v", time.Since(began), err)
@@ -230,9 +229,8 @@ func TestASocketIsPingedUntilItsSessionEnds(t *testing.T) {
 	})
 }
 
-// Whoever asks for much and reads nothing costs the server a bounded memory,
-// over all his sockets together, and nobody else anything.
-func TestWhatWaitsIsBounded(t *testing.T) {
+// A client that never reads uses bounded memory across all its connections and affects nobody else.
+func TestQueuedBytesAreBounded(t *testing.T) {
 	h := newHub(100)
 	data := make([]byte, protocol.MaxServerMessage)
 	large := room.NewFrame(data, nil)
@@ -242,8 +240,8 @@ func TestWhatWaitsIsBounded(t *testing.T) {
 		}
 		return taken
 	}
-	one, two, other := unread(t, h, "one"), unread(t, h, "one"), unread(t, h, "other")
-	const fits = maxWaiting / protocol.MaxServerMessage
+	one, two, other := stalledConn(t, h, "one"), stalledConn(t, h, "one"), stalledConn(t, h, "other")
+	const fits = maxQueuedBytes / protocol.MaxServerMessage
 	if n := fill(one, fits); n != fits || one.ended() {
 		t.Fatalf("ended after %d of %d messages", n, fits)
 	}
@@ -251,8 +249,8 @@ func TestWhatWaitsIsBounded(t *testing.T) {
 	if two.ended() {
 		t.Fatal("ended by its first message")
 	}
-	if fill(two, 1); !two.ended() || two.code != protocol.CloseSlow {
-		t.Errorf("a second socket has more: ended %v with %d", two.ended(), two.code)
+	if fill(two, 1); !two.ended() || two.closeCode != protocol.CloseSlow {
+		t.Errorf("a second socket has more: ended %v with %d", two.ended(), two.closeCode)
 	}
 	if n := fill(other, fits); n != fits || other.ended() {
 		t.Errorf("somebody else has no room after %d messages", n)
@@ -265,16 +263,15 @@ func TestWhatWaitsIsBounded(t *testing.T) {
 	}
 	h.leave(two)
 	for range fits {
-		one.sent(one.queue.pop())
+		one.releaseQuota(one.queue.pop())
 	}
 	if fill(one, 1); one.ended() {
 		t.Error("what was sent and what has gone still counts")
 	}
 }
 
-// Whoever asks for the same streams again and again is answered slowly, so
-// that the meeting has time for the others.
-func TestStreamsAreAskedForSlowly(t *testing.T) { // [L2]
+// Repeated subscriptions are rate-limited.
+func TestSubscriptionsAreRateLimited(t *testing.T) { // [L2]
 	synctest.Test(t, func(t *testing.T) {
 		p := pipe(t, newHub(1), "one")
 		answered, all := 0, make(chan struct{})
@@ -284,7 +281,7 @@ func TestStreamsAreAskedForSlowly(t *testing.T) { // [L2]
 				answered++
 			}
 		}()
-		d, began := newDialogue(&Server{}, p.conn), time.Now()
+		d, began := newSocketSession(&Server{}, p.conn), time.Now()
 		if err := d.subscribe(t.Context(), make([]protocol.Position, protocol.MaxStreams)); err != nil || time.Since(began) > 0 {
 			t.Errorf("the first streams took %s: %v", time.Since(began), err)
 		}

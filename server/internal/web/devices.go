@@ -9,7 +9,7 @@ import (
 	"phonghop/shared/roster"
 )
 
-// devices lists where a person is signed in, for the room's secretaries.
+// devices lists a person's sessions for administrators.
 func (s *Server) devices(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
 	p, err := s.personOf(r, who)
 	if err != nil {
@@ -33,26 +33,25 @@ func signedInDevice(one account.Session, who caller) protocol.SignedInDevice {
 	return protocol.SignedInDevice{ID: one.ID, Device: one.Device, Since: one.Started, Current: one.ID == who.session.ID, Wipe: one.Wipe}
 }
 
-// personOf is the person of the path, for the room's secretaries.
+// personOf returns the person named in the path. The caller must be an administrator.
 func (s *Server) personOf(r *http.Request, who caller) (roster.Person, error) {
 	if !who.person.Admin {
 		return roster.Person{}, errNotAllowed
 	}
-	p, ok := s.Hall.Lobby().State().People[roster.PersonID(r.PathValue("person"))]
+	p, ok := s.Registry.Roster().State().People[roster.PersonID(r.PathValue("person"))]
 	if !ok {
 		return roster.Person{}, errNotFound
 	}
 	return p, nil
 }
 
-// loseDevice ends a sign-in whose device is lost. It is in the log once, how
-// often it may be said.
-func (s *Server) loseDevice(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
+// reportLostDevice revokes a lost device's session and orders it to wipe its data. Repeated calls are logged once.
+func (s *Server) reportLostDevice(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
 	p, err := s.personOf(r, who)
 	if err != nil {
 		return 0, nil, err
 	}
-	if err := s.ours(r, p.ID); err != nil { // he would lose what he has of all rooms
+	if err := s.requireHomeRoom(r, p.ID); err != nil { // the wipe would remove the person's data of all rooms
 		return 0, nil, err
 	}
 	was, err := s.Accounts.Lose(r.Context(), p.ID, r.PathValue("device"))
@@ -66,13 +65,12 @@ func (s *Server) loseDevice(_ http.ResponseWriter, r *http.Request, who caller) 
 	return http.StatusNoContent, nil, s.SignIns.Note(r.Context(), line, r.RemoteAddr)
 }
 
-// wiped notes that a lost device has dropped everything, which it says with
-// its last request.
-func (s *Server) wiped(r *http.Request, lost account.Session) error {
+// logWiped logs that a lost device has confirmed its wipe.
+func (s *Server) logWiped(r *http.Request, lost account.Session) error {
 	if lost.Wipe != protocol.WipeAll {
 		return nil
 	}
-	line := protocol.SignInRecord{What: protocol.DeviceWiped, Person: string(lost.Person), Device: lost.Device, Unencrypted: inClear(r)}
-	line.Name = s.Hall.Lobby().State().People[lost.Person].Name
+	line := protocol.SignInRecord{What: protocol.DeviceWiped, Person: string(lost.Person), Device: lost.Device, Unencrypted: isPlainHTTP(r)}
+	line.Name = s.Registry.Roster().State().People[lost.Person].Name
 	return s.SignIns.Note(r.Context(), line, r.RemoteAddr)
 }

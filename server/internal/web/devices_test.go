@@ -17,8 +17,8 @@ func (d *device) devicesOf(person string) []protocol.SignedInDevice {
 	return found.Devices
 }
 
-// toldToWipe asks for something and checks what the device is told to drop.
-func (d *device) toldToWipe(want string) {
+// expectWipe asks for something and checks what the device is told to drop.
+func (d *device) expectWipe(want string) {
 	d.t.Helper()
 	var p protocol.Problem
 	if status := d.call("GET", "/v1/meetings", nil, &p); status != http.StatusUnauthorized || p.Code != protocol.CodeSignIn || p.Wipe != want {
@@ -27,7 +27,7 @@ func (d *device) toldToWipe(want string) {
 }
 
 func TestLostDevice(t *testing.T) { // [G5a] [H28]
-	r := servertest.Durable(t)
+	r := servertest.NewDurable(t)
 	desk, lost, other := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Chair)
 	socket := lost.connect()
 	all := desk.devicesOf(servertest.Chair)
@@ -45,7 +45,7 @@ func TestLostDevice(t *testing.T) { // [G5a] [H28]
 	if code := socket.closed(); code != protocol.CloseSignIn {
 		t.Errorf("its socket was closed with %d", code)
 	}
-	lost.toldToWipe(protocol.WipeAll)
+	lost.expectWipe(protocol.WipeAll)
 	if other.call("GET", "/v1/me", nil, nil) != http.StatusOK {
 		t.Error("his other device was signed out")
 	}
@@ -55,7 +55,7 @@ func TestLostDevice(t *testing.T) { // [G5a] [H28]
 	if status := lost.call("DELETE", "/v1/sessions/current", nil, nil); status != http.StatusNoContent {
 		t.Errorf("it says that it has wiped: %d", status)
 	}
-	lost.toldToWipe("")
+	lost.expectWipe("")
 	if all = desk.devicesOf(servertest.Chair); len(all) != 1 {
 		t.Errorf("%+v", all)
 	}
@@ -65,18 +65,18 @@ func TestLostDevice(t *testing.T) { // [G5a] [H28]
 	}
 }
 
-func TestNewPINHasDevicesWipe(t *testing.T) { // [G5a]
+func TestNewPINWipesDevices(t *testing.T) { // [G5a]
 	r := servertest.New(t)
 	desk, chair, delegate := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
 	if desk.call("PUT", "/v1/people/"+servertest.Chair+"/pin", protocol.ChangePINRequest{New: "904419"}, nil) != http.StatusNoContent {
 		t.Error("PIN by the desk")
 	}
-	chair.toldToWipe(protocol.WipeSynced)
-	r.Secrets().FailNext(http.ErrAbortHandler) // he is off the room, and his sessions are still there
+	chair.expectWipe(protocol.WipeSynced)
+	r.AccountStore().FailNext(http.ErrAbortHandler) // he is off the room, and his sessions are still there
 	for _, want := range []int{http.StatusServiceUnavailable, http.StatusNoContent} {
 		if status := desk.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil); status != want {
 			t.Errorf("remove: %d, want %d", status, want)
 		}
-		delegate.toldToWipe(protocol.WipeSynced)
+		delegate.expectWipe(protocol.WipeSynced)
 	}
 }

@@ -11,35 +11,32 @@ import (
 	"phonghop/shared/text"
 )
 
-// Directory has the people that the rooms of an installation have in common, as one of
-// them sees it.
+// Directory is one room's view of the people shared by all rooms of a cluster.
 type Directory interface {
-	// Claim makes an id this room's, for somebody whom it is about to have; false: a
-	// person of another room has it.
+	// Claim reserves a person ID for this room. It returns false if another room owns it.
 	Claim(ctx context.Context, person roster.PersonID) (bool, error)
-	// Stranger says that somebody of this room has the id of another room's person:
-	// that one's sign-in is not his.
-	Stranger(person roster.PersonID) bool
-	// Home is the room that a person belongs to, by its name for people; others: that is
-	// another one.
+	// HasIDConflict reports whether a local person has the same ID as a different person of another room. Sessions for
+	// that ID are not valid here.
+	HasIDConflict(person roster.PersonID) bool
+	// Home returns the display name of a person's home room, and whether that is another room.
 	Home(ctx context.Context, person roster.PersonID) (room string, others bool, err error)
-	// Welcome has another room's person come into this one, which is about to have him,
-	// and returns him as his own room knows him; false: there is nobody.
+	// Welcome registers another room's person as a guest here and returns their details from the home room. It returns
+	// false if there is no such person.
 	Welcome(ctx context.Context, person roster.PersonID) (roster.Person, bool, error)
-	// Find returns people of whose name, position and unit words begin so, at most
-	// protocol.MaxDirectory. What is looked for has no accents.
+	// Find returns up to protocol.MaxDirectory people whose name, position or unit has words with the given prefixes.
+	// words must be without diacritics.
 	Find(ctx context.Context, words []string) ([]protocol.DirectoryPerson, error)
-	// Elsewhere lists a person's meetings in other rooms, the first to start first.
-	Elsewhere(person roster.PersonID) []protocol.OtherRoomMeeting
+	// RemoteMeetings lists a person's meetings in other rooms, earliest first.
+	RemoteMeetings(person roster.PersonID) []protocol.OtherRoomMeeting
 }
 
-// Recheck ends the sockets of sessions that were ended in other rooms.
-func (s *Server) Recheck(ctx context.Context) error {
+// RecheckSessions closes the connections of sessions that were ended in other rooms.
+func (s *Server) RecheckSessions(ctx context.Context) error {
 	return s.Accounts.Recheck(ctx, slices.Collect(maps.Keys(s.hub.sessions())))
 }
 
-// directory finds people of all rooms, for the secretaries of each.
-func (s *Server) directory(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
+// searchDirectory searches the people of all rooms, for administrators.
+func (s *Server) searchDirectory(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
 	if !who.person.Admin {
 		return 0, nil, errNotAllowed
 	}
@@ -61,10 +58,10 @@ func (s *Server) directory(_ http.ResponseWriter, r *http.Request, who caller) (
 	return http.StatusOK, out, nil
 }
 
-// welcome adds somebody of the directory to the room's people. What he may do here, and
-// his place among the others, is this room's matter.
-func (s *Server) welcome(r *http.Request, who caller, asked roster.Person) (int, any, error) {
-	if there, ok := s.Hall.Lobby().State().People[asked.ID]; ok {
+// addFromDirectory adds a person from the directory to the roster. Their permissions and order of precedence are local
+// to this room.
+func (s *Server) addFromDirectory(r *http.Request, who caller, asked roster.Person) (int, any, error) {
+	if there, ok := s.Registry.Roster().State().People[asked.ID]; ok {
 		return http.StatusCreated, there, nil
 	}
 	if !text.ValidID(string(asked.ID)) {
@@ -75,35 +72,35 @@ func (s *Server) welcome(r *http.Request, who caller, asked roster.Person) (int,
 		return 0, nil, err
 	}
 	if !ok {
-		return 0, nil, trouble(http.StatusNotFound, protocol.CodeNotFound, "person.id")
+		return 0, nil, newProblem(http.StatusNotFound, protocol.CodeNotFound, "person.id")
 	}
 	p.Admin = asked.Admin
 	if asked.Order != 0 {
 		p.Order = asked.Order
 	}
-	return s.put(r, who, roster.SetPerson{Person: p, Returning: true}, http.StatusCreated)
+	return s.savePerson(r, who, roster.SetPerson{Person: p, Returning: true}, http.StatusCreated)
 }
 
-// claim keeps the ids of two rooms' people apart.
-func (s *Server) claim(r *http.Request, person roster.PersonID) error {
+// claimPersonID reserves a person ID, so that two rooms never use the same one.
+func (s *Server) claimPersonID(r *http.Request, person roster.PersonID) error {
 	if s.Directory == nil {
 		return nil
 	}
 	ours, err := s.Directory.Claim(r.Context(), person)
 	if err == nil && !ours {
-		err = trouble(http.StatusConflict, "exists", "person.id")
+		err = newProblem(http.StatusConflict, "exists", "person.id")
 	}
 	return err
 }
 
-// ours refuses what only a person's own room may change.
-func (s *Server) ours(r *http.Request, person roster.PersonID) error {
+// requireHomeRoom returns an error if person belongs to another room.
+func (s *Server) requireHomeRoom(r *http.Request, person roster.PersonID) error {
 	if s.Directory == nil {
 		return nil
 	}
 	home, others, err := s.Directory.Home(r.Context(), person)
 	if err == nil && others {
-		err = trouble(http.StatusForbidden, protocol.CodeOtherRoom, home)
+		err = newProblem(http.StatusForbidden, protocol.CodeOtherRoom, home)
 	}
 	return err
 }

@@ -17,24 +17,24 @@ import (
 	"phonghop/shared/task"
 )
 
-// upload takes in a file as it comes: nothing but a few kilobytes of it is
-// ever in memory. A sender that is slow is waited for as long as it sends.
+// upload streams an uploaded file to storage, buffering only a few kilobytes. A slow client is not cut off while it
+// keeps sending.
 func (s *Server) upload(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	if !s.Hall.MayUpload(who.id()) {
+	if !s.Registry.MayUpload(who.id()) {
 		return 0, nil, errNotAllowed
 	}
 	select {
-	case s.uploads <- struct{}{}:
-		defer func() { <-s.uploads }()
+	case s.uploadSlots <- struct{}{}:
+		defer func() { <-s.uploadSlots }()
 	default:
-		p := trouble(http.StatusServiceUnavailable, protocol.CodeUnavailable, "too many uploads at a time")
+		p := newProblem(http.StatusServiceUnavailable, protocol.CodeUnavailable, "too many uploads at a time")
 		p.RetryAfter = 5
 		return 0, nil, p
 	}
-	body := &patient{from: r.Body, c: http.NewResponseController(w)}
-	d, err := s.takeIn(r, who, body)
+	body := &idleTimeoutReader{from: r.Body, c: http.NewResponseController(w)}
+	d, err := s.receiveUpload(r, who, body)
 	if errors.Is(err, document.ErrOffset) {
-		return 0, nil, trouble(http.StatusConflict, protocol.CodeOffset, "from")
+		return 0, nil, newProblem(http.StatusConflict, protocol.CodeOffset, "from")
 	}
 	if err != nil {
 		var refused *document.Refusal
@@ -49,52 +49,53 @@ func (s *Server) upload(w http.ResponseWriter, r *http.Request, who caller) (int
 	return http.StatusCreated, protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.Pages(), Bytes: d.Bytes, MissingGlyphs: d.Info.MissingGlyphs, SubstitutedFonts: d.Info.ReplacedFonts}, nil
 }
 
-// patient reads a long body: each part has its own time.
-type patient struct {
+// idleTimeoutReader reads a long request body, renewing the deadline for each read.
+type idleTimeoutReader struct {
 	from io.Reader
 	c    *http.ResponseController
 
-	mu    sync.Mutex
-	woken bool
+	mu          sync.Mutex
+	interrupted bool
 }
 
-func (p *patient) Read(b []byte) (int, error) {
-	if err := p.wait(); err != nil {
+func (p *idleTimeoutReader) Read(b []byte) (int, error) {
+	if err := p.extendDeadline(); err != nil {
 		return 0, err
 	}
 	return p.from.Read(b)
 }
 
-// wait gives the next part its time, unless nobody wants it any more.
-func (p *patient) wait() error {
+// extendDeadline renews the deadlines, or fails if the reader was interrupted.
+func (p *idleTimeoutReader) extendDeadline() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.woken {
+	if p.interrupted {
 		return os.ErrDeadlineExceeded
 	}
 	now := time.Now()
 	_ = p.c.SetReadDeadline(now.Add(idleWithin))
-	// The answer comes after the whole body, and after it was examined.
+	// The response is written only after the whole file is received and inspected.
 	_ = p.c.SetWriteDeadline(now.Add(idleWithin + 5*time.Minute))
 	return nil
 }
 
-// wake ends the reading, also one that waits.
-func (p *patient) wake() {
+// interrupt aborts the current and all later reads.
+func (p *idleTimeoutReader) interrupt() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.woken = true
+	p.interrupted = true
 	_ = p.c.SetReadDeadline(time.Now())
 }
 
-// mayRead finds the document that the path names, if it is for the caller.
-func (s *Server) mayRead(r *http.Request, who caller) (hash, name string, err error) {
+// authorizeDocument returns the hash and name of the document in the path, or errNotFound if the caller may not read
+// it.
+func (s *Server) authorizeDocument(r *http.Request, who caller) (hash, name string, err error) {
 	hash = r.PathValue("hash")
 	var ok bool
 	if id := r.PathValue("task"); id != "" {
-		name, ok, err = s.Hall.Tasks().MayRead(r.Context(), who.id(), task.ID(id), hash)
+		name, ok, err = s.Registry.Tasks().MayRead(r.Context(), who.id(), task.ID(id), hash)
 	} else {
-		name, ok, err = s.Hall.MayRead(r.Context(), who.id(), r.PathValue("meeting"), r.PathValue("item"), hash)
+		name, ok, err = s.Registry.MayRead(r.Context(), who.id(), r.PathValue("meeting"), r.PathValue("item"), hash)
 	}
 	if err == nil && !ok {
 		err = errNotFound
@@ -102,10 +103,9 @@ func (s *Server) mayRead(r *http.Request, who caller) (hash, name string, err er
 	return hash, name, err
 }
 
-// immutable lets an app keep an answer for good: its address names its
-// content. A browser keeps it in its own cache, which no sign-out empties, so
-// that it is told to keep nothing: the client there has a store of its own.
-func immutable(w http.ResponseWriter, r *http.Request) {
+// setImmutable lets native clients cache a content-addressed response forever. Browsers get no-store, because signing
+// out does not clear their cache; the web client has its own store.
+func setImmutable(w http.ResponseWriter, r *http.Request) {
 	if r.Header.Get("Authorization") == "" {
 		return
 	}
@@ -116,7 +116,7 @@ func immutable(w http.ResponseWriter, r *http.Request) {
 }
 
 func (s *Server) documentFile(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	hash, name, err := s.mayRead(r, who)
+	hash, name, err := s.authorizeDocument(r, who)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -128,14 +128,13 @@ func (s *Server) documentFile(w http.ResponseWriter, r *http.Request, who caller
 	return 0, nil, nil
 }
 
-// originalFile gives the file of an office program of which a document was made.
-// It may hold what its pages do not show, such as deleted text: so it is for
-// those who prepare meetings.
+// originalFile sends the office file that a document was converted from. It may contain hidden content such as deleted
+// text, so only people who prepare meetings may get it.
 func (s *Server) originalFile(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	if !s.Hall.MayPrepare(who.id()) {
+	if !s.Registry.MayPrepare(who.id()) {
 		return 0, nil, errNotAllowed
 	}
-	hash, _, err := s.mayRead(r, who)
+	hash, _, err := s.authorizeDocument(r, who)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -149,28 +148,28 @@ func (s *Server) originalFile(w http.ResponseWriter, r *http.Request, who caller
 
 // sendFile sends a file and closes it.
 func sendFile(w http.ResponseWriter, r *http.Request, f *document.File, of, as, name string) {
-	defer func() { _ = f.Close() }() // only read
-	immutable(w, r)
+	defer func() { _ = f.Close() }() // read-only
+	setImmutable(w, r)
 	h := w.Header()
 	h.Set("Content-Type", of)
 	h.Set("Content-Disposition", as+"; filename*=UTF-8''"+url.PathEscape(name))
 	h.Set("ETag", f.ETag)
-	http.ServeContent(&steady{ResponseWriter: w, c: http.NewResponseController(w)}, r, "", time.Time{}, f)
+	http.ServeContent(&idleTimeoutWriter{ResponseWriter: w, c: http.NewResponseController(w)}, r, "", time.Time{}, f)
 }
 
-// steady writes a long answer: each part has its own time.
-type steady struct {
+// idleTimeoutWriter writes a long response, renewing the deadline for each write.
+type idleTimeoutWriter struct {
 	http.ResponseWriter
 	c *http.ResponseController
 }
 
-func (s *steady) Write(b []byte) (int, error) {
+func (s *idleTimeoutWriter) Write(b []byte) (int, error) {
 	_ = s.c.SetWriteDeadline(time.Now().Add(idleWithin))
 	return s.ResponseWriter.Write(b)
 }
 
 func (s *Server) documentInfo(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	hash, _, err := s.mayRead(r, who)
+	hash, _, err := s.authorizeDocument(r, who)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -181,12 +180,12 @@ func (s *Server) documentInfo(w http.ResponseWriter, r *http.Request, who caller
 	out := protocol.DocumentInfo{Hash: hash, Pages: record.Info.Pages(), Sizes: make([][2]float64, 0, record.Info.Pages()), NoCopy: record.Info.NoCopy,
 		Signatures: signatures(record.Info)}
 	for _, size := range record.Info.Sizes {
-		out.Sizes = append(out.Sizes, [2]float64{points(size.W), points(size.H)})
+		out.Sizes = append(out.Sizes, [2]float64{roundPoints(size.W), roundPoints(size.H)})
 	}
 	for _, o := range record.Info.Outline {
 		out.Outline = append(out.Outline, protocol.OutlineEntry{Title: o.Title, Page: o.Page, Level: o.Level})
 	}
-	immutable(w, r)
+	setImmutable(w, r)
 	return http.StatusOK, out, nil
 }
 
@@ -198,40 +197,40 @@ func signatures(info document.Info) []protocol.Signature {
 	return out
 }
 
-func (s *Server) pagePicture(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	hash, page, err := s.page(r, who)
+func (s *Server) pageImage(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
+	hash, page, err := s.authorizePage(r, who)
 	if err != nil {
 		return 0, nil, err
 	}
-	width, err := number(r, "width")
+	width, err := intParam(r, "width")
 	if err != nil {
 		return 0, nil, err
 	}
 	drawn, err := s.Documents.Page(r.Context(), hash, page, width)
-	return picture(w, r, drawn, err)
+	return sendImage(w, r, drawn, err)
 }
 
 func (s *Server) pageTile(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	hash, page, err := s.page(r, who)
+	hash, page, err := s.authorizePage(r, who)
 	if err != nil {
 		return 0, nil, err
 	}
 	var at [3]int
 	for i, name := range []string{"width", "x", "y"} {
-		if at[i], err = number(r, name); err != nil {
+		if at[i], err = intParam(r, name); err != nil {
 			return 0, nil, err
 		}
 	}
 	drawn, err := s.Documents.Tile(r.Context(), hash, page, at[0], at[1], at[2])
-	return picture(w, r, drawn, err)
+	return sendImage(w, r, drawn, err)
 }
 
-func picture(w http.ResponseWriter, r *http.Request, drawn document.RenderedImage, err error) (int, any, error) {
+func sendImage(w http.ResponseWriter, r *http.Request, drawn document.RenderedImage, err error) (int, any, error) {
 	if err != nil {
 		return 0, nil, err
 	}
-	limitTime(w, answerWithin, 0) // drawing has taken some of it
-	immutable(w, r)
+	setDeadlines(w, responseTimeout, 0) // rendering used up part of the deadline
+	setImmutable(w, r)
 	w.Header().Set("Content-Type", drawn.ContentType)
 	w.Header().Set("ETag", drawn.ETag)
 	http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(drawn.Data))
@@ -239,7 +238,7 @@ func picture(w http.ResponseWriter, r *http.Request, drawn document.RenderedImag
 }
 
 func (s *Server) pageText(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	hash, page, err := s.page(r, who)
+	hash, page, err := s.authorizePage(r, who)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -247,12 +246,12 @@ func (s *Server) pageText(w http.ResponseWriter, r *http.Request, who caller) (i
 	if err != nil {
 		return 0, nil, err
 	}
-	immutable(w, r)
+	setImmutable(w, r)
 	return http.StatusOK, textOf(page, found), nil
 }
 
-func (s *Server) page(r *http.Request, who caller) (hash string, page int, err error) {
-	if hash, _, err = s.mayRead(r, who); err != nil {
+func (s *Server) authorizePage(r *http.Request, who caller) (hash string, page int, err error) {
+	if hash, _, err = s.authorizeDocument(r, who); err != nil {
 		return "", 0, err
 	}
 	page, err = strconv.Atoi(r.PathValue("page"))
@@ -262,7 +261,7 @@ func (s *Server) page(r *http.Request, who caller) (hash string, page int, err e
 	return hash, page, nil
 }
 
-func number(r *http.Request, name string) (int, error) {
+func intParam(r *http.Request, name string) (int, error) {
 	n, err := strconv.Atoi(r.URL.Query().Get(name))
 	if err != nil {
 		return 0, invalid(name)
@@ -270,5 +269,5 @@ func number(r *http.Request, name string) (int, error) {
 	return n, nil
 }
 
-// points rounds to a hundredth of a point, as far as anybody can see.
-func points(v float32) float64 { return math.Round(float64(v)*100) / 100 }
+// roundPoints rounds a length to a hundredth of a point.
+func roundPoints(v float32) float64 { return math.Round(float64(v)*100) / 100 }

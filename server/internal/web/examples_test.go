@@ -67,9 +67,9 @@ const (
 // handedIn is what happens before a word on a document that was handed in.
 var handedIn = []string{"p-vp EXAMPLE papers.ask", "p-binh EXAMPLE paper.hand_in"}
 
-// fitting says who gives the example of a command, in which scene, and what
-// has to happen just before. Of the second example of a kind the key ends in "2".
-var fitting = map[string]struct {
+// exampleSetups says who gives the example of a command, in which scene, and what has to happen just before. Of the
+// second example of a kind the key ends in "2".
+var exampleSetups = map[string]struct {
 	who, scene string
 	before     []string
 }{
@@ -228,8 +228,8 @@ func examples(t *testing.T) (out []example) {
 	return out
 }
 
-// stage plays the examples, each in a meeting of its own.
-type stage struct {
+// exampleRunner plays the examples, each in a meeting of its own.
+type exampleRunner struct {
 	t       *testing.T
 	room    *servertest.Room
 	sockets map[string]*socket
@@ -239,8 +239,8 @@ type stage struct {
 	count   int
 }
 
-// say gives a command and wants it done.
-func (s *stage) say(id, who, body string) protocol.Message {
+// mustDo gives a command and wants it done.
+func (s *exampleRunner) mustDo(id, who, body string) protocol.Message {
 	s.t.Helper()
 	if s.count++; s.said[who]%150 == 0 { // one that says much is read more slowly [L2]
 		s.sockets[who] = signedIn(s.t, s.room, who).connect()
@@ -253,15 +253,15 @@ func (s *stage) say(id, who, body string) protocol.Message {
 		}
 	}
 	command := fmt.Sprint("k-", s.count)
-	s.sockets[who].say(protocol.Message{Type: protocol.TypeCommand, Command: command, Stream: stream, Body: json.RawMessage(s.kept.Replace(body))})
+	s.sockets[who].send(protocol.Message{Type: protocol.TypeCommand, Command: command, Stream: stream, Body: json.RawMessage(s.kept.Replace(body))})
 	for {
-		if m := s.sockets[who].hear(); m.Command == command && m.Type != protocol.TypeEvent {
+		if m := s.sockets[who].receive(); m.Command == command && m.Type != protocol.TypeEvent {
 			return m
 		}
 	}
 }
 
-func (s *stage) prepare(id, scene string, before []string) {
+func (s *exampleRunner) prepare(id, scene string, before []string) {
 	s.t.Helper()
 	var steps []string
 	for _, one := range scenes {
@@ -275,20 +275,20 @@ func (s *stage) prepare(id, scene string, before []string) {
 		if key, ok := strings.CutPrefix(body, "EXAMPLE "); ok {
 			body = s.bodies[key]
 		}
-		if m := s.say(id, who, body); m.Type != protocol.TypeDone {
+		if m := s.mustDo(id, who, body); m.Type != protocol.TypeDone {
 			s.t.Fatalf("%s: before the example: %s: %s %s", id, body, m.Code, m.What)
 		}
 	}
 }
 
-// newStage makes a room with the people of the examples.
-func newStage(t *testing.T) *stage {
+// newExampleRunner makes a room with the people of the examples.
+func newExampleRunner(t *testing.T) *exampleRunner {
 	t.Helper()
 	r := servertest.New(t)
-	s := &stage{t: t, room: r, sockets: map[string]*socket{}, said: map[string]int{}, bodies: map[string]string{}}
+	s := &exampleRunner{t: t, room: r, sockets: map[string]*socket{}, said: map[string]int{}, bodies: map[string]string{}}
 	for i, id := range []string{an, binh, chi, "p-dung", vp, khach} {
 		who := roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: "Người " + id, Order: 10 + i, Admin: id == vp || id == "p-dung"}
-		if err := r.Stack().AddPerson(context.Background(), who, servertest.PIN); err != nil {
+		if err := r.Services().AddPerson(context.Background(), who, servertest.PIN); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -305,22 +305,22 @@ func newStage(t *testing.T) *stage {
 
 // Every command that SPEC.md shows is one that the server carries out, in a
 // meeting where it makes sense.
-func TestTheServerTakesTheExamples(t *testing.T) { // [C1] [H16]
-	s := newStage(t)
+func TestServerAcceptsSpecCommands(t *testing.T) { // [C1] [H16]
+	s := newExampleRunner(t)
 	all := examples(t)
 	for _, e := range all {
-		f, ok := fitting[e.key]
+		f, ok := exampleSetups[e.key]
 		if !ok {
 			t.Errorf("SPEC.md, line %d: no meeting is known that %s fits in", e.line, e.key)
 			continue
 		}
 		id := fmt.Sprint("m-", e.line)
 		s.prepare(id, f.scene, f.before)
-		if m := s.say(id, f.who, e.body); m.Type != protocol.TypeDone || len(m.Positions) == 0 && !ofPreparer[e.key] {
+		if m := s.mustDo(id, f.who, e.body); m.Type != protocol.TypeDone || len(m.Positions) == 0 && !ofPreparer[e.key] {
 			t.Errorf("SPEC.md, line %d: the server answers %s with %s %s %s", e.line, e.body, m.Type, m.Code, m.What)
 		}
 	}
-	if len(all) < len(fitting) {
-		t.Errorf("%d examples were found for %d meetings", len(all), len(fitting))
+	if len(all) < len(exampleSetups) {
+		t.Errorf("%d examples were found for %d meetings", len(all), len(exampleSetups))
 	}
 }

@@ -44,7 +44,7 @@ func meetingsOf(f protocol.MeetingSearchResponse) string {
 // neither a hit nor a number comes from what is not for him.
 func TestFindInAllMeetings(t *testing.T) { // [H24a]
 	r := servertest.New(t)
-	secretary, open, closed := prepared(t, r)
+	secretary, open, closed := prepareMeeting(t, r)
 	delegate, chair := signedIn(t, r, servertest.Delegate), signedIn(t, r, servertest.Chair)
 	secretary.texts("open", open, 20)
 	secretary.texts("closed", closed, 3)
@@ -89,9 +89,9 @@ func TestFindInAllMeetings(t *testing.T) { // [H24a]
 
 // However a phrase is typed, the same is found, and what is closed to somebody
 // shows in nothing: no place, no number, no further answer.
-func TestFindAsPeopleType(t *testing.T) { // [H24a]
+func TestSearchNormalizesQuery(t *testing.T) { // [H24a]
 	r := servertest.New(t)
-	secretary, _, _ := prepared(t, r)
+	secretary, _, _ := prepareMeeting(t, r)
 	delegate := signedIn(t, r, servertest.Delegate)
 	secretary.command(theMeeting, meeting.ChangeItem{ID: "closed", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: norm.NFD.String("Hoà giải về nhân sự"), Unit: "Sở Nội vụ"}})
 	for _, typed := range []string{"hoà giải", "hòa giải", "HÒA GIẢI", "hoa giai", "  hòa,  giải "} {
@@ -112,7 +112,7 @@ func TestFindAsPeopleType(t *testing.T) { // [H24a]
 }
 
 // Each meeting comes once, in as many answers as it takes.
-func TestFindGoesOn(t *testing.T) { // [H24a]
+func TestSearchAllMeetingsPagination(t *testing.T) { // [H24a]
 	r := servertest.New(t)
 	s := signedIn(t, r, servertest.Secretary)
 	const all = 2*protocol.MaxFoundMeetings + 3
@@ -144,9 +144,9 @@ func TestFindGoesOn(t *testing.T) { // [H24a]
 // in turn with a plain query of the same phrase. x-raw is how many times longer
 // an answer takes; it is to come within 100 ms.
 func BenchmarkFind(b *testing.B) {
-	r := servertest.Durable(b)
+	r := servertest.NewDurable(b)
 	s := signedIn(b, r, servertest.Secretary)
-	records := r.Records()
+	records := r.DocumentStore()
 	for doc := range 50 {
 		hash := fmt.Sprintf("%064x", doc)
 		if err := records.PutDocument(b.Context(), document.Record{Hash: hash, Bytes: 1, Info: document.Info{Sizes: make([]document.Size, 200)}}); err != nil {

@@ -12,42 +12,41 @@ import (
 	"phonghop/shared/roster"
 )
 
-// First is the page of a server that has no room yet: whoever installs it names
-// the room and its first secretary there. It answers this machine only.
-type First struct {
-	// Make makes the room.
-	Make func(ctx context.Context, room, secretary, pin string) error
-	// Code and Addresses are what devices will join by.
+// Setup is the first-run page, on which the installer names the room and its first secretary. It serves only the local
+// machine.
+type Setup struct {
+	// CreateRoom creates the room.
+	CreateRoom func(ctx context.Context, room, secretary, pin string) error
+	// Code and Addresses are shown so that devices can join.
 	Code      string
 	Addresses []string
-	// Recovery provides the sheet that is shown once, to whoever makes the room. It may be nil.
+	// Recovery provides the recovery sheet that is shown once, after the room is created. It may be nil.
 	Recovery Recovery
 
 	server *Server
-	busy   sync.Mutex // held while a room is made
-	room   string     // its name, once it is made
-	made   chan struct{}
+	mu     sync.Mutex // held while a request is handled
+	room   string     // the room's name, once created
+	done   chan struct{}
 }
 
-// NewFirst completes the page; Config needs only Log and TrustedProxies.
-func NewFirst(f *First, c Config) (http.Handler, error) {
-	said, err := readWords()
+// NewSetupHandler initializes f and returns its handler. Of c, only Log and TrustedProxies are used.
+func NewSetupHandler(f *Setup, c Config) (http.Handler, error) {
+	said, err := loadTranslator()
 	if err != nil {
 		return nil, err
 	}
-	f.server, f.made = &Server{Config: c, words: said, proxyWarnings: newProxyWarnings(), counts: newCounts(nil, func() int { return 0 })}, make(chan struct{})
+	f.server, f.done = &Server{Config: c, translator: said, proxyWarnings: newProxyWarnings(), metrics: newHTTPMetrics(nil, func() int { return 0 })}, make(chan struct{})
 	m := http.NewServeMux()
-	m.HandleFunc("GET /", f.ask)
-	m.HandleFunc("POST /{$}", f.take)
-	return f.server.withClientAddress(secured(f.server.guarded(fromHere(m)), true)), nil
+	m.HandleFunc("GET /", f.handleGet)
+	m.HandleFunc("POST /{$}", f.handlePost)
+	return f.server.withClientAddress(withSecurityHeaders(f.server.withCSRFAndRecovery(localOnly(m)), true)), nil
 }
 
-// Made is closed when the room is there.
-func (f *First) Made() <-chan struct{} { return f.made }
+// Done returns a channel that is closed once the room exists.
+func (f *Setup) Done() <-chan struct{} { return f.done }
 
-// fromHere refuses who is not at this machine, and other sites that give their
-// name this machine's address to have a browser here speak for them.
-func fromHere(next http.Handler) http.Handler {
+// localOnly rejects requests from other machines, and DNS rebinding attacks through a local browser.
+func localOnly(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !onThisMachine(r) {
 			http.Error(w, "only from this machine", http.StatusForbidden)
@@ -57,7 +56,7 @@ func fromHere(next http.Handler) http.Handler {
 	})
 }
 
-var firstPage = pageOf("first", `<body><main><h1>{{.Title}}</h1>
+var setupPage = newPageTemplate("first", `<body><main><h1>{{.Title}}</h1>
 {{if .Room}}<p>{{.T "first.join"}}</p>{{range .Addresses}}<p><code>{{.}}</code></p>{{end}}
 <p>{{.T "web.code"}}</p><p><code>{{.Code}}</code></p>
 {{with .Addresses}}<p><a class="go" href="{{index . 0}}/">{{$.T "web.enter"}}</a></p>{{end}}<p class="help">{{.T "first.next"}}</p>
@@ -70,8 +69,8 @@ var firstPage = pageOf("first", `<body><main><h1>{{.Title}}</h1>
 <label for="again">{{.T "first.again"}}</label><input id="again" name="again" type="password" autocomplete="new-password" required maxlength="64">
 <button>{{.T "first.make"}}</button></form>{{end}}</main></body>`)
 
-type firstData struct {
-	said
+type setupData struct {
+	pageBase
 	Room, Code string
 	Addresses  []string
 	Wrong      string
@@ -79,41 +78,41 @@ type firstData struct {
 	Typed      struct{ Room, Secretary string }
 }
 
-// Longest bounds a name.
-func (firstData) Longest() int { return roster.MaxName }
+// Longest returns the maximum length of a name, for the template.
+func (setupData) Longest() int { return roster.MaxName }
 
-func (f *First) data(r *http.Request) firstData {
-	d := firstData{said: said{table: f.server.words.table(r.Header.Get("Accept-Language"))}, Room: f.room, Code: f.Code, Addresses: f.Addresses}
+func (f *Setup) data(r *http.Request) setupData {
+	d := setupData{pageBase: pageBase{table: f.server.translator.table(r.Header.Get("Accept-Language"))}, Room: f.room, Code: f.Code, Addresses: f.Addresses}
 	if d.Title = d.T("first.title"); f.room != "" {
 		d.Title = f.room
 	}
 	return d
 }
 
-func (f *First) ask(w http.ResponseWriter, r *http.Request) {
-	f.busy.Lock()
-	defer f.busy.Unlock()
-	limitTime(w, bodyWithin, answerWithin)
+func (f *Setup) handleGet(w http.ResponseWriter, r *http.Request) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	setDeadlines(w, bodyTimeout, responseTimeout)
 	f.show(w, r, http.StatusOK, f.data(r))
 }
 
-func (f *First) take(w http.ResponseWriter, r *http.Request) {
-	f.busy.Lock()
-	defer f.busy.Unlock()
-	limitTime(w, bodyWithin, answerWithin)
+func (f *Setup) handlePost(w http.ResponseWriter, r *http.Request) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	setDeadlines(w, bodyTimeout, responseTimeout)
 	d := f.data(r)
 	r.Body = http.MaxBytesReader(w, r.Body, maxBody)
 	d.Typed.Room, d.Typed.Secretary = strings.TrimSpace(r.PostFormValue("room")), strings.TrimSpace(r.PostFormValue("secretary"))
 	pin := r.PostFormValue("pin")
 	status := http.StatusOK
 	switch {
-	case f.room != "": // sent twice
+	case f.room != "": // duplicate submission
 	case pin != r.PostFormValue("again"):
 		d.Wrong, status = d.T("first.differ"), http.StatusUnprocessableEntity
 	default:
-		if err := f.Make(r.Context(), d.Typed.Room, d.Typed.Secretary, pin); err != nil {
+		if err := f.CreateRoom(r.Context(), d.Typed.Room, d.Typed.Secretary, pin); err != nil {
 			p := f.server.problemOf(r, err)
-			d.Wrong, status = f.server.words.refusal(r.Header.Get("Accept-Language"), p.Code), p.status
+			d.Wrong, status = f.server.translator.refusalText(r.Header.Get("Accept-Language"), p.Code), p.status
 			break
 		}
 		f.room = d.Typed.Room
@@ -121,15 +120,15 @@ func (f *First) take(w http.ResponseWriter, r *http.Request) {
 		if f.Recovery != nil {
 			d.Sheet, _ = f.Recovery.Sheet() // the room exists now, and doctor reports a key that cannot be read
 		}
-		defer close(f.made)
+		defer close(f.done)
 	}
 	f.show(w, r, status, d)
 }
 
-// show answers with the page, or a program in a terminal with the words that matter.
-func (f *First) show(w http.ResponseWriter, r *http.Request, status int, d firstData) {
+// show renders the page, or a plain-text summary for command-line clients.
+func (f *Setup) show(w http.ResponseWriter, r *http.Request, status int, d setupData) {
 	if r.Header.Get("Accept") != "text/plain" {
-		f.server.show(w, r, status, firstPage, d)
+		f.server.renderPage(w, r, status, setupPage, d)
 		return
 	}
 	w.Header().Set("Content-Type", "text/plain; charset=utf-8")

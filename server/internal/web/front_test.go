@@ -39,8 +39,7 @@ func TestServerWithoutBrowserClient(t *testing.T) {
 	d.refused("GET", "/client/phonghop.wasm", nil, http.StatusNotFound, protocol.CodeNotFound)
 }
 
-// What another site makes a browser send is refused, although the browser
-// adds the cookie; signing in as somebody else's choice, too.
+// Cross-site requests, including sign-ins, are rejected even though the browser adds the cookie.
 func TestOtherSitesChangeNothing(t *testing.T) {
 	r := servertest.New(t)
 	d := signedIn(t, r, servertest.Secretary)
@@ -110,8 +109,7 @@ func TestOtherSitesOpenNoSocket(t *testing.T) {
 	}
 }
 
-// The cookie is that of all tabs of a browser: a tab of somebody who signed in
-// before gets nothing with it.
+// All tabs share the cookie. A tab of a previously signed-in person must not use it.
 func TestAnothersCookieIsNotUsed(t *testing.T) {
 	r := servertest.New(t)
 	d := signedIn(t, r, servertest.Delegate)

@@ -10,11 +10,11 @@ import (
 	"phonghop/shared/roster"
 )
 
-// reportGuessing writes an alert to both logs, and makes the desk fetch it.
+// reportGuessing writes an alert to both logs and notifies the administrators' devices.
 func (s *Server) reportGuessing(person roster.PersonID) {
-	ctx, cancel := context.WithTimeout(context.Background(), commandWithin)
+	ctx, cancel := context.WithTimeout(context.Background(), commandTimeout)
 	defer cancel()
-	name := s.Hall.Lobby().State().People[person].Name
+	name := s.Registry.Roster().State().People[person].Name
 	if person == "" {
 		s.Log.Warn("many wrong PINs across accounts; somebody may be guessing, see the sign-in log")
 	} else {
@@ -23,11 +23,10 @@ func (s *Server) reportGuessing(person roster.PersonID) {
 	if err := s.SignIns.Note(ctx, protocol.SignInRecord{What: protocol.GuessingSeen, Person: string(person), Name: name}, ""); err != nil {
 		s.Log.Error("cannot write a guessing alert to the sign-in log", "err", err)
 	}
-	s.Hall.ListChanged()
+	s.Registry.NotifyListChanged()
 }
 
-// withGuessing adds the current guessing alerts to the desk's other alerts,
-// which may be nil.
+// withGuessing adds the current PIN guessing alerts to alerts, which may be nil.
 func (s *Server) withGuessing(alerts *protocol.MaintenanceAlerts) *protocol.MaintenanceAlerts {
 	targets := s.Accounts.Guessing()
 	if len(targets) == 0 {
@@ -53,7 +52,7 @@ func (s *Server) issueAdmission(_ http.ResponseWriter, r *http.Request, who call
 	if err != nil {
 		return 0, nil, err
 	}
-	if s.Directory != nil && s.Directory.Stranger(p.ID) {
+	if s.Directory != nil && s.Directory.HasIDConflict(p.ID) {
 		return 0, nil, errNotFound
 	}
 	admission, err := s.Accounts.Admit(r.Context(), p.ID)

@@ -23,7 +23,7 @@ func (d *device) tryPIN(person, pin, deviceID string) string {
 }
 
 func TestOwnPINBuysNoGuessesAtAnother(t *testing.T) { // [G4]
-	r := servertest.Durable(t)
+	r := servertest.NewDurable(t)
 	desk, attacker := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
 	start, checked := r.Now(), 0
 	for i := range 60 {
@@ -54,7 +54,7 @@ func TestOwnPINBuysNoGuessesAtAnother(t *testing.T) { // [G4]
 }
 
 func TestPersonIDIsNeverReused(t *testing.T) { // [T1]
-	r := servertest.Durable(t)
+	r := servertest.NewDurable(t)
 	desk := signedIn(t, r, servertest.Secretary)
 	if status := desk.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil); status != http.StatusNoContent {
 		t.Fatal(status)
@@ -73,7 +73,7 @@ func TestPersonIDIsNeverReused(t *testing.T) { // [T1]
 func TestNewPINEndsTheCalendarAddress(t *testing.T) { // [Z9]
 	for _, by := range []string{servertest.Delegate, servertest.Secretary} {
 		r := servertest.New(t)
-		beside := r.Beside() // the PIN is changed in another room of the installation
+		beside := r.NewSibling() // the PIN is changed in another room of the installation
 		owner, reader := signedIn(t, r, servertest.Delegate), signedIn(t, r, "")
 		var calendar, shown protocol.TaskCalendar
 		owner.call("POST", "/v1/task-calendar", nil, &calendar)
@@ -103,7 +103,7 @@ func TestNewPINEndsTheCalendarAddress(t *testing.T) { // [Z9]
 }
 
 func TestPINResetIsReportedDespiteAnEarlierSignIn(t *testing.T) { // [G7]
-	r := servertest.Durable(t)
+	r := servertest.NewDurable(t)
 	desk, d := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
 	desk.call("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{New: "860214"}, nil)
 	var session struct {

@@ -2,11 +2,11 @@ package web
 
 import "net/http"
 
-// healthReport tells how the server and its machine are: to the room's secretaries,
-// and without a session to the machine's own programs, as the metrics.
+// healthReport reports the health of the server and its host to administrators, and without a session to local
+// programs.
 func (s *Server) healthReport(_ http.ResponseWriter, r *http.Request) (int, any, error) {
 	if token(r) != "" || !onThisMachine(r) {
-		who, err := s.caller(r)
+		who, err := s.authenticate(r)
 		if err != nil {
 			return 0, nil, err
 		}
@@ -21,6 +21,6 @@ func (s *Server) healthReport(_ http.ResponseWriter, r *http.Request) (int, any,
 	if language == "" {
 		language = r.Header.Get("Accept-Language")
 	}
-	report, err := s.Health(r.Context(), s.words.language(language))
+	report, err := s.Health(r.Context(), s.translator.language(language))
 	return http.StatusOK, report, err
 }

@@ -40,7 +40,7 @@ func TestHealthReport(t *testing.T) {
 			req.Header.Set(test.header[0], test.header[1])
 		}
 		answer := httptest.NewRecorder()
-		r.Door().ServeHTTP(answer, req)
+		r.Handler().ServeHTTP(answer, req)
 		var got protocol.HealthReport
 		if err := json.Unmarshal(answer.Body.Bytes(), &got); err != nil || answer.Code != test.status || got.Version != test.language {
 			t.Errorf("%s: %d %q %v", test.name, answer.Code, got.Version, err)

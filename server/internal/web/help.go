@@ -9,10 +9,9 @@ import (
 	"phonghop/shared/discovery"
 )
 
-// helpPage says what to do where a browser does not open the room: for most
-// devices, how the room's certificate is installed, once. The reader's own
-// device comes first, the others are a tap away.
-var helpPage = pageOf("help", `{{define "steps"}}<section id="{{.System}}"><h2>{{.T (print "help." .System ".name")}}</h2>
+// helpPage explains how to make a browser trust the room, usually by installing its CA certificate once. The steps for
+// the visitor's own device come first.
+var helpPage = newPageTemplate("help", `{{define "steps"}}<section id="{{.System}}"><h2>{{.T (print "help." .System ".name")}}</h2>
 <p><a class="go" href="{{.File}}">{{.T (print "help.get." .Kind)}}</a></p>
 {{with .Steps}}<ol>{{range .}}<li>{{.}}</li>{{end}}</ol>{{end}}{{with .Last}}<p>{{.}}</p>{{end}}{{with .Command}}<pre>{{.}}</pre>{{end}}</section>{{end}}
 <body><main><h1>{{.T "help.browser"}}</h1>
@@ -29,20 +28,20 @@ var helpPage = pageOf("help", `{{define "steps"}}<section id="{{.System}}"><h2>{
 <p class="help"><a href="{{.Enter}}join">{{.T "plain.back"}}</a></p></main></body>`)
 
 type helpData struct {
-	said
-	Code        string // "": the room's certificate is known to devices already
-	Scan        string // where phones and tablets find this page; "": it is on one
-	Enter       string // the room's address, as far as this page needs it
+	pageBase
+	Code        string // "" if devices already trust the certificate
+	Scan        string // this page's URL for phones and tablets; "" if viewed on one
+	Enter       string // link to the room
 	Own, Others []helpSteps
 }
 
-// helpSteps are those of one system.
+// helpSteps holds the instructions for one operating system.
 type helpSteps struct {
-	said
+	pageBase
 	System string
 }
 
-// Steps are done in order; none where one sentence says it all.
+// Steps returns the numbered steps. It is empty if one sentence is enough.
 func (h helpSteps) Steps() []string {
 	all := strings.Split(h.T("help."+h.System+".steps"), "\n")
 	if h.Last() != "" {
@@ -51,7 +50,7 @@ func (h helpSteps) Steps() []string {
 	return all
 }
 
-// Last is the sentence before a command, or the only one.
+// Last returns the sentence before the command, or the only sentence.
 func (h helpSteps) Last() string {
 	all := strings.Split(h.T("help."+h.System+".steps"), "\n")
 	if h.Command() == "" && len(all) > 1 {
@@ -60,7 +59,7 @@ func (h helpSteps) Last() string {
 	return all[len(all)-1]
 }
 
-// File is what this system installs.
+// File returns the path of the file to install.
 func (h helpSteps) File() string {
 	if h.Kind() == "profile" {
 		return "/phonghop.mobileconfig"
@@ -68,7 +67,7 @@ func (h helpSteps) File() string {
 	return "/authority.pem"
 }
 
-// Kind is "profile" where the system has a way of its own for it.
+// Kind returns "profile" for systems that install a configuration profile, otherwise "file".
 func (h helpSteps) Kind() string {
 	if h.System == "ipad" {
 		return "profile"
@@ -76,10 +75,10 @@ func (h helpSteps) Kind() string {
 	return "file"
 }
 
-// helpSystems are those with steps of their own.
+// helpSystems lists the systems that have instructions.
 var helpSystems = []string{"android", "ipad", "windows", "macos", "linux", "firefox"}
 
-// Command is what does the same in a terminal, "" where there is nothing.
+// Command returns the equivalent terminal command, or "".
 func (h helpSteps) Command() string {
 	return map[string]string{
 		"windows": `certutil -addstore Root phonghop.crt`,
@@ -89,56 +88,56 @@ func (h helpSteps) Command() string {
 }
 
 func (s *Server) help(w http.ResponseWriter, r *http.Request) {
-	limitTime(w, bodyWithin, answerWithin)
-	data := helpData{said: s.saidIn(r), Enter: "/"}
-	if r.TLS == nil && !data.Open && typedHost.MatchString(r.Host) {
+	setDeadlines(w, bodyTimeout, responseTimeout)
+	data := helpData{pageBase: s.pageBaseFor(r), Enter: "/"}
+	if r.TLS == nil && !data.Open && hostPortPattern.MatchString(r.Host) {
 		data.Enter = "https://" + r.Host + "/"
 	}
 	if s.Authority != nil {
-		own := ownSystems(r.UserAgent())
+		own := guessSystems(r.UserAgent())
 		for _, system := range own {
-			data.Own = append(data.Own, helpSteps{data.said, system})
+			data.Own = append(data.Own, helpSteps{data.pageBase, system})
 		}
 		for _, system := range helpSystems {
 			if !slices.Contains(own, system) {
-				data.Others = append(data.Others, helpSteps{data.said, system})
+				data.Others = append(data.Others, helpSteps{data.pageBase, system})
 			}
 		}
 		data.Code = s.Code
 		if !slices.Contains(own, "android") && !strings.Contains(r.UserAgent(), "Mobile") {
-			data.Scan = s.unwarned(r)
+			data.Scan = s.helpURL(r)
 		}
 	}
-	s.show(w, r, http.StatusOK, helpPage, data)
+	s.renderPage(w, r, http.StatusOK, helpPage, data)
 }
 
-// helpCode is a QR code of the help page.
-func (s *Server) helpCode(w http.ResponseWriter, r *http.Request) {
-	limitTime(w, bodyWithin, answerWithin)
-	png, err := discovery.QRPNG(s.unwarned(r), 8)
+// helpQRCode serves a QR code that links to the help page.
+func (s *Server) helpQRCode(w http.ResponseWriter, r *http.Request) {
+	setDeadlines(w, bodyTimeout, responseTimeout)
+	png, err := discovery.QRPNG(s.helpURL(r), 8)
 	if err != nil {
-		s.fail(w, r, err)
+		s.writeError(w, r, err)
 		return
 	}
 	w.Header().Set("Content-Type", "image/png")
-	_, _ = w.Write(png) //nolint:gosec // a picture, sent as one
+	_, _ = w.Write(png) //nolint:gosec // a PNG, sent with that content type
 }
 
-// unwarned is where other devices find the help page without being warned of
-// what it is about.
-func (s *Server) unwarned(r *http.Request) string {
+// helpURL returns the URL at which other devices can open the help page without a certificate warning.
+func (s *Server) helpURL(r *http.Request) string {
 	if viaTrustedProxy(r) { // its port speaks only TLS
-		return "https://" + s.outside(r) + "/help"
+		return "https://" + s.externalAddress(r) + "/help"
 	}
-	return "http://" + s.outside(r) + "/help"
+	return "http://" + s.externalAddress(r) + "/help"
 }
 
-// outside is where other devices reach the room, as host:port.
-func (s *Server) outside(r *http.Request) string { return cmp.Or(s.elsewhere(r), r.Host) }
+// externalAddress returns the host:port at which other devices reach the room.
+func (s *Server) externalAddress(r *http.Request) string {
+	return cmp.Or(s.advertisedAddress(r), r.Host)
+}
 
-// ownSystems are those that a browser may run on, as far as it tells: an iPad
-// says that it is a Mac.
-func ownSystems(agent string) []string {
+// guessSystems returns the systems that a User-Agent may stand for. An iPad identifies as a Mac.
+func guessSystems(agent string) []string {
 	for _, mark := range []struct {
 		in      string
 		systems []string
@@ -158,11 +157,9 @@ func ownSystems(agent string) []string {
 	return helpSystems
 }
 
-// BeforeTrust says whether a request is for what a browser needs before it
-// trusts the room: to be answered without encryption, too, since a browser
-// that is sent to the encrypted port warns of the very thing that this is about.
-// All of it is public. Who stands in the middle can change it, as he can where
-// the browser's warning is passed by hand.
-func BeforeTrust(r *http.Request) bool {
+// IsTrustBootstrap reports whether r asks for something that a browser needs before it trusts the room's CA. Such
+// requests are also served over plain HTTP, to avoid the certificate warning. The content is public. A man in the
+// middle could alter it, just as when a user clicks through that warning.
+func IsTrustBootstrap(r *http.Request) bool {
 	return r.Method == http.MethodGet && slices.Contains([]string{"/help", "/help.png", "/phonghop.mobileconfig", "/authority.pem"}, r.URL.Path)
 }

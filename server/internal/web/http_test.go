@@ -42,7 +42,7 @@ func TestOpenRoutes(t *testing.T) {
 	}
 }
 
-func TestNobodyWithoutSession(t *testing.T) {
+func TestRoutesRequireSession(t *testing.T) {
 	r := servertest.New(t)
 	d := signedIn(t, r, "")
 	for _, token := range []string{"", "x", strings.Repeat("A", 43), strings.Repeat("é", 500)} {
@@ -180,11 +180,11 @@ func TestPeople(t *testing.T) {
 // sessions could not be kept.
 func TestRemovedPersonIsOutAtOnce(t *testing.T) { // [G5]
 	r := servertest.New(t)
-	prepared(t, r)
+	prepareMeeting(t, r)
 	desk, delegate := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Delegate)
 	s := delegate.connect(protocol.Position{Stream: protocol.MeetingStream("m1")})
 	s.until(protocol.TypeStream)
-	r.Secrets().FailNext(room.ErrFull)
+	r.AccountStore().FailNext(room.ErrFull)
 	desk.refused("DELETE", "/v1/people/"+servertest.Delegate, nil, http.StatusInsufficientStorage, protocol.CodeStorageFull)
 	if code := s.closed(); code != protocol.CloseSignIn {
 		t.Errorf("the socket was closed with %d", code)
@@ -196,27 +196,26 @@ func TestRemovedPersonIsOutAtOnce(t *testing.T) { // [G5]
 	delegate.refused("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}}, 401, protocol.CodeWrongPIN)
 }
 
-// timed is a writer that remembers the deadlines it was given.
-type timed struct {
+// deadlineRecorder is a writer that remembers the deadlines it was given.
+type deadlineRecorder struct {
 	*httptest.ResponseRecorder
 	read, write time.Time
 }
 
-func (w *timed) SetReadDeadline(at time.Time) error  { w.read = at; return nil }
-func (w *timed) SetWriteDeadline(at time.Time) error { w.write = at; return nil }
+func (w *deadlineRecorder) SetReadDeadline(at time.Time) error  { w.read = at; return nil }
+func (w *deadlineRecorder) SetWriteDeadline(at time.Time) error { w.write = at; return nil }
 
-// Over HTTP/1.1 a request's context ends with its time for reading, also when
-// nothing comes in: what takes longer has to have longer.
-func TestAnswersHaveTheirTime(t *testing.T) {
+// Over HTTP/1.1 the request context ends at the read deadline, so slow routes need a longer one.
+func TestSlowRoutesExtendDeadlines(t *testing.T) {
 	r := servertest.New(t)
-	_, open, _ := prepared(t, r)
+	_, open, _ := prepareMeeting(t, r)
 	d := signedIn(t, r, servertest.Delegate)
 	for path, least := range map[string]time.Duration{"/info": 40 * time.Second, "/pages/1?width=800": 30 * time.Second, "/annotated?layer=mine": 2 * time.Minute} {
-		w := &timed{ResponseRecorder: httptest.NewRecorder()}
+		w := &deadlineRecorder{ResponseRecorder: httptest.NewRecorder()}
 		req := httptest.NewRequest("GET", "/v1/meetings/m1/items/open/documents/"+open+path, nil)
 		req.Header.Set("Authorization", "Bearer "+d.token)
 		began := time.Now()
-		r.Door().ServeHTTP(w, req)
+		r.Handler().ServeHTTP(w, req)
 		if w.Code != http.StatusOK || w.read.Sub(began) < least {
 			t.Errorf("%s: %d, read within %s, written within %s", path, w.Code, w.read.Sub(began), w.write.Sub(began))
 		}
@@ -252,7 +251,7 @@ func TestBadBodies(t *testing.T) {
 
 func TestDocuments(t *testing.T) {
 	r := servertest.New(t)
-	secretary, open, closed := prepared(t, r)
+	secretary, open, closed := prepareMeeting(t, r)
 	delegate := signedIn(t, r, servertest.Delegate)
 	base := "/v1/meetings/" + theMeeting + "/items/open/documents/" + open
 
@@ -346,7 +345,7 @@ func TestUpload(t *testing.T) {
 
 func TestCommandTwice(t *testing.T) {
 	r := servertest.New(t)
-	prepared(t, r)
+	prepareMeeting(t, r)
 	chair := signedIn(t, r, servertest.Chair)
 	req := protocol.CommandRequest{Client: "c", Command: "open-1", Body: encoded(t, meeting.OpenSitting{})}
 	var first, second protocol.CommandResponse

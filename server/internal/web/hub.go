@@ -8,41 +8,40 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Bounds of one person, over all sockets. They are far above what anybody has
-// in hand, and low enough that one account cannot take the room's places, nor
-// the server's memory by asking for much and reading nothing.
+// Limits per person across all their connections. They are far above normal use, and keep one account from exhausting
+// connections or memory.
 const (
 	maxSocketsPerPerson = 50
-	maxWaiting          = 8 * protocol.MaxServerMessage // bytes of messages for this person alone that wait to be sent
+	maxQueuedBytes      = 8 * protocol.MaxServerMessage // of unshared messages waiting to be sent
 )
 
-// share is what a person takes of the server.
-type share struct {
-	sockets int // guarded by the hub
-	waiting atomic.Int64
+// personQuota tracks one person's resource use.
+type personQuota struct {
+	sockets     int // guarded by the hub
+	queuedBytes atomic.Int64
 }
 
-// hub knows the open sockets.
+// hub tracks the open WebSocket connections.
 type hub struct {
-	most    int
-	wait    sync.WaitGroup
-	senders senders
+	maxConns int
+	wg       sync.WaitGroup
+	senders  senderPool
 
 	mu       sync.Mutex
 	closed   bool
 	conns    map[*conn]struct{}
-	byPerson map[string]*share
+	byPerson map[string]*personQuota
 	byClient map[clientKey]*conn
 }
 
-// clientKey names a client program that somebody has signed in with.
+// clientKey identifies one client program of a person.
 type clientKey struct{ person, client string }
 
 func newHub(most int) *hub {
-	return &hub{most: most, conns: map[*conn]struct{}{}, byPerson: map[string]*share{}, byClient: map[clientKey]*conn{}}
+	return &hub{maxConns: most, conns: map[*conn]struct{}{}, byPerson: map[string]*personQuota{}, byClient: map[clientKey]*conn{}}
 }
 
-// join adds a socket. code is 0, or the close code that it gets instead.
+// join adds a connection. It returns 0, or the close code to reject it with.
 func (h *hub) join(c *conn) (code int) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -50,40 +49,38 @@ func (h *hub) join(c *conn) (code int) {
 	switch {
 	case h.closed:
 		return protocol.CloseRestart
-	case len(h.conns) >= h.most || mine != nil && mine.sockets >= maxSocketsPerPerson:
+	case len(h.conns) >= h.maxConns || mine != nil && mine.sockets >= maxSocketsPerPerson:
 		return protocol.CloseBusy
 	case mine == nil:
-		mine = &share{}
+		mine = &personQuota{}
 		h.byPerson[c.person] = mine
 	}
 	h.conns[c] = struct{}{}
 	mine.sockets++
-	c.share, c.senders = mine, &h.senders
-	h.wait.Add(1)
+	c.quota, c.senders = mine, &h.senders
+	h.wg.Add(1)
 	return 0
 }
 
-// leave takes a socket off when nothing is delivered to it any more.
+// leave removes a connection. Nothing may be delivered to it afterwards.
 func (h *hub) leave(c *conn) {
 	h.mu.Lock()
 	delete(h.conns, c)
-	c.share.waiting.Add(-c.waiting.Swap(0))
-	if c.share.sockets--; c.share.sockets == 0 {
+	c.quota.queuedBytes.Add(-c.queuedBytes.Swap(0))
+	if c.quota.sockets--; c.quota.sockets == 0 {
 		delete(h.byPerson, c.person)
 	}
 	if k := (clientKey{c.person, c.client}); h.byClient[k] == c {
 		delete(h.byClient, k)
 	}
 	h.mu.Unlock()
-	close(c.gone)
-	h.wait.Done()
+	close(c.released)
+	h.wg.Done()
 }
 
-// greet notes which client a socket is of. An older socket of the same client
-// is torn already, though nobody has told us: it is ended, and when greet
-// returns nothing that was sent over it will be carried out any more, so that
-// the client's commands have one order.
-func (h *hub) greet(ctx context.Context, c *conn, client string) error {
+// registerClient associates a connection with its client ID. It closes any older connection of that client and waits
+// for it to end, which keeps the client's commands in order.
+func (h *hub) registerClient(ctx context.Context, c *conn, client string) error {
 	h.mu.Lock()
 	k := clientKey{c.person, client}
 	older := h.byClient[k]
@@ -92,16 +89,16 @@ func (h *hub) greet(ctx context.Context, c *conn, client string) error {
 	if older == nil {
 		return nil
 	}
-	older.end(protocol.CloseReplaced)
+	older.closeWith(protocol.CloseReplaced)
 	select {
-	case <-older.gone:
+	case <-older.released:
 		return nil
 	case <-ctx.Done():
 		return ctx.Err()
 	}
 }
 
-// sessions are the sign-ins that have a socket open.
+// sessions returns the IDs of the sessions with an open connection.
 func (h *hub) sessions() map[string]bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -112,40 +109,40 @@ func (h *hub) sessions() map[string]bool {
 	return out
 }
 
-func (h *hub) open() int {
+func (h *hub) count() int {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return len(h.conns)
 }
 
-// revoke ends the sockets of a session that has ended.
+// revoke closes the connections of an ended session.
 func (h *hub) revoke(session string) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for c := range h.conns {
 		if c.session == session {
-			c.end(protocol.CloseSignIn)
+			c.closeWith(protocol.CloseSignIn)
 		}
 	}
 }
 
-// expel ends the sockets of somebody who is not of the room any more.
-func (h *hub) expel(person string) {
+// disconnectPerson closes the connections of a person removed from the roster.
+func (h *hub) disconnectPerson(person string) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for c := range h.conns {
 		if c.person == person {
-			c.end(protocol.CloseSignIn)
+			c.closeWith(protocol.CloseSignIn)
 		}
 	}
 }
 
-// restart lets all clients come again, as after a restart of the server.
-func (h *hub) restart() {
+// disconnectAll makes all clients reconnect, as after a server restart.
+func (h *hub) disconnectAll() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for c := range h.conns {
-		c.end(protocol.CloseRestart)
+		c.closeWith(protocol.CloseRestart)
 	}
 }
 
@@ -153,11 +150,11 @@ func (h *hub) close(ctx context.Context) error {
 	h.mu.Lock()
 	h.closed = true
 	for c := range h.conns {
-		c.end(protocol.CloseRestart)
+		c.closeWith(protocol.CloseRestart)
 	}
 	h.mu.Unlock()
 	done := make(chan struct{})
-	go func() { h.wait.Wait(); close(done) }()
+	go func() { h.wg.Wait(); close(done) }()
 	select {
 	case <-done:
 		return nil
@@ -167,4 +164,4 @@ func (h *hub) close(ctx context.Context) error {
 }
 
 // OpenSockets returns the number of open WebSocket connections.
-func (s *Server) OpenSockets() int { return s.hub.open() }
+func (s *Server) OpenSockets() int { return s.hub.count() }

@@ -16,12 +16,12 @@ import (
 	"phonghop/shared/workday"
 )
 
-// contacts tells the room's secretaries how people are reached.
+// contacts returns everyone's contact details to administrators.
 func (s *Server) contacts(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
 	if !who.person.Admin {
 		return 0, nil, errNotAllowed
 	}
-	all, err := s.Letters.Store.Contacts(r.Context())
+	all, err := s.Mail.Store.Contacts(r.Context())
 	return http.StatusOK, protocol.Contacts{Contacts: all}, err
 }
 
@@ -29,84 +29,84 @@ func (s *Server) setContact(w http.ResponseWriter, r *http.Request, who caller) 
 	if !who.person.Admin {
 		return 0, nil, errNotAllowed
 	}
-	body, err := read[roster.Contact](w, r)
+	body, err := readJSON[roster.Contact](w, r)
 	if err != nil {
 		return 0, nil, err
 	}
 	person := roster.PersonID(r.PathValue("person"))
-	if _, ok := s.Hall.Lobby().State().People[person]; !ok {
+	if _, ok := s.Registry.Roster().State().People[person]; !ok {
 		return 0, nil, errNotFound
 	}
 	if body, err = body.Normalize(); err != nil {
 		return 0, nil, err
 	}
-	if err := s.ours(r, person); err != nil {
+	if err := s.requireHomeRoom(r, person); err != nil {
 		return 0, nil, err
 	}
-	return http.StatusOK, body, s.Letters.Store.SetContact(r.Context(), person, body)
+	return http.StatusOK, body, s.Mail.Store.SetContact(r.Context(), person, body)
 }
 
-// paperSession is what a meeting's papers are written from.
-func (s *Server) paperSession(state meeting.State) report.MeetingData {
-	room := s.Hall.Lobby().State()
+// reportSession returns the input for a meeting's generated documents.
+func (s *Server) reportSession(state meeting.State) report.MeetingData {
+	room := s.Registry.Roster().State()
 	recipients, own := room.Lists[roster.ListRecipients]
 	if !own {
 		recipients = lists.Recipients()
 	}
-	return report.MeetingData{Room: room.Name, Issuers: room.Lists[roster.ListIssuers], Recipients: recipients, Meeting: state, Zone: workday.Zone, Translate: s.words.say}
+	return report.MeetingData{Room: room.Name, Issuers: room.Lists[roster.ListIssuers], Recipients: recipients, Meeting: state, Zone: workday.Zone, Translate: s.translator.formatVietnamese}
 }
 
-// correspondence is a meeting with what those outside the room know of it.
-type correspondence struct {
+// invitationState is a meeting with the invitation emails sent for it so far.
+type invitationState struct {
 	invite.Invitation
 	people   []invite.Status
-	letters  []outbox.Delivery
+	emails   []outbox.Delivery
 	contacts map[roster.PersonID]roster.Contact
 }
 
-// correspondence is for the meeting's secretaries.
-func (s *Server) correspondence(r *http.Request, who caller) (c correspondence, err error) {
+// loadInvitationState loads the invitation state. The caller must be a secretary of the meeting.
+func (s *Server) loadInvitationState(r *http.Request, who caller) (c invitationState, err error) {
 	id := r.PathValue("meeting")
-	state, err := s.seen(r.Context(), who, id)
+	state, err := s.visibleMeeting(r.Context(), who, id)
 	if err != nil {
 		return c, err
 	}
 	if !state.People[who.person.ID].Has(meeting.Secretary) {
 		return c, errNotAllowed
 	}
-	if c.letters, err = s.Letters.Deliveries(r.Context(), id); err != nil {
+	if c.emails, err = s.Mail.Deliveries(r.Context(), id); err != nil {
 		return c, err
 	}
-	if c.contacts, err = s.Letters.Store.Contacts(r.Context()); err != nil {
+	if c.contacts, err = s.Mail.Store.Contacts(r.Context()); err != nil {
 		return c, err
 	}
-	byHand, err := s.invitationWords(r, state, who)
+	edits, err := s.invitationEdits(r, state, who)
 	if err != nil {
 		return c, err
 	}
-	c.Invitation = invite.Invitation{Data: s.paperSession(state), Edits: byHand, Meeting: id, At: s.Now()}
-	if c.people, c.Previous, err = invite.Statuses(state, c.contacts, c.letters); err != nil {
+	c.Invitation = invite.Invitation{Data: s.reportSession(state), Edits: edits, Meeting: id, At: s.Now()}
+	if c.people, c.Previous, err = invite.Statuses(state, c.contacts, c.emails); err != nil {
 		return c, err
 	}
 	c.Revision = c.Previous.Next(state.Description, false)
 	return c, nil
 }
 
-// invitations tells who was invited by mail, and who was not and why.
+// invitations reports who was invited by email, and why others were not.
 func (s *Server) invitations(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	c, err := s.correspondence(r, who)
+	c, err := s.loadInvitationState(r, who)
 	if err != nil {
 		return 0, nil, err
 	}
-	return http.StatusOK, s.invited(c), nil
+	return http.StatusOK, s.invitationStatus(c), nil
 }
 
-func (s *Server) invited(c correspondence) protocol.Invitations {
+func (s *Server) invitationStatus(c invitationState) protocol.Invitations {
 	said := c.Invitation
-	if c.Previous.Cancelled { // that is what is to be told, until somebody invites again
+	if c.Previous.Cancelled { // show the cancellation until new invitations are sent
 		said.Revision = c.Previous
 	}
-	out := protocol.Invitations{Mail: s.Letters.Enabled(), Withdrawn: c.Previous.Cancelled, Text: said.ShortText(), People: []protocol.Invitee{}}
+	out := protocol.Invitations{Mail: s.Mail.Enabled(), Withdrawn: c.Previous.Cancelled, Text: said.ShortText(), People: []protocol.Invitee{}}
 	for _, p := range c.people {
 		if p.NeedsEmail(c.Revision) {
 			out.Due++
@@ -124,53 +124,52 @@ func (s *Server) invited(c correspondence) protocol.Invitations {
 	return out
 }
 
-// sendInvitations has letters sent. They are kept when it answers, and leave by
-// themselves.
+// sendInvitations queues invitation emails. They are durable when it responds, and are sent in the background.
 func (s *Server) sendInvitations(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	body, err := read[protocol.SendInvitations](w, r)
+	body, err := readJSON[protocol.SendInvitations](w, r)
 	if err != nil {
 		return 0, nil, err
 	}
-	done, err := s.writing(r) // also keeps two secretaries from inviting twice
+	done, err := s.acquireDocSlot(r) // also keeps two secretaries from inviting twice
 	if err != nil {
 		return 0, nil, err
 	}
 	defer done()
-	c, err := s.correspondence(r, who)
+	c, err := s.loadInvitationState(r, who)
 	if err != nil {
 		return 0, nil, err
 	}
 	switch phase := c.Data.Meeting.Phase; {
-	case !s.Letters.Enabled():
-		return 0, nil, trouble(http.StatusConflict, string(meeting.BadState), "mail")
+	case !s.Mail.Enabled():
+		return 0, nil, newProblem(http.StatusConflict, string(meeting.BadState), "mail")
 	case phase == meeting.Draft, phase == meeting.Closed:
-		return 0, nil, trouble(http.StatusConflict, string(meeting.BadState), string(phase))
+		return 0, nil, newProblem(http.StatusConflict, string(meeting.BadState), string(phase))
 	case !text.ValidID(body.ID):
 		return 0, nil, invalid("id")
-	case slices.ContainsFunc(c.letters, func(l outbox.Delivery) bool { return l.Mailing == body.ID }):
-		return http.StatusOK, s.invited(c), nil // the same wish, sent again
+	case slices.ContainsFunc(c.emails, func(l outbox.Delivery) bool { return l.Mailing == body.ID }):
+		return http.StatusOK, s.invitationStatus(c), nil // a retry of the same request
 	}
 	if body.Withdraw {
 		c.Revision = c.Previous.Next(c.Data.Meeting.Description, true)
 	}
-	to, err := c.chosen(body.People)
+	to, err := c.recipients(body.People)
 	if err != nil {
 		return 0, nil, err
 	}
 	if len(to) > 0 {
-		m, err := c.Mailing(body.ID, s.Letters.From, to)
+		m, err := c.Mailing(body.ID, s.Mail.From, to)
 		if err != nil {
 			return 0, nil, err
 		}
-		if err := s.Letters.Send(r.Context(), m); err != nil {
+		if err := s.Mail.Send(r.Context(), m); err != nil {
 			return 0, nil, err
 		}
 	}
 	return s.invitations(w, r, who)
 }
 
-// chosen are those who are to be written to: some, or all who do not know yet.
-func (c correspondence) chosen(some []roster.PersonID) (to []invite.Status, err error) {
+// recipients returns the people in some, or, if some is empty, everyone who lacks the current invitation.
+func (c invitationState) recipients(some []roster.PersonID) (to []invite.Status, err error) {
 	for _, p := range c.people {
 		if len(some) == 0 && p.NeedsEmail(c.Revision) || slices.Contains(some, p.Person) && p.AddressFor(c.Revision) != "" {
 			to = append(to, p)
@@ -184,9 +183,9 @@ func (c correspondence) chosen(some []roster.PersonID) (to []invite.Status, err 
 	return to, nil
 }
 
-// phones is the list by which a meeting's secretaries call people.
-func (s *Server) phones(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	c, err := s.correspondence(r, who)
+// phoneList sends the participants' phone list to the meeting's secretaries.
+func (s *Server) phoneList(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
+	c, err := s.loadInvitationState(r, who)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -194,22 +193,22 @@ func (s *Server) phones(w http.ResponseWriter, r *http.Request, who caller) (int
 	if err := (report.ContactList{Meeting: c.Data.Meeting, Contacts: c.contacts}).XLSX(&out); err != nil {
 		return 0, nil, err
 	}
-	sendPaper(w, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "Danh bạ đại biểu.xlsx", out.Bytes())
+	sendDownload(w, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "Danh bạ đại biểu.xlsx", out.Bytes())
 	return 0, nil, nil
 }
 
-// calendar is the meeting as an entry for calendars, for all who take part.
+// calendar sends the meeting as an iCalendar file to its participants.
 func (s *Server) calendar(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
 	id := r.PathValue("meeting")
 	state, err := s.meetingOf(r, who, id)
 	if err != nil {
 		return 0, nil, err
 	}
-	letters, err := s.Letters.Store.Deliveries(r.Context(), id)
+	letters, err := s.Mail.Store.Deliveries(r.Context(), id)
 	if err != nil {
 		return 0, nil, err
 	}
-	o := invite.Invitation{Data: s.paperSession(state), Meeting: id, At: s.Now()}
+	o := invite.Invitation{Data: s.reportSession(state), Meeting: id, At: s.Now()}
 	if _, o.Previous, err = invite.Statuses(state, nil, letters); err != nil {
 		return 0, nil, err
 	}
@@ -219,8 +218,8 @@ func (s *Server) calendar(w http.ResponseWriter, r *http.Request, who caller) (i
 		return 0, nil, err
 	}
 	if entry == nil {
-		return 0, nil, trouble(http.StatusConflict, string(meeting.BadState), "starts")
+		return 0, nil, newProblem(http.StatusConflict, string(meeting.BadState), "starts")
 	}
-	sendPaper(w, "text/calendar; charset=utf-8", "Lịch họp.ics", entry)
+	sendDownload(w, "text/calendar; charset=utf-8", "Lịch họp.ics", entry)
 	return 0, nil, nil
 }

@@ -16,9 +16,8 @@ import (
 	"phonghop/shared/roster"
 )
 
-// correspondent is a secretary with a published meeting, and people with and
-// without addresses.
-func correspondent(t *testing.T, r *servertest.Room) *device {
+// setUpInvitations is a secretary with a published meeting, and people with and without addresses.
+func setUpInvitations(t *testing.T, r *servertest.Room) *device {
 	t.Helper()
 	d := signedIn(t, r, servertest.Secretary)
 	d.command(theMeeting, meeting.Create{Description: plannedFor(8)})
@@ -41,8 +40,8 @@ func plannedFor(hour int) meeting.Description {
 
 const invitationsPath = "/v1/meetings/" + theMeeting + "/invitations"
 
-// patience is only used up where a test fails.
-const patience = 90 * time.Second
+// waitTimeout is only used up where a test fails.
+const waitTimeout = 90 * time.Second
 
 // sendNow asks for letters, and waits until each has left or was refused.
 func sendNow(t *testing.T, d *device, body protocol.SendInvitations) (out protocol.Invitations) {
@@ -50,7 +49,7 @@ func sendNow(t *testing.T, d *device, body protocol.SendInvitations) (out protoc
 	if status := d.call("POST", invitationsPath, body, &out); status != http.StatusOK {
 		t.Fatalf("%+v: %d", body, status)
 	}
-	for deadline := time.Now().Add(patience); time.Now().Before(deadline); time.Sleep(5 * time.Millisecond) {
+	for deadline := time.Now().Add(waitTimeout); time.Now().Before(deadline); time.Sleep(5 * time.Millisecond) {
 		if !slices.ContainsFunc(out.People, func(p protocol.Invitee) bool { return p.State == protocol.EmailQueued }) {
 			return out
 		}
@@ -74,10 +73,10 @@ func states(i protocol.Invitations) string {
 
 // From the first letter over a wrong address and a change of time to the end:
 // everybody has what he must know, once.
-func TestInvitationsLeaveTheRoom(t *testing.T) { // [H33] [H34]
+func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 	r := servertest.New(t)
 	r.Mail.RcptReplies = map[string]string{"ngan@hailam.gov.vn": "550 5.1.1 no such user"}
-	d := correspondent(t, r)
+	d := setUpInvitations(t, r)
 	d.refused("POST", invitationsPath, protocol.SendInvitations{ID: "s0"}, http.StatusConflict, string(meeting.BadState))
 	d.command(theMeeting, meeting.Publish{})
 	var before protocol.Invitations
@@ -135,7 +134,7 @@ func TestInvitationsWithoutMail(t *testing.T) { // [H34] [H35]
 	r.Stop()
 	r.WithoutMail = true
 	r.Start()
-	d := correspondent(t, r)
+	d := setUpInvitations(t, r)
 	d.command(theMeeting, meeting.Publish{})
 	d.refused("POST", invitationsPath, protocol.SendInvitations{ID: "s1"}, http.StatusConflict, string(meeting.BadState))
 	var got protocol.Invitations
@@ -155,7 +154,7 @@ func TestInvitationsWithoutMail(t *testing.T) { // [H34] [H35]
 // Nobody finds an address where people are shown to all, and none outlives its person.
 func TestContactsAreForSecretaries(t *testing.T) { // [H33]
 	r := servertest.New(t)
-	d := correspondent(t, r)
+	d := setUpInvitations(t, r)
 	resp := d.do("GET", "/v1/room", nil, nil)
 	data, err := io.ReadAll(resp.Body)
 	_ = resp.Body.Close()

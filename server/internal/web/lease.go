@@ -25,7 +25,7 @@ const leaseWait = 2 * time.Second
 
 var (
 	errLeaseExpired = &problem{http.StatusServiceUnavailable, protocol.Problem{Code: protocol.CodeUnavailable, What: "this node cannot reach the database", RetryAfter: 1}}
-	errMisdirected  = trouble(http.StatusMisdirectedRequest, protocol.CodeUnavailable, "this connection belongs to another host name")
+	errMisdirected  = newProblem(http.StatusMisdirectedRequest, protocol.CodeUnavailable, "this connection belongs to another host name")
 )
 
 // servedWithoutLease reports whether a route's response cannot be stale: documents are
@@ -37,8 +37,8 @@ func servedWithoutLease(pattern string) bool {
 	return pattern == "GET /{$}" || pattern == "GET /client/{file}" || pattern == "GET /metrics"
 }
 
-// leased rejects requests for another room, and requests for state that may be stale.
-func (s *Server) leased(mux *http.ServeMux) http.Handler {
+// requireLease rejects requests for another room, and requests for state that may be stale.
+func (s *Server) requireLease(mux *http.ServeMux) http.Handler {
 	if s.Lease == nil {
 		return mux
 	}
@@ -47,7 +47,7 @@ func (s *Server) leased(mux *http.ServeMux) http.Handler {
 		switch {
 		case s.Misdirected != nil && s.Misdirected(r):
 			w.Header().Set("Connection", "close")
-			s.fail(w, r, errMisdirected)
+			s.writeError(w, r, errMisdirected)
 		case servedWithoutLease(r.Pattern):
 			mux.ServeHTTP(w, r)
 		case waitForLease(r.Context(), s.Lease):
@@ -57,7 +57,7 @@ func (s *Server) leased(mux *http.ServeMux) http.Handler {
 		case r.Pattern == "GET /v1/socket":
 			panic(http.ErrAbortHandler) // after a 503, clients would back off for up to 5 s
 		default:
-			s.fail(w, r, errLeaseExpired)
+			s.writeError(w, r, errLeaseExpired)
 		}
 	})
 }

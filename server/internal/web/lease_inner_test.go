@@ -26,5 +26,5 @@ func TestLeaseExpiresDuringRequest(t *testing.T) {
 			t.Errorf("the client gets %q, %v", w.Body, err)
 		}
 	}()
-	(&Server{Config: Config{Lease: lease}}).leased(mux).ServeHTTP(w, httptest.NewRequestWithContext(t.Context(), "GET", "/state", nil))
+	(&Server{Config: Config{Lease: lease}}).requireLease(mux).ServeHTTP(w, httptest.NewRequestWithContext(t.Context(), "GET", "/state", nil))
 }

@@ -11,19 +11,18 @@ import (
 	"phonghop/shared/text"
 )
 
-// commandWithin bounds the wait for a command's answer; the client sends it
-// again, under the same id, when it has passed.
-const commandWithin = 15 * time.Second
+// commandTimeout limits the wait for a command's result. After it, the client retries with the same ID.
+const commandTimeout = 15 * time.Second
 
 func (s *Server) meetings(_ http.ResponseWriter, _ *http.Request, who caller) (int, any, error) {
-	out := protocol.Meetings{Meetings: s.Hall.Meetings(who.id()), SubmissionRequests: s.Hall.ToHandIn(who.id()), Epoch: s.Hall.Epoch().Name()}
+	out := protocol.Meetings{Meetings: s.Registry.Meetings(who.id()), SubmissionRequests: s.Registry.SubmissionRequests(who.id()), Epoch: s.Registry.Epoch().Name()}
 	if s.Directory != nil {
-		out.OtherRooms = s.Directory.Elsewhere(who.person.ID)
+		out.OtherRooms = s.Directory.RemoteMeetings(who.person.ID)
 	}
 	if who.person.Admin {
-		out.TakeoverCandidates = s.Hall.Others(who.id())
-		if s.Upkeep != nil {
-			out.Maintenance = s.Upkeep()
+		out.TakeoverCandidates = s.Registry.OtherMeetings(who.id())
+		if s.Alerts != nil {
+			out.Maintenance = s.Alerts()
 		}
 		out.Maintenance = s.withGuessing(out.Maintenance)
 	}
@@ -31,7 +30,7 @@ func (s *Server) meetings(_ http.ResponseWriter, _ *http.Request, who caller) (i
 }
 
 func (s *Server) meetingView(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	streams, err := s.Hall.View(r.Context(), who.id(), r.PathValue("meeting"))
+	streams, err := s.Registry.View(r.Context(), who.id(), r.PathValue("meeting"))
 	if err != nil {
 		return 0, nil, err
 	}
@@ -42,23 +41,23 @@ func (s *Server) meetingView(_ http.ResponseWriter, r *http.Request, who caller)
 }
 
 func (s *Server) command(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	body, err := read[protocol.CommandRequest](w, r)
+	body, err := readJSON[protocol.CommandRequest](w, r)
 	if err != nil {
 		return 0, nil, err
 	}
 	if !text.ValidID(body.Client) || !text.ValidID(body.Command) {
 		return 0, nil, invalid("client, command")
 	}
-	wish, err := meeting.DecodeCommand(body.Body)
+	cmd, err := meeting.DecodeCommand(body.Body)
 	if err != nil {
 		return 0, nil, err
 	}
-	ctx, cancel := context.WithTimeout(r.Context(), commandWithin)
+	ctx, cancel := context.WithTimeout(r.Context(), commandTimeout)
 	defer cancel()
 	res, err := s.submit(ctx, r.PathValue("meeting"), room.Command{
-		Key:   room.Key{Person: who.id(), Client: body.Client, Command: body.Command},
-		Actor: meeting.Actor{Person: who.person.ID},
-		Wish:  wish,
+		Key:     room.CommandKey{Person: who.id(), Client: body.Client, Command: body.Command},
+		Actor:   meeting.Actor{Person: who.person.ID},
+		Payload: cmd,
 	})
 	if err != nil {
 		return 0, nil, err
@@ -66,18 +65,17 @@ func (s *Server) command(w http.ResponseWriter, r *http.Request, who caller) (in
 	return http.StatusOK, protocol.CommandResponse{Positions: res.Positions}, nil
 }
 
-// submit gives a command and waits until it is durable. What was refused is
-// an error.
+// submit executes a command and waits until it is durable. A refusal is returned as an error.
 func (s *Server) submit(ctx context.Context, id string, c room.Command) (room.Result, error) {
 	answered := make(chan room.Result, 1)
-	c.Answer = func(res room.Result) { answered <- res }
-	if err := s.Hall.Submit(ctx, id, c); err != nil {
+	c.OnResult = func(res room.Result) { answered <- res }
+	if err := s.Registry.Submit(ctx, id, c); err != nil {
 		return room.Result{}, err
 	}
 	select {
 	case res := <-answered:
 		if res.Code != "" {
-			return res, trouble(statusOf(res.Code), res.Code, res.What)
+			return res, newProblem(statusOf(res.Code), res.Code, res.What)
 		}
 		return res, nil
 	case <-ctx.Done():

@@ -14,7 +14,7 @@ import (
 )
 
 // ask sends out an opinion in writing.
-func (h *hall) ask(id meeting.VoteID) {
+func (h *voteFixture) ask(id meeting.VoteID) {
 	h.t.Helper()
 	plan, _ := meeting.VoteTemplate(meeting.TemplateOpinion)
 	plan.Question = "Cho ý kiến dự thảo Quyết định?"
@@ -35,8 +35,8 @@ func (d *device) pdf(path string) []byte {
 	return data
 }
 
-func TestPapersOfOpinions(t *testing.T) { // [Q14]
-	h := voting(t, servertest.New(t), 3)
+func TestOpinionReports(t *testing.T) { // [Q14]
+	h := newVoteFixture(t, servertest.New(t), 3)
 	h.ask("v1")
 	const of = votes + "v1/opinions"
 	own := func(i int) string { return fmt.Sprintf("%s/voter-%02d", of, i) }
@@ -69,7 +69,7 @@ func TestPapersOfOpinions(t *testing.T) { // [Q14]
 }
 
 func TestNoFormsWhereNobodyAnswered(t *testing.T) {
-	h := voting(t, servertest.New(t), 1)
+	h := newVoteFixture(t, servertest.New(t), 1)
 	h.ask("v1")
 	h.secretary.command(theMeeting, meeting.CloseVote{Item: "open", Vote: "v1"})
 	h.tallied("v1")

@@ -16,7 +16,7 @@ import (
 
 func TestPackedIsGzip(t *testing.T) {
 	end := strings.Repeat("đại biểu, ", 1000)
-	p, err := pack([]byte(end))
+	p, err := compressSuffix([]byte(end))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,13 +33,13 @@ func TestPackedIsGzip(t *testing.T) {
 	}
 }
 
-func TestWhoTakesGzip(t *testing.T) {
+func TestAcceptsGzip(t *testing.T) {
 	for header, want := range map[string]bool{
 		"": false, "gzip": true, "br, GZIP;q=0.5": true, "gzip; q=0": false, "gzip;q=0.0, br": false, "deflate": false, "gzip;q=x": false, "xgzip": false,
 	} {
 		r := httptest.NewRequest("GET", "/", nil)
 		r.Header.Set("Accept-Encoding", header)
-		if got := takesGzip(r); got != want {
+		if got := acceptsGzip(r); got != want {
 			t.Errorf("%q: %t", header, got)
 		}
 	}
@@ -47,15 +47,15 @@ func TestWhoTakesGzip(t *testing.T) {
 
 // A thousand devices that come at once ask for one list of people: it is sorted
 // and compressed once, and again when it is another one.
-func TestThePeopleArePackedOnce(t *testing.T) {
+func TestPeopleListIsCompressedOnce(t *testing.T) {
 	one, two := &roster.State{People: map[roster.PersonID]roster.Person{}}, &roster.State{}
 	for i := range 500 {
 		id := roster.PersonID(fmt.Sprint("p", i))
 		one.People[id] = roster.Person{ID: id, Name: fmt.Sprint("Nguyễn Văn ", i), Position: "Phó Giám đốc Sở"}
 	}
-	var p people
+	var p peopleCache
 	for range 1000 {
-		got, err := p.now(one)
+		got, err := p.get(one)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -63,12 +63,12 @@ func TestThePeopleArePackedOnce(t *testing.T) {
 			t.Fatalf("%d bytes of %d", len(got.deflated), len(got.plain))
 		}
 	}
-	got, err := p.now(one)
+	got, err := p.get(one)
 	var list []roster.Person
 	if err := json.Unmarshal(bytes.TrimSuffix(got.plain, []byte("}")), &list); err != nil || !reflect.DeepEqual(list, one.Sorted()) {
 		t.Errorf("%d people, %v", len(list), err)
 	}
-	if _, other := p.now(two); p.made != 2 || err != nil || other != nil {
-		t.Errorf("made %d times, %v, %v", p.made, err, other)
+	if _, other := p.get(two); p.builds != 2 || err != nil || other != nil {
+		t.Errorf("made %d times, %v, %v", p.builds, err, other)
 	}
 }

@@ -8,9 +8,8 @@ import (
 	"net/http"
 )
 
-// Pages that need no script and no client: how to join, help, and reading in
-// an old browser. Each is one answer with its style in it, and the policy names
-// that style by its hash: nothing that is smuggled in is drawn or run.
+// Server-rendered pages without scripts: joining, help, and reading in old browsers. The style is inline and the
+// Content-Security-Policy names it by hash, so injected content is neither styled nor run.
 
 // pageStyle is the style of these pages.
 const pageStyle = `
@@ -32,16 +31,15 @@ details{margin:1.5rem 0}summary{padding:.9rem 1rem;border-radius:10px;background
 @media screen and (prefers-color-scheme:dark){body{background:#10161c;color:#eef2f5}main{background:#1b242d}a{color:#8ecbff}.plain,li a,summary{background:#2b3742;color:#cfe6ff}pre{background:#10161c}input,select{background:#10161c;color:#eef2f5;border-color:#8fa0af}.bar .off{color:#a9b6c2}.wrong{background:#4a1a14;color:#ffd9d2}.done{background:#173d20;color:#d3f3da}.open{background:#4a3a08;color:#ffeab0}}
 `
 
-// pagePolicy lets a page have this style, pictures of the room, and forms to
-// the room, and nothing else.
+// pagePolicy allows only this style, same-origin images and same-origin forms.
 var pagePolicy = func() string {
 	sum := sha256.Sum256([]byte(pageStyle))
 	return "default-src 'none'; style-src 'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) +
 		"'; img-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'"
 }()
 
-// pageOf makes a template of the inside of a page. Its data has T and Title.
-func pageOf(name, inside string) *template.Template {
+// newPageTemplate wraps a body template in the common page layout. Its data must embed pageBase.
+func newPageTemplate(name, inside string) *template.Template {
 	return template.Must(template.New(name).Parse(`<!DOCTYPE html>
 <html lang="{{.T "language.code"}}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <title>{{.Title}}</title><style>` + pageStyle + `</style>{{with .Refresh}}<meta http-equiv="refresh" content="{{.}}">{{end}}</head>
@@ -49,27 +47,27 @@ func pageOf(name, inside string) *template.Template {
 `))
 }
 
-// said is what every page has.
-type said struct {
+// pageBase holds the template data common to all pages.
+type pageBase struct {
 	Title   string
-	Refresh int  // seconds until the page is asked for again; 0: never
-	Open    bool // whoever listens on the network can read this page
+	Refresh int  // auto-refresh interval in seconds; 0 disables it
+	Open    bool // the page is served over plain HTTP
 	table   map[string]string
 }
 
-// T is a text of the page.
-func (d said) T(key string) string { return d.table[key] }
+// T returns the translated text for key.
+func (d pageBase) T(key string) string { return d.table[key] }
 
-// saidIn is for a reader's language; the title is the room's name.
-func (s *Server) saidIn(r *http.Request) said {
-	return said{Title: s.Hall.Lobby().State().Name, Open: inClear(r), table: s.words.table(r.Header.Get("Accept-Language"))}
+// pageBaseFor returns the common data in the request's language, with the room's name as title.
+func (s *Server) pageBaseFor(r *http.Request) pageBase {
+	return pageBase{Title: s.Registry.Roster().State().Name, Open: isPlainHTTP(r), table: s.translator.table(r.Header.Get("Accept-Language"))}
 }
 
-// show answers with a page.
-func (s *Server) show(w http.ResponseWriter, r *http.Request, status int, page *template.Template, data any) {
+// renderPage executes a page template and writes the response.
+func (s *Server) renderPage(w http.ResponseWriter, r *http.Request, status int, page *template.Template, data any) {
 	var out bytes.Buffer
 	if err := page.Execute(&out, data); err != nil {
-		s.fail(w, r, err)
+		s.writeError(w, r, err)
 		return
 	}
 	h := w.Header()
@@ -77,5 +75,5 @@ func (s *Server) show(w http.ResponseWriter, r *http.Request, status int, page *
 	h.Set("Content-Security-Policy", pagePolicy)
 	h.Set("Vary", "Accept-Language, Cookie")
 	w.WriteHeader(status)
-	_, _ = w.Write(out.Bytes()) // a browser that has gone misses nothing it can be told
+	_, _ = w.Write(out.Bytes()) // the browser may have disconnected
 }

@@ -16,7 +16,7 @@ import (
 )
 
 // Before a session there is the invitation; after it each paper, twice the same.
-func TestPapersOfASession(t *testing.T) { // [H31]
+func TestMeetingDocuments(t *testing.T) { // [H31]
 	r := servertest.New(t)
 	d := signedIn(t, r, servertest.Secretary)
 	d.command(theMeeting, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})

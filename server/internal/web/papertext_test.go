@@ -62,7 +62,7 @@ func (e *editor) printed() string {
 }
 
 // The words of a paper are changed on the spot, by one secretary after the other; what the meeting learns later is not lost. [H36]
-func TestWordsOfAPaper(t *testing.T) {
+func TestEditGeneratedDocument(t *testing.T) {
 	r := servertest.New(t)
 	d, other, chair := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Delegate), signedIn(t, r, servertest.Chair)
 	d.command(theMeeting, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 1"}})

@@ -18,14 +18,14 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// reader is a browser without scripts: it follows links and sends forms.
-type reader struct {
+// noScriptBrowser is a browser without scripts: it follows links and sends forms.
+type noScriptBrowser struct {
 	t    *testing.T
 	base string
 	http *http.Client
 }
 
-func readerOf(t *testing.T, r *servertest.Room) *reader {
+func newNoScriptBrowser(t *testing.T, r *servertest.Room) *noScriptBrowser {
 	t.Helper()
 	jar, err := cookiejar.New(nil)
 	if err != nil {
@@ -33,10 +33,10 @@ func readerOf(t *testing.T, r *servertest.Room) *reader {
 	}
 	tr := &http.Transport{TLSClientConfig: pin.ClientConfig(pin.New(r.Fingerprint))}
 	t.Cleanup(tr.CloseIdleConnections)
-	return &reader{t, r.URL, &http.Client{Transport: tr, Jar: jar}}
+	return &noScriptBrowser{t, r.URL, &http.Client{Transport: tr, Jar: jar}}
 }
 
-func (b *reader) ask(req *http.Request) (int, string) {
+func (b *noScriptBrowser) ask(req *http.Request) (int, string) {
 	b.t.Helper()
 	resp, err := b.http.Do(req)
 	if err != nil {
@@ -50,7 +50,7 @@ func (b *reader) ask(req *http.Request) (int, string) {
 	return resp.StatusCode, string(page)
 }
 
-func (b *reader) open(path string) (int, string) {
+func (b *noScriptBrowser) open(path string) (int, string) {
 	b.t.Helper()
 	req, err := http.NewRequestWithContext(b.t.Context(), "GET", b.base+strings.ReplaceAll(path, "&amp;", "&"), nil)
 	if err != nil {
@@ -59,7 +59,7 @@ func (b *reader) open(path string) (int, string) {
 	return b.ask(req)
 }
 
-func (b *reader) send(path string, form url.Values, origin string) (int, string) {
+func (b *noScriptBrowser) send(path string, form url.Values, origin string) (int, string) {
 	b.t.Helper()
 	req, err := http.NewRequestWithContext(b.t.Context(), "POST", b.base+path, strings.NewReader(form.Encode()))
 	if err != nil {
@@ -71,7 +71,7 @@ func (b *reader) send(path string, form url.Values, origin string) (int, string)
 }
 
 // link is where the first link leads whose text contains a word.
-func (b *reader) link(page, word string) string {
+func (b *noScriptBrowser) link(page, word string) string {
 	b.t.Helper()
 	for _, m := range regexp.MustCompile(`(?s)<a [^>]*href="([^"]+)"[^>]*>(.*?)</a>`).FindAllStringSubmatch(page, -1) {
 		if strings.Contains(m[2], word) {
@@ -82,7 +82,7 @@ func (b *reader) link(page, word string) string {
 	return ""
 }
 
-func (b *reader) signIn(person string) string {
+func (b *noScriptBrowser) signIn(person string) string {
 	b.t.Helper()
 	status, page := b.send("/read/sign-in", url.Values{"person": {person}, "pin": {servertest.PIN}}, b.base)
 	if status != http.StatusOK {
@@ -93,8 +93,8 @@ func (b *reader) signIn(person string) string {
 
 func TestReadingWithoutScripts(t *testing.T) {
 	r := servertest.New(t)
-	_, open, _ := prepared(t, r)
-	b := readerOf(t, r)
+	_, open, _ := prepareMeeting(t, r)
+	b := newNoScriptBrowser(t, r)
 
 	status, page := b.open("/read")
 	if status != http.StatusOK || !strings.Contains(page, `action="/read/sign-in"`) || !strings.Contains(page, `value="delegate"`) {
@@ -151,8 +151,8 @@ func TestReadingWithoutScripts(t *testing.T) {
 // Who is not in an item's audience finds neither its name nor its documents.
 func TestPlainPagesKeepAudiences(t *testing.T) {
 	r := servertest.New(t)
-	_, open, closed := prepared(t, r)
-	b := readerOf(t, r)
+	_, open, closed := prepareMeeting(t, r)
+	b := newNoScriptBrowser(t, r)
 	b.signIn(servertest.Guest)
 	base := "/read/" + theMeeting
 	for _, path := range []string{base, base + "/open/" + open, base + "/now", "/read/nothing", "/read/nothing/now"} {
@@ -171,8 +171,8 @@ func TestPlainPagesKeepAudiences(t *testing.T) {
 // The page that follows shows what is presented.
 func TestPlainPageFollows(t *testing.T) {
 	r := servertest.New(t)
-	_, open, _ := prepared(t, r)
-	b := readerOf(t, r)
+	_, open, _ := prepareMeeting(t, r)
+	b := newNoScriptBrowser(t, r)
 	b.signIn(servertest.Delegate)
 	path := "/read/" + theMeeting + "/now"
 	if _, page := b.open(path); !strings.Contains(page, `http-equiv="refresh"`) || strings.Contains(page, "<img") {
@@ -192,9 +192,9 @@ func TestPlainPageFollows(t *testing.T) {
 }
 
 // Another site's form signs nobody in or out.
-func TestPlainFormsAreTheRoomsOwn(t *testing.T) {
+func TestNoScriptFormsRejectCrossSite(t *testing.T) {
 	r := servertest.New(t)
-	b := readerOf(t, r)
+	b := newNoScriptBrowser(t, r)
 	for _, origin := range []string{"https://evil.example", "null", "http://" + strings.TrimPrefix(r.URL, "https://") + "0"} {
 		for _, path := range []string{"/read/sign-in", "/read/sign-out"} {
 			if status, _ := b.send(path, url.Values{"person": {servertest.Delegate}, "pin": {servertest.PIN}}, origin); status != http.StatusForbidden {
@@ -208,7 +208,7 @@ func TestPlainFormsAreTheRoomsOwn(t *testing.T) {
 }
 
 // Pages have no script, and no style but the one that their policy names.
-func TestPagesAreClosed(t *testing.T) {
+func TestPagesHaveStrictCSP(t *testing.T) {
 	r := servertest.New(t)
 	d := signedIn(t, r, "")
 	for _, path := range []string{"/join", "/help", "/read", "/read/nothing"} {

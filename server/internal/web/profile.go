@@ -12,10 +12,9 @@ import (
 	"github.com/google/uuid"
 )
 
-// profileOf describes the room's authority to iPads, iPhones and Macs, in the
-// form that Apple calls a configuration profile. It is not signed: before it is
-// installed no device knows whom to believe.
-var profileOf = template.Must(template.New("profile").Funcs(template.FuncMap{"x": escaped}).Parse(`<?xml version="1.0" encoding="UTF-8"?>
+// appleProfileTemplate is an Apple configuration profile that installs the room's CA. It is unsigned, because the
+// device trusts no signer yet.
+var appleProfileTemplate = template.Must(template.New("profile").Funcs(template.FuncMap{"x": escapeXML}).Parse(`<?xml version="1.0" encoding="UTF-8"?>
 <!DOCTYPE plist PUBLIC "-//Apple//DTD PLIST 1.0//EN" "http://www.apple.com/DTDs/PropertyList-1.0.dtd">
 <plist version="1.0"><dict>
 <key>PayloadType</key><string>Configuration</string>
@@ -39,38 +38,37 @@ var profileOf = template.Must(template.New("profile").Funcs(template.FuncMap{"x"
 
 type profileData struct{ Name, What, Code, key, Certificate string }
 
-// Identifier is the same for each profile of this room: a device replaces the
-// old one.
+// Identifier is constant for a room, so a new profile replaces the old one.
 func (d profileData) Identifier() string {
 	return "phonghop.room." + strings.ToLower(strings.ReplaceAll(d.Code, "-", ""))
 }
 
-// UUID follows from the room's key.
+// UUID returns a UUID derived from the room's key.
 func (d profileData) UUID(part string) string {
 	return strings.ToUpper(uuid.NewSHA1(uuid.NameSpaceOID, []byte("phonghop "+part+" "+d.key)).String())
 }
 
-func escaped(s string) (string, error) {
+func escapeXML(s string) (string, error) {
 	var out strings.Builder
 	err := xml.EscapeText(&out, []byte(s))
 	return out.String(), err
 }
 
-// profile gives the room's own authority to iPads, iPhones and Macs.
-func (s *Server) profile(w http.ResponseWriter, r *http.Request) {
+// appleProfile serves the room's CA to iPads, iPhones and Macs.
+func (s *Server) appleProfile(w http.ResponseWriter, r *http.Request) {
 	block, _ := pem.Decode(s.Authority)
 	if block == nil {
-		s.fail(w, r, errNotFound)
+		s.writeError(w, r, errNotFound)
 		return
 	}
-	limitTime(w, bodyWithin, answerWithin)
-	said := s.saidIn(r)
+	setDeadlines(w, bodyTimeout, responseTimeout)
+	said := s.pageBaseFor(r)
 	var out bytes.Buffer
-	err := profileOf.Execute(&out, profileData{
+	err := appleProfileTemplate.Execute(&out, profileData{
 		Name: said.Title, What: said.T("help.profile"), Code: s.Code, key: s.Fingerprint, Certificate: base64.StdEncoding.EncodeToString(block.Bytes),
 	})
 	if err != nil {
-		s.fail(w, r, err)
+		s.writeError(w, r, err)
 		return
 	}
 	w.Header().Set("Content-Type", "application/x-apple-aspen-config")

@@ -88,7 +88,7 @@ func TestTheProfileForIPads(t *testing.T) {
 		t.Errorf("UUIDs %q and %q", first["PayloadUUID"], first["root PayloadUUID"])
 	}
 	const name = `Phòng "A" & <B>`
-	if err := r.Stack().Hall.Lobby().Do(t.Context(), roster.Actor{Owner: true}, roster.SetRoomName{Name: name}); err != nil {
+	if err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{Owner: true}, roster.SetRoomName{Name: name}); err != nil {
 		t.Fatal(err)
 	}
 	later := values(t, fetch("/phonghop.mobileconfig"))
@@ -100,7 +100,7 @@ func TestTheProfileForIPads(t *testing.T) {
 			t.Errorf("%s was %q, is %q", key, first[key], later[key])
 		}
 	}
-	r.Elsewhere = "192.168.1.10:8443"
+	r.AdvertisedAddress = "192.168.1.10:8443"
 	code, err := discovery.QRPNG("http://192.168.1.10:8443/help", 8)
 	if err != nil || !bytes.Equal(fetch("/help.png"), code) {
 		t.Errorf("the QR code leads elsewhere (%v)", err)

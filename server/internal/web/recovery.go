@@ -18,14 +18,14 @@ type Recovery interface {
 
 const recoveryPath = "/recovery"
 
-var recoveryPage = pageOf("recovery", `<body><main>{{with .Wrong}}<p class="wrong screen" role="alert">{{.}}</p>{{end}}
+var recoveryPage = newPageTemplate("recovery", `<body><main>{{with .Wrong}}<p class="wrong screen" role="alert">{{.}}</p>{{end}}
 {{if .Sheet}}{{.Sheet}}<form class="screen" method="post" action="/recovery" autocomplete="off"><h2>{{.T "recovery.confirm_title"}}</h2><p>{{.T "recovery.confirm_help"}}</p>
 <label for="code">{{.T "recovery.code"}}</label><input id="code" name="code" required minlength="6" maxlength="100" autocapitalize="characters" spellcheck="false">
 <button>{{.T "recovery.confirm"}}</button></form>
 {{else}}<h1>{{.Title}}</h1><p class="done" role="status">{{.T "recovery.done"}}</p><p class="help">{{.T "recovery.lost"}}</p><pre>phonghop-server backup-key replace</pre>{{end}}</main></body>`)
 
 type recoveryData struct {
-	said
+	pageBase
 	Sheet template.HTML // empty if the server does not hold the key
 	Wrong string
 }
@@ -45,7 +45,7 @@ func (s *Server) showRecovery(w http.ResponseWriter, r *http.Request, who caller
 	if !who.person.Admin {
 		return errNotAllowed
 	}
-	data := recoveryData{said: s.saidIn(r)}
+	data := recoveryData{pageBase: s.pageBaseFor(r)}
 	pending, err := s.Recovery.Sheet()
 	if err != nil {
 		return err
@@ -60,7 +60,7 @@ func (s *Server) showRecovery(w http.ResponseWriter, r *http.Request, who caller
 	if wrongCode && pending != nil {
 		status, data.Wrong = http.StatusUnprocessableEntity, data.T("recovery.wrong")
 	}
-	s.show(w, r, status, recoveryPage, data)
+	s.renderPage(w, r, status, recoveryPage, data)
 	return nil
 }
 
@@ -69,7 +69,7 @@ func (s *Server) confirmRecovery(w http.ResponseWriter, r *http.Request, who cal
 	if !who.person.Admin {
 		return errNotAllowed
 	}
-	r.Body = http.MaxBytesReader(w, r.Body, plainForm)
+	r.Body = http.MaxBytesReader(w, r.Body, maxFormBytes)
 	ok, err := s.Recovery.Confirm(r.PostFormValue("code"))
 	if err != nil {
 		return err
@@ -78,7 +78,7 @@ func (s *Server) confirmRecovery(w http.ResponseWriter, r *http.Request, who cal
 		return s.showRecovery(w, r, who, true)
 	}
 	s.Log.Info("the recovery sheet is confirmed as stored; the server no longer holds the key", "person", who.id())
-	s.Hall.ListChanged() // clears the warning at the desk
+	s.Registry.NotifyListChanged() // clears the administrators' warning
 	http.Redirect(w, r, recoveryPath, http.StatusSeeOther)
 	return nil
 }

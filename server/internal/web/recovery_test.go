@@ -13,11 +13,11 @@ func TestRecoveryPageNeedsTLSAndFollowsTheSignIn(t *testing.T) { // [P7]
 	r := servertest.New(t)
 	s, c := inClearAs(t, r, servertest.Secretary)
 	for _, method := range []string{"GET", "POST"} {
-		if resp := plainly(t, method, s.URL+"/recovery", nil, map[string]string{"Cookie": c.Name + "=" + c.Value, "Origin": s.URL}); resp.StatusCode != http.StatusForbidden {
+		if resp := plainHTTPRequest(t, method, s.URL+"/recovery", nil, map[string]string{"Cookie": c.Name + "=" + c.Value, "Origin": s.URL}); resp.StatusCode != http.StatusForbidden {
 			t.Errorf("%s without TLS: %d", method, resp.StatusCode)
 		}
 	}
-	b := readerOf(t, r)
+	b := newNoScriptBrowser(t, r)
 	if _, page := b.open("/recovery"); !strings.Contains(page, `name="then" value="/recovery"`) {
 		t.Fatalf("before signing in: %s", page)
 	}

@@ -19,12 +19,12 @@ import (
 
 // Every body of a request that SPEC.md shows is one that the server takes, and
 // it answers with the status that the page has for it.
-func TestTheServerTakesTheRequests(t *testing.T) { // [H6]
+func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 	r := servertest.New(t)
 	const anPIN = "402917" // as the examples have it
 	for id, code := range map[string]string{an: anPIN, vp: servertest.PIN} {
 		who := roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: "Người " + id, Admin: id == vp}
-		if err := r.Stack().AddPerson(context.Background(), who, code); err != nil {
+		if err := r.Services().AddPerson(context.Background(), who, code); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -85,8 +85,8 @@ func token(t *testing.T, r *servertest.Room, person, code string) string {
 
 // Whatever SPEC.md shows of what a client says on the socket, the server goes
 // on listening, and answers what is asked for.
-func TestTheServerTakesTheMessages(t *testing.T) { // [M3] [S3]
-	s := newStage(t)
+func TestServerAcceptsSpecMessages(t *testing.T) { // [M3] [S3]
+	s := newExampleRunner(t)
 	const id = "m-0041" // of the examples
 	s.prepare(id, "open", nil)
 	ws := signedIn(t, s.room, an).dial()
@@ -101,7 +101,7 @@ func TestTheServerTakesTheMessages(t *testing.T) { // [M3] [S3]
 		default:
 			continue // the server's, or a command: see the test of those
 		}
-		ws.say(m)
+		ws.send(m)
 		said++
 		if m.Type == protocol.TypeHello {
 			ws.until(protocol.TypeWelcome)
@@ -116,7 +116,7 @@ func TestTheServerTakesTheMessages(t *testing.T) { // [M3] [S3]
 			}
 		}
 	}
-	ws.say(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: "room"}}})
+	ws.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: "room"}}})
 	if got := ws.until(protocol.TypeStream); got.Stream != "room" || said < 8 {
 		t.Errorf("after %d messages: %+v", said, got)
 	}

@@ -36,9 +36,9 @@ var roles = []string{servertest.Secretary, clerk, servertest.Chair, servertest.D
 
 var phases = []meeting.Phase{meeting.Draft, meeting.Published, meeting.Open, meeting.Paused, meeting.Adjourned, meeting.Closed}
 
-// right says what somebody is answered who asks at some point of the meeting:
-// the code of the refusal, or nothing where he may.
-type right func(role string, phase meeting.Phase) string
+// accessRule says what somebody is answered who asks at some point of the meeting: the code of the refusal, or nothing
+// where he may.
+type accessRule func(role string, phase meeting.Phase) string
 
 func everybody(string, meeting.Phase) string { return "" }
 
@@ -52,7 +52,7 @@ func unknown(string, meeting.Phase) string { return protocol.CodeSignIn }
 func missing(string, meeting.Phase) string { return protocol.CodeNotFound }
 
 // [G5] [H1]
-func signedInOnes(role string, _ meeting.Phase) string {
+func anySignedIn(role string, _ meeting.Phase) string {
 	if role == gone || role == nobody {
 		return protocol.CodeSignIn
 	}
@@ -60,9 +60,9 @@ func signedInOnes(role string, _ meeting.Phase) string {
 }
 
 // only is for some of those who have signed in; the others are answered with a code.
-func only(code string, some ...string) right {
+func only(code string, some ...string) accessRule {
 	return func(role string, phase meeting.Phase) string {
-		if why := signedInOnes(role, phase); why != "" || slices.Contains(some, role) {
+		if why := anySignedIn(role, phase); why != "" || slices.Contains(some, role) {
 			return why
 		}
 		return code
@@ -82,16 +82,16 @@ func takesPart(role string, phase meeting.Phase) string { // [A1] [A1a] [A2] [H4
 	return only(protocol.CodeNotFound, servertest.Secretary, clerk, servertest.Chair, servertest.Delegate, servertest.Guest, servertest.Screen, wall)(role, phase)
 }
 
-// runsIt is for the meeting's secretaries, and those who may preside.
-func runsIt(role string, phase meeting.Phase) string { // [H29]
+// chairOrSecretary is for the meeting's secretaries, and those who may preside.
+func chairOrSecretary(role string, phase meeting.Phase) string { // [H29]
 	if why := takesPart(role, phase); why != "" {
 		return why
 	}
 	return only(protocol.CodeNotAllowed, servertest.Secretary, clerk, servertest.Chair)(role, phase)
 }
 
-// preparesIt is for the meeting's secretaries.
-func preparesIt(role string, phase meeting.Phase) string { // [H34]
+// secretaryOnly is for the meeting's secretaries.
+func secretaryOnly(role string, phase meeting.Phase) string { // [H34]
 	if why := takesPart(role, phase); why != "" {
 		return why
 	}
@@ -130,7 +130,7 @@ func commands(role string, phase meeting.Phase) string { // [C8] [C12]
 }
 
 // both is for who has two rights.
-func both(a, b right) right {
+func both(a, b accessRule) accessRule {
 	return func(role string, phase meeting.Phase) string {
 		if why := a(role, phase); why != "" {
 			return why
@@ -139,11 +139,11 @@ func both(a, b right) right {
 	}
 }
 
-// line is a route in the table: where SPEC.md says who may, and a request. What
-// changes something is asked for so that nothing comes of it for who may.
-type line struct {
+// coalescingConn is a route in the table: where SPEC.md says who may, and a request. What changes something is asked
+// for so that nothing comes of it for who may.
+type coalescingConn struct {
 	route, rules string
-	may          right
+	may          accessRule
 	body         string
 }
 
@@ -154,7 +154,7 @@ const (
 	ofTask = "/v1/tasks/{task}/documents/{hash}"
 )
 
-var table = []line{
+var table = []coalescingConn{
 	{"GET /healthz", "H6", everybody, ""},
 	{"GET /metrics", "H6", unserved, ""},
 	{"GET /join", "H6", everybody, ""},
@@ -162,21 +162,21 @@ var table = []line{
 	{"GET /read", "H6", everybody, ""},
 	{"POST /read/sign-in", "G4", unknown, "no form"},
 	{"POST /read/sign-out", "H6", everybody, ""},
-	{"GET /read/{meeting}", "H6 A1 A2", askedIn(takesPart), ""},
-	{"GET /read/{meeting}/now", "H6 A1 A2", askedIn(takesPart), ""},
-	{"GET /read/{meeting}/{item}/{hash}", "H6 H18", askedIn(sees), ""},
+	{"GET /read/{meeting}", "H6 A1 A2", pageRule(takesPart), ""},
+	{"GET /read/{meeting}/now", "H6 A1 A2", pageRule(takesPart), ""},
+	{"GET /read/{meeting}/{item}/{hash}", "H6 H18", pageRule(sees), ""},
 	{"GET /help.png", "H6", everybody, ""},
 	{"GET /authority.pem", "H6", everybody, ""},
 	{"GET /phonghop.mobileconfig", "H6", everybody, ""},
-	{"GET /certificate", "P6", askedIn(desk), ""},
-	{"POST /certificate", "P6", askedIn(desk), "no form"},
-	{"POST /certificate/drop", "P6", askedIn(desk), ""},
-	{"GET /recovery", "P7", askedIn(desk), ""},
-	{"POST /recovery", "P7", askedIn(desk), ""},
+	{"GET /certificate", "P6", pageRule(desk), ""},
+	{"POST /certificate", "P6", pageRule(desk), "no form"},
+	{"POST /certificate/drop", "P6", pageRule(desk), ""},
+	{"GET /recovery", "P7", pageRule(desk), ""},
+	{"POST /recovery", "P7", pageRule(desk), ""},
 	{"GET /v1/room", "H6", everybody, ""},
 	{"POST /v1/sessions", "H6", everybody, "{}"},
-	{"DELETE /v1/sessions/current", "G5", signedInOnes, ""},
-	{"GET /v1/me", "H1", signedInOnes, ""},
+	{"DELETE /v1/sessions/current", "G5", anySignedIn, ""},
+	{"GET /v1/me", "H1", anySignedIn, ""},
 	{"PUT /v1/room", "H12", desk, "{}"},
 	{"PUT /v1/lists/{list}", "H25", desk, "{}"},
 	{"POST /v1/people", "H9", desk, "{}"},
@@ -188,7 +188,7 @@ var table = []line{
 	{"DELETE /v1/people/{person}/devices/{device}", "H28", both(desk, missing), ""},
 	{"DELETE /v1/people/{person}/devices/{device}/sign-in", "H37", both(desk, missing), ""},
 	{"GET /v1/devices", "H37", desk, ""},
-	{"PUT /v1/devices/current", "H38", signedInOnes, "{}"},
+	{"PUT /v1/devices/current", "H38", anySignedIn, "{}"},
 	{"GET /v1/server-log", "H39", desk, ""},
 	{"GET /v1/contacts", "H33", desk, ""},
 	{"GET /v1/directory", "H40", both(desk, missing), ""},
@@ -200,7 +200,7 @@ var table = []line{
 	{"DELETE /v1/days-off/{year}", "T6", desk, ""},
 	{"PUT /v1/rules/{rule}", "T5", desk, "{}"},
 	{"DELETE /v1/rules/{rule}", "T5", desk, ""},
-	{"GET /v1/meetings", "H14", signedInOnes, ""},
+	{"GET /v1/meetings", "H14", anySignedIn, ""},
 	{"GET /v1/meetings/{meeting}", "H15 A1 A2", takesPart, ""},
 	{"POST /v1/meetings/{meeting}/commands", "H16 C8 C12", commands, `{"client":"c","command":"COMMAND","body":{"kind":"presenter.drop","data":{"item":"open","person":"ROLE"}}}`},
 	{"POST /v1/documents", "H17", uploaders, ""},
@@ -215,31 +215,31 @@ var table = []line{
 	{"GET " + ofFile + "/pages/{page}", "H20", sees, ""},
 	{"GET " + ofFile + "/pages/{page}/tile", "H21", sees, ""},
 	{"GET " + ofFile + "/pages/{page}/text", "H22", sees, ""},
-	{"GET " + ofTask, "Z7", both(signedInOnes, missing), ""}, // nobody has given any
-	{"GET " + ofTask + "/info", "Z7", both(signedInOnes, missing), ""},
+	{"GET " + ofTask, "Z7", both(anySignedIn, missing), ""}, // nobody has given any
+	{"GET " + ofTask + "/info", "Z7", both(anySignedIn, missing), ""},
 	{"GET " + ofTask + "/original", "Z7", both(uploaders, missing), ""},
-	{"GET " + ofTask + "/pages/{page}", "Z7", both(signedInOnes, missing), ""},
-	{"GET " + ofTask + "/pages/{page}/tile", "Z7", both(signedInOnes, missing), ""},
-	{"GET " + ofTask + "/pages/{page}/text", "Z7", both(signedInOnes, missing), ""},
-	{"GET /v1/tasks", "Z8", signedInOnes, ""},
-	{"GET /v1/task-figures", "Z8", signedInOnes, ""},
-	{"GET /v1/task-calendar", "Z9", signedInOnes, ""},
-	{"POST /v1/task-calendar", "Z9", signedInOnes, ""},
-	{"DELETE /v1/task-calendar", "Z9", signedInOnes, ""},
+	{"GET " + ofTask + "/pages/{page}", "Z7", both(anySignedIn, missing), ""},
+	{"GET " + ofTask + "/pages/{page}/tile", "Z7", both(anySignedIn, missing), ""},
+	{"GET " + ofTask + "/pages/{page}/text", "Z7", both(anySignedIn, missing), ""},
+	{"GET /v1/tasks", "Z8", anySignedIn, ""},
+	{"GET /v1/task-figures", "Z8", anySignedIn, ""},
+	{"GET /v1/task-calendar", "Z9", anySignedIn, ""},
+	{"POST /v1/task-calendar", "Z9", anySignedIn, ""},
+	{"DELETE /v1/task-calendar", "Z9", anySignedIn, ""},
 	{"GET /v1/calendars/{person}/{key}", "Z9", missing, ""}, // nobody has the key
 	{"GET /v1/meetings/{meeting}/search", "H23", takesPart, ""},
-	{"GET /v1/search", "H24a", signedInOnes, ""},
-	{"GET /v1/meetings/{meeting}/attendance", "H29", runsIt, ""},
-	{"GET /v1/meetings/{meeting}/seat-cards", "H30", runsIt, ""},
-	{"GET /v1/meetings/{meeting}/papers/{paper}", "H31", runsIt, ""},
-	{"GET /v1/meetings/{meeting}/papers", "H32", runsIt, ""},
-	{"GET /v1/meetings/{meeting}/papers/{paper}/text", "H36", both(runsIt, missing), ""},
-	{"PUT /v1/meetings/{meeting}/papers/{paper}/text", "H36", both(runsIt, missing), "{}"},
+	{"GET /v1/search", "H24a", anySignedIn, ""},
+	{"GET /v1/meetings/{meeting}/attendance", "H29", chairOrSecretary, ""},
+	{"GET /v1/meetings/{meeting}/seat-cards", "H30", chairOrSecretary, ""},
+	{"GET /v1/meetings/{meeting}/papers/{paper}", "H31", chairOrSecretary, ""},
+	{"GET /v1/meetings/{meeting}/papers", "H32", chairOrSecretary, ""},
+	{"GET /v1/meetings/{meeting}/papers/{paper}/text", "H36", both(chairOrSecretary, missing), ""},
+	{"PUT /v1/meetings/{meeting}/papers/{paper}/text", "H36", both(chairOrSecretary, missing), "{}"},
 	{"PUT /v1/forms/{paper}", "H32", both(desk, missing), "no DOCX"},
 	{"DELETE /v1/forms/{paper}", "H32", both(desk, missing), ""},
-	{"GET /v1/meetings/{meeting}/invitations", "H34", preparesIt, ""},
-	{"POST /v1/meetings/{meeting}/invitations", "H34", preparesIt, "{}"},
-	{"GET /v1/meetings/{meeting}/phones", "H35", preparesIt, ""},
+	{"GET /v1/meetings/{meeting}/invitations", "H34", secretaryOnly, ""},
+	{"POST /v1/meetings/{meeting}/invitations", "H34", secretaryOnly, "{}"},
+	{"GET /v1/meetings/{meeting}/phones", "H35", secretaryOnly, ""},
 	{"GET /v1/meetings/{meeting}/calendar", "H35", takesPart, ""},
 	{"GET " + ofVote, "Q7", sees, ""},
 	{"POST " + ofVote + "/credential", "Q8", sees, "{}"},
@@ -248,12 +248,12 @@ var table = []line{
 	{"GET " + ofVote + "/opinions", "Q14", sees, ""},
 	{"GET " + ofVote + "/opinions/{person}", "Q14", sees, ""},
 	{"POST /v1/ballots", "Q9", everybody, "{}"},
-	{"POST /v1/socket-ticket", "M2", signedInOnes, ""},
+	{"POST /v1/socket-ticket", "M2", anySignedIn, ""},
 	{"GET /v1/socket", "M2", everybody, ""},
 }
 
-// askedIn is a page's right: who has not signed in is asked to [H6].
-func askedIn(may right) right {
+// pageRule is a page's right: who has not signed in is asked to [H6].
+func pageRule(may accessRule) accessRule {
 	return func(role string, phase meeting.Phase) string {
 		if why := may(role, phase); why != protocol.CodeSignIn {
 			return why
@@ -262,22 +262,22 @@ func askedIn(may right) right {
 	}
 }
 
-// play is a meeting in which everybody of the table has his role.
-type play struct {
+// roleFixture is a meeting in which everybody of the table has his role.
+type roleFixture struct {
 	room    *servertest.Room
 	devices map[string]*device
 	hashes  map[string]string // by item
 	count   int
 }
 
-func newPlay(t *testing.T) *play {
+func newRoleFixture(t *testing.T) *roleFixture {
 	t.Helper()
 	r := servertest.New(t)
-	p := &play{room: r, devices: map[string]*device{}}
+	p := &roleFixture{room: r, devices: map[string]*device{}}
 	for i, id := range []string{clerk, keeper, former, gone, wall} {
 		kind := map[bool]roster.Kind{true: roster.KindProjector, false: roster.KindPerson}[id == wall]
 		who := roster.Person{ID: roster.PersonID(id), Kind: kind, Name: "Người " + id, Order: 10 + i, Admin: id == keeper}
-		if err := r.Stack().AddPerson(context.Background(), who, servertest.PIN); err != nil {
+		if err := r.Services().AddPerson(context.Background(), who, servertest.PIN); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -315,7 +315,7 @@ func newPlay(t *testing.T) *play {
 }
 
 // step brings the meeting to a phase from the one before.
-func (p *play) step(to meeting.Phase) {
+func (p *roleFixture) step(to meeting.Phase) {
 	s, chair := p.devices[servertest.Secretary], p.devices[servertest.Chair]
 	switch to {
 	case meeting.Published:
@@ -335,7 +335,7 @@ var queries = map[string]string{"/pages/{page}": "?width=200", "/pages/{page}/ti
 	"/v1/documents": "?name=a.pdf", "/opinions/{person}": "?form=forms"}
 
 // ask makes the request of a line and gives the code of the refusal.
-func (p *play) ask(t *testing.T, l line, role, item string) string {
+func (p *roleFixture) ask(t *testing.T, l coalescingConn, role, item string) string {
 	t.Helper()
 	method, path, _ := strings.Cut(l.route, " ")
 	for end, query := range queries {
@@ -359,7 +359,7 @@ func (p *play) ask(t *testing.T, l line, role, item string) string {
 		defer func() { p.devices[role].token = p.room.SignIn(role) }()
 	}
 	answer := httptest.NewRecorder()
-	p.room.Door().ServeHTTP(answer, r)
+	p.room.Handler().ServeHTTP(answer, r)
 	switch answer.Code {
 	case http.StatusUnauthorized:
 		return protocol.CodeSignIn
@@ -373,10 +373,9 @@ func (p *play) ask(t *testing.T, l line, role, item string) string {
 	return ""
 }
 
-// Who may ask for what is what SPEC.md says, for every route, whoever asks,
-// and at every point of a meeting.
+// Checks every route for every role and meeting phase against SPEC.md.
 func TestEveryRouteByRoleAndPhase(t *testing.T) { // [H1] [H4] [H6]
-	p := newPlay(t)
+	p := newRoleFixture(t)
 	for _, phase := range phases {
 		p.step(phase)
 		for _, l := range table {
@@ -390,7 +389,7 @@ func TestEveryRouteByRoleAndPhase(t *testing.T) { // [H1] [H4] [H6]
 				}
 				if some := l.may(servertest.Secretary, phase) == ""; some && (want == "" || want == protocol.CodeNotFound) {
 					if want = trusted(role, phase); strings.HasPrefix(l.route, "GET /read") {
-						want = askedIn(trusted)(role, phase)
+						want = pageRule(trusted)(role, phase)
 					}
 				}
 				if got := p.ask(t, l, role, "closed"); got != want {
@@ -415,14 +414,14 @@ var onNotes = map[string]struct{ rule, data string }{
 // Everybody who takes part has notes of his own at every point of a meeting,
 // and nobody gives any other command there.
 func TestOwnNotesByRoleAndPhase(t *testing.T) { // [W7] [W9]
-	p := newPlay(t)
+	p := newRoleFixture(t)
 	count := 0
-	wish := func(s *socket, kind, data string) string {
+	cmd := func(s *socket, kind, data string) string {
 		count++
 		id := fmt.Sprint("n-", count)
-		s.say(protocol.Message{Type: protocol.TypeCommand, Command: id, Stream: protocol.PrivateStream(theMeeting),
+		s.send(protocol.Message{Type: protocol.TypeCommand, Command: id, Stream: protocol.PrivateStream(theMeeting),
 			Body: json.RawMessage(`{"kind":"` + kind + `","data":{"item":"open","document":"d",` + data + `}}`)})
-		return s.hear().Code
+		return s.receive().Code
 	}
 	for _, phase := range phases {
 		p.step(phase)
@@ -437,7 +436,7 @@ func TestOwnNotesByRoleAndPhase(t *testing.T) { // [W7] [W9]
 				if want == "" && !ok {
 					want = string(meeting.UnknownKind)
 				}
-				if got := wish(s, kind, cmp.Or(n.data, `"page":0`)); got != want {
+				if got := cmd(s, kind, cmp.Or(n.data, `"page":0`)); got != want {
 					t.Errorf("%s, %q, %s: %q, want %q [%s]", kind, role, phase, got, want, n.rule)
 				}
 			}

@@ -11,28 +11,28 @@ import (
 	"phonghop/shared/text"
 )
 
-// maxFrom bounds how far a search goes on, in pages with hits, or in meetings.
-const maxFrom = 1_000_000
+// maxSearchOffset limits the offset of a search, counted in matching pages or in meetings.
+const maxSearchOffset = 1_000_000
 
-// search looks for a phrase in the documents that are for the caller now.
+// search searches the documents of a meeting that the caller may read.
 func (s *Server) search(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
 	asked := r.URL.Query()
 	q, ok := text.ParseQuery(asked.Get("q"))
 	if !ok {
 		return 0, nil, invalid("q")
 	}
-	from, err := fromOf(asked)
+	from, err := parseOffset(asked)
 	if err != nil {
 		return 0, nil, err
 	}
-	all, ok, err := s.Hall.Readable(r.Context(), who.id(), r.PathValue("meeting"), asked.Get("item"), asked.Get("hash"))
+	all, ok, err := s.Registry.ReadableFiles(r.Context(), who.id(), r.PathValue("meeting"), asked.Get("item"), asked.Get("hash"))
 	if err == nil && !ok {
 		err = errNotFound
 	}
 	if err != nil {
 		return 0, nil, err
 	}
-	hashes, of := make([]string, len(all)), map[string]room.Readable{}
+	hashes, of := make([]string, len(all)), map[string]room.ReadableFile{}
 	for i, d := range all {
 		hashes[i], of[d.Hash] = d.Hash, d
 	}
@@ -51,7 +51,7 @@ func (s *Server) search(_ http.ResponseWriter, r *http.Request, who caller) (int
 		return true
 	})
 	if err == nil && from == 0 {
-		out.Unsearched, err = s.unseen(r, all, hashes)
+		out.Unsearched, err = s.unsearchedDocuments(r, all, hashes)
 	}
 	if err != nil {
 		return 0, nil, err
@@ -59,21 +59,21 @@ func (s *Server) search(_ http.ResponseWriter, r *http.Request, who caller) (int
 	return http.StatusOK, out, nil
 }
 
-// fromOf is where a search goes on.
-func fromOf(asked url.Values) (int, error) {
+// parseOffset parses the "from" parameter of a search.
+func parseOffset(asked url.Values) (int, error) {
 	f := asked.Get("from")
 	if f == "" {
 		return 0, nil
 	}
 	n, err := strconv.Atoi(f)
-	if err != nil || n < 0 || n > maxFrom {
+	if err != nil || n < 0 || n > maxSearchOffset {
 		return 0, invalid("from")
 	}
 	return n, nil
 }
 
-// unseen lists what could not be looked through whole.
-func (s *Server) unseen(r *http.Request, all []room.Readable, hashes []string) (out []protocol.UnsearchedDocument, err error) {
+// unsearchedDocuments lists the documents with pages that are scanned or not yet indexed.
+func (s *Server) unsearchedDocuments(r *http.Request, all []room.ReadableFile, hashes []string) (out []protocol.UnsearchedDocument, err error) {
 	coverage, err := s.Documents.Coverage(r.Context(), hashes)
 	if err != nil {
 		return nil, err
@@ -88,7 +88,7 @@ func (s *Server) unseen(r *http.Request, all []room.Readable, hashes []string) (
 	return out, nil
 }
 
-// textOf is a page's text as it is sent.
+// textOf converts a page's text to its wire format.
 func textOf(page int, found document.Text) protocol.PageText {
 	out := protocol.PageText{Page: page, Lines: make([]protocol.TextLine, 0, len(found.Lines))}
 	for _, line := range found.Lines {
@@ -96,14 +96,14 @@ func textOf(page int, found document.Text) protocol.PageText {
 		for _, word := range line.Words {
 			b := word.Box
 			words = append(words, protocol.TextWord{Text: word.Text,
-				Box: [4]float64{points(b.X), points(b.Y), points(b.X + b.W), points(b.Y + b.H)}})
+				Box: [4]float64{roundPoints(b.X), roundPoints(b.Y), roundPoints(b.X + b.W), roundPoints(b.Y + b.H)}})
 		}
 		out.Lines = append(out.Lines, protocol.TextLine{Words: words, Bold: line.Bold, CustomEncoding: line.LegacyEncoded})
 	}
 	for _, l := range found.Links {
 		b := l.Box
 		out.Links = append(out.Links, protocol.PageLink{Page: l.Page, URI: l.URI,
-			Box: [4]float64{points(b.X), points(b.Y), points(b.X + b.W), points(b.Y + b.H)}})
+			Box: [4]float64{roundPoints(b.X), roundPoints(b.Y), roundPoints(b.X + b.W), roundPoints(b.Y + b.H)}})
 	}
 	return out
 }

@@ -41,7 +41,7 @@ func places(f protocol.SearchResponse) string {
 // A search sees what its person may read now, and no more.
 func TestSearch(t *testing.T) { // [H23] [H24]
 	r := servertest.New(t)
-	secretary, open, closed := prepared(t, r)
+	secretary, open, closed := prepareMeeting(t, r)
 	delegate, chair := signedIn(t, r, servertest.Delegate), signedIn(t, r, servertest.Chair)
 	secretary.texts("open", open, 20)
 	secretary.texts("closed", closed, 3)
@@ -79,9 +79,9 @@ func TestSearch(t *testing.T) { // [H23] [H24]
 // many answers as it takes.
 func TestSearchVersionsAndPages(t *testing.T) { // [H23]
 	r := servertest.New(t)
-	s, old, _ := prepared(t, r)
+	s, old, _ := prepareMeeting(t, r)
 	grown := s.upload("moi.pdf", servertest.PDF("report đầu tư", 120)).Hash
-	scan := s.upload("scan.pdf", servertest.PDF(servertest.Scan, 4)).Hash
+	scan := s.upload("scan.pdf", servertest.PDF(servertest.TitleScan, 4)).Hash
 	s.command(theMeeting, meeting.ReplaceDocument{Item: "open", Document: "d1", Hash: grown, Name: "moi.pdf"})
 	s.command(theMeeting, meeting.AttachDocument{Item: "closed", Document: "d3", Title: "Cùng tệp", Hash: grown, Name: "moi.pdf"})
 	s.command(theMeeting, meeting.AttachDocument{Item: "open", Document: "d4", Title: "Bản quét", Hash: scan, Name: "scan.pdf"})

@@ -11,14 +11,13 @@ import (
 	"phonghop/shared/workday"
 )
 
-// Parameters of a join link that leads to a meeting, to say there that one has
-// come [J5].
+// Query parameters of a join link that checks a participant in to a meeting [J5].
 const (
-	hereParameter = "here" // the meeting
-	asParameter   = "as"   // whose name is to be offered where nobody is signed in
+	hereParameter = "here" // meeting ID
+	asParameter   = "as"   // person to preselect if nobody is signed in
 )
 
-// joinLink is what a QR code of this room says.
+// joinLink returns the URL for the room's QR codes.
 func (s *Server) joinLink(address string, more url.Values) string {
 	q := url.Values{"fp": {s.Fingerprint}, "id": {s.Room}}
 	for name, values := range more {
@@ -27,9 +26,8 @@ func (s *Server) joinLink(address string, more url.Values) string {
 	return "https://" + address + "/join?" + q.Encode()
 }
 
-// arrival is what a join link says of somebody who comes to a meeting, "" where
-// it says nothing of that. Only ids are handed on.
-func arrival(from url.Values) string {
+// checkInQuery returns the check-in parameters of a join link, or "" if it has none. Only valid IDs are passed on.
+func checkInQuery(from url.Values) string {
 	to := url.Values{}
 	for _, name := range []string{hereParameter, asParameter} {
 		if id := from.Get(name); text.ValidID(id) {
@@ -42,8 +40,7 @@ func arrival(from url.Values) string {
 	return to.Encode()
 }
 
-// seatCards makes a sheet for the door and a card for each participant's seat:
-// for those who may have the attendance list.
+// seatCards generates a QR sheet for the entrance and a card for each seat, for the meeting's secretaries and chairs.
 func (s *Server) seatCards(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
 	id := r.PathValue("meeting")
 	state, err := s.meetingOf(r, who, id)
@@ -57,11 +54,11 @@ func (s *Server) seatCards(w http.ResponseWriter, r *http.Request, who caller) (
 	if address == "" {
 		address = r.Host
 	}
-	if !typedHost.MatchString(address) {
+	if !hostPortPattern.MatchString(address) {
 		return 0, nil, invalid("address")
 	}
 	paper := report.SeatCards{
-		Room: s.Hall.Lobby().State().Name, Title: state.Title, Place: state.Place, Address: address, Code: s.Code, Date: s.Now(),
+		Room: s.Registry.Roster().State().Name, Title: state.Title, Place: state.Place, Address: address, Code: s.Code, Date: s.Now(),
 		Link: s.joinLink(address, url.Values{hereParameter: {id}}),
 	}
 	if !state.Starts.IsZero() {
@@ -72,9 +69,9 @@ func (s *Server) seatCards(w http.ResponseWriter, r *http.Request, who caller) (
 		paper.People = append(paper.People, report.SeatCard{Seat: state.Seating.SeatOf(person), Name: p.Name, Position: p.Position,
 			Link: s.joinLink(address, url.Values{hereParameter: {id}, asParameter: {string(person)}})})
 	}
-	select { // many cards are much to write: one paper at a time
-	case s.papers <- struct{}{}:
-		defer func() { <-s.papers }()
+	select { // expensive, so one document at a time
+	case s.docSlots <- struct{}{}:
+		defer func() { <-s.docSlots }()
 	case <-r.Context().Done():
 		return 0, nil, r.Context().Err()
 	}
@@ -82,6 +79,6 @@ func (s *Server) seatCards(w http.ResponseWriter, r *http.Request, who caller) (
 	if err := paper.PDF(&out); err != nil {
 		return 0, nil, err
 	}
-	sendPaper(w, "application/pdf", "Mã QR báo có mặt.pdf", out.Bytes())
+	sendDownload(w, "application/pdf", "Mã QR báo có mặt.pdf", out.Bytes())
 	return 0, nil, nil
 }

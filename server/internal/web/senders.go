@@ -2,54 +2,53 @@ package web
 
 import "sync"
 
-// senders write to the sockets for which something waits. A few goroutines do that for
-// a thousand: one for each would take its memory, and have to be woken. Yet no socket
-// waits for another, whose line may be full: as long as one is left, a goroutine is
-// on its way that has none.
-type senders struct {
-	mu      sync.Mutex
-	urgent  fifo[func()] // go before the others
-	waiting fifo[func()]
-	coming  bool // a goroutine was started, and has taken nothing yet
+// senderPool writes to the connections that have queued frames. A few goroutines serve a thousand connections, which
+// saves memory and wake-ups. A blocked connection delays no other: while work is queued, a spare goroutine is always
+// starting.
+type senderPool struct {
+	mu       sync.Mutex
+	urgent   fifo[func()] // served first
+	normal   fifo[func()]
+	starting bool // a goroutine was started and has not taken work yet
 }
 
-// add has send called soon, and never waits.
-func (s *senders) add(send func(), urgent bool) {
+// add schedules send. It never blocks.
+func (s *senderPool) add(send func(), urgent bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if urgent {
 		s.urgent.push(send)
 	} else {
-		s.waiting.push(send)
+		s.normal.push(send)
 	}
-	s.call()
+	s.spawnIfNeeded()
 }
 
-// next is the queue whose turn it is; nil where nothing waits. The caller holds the lock.
-func (s *senders) next() *fifo[func()] {
+// next returns the queue to serve next, or nil if both are empty. The caller must hold s.mu.
+func (s *senderPool) next() *fifo[func()] {
 	switch {
 	case s.urgent.len() > 0:
 		return &s.urgent
-	case s.waiting.len() > 0:
-		return &s.waiting
+	case s.normal.len() > 0:
+		return &s.normal
 	}
 	return nil
 }
 
-// call starts a goroutine, if one is needed. The caller holds the lock.
-func (s *senders) call() {
-	if !s.coming && s.next() != nil {
-		s.coming = true
+// spawnIfNeeded starts a goroutine if work is queued and none is starting. The caller must hold s.mu.
+func (s *senderPool) spawnIfNeeded() {
+	if !s.starting && s.next() != nil {
+		s.starting = true
 		go s.run()
 	}
 }
 
-func (s *senders) run() {
+func (s *senderPool) run() {
 	s.mu.Lock()
-	s.coming = false
+	s.starting = false
 	for q := s.next(); q != nil; q = s.next() {
 		send := q.pop()
-		s.call()
+		s.spawnIfNeeded()
 		s.mu.Unlock()
 		send()
 		s.mu.Lock()
@@ -64,11 +63,11 @@ func (q *fifo[T]) len() int { return len(q.all) }
 
 func (q *fifo[T]) push(v T) { q.all = append(q.all, v) }
 
-// pop takes the oldest out; there must be one.
+// pop removes and returns the oldest element. The queue must not be empty.
 func (q *fifo[T]) pop() (v T) {
 	v, q.all[0] = q.all[0], v
 	if len(q.all) == 1 {
-		q.all = q.all[:0:1] // the next one finds its place made
+		q.all = q.all[:0:1] // keep the capacity for the next push
 	} else {
 		q.all = q.all[1:]
 	}

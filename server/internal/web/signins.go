@@ -20,25 +20,24 @@ import (
 
 // Lines of the sign-in log in one JSON page, and in one CSV export.
 const (
-	signInsAtOnce      = 200
+	signInsPageSize    = 200
 	maxExportedSignIns = 200_000
 )
 
-// admit signs a person in. The sign-in or the refusal is logged before the
-// client gets its answer.
-func (s *Server) admit(r *http.Request, in protocol.SignInRequest) (caller, error) {
+// signInAndLog signs a person in. The sign-in or the refusal is logged before the client gets its answer.
+func (s *Server) signInAndLog(r *http.Request, in protocol.SignInRequest) (caller, error) {
 	t, session, err := s.Accounts.SignInWithKey(r.Context(), in, hostOf(r.RemoteAddr))
 	var who caller
 	if err == nil {
-		if who, err = s.known(t, session); err != nil {
-			err = account.ErrWrong // a secret that outlived its person
+		if who, err = s.callerFor(t, session); err != nil {
+			err = account.ErrWrong // the PIN of a removed person
 		}
 	}
 	if err != nil {
 		s.logRefusal(r, in.Person, in.Device, err)
 		return caller{}, err
 	}
-	line := protocol.SignInRecord{What: protocol.SignedIn, Person: in.Person, Name: who.person.Name, Device: session.Device, Unencrypted: inClear(r)}
+	line := protocol.SignInRecord{What: protocol.SignedIn, Person: in.Person, Name: who.person.Name, Device: session.Device, Unencrypted: isPlainHTTP(r)}
 	if err := s.SignIns.Note(r.Context(), line, r.RemoteAddr); err != nil {
 		return caller{}, errors.Join(err, s.Accounts.SignOut(context.WithoutCancel(r.Context()), t))
 	}
@@ -48,13 +47,13 @@ func (s *Server) admit(r *http.Request, in protocol.SignInRequest) (caller, erro
 // logRefusal logs a wrong PIN, a rate limit or a used admission code, and ignores
 // other errors. An unknown person id is left out: people type their PIN there too.
 func (s *Server) logRefusal(r *http.Request, person string, device protocol.Device, err error) {
-	line := protocol.SignInRecord{Device: device, Unencrypted: inClear(r)}
+	line := protocol.SignInRecord{Device: device, Unencrypted: isPlainHTTP(r)}
 	line.Device.Name, _ = text.CleanLine(device.Name, 0, account.MaxDeviceName)
-	if p, ok := s.Hall.Lobby().State().People[roster.PersonID(person)]; ok {
+	if p, ok := s.Registry.Roster().State().People[roster.PersonID(person)]; ok {
 		line.Person, line.Name = person, p.Name
 	}
 	// Hanging up must not keep an attempt out of the log.
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), commandWithin)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), commandTimeout)
 	defer cancel()
 	var slow *account.SlowDownError
 	switch {
@@ -72,8 +71,7 @@ func (s *Server) logRefusal(r *http.Request, person string, device protocol.Devi
 	}
 }
 
-// signIns shows the log of sign-ins to the room's secretaries: as JSON, part
-// by part, or all of it as a table for the office.
+// signIns returns the sign-in log to administrators, as paged JSON or as one CSV file.
 func (s *Server) signIns(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
 	if !who.person.Admin {
 		return 0, nil, errNotAllowed
@@ -93,7 +91,7 @@ func (s *Server) signIns(w http.ResponseWriter, r *http.Request, who caller) (in
 		return 0, nil, err
 	}
 	if len(lines) > maxExportedSignIns {
-		return 0, nil, trouble(http.StatusUnprocessableEntity, protocol.CodeTooMany, "lines: choose fewer days or one person")
+		return 0, nil, newProblem(http.StatusUnprocessableEntity, protocol.CodeTooMany, "lines: choose fewer days or one person")
 	}
 	head, err := s.SignIns.Head(r.Context())
 	if err != nil {
@@ -101,11 +99,11 @@ func (s *Server) signIns(w http.ResponseWriter, r *http.Request, who caller) (in
 	}
 	if form == "csv" {
 		var out bytes.Buffer
-		table := report.SignIns{Room: s.Hall.Lobby().State().Name, Made: s.Now(), Lines: lines, Head: head, Zone: workday.Zone, Translate: s.words.say}
+		table := report.SignIns{Room: s.Registry.Roster().State().Name, Made: s.Now(), Lines: lines, Head: head, Zone: workday.Zone, Translate: s.translator.formatVietnamese}
 		if err := table.CSV(&out); err != nil {
 			return 0, nil, err
 		}
-		sendPaper(w, "text/csv; charset=utf-8", "Nhật ký đăng nhập.csv", out.Bytes())
+		sendDownload(w, "text/csv; charset=utf-8", "Nhật ký đăng nhập.csv", out.Bytes())
 		return 0, nil, nil
 	}
 	answer := protocol.SignInLog{SignIns: lines, Head: head}
@@ -115,10 +113,9 @@ func (s *Server) signIns(w http.ResponseWriter, r *http.Request, who caller) (in
 	return http.StatusOK, answer, nil
 }
 
-// signInQuery reads what is asked for. Days are those of the room's zone, the
-// last one included.
+// signInQuery parses the filter. Days are in the room's time zone, and the last day is inclusive.
 func signInQuery(asked url.Values) (q signin.Query, err error) {
-	q = signin.Query{Person: asked.Get("person"), Refused: asked.Get("refused") == "1", Most: signInsAtOnce}
+	q = signin.Query{Person: asked.Get("person"), Refused: asked.Get("refused") == "1", Most: signInsPageSize}
 	if before := asked.Get("before"); before != "" {
 		if q.Before, err = strconv.ParseInt(before, 10, 64); err != nil || q.Before <= 0 {
 			return q, invalid("before")

@@ -21,7 +21,7 @@ func (d *device) signIns(query string) []protocol.SignInRecord {
 }
 
 func TestLogOfSignIns(t *testing.T) {
-	r := servertest.Durable(t)
+	r := servertest.NewDurable(t)
 	desk, stranger := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
 	try := func(person, pin string, status int) {
 		t.Helper()

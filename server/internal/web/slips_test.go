@@ -10,7 +10,7 @@ import (
 )
 
 // Slips are made for the room's secretaries, of people who are there, and not of more than the bound.
-func TestSlipsOfPINs(t *testing.T) { // [H26]
+func TestPINHandouts(t *testing.T) { // [H26]
 	r := servertest.New(t)
 	one := protocol.PINHandoutRequest{Address: "192.168.1.10:8443", Handouts: []protocol.PINHandout{{Person: servertest.Chair, PIN: "480217"}}}
 	signedIn(t, r, servertest.Chair).refused("POST", "/v1/slips", one, http.StatusForbidden, protocol.CodeNotAllowed)

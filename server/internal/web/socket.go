@@ -19,8 +19,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// A socket that sends more than this waits: 60 messages a second, 200 at once,
-// and as many streams asked for a second, after the first MaxStreams.
+// Rate limit per connection: 60 messages a second, with a burst of 200. Subscriptions have the same rate, with a burst
+// of MaxStreams.
 const (
 	messagesPerSecond = 60
 	messagesAtOnce    = 200
@@ -28,41 +28,38 @@ const (
 
 var upgrader = websocket.Upgrader{
 	HandshakeTimeout: 10 * time.Second,
-	// Without sizes, the buffers are those of the request, which live as long as
-	// the socket anyway.
-	// The default CheckOrigin lets only pages of this host in.
+	// With no buffer sizes set, the HTTP server's buffers are reused. The default CheckOrigin allows only same-host
+	// pages.
 	Error: func(w http.ResponseWriter, _ *http.Request, status int, _ error) { w.WriteHeader(status) },
 }
 
-// upgrade makes a socket of a request. Only apps may have long messages
-// compressed: of browsers, which alone name an origin, Safari offers it and then
-// loses the connection.
+// upgrade upgrades a request to a WebSocket. Compression is offered only to native clients (which send no Origin),
+// because Safari negotiates it and then drops the connection.
 func upgrade(w http.ResponseWriter, r *http.Request) (*websocket.Conn, error) {
 	u := upgrader
 	u.EnableCompression = r.Header.Get("Origin") == ""
-	ws, err := u.Upgrade(lined{w}, r, nil)
+	ws, err := u.Upgrade(coalescingHijacker{w}, r, nil)
 	if err == nil {
-		ws.EnableWriteCompression(false) // but for what is compressed once for many
+		ws.EnableWriteCompression(false) // enabled per message, for prepared broadcasts
 	}
 	return ws, err
 }
 
-// socket opens a socket. Who has no session gets one all the same, and it is
-// closed with CloseSignIn: a browser's page learns a close code, but never
-// the status of an answer that was no upgrade.
+// socket serves a WebSocket. Without a session it upgrades and then closes with CloseSignIn, because browser scripts
+// can read a close code but not the status of a failed upgrade.
 func (s *Server) socket(w http.ResponseWriter, r *http.Request) {
 	who, err := s.socketCaller(r)
-	if err != nil && !s.isSignIn(r, err) {
-		s.fail(w, r, err)
+	if err != nil && !s.isSignInRequired(r, err) {
+		s.writeError(w, r, err)
 		return
 	}
-	limitTime(w, 0, 0)
+	setDeadlines(w, 0, 0)
 	_ = http.NewResponseController(w).SetReadDeadline(time.Time{})
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Time{})
 	ws, upgradeErr := upgrade(w, r)
 	if upgradeErr != nil {
 		s.warnSocketRefused(r)
-		return // answered by the upgrader
+		return // the upgrader has responded
 	}
 	if err != nil {
 		closeNow(ws, protocol.CloseSignIn)
@@ -70,53 +67,51 @@ func (s *Server) socket(w http.ResponseWriter, r *http.Request) {
 	}
 	c := newConn(ws, who, s.Now)
 	if code := s.hub.join(c); code != 0 {
-		c.line.cutSoon()
+		c.netConn.setCloseDeadline()
 		closeNow(ws, code)
 		return
 	}
-	c.agent, c.page = r.UserAgent(), r.Header.Get("Origin") != ""
-	c.address = s.elsewhere(r)
+	c.userAgent, c.isBrowser = r.UserAgent(), r.Header.Get("Origin") != ""
+	c.address = s.advertisedAddress(r)
 	defer s.hub.leave(c)
-	defer s.left(c)
-	c.ping()
-	// Signed out, or taken off the room, between the check and the join: nobody
-	// has told this socket.
+	defer s.recordDisconnect(c)
+	c.startPings()
+	// Check again: a sign-out or removal just before hub.join would not have closed this connection.
 	session, err := s.Accounts.Check(r.Context(), who.token)
 	if err == nil {
-		_, err = s.known(who.token, session)
+		_, err = s.callerFor(who.token, session)
 	}
-	if err != nil && s.isSignIn(r, err) {
-		c.end(protocol.CloseSignIn)
+	if err != nil && s.isSignInRequired(r, err) {
+		c.closeWith(protocol.CloseSignIn)
 	}
-	s.converse(c)
-	close(c.quiet)
-	s.Hall.Leave(c)
+	s.readLoop(c)
+	close(c.readDone)
+	s.Registry.UnsubscribeAll(c)
 	s.Notes.UnsubscribeAll(c)
 	<-c.done
 }
 
-// left notes that a device was here until now.
-func (s *Server) left(c *conn) {
+// recordDisconnect updates the device's last-seen time.
+func (s *Server) recordDisconnect(c *conn) {
 	if c.client != "" {
-		s.heard.note(c.session, nil)
-		s.rememberDevices(false)
+		s.deviceTracker.touch(c.session, nil)
+		s.saveDevices(false)
 	}
 }
 
-func (s *Server) isSignIn(r *http.Request, err error) bool {
+func (s *Server) isSignInRequired(r *http.Request, err error) bool {
 	return s.problemOf(r, err).Code == protocol.CodeSignIn
 }
 
 func closeNow(ws *websocket.Conn, code int) {
-	_ = ws.WriteControl(websocket.CloseMessage, websocket.FormatCloseMessage(code, ""), time.Now().Add(closeWithin))
+	_ = ws.WriteControl(websocket.CloseMessage, websocket.FormatCloseMessage(code, ""), time.Now().Add(closeTimeout))
 	_ = ws.Close()
 }
 
-// socketCaller is who opens a socket: by a ticket where a page cannot set
-// headers, or as in any request.
+// socketCaller authenticates a WebSocket request by ticket (browsers cannot set headers) or in the usual way.
 func (s *Server) socketCaller(r *http.Request) (caller, error) {
 	if t := r.URL.Query().Get("ticket"); t != "" {
-		token, ok := s.tickets.take(t)
+		token, ok := s.tickets.redeem(t)
 		if !ok {
 			return caller{}, errTicket
 		}
@@ -124,43 +119,43 @@ func (s *Server) socketCaller(r *http.Request) (caller, error) {
 		if err != nil {
 			return caller{}, err
 		}
-		return s.known(token, session)
+		return s.callerFor(token, session)
 	}
-	return s.caller(r)
+	return s.authenticate(r)
 }
 
-// converse reads from a socket until it ends.
-func (s *Server) converse(c *conn) {
-	ctx := c.ctx // so that nothing waits for a socket that ends
-	d := newDialogue(s, c)
+// readLoop handles incoming messages until the connection ends.
+func (s *Server) readLoop(c *conn) {
+	ctx := c.ctx // cancelled when the connection closes
+	d := newSocketSession(s, c)
 	limit := rate.NewLimiter(messagesPerSecond, messagesAtOnce)
-	c.ws.SetPongHandler(func(string) error { return c.listen() })
+	c.ws.SetPongHandler(func(string) error { return c.extendReadDeadline() })
 	_ = c.ws.SetReadDeadline(time.Now().Add(protocol.HelloTimeout))
 	for {
-		m, err := c.next()
+		m, err := c.readMessage()
 		if err == nil {
 			err = limit.Wait(ctx)
 		}
 		if err == nil {
-			err = d.hear(ctx, m)
+			err = d.handle(ctx, m)
 		}
 		if err != nil {
-			c.end(closeCode(err))
+			c.closeWith(closeCode(err))
 			return
 		}
 	}
 }
 
-// listen gives the peer its time to be heard of again.
-func (c *conn) listen() error { return c.ws.SetReadDeadline(time.Now().Add(silence)) }
+// extendReadDeadline restarts the read timeout.
+func (c *conn) extendReadDeadline() error { return c.ws.SetReadDeadline(time.Now().Add(readTimeout)) }
 
-// closing is an error that ends a socket with a code of the protocol.
-type closing int
+// closeError is an error that closes the connection with a protocol close code.
+type closeError int
 
-func (c closing) Error() string { return "socket ends" }
+func (c closeError) Error() string { return "socket ends" }
 
 func closeCode(err error) int {
-	var code closing
+	var code closeError
 	switch {
 	case errors.As(err, &code):
 		return int(code)
@@ -170,8 +165,8 @@ func closeCode(err error) int {
 	return websocket.CloseGoingAway
 }
 
-// next reads one message. Before the hello the deadline is not moved.
-func (c *conn) next() (m protocol.Message, err error) {
+// readMessage reads and decodes one message. It does not extend the read deadline.
+func (c *conn) readMessage() (m protocol.Message, err error) {
 	kind, r, err := c.ws.NextReader()
 	if err != nil {
 		return m, err
@@ -181,30 +176,30 @@ func (c *conn) next() (m protocol.Message, err error) {
 	case err != nil:
 		return m, err
 	case kind != websocket.TextMessage || len(data) > protocol.MaxClientMessage || json.Unmarshal(data, &m) != nil:
-		return m, closing(protocol.CloseInvalid)
+		return m, closeError(protocol.CloseInvalid)
 	}
 	return m, nil
 }
 
-// dialogue is what one socket has said so far.
-type dialogue struct {
-	server  *Server
-	conn    *conn
-	client  string // from the hello on
-	greeted bool
-	wanted  map[string]struct{}
-	asked   *rate.Limiter // of streams: each answer may be a large one
+// socketSession is the protocol state of one WebSocket connection.
+type socketSession struct {
+	server         *Server
+	conn           *conn
+	client         string // set by the hello
+	greeted        bool
+	subscribed     map[string]struct{}
+	subscribeLimit *rate.Limiter // each response may be large
 }
 
-func newDialogue(s *Server, c *conn) *dialogue {
-	return &dialogue{server: s, conn: c, wanted: map[string]struct{}{}, asked: rate.NewLimiter(messagesPerSecond, protocol.MaxStreams)}
+func newSocketSession(s *Server, c *conn) *socketSession {
+	return &socketSession{server: s, conn: c, subscribed: map[string]struct{}{}, subscribeLimit: rate.NewLimiter(messagesPerSecond, protocol.MaxStreams)}
 }
 
-func (d *dialogue) hear(ctx context.Context, m protocol.Message) error {
+func (d *socketSession) handle(ctx context.Context, m protocol.Message) error {
 	if !d.greeted {
 		return d.hello(ctx, m)
 	}
-	if err := d.conn.listen(); err != nil {
+	if err := d.conn.extendReadDeadline(); err != nil {
 		return err
 	}
 	switch m.Type {
@@ -212,12 +207,12 @@ func (d *dialogue) hear(ctx context.Context, m protocol.Message) error {
 		return d.subscribe(ctx, m.Streams)
 	case protocol.TypeUnsubscribe:
 		for _, at := range m.Streams {
-			delete(d.wanted, at.Stream)
+			delete(d.subscribed, at.Stream)
 			if name, ok := protocol.ParseStream(at.Stream); ok && name.Private {
 				d.server.Notes.Unsubscribe(d.conn, name.Meeting)
 				continue
 			}
-			if err := d.server.Hall.Unsubscribe(ctx, d.conn, at.Stream); err != nil {
+			if err := d.server.Registry.Unsubscribe(ctx, d.conn, at.Stream); err != nil {
 				return err
 			}
 		}
@@ -227,78 +222,78 @@ func (d *dialogue) hear(ctx context.Context, m protocol.Message) error {
 	case protocol.TypePresence:
 		var p protocol.Presence
 		if json.Unmarshal(m.Body, &p) != nil {
-			return closing(protocol.CloseInvalid)
+			return closeError(protocol.CloseInvalid)
 		}
-		return d.server.Hall.Tell(ctx, d.conn, m.Stream, p)
+		return d.server.Registry.SendPresence(ctx, d.conn, m.Stream, p)
 	}
-	return closing(protocol.CloseInvalid)
+	return closeError(protocol.CloseInvalid)
 }
 
-func (d *dialogue) hello(ctx context.Context, m protocol.Message) error {
+func (d *socketSession) hello(ctx context.Context, m protocol.Message) error {
 	switch {
 	case m.Type != protocol.TypeHello:
-		return closing(protocol.CloseInvalid)
+		return closeError(protocol.CloseInvalid)
 	case m.Version != protocol.Version:
-		return closing(protocol.CloseVersion)
+		return closeError(protocol.CloseVersion)
 	case !text.ValidID(m.Client):
-		return closing(protocol.CloseInvalid)
+		return closeError(protocol.CloseInvalid)
 	}
-	if err := d.server.hub.greet(ctx, d.conn, m.Client); err != nil {
+	if err := d.server.hub.registerClient(ctx, d.conn, m.Client); err != nil {
 		return err
 	}
 	d.greeted, d.client = true, m.Client
-	d.server.heard.note(d.conn.session, func(c *contact) { d.conn.introduce(c, m.Program) })
+	d.server.deviceTracker.touch(d.conn.session, func(c *deviceRecord) { d.conn.recordClientInfo(c, m.Program) })
 	d.conn.revision = max(0, min(m.Revision, protocol.Revision))
-	if err := d.conn.listen(); err != nil {
+	if err := d.conn.extendReadDeadline(); err != nil {
 		return err
 	}
-	d.say(protocol.Message{Type: protocol.TypeWelcome, Version: protocol.Version, Revision: d.conn.revision, Now: d.server.Hall.Now(),
+	d.send(protocol.Message{Type: protocol.TypeWelcome, Version: protocol.Version, Revision: d.conn.revision, Now: d.server.Registry.Now(),
 		Person: d.conn.person, Room: d.server.Room, Program: d.server.Program, Address: d.conn.address,
 		Standby: d.server.fallback(), RenderVersion: document.RendererVersion})
 	return d.subscribe(ctx, m.Streams)
 }
 
-func (d *dialogue) subscribe(ctx context.Context, all []protocol.Position) error {
+func (d *socketSession) subscribe(ctx context.Context, all []protocol.Position) error {
 	for _, at := range all {
-		if err := d.asked.Wait(ctx); err != nil {
+		if err := d.subscribeLimit.Wait(ctx); err != nil {
 			return err
 		}
-		if _, ok := d.wanted[at.Stream]; !ok && len(d.wanted) >= protocol.MaxStreams {
-			d.say(protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Code: protocol.CodeTooMany})
+		if _, ok := d.subscribed[at.Stream]; !ok && len(d.subscribed) >= protocol.MaxStreams {
+			d.send(protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Code: protocol.CodeTooMany})
 			continue
 		}
-		d.wanted[at.Stream] = struct{}{}
-		if err := d.follow(ctx, at); err != nil {
+		d.subscribed[at.Stream] = struct{}{}
+		if err := d.subscribeOne(ctx, at); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// follow subscribes to one stream where it is kept.
-func (d *dialogue) follow(ctx context.Context, at protocol.Position) error {
+// subscribeOne routes a subscription to the private notes service or the engine.
+func (d *socketSession) subscribeOne(ctx context.Context, at protocol.Position) error {
 	if name, ok := protocol.ParseStream(at.Stream); ok && name.Private {
 		return d.server.Notes.Subscribe(ctx, d.conn, at)
 	}
-	return d.server.Hall.Subscribe(ctx, d.conn, at)
+	return d.server.Registry.Subscribe(ctx, d.conn, at)
 }
 
-func (d *dialogue) command(ctx context.Context, m protocol.Message) error {
+func (d *socketSession) command(ctx context.Context, m protocol.Message) error {
 	refuse := func(code, what string) {
-		d.say(protocol.Message{Type: protocol.TypeRefused, Command: m.Command, Stream: m.Stream, Code: code, What: what})
+		d.send(protocol.Message{Type: protocol.TypeRefused, Command: m.Command, Stream: m.Stream, Code: code, What: what})
 	}
 	if !text.ValidID(m.Command) || m.After != "" && !text.ValidID(m.After) {
-		return closing(protocol.CloseInvalid)
+		return closeError(protocol.CloseInvalid)
 	}
 	name, ok := protocol.ParseStream(m.Stream)
 	if ok && name.IsTasks() {
-		return d.task(ctx, m, refuse)
+		return d.taskCommand(ctx, m, refuse)
 	}
 	if !ok || name.Meeting == "" {
 		refuse(protocol.CodeInvalid, "stream")
 		return nil
 	}
-	wish, err := meeting.DecodeCommand(m.Body)
+	cmd, err := meeting.DecodeCommand(m.Body)
 	if err != nil {
 		var refused *meeting.Refusal
 		if errors.As(err, &refused) {
@@ -309,37 +304,37 @@ func (d *dialogue) command(ctx context.Context, m protocol.Message) error {
 		return nil
 	}
 	if name.Private {
-		return d.note(ctx, m, name.Meeting, wish, refuse)
+		return d.noteCommand(ctx, m, name.Meeting, cmd, refuse)
 	}
-	err = d.server.Hall.Submit(ctx, name.Meeting, room.Command{
-		Key:   room.Key{Person: d.conn.person, Client: d.client, Command: m.Command},
-		Actor: meeting.Actor{Person: meeting.PersonID(d.conn.person)},
-		Wish:  wish, After: m.After,
-		Answer: func(res room.Result) {
+	err = d.server.Registry.Submit(ctx, name.Meeting, room.Command{
+		Key:     room.CommandKey{Person: d.conn.person, Client: d.client, Command: m.Command},
+		Actor:   meeting.Actor{Person: meeting.PersonID(d.conn.person)},
+		Payload: cmd, After: m.After,
+		OnResult: func(res room.Result) {
 			if res.Code != "" {
 				refuse(res.Code, res.What)
 				return
 			}
-			d.say(protocol.Message{Type: protocol.TypeDone, Command: m.Command, Stream: m.Stream, Positions: res.Positions})
+			d.send(protocol.Message{Type: protocol.TypeDone, Command: m.Command, Stream: m.Stream, Positions: res.Positions})
 		},
 	})
 	if err == nil || errors.Is(err, room.ErrClosed) || ctx.Err() != nil {
 		return err
 	}
-	d.server.Log.Error("command not taken", "err", err)
+	d.server.Log.Error("cannot submit command", "err", err)
 	refuse(protocol.CodeUnavailable, "")
 	return nil
 }
 
-// note carries out a command on the person's own notes.
-func (d *dialogue) note(ctx context.Context, m protocol.Message, id string, wish meeting.Command, refuse func(code, what string)) error {
+// noteCommand executes a command on the user's private notes.
+func (d *socketSession) noteCommand(ctx context.Context, m protocol.Message, id string, cmd meeting.Command, refuse func(code, what string)) error {
 	positions, err := d.server.Notes.Submit(ctx, notebook.Command{
-		BookID: notebook.BookID{Person: d.conn.person, Meeting: id}, Client: d.client, Command: m.Command, Payload: wish, After: m.After,
+		BookID: notebook.BookID{Person: d.conn.person, Meeting: id}, Client: d.client, Command: m.Command, Payload: cmd, After: m.After,
 	})
 	var refused *meeting.Refusal
 	switch {
 	case err == nil:
-		d.say(protocol.Message{Type: protocol.TypeDone, Command: m.Command, Stream: m.Stream, Positions: positions})
+		d.send(protocol.Message{Type: protocol.TypeDone, Command: m.Command, Stream: m.Stream, Positions: positions})
 	case errors.As(err, &refused):
 		refuse(string(refused.Code), refused.What)
 	case errors.Is(err, room.ErrFull):
@@ -349,11 +344,11 @@ func (d *dialogue) note(ctx context.Context, m protocol.Message, id string, wish
 	case errors.Is(err, room.ErrClosed), ctx.Err() != nil:
 		return err
 	default:
-		d.server.Log.Error("note not kept", "err", err)
+		d.server.Log.Error("cannot save private note", "err", err)
 		refuse(protocol.CodeUnavailable, "")
 	}
 	return nil
 }
 
-// say sends a message to this socket alone.
-func (d *dialogue) say(m protocol.Message) { d.conn.Send(m) }
+// send sends a message to this connection only.
+func (d *socketSession) send(m protocol.Message) { d.conn.Send(m) }

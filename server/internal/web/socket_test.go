@@ -21,7 +21,7 @@ import (
 
 func TestSocketFollowsPages(t *testing.T) {
 	r := servertest.New(t)
-	prepared(t, r)
+	prepareMeeting(t, r)
 	chair, delegate := signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
 	open, mine := protocol.ItemStream("m1", "open"), protocol.MeetingStream("m1")
 	s := delegate.connect(protocol.Position{Stream: mine}, protocol.Position{Stream: open},
@@ -44,13 +44,13 @@ func TestSocketFollowsPages(t *testing.T) {
 	}
 	// The chair turns pages on a socket of his own.
 	c := chair.connect()
-	for n, wish := range []meeting.Command{meeting.OpenSitting{}, meeting.SetItemState{Item: "open", To: meeting.Running},
+	for n, cmd := range []meeting.Command{meeting.OpenSitting{}, meeting.SetItemState{Item: "open", To: meeting.Running},
 		meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: 7}}} {
 		stream := mine
 		if n == 2 {
 			stream = open
 		}
-		c.say(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("c%d", n), Stream: stream, Body: encoded(t, wish)})
+		c.send(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("c%d", n), Stream: stream, Body: encoded(t, cmd)})
 		if m := c.until(protocol.TypeDone); m.Command != fmt.Sprintf("c%d", n) || len(m.Positions) == 0 {
 			t.Errorf("done: %+v", m)
 		}
@@ -78,14 +78,14 @@ func TestSocketFollowsPages(t *testing.T) {
 // All devices come again, and get everything anew.
 func TestSocketsEndWithTheirEpoch(t *testing.T) { // [R1]
 	r := servertest.New(t)
-	prepared(t, r)
+	prepareMeeting(t, r)
 	at := protocol.Position{Stream: protocol.MeetingStream("m1")}
 	other := signedIn(t, r, servertest.Chair).connect(at)
 	d := signedIn(t, r, servertest.Delegate)
 	first := d.connect(at).until(protocol.TypeStream)
 	at.Epoch, at.Seq = first.Epoch, first.Seq+1
 	ahead := d.connect() // the end would overtake a welcome that has not left yet
-	ahead.say(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{at}})
+	ahead.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{at}})
 	for _, s := range []*socket{other, ahead} {
 		if code := s.closed(); code != protocol.CloseRestart {
 			t.Errorf("closed with %d", code)
@@ -112,32 +112,32 @@ func TestSocketsEndWithTheirEpoch(t *testing.T) { // [R1]
 
 func TestSocketRefusesFromEveryWrongRole(t *testing.T) {
 	r := servertest.New(t)
-	prepared(t, r)
+	prepareMeeting(t, r)
 	chair := signedIn(t, r, servertest.Chair)
 	chair.command("m1", meeting.OpenSitting{})
 	chair.command("m1", meeting.SetItemState{Item: "open", To: meeting.Running})
 	for _, who := range []string{servertest.Delegate, servertest.Guest, servertest.Screen} {
 		s := signedIn(t, r, who).connect()
-		for n, wish := range []meeting.Command{meeting.EndSitting{}, meeting.Close{}, meeting.Publish{},
+		for n, cmd := range []meeting.Command{meeting.EndSitting{}, meeting.Close{}, meeting.Publish{},
 			meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: 2}}, meeting.RecallFollowers{Item: "open"},
 			meeting.AddItem{ID: "x", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "x"}}, meeting.SetItemState{Item: "open", To: meeting.Done},
 			meeting.GivePresenter{Item: "open", To: meeting.PersonID(who)}, meeting.AllowActing{Person: meeting.PersonID(who), On: true},
 			meeting.AttachDocument{Item: "open", Document: "x", Title: "x", Hash: strings.Repeat("a", 64), Name: "x.pdf"}} {
-			s.say(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("r%d", n), Stream: "meeting/m1", Body: encoded(t, wish)})
+			s.send(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("r%d", n), Stream: "meeting/m1", Body: encoded(t, cmd)})
 			if m := s.until(protocol.TypeRefused); m.Code != protocol.CodeNotAllowed && m.Code != protocol.CodeNotFound {
-				t.Errorf("%s by %s: %+v", wish.Kind(), who, m)
+				t.Errorf("%s by %s: %+v", cmd.Kind(), who, m)
 			}
 		}
-		s.say(protocol.Message{Type: protocol.TypeCommand, Command: "r", Stream: "meeting/new", Body: encoded(t, meeting.Create{Description: meeting.Description{Title: "x"}})})
+		s.send(protocol.Message{Type: protocol.TypeCommand, Command: "r", Stream: "meeting/new", Body: encoded(t, meeting.Create{Description: meeting.Description{Title: "x"}})})
 		if m := s.until(protocol.TypeRefused); m.Code != protocol.CodeNotAllowed {
 			t.Errorf("create by %s: %+v", who, m)
 		}
 	}
 }
 
-func TestSocketEndsOnNonsense(t *testing.T) {
+func TestSocketClosesOnInvalidMessage(t *testing.T) {
 	r := servertest.New(t)
-	prepared(t, r)
+	prepareMeeting(t, r)
 	d := signedIn(t, r, servertest.Delegate)
 	hello := protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Client: "c"}
 	for name, c := range map[string]struct {
@@ -147,13 +147,16 @@ func TestSocketEndsOnNonsense(t *testing.T) {
 		"not JSON":         {func(s *socket) { _ = s.ws.WriteMessage(websocket.TextMessage, []byte("{")) }, protocol.CloseInvalid},
 		"binary":           {func(s *socket) { _ = s.ws.WriteMessage(websocket.BinaryMessage, []byte("{}")) }, protocol.CloseInvalid},
 		"10 MB":            {func(s *socket) { _ = s.ws.WriteMessage(websocket.TextMessage, make([]byte, 10<<20)) }, protocol.CloseInvalid},
-		"no hello":         {func(s *socket) { s.say(protocol.Message{Type: protocol.TypeSubscribe}) }, protocol.CloseInvalid},
-		"another version":  {func(s *socket) { h := hello; h.Version = 99; s.say(h) }, protocol.CloseVersion},
-		"client is no id":  {func(s *socket) { h := hello; h.Client = "a b"; s.say(h) }, protocol.CloseInvalid},
-		"unknown kind":     {func(s *socket) { s.say(hello); s.say(protocol.Message{Type: "surprise"}) }, protocol.CloseInvalid},
-		"hello twice":      {func(s *socket) { s.say(hello); s.say(hello) }, protocol.CloseInvalid},
-		"command is no id": {func(s *socket) { s.say(hello); s.say(protocol.Message{Type: protocol.TypeCommand, Command: "a/b"}) }, protocol.CloseInvalid},
-		"presence":         {func(s *socket) { s.say(hello); s.say(protocol.Message{Type: protocol.TypePresence, Body: []byte("3")}) }, protocol.CloseInvalid},
+		"no hello":         {func(s *socket) { s.send(protocol.Message{Type: protocol.TypeSubscribe}) }, protocol.CloseInvalid},
+		"another version":  {func(s *socket) { h := hello; h.Version = 99; s.send(h) }, protocol.CloseVersion},
+		"client is no id":  {func(s *socket) { h := hello; h.Client = "a b"; s.send(h) }, protocol.CloseInvalid},
+		"unknown kind":     {func(s *socket) { s.send(hello); s.send(protocol.Message{Type: "surprise"}) }, protocol.CloseInvalid},
+		"hello twice":      {func(s *socket) { s.send(hello); s.send(hello) }, protocol.CloseInvalid},
+		"command is no id": {func(s *socket) { s.send(hello); s.send(protocol.Message{Type: protocol.TypeCommand, Command: "a/b"}) }, protocol.CloseInvalid},
+		"presence": {func(s *socket) {
+			s.send(hello)
+			s.send(protocol.Message{Type: protocol.TypePresence, Body: []byte("3")})
+		}, protocol.CloseInvalid},
 	} {
 		s := d.dial()
 		c.say(s)
@@ -184,8 +187,8 @@ func TestSocketTickets(t *testing.T) { // [M2]
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.say(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Client: "c"})
-	if m := s.hear(); m.Type != protocol.TypeWelcome || m.Person != servertest.Delegate {
+	s.send(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Client: "c"})
+	if m := s.receive(); m.Type != protocol.TypeWelcome || m.Person != servertest.Delegate {
 		t.Errorf("%+v", m)
 	}
 	// A server that was started again, or stood still, signs nobody out.
@@ -207,7 +210,7 @@ func TestSocketTickets(t *testing.T) { // [M2]
 
 func TestRestrictionDropsReaders(t *testing.T) {
 	r := servertest.New(t)
-	secretary, open, _ := prepared(t, r)
+	secretary, open, _ := prepareMeeting(t, r)
 	delegate := signedIn(t, r, servertest.Delegate)
 	s := delegate.connect(protocol.Position{Stream: protocol.ItemStream("m1", "open")})
 	s.until(protocol.TypeStream)
@@ -218,21 +221,21 @@ func TestRestrictionDropsReaders(t *testing.T) {
 	delegate.refused("GET", "/v1/meetings/m1/items/open/documents/"+open, nil, 404, protocol.CodeNotFound)
 }
 
-func TestNothingIsAcknowledgedThatIsNotKept(t *testing.T) {
+func TestFailedWriteIsNotAcknowledged(t *testing.T) {
 	r := servertest.New(t)
-	prepared(t, r)
+	prepareMeeting(t, r)
 	chair, delegate := signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
 	s := delegate.connect(protocol.Position{Stream: "meeting/m1"})
 	s.until(protocol.TypeStream)
 	c := chair.connect()
 	for want, failure := range map[string]error{protocol.CodeStorageFull: room.ErrFull, protocol.CodeUnavailable: errors.New("the cable is out")} {
 		r.Log().FailNext(failure)
-		c.say(protocol.Message{Type: protocol.TypeCommand, Command: "x" + want, Stream: "meeting/m1", Body: encoded(t, meeting.OpenSitting{})})
+		c.send(protocol.Message{Type: protocol.TypeCommand, Command: "x" + want, Stream: "meeting/m1", Body: encoded(t, meeting.OpenSitting{})})
 		if m := c.until(protocol.TypeRefused); m.Code != want {
 			t.Errorf("%v: %+v", failure, m)
 		}
 	}
-	c.say(protocol.Message{Type: protocol.TypeCommand, Command: "y", Stream: "meeting/m1", Body: encoded(t, meeting.OpenSitting{})})
+	c.send(protocol.Message{Type: protocol.TypeCommand, Command: "y", Stream: "meeting/m1", Body: encoded(t, meeting.OpenSitting{})})
 	c.until(protocol.TypeDone)
 	if m := s.until(protocol.TypeEvent); !strings.Contains(string(m.Body), "sitting.started") {
 		t.Errorf("the first that others see: %+v", m)
@@ -241,7 +244,7 @@ func TestNothingIsAcknowledgedThatIsNotKept(t *testing.T) {
 
 func TestRestart(t *testing.T) {
 	r := servertest.New(t)
-	prepared(t, r)
+	prepareMeeting(t, r)
 	d := signedIn(t, r, servertest.Delegate)
 	s := d.connect(protocol.Position{Stream: "meeting/m1"})
 	at := s.until(protocol.TypeStream)
@@ -261,7 +264,7 @@ func TestRestart(t *testing.T) {
 // goes on over the new one alone. [R8]
 func TestSameClientAgain(t *testing.T) {
 	r := servertest.New(t)
-	prepared(t, r)
+	prepareMeeting(t, r)
 	d := signedIn(t, r, servertest.Delegate)
 	old := d.connectAs("tablet")
 	other := signedIn(t, r, servertest.Delegate).connectAs("phone")
@@ -272,7 +275,7 @@ func TestSameClientAgain(t *testing.T) {
 	if code := old.closed(); code != protocol.CloseReplaced {
 		t.Errorf("the old socket was closed with %d", code)
 	}
-	other.say(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: "meeting/m1"}}})
+	other.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: "meeting/m1"}}})
 	other.until(protocol.TypeStream)
 }
 
@@ -280,7 +283,7 @@ func TestSameClientAgain(t *testing.T) {
 // asks much and reads nothing. That he is cut off is the socket's own test.
 func TestSlowReader(t *testing.T) {
 	r := servertest.New(t)
-	prepared(t, r)
+	prepareMeeting(t, r)
 	chair := signedIn(t, r, servertest.Chair)
 	chair.command("m1", meeting.OpenSitting{})
 	chair.command("m1", meeting.SetItemState{Item: "open", To: meeting.Running})
@@ -291,7 +294,7 @@ func TestSlowReader(t *testing.T) {
 			_ = tcp.SetReadBuffer(4 << 10)
 		}
 	}
-	slow.say(protocol.Message{Type: protocol.TypeHello, Version: 1, Client: "slow", Streams: []protocol.Position{{Stream: open}}})
+	slow.send(protocol.Message{Type: protocol.TypeHello, Version: 1, Client: "slow", Streams: []protocol.Position{{Stream: open}}})
 	quick := signedIn(t, r, servertest.Screen).connect(protocol.Position{Stream: open})
 	quick.until(protocol.TypeStream)
 	c := chair.connect(protocol.Position{Stream: open})
@@ -312,7 +315,7 @@ func TestSlowReader(t *testing.T) {
 		}
 	}()
 	for n := range 40 {
-		c.say(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("p%d", n), Stream: open,
+		c.send(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("p%d", n), Stream: open,
 			Body: encoded(t, meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: n%20 + 1}})})
 		c.until(protocol.TypeDone)
 	}

@@ -11,20 +11,19 @@ import (
 	"phonghop/shared/task"
 )
 
-// lookOf reads which tasks a request means.
-func lookOf(r *http.Request) room.Look {
+// parseTaskQuery reads the task query from the URL.
+func parseTaskQuery(r *http.Request) room.TaskQuery {
 	q := r.URL.Query()
-	return room.Look{Meeting: q.Get("meeting"), Over: q.Has("over"), Review: q.Has("review"), Kind: q.Get("kind")}
+	return room.TaskQuery{Meeting: q.Get("meeting"), IncludeFinished: q.Has("over"), Review: q.Has("review"), Kind: q.Get("kind")}
 }
 
-// taskList sends the tasks that somebody may look through: as a paper to be shown
-// in a meeting, or as a workbook.
+// taskList sends the tasks that the caller may browse, as PDF, DOCX or XLSX.
 func (s *Server) taskList(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	all, err := s.Hall.Tasks().Board(r.Context(), who.person.ID, lookOf(r))
+	all, err := s.Registry.Tasks().Board(r.Context(), who.person.ID, parseTaskQuery(r))
 	if err != nil {
 		return 0, nil, err
 	}
-	state := s.Hall.Lobby().State()
+	state := s.Registry.Roster().State()
 	list := report.TaskList{Room: state.Name, All: all, DaysOff: state.DaysOff, Now: s.Now()}
 	form := r.URL.Query().Get("form")
 	write, mime := list.XLSX, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
@@ -37,7 +36,7 @@ func (s *Server) taskList(w http.ResponseWriter, r *http.Request, who caller) (i
 	default:
 		return 0, nil, invalid("form")
 	}
-	done, err := s.writing(r)
+	done, err := s.acquireDocSlot(r)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -46,17 +45,17 @@ func (s *Server) taskList(w http.ResponseWriter, r *http.Request, who caller) (i
 	if err := write(&out); err != nil {
 		return 0, nil, err
 	}
-	sendPaper(w, mime, task.ReviewTitle+"."+form, out.Bytes())
+	sendDownload(w, mime, task.ReviewTitle+"."+form, out.Bytes())
 	return 0, nil, nil
 }
 
-// taskFigures counts them, for charts.
-func (s *Server) taskFigures(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	look := lookOf(r)
-	look.Over = true
-	all, err := s.Hall.Tasks().Board(r.Context(), who.person.ID, look)
+// taskStats returns task counts for charts.
+func (s *Server) taskStats(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
+	look := parseTaskQuery(r)
+	look.IncludeFinished = true
+	all, err := s.Registry.Tasks().Board(r.Context(), who.person.ID, look)
 	if err != nil {
 		return 0, nil, err
 	}
-	return http.StatusOK, protocol.TaskStats{Stats: append([]task.Stats{}, task.ComputeStats(all, s.Hall.Lobby().State().DaysOff, s.Now())...)}, nil
+	return http.StatusOK, protocol.TaskStats{Stats: append([]task.Stats{}, task.ComputeStats(all, s.Registry.Roster().State().DaysOff, s.Now())...)}, nil
 }

@@ -13,13 +13,13 @@ import (
 
 // Secretaries look through what came out of their meetings, but for items that they
 // do not see; before everybody nothing shows of a restricted one.
-func TestWhoLooksThroughTasks(t *testing.T) { // [Z8]
-	p := newPlay(t)
+func TestTaskBoardAccess(t *testing.T) { // [Z8]
+	p := newRoleFixture(t)
 	p.step(meeting.Published)
 	chair := p.devices[servertest.Chair].connect()
 	give := func(id string, of task.Source) {
 		t.Helper()
-		if m := chair.tell(servertest.Chair, id, task.Assign{Ref: task.Ref{Task: task.ID(id)}, Description: "Việc " + id, Assignee: task.Party{Person: servertest.Delegate}, Source: of}); m.Type != protocol.TypeDone {
+		if m := chair.taskCommand(servertest.Chair, id, task.Assign{Ref: task.Ref{Task: task.ID(id)}, Description: "Việc " + id, Assignee: task.Party{Person: servertest.Delegate}, Source: of}); m.Type != protocol.TypeDone {
 			t.Fatalf("%+v", m)
 		}
 	}
@@ -35,7 +35,7 @@ func TestWhoLooksThroughTasks(t *testing.T) { // [Z8]
 		if status != http.StatusOK {
 			t.Fatalf("%+v: %d %s", c, status, data)
 		}
-		text := servertest.Wording(t, []byte(data))
+		text := servertest.DOCXText(t, []byte(data))
 		for _, id := range []string{"t-open", "t-closed", "t-own"} {
 			if strings.Contains(text, "Việc "+id) != strings.Contains(c.want, id) {
 				t.Errorf("%s with %q, %s: %s", c.who, c.query, id, text)
@@ -51,10 +51,10 @@ func TestWhoLooksThroughTasks(t *testing.T) { // [Z8]
 // A calendar is read by whoever has its address, until there is another one.
 func TestTheCalendarOfTasks(t *testing.T) { // [Z9]
 	r := servertest.New(t)
-	prepared(t, r)
+	prepareMeeting(t, r)
 	d, chair, nobody := signedIn(t, r, servertest.Delegate), signedIn(t, r, servertest.Chair).connect(), signedIn(t, r, servertest.Guest)
 	nobody.token = ""
-	chair.tell(servertest.Chair, "k1", task.Assign{Ref: task.Ref{Task: "t-1"}, Description: "Trình phương án", Due: "2100-03-05", Assignee: task.Party{Person: servertest.Delegate}})
+	chair.taskCommand(servertest.Chair, "k1", task.Assign{Ref: task.Ref{Task: "t-1"}, Description: "Trình phương án", Due: "2100-03-05", Assignee: task.Party{Person: servertest.Delegate}})
 	var at, next protocol.TaskCalendar
 	if d.call("GET", "/v1/task-calendar", nil, &at); at.Path != "" {
 		t.Errorf("there is one that nobody asked for: %+v", at)

@@ -16,9 +16,8 @@ import (
 	"phonghop/shared/roster"
 )
 
-// calendarDrawer begins the names of the keys of people's calendars; the person's
-// id follows.
-const calendarDrawer = "calendar/"
+// calendarKeyPrefix plus a person ID is the storage key of that person's calendar secret.
+const calendarKeyPrefix = "calendar/"
 
 func calendarOf(who, key string) protocol.TaskCalendar {
 	return protocol.TaskCalendar{Path: "/v1/calendars/" + who + "/" + key}
@@ -37,7 +36,7 @@ func generationTag(generation int64) string {
 // calendarKey returns the secret part of a person's calendar address. It is ""
 // if there is none, or if the PIN has changed since, in any room.
 func (s *Server) calendarKey(ctx context.Context, who roster.PersonID) (string, error) {
-	f, ok, err := s.Drawer.Open(ctx, calendarDrawer+string(who))
+	f, ok, err := s.KV.Open(ctx, calendarKeyPrefix+string(who))
 	if err != nil || !ok {
 		return "", err
 	}
@@ -67,18 +66,17 @@ func (s *Server) newTaskCalendar(_ http.ResponseWriter, r *http.Request, who cal
 		return 0, nil, err
 	}
 	key := rand.Text()
-	err = s.Drawer.Put(r.Context(), drawer.File{Name: calendarDrawer + who.id(), Title: generationTag(generation), By: who.id(), At: s.Now(), Data: []byte(key)})
+	err = s.KV.Put(r.Context(), drawer.File{Name: calendarKeyPrefix + who.id(), Title: generationTag(generation), By: who.id(), At: s.Now(), Data: []byte(key)})
 	return http.StatusOK, calendarOf(who.id(), key), err
 }
 
-func (s *Server) dropTaskCalendar(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	return http.StatusNoContent, nil, s.Drawer.Delete(r.Context(), calendarDrawer+who.id())
+func (s *Server) deleteTaskCalendar(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
+	return http.StatusNoContent, nil, s.KV.Delete(r.Context(), calendarKeyPrefix+who.id())
 }
 
-// calendarFeed is for a calendar program, which cannot sign in: whoever has the
-// address may read it.
+// calendarFeed serves task deadlines to calendar apps, which cannot sign in. The secret URL is the only credential.
 func (s *Server) calendarFeed(w http.ResponseWriter, r *http.Request) (int, any, error) {
-	state := s.Hall.Lobby().State()
+	state := s.Registry.Roster().State()
 	who := roster.PersonID(r.PathValue("person"))
 	key, err := s.calendarKey(r.Context(), who)
 	if err != nil {
@@ -87,7 +85,7 @@ func (s *Server) calendarFeed(w http.ResponseWriter, r *http.Request) (int, any,
 	if _, here := state.People[who]; !here || key == "" || subtle.ConstantTimeCompare([]byte(key), []byte(r.PathValue("key"))) != 1 {
 		return 0, nil, errNotFound
 	}
-	all, err := s.Hall.Tasks().Board(r.Context(), who, room.Look{Own: true})
+	all, err := s.Registry.Tasks().Board(r.Context(), who, room.TaskQuery{OnlyOwn: true})
 	if err != nil {
 		return 0, nil, err
 	}
@@ -95,6 +93,6 @@ func (s *Server) calendarFeed(w http.ResponseWriter, r *http.Request) (int, any,
 	if err != nil {
 		return 0, nil, err
 	}
-	sendPaper(w, "text/calendar; charset=utf-8", "Hạn việc.ics", data)
+	sendDownload(w, "text/calendar; charset=utf-8", "Hạn việc.ics", data)
 	return 0, nil, nil
 }

@@ -9,16 +9,16 @@ import (
 	"phonghop/shared/task"
 )
 
-// tell gives a command on one's own tasks and waits for its answer.
-func (s *socket) tell(who, id string, c task.Command) protocol.Message {
+// taskCommand gives a command on one's own tasks and waits for its answer.
+func (s *socket) taskCommand(who, id string, c task.Command) protocol.Message {
 	s.t.Helper()
 	body, err := task.EncodeCommand(c)
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	s.say(protocol.Message{Type: protocol.TypeCommand, Command: id, Stream: protocol.TasksStream(who), Body: body})
+	s.send(protocol.Message{Type: protocol.TypeCommand, Command: id, Stream: protocol.TasksStream(who), Body: body})
 	for {
-		if m := s.hear(); m.Command == id && (m.Type == protocol.TypeDone || m.Type == protocol.TypeRefused) {
+		if m := s.receive(); m.Command == id && (m.Type == protocol.TypeDone || m.Type == protocol.TypeRefused) {
 			return m
 		}
 	}
@@ -27,33 +27,33 @@ func (s *socket) tell(who, id string, c task.Command) protocol.Message {
 // From the chair's device to the delegate's and back, over real sockets and a
 // restart.
 func TestTasksBetweenDevices(t *testing.T) { // [Z1] [C1] [S1]
-	r := servertest.Durable(t)
-	prepared(t, r)
+	r := servertest.NewDurable(t)
+	prepareMeeting(t, r)
 	mine := protocol.TasksStream(servertest.Delegate)
 	chair, delegate := signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
 	first, second := chair.connect(), delegate.connect(protocol.Position{Stream: mine})
 	at := second.until(protocol.TypeStream)
 	on := task.Ref{Task: "t-1"}
 	give := task.Assign{Ref: on, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}, Source: task.Source{Meeting: theMeeting, Item: "open"}}
-	done := first.tell(servertest.Chair, "k1", give)
+	done := first.taskCommand(servertest.Chair, "k1", give)
 	if done.Type != protocol.TypeDone || len(done.Positions) != 1 || done.Positions[0].Stream != protocol.TasksStream(servertest.Chair) {
 		t.Fatalf("%+v", done)
 	}
 	if e := second.until(protocol.TypeEvent); e.Stream != mine || e.Seq != 1 || e.By != servertest.Chair {
 		t.Errorf("%+v", e)
 	}
-	if m := second.tell(servertest.Chair, "k2", task.Confirm{Ref: on}); m.Code != protocol.CodeNotFound {
+	if m := second.taskCommand(servertest.Chair, "k2", task.Confirm{Ref: on}); m.Code != protocol.CodeNotFound {
 		t.Errorf("in another's name: %+v", m)
 	}
-	if m := second.tell(servertest.Delegate, "k3", task.Confirm{Ref: on}); m.Code != protocol.CodeNotAllowed {
+	if m := second.taskCommand(servertest.Delegate, "k3", task.Confirm{Ref: on}); m.Code != protocol.CodeNotAllowed {
 		t.Errorf("his own judge: %+v", m)
 	}
-	if m := second.tell(servertest.Delegate, "k4", task.Accept{Ref: on}); m.Type != protocol.TypeDone {
+	if m := second.taskCommand(servertest.Delegate, "k4", task.Accept{Ref: on}); m.Type != protocol.TypeDone {
 		t.Errorf("%+v", m)
 	}
 	sent := delegate.upload("tien-do.pdf", servertest.PDF("report", 2)).Hash
 	report := task.Report{Ref: on, Message: task.Message{Step: "s1", Files: []task.File{{Hash: sent, Name: "tien-do.pdf"}}}}
-	if m := second.tell(servertest.Delegate, "k5", report); m.Type != protocol.TypeDone {
+	if m := second.taskCommand(servertest.Delegate, "k5", report); m.Type != protocol.TypeDone {
 		t.Fatalf("a file: %+v", m)
 	}
 	info := "/v1/tasks/t-1/documents/" + sent + "/info"

@@ -12,10 +12,9 @@ const (
 	maxTickets = 10_000
 )
 
-// tickets let a browser's page open a socket, where it can set no header:
-// each is good for one socket, and not for long, because addresses end up in
-// logs.
-type tickets struct {
+// ticketStore issues tickets with which browsers, which cannot set headers, open a WebSocket. Tickets are single-use
+// and short-lived, because URLs end up in logs.
+type ticketStore struct {
 	now func() time.Time
 	mu  sync.Mutex
 	all map[string]ticket
@@ -26,12 +25,12 @@ type ticket struct {
 	expires time.Time
 }
 
-func newTickets(now func() time.Time) *tickets {
-	return &tickets{now: now, all: map[string]ticket{}}
+func newTicketStore(now func() time.Time) *ticketStore {
+	return &ticketStore{now: now, all: map[string]ticket{}}
 }
 
-// issue makes a ticket; ok is false while too many wait.
-func (t *tickets) issue(token string) (name string, ok bool) {
+// issue creates a ticket. ok is false if too many are outstanding.
+func (t *ticketStore) issue(token string) (name string, ok bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	now := t.now()
@@ -50,8 +49,8 @@ func (t *tickets) issue(token string) (name string, ok bool) {
 	return name, true
 }
 
-// take uses a ticket up.
-func (t *tickets) take(name string) (token string, ok bool) {
+// redeem consumes a ticket and returns its session token.
+func (t *ticketStore) redeem(name string) (token string, ok bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	k, ok := t.all[name]
@@ -65,7 +64,7 @@ func (t *tickets) take(name string) (token string, ok bool) {
 func (s *Server) socketTicket(_ http.ResponseWriter, _ *http.Request, who caller) (int, any, error) {
 	name, ok := s.tickets.issue(who.token)
 	if !ok {
-		p := *errBroken
+		p := *errInternal
 		p.RetryAfter = wholeSeconds(ticketLife)
 		return 0, nil, &p
 	}

@@ -10,9 +10,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// takeIn takes in a file: at once, or, with an upload's id, from where it was
-// cut off.
-func (s *Server) takeIn(r *http.Request, who caller, body *patient) (document.Document, error) {
+// receiveUpload stores an upload, either whole or, given an upload ID, resuming at an offset.
+func (s *Server) receiveUpload(r *http.Request, who caller, body *idleTimeoutReader) (document.Document, error) {
 	q := r.URL.Query()
 	id := q.Get("upload")
 	if id == "" {
@@ -24,18 +23,18 @@ func (s *Server) takeIn(r *http.Request, who caller, body *patient) (document.Do
 		size, bad = strconv.ParseInt(q.Get("size"), 10, 64)
 	}
 	if !text.ValidID(id) || errors.Join(err, bad) != nil || from < 0 || size < -1 || size >= 0 && from > size {
-		return document.Document{}, trouble(http.StatusBadRequest, protocol.CodeInvalid, "upload, from, size")
+		return document.Document{}, newProblem(http.StatusBadRequest, protocol.CodeInvalid, "upload, from, size")
 	}
-	return s.Documents.ResumeUpload(r.Context(), uploadKey(who, id), q.Get("name"), from, size, body, body.wake)
+	return s.Documents.ResumeUpload(r.Context(), uploadKey(who, id), q.Get("name"), from, size, body, body.interrupt)
 }
 
-// uploadKey names an upload: each person has his own.
+// uploadKey scopes an upload ID to the caller.
 func uploadKey(who caller, id string) string { return who.id() + "/" + id }
 
-// uploadPart tells how much has come of an upload.
-func (s *Server) uploadPart(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
+// uploadProgress reports how much of a resumable upload has arrived.
+func (s *Server) uploadProgress(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
 	id := r.PathValue("upload")
-	if !s.Hall.MayUpload(who.id()) {
+	if !s.Registry.MayUpload(who.id()) {
 		return 0, nil, errNotAllowed
 	}
 	if !text.ValidID(id) {
@@ -45,10 +44,10 @@ func (s *Server) uploadPart(_ http.ResponseWriter, r *http.Request, who caller) 
 	return http.StatusOK, protocol.UploadProgress{Bytes: part.Bytes, Hash: part.Hash}, err
 }
 
-// dropUpload forgets what has come of an upload.
-func (s *Server) dropUpload(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
+// cancelUpload discards a partial upload.
+func (s *Server) cancelUpload(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
 	id := r.PathValue("upload")
-	if !s.Hall.MayUpload(who.id()) {
+	if !s.Registry.MayUpload(who.id()) {
 		return 0, nil, errNotAllowed
 	}
 	if !text.ValidID(id) {

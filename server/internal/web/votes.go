@@ -18,13 +18,12 @@ import (
 	"phonghop/shared/text"
 )
 
-// ballotsAtOnce bounds the secret ballots that are being taken; the next one
-// is told to come again.
-const ballotsAtOnce = 4096
+// maxConcurrentBallots limits the secret ballots being processed. Further clients are told to retry.
+const maxConcurrentBallots = 4096
 
-// vote finds the vote that a path names, and what the caller may know of it.
-func (s *Server) vote(r *http.Request, who caller) (room.Sight, error) {
-	sight, ok, err := s.Hall.Vote(r.Context(), who.id(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
+// vote returns the vote in the path as the caller may see it.
+func (s *Server) vote(r *http.Request, who caller) (room.VoteView, error) {
+	sight, ok, err := s.Registry.Vote(r.Context(), who.id(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
 	if err == nil && !ok {
 		err = errNotFound
 	}
@@ -43,28 +42,26 @@ func (s *Server) voteView(_ http.ResponseWriter, r *http.Request, who caller) (i
 	v := sight.Voting
 	out := protocol.VoteView{
 		State: string(v.State), MayVote: sight.MayVote && v.State == meeting.Polling,
-		Mine: sight.Mine, Connected: sight.Here, Result: sight.Result, Digest: sight.Digest,
+		Mine: sight.OwnBallot, Connected: sight.Connected, Result: sight.Result, Digest: sight.Digest,
 	}
-	if sight.Runs && v.Plan.InAdvance && v.State == meeting.Tallied {
+	if sight.CanManage && v.Plan.InAdvance && v.State == meeting.Tallied {
 		out.Choices = v.Choices.Map()
 	}
-	if sight.Runs && v.Plan.Poll.Mode == poll.Secret && (v.State == meeting.Polling || v.State == meeting.PollClosed) && s.Ballots != nil {
+	if sight.CanManage && v.Plan.Poll.Mode == poll.Secret && (v.State == meeting.Polling || v.State == meeting.PollClosed) && s.Ballots != nil {
 		if out.BallotsReceived, err = s.Ballots.Count(r.Context(), voteName(r)); err != nil {
-			return 0, nil, ofBox(err)
+			return 0, nil, ballotBoxProblem(err)
 		}
 	}
 	return http.StatusOK, out, nil
 }
 
-// credential signs a blinded token. What is to be signed is kept first, then
-// the record that the person takes part, and only then is it signed: whatever
-// fails in between, nobody gets two, and there are never more ballots than
-// people who took part.
-func (s *Server) credential(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
-	if inClear(r) {
-		return 0, nil, errInClear
+// issueCredential signs a blinded ballot token. It stores the token, then records the voter's participation, and only
+// then signs. After any failure in between, nobody has two credentials and ballots never outnumber participants.
+func (s *Server) issueCredential(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
+	if isPlainHTTP(r) {
+		return 0, nil, errTLSRequired
 	}
-	body, err := read[protocol.CredentialRequest](w, r)
+	body, err := readJSON[protocol.CredentialRequest](w, r)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -73,66 +70,65 @@ func (s *Server) credential(w http.ResponseWriter, r *http.Request, who caller) 
 		return 0, nil, err
 	}
 	v := sight.Voting
-	// Who takes part has his ballot, also where the answer was lost and the vote
-	// was closed since: it is waited for.
+	// A recorded participant may fetch the signature again even after the vote has closed, because the count waits for
+	// their ballot.
 	again := v.Voted.Has(who.person.ID)
 	switch {
 	case v.Plan.Poll.Mode != poll.Secret || s.Ballots == nil:
-		return 0, nil, trouble(http.StatusNotFound, protocol.CodeNotFound, "secret vote")
+		return 0, nil, newProblem(http.StatusNotFound, protocol.CodeNotFound, "secret vote")
 	case v.State != meeting.Polling && !(again && v.State == meeting.PollClosed):
-		return 0, nil, trouble(http.StatusConflict, string(meeting.BadState), string(v.State))
+		return 0, nil, newProblem(http.StatusConflict, string(meeting.BadState), string(v.State))
 	case !sight.MayVote:
-		return 0, nil, trouble(http.StatusForbidden, protocol.CodeNotAllowed, "roll")
+		return 0, nil, newProblem(http.StatusForbidden, protocol.CodeNotAllowed, "roll")
 	}
 	name := voteName(r)
 	voters := len(v.Roll.Voters) + len(v.Roll.Late) + 1
 	if err := s.Ballots.Claim(r.Context(), name, v.Plan.Poll, voters, who.id(), body.Blinded); err != nil {
-		return 0, nil, ofBox(err)
+		return 0, nil, ballotBoxProblem(err)
 	}
 	if !again {
-		if err := s.takesPart(r, who); err != nil {
+		if err := s.recordParticipation(r, who); err != nil {
 			return 0, nil, err
 		}
 	}
 	signature, err := s.Ballots.Sign(r.Context(), name, who.id(), body.Blinded)
 	if err != nil {
-		return 0, nil, ofBox(err)
+		return 0, nil, ballotBoxProblem(err)
 	}
 	return http.StatusOK, protocol.CredentialResponse{Signature: signature}, nil
 }
 
-// takesPart records that somebody takes part in a secret vote; when it
-// returns, that is durable.
-func (s *Server) takesPart(r *http.Request, who caller) error {
-	ctx, cancel := context.WithTimeout(r.Context(), commandWithin)
+// recordParticipation durably records that the caller takes part in a secret vote.
+func (s *Server) recordParticipation(r *http.Request, who caller) error {
+	ctx, cancel := context.WithTimeout(r.Context(), commandTimeout)
 	defer cancel()
-	wish := meeting.TakeBallot{Item: meeting.ItemID(r.PathValue("item")), Vote: meeting.VoteID(r.PathValue("vote"))}
+	cmd := meeting.TakeBallot{Item: meeting.ItemID(r.PathValue("item")), Vote: meeting.VoteID(r.PathValue("vote"))}
 	_, err := s.submit(ctx, r.PathValue("meeting"), room.Command{
-		// Every try is one of its own: the second one means nothing.
-		Key:   room.Key{Person: who.id(), Client: "ballot", Command: rand.Text()},
-		Actor: meeting.Actor{Person: who.person.ID}, Wish: wish,
+		// Each attempt has its own key; a repeated TakeBallot is a no-op.
+		Key:   room.CommandKey{Person: who.id(), Client: "ballot", Command: rand.Text()},
+		Actor: meeting.Actor{Person: who.person.ID}, Payload: cmd,
 	})
 	return err
 }
 
-// castSecret takes a ballot from nobody in particular.
+// castSecret accepts an anonymous ballot.
 func (s *Server) castSecret(w http.ResponseWriter, r *http.Request) (int, any, error) {
-	if inClear(r) {
-		return 0, nil, errInClear
+	if isPlainHTTP(r) {
+		return 0, nil, errTLSRequired
 	}
 	if token(r) != "" {
-		// It would say whose ballot this is. No client of ours does it.
+		// A session would identify the voter. Our clients never send one.
 		return 0, nil, invalid("a ballot comes without session")
 	}
 	select {
-	case s.ballots <- struct{}{}:
-		defer func() { <-s.ballots }()
+	case s.ballotSlots <- struct{}{}:
+		defer func() { <-s.ballotSlots }()
 	default:
-		p := trouble(http.StatusTooManyRequests, protocol.CodeSlowDown, "")
+		p := newProblem(http.StatusTooManyRequests, protocol.CodeSlowDown, "")
 		p.RetryAfter = 1
 		return 0, nil, p
 	}
-	body, err := read[protocol.SecretBallot](w, r)
+	body, err := readJSON[protocol.SecretBallot](w, r)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -148,10 +144,10 @@ func (s *Server) castSecret(w http.ResponseWriter, r *http.Request) (int, any, e
 	}
 	again, err := s.Ballots.Cast(r.Context(), b)
 	if err != nil {
-		return 0, nil, ofBox(err)
+		return 0, nil, ballotBoxProblem(err)
 	}
 	// On failure the ballot still counts, but the vote may not close by itself. See castRoute.
-	_ = s.Hall.BallotIn(r.Context(), parts[0], parts[1], parts[2])
+	_ = s.Registry.NotifyBallotCast(r.Context(), parts[0], parts[1], parts[2])
 	return http.StatusOK, protocol.BallotResponse{Duplicate: again}, nil
 }
 
@@ -164,7 +160,7 @@ func allValid(ids []string) bool {
 	return true
 }
 
-// ballotList gives the ballots of an announced secret vote.
+// ballotList returns the ballots of an announced secret vote.
 func (s *Server) ballotList(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
 	sight, err := s.vote(r, who)
 	if err != nil {
@@ -172,12 +168,12 @@ func (s *Server) ballotList(_ http.ResponseWriter, r *http.Request, who caller) 
 	}
 	v := sight.Voting
 	if v.Plan.Poll.Mode != poll.Secret || v.State != meeting.Announced || s.Ballots == nil {
-		return 0, nil, trouble(http.StatusNotFound, protocol.CodeNotFound, "list of ballots")
+		return 0, nil, newProblem(http.StatusNotFound, protocol.CodeNotFound, "list of ballots")
 	}
 	name := voteName(r)
 	all, err := s.Ballots.Ballots(r.Context(), name)
 	if err != nil {
-		return 0, nil, ofBox(err)
+		return 0, nil, ballotBoxProblem(err)
 	}
 	out := protocol.BallotList{
 		Format: protocol.BallotFormat, Vote: name, Question: v.Plan.Question, Poll: v.Plan.Poll, Roll: v.Roll,
@@ -192,21 +188,21 @@ func (s *Server) ballotList(_ http.ResponseWriter, r *http.Request, who caller) 
 	return http.StatusOK, out, nil
 }
 
-// ofBox is what a client is told of an error of the ballot box.
-func ofBox(err error) error {
+// ballotBoxProblem maps a ballot box error to a client error.
+func ballotBoxProblem(err error) error {
 	switch {
 	case errors.Is(err, ballotbox.ErrNoVote):
-		return trouble(http.StatusNotFound, protocol.CodeNotFound, "vote")
+		return newProblem(http.StatusNotFound, protocol.CodeNotFound, "vote")
 	case errors.Is(err, ballotbox.ErrSealed):
-		return trouble(http.StatusConflict, string(meeting.BadState), "closed")
+		return newProblem(http.StatusConflict, string(meeting.BadState), "closed")
 	case errors.Is(err, ballotbox.ErrAlreadyClaimed):
-		return trouble(http.StatusConflict, string(meeting.Exists), "ballot of another device")
+		return newProblem(http.StatusConflict, string(meeting.Exists), "ballot of another device")
 	case errors.Is(err, ballotbox.ErrTokenUsed):
-		return trouble(http.StatusConflict, string(meeting.Exists), "token")
+		return newProblem(http.StatusConflict, string(meeting.Exists), "token")
 	case errors.Is(err, ballotbox.ErrInvalidBallot):
 		return invalid("ballot")
 	case errors.Is(err, ballot.ErrForged):
-		return trouble(http.StatusForbidden, protocol.CodeNotAllowed, "signature")
+		return newProblem(http.StatusForbidden, protocol.CodeNotAllowed, "signature")
 	}
 	return err
 }

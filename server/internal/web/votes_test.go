@@ -29,25 +29,25 @@ import (
 
 const votes = "/v1/meetings/m1/items/open/votes/"
 
-// hall is a meeting with members who vote.
-type hall struct {
+// voteFixture is a meeting with members who vote.
+type voteFixture struct {
 	t                *testing.T
 	room             *servertest.Room
 	secretary, chair *device
 	members          []*device
 }
 
-// voting makes a running meeting with n members beside the Chairman.
-func voting(t *testing.T, r *servertest.Room, n int) *hall {
+// newVoteFixture makes a running meeting with n members beside the Chairman.
+func newVoteFixture(t *testing.T, r *servertest.Room, n int) *voteFixture {
 	t.Helper()
-	h := &hall{t: t, room: r}
-	h.secretary, _, _ = prepared(t, r)
+	h := &voteFixture{t: t, room: r}
+	h.secretary, _, _ = prepareMeeting(t, r)
 	h.secretary.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{
 		Person: servertest.Chair, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair}}})
 	for i := range n {
 		id := fmt.Sprintf("voter-%02d", i)
 		p := roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: fmt.Sprint("Ủy viên ", i), Order: 10 + i}
-		if err := r.Stack().AddPerson(context.Background(), p, servertest.PIN); err != nil {
+		if err := r.Services().AddPerson(context.Background(), p, servertest.PIN); err != nil {
 			t.Fatal(err)
 		}
 		h.secretary.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: roster.PersonID(id), Member: true}})
@@ -60,14 +60,14 @@ func voting(t *testing.T, r *servertest.Room, n int) *hall {
 }
 
 // device is signedIn without its request, which is slowed down after many.
-func (h *hall) device(person string) *device {
+func (h *voteFixture) device(person string) *device {
 	d := signedIn(h.t, h.room, "")
 	d.token = h.room.SignIn(person)
 	return d
 }
 
 // open opens a vote of the members.
-func (h *hall) open(id meeting.VoteID, mode poll.Mode) {
+func (h *voteFixture) open(id meeting.VoteID, mode poll.Mode) {
 	h.t.Helper()
 	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	plan := meeting.VotePlan{Question: "Thông qua phương án nhân sự?", Electors: meeting.Members,
@@ -76,13 +76,13 @@ func (h *hall) open(id meeting.VoteID, mode poll.Mode) {
 	h.chair.command(theMeeting, meeting.OpenVote{Item: "open", Vote: id})
 }
 
-func (h *hall) close(id meeting.VoteID) {
+func (h *voteFixture) close(id meeting.VoteID) {
 	h.t.Helper()
 	h.chair.command(theMeeting, meeting.CloseVote{Item: "open", Vote: id})
 }
 
 // state is the vote in the item's stream, as a member reads it.
-func (h *hall) state(id meeting.VoteID) meeting.Voting {
+func (h *voteFixture) state(id meeting.VoteID) meeting.Voting {
 	h.t.Helper()
 	var view protocol.MeetingView
 	h.chair.call("GET", "/v1/meetings/"+theMeeting, nil, &view)
@@ -102,7 +102,7 @@ func (h *hall) state(id meeting.VoteID) meeting.Voting {
 	return v
 }
 
-func (h *hall) key(id meeting.VoteID) []byte {
+func (h *voteFixture) key(id meeting.VoteID) []byte {
 	h.t.Helper()
 	key, err := base64.StdEncoding.DecodeString(h.state(id).Key)
 	if err != nil {
@@ -112,7 +112,7 @@ func (h *hall) key(id meeting.VoteID) []byte {
 }
 
 // request draws a ballot of a vote from a seed of one byte.
-func (h *hall) request(id meeting.VoteID, key []byte, seed byte) *ballot.Request {
+func (h *voteFixture) request(id meeting.VoteID, key []byte, seed byte) *ballot.Request {
 	h.t.Helper()
 	r, err := ballot.NewRequest("m1/open/"+string(id), key, bytes.Repeat([]byte{seed}, ballot.SeedSize))
 	if err != nil {
@@ -122,7 +122,7 @@ func (h *hall) request(id meeting.VoteID, key []byte, seed byte) *ballot.Request
 }
 
 // credential gets a signed ballot, without marks.
-func (h *hall) credential(d *device, id meeting.VoteID, key []byte, seed byte) protocol.SecretBallot {
+func (h *voteFixture) credential(d *device, id meeting.VoteID, key []byte, seed byte) protocol.SecretBallot {
 	h.t.Helper()
 	r := h.request(id, key, seed)
 	var a protocol.CredentialResponse
@@ -142,19 +142,19 @@ func marked(b protocol.SecretBallot, marks ...int) protocol.SecretBallot {
 	return b
 }
 
-// nobody is a connection of its own, without session.
-func (h *hall) nobody() *device { return signedIn(h.t, h.room, "") }
+// anonymous is a connection of its own, without session.
+func (h *voteFixture) anonymous() *device { return signedIn(h.t, h.room, "") }
 
-func (h *hall) cast(b protocol.SecretBallot, again bool) {
+func (h *voteFixture) cast(b protocol.SecretBallot, again bool) {
 	h.t.Helper()
 	var a protocol.BallotResponse
-	if status := h.nobody().call("POST", "/v1/ballots", b, &a); status != 200 || a.Duplicate != again {
+	if status := h.anonymous().call("POST", "/v1/ballots", b, &a); status != 200 || a.Duplicate != again {
 		h.t.Errorf("cast: %d, again %v", status, a.Duplicate)
 	}
 }
 
 // tallied waits until the ballots are counted.
-func (h *hall) tallied(id meeting.VoteID) {
+func (h *voteFixture) tallied(id meeting.VoteID) {
 	h.t.Helper()
 	for range 400 {
 		if h.state(id).State == meeting.Tallied {
@@ -167,7 +167,7 @@ func (h *hall) tallied(id meeting.VoteID) {
 
 func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	r := servertest.New(t)
-	h := voting(t, r, 3)
+	h := newVoteFixture(t, r, 3)
 	h.open("v1", poll.Secret)
 	key := h.key("v1")
 	first := h.credential(h.members[0], "v1", key, 1)
@@ -228,9 +228,9 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 
 // The chair closes a secret vote while one ballot is on its way, and while the
 // answer with the signature of another one was lost.
-func TestBallotsOnTheirWay(t *testing.T) { // [Q8] [Q9]
+func TestInFlightBallotsAreCounted(t *testing.T) { // [Q8] [Q9]
 	r := servertest.New(t)
-	h := voting(t, r, 3)
+	h := newVoteFixture(t, r, 3)
 	h.open("v1", poll.Secret)
 	key := h.key("v1")
 	away := h.credential(h.members[0], "v1", key, 1)
@@ -252,12 +252,12 @@ func TestBallotsOnTheirWay(t *testing.T) { // [Q8] [Q9]
 
 func TestBallotsRefused(t *testing.T) { // [Q9]
 	r := servertest.New(t)
-	h := voting(t, r, 2)
+	h := newVoteFixture(t, r, 2)
 	h.open("v1", poll.Secret)
 	one := h.credential(h.members[0], "v1", h.key("v1"), 1)
 	h.cast(marked(one, 0), false)
 	two := h.credential(h.members[1], "v1", h.key("v1"), 2)
-	nobody := h.nobody()
+	nobody := h.anonymous()
 	for name, c := range map[string]struct {
 		b      protocol.SecretBallot
 		status int
@@ -288,13 +288,13 @@ func TestBallotsRefused(t *testing.T) { // [Q9]
 	h.secretary.refused("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 403, protocol.CodeNotAllowed)
 	h.chair.refused("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: []byte("short")}, 400, protocol.CodeInvalid)
 	h.chair.refused("POST", votes+"v9/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 404, protocol.CodeNotFound)
-	h.nobody().refused("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 401, protocol.CodeSignIn)
+	h.anonymous().refused("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 401, protocol.CodeSignIn)
 	outsider := h.device(servertest.Guest)
 	outsider.refused("GET", votes+"v1", nil, 404, protocol.CodeNotFound) // not invited to this item
 
 	h.chair.command(theMeeting, meeting.CancelVote{Item: "open", Vote: "v1", Reason: "Nhầm câu hỏi"})
 	for range 400 { // the box is emptied behind the answer
-		if h.nobody().call("POST", "/v1/ballots", marked(one, 0), nil) == 404 {
+		if h.anonymous().call("POST", "/v1/ballots", marked(one, 0), nil) == 404 {
 			return
 		}
 		time.Sleep(10 * time.Millisecond)
@@ -306,7 +306,7 @@ func TestBallotsRefused(t *testing.T) { // [Q9]
 // ballot, and nobody more until the announcement.
 func TestOwnBallot(t *testing.T) { // [Q4] [Q7]
 	r := servertest.New(t)
-	h := voting(t, r, 2)
+	h := newVoteFixture(t, r, 2)
 	h.open("v1", poll.NamedAfterResult)
 	h.members[0].command(theMeeting, meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}}})
 	for i, want := range []bool{true, false} {
@@ -323,13 +323,13 @@ func TestOwnBallot(t *testing.T) { // [Q4] [Q7]
 	h.members[0].refused("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 404, protocol.CodeNotFound)
 }
 
-// said is what the program writes into its log.
-type said struct {
+// pageBase is what the program writes into its log.
+type pageBase struct {
 	mu sync.Mutex
 	bytes.Buffer
 }
 
-func (s *said) Write(p []byte) (int, error) {
+func (s *pageBase) Write(p []byte) (int, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.Buffer.Write(p)
@@ -359,16 +359,16 @@ func forms(b []byte) [][]byte {
 		[]byte(base64.StdEncoding.EncodeToString(b)), []byte(base64.RawURLEncoding.EncodeToString(b))}
 }
 
-// Every byte of the data folder and of the log, while a secret vote is open,
-// after it, and after the server's end: nothing ties a person to a choice.
+// Searches the data directory and the log during a secret vote, after it and after shutdown. Nothing may link a person
+// to a choice.
 func TestDataFolderTiesNobodyToAChoice(t *testing.T) {
-	var log said
+	var log pageBase
 	old := slog.Default()
 	slog.SetDefault(slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelDebug})))
 	defer slog.SetDefault(old)
 
-	r := servertest.Durable(t)
-	h := voting(t, r, 12)
+	r := servertest.NewDurable(t)
+	h := newVoteFixture(t, r, 12)
 	h.open("v1", poll.Secret)
 	key := h.key("v1")
 	var ballots []protocol.SecretBallot
@@ -454,12 +454,11 @@ func checkClosed(t *testing.T, dir string, ballots []protocol.SecretBallot) {
 	}
 }
 
-// A hundred voters at once, each with answers that get lost: all are counted
-// once, and the chair is answered meanwhile.
+// Many voters cast at once and retry. Each ballot is counted once, and the chair is still served.
 func TestManyVoteAtOnce(t *testing.T) {
-	r := servertest.Durable(t)
+	r := servertest.NewDurable(t)
 	const n = 40
-	h := voting(t, r, n)
+	h := newVoteFixture(t, r, n)
 	h.open("v1", poll.Secret)
 	key := h.key("v1")
 	var wait sync.WaitGroup
@@ -467,7 +466,7 @@ func TestManyVoteAtOnce(t *testing.T) {
 		wait.Go(func() {
 			b := marked(h.credential(d, "v1", key, byte(i+1)), 0)
 			for range 3 {
-				if status := h.nobody().call("POST", "/v1/ballots", b, nil); status != http.StatusOK {
+				if status := h.anonymous().call("POST", "/v1/ballots", b, nil); status != http.StatusOK {
 					t.Errorf("voter %d: %d", i, status)
 				}
 			}
@@ -485,9 +484,9 @@ func TestManyVoteAtOnce(t *testing.T) {
 	}
 }
 
-func TestProtocolOfAVote(t *testing.T) { // [Q13]
+func TestVoteReport(t *testing.T) { // [Q13]
 	r := servertest.New(t)
-	h := voting(t, r, 2)
+	h := newVoteFixture(t, r, 2)
 	h.open("v1", poll.NamedAfterResult)
 	mark := meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}
 	h.members[0].command(theMeeting, mark)

@@ -1,6 +1,5 @@
-// Package web is the room's door: the HTTP API and the socket. It checks who
-// asks and bounds what comes in; what is allowed is decided by the packages
-// behind it.
+// Package web serves a room's HTTP API, WebSocket and HTML pages. Server authenticates callers and limits requests;
+// most access rules are in the packages behind it.
 package web
 
 import (
@@ -26,37 +25,36 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Config is what the door leads to. Everything but Log, Metrics and Ballots
-// must be set.
+// Config holds a Server's dependencies. A field is required unless its comment describes a nil value or a default.
 type Config struct {
-	Hall      *room.Hall
+	Registry  *room.Registry
 	Accounts  *account.Service
 	SignIns   *signin.Log
-	Drawer    drawer.Store
+	KV        drawer.Store
 	Documents *document.Service
-	Ballots   *ballotbox.Service // nil: no secret votes
+	Ballots   *ballotbox.Service // nil disables secret votes
 	Notes     *notebook.Service
-	Letters   *outbox.Service
+	Mail      *outbox.Service
 	Annotator Annotator
 
-	// Directory has the people of all rooms of the installation; nil: this one is alone.
+	// Directory holds the people of all rooms of a cluster. It is nil on a single server.
 	Directory Directory
 
 	Room        string // the room's id
 	Program     string // the program and its version
 	Fingerprint string // of the key that clients pin
-	Code        string // the same, short, to be compared by eye
-	Authority   []byte // PEM of the room's own authority; nil where an institution's certificate is used
+	Code        string // short form of Fingerprint, for comparing by eye
+	Authority   []byte // PEM of the room's own CA; nil if an institution's certificate is used
 
-	// Institution keeps the institution's certificate beside that; nil where the
-	// server was started with one.
-	Institution Institution
+	// Certificates manages an institution's certificate alongside the CA. It is nil if the server was started with a
+	// certificate.
+	Certificates CertificateStore
 
-	// Elsewhere is where other devices reach the room, as host:port, if not at
-	// the address to which a connection came; nil: always there.
-	Elsewhere func(local, remote netip.Addr) string
+	// AdvertisedAddress returns the host:port that other devices should use, or "" if the connection's local address
+	// will do. It may be nil.
+	AdvertisedAddress func(local, remote netip.Addr) string
 
-	Browser Browser // nil: this server has no client for browsers
+	Browser WebClient // nil if the browser client is not built in
 
 	// Fallback returns the host:port of another cluster node that clients try when this one
 	// is unreachable, or "" if there is none. It may be nil.
@@ -74,62 +72,58 @@ type Config struct {
 	// Recovery holds the recovery sheet for the backups; nil if there is none.
 	Recovery Recovery
 
-	// Upkeep is what the room's secretaries are to see to; nil: nobody knows.
-	Upkeep func() *protocol.MaintenanceAlerts
+	// Alerts returns maintenance alerts for administrators. It may be nil.
+	Alerts func() *protocol.MaintenanceAlerts
 
-	// Health looks at the server and its machine, and says in a language, vi or en,
-	// how they are; nil: nobody looks.
+	// Health checks the server and its host, and reports in language "vi" or "en". It may be nil.
 	Health func(ctx context.Context, language string) (protocol.HealthReport, error)
 
-	// Trouble gives the last warnings and errors of the log, the newest first;
-	// nil: nobody remembers any.
-	Trouble func() []protocol.LogEntry
+	// RecentLogs returns the latest warnings and errors, newest first. It may be nil.
+	RecentLogs func() []protocol.LogEntry
 
-	// AlsoInClear says that the room is served without encryption as well, on
-	// another port: see InClear.
-	AlsoInClear bool
+	// PlainHTTPEnabled is true if another port serves plain HTTP; see PlainHTTPHandler.
+	PlainHTTPEnabled bool
 
-	Now     func() time.Time
-	Log     *slog.Logger          // nil: none
-	Metrics prometheus.Registerer // nil: not counted
-	Gather  prometheus.Gatherer   // nil: no GET /metrics
+	Now      func() time.Time
+	Log      *slog.Logger          // nil discards logs
+	Metrics  prometheus.Registerer // nil disables metrics
+	Gatherer prometheus.Gatherer   // nil disables GET /metrics
 
-	// MaxSockets bounds the sockets that are open at a time; default 5,000.
+	// MaxSockets limits the open WebSocket connections. The default is 5,000.
 	MaxSockets int
-	// MaxUploads bounds the uploads under way at a time; default 8.
+	// MaxUploads limits concurrent uploads. The default is 8.
 	MaxUploads int
 }
 
-// Annotator writes a PDF file anew into another file: with strokes as
-// annotations, or with its pages turned.
-// The error is a *document.Refusal where this file cannot be written anew.
+// Annotator writes a modified copy of a PDF, with annotations added or pages rotated. It returns a *document.Refusal
+// if the file cannot be rewritten.
 type Annotator interface {
 	Annotate(ctx context.Context, file, out string, strokes []export.Stroke) error
-	// Rotate writes it with pages (from 1; none means all) turned clockwise.
+	// Rotate rotates pages (1-based; empty means all) clockwise.
 	Rotate(ctx context.Context, file, out string, pages []int, degrees int) error
 }
 
-// Server serves a room. Its methods may be called from any goroutine.
+// Server is the HTTP handler of one room. It is safe for concurrent use.
 type Server struct {
 	Config
-	words   *words
-	hub     *hub
-	tickets *tickets
-	uploads chan struct{}
-	exports chan struct{} // one at a time: pages are drawn by the same workers
-	ballots chan struct{}
-	papers  chan struct{} // one at a time: those of many people
-	texts   sync.Mutex    // held while somebody changes the words of a paper
-	counts  counts
-	people  people
-	heard   *heard
-	started time.Time
-	handler http.Handler
+	translator    *translator
+	hub           *hub
+	tickets       *ticketStore
+	uploadSlots   chan struct{}
+	exportSlots   chan struct{} // one at a time: exports share workers with page rendering
+	ballotSlots   chan struct{}
+	docSlots      chan struct{} // one large generated document at a time
+	editMu        sync.Mutex    // held while a generated document is edited
+	metrics       httpMetrics
+	people        peopleCache
+	deviceTracker *deviceTracker
+	started       time.Time
+	handler       http.Handler
 
 	proxyWarnings *proxyWarnings
 }
 
-// New makes a Server.
+// New creates a Server.
 func New(c Config) (*Server, error) {
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)
@@ -143,19 +137,19 @@ func New(c Config) (*Server, error) {
 	if c.MaxUploads <= 0 {
 		c.MaxUploads = 8
 	}
-	said, err := readWords()
+	said, err := loadTranslator()
 	if err != nil {
 		return nil, err
 	}
-	s := &Server{Config: c, words: said, uploads: make(chan struct{}, c.MaxUploads), exports: make(chan struct{}, 1), ballots: make(chan struct{}, ballotsAtOnce), papers: make(chan struct{}, 1)}
+	s := &Server{Config: c, translator: said, uploadSlots: make(chan struct{}, c.MaxUploads), exportSlots: make(chan struct{}, 1), ballotSlots: make(chan struct{}, maxConcurrentBallots), docSlots: make(chan struct{}, 1)}
 	s.proxyWarnings = newProxyWarnings()
 	s.hub = newHub(c.MaxSockets)
-	s.tickets = newTickets(c.Now)
-	s.counts = newCounts(c.Metrics, s.hub.open)
-	s.heard, s.started = newHeard(c.Drawer, c.Now), c.Now().UTC().Truncate(time.Second)
+	s.tickets = newTicketStore(c.Now)
+	s.metrics = newHTTPMetrics(c.Metrics, s.hub.count)
+	s.deviceTracker, s.started = newDeviceTracker(c.KV, c.Now), c.Now().UTC().Truncate(time.Second)
 	c.Accounts.OnRevoked(s.hub.revoke)
 	c.Accounts.OnGuessing(s.reportGuessing)
-	c.Hall.Epoch().OnNew(s.hub.restart)
+	c.Registry.Epoch().OnRenew(s.hub.disconnectAll)
 	s.handler = s.routes()
 	return s, nil
 }
@@ -163,38 +157,37 @@ func New(c Config) (*Server, error) {
 // ServeHTTP implements http.Handler.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.handler.ServeHTTP(w, r) }
 
-// Close ends all sockets, telling the clients that the server will be back,
-// and waits for them until the context ends.
+// Close closes all WebSockets with a restart code and waits for them until ctx ends.
 func (s *Server) Close(ctx context.Context) error {
 	err := s.hub.close(ctx)
-	s.rememberDevices(true)
+	s.saveDevices(true)
 	return err
 }
 
-// Bounds of a request.
+// Request limits.
 const (
-	bodyWithin   = 15 * time.Second // for the body of a JSON request to come in
-	answerWithin = 30 * time.Second // for an answer to be taken
-	idleWithin   = 30 * time.Second // between two parts of a long body
-	maxBody      = 128 << 10        // bytes of a JSON request
+	bodyTimeout     = 15 * time.Second // for reading a JSON request body
+	responseTimeout = 30 * time.Second // for writing a response
+	idleWithin      = 30 * time.Second // between chunks of a long body
+	maxBody         = 128 << 10        // bytes of a JSON request
 )
 
 func (s *Server) routes() http.Handler {
 	m := http.NewServeMux()
-	// Open to everybody on the network.
+	// No authentication.
 	s.open(m, "GET /healthz", s.health)
 	s.open(m, "GET /v1/room", s.roomInfo)
 	s.open(m, "POST /v1/sessions", s.signIn)
-	if s.Gather != nil {
-		m.HandleFunc("GET /metrics", s.metricsHere)
+	if s.Gatherer != nil {
+		m.HandleFunc("GET /metrics", s.localMetrics)
 	}
-	s.pages(m)
+	s.pageRoutes(m)
 
 	s.open(m, "DELETE /v1/sessions/current", s.signOut)
 	s.signedIn(m, "GET /v1/me", s.me)
 	s.signedIn(m, "PUT /v1/room", s.nameRoom)
 	s.signedIn(m, "PUT /v1/lists/{list}", s.setList)
-	s.signedIn(m, "GET /v1/directory", s.directory)
+	s.signedIn(m, "GET /v1/directory", s.searchDirectory)
 	s.signedIn(m, "POST /v1/people", s.addPerson)
 	s.signedIn(m, "PUT /v1/people/{person}", s.setPerson)
 	s.signedIn(m, "DELETE /v1/people/{person}", s.removePerson)
@@ -202,8 +195,8 @@ func (s *Server) routes() http.Handler {
 	s.signedIn(m, "POST /v1/people/{person}/admission", s.issueAdmission)
 	s.signedIn(m, "GET /v1/contacts", s.contacts)
 	s.signedIn(m, "PUT /v1/people/{person}/contact", s.setContact)
-	s.signedIn(m, "POST /v1/slips", s.slips)
-	s.machineRoutes(m)
+	s.signedIn(m, "POST /v1/slips", s.pinHandouts)
+	s.deviceRoutes(m)
 
 	s.signedIn(m, "PUT /v1/rules/{rule}", s.setRule)
 	s.signedIn(m, "DELETE /v1/rules/{rule}", s.removeRule)
@@ -213,109 +206,109 @@ func (s *Server) routes() http.Handler {
 	s.signedIn(m, "GET /v1/meetings", s.meetings)
 	s.signedIn(m, "GET /v1/meetings/{meeting}", s.meetingView)
 	s.signedIn(m, "POST /v1/meetings/{meeting}/commands", s.command)
-	s.paperRoutes(m)
+	s.generatedDocRoutes(m)
 	s.signedIn(m, "GET /v1/meetings/{meeting}/invitations", s.invitations)
 	s.signedIn(m, "POST /v1/meetings/{meeting}/invitations", s.sendInvitations)
-	s.signedIn(m, "GET /v1/meetings/{meeting}/phones", s.phones)
+	s.signedIn(m, "GET /v1/meetings/{meeting}/phones", s.phoneList)
 	s.signedIn(m, "GET /v1/meetings/{meeting}/calendar", s.calendar)
 
 	s.signedIn(m, "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}", s.voteView)
-	s.signedIn(m, "POST /v1/meetings/{meeting}/items/{item}/votes/{vote}/credential", s.credential)
+	s.signedIn(m, "POST /v1/meetings/{meeting}/items/{item}/votes/{vote}/credential", s.issueCredential)
 	s.signedIn(m, "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/ballots", s.ballotList)
-	s.signedIn(m, "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/report", s.votePaper)
-	s.signedIn(m, "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/opinions", s.opinionPaper)
+	s.signedIn(m, "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/report", s.voteReport)
+	s.signedIn(m, "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/opinions", s.opinionReport)
 	s.signedIn(m, "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/opinions/{person}", s.opinionForm)
 	s.open(m, "POST /v1/ballots", s.castSecret) // must equal castRoute
 
 	s.documentRoutes(m)
 	s.taskRoutes(m)
 	s.signedIn(m, "GET /v1/meetings/{meeting}/search", s.search)
-	s.signedIn(m, "GET /v1/search", s.find)
+	s.signedIn(m, "GET /v1/search", s.searchAllMeetings)
 
 	s.signedIn(m, "POST /v1/socket-ticket", s.socketTicket)
 	m.HandleFunc("GET /v1/socket", s.socket)
-	m.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { s.fail(w, r, errNoRoute) })
-	return s.withClientAddress(s.counts.around(secured(s.guarded(s.leased(m)), s.AlsoInClear)))
+	m.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { s.writeError(w, r, errNoRoute) })
+	return s.withClientAddress(s.metrics.instrument(withSecurityHeaders(s.withCSRFAndRecovery(s.requireLease(m)), s.PlainHTTPEnabled)))
 }
 
-// machineRoutes are those of the devices, the server, and who came by which.
-func (s *Server) machineRoutes(m *http.ServeMux) {
+// deviceRoutes registers the routes for devices, server health and the sign-in log.
+func (s *Server) deviceRoutes(m *http.ServeMux) {
 	s.signedIn(m, "GET /v1/sign-ins", s.signIns)
 	s.open(m, "GET /v1/health-report", s.healthReport)
 	s.signedIn(m, "GET /v1/people/{person}/devices", s.devices)
-	s.signedIn(m, "DELETE /v1/people/{person}/devices/{device}", s.loseDevice)
+	s.signedIn(m, "DELETE /v1/people/{person}/devices/{device}", s.reportLostDevice)
 	s.signedIn(m, "DELETE /v1/people/{person}/devices/{device}/sign-in", s.signOutDevice)
 	s.signedIn(m, "GET /v1/devices", s.allDevices)
 	s.signedIn(m, "PUT /v1/devices/current", s.deviceReport)
 	s.signedIn(m, "GET /v1/server-log", s.serverLog)
 }
 
-// paperRoutes are those of what a meeting leaves on paper.
-func (s *Server) paperRoutes(m *http.ServeMux) {
+// generatedDocRoutes registers the routes for generated documents and their templates.
+func (s *Server) generatedDocRoutes(m *http.ServeMux) {
 	s.signedIn(m, "GET /v1/meetings/{meeting}/attendance", s.attendance)
 	s.signedIn(m, "GET /v1/meetings/{meeting}/seat-cards", s.seatCards)
-	s.signedIn(m, "GET /v1/meetings/{meeting}/papers/{paper}", s.sessionPaper)
-	s.signedIn(m, "GET /v1/meetings/{meeting}/papers/{paper}/text", s.paperText)
-	s.signedIn(m, "PUT /v1/meetings/{meeting}/papers/{paper}/text", s.changeText)
-	s.signedIn(m, "GET /v1/meetings/{meeting}/papers", s.paperList)
-	s.signedIn(m, "PUT /v1/forms/{paper}", s.keepForm)
-	s.signedIn(m, "DELETE /v1/forms/{paper}", s.dropForm)
+	s.signedIn(m, "GET /v1/meetings/{meeting}/papers/{paper}", s.meetingDoc)
+	s.signedIn(m, "GET /v1/meetings/{meeting}/papers/{paper}/text", s.docText)
+	s.signedIn(m, "PUT /v1/meetings/{meeting}/papers/{paper}/text", s.editDocText)
+	s.signedIn(m, "GET /v1/meetings/{meeting}/papers", s.listTemplates)
+	s.signedIn(m, "PUT /v1/forms/{paper}", s.saveTemplate)
+	s.signedIn(m, "DELETE /v1/forms/{paper}", s.deleteTemplate)
 }
 
-// documentRoutes are those of files and their pages.
+// documentRoutes registers the routes for uploaded files and their pages.
 func (s *Server) documentRoutes(m *http.ServeMux) {
 	s.signedIn(m, "POST /v1/documents", s.upload)
-	s.signedIn(m, "GET /v1/uploads/{upload}", s.uploadPart)
-	s.signedIn(m, "DELETE /v1/uploads/{upload}", s.dropUpload)
+	s.signedIn(m, "GET /v1/uploads/{upload}", s.uploadProgress)
+	s.signedIn(m, "DELETE /v1/uploads/{upload}", s.cancelUpload)
 	const doc = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}"
 	s.signedIn(m, doc, s.documentFile)
 	s.signedIn(m, doc+"/info", s.documentInfo)
 	s.signedIn(m, doc+"/original", s.originalFile)
-	s.signedIn(m, "POST /v1/meetings/{meeting}/items/{item}/documents/{hash}/turned", s.turned)
-	s.signedIn(m, doc+"/annotated", s.annotated)
-	s.signedIn(m, doc+"/carried", s.carried)
-	s.signedIn(m, doc+"/pages/{page}", s.pagePicture)
+	s.signedIn(m, "POST /v1/meetings/{meeting}/items/{item}/documents/{hash}/turned", s.rotatePages)
+	s.signedIn(m, doc+"/annotated", s.exportAnnotated)
+	s.signedIn(m, doc+"/carried", s.reanchorMap)
+	s.signedIn(m, doc+"/pages/{page}", s.pageImage)
 	s.signedIn(m, doc+"/pages/{page}/tile", s.pageTile)
 	s.signedIn(m, doc+"/pages/{page}/text", s.pageText)
-	const ofTask = "GET /v1/tasks/{task}/documents/{hash}" // of a task, by the same rules
+	const ofTask = "GET /v1/tasks/{task}/documents/{hash}" // the same routes for a task's files
 	s.signedIn(m, ofTask, s.documentFile)
 	s.signedIn(m, ofTask+"/info", s.documentInfo)
 	s.signedIn(m, ofTask+"/original", s.originalFile)
-	s.signedIn(m, ofTask+"/pages/{page}", s.pagePicture)
+	s.signedIn(m, ofTask+"/pages/{page}", s.pageImage)
 	s.signedIn(m, ofTask+"/pages/{page}/tile", s.pageTile)
 	s.signedIn(m, ofTask+"/pages/{page}/text", s.pageText)
 }
 
-// taskRoutes are those of what people have to do, but for its files.
+// taskRoutes registers the task routes, except those for files.
 func (s *Server) taskRoutes(m *http.ServeMux) {
 	s.signedIn(m, "GET /v1/tasks", s.taskList)
-	s.signedIn(m, "GET /v1/task-figures", s.taskFigures)
+	s.signedIn(m, "GET /v1/task-figures", s.taskStats)
 	s.signedIn(m, "GET /v1/task-calendar", s.taskCalendar)
 	s.signedIn(m, "POST /v1/task-calendar", s.newTaskCalendar)
-	s.signedIn(m, "DELETE /v1/task-calendar", s.dropTaskCalendar)
+	s.signedIn(m, "DELETE /v1/task-calendar", s.deleteTaskCalendar)
 	s.open(m, "GET /v1/calendars/{person}/{key}", s.calendarFeed)
 }
 
-// pages are what browsers open: the client, and what needs no client.
-func (s *Server) pages(m *http.ServeMux) {
-	m.HandleFunc("GET /{$}", s.front)
+// pageRoutes registers the browser client and the HTML pages.
+func (s *Server) pageRoutes(m *http.ServeMux) {
+	m.HandleFunc("GET /{$}", s.frontPage)
 	m.HandleFunc("GET /client/{file}", s.clientFile)
 	m.HandleFunc("GET /join", s.join)
 	m.HandleFunc("GET /help", s.help)
-	m.HandleFunc("GET /help.png", s.helpCode)
-	m.HandleFunc("GET /authority.pem", s.authority)
-	m.HandleFunc("GET /phonghop.mobileconfig", s.profile)
-	m.HandleFunc("GET /certificate", s.encrypted(s.plain(s.certificate)))
-	m.HandleFunc("POST /certificate", s.encrypted(s.plain(s.takeCertificate)))
-	m.HandleFunc("POST /certificate/drop", s.encrypted(s.plain(s.dropCertificate)))
-	m.HandleFunc("GET /recovery", s.encrypted(s.plain(s.recovery)))
-	m.HandleFunc("POST /recovery", s.encrypted(s.plain(s.confirmRecovery)))
-	m.HandleFunc("GET /read", s.plain(s.plainMeetings))
-	m.HandleFunc("POST /read/sign-in", s.plainSignIn)
-	m.HandleFunc("POST /read/sign-out", s.plainSignOut)
-	m.HandleFunc("GET /read/{meeting}", s.plain(s.plainAgenda))
-	m.HandleFunc("GET /read/{meeting}/now", s.plain(s.plainNow))
-	m.HandleFunc("GET /read/{meeting}/{item}/{hash}", s.plain(s.plainPage))
+	m.HandleFunc("GET /help.png", s.helpQRCode)
+	m.HandleFunc("GET /authority.pem", s.caCertificate)
+	m.HandleFunc("GET /phonghop.mobileconfig", s.appleProfile)
+	m.HandleFunc("GET /certificate", s.requireTLS(s.signedInPage(s.certificate)))
+	m.HandleFunc("POST /certificate", s.requireTLS(s.signedInPage(s.installCertificate)))
+	m.HandleFunc("POST /certificate/drop", s.requireTLS(s.signedInPage(s.removeCertificate)))
+	m.HandleFunc("GET /recovery", s.requireTLS(s.signedInPage(s.recovery)))
+	m.HandleFunc("POST /recovery", s.requireTLS(s.signedInPage(s.confirmRecovery)))
+	m.HandleFunc("GET /read", s.signedInPage(s.noScriptMeetings))
+	m.HandleFunc("POST /read/sign-in", s.noScriptSignIn)
+	m.HandleFunc("POST /read/sign-out", s.noScriptSignOut)
+	m.HandleFunc("GET /read/{meeting}", s.signedInPage(s.noScriptAgenda))
+	m.HandleFunc("GET /read/{meeting}/now", s.signedInPage(s.noScriptFollow))
+	m.HandleFunc("GET /read/{meeting}/{item}/{hash}", s.signedInPage(s.noScriptDocument))
 }
 
 func (s *Server) fallback() string {
@@ -325,8 +318,8 @@ func (s *Server) fallback() string {
 	return s.Fallback()
 }
 
-// secured sets the headers that every answer has.
-func secured(next http.Handler, alsoInClear bool) http.Handler {
+// withSecurityHeaders sets the headers that every response carries.
+func withSecurityHeaders(next http.Handler, alsoInClear bool) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		h := w.Header()
 		h.Set("X-Content-Type-Options", "nosniff")
@@ -335,9 +328,9 @@ func secured(next http.Handler, alsoInClear bool) http.Handler {
 		h.Set("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'")
 		h.Set("Cross-Origin-Resource-Policy", "same-origin")
 		h.Set("Permissions-Policy", "camera=(), microphone=(), geolocation=(), payment=(), usb=(), screen-wake-lock=(self), fullscreen=(self)")
-		if !inClear(r) {
+		if !isPlainHTTP(r) {
 			h.Set("Cross-Origin-Opener-Policy", "same-origin")
-			if !alsoInClear { // browsers hold this against all ports of the host
+			if !alsoInClear { // HSTS applies to all ports of the host
 				h.Set("Strict-Transport-Security", "max-age=31536000")
 			}
 		}
@@ -346,11 +339,10 @@ func secured(next http.Handler, alsoInClear bool) http.Handler {
 	})
 }
 
-// guarded refuses what another site's page makes a browser send, and keeps a
-// panic in one request from the others.
-func (s *Server) guarded(next http.Handler) http.Handler {
+// withCSRFAndRecovery rejects cross-origin requests and recovers from handler panics.
+func (s *Server) withCSRFAndRecovery(next http.Handler) http.Handler {
 	cross := http.NewCrossOriginProtection()
-	cross.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { s.fail(w, r, errCrossOrigin) }))
+	cross.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { s.writeError(w, r, errCrossOrigin) }))
 	inner := cross.Handler(next)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		defer func() {
@@ -359,36 +351,35 @@ func (s *Server) guarded(next http.Handler) http.Handler {
 					panic(v)
 				}
 				s.logFailure(r, "panic", v)
-				s.counts.panics.Inc()
-				s.fail(w, r, errBroken)
+				s.metrics.panics.Inc()
+				s.writeError(w, r, errInternal)
 			}
 		}()
 		inner.ServeHTTP(w, r)
 	})
 }
 
-// handler answers a request with a status and a JSON body, or with an error.
-// A status of 0 says that it has answered by itself.
+// handler returns a status and a JSON body, or an error. Status 0 means that it has written the response itself.
 type handler func(w http.ResponseWriter, r *http.Request) (status int, body any, err error)
 
-// member is a handler for somebody who has signed in.
-type member func(w http.ResponseWriter, r *http.Request, who caller) (status int, body any, err error)
+// authHandler is a handler that requires a session.
+type authHandler func(w http.ResponseWriter, r *http.Request, who caller) (status int, body any, err error)
 
 func (s *Server) open(m *http.ServeMux, pattern string, h handler) {
 	m.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
 		if r.ContentLength == 0 {
-			limitTime(w, bodyWithin+answerWithin, 0)
+			setDeadlines(w, bodyTimeout+responseTimeout, 0)
 		} else {
-			limitTime(w, bodyWithin, answerWithin)
+			setDeadlines(w, bodyTimeout, responseTimeout)
 		}
 		status, body, err := h(w, r)
-		s.answer(w, r, status, body, err)
+		s.respond(w, r, status, body, err)
 	})
 }
 
-func (s *Server) signedIn(m *http.ServeMux, pattern string, h member) {
+func (s *Server) signedIn(m *http.ServeMux, pattern string, h authHandler) {
 	s.open(m, pattern, func(w http.ResponseWriter, r *http.Request) (int, any, error) {
-		who, err := s.caller(r)
+		who, err := s.authenticate(r)
 		if err != nil {
 			return 0, nil, err
 		}
@@ -396,11 +387,9 @@ func (s *Server) signedIn(m *http.ServeMux, pattern string, h member) {
 	})
 }
 
-// limitTime bounds the time of a request from now on: of reading it, and then
-// of answering. Over HTTP/1.1 the request's context ends with the time for
-// reading, also when nothing is left to be read. Errors are of writers without
-// deadlines, which only tests have.
-func limitTime(w http.ResponseWriter, read, write time.Duration) {
+// setDeadlines allows read for reading the request from now, and a further write for the response. Over HTTP/1.1 the
+// request context ends at the read deadline, even if the body was fully read. Errors occur only with test writers.
+func setDeadlines(w http.ResponseWriter, read, write time.Duration) {
 	c := http.NewResponseController(w)
 	_ = c.SetReadDeadline(time.Now().Add(read))
 	_ = c.SetWriteDeadline(time.Now().Add(read + write))

@@ -1,5 +1,5 @@
-// Package memlog keeps a room.Log in memory, for tests: it is as strict as
-// the one on disk, and fails when it is told to.
+// Package memlog implements room.Log in memory for tests. It enforces the same rules as the real stores and supports
+// fault injection.
 package memlog
 
 import (
@@ -18,25 +18,24 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Log implements room.Log in memory. Its methods may be called from any
-// goroutine; the zero value is not usable.
+// Log implements room.Log in memory. It is safe for concurrent use. Create one with New.
 type Log struct {
-	mu        sync.Mutex
-	epoch     string
-	before    string            // the epoch before
-	inherited map[string]uint64 // how much of each stream is from it
-	owners    map[string]*owner
-	summaries map[string]room.Summary
-	tasks     map[string]room.TaskLine
-	failures  []error
-	appends   int
+	mu            sync.Mutex
+	epoch         string
+	previousEpoch string
+	inherited     map[string]uint64 // stream positions at the end of previousEpoch
+	owners        map[string]*owner
+	summaries     map[string]room.Summary
+	tasks         map[string]room.TaskRow
+	failures      []error
+	appends       int
 }
 
 type owner struct {
-	streams   []string // in the order they were made
+	streams   []string // in creation order
 	heads     map[string]uint64
 	entries   []room.Entry
-	receipts  map[room.Key]room.Receipt
+	receipts  map[room.CommandKey]room.Receipt
 	snapshots map[string]snapshot
 }
 
@@ -47,11 +46,10 @@ type snapshot struct {
 
 // New returns an empty log with an epoch.
 func New(epoch string) *Log {
-	return &Log{epoch: epoch, owners: map[string]*owner{}, summaries: map[string]room.Summary{}, tasks: map[string]room.TaskLine{}}
+	return &Log{epoch: epoch, owners: map[string]*owner{}, summaries: map[string]room.Summary{}, tasks: map[string]room.TaskRow{}}
 }
 
-// FailNext makes the next Append that is not yet spoken for return an error,
-// wrapped, and write nothing. Called twice, it fails the next two.
+// FailNext makes the next Append fail with err, wrapped, and write nothing. Repeated calls queue further failures.
 func (l *Log) FailNext(err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -90,7 +88,7 @@ func (l *Log) Append(ctx context.Context, b room.Batch) error {
 	return nil
 }
 
-// write keeps a batch that fits.
+// write stores a validated batch.
 func (l *Log) write(b room.Batch) {
 	o := l.owners[b.Owner]
 	if o == nil {
@@ -98,37 +96,37 @@ func (l *Log) write(b room.Batch) {
 		l.owners[b.Owner] = o
 	}
 	for _, e := range b.Entries {
-		o.meet(e.Stream)
+		o.addStream(e.Stream)
 		o.heads[e.Stream] = e.Seq
-		e.At = stored(e.At)
+		e.At = storedTime(e.At)
 		e.Body = bytes.Clone(e.Body)
 		o.entries = append(o.entries, e)
 	}
 	for _, r := range b.Receipts {
 		r.Positions = slices.Clone(r.Positions)
-		o.receipts[r.Key] = r
+		o.receipts[r.CommandKey] = r
 	}
 	if s := b.Summary; s != nil {
-		l.summaries[s.Meeting] = room.Summary{Meeting: s.Meeting, Changed: stored(s.Changed), Body: bytes.Clone(s.Body)}
+		l.summaries[s.Meeting] = room.Summary{Meeting: s.Meeting, Changed: storedTime(s.Changed), Body: bytes.Clone(s.Body)}
 	}
 	for _, t := range b.Tasks {
-		t.Changed, t.Body, t.People = stored(t.Changed), bytes.Clone(t.Body), slices.Clone(t.People)
+		t.Changed, t.Body, t.People = storedTime(t.Changed), bytes.Clone(t.Body), slices.Clone(t.People)
 		l.tasks[t.Task] = t
 	}
 }
 
 // Tasks implements room.Log.
-func (l *Log) Tasks(ctx context.Context, of room.TaskFilter) ([]room.TaskLine, error) {
+func (l *Log) Tasks(ctx context.Context, of room.TaskFilter) ([]room.TaskRow, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	is := func(want, got string) bool { return want == "" || want == got }
-	var out []room.TaskLine
+	var out []room.TaskRow
 	for _, id := range slices.Sorted(maps.Keys(l.tasks)) {
 		t := l.tasks[id]
-		if is(of.Task, t.Task) && is(of.Giver, t.Giver) && is(of.Meeting, t.Meeting) && (!of.Open || !t.Over) &&
+		if is(of.Task, t.Task) && is(of.Assigner, t.Assigner) && is(of.Meeting, t.Meeting) && (!of.Open || !t.Finished) &&
 			(of.Person == "" || slices.Contains(t.People, of.Person)) {
 			t.Body, t.People = bytes.Clone(t.Body), slices.Clone(t.People)
 			out = append(out, t)
@@ -138,10 +136,10 @@ func (l *Log) Tasks(ctx context.Context, of room.TaskFilter) ([]room.TaskLine, e
 }
 
 func newOwner() *owner {
-	return &owner{heads: map[string]uint64{}, receipts: map[room.Key]room.Receipt{}, snapshots: map[string]snapshot{}}
+	return &owner{heads: map[string]uint64{}, receipts: map[room.CommandKey]room.Receipt{}, snapshots: map[string]snapshot{}}
 }
 
-// check says whether a batch fits what is there; o may be nil.
+// check returns ErrConflict if b conflicts with stored data. o may be nil.
 func (o *owner) check(b room.Batch) error {
 	heads := map[string]uint64{}
 	for _, e := range b.Entries {
@@ -150,38 +148,38 @@ func (o *owner) check(b room.Batch) error {
 			last = o.heads[e.Stream]
 		}
 		if e.Seq != last+1 {
-			return fmt.Errorf("%w: %s has %d, then comes %d", room.ErrConflict, e.Stream, last, e.Seq)
+			return fmt.Errorf("%w: %s is at %d, got %d", room.ErrConflict, e.Stream, last, e.Seq)
 		}
 		heads[e.Stream] = e.Seq
 	}
-	seen := map[room.Key]bool{}
+	seen := map[room.CommandKey]bool{}
 	for _, r := range b.Receipts {
 		known := false
 		if o != nil {
-			_, known = o.receipts[r.Key]
+			_, known = o.receipts[r.CommandKey]
 		}
-		if known || seen[r.Key] {
-			return fmt.Errorf("%w: the command %s was carried out before", room.ErrConflict, r.Command)
+		if known || seen[r.CommandKey] {
+			return fmt.Errorf("%w: duplicate command %s", room.ErrConflict, r.Command)
 		}
-		seen[r.Key] = true
+		seen[r.CommandKey] = true
 	}
 	return nil
 }
 
-func (o *owner) meet(stream string) {
+func (o *owner) addStream(stream string) {
 	if !slices.Contains(o.streams, stream) {
 		o.streams = append(o.streams, stream)
 	}
 }
 
 // Load implements room.Log.
-func (l *Log) Load(ctx context.Context, name string, reducer int) (room.Saved, error) {
+func (l *Log) Load(ctx context.Context, name string, reducer int) (room.LoadResult, error) {
 	if err := ctx.Err(); err != nil {
-		return room.Saved{}, err
+		return room.LoadResult{}, err
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	var out room.Saved
+	var out room.LoadResult
 	o := l.owners[name]
 	if o == nil {
 		return out, nil
@@ -207,7 +205,7 @@ func (l *Log) Load(ctx context.Context, name string, reducer int) (room.Saved, e
 }
 
 // Receipt implements room.Log.
-func (l *Log) Receipt(ctx context.Context, name string, k room.Key) (room.Receipt, bool, error) {
+func (l *Log) Receipt(ctx context.Context, name string, k room.CommandKey) (room.Receipt, bool, error) {
 	if err := ctx.Err(); err != nil {
 		return room.Receipt{}, false, err
 	}
@@ -222,14 +220,14 @@ func (l *Log) Receipt(ctx context.Context, name string, k room.Key) (room.Receip
 	return r, ok, nil
 }
 
-// Attached implements room.Log.
-func (l *Log) Attached(ctx context.Context, hash string) ([]string, error) {
+// StreamsWithFile implements room.Log.
+func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	var out []string
 	for _, o := range l.owners {
 		for _, e := range slices.Backward(o.entries) {
-			if attaches(e.Body, hash) && !slices.Contains(out, e.Stream) {
+			if attachesFile(e.Body, hash) && !slices.Contains(out, e.Stream) {
 				out = append(out, e.Stream)
 			}
 		}
@@ -237,7 +235,7 @@ func (l *Log) Attached(ctx context.Context, hash string) ([]string, error) {
 	return out, ctx.Err()
 }
 
-func attaches(body []byte, hash string) bool {
+func attachesFile(body []byte, hash string) bool {
 	b, err := meeting.DecodeBody(body)
 	if err != nil {
 		return false
@@ -269,7 +267,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, name string, reducer int, all [
 	}
 	for _, s := range all {
 		s.State = bytes.Clone(s.State)
-		o.meet(s.Stream)
+		o.addStream(s.Stream)
 		o.snapshots[s.Stream] = snapshot{s, reducer}
 	}
 	l.owners[name] = o
@@ -299,14 +297,14 @@ func (l *Log) Epoch(ctx context.Context) (string, error) {
 	return l.epoch, ctx.Err()
 }
 
-// Renew implements room.Log.
-func (l *Log) Renew(ctx context.Context) (string, error) {
+// RenewEpoch implements room.Log.
+func (l *Log) RenewEpoch(ctx context.Context) (string, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if err := ctx.Err(); err != nil {
 		return "", err
 	}
-	l.before, l.inherited = l.epoch, map[string]uint64{}
+	l.previousEpoch, l.inherited = l.epoch, map[string]uint64{}
 	for _, o := range l.owners {
 		maps.Copy(l.inherited, o.heads)
 	}
@@ -314,12 +312,12 @@ func (l *Log) Renew(ctx context.Context) (string, error) {
 	return l.epoch, nil
 }
 
-// Inherited implements room.Log. Notes are kept elsewhere.
-func (l *Log) Inherited(ctx context.Context, _, stream string) (protocol.Position, error) {
+// PreviousEpoch implements room.Log. Private notes are not stored here.
+func (l *Log) PreviousEpoch(ctx context.Context, _, stream string) (protocol.Position, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return protocol.Position{Stream: stream, Epoch: l.before, Seq: l.inherited[stream]}, ctx.Err()
+	return protocol.Position{Stream: stream, Epoch: l.previousEpoch, Seq: l.inherited[stream]}, ctx.Err()
 }
 
-// stored is a time as a log keeps it.
-func stored(t time.Time) time.Time { return time.UnixMilli(t.UnixMilli()).UTC() }
+// storedTime truncates t to the precision of a real log.
+func storedTime(t time.Time) time.Time { return time.UnixMilli(t.UnixMilli()).UTC() }

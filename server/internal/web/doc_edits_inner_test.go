@@ -1,0 +1,17 @@
+package web
+
+import (
+	"maps"
+	"slices"
+	"testing"
+
+	"phonghop/server/internal/official"
+)
+
+func TestOutdatedEditsAreOmittedFromEmails(t *testing.T) {
+	c := passageEdits{"time.0": {Text: "8 giờ đúng", Source: "8 giờ"}, "place.0": {Text: "Tầng 2", Source: "Phòng 2"}, "place.0+": {Text: "Có chỗ để xe."}}
+	now := []official.Passage{{ID: "time.0", Text: "14 giờ"}, {ID: "place.0", Text: "Phòng 2"}}
+	if got := slices.Sorted(maps.Keys(c.reanchored(now).current(now))); !slices.Equal(got, []string{"place.0", "place.0+"}) {
+		t.Errorf("left are %v", got)
+	}
+}

@@ -1,0 +1,70 @@
+package servertest
+
+import (
+	"context"
+	"errors"
+	"path/filepath"
+
+	"phonghop/server/internal/backup"
+	"phonghop/server/internal/blob"
+	"phonghop/server/internal/sqlite"
+	"phonghop/server/internal/sqlite/ballots"
+)
+
+// Backup backs up a running room that was created by NewDurable.
+func (r *Room) Backup() (file string) {
+	r.t.Helper()
+	file = filepath.Join(r.t.TempDir(), "room.backup")
+	if _, err := backup.WriteFile(context.Background(), r.dir, file); err != nil {
+		r.t.Fatal(err)
+	}
+	return file
+}
+
+func (r *Room) restore(ctx context.Context, file, dir string) error {
+	key, err := backup.PendingKey(r.dir)
+	if err != nil {
+		return err
+	}
+	b, err := backup.Open(file, key)
+	if err != nil {
+		return err
+	}
+	return errors.Join(b.Restore(ctx, dir), b.Close())
+}
+
+// RestoreBackup stops the server and starts it again, at the same address, from a backup. Like every restore, it ends
+// all sign-ins.
+func (r *Room) RestoreBackup(file string) {
+	r.t.Helper()
+	r.Stop()
+	ctx, dir := context.Background(), filepath.Join(r.t.TempDir(), "data")
+	if err := r.restore(ctx, file, dir); err != nil {
+		r.t.Fatal(err)
+	}
+	db, err := sqlite.Open(ctx, dir)
+	if err != nil {
+		r.t.Fatal(err)
+	}
+	boxes, err := ballots.Open(ctx, dir)
+	if err != nil {
+		r.t.Fatal(err)
+	}
+	r.t.Cleanup(func() {
+		r.Stop()
+		if err := boxes.Close(); err != nil {
+			r.t.Error(err)
+		}
+		if err := db.Close(); err != nil {
+			r.t.Error(err)
+		}
+	})
+	blobs, err := blob.Open(filepath.Join(dir, "documents"))
+	if err != nil {
+		r.t.Fatal(err)
+	}
+	p := &r.deps
+	p.Log, p.Accounts, p.SignIns, p.Documents, p.Notes, p.Ballots, p.Blobs, p.KV = db.Log(), db.Accounts(), db.SignIns(), db.Documents(), db.Notes(), boxes, blobs, db.Drawer()
+	r.dir, p.ImageCacheDir = dir, filepath.Join(dir, "pages")
+	r.Start()
+}
