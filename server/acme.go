@@ -11,7 +11,7 @@ import (
 	"phonghop/server/internal/pki"
 )
 
-// acmeFlags are how the institution's authority is asked for a certificate.
+// acmeFlags configures certificate issuance by the institution's ACME CA.
 type acmeFlags struct {
 	ACME    string `name:"acme" help:"Directory URL of the institution's ACME CA. The server requests and renews a certificate for the first --name." placeholder:"URL" env:"PHONGHOP_ACME" group:"acme" xor:"identity"`
 	Root    string `name:"acme-root" help:"Root certificate (PEM) for the --acme URL, if this machine does not trust it." type:"existingfile" placeholder:"FILE" env:"PHONGHOP_ACME_ROOT" group:"acme"`
@@ -20,10 +20,10 @@ type acmeFlags struct {
 	HTTP    string `name:"acme-http" help:"Listen address for the HTTP-01 challenge, which the CA sends to port 80. TLS-ALPN-01 is tried first if --listen uses port 443." default:":80" placeholder:"ADDR" env:"PHONGHOP_ACME_HTTP" group:"acme"`
 }
 
-// issuer is the authority for a room with these names; nil where none is named.
+// issuer returns the ACME issuer for the first host name in names, or nil if --acme is not set.
 func (f acmeFlags) issuer(names []string) (*pki.ACMEConfig, error) {
 	if f.ACME == "" {
-		return nil, nil //nolint:nilnil // none is asked for
+		return nil, nil //nolint:nilnil // ACME is optional
 	}
 	out := &pki.ACMEConfig{Directory: f.ACME, KeyID: f.KeyID}
 	for _, n := range names {

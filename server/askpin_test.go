@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// Whoever installs the room is told at once what is wrong with a PIN, and asked again: the server does not end.
-func TestAWeakPINIsAskedAgain(t *testing.T) {
+// A rejected PIN is explained and asked for again; the server does not exit.
+func TestWeakPINPromptsAgain(t *testing.T) {
 	for _, p := range []struct {
 		typed     []string
 		pin, says string
@@ -18,7 +18,7 @@ func TestAWeakPINIsAskedAgain(t *testing.T) {
 	} {
 		var out strings.Builder
 		left := p.typed
-		got, err := askPIN(&out, func() (string, error) {
+		got, err := promptPIN(&out, func() (string, error) {
 			next := left[0]
 			left = left[1:]
 			return next, nil

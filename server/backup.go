@@ -39,13 +39,13 @@ type backupCommand struct {
 	File string `arg:"" help:"The file to write, e.g. on another disk. Only the key on the recovery sheet opens it." type:"path"`
 }
 
-var errOwnTools = errors.New("this room's database is PostgreSQL: back that up with pg_dump, and then copy the data folder. " +
+var errPostgresBackup = errors.New("this room's database is PostgreSQL: back that up with pg_dump, and then copy the data folder. " +
 	"How: docs/admin/postgresql.md")
 
 // Run implements the command.
 func (c backupCommand) Run(ctx context.Context, out io.Writer) error {
-	if id, err := postgres.RoomOf(c.Data); err != nil || id != "" {
-		return errors.Join(err, errOwnTools)
+	if id, err := postgres.ReadMarker(c.Data); err != nil || id != "" {
+		return errors.Join(err, errPostgresBackup)
 	}
 	r, err := backup.WriteFile(ctx, c.Data, c.File)
 	if err != nil {
@@ -100,13 +100,13 @@ func (f recoveryKeyFlag) open(path string, out io.Writer) (b *backup.Backup, has
 		return nil, false, err
 	}
 	b, err = backup.Open(path, key)
-	if key != nil || !interactive(out) || err == nil && b.KeyID == "" {
+	if key != nil || !isInteractive(out) || err == nil && b.KeyID == "" {
 		return b, key != nil, err
 	}
 	if errors.Is(err, os.ErrNotExist) || errors.Is(err, backup.ErrDamaged) {
 		return nil, false, err
 	}
-	typed, failed := ask(out, "Khóa khôi phục (recovery key, on one line): ")
+	typed, failed := prompt(out, "Khóa khôi phục (recovery key, on one line): ")
 	if failed != nil || typed == "" {
 		return b, false, err
 	}
@@ -129,14 +129,14 @@ func (f recoveryKeyFlag) withFolder(ctx context.Context, path string, out io.Wri
 	return errors.Join(b.WithFolder(ctx, use), b.Close())
 }
 
-// interactive reports whether a person is at the terminal.
-func interactive(out io.Writer) bool {
+// isInteractive reports whether a person is at the terminal.
+func isInteractive(out io.Writer) bool {
 	f, ok := out.(*os.File)
 	return ok && term.IsTerminal(int(f.Fd())) && term.IsTerminal(int(os.Stdin.Fd())) //nolint:gosec // descriptors are small numbers
 }
 
-// ask reads one line from the terminal.
-func ask(out io.Writer, question string) (string, error) {
+// prompt reads one line from the terminal.
+func prompt(out io.Writer, question string) (string, error) {
 	if _, err := io.WriteString(out, question); err != nil {
 		return "", err
 	}
@@ -200,10 +200,10 @@ func (c restoreCommand) Run(ctx context.Context, out io.Writer) (err error) {
 }
 
 func (c restoreCommand) confirm(out io.Writer) error {
-	if _, err := io.WriteString(out, restoreWarning); err != nil || c.Yes || !interactive(out) {
+	if _, err := io.WriteString(out, restoreWarning); err != nil || c.Yes || !isInteractive(out) {
 		return err
 	}
-	answer, err := ask(out, "\nKhôi phục (restore)? [y/N] ")
+	answer, err := prompt(out, "\nKhôi phục (restore)? [y/N] ")
 	if answer = strings.ToLower(answer); err != nil || answer != "y" && answer != "yes" {
 		return errors.New("cancelled; nothing was written")
 	}

@@ -52,7 +52,7 @@ func wantText(t *testing.T, text string, parts ...string) {
 	}
 }
 
-func (a *visitor) page(t *testing.T, method, path, form string) (int, string) {
+func (a *apiClient) page(t *testing.T, method, path, form string) (int, string) {
 	t.Helper()
 	req, err := http.NewRequestWithContext(t.Context(), method, a.url+path, strings.NewReader(form))
 	if err != nil {
@@ -81,7 +81,7 @@ func TestRecoverySheetIsForSecretariesUntilConfirmed(t *testing.T) {
 	code := key[len(key)-6:]
 	warned := func() (bool, bool) {
 		_, report := desk.page(t, "GET", "/v1/health-report?lang=en", "")
-		return desk.upkeep(t).RecoverySheet, strings.Contains(report, "recovery sheet is not confirmed")
+		return desk.maintenanceAlerts(t).RecoverySheet, strings.Contains(report, "recovery sheet is not confirmed")
 	}
 	if atDesk, byDoctor := warned(); !atDesk || !byDoctor {
 		t.Errorf("the desk warns: %t, doctor warns: %t", atDesk, byDoctor)
@@ -90,7 +90,7 @@ func TestRecoverySheetIsForSecretariesUntilConfirmed(t *testing.T) {
 	if status, err := desk.call("POST", "/v1/people", person, nil); status != http.StatusCreated {
 		t.Fatal(status, err)
 	}
-	for _, other := range []*visitor{p.signIn("hung", "730164"), {http: p.stranger(), url: p.url}} {
+	for _, other := range []*apiClient{p.signIn("hung", "730164"), {http: p.anonymousClient(), url: p.url}} {
 		for _, method := range []string{"GET", "POST"} {
 			if _, page := other.page(t, method, "/recovery", "code="+code); strings.Contains(page, "AGE-SECRET") {
 				t.Errorf("%s shows the key to someone who is no secretary", method)
@@ -101,14 +101,14 @@ func TestRecoverySheetIsForSecretariesUntilConfirmed(t *testing.T) {
 	if wantText(t, page, "Phòng họp số 2", code, "<svg"); status != http.StatusUnprocessableEntity {
 		t.Errorf("a wrong code: %d", status)
 	}
-	if _, page = desk.page(t, "POST", "/recovery", "code="+code); strings.Contains(page, "AGE-SECRET") || desk.upkeep(t).RecoverySheet {
+	if _, page = desk.page(t, "POST", "/recovery", "code="+code); strings.Contains(page, "AGE-SECRET") || desk.maintenanceAlerts(t).RecoverySheet {
 		t.Errorf("after the confirmation: %s", page)
 	}
 	wantText(t, runCLI(t, 1, "backup-key", "show", "--data", dir), "backup-key replace")
 
 	next := recoveryKeyPattern.FindString(runCLI(t, 0, "backup-key", "replace", "--data", dir))
 	runCLI(t, 1, "backup-key", "confirm", "--data", dir, code)
-	if next == key || !desk.upkeep(t).RecoverySheet {
+	if next == key || !desk.maintenanceAlerts(t).RecoverySheet {
 		t.Error("a replaced key must be new and unconfirmed")
 	}
 	runCLI(t, 0, "backup-key", "confirm", "--data", dir, next[len(next)-6:])
@@ -216,14 +216,14 @@ func TestRestoreStatesTheAgeAndEndsSignIns(t *testing.T) {
 			t.Errorf("restore printed:\n%s", said)
 		}
 		back := start(t, to)
-		stale := &visitor{http: back.stranger(), url: back.url, token: desk.token}
+		stale := &apiClient{http: back.anonymousClient(), url: back.url, token: desk.token}
 		if status, _ := stale.call("GET", "/v1/me", nil, nil); status != http.StatusUnauthorized {
 			t.Errorf("%q: the old token gets %d", args, status)
 		}
 		if status, _ := stale.call("GET", feed.Path, nil, nil); status != http.StatusNotFound {
 			t.Errorf("%q: the old calendar address gets %d", args, status)
 		}
-		if got := back.signIn(firstID, firstPIN).upkeep(t).RecoverySheet; got != (len(args) == 1) {
+		if got := back.signIn(firstID, firstPIN).maintenanceAlerts(t).RecoverySheet; got != (len(args) == 1) {
 			t.Errorf("%q: a new sheet is needed: %t", args, got)
 		}
 	}

@@ -28,7 +28,7 @@ func offerRecoverySheet(out io.Writer, data, room string, newKey bool) {
 	if err != nil {
 		return
 	}
-	if newKey && interactive(out) && os.Getpid() != 1 && os.Getppid() != 1 {
+	if newKey && isInteractive(out) && os.Getpid() != 1 && os.Getppid() != 1 {
 		_ = printSheet(out, key, room) // the reminder names another way
 	}
 	_, _ = io.WriteString(out, sheetReminder)
@@ -36,7 +36,7 @@ func offerRecoverySheet(out io.Writer, data, room string, newKey bool) {
 
 func printSheet(out io.Writer, key *backup.RecoveryKey, room string) error {
 	style := discovery.OnLight // for a file or a printer
-	if interactive(out) {
+	if isInteractive(out) {
 		style = discovery.Colored
 	}
 	text, err := key.Sheet(room).Text(style)
@@ -97,8 +97,8 @@ type confirmKeyCommand struct {
 // Run implements the command.
 func (c confirmKeyCommand) Run(ctx context.Context, out io.Writer) error {
 	data, _, err := c.room(ctx)
-	if err == nil && c.Code == "" && interactive(out) {
-		c.Code, err = ask(out, "6 ký tự cuối của khóa (the last 6 characters of the key): ")
+	if err == nil && c.Code == "" && isInteractive(out) {
+		c.Code, err = prompt(out, "6 ký tự cuối của khóa (the last 6 characters of the key): ")
 	}
 	if err != nil {
 		return err

@@ -79,34 +79,34 @@ func (c serveCommand) serveCluster(ctx context.Context, opt serve.Options, out i
 	if err != nil {
 		return err
 	}
-	release, err := sqlite.LockFolder(c.Data)
+	release, err := sqlite.LockDir(c.Data)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, release()) }()
-	register, err := awaitRegister(ctx, c.Database, opt.Log)
+	registry, err := awaitRegistry(ctx, c.Database, opt.Log)
 	if err != nil {
 		return err
 	}
-	defer register.Close()
+	defer registry.Close()
 	tools, err := serve.OpenTools(c.Data, opt.Log)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, tools.Close()) }()
-	keys, err := keyring.Open(filepath.Join(c.Data, "vote-keys"), register.KeyBoard(), opt.Log)
+	keys, err := keyring.Open(filepath.Join(c.Data, "vote-keys"), registry.KeyExchange(), opt.Log)
 	if err != nil {
 		return err
 	}
-	defer running(ctx, keys.Run)()
+	defer runInBackground(ctx, keys.Run)()
 	if config.UnknownHost, err = serve.UnknownHost(c.Data, opt); err != nil {
 		return err
 	}
 	if config.PeerListener, err = new(net.ListenConfig).Listen(ctx, "tcp", c.Cluster); err != nil {
 		return fmt.Errorf("listen on %s: %w", c.Cluster, err)
 	}
-	config.Registry = register
-	node := newNode(config, serve.Location{Dir: c.Data, Database: c.Database, Files: c.Files, Keys: keys, Tools: tools, Register: register}, opt)
+	config.Registry = registry
+	node := newNode(config, serve.Location{Dir: c.Data, Database: c.Database, Files: c.Files, Keys: keys, Tools: tools, Register: registry}, opt)
 	_, err = fmt.Fprintf(out, "Cluster node started; the other nodes reach it at %s\n", c.Cluster)
 	return errors.Join(err, node.Run(ctx))
 }
@@ -133,19 +133,19 @@ func newNode(config cluster.Config, at serve.Location, opt serve.Options) (node 
 	return cluster.New(config)
 }
 
-// running starts f in the background. The returned function cancels it and waits.
-func running(ctx context.Context, f func(context.Context)) (end func()) {
+// runInBackground starts f in the background. The returned function cancels it and waits.
+func runInBackground(ctx context.Context, f func(context.Context)) (end func()) {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	ended := make(chan struct{})
 	go func() { f(ctx); close(ended) }()
 	return func() { cancel(); <-ended }
 }
 
-// awaitRegister opens the registry with up to 60 attempts, because after a power cut
-// the nodes may start before the database.
-func awaitRegister(ctx context.Context, url string, log *slog.Logger) (*postgres.Register, error) {
+// awaitRegistry opens the registry with up to 60 attempts, because after a power cut the nodes may start before the
+// database.
+func awaitRegistry(ctx context.Context, url string, log *slog.Logger) (*postgres.Registry, error) {
 	for tries := 1; ; tries++ {
-		r, err := postgres.OpenRegister(ctx, url)
+		r, err := postgres.OpenRegistry(ctx, url)
 		if !errors.Is(err, postgres.ErrAway) || tries == 60 {
 			return r, err
 		}
@@ -182,12 +182,12 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 		return err
 	}
 	room := cluster.Room{Name: c.Name, Port: int(c.Port), Host: normalizeHost(c.Host)}
-	register, err := postgres.OpenRegister(ctx, c.Database)
+	registry, err := postgres.OpenRegistry(ctx, c.Database)
 	if err != nil {
 		return err
 	}
-	defer register.Close()
-	if err := register.Prepare(ctx, room); err != nil {
+	defer registry.Close()
+	if err := registry.Prepare(ctx, room); err != nil {
 		return err
 	}
 	folder, err := os.MkdirTemp("", "phonghop-room-")
@@ -195,7 +195,7 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
-	at, err := serve.Location{Dir: folder, Database: c.Database, Files: c.Files, Register: register}.ForRoom(c.Name, nil)
+	at, err := serve.Location{Dir: folder, Database: c.Database, Files: c.Files, Register: registry}.ForRoom(c.Name, nil)
 	if err != nil {
 		return err
 	}
@@ -208,7 +208,7 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 	if err != nil {
 		return err
 	}
-	if err := register.AddRoom(ctx, room); err != nil {
+	if err := registry.AddRoom(ctx, room); err != nil {
 		return err
 	}
 	made.Host, made.Port = host, port
@@ -224,7 +224,7 @@ func (c addRoomCommand) initialize(ctx context.Context, at serve.Location, log *
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	if !f.HasAdmin() {
-		first, err := askFirst(serve.RoomSetup{Room: cmp.Or(f.Registry.Roster().State().Name, c.Room), Secretary: c.Secretary, PIN: c.PIN}, os.Stdout)
+		first, err := promptFirstStart(serve.RoomSetup{Room: cmp.Or(f.Registry.Roster().State().Name, c.Room), Secretary: c.Secretary, PIN: c.PIN}, os.Stdout)
 		if err != nil {
 			return made, err
 		}
@@ -262,12 +262,12 @@ type setHostCommand struct {
 
 // Run implements the command.
 func (c setHostCommand) Run(ctx context.Context, out io.Writer) error {
-	register, err := postgres.OpenRegister(ctx, c.Database)
+	registry, err := postgres.OpenRegistry(ctx, c.Database)
 	if err != nil {
 		return err
 	}
-	defer register.Close()
-	if err := register.SetHost(ctx, c.Name, normalizeHost(c.Host)); err != nil {
+	defer registry.Close()
+	if err := registry.SetHost(ctx, c.Name, normalizeHost(c.Host)); err != nil {
 		return err
 	}
 	_, err = fmt.Fprintln(out, "Saved. If the name has changed, the room restarts now and its devices reconnect. Host names are served on the port of --listen.")

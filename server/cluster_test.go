@@ -16,8 +16,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// portOfBoth finds a port that is free at the addresses of both servers.
-func portOfBoth(t *testing.T) string {
+// freePortOnBothIPs returns a port that is free on both 127.0.0.1 and 127.0.0.2.
+func freePortOnBothIPs(t *testing.T) string {
 	t.Helper()
 	var lc net.ListenConfig
 	for {
@@ -35,25 +35,24 @@ func portOfBoth(t *testing.T) string {
 	}
 }
 
-// The server that has a room is killed in the middle of commands. The device goes on at
-// the other one, with its session: it gives the command again that was not answered,
-// and each was carried out once.
-func TestTheOtherServerGoesOn(t *testing.T) {
+// The node that owns a room is killed while commands run. The client continues on the other node with the same session
+// and resends the unanswered command; each command is applied once.
+func TestClusterFailoverMidCommand(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("each server needs an address of its own")
 	}
 	t.Setenv("PHONGHOP_DATABASE", pgtest.Start(t).Database(t))
-	port, inner := portOfBoth(t), portOfBoth(t)
+	port, inner := freePortOnBothIPs(t), freePortOnBothIPs(t)
 	made, err := command(t, "add-room", "xa_1", "--port", port, "--name", "127.0.0.1", "--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin", firstPIN).CombinedOutput()
 	if err != nil {
 		t.Fatalf("add-room: %v\n%s", err, made)
 	}
-	// Both have one key, which the device knows from the first.
+	// Both nodes present the same key, which the client pins on first use.
 	device := &http.Client{Transport: &http.Transport{TLSClientConfig: pin.ClientConfig(pin.New(pin.Fingerprint{})), DisableKeepAlives: true}, Timeout: 30 * time.Second}
-	serve := func(host string) (*process, *visitor) {
+	serve := func(host string) (*process, *apiClient) {
 		p := launch(t, t.TempDir(), "--cluster", net.JoinHostPort(host, inner), "--listen", host+":0")
-		go p.end()
-		at := &visitor{http: device, url: "https://" + net.JoinHostPort(host, port)}
+		go p.wait()
+		at := &apiClient{http: device, url: "https://" + net.JoinHostPort(host, port)}
 		for status := 0; status != http.StatusOK; time.Sleep(10 * time.Millisecond) {
 			select {
 			case <-p.done:

@@ -34,7 +34,7 @@ func newTestCluster(t *testing.T) *testCluster {
 	if runtime.GOOS != "linux" {
 		t.Skip("each node needs its own loopback address")
 	}
-	c := &testCluster{t: t, db: pgtest.Start(t), sharedPort: portOfBoth(t), peerPort: portOfBoth(t)}
+	c := &testCluster{t: t, db: pgtest.Start(t), sharedPort: freePortOnBothIPs(t), peerPort: freePortOnBothIPs(t)}
 	t.Setenv("PHONGHOP_DATABASE", c.db.Database(t))
 	t.Setenv("PHONGHOP_LISTEN", ":"+c.sharedPort)
 	t.Setenv("PHONGHOP_CLUSTER_LEASE", "6s") // the machine may be busy
@@ -56,16 +56,16 @@ func (c *testCluster) addRoom(name, secretary string, flags ...string) string {
 }
 
 func (c *testCluster) startNode(ip string) {
-	go launch(c.t, c.t.TempDir(), "--cluster", ip+":"+c.peerPort, "--listen", ip+":"+c.sharedPort, "--name", "all.test").end()
+	go launch(c.t, c.t.TempDir(), "--cluster", ip+":"+c.peerPort, "--listen", ip+":"+c.sharedPort, "--name", "all.test").wait()
 }
 
 // clientVia returns a client for which every host name resolves to ip.
-func clientVia(ip, url string, config *tls.Config) *visitor {
+func clientVia(ip, url string, config *tls.Config) *apiClient {
 	dial := func(ctx context.Context, network, address string) (net.Conn, error) {
 		_, port, _ := net.SplitHostPort(address)
 		return new(net.Dialer).DialContext(ctx, network, net.JoinHostPort(ip, port))
 	}
-	return &visitor{url: url, http: &http.Client{Timeout: time.Minute, Transport: &http.Transport{DialContext: dial, TLSClientConfig: config, DisableKeepAlives: true}}}
+	return &apiClient{url: url, http: &http.Client{Timeout: time.Minute, Transport: &http.Transport{DialContext: dial, TLSClientConfig: config, DisableKeepAlives: true}}}
 }
 
 func nativeTLS() *tls.Config { return pin.ClientConfig(pin.New(pin.Fingerprint{})) }
@@ -80,7 +80,7 @@ func waitUntil(t *testing.T, what string, done func() bool) {
 }
 
 // fetch sends a GET request. The status is 0 and the body is the error if that fails.
-func (a *visitor) fetch(t *testing.T, path string, edits ...func(*http.Request)) (status int, body string) {
+func (a *apiClient) fetch(t *testing.T, path string, edits ...func(*http.Request)) (status int, body string) {
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, a.url+path, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -100,7 +100,7 @@ func (a *visitor) fetch(t *testing.T, path string, edits ...func(*http.Request))
 	return resp.StatusCode, string(data)
 }
 
-func (a *visitor) waitAndSignIn(t *testing.T, person string) *visitor {
+func (a *apiClient) waitAndSignIn(t *testing.T, person string) *apiClient {
 	t.Helper()
 	waitUntil(t, a.url, func() bool { status, _ := a.fetch(t, "/healthz"); return status == http.StatusOK })
 	var s protocol.Session
@@ -112,7 +112,7 @@ func (a *visitor) waitAndSignIn(t *testing.T, person string) *visitor {
 }
 
 // openSocket returns a socket and its welcome message, or nil if it is refused.
-func (a *visitor) openSocket(t *testing.T, header http.Header) (ws *websocket.Conn, welcome protocol.Message) {
+func (a *apiClient) openSocket(t *testing.T, header http.Header) (ws *websocket.Conn, welcome protocol.Message) {
 	tr, _ := a.http.Transport.(*http.Transport)
 	header.Set("Authorization", "Bearer "+a.token)
 	d := websocket.Dialer{NetDialContext: tr.DialContext, TLSClientConfig: tr.TLSClientConfig}
@@ -129,7 +129,7 @@ func (a *visitor) openSocket(t *testing.T, header http.Header) (ws *websocket.Co
 
 // attachDocument creates meeting m with item i and a PDF, padded by the given number of
 // bytes. It returns the document's path.
-func (a *visitor) attachDocument(t *testing.T, padding int) string {
+func (a *apiClient) attachDocument(t *testing.T, padding int) string {
 	t.Helper()
 	var file bytes.Buffer
 	if err := demo.Documents()[0].Make(&file); err != nil {
@@ -197,7 +197,7 @@ func TestExpiredLeaseServesOnlyDocuments(t *testing.T) {
 
 func TestRoomsShareOnePort(t *testing.T) {
 	c := newTestCluster(t)
-	urlOf, ownPort := func(host string) string { return "https://" + host + ":" + c.sharedPort }, portOfBoth(t)
+	urlOf, ownPort := func(host string) string { return "https://" + host + ":" + c.sharedPort }, freePortOnBothIPs(t)
 	if out := c.addRoom("a", firstSecretary, "--host", "A.test"); !strings.Contains(out, urlOf("a.test")+"/join?fp=") {
 		t.Errorf("add-room prints %s", out)
 	}

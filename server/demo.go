@@ -29,7 +29,7 @@ var errHasRoom = errors.New("this data folder has a room already: the sample nee
 // Run implements the command.
 func (c demoCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (err error) {
 	if c.Day.IsZero() {
-		c.Day = time.Now().In(workday.Zone) // as the devices have it
+		c.Day = time.Now().In(workday.Zone) // the time zone that clients use
 	}
 	f, err := serve.Open(ctx, serve.Location{Dir: c.Data, Database: c.Database, Files: c.Files}, log)
 	if err != nil {

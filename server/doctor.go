@@ -31,20 +31,20 @@ type doctorCommand struct {
 	JSON bool   `name:"json" help:"Print JSON, in the format of GET /v1/health-report."`
 }
 
-// errUnwell says that something is bad, which was told already.
-var errUnwell = errors.New("something is bad")
+// errChecksFailed sets the exit status after the failed checks have been printed.
+var errChecksFailed = errors.New("a check failed")
 
 // Run implements the command.
 func (c doctorCommand) Run(ctx context.Context, out io.Writer) error {
 	if c.Data == "" {
 		c.Data = service.Data()
 	}
-	language := doctor.Here()
+	language := doctor.SystemLanguage()
 	if c.Lang != "" {
-		language = doctor.Speaks(c.Lang)
+		language = doctor.LanguageFor(c.Lang)
 	}
-	report, err := doctor.Visit(ctx, doctor.Config{
-		Data: c.Data, Backups: backupsIn(c.Backups, c.Data), Listen: c.Listen, Names: c.Name, Cert: c.Cert, Announce: c.MDNS, Program: program(), Now: time.Now,
+	report, err := doctor.Diagnose(ctx, doctor.Config{
+		Data: c.Data, Backups: backupDir(c.Backups, c.Data), Listen: c.Listen, Names: c.Name, Cert: c.Cert, Announce: c.MDNS, Program: programVersion(), Now: time.Now,
 	}, language)
 	if err != nil {
 		return err
@@ -55,16 +55,16 @@ func (c doctorCommand) Run(ctx context.Context, out io.Writer) error {
 		lines.SetIndent("", "  ")
 		err = lines.Encode(report)
 	} else {
-		_, err = io.WriteString(out, language.Table(report, widthOf(out)))
+		_, err = io.WriteString(out, language.FormatTable(report, terminalWidth(out)))
 	}
-	if err == nil && doctor.Bad(report) {
-		return errUnwell
+	if err == nil && doctor.HasFailures(report) {
+		return errChecksFailed
 	}
 	return err
 }
 
-// widthOf is how many letters a line may have.
-func widthOf(out io.Writer) int {
+// terminalWidth returns the width of the terminal in columns, or a default.
+func terminalWidth(out io.Writer) int {
 	const usual, least = 100, 40
 	if f, ok := out.(*os.File); ok {
 		if width, _, err := term.GetSize(int(f.Fd())); err == nil { //nolint:gosec // a descriptor is a small number
@@ -74,22 +74,22 @@ func widthOf(out io.Writer) int {
 	return usual
 }
 
-// asTheService resolves the settings of the doctor's that nobody gave as the installed
-// service has them: systemd reads them from a file of variables.
-func asTheService(c *kong.Context, _ *kong.Path, f *kong.Flag) (any, error) {
+// resolveFromServiceEnv resolves unset flags of the doctor and backup-key commands from the environment file of the
+// installed systemd service.
+func resolveFromServiceEnv(c *kong.Context, _ *kong.Path, f *kong.Flag) (any, error) {
 	if c.Selected() == nil || c.Selected().Name != "doctor" && !strings.HasPrefix(c.Command(), "backup-key") || slices.ContainsFunc(f.Envs, func(name string) bool { return os.Getenv(name) != "" }) {
 		return nil, nil
 	}
 	file, err := os.Open(filepath.Join(filepath.Dir(service.Settings()), "server.env"))
 	if err != nil {
-		return nil, nil //nolint:nilerr // there is none, or it is for root alone
+		return nil, nil //nolint:nilerr // missing, or readable only by root
 	}
 	defer func() { _ = file.Close() }()
-	return variable(file, f.Envs), nil
+	return lookupEnvFile(file, f.Envs), nil
 }
 
-// variable is the value that a file of variables has for one of some names; nil: none.
-func variable(file io.Reader, names []string) (value any) {
+// lookupEnvFile returns the last value that an environment file gives to any of names, or nil.
+func lookupEnvFile(file io.Reader, names []string) (value any) {
 	for lines := bufio.NewScanner(file); lines.Scan(); {
 		name, v, ok := strings.Cut(strings.TrimSpace(lines.Text()), "=")
 		if ok && slices.Contains(names, name) {

@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// The doctor reads a running server's own words, and looks for itself where none runs.
+// The doctor uses a running server's own results, and checks locally if none runs.
 func TestDoctor(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
 	p := start(t, dir, "--room", "Phòng họp số 1", "--secretary", "Trần Thị An", "--pin", "480263")
@@ -19,7 +19,7 @@ func TestDoctor(t *testing.T) {
 		t.Helper()
 		cmd := command(t, "doctor", "--json", "--lang", "en", "--no-mdns", "--data", dir, "--listen", strings.TrimPrefix(p.url, "https://"))
 		out, err := cmd.Output()
-		if exit := (*exec.ExitError)(nil); err != nil && !errors.As(err, &exit) { // 1 says that something is bad on the machine of this test
+		if exit := (*exec.ExitError)(nil); err != nil && !errors.As(err, &exit) { // exit status 1 means that a check failed on the test machine
 			t.Fatal(err)
 		}
 		var r protocol.HealthReport
@@ -48,10 +48,10 @@ func TestDoctor(t *testing.T) {
 	}
 }
 
-func TestServicesVariables(t *testing.T) {
+func TestLookupEnvFile(t *testing.T) {
 	const file = "# PHONGHOP_LISTEN=:1\nPHONGHOP_LISTEN=:9443\n PHONGHOP_NAME=\"hop.example.vn\"\nPHONGHOP_LISTENER=x\n"
 	for name, want := range map[string]any{"PHONGHOP_LISTEN": ":9443", "PHONGHOP_NAME": "hop.example.vn", "PHONGHOP_DATA": nil} {
-		if got := variable(strings.NewReader(file), []string{name}); got != want {
+		if got := lookupEnvFile(strings.NewReader(file), []string{name}); got != want {
 			t.Errorf("%s: %v", name, got)
 		}
 	}

@@ -15,14 +15,14 @@ import (
 	"phonghop/server/internal/serve"
 )
 
-// A document that was taken is in the store: it outlives what the server had near.
+// An uploaded document is in S3 and survives the loss of the local cache.
 func TestDocumentsInS3(t *testing.T) {
 	store, dir := s3test.New(t), filepath.Join(t.TempDir(), "data")
 	open := func(files string) (*serve.DataDir, error) {
 		return serve.Open(t.Context(), serve.Location{Dir: dir, Files: files}, slog.New(slog.DiscardHandler))
 	}
 	if compiled := pdftest.CacheDir(); os.MkdirAll(compiled, 0o700) == nil && os.MkdirAll(filepath.Join(dir, "cache"), 0o700) == nil {
-		_ = os.Symlink(compiled, filepath.Join(dir, "cache", "code")) // else it is compiled anew
+		_ = os.Symlink(compiled, filepath.Join(dir, "cache", "code")) // avoids compiling it again
 	}
 	f, err := open(store.Address)
 	if err != nil {
@@ -36,7 +36,7 @@ func TestDocumentsInS3(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	store.Away(true)
+	store.SetUnavailable(true)
 	if d, err := f.Documents.Upload(t.Context(), "b.pdf", io.MultiReader(bytes.NewReader(paper), strings.NewReader("\n"))); err == nil {
 		t.Errorf("a document that is kept nowhere was taken: %+v", d)
 	}
@@ -46,7 +46,7 @@ func TestDocumentsInS3(t *testing.T) {
 	if f, err = open(store.Address); err != nil {
 		t.Fatalf("while the store is away: %v", err)
 	}
-	store.Away(false)
+	store.SetUnavailable(false)
 	file, err := f.Documents.Open(t.Context(), kept.Hash)
 	if err != nil {
 		t.Fatal(err)

@@ -23,19 +23,17 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// BenchmarkFirstPage: the secretary uploads a file of 300 pages and puts it on
-// the agenda; it ends when another device, which learnt of it by its socket,
-// has the picture of the first page, 1,600 px wide. In the same run as many
-// bytes go to a disk over plain HTTP with nothing else done to them.
+// BenchmarkFirstPage measures the time from uploading a 300-page file until another device, notified over its socket,
+// has the first page at 1,600 px. The baseline writes the same bytes to disk over plain HTTP.
 func BenchmarkFirstPage(b *testing.B) {
-	file := projects(b)
+	file := largeSampleDocument(b)
 	dir := filepath.Join(b.TempDir(), "data")
 	p := start(b, dir, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)
 	secretary, other := p.signIn(firstID, firstPIN), p.signIn(firstID, firstPIN)
 	mustDo(b, secretary, "a", meeting.Create{Description: meeting.Description{Title: "Họp"}})
 	mustDo(b, secretary, "b", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	events := follow(b, p, other, protocol.ItemStream("m", "i"))
-	plain := newPlain(b)
+	events := subscribe(b, p, other, protocol.ItemStream("m", "i"))
+	plain := newBaselineServer(b)
 	var all, bare []time.Duration
 	b.ResetTimer()
 	for n := range b.N {
@@ -68,15 +66,15 @@ func BenchmarkFirstPage(b *testing.B) {
 	b.ReportMetric(all[len(all)/2].Seconds()/bare[len(bare)/2].Seconds(), "first-page/bare-upload")
 }
 
-func mustDo(b testing.TB, v *visitor, id string, c meeting.Command) {
+func mustDo(b testing.TB, v *apiClient, id string, c meeting.Command) {
 	b.Helper()
 	if _, status, err := v.command(id, c); status != http.StatusOK {
 		b.Fatal(c.Kind(), status, err)
 	}
 }
 
-// projects is the sample's file of 300 pages.
-func projects(b *testing.B) []byte {
+// largeSampleDocument returns the 300-page sample document.
+func largeSampleDocument(b *testing.B) []byte {
 	b.Helper()
 	for _, d := range demo.Documents() {
 		if d.Key == demo.DocProjects {
@@ -91,10 +89,10 @@ func projects(b *testing.B) []byte {
 	return nil
 }
 
-// follow opens a socket and gives its messages.
-func follow(b *testing.B, p *process, v *visitor, stream string) <-chan string {
+// subscribe opens a socket on a stream and returns its messages.
+func subscribe(b *testing.B, p *process, v *apiClient, stream string) <-chan string {
 	b.Helper()
-	want, err := pin.Parse(p.finger)
+	want, err := pin.Parse(p.fingerprint)
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -121,10 +119,10 @@ func follow(b *testing.B, p *process, v *visitor, stream string) <-chan string {
 	return out
 }
 
-// plain stores what it is sent, and no more.
-type plain struct{ url string }
+// baselineServer only writes request bodies to disk.
+type baselineServer struct{ url string }
 
-func newPlain(b *testing.B) *plain {
+func newBaselineServer(b *testing.B) *baselineServer {
 	b.Helper()
 	var lc net.ListenConfig
 	l, err := lc.Listen(context.Background(), "tcp", "127.0.0.1:0")
@@ -148,10 +146,10 @@ func newPlain(b *testing.B) *plain {
 		}
 	}()
 	b.Cleanup(func() { _ = s.Close() })
-	return &plain{"http://" + l.Addr().String()}
+	return &baselineServer{"http://" + l.Addr().String()}
 }
 
-func (p *plain) store(b *testing.B, data []byte) {
+func (p *baselineServer) store(b *testing.B, data []byte) {
 	b.Helper()
 	req, err := http.NewRequestWithContext(context.Background(), http.MethodPost, p.url, bytes.NewReader(data))
 	if err != nil {

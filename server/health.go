@@ -15,22 +15,23 @@ type healthCommand struct {
 	Listen string `help:"The server's listen address." default:":8443" placeholder:"ADDR" env:"PHONGHOP_LISTEN"`
 }
 
-// healthWithin is how long the server may take to answer.
-const healthWithin = 5 * time.Second
+// healthTimeout is how long the server may take to respond.
+const healthTimeout = 5 * time.Second
 
-var errNoHealth = errors.New("the server is not well")
+var errUnhealthy = errors.New("the server is unhealthy")
 
-// Run implements the command. A server that waits for its room's name is well, too; it listens at this machine alone.
+// Run implements the command. A server that is waiting for setup counts as healthy; it listens only on the loopback
+// address.
 func (c healthCommand) Run(ctx context.Context, out io.Writer) error {
 	host, port, err := net.SplitHostPort(c.Listen)
 	if err != nil {
 		return fmt.Errorf("listen on %s: %w", c.Listen, err)
 	}
-	ctx, cancel := context.WithTimeout(ctx, healthWithin)
+	ctx, cancel := context.WithTimeout(ctx, healthTimeout)
 	defer cancel()
-	said, err := health(ctx, net.JoinHostPort("127.0.0.1", port))
+	said, err := checkHealth(ctx, net.JoinHostPort("127.0.0.1", port))
 	if ip := net.ParseIP(host); err != nil && host != "" && !ip.IsUnspecified() {
-		said, err = health(ctx, c.Listen)
+		said, err = checkHealth(ctx, c.Listen)
 	}
 	if err != nil {
 		return err
@@ -39,10 +40,11 @@ func (c healthCommand) Run(ctx context.Context, out io.Writer) error {
 	return err
 }
 
-// health asks without encryption: the first page answers so, and the room's port leads to the encrypted answer.
-func health(ctx context.Context, address string) (said string, err error) {
-	// Nothing is sent that another one could use, and the certificate has no name of this machine.
-	client := http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} //nolint:gosec // as said
+// checkHealth requests /healthz over plain HTTP. The setup page answers directly, and a running room redirects to
+// HTTPS.
+func checkHealth(ctx context.Context, address string) (said string, err error) {
+	// Verification is skipped because nothing secret is sent and the certificate may not name this host.
+	client := http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} //nolint:gosec // see above
 	defer client.CloseIdleConnections()
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+address+"/healthz", nil)
 	if err != nil {
@@ -50,12 +52,12 @@ func health(ctx context.Context, address string) (said string, err error) {
 	}
 	resp, err := client.Do(req)
 	if err != nil {
-		return "", errors.Join(errNoHealth, err)
+		return "", errors.Join(errUnhealthy, err)
 	}
 	defer func() { _ = resp.Body.Close() }()
 	switch {
 	case resp.StatusCode != http.StatusOK:
-		return "", fmt.Errorf("%w: it answers %s", errNoHealth, resp.Status)
+		return "", fmt.Errorf("%w: status %s", errUnhealthy, resp.Status)
 	case resp.TLS == nil:
 		return "the server waits for its room's name", nil
 	}

@@ -13,9 +13,8 @@ import (
 	"phonghop/shared/roster"
 )
 
-// mail is the office's mail server, and from whom letters are. The carrier is
-// nil where none is named.
-func (c serveCommand) mail() (outbox.Transport, mail.Address, error) {
+// mailConfig returns the SMTP sender and the From address. The sender is nil if --smtp is not set.
+func (c serveCommand) mailConfig() (outbox.Transport, mail.Address, error) {
 	if c.SMTP == "" {
 		return nil, mail.Address{}, nil
 	}
@@ -24,16 +23,16 @@ func (c serveCommand) mail() (outbox.Transport, mail.Address, error) {
 		_, err = roster.Contact{Mail: from.Address}.Normalize()
 	}
 	if err != nil {
-		return nil, mail.Address{}, fmt.Errorf("--mail-from %q is no mail address, such as vanphong@example.vn", c.MailFrom)
+		return nil, mail.Address{}, fmt.Errorf("--mail-from %q is not an e-mail address such as vanphong@example.vn", c.MailFrom)
 	}
 	out := &outbox.SMTP{User: c.SMTPUser, Password: c.SMTPPassword}
 	if out.Host, out.Port, err = net.SplitHostPort(c.SMTP); err != nil || out.Host == "" || out.Port == "" {
-		return nil, mail.Address{}, fmt.Errorf("--smtp %q is no host:port, such as mail.example.vn:587", c.SMTP)
+		return nil, mail.Address{}, fmt.Errorf("--smtp %q is not a host:port such as mail.example.vn:587", c.SMTP)
 	}
 	if c.PasswordFile != "" {
 		password, err := os.ReadFile(c.PasswordFile)
 		if err != nil {
-			return nil, mail.Address{}, fmt.Errorf("the password of the mail server: %w", err)
+			return nil, mail.Address{}, fmt.Errorf("read --smtp-password-file: %w", err)
 		}
 		out.Password = strings.TrimRight(string(password), "\r\n")
 	}
@@ -43,8 +42,8 @@ func (c serveCommand) mail() (outbox.Transport, mail.Address, error) {
 	return out, *from, nil
 }
 
-// hook is the institution's messaging service, nil where none is named.
-func (c serveCommand) hook() (*reminding.Webhook, error) {
+// webhook returns the webhook for task reminders, or nil if --hook is not set.
+func (c serveCommand) webhook() (*reminding.Webhook, error) {
 	if c.Hook == "" {
 		return nil, nil
 	}

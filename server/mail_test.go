@@ -10,22 +10,22 @@ import (
 	"phonghop/server/internal/outbox"
 )
 
-func TestSettingsOfMail(t *testing.T) {
-	if carrier, _, err := (serveCommand{}).mail(); carrier != nil || err != nil {
-		t.Errorf("without settings: %v, %v", carrier, err)
+func TestMailConfig(t *testing.T) {
+	if sender, _, err := (serveCommand{}).mailConfig(); sender != nil || err != nil {
+		t.Errorf("without settings: %v, %v", sender, err)
 	}
 	file := filepath.Join(t.TempDir(), "password")
 	if err := os.WriteFile(file, []byte("mật khẩu \r\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	c := serveCommand{SMTP: "mail.hailam.vn:587", MailFrom: "Văn phòng <vp@hailam.vn>", SMTPUser: "vp", PasswordFile: file}
-	carrier, from, err := c.mail()
+	sender, from, err := c.mailConfig()
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, ok := carrier.(*outbox.SMTP)
+	s, ok := sender.(*outbox.SMTP)
 	if !ok || s.Host != "mail.hailam.vn" || s.Port != "587" || s.User != "vp" || s.Password != "mật khẩu " || from != (mail.Address{Name: "Văn phòng", Address: "vp@hailam.vn"}) {
-		t.Errorf("%+v, %v", carrier, from)
+		t.Errorf("%+v, %v", sender, from)
 	}
 	for _, wrong := range []struct {
 		c    serveCommand
@@ -38,7 +38,7 @@ func TestSettingsOfMail(t *testing.T) {
 		{serveCommand{SMTP: "mail.hailam.vn:587", MailFrom: "vp@hailam.vn", SMTPUser: "vp"}, "go together"},
 		{serveCommand{SMTP: "mail.hailam.vn:587", MailFrom: "vp@hailam.vn", SMTPPassword: "1"}, "go together"},
 	} {
-		if _, _, err := wrong.c.mail(); err == nil || !strings.Contains(err.Error(), wrong.said) {
+		if _, _, err := wrong.c.mailConfig(); err == nil || !strings.Contains(err.Error(), wrong.said) {
 			t.Errorf("%+v: %v", wrong.c, err)
 		}
 	}

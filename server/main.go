@@ -1,5 +1,5 @@
-// Command phonghop-server is the server of a paperless meeting room: one
-// program and one data folder on one machine in the room's own network.
+// Command phonghop-server is the server of the paperless meeting system. By default it serves one room from one data
+// folder on the local network; it can also run as a node of a PostgreSQL-backed cluster.
 package main
 
 import (
@@ -21,10 +21,10 @@ import (
 	"phonghop/server/internal/service"
 )
 
-// version is set when a release is built.
+// version is set by release builds.
 var version = "0.1.0-dev"
 
-func program() string { return "phonghop-server " + version }
+func programVersion() string { return "phonghop-server " + version }
 
 type cli struct {
 	Config kong.ConfigFlag `help:"Also read settings from this JSON file. Keys are flag names: {\"data\": \"/var/lib/phonghop\"}." placeholder:"FILE" env:"PHONGHOP_CONFIG"`
@@ -50,7 +50,7 @@ type versionCommand struct{}
 
 // Run implements the command.
 func (versionCommand) Run(out io.Writer) error {
-	_, err := fmt.Fprintln(out, program())
+	_, err := fmt.Fprintln(out, programVersion())
 	return err
 }
 
@@ -61,7 +61,7 @@ func main() {
 	os.Exit(run(os.Args[1:], os.Stdout, os.Stderr))
 }
 
-// run ends when the terminal or the system says so.
+// run runs the command line until it finishes or SIGINT or SIGTERM arrives, and returns the exit status.
 func run(args []string, out, errOut io.Writer) (code int) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -74,8 +74,8 @@ func runUntil(ctx context.Context, args []string, out, errOut io.Writer) (code i
 	parser, err := kong.New(&c,
 		kong.Name("phonghop-server"),
 		kong.Description("The server of a paperless meeting room.\n\nA first room:  phonghop-server serve --data ./data\nA sample:      phonghop-server demo --data ./sample && phonghop-server serve --data ./sample"),
-		kong.Resolvers(kong.ResolverFunc(asTheService)),
-		kong.Configuration(settings, service.Settings()),
+		kong.Resolvers(kong.ResolverFunc(resolveFromServiceEnv)),
+		kong.Configuration(loadConfigFile, service.Settings()),
 		kong.UsageOnError(), kong.ConfigureHelp(kong.HelpOptions{Compact: true}),
 		kong.Writers(out, errOut), kong.Exit(func(code int) { exited = code }),
 		kong.BindTo(out, (*io.Writer)(nil)),
@@ -101,17 +101,18 @@ func runUntil(ctx context.Context, args []string, out, errOut io.Writer) (code i
 	}
 	parsed.BindTo(ctx, (*context.Context)(nil))
 	parsed.Bind(slog.New(logbook.New(slog.NewTextHandler(errOut, nil))))
-	if err := parsed.Run(); errors.Is(err, errUnwell) {
+	if err := parsed.Run(); errors.Is(err, errChecksFailed) {
 		return 1
 	} else if err != nil {
-		_, _ = fmt.Fprintf(errOut, "phonghop-server: %s\n", explain(err))
+		_, _ = fmt.Fprintf(errOut, "phonghop-server: %s\n", errorWithHint(err))
 		return 1
 	}
 	return 0
 }
 
-// settings reads a file of settings. Its names are those of the flags: kong alone wants mail_from for --mail-from.
-func settings(r io.Reader) (kong.Resolver, error) {
+// loadConfigFile reads a JSON settings file whose keys are flag names. Unlike kong's own loader, it accepts mail-from
+// as well as mail_from.
+func loadConfigFile(r io.Reader) (kong.Resolver, error) {
 	var given map[string]any
 	if err := json.NewDecoder(r).Decode(&given); err != nil {
 		return nil, err

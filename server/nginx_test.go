@@ -50,7 +50,7 @@ func newNginx(t *testing.T) *nginx {
 	if _, err := os.Stat(nginxPath); err != nil || runtime.GOOS != "linux" {
 		t.Skip("nginx is not installed: run packaging/debian-packages.sh proxy")
 	}
-	n := &nginx{t: t, dir: t.TempDir(), port: portOfBoth(t)}
+	n := &nginx{t: t, dir: t.TempDir(), port: freePortOnBothIPs(t)}
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	n.must(err)
 	template := &x509.Certificate{DNSNames: []string{"hop.example.vn"}, NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().AddDate(1, 0, 0)}
@@ -106,7 +106,7 @@ func (n *nginx) log(name string) string {
 	return string(data)
 }
 
-func (n *nginx) client(host string) *visitor {
+func (n *nginx) client(host string) *apiClient {
 	v := clientVia("127.0.0.1", "https://"+host+":"+n.port, nativeTLS())
 	tr, _ := v.http.Transport.(*http.Transport)
 	tr.DialContext = func(ctx context.Context, network, _ string) (net.Conn, error) {
@@ -135,7 +135,7 @@ func (n *nginx) checkNotLocal(paths ...string) {
 }
 
 // signedBallot opens a secret vote in the meeting of attachDocument, and returns a ballot for it.
-func (a *visitor) signedBallot(t *testing.T) protocol.SecretBallot {
+func (a *apiClient) signedBallot(t *testing.T) protocol.SecretBallot {
 	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	for i, c := range []meeting.Command{
 		meeting.SetParticipant{Participant: meeting.Participant{Person: firstID, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair, meeting.Secretary}}},
@@ -175,7 +175,7 @@ func TestNginxAsShipped(t *testing.T) {
 	p := n.startServer("--trusted-proxy", "127.0.0.2")
 	n.start(p.url)
 	a := n.client("hop.example.vn").waitAndSignIn(t, firstID)
-	if status, body := (&visitor{http: p.stranger(), url: "https://127.0.0.1:" + n.port}).fetch(t, "/healthz"); status != http.StatusOK {
+	if status, body := (&apiClient{http: p.anonymousClient(), url: "https://127.0.0.1:" + n.port}).fetch(t, "/healthz"); status != http.StatusOK {
 		t.Errorf("a client that pins the room's printed key: %s", body)
 	}
 	if ws, welcome := a.openSocket(t, http.Header{"Origin": {a.url}}); ws == nil || "https://"+welcome.Address != a.url {
@@ -247,9 +247,9 @@ func TestNginxCannotReachTheSetupPage(t *testing.T) {
 		"no trace": {"proxy_set_header Host ", "#", "proxy_set_header X-Forwarded-For", "#", "$phonghop_connection;", `"";`},
 	} {
 		t.Run(name, func(t *testing.T) {
-			n, at := newNginx(t), "127.0.0.1:"+portOfBoth(t)
-			go launch(t, t.TempDir(), "--first-page", "--listen", at, "--trusted-proxy", "127.0.0.2").end()
-			local := &visitor{http: http.DefaultClient, url: "http://" + at}
+			n, at := newNginx(t), "127.0.0.1:"+freePortOnBothIPs(t)
+			go launch(t, t.TempDir(), "--first-page", "--listen", at, "--trusted-proxy", "127.0.0.2").wait()
+			local := &apiClient{http: http.DefaultClient, url: "http://" + at}
 			waitUntil(t, "the setup page", func() bool { status, _ := local.fetch(t, "/"); return status == http.StatusOK })
 			n.start(local.url, edits...)
 			n.checkNotLocal("/")

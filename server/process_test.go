@@ -26,15 +26,14 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// asProgram makes the test's own binary be the server: the tests here start
-// it as a process of its own, and kill it.
-const asProgram = "PHONGHOP_TEST_AS_PROGRAM"
+// envRunAsServer makes the test binary run as the server, so that tests can start and kill it as a separate process.
+const envRunAsServer = "PHONGHOP_TEST_AS_PROGRAM"
 
 func TestMain(m *testing.M) {
 	if pdf.IsWorker(os.Args) {
 		os.Exit(pdf.WorkerMain())
 	}
-	if os.Getenv(asProgram) != "" {
+	if os.Getenv(envRunAsServer) != "" {
 		os.Exit(run(os.Args[1:], os.Stdout, os.Stderr))
 	}
 	os.Exit(m.Run())
@@ -42,15 +41,15 @@ func TestMain(m *testing.M) {
 
 // process is a running server.
 type process struct {
-	t      testing.TB
-	dir    string
-	cmd    *exec.Cmd
-	out    io.Reader
-	url    string
-	finger string
-	stderr bytes.Buffer
-	once   sync.Once
-	done   chan struct{}
+	t           testing.TB
+	dir         string
+	cmd         *exec.Cmd
+	out         io.Reader
+	url         string
+	fingerprint string
+	stderr      bytes.Buffer
+	once        sync.Once
+	done        chan struct{}
 }
 
 func command(t testing.TB, args ...string) *exec.Cmd {
@@ -60,11 +59,11 @@ func command(t testing.TB, args ...string) *exec.Cmd {
 		t.Fatal(err)
 	}
 	cmd := exec.Command(self, args...) //nolint:gosec // this very test
-	cmd.Env = append(os.Environ(), asProgram+"=1")
+	cmd.Env = append(os.Environ(), envRunAsServer+"=1")
 	return cmd
 }
 
-// start starts a server and waits until it says where it is.
+// start starts a server and waits until it prints its address.
 func start(t testing.TB, dir string, args ...string) *process {
 	t.Helper()
 	p := launch(t, dir, args...)
@@ -72,7 +71,7 @@ func start(t testing.TB, dir string, args ...string) *process {
 	return p
 }
 
-// launch starts a server, which may have to wait before it serves.
+// launch starts a server without waiting for it to be ready.
 func launch(t testing.TB, dir string, args ...string) *process {
 	t.Helper()
 	p := &process{t: t, dir: dir, done: make(chan struct{})}
@@ -101,39 +100,39 @@ func (p *process) awaitAddress() {
 			p.url = strings.TrimSpace(url)
 		}
 		if _, finger, ok := strings.Cut(lines.Text(), "(key fingerprint)"); ok {
-			p.finger = strings.TrimSpace(finger)
+			p.fingerprint = strings.TrimSpace(finger)
 			break
 		}
 	}
-	if p.url == "" || p.finger == "" {
+	if p.url == "" || p.fingerprint == "" {
 		p.kill()
 		p.t.Fatalf("the server did not start: %s", p.stderr.String())
 	}
-	go p.end()
+	go p.wait()
 }
 
-// kill ends the server as a power cut does.
+// kill kills the server without letting it clean up.
 func (p *process) kill() {
 	_ = p.cmd.Process.Kill()
-	p.end()
+	p.wait()
 }
 
-// end waits for the end of the server.
-func (p *process) end() {
+// wait waits for the server to exit.
+func (p *process) wait() {
 	p.once.Do(func() { _, _ = io.Copy(io.Discard, p.out); _ = p.cmd.Wait(); close(p.done) })
 	<-p.done
 }
 
-type visitor struct {
+type apiClient struct {
 	http  *http.Client
 	url   string
 	token string
 }
 
-// stranger is somebody who knows the room's key.
-func (p *process) stranger() *http.Client {
+// anonymousClient returns a client that pins the room's key but is not signed in.
+func (p *process) anonymousClient() *http.Client {
 	p.t.Helper()
-	want, err := pin.Parse(p.finger)
+	want, err := pin.Parse(p.fingerprint)
 	if err != nil {
 		p.t.Fatal(err)
 	}
@@ -142,9 +141,9 @@ func (p *process) stranger() *http.Client {
 	return &http.Client{Transport: tr, Timeout: 30 * time.Second}
 }
 
-func (p *process) signIn(person, secret string) *visitor {
+func (p *process) signIn(person, secret string) *apiClient {
 	p.t.Helper()
-	a := &visitor{http: p.stranger(), url: p.url}
+	a := &apiClient{http: p.anonymousClient(), url: p.url}
 	var s protocol.Session
 	status, err := a.call("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: secret, Device: protocol.Device{ID: "d"}}, &s)
 	if err != nil || status != http.StatusCreated {
@@ -154,7 +153,7 @@ func (p *process) signIn(person, secret string) *visitor {
 	return a
 }
 
-func (a *visitor) call(method, path string, in, out any) (int, error) {
+func (a *apiClient) call(method, path string, in, out any) (int, error) {
 	data, err := json.Marshal(in)
 	if err != nil {
 		return 0, err
@@ -162,7 +161,7 @@ func (a *visitor) call(method, path string, in, out any) (int, error) {
 	return a.send(method, path, "application/json", bytes.NewReader(data), out)
 }
 
-func (a *visitor) send(method, path, kind string, body io.Reader, out any) (int, error) {
+func (a *apiClient) send(method, path, kind string, body io.Reader, out any) (int, error) {
 	req, err := http.NewRequestWithContext(context.Background(), method, a.url+path, body)
 	if err != nil {
 		return 0, err
@@ -186,7 +185,7 @@ func (a *visitor) send(method, path, kind string, body io.Reader, out any) (int,
 	return resp.StatusCode, nil
 }
 
-func (a *visitor) command(id string, c meeting.Command) (protocol.CommandResponse, int, error) {
+func (a *apiClient) command(id string, c meeting.Command) (protocol.CommandResponse, int, error) {
 	var answer protocol.CommandResponse
 	body, err := meeting.EncodeCommand(c)
 	if err != nil {
@@ -208,7 +207,7 @@ func newRoom(t *testing.T) (dir string, p *process) {
 	return dir, start(t, dir, "--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin", firstPIN)
 }
 
-func TestFirstStartAndAgain(t *testing.T) {
+func TestFirstStartAndRestart(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
 	out, err := command(t, "serve", "--data", dir, "--listen", "127.0.0.1:0").CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "--secretary") {
@@ -241,7 +240,7 @@ func TestFirstStartAndAgain(t *testing.T) {
 		t.Errorf("a sample in a room's folder: %v\n%s", err, out)
 	}
 	second := start(t, dir) // needs no flags any more, and has the same key
-	if second.finger != first.finger {
+	if second.fingerprint != first.fingerprint {
 		t.Error("the key has changed over a restart")
 	}
 	second.signIn(firstID, firstPIN)
@@ -250,9 +249,8 @@ func TestFirstStartAndAgain(t *testing.T) {
 	}
 }
 
-// TestKillLosesNothingAcknowledged kills the server in the middle of commands,
-// again and again: each command that was acknowledged is there afterwards,
-// and is not carried out a second time.
+// TestKillLosesNothingAcknowledged repeatedly kills the server while commands run. Every acknowledged command must
+// survive and be applied only once.
 func TestKillLosesNothingAcknowledged(t *testing.T) {
 	t.Run("file", killLosesNothing)
 	t.Run("PostgreSQL", func(t *testing.T) {

@@ -64,17 +64,17 @@ type serveCommand struct {
 
 // scheduler returns nil if scheduled backups are off or left to PostgreSQL's tools.
 func (c serveCommand) scheduler(log *slog.Logger) *backup.Scheduler {
-	folder := backupsIn(c.Backups, c.Data)
+	folder := backupDir(c.Backups, c.Data)
 	if folder == "" || c.Database != "" {
 		return nil
 	}
 	return &backup.Scheduler{Data: c.Data, Folder: folder, Log: log}
 }
 
-// backupsIn is the folder that --backups means; "": none are made.
-func backupsIn(said, data string) string {
+// backupDir resolves the value of --backups to a directory, or "" if backups are off.
+func backupDir(said, data string) string {
 	switch filepath.Base(said) {
-	case "-": // kong has made a path of it
+	case "-": // kong has converted "-" to an absolute path
 		return ""
 	case ".":
 		return filepath.Join(data, "backups")
@@ -84,12 +84,12 @@ func backupsIn(said, data string) string {
 
 // Run implements the command.
 func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) error {
-	slog.SetDefault(log) // what the meetings have to say is in the same log, and remembered with the rest
-	carrier, from, err := c.mail()
+	slog.SetDefault(log) // packages that use the default logger must write to the same log buffer
+	sender, from, err := c.mailConfig()
 	if err != nil {
 		return err
 	}
-	hook, err := c.hook()
+	hook, err := c.webhook()
 	if err != nil {
 		return err
 	}
@@ -98,7 +98,7 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 		return err
 	}
 	opt := serve.Options{
-		Listen: c.Listen, PlainHTTPListen: c.HTTP, Metrics: c.Metrics, Names: c.Name, Cert: c.Cert, Key: c.Key, Issuer: issuer, ACMEListen: c.acmeFlags.HTTP, Announce: c.MDNS, Mail: carrier, MailFrom: from, Hook: hook, Program: program(), Log: log,
+		Listen: c.Listen, PlainHTTPListen: c.HTTP, Metrics: c.Metrics, Names: c.Name, Cert: c.Cert, Key: c.Key, Issuer: issuer, ACMEListen: c.acmeFlags.HTTP, Announce: c.MDNS, Mail: sender, MailFrom: from, Hook: hook, Program: programVersion(), Log: log,
 	}
 	if opt.TrustedProxies, err = parseTrustedProxies(c.TrustedProxy); err != nil {
 		return err
@@ -114,7 +114,7 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 	return c.serve(ctx, opt, out)
 }
 
-// serve serves the room of the data folder.
+// serve runs a standalone server for the room in the data folder.
 func (c serveCommand) serve(ctx context.Context, opt serve.Options, out io.Writer) (err error) {
 	log := opt.Log
 	f, err := serve.Open(ctx, serve.Location{Dir: c.Data, Database: c.Database, Files: c.Files}, log)
@@ -127,7 +127,7 @@ func (c serveCommand) serve(ctx context.Context, opt serve.Options, out io.Write
 		newKey, _ = backup.EnsureKey(c.Data) // a failure must not keep the room closed; the scheduler reports it
 	}
 	if !f.HasRoom() {
-		if err := c.makeRoom(ctx, f, opt, out); err != nil || !f.HasRoom() {
+		if err := c.setUpRoom(ctx, f, opt, out); err != nil || !f.HasRoom() {
 			return err
 		}
 	}
@@ -135,28 +135,29 @@ func (c serveCommand) serve(ctx context.Context, opt serve.Options, out io.Write
 	if err != nil {
 		return err
 	}
-	if err := greet(out, f.Registry.Roster().State().Name, s); err != nil {
+	if err := printJoinInfo(out, f.Registry.Roster().State().Name, s); err != nil {
 		return err
 	}
 	if opt.Backups != nil {
 		offerRecoverySheet(out, c.Data, f.Registry.Roster().State().Name, newKey)
 		defer runScheduler(ctx, opt.Backups)()
 	} else if c.Database != "" {
-		log.Info("backups are made by the database's own tools, and of the data folder by yours: see docs/admin/postgresql.md")
+		log.Info("scheduled backups are off for PostgreSQL; back up the database and the data folder yourself, see docs/admin/postgresql.md")
 	} else {
 		log.Warn("no backups are made, as was asked for: make them yourself with phonghop-server backup, or name a folder with --backups")
 	}
 	return s.Run(ctx)
 }
 
-// makeRoom makes the room of what the flags, the terminal or the first page say. There is none still where the context ended before.
-func (c serveCommand) makeRoom(ctx context.Context, f *serve.DataDir, opt serve.Options, out io.Writer) error {
+// setUpRoom creates the room from the flags, terminal prompts or the setup page. If ctx ends first, it may return nil
+// without a room.
+func (c serveCommand) setUpRoom(ctx context.Context, f *serve.DataDir, opt serve.Options, out io.Writer) error {
 	if c.FirstPage && (c.Room == "" || c.Secretary == "" || c.PIN == "") {
 		return serve.RunSetupPage(ctx, f, opt, func(url string) {
 			_, _ = fmt.Fprintf(out, "Chưa có phòng họp. Tại máy này, mở (no room yet; at this machine, open) %s\nHoặc chạy (or run): phonghop-server setup\n", url)
 		})
 	}
-	first, err := askFirst(serve.RoomSetup{Room: c.Room, Secretary: c.Secretary, PIN: c.PIN}, out)
+	first, err := promptFirstStart(serve.RoomSetup{Room: c.Room, Secretary: c.Secretary, PIN: c.PIN}, out)
 	if err != nil {
 		return err
 	}
@@ -164,8 +165,8 @@ func (c serveCommand) makeRoom(ctx context.Context, f *serve.DataDir, opt serve.
 	return err
 }
 
-// askFirst asks in a terminal for what is not known yet.
-func askFirst(first serve.RoomSetup, out io.Writer) (serve.RoomSetup, error) {
+// promptFirstStart prompts in the terminal for the missing first-start values.
+func promptFirstStart(first serve.RoomSetup, out io.Writer) (serve.RoomSetup, error) {
 	if first.Room != "" && first.Secretary != "" && first.PIN != "" {
 		return first, nil
 	}
@@ -192,7 +193,7 @@ func askFirst(first serve.RoomSetup, out io.Writer) (serve.RoomSetup, error) {
 		}
 	}
 	for first.PIN == "" {
-		pin, err := askPIN(out, func() (string, error) {
+		pin, err := promptPIN(out, func() (string, error) {
 			b, err := term.ReadPassword(int(os.Stdin.Fd())) //nolint:gosec // a descriptor is a small number
 			return string(b), err
 		})
@@ -204,8 +205,8 @@ func askFirst(first serve.RoomSetup, out io.Writer) (serve.RoomSetup, error) {
 	return first, nil
 }
 
-// askPIN asks twice, without showing what is typed; it is empty where the PIN would not be accepted or the two differ, and out says so.
-func askPIN(out io.Writer, read func() (string, error)) (string, error) {
+// promptPIN reads a PIN twice without echo. If it is too weak or the entries differ, it prints why and returns "".
+func promptPIN(out io.Writer, read func() (string, error)) (string, error) {
 	var typed [2]string
 	for i, ask := range []string{"Mã PIN của thư ký, từ 6 chữ số (the secretary's PIN): ", "Nhập lại (once more): "} {
 		if _, err := fmt.Fprint(out, ask); err != nil {
@@ -216,7 +217,7 @@ func askPIN(out io.Writer, read func() (string, error)) (string, error) {
 			return "", fmt.Errorf("no PIN: %w", err)
 		}
 		_, _ = fmt.Fprintln(out)
-		if account.Check(pin) != nil && i == 0 {
+		if account.ValidateSecret(pin) != nil && i == 0 {
 			_, _ = fmt.Fprintln(out, "Mã PIN cần ít nhất 6 chữ số và khó đoán, không phải 123456 hay 111111 (at least 6 digits, no run and no repetition).")
 			return "", nil
 		}
@@ -229,8 +230,8 @@ func askPIN(out io.Writer, read func() (string, error)) (string, error) {
 	return typed[0], nil
 }
 
-// greet prints how to join.
-func greet(out io.Writer, name string, s *serve.Server) error {
+// printJoinInfo prints the room's addresses and key fingerprint, and a QR code in a terminal.
+func printJoinInfo(out io.Writer, name string, s *serve.Server) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "\n%s\n\n", name)
 	addresses := s.Addresses()
@@ -253,9 +254,9 @@ func greet(out io.Writer, name string, s *serve.Server) error {
 	return err
 }
 
-// explain says what an error means for whoever installs the server.
-func explain(err error) string {
-	var weak *account.WeakError
+// errorWithHint returns the error message, followed by advice for the administrator if the error is a known one.
+func errorWithHint(err error) string {
+	var weak *account.WeakSecretError
 	hint := ""
 	switch {
 	case errors.Is(err, sqlite.ErrLocked):
@@ -272,13 +273,13 @@ func explain(err error) string {
 		hint = "see whether PostgreSQL runs, and whether host, name, user and password in --database are right"
 	case errors.Is(err, cluster.ErrReplaced):
 		hint = "each server needs an address of its own for --cluster"
-	case errors.Is(err, postgres.ErrRoomHere):
+	case errors.Is(err, postgres.ErrRoomExists):
 		hint = "choose a name, a port and a host name that no other room has"
 	case errors.Is(err, postgres.ErrForeign):
 		hint = "make an empty database for the room, and name it"
-	case errors.Is(err, postgres.ErrLost):
+	case errors.Is(err, postgres.ErrOwnershipLost):
 		hint = "another server may have the room now. If this one is to have it, start it again: devices go on by themselves"
-	case errors.Is(err, postgres.ErrElsewhere), errors.Is(err, serve.ErrDocumentStoreMismatch):
+	case errors.Is(err, postgres.ErrDirMismatch), errors.Is(err, serve.ErrDocumentStoreMismatch):
 		hint = "give the folder, --database (PHONGHOP_DATABASE) and --files (PHONGHOP_FILES) as they were when the room was made"
 	case errors.Is(err, s3.ErrRefused):
 		hint = "see that the bucket is there, and that these keys may read, write, delete and list in it"

@@ -8,8 +8,7 @@ import (
 	"testing"
 )
 
-// A file of settings, as --config and the help describe it, is read: here up to
-// the PIN, which is refused.
+// The file given by --config is read; the test stops at the weak PIN.
 func TestSettingsFile(t *testing.T) {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "server.json")
@@ -30,9 +29,9 @@ func TestSettingsFile(t *testing.T) {
 	}
 }
 
-// A server for many rooms is told what is wrong before it looks for its database. The
-// installed service's wish to wait for a room's name is no reason.
-func TestSettingsOfManyRooms(t *testing.T) {
+// Invalid cluster flags are reported before the database is contacted. The service's --first-page setting is not an
+// error.
+func TestClusterFlagsCheckedBeforeConnecting(t *testing.T) {
 	t.Setenv("PHONGHOP_FIRST_PAGE", "true")
 	t.Setenv("PHONGHOP_DATABASE", "postgres://127.0.0.1:1/none")
 	for _, c := range []struct{ cluster, files, listen, says string }{

@@ -20,17 +20,17 @@ type setupCommand struct {
 	PIN       string `name:"pin" help:"The secretary's PIN. Prefer the environment variable." placeholder:"PIN" env:"PHONGHOP_PIN"`
 }
 
-// setupWithin bounds each request; a PIN takes a moment to be kept.
-const setupWithin = time.Minute
+// setupTimeout bounds each request. Hashing and saving the PIN can be slow.
+const setupTimeout = time.Minute
 
-var errNobodyWaits = errors.New("no server waits for its room's name there: either the room has been made already, or the service is not running")
+var errNotAwaitingSetup = errors.New("no server waits for its room's name there: either the room has been made already, or the service is not running")
 
-// Run implements the command: it fills in the first page for whoever has a terminal only.
+// Run implements the command. It submits the setup page for an administrator who has only a terminal.
 func (c setupCommand) Run(ctx context.Context, out io.Writer) error {
 	if status, _, err := c.send(ctx, http.MethodGet, nil); err != nil || status != http.StatusOK {
-		return errors.Join(fmt.Errorf("%s: %w", c.At, errNobodyWaits), err)
+		return errors.Join(fmt.Errorf("%s: %w", c.At, errNotAwaitingSetup), err)
 	}
-	first, err := askFirst(serve.RoomSetup{Room: c.Room, Secretary: c.Secretary, PIN: c.PIN}, out)
+	first, err := promptFirstStart(serve.RoomSetup{Room: c.Room, Secretary: c.Secretary, PIN: c.PIN}, out)
 	if err != nil {
 		return err
 	}
@@ -47,9 +47,9 @@ func (c setupCommand) Run(ctx context.Context, out io.Writer) error {
 	return err
 }
 
-// send asks the first page for an answer in plain text.
+// send sends a request to the setup page and returns its plain-text response.
 func (c setupCommand) send(ctx context.Context, method string, form url.Values) (status int, answer string, err error) {
-	ctx, cancel := context.WithTimeout(ctx, setupWithin)
+	ctx, cancel := context.WithTimeout(ctx, setupTimeout)
 	defer cancel()
 	req, err := http.NewRequestWithContext(ctx, method, strings.TrimSuffix(c.At, "/")+"/", strings.NewReader(form.Encode()))
 	if err != nil {
@@ -57,7 +57,7 @@ func (c setupCommand) send(ctx context.Context, method string, form url.Values) 
 	}
 	req.Header.Set("Accept", "text/plain")
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	// A server that has its room leads to the encrypted port.
+	// Do not follow redirects: a server that is already set up redirects to HTTPS.
 	client := http.Client{Transport: &http.Transport{}, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
 	defer client.CloseIdleConnections()
 	resp, err := client.Do(req)

@@ -11,9 +11,9 @@ import (
 	"testing"
 )
 
-// A service has nobody to ask: it waits for the room's name at this machine
-// alone, in a browser or by the command, and goes on by itself as the room.
-func TestTheRoomIsNamedOnTheFirstPage(t *testing.T) {
+// A service has no terminal. It waits on the loopback address for setup by browser or by the setup command, and then
+// serves the room.
+func TestSetupPageCreatesRoom(t *testing.T) {
 	cmd := command(t, "serve", "--data", filepath.Join(t.TempDir(), "data"), "--listen", "127.0.0.1:0", "--no-mdns", "--first-page")
 	out, err := cmd.StdoutPipe()
 	if err != nil {
@@ -34,9 +34,9 @@ func TestTheRoomIsNamedOnTheFirstPage(t *testing.T) {
 		return ""
 	}
 	at := after("at this machine, open)")
-	well(t, at, "waits for its room's name")
+	wantHealthy(t, at, "waits for its room's name")
 
-	for _, host := range []string{"room.example.vn", "192.0.2.7"} { // names that a stranger's page may give this machine
+	for _, host := range []string{"room.example.vn", "192.0.2.7"} { // host names that an attacker's page could resolve to this machine
 		if status, _ := post(t, at, host, url.Values{}); status != http.StatusForbidden {
 			t.Errorf("asked as %s: %d", host, status)
 		}
@@ -60,17 +60,17 @@ func TestTheRoomIsNamedOnTheFirstPage(t *testing.T) {
 	if !strings.Contains(string(said), code) || !strings.Contains(string(said), "https://127.0.0.1:") {
 		t.Errorf("the room at %s with code %s was announced as %s", address, code, said)
 	}
-	p := &process{t: t, url: address, finger: after("(key fingerprint)")}
+	p := &process{t: t, url: address, fingerprint: after("(key fingerprint)")}
 	p.signIn(firstID, firstPIN)
-	well(t, address, "the room is open")
+	wantHealthy(t, address, "the room is open")
 
 	if said, err := command(t, "setup", "--at", strings.Replace(address, "https:", "http:", 1)).CombinedOutput(); err == nil || !strings.Contains(string(said), "already") {
 		t.Errorf("a second time: %v %s", err, said)
 	}
 }
 
-// well has the program of a container ask whether the server at url is well.
-func well(t *testing.T, url, want string) {
+// wantHealthy runs the health command against url and checks its output.
+func wantHealthy(t *testing.T, url, want string) {
 	t.Helper()
 	_, at, _ := strings.Cut(url, "://")
 	if said, err := command(t, "health", "--listen", at).CombinedOutput(); err != nil || !strings.Contains(string(said), want) {
@@ -78,7 +78,7 @@ func well(t *testing.T, url, want string) {
 	}
 }
 
-func TestNobodyIsThere(t *testing.T) {
+func TestHealthFailsWithoutServer(t *testing.T) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)

@@ -2,5 +2,5 @@
 
 package main
 
-// SystemCommands are those of this system alone: here none.
+// SystemCommands holds the OS-specific commands. There are none on this platform.
 type SystemCommands struct{}

@@ -7,7 +7,7 @@ import (
 	"phonghop/server/internal/service"
 )
 
-// SystemCommands are those of this system alone.
+// SystemCommands holds the Windows-specific commands.
 type SystemCommands struct {
 	Service struct {
 		Install installCommand `cmd:"" help:"Install the service, open the firewall, and start it."`
@@ -28,7 +28,7 @@ func (installCommand) Run(ctx context.Context, out io.Writer) error { return ser
 // Run implements the command.
 func (removeCommand) Run(ctx context.Context, out io.Writer) error { return service.Remove(ctx, out) }
 
-// Run implements the command. Its settings are those of the file.
+// Run implements the command. The settings come from the service's configuration file.
 func (runCommand) Run() error {
 	return service.Run(func(ctx context.Context, out io.Writer) int { return runUntil(ctx, []string{"serve"}, out, out) })
 }

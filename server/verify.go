@@ -17,8 +17,8 @@ type verifyCommand struct {
 	File string `arg:"" help:"The ballot list of a secret vote, as saved from a member's device." type:"existingfile"`
 }
 
-// maxList bounds the file, in bytes: 100,000 ballots and more.
-const maxList = 128 << 20
+// maxBallotListBytes limits the size of the input file. It allows more than 100,000 ballots.
+const maxBallotListBytes = 128 << 20
 
 // Run implements the command: it needs no server and no network.
 func (c verifyCommand) Run(out io.Writer) (err error) {
@@ -27,20 +27,20 @@ func (c verifyCommand) Run(out io.Writer) (err error) {
 		return err
 	}
 	defer func() { _ = f.Close() }() // only read
-	data, err := io.ReadAll(io.LimitReader(f, maxList+1))
+	data, err := io.ReadAll(io.LimitReader(f, maxBallotListBytes+1))
 	if err != nil {
 		return err
 	}
-	if len(data) > maxList {
-		return fmt.Errorf("%s is larger than any list of ballots", c.File)
+	if len(data) > maxBallotListBytes {
+		return fmt.Errorf("%s is too large to be a ballot list", c.File)
 	}
 	var l protocol.BallotList
 	if err := json.Unmarshal(data, &l); err != nil {
-		return fmt.Errorf("%s is no list of ballots: %w", c.File, err)
+		return fmt.Errorf("%s is not a ballot list: %w", c.File, err)
 	}
 	r, err := ballot.Recount(l)
 	if err != nil {
-		return fmt.Errorf("the list is NOT right: %w", err)
+		return fmt.Errorf("the ballot list is NOT valid: %w", err)
 	}
 	question, _ := text.CleanParagraphs(l.Question, 0, meeting.MaxQuestion)
 	_, err = fmt.Fprintf(out, "%s\n\nAll %d ballots are signed by the vote's key and counted once; %d people took part.\n\n", question, len(l.Ballots), l.Taken)

@@ -19,7 +19,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// secretList is the list of a vote of one member, who is for it.
+// secretList returns the ballot list of a vote with one ballot in favour.
 func secretList(t *testing.T) protocol.BallotList {
 	t.Helper()
 	k, err := rsa.GenerateKey(rand.Reader, 2048)

@@ -41,7 +41,7 @@ func (c verifyLogCommand) Run(ctx context.Context, out io.Writer) error {
 		p.audit(found.Report)
 	}
 	for _, head := range c.Seen {
-		p.seen(head, found.Chains)
+		p.seen(head, found.ChainReports)
 	}
 	switch {
 	case p.err != nil:
@@ -64,12 +64,12 @@ func (c verifyLogCommand) verify(ctx context.Context, out io.Writer) (found serv
 		})
 		return found, err
 	case c.Database == "" && c.Data == "":
-		return found, errors.New("say which log: --data DIR, or a backup")
+		return found, errors.New("specify --data DIR or a backup file")
 	}
 	return serve.Verify(ctx, serve.Location{Dir: c.Data, Database: c.Database, Files: c.Files}, c.Room, c.Seen)
 }
 
-// printer prints until it cannot.
+// printer writes formatted output and remembers the first write error.
 type printer struct {
 	out     io.Writer
 	missing bool
@@ -82,21 +82,21 @@ func (p *printer) line(format string, args ...any) {
 	}
 }
 
-func (p *printer) chain(name string, c kept.Chain) {
+func (p *printer) chain(name string, c kept.ChainReport) {
 	if b := c.Broken; b != nil {
 		p.line("%s: line %d is not as it was written, or one before it is missing: %s, %s\n", name, b.Line, b.What, b.At.Format("2006-01-02 15:04:05 MST"))
-		if c.Before == b.Line {
+		if c.LegacyEntries == b.Line {
 			p.line("          an earlier version wrote the lines up to this one: one of them has changed since the first start of this version\n")
 		}
 		return
 	}
-	if c.Lines == 0 {
+	if c.Entries == 0 {
 		p.line("%s: nothing yet\n", name)
 		return
 	}
-	p.line("%s: %d lines, as they were written\n", name, c.Lines)
-	if c.Before > 0 {
-		p.line("          the first %d are from an earlier version: unchanged since the first start of this one\n", c.Before)
+	p.line("%s: %d lines, as they were written\n", name, c.Entries)
+	if c.LegacyEntries > 0 {
+		p.line("          the first %d are from an earlier version: unchanged since the first start of this one\n", c.LegacyEntries)
 	}
 	p.line("          head %s\n", c.Head)
 }
@@ -117,8 +117,8 @@ func (p *printer) audit(r audit.Report) {
 	}
 }
 
-func (p *printer) seen(head string, found kept.Chains) {
-	for name, c := range map[string]kept.Chain{"meetings": found.Events, "sign-ins": found.SignIns} {
+func (p *printer) seen(head string, found kept.ChainReports) {
+	for name, c := range map[string]kept.ChainReport{"meetings": found.Events, "sign-ins": found.SignIns} {
 		if n, ok := c.Seen[head]; ok {
 			p.line("%s: the log of the %s still begins with the %d lines that this head names\n", head, name, n)
 			return

@@ -192,12 +192,12 @@ func (f *auditFixture) secretVote() {
 
 // privateNotes turns pages, so that superseded entries are compacted away.
 func (f *auditFixture) privateNotes() {
-	wishes := []meeting.Command{meeting.AddStroke{Item: "i", Document: "d", Stroke: typedNote()}}
+	cmds := []meeting.Command{meeting.AddStroke{Item: "i", Document: "d", Stroke: typedNote()}}
 	for n := range 6 {
-		wishes = append(wishes, meeting.SaveReadingPosition{Item: "i", PageRef: meeting.PageRef{Document: "d", Version: 1, Page: n%2 + 1}})
+		cmds = append(cmds, meeting.SaveReadingPosition{Item: "i", PageRef: meeting.PageRef{Document: "d", Version: 1, Page: n%2 + 1}})
 	}
-	for _, wish := range wishes {
-		_, err := f.Notes.Submit(f.t.Context(), notebook.Command{BookID: notebook.BookID{Person: firstID, Meeting: "m"}, Client: "c", Command: f.key().Command, Payload: wish})
+	for _, cmd := range cmds {
+		_, err := f.Notes.Submit(f.t.Context(), notebook.Command{BookID: notebook.BookID{Person: firstID, Meeting: "m"}, Client: "c", Command: f.key().Command, Payload: cmd})
 		noError(f.t, err)
 	}
 }

@@ -28,9 +28,9 @@ func checkTamperings(t *testing.T, server *pgtest.Server, honest, schema string,
 	u.Path = "/tampered"
 	for _, c := range cases {
 		t.Run(c.sql, func(t *testing.T) {
-			server.Do(t, "postgres", "DROP DATABASE IF EXISTS tampered WITH (FORCE)")
-			server.Do(t, "postgres", fmt.Sprintf("CREATE DATABASE tampered TEMPLATE %s OWNER %s", template, u.Query().Get("user")))
-			server.Alter(t, u.String(), "SET search_path = "+schema+"; "+c.sql)
+			server.Exec(t, "postgres", "DROP DATABASE IF EXISTS tampered WITH (FORCE)")
+			server.Exec(t, "postgres", fmt.Sprintf("CREATE DATABASE tampered TEMPLATE %s OWNER %s", template, u.Query().Get("user")))
+			server.ExecAt(t, u.String(), "SET search_path = "+schema+"; "+c.sql)
 			wantMismatch(t, c.want, append(args, "--database", u.String())...)
 		})
 	}
@@ -46,7 +46,7 @@ func TestVerifyLogFindsTamperingInPostgreSQL(t *testing.T) {
 		tampering{"UPDATE task SET people = '{other}' WHERE id = 't1'", `task list: "t1"`},
 	), "--data", dir)
 	t.Run("a setting cannot redirect the check of the files", func(t *testing.T) {
-		server.Alter(t, database, "UPDATE setting SET value = 'the database' WHERE name = 'document_store'")
+		server.ExecAt(t, database, "UPDATE setting SET value = 'the database' WHERE name = 'document_store'")
 		verifiedHead(t, "--data", dir, "--database", database)
 	})
 	if code, out := verifyLog("--database", database); code != 0 || strings.Count(out, "not checked") != 2 {
@@ -58,16 +58,16 @@ func TestVerifyLogFindsTamperingInPostgreSQL(t *testing.T) {
 func TestVerifyLogFindsTamperingInAClusterRoom(t *testing.T) {
 	server := pgtest.Start(t, "fsync=off")
 	database := server.Database(t)
-	register, err := postgres.OpenRegister(t.Context(), database)
+	registry, err := postgres.OpenRegistry(t.Context(), database)
 	noError(t, err)
-	at, err := serve.Location{Dir: t.TempDir(), Database: database, Register: register}.ForRoom("a", nil)
-	noError(t, errors.Join(err, register.Prepare(t.Context(), cluster.Room{Name: "a", Port: 9001})))
+	at, err := serve.Location{Dir: t.TempDir(), Database: database, Register: registry}.ForRoom("a", nil)
+	noError(t, errors.Join(err, registry.Prepare(t.Context(), cluster.Room{Name: "a", Port: 9001})))
 	noError(t, serve.Move(t.Context(), auditedRoom(t, ""), at, slog.New(slog.DiscardHandler)))
 	f := &auditFixture{t: t}
 	f.open(at)
 	_, err = f.Registry.View(t.Context(), firstID, "m") // closing then stores its snapshots
 	noError(t, errors.Join(err, f.Close()))
-	register.Close()
+	registry.Close()
 	checkTamperings(t, server, database, postgres.SchemaOf("a"), []tampering{
 		tamperings(postgresReplace)[0],
 		{"UPDATE drawer SET title = 'x'", `"drawer/form/minutes" differs`},

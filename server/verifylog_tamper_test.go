@@ -184,10 +184,10 @@ func TestVerifyLogChecksFilesInABucket(t *testing.T) {
 	for _, path := range files {
 		content, err := os.ReadFile(path)
 		noError(t, err)
-		bucket.Spoil(object(path), string(content))
+		bucket.Corrupt(object(path), string(content))
 	}
 	verifiedHead(t, "--data", dir, "--files", bucket.Address)
-	bucket.Spoil(object(files[0]), "cấp 9 tỷ")
+	bucket.Corrupt(object(files[0]), "cấp 9 tỷ")
 	wantMismatch(t, "does not have that hash", "--data", dir, "--files", bucket.Address)
 }
 

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// A room in use, its backup, and a room that was tampered with.
+// Covers a running room, its backup, and a tampered room.
 func TestVerifyLog(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
 	p := start(t, dir, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)

@@ -117,7 +117,7 @@ func NewDurable(t testing.TB) *Room {
 			t.Error(err)
 		}
 	})
-	return newRoom(t, dir, db.Log(), db.Accounts(), db.Documents(), db.Notes(), db.SignIns(), db.Outbox(), db.Drawer())
+	return newRoom(t, dir, db.Log(), db.Accounts(), db.Documents(), db.Notes(), db.AuditLog(), db.MailQueue(), db.KVStore())
 }
 
 func newRoom(t testing.TB, dir string, log room.Log, secrets account.Store, records document.Store, notes notebook.Store, signIns signin.Store, letters outbox.Store, kept drawer.Store) *Room {
@@ -138,7 +138,7 @@ func newRoom(t testing.TB, dir string, log room.Log, secrets account.Store, reco
 	r := &Room{ID: "test-room", t: t, dir: dir, address: "127.0.0.1:0", settings: memorySettings{}, deps: serve.Dependencies{
 		Log: log, Accounts: secrets, SignIns: signIns, KV: kept, Documents: records, Notes: notes, Ballots: boxes, Mail: letters,
 		Blobs: blobs, Renderer: Renderer{}, ImageCacheDir: filepath.Join(dir, "pages"),
-		HashParams: account.Params{Memory: 64, Passes: 1}, Logger: slog.New(slog.DiscardHandler),
+		HashParams: account.HashParams{Memory: 64, Passes: 1}, Logger: slog.New(slog.DiscardHandler),
 	}}
 	r.deps.Now = r.Now
 	r.Start()

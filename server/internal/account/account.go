@@ -1,9 +1,7 @@
-// Package account keeps the secrets (PINs, passwords) with which people sign
-// in, and the sessions of those who did.
+// Package account manages sign-in secrets (PINs and passwords) and sessions.
 //
-// Secrets are kept as argon2id hashes and tokens as SHA-256, so that whoever
-// reads the database can neither sign in nor go on with a session. Guesses are
-// rate limited per account and per source; no account is locked permanently.
+// Secrets are stored as argon2id hashes and tokens as SHA-256 hashes, so reading the database is not enough to sign in
+// or to use a session. Guesses are rate limited per account and per source; no account is locked permanently.
 package account
 
 import (
@@ -17,27 +15,25 @@ import (
 	"phonghop/shared/roster"
 )
 
-// Errors of a Service. Those of the store come through wrapped.
+// Errors returned by Service. Store errors are wrapped.
 var (
-	// ErrWrong says that the person and the PIN do not belong together, and
-	// no more: a person who is not there answers the same
+	// ErrWrong means that the PIN is wrong or the person does not exist; the two are deliberately indistinguishable
 	// (protocol.CodeWrongPIN).
 	ErrWrong = errors.New("the person and the PIN do not match")
-	// ErrNoSession says that a token belongs to no session, or to one that
-	// has ended (protocol.CodeSignIn).
+	// ErrNoSession means that a token has no session, or its session has ended (protocol.CodeSignIn).
 	ErrNoSession = errors.New("no session: sign in again")
-	// ErrDevice says that what a client tells of its device is out of bounds:
-	// the id 1 to 64 of [A-Za-z0-9_-], the name one line of at most 80 runes.
+	// ErrDevice means that a client's device details are invalid. The ID must be 1 to 64 characters of [A-Za-z0-9_-],
+	// and the name one line of at most 80 runes.
 	ErrDevice = errors.New("the description of the device is not valid")
-	// ErrPerson says that a person's id is not 1 to 64 of [A-Za-z0-9_-].
+	// ErrPerson means that a person ID is not 1 to 64 characters of [A-Za-z0-9_-].
 	ErrPerson = errors.New("the person's id is not valid")
 )
 
-// Errors of a Store.
+// Errors returned by Store.
 var (
-	// ErrNoSecret says that a person has no secret.
+	// ErrNoSecret means that a person has no secret.
 	ErrNoSecret = errors.New("the person has no secret")
-	// ErrChanged says that a secret is not the expected one any more.
+	// ErrChanged means that a compare-and-swap failed: the stored value is no longer the expected one.
 	ErrChanged = errors.New("the secret has changed meanwhile")
 )
 
@@ -54,49 +50,49 @@ func (e *SlowDownError) Error() string {
 	return fmt.Sprintf("too many wrong PINs: try again in %s", e.RetryAfter.Round(time.Second/10))
 }
 
-// EndedError says that a session was ended from elsewhere, and that its device
-// has not said yet that it dropped what it is to. It is an ErrNoSession.
-type EndedError struct{ Session Session }
+// SessionRevokedError reports that a session was revoked and its device has not yet confirmed the wipe. It wraps
+// ErrNoSession.
+type SessionRevokedError struct{ Session Session }
 
-func (e *EndedError) Error() string {
+func (e *SessionRevokedError) Error() string {
 	return "the session was ended, and its device is to wipe: " + e.Session.Wipe
 }
 
-// Unwrap makes it an ErrNoSession.
-func (e *EndedError) Unwrap() error { return ErrNoSession }
+// Unwrap returns ErrNoSession.
+func (e *SessionRevokedError) Unwrap() error { return ErrNoSession }
 
-// Weakness says why a secret is not accepted.
+// Weakness is the reason why a secret is rejected.
 type Weakness string
 
-// The weaknesses.
+// Reasons for rejecting a secret.
 const (
-	TooShort   Weakness = "too_short"  // less than 6 digits, or 8 characters where not all are digits
+	TooShort   Weakness = "too_short"  // fewer than 6 digits, or fewer than 8 characters if not all are digits
 	TooLong    Weakness = "too_long"   // more than 128 bytes
-	TooCommon  Weakness = "too_common" // guessed first: equal digits, runs, repetitions
+	TooCommon  Weakness = "too_common" // easy to guess: common, sequential or repeating
 	Unreadable Weakness = "unreadable" // control characters, or not UTF-8
 )
 
-// WeakError says that a secret is not accepted (protocol.CodeWeakPIN).
-type WeakError struct{ Weakness Weakness }
+// WeakSecretError reports that a secret was rejected (protocol.CodeWeakPIN).
+type WeakSecretError struct{ Weakness Weakness }
 
-func (e *WeakError) Error() string { return "the PIN is not accepted: " + string(e.Weakness) }
+func (e *WeakSecretError) Error() string { return "the PIN is not accepted: " + string(e.Weakness) }
 
-// Session is a device signed in by a person.
+// Session is a person's sign-in on one device.
 type Session struct {
-	ID      string // names the session to others; it is not the token and gives no right
+	ID      string // public identifier; not the token, and grants no access
 	Person  roster.PersonID
 	Device  protocol.Device
-	Started time.Time // UTC, whole milliseconds, as Expires
-	Expires time.Time // from here on it has ended
-	// Wipe is "" while the session goes on. One that was ended from elsewhere has here what its device is to drop,
-	// protocol.WipeSynced or WipeAll.
+	Started time.Time // UTC, millisecond precision, like Expires
+	Expires time.Time // the session is invalid from this instant
+	// Wipe is "" for an active session. For a revoked one it says what the device must erase: protocol.WipeSynced or
+	// protocol.WipeAll.
 	Wipe string
 }
 
 // Hash is the SHA-256 of a session's token.
 type Hash [sha256.Size]byte
 
-// Record is a session as it is kept.
+// Record is a stored session with its token hash.
 type Record struct {
 	Hash Hash
 	Session
@@ -108,23 +104,21 @@ type Account struct {
 	State      string // opaque to the store; "" at first
 }
 
-// Store keeps secrets and sessions. What a method has changed is durable when
-// it returns, and each method happens whole or not at all. Methods may be
-// called from any goroutine. Those that end sessions return the ended ones as
-// they were, the oldest first; a session that expired counts as one until it is
-// dropped. A secret that changes or goes leaves the sessions that it ends with
-// WipeSent, for their devices to be told.
+// Store persists secrets and sessions. Each method is atomic, durable on return and safe for concurrent use.
+//
+// Methods that end sessions return their previous state, oldest first; expired sessions count until they are deleted.
+// Changing or removing a secret marks the ended sessions with WipeSent, so that their devices can be notified.
 type Store interface {
-	// Secret returns a person's secret. The error is ErrNoSecret.
+	// Secret returns a person's hashed secret, or ErrNoSecret.
 	Secret(ctx context.Context, person roster.PersonID) (string, error)
 	// SetSecret sets a person's secret and ends the person's sessions.
 	SetSecret(ctx context.Context, person roster.PersonID, secret string) (ended []Record, err error)
-	// ChangeSecret sets a person's secret if it is old until then, and ends
-	// the person's sessions but for keep. The error is ErrChanged.
+	// ChangeSecret replaces a person's secret if it still equals old, and ends all their sessions except keep.
+	// Otherwise it returns ErrChanged.
 	ChangeSecret(ctx context.Context, person roster.PersonID, old, secret string, keep Hash) (ended []Record, err error)
-	// RenewSecret sets a person's secret if it is old until then, and leaves
-	// the sessions alone. The error is ErrChanged.
-	RenewSecret(ctx context.Context, person roster.PersonID, old, secret string) error
+	// RehashSecret replaces a person's secret if it still equals old, without ending sessions. Otherwise it returns
+	// ErrChanged.
+	RehashSecret(ctx context.Context, person roster.PersonID, old, secret string) error
 	// RemoveSecret removes a person's secret, if any, and ends the person's
 	// sessions.
 	RemoveSecret(ctx context.Context, person roster.PersonID) (ended []Record, err error)
@@ -135,31 +129,28 @@ type Store interface {
 	// also if there is no such account.
 	SwapState(ctx context.Context, person roster.PersonID, old, state string) error
 
-	// AddSession adds a session if its person's secret is still the given
-	// one; else the error is ErrChanged. It drops every session that has
-	// expired at its start (those are not returned; one whose device is to wipe
-	// stays WipeFor longer), and ends the person's oldest until there are no more
-	// than most that go on.
-	AddSession(ctx context.Context, r Record, secret string, most int) (ended []Record, err error)
-	// Session returns a session, also one that has expired or was ended with a
-	// Wipe. The error is ErrNoSession.
+	// AddSession adds a session if the person's secret still equals secret, and returns ErrChanged otherwise. It
+	// deletes all sessions that expired by r.Started without returning them; those with a pending wipe stay
+	// WipeRetention longer. It then ends the person's oldest active sessions beyond the limit.
+	AddSession(ctx context.Context, r Record, secret string, limit int) (ended []Record, err error)
+	// Session returns a session, even if it has expired or has a pending wipe, or ErrNoSession.
 	Session(ctx context.Context, token Hash) (Record, error)
-	// Sessions returns a person's, likewise, the newest first.
+	// Sessions returns all of a person's stored sessions, newest first.
 	Sessions(ctx context.Context, person roster.PersonID) ([]Record, error)
-	// EndSession forgets a session. The error is ErrNoSession.
+	// EndSession deletes a session, or returns ErrNoSession.
 	EndSession(ctx context.Context, token Hash) (ended Record, err error)
-	// LoseSession ends a person's session by its id with WipeAll, also one that
-	// has ended with less. The error is ErrNoSession.
-	LoseSession(ctx context.Context, person roster.PersonID, id string) (ended Record, err error)
+	// WipeSession marks a person's session with WipeAll, even if it is already marked WipeSent, or returns
+	// ErrNoSession.
+	WipeSession(ctx context.Context, person roster.PersonID, id string) (ended Record, err error)
 }
 
-// Shared is a Store in which others end sessions, too.
-type Shared interface {
+// SharedStore is a Store in which other rooms or nodes can also end sessions.
+type SharedStore interface {
 	Store
-	// Over returns those sessions, by their ids, that do not go on.
-	Over(ctx context.Context, ids []string) ([]string, error)
+	// EndedSessions returns those of the session IDs that are no longer active.
+	EndedSessions(ctx context.Context, ids []string) ([]string, error)
 }
 
-// WipeFor is how long after its end a session is remembered whose device is to
-// wipe: it may be found late.
-const WipeFor = 366 * 24 * time.Hour
+// WipeRetention is how long a session with a pending wipe is kept after it expires, because a lost device may
+// reconnect much later.
+const WipeRetention = 366 * 24 * time.Hour

@@ -19,7 +19,7 @@ var ErrAdmitted = errors.New("the device is admitted: now enter the PIN")
 
 const (
 	admissionDigits   = 9
-	admissionLife     = 10 * time.Minute
+	admissionTTL      = 10 * time.Minute
 	admissionAttempts = 5
 )
 
@@ -52,10 +52,10 @@ func (s *Service) Admit(ctx context.Context, person roster.PersonID) (protocol.A
 		return protocol.Admission{}, fmt.Errorf("get random bytes: %w", err)
 	}
 	now := s.now().UTC().Truncate(time.Millisecond)
-	out := protocol.Admission{Code: fmt.Sprintf("%0*d", admissionDigits, n), Expires: now.Add(admissionLife)}
+	out := protocol.Admission{Code: fmt.Sprintf("%0*d", admissionDigits, n), Expires: now.Add(admissionTTL)}
 	err = s.update(ctx, person, func(st *state) error {
 		if !st.Admissions.take(admissionRate, now) {
-			return slowDown(st.Admissions.wait(admissionRate, now), false)
+			return newSlowDownError(st.Admissions.wait(admissionRate, now), false)
 		}
 		st.Admission = admission{Code: digest(out.Code), Expires: out.Expires, Attempts: admissionAttempts}
 		return nil
@@ -70,7 +70,7 @@ func (s *Service) Admit(ctx context.Context, person roster.PersonID) (protocol.A
 // if it is not. It is not rate limited, because an attacker could exhaust that
 // limit too; a guessed code is worth only admissionAttempts guesses.
 func (s *Service) redeem(ctx context.Context, a attempt, typed string) error {
-	typed = strings.ReplaceAll(typed, " ", "") // the desk shows it in groups
+	typed = strings.ReplaceAll(typed, " ", "") // it is displayed in groups
 	if len(typed) != admissionDigits {
 		return nil
 	}

@@ -1,4 +1,4 @@
 package account
 
-// HashesAtOnce are those of all rooms that are being made, and how many may be.
-func HashesAtOnce() (now, most int) { return len(atOnce), cap(atOnce) }
+// HashSlotsInUse returns the number of running hashes in the process and the limit.
+func HashSlotsInUse() (now, limit int) { return len(globalHashSlots), cap(globalHashSlots) }

@@ -15,12 +15,12 @@ import (
 
 const tabletKey = "key-of-the-tablet"
 
-func (b *bench) try(person roster.PersonID, pin string, device protocol.Device, key string) error {
-	_, _, err := b.SignInWithKey(b.t.Context(), protocol.SignInRequest{Person: string(person), PIN: pin, Device: device, DeviceKey: key}, here)
+func (b *fixture) try(person roster.PersonID, pin string, device protocol.Device, key string) error {
+	_, _, err := b.SignInWithKey(b.t.Context(), protocol.SignInRequest{Person: string(person), PIN: pin, Device: device, DeviceKey: key}, clientAddr)
 	return err
 }
 
-func (b *bench) mustTry(person roster.PersonID, pin string, device protocol.Device, key string, want error) {
+func (b *fixture) mustTry(person roster.PersonID, pin string, device protocol.Device, key string, want error) {
 	b.t.Helper()
 	if err := b.try(person, pin, device, key); !errors.Is(err, want) {
 		b.t.Fatalf("%s on %s: %v, want %v", person, device.ID, err, want)
@@ -28,10 +28,10 @@ func (b *bench) mustTry(person roster.PersonID, pin string, device protocol.Devi
 }
 
 // exhaust uses up the budget of the account and that of the address.
-func (b *bench) exhaust(person roster.PersonID) {
+func (b *fixture) exhaust(person roster.PersonID) {
 	for i := range 300 {
-		b.guess(person, numbered(i), here)
-		b.guess(roster.PersonID(fmt.Sprint("q", i)), numbered(i), here)
+		b.guess(person, numberedDevice(i), clientAddr)
+		b.guess(roster.PersonID(fmt.Sprint("q", i)), numberedDevice(i), clientAddr)
 	}
 }
 
@@ -43,20 +43,20 @@ func blocked(err error) bool {
 // The attacker has a PIN, new devices and addresses, several rooms, restarts,
 // and sends in parallel. The victim's own sign-ins refill nothing either.
 func TestAccountBudgetHoldsAcrossEverything(t *testing.T) {
-	first := newBench(t, "victim", "attacker")
+	first := newFixture(t, "victim", "attacker")
 	first.signIn("victim")
 	var checked, n atomic.Int32
 	for minute := range 60 {
 		var wg sync.WaitGroup
 		for range 3 {
-			room := benchOn(t, first.store, quick)
-			room.wait(time.Duration(minute) * time.Minute)
+			room := newFixtureWithStore(t, first.store, fastParams)
+			room.advanceClock(time.Duration(minute) * time.Minute)
 			room.signIn("victim")
 			for range 8 {
 				i := int(n.Add(1))
-				room.mustTry("attacker", good, numbered(i), "", nil)
+				room.mustTry("attacker", goodPIN, numberedDevice(i), "", nil)
 				wg.Go(func() {
-					_, _, err := room.SignIn(t.Context(), "victim", wrong, numbered(i), fmt.Sprintf("10.0.%d.%d", i/200, i%200))
+					_, _, err := room.SignIn(t.Context(), "victim", wrongPIN, numberedDevice(i), fmt.Sprintf("10.0.%d.%d", i/200, i%200))
 					if errors.Is(err, account.ErrWrong) {
 						checked.Add(1)
 					}
@@ -72,11 +72,11 @@ func TestAccountBudgetHoldsAcrossEverything(t *testing.T) {
 
 func TestSourceBudgetHoldsAcrossAccounts(t *testing.T) {
 	for format, want := range map[string]int{"10.0.0.1:%d": 200, "[::ffff:10.0.0.1]:%d": 200, "2001:db8:1:2::%x": 200, "2001:db8:1:%x::1": 400, "pipe%d": 200} {
-		b, checked := newBench(t, "attacker"), 0
+		b, checked := newFixture(t, "attacker"), 0
 		for i := range 500 {
 			from := fmt.Sprintf(format, i+1)
-			_, _, _ = b.SignIn(t.Context(), "attacker", good, tablet, from) // refills nothing
-			if b.guess(roster.PersonID(fmt.Sprint("p", i)), numbered(i), from) == 0 {
+			_, _, _ = b.SignIn(t.Context(), "attacker", goodPIN, tablet, from) // refills nothing
+			if b.guess(roster.PersonID(fmt.Sprint("p", i)), numberedDevice(i), from) == 0 {
 				checked++
 			}
 		}
@@ -89,19 +89,19 @@ func TestSourceBudgetHoldsAcrossAccounts(t *testing.T) {
 	}
 }
 
-func TestHonestHallBehindOneAddress(t *testing.T) {
-	b := newBench(t)
+func TestManyUsersBehindOneAddress(t *testing.T) {
+	b := newFixture(t)
 	var wg sync.WaitGroup
 	for i := range 400 { // forty of them mistype twice
 		person := roster.PersonID(fmt.Sprint("p", i))
-		if err := b.SetSecret(t.Context(), person, good); err != nil {
+		if err := b.SetSecret(t.Context(), person, goodPIN); err != nil {
 			t.Fatal(err)
 		}
 		wg.Go(func() {
 			if i < 40 {
-				_, _ = b.try(person, wrong, numbered(i), ""), b.try(person, wrong, numbered(i), "")
+				_, _ = b.try(person, wrongPIN, numberedDevice(i), ""), b.try(person, wrongPIN, numberedDevice(i), "")
 			}
-			if err := b.try(person, good, numbered(i), ""); err != nil {
+			if err := b.try(person, goodPIN, numberedDevice(i), ""); err != nil {
 				t.Errorf("%s: %v", person, err)
 			}
 		})
@@ -113,30 +113,30 @@ func TestHonestHallBehindOneAddress(t *testing.T) {
 }
 
 func TestKnownDeviceGetsInDuringAnAttack(t *testing.T) {
-	b := newBench(t, "p1")
-	b.mustTry("p1", good, tablet, tabletKey, nil)
+	b := newFixture(t, "p1")
+	b.mustTry("p1", goodPIN, tablet, tabletKey, nil)
 	for i := range 9 { // shared devices do not evict it
-		b.mustTry("p1", good, protocol.Device{ID: fmt.Sprint("shared-", i), Shared: true}, "key", nil)
+		b.mustTry("p1", goodPIN, protocol.Device{ID: fmt.Sprint("shared-", i), Shared: true}, "key", nil)
 	}
-	b = benchOn(t, b.store, quick) // a restart
+	b = newFixtureWithStore(t, b.store, fastParams) // a restart
 	b.exhaust("p1")
 	for i := range 50 { // the attacker has seen the tablet's id
 		for _, key := range []string{"", fmt.Sprint(i)} {
-			if err := b.try("p1", good, tablet, key); !blocked(err) {
+			if err := b.try("p1", goodPIN, tablet, key); !blocked(err) {
 				t.Fatalf("with a forged id: %v", err)
 			}
 		}
 	}
-	b.mustTry("p1", wrong, tablet, tabletKey, account.ErrWrong)
-	b.mustTry("p1", good, tablet, tabletKey, nil)
+	b.mustTry("p1", wrongPIN, tablet, tabletKey, account.ErrWrong)
+	b.mustTry("p1", goodPIN, tablet, tabletKey, nil)
 
 	checked := 0
 	for range 60 { // whoever holds the tablet has a bounded budget too
 		b.exhaust("p1")
-		if errors.Is(b.try("p1", wrong, tablet, tabletKey), account.ErrWrong) {
+		if errors.Is(b.try("p1", wrongPIN, tablet, tabletKey), account.ErrWrong) {
 			checked++
 		}
-		b.wait(time.Minute)
+		b.advanceClock(time.Minute)
 	}
 	if checked > 10+4 {
 		t.Errorf("%d guesses in an hour on the known device", checked)
@@ -144,31 +144,31 @@ func TestKnownDeviceGetsInDuringAnAttack(t *testing.T) {
 }
 
 func TestLostDeviceIsNoLongerKnown(t *testing.T) {
-	b := newBench(t, "p1")
+	b := newFixture(t, "p1")
 	_, session := b.signIn("p1")
-	if _, err := b.Lose(t.Context(), "p1", session.ID); err != nil {
+	if _, err := b.RevokeAndWipe(t.Context(), "p1", session.ID); err != nil {
 		t.Fatal(err)
 	}
 	b.exhaust("p1")
-	if err := b.try("p1", good, tablet, ""); !blocked(err) {
+	if err := b.try("p1", goodPIN, tablet, ""); !blocked(err) {
 		t.Errorf("the lost device: %v", err)
 	}
 }
 
 func TestChangingThePINSharesTheBudget(t *testing.T) {
-	b := newBench(t, "p1")
+	b := newFixture(t, "p1")
 	token, _ := b.signIn("p1")
 	b.exhaust("p1")
-	if err := b.ChangeSecret(t.Context(), "p1", good, "860214", ""); !blocked(err) {
+	if err := b.ChangeSecret(t.Context(), "p1", goodPIN, "860214", ""); !blocked(err) {
 		t.Errorf("from an unknown device: %v", err)
 	}
-	if err := b.ChangeSecret(t.Context(), "p1", good, "860214", token); err != nil {
+	if err := b.ChangeSecret(t.Context(), "p1", goodPIN, "860214", token); err != nil {
 		t.Errorf("from the own device: %v", err)
 	}
 }
 
 func TestAdmissionLetsOneDeviceTryThePIN(t *testing.T) {
-	b, borrowed := newBench(t, "p1", "p2"), protocol.Device{ID: "borrowed"}
+	b, borrowed := newFixture(t, "p1", "p2"), protocol.Device{ID: "borrowed"}
 	admit := func() string {
 		t.Helper()
 		a, err := b.Admit(t.Context(), "p1")
@@ -186,52 +186,52 @@ func TestAdmissionLetsOneDeviceTryThePIN(t *testing.T) {
 	}
 	b.exhaust("p1")
 	code := admit()
-	wantBlocked("before the code", "p1", good, "k")
+	wantBlocked("before the code", "p1", goodPIN, "k")
 	wantBlocked("another person", "p2", code, "k")
 	for range 2 { // the first answer may be lost
 		b.mustTry("p1", code, borrowed, "k", account.ErrAdmitted)
 	}
 	wantBlocked("the code on a second device", "p1", code, "other")
-	wantBlocked("the PIN on a second device", "p1", good, "other")
+	wantBlocked("the PIN on a second device", "p1", goodPIN, "other")
 	for range 5 {
-		b.mustTry("p1", wrong, borrowed, "k", account.ErrWrong)
+		b.mustTry("p1", wrongPIN, borrowed, "k", account.ErrWrong)
 	}
 	b.mustTry("p1", code, borrowed, "k", account.ErrAdmitted)
-	wantBlocked("a sixth attempt", "p1", good, "k")
+	wantBlocked("a sixth attempt", "p1", goodPIN, "k")
 
 	code = admit()
-	b.wait(10 * time.Minute)
+	b.advanceClock(10 * time.Minute)
 	b.exhaust("p1")
 	wantBlocked("an expired code", "p1", code, "k")
 
 	b.mustTry("p1", admit(), borrowed, "k", account.ErrAdmitted)
-	b.mustTry("p1", good, borrowed, "k", nil)
+	b.mustTry("p1", goodPIN, borrowed, "k", nil)
 	if _, err := b.Admit(t.Context(), "p1"); err == nil {
 		t.Error("a secretary can issue codes without limit")
 	}
 }
 
 func TestSlowGuessingRaisesAnAlert(t *testing.T) {
-	b, calls := newBench(t, "p1"), 0
+	b, calls := newFixture(t, "p1"), 0
 	b.OnGuessing(func(roster.PersonID) { calls++ })
 	for i := range 24 { // always within the budget
-		if b.guess("p1", numbered(i), here) != 0 {
+		if b.guess("p1", numberedDevice(i), clientAddr) != 0 {
 			t.Fatal("blocked")
 		}
-		b.wait(2 * time.Minute)
+		b.advanceClock(2 * time.Minute)
 	}
 	if got := b.Guessing(); len(got) != 1 || got[0] != "p1" || calls != 1 {
 		t.Errorf("alerts %q, reported %d times", got, calls)
 	}
-	if b.wait(time.Hour); len(b.Guessing()) > 0 {
+	if b.advanceClock(time.Hour); len(b.Guessing()) > 0 {
 		t.Error("the alert never ends")
 	}
 }
 
 func TestResetNoticeCannotBeConsumedOrPushedOut(t *testing.T) {
-	b := newBench(t, "p1")
+	b := newFixture(t, "p1")
 	for i := range 30 {
-		if err := b.ResetSecret(t.Context(), "p1", good, roster.Person{ID: roster.PersonID(fmt.Sprint("admin", i))}); err != nil {
+		if err := b.ResetSecret(t.Context(), "p1", goodPIN, roster.Person{ID: roster.PersonID(fmt.Sprint("admin", i))}); err != nil {
 			t.Fatal(err)
 		}
 		b.signIn("p1")
@@ -239,7 +239,7 @@ func TestResetNoticeCannotBeConsumedOrPushedOut(t *testing.T) {
 	for _, step := range []struct {
 		days, want int
 	}{{0, 10}, {89, 10}, {300, 10}, {0, 0}} {
-		b.wait(time.Duration(step.days) * 24 * time.Hour)
+		b.advanceClock(time.Duration(step.days) * 24 * time.Hour)
 		b.signIn("p1")
 		got, err := b.Resets(t.Context(), "p1")
 		if err != nil || len(got) != step.want || step.want > 0 && (got[0].By != "admin0" || got[9].By != "admin29") {

@@ -11,16 +11,16 @@ import (
 	"phonghop/shared/roster"
 )
 
-// errToken says that two sessions have the same token.
-var errToken = errors.New("there is a session with this token")
+// errDuplicateToken means that two sessions have the same token.
+var errDuplicateToken = errors.New("there is a session with this token")
 
-// MemoryStore is a Store without a disk, for tests.
+// MemoryStore is an in-memory Store for tests.
 type MemoryStore struct {
 	mu       sync.Mutex
 	secrets  map[roster.PersonID]string
 	accounts map[roster.PersonID]Account
 	sessions []Record // the oldest first
-	fail     error    // of the next RemoveSecret
+	fail     error    // returned by the next RemoveSecret
 }
 
 // NewMemoryStore returns an empty store.
@@ -52,7 +52,7 @@ func (m *MemoryStore) SetSecret(_ context.Context, person roster.PersonID, secre
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.replace(person, secret)
-	return m.end(person, Hash{}), nil
+	return m.revokeSessions(person, Hash{}), nil
 }
 
 func (m *MemoryStore) replace(person roster.PersonID, secret string) {
@@ -90,18 +90,18 @@ func (m *MemoryStore) SwapState(_ context.Context, person roster.PersonID, old, 
 func (m *MemoryStore) ChangeSecret(_ context.Context, person roster.PersonID, old, secret string, keep Hash) ([]Record, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if !m.is(person, old) {
+	if !m.secretEquals(person, old) {
 		return nil, ErrChanged
 	}
 	m.replace(person, secret)
-	return m.end(person, keep), nil
+	return m.revokeSessions(person, keep), nil
 }
 
-// RenewSecret implements Store.
-func (m *MemoryStore) RenewSecret(_ context.Context, person roster.PersonID, old, secret string) error {
+// RehashSecret implements Store.
+func (m *MemoryStore) RehashSecret(_ context.Context, person roster.PersonID, old, secret string) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if !m.is(person, old) {
+	if !m.secretEquals(person, old) {
 		return ErrChanged
 	}
 	m.secrets[person] = secret
@@ -118,34 +118,34 @@ func (m *MemoryStore) RemoveSecret(_ context.Context, person roster.PersonID) ([
 	}
 	delete(m.secrets, person)
 	delete(m.accounts, person)
-	return m.end(person, Hash{}), nil
+	return m.revokeSessions(person, Hash{}), nil
 }
 
 // AddSession implements Store.
-func (m *MemoryStore) AddSession(_ context.Context, r Record, secret string, most int) ([]Record, error) {
+func (m *MemoryStore) AddSession(_ context.Context, r Record, secret string, limit int) ([]Record, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if !m.is(r.Person, secret) {
+	if !m.secretEquals(r.Person, secret) {
 		return nil, ErrChanged
 	}
 	if slices.ContainsFunc(m.sessions, func(s Record) bool { return s.Hash == r.Hash }) {
-		return nil, errToken
+		return nil, errDuplicateToken
 	}
 	m.sessions = slices.DeleteFunc(m.sessions, func(s Record) bool {
-		return !s.Expires.After(r.Started) && (s.Wipe == "" || !s.Expires.Add(WipeFor).After(r.Started))
+		return !s.Expires.After(r.Started) && (s.Wipe == "" || !s.Expires.Add(WipeRetention).After(r.Started))
 	})
 	m.sessions = append(m.sessions, r)
-	over := -most
+	ended := -limit
 	for _, s := range m.sessions {
 		if s.Person == r.Person && s.Wipe == "" {
-			over++
+			ended++
 		}
 	}
-	return m.drop(func(s Record) bool {
-		if s.Person != r.Person || s.Wipe != "" || over <= 0 {
+	return m.deleteSessions(func(s Record) bool {
+		if s.Person != r.Person || s.Wipe != "" || ended <= 0 {
 			return false
 		}
-		over--
+		ended--
 		return true
 	}), nil
 }
@@ -178,15 +178,15 @@ func (m *MemoryStore) Sessions(_ context.Context, person roster.PersonID) (out [
 func (m *MemoryStore) EndSession(_ context.Context, token Hash) (Record, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	ended := m.drop(func(s Record) bool { return s.Hash == token })
+	ended := m.deleteSessions(func(s Record) bool { return s.Hash == token })
 	if len(ended) == 0 {
 		return Record{}, ErrNoSession
 	}
 	return ended[0], nil
 }
 
-// LoseSession implements Store.
-func (m *MemoryStore) LoseSession(_ context.Context, person roster.PersonID, id string) (Record, error) {
+// WipeSession implements Store.
+func (m *MemoryStore) WipeSession(_ context.Context, person roster.PersonID, id string) (Record, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for i, s := range m.sessions {
@@ -198,13 +198,13 @@ func (m *MemoryStore) LoseSession(_ context.Context, person roster.PersonID, id 
 	return Record{}, ErrNoSession
 }
 
-func (m *MemoryStore) is(person roster.PersonID, secret string) bool {
+func (m *MemoryStore) secretEquals(person roster.PersonID, secret string) bool {
 	have, ok := m.secrets[person]
 	return ok && have == secret
 }
 
-// end leaves a person's sessions for their devices to be told, but for keep.
-func (m *MemoryStore) end(person roster.PersonID, keep Hash) (ended []Record) {
+// revokeSessions marks all of a person's sessions except keep with WipeSent.
+func (m *MemoryStore) revokeSessions(person roster.PersonID, keep Hash) (ended []Record) {
 	for i, s := range m.sessions {
 		if s.Person == person && s.Hash != keep && s.Wipe == "" {
 			ended = append(ended, s)
@@ -214,8 +214,8 @@ func (m *MemoryStore) end(person roster.PersonID, keep Hash) (ended []Record) {
 	return ended
 }
 
-// drop removes the sessions that f names and returns them.
-func (m *MemoryStore) drop(f func(Record) bool) (dropped []Record) {
+// deleteSessions removes and returns the sessions for which f is true.
+func (m *MemoryStore) deleteSessions(f func(Record) bool) (dropped []Record) {
 	m.sessions = slices.DeleteFunc(m.sessions, func(s Record) bool {
 		if !f(s) {
 			return false

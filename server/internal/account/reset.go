@@ -16,15 +16,15 @@ const (
 	// Whoever reset a PIN can sign in with it, and the server cannot tell that
 	// from the owner. So no sign-in clears a notice: it is repeated for this long,
 	// and once more after that.
-	resetNoticeLife = 90 * 24 * time.Hour
-	resetRetryTime  = time.Minute // a reset by the same person within it is a retry
-	resetTimeout    = time.Minute
-	maxResets       = 10
+	resetNoticeTTL = 90 * 24 * time.Hour
+	resetRetryTime = time.Minute // a reset by the same person within it is a retry
+	resetTimeout   = time.Minute
+	maxResets      = 10
 )
 
 type reset struct {
 	protocol.PINReset
-	Final bool `json:"final,omitempty"` // reported to a sign-in after resetNoticeLife
+	Final bool `json:"final,omitempty"` // reported to a sign-in after resetNoticeTTL
 }
 
 // addReset records a reset. A full list keeps its oldest entries, so that more
@@ -40,14 +40,14 @@ func (st *state) addReset(r protocol.PINReset) {
 func (st *state) ageResets(now time.Time) {
 	st.Resets = slices.DeleteFunc(st.Resets, func(r reset) bool { return r.Final })
 	for i, r := range st.Resets {
-		st.Resets[i].Final = now.Sub(r.At) >= resetNoticeLife
+		st.Resets[i].Final = now.Sub(r.At) >= resetNoticeTTL
 	}
 }
 
 // ResetSecret is SetSecret by a secretary. It also leaves a notice for the
 // person; see Resets.
 func (s *Service) ResetSecret(ctx context.Context, person roster.PersonID, pin string, by roster.Person) error {
-	if err := Check(pin); err != nil {
+	if err := ValidateSecret(pin); err != nil {
 		return err
 	}
 	// Once begun, a reset is not cut short between its writes.
@@ -99,7 +99,7 @@ func (s *Service) SessionGeneration(ctx context.Context, person roster.PersonID,
 	if err != nil {
 		return 0, err
 	}
-	s.cache.drop(sha256.Sum256([]byte(token)))
-	_, err = s.Check(ctx, token)
+	s.cache.evict(sha256.Sum256([]byte(token)))
+	_, err = s.Authenticate(ctx, token)
 	return generation, err
 }

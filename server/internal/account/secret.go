@@ -13,19 +13,19 @@ import (
 	"golang.org/x/crypto/argon2"
 )
 
-// Params says how much a guess costs. Zero fields get the defaults.
-type Params struct {
-	Memory   uint32 // of one hash, in KiB; 19 MiB
-	Passes   uint32 // over the memory; 2
-	Threads  uint8  // of one hash; 1
-	Parallel int    // hashes made at once; 0: as many as all that say 0 may make together
+// HashParams sets the cost of argon2id hashing. Zero fields get the defaults.
+type HashParams struct {
+	Memory   uint32 // KiB per hash; default 19 MiB
+	Passes   uint32 // iterations; default 2
+	Threads  uint8  // per hash; default 1
+	Parallel int    // maximum concurrent hashes; 0 uses the process-wide limit
 }
 
-// atOnce bounds the hashes of a whole server, however many rooms it has: at eight in
-// the morning all of them sign in, and each hash binds its memory.
-var atOnce = make(chan struct{}, max(2, runtime.GOMAXPROCS(0)/2))
+// globalHashSlots limits concurrent hashing across all rooms of a server, because everyone signs in at the same time
+// and each hash needs a lot of memory.
+var globalHashSlots = make(chan struct{}, max(2, runtime.GOMAXPROCS(0)/2))
 
-// The defaults are OWASP's; they bind 38 MiB when two hashes are made.
+// The defaults follow OWASP. Two concurrent hashes use 38 MiB.
 const (
 	defaultMemory  = 19 << 10
 	defaultPasses  = 2
@@ -35,8 +35,7 @@ const (
 	keyBytes  = 32
 )
 
-// Bounds of what a stored hash may ask for, so that a damaged one neither
-// stops the server nor eats its memory.
+// Limits on the parameters of a stored hash, so that a corrupt one cannot crash the server or exhaust its memory.
 const (
 	maxMemory  = 1 << 20 // KiB
 	maxPasses  = 64
@@ -44,7 +43,7 @@ const (
 	maxField   = 64 // bytes of salt or key
 )
 
-func (p Params) filled() Params {
+func (p HashParams) withDefaults() HashParams {
 	if p.Memory == 0 {
 		p.Memory = defaultMemory
 	}
@@ -57,7 +56,7 @@ func (p Params) filled() Params {
 	return p
 }
 
-func (p Params) check() error {
+func (p HashParams) validate() error {
 	if p.Memory > maxMemory || p.Passes < 1 || p.Passes > maxPasses || p.Threads < 1 || p.Threads > maxThreads ||
 		p.Memory < 8*uint32(p.Threads) {
 		return fmt.Errorf("argon2id cannot be run with m=%d,t=%d,p=%d", p.Memory, p.Passes, p.Threads)
@@ -65,7 +64,7 @@ func (p Params) check() error {
 	return nil
 }
 
-// hash is an argon2id hash with what is needed to make it again.
+// hash is an argon2id hash with its parameters and salt.
 type hash struct {
 	memory, passes uint32
 	threads        uint8
@@ -81,7 +80,7 @@ func (h hash) String() string {
 		argon2.Version, h.memory, h.passes, h.threads, b64(h.salt), b64(h.key))
 }
 
-// parseHash reads what String wrote. The error is errHash.
+// parseHash parses the output of hash.String, or returns errHash.
 func parseHash(s string) (h hash, err error) {
 	parts := strings.Split(s, "$")
 	if len(parts) != 6 || parts[0] != "" || parts[1] != "argon2id" || parts[2] != fmt.Sprintf("v=%d", argon2.Version) {
@@ -90,7 +89,7 @@ func parseHash(s string) (h hash, err error) {
 	if n, err := fmt.Sscanf(parts[3], "m=%d,t=%d,p=%d", &h.memory, &h.passes, &h.threads); err != nil || n != 3 {
 		return hash{}, errHash
 	}
-	if (Params{Memory: h.memory, Passes: h.passes, Threads: h.threads}).check() != nil {
+	if (HashParams{Memory: h.memory, Passes: h.passes, Threads: h.threads}).validate() != nil {
 		return hash{}, errHash
 	}
 	if h.salt, err = base64.RawStdEncoding.Strict().DecodeString(parts[4]); err != nil || len(h.salt) < 8 || len(h.salt) > maxField {
@@ -105,25 +104,25 @@ func parseHash(s string) (h hash, err error) {
 	return h, nil
 }
 
-// hasher makes and compares hashes, a bounded number at once.
+// hasher hashes secrets with bounded concurrency.
 type hasher struct {
-	params Params
+	params HashParams
 	rand   io.Reader
-	turns  chan struct{}
-	nobody hash // compared with where there is no secret; no PIN matches it
+	slots  chan struct{}
+	dummy  hash // compared when a person has no secret; matches no PIN
 }
 
-func newHasher(p Params, rand io.Reader) (*hasher, error) {
-	p = p.filled()
-	if err := p.check(); err != nil {
+func newHasher(p HashParams, rand io.Reader) (*hasher, error) {
+	p = p.withDefaults()
+	if err := p.validate(); err != nil {
 		return nil, err
 	}
-	h := &hasher{params: p, rand: rand, turns: atOnce}
+	h := &hasher{params: p, rand: rand, slots: globalHashSlots}
 	if p.Parallel > 0 {
-		h.turns = make(chan struct{}, p.Parallel)
+		h.slots = make(chan struct{}, p.Parallel)
 	}
-	h.nobody = hash{memory: p.Memory, passes: p.Passes, threads: p.Threads, salt: make([]byte, saltBytes), key: make([]byte, keyBytes)}
-	for _, b := range [][]byte{h.nobody.salt, h.nobody.key} {
+	h.dummy = hash{memory: p.Memory, passes: p.Passes, threads: p.Threads, salt: make([]byte, saltBytes), key: make([]byte, keyBytes)}
+	for _, b := range [][]byte{h.dummy.salt, h.dummy.key} {
 		if _, err := io.ReadFull(rand, b); err != nil {
 			return nil, fmt.Errorf("get random bytes: %w", err)
 		}
@@ -131,45 +130,44 @@ func newHasher(p Params, rand io.Reader) (*hasher, error) {
 	return h, nil
 }
 
-// turn waits until one more hash may be made. The error is the context's.
-func (h *hasher) turn(ctx context.Context) error {
+// acquire waits for a hashing slot or for ctx to be done.
+func (h *hasher) acquire(ctx context.Context) error {
 	if err := ctx.Err(); err != nil {
 		return context.Cause(ctx)
 	}
 	select {
-	case h.turns <- struct{}{}:
+	case h.slots <- struct{}{}:
 		return nil
 	case <-ctx.Done():
 		return context.Cause(ctx)
 	}
 }
 
-func (h *hasher) done() { <-h.turns }
+func (h *hasher) release() { <-h.slots }
 
-// make hashes a secret that was normalised.
-func (h *hasher) make(ctx context.Context, secret string) (string, error) {
+// hashSecret hashes a normalised secret.
+func (h *hasher) hashSecret(ctx context.Context, secret string) (string, error) {
 	p := h.params
 	out := hash{memory: p.Memory, passes: p.Passes, threads: p.Threads, salt: make([]byte, saltBytes)}
 	if _, err := io.ReadFull(h.rand, out.salt); err != nil {
 		return "", fmt.Errorf("get random bytes: %w", err)
 	}
-	if err := h.turn(ctx); err != nil {
+	if err := h.acquire(ctx); err != nil {
 		return "", err
 	}
-	defer h.done()
+	defer h.release()
 	out.key = argon2.IDKey([]byte(secret), out.salt, out.passes, out.memory, out.threads, keyBytes)
 	return out.String(), nil
 }
 
-// matches says whether a secret that was normalised is the one that was
-// hashed. It has its turn already.
+// matches reports whether a normalised secret matches h. The caller must hold a hashing slot.
 func (h hash) matches(secret string) bool {
 	got := argon2.IDKey([]byte(secret), h.salt, h.passes, h.memory, h.threads, uint32(len(h.key)))
 	return subtle.ConstantTimeCompare(got, h.key) == 1
 }
 
-// outdated says whether a hash was made with other params than are wanted now.
-func (h *hasher) outdated(have hash) bool {
+// needsRehash reports whether a hash was made with other parameters than the current ones.
+func (h *hasher) needsRehash(have hash) bool {
 	return have.memory != h.params.Memory || have.passes != h.params.Passes || have.threads != h.params.Threads ||
 		len(have.key) != keyBytes
 }

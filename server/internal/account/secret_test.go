@@ -25,8 +25,8 @@ func TestAccept(t *testing.T) {
 		"MatKhau123": TooCommon, "phonghop": TooCommon,
 		"4938\n17": Unreadable, "mat\x00khau rieng": Unreadable, "\xff\xfe493817": Unreadable, "matkhau\u202erieng": Unreadable,
 	} {
-		got, err := accept(secret)
-		var weak *WeakError
+		got, err := normaliseAndValidate(secret)
+		var weak *WeakSecretError
 		switch {
 		case want == "" && (err != nil || got != secret):
 			t.Errorf("%q: %q, %v", secret, got, err)
@@ -40,7 +40,7 @@ func FuzzAccept(f *testing.F) {
 	f.Add("493817")
 	f.Add("e\u0302\u0301e\u0302\u0301e\u0302\u0301e\u0302\u0301x")
 	f.Fuzz(func(t *testing.T, s string) {
-		out, err := accept(s)
+		out, err := normaliseAndValidate(s)
 		if err != nil {
 			return
 		}
@@ -50,22 +50,22 @@ func FuzzAccept(f *testing.F) {
 		if again, ok := normalise(s); !ok || again != out {
 			t.Errorf("nobody can sign in with %q", s)
 		}
-		if again, err := accept(out); err != nil || again != out {
+		if again, err := normaliseAndValidate(out); err != nil || again != out {
 			t.Errorf("%q is not stable: %q, %v", s, again, err)
 		}
 	})
 }
 
 func TestHashes(t *testing.T) {
-	h, err := newHasher(Params{Memory: 64, Passes: 1}, rand.Reader)
+	h, err := newHasher(HashParams{Memory: 64, Passes: 1}, rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}
-	one, err := h.make(t.Context(), "493817")
+	one, err := h.hashSecret(t.Context(), "493817")
 	if err != nil {
 		t.Fatal(err)
 	}
-	two, err := h.make(t.Context(), "493817")
+	two, err := h.hashSecret(t.Context(), "493817")
 	if err != nil || one == two {
 		t.Errorf("two hashes without salt: %v", err)
 	}
@@ -73,26 +73,26 @@ func TestHashes(t *testing.T) {
 	if err != nil || read.String() != one || !read.matches("493817") || read.matches("493818") || read.matches("") {
 		t.Errorf("%s: %v", one, err)
 	}
-	if h.outdated(read) {
+	if h.needsRehash(read) {
 		t.Error("a new hash is outdated")
 	}
-	for _, p := range []Params{{Memory: 65, Passes: 1}, {Memory: 64, Passes: 2}, {Memory: 64, Passes: 1, Threads: 2}} {
+	for _, p := range []HashParams{{Memory: 65, Passes: 1}, {Memory: 64, Passes: 2}, {Memory: 64, Passes: 1, Threads: 2}} {
 		other, err := newHasher(p, rand.Reader)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if !other.outdated(read) {
+		if !other.needsRehash(read) {
 			t.Errorf("with %+v it is not outdated", p)
 		}
 	}
-	if h.nobody.String() == (hash{}).String() || h.outdated(h.nobody) {
+	if h.dummy.String() == (hash{}).String() || h.needsRehash(h.dummy) {
 		t.Error("somebody unknown costs another time than somebody known")
 	}
 }
 
 // The vector is one of the reference implementation's tests:
 // echo -n password | argon2 somesalt -id -t 2 -m 16 -p 1 -l 32
-func TestHashOfTheReference(t *testing.T) {
+func TestHashMatchesReferenceVector(t *testing.T) {
 	h, err := parseHash("$argon2id$v=19$m=65536,t=2,p=1$c29tZXNhbHQ$CTFhFdXPJO1aFaMaO6Mm5c8y7cJHAph8ArZWb2GRPPc")
 	if err != nil || !h.matches("password") {
 		t.Errorf("not matched: %v", err)
@@ -157,16 +157,16 @@ func TestFloodEvictsNoExhaustedAddress(t *testing.T) {
 
 func TestShortDeviceIDsAreNotRemembered(t *testing.T) {
 	var st state
-	if st.remember(deviceRef{ID: "1"}, false); len(st.Devices) > 0 {
+	if st.rememberDevice(deviceRef{ID: "1"}, false); len(st.Devices) > 0 {
 		t.Error("a device id that can be guessed is known")
 	}
 }
 
-func TestCacheForgetsWhatWasDroppedMeanwhile(t *testing.T) {
+func TestCacheIgnoresPutAfterEviction(t *testing.T) {
 	c := newCache()
 	r := Record{Hash: Hash{1}}
 	_, _, asOf := c.get(r.Hash) // then it is read from the store
-	c.drop(r.Hash)              // and ended
+	c.evict(r.Hash)             // and ended
 	c.put(r, asOf)
 	if _, ok, _ := c.get(r.Hash); ok {
 		t.Error("a session that has ended is remembered")
@@ -181,17 +181,17 @@ func TestCacheForgetsWhatWasDroppedMeanwhile(t *testing.T) {
 }
 
 func BenchmarkHash(b *testing.B) {
-	h, err := newHasher(Params{}, rand.Reader)
+	h, err := newHasher(HashParams{}, rand.Reader)
 	if err != nil {
 		b.Fatal(err)
 	}
 	for b.Loop() {
-		h.nobody.matches("493817")
+		h.dummy.matches("493817")
 	}
 }
 
 func BenchmarkCheck(b *testing.B) {
-	s, err := New(Config{Store: NewMemoryStore(), Params: Params{Memory: 64, Passes: 1}})
+	s, err := New(Config{Store: NewMemoryStore(), Params: HashParams{Memory: 64, Passes: 1}})
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -203,7 +203,7 @@ func BenchmarkCheck(b *testing.B) {
 		b.Fatal(err)
 	}
 	for b.Loop() {
-		if _, err := s.Check(b.Context(), token); err != nil {
+		if _, err := s.Authenticate(b.Context(), token); err != nil {
 			b.Fatal(err)
 		}
 	}

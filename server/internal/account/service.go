@@ -17,32 +17,31 @@ import (
 	"phonghop/shared/text"
 )
 
-// How long a session lasts, and how many a person may have.
+// Session lifetimes and limits.
 const (
 	OwnDeviceLife    = 30 * 24 * time.Hour
 	SharedDeviceLife = 12 * time.Hour
-	MaxSessions      = 20 // of one person; the oldest ends
+	MaxSessions      = 20 // per person; beyond this the oldest is ended
 	MaxDeviceName    = 80 // runes
 )
 
 const (
 	tokenBytes     = 32
 	sessionIDBytes = 16
-	// signInTries bounds how often a sign-in starts again because the secret
-	// changed while it was compared.
-	signInTries = 3
+	// maxSignInTries limits how often a sign-in restarts because the secret changed during the comparison.
+	maxSignInTries = 3
 )
 
-// Config is what a Service works with.
+// Config configures a Service.
 type Config struct {
 	Store  Store
-	Now    func() time.Time // time.Now where nil
-	Rand   io.Reader        // of secrets; the system's where nil
-	Params Params           // the defaults where zero
+	Now    func() time.Time // defaults to time.Now
+	Rand   io.Reader        // defaults to crypto/rand.Reader
+	Params HashParams       // zero means the defaults
 }
 
-// Service signs people in. Its methods may be called from any goroutine.
-// Errors of the store come through wrapped, the context's as they are.
+// Service signs people in and manages their sessions. It is safe for concurrent use. It wraps store errors and returns
+// context errors unchanged.
 type Service struct {
 	store    Store
 	now      func() time.Time
@@ -50,14 +49,13 @@ type Service struct {
 	hasher   *hasher
 	throttle *throttle
 	alerts   alerts
-	cache    *cache
+	cache    *sessionCache
 
-	mu      sync.RWMutex
-	revoked []func(sessionID string)
+	mu        sync.RWMutex
+	onRevoked []func(sessionID string)
 }
 
-// New returns a Service. The error says that the params cannot be used, or
-// that there is no randomness.
+// New returns a Service. It fails if the hash parameters are invalid or random bytes cannot be read.
 func New(c Config) (*Service, error) {
 	s := &Service{store: c.Store, now: c.Now, rand: c.Rand, throttle: newThrottle(), cache: newCache()}
 	s.alerts.active = map[roster.PersonID]alert{}
@@ -74,40 +72,37 @@ func New(c Config) (*Service, error) {
 	return s, nil
 }
 
-// OnRevoked has f called with the id of each session that is ended before its
-// time: signed out, revoked, pushed out by newer ones, or because the secret
-// has changed. The session is refused already when f is called. f must not
-// block. A session that merely expires is not reported: see Session.Expires.
+// OnRevoked registers f to be called with the ID of each session that ends early: by sign-out, revocation, the session
+// limit or a change of the secret. The session is already invalid when f is called. f must not block. Normal expiry is
+// not reported; see Session.Expires.
 //
-// Whoever keeps connections checks the token once more after putting the
-// connection where f finds it; otherwise one that ends in between stays.
+// A caller that tracks connections must check the token again after registering a connection, or it can miss a
+// revocation in between.
 func (s *Service) OnRevoked(f func(sessionID string)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.revoked = append(s.revoked, f)
+	s.onRevoked = append(s.onRevoked, f)
 }
 
-// SetSecret sets a person's PIN (6 to 12 digits) or password (at least 8
-// characters, at most 128 bytes), whatever it was. It refills the account's guess
-// budgets. It ends the person's sessions unless the secret is unchanged, so a
-// retry does no harm.
-// The errors are ErrPerson and *WeakError.
+// SetSecret sets a person's PIN (6 to 12 digits) or password (at least 8 characters, at most 128 bytes), whatever it
+// was. It refills the account's guess budgets. It ends the person's sessions unless the secret is unchanged, so a
+// retry does no harm. The errors are ErrPerson and *WeakSecretError.
 func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin string) error {
 	if !text.ValidID(string(person)) {
 		return ErrPerson
 	}
-	secret, err := accept(pin)
+	secret, err := normaliseAndValidate(pin)
 	if err != nil {
 		return err
 	}
-	same, err := s.holds(ctx, person, secret)
+	same, err := s.hasSecret(ctx, person, secret)
 	if err != nil {
 		return err
 	}
 	if same {
 		return s.refill(ctx, person)
 	}
-	hashed, err := s.hasher.make(ctx, secret)
+	hashed, err := s.hasher.hashSecret(ctx, secret)
 	if err != nil {
 		return err
 	}
@@ -115,7 +110,7 @@ func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin str
 	if err != nil {
 		return fmt.Errorf("set a PIN: %w", err)
 	}
-	s.end(ended...)
+	s.evictAndNotify(ended...)
 	return s.refill(ctx, person)
 }
 
@@ -125,9 +120,9 @@ func (s *Service) refill(ctx context.Context, person roster.PersonID) error {
 	return s.update(ctx, person, func(st *state) error { st.refill(); return nil })
 }
 
-// holds says whether a person's secret is the given one. Without a secret, or
-// with a damaged one, it is not.
-func (s *Service) holds(ctx context.Context, person roster.PersonID, secret string) (bool, error) {
+// hasSecret reports whether secret is the person's current secret. It is false if the stored one is missing or
+// corrupt.
+func (s *Service) hasSecret(ctx context.Context, person roster.PersonID, secret string) (bool, error) {
 	stored, err := s.store.Secret(ctx, person)
 	if errors.Is(err, ErrNoSecret) {
 		return false, nil
@@ -137,32 +132,31 @@ func (s *Service) holds(ctx context.Context, person roster.PersonID, secret stri
 	}
 	want, err := parseHash(stored)
 	if err != nil {
-		return false, nil // to be replaced
+		return false, nil // a corrupt hash is simply replaced
 	}
-	if err := s.hasher.turn(ctx); err != nil {
+	if err := s.hasher.acquire(ctx); err != nil {
 		return false, err
 	}
-	defer s.hasher.done()
+	defer s.hasher.release()
 	return want.matches(secret), nil
 }
 
-// RemoveSecret takes a person's secret away, so that the person cannot sign
-// in, and ends the person's sessions. Removing none is no error.
+// RemoveSecret deletes a person's secret, so that they cannot sign in, and ends their sessions. A missing secret is
+// not an error.
 func (s *Service) RemoveSecret(ctx context.Context, person roster.PersonID) error {
 	ended, err := s.store.RemoveSecret(ctx, person)
 	if err != nil {
 		return fmt.Errorf("remove a PIN: %w", err)
 	}
-	s.end(ended...)
+	s.evictAndNotify(ended...)
 	return nil
 }
 
-// ChangeSecret sets a person's secret if old is the present one, and ends the
-// person's sessions but for the one of keepToken, which may be "". Wrong
-// guesses count as those of SignIn. The errors are ErrWrong, *SlowDownError
-// and *WeakError.
+// ChangeSecret replaces a person's secret if old is the current one, and ends all their sessions except that of
+// keepToken, which may be "". Wrong guesses count towards the same limits as in SignIn. The errors are ErrWrong,
+// *SlowDownError and *WeakSecretError.
 func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, old, pin, keepToken string) error {
-	secret, err := accept(pin)
+	secret, err := normaliseAndValidate(pin)
 	if err != nil {
 		return err
 	}
@@ -170,7 +164,7 @@ func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, old,
 	if err != nil {
 		return err
 	}
-	hashed, err := s.hasher.make(ctx, secret)
+	hashed, err := s.hasher.hashSecret(ctx, secret)
 	if err != nil {
 		return err
 	}
@@ -180,19 +174,19 @@ func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, old,
 	}
 	ended, err := s.store.ChangeSecret(ctx, person, stored, hashed, keep)
 	if errors.Is(err, ErrChanged) {
-		return ErrWrong // old is not the present one any more
+		return ErrWrong // old is no longer the current secret
 	}
 	if err != nil {
 		return fmt.Errorf("change a PIN: %w", err)
 	}
-	s.end(ended...)
+	s.evictAndNotify(ended...)
 	return nil
 }
 
 // deviceOf returns the device of a session. The token proves the device, so the
 // stored key is filled in. After any error the caller counts as an unknown device.
 func (s *Service) deviceOf(ctx context.Context, person roster.PersonID, token string) deviceRef {
-	session, err := s.Check(ctx, token)
+	session, err := s.Authenticate(ctx, token)
 	if err != nil || session.Person != person {
 		return deviceRef{}
 	}
@@ -223,15 +217,15 @@ func (s *Service) SignInWithKey(ctx context.Context, in protocol.SignInRequest, 
 	if err := s.redeem(ctx, a, in.PIN); err != nil {
 		return "", Session{}, err
 	}
-	for range signInTries {
+	for range maxSignInTries {
 		stored, err := s.verify(ctx, a, in.PIN, func(st *state) {
-			st.remember(a.device, device.Shared)
+			st.rememberDevice(a.device, device.Shared)
 			st.ageResets(s.now())
 		})
 		if err != nil {
 			return "", Session{}, err
 		}
-		token, session, err := s.start(ctx, a.person, device, s.renew(ctx, a.person, in.PIN, stored))
+		token, session, err := s.startSession(ctx, a.person, device, s.rehashIfNeeded(ctx, a.person, in.PIN, stored))
 		if !errors.Is(err, ErrChanged) {
 			return token, session, err
 		}
@@ -256,15 +250,15 @@ func checkDevice(d protocol.Device) (protocol.Device, error) {
 	return d, nil
 }
 
-// secretOf returns a person's secret as stored, and read. Somebody without one
-// gets "" and a hash to compare with.
-func (s *Service) secretOf(ctx context.Context, person roster.PersonID) (string, hash, error) {
+// loadSecret returns a person's stored hash as a string and parsed. For a person without one it returns "" and a dummy
+// hash.
+func (s *Service) loadSecret(ctx context.Context, person roster.PersonID) (string, hash, error) {
 	if person == "" {
-		return "", s.hasher.nobody, nil
+		return "", s.hasher.dummy, nil
 	}
 	stored, err := s.store.Secret(ctx, person)
 	if errors.Is(err, ErrNoSecret) {
-		return "", s.hasher.nobody, nil
+		return "", s.hasher.dummy, nil
 	}
 	var want hash
 	if err == nil {
@@ -276,44 +270,43 @@ func (s *Service) secretOf(ctx context.Context, person roster.PersonID) (string,
 	return stored, want, nil
 }
 
-// renew hashes a right secret anew where the params have changed, and returns
-// the hash that is stored now. It is no matter if that fails: the next sign-in
-// tries again.
-func (s *Service) renew(ctx context.Context, person roster.PersonID, pin, stored string) string {
+// rehashIfNeeded rehashes a verified secret if the parameters have changed, and returns the stored hash. Errors are
+// ignored, because the next sign-in tries again.
+func (s *Service) rehashIfNeeded(ctx context.Context, person roster.PersonID, pin, stored string) string {
 	have, err := parseHash(stored)
-	if err != nil || !s.hasher.outdated(have) {
+	if err != nil || !s.hasher.needsRehash(have) {
 		return stored
 	}
 	secret, _ := normalise(pin)
-	hashed, err := s.hasher.make(ctx, secret)
-	if err != nil || s.store.RenewSecret(ctx, person, stored, hashed) != nil {
+	hashed, err := s.hasher.hashSecret(ctx, secret)
+	if err != nil || s.store.RehashSecret(ctx, person, stored, hashed) != nil {
 		return stored
 	}
 	return hashed
 }
 
-// start makes a session for a person whose secret is still the one stored.
-func (s *Service) start(ctx context.Context, person roster.PersonID, device protocol.Device, stored string) (string, Session, error) {
+// startSession creates a session if the person's secret still equals stored.
+func (s *Service) startSession(ctx context.Context, person roster.PersonID, device protocol.Device, stored string) (string, Session, error) {
 	var random [tokenBytes + sessionIDBytes]byte
 	if _, err := io.ReadFull(s.rand, random[:]); err != nil {
 		return "", Session{}, fmt.Errorf("get random bytes: %w", err)
 	}
 	token := base64.RawURLEncoding.EncodeToString(random[:tokenBytes])
 	now := s.now().UTC().Truncate(time.Millisecond)
-	life := OwnDeviceLife
+	ttl := OwnDeviceLife
 	if device.Shared {
-		life = SharedDeviceLife
+		ttl = SharedDeviceLife
 	}
 	r := Record{Hash: sha256.Sum256([]byte(token)), Session: Session{
 		ID:     base64.RawURLEncoding.EncodeToString(random[tokenBytes:]),
-		Person: person, Device: device, Started: now, Expires: now.Add(life),
+		Person: person, Device: device, Started: now, Expires: now.Add(ttl),
 	}}
 	_, _, asOf := s.cache.get(r.Hash)
 	ended, err := s.store.AddSession(ctx, r, stored, MaxSessions)
 	if err != nil {
 		return "", Session{}, fmt.Errorf("start a session: %w", err)
 	}
-	s.cache.put(r, asOf) // the device's next request has it
-	s.end(ended...)
+	s.cache.put(r, asOf) // saves a lookup on the device's next request
+	s.evictAndNotify(ended...)
 	return token, r.Session, nil
 }

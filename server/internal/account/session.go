@@ -13,9 +13,9 @@ import (
 	"phonghop/shared/roster"
 )
 
-// Check returns the session of a token. The error is ErrNoSession, and an
-// *EndedError where the device is to wipe. It is quick: the store is asked only for tokens not seen lately.
-func (s *Service) Check(ctx context.Context, token string) (Session, error) {
+// Authenticate returns the session of a token. The error is ErrNoSession, or a *SessionRevokedError if the device must
+// wipe its data. Recently used tokens are served from a cache.
+func (s *Service) Authenticate(ctx context.Context, token string) (Session, error) {
 	if len(token) != base64.RawURLEncoding.EncodedLen(tokenBytes) {
 		return Session{}, ErrNoSession
 	}
@@ -27,23 +27,23 @@ func (s *Service) Check(ctx context.Context, token string) (Session, error) {
 			return Session{}, ErrNoSession
 		}
 		if err != nil {
-			return Session{}, fmt.Errorf("look for a session: %w", err)
+			return Session{}, fmt.Errorf("look up session: %w", err)
 		}
 		if r.Wipe != "" {
-			return Session{}, &EndedError{r.Session}
+			return Session{}, &SessionRevokedError{r.Session}
 		}
 		session = r.Session
 		s.cache.put(r, asOf)
 	}
 	if !s.now().Before(session.Expires) {
-		s.cache.drop(h)
+		s.cache.evict(h)
 		return Session{}, ErrNoSession
 	}
 	return session, nil
 }
 
-// SignOut ends the session of a token. One whose device was to wipe is
-// forgotten: it has. The error is ErrNoSession.
+// SignOut ends the session of a token. For a revoked session it confirms the wipe and deletes the session. The error
+// is ErrNoSession if there is none.
 func (s *Service) SignOut(ctx context.Context, token string) error {
 	r, err := s.store.EndSession(ctx, sha256.Sum256([]byte(token)))
 	if errors.Is(err, ErrNoSession) {
@@ -52,12 +52,11 @@ func (s *Service) SignOut(ctx context.Context, token string) error {
 	if err != nil {
 		return fmt.Errorf("sign out: %w", err)
 	}
-	s.end(r)
+	s.evictAndNotify(r)
 	return nil
 }
 
-// Sessions lists a person's sessions, the newest first: those that go on, and
-// those whose devices are to wipe and have not said yet that they did.
+// Sessions lists a person's sessions, newest first, including revoked ones whose devices have not confirmed the wipe.
 func (s *Service) Sessions(ctx context.Context, person roster.PersonID) (out []Session, err error) {
 	all, err := s.store.Sessions(ctx, person)
 	if err != nil {
@@ -69,13 +68,12 @@ func (s *Service) Sessions(ctx context.Context, person roster.PersonID) (out []S
 	return out, nil
 }
 
-// End ends a person's session by its id. What its device has stays there, as
-// when the session's time has run out. It returns the session as it was. The
-// error is ErrNoSession, also where the device is to wipe: that stays.
-func (s *Service) End(ctx context.Context, person roster.PersonID, id string) (Session, error) {
+// EndSession ends a person's session by ID and returns its previous state. The device keeps its data, as after normal
+// expiry. It returns ErrNoSession if there is no such session or it has a pending wipe.
+func (s *Service) EndSession(ctx context.Context, person roster.PersonID, id string) (Session, error) {
 	all, err := s.store.Sessions(ctx, person)
 	if err != nil {
-		return Session{}, fmt.Errorf("look for a session: %w", err)
+		return Session{}, fmt.Errorf("look up session: %w", err)
 	}
 	at := slices.IndexFunc(all, func(r Record) bool { return r.ID == id && r.Wipe == "" })
 	if at < 0 {
@@ -88,103 +86,102 @@ func (s *Service) End(ctx context.Context, person roster.PersonID, id string) (S
 	if err != nil {
 		return Session{}, fmt.Errorf("end a session: %w", err)
 	}
-	s.end(r)
+	s.evictAndNotify(r)
 	return r.Session, nil
 }
 
-// Lose ends a person's session by its id: its device is lost, and is to drop
-// everything as soon as it is heard of. It returns the session as it was. The
-// error is ErrNoSession.
-func (s *Service) Lose(ctx context.Context, person roster.PersonID, id string) (Session, error) {
-	r, err := s.store.LoseSession(ctx, person, id)
+// RevokeAndWipe ends the session of a lost device, which must erase all its data when it next connects. It returns the
+// previous state of the session, or ErrNoSession.
+func (s *Service) RevokeAndWipe(ctx context.Context, person roster.PersonID, id string) (Session, error) {
+	r, err := s.store.WipeSession(ctx, person, id)
 	if errors.Is(err, ErrNoSession) {
 		return Session{}, ErrNoSession
 	}
 	if err != nil {
 		return Session{}, fmt.Errorf("end a session: %w", err)
 	}
-	s.end(r)
-	err = s.update(ctx, person, func(st *state) error { st.forget(r.Device.ID); return nil })
+	s.evictAndNotify(r)
+	err = s.update(ctx, person, func(st *state) error { st.forgetDevice(r.Device.ID); return nil })
 	if errors.Is(err, ErrNoSecret) {
 		err = nil
 	}
 	return r.Session, err
 }
 
-// Recheck looks for sessions that others have ended in a Shared store, among those
-// that were asked for and the open ones, by their ids: they are over here, too.
-func (s *Service) Recheck(ctx context.Context, open []string) error {
-	store, ok := s.store.(Shared)
+// SyncRevocations checks whether cached sessions, or the sessions with the IDs in open, have been ended elsewhere in a
+// SharedStore, and revokes them here too.
+func (s *Service) SyncRevocations(ctx context.Context, open []string) error {
+	store, ok := s.store.(SharedStore)
 	ids := append(s.cache.ids(), open...)
 	if !ok || len(ids) == 0 {
 		return nil
 	}
 	slices.Sort(ids)
-	over, err := store.Over(ctx, slices.Compact(ids))
+	ended, err := store.EndedSessions(ctx, slices.Compact(ids))
 	if err != nil {
-		return fmt.Errorf("look for sessions that others have ended: %w", err)
+		return fmt.Errorf("check for revoked sessions: %w", err)
 	}
-	if len(over) == 0 {
+	if len(ended) == 0 {
 		return nil
 	}
-	s.cache.dropIDs(over)
-	s.tell(over)
+	s.cache.evictIDs(ended)
+	s.notifyRevoked(ended)
 	return nil
 }
 
-// end makes known that sessions are gone from the store.
-func (s *Service) end(ended ...Record) {
+// evictAndNotify removes ended sessions from the cache and calls the OnRevoked callbacks.
+func (s *Service) evictAndNotify(ended ...Record) {
 	for _, r := range ended {
-		s.cache.drop(r.Hash)
+		s.cache.evict(r.Hash)
 	}
 	ids := make([]string, len(ended))
 	for i, r := range ended {
 		ids[i] = r.ID
 	}
-	s.tell(ids)
+	s.notifyRevoked(ids)
 }
 
-func (s *Service) tell(ended []string) {
+func (s *Service) notifyRevoked(ended []string) {
 	s.mu.RLock()
-	told := s.revoked
+	callbacks := s.onRevoked
 	s.mu.RUnlock()
 	for _, id := range ended {
-		for _, f := range told {
+		for _, f := range callbacks {
 			f(id)
 		}
 	}
 }
 
-// maxCached bounds the sessions in memory: about 5 MB of them.
+// maxCached limits the session cache to about 5 MB.
 const maxCached = 20_000
 
-// cache holds sessions that were asked for.
-type cache struct {
-	mu       sync.RWMutex
-	sessions map[Hash]Session
-	drops    uint64
+// sessionCache holds recently used sessions.
+type sessionCache struct {
+	mu        sync.RWMutex
+	sessions  map[Hash]Session
+	evictions uint64
 }
 
-func newCache() *cache { return &cache{sessions: map[Hash]Session{}} }
+func newCache() *sessionCache { return &sessionCache{sessions: map[Hash]Session{}} }
 
-// get returns a session; asOf is for put.
-func (c *cache) get(h Hash) (s Session, ok bool, asOf uint64) {
+// get returns a cached session. Pass asOf to put.
+func (c *sessionCache) get(h Hash) (s Session, ok bool, asOf uint64) {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
 	s, ok = c.sessions[h]
-	return s, ok, c.drops
+	return s, ok, c.evictions
 }
 
-// put keeps a session that was read from the store, or put there, after get. It is not kept
-// if any was dropped meanwhile: it may have been this one.
-func (c *cache) put(r Record, asOf uint64) {
+// put caches a session that was read or written after get. It does nothing if any session was evicted since, because
+// it may have been this one.
+func (c *sessionCache) put(r Record, asOf uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.drops != asOf {
+	if c.evictions != asOf {
 		return
 	}
 	if len(c.sessions) >= maxCached {
-		for h := range c.sessions { // any
+		for h := range c.sessions { // evict an arbitrary entry
 			delete(c.sessions, h)
 			break
 		}
@@ -192,15 +189,15 @@ func (c *cache) put(r Record, asOf uint64) {
 	c.sessions[r.Hash] = r.Session
 }
 
-func (c *cache) drop(h Hash) {
+func (c *sessionCache) evict(h Hash) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.drops++
+	c.evictions++
 	delete(c.sessions, h)
 }
 
-// ids are those of the sessions that it holds.
-func (c *cache) ids() []string {
+// ids returns the IDs of the cached sessions.
+func (c *sessionCache) ids() []string {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
 	out := make([]string, 0, len(c.sessions))
@@ -210,9 +207,9 @@ func (c *cache) ids() []string {
 	return out
 }
 
-func (c *cache) dropIDs(ids []string) {
+func (c *sessionCache) evictIDs(ids []string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.drops++
+	c.evictions++
 	maps.DeleteFunc(c.sessions, func(_ Hash, s Session) bool { return slices.Contains(ids, s.ID) })
 }

@@ -82,8 +82,8 @@ func (st *state) known(d deviceRef) *knownDevice {
 	return nil
 }
 
-// remember makes a device known. Shared devices are evicted first.
-func (st *state) remember(d deviceRef, shared bool) {
+// rememberDevice makes a device known. Shared devices are evicted first.
+func (st *state) rememberDevice(d deviceRef, shared bool) {
 	if d.Key == "" && len(d.ID) < minDeviceID {
 		return
 	}
@@ -91,7 +91,7 @@ func (st *state) remember(d deviceRef, shared bool) {
 	if old := st.known(d); old != nil {
 		entry.Guesses = old.Guesses
 	}
-	st.forget(d.ID)
+	st.forgetDevice(d.ID)
 	if len(st.Devices) >= maxKnownDevices {
 		at := max(0, slices.IndexFunc(st.Devices, func(k knownDevice) bool { return k.Shared }))
 		st.Devices = slices.Delete(st.Devices, at, at+1)
@@ -99,7 +99,7 @@ func (st *state) remember(d deviceRef, shared bool) {
 	st.Devices = append(st.Devices, entry)
 }
 
-func (st *state) forget(deviceID string) {
+func (st *state) forgetDevice(deviceID string) {
 	st.Devices = slices.DeleteFunc(st.Devices, func(k knownDevice) bool { return k.ID == deviceID })
 }
 
@@ -119,7 +119,7 @@ func (st *state) charge(d deviceRef, now time.Time) (charge, error) {
 		c.from = knownDeviceBudget
 	case !st.Guesses.take(accountRate, now):
 		c.alert = st.Failures.wait(accountAlertRate, now) > 0
-		return c, slowDown(st.Guesses.wait(accountRate, now), true)
+		return c, newSlowDownError(st.Guesses.wait(accountRate, now), true)
 	}
 	c.alert = !st.Failures.take(accountAlertRate, now)
 	return c, nil
@@ -162,7 +162,7 @@ func (s *Service) load(ctx context.Context, person roster.PersonID) (st state, s
 	sessions, err := s.store.Sessions(ctx, person)
 	for _, r := range slices.Backward(sessions) {
 		if r.Wipe != protocol.WipeAll {
-			st.remember(deviceRef{ID: r.Device.ID}, r.Device.Shared)
+			st.rememberDevice(deviceRef{ID: r.Device.ID}, r.Device.Shared)
 		}
 	}
 	return st, "", err

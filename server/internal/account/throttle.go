@@ -114,18 +114,18 @@ func (t *throttle) checkLocked(a attempt, from budget, now time.Time) error {
 		return nil
 	}
 	if wait := t.backoffs[backoffKey{a.person, a.device}].wait(now); wait > 0 {
-		return slowDown(wait, false)
+		return newSlowDownError(wait, false)
 	}
 	if !a.limitedBySource(from) {
 		return nil
 	}
 	for network, r := range networksOf(a.address) {
 		if wait := t.networks[network].wait(r, now); wait > 0 {
-			return slowDown(wait, true)
+			return newSlowDownError(wait, true)
 		}
 	}
 	if wait := t.devices[a.device].wait(deviceRate, now); wait > 0 {
-		return slowDown(wait, true)
+		return newSlowDownError(wait, true)
 	}
 	return nil
 }
@@ -191,7 +191,7 @@ func (b backoff) wait(now time.Time) time.Duration {
 	return b.last.Add(delay).Sub(now)
 }
 
-func slowDown(wait time.Duration, blocked bool) error {
+func newSlowDownError(wait time.Duration, blocked bool) error {
 	return &SlowDownError{RetryAfter: min(wait, maxRetryAfter), Blocked: blocked}
 }
 

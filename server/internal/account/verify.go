@@ -63,11 +63,11 @@ func (s *Service) verify(ctx context.Context, a attempt, pin string, onSuccess f
 // is charged only once a hashing slot is free: a whole hall that signs in at
 // the same moment from one address then holds only a few tokens at a time.
 func (s *Service) compare(ctx context.Context, a attempt, from budget, pin string) (string, error) {
-	if err := s.hasher.turn(ctx); err != nil {
+	if err := s.hasher.acquire(ctx); err != nil {
 		return "", err
 	}
-	defer s.hasher.done()
-	stored, want, err := s.secretOf(ctx, a.person)
+	defer s.hasher.release()
+	stored, want, err := s.loadSecret(ctx, a.person)
 	if err != nil {
 		return "", err
 	}

@@ -16,9 +16,9 @@ const (
 	maxPattern  = 3 // the longest group whose repetition is refused
 )
 
-// common are guessed first and not refused by rule. Most are from lists of
-// what people choose.
-var common = map[string]bool{
+// commonSecrets lists easily guessed secrets that the pattern rules do not catch. Most come from lists of popular
+// passwords.
+var commonSecrets = map[string]bool{
 	"112233": true, "223344": true, "332211": true, "123321": true, "111222": true, "102030": true,
 	"147258": true, "159753": true, "147369": true, "258369": true, "789456": true, "123654": true,
 	"11223344": true, "12341234": true, "1234512345": true, "123456123456": true,
@@ -29,8 +29,8 @@ var common = map[string]bool{
 	"administrator": true, "iloveyou": true, "anhyeuem": true,
 }
 
-// normalise brings a secret into the form that is hashed: NFC, since devices
-// differ in how they send "ế". ok is false for what can be nobody's secret.
+// normalise converts a secret to NFC before hashing, because devices encode letters such as "ế" differently. ok is
+// false if it cannot be a valid secret.
 func normalise(secret string) (out string, ok bool) {
 	if len(secret) > maxRawBytes || !utf8.ValidString(secret) {
 		return "", false
@@ -39,34 +39,32 @@ func normalise(secret string) (out string, ok bool) {
 	return out, out != "" && len(out) <= maxSecret
 }
 
-// Check says whether a new secret would be accepted. The error is a *WeakError.
-func Check(secret string) error {
-	_, err := accept(secret)
+// ValidateSecret returns a *WeakSecretError if a new secret would be rejected.
+func ValidateSecret(secret string) error {
+	_, err := normaliseAndValidate(secret)
 	return err
 }
 
-// accept normalises a new secret and refuses a weak one. The error is a
-// *WeakError.
-func accept(secret string) (string, error) {
+// normaliseAndValidate returns the normalised form of a new secret, or a *WeakSecretError.
+func normaliseAndValidate(secret string) (string, error) {
 	if !utf8.ValidString(secret) || strings.ContainsFunc(secret, func(r rune) bool { return !unicode.IsGraphic(r) }) {
-		return "", &WeakError{Unreadable}
+		return "", &WeakSecretError{Unreadable}
 	}
 	out, ok := normalise(secret)
 	n := utf8.RuneCountInString(out)
 	digits := !strings.ContainsFunc(out, func(r rune) bool { return r < '0' || r > '9' })
 	switch {
 	case !ok && secret != "":
-		return "", &WeakError{TooLong}
+		return "", &WeakSecretError{TooLong}
 	case n < minDigits || n < minRunes && !digits:
-		return "", &WeakError{TooShort}
-	case common[strings.ToLower(out)] || isRun([]rune(out), 1) || isRun([]rune(out), -1) || repeats([]rune(out)):
-		return "", &WeakError{TooCommon}
+		return "", &WeakSecretError{TooShort}
+	case commonSecrets[strings.ToLower(out)] || isRun([]rune(out), 1) || isRun([]rune(out), -1) || repeats([]rune(out)):
+		return "", &WeakSecretError{TooCommon}
 	}
 	return out, nil
 }
 
-// isRun says whether each rune follows the one before by the given step;
-// 0 follows 9.
+// isRun reports whether each rune differs from the previous one by step. Digits wrap around between 9 and 0.
 func isRun(s []rune, step rune) bool {
 	for i, r := range s[1:] {
 		last := s[i]
@@ -84,8 +82,7 @@ func isRun(s []rune, step rune) bool {
 	return true
 }
 
-// repeats says whether the secret is a short group again and again: 111111,
-// 121212, 123123.
+// repeats reports whether s is a repeated short group, such as 111111, 121212 or 123123.
 func repeats(s []rune) bool {
 	for size := 1; size <= maxPattern; size++ {
 		same := true

@@ -99,7 +99,7 @@ func (b *Backup) Restore(ctx context.Context, data string) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(db.EndSignIns(ctx), db.Close(), b.saveKey(temp)); err != nil {
+	if err := errors.Join(db.RevokeAllSessions(ctx), db.Close(), b.saveKey(temp)); err != nil {
 		return err
 	}
 	if err := chownLike(data, temp); err != nil {

@@ -167,7 +167,7 @@ func TestOpenVoteIsLeftOut(t *testing.T) {
 		if bytes.Contains(readTree(t, back.data)[ballots.FileName], []byte("m/i/open")) {
 			t.Errorf("%s has the open vote", path)
 		}
-		if closed := must(back.boxes.Closed(t.Context())); !slices.Equal(closed, []string{"m/i/closed"}) {
+		if closed := must(back.boxes.ClosedVotes(t.Context())); !slices.Equal(closed, []string{"m/i/closed"}) {
 			t.Errorf("%s has the closed votes %q", path, closed)
 		}
 	}

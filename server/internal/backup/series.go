@@ -246,7 +246,7 @@ func (s *series) put(ctx context.Context, f *sealedFile, write producer) error {
 		return err
 	}
 	// The backups may share the disk with the database.
-	err := writeAtomic(path, func(w io.Writer) error { return write(io.MultiWriter(blob.Thrifty(s.folder), w)) })
+	err := writeAtomic(path, func(w io.Writer) error { return write(io.MultiWriter(blob.NewSpaceGuard(s.folder), w)) })
 	if err == nil {
 		err = f.readBack(ctx, s.fs())
 	}

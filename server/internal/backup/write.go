@@ -92,7 +92,7 @@ func (j *job) run(ctx context.Context, temp string) error {
 func (j *job) copyDatabases(ctx context.Context, temp string) (c sqlite.Contents, err error) {
 	if info, err := os.Stat(filepath.Join(j.data, sqlite.FileName)); err == nil {
 		// The copy must not take the space that the running meeting needs.
-		if free, _, known := blob.Space(temp); !blob.Spare(temp) || known && free < 2*uint64(info.Size()) { //nolint:gosec // not negative
+		if free, _, known := blob.DiskSpace(temp); !blob.HasFreeSpace(temp) || known && free < 2*uint64(info.Size()) { //nolint:gosec // not negative
 			return c, fmt.Errorf("copy the database within %s: %w", j.data, blob.ErrNoSpace)
 		}
 	}
@@ -280,7 +280,7 @@ func WriteFile(ctx context.Context, data, file string) (r Report, err error) {
 	j := &job{data: data, key: key, to: to, full: true}
 	j.manifest.Name, j.manifest.Created = singleName, time.Now().UTC().Truncate(time.Second)
 	part, err := writePart(file, func(w io.Writer) error {
-		to.zip = zip.NewWriter(io.MultiWriter(blob.Thrifty(filepath.Dir(file)), w))
+		to.zip = zip.NewWriter(io.MultiWriter(blob.NewSpaceGuard(filepath.Dir(file)), w))
 		if err := j.run(ctx, temp); err != nil {
 			return err
 		}

@@ -1,6 +1,5 @@
-// Package blob keeps files by the SHA-256 of their content. A file appears
-// whole or not at all, survives a power cut once Put has returned, and never
-// changes.
+// Package blob is a content-addressed file store keyed by SHA-256. Files are immutable, appear atomically, and are
+// durable once Put returns.
 package blob
 
 import (
@@ -15,13 +14,13 @@ import (
 	"path/filepath"
 )
 
-// Errors that callers tell apart.
+// Errors returned by Store and Cache.
 var (
-	// ErrTooLarge: the content is longer than allowed.
+	// ErrTooLarge means that the content exceeds the size limit.
 	ErrTooLarge = errors.New("the content is too large")
-	// ErrNoSpace: the disk, or the share of it we may use, is full.
+	// ErrNoSpace means that the disk is full, or only its reserve is left.
 	ErrNoSpace = errors.New("no space is left on the disk")
-	// ErrBadHash: not 64 lower-case hexadecimal digits.
+	// ErrBadHash means that a hash is not 64 lower-case hexadecimal digits.
 	ErrBadHash = errors.New("not a SHA-256")
 )
 
@@ -31,44 +30,42 @@ type Info struct {
 	Bytes int64
 }
 
-// Store keeps files below a folder. Its methods may be called from any
-// goroutine. Only one Store may use a folder at a time.
+// Store stores files under a directory. It is safe for concurrent use. Only one Store may use a directory at a time.
 type Store struct {
-	root  string
-	temp  string
-	parts string      // of uploads that were cut off
-	spare func() bool // whether the disk has room to spare
+	root         string
+	tempDir      string
+	partialDir   string      // holds interrupted uploads
+	hasFreeSpace func() bool // reports whether more than the reserve is free
 
-	partials partials
-	sound    sound
+	partials uploadLocks
+	verified verifyCache
 }
 
-// Open makes the folder where it is missing, and removes what an earlier run
-// left half written, but for uploads that can go on.
+// Open opens the store at root, creating it if needed. It deletes the temporary files of an earlier run but keeps
+// resumable uploads.
 func Open(root string) (*Store, error) {
-	s := &Store{root: root, temp: filepath.Join(root, "incoming"), parts: filepath.Join(root, "partial")}
-	s.spare = func() bool { return Spare(root) }
-	if err := os.RemoveAll(s.temp); err != nil {
+	s := &Store{root: root, tempDir: filepath.Join(root, "incoming"), partialDir: filepath.Join(root, "partial")}
+	s.hasFreeSpace = func() bool { return HasFreeSpace(root) }
+	if err := os.RemoveAll(s.tempDir); err != nil {
 		return nil, fmt.Errorf("clean the blob store: %w", err)
 	}
-	if err := os.MkdirAll(s.temp, 0o700); err != nil {
-		return nil, fmt.Errorf("make the blob store: %w", err)
+	if err := os.MkdirAll(s.tempDir, 0o700); err != nil {
+		return nil, fmt.Errorf("create blob store: %w", err)
 	}
-	if err := os.MkdirAll(s.parts, 0o700); err != nil {
-		return nil, fmt.Errorf("make the blob store: %w", err)
+	if err := os.MkdirAll(s.partialDir, 0o700); err != nil {
+		return nil, fmt.Errorf("create blob store: %w", err)
 	}
 	s.sweep("")
 	return s, nil
 }
 
-// Put stores the content of r, at most limit bytes of it, and returns its
-// hash. Content that is there already is not stored twice. ErrNoSpace comes
-// before the disk is quite full: the rest is the meetings'. The errors of r
-// and ctx are returned as they are; after any error nothing is left.
+// Put stores the content of r, which may be at most limit bytes, and returns its hash and size. Identical content is
+// stored once. It returns ErrNoSpace before the disk is full, to leave space for the event log. Errors from r and ctx
+// are wrapped. After an error nothing is stored.
 func (s *Store) Put(ctx context.Context, r io.Reader, limit int64) (info Info, err error) {
-	f, err := os.CreateTemp(s.temp, "*.part")
+	f, err := os.CreateTemp(s.tempDir, "*.part")
 	if err != nil {
-		return Info{}, classify("make a file", err)
+		return Info{}, wrapIOError("make a file", err)
 	}
 	defer func() {
 		if err != nil {
@@ -77,88 +74,88 @@ func (s *Store) Put(ctx context.Context, r io.Reader, limit int64) (info Info, e
 		}
 	}()
 	sum := sha256.New()
-	n, err := io.Copy(sink{io.MultiWriter(&thrifty{spare: s.spare}, f, sum)}, &source{ctx: ctx, r: io.LimitReader(r, limit+1)})
+	n, err := io.Copy(writerOnly{io.MultiWriter(&spaceGuard{hasFreeSpace: s.hasFreeSpace}, f, sum)}, &contextReader{ctx: ctx, r: io.LimitReader(r, limit+1)})
 	if err != nil {
-		return Info{}, classify("write a file", err)
+		return Info{}, wrapIOError("write a file", err)
 	}
 	if n > limit {
 		return Info{}, fmt.Errorf("%w: more than %d bytes", ErrTooLarge, limit)
 	}
 	if err := f.Sync(); err != nil {
-		return Info{}, classify("write a file", err)
+		return Info{}, wrapIOError("write a file", err)
 	}
 	if err := f.Close(); err != nil {
-		return Info{}, classify("write a file", err)
+		return Info{}, wrapIOError("write a file", err)
 	}
 	info = Info{Hash: hex.EncodeToString(sum.Sum(nil)), Bytes: n}
-	return info, s.settle(f.Name(), info)
+	return info, s.commitFile(f.Name(), info)
 }
 
-// settle moves a complete file to its place.
-func (s *Store) settle(temp string, info Info) error {
-	path := s.place(info.Hash)
-	if s.check(info.Hash) == nil {
+// commitFile durably moves a complete temporary file to its final path.
+func (s *Store) commitFile(temp string, info Info) error {
+	path := s.filePath(info.Hash)
+	if s.verify(info.Hash) == nil {
 		return os.Remove(temp)
 	}
-	folder := filepath.Dir(path)
-	if err := os.Mkdir(folder, 0o700); err == nil {
-		if err := syncFolder(s.root); err != nil {
-			return classify("make a folder", err)
+	dir := filepath.Dir(path)
+	if err := os.Mkdir(dir, 0o700); err == nil {
+		if err := syncDir(s.root); err != nil {
+			return wrapIOError("make a folder", err)
 		}
 	} else if !errors.Is(err, fs.ErrExist) {
-		return classify("make a folder", err)
+		return wrapIOError("make a folder", err)
 	}
 	if err := os.Rename(temp, path); err != nil {
-		return classify("move a file to its place", err)
+		return wrapIOError("move a file to its place", err)
 	}
-	if err := syncFolder(folder); err != nil {
-		return classify("move a file to its place", err)
+	if err := syncDir(dir); err != nil {
+		return wrapIOError("move a file to its place", err)
 	}
 	return nil
 }
 
-// sink hides every method but Write, so that io.Copy goes through it.
-type sink struct{ io.Writer }
+// writerOnly hides all methods except Write, so that io.Copy cannot bypass it.
+type writerOnly struct{ io.Writer }
 
-// source ends with its context.
-type source struct {
+// contextReader is a reader that fails once its context is done.
+type contextReader struct {
 	ctx context.Context
 	r   io.Reader
 }
 
 // Read implements io.Reader.
-func (s *source) Read(p []byte) (int, error) {
+func (s *contextReader) Read(p []byte) (int, error) {
 	if err := context.Cause(s.ctx); err != nil {
 		return 0, err
 	}
 	return s.r.Read(p)
 }
 
-func classify(doing string, err error) error {
-	if diskFull(err) {
+func wrapIOError(op string, err error) error {
+	if isDiskFull(err) {
 		return fmt.Errorf("%w: %w", ErrNoSpace, err)
 	}
-	return fmt.Errorf("%s: %w", doing, err)
+	return fmt.Errorf("%s: %w", op, err)
 }
 
-// Path returns where a file lies, for programs that must open it themselves.
-// The error is ErrBadHash, or wraps ErrDamaged or fs.ErrNotExist.
+// Path verifies a file and returns its absolute path, for programs that open it themselves. The error is ErrBadHash,
+// or wraps ErrDamaged or fs.ErrNotExist.
 func (s *Store) Path(hash string) (string, error) {
-	if !Valid(hash) {
+	if !ValidHash(hash) {
 		return "", ErrBadHash
 	}
-	if err := s.check(hash); err != nil {
+	if err := s.verify(hash); err != nil {
 		return "", err
 	}
-	return filepath.Abs(s.place(hash))
+	return filepath.Abs(s.filePath(hash))
 }
 
-// Stat describes a file, without looking into it. Errors are as with Path.
+// Stat returns a file's size without verifying its content. The error is ErrBadHash or wraps fs.ErrNotExist.
 func (s *Store) Stat(hash string) (Info, error) {
-	if !Valid(hash) {
+	if !ValidHash(hash) {
 		return Info{}, ErrBadHash
 	}
-	stat, err := os.Stat(s.place(hash))
+	stat, err := os.Stat(s.filePath(hash))
 	if err != nil {
 		return Info{}, err
 	}
@@ -167,35 +164,35 @@ func (s *Store) Stat(hash string) (Info, error) {
 
 // Open opens a file for reading. Errors are as with Path.
 func (s *Store) Open(hash string) (*os.File, error) {
-	if !Valid(hash) {
+	if !ValidHash(hash) {
 		return nil, ErrBadHash
 	}
-	if err := s.check(hash); err != nil {
+	if err := s.verify(hash); err != nil {
 		return nil, err
 	}
-	return os.Open(s.place(hash))
+	return os.Open(s.filePath(hash))
 }
 
-// Delete removes a file; one that is not there is no error. Who has it open
-// reads on, except on Windows, where an open file cannot be removed.
+// Delete removes a file; a missing file is not an error. Open handles stay readable, except on Windows, where an open
+// file cannot be removed.
 func (s *Store) Delete(hash string) error {
-	if !Valid(hash) {
+	if !ValidHash(hash) {
 		return ErrBadHash
 	}
-	if err := os.Remove(s.place(hash)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := os.Remove(s.filePath(hash)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	s.sound.forget(hash)
+	s.verified.evict(hash)
 	return nil
 }
 
-// place spreads the files over 256 folders.
-func (s *Store) place(hash string) string {
+// filePath returns the path for a hash. Files are spread over 256 directories.
+func (s *Store) filePath(hash string) string {
 	return filepath.Join(s.root, hash[:2], hash)
 }
 
-// Valid says whether s is a SHA-256 in lower-case hexadecimal digits.
-func Valid(s string) bool {
+// ValidHash reports whether s is a SHA-256 in lower-case hexadecimal.
+func ValidHash(s string) bool {
 	if len(s) != 2*sha256.Size {
 		return false
 	}

@@ -75,7 +75,7 @@ func TestPutAndRead(t *testing.T) {
 	})
 }
 
-func TestSameContentOnce(t *testing.T) {
+func TestContentIsDeduplicated(t *testing.T) {
 	t.Parallel()
 	s := open(t)
 	var wait sync.WaitGroup
@@ -132,7 +132,7 @@ func TestLeftoversAreCleaned(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(filepath.Join(s.temp, "1.part"), []byte("half"), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(s.tempDir, "1.part"), []byte("half"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	s, err = Open(s.root)
@@ -156,14 +156,13 @@ func TestDamagedIsReplaced(t *testing.T) {
 		if stat, err := s.Stat(info.Hash); err != nil || stat.Bytes != 7 {
 			t.Fatalf("%+v, %v", stat, err)
 		}
-		if err := os.Truncate(s.place(info.Hash), 3); err != nil {
+		if err := os.Truncate(s.filePath(info.Hash), 3); err != nil {
 			t.Fatal(err)
 		}
 	}
 }
 
-// A file that has changed on the disk is never read as what it was, and the same
-// content takes its place.
+// A modified file is never served, and storing the same content repairs it.
 func TestDamagedFiles(t *testing.T) {
 	s := open(t)
 	put := func() (info Info) {

@@ -15,8 +15,8 @@ import (
 	"time"
 )
 
-// Remote is the durable store behind a Cache. Hashes are valid, see Valid.
-// Implementations must be safe for concurrent use.
+// Remote is the durable store behind a Cache. It is only given valid hashes. Implementations must be safe for
+// concurrent use.
 type Remote interface {
 	// Put stores the content of f, which info describes, and replaces a damaged copy.
 	// It returns nil only once the content is durable. A full store is ErrNoSpace.
@@ -60,13 +60,13 @@ type cacheEntry struct {
 }
 
 // OpenCache opens or creates the cache folder. It does not contact remote.
-func OpenCache(folder string, remote Remote) (*Cache, error) {
-	local, err := Open(folder)
+func OpenCache(dir string, remote Remote) (*Cache, error) {
+	local, err := Open(dir)
 	if err != nil {
 		return nil, err
 	}
 	c := &Cache{local: local, remote: remote, limit: cacheBytes, entries: map[string]*cacheEntry{}, fetches: map[string]*fetch{}}
-	found, err := filepath.Glob(filepath.Join(folder, "[0-9a-f][0-9a-f]", "*"))
+	found, err := filepath.Glob(filepath.Join(dir, "[0-9a-f][0-9a-f]", "*"))
 	if err != nil {
 		return nil, fmt.Errorf("list cached documents: %w", err)
 	}
@@ -90,10 +90,10 @@ func (c *Cache) Put(ctx context.Context, r io.Reader, limit int64) (Info, error)
 	return c.upload(ctx, info)
 }
 
-// Continue is like Store.Continue. An incomplete upload is only on this machine.
-func (c *Cache) Continue(ctx context.Context, key string, from, size int64, r io.Reader, limit int64, interrupt func()) (Info, error) {
+// ResumeUpload is like Store.ResumeUpload. An incomplete upload exists only on this machine.
+func (c *Cache) ResumeUpload(ctx context.Context, key string, from, size int64, r io.Reader, limit int64, interrupt func()) (Info, error) {
 	c.evict(time.Now())
-	info, err := c.local.Continue(ctx, key, from, size, r, limit, interrupt)
+	info, err := c.local.ResumeUpload(ctx, key, from, size, r, limit, interrupt)
 	if err != nil {
 		return Info{}, err
 	}
@@ -144,16 +144,18 @@ func (c *Cache) touch(hash string) bool {
 	return e != nil
 }
 
-// Partial is like Store.Partial.
-func (c *Cache) Partial(ctx context.Context, key string) (Info, error) {
-	return c.local.Partial(ctx, key)
+// UploadProgress is like Store.UploadProgress.
+func (c *Cache) UploadProgress(ctx context.Context, key string) (Info, error) {
+	return c.local.UploadProgress(ctx, key)
 }
 
-// Drop is like Store.Drop.
-func (c *Cache) Drop(ctx context.Context, key string) error { return c.local.Drop(ctx, key) }
+// AbortUpload is like Store.AbortUpload.
+func (c *Cache) AbortUpload(ctx context.Context, key string) error {
+	return c.local.AbortUpload(ctx, key)
+}
 
-// Doubt is like Store.Doubt.
-func (c *Cache) Doubt(hash string) { c.local.Doubt(hash) }
+// MarkUnverified is like Store.MarkUnverified.
+func (c *Cache) MarkUnverified(hash string) { c.local.MarkUnverified(hash) }
 
 // Path is like Store.Path, and downloads a file that is missing or damaged locally.
 // The path stays valid for at least an hour.
@@ -183,7 +185,7 @@ func (c *Cache) Open(hash string) (*os.File, error) {
 // Check returns nil if the Remote has a file, whatever is cached, and fs.ErrNotExist
 // if it does not.
 func (c *Cache) Check(ctx context.Context, hash string) error {
-	if !Valid(hash) {
+	if !ValidHash(hash) {
 		return ErrBadHash
 	}
 	body, err := c.remote.Get(ctx, hash)
@@ -247,7 +249,7 @@ func (c *Cache) download(hash string) error {
 
 // Delete removes a file from the Remote and the cache. A missing file is not an error.
 func (c *Cache) Delete(hash string) error {
-	if !Valid(hash) {
+	if !ValidHash(hash) {
 		return ErrBadHash
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), deleteTimeout)
@@ -270,7 +272,7 @@ func (c *Cache) evict(now time.Time) {
 	}
 	slices.SortFunc(oldest, func(a, b string) int { return cmp.Or(c.entries[a].used.Compare(c.entries[b].used), cmp.Compare(a, b)) })
 	for _, hash := range oldest {
-		if e := c.entries[hash]; total <= c.limit && c.local.spare() || now.Sub(e.used) < minCacheAge {
+		if e := c.entries[hash]; total <= c.limit && c.local.hasFreeSpace() || now.Sub(e.used) < minCacheAge {
 			return
 		}
 		total -= c.entries[hash].bytes

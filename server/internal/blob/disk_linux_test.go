@@ -35,11 +35,11 @@ func TestDiskFull(t *testing.T) {
 func TestDiskFullErrors(t *testing.T) {
 	t.Parallel()
 	for _, err := range []error{syscall.ENOSPC, syscall.EDQUOT} {
-		if got := classify("write", err); !errors.Is(got, ErrNoSpace) {
+		if got := wrapIOError("write", err); !errors.Is(got, ErrNoSpace) {
 			t.Errorf("%v is %v", err, got)
 		}
 	}
-	if errors.Is(classify("write", syscall.EIO), ErrNoSpace) {
+	if errors.Is(wrapIOError("write", syscall.EIO), ErrNoSpace) {
 		t.Error("EIO is no full disk")
 	}
 }

@@ -5,8 +5,8 @@ import (
 	"syscall"
 )
 
-// diskFull says whether an error means that the disk or a quota is full.
-func diskFull(err error) bool {
+// isDiskFull reports whether err means that the disk is full or a quota is exceeded.
+func isDiskFull(err error) bool {
 	const (
 		handleDiskFull = syscall.Errno(39)
 		diskFull       = syscall.Errno(112)
@@ -15,5 +15,5 @@ func diskFull(err error) bool {
 	return errors.Is(err, handleDiskFull) || errors.Is(err, diskFull) || errors.Is(err, quotaExceeded)
 }
 
-// syncFolder does nothing: NTFS journals the names of files.
-func syncFolder(string) error { return nil }
+// syncDir does nothing, because NTFS journals directory entries.
+func syncDir(string) error { return nil }

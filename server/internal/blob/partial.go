@@ -14,82 +14,80 @@ import (
 	"time"
 )
 
-// Bounds of what is kept of uploads that were cut off.
+// Limits on stored partial uploads.
 const (
-	maxPartials = 64             // files; the oldest goes first
-	partialLife = 24 * time.Hour // since its last byte came
+	maxPartials = 64             // files; the oldest is deleted first
+	partialTTL  = 24 * time.Hour // since the last write
 )
 
-// Errors of an upload that goes on.
+// Errors of ResumeUpload.
 var (
-	// ErrOffset: what is here has not the length from which it shall go on.
-	ErrOffset = errors.New("the upload goes on from somewhere else")
-	// ErrCut: the content ended before its length was reached; what has come
-	// is kept.
-	ErrCut = errors.New("the upload was cut off")
+	// ErrOffset means that the resume offset differs from the number of bytes received so far.
+	ErrOffset = errors.New("wrong resume offset")
+	// ErrIncomplete means that the content ended early. The bytes received are kept.
+	ErrIncomplete = errors.New("the upload was cut off")
 )
 
-// partials are the uploads of which a part is here.
-type partials struct {
+// uploadLocks tracks the uploads that a request is working on.
+type uploadLocks struct {
 	mu   sync.Mutex
-	busy map[string]*taking
+	busy map[string]*activeUpload
 }
 
-// taking is a part that comes in.
-type taking struct {
-	stop func() // asks whoever takes it in to stop; it does not wait
+// activeUpload is a request's exclusive use of one upload.
+type activeUpload struct {
+	stop func() // asks the request to stop; must not block
 	done chan struct{}
 }
 
-// errOvertaken ends the reading of an upload that another request goes on with.
-var errOvertaken = errors.New("another request goes on with this upload")
+// errSuperseded cancels a request whose upload another request has resumed.
+var errSuperseded = errors.New("upload was resumed by another request")
 
-func (s *Store) partial(key string) string {
+func (s *Store) partialPath(key string) string {
 	sum := sha256.Sum256([]byte(key))
-	return filepath.Join(s.parts, hex.EncodeToString(sum[:16])+".part")
+	return filepath.Join(s.partialDir, hex.EncodeToString(sum[:16])+".part")
 }
 
-// Partial tells how much has come of an upload, and the SHA-256 of that; 0
-// bytes where nothing has. The key is the sender's, of any form; nobody who
-// does not know it learns anything of the upload.
-func (s *Store) Partial(ctx context.Context, key string) (Info, error) {
-	free, err := s.hold(ctx, key, nil)
+// UploadProgress returns the size and SHA-256 of the bytes received so far; the size is 0 for an unknown upload. The
+// sender chooses key freely, and the upload is accessible only with it.
+func (s *Store) UploadProgress(ctx context.Context, key string) (Info, error) {
+	free, err := s.lockUpload(ctx, key, nil)
 	if err != nil {
 		return Info{}, err
 	}
 	defer free()
-	f, err := os.Open(s.partial(key))
+	f, err := os.Open(s.partialPath(key))
 	if errors.Is(err, fs.ErrNotExist) {
 		sum := sha256.Sum256(nil)
 		return Info{Hash: hex.EncodeToString(sum[:])}, nil
 	}
 	if err != nil {
-		return Info{}, fmt.Errorf("read a part: %w", err)
+		return Info{}, fmt.Errorf("read partial upload: %w", err)
 	}
 	defer func() { _ = f.Close() }() // only read
-	return sumOf(ctx, f)
+	return hashFile(ctx, f)
 }
 
-func sumOf(ctx context.Context, f *os.File) (Info, error) {
+func hashFile(ctx context.Context, f *os.File) (Info, error) {
 	sum := sha256.New()
-	n, err := io.Copy(sum, &source{ctx: ctx, r: f})
+	n, err := io.Copy(sum, &contextReader{ctx: ctx, r: f})
 	return Info{Hash: hex.EncodeToString(sum.Sum(nil)), Bytes: n}, err
 }
 
-// Continue takes in the content of r behind the first from bytes of the upload
-// with that key; size is the length of the whole, at most limit, -1 where not
-// known. When all has come, it is stored as Put does. ErrOffset: not so many
-// bytes are here. When r ends early or fails, what has come is kept for a day,
-// also through a restart, for another try. A new try ends one that still
-// waits for bytes: interrupt is called to wake its r, and must not wait itself.
-func (s *Store) Continue(ctx context.Context, key string, from, size int64, r io.Reader, limit int64, interrupt func()) (Info, error) {
+// ResumeUpload appends r to the upload with the given key, starting at offset from. size is the total length (at most
+// limit), or -1 if unknown. A complete upload is stored as by Put. It returns ErrOffset if from is neither 0 nor the
+// number of bytes received.
+//
+// If r ends early or fails, the received bytes are kept for a day, also across restarts. A new attempt cancels a
+// stalled one by calling its interrupt, which must unblock r and must not block.
+func (s *Store) ResumeUpload(ctx context.Context, key string, from, size int64, r io.Reader, limit int64, interrupt func()) (Info, error) {
 	if size > limit || from > limit {
 		return Info{}, fmt.Errorf("%w: more than %d bytes", ErrTooLarge, limit)
 	}
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	free, err := s.hold(ctx, key, func() {
-		stop(errOvertaken)
+	free, err := s.lockUpload(ctx, key, func() {
+		stop(errSuperseded)
 		if interrupt != nil {
 			interrupt()
 		}
@@ -98,88 +96,88 @@ func (s *Store) Continue(ctx context.Context, key string, from, size int64, r io
 		return Info{}, err
 	}
 	defer free()
-	s.sweep(s.partial(key))
-	f, err := os.OpenFile(s.partial(key), os.O_RDWR|os.O_CREATE, 0o600)
+	s.sweep(s.partialPath(key))
+	f, err := os.OpenFile(s.partialPath(key), os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
-		return Info{}, classify("make a part", err)
+		return Info{}, wrapIOError("make a part", err)
 	}
-	defer func() { _ = f.Close() }() // settled or kept by then
+	defer func() { _ = f.Close() }() // committed or kept for a retry by then
 	if from == 0 {
-		err = f.Truncate(0) // from the beginning, whatever has come
+		err = f.Truncate(0) // restart from the beginning
 	}
 	have, seekErr := f.Seek(0, io.SeekEnd)
 	if err = errors.Join(err, seekErr); err != nil {
-		return Info{}, classify("write a part", err)
+		return Info{}, wrapIOError("write a part", err)
 	}
 	if have != from {
-		return Info{}, fmt.Errorf("%w: %d bytes are here", ErrOffset, have)
+		return Info{}, fmt.Errorf("%w: %d bytes received so far", ErrOffset, have)
 	}
-	n, err := io.Copy(sink{io.MultiWriter(&thrifty{spare: s.spare}, f)}, &source{ctx: ctx, r: io.LimitReader(r, limit+1-from)})
+	n, err := io.Copy(writerOnly{io.MultiWriter(&spaceGuard{hasFreeSpace: s.hasFreeSpace}, f)}, &contextReader{ctx: ctx, r: io.LimitReader(r, limit+1-from)})
 	if err != nil {
-		if err = classify("write a part", err); errors.Is(err, ErrNoSpace) {
-			scrap(f) // the room is the meetings'
+		if err = wrapIOError("write a part", err); errors.Is(err, ErrNoSpace) {
+			discardPartial(f) // free the space for the event log
 		}
 		return Info{}, err
 	}
 	return s.complete(ctx, key, f, from+n, size, limit)
 }
 
-// complete stores a part that is the whole.
+// complete checks the length of an upload and stores it if it is complete.
 func (s *Store) complete(ctx context.Context, key string, f *os.File, have, size, limit int64) (Info, error) {
 	switch {
 	case have > limit || size >= 0 && have > size:
-		scrap(f)
+		discardPartial(f)
 		return Info{}, fmt.Errorf("%w: more than %d bytes", ErrTooLarge, limit)
 	case have < size:
-		return Info{}, fmt.Errorf("%w: %d of %d bytes", ErrCut, have, size)
+		return Info{}, fmt.Errorf("%w: %d of %d bytes", ErrIncomplete, have, size)
 	}
 	if err := f.Sync(); err != nil {
-		return Info{}, classify("write a file", err)
+		return Info{}, wrapIOError("write a file", err)
 	}
 	if _, err := f.Seek(0, io.SeekStart); err != nil {
-		return Info{}, classify("read a part", err)
+		return Info{}, wrapIOError("read a part", err)
 	}
-	info, err := sumOf(ctx, f)
+	info, err := hashFile(ctx, f)
 	if err != nil {
 		return Info{}, err
 	}
 	if err := f.Close(); err != nil {
-		return Info{}, classify("write a file", err)
+		return Info{}, wrapIOError("write a file", err)
 	}
-	return info, s.settle(s.partial(key), info)
+	return info, s.commitFile(s.partialPath(key), info)
 }
 
-// scrap removes a part that is of no use. Windows removes no open file.
-func scrap(f *os.File) {
+// discardPartial closes and removes a partial upload; Windows cannot remove an open file.
+func discardPartial(f *os.File) {
 	_ = f.Close()
-	_ = os.Remove(f.Name()) // else a sweep
+	_ = os.Remove(f.Name()) // on failure, sweep removes it
 }
 
-// Drop forgets what has come of an upload.
-func (s *Store) Drop(ctx context.Context, key string) error {
-	free, err := s.hold(ctx, key, nil)
+// AbortUpload deletes a partial upload.
+func (s *Store) AbortUpload(ctx context.Context, key string) error {
+	free, err := s.lockUpload(ctx, key, nil)
 	if err != nil {
 		return err
 	}
 	defer free()
-	if err := os.Remove(s.partial(key)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := os.Remove(s.partialPath(key)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	return nil
 }
 
-// hold waits until nobody else has the upload, having told him to stop.
-func (s *Store) hold(ctx context.Context, key string, stop func()) (free func(), err error) {
+// lockUpload gets exclusive use of an upload. It asks the current holder to stop and waits for it.
+func (s *Store) lockUpload(ctx context.Context, key string, stop func()) (free func(), err error) {
 	if stop == nil {
 		stop = func() {}
 	}
-	mine := &taking{stop: stop, done: make(chan struct{})}
+	mine := &activeUpload{stop: stop, done: make(chan struct{})}
 	for {
 		s.partials.mu.Lock()
 		other := s.partials.busy[key]
 		if other == nil {
 			if s.partials.busy == nil {
-				s.partials.busy = map[string]*taking{}
+				s.partials.busy = map[string]*activeUpload{}
 			}
 			s.partials.busy[key] = mine
 			s.partials.mu.Unlock()
@@ -190,7 +188,7 @@ func (s *Store) hold(ctx context.Context, key string, stop func()) (free func(),
 				close(mine.done)
 			}, nil
 		}
-		other.stop() // while he surely has it: later his request may be over, and his connection serve another
+		other.stop() // under the lock: later, its connection may be serving another request
 		s.partials.mu.Unlock()
 		select {
 		case <-other.done:
@@ -200,18 +198,18 @@ func (s *Store) hold(ctx context.Context, key string, stop func()) (free func(),
 	}
 }
 
-// sweep removes parts that nobody goes on with: old ones, and the oldest where
-// they are too many. The one at keep stays.
+// sweep removes expired partial uploads, and the oldest ones beyond maxPartials. Active uploads and the path keep are
+// spared.
 func (s *Store) sweep(keep string) {
 	s.partials.mu.Lock()
 	defer s.partials.mu.Unlock()
-	entries, err := os.ReadDir(s.parts)
+	entries, err := os.ReadDir(s.partialDir)
 	if err != nil {
-		return // the next upload tells
+		return // the next upload reports the error
 	}
 	busy := map[string]bool{keep: true}
 	for key := range s.partials.busy {
-		busy[s.partial(key)] = true
+		busy[s.partialPath(key)] = true
 	}
 	type part struct {
 		path string
@@ -219,13 +217,13 @@ func (s *Store) sweep(keep string) {
 	}
 	var left []part
 	for _, e := range entries {
-		path := filepath.Join(s.parts, e.Name())
+		path := filepath.Join(s.partialDir, e.Name())
 		info, err := e.Info()
 		if err != nil || busy[path] {
 			continue
 		}
-		if time.Since(info.ModTime()) > partialLife {
-			_ = os.Remove(path) // else the next sweep
+		if time.Since(info.ModTime()) > partialTTL {
+			_ = os.Remove(path) // on failure, the next sweep retries
 			continue
 		}
 		left = append(left, part{path, info.ModTime()})
@@ -237,7 +235,7 @@ func (s *Store) sweep(keep string) {
 				oldest = i
 			}
 		}
-		_ = os.Remove(left[oldest].path) // else the next sweep
+		_ = os.Remove(left[oldest].path) // on failure, the next sweep retries
 		left = append(left[:oldest], left[oldest+1:]...)
 	}
 }

@@ -5,47 +5,45 @@ import (
 	"io"
 )
 
-// What is kept free of a disk for the meetings' log, which shares it: so much,
-// or this part of a small disk. Files that could come another time do not
-// take the room of what is said in a meeting now.
+// Disk space reserved for the event log, which shares the disk: reserveBytes, or 1/reserveDivisor of a small disk. An
+// upload can be repeated later, but a live meeting cannot.
 const (
-	reserveBytes = 256 << 20
-	reservePart  = 20
-	lookEvery    = 8 << 20 // bytes written between two looks at the disk
+	reserveBytes    = 256 << 20
+	reserveDivisor  = 20
+	spaceCheckBytes = 8 << 20 // bytes written between two checks of free space
 )
 
-// Spare reports whether a disk has more room than is kept free on it. Where
-// that cannot be found out, it has.
-func Spare(folder string) bool {
-	free, total, ok := space(folder)
-	return !ok || free > min(reserveBytes, total/reservePart)
+// HasFreeSpace reports whether a directory's disk has more than the reserve free. It returns true if that is unknown.
+func HasFreeSpace(dir string) bool {
+	free, total, ok := diskSpace(dir)
+	return !ok || free > min(reserveBytes, total/reserveDivisor)
 }
 
-// Space tells the bytes of a folder's disk that are free for this user, and all
-// of it; ok says that they are known.
-func Space(folder string) (free, total uint64, ok bool) { return space(folder) }
+// DiskSpace returns the bytes available to this user on a directory's disk, and the disk's size. ok is false if they
+// are unknown.
+func DiskSpace(dir string) (free, total uint64, ok bool) { return diskSpace(dir) }
 
-// Thrifty keeps nothing. It fails with ErrNoSpace once the disk of a folder has
-// no room to spare: what is written elsewhere as well then ends in time.
-func Thrifty(folder string) io.Writer {
-	return &thrifty{spare: func() bool { return Spare(folder) }}
+// NewSpaceGuard returns a writer that discards its input and fails with ErrNoSpace once only the reserve is free on a
+// directory's disk. Use it in an io.MultiWriter to stop a copy in time.
+func NewSpaceGuard(dir string) io.Writer {
+	return &spaceGuard{hasFreeSpace: func() bool { return HasFreeSpace(dir) }}
 }
 
-// Full says whether an error means that a disk or a quota is full.
-func Full(err error) bool { return diskFull(err) }
+// IsDiskFull reports whether err means that the disk is full or a quota is exceeded.
+func IsDiskFull(err error) bool { return isDiskFull(err) }
 
-// thrifty looks at the disk before its first byte and from time to time.
-type thrifty struct {
-	spare func() bool
-	left  int // bytes until the next look
+// spaceGuard checks free disk space on the first write and then periodically.
+type spaceGuard struct {
+	hasFreeSpace func() bool
+	left         int // bytes until the next check
 }
 
 // Write implements io.Writer.
-func (t *thrifty) Write(p []byte) (int, error) {
+func (t *spaceGuard) Write(p []byte) (int, error) {
 	if t.left -= len(p); t.left <= 0 {
-		t.left = lookEvery
-		if !t.spare() {
-			return 0, fmt.Errorf("%w: what is left is kept for the meetings", ErrNoSpace)
+		t.left = spaceCheckBytes
+		if !t.hasFreeSpace() {
+			return 0, fmt.Errorf("%w: the remaining space is reserved for meetings", ErrNoSpace)
 		}
 	}
 	return len(p), nil

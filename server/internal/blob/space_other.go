@@ -2,5 +2,5 @@
 
 package blob
 
-// space does not know.
-func space(string) (free, total uint64, ok bool) { return 0, 0, false }
+// diskSpace is not supported on this platform.
+func diskSpace(string) (free, total uint64, ok bool) { return 0, 0, false }

@@ -2,9 +2,9 @@ package blob
 
 import "golang.org/x/sys/windows"
 
-// space tells the bytes of a disk that are free for this user, and all of it.
-func space(folder string) (free, total uint64, ok bool) {
-	name, err := windows.UTF16PtrFromString(folder)
+// diskSpace returns the bytes available to this user and the size of the disk.
+func diskSpace(dir string) (free, total uint64, ok bool) {
+	name, err := windows.UTF16PtrFromString(dir)
 	if err != nil {
 		return 0, 0, false
 	}

@@ -9,10 +9,10 @@ import (
 )
 
 func TestStore(t *testing.T) {
-	storetest.Blobs(t, func(t *testing.T) func() document.Blobs {
-		folder := t.TempDir()
+	storetest.RunBlobStoreTests(t, func(t *testing.T) func() document.Blobs {
+		dir := t.TempDir()
 		return func() document.Blobs {
-			s, err := blob.Open(folder)
+			s, err := blob.Open(dir)
 			if err != nil {
 				t.Fatal(err)
 			}

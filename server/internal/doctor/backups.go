@@ -13,16 +13,16 @@ import (
 
 // backupState is the input of the backup check.
 type backupState struct {
-	folder   string // empty if scheduled backups are off
-	last     time.Time
-	problem  backup.Problem
-	apart    bool // on another disk than the data
-	denied   bool // this user may not read the folders
-	running  bool // the server runs, so the first backup is imminent
-	postgres bool // backups are left to PostgreSQL's tools
+	folder       string // empty if scheduled backups are off
+	last         time.Time
+	problem      backup.Problem
+	separateDisk bool // on another disk than the data
+	denied       bool // this user may not read the folders
+	running      bool // the server runs, so the first backup is imminent
+	postgres     bool // backups are left to PostgreSQL's tools
 }
 
-func backups(s backupState) Finding {
+func checkBackups(s backupState) Finding {
 	const id = "backup"
 	switch {
 	case s.postgres:
@@ -32,28 +32,28 @@ func backups(s backupState) Finding {
 	case s.denied:
 		return unknown(id, "hidden")
 	case s.problem == backup.Stalled:
-		return bad(id, stuck)
+		return bad(id, keyStuck)
 	case s.problem != backup.OK:
 		return bad(id, string(s.problem), s.folder, s.last)
 	case s.last.IsZero() && s.running:
 		return good(id, "soon", s.folder)
 	case s.last.IsZero():
 		return warning(id, "none", s.folder)
-	case !s.apart:
+	case !s.separateDisk:
 		return warning(id, "same_disk", s.last, s.folder)
 	}
 	return good(id, "apart", s.last, s.folder)
 }
 
-// backupsOf asks the running scheduler, or else verifies the newest backup itself.
-func (c Config) backupsOf(ctx context.Context) (s backupState) {
-	s.folder, s.postgres = c.Backups, c.apart()
+// readBackupState asks the running scheduler, or else verifies the newest backup itself.
+func (c Config) readBackupState(ctx context.Context) (s backupState) {
+	s.folder, s.postgres = c.Backups, c.usesPostgres()
 	if s.folder == "" || s.postgres {
 		return s
 	}
-	s.apart = !backup.SameDisk(c.Data, s.folder)
-	if c.Inside != nil && c.Inside.Backup != nil {
-		s.last, s.problem = c.Inside.Backup()
+	s.separateDisk = !backup.SameDisk(c.Data, s.folder)
+	if c.Live != nil && c.Live.Backup != nil {
+		s.last, s.problem = c.Live.Backup()
 		s.running = true
 		return s
 	}
@@ -70,16 +70,16 @@ func (c Config) backupsOf(ctx context.Context) (s backupState) {
 	return s
 }
 
-// recoverySheet warns while the server still holds the key to its backups.
-func recoverySheet(unconfirmed bool) Finding {
+// checkRecoverySheet warns while the server still holds the key to its backups.
+func checkRecoverySheet(unconfirmed bool) Finding {
 	if !unconfirmed {
 		return Finding{}
 	}
 	return warning("recovery_sheet", "unconfirmed")
 }
 
-// plainBackups warns of the unencrypted backups that earlier versions wrote.
-func plainBackups(paths []string) Finding {
+// checkUnencryptedBackups warns of the unencrypted backups that earlier versions wrote.
+func checkUnencryptedBackups(paths []string) Finding {
 	if len(paths) == 0 {
 		return Finding{}
 	}

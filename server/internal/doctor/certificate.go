@@ -14,9 +14,9 @@ import (
 	"phonghop/server/internal/pki"
 )
 
-// certificate says by what browsers know the server, and until when. The room's own is
-// renewed by itself.
-func certificate(chain []*x509.Certificate, own bool, err error, names []string, now time.Time) Finding {
+// checkCertificate checks the validity period and names of the server's TLS certificate. own means the room's own
+// certificate, which is renewed automatically.
+func checkCertificate(chain []*x509.Certificate, own bool, err error, names []string, now time.Time) Finding {
 	const id = "certificate"
 	switch {
 	case errors.Is(err, fs.ErrPermission):
@@ -32,24 +32,24 @@ func certificate(chain []*x509.Certificate, own bool, err error, names []string,
 	left := int(leaf.NotAfter.Sub(now) / (24 * time.Hour))
 	switch {
 	case own:
-		return good(id, "own", day(leaf.NotAfter))
+		return good(id, "own", dateOnly(leaf.NotAfter))
 	case now.After(leaf.NotAfter):
-		return bad(id, "ended", issuer(leaf), day(leaf.NotAfter))
+		return bad(id, "ended", issuerName(leaf), dateOnly(leaf.NotAfter))
 	case now.Before(leaf.NotBefore):
-		return bad(id, "early", issuer(leaf), day(leaf.NotBefore))
+		return bad(id, "early", issuerName(leaf), dateOnly(leaf.NotBefore))
 	case pki.ExpiresSoon(leaf, now):
-		return warning(id, "ends", issuer(leaf), left, day(leaf.NotAfter))
+		return warning(id, "ends", issuerName(leaf), left, dateOnly(leaf.NotAfter))
 	}
 	for _, name := range names {
 		if leaf.VerifyHostname(name) != nil {
-			return warning(id, "other_name", named(leaf), name)
+			return warning(id, "other_name", subjectNames(leaf), name)
 		}
 	}
-	return good(id, "institution", issuer(leaf), named(leaf), day(leaf.NotAfter))
+	return good(id, "institution", issuerName(leaf), subjectNames(leaf), dateOnly(leaf.NotAfter))
 }
 
-// issuer is who gave out a certificate, as people call him.
-func issuer(c *x509.Certificate) string {
+// issuerName returns a display name for a certificate's issuer.
+func issuerName(c *x509.Certificate) string {
 	for _, name := range append([]string{c.Issuer.CommonName}, c.Issuer.Organization...) {
 		if name != "" {
 			return name
@@ -58,8 +58,8 @@ func issuer(c *x509.Certificate) string {
 	return "?"
 }
 
-// named are the names that a certificate is for.
-func named(c *x509.Certificate) string {
+// subjectNames lists the first few host names and addresses of a certificate.
+func subjectNames(c *x509.Certificate) string {
 	out := append([]string{}, c.DNSNames...)
 	for _, ip := range c.IPAddresses {
 		if a, ok := netip.AddrFromSlice(ip); ok {
@@ -73,15 +73,15 @@ func named(c *x509.Certificate) string {
 	return strings.Join(out, ", ")
 }
 
-// chainOf reads what the server would show, where it does not run.
-func (c Config) chainOf() ([]*x509.Certificate, error) {
+// configuredChain reads from disk the certificate chain that the server would present.
+func (c Config) configuredChain() ([]*x509.Certificate, error) {
 	if c.Cert != "" {
-		return chainIn(c.Cert)
+		return readChain(c.Cert)
 	}
-	return chainIn(filepath.Join(c.Data, "tls", pki.ServerFile))
+	return readChain(filepath.Join(c.Data, "tls", pki.ServerFile))
 }
 
-func chainIn(file string) ([]*x509.Certificate, error) {
+func readChain(file string) ([]*x509.Certificate, error) {
 	data, err := os.ReadFile(file)
 	if err != nil {
 		return nil, err

@@ -17,85 +17,86 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// checks are all, in the order in which they are to be read.
+// checks returns all checks in report order.
 func (c Config) checks() []check {
-	answered := sync.OnceValue(func() answer { return ask(context.Background(), c.Listen) })
+	answered := sync.OnceValue(func() portProbe { return probePort(context.Background(), c.Listen) })
 	const quiet, lost = protocol.CheckUnknown, protocol.CheckBad
 	return []check{
-		{"port", func(context.Context) Finding { return port(answered()) }, lost},
-		{"version", func(context.Context) Finding { return version(c.Program, answered()) }, quiet},
+		{"port", func(context.Context) Finding { return checkPort(answered()) }, lost},
+		{"version", func(context.Context) Finding { return checkVersion(c.Program, answered()) }, quiet},
 		{"network", func(context.Context) Finding {
-			places, _ := pki.Addresses()
-			return network(places, lent)
+			addrs, _ := pki.Addresses()
+			return checkNetwork(addrs, isDHCPAddress)
 		}, quiet},
-		{"firewall", func(context.Context) Finding { return c.firewall() }, quiet},
+		{"firewall", func(context.Context) Finding { return c.checkFirewall() }, quiet},
 		{"multicast", func(ctx context.Context) Finding {
-			return multicast(c.Announce, answered(), func(room string) bool {
-				ctx, cancel := context.WithTimeout(ctx, hearWithin)
+			return checkMulticast(c.Announce, answered(), func(room string) bool {
+				ctx, cancel := context.WithTimeout(ctx, mdnsTimeout)
 				defer cancel()
-				return hears(ctx, room)
+				return discoversRoom(ctx, room)
 			})
 		}, quiet},
-		{"wifi", func(context.Context) Finding { return wifi() }, quiet},
-		{"disk", func(context.Context) Finding { return spaceOf(c.Data) }, lost},
+		{"wifi", func(context.Context) Finding { return checkWiFi() }, quiet},
+		{"disk", func(context.Context) Finding { return checkDiskSpaceOf(c.Data) }, lost},
 		{"writing", func(context.Context) Finding {
-			took, err := write(c.Data)
-			return writing(took, err, c.Inside != nil)
+			took, err := measureWrite(c.Data)
+			return checkWriteLatency(took, err, c.Live != nil)
 		}, lost},
-		{"database", func(ctx context.Context) Finding { return database(c.databaseOf(ctx), c.damaged()) }, lost},
-		{"backup", func(ctx context.Context) Finding { return backups(c.backupsOf(ctx)) }, lost},
-		{"recovery_sheet", func(context.Context) Finding { return recoverySheet(backup.Unconfirmed(c.Data)) }, quiet},
-		{"plain_backups", func(context.Context) Finding { return plainBackups(backup.Unencrypted(c.backupFolders()...)) }, quiet},
-		{"certificate", func(context.Context) Finding { return c.certificate(answered()) }, quiet},
-		{"clock", func(context.Context) Finding {
-			set, known := clockSet()
-			return clock(c.Now(), c.written(), set, known)
+		{"database", func(ctx context.Context) Finding { return checkDatabase(c.readDBState(ctx), c.damagedDocuments()) }, lost},
+		{"backup", func(ctx context.Context) Finding { return checkBackups(c.readBackupState(ctx)) }, lost},
+		{"recovery_sheet", func(context.Context) Finding { return checkRecoverySheet(backup.Unconfirmed(c.Data)) }, quiet},
+		{"plain_backups", func(context.Context) Finding {
+			return checkUnencryptedBackups(backup.Unencrypted(c.backupFolders()...))
 		}, quiet},
-		{"office", func(context.Context) Finding { return files(c.office()) }, quiet},
+		{"certificate", func(context.Context) Finding { return c.checkCertificate(answered()) }, quiet},
+		{"clock", func(context.Context) Finding {
+			set, known := isClockSynced()
+			return checkClock(c.Now(), c.lastDBWrite(), set, known)
+		}, quiet},
+		{"office", func(context.Context) Finding { return checkConverters(c.converters()) }, quiet},
 	}
 }
 
-// hearWithin is how long a room's announcement may take to be heard: the question is
-// asked twice meanwhile.
-const hearWithin = 3 * time.Second
+// mdnsTimeout is how long to wait for the room's mDNS announcement. It covers two queries.
+const mdnsTimeout = 3 * time.Second
 
-func (c Config) firewall() Finding {
+func (c Config) checkFirewall() Finding {
 	_, port, _ := net.SplitHostPort(c.Listen)
-	return firewall(c.Inside != nil && c.Inside.Reached(), firewallTool(os.DirFS("/")), port)
+	return checkFirewall(c.Live != nil && c.Live.Reached(), firewallTool(os.DirFS("/")), port)
 }
 
-func (c Config) damaged() int {
-	if c.Inside == nil {
+func (c Config) damagedDocuments() int {
+	if c.Live == nil {
 		return 0
 	}
-	return c.Inside.Damaged()
+	return c.Live.DamagedDocuments()
 }
 
-func (c Config) certificate(a answer) Finding {
-	// The institution's beside the room's own is what somebody has to see to.
-	if chain, by := c.beside(); len(chain) > 0 {
-		f := certificate(chain, false, nil, nil, c.Now())
-		f.by = by
+func (c Config) checkCertificate(a portProbe) Finding {
+	// Report the institution's certificate if there is one, because only it may need attention.
+	if chain, by := c.institutionChain(); len(chain) > 0 {
+		f := checkCertificate(chain, false, nil, nil, c.Now())
+		f.variant = by
 		return f
 	}
-	if n := len(a.chain); n > 0 && a.ours() {
-		return certificate(a.chain, pin.IsRoomCA(a.chain[n-1]), nil, c.Names, c.Now())
+	if n := len(a.chain); n > 0 && a.isRoomServer() {
+		return checkCertificate(a.chain, pin.IsRoomCA(a.chain[n-1]), nil, c.Names, c.Now())
 	}
-	chain, err := c.chainOf()
-	return certificate(chain, c.Cert == "", err, c.Names, c.Now())
+	chain, err := c.configuredChain()
+	return checkCertificate(chain, c.Cert == "", err, c.Names, c.Now())
 }
 
-// beside is the institution's certificate that stands beside the room's own, and how it
-// came. What the running server shows counts: a file may be left from before.
-func (c Config) beside() (chain []*x509.Certificate, by string) {
+// institutionChain returns the institution's certificate that is served in addition to the room's own, and its source
+// ("uploaded" or "renewed"). The running server takes precedence over the file, which may be stale.
+func (c Config) institutionChain() (chain []*x509.Certificate, by string) {
 	if c.Cert != "" {
 		return nil, ""
 	}
-	if c.Inside == nil || c.Inside.Institution == nil {
-		chain, _ = chainIn(filepath.Join(c.Data, "tls", pki.InstitutionFile)) // a damaged one is not shown
+	if c.Live == nil || c.Live.Institution == nil {
+		chain, _ = readChain(filepath.Join(c.Data, "tls", pki.InstitutionFile)) // a corrupt file is not served either
 		return chain, "uploaded"
 	}
-	one, renews := c.Inside.Institution()
+	one, renews := c.Live.Institution()
 	switch {
 	case one == nil:
 		return nil, ""
@@ -107,8 +108,8 @@ func (c Config) beside() (chain []*x509.Certificate, by string) {
 	return []*x509.Certificate{one}, by
 }
 
-// written is when the room's database was, as its file says.
-func (c Config) written() time.Time {
+// lastDBWrite returns the modification time of the SQLite file, or the zero time.
+func (c Config) lastDBWrite() time.Time {
 	info, err := os.Stat(filepath.Join(c.Data, sqlite.FileName))
 	if err != nil {
 		return time.Time{}
@@ -116,9 +117,9 @@ func (c Config) written() time.Time {
 	return info.ModTime()
 }
 
-func (c Config) office() office.Capabilities {
-	if c.Inside == nil {
+func (c Config) converters() office.Capabilities {
+	if c.Live == nil {
 		return office.DetectCapabilities()
 	}
-	return c.Inside.Office()
+	return c.Live.Office()
 }

@@ -2,21 +2,20 @@ package doctor
 
 import "time"
 
-// made is before this program was: a clock that says less is wrong.
-var made = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
+// earliestValidTime predates this program, so a clock that is earlier is wrong.
+var earliestValidTime = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 
-// ahead is how much later than now something may have been written.
-const ahead = 5 * time.Minute
+// maxClockSkew is how far in the future the database's modification time may be.
+const maxClockSkew = 5 * time.Minute
 
-// clock says whether the time can be believed that stands on minutes and results.
-// written is when the room's database was, the zero time where that is not known; set
-// says whether a time server sets the clock, as far as the system tells.
-func clock(now, written time.Time, set, known bool) Finding {
+// checkClock checks the system time, which appears in minutes and vote results. written is the last database write, or
+// zero if unknown. set reports whether the clock is synchronised, and known whether the OS reports that.
+func checkClock(now, written time.Time, set, known bool) Finding {
 	const id = "clock"
 	switch {
-	case now.Before(made):
+	case now.Before(earliestValidTime):
 		return bad(id, "wrong", now)
-	case written.After(now.Add(ahead)):
+	case written.After(now.Add(maxClockSkew)):
 		return bad(id, "back", now, written)
 	case !known:
 		return unknown(id, "unknown", now)

@@ -14,45 +14,45 @@ import (
 	"phonghop/server/internal/sqlite"
 )
 
-// space says whether the data folder's disk has room for what is to come. Uploads
-// are refused before it is full (see blob.Spare).
-func space(free, total uint64, known, spare bool) Finding {
+// checkDiskSpace checks the free space on the data disk. Uploads are refused before it is full (see
+// blob.HasFreeSpace).
+func checkDiskSpace(free, total uint64, known, spare bool) Finding {
 	const id = "disk"
 	switch {
 	case !known:
 		return unknown(id, "unknown")
 	case !spare:
-		return bad(id, "full", size(free))
-	case free < min(low, total/10):
-		return warning(id, "low", size(free))
+		return bad(id, "full", byteSize(free))
+	case free < min(lowSpaceBytes, total/10):
+		return warning(id, "low", byteSize(free))
 	}
-	return good(id, "roomy", size(free))
+	return good(id, "roomy", byteSize(free))
 }
 
-// low is what some meetings with their documents and backups may take.
-const low = 4 << 30
+// lowSpaceBytes is roughly the space for a few meetings with their documents and backups.
+const lowSpaceBytes = 4 << 30
 
-func spaceOf(folder string) Finding {
-	free, total, known := blob.Space(folder)
-	return space(free, total, known, blob.Spare(folder))
+func checkDiskSpaceOf(folder string) Finding {
+	free, total, known := blob.DiskSpace(folder)
+	return checkDiskSpace(free, total, known, blob.HasFreeSpace(folder))
 }
 
-// How long a disk may take for what is to last: every tap of a meeting waits for it.
+// Settings of the write latency check. Every action in a meeting waits for a disk sync.
 const (
-	slowWrite = 100 * time.Millisecond
-	tries     = 3
+	slowWrite    = 100 * time.Millisecond
+	writeSamples = 3
 )
 
-// writing says whether what is written lasts, and how soon. inside says that this is
-// the server, which must be able to write.
-func writing(took time.Duration, err error, inside bool) Finding {
+// checkWriteLatency evaluates the result of measureWrite. inside means that it ran in the server, which must have
+// write access.
+func checkWriteLatency(took time.Duration, err error, inside bool) Finding {
 	const id = "writing"
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && !inside:
 		return unknown(id, "missing")
 	case errors.Is(err, fs.ErrPermission) && !inside:
 		return unknown(id, "denied")
-	case blob.Full(err):
+	case blob.IsDiskFull(err):
 		return bad(id, "full")
 	case err != nil:
 		return bad(id, "fails", err)
@@ -62,15 +62,15 @@ func writing(took time.Duration, err error, inside bool) Finding {
 	return good(id, "fast", max(1, took.Milliseconds()))
 }
 
-// write writes a little to a folder, as a meeting does, and takes it away again.
-func write(folder string) (took time.Duration, err error) {
+// measureWrite returns the median time of a small synced write to a temporary file in folder.
+func measureWrite(folder string) (took time.Duration, err error) {
 	f, err := os.CreateTemp(folder, ".phonghop-doctor-")
 	if err != nil {
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, f.Close(), os.Remove(f.Name())) }()
-	all := make([]time.Duration, 0, tries)
-	for range tries {
+	all := make([]time.Duration, 0, writeSamples)
+	for range writeSamples {
 		began := time.Now()
 		if _, err := f.WriteAt(make([]byte, 4<<10), 0); err != nil {
 			return 0, err
@@ -81,79 +81,79 @@ func write(folder string) (took time.Duration, err error) {
 		all = append(all, time.Since(began))
 	}
 	slices.Sort(all)
-	return all[tries/2], nil
+	return all[writeSamples/2], nil
 }
 
-// database says how the room's database was when it was last seen. What is wrong with
-// documents is for the running server to know.
-func database(found found, damaged int) Finding {
+// checkDatabase evaluates the state of the room's database. damaged is the number of corrupt documents, which only the
+// running server knows.
+func checkDatabase(found dbState, damaged int) Finding {
 	const id = "database"
 	switch {
-	case found.apart && !found.asked:
+	case found.postgres && !found.pinged:
 		return unknown(id, "apart")
-	case found.apart && found.err != nil:
+	case found.postgres && found.err != nil:
 		return bad(id, "away")
 	case errors.Is(found.err, fs.ErrPermission):
 		return unknown(id, "denied")
 	case found.err != nil:
 		return bad(id, "fails", found.err)
-	case found.doubted:
+	case found.corrupt:
 		return bad(id, "damaged")
-	case found.lost:
+	case found.missing:
 		return bad(id, "lost")
-	case found.size == 0 && !found.apart:
+	case found.size == 0 && !found.postgres:
 		return unknown(id, "none")
 	case damaged > 0:
 		return bad(id, "documents", damaged)
-	case found.apart:
+	case found.postgres:
 		return good(id, "served")
 	}
 	return good(id, "sound")
 }
 
-// found is what is seen of a database from outside.
-type found struct {
+// dbState is what can be found out about the database without opening it.
+type dbState struct {
 	size    uint64
-	lost    bool // there are documents, and no database
-	doubted bool
+	missing bool // documents exist, but the database file does not
+	corrupt bool
 	err     error
 
-	apart bool // it is a server's (PostgreSQL)
-	asked bool // which has answered, if there is no error
+	postgres bool
+	pinged   bool // PostgreSQL was queried; err holds the result
 }
 
-// databaseOf looks at the file, or has the running server ask PostgreSQL.
-func (c Config) databaseOf(ctx context.Context) (f found) {
-	if !c.apart() {
-		return lookAt(c.Data)
+// readDBState inspects the SQLite file, or has the running server ping PostgreSQL.
+func (c Config) readDBState(ctx context.Context) (f dbState) {
+	if !c.usesPostgres() {
+		return inspectSQLite(c.Data)
 	}
-	f.apart = true
-	if c.Inside != nil {
-		ctx, cancel := context.WithTimeout(ctx, answerWithin)
+	f.postgres = true
+	if c.Live != nil {
+		ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 		defer cancel()
-		f.asked, f.err = true, c.Inside.Ask(ctx)
+		f.pinged, f.err = true, c.Live.PingDB(ctx)
 	}
 	return f
 }
 
-// apart says whether the room's database is no file of the data folder.
-func (c Config) apart() bool {
-	id, err := postgres.RoomOf(c.Data)
+// usesPostgres reports whether the room's database is in PostgreSQL.
+func (c Config) usesPostgres() bool {
+	id, err := postgres.ReadMarker(c.Data)
 	return err == nil && id != ""
 }
 
-func lookAt(folder string) (f found) {
+func inspectSQLite(folder string) (f dbState) {
 	info, err := os.Stat(filepath.Join(folder, sqlite.FileName))
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		left, err := os.ReadDir(filepath.Join(folder, "documents"))
-		f.lost = err == nil && len(left) > 0
+		f.missing = err == nil && len(left) > 0
 		return f
 	case err != nil:
 		f.err = err
 		return f
 	}
 	f.size = uint64(info.Size())
-	f.doubted, f.err = sqlite.Doubted(folder)
+	f.corrupt, f.err = sqlite.NeedsFullCheck(folder)
 	return f
 }

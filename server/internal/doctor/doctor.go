@@ -1,5 +1,5 @@
-// Package doctor looks whether a room's server and its machine are well, and
-// says what is the matter and what to do, in Vietnamese and English.
+// Package doctor runs health checks on a room's server and its host, and reports problems with suggested fixes in
+// Vietnamese or English.
 package doctor
 
 import (
@@ -14,96 +14,96 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Finding is what one check found.
+// Finding is the result of one check.
 type Finding struct {
-	ID    string // of the check
-	State string // protocol.CheckGood and so on
-	words string // below the id, the key of what is said of it
-	with  []any  // the values in that
-	by    string // a program, or a way, for which there is something else to do
+	ID      string // ID of the check
+	State   string // protocol.CheckGood and so on
+	key     string // message key within the check's ID
+	args    []any  // values for the message's placeholders
+	variant string // selects a variant of the message, such as "ufw"
 }
 
-// Config says what is looked at, and what is known already.
+// Config describes the server to check.
 type Config struct {
-	Data     string   // the data folder; "": nobody knows
-	Backups  string   // where the daily backups are; "": none are made
+	Data     string   // the data directory; "" if unknown
+	Backups  string   // the backup directory; "" if backups are off
 	Listen   string   // the server's address, host:port or :port
-	Names    []string // by which devices reach the server, as the operator said
-	Cert     string   // the institution's certificate, a PEM file; "": the room's own
-	Announce bool     // by mDNS
-	Program  string   // this one, with its version
+	Names    []string // configured host names of the server
+	Cert     string   // the institution's certificate (PEM file); "" for the room's own
+	Announce bool     // whether mDNS is on
+	Program  string   // name and version of this program
 
-	// What only the running server knows; nil where another program looks.
-	Inside *Inside
+	// Live is set inside the running server, and nil in a separate process.
+	Live *LiveState
 
 	Now func() time.Time
 }
 
-// Inside is what the running server knows of itself.
-type Inside struct {
-	Backup  func() (last time.Time, problem backup.Problem) // nil: none are made
-	Office  func() office.Capabilities
-	Ask     func(context.Context) error // the database something
-	Damaged func() int                  // documents
-	// Institution is the certificate beside the room's own, nil where there is none, and
-	// whether it is renewed by itself; nil: nobody knows.
+// LiveState provides the state that only the running server knows.
+type LiveState struct {
+	Backup           func() (last time.Time, problem backup.Problem) // nil if backups are off
+	Office           func() office.Capabilities
+	PingDB           func(context.Context) error
+	DamagedDocuments func() int
+	// Institution returns the institution's certificate, or nil if there is none, and whether it is renewed
+	// automatically. The function is nil if this is unknown.
 	Institution func() (cert *x509.Certificate, renews bool)
-	Reached     func() bool // by other machines, since it started
+	Reached     func() bool // whether another machine has connected since startup
 }
 
-// Bounds of an examination.
+// Time limits for running the checks.
 const (
-	fresh  = 15 * time.Second // for so long it is not made again
-	within = 6 * time.Second  // what has not ended then is told as it is
+	cacheTTL   = 15 * time.Second // how long a result is reused
+	runTimeout = 6 * time.Second  // checks that take longer are reported as stuck
 )
 
-// Doctor examines one server. Its methods may be called from any goroutine.
+// Doctor runs the checks for one server. It is safe for concurrent use.
 type Doctor struct {
 	checks func() []check
 	now    func() time.Time
 
-	mu      sync.Mutex
-	last    Examination
-	running chan struct{}   // closed when the examination under way ends
-	stuck   map[string]bool // checks of an earlier one that have not ended yet
+	mu       sync.Mutex
+	last     Result
+	running  chan struct{}   // closed when the current run ends
+	inFlight map[string]bool // checks that have not returned yet, by ID
 }
 
-// Examination is what all checks found.
-type Examination struct {
+// Result holds the findings of one run of all checks.
+type Result struct {
 	At       time.Time
-	Findings []Finding // in the order in which they are to be read
+	Findings []Finding // in report order
 }
 
-// check is one look. It may take for ever, where a disk does not answer.
+// check is one health check. It may block forever on a hung disk.
 type check struct {
-	id   string
-	look func(ctx context.Context) Finding
-	late string // the state where it has not ended in time
+	id           string
+	run          func(ctx context.Context) Finding
+	timeoutState string // the state to report on timeout
 }
 
-// stuck are the words of a check that has not ended.
-const stuck = "stuck"
+// keyStuck is the message key for a check that did not finish.
+const keyStuck = "stuck"
 
-// safely looks, and keeps a mistake in the check from the meetings.
-func (c check) safely(ctx context.Context) (f Finding) {
+// runSafely runs the check and recovers from a panic, so that a bug in it cannot crash the server.
+func (c check) runSafely(ctx context.Context) (f Finding) {
 	defer func() {
 		if recover() != nil {
-			f = unknown(c.id, stuck)
+			f = unknown(c.id, keyStuck)
 		}
 	}()
-	return c.look(ctx)
+	return c.run(ctx)
 }
 
-// New makes a Doctor, which does nothing yet.
+// New returns a Doctor. It runs no checks yet.
 func New(c Config) *Doctor {
-	return &Doctor{checks: c.checks, now: c.Now, stuck: map[string]bool{}}
+	return &Doctor{checks: c.checks, now: c.Now, inFlight: map[string]bool{}}
 }
 
-// Examine looks at everything, or gives what was found some seconds ago. It takes
-// a few seconds at the most; one examination serves all who ask meanwhile.
-func (d *Doctor) Examine(ctx context.Context) (Examination, error) {
+// RunChecks runs all checks, or returns a result that is less than cacheTTL old. It takes at most runTimeout.
+// Concurrent callers share one run.
+func (d *Doctor) RunChecks(ctx context.Context) (Result, error) {
 	d.mu.Lock()
-	if since := d.now().Sub(d.last.At); d.running == nil && since >= 0 && since < fresh {
+	if since := d.now().Sub(d.last.At); d.running == nil && since >= 0 && since < cacheTTL {
 		defer d.mu.Unlock()
 		return d.last, nil
 	}
@@ -116,7 +116,7 @@ func (d *Doctor) Examine(ctx context.Context) (Examination, error) {
 	select {
 	case <-running:
 	case <-ctx.Done():
-		return Examination{}, ctx.Err()
+		return Result{}, ctx.Err()
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -124,19 +124,19 @@ func (d *Doctor) Examine(ctx context.Context) (Examination, error) {
 }
 
 func (d *Doctor) run(ctx context.Context, ended chan struct{}) {
-	ctx, cancel := context.WithTimeout(ctx, within)
+	ctx, cancel := context.WithTimeout(ctx, runTimeout)
 	defer cancel()
 	all := d.checks()
 	found := make(chan Finding, len(all))
 	results, under := map[string]Finding{}, 0
 	for _, c := range all {
-		results[c.id] = Finding{ID: c.id, State: c.late, words: stuck}
+		results[c.id] = Finding{ID: c.id, State: c.timeoutState, key: keyStuck}
 		if !d.begin(c.id) {
 			continue
 		}
 		under++
 		go func() {
-			f := c.safely(ctx)
+			f := c.runSafely(ctx)
 			f.ID = c.id // also if there is nothing to report
 			d.end(c.id)
 			found <- f
@@ -149,7 +149,7 @@ func (d *Doctor) run(ctx context.Context, ended chan struct{}) {
 		case <-ctx.Done():
 		}
 	}
-	out := Examination{At: d.now()}
+	out := Result{At: d.now()}
 	for _, c := range all {
 		if f := results[c.id]; f.State != "" {
 			out.Findings = append(out.Findings, f)
@@ -161,40 +161,40 @@ func (d *Doctor) run(ctx context.Context, ended chan struct{}) {
 	close(ended)
 }
 
-// begin says whether a check may be started: one that hangs is not started anew.
+// begin marks a check as running. It returns false if an earlier run of it is still hanging.
 func (d *Doctor) begin(id string) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.stuck[id] {
+	if d.inFlight[id] {
 		return false
 	}
-	d.stuck[id] = true
+	d.inFlight[id] = true
 	return true
 }
 
 func (d *Doctor) end(id string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	delete(d.stuck, id)
+	delete(d.inFlight, id)
 }
 
-// Bad says whether something is, and not only to be seen to.
-func Bad(r protocol.HealthReport) bool {
+// HasFailures reports whether any check has failed. Warnings do not count.
+func HasFailures(r protocol.HealthReport) bool {
 	return slices.ContainsFunc(r.Checks, func(c protocol.HealthCheck) bool { return c.State == protocol.CheckBad })
 }
 
-func good(id, words string, with ...any) Finding {
-	return Finding{ID: id, State: protocol.CheckGood, words: words, with: with}
+func good(id, key string, args ...any) Finding {
+	return Finding{ID: id, State: protocol.CheckGood, key: key, args: args}
 }
 
-func warning(id, words string, with ...any) Finding {
-	return Finding{ID: id, State: protocol.CheckWarning, words: words, with: with}
+func warning(id, key string, args ...any) Finding {
+	return Finding{ID: id, State: protocol.CheckWarning, key: key, args: args}
 }
 
-func bad(id, words string, with ...any) Finding {
-	return Finding{ID: id, State: protocol.CheckBad, words: words, with: with}
+func bad(id, key string, args ...any) Finding {
+	return Finding{ID: id, State: protocol.CheckBad, key: key, args: args}
 }
 
-func unknown(id, words string, with ...any) Finding {
-	return Finding{ID: id, State: protocol.CheckUnknown, words: words, with: with}
+func unknown(id, key string, args ...any) Finding {
+	return Finding{ID: id, State: protocol.CheckUnknown, key: key, args: args}
 }

@@ -20,9 +20,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// examined is a machine whose disk answers when it is told to.
-func examined(looks *int, disk chan struct{}) *Doctor {
-	return &Doctor{now: time.Now, stuck: map[string]bool{}, checks: func() []check {
+// newTestDoctor returns a Doctor whose disk check blocks on the disk channel.
+func newTestDoctor(looks *int, disk chan struct{}) *Doctor {
+	return &Doctor{now: time.Now, inFlight: map[string]bool{}, checks: func() []check {
 		return []check{
 			{"version", func(context.Context) Finding { *looks++; return good("version", "same", "1") }, protocol.CheckUnknown},
 			{"writing", func(context.Context) Finding { <-disk; return good("writing", "fast", 1) }, protocol.CheckBad},
@@ -30,44 +30,43 @@ func examined(looks *int, disk chan struct{}) *Doctor {
 	}}
 }
 
-// A disk that does not answer holds nobody up, is called what it is, and is not asked
-// again until it has answered.
-func TestADiskThatHangs(t *testing.T) {
+// A hung check does not block callers, is reported as stuck, and is not restarted until it returns.
+func TestHungCheckTimesOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		looks, disk := 0, make(chan struct{})
-		d := examined(&looks, disk)
-		for i, wait := range []time.Duration{within, 0} {
+		d := newTestDoctor(&looks, disk)
+		for i, wait := range []time.Duration{runTimeout, 0} {
 			began := time.Now()
-			found, err := d.Examine(t.Context())
+			found, err := d.RunChecks(t.Context())
 			if err != nil || time.Since(began) != wait || looks != i+1 {
 				t.Errorf("look %d took %s, %v", looks, time.Since(began), err)
 			}
 			if f := found.Findings; len(f) != 2 || f[0].State != isGood || f[1].State != isBad || f[1].ID != "writing" {
 				t.Errorf("%+v", f)
 			}
-			time.Sleep(fresh)
+			time.Sleep(cacheTTL)
 		}
 		close(disk)
 		synctest.Wait()
-		if found, err := d.Examine(t.Context()); err != nil || found.Findings[1].State != isGood {
+		if found, err := d.RunChecks(t.Context()); err != nil || found.Findings[1].State != isGood {
 			t.Errorf("when it answers again: %+v, %v", found, err)
 		}
 	})
 }
 
-// However many ask, there is one look in some seconds; who has no time goes.
-func TestOneLookForAll(t *testing.T) {
+// Callers share one cached run, and a cancelled caller returns at once.
+func TestConcurrentCallersShareOneRun(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		looks, disk := 0, make(chan struct{})
-		d := examined(&looks, disk)
+		d := newTestDoctor(&looks, disk)
 		hasty, cancel := context.WithCancel(t.Context())
 		cancel()
-		if _, err := d.Examine(hasty); err == nil {
+		if _, err := d.RunChecks(hasty); err == nil {
 			t.Error("who had gone got an answer")
 		}
 		for range 5 {
 			go func() {
-				if found, err := d.Examine(t.Context()); err != nil || found.Findings[1].State != isGood {
+				if found, err := d.RunChecks(t.Context()); err != nil || found.Findings[1].State != isGood {
 					t.Errorf("%+v, %v", found, err)
 				}
 			}()
@@ -75,39 +74,38 @@ func TestOneLookForAll(t *testing.T) {
 		synctest.Wait()
 		close(disk)
 		synctest.Wait()
-		if _, err := d.Examine(t.Context()); err != nil || looks != 1 {
+		if _, err := d.RunChecks(t.Context()); err != nil || looks != 1 {
 			t.Errorf("%d looks, %v", looks, err)
 		}
 	})
 }
 
-func TestWhoIsAtThePort(t *testing.T) {
+func TestProbePort(t *testing.T) {
 	room := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		_ = json.NewEncoder(w).Encode(protocol.Health{Room: "room-4tq", Name: "Phòng họp số 1"})
 	}))
 	defer room.Close()
-	a := ask(t.Context(), room.Listener.Addr().String())
-	if !a.ours() || a.server.Name != "Phòng họp số 1" || len(a.chain) != 1 {
+	a := probePort(t.Context(), room.Listener.Addr().String())
+	if !a.isRoomServer() || a.server.Name != "Phòng họp số 1" || len(a.chain) != 1 {
 		t.Errorf("a room's server: %+v", a)
 	}
 	other := httptest.NewTLSServer(http.NotFoundHandler())
 	defer other.Close()
-	if a := ask(t.Context(), other.Listener.Addr().String()); a.ours() || a.waits || a.free {
+	if a := probePort(t.Context(), other.Listener.Addr().String()); a.isRoomServer() || a.awaitingSetup || a.free {
 		t.Errorf("another server: %+v", a)
 	}
 	first := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	defer first.Close()
-	if a := ask(t.Context(), first.Listener.Addr().String()); !a.waits {
+	if a := probePort(t.Context(), first.Listener.Addr().String()); !a.awaitingSetup {
 		t.Errorf("one that waits for its room's name: %+v", a)
 	}
-	if at, err := here("[::]:8443"); err != nil || at != "127.0.0.1:8443" {
+	if at, err := localAddr("[::]:8443"); err != nil || at != "127.0.0.1:8443" {
 		t.Errorf("a server on all addresses is at %s, %v", at, err)
 	}
 }
 
-// What the running server says of itself counts, but for what can only be seen from
-// outside.
-func TestAVisit(t *testing.T) {
+// The server's own results are used, except for checks that need an outside view.
+func TestDiagnosePrefersServerResults(t *testing.T) {
 	room := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/healthz" {
 			_ = json.NewEncoder(w).Encode(protocol.Health{Room: "room-4tq", Name: "Phòng họp số 1", Program: "phonghop-server 1.0"})
@@ -119,7 +117,7 @@ func TestAVisit(t *testing.T) {
 	}))
 	defer room.Close()
 	dir := t.TempDir()
-	got, err := Visit(t.Context(), Config{Data: dir, Listen: room.Listener.Addr().String(), Program: "phonghop-server 1.0", Now: time.Now}, English)
+	got, err := Diagnose(t.Context(), Config{Data: dir, Listen: room.Listener.Addr().String(), Program: "phonghop-server 1.0", Now: time.Now}, English)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -131,7 +129,7 @@ func TestAVisit(t *testing.T) {
 	if len(all) != len(got.Checks) || len(all) != len(Config{}.checks())-silent {
 		t.Errorf("%d checks, %d different ones", len(got.Checks), len(all))
 	}
-	if all["port"].State != isGood || all["backup"].Summary != "lang=en" || all["database"].Summary == "?" || !Bad(got) {
+	if all["port"].State != isGood || all["backup"].Summary != "lang=en" || all["database"].Summary == "?" || !HasFailures(got) {
 		t.Errorf("%+v", got)
 	}
 	if left, err := os.ReadDir(dir); err != nil || len(left) > 0 {
@@ -141,7 +139,7 @@ func TestAVisit(t *testing.T) {
 
 func TestDataFolder(t *testing.T) {
 	dir := t.TempDir()
-	if f := lookAt(dir); f != (found{}) {
+	if f := inspectSQLite(dir); f != (dbState{}) {
 		t.Errorf("an empty folder: %+v", f)
 	}
 	db, err := sqlite.Open(t.Context(), dir)
@@ -151,7 +149,7 @@ func TestDataFolder(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if f := lookAt(dir); f.size == 0 || f.doubted || f.lost || f.err != nil {
+	if f := inspectSQLite(dir); f.size == 0 || f.corrupt || f.missing || f.err != nil {
 		t.Errorf("a room: %+v", f)
 	}
 	if err := os.MkdirAll(filepath.Join(dir, "documents", "ab"), 0o700); err != nil {
@@ -161,29 +159,29 @@ func TestDataFolder(t *testing.T) {
 		t.Fatal(err)
 	}
 	c := Config{Data: dir}
-	if f := c.databaseOf(t.Context()); !f.lost {
+	if f := c.readDBState(t.Context()); !f.missing {
 		t.Errorf("documents without a room: %+v", f)
 	}
-	if err := postgres.Mark(dir, "room-4tq"); err != nil {
+	if err := postgres.WriteMarker(dir, "room-4tq"); err != nil {
 		t.Fatal(err)
 	}
-	if f := c.databaseOf(t.Context()); f.lost || !f.apart || f.asked {
+	if f := c.readDBState(t.Context()); f.missing || !f.postgres || f.pinged {
 		t.Errorf("a room in PostgreSQL: %+v", f)
 	}
-	c.Inside = &Inside{Ask: func(context.Context) error { return postgres.ErrAway }}
-	if f := c.databaseOf(t.Context()); !f.asked || !errors.Is(f.err, postgres.ErrAway) {
+	c.Live = &LiveState{PingDB: func(context.Context) error { return postgres.ErrAway }}
+	if f := c.readDBState(t.Context()); !f.pinged || !errors.Is(f.err, postgres.ErrAway) {
 		t.Errorf("one that is away: %+v", f)
 	}
-	if k := c.backupsOf(t.Context()); !k.postgres {
+	if k := c.readBackupState(t.Context()); !k.postgres {
 		t.Errorf("its backups: %+v", k)
 	}
 }
 
-// Looking for backups makes no folder: it would not be the service's.
-func TestBackupsAreOnlyLookedAt(t *testing.T) {
+// A folder created by the check would have the wrong owner.
+func TestBackupCheckCreatesNoFolder(t *testing.T) {
 	dir := t.TempDir()
 	c := Config{Data: dir, Backups: filepath.Join(dir, "backups"), Now: func() time.Time { return today }}
-	if k := c.backupsOf(t.Context()); !k.last.IsZero() || k.problem != backup.OK || k.denied {
+	if k := c.readBackupState(t.Context()); !k.last.IsZero() || k.problem != backup.OK || k.denied {
 		t.Errorf("%+v", k)
 	}
 	if left, _ := os.ReadDir(dir); len(left) > 0 {
@@ -197,7 +195,7 @@ func TestBackupsAreOnlyLookedAt(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if k := c.backupsOf(t.Context()); !k.last.IsZero() || k.apart {
+	if k := c.readBackupState(t.Context()); !k.last.IsZero() || k.separateDisk {
 		t.Errorf("a file name counts as a backup: %+v", k)
 	}
 }
@@ -223,10 +221,10 @@ func TestTable(t *testing.T) {
            > Use sudo.
   Good     Version 1.0.
 `
-	if got := English.Table(r, 40); got != want {
+	if got := English.FormatTable(r, 40); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
-	for line := range strings.Lines(Vietnamese.Table(r, 40)) {
+	for line := range strings.Lines(Vietnamese.FormatTable(r, 40)) {
 		if len([]rune(strings.TrimSuffix(line, "\n"))) > 45 {
 			t.Errorf("too long: %s", line)
 		}
@@ -235,7 +233,7 @@ func TestTable(t *testing.T) {
 
 func TestLanguages(t *testing.T) {
 	for system, want := range map[string]string{"en_US.UTF-8": "en", "en-GB": "en", "vi_VN.UTF-8": "vi", "C.UTF-8": "vi", "": "vi"} {
-		if got := Speaks(system).name; got != want {
+		if got := LanguageFor(system).name; got != want {
 			t.Errorf("%q: %s", system, got)
 		}
 	}
@@ -248,7 +246,7 @@ func TestCheckWithNothingToReportIsLeftOut(t *testing.T) {
 		return slices.DeleteFunc(all, func(c check) bool { return c.id != "recovery_sheet" && c.id != "plain_backups" })
 	}
 	synctest.Test(t, func(t *testing.T) {
-		if found, err := d.Examine(t.Context()); err != nil || len(found.Findings) != 0 {
+		if found, err := d.RunChecks(t.Context()); err != nil || len(found.Findings) != 0 {
 			t.Errorf("a room without these problems: %+v, %v", found.Findings, err)
 		}
 	})

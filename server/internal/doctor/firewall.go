@@ -5,15 +5,15 @@ import (
 	"strings"
 )
 
-// firewall reports whether another machine has connected since the server started.
-// It does not read the firewall's rules. Until a connection proves the port open, the
-// finding gives the command that opens it with tool (see firewallTool).
-func firewall(reached bool, tool, port string) Finding {
+// checkFirewall reports whether another machine has connected since the server started. It does not read the
+// firewall's rules. Until a connection proves the port open, the finding gives the command that opens it with tool
+// (see firewallTool).
+func checkFirewall(reached bool, tool, port string) Finding {
 	if reached {
 		return good("firewall", "reached", port)
 	}
 	f := unknown("firewall", "untested", port)
-	f.by = tool
+	f.variant = tool
 	return f
 }
 

@@ -4,8 +4,8 @@ package doctor
 
 import "os"
 
-// speaks is how the system names the language of whoever sits before it.
-func speaks() string {
+// systemLocale returns the user's locale from the environment.
+func systemLocale() string {
 	for _, name := range []string{"LC_ALL", "LC_MESSAGES", "LANG"} {
 		if value := os.Getenv(name); value != "" {
 			return value

@@ -8,13 +8,13 @@ import (
 	"phonghop/shared/discovery"
 )
 
-// network says whether devices have an address to come to. lent says of an address
-// whether it is lent for a time only, by a router; nil: nobody knows.
-func network(places []pki.LocalAddr, lent func(netip.Addr) bool) Finding {
+// checkNetwork checks that the host has an address that devices can reach. lent, which may be nil, reports whether an
+// address is a DHCP lease.
+func checkNetwork(addrs []pki.LocalAddr, lent func(netip.Addr) bool) Finding {
 	const id = "network"
 	var out []string
 	given := false
-	for _, p := range places {
+	for _, p := range addrs {
 		if p.Virtual {
 			continue
 		}
@@ -26,18 +26,17 @@ func network(places []pki.LocalAddr, lent func(netip.Addr) bool) Finding {
 		return bad(id, "none")
 	case !given:
 		return bad(id, "own", out[0])
-	case lent != nil && lent(places[0].Addr):
+	case lent != nil && lent(addrs[0].Addr):
 		return good(id, "lent", out[0])
 	}
 	return good(id, "fixed", out[0])
 }
 
-// wifi says that nobody knows: an access point that keeps its devices apart does
-// not show to a machine on a cable.
-func wifi() Finding { return unknown("wifi", "unknown") }
+// checkWiFi always reports "unknown", because Wi-Fi client isolation cannot be detected from a wired host.
+func checkWiFi() Finding { return unknown("wifi", "unknown") }
 
-// hears says whether this machine hears how a room is announced.
-func hears(ctx context.Context, room string) bool {
+// discoversRoom reports whether this host receives the room's mDNS announcement before ctx is done.
+func discoversRoom(ctx context.Context, room string) bool {
 	b := discovery.Browse(ctx, discovery.Options{Probe: func(context.Context, discovery.Room, netip.AddrPort) error { return nil }})
 	defer b.Stop()
 	for {
@@ -54,12 +53,12 @@ func hears(ctx context.Context, room string) bool {
 	}
 }
 
-func multicast(announce bool, a answer, hears func(room string) bool) Finding {
+func checkMulticast(announce bool, a portProbe, hears func(room string) bool) Finding {
 	const id = "multicast"
 	switch {
 	case !announce:
 		return good(id, "off")
-	case !a.ours():
+	case !a.isRoomServer():
 		return unknown(id, "stopped")
 	case hears(a.server.Room):
 		return good(id, "heard")

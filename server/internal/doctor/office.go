@@ -2,8 +2,8 @@ package doctor
 
 import "phonghop/server/internal/office"
 
-// files says whether files other than PDF can be read, and behind bars.
-func files(m office.Capabilities) Finding {
+// checkConverters checks that the converters for non-PDF files are installed and sandboxed.
+func checkConverters(m office.Capabilities) Finding {
 	const id = "office"
 	var lacks []string
 	for _, part := range []struct {

@@ -15,25 +15,25 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// answer is what is found at the server's port on this machine.
-type answer struct {
-	at     string // host:port
+// portProbe describes what listens on the server's port on this host.
+type portProbe struct {
+	addr   string // host:port
 	server protocol.Health
-	chain  []*x509.Certificate // that it shows
+	chain  []*x509.Certificate // the certificates it presented
 
-	waits  bool // a server for which no room was named yet
-	free   bool // nobody listens
-	denied bool // nobody listens, and this user may not
+	awaitingSetup bool // a server that is waiting for first-time setup
+	free          bool // nothing listens
+	denied        bool // nothing listens, and this user may not bind the port
 }
 
-// ours says whether a room's server has answered.
-func (a answer) ours() bool { return a.server.Room != "" }
+// isRoomServer reports whether a phonghop server answered.
+func (a portProbe) isRoomServer() bool { return a.server.Room != "" }
 
-// answerWithin is how long a server on this machine may take.
-const answerWithin = 3 * time.Second
+// probeTimeout is how long a local server may take to respond.
+const probeTimeout = 3 * time.Second
 
-// here is the server's address for programs on this machine.
-func here(listen string) (string, error) {
+// localAddr converts a listen address to one that local programs can dial.
+func localAddr(listen string) (string, error) {
 	host, port, err := net.SplitHostPort(listen)
 	if ip := net.ParseIP(host); host == "" || ip != nil && ip.IsUnspecified() {
 		host = "127.0.0.1"
@@ -44,24 +44,23 @@ func here(listen string) (string, error) {
 	return net.JoinHostPort(host, port), nil
 }
 
-// ask finds out who is at the server's port. It believes any certificate, and
-// sends nothing of the room.
-func ask(ctx context.Context, listen string) answer {
-	at, err := here(listen)
-	a := answer{at: at}
+// probePort finds out what listens on the server's port. It accepts any certificate and sends no room data.
+func probePort(ctx context.Context, listen string) portProbe {
+	at, err := localAddr(listen)
+	a := portProbe{addr: at}
 	if err != nil {
 		return a
 	}
-	ctx, cancel := context.WithTimeout(ctx, answerWithin)
+	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	status, body, chain := get(ctx, "https://"+at+"/healthz")
-	if a.chain = chain; status == http.StatusOK && json.Unmarshal(body, &a.server) == nil && a.ours() {
+	if a.chain = chain; status == http.StatusOK && json.Unmarshal(body, &a.server) == nil && a.isRoomServer() {
 		return a
 	}
 	a.server = protocol.Health{}
-	if chain == nil { // the first page says in a terminal nothing until there is a room
+	if chain == nil { // before setup, the server answers plain HTTP with an empty body
 		status, body, _ = get(ctx, "http://"+at+"/")
-		if a.waits = status == http.StatusOK && len(body) == 0; a.waits {
+		if a.awaitingSetup = status == http.StatusOK && len(body) == 0; a.awaitingSetup {
 			return a
 		}
 	}
@@ -77,9 +76,9 @@ func ask(ctx context.Context, listen string) answer {
 	return a
 }
 
-const maxAnswer = 64 << 10
+const maxResponseBytes = 64 << 10
 
-// get asks for something; status 0 says that there was no answer.
+// get sends a GET request. The status is 0 if it failed.
 func get(ctx context.Context, url string) (status int, body []byte, chain []*x509.Certificate) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
@@ -99,23 +98,23 @@ func get(ctx context.Context, url string) (status int, body []byte, chain []*x50
 	if resp.TLS != nil {
 		chain = resp.TLS.PeerCertificates
 	}
-	body, err = io.ReadAll(io.LimitReader(resp.Body, maxAnswer))
+	body, err = io.ReadAll(io.LimitReader(resp.Body, maxResponseBytes))
 	if err != nil {
 		return 0, nil, chain
 	}
 	return resp.StatusCode, body, chain
 }
 
-func port(a answer) Finding {
+func checkPort(a portProbe) Finding {
 	const id = "port"
-	_, number, err := net.SplitHostPort(a.at)
+	_, number, err := net.SplitHostPort(a.addr)
 	switch {
 	case err != nil || number == "":
-		return bad(id, "invalid", a.at)
-	case a.ours():
+		return bad(id, "invalid", a.addr)
+	case a.isRoomServer():
 		return good(id, "answers", a.server.Name, number)
-	case a.waits:
-		return warning(id, "waits", "http://"+a.at)
+	case a.awaitingSetup:
+		return warning(id, "waits", "http://"+a.addr)
 	case a.free:
 		return warning(id, "free", number)
 	case a.denied:
@@ -124,8 +123,8 @@ func port(a answer) Finding {
 	return bad(id, "taken", number)
 }
 
-func version(program string, a answer) Finding {
-	if a.ours() && a.server.Program != program {
+func checkVersion(program string, a portProbe) Finding {
+	if a.isRoomServer() && a.server.Program != program {
 		return warning("version", "other", a.server.Program, program)
 	}
 	return good("version", "same", program)

@@ -8,8 +8,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// clockSet says whether a time server sets this machine's clock.
-func clockSet() (set, known bool) {
+// isClockSynced reports whether the system clock is synchronised with a time server.
+func isClockSynced() (set, known bool) {
 	var t unix.Timex
 	if _, err := unix.Adjtimex(&t); err != nil {
 		return false, false
@@ -17,9 +17,8 @@ func clockSet() (set, known bool) {
 	return t.Status&unix.STA_UNSYNC == 0, true
 }
 
-// lent says of an address whether it is this machine's for a time only: a router
-// lends it (DHCP), and may give another one.
-func lent(a netip.Addr) bool {
+// isDHCPAddress reports whether an address is a temporary lease (DHCP), which may change.
+func isDHCPAddress(a netip.Addr) bool {
 	table, err := syscall.NetlinkRIB(syscall.RTM_GETADDR, syscall.AF_UNSPEC)
 	if err != nil {
 		return false

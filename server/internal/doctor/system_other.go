@@ -4,8 +4,8 @@ package doctor
 
 import "net/netip"
 
-// clockSet does not know.
-func clockSet() (set, known bool) { return false, false }
+// isClockSynced is not supported on this platform.
+func isClockSynced() (set, known bool) { return false, false }
 
-// lent does not know.
-func lent(netip.Addr) bool { return false }
+// isDHCPAddress is not supported on this platform.
+func isDHCPAddress(netip.Addr) bool { return false }

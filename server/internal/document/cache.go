@@ -47,7 +47,7 @@ const touchInterval = time.Hour
 
 func openImageCache(dir string, limit int64) (*imageCache, error) {
 	c := &imageCache{dir: filepath.Join(dir, fmt.Sprintf("v%d-keyed", RendererVersion)), limit: limit, entries: map[string]*list.Element{}, lru: list.New()}
-	c.hasFreeSpace = func() bool { return blob.Spare(c.dir) }
+	c.hasFreeSpace = func() bool { return blob.HasFreeSpace(c.dir) }
 	if err := os.MkdirAll(c.dir, 0o700); err != nil {
 		return nil, fmt.Errorf("image cache: %w", err)
 	}

@@ -44,7 +44,7 @@ func (s *Service) clearDamaged(hash string) (wasDamaged bool) {
 
 // Reverify checks a document's file against its hash, ignoring any cached result.
 func (s *Service) Reverify(hash string) {
-	s.config.Blobs.Doubt(hash)
+	s.config.Blobs.MarkUnverified(hash)
 	_, _ = s.blobPath(hash) // records any damage
 }
 

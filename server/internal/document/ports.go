@@ -75,12 +75,12 @@ type Store interface {
 // Blobs stores the document files. See package blob for the contract of each method.
 type Blobs interface {
 	Put(ctx context.Context, r io.Reader, limit int64) (blob.Info, error)
-	Continue(ctx context.Context, key string, from, size int64, r io.Reader, limit int64, interrupt func()) (blob.Info, error)
-	Partial(ctx context.Context, key string) (blob.Info, error)
-	Drop(ctx context.Context, key string) error
+	ResumeUpload(ctx context.Context, key string, from, size int64, r io.Reader, limit int64, interrupt func()) (blob.Info, error)
+	UploadProgress(ctx context.Context, key string) (blob.Info, error)
+	AbortUpload(ctx context.Context, key string) error
 	Open(hash string) (*os.File, error)
 	Path(hash string) (string, error)
-	Doubt(hash string)
+	MarkUnverified(hash string)
 	Delete(hash string) error
 }
 

@@ -22,7 +22,7 @@ var ErrOffset = errors.New("upload offset does not match the bytes received")
 // ErrOffset, call UploadProgress. A new attempt aborts one that still waits for bytes, and calls that attempt's
 // interrupt to unblock its reader.
 func (s *Service) ResumeUpload(ctx context.Context, key, name string, from, size int64, r io.Reader, interrupt func()) (Document, error) {
-	info, err := s.config.Blobs.Continue(ctx, key, from, size, r, s.config.MaxBytes, interrupt)
+	info, err := s.config.Blobs.ResumeUpload(ctx, key, from, size, r, s.config.MaxBytes, interrupt)
 	if errors.Is(err, blob.ErrOffset) {
 		return Document{}, ErrOffset
 	}
@@ -31,11 +31,11 @@ func (s *Service) ResumeUpload(ctx context.Context, key, name string, from, size
 
 // UploadProgress returns how much of a resumable upload has been received.
 func (s *Service) UploadProgress(ctx context.Context, key string) (UploadProgress, error) {
-	info, err := s.config.Blobs.Partial(ctx, key)
+	info, err := s.config.Blobs.UploadProgress(ctx, key)
 	return UploadProgress{info.Bytes, info.Hash}, err
 }
 
 // AbortUpload discards the partial data of a resumable upload.
 func (s *Service) AbortUpload(ctx context.Context, key string) error {
-	return s.config.Blobs.Drop(ctx, key)
+	return s.config.Blobs.AbortUpload(ctx, key)
 }

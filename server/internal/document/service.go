@@ -246,7 +246,7 @@ func (s *Service) record(ctx context.Context, hash string) (Record, error) {
 	if ok {
 		return r, nil
 	}
-	if !blob.Valid(hash) {
+	if !blob.ValidHash(hash) {
 		return Record{}, Refuse(CodeNotFound, "not a hash")
 	}
 	r, err := s.config.Store.Document(ctx, hash)
@@ -305,7 +305,7 @@ func (s *Service) Open(ctx context.Context, hash string) (*File, error) {
 
 // Delete removes a document with its texts and cached images. A missing document is not an error.
 func (s *Service) Delete(ctx context.Context, hash string) error {
-	if !blob.Valid(hash) {
+	if !blob.ValidHash(hash) {
 		return nil
 	}
 	s.prefetcher.remove(hash)

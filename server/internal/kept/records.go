@@ -51,10 +51,10 @@ const (
 )
 
 var (
-	drawerFiles = Scope{kind: "drawer", columns: 4, sql: `SELECT name, title, by, at, data FROM drawer WHERE ` + officialFiles}
-	documents   = Scope{kind: "document", columns: 3, sql: `SELECT d.hash, d.bytes, d.pages, d.info FROM document d WHERE true`}
-	originals   = Scope{kind: "original", columns: 3, sql: `SELECT d.hash, o.hash, o.name, o.bytes FROM document d JOIN original o ON o.document = d.id WHERE true`}
-	pages       = Scope{kind: "page", columns: 2, sql: `SELECT ` + pageKey + `, p.edition, p.words FROM document d JOIN page p ON p.document = d.id WHERE true`}
+	kvFiles   = Scope{kind: "drawer", columns: 4, sql: `SELECT name, title, by, at, data FROM drawer WHERE ` + officialFiles}
+	documents = Scope{kind: "document", columns: 3, sql: `SELECT d.hash, d.bytes, d.pages, d.info FROM document d WHERE true`}
+	originals = Scope{kind: "original", columns: 3, sql: `SELECT d.hash, o.hash, o.name, o.bytes FROM document d JOIN original o ON o.document = d.id WHERE true`}
+	pages     = Scope{kind: "page", columns: 2, sql: `SELECT ` + pageKey + `, p.edition, p.words FROM document d JOIN page p ON p.document = d.id WHERE true`}
 )
 
 func (s Scope) where(condition string, args ...any) Scope {
@@ -63,11 +63,10 @@ func (s Scope) where(condition string, args ...any) Scope {
 }
 
 // AllRecords selects every record of a room.
-func AllRecords() []Scope { return []Scope{drawerFiles, documents, originals, pages} }
+func AllRecords() []Scope { return []Scope{kvFiles, documents, originals, pages} }
 
-// DrawerRecord selects a drawer file. It selects nothing unless the file is a template
-// or holds edited passages.
-func DrawerRecord(name string) []Scope { return []Scope{drawerFiles.where(`name = $1`, name)} }
+// KVRecord selects a drawer file. It selects nothing unless the file is a template or holds edited passages.
+func KVRecord(name string) []Scope { return []Scope{kvFiles.where(`name = $1`, name)} }
 
 // DocumentRecord selects a document's metadata and the reference to its original file.
 func DocumentRecord(hash string) []Scope {

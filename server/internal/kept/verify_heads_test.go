@@ -13,17 +13,17 @@ import (
 // Both chains hash alike, and a noted head may be in either. An event disguised as a
 // sign-in would keep its head alive after the event log was rewritten.
 func TestEventCannotPassAsASignIn(t *testing.T) {
-	before := kept.Link{1}
-	event := kept.Event{Owner: "room", Stream: "room", Seq: 1, Command: strings.Repeat("c", 64), At: 1_800_000_000_000, By: strings.Repeat("p", 31), Body: []byte("{}")}
-	head := event.After(before, &kept.Chainer{})
+	before := kept.ChainHash{1}
+	event := kept.EventRow{Owner: "room", Stream: "room", Seq: 1, Command: strings.Repeat("c", 64), At: 1_800_000_000_000, By: strings.Repeat("p", 31), Body: []byte("{}")}
+	head := event.ComputeHash(before, &kept.ChainHasher{})
 	person := slices.Concat([]byte("om\x04room\x02\x40"+event.Command), binary.AppendVarint(nil, event.At), []byte("\x1f"+event.By))
-	forged := kept.Visit{ID: 2, At: 'r' / 2, Person: string(person), Body: event.Body, Hash: head[:]}
-	if forged.After(before, &kept.Chainer{}) != head {
+	forged := kept.AuditRow{ID: 2, At: 'r' / 2, Person: string(person), Body: event.Body, Hash: head[:]}
+	if forged.ComputeHash(before, &kept.ChainHasher{}) != head {
 		t.Fatal("the forged sign-in must have the event's hash")
 	}
 	v := kept.NewVerifier([]string{hex.EncodeToString(head[:])})
-	v.From(before[:])
-	if chain, err := v.End(v.Visit(forged)); err != nil || chain.Broken == nil || len(chain.Seen) > 0 {
+	v.StartAfter(before[:])
+	if chain, err := v.Finish(v.AddAuditRow(forged)); err != nil || chain.Broken == nil || len(chain.Seen) > 0 {
 		t.Errorf("got %+v, %v; want a broken chain without that head", chain, err)
 	}
 }

@@ -5,10 +5,10 @@ import (
 	"phonghop/server/internal/room"
 )
 
-// View is a read-only view of a room's database at one instant, for package audit. It
-// is valid only during the call that provides it.
+// View is a read-only snapshot of a room's database, for integrity verification. It is valid only during the call that
+// provides it.
 type View struct {
-	Chains Chains
+	Chains ChainReports
 	Query  Query
 	// LoadSnapshots returns the snapshots of an owner exactly as room.Log.Load does.
 	LoadSnapshots func(owner string, reducer int) ([]room.Snapshot, error)

@@ -10,7 +10,7 @@ import (
 	"phonghop/server/internal/document"
 )
 
-func pageOfWords() document.Text {
+func samplePageText() document.Text {
 	word := func(text string, v float32) document.Word {
 		return document.Word{Text: text, Box: document.Box{X: v, Y: 1.0 / 3, W: 1e-7, H: 12.5}}
 	}
@@ -18,15 +18,14 @@ func pageOfWords() document.Text {
 		Links: []document.Link{{Box: document.Box{X: 1, W: 20, H: 3}, Page: 5_000}, {URI: "https://example.vn/ủy-ban"}}}
 }
 
-// A page that was kept before lines had signs and pages links is read as ever.
-func TestWordsOfTheFirstForm(t *testing.T) {
-	raw := []byte{wordsForm, 1, 1, 1, 3, 'a', 'b', 'c', 0, 0, 128, 63, 0, 0, 0, 64, 0, 0, 64, 64, 0, 0, 128, 64}
+func TestDecodePageTextV1(t *testing.T) {
+	raw := []byte{textFormatV1, 1, 1, 1, 3, 'a', 'b', 'c', 0, 0, 128, 63, 0, 0, 0, 64, 0, 0, 64, 64, 0, 0, 128, 64}
 	want := document.Text{Truncated: true, Lines: []document.Line{{Words: []document.Word{{Text: "abc", Box: document.Box{X: 1, Y: 2, W: 3, H: 4}}}}}}
-	if got, err := UnpackWords(deflated(t, raw)); err != nil || !reflect.DeepEqual(got, want) {
+	if got, err := DecodePageText(deflated(t, raw)); err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("%+v, %v, want %+v", got, err, want)
 	}
-	raw[0] = linksForm
-	if _, err := UnpackWords(deflated(t, raw)); err == nil {
+	raw[0] = textFormatV2
+	if _, err := DecodePageText(deflated(t, raw)); err == nil {
 		t.Error("words without their signs are taken")
 	}
 }
@@ -47,46 +46,45 @@ func deflated(t testing.TB, raw []byte) []byte {
 	return out.Bytes()
 }
 
-// What was kept in the form before is read, too.
-func TestWordsInBothForms(t *testing.T) {
-	for _, want := range []document.Text{pageOfWords(), {}, {Truncated: true}} {
-		packed, err := PackWords(want)
+func TestDecodeBinaryAndJSON(t *testing.T) {
+	for _, want := range []document.Text{samplePageText(), {}, {Truncated: true}} {
+		packed, err := EncodePageText(want)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, err := UnpackWords(packed); err != nil || !reflect.DeepEqual(got, want) {
+		if got, err := DecodePageText(packed); err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("%+v, %v, want %+v", got, err, want)
 		}
 		old, err := json.Marshal(want)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, err := UnpackWords(deflated(t, old)); err != nil || !reflect.DeepEqual(got, want) {
+		if got, err := DecodePageText(deflated(t, old)); err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("from JSON: %+v, %v, want %+v", got, err, want)
 		}
 	}
 }
 
-// Damaged words are an error, never a panic or a flood of memory.
-func FuzzUnpackWords(f *testing.F) {
-	packed, err := PackWords(pageOfWords())
+// Corrupt input must return an error, not panic or exhaust memory.
+func FuzzDecodePageText(f *testing.F) {
+	packed, err := EncodePageText(samplePageText())
 	if err != nil {
 		f.Fatal(err)
 	}
 	f.Add(packed)
 	f.Add([]byte{})
-	f.Add(deflated(f, []byte{wordsForm, 0, 0xff, 0xff, 0xff, 0xff, 0x0f}))
+	f.Add(deflated(f, []byte{textFormatV1, 0, 0xff, 0xff, 0xff, 0xff, 0x0f}))
 	f.Add(deflated(f, []byte{9, 0, 0}))
 	f.Fuzz(func(t *testing.T, data []byte) {
-		text, err := UnpackWords(data)
+		text, err := DecodePageText(data)
 		if err != nil {
 			return
 		}
-		again, err := PackWords(text)
+		again, err := EncodePageText(text)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, err := UnpackWords(again); err != nil || len(got.Lines) != len(text.Lines) {
+		if got, err := DecodePageText(again); err != nil || len(got.Lines) != len(text.Lines) {
 			t.Fatalf("%+v, %v", got, err)
 		}
 	})

@@ -10,22 +10,21 @@ import (
 	"runtime"
 )
 
-// names are those of keys: the room's schema, and random letters. They are file
-// names, too.
-var names = regexp.MustCompile(`^([a-z][a-z0-9_]{0,60})\.[A-Z2-7]{20,40}$`)
+// keyNamePattern matches key names: the room's schema, a dot and a random suffix. They are also used as file names.
+var keyNamePattern = regexp.MustCompile(`^([a-z][a-z0-9_]{0,60})\.[A-Z2-7]{20,40}$`)
 
-// roomOf is the schema in a key's name; "": it is none.
+// roomOf returns the schema part of a key name, or "" if the name is invalid.
 func roomOf(name string) string {
-	if parts := names.FindStringSubmatch(name); parts != nil {
+	if parts := keyNamePattern.FindStringSubmatch(name); parts != nil {
 		return parts[1]
 	}
 	return ""
 }
 
-// folder has a file for each key, so that a power cut of all servers loses none.
-type folder string
+// keyDir is a directory with one file per key, so that keys survive a power cut of all nodes.
+type keyDir string
 
-func (f folder) load() (map[string]Key, error) {
+func (f keyDir) load() (map[string]Key, error) {
 	if err := os.MkdirAll(string(f), 0o700); err != nil {
 		return nil, err
 	}
@@ -40,29 +39,29 @@ func (f folder) load() (map[string]Key, error) {
 			return nil, err
 		}
 		var k Key
-		if roomOf(e.Name()) != "" && copy(k[:], data) == len(k) { // else it was being written, and nobody relies on it
+		if roomOf(e.Name()) != "" && copy(k[:], data) == len(k) { // otherwise the write was interrupted, and the key was never used
 			out[e.Name()] = k
 		}
 	}
 	return out, nil
 }
 
-// keep returns when the key is on the disk.
-func (f folder) keep(name string, k Key) error {
+// save durably writes a key.
+func (f keyDir) save(name string, k Key) error {
 	if err := f.write(name, os.O_CREATE, k[:]); err != nil {
-		return fmt.Errorf("keep the key of a secret vote: %w", err)
+		return fmt.Errorf("save the key of a secret vote: %w", err)
 	}
 	return f.sync()
 }
 
 // destroy overwrites a key before it removes the file.
-func (f folder) destroy(name string) error {
+func (f keyDir) destroy(name string) error {
 	err := f.write(name, 0, make([]byte, len(Key{})))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
 	gone := os.Remove(filepath.Join(string(f), name))
-	if errors.Is(gone, fs.ErrNotExist) { // somebody else was quicker
+	if errors.Is(gone, fs.ErrNotExist) { // removed concurrently
 		gone = nil
 	}
 	if err = errors.Join(err, gone); err != nil {
@@ -71,7 +70,7 @@ func (f folder) destroy(name string) error {
 	return f.sync()
 }
 
-func (f folder) write(name string, flag int, data []byte) error {
+func (f keyDir) write(name string, flag int, data []byte) error {
 	file, err := os.OpenFile(filepath.Join(string(f), name), os.O_WRONLY|flag, 0o600)
 	if err != nil {
 		return err
@@ -82,8 +81,8 @@ func (f folder) write(name string, flag int, data []byte) error {
 	return errors.Join(err, file.Close())
 }
 
-// sync makes names durable. Windows does so by itself.
-func (f folder) sync() error {
+// sync makes the directory entries durable. Windows does not need it.
+func (f keyDir) sync() error {
 	if runtime.GOOS == "windows" {
 		return nil
 	}

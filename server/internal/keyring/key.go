@@ -9,19 +9,18 @@ import (
 	"errors"
 )
 
-// Key closes what is kept of a secret vote. Each purpose has a key of its own, which
-// follows from this one.
+// Key encrypts the stored data of one secret vote. A subkey is derived from it for each purpose.
 type Key [32]byte
 
-// ErrSpoilt says that something was not closed by this key for this purpose.
-var ErrSpoilt = errors.New("what is kept of a secret vote was changed")
+// ErrDecrypt means that the data was modified, or encrypted with another key or purpose.
+var ErrDecrypt = errors.New("cannot decrypt the stored data of a secret vote")
 
-func (k Key) of(purpose string) ([]byte, error) {
+func (k Key) derive(purpose string) ([]byte, error) {
 	return hkdf.Key(sha256.New, k[:], nil, "phonghop 1 "+purpose, sha256.Size)
 }
 
 func (k Key) cipher(purpose string) (cipher.AEAD, error) {
-	sub, err := k.of(purpose)
+	sub, err := k.derive(purpose)
 	if err != nil {
 		return nil, err
 	}
@@ -32,36 +31,37 @@ func (k Key) cipher(purpose string) (cipher.AEAD, error) {
 	return cipher.NewGCMWithRandomNonce(block)
 }
 
-// Close encrypts. The same content is never the same bytes, and always as many.
-func (k Key) Close(purpose string, content []byte) ([]byte, error) {
+// Encrypt encrypts content with AES-GCM and a random nonce, so the same content gives different bytes of the same
+// length.
+func (k Key) Encrypt(purpose string, content []byte) ([]byte, error) {
 	c, err := k.cipher(purpose)
 	if err != nil {
 		return nil, err
 	}
-	return c.Seal(nil, nil, content, nil), nil //nolint:gosec // it draws its own nonce
+	return c.Seal(nil, nil, content, nil), nil //nolint:gosec // the AEAD generates the nonce
 }
 
-// Open reads what Close has made for the same purpose.
-func (k Key) Open(purpose string, closed []byte) ([]byte, error) {
+// Decrypt decrypts the output of Encrypt for the same purpose, or returns ErrDecrypt.
+func (k Key) Decrypt(purpose string, ciphertext []byte) ([]byte, error) {
 	c, err := k.cipher(purpose)
 	if err != nil {
 		return nil, err
 	}
-	content, err := c.Open(nil, nil, closed, nil)
+	content, err := c.Open(nil, nil, ciphertext, nil)
 	if err != nil {
-		return nil, ErrSpoilt
+		return nil, ErrDecrypt
 	}
 	return content, nil
 }
 
-// Alias is another name for something, by which it is found again and which tells
-// nothing to those who do not have the key.
-func (k Key) Alias(of string) ([]byte, error) {
-	sub, err := k.of("alias")
+// Pseudonym returns a deterministic keyed hash (HMAC) of a value, which can be used for lookups but reveals nothing
+// without the key.
+func (k Key) Pseudonym(of string) ([]byte, error) {
+	sub, err := k.derive("alias")
 	if err != nil {
 		return nil, err
 	}
 	sum := hmac.New(sha256.New, sub)
-	_, _ = sum.Write([]byte(of)) // a hash takes everything
+	_, _ = sum.Write([]byte(of)) // never fails
 	return sum.Sum(nil), nil
 }

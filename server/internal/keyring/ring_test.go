@@ -19,24 +19,24 @@ import (
 
 const room = "room_a"
 
-// board is a keyring.Board in memory.
-type board struct {
+// fakeExchange is an in-memory keyring.Exchange.
+type fakeExchange struct {
 	mu      sync.Mutex
-	servers map[string]keyring.Server
-	copies  map[[2]string]keyring.Copy
+	servers map[string]keyring.Node
+	copies  map[[2]string]keyring.KeyCopy
 	named   []string
 	away    error
 	seen    []byte // all that ever stood on it
 	changed chan struct{}
 }
 
-func newBoard() *board {
-	b := &board{changed: make(chan struct{})}
+func newFakeExchange() *fakeExchange {
+	b := &fakeExchange{changed: make(chan struct{})}
 	b.empty()
 	return b
 }
 
-func (b *board) do(f func()) error {
+func (b *fakeExchange) do(f func()) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.away == nil {
@@ -45,11 +45,11 @@ func (b *board) do(f func()) error {
 	return b.away
 }
 
-func (b *board) empty() {
-	b.servers, b.copies = map[string]keyring.Server{}, map[[2]string]keyring.Copy{}
+func (b *fakeExchange) empty() {
+	b.servers, b.copies = map[string]keyring.Node{}, map[[2]string]keyring.KeyCopy{}
 }
 
-func (b *board) change(f func()) error {
+func (b *fakeExchange) change(f func()) error {
 	return b.do(func() {
 		f()
 		close(b.changed)
@@ -57,41 +57,41 @@ func (b *board) change(f func()) error {
 	})
 }
 
-func (b *board) Meet(_ context.Context, me keyring.Server) (servers []keyring.Server, copies []keyring.Copy, err error) {
+func (b *fakeExchange) Announce(_ context.Context, me keyring.Node) (nodes []keyring.Node, copies []keyring.KeyCopy, err error) {
 	err = b.do(func() {
 		b.servers[me.ID] = me
-		servers, copies = slices.Collect(maps.Values(b.servers)), slices.Collect(maps.Values(b.copies))
+		nodes, copies = slices.Collect(maps.Values(b.servers)), slices.Collect(maps.Values(b.copies))
 	})
-	return servers, copies, err
+	return nodes, copies, err
 }
 
-func (b *board) Put(_ context.Context, all []keyring.Copy) error {
+func (b *fakeExchange) Put(_ context.Context, all []keyring.KeyCopy) error {
 	return b.change(func() {
 		for _, c := range all {
-			if _, there := b.servers[c.Server]; there {
-				b.copies[[2]string{c.Key, c.Server}] = c
-				b.seen = append(b.seen, c.Closed...)
+			if _, there := b.servers[c.NodeID]; there {
+				b.copies[[2]string{c.Key, c.NodeID}] = c
+				b.seen = append(b.seen, c.Ciphertext...)
 			}
 		}
 	})
 }
 
-func (b *board) Drop(_ context.Context, all []keyring.Copy) error {
+func (b *fakeExchange) Delete(_ context.Context, all []keyring.KeyCopy) error {
 	return b.change(func() {
 		for _, c := range all {
-			delete(b.copies, [2]string{c.Key, c.Server})
+			delete(b.copies, [2]string{c.Key, c.NodeID})
 		}
 	})
 }
 
-func (b *board) Named(context.Context, string, []string) (named []string, err error) {
+func (b *fakeExchange) KeysInUse(context.Context, string, []string) (named []string, err error) {
 	err = b.do(func() { named = slices.Clone(b.named) })
 	return named, err
 }
 
-func (b *board) Replicated(context.Context) (bool, error) { return false, nil }
+func (b *fakeExchange) Replicated(context.Context) (bool, error) { return false, nil }
 
-func (b *board) Wait(ctx context.Context) {
+func (b *fakeExchange) Wait(ctx context.Context) {
 	b.mu.Lock()
 	changed := b.changed
 	b.mu.Unlock()
@@ -101,25 +101,25 @@ func (b *board) Wait(ctx context.Context) {
 	}
 }
 
-func (b *board) Leave(_ context.Context, id string) error {
+func (b *fakeExchange) Leave(_ context.Context, id string) error {
 	return b.do(func() { b.gone(id) })
 }
 
-func (b *board) gone(id string) {
+func (b *fakeExchange) gone(id string) {
 	delete(b.servers, id)
-	maps.DeleteFunc(b.copies, func(at [2]string, _ keyring.Copy) bool { return at[1] == id })
+	maps.DeleteFunc(b.copies, func(at [2]string, _ keyring.KeyCopy) bool { return at[1] == id })
 }
 
-func (b *board) name(all ...string) { _ = b.do(func() { b.named = all }) }
+func (b *fakeExchange) name(all ...string) { _ = b.do(func() { b.named = all }) }
 
-// server is one with its folder.
+// server is a node's keyring with its directory.
 type server struct {
 	*keyring.Ring
 	folder string
 	end    func()
 }
 
-func start(t *testing.T, b keyring.Board, folder string) *server {
+func start(t *testing.T, b keyring.Exchange, folder string) *server {
 	t.Helper()
 	r, err := keyring.Open(folder, b, slog.New(slog.DiscardHandler))
 	if err != nil {
@@ -153,7 +153,7 @@ func (s *server) hasNone(t *testing.T, name string) {
 
 func newKey(t *testing.T, s *server) (string, keyring.Key) {
 	t.Helper()
-	name, k, err := s.New(t.Context(), room)
+	name, k, err := s.NewKey(t.Context(), room)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -162,11 +162,10 @@ func newKey(t *testing.T, s *server) (string, keyring.Key) {
 
 const soon = 3 * time.Second // of the bubble's clock
 
-// All servers have a key while its vote runs, whoever made it, comes later or starts
-// again, and none afterwards.
+// Every node has the key during the vote, including nodes that join or restart, and none has it afterwards.
 func TestServersShareKeys(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b := newBoard()
+		b := newFakeExchange()
 		first, second := start(t, b, t.TempDir()), start(t, b, t.TempDir())
 		name, k := newKey(t, first)
 		second.has(t, name, k) // already
@@ -208,16 +207,15 @@ func TestServersShareKeys(t *testing.T) {
 	})
 }
 
-// Who gets a key when its vote is over already cannot tell that from one that is to come. He gives
-// it to nobody.
-func TestKeyOfAVoteThatWasMissed(t *testing.T) {
+// A node that receives the key of an ended vote cannot distinguish it from a new one, so it must not pass it on.
+func TestKeyOfEndedVoteIsNotRedistributed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b := newBoard()
+		b := newFakeExchange()
 		first := start(t, b, t.TempDir())
 		name, _ := newKey(t, first)
 		b.name(name)
 		time.Sleep(soon)
-		slow := &standing{b, make(chan struct{})}
+		slow := &pausedExchange{b, make(chan struct{})}
 		late := start(t, slow, t.TempDir())
 		time.Sleep(soon) // a copy waits for him
 		b.name()
@@ -233,23 +231,23 @@ func TestKeyOfAVoteThatWasMissed(t *testing.T) {
 	})
 }
 
-// standing is the board of a server that stands still after its first look at it.
-type standing struct {
-	*board
+// pausedExchange pauses its node after the first round.
+type pausedExchange struct {
+	*fakeExchange
 	on chan struct{}
 }
 
-func (s *standing) Wait(ctx context.Context) {
+func (s *pausedExchange) Wait(ctx context.Context) {
 	<-s.on
-	s.board.Wait(ctx)
+	s.fakeExchange.Wait(ctx)
 }
 
 // A failover empties the board. The node that returns to it first does not conclude
 // that it is alone, unless the others stay away.
 func TestNewKeyWaitsForPeersAfterFailover(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b := newBoard()
-		slow := &standing{b, make(chan struct{})}
+		b := newFakeExchange()
+		slow := &pausedExchange{b, make(chan struct{})}
 		first, second := start(t, b, t.TempDir()), start(t, slow, t.TempDir())
 		time.Sleep(soon)
 		_ = b.change(b.empty)
@@ -265,9 +263,9 @@ func TestNewKeyWaitsForPeersAfterFailover(t *testing.T) {
 
 // The commit that begins a vote may wait for a standby for any length of time. That
 // time does not count towards the expiry of its key.
-func TestUnnamedKeySurvivesOutage(t *testing.T) {
+func TestUnreferencedKeySurvivesOutage(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b := newBoard()
+		b := newFakeExchange()
 		s := start(t, b, t.TempDir())
 		name, k := newKey(t, s)
 		_ = b.do(func() { b.away = errors.New("away") })
@@ -281,10 +279,10 @@ func TestUnnamedKeySurvivesOutage(t *testing.T) {
 	})
 }
 
-// A key that no vote came for is destroyed, but not before that can be.
+// An unused key is destroyed, but only after unusedKeyTTL.
 func TestKeyWithoutVote(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b := newBoard()
+		b := newFakeExchange()
 		first, second := start(t, b, t.TempDir()), start(t, b, t.TempDir())
 		name, k := newKey(t, first)
 		time.Sleep(time.Minute)
@@ -298,10 +296,10 @@ func TestKeyWithoutVote(t *testing.T) {
 	})
 }
 
-// Without the database no vote begins, and none is forgotten.
-func TestBoardAway(t *testing.T) {
+// During a database outage no vote starts and no key is lost.
+func TestExchangeUnavailable(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b := newBoard()
+		b := newFakeExchange()
 		s := start(t, b, t.TempDir())
 		name, k := newKey(t, s)
 		b.name(name)
@@ -309,7 +307,7 @@ func TestBoardAway(t *testing.T) {
 		b.mu.Lock()
 		b.away = errors.New("away")
 		b.mu.Unlock()
-		if _, _, err := s.New(t.Context(), room); !errors.Is(err, keyring.ErrAlone) {
+		if _, _, err := s.NewKey(t.Context(), room); !errors.Is(err, keyring.ErrAlone) {
 			t.Errorf("a key that only one has: %v", err)
 		}
 		time.Sleep(time.Hour)
@@ -323,32 +321,32 @@ func TestBoardAway(t *testing.T) {
 	})
 }
 
-func TestClosed(t *testing.T) {
+func TestEncryptDecrypt(t *testing.T) {
 	k, other := keyring.Key{1}, keyring.Key{2}
-	first, err := k.Close("ballots", []byte("content"))
+	first, err := k.Encrypt("ballots", []byte("content"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if again, _ := k.Close("ballots", []byte("content")); bytes.Equal(first, again) || len(first) != len(again) || bytes.Contains(first, []byte("content")) {
+	if again, _ := k.Encrypt("ballots", []byte("content")); bytes.Equal(first, again) || len(first) != len(again) || bytes.Contains(first, []byte("content")) {
 		t.Errorf("%x and %x", first, again)
 	}
-	if got, err := k.Open("ballots", first); err != nil || string(got) != "content" {
+	if got, err := k.Decrypt("ballots", first); err != nil || string(got) != "content" {
 		t.Errorf("%s, %v", got, err)
 	}
 	changed := bytes.Clone(first)
 	changed[len(changed)/2] ^= 1
 	for name, f := range map[string]func() ([]byte, error){
-		"another key":     func() ([]byte, error) { return other.Open("ballots", first) },
-		"another purpose": func() ([]byte, error) { return k.Open("claim", first) },
-		"changed":         func() ([]byte, error) { return k.Open("ballots", changed) },
-		"nothing":         func() ([]byte, error) { return k.Open("ballots", nil) },
+		"another key":     func() ([]byte, error) { return other.Decrypt("ballots", first) },
+		"another purpose": func() ([]byte, error) { return k.Decrypt("claim", first) },
+		"changed":         func() ([]byte, error) { return k.Decrypt("ballots", changed) },
+		"nothing":         func() ([]byte, error) { return k.Decrypt("ballots", nil) },
 	} {
-		if got, err := f(); !errors.Is(err, keyring.ErrSpoilt) {
+		if got, err := f(); !errors.Is(err, keyring.ErrDecrypt) {
 			t.Errorf("%s: %s, %v", name, got, err)
 		}
 	}
-	one, _ := k.Alias("p1")
-	for _, x := range []func() ([]byte, error){func() ([]byte, error) { return k.Alias("p2") }, func() ([]byte, error) { return other.Alias("p1") }} {
+	one, _ := k.Pseudonym("p1")
+	for _, x := range []func() ([]byte, error){func() ([]byte, error) { return k.Pseudonym("p2") }, func() ([]byte, error) { return other.Pseudonym("p1") }} {
 		if got, err := x(); err != nil || bytes.Equal(got, one) {
 			t.Errorf("the same alias: %x, %v", got, err)
 		}

@@ -7,36 +7,36 @@ import (
 	"time"
 )
 
-// Run exchanges keys with the other servers until the context ends.
+// Run exchanges keys with the other nodes until ctx is done.
 func (r *Ring) Run(ctx context.Context) {
-	away := false
+	unavailable := false
 	for ctx.Err() == nil {
-		err := r.meet(ctx)
+		err := r.syncOnce(ctx)
 		if err != nil {
 			r.restartTimers()
 		}
-		if away != (err != nil) && ctx.Err() == nil {
-			away = err != nil
-			r.log.Warn("the servers' exchange of keys for secret votes", "away", away, "err", err)
+		if unavailable != (err != nil) && ctx.Err() == nil {
+			unavailable = err != nil
+			r.log.Warn("availability of the vote key exchange changed", "away", unavailable, "err", err)
 		}
-		r.rest(ctx, err != nil)
+		r.waitForWork(ctx, err != nil)
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), boardWithin)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), exchangeTimeout)
 	defer cancel()
-	if err := r.board.Leave(ctx, r.id); err != nil {
-		r.log.Debug("the others notice by themselves that this server has ended", "err", err)
+	if err := r.exchange.Leave(ctx, r.id); err != nil {
+		r.log.Debug("cannot leave the key exchange; the other nodes will time this one out", "err", err)
 	}
 }
 
 // restartTimers keeps an outage of the database from counting towards any timeout.
 func (r *Ring) restartTimers() {
 	r.aloneSince = time.Time{}
-	for _, h := range r.holds() {
+	for _, h := range r.snapshot() {
 		h.since = time.Now()
 	}
 }
 
-// enoughNodes reports whether the nodes on the board are enough to hold a new key.
+// enoughNodes reports whether there are enough live nodes to hold a new key.
 func (r *Ring) enoughNodes(ctx context.Context, nodes int) (bool, error) {
 	if nodes > 1 {
 		r.expectPeers, r.aloneSince = true, time.Time{}
@@ -46,18 +46,18 @@ func (r *Ring) enoughNodes(ctx context.Context, nodes int) (bool, error) {
 		r.aloneSince = time.Now()
 	}
 	r.expectPeers = r.expectPeers && time.Since(r.aloneSince) < rejoinTimeout
-	if r.expectPeers || len(r.holds()) == 0 {
+	if r.expectPeers || len(r.snapshot()) == 0 {
 		return false, nil
 	}
-	replicated, err := r.board.Replicated(ctx)
+	replicated, err := r.exchange.Replicated(ctx)
 	return !replicated, err
 }
 
-// rest waits until there is something to do.
-func (r *Ring) rest(ctx context.Context, away bool) {
-	ctx, cancel := context.WithTimeout(ctx, meetEvery)
+// waitForWork waits for a change in the exchange, a wake-up or the poll interval.
+func (r *Ring) waitForWork(ctx context.Context, unavailable bool) {
+	ctx, cancel := context.WithTimeout(ctx, syncInterval)
 	defer cancel()
-	if away {
+	if unavailable {
 		<-ctx.Done()
 		return
 	}
@@ -70,93 +70,93 @@ func (r *Ring) rest(ctx context.Context, away bool) {
 		case <-ctx.Done():
 		}
 	}()
-	r.board.Wait(ctx)
+	r.exchange.Wait(ctx)
 	cancel()
-	<-heard // what it has taken is done next
+	<-heard // a consumed wake-up is handled by the next round
 }
 
-// meet looks at the board once, and does what is to be done.
-func (r *Ring) meet(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, boardWithin)
+// syncOnce runs one round: it receives keys, destroys unused ones and sends missing ones.
+func (r *Ring) syncOnce(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, exchangeTimeout)
 	defer cancel()
-	servers, copies, err := r.board.Meet(ctx, Server{r.id, r.private.PublicKey().Bytes()})
+	nodes, copies, err := r.exchange.Announce(ctx, Node{r.id, r.private.PublicKey().Bytes()})
 	if err != nil {
 		return err
 	}
-	put, drop, err := r.take(copies)
+	put, drop, err := r.receiveKeys(copies)
 	if err != nil {
 		return err
 	}
-	// After the board was read: what was taken down for a vote that is over is not put
-	// up again.
-	if err := r.tidy(ctx); err != nil {
+	// This must follow Announce, so that copies deleted for an ended vote are not stored again.
+	if err := r.destroyUnusedKeys(ctx); err != nil {
 		return err
 	}
-	enough, err := r.enoughNodes(ctx, len(servers))
+	enough, err := r.enoughNodes(ctx, len(nodes))
 	if err != nil {
 		return err
 	}
-	more, err := r.give(servers, copies, enough)
+	more, err := r.distributeKeys(nodes, copies, enough)
 	if err != nil {
 		return err
 	}
 	if len(drop) > 0 {
-		if err := r.board.Drop(ctx, drop); err != nil {
+		if err := r.exchange.Delete(ctx, drop); err != nil {
 			return err
 		}
 	}
 	if put = append(put, more...); len(put) > 0 {
-		return r.board.Put(ctx, put)
+		return r.exchange.Put(ctx, put)
 	}
 	return nil
 }
 
-// take takes the keys that others have left for this server.
-func (r *Ring) take(copies []Copy) (put, drop []Copy, err error) {
+// receiveKeys decrypts and saves the keys addressed to this node. It returns the acknowledgements to store and the
+// copies to delete.
+func (r *Ring) receiveKeys(copies []KeyCopy) (put, drop []KeyCopy, err error) {
 	taken := false
 	for _, c := range copies {
-		if c.Server != r.id {
+		if c.NodeID != r.id {
 			continue
 		}
 		_, missing := r.Key(c.Key)
-		if len(c.Closed) == 0 {
+		if len(c.Ciphertext) == 0 {
 			if missing != nil { // destroyed since
 				drop = append(drop, c)
 			}
 			continue
 		}
-		content, err := hpke.Open(r.private, hpke.HKDFSHA256(), hpke.AES256GCM(), []byte(c.Key), c.Closed)
+		content, err := hpke.Open(r.private, hpke.HKDFSHA256(), hpke.AES256GCM(), []byte(c.Key), c.Ciphertext)
 		var k Key
 		if err != nil || copy(k[:], content) != len(k) || roomOf(c.Key) == "" {
-			drop = append(drop, c) // for a pair that is no more: it comes again
+			drop = append(drop, c) // encrypted to an old key pair; it will be sent again
 			continue
 		}
 		taken = true
 		if missing != nil {
-			if err := r.folder.keep(c.Key, k); err != nil {
-				r.log.Error("a secret vote goes on here if its server dies, but not after a power cut of all", "err", err)
+			if err := r.dir.save(c.Key, k); err != nil {
+				r.log.Error("cannot save a vote key to disk; the vote survives a node failure, but is lost after a power cut of all nodes", "err", err)
 			}
-			r.hold(c.Key, k, false)
+			r.add(c.Key, k, false)
 		}
-		put = append(put, Copy{Key: c.Key, Server: r.id})
+		put = append(put, KeyCopy{Key: c.Key, NodeID: r.id})
 	}
 	if taken {
-		err = r.renew()
+		err = r.rotateKeyPair()
 	}
 	return put, drop, err
 }
 
-// tidy destroys the keys of votes that are over.
-func (r *Ring) tidy(ctx context.Context) error {
+// destroyUnusedKeys destroys the keys of ended votes, and expired keys that no vote has used.
+func (r *Ring) destroyUnusedKeys(ctx context.Context) error {
 	rooms := map[string][]string{}
-	all := r.holds()
+	all := r.snapshot()
 	for name := range all {
 		rooms[roomOf(name)] = append(rooms[roomOf(name)], name)
 	}
 	for room, here := range rooms {
-		found, err := r.board.Named(ctx, room, here)
+		found, err := r.exchange.KeysInUse(ctx, room, here)
 		if err != nil {
-			return fmt.Errorf("ask %s for its secret votes: %w", room, err)
+			return fmt.Errorf("list the open secret votes of %s: %w", room, err)
 		}
 		named := map[string]bool{}
 		for _, name := range found {
@@ -166,10 +166,10 @@ func (r *Ring) tidy(ctx context.Context) error {
 			h := all[name]
 			switch {
 			case named[name]:
-				h.named = true
-			case h.named, time.Since(h.since) > unnamedFor:
+				h.referenced = true
+			case h.referenced, time.Since(h.since) > unusedKeyTTL:
 				if err := r.Destroy(name); err != nil {
-					r.log.Error("the key of a secret vote that is over is still on the disk", "file", name, "err", err)
+					r.log.Error("cannot destroy the key of an ended secret vote", "file", name, "err", err)
 				}
 			}
 		}
@@ -177,48 +177,48 @@ func (r *Ring) tidy(ctx context.Context) error {
 	return nil
 }
 
-// give encrypts this node's keys for the nodes that lack them. If there are enough
-// nodes, it releases the callers of New whose key all of them have.
-func (r *Ring) give(servers []Server, copies []Copy, enough bool) (put []Copy, err error) {
+// distributeKeys encrypts this node's keys for the nodes that lack them. If there are enough nodes, it releases the
+// callers of NewKey whose key all of them have.
+func (r *Ring) distributeKeys(nodes []Node, copies []KeyCopy, enough bool) (put []KeyCopy, err error) {
 	type place struct{ key, server string }
-	there := map[place]Copy{}
+	there := map[place]KeyCopy{}
 	for _, c := range copies {
-		there[place{c.Key, c.Server}] = c
+		there[place{c.Key, c.NodeID}] = c
 	}
-	for name, h := range r.holds() {
+	for name, h := range r.snapshot() {
 		all := true
-		for _, s := range servers {
+		for _, s := range nodes {
 			c, given := there[place{name, s.ID}]
 			switch {
 			case s.ID == r.id:
 				if !given {
-					put = append(put, Copy{Key: name, Server: r.id})
+					put = append(put, KeyCopy{Key: name, NodeID: r.id})
 				}
 				continue
 			case given:
-				all = all && len(c.Closed) == 0
+				all = all && len(c.Ciphertext) == 0
 				continue
-			case !h.named && !h.made: // its vote may be over, and the others have destroyed it
+			case !h.referenced && !h.createdHere: // its vote may be over, and the others have destroyed it
 				continue
 			}
 			all = false
-			closed, err := closeFor(s, name, h.key)
+			ciphertext, err := encryptFor(s, name, h.key)
 			if err != nil {
 				return nil, err
 			}
-			put = append(put, Copy{name, s.ID, closed})
+			put = append(put, KeyCopy{name, s.ID, ciphertext})
 		}
 		if all && enough {
-			h.once.Do(func() { close(h.all) })
+			h.once.Do(func() { close(h.replicated) })
 		}
 	}
 	return put, nil
 }
 
-func closeFor(s Server, name string, k Key) ([]byte, error) {
+func encryptFor(s Node, name string, k Key) ([]byte, error) {
 	public, err := hpke.MLKEM768X25519().NewPublicKey(s.Public)
 	if err != nil {
-		return nil, fmt.Errorf("the server %s has no proper key: %w", s.ID, err)
+		return nil, fmt.Errorf("node %s has an invalid public key: %w", s.ID, err)
 	}
 	return hpke.Seal(public, hpke.HKDFSHA256(), hpke.AES256GCM(), []byte(name), k[:])
 }

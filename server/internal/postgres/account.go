@@ -17,7 +17,7 @@ import (
 // Accounts implements account.Store.
 type Accounts struct{ db *DB }
 
-// Accounts returns the store of the secrets and the sessions.
+// Accounts returns the store for password hashes and sessions.
 func (db *DB) Accounts() *Accounts { return &Accounts{db} }
 
 const sessionColumns = `token, name, person, device, device_name, shared, started, expires, wipe`
@@ -30,7 +30,7 @@ func (a *Accounts) Secret(ctx context.Context, person roster.PersonID) (string, 
 		return "", account.ErrNoSecret
 	}
 	if err != nil {
-		return "", fmt.Errorf("secret: %w", a.db.explain(err))
+		return "", fmt.Errorf("secret: %w", a.db.mapError(err))
 	}
 	return secret, nil
 }
@@ -42,7 +42,7 @@ func (a *Accounts) Account(ctx context.Context, person roster.PersonID) (out acc
 		return out, account.ErrNoSecret
 	}
 	if err != nil {
-		return out, fmt.Errorf("account: %w", a.db.explain(err))
+		return out, fmt.Errorf("account: %w", a.db.mapError(err))
 	}
 	return out, nil
 }
@@ -58,7 +58,7 @@ func (a *Accounts) SwapState(ctx context.Context, person roster.PersonID, old, s
 
 // SetSecret implements account.Store.
 func (a *Accounts) SetSecret(ctx context.Context, person roster.PersonID, secret string) ([]account.Record, error) {
-	return a.ending(ctx, "set the secret", func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+	return a.updateSessions(ctx, "set the secret", func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
 		_, err := tx.Exec(ctx, `INSERT INTO secret (person, hash) VALUES ($1, $2)
 			ON CONFLICT (person) DO UPDATE SET hash = excluded.hash, generation = secret.generation + 1`, person, secret)
 		if err != nil {
@@ -70,7 +70,7 @@ func (a *Accounts) SetSecret(ctx context.Context, person roster.PersonID, secret
 
 // ChangeSecret implements account.Store.
 func (a *Accounts) ChangeSecret(ctx context.Context, person roster.PersonID, old, secret string, keep account.Hash) ([]account.Record, error) {
-	return a.ending(ctx, "change the secret", func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+	return a.updateSessions(ctx, "change the secret", func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
 		if err := swapSecret(ctx, tx, person, old, secret, 1); err != nil {
 			return nil, err
 		}
@@ -78,8 +78,8 @@ func (a *Accounts) ChangeSecret(ctx context.Context, person roster.PersonID, old
 	})
 }
 
-// RenewSecret implements account.Store.
-func (a *Accounts) RenewSecret(ctx context.Context, person roster.PersonID, old, secret string) error {
+// RehashSecret implements account.Store.
+func (a *Accounts) RehashSecret(ctx context.Context, person roster.PersonID, old, secret string) error {
 	err := a.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error { return swapSecret(ctx, tx, person, old, secret, 0) })
 	if err != nil {
 		return fmt.Errorf("renew the secret: %w", err)
@@ -89,7 +89,7 @@ func (a *Accounts) RenewSecret(ctx context.Context, person roster.PersonID, old,
 
 // RemoveSecret implements account.Store.
 func (a *Accounts) RemoveSecret(ctx context.Context, person roster.PersonID) ([]account.Record, error) {
-	return a.ending(ctx, "remove the secret", func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+	return a.updateSessions(ctx, "remove the secret", func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
 		if _, err := tx.Exec(ctx, `DELETE FROM secret WHERE person = $1`, person); err != nil {
 			return nil, err
 		}
@@ -98,33 +98,33 @@ func (a *Accounts) RemoveSecret(ctx context.Context, person roster.PersonID) ([]
 }
 
 // AddSession implements account.Store.
-func (a *Accounts) AddSession(ctx context.Context, r account.Record, secret string, most int) ([]account.Record, error) {
-	return a.ending(ctx, "add a session", func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+func (a *Accounts) AddSession(ctx context.Context, r account.Record, secret string, limit int) ([]account.Record, error) {
+	return a.updateSessions(ctx, "add a session", func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
 		_, err := tx.Exec(ctx, `DELETE FROM session WHERE expires <= $1 AND (wipe = '' OR expires <= $2)`,
-			r.Started.UnixMilli(), r.Started.Add(-account.WipeFor).UnixMilli())
+			r.Started.UnixMilli(), r.Started.Add(-account.WipeRetention).UnixMilli())
 		if err != nil {
 			return nil, err
 		}
-		err = condition(tx.Exec(ctx, `INSERT INTO session (`+sessionColumns+`)
+		err = requireAffected(tx.Exec(ctx, `INSERT INTO session (`+sessionColumns+`)
 			SELECT $1, $2, person, $3, $4, $5, $6, $7, '' FROM secret WHERE person = $8 AND hash = $9`,
 			r.Hash[:], r.ID, r.Device.ID, r.Device.Name, r.Device.Shared, r.Started.UnixMilli(), r.Expires.UnixMilli(), r.Person, secret))
 		if err != nil {
 			return nil, err
 		}
-		return sessionsBefore(ctx, tx, `DELETE FROM session WHERE id IN
-			(SELECT id FROM session WHERE person = $1 AND wipe = '' ORDER BY id DESC OFFSET $2)`, r.Person, most)
+		return modifySessions(ctx, tx, `DELETE FROM session WHERE id IN
+			(SELECT id FROM session WHERE person = $1 AND wipe = '' ORDER BY id DESC OFFSET $2)`, r.Person, limit)
 	})
 }
 
 // Session implements account.Store.
 func (a *Accounts) Session(ctx context.Context, token account.Hash) (account.Record, error) {
-	var s kept.Session
+	var s kept.SessionRow
 	err := a.db.read.QueryRow(ctx, `SELECT `+sessionColumns+` FROM session WHERE token = $1`, token[:]).Scan(s.Fields()...)
 	if errors.Is(err, pgx.ErrNoRows) {
 		return account.Record{}, account.ErrNoSession
 	}
 	if err != nil {
-		return account.Record{}, fmt.Errorf("session: %w", a.db.explain(err))
+		return account.Record{}, fmt.Errorf("session: %w", a.db.mapError(err))
 	}
 	return s.Record(), nil
 }
@@ -132,41 +132,41 @@ func (a *Accounts) Session(ctx context.Context, token account.Hash) (account.Rec
 // Sessions implements account.Store.
 func (a *Accounts) Sessions(ctx context.Context, person roster.PersonID) ([]account.Record, error) {
 	rows, _ := a.db.read.Query(ctx, `SELECT `+sessionColumns+` FROM session WHERE person = $1 ORDER BY id DESC`, person)
-	found, err := collect(rows, (*kept.Session).Fields)
+	found, err := collect(rows, (*kept.SessionRow).Fields)
 	if err != nil {
-		return nil, fmt.Errorf("list the sessions: %w", a.db.explain(err))
+		return nil, fmt.Errorf("list the sessions: %w", a.db.mapError(err))
 	}
-	return kept.Sessions(found), nil
+	return kept.SessionRecords(found), nil
 }
 
 // EndSession implements account.Store.
 func (a *Accounts) EndSession(ctx context.Context, token account.Hash) (account.Record, error) {
-	return only(a.ending(ctx, "end a session", func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
-		return sessionsBefore(ctx, tx, `DELETE FROM session WHERE token = $1`, token[:])
+	return singleSession(a.updateSessions(ctx, "end a session", func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+		return modifySessions(ctx, tx, `DELETE FROM session WHERE token = $1`, token[:])
 	}))
 }
 
-// LoseSession implements account.Store.
-func (a *Accounts) LoseSession(ctx context.Context, person roster.PersonID, id string) (account.Record, error) {
-	return only(a.ending(ctx, "lose a session", func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
-		return sessionsBefore(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND name = $3`, protocol.WipeAll, person, clean(id))
+// WipeSession implements account.Store.
+func (a *Accounts) WipeSession(ctx context.Context, person roster.PersonID, id string) (account.Record, error) {
+	return singleSession(a.updateSessions(ctx, "lose a session", func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+		return modifySessions(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND name = $3`, protocol.WipeAll, person, sanitizeText(id))
 	}))
 }
 
-// ending runs a change that ends sessions. Its errors name nobody.
-func (a *Accounts) ending(ctx context.Context, doing string, f func(context.Context, pgx.Tx) ([]account.Record, error)) (ended []account.Record, err error) {
+// updateSessions runs a transaction that ends sessions. Its errors contain no personal data.
+func (a *Accounts) updateSessions(ctx context.Context, op string, f func(context.Context, pgx.Tx) ([]account.Record, error)) (ended []account.Record, err error) {
 	err = a.db.update(ctx, func(ctx context.Context, tx pgx.Tx) (err error) {
 		ended, err = f(ctx, tx)
 		return err
 	})
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", doing, err)
+		return nil, fmt.Errorf("%s: %w", op, err)
 	}
 	return ended, nil
 }
 
-// only is the session that was ended, if there was one.
-func only(ended []account.Record, err error) (account.Record, error) {
+// singleSession returns the one ended session, or account.ErrNoSession if there was none.
+func singleSession(ended []account.Record, err error) (account.Record, error) {
 	if err == nil && len(ended) == 0 {
 		err = account.ErrNoSession
 	}
@@ -176,34 +176,34 @@ func only(ended []account.Record, err error) (account.Record, error) {
 	return ended[0], nil
 }
 
-// swapSecret replaces a secret that is still the old one, and adds step to its generation.
+// swapSecret replaces the secret if it still equals old, and adds step to its generation.
 func swapSecret(ctx context.Context, tx pgx.Tx, person roster.PersonID, old, secret string, step int) error {
-	return condition(tx.Exec(ctx, `UPDATE secret SET hash = $1, generation = generation + $4 WHERE person = $2 AND hash = $3`, secret, person, old, step))
+	return requireAffected(tx.Exec(ctx, `UPDATE secret SET hash = $1, generation = generation + $4 WHERE person = $2 AND hash = $3`, secret, person, old, step))
 }
 
 func swapState(ctx context.Context, tx pgx.Tx, person roster.PersonID, old, state string) error {
-	return condition(tx.Exec(ctx, `UPDATE secret SET state = $1 WHERE person = $2 AND state = $3`, state, person, old))
+	return requireAffected(tx.Exec(ctx, `UPDATE secret SET state = $1 WHERE person = $2 AND state = $3`, state, person, old))
 }
 
-// condition says that a statement which had one found it untrue.
-func condition(done pgconn.CommandTag, err error) error {
+// requireAffected returns account.ErrChanged if a conditional statement affected no row.
+func requireAffected(done pgconn.CommandTag, err error) error {
 	if err == nil && done.RowsAffected() == 0 {
 		err = account.ErrChanged
 	}
 	return err
 }
 
-// endSessions leaves a person's sessions for their devices to be told, but for
-// keep, and returns them as they were.
+// endSessions ends all sessions of a person except keep, and returns their previous state. The rows stay, flagged for
+// a wipe, so that the devices can be notified.
 func endSessions(ctx context.Context, tx pgx.Tx, person roster.PersonID, keep account.Hash) ([]account.Record, error) {
-	return sessionsBefore(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND token <> $3 AND wipe = ''`, protocol.WipeSynced, person, keep[:])
+	return modifySessions(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND token <> $3 AND wipe = ''`, protocol.WipeSynced, person, keep[:])
 }
 
-// sessionsBefore changes or removes sessions, and returns them as they were, the
-// oldest first: all parts of a statement see what was there when it began.
-func sessionsBefore(ctx context.Context, tx pgx.Tx, change string, args ...any) ([]account.Record, error) {
+// modifySessions runs an UPDATE or DELETE on sessions and returns their previous state, oldest first. This works
+// because all parts of a statement see the same snapshot.
+func modifySessions(ctx context.Context, tx pgx.Tx, change string, args ...any) ([]account.Record, error) {
 	rows, _ := tx.Query(ctx, `WITH gone AS (`+change+` RETURNING id)
 		SELECT `+sessionColumns+` FROM session WHERE id IN (SELECT id FROM gone) ORDER BY id`, args...)
-	found, err := collect(rows, (*kept.Session).Fields)
-	return kept.Sessions(found), err
+	found, err := collect(rows, (*kept.SessionRow).Fields)
+	return kept.SessionRecords(found), err
 }

@@ -24,29 +24,28 @@ import (
 
 const vote = "m/i/v"
 
-// ring runs a server's keys until the test ends, or the server.
-func ring(t *testing.T, url, folder string) (r *keyring.Ring, end func()) {
+// startKeyring runs a node's keyring until the test ends or end is called.
+func startKeyring(t *testing.T, url, dir string) (r *keyring.Ring, end func()) {
 	t.Helper()
-	register, err := postgres.OpenRegister(t.Context(), url)
+	registry, err := postgres.OpenRegistry(t.Context(), url)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r, err = keyring.Open(folder, register.KeyBoard(), slog.New(slog.DiscardHandler)); err != nil {
+	if r, err = keyring.Open(dir, registry.KeyExchange(), slog.New(slog.DiscardHandler)); err != nil {
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan struct{})
-	go func() { r.Run(ctx); register.Close(); close(ended) }()
+	go func() { r.Run(ctx); registry.Close(); close(ended) }()
 	end = func() { cancel(); <-ended }
 	t.Cleanup(end)
 	return r, end
 }
 
-// among opens a room that can have any of several servers, and takes it away from
-// whoever has it.
-func among(t *testing.T, url, name string) *postgres.DB {
+// openInCluster opens a cluster room, taking it from its current owner.
+func openInCluster(t *testing.T, url, name string) *postgres.DB {
 	t.Helper()
-	db, err := postgres.Room{Schema: postgres.SchemaOf(name), Claim: pgtest.Take(t, url, name)}.Open(t.Context(), url)
+	db, err := postgres.Room{Schema: postgres.SchemaOf(name), Claim: pgtest.AcquireRoom(t, url, name)}.Open(t.Context(), url)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -56,42 +55,41 @@ func among(t *testing.T, url, name string) *postgres.DB {
 
 func TestBallots(t *testing.T) {
 	url := pgtest.Database(t)
-	keys, _ := ring(t, url, t.TempDir())
+	keys, _ := startKeyring(t, url, t.TempDir())
 	rooms := 0
-	storetest.Ballots(t, func(t *testing.T) func() ballotbox.Store {
+	storetest.RunBallotStoreTests(t, func(t *testing.T) func() ballotbox.Store {
 		rooms++
 		name := fmt.Sprint("r", rooms)
-		return func() ballotbox.Store { return among(t, url, name).Boxes(keys) }
+		return func() ballotbox.Store { return openInCluster(t, url, name).BallotStore(keys) }
 	})
 }
 
-// A server is cut off in the middle of a secret vote. The one that takes the room has
-// all that was acknowledged, and answers as the first did; what that one still wants
-// to write is refused. When the vote is over, no server has its key.
-func TestBallotsOutliveTheirServer(t *testing.T) {
+// A node fails during a secret vote. The new owner has all acknowledged ballots and gives the same answers, and the
+// old node's writes are rejected. After the vote no node has the key.
+func TestBallotsSurviveNodeFailure(t *testing.T) {
 	server := pgtest.Start(t)
 	url, here, there := server.Database(t), t.TempDir(), t.TempDir()
-	keys, end := ring(t, url, here)
-	others, endOthers := ring(t, url, there)
-	first := among(t, url, "a").Boxes(keys)
-	storetest.Box(t, first, vote, 1, 20)
+	keys, end := startKeyring(t, url, here)
+	others, endOthers := startKeyring(t, url, there)
+	first := openInCluster(t, url, "a").BallotStore(keys)
+	storetest.CreateBox(t, first, vote, 1, 20)
 	if _, err := first.Claim(t.Context(), vote, "anh", []byte("blinded")); err != nil {
 		t.Fatal(err)
 	}
-	ballots := []ballotbox.Ballot{storetest.Cast(vote, 0, 0), storetest.Cast(vote, 1, 1), storetest.Cast(vote, 2, 2)}
-	storetest.Add(t, first, ballots[:2]...)
+	ballots := []ballotbox.Ballot{storetest.NewBallot(vote, 0, 0), storetest.NewBallot(vote, 1, 1), storetest.NewBallot(vote, 2, 2)}
+	storetest.AddBallots(t, first, ballots[:2]...)
 
-	second := among(t, url, "a").Boxes(others)
-	if _, err := first.Add(t.Context(), ballots[2:]); !errors.Is(err, postgres.ErrLost) {
+	second := openInCluster(t, url, "a").BallotStore(others)
+	if _, err := first.Add(t.Context(), ballots[2:]); !errors.Is(err, postgres.ErrOwnershipLost) {
 		t.Errorf("the first server: %v", err)
 	}
-	if _, err := first.Seal(t.Context(), vote); !errors.Is(err, postgres.ErrLost) {
+	if _, err := first.Seal(t.Context(), vote); !errors.Is(err, postgres.ErrOwnershipLost) {
 		t.Errorf("the first server closes the vote: %v", err)
 	}
 	if got, err := second.Claim(t.Context(), vote, "anh", []byte("other")); string(got) != "blinded" || err != nil {
 		t.Errorf("a second wish of one person: %s, %v", got, err)
 	}
-	for i, err := range storetest.Add(t, second, ballots...) {
+	for i, err := range storetest.AddBallots(t, second, ballots...) {
 		if want := []error{ballotbox.ErrDuplicate, ballotbox.ErrDuplicate, nil}[i]; !errors.Is(err, want) {
 			t.Errorf("ballot %d again: %v", i, err)
 		}
@@ -104,13 +102,13 @@ func TestBallotsOutliveTheirServer(t *testing.T) {
 	if err := server.Run(); err != nil {
 		t.Fatal(err)
 	}
-	others, endOthers = ring(t, url, there)
-	third := among(t, url, "a").Boxes(others)
+	others, endOthers = startKeyring(t, url, there)
+	third := openInCluster(t, url, "a").BallotStore(others)
 	if n, err := third.Count(t.Context(), vote); n != len(ballots) || err != nil {
 		t.Errorf("%d ballots, %v", n, err)
 	}
-	strangers, _ := ring(t, url, t.TempDir())
-	if _, _, err := strangers.New(t.Context(), "room_b"); err != nil { // by then it has the others, too
+	conflicts, _ := startKeyring(t, url, t.TempDir())
+	if _, _, err := conflicts.NewKey(t.Context(), "room_b"); err != nil { // by then it has the others, too
 		t.Fatal(err)
 	}
 	list, err := third.Seal(t.Context(), vote)
@@ -124,8 +122,8 @@ func TestBallotsOutliveTheirServer(t *testing.T) {
 	}
 }
 
-// row is a box as the database has it.
-func row(t *testing.T, url, room string) (key string, ballots []byte) {
+// readBoxRow returns the stored columns of a room's ballot box.
+func readBoxRow(t *testing.T, url, room string) (key string, ballots []byte) {
 	t.Helper()
 	conn, err := pgx.Connect(t.Context(), url)
 	if err != nil {
@@ -138,12 +136,11 @@ func row(t *testing.T, url, room string) (key string, ballots []byte) {
 	return key, ballots
 }
 
-// The order of casting is not in the database: an open box has the same length
-// whatever is in it and nothing in common with the one before, and whoever had its key
-// would find the same bytes after any order. A closed one is the same bytes as it is.
-func TestDatabaseDoesNotTellTheOrder(t *testing.T) {
+// An open box has a constant length and shares no bytes with its previous version. Its plaintext, like a closed box,
+// is independent of the casting order.
+func TestDatabaseHidesCastingOrder(t *testing.T) {
 	url := pgtest.Database(t)
-	keys, _ := ring(t, url, t.TempDir())
+	keys, _ := startKeyring(t, url, t.TempDir())
 	order := make([]int, 20)
 	for i := range order {
 		order[i] = i
@@ -151,14 +148,14 @@ func TestDatabaseDoesNotTellTheOrder(t *testing.T) {
 	var opened, sealed []byte
 	for run := range 4 {
 		name := fmt.Sprint("order", run)
-		s := among(t, url, name).Boxes(keys)
-		storetest.Box(t, s, vote, 1, len(order))
-		key, before := row(t, url, name)
+		s := openInCluster(t, url, name).BallotStore(keys)
+		storetest.CreateBox(t, s, vote, 1, len(order))
+		key, before := readBoxRow(t, url, name)
 		for _, n := range order {
-			storetest.Add(t, s, storetest.Cast(vote, n, n%3))
-			_, now := row(t, url, name)
-			if len(now) != len(before) || common(now, before) > len(now)/50 {
-				t.Fatalf("%d bytes have become %d, of which %d are the same", len(before), len(now), common(now, before))
+			storetest.AddBallots(t, s, storetest.NewBallot(vote, n, n%3))
+			_, now := readBoxRow(t, url, name)
+			if len(now) != len(before) || countEqualBytes(now, before) > len(now)/50 {
+				t.Fatalf("%d bytes have become %d, of which %d are the same", len(before), len(now), countEqualBytes(now, before))
 			}
 			before = now
 		}
@@ -166,14 +163,14 @@ func TestDatabaseDoesNotTellTheOrder(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		content, err := k.Open("ballots", before)
+		content, err := k.Decrypt("ballots", before)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if _, err := s.Seal(t.Context(), vote); err != nil {
 			t.Fatal(err)
 		}
-		_, list := row(t, url, name)
+		_, list := readBoxRow(t, url, name)
 		if run > 0 && (!bytes.Equal(content, opened) || !bytes.Equal(list, sealed)) {
 			t.Fatalf("the box is another one after the order %v", order)
 		}
@@ -182,8 +179,8 @@ func TestDatabaseDoesNotTellTheOrder(t *testing.T) {
 	}
 }
 
-// common counts the places at which two contents have the same byte.
-func common(a, b []byte) (n int) {
+// countEqualBytes counts the positions at which a and b have the same byte.
+func countEqualBytes(a, b []byte) (n int) {
 	for i := range min(len(a), len(b)) {
 		if a[i] == b[i] {
 			n++
@@ -194,19 +191,19 @@ func common(a, b []byte) (n int) {
 
 // Nothing of ballots, claims and keys is in what the database keeps of an open vote,
 // its journal included. Of a closed one there is the list.
-func TestDatabaseKeepsNothingReadable(t *testing.T) {
+func TestOpenVoteIsEncryptedAtRest(t *testing.T) {
 	server := pgtest.Start(t)
 	url := server.Database(t)
-	keys, _ := ring(t, url, t.TempDir())
-	_, _ = ring(t, url, t.TempDir()) // for whom the key was there as well
-	s := among(t, url, "a").Boxes(keys)
-	storetest.Box(t, s, vote, 1, 20)
+	keys, _ := startKeyring(t, url, t.TempDir())
+	_, _ = startKeyring(t, url, t.TempDir()) // for whom the key was there as well
+	s := openInCluster(t, url, "a").BallotStore(keys)
+	storetest.CreateBox(t, s, vote, 1, 20)
 	if _, err := s.Claim(t.Context(), vote, "person-anh", []byte("blinded-by-anh")); err != nil {
 		t.Fatal(err)
 	}
-	b := storetest.Cast(vote, 1, 1)
-	storetest.Add(t, s, b)
-	name, _ := row(t, url, "a")
+	b := storetest.NewBallot(vote, 1, 1)
+	storetest.AddBallots(t, s, b)
+	name, _ := readBoxRow(t, url, "a")
 	key, err := keys.Key(name)
 	if err != nil {
 		t.Fatal(err)
@@ -217,7 +214,7 @@ func TestDatabaseKeepsNothingReadable(t *testing.T) {
 	}
 	look := func() map[string]string {
 		found := map[string]string{}
-		server.Kept(t, func(file string, content []byte) {
+		server.WalkDataFiles(t, func(file string, content []byte) {
 			for what, secret := range secrets {
 				if bytes.Contains(content, secret) {
 					found[what] = file

@@ -51,7 +51,7 @@ func appendAll(b *testing.B, l room.Log, meetings int, from, count uint64) {
 	for i := range meetings {
 		writing.Go(func() {
 			for seq := from; seq < from+count; seq++ {
-				if err := l.Append(b.Context(), one(fmt.Sprintf("meeting/%d", i), seq)); err != nil {
+				if err := l.Append(b.Context(), singleEntryBatch(fmt.Sprintf("meeting/%d", i), seq)); err != nil {
 					failed.Store(&err)
 					return
 				}

@@ -66,7 +66,7 @@ func (b *Blobs) Put(ctx context.Context, f *os.File, info blob.Info) error {
 	b.uploading = slices.Delete(b.uploading, i, i+1)
 	b.mu.Unlock()
 	if err != nil && !errors.Is(err, ErrAway) {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), patience)
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), outageTimeout)
 		defer cancel()
 		if err := b.db.update(ctx, b.sweep); err != nil {
 			slog.Warn("cannot remove an unfinished upload yet", "err", err)
@@ -122,7 +122,7 @@ func (b *Blobs) Get(ctx context.Context, hash string) (io.ReadCloser, error) {
 		return nil, fs.ErrNotExist
 	}
 	if err != nil {
-		return nil, b.db.explain(err)
+		return nil, b.db.mapError(err)
 	}
 	return io.NopCloser(r), nil
 }
@@ -144,7 +144,7 @@ func (r *chunkReader) Read(p []byte) (int, error) {
 			return 0, blob.ErrDamaged
 		}
 		if err != nil {
-			return 0, r.db.explain(err)
+			return 0, r.db.mapError(err)
 		}
 		r.chunk.Reset(data)
 		r.next += int64(len(data))
@@ -165,7 +165,7 @@ func (d *Documents) Newest(ctx context.Context, limit int) ([]string, error) {
 	rows, _ := d.db.read.Query(ctx, `SELECT hash FROM document ORDER BY id DESC LIMIT $1`, limit) // the rows have its error
 	hashes, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	if err != nil {
-		return nil, fmt.Errorf("list the newest documents: %w", d.db.explain(err))
+		return nil, fmt.Errorf("list the newest documents: %w", d.db.mapError(err))
 	}
 	return hashes, nil
 }

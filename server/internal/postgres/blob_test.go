@@ -32,9 +32,9 @@ func remoteBlobs(t *testing.T, db *postgres.DB) *postgres.Blobs {
 	return remote
 }
 
-func cachedBlobs(t *testing.T, db *postgres.DB, folder string) *blob.Cache {
+func cachedBlobs(t *testing.T, db *postgres.DB, dir string) *blob.Cache {
 	t.Helper()
-	cache, err := blob.OpenCache(folder, remoteBlobs(t, db))
+	cache, err := blob.OpenCache(dir, remoteBlobs(t, db))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -43,17 +43,17 @@ func cachedBlobs(t *testing.T, db *postgres.DB, folder string) *blob.Cache {
 
 // Each reopening empties the cache, so the contents come from the database.
 func TestBlobs(t *testing.T) {
-	storetest.Blobs(t, func(t *testing.T) func() document.Blobs {
-		open, folder := reopening(t), t.TempDir()
+	storetest.RunBlobStoreTests(t, func(t *testing.T) func() document.Blobs {
+		open, dir := newReopener(t), t.TempDir()
 		return func() document.Blobs {
-			cached, err := filepath.Glob(filepath.Join(folder, "??"))
+			cached, err := filepath.Glob(filepath.Join(dir, "??"))
 			for _, path := range cached {
 				err = errors.Join(err, os.RemoveAll(path))
 			}
 			if err != nil {
 				t.Fatal(err)
 			}
-			return cachedBlobs(t, open(), folder)
+			return cachedBlobs(t, open(), dir)
 		}
 	})
 }
@@ -107,7 +107,7 @@ func TestUploadSurvivesFailover(t *testing.T) {
 func TestBlobsWhileDatabaseIsAway(t *testing.T) {
 	server := pgtest.Start(t)
 	db, data := openAt(t, server.Database(t)), randomBytes(1000)
-	db.SetPatience(0)
+	db.SetOutageTimeout(0)
 	cache := cachedBlobs(t, db, t.TempDir())
 	hash := upload(t, cache, data)
 	cold := cachedBlobs(t, db, t.TempDir())
@@ -122,7 +122,7 @@ func TestDumpContainsDocuments(t *testing.T) {
 	server := pgtest.Start(t)
 	address, data := server.Database(t), randomBytes(600<<10)
 	hash := upload(t, cachedBlobs(t, openAt(t, address), t.TempDir()), data)
-	wantContent(t, cachedBlobs(t, openAt(t, server.Restored(t, address)), t.TempDir()), hash, data)
+	wantContent(t, cachedBlobs(t, openAt(t, server.DumpAndRestore(t, address)), t.TempDir()), hash, data)
 }
 
 func TestDamagedChunksAreDetectedAndRepaired(t *testing.T) {
@@ -135,7 +135,7 @@ func TestDamagedChunksAreDetectedAndRepaired(t *testing.T) {
 		`UPDATE blob_chunk SET data = '' WHERE start = 0`,
 		`DELETE FROM blob_chunk WHERE start > 0`,
 	} {
-		server.Alter(t, address, damage)
+		server.ExecAt(t, address, damage)
 		cache := cachedBlobs(t, db, t.TempDir())
 		if _, err := cache.Path(hash); !errors.Is(err, blob.ErrDamaged) {
 			t.Errorf("%s: %v, want ErrDamaged", damage, err)

@@ -14,25 +14,25 @@ import (
 	"phonghop/server/internal/kept"
 )
 
-// VerifyChains reads the logs of the room in a database, also while a server uses
-// it. Where it has many, room names one, as AddRoom did. Seen are heads that somebody has noted.
-// Each inspect function then gets a view of the same instant.
-func VerifyChains(ctx context.Context, url, room string, seen []string, inspect ...func(kept.View) error) (out kept.Chains, err error) {
+// VerifyChains verifies the hash chains of a room's event log and audit log. It can run while a server uses the
+// database. In a cluster, room is the name given to AddRoom. seen lists previously recorded chain heads to look for.
+// Each inspect function then gets a view of the same snapshot.
+func VerifyChains(ctx context.Context, url, room string, seen []string, inspect ...func(kept.View) error) (out kept.ChainReports, err error) {
 	conn, err := connectToRoom(ctx, url, room)
 	if err != nil {
 		return out, err
 	}
 	defer func() { err = errors.Join(err, conn.Close(context.WithoutCancel(ctx))) }()
-	// Both of one moment.
+	// Use one snapshot for both logs.
 	err = pgx.BeginTxFunc(ctx, conn, pgx.TxOptions{IsoLevel: pgx.RepeatableRead, AccessMode: pgx.ReadOnly}, func(tx pgx.Tx) (err error) {
 		if out.Events, err = verifyEvents(ctx, tx, seen); err != nil {
 			return fmt.Errorf("read the log: %w", err)
 		}
-		if out.SignIns, err = verifySignIns(ctx, tx, seen); err != nil {
-			return fmt.Errorf("read the log of sign-ins: %w", err)
+		if out.SignIns, err = verifyAuditLog(ctx, tx, seen); err != nil {
+			return fmt.Errorf("read audit log: %w", err)
 		}
 		for _, f := range inspect {
-			if err := f(viewOf(ctx, tx, room, out)); err != nil {
+			if err := f(newView(ctx, tx, room, out)); err != nil {
 				return err
 			}
 		}
@@ -53,7 +53,7 @@ func connectToRoom(ctx context.Context, url, room string) (*pgx.Conn, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open the database: %w", err)
 	}
-	if err := visit(ctx, conn, room); err != nil {
+	if err := selectRoom(ctx, conn, room); err != nil {
 		return nil, errors.Join(err, conn.Close(context.WithoutCancel(ctx)))
 	}
 	return conn, nil
@@ -95,44 +95,44 @@ func verifyBlob(ctx context.Context, conn *pgx.Conn, hash string) error {
 	return nil
 }
 
-// visit has a connection read a room's tables.
-func visit(ctx context.Context, conn *pgx.Conn, room string) error {
+// selectRoom points the connection at a room's schema and checks that the room exists.
+func selectRoom(ctx context.Context, conn *pgx.Conn, room string) error {
 	var many bool
-	err := conn.QueryRow(ctx, `SELECT to_regclass($1) IS NOT NULL`, registerSchema+".room").Scan(&many)
+	err := conn.QueryRow(ctx, `SELECT to_regclass($1) IS NOT NULL`, registrySchema+".room").Scan(&many)
 	if err == nil && room != "" {
 		_, err = conn.Exec(ctx, `SET search_path = `+pgx.Identifier{SchemaOf(room)}.Sanitize())
 	} else if many {
-		err = errors.New("this database has many rooms: say which, by --room and the name that add-room was given")
+		err = errors.New("this database has several rooms; choose one with --room and the name given to add-room")
 	}
 	if err != nil {
 		return err
 	}
-	known, err := ofRoom.recognise(ctx, conn)
+	known, err := roomMigrations.appliedMigrations(ctx, conn)
 	if err == nil && len(known) == 0 {
 		err = errors.New("there is no such room in this database")
 	}
 	return err
 }
 
-func verifyEvents(ctx context.Context, tx pgx.Tx, seen []string) (kept.Chain, error) {
+func verifyEvents(ctx context.Context, tx pgx.Tx, seen []string) (kept.ChainReport, error) {
 	v := kept.NewVerifier(seen)
 	rows, _ := tx.Query(ctx, `SELECT e.id, coalesce(o.name, ''), coalesce(s.name, ''), e.seq, e.command, e.at, e.by, e."for", e.body, e.hash
 		FROM entry e LEFT JOIN stream s ON s.id = e.stream LEFT JOIN owner o ON o.id = s.owner ORDER BY e.id`)
-	return v.End(each(rows, (*kept.Event).Fields, v.Event))
+	return v.Finish(forEachRow(rows, (*kept.EventRow).Fields, v.AddEvent))
 }
 
-func verifySignIns(ctx context.Context, tx pgx.Tx, seen []string) (kept.Chain, error) {
+func verifyAuditLog(ctx context.Context, tx pgx.Tx, seen []string) (kept.ChainReport, error) {
 	v := kept.NewVerifier(seen)
 	var before string
-	err := tx.QueryRow(ctx, `SELECT coalesce((SELECT value FROM setting WHERE name = $1), '')`, settingSignInsBefore).Scan(&before)
+	err := tx.QueryRow(ctx, `SELECT coalesce((SELECT value FROM setting WHERE name = $1), '')`, settingAuditChainStart).Scan(&before)
 	if err != nil {
-		return kept.Chain{}, err
+		return kept.ChainReport{}, err
 	}
 	hash, err := hex.DecodeString(before)
 	if err != nil {
-		return kept.Chain{}, err
+		return kept.ChainReport{}, err
 	}
-	v.From(hash)
+	v.StartAfter(hash)
 	rows, _ := tx.Query(ctx, `SELECT id, at, person, refused, body, hash FROM sign_in ORDER BY id`)
-	return v.End(each(rows, (*kept.Visit).Fields, v.Visit))
+	return v.Finish(forEachRow(rows, (*kept.AuditRow).Fields, v.AddAuditRow))
 }

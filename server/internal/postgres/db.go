@@ -1,12 +1,10 @@
-// Package postgres stores in PostgreSQL what package sqlite stores in a file: the
-// event log, the accounts, the documents' records and texts, and the room's
-// settings. PostgreSQL's own tools do replication, failover and backups.
+// Package postgres stores in PostgreSQL what package sqlite stores in a file: the event log, the accounts, the
+// documents' records and texts, and the room's settings. PostgreSQL's own tools do replication, failover and backups.
 //
-// One connection writes and a pool reads. The writing connection holds the room's
-// lock, so there is never a second writer. A write that returns nil is durable, also
-// on the synchronous standby if one is configured, and reads return only such data.
-// A write of a DB that fails leaves nothing behind, unless the error is ErrUndecided
-// or ErrLost.
+// One connection writes and a pool reads. The writing connection holds the room's lock, so there is never a second
+// writer. A write that returns nil is durable, also on the synchronous standby if one is configured, and reads return
+// only such data. A write of a DB that fails leaves nothing behind, unless the error is ErrOutcomeUnknown or
+// ErrOwnershipLost.
 package postgres
 
 import (
@@ -23,107 +21,105 @@ import (
 	"phonghop/server/internal/cluster"
 )
 
-// watchEvery is how soon a server that only reads notices that another one has the
-// room: its devices would see nothing new.
-const watchEvery = 5 * time.Second
+// ownershipCheckInterval is how often an idle server checks that it still owns the room. Otherwise its clients would
+// see stale data.
+const ownershipCheckInterval = 5 * time.Second
 
-// Room says which room of a database is opened, and how.
+// Room selects the room to open in a database.
 type Room struct {
-	// Schema has the room, which must be there; "": the one that the URL leads to.
+	// Schema is the room's schema, which must exist. If empty, the URL's default schema is used.
 	Schema string
-	// Claim is the room as this server took it in the register: it is taken away from
-	// whoever still has it. nil: nobody else may have it.
+	// Claim is the registry entry under which this node acquired the room; any previous owner is fenced. If nil, Open
+	// fails when another server has the room.
 	Claim *cluster.Room
-	// Common is what the room shares with the others of the register; nil: it is alone.
-	Common *Common
+	// Shared is the cluster's shared directory, or nil for a standalone room.
+	Shared *SharedDirectory
 }
 
-// DB is an open database. Its methods may be called from any goroutine.
+// DB is an open database. It is safe for concurrent use.
 type DB struct {
-	room     Room
-	read     *reader
-	holder   string // the name of this server's hold on the room
-	patience time.Duration
-	watch    time.Duration // how often Sound looks whose the room is
+	room          Room
+	read          *reader
+	fencingToken  string // identifies this server's ownership of the room
+	outageTimeout time.Duration
+	checkInterval time.Duration // how often Monitor checks ownership
 
-	jobs    chan *job       // is taken from by the writer, when it is free
-	leaving context.Context // done when the server shuts down
-	leave   func()
-	quit    chan struct{} // closed by Close
-	closing sync.Once
-	ended   chan struct{} // closed when the writer has ended
-	lost    chan error    // why it ended by itself
+	jobs          chan *job       // received by the writer when it is idle
+	shutdownCtx   context.Context // done when the server shuts down
+	beginShutdown func()
+	quit          chan struct{} // closed by Close
+	closeOnce     sync.Once
+	writerDone    chan struct{} // closed when the writer has ended
+	lost          chan error    // receives the error that stopped the writer
 }
 
-// Open connects to a database by its URL, postgres://user:password@host/name,
-// or by a key/value string as psql takes it, makes what is missing there and
-// brings it up to date. The room is this server's until it is closed.
+// Open connects to a database, given as postgres://user:password@host/name or as a libpq key/value string, and creates
+// or migrates its tables. This server owns the room until Close.
 //
-// The error wraps ErrLocked when another server has the room, ErrForeign when
-// the database has another program's tables, ErrNewer when a newer program
-// wrote it, and ErrAway when it does not answer.
+// The error wraps ErrLocked if another server owns the room, ErrForeign if the database has another program's tables,
+// ErrNewer if a newer version wrote it, and ErrAway if it is unreachable.
 func Open(ctx context.Context, url string) (*DB, error) { return Room{}.Open(ctx, url) }
 
-// oneOfMany configures the connections of a cluster node. The timeout keeps a node
-// that is paused inside a transaction from blocking the takeover of its rooms.
-func oneOfMany(config *pgxpool.Config, schema string) {
+// configureClusterNode configures the connections of a cluster node. The timeout keeps a node that is paused inside a
+// transaction from blocking the takeover of its rooms.
+func configureClusterNode(config *pgxpool.Config, schema string) {
 	config.ConnConfig.RuntimeParams["search_path"] = schema
 	config.ConnConfig.RuntimeParams["idle_in_transaction_session_timeout"] = "3s"
 }
 
-// readersOfMany is how many connections read a room that is one of many in its
-// database: all together must not be more than that allows.
-const readersOfMany = 2
+// maxClusterReaders is the read pool size per room in a cluster. It is small because all rooms share the database's
+// connection limit.
+const maxClusterReaders = 2
 
-// Open is as the function Open.
+// Open opens the room r; see the function Open.
 func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 	config, err := configure(url)
 	if err != nil {
 		return nil, err
 	}
 	if r.Schema != "" {
-		oneOfMany(config, r.Schema)
-		config.MaxConns, config.MaxConnIdleTime = readersOfMany, time.Minute
+		configureClusterNode(config, r.Schema)
+		config.MaxConns, config.MaxConnIdleTime = maxClusterReaders, time.Minute
 	}
-	db := &DB{room: r, holder: rand.Text(), patience: patience, watch: watchEvery, jobs: make(chan *job), quit: make(chan struct{}), ended: make(chan struct{}), lost: make(chan error, 1)}
-	db.leaving, db.leave = context.WithCancel(context.Background())
-	if err := db.await(ctx, config.ConnConfig); err != nil {
-		return nil, fmt.Errorf("open the database: %w", db.explain(err))
+	db := &DB{room: r, fencingToken: rand.Text(), outageTimeout: outageTimeout, checkInterval: ownershipCheckInterval, jobs: make(chan *job), quit: make(chan struct{}), writerDone: make(chan struct{}), lost: make(chan error, 1)}
+	db.shutdownCtx, db.beginShutdown = context.WithCancel(context.Background())
+	if err := db.waitUntilReachable(ctx, config.ConnConfig); err != nil {
+		return nil, fmt.Errorf("open the database: %w", db.mapError(err))
 	}
 	w, err := newWriter(ctx, db, config.ConnConfig.Copy())
 	if err != nil {
-		return nil, fmt.Errorf("open the database: %w", db.explain(err))
+		return nil, fmt.Errorf("open the database: %w", db.mapError(err))
 	}
-	config.BeforeConnect, config.AfterConnect = db.await, onlyReads
+	config.BeforeConnect, config.AfterConnect = db.waitUntilReachable, setReadOnly
 	db.read = &reader{db: db, now: progress{writes: w.writes, changed: make(chan struct{})}}
 	if db.read.pool, err = pgxpool.NewWithConfig(ctx, config); err != nil {
 		return nil, errors.Join(fmt.Errorf("open the database: %w", err), w.close())
 	}
 	go w.run()
-	if err := db.identify(ctx, w.place); err != nil {
+	if err := db.initIDs(ctx, w.instance); err != nil {
 		return nil, errors.Join(fmt.Errorf("open the database: %w", err), db.Close())
 	}
-	if r.Common != nil {
-		if err := db.relist(ctx); err != nil {
+	if r.Shared != nil {
+		if err := db.rebuildMeetingIndex(ctx); err != nil {
 			return nil, errors.Join(fmt.Errorf("open the database: %w", err), db.Close())
 		}
 	}
 	return db, nil
 }
 
-// onlyReads settles a connection of the pool. What is asked together is of one moment.
-func onlyReads(ctx context.Context, conn *pgx.Conn) error {
+// setReadOnly makes a pooled connection read-only, with one snapshot per transaction.
+func setReadOnly(ctx context.Context, conn *pgx.Conn) error {
 	_, err := conn.Exec(ctx, `SET default_transaction_read_only = on; SET default_transaction_isolation = 'repeatable read'`)
 	return err
 }
 
-// Close waits for a write under way and gives the room back. Calls that come
-// later return ErrClosed. Closing again does nothing.
+// Close waits for a write in progress and releases the room. Later calls of other methods return ErrClosed. It is
+// idempotent.
 func (db *DB) Close() error {
-	db.closing.Do(func() {
-		db.leave()
+	db.closeOnce.Do(func() {
+		db.beginShutdown()
 		close(db.quit)
-		<-db.ended
+		<-db.writerDone
 		db.read.pool.Close()
 	})
 	return nil
@@ -138,12 +134,11 @@ func (db *DB) isClosed() bool {
 	}
 }
 
-// Sound returns when the context ends, or with ErrLost when the room is not this
-// server's any more. Once it has returned, writes do not wait for a database that
-// is away.
-func (db *DB) Sound(ctx context.Context) error {
-	defer db.leave()
-	look := time.NewTicker(db.watch)
+// Monitor blocks until ctx is done or the DB is closed, or returns ErrOwnershipLost when this server no longer owns
+// the room. After it returns, writes no longer wait for an unreachable database.
+func (db *DB) Monitor(ctx context.Context) error {
+	defer db.beginShutdown()
+	look := time.NewTicker(db.checkInterval)
 	defer look.Stop()
 	for {
 		select {
@@ -154,38 +149,37 @@ func (db *DB) Sound(ctx context.Context) error {
 		case <-db.quit:
 			return nil
 		case <-look.C:
-			if err := db.read.do(ctx, func(*pgxpool.Conn) error { return nil }); errors.Is(err, errTaken) {
+			if err := db.read.do(ctx, func(*pgxpool.Conn) error { return nil }); errors.Is(err, errRoomTaken) {
 				return err
 			}
 		}
 	}
 }
 
-// view runs f on one state of the database, whatever is written meanwhile.
+// view runs f in a read-only transaction, on a consistent snapshot.
 func (db *DB) view(ctx context.Context, f func(ctx context.Context, tx pgx.Tx) error) error {
-	return db.explain(db.read.do(ctx, func(conn *pgxpool.Conn) error {
+	return db.mapError(db.read.do(ctx, func(conn *pgxpool.Conn) error {
 		return pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error { return f(ctx, tx) })
 	}))
 }
 
-// update runs f in a transaction of its own and commits it. When it returns an
-// error, nothing of what f did is there. It waits for its turn as long as ctx
-// allows; once it has begun it is not cut short, and f has a context of its own.
+// update runs f atomically and commits. On error nothing is saved, unless the error is ErrOutcomeUnknown or
+// ErrOwnershipLost. ctx limits only the wait for the writer; f gets its own context.
 func (db *DB) update(ctx context.Context, f func(ctx context.Context, tx pgx.Tx) error) error {
-	return db.change(ctx, func(c *change) error { return f(c.ctx, c.tx) })
+	return db.submit(ctx, func(c *txn) error { return f(c.ctx, c.tx) })
 }
 
-func (db *DB) change(ctx context.Context, f func(*change) error) error {
+func (db *DB) submit(ctx context.Context, f func(*txn) error) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
 	j := &job{f: f, done: make(chan error, 1)}
 	select {
 	case db.jobs <- j:
-		return db.explain(<-j.done)
+		return db.mapError(<-j.done)
 	case <-ctx.Done():
 		return ctx.Err()
-	case <-db.ended:
+	case <-db.writerDone:
 		return ErrClosed
 	}
 }

@@ -13,17 +13,17 @@ import (
 	"phonghop/server/internal/kept"
 )
 
-// Documents implements document.Store. Unread is ordered by hash.
+// Documents implements document.Store. Unread documents are listed in hash order.
 type Documents struct{ db *DB }
 
-// Documents returns the store of the documents' records and texts.
+// Documents returns the store for document metadata and page text.
 func (db *DB) Documents() *Documents { return &Documents{db} }
 
 // PutDocument implements document.Store.
 func (d *Documents) PutDocument(ctx context.Context, r document.Record) error {
 	info, err := json.Marshal(r.Info)
 	if err != nil {
-		return fmt.Errorf("keep the document %s: %w", r.Hash, err)
+		return fmt.Errorf("save document %s: %w", r.Hash, err)
 	}
 	return d.update(ctx, "keep the document "+r.Hash, kept.DocumentRecord(r.Hash), func(ctx context.Context, tx pgx.Tx) error {
 		_, err := tx.Exec(ctx, `INSERT INTO document (hash, bytes, pages, info) VALUES ($1, $2, $3, $4)
@@ -34,27 +34,27 @@ func (d *Documents) PutDocument(ctx context.Context, r document.Record) error {
 }
 
 // update runs f in a transaction that may change these records. doing prefixes its error.
-func (d *Documents) update(ctx context.Context, doing string, records []kept.Scope, f func(context.Context, pgx.Tx) error) error {
+func (d *Documents) update(ctx context.Context, op string, records []kept.Scope, f func(context.Context, pgx.Tx) error) error {
 	if err := d.db.updateRecords(ctx, records, f); err != nil {
-		return fmt.Errorf("%s: %w", doing, err)
+		return fmt.Errorf("%s: %w", op, err)
 	}
 	return nil
 }
 
-// some makes an error of a change that found no row.
-func some(done pgconn.CommandTag, err error) error {
+// requireDocument returns document.ErrUnknown if the statement affected no row.
+func requireDocument(done pgconn.CommandTag, err error) error {
 	if err == nil && done.RowsAffected() == 0 {
 		err = document.ErrUnknown
 	}
 	return err
 }
 
-// unknown gives the error for a row that is not there the store's name.
-func (d *Documents) unknown(err error) error {
+// mapError converts sql.ErrNoRows to document.ErrUnknown.
+func (d *Documents) mapError(err error) error {
 	if errors.Is(err, pgx.ErrNoRows) {
 		return document.ErrUnknown
 	}
-	return d.db.explain(err)
+	return d.db.mapError(err)
 }
 
 // Document implements document.Store.
@@ -66,7 +66,7 @@ func (d *Documents) Document(ctx context.Context, hash string) (document.Record,
 		err = json.Unmarshal(info, &r.Info)
 	}
 	if err != nil {
-		return document.Record{}, fmt.Errorf("document %s: %w", hash, d.unknown(err))
+		return document.Record{}, fmt.Errorf("document %s: %w", hash, d.mapError(err))
 	}
 	return r, nil
 }
@@ -74,7 +74,7 @@ func (d *Documents) Document(ctx context.Context, hash string) (document.Record,
 // PutUploader implements document.Store.
 func (d *Documents) PutUploader(ctx context.Context, hash, person string) error {
 	return d.update(ctx, "note who uploaded "+hash, nil, func(ctx context.Context, tx pgx.Tx) error {
-		return some(tx.Exec(ctx, `INSERT INTO upload (document, person) SELECT id, $1 FROM document WHERE hash = $2
+		return requireDocument(tx.Exec(ctx, `INSERT INTO upload (document, person) SELECT id, $1 FROM document WHERE hash = $2
 			ON CONFLICT (document, person) DO UPDATE SET person = excluded.person`, person, hash))
 	})
 }
@@ -84,7 +84,7 @@ func (d *Documents) UploadedBy(ctx context.Context, hash, person string) (yes bo
 	err = d.db.read.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM document d JOIN upload u ON u.document = d.id
 		WHERE d.hash = $1 AND u.person = $2)`, hash, person).Scan(&yes)
 	if err != nil {
-		return false, fmt.Errorf("who uploaded %s: %w", hash, d.db.explain(err))
+		return false, fmt.Errorf("look up uploader of %s: %w", hash, d.db.mapError(err))
 	}
 	return yes, nil
 }
@@ -92,8 +92,8 @@ func (d *Documents) UploadedBy(ctx context.Context, hash, person string) (yes bo
 // PutOriginal implements document.Store.
 func (d *Documents) PutOriginal(ctx context.Context, hash string, o document.Original) error {
 	return d.update(ctx, "note of what "+hash+" was made", kept.DocumentRecord(hash), func(ctx context.Context, tx pgx.Tx) error {
-		return some(tx.Exec(ctx, `INSERT INTO original (document, hash, name, bytes) SELECT id, $1, $2, $3 FROM document WHERE hash = $4
-			ON CONFLICT (document) DO UPDATE SET hash = excluded.hash, name = excluded.name, bytes = excluded.bytes`, o.Hash, clean(o.Name), o.Bytes, hash))
+		return requireDocument(tx.Exec(ctx, `INSERT INTO original (document, hash, name, bytes) SELECT id, $1, $2, $3 FROM document WHERE hash = $4
+			ON CONFLICT (document) DO UPDATE SET hash = excluded.hash, name = excluded.name, bytes = excluded.bytes`, o.Hash, sanitizeText(o.Name), o.Bytes, hash))
 	})
 }
 
@@ -101,7 +101,7 @@ func (d *Documents) PutOriginal(ctx context.Context, hash string, o document.Ori
 func (d *Documents) Original(ctx context.Context, hash string) (o document.Original, err error) {
 	err = d.db.read.QueryRow(ctx, `SELECT o.hash, o.name, o.bytes FROM document d JOIN original o ON o.document = d.id WHERE d.hash = $1`, hash).Scan(&o.Hash, &o.Name, &o.Bytes)
 	if err != nil {
-		return document.Original{}, fmt.Errorf("of what %s was made: %w", hash, d.unknown(err))
+		return document.Original{}, fmt.Errorf("look up original file of %s: %w", hash, d.mapError(err))
 	}
 	return o, nil
 }
@@ -110,7 +110,7 @@ func (d *Documents) Original(ctx context.Context, hash string) (o document.Origi
 func (d *Documents) ConvertedFrom(ctx context.Context, original string) (hash string, err error) {
 	err = d.db.read.QueryRow(ctx, `SELECT d.hash FROM original o JOIN document d ON d.id = o.document WHERE o.hash = $1 ORDER BY d.id DESC LIMIT 1`, original).Scan(&hash)
 	if err != nil {
-		return "", fmt.Errorf("what was made of %s: %w", original, d.unknown(err))
+		return "", fmt.Errorf("look up document converted from %s: %w", original, d.mapError(err))
 	}
 	return hash, nil
 }
@@ -118,27 +118,27 @@ func (d *Documents) ConvertedFrom(ctx context.Context, original string) (hash st
 // DeleteDocument implements document.Store.
 func (d *Documents) DeleteDocument(ctx context.Context, hash string) error {
 	return d.update(ctx, "delete the document "+hash, kept.DocumentRecords(hash), func(ctx context.Context, tx pgx.Tx) error {
-		_, err := tx.Exec(ctx, `DELETE FROM document WHERE hash = $1`, hash) // its pages go with it
+		_, err := tx.Exec(ctx, `DELETE FROM document WHERE hash = $1`, hash) // cascades to its pages
 		return err
 	})
 }
 
 // PutText implements document.Store.
 func (d *Documents) PutText(ctx context.Context, hash string, page int, text document.Text) error {
-	doing := fmt.Sprintf("keep page %d of %s", page, hash)
-	words, err := kept.PackWords(text)
+	op := fmt.Sprintf("keep page %d of %s", page, hash)
+	words, err := kept.EncodePageText(text)
 	if err != nil {
-		return fmt.Errorf("%s: %w", doing, err)
+		return fmt.Errorf("%s: %w", op, err)
 	}
 	read := text.String()
-	return d.update(ctx, doing, kept.PageRecord(hash, page), func(ctx context.Context, tx pgx.Tx) error {
-		err := some(tx.Exec(ctx, `INSERT INTO page (document, number, blank, words, edition) SELECT id, $1, $2, $3, $4 FROM document WHERE hash = $5
+	return d.update(ctx, op, kept.PageRecord(hash, page), func(ctx context.Context, tx pgx.Tx) error {
+		err := requireDocument(tx.Exec(ctx, `INSERT INTO page (document, number, blank, words, edition) SELECT id, $1, $2, $3, $4 FROM document WHERE hash = $5
 			ON CONFLICT (document, number) DO UPDATE SET blank = excluded.blank, words = excluded.words, edition = excluded.edition`,
 			page, read == "", words, text.RendererVersion, hash))
 		if err != nil {
 			return err
 		}
-		return index(ctx, tx, hash, page, read)
+		return indexPage(ctx, tx, hash, page, read)
 	})
 }
 
@@ -150,11 +150,11 @@ func (d *Documents) Text(ctx context.Context, hash string, page int) (document.T
 	err := d.db.read.QueryRow(ctx, `SELECT p.words, p.edition FROM document d JOIN page p ON p.document = d.id
 		WHERE d.hash = $1 AND p.number = $2`, hash, page).Scan(&words, &edition)
 	if err == nil {
-		text, err = kept.UnpackWords(words)
+		text, err = kept.DecodePageText(words)
 		text.RendererVersion = edition
 	}
 	if err != nil {
-		return document.Text{}, fmt.Errorf("text of page %d of %s: %w", page, hash, d.unknown(err))
+		return document.Text{}, fmt.Errorf("text of page %d of %s: %w", page, hash, d.mapError(err))
 	}
 	return text, nil
 }
@@ -176,11 +176,11 @@ func (d *Documents) ListOutdatedText(ctx context.Context, edition int) ([]docume
 		WHERE p.edition < $1 GROUP BY d.id ORDER BY d.id DESC`, edition)
 }
 
-func (d *Documents) unread(ctx context.Context, doing, query string, args ...any) ([]document.PendingText, error) {
+func (d *Documents) unread(ctx context.Context, op, query string, args ...any) ([]document.PendingText, error) {
 	rows, _ := d.db.read.Query(ctx, query, args...)
 	out, err := collect(rows, func(u *document.PendingText) []any { return []any{&u.Hash, &u.NextPage} })
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", doing, d.db.explain(err))
+		return nil, fmt.Errorf("%s: %w", op, d.db.mapError(err))
 	}
 	return out, nil
 }

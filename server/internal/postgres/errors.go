@@ -15,42 +15,42 @@ import (
 )
 
 var (
-	// ErrClosed is returned by a DB that was closed.
+	// ErrClosed is returned by the methods of a closed DB.
 	ErrClosed = errors.New("the database is closed")
-	// ErrLocked says that another server uses the database.
+	// ErrLocked means that another server uses the database.
 	ErrLocked = errors.New("another server uses this database")
-	// ErrForeign says that the database belongs to another program.
+	// ErrForeign means that the database belongs to another program.
 	ErrForeign = errors.New("the database has tables of another program")
-	// ErrNewer says that a newer version of the program wrote the database.
+	// ErrNewer means that a newer version of the program wrote the database.
 	ErrNewer = errors.New("the database was written by a newer version of the program: install that version")
-	// ErrAway means that the database or its synchronous standby is unreachable. A write
-	// of a DB was not applied. One of a Register or Common may have been: repeat it.
-	ErrAway = errors.New("the database does not answer")
-	// ErrLost says that the database went on without this server, or went back
-	// behind what this server was told is kept. Only a new start helps.
-	ErrLost = errors.New("the room's database is not as this server left it")
-	// ErrUndecided says that the server ended while the database was away, and that
-	// nobody knows yet whether the last write was kept. Who asked for it asks again.
-	ErrUndecided = errors.New("the database went away during a write, and did not come back before the end")
+	// ErrAway means that the database or its synchronous standby is unreachable. A write through a DB was not applied.
+	// A write through a Registry or SharedDirectory may have been applied: repeat it.
+	ErrAway = errors.New("the database is unreachable")
+	// ErrOwnershipLost means that another server has taken the room, or that the database has lost acknowledged
+	// writes. The room must be reopened.
+	ErrOwnershipLost = errors.New("lost ownership of the room's database")
+	// ErrOutcomeUnknown means that the server shut down during a database outage, so the last write may or may not
+	// have been saved. The caller should retry.
+	ErrOutcomeUnknown = errors.New("the database became unreachable during a write and did not return before shutdown")
 )
 
-var errTaken = fmt.Errorf("%w: another server has taken the room", ErrLost)
+var errRoomTaken = fmt.Errorf("%w: another server has taken the room", ErrOwnershipLost)
 
-// Conditions as PostgreSQL names them.
+// PostgreSQL SQLSTATE codes and classes.
 const (
-	uniqueViolation  = "23505"
-	diskFull         = "53100"
-	lockNotAvailable = "55P03"
-	readOnly         = "25006" // the host has become a standby
-	undefinedTable   = "42P01"
-	undefinedSchema  = "3F000"
-	stoodStill       = "25P03" // in the middle of a transaction, see oneOfMany
-	connectionClass  = "08"
-	shutdownClass    = "57P" // the server goes down, crashed, or is not up yet
+	uniqueViolation   = "23505"
+	diskFull          = "53100"
+	lockNotAvailable  = "55P03"
+	readOnly          = "25006" // the host has become a standby
+	undefinedTable    = "42P01"
+	undefinedSchema   = "3F000"
+	idleInTransaction = "25P03" // see configureClusterNode
+	connectionClass   = "08"
+	shutdownClass     = "57P" // the server is shutting down, has crashed or is starting
 )
 
-// code returns PostgreSQL's name for an error, or "".
-func code(err error) string {
+// sqlState returns the SQLSTATE of err, or "".
+func sqlState(err error) string {
 	var e *pgconn.PgError
 	if errors.As(err, &e) {
 		return e.Code
@@ -58,40 +58,39 @@ func code(err error) string {
 	return ""
 }
 
-// taken says whether an error means that a key is there already.
-func taken(err error) bool { return code(err) == uniqueViolation }
+// isDuplicateKey reports whether err is a unique or primary key violation.
+func isDuplicateKey(err error) bool { return sqlState(err) == uniqueViolation }
 
-// explain gives an error of the database our name for it. What is none of the
-// database's stays as it is.
-func (db *DB) explain(err error) error {
-	if !settled(err) && db.isClosed() && (cut(err) || strings.HasSuffix(err.Error(), "closed pool")) { // it has no name
+// mapError converts a database error to one of this package's errors. Other errors are returned unchanged.
+func (db *DB) mapError(err error) error {
+	if !needsNoMapping(err) && db.isClosed() && (isConnectionError(err) || strings.HasSuffix(err.Error(), "closed pool")) { // pgx exports no sentinel for it
 		return ErrClosed
 	}
-	return explained(err)
+	return mapPgError(err)
 }
 
-// settled says whether an error needs no other name.
-func settled(err error) bool {
+// needsNoMapping reports whether err is passed to the caller unchanged.
+func needsNoMapping(err error) bool {
 	return err == nil || errors.Is(err, pgx.ErrNoRows) || errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded)
 }
 
-// explained is explain for a database that is open.
-func explained(err error) error {
-	c := code(err)
+// mapPgError is DB.mapError without the check for a closed DB.
+func mapPgError(err error) error {
+	c := sqlState(err)
 	switch {
-	case settled(err), errors.Is(err, ErrAway):
+	case needsNoMapping(err), errors.Is(err, ErrAway):
 		return err
 	case c == diskFull:
 		return fmt.Errorf("%w: %w", room.ErrFull, err)
-	case c == stoodStill, c == readOnly, strings.HasPrefix(c, connectionClass), strings.HasPrefix(c, shutdownClass), c == "" && cut(err):
+	case c == idleInTransaction, c == readOnly, strings.HasPrefix(c, connectionClass), strings.HasPrefix(c, shutdownClass), c == "" && isConnectionError(err):
 		return fmt.Errorf("%w: %w", ErrAway, err)
 	}
 	return err
 }
 
-// cut says whether an error that is none of PostgreSQL's own means that the
-// connection was lost, or never came about.
-func cut(err error) bool {
+// isConnectionError reports whether a client-side error means that the connection was lost or could not be
+// established.
+func isConnectionError(err error) bool {
 	var refused *pgconn.ConnectError
 	var network net.Error
 	return errors.As(err, &refused) || errors.As(err, &network) || errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) ||

@@ -10,8 +10,8 @@ import (
 	"phonghop/server/internal/cluster"
 )
 
-// SetPatience says how long writes wait for a database that has gone away.
-func (db *DB) SetPatience(d time.Duration) { db.patience = d }
+// SetOutageTimeout sets how long writes wait for an unreachable database.
+func (db *DB) SetOutageTimeout(d time.Duration) { db.outageTimeout = d }
 
 // Dial connects as the connections to the database at url do.
 func Dial(ctx context.Context, url, address string) (net.Conn, error) {
@@ -30,11 +30,11 @@ func (db *DB) Show(ctx context.Context, name string) (value string, err error) {
 	return value, err
 }
 
-// SetWatch says how often Sound looks whose the room is.
-func (db *DB) SetWatch(d time.Duration) { db.watch = d }
+// SetCheckInterval sets how often Monitor checks ownership.
+func (db *DB) SetCheckInterval(d time.Duration) { db.checkInterval = d }
 
 // BeginHeartbeat sends a heartbeat that is not committed until commit is called.
-func (r *Register) BeginHeartbeat(ctx context.Context, m cluster.Member) (commit func() error, err error) {
+func (r *Registry) BeginHeartbeat(ctx context.Context, m cluster.Member) (commit func() error, err error) {
 	tx, err := r.pool.Begin(ctx)
 	if err == nil {
 		_, err = tx.Exec(ctx, lockMember, m.Address)
@@ -45,15 +45,15 @@ func (r *Register) BeginHeartbeat(ctx context.Context, m cluster.Member) (commit
 	return func() error { return tx.Commit(ctx) }, err
 }
 
-// Backend is the number of the database's process that writes.
-func (db *DB) Backend(ctx context.Context) (pid uint32, err error) {
-	err = db.change(ctx, func(c *change) error { pid = c.w.pid; return nil })
+// BackendPID returns the process ID of the writer's backend.
+func (db *DB) BackendPID(ctx context.Context) (pid uint32, err error) {
+	err = db.submit(ctx, func(c *txn) error { pid = c.w.pid; return nil })
 	return pid, err
 }
 
-// Lose ends the connection that writes, as if it had had this number.
-func (db *DB) Lose(ctx context.Context, pid uint32) error {
-	return db.change(ctx, func(c *change) error {
+// DropConnection closes the write connection and records pid as its backend.
+func (db *DB) DropConnection(ctx context.Context, pid uint32) error {
+	return db.submit(ctx, func(c *txn) error {
 		c.w.pid = pid
 		return c.w.conn.Close(ctx)
 	})

@@ -68,8 +68,8 @@ func result(t *testing.T, done <-chan error) error {
 	}
 }
 
-// briefly returns a context for a call that must not succeed, however long it waits.
-func briefly(t *testing.T) context.Context {
+// shortContext returns a context for a call that must not succeed, however long it waits.
+func shortContext(t *testing.T) context.Context {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 	t.Cleanup(cancel)
 	return ctx
@@ -77,7 +77,7 @@ func briefly(t *testing.T) context.Context {
 
 func mustAppend(t *testing.T, l room.Log, seq uint64) {
 	t.Helper()
-	if err := l.Append(t.Context(), one("meeting/m", seq)); err != nil {
+	if err := l.Append(t.Context(), singleEntryBatch("meeting/m", seq)); err != nil {
 		t.Fatalf("append %d: %v", seq, err)
 	}
 }
@@ -98,16 +98,16 @@ func TestLocalCommitIsNotAcknowledged(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := startPair(t)
-			p.primary.Do(t, "postgres", `ALTER ROLE phonghop SET client_min_messages = error`) // hides the warning
+			p.primary.Exec(t, "postgres", `ALTER ROLE phonghop SET client_min_messages = error`) // hides the warning
 			l := openAt(t, p.both).Log()
 			mustAppend(t, l, 1)
 			p.standby.Disconnect(t)
-			done := background(func() error { return l.Append(t.Context(), one("meeting/m", 2)) })
+			done := background(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 2)) })
 			endWait(t, p)
-			if _, found, _ := l.Receipt(briefly(t), "meeting/m", one("meeting/m", 2).Receipts[0].CommandKey); found {
+			if _, found, _ := l.Receipt(shortContext(t), "meeting/m", singleEntryBatch("meeting/m", 2).Receipts[0].CommandKey); found {
 				t.Error("a repeated command would be answered from the local commit")
 			}
-			if saved, _ := l.Load(briefly(t), "meeting/m", 1); len(saved.Entries) > 1 {
+			if saved, _ := l.Load(shortContext(t), "meeting/m", 1); len(saved.Entries) > 1 {
 				t.Error("the local commit was loaded")
 			}
 			p.failover(t)
@@ -115,7 +115,7 @@ func TestLocalCommitIsNotAcknowledged(t *testing.T) {
 				t.Fatalf("a write that the standby never had: %v, want ErrAway", err)
 			}
 			mustAppend(t, l, 2)
-			if n := kept(t, l, "meeting/m"); n != 2 {
+			if n := countEntries(t, l, "meeting/m"); n != 2 {
 				t.Errorf("%d entries, want 2", n)
 			}
 		})
@@ -128,7 +128,7 @@ func TestTimedOutCommitWaitsForStandby(t *testing.T) {
 	p := startPair(t)
 	l := openAt(t, p.single).Log()
 	p.standby.Disconnect(t)
-	done := background(func() error { return l.Append(t.Context(), one("meeting/m", 1)) })
+	done := background(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 1)) })
 	p.primary.Await(t, `EXISTS (SELECT`+waitingCommits+` AND query <> 'commit')`) // it gave up, and checks
 	select {
 	case err := <-done:
@@ -140,7 +140,7 @@ func TestTimedOutCommitWaitsForStandby(t *testing.T) {
 		t.Fatal(err)
 	}
 	p.failover(t)
-	if n := kept(t, openAt(t, p.both).Log(), "meeting/m"); n != 1 {
+	if n := countEntries(t, openAt(t, p.both).Log(), "meeting/m"); n != 1 {
 		t.Errorf("%d entries, want 1", n)
 	}
 }
@@ -151,9 +151,9 @@ func TestReadsContinueWithoutStandby(t *testing.T) {
 	l := openAt(t, p.both).Log()
 	mustAppend(t, l, 1)
 	p.standby.Disconnect(t)
-	done := background(func() error { return l.Append(t.Context(), one("meeting/m", 2)) })
+	done := background(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 2)) })
 	p.primary.Await(t, `EXISTS (SELECT`+waitingCommits+`)`)
-	if n := kept(t, l, "meeting/m"); n != 1 {
+	if n := countEntries(t, l, "meeting/m"); n != 1 {
 		t.Errorf("%d entries, want 1", n)
 	}
 	p.standby.Follow(t, p.primary)
@@ -178,7 +178,7 @@ func TestOpenWaitsForStandby(t *testing.T) {
 		return err
 	})
 	for len(done) == 0 {
-		p.primary.Do(t, "postgres", `SELECT pg_cancel_backend(pid)`+waitingCommits)
+		p.primary.Exec(t, "postgres", `SELECT pg_cancel_backend(pid)`+waitingCommits)
 	}
 	if err := <-done; !errors.Is(err, postgres.ErrAway) {
 		t.Errorf("Open: %v, want ErrAway", err)
@@ -189,12 +189,12 @@ func TestOpenWaitsForStandby(t *testing.T) {
 // commit nor its repetition, which finds nothing left to do, is acknowledged.
 func TestSharedWritesWaitForStandby(t *testing.T) {
 	p := startPair(t)
-	register, err := postgres.OpenRegister(t.Context(), p.single)
+	registry, err := postgres.OpenRegistry(t.Context(), p.single)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer register.Close()
-	ctx, common := t.Context(), register.Common("a")
+	defer registry.Close()
+	ctx, common := t.Context(), registry.SharedDirectory("a")
 	added := cluster.Room{Name: "b", Port: 2}
 	accounts, token := common.Accounts(), account.Hash{1}
 	if _, err := accounts.SetSecret(ctx, "p1", "old"); err != nil {
@@ -211,8 +211,8 @@ func TestSharedWritesWaitForStandby(t *testing.T) {
 		call func() error
 	}{
 		{"claim an id", func() error { _, err := common.Claim(ctx, "p2"); return err }},
-		{"add a room", func() error { return register.AddRoom(ctx, added) }},
-		{"prepare it again", func() error { return register.Prepare(ctx, added) }},
+		{"add a room", func() error { return registry.AddRoom(ctx, added) }},
+		{"prepare it again", func() error { return registry.Prepare(ctx, added) }},
 		{"sign out", func() error { _, err := accounts.EndSession(ctx, token); return err }},
 		{"look up the ended session", func() error { _, err := accounts.Session(ctx, token); return err }},
 		{"change the PIN", func() error { _, err := accounts.ChangeSecret(ctx, "p1", "old", "new", token); return err }},
@@ -221,7 +221,7 @@ func TestSharedWritesWaitForStandby(t *testing.T) {
 		for attempt := range 2 {
 			done := background(c.call)
 			for len(done) == 0 {
-				p.primary.Do(t, "postgres", `SELECT pg_cancel_backend(pid)`+waitingCommits)
+				p.primary.Exec(t, "postgres", `SELECT pg_cancel_backend(pid)`+waitingCommits)
 			}
 			if err := <-done; !errors.Is(err, postgres.ErrAway) {
 				t.Errorf("%s, attempt %d: %v, want ErrAway", c.name, attempt+1, err)
@@ -233,19 +233,19 @@ func TestSharedWritesWaitForStandby(t *testing.T) {
 // No setting of the server, the role or the URL makes a commit asynchronous.
 func TestSynchronousCommitCannotBeWeakened(t *testing.T) {
 	p := startPair(t)
-	register, err := postgres.OpenRegister(t.Context(), p.primary.Database(t)+"&synchronous_commit=off")
+	registry, err := postgres.OpenRegistry(t.Context(), p.primary.Database(t)+"&synchronous_commit=off")
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer register.Close()
+	defer registry.Close()
 	l := openAt(t, p.single).Log()
 	p.primary.Set(t, "synchronous_commit", "local") // after the writer has connected
 	p.standby.Disconnect(t)
 	writes := []<-chan error{
-		background(func() error { return l.Append(t.Context(), one("meeting/m", 1)) }),
-		background(func() error { return register.Prepare(t.Context(), cluster.Room{Name: "a", Port: 1}) }),
+		background(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 1)) }),
+		background(func() error { return registry.Prepare(t.Context(), cluster.Room{Name: "a", Port: 1}) }),
 	}
-	for !p.primary.Holds(t, `(SELECT count(*) = 2`+waitingCommits+`)`) {
+	for !p.primary.IsTrue(t, `(SELECT count(*) = 2`+waitingCommits+`)`) {
 		if len(writes[0])+len(writes[1]) > 0 {
 			t.Fatal("a write returned without the standby")
 		}
@@ -266,7 +266,7 @@ func TestWritesLeaveIsolatedPrimary(t *testing.T) {
 	l := db.Log()
 	mustAppend(t, l, 1)
 	p.standby.Disconnect(t)
-	done := background(func() error { return l.Append(t.Context(), one("meeting/m", 2)) })
+	done := background(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 2)) })
 	p.primary.Await(t, `EXISTS (SELECT`+waitingCommits+`)`)
 	p.standby.Promote(t)
 	promoted := time.Now()
@@ -276,7 +276,7 @@ func TestWritesLeaveIsolatedPrimary(t *testing.T) {
 	mustAppend(t, l, 2)
 	t.Logf("writes resumed %v after the promotion", time.Since(promoted))
 	mustAppend(t, l, 3)
-	if n := kept(t, l, "meeting/m"); n != 3 {
+	if n := countEntries(t, l, "meeting/m"); n != 3 {
 		t.Errorf("%d entries, want 3", n)
 	}
 	if err := db.Close(); err != nil {
@@ -291,15 +291,15 @@ func TestSilentFirstHost(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	folder, err := os.MkdirTemp("", "silent") // a socket path must be short
+	dir, err := os.MkdirTemp("", "silent") // a socket path must be short
 	if err != nil {
 		t.Fatal(err)
 	}
-	silent, err := net.Listen("unix", filepath.Join(folder, ".s.PGSQL.5432"))
+	silent, err := net.Listen("unix", filepath.Join(dir, ".s.PGSQL.5432"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { _ = errors.Join(silent.Close(), os.RemoveAll(folder)) })
+	t.Cleanup(func() { _ = errors.Join(silent.Close(), os.RemoveAll(dir)) })
 	attempts := make(chan net.Conn, 1000)
 	go func() {
 		for c, err := silent.Accept(); err == nil; c, err = silent.Accept() {
@@ -307,12 +307,12 @@ func TestSilentFirstHost(t *testing.T) {
 		}
 	}()
 	q := u.Query()
-	q.Set("host", folder+","+q.Get("host"))
+	q.Set("host", dir+","+q.Get("host"))
 	u.RawQuery = q.Encode()
 	began := time.Now()
 	l := openAt(t, u.String()).Log()
 	mustAppend(t, l, 1)
-	kept(t, l, "meeting/m")
+	countEntries(t, l, "meeting/m")
 	t.Logf("opened, written and read in %v", time.Since(began))
 	for len(attempts) > 0 {
 		c, startup := <-attempts, make([]byte, 1024)

@@ -9,37 +9,35 @@ import (
 	"strings"
 )
 
-// markName is a file in the data folder of a room whose database is here: it has
-// the room's id.
-const markName = "room-in-postgresql"
+// markerFileName is a file in the data directory of a room stored in PostgreSQL. It contains the room ID.
+const markerFileName = "room-in-postgresql"
 
-// ErrElsewhere says that a data folder and a database do not belong together.
-var ErrElsewhere = errors.New("the room of this data folder is kept elsewhere")
+// ErrDirMismatch means that a data directory and a database belong to different rooms.
+var ErrDirMismatch = errors.New("the room of this data folder is kept elsewhere")
 
-// RoomOf returns the id of the room of a data folder, "" where it has none in
-// PostgreSQL.
-func RoomOf(folder string) (id string, err error) {
-	text, err := os.ReadFile(filepath.Join(folder, markName)) //nolint:gosec // the operator's own folder
+// ReadMarker returns the room ID recorded in a data directory, or "" if its room is not in PostgreSQL.
+func ReadMarker(dir string) (id string, err error) {
+	text, err := os.ReadFile(filepath.Join(dir, markerFileName)) //nolint:gosec // the operator's own folder
 	if errors.Is(err, fs.ErrNotExist) {
 		return "", nil
 	}
 	return strings.TrimSpace(string(text)), err
 }
 
-// Mark notes in a data folder whose it is. One of another room is refused: its
-// documents, ballots and keys would be taken for this one's.
-func Mark(folder, id string) error {
-	was, err := RoomOf(folder)
+// WriteMarker records the room ID in a data directory. It rejects another room's directory, whose documents, ballots
+// and keys would otherwise be mistaken for this room's.
+func WriteMarker(dir, id string) error {
+	previous, err := ReadMarker(dir)
 	switch {
 	case err != nil:
 		return err
-	case was == id:
+	case previous == id:
 		return nil
-	case was != "":
-		return fmt.Errorf("%w: the folder belongs to the room %s, the database to %s", ErrElsewhere, was, id)
+	case previous != "":
+		return fmt.Errorf("%w: the folder belongs to the room %s, the database to %s", ErrDirMismatch, previous, id)
 	}
-	if err := os.MkdirAll(folder, 0o700); err != nil {
-		return fmt.Errorf("make the data folder: %w", err)
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return fmt.Errorf("create data directory: %w", err)
 	}
-	return os.WriteFile(filepath.Join(folder, markName), []byte(id+"\n"), 0o600)
+	return os.WriteFile(filepath.Join(dir, markerFileName), []byte(id+"\n"), 0o600)
 }

@@ -20,14 +20,14 @@ import (
 // replicated by PostgreSQL.
 func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
 	p := startPair(t)
-	keys, stopOwner := ring(t, p.both, t.TempDir())
-	others, _ := ring(t, p.both, t.TempDir())
-	db := among(t, p.both, "a")
-	first := db.Boxes(keys)
-	storetest.Box(t, first, vote, 1, 20)
-	ballots := []ballotbox.Ballot{storetest.Cast(vote, 0, 0), storetest.Cast(vote, 1, 1), storetest.Cast(vote, 2, 2)}
-	storetest.Add(t, first, ballots[:2]...)
-	name, _ := row(t, p.single, "a")
+	keys, stopOwner := startKeyring(t, p.both, t.TempDir())
+	others, _ := startKeyring(t, p.both, t.TempDir())
+	db := openInCluster(t, p.both, "a")
+	first := db.BallotStore(keys)
+	storetest.CreateBox(t, first, vote, 1, 20)
+	ballots := []ballotbox.Ballot{storetest.NewBallot(vote, 0, 0), storetest.NewBallot(vote, 1, 1), storetest.NewBallot(vote, 2, 2)}
+	storetest.AddBallots(t, first, ballots[:2]...)
+	name, _ := readBoxRow(t, p.single, "a")
 	key, err := keys.Key(name)
 	if err != nil {
 		t.Fatal(err)
@@ -38,7 +38,7 @@ func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
 	_ = db.Close() // always nil
 	p.standby.Promote(t)
 	replicated := false
-	p.standby.Kept(t, func(file string, content []byte) {
+	p.standby.WalkDataFiles(t, func(file string, content []byte) {
 		replicated = replicated || bytes.Contains(content, []byte(name))
 		if bytes.Contains(content, key[:16]) {
 			t.Errorf("the key is in the standby's %s", file)
@@ -49,13 +49,13 @@ func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
 	}
 
 	url := p.both + "&application_name=second" // waits for fresh probes
-	second := among(t, url, "a").Boxes(others)
-	for i, err := range storetest.Add(t, second, ballots...) {
+	second := openInCluster(t, url, "a").BallotStore(others)
+	for i, err := range storetest.AddBallots(t, second, ballots...) {
 		if want := []error{ballotbox.ErrDuplicate, ballotbox.ErrDuplicate, nil}[i]; !errors.Is(err, want) {
 			t.Errorf("ballot %d: %v, want %v", i, err, want)
 		}
 	}
-	newcomer, _ := ring(t, url, t.TempDir())
+	newcomer, _ := startKeyring(t, url, t.TempDir())
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	newcomer.Await(ctx, name)
@@ -71,11 +71,11 @@ func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
 // after the failover the vote is open again.
 func TestKeyOutlivesUnreplicatedEndOfVote(t *testing.T) {
 	p := startPair(t)
-	keys, _ := ring(t, p.both, t.TempDir())
-	_, _ = ring(t, p.both, t.TempDir())
-	boxes := among(t, p.both, "a").Boxes(keys)
-	storetest.Box(t, boxes, vote, 1, 20)
-	storetest.Add(t, boxes, storetest.Cast(vote, 0, 0))
+	keys, _ := startKeyring(t, p.both, t.TempDir())
+	_, _ = startKeyring(t, p.both, t.TempDir())
+	boxes := openInCluster(t, p.both, "a").BallotStore(keys)
+	storetest.CreateBox(t, boxes, vote, 1, 20)
+	storetest.AddBallots(t, boxes, storetest.NewBallot(vote, 0, 0))
 	const rounds = 3 * time.Second // the nodes look every second; less only weakens the test
 	time.Sleep(rounds)
 	p.standby.Disconnect(t)
@@ -94,14 +94,14 @@ func TestKeyOutlivesUnreplicatedEndOfVote(t *testing.T) {
 // With a synchronous standby, a vote does not begin while only one node has its key.
 func TestNoSecretVoteOnOneNodeOfReplicatedCluster(t *testing.T) {
 	p := startPair(t)
-	keys, _ := ring(t, p.both, t.TempDir())
+	keys, _ := startKeyring(t, p.both, t.TempDir())
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
 	defer cancel()
-	if _, _, err := keys.New(ctx, "room_a"); !errors.Is(err, keyring.ErrAlone) {
+	if _, _, err := keys.NewKey(ctx, "room_a"); !errors.Is(err, keyring.ErrAlone) {
 		t.Errorf("New: %v, want ErrAlone", err)
 	}
 	p.primary.Set(t, "synchronous_standby_names", "") // the operator accepts running on one host
-	if _, _, err := keys.New(t.Context(), "room_a"); err != nil {
+	if _, _, err := keys.NewKey(t.Context(), "room_a"); err != nil {
 		t.Errorf("New without replication: %v", err)
 	}
 }

@@ -15,23 +15,22 @@ import (
 	"phonghop/server/internal/room"
 )
 
-// Log implements room.Log. Beyond what that says, a batch with the receipt of
-// a command that has one is refused with room.ErrConflict, and snapshots are
-// refused when one is ahead of its stream. Nothing of a log is ever deleted.
+// Log implements room.Log. In addition to that contract, it rejects a second receipt for the same command with
+// room.ErrConflict, and rejects snapshots that are ahead of their stream. Entries are never deleted.
 type Log struct{ db *DB }
 
-// Log returns the log of the meetings and of the room.
+// Log returns the event log of the room and its meetings.
 func (db *DB) Log() *Log { return &Log{db} }
 
 // Append implements room.Log.
 func (l *Log) Append(ctx context.Context, b room.Batch) error {
-	err := l.db.change(ctx, func(c *change) error {
-		var out pgx.Batch // goes to the database in one piece
-		if err := c.batch(&out, b); err != nil {
+	err := l.db.submit(ctx, func(c *txn) error {
+		var out pgx.Batch // sent in one round trip
+		if err := c.queueBatch(&out, b); err != nil {
 			return err
 		}
-		for _, beside := range b.With {
-			if err := c.batch(&out, beside); err != nil {
+		for _, extra := range b.With {
+			if err := c.queueBatch(&out, extra); err != nil {
 				return err
 			}
 		}
@@ -43,16 +42,16 @@ func (l *Log) Append(ctx context.Context, b room.Batch) error {
 	return nil
 }
 
-func (c *change) batch(out *pgx.Batch, b room.Batch) error {
+func (c *txn) queueBatch(out *pgx.Batch, b room.Batch) error {
 	for _, e := range b.Entries {
-		if err := c.append(out, b.Owner, e); err != nil {
+		if err := c.queueEntry(out, b.Owner, e); err != nil {
 			return err
 		}
-		if err := c.share(out, e); err != nil {
+		if err := c.queueDirectoryUpdate(out, e); err != nil {
 			return err
 		}
 	}
-	if err := c.receipts(out, b.Owner, b.Receipts); err != nil {
+	if err := c.queueReceipts(out, b.Owner, b.Receipts); err != nil {
 		return err
 	}
 	for _, t := range b.Tasks {
@@ -60,37 +59,37 @@ func (c *change) batch(out *pgx.Batch, b room.Batch) error {
 	}
 	if s := b.Summary; s != nil {
 		out.Queue(`INSERT INTO summary (meeting, changed, body) VALUES ($1, $2, $3)
-			ON CONFLICT (meeting) DO UPDATE SET changed = excluded.changed, body = excluded.body`, s.Meeting, s.Changed.UnixMilli(), bytesOf(s.Body))
-		if shared := c.w.db.room.Common; shared != nil {
-			return shared.list(out, *s)
+			ON CONFLICT (meeting) DO UPDATE SET changed = excluded.changed, body = excluded.body`, s.Meeting, s.Changed.UnixMilli(), nonNilBytes(s.Body))
+		if shared := c.w.db.room.Shared; shared != nil {
+			return shared.queueIndexUpdate(out, *s)
 		}
 	}
 	return nil
 }
 
-// send has queued changes made. What is there already was written before.
-func (c *change) send(out *pgx.Batch) error {
+// send executes the queued statements. A duplicate key becomes room.ErrConflict.
+func (c *txn) send(out *pgx.Batch) error {
 	if out.Len() == 0 {
 		return nil
 	}
 	err := c.tx.SendBatch(c.ctx, out).Close()
-	if taken(err) {
+	if isDuplicateKey(err) {
 		return fmt.Errorf("%w: %w", room.ErrConflict, err)
 	}
 	return err
 }
 
-// receipts queues the answers of commands.
-func (c *change) receipts(out *pgx.Batch, owner string, all []room.Receipt) error {
+// queueReceipts queues the inserts for command receipts.
+func (c *txn) queueReceipts(out *pgx.Batch, owner string, all []room.Receipt) error {
 	if len(all) == 0 {
 		return nil
 	}
-	id, err := c.owner(owner)
+	id, err := c.ownerID(owner)
 	if err != nil {
 		return err
 	}
 	for _, r := range all {
-		answer, err := kept.Answer(r)
+		answer, err := kept.EncodeReceipt(r)
 		if err != nil {
 			return err
 		}
@@ -99,31 +98,31 @@ func (c *change) receipts(out *pgx.Batch, owner string, all []room.Receipt) erro
 	return nil
 }
 
-func (c *change) append(out *pgx.Batch, owner string, e room.Entry) error {
+func (c *txn) queueEntry(out *pgx.Batch, owner string, e room.Entry) error {
 	s, err := c.stream(owner, e.Stream)
 	if err != nil {
 		return err
 	}
 	if e.Seq != s.seq+1 {
-		return fmt.Errorf("%w: %s has %d, then comes %d", room.ErrConflict, e.Stream, s.seq, e.Seq)
+		return fmt.Errorf("%w: %s is at sequence %d, got %d", room.ErrConflict, e.Stream, s.seq, e.Seq)
 	}
-	last := &c.w.newest
-	line := kept.Event{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.Command, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: bytesOf(e.Body)}
-	last.link = line.After(last.link, &last.chainer)
+	last := &c.w.tail
+	line := kept.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.Command, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: nonNilBytes(e.Body)}
+	last.hash = line.ComputeHash(last.hash, &last.hasher)
 	last.id++
 	s.seq++
-	hash := last.link // as it is now
+	hash := last.hash // copy, because the batch is sent later
 	out.Queue(`INSERT INTO entry (id, stream, seq, command, at, by, "for", body, hash, file) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
-		last.id, s.id, line.Seq, line.Command, line.At, line.By, line.For, line.Body, hash[:], fileOf(line.Body))
+		last.id, s.id, line.Seq, line.Command, line.At, line.By, line.For, line.Body, hash[:], attachedHash(line.Body))
 	return nil
 }
 
-// ofDocument is how the events of documents begin.
-var ofDocument = []byte(`{"kind":"document.`)
+// documentEventPrefix is the start of the JSON of every document event.
+var documentEventPrefix = []byte(`{"kind":"document.`)
 
-// fileOf is the hash of the content that an event attaches, nil for others.
-func fileOf(body []byte) *string {
-	if !bytes.HasPrefix(body, ofDocument) {
+// attachedHash returns the hash of the document that an event attaches, or nil.
+func attachedHash(body []byte) *string {
+	if !bytes.HasPrefix(body, documentEventPrefix) {
 		return nil
 	}
 	var event struct {
@@ -132,13 +131,13 @@ func fileOf(body []byte) *string {
 		} `json:"data"`
 	}
 	if json.Unmarshal(body, &event) != nil {
-		return nil // it attaches nothing that could be found
+		return nil // malformed, so nothing to index
 	}
 	return event.Data.Hash
 }
 
-// owner returns the number of an owner, which it makes if there is none.
-func (c *change) owner(name string) (id int64, err error) {
+// ownerID returns the row ID of an owner, inserting it if needed.
+func (c *txn) ownerID(name string) (id int64, err error) {
 	if id, ok := c.w.owners[name]; ok {
 		return id, nil
 	}
@@ -152,17 +151,17 @@ func (c *change) owner(name string) (id int64, err error) {
 	return id, err
 }
 
-// stream returns a stream, which it makes if there is none.
-func (c *change) stream(owner, name string) (*head, error) {
+// stream returns the head of a stream, inserting the stream if needed.
+func (c *txn) stream(owner, name string) (*streamHead, error) {
 	key := streamKey{owner, name}
 	if s, ok := c.w.streams[key]; ok {
 		return s, nil
 	}
-	o, err := c.owner(owner)
+	o, err := c.ownerID(owner)
 	if err != nil {
 		return nil, err
 	}
-	s := &head{}
+	s := &streamHead{}
 	err = c.tx.QueryRow(c.ctx, `SELECT id, coalesce((SELECT max(seq) FROM entry WHERE stream = stream.id), 0) FROM stream WHERE owner = $1 AND name = $2`, o, name).Scan(&s.id, &s.seq)
 	if errors.Is(err, pgx.ErrNoRows) {
 		err = c.tx.QueryRow(c.ctx, `INSERT INTO stream (owner, name) VALUES ($1, $2) RETURNING id`, o, name).Scan(&s.id)
@@ -174,27 +173,26 @@ func (c *change) stream(owner, name string) (*head, error) {
 	return s, nil
 }
 
-// Load implements room.Log. Snapshots come in the order in which their
-// streams were made.
+// Load implements room.Log. Snapshots are ordered by the creation of their streams.
 func (l *Log) Load(ctx context.Context, owner string, reducer int) (room.LoadResult, error) {
 	var saved room.LoadResult
-	var ask pgx.Batch // one question, of one moment
-	ask.Queue(loadSnapshots, owner, reducer)
-	ask.Queue(loadEntries, owner, reducer)
-	ask.Queue(lastTime, owner)
+	var batch pgx.Batch // one round trip, one snapshot
+	batch.Queue(loadSnapshotsSQL, owner, reducer)
+	batch.Queue(loadEntriesSQL, owner, reducer)
+	batch.Queue(lastTimeSQL, owner)
 	err := l.db.read.do(ctx, func(conn *pgxpool.Conn) (err error) {
-		saved, err = readSaved(conn.SendBatch(ctx, &ask))
+		saved, err = readSaved(conn.SendBatch(ctx, &batch))
 		return err
 	})
 	if err != nil {
-		return room.LoadResult{}, fmt.Errorf("load %s: %w", owner, l.db.explain(err))
+		return room.LoadResult{}, fmt.Errorf("load %s: %w", owner, l.db.mapError(err))
 	}
 	return saved, nil
 }
 
 // readSaved reads and closes the results of the queries of Load.
 func readSaved(answers pgx.BatchResults) (saved room.LoadResult, err error) {
-	rows, _ := answers.Query() // they have its error
+	rows, _ := answers.Query() // rows carries the error
 	saved.Snapshots, err = collect(rows, func(s *room.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
 	if err == nil {
 		rows, _ = answers.Query()
@@ -211,23 +209,21 @@ func readSaved(answers pgx.BatchResults) (saved room.LoadResult, err error) {
 	return saved, errors.Join(err, answers.Close())
 }
 
-const loadSnapshots = `
+const loadSnapshotsSQL = `
 	SELECT s.name, p.seq, p.state
 	FROM owner o JOIN stream s ON s.owner = o.id JOIN snapshot p ON p.stream = s.id
 	WHERE o.name = $1 AND p.reducer = $2 ORDER BY s.id`
 
-// loadEntries looks at the entries of each stream by themselves, so that a long
-// history of others does not count.
-const loadEntries = `
+// loadEntriesSQL reads each stream separately, so that its cost does not depend on other owners' history.
+const loadEntriesSQL = `
 	SELECT s.name, e.seq, e.command, e.at, e.by, e."for", e.body
 	FROM owner o JOIN stream s ON s.owner = o.id
 	LEFT JOIN snapshot p ON p.stream = s.id AND p.reducer = $2
 	CROSS JOIN LATERAL (SELECT * FROM entry WHERE stream = s.id AND seq > coalesce(p.seq, 0) OFFSET 0) e
 	WHERE o.name = $1 ORDER BY e.id`
 
-// lastTime looks at the newest entry of each stream: none has a time before
-// that of the one it follows.
-const lastTime = `
+// lastTimeSQL reads only the newest entry of each stream, because times never decrease within a stream.
+const lastTimeSQL = `
 	SELECT max(e.at) FROM owner o JOIN stream s ON s.owner = o.id
 	CROSS JOIN LATERAL (SELECT at FROM entry WHERE stream = s.id ORDER BY seq DESC LIMIT 1) e
 	WHERE o.name = $1`
@@ -244,10 +240,10 @@ func (l *Log) Receipt(ctx context.Context, owner string, k room.CommandKey) (roo
 	}
 	r := room.Receipt{CommandKey: k}
 	if err == nil {
-		err = kept.ReadAnswer(answer, &r)
+		err = kept.DecodeReceipt(answer, &r)
 	}
 	if err != nil {
-		return room.Receipt{}, false, fmt.Errorf("receipt of %s: %w", owner, l.db.explain(err))
+		return room.Receipt{}, false, fmt.Errorf("receipt of %s: %w", owner, l.db.mapError(err))
 	}
 	return r, true, nil
 }
@@ -258,7 +254,7 @@ func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error
 		WHERE e.file = $1 GROUP BY s.id ORDER BY max(e.id) DESC`, hash)
 	out, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	if err != nil {
-		return nil, fmt.Errorf("look for a document in the meetings: %w", l.db.explain(err))
+		return nil, fmt.Errorf("find meetings that use a document: %w", l.db.mapError(err))
 	}
 	return out, nil
 }
@@ -268,7 +264,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducer int, all 
 	if len(all) == 0 {
 		return ctx.Err()
 	}
-	err := l.db.change(ctx, func(c *change) error {
+	err := l.db.submit(ctx, func(c *txn) error {
 		var out pgx.Batch
 		for _, s := range all {
 			of, err := c.stream(owner, s.Stream)
@@ -276,11 +272,11 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducer int, all 
 				return err
 			}
 			if s.Seq > of.seq {
-				return fmt.Errorf("%s has %d, the snapshot %d", s.Stream, of.seq, s.Seq)
+				return fmt.Errorf("%s is at sequence %d, but the snapshot is at %d", s.Stream, of.seq, s.Seq)
 			}
 			out.Queue(`INSERT INTO snapshot (stream, seq, reducer, state) VALUES ($1, $2, $3, $4)
 				ON CONFLICT (stream) DO UPDATE SET seq = excluded.seq, reducer = excluded.reducer, state = excluded.state`,
-				of.id, int64(s.Seq), reducer, bytesOf(s.State))
+				of.id, int64(s.Seq), reducer, nonNilBytes(s.State))
 		}
 		return c.tx.SendBatch(c.ctx, &out).Close()
 	})
@@ -295,13 +291,15 @@ func (l *Log) Summaries(ctx context.Context) ([]room.Summary, error) {
 	rows, _ := l.db.read.Query(ctx, `SELECT meeting, changed, body FROM summary ORDER BY meeting`)
 	out, err := collect(rows, func(s *room.Summary) []any { return []any{&s.Meeting, (*millis)(&s.Changed), &s.Body} })
 	if err != nil {
-		return nil, fmt.Errorf("list the meetings: %w", l.db.explain(err))
+		return nil, fmt.Errorf("list the meetings: %w", l.db.mapError(err))
 	}
 	return out, nil
 }
 
 // Epoch implements room.Log.
-func (l *Log) Epoch(ctx context.Context) (string, error) { return l.db.must(ctx, settingEpoch) }
+func (l *Log) Epoch(ctx context.Context) (string, error) {
+	return l.db.requiredSetting(ctx, settingEpoch)
+}
 
 // RenewEpoch implements room.Log.
-func (l *Log) RenewEpoch(ctx context.Context) (string, error) { return l.db.renew(ctx) }
+func (l *Log) RenewEpoch(ctx context.Context) (string, error) { return l.db.startNewEpoch(ctx) }

@@ -26,9 +26,8 @@ func openAt(t testing.TB, url string) *postgres.DB {
 	return db
 }
 
-// reopening returns a function that opens a new database, and closes and
-// opens it again each time it is called.
-func reopening(t *testing.T) func() *postgres.DB {
+// newReopener returns a function that opens a new database, and closes and opens it again each time it is called.
+func newReopener(t *testing.T) func() *postgres.DB {
 	url := pgtest.Database(t)
 	var db *postgres.DB
 	return func() *postgres.DB {
@@ -43,8 +42,8 @@ func reopening(t *testing.T) func() *postgres.DB {
 }
 
 func TestLog(t *testing.T) {
-	storetest.Log(t, func(t *testing.T) func() room.Log {
-		open := reopening(t)
+	storetest.RunEventLogTests(t, func(t *testing.T) func() room.Log {
+		open := newReopener(t)
 		return func() room.Log { return open().Log() }
 	})
 }

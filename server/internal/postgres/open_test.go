@@ -13,13 +13,13 @@ import (
 )
 
 func TestIdentity(t *testing.T) {
-	open := reopening(t)
+	open := newReopener(t)
 	db := open()
 	id, err := db.RoomID(t.Context())
 	if len(id) != 36 || err != nil {
 		t.Fatalf("RoomID: %q, %v", id, err)
 	}
-	if other, err := reopening(t)().RoomID(t.Context()); other == id || err != nil {
+	if other, err := newReopener(t)().RoomID(t.Context()); other == id || err != nil {
 		t.Errorf("two rooms have the id %q, %v", other, err)
 	}
 	if _, ok, err := db.Setting(t.Context(), "name"); ok || err != nil {
@@ -44,9 +44,7 @@ func TestIdentity(t *testing.T) {
 	}
 }
 
-// Of several machines the one that is in charge is found, as PostgreSQL's own
-// programs do.
-func TestSeveralMachines(t *testing.T) {
+func TestMultiHostURL(t *testing.T) {
 	u, err := url.Parse(pgtest.Database(t))
 	if err != nil {
 		t.Fatal(err)
@@ -56,22 +54,21 @@ func TestSeveralMachines(t *testing.T) {
 	q.Set("target_session_attrs", "read-write")
 	u.RawQuery = q.Encode()
 	db := openAt(t, u.String())
-	if err := db.Log().Append(t.Context(), one("meeting/m", 1)); err != nil {
+	if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", 1)); err != nil {
 		t.Fatal(err)
 	}
-	if n := kept(t, db.Log(), "meeting/m"); n != 1 {
+	if n := countEntries(t, db.Log(), "meeting/m"); n != 1 {
 		t.Errorf("%d are kept", n)
 	}
 }
 
-// A database that was brought back from a backup is the same room in a new epoch,
-// which knows how much of the one before is still true.
-func TestRestored(t *testing.T) {
+// A restored database is the same room in a new epoch, and knows how much of the previous epoch is still valid.
+func TestRestoreStartsNewEpoch(t *testing.T) {
 	server := pgtest.Start(t)
 	address := server.Database(t)
 	db := openAt(t, address)
 	for seq := range uint64(3) {
-		if err := db.Log().Append(t.Context(), one("meeting/m", seq+1)); err != nil {
+		if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", seq+1)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -83,8 +80,8 @@ func TestRestored(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	copied := server.Restored(t, address) // while the room is in use
-	if err := db.Log().Append(t.Context(), one("meeting/m", 4)); err != nil {
+	copied := server.DumpAndRestore(t, address) // while the room is in use
+	if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", 4)); err != nil {
 		t.Fatal(err)
 	}
 	db = openAt(t, copied)
@@ -98,7 +95,7 @@ func TestRestored(t *testing.T) {
 	if before, err := db.Log().PreviousEpoch(t.Context(), "", "meeting/m"); before != (protocol.Position{Stream: "meeting/m", Epoch: epoch, Seq: 3}) || err != nil {
 		t.Errorf("of the epoch before: %+v, %v", before, err)
 	}
-	if err := db.Log().Append(t.Context(), one("meeting/m", 4)); err != nil {
+	if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", 4)); err != nil {
 		t.Error(err)
 	}
 	if err := db.Close(); err != nil {
@@ -109,8 +106,7 @@ func TestRestored(t *testing.T) {
 	}
 }
 
-// Databases that must not be touched are not opened.
-func TestRefused(t *testing.T) {
+func TestOpenRejectsUnusableDatabases(t *testing.T) {
 	server := pgtest.Start(t)
 	for name, c := range map[string]struct {
 		spoil string
@@ -123,7 +119,7 @@ func TestRefused(t *testing.T) {
 		if err := openAt(t, address).Close(); err != nil {
 			t.Fatal(err)
 		}
-		server.Alter(t, address, c.spoil)
+		server.ExecAt(t, address, c.spoil)
 		for range 2 {
 			db, err := postgres.Open(t.Context(), address)
 			if !errors.Is(err, c.want) {
@@ -133,8 +129,7 @@ func TestRefused(t *testing.T) {
 	}
 }
 
-// What was changed by hand in the database is found.
-func TestChainNamesWhatWasChanged(t *testing.T) {
+func TestChainReportsTamperedEntry(t *testing.T) {
 	server := pgtest.Start(t)
 	for statement, line := range map[string]int{
 		`SELECT`: 0,
@@ -149,23 +144,23 @@ func TestChainNamesWhatWasChanged(t *testing.T) {
 		for half := range uint64(2) { // the chain goes on after a start
 			db := openAt(t, address)
 			for seq := range uint64(3) {
-				if err := db.Log().Append(t.Context(), one("meeting/m", 3*half+seq+1)); err != nil {
+				if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", 3*half+seq+1)); err != nil {
 					t.Fatal(err)
 				}
 			}
-			if err := db.Log().Append(t.Context(), one("meeting/m", 99)); err == nil {
+			if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", 99)); err == nil {
 				t.Fatal("a gap was taken")
 			}
 			if err := db.Close(); err != nil {
 				t.Fatal(err)
 			}
 		}
-		server.Alter(t, address, statement)
+		server.ExecAt(t, address, statement)
 		found, err := postgres.VerifyChains(t.Context(), address, "", nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if b := found.Events.Broken; line == 0 && (b != nil || found.Events.Lines != 6) || line != 0 && (b == nil || b.Line != line) {
+		if b := found.Events.Broken; line == 0 && (b != nil || found.Events.Entries != 6) || line != 0 && (b == nil || b.Line != line) {
 			t.Errorf("%s: %+v, want line %d", statement, found.Events, line)
 		}
 	}

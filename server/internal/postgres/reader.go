@@ -65,8 +65,8 @@ func (r *reader) acquire(ctx context.Context) (*pgxpool.Conn, func(error) error,
 		var visible int64
 		err := conn.QueryRow(ctx, `SELECT holder, writes FROM hold`).Scan(&holder, &visible)
 		conn.Release()
-		if err == nil && holder != r.db.holder {
-			err = errTaken
+		if err == nil && holder != r.db.fencingToken {
+			err = errRoomTaken
 		}
 		if err == nil {
 			err = r.awaitConfirmed(ctx, before, visible)
@@ -79,7 +79,7 @@ func (r *reader) acquire(ctx context.Context) (*pgxpool.Conn, func(error) error,
 }
 
 func (r *reader) awaitConfirmed(ctx context.Context, before progress, visible int64) error {
-	timeout := time.After(patience)
+	timeout := time.After(outageTimeout)
 	for {
 		now := r.progress()
 		if now.discarded != before.discarded {
@@ -92,7 +92,7 @@ func (r *reader) awaitConfirmed(ctx context.Context, before progress, visible in
 		case <-now.changed:
 		case <-timeout:
 			return errUnconfirmed
-		case <-r.db.ended:
+		case <-r.db.writerDone:
 			return ErrClosed
 		case <-ctx.Done():
 			return ctx.Err()

@@ -12,7 +12,7 @@ type rowsQuerier interface {
 	Query(ctx context.Context, sql string, args ...any) (pgx.Rows, error)
 }
 
-func queryOn(ctx context.Context, db rowsQuerier) kept.Query {
+func newQuery(ctx context.Context, db rowsQuerier) kept.Query {
 	return func(query string, args []any, row func(kept.Scan) error) error {
 		rows, err := db.Query(ctx, query, args...)
 		if err != nil {
@@ -29,13 +29,13 @@ func queryOn(ctx context.Context, db rowsQuerier) kept.Query {
 }
 
 // Query returns a function that reads committed data.
-func (db *DB) Query(ctx context.Context) kept.Query { return queryOn(ctx, db.read) }
+func (db *DB) Query(ctx context.Context) kept.Query { return newQuery(ctx, db.read) }
 
 // updateRecords is update for a write to records. It appends their new digests to the
 // event log in the same transaction.
 func (db *DB) updateRecords(ctx context.Context, scopes []kept.Scope, write func(context.Context, pgx.Tx) error) error {
-	return db.change(ctx, func(c *change) error {
-		changes, err := kept.Track(queryOn(c.ctx, c.tx), scopes, func() error { return write(c.ctx, c.tx) })
+	return db.submit(ctx, func(c *txn) error {
+		changes, err := kept.Track(newQuery(c.ctx, c.tx), scopes, func() error { return write(c.ctx, c.tx) })
 		if err != nil || len(changes) == 0 {
 			return err
 		}
@@ -48,7 +48,7 @@ func (db *DB) updateRecords(ctx context.Context, scopes []kept.Scope, write func
 			return err
 		}
 		var out pgx.Batch
-		if err := c.append(&out, kept.RecordsOwner, e); err != nil {
+		if err := c.queueEntry(&out, kept.RecordsOwner, e); err != nil {
 			return err
 		}
 		return c.send(&out)

@@ -15,10 +15,10 @@ import (
 	"phonghop/server/internal/postgres/pgtest"
 )
 
-// registerAt opens a register with one room.
-func registerAt(t *testing.T, url string) *postgres.Register {
+// openRegistry opens a register with one room.
+func openRegistry(t *testing.T, url string) *postgres.Registry {
 	t.Helper()
-	r, err := postgres.OpenRegister(t.Context(), url)
+	r, err := postgres.OpenRegistry(t.Context(), url)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -34,7 +34,7 @@ func member(n int) cluster.Member {
 }
 
 // heartbeat retries, because a crash leaves dead connections in the pool.
-func heartbeat(t *testing.T, r *postgres.Register, m *cluster.Member) (v cluster.View) {
+func heartbeat(t *testing.T, r *postgres.Registry, m *cluster.Member) (v cluster.View) {
 	t.Helper()
 	var err error
 	for range 10 {
@@ -47,7 +47,7 @@ func heartbeat(t *testing.T, r *postgres.Register, m *cluster.Member) (v cluster
 	return v
 }
 
-func acquire(t *testing.T, r *postgres.Register, lastSeen cluster.Member, owner *cluster.Member) bool {
+func acquire(t *testing.T, r *postgres.Registry, lastSeen cluster.Member, owner *cluster.Member) bool {
 	t.Helper()
 	ok, err := r.Acquire(t.Context(), heartbeat(t, r, owner).Rooms[0], lastSeen, *owner)
 	if err != nil {
@@ -57,7 +57,7 @@ func acquire(t *testing.T, r *postgres.Register, lastSeen cluster.Member, owner 
 }
 
 func TestOneNodeAcquiresARoom(t *testing.T) {
-	r, a := registerAt(t, pgtest.Database(t)), member(1)
+	r, a := openRegistry(t, pgtest.Database(t)), member(1)
 	room := heartbeat(t, r, &a).Rooms[0]
 	for term := range int64(5) {
 		room.Term = term
@@ -82,7 +82,7 @@ func TestOneNodeAcquiresARoom(t *testing.T) {
 }
 
 func TestNewHeartbeatPreventsAcquisition(t *testing.T) {
-	r, a, b := registerAt(t, pgtest.Database(t)), member(1), member(2)
+	r, a, b := openRegistry(t, pgtest.Database(t)), member(1), member(2)
 	acquire(t, r, cluster.Member{}, &a)
 	seen := a
 	heartbeat(t, r, &a)
@@ -108,7 +108,7 @@ func TestNewHeartbeatPreventsAcquisition(t *testing.T) {
 
 // The owner has no row yet, so a row lock would not stop the acquisition.
 func TestAcquisitionWaitsForARunningHeartbeat(t *testing.T) {
-	r, a := registerAt(t, pgtest.Database(t)), member(1)
+	r, a := openRegistry(t, pgtest.Database(t)), member(1)
 	seen := a
 	a.Heartbeats++
 	commit, err := r.BeginHeartbeat(t.Context(), a)
@@ -125,7 +125,7 @@ func TestAcquisitionWaitsForARunningHeartbeat(t *testing.T) {
 
 // A release that timed out may still arrive after the node has acquired the room again.
 func TestLateReleaseIsIgnored(t *testing.T) {
-	r, a := registerAt(t, pgtest.Database(t)), member(1)
+	r, a := openRegistry(t, pgtest.Database(t)), member(1)
 	acquire(t, r, cluster.Member{}, &a)
 	first := heartbeat(t, r, &a).Rooms[0]
 	acquire(t, r, cluster.Member{}, &a)
@@ -140,9 +140,9 @@ func TestLateReleaseIsIgnored(t *testing.T) {
 // A deposed primary still accepts statements, but has no synchronous standby.
 func TestHeartbeatFailsWithoutSynchronousStandby(t *testing.T) {
 	server := pgtest.Start(t)
-	r, a := registerAt(t, server.Database(t)), member(1)
+	r, a := openRegistry(t, server.Database(t)), member(1)
 	heartbeat(t, r, &a)
-	server.Do(t, "postgres", `ALTER SYSTEM SET synchronous_standby_names = 'gone'`)
+	server.Exec(t, "postgres", `ALTER SYSTEM SET synchronous_standby_names = 'gone'`)
 	server.Kill()
 	if err := server.Run(); err != nil {
 		t.Fatal(err)
@@ -163,7 +163,7 @@ func TestHeartbeatFailsWithoutSynchronousStandby(t *testing.T) {
 // Recovery empties unlogged tables, as a failover does.
 func TestHeartbeatsSurviveACrash(t *testing.T) {
 	server := pgtest.Start(t)
-	r, a, b := registerAt(t, server.Database(t)), member(1), member(2)
+	r, a, b := openRegistry(t, server.Database(t)), member(1), member(2)
 	acquire(t, r, cluster.Member{}, &a)
 	seen := a
 	heartbeat(t, r, &a)
@@ -180,7 +180,7 @@ func TestHeartbeatsSurviveACrash(t *testing.T) {
 }
 
 func TestRoomHostNames(t *testing.T) {
-	r, a := registerAt(t, pgtest.Database(t)), member(1)
+	r, a := openRegistry(t, pgtest.Database(t)), member(1)
 	add := func(room cluster.Room) error {
 		if err := r.Prepare(t.Context(), room); err != nil {
 			return err
@@ -190,11 +190,11 @@ func TestRoomHostNames(t *testing.T) {
 	for i, c := range []struct{ got, want error }{
 		{add(cluster.Room{Name: "xa_2", Host: "b.example"}), nil},
 		{add(cluster.Room{Name: "xa_3", Host: "c.example"}), nil},
-		{add(cluster.Room{Name: "xa_4", Host: "c.example"}), postgres.ErrRoomHere},
+		{add(cluster.Room{Name: "xa_4", Host: "c.example"}), postgres.ErrRoomExists},
 		{add(cluster.Room{Name: "xa_4"}), postgres.ErrRoomAddress},
 		{add(cluster.Room{Name: "xa_4", Host: "10.0.0.1"}), postgres.ErrRoomAddress},
 		{r.SetHost(t.Context(), "xa_1", "d.example:443"), postgres.ErrRoomAddress},
-		{r.SetHost(t.Context(), "xa_1", "b.example"), postgres.ErrRoomHere},
+		{r.SetHost(t.Context(), "xa_1", "b.example"), postgres.ErrRoomExists},
 		{r.SetHost(t.Context(), "xa_2", ""), postgres.ErrRoomAddress},
 		{r.SetHost(t.Context(), "xa_9", "d.example"), postgres.ErrNoSuchRoom},
 		{r.SetHost(t.Context(), "xa_1", ""), nil},
@@ -209,13 +209,12 @@ func TestRoomHostNames(t *testing.T) {
 	}
 }
 
-// A server stands still in the middle of a write while another seizes its room. What
-// it writes when it wakes up is refused, and nothing of it is there.
-func TestSeize(t *testing.T) {
+// A node is paused during a write while another takes its room. When it resumes, its write is rejected.
+func TestTakeoverFencesPausedWriter(t *testing.T) {
 	url := pgtest.Database(t)
-	registerAt(t, url)
+	openRegistry(t, url)
 	open := func() *postgres.DB {
-		db, err := postgres.Room{Schema: postgres.SchemaOf("xa_1"), Claim: pgtest.Take(t, url, "xa_1")}.Open(t.Context(), url)
+		db, err := postgres.Room{Schema: postgres.SchemaOf("xa_1"), Claim: pgtest.AcquireRoom(t, url, "xa_1")}.Open(t.Context(), url)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -223,7 +222,7 @@ func TestSeize(t *testing.T) {
 		return db
 	}
 	first := open()
-	if err := first.Log().Append(t.Context(), one("meeting/m", 1)); err != nil {
+	if err := first.Log().Append(t.Context(), singleEntryBatch("meeting/m", 1)); err != nil {
 		t.Fatal(err)
 	}
 	still, wake, woken := make(chan struct{}), make(chan struct{}), make(chan error)
@@ -232,17 +231,17 @@ func TestSeize(t *testing.T) {
 	}()
 	<-still
 	second := open()
-	if err := second.Log().Append(t.Context(), one("meeting/m", 2)); err != nil {
+	if err := second.Log().Append(t.Context(), singleEntryBatch("meeting/m", 2)); err != nil {
 		t.Fatal(err)
 	}
 	close(wake)
-	if err := <-woken; !errors.Is(err, postgres.ErrLost) {
+	if err := <-woken; !errors.Is(err, postgres.ErrOwnershipLost) {
 		t.Errorf("the write under way: %v", err)
 	}
-	if err := first.Log().Append(t.Context(), one("meeting/m", 3)); !errors.Is(err, postgres.ErrLost) {
+	if err := first.Log().Append(t.Context(), singleEntryBatch("meeting/m", 3)); !errors.Is(err, postgres.ErrOwnershipLost) {
 		t.Errorf("a write afterwards: %v", err)
 	}
-	if n := kept(t, second.Log(), "meeting/m"); n != 2 {
+	if n := countEntries(t, second.Log(), "meeting/m"); n != 2 {
 		t.Errorf("%d are kept", n)
 	}
 }

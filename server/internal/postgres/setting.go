@@ -12,51 +12,51 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Names of settings that are there from the creation on.
+// Names of the built-in settings.
 const (
-	settingEpoch  = "epoch"
-	settingBefore = "epoch_before"
-	settingRoom   = "room"
-	settingPlace  = "place"
+	settingEpoch     = "epoch"
+	settingPrevEpoch = "epoch_before"
+	settingRoom      = "room"
+	settingInstance  = "place"
 )
 
-// identify gives a new database its names, and begins a new epoch in one that is
-// not where it was.
-func (db *DB) identify(ctx context.Context, place string) error {
+// initIDs gives a new database its room ID and first epoch, and starts a new epoch if the instance fingerprint has
+// changed.
+func (db *DB) initIDs(ctx context.Context, place string) error {
 	id, err := uuid.NewRandom()
 	if err != nil {
 		return err
 	}
-	var was string
+	var previous string
 	err = db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		for name, value := range map[string]string{settingEpoch: rand.Text(), settingRoom: id.String(), settingPlace: place} {
+		for name, value := range map[string]string{settingEpoch: rand.Text(), settingRoom: id.String(), settingInstance: place} {
 			if _, err := tx.Exec(ctx, `INSERT INTO setting (name, value) VALUES ($1, $2) ON CONFLICT (name) DO NOTHING`, name, value); err != nil {
 				return err
 			}
 		}
-		return tx.QueryRow(ctx, `SELECT value FROM setting WHERE name = $1`, settingPlace).Scan(&was)
+		return tx.QueryRow(ctx, `SELECT value FROM setting WHERE name = $1`, settingInstance).Scan(&previous)
 	})
-	if err != nil || was == place {
+	if err != nil || previous == place {
 		return err
 	}
-	if _, err := db.renew(ctx); err != nil {
+	if _, err := db.startNewEpoch(ctx); err != nil {
 		return err
 	}
-	return db.SetSetting(ctx, settingPlace, place)
+	return db.SetSetting(ctx, settingInstance, place)
 }
 
-// streamsNow are all streams with how far they have come.
-const streamsNow = `SELECT '' AS person, s.name AS stream, max(e.seq) AS seq FROM entry e JOIN stream s ON s.id = e.stream GROUP BY s.id
+// streamHeadsSQL selects every stream with its last sequence number.
+const streamHeadsSQL = `SELECT '' AS person, s.name AS stream, max(e.seq) AS seq FROM entry e JOIN stream s ON s.id = e.stream GROUP BY s.id
 	UNION ALL
 	SELECT b.person, 'person/' || b.meeting, max(e.seq) FROM note_entry e JOIN note_book b ON b.id = e.book GROUP BY b.id`
 
-// renew begins a new epoch: what devices hold of the one before is true only as
-// far as it is in this one.
-func (db *DB) renew(ctx context.Context) (string, error) {
+// startNewEpoch starts a new epoch. Data that devices cached in the previous epoch is valid only up to the inherited
+// positions.
+func (db *DB) startNewEpoch(ctx context.Context) (string, error) {
 	name := rand.Text()
 	err := db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		var written bool // since the last epoch began; else the one before it counts
-		err := tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM (`+streamsNow+`) n
+		var written bool // since the current epoch began; if not, the previous epoch is retained
+		err := tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM (`+streamHeadsSQL+`) n
 			LEFT JOIN inherited i ON i.person = n.person AND i.stream = n.stream WHERE n.seq > coalesce(i.seq, 0))`).Scan(&written)
 		if err != nil {
 			return err
@@ -64,8 +64,8 @@ func (db *DB) renew(ctx context.Context) (string, error) {
 		if written {
 			for _, text := range []string{
 				`DELETE FROM inherited`,
-				`INSERT INTO inherited (person, stream, seq) ` + streamsNow,
-				`INSERT INTO setting (name, value) SELECT '` + settingBefore + `', value FROM setting WHERE name = '` + settingEpoch + `'
+				`INSERT INTO inherited (person, stream, seq) ` + streamHeadsSQL,
+				`INSERT INTO setting (name, value) SELECT '` + settingPrevEpoch + `', value FROM setting WHERE name = '` + settingEpoch + `'
 					ON CONFLICT (name) DO UPDATE SET value = excluded.value`,
 			} {
 				if _, err := tx.Exec(ctx, text); err != nil {
@@ -86,35 +86,34 @@ func (db *DB) renew(ctx context.Context) (string, error) {
 func (l *Log) PreviousEpoch(ctx context.Context, person, stream string) (protocol.Position, error) {
 	at := protocol.Position{Stream: stream}
 	err := l.db.read.QueryRow(ctx, `SELECT coalesce((SELECT value FROM setting WHERE name = $1), ''),
-		coalesce((SELECT seq FROM inherited WHERE person = $2 AND stream = $3), 0)`, settingBefore, person, stream).Scan(&at.Epoch, &at.Seq)
+		coalesce((SELECT seq FROM inherited WHERE person = $2 AND stream = $3), 0)`, settingPrevEpoch, person, stream).Scan(&at.Epoch, &at.Seq)
 	if err != nil {
-		return at, fmt.Errorf("read the epoch before: %w", l.db.explain(err))
+		return at, fmt.Errorf("read previous epoch: %w", l.db.mapError(err))
 	}
 	return at, nil
 }
 
-// RoomID returns the room's random name, which it has from its creation on
-// and keeps: a UUID.
-func (db *DB) RoomID(ctx context.Context) (string, error) { return db.must(ctx, settingRoom) }
+// RoomID returns the room's permanent ID, a random UUID assigned at creation.
+func (db *DB) RoomID(ctx context.Context) (string, error) {
+	return db.requiredSetting(ctx, settingRoom)
+}
 
-// Setting returns a small setting of the room; ok says whether it was ever
-// set.
+// Setting returns a room setting. ok is false if it was never set.
 func (db *DB) Setting(ctx context.Context, name string) (value string, ok bool, err error) {
 	err = db.read.QueryRow(ctx, `SELECT value FROM setting WHERE name = $1`, name).Scan(&value)
 	if errors.Is(err, pgx.ErrNoRows) {
 		return "", false, nil
 	}
 	if err != nil {
-		return "", false, fmt.Errorf("read the setting %s: %w", name, db.explain(err))
+		return "", false, fmt.Errorf("read the setting %s: %w", name, db.mapError(err))
 	}
 	return value, true, nil
 }
 
-// SetSetting keeps a setting, durably. The room's id and the epoch are not
-// set this way.
+// SetSetting durably saves a setting. The room ID and the epoch cannot be set.
 func (db *DB) SetSetting(ctx context.Context, name, value string) error {
 	if name == settingRoom || name == settingEpoch {
-		return fmt.Errorf("the setting %s is not to be changed", name)
+		return fmt.Errorf("setting %s is read-only", name)
 	}
 	err := db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		_, err := tx.Exec(ctx, `INSERT INTO setting (name, value) VALUES ($1, $2)
@@ -122,13 +121,13 @@ func (db *DB) SetSetting(ctx context.Context, name, value string) error {
 		return err
 	})
 	if err != nil {
-		return fmt.Errorf("keep the setting %s: %w", name, err)
+		return fmt.Errorf("save setting %s: %w", name, err)
 	}
 	return nil
 }
 
-// must returns a setting that is always there.
-func (db *DB) must(ctx context.Context, name string) (string, error) {
+// requiredSetting returns a built-in setting, or ErrDamaged if it is missing.
+func (db *DB) requiredSetting(ctx context.Context, name string) (string, error) {
 	value, ok, err := db.Setting(ctx, name)
 	if err == nil && !ok {
 		err = fmt.Errorf("the database has no %s: restore a backup", name)

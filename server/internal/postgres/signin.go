@@ -17,78 +17,77 @@ import (
 // SignIns implements signin.Store.
 type SignIns struct{ db *DB }
 
-// SignIns returns the store of the log of sign-ins.
-func (db *DB) SignIns() *SignIns { return &SignIns{db} }
+// AuditLog returns the store for the sign-in audit log.
+func (db *DB) AuditLog() *SignIns { return &SignIns{db} }
 
-// settingSignInsBefore has the link of the last line that was dropped: the
-// chain begins there.
-const settingSignInsBefore = "sign-ins-before"
+// settingAuditChainStart stores the hash of the last pruned audit row, where the chain now starts.
+const settingAuditChainStart = "sign-ins-before"
 
-const signInColumns = `id, at, person, refused, body, hash`
+const auditColumns = `id, at, person, refused, body, hash`
 
 // Add implements signin.Store.
 func (s *SignIns) Add(ctx context.Context, lines ...protocol.SignInRecord) error {
 	err := s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		id, last, err := lastSignIn(tx.QueryRow(ctx, newestSignIn))
+		id, last, err := scanLastAuditRow(tx.QueryRow(ctx, lastAuditRowSQL))
 		if err != nil {
 			return err
 		}
-		var chainer kept.Chainer
+		var chainer kept.ChainHasher
 		rows, newest := make([][]any, 0, len(lines)), int64(0)
 		for _, r := range lines {
-			line, err := kept.VisitOf(r)
+			line, err := kept.NewAuditRow(r)
 			if err != nil {
 				return err
 			}
 			id++
 			line.ID, newest = id, line.At
-			last = line.After(last, &chainer)
+			last = line.ComputeHash(last, &chainer)
 			rows = append(rows, []any{line.ID, line.At, line.Person, line.Refused, line.Body, last[:]})
 		}
-		if err := addSignIns(ctx, tx, rows); err != nil {
+		if err := insertAuditRows(ctx, tx, rows); err != nil {
 			return err
 		}
-		return dropSignIns(ctx, tx, newest-signin.KeptFor.Milliseconds())
+		return pruneAuditRows(ctx, tx, newest-signin.Retention.Milliseconds())
 	})
 	if err != nil {
-		return fmt.Errorf("write the log of sign-ins: %w", err)
+		return fmt.Errorf("write audit log: %w", err)
 	}
 	return nil
 }
 
-func addSignIns(ctx context.Context, tx pgx.Tx, rows [][]any) error {
+func insertAuditRows(ctx context.Context, tx pgx.Tx, rows [][]any) error {
 	if len(rows) == 1 {
-		_, err := tx.Exec(ctx, `INSERT INTO sign_in (`+signInColumns+`) VALUES ($1, $2, $3, $4, $5, $6)`, rows[0]...)
+		_, err := tx.Exec(ctx, `INSERT INTO sign_in (`+auditColumns+`) VALUES ($1, $2, $3, $4, $5, $6)`, rows[0]...)
 		return err
 	}
-	_, err := tx.CopyFrom(ctx, pgx.Identifier{"sign_in"}, strings.Split(signInColumns, ", "), pgx.CopyFromRows(rows))
+	_, err := tx.CopyFrom(ctx, pgx.Identifier{"sign_in"}, strings.Split(auditColumns, ", "), pgx.CopyFromRows(rows))
 	return err
 }
 
-const newestSignIn = `SELECT id, hash FROM sign_in ORDER BY id DESC LIMIT 1`
+const lastAuditRowSQL = `SELECT id, hash FROM sign_in ORDER BY id DESC LIMIT 1`
 
-// lastSignIn is where the chain ends: id 0 while the log has no line.
-func lastSignIn(newest pgx.Row) (id int64, last kept.Link, err error) {
+// scanLastAuditRow returns the ID and hash of the newest audit row. The ID is 0 if the log is empty.
+func scanLastAuditRow(newest pgx.Row) (id int64, last kept.ChainHash, err error) {
 	var hash []byte
 	err = newest.Scan(&id, &hash)
 	if errors.Is(err, pgx.ErrNoRows) {
-		return 0, kept.Link{}, nil
+		return 0, kept.ChainHash{}, nil
 	}
 	copy(last[:], hash)
 	return id, last, err
 }
 
-// atOnce is how many old lines leave with a new one.
-const atOnce = 200
+// pruneBatchSize is the maximum number of expired rows deleted per write.
+const pruneBatchSize = 200
 
-// dropSignIns drops the leading lines that are older than a time.
-func dropSignIns(ctx context.Context, tx pgx.Tx, before int64) error {
-	rows, _ := tx.Query(ctx, `SELECT `+signInColumns+` FROM sign_in ORDER BY id LIMIT $1`, atOnce)
-	oldest, err := collect(rows, (*kept.Visit).Fields)
+// pruneAuditRows deletes the leading audit rows older than before (Unix milliseconds).
+func pruneAuditRows(ctx context.Context, tx pgx.Tx, before int64) error {
+	rows, _ := tx.Query(ctx, `SELECT `+auditColumns+` FROM sign_in ORDER BY id LIMIT $1`, pruneBatchSize)
+	oldest, err := collect(rows, (*kept.AuditRow).Fields)
 	if err != nil {
 		return err
 	}
-	var last *kept.Visit
+	var last *kept.AuditRow
 	for i := range oldest {
 		if oldest[i].At >= before {
 			break
@@ -102,19 +101,19 @@ func dropSignIns(ctx context.Context, tx pgx.Tx, before int64) error {
 		return err
 	}
 	_, err = tx.Exec(ctx, `INSERT INTO setting (name, value) VALUES ($1, $2) ON CONFLICT (name) DO UPDATE SET value = excluded.value`,
-		settingSignInsBefore, hex.EncodeToString(last.Hash))
+		settingAuditChainStart, hex.EncodeToString(last.Hash))
 	return err
 }
 
 // Find implements signin.Store.
 func (s *SignIns) Find(ctx context.Context, q signin.Query) ([]protocol.SignInRecord, error) {
-	where, args := []string{"true"}, []any{q.Most}
+	where, args := []string{"true"}, []any{q.Limit}
 	add := func(condition string, arg any) {
 		args = append(args, arg)
 		where = append(where, fmt.Sprintf("%s $%d", condition, len(args)))
 	}
 	if q.Person != "" {
-		add("person =", clean(q.Person))
+		add("person =", sanitizeText(q.Person))
 	}
 	if q.Refused {
 		where = append(where, "refused")
@@ -128,25 +127,25 @@ func (s *SignIns) Find(ctx context.Context, q signin.Query) ([]protocol.SignInRe
 	if q.Before > 0 {
 		add("id <", q.Before)
 	}
-	rows, _ := s.db.read.Query(ctx, `SELECT `+signInColumns+` FROM sign_in WHERE `+strings.Join(where, " AND ")+ //nolint:gosec // the parts are constants
+	rows, _ := s.db.read.Query(ctx, `SELECT `+auditColumns+` FROM sign_in WHERE `+strings.Join(where, " AND ")+ //nolint:gosec // the parts are constants
 		` ORDER BY id DESC LIMIT $1`, args...)
 	var out []protocol.SignInRecord
-	err := each(rows, (*kept.Visit).Fields, func(v kept.Visit) error {
+	err := forEachRow(rows, (*kept.AuditRow).Fields, func(v kept.AuditRow) error {
 		r, err := v.Record()
 		out = append(out, r)
 		return err
 	})
 	if err != nil {
-		return nil, fmt.Errorf("read the log of sign-ins: %w", s.db.explain(err))
+		return nil, fmt.Errorf("read audit log: %w", s.db.mapError(err))
 	}
 	return out, nil
 }
 
 // Head implements signin.Store.
 func (s *SignIns) Head(ctx context.Context) (string, error) {
-	id, last, err := lastSignIn(s.db.read.QueryRow(ctx, newestSignIn))
+	id, last, err := scanLastAuditRow(s.db.read.QueryRow(ctx, lastAuditRowSQL))
 	if err != nil {
-		return "", fmt.Errorf("read the log of sign-ins: %w", s.db.explain(err))
+		return "", fmt.Errorf("read audit log: %w", s.db.mapError(err))
 	}
 	if id == 0 {
 		return "", nil

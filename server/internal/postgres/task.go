@@ -10,24 +10,24 @@ import (
 	"phonghop/server/internal/room"
 )
 
-// queueTask keeps the line of a task.
+// queueTask queues the upsert of a task's row.
 func queueTask(out *pgx.Batch, t room.TaskRow) {
 	out.Queue(`INSERT INTO task (id, top, giver, meeting, due, over, changed, people, body) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
 		ON CONFLICT (id) DO UPDATE SET top = excluded.top, giver = excluded.giver, meeting = excluded.meeting, due = excluded.due,
 			over = excluded.over, changed = excluded.changed, people = excluded.people, body = excluded.body`,
-		t.Task, t.Root, t.Assigner, t.Meeting, t.Due, t.Finished, t.Changed.UnixMilli(), append([]string{}, t.People...), bytesOf(t.Body))
+		t.Task, t.Root, t.Assigner, t.Meeting, t.Due, t.Finished, t.Changed.UnixMilli(), append([]string{}, t.People...), nonNilBytes(t.Body))
 }
 
 // Tasks implements room.Log.
 func (l *Log) Tasks(ctx context.Context, of room.TaskFilter) ([]room.TaskRow, error) {
-	out, err := tasks(ctx, l.db.read, of)
+	out, err := queryTasks(ctx, l.db.read, of)
 	if err != nil {
-		return nil, fmt.Errorf("list tasks: %w", l.db.explain(err))
+		return nil, fmt.Errorf("list tasks: %w", l.db.mapError(err))
 	}
 	return out, nil
 }
 
-func tasks(ctx context.Context, db rowsQuerier, of room.TaskFilter) ([]room.TaskRow, error) {
+func queryTasks(ctx context.Context, db rowsQuerier, of room.TaskFilter) ([]room.TaskRow, error) {
 	query, args := tasksQuery(of)
 	rows, _ := db.Query(ctx, query, args...)
 	return collect(rows, func(t *room.TaskRow) []any {
@@ -35,7 +35,7 @@ func tasks(ctx context.Context, db rowsQuerier, of room.TaskFilter) ([]room.Task
 	})
 }
 
-// tasksQuery asks for the lines that a filter means.
+// tasksQuery builds the SQL query for a task filter.
 func tasksQuery(of room.TaskFilter) (query string, args []any) {
 	var b strings.Builder
 	b.WriteString(`SELECT id, top, giver, meeting, due, over, changed, people, body FROM task WHERE true`)

@@ -12,15 +12,15 @@ import (
 	"phonghop/server/internal/room"
 )
 
-// viewOf reads a room inside tx. name is the room's name in a cluster, otherwise "".
-func viewOf(ctx context.Context, tx pgx.Tx, name string, chains kept.Chains) kept.View {
+// newView reads a room inside tx. name is the room's name in a cluster, otherwise "".
+func newView(ctx context.Context, tx pgx.Tx, name string, chains kept.ChainReports) kept.View {
 	return kept.View{
-		Chains: chains, Query: queryOn(ctx, tx),
+		Chains: chains, Query: newQuery(ctx, tx),
 		LoadSnapshots: func(owner string, reducer int) ([]room.Snapshot, error) {
-			rows, _ := tx.Query(ctx, loadSnapshots, owner, reducer)
+			rows, _ := tx.Query(ctx, loadSnapshotsSQL, owner, reducer)
 			return collect(rows, func(s *room.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
 		},
-		Tasks: func() ([]room.TaskRow, error) { return tasks(ctx, tx, room.TaskFilter{}) },
+		Tasks: func() ([]room.TaskRow, error) { return queryTasks(ctx, tx, room.TaskFilter{}) },
 		BadIndexes: func() ([]string, error) {
 			bad, err := badFileColumns(ctx, tx)
 			if err != nil || name == "" {
@@ -38,9 +38,9 @@ func badFileColumns(ctx context.Context, tx pgx.Tx) (bad []string, err error) {
 	var id int64
 	var body []byte
 	var file *string
-	rows, _ := tx.Query(ctx, `SELECT id, body, file FROM entry WHERE file IS NOT NULL OR substr(body, 1, $1) = $2 ORDER BY id`, len(ofDocument), ofDocument)
+	rows, _ := tx.Query(ctx, `SELECT id, body, file FROM entry WHERE file IS NOT NULL OR substr(body, 1, $1) = $2 ORDER BY id`, len(documentEventPrefix), documentEventPrefix)
 	_, err = pgx.ForEachRow(rows, []any{&id, &body, &file}, func() error {
-		if want := fileOf(body); (want == nil) != (file == nil) || want != nil && *want != *file {
+		if want := attachedHash(body); (want == nil) != (file == nil) || want != nil && *want != *file {
 			bad = append(bad, fmt.Sprintf("entry %d is indexed under the wrong file", id))
 		}
 		return nil

@@ -17,45 +17,45 @@ const (
 	writeTimeout = 30 * time.Second // for the statements of one transaction
 	// commitTimeout bounds a commit, see commitContext.
 	commitTimeout = 5 * time.Second
-	// patience is how long a call waits for an unreachable database before it fails.
-	// A restart after a crash takes less.
-	patience      = 8 * time.Second
+	// outageTimeout is how long a call waits for an unreachable database before it fails. A restart after a crash
+	// takes less.
+	outageTimeout = 8 * time.Second
 	retryInterval = 100 * time.Millisecond
 )
 
 // job is a queued write.
 type job struct {
-	f    func(*change) error
+	f    func(*txn) error
 	done chan error
 }
 
 // writer owns the connection that writes. Only its goroutine uses it.
 type writer struct {
-	db     *DB
-	config *pgx.ConnConfig
-	conn   *pgx.Conn // nil or closed: lost
-	pid    uint32    // the backend that last asked for the room's lock
-	writes int64     // the number of the last confirmed write
-	away   time.Time // since when the database has been unreachable
-	ended  error     // why the writer has stopped for good
-	place  string    // see where
+	db               *DB
+	config           *pgx.ConnConfig
+	conn             *pgx.Conn // nil or closed: lost
+	pid              uint32    // the backend that last asked for the room's lock
+	writes           int64     // the number of the last confirmed write
+	unreachableSince time.Time // since when the database has been unreachable
+	stopErr          error     // why the writer has stopped for good
+	instance         string    // see instanceFingerprint
 
-	newest  newest
+	tail    logTail
 	owners  map[string]int64
-	streams map[streamKey]*head
+	streams map[streamKey]*streamHead
 }
 
-// newest is the last entry of the log.
-type newest struct {
-	id      int64
-	link    kept.Link
-	chainer kept.Chainer
+// logTail is the last entry of the log.
+type logTail struct {
+	id     int64
+	hash   kept.ChainHash
+	hasher kept.ChainHasher
 }
 
 type streamKey struct{ owner, name string }
 
-// head is the cached id and last sequence number of a stream.
-type head struct {
+// streamHead is the cached id and last sequence number of a stream.
+type streamHead struct {
 	id  int64
 	seq uint64
 }
@@ -63,8 +63,8 @@ type head struct {
 // maxCachedStreams bounds writer.streams.
 const maxCachedStreams = 10_000
 
-// change is an open transaction.
-type change struct {
+// txn is an open transaction.
+type txn struct {
 	ctx context.Context
 	tx  pgx.Tx
 	w   *writer
@@ -85,37 +85,37 @@ func newWriter(ctx context.Context, db *DB, config *pgx.ConnConfig) (*writer, er
 }
 
 func (w *writer) begin(ctx context.Context) error {
-	if err := ofRoom.migrate(ctx, w.conn); err != nil {
+	if err := roomMigrations.migrate(ctx, w.conn); err != nil {
 		return err
 	}
 	// This commit is also a barrier: it confirms what the previous holder left behind.
-	err := w.conn.QueryRow(ctx, `UPDATE hold SET holder = $1 RETURNING writes`, w.db.holder).Scan(&w.writes)
+	err := w.conn.QueryRow(ctx, `UPDATE hold SET holder = $1 RETURNING writes`, w.db.fencingToken).Scan(&w.writes)
 	if err != nil {
 		return fmt.Errorf("take the room: %w", err)
 	}
-	if w.place, err = where(ctx, w.conn); err != nil {
+	if w.instance, err = instanceFingerprint(ctx, w.conn); err != nil {
 		return err
 	}
-	return w.readNewest(ctx)
+	return w.readTail(ctx)
 }
 
-func (w *writer) readNewest(ctx context.Context) error {
+func (w *writer) readTail(ctx context.Context) error {
 	var hash []byte
-	err := w.conn.QueryRow(ctx, `SELECT id, hash FROM entry ORDER BY id DESC LIMIT 1`).Scan(&w.newest.id, &hash)
+	err := w.conn.QueryRow(ctx, `SELECT id, hash FROM entry ORDER BY id DESC LIMIT 1`).Scan(&w.tail.id, &hash)
 	if errors.Is(err, pgx.ErrNoRows) {
 		return nil
 	}
-	copy(w.newest.link[:], hash)
+	copy(w.tail.hash[:], hash)
 	return err
 }
 
 func (w *writer) clearCache() {
-	w.owners, w.streams = map[string]int64{}, map[streamKey]*head{}
+	w.owners, w.streams = map[string]int64{}, map[streamKey]*streamHead{}
 }
 
 // run processes jobs until the database is closed.
 func (w *writer) run() {
-	defer close(w.db.ended)
+	defer close(w.db.writerDone)
 	for {
 		select {
 		case first := <-w.db.jobs:
@@ -149,11 +149,11 @@ func (w *writer) write(jobs []*job) {
 	if len(w.streams) > maxCachedStreams {
 		w.clearCache()
 	}
-	before := w.newest
+	before := w.tail
 	errs := make([]error, len(jobs))
 	err := w.transact(jobs, errs)
 	if err != nil {
-		w.newest = before
+		w.tail = before
 		w.clearCache()
 	}
 	for i, j := range jobs {
@@ -173,7 +173,7 @@ func (w *writer) transact(jobs []*job, errs []error) error {
 	defer cancel()
 	good := 0
 	for i, j := range jobs {
-		if errs[i] = w.do(ctx, tx, j, len(jobs) > 1); errs[i] == nil {
+		if errs[i] = w.runJob(ctx, tx, j, len(jobs) > 1); errs[i] == nil {
 			good++
 		} else if w.conn.IsClosed() {
 			return fmt.Errorf("%w: %w", ErrAway, errs[i]) // the other jobs are rolled back too
@@ -214,7 +214,7 @@ func (w *writer) commitContext() (context.Context, context.CancelFunc) {
 		return context.WithTimeout(context.Background(), commitTimeout)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	stop := context.AfterFunc(w.db.leaving, func() { time.AfterFunc(commitTimeout, cancel) })
+	stop := context.AfterFunc(w.db.shutdownCtx, func() { time.AfterFunc(commitTimeout, cancel) })
 	return ctx, func() { stop(); cancel() }
 }
 
@@ -226,23 +226,23 @@ func warnIfSlow() *time.Timer {
 
 // open begins a transaction, and reconnects if the connection was lost while idle.
 func (w *writer) open() (pgx.Tx, error) {
-	if w.ended != nil {
-		return nil, w.ended
+	if w.stopErr != nil {
+		return nil, w.stopErr
 	}
 	for {
 		tx, err := w.tryOpen()
 		if err == nil {
-			w.away = time.Time{}
+			w.unreachableSince = time.Time{}
 			return tx, nil
 		}
-		if w.ended != nil || code(err) == diskFull {
+		if w.stopErr != nil || sqlState(err) == diskFull {
 			return nil, err
 		}
-		if w.away.IsZero() {
-			w.away = time.Now()
+		if w.unreachableSince.IsZero() {
+			w.unreachableSince = time.Now()
 			slog.Warn("the database is unreachable; writes are waiting", "err", err)
 		}
-		if time.Since(w.away) > w.db.patience || !w.db.pause() {
+		if time.Since(w.unreachableSince) > w.db.outageTimeout || !w.db.waitRetry() {
 			return nil, fmt.Errorf("%w: %w", ErrAway, err)
 		}
 	}
@@ -261,30 +261,30 @@ func (w *writer) tryOpen() (pgx.Tx, error) {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), silenceTimeout)
 	defer cancel()
-	tx, err := w.conn.BeginTx(ctx, pgx.TxOptions{BeginQuery: fmt.Sprintf(`BEGIN; SELECT begin_write(%d, '%s')`, w.writes+1, w.db.holder)})
+	tx, err := w.conn.BeginTx(ctx, pgx.TxOptions{BeginQuery: fmt.Sprintf(`BEGIN; SELECT begin_write(%d, '%s')`, w.writes+1, w.db.fencingToken)})
 	if err != nil {
 		_ = w.close() // it may be inside a failed transaction, or on a standby
 	}
 	return tx, err
 }
 
-// do runs one job. With other jobs in the transaction it uses a savepoint.
-func (w *writer) do(ctx context.Context, tx pgx.Tx, j *job, others bool) (err error) {
-	before := w.newest
+// runJob runs one job. With other jobs in the transaction it uses a savepoint.
+func (w *writer) runJob(ctx context.Context, tx pgx.Tx, j *job, others bool) (err error) {
+	before := w.tail
 	defer func() {
 		if err != nil {
-			w.newest = before
+			w.tail = before
 			w.clearCache()
 		}
 	}()
 	if !others {
-		return j.f(&change{ctx, tx, w})
+		return j.f(&txn{ctx, tx, w})
 	}
 	part, err := tx.Begin(ctx)
 	if err != nil {
 		return err
 	}
-	if err := j.f(&change{ctx, part, w}); err != nil {
+	if err := j.f(&txn{ctx, part, w}); err != nil {
 		if back := part.Rollback(ctx); back != nil && !w.conn.IsClosed() {
 			err = errors.Join(err, back, w.close()) // its changes cannot be separated from the others
 		}
@@ -300,8 +300,8 @@ func (w *writer) resolve(cause error) error {
 	for {
 		writes, err := w.replicatedWrites()
 		switch {
-		case w.ended != nil:
-			return w.ended
+		case w.stopErr != nil:
+			return w.stopErr
 		case err == nil && writes == w.writes+1:
 			w.writes = writes
 			w.db.read.confirm(writes, false)
@@ -311,8 +311,8 @@ func (w *writer) resolve(cause error) error {
 			return fmt.Errorf("%w: %w", ErrAway, cause)
 		case err == nil:
 			return w.diverged(writes)
-		case !w.db.pause():
-			return w.end(fmt.Errorf("%w: %w", ErrUndecided, err))
+		case !w.db.waitRetry():
+			return w.stop(fmt.Errorf("%w: %w", ErrOutcomeUnknown, err))
 		}
 	}
 }
@@ -332,12 +332,12 @@ func (w *writer) replicatedWrites() (int64, error) {
 }
 
 func (w *writer) diverged(writes int64) error {
-	return w.end(fmt.Errorf("%w: it has %d writes instead of %d", ErrLost, writes, w.writes))
+	return w.stop(fmt.Errorf("%w: it has %d writes instead of %d", ErrOwnershipLost, writes, w.writes))
 }
 
-// end stops all further writes.
-func (w *writer) end(why error) error {
-	w.ended = why
+// stop stops all further writes.
+func (w *writer) stop(why error) error {
+	w.stopErr = why
 	select {
 	case w.db.lost <- why:
 	default:

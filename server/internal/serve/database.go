@@ -26,7 +26,7 @@ type Location struct {
 	Files string
 
 	// Register lists the rooms of a cluster. It is nil on a single server.
-	Register *postgres.Register
+	Register *postgres.Registry
 	// Room selects the room in a database that has several.
 	Room postgres.Room
 	// Keys holds the secret-vote keys shared by the cluster's nodes. If it is set, ballots are stored in the database,
@@ -40,7 +40,7 @@ type Location struct {
 type database interface {
 	reminding.Settings
 	RoomID(ctx context.Context) (string, error)
-	Sound(ctx context.Context) error
+	Monitor(ctx context.Context) error
 	Query(ctx context.Context) kept.Query
 	Close() error
 }
@@ -52,12 +52,12 @@ func openDatabase(ctx context.Context, at Location) (database, Dependencies, err
 		if err != nil {
 			return nil, Dependencies{}, err
 		}
-		return db, Dependencies{Log: db.Log(), Accounts: db.Accounts(), SignIns: db.SignIns(), KV: db.Drawer(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.Outbox()}, nil
+		return db, Dependencies{Log: db.Log(), Accounts: db.Accounts(), SignIns: db.AuditLog(), KV: db.KVStore(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.MailQueue()}, nil
 	}
 	if _, err := os.Stat(filepath.Join(at.Dir, sqlite.FileName)); err == nil {
-		return nil, Dependencies{}, fmt.Errorf("%w: in the SQLite file %s; use an empty directory for a room in PostgreSQL", postgres.ErrElsewhere, sqlite.FileName)
+		return nil, Dependencies{}, fmt.Errorf("%w: in the SQLite file %s; use an empty directory for a room in PostgreSQL", postgres.ErrDirMismatch, sqlite.FileName)
 	}
-	release, err := sqlite.LockFolder(at.Dir)
+	release, err := sqlite.LockDir(at.Dir)
 	if err != nil {
 		return nil, Dependencies{}, err
 	}
@@ -68,7 +68,7 @@ func openDatabase(ctx context.Context, at Location) (database, Dependencies, err
 	held := &postgresDB{DB: db, release: release}
 	id, err := db.RoomID(ctx)
 	if err == nil {
-		err = postgres.Mark(at.Dir, id)
+		err = postgres.WriteMarker(at.Dir, id)
 	}
 	if err == nil && at.Room.Schema != "" {
 		err = errors.Join(checkMoveComplete(ctx, db), held.restoreKeys(ctx, at.Dir))
@@ -76,16 +76,16 @@ func openDatabase(ctx context.Context, at Location) (database, Dependencies, err
 	if err != nil {
 		return nil, Dependencies{}, errors.Join(err, held.Close())
 	}
-	parts := Dependencies{Log: db.Log(), Accounts: db.Accounts(), SignIns: db.SignIns(), KV: db.Drawer(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.Outbox()}
+	parts := Dependencies{Log: db.Log(), Accounts: db.Accounts(), SignIns: db.AuditLog(), KV: db.KVStore(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.MailQueue()}
 	if at.Keys != nil {
-		boxes := db.Boxes(at.Keys)
-		if err := boxes.Ready(ctx); err != nil {
+		boxes := db.BallotStore(at.Keys)
+		if err := boxes.WaitForKeys(ctx); err != nil {
 			return nil, Dependencies{}, errors.Join(err, held.Close())
 		}
 		parts.Ballots = boxes
 	}
-	if c := at.Room.Common; c != nil {
-		parts.Accounts, parts.Mail, parts.Directory = c.Accounts(), c.Outbox(parts.Mail), &directory{Common: c}
+	if c := at.Room.Shared; c != nil {
+		parts.Accounts, parts.Mail, parts.Directory = c.Accounts(), c.MailQueue(parts.Mail), &directory{SharedDirectory: c}
 	}
 	return held, parts, nil
 }
@@ -103,8 +103,8 @@ func (h *postgresDB) Close() error { return errors.Join(h.DB.Close(), h.release(
 // openSQLite opens the SQLite database in folder. It refuses a directory that belongs to PostgreSQL, or that has
 // documents but no database.
 func openSQLite(ctx context.Context, folder string) (*sqlite.DB, error) {
-	if id, err := postgres.RoomOf(folder); err != nil || id != "" {
-		return nil, errors.Join(err, fmt.Errorf("%w: in PostgreSQL", postgres.ErrElsewhere))
+	if id, err := postgres.ReadMarker(folder); err != nil || id != "" {
+		return nil, errors.Join(err, fmt.Errorf("%w: in PostgreSQL", postgres.ErrDirMismatch))
 	}
 	if info, err := os.Stat(filepath.Join(folder, sqlite.FileName)); errors.Is(err, fs.ErrNotExist) || err == nil && info.Size() == 0 {
 		if err := checkNoDocuments(folder); err != nil {

@@ -27,8 +27,8 @@ type Directory interface {
 	Guests(ctx context.Context) ([]roster.Person, error)
 	// Refresh reloads the meetings of other rooms and reports whether they changed.
 	Refresh(ctx context.Context) (changed bool, err error)
-	// Present publishes how devices find this room.
-	Present(ctx context.Context, id, title, fingerprint string) error
+	// PublishRoom publishes how devices find this room.
+	PublishRoom(ctx context.Context, id, title, fingerprint string) error
 }
 
 // ErrIDTaken reports that a new person's ID belongs to someone in another room or to a removed person.
@@ -36,14 +36,14 @@ var ErrIDTaken = errors.New("this person ID is already taken")
 
 // directory implements Directory.
 type directory struct {
-	*postgres.Common
+	*postgres.SharedDirectory
 	conflicts sync.Map // set of person IDs
-	remote    atomic.Pointer[[]postgres.Elsewhere]
+	remote    atomic.Pointer[[]postgres.RemoteMeeting]
 }
 
 // Refresh implements Directory.
 func (d *directory) Refresh(ctx context.Context) (changed bool, err error) {
-	now, err := d.Common.Elsewhere(ctx)
+	now, err := d.SharedDirectory.RemoteMeetings(ctx)
 	if err != nil {
 		return false, err // keep the last known list
 	}
@@ -77,7 +77,7 @@ func (d *directory) RemoteMeetings(person roster.PersonID) (out []protocol.Other
 
 // Bring implements Directory.
 func (d *directory) Bring(ctx context.Context, state roster.State) error {
-	found, err := d.Common.Bring(ctx, state)
+	found, err := d.SharedDirectory.SyncRoster(ctx, state)
 	for _, id := range found {
 		d.conflicts.Store(id, true)
 	}
@@ -155,7 +155,7 @@ func (s *Server) pollCluster(ctx context.Context) {
 		var err error
 		poll, cancel := context.WithTimeout(ctx, pollTimeout)
 		if !presented {
-			err = s.data.directory.Present(poll, s.data.RoomID, s.data.Registry.Roster().State().Name, s.fingerprint.String())
+			err = s.data.directory.PublishRoom(poll, s.data.RoomID, s.data.Registry.Roster().State().Name, s.fingerprint.String())
 			presented = err == nil
 		}
 		listed, unseen := s.data.directory.Refresh(poll)

@@ -43,7 +43,7 @@ const pin = "480263"
 func openTenants(t *testing.T, names ...string) (out []*testTenant) {
 	t.Helper()
 	url, folder, log := pgtest.Start(t).Database(t), t.TempDir(), slog.New(slog.DiscardHandler)
-	register, err := postgres.OpenRegister(t.Context(), url)
+	register, err := postgres.OpenRegistry(t.Context(), url)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -257,7 +257,7 @@ func (h *testTenant) checkCannotAdd(id roster.PersonID, name string) {
 // notes, even after the removal.
 func TestPersonIDConflict(t *testing.T) {
 	url, folder, log := pgtest.Start(t).Database(t), t.TempDir(), slog.New(slog.DiscardHandler)
-	register, err := postgres.OpenRegister(t.Context(), url)
+	register, err := postgres.OpenRegistry(t.Context(), url)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -278,7 +278,7 @@ func TestPersonIDConflict(t *testing.T) {
 		}
 		alone := b
 		if name == "b" {
-			alone.Room.Common = nil
+			alone.Room.Shared = nil
 		}
 		f, err := serve.Open(t.Context(), alone, log)
 		if err != nil {

@@ -36,7 +36,7 @@ func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
 	for _, home := range []string{"database", "folder", "bucket"} {
 		t.Run(home, func(t *testing.T) {
 			url, node := server.Database(t), t.TempDir()
-			pgtest.Take(t, url, "a")
+			pgtest.AcquireRoom(t, url, "a")
 			place := func(files string) serve.Location {
 				at, err := serve.Location{Dir: node, Database: url, Files: files}.ForRoom("a", nil)
 				if err != nil {
@@ -78,7 +78,7 @@ func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
 // Documents in an S3 store are not in the data folder, and must not be left behind.
 func TestMoveRefusesDocumentsInS3(t *testing.T) {
 	url := pgtest.Database(t)
-	pgtest.Take(t, url, "a")
+	pgtest.AcquireRoom(t, url, "a")
 	folder, _ := folderWithDocument(t)
 	to, err := serve.Location{Dir: t.TempDir(), Database: url}.ForRoom("a", nil)
 	if err = errors.Join(err, os.WriteFile(filepath.Join(folder, "documents-in-s3"), nil, 0o600)); err != nil {

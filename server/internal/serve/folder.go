@@ -137,7 +137,7 @@ func (f *DataDir) openBallots(ctx context.Context, log *slog.Logger) (err error)
 	if !errors.Is(err, ballots.ErrDamaged) {
 		return err
 	}
-	aside, failed := ballots.SetAside(f.Path)
+	aside, failed := ballots.Quarantine(f.Path)
 	if failed != nil {
 		return errors.Join(err, failed)
 	}

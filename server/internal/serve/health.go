@@ -15,24 +15,24 @@ import (
 
 // health checks the server and its host.
 func (s *Server) health(ctx context.Context, language string) (protocol.HealthReport, error) {
-	found, err := s.doctor.Examine(ctx)
+	found, err := s.doctor.RunChecks(ctx)
 	if err != nil {
 		return protocol.HealthReport{}, err
 	}
-	return found.Report(s.opt.Program, doctor.Speaks(language)), nil
+	return found.Report(s.opt.Program, doctor.LanguageFor(language)), nil
 }
 
 // doctorConfig describes the running server to the health checks.
 func (s *Server) doctorConfig() doctor.Config {
-	inside := &doctor.Inside{
-		Office:  s.data.tools.converter.Capabilities,
-		Ask:     func(ctx context.Context) error { _, err := s.data.db.RoomID(ctx); return err },
-		Damaged: func() int { return len(s.data.Documents.Damaged()) },
-		Reached: s.reached.Load,
+	inside := &doctor.LiveState{
+		Office:           s.data.tools.converter.Capabilities,
+		PingDB:           func(ctx context.Context) error { _, err := s.data.db.RoomID(ctx); return err },
+		DamagedDocuments: func() int { return len(s.data.Documents.Damaged()) },
+		Reached:          s.reached.Load,
 	}
 	c := doctor.Config{
 		Data: s.data.Path, Listen: s.listener.Addr().String(), Names: s.opt.Names, Cert: s.opt.Cert, Announce: s.opt.Announce,
-		Program: s.opt.Program, Inside: inside, Now: time.Now,
+		Program: s.opt.Program, Live: inside, Now: time.Now,
 	}
 	if i := s.certificateStore(); i != nil {
 		inside.Institution = func() (*x509.Certificate, bool) { return i.Institution(), i.Renews() }

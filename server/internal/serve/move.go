@@ -22,7 +22,7 @@ var errMoveIncomplete = errors.New("only a part of the room has been brought her
 
 // checkMoveComplete returns an error if the room is only partly imported.
 func checkMoveComplete(ctx context.Context, db *postgres.DB) error {
-	half, err := db.Filling(ctx)
+	half, err := db.IsImporting(ctx)
 	if half {
 		err = errMoveIncomplete
 	}
@@ -33,12 +33,12 @@ func checkMoveComplete(ctx context.Context, db *postgres.DB) error {
 // must be closed first. The directory keeps its data and is marked so that no server opens it by mistake. Move can be
 // repeated after an interruption, and does nothing after success.
 func Move(ctx context.Context, folder string, to Location, log *slog.Logger) (err error) {
-	mark, err := postgres.RoomOf(folder)
+	mark, err := postgres.ReadMarker(folder)
 	if err != nil {
 		return err
 	}
 	if _, err := os.Stat(filepath.Join(folder, sqlite.FileName)); err != nil && mark != "" {
-		return fmt.Errorf("%w: in PostgreSQL", postgres.ErrElsewhere)
+		return fmt.Errorf("%w: in PostgreSQL", postgres.ErrDirMismatch)
 	} else if err != nil {
 		return fmt.Errorf("no room there: %w", err)
 	}
@@ -60,7 +60,7 @@ func Move(ctx context.Context, folder string, to Location, log *slog.Logger) (er
 		return err
 	}
 	defer func() { err = errors.Join(err, boxes.Close()) }()
-	votes, err := boxes.Closed(ctx)
+	votes, err := boxes.ClosedVotes(ctx)
 	if err != nil {
 		return err
 	}
@@ -69,7 +69,7 @@ func Move(ctx context.Context, folder string, to Location, log *slog.Logger) (er
 		return err
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
-	half, err := db.Filling(ctx)
+	half, err := db.IsImporting(ctx)
 	if err != nil {
 		return err
 	}
@@ -77,10 +77,10 @@ func Move(ctx context.Context, folder string, to Location, log *slog.Logger) (er
 		if there, err := db.RoomID(ctx); err != nil || there == id {
 			return err
 		}
-		return fmt.Errorf("%w: in PostgreSQL", postgres.ErrElsewhere)
+		return fmt.Errorf("%w: in PostgreSQL", postgres.ErrDirMismatch)
 	}
-	if err = db.Fill(ctx, old); err == nil {
-		err = moveVotes(ctx, votes, boxes, db.Boxes(nil))
+	if err = db.Import(ctx, old); err == nil {
+		err = moveVotes(ctx, votes, boxes, db.BallotStore(nil))
 	}
 	if err == nil {
 		err = moveRest(ctx, folder, id, db, to, log)
@@ -100,14 +100,14 @@ func moveRest(ctx context.Context, folder, id string, db *postgres.DB, to Locati
 	if err := (&postgresDB{DB: db, keysDir: filepath.Join(folder, "tls")}).saveKeys(); err != nil {
 		return fmt.Errorf("copy TLS keys: %w", err)
 	}
-	if err := postgres.Mark(folder, id); err != nil {
+	if err := postgres.WriteMarker(folder, id); err != nil {
 		return err
 	}
-	return db.Filled(ctx)
+	return db.FinishImport(ctx)
 }
 
 // moveVotes copies the ballots of closed secret votes.
-func moveVotes(ctx context.Context, votes []string, from *ballots.Store, to *postgres.Boxes) error {
+func moveVotes(ctx context.Context, votes []string, from *ballots.Store, to *postgres.BallotStore) error {
 	for _, vote := range votes {
 		b, err := from.Find(ctx, vote)
 		if err != nil {
@@ -115,7 +115,7 @@ func moveVotes(ctx context.Context, votes []string, from *ballots.Store, to *pos
 		}
 		all, err := from.Ballots(ctx, vote)
 		if err == nil {
-			err = to.Bring(ctx, b, all)
+			err = to.ImportClosed(ctx, b, all)
 		}
 		if err != nil {
 			return fmt.Errorf("copy ballots of %s: %w", vote, err)

@@ -52,7 +52,7 @@ func TestMove(t *testing.T) {
 	was := viewRoom(t, f, who.ID)
 	mustClose(t, f)
 
-	register, err := postgres.OpenRegister(t.Context(), url)
+	register, err := postgres.OpenRegistry(t.Context(), url)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -86,10 +86,10 @@ func TestMove(t *testing.T) {
 	} else if err := file.Close(); err != nil {
 		t.Error(err)
 	}
-	if again, err := serve.OpenDataDir(t.Context(), folder, quiet); !errors.Is(err, postgres.ErrElsewhere) {
+	if again, err := serve.OpenDataDir(t.Context(), folder, quiet); !errors.Is(err, postgres.ErrDirMismatch) {
 		t.Errorf("the old folder: %v, %v", again, err)
 	}
-	if found, err := postgres.VerifyChains(t.Context(), url, "old", nil); err != nil || found.Events.Broken != nil || found.Events.Lines == 0 {
+	if found, err := postgres.VerifyChains(t.Context(), url, "old", nil); err != nil || found.Events.Broken != nil || found.Events.Entries == 0 {
 		t.Errorf("the chain: %+v, %v", found, err)
 	}
 }
@@ -125,7 +125,7 @@ func moveAgain(t *testing.T, folder, hash string, to serve.Location) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := serve.Move(t.Context(), folder, other, quiet); !errors.Is(err, postgres.ErrElsewhere) {
+	if err := serve.Move(t.Context(), folder, other, quiet); !errors.Is(err, postgres.ErrDirMismatch) {
 		t.Errorf("the room at a second place: %v", err)
 	}
 }
@@ -134,7 +134,7 @@ func moveAgain(t *testing.T, folder, hash string, to serve.Location) {
 // makes no folder in its place.
 func TestShareThatIsNotMounted(t *testing.T) {
 	url, share, quiet := pgtest.Database(t), filepath.Join(t.TempDir(), "share"), slog.New(slog.DiscardHandler)
-	pgtest.Take(t, url, "xa_1")
+	pgtest.AcquireRoom(t, url, "xa_1")
 	at, err := serve.Location{Dir: t.TempDir(), Database: url, Files: share}.ForRoom("xa_1", nil)
 	if err != nil {
 		t.Fatal(err)

@@ -52,7 +52,7 @@ func TestRoomInPostgreSQL(t *testing.T) {
 	}
 	mustClose(t, f)
 	for name, at := range map[string]serve.Location{"the folder alone": {Dir: folder}, "another database": {Dir: folder, Database: other}} {
-		if f, err := open(at); !errors.Is(err, postgres.ErrElsewhere) {
+		if f, err := open(at); !errors.Is(err, postgres.ErrDirMismatch) {
 			t.Errorf("%s: %v, %v", name, f, err)
 		}
 	}
@@ -68,8 +68,8 @@ func TestRoomInPostgreSQL(t *testing.T) {
 // A server that never had a room takes it over while the store of its documents is away.
 func TestRoomWithoutItsDocuments(t *testing.T) {
 	url, store, folder := pgtest.Database(t), s3test.New(t), t.TempDir()
-	store.Away(true)
-	at, err := serve.Location{Dir: folder, Database: url, Files: store.Address}.ForRoom("xa_1", pgtest.Take(t, url, "xa_1"))
+	store.SetUnavailable(true)
+	at, err := serve.Location{Dir: folder, Database: url, Files: store.Address}.ForRoom("xa_1", pgtest.AcquireRoom(t, url, "xa_1"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -83,13 +83,13 @@ func TestRoomWithoutItsDocuments(t *testing.T) {
 // openNode is a server of a cluster, with the room on it.
 func openNode(t *testing.T, url, name string) (room *serve.DataDir, folder string) {
 	t.Helper()
-	register, err := postgres.OpenRegister(t.Context(), url)
+	register, err := postgres.OpenRegistry(t.Context(), url)
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(register.Close)
 	folder = t.TempDir()
-	keys, err := keyring.Open(filepath.Join(folder, "vote-keys"), register.KeyBoard(), slog.New(slog.DiscardHandler))
+	keys, err := keyring.Open(filepath.Join(folder, "vote-keys"), register.KeyExchange(), slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -97,7 +97,7 @@ func openNode(t *testing.T, url, name string) (room *serve.DataDir, folder strin
 	ended := make(chan struct{})
 	go func() { keys.Run(ctx); close(ended) }()
 	t.Cleanup(func() { cancel(); <-ended })
-	at, err := serve.Location{Dir: folder, Database: url, Files: filepath.Join(folder, "documents"), Keys: keys}.ForRoom(name, pgtest.Take(t, url, name))
+	at, err := serve.Location{Dir: folder, Database: url, Files: filepath.Join(folder, "documents"), Keys: keys}.ForRoom(name, pgtest.AcquireRoom(t, url, name))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -158,7 +158,7 @@ func TestSecretVoteOutlivesItsServer(t *testing.T) {
 
 	second, _ := openNode(t, url, "a")
 	defer mustClose(t, second)
-	if _, err := first.Ballots.Cast(t.Context(), binh); !errors.Is(err, postgres.ErrLost) {
+	if _, err := first.Ballots.Cast(t.Context(), binh); !errors.Is(err, postgres.ErrOwnershipLost) {
 		t.Errorf("the server that lost the room: %v", err)
 	}
 	cast(second, an, true)
@@ -194,14 +194,14 @@ func TestMoveBringsSecretVotes(t *testing.T) {
 		}
 	}
 	mustClose(t, f)
-	to, err := serve.Location{Dir: t.TempDir(), Database: url, Files: t.TempDir()}.ForRoom("moved", pgtest.Take(t, url, "moved"))
+	to, err := serve.Location{Dir: t.TempDir(), Database: url, Files: t.TempDir()}.ForRoom("moved", pgtest.AcquireRoom(t, url, "moved"))
 	if err == nil {
 		err = os.MkdirAll(to.Files, 0o700)
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := serve.Move(t.Context(), folder, to, quiet); !errors.Is(err, ballots.ErrVoting) {
+	if err := serve.Move(t.Context(), folder, to, quiet); !errors.Is(err, ballots.ErrVoteInProgress) {
 		t.Fatalf("during the vote: %v", err)
 	}
 	if f, err = serve.OpenDataDir(t.Context(), folder, quiet); err != nil {

@@ -227,7 +227,7 @@ func (s *Server) Run(ctx context.Context) error {
 	}
 	ended := make(chan error, 5)
 	wait.Go(func() {
-		if err := s.data.db.Sound(ctx); errors.Is(err, sqlite.ErrDamaged) || errors.Is(err, postgres.ErrLost) {
+		if err := s.data.db.Monitor(ctx); errors.Is(err, sqlite.ErrDamaged) || errors.Is(err, postgres.ErrOwnershipLost) {
 			ended <- err // stop writing to it; the exit message explains what to do
 		} else if err != nil && ctx.Err() == nil {
 			s.opt.Log.Warn("the database integrity check did not finish", "err", err)

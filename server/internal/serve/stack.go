@@ -37,8 +37,8 @@ type Dependencies struct {
 	// Converter converts other formats to PDF. If it is nil, they are refused.
 	Converter document.Converter
 
-	ImageCacheDir string         // for rendered pages
-	HashParams    account.Params // for hashing PINs; zero means the defaults
+	ImageCacheDir string             // for rendered pages
+	HashParams    account.HashParams // for hashing PINs; zero means the defaults
 	Now           func() time.Time
 	Logger        *slog.Logger
 }

@@ -33,7 +33,7 @@ func (p Location) ForRoom(room string, claim *cluster.Room) (Location, error) {
 	p.Dir = filepath.Join(p.Dir, "rooms", room)
 	p.Room = postgres.Room{Schema: postgres.SchemaOf(room), Claim: claim}
 	if p.Register != nil {
-		p.Room.Common = p.Register.Common(room)
+		p.Room.Shared = p.Register.SharedDirectory(room)
 	}
 	return p, nil
 }

@@ -18,7 +18,7 @@ import (
 
 // Verified is the result of Verify. Report is empty if the chain of events is broken.
 type Verified struct {
-	kept.Chains
+	kept.ChainReports
 	audit.Report
 }
 
@@ -48,9 +48,9 @@ func Verify(ctx context.Context, at Location, room string, seen []string) (out V
 		})
 	}
 	if at.Database != "" {
-		out.Chains, err = postgres.VerifyChains(ctx, at.Database, room, seen, inspect)
+		out.ChainReports, err = postgres.VerifyChains(ctx, at.Database, room, seen, inspect)
 	} else {
-		out.Chains, err = sqlite.VerifyChains(ctx, filepath.Join(at.Dir, sqlite.FileName), seen, inspect)
+		out.ChainReports, err = sqlite.VerifyChains(ctx, filepath.Join(at.Dir, sqlite.FileName), seen, inspect)
 	}
 	if err != nil || out.Events.Broken != nil {
 		return out, err

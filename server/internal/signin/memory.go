@@ -9,28 +9,28 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// MemoryStore is a Store without a disk, for tests.
+// MemoryStore is an in-memory Store for tests.
 type MemoryStore struct {
-	mu    sync.Mutex
-	lines []protocol.SignInRecord
-	last  int64
+	mu      sync.Mutex
+	entries []protocol.SignInRecord
+	last    int64
 }
 
 // NewMemoryStore returns an empty store.
 func NewMemoryStore() *MemoryStore { return &MemoryStore{} }
 
 // Add implements Store.
-func (m *MemoryStore) Add(_ context.Context, lines ...protocol.SignInRecord) error {
+func (m *MemoryStore) Add(_ context.Context, entries ...protocol.SignInRecord) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	for _, l := range lines {
+	for _, l := range entries {
 		m.last++
 		l.ID = m.last
-		m.lines = append(m.lines, l)
+		m.entries = append(m.entries, l)
 	}
-	newest := m.lines[len(m.lines)-1].At
-	for m.lines[0].At.Before(newest.Add(-KeptFor)) {
-		m.lines = m.lines[1:]
+	newest := m.entries[len(m.entries)-1].At
+	for m.entries[0].At.Before(newest.Add(-Retention)) {
+		m.entries = m.entries[1:]
 	}
 	return nil
 }
@@ -40,15 +40,15 @@ func (m *MemoryStore) Find(_ context.Context, q Query) ([]protocol.SignInRecord,
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	var out []protocol.SignInRecord
-	for _, l := range slices.Backward(m.lines) {
-		if len(out) < q.Most && (q.Before == 0 || l.ID < q.Before) && q.asksFor(l) {
+	for _, l := range slices.Backward(m.entries) {
+		if len(out) < q.Limit && (q.Before == 0 || l.ID < q.Before) && q.matches(l) {
 			out = append(out, l)
 		}
 	}
 	return out, nil
 }
 
-func (q Query) asksFor(l protocol.SignInRecord) bool {
+func (q Query) matches(l protocol.SignInRecord) bool {
 	return (q.Person == "" || l.Person == q.Person) && (!q.Refused || l.What == protocol.SignInRefused) &&
 		(q.From.IsZero() || !l.At.Before(q.From)) && (q.Until.IsZero() || l.At.Before(q.Until))
 }

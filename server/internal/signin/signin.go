@@ -1,9 +1,8 @@
-// Package signin is the audit log of sign-ins, refusals and changes to
-// credentials, for the room's secretaries. It never stores a PIN or an address,
-// only the kind of address.
+// Package audit is the log of sign-ins, refused sign-ins and credential changes, which the room's secretaries can
+// read. It never stores a PIN or an address, only the kind of address.
 //
-// Lines are dropped by age only, so nobody can push one out. To bound the size
-// instead, frequent lines are aggregated into one line with a count.
+// Entries are deleted by age only, so an attacker cannot push one out. To bound the size, frequent entries are
+// aggregated into one entry with a count.
 package signin
 
 import (
@@ -15,39 +14,38 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// KeptFor is the retention period: the lines are personal data.
-const KeptFor = 365 * 24 * time.Hour
+// Retention is how long entries are kept. It is limited because they are personal data.
+const Retention = 365 * 24 * time.Hour
 
-// Query selects lines. Zero fields match all.
+// Query selects entries. Zero filter fields match everything; Limit is the maximum number of results.
 type Query struct {
 	Person      string
 	Refused     bool // only refusals
 	From, Until time.Time
-	Before      int64 // only lines with smaller ids: the next page
-	Most        int
+	Before      int64 // only entries with smaller IDs, for paging
+	Limit       int
 }
 
-// Store holds the lines in a hash chain.
+// Store persists the entries in a hash chain.
 type Store interface {
-	// Add durably appends lines, assigns their ids, and drops lines that are
-	// older than KeptFor.
-	Add(ctx context.Context, lines ...protocol.SignInRecord) error
-	// Find returns lines, the newest first.
+	// Add durably appends entries, assigns their IDs, and deletes entries older than Retention.
+	Add(ctx context.Context, entries ...protocol.SignInRecord) error
+	// Find returns the matching entries, newest first.
 	Find(ctx context.Context, q Query) ([]protocol.SignInRecord, error)
-	// Head returns the hash of the newest line, "" if there is none.
+	// Head returns the hash of the newest entry, or "" if there is none.
 	Head(ctx context.Context) (string, error)
 }
 
 const (
 	window = time.Hour // of aggregation
-	// linesPerWindow is how many lines of one kind and person are written singly.
-	linesPerWindow = 30
+	// maxEntriesPerWindow is how many entries of one kind and person are written before aggregation starts.
+	maxEntriesPerWindow = 30
 	// maxGroups is the number of groups above which refusals are no longer
 	// grouped by network, because an attacker can have any number of those.
 	maxGroups = 200
 )
 
-// Log writes and reads the lines. It is safe for concurrent use.
+// Log writes and reads audit entries. It is safe for concurrent use.
 type Log struct {
 	store Store
 	now   func() time.Time
@@ -61,11 +59,11 @@ type groupKey struct {
 	from               netip.Prefix
 }
 
-// group counts similar lines within one window.
+// group counts similar entries within one window.
 type group struct {
 	until   time.Time
 	seen    int
-	pending protocol.SignInRecord // the latest line not yet written; Times counts them
+	pending protocol.SignInRecord // the latest unwritten entry; Times holds the count
 }
 
 // New returns a Log.
@@ -73,43 +71,43 @@ func New(store Store, now func() time.Time) *Log {
 	return &Log{store: store, now: now, groups: map[groupKey]*group{}}
 }
 
-// Note writes a line that is not a refusal; from is the client's address. A
-// secretary's action (By is set) is always written at once. Other lines are
-// too, up to 30 an hour of one kind and person; the rest become one line.
-func (l *Log) Note(ctx context.Context, line protocol.SignInRecord, from string) error {
-	line.At, line.From = l.at(), kindOf(addressOf(from))
-	if line.By != "" {
-		return l.store.Add(ctx, line)
+// Record writes an entry that is not a refusal; from is the client's address. A secretary's action (By is set) is
+// always written at once. So are other entries, up to 30 an hour per kind and person; the rest are aggregated into
+// one.
+func (l *Log) Record(ctx context.Context, entry protocol.SignInRecord, from string) error {
+	entry.At, entry.From = l.timestamp(), addressKind(parseAddress(from))
+	if entry.By != "" {
+		return l.store.Add(ctx, entry)
 	}
-	return l.aggregate(ctx, groupKey{what: line.What, person: line.Person}, line, linesPerWindow)
+	return l.aggregate(ctx, groupKey{what: entry.What, person: entry.Person}, entry, maxEntriesPerWindow)
 }
 
-// Refused writes a refusal. The first is written at once; further ones for the
-// same person from the same network within an hour become one line.
-func (l *Log) Refused(ctx context.Context, line protocol.SignInRecord, from string) error {
-	address := addressOf(from)
-	line.What, line.At, line.From, line.Times = protocol.SignInRefused, l.at(), kindOf(address), 1
-	return l.aggregate(ctx, groupKey{line.What, line.Person, line.Code, network(address)}, line, 1)
+// RecordRefusal writes a refused sign-in. The first is written at once; further ones for the same person and network
+// within an hour are aggregated into one entry.
+func (l *Log) RecordRefusal(ctx context.Context, entry protocol.SignInRecord, from string) error {
+	address := parseAddress(from)
+	entry.What, entry.At, entry.From, entry.Times = protocol.SignInRefused, l.timestamp(), addressKind(address), 1
+	return l.aggregate(ctx, groupKey{entry.What, entry.Person, entry.Code, network(address)}, entry, 1)
 }
 
-// aggregate writes the line if it is among the first of its group, and counts
-// it otherwise. It also writes the counts of expired groups.
-func (l *Log) aggregate(ctx context.Context, key groupKey, line protocol.SignInRecord, singly int) error {
+// aggregate writes the entry if it is among the first of its group, and counts it otherwise. It also writes the counts
+// of expired groups.
+func (l *Log) aggregate(ctx context.Context, key groupKey, entry protocol.SignInRecord, singly int) error {
 	l.mu.Lock()
-	due := l.expire(line.At)
+	due := l.expire(entry.At)
 	if l.groups[key] == nil && len(l.groups) >= maxGroups {
 		key.from = netip.Prefix{}
 	}
 	g := l.groups[key]
 	if g == nil {
-		g = &group{until: line.At.Add(window)}
+		g = &group{until: entry.At.Add(window)}
 		l.groups[key] = g
 	}
 	if g.seen++; g.seen <= singly {
-		due = append(due, line)
+		due = append(due, entry)
 	} else {
-		line.Times = g.pending.Times + 1
-		g.pending = line
+		entry.Times = g.pending.Times + 1
+		g.pending = entry
 	}
 	l.mu.Unlock()
 	if len(due) == 0 {
@@ -118,7 +116,7 @@ func (l *Log) aggregate(ctx context.Context, key groupKey, line protocol.SignInR
 	return l.store.Add(ctx, due...)
 }
 
-// Find returns lines, the newest first, including the pending counts.
+// Find flushes the pending counts and returns the matching entries, newest first.
 func (l *Log) Find(ctx context.Context, q Query) ([]protocol.SignInRecord, error) {
 	if err := l.Flush(ctx); err != nil {
 		return nil, err
@@ -126,7 +124,7 @@ func (l *Log) Find(ctx context.Context, q Query) ([]protocol.SignInRecord, error
 	return l.store.Find(ctx, q)
 }
 
-// Head returns the hash of the newest line, "" if there is none.
+// Head returns the hash of the newest entry, or "" if there is none.
 func (l *Log) Head(ctx context.Context) (string, error) { return l.store.Head(ctx) }
 
 // Flush writes the pending counts.
@@ -146,23 +144,22 @@ func (l *Log) Flush(ctx context.Context) error {
 	return l.store.Add(ctx, counted...)
 }
 
-// expire removes the groups whose window is over and returns their pending
-// lines. The caller holds the lock.
-func (l *Log) expire(now time.Time) (lines []protocol.SignInRecord) {
+// expire removes the groups whose window has ended and returns their pending entries. The caller must hold l.mu.
+func (l *Log) expire(now time.Time) (entries []protocol.SignInRecord) {
 	for key, g := range l.groups {
 		if !now.Before(g.until) || g.until.Sub(now) > 2*window { // the latter: the clock was set back
 			if g.pending.Times > 0 {
-				lines = append(lines, g.pending)
+				entries = append(entries, g.pending)
 			}
 			delete(l.groups, key)
 		}
 	}
-	return lines
+	return entries
 }
 
-func (l *Log) at() time.Time { return l.now().UTC().Truncate(time.Millisecond) }
+func (l *Log) timestamp() time.Time { return l.now().UTC().Truncate(time.Millisecond) }
 
-func addressOf(from string) netip.Addr {
+func parseAddress(from string) netip.Addr {
 	if p, err := netip.ParseAddrPort(from); err == nil {
 		return p.Addr().Unmap().WithZone("")
 	}
@@ -183,7 +180,7 @@ func network(a netip.Addr) netip.Prefix {
 	return p
 }
 
-func kindOf(a netip.Addr) string {
+func addressKind(a netip.Addr) string {
 	switch {
 	case !a.IsValid():
 		return ""

@@ -9,39 +9,39 @@ import (
 	"phonghop/shared/protocol"
 )
 
-type bench struct {
+type fixture struct {
 	t   *testing.T
 	log *signin.Log
 	now time.Time
 }
 
-func newBench(t *testing.T) *bench {
-	b := &bench{t: t, now: time.Date(2026, 3, 5, 12, 0, 0, 0, time.UTC)}
+func newFixture(t *testing.T) *fixture {
+	b := &fixture{t: t, now: time.Date(2026, 3, 5, 12, 0, 0, 0, time.UTC)}
 	b.log = signin.New(signin.NewMemoryStore(), func() time.Time { return b.now })
 	return b
 }
 
-func (b *bench) refuse(person, from string, times int) {
+func (b *fixture) refuse(person, from string, times int) {
 	b.t.Helper()
 	for range times {
-		if err := b.log.Refused(b.t.Context(), protocol.SignInRecord{Person: person, Code: protocol.CodeWrongPIN}, from); err != nil {
+		if err := b.log.RecordRefusal(b.t.Context(), protocol.SignInRecord{Person: person, Code: protocol.CodeWrongPIN}, from); err != nil {
 			b.t.Fatal(err)
 		}
 	}
 }
 
-func (b *bench) lines() []protocol.SignInRecord {
+func (b *fixture) lines() []protocol.SignInRecord {
 	b.t.Helper()
-	found, err := b.log.Find(b.t.Context(), signin.Query{Most: 1000})
+	found, err := b.log.Find(b.t.Context(), signin.Query{Limit: 1000})
 	if err != nil {
 		b.t.Fatal(err)
 	}
 	return found
 }
 
-// Whoever guesses all day writes few lines, and none of his tries is lost.
+// Guessing all day writes few entries, but every attempt is counted.
 func TestGuessingDoesNotFillTheLog(t *testing.T) {
-	b := newBench(t)
+	b := newFixture(t)
 	for range 24 * 60 {
 		b.refuse("p1", "192.168.1.20:50000", 10)
 		b.now = b.now.Add(time.Minute)
@@ -61,12 +61,12 @@ func TestGuessingDoesNotFillTheLog(t *testing.T) {
 }
 
 func TestKindsOfAddresses(t *testing.T) {
-	b := newBench(t)
+	b := newFixture(t)
 	for from, want := range map[string]string{
 		"127.0.0.1:4000": protocol.FromServer, "[::1]:4000": protocol.FromServer, "192.168.1.20:4000": protocol.FromNetwork, "[fe80::1%eth0]:4000": protocol.FromNetwork,
 		"[::ffff:10.0.0.9]:4000": protocol.FromNetwork, "[fd00::7]:4000": protocol.FromNetwork, "203.0.113.9:4000": protocol.FromOutside, "": "", "pipe": "",
 	} {
-		if err := b.log.Note(t.Context(), protocol.SignInRecord{What: protocol.SignedIn}, from); err != nil {
+		if err := b.log.Record(t.Context(), protocol.SignInRecord{What: protocol.SignedIn}, from); err != nil {
 			t.Fatal(err)
 		}
 		if got := b.lines()[0].From; got != want {
@@ -76,18 +76,18 @@ func TestKindsOfAddresses(t *testing.T) {
 }
 
 func TestFloodsAreAggregated(t *testing.T) {
-	b := newBench(t)
+	b := newFixture(t)
 	const n = 5000
 	for i := range n {
 		from := fmt.Sprintf("10.0.%d.%d", i/250, i%250)
 		b.refuse("victim", from, 1)
 		for _, what := range []string{protocol.SignedIn, protocol.SignedOut} {
-			if err := b.log.Note(t.Context(), protocol.SignInRecord{What: what, Person: "attacker"}, from); err != nil {
+			if err := b.log.Record(t.Context(), protocol.SignInRecord{What: what, Person: "attacker"}, from); err != nil {
 				t.Fatal(err)
 			}
 		}
 	}
-	if err := b.log.Note(t.Context(), protocol.SignInRecord{What: protocol.SignedIn, Person: "honest"}, ""); err != nil {
+	if err := b.log.Record(t.Context(), protocol.SignInRecord{What: protocol.SignedIn, Person: "honest"}, ""); err != nil {
 		t.Fatal(err)
 	}
 	found, times := b.lines(), 0

@@ -10,14 +10,14 @@ import (
 )
 
 func TestAccounts(t *testing.T) {
-	storetest.Accounts(t, func(t *testing.T) func() account.Store {
-		open := reopening(t)
+	storetest.RunAccountStoreTests(t, func(t *testing.T) func() account.Store {
+		open := newReopener(t)
 		return func() account.Store { return open().Accounts() }
 	})
 }
 
 func TestAccountsInMemory(t *testing.T) {
-	storetest.Accounts(t, func(*testing.T) func() account.Store {
+	storetest.RunAccountStoreTests(t, func(*testing.T) func() account.Store {
 		s := account.NewMemoryStore()
 		return func() account.Store { return s }
 	})

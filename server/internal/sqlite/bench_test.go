@@ -17,7 +17,7 @@ import (
 
 var benchBody = []byte(`{"kind":"page-turned","v":1,"data":{"document":"` + strings.Repeat("a", 64) + `","page":12}}`)
 
-// commandBatch is what a group of commands leaves, one event each.
+// commandBatch returns a batch of size commands with one event each.
 func commandBatch(seq uint64, size int) room.Batch {
 	const meeting = "meeting/0198f0b2-7a4e-7cc1-9d5e-1f2a3b4c5d6e"
 	b := room.Batch{Owner: meeting}
@@ -35,9 +35,8 @@ func commandBatch(seq uint64, size int) room.Batch {
 	return b
 }
 
-// rawInsert returns a function that inserts rows of the same bytes into one
-// table without an index, in one transaction: the least that anything kept in
-// SQLite can cost.
+// rawInsert returns a function that inserts equally sized rows into an unindexed table in one transaction, as a
+// baseline.
 func rawInsert(b *testing.B, size int) func() {
 	path := filepath.Join(b.TempDir(), "raw.db")
 	db, err := sql.Open("sqlite", path+"?_txlock=immediate&_journal_mode=WAL&_synchronous=FULL")
@@ -70,9 +69,8 @@ func rawInsert(b *testing.B, size int) func() {
 	}
 }
 
-// BenchmarkAppend appends groups of commands in turn with plain inserts of
-// the same group, so that both meet the same disk. x-raw is how many times
-// longer an append takes.
+// BenchmarkAppend alternates appends with plain inserts of the same data, so that both see the same disk conditions.
+// x-raw is the ratio of their times.
 func BenchmarkAppend(b *testing.B) {
 	for _, size := range []int{1, 16, 256} {
 		b.Run(fmt.Sprint(size), func(b *testing.B) {
@@ -120,8 +118,8 @@ func BenchmarkLoad(b *testing.B) {
 // BenchmarkOpen opens and closes a database with 100,000 commands and the
 // texts of 3,000 pages.
 func BenchmarkOpen(b *testing.B) {
-	folder := b.TempDir()
-	db := openAt(b, folder)
+	dir := b.TempDir()
+	db := openAt(b, dir)
 	for seq := uint64(1); seq < 100_000; seq += 1_000 {
 		if err := db.Log().Append(b.Context(), commandBatch(seq, 1_000)); err != nil {
 			b.Fatal(err)
@@ -140,7 +138,7 @@ func BenchmarkOpen(b *testing.B) {
 		b.Fatal(err)
 	}
 	for b.Loop() {
-		db, err := sqlite.Open(b.Context(), folder)
+		db, err := sqlite.Open(b.Context(), dir)
 		if err != nil {
 			b.Fatal(err)
 		}
@@ -148,7 +146,7 @@ func BenchmarkOpen(b *testing.B) {
 			b.Fatal(err)
 		}
 	}
-	b.ReportMetric(float64(fileSize(b, filepath.Join(folder, sqlite.FileName)))/1e6, "MB")
+	b.ReportMetric(float64(fileSize(b, filepath.Join(dir, sqlite.FileName)))/1e6, "MB")
 }
 
 // benchPage is a page of 45 lines of 12 words.

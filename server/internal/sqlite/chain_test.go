@@ -12,11 +12,10 @@ import (
 	"phonghop/server/internal/sqlite"
 )
 
-// tampered runs a statement on a closed database, as somebody with the disk in
-// hand does.
-func tampered(t *testing.T, folder, statement string) {
+// tamper runs a statement on a closed database, like an attacker with disk access.
+func tamper(t *testing.T, dir, statement string) {
 	t.Helper()
-	db, err := sql.Open("sqlite", filepath.Join(folder, sqlite.FileName))
+	db, err := sql.Open("sqlite", filepath.Join(dir, sqlite.FileName))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -28,21 +27,21 @@ func tampered(t *testing.T, folder, statement string) {
 	}
 }
 
-func chains(t *testing.T, folder string, seen ...string) kept.Chains {
+func verifyChains(t *testing.T, dir string, seen ...string) kept.ChainReports {
 	t.Helper()
-	found, err := sqlite.VerifyChains(t.Context(), filepath.Join(folder, sqlite.FileName), seen)
+	found, err := sqlite.VerifyChains(t.Context(), filepath.Join(dir, sqlite.FileName), seen)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return found
 }
 
-// chained has a log of twelve lines in four commits, over one restart.
-func chained(t *testing.T) (folder string, heads []string) {
+// newChainedLog creates a log of twelve entries in four commits, with one restart.
+func newChainedLog(t *testing.T) (dir string, heads []string) {
 	t.Helper()
-	folder = t.TempDir()
+	dir = t.TempDir()
 	for part := range 2 {
-		db, err := sqlite.Open(t.Context(), folder)
+		db, err := sqlite.Open(t.Context(), dir)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -51,7 +50,7 @@ func chained(t *testing.T) (folder string, heads []string) {
 				t.Fatal(err)
 			}
 			// It can be read while the server writes.
-			heads = append(heads, chains(t, folder).Events.Head)
+			heads = append(heads, verifyChains(t, dir).Events.Head)
 		}
 		if err := db.Log().Append(t.Context(), commandBatch(99, 1)); err == nil {
 			t.Fatal("a gap was taken")
@@ -60,13 +59,13 @@ func chained(t *testing.T) (folder string, heads []string) {
 			t.Fatal(err)
 		}
 	}
-	return folder, heads
+	return dir, heads
 }
 
-func TestChainOfTheLog(t *testing.T) {
-	folder, heads := chained(t)
-	got := chains(t, folder, heads...).Events
-	if got.Broken != nil || got.Lines != 12 || got.Before != 0 || got.Head != heads[3] {
+func TestEventLogChain(t *testing.T) {
+	dir, heads := newChainedLog(t)
+	got := verifyChains(t, dir, heads...).Events
+	if got.Broken != nil || got.Entries != 12 || got.LegacyEntries != 0 || got.Head != heads[3] {
 		t.Errorf("%+v", got)
 	}
 	for i, head := range heads {
@@ -76,68 +75,67 @@ func TestChainOfTheLog(t *testing.T) {
 	}
 }
 
-func TestChainNamesWhatWasChanged(t *testing.T) {
+func TestChainReportsTamperedEntry(t *testing.T) {
 	for statement, line := range map[string]int{
 		`UPDATE entry SET body = CAST(replace(CAST(body AS TEXT), '12', '13') AS BLOB) WHERE id = 5`: 5,
 		`UPDATE entry SET by = 'somebody else' WHERE id = 1`:                                         1,
 		`UPDATE entry SET at = at + 1 WHERE id = 12`:                                                 12,
 		`UPDATE entry SET hash = NULL WHERE id = 7`:                                                  7,
-		`DELETE FROM entry WHERE id = 4`:                                                             4, // the one that took its place
+		`DELETE FROM entry WHERE id = 4`:                                                             4, // the entry that replaced it
 		`UPDATE stream SET name = 'meeting/other'`:                                                   1,
 	} {
-		folder, _ := chained(t)
-		tampered(t, folder, statement)
-		if got := chains(t, folder).Events; got.Broken == nil || got.Broken.Line != line {
+		dir, _ := newChainedLog(t)
+		tamper(t, dir, statement)
+		if got := verifyChains(t, dir).Events; got.Broken == nil || got.Broken.Line != line {
 			t.Errorf("%s: %+v, want line %d", statement, got.Broken, line)
 		}
-		// A start does not mend it.
-		openAt(t, folder)
-		if got := chains(t, folder).Events; got.Broken == nil || got.Broken.Line != line {
+		// A restart does not repair the chain.
+		openAt(t, dir)
+		if got := verifyChains(t, dir).Events; got.Broken == nil || got.Broken.Line != line {
 			t.Errorf("%s, after a start: %+v, want line %d", statement, got.Broken, line)
 		}
 	}
 }
 
-// What was taken off the end shows by a head that was noted.
-func TestChainWithoutItsEnd(t *testing.T) {
-	folder, heads := chained(t)
-	tampered(t, folder, `DELETE FROM entry WHERE id > 10`)
-	got := chains(t, folder, heads...).Events
+// Truncation is detected through a previously recorded head.
+func TestChainDetectsTruncation(t *testing.T) {
+	dir, heads := newChainedLog(t)
+	tamper(t, dir, `DELETE FROM entry WHERE id > 10`)
+	got := verifyChains(t, dir, heads...).Events
 	if got.Broken != nil || len(got.Seen) != 3 || got.Seen[heads[3]] != 0 {
 		t.Errorf("%+v", got)
 	}
 }
 
-// The log of an earlier version is covered as a whole from the first start on.
-func TestChainOfAnEarlierLog(t *testing.T) {
+func TestChainCoversLegacyLog(t *testing.T) {
 	earlier := func() string {
-		folder, _ := chained(t)
-		tampered(t, folder, `UPDATE entry SET hash = NULL`)
-		db, err := sqlite.Open(t.Context(), folder)
+		dir, _ := newChainedLog(t)
+		tamper(t, dir, `UPDATE entry SET hash = NULL`)
+		db, err := sqlite.Open(t.Context(), dir)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if err := errors.Join(db.Log().Append(t.Context(), commandBatch(13, 2)), db.Close()); err != nil {
 			t.Fatal(err)
 		}
-		return folder
+		return dir
 	}
-	if got := chains(t, earlier()).Events; got.Broken != nil || got.Lines != 14 || got.Before != 12 {
+	if got := verifyChains(t, earlier()).Events; got.Broken != nil || got.Entries != 14 || got.LegacyEntries != 12 {
 		t.Errorf("%+v", got)
 	}
 	for statement, want := range map[string][]int{
 		`UPDATE entry SET by = 'x' WHERE id = 3`:  {12, 12},
 		`UPDATE entry SET by = 'x' WHERE id = 13`: {13, 12},
 	} {
-		folder := earlier()
-		tampered(t, folder, statement)
-		if got := chains(t, folder).Events; got.Broken == nil || !slices.Equal([]int{got.Broken.Line, got.Before}, want) {
+		dir := earlier()
+		tamper(t, dir, statement)
+		if got := verifyChains(t, dir).Events; got.Broken == nil || !slices.Equal([]int{got.Broken.Line, got.LegacyEntries}, want) {
 			t.Errorf("%s: %+v, want %v", statement, got, want)
 		}
 	}
-	folder, _ := chained(t)
-	tampered(t, folder, fmt.Sprintf("PRAGMA user_version = %d", 6))
-	if _, err := sqlite.VerifyChains(t.Context(), filepath.Join(folder, sqlite.FileName), nil); !errors.Is(err, sqlite.ErrNoChain) {
+	dir, _ := newChainedLog(t)
+	tamper(t, dir, fmt.Sprintf("PRAGMA user_version = %d", 6))
+	if _, err := sqlite.VerifyChains(t.Context(), filepath.Join(dir, sqlite.FileName), nil); !errors.Is(err, sqlite.ErrNoChain) {
 		t.Errorf("a log without a chain: %v", err)
 	}
 }

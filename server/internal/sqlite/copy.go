@@ -17,21 +17,21 @@ import (
 // Copy writes a consistent snapshot of the database of a data folder to a new
 // file, also while a server uses it. It reads every table, but does not run
 // SQLite's integrity check: see Check.
-func Copy(ctx context.Context, folder, to string) error {
-	from := filepath.Join(folder, FileName)
+func Copy(ctx context.Context, dir, to string) error {
+	from := filepath.Join(dir, FileName)
 	if _, err := os.Stat(from); err != nil {
-		return fmt.Errorf("no room in %s: %w", folder, err)
+		return fmt.Errorf("no room database in %s: %w", dir, err)
 	}
-	db, err := sql.Open("sqlite", strings.Replace(dsn(from, false), "_query_only=1", "_query_only=0", 1)) // it writes elsewhere
+	db, err := sql.Open("sqlite", strings.Replace(dsn(from, false), "_query_only=1", "_query_only=0", 1)) // VACUUM INTO writes another file
 	if err != nil {
 		return fmt.Errorf("open %s: %w", from, err)
 	}
 	db.SetMaxOpenConns(1)
-	err = recognise(ctx, db)
+	err = checkCompatible(ctx, db)
 	if err == nil {
 		_, err = db.ExecContext(ctx, `VACUUM INTO ?`, to)
 	}
-	if err = errors.Join(full(err), db.Close()); err != nil {
+	if err = errors.Join(wrapDiskFull(err), db.Close()); err != nil {
 		return fmt.Errorf("copy %s: %w", from, err)
 	}
 	return nil
@@ -44,11 +44,11 @@ func Check(ctx context.Context, path string) error {
 		return fmt.Errorf("open %s: %w", path, err)
 	}
 	db.SetMaxOpenConns(1)
-	err = recognise(ctx, db)
+	err = checkCompatible(ctx, db)
 	if err == nil {
-		err = check(ctx, db)
+		err = checkIntegrity(ctx, db)
 	}
-	if errors.Is(err, errIndex) {
+	if errors.Is(err, errIndexDamaged) {
 		err = nil // Open rebuilds the search index
 	}
 	if err = errors.Join(err, db.Close()); err != nil {
@@ -87,7 +87,7 @@ func Inspect(ctx context.Context, path string) (c Contents, err error) {
 	}
 	rows, err := db.QueryContext(ctx, query)
 	if err == nil {
-		c.Documents, err = texts(rows)
+		c.Documents, err = collectStrings(rows)
 	}
 	if err != nil {
 		return c, fmt.Errorf("list the documents of %s: %w", path, err)
@@ -97,10 +97,10 @@ func Inspect(ctx context.Context, path string) (c Contents, err error) {
 
 // RoomName reads the current name of the room in a data folder, also while a server
 // uses it. The name is empty if the room has not been set up.
-func RoomName(ctx context.Context, folder string) (name string, err error) {
-	path := filepath.Join(folder, FileName)
+func RoomName(ctx context.Context, dir string) (name string, err error) {
+	path := filepath.Join(dir, FileName)
 	if _, err := os.Stat(path); err != nil {
-		return "", fmt.Errorf("no room in %s: %w", folder, err)
+		return "", fmt.Errorf("no room database in %s: %w", dir, err)
 	}
 	db, err := sql.Open("sqlite", dsn(path, false))
 	if err != nil {
@@ -111,7 +111,7 @@ func RoomName(ctx context.Context, folder string) (name string, err error) {
 	if err != nil {
 		return "", fmt.Errorf("read the room's name: %w", err)
 	}
-	bodies, err := texts(rows)
+	bodies, err := collectStrings(rows)
 	for _, body := range bodies {
 		event, _ := roster.DecodeEvent([]byte(body)) // an event that cannot be decoded is not a name
 		if named, ok := event.(roster.RoomNamed); ok {
@@ -121,16 +121,15 @@ func RoomName(ctx context.Context, folder string) (name string, err error) {
 	return name, err
 }
 
-// EndSignIns invalidates every session token and calendar-feed address. Sessions
-// that were already ended with an order to wipe the device stay, so that the device
-// still receives the order. It must be called before the room is served, because
-// the account service caches sessions.
-func (db *DB) EndSignIns(ctx context.Context) error {
-	err := db.update(ctx, func(c *change) error {
-		if _, err := c.run(`DELETE FROM session WHERE wipe = ''`); err != nil {
+// RevokeAllSessions invalidates every session token and calendar-feed address. Sessions that were already ended with
+// an order to wipe the device stay, so that the device still receives the order. It must be called before the room is
+// served, because the account service caches sessions.
+func (db *DB) RevokeAllSessions(ctx context.Context) error {
+	err := db.update(ctx, func(c *txn) error {
+		if _, err := c.exec(`DELETE FROM session WHERE wipe = ''`); err != nil {
 			return err
 		}
-		_, err := c.run(`DELETE FROM drawer WHERE name GLOB 'calendar/*'`)
+		_, err := c.exec(`DELETE FROM drawer WHERE name GLOB 'calendar/*'`)
 		return err
 	})
 	if err != nil {

@@ -1,11 +1,9 @@
-// Package sqlite keeps everything the server must not lose in one SQLite
-// database: the log of the meetings, the people, the documents' records and
-// texts, and the room's settings. It is the only package that speaks SQL.
+// Package sqlite stores the durable state of one room in a SQLite database: the event log, accounts, document metadata
+// and text, and settings.
 //
-// There is one connection that writes and a pool that reads; readers never
-// wait for the writer. Writes are durable when they return: the journal is a
-// write-ahead log that is flushed with every commit. Those that find the disk
-// full return room.ErrFull and leave nothing behind.
+// It uses one write connection and a pool of read connections; readers never wait for the writer. A write is durable
+// when it returns, because the write-ahead log (WAL) is synced on every commit. If the disk is full, a write returns
+// room.ErrFull and changes nothing.
 package sqlite
 
 import (
@@ -24,166 +22,160 @@ import (
 	"modernc.org/sqlite"
 )
 
-// FileName is the database's name in the data folder. SQLite keeps two more
-// files beside it while it is open (-wal, -shm); they belong to it.
+// FileName is the name of the database file in the data directory. While it is open, the -wal and -shm files next to
+// it are part of the database.
 const FileName = "phonghop.db"
 
 const (
-	// applicationID marks the file as ours ("PhgH"), for the program and for
-	// the file(1) command.
+	// applicationID identifies the file format ("PhgH") for this program and for file(1).
 	applicationID = 0x50686748
 
-	readers       = 4
-	busyMillis    = 5_000
-	walLimitBytes = 64 << 20 // what is left of the journal after a burst
+	maxReaders        = 4
+	busyTimeoutMillis = 5_000
+	walLimitBytes     = 64 << 20 // size the WAL is truncated to after a burst of writes
 )
 
-// ErrClosed is returned by a DB that was closed.
+// ErrClosed is returned by the methods of a closed DB.
 var ErrClosed = errors.New("the database is closed")
 
-// DB is an open database. Its methods may be called from any goroutine.
+// DB is an open database. It is safe for concurrent use.
 type DB struct {
 	path   string
-	lock   *folderLock
+	lock   *dirLock
 	read   *sql.DB
 	write  *sql.DB
-	writer chan *writer // holds the writer while nobody writes; closed by Close
+	writer chan *writer // holds the writer while it is idle; closed by Close
 
-	later    later
-	folding  folding
-	closing  sync.Once
-	closeErr error
+	deferredCheck deferredCheck
+	checkpointer  checkpointer
+	closeOnce     sync.Once
+	closeErr      error
 }
 
-// Open opens the database in a data folder, creating both when they are not
-// there, brings it up to date and checks it. Where the file is not the one that
-// was closed last, but a copy or an older one, a new epoch begins.
+// Open opens the database in a data directory, creating both if needed, then checks and migrates it. If the file is
+// not the one last used here (a copy or an older version), a new epoch starts.
 //
-// The error wraps ErrLocked when another server uses the folder, ErrForeign
-// when the file is not a database of this program, ErrNewer when a newer
-// program wrote it, ErrDamaged when it fails SQLite's integrity check, and
-// room.ErrFull when the disk is full.
+// The error wraps ErrLocked if another server uses the directory, ErrForeign if the file is not a phonghop database,
+// ErrNewer if a newer version wrote it, ErrDamaged if it fails SQLite's integrity check, and room.ErrFull if the disk
+// is full.
 //
-// Of a file that was used here last, only what the room needs to open is checked,
-// however large it has become; Sound checks the rest.
-func Open(ctx context.Context, folder string) (*DB, error) {
-	folder, err := filepath.Abs(folder)
+// The file last used here gets only a quick check of the tables needed at startup; Monitor checks the rest.
+func Open(ctx context.Context, dir string) (*DB, error) {
+	dir, err := filepath.Abs(dir)
 	if err != nil {
 		return nil, fmt.Errorf("open the database: %w", err)
 	}
-	if err := makeFolder(folder); err != nil {
-		return nil, fmt.Errorf("make the data folder: %w", full(err))
+	if err := createDir(dir); err != nil {
+		return nil, fmt.Errorf("create data directory: %w", wrapDiskFull(err))
 	}
-	lock, err := lockFolder(folder)
+	lock, err := lockDir(dir)
 	if err != nil {
 		return nil, err
 	}
-	path := filepath.Join(folder, FileName)
-	same := sameFile(lock.left, path)
-	db, err := open(ctx, folder, !same || lock.doubt)
+	path := filepath.Join(dir, FileName)
+	same := matchesFingerprint(lock.prevFingerprint, path)
+	db, err := open(ctx, dir, !same || lock.needsFullCheck)
 	if err != nil {
 		return nil, errors.Join(err, lock.release())
 	}
 	db.lock = lock
 	if !same {
-		if _, err := db.renew(ctx); err != nil {
+		if _, err := db.startNewEpoch(ctx); err != nil {
 			return nil, errors.Join(err, db.Close())
 		}
 	}
-	lock.doubt = false
-	lock.write(markOf(db.path, false))
+	lock.needsFullCheck = false
+	lock.write(fileFingerprint(db.path, false))
 	return db, nil
 }
 
-// open opens the database in a folder that is locked, and checks all of it or
-// what is needed first.
-func open(ctx context.Context, folder string, all bool) (*DB, error) {
-	path := filepath.Join(folder, FileName)
+// open opens the database in a locked directory. It runs the full integrity check if all is set, and the quick check
+// otherwise.
+func open(ctx context.Context, dir string, all bool) (*DB, error) {
+	path := filepath.Join(dir, FileName)
 	if err := createFile(path); err != nil {
-		return nil, fmt.Errorf("make the database: %w", full(err))
+		return nil, fmt.Errorf("create database: %w", wrapDiskFull(err))
 	}
-	flushDataOnly()
-	teachForms()
+	enableFdatasync()
+	registerSearchFuncs()
 	write, err := sql.Open("sqlite", dsn(path, true))
 	if err != nil {
 		return nil, fmt.Errorf("open %s: %w", path, err)
 	}
 	write.SetMaxOpenConns(1)
 	db := &DB{path: path, write: write, writer: make(chan *writer, 1)}
-	db.later.due = !all
+	db.deferredCheck.pending = !all
 	if err := db.prepare(ctx, path); err != nil {
 		if db.read != nil {
 			err = errors.Join(err, db.read.Close())
 		}
-		return nil, errors.Join(damaged(err), write.Close())
+		return nil, errors.Join(wrapCorrupt(err), write.Close())
 	}
 	return db, nil
 }
 
-// prepare makes a connected database ready for use.
+// prepare checks and migrates the database, and sets up the read pool and the writer.
 func (db *DB) prepare(ctx context.Context, path string) error {
-	if err := recognise(ctx, db.write); err != nil {
+	if err := checkCompatible(ctx, db.write); err != nil {
 		return fmt.Errorf("open %s: %w", path, err)
 	}
 	var err error
-	if db.later.due {
-		err = glance(ctx, db.write, path)
+	if db.deferredCheck.pending {
+		err = quickCheck(ctx, db.write, path)
 	} else {
-		err = check(ctx, db.write)
+		err = checkIntegrity(ctx, db.write)
 	}
-	if errors.Is(err, errIndex) {
-		slog.Warn("the search index was damaged and is made anew", "err", err)
-		err = full(dropIndex(ctx, db.write))
+	if errors.Is(err, errIndexDamaged) {
+		slog.Warn("search index is corrupt; rebuilding it", "err", err)
+		err = wrapDiskFull(dropIndex(ctx, db.write))
 	}
 	if err != nil {
 		return fmt.Errorf("check %s: %w", path, err)
 	}
 	if err := migrate(ctx, db.write); err != nil {
-		return fmt.Errorf("bring %s up to date: %w", path, full(err))
+		return fmt.Errorf("migrate %s: %w", path, wrapDiskFull(err))
 	}
-	if err := makeIndex(ctx, db.write); err != nil {
-		return fmt.Errorf("make the search index in %s: %w", path, full(err))
+	if err := ensureIndex(ctx, db.write); err != nil {
+		return fmt.Errorf("create search index in %s: %w", path, wrapDiskFull(err))
 	}
 	db.read, err = sql.Open("sqlite", dsn(path, false))
 	if err != nil {
 		return fmt.Errorf("open %s: %w", path, err)
 	}
-	db.read.SetMaxOpenConns(readers)
-	db.read.SetMaxIdleConns(readers)
+	db.read.SetMaxOpenConns(maxReaders)
+	db.read.SetMaxIdleConns(maxReaders)
 	conn, err := db.write.Conn(ctx)
 	if err != nil {
 		return fmt.Errorf("open %s: %w", path, err)
 	}
-	w, err := newWriter(ctx, conn, db.later.interrupt)
+	w, err := newWriter(ctx, conn, db.deferredCheck.interrupt)
 	if err != nil {
-		return fmt.Errorf("open %s: %w", path, full(err))
+		return fmt.Errorf("open %s: %w", path, wrapDiskFull(err))
 	}
-	if err := db.identify(ctx, w); err != nil {
-		return fmt.Errorf("name the room in %s: %w", path, errors.Join(err, w.close()))
+	if err := db.initIDs(ctx, w); err != nil {
+		return fmt.Errorf("initialize room ID in %s: %w", path, errors.Join(err, w.close()))
 	}
 	db.writer <- w
-	db.fold()
+	db.startCheckpointer()
 	return nil
 }
 
-// Close waits for a write under way, folds the journal into the database and
-// releases the data folder. Calls that come later return ErrClosed. Closing
-// again does nothing.
+// Close waits for a write in progress, checkpoints the WAL and unlocks the data directory. Later calls of other
+// methods return ErrClosed. It is idempotent.
 func (db *DB) Close() error {
-	db.closing.Do(func() {
-		db.later.close()
-		db.folding.stop()
+	db.closeOnce.Do(func() {
+		db.deferredCheck.close()
+		db.checkpointer.stop()
 		w := <-db.writer
 		close(db.writer)
 		errs := []error{db.read.Close()}
-		// Without readers the checkpoint is complete. Where the disk has no
-		// room for it, the journal stays, and nothing is lost.
+		// With no readers left, the checkpoint is complete. If the disk is full, the WAL stays and no data is lost.
 		_, err := w.db.ExecContext(context.Background(), "PRAGMA wal_checkpoint(TRUNCATE)")
-		if cannotWrite(code(err)) {
+		if isWriteFailure(resultCode(err)) {
 			err = nil
 		}
-		errs = append(errs, err, w.close(), db.write.Close(), db.later.release())
-		db.lock.write(markOf(db.path, true))
+		errs = append(errs, err, w.close(), db.write.Close(), db.deferredCheck.release())
+		db.lock.write(fileFingerprint(db.path, true))
 		errs = append(errs, db.lock.release())
 		if err := errors.Join(errs...); err != nil {
 			db.closeErr = fmt.Errorf("close the database: %w", err)
@@ -192,15 +184,14 @@ func (db *DB) Close() error {
 	return db.closeErr
 }
 
-// dsn names the database and how to open it. Every connection gets the same
-// settings, whenever the pool makes it.
+// dsn returns the data source name. The settings are part of it so that every pooled connection gets them.
 func dsn(path string, writes bool) string {
 	slashed := filepath.ToSlash(path)
 	if !strings.HasPrefix(slashed, "/") { // C:/…
 		slashed = "/" + slashed
 	}
 	q := url.Values{}
-	q.Set("_busy_timeout", fmt.Sprint(busyMillis))
+	q.Set("_busy_timeout", fmt.Sprint(busyTimeoutMillis))
 	q.Set("_foreign_keys", "1")
 	q.Set("_dqs", "0")
 	q.Set("_error_rc", "1")
@@ -210,12 +201,12 @@ func dsn(path string, writes bool) string {
 		q.Set("_journal_mode", "WAL")
 		q.Set("_synchronous", "FULL")
 		q.Add("_pragma", fmt.Sprintf("journal_size_limit(%d)", walLimitBytes))
-		q.Add("_pragma", "wal_autocheckpoint(0)") // see folding
+		q.Add("_pragma", "wal_autocheckpoint(0)") // see checkpointer
 	} else {
 		q.Set("_query_only", "1")
 	}
 	if runtime.GOOS == "darwin" {
-		// There fsync leaves the data in the drive's own memory.
+		// On macOS, fsync leaves the data in the drive's cache.
 		q.Add("_pragma", "fullfsync(1)")
 		q.Add("_pragma", "checkpoint_fullfsync(1)")
 	}
@@ -223,26 +214,25 @@ func dsn(path string, writes bool) string {
 	return u.String()
 }
 
-// flushDataOnly has SQLite flush with fdatasync where the system has it: as
-// durable as fsync, without the file's timestamps.
-var flushDataOnly = sync.OnceFunc(func() {
-	// The error says that this system has none.
+// enableFdatasync makes SQLite use fdatasync where available. It is as durable as fsync but skips the file's
+// timestamps.
+var enableFdatasync = sync.OnceFunc(func() {
+	// An error means that this OS has no fdatasync.
 	_, _ = sqlite.Fdatasync(true)
 })
 
-// makeFolder makes the data folder, for its owner only, durably.
-func makeFolder(folder string) error {
-	if _, err := os.Stat(folder); err == nil {
+// createDir durably creates the data directory with owner-only permissions.
+func createDir(dir string) error {
+	if _, err := os.Stat(dir); err == nil {
 		return nil
 	}
-	if err := os.MkdirAll(folder, 0o700); err != nil {
+	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
 	}
-	return syncFolder(filepath.Dir(folder))
+	return syncDir(filepath.Dir(dir))
 }
 
-// createFile makes sure that the database is readable by its owner only;
-// SQLite gives the files beside it the same permissions.
+// createFile creates the database file with owner-only permissions. SQLite copies them to the -wal and -shm files.
 func createFile(path string) error {
 	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {

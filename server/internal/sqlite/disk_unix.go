@@ -8,13 +8,13 @@ import (
 	"syscall"
 )
 
-// diskFull says whether an error means that the disk or a quota is full.
-func diskFull(err error) bool {
+// isDiskFull reports whether err means that the disk is full or a quota is exceeded.
+func isDiskFull(err error) bool {
 	return errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT)
 }
 
-// syncFolder makes the names in a folder durable.
-func syncFolder(path string) error {
+// syncDir makes the entries of a directory durable.
+func syncDir(path string) error {
 	f, err := os.Open(path)
 	if err != nil {
 		return err

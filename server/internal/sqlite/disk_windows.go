@@ -6,11 +6,11 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// diskFull says whether an error means that the disk or a quota is full.
-func diskFull(err error) bool {
+// isDiskFull reports whether err means that the disk is full or a quota is exceeded.
+func isDiskFull(err error) bool {
 	return errors.Is(err, windows.ERROR_HANDLE_DISK_FULL) || errors.Is(err, windows.ERROR_DISK_FULL) ||
 		errors.Is(err, windows.ERROR_DISK_QUOTA_EXCEEDED)
 }
 
-// syncFolder does nothing: NTFS journals the names of files.
-func syncFolder(string) error { return nil }
+// syncDir does nothing, because NTFS journals directory entries.
+func syncDir(string) error { return nil }

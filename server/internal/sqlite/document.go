@@ -11,26 +11,26 @@ import (
 	"phonghop/server/internal/kept"
 )
 
-// Documents implements document.Store. Unread is ordered by hash.
+// Documents implements document.Store. Unread documents are listed in hash order.
 type Documents struct{ db *DB }
 
-// Documents returns the store of the documents' records and texts.
+// Documents returns the store for document metadata and page text.
 func (db *DB) Documents() *Documents { return &Documents{db} }
 
 // PutDocument implements document.Store.
 func (d *Documents) PutDocument(ctx context.Context, r document.Record) error {
 	info, err := json.Marshal(r.Info)
 	if err != nil {
-		return fmt.Errorf("keep the document %s: %w", r.Hash, err)
+		return fmt.Errorf("save document %s: %w", r.Hash, err)
 	}
-	err = d.db.updateRecords(ctx, kept.DocumentRecord(r.Hash), func(c *change) error {
-		_, err := c.run(`INSERT INTO document (hash, bytes, pages, info) VALUES (?, ?, ?, ?)
+	err = d.db.updateRecords(ctx, kept.DocumentRecord(r.Hash), func(c *txn) error {
+		_, err := c.exec(`INSERT INTO document (hash, bytes, pages, info) VALUES (?, ?, ?, ?)
 			ON CONFLICT (hash) DO UPDATE SET bytes = excluded.bytes, pages = excluded.pages, info = excluded.info`,
 			r.Hash, r.Bytes, r.Info.Pages(), info)
 		return err
 	})
 	if err != nil {
-		return fmt.Errorf("keep the document %s: %w", r.Hash, err)
+		return fmt.Errorf("save document %s: %w", r.Hash, err)
 	}
 	return nil
 }
@@ -44,50 +44,50 @@ func (d *Documents) Document(ctx context.Context, hash string) (document.Record,
 		err = json.Unmarshal(info, &r.Info)
 	}
 	if err != nil {
-		return document.Record{}, fmt.Errorf("document %s: %w", hash, d.unknown(err))
+		return document.Record{}, fmt.Errorf("document %s: %w", hash, d.mapError(err))
 	}
 	return r, nil
 }
 
 // PutUploader implements document.Store.
 func (d *Documents) PutUploader(ctx context.Context, hash, person string) error {
-	err := d.db.update(ctx, func(c *change) error {
-		r, err := c.run(`INSERT INTO upload (document, person) SELECT id, ? FROM document WHERE hash = ?
+	err := d.db.update(ctx, func(c *txn) error {
+		r, err := c.exec(`INSERT INTO upload (document, person) SELECT id, ? FROM document WHERE hash = ?
 			ON CONFLICT (document, person) DO UPDATE SET person = excluded.person`, person, hash)
-		return d.some(r, err)
+		return d.requireRow(r, err)
 	})
 	if err != nil {
-		return fmt.Errorf("note who uploaded %s: %w", hash, err)
+		return fmt.Errorf("record uploader of %s: %w", hash, err)
 	}
 	return nil
 }
 
-// UploadedBy implements document.Store. What was uploaded before that was
-// noted is anybody's ("") until it is in a meeting.
+// UploadedBy implements document.Store. A document uploaded before uploaders were recorded has the uploader "", which
+// matches everyone, until it is attached to a meeting.
 func (d *Documents) UploadedBy(ctx context.Context, hash, person string) (yes bool, err error) {
 	err = d.db.read.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM document d JOIN upload u ON u.document = d.id
 		WHERE d.hash = ? AND u.person IN (?, ''))`, hash, person).Scan(&yes)
 	if err != nil {
-		return false, fmt.Errorf("who uploaded %s: %w", hash, d.db.closed(err))
+		return false, fmt.Errorf("look up uploader of %s: %w", hash, d.db.mapError(err))
 	}
 	return yes, nil
 }
 
 // PutOriginal implements document.Store.
 func (d *Documents) PutOriginal(ctx context.Context, hash string, o document.Original) error {
-	err := d.db.updateRecords(ctx, kept.DocumentRecord(hash), func(c *change) error {
-		r, err := c.run(`INSERT INTO original (document, hash, name, bytes) SELECT id, ?, ?, ? FROM document WHERE hash = ?
+	err := d.db.updateRecords(ctx, kept.DocumentRecord(hash), func(c *txn) error {
+		r, err := c.exec(`INSERT INTO original (document, hash, name, bytes) SELECT id, ?, ?, ? FROM document WHERE hash = ?
 			ON CONFLICT (document) DO UPDATE SET hash = excluded.hash, name = excluded.name, bytes = excluded.bytes`, o.Hash, o.Name, o.Bytes, hash)
-		return d.some(r, err)
+		return d.requireRow(r, err)
 	})
 	if err != nil {
-		return fmt.Errorf("note of what %s was made: %w", hash, err)
+		return fmt.Errorf("record original file of %s: %w", hash, err)
 	}
 	return nil
 }
 
-// some makes an error of a change that found no row.
-func (d *Documents) some(r sql.Result, err error) error {
+// requireRow returns document.ErrUnknown if the statement affected no row.
+func (d *Documents) requireRow(r sql.Result, err error) error {
 	if err != nil {
 		return err
 	}
@@ -102,7 +102,7 @@ func (d *Documents) some(r sql.Result, err error) error {
 func (d *Documents) Original(ctx context.Context, hash string) (o document.Original, err error) {
 	err = d.db.read.QueryRowContext(ctx, `SELECT o.hash, o.name, o.bytes FROM document d JOIN original o ON o.document = d.id WHERE d.hash = ?`, hash).Scan(&o.Hash, &o.Name, &o.Bytes)
 	if err != nil {
-		return document.Original{}, fmt.Errorf("of what %s was made: %w", hash, d.unknown(err))
+		return document.Original{}, fmt.Errorf("look up original file of %s: %w", hash, d.mapError(err))
 	}
 	return o, nil
 }
@@ -111,15 +111,15 @@ func (d *Documents) Original(ctx context.Context, hash string) (o document.Origi
 func (d *Documents) ConvertedFrom(ctx context.Context, original string) (hash string, err error) {
 	err = d.db.read.QueryRowContext(ctx, `SELECT d.hash FROM original o JOIN document d ON d.id = o.document WHERE o.hash = ? ORDER BY d.id DESC LIMIT 1`, original).Scan(&hash)
 	if err != nil {
-		return "", fmt.Errorf("what was made of %s: %w", original, d.unknown(err))
+		return "", fmt.Errorf("look up document converted from %s: %w", original, d.mapError(err))
 	}
 	return hash, nil
 }
 
 // DeleteDocument implements document.Store.
 func (d *Documents) DeleteDocument(ctx context.Context, hash string) error {
-	err := d.db.updateRecords(ctx, kept.DocumentRecords(hash), func(c *change) error {
-		_, err := c.run(`DELETE FROM document WHERE hash = ?`, hash) // its pages go with it
+	err := d.db.updateRecords(ctx, kept.DocumentRecords(hash), func(c *txn) error {
+		_, err := c.exec(`DELETE FROM document WHERE hash = ?`, hash) // cascades to its pages
 		return err
 	})
 	if err != nil {
@@ -130,19 +130,19 @@ func (d *Documents) DeleteDocument(ctx context.Context, hash string) error {
 
 // PutText implements document.Store.
 func (d *Documents) PutText(ctx context.Context, hash string, page int, text document.Text) error {
-	words, err := kept.PackWords(text)
+	words, err := kept.EncodePageText(text)
 	if err != nil {
-		return fmt.Errorf("keep page %d of %s: %w", page, hash, err)
+		return fmt.Errorf("save page %d of %s: %w", page, hash, err)
 	}
-	err = d.db.updateRecords(ctx, kept.PageRecord(hash, page), func(c *change) error {
-		r, err := c.exec(c.w.putText, page, text.String(), words, text.RendererVersion, hash)
-		if err = d.some(r, err); err != nil {
+	err = d.db.updateRecords(ctx, kept.PageRecord(hash, page), func(c *txn) error {
+		r, err := c.execStmt(c.w.putText, page, text.String(), words, text.RendererVersion, hash)
+		if err = d.requireRow(r, err); err != nil {
 			return err
 		}
-		return c.index(hash, page, text.String())
+		return c.indexPage(hash, page, text.String())
 	})
 	if err != nil {
-		return fmt.Errorf("keep page %d of %s: %w", page, hash, err)
+		return fmt.Errorf("save page %d of %s: %w", page, hash, err)
 	}
 	return nil
 }
@@ -155,11 +155,11 @@ func (d *Documents) Text(ctx context.Context, hash string, page int) (document.T
 	err := d.db.read.QueryRowContext(ctx, `SELECT p.words, p.edition FROM document d JOIN page p ON p.document = d.id
 		WHERE d.hash = ? AND p.number = ?`, hash, page).Scan(&words, &edition)
 	if err == nil {
-		text, err = kept.UnpackWords(words)
+		text, err = kept.DecodePageText(words)
 		text.RendererVersion = edition
 	}
 	if err != nil {
-		return document.Text{}, fmt.Errorf("text of page %d of %s: %w", page, hash, d.unknown(err))
+		return document.Text{}, fmt.Errorf("text of page %d of %s: %w", page, hash, d.mapError(err))
 	}
 	return text, nil
 }
@@ -180,7 +180,7 @@ func (d *Documents) ListPendingText(ctx context.Context) ([]document.PendingText
 		out, err = collect(rows, func(u *document.PendingText) []any { return []any{&u.Hash, &u.NextPage} })
 	}
 	if err != nil {
-		return nil, fmt.Errorf("list the unread documents: %w", d.db.closed(err))
+		return nil, fmt.Errorf("list the unread documents: %w", d.db.mapError(err))
 	}
 	return out, nil
 }
@@ -195,15 +195,15 @@ func (d *Documents) ListOutdatedText(ctx context.Context, edition int) ([]docume
 		out, err = collect(rows, func(u *document.PendingText) []any { return []any{&u.Hash, &u.NextPage} })
 	}
 	if err != nil {
-		return nil, fmt.Errorf("list the outdated texts: %w", d.db.closed(err))
+		return nil, fmt.Errorf("list the outdated texts: %w", d.db.mapError(err))
 	}
 	return out, nil
 }
 
-// unknown gives the error for a row that is not there the store's name.
-func (d *Documents) unknown(err error) error {
+// mapError converts sql.ErrNoRows to document.ErrUnknown.
+func (d *Documents) mapError(err error) error {
 	if errors.Is(err, sql.ErrNoRows) {
 		return document.ErrUnknown
 	}
-	return d.db.closed(err)
+	return d.db.mapError(err)
 }

@@ -7,15 +7,15 @@ import (
 	"phonghop/server/internal/storetest"
 )
 
-func TestDrawer(t *testing.T) {
-	storetest.Drawer(t, func(t *testing.T) func() drawer.Store {
-		open := reopening(t)
-		return func() drawer.Store { return open().Drawer() }
+func TestKVStore(t *testing.T) {
+	storetest.RunKVStoreTests(t, func(t *testing.T) func() drawer.Store {
+		open := newReopener(t)
+		return func() drawer.Store { return open().KVStore() }
 	})
 }
 
-func TestDrawerInMemory(t *testing.T) {
-	storetest.Drawer(t, func(*testing.T) func() drawer.Store {
+func TestKVStoreInMemory(t *testing.T) {
+	storetest.RunKVStoreTests(t, func(*testing.T) func() drawer.Store {
 		s := drawer.NewMemoryStore()
 		return func() drawer.Store { return s }
 	})

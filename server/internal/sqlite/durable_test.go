@@ -16,19 +16,19 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// childFolder tells a copy of the test program to write until it is killed.
-const childFolder = "PHONGHOP_TEST_APPEND_TO"
+// envAppendDir makes a child test process append until it is killed.
+const envAppendDir = "PHONGHOP_TEST_APPEND_TO"
 
-// childAlone asks it whether another program may take a database for its own.
-const childAlone = "PHONGHOP_TEST_ALONE"
+// envLockProbe makes a child test process try to lock a database exclusively.
+const envLockProbe = "PHONGHOP_TEST_ALONE"
 
 func TestMain(m *testing.M) {
-	if path := os.Getenv(childAlone); path != "" {
-		fmt.Print(usedAlone(path))
+	if path := os.Getenv(envLockProbe); path != "" {
+		fmt.Print(tryExclusiveLock(path))
 		os.Exit(0)
 	}
-	if folder := os.Getenv(childFolder); folder != "" {
-		if err := appendForever(context.Background(), folder, os.Stdout); err != nil {
+	if dir := os.Getenv(envAppendDir); dir != "" {
+		if err := appendForever(context.Background(), dir, os.Stdout); err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			os.Exit(1)
 		}
@@ -38,11 +38,10 @@ func TestMain(m *testing.M) {
 
 const killedOwner = "meeting/killed"
 
-// appendForever appends batches of one to eight entries to two streams, saves
-// snapshots now and then, and says after each batch how far the first stream
-// is kept.
-func appendForever(ctx context.Context, folder string, out io.Writer) error {
-	db, err := sqlite.Open(ctx, folder)
+// appendForever appends batches of one to eight entries to two streams, occasionally saves snapshots, and prints the
+// last saved sequence number after each batch.
+func appendForever(ctx context.Context, dir string, out io.Writer) error {
+	db, err := sqlite.Open(ctx, dir)
 	if err != nil {
 		return err
 	}
@@ -67,7 +66,7 @@ func appendForever(ctx context.Context, folder string, out io.Writer) error {
 			return err
 		}
 		if n%50 == 49 {
-			// Of a reducer that nobody loads, so that Load returns everything.
+			// Use another reducer version, so that Load returns all entries.
 			s := []room.Snapshot{{Stream: "a", Seq: seq, State: make([]byte, 20_000)}}
 			if err := l.SaveSnapshots(ctx, killedOwner, 1, s); err != nil {
 				return err
@@ -87,26 +86,26 @@ func killedReceipt(seq uint64) room.Receipt {
 	}
 }
 
-// TestKilled kills a server in the midst of its work, over and over: what it
-// said is kept is there, and of what it did not say only whole batches.
-func TestKilled(t *testing.T) {
+// TestAcknowledgedWritesSurviveKill repeatedly kills a writing process. Acknowledged batches must survive, and
+// unacknowledged ones must be atomic.
+func TestAcknowledgedWritesSurviveKill(t *testing.T) {
 	rounds := 25
 	if testing.Short() {
 		rounds = 5
 	}
-	folder := t.TempDir()
+	dir := t.TempDir()
 	var acknowledged uint64
-	epoch := epochIn(t, folder)
+	epoch := readEpoch(t, dir)
 	for round := range rounds {
-		said := killRound(t, folder, time.Duration(rand.IntN(150))*time.Millisecond)
-		acknowledged = max(acknowledged, said)
-		kept := checkKilled(t, folder, acknowledged)
+		output := killRound(t, dir, time.Duration(rand.IntN(150))*time.Millisecond)
+		acknowledged = max(acknowledged, output)
+		stored := checkKilled(t, dir, acknowledged)
 		if t.Failed() {
-			t.Fatalf("round %d: acknowledged %d, kept %d", round, acknowledged, kept)
+			t.Fatalf("round %d: acknowledged %d, kept %d", round, acknowledged, stored)
 		}
-		acknowledged = kept
+		acknowledged = stored
 	}
-	if is := epochIn(t, folder); is != epoch {
+	if is := readEpoch(t, dir); is != epoch {
 		t.Errorf("the epoch was %s and is %s: every device has to get everything anew", epoch, is)
 	}
 	t.Logf("%d rounds, %d entries kept in each of two streams", rounds, acknowledged)
@@ -114,10 +113,10 @@ func TestKilled(t *testing.T) {
 
 // killRound lets a server write for a while after its first batch, kills it,
 // and returns the last number it acknowledged.
-func killRound(t *testing.T, folder string, after time.Duration) uint64 {
+func killRound(t *testing.T, dir string, after time.Duration) uint64 {
 	t.Helper()
 	cmd := exec.Command(os.Args[0])
-	cmd.Env = append(os.Environ(), childFolder+"="+folder)
+	cmd.Env = append(os.Environ(), envAppendDir+"="+dir)
 	cmd.Stderr = os.Stderr
 	out, err := cmd.StdoutPipe()
 	if err != nil {
@@ -147,10 +146,10 @@ func killRound(t *testing.T, folder string, after time.Duration) uint64 {
 	return last
 }
 
-// checkKilled opens what a killed server left and returns how far it goes.
-func checkKilled(t *testing.T, folder string, acknowledged uint64) uint64 {
+// checkKilled verifies the database of a killed server and returns its last sequence number.
+func checkKilled(t *testing.T, dir string, acknowledged uint64) uint64 {
 	t.Helper()
-	db, err := sqlite.Open(t.Context(), folder)
+	db, err := sqlite.Open(t.Context(), dir)
 	if err != nil {
 		t.Fatalf("Open: %v", err)
 	}
@@ -169,19 +168,19 @@ func checkKilled(t *testing.T, folder string, acknowledged uint64) uint64 {
 			t.Fatalf("%s: number %d where %d belongs", e.Stream, e.Seq, heads[e.Stream])
 		}
 	}
-	kept := heads["a"]
-	if kept < acknowledged || heads["b"] != kept {
+	stored := heads["a"]
+	if stored < acknowledged || heads["b"] != stored {
 		t.Errorf("kept: %v", heads)
 	}
-	for _, seq := range []uint64{acknowledged, kept} {
+	for _, seq := range []uint64{acknowledged, stored} {
 		want := killedReceipt(seq)
 		got, ok, err := db.Log().Receipt(t.Context(), killedOwner, want.CommandKey)
 		if !ok || err != nil || len(got.Positions) != 1 || got.Positions[0].Seq != seq {
 			t.Errorf("receipt of %d: %v, %t, %v", seq, got, ok, err)
 		}
 	}
-	if all, err := db.Log().Summaries(t.Context()); err != nil || len(all) != 1 || string(all[0].Body) != fmt.Sprint(kept) {
-		t.Errorf("summaries after %d: %v, %v", kept, all, err)
+	if all, err := db.Log().Summaries(t.Context()); err != nil || len(all) != 1 || string(all[0].Body) != fmt.Sprint(stored) {
+		t.Errorf("summaries after %d: %v, %v", stored, all, err)
 	}
-	return kept
+	return stored
 }

@@ -10,20 +10,20 @@ import (
 	"phonghop/server/internal/room"
 )
 
-// Errors of Open, wrapped.
+// Errors that Open wraps.
 var (
-	// ErrLocked says that another server uses the data folder.
+	// ErrLocked means that another server uses the data directory.
 	ErrLocked = errors.New("the data folder is in use")
-	// ErrForeign says that the file is not a database of this program.
+	// ErrForeign means that the file is not a phonghop database.
 	ErrForeign = errors.New("not a phonghop database")
-	// ErrNewer says that a newer version of the program wrote the database.
+	// ErrNewer means that a newer version of the program wrote the database.
 	ErrNewer = errors.New("the database was written by a newer version of the program: install that version")
-	// ErrDamaged says that the database fails SQLite's integrity check.
+	// ErrDamaged means that the database fails SQLite's integrity check.
 	ErrDamaged = errors.New("the database is damaged: restore a backup")
 )
 
-// code returns SQLite's extended result code of an error, or 0.
-func code(err error) int {
+// resultCode returns SQLite's extended result code of an error, or 0.
+func resultCode(err error) int {
 	var e *sqlite.Error
 	if errors.As(err, &e) {
 		return e.Code()
@@ -31,21 +31,20 @@ func code(err error) int {
 	return 0
 }
 
-// full adds room.ErrFull to an error that means that the disk takes no more.
-// SQLite says so itself only for ENOSPC; a quota, or a file that cannot grow,
-// is to it just a write that failed. So is a disk that is broken: what is to
-// be done, and what was kept (nothing), is the same.
-func full(err error) error {
+// wrapDiskFull wraps a failed disk write in room.ErrFull. SQLite reports SQLITE_FULL only for ENOSPC; an exceeded
+// quota, a file size limit or a broken disk is a generic write error. All are handled alike, and in all cases nothing
+// was saved.
+func wrapDiskFull(err error) error {
 	if err == nil || errors.Is(err, room.ErrFull) {
 		return err
 	}
-	if cannotWrite(code(err)) || diskFull(err) {
+	if isWriteFailure(resultCode(err)) || isDiskFull(err) {
 		return fmt.Errorf("%w: %w", room.ErrFull, err)
 	}
 	return err
 }
 
-func cannotWrite(code int) bool {
+func isWriteFailure(code int) bool {
 	switch code {
 	case sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR_WRITE, sqlite3.SQLITE_IOERR_FSYNC,
 		sqlite3.SQLITE_IOERR_DIR_FSYNC, sqlite3.SQLITE_IOERR_TRUNCATE,
@@ -55,15 +54,15 @@ func cannotWrite(code int) bool {
 	return false
 }
 
-// notFlushed says whether a commit was written and then could not be flushed.
-// After any other error its last part, which alone makes it valid, is missing.
-func notFlushed(code int) bool {
+// isSyncFailure reports whether a commit was written but could not be synced. After any other error the final commit
+// frame is missing, so the transaction is invalid.
+func isSyncFailure(code int) bool {
 	return code == sqlite3.SQLITE_IOERR_FSYNC || code == sqlite3.SQLITE_IOERR_DIR_FSYNC
 }
 
-// taken says whether an error means that a key is there already.
-func taken(err error) bool {
-	switch code(err) {
+// isDuplicateKey reports whether err is a unique or primary key violation.
+func isDuplicateKey(err error) bool {
+	switch resultCode(err) {
 	case sqlite3.SQLITE_CONSTRAINT_UNIQUE, sqlite3.SQLITE_CONSTRAINT_PRIMARYKEY:
 		return true
 	}

@@ -9,18 +9,18 @@ import (
 	"phonghop/server/internal/blob"
 )
 
-// The journal is moved without a commit waiting for it, and does not grow for good.
-func TestTheJournalIsMovedBesideTheWriter(t *testing.T) {
+// The WAL is checkpointed without blocking commits, and its size stays bounded.
+func TestBackgroundCheckpoint(t *testing.T) {
 	db, err := Open(t.Context(), t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = db.Close() }()
-	db.folding.stop() // the test does its work by hand
+	db.checkpointer.stop() // the test checkpoints manually
 	write := func(size int) {
 		t.Helper()
-		err := db.update(t.Context(), func(c *change) error {
-			_, err := c.run(`INSERT OR REPLACE INTO setting (name, value) VALUES ('x', hex(zeroblob(?)))`, size/2)
+		err := db.update(t.Context(), func(c *txn) error {
+			_, err := c.exec(`INSERT OR REPLACE INTO setting (name, value) VALUES ('x', hex(zeroblob(?)))`, size/2)
 			return err
 		})
 		if err != nil {
@@ -35,12 +35,12 @@ func TestTheJournalIsMovedBesideTheWriter(t *testing.T) {
 		}
 		return frames, moved
 	}
-	write((foldFrom + 100) * 4096)
-	if frames, moved := state(); frames < foldFrom || moved > 0 {
+	write((checkpointMinPages + 100) * 4096)
+	if frames, moved := state(); frames < checkpointMinPages || moved > 0 {
 		t.Fatalf("%d pages in the journal, %d moved: a commit did it", frames, moved)
 	}
 	pauses := 0
-	db.folding.pause = func(context.Context) {
+	db.checkpointer.pause = func(context.Context) {
 		if _, moved := state(); moved > 0 {
 			t.Errorf("%d pages were moved while somebody wrote", moved)
 		}
@@ -48,7 +48,7 @@ func TestTheJournalIsMovedBesideTheWriter(t *testing.T) {
 			write(1)
 		}
 	}
-	if err := db.foldNow(t.Context()); err != nil {
+	if err := db.checkpointIfNeeded(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	if pauses != 3 {
@@ -61,9 +61,9 @@ func TestTheJournalIsMovedBesideTheWriter(t *testing.T) {
 	if frames, _ := state(); frames > 100 {
 		t.Fatalf("the journal goes on with %d pages", frames)
 	}
-	db.folding.pause = func(context.Context) { t.Error("a long journal waits") }
-	write((foldSoon + 100) * 4096)
-	if err := db.foldNow(t.Context()); err != nil {
+	db.checkpointer.pause = func(context.Context) { t.Error("a long journal waits") }
+	write((checkpointUrgentPages + 100) * 4096)
+	if err := db.checkpointIfNeeded(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	if frames, moved := state(); moved != frames {
@@ -74,17 +74,16 @@ func TestTheJournalIsMovedBesideTheWriter(t *testing.T) {
 	}
 }
 
-// What is committed finds its place in the journal, so that no commit waits for a longer file.
-func TestTheJournalHasPlaceBeforeItIsNeeded(t *testing.T) {
+func TestWALIsPreallocated(t *testing.T) {
 	db, err := Open(t.Context(), t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = db.Close() }()
-	if free, _, ok := blob.Space(filepath.Dir(db.path)); !ok || free < placeSpare {
+	if free, _, ok := blob.DiskSpace(filepath.Dir(db.path)); !ok || free < preallocMinFree {
 		t.Skip("the disk has too little room")
 	}
-	db.folding.stop() // the test does its work by hand
+	db.checkpointer.stop() // the test checkpoints manually
 	size := func() int64 {
 		t.Helper()
 		info, err := os.Stat(db.path + "-wal")
@@ -95,11 +94,11 @@ func TestTheJournalHasPlaceBeforeItIsNeeded(t *testing.T) {
 	}
 	seq := uint64(0)
 	for range 3 {
-		if err := db.foldNow(t.Context()); err != nil {
+		if err := db.checkpointIfNeeded(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		before := size()
-		for range 2 * foldLook {
+		for range 2 * checkpointPollCommits {
 			seq++
 			appendRoom(t, db, seq)
 		}
@@ -107,7 +106,7 @@ func TestTheJournalHasPlaceBeforeItIsNeeded(t *testing.T) {
 			t.Fatalf("commits made the journal longer: from %d to %d bytes", before, after)
 		}
 	}
-	if frames, _, err := checkpoint(t.Context(), db.read, "NOOP"); err != nil || frames < 6*foldLook {
+	if frames, _, err := checkpoint(t.Context(), db.read, "NOOP"); err != nil || frames < 6*checkpointPollCommits {
 		t.Errorf("%d pages are in the journal: %v", frames, err)
 	}
 }

@@ -13,45 +13,44 @@ import (
 	"phonghop/server/internal/sqlite"
 )
 
-// smallDisk mounts a file system of a few bytes.
+// smallDisk mounts a tmpfs of the given size.
 func smallDisk(t *testing.T, bytes int) string {
 	t.Helper()
 	if os.Getuid() != 0 {
 		t.Skip("mounting a small file system needs root")
 	}
-	folder := t.TempDir()
-	if err := syscall.Mount("phonghop-test", folder, "tmpfs", 0, fmt.Sprintf("size=%d", bytes)); err != nil {
+	dir := t.TempDir()
+	if err := syscall.Mount("phonghop-test", dir, "tmpfs", 0, fmt.Sprintf("size=%d", bytes)); err != nil {
 		t.Skipf("no small file system can be mounted here: %v", err)
 	}
 	t.Cleanup(func() {
-		if err := syscall.Unmount(folder, syscall.MNT_DETACH); err != nil {
+		if err := syscall.Unmount(dir, syscall.MNT_DETACH); err != nil {
 			t.Errorf("unmount: %v", err)
 		}
 	})
-	return folder
+	return dir
 }
 
-// TestDiskFull fills the disk: the write that finds no room says so and
-// leaves nothing, what was written stays readable, and when there is room
-// again, writing goes on where it stopped.
+// TestDiskFull checks that a write to a full disk fails cleanly, earlier data stays readable, and writing resumes when
+// space is freed.
 func TestDiskFull(t *testing.T) {
-	folder := smallDisk(t, 1<<20)
-	ballast := filepath.Join(folder, "ballast")
+	dir := smallDisk(t, 1<<20)
+	ballast := filepath.Join(dir, "ballast")
 	if err := os.WriteFile(ballast, make([]byte, 200<<10), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	db, err := sqlite.Open(t.Context(), folder)
+	db, err := sqlite.Open(t.Context(), dir)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = db.Close() }() // closed below; here only when the test fails
 	l := db.Log()
-	kept := fillLog(t, l)
+	stored := fillLog(t, l)
 	check := func(l room.Log) {
 		t.Helper()
 		saved, err := l.Load(t.Context(), "room", 1)
-		if err != nil || len(saved.Entries) != int(kept) {
-			t.Fatalf("%d entries are kept, %v; want %d", len(saved.Entries), err, kept)
+		if err != nil || len(saved.Entries) != int(stored) {
+			t.Fatalf("%d entries are kept, %v; want %d", len(saved.Entries), err, stored)
 		}
 	}
 	check(l)
@@ -66,19 +65,19 @@ func TestDiskFull(t *testing.T) {
 		t.Fatal(err)
 	}
 	for range 3 {
-		if err := l.Append(t.Context(), fillBatch(kept+1)); err != nil {
+		if err := l.Append(t.Context(), fillBatch(stored+1)); err != nil {
 			t.Fatalf("Append after there is room: %v", err)
 		}
-		kept++
+		stored++
 	}
 	check(l)
 	if err := db.Close(); err != nil {
 		t.Fatalf("Close: %v", err)
 	}
-	check(openAt(t, folder).Log())
+	check(openAt(t, dir).Log())
 }
 
-// fillLog appends until the disk is full and returns how many were kept.
+// fillLog appends until the disk is full and returns the number of saved batches.
 func fillLog(t *testing.T, l room.Log) uint64 {
 	t.Helper()
 	for seq := uint64(1); seq < 1_000; seq++ {
@@ -106,15 +105,14 @@ func fillBatch(seq uint64) room.Batch {
 	}
 }
 
-// TestDiskFullAtOnce: on a disk without any room, Open says why it fails.
-func TestDiskFullAtOnce(t *testing.T) {
-	folder := smallDisk(t, 64<<10)
+func TestOpenOnFullDisk(t *testing.T) {
+	dir := smallDisk(t, 64<<10)
 	for i := 0; ; i++ {
-		if err := os.WriteFile(filepath.Join(folder, fmt.Sprint(i)), make([]byte, 4096), 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(dir, fmt.Sprint(i)), make([]byte, 4096), 0o600); err != nil {
 			break
 		}
 	}
-	db, err := sqlite.Open(t.Context(), folder)
+	db, err := sqlite.Open(t.Context(), dir)
 	if err == nil {
 		_ = db.Close()
 	}

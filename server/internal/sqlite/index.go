@@ -6,12 +6,11 @@ import (
 	"errors"
 )
 
-// errIndex says that only the search index is damaged.
-var errIndex = errors.New("the search index is damaged")
+// errIndexDamaged means that only the search index is corrupt.
+var errIndexDamaged = errors.New("the search index is damaged")
 
-// dropIndex takes the search index out of the database, whatever is left of
-// it: its tables are not read, only forgotten, and the file is written anew
-// without them.
+// dropIndex removes a possibly corrupt search index without reading it: it deletes the tables from the schema and
+// vacuums the file.
 func dropIndex(ctx context.Context, db *sql.DB) error {
 	for _, text := range []string{
 		`PRAGMA writable_schema = ON`,
@@ -20,18 +19,18 @@ func dropIndex(ctx context.Context, db *sql.DB) error {
 		`VACUUM`,
 	} {
 		if _, err := db.ExecContext(ctx, text); err != nil {
-			return damaged(err)
+			return wrapCorrupt(err)
 		}
 	}
-	return check(ctx, db)
+	return checkIntegrity(ctx, db)
 }
 
-// makeIndex makes the search index where there is none, of the texts that are
-// kept, as the migration did that brought it.
-func makeIndex(ctx context.Context, db *sql.DB) error {
-	var there bool
-	err := db.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'page_text')`).Scan(&there)
-	if err != nil || there {
+// ensureIndex rebuilds the search index from the stored page text if it is missing, like the migration that introduced
+// it.
+func ensureIndex(ctx context.Context, db *sql.DB) error {
+	var exists bool
+	err := db.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'page_text')`).Scan(&exists)
+	if err != nil || exists {
 		return err
 	}
 	tx, err := db.BeginTx(ctx, nil)

@@ -10,52 +10,49 @@ import (
 	"strings"
 )
 
-// lockName is a file in the data folder whose lock stands for the whole
-// folder. The system drops the lock with the process, however that ends; the
-// file stays. It holds the process's number for whoever is refused, and by
-// what the database is known again (see sameFile).
-const lockName = "phonghop.lock"
+// lockFileName is the file whose lock protects the whole data directory. The OS releases the lock when the process
+// ends; the file stays. It contains the process ID, for error messages, and the database fingerprint (see
+// matchesFingerprint).
+const lockFileName = "phonghop.lock"
 
-// errHeld is returned by tryLock for a lock that somebody else holds.
-var errHeld = errors.New("held by another process")
+// errLockHeld is returned by tryLock if another process holds the lock.
+var errLockHeld = errors.New("held by another process")
 
-type folderLock struct {
-	f    *os.File
-	left string // by what the database is known again, as the one before left it
-	// doubt says that something was found in the database, and that the next start
-	// is to look at all of it.
-	doubt bool
+type dirLock struct {
+	f               *os.File
+	prevFingerprint string // database fingerprint written by the previous process
+	// needsFullCheck is set when corruption was found, so that the next start checks the whole database.
+	needsFullCheck bool
 }
 
-// lockFolder claims a data folder, or returns ErrLocked at once.
-func lockFolder(folder string) (*folderLock, error) {
-	f, err := os.OpenFile(filepath.Join(folder, lockName), os.O_RDWR|os.O_CREATE, 0o600)
+// lockDir locks a data directory, or returns ErrLocked without waiting.
+func lockDir(dir string) (*dirLock, error) {
+	f, err := os.OpenFile(filepath.Join(dir, lockFileName), os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
-		return nil, fmt.Errorf("lock the data folder: %w", full(err))
+		return nil, fmt.Errorf("lock the data folder: %w", wrapDiskFull(err))
 	}
 	if err := tryLock(f); err != nil {
-		if errors.Is(err, errHeld) {
-			err = fmt.Errorf("%w: another server%s works in %s; stop it, or choose another folder", ErrLocked, holder(f), folder)
+		if errors.Is(err, errLockHeld) {
+			err = fmt.Errorf("%w: another server%s is running in %s; stop it, or choose another folder", ErrLocked, describeLockHolder(f), dir)
 		} else {
-			err = fmt.Errorf("lock %s: %w", folder, err)
+			err = fmt.Errorf("lock %s: %w", dir, err)
 		}
 		return nil, errors.Join(err, f.Close())
 	}
-	var b [lockBytes]byte
+	var b [lockFileSize]byte
 	n, _ := f.ReadAt(b[:], 0)
 	_, left, _ := strings.Cut(string(b[:n]), "\n")
-	left, doubt := strings.CutSuffix(strings.TrimSpace(left), doubted)
-	return &folderLock{f, left, doubt}, nil
+	left, needsFullCheck := strings.CutSuffix(strings.TrimSpace(left), fullCheckSuffix)
+	return &dirLock{f, left, needsFullCheck}, nil
 }
 
-// LockFolder claims a data folder whose database is elsewhere, making it where
-// there is none, until it is released. The error wraps ErrLocked when another
-// server uses it.
-func LockFolder(folder string) (release func() error, err error) {
-	if err := makeFolder(folder); err != nil {
-		return nil, fmt.Errorf("make the data folder: %w", full(err))
+// LockDir creates and locks a data directory whose database is stored elsewhere. The lock is held until release is
+// called. The error wraps ErrLocked if another server uses the directory.
+func LockDir(dir string) (release func() error, err error) {
+	if err := createDir(dir); err != nil {
+		return nil, fmt.Errorf("create data directory: %w", wrapDiskFull(err))
 	}
-	l, err := lockFolder(folder)
+	l, err := lockDir(dir)
 	if err != nil {
 		return nil, err
 	}
@@ -63,43 +60,42 @@ func LockFolder(folder string) (release func() error, err error) {
 	return l.release, nil
 }
 
-// lockBytes is the file's length, always the same: writing it anew needs no
-// room on the disk.
-const lockBytes = 80
+// lockFileSize is fixed, so that rewriting the lock file needs no free disk space.
+const lockFileSize = 80
 
-// doubted ends the mark of a database in which something was found.
-const doubted = " doubt"
+// fullCheckSuffix follows the fingerprint in the lock file when corruption was found.
+const fullCheckSuffix = " doubt"
 
-// Doubted says whether something was found in the database of a data folder, which
-// the next start will look at. A server may use the folder meanwhile.
-func Doubted(folder string) (bool, error) {
-	data, err := os.ReadFile(filepath.Join(folder, lockName))
+// NeedsFullCheck reports whether corruption was found in the database of a data directory, so that the next start runs
+// a full check. It can be called while a server runs.
+func NeedsFullCheck(dir string) (bool, error) {
+	data, err := os.ReadFile(filepath.Join(dir, lockFileName))
 	if errors.Is(err, fs.ErrNotExist) {
 		return false, nil
 	}
-	return strings.HasSuffix(strings.TrimSpace(string(data)), doubted), err
+	return strings.HasSuffix(strings.TrimSpace(string(data)), fullCheckSuffix), err
 }
 
-// suspect has the next start look at the whole database.
-func (l *folderLock) suspect(mark string) {
-	l.doubt = true
-	l.write(mark)
+// requireFullCheck makes the next start check the whole database.
+func (l *dirLock) requireFullCheck(fingerprint string) {
+	l.needsFullCheck = true
+	l.write(fingerprint)
 }
 
-// write keeps this process's number and a mark. Where that fails, the next
-// start begins a new epoch, and nothing is lost.
-func (l *folderLock) write(mark string) {
-	text := fmt.Sprintf("%d\n%s", os.Getpid(), mark)
-	if l.doubt {
-		text += doubted
+// write saves the process ID and the database fingerprint. If that fails, the next start begins a new epoch and no
+// data is lost.
+func (l *dirLock) write(fingerprint string) {
+	text := fmt.Sprintf("%d\n%s", os.Getpid(), fingerprint)
+	if l.needsFullCheck {
+		text += fullCheckSuffix
 	}
-	if _, err := l.f.WriteAt(fmt.Appendf(nil, "%-*s\n", lockBytes-1, text), 0); err == nil {
+	if _, err := l.f.WriteAt(fmt.Appendf(nil, "%-*s\n", lockFileSize-1, text), 0); err == nil {
 		_ = l.f.Sync()
 	}
 }
 
-// holder names the process that holds the lock, if it is known.
-func holder(f *os.File) string {
+// describeLockHolder returns " (process N)" for the process that holds the lock, or "" if unknown.
+func describeLockHolder(f *os.File) string {
 	var b [20]byte
 	n, _ := f.ReadAt(b[:], 0)
 	number, _, _ := strings.Cut(string(b[:n]), "\n")
@@ -110,5 +106,5 @@ func holder(f *os.File) string {
 	return fmt.Sprintf(" (process %d)", pid)
 }
 
-// release gives the folder back.
-func (l *folderLock) release() error { return l.f.Close() }
+// release unlocks the directory.
+func (l *dirLock) release() error { return l.f.Close() }

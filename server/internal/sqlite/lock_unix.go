@@ -9,12 +9,12 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// tryLock locks an open file for this process, until the file is closed. Go
-// opens files so that processes it starts do not inherit them.
+// tryLock locks f until it is closed. Child processes do not inherit the lock, because Go opens files with
+// close-on-exec.
 func tryLock(f *os.File) error {
 	err := unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB)
 	if errors.Is(err, unix.EWOULDBLOCK) {
-		return errHeld
+		return errLockHeld
 	}
 	return err
 }

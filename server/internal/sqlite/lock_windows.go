@@ -7,13 +7,13 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// tryLock locks an open file for this process, until the file is closed. The
-// locked byte lies far behind the file's content, which stays readable.
+// tryLock locks f until it is closed. It locks a byte far beyond the end of the file, so that the content stays
+// readable.
 func tryLock(f *os.File) error {
 	at := windows.Overlapped{OffsetHigh: 1}
 	err := windows.LockFileEx(windows.Handle(f.Fd()), windows.LOCKFILE_EXCLUSIVE_LOCK|windows.LOCKFILE_FAIL_IMMEDIATELY, 0, 1, 0, &at)
 	if errors.Is(err, windows.ERROR_LOCK_VIOLATION) {
-		return errHeld
+		return errLockHeld
 	}
 	return err
 }

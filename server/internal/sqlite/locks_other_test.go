@@ -2,4 +2,4 @@
 
 package sqlite_test
 
-func usedAlone(string) error { return nil }
+func tryExclusiveLock(string) error { return nil }

@@ -11,25 +11,24 @@ import (
 	"phonghop/server/internal/room"
 )
 
-// Log implements room.Log. Beyond what that says, a batch with the receipt of
-// a command that has one is refused with room.ErrConflict, and snapshots are
-// refused when one is ahead of its stream.
+// Log implements room.Log. In addition to that contract, it rejects a second receipt for the same command with
+// room.ErrConflict, and rejects snapshots that are ahead of their stream.
 //
-// Nothing of a log is ever deleted. A command costs about 250 bytes for its
-// receipt, and 120 bytes besides the body for each of its entries.
+// Log entries are never deleted. A command takes about 250 bytes for its receipt, plus 120 bytes and the body for each
+// entry.
 type Log struct{ db *DB }
 
-// Log returns the log of the meetings and of the room.
+// Log returns the event log of the room and its meetings.
 func (db *DB) Log() *Log { return &Log{db} }
 
 // Append implements room.Log.
 func (l *Log) Append(ctx context.Context, b room.Batch) error {
-	err := l.db.update(ctx, func(c *change) error {
-		if err := c.batch(b); err != nil {
+	err := l.db.update(ctx, func(c *txn) error {
+		if err := c.appendBatch(b); err != nil {
 			return err
 		}
-		for _, beside := range b.With {
-			if err := c.batch(beside); err != nil {
+		for _, extra := range b.With {
+			if err := c.appendBatch(extra); err != nil {
 				return err
 			}
 		}
@@ -41,66 +40,66 @@ func (l *Log) Append(ctx context.Context, b room.Batch) error {
 	return nil
 }
 
-func (c *change) batch(b room.Batch) error {
+func (c *txn) appendBatch(b room.Batch) error {
 	for _, e := range b.Entries {
-		if err := c.append(b.Owner, e); err != nil {
+		if err := c.appendEntry(b.Owner, e); err != nil {
 			return err
 		}
 	}
-	if err := c.receipts(b.Owner, b.Receipts); err != nil {
+	if err := c.insertReceipts(b.Owner, b.Receipts); err != nil {
 		return err
 	}
 	for _, t := range b.Tasks {
-		if err := c.task(t); err != nil {
+		if err := c.saveTask(t); err != nil {
 			return err
 		}
 	}
 	if s := b.Summary; s != nil {
-		_, err := c.exec(c.w.putSummary, s.Meeting, s.Changed.UnixMilli(), bytesOf(s.Body))
+		_, err := c.execStmt(c.w.putSummary, s.Meeting, s.Changed.UnixMilli(), nonNilBytes(s.Body))
 		return err
 	}
 	return nil
 }
 
-func (c *change) append(owner string, e room.Entry) error {
-	stream, err := c.stream(owner, e.Stream)
+func (c *txn) appendEntry(owner string, e room.Entry) error {
+	stream, err := c.streamID(owner, e.Stream)
 	if err != nil {
 		return err
 	}
-	last, err := c.last(stream)
+	last, err := c.lastSeq(stream)
 	if err != nil {
 		return err
 	}
 	if e.Seq != last+1 {
-		return fmt.Errorf("%w: %s has %d, then comes %d", room.ErrConflict, e.Stream, last, e.Seq)
+		return fmt.Errorf("%w: %s is at sequence %d, got %d", room.ErrConflict, e.Stream, last, e.Seq)
 	}
-	line := kept.Event{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.Command, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: bytesOf(e.Body)}
-	hash := line.After(c.link, &c.w.chainer)
-	_, err = c.exec(c.w.addEntry, stream, line.Seq, line.Command, line.At, line.By, line.For, line.Body, hash[:])
+	line := kept.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.Command, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: nonNilBytes(e.Body)}
+	hash := line.ComputeHash(c.lastHash, &c.w.hasher)
+	_, err = c.execStmt(c.w.addEntry, stream, line.Seq, line.Command, line.At, line.By, line.For, line.Body, hash[:])
 	if err != nil {
 		return err
 	}
-	c.link = hash
+	c.lastHash = hash
 	c.heads[stream] = e.Seq
 	return nil
 }
 
-func (c *change) receipts(owner string, all []room.Receipt) error {
+func (c *txn) insertReceipts(owner string, all []room.Receipt) error {
 	if len(all) == 0 {
 		return nil
 	}
-	id, err := c.owner(owner)
+	id, err := c.ownerID(owner)
 	if err != nil {
 		return err
 	}
 	for _, r := range all {
-		answer, err := kept.Answer(r)
+		answer, err := kept.EncodeReceipt(r)
 		if err != nil {
 			return err
 		}
-		_, err = c.exec(c.w.addReceipt, id, r.Person, r.Client, r.Command, answer)
-		if taken(err) {
-			return fmt.Errorf("%w: the command %s was answered before", room.ErrConflict, r.Command)
+		_, err = c.execStmt(c.w.addReceipt, id, r.Person, r.Client, r.Command, answer)
+		if isDuplicateKey(err) {
+			return fmt.Errorf("%w: command %s already has a receipt", room.ErrConflict, r.Command)
 		}
 		if err != nil {
 			return err
@@ -109,20 +108,19 @@ func (c *change) receipts(owner string, all []room.Receipt) error {
 	return nil
 }
 
-// Load implements room.Log. Snapshots come in the order in which their
-// streams were made.
+// Load implements room.Log. Snapshots are ordered by the creation of their streams.
 func (l *Log) Load(ctx context.Context, owner string, reducer int) (room.LoadResult, error) {
 	var saved room.LoadResult
 	err := l.db.view(ctx, func(tx *sql.Tx) error {
 		var err error
-		if saved.Snapshots, err = snapshots(ctx, tx, owner, reducer); err != nil {
+		if saved.Snapshots, err = querySnapshots(ctx, tx, owner, reducer); err != nil {
 			return err
 		}
-		if saved.Entries, err = entries(ctx, tx, owner, reducer); err != nil {
+		if saved.Entries, err = queryEntries(ctx, tx, owner, reducer); err != nil {
 			return err
 		}
 		var last sql.Null[millis]
-		err = tx.QueryRowContext(ctx, lastTime, owner).Scan(&last)
+		err = tx.QueryRowContext(ctx, lastTimeSQL, owner).Scan(&last)
 		saved.Last = time.Time(last.V)
 		return err
 	})
@@ -132,23 +130,22 @@ func (l *Log) Load(ctx context.Context, owner string, reducer int) (room.LoadRes
 	return saved, nil
 }
 
-// lastTime looks at the newest entry of each stream: none has a time before
-// that of the one it follows.
-const lastTime = `
+// lastTimeSQL reads only the newest entry of each stream, because times never decrease within a stream.
+const lastTimeSQL = `
 	SELECT max(e.at) FROM owner o JOIN stream s ON s.owner = o.id
 	JOIN entry e ON e.stream = s.id AND e.seq = (SELECT max(seq) FROM entry WHERE stream = s.id)
 	WHERE o.name = ?`
 
-// loadEntries is tested to look at no other owner's entries.
-const loadEntries = `
+// loadEntriesSQL must not scan the entries of other owners; a test checks its query plan.
+const loadEntriesSQL = `
 	SELECT s.name, e.seq, e.command, e.at, e.by, e."for", e.body
 	FROM owner o JOIN stream s ON s.owner = o.id
 	LEFT JOIN snapshot p ON p.stream = s.id AND p.reducer = ?
 	JOIN entry e ON e.stream = s.id AND e.seq > ifnull(p.seq, 0)
 	WHERE o.name = ? ORDER BY e.id`
 
-func entries(ctx context.Context, tx *sql.Tx, owner string, reducer int) ([]room.Entry, error) {
-	rows, err := tx.QueryContext(ctx, loadEntries, reducer, owner)
+func queryEntries(ctx context.Context, tx *sql.Tx, owner string, reducer int) ([]room.Entry, error) {
+	rows, err := tx.QueryContext(ctx, loadEntriesSQL, reducer, owner)
 	if err != nil {
 		return nil, err
 	}
@@ -169,16 +166,16 @@ func (l *Log) Receipt(ctx context.Context, owner string, k room.CommandKey) (roo
 	}
 	r := room.Receipt{CommandKey: k}
 	if err == nil {
-		err = kept.ReadAnswer(answer, &r)
+		err = kept.DecodeReceipt(answer, &r)
 	}
 	if err != nil {
-		return room.Receipt{}, false, fmt.Errorf("receipt of %s: %w", owner, l.db.closed(err))
+		return room.Receipt{}, false, fmt.Errorf("receipt of %s: %w", owner, l.db.mapError(err))
 	}
 	return r, true, nil
 }
 
-// findAttached is tested to use the index of the files.
-const findAttached = `
+// findAttachedSQL must use the index on document hashes; a test checks its query plan.
+const findAttachedSQL = `
 	SELECT s.name FROM entry e JOIN stream s ON s.id = e.stream
 	WHERE substr(e.body, 1, 18) = X'7B226B696E64223A22646F63756D656E742E'
 	AND json_extract(CAST(e.body AS TEXT), '$.data.hash') = ?
@@ -186,13 +183,13 @@ const findAttached = `
 
 // StreamsWithFile implements room.Log.
 func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error) {
-	rows, err := l.db.read.QueryContext(ctx, findAttached, hash)
+	rows, err := l.db.read.QueryContext(ctx, findAttachedSQL, hash)
 	var out []string
 	if err == nil {
-		out, err = texts(rows)
+		out, err = collectStrings(rows)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("look for a document in the meetings: %w", l.db.closed(err))
+		return nil, fmt.Errorf("find meetings that use a document: %w", l.db.mapError(err))
 	}
 	return out, nil
 }
@@ -205,34 +202,34 @@ func (l *Log) Summaries(ctx context.Context) ([]room.Summary, error) {
 		out, err = collect(rows, func(s *room.Summary) []any { return []any{&s.Meeting, (*millis)(&s.Changed), &s.Body} })
 	}
 	if err != nil {
-		return nil, fmt.Errorf("list the meetings: %w", l.db.closed(err))
+		return nil, fmt.Errorf("list the meetings: %w", l.db.mapError(err))
 	}
 	return out, nil
 }
 
 // Epoch implements room.Log.
 func (l *Log) Epoch(ctx context.Context) (string, error) {
-	return l.db.must(ctx, settingEpoch)
+	return l.db.requiredSetting(ctx, settingEpoch)
 }
 
 // RenewEpoch implements room.Log.
-func (l *Log) RenewEpoch(ctx context.Context) (string, error) { return l.db.renew(ctx) }
+func (l *Log) RenewEpoch(ctx context.Context) (string, error) { return l.db.startNewEpoch(ctx) }
 
-// millis reads a time that is kept in milliseconds since 1970.
+// millis scans a time stored as Unix milliseconds.
 type millis time.Time
 
 // Scan implements sql.Scanner.
 func (m *millis) Scan(v any) error {
 	n, ok := v.(int64)
 	if !ok {
-		return fmt.Errorf("a time is kept as %T", v)
+		return fmt.Errorf("unexpected type %T for a time column", v)
 	}
 	*m = millis(time.UnixMilli(n).UTC())
 	return nil
 }
 
-// bytesOf turns nil into no bytes: to SQL nil is NULL.
-func bytesOf(b []byte) []byte {
+// nonNilBytes converts nil to an empty slice, because nil is stored as NULL.
+func nonNilBytes(b []byte) []byte {
 	if b == nil {
 		return []byte{}
 	}

@@ -12,15 +12,14 @@ import (
 	sqlite3 "modernc.org/sqlite/lib"
 )
 
-// migrations bring an older database up to date, one after the other. Their
-// number is kept in the database as user_version. One that was released never
-// changes.
+// migrations holds the schema migrations, which are applied in order. The database stores the number applied as
+// user_version. Never change a released migration.
 //
 //go:embed migrations/*.sql
 var migrations embed.FS
 
-// steps returns the migrations in order; the first leads to version 1.
-func steps() ([]string, error) {
+// loadMigrations returns the migrations in order; the first leads to version 1.
+func loadMigrations() ([]string, error) {
 	names, err := fs.Glob(migrations, "migrations/*.sql")
 	if err != nil {
 		return nil, err
@@ -39,26 +38,26 @@ func steps() ([]string, error) {
 	return out, nil
 }
 
-// recognise refuses a file that is not ours or that is too new.
-func recognise(ctx context.Context, db *sql.DB) error {
+// checkCompatible rejects a database of another program or of a newer version.
+func checkCompatible(ctx context.Context, db *sql.DB) error {
 	var id, version, tables int
 	err := db.QueryRowContext(ctx, `SELECT
 		(SELECT application_id FROM pragma_application_id),
 		(SELECT user_version FROM pragma_user_version),
 		(SELECT count(*) FROM sqlite_schema)`).Scan(&id, &version, &tables)
 	switch {
-	case code(err)&0xff == sqlite3.SQLITE_NOTADB:
+	case resultCode(err)&0xff == sqlite3.SQLITE_NOTADB:
 		return fmt.Errorf("%w: %w", ErrForeign, err)
-	case code(err)&0xff == sqlite3.SQLITE_CORRUPT:
+	case resultCode(err)&0xff == sqlite3.SQLITE_CORRUPT:
 		return fmt.Errorf("%w: %w", ErrDamaged, err)
 	case err != nil:
-		return full(err)
+		return wrapDiskFull(err)
 	}
 	empty := id == 0 && version == 0 && tables == 0
 	if id != applicationID && !empty {
 		return ErrForeign
 	}
-	all, err := steps()
+	all, err := loadMigrations()
 	if err != nil {
 		return err
 	}
@@ -68,10 +67,9 @@ func recognise(ctx context.Context, db *sql.DB) error {
 	return nil
 }
 
-// check runs SQLite's integrity check. The error is errIndex where all but the
-// search index is whole.
-func check(ctx context.Context, db *sql.DB) error {
-	err := whole(ctx, db, "3")
+// checkIntegrity runs SQLite's integrity check. The error wraps errIndexDamaged if only the search index is corrupt.
+func checkIntegrity(ctx context.Context, db *sql.DB) error {
+	err := runIntegrityCheck(ctx, db, "3")
 	if !errors.Is(err, ErrDamaged) {
 		return err
 	}
@@ -79,29 +77,30 @@ func check(ctx context.Context, db *sql.DB) error {
 	if listErr != nil {
 		return err
 	}
-	tables, listErr := texts(rows)
+	tables, listErr := collectStrings(rows)
 	if listErr != nil || len(tables) == 0 {
 		return err
 	}
 	for _, name := range tables {
-		if other := whole(ctx, db, name); errors.Is(other, ErrDamaged) {
+		if other := runIntegrityCheck(ctx, db, name); errors.Is(other, ErrDamaged) {
 			return err
 		} else if other != nil {
-			return other // it was interrupted, and nobody knows
+			return other // interrupted, so the result is unknown
 		}
 	}
-	return fmt.Errorf("%w: %w", errIndex, err)
+	return fmt.Errorf("%w: %w", errIndexDamaged, err)
 }
 
-// whole checks a table with its indexes, or everything up to a number of faults.
-func whole(ctx context.Context, db *sql.DB, what string) error {
+// runIntegrityCheck runs PRAGMA integrity_check. The argument is a table name, or the maximum number of errors to
+// report for the whole database.
+func runIntegrityCheck(ctx context.Context, db *sql.DB, what string) error {
 	rows, err := db.QueryContext(ctx, "PRAGMA integrity_check("+what+")")
 	if err != nil {
-		return damaged(err)
+		return wrapCorrupt(err)
 	}
-	found, err := texts(rows)
+	found, err := collectStrings(rows)
 	if err != nil {
-		return damaged(err)
+		return wrapCorrupt(err)
 	}
 	if len(found) == 1 && found[0] == "ok" {
 		return nil
@@ -109,30 +108,29 @@ func whole(ctx context.Context, db *sql.DB, what string) error {
 	return fmt.Errorf("%w: %s", ErrDamaged, strings.Join(found, "; "))
 }
 
-func damaged(err error) error {
-	if code(err)&0xff == sqlite3.SQLITE_CORRUPT && !errors.Is(err, ErrDamaged) {
+func wrapCorrupt(err error) error {
+	if resultCode(err)&0xff == sqlite3.SQLITE_CORRUPT && !errors.Is(err, ErrDamaged) {
 		return fmt.Errorf("%w: %w", ErrDamaged, err)
 	}
 	return err
 }
 
-// texts reads rows of one text each, and closes them.
-func texts(rows *sql.Rows) ([]string, error) {
+// collectStrings reads all rows of a single text column and closes rows.
+func collectStrings(rows *sql.Rows) ([]string, error) {
 	return collect(rows, func(s *string) []any { return []any{s} })
 }
 
-// collect reads rows, and closes them; fields says where the columns of a row
-// go.
+// collect reads all rows and closes them. fields returns the scan destinations for one row.
 func collect[T any](rows *sql.Rows, fields func(*T) []any) (out []T, err error) {
-	err = each(rows, fields, func(v T) error { out = append(out, v); return nil })
+	err = forEachRow(rows, fields, func(v T) error { out = append(out, v); return nil })
 	if err != nil {
 		return nil, err
 	}
 	return out, nil
 }
 
-// each reads rows one after the other, and closes them.
-func each[T any](rows *sql.Rows, fields func(*T) []any, do func(T) error) (err error) {
+// forEachRow calls do for each row and closes rows.
+func forEachRow[T any](rows *sql.Rows, fields func(*T) []any, do func(T) error) (err error) {
 	defer func() {
 		if e := rows.Close(); err == nil {
 			err = e
@@ -150,10 +148,9 @@ func each[T any](rows *sql.Rows, fields func(*T) []any, do func(T) error) (err e
 	return rows.Err()
 }
 
-// migrate runs the steps that the database has not seen. Each happens whole
-// or not at all.
+// migrate applies the pending migrations, each in its own transaction.
 func migrate(ctx context.Context, db *sql.DB) error {
-	all, err := steps()
+	all, err := loadMigrations()
 	if err != nil {
 		return err
 	}
@@ -162,14 +159,14 @@ func migrate(ctx context.Context, db *sql.DB) error {
 		return err
 	}
 	for ; version < len(all); version++ {
-		if err := step(ctx, db, version+1, all[version]); err != nil {
+		if err := applyMigration(ctx, db, version+1, all[version]); err != nil {
 			return fmt.Errorf("to version %d: %w", version+1, err)
 		}
 	}
 	return nil
 }
 
-func step(ctx context.Context, db *sql.DB, to int, text string) error {
+func applyMigration(ctx context.Context, db *sql.DB, to int, text string) error {
 	tx, err := db.BeginTx(ctx, nil)
 	if err != nil {
 		return err

@@ -8,14 +8,14 @@ import (
 )
 
 func TestNotes(t *testing.T) {
-	storetest.Notes(t, func(t *testing.T) func() notebook.Store {
-		open := reopening(t)
+	storetest.RunNotesStoreTests(t, func(t *testing.T) func() notebook.Store {
+		open := newReopener(t)
 		return func() notebook.Store { return open().Notes() }
 	})
 }
 
 func TestNotesInMemory(t *testing.T) {
-	storetest.Notes(t, func(*testing.T) func() notebook.Store {
+	storetest.RunNotesStoreTests(t, func(*testing.T) func() notebook.Store {
 		s := notebook.NewMemoryStore()
 		return func() notebook.Store { return s }
 	})

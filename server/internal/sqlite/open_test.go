@@ -18,18 +18,18 @@ import (
 )
 
 func TestLocked(t *testing.T) {
-	folder := t.TempDir()
-	db := openAt(t, folder)
-	second, err := sqlite.Open(t.Context(), folder)
+	dir := t.TempDir()
+	db := openAt(t, dir)
+	second, err := sqlite.Open(t.Context(), dir)
 	if !errors.Is(err, sqlite.ErrLocked) {
 		t.Fatalf("Open of a folder in use: %v, %v, want ErrLocked", second, err)
 	}
-	if want := fmt.Sprintf("process %d", os.Getpid()); !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), folder) {
+	if want := fmt.Sprintf("process %d", os.Getpid()); !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), dir) {
 		t.Errorf("the message %q does not name the process and the folder", err)
 	}
 	var stderr bytes.Buffer
 	cmd := exec.Command(os.Args[0])
-	cmd.Env = append(os.Environ(), childFolder+"="+folder)
+	cmd.Env = append(os.Environ(), envAppendDir+"="+dir)
 	cmd.Stderr = &stderr
 	if err := cmd.Run(); err == nil || !strings.Contains(stderr.String(), sqlite.ErrLocked.Error()) {
 		t.Errorf("another process: %v, %s", err, &stderr)
@@ -37,11 +37,11 @@ func TestLocked(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
-	openAt(t, folder)
+	openAt(t, dir)
 }
 
 func TestIdentity(t *testing.T) {
-	open := reopening(t)
+	open := newReopener(t)
 	db := open()
 	id, err := db.RoomID(t.Context())
 	if len(id) != 36 || err != nil {
@@ -76,16 +76,16 @@ func TestIdentity(t *testing.T) {
 // TestFolderNames: a folder may have any name that the system allows.
 func TestFolderNames(t *testing.T) {
 	for _, name := range []string{"Dữ liệu phòng họp", "a b#c%20d&e=f", "new/in/new"} {
-		folder := filepath.Join(t.TempDir(), name)
-		openAt(t, folder)
-		if info, err := os.Stat(filepath.Join(folder, sqlite.FileName)); err != nil || info.Size() == 0 {
+		dir := filepath.Join(t.TempDir(), name)
+		openAt(t, dir)
+		if info, err := os.Stat(filepath.Join(dir, sqlite.FileName)); err != nil || info.Size() == 0 {
 			t.Errorf("%s: %v, %v", name, info, err)
 		}
 	}
 }
 
-// undone has what takes each step back that an older database has not seen, by the version that it led to.
-var undone = map[int]string{
+// downMigrations holds the SQL that reverts each migration, by the version it led to.
+var downMigrations = map[int]string{
 	17: `ALTER TABLE secret DROP COLUMN generation; ALTER TABLE secret DROP COLUMN state`,
 	16: `SELECT 1`, // it only emptied caches
 	15: `DROP TABLE snapshot_part`,
@@ -100,26 +100,26 @@ var undone = map[int]string{
 	6:  `DROP INDEX page_edition; ALTER TABLE page DROP COLUMN edition`,
 }
 
-// age makes a database one of an older version.
-func age(t *testing.T, folder string, version int) {
+// downgrade reverts a database to an older schema version.
+func downgrade(t *testing.T, dir string, version int) {
 	t.Helper()
 	steps, err := filepath.Glob("migrations/*.sql")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for n := len(steps); n > max(version, 5); n-- {
-		if undone[n] == "" {
+		if downMigrations[n] == "" {
 			t.Fatalf("undone does not say what takes step %d back", n)
 		}
-		alter(t, folder, undone[n])
+		alter(t, dir, downMigrations[n])
 	}
-	alter(t, folder, fmt.Sprintf("PRAGMA user_version = %d", version))
+	alter(t, dir, fmt.Sprintf("PRAGMA user_version = %d", version))
 }
 
 // alter changes a closed database by SQL.
-func alter(t *testing.T, folder, text string) {
+func alter(t *testing.T, dir, text string) {
 	t.Helper()
-	db, err := sql.Open("sqlite", filepath.Join(folder, sqlite.FileName))
+	db, err := sql.Open("sqlite", filepath.Join(dir, sqlite.FileName))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -131,10 +131,10 @@ func alter(t *testing.T, folder, text string) {
 	}
 }
 
-func filled(t *testing.T) (folder string) {
+func newFilledDir(t *testing.T) (dir string) {
 	t.Helper()
-	folder = t.TempDir()
-	db := openAt(t, folder)
+	dir = t.TempDir()
+	db := openAt(t, dir)
 	for seq := range uint64(300) {
 		if err := db.Log().Append(t.Context(), fillRoom(seq+1)); err != nil {
 			t.Fatal(err)
@@ -143,52 +143,51 @@ func filled(t *testing.T) (folder string) {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := os.Stat(filepath.Join(folder, sqlite.FileName+"-wal")); err == nil {
+	if _, err := os.Stat(filepath.Join(dir, sqlite.FileName+"-wal")); err == nil {
 		t.Error("the journal is there after closing")
 	}
-	return folder
+	return dir
 }
 
 func fillRoom(seq uint64) room.Batch {
 	return room.Batch{Owner: "room", Entries: []room.Entry{{Stream: "room", Seq: seq, Body: bytes.Repeat([]byte("x"), 300)}}}
 }
 
-// TestRefused: files that must not be touched are not opened, and the folder
-// is free again.
-func TestRefused(t *testing.T) {
+// A rejected file is not modified, and the directory is unlocked again.
+func TestOpenRejectsUnusableFiles(t *testing.T) {
 	for _, c := range []struct {
 		name  string
-		spoil func(t *testing.T) (folder string)
+		spoil func(t *testing.T) (dir string)
 		want  error
 	}{
 		{"newer", func(t *testing.T) string {
-			folder := filled(t)
-			alter(t, folder, "PRAGMA user_version = 1000")
-			return folder
+			dir := newFilledDir(t)
+			alter(t, dir, "PRAGMA user_version = 1000")
+			return dir
 		}, sqlite.ErrNewer},
 		{"another program's", func(t *testing.T) string {
-			folder := t.TempDir()
-			alter(t, folder, "CREATE TABLE recipes (name TEXT)")
-			return folder
+			dir := t.TempDir()
+			alter(t, dir, "CREATE TABLE recipes (name TEXT)")
+			return dir
 		}, sqlite.ErrForeign},
 		{"no database", func(t *testing.T) string {
-			folder := t.TempDir()
-			return writeFile(t, folder, bytes.Repeat([]byte("not a database. "), 1_000))
+			dir := t.TempDir()
+			return writeFile(t, dir, bytes.Repeat([]byte("not a database. "), 1_000))
 		}, sqlite.ErrForeign},
 		{"overwritten in the middle", func(t *testing.T) string {
-			return patch(t, filled(t), func(b []byte) []byte {
+			return patch(t, newFilledDir(t), func(b []byte) []byte {
 				copy(b[len(b)/2:], bytes.Repeat([]byte{0xa5}, 9_000))
 				return b
 			})
 		}, sqlite.ErrDamaged},
 		{"cut off", func(t *testing.T) string {
-			return patch(t, filled(t), func(b []byte) []byte { return b[:len(b)/2] })
+			return patch(t, newFilledDir(t), func(b []byte) []byte { return b[:len(b)/2] })
 		}, sqlite.ErrDamaged},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			folder := c.spoil(t)
+			dir := c.spoil(t)
 			for range 2 {
-				db, err := sqlite.Open(t.Context(), folder)
+				db, err := sqlite.Open(t.Context(), dir)
 				if err == nil {
 					_ = db.Close()
 				}
@@ -200,44 +199,44 @@ func TestRefused(t *testing.T) {
 	}
 }
 
-func writeFile(t *testing.T, folder string, content []byte) string {
+func writeFile(t *testing.T, dir string, content []byte) string {
 	t.Helper()
-	if err := os.WriteFile(filepath.Join(folder, sqlite.FileName), content, 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, sqlite.FileName), content, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	return folder
+	return dir
 }
 
-func patch(t *testing.T, folder string, change func([]byte) []byte) string {
+func patch(t *testing.T, dir string, change func([]byte) []byte) string {
 	t.Helper()
-	content, err := os.ReadFile(filepath.Join(folder, sqlite.FileName))
+	content, err := os.ReadFile(filepath.Join(dir, sqlite.FileName))
 	if err != nil {
 		t.Fatal(err)
 	}
-	return writeFile(t, folder, change(content))
+	return writeFile(t, dir, change(content))
 }
 
 // TestClose closes while others write and read: each call either did its work
 // or returns ErrClosed.
 func TestClose(t *testing.T) {
-	folder := t.TempDir()
-	db := openAt(t, folder)
+	dir := t.TempDir()
+	db := openAt(t, dir)
 	ctx := context.Background()
-	var kept [4]uint64
+	var stored [4]uint64
 	var wait sync.WaitGroup
-	started := make(chan struct{}, 2*len(kept))
-	for i := range kept {
+	started := make(chan struct{}, 2*len(stored))
+	for i := range stored {
 		owner := fmt.Sprint(i)
 		wait.Go(func() {
 			for {
-				err := db.Log().Append(ctx, room.Batch{Owner: owner, Entries: []room.Entry{{Stream: owner, Seq: kept[i] + 1}}})
+				err := db.Log().Append(ctx, room.Batch{Owner: owner, Entries: []room.Entry{{Stream: owner, Seq: stored[i] + 1}}})
 				if err != nil {
 					if !errors.Is(err, sqlite.ErrClosed) {
 						t.Errorf("Append: %v", err)
 					}
 					return
 				}
-				if kept[i]++; kept[i] == 10 {
+				if stored[i]++; stored[i] == 10 {
 					started <- struct{}{}
 				}
 			}
@@ -253,15 +252,15 @@ func TestClose(t *testing.T) {
 			}
 		})
 	}
-	for range kept {
+	for range stored {
 		<-started
 	}
 	if err := db.Close(); err != nil {
 		t.Errorf("Close: %v", err)
 	}
 	wait.Wait()
-	db = openAt(t, folder)
-	for i, n := range kept {
+	db = openAt(t, dir)
+	for i, n := range stored {
 		saved, err := db.Log().Load(ctx, fmt.Sprint(i), 1)
 		if err != nil || uint64(len(saved.Entries)) != n {
 			t.Errorf("%d entries, %v, want %d", len(saved.Entries), err, n)

@@ -7,15 +7,15 @@ import (
 	"phonghop/server/internal/storetest"
 )
 
-func TestOutbox(t *testing.T) {
-	storetest.Outbox(t, func(t *testing.T) func() outbox.Store {
-		open := reopening(t)
-		return func() outbox.Store { return open().Outbox() }
+func TestMailQueue(t *testing.T) {
+	storetest.RunMailQueueStoreTests(t, func(t *testing.T) func() outbox.Store {
+		open := newReopener(t)
+		return func() outbox.Store { return open().MailQueue() }
 	})
 }
 
-func TestOutboxInMemory(t *testing.T) {
-	storetest.Outbox(t, func(*testing.T) func() outbox.Store {
+func TestMailQueueInMemory(t *testing.T) {
+	storetest.RunMailQueueStoreTests(t, func(*testing.T) func() outbox.Store {
 		s := outbox.NewMemoryStore()
 		return func() outbox.Store { return s }
 	})

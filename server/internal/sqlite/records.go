@@ -12,7 +12,7 @@ type rowsQuerier interface {
 	QueryContext(ctx context.Context, query string, args ...any) (*sql.Rows, error)
 }
 
-func queryOn(ctx context.Context, db rowsQuerier) kept.Query {
+func newQuery(ctx context.Context, db rowsQuerier) kept.Query {
 	return func(query string, args []any, row func(kept.Scan) error) (err error) {
 		rows, err := db.QueryContext(ctx, query, args...)
 		if err != nil {
@@ -29,21 +29,21 @@ func queryOn(ctx context.Context, db rowsQuerier) kept.Query {
 }
 
 // Query returns a function that reads committed data.
-func (db *DB) Query(ctx context.Context) kept.Query { return queryOn(ctx, db.read) }
+func (db *DB) Query(ctx context.Context) kept.Query { return newQuery(ctx, db.read) }
 
 // updateRecords is update for a write to records. It appends their new digests to the
 // event log in the same transaction.
-func (db *DB) updateRecords(ctx context.Context, scopes []kept.Scope, write func(*change) error) error {
-	return db.update(ctx, func(c *change) error {
-		changes, err := kept.Track(queryOn(c.ctx, c.db), scopes, func() error { return write(c) })
+func (db *DB) updateRecords(ctx context.Context, scopes []kept.Scope, write func(*txn) error) error {
+	return db.update(ctx, func(c *txn) error {
+		changes, err := kept.Track(newQuery(c.ctx, c.db), scopes, func() error { return write(c) })
 		if err != nil || len(changes) == 0 {
 			return err
 		}
-		stream, err := c.stream(kept.RecordsOwner, kept.ChangesStream)
+		stream, err := c.streamID(kept.RecordsOwner, kept.ChangesStream)
 		if err != nil {
 			return err
 		}
-		last, err := c.last(stream)
+		last, err := c.lastSeq(stream)
 		if err != nil {
 			return err
 		}
@@ -51,6 +51,6 @@ func (db *DB) updateRecords(ctx context.Context, scopes []kept.Scope, write func
 		if err != nil {
 			return err
 		}
-		return c.append(kept.RecordsOwner, e)
+		return c.appendEntry(kept.RecordsOwner, e)
 	})
 }

@@ -7,11 +7,10 @@ import (
 	"strings"
 )
 
-// Rows gives the columns of all rows of a table, for another database that takes the
-// room over.
-func (db *DB) Rows(ctx context.Context, table string, columns []string, each func(row []any) error) error {
+// ExportRows calls each with the given columns of every row of a table. It is used to move a room to another database.
+func (db *DB) ExportRows(ctx context.Context, table string, columns []string, each func(row []any) error) error {
 	return db.view(ctx, func(tx *sql.Tx) (err error) {
-		rows, err := tx.QueryContext(ctx, `SELECT "`+strings.Join(columns, `", "`)+`" FROM "`+table+`"`) //nolint:gosec // names of our own
+		rows, err := tx.QueryContext(ctx, `SELECT "`+strings.Join(columns, `", "`)+`" FROM "`+table+`"`) //nolint:gosec // names come from this program
 		if err != nil {
 			return err
 		}

@@ -10,10 +10,10 @@ import (
 	"phonghop/server/internal/sqlite"
 )
 
-// epochIn is the epoch with which a folder's server starts.
-func epochIn(t *testing.T, folder string) string {
+// readEpoch opens the database in a directory and returns its epoch.
+func readEpoch(t *testing.T, dir string) string {
 	t.Helper()
-	db, err := sqlite.Open(t.Context(), folder)
+	db, err := sqlite.Open(t.Context(), dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -27,9 +27,8 @@ func epochIn(t *testing.T, folder string) string {
 	return epoch
 }
 
-// An older copy of a folder gives numbers that devices hold a second time, in
-// whatever way it came to be there.
-func TestACopyHasAnotherEpoch(t *testing.T) {
+// A restored copy reuses sequence numbers that devices already have, however it was copied.
+func TestCopyStartsNewEpoch(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("the copies are made with programs of other systems")
 	}
@@ -45,19 +44,19 @@ func TestACopyHasAnotherEpoch(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
 			data, old, other := filepath.Join(dir, "data"), filepath.Join(dir, "old"), filepath.Join(dir, "new")
-			epochIn(t, data)
+			readEpoch(t, data)
 			run(t, `cp -a "$DATA" "$OLD"`, data, old, other)
-			was := epochIn(t, data)
+			was := readEpoch(t, data)
 			run(t, how, data, old, other)
 			at := data
 			if _, err := os.Stat(other); err == nil {
 				at = other
 			}
 			same := name == "moved" || name == "with other rights"
-			if is := epochIn(t, at); (is == was) != same {
+			if is := readEpoch(t, at); (is == was) != same {
 				t.Errorf("the epoch was %s and is %s", was, is)
 			}
-			if is, again := epochIn(t, at), epochIn(t, at); is != again {
+			if is, again := readEpoch(t, at), readEpoch(t, at); is != again {
 				t.Errorf("started again, the epoch was %s and is %s", is, again)
 			}
 		})

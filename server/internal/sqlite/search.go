@@ -16,9 +16,9 @@ import (
 	"phonghop/shared/text"
 )
 
-// teachForms gives SQLite the forms of words, for texts that were kept before
-// there was a search.
-var teachForms = sync.OnceFunc(func() {
+// registerSearchFuncs registers the SQL functions that normalize page text, which are needed to index text that is
+// already stored.
+var registerSearchFuncs = sync.OnceFunc(func() {
 	for name, form := range map[string]func(exact, folded string) string{
 		"search_exact":  func(exact, _ string) string { return exact },
 		"search_folded": func(_, folded string) string { return folded },
@@ -26,26 +26,25 @@ var teachForms = sync.OnceFunc(func() {
 		sqlite.MustRegisterDeterministicScalarFunction(name, 1, func(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
 			page, ok := args[0].(string)
 			if !ok {
-				return nil, fmt.Errorf("%s of what is no text", name)
+				return nil, fmt.Errorf("%s: argument is not text", name)
 			}
 			return form(text.Index(page)), nil
 		})
 	}
 })
 
-// index makes the text of a page ready for search, in place of what it had.
-func (c *change) index(hash string, page int, words string) error {
-	if _, err := c.run(`DELETE FROM page_text WHERE rowid = (SELECT id << 20 | ? FROM document WHERE hash = ?)`, page, hash); err != nil || words == "" {
+// indexPage replaces the search index entry of a page.
+func (c *txn) indexPage(hash string, page int, words string) error {
+	if _, err := c.exec(`DELETE FROM page_text WHERE rowid = (SELECT id << 20 | ? FROM document WHERE hash = ?)`, page, hash); err != nil || words == "" {
 		return err
 	}
 	exact, folded := text.Index(words)
-	_, err := c.run(`INSERT INTO page_text (rowid, exact, folded) SELECT id << 20 | ?, ?, ? FROM document WHERE hash = ?`, page, exact, folded, hash)
+	_, err := c.exec(`INSERT INTO page_text (rowid, exact, folded) SELECT id << 20 | ?, ?, ? FROM document WHERE hash = ?`, page, exact, folded, hash)
 	return err
 }
 
-// Search implements document.Store. The index is asked once for each document,
-// in their order, for its own pages only, so that neither a long history nor
-// a word that is everywhere makes it slow.
+// Search implements document.Store. It queries the index once per document, in order and for that document's pages
+// only, so that it stays fast with a long history or a very common word.
 func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, skip int, found func(hash string, page int, text document.Text) bool) error {
 	list, err := json.Marshal(hashes)
 	if err != nil {
@@ -58,18 +57,18 @@ func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, s
 		CROSS JOIN page_text f ON f.rowid BETWEEN d.id << 20 AND d.id << 20 | 1048575
 		CROSS JOIN page p ON p.document = d.id AND p.number = f.rowid & 1048575
 		WHERE f.page_text MATCH ?
-		LIMIT -1 OFFSET ?`, string(list), matching(q), skip)
+		LIMIT -1 OFFSET ?`, string(list), matchExpr(q), skip)
 	if err == nil {
 		err = eachMatch(rows, found)
 	}
 	if err != nil {
-		return fmt.Errorf("search: %w", d.db.closed(err))
+		return fmt.Errorf("search: %w", d.db.mapError(err))
 	}
 	return nil
 }
 
-// matching says in the index's own language what is looked for.
-func matching(q text.Query) string {
+// matchExpr returns the FTS5 MATCH expression for q.
+func matchExpr(q text.Query) string {
 	column := "folded"
 	if q.Exact() {
 		column = "exact"
@@ -77,8 +76,7 @@ func matching(q text.Query) string {
 	return column + ` : "` + q.Phrase() + `"`
 }
 
-// SearchAll implements document.Store. The index is asked once and gives numbers
-// only: no page is read.
+// SearchAll implements document.Store. It queries the index once for counts and reads no pages.
 func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int, error) {
 	type row struct {
 		hash  string
@@ -87,13 +85,13 @@ func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int
 	rows, err := d.db.read.QueryContext(ctx, `
 		SELECT d.hash, found.pages
 		FROM (SELECT rowid >> 20 AS document, count(*) AS pages FROM page_text WHERE page_text MATCH ? GROUP BY 1) found
-		CROSS JOIN document d ON d.id = found.document`, matching(q))
+		CROSS JOIN document d ON d.id = found.document`, matchExpr(q))
 	var all []row
 	if err == nil {
 		all, err = collect(rows, func(r *row) []any { return []any{&r.hash, &r.pages} })
 	}
 	if err != nil {
-		return nil, fmt.Errorf("search: %w", d.db.closed(err))
+		return nil, fmt.Errorf("search: %w", d.db.mapError(err))
 	}
 	out := make(map[string]int, len(all))
 	for _, r := range all {
@@ -111,7 +109,7 @@ func eachMatch(rows *sql.Rows, found func(hash string, page int, text document.T
 		if err := rows.Scan(&hash, &page, &words); err != nil {
 			return err
 		}
-		read, err := kept.UnpackWords(words)
+		read, err := kept.DecodePageText(words)
 		if err != nil {
 			return err
 		}
@@ -142,7 +140,7 @@ func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]d
 		all, err = collect(rows, func(r *row) []any { return []any{&r.hash, &r.Pages, &r.Read, &r.Blank} })
 	}
 	if err != nil {
-		return nil, fmt.Errorf("count pages: %w", d.db.closed(err))
+		return nil, fmt.Errorf("count pages: %w", d.db.mapError(err))
 	}
 	out := make(map[string]document.Coverage, len(all))
 	for _, r := range all {

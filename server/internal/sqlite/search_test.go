@@ -26,11 +26,10 @@ func query(t testing.TB, typed string) text.Query {
 	return q
 }
 
-// What can be made anew never keeps the room closed: a third of the index's
-// pages is overwritten, and after the next start everything is found.
-func TestADamagedSearchIndexIsMadeAnew(t *testing.T) {
-	folder := t.TempDir()
-	db := openAt(t, folder)
+// A third of the index pages is overwritten; after a restart, search must find everything.
+func TestCorruptSearchIndexIsRebuilt(t *testing.T) {
+	dir := t.TempDir()
+	db := openAt(t, dir)
 	hash := strings.Repeat("a", 64)
 	const pages = 300
 	record := document.Record{Hash: hash, Info: document.Info{Sizes: make([]document.Size, pages)}}
@@ -50,13 +49,13 @@ func TestADamagedSearchIndexIsMadeAnew(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if n := overwrite(t, folder, `name LIKE 'page_text%'`, 3); n < 5 {
+	if n := corruptPages(t, dir, `name LIKE 'page_text%'`, 3); n < 5 {
 		t.Fatalf("only %d pages are damaged", n)
 	}
-	if err := sqlite.Check(t.Context(), filepath.Join(folder, sqlite.FileName)); err != nil {
+	if err := sqlite.Check(t.Context(), filepath.Join(dir, sqlite.FileName)); err != nil {
 		t.Errorf("a backup would be refused: %v", err)
 	}
-	db = openAt(t, folder)
+	db = openAt(t, dir)
 	for _, page := range []int{1, 150, pages} {
 		got := 0
 		err := db.Documents().Search(t.Context(), []string{hash}, query(t, fmt.Sprintf("trang%d", page)), 0, func(_ string, page int, _ document.Text) bool {
@@ -70,19 +69,18 @@ func TestADamagedSearchIndexIsMadeAnew(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if n := overwrite(t, folder, `name = 'page'`, 3); n < 5 {
+	if n := corruptPages(t, dir, `name = 'page'`, 3); n < 5 {
 		t.Fatalf("only %d pages are damaged", n)
 	}
-	if other, err := sqlite.Open(t.Context(), folder); !errors.Is(err, sqlite.ErrDamaged) {
+	if other, err := sqlite.Open(t.Context(), dir); !errors.Is(err, sqlite.ErrDamaged) {
 		t.Errorf("texts are damaged: %v, %v", other, err)
 	}
 }
 
-// overwrite writes nonsense over every nth page of some tables, and returns
-// over how many.
-func overwrite(t *testing.T, folder, which string, nth int) (n int) {
+// corruptPages overwrites every nth page of the selected tables with garbage and returns the number of pages.
+func corruptPages(t *testing.T, dir, which string, nth int) (n int) {
 	t.Helper()
-	path := filepath.Join(folder, sqlite.FileName)
+	path := filepath.Join(dir, sqlite.FileName)
 	db, err := sql.Open("sqlite", path)
 	if err != nil {
 		t.Fatal(err)
@@ -116,11 +114,10 @@ func overwrite(t *testing.T, folder, which string, nth int) (n int) {
 	return n
 }
 
-// Texts that were kept before there was a search are found all the same, and
-// are of the first edition.
+// Text stored before search existed is searchable and counts as the first edition.
 func TestSearchOfOlderTexts(t *testing.T) {
-	folder := t.TempDir()
-	db := openAt(t, folder)
+	dir := t.TempDir()
+	db := openAt(t, dir)
 	hash := strings.Repeat("a", 64)
 	record := document.Record{Hash: hash, Info: document.Info{Sizes: make([]document.Size, 3)}}
 	if err := db.Documents().PutDocument(t.Context(), record); err != nil {
@@ -142,9 +139,9 @@ func TestSearchOfOlderTexts(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
-	age(t, folder, 5)
-	alter(t, folder, `DROP TABLE page_text; DROP TRIGGER page_gone; DROP INDEX page_blank; PRAGMA user_version = 4`)
-	again := openAt(t, folder).Documents()
+	downgrade(t, dir, 5)
+	alter(t, dir, `DROP TABLE page_text; DROP TRIGGER page_gone; DROP INDEX page_blank; PRAGMA user_version = 4`)
+	again := openAt(t, dir).Documents()
 	for typed, want := range map[string]string{"đầu tư": "1", "hòa": "3", "binh": "3", "đau": ""} {
 		got := ""
 		err := again.Search(t.Context(), []string{hash}, query(t, typed), 0, func(_ string, page int, _ document.Text) bool {
@@ -164,13 +161,11 @@ func TestSearchOfOlderTexts(t *testing.T) {
 	}
 }
 
-// BenchmarkSearch looks through 10,000 pages of 50 documents for a phrase that
-// is on every fifth page, as far as one answer goes, and for one that is
-// nowhere, in turn with a plain
-// query of the same phrase. x-raw is how many times longer a search takes.
+// BenchmarkSearch searches 10,000 pages in 50 documents for a phrase on every fifth page (one result page) and for a
+// missing phrase. x-raw is the time relative to a plain query.
 func BenchmarkSearch(b *testing.B) {
-	folder := b.TempDir()
-	db := openAt(b, folder)
+	dir := b.TempDir()
+	db := openAt(b, dir)
 	var hashes []string
 	for doc := range 50 {
 		hash := fmt.Sprintf("%064x", doc)
@@ -189,7 +184,7 @@ func BenchmarkSearch(b *testing.B) {
 			}
 		}
 	}
-	raw, err := sql.Open("sqlite", "file:"+filepath.ToSlash(filepath.Join(folder, sqlite.FileName))+"?_query_only=1")
+	raw, err := sql.Open("sqlite", "file:"+filepath.ToSlash(filepath.Join(dir, sqlite.FileName))+"?_query_only=1")
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -16,40 +16,39 @@ import (
 // SignIns implements signin.Store.
 type SignIns struct{ db *DB }
 
-// SignIns returns the store of the log of sign-ins.
-func (db *DB) SignIns() *SignIns { return &SignIns{db} }
+// AuditLog returns the store for the sign-in audit log.
+func (db *DB) AuditLog() *SignIns { return &SignIns{db} }
 
-// settingSignInsBefore has the link of the last line that was dropped: the
-// chain begins there.
-const settingSignInsBefore = "sign-ins-before"
+// settingAuditChainStart stores the hash of the last pruned audit row, where the chain now starts.
+const settingAuditChainStart = "sign-ins-before"
 
-const visitColumns = `id, at, person, refused, body, hash`
+const auditColumns = `id, at, person, refused, body, hash`
 
 // Add implements signin.Store.
 func (s *SignIns) Add(ctx context.Context, lines ...protocol.SignInRecord) error {
-	err := s.db.update(ctx, func(c *change) error {
-		id, last, err := lastVisit(ctx, c.db)
+	err := s.db.update(ctx, func(c *txn) error {
+		id, last, err := lastAuditRow(ctx, c.db)
 		if err != nil {
 			return err
 		}
 		newest := int64(0)
 		for _, r := range lines {
-			v, err := kept.VisitOf(r)
+			v, err := kept.NewAuditRow(r)
 			if err != nil {
 				return err
 			}
 			id++
 			v.ID, newest = id, v.At
-			last = v.After(last, &c.w.chainer)
-			_, err = c.run(`INSERT INTO sign_in (`+visitColumns+`) VALUES (?, ?, ?, ?, ?, ?)`, v.ID, v.At, v.Person, v.Refused, v.Body, last[:])
+			last = v.ComputeHash(last, &c.w.hasher)
+			_, err = c.exec(`INSERT INTO sign_in (`+auditColumns+`) VALUES (?, ?, ?, ?, ?, ?)`, v.ID, v.At, v.Person, v.Refused, v.Body, last[:])
 			if err != nil {
 				return err
 			}
 		}
-		return c.dropVisits(newest - signin.KeptFor.Milliseconds())
+		return c.pruneAuditRows(newest - signin.Retention.Milliseconds())
 	})
 	if err != nil {
-		return fmt.Errorf("write the log of sign-ins: %w", err)
+		return fmt.Errorf("write audit log: %w", err)
 	}
 	return nil
 }
@@ -59,31 +58,31 @@ type querier interface {
 	QueryRowContext(ctx context.Context, query string, args ...any) *sql.Row
 }
 
-// lastVisit is where the chain ends: id 0 while the log has no line.
-func lastVisit(ctx context.Context, q querier) (id int64, last kept.Link, err error) {
+// lastAuditRow returns the ID and hash of the newest audit row. The ID is 0 if the log is empty.
+func lastAuditRow(ctx context.Context, q querier) (id int64, last kept.ChainHash, err error) {
 	var hash []byte
 	err = q.QueryRowContext(ctx, `SELECT id, hash FROM sign_in ORDER BY id DESC LIMIT 1`).Scan(&id, &hash)
 	if errors.Is(err, sql.ErrNoRows) {
-		return 0, kept.Link{}, nil
+		return 0, kept.ChainHash{}, nil
 	}
 	copy(last[:], hash)
 	return id, last, err
 }
 
-// atOnce is how many old lines leave with a new one.
-const atOnce = 200
+// pruneBatchSize is the maximum number of expired rows deleted per write.
+const pruneBatchSize = 200
 
-// dropVisits drops the leading lines that are older than a time.
-func (c *change) dropVisits(before int64) error {
-	rows, err := c.db.QueryContext(c.ctx, `SELECT `+visitColumns+` FROM sign_in ORDER BY id LIMIT ?`, atOnce)
+// pruneAuditRows deletes the leading audit rows older than before (Unix milliseconds).
+func (c *txn) pruneAuditRows(before int64) error {
+	rows, err := c.db.QueryContext(c.ctx, `SELECT `+auditColumns+` FROM sign_in ORDER BY id LIMIT ?`, pruneBatchSize)
 	if err != nil {
 		return err
 	}
-	oldest, err := collect(rows, (*kept.Visit).Fields)
+	oldest, err := collect(rows, (*kept.AuditRow).Fields)
 	if err != nil {
 		return err
 	}
-	var last *kept.Visit
+	var last *kept.AuditRow
 	for i := range oldest {
 		if oldest[i].At >= before {
 			break
@@ -93,11 +92,11 @@ func (c *change) dropVisits(before int64) error {
 	if last == nil {
 		return nil
 	}
-	if _, err := c.run(`DELETE FROM sign_in WHERE id <= ?`, last.ID); err != nil {
+	if _, err := c.exec(`DELETE FROM sign_in WHERE id <= ?`, last.ID); err != nil {
 		return err
 	}
-	_, err = c.run(`INSERT INTO setting (name, value) VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = excluded.value`,
-		settingSignInsBefore, hex.EncodeToString(last.Hash))
+	_, err = c.exec(`INSERT INTO setting (name, value) VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = excluded.value`,
+		settingAuditChainStart, hex.EncodeToString(last.Hash))
 	return err
 }
 
@@ -120,27 +119,27 @@ func (s *SignIns) Find(ctx context.Context, q signin.Query) ([]protocol.SignInRe
 	if q.Before > 0 {
 		add("id < ?", q.Before)
 	}
-	rows, err := s.db.read.QueryContext(ctx, `SELECT `+visitColumns+` FROM sign_in WHERE `+strings.Join(where, " AND ")+ //nolint:gosec // the parts are constants
-		` ORDER BY id DESC LIMIT ?`, append(args, q.Most)...)
+	rows, err := s.db.read.QueryContext(ctx, `SELECT `+auditColumns+` FROM sign_in WHERE `+strings.Join(where, " AND ")+ //nolint:gosec // the parts are constants
+		` ORDER BY id DESC LIMIT ?`, append(args, q.Limit)...)
 	var out []protocol.SignInRecord
 	if err == nil {
-		err = each(rows, (*kept.Visit).Fields, func(v kept.Visit) error {
+		err = forEachRow(rows, (*kept.AuditRow).Fields, func(v kept.AuditRow) error {
 			r, err := v.Record()
 			out = append(out, r)
 			return err
 		})
 	}
 	if err != nil {
-		return nil, fmt.Errorf("read the log of sign-ins: %w", s.db.closed(err))
+		return nil, fmt.Errorf("read audit log: %w", s.db.mapError(err))
 	}
 	return out, nil
 }
 
 // Head implements signin.Store.
 func (s *SignIns) Head(ctx context.Context) (string, error) {
-	id, last, err := lastVisit(ctx, s.db.read)
+	id, last, err := lastAuditRow(ctx, s.db.read)
 	if err != nil {
-		return "", fmt.Errorf("read the log of sign-ins: %w", s.db.closed(err))
+		return "", fmt.Errorf("read audit log: %w", s.db.mapError(err))
 	}
 	if id == 0 {
 		return "", nil
@@ -148,21 +147,21 @@ func (s *SignIns) Head(ctx context.Context) (string, error) {
 	return hex.EncodeToString(last[:]), nil
 }
 
-func verifySignIns(ctx context.Context, tx *sql.Tx, seen []string) (kept.Chain, error) {
+func verifyAuditLog(ctx context.Context, tx *sql.Tx, seen []string) (kept.ChainReport, error) {
 	v := kept.NewVerifier(seen)
 	var before string
-	err := tx.QueryRowContext(ctx, `SELECT value FROM setting WHERE name = ?`, settingSignInsBefore).Scan(&before)
+	err := tx.QueryRowContext(ctx, `SELECT value FROM setting WHERE name = ?`, settingAuditChainStart).Scan(&before)
 	if err != nil && !errors.Is(err, sql.ErrNoRows) {
-		return kept.Chain{}, err
+		return kept.ChainReport{}, err
 	}
 	hash, err := hex.DecodeString(before)
 	if err != nil {
-		return kept.Chain{}, err
+		return kept.ChainReport{}, err
 	}
-	v.From(hash)
-	rows, err := tx.QueryContext(ctx, `SELECT `+visitColumns+` FROM sign_in ORDER BY id`)
+	v.StartAfter(hash)
+	rows, err := tx.QueryContext(ctx, `SELECT `+auditColumns+` FROM sign_in ORDER BY id`)
 	if err == nil {
-		err = each(rows, (*kept.Visit).Fields, v.Visit)
+		err = forEachRow(rows, (*kept.AuditRow).Fields, v.AddAuditRow)
 	}
-	return v.End(err)
+	return v.Finish(err)
 }

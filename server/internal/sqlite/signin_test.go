@@ -10,47 +10,47 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func TestSignIns(t *testing.T) {
+func TestAuditLog(t *testing.T) {
 	storetest.SignIns(t, func(t *testing.T) func() signin.Store {
-		open := reopening(t)
-		return func() signin.Store { return open().SignIns() }
+		open := newReopener(t)
+		return func() signin.Store { return open().AuditLog() }
 	})
 }
 
-func TestSignInsInMemory(t *testing.T) {
+func TestAuditLogInMemory(t *testing.T) {
 	storetest.SignIns(t, func(*testing.T) func() signin.Store {
 		s := signin.NewMemoryStore()
 		return func() signin.Store { return s }
 	})
 }
 
-// Lines that left by their age do not break the chain; a change does.
-func TestChainOfSignIns(t *testing.T) {
-	folder := t.TempDir()
-	db, err := sqlite.Open(t.Context(), folder)
+// Pruning expired rows does not break the chain; modifying a row does.
+func TestAuditLogChain(t *testing.T) {
+	dir := t.TempDir()
+	db, err := sqlite.Open(t.Context(), dir)
 	if err != nil {
 		t.Fatal(err)
 	}
 	noon := time.Date(2026, 3, 5, 12, 0, 0, 0, time.UTC)
 	line := protocol.SignInRecord{What: protocol.SignedIn, Person: "p1"}
 	for i := range 6 {
-		line.At = noon.Add(signin.KeptFor / 4 * time.Duration(i))
-		if err := db.SignIns().Add(t.Context(), line); err != nil {
+		line.At = noon.Add(signin.Retention / 4 * time.Duration(i))
+		if err := db.AuditLog().Add(t.Context(), line); err != nil {
 			t.Fatal(err)
 		}
 	}
-	head, err := db.SignIns().Head(t.Context())
+	head, err := db.AuditLog().Head(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if got := chains(t, folder, head).SignIns; got.Broken != nil || got.Lines != 5 || got.Head != head || got.Seen[head] != 5 {
+	if got := verifyChains(t, dir, head).SignIns; got.Broken != nil || got.Entries != 5 || got.Head != head || got.Seen[head] != 5 {
 		t.Errorf("%+v", got)
 	}
-	tampered(t, folder, `UPDATE sign_in SET person = 'p2' WHERE id = 4`)
-	if got := chains(t, folder).SignIns; got.Broken == nil || got.Broken.Line != 3 {
+	tamper(t, dir, `UPDATE sign_in SET person = 'p2' WHERE id = 4`)
+	if got := verifyChains(t, dir).SignIns; got.Broken == nil || got.Broken.Line != 3 {
 		t.Errorf("%+v", got.Broken)
 	}
 }

@@ -8,12 +8,11 @@ import (
 	"phonghop/server/internal/room"
 )
 
-// snapshotPart is how much of a snapshot is written at once: commits wait for one
-// such write at most. What a large one has before its last part is in a table of its own,
-// which nobody reads before the last part is there.
-const snapshotPart = 256 << 10
+// snapshotChunkSize is the number of snapshot bytes written per transaction, so that other commits wait for at most
+// one chunk. All chunks but the last go to a separate table and are ignored until the last one is saved.
+const snapshotChunkSize = 256 << 10
 
-func snapshots(ctx context.Context, tx *sql.Tx, owner string, reducer int) ([]room.Snapshot, error) {
+func querySnapshots(ctx context.Context, tx *sql.Tx, owner string, reducer int) ([]room.Snapshot, error) {
 	const from = ` FROM owner o JOIN stream s ON s.owner = o.id JOIN snapshot p ON p.stream = s.id `
 	rows, err := tx.QueryContext(ctx, `SELECT s.name, p.seq, p.state`+from+`WHERE o.name = ? AND p.reducer = ? ORDER BY s.id`, owner, reducer)
 	if err != nil {
@@ -47,31 +46,31 @@ func snapshots(ctx context.Context, tx *sql.Tx, owner string, reducer int) ([]ro
 func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducer int, all []room.Snapshot) error {
 	type end struct {
 		room.Snapshot
-		before int // parts
+		before int // number of earlier chunks
 	}
 	ends := make([]end, len(all))
 	for i, s := range all {
 		part := 0
-		for ; len(s.State) > snapshotPart; part++ {
-			err := l.db.update(ctx, func(c *change) error {
-				stream, err := c.sought(owner, s)
+		for ; len(s.State) > snapshotChunkSize; part++ {
+			err := l.db.update(ctx, func(c *txn) error {
+				stream, err := c.snapshotStreamID(owner, s)
 				if err != nil {
 					return err
 				}
-				_, err = c.run(`INSERT OR REPLACE INTO snapshot_part (stream, reducer, seq, part, state) VALUES (?, ?, ?, ?, ?)`,
-					stream, reducer, int64(s.Seq), part, s.State[:snapshotPart])
+				_, err = c.exec(`INSERT OR REPLACE INTO snapshot_part (stream, reducer, seq, part, state) VALUES (?, ?, ?, ?, ?)`,
+					stream, reducer, int64(s.Seq), part, s.State[:snapshotChunkSize])
 				return err
 			})
 			if err != nil {
 				return fmt.Errorf("save a snapshot of %s: %w", owner, err)
 			}
-			s.State = s.State[snapshotPart:]
+			s.State = s.State[snapshotChunkSize:]
 		}
 		ends[i] = end{s, part}
 	}
-	err := l.db.update(ctx, func(c *change) error {
+	err := l.db.update(ctx, func(c *txn) error {
 		for _, s := range ends {
-			if err := c.snapshot(owner, reducer, s.Snapshot, s.before); err != nil {
+			if err := c.finishSnapshot(owner, reducer, s.Snapshot, s.before); err != nil {
 				return err
 			}
 		}
@@ -83,30 +82,30 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducer int, all 
 	return nil
 }
 
-// sought gives the number of a snapshot's stream, which must have come as far.
-func (c *change) sought(owner string, s room.Snapshot) (int64, error) {
-	stream, err := c.stream(owner, s.Stream)
+// snapshotStreamID returns the ID of a snapshot's stream, or an error if the snapshot is ahead of the stream.
+func (c *txn) snapshotStreamID(owner string, s room.Snapshot) (int64, error) {
+	stream, err := c.streamID(owner, s.Stream)
 	if err != nil {
 		return 0, err
 	}
-	last, err := c.last(stream)
+	last, err := c.lastSeq(stream)
 	if err == nil && s.Seq > last {
-		err = fmt.Errorf("%s has %d, the snapshot %d", s.Stream, last, s.Seq)
+		err = fmt.Errorf("%s is at sequence %d, but the snapshot is at %d", s.Stream, last, s.Seq)
 	}
 	return stream, err
 }
 
-// snapshot puts the last part of a snapshot, and with it so many before, in the
-// place of the snapshot that was there.
-func (c *change) snapshot(owner string, reducer int, s room.Snapshot, before int) error {
-	stream, err := c.sought(owner, s)
+// finishSnapshot saves the last chunk of a snapshot, replacing the previous snapshot. before is the number of chunks
+// already saved.
+func (c *txn) finishSnapshot(owner string, reducer int, s room.Snapshot, before int) error {
+	stream, err := c.snapshotStreamID(owner, s)
 	if err != nil {
 		return err
 	}
-	if _, err := c.run(`DELETE FROM snapshot_part WHERE stream = ? AND ((reducer, seq) != (?, ?) OR part >= ?)`, stream, reducer, int64(s.Seq), before); err != nil {
+	if _, err := c.exec(`DELETE FROM snapshot_part WHERE stream = ? AND ((reducer, seq) != (?, ?) OR part >= ?)`, stream, reducer, int64(s.Seq), before); err != nil {
 		return err
 	}
-	_, err = c.run(`INSERT OR REPLACE INTO snapshot (stream, seq, reducer, state) VALUES (?, ?, ?, ?)`,
-		stream, int64(s.Seq), reducer, bytesOf(s.State))
+	_, err = c.exec(`INSERT OR REPLACE INTO snapshot (stream, seq, reducer, state) VALUES (?, ?, ?, ?)`,
+		stream, int64(s.Seq), reducer, nonNilBytes(s.State))
 	return err
 }

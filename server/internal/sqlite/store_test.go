@@ -10,9 +10,9 @@ import (
 	"phonghop/server/internal/storetest"
 )
 
-func openAt(t testing.TB, folder string) *sqlite.DB {
+func openAt(t testing.TB, dir string) *sqlite.DB {
 	t.Helper()
-	db, err := sqlite.Open(t.Context(), folder)
+	db, err := sqlite.Open(t.Context(), dir)
 	if err != nil {
 		t.Fatalf("Open: %v", err)
 	}
@@ -24,10 +24,9 @@ func openAt(t testing.TB, folder string) *sqlite.DB {
 	return db
 }
 
-// reopening returns a function that opens a new database, and closes and
-// opens it again each time it is called.
-func reopening(t *testing.T) func() *sqlite.DB {
-	folder := t.TempDir()
+// newReopener returns a function that opens a new database, and closes and opens it again each time it is called.
+func newReopener(t *testing.T) func() *sqlite.DB {
+	dir := t.TempDir()
 	var db *sqlite.DB
 	return func() *sqlite.DB {
 		if db != nil {
@@ -35,27 +34,27 @@ func reopening(t *testing.T) func() *sqlite.DB {
 				t.Fatalf("Close: %v", err)
 			}
 		}
-		db = openAt(t, folder)
+		db = openAt(t, dir)
 		return db
 	}
 }
 
 func TestLog(t *testing.T) {
-	storetest.Log(t, func(t *testing.T) func() room.Log {
-		open := reopening(t)
+	storetest.RunEventLogTests(t, func(t *testing.T) func() room.Log {
+		open := newReopener(t)
 		return func() room.Log { return open().Log() }
 	})
 }
 
 func TestDocuments(t *testing.T) {
-	storetest.Documents(t, func(t *testing.T) func() document.Store {
-		open := reopening(t)
+	storetest.RunDocumentStoreTests(t, func(t *testing.T) func() document.Store {
+		open := newReopener(t)
 		return func() document.Store { return open().Documents() }
 	})
 }
 
 func TestDocumentsInMemory(t *testing.T) {
-	storetest.Documents(t, func(*testing.T) func() document.Store {
+	storetest.RunDocumentStoreTests(t, func(*testing.T) func() document.Store {
 		s := document.NewMemoryStore()
 		return func() document.Store { return s }
 	})

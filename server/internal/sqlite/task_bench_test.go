@@ -13,15 +13,14 @@ import (
 	"phonghop/shared/workday"
 )
 
-// cityTasks is how many tasks of a whole city are open.
+// cityTasks is the number of open tasks in a whole city.
 const cityTasks = 50_000
 
-// BenchmarkTasks reads the tasks of a city: those of one person, and all that are
-// open, with who is to be reminded of them this morning. Beside it stands what the
-// bare query needs.
+// BenchmarkTasks reads one person's tasks, and all open tasks with their reminders, and compares them with the bare
+// query.
 func BenchmarkTasks(b *testing.B) {
-	folder := b.TempDir()
-	db := openAt(b, folder)
+	dir := b.TempDir()
+	db := openAt(b, dir)
 	now := time.Date(2027, 1, 27, 9, 0, 0, 0, workday.Zone)
 	for from := 0; from < cityTasks; from += 1000 {
 		batch := room.Batch{Owner: "tasks"}
@@ -32,7 +31,7 @@ func BenchmarkTasks(b *testing.B) {
 			b.Fatal(err)
 		}
 	}
-	plain, err := sql.Open("sqlite", filepath.Join(folder, "phonghop.db"))
+	plain, err := sql.Open("sqlite", filepath.Join(dir, "phonghop.db"))
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -92,11 +91,11 @@ func BenchmarkTasks(b *testing.B) {
 	})
 }
 
-func report(b *testing.B, own, sql, most time.Duration) {
+func report(b *testing.B, own, sql, limit time.Duration) {
 	each := own / time.Duration(b.N)
 	b.ReportMetric(float64(each)/float64(time.Millisecond), "ms/run")
 	b.ReportMetric(float64(own)/float64(sql), "x-bare-sql")
-	b.ReportMetric(float64(each)/float64(most), "of-limit")
+	b.ReportMetric(float64(each)/float64(limit), "of-limit")
 }
 
 func tasksOf(b *testing.B, lines []room.TaskRow) []task.Task {

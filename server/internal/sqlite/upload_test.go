@@ -10,12 +10,10 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// Before uploaders were noted, a file could be uploaded and not yet be in a
-// meeting: it still gets there. One that is in a meeting is nobody's but its
-// readers'.
-func TestUploadsFromBeforeUploadersWereNoted(t *testing.T) {
-	folder := t.TempDir()
-	db := openAt(t, folder)
+// A legacy upload can still be attached to a meeting. One that is already attached is accessible only to its readers.
+func TestLegacyUploadsWithoutUploader(t *testing.T) {
+	dir := t.TempDir()
+	db := openAt(t, dir)
 	loose, attached := strings.Repeat("a", 64), strings.Repeat("b", 64)
 	for _, hash := range []string{loose, attached} {
 		record := document.Record{Hash: hash, Info: document.Info{Sizes: make([]document.Size, 1)}}
@@ -34,8 +32,8 @@ func TestUploadsFromBeforeUploadersWereNoted(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
-	age(t, folder, 6)
-	again := openAt(t, folder)
+	downgrade(t, dir, 6)
+	again := openAt(t, dir)
 	for hash, want := range map[string]bool{loose: true, attached: false} {
 		if got, err := again.Documents().UploadedBy(t.Context(), hash, "anybody"); got != want || err != nil {
 			t.Errorf("%.1s is anybody's: %t, %v, want %t", hash, got, err, want)

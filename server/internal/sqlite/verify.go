@@ -13,18 +13,18 @@ import (
 	"phonghop/server/internal/room"
 )
 
-// ErrNoChain says that no version with chains has opened a database yet.
-var ErrNoChain = errors.New("an earlier version wrote this log, and its entries are not chained: they are from the first start of this version on")
+// ErrNoChain means that the database was last opened by a version without hash chains.
+var ErrNoChain = errors.New("this log was written by an older version and has no hash chain; it gets one when this version first starts")
 
-// chainedFrom is the version of the database from which on there are chains.
-const chainedFrom = 8
+// firstChainedVersion is the first schema version with hash chains.
+const firstChainedVersion = 8
 
-// VerifyChains reads the logs of the database at path, also while a server
-// uses it. Seen are heads that somebody has noted. Each inspect function then gets a
-// view of the same instant.
-func VerifyChains(ctx context.Context, path string, seen []string, inspect ...func(kept.View) error) (out kept.Chains, err error) {
+// VerifyChains verifies the hash chains of the event log and the audit log in the database at path. It can run while a
+// server uses the database. seen lists previously recorded chain heads to look for. Each inspect function then gets a
+// view of the same snapshot.
+func VerifyChains(ctx context.Context, path string, seen []string, inspect ...func(kept.View) error) (out kept.ChainReports, err error) {
 	if _, err := os.Stat(path); err != nil {
-		return out, fmt.Errorf("no room there: %w", err)
+		return out, fmt.Errorf("no room database: %w", err)
 	}
 	db, err := sql.Open("sqlite", dsn(path, false))
 	if err != nil {
@@ -32,30 +32,30 @@ func VerifyChains(ctx context.Context, path string, seen []string, inspect ...fu
 	}
 	db.SetMaxOpenConns(1)
 	defer func() { err = errors.Join(err, db.Close()) }()
-	if err := recognise(ctx, db); err != nil {
+	if err := checkCompatible(ctx, db); err != nil {
 		return out, fmt.Errorf("open %s: %w", path, err)
 	}
 	var version int
 	if err := db.QueryRowContext(ctx, "PRAGMA user_version").Scan(&version); err != nil {
 		return out, err
 	}
-	if version < chainedFrom {
+	if version < firstChainedVersion {
 		return out, ErrNoChain
 	}
-	tx, err := db.BeginTx(ctx, &sql.TxOptions{ReadOnly: true}) // both of one moment
+	tx, err := db.BeginTx(ctx, &sql.TxOptions{ReadOnly: true}) // one snapshot for both logs
 	if err != nil {
 		return out, err
 	}
-	defer func() { _ = tx.Rollback() }() // it changes nothing
+	defer func() { _ = tx.Rollback() }() // read-only
 	if out.Events, err = verifyEvents(ctx, tx, seen); err != nil {
-		return out, fmt.Errorf("read the log: %w", damaged(err))
+		return out, fmt.Errorf("read the log: %w", wrapCorrupt(err))
 	}
-	if out.SignIns, err = verifySignIns(ctx, tx, seen); err != nil {
-		return out, fmt.Errorf("read the log of sign-ins: %w", damaged(err))
+	if out.SignIns, err = verifyAuditLog(ctx, tx, seen); err != nil {
+		return out, fmt.Errorf("read audit log: %w", wrapCorrupt(err))
 	}
 	for _, f := range inspect {
-		if err := f(viewOf(ctx, tx, out)); err != nil {
-			return out, damaged(err)
+		if err := f(newView(ctx, tx, out)); err != nil {
+			return out, wrapCorrupt(err)
 		}
 	}
 	return out, nil
@@ -70,15 +70,17 @@ func ignoreMissingTable(err error) error {
 	return err
 }
 
-func viewOf(ctx context.Context, tx *sql.Tx, chains kept.Chains) kept.View {
+func newView(ctx context.Context, tx *sql.Tx, chains kept.ChainReports) kept.View {
 	query := func(query string, args []any, row func(kept.Scan) error) error {
-		return ignoreMissingTable(queryOn(ctx, tx)(query, args, row))
+		return ignoreMissingTable(newQuery(ctx, tx)(query, args, row))
 	}
 	return kept.View{
 		Chains: chains, Query: query,
-		LoadSnapshots: func(owner string, reducer int) ([]room.Snapshot, error) { return snapshots(ctx, tx, owner, reducer) },
+		LoadSnapshots: func(owner string, reducer int) ([]room.Snapshot, error) {
+			return querySnapshots(ctx, tx, owner, reducer)
+		},
 		Tasks: func() ([]room.TaskRow, error) {
-			lines, err := tasks(ctx, tx, room.TaskFilter{})
+			lines, err := queryTasks(ctx, tx, room.TaskFilter{})
 			return lines, ignoreMissingTable(err)
 		},
 		BadIndexes: func() (bad []string, err error) {
@@ -102,11 +104,11 @@ const badTaskPeople = `
 	UNION SELECT id FROM task t
 	WHERE (SELECT count(*) FROM task_person WHERE task = t.id) != (people != '') + length(people) - length(replace(people, ' ', ''))`
 
-func verifyEvents(ctx context.Context, tx *sql.Tx, seen []string) (kept.Chain, error) {
+func verifyEvents(ctx context.Context, tx *sql.Tx, seen []string) (kept.ChainReport, error) {
 	v := kept.NewVerifier(seen)
-	rows, err := tx.QueryContext(ctx, allEvents)
+	rows, err := tx.QueryContext(ctx, allEventsSQL)
 	if err == nil {
-		err = each(rows, (*kept.Event).Fields, v.Event)
+		err = forEachRow(rows, (*kept.EventRow).Fields, v.AddEvent)
 	}
-	return v.End(err)
+	return v.Finish(err)
 }

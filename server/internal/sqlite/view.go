@@ -6,25 +6,24 @@ import (
 	"strings"
 )
 
-// view runs f on one state of the database, whatever is written meanwhile.
+// view runs f in a read-only transaction, on a consistent snapshot.
 func (db *DB) view(ctx context.Context, f func(*sql.Tx) error) error {
 	tx, err := db.read.BeginTx(ctx, &sql.TxOptions{ReadOnly: true})
 	if err != nil {
-		return db.closed(err)
+		return db.mapError(err)
 	}
 	if err := f(tx); err != nil {
-		_ = tx.Rollback() // it changed nothing
-		return damaged(err)
+		_ = tx.Rollback() // read-only
+		return wrapCorrupt(err)
 	}
 	return tx.Commit()
 }
 
-// closed gives the error of a pool that was closed our name for it;
-// database/sql has none that can be compared. So it does for what cannot be read,
-// because it is damaged.
-func (db *DB) closed(err error) error {
+// mapError converts the error of a closed pool to ErrClosed (database/sql exports no sentinel for it) and wraps
+// corruption errors in ErrDamaged.
+func (db *DB) mapError(err error) error {
 	if err != nil && strings.HasSuffix(err.Error(), "database is closed") {
 		return ErrClosed
 	}
-	return damaged(err)
+	return wrapCorrupt(err)
 }

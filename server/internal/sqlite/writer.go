@@ -10,18 +10,17 @@ import (
 	"phonghop/server/internal/kept"
 )
 
-// writer is the connection that writes, with the statements of the hot path.
-// Whoever takes it out of DB.writer has it alone.
+// writer is the write connection with its prepared statements. Receiving it from DB.writer gives exclusive access.
 type writer struct {
-	db      *sql.Conn
-	doubt   bool   // a commit failed while the journal was flushed
-	alone   func() // ends what reads for long
-	ended   error  // why nothing more is written
-	owners  map[string]int64
-	streams map[streamKey]int64
-	heads   map[int64]uint64 // the number of a stream's newest entry
-	link    kept.Link        // of the newest entry of the log
-	chainer kept.Chainer
+	db               *sql.Conn
+	commitInDoubt    bool   // a commit failed while syncing the WAL
+	interruptReaders func() // cancels long-running reads
+	disabledErr      error  // why writes are disabled
+	owners           map[string]int64
+	streams          map[streamKey]int64
+	heads            map[int64]uint64 // last sequence number by stream ID
+	lastHash         kept.ChainHash   // hash of the newest log entry
+	hasher           kept.ChainHasher
 
 	begin, commit         *sql.Stmt
 	findOwner, addOwner   *sql.Stmt
@@ -34,11 +33,11 @@ type writer struct {
 
 type streamKey struct{ owner, name string }
 
-// numbersKnown bounds the numbers of each kind that are held in memory.
-const numbersKnown = 10_000
+// maxCachedIDs limits the size of each of the writer's caches.
+const maxCachedIDs = 10_000
 
 func newWriter(ctx context.Context, db *sql.Conn, alone func()) (*writer, error) {
-	w := &writer{db: db, alone: alone, owners: map[string]int64{}, streams: map[streamKey]int64{}, heads: map[int64]uint64{}}
+	w := &writer{db: db, interruptReaders: alone, owners: map[string]int64{}, streams: map[streamKey]int64{}, heads: map[int64]uint64{}}
 	for _, s := range []struct {
 		to   **sql.Stmt
 		text string
@@ -62,7 +61,7 @@ func newWriter(ctx context.Context, db *sql.Conn, alone func()) (*writer, error)
 			return nil, errors.Join(err, w.close())
 		}
 	}
-	if err := w.chain(ctx); err != nil {
+	if err := w.resumeChain(ctx); err != nil {
 		return nil, errors.Join(err, w.close())
 	}
 	return w, nil
@@ -81,22 +80,20 @@ func (w *writer) close() error {
 	return errors.Join(append(errs, w.db.Close())...)
 }
 
-// update runs f in a transaction of its own and commits it. When it returns
-// an error, nothing of what f did is there. It waits for its turn as long as
-// ctx allows; once it has begun it is not cut short, so that an error never
-// leaves open what happened.
-func (db *DB) update(ctx context.Context, f func(*change) error) error {
+// update runs f in a transaction and commits it. On error nothing is saved. ctx limits only the wait for the writer: a
+// started transaction is not cancelled, so its outcome is always known.
+func (db *DB) update(ctx context.Context, f func(*txn) error) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	return db.hold(ctx, func(w *writer) error {
-		defer db.folding.committed()
-		return full(w.update(context.WithoutCancel(ctx), f))
+	return db.withWriter(ctx, func(w *writer) error {
+		defer db.checkpointer.onCommit()
+		return wrapDiskFull(w.update(context.WithoutCancel(ctx), f))
 	})
 }
 
-// hold runs f with exclusive use of the writer.
-func (db *DB) hold(ctx context.Context, f func(*writer) error) error {
+// withWriter runs f with exclusive use of the writer.
+func (db *DB) withWriter(ctx context.Context, f func(*writer) error) error {
 	select {
 	case w, open := <-db.writer:
 		if !open {
@@ -109,95 +106,94 @@ func (db *DB) hold(ctx context.Context, f func(*writer) error) error {
 	}
 }
 
-// giveUp has nothing more written, once what is under way is done: who is told
-// that something is kept finds it again tomorrow.
-func (db *DB) giveUp(why error) {
+// disableWrites waits for the write in progress and makes all later writes fail with why, so that no write to a
+// corrupt database is acknowledged.
+func (db *DB) disableWrites(why error) {
 	if w, open := <-db.writer; open {
-		w.ended = why
+		w.disabledErr = why
 		db.writer <- w
 	}
 }
 
-func (w *writer) update(ctx context.Context, f func(*change) error) error {
-	if w.ended != nil {
-		return w.ended
+func (w *writer) update(ctx context.Context, f func(*txn) error) error {
+	if w.disabledErr != nil {
+		return w.disabledErr
 	}
-	if err := w.settle(ctx); err != nil {
+	if err := w.discardFailedCommit(ctx); err != nil {
 		return err
 	}
 	if _, err := w.begin.ExecContext(ctx); err != nil {
 		return err
 	}
-	c := &change{ctx: ctx, db: w.db, w: w, heads: map[int64]uint64{}, link: w.link}
+	c := &txn{ctx: ctx, db: w.db, w: w, heads: map[int64]uint64{}, lastHash: w.lastHash}
 	if err := f(c); err != nil {
 		w.rollBack(ctx)
 		return err
 	}
 	if _, err := w.commit.ExecContext(ctx); err != nil {
 		w.rollBack(ctx)
-		w.doubt = w.doubt || notFlushed(code(err))
-		return errors.Join(err, w.settle(ctx))
+		w.commitInDoubt = w.commitInDoubt || isSyncFailure(resultCode(err))
+		return errors.Join(err, w.discardFailedCommit(ctx))
 	}
-	know(w.owners, c.owners)
-	know(w.streams, c.streams)
-	know(w.heads, c.heads)
-	w.link = c.link
+	mergeCache(w.owners, c.owners)
+	mergeCache(w.streams, c.streams)
+	mergeCache(w.heads, c.heads)
+	w.lastHash = c.lastHash
 	return nil
 }
 
-// rollBack ends a transaction that has failed. After some errors SQLite has done it already.
+// rollBack rolls back a failed transaction. After some errors SQLite has already done so.
 func (w *writer) rollBack(ctx context.Context) {
 	_, _ = w.db.ExecContext(ctx, `ROLLBACK`)
 }
 
-// know keeps numbers that are now there for good.
-func know[K comparable, V any](known, more map[K]V) {
-	if len(known)+len(more) > numbersKnown {
+// mergeCache adds committed values to a cache, clearing it first if it would grow too large.
+func mergeCache[K comparable, V any](known, more map[K]V) {
+	if len(known)+len(more) > maxCachedIDs {
 		clear(known)
 	}
 	maps.Copy(known, more)
 }
 
-// settle takes back a commit that failed while the journal was flushed: the
-// whole transaction may stand in the journal then, and would come to life if
-// the server stopped now. What was committed before is moved to the database
-// and the journal cut to nothing. Until that succeeds, nothing is written.
-func (w *writer) settle(ctx context.Context) error {
-	if !w.doubt {
+// discardFailedCommit undoes a commit that failed while syncing the WAL. The complete transaction may be in the WAL
+// and would be recovered after a crash. It checkpoints the earlier commits and truncates the WAL. Writes fail until
+// this succeeds.
+func (w *writer) discardFailedCommit(ctx context.Context) error {
+	if !w.commitInDoubt {
 		return nil
 	}
-	w.alone()
+	w.interruptReaders()
 	var busy, frames, moved int
 	err := w.db.QueryRowContext(ctx, "PRAGMA wal_checkpoint(TRUNCATE)").Scan(&busy, &frames, &moved)
 	if err != nil {
-		return fmt.Errorf("take back a failed write: %w", err)
+		return fmt.Errorf("discard failed commit: %w", err)
 	}
 	if busy != 0 {
-		return errors.New("take back a failed write: readers are in the way")
+		return errors.New("discard failed commit: blocked by readers")
 	}
-	w.doubt = false
+	w.commitInDoubt = false
 	return nil
 }
 
-// change is a transaction under way.
-type change struct {
+// txn is a write transaction in progress.
+type txn struct {
 	ctx context.Context
-	db  *sql.Conn // in which it is
+	db  *sql.Conn
 	w   *writer
 
-	owners  map[string]int64 // what it found or made, as the writer has it
-	streams map[streamKey]int64
-	heads   map[int64]uint64
-	link    kept.Link
+	owners   map[string]int64 // merged into the writer's caches on commit
+	streams  map[streamKey]int64
+	heads    map[int64]uint64
+	lastHash kept.ChainHash
 }
 
-// exec runs one of the writer's statements.
-func (c *change) exec(s *sql.Stmt, args ...any) (sql.Result, error) {
+// execStmt executes a prepared statement.
+func (c *txn) execStmt(s *sql.Stmt, args ...any) (sql.Result, error) {
 	return s.ExecContext(c.ctx, args...)
 }
 
-// find runs one of the writer's statements that returns a number, if any.
-func (c *change) find(s *sql.Stmt, args ...any) (id int64, ok bool, err error) {
+// queryID runs a prepared query that returns at most one integer.
+func (c *txn) queryID(s *sql.Stmt, args ...any) (id int64, ok bool, err error) {
 	err = s.QueryRowContext(c.ctx, args...).Scan(&id)
 	if errors.Is(err, sql.ErrNoRows) {
 		return 0, false, nil
@@ -205,31 +201,31 @@ func (c *change) find(s *sql.Stmt, args ...any) (id int64, ok bool, err error) {
 	return id, err == nil, err
 }
 
-// run runs a statement that is not prepared.
-func (c *change) run(text string, args ...any) (sql.Result, error) {
+// exec executes an unprepared statement.
+func (c *txn) exec(text string, args ...any) (sql.Result, error) {
 	return c.db.ExecContext(c.ctx, text, args...)
 }
 
-// owner returns the number of an owner, which it makes if there is none.
-func (c *change) owner(name string) (int64, error) {
-	return number(&c.owners, c.w.owners, name, func() (int64, error) {
-		return c.numbered(c.w.findOwner, c.w.addOwner, name)
+// ownerID returns the row ID of an owner, inserting it if needed.
+func (c *txn) ownerID(name string) (int64, error) {
+	return cachedID(&c.owners, c.w.owners, name, func() (int64, error) {
+		return c.findOrInsert(c.w.findOwner, c.w.addOwner, name)
 	})
 }
 
-// stream returns the number of a stream, which it makes if there is none.
-func (c *change) stream(owner, name string) (int64, error) {
-	return number(&c.streams, c.w.streams, streamKey{owner, name}, func() (int64, error) {
-		o, err := c.owner(owner)
+// streamID returns the row ID of a stream, inserting it if needed.
+func (c *txn) streamID(owner, name string) (int64, error) {
+	return cachedID(&c.streams, c.w.streams, streamKey{owner, name}, func() (int64, error) {
+		o, err := c.ownerID(owner)
 		if err != nil {
 			return 0, err
 		}
-		return c.numbered(c.w.findStream, c.w.addStream, o, name)
+		return c.findOrInsert(c.w.findStream, c.w.addStream, o, name)
 	})
 }
 
-// number looks for a number in what this change has, in what the writer knows, and in the database.
-func number[K comparable](mine *map[K]int64, known map[K]int64, key K, read func() (int64, error)) (int64, error) {
+// cachedID looks up an ID in the writer's cache, then in the transaction's cache, then with read.
+func cachedID[K comparable](mine *map[K]int64, known map[K]int64, key K, read func() (int64, error)) (int64, error) {
 	if id, ok := known[key]; ok {
 		return id, nil
 	}
@@ -247,27 +243,27 @@ func number[K comparable](mine *map[K]int64, known map[K]int64, key K, read func
 	return id, nil
 }
 
-// numbered finds a row's number, or adds the row.
-func (c *change) numbered(find, add *sql.Stmt, args ...any) (int64, error) {
-	id, ok, err := c.find(find, args...)
+// findOrInsert returns the ID of a row, inserting the row if needed.
+func (c *txn) findOrInsert(find, add *sql.Stmt, args ...any) (int64, error) {
+	id, ok, err := c.queryID(find, args...)
 	if ok || err != nil {
 		return id, err
 	}
-	r, err := c.exec(add, args...)
+	r, err := c.execStmt(add, args...)
 	if err != nil {
 		return 0, err
 	}
 	return r.LastInsertId()
 }
 
-// last returns the number of a stream's newest entry, or 0.
-func (c *change) last(stream int64) (uint64, error) {
+// lastSeq returns the sequence number of a stream's newest entry, or 0.
+func (c *txn) lastSeq(stream int64) (uint64, error) {
 	if seq, ok := c.heads[stream]; ok {
 		return seq, nil
 	}
 	if seq, ok := c.w.heads[stream]; ok {
 		return seq, nil
 	}
-	seq, _, err := c.find(c.w.head, stream)
+	seq, _, err := c.queryID(c.w.head, stream)
 	return uint64(seq), err
 }

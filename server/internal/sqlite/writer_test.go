@@ -20,11 +20,10 @@ func appendRoom(t *testing.T, db *DB, seq uint64) {
 	}
 }
 
-// TestSettle: before anything is written after a commit that was not flushed,
-// the journal in which that commit may stand is cut.
-func TestSettle(t *testing.T) {
-	folder := t.TempDir()
-	db, err := Open(t.Context(), folder)
+// After a commit fails to sync, the WAL is truncated before the next write.
+func TestUnsyncedCommitIsDiscarded(t *testing.T) {
+	dir := t.TempDir()
+	db, err := Open(t.Context(), dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,17 +32,17 @@ func TestSettle(t *testing.T) {
 			t.Error(err)
 		}
 	}()
-	db.folding.stop() // it gives the journal new place
+	db.checkpointer.stop() // it would preallocate the WAL
 	for seq := range uint64(50) {
 		appendRoom(t, db, seq+1)
 	}
-	journal := filepath.Join(folder, FileName+"-wal")
+	journal := filepath.Join(dir, FileName+"-wal")
 	before, err := os.Stat(journal)
 	if err != nil {
 		t.Fatal(err)
 	}
 	w := <-db.writer
-	w.doubt = true
+	w.commitInDoubt = true
 	db.writer <- w
 	appendRoom(t, db, 51)
 	after, err := os.Stat(journal)
@@ -59,9 +58,7 @@ func TestSettle(t *testing.T) {
 	}
 }
 
-// TestRollbackForgets: the number of a stream that was made by a failed write
-// is not used again.
-func TestRollbackForgets(t *testing.T) {
+func TestRollbackDoesNotCacheStreamID(t *testing.T) {
 	db, err := Open(t.Context(), t.TempDir())
 	if err != nil {
 		t.Fatal(err)
@@ -78,7 +75,7 @@ func TestRollbackForgets(t *testing.T) {
 	}
 }
 
-// What was written is not looked up again for the next command.
+// IDs and sequence numbers are cached between commands.
 func TestWritingReadsNothing(t *testing.T) {
 	db, err := Open(t.Context(), t.TempDir())
 	if err != nil {
@@ -108,8 +105,7 @@ func TestWritingReadsNothing(t *testing.T) {
 	}
 }
 
-// TestSettings: every connection has the settings that durability and
-// integrity rest on.
+// Every connection has the settings required for durability and integrity.
 func TestSettings(t *testing.T) {
 	db, err := Open(t.Context(), t.TempDir())
 	if err != nil {
@@ -132,8 +128,8 @@ func TestSettings(t *testing.T) {
 	}
 }
 
-// TestPlans: the log is read through its indices, also when it is long.
-func TestPlans(t *testing.T) {
+// Log queries must use indexes.
+func TestQueryPlans(t *testing.T) {
 	db, err := Open(t.Context(), t.TempDir())
 	if err != nil {
 		t.Fatal(err)
@@ -143,7 +139,7 @@ func TestPlans(t *testing.T) {
 		id, parent, unused int
 		text               string
 	}
-	for query, values := range map[string][]any{loadEntries: {1, "room"}, lastTime: {"room"}, findAttached: {strings.Repeat("a", 64)}} {
+	for query, values := range map[string][]any{loadEntriesSQL: {1, "room"}, lastTimeSQL: {"room"}, findAttachedSQL: {strings.Repeat("a", 64)}} {
 		rows, err := db.read.Query("EXPLAIN QUERY PLAN "+query, values...)
 		if err != nil {
 			t.Fatal(err)

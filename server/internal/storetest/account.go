@@ -14,9 +14,8 @@ import (
 	"phonghop/shared/roster"
 )
 
-// Accounts tests an implementation of account.Store, as Log does one of
-// room.Log.
-func Accounts(t *testing.T, place func(t *testing.T) (open func() account.Store)) {
+// RunAccountStoreTests tests an implementation of account.Store. See storetest.RunEventLogTests for setup.
+func RunAccountStoreTests(t *testing.T, setup func(t *testing.T) (open func() account.Store)) {
 	for _, c := range []struct {
 		name string
 		test func(t *testing.T, open func() account.Store)
@@ -26,21 +25,21 @@ func Accounts(t *testing.T, place func(t *testing.T) (open func() account.Store)
 		{"State", accountState},
 		{"Sessions", accountSessions},
 		{"SessionOfOldSecret", accountOldSecret},
-		{"SessionTwice", accountSessionTwice},
-		{"MostSessions", accountMostSessions},
+		{"SessionTwice", accountDuplicateToken},
+		{"MostSessions", accountSessionLimit},
 		{"Expired", accountExpired},
-		{"End", accountEnd},
+		{"End", accountEndSession},
 		{"SecretEndsSessions", accountSecretEndsSessions},
 		{"Wipe", accountWipe},
 		{"CancelledBefore", accountCancelled},
 		{"Concurrent", accountConcurrent},
 	} {
-		t.Run(c.name, func(t *testing.T) { c.test(t, place(t)) })
+		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
 	}
 }
 
-// signedIn makes a session that starts some minutes after noon.
-func signedIn(person roster.PersonID, number byte, minutes int) account.Record {
+// newSession returns a session that starts the given minutes after noon.
+func newSession(person roster.PersonID, number byte, minutes int) account.Record {
 	at := noon.Add(time.Duration(minutes) * time.Minute)
 	return account.Record{Hash: account.Hash{0: 1, 31: number}, Session: account.Session{
 		ID:      fmt.Sprintf("s%d", number),
@@ -56,16 +55,16 @@ func setSecret(t *testing.T, s account.Store, person roster.PersonID, secret str
 	sameSessions(t, "SetSecret", got, err, ended...)
 }
 
-func addSession(t *testing.T, s account.Store, r account.Record, secret string, most int, ended ...account.Record) {
+func addSession(t *testing.T, s account.Store, r account.Record, secret string, limit int, ended ...account.Record) {
 	t.Helper()
-	got, err := s.AddSession(t.Context(), r, secret, most)
+	got, err := s.AddSession(t.Context(), r, secret, limit)
 	sameSessions(t, "AddSession", got, err, ended...)
 }
 
-func sameSessions(t *testing.T, doing string, got []account.Record, err error, want ...account.Record) {
+func sameSessions(t *testing.T, op string, got []account.Record, err error, want ...account.Record) {
 	t.Helper()
 	if err != nil || len(got) != len(want) || len(want) > 0 && !reflect.DeepEqual(got, want) {
-		t.Errorf("%s ended %v (error %v), want %v", doing, got, err, want)
+		t.Errorf("%s ended %v (error %v), want %v", op, got, err, want)
 	}
 }
 
@@ -90,7 +89,7 @@ func wantSessions(t *testing.T, s account.Store, want ...account.Record) {
 	}
 }
 
-func wantGone(t *testing.T, s account.Store, gone ...account.Record) {
+func wantNoSessions(t *testing.T, s account.Store, gone ...account.Record) {
 	t.Helper()
 	for _, r := range gone {
 		if got, err := s.Session(t.Context(), r.Hash); !errors.Is(err, account.ErrNoSession) {
@@ -137,7 +136,7 @@ func accountState(t *testing.T, open func() account.Store) {
 	setSecret(t, s, "p1", "$two")
 	want("a reset", 1, "a")
 	_, err := s.ChangeSecret(ctx, "p1", "$two", "$three", account.Hash{})
-	if err := errors.Join(err, s.RenewSecret(ctx, "p1", "$three", "$four")); err != nil {
+	if err := errors.Join(err, s.RehashSecret(ctx, "p1", "$three", "$four")); err != nil {
 		t.Fatal(err)
 	}
 	s = open()
@@ -152,20 +151,20 @@ func accountState(t *testing.T, open func() account.Store) {
 func accountSecretChanged(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
-	a, b := signedIn("p1", 1, 0), signedIn("p1", 2, 0)
+	a, b := newSession("p1", 1, 0), newSession("p1", 2, 0)
 	addSession(t, s, a, "$one", 9)
 	addSession(t, s, b, "$one", 9)
 	for _, person := range []roster.PersonID{"p1", "p2"} {
 		if _, err := s.ChangeSecret(t.Context(), person, "$other", "$two", account.Hash{}); !errors.Is(err, account.ErrChanged) {
 			t.Errorf("ChangeSecret from another one: %v, want ErrChanged", err)
 		}
-		if err := s.RenewSecret(t.Context(), person, "$other", "$two"); !errors.Is(err, account.ErrChanged) {
+		if err := s.RehashSecret(t.Context(), person, "$other", "$two"); !errors.Is(err, account.ErrChanged) {
 			t.Errorf("RenewSecret from another one: %v, want ErrChanged", err)
 		}
 	}
 	wantSecret(t, s, "p1", "$one")
 	wantSecret(t, s, "p2", "")
-	if err := s.RenewSecret(t.Context(), "p1", "$one", "$two"); err != nil {
+	if err := s.RehashSecret(t.Context(), "p1", "$one", "$two"); err != nil {
 		t.Errorf("RenewSecret: %v", err)
 	}
 	wantSessions(t, s, a, b)
@@ -179,10 +178,10 @@ func accountSecretChanged(t *testing.T, open func() account.Store) {
 
 func accountSessions(t *testing.T, open func() account.Store) {
 	s := open()
-	wantGone(t, s, signedIn("p1", 1, 0))
+	wantNoSessions(t, s, newSession("p1", 1, 0))
 	setSecret(t, s, "p1", "$one")
 	setSecret(t, s, "p2", "$one")
-	all := []account.Record{signedIn("p1", 1, 0), signedIn("p1", 2, 1), signedIn("p2", 3, 2)}
+	all := []account.Record{newSession("p1", 1, 0), newSession("p1", 2, 1), newSession("p2", 3, 2)}
 	all[1].Device.Name = ""
 	for _, r := range all {
 		addSession(t, s, r, "$one", 9)
@@ -194,13 +193,13 @@ func accountSessions(t *testing.T, open func() account.Store) {
 
 func accountOldSecret(t *testing.T, open func() account.Store) {
 	s := open()
-	r, kept := signedIn("p1", 1, 0), signedIn("p1", 2, 0)
+	r, kept := newSession("p1", 1, 0), newSession("p1", 2, 0)
 	refused := func(secret string) {
 		t.Helper()
 		if _, err := s.AddSession(t.Context(), r, secret, 1); !errors.Is(err, account.ErrChanged) {
 			t.Errorf("AddSession: %v, want ErrChanged", err)
 		}
-		wantGone(t, s, r)
+		wantNoSessions(t, s, r)
 	}
 	refused("$one")
 	refused("")
@@ -209,32 +208,32 @@ func accountOldSecret(t *testing.T, open func() account.Store) {
 	addSession(t, s, kept, "$one", 1)
 	refused("$other")
 	refused("")
-	wantSessions(t, s, kept) // the refused one pushed nothing out
+	wantSessions(t, s, kept) // the rejected session evicted nothing
 }
 
-func accountSessionTwice(t *testing.T, open func() account.Store) {
+func accountDuplicateToken(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
-	addSession(t, s, signedIn("p1", 1, 0), "$one", 9)
+	addSession(t, s, newSession("p1", 1, 0), "$one", 9)
 	setSecret(t, s, "p2", "$two")
-	addSession(t, s, signedIn("p2", 2, 0), "$two", 9)
-	again := signedIn("p2", 1, 1)
+	addSession(t, s, newSession("p2", 2, 0), "$two", 9)
+	again := newSession("p2", 1, 1)
 	if _, err := s.AddSession(t.Context(), again, "$two", 1); err == nil {
 		t.Error("a second session with the same token was added")
 	}
-	wantSessions(t, s, signedIn("p1", 1, 0), signedIn("p2", 2, 0))
+	wantSessions(t, s, newSession("p1", 1, 0), newSession("p2", 2, 0))
 }
 
-func accountMostSessions(t *testing.T, open func() account.Store) {
+func accountSessionLimit(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	setSecret(t, s, "p2", "$two")
-	other := signedIn("p2", 100, 0)
+	other := newSession("p2", 100, 0)
 	addSession(t, s, other, "$two", 3)
 	var all []account.Record
 	for i := range 5 {
-		// The clock runs backwards: what counts is who came first.
-		r := signedIn("p1", byte(i+1), -i)
+		// Start times decrease: insertion order decides which session is oldest.
+		r := newSession("p1", byte(i+1), -i)
 		all = append(all, r)
 		if i < 3 {
 			addSession(t, s, r, "$one", 3)
@@ -243,10 +242,10 @@ func accountMostSessions(t *testing.T, open func() account.Store) {
 		}
 	}
 	s = open()
-	wantGone(t, s, all[:2]...)
+	wantNoSessions(t, s, all[:2]...)
 	wantSessions(t, s, all[2:]...)
 	wantSessions(t, s, other)
-	last := signedIn("p1", 9, 0)
+	last := newSession("p1", 9, 0)
 	addSession(t, s, last, "$one", 1, all[2:]...)
 	wantSessions(t, s, last)
 }
@@ -255,22 +254,22 @@ func accountExpired(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	setSecret(t, s, "p2", "$two")
-	old, others, fresh := signedIn("p1", 1, 0), signedIn("p2", 2, 0), signedIn("p1", 3, 1)
+	old, others, fresh := newSession("p1", 1, 0), newSession("p2", 2, 0), newSession("p1", 3, 1)
 	addSession(t, s, old, "$one", 9)
 	addSession(t, s, others, "$two", 9)
 	addSession(t, s, fresh, "$one", 9)
 	wantSessions(t, s, old)
-	now := signedIn("p1", 4, 12*60) // the moment at which the first two expire
+	now := newSession("p1", 4, 12*60) // the moment at which the first two expire
 	addSession(t, s, now, "$one", 2)
-	wantGone(t, s, old, others)
+	wantNoSessions(t, s, old, others)
 	wantSessions(t, s, fresh, now)
 }
 
-func accountEnd(t *testing.T, open func() account.Store) {
+func accountEndSession(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	setSecret(t, s, "p2", "$two")
-	a, b, c, d := signedIn("p1", 1, 0), signedIn("p1", 2, 1), signedIn("p1", 3, 2), signedIn("p2", 4, 3)
+	a, b, c, d := newSession("p1", 1, 0), newSession("p1", 2, 1), newSession("p1", 3, 2), newSession("p2", 4, 3)
 	for _, r := range []account.Record{a, b, c} {
 		addSession(t, s, r, "$one", 9)
 	}
@@ -280,18 +279,18 @@ func accountEnd(t *testing.T, open func() account.Store) {
 	if _, err := s.EndSession(t.Context(), b.Hash); !errors.Is(err, account.ErrNoSession) {
 		t.Errorf("EndSession again: %v, want ErrNoSession", err)
 	}
-	for _, id := range []string{b.ID, d.ID, ""} { // forgotten, somebody else's, none
-		if _, err := s.LoseSession(t.Context(), "p1", id); !errors.Is(err, account.ErrNoSession) {
+	for _, id := range []string{b.ID, d.ID, ""} { // deleted, another person's, unknown
+		if _, err := s.WipeSession(t.Context(), "p1", id); !errors.Is(err, account.ErrNoSession) {
 			t.Errorf("LoseSession %q: %v, want ErrNoSession", id, err)
 		}
 	}
 	for range 2 {
-		got, err = s.LoseSession(t.Context(), "p1", a.ID)
+		got, err = s.WipeSession(t.Context(), "p1", a.ID)
 		sameSessions(t, "LoseSession", []account.Record{got}, err, a)
 		a.Wipe = protocol.WipeAll
 	}
 	s = open()
-	wantGone(t, s, b)
+	wantNoSessions(t, s, b)
 	wantSessions(t, s, a, c, d)
 	all, err := s.Sessions(t.Context(), "p1")
 	sameSessions(t, "Sessions", all, err, c, a)
@@ -300,12 +299,12 @@ func accountEnd(t *testing.T, open func() account.Store) {
 	wantSecret(t, s, "p1", "$one")
 }
 
-// accountWipe checks that a session whose device is to wipe is remembered: not
-// counted, not ended again, and longer than others.
+// accountWipe checks that a session with a pending wipe is kept longer, does not count towards the limit, and is not
+// ended twice.
 func accountWipe(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
-	a, b := signedIn("p1", 1, 0), signedIn("p1", 2, 1)
+	a, b := newSession("p1", 1, 0), newSession("p1", 2, 1)
 	addSession(t, s, a, "$one", 9)
 	setSecret(t, s, "p1", "$two", a)
 	a.Wipe = protocol.WipeSynced
@@ -313,12 +312,12 @@ func accountWipe(t *testing.T, open func() account.Store) {
 	wantSessions(t, s, a, b)
 	setSecret(t, s, "p1", "$three", b)
 	b.Wipe = protocol.WipeSynced
-	late := signedIn("p1", 3, 0)
-	late.Started = a.Expires.Add(account.WipeFor)
+	late := newSession("p1", 3, 0)
+	late.Started = a.Expires.Add(account.WipeRetention)
 	late.Expires = late.Started.Add(time.Hour)
 	addSession(t, s, late, "$three", 1)
 	s = open()
-	wantGone(t, s, a)
+	wantNoSessions(t, s, a)
 	wantSessions(t, s, b, late)
 }
 
@@ -326,12 +325,12 @@ func accountSecretEndsSessions(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	setSecret(t, s, "p2", "$two")
-	a, b, other := signedIn("p1", 1, 0), signedIn("p1", 2, 0), signedIn("p2", 3, 0)
+	a, b, other := newSession("p1", 1, 0), newSession("p1", 2, 0), newSession("p2", 3, 0)
 	addSession(t, s, other, "$two", 9)
 	addSession(t, s, a, "$one", 9)
 	addSession(t, s, b, "$one", 9)
 	setSecret(t, s, "p1", "$three", a, b)
-	c := signedIn("p1", 4, 0)
+	c := newSession("p1", 4, 0)
 	addSession(t, s, c, "$three", 9)
 	ended, err := s.RemoveSecret(t.Context(), "p1")
 	sameSessions(t, "RemoveSecret", ended, err, c)
@@ -341,16 +340,15 @@ func accountSecretEndsSessions(t *testing.T, open func() account.Store) {
 	wantSessions(t, s, other)
 }
 
-// accountCancelled checks that a call whose context has ended either does
-// nothing and says so, or everything.
+// accountCancelled checks that a call with a cancelled context either fails without effect or succeeds completely.
 func accountCancelled(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	r := signedIn("p1", 1, 0)
+	r := newSession("p1", 1, 0)
 	if _, err := s.AddSession(ctx, r, "$one", 9); err != nil {
-		wantGone(t, s, r)
+		wantNoSessions(t, s, r)
 	} else {
 		wantSessions(t, s, r)
 	}
@@ -361,8 +359,7 @@ func accountCancelled(t *testing.T, open func() account.Store) {
 	}
 }
 
-// accountConcurrent checks that a session is never left which was started with
-// a secret that is no more.
+// accountConcurrent checks that no session started with a replaced secret stays active.
 func accountConcurrent(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$0")
@@ -370,7 +367,7 @@ func accountConcurrent(t *testing.T, open func() account.Store) {
 	for i := range 20 {
 		wg.Go(func() {
 			secret := fmt.Sprintf("$%d", i%4)
-			r := signedIn("p1", byte(i+1), 0)
+			r := newSession("p1", byte(i+1), 0)
 			r.Device.Name = secret
 			if _, err := s.AddSession(t.Context(), r, secret, 100); err != nil && !errors.Is(err, account.ErrChanged) {
 				t.Errorf("AddSession: %v", err)
@@ -390,7 +387,7 @@ func accountConcurrent(t *testing.T, open func() account.Store) {
 		t.Fatal(err)
 	}
 	for i := range 20 {
-		r, err := s.Session(t.Context(), signedIn("p1", byte(i+1), 0).Hash)
+		r, err := s.Session(t.Context(), newSession("p1", byte(i+1), 0).Hash)
 		if err == nil && r.Wipe == "" && r.Device.Name != now {
 			t.Errorf("a session started with %s is there, and the secret is %s", r.Device.Name, now)
 		}

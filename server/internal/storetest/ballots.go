@@ -12,17 +12,17 @@ import (
 
 const vote = "m/i/v"
 
-// Ballots tests an implementation of ballotbox.Store, as Log does one of room.Log.
-func Ballots(t *testing.T, place func(t *testing.T) (open func() ballotbox.Store)) {
+// RunBallotStoreTests tests an implementation of ballotbox.Store. See storetest.RunEventLogTests for setup.
+func RunBallotStoreTests(t *testing.T, setup func(t *testing.T) (open func() ballotbox.Store)) {
 	for name, test := range map[string]func(*testing.T, func() ballotbox.Store){
-		"kept": ballotsAreKept, "claims": claims, "keys": boxKeys, "more than room": moreBallotsThanRoom, "many marks": manyMarks,
+		"kept": ballotsPersist, "claims": ballotClaims, "keys": boxKeys, "more than room": ballotsOverflowSlot, "many marks": ballotWithManyMarks,
 	} {
-		t.Run(name, func(t *testing.T) { test(t, place(t)) })
+		t.Run(name, func(t *testing.T) { test(t, setup(t)) })
 	}
 }
 
-// Box makes a vote's box, with room for so many voters.
-func Box(t testing.TB, s ballotbox.Store, vote string, marks, voters int) {
+// CreateBox creates a ballot box with capacity for the given number of voters.
+func CreateBox(t testing.TB, s ballotbox.Store, vote string, marks, voters int) {
 	t.Helper()
 	b := ballotbox.Box{Vote: vote, Private: bytes.Repeat([]byte("private-key-"), 100), Public: []byte("public")}
 	if _, err := s.Create(t.Context(), b); err != nil {
@@ -33,8 +33,8 @@ func Box(t testing.TB, s ballotbox.Store, vote string, marks, voters int) {
 	}
 }
 
-// Cast makes the n-th ballot of a vote: it is the same in every run.
-func Cast(vote string, n, mark int) ballotbox.Ballot {
+// NewBallot returns the n-th ballot of a vote, deterministically.
+func NewBallot(vote string, n, mark int) ballotbox.Ballot {
 	r := rand.NewChaCha8([32]byte{1: byte(n), 2: byte(n >> 8)})
 	b := ballotbox.Ballot{Vote: vote, Signature: make([]byte, ballotbox.KeyBits/8), Marks: []int{mark}}
 	_, _ = r.Read(b.Token[:])
@@ -42,10 +42,10 @@ func Cast(vote string, n, mark int) ballotbox.Ballot {
 	return b
 }
 
-func cast(n, mark int) ballotbox.Ballot { return Cast(vote, n, mark) }
+func testBallot(n, mark int) ballotbox.Ballot { return NewBallot(vote, n, mark) }
 
-// Add adds ballots, and returns the answers.
-func Add(t testing.TB, s ballotbox.Store, all ...ballotbox.Ballot) []error {
+// AddBallots adds ballots and returns the result for each.
+func AddBallots(t testing.TB, s ballotbox.Store, all ...ballotbox.Ballot) []error {
 	t.Helper()
 	answers, err := s.Add(t.Context(), all)
 	if err != nil {
@@ -54,25 +54,25 @@ func Add(t testing.TB, s ballotbox.Store, all ...ballotbox.Ballot) []error {
 	return answers
 }
 
-func ballotsAreKept(t *testing.T, open func() ballotbox.Store) {
+func ballotsPersist(t *testing.T, open func() ballotbox.Store) {
 	s := open()
 	ctx := t.Context()
-	Box(t, s, vote, 1, 20)
-	first, second := cast(1, 0), cast(2, 1)
-	for i, err := range Add(t, s, first, second, first) {
+	CreateBox(t, s, vote, 1, 20)
+	first, second := testBallot(1, 0), testBallot(2, 1)
+	for i, err := range AddBallots(t, s, first, second, first) {
 		if want := []error{nil, nil, ballotbox.ErrDuplicate}[i]; !errors.Is(err, want) {
 			t.Errorf("ballot %d: %v", i, err)
 		}
 	}
 	other := first
 	other.Marks = []int{2}
-	stray := cast(3, 0)
+	stray := testBallot(3, 0)
 	stray.Vote = "m/i/w"
-	if got := Add(t, s, other, stray); !errors.Is(got[0], ballotbox.ErrTokenUsed) || !errors.Is(got[1], ballotbox.ErrNoVote) {
+	if got := AddBallots(t, s, other, stray); !errors.Is(got[0], ballotbox.ErrTokenUsed) || !errors.Is(got[1], ballotbox.ErrNoVote) {
 		t.Errorf("%v", got)
 	}
 	s = open()
-	if got := Add(t, s, first)[0]; !errors.Is(got, ballotbox.ErrDuplicate) {
+	if got := AddBallots(t, s, first)[0]; !errors.Is(got, ballotbox.ErrDuplicate) {
 		t.Errorf("after a restart: %v", got)
 	}
 	if _, err := s.Ballots(ctx, vote); !errors.Is(err, ballotbox.ErrNoVote) {
@@ -91,7 +91,7 @@ func ballotsAreKept(t *testing.T, open func() ballotbox.Store) {
 			t.Errorf("%+v", b)
 		}
 	}
-	if got := Add(t, s, cast(4, 0), second); !errors.Is(got[0], ballotbox.ErrSealed) || !errors.Is(got[1], ballotbox.ErrDuplicate) {
+	if got := AddBallots(t, s, testBallot(4, 0), second); !errors.Is(got[0], ballotbox.ErrSealed) || !errors.Is(got[1], ballotbox.ErrDuplicate) {
 		t.Errorf("after the close: %v", got)
 	}
 	if again, err := s.Seal(ctx, vote); err != nil || len(again) != 2 {
@@ -99,10 +99,10 @@ func ballotsAreKept(t *testing.T, open func() ballotbox.Store) {
 	}
 }
 
-func claims(t *testing.T, open func() ballotbox.Store) {
+func ballotClaims(t *testing.T, open func() ballotbox.Store) {
 	s := open()
 	ctx := t.Context()
-	Box(t, s, vote, 1, 20)
+	CreateBox(t, s, vote, 1, 20)
 	for _, c := range []struct{ person, blinded, want string }{{"anh", "one", "one"}, {"anh", "two", "one"}, {"binh", "two", "two"}} {
 		if got, err := s.Claim(ctx, vote, c.person, []byte(c.blinded)); err != nil || string(got) != c.want {
 			t.Errorf("%s: %s, %v", c.person, got, err)
@@ -122,7 +122,7 @@ func claims(t *testing.T, open func() ballotbox.Store) {
 	}
 }
 
-// A vote has one key for good, until it is closed.
+// boxKeys checks that a vote's key never changes until the vote is closed.
 func boxKeys(t *testing.T, open func() ballotbox.Store) {
 	s := open()
 	first := ballotbox.Box{Vote: vote, Private: []byte("first"), Public: []byte("public 1")}
@@ -135,13 +135,13 @@ func boxKeys(t *testing.T, open func() ballotbox.Store) {
 	if got, err := s.Find(t.Context(), vote); err != nil || string(got.Private) != "first" || string(got.Public) != "public 1" || got.Sealed || len(got.Poll) > 0 {
 		t.Errorf("found %+v, %v", got, err)
 	}
-	if got := Add(t, s, cast(1, 0))[0]; !errors.Is(got, ballotbox.ErrNoVote) {
+	if got := AddBallots(t, s, testBallot(1, 0))[0]; !errors.Is(got, ballotbox.ErrNoVote) {
 		t.Errorf("a ballot before the first claim: %v", got)
 	}
 	if n, err := s.Count(t.Context(), vote); n != 0 || err != nil {
 		t.Errorf("%d ballots, %v", n, err)
 	}
-	if list, err := s.Seal(t.Context(), vote); len(list) > 0 || err != nil { // nobody came
+	if list, err := s.Seal(t.Context(), vote); len(list) > 0 || err != nil { // no voter used it
 		t.Errorf("%v, %v", list, err)
 	}
 	for range 2 {
@@ -154,15 +154,15 @@ func boxKeys(t *testing.T, open func() ballotbox.Store) {
 	}
 }
 
-// A slot that runs full gets more room: nothing is ever turned away.
-func moreBallotsThanRoom(t *testing.T, open func() ballotbox.Store) {
+// ballotsOverflowSlot checks that a full slot grows, so that no ballot is rejected.
+func ballotsOverflowSlot(t *testing.T, open func() ballotbox.Store) {
 	s := open()
-	Box(t, s, vote, 1, 1)
+	CreateBox(t, s, vote, 1, 1)
 	var all []ballotbox.Ballot
 	for n := range 300 {
-		all = append(all, cast(n, n%3))
+		all = append(all, testBallot(n, n%3))
 	}
-	for i, err := range append(Add(t, s, all[:100]...), Add(t, s, all[100:]...)...) {
+	for i, err := range append(AddBallots(t, s, all[:100]...), AddBallots(t, s, all[100:]...)...) {
 		if err != nil {
 			t.Fatalf("ballot %d: %v", i, err)
 		}
@@ -172,20 +172,20 @@ func moreBallotsThanRoom(t *testing.T, open func() ballotbox.Store) {
 	}
 }
 
-func manyMarks(t *testing.T, open func() ballotbox.Store) {
+func ballotWithManyMarks(t *testing.T, open func() ballotbox.Store) {
 	s := open()
-	Box(t, s, vote, 100, 50)
-	b := cast(1, 0)
+	CreateBox(t, s, vote, 100, 50)
+	b := testBallot(1, 0)
 	b.Marks = nil
 	for i := range 100 {
 		b.Marks = append(b.Marks, i*4)
 	}
-	blank := cast(2, 0)
+	blank := testBallot(2, 0)
 	blank.Marks = []int{}
-	more := cast(3, 0)
+	more := testBallot(3, 0)
 	more.Marks = append(slices.Clone(b.Marks), 450)
-	beyond := cast(4, 500)
-	got := Add(t, s, b, blank, more, beyond)
+	beyond := testBallot(4, 500)
+	got := AddBallots(t, s, b, blank, more, beyond)
 	if got[0] != nil || got[1] != nil || !errors.Is(got[2], ballotbox.ErrInvalidBallot) || !errors.Is(got[3], ballotbox.ErrInvalidBallot) {
 		t.Fatalf("%v", got)
 	}

@@ -10,9 +10,8 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// Documents tests an implementation of document.Store, as Log does one of
-// room.Log.
-func Documents(t *testing.T, place func(t *testing.T) (open func() document.Store)) {
+// RunDocumentStoreTests tests an implementation of document.Store. See storetest.RunEventLogTests for setup.
+func RunDocumentStoreTests(t *testing.T, setup func(t *testing.T) (open func() document.Store)) {
 	for _, c := range []struct {
 		name string
 		test func(t *testing.T, open func() document.Store)
@@ -28,15 +27,15 @@ func Documents(t *testing.T, place func(t *testing.T) (open func() document.Stor
 		{"SearchAll", documentSearchAll},
 		{"Coverage", documentCoverage},
 	} {
-		t.Run(c.name, func(t *testing.T) { c.test(t, place(t)) })
+		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
 	}
 }
 
-// hash makes a hash of one digit.
-func hash(digit string) string { return strings.Repeat(digit, 64) }
+// fakeHash returns a hash made of one repeated digit.
+func fakeHash(digit string) string { return strings.Repeat(digit, 64) }
 
 func record(digit string, pages int) document.Record {
-	r := document.Record{Hash: hash(digit), Bytes: 4<<30 + int64(pages)}
+	r := document.Record{Hash: fakeHash(digit), Bytes: 4<<30 + int64(pages)}
 	for i := range pages {
 		r.Info.Sizes = append(r.Info.Sizes, document.Size{W: 595.276 + float32(i), H: 841.8898})
 	}
@@ -67,7 +66,7 @@ func putText(t *testing.T, s document.Store, hash string, page int, text documen
 
 func documentRecords(t *testing.T, open func() document.Store) {
 	s := open()
-	if _, err := s.Document(t.Context(), hash("0")); !errors.Is(err, document.ErrUnknown) {
+	if _, err := s.Document(t.Context(), fakeHash("0")); !errors.Is(err, document.ErrUnknown) {
 		t.Errorf("Document: %v, want ErrUnknown", err)
 	}
 	long := record("a", 5_000)
@@ -92,11 +91,11 @@ func documentRecords(t *testing.T, open func() document.Store) {
 
 func documentTexts(t *testing.T, open func() document.Store) {
 	s := open()
-	if err := s.PutText(t.Context(), hash("a"), 1, pageText("x")); !errors.Is(err, document.ErrUnknown) {
+	if err := s.PutText(t.Context(), fakeHash("a"), 1, pageText("x")); !errors.Is(err, document.ErrUnknown) {
 		t.Errorf("PutText without a document: %v, want ErrUnknown", err)
 	}
 	putDocument(t, s, record("a", 4))
-	if _, err := s.Text(t.Context(), hash("a"), 1); !errors.Is(err, document.ErrUnknown) {
+	if _, err := s.Text(t.Context(), fakeHash("a"), 1); !errors.Is(err, document.ErrUnknown) {
 		t.Errorf("Text before it was read: %v, want ErrUnknown", err)
 	}
 	want := map[int]document.Text{
@@ -106,26 +105,26 @@ func documentTexts(t *testing.T, open func() document.Store) {
 	}
 	for range 2 {
 		for page, text := range want {
-			putText(t, s, hash("a"), page, text)
+			putText(t, s, fakeHash("a"), page, text)
 		}
 	}
 	putDocument(t, s, record("a", 4)) // leaves the texts alone
 	for range 2 {
 		for page, text := range want {
-			got, err := s.Text(t.Context(), hash("a"), page)
+			got, err := s.Text(t.Context(), fakeHash("a"), page)
 			if err != nil || !reflect.DeepEqual(got, text) {
 				t.Errorf("Text of page %d: %.200v, %v", page, got, err)
 			}
 		}
 		for _, page := range []int{0, 4, 5} {
-			if _, err := s.Text(t.Context(), hash("a"), page); !errors.Is(err, document.ErrUnknown) {
+			if _, err := s.Text(t.Context(), fakeHash("a"), page); !errors.Is(err, document.ErrUnknown) {
 				t.Errorf("Text of page %d: %v, want ErrUnknown", page, err)
 			}
 		}
 		s = open()
 	}
-	putText(t, s, hash("a"), 1, pageText("mới"))
-	if got, err := s.Text(t.Context(), hash("a"), 1); err != nil || !reflect.DeepEqual(got, pageText("mới")) {
+	putText(t, s, fakeHash("a"), 1, pageText("mới"))
+	if got, err := s.Text(t.Context(), fakeHash("a"), 1); err != nil || !reflect.DeepEqual(got, pageText("mới")) {
 		t.Errorf("Text that was replaced: %v, %v", got, err)
 	}
 }
@@ -143,7 +142,7 @@ func documentUnread(t *testing.T, open func() document.Store) {
 	for _, r := range []document.Record{record("c", 3), record("a", 2), record("b", 1)} {
 		putDocument(t, s, r)
 	}
-	a, b, c := hash("a"), hash("b"), hash("c")
+	a, b, c := fakeHash("a"), fakeHash("b"), fakeHash("c")
 	check(document.PendingText{Hash: a, NextPage: 1}, document.PendingText{Hash: b, NextPage: 1}, document.PendingText{Hash: c, NextPage: 1})
 	putText(t, s, a, 1, document.Text{})
 	putText(t, s, b, 1, pageText("x"))
@@ -165,7 +164,7 @@ func documentOutdated(t *testing.T, open func() document.Store) {
 	at := func(digit string, page, edition int) {
 		text := pageText("x")
 		text.RendererVersion = edition
-		putText(t, s, hash(digit), page, text)
+		putText(t, s, fakeHash(digit), page, text)
 	}
 	check := func(edition int, want ...document.PendingText) {
 		t.Helper()
@@ -182,39 +181,39 @@ func documentOutdated(t *testing.T, open func() document.Store) {
 	at("c", 2, 3)
 	s = open()
 	check(1)
-	check(2, document.PendingText{Hash: hash("a"), NextPage: 2})
-	check(3, document.PendingText{Hash: hash("a"), NextPage: 2}, document.PendingText{Hash: hash("b"), NextPage: 1})
+	check(2, document.PendingText{Hash: fakeHash("a"), NextPage: 2})
+	check(3, document.PendingText{Hash: fakeHash("a"), NextPage: 2}, document.PendingText{Hash: fakeHash("b"), NextPage: 1})
 	at("a", 2, 3)
 	at("b", 1, 3)
-	check(3, document.PendingText{Hash: hash("a"), NextPage: 3}, document.PendingText{Hash: hash("b"), NextPage: 2})
+	check(3, document.PendingText{Hash: fakeHash("a"), NextPage: 3}, document.PendingText{Hash: fakeHash("b"), NextPage: 2})
 }
 
 func documentOriginals(t *testing.T, open func() document.Store) {
 	s := open()
-	first, second := document.Original{Hash: hash("1"), Name: "Tờ trình.docx", Bytes: 12}, document.Original{Hash: hash("2"), Bytes: 5 << 30}
-	if err := s.PutOriginal(t.Context(), hash("a"), first); !errors.Is(err, document.ErrUnknown) {
+	first, second := document.Original{Hash: fakeHash("1"), Name: "Tờ trình.docx", Bytes: 12}, document.Original{Hash: fakeHash("2"), Bytes: 5 << 30}
+	if err := s.PutOriginal(t.Context(), fakeHash("a"), first); !errors.Is(err, document.ErrUnknown) {
 		t.Errorf("PutOriginal without a document: %v, want ErrUnknown", err)
 	}
 	put := func(digit string, o document.Original) {
 		t.Helper()
 		putDocument(t, s, record(digit, 1))
 		for range 2 {
-			if err := s.PutOriginal(t.Context(), hash(digit), o); err != nil {
+			if err := s.PutOriginal(t.Context(), fakeHash(digit), o); err != nil {
 				t.Fatal(err)
 			}
 		}
 	}
 	check := func(digit string, of document.Original, last string) {
 		t.Helper()
-		if got, err := s.Original(t.Context(), hash(digit)); err != nil || got != of {
+		if got, err := s.Original(t.Context(), fakeHash(digit)); err != nil || got != of {
 			t.Errorf("Original: %v, %v, want %v", got, err, of)
 		}
-		if got, err := s.ConvertedFrom(t.Context(), of.Hash); err != nil || got != hash(last) {
+		if got, err := s.ConvertedFrom(t.Context(), of.Hash); err != nil || got != fakeHash(last) {
 			t.Errorf("MadeOf: %s, %v, want %s", got, err, last)
 		}
 	}
 	put("b", first)
-	put("a", first) // made anew of the same file
+	put("a", first) // converted again from the same file
 	s = open()
 	check("a", first, "a")
 	check("b", first, "a")
@@ -222,10 +221,10 @@ func documentOriginals(t *testing.T, open func() document.Store) {
 	check("a", second, "a")
 	check("b", first, "b")
 	putDocument(t, s, record("c", 1))
-	if _, err := s.Original(t.Context(), hash("c")); !errors.Is(err, document.ErrUnknown) {
+	if _, err := s.Original(t.Context(), fakeHash("c")); !errors.Is(err, document.ErrUnknown) {
 		t.Errorf("Original of what came as it is: %v, want ErrUnknown", err)
 	}
-	if err := s.DeleteDocument(t.Context(), hash("b")); err != nil {
+	if err := s.DeleteDocument(t.Context(), fakeHash("b")); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := s.ConvertedFrom(t.Context(), first.Hash); !errors.Is(err, document.ErrUnknown) {
@@ -235,19 +234,19 @@ func documentOriginals(t *testing.T, open func() document.Store) {
 
 func documentUploaders(t *testing.T, open func() document.Store) {
 	s := open()
-	if err := s.PutUploader(t.Context(), hash("a"), "p1"); !errors.Is(err, document.ErrUnknown) {
+	if err := s.PutUploader(t.Context(), fakeHash("a"), "p1"); !errors.Is(err, document.ErrUnknown) {
 		t.Errorf("PutUploader without a document: %v, want ErrUnknown", err)
 	}
 	putDocument(t, s, record("a", 1))
 	putDocument(t, s, record("b", 1))
-	for _, who := range []string{"p1", "p2", "p1"} { // again changes nothing
-		if err := s.PutUploader(t.Context(), hash("a"), who); err != nil {
+	for _, who := range []string{"p1", "p2", "p1"} { // idempotent
+		if err := s.PutUploader(t.Context(), fakeHash("a"), who); err != nil {
 			t.Fatalf("PutUploader: %v", err)
 		}
 	}
 	check := func(digit, who string, want bool) {
 		t.Helper()
-		if got, err := s.UploadedBy(t.Context(), hash(digit), who); got != want || err != nil {
+		if got, err := s.UploadedBy(t.Context(), fakeHash(digit), who); got != want || err != nil {
 			t.Errorf("%s by %s: %t, %v, want %t", digit, who, got, err, want)
 		}
 	}
@@ -259,7 +258,7 @@ func documentUploaders(t *testing.T, open func() document.Store) {
 		check("c", "p1", false)
 		s = open()
 	}
-	if err := s.DeleteDocument(t.Context(), hash("a")); err != nil {
+	if err := s.DeleteDocument(t.Context(), fakeHash("a")); err != nil {
 		t.Fatal(err)
 	}
 	putDocument(t, s, record("a", 1))
@@ -270,21 +269,21 @@ func documentDelete(t *testing.T, open func() document.Store) {
 	s := open()
 	for _, digit := range []string{"a", "b"} {
 		putDocument(t, s, record(digit, 2))
-		putText(t, s, hash(digit), 1, pageText(digit))
+		putText(t, s, fakeHash(digit), 1, pageText(digit))
 	}
 	for range 2 {
-		if err := s.DeleteDocument(t.Context(), hash("a")); err != nil {
+		if err := s.DeleteDocument(t.Context(), fakeHash("a")); err != nil {
 			t.Fatalf("DeleteDocument: %v", err)
 		}
 	}
-	if _, err := s.Document(t.Context(), hash("a")); !errors.Is(err, document.ErrUnknown) {
+	if _, err := s.Document(t.Context(), fakeHash("a")); !errors.Is(err, document.ErrUnknown) {
 		t.Errorf("Document: %v, want ErrUnknown", err)
 	}
-	putDocument(t, s, record("a", 2)) // back, without its texts
-	if _, err := s.Text(t.Context(), hash("a"), 1); !errors.Is(err, document.ErrUnknown) {
+	putDocument(t, s, record("a", 2)) // added again, without its text
+	if _, err := s.Text(t.Context(), fakeHash("a"), 1); !errors.Is(err, document.ErrUnknown) {
 		t.Errorf("Text: %v, want ErrUnknown", err)
 	}
-	if got, err := s.Text(t.Context(), hash("b"), 1); err != nil || !reflect.DeepEqual(got, pageText("b")) {
+	if got, err := s.Text(t.Context(), fakeHash("b"), 1); err != nil || !reflect.DeepEqual(got, pageText("b")) {
 		t.Errorf("Text of the other: %v, %v", got, err)
 	}
 }

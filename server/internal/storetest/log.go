@@ -1,5 +1,4 @@
-// Package storetest holds the contracts of the stores as tests, which every
-// implementation runs.
+// Package storetest provides conformance test suites that every implementation of the store interfaces must pass.
 package storetest
 
 import (
@@ -16,10 +15,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Log tests an implementation of room.Log. At each call, place makes room for
-// a new log; what it returns opens that log, and, called again, closes it and
-// opens it once more.
-func Log(t *testing.T, place func(t *testing.T) (open func() room.Log)) {
+// RunEventLogTests tests an implementation of room.Log. Each call of setup prepares a new, empty store. The function
+// it returns opens that store, and closes and reopens it on later calls.
+func RunEventLogTests(t *testing.T, setup func(t *testing.T) (open func() room.Log)) {
 	for _, c := range []struct {
 		name string
 		test func(t *testing.T, open func() room.Log)
@@ -30,8 +28,8 @@ func Log(t *testing.T, place func(t *testing.T) (open func() room.Log)) {
 		{"Conflict", logConflict},
 		{"Atomic", logAtomic},
 		{"Receipts", logReceipts},
-		{"ReceiptsAlone", logReceiptsAlone},
-		{"ReceiptTwice", logReceiptTwice},
+		{"ReceiptsAlone", logReceiptsWithoutEntries},
+		{"ReceiptTwice", logDuplicateReceipt},
 		{"Snapshots", logSnapshots},
 		{"SnapshotOfOtherReducer", logOtherReducer},
 		{"SnapshotsReplaced", logSnapshotsReplaced},
@@ -39,7 +37,7 @@ func Log(t *testing.T, place func(t *testing.T) (open func() room.Log)) {
 		{"SnapshotLarge", logSnapshotLarge},
 		{"Attached", logAttached},
 		{"Summaries", logSummaries},
-		{"Together", logTogether},
+		{"Together", logMultiOwnerBatch},
 		{"Tasks", logTasks},
 		{"Reopen", logReopen},
 		{"Owners", logOwners},
@@ -47,7 +45,7 @@ func Log(t *testing.T, place func(t *testing.T) (open func() room.Log)) {
 		{"Concurrent", logConcurrent},
 		{"Against", logAgainstModel},
 	} {
-		t.Run(c.name, func(t *testing.T) { c.test(t, place(t)) })
+		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
 	}
 }
 
@@ -91,11 +89,11 @@ func wantEntries(t *testing.T, got room.LoadResult, want ...room.Entry) {
 		return
 	}
 	if !reflect.DeepEqual(got.Entries, want) {
-		t.Fatalf("entries:\n got %v\nwant %v", brief(got.Entries), brief(want))
+		t.Fatalf("entries:\n got %v\nwant %v", summarize(got.Entries), summarize(want))
 	}
 }
 
-func brief(all []room.Entry) (out []string) {
+func summarize(all []room.Entry) (out []string) {
 	for _, e := range all {
 		out = append(out, fmt.Sprintf("%s:%d %s %s/%s %s %s", e.Stream, e.Seq, e.At, e.By, e.For, e.Command, e.Body))
 	}
@@ -133,16 +131,16 @@ func logAttached(t *testing.T, open func() room.Log) {
 		return e
 	}
 	appendOK(t, l, batch(
-		at(item, 1, meeting.DocumentAttached{Document: "d1", Hash: hash("a"), Title: "Tờ trình"}),
-		at("item/m1/i2", 1, meeting.DocumentAttached{Document: "d1", Hash: hash("b")}),
-		at("item/m1/i2", 2, meeting.DocumentReplaced{Document: "d1", Hash: hash("a")}),
+		at(item, 1, meeting.DocumentAttached{Document: "d1", Hash: fakeHash("a"), Title: "Tờ trình"}),
+		at("item/m1/i2", 1, meeting.DocumentAttached{Document: "d1", Hash: fakeHash("b")}),
+		at("item/m1/i2", 2, meeting.DocumentReplaced{Document: "d1", Hash: fakeHash("a")}),
 		at("item/m1/i2", 3, meeting.DocumentRemoved{Document: "d1"}),
-		at("item/m1/i2", 4, meeting.DocumentAttached{Document: "d1", Hash: hash("a")}),
-		at("item/m1/i3", 1, meeting.ItemDetailsSet{Details: meeting.ItemDetails{Title: hash("a")}}),
+		at("item/m1/i2", 4, meeting.DocumentAttached{Document: "d1", Hash: fakeHash("a")}),
+		at("item/m1/i3", 1, meeting.ItemDetailsSet{Details: meeting.ItemDetails{Title: fakeHash("a")}}),
 	))
 	for range 2 {
 		for digit, want := range map[string]string{"a": "[item/m1/i2 item/m1/i1]", "b": "[item/m1/i2]", "c": "[]"} {
-			if got, err := l.StreamsWithFile(t.Context(), hash(digit)); fmt.Sprint(got) != want || err != nil {
+			if got, err := l.StreamsWithFile(t.Context(), fakeHash(digit)); fmt.Sprint(got) != want || err != nil {
 				t.Errorf("Attached %s: %v, %v, want %s", digit, got, err, want)
 			}
 		}
@@ -196,7 +194,7 @@ func logConflict(t *testing.T, open func() room.Log) {
 	appendOK(t, l, batch(entry(stream, 3)))
 }
 
-// logAtomic: a batch that is refused leaves nothing of any kind.
+// logAtomic checks that a rejected batch stores nothing.
 func logAtomic(t *testing.T, open func() room.Log) {
 	l := open()
 	key := room.CommandKey{Person: "p", Client: "c", Command: "x"}
@@ -221,8 +219,8 @@ func logAtomic(t *testing.T, open func() room.Log) {
 	}
 }
 
-// logCancelled: a batch whose context has ended is not written, and one that
-// is written does not depend on what happens to the context later.
+// logCancelled checks that a batch with a cancelled context is not written, and that a later cancellation does not
+// affect a written batch.
 func logCancelled(t *testing.T, open func() room.Log) {
 	l := open()
 	ctx, cancel := context.WithCancel(t.Context())
@@ -295,8 +293,7 @@ func logOwners(t *testing.T, open func() room.Log) {
 	}
 }
 
-// logConcurrent: owners write at the same time while others read; whoever
-// loads sees whole batches, from the first on.
+// logConcurrent checks that readers see only complete batches, without gaps, during concurrent writes.
 func logConcurrent(t *testing.T, open func() room.Log) {
 	const writers, batches, size = 4, 25, 4
 	l := open()

@@ -46,8 +46,8 @@ func logReceipts(t *testing.T, open func() room.Log) {
 	}
 }
 
-// logReceiptsAlone: answers without a change make no meeting, and are kept.
-func logReceiptsAlone(t *testing.T, open func() room.Log) {
+// logReceiptsWithoutEntries checks that receipts without entries are stored and do not create a meeting.
+func logReceiptsWithoutEntries(t *testing.T, open func() room.Log) {
 	l := open()
 	b := batch()
 	b.Receipts = []room.Receipt{receipt("x")}
@@ -59,9 +59,9 @@ func logReceiptsAlone(t *testing.T, open func() room.Log) {
 	appendOK(t, l, batch(entry(stream, 1)))
 }
 
-// logReceiptTwice: a command is carried out once, or another server writes to
-// the same log.
-func logReceiptTwice(t *testing.T, open func() room.Log) {
+// logDuplicateReceipt checks that a second receipt for a command is rejected. It would mean that another server writes
+// to the same log.
+func logDuplicateReceipt(t *testing.T, open func() room.Log) {
 	l := open()
 	b := batch(entry(stream, 1))
 	b.Receipts = []room.Receipt{receipt("x", protocol.Position{Stream: stream, Seq: 1})}
@@ -92,7 +92,7 @@ func logSnapshots(t *testing.T, open func() room.Log) {
 	wantSnapshots(t, saved, saves...)
 	wantEntries(t, saved, entry(item, 1), entry(stream, 3), entry(item, 2))
 
-	// A snapshot of one stream says nothing about the others: theirs stay.
+	// Saving a snapshot of one stream keeps those of the others.
 	save(t, l, reducer, room.Snapshot{Stream: item, Seq: 2, State: []byte("i")})
 	saved = load(t, l, owner, reducer)
 	wantSnapshots(t, saved, saves[0], room.Snapshot{Stream: item, Seq: 2, State: []byte("i")})
@@ -147,13 +147,13 @@ func logSnapshotsReplaced(t *testing.T, open func() room.Log) {
 	saved := load(t, l, owner, reducer)
 	wantSnapshots(t, saved, room.Snapshot{Stream: stream, Seq: 1, State: []byte("old")})
 	wantEntries(t, saved, entry(stream, 2))
-	save(t, l, reducer) // of no stream: nothing changes
+	save(t, l, reducer) // an empty list changes nothing
 	saved = load(t, l, owner, reducer)
 	wantSnapshots(t, saved, room.Snapshot{Stream: stream, Seq: 1, State: []byte("old")})
 	wantEntries(t, saved, entry(stream, 2))
 }
 
-// logSnapshotLarge: a layer of thousands of strokes has megabytes.
+// logSnapshotLarge checks snapshots of several megabytes, as for a layer with thousands of strokes.
 func logSnapshotLarge(t *testing.T, open func() room.Log) {
 	l := open()
 	appendOK(t, l, batch(entry(stream, 1), entry(item, 1), entry(stream, 2)))
@@ -173,8 +173,8 @@ func logSnapshotLarge(t *testing.T, open func() room.Log) {
 	}
 }
 
-// logSnapshotAhead: a snapshot of what was never written would hide what
-// comes; the ones before it stay.
+// logSnapshotAhead checks that a snapshot ahead of its stream is rejected, because it would hide later entries, and
+// that earlier snapshots stay.
 func logSnapshotAhead(t *testing.T, open func() room.Log) {
 	l := open()
 	appendOK(t, l, batch(entry(stream, 1), entry(stream, 2)))
@@ -216,12 +216,12 @@ func logSummaries(t *testing.T, open func() room.Log) {
 	}
 }
 
-// logAgainstModel compares with a list, whatever is done in whatever order.
+// logAgainstModel compares the log with an in-memory model over random sequences of operations.
 func logAgainstModel(t *testing.T, open func() room.Log) {
 	run := 0
 	l := open()
 	rapid.Check(t, func(r *rapid.T) {
-		run++ // the log lives on from one check to the next, under new owners
+		run++ // the log is reused across runs
 		m := &model{owner: fmt.Sprintf("meeting/%d", run), heads: map[string]uint64{}}
 		r.Repeat(map[string]func(*rapid.T){
 			"append":   func(r *rapid.T) { m.append(r, t.Context(), l) },
@@ -304,7 +304,7 @@ func (m *model) compare(r *rapid.T, ctx context.Context, l room.Log) {
 		}
 	}
 	if len(want)+len(saved.Entries) > 0 && !reflect.DeepEqual(want, saved.Entries) {
-		r.Fatalf("entries:\n got %v\nwant %v", brief(saved.Entries), brief(want))
+		r.Fatalf("entries:\n got %v\nwant %v", summarize(saved.Entries), summarize(want))
 	}
 	if n := len(m.entries); n > 0 && !saved.Last.Equal(m.entries[n-1].At) {
 		r.Fatalf("the last entry is of %v, want %v", saved.Last, m.entries[n-1].At)

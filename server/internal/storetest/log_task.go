@@ -10,8 +10,8 @@ import (
 	"phonghop/server/internal/room"
 )
 
-// logTogether: what several owners get at once is there as a whole, or not at all.
-func logTogether(t *testing.T, open func() room.Log) {
+// logMultiOwnerBatch checks that a batch for several owners is atomic.
+func logMultiOwnerBatch(t *testing.T, open func() room.Log) {
 	l := open()
 	beside := func(name string, seq uint64) room.Batch {
 		return room.Batch{Owner: name, Entries: []room.Entry{entry(name, seq)}}
@@ -48,7 +48,7 @@ func logTasks(t *testing.T, open func() room.Log) {
 	local := all[3]
 	local.Changed = noon.In(time.FixedZone("", 7*3600))
 	appendOK(t, l, room.Batch{Owner: "tasks", Tasks: []room.TaskRow{line("t1", "dung", "m9", true, "dung", "an"), all[1], all[2], local}})
-	appendOK(t, l, room.Batch{Owner: "tasks", Tasks: all[:1]}) // takes the place of the first
+	appendOK(t, l, room.Batch{Owner: "tasks", Tasks: all[:1]}) // replaces the first
 	for range 2 {
 		for _, c := range []struct {
 			of   room.TaskFilter

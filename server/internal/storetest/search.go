@@ -10,7 +10,7 @@ import (
 	"phonghop/shared/text"
 )
 
-// page makes a page's text of lines of words.
+// page builds page text from lines of words.
 func page(lines ...string) (out document.Text) {
 	for y, line := range lines {
 		var words document.Line
@@ -22,8 +22,8 @@ func page(lines ...string) (out document.Text) {
 	return out
 }
 
-// searched gives the pages that have a phrase, e.g. "a3 b1".
-func searched(t *testing.T, s document.Store, typed string, skip, most int, digits ...string) string {
+// searchPages returns the pages that contain a phrase, such as "a3 b1".
+func searchPages(t *testing.T, s document.Store, typed string, skip, limit int, digits ...string) string {
 	t.Helper()
 	q, ok := text.ParseQuery(typed)
 	if !ok {
@@ -31,14 +31,14 @@ func searched(t *testing.T, s document.Store, typed string, skip, most int, digi
 	}
 	var hashes, out []string
 	for _, d := range digits {
-		hashes = append(hashes, hash(d))
+		hashes = append(hashes, fakeHash(d))
 	}
 	err := s.Search(t.Context(), hashes, q, skip, func(hash string, page int, text document.Text) bool {
 		if len(q.Find(text.Strings(), 1)) == 0 {
 			t.Errorf("%q is not on page %d of %s: %v", typed, page, hash, text)
 		}
 		out = append(out, fmt.Sprint(hash[:1], page))
-		return len(out) < most
+		return len(out) < limit
 	})
 	if err != nil {
 		t.Fatalf("Search: %v", err)
@@ -55,12 +55,12 @@ func documentSearch(t *testing.T, open func() document.Store) {
 	} {
 		putDocument(t, s, record(digit, 10))
 		for i := len(pages); i > 0; i-- {
-			putText(t, s, hash(digit), i, pages[i-1])
+			putText(t, s, fakeHash(digit), i, pages[i-1])
 		}
 	}
 	check := func(want, typed string, digits ...string) {
 		t.Helper()
-		if got := searched(t, s, typed, 0, 100, digits...); got != want {
+		if got := searchPages(t, s, typed, 0, 100, digits...); got != want {
 			t.Errorf("%q in %v: %q, want %q", typed, digits, got, want)
 		}
 	}
@@ -79,23 +79,23 @@ func documentSearch(t *testing.T, open func() document.Store) {
 		check("c1", "dau tu", "9", "c", "8")
 		s = open()
 	}
-	if got := searched(t, s, "dau tu", 1, 2, "a", "c"); got != "a3 a4" {
+	if got := searchPages(t, s, "dau tu", 1, 2, "a", "c"); got != "a3 a4" {
 		t.Errorf("two after the first: %q", got)
 	}
-	if got := searched(t, s, "dau tu", 9, 2, "a", "c"); got != "" {
+	if got := searchPages(t, s, "dau tu", 9, 2, "a", "c"); got != "" {
 		t.Errorf("after the last: %q", got)
 	}
-	// What is replaced or deleted is not found any more.
-	putText(t, s, hash("a"), 1, page("khác"))
-	putText(t, s, hash("a"), 4, document.Text{})
+	// Replaced or deleted text is no longer found.
+	putText(t, s, fakeHash("a"), 1, page("khác"))
+	putText(t, s, fakeHash("a"), 4, document.Text{})
 	putDocument(t, s, record("a", 10))
 	check("a3", "dau tu", "a")
 	check("a1", "khac", "a")
-	if err := s.DeleteDocument(t.Context(), hash("a")); err != nil {
+	if err := s.DeleteDocument(t.Context(), fakeHash("a")); err != nil {
 		t.Fatal(err)
 	}
 	check("c1", "dau tu", "a", "b", "c")
-	putDocument(t, s, record("d", 2)) // takes the place of the one that went
+	putDocument(t, s, record("d", 2)) // replaces the deleted one
 	check("", "dau tu", "d")
 	putDocument(t, s, record("a", 10))
 	check("", "dau tu", "a")
@@ -109,7 +109,7 @@ func documentSearchAll(t *testing.T, open func() document.Store) {
 	} {
 		putDocument(t, s, record(digit, 10))
 		for i, text := range pages {
-			putText(t, s, hash(digit), i+1, text)
+			putText(t, s, fakeHash(digit), i+1, text)
 		}
 	}
 	check := func(typed string, want map[string]int) {
@@ -120,16 +120,16 @@ func documentSearchAll(t *testing.T, open func() document.Store) {
 		}
 	}
 	for range 2 {
-		check("đầu tư", map[string]int{hash("a"): 2, hash("c"): 1})
-		check("dau tu", map[string]int{hash("a"): 3, hash("c"): 1})
-		check("hòa bình", map[string]int{hash("b"): 1})
+		check("đầu tư", map[string]int{fakeHash("a"): 2, fakeHash("c"): 1})
+		check("dau tu", map[string]int{fakeHash("a"): 3, fakeHash("c"): 1})
+		check("hòa bình", map[string]int{fakeHash("b"): 1})
 		check("tư đầu", map[string]int{})
 		s = open()
 	}
-	if err := s.DeleteDocument(t.Context(), hash("a")); err != nil {
+	if err := s.DeleteDocument(t.Context(), fakeHash("a")); err != nil {
 		t.Fatal(err)
 	}
-	check("dau tu", map[string]int{hash("c"): 1})
+	check("dau tu", map[string]int{fakeHash("c"): 1})
 }
 
 func documentCoverage(t *testing.T, open func() document.Store) {
@@ -137,18 +137,18 @@ func documentCoverage(t *testing.T, open func() document.Store) {
 	putDocument(t, s, record("a", 4))
 	putDocument(t, s, record("b", 2))
 	for i, text := range []document.Text{page("chữ"), {}, {Truncated: true}} {
-		putText(t, s, hash("a"), i+1, text)
+		putText(t, s, fakeHash("a"), i+1, text)
 	}
-	want := map[string]document.Coverage{hash("a"): {Pages: 4, Read: 3, Blank: 2}, hash("b"): {Pages: 2}}
+	want := map[string]document.Coverage{fakeHash("a"): {Pages: 4, Read: 3, Blank: 2}, fakeHash("b"): {Pages: 2}}
 	for range 2 {
-		got, err := s.Coverage(t.Context(), []string{hash("b"), hash("c"), hash("a")})
+		got, err := s.Coverage(t.Context(), []string{fakeHash("b"), fakeHash("c"), fakeHash("a")})
 		if err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("Coverage: %v, %v, want %v", got, err, want)
 		}
 		s = open()
 	}
-	putText(t, s, hash("a"), 2, page("đã đọc lại"))
-	if got, err := s.Coverage(t.Context(), []string{hash("a")}); err != nil || got[hash("a")].Blank != 1 {
+	putText(t, s, fakeHash("a"), 2, page("đã đọc lại"))
+	if got, err := s.Coverage(t.Context(), []string{fakeHash("a")}); err != nil || got[fakeHash("a")].Blank != 1 {
 		t.Errorf("Coverage: %v, %v", got, err)
 	}
 }

@@ -10,10 +10,10 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// SignIns tests an implementation of signin.Store, as Log does one of room.Log.
-func SignIns(t *testing.T, place func(t *testing.T) (open func() signin.Store)) {
-	t.Run("Find", func(t *testing.T) { signInsFind(t, place(t)) })
-	t.Run("Bounds", func(t *testing.T) { signInsBounds(t, place(t)) })
+// SignIns tests an implementation of signin.Store. See storetest.RunEventLogTests for setup.
+func SignIns(t *testing.T, setup func(t *testing.T) (open func() signin.Store)) {
+	t.Run("Find", func(t *testing.T) { auditFind(t, setup(t)) })
+	t.Run("Bounds", func(t *testing.T) { auditRetention(t, setup(t)) })
 }
 
 func signInAt(minutes int, person, what string) protocol.SignInRecord {
@@ -21,7 +21,7 @@ func signInAt(minutes int, person, what string) protocol.SignInRecord {
 		Device: protocol.Device{ID: "d1", Name: "Máy tính bảng 12", Shared: true}, From: protocol.FromNetwork, Unencrypted: true, Code: "wrong_pin", Times: 3, By: "Trần Thu Vân"}
 }
 
-func signInsFind(t *testing.T, open func() signin.Store) {
+func auditFind(t *testing.T, open func() signin.Store) {
 	s := open()
 	if head, err := s.Head(t.Context()); head != "" || err != nil {
 		t.Errorf("the head of nothing: %q, %v", head, err)
@@ -50,13 +50,13 @@ func signInsFind(t *testing.T, open func() signin.Store) {
 		q    signin.Query
 		want []int // ids
 	}{
-		{signin.Query{Most: 9}, []int{4, 3, 2, 1}},
-		{signin.Query{Most: 2}, []int{4, 3}},
-		{signin.Query{Most: 2, Before: 3}, []int{2, 1}},
-		{signin.Query{Most: 9, Person: "p1"}, []int{3, 1}},
-		{signin.Query{Most: 9, Refused: true}, []int{3, 2}},
-		{signin.Query{Most: 9, From: all[1].At, Until: all[3].At}, []int{3, 2}},
-		{signin.Query{Most: 9, Person: "p1", Refused: true, Until: all[2].At}, nil},
+		{signin.Query{Limit: 9}, []int{4, 3, 2, 1}},
+		{signin.Query{Limit: 2}, []int{4, 3}},
+		{signin.Query{Limit: 2, Before: 3}, []int{2, 1}},
+		{signin.Query{Limit: 9, Person: "p1"}, []int{3, 1}},
+		{signin.Query{Limit: 9, Refused: true}, []int{3, 2}},
+		{signin.Query{Limit: 9, From: all[1].At, Until: all[3].At}, []int{3, 2}},
+		{signin.Query{Limit: 9, Person: "p1", Refused: true, Until: all[2].At}, nil},
 	} {
 		got, err := s.Find(t.Context(), c.q)
 		var want []protocol.SignInRecord
@@ -69,19 +69,18 @@ func signInsFind(t *testing.T, open func() signin.Store) {
 	}
 }
 
-// signInsBounds checks that lines are dropped by age only: no number of newer
-// lines pushes an older one out.
-func signInsBounds(t *testing.T, open func() signin.Store) {
+// auditRetention checks that entries are deleted by age only, however many newer ones there are.
+func auditRetention(t *testing.T, open func() signin.Store) {
 	s := open()
 	old := signInAt(0, "p1", protocol.SignedIn)
 	late := old
-	late.At = old.At.Add(signin.KeptFor + time.Minute)
+	late.At = old.At.Add(signin.Retention + time.Minute)
 	for _, r := range []protocol.SignInRecord{old, late} {
 		if err := s.Add(t.Context(), r); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if got, err := s.Find(t.Context(), signin.Query{Most: 9}); err != nil || len(got) != 1 || !got[0].At.Equal(late.At) {
+	if got, err := s.Find(t.Context(), signin.Query{Limit: 9}); err != nil || len(got) != 1 || !got[0].At.Equal(late.At) {
 		t.Errorf("after a year: %v, %v", got, err)
 	}
 	many := make([]protocol.SignInRecord, 50_001)
@@ -92,7 +91,7 @@ func signInsBounds(t *testing.T, open func() signin.Store) {
 	if err := s.Add(t.Context(), many...); err != nil {
 		t.Fatal(err)
 	}
-	got, err := s.Find(t.Context(), signin.Query{Most: len(many) + 9})
+	got, err := s.Find(t.Context(), signin.Query{Limit: len(many) + 9})
 	if err != nil || len(got) != len(many)+1 || got[len(got)-1].Person != "p1" {
 		t.Errorf("%d lines are kept, %v", len(got), err)
 	}

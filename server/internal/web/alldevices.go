@@ -72,7 +72,7 @@ func (s *Server) signOutDevice(_ http.ResponseWriter, r *http.Request, who calle
 	if err != nil {
 		return 0, nil, err
 	}
-	was, err := s.Accounts.End(r.Context(), p.ID, r.PathValue("device"))
+	was, err := s.Accounts.EndSession(r.Context(), p.ID, r.PathValue("device"))
 	if errors.Is(err, account.ErrNoSession) {
 		return 0, nil, errNotFound
 	}
@@ -80,7 +80,7 @@ func (s *Server) signOutDevice(_ http.ResponseWriter, r *http.Request, who calle
 		return 0, nil, err
 	}
 	line := protocol.SignInRecord{What: protocol.SignedOut, Person: string(p.ID), Name: p.Name, Device: was.Device, By: who.person.Name}
-	return http.StatusNoContent, nil, s.SignIns.Note(r.Context(), line, r.RemoteAddr)
+	return http.StatusNoContent, nil, s.SignIns.Record(r.Context(), line, r.RemoteAddr)
 }
 
 // deviceReport records a device's report of its downloaded documents.

@@ -50,8 +50,8 @@ func (s *Server) authenticate(r *http.Request) (caller, error) {
 	if t == "" {
 		return caller{}, errSignIn
 	}
-	session, err := s.Accounts.Check(r.Context(), t)
-	var ended *account.EndedError
+	session, err := s.Accounts.Authenticate(r.Context(), t)
+	var ended *account.SessionRevokedError
 	if errors.As(err, &ended) {
 		session = ended.Session
 	} else if err != nil {

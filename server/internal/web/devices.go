@@ -54,7 +54,7 @@ func (s *Server) reportLostDevice(_ http.ResponseWriter, r *http.Request, who ca
 	if err := s.requireHomeRoom(r, p.ID); err != nil { // the wipe would remove the person's data of all rooms
 		return 0, nil, err
 	}
-	was, err := s.Accounts.Lose(r.Context(), p.ID, r.PathValue("device"))
+	was, err := s.Accounts.RevokeAndWipe(r.Context(), p.ID, r.PathValue("device"))
 	if errors.Is(err, account.ErrNoSession) {
 		return 0, nil, errNotFound
 	}
@@ -62,7 +62,7 @@ func (s *Server) reportLostDevice(_ http.ResponseWriter, r *http.Request, who ca
 		return http.StatusNoContent, nil, err
 	}
 	line := protocol.SignInRecord{What: protocol.DeviceLost, Person: string(p.ID), Name: p.Name, Device: was.Device, By: who.person.Name}
-	return http.StatusNoContent, nil, s.SignIns.Note(r.Context(), line, r.RemoteAddr)
+	return http.StatusNoContent, nil, s.SignIns.Record(r.Context(), line, r.RemoteAddr)
 }
 
 // logWiped logs that a lost device has confirmed its wipe.
@@ -72,5 +72,5 @@ func (s *Server) logWiped(r *http.Request, lost account.Session) error {
 	}
 	line := protocol.SignInRecord{What: protocol.DeviceWiped, Person: string(lost.Person), Device: lost.Device, Unencrypted: isPlainHTTP(r)}
 	line.Name = s.Registry.Roster().State().People[lost.Person].Name
-	return s.SignIns.Note(r.Context(), line, r.RemoteAddr)
+	return s.SignIns.Record(r.Context(), line, r.RemoteAddr)
 }

@@ -18,11 +18,11 @@ type Directory interface {
 	// HasIDConflict reports whether a local person has the same ID as a different person of another room. Sessions for
 	// that ID are not valid here.
 	HasIDConflict(person roster.PersonID) bool
-	// Home returns the display name of a person's home room, and whether that is another room.
-	Home(ctx context.Context, person roster.PersonID) (room string, others bool, err error)
-	// Welcome registers another room's person as a guest here and returns their details from the home room. It returns
-	// false if there is no such person.
-	Welcome(ctx context.Context, person roster.PersonID) (roster.Person, bool, error)
+	// HomeRoom returns the display name of a person's home room, and whether that is another room.
+	HomeRoom(ctx context.Context, person roster.PersonID) (room string, others bool, err error)
+	// AdmitGuest registers another room's person as a guest here and returns their details from the home room. It
+	// returns false if there is no such person.
+	AdmitGuest(ctx context.Context, person roster.PersonID) (roster.Person, bool, error)
 	// Find returns up to protocol.MaxDirectory people whose name, position or unit has words with the given prefixes.
 	// words must be without diacritics.
 	Find(ctx context.Context, words []string) ([]protocol.DirectoryPerson, error)
@@ -32,7 +32,7 @@ type Directory interface {
 
 // RecheckSessions closes the connections of sessions that were ended in other rooms.
 func (s *Server) RecheckSessions(ctx context.Context) error {
-	return s.Accounts.Recheck(ctx, slices.Collect(maps.Keys(s.hub.sessions())))
+	return s.Accounts.SyncRevocations(ctx, slices.Collect(maps.Keys(s.hub.sessions())))
 }
 
 // searchDirectory searches the people of all rooms, for administrators.
@@ -67,7 +67,7 @@ func (s *Server) addFromDirectory(r *http.Request, who caller, asked roster.Pers
 	if !text.ValidID(string(asked.ID)) {
 		return 0, nil, invalid("person.id")
 	}
-	p, ok, err := s.Directory.Welcome(r.Context(), asked.ID)
+	p, ok, err := s.Directory.AdmitGuest(r.Context(), asked.ID)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -98,7 +98,7 @@ func (s *Server) requireHomeRoom(r *http.Request, person roster.PersonID) error 
 	if s.Directory == nil {
 		return nil
 	}
-	home, others, err := s.Directory.Home(r.Context(), person)
+	home, others, err := s.Directory.HomeRoom(r.Context(), person)
 	if err == nil && others {
 		err = newProblem(http.StatusForbidden, protocol.CodeOtherRoom, home)
 	}

@@ -20,7 +20,7 @@ func (s *Server) reportGuessing(person roster.PersonID) {
 	} else {
 		s.Log.Warn("many wrong PINs for one account; somebody may be guessing, see the sign-in log", "person", name)
 	}
-	if err := s.SignIns.Note(ctx, protocol.SignInRecord{What: protocol.GuessingSeen, Person: string(person), Name: name}, ""); err != nil {
+	if err := s.SignIns.Record(ctx, protocol.SignInRecord{What: protocol.GuessingSeen, Person: string(person), Name: name}, ""); err != nil {
 		s.Log.Error("cannot write a guessing alert to the sign-in log", "err", err)
 	}
 	s.Registry.NotifyListChanged()
@@ -63,5 +63,5 @@ func (s *Server) issueAdmission(_ http.ResponseWriter, r *http.Request, who call
 		return 0, nil, err
 	}
 	line := protocol.SignInRecord{What: protocol.AdmissionIssued, Person: string(p.ID), Name: p.Name, By: who.person.Name}
-	return http.StatusCreated, admission, s.SignIns.Note(r.Context(), line, r.RemoteAddr)
+	return http.StatusCreated, admission, s.SignIns.Record(r.Context(), line, r.RemoteAddr)
 }

@@ -46,7 +46,7 @@ func (s *Server) signIn(w http.ResponseWriter, r *http.Request) (int, any, error
 // signOut ends a session. For a device that was ordered to wipe, it confirms the wipe.
 func (s *Server) signOut(w http.ResponseWriter, r *http.Request) (int, any, error) {
 	who, err := s.authenticate(r)
-	var ended *account.EndedError
+	var ended *account.SessionRevokedError
 	if errors.As(err, &ended) {
 		err = s.logWiped(r, ended.Session)
 	}
@@ -67,7 +67,7 @@ func (s *Server) logSignOut(r *http.Request, who caller) {
 		return // a wiped device: its session had already ended
 	}
 	line := protocol.SignInRecord{What: protocol.SignedOut, Person: who.id(), Name: who.person.Name, Device: who.session.Device, Unencrypted: isPlainHTTP(r)}
-	if err := s.SignIns.Note(r.Context(), line, r.RemoteAddr); err != nil {
+	if err := s.SignIns.Record(r.Context(), line, r.RemoteAddr); err != nil {
 		s.Log.Error("cannot write a sign-out to the sign-in log", "err", err)
 	}
 }
@@ -229,5 +229,5 @@ func (s *Server) changeOwnPIN(r *http.Request, who caller, body protocol.ChangeP
 func (s *Server) logDone(r *http.Request, line protocol.SignInRecord) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), commandTimeout)
 	defer cancel()
-	return s.SignIns.Note(ctx, line, r.RemoteAddr)
+	return s.SignIns.Record(ctx, line, r.RemoteAddr)
 }

@@ -146,8 +146,8 @@ func (s *Server) logFailure(r *http.Request, key string, cause any) {
 func accountProblem(err error) *problem {
 	var (
 		slow  *account.SlowDownError
-		ended *account.EndedError
-		weak  *account.WeakError
+		ended *account.SessionRevokedError
+		weak  *account.WeakSecretError
 	)
 	switch {
 	case errors.As(err, &slow):

@@ -38,7 +38,7 @@ func (s *Server) signInAndLog(r *http.Request, in protocol.SignInRequest) (calle
 		return caller{}, err
 	}
 	line := protocol.SignInRecord{What: protocol.SignedIn, Person: in.Person, Name: who.person.Name, Device: session.Device, Unencrypted: isPlainHTTP(r)}
-	if err := s.SignIns.Note(r.Context(), line, r.RemoteAddr); err != nil {
+	if err := s.SignIns.Record(r.Context(), line, r.RemoteAddr); err != nil {
 		return caller{}, errors.Join(err, s.Accounts.SignOut(context.WithoutCancel(r.Context()), t))
 	}
 	return who, nil
@@ -59,10 +59,10 @@ func (s *Server) logRefusal(r *http.Request, person string, device protocol.Devi
 	switch {
 	case errors.Is(err, account.ErrAdmitted):
 		line.What = protocol.DeviceAdmitted
-		err = s.SignIns.Note(ctx, line, r.RemoteAddr)
+		err = s.SignIns.Record(ctx, line, r.RemoteAddr)
 	case errors.Is(err, account.ErrWrong), errors.As(err, &slow):
 		line.Code = s.problemOf(r, err).Code
-		err = s.SignIns.Refused(ctx, line, r.RemoteAddr)
+		err = s.SignIns.RecordRefusal(ctx, line, r.RemoteAddr)
 	default:
 		return
 	}
@@ -82,7 +82,7 @@ func (s *Server) signIns(w http.ResponseWriter, r *http.Request, who caller) (in
 	}
 	form := r.URL.Query().Get("form")
 	if form == "csv" {
-		q.Before, q.Most = 0, maxExportedSignIns+1
+		q.Before, q.Limit = 0, maxExportedSignIns+1
 	} else if form != "" && form != "json" {
 		return 0, nil, invalid("form")
 	}
@@ -107,7 +107,7 @@ func (s *Server) signIns(w http.ResponseWriter, r *http.Request, who caller) (in
 		return 0, nil, nil
 	}
 	answer := protocol.SignInLog{SignIns: lines, Head: head}
-	if len(lines) == q.Most {
+	if len(lines) == q.Limit {
 		answer.Next = lines[len(lines)-1].ID
 	}
 	return http.StatusOK, answer, nil
@@ -115,7 +115,7 @@ func (s *Server) signIns(w http.ResponseWriter, r *http.Request, who caller) (in
 
 // signInQuery parses the filter. Days are in the room's time zone, and the last day is inclusive.
 func signInQuery(asked url.Values) (q signin.Query, err error) {
-	q = signin.Query{Person: asked.Get("person"), Refused: asked.Get("refused") == "1", Most: signInsPageSize}
+	q = signin.Query{Person: asked.Get("person"), Refused: asked.Get("refused") == "1", Limit: signInsPageSize}
 	if before := asked.Get("before"); before != "" {
 		if q.Before, err = strconv.ParseInt(before, 10, 64); err != nil || q.Before <= 0 {
 			return q, invalid("before")

@@ -77,7 +77,7 @@ func (s *Server) socket(w http.ResponseWriter, r *http.Request) {
 	defer s.recordDisconnect(c)
 	c.startPings()
 	// Check again: a sign-out or removal just before hub.join would not have closed this connection.
-	session, err := s.Accounts.Check(r.Context(), who.token)
+	session, err := s.Accounts.Authenticate(r.Context(), who.token)
 	if err == nil {
 		_, err = s.callerFor(who.token, session)
 	}
@@ -115,7 +115,7 @@ func (s *Server) socketCaller(r *http.Request) (caller, error) {
 		if !ok {
 			return caller{}, errTicket
 		}
-		session, err := s.Accounts.Check(r.Context(), token)
+		session, err := s.Accounts.Authenticate(r.Context(), token)
 		if err != nil {
 			return caller{}, err
 		}

@@ -22,19 +22,19 @@ import (
 )
 
 const (
-	tries        = 4
-	answerWithin = 30 * time.Second // after the last byte was sent
-	ownerBytes   = 100
+	maxTries        = 4
+	responseTimeout = 30 * time.Second // after the last byte was sent
+	maxOwnerBytes   = 100
 )
 
-// client speaks with one bucket. Objects are named as files are in the folder of
-// package blob, ab/abcd…, so that either can be copied to the other.
+// client accesses one bucket. Object names match the file layout of package blob (ab/abcd…), so the two can be copied
+// to each other.
 type client struct {
 	minio.Core
-	bucket, folder string
+	bucket, prefix string
 }
 
-// newClient takes apart s3://BUCKET/FOLDER?endpoint=URL&region=NAME.
+// newClient parses an address of the form s3://BUCKET/FOLDER?endpoint=URL&region=NAME.
 func newClient(address string, env func(string) string) (*client, error) {
 	u, err := url.Parse(address)
 	if err != nil || u.Scheme != "s3" || u.Host == "" || u.User != nil {
@@ -50,8 +50,8 @@ func newClient(address string, env func(string) string) (*client, error) {
 	case at.Scheme != "https" && at.Scheme != "http" || at.Host == "" || path.Clean("/"+at.Path) != "/":
 		return nil, ErrAddress
 	}
-	who := credentials.Value{AccessKeyID: env("AWS_ACCESS_KEY_ID"), SecretAccessKey: env("AWS_SECRET_ACCESS_KEY"), SessionToken: env("AWS_SESSION_TOKEN")}
-	if who.AccessKeyID == "" || who.SecretAccessKey == "" {
+	creds := credentials.Value{AccessKeyID: env("AWS_ACCESS_KEY_ID"), SecretAccessKey: env("AWS_SECRET_ACCESS_KEY"), SessionToken: env("AWS_SESSION_TOKEN")}
+	if creds.AccessKeyID == "" || creds.SecretAccessKey == "" {
 		return nil, ErrNoKeys
 	}
 	secure := at.Scheme == "https"
@@ -59,9 +59,9 @@ func newClient(address string, env func(string) string) (*client, error) {
 	if err != nil {
 		return nil, err
 	}
-	transport.ResponseHeaderTimeout = answerWithin
+	transport.ResponseHeaderTimeout = responseTimeout
 	core, err := minio.NewCore(at.Host, &minio.Options{
-		Creds: credentials.NewStaticV4(who.AccessKeyID, who.SecretAccessKey, who.SessionToken), Secure: secure, Region: q.Get("region"), Transport: transport, MaxRetries: tries,
+		Creds: credentials.NewStaticV4(creds.AccessKeyID, creds.SecretAccessKey, creds.SessionToken), Secure: secure, Region: q.Get("region"), Transport: transport, MaxRetries: maxTries,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrAddress, err)
@@ -69,65 +69,65 @@ func newClient(address string, env func(string) string) (*client, error) {
 	return &client{*core, u.Host, path.Clean("/" + u.Path)[1:]}, nil
 }
 
-func (c *client) name(hash string) string { return path.Join(c.folder, hash[:2], hash) }
+func (c *client) objectName(hash string) string { return path.Join(c.prefix, hash[:2], hash) }
 
 // Put implements blob.Remote. The store verifies the content against its hash.
 func (c *client) Put(ctx context.Context, f *os.File, info blob.Info) error {
-	_, err := c.PutObject(ctx, c.bucket, c.name(info.Hash), f, info.Bytes, "", info.Hash,
-		minio.PutObjectOptions{ContentType: "application/octet-stream", DisableContentSha256: true}) // that is of its parts
-	return explain(err)
+	_, err := c.PutObject(ctx, c.bucket, c.objectName(info.Hash), f, info.Bytes, "", info.Hash,
+		minio.PutObjectOptions{ContentType: "application/octet-stream", DisableContentSha256: true}) // disables only per-chunk signing
+	return mapError(err)
 }
 
 // Get implements blob.Remote.
 func (c *client) Get(ctx context.Context, hash string) (io.ReadCloser, error) {
-	body, _, _, err := c.GetObject(ctx, c.bucket, c.name(hash), minio.GetObjectOptions{})
-	return body, explain(err)
+	body, _, _, err := c.GetObject(ctx, c.bucket, c.objectName(hash), minio.GetObjectOptions{})
+	return body, mapError(err)
 }
 
 // Delete implements blob.Remote.
 func (c *client) Delete(ctx context.Context, hash string) error {
-	err := explain(c.RemoveObject(ctx, c.bucket, c.name(hash), minio.RemoveObjectOptions{}))
+	err := mapError(c.RemoveObject(ctx, c.bucket, c.objectName(hash), minio.RemoveObjectOptions{}))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
 	return err
 }
 
-// ownerName is an object that has the id of the room whose documents these are.
-const ownerName = "room"
+// ownerObject is the object that contains the ID of the owning room.
+const ownerObject = "room"
 
-// claim finds out whether the place lets us in, and is this room's or nobody's yet.
+// claim checks that the bucket is accessible and belongs to this room, and marks it as such if it has no owner.
 func (c *client) claim(ctx context.Context, room string) error {
-	name := path.Join(c.folder, ownerName)
+	name := path.Join(c.prefix, ownerObject)
 	body, _, _, err := c.GetObject(ctx, c.bucket, name, minio.GetObjectOptions{})
-	if err = explain(err); errors.Is(err, fs.ErrNotExist) {
+	if err = mapError(err); errors.Is(err, fs.ErrNotExist) {
 		sum := sha256.Sum256([]byte(room))
 		_, err = c.PutObject(ctx, c.bucket, name, strings.NewReader(room), int64(len(room)), "", hex.EncodeToString(sum[:]), minio.PutObjectOptions{DisableContentSha256: true})
-		return explain(err)
+		return mapError(err)
 	}
 	if err != nil {
 		return err
 	}
 	defer func() { _ = body.Close() }() // only read
-	was, err := io.ReadAll(io.LimitReader(body, ownerBytes))
+	was, err := io.ReadAll(io.LimitReader(body, maxOwnerBytes))
 	if err == nil && string(was) != room {
-		err = fmt.Errorf("%w: it has those of %s", ErrOtherRoom, was)
+		err = fmt.Errorf("%w: the owner is %s", ErrOtherRoom, was)
 	}
 	return err
 }
 
-// explain gives an answer of the store the name that files have for it.
-func explain(err error) error {
-	var said minio.ErrorResponse
-	if !errors.As(err, &said) {
+// mapError converts an S3 error to fs.ErrNotExist, blob.ErrNoSpace or ErrRefused.
+func mapError(err error) error {
+	var resp minio.ErrorResponse
+	if !errors.As(err, &resp) {
 		return err
 	}
 	switch {
-	case said.Code == minio.NoSuchKey:
+	case resp.Code == minio.NoSuchKey:
 		return fmt.Errorf("%w: %w", fs.ErrNotExist, err)
-	case said.StatusCode == http.StatusInsufficientStorage, said.Code == "QuotaExceeded":
+	case resp.StatusCode == http.StatusInsufficientStorage, resp.Code == "QuotaExceeded":
 		return fmt.Errorf("%w: %w", blob.ErrNoSpace, err)
-	case said.StatusCode >= 400 && said.StatusCode < 500:
+	case resp.StatusCode >= 400 && resp.StatusCode < 500:
 		return fmt.Errorf("%w: %w", ErrRefused, err)
 	}
 	return err

@@ -29,8 +29,8 @@ func open(t testing.TB, address, folder string) *blob.Cache {
 	return s
 }
 
-// Another server, with a folder of its own, reads the same.
-func anywhere(t *testing.T, address string) func() document.Blobs {
+// withEmptyCache returns a function that reopens the store with an empty cache, like another server.
+func withEmptyCache(t *testing.T, address string) func() document.Blobs {
 	near := t.TempDir()
 	return func() document.Blobs {
 		if err := os.RemoveAll(filepath.Join(near, "aa")); err != nil {
@@ -48,8 +48,8 @@ func anywhere(t *testing.T, address string) func() document.Blobs {
 }
 
 func TestStore(t *testing.T) {
-	storetest.Blobs(t, func(t *testing.T) func() document.Blobs {
-		return anywhere(t, s3test.New(t).Address)
+	storetest.RunBlobStoreTests(t, func(t *testing.T) func() document.Blobs {
+		return withEmptyCache(t, s3test.New(t).Address)
 	})
 }
 
@@ -62,16 +62,16 @@ func TestRealStore(t *testing.T) {
 	if endpoint == "" {
 		t.Skipf("no real store is named: %s=http://HOST, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY", storeEnv)
 	}
-	storetest.Blobs(t, func(t *testing.T) func() document.Blobs {
+	storetest.RunBlobStoreTests(t, func(t *testing.T) func() document.Blobs {
 		address := fmt.Sprintf("s3://phonghop-%s/of/ours?endpoint=%s", strings.ToLower(rand.Text()), endpoint)
-		far, err := newClient(address, os.Getenv)
+		remote, err := newClient(address, os.Getenv)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := far.MakeBucket(t.Context(), far.bucket, minio.MakeBucketOptions{}); err != nil {
+		if err := remote.MakeBucket(t.Context(), remote.bucket, minio.MakeBucketOptions{}); err != nil {
 			t.Fatal(err)
 		}
-		return anywhere(t, address)
+		return withEmptyCache(t, address)
 	})
 }
 
@@ -84,13 +84,12 @@ func put(t *testing.T, s *blob.Cache, content string) string {
 	return info.Hash
 }
 
-// What was read is there when the store is not; what comes is refused then, and
-// leaves nothing.
-func TestStoreAway(t *testing.T) {
-	far := s3test.New(t)
-	s := open(t, far.Address, t.TempDir())
-	read, unread := put(t, s, "tờ trình"), put(t, open(t, far.Address, t.TempDir()), "báo cáo")
-	far.Away(true)
+// During an outage cached files stay readable, and uploads fail without leaving a file.
+func TestStoreUnavailable(t *testing.T) {
+	remote := s3test.New(t)
+	s := open(t, remote.Address, t.TempDir())
+	read, unread := put(t, s, "tờ trình"), put(t, open(t, remote.Address, t.TempDir()), "báo cáo")
+	remote.SetUnavailable(true)
 	if _, err := s.Path(read); err != nil {
 		t.Errorf("what was read: %v", err)
 	}
@@ -102,7 +101,7 @@ func TestStoreAway(t *testing.T) {
 			t.Errorf("%q is kept by nobody, and acknowledged: %v", content, info)
 		}
 	}
-	far.Away(false)
+	remote.SetUnavailable(false)
 	sum := sha256.Sum256([]byte("mới"))
 	if _, err := s.Path(hex.EncodeToString(sum[:])); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("what was refused is there: %v", err)
@@ -114,11 +113,10 @@ func TestStoreAway(t *testing.T) {
 	}
 }
 
-// What has changed in the store is never read as what it was; what has changed on
-// this machine is fetched anew.
+// A corrupt remote file is never served; a corrupt cached file is downloaded again.
 func TestDamaged(t *testing.T) {
-	far := s3test.New(t)
-	s := open(t, far.Address, t.TempDir())
+	remote := s3test.New(t)
+	s := open(t, remote.Address, t.TempDir())
 	hash := put(t, s, "tờ trình")
 	path, err := s.Path(hash)
 	if err != nil {
@@ -137,13 +135,13 @@ func TestDamaged(t *testing.T) {
 	if data, err := os.ReadFile(path); string(data) != "tờ trình" || err != nil {
 		t.Errorf("it is %q, %v", data, err)
 	}
-	far.Spoil(hash[:2]+"/"+hash, "tờ trìnH")
+	remote.Corrupt(hash[:2]+"/"+hash, "tờ trìnH")
 	spoil()
 	if _, err := s.Path(hash); !errors.Is(err, blob.ErrDamaged) {
 		t.Errorf("damaged in both places: %v", err)
 	}
 	put(t, s, "tờ trình") // the same file, uploaded again
-	if _, err := open(t, far.Address, t.TempDir()).Path(hash); err != nil {
+	if _, err := open(t, remote.Address, t.TempDir()).Path(hash); err != nil {
 		t.Errorf("uploaded again: %v", err)
 	}
 }

@@ -14,7 +14,7 @@ func Database(t testing.TB) string {
 	return ""
 }
 
-// Server is a PostgreSQL of a test.
+// Server is a PostgreSQL server started for a test.
 type Server struct{}
 
 // Start skips the test.

@@ -1,7 +1,7 @@
 //go:build unix
 
-// Package pgtest gives tests a real PostgreSQL of their own: started in a folder
-// of its own, reached by a socket there, and gone with the test.
+// Package pgtest starts real PostgreSQL servers for tests. Each runs in a temporary directory, listens on a Unix
+// socket there, and is removed afterwards.
 package pgtest
 
 import (
@@ -27,27 +27,27 @@ import (
 	"github.com/jackc/pgx/v5"
 )
 
-// role is who asks in tests: nobody with special rights.
+// role is the unprivileged database user for tests.
 const role = "phonghop"
 
-// Server is a PostgreSQL of a test.
+// Server is a PostgreSQL server started for a test.
 type Server struct {
-	programs, folder string
-	settings         []string
-	as               *syscall.Credential
-	group            int           // of its processes
-	ended            chan struct{} // closed when it has
-	databases        atomic.Int32
+	binDir, dir string
+	settings    []string
+	runAs       *syscall.Credential
+	pgid        int
+	exited      chan struct{} // closed when the server has exited
+	databases   atomic.Int32
 }
 
-// find returns the folder of PostgreSQL's programs, "" where there is none.
-func find() string {
+// findBinDir returns the directory of the PostgreSQL binaries, or "".
+func findBinDir() string {
 	if path, err := exec.LookPath("initdb"); err == nil {
-		if path, err = filepath.EvalSymlinks(path); err == nil { // the others lie beside it
+		if path, err = filepath.EvalSymlinks(path); err == nil { // the other binaries are next to it
 			return filepath.Dir(path)
 		}
 	}
-	found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb") // the pattern is right
+	found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb") // the pattern is valid
 	if len(found) == 0 {
 		return ""
 	}
@@ -55,48 +55,48 @@ func find() string {
 	return filepath.Dir(found[len(found)-1])
 }
 
-var errNone = errors.New("PostgreSQL is not installed here: packaging/debian-packages.sh database")
+var errNotInstalled = errors.New("PostgreSQL is not installed here: packaging/debian-packages.sh database")
 
-// Start starts a server for a test that does something to it, with settings of its
-// own like "fsync=on". Where PostgreSQL is not installed, the test is skipped.
+// Start starts a dedicated server with extra settings such as "fsync=on". It skips the test if PostgreSQL is not
+// installed.
 func Start(t testing.TB, settings ...string) *Server {
 	t.Helper()
 	s, err := start(settings...)
-	if errors.Is(err, errNone) {
+	if errors.Is(err, errNotInstalled) {
 		t.Skip(err)
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(s.end)
+	t.Cleanup(s.cleanup)
 	return s
 }
 
-// shared is the server of all tests that do nothing to it.
+// shared is the server for tests that need no dedicated one.
 var shared = sync.OnceValues(func() (*Server, error) {
 	s, err := start()
-	began.Store(s)
+	startedShared.Store(s)
 	return s, err
 })
 
-var began atomic.Pointer[Server]
+var startedShared atomic.Pointer[Server]
 
 // Main runs the tests of a package that call Database.
 func Main(m *testing.M) (code int) {
 	defer func() {
-		if s := began.Load(); s != nil {
-			s.end()
+		if s := startedShared.Load(); s != nil {
+			s.cleanup()
 		}
 	}()
 	return m.Run()
 }
 
-// Database makes an empty database on a server that the package's tests share,
-// and returns its URL. Where PostgreSQL is not installed, the test is skipped.
+// Database creates an empty database on the package's shared server and returns its URL. It skips the test if
+// PostgreSQL is not installed.
 func Database(t testing.TB) string {
 	t.Helper()
 	s, err := shared()
-	if errors.Is(err, errNone) {
+	if errors.Is(err, errNotInstalled) {
 		t.Skip(err)
 	}
 	if err != nil {
@@ -105,50 +105,50 @@ func Database(t testing.TB) string {
 	return s.Database(t)
 }
 
-// quick is right where only processes die: what was written is the system's.
-const quick = "fsync=off"
+// noFsync is safe because tests kill only processes, not the OS.
+const noFsync = "fsync=off"
 
 func start(settings ...string) (*Server, error) {
-	s := &Server{programs: find(), settings: append([]string{quick}, settings...)}
-	if s.programs == "" {
-		return nil, errNone
+	s := &Server{binDir: findBinDir(), settings: append([]string{noFsync}, settings...)}
+	if s.binDir == "" {
+		return nil, errNotInstalled
 	}
 	err := s.create()
 	if err == nil {
 		err = s.Run()
 	}
 	if err == nil {
-		err = s.do("postgres", `CREATE ROLE `+role+` LOGIN`)
+		err = s.exec("postgres", `CREATE ROLE `+role+` LOGIN`)
 	}
 	if err != nil {
-		s.end()
+		s.cleanup()
 		return nil, err
 	}
 	return s, nil
 }
 
-func (s *Server) end() {
+func (s *Server) cleanup() {
 	s.Kill()
-	_ = os.RemoveAll(s.folder) // what stays is in the system's temporary folder
+	_ = os.RemoveAll(s.dir) // leftovers are in the temp directory
 }
 
-// makeFolder creates the server's folder. Under root it belongs to another user,
-// because PostgreSQL does not run as root.
-func (s *Server) makeFolder() (err error) {
-	if s.folder, err = os.MkdirTemp("", "pg"); err != nil { // a socket path must be short
+// createDir creates the server's folder. Under root it belongs to another user, because PostgreSQL does not run as
+// root.
+func (s *Server) createDir() (err error) {
+	if s.dir, err = os.MkdirTemp("", "pg"); err != nil { // a socket path must be short
 		return err
 	}
 	if os.Getuid() == 0 {
-		return s.borrow("postgres", "nobody")
+		return s.runAsUser("postgres", "nobody")
 	}
 	return nil
 }
 
 func (s *Server) create() error {
-	if err := s.makeFolder(); err != nil {
+	if err := s.createDir(); err != nil {
 		return err
 	}
-	init := s.command("initdb", "--pgdata", s.data(), "--username", "postgres", "--auth", "trust", "--no-sync", "--encoding", "UTF8",
+	init := s.command("initdb", "--pgdata", s.dataDir(), "--username", "postgres", "--auth", "trust", "--no-sync", "--encoding", "UTF8",
 		"--locale", "C", "--locale-provider", "icu", "--icu-locale", "vi")
 	if out, err := init.CombinedOutput(); err != nil {
 		return fmt.Errorf("initdb: %w\n%s", err, out)
@@ -156,7 +156,7 @@ func (s *Server) create() error {
 	return nil
 }
 
-func (s *Server) borrow(names ...string) error {
+func (s *Server) runAsUser(names ...string) error {
 	for _, name := range names {
 		u, err := user.Lookup(name)
 		if err != nil {
@@ -170,58 +170,57 @@ func (s *Server) borrow(names ...string) error {
 		if err != nil {
 			return err
 		}
-		s.as = &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}
-		return os.Chown(s.folder, int(uid), int(gid))
+		s.runAs = &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}
+		return os.Chown(s.dir, int(uid), int(gid))
 	}
 	return errors.New("there is no user under whom PostgreSQL could run")
 }
 
-func (s *Server) data() string { return filepath.Join(s.folder, "data") }
+func (s *Server) dataDir() string { return filepath.Join(s.dir, "data") }
 
 func (s *Server) command(name string, args ...string) *exec.Cmd {
-	cmd := exec.CommandContext(context.Background(), filepath.Join(s.programs, name), args...) //nolint:gosec // PostgreSQL's own programs
-	cmd.SysProcAttr, cmd.Dir = &syscall.SysProcAttr{Setpgid: true, Credential: s.as}, s.folder
+	cmd := exec.CommandContext(context.Background(), filepath.Join(s.binDir, name), args...) //nolint:gosec // PostgreSQL's own programs
+	cmd.SysProcAttr, cmd.Dir = &syscall.SysProcAttr{Setpgid: true, Credential: s.runAs}, s.dir
 	return cmd
 }
 
-// Run starts the server, anew after Kill, and waits until it answers.
+// Run starts the server, or restarts it after Kill, and waits until it accepts connections.
 func (s *Server) Run() error {
-	said, ended := &bytes.Buffer{}, make(chan struct{})
-	args := []string{"-D", s.data(), "-k", s.folder, "-c", "listen_addresses=", "-c", "max_connections=40"}
+	output, ended := &bytes.Buffer{}, make(chan struct{})
+	args := []string{"-D", s.dataDir(), "-k", s.dir, "-c", "listen_addresses=", "-c", "max_connections=40"}
 	for _, setting := range s.settings {
 		args = append(args, "-c", setting)
 	}
 	cmd := s.command("postgres", args...)
-	cmd.Stdout, cmd.Stderr = said, said
+	cmd.Stdout, cmd.Stderr = output, output
 	if err := cmd.Start(); err != nil {
 		return err
 	}
-	s.group, s.ended = cmd.Process.Pid, ended
-	go func() { _ = cmd.Wait(); close(ended) }() // what it said tells more
+	s.pgid, s.exited = cmd.Process.Pid, ended
+	go func() { _ = cmd.Wait(); close(ended) }() // the output is more informative
 	for {
-		err := s.do("postgres", "SELECT")
+		err := s.exec("postgres", "SELECT")
 		if err == nil {
 			return nil
 		}
 		select {
 		case <-ended:
-			return fmt.Errorf("PostgreSQL ended: %s", said)
+			return fmt.Errorf("PostgreSQL ended: %s", output)
 		case <-time.After(20 * time.Millisecond):
 		}
 	}
 }
 
-// Kill ends the server and all its processes without a word, as a power cut does
-// but for what the system still writes, and returns when it is gone.
+// Kill sends SIGKILL to all of the server's processes and waits for the server to exit.
 func (s *Server) Kill() {
-	if s.group != 0 {
-		_ = syscall.Kill(-s.group, syscall.SIGKILL) // it may have ended
-		<-s.ended
+	if s.pgid != 0 {
+		_ = syscall.Kill(-s.pgid, syscall.SIGKILL) // it may have ended
+		<-s.exited
 	}
 }
 
 func (s *Server) url(user, database string) string {
-	query := url.Values{"host": {s.folder}, "user": {user}}
+	query := url.Values{"host": {s.dir}, "user": {user}}
 	for _, setting := range s.settings {
 		if port, ok := strings.CutPrefix(setting, "port="); ok {
 			query.Set("port", port)
@@ -231,7 +230,7 @@ func (s *Server) url(user, database string) string {
 	return u.String()
 }
 
-func (s *Server) do(database, text string) error {
+func (s *Server) exec(database, text string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
 	conn, err := pgx.Connect(ctx, s.url("postgres", database))
@@ -242,30 +241,29 @@ func (s *Server) do(database, text string) error {
 	return errors.Join(err, conn.Close(ctx))
 }
 
-// Do runs statements as the database's administrator does.
-func (s *Server) Do(t testing.TB, database, text string) {
+// Exec runs statements as the superuser.
+func (s *Server) Exec(t testing.TB, database, text string) {
 	t.Helper()
-	if err := s.do(database, text); err != nil {
+	if err := s.exec(database, text); err != nil {
 		t.Fatalf("%s: %v", text, err)
 	}
 }
 
-// Alter runs statements in the database at a URL as its administrator does.
-func (s *Server) Alter(t testing.TB, address, text string) {
+// ExecAt runs statements as the superuser in the database at a URL.
+func (s *Server) ExecAt(t testing.TB, address, text string) {
 	t.Helper()
 	u, err := url.Parse(address)
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.Do(t, strings.TrimPrefix(u.Path, "/"), text)
+	s.Exec(t, strings.TrimPrefix(u.Path, "/"), text)
 }
 
-// Kept goes through the files in which the server keeps its databases, and through its
-// journal, as they are on the disk.
-func (s *Server) Kept(t testing.TB, look func(name string, content []byte)) {
+// WalkDataFiles runs a checkpoint and calls look with every file of the data directory, including the WAL.
+func (s *Server) WalkDataFiles(t testing.TB, look func(name string, content []byte)) {
 	t.Helper()
-	s.Do(t, "postgres", `CHECKPOINT`)
-	err := filepath.WalkDir(s.data(), func(path string, e fs.DirEntry, err error) error {
+	s.Exec(t, "postgres", `CHECKPOINT`)
+	err := filepath.WalkDir(s.dataDir(), func(path string, e fs.DirEntry, err error) error {
 		if errors.Is(err, fs.ErrNotExist) || err == nil && !e.Type().IsRegular() {
 			return nil
 		}
@@ -274,7 +272,7 @@ func (s *Server) Kept(t testing.TB, look func(name string, content []byte)) {
 			content, err = os.ReadFile(path)
 		}
 		if err == nil {
-			look(strings.TrimPrefix(path, s.data()), content)
+			look(strings.TrimPrefix(path, s.dataDir()), content)
 		} else if errors.Is(err, fs.ErrNotExist) { // it was removed just now
 			err = nil
 		}
@@ -285,17 +283,16 @@ func (s *Server) Kept(t testing.TB, look func(name string, content []byte)) {
 	}
 }
 
-// Database makes an empty database, and returns its URL.
+// Database creates an empty database and returns its URL.
 func (s *Server) Database(t testing.TB) string {
 	t.Helper()
 	name := fmt.Sprintf("room%d", s.databases.Add(1))
-	s.Do(t, "postgres", `CREATE DATABASE `+name+` OWNER `+role)
+	s.Exec(t, "postgres", `CREATE DATABASE `+name+` OWNER `+role)
 	return s.url(role, name)
 }
 
-// Restored makes a database of what pg_dump gives of another, as an administrator
-// brings a backup back, and returns its URL.
-func (s *Server) Restored(t testing.TB, from string) string {
+// DumpAndRestore copies a database with pg_dump and pg_restore, and returns the URL of the copy.
+func (s *Server) DumpAndRestore(t testing.TB, from string) string {
 	t.Helper()
 	to := s.Database(t)
 	dump, load := s.command("pg_dump", "--format", "custom", from), s.command("pg_restore", "--exit-on-error", "--no-owner", "--dbname", to)

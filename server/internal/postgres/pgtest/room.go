@@ -8,18 +8,17 @@ import (
 	"phonghop/server/internal/postgres"
 )
 
-// Take makes a room in the register of a database where there is none, and takes it
-// from whoever has it, as another server does.
-func Take(t testing.TB, url, name string) *cluster.Room {
+// AcquireRoom registers a room if needed and acquires it from its current owner, as another node would.
+func AcquireRoom(t testing.TB, url, name string) *cluster.Room {
 	t.Helper()
-	register, err := postgres.OpenRegister(t.Context(), url)
+	registry, err := postgres.OpenRegistry(t.Context(), url)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer register.Close()
+	defer registry.Close()
 	me := cluster.Member{Address: "test", Run: "test", Heartbeats: 1}
 	find := func() (r cluster.Room, rooms int) {
-		v, err := register.Heartbeat(t.Context(), me)
+		v, err := registry.Heartbeat(t.Context(), me)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -30,15 +29,15 @@ func Take(t testing.TB, url, name string) *cluster.Room {
 	}
 	r, rooms := find()
 	if r.Name == "" {
-		if err := register.Prepare(t.Context(), cluster.Room{Name: name, Port: rooms + 1}); err != nil {
+		if err := registry.Prepare(t.Context(), cluster.Room{Name: name, Port: rooms + 1}); err != nil {
 			t.Fatal(err)
 		}
-		if err := register.AddRoom(t.Context(), cluster.Room{Name: name, Port: rooms + 1}); err != nil {
+		if err := registry.AddRoom(t.Context(), cluster.Room{Name: name, Port: rooms + 1}); err != nil {
 			t.Fatal(err)
 		}
 		r, _ = find()
 	}
-	if ours, err := register.Acquire(t.Context(), r, me, me); err != nil || !ours {
+	if ours, err := registry.Acquire(t.Context(), r, me, me); err != nil || !ours {
 		t.Fatalf("the room was not taken: %v", err)
 	}
 	r.Owner, r.Term = me.ID(), r.Term+1

@@ -16,12 +16,12 @@ import (
 // then on, a commit on s waits until the standby has it.
 func (s *Server) Standby(t testing.TB) *Server {
 	t.Helper()
-	standby := &Server{programs: s.programs, settings: s.settings}
-	if err := standby.makeFolder(); err != nil {
+	standby := &Server{binDir: s.binDir, settings: s.settings}
+	if err := standby.createDir(); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(standby.end)
-	backup := standby.command("pg_basebackup", "--pgdata", standby.data(), "--host", s.folder, "--username", "postgres",
+	t.Cleanup(standby.cleanup)
+	backup := standby.command("pg_basebackup", "--pgdata", standby.dataDir(), "--host", s.dir, "--username", "postgres",
 		"--write-recovery-conf", "--checkpoint", "fast", "--no-sync")
 	if out, err := backup.CombinedOutput(); err != nil {
 		t.Fatalf("pg_basebackup: %v\n%s", err, out)
@@ -37,8 +37,8 @@ func (s *Server) Standby(t testing.TB) *Server {
 // Set changes a setting of the running server, as ALTER SYSTEM and a reload do.
 func (s *Server) Set(t testing.TB, name, value string) {
 	t.Helper()
-	s.Do(t, "postgres", `ALTER SYSTEM SET `+name+` = '`+value+`'`)
-	s.Do(t, "postgres", `SELECT pg_reload_conf()`)
+	s.Exec(t, "postgres", `ALTER SYSTEM SET `+name+` = '`+value+`'`)
+	s.Exec(t, "postgres", `SELECT pg_reload_conf()`)
 	s.Await(t, `current_setting('`+name+`') = '`+value+`'`)
 }
 
@@ -52,17 +52,17 @@ func (s *Server) Disconnect(t testing.TB) {
 // Follow makes the standby s receive WAL from primary again.
 func (s *Server) Follow(t testing.TB, primary *Server) {
 	t.Helper()
-	s.Set(t, "primary_conninfo", "user=postgres host="+primary.folder)
+	s.Set(t, "primary_conninfo", "user=postgres host="+primary.dir)
 }
 
 // Promote turns the standby s into a primary that has no standby of its own.
 func (s *Server) Promote(t testing.TB) {
 	t.Helper()
-	s.Do(t, "postgres", `SELECT pg_promote()`)
+	s.Exec(t, "postgres", `SELECT pg_promote()`)
 }
 
-// Holds evaluates a boolean SQL expression as the superuser.
-func (s *Server) Holds(t testing.TB, condition string) (holds bool) {
+// IsTrue evaluates a boolean SQL expression as the superuser.
+func (s *Server) IsTrue(t testing.TB, condition string) (holds bool) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
@@ -80,7 +80,7 @@ func (s *Server) Holds(t testing.TB, condition string) (holds bool) {
 // Await waits up to a minute until a boolean SQL expression is true.
 func (s *Server) Await(t testing.TB, condition string) {
 	t.Helper()
-	for began := time.Now(); !s.Holds(t, condition); time.Sleep(50 * time.Millisecond) {
+	for began := time.Now(); !s.IsTrue(t, condition); time.Sleep(50 * time.Millisecond) {
 		if time.Since(began) > time.Minute {
 			t.Fatalf("still false after a minute: %s", condition)
 		}
@@ -96,7 +96,7 @@ func Hosts(t testing.TB, address string, servers ...*Server) string {
 	}
 	var hosts []string
 	for _, s := range servers {
-		hosts = append(hosts, s.folder)
+		hosts = append(hosts, s.dir)
 	}
 	q := u.Query()
 	q.Set("host", strings.Join(hosts, ","))

@@ -11,7 +11,7 @@ import (
 )
 
 func TestLog(t *testing.T) {
-	storetest.Log(t, func(*testing.T) func() room.Log {
+	storetest.RunEventLogTests(t, func(*testing.T) func() room.Log {
 		l := memlog.New("epoch")
 		return func() room.Log { return l }
 	})

@@ -1,16 +1,10 @@
-// Package ballots keeps the boxes of secret votes in a database file of their
-// own, which says who took part and what was cast, and nothing that ties the
-// two or gives the order of casting.
+// Package ballots stores secret votes in a separate SQLite file. The file shows who took part and which ballots were
+// cast, but neither links the two nor reveals the order of casting.
 //
-// Tables of SQLite tell more than their rows: a page fills up in the order in
-// which its rows came, and so does a write-ahead log. So ballots are not rows.
-// Before the first one is cast, a vote gets all its room: a number of equal
-// slots, each with space for several ballots. A ballot's slot follows from its
-// token; in it, ballots are sorted, and the slot is overwritten where it
-// stands. Two boxes with the same ballots are the same bytes, in whatever
-// order they were cast (but for a slot that runs full, about one in ten
-// thousand, which moves). The journal is deleted with every commit, and what
-// is deleted in the file is overwritten with zeros.
+// SQLite pages and the WAL preserve insertion order, so ballots are not stored as rows. Each vote preallocates equal
+// slots that hold several ballots each. A ballot's token determines its slot; the slot is kept sorted and overwritten
+// in place. Two boxes with the same ballots therefore have the same bytes, unless a slot overflows and moves (about 1
+// in 10,000). The rollback journal is deleted on every commit, and deleted data is overwritten with zeros.
 package ballots
 
 import (
@@ -31,17 +25,16 @@ import (
 	"phonghop/server/internal/room"
 )
 
-// FileName is the database's name in the data folder.
+// FileName is the name of the database file in the data directory.
 const FileName = "ballots.db"
 
-// applicationID marks the file ("PhgB").
+// applicationID identifies the file format ("PhgB").
 const applicationID = 0x50686742
 
-const version = 1
+const schemaVersion = 1
 
-// schema is version 1. Everything is found by its key; there are no row
-// numbers. size is the bytes of one ballot in a slot, room how many a slot
-// has when it is made, and slots their number.
+// schema is schema version 1. The tables have no row IDs. Column size is the bytes per ballot, room the initial
+// ballots per slot, and slots the number of slots.
 const schema = `
 CREATE TABLE box (
     vote    TEXT PRIMARY KEY,
@@ -69,27 +62,25 @@ CREATE TABLE slot (
 ) STRICT, WITHOUT ROWID;
 `
 
-// ErrDamaged says that the file is not whole; see SetAside.
+// ErrDamaged means that the file is corrupt; see Quarantine.
 var ErrDamaged = errors.New("the ballot boxes are damaged")
 
-// Store implements ballotbox.Store. Its methods may be called from any
-// goroutine.
+// Store implements ballotbox.Store. It is safe for concurrent use.
 type Store struct{ db *sql.DB }
 
-// Open opens the database in the data folder, which must be there and belong
-// to this process, making the file where there is none. The error wraps
-// ErrDamaged where the file is not whole.
-func Open(ctx context.Context, folder string) (*Store, error) {
-	path, err := filepath.Abs(filepath.Join(folder, FileName))
+// Open opens or creates the ballot database. The data directory must exist and be locked by this process. The error
+// wraps ErrDamaged if the file is corrupt.
+func Open(ctx context.Context, dir string) (*Store, error) {
+	path, err := filepath.Abs(filepath.Join(dir, FileName))
 	if err != nil {
-		return nil, fmt.Errorf("open the ballot boxes: %w", err)
+		return nil, fmt.Errorf("open ballot database: %w", err)
 	}
 	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600) //nolint:gosec // the operator's own folder
 	if err != nil {
-		return nil, fmt.Errorf("make the ballot boxes: %w", err)
+		return nil, fmt.Errorf("create ballot database: %w", err)
 	}
 	if err := f.Close(); err != nil {
-		return nil, fmt.Errorf("make the ballot boxes: %w", err)
+		return nil, fmt.Errorf("create ballot database: %w", err)
 	}
 	db, err := sql.Open("sqlite", dsn(path))
 	if err != nil {
@@ -98,14 +89,13 @@ func Open(ctx context.Context, folder string) (*Store, error) {
 	db.SetMaxOpenConns(1)
 	s := &Store{db}
 	if err := s.prepare(ctx); err != nil {
-		return nil, errors.Join(fmt.Errorf("open %s: %w", path, full(err)), db.Close())
+		return nil, errors.Join(fmt.Errorf("open %s: %w", path, wrapDiskFull(err)), db.Close())
 	}
 	return s, nil
 }
 
-// dsn names the database and how it is written: EXTRA is FULL, and makes the
-// deletion of the journal durable too, without which a power cut could take
-// back what was acknowledged.
+// dsn returns the data source name. synchronous=EXTRA also syncs the deletion of the journal; without that, a power
+// cut could roll back an acknowledged commit.
 func dsn(path string) string {
 	slashed := filepath.ToSlash(path)
 	if !strings.HasPrefix(slashed, "/") { // C:/…
@@ -128,24 +118,24 @@ func (s *Store) prepare(ctx context.Context) error {
 		(SELECT user_version FROM pragma_user_version),
 		(SELECT count(*) FROM sqlite_schema)`).Scan(&id, &at, &tables)
 	if err != nil {
-		return damaged(err)
+		return wrapCorrupt(err)
 	}
 	switch {
 	case id == 0 && at == 0 && tables == 0:
-		return s.update(ctx, func(c *change) error {
-			c.run(schema)
-			c.run(fmt.Sprintf("PRAGMA application_id = %d", applicationID))
-			c.run(fmt.Sprintf("PRAGMA user_version = %d", version))
+		return s.update(ctx, func(c *txn) error {
+			c.exec(schema)
+			c.exec(fmt.Sprintf("PRAGMA application_id = %d", applicationID))
+			c.exec(fmt.Sprintf("PRAGMA user_version = %d", schemaVersion))
 			return c.err
 		})
 	case id != applicationID:
-		return errors.New("not the ballot boxes of this program")
-	case at > version:
+		return errors.New("not a phonghop ballot database")
+	case at > schemaVersion:
 		return errors.New("written by a newer version of the program: install that version")
 	}
 	var found string
 	if err := s.db.QueryRowContext(ctx, "PRAGMA integrity_check(1)").Scan(&found); err != nil {
-		return damaged(err)
+		return wrapCorrupt(err)
 	}
 	if found != "ok" {
 		return fmt.Errorf("%w: %s", ErrDamaged, found)
@@ -153,42 +143,41 @@ func (s *Store) prepare(ctx context.Context) error {
 	return nil
 }
 
-// Close waits for a write under way and closes the file.
+// Close waits for a write in progress and closes the file.
 func (s *Store) Close() error { return s.db.Close() }
 
-// change is a transaction under way; after an error its calls do nothing.
-type change struct {
+// txn is a transaction in progress. After the first error, exec does nothing.
+type txn struct {
 	ctx context.Context
 	tx  *sql.Tx
 	err error
 }
 
-func (c *change) run(text string, args ...any) {
+func (c *txn) exec(text string, args ...any) {
 	if c.err == nil {
 		_, c.err = c.tx.ExecContext(c.ctx, text, args...)
 	}
 }
 
-// update runs f in a transaction. When it returns an error, nothing of it is
-// there. Once begun it is not cut short.
-func (s *Store) update(ctx context.Context, f func(*change) error) error {
+// update runs f in a transaction. On error nothing is saved.
+func (s *Store) update(ctx context.Context, f func(*txn) error) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
 	tx, err := s.db.BeginTx(ctx, nil)
 	if err != nil {
-		return full(err)
+		return wrapDiskFull(err)
 	}
-	c := &change{ctx: context.WithoutCancel(ctx), tx: tx}
+	c := &txn{ctx: context.WithoutCancel(ctx), tx: tx}
 	if err := f(c); err != nil {
-		_ = tx.Rollback() // after some errors SQLite has done it already
-		return full(err)
+		_ = tx.Rollback() // SQLite may have rolled back already
+		return wrapDiskFull(err)
 	}
-	return full(tx.Commit())
+	return wrapDiskFull(tx.Commit())
 }
 
-// full marks the errors of a disk that takes no more.
-func full(err error) error {
+// wrapDiskFull wraps a failed disk write in room.ErrFull.
+func wrapDiskFull(err error) error {
 	var e *sqlite.Error
 	if errors.As(err, &e) && (e.Code()&0xff == sqlite3.SQLITE_FULL || e.Code() == sqlite3.SQLITE_IOERR_WRITE) {
 		return fmt.Errorf("%w: %w", room.ErrFull, err)
@@ -198,15 +187,15 @@ func full(err error) error {
 
 // Create implements ballotbox.Store.
 func (s *Store) Create(ctx context.Context, b ballotbox.Box) (out ballotbox.Box, err error) {
-	err = s.update(ctx, func(c *change) error {
-		c.run(`INSERT INTO box (vote, private, public, poll, size, room, slots, sealed) VALUES (?, ?, ?, x'', 0, 0, 0, 0)
+	err = s.update(ctx, func(c *txn) error {
+		c.exec(`INSERT INTO box (vote, private, public, poll, size, room, slots, sealed) VALUES (?, ?, ?, x'', 0, 0, 0, 0)
 			ON CONFLICT (vote) DO NOTHING`, b.Vote, b.Private, b.Public)
 		if c.err != nil {
 			return c.err
 		}
-		var kept box
-		kept, err = find(c.ctx, c.tx, b.Vote)
-		out = kept.Box
+		var stored box
+		stored, err = findBox(c.ctx, c.tx, b.Vote)
+		out = stored.Box
 		return err
 	})
 	return out, err
@@ -214,11 +203,11 @@ func (s *Store) Create(ctx context.Context, b ballotbox.Box) (out ballotbox.Box,
 
 // Find implements ballotbox.Store.
 func (s *Store) Find(ctx context.Context, vote string) (ballotbox.Box, error) {
-	b, err := find(ctx, s.db, vote)
+	b, err := findBox(ctx, s.db, vote)
 	return b.Box, err
 }
 
-// box is a box and the shape of its slots.
+// box is a ballot box with its slot layout.
 type box struct {
 	ballotbox.Box
 	layout
@@ -228,10 +217,10 @@ type querier interface {
 	QueryRowContext(ctx context.Context, query string, args ...any) *sql.Row
 }
 
-func find(ctx context.Context, q querier, vote string) (b box, err error) {
+func findBox(ctx context.Context, q querier, vote string) (b box, err error) {
 	b.Vote = vote
 	err = q.QueryRowContext(ctx, `SELECT private, public, poll, size, room, slots, sealed FROM box WHERE vote = ?`, vote).
-		Scan(&b.Private, &b.Public, &b.Poll, &b.Rack, &b.room, &b.slots, &b.Sealed)
+		Scan(&b.Private, &b.Public, &b.Poll, &b.BallotBlock, &b.capacity, &b.slots, &b.Sealed)
 	if errors.Is(err, sql.ErrNoRows) {
 		return b, fmt.Errorf("%s: %w", vote, ballotbox.ErrNoVote)
 	}
@@ -240,49 +229,49 @@ func find(ctx context.Context, q querier, vote string) (b box, err error) {
 
 // Allocate implements ballotbox.Store.
 func (s *Store) Allocate(ctx context.Context, vote string, poll []byte, marks, voters int) error {
-	return s.update(ctx, func(c *change) error {
-		b, err := find(c.ctx, c.tx, vote)
+	return s.update(ctx, func(c *txn) error {
+		b, err := findBox(c.ctx, c.tx, vote)
 		if err != nil || len(b.Poll) > 0 || b.Sealed {
 			return err
 		}
 		l := layoutFor(marks, voters)
-		c.run(`UPDATE box SET poll = ?, size = ?, room = ?, slots = ? WHERE vote = ?`, poll, int(l.Rack), l.room, l.slots, vote)
-		empty := make([]byte, int(l.Rack)*l.room)
+		c.exec(`UPDATE box SET poll = ?, size = ?, room = ?, slots = ? WHERE vote = ?`, poll, int(l.BallotBlock), l.capacity, l.slots, vote)
+		empty := make([]byte, int(l.BallotBlock)*l.capacity)
 		for n := range l.slots {
-			c.run(`INSERT INTO slot (vote, number, ballots) VALUES (?, ?, ?)`, vote, n, empty)
+			c.exec(`INSERT INTO slot (vote, number, ballots) VALUES (?, ?, ?)`, vote, n, empty)
 		}
 		return c.err
 	})
 }
 
 // Claim implements ballotbox.Store.
-func (s *Store) Claim(ctx context.Context, vote, person string, blinded []byte) (kept []byte, err error) {
-	err = s.db.QueryRowContext(ctx, `SELECT blinded FROM claim WHERE vote = ? AND person = ?`, vote, person).Scan(&kept)
+func (s *Store) Claim(ctx context.Context, vote, person string, blinded []byte) (stored []byte, err error) {
+	err = s.db.QueryRowContext(ctx, `SELECT blinded FROM claim WHERE vote = ? AND person = ?`, vote, person).Scan(&stored)
 	if err == nil || !errors.Is(err, sql.ErrNoRows) {
-		return kept, err
+		return stored, err
 	}
-	err = s.update(ctx, func(c *change) error {
-		b, err := find(c.ctx, c.tx, vote)
+	err = s.update(ctx, func(c *txn) error {
+		b, err := findBox(c.ctx, c.tx, vote)
 		if err != nil {
 			return err
 		}
 		if b.Sealed {
 			return ballotbox.ErrSealed
 		}
-		c.run(`INSERT INTO claim (vote, person, blinded) VALUES (?, ?, ?) ON CONFLICT DO NOTHING`, vote, person, blinded)
+		c.exec(`INSERT INTO claim (vote, person, blinded) VALUES (?, ?, ?) ON CONFLICT DO NOTHING`, vote, person, blinded)
 		if c.err != nil {
 			return c.err
 		}
-		return c.tx.QueryRowContext(c.ctx, `SELECT blinded FROM claim WHERE vote = ? AND person = ?`, vote, person).Scan(&kept)
+		return c.tx.QueryRowContext(c.ctx, `SELECT blinded FROM claim WHERE vote = ? AND person = ?`, vote, person).Scan(&stored)
 	})
-	return kept, err
+	return stored, err
 }
 
 // Add implements ballotbox.Store.
 func (s *Store) Add(ctx context.Context, all []ballotbox.Ballot) ([]error, error) {
 	answers := make([]error, len(all))
-	err := s.update(ctx, func(c *change) error {
-		w := writing{c: c, boxes: map[string]*box{}, slots: map[place]*slot{}}
+	err := s.update(ctx, func(c *txn) error {
+		w := batchWriter{c: c, boxes: map[string]*box{}, slots: map[slotKey]*slot{}}
 		for i, b := range all {
 			var err error
 			if answers[i], err = w.add(b); err != nil {
@@ -296,25 +285,25 @@ func (s *Store) Add(ctx context.Context, all []ballotbox.Ballot) ([]error, error
 
 // Count implements ballotbox.Store.
 func (s *Store) Count(ctx context.Context, vote string) (int, error) {
-	all, err := s.read(ctx, vote)
+	all, err := s.readBallots(ctx, vote)
 	return len(all), err
 }
 
 // Seal implements ballotbox.Store.
 func (s *Store) Seal(ctx context.Context, vote string) ([]ballotbox.Ballot, error) {
-	err := s.update(ctx, func(c *change) error {
-		b, err := find(c.ctx, c.tx, vote)
+	err := s.update(ctx, func(c *txn) error {
+		b, err := findBox(c.ctx, c.tx, vote)
 		if err != nil || b.Sealed {
 			return err
 		}
-		c.run(`UPDATE box SET sealed = 1, private = x'' WHERE vote = ?`, vote)
-		c.run(`DELETE FROM claim WHERE vote = ?`, vote)
+		c.exec(`UPDATE box SET sealed = 1, private = x'' WHERE vote = ?`, vote)
+		c.exec(`DELETE FROM claim WHERE vote = ?`, vote)
 		return c.err
 	})
 	if err != nil {
 		return nil, err
 	}
-	return s.read(ctx, vote)
+	return s.readBallots(ctx, vote)
 }
 
 // Ballots implements ballotbox.Store.
@@ -326,11 +315,11 @@ func (s *Store) Ballots(ctx context.Context, vote string) ([]ballotbox.Ballot, e
 	if !b.Sealed {
 		return nil, fmt.Errorf("%s is open: %w", vote, ballotbox.ErrNoVote)
 	}
-	return s.read(ctx, vote)
+	return s.readBallots(ctx, vote)
 }
 
-func (s *Store) read(ctx context.Context, vote string) (out []ballotbox.Ballot, err error) {
-	b, err := find(ctx, s.db, vote)
+func (s *Store) readBallots(ctx context.Context, vote string) (out []ballotbox.Ballot, err error) {
+	b, err := findBox(ctx, s.db, vote)
 	if err != nil {
 		return nil, err
 	}
@@ -356,38 +345,38 @@ func (s *Store) read(ctx context.Context, vote string) (out []ballotbox.Ballot, 
 
 // Discard implements ballotbox.Store.
 func (s *Store) Discard(ctx context.Context, vote string) error {
-	return s.update(ctx, func(c *change) error {
+	return s.update(ctx, func(c *txn) error {
 		for _, table := range []string{"slot", "claim", "box"} {
-			c.run(`DELETE FROM `+table+` WHERE vote = ?`, vote)
+			c.exec(`DELETE FROM `+table+` WHERE vote = ?`, vote)
 		}
 		return c.err
 	})
 }
 
-// place is a slot's key.
-type place struct {
+// slotKey identifies a slot.
+type slotKey struct {
 	vote   string
 	number int
 }
 
-// slot is a slot that was read, and perhaps changed.
+// slot is a loaded and possibly modified slot.
 type slot struct {
 	data    []byte
 	changed bool
 }
 
-// writing is one group of ballots on its way.
-type writing struct {
-	c     *change
+// batchWriter adds one batch of ballots within a transaction.
+type batchWriter struct {
+	c     *txn
 	boxes map[string]*box
-	slots map[place]*slot
-	order []place
+	slots map[slotKey]*slot
+	order []slotKey
 }
 
-func (w *writing) box(vote string) (*box, error) {
+func (w *batchWriter) box(vote string) (*box, error) {
 	b, ok := w.boxes[vote]
 	if !ok {
-		found, err := find(w.c.ctx, w.c.tx, vote)
+		found, err := findBox(w.c.ctx, w.c.tx, vote)
 		if err != nil && !errors.Is(err, ballotbox.ErrNoVote) {
 			return nil, err
 		}
@@ -399,7 +388,7 @@ func (w *writing) box(vote string) (*box, error) {
 	return b, nil
 }
 
-func (w *writing) add(x ballotbox.Ballot) (answer, err error) {
+func (w *batchWriter) add(x ballotbox.Ballot) (answer, err error) {
 	b, err := w.box(x.Vote)
 	if err != nil {
 		return nil, err
@@ -409,9 +398,9 @@ func (w *writing) add(x ballotbox.Ballot) (answer, err error) {
 	}
 	record, err := b.Pack(x)
 	if err != nil {
-		return ballotbox.ErrInvalidBallot, nil //nolint:nilerr // the answer for this one ballot
+		return ballotbox.ErrInvalidBallot, nil //nolint:nilerr // rejects only this ballot
 	}
-	at := place{x.Vote, b.slotOf(x.Token)}
+	at := slotKey{x.Vote, b.slotOf(x.Token)}
 	s, ok := w.slots[at]
 	if !ok {
 		s = &slot{}
@@ -422,20 +411,20 @@ func (w *writing) add(x ballotbox.Ballot) (answer, err error) {
 		w.slots[at] = s
 		w.order = append(w.order, at)
 	}
-	if answer, err := b.Known(s.data, x); answer != nil || err != nil {
+	if answer, err := b.CheckDuplicate(s.data, x); answer != nil || err != nil {
 		return answer, err
 	}
 	if b.Sealed {
 		return ballotbox.ErrSealed, nil
 	}
-	s.data, s.changed = b.Insert(s.data, record, b.room), true
+	s.data, s.changed = b.Insert(s.data, record, b.capacity), true
 	return nil, nil
 }
 
-func (w *writing) flush() error {
+func (w *batchWriter) flush() error {
 	for _, at := range w.order {
 		if s := w.slots[at]; s.changed {
-			w.c.run(`UPDATE slot SET ballots = ? WHERE vote = ? AND number = ?`, s.data, at.vote, at.number)
+			w.c.exec(`UPDATE slot SET ballots = ? WHERE vote = ? AND number = ?`, s.data, at.vote, at.number)
 		}
 	}
 	return w.c.err

@@ -17,9 +17,9 @@ import (
 
 const vote = "m/i/v"
 
-func openAt(t testing.TB, folder string) *ballots.Store {
+func openAt(t testing.TB, dir string) *ballots.Store {
 	t.Helper()
-	s, err := ballots.Open(context.Background(), folder)
+	s, err := ballots.Open(context.Background(), dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -28,8 +28,8 @@ func openAt(t testing.TB, folder string) *ballots.Store {
 }
 
 func TestBallots(t *testing.T) {
-	storetest.Ballots(t, func(t *testing.T) func() ballotbox.Store {
-		folder := t.TempDir()
+	storetest.RunBallotStoreTests(t, func(t *testing.T) func() ballotbox.Store {
+		dir := t.TempDir()
 		var s *ballots.Store
 		return func() ballotbox.Store {
 			if s != nil {
@@ -37,7 +37,7 @@ func TestBallots(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			s = openAt(t, folder)
+			s = openAt(t, dir)
 			return s
 		}
 	})
@@ -46,21 +46,21 @@ func TestBallots(t *testing.T) {
 // A copy made during a vote has the closed votes, and not one byte of the open one.
 func TestCopyLeavesOutOpenVotes(t *testing.T) {
 	const closed = "meeting/item/closed-vote"
-	folder, to := t.TempDir(), t.TempDir()
-	s := openAt(t, folder)
-	storetest.Box(t, s, closed, 1, 20)
+	dir, to := t.TempDir(), t.TempDir()
+	s := openAt(t, dir)
+	storetest.CreateBox(t, s, closed, 1, 20)
 	if _, err := s.Seal(t.Context(), closed); err != nil {
 		t.Fatal(err)
 	}
-	storetest.Box(t, s, vote, 1, 20)
-	if open, err := ballots.Copy(t.Context(), folder, to); err != nil || !open {
+	storetest.CreateBox(t, s, vote, 1, 20)
+	if open, err := ballots.Copy(t.Context(), dir, to); err != nil || !open {
 		t.Fatalf("Copy = %t, %v", open, err)
 	}
 	copied, err := os.ReadFile(filepath.Join(to, ballots.FileName))
 	if err != nil || bytes.Contains(copied, []byte(vote)) {
 		t.Errorf("the copy mentions the open vote (%v)", err)
 	}
-	if votes, err := openAt(t, to).Closed(t.Context()); err != nil || len(votes) != 1 || votes[0] != closed {
+	if votes, err := openAt(t, to).ClosedVotes(t.Context()); err != nil || len(votes) != 1 || votes[0] != closed {
 		t.Errorf("closed votes in the copy: %q, %v", votes, err)
 	}
 }
@@ -68,22 +68,22 @@ func TestCopyLeavesOutOpenVotes(t *testing.T) {
 // The order of casting is not in the file: two boxes with the same ballots
 // are the same bytes. Twenty people vote one after the other, in every run in
 // another order, some of them twice.
-func TestFileDoesNotTellTheOrder(t *testing.T) {
+func TestFileHidesCastingOrder(t *testing.T) {
 	file := func(order []int) []byte {
-		folder := t.TempDir()
-		s := openAt(t, folder)
-		storetest.Box(t, s, vote, 1, len(order))
+		dir := t.TempDir()
+		s := openAt(t, dir)
+		storetest.CreateBox(t, s, vote, 1, len(order))
 		for _, n := range order {
-			storetest.Add(t, s, storetest.Cast(vote, n, n%3))
+			storetest.AddBallots(t, s, storetest.NewBallot(vote, n, n%3))
 		}
 		if err := s.Close(); err != nil {
 			t.Fatal(err)
 		}
-		data, err := os.ReadFile(filepath.Join(folder, ballots.FileName)) //nolint:gosec // of the test
+		data, err := os.ReadFile(filepath.Join(dir, ballots.FileName)) //nolint:gosec // of the test
 		if err != nil {
 			t.Fatal(err)
 		}
-		if left, _ := filepath.Glob(filepath.Join(folder, "*")); len(left) != 1 {
+		if left, _ := filepath.Glob(filepath.Join(dir, "*")); len(left) != 1 {
 			t.Errorf("files are left: %v", left)
 		}
 		return data
@@ -106,26 +106,26 @@ func TestFileDoesNotTellTheOrder(t *testing.T) {
 
 // Nothing of a key or a claim is left in the file once the vote is closed, and
 // nothing at all of a vote that was cancelled.
-func TestWhatIsGoneIsGone(t *testing.T) {
-	folder := t.TempDir()
-	s := openAt(t, folder)
+func TestDeletedDataIsErased(t *testing.T) {
+	dir := t.TempDir()
+	s := openAt(t, dir)
 	ctx := t.Context()
 	read := func() []byte {
-		data, err := os.ReadFile(filepath.Join(folder, ballots.FileName)) //nolint:gosec // of the test
+		data, err := os.ReadFile(filepath.Join(dir, ballots.FileName)) //nolint:gosec // of the test
 		if err != nil {
 			t.Fatal(err)
 		}
 		return data
 	}
-	storetest.Box(t, s, vote, 1, 20)
+	storetest.CreateBox(t, s, vote, 1, 20)
 	blinded := bytes.Repeat([]byte("blinded-"), 32)
 	for i := range 30 {
 		if _, err := s.Claim(ctx, vote, fmt.Sprint("person-", i), blinded); err != nil {
 			t.Fatal(err)
 		}
 	}
-	ballot := storetest.Cast(vote, 7, 1)
-	storetest.Add(t, s, ballot)
+	ballot := storetest.NewBallot(vote, 7, 1)
+	storetest.AddBallots(t, s, ballot)
 	for _, secret := range []string{"private-key-", "blinded-", "person-3"} {
 		if !bytes.Contains(read(), []byte(secret)) {
 			t.Fatalf("%s is not even there before", secret)
@@ -149,11 +149,11 @@ func TestWhatIsGoneIsGone(t *testing.T) {
 
 func TestForeignFiles(t *testing.T) {
 	for name, data := range map[string][]byte{"text": []byte("this is no database, and long enough to be looked at"), "zeros": make([]byte, 4096)} {
-		folder := t.TempDir()
-		if err := os.WriteFile(filepath.Join(folder, ballots.FileName), data, 0o600); err != nil {
+		dir := t.TempDir()
+		if err := os.WriteFile(filepath.Join(dir, ballots.FileName), data, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if s, err := ballots.Open(t.Context(), folder); err == nil {
+		if s, err := ballots.Open(t.Context(), dir); err == nil {
 			t.Errorf("%s is taken for ballot boxes", name)
 			_ = s.Close()
 		}
@@ -161,11 +161,11 @@ func TestForeignFiles(t *testing.T) {
 }
 
 func TestNewerFileIsRefused(t *testing.T) {
-	folder := t.TempDir()
-	if err := openAt(t, folder).Close(); err != nil {
+	dir := t.TempDir()
+	if err := openAt(t, dir).Close(); err != nil {
 		t.Fatal(err)
 	}
-	path := filepath.Join(folder, ballots.FileName)
+	path := filepath.Join(dir, ballots.FileName)
 	data, err := os.ReadFile(path) //nolint:gosec // of the test
 	if err != nil {
 		t.Fatal(err)
@@ -174,7 +174,7 @@ func TestNewerFileIsRefused(t *testing.T) {
 	if err := os.WriteFile(path, data, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if s, err := ballots.Open(t.Context(), folder); err == nil {
+	if s, err := ballots.Open(t.Context(), dir); err == nil {
 		t.Error("it was opened")
 		_ = s.Close()
 	}

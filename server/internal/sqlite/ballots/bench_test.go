@@ -12,10 +12,9 @@ import (
 	"phonghop/server/internal/storetest"
 )
 
-// raw returns a function that inserts n rows of a ballot's size into one
-// table without an index, in one transaction: the least that keeping them
-// in SQLite can cost, in the order in which they came.
-func raw(b *testing.B, n int, settings string) func() {
+// rawInsert returns a function that inserts n ballot-sized rows into an unindexed table in one transaction, as a
+// baseline.
+func rawInsert(b *testing.B, n int, settings string) func() {
 	db, err := sql.Open("sqlite", filepath.Join(b.TempDir(), "raw.db")+"?_txlock=immediate&"+settings)
 	if err != nil {
 		b.Fatal(err)
@@ -46,35 +45,33 @@ func raw(b *testing.B, n int, settings string) func() {
 	}
 }
 
-// BenchmarkAdd keeps groups of ballots of a vote of 1,000 people, in turn
-// with plain inserts of as many rows under a rollback journal and under a
-// write-ahead log, so that all meet the same disk. x-raw and x-wal are how
-// many times longer a group of ballots takes.
+// BenchmarkAdd stores batches of ballots for a vote of 1,000 people, alternating with plain inserts. x-raw and x-wal
+// are the times relative to inserts with a rollback journal and with a WAL.
 func BenchmarkAdd(b *testing.B) {
 	for _, n := range []int{1, 64, 512} {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
 			s := openAt(b, b.TempDir())
-			journal := raw(b, n, "_pragma=page_size(16384)&_pragma=journal_mode(DELETE)&_pragma=synchronous(EXTRA)&_pragma=secure_delete(ON)")
-			wal := raw(b, n, "_journal_mode=WAL&_synchronous=FULL")
+			journal := rawInsert(b, n, "_pragma=page_size(16384)&_pragma=journal_mode(DELETE)&_pragma=synchronous(EXTRA)&_pragma=secure_delete(ON)")
+			wal := rawInsert(b, n, "_journal_mode=WAL&_synchronous=FULL")
 			var ours, plain, logged time.Duration
 			total, next, round := 0, 0, 0
-			storetest.Box(b, s, vote, 1, 1000)
+			storetest.CreateBox(b, s, vote, 1, 1000)
 			for b.Loop() {
 				if next+n > 1000 { // a full box: the next vote
 					round++
 					if err := s.Discard(b.Context(), vote); err != nil {
 						b.Fatal(err)
 					}
-					storetest.Box(b, s, vote, 1, 1000)
+					storetest.CreateBox(b, s, vote, 1, 1000)
 					next = 0
 				}
 				group := make([]ballotbox.Ballot, n)
 				for i := range group {
-					group[i] = storetest.Cast(vote, round*1000+next+i, i%3)
+					group[i] = storetest.NewBallot(vote, round*1000+next+i, i%3)
 				}
 				next, total = next+n, total+n
 				start := time.Now()
-				for _, err := range storetest.Add(b, s, group...) {
+				for _, err := range storetest.AddBallots(b, s, group...) {
 					if err != nil {
 						b.Fatal(err)
 					}

@@ -9,21 +9,21 @@ import (
 	"strings"
 )
 
-// ErrVoting says that a secret vote is under way.
-var ErrVoting = errors.New("a secret vote is under way")
+// ErrVoteInProgress means that a secret vote is in progress.
+var ErrVoteInProgress = errors.New("a secret vote is under way")
 
-// voting says whether somebody has come to a box that is open.
-const voting = `SELECT EXISTS (SELECT 1 FROM box WHERE sealed = 0 AND length(poll) > 0)`
+// voteInProgressSQL tests for an open box that at least one voter has used.
+const voteInProgressSQL = `SELECT EXISTS (SELECT 1 FROM box WHERE sealed = 0 AND length(poll) > 0)`
 
-// Closed lists the votes that are over, for another store that takes the room over.
-// While a secret vote is under way it is ErrVoting.
-func (s *Store) Closed(ctx context.Context) (votes []string, err error) {
+// ClosedVotes lists the closed votes, for moving the room to another store. It returns ErrVoteInProgress during a
+// secret vote.
+func (s *Store) ClosedVotes(ctx context.Context) (votes []string, err error) {
 	var open bool
-	if err := s.db.QueryRowContext(ctx, voting).Scan(&open); err != nil {
+	if err := s.db.QueryRowContext(ctx, voteInProgressSQL).Scan(&open); err != nil {
 		return nil, err
 	}
 	if open {
-		return nil, ErrVoting
+		return nil, ErrVoteInProgress
 	}
 	rows, err := s.db.QueryContext(ctx, `SELECT vote FROM box WHERE sealed = 1`)
 	if err != nil {
@@ -47,8 +47,8 @@ func (s *Store) Closed(ctx context.Context) (votes []string, err error) {
 // temporarily: two copies made during one vote would reveal the order of
 // casting. open reports that such a vote was left out. The error wraps ErrDamaged
 // if the source is corrupt.
-func Copy(ctx context.Context, folder, to string) (open bool, err error) {
-	from, err := filepath.Abs(filepath.Join(folder, FileName))
+func Copy(ctx context.Context, dir, to string) (open bool, err error) {
+	from, err := filepath.Abs(filepath.Join(dir, FileName))
 	if err != nil {
 		return false, fmt.Errorf("find the ballot boxes: %w", err)
 	}
@@ -69,10 +69,10 @@ func Copy(ctx context.Context, folder, to string) (open bool, err error) {
 		_, err = conn.ExecContext(ctx, copyClosed)
 	}
 	if err == nil {
-		err = conn.QueryRowContext(ctx, strings.Replace(voting, "box", "live.box", 1)).Scan(&open)
+		err = conn.QueryRowContext(ctx, strings.Replace(voteInProgressSQL, "box", "live.box", 1)).Scan(&open)
 	}
 	if err != nil {
-		return false, fmt.Errorf("copy %s: %w", from, damaged(full(err)))
+		return false, fmt.Errorf("copy %s: %w", from, wrapCorrupt(wrapDiskFull(err)))
 	}
 	return open, nil
 }

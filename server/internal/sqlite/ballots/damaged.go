@@ -11,7 +11,7 @@ import (
 	sqlite3 "modernc.org/sqlite/lib"
 )
 
-func damaged(err error) error {
+func wrapCorrupt(err error) error {
 	var e *sqlite.Error
 	if errors.As(err, &e) && (e.Code()&0xff == sqlite3.SQLITE_CORRUPT || e.Code()&0xff == sqlite3.SQLITE_NOTADB) {
 		return fmt.Errorf("%w: %w", ErrDamaged, err)
@@ -19,22 +19,22 @@ func damaged(err error) error {
 	return err
 }
 
-// SetAside gives the file of a data folder another name, which it returns, so
-// that votes can be held in a new one. Nothing of it is removed.
-func SetAside(folder string) (string, error) {
-	path := filepath.Join(folder, FileName)
+// Quarantine renames the ballot database in a data directory, so that a new one can be created, and returns the new
+// path. It deletes nothing.
+func Quarantine(dir string) (string, error) {
+	path := filepath.Join(dir, FileName)
 	for n := 1; ; n++ {
 		aside := fmt.Sprintf("%s.damaged-%d", path, n)
 		if _, err := os.Lstat(aside); err == nil {
 			continue
 		}
-		// First the journal, which would be played into the new file.
+		// Move the journal first; otherwise it would be replayed into the new file.
 		err := os.Rename(path+"-journal", aside+"-journal")
 		if err == nil || errors.Is(err, fs.ErrNotExist) {
 			err = os.Rename(path, aside)
 		}
 		if err != nil {
-			return "", fmt.Errorf("set the damaged ballot boxes aside: %w", err)
+			return "", fmt.Errorf("move damaged ballot database aside: %w", err)
 		}
 		return aside, nil
 	}

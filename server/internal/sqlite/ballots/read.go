@@ -13,8 +13,8 @@ import (
 
 // Read returns the ballots of a closed vote in a data folder, also while a server uses
 // it. It creates no file. The error wraps ballotbox.ErrNoVote if they are not there.
-func Read(ctx context.Context, folder, vote string) (all []ballotbox.Ballot, err error) {
-	path, err := filepath.Abs(filepath.Join(folder, FileName))
+func Read(ctx context.Context, dir, vote string) (all []ballotbox.Ballot, err error) {
+	path, err := filepath.Abs(filepath.Join(dir, FileName))
 	if err != nil {
 		return nil, err
 	}

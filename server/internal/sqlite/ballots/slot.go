@@ -12,29 +12,28 @@ import (
 )
 
 const (
-	slotBytes = 3900 // that a row of a 16 KB page takes without spilling over
-	mostSlots = 4096
+	slotBytes = 3900 // fits in a 16 KB page without overflow pages
+	maxSlots  = 4096
 )
 
-// layout is the shape of a box: slots with room for so many ballots each.
+// layout describes the slots of a box: their number and their capacity in ballots.
 type layout struct {
-	kept.Rack
-	room, slots int
+	kept.BallotBlock
+	capacity, slots int
 }
 
-// layoutFor makes slots that are filled to a quarter on the average when
-// everybody votes, so that they hardly ever run full.
+// layoutFor sizes the slots so that they are a quarter full on average when everyone votes, which makes overflow rare.
 func layoutFor(marks, voters int) layout {
-	l := layout{Rack: kept.RackFor(marks), slots: 1}
-	l.room = max(4, slotBytes/int(l.Rack))
-	for l.slots*l.room < 4*voters && l.slots < mostSlots {
+	l := layout{BallotBlock: kept.BallotBlockFor(marks), slots: 1}
+	l.capacity = max(4, slotBytes/int(l.BallotBlock))
+	for l.slots*l.capacity < 4*voters && l.slots < maxSlots {
 		l.slots *= 2
 	}
 	return l
 }
 
-// slotOf finds a token's slot. Tokens are drawn by devices: the hash spreads
-// also those that were not drawn well.
+// slotOf returns the slot number for a token. Devices generate the tokens, so they are hashed in case they are not
+// uniformly random.
 func (l layout) slotOf(token [poll.TokenSize]byte) int {
 	h := sha256.Sum256(token[:])
 	return int(binary.BigEndian.Uint32(h[:4])) % l.slots

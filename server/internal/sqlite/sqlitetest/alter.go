@@ -1,4 +1,4 @@
-// Package sqlitetest lets tests do to a room's database what no server does.
+// Package sqlitetest lets tests modify a room's database directly.
 package sqlitetest
 
 import (
@@ -13,7 +13,7 @@ import (
 // Alter runs a statement on the database of a data folder that no server uses.
 func Alter(t testing.TB, folder, statement string) {
 	t.Helper()
-	db, err := sql.Open("sqlite", filepath.Join(folder, sqlite.FileName)) // sqlite brings the driver
+	db, err := sql.Open("sqlite", filepath.Join(folder, sqlite.FileName)) // package sqlite registers the driver
 	if err != nil {
 		t.Fatal(err)
 	}

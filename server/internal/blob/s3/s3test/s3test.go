@@ -1,5 +1,4 @@
-// Package s3test gives tests a store that answers as S3 does, and that they can
-// make fail.
+// Package s3test provides a fake S3 server with fault injection.
 package s3test
 
 import (
@@ -15,16 +14,16 @@ import (
 	"time"
 )
 
-// Store has one bucket.
+// Store is a fake S3 server with one bucket.
 type Store struct {
-	Address string // for package s3; the keys are in the test's environment
+	Address string // for s3.Open; New sets the credentials in the environment
 
-	mu      sync.Mutex
-	objects map[string][]byte
-	away    bool
+	mu          sync.Mutex
+	objects     map[string][]byte
+	unavailable bool
 }
 
-// New starts a store that ends with the test.
+// New starts a server that is closed when the test ends.
 func New(t testing.TB) *Store {
 	t.Helper()
 	t.Setenv("AWS_ACCESS_KEY_ID", "key")
@@ -37,15 +36,15 @@ func New(t testing.TB) *Store {
 	return s
 }
 
-// Away has the store refuse everything, or not any more.
-func (s *Store) Away(away bool) {
+// SetUnavailable sets whether all requests fail.
+func (s *Store) SetUnavailable(away bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.away = away
+	s.unavailable = away
 }
 
-// Spoil puts something else in the place of an object.
-func (s *Store) Spoil(name, content string) {
+// Corrupt overwrites the content of an object.
+func (s *Store) Corrupt(name, content string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.objects[name] = []byte(content)
@@ -63,28 +62,28 @@ func (s *Store) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	data, there := s.objects[name]
 	sum := sha256.Sum256(sent)
 	switch {
-	case s.away:
-		refuse(w, http.StatusNotImplemented, "NotImplemented") // what nobody asks for again
+	case s.unavailable:
+		writeError(w, http.StatusNotImplemented, "NotImplemented") // a status that clients do not retry
 	case !strings.Contains(r.Header.Get("Authorization"), "Credential=key/"):
-		refuse(w, http.StatusForbidden, "InvalidAccessKeyId")
+		writeError(w, http.StatusForbidden, "InvalidAccessKeyId")
 	case !object:
-		refuse(w, http.StatusNotFound, "NoSuchBucket")
+		writeError(w, http.StatusNotFound, "NoSuchBucket")
 	case r.Method == http.MethodPut && r.Header.Get("X-Amz-Content-Sha256") != hex.EncodeToString(sum[:]):
-		refuse(w, http.StatusBadRequest, "XAmzContentSHA256Mismatch")
+		writeError(w, http.StatusBadRequest, "XAmzContentSHA256Mismatch")
 	case r.Method == http.MethodPut:
 		s.objects[name] = sent
 	case r.Method == http.MethodDelete:
 		delete(s.objects, name)
 		w.WriteHeader(http.StatusNoContent)
 	case !there:
-		refuse(w, http.StatusNotFound, "NoSuchKey")
+		writeError(w, http.StatusNotFound, "NoSuchKey")
 	default:
 		w.Header().Set("Last-Modified", time.Unix(0, 0).UTC().Format(http.TimeFormat))
 		_, _ = w.Write(data)
 	}
 }
 
-func refuse(w http.ResponseWriter, status int, code string) {
+func writeError(w http.ResponseWriter, status int, code string) {
 	w.WriteHeader(status)
 	_, _ = fmt.Fprintf(w, "<Error><Code>%s</Code></Error>", code)
 }

@@ -1,0 +1,222 @@
+package postgres
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"regexp"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/jackc/pgx/v5/pgxpool"
+
+	"phonghop/server/internal/cluster"
+)
+
+// registrySchema holds the tables that all nodes and rooms share.
+const registrySchema = "phonghop"
+
+// Registry implements cluster.Registry. It is safe for concurrent use, also by many nodes.
+type Registry struct{ pool, sharedPool *pgxpool.Pool }
+
+// Errors of Prepare, AddRoom and SetHost.
+var (
+	ErrRoomName    = errors.New("a room's short name must start with a letter and have at most 40 lower-case letters, digits and _")
+	ErrRoomAddress = errors.New("a room needs a port or a host name; a host name is a DNS name such as hailam.example.vn, without a port, and not an IP address")
+	ErrNoSuchRoom  = errors.New("no such room; use the short name that was given to add-room")
+	ErrRoomExists  = errors.New("another room has this name, port or host name")
+)
+
+// roomName matches names that are safe in a schema name, a path and a URL.
+var roomName = regexp.MustCompile(`^[a-z][a-z0-9_]{0,39}$`)
+
+// SchemaOf returns the name of a room's schema.
+func SchemaOf(room string) string { return "room_" + room }
+
+// registryConns is the size of the registry's pool. One or two connections are normally
+// open. The rest are for outages: a connection to a silent host keeps its slot for
+// several seconds after its call has timed out.
+const registryConns = 8
+
+// OpenRegistry opens the registry of a database, and creates or migrates it if necessary. The error wraps ErrAway if
+// the database is unreachable.
+func OpenRegistry(ctx context.Context, url string) (*Registry, error) {
+	config, err := configure(url)
+	if err != nil {
+		return nil, err
+	}
+	configureClusterNode(config, registrySchema)
+	conn, err := pgx.ConnectConfig(ctx, config.ConnConfig)
+	if err != nil {
+		return nil, fmt.Errorf("open the cluster registry: %w: %w", ErrAway, err)
+	}
+	_, err = conn.Exec(ctx, `SELECT pg_advisory_lock($1)`, Room{Schema: registrySchema}.lockID()) // one at a time
+	if err == nil {
+		_, err = conn.Exec(ctx, `CREATE SCHEMA IF NOT EXISTS `+registrySchema)
+	}
+	if err == nil {
+		err = registryMigrations.migrate(ctx, conn)
+	}
+	if err == nil {
+		_, err = conn.Exec(ctx, `INSERT INTO setting (name, value) VALUES ('secret', $1) ON CONFLICT DO NOTHING`, rand.Text())
+	}
+	if err = errors.Join(err, conn.Close(ctx)); err != nil {
+		return nil, fmt.Errorf("open the cluster registry: %w", err)
+	}
+	r := &Registry{}
+	if r.pool, err = pgxpool.NewWithConfig(ctx, registryConfig(config)); err != nil {
+		return nil, err
+	}
+	if r.sharedPool, err = openSharedPool(ctx, config); err != nil {
+		r.pool.Close()
+		return nil, err
+	}
+	return r, nil
+}
+
+// registryConfig makes every call one round trip, also on a new connection, so that a
+// slow link does not exceed the call's deadline.
+func registryConfig(base *pgxpool.Config) *pgxpool.Config {
+	config := base.Copy()
+	config.MaxConns, config.MaxConnIdleTime = registryConns, time.Minute
+	config.ShouldPing = func(context.Context, pgxpool.ShouldPingParams) bool { return false }
+	config.ConnConfig.DefaultQueryExecMode = pgx.QueryExecModeExec
+	config.ConnConfig.RuntimeParams["default_transaction_isolation"] = "read committed" // see lockMember
+	return config
+}
+
+// Close closes the connections.
+func (r *Registry) Close() {
+	r.pool.Close()
+	r.sharedPool.Close()
+}
+
+// lockMember serializes a node's heartbeats with the acquisition of its rooms. A row
+// lock would not do, because the row may not exist. Each call below is one batch: the
+// database commits it without waiting for the node, so a paused node holds no lock.
+const lockMember = `SELECT pg_advisory_xact_lock(2, hashtext($1))`
+
+const upsertMember = `INSERT INTO server (address, run, beats, ending, lease) VALUES ($1, $2, $3, $4, $5)
+	ON CONFLICT (address) DO UPDATE SET run = excluded.run, beats = excluded.beats, ending = excluded.ending, lease = excluded.lease, at = now()
+	WHERE server.run = excluded.run OR $6`
+
+// Heartbeat implements cluster.Registry.
+func (r *Registry) Heartbeat(ctx context.Context, m cluster.Member) (v cluster.View, err error) {
+	var batch pgx.Batch
+	var stored bool
+	batch.Queue(lockMember, m.Address)
+	batch.Queue(upsertMember, m.Address, m.Run, m.Heartbeats, m.Draining, m.Lease, m.Joining).Exec(func(tag pgconn.CommandTag) error {
+		stored = tag.RowsAffected() == 1
+		return nil
+	})
+	batch.Queue(`SELECT address, run, beats, ending, lease FROM server ORDER BY address`).Query(func(rows pgx.Rows) (err error) {
+		v.Members, err = collect(rows, func(m *cluster.Member) []any { return []any{&m.Address, &m.Run, &m.Heartbeats, &m.Draining, &m.Lease} })
+		return err
+	})
+	batch.Queue(`SELECT name, coalesce(port, 0), coalesce(host, ''), owner, term, lease FROM room ORDER BY name`).Query(func(rows pgx.Rows) (err error) {
+		v.Rooms, err = collect(rows, func(r *cluster.Room) []any { return []any{&r.Name, &r.Port, &r.Host, &r.Owner, &r.Term, &r.Lease} })
+		return err
+	})
+	batch.Queue(`SELECT value FROM setting WHERE name = 'secret'`).QueryRow(func(row pgx.Row) error { return row.Scan(&v.Secret) })
+	if err := r.pool.SendBatch(ctx, &batch).Close(); err != nil {
+		return cluster.View{}, err
+	}
+	if !stored {
+		return cluster.View{}, cluster.ErrReplaced
+	}
+	return v, nil
+}
+
+const acquireRoom = `UPDATE room SET owner = $3, lease = $4, term = term + 1 WHERE name = $1 AND term = $2
+	AND NOT EXISTS (SELECT FROM server WHERE address = $5 AND run = $6 AND beats <> $7)`
+
+// Acquire implements cluster.Registry.
+func (r *Registry) Acquire(ctx context.Context, room cluster.Room, lastSeen, owner cluster.Member) (acquired bool, err error) {
+	var batch pgx.Batch
+	batch.Queue(lockMember, lastSeen.Address)
+	batch.Queue(acquireRoom, room.Name, room.Term, owner.ID(), owner.Lease, lastSeen.Address, lastSeen.Run, lastSeen.Heartbeats).Exec(func(tag pgconn.CommandTag) error {
+		acquired = tag.RowsAffected() == 1
+		return nil
+	})
+	err = r.pool.SendBatch(ctx, &batch).Close()
+	return acquired && err == nil, err
+}
+
+// Release implements cluster.Registry.
+func (r *Registry) Release(ctx context.Context, room cluster.Room) error {
+	_, err := r.pool.Exec(ctx, `UPDATE room SET owner = '' WHERE name = $1 AND owner = $2 AND term = $3`, room.Name, room.Owner, room.Term)
+	return err
+}
+
+// Deregister implements cluster.Registry. It also removes nodes that have been silent for a day.
+func (r *Registry) Deregister(ctx context.Context, m cluster.Member) error {
+	_, err := r.pool.Exec(ctx, `DELETE FROM server WHERE address = $1 AND run = $2 OR at < now() - interval '1 day'`, m.Address, m.Run)
+	return err
+}
+
+// Prepare validates the Name, Port and Host of a new room and creates its schema. It is idempotent. The error wraps
+// ErrRoomName, ErrRoomAddress or ErrRoomExists if the room cannot be added.
+func (r *Registry) Prepare(ctx context.Context, room cluster.Room) error {
+	if !roomName.MatchString(room.Name) {
+		return fmt.Errorf("%w: %q", ErrRoomName, room.Name)
+	}
+	if room.Port == 0 && room.Host == "" || !validHost(room.Host) {
+		return fmt.Errorf("%w: %.100q", ErrRoomAddress, room.Host)
+	}
+	var other string
+	err := r.pool.QueryRow(ctx, `SELECT name FROM room WHERE name = $1 OR port = $2 OR host = $3`, room.Name, room.Port, room.Host).Scan(&other)
+	if err == nil {
+		return r.inUse(ctx, other)
+	}
+	if errors.Is(err, pgx.ErrNoRows) {
+		_, err = r.pool.Exec(ctx, `CREATE SCHEMA IF NOT EXISTS `+SchemaOf(room.Name)) // validated above
+	}
+	return err
+}
+
+// AddRoom registers a prepared room, and the nodes start to serve it. The error wraps ErrRoomExists if its name, port
+// or host name is in use.
+func (r *Registry) AddRoom(ctx context.Context, room cluster.Room) error {
+	_, err := r.pool.Exec(ctx, `INSERT INTO room (name, port, host) VALUES ($1, nullif($2::int, 0), nullif($3, ''))`, room.Name, room.Port, room.Host)
+	if isDuplicateKey(err) {
+		return r.inUse(ctx, room.Name)
+	}
+	return mapPgError(err)
+}
+
+// inUse returns ErrRoomExists once the conflicting row is replicated. It may come from an earlier attempt that only
+// the primary has, and the caller would rely on it.
+func (r *Registry) inUse(ctx context.Context, name string) error {
+	if _, err := r.pool.Exec(ctx, barrier); err != nil {
+		return mapPgError(err)
+	}
+	return fmt.Errorf("%w: %s", ErrRoomExists, name)
+}
+
+// SetHost changes a room's host name; "" removes it from a room that has a dedicated port. The error wraps
+// ErrRoomAddress, ErrRoomExists or ErrNoSuchRoom.
+func (r *Registry) SetHost(ctx context.Context, room, host string) error {
+	if !validHost(host) {
+		return fmt.Errorf("%w: %.100q", ErrRoomAddress, host)
+	}
+	tag, err := r.pool.Exec(ctx, `UPDATE room SET host = nullif($2, '') WHERE name = $1`, room, host)
+	switch {
+	case isDuplicateKey(err):
+		return fmt.Errorf("%w: %s", ErrRoomExists, host)
+	case sqlState(err) == checkViolation:
+		return ErrRoomAddress
+	case err == nil && tag.RowsAffected() == 0:
+		return fmt.Errorf("%w: %q", ErrNoSuchRoom, room)
+	}
+	return err
+}
+
+const checkViolation = "23514"
+
+// hostName matches lower-case DNS names. The last label begins with a letter, which
+// excludes IP addresses: clients do not send those in SNI (RFC 6066, 3).
+var hostName = regexp.MustCompile(`^([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)*[a-z]([a-z0-9-]{0,61}[a-z0-9])?$`)
+
+func validHost(host string) bool { return host == "" || len(host) <= 253 && hostName.MatchString(host) }

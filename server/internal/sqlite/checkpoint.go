@@ -1,0 +1,119 @@
+package sqlite
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"sync/atomic"
+	"time"
+)
+
+// The WAL is checkpointed in the background. SQLite's automatic checkpoint runs inside a commit and would delay a page
+// turn. A checkpoint still competes with commits for the disk, so it waits for a pause in writes if possible.
+
+const (
+	checkpointPollCommits = 16    // commits between two checks of the WAL size
+	checkpointMinPages    = 1000  // minimum WAL pages for a checkpoint
+	checkpointUrgentPages = 8000  // WAL pages at which to checkpoint even during writes
+	checkpointBlockPages  = 16000 // WAL pages at which to block the writer once, so that the WAL restarts
+	checkpointIdleWait    = 200 * time.Millisecond
+)
+
+// checkpointer holds the state of the background checkpoint goroutine.
+type checkpointer struct {
+	commits atomic.Int64
+	wake    chan struct{}
+	pause   func(context.Context) // waits to see whether more commits arrive
+	cancel  context.CancelFunc
+	done    chan struct{}
+}
+
+// startCheckpointer starts the background checkpoint goroutine.
+func (db *DB) startCheckpointer() {
+	ctx, end := context.WithCancel(context.Background())
+	db.checkpointer.wake, db.checkpointer.cancel, db.checkpointer.done = make(chan struct{}, 1), end, make(chan struct{})
+	db.checkpointer.wake <- struct{}{}
+	db.checkpointer.pause = func(ctx context.Context) {
+		select {
+		case <-ctx.Done():
+		case <-time.After(checkpointIdleWait):
+		}
+	}
+	go func() {
+		defer close(db.checkpointer.done)
+		failed := false
+		for {
+			select {
+			case <-ctx.Done():
+				return
+			case <-db.checkpointer.wake:
+			}
+			err := db.checkpointIfNeeded(ctx)
+			if err != nil && !failed && ctx.Err() == nil {
+				slog.Warn("cannot checkpoint the WAL; it will keep growing", "err", err)
+			}
+			failed = err != nil
+		}
+	}()
+}
+
+// onCommit is called after each commit. It never blocks.
+func (f *checkpointer) onCommit() {
+	if f.commits.Add(1)%checkpointPollCommits != 0 {
+		return
+	}
+	select {
+	case f.wake <- struct{}{}:
+	default:
+	}
+}
+
+func (f *checkpointer) stop() {
+	f.cancel()
+	<-f.done
+}
+
+// checkpointIfNeeded checkpoints the WAL if it is large enough. The WAL restarts at the first commit after a complete
+// checkpoint.
+func (db *DB) checkpointIfNeeded(ctx context.Context) error {
+	for written := int64(-1); ; {
+		now := db.checkpointer.commits.Load()
+		frames, moved, err := checkpoint(ctx, db.read, "NOOP")
+		if err != nil || ctx.Err() != nil {
+			return err
+		}
+		if db.preallocateWAL(ctx, frames); frames-moved < checkpointMinPages {
+			return nil
+		}
+		if now == written || frames-moved >= checkpointUrgentPages {
+			break
+		}
+		written = now
+		db.checkpointer.pause(ctx)
+	}
+	frames, _, err := checkpoint(ctx, db.read, "PASSIVE")
+	if err != nil || frames < checkpointBlockPages {
+		return err
+	}
+	select {
+	case w, open := <-db.writer:
+		if !open {
+			return nil
+		}
+		defer func() { db.writer <- w }()
+		_, _, err = checkpoint(context.WithoutCancel(ctx), w.db, "PASSIVE") // waiting for readers would block all writes
+		return err
+	case <-ctx.Done():
+		return nil
+	}
+}
+
+// checkpoint runs wal_checkpoint and returns the number of frames in the WAL and how many of them are checkpointed.
+func checkpoint(ctx context.Context, db querier, mode string) (frames, moved int, err error) {
+	var busy int
+	err = db.QueryRowContext(ctx, "PRAGMA wal_checkpoint("+mode+")").Scan(&busy, &frames, &moved)
+	if errors.Is(err, context.Canceled) {
+		err = nil
+	}
+	return frames, moved, err
+}

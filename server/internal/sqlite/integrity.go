@@ -1,0 +1,177 @@
+package sqlite
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"os"
+	"sync"
+)
+
+// The database file last used in this directory, even after a power cut, is checked in two steps: the tables needed at
+// startup, then the rest in the background. Any other file, or one in which corruption was found, is checked fully
+// before use.
+
+// largeTables lists the tables that grow with every meeting. Only a small part of them is read when a meeting starts.
+const largeTables = `'entry', 'receipt', 'snapshot', 'snapshot_part', 'page', 'note_entry', 'note_snapshot', 'sign_in', 'letter', 'drawer', 'task', 'task_person'`
+
+// quickCheck checks the file size and the small tables that are needed at startup.
+func quickCheck(ctx context.Context, db *sql.DB, path string) error {
+	var pages, size int64
+	err := db.QueryRowContext(ctx, `SELECT (SELECT page_count FROM pragma_page_count), (SELECT page_size FROM pragma_page_size)`).Scan(&pages, &size)
+	if err != nil {
+		return wrapCorrupt(err)
+	}
+	file, err := os.Stat(path)
+	if err != nil {
+		return err
+	}
+	// The last pages may exist only in the WAL.
+	if frames, _, err := checkpoint(ctx, db, "NOOP"); err != nil {
+		return wrapCorrupt(err)
+	} else if frames == 0 && file.Size() < pages*size {
+		return fmt.Errorf("%w: the file has %d bytes of %d", ErrDamaged, file.Size(), pages*size)
+	}
+	rows, err := db.QueryContext(ctx, `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'page_text%' AND name NOT IN (`+largeTables+`)`)
+	if err != nil {
+		return wrapCorrupt(err)
+	}
+	tables, err := collectStrings(rows)
+	if err != nil {
+		return wrapCorrupt(err)
+	}
+	for _, name := range tables {
+		if err := runIntegrityCheck(ctx, db, name); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// deferredCheck is the state of the full integrity check that Open postponed. Only one runs at a time.
+type deferredCheck struct {
+	mu      sync.Mutex
+	pending bool
+	closed  bool
+	cancel  context.CancelFunc // cancels the running check
+	wg      sync.WaitGroup
+
+	// file is the database file. It must stay open until all connections are closed: closing it releases all of this
+	// process's locks on the file, including SQLite's, and another program could then delete the WAL.
+	file *os.File
+}
+
+// begin starts an attempt and returns its context, or false if there is nothing to do.
+func (l *deferredCheck) begin(ctx context.Context) (context.Context, bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if !l.pending || l.closed || l.cancel != nil {
+		return nil, false
+	}
+	ctx, l.cancel = context.WithCancel(ctx)
+	l.wg.Add(1)
+	return ctx, true
+}
+
+func (l *deferredCheck) end(done bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.cancel()
+	l.cancel, l.pending = nil, !done
+	l.wg.Done()
+}
+
+// interrupt cancels the running check, whose read transaction would block truncating the WAL.
+func (l *deferredCheck) interrupt() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.cancel != nil {
+		l.cancel()
+	}
+}
+
+// close stops the check permanently.
+func (l *deferredCheck) close() {
+	l.mu.Lock()
+	l.closed = true
+	l.mu.Unlock()
+	l.interrupt()
+	l.wg.Wait()
+}
+
+// release closes the file. Call it after the connections are closed.
+func (l *deferredCheck) release() error {
+	if l.file == nil {
+		return nil
+	}
+	return l.file.Close()
+}
+
+// Monitor runs the full integrity check that Open postponed, while the database is in use. It returns when the check
+// ends, ctx is done or the database is closed.
+//
+// If the error wraps ErrDamaged, writes are disabled and the next Open fails. A corrupt search index is not an error:
+// the next Open rebuilds it.
+func (db *DB) Monitor(ctx context.Context) error {
+	for {
+		try, ok := db.deferredCheck.begin(ctx)
+		if !ok {
+			return ctx.Err()
+		}
+		err := db.readAndCheck(try)
+		stopped := err != nil && try.Err() != nil
+		if errors.Is(err, ErrDamaged) { // includes the search index
+			stopped = false
+			db.lock.requireFullCheck(fileFingerprint(db.path, false))
+			if !errors.Is(err, errIndexDamaged) {
+				db.disableWrites(err)
+			}
+		}
+		db.deferredCheck.end(!stopped)
+		switch {
+		case stopped && ctx.Err() == nil:
+			continue // interrupted by the writer; retry
+		case errors.Is(err, errIndexDamaged):
+			slog.Warn("search index is corrupt; it will be rebuilt at the next start", "err", err)
+			return nil
+		case err != nil:
+			return fmt.Errorf("check %s: %w", db.path, err)
+		}
+		return nil
+	}
+}
+
+func (db *DB) readAndCheck(ctx context.Context) (err error) {
+	if db.deferredCheck.file == nil {
+		if db.deferredCheck.file, err = os.Open(db.path); err != nil { //nolint:gosec // the database
+			return err
+		}
+	}
+	if err := warmPageCache(ctx, db.deferredCheck.file); err != nil {
+		return err
+	}
+	other, err := sql.Open("sqlite", dsn(db.path, false))
+	if err != nil {
+		return err
+	}
+	other.SetMaxOpenConns(1)
+	return errors.Join(checkIntegrity(ctx, other), other.Close())
+}
+
+// warmPageCache reads the file sequentially, so that the random reads of the integrity check hit the OS page cache.
+func warmPageCache(ctx context.Context, f *os.File) error {
+	part := make([]byte, 1<<20)
+	for at := int64(0); ctx.Err() == nil; {
+		n, err := f.ReadAt(part, at)
+		if errors.Is(err, io.EOF) {
+			return nil
+		} else if err != nil {
+			return fmt.Errorf("%w: %w", ErrDamaged, err) // disk read error
+		}
+		at += int64(n)
+	}
+	return ctx.Err()
+}
