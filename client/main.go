@@ -69,9 +69,9 @@ func run(settings settings) {
 	app.SetMetadata(fyne.AppMetadata{ID: appID, Name: "phonghop", Version: "0.1.0", Migrations: map[string]bool{"fyneDo": true}})
 	a := app.NewWithID(appID)
 	if !inBrowser && !fyne.CurrentDevice().IsMobile() { // browsers and mobile apps end with their process
-		mainthread.Own() // never released, so that late callbacks do not run after shutdown
+		mainthread.Claim() // never released, so that late callbacks do not run after shutdown
 	}
-	widget.ListenToBrowser()
+	widget.ListenToBrowserPointers()
 	device := controller.New(device.Options{Dir: settings.Data, Program: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), Resumed: isResumed(), Shared: settings.shared,
 		OpenRoomPage: roomPageOpener(func() screen.Preferences { return settings.preferences(a.Preferences()) })})
 	defer device.Close()

@@ -146,18 +146,18 @@ func (s *settings) preferences(all fyne.Preferences) screen.Preferences {
 		Language: words.Parse(kept.StringWithFallback(keyLanguage+kept.suffix, string(first.Language))),
 		Mode:     theme.Mode(kept.IntWithFallback(keyMode+kept.suffix, int(first.Mode))),
 		Scale:    float32(kept.FloatWithFallback(keyScale+kept.suffix, float64(first.Scale))),
-		Paper:    widget.Paper(kept.IntWithFallback(keyPageColour+kept.suffix, int(widget.PaperWhite))),
+		Paper:    widget.ColorMode(kept.IntWithFallback(keyPageColour+kept.suffix, int(widget.ColorModeNormal))),
 	}
-	switch l := widget.Layout(kept.IntWithFallback(keyLayout+kept.suffix, int(widget.OnePage))); l {
-	case widget.TwoPages, widget.Rolling:
+	switch l := widget.PageLayout(kept.IntWithFallback(keyLayout+kept.suffix, int(widget.OnePage))); l {
+	case widget.TwoPages, widget.Continuous:
 		p.Layout = l
 	}
 	p.Cover = kept.BoolWithFallback(keyCover+kept.suffix, false)
 	p.LeftHand = kept.BoolWithFallback(keyLeftHanded+kept.suffix, false)
 	p.Still = kept.BoolWithFallback(keyReduceMotion+kept.suffix, false)
 	p.Contrast = kept.BoolWithFallback(keyContrast+kept.suffix, false)
-	if p.Paper < widget.PaperWhite || p.Paper > widget.PaperNight {
-		p.Paper = widget.PaperWhite
+	if p.Paper < widget.ColorModeNormal || p.Paper > widget.ColorModeNight {
+		p.Paper = widget.ColorModeNormal
 	}
 	if s.Lang != "" {
 		p.Language = words.Parse(s.Lang)

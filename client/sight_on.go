@@ -42,7 +42,7 @@ func serveUIInspector(w fyne.Window) (stop func()) {
 func tell(c net.Conn, w fyne.Window) {
 	defer func() { _ = c.Close() }()
 	_ = c.SetDeadline(time.Now().Add(10 * time.Second))
-	var things []uitest.Thing
-	fyne.DoAndWait(func() { things = uitest.Seen(w.Canvas()) })
+	var things []uitest.Element
+	fyne.DoAndWait(func() { things = uitest.VisibleElements(w.Canvas()) })
 	_ = json.NewEncoder(c).Encode(things)
 }

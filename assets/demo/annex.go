@@ -32,9 +32,9 @@ func makeAnnex(w io.Writer) error {
 
 func annexHeading(d *paper.Doc, number, title string) {
 	d.Bookmark("Biểu số "+number+". "+title, 0)
-	d.Paragraph("Biểu số "+number, paper.Para{Style: "B", Align: "R", After: 1})
-	d.Paragraph(title, paper.Para{Style: "B", Align: "C", After: 0.5})
-	d.Paragraph("(Kèm theo Tờ trình số 12/TTr-STC ngày 18 tháng 11 năm 2026 của Sở Tài chính)", paper.Para{Style: "I", Align: "C", After: 3})
+	d.Paragraph("Biểu số "+number, paper.ParagraphStyle{Style: "B", Align: "R", After: 1})
+	d.Paragraph(title, paper.ParagraphStyle{Style: "B", Align: "C", After: 0.5})
+	d.Paragraph("(Kèm theo Tờ trình số 12/TTr-STC ngày 18 tháng 11 năm 2026 của Sở Tài chính)", paper.ParagraphStyle{Style: "I", Align: "C", After: 3})
 	unit := "tỷ đồng"
 	if number > "03" {
 		unit = "triệu đồng"
@@ -51,7 +51,7 @@ func annexTable(d *paper.Doc, number, title string, rows []paper.Row) {
 func wideBudgetTable() paper.Table {
 	t := budgetTable(11)
 	t.Columns[1].Width = 120
-	t.Number = true
+	t.NumberColumns = true
 	return t
 }
 
@@ -107,7 +107,7 @@ func annexAgencies(d *paper.Doc) {
 		amounts[i] = current[i].plan - communeCurrent[i]
 	}
 	cells := matrix(amounts, len(agencies), func(row, col int) float64 { return agencies[row].share[col] })
-	t := paper.Table{Size: 11, Number: true, Columns: []paper.Column{
+	t := paper.Table{Size: 11, NumberColumns: true, Columns: []paper.Column{
 		{Width: 11, Align: "C"}, {Width: 66}, {Width: 24, Align: "R"},
 	}, Head: []paper.HeadCell{
 		{Text: "STT", RowSpan: 2}, {Text: "Cơ quan, đơn vị", Col: 1, RowSpan: 2}, {Text: "Tổng số", Col: 2, RowSpan: 2},
@@ -173,7 +173,7 @@ func annexCommunes(d *paper.Doc) {
 	cells := matrix(amounts, len(units), func(row, _ int) float64 {
 		return float64(units[row].people) * (0.85 + 0.3*r.Float64())
 	})
-	t := paper.Table{Size: 11, Number: true, Columns: []paper.Column{
+	t := paper.Table{Size: 11, NumberColumns: true, Columns: []paper.Column{
 		{Title: "STT", Width: 11, Align: "C"}, {Title: "Phường, xã, đặc khu", Width: 46}, {Title: "Tổng số", Width: 26, Align: "R"},
 	}}
 	for _, h := range heads {

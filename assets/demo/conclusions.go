@@ -12,7 +12,7 @@ import (
 func makeConclusions(w io.Writer) error {
 	date := on(time.October, 30)
 	d := paper.New(options("Thông báo số 402/TB-VP kết luận phiên họp tháng 10", date))
-	d.Heading(paper.Head{
+	d.DrawLetterhead(paper.Letterhead{
 		Superior: cityLines, Issuer: []string{"VĂN PHÒNG"},
 		Number: "402/TB-VP", Place: City, Date: date,
 	})
@@ -73,7 +73,7 @@ func makeProgramme(w io.Writer) error {
 	opt := options("Dự thảo Chương trình công tác tháng 12 năm 2026", date)
 	opt.Landscape, opt.BodySize = true, 13
 	d := paper.New(opt)
-	d.Heading(paper.Head{Issuer: cityLines, Symbol: "/CTr-UBND", Place: City, Draft: true})
+	d.DrawLetterhead(paper.Letterhead{Issuer: cityLines, Symbol: "/CTr-UBND", Place: City, Draft: true})
 	d.Bookmark("Chương trình công tác tháng 12", 0)
 	d.Title("CHƯƠNG TRÌNH CÔNG TÁC", "Tháng 12 năm 2026 của Ủy ban nhân dân thành phố")
 	programmeFollowUp(d)
@@ -102,9 +102,9 @@ func programmeFollowUp(d *paper.Doc) {
 
 func programmeTable(d *paper.Doc) {
 	const keep = 60 // the heading stays with the table's first rows
-	d.Need(keep)
+	d.EnsureSpace(keep)
 	d.Section("II. NỘI DUNG TRÌNH ỦY BAN NHÂN DÂN THÀNH PHỐ TRONG THÁNG 12 NĂM 2026", 1)
-	s := d.StartTable(paper.Table{Size: 12, Number: true, Columns: []paper.Column{
+	s := d.StartTable(paper.Table{Size: 12, NumberColumns: true, Columns: []paper.Column{
 		{Title: "STT", Width: 11, Align: "C"}, {Title: "Nội dung", Width: 104}, {Title: "Cơ quan trình", Width: 46},
 		{Title: "Lãnh đạo phụ trách", Width: 44}, {Title: "Thời gian", Width: 24, Align: "C"},
 	}})

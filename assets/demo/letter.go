@@ -74,6 +74,6 @@ func budgetTable(size float64) paper.Table {
 // unitNote sets the unit of a table's amounts, right above it.
 func unitNote(d *paper.Doc, unit string) {
 	const keep = 45 // the table's heading and a few rows
-	d.Need(keep)
-	d.Paragraph("Đơn vị tính: "+unit, paper.Para{Style: "I", Align: "R", Size: 12, After: 0.8})
+	d.EnsureSpace(keep)
+	d.Paragraph("Đơn vị tính: "+unit, paper.ParagraphStyle{Style: "I", Align: "R", Size: 12, After: 0.8})
 }

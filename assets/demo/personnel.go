@@ -12,7 +12,7 @@ import (
 func makePersonnel(w io.Writer) error {
 	date := on(time.November, 19)
 	d := paper.New(options("Tờ trình số 96/TTr-SNV về nhân sự", date))
-	d.Heading(paper.Head{
+	d.DrawLetterhead(paper.Letterhead{
 		Superior: cityLines, Issuer: []string{"SỞ NỘI VỤ"},
 		Number: "96/TTr-SNV", Place: City, Date: date,
 	})

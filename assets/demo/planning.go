@@ -12,7 +12,7 @@ import (
 func makePlanning(w io.Writer) error {
 	date := on(time.November, 19)
 	d := paper.New(options("Tờ trình số 48/TTr-SXD về đồ án quy hoạch phân khu", date))
-	d.Heading(paper.Head{
+	d.DrawLetterhead(paper.Letterhead{
 		Superior: cityLines, Issuer: []string{"SỞ XÂY DỰNG"},
 		Number: "48/TTr-SXD", Place: City, Date: date,
 	})

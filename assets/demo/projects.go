@@ -131,10 +131,10 @@ func groupRow(number, name string, lists ...[]project) paper.Row {
 }
 
 // projectRows writes a group and returns the number of its last project.
-func projectRows(d *paper.Doc, s *paper.Sheet, mark, name string, list []project, number int) int {
+func projectRows(d *paper.Doc, s *paper.TableWriter, mark, name string, list []project, number int) int {
 	row := groupRow(mark, name, list)
 	const keep = 45 // a group's row stays with its first projects
-	s.Keep(keep)
+	s.EnsureSpace(keep)
 	d.Bookmark(mark+". "+name, 1)
 	s.Row(row)
 	for _, p := range list {
@@ -148,7 +148,7 @@ func projectRows(d *paper.Doc, s *paper.Sheet, mark, name string, list []project
 }
 
 func projectsCover(d *paper.Doc, city, local [][]project) {
-	d.Heading(paper.Head{Superior: cityLines, Issuer: []string{"SỞ TÀI CHÍNH"}, Number: "13/DM-STC", Place: City, Date: on(time.November, 18)})
+	d.DrawLetterhead(paper.Letterhead{Superior: cityLines, Issuer: []string{"SỞ TÀI CHÍNH"}, Number: "13/DM-STC", Place: City, Date: on(time.November, 18)})
 	d.Bookmark("Tổng hợp", 0)
 	d.Title("DANH MỤC CÔNG TRÌNH, DỰ ÁN", "Sử dụng vốn đầu tư công năm 2027 của thành phố Hải Lam")
 	unitNote(d, "triệu đồng")

@@ -12,7 +12,7 @@ import (
 func makeReport(w io.Writer) error {
 	date := on(time.November, 20)
 	d := paper.New(options("Báo cáo số 215/BC-STC về kinh tế - xã hội 11 tháng năm 2026", date))
-	d.Heading(paper.Head{
+	d.DrawLetterhead(paper.Letterhead{
 		Superior: cityLines, Issuer: []string{"SỞ TÀI CHÍNH"},
 		Number: "215/BC-STC", Place: City, Date: date,
 	})
@@ -62,12 +62,12 @@ func series(name string, color int, values []float64) paper.Series {
 }
 
 func chartGrowth(d *paper.Doc) {
-	d.Bars(paper.Chart{
-		Title: "Biểu đồ 1. Tốc độ tăng tổng sản phẩm trên địa bàn (GRDP)", Unit: "%", Labels: growthYears, Digits: 1, Values: true,
+	d.BarChart(paper.Chart{
+		Title: "Biểu đồ 1. Tốc độ tăng tổng sản phẩm trên địa bàn (GRDP)", Unit: "%", Labels: growthYears, Digits: 1, ShowValues: true,
 		Series: []paper.Series{series("Tốc độ tăng GRDP", 0, growth)},
 	})
 	d.Space(4)
-	d.Pie("Biểu đồ 2. Cơ cấu kinh tế năm 2026 (ước)", "tỷ đồng", structure(), 11)
+	d.PieChart("Biểu đồ 2. Cơ cấu kinh tế năm 2026 (ước)", "tỷ đồng", structure(), 11)
 }
 
 // structure splits the product of 2026: shares of 5,8; 44,6; 41,9; 7,7 per cent.
@@ -79,36 +79,36 @@ func structure() []paper.Slice {
 }
 
 func chartIndex(d *paper.Doc) {
-	d.Lines(paper.Chart{
-		Title: "Biểu đồ 3. Chỉ số sản xuất công nghiệp tăng so với cùng kỳ", Unit: "%", Labels: months, Digits: 1, Values: true, Floor: 6,
+	d.LineChart(paper.Chart{
+		Title: "Biểu đồ 3. Chỉ số sản xuất công nghiệp tăng so với cùng kỳ", Unit: "%", Labels: months, Digits: 1, ShowValues: true, AxisMin: 6,
 		Series: []paper.Series{series("Mức tăng từng tháng", 4, monthlyIndex)},
 	})
 }
 
 func chartRetail(d *paper.Doc) {
-	d.Bars(paper.Chart{
-		Title: "Biểu đồ 4. Tổng mức bán lẻ hàng hóa và doanh thu dịch vụ", Unit: "tỷ đồng", Labels: months, Values: true,
+	d.BarChart(paper.Chart{
+		Title: "Biểu đồ 4. Tổng mức bán lẻ hàng hóa và doanh thu dịch vụ", Unit: "tỷ đồng", Labels: months, ShowValues: true,
 		Series: []paper.Series{series("Theo tháng", 2, monthlyRetail)},
 	})
 }
 
 func chartTrade(d *paper.Doc) {
-	d.Bars(paper.Chart{
+	d.BarChart(paper.Chart{
 		Title: "Biểu đồ 5. Kim ngạch xuất khẩu, nhập khẩu hàng hóa", Unit: "triệu USD", Labels: months,
 		Series: []paper.Series{series("Xuất khẩu", 0, monthlyExport), series("Nhập khẩu", 1, monthlyImport)},
 	})
 }
 
 func chartTourism(d *paper.Doc) {
-	d.Lines(paper.Chart{
-		Title: "Biểu đồ 6. Lượt khách du lịch theo tháng", Unit: "nghìn lượt", Labels: months, Values: true,
+	d.LineChart(paper.Chart{
+		Title: "Biểu đồ 6. Lượt khách du lịch theo tháng", Unit: "nghìn lượt", Labels: months, ShowValues: true,
 		Series: []paper.Series{series("Lượt khách", 5, monthlyGuests)},
 	})
 }
 
 func chartRevenue(d *paper.Doc) {
-	d.Bars(paper.Chart{
-		Title: "Biểu đồ 7. Thu ngân sách nhà nước trên địa bàn theo tháng", Unit: "tỷ đồng", Labels: months, Values: true,
+	d.BarChart(paper.Chart{
+		Title: "Biểu đồ 7. Thu ngân sách nhà nước trên địa bàn theo tháng", Unit: "tỷ đồng", Labels: months, ShowValues: true,
 		Series: []paper.Series{series("Số thu trong tháng", 0, monthlyRevenue)},
 	})
 	d.Space(4)
@@ -116,12 +116,12 @@ func chartRevenue(d *paper.Doc) {
 	for _, l := range current {
 		slices = append(slices, paper.Slice{Name: l.name, Value: float64(l.real26)})
 	}
-	d.Pie("Biểu đồ 8. Cơ cấu chi thường xuyên năm 2026 (ước, tỷ đồng)", "", slices, 9)
+	d.PieChart("Biểu đồ 8. Cơ cấu chi thường xuyên năm 2026 (ước, tỷ đồng)", "", slices, 9)
 }
 
 func chartDisbursed(d *paper.Doc) {
-	d.Lines(paper.Chart{
-		Title: "Biểu đồ 9. Lũy kế giải ngân vốn đầu tư công năm 2026", Unit: "% kế hoạch", Labels: months, Digits: 1, Values: true,
+	d.LineChart(paper.Chart{
+		Title: "Biểu đồ 9. Lũy kế giải ngân vốn đầu tư công năm 2026", Unit: "% kế hoạch", Labels: months, Digits: 1, ShowValues: true,
 		Series: []paper.Series{series("Đến cuối tháng (tháng 11: đến ngày 20)", 3, disbursed)},
 	})
 }

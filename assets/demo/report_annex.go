@@ -10,7 +10,7 @@ import (
 func reportTables(d *paper.Doc) {
 	d.CenterTitle(0, "PHỤ LỤC I", "MỘT SỐ CHỈ TIÊU CHỦ YẾU")
 	unitNote(d, "như ghi trong bảng")
-	d.DrawTable(paper.Table{Size: 12, Number: true, Columns: []paper.Column{
+	d.DrawTable(paper.Table{Size: 12, NumberColumns: true, Columns: []paper.Column{
 		{Title: "STT", Width: 12, Align: "C"}, {Title: "Chỉ tiêu", Width: 74}, {Title: "Đơn vị", Width: 26, Align: "C"},
 		{Title: "11 tháng năm 2026", Width: 30, Align: "R"}, {Title: "So với cùng kỳ", Width: 26, Align: "R"},
 	}}, indicatorRows())
@@ -150,8 +150,8 @@ func filesChart(d *paper.Doc, r *rand.Rand, l local) {
 		values[i] = float64(v)
 	}
 	d.Space(2)
-	d.Bars(paper.Chart{
-		Title: "Hồ sơ thủ tục hành chính tiếp nhận theo tháng, " + l.unit.full(), Unit: "hồ sơ", Labels: months, Values: true, Height: 66,
+	d.BarChart(paper.Chart{
+		Title: "Hồ sơ thủ tục hành chính tiếp nhận theo tháng, " + l.unit.full(), Unit: "hồ sơ", Labels: months, ShowValues: true, Height: 66,
 		Series: []paper.Series{series("Hồ sơ tiếp nhận", 11, values)},
 	})
 	d.Space(3)

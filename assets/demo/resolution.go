@@ -10,15 +10,15 @@ import (
 // makeResolution writes the draft that goes to the People's Council.
 func makeResolution(w io.Writer) error {
 	d := paper.New(options("Dự thảo Nghị quyết về dự toán ngân sách năm 2027", on(time.November, 18)))
-	d.Heading(paper.Head{Issuer: councilLines, Symbol: "/NQ-HĐND", Place: City, Draft: true})
+	d.DrawLetterhead(paper.Letterhead{Issuer: councilLines, Symbol: "/NQ-HĐND", Place: City, Draft: true})
 	d.Bookmark("Dự thảo Nghị quyết", 0)
 	d.Title("NGHỊ QUYẾT", "Về dự toán ngân sách địa phương và phương án phân bổ", "ngân sách cấp thành phố năm 2027")
-	d.Paragraph("HỘI ĐỒNG NHÂN DÂN THÀNH PHỐ HẢI LAM", paper.Para{Style: "B", Align: "C", After: 0.2})
-	d.Paragraph("KHÓA XVII, NHIỆM KỲ 2026 - 2031, KỲ HỌP THỨ TƯ", paper.Para{Style: "B", Align: "C", After: 4})
+	d.Paragraph("HỘI ĐỒNG NHÂN DÂN THÀNH PHỐ HẢI LAM", paper.ParagraphStyle{Style: "B", Align: "C", After: 0.2})
+	d.Paragraph("KHÓA XVII, NHIỆM KỲ 2026 - 2031, KỲ HỌP THỨ TƯ", paper.ParagraphStyle{Style: "B", Align: "C", After: 4})
 	for _, basis := range resolutionBasis() {
-		d.Paragraph(basis, paper.Para{Style: "I", Indent: 12.7})
+		d.Paragraph(basis, paper.ParagraphStyle{Style: "I", Indent: 12.7})
 	}
-	d.Paragraph("QUYẾT NGHỊ:", paper.Para{Style: "B", Align: "C", After: 3})
+	d.Paragraph("QUYẾT NGHỊ:", paper.ParagraphStyle{Style: "B", Align: "C", After: 3})
 	resolutionArticles(d)
 	d.Text("Nghị quyết này đã được Hội đồng nhân dân thành phố Hải Lam Khóa XVII, Kỳ họp thứ tư thông qua ngày … tháng 12 năm 2026./.")
 	d.Sign(paper.Signature{
@@ -93,7 +93,7 @@ func clauses(d *paper.Doc, lines []line, amount func(line) int64) {
 
 func article(d *paper.Doc, number, title string) {
 	const keep = 24 // a title stays with the first lines below it
-	d.Need(keep)
+	d.EnsureSpace(keep)
 	d.Bookmark(number+" "+title, 1)
 	d.Text("**" + number + " " + title + "**")
 }

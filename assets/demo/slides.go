@@ -90,7 +90,7 @@ func (k *deck) list(title string, lines ...string) {
 	k.open(title)
 	k.d.SetY(46)
 	for _, line := range lines {
-		k.d.Paragraph(line, paper.Para{Size: 26, Align: "L", After: 9})
+		k.d.Paragraph(line, paper.ParagraphStyle{Size: 26, Align: "L", After: 9})
 	}
 }
 
@@ -117,31 +117,31 @@ const (
 
 func (k *deck) charts() {
 	k.open("Tăng trưởng kinh tế")
-	k.d.Bars(paper.Chart{
-		Title: "Tốc độ tăng GRDP", Unit: "%", Labels: growthYears, Digits: 1, Values: true, Height: slideChart, Size: slideType,
+	k.d.BarChart(paper.Chart{
+		Title: "Tốc độ tăng GRDP", Unit: "%", Labels: growthYears, Digits: 1, ShowValues: true, Height: slideChart, FontSize: slideType,
 		Series: []paper.Series{series("Tốc độ tăng", 0, growth)},
 	})
 	k.open("Cơ cấu kinh tế năm 2026")
-	k.d.Pie("Cơ cấu GRDP (ước)", "tỷ đồng", structure(), 18)
+	k.d.PieChart("Cơ cấu GRDP (ước)", "tỷ đồng", structure(), 18)
 	k.open("Sản xuất công nghiệp")
-	k.d.Lines(paper.Chart{
-		Title: "Chỉ số sản xuất công nghiệp so với cùng kỳ", Unit: "%", Labels: months, Digits: 1, Values: true, Floor: 6,
-		Height: slideChart, Size: slideType, Series: []paper.Series{series("Mức tăng từng tháng", 4, monthlyIndex)},
+	k.d.LineChart(paper.Chart{
+		Title: "Chỉ số sản xuất công nghiệp so với cùng kỳ", Unit: "%", Labels: months, Digits: 1, ShowValues: true, AxisMin: 6,
+		Height: slideChart, FontSize: slideType, Series: []paper.Series{series("Mức tăng từng tháng", 4, monthlyIndex)},
 	})
 	k.open("Xuất khẩu, nhập khẩu")
-	k.d.Bars(paper.Chart{
-		Title: "Kim ngạch theo tháng", Unit: "triệu USD", Labels: months, Height: slideChart, Size: slideType,
+	k.d.BarChart(paper.Chart{
+		Title: "Kim ngạch theo tháng", Unit: "triệu USD", Labels: months, Height: slideChart, FontSize: slideType,
 		Series: []paper.Series{series("Xuất khẩu", 0, monthlyExport), series("Nhập khẩu", 1, monthlyImport)},
 	})
 	k.open("Thu ngân sách nhà nước trên địa bàn")
-	k.d.Bars(paper.Chart{
-		Title: "Thu theo tháng", Unit: "tỷ đồng", Labels: months, Values: true, Height: slideChart, Size: slideType,
+	k.d.BarChart(paper.Chart{
+		Title: "Thu theo tháng", Unit: "tỷ đồng", Labels: months, ShowValues: true, Height: slideChart, FontSize: slideType,
 		Series: []paper.Series{series("Số thu", 2, monthlyRevenue)},
 	})
 	k.open("Giải ngân vốn đầu tư công")
-	k.d.Lines(paper.Chart{
-		Title: "Lũy kế giải ngân năm 2026 (tháng 11: đến ngày 20)", Unit: "% kế hoạch", Labels: months, Digits: 1, Values: true,
-		Height: slideChart, Size: slideType, Series: []paper.Series{series("Lũy kế", 3, disbursed)},
+	k.d.LineChart(paper.Chart{
+		Title: "Lũy kế giải ngân năm 2026 (tháng 11: đến ngày 20)", Unit: "% kế hoạch", Labels: months, Digits: 1, ShowValues: true,
+		Height: slideChart, FontSize: slideType, Series: []paper.Series{series("Lũy kế", 3, disbursed)},
 	})
 }
 

@@ -11,7 +11,7 @@ import (
 func makeSubmission(w io.Writer) error {
 	date := on(time.November, 18)
 	d := paper.New(options("Tờ trình số 12/TTr-STC về dự toán ngân sách năm 2027", date))
-	d.Heading(paper.Head{
+	d.DrawLetterhead(paper.Letterhead{
 		Superior: cityLines, Issuer: []string{"SỞ TÀI CHÍNH"},
 		Number: "12/TTr-STC", Place: City, Date: date,
 	})

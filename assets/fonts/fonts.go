@@ -1,67 +1,64 @@
-// Package fonts embeds the families of the project: Tinos for official papers
-// (the metrics of Times New Roman, with every Vietnamese letter), Noto Sans for
-// screens and slides, and Arimo (the metrics of Arial) for papers from outside
-// that do not bring their letters. All come under the SIL Open Font License
-// 1.1; its text and the copyright lines are in OFL.txt, also as [License].
+// Package fonts embeds the project's fonts: Tinos for official documents (metric-compatible with Times New Roman, with
+// full Vietnamese coverage), Noto Sans for screens and slides, and Arimo (metric-compatible with Arial) for uploaded
+// documents that do not embed their fonts. All are under the SIL Open Font License 1.1; see OFL.txt or [License].
 //
-// The slices are the whole TrueType files. They are shared: nobody may write
-// into them.
+// Each slice is a complete TrueType file. The slices are shared and must not be modified.
 package fonts
 
 import (
 	_ "embed" // the font files below
 )
 
-// Tinos, for papers in the form of Decree 30/2020.
+// Tinos, for documents in the Decree 30/2020 format.
 var (
-	// TinosRegular is the upright weight of body text.
+	// TinosRegular is used for body text.
 	//go:embed Tinos-Regular.ttf
 	TinosRegular []byte
 
-	// TinosBold is the weight of headings and names.
+	// TinosBold is used for headings and names.
 	//go:embed Tinos-Bold.ttf
 	TinosBold []byte
 
-	// TinosItalic is the style of place and date.
+	// TinosItalic is used for the place and date.
 	//go:embed Tinos-Italic.ttf
 	TinosItalic []byte
 
-	// TinosBoldItalic is the style of the words "Nơi nhận:".
+	// TinosBoldItalic is used for the label "Nơi nhận:".
 	//go:embed Tinos-BoldItalic.ttf
 	TinosBoldItalic []byte
 )
 
 // Noto Sans, for screens and slides.
 var (
-	// NotoSansRegular is the weight of text on screens.
+	// NotoSansRegular is used for UI text.
 	//go:embed NotoSans-Regular.ttf
 	NotoSansRegular []byte
 
-	// NotoSansBold is the weight of titles and buttons.
+	// NotoSansBold is used for titles and buttons.
 	//go:embed NotoSans-Bold.ttf
 	NotoSansBold []byte
 )
 
-// Arimo stands in for Arial and Helvetica. Only the server has it.
+// Arimo substitutes for Arial and Helvetica. Only the server uses it.
 var (
-	// ArimoRegular is the upright weight.
+	// ArimoRegular is the regular face.
 	//go:embed Arimo-Regular.ttf
 	ArimoRegular []byte
 
-	// ArimoBold is the bold one.
+	// ArimoBold is the bold face.
 	//go:embed Arimo-Bold.ttf
 	ArimoBold []byte
 
-	// ArimoItalic is the slanting one.
+	// ArimoItalic is the italic face.
 	//go:embed Arimo-Italic.ttf
 	ArimoItalic []byte
 
-	// ArimoBoldItalic is both.
+	// ArimoBoldItalic is the bold italic face.
 	//go:embed Arimo-BoldItalic.ttf
 	ArimoBoldItalic []byte
 )
 
-// License is the text that has to go along wherever the fonts go.
+// License is the licence text that must be distributed with the fonts.
 //
 //go:embed OFL.txt
 var License string

@@ -1,5 +1,5 @@
-// Package icons holds the line icons of the screens as SVG source: a selection of Lucide
-// (ISC licence, text beside the files), untouched. It imports no toolkit; the theme colours them.
+// Package icons embeds the UI's line icons as SVG: an unmodified selection from Lucide (ISC licence, see LICENSE). It
+// does not import Fyne; package theme colours the icons.
 package icons
 
 import (
@@ -11,10 +11,10 @@ import (
 //go:embed *.svg
 var files embed.FS
 
-// Name names an icon; it is the file's name without ".svg".
+// Name identifies an icon by its file name without ".svg".
 type Name string
 
-// The icons at hand, named as Lucide names them.
+// The available icons, with their Lucide names.
 const (
 	ALargeSmall    Name = "a-large-small"
 	ArrowDown      Name = "arrow-down"

@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-// Every constant has its file, every file its constant, and every icon keeps the one colour the theme replaces.
+// Constants and files match one to one, and every icon uses only the colour that the theme replaces.
 func TestConstantsMatchFiles(t *testing.T) {
 	file, err := parser.ParseFile(token.NewFileSet(), "icons.go", nil, 0)
 	if err != nil {
@@ -55,14 +55,14 @@ func TestUnknownIcon(t *testing.T) {
 	}
 }
 
-func TestLicenceIsBeside(t *testing.T) {
+func TestLicenseFileExists(t *testing.T) {
 	text, err := os.ReadFile("LICENSE")
 	if err != nil || !strings.Contains(string(text), "ISC License") {
 		t.Fatalf("the icons' licence is missing: %v", err)
 	}
 }
 
-// Every icon is understood to its last stroke and stays on its grid.
+// Every icon parses completely and stays within the grid.
 func TestEveryIconHasStrokes(t *testing.T) {
 	for _, n := range Names() {
 		source, _ := SVG(n)
@@ -102,7 +102,7 @@ func TestPaths(t *testing.T) {
 		{"M12 20h.01", 1, Point{12.01, 20}},
 		{"M1 1z l2 0", 2, Point{3, 1}},
 	} {
-		got, err := flatten(c.data)
+		got, err := flattenPath(c.data)
 		if err != nil || len(got) != c.strokes {
 			t.Errorf("%q: %d strokes, %v", c.data, len(got), err)
 			continue
@@ -112,16 +112,16 @@ func TestPaths(t *testing.T) {
 		}
 	}
 	for _, bad := range []string{"M", "M1", "X1 2", "M1 2L", "M1 2L3", "M0 0A1 1 0 0 1 5", "1 2"} {
-		if got, err := flatten(bad); err == nil {
+		if got, err := flattenPath(bad); err == nil {
 			t.Errorf("%q is understood as %v", bad, got)
 		}
 	}
 }
 
-// A half circle goes over the side its sweep flag says and keeps its radius.
+// A half circle is on the side given by its sweep flag and keeps its radius.
 func TestArcSide(t *testing.T) {
 	for data, y := range map[string]float64{"M0 5A5 5 0 0 1 10 5": 0, "M0 5A5 5 0 0 0 10 5": 10} {
-		s, err := flatten(data)
+		s, err := flattenPath(data)
 		if err != nil {
 			t.Fatal(err)
 		}

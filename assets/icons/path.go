@@ -7,10 +7,10 @@ import (
 	"strconv"
 )
 
-// flatten turns the path data of SVG 1.1 (chapter 8.3) into lines. Of its commands those are known that the icons use:
-// M L H V C S Q A Z in both cases.
-func flatten(data string) ([]Stroke, error) {
-	p := &pen{scanner: scanner{data: data}}
+// flattenPath converts SVG 1.1 path data (section 8.3) to polylines. It supports the commands that the icons use: M L
+// H V C S Q A Z, absolute and relative.
+func flattenPath(data string) ([]Stroke, error) {
+	p := &pathBuilder{scanner: scanner{data: data}}
 	for {
 		command, ok := p.command()
 		if !ok {
@@ -21,63 +21,63 @@ func flatten(data string) ([]Stroke, error) {
 		}
 	}
 	if p.bad {
-		return nil, fmt.Errorf("path %q: not understood", data)
+		return nil, fmt.Errorf("path %q: invalid syntax", data)
 	}
-	p.lift()
+	p.endStroke()
 	return p.done, nil
 }
 
-// parameters is how many numbers each command takes.
-var parameters = map[byte]int{'M': 2, 'L': 2, 'H': 1, 'V': 1, 'C': 6, 'S': 4, 'Q': 4, 'A': 7, 'Z': 0}
+// argCounts is the number of arguments of each path command.
+var argCounts = map[byte]int{'M': 2, 'L': 2, 'H': 1, 'V': 1, 'C': 6, 'S': 4, 'Q': 4, 'A': 7, 'Z': 0}
 
-type pen struct {
+type pathBuilder struct {
 	scanner
 	at, start Point
-	control   Point // second control point of the curve before, for S
+	control   Point // second control point of the previous curve, for S
 	current   Stroke
 	done      []Stroke
 }
 
-func (p *pen) lift() {
+func (p *pathBuilder) endStroke() {
 	if len(p.current) > 0 {
 		p.done = append(p.done, p.current)
 	}
 	p.current = nil
 }
 
-func (p *pen) to(x, y float64) {
+func (p *pathBuilder) lineTo(x, y float64) {
 	p.at = Point{x, y}
 	p.current = append(p.current, p.at)
 }
 
-func (p *pen) run(command byte) error {
+func (p *pathBuilder) run(command byte) error {
 	upper := command &^ 0x20
-	n, ok := parameters[upper]
+	n, ok := argCounts[upper]
 	if !ok {
 		return errors.New("unknown command")
 	}
 	if n == 0 {
-		p.to(p.start.X, p.start.Y)
-		p.lift()
+		p.lineTo(p.start.X, p.start.Y)
+		p.endStroke()
 		return nil
 	}
 	for first := true; ; first = false {
 		v, ok := p.numbers(n, upper == 'A')
 		if !ok {
 			if first {
-				return errors.New("numbers are missing")
+				return errors.New("missing arguments")
 			}
 			return nil
 		}
 		if command != upper {
-			p.absolute(upper, v)
+			p.toAbsolute(upper, v)
 		}
 		p.draw(upper, v, first)
 	}
 }
 
-// absolute adds the present place to relative numbers.
-func (p *pen) absolute(command byte, v []float64) {
+// toAbsolute converts relative coordinates to absolute ones.
+func (p *pathBuilder) toAbsolute(command byte, v []float64) {
 	switch command {
 	case 'H':
 		v[0] += p.at.X
@@ -97,7 +97,7 @@ func (p *pen) absolute(command byte, v []float64) {
 	}
 }
 
-func (p *pen) draw(command byte, v []float64, first bool) {
+func (p *pathBuilder) draw(command byte, v []float64, first bool) {
 	if command != 'M' && len(p.current) == 0 {
 		p.current = Stroke{p.at}
 	}
@@ -105,16 +105,16 @@ func (p *pen) draw(command byte, v []float64, first bool) {
 	switch command {
 	case 'M':
 		if first {
-			p.lift()
+			p.endStroke()
 			p.start = Point{v[0], v[1]}
 		}
-		p.to(v[0], v[1])
+		p.lineTo(v[0], v[1])
 	case 'L':
-		p.to(v[0], v[1])
+		p.lineTo(v[0], v[1])
 	case 'H':
-		p.to(v[0], p.at.Y)
+		p.lineTo(v[0], p.at.Y)
 	case 'V':
-		p.to(p.at.X, v[0])
+		p.lineTo(p.at.X, v[0])
 	case 'C':
 		p.cubic(Point{v[0], v[1]}, Point{v[2], v[3]}, Point{v[4], v[5]})
 		return
@@ -123,33 +123,33 @@ func (p *pen) draw(command byte, v []float64, first bool) {
 		return
 	case 'Q':
 		q, end := Point{v[0], v[1]}, Point{v[2], v[3]}
-		p.cubic(mix(p.at, q, 2.0/3), mix(end, q, 2.0/3), end)
+		p.cubic(lerp(p.at, q, 2.0/3), lerp(end, q, 2.0/3), end)
 	case 'A':
 		p.arc(v[0], v[1], v[2], v[3] != 0, v[4] != 0, Point{v[5], v[6]})
 	}
 	p.control = p.at
 }
 
-func mix(a, b Point, t float64) Point { return Point{a.X + (b.X-a.X)*t, a.Y + (b.Y-a.Y)*t} }
+func lerp(a, b Point, t float64) Point { return Point{a.X + (b.X-a.X)*t, a.Y + (b.Y-a.Y)*t} }
 
-const pieces = 16 // of a curve or of a quarter turn
+const curveSegments = 16 // per curve or quarter circle
 
-func (p *pen) cubic(c1, c2, end Point) {
+func (p *pathBuilder) cubic(c1, c2, end Point) {
 	from := p.at
-	for i := 1; i <= pieces; i++ {
-		t := float64(i) / pieces
-		a, b, c := mix(from, c1, t), mix(c1, c2, t), mix(c2, end, t)
-		q := mix(mix(a, b, t), mix(b, c, t), t)
-		p.to(q.X, q.Y)
+	for i := 1; i <= curveSegments; i++ {
+		t := float64(i) / curveSegments
+		a, b, c := lerp(from, c1, t), lerp(c1, c2, t), lerp(c2, end, t)
+		q := lerp(lerp(a, b, t), lerp(b, c, t), t)
+		p.lineTo(q.X, q.Y)
 	}
 	p.control = c2
 }
 
-// arc follows SVG 1.1, appendix F.6.5: from the end points to the centre and the angles.
-func (p *pen) arc(rx, ry, degrees float64, large, sweep bool, end Point) {
+// arc draws an elliptical arc, using the endpoint-to-centre conversion of SVG 1.1, appendix F.6.5.
+func (p *pathBuilder) arc(rx, ry, degrees float64, large, sweep bool, end Point) {
 	rx, ry = math.Abs(rx), math.Abs(ry)
 	if rx == 0 || ry == 0 || end == p.at {
-		p.to(end.X, end.Y)
+		p.lineTo(end.X, end.Y)
 		return
 	}
 	sin, cos := math.Sincos(degrees * math.Pi / 180)
@@ -172,29 +172,29 @@ func (p *pen) arc(rx, ry, degrees float64, large, sweep bool, end Point) {
 	if !sweep && turn > 0 {
 		turn -= 2 * math.Pi
 	}
-	n := max(2, int(math.Ceil(math.Abs(turn)/(math.Pi/2)*pieces)))
+	n := max(2, int(math.Ceil(math.Abs(turn)/(math.Pi/2)*curveSegments)))
 	for i := 1; i < n; i++ {
 		s, c := math.Sincos(from + turn*float64(i)/float64(n))
-		p.to(centre.X+cos*rx*c-sin*ry*s, centre.Y+sin*rx*c+cos*ry*s)
+		p.lineTo(centre.X+cos*rx*c-sin*ry*s, centre.Y+sin*rx*c+cos*ry*s)
 	}
-	p.to(end.X, end.Y)
+	p.lineTo(end.X, end.Y)
 }
 
-// scanner reads commands and numbers; SVG allows both to stand without anything between them.
+// scanner reads path commands and numbers, which SVG allows without separators.
 type scanner struct {
 	data string
 	pos  int
 	bad  bool
 }
 
-func (s *scanner) blanks() {
+func (s *scanner) skipSeparators() {
 	for s.pos < len(s.data) && (s.data[s.pos] == ' ' || s.data[s.pos] == ',' || s.data[s.pos] == '\n' || s.data[s.pos] == '\t') {
 		s.pos++
 	}
 }
 
 func (s *scanner) command() (byte, bool) {
-	s.blanks()
+	s.skipSeparators()
 	if s.pos >= len(s.data) {
 		return 0, false
 	}
@@ -202,7 +202,7 @@ func (s *scanner) command() (byte, bool) {
 	return s.data[s.pos-1], true
 }
 
-// numbers reads n numbers; of an arc's seven the fourth and fifth are flags of one digit.
+// numbers reads n numbers. An arc's fourth and fifth are single-digit flags.
 func (s *scanner) numbers(n int, arc bool) ([]float64, bool) {
 	v := make([]float64, n)
 	for i := range v {
@@ -217,7 +217,7 @@ func (s *scanner) numbers(n int, arc bool) ([]float64, bool) {
 }
 
 func (s *scanner) number(flag bool) (float64, bool) {
-	s.blanks()
+	s.skipSeparators()
 	begin, dot := s.pos, false
 	for s.pos < len(s.data) {
 		c := s.data[s.pos]

@@ -11,22 +11,22 @@ import (
 	"sync"
 )
 
-// Grid is the side of the square every icon is drawn on; Width is the width of its strokes there. Ends and corners are round.
+// Grid is the side of the square that icons are drawn on, and Width is their stroke width. Caps and joins are round.
 const (
 	Grid  = 24.0
 	Width = 2.0
 )
 
-// Point is a place on the grid, y downwards.
+// Point is a position on the grid; y increases downwards.
 type Point struct{ X, Y float64 }
 
-// Stroke is a line through points, drawn with Width. A stroke of one point is a dot.
+// Stroke is a polyline drawn with Width. A single point is a dot.
 type Stroke []Point
 
 var strokes sync.Map // Name -> []Stroke
 
-// Strokes returns the icon as lines whose points lie so close that curves look round at 200 pixels. The slices are shared: nobody
-// may write into them. An unknown icon has no strokes.
+// Strokes returns the icon as polylines, fine enough for curves to look smooth at 200 pixels. The slices are shared
+// and must not be modified. An unknown icon has no strokes.
 func Strokes(n Name) []Stroke {
 	if s, ok := strokes.Load(n); ok {
 		list, _ := s.([]Stroke)
@@ -34,7 +34,7 @@ func Strokes(n Name) []Stroke {
 	}
 	var list []Stroke
 	if source, ok := SVG(n); ok {
-		// A file that cannot be read draws nothing; a test reads them all.
+		// An unparsable file draws nothing; a test parses them all.
 		list, _ = parse(source)
 	}
 	strokes.Store(n, list)
@@ -83,20 +83,20 @@ func element(e xml.StartElement) ([]Stroke, error) {
 	case "svg":
 		return nil, nil
 	case "path":
-		return flatten(a["d"])
+		return flattenPath(a["d"])
 	case "line":
 		return []Stroke{{{a.number("x1"), a.number("y1")}, {a.number("x2"), a.number("y2")}}}, nil
 	case "circle":
 		x, y, r := a.number("cx"), a.number("cy"), a.number("r")
-		return flatten(fmt.Sprintf("M%g %gA%g %g 0 1 1 %g %gA%g %g 0 1 1 %g %gZ", x-r, y, r, r, x+r, y, r, r, x-r, y))
+		return flattenPath(fmt.Sprintf("M%g %gA%g %g 0 1 1 %g %gA%g %g 0 1 1 %g %gZ", x-r, y, r, r, x+r, y, r, r, x-r, y))
 	case "rect":
-		return flatten(roundRect(a))
+		return flattenPath(roundRect(a))
 	case "polyline", "polygon":
 		d := "M" + strings.TrimSpace(a["points"])
 		if e.Name.Local == "polygon" {
 			d += "Z"
 		}
-		return flatten(d)
+		return flattenPath(d)
 	default:
 		return nil, errors.New("unknown element")
 	}

@@ -1,6 +1,6 @@
-// Package lists holds what is usually written into the fields of a meeting, as suggestions: kinds of meeting and of document,
-// places, issuing bodies, units and positions as they are called in Vietnam since July 2025. They are data, not words of the screens, so they are the
-// same in every language; one a line, the most usual first, NFC.
+// Package lists provides autocomplete suggestions for meeting fields: meeting and document types, venues, issuing
+// bodies, units and positions, as named in Vietnam since July 2025. They are data rather than UI text, so they are not
+// translated. Each file has one NFC entry per line, most common first.
 package lists
 
 import (
@@ -29,25 +29,25 @@ var issuers string
 //go:embed recipients.txt
 var recipients string
 
-// Meetings lists kinds of meeting.
+// Meetings returns the meeting types.
 func Meetings() []string { return lines(meetings) }
 
-// Documents lists kinds of document.
+// Documents returns the document types.
 func Documents() []string { return lines(documents) }
 
-// Units lists units and organisations.
+// Units returns the names of units and organisations.
 func Units() []string { return lines(units) }
 
-// Positions lists positions.
+// Positions returns the job titles.
 func Positions() []string { return lines(positions) }
 
-// Places lists rooms and other places where meetings are held.
+// Places returns the meeting rooms and other venues.
 func Places() []string { return lines(places) }
 
-// Issuers lists bodies that invite to meetings and issue their papers.
+// Issuers returns the bodies that convene meetings and issue their documents.
 func Issuers() []string { return lines(issuers) }
 
-// Recipients lists who gets the notices and resolutions of a committee.
+// Recipients returns the usual recipients of a committee's notices and resolutions.
 func Recipients() []string { return lines(recipients) }
 
 func lines(file string) []string { return strings.Split(strings.TrimSpace(file), "\n") }

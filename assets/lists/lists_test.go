@@ -9,8 +9,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// What is suggested can be kept as it is: the shortest of the fields these lists are for takes 100 letters.
-func TestListsCanBeUsedAsTheyAre(t *testing.T) {
+// The shortest of the target fields allows 100 characters.
+func TestSuggestionsAreValidFieldValues(t *testing.T) {
 	for name, list := range map[string][]string{"meetings": Meetings(), "documents": Documents(), "units": Units(), "positions": Positions(), "places": Places(), "issuers": Issuers(), "recipients": Recipients()} {
 		if len(list) < 10 && name != "recipients" {
 			t.Errorf("%s: only %d lines", name, len(list))

@@ -5,32 +5,31 @@ import (
 	"time"
 )
 
-// Head is the heading of an official paper: issuing body and number on the
-// left, the country's name and motto, place and date on the right.
-type Head struct {
-	Superior []string // lines of the superior body; none for a city's committee
-	Issuer   []string // lines of the issuing body, in capitals
-	Number   string   // such as "12/TTr-STC"; empty leaves room for it: Symbol follows
-	Symbol   string   // such as "/NQ-HĐND", when the number is still to come
-	About    string   // "V/v ..." of a letter
+// Letterhead is the header of an official document: issuing body and number on the left; national title, motto, place
+// and date on the right.
+type Letterhead struct {
+	Superior []string // name lines of the superior body; none for a city's committee
+	Issuer   []string // name lines of the issuing body, in capitals
+	Number   string   // such as "12/TTr-STC"; if empty, a blank is left before Symbol
+	Symbol   string   // such as "/NQ-HĐND", used while the number is not yet assigned
+	Subject  string   // the "V/v ..." line of an official letter
 	Place    string
-	Date     time.Time // the zero time leaves the day open
-	When     string    // place and date as they are to stand; empty: Place and Date. With it, a paper without Number and Symbol has none
-	Draft    bool      // puts the mark of a draft under the number
-	// Unnumbered leaves number, place and date out, as forms that a person
-	// fills in have them at their end.
+	Date     time.Time // the zero time leaves the date blank
+	DateLine string    // replaces Place and Date; if set, the number line is omitted unless Number or Symbol is set
+	Draft    bool      // adds the draft stamp under the number
+	// Unnumbered omits the number, place and date, for forms that have the place and date at the end.
 	Unnumbered bool
 }
 
 const (
-	issuerShare = 0.42 // of the width goes to the issuing body
+	issuerShare = 0.42 // fraction of the width for the issuing body
 	headSize    = 13.0
 	nationSize  = 12.5
 )
 
-// Heading sets the heading blocks.
-func (d *Doc) Heading(h Head) {
-	d.settle()
+// DrawLetterhead draws the header of an official document.
+func (d *Doc) DrawLetterhead(h Letterhead) {
+	d.flushHeadings()
 	top, lh := d.y, LineHeight(headSize)-0.4
 	leftW := d.Width() * issuerShare
 	left := top
@@ -44,24 +43,24 @@ func (d *Doc) Heading(h Head) {
 	}
 	d.rule(d.Left()+leftW*0.34, left+0.4, leftW*0.32)
 	left += 2.6
-	right := d.nation(top, d.Left()+leftW, d.Width()-leftW)
+	right := d.nationalTitle(top, d.Left()+leftW, d.Width()-leftW)
 	bottom := max(left, right)
 	if h.Unnumbered {
 		d.y = bottom + 6
 		return
 	}
-	if h.Number+h.Symbol != "" || h.When == "" { // a list has a day and no number
-		d.TextIn(d.Left(), bottom, leftW, "Số: "+h.numbered(), "", headSize, "C")
+	if h.Number+h.Symbol != "" || h.DateLine == "" { // a list has a date but no number
+		d.TextIn(d.Left(), bottom, leftW, "Số: "+h.numberText(), "", headSize, "C")
 	}
-	when := h.When
+	when := h.DateLine
 	if when == "" {
 		when = placeAndDate(h.Place, h.Date)
 	}
 	d.TextIn(d.Left()+leftW, bottom, d.Width()-leftW, when, "I", headSize, "C")
 	d.y = bottom + lh
-	if h.About != "" {
-		d.Within(d.Left(), leftW, func() {
-			d.Paragraph(h.About, Para{Size: 12, Align: "C", After: 0.1})
+	if h.Subject != "" {
+		d.WithColumn(d.Left(), leftW, func() {
+			d.Paragraph(h.Subject, ParagraphStyle{Size: 12, Align: "C", After: 0.1})
 		})
 	}
 	if h.Draft {
@@ -70,16 +69,15 @@ func (d *Doc) Heading(h Head) {
 	d.y += 6
 }
 
-func (h Head) numbered() string {
+func (h Letterhead) numberText() string {
 	if h.Number != "" {
 		return h.Number
 	}
 	return "         " + h.Symbol
 }
 
-// nation sets the country's name and motto with its rule; it returns the y
-// below them.
-func (d *Doc) nation(y, x, width float64) float64 {
+// nationalTitle draws the national title and the underlined motto, and returns the y position below them.
+func (d *Doc) nationalTitle(y, x, width float64) float64 {
 	const name, motto = "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", "Độc lập - Tự do - Hạnh phúc"
 	lh := LineHeight(headSize) - 0.4
 	d.TextIn(x, y, width, name, "B", nationSize, "C")
@@ -105,8 +103,7 @@ func (d *Doc) draftMark(center, y float64) {
 	d.y = y + LineHeight(size) + 1
 }
 
-// placeAndDate writes day and the months 1 and 2 with a leading zero, as the
-// decree asks.
+// placeAndDate formats the place and date. Days and the months 1 and 2 get a leading zero, as Decree 30/2020 requires.
 func placeAndDate(place string, date time.Time) string {
 	if date.IsZero() {
 		return place + ", ngày      tháng      năm"
@@ -114,20 +111,19 @@ func placeAndDate(place string, date time.Time) string {
 	return place + ", " + LongDate(date)
 }
 
-// PlaceAndDate sets place and date at the right, as the end of a form has
-// them; the zero time leaves the day open.
+// PlaceAndDate writes the place and date on the right, as at the end of a form. The zero time leaves the date blank.
 func (d *Doc) PlaceAndDate(place string, date time.Time) {
 	half := d.Width() / 2
-	d.Need(LineHeight(headSize))
+	d.EnsureSpace(LineHeight(headSize))
 	d.TextIn(d.Left()+half, d.y, half, placeAndDate(place, date), "I", headSize, "C")
 	d.y += LineHeight(headSize)
 }
 
-// Box sets a line with a box to be ticked before it.
-func (d *Doc) Box(text string, ticked bool) {
+// Checkbox writes text with a checkbox before it.
+func (d *Doc) Checkbox(text string, ticked bool) {
 	const side, gap = 4.2, 3.0
 	size := d.opt.BodySize
-	d.Need(LineHeight(size))
+	d.EnsureSpace(LineHeight(size))
 	x, y := d.Left()+bodyIndent, d.y+(LineHeight(size)-side)/2
 	d.pdf.SetDrawColor(0, 0, 0)
 	d.pdf.SetLineWidth(0.35)
@@ -140,14 +136,14 @@ func (d *Doc) Box(text string, ticked bool) {
 		d.pdf.Line(x+0.8, y+side-0.8, x+side-0.8, y+0.8)
 	}
 	left := bodyIndent + side + gap
-	d.Within(d.Left()+left, d.Width()-left, func() { d.Paragraph(text, Para{Style: style, Align: "L"}) })
+	d.WithColumn(d.Left()+left, d.Width()-left, func() { d.Paragraph(text, ParagraphStyle{Style: style, Align: "L"}) })
 }
 
-// Blank sets so many dotted lines to be written on by hand.
-func (d *Doc) Blank(lines int) {
+// BlankLines draws dotted lines for handwriting.
+func (d *Doc) BlankLines(lines int) {
 	lh := LineHeight(d.opt.BodySize) * 1.3
 	for range lines {
-		d.Need(lh)
+		d.EnsureSpace(lh)
 		d.pdf.SetDrawColor(0, 0, 0)
 		d.pdf.SetLineWidth(0.2)
 		d.pdf.SetDashPattern([]float64{0.4, 1}, 0)
@@ -158,7 +154,7 @@ func (d *Doc) Blank(lines int) {
 	d.y += bodyAfter
 }
 
-// LongDate returns "ngày 05 tháng 9 năm 2026".
+// LongDate formats a date as "ngày 05 tháng 9 năm 2026".
 func LongDate(t time.Time) string {
 	month := fmt.Sprintf("%d", int(t.Month()))
 	if t.Month() <= time.February {
@@ -167,78 +163,79 @@ func LongDate(t time.Time) string {
 	return fmt.Sprintf("ngày %02d tháng %s năm %d", t.Day(), month, t.Year())
 }
 
-// Within runs set with the text column narrowed to x and width.
-func (d *Doc) Within(x, width float64, set func()) {
-	d.settle()
+// WithColumn calls draw with the text column narrowed to x and width.
+func (d *Doc) WithColumn(x, width float64, draw func()) {
+	d.flushHeadings()
 	old := d.opt.Margins
 	w, _ := d.PageSize()
 	d.opt.Margins[3] = x
 	d.opt.Margins[1] = w - x - width
-	set()
+	draw()
 	d.opt.Margins = old
 }
 
-// Title sets kind and subject with the rule below them.
+// Title writes the document type and subject with a rule below them.
 func (d *Doc) Title(kind string, subject ...string) {
-	d.Paragraph(kind, Para{Style: "B", Align: "C", After: 0.3})
+	d.Paragraph(kind, ParagraphStyle{Style: "B", Align: "C", After: 0.3})
 	for i, line := range subject {
 		after := 0.1
 		if i == len(subject)-1 {
 			after = 1
 		}
-		d.Paragraph(line, Para{Style: "B", Align: "C", After: after})
+		d.Paragraph(line, ParagraphStyle{Style: "B", Align: "C", After: after})
 	}
 	w := d.Width() * 0.36
 	d.rule(d.Left()+(d.Width()-w)/2, d.y, w)
 	d.y += 5
 }
 
-// Addressee sets "Kính gửi: ..." in the middle.
+// Addressee writes the "Kính gửi: ..." (To:) block.
 func (d *Doc) Addressee(to ...string) {
 	if len(to) == 1 {
-		d.Paragraph("Kính gửi: "+to[0], Para{Align: "C", After: 4})
+		d.Paragraph("Kính gửi: "+to[0], ParagraphStyle{Align: "C", After: 4})
 		return
 	}
-	d.Paragraph("Kính gửi:", Para{Indent: 30, After: 0.5})
+	d.Paragraph("Kính gửi:", ParagraphStyle{Indent: 30, After: 0.5})
 	for _, line := range to {
-		d.Paragraph("- "+line, Para{Hang: 45, Align: "L", After: 0.5})
+		d.Paragraph("- "+line, ParagraphStyle{Hang: 45, Align: "L", After: 0.5})
 	}
 	d.Space(3)
 }
 
-// Section sets a bold heading, keeps it with what follows and puts it into the
-// outline at level (0 first; negative keeps it out).
+// Section writes a bold heading, keeps it on the same page as what follows, and adds it to the PDF outline at level (0
+// is the top; negative omits it).
 func (d *Doc) Section(text string, level int) {
-	d.title(level, 0, Para{Style: "B", Indent: bodyIndent}, text)
+	d.queueHeading(level, 0, ParagraphStyle{Style: "B", Indent: bodyIndent}, text)
 }
 
-// Last sets a body paragraph that stays with what follows: no signature stands
-// alone on a page.
-func (d *Doc) Last(text string) { d.title(-1, 0, Para{Indent: bodyIndent}, text) }
+// ClosingParagraph writes a paragraph that stays with what follows, so that a signature is never alone on a page.
+func (d *Doc) ClosingParagraph(text string) {
+	d.queueHeading(-1, 0, ParagraphStyle{Indent: bodyIndent}, text)
+}
 
-// spaced begins a block with so much space above it, but not at the head of a page.
-func (d *Doc) spaced(space, height float64) {
-	page, waits := d.pdf.PageNo(), len(d.heads) > 0
-	d.Need(space + height)
+// startBlock starts a block with space above it, except at the top of a page.
+func (d *Doc) startBlock(space, height float64) {
+	page, waits := d.pdf.PageNo(), len(d.pendingHeadings) > 0
+	d.EnsureSpace(space + height)
 	if waits || d.pdf.PageNo() == page {
 		d.y += space
 	}
 }
 
-// CenterTitle sets a heading in the middle, as parts and annexes have it.
+// CenterTitle writes a centred heading, as used for parts and annexes.
 func (d *Doc) CenterTitle(level int, lines ...string) {
-	d.title(level, 2.5, Para{Style: "B", Align: "C", After: 0.5}, lines...)
+	d.queueHeading(level, 2.5, ParagraphStyle{Style: "B", Align: "C", After: 0.5}, lines...)
 }
 
-// title is a heading with the space below it; it waits for what follows.
-func (d *Doc) title(level int, below float64, p Para, lines ...string) {
+// queueHeading defers a heading, with the space below it, until the following content is written.
+func (d *Doc) queueHeading(level int, below float64, p ParagraphStyle, lines ...string) {
 	height := below
 	for _, line := range lines {
 		height += d.paragraphHeight(line, p)
 	}
-	d.heads = append(d.heads, head{height, func() {
+	d.pendingHeadings = append(d.pendingHeadings, pendingHeading{height, func() {
 		if level >= 0 {
-			d.Bookmark(joinWords(lines), level)
+			d.Bookmark(joinTitleLines(lines), level)
 		}
 		for _, line := range lines {
 			d.Paragraph(line, p)
@@ -247,7 +244,7 @@ func (d *Doc) title(level int, below float64, p Para, lines ...string) {
 	}})
 }
 
-func joinWords(lines []string) string {
+func joinTitleLines(lines []string) string {
 	out := ""
 	for i, line := range lines {
 		if i > 0 {
@@ -258,21 +255,20 @@ func joinWords(lines []string) string {
 	return out
 }
 
-// Signature is the block at the end: capacity and position in capitals, the
-// name below, and the recipients on the left.
+// Signature is the closing block: authority and position in capitals, the name below, and the recipients on the left.
 type Signature struct {
 	Lines      []string // such as "TM. ỦY BAN NHÂN DÂN", "CHỦ TỊCH"
 	Name       string
-	Note       string   // below the position, such as "(Ký, ghi rõ họ tên)"; of SignRight
-	Recipients []string // each without its dash; the last is usually "Lưu: VT."
+	Note       string   // below the position, such as "(Ký, ghi rõ họ tên)"; used only by SignRight
+	Recipients []string // without the leading dash; the last is usually "Lưu: VT."
 }
 
-// Sign sets the signature block, all of it on one page.
+// Sign writes the signature block, keeping it on one page.
 func (d *Doc) Sign(s Signature) {
 	const signRoom = 26.0
 	lh := LineHeight(headSize)
-	height := max(float64(len(s.Lines)+1)*lh+signRoom, float64(len(s.Recipients)+2)*LineHeight(listSize))
-	d.spaced(3, height)
+	height := max(float64(len(s.Lines)+1)*lh+signRoom, float64(len(s.Recipients)+2)*LineHeight(recipientsFontSize))
+	d.startBlock(3, height)
 	top := d.y
 	half := d.Width() * 0.48
 	d.recipients(s.Recipients, half)
@@ -287,35 +283,34 @@ func (d *Doc) Sign(s Signature) {
 	d.y = max(left, y+lh)
 }
 
-const listSize = 11.0 // of the recipients
+const recipientsFontSize = 11.0
 
-// recipients sets the list of those who get the paper.
+// recipients writes the "Nơi nhận" (recipients) list.
 func (d *Doc) recipients(list []string, width float64) {
 	d.TextAt(d.Left(), d.y, "Nơi nhận:", "BI", 12)
 	d.y += LineHeight(12)
-	d.Within(d.Left(), width, func() {
+	d.WithColumn(d.Left(), width, func() {
 		for i, line := range list {
 			end := ";"
 			if i == len(list)-1 {
 				end = "."
 			}
-			d.Paragraph("- "+line+end, Para{Size: listSize, Align: "L", After: 0.01})
+			d.Paragraph("- "+line+end, ParagraphStyle{Size: recipientsFontSize, Align: "L", After: 0.01})
 		}
 	})
 }
 
-// Recipients sets the list of those who get a paper that ends in a pair of
-// signatures, all of it on one page.
+// Recipients writes the recipients list on one page, for a document that ends with SignPair.
 func (d *Doc) Recipients(list ...string) {
-	d.spaced(4, LineHeight(12)+float64(len(list))*LineHeight(listSize))
+	d.startBlock(4, LineHeight(12)+float64(len(list))*LineHeight(recipientsFontSize))
 	d.recipients(list, d.Width()*0.48)
 }
 
-// SignRight sets one signature at the right, all of it on one page.
+// SignRight writes one signature on the right, keeping it on one page.
 func (d *Doc) SignRight(s Signature) {
 	const signRoom = 26.0
 	lh := LineHeight(headSize)
-	d.Need(float64(len(s.Lines)+2)*lh + signRoom)
+	d.EnsureSpace(float64(len(s.Lines)+2)*lh + signRoom)
 	half := d.Width() / 2
 	x := d.Left() + half
 	for _, line := range s.Lines {
@@ -331,12 +326,11 @@ func (d *Doc) SignRight(s Signature) {
 	d.y += lh
 }
 
-// SignPair sets the two signatures at the end of minutes, all of it on one
-// page: the left one first, then the right one. Recipients are left out.
+// SignPair writes the two signatures that end minutes, keeping them on one page. It ignores their Recipients.
 func (d *Doc) SignPair(left, right Signature) {
 	const signRoom = 26.0
 	lh := LineHeight(headSize)
-	d.spaced(6, float64(max(len(left.Lines), len(right.Lines))+1)*lh+signRoom)
+	d.startBlock(6, float64(max(len(left.Lines), len(right.Lines))+1)*lh+signRoom)
 	top, bottom := d.y, d.y
 	half := d.Width() / 2
 	for i, s := range []Signature{left, right} {

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Number writes an integer as Vietnamese papers do: 12.480.
+// Number formats an integer in Vietnamese style: 12.480.
 func Number(v int64) string {
 	sign := ""
 	if v < 0 {
@@ -23,7 +23,7 @@ func Number(v int64) string {
 	return sign + b.String()
 }
 
-// Decimal writes v with a comma and the given number of digits: 8,7.
+// Decimal formats v with a decimal comma and the given number of decimal places: 8,7.
 func Decimal(v float64, digits int) string {
 	scale := math.Pow(10, float64(digits))
 	rounded := math.Round(math.Abs(v)*scale) / scale
@@ -38,8 +38,7 @@ func Decimal(v float64, digits int) string {
 	return out
 }
 
-// Percent writes part of whole with one digit: 95,2%. A whole of zero gives a
-// dash.
+// Percent formats part/whole as a percentage with one decimal place: 95,2%. It returns "-" if whole is 0.
 func Percent(part, whole int64) string {
 	if whole == 0 {
 		return "-"

@@ -61,12 +61,12 @@ func TestRowWithWrongNumberOfCellsIsAnError(t *testing.T) {
 	}
 }
 
-func TestMarkedWords(t *testing.T) {
+func TestMarkupParsing(t *testing.T) {
 	d := New(Options{})
 	var got []string
-	for _, w := range d.words("Có **10/19 thành viên**, __tán thành__", "", 14) {
+	for _, w := range d.parseWords("Có **10/19 thành viên**, __tán thành__", "", 14) {
 		glue := ""
-		if w.glued {
+		if w.noSpaceBefore {
 			glue = "+"
 		}
 		got = append(got, glue+w.text+"/"+w.style)
@@ -77,11 +77,11 @@ func TestMarkedWords(t *testing.T) {
 	}
 }
 
-func TestLinesNeverLeaveTheirWidth(t *testing.T) {
+func TestLinesFitTheirWidth(t *testing.T) {
 	d := New(Options{})
 	text := strings.Repeat("Ủy ban nhân dân thành phố xem xét, quyết định ", 12)
-	p := Para{Size: 14, Indent: 12.7, Align: "J"}
-	lines := d.breakLines(d.words(text, "", p.Size), p, 120)
+	p := ParagraphStyle{Size: 14, Indent: 12.7, Align: "J"}
+	lines := d.breakLines(d.parseWords(text, "", p.Size), p, 120)
 	count := 0
 	for i, line := range lines {
 		used := 0.0
@@ -92,12 +92,12 @@ func TestLinesNeverLeaveTheirWidth(t *testing.T) {
 			}
 			count++
 		}
-		room := 120.0
+		available := 120.0
 		if i == 0 {
-			room -= p.Indent
+			available -= p.Indent
 		}
-		if used > room+0.01 {
-			t.Errorf("line %d takes %.2f of %.2f mm", i, used, room)
+		if used > available+0.01 {
+			t.Errorf("line %d takes %.2f of %.2f mm", i, used, available)
 		}
 	}
 	if count != len(strings.Fields(text)) {
@@ -105,16 +105,15 @@ func TestLinesNeverLeaveTheirWidth(t *testing.T) {
 	}
 }
 
-// Wherever on a page a heading comes, what it stands above begins on the same
-// page: a line of text, or a table with its own heading and its first row.
-func TestAHeadingIsNeverAloneAtTheFoot(t *testing.T) {
+// Wherever a heading falls, the next line of text, or a table's header and first row, is on the same page.
+func TestHeadingStaysWithNextBlock(t *testing.T) {
 	long := strings.Repeat("Ủy ban nhân dân thành phố xem xét, quyết định. ", 12)
 	for name, next := range map[string]func(d *Doc){
 		"a line": func(d *Doc) { d.Text("Số phiếu thu được: 17.") },
 		"a table": func(d *Doc) {
-			d.DrawTable(Table{Columns: []Column{{Title: "Họ và tên", Width: 1}}, Number: true}, []Row{{Cells: []string{long}}})
+			d.DrawTable(Table{Columns: []Column{{Title: "Họ và tên", Width: 1}}, NumberColumns: true}, []Row{{Cells: []string{long}}})
 		},
-		"a box": func(d *Doc) { d.Box("Tán thành", true) },
+		"a box": func(d *Doc) { d.Checkbox("Tán thành", true) },
 		"a heading": func(d *Doc) {
 			d.Section("1. Thu ngân sách", -1)
 			d.Text("Thu được.")
@@ -125,9 +124,9 @@ func TestAHeadingIsNeverAloneAtTheFoot(t *testing.T) {
 			d.NewPage()
 			d.SetY(y)
 			d.Section("II. KẾT QUẢ, "+long[:len(long)/6], -1)
-			stands, set := 0, d.heads[0].set
-			d.heads[0].set = func() {
-				set()
+			stands, draw := 0, d.pendingHeadings[0].draw
+			d.pendingHeadings[0].draw = func() {
+				draw()
 				stands = d.pdf.PageNo()
 			}
 			next(d)
@@ -141,7 +140,7 @@ func TestAHeadingIsNeverAloneAtTheFoot(t *testing.T) {
 	}
 }
 
-func TestAHeadingAtTheEndIsSet(t *testing.T) {
+func TestTrailingHeadingIsDrawn(t *testing.T) {
 	d := New(Options{})
 	d.Section("IV. KẾT LUẬN", 0)
 	if y := d.Y(); y <= d.opt.Margins[0] {
@@ -149,8 +148,7 @@ func TestAHeadingAtTheEndIsSet(t *testing.T) {
 	}
 }
 
-// A row that is higher than a page goes on on the next ones: nothing of it lies below the edge.
-func TestALongRowGoesOn(t *testing.T) {
+func TestTallRowContinuesOnNextPage(t *testing.T) {
 	d := New(Options{Landscape: true})
 	d.Text("Bảng tổng hợp")
 	long := strings.Repeat("Đề nghị bổ sung giải trình về nguồn vốn. ", 200)
@@ -158,8 +156,8 @@ func TestALongRowGoesOn(t *testing.T) {
 	lines := len(s.wrap(long, "", s.widths[1]))
 	for range 3 {
 		s.Row(Row{Cells: []string{"Nguyễn Văn An", long}})
-		if d.Room() < 0 {
-			t.Fatalf("%.0f mm lie below the edge", -d.Room())
+		if d.RemainingHeight() < 0 {
+			t.Fatalf("%.0f mm lie below the edge", -d.RemainingHeight())
 		}
 	}
 	_, page := d.PageSize()

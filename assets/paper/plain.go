@@ -6,11 +6,10 @@ import (
 	"unicode/utf8"
 )
 
-// Plain makes a text of somebody else safe to be set: its own stars and
-// underscores are no marks, letters that the fonts lack are replaced, and no word
-// is longer than so many runes, for a line has to hold it.
-func Plain(text string, longest int) string {
-	text = strings.Map(settable, text)
+// Sanitize makes untrusted text safe to typeset: it disables the ** and __ markup, replaces characters that the fonts
+// cannot encode, and splits words longer than longest runes so that they fit on a line.
+func Sanitize(text string, longest int) string {
+	text = strings.Map(sanitizeRune, text)
 	text = strings.NewReplacer("**", "* *", "__", "_ _").Replace(text)
 	words := strings.Fields(text)
 	for i, w := range words {
@@ -31,9 +30,9 @@ func Plain(text string, longest int) string {
 	return strings.Join(words, " ")
 }
 
-// settable replaces what the font's tables do not reach, such as emoji, and
-// drops what would turn the reading direction round.
-func settable(r rune) rune {
+// sanitizeRune replaces runes outside the Basic Multilingual Plane, such as emoji, and drops format characters, such
+// as direction overrides.
+func sanitizeRune(r rune) rune {
 	switch {
 	case r > 0xffff:
 		return '?'

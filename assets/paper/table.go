@@ -1,14 +1,13 @@
 package paper
 
-// Column is a column of a table.
+// Column describes one table column.
 type Column struct {
 	Title string
 	Width float64 // relative; the columns share the width of the text
 	Align string  // L, C, R; L by default
 }
 
-// HeadCell is a cell of a heading with several rows. Rows and columns count
-// from 0; spans of 0 mean 1.
+// HeadCell is a cell of a multi-row table header. Row and Col start at 0; a span of 0 means 1.
 type HeadCell struct {
 	Text             string
 	Row, Col         int
@@ -20,44 +19,43 @@ type Row struct {
 	Cells []string
 	Style string // "", "B", "I"
 	Fill  *Color
-	// Span lets the second cell run over the rest of the row: a group's title.
+	// Span extends the second cell over the rest of the row, for group titles.
 	Span bool
 }
 
-// Table is a table with a heading that is repeated on every page.
+// Table describes a table. Its header is repeated on every page.
 type Table struct {
-	Columns []Column
-	Head    []HeadCell // empty: one row of the columns' titles
-	Number  bool       // adds a row (1), (2), ... to the heading
-	Size    float64    // type size; 0 means 12
-	Zebra   bool       // lightly fills every second row
-	White   bool       // leaves the heading without a shade
+	Columns       []Column
+	Head          []HeadCell // if empty, one row of column titles
+	NumberColumns bool       // adds a row (1), (2), ... to the header
+	Size          float64    // font size; 0 means 12
+	Zebra         bool       // lightly fills every second row
+	PlainHeader   bool       // no shading in the header
 }
 
 const cellPad = 1.1
 
-// shades of table headings and groups
+// Fill colours of tables.
 var (
 	headFill  = Color{226, 235, 242}
 	groupFill = Color{242, 244, 240}
 	zebraFill = Color{247, 249, 251}
 )
 
-// GroupFill returns the shade of group rows.
+// GroupFill returns the fill colour of group rows.
 func GroupFill() *Color { c := groupFill; return &c }
 
-// Sheet is a table being written row by row.
-type Sheet struct {
-	d      *Doc
-	t      Table
-	widths []float64
-	rows   int
-	begun  bool // the heading is set
+// TableWriter writes a table row by row.
+type TableWriter struct {
+	d           *Doc
+	t           Table
+	widths      []float64
+	rows        int
+	headerDrawn bool
 }
 
-// StartTable returns a table for its rows; the heading is set with the first
-// one.
-func (d *Doc) StartTable(t Table) *Sheet {
+// StartTable returns a writer for the table's rows. The header is drawn with the first row.
+func (d *Doc) StartTable(t Table) *TableWriter {
 	if t.Size == 0 {
 		t.Size = 12
 	}
@@ -66,7 +64,7 @@ func (d *Doc) StartTable(t Table) *Sheet {
 			t.Head = append(t.Head, HeadCell{Text: c.Title, Col: i})
 		}
 	}
-	s := &Sheet{d: d, t: t}
+	s := &TableWriter{d: d, t: t}
 	total := 0.0
 	for _, c := range t.Columns {
 		total += c.Width
@@ -77,23 +75,23 @@ func (d *Doc) StartTable(t Table) *Sheet {
 	return s
 }
 
-// begin sets the heading on a page that has room for so much below it.
-func (s *Sheet) begin(height float64) {
-	s.begun = true
-	if s.t.Number {
+// begin draws the header on a page that has height left below it.
+func (s *TableWriter) begin(height float64) {
+	s.headerDrawn = true
+	if s.t.NumberColumns {
 		height += s.numberHeight()
 	}
 	for _, h := range s.headHeights() {
 		height += h
 	}
-	s.d.Need(height)
+	s.d.EnsureSpace(height)
 	s.drawHead()
 }
 
-// numberHeight is what the row (1), (2), ... of the heading takes.
-func (s *Sheet) numberHeight() float64 { return LineHeight(s.t.Size-1.5) + cellPad }
+// numberHeight returns the height of the header row (1), (2), ...
+func (s *TableWriter) numberHeight() float64 { return LineHeight(s.t.Size-1.5) + cellPad }
 
-// DrawTable sets a whole table and a little space below it.
+// DrawTable draws a whole table and a small space below it.
 func (d *Doc) DrawTable(t Table, rows []Row) {
 	s := d.StartTable(t)
 	for _, r := range rows {
@@ -102,13 +100,13 @@ func (d *Doc) DrawTable(t Table, rows []Row) {
 	s.End()
 }
 
-// End leaves the space below a table.
-func (s *Sheet) End() {
-	s.Keep(0) // one without rows has its heading all the same
+// End finishes the table and adds space below it.
+func (s *TableWriter) End() {
+	s.EnsureSpace(0) // an empty table still gets its header
 	s.d.Space(4)
 }
 
-func (s *Sheet) headRows() int {
+func (s *TableWriter) headRows() int {
 	rows := 1
 	for _, c := range s.t.Head {
 		rows = max(rows, c.Row+max(c.RowSpan, 1))
@@ -116,7 +114,7 @@ func (s *Sheet) headRows() int {
 	return rows
 }
 
-func (s *Sheet) spanWidth(col, span int) float64 {
+func (s *TableWriter) spanWidth(col, span int) float64 {
 	w := 0.0
 	for i := col; i < col+max(span, 1); i++ {
 		w += s.widths[i]
@@ -124,9 +122,8 @@ func (s *Sheet) spanWidth(col, span int) float64 {
 	return w
 }
 
-// headHeights gives each heading row the height its cells need; a cell over
-// several rows widens the last of them.
-func (s *Sheet) headHeights() []float64 {
+// headHeights returns the height of each header row. A cell that spans rows enlarges the last of them.
+func (s *TableWriter) headHeights() []float64 {
 	heights := make([]float64, s.headRows())
 	for span := 1; span <= len(heights); span++ {
 		for _, c := range s.t.Head {
@@ -147,7 +144,7 @@ func (s *Sheet) headHeights() []float64 {
 	return heights
 }
 
-func (s *Sheet) drawHead() {
+func (s *TableWriter) drawHead() {
 	heights := s.headHeights()
 	top := s.d.y
 	at := make([]float64, len(heights)+1)
@@ -156,7 +153,7 @@ func (s *Sheet) drawHead() {
 		at[i+1] = at[i] + h
 	}
 	fill := &headFill
-	if s.t.White {
+	if s.t.PlainHeader {
 		fill = nil
 	}
 	for _, c := range s.t.Head {
@@ -165,7 +162,7 @@ func (s *Sheet) drawHead() {
 		s.cell(x, y, s.spanWidth(c.Col, c.ColSpan), h, c.Text, "B", "C", fill)
 	}
 	s.d.y = at[len(heights)]
-	if s.t.Number {
+	if s.t.NumberColumns {
 		h := s.numberHeight()
 		for i := range s.widths {
 			x := s.d.Left() + s.spanWidthTo(i)
@@ -176,7 +173,7 @@ func (s *Sheet) drawHead() {
 	}
 }
 
-func (s *Sheet) spanWidthTo(col int) float64 {
+func (s *TableWriter) spanWidthTo(col int) float64 {
 	w := 0.0
 	for i := range col {
 		w += s.widths[i]
@@ -184,12 +181,12 @@ func (s *Sheet) spanWidthTo(col int) float64 {
 	return w
 }
 
-func (s *Sheet) wrap(text, style string, width float64) [][]word {
-	p := Para{Size: s.t.Size}
-	return s.d.breakLines(s.d.words(text, style, s.t.Size), p, width-2*cellPad)
+func (s *TableWriter) wrap(text, style string, width float64) [][]word {
+	p := ParagraphStyle{Size: s.t.Size}
+	return s.d.breakLines(s.d.parseWords(text, style, s.t.Size), p, width-2*cellPad)
 }
 
-func (s *Sheet) box(x, y, w, h float64, fill *Color) {
+func (s *TableWriter) box(x, y, w, h float64, fill *Color) {
 	s.d.pdf.SetDrawColor(70, 78, 86)
 	s.d.pdf.SetLineWidth(0.18)
 	mode := "D"
@@ -200,34 +197,34 @@ func (s *Sheet) box(x, y, w, h float64, fill *Color) {
 	s.d.pdf.Rect(x, y, w, h, mode)
 }
 
-func (s *Sheet) cell(x, y, w, h float64, text, style, align string, fill *Color) {
+func (s *TableWriter) cell(x, y, w, h float64, text, style, align string, fill *Color) {
 	s.box(x, y, w, h, fill)
 	s.drawCell(s.wrap(text, style, w), x, y, w, h, align)
 }
 
-func (s *Sheet) drawCell(lines [][]word, x, y, w, h float64, align string) {
+func (s *TableWriter) drawCell(lines [][]word, x, y, w, h float64, align string) {
 	lh := LineHeight(s.t.Size)
 	keep := s.d.y
 	s.d.y = y + (h-float64(len(lines))*lh)/2
 	for _, line := range lines {
-		s.d.drawLine(line, x+cellPad, w-2*cellPad, Para{Size: s.t.Size, Align: align}, true)
+		s.d.drawLine(line, x+cellPad, w-2*cellPad, ParagraphStyle{Size: s.t.Size, Align: align}, true)
 		s.d.y += lh
 	}
 	s.d.y = keep
 }
 
-// Keep begins a new page, with the heading, unless height fits on this one.
-func (s *Sheet) Keep(height float64) {
-	if !s.begun {
+// EnsureSpace starts a new page, repeating the header, unless height fits on this one.
+func (s *TableWriter) EnsureSpace(height float64) {
+	if !s.headerDrawn {
 		s.begin(max(height, 3*LineHeight(s.t.Size)))
-	} else if s.d.Room() < height {
+	} else if s.d.RemainingHeight() < height {
 		s.d.NewPage()
 		s.drawHead()
 	}
 }
 
-// Row sets a row, on a new page with a heading if it does not fit.
-func (s *Sheet) Row(r Row) {
+// Row writes a row, on a new page with the header if it does not fit.
+func (s *TableWriter) Row(r Row) {
 	if s.t.Zebra && r.Fill == nil && s.rows%2 == 1 {
 		r.Fill = &zebraFill
 	}
@@ -250,36 +247,36 @@ func (s *Sheet) Row(r Row) {
 	if r.Span {
 		keep += 2 * LineHeight(s.t.Size)
 	}
-	if !s.fits(height) {
-		s.split(r, cells, widths)
+	if !s.fitsOnPage(height) {
+		s.splitRow(r, cells, widths)
 		return
 	}
-	s.Keep(keep)
+	s.EnsureSpace(keep)
 	s.drawRow(r, cells, widths, height)
 }
 
-// fits tells whether a page has room for such a row below the heading.
-func (s *Sheet) fits(height float64) bool {
+// fitsOnPage reports whether a row of this height fits below the header on an empty page.
+func (s *TableWriter) fitsOnPage(height float64) bool {
 	_, page := s.d.PageSize()
 	for _, h := range s.headHeights() {
 		height += h
 	}
-	if s.t.Number {
+	if s.t.NumberColumns {
 		height += s.numberHeight()
 	}
 	return height <= page-s.d.opt.Margins[0]-s.d.opt.Margins[2]
 }
 
-// split sets a row that is higher than a page: it goes on where the next one begins.
-func (s *Sheet) split(r Row, cells [][][]word, widths []float64) {
+// splitRow writes a row that is taller than a page across several pages.
+func (s *TableWriter) splitRow(r Row, cells [][][]word, widths []float64) {
 	lh := LineHeight(s.t.Size)
 	for left := true; left; {
-		s.Keep(3*lh + 2*cellPad)
-		room, most := max(1, int((s.d.Room()-2*cellPad)/lh)), 0
+		s.EnsureSpace(3*lh + 2*cellPad)
+		available, most := max(1, int((s.d.RemainingHeight()-2*cellPad)/lh)), 0
 		part := make([][][]word, len(cells))
 		left = false
 		for i, lines := range cells {
-			n := min(room, len(lines))
+			n := min(available, len(lines))
 			part[i], cells[i] = lines[:n], lines[n:]
 			most = max(most, n)
 			left = left || len(cells[i]) > 0
@@ -288,7 +285,7 @@ func (s *Sheet) split(r Row, cells [][][]word, widths []float64) {
 	}
 }
 
-func (s *Sheet) drawRow(r Row, cells [][][]word, widths []float64, height float64) {
+func (s *TableWriter) drawRow(r Row, cells [][][]word, widths []float64, height float64) {
 	x := s.d.Left()
 	for i, lines := range cells {
 		s.box(x, s.d.y, widths[i], height, r.Fill)

@@ -7,55 +7,55 @@ import (
 	"codeberg.org/go-pdf/fpdf"
 )
 
-// meter measures text without touching the pages. Widths of words are kept:
-// a long table repeats the same words thousands of times.
-type meter struct {
-	known map[meterKey]float64
+// textMeasurer measures text without drawing. It caches word widths, because a long table repeats the same words
+// thousands of times.
+type textMeasurer struct {
+	known map[measureKey]float64
 }
 
-type meterKey struct{ family, style, text string }
+type measureKey struct{ family, style, text string }
 
-func newMeter() *meter {
-	return &meter{known: map[meterKey]float64{}}
+func newTextMeasurer() *textMeasurer {
+	return &textMeasurer{known: map[measureKey]float64{}}
 }
 
-// ruler has the fonts for all meters: reading one takes longer than most papers do.
-var ruler struct {
+// sharedMetrics holds the fonts for all measurers, because loading a font takes longer than most documents.
+var sharedMetrics struct {
 	sync.Mutex
 	pdf *fpdf.Fpdf
 }
 
-// ems is the width of a text in sizes of its type.
-func ems(family, style, text string) float64 {
-	ruler.Lock()
-	defer ruler.Unlock()
-	if ruler.pdf == nil || ruler.pdf.Err() { // what went wrong for one paper is not held against the next
-		ruler.pdf = fpdf.New("P", "mm", "A4", "")
+// widthInEms returns the width of text as a multiple of the font size.
+func widthInEms(family, style, text string) float64 {
+	sharedMetrics.Lock()
+	defer sharedMetrics.Unlock()
+	if sharedMetrics.pdf == nil || sharedMetrics.pdf.Err() { // one document's error must not affect the next
+		sharedMetrics.pdf = fpdf.New("P", "mm", "A4", "")
 	}
-	useFont(ruler.pdf, family, style, 10)
-	return float64(ruler.pdf.GetStringSymbolWidth(text)) / 1000
+	useFont(sharedMetrics.pdf, family, style, 10)
+	return float64(sharedMetrics.pdf.GetStringSymbolWidth(text)) / 1000
 }
 
 // width returns the width of text in millimetres.
-func (m *meter) width(family, style, text string, size float64) float64 {
-	key := meterKey{family, style, text}
+func (m *textMeasurer) width(family, style, text string, size float64) float64 {
+	key := measureKey{family, style, text}
 	unit, ok := m.known[key]
 	if !ok {
-		unit = ems(family, style, text)
+		unit = widthInEms(family, style, text)
 		m.known[key] = unit
 	}
 	return unit * size / pointsPerMM
 }
 
-// Measure returns the width of text set in style ("", "B", "I", "BI").
+// Measure returns the width of text in a style ("", "B", "I" or "BI").
 func (d *Doc) Measure(text, style string, size float64) float64 {
-	return d.meter.width(d.family, d.drawn(style), text, size)
+	return d.measurer.width(d.family, d.effectiveStyle(style), text, size)
 }
 
-// LineHeight returns the height of a line of the given type size.
+// LineHeight returns the line height for a font size.
 func LineHeight(size float64) float64 { return size * leading / pointsPerMM }
 
-// textAt puts one line at a place; align is L, C or R within width.
+// textAt draws one line; align is L, C or R within width.
 func (d *Doc) textAt(x, y, width float64, text, style string, size float64, align string) {
 	d.setFont(style, size)
 	natural := d.Measure(text, style, size)
@@ -69,62 +69,62 @@ func (d *Doc) textAt(x, y, width float64, text, style string, size float64, alig
 	d.pdf.Text(x, baseline, text)
 }
 
-// TextAt puts one line with its top left corner at x, y and returns its width.
+// TextAt draws one line with its top-left corner at (x, y) and returns its width.
 func (d *Doc) TextAt(x, y float64, text, style string, size float64) float64 {
-	d.settle()
+	d.flushHeadings()
 	d.textAt(x, y, 0, text, style, size, "L")
 	return d.Measure(text, style, size)
 }
 
-// TextIn puts one line into width, aligned L, C or R.
+// TextIn draws one line, aligned L, C or R within width.
 func (d *Doc) TextIn(x, y, width float64, text, style string, size float64, align string) {
-	d.settle()
+	d.flushHeadings()
 	d.textAt(x, y, width, text, style, size, align)
 }
 
-// word is what a line cannot break. glued means that no space stands before it.
+// word is an unbreakable run of text in one style.
 type word struct {
-	text, style string
-	width       float64
-	glued       bool
+	text, style   string
+	width         float64
+	noSpaceBefore bool
 }
 
-// Para says how a paragraph is set.
-type Para struct {
-	Size   float64 // 0 means the paper's body size
-	Style  string  // style of what is not marked
+// ParagraphStyle is the formatting of a paragraph.
+type ParagraphStyle struct {
+	Size   float64 // 0 means the document's body size
+	Style  string  // style of text without markup
 	Align  string  // J (default), L, C, R
 	Indent float64 // of the first line
-	Hang   float64 // of all lines
+	Hang   float64 // left indent of all lines
 	After  float64 // space below; 0 means 2.2 (6 pt)
 }
 
 const (
-	bodyIndent = 12.7 // the decree's 1.27 cm
+	bodyIndent = 12.7 // 1.27 cm, from Decree 30/2020
 	bodyAfter  = 2.2  // a little over 6 pt
 )
 
-// Text sets a justified body paragraph with the decree's indent. In all
-// running text **bold** and __italic__ are marked so.
-func (d *Doc) Text(text string) { d.Paragraph(text, Para{Indent: bodyIndent}) }
+// Text writes a justified body paragraph with the standard indent. All paragraph text supports **bold** and __italic__
+// markup.
+func (d *Doc) Text(text string) { d.Paragraph(text, ParagraphStyle{Indent: bodyIndent}) }
 
-// Texts sets several body paragraphs.
+// Texts writes several body paragraphs.
 func (d *Doc) Texts(texts ...string) {
 	for _, text := range texts {
 		d.Text(text)
 	}
 }
 
-// Paragraph sets text as p says, over as many pages as it takes.
-func (d *Doc) Paragraph(text string, p Para) {
-	p = d.usual(p)
-	lines := d.breakLines(d.words(text, p.Style, p.Size), p, d.Width())
+// Paragraph writes text in style p, across as many pages as needed.
+func (d *Doc) Paragraph(text string, p ParagraphStyle) {
+	p = d.withParagraphDefaults(p)
+	lines := d.breakLines(d.parseWords(text, p.Style, p.Size), p, d.Width())
 	lh := LineHeight(p.Size)
 	for i, line := range lines {
 		if i == 0 {
-			d.Need(lh * float64(min(2, len(lines))))
+			d.EnsureSpace(lh * float64(min(2, len(lines))))
 		} else {
-			d.Need(lh)
+			d.EnsureSpace(lh)
 		}
 		indent := p.Hang
 		if i == 0 {
@@ -136,8 +136,7 @@ func (d *Doc) Paragraph(text string, p Para) {
 	d.y += p.After
 }
 
-// usual fills in what a paragraph does not say.
-func (d *Doc) usual(p Para) Para {
+func (d *Doc) withParagraphDefaults(p ParagraphStyle) ParagraphStyle {
 	if p.Size == 0 {
 		p.Size = d.opt.BodySize
 	}
@@ -150,15 +149,15 @@ func (d *Doc) usual(p Para) Para {
 	return p
 }
 
-// paragraphHeight is what a paragraph takes with the space below it.
-func (d *Doc) paragraphHeight(text string, p Para) float64 {
-	p = d.usual(p)
-	lines := d.breakLines(d.words(text, p.Style, p.Size), p, d.Width())
+// paragraphHeight returns a paragraph's height, including the space below it.
+func (d *Doc) paragraphHeight(text string, p ParagraphStyle) float64 {
+	p = d.withParagraphDefaults(p)
+	lines := d.breakLines(d.parseWords(text, p.Style, p.Size), p, d.Width())
 	return float64(len(lines))*LineHeight(p.Size) + p.After
 }
 
-// words splits marked text into words with their styles.
-func (d *Doc) words(text, style string, size float64) []word {
+// parseWords splits text with markup into styled words.
+func (d *Doc) parseWords(text, style string, size float64) []word {
 	var out []word
 	bold, italic := strings.Contains(style, "B"), strings.Contains(style, "I")
 	glue := false
@@ -201,23 +200,23 @@ func styleOf(bold, italic bool) string {
 	return s
 }
 
-// breakLines fills lines one after the other. A word wider than the line is an
-// error of the paper: nothing is ever cut.
-func (d *Doc) breakLines(words []word, p Para, width float64) [][]word {
+// breakLines wraps words greedily. A word wider than the line is recorded as an error, because text is never
+// truncated.
+func (d *Doc) breakLines(words []word, p ParagraphStyle, width float64) [][]word {
 	var lines [][]word
 	var line []word
-	used, room := 0.0, width-p.Hang-p.Indent
+	used, available := 0.0, width-p.Hang-p.Indent
 	for _, w := range words {
 		gap := 0.0
-		if len(line) > 0 && !w.glued {
+		if len(line) > 0 && !w.noSpaceBefore {
 			gap = d.Measure(" ", w.style, p.Size)
 		}
-		if len(line) > 0 && used+gap+w.width > room && !w.glued {
+		if len(line) > 0 && used+gap+w.width > available && !w.noSpaceBefore {
 			lines = append(lines, line)
-			line, used, gap, room = nil, 0, 0, width-p.Hang
+			line, used, gap, available = nil, 0, 0, width-p.Hang
 		}
-		if w.width > room+0.01 {
-			d.fail("%q is wider (%.1f mm) than its column (%.1f mm)", w.text, w.width, room)
+		if w.width > available+0.01 {
+			d.fail("%q is wider (%.1f mm) than its column (%.1f mm)", w.text, w.width, available)
 		}
 		line = append(line, w)
 		used += gap + w.width
@@ -228,12 +227,12 @@ func (d *Doc) breakLines(words []word, p Para, width float64) [][]word {
 	return lines
 }
 
-// drawLine sets one line at d.y.
-func (d *Doc) drawLine(line []word, x, width float64, p Para, last bool) {
+// drawLine draws one line at d.y.
+func (d *Doc) drawLine(line []word, x, width float64, p ParagraphStyle, last bool) {
 	natural, gaps := 0.0, 0
 	for i, w := range line {
 		natural += w.width
-		if i > 0 && !w.glued {
+		if i > 0 && !w.noSpaceBefore {
 			natural += d.Measure(" ", w.style, p.Size)
 			gaps++
 		}
@@ -252,18 +251,18 @@ func (d *Doc) drawLine(line []word, x, width float64, p Para, last bool) {
 		for end < len(line) && line[end].style == line[start].style {
 			end++
 		}
-		x += d.drawRun(line[start:end], x, p.Size, extra, end < len(line) && !line[end].glued)
+		x += d.drawRun(line[start:end], x, p.Size, extra, end < len(line) && !line[end].noSpaceBefore)
 		start = end
 	}
 }
 
-// drawRun sets words of one style and returns how far they reach.
+// drawRun draws words of one style and returns their width.
 func (d *Doc) drawRun(run []word, x, size, extra float64, trailing bool) float64 {
 	var text strings.Builder
 	width := 0.0
 	space := d.Measure(" ", run[0].style, size) + extra
 	for i, w := range run {
-		if i > 0 && !w.glued {
+		if i > 0 && !w.noSpaceBefore {
 			text.WriteByte(' ')
 			width += space
 		}

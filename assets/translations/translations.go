@@ -1,19 +1,18 @@
-// Package translations holds the words of the screens, one flat file of keys per language, Vietnamese first.
-// It imports no toolkit; package words of the client reads it.
+// Package translations embeds the UI text, one flat JSON file per language, with Vietnamese as the source. It does not
+// import Fyne; the client's i18n package reads it.
 //
-// In a text {0}, {1}... stand for values. A key with the endings ".one" and ".other" has a form for one
-// and a form for any other number; Vietnamese, whose nouns do not change, says the same in both.
-// Keys under "toolkit." are the toolkit's own strings.
+// {0}, {1}, ... are placeholders for values. Keys ending in ".one" and ".other" are the singular and plural forms,
+// which are identical in Vietnamese. Keys under "toolkit." are Fyne's own strings.
 package translations
 
 import _ "embed" // the files below
 
-// Vietnamese is the first language; JSON, one object of strings, a key on each line, NFC.
+// Vietnamese is the source language: one JSON object of NFC strings, with one key per line.
 //
 //go:embed vi.json
 var Vietnamese []byte
 
-// English mirrors Vietnamese key by key.
+// English has the same keys as Vietnamese.
 //
 //go:embed en.json
 var English []byte

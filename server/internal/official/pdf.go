@@ -17,7 +17,7 @@ const (
 func (p Document) PDF(w io.Writer) error {
 	d := paper.New(paper.Options{Title: p.Title, Author: p.Author, Subject: strings.Join(p.Subject, " "), Date: p.Created, BodySize: p.fontSize(),
 		Margins: [4]float64{marginTop, marginRight, marginBottom, marginLeft}})
-	d.Heading(paper.Head{Superior: sanitizeAll(p.Head.Superior), Issuer: sanitizeAll(p.Head.Issuer), Number: sanitize(p.Head.Number), When: sanitize(p.Head.PlaceAndDate), Draft: p.Head.Draft,
+	d.DrawLetterhead(paper.Letterhead{Superior: sanitizeAll(p.Head.Superior), Issuer: sanitizeAll(p.Head.Issuer), Number: sanitize(p.Head.Number), DateLine: sanitize(p.Head.PlaceAndDate), Draft: p.Head.Draft,
 		Unnumbered: p.Head.Number == "" && p.Head.PlaceAndDate == ""})
 	d.Title(sanitize(p.Kind), sanitizeAll(p.Subject)...)
 	body := p.blocks()
@@ -28,7 +28,7 @@ func (p Document) PDF(w io.Writer) error {
 	return d.Write(w)
 }
 
-func sanitize(text string) string { return paper.Plain(text, maxWordRunes) }
+func sanitize(text string) string { return paper.Sanitize(text, maxWordRunes) }
 
 func sanitizeAll(lines []string) []string {
 	out := make([]string, len(lines))
@@ -43,25 +43,25 @@ func (p Document) drawBlock(d *paper.Doc, b Block, last bool) {
 	case Text:
 		switch {
 		case b.Center:
-			d.Paragraph(toMarkup(b.Runs), paper.Para{Align: "C"})
+			d.Paragraph(toMarkup(b.Runs), paper.ParagraphStyle{Align: "C"})
 		case last:
-			d.Last(toMarkup(b.Runs))
+			d.ClosingParagraph(toMarkup(b.Runs))
 		default:
 			d.Text(toMarkup(b.Runs))
 		}
 	case Heading:
 		d.Section(sanitize(b.Text), b.Level-1)
 	case BlankLines:
-		d.Blank(int(b))
+		d.BlankLines(int(b))
 	case Table:
-		t := paper.Table{Size: tableSize, White: true}
+		t := paper.Table{Size: tableSize, PlainHeader: true}
 		for _, c := range b.Columns {
-			t.Columns = append(t.Columns, paper.Column{Title: paper.Plain(c.Title, maxCellWordRunes), Width: c.Width, Align: map[bool]string{true: "C"}[c.Center]})
+			t.Columns = append(t.Columns, paper.Column{Title: paper.Sanitize(c.Title, maxCellWordRunes), Width: c.Width, Align: map[bool]string{true: "C"}[c.Center]})
 		}
 		rows := make([]paper.Row, len(b.Rows))
 		for i, cells := range b.Rows {
 			for _, c := range cells {
-				rows[i].Cells = append(rows[i].Cells, paper.Plain(c, maxCellWordRunes))
+				rows[i].Cells = append(rows[i].Cells, paper.Sanitize(c, maxCellWordRunes))
 			}
 		}
 		d.DrawTable(t, rows)

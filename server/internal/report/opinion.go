@@ -66,7 +66,7 @@ func (o Opinion) writeForms(w io.Writer, all []meeting.PersonID) error {
 		if len(all) > 1 {
 			d.Bookmark(sanitize(o.name(who)), 0)
 		}
-		d.Heading(paper.Head{Issuer: issuerLines(issuingBody(o.Room, o.Place)), Unnumbered: true})
+		d.DrawLetterhead(paper.Letterhead{Issuer: issuerLines(issuingBody(o.Room, o.Place)), Unnumbered: true})
 		d.Title(kind, sanitize(o.Voting.Plan.Question))
 		o.drawPerson(d, who)
 		o.drawSubject(d)
@@ -122,14 +122,14 @@ func (o Opinion) drawAnswer(d *paper.Doc, who meeting.PersonID) {
 	said := false
 	for i, option := range p.Options {
 		ticked := given && len(b.Marks) == 1 && b.Marks[0] == i
-		d.Box(sanitize(o.translatePhrase(option.Phrase())), ticked)
+		d.Checkbox(sanitize(o.translatePhrase(option.Phrase())), ticked)
 		switch {
 		case ticked && b.Remark != "":
 			said = true
 			o.drawRemark(d, remarkTitle(option), b.Remark)
 		case !given && option.Remark:
 			d.Text(remarkTitle(option) + ":")
-			d.Blank(3)
+			d.BlankLines(3)
 		}
 	}
 	if !said && given && b.Remark != "" {
@@ -141,7 +141,7 @@ func (o Opinion) drawAnswer(d *paper.Doc, who meeting.PersonID) {
 func (o Opinion) drawComplexAnswer(d *paper.Doc, who meeting.PersonID, given bool) {
 	if !given {
 		for _, option := range o.Voting.Plan.Poll.Options {
-			d.Box(sanitize(o.translatePhrase(option.Phrase())), false)
+			d.Checkbox(sanitize(o.translatePhrase(option.Phrase())), false)
 		}
 		return
 	}
@@ -174,11 +174,11 @@ func (o Opinion) drawRemark(d *paper.Doc, title, remark string) {
 func (o Opinion) drawSignature(d *paper.Doc, who meeting.PersonID) {
 	at, given := o.Times[who]
 	if given {
-		d.Paragraph("Ý kiến được gửi qua hệ thống phòng họp lúc "+o.formatDateTime(at)+".", paper.Para{Style: "I", Indent: 12.7})
+		d.Paragraph("Ý kiến được gửi qua hệ thống phòng họp lúc "+o.formatDateTime(at)+".", paper.ParagraphStyle{Style: "I", Indent: 12.7})
 		at = at.In(o.Zone)
 	}
 	d.Space(2)
-	d.Need(48)
+	d.EnsureSpace(48)
 	d.PlaceAndDate(townName(o.Room, o.Place), at)
 	d.SignRight(paper.Signature{Lines: []string{"NGƯỜI CHO Ý KIẾN"}, Note: "(Ký, ghi rõ họ tên)", Name: sanitize(o.name(who))})
 }
@@ -195,12 +195,12 @@ func (o Opinion) Summary(w io.Writer) error {
 	day := o.Voting.Closed.In(o.Zone)
 	d := paper.New(paper.Options{Title: kind, Author: o.Room, Subject: sanitize(truncate(o.Voting.Plan.Question)), Date: day, BodySize: 13, Landscape: true,
 		Margins: [4]float64{20, 18, 18, 25}})
-	d.Heading(paper.Head{Issuer: issuerLines(issuingBody(o.Room, o.Place)), Symbol: "/BTH", Place: townName(o.Room, o.Place), Date: day})
+	d.DrawLetterhead(paper.Letterhead{Issuer: issuerLines(issuingBody(o.Room, o.Place)), Symbol: "/BTH", Place: townName(o.Room, o.Place), Date: day})
 	d.Title(kind, sanitize(o.Voting.Plan.Question))
 	o.drawSubject(d)
 	d.Text("Gửi lấy ý kiến: " + o.formatDateTime(o.Voting.Opened) + ". Kết thúc: " + o.formatDateTime(o.Voting.Closed) + ".")
 	d.Text(o.countsSentence())
-	d.Paragraph(sanitize(o.translatePhrase(o.Result.Sentence(o.Voting.Plan.Poll)))+".", paper.Para{Style: "B", Indent: 12.7})
+	d.Paragraph(sanitize(o.translatePhrase(o.Result.Sentence(o.Voting.Plan.Poll)))+".", paper.ParagraphStyle{Style: "B", Indent: 12.7})
 	d.Text(sanitize(o.translatePhrase(o.Result.Rule.Phrase())) + ".")
 	for _, text := range o.corrections() {
 		d.Text(sanitize(text))

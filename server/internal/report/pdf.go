@@ -21,10 +21,10 @@ const (
 )
 
 // sanitize makes a text safe for typesetting.
-func sanitize(text string) string { return paper.Plain(text, maxWordRunes) }
+func sanitize(text string) string { return paper.Sanitize(text, maxWordRunes) }
 
 // sanitizeCell is sanitize for narrow table columns.
-func sanitizeCell(text string) string { return paper.Plain(text, maxCellWordRunes) }
+func sanitizeCell(text string) string { return paper.Sanitize(text, maxCellWordRunes) }
 
 // Record returns the official record of the vote: the counting record of a secret vote, or the result record of an
 // open one.

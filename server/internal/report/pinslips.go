@@ -40,7 +40,7 @@ func (s PINSlips) PDF(w io.Writer) error {
 		return fmt.Errorf("slips: %w", err)
 	}
 	d := paper.New(paper.Options{Title: "Phiếu mã PIN", Author: sanitize(s.Room), Date: s.Date, Sans: true, Unnumbered: true, Margins: [4]float64{10, 10, 10, 10}})
-	d.Keep("join", code)
+	d.RegisterImage("join", code)
 	for n, p := range s.People {
 		at := n % (slipColumns * slipRows)
 		if n > 0 && at == 0 {
@@ -68,7 +68,7 @@ func (s PINSlips) draw(d *paper.Doc, p PINSlip, x, y float64) {
 	line(sanitize(p.Name), "B", 13, wide, 2)
 	line(sanitize(strings.Join(nonEmpty(p.Position, p.Unit), ", ")), "", 9, wide, 2)
 	beside := y + slipPINTop
-	d.Picture("join", x+slipWidth-slipPadding-slipQRSize, beside, slipQRSize, slipQRSize)
+	d.DrawImage("join", x+slipWidth-slipPadding-slipQRSize, beside, slipQRSize, slipQRSize)
 	top = beside
 	narrow := wide - slipQRSize - 3
 	line("Mã PIN", "", 9, narrow, 1)

@@ -57,7 +57,7 @@ func registerQRCode(d *paper.Doc, name, link string, scale int) error {
 	if err != nil {
 		return fmt.Errorf("seat cards: %w", err)
 	}
-	d.Keep(name, code)
+	d.RegisterImage(name, code)
 	return nil
 }
 
@@ -82,7 +82,7 @@ func (s SeatCards) drawPoster(d *paper.Doc) error {
 	}
 	line(s.Place, "", 14, 2)
 	top += 6
-	d.Picture("door", left+(wide-side)/2, top, side, side)
+	d.DrawImage("door", left+(wide-side)/2, top, side, side)
 	top += side + 6
 	line("Quét mã để báo có mặt", "B", 26, 1)
 	top += 3
@@ -104,7 +104,7 @@ func (s SeatCards) drawCard(d *paper.Doc, p SeatCard, code string, x, y float64)
 	}
 	line(p.Name, "B", 17, wide, 2)
 	line(p.Position, "", 10, wide, 2)
-	d.Picture(code, x+slipWidth-slipPadding-slipQRSize, y+slipPINTop, slipQRSize, slipQRSize)
+	d.DrawImage(code, x+slipWidth-slipPadding-slipQRSize, y+slipPINTop, slipQRSize, slipQRSize)
 	top = y + slipPINTop
 	narrow := wide - slipQRSize - 3
 	if p.Seat > 0 {

@@ -74,14 +74,14 @@ func (s *Screen) buildAgenda() fyne.CanvasObject {
 	}
 	for _, i := range v.Items {
 		r := rowOf(i)
-		data := widget.CardData{Mark: widget.Mark{Text: r.Number, Current: r.Current, Done: r.Done}, Title: r.Title, Subtitle: r.Subtitle,
+		data := widget.CardData{Badge: widget.Badge{Text: r.Number, Current: r.Current, Done: r.Done}, Title: r.Title, Subtitle: r.Subtitle,
 			Selected: r.Current, Compact: true}
 		if r.Restricted && i.Title != "" {
 			data.Chips = []*widget.Chip{widget.NewChip(words.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock)}
 		}
 		var card fyne.CanvasObject = widget.NewCard(data, func() { s.openItem(r.ID) })
 		if r.Sub {
-			card = widget.Shift(20, card)
+			card = widget.Indent(20, card)
 		}
 		if r.Current {
 			s.running = card

@@ -61,7 +61,7 @@ func button(t *testing.T, c fyne.Canvas, label string) *widget.Button {
 // press waits until a guarded button takes presses, and presses it.
 func press(t *testing.T, c fyne.Canvas, label string) {
 	t.Helper()
-	time.Sleep(2 * widget.DeadTime) // of the bubble's own clock
+	time.Sleep(2 * widget.PressGuardDelay) // of the bubble's own clock
 	test.Tap(button(t, c, label))
 }
 
@@ -171,7 +171,7 @@ func TestEachButtonAsksForWhatItSays(t *testing.T) {
 		}, "pass chair to tuan"},
 		{"allow", sitting(), func(t *testing.T, c fyne.Canvas) {
 			press(t, c, words.T("common.more"))
-			found[*widget.Choice](c)[0].OnChosen(1)
+			found[*widget.Choice](c)[0].OnSelected(1)
 		}, "allow lan true"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -43,7 +43,7 @@ func extreme(items int) running.ChairView {
 
 // Whatever people write and however much of it, the console stays whole on every device.
 func TestExtremesAreSeenWhole(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	for _, p := range []struct {
 		name  string
 		items int
@@ -59,11 +59,11 @@ func TestExtremesAreSeenWhole(t *testing.T) {
 	} {
 		for _, d := range uitest.Devices {
 			t.Run(p.name+" "+d.String(), func(t *testing.T) {
-				words.Use(d.Language)
-				defer words.Use(words.Vietnamese)
+				words.SetLanguage(d.Language)
+				defer words.SetLanguage(words.Vietnamese)
 				s, c := show(t, &room{view: extreme(p.items)}, Leads{}, theme.Options{Mode: theme.Light, Scale: d.Scale}, fyne.NewSize(360, 640))
 				p.then(s)
-				d.Look(t, c, s.Refresh)
+				d.CheckLayout(t, c, s.Refresh)
 			})
 		}
 	}

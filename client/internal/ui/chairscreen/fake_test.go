@@ -17,7 +17,7 @@ import (
 
 // room plays the controller: it gives the view it holds, notes what was asked of it, and answers with the code it was told.
 type room struct {
-	uitest.Kept
+	uitest.FakeDraftStore
 	view  running.ChairView
 	asked []string
 	code  string

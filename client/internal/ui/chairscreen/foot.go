@@ -29,7 +29,7 @@ type footer struct {
 
 func newFooter(s *Screen) *footer {
 	f := &footer{screen: s, hint: widget.NewText("", widget.StyleSecondary), ground: canvas.NewRectangle(nil), line: canvas.NewLine(nil)}
-	f.next = widget.NewButton("", widget.Filled, f.take).WithHeight(widget.Tallest).Guarded()
+	f.next = widget.NewButton("", widget.Filled, f.take).WithHeight(widget.HeightExtraLarge).WithPressGuard()
 	f.pause = widget.NewButton("", widget.Outlined, s.pickBreak).WithIcon(icons.Pause)
 	f.more = widget.NewButton("", widget.Outlined, s.openMore).WithIcon(icons.Ellipsis)
 	f.ExtendBaseWidget(f)
@@ -111,17 +111,17 @@ func (f *footer) take() {
 
 // fewQuestion asks before a sitting is opened with fewer members than the rule wants. They may all sit there, and nobody has
 // noted it.
-func fewQuestion(q attending.Quorum) widget.Question {
+func fewQuestion(q attending.Quorum) widget.Confirmation {
 	rule := words.T("attendance.no_rule")
 	if q.Source != "" {
 		rule = words.T("attendance.rule", q.Source)
 	}
-	return widget.Question{Title: words.T("attendance.few", q.Present, q.Members), Help: words.T("attendance.needed", q.Needed) + ". " + rule + ".",
+	return widget.Confirmation{Title: words.T("attendance.few", q.Present, q.Members), Help: words.T("attendance.needed", q.Needed) + ". " + rule + ".",
 		Yes: words.T("attendance.open_anyway"), No: words.T("attendance.wait")}
 }
 
-func questionFor(st running.Step) widget.Question {
-	q := widget.Question{Title: stepWords(st) + "?", Yes: stepWords(st), No: words.T("common.cancel")}
+func questionFor(st running.Step) widget.Confirmation {
+	q := widget.Confirmation{Title: stepWords(st) + "?", Yes: stepWords(st), No: words.T("common.cancel")}
 	switch st.Kind {
 	case running.StepClose:
 		return closeQuestion()
@@ -131,9 +131,9 @@ func questionFor(st running.Step) widget.Question {
 	return q
 }
 
-func closeQuestion() widget.Question {
-	return widget.Question{Title: words.T("chair.close_ask"), Help: words.T("chair.close_help"), Yes: words.T("chair.close_meeting"),
-		No: words.T("common.cancel"), Destroys: true}
+func closeQuestion() widget.Confirmation {
+	return widget.Confirmation{Title: words.T("chair.close_ask"), Help: words.T("chair.close_help"), Yes: words.T("chair.close_meeting"),
+		No: words.T("common.cancel"), Destructive: true}
 }
 
 // footPlan is where the parts are: beside each other on wide screens, else the big button below the hint and above the rest.
@@ -151,7 +151,7 @@ func (f *footer) plan(width float32) footPlan {
 	p.wide = width >= theme.Scaled(760)
 	inner := width - 2*p.pad
 	if !f.pause.Hidden || !f.more.Hidden {
-		p.smallH = theme.Scaled(theme.Target)
+		p.smallH = theme.Scaled(theme.MinTouchTarget)
 	}
 	if f.next.Hidden {
 		p.height = p.smallH
@@ -215,9 +215,9 @@ func (r footRenderer) Refresh() {
 
 func (r footRenderer) Layout(size fyne.Size) {
 	p := r.plan(size.Width)
-	r.ground.FillColor = theme.Color(theme.Card)
+	r.ground.FillColor = theme.Color(theme.Surface)
 	put(r.ground, 0, 0, size.Width, size.Height)
-	r.line.StrokeColor, r.line.StrokeWidth = theme.Color(theme.Line), 1
+	r.line.StrokeColor, r.line.StrokeWidth = theme.Color(theme.Separator), 1
 	r.line.Position1, r.line.Position2 = fyne.NewPos(0, 0.5), fyne.NewPos(size.Width, 0.5)
 	r.line.Hidden = p.height == 0
 	small := size.Height/2 - p.smallH/2

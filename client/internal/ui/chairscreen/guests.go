@@ -97,6 +97,6 @@ func (s *Screen) openGuests() {
 			objects = append(objects, widget.Column(6, widget.NewText(g.Name, widget.StyleStrong), widget.NewText(joined(g.Position, g.Unit), widget.StyleSecondary),
 				s.guestButton(guestSteps[groupOf(g)], g)), widget.Divider())
 		}
-		return pane.Sheet(words.T("guests.title", v.Number), s.back, nil, objects...)
+		return pane.FormLayout(words.T("guests.title", v.Number), s.back, nil, objects...)
 	})
 }

@@ -41,7 +41,7 @@ func TestGuestsAreCalledInAndDismissedByOneTap(t *testing.T) {
 			t.Errorf("asked for %q, want %q", r.asked, want)
 		}
 		says := func(text string) bool {
-			return slices.ContainsFunc(uitest.Seen(c), func(x uitest.Thing) bool { return strings.Contains(x.Text, text) })
+			return slices.ContainsFunc(uitest.VisibleElements(c), func(x uitest.Element) bool { return strings.Contains(x.Text, text) })
 		}
 		r.view.Guests.CanCall = false
 		s.Refresh()

@@ -46,7 +46,7 @@ func (s *Screen) buildNow() fyne.CanvasObject {
 	if by := reportedBy(item); by != "" {
 		objects = append(objects, widget.NewText(by, widget.StyleSecondary))
 	}
-	return widget.NewPanel(widget.Column(8, append(objects, s.timeOf(item)...)...)).Colored(theme.Card, theme.Accent)
+	return widget.NewPanel(widget.Column(8, append(objects, s.timeOf(item)...)...)).Colored(theme.Surface, theme.Accent)
 }
 
 // timeOf shows the used time large, and the planned one beside and as a bar.
@@ -65,7 +65,7 @@ func (s *Screen) timeOf(item agenda.ItemRow) []fyne.CanvasObject {
 	if used > planned {
 		line = append(line, widget.NewChip(words.T("chair.over_by", used-planned), widget.ChipNotice).WithIcon(icons.Clock))
 	}
-	bar := widget.NewBar()
+	bar := widget.NewProgressBar()
 	bar.Set(float32(used)/float32(planned), color)
 	return []fyne.CanvasObject{widget.Flow(10, line...), bar}
 }
@@ -106,7 +106,7 @@ func (s *Screen) buildThere() fyne.CanvasObject {
 	if !v.Exists || v.Phase == meeting.Draft || v.Phase == meeting.Closed || s.leads.OnAttendance == nil {
 		return nil
 	}
-	return widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.UserCheck, Done: v.Quorum.Needed > 0 && v.Quorum.Met()}, Title: words.T("attendance.title"),
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck, Done: v.Quorum.Needed > 0 && v.Quorum.Met()}, Title: words.T("attendance.title"),
 		Subtitle: words.Quorum(v.Quorum.Present, v.Quorum.Members, v.Quorum.Needed), Chevron: true}, s.leads.OnAttendance)
 }
 

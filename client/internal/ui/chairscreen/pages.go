@@ -56,7 +56,7 @@ func (s *Screen) openItem(id meeting.ItemID) {
 			}
 		}
 		objects = append(objects, s.itemButtons(i)...)
-		return pane.Sheet(words.T("agenda.item", i.Number), s.back, nil, objects...)
+		return pane.FormLayout(words.T("agenda.item", i.Number), s.back, nil, objects...)
 	})
 }
 
@@ -81,7 +81,7 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 	}
 	inSitting := v.Phase == meeting.Open
 	if inSitting && !i.Current {
-		start := widget.NewButton(words.T("chair.start_item", i.Number), widget.Filled, func() { s.settle(s.actions.StartItem(s.id, i.ID)) }).WithHeight(widget.Tall)
+		start := widget.NewButton(words.T("chair.start_item", i.Number), widget.Filled, func() { s.settle(s.actions.StartItem(s.id, i.ID)) }).WithHeight(widget.HeightLarge)
 		out = slices.Insert(out, 0, fyne.CanvasObject(start))
 	}
 	if inSitting && i.Current {
@@ -107,7 +107,7 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 // askReason takes the reason that postponing and withdrawing need. What was typed stays when the wish is refused.
 func (s *Screen) askReason(i agenda.ItemRow, word string, drop func(string, meeting.ItemID, string) string) {
 	field := widget.NewTextField(words.T("chair.reason"), words.T("chair.reason_hint"))
-	typed := pane.KeepTyped(s.actions, "reason/"+s.id+"/"+string(i.ID), field)
+	typed := pane.NewDraft(s.actions, "reason/"+s.id+"/"+string(i.ID), field)
 	submit := func() {
 		reason := strings.TrimSpace(field.Text())
 		if reason == "" {
@@ -122,12 +122,12 @@ func (s *Screen) askReason(i agenda.ItemRow, word string, drop func(string, meet
 			field.SetError(words.Refusal(code))
 			return
 		}
-		typed.Done()
+		typed.Discard()
 		s.settle("")
 	}
 	field.OnSubmitted = func(string) { submit() }
-	foot := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, func() { typed.Done(); s.back() }), widget.NewButton(word, widget.Filled, submit))
-	page := pane.Sheet(word, s.back, foot, widget.NewText(words.T("agenda.item", i.Number)+". "+titleOf(i), widget.StyleHeading),
+	foot := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, func() { typed.Discard(); s.back() }), widget.NewButton(word, widget.Filled, submit))
+	page := pane.FormLayout(word, s.back, foot, widget.NewText(words.T("agenda.item", i.Number)+". "+titleOf(i), widget.StyleHeading),
 		widget.NewText(words.T("chair.drop_help"), widget.StyleSecondary), field)
 	s.stack.Push(pane.Page{Object: page, Focus: field.Focusable()})
 }
@@ -170,7 +170,7 @@ func (s *Screen) openMore() {
 		if v.CanEndSitting && v.CanClose {
 			objects = append(objects, widget.NewText(words.T("chair.end_or_close"), widget.StyleSecondary))
 		}
-		return pane.Sheet(words.T("chair.title"), s.back, nil, objects...)
+		return pane.FormLayout(words.T("chair.title"), s.back, nil, objects...)
 	})
 }
 
@@ -190,7 +190,7 @@ func (s *Screen) secretaries() fyne.CanvasObject {
 }
 
 func (s *Screen) askEndSitting() {
-	s.ask(widget.Question{Title: words.T("chair.end_sitting_ask"), Help: words.T("chair.end_sitting_help"), Yes: words.T("chair.end_sitting"), No: words.T("common.cancel")},
+	s.ask(widget.Confirmation{Title: words.T("chair.end_sitting_ask"), Help: words.T("chair.end_sitting_help"), Yes: words.T("chair.end_sitting"), No: words.T("common.cancel")},
 		func() { s.settle(s.actions.EndSitting(s.id)) })
 }
 
@@ -213,7 +213,7 @@ func (s *Screen) pickChair() {
 		if at < 0 {
 			return
 		}
-		s.ask(widget.Question{Title: words.T("chair.hand_over_ask", s.view.Chairs[at].Name), Yes: words.T("chair.hand_over"), No: words.T("common.cancel")},
+		s.ask(widget.Confirmation{Title: words.T("chair.hand_over_ask", s.view.Chairs[at].Name), Yes: words.T("chair.hand_over"), No: words.T("common.cancel")},
 			func() { s.settle(s.actions.PassChair(s.id, id)) })
 	})
 }
@@ -223,12 +223,12 @@ func (s *Screen) pickPerson(title string, reporter meeting.PersonID, people func
 	s.push(func() (any, bool) { return people(), len(people()) > 0 }, func() fyne.CanvasObject {
 		var objects []fyne.CanvasObject
 		for _, p := range people() {
-			data := widget.CardData{Mark: widget.Mark{Icon: icons.User}, Title: p.Name, Subtitle: joined(p.Position, p.Unit), Chevron: true}
+			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: joined(p.Position, p.Unit), Chevron: true}
 			if p.ID == reporter {
 				data.Chips = []*widget.Chip{widget.NewChip(words.T("desk.item_presenter"), widget.ChipAccent)}
 			}
 			objects = append(objects, widget.NewCard(data, func() { picked(p.ID) }))
 		}
-		return pane.Sheet(title, s.back, nil, objects...)
+		return pane.FormLayout(title, s.back, nil, objects...)
 	})
 }

@@ -25,7 +25,7 @@ func show(t *testing.T, r *room, leads Leads, o theme.Options, size fyne.Size) (
 
 // The pictures in testdata are what a person looked at and found good.
 func TestPictures(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	tablet, upright, phone := fyne.NewSize(1280, 800), fyne.NewSize(800, 1280), fyne.NewSize(360, 640)
 	light := theme.Options{Mode: theme.Light}
 	for _, p := range []struct {
@@ -73,7 +73,7 @@ func TestPictures(t *testing.T) {
 		{"refused", sitting, tablet, words.Vietnamese, light, func(s *Screen) { s.took("conflict") }},
 		{"close", sitting, tablet, words.Vietnamese, light, (*Screen).askClose},
 	} {
-		uitest.Shot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			s, c := show(t, &room{view: p.view()}, Leads{OnAttendance: func() {}}, o, size)
 			if p.then != nil {
 				p.then(s)

@@ -22,7 +22,7 @@ import (
 
 // Actions is what the console asks of the controller. Every string returned is a refusal code, "" when the wish was accepted.
 type Actions interface {
-	pane.Keeper
+	pane.DraftStore
 	Chair(meeting string) running.ChairView
 	PerformStep(meeting string, step running.Step) string
 	// Pause begins a break until a time by the server's clock; zero: nobody knows.
@@ -58,7 +58,7 @@ type Actions interface {
 
 // VoteQuestions is what a Section of votes may add: the question before a vote's next step, with its figures.
 type VoteQuestions interface {
-	Question(vote meeting.VoteID) (q widget.Question, ok bool)
+	Question(vote meeting.VoteID) (q widget.Confirmation, ok bool)
 }
 
 // Leads are the ways out of the console. OnRead is called with the item whose documents shall be read.
@@ -99,23 +99,23 @@ type Screen struct {
 
 	stack   *pane.Stack
 	board   *pane.Columns
-	top     *pane.Part
-	notices *pane.Part
-	now     *pane.Part
-	there   *pane.Part
-	guests  *pane.Part
-	result  *pane.Part
-	shows   *pane.Part
-	wishes  *pane.Part
-	agenda  *pane.Part
+	top     *pane.Component
+	notices *pane.Component
+	now     *pane.Component
+	there   *pane.Component
+	guests  *pane.Component
+	result  *pane.Component
+	shows   *pane.Component
+	wishes  *pane.Component
+	agenda  *pane.Component
 	foot    *footer
 	content *fyne.Container
 }
 
 // New makes the console of a meeting that the controller follows.
 func New(actions Actions, id string, leads Leads) *Screen {
-	s := &Screen{actions: actions, id: id, leads: leads, top: pane.NewPart(), notices: pane.NewPart(), now: pane.NewPart(), there: pane.NewPart(), guests: pane.NewPart(), result: pane.NewPart(),
-		shows: pane.NewPart(), wishes: pane.NewPart(), agenda: pane.NewPart()}
+	s := &Screen{actions: actions, id: id, leads: leads, top: pane.NewComponent(), notices: pane.NewComponent(), now: pane.NewComponent(), there: pane.NewComponent(), guests: pane.NewComponent(), result: pane.NewComponent(),
+		shows: pane.NewComponent(), wishes: pane.NewComponent(), agenda: pane.NewComponent()}
 	now, shows, wishes, agenda := s.now.Object(), s.shows.Object(), s.wishes.Object(), s.agenda.Object()
 	there, guests := s.there.Object(), s.guests.Object()
 	middle := []fyne.CanvasObject{now, s.result.Object(), shows}
@@ -128,12 +128,12 @@ func New(actions Actions, id string, leads Leads) *Screen {
 	}
 	narrow := append(slices.Insert(slices.Clone(middle), 1, guests), side...) // guests are wanted when the item begins
 	s.board = pane.NewColumns(
-		pane.Plan{From: 1120, Columns: [][]fyne.CanvasObject{{agenda}, middle, slices.Insert(side, 0, guests)}, Widths: []float32{320, 0, 360}},
-		pane.Plan{From: 760, Columns: [][]fyne.CanvasObject{{agenda}, narrow}, Widths: []float32{330, 0}},
-		pane.Plan{Columns: [][]fyne.CanvasObject{append(slices.Clip(narrow), agenda)}, Widths: []float32{0}},
+		pane.Breakpoint{MinWidth: 1120, Columns: [][]fyne.CanvasObject{{agenda}, middle, slices.Insert(side, 0, guests)}, Widths: []float32{320, 0, 360}},
+		pane.Breakpoint{MinWidth: 760, Columns: [][]fyne.CanvasObject{{agenda}, narrow}, Widths: []float32{330, 0}},
+		pane.Breakpoint{Columns: [][]fyne.CanvasObject{append(slices.Clip(narrow), agenda)}, Widths: []float32{0}},
 	)
 	s.foot = newFooter(s)
-	s.content = widget.Frame(s.top.Object(), widget.Noted(s.board, s.notices.Object()), s.foot)
+	s.content = widget.Frame(s.top.Object(), widget.WithNotices(s.board, s.notices.Object()), s.foot)
 	s.stack = pane.NewStack(s.content)
 	for _, part := range s.sections() {
 		part.Attach(s.stack)
@@ -198,9 +198,9 @@ func (s *Screen) took(code string) {
 }
 
 // ask puts a question over the console; yes is what to do.
-func (s *Screen) ask(q widget.Question, yes func()) {
+func (s *Screen) ask(q widget.Confirmation, yes func()) {
 	if c := pane.Canvas(s.stack.Object()); c != nil {
-		widget.NewConfirmSheet(q, yes).ShowOn(c)
+		widget.NewConfirmDialog(q, yes).ShowOn(c)
 	}
 }
 
@@ -242,7 +242,7 @@ func (s *Screen) buildNotices() fyne.CanvasObject {
 		objects = append(objects, widget.NewBanner(widget.BannerOffline, words.T("chair.offline"), "", nil))
 	}
 	if s.failed != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerWrong, words.Refusal(s.failed), words.T("common.close"), func() { s.took("") }))
+		objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(s.failed), words.T("common.close"), func() { s.took("") }))
 	}
 	if back := s.view.Undo; back.ID != "" {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("chair.left_item", back.Number), words.T("chair.undo"), func() { s.took(s.actions.ReturnToItem(s.id)) }))

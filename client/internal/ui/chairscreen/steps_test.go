@@ -44,8 +44,8 @@ func (a asking) Object() fyne.CanvasObject { return a.object }
 func (asking) Attach(*pane.Stack)          {}
 func (asking) Refresh() bool               { return false }
 func (asking) Close()                      {}
-func (asking) Question(vote meeting.VoteID) (widget.Question, bool) {
-	return widget.Question{Title: "?", Help: "2/4 " + string(vote), Yes: "yes", No: "no"}, vote != ""
+func (asking) Question(vote meeting.VoteID) (widget.Confirmation, bool) {
+	return widget.Confirmation{Title: "?", Help: "2/4 " + string(vote), Yes: "yes", No: "no"}, vote != ""
 }
 
 func TestStepsOfVotesAreAskedInFigures(t *testing.T) {

@@ -46,13 +46,13 @@ func (s *Screen) pickWall() {
 			if c.show == meeting.ProjectorSeats && !s.view.HasSeats || c.show == meeting.ProjectorConclusion && s.concluded().Number == 0 {
 				continue
 			}
-			data := widget.CardData{Mark: widget.Mark{Icon: c.icon}, Title: words.T(c.key)}
+			data := widget.CardData{Badge: widget.Badge{Icon: c.icon}, Title: words.T(c.key)}
 			if c.show == s.view.ProjectorMode {
-				data.Mark.Icon = icons.Check
+				data.Badge.Icon = icons.Check
 			}
 			objects = append(objects, widget.NewCard(data, func() { s.settle(s.actions.SetProjectorMode(s.id, c.show)) }))
 		}
-		return pane.Sheet(words.T("chair.wall_choose"), s.back, nil, append(objects, widget.NewText(words.T("chair.wall_choose_help"), widget.StyleSecondary))...)
+		return pane.FormLayout(words.T("chair.wall_choose"), s.back, nil, append(objects, widget.NewText(words.T("chair.wall_choose_help"), widget.StyleSecondary))...)
 	})
 }
 
@@ -71,7 +71,7 @@ func (s *Screen) pickBreak() {
 	}, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(words.T("chair.pause_help"), widget.StyleSecondary)}
 		offer := func(icon icons.Name, title string, until time.Time) {
-			objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icon}, Title: title}, func() { s.settle(s.actions.Pause(s.id, until)) }))
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title}, func() { s.settle(s.actions.Pause(s.id, until)) }))
 		}
 		for _, n := range breaks {
 			until := breakEnd(s.view.Now, n)
@@ -84,7 +84,7 @@ func (s *Screen) pickBreak() {
 		if !prolong {
 			offer(icons.Pause, words.T("chair.pause_open"), time.Time{})
 		}
-		return pane.Sheet(title, s.back, nil, objects...)
+		return pane.FormLayout(title, s.back, nil, objects...)
 	})
 }
 

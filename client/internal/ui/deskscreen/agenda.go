@@ -82,7 +82,7 @@ func (d *desk) buildAgenda() fyne.CanvasObject {
 }
 
 func (d *desk) newTree() *sortable {
-	t := newSortable(d.screen.life, func() *widget.Scroll { return d.board.Around(d.agenda.Object()) })
+	t := newSortable(d.screen.life, func() *widget.Scroll { return d.board.ScrollFor(d.agenda.Object()) })
 	t.levels = true
 	t.onTap = func(id string) { d.choose(meeting.ItemID(id)) }
 	t.onMove = func(id string, to landing) { d.moveTo(meeting.ItemID(id), to) }
@@ -116,7 +116,7 @@ func (d *desk) showTree() bool {
 	d.shownTree = now
 	rows := make([]sortRow, len(now.rows))
 	for n, r := range now.rows {
-		rows[n] = sortRow{branch: branch{id: string(r.ID)}, card: widget.CardData{Mark: widget.Mark{Text: r.Number}, Title: r.Title, Subtitle: r.Subtitle,
+		rows[n] = sortRow{branch: branch{id: string(r.ID)}, card: widget.CardData{Badge: widget.Badge{Text: r.Number}, Title: r.Title, Subtitle: r.Subtitle,
 			Selected: r.ID == d.selected && now.beside, Chips: r.chips(), Chevron: !now.beside}}
 		if r.Parent != "" {
 			rows[n].level = 1

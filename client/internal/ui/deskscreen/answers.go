@@ -46,7 +46,7 @@ func (d *desk) openAnswers() {
 		var notices []fyne.CanvasObject
 		switch {
 		case d.failed != "":
-			notices = append(notices, widget.NewBanner(widget.BannerWrong, words.Refusal(d.failed), words.T("common.close"), func() { d.took("") }))
+			notices = append(notices, widget.NewBanner(widget.BannerError, words.Refusal(d.failed), words.T("common.close"), func() { d.took("") }))
 		case done != "":
 			notices = append(notices, widget.NewBanner(widget.BannerNotice, done, "", nil))
 		case !v.Reminded.IsZero() && v.Unanswered > 0:
@@ -71,7 +71,7 @@ func (d *desk) openAnswers() {
 					d.took(code)
 				}).WithIcon(icons.Bell))
 		}
-		return pane.Sheet(words.T("answer.list"), s.back, pane.Foot(foot, notices...), objects...)
+		return pane.FormLayout(words.T("answer.list"), s.back, pane.Footer(foot, notices...), objects...)
 	})
 }
 
@@ -87,7 +87,7 @@ func (d *desk) answersOf(v preparing.AnswersView, r meeting.RSVPReply) []fyne.Ca
 		if v.CanRecord {
 			open = func() { d.openAnswer(row.ID) }
 		}
-		out = append(out, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icon}, Title: row.Name, Subtitle: answerFacts(row), Chips: answerChips(row), Chevron: v.CanRecord, Compact: true}, open))
+		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: row.Name, Subtitle: answerFacts(row), Chips: answerChips(row), Chevron: v.CanRecord, Compact: true}, open))
 	}
 	if len(out) == 0 {
 		return nil
@@ -149,7 +149,7 @@ func (d *desk) openAnswer(id meeting.PersonID) {
 		objects := []fyne.CanvasObject{widget.NewText(row.Name, widget.StyleHeading), widget.NewText(joinedBy("\n", answerFacts(row)), widget.StyleSecondary)}
 		var notices []fyne.CanvasObject
 		if d.failed != "" {
-			notices = append(notices, widget.NewBanner(widget.BannerWrong, words.Refusal(d.failed), words.T("common.close"), func() { d.took("") }))
+			notices = append(notices, widget.NewBanner(widget.BannerError, words.Refusal(d.failed), words.T("common.close"), func() { d.took("") }))
 		}
 		objects = append(objects, widget.Flow(8, widget.NewChip(word, widget.ChipAccent).WithIcon(icon)))
 		if row.Answer.Reply == meeting.StandsIn {
@@ -166,7 +166,7 @@ func (d *desk) openAnswer(id meeting.PersonID) {
 			widget.NewButton(words.T("answer.coming"), widget.Outlined, func() { note(meeting.GiveRSVP{Reply: meeting.Coming}) }).WithIcon(icons.Check),
 			widget.NewButton(words.T("answer.absent"), widget.Outlined, func() { d.writeAnswer(row, meeting.Absent) }).WithIcon(icons.X),
 			widget.NewButton(words.T("answer.stand_in"), widget.Outlined, func() { d.writeAnswer(row, meeting.StandsIn) }).WithIcon(icons.Users)))
-		return pane.Sheet(words.T("answer.list"), s.back, pane.Foot(nil, notices...), objects...)
+		return pane.FormLayout(words.T("answer.list"), s.back, pane.Footer(nil, notices...), objects...)
 	})
 }
 

@@ -17,7 +17,7 @@ import (
 )
 
 func TestNewMeetingByKeyboard(t *testing.T) {
-	uitest.Desktop(t)
+	uitest.RequireDesktop(t)
 	on(t, "", draft(), func(b bench) {
 		b.press(words.T("desk.new_meeting"))
 		if b.c.Focused() != b.field(0).Focusable() {
@@ -41,7 +41,7 @@ func TestNewMeetingByKeyboard(t *testing.T) {
 
 // Tab leads through the whole form, and what it leads to is in sight, also on a small screen.
 func TestTabKeepsTheFieldInSight(t *testing.T) {
-	uitest.Desktop(t)
+	uitest.RequireDesktop(t)
 	sized(t, "m", draft(), fyne.NewSize(360, 640), func(b bench) {
 		b.press(words.T("desk.edit_details"))
 		for i := range 7 {

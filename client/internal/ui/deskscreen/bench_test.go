@@ -93,7 +93,7 @@ func rest(d time.Duration) {
 // press presses the button with that label, after its dead time.
 func (b bench) press(label string) {
 	b.t.Helper()
-	rest(2 * widget.DeadTime)
+	rest(2 * widget.PressGuardDelay)
 	for _, x := range found[*widget.Button](b.c) {
 		if x.Label() == label {
 			test.Tap(x)
@@ -158,7 +158,7 @@ func (b bench) says(text string) bool {
 
 // drag moves a grip over these places of the canvas, as the toolkit's drivers tell of it: where the pointer is from where the grip lay
 // at first, and, but for tablets, where it is on the canvas.
-func drag(g *widget.Grip, over ...fyne.Position) {
+func drag(g *widget.DragHandle, over ...fyne.Position) {
 	from := fyne.CurrentApp().Driver().AbsolutePositionForObject(g)
 	for _, at := range over {
 		e := &fyne.DragEvent{PointEvent: fyne.PointEvent{Position: at.Subtract(from)}}

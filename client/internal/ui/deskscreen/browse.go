@@ -97,7 +97,7 @@ func (x *browsing) open(folder string) {
 	now := x.opened
 	go func() {
 		l, err := x.from.List(folder)
-		x.screen.life.Report(func() {
+		x.screen.life.Post(func() {
 			if x.opened != now {
 				return // another one was opened meanwhile
 			}
@@ -128,7 +128,7 @@ func (x *browsing) build() fyne.CanvasObject {
 	case x.busy:
 		objects = append(objects, widget.NewText(words.T("common.loading"), widget.StyleSecondary))
 	case x.failed:
-		objects = append(objects, widget.NewBanner(widget.BannerWrong, words.T("files.failed"), "", nil))
+		objects = append(objects, widget.NewBanner(widget.BannerError, words.T("files.failed"), "", nil))
 		fallthrough
 	default:
 		objects = append(objects, widget.NewText(x.at.Path, widget.StyleStrong), x.list)
@@ -144,7 +144,7 @@ func (x *browsing) build() fyne.CanvasObject {
 	if x.many {
 		buttons = append(buttons, widget.NewButton(words.T("files.all"), widget.Outlined, x.all), x.add)
 	}
-	return pane.Sheet(words.T("files.choose"), s.back, widget.Flow(theme.Gap, buttons...), objects...)
+	return pane.FormLayout(words.T("files.choose"), s.back, widget.Flow(theme.Gap, buttons...), objects...)
 }
 
 // show brings the rows and the button up to date.
@@ -155,15 +155,15 @@ func (x *browsing) show() {
 		rows = append(rows, sortRow{branch: branch{id: id}, card: card})
 	}
 	if x.at.Parent != "" {
-		row("up", widget.CardData{Mark: widget.Mark{Icon: icons.ArrowUp}, Title: words.T("files.up"), Chevron: true})
+		row("up", widget.CardData{Badge: widget.Badge{Icon: icons.ArrowUp}, Title: words.T("files.up"), Chevron: true})
 	}
 	for n, p := range x.at.Folders {
-		row("d"+strconv.Itoa(n), widget.CardData{Mark: widget.Mark{Icon: icons.FolderOpen}, Title: p.Name, Chevron: true})
+		row("d"+strconv.Itoa(n), widget.CardData{Badge: widget.Badge{Icon: icons.FolderOpen}, Title: p.Name, Chevron: true})
 	}
 	for n, f := range x.at.Files {
-		card := widget.CardData{Mark: widget.Mark{Icon: icons.FileText}, Title: f.File.Name, Subtitle: joined(words.Bytes(f.File.Size), words.ShortDate(f.At)), Selected: x.picked[n]}
+		card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.File.Name, Subtitle: joined(words.Bytes(f.File.Size), words.ShortDate(f.At)), Selected: x.picked[n]}
 		if x.picked[n] {
-			card.Mark = widget.Mark{Done: true}
+			card.Badge = widget.Badge{Done: true}
 		}
 		row("f"+strconv.Itoa(n), card)
 	}

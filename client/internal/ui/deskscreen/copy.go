@@ -34,7 +34,7 @@ func (s *Screen) copyEarlier() {
 		if len(rows) == 0 {
 			objects = append(objects, widget.EmptyState(icons.Calendar, words.T("meetings.none"), "", nil))
 		}
-		return pane.Sheet(words.T("desk.copy_from"), s.back, nil, objects...)
+		return pane.FormLayout(words.T("desk.copy_from"), s.back, nil, objects...)
 	})
 }
 
@@ -90,11 +90,11 @@ type copied struct {
 	screen    *Screen
 	from      string
 	documents *options
-	part      *pane.Part
+	part      *pane.Component
 }
 
 func newCopied(s *Screen, from string) *copied {
-	return &copied{screen: s, from: from, documents: newOptions(true, []string{""}), part: pane.NewPart()}
+	return &copied{screen: s, from: from, documents: newOptions(true, []string{""}), part: pane.NewComponent()}
 }
 
 // refresh reports whether the meeting can be copied now, and whether the words have changed.
@@ -104,7 +104,7 @@ func (x *copied) refresh() (ready, built bool) {
 	built = x.part.Show([]any{n, ok, gone}, func() fyne.CanvasObject {
 		switch {
 		case gone != "":
-			return widget.NewBanner(widget.BannerWrong, words.Refusal(gone), "", nil)
+			return widget.NewBanner(widget.BannerError, words.Refusal(gone), "", nil)
 		case !ok:
 			return widget.NewText(words.T("common.loading"), widget.StyleSecondary)
 		}

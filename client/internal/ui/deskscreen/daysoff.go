@@ -40,7 +40,7 @@ func (s *Screen) yearCards(v preparing.RulesView) []fyne.CanvasObject {
 		if len(y.Worked) > 0 {
 			lines = joinedBy("\n", lines, words.T("days_off.worked_are", daysText(y.Worked)))
 		}
-		objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: mark}, Title: words.T("days_off.year", strconv.Itoa(y.Year)), Subtitle: lines, Chevron: v.CanEdit}, open))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: mark}, Title: words.T("days_off.year", strconv.Itoa(y.Year)), Subtitle: lines, Chevron: v.CanEdit}, open))
 	}
 	return objects
 }
@@ -85,7 +85,7 @@ func (s *Screen) editDaysOff(y preparing.YearRow) {
 	objects := []fyne.CanvasObject{widget.NewText(words.T("days_off.help"), widget.StyleSecondary), source.field, off.field, worked.field, widget.NewPanel(counted)}
 	if y.Entered {
 		objects = append(objects, widget.NewButton(words.T("days_off.remove"), widget.Danger, func() {
-			s.ask(widget.Question{Title: words.T("days_off.remove_ask", strconv.Itoa(y.Year)), Help: words.T("days_off.remove_help"), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destroys: true},
+			s.ask(widget.Confirmation{Title: words.T("days_off.remove_ask", strconv.Itoa(y.Year)), Help: words.T("days_off.remove_help"), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destructive: true},
 				func() { s.actions.RemoveDaysOff(y.Year, s.answer(f, nil)) })
 		}).WithIcon(icons.Trash2))
 	}

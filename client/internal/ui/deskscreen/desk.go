@@ -32,11 +32,11 @@ type desk struct {
 	review   *review
 	adds     *widget.Button // of the chosen item: takes in files
 
-	top      *pane.Part
-	foot     *pane.Part
-	overview *pane.Part
-	agenda   *pane.Part
-	item     *pane.Part
+	top      *pane.Component
+	foot     *pane.Component
+	overview *pane.Component
+	agenda   *pane.Component
+	item     *pane.Component
 	tree     *sortable // the agenda's items
 	papers   *sortable // the chosen item's documents
 	// shownTree and shownPapers are what the rows of the two show.
@@ -47,25 +47,25 @@ type desk struct {
 }
 
 func newDesk(s *Screen, id string, leave func()) *desk {
-	d := &desk{screen: s, id: id, leave: leave, top: pane.NewPart(), foot: pane.NewPart(), overview: pane.NewPart(), agenda: pane.NewPart(), item: pane.NewPart()}
+	d := &desk{screen: s, id: id, leave: leave, top: pane.NewComponent(), foot: pane.NewComponent(), overview: pane.NewComponent(), agenda: pane.NewComponent(), item: pane.NewComponent()}
 	d.uploads = newUploads(s)
 	d.letters, d.review = &letters{desk: d}, &review{desk: d}
 	d.tree, d.papers = d.newTree(), d.newPapers()
 	overview, agenda, item := d.overview.Object(), d.agenda.Object(), d.item.Object()
 	d.board = pane.NewColumns(
-		pane.Plan{From: 1180, Columns: [][]fyne.CanvasObject{{overview}, {agenda}, {item}}, Widths: []float32{320, 0, 420}},
-		pane.Plan{From: 780, Columns: [][]fyne.CanvasObject{{overview, agenda}, {item}}, Widths: []float32{0, 400}},
-		pane.Plan{Columns: [][]fyne.CanvasObject{{overview, agenda}}, Widths: []float32{0}},
+		pane.Breakpoint{MinWidth: 1180, Columns: [][]fyne.CanvasObject{{overview}, {agenda}, {item}}, Widths: []float32{320, 0, 420}},
+		pane.Breakpoint{MinWidth: 780, Columns: [][]fyne.CanvasObject{{overview, agenda}, {item}}, Widths: []float32{0, 400}},
+		pane.Breakpoint{Columns: [][]fyne.CanvasObject{{overview, agenda}}, Widths: []float32{0}},
 	)
-	for _, part := range []*pane.Part{d.overview, d.agenda, d.item} {
-		part.Around = func() *widget.Scroll { return d.board.Around(part.Object()) }
+	for _, part := range []*pane.Component{d.overview, d.agenda, d.item} {
+		part.ParentScroll = func() *widget.Scroll { return d.board.ScrollFor(part.Object()) }
 	}
-	d.board.OnPlan = d.refresh
+	d.board.OnBreakpointChanged = d.refresh
 	d.board.OnScrolled = func() {
 		d.tree.seen()
 		d.papers.seen()
 	}
-	d.content = widget.Frame(d.top.Object(), widget.Noted(d.board, d.foot.Object()), nil)
+	d.content = widget.Frame(d.top.Object(), widget.WithNotices(d.board, d.foot.Object()), nil)
 	return d
 }
 
@@ -162,7 +162,7 @@ func (d *desk) buildFoot() fyne.CanvasObject {
 	objects := linkBanners(d.view.Status)
 	add := func(b fyne.CanvasObject) { objects = append(objects, b) }
 	if d.failed != "" {
-		add(widget.NewBanner(widget.BannerWrong, words.Refusal(d.failed), words.T("common.close"), func() { d.took("") }))
+		add(widget.NewBanner(widget.BannerError, words.Refusal(d.failed), words.T("common.close"), func() { d.took("") }))
 	}
 	if d.notice != "" {
 		add(widget.NewBanner(widget.BannerNotice, d.notice, words.T("common.close"), func() { d.say("") }))
@@ -185,7 +185,7 @@ func linkBanners(st agenda.Status) []fyne.CanvasObject {
 	case session.Offline:
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerOffline, words.T("desk.offline"), "", nil)}
 	case session.Ended:
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerWrong, words.Refusal(st.WhyCode), "", nil)}
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, words.Refusal(st.WhyCode), "", nil)}
 	case session.Connecting:
 		return []fyne.CanvasObject{widget.Flow(8, widget.NewChip(words.T("state.connecting"), widget.ChipNeutral))}
 	}
@@ -224,9 +224,9 @@ func (d *desk) buildOverview() fyne.CanvasObject {
 		objects = append(objects, d.discarded())
 	}
 	objects = append(objects, widget.NewPanel(widget.Column(10, facts...)),
-		widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.Users}, Title: words.T("desk.people"), Subtitle: d.whoText(), Chevron: true}, d.openPeople))
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: words.T("desk.people"), Subtitle: d.whoText(), Chevron: true}, d.openPeople))
 	if v.Phase != meeting.Draft && v.Answers.Total() > 0 {
-		objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.UserCheck}, Title: words.T("answer.list"), Subtitle: answersText(v.Answers), Chevron: true}, d.openAnswers))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: words.T("answer.list"), Subtitle: answersText(v.Answers), Chevron: true}, d.openAnswers))
 	}
 	if v.CanEdit && v.Phase != meeting.Draft {
 		objects = append(objects, d.letters.card()...)
@@ -239,7 +239,7 @@ func (d *desk) buildOverview() fyne.CanvasObject {
 		objects = append(objects, d.checks(v.Checks)...)
 	}
 	row := func(title string, icon icons.Name, open func()) {
-		objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icon}, Title: title, Chevron: true, Compact: true}, open))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, Chevron: true, Compact: true}, open))
 	}
 	if v.CanEdit {
 		row(words.T("desk.invitation"), icons.Send, d.openInvitation)
@@ -274,7 +274,7 @@ func iconLine(icon icons.Name, text string) fyne.CanvasObject {
 // checks lists what lacks before the meeting can be sent; pressing one leads to where it is mended.
 func (d *desk) checks(list []preparing.PublishCheck) []fyne.CanvasObject {
 	if len(list) == 0 {
-		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Mark: widget.Mark{Done: true}, Title: words.T("desk.complete"), Compact: true}, nil)}
+		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Done: true}, Title: words.T("desk.complete"), Compact: true}, nil)}
 	}
 	objects := []fyne.CanvasObject{labelText(words.T("desk.checks"))}
 	for _, c := range list {
@@ -282,7 +282,7 @@ func (d *desk) checks(list []preparing.PublishCheck) []fyne.CanvasObject {
 		if c.Blocks {
 			sub = words.T("desk.check_blocks")
 		}
-		objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.TriangleAlert}, Title: checkText(c), Subtitle: sub, Chevron: true, Compact: true}, func() { d.mend(c) }))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.TriangleAlert}, Title: checkText(c), Subtitle: sub, Chevron: true, Compact: true}, func() { d.mend(c) }))
 	}
 	return objects
 }
@@ -295,7 +295,7 @@ func checkText(c preparing.PublishCheck) string {
 }
 
 // beside tells whether the chosen item is shown beside the agenda.
-func (d *desk) beside() bool { return !d.board.Narrowest() }
+func (d *desk) beside() bool { return !d.board.IsNarrowest() }
 
 // buildBeside is the chosen item's part beside the agenda; an item on a page of its own is not built twice.
 func (d *desk) buildBeside() fyne.CanvasObject {
@@ -319,6 +319,6 @@ func (d *desk) choose(id meeting.ItemID) {
 		return d.itemModel(), ok && d.selected == id
 	}, func() fyne.CanvasObject {
 		i, _ := d.find(id)
-		return pane.Sheet(words.T("agenda.item", i.Number), d.screen.back, nil, d.buildItem())
+		return pane.FormLayout(words.T("agenda.item", i.Number), d.screen.back, nil, d.buildItem())
 	})
 }

@@ -30,7 +30,7 @@ type directory struct {
 
 func (s *Screen) offerPeople(x *personFields) {
 	d := &directory{screen: s, fields: x}
-	x.name.offers, x.name.show = pane.NewPart(), d.look
+	x.name.offers, x.name.show = pane.NewComponent(), d.look
 	x.name.field.OnChanged = func(string) {
 		d.look()
 		x.form.changed()
@@ -44,7 +44,7 @@ func (d *directory) look() {
 	if writing && !s.alone && !d.under && typed != d.looked {
 		d.under, d.looked = true, typed
 		s.actions.FindPeople(typed, func(found []protocol.DirectoryPerson, code string) {
-			s.life.Report(func() {
+			s.life.Post(func() {
 				d.under, d.found = false, found
 				s.alone = code == protocol.CodeNotFound
 				d.look()
@@ -70,7 +70,7 @@ func (d *directory) cards(people []protocol.DirectoryPerson) fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(words.T("desk.other_rooms"), widget.StyleSecondary)}
 	for _, p := range people {
-		data := widget.CardData{Mark: widget.Mark{Icon: icons.User}, Title: p.Person.Name, Subtitle: joined(p.Person.Position, p.Room)}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Person.Name, Subtitle: joined(p.Person.Position, p.Room)}
 		objects = append(objects, widget.NewCard(data, func() { d.add(p.Person) }))
 	}
 	return widget.Column(8, objects...)

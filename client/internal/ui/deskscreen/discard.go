@@ -29,5 +29,5 @@ func (d *desk) discarded() fyne.CanvasObject {
 	at := v.At.Local()
 	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(words.T("discard.done"), widget.StyleHeading),
 		widget.NewText(v.Reason, widget.StyleBody), widget.NewText(joined(v.By, words.Clock(at)+" "+words.ShortDate(at)), widget.StyleSecondary),
-		widget.Flow(theme.Gap, widget.NewButton(words.T("discard.undo"), widget.Filled, func() { d.took(d.screen.actions.RestoreMeeting(d.id)) }).WithIcon(icons.Undo2)))).Colored(theme.Card, theme.No)
+		widget.Flow(theme.Gap, widget.NewButton(words.T("discard.undo"), widget.Filled, func() { d.took(d.screen.actions.RestoreMeeting(d.id)) }).WithIcon(icons.Undo2)))).Colored(theme.Surface, theme.No)
 }

@@ -59,10 +59,10 @@ func (d *desk) openDocument(item meeting.ItemID, id meeting.DocumentID) {
 			objects = append(objects, iconLine(icons.FileText, doc.Name))
 		}
 		if len(signed) > 0 {
-			objects = append(objects, widget.NewButton(pane.SignedLine(signed), widget.Plain, func() { d.openSigned(doc.Title, signed) }).WithIcon(pane.SignedIcon(signed)))
+			objects = append(objects, widget.NewButton(pane.SignatureSummary(signed), widget.Plain, func() { d.openSigned(doc.Title, signed) }).WithIcon(pane.SignatureIcon(signed)))
 		}
 		objects = append(objects, d.documentButtons(i, doc)...)
-		return pane.Sheet(joined(words.T("agenda.item", i.Number), words.T("desk.documents")), s.back, nil, objects...)
+		return pane.FormLayout(joined(words.T("agenda.item", i.Number), words.T("desk.documents")), s.back, nil, objects...)
 	})
 }
 
@@ -70,7 +70,7 @@ func (d *desk) openDocument(item meeting.ItemID, id meeting.DocumentID) {
 func (d *desk) openSigned(title string, all []protocol.Signature) {
 	s := d.screen
 	s.push(func() (any, bool) { return nil, true }, func() fyne.CanvasObject {
-		return pane.Sheet(title, s.back, nil, append([]fyne.CanvasObject{widget.NewText(words.T("signed.title"), widget.StyleHeading)}, pane.SignedParts(all)...)...)
+		return pane.FormLayout(title, s.back, nil, append([]fyne.CanvasObject{widget.NewText(words.T("signed.title"), widget.StyleHeading)}, pane.SignatureDetails(all)...)...)
 	})
 }
 
@@ -93,7 +93,7 @@ func (d *desk) documentButtons(i agenda.ItemRow, doc agenda.DocumentRow) []fyne.
 		d.contentButtons(i, doc, add)
 	}
 	add(words.T("common.remove"), widget.Danger, icons.Trash2, true, func() {
-		s.ask(widget.Question{Title: words.T("desk.remove_document_ask", doc.Title), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destroys: true},
+		s.ask(widget.Confirmation{Title: words.T("desk.remove_document_ask", doc.Title), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destructive: true},
 			func() {
 				s.back()
 				d.removeDocument(i.ID, doc)
@@ -133,13 +133,13 @@ func (d *desk) contentButtons(i agenda.ItemRow, doc agenda.DocumentRow, add func
 // saveOriginal saves the file of which a document was made.
 func (d *desk) saveOriginal(item meeting.ItemID, doc agenda.DocumentRow) {
 	s := d.screen
-	told := s.life.Answer(func(code string) { d.took(code) })
+	told := s.life.Callback(func(code string) { d.took(code) })
 	s.actions.OriginalFile(d.id, item, doc.ID, func(data []byte, code string) {
 		if code != "" {
 			told(code)
 			return
 		}
-		s.life.Report(func() { s.leads.Save(doc.Name, data, told) })
+		s.life.Post(func() { s.leads.Save(doc.Name, data, told) })
 	})
 }
 

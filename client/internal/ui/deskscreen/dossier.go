@@ -25,7 +25,7 @@ func mergedDossier(now, from, to dossier, careful bool) dossier {
 // askContacts fetches how the room's people are reached; then gets the refusal code.
 func (s *Screen) askContacts(then func(code string)) {
 	s.actions.Contacts(func(found map[meeting.PersonID]roster.Contact, code string) {
-		s.life.Report(func() {
+		s.life.Post(func() {
 			if code == "" {
 				s.contacts = map[meeting.PersonID]roster.Contact{} // also where nobody has one
 				maps.Copy(s.contacts, found)
@@ -55,7 +55,7 @@ func (s *Screen) setDossier(want dossier, done func(code string)) {
 
 // setContact has the server keep how somebody is reached.
 func (s *Screen) setContact(id meeting.PersonID, to roster.Contact, done func(code string)) {
-	s.actions.SetContact(id, to, s.life.Answer(func(code string) {
+	s.actions.SetContact(id, to, s.life.Callback(func(code string) {
 		if code == "" && s.contacts != nil {
 			s.contacts[id] = to
 		}

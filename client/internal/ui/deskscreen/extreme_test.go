@@ -15,7 +15,7 @@ import (
 
 // Whatever people write and however much of it, the desk stays whole on every device.
 func TestExtremesAreSeenWhole(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	word, name := strings.Repeat("ượng", 125), strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7))
 	extreme := func() *room {
 		v := huge()
@@ -61,11 +61,11 @@ func TestExtremesAreSeenWhole(t *testing.T) {
 	} {
 		for _, d := range uitest.Devices {
 			t.Run(p.name+" "+d.String(), func(t *testing.T) {
-				words.Use(d.Language)
-				defer words.Use(words.Vietnamese)
+				words.SetLanguage(d.Language)
+				defer words.SetLanguage(words.Vietnamese)
 				s, c := show(t, extreme(), p.meeting, theme.Options{Mode: theme.Light, Scale: d.Scale}, fyne.NewSize(360, 640))
 				p.then(s)
-				d.Look(t, c, nil)
+				d.CheckLayout(t, c, nil)
 			})
 		}
 	}

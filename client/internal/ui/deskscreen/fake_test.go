@@ -23,7 +23,7 @@ import (
 
 // room plays the controller: it gives the views it holds, notes what was asked of it, and answers with the code it was told.
 type room struct {
-	uitest.Kept
+	uitest.FakeDraftStore
 	list   agenda.MeetingsView
 	view   preparing.EditorView
 	people preparing.PeopleView

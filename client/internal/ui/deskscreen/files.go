@@ -84,7 +84,7 @@ func (s *Screen) unpack(files []preparing.File, refused []string, then func(file
 				}
 			}
 		}
-		s.life.Report(func() { then(out, refused, wrong) })
+		s.life.Post(func() { then(out, refused, wrong) })
 	}()
 }
 

@@ -20,7 +20,7 @@ import (
 type form struct {
 	screen  *Screen
 	inputs  []*input
-	failure *pane.Part
+	failure *pane.Component
 	// rest gives what is chosen without a keyboard, so that a change of it counts as one; may be nil.
 	rest func() any
 	// save is called when every field is right; it returns the refusal code of what it asked for.
@@ -51,7 +51,7 @@ type form struct {
 	gone   bool
 	// about names what the form is about: what is written in it stays on the device under that name. typed keeps it.
 	about string
-	typed *pane.Typed
+	typed *pane.Draft
 	// area is a field of several lines besides the inputs; may be nil.
 	area *widget.TextField
 }
@@ -68,13 +68,13 @@ type input struct {
 	// tidy writes out what was understood of a text that is right, when the person goes on to another field; may be nil.
 	tidy func(string) string
 	// offers are the suggestions below the field, show brings them up to date; nil where there are none.
-	offers *pane.Part
+	offers *pane.Component
 	show   func()
 }
 
 // newForm makes one about something that no other form has a name for.
 func newForm(s *Screen, about ...string) *form {
-	return &form{screen: s, failure: pane.NewPart(), about: "form/" + strings.Join(about, "/")}
+	return &form{screen: s, failure: pane.NewComponent(), about: "form/" + strings.Join(about, "/")}
 }
 
 // keepTyped keeps on the device what is written, but for a PIN.
@@ -89,7 +89,7 @@ func (f *form) keepTyped() {
 		fields = append(fields, f.area)
 	}
 	if len(fields) > 0 {
-		f.typed = pane.KeepTyped(f.screen.actions, f.about, fields...)
+		f.typed = pane.NewDraft(f.screen.actions, f.about, fields...)
 	}
 }
 
@@ -191,7 +191,7 @@ func (f *form) changed() {
 	f.pauses++
 	now := f.pauses
 	time.AfterFunc(savePause, func() {
-		f.screen.life.Report(func() {
+		f.screen.life.Post(func() {
 			if f.pauses == now && !f.gone {
 				f.keep()
 			}
@@ -218,7 +218,7 @@ func (f *form) keep() bool {
 // saved forgets on the device what a live form has saved; what can not be saved yet stays there.
 func (f *form) saved(code string) {
 	if code == "" && !slices.ContainsFunc(f.inputs, func(in *input) bool { return in.problem() != "" }) {
-		f.typed.Saved()
+		f.typed.MarkSaved()
 	}
 }
 
@@ -310,7 +310,7 @@ func (f *form) fail(code string) {
 		if code == "" {
 			return nil
 		}
-		return widget.NewBanner(widget.BannerWrong, words.Refusal(code), "", nil)
+		return widget.NewBanner(widget.BannerError, words.Refusal(code), "", nil)
 	})
 	if built && f.refresh != nil {
 		f.refresh()
@@ -338,14 +338,14 @@ func (f *form) leaveOr(saved bool) {
 		f.away()
 		return
 	}
-	f.screen.ask(widget.Question{Title: words.T("desk.leave_ask"), Help: words.T("desk.leave_help"), Yes: words.T("desk.leave"), No: words.T("desk.stay"), Destroys: true},
+	f.screen.ask(widget.Confirmation{Title: words.T("desk.leave_ask"), Help: words.T("desk.leave_help"), Yes: words.T("desk.leave"), No: words.T("desk.stay"), Destructive: true},
 		f.away)
 }
 
 // away takes the form off the screen.
 func (f *form) away() {
 	f.gone = true
-	f.typed.Done()
+	f.typed.Discard()
 	if f.screen.writing == f {
 		f.screen.writing = nil
 	}
@@ -367,8 +367,8 @@ func (f *form) open(title, saveWord string, objects ...fyne.CanvasObject) {
 	if f.savesItself() {
 		buttons = widget.Flow(theme.Gap, f.button, widget.NewText(words.T("desk.saves_itself"), widget.StyleSecondary))
 	}
-	page := pane.Page{Leave: f.leave}
-	page.Object = pane.Sheet(title, f.leave, widget.Column(theme.Gap, f.failure.Object(), buttons), objects...)
+	page := pane.Page{OnBack: f.leave}
+	page.Object = pane.FormLayout(title, f.leave, widget.Column(theme.Gap, f.failure.Object(), buttons), objects...)
 	f.refresh = page.Object.Refresh
 	if f.watch != nil {
 		page.Refresh = func() bool { f.watch(); return true }
@@ -396,7 +396,7 @@ type options struct {
 func newOptions(many bool, labels []string, chosen ...int) *options {
 	o := &options{labels: labels, chosen: make([]bool, len(labels)), many: many}
 	for i, label := range labels {
-		o.buttons = append(o.buttons, widget.NewIconButton(icons.Circle, label, func() { o.pick(i) }).Beside())
+		o.buttons = append(o.buttons, widget.NewIconButton(icons.Circle, label, func() { o.pick(i) }).WithLabelBeside())
 	}
 	for _, i := range chosen {
 		if i >= 0 && i < len(labels) {
@@ -439,7 +439,7 @@ func (o *options) paint() {
 	}
 	for i, b := range o.buttons {
 		b.Set(map[bool]icons.Name{false: off, true: on}[o.chosen[i]], o.labels[i])
-		b.SetChosen(o.chosen[i])
+		b.SetSelected(o.chosen[i])
 	}
 }
 

@@ -45,12 +45,12 @@ func (d *desk) urgentCards() []fyne.CanvasObject {
 	for _, r := range urgentPapers(d.view) {
 		title := joinedBy(". ", r.Number, r.Title)
 		if n := len(r.Waiting); n > 0 {
-			out = append(out, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.FileText}, Title: title, Subtitle: words.N("approving.wait", n), Chevron: true},
+			out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: title, Subtitle: words.N("approving.wait", n), Chevron: true},
 				func() { d.choose(r.Item) }))
 			continue
 		}
 		out = append(out, widget.NewPanel(widget.Column(8, widget.NewText(title, widget.StyleStrong), iconLine(icons.TriangleAlert, words.T("approving.late", r.Name, dueDayText(r.Due))),
-			d.remindButton(r))).Colored(theme.Card, theme.No))
+			d.remindButton(r))).Colored(theme.Surface, theme.No))
 	}
 	return out
 }
@@ -100,7 +100,7 @@ func (d *desk) waitingPaper(item meeting.ItemID, p preparing.SubmissionRow) fyne
 			widget.NewButton(words.T("approving.look"), widget.Outlined, func() { d.lookAt(item, p) }).WithIcon(icons.BookOpen),
 			widget.NewButton(words.T("approving.return"), widget.Outlined, func() { d.returnPaper(item, p.ID) }).WithIcon(icons.Undo2)))
 	}
-	return widget.NewPanel(widget.Column(8, objects...)).Colored(theme.Card, theme.Accent)
+	return widget.NewPanel(widget.Column(8, objects...)).Colored(theme.Surface, theme.Accent)
 }
 
 func (d *desk) acceptPaper(item meeting.ItemID, p preparing.SubmissionRow) {
@@ -139,7 +139,7 @@ func (d *desk) askPapers(i agenda.ItemRow) {
 		if p, ok := d.participant(from); ok {
 			name, sub = p.Name, joined(p.Position, p.Unit)
 		}
-		card.Set(widget.CardData{Mark: widget.Mark{Icon: icons.User}, Title: name, Subtitle: sub, Chevron: true})
+		card.Set(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: name, Subtitle: sub, Chevron: true})
 	}
 	card.OnTapped = func() {
 		p := newPicker(d.candidates(false), []meeting.PersonID{from})

@@ -17,10 +17,10 @@ import (
 // home lists the meetings a person prepares, and leads to the people of the room.
 type home struct {
 	screen *Screen
-	part   *pane.Part
+	part   *pane.Component
 }
 
-func newHome(s *Screen) *home { return &home{screen: s, part: pane.NewFilling()} }
+func newHome(s *Screen) *home { return &home{screen: s, part: pane.NewFillComponent()} }
 
 func (h *home) object() fyne.CanvasObject { return h.part.Object() }
 
@@ -70,7 +70,7 @@ func (h *home) build(v agenda.MeetingsView) fyne.CanvasObject {
 	case none:
 		objects = append(objects, widget.EmptyState(icons.Calendar, words.T("meetings.none"), words.T("desk.none_help"), nil))
 	}
-	return pane.Sheet(words.T("desk.title"), s.leave, pane.Foot(nil, linkBanners(v.Status)...), objects...)
+	return pane.FormLayout(words.T("desk.title"), s.leave, pane.Footer(nil, linkBanners(v.Status)...), objects...)
 }
 
 func (s *Screen) meetingCard(m agenda.MeetingRow, tapped func()) fyne.CanvasObject {
@@ -85,7 +85,7 @@ func (s *Screen) meetingCard(m agenda.MeetingRow, tapped func()) fyne.CanvasObje
 	if when == "" {
 		when = words.T("desk.no_time")
 	}
-	return widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.Calendar}, Title: m.Title, Subtitle: joinedBy("\n", when, m.Place), Chevron: true,
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title, Subtitle: joinedBy("\n", when, m.Place), Chevron: true,
 		Chips: []*widget.Chip{widget.NewChip(words.T(m.PhaseKey), kind)}}, tapped)
 }
 

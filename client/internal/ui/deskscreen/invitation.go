@@ -139,7 +139,7 @@ func (d *desk) openInvitation() {
 				d.saveFile(words.T("letters.phones_file"), s.actions.PhoneList, say)
 			}).WithIcon(icons.Download))
 		}
-		return pane.Sheet(words.T("desk.invitation"), s.back, pane.Foot(widget.Flow(theme.Gap, buttons...), notices...), objects...)
+		return pane.FormLayout(words.T("desk.invitation"), s.back, pane.Footer(widget.Flow(theme.Gap, buttons...), notices...), objects...)
 	})
 }
 
@@ -153,7 +153,7 @@ func (d *desk) saveInvitation(form string, say func(text string)) {
 // saveFile fetches a file of the meeting and keeps it on the device.
 func (d *desk) saveFile(name string, fetch func(meeting string, done func(data []byte, code string)), say func(text string)) {
 	s := d.screen
-	told := s.life.Answer(func(code string) {
+	told := s.life.Callback(func(code string) {
 		if code != "" {
 			say(words.Refusal(code))
 			return
@@ -165,6 +165,6 @@ func (d *desk) saveFile(name string, fetch func(meeting string, done func(data [
 			told(code)
 			return
 		}
-		s.life.Report(func() { s.leads.Save(name, data, told) })
+		s.life.Post(func() { s.leads.Save(name, data, told) })
 	})
 }

@@ -113,7 +113,7 @@ func (d *desk) itemButtons(i agenda.ItemRow) fyne.CanvasObject {
 	}
 	if d.view.Phase == meeting.Draft && i.Readable {
 		buttons = append(buttons, widget.NewIconButton(icons.Trash2, words.T("common.delete"), func() {
-			s.ask(widget.Question{Title: words.T("desk.delete_item_ask", i.Number), Help: titleOf(i), Yes: words.T("desk.delete_item"), No: words.T("common.cancel"), Destroys: true},
+			s.ask(widget.Confirmation{Title: words.T("desk.delete_item_ask", i.Number), Help: titleOf(i), Yes: words.T("desk.delete_item"), No: words.T("common.cancel"), Destructive: true},
 				func() { d.removeItem(i) })
 		}))
 	}
@@ -154,7 +154,7 @@ func (d *desk) attachPart(i agenda.ItemRow) fyne.CanvasObject {
 		objects = append(objects, widget.NewText(words.T("desk.add_afterwards"), widget.StyleSecondary))
 	}
 	if s.drops {
-		objects = append(objects, widget.NewPanel(widget.NewText(words.T("desk.drop_here"), widget.StyleSecondary.Centered())).Colored(theme.Paper, theme.Edge))
+		objects = append(objects, widget.NewPanel(widget.NewText(words.T("desk.drop_here"), widget.StyleSecondary.Centered())).Colored(theme.Background, theme.Border))
 	}
 	return widget.Column(10, objects...)
 }

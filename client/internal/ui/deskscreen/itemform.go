@@ -95,12 +95,12 @@ func (x *itemFields) paint() {
 	if p, ok := x.desk.participant(x.reporter); ok {
 		name, sub = p.Name, joined(p.Position, p.Unit)
 	}
-	x.reporterCard.Set(widget.CardData{Mark: widget.Mark{Icon: icons.User}, Title: name, Subtitle: sub, Chevron: true})
+	x.reporterCard.Set(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: name, Subtitle: sub, Chevron: true})
 	who, help := words.T("desk.audience"), words.N("desk.audience_count", len(x.audience))
 	if x.restricted.index() < 0 {
 		who, help = words.T("desk.invited"), words.N("desk.invited_count", len(x.audience))
 	}
-	x.audienceCard.Set(widget.CardData{Mark: widget.Mark{Icon: icons.Users}, Title: who, Subtitle: help, Chevron: true})
+	x.audienceCard.Set(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: who, Subtitle: help, Chevron: true})
 }
 
 func (d *desk) participant(id meeting.PersonID) (preparing.ParticipantRow, bool) {

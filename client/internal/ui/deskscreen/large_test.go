@@ -43,7 +43,7 @@ func huge() preparing.EditorView {
 func TestAHugeMeeting(t *testing.T) {
 	for _, width := range []float32{320, 1280, 5120} {
 		sized(t, "m", huge(), fyne.NewSize(width, 900), func(b bench) {
-			if cut := uitest.Cut(b.c); len(cut) > 0 {
+			if cut := uitest.HorizontalOverflows(b.c); len(cut) > 0 {
 				t.Errorf("%.0f wide: %q", width, cut[:min(len(cut), 5)])
 			}
 			if n := len(b.s.desk.tree.shown); n > 40 {

@@ -27,7 +27,7 @@ func (l *letters) send(which protocol.SendInvitations) {
 
 // withdraw takes all invitations back, once that was asked.
 func (l *letters) withdraw() {
-	l.desk.screen.ask(widget.Question{Title: words.T("letters.withdraw_ask"), Help: words.T("letters.withdraw_help"), Yes: words.T("letters.withdraw"), No: words.T("common.cancel"), Destroys: true},
+	l.desk.screen.ask(widget.Confirmation{Title: words.T("letters.withdraw_ask"), Help: words.T("letters.withdraw_help"), Yes: words.T("letters.withdraw"), No: words.T("common.cancel"), Destructive: true},
 		func() { l.send(protocol.SendInvitations{Withdraw: true}) })
 }
 
@@ -79,9 +79,9 @@ func (l *letters) openPerson(id meeting.PersonID) {
 		}
 		var notices []fyne.CanvasObject
 		if l.failed != "" {
-			notices = append(notices, widget.NewBanner(widget.BannerWrong, words.Refusal(l.failed), "", nil))
+			notices = append(notices, widget.NewBanner(widget.BannerError, words.Refusal(l.failed), "", nil))
 		}
-		return pane.Sheet(words.T("letters.title"), s.back, pane.Foot(widget.Flow(theme.Gap, buttons...), notices...), objects...)
+		return pane.FormLayout(words.T("letters.title"), s.back, pane.Footer(widget.Flow(theme.Gap, buttons...), notices...), objects...)
 	})
 }
 

@@ -55,7 +55,7 @@ func (l *letters) ask(by func(meeting string, done func(protocol.Invitations, st
 	now := l.asked
 	l.under, l.failed = true, ""
 	by(l.desk.id, func(found protocol.Invitations, code string) {
-		s.life.Report(func() {
+		s.life.Post(func() {
 			if now != l.asked {
 				return
 			}
@@ -79,7 +79,7 @@ func (l *letters) watch(now int) {
 		after = lookAgain
 	}
 	time.AfterFunc(after, func() {
-		l.desk.screen.life.Report(func() {
+		l.desk.screen.life.Post(func() {
 			if now == l.asked && l.desk.screen.desk == l.desk {
 				l.ask(l.desk.screen.actions.Invitations)
 			}
@@ -136,7 +136,7 @@ func (l *letters) card() []fyne.CanvasObject {
 	if !l.found.Mail {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.Send}, Title: words.T("letters.title"), Subtitle: l.summary(), Chevron: true}, l.show)}
+	return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: words.T("letters.title"), Subtitle: l.summary(), Chevron: true}, l.show)}
 }
 
 // model is what the card shows.
@@ -147,13 +147,13 @@ func (l *letters) show() {
 	s := l.desk.screen
 	l.open = true
 	l.ask(s.actions.Invitations)
-	part := pane.NewFilling()
+	part := pane.NewFillComponent()
 	refresh := func() bool {
 		part.Show([]any{l.found, l.under, l.failed, l.said, words.Current()}, l.page)
 		return l.desk.view.Exists
 	}
 	refresh()
-	s.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh, Leave: l.leave})
+	s.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh, OnBack: l.leave})
 }
 
 func (l *letters) leave() {
@@ -182,7 +182,7 @@ func (l *letters) page() fyne.CanvasObject {
 	case l.said != "":
 		notices = append(notices, widget.NewBanner(widget.BannerNotice, l.said, "", nil))
 	case l.failed != "":
-		notices = append(notices, widget.NewBanner(widget.BannerWrong, words.Refusal(l.failed), words.T("common.retry"), func() { l.ask(l.desk.screen.actions.Invitations); l.desk.screen.Refresh() }))
+		notices = append(notices, widget.NewBanner(widget.BannerError, words.Refusal(l.failed), words.T("common.retry"), func() { l.ask(l.desk.screen.actions.Invitations); l.desk.screen.Refresh() }))
 	case trouble != "":
 		notices = append(notices, widget.NewBanner(widget.BannerOffline, words.T("letters.why."+trouble), "", nil))
 	}
@@ -196,7 +196,7 @@ func (l *letters) page() fyne.CanvasObject {
 		send.SetEnabled(!l.under)
 		buttons = append(buttons, send)
 	}
-	return pane.Sheet(words.T("letters.title"), l.leave, pane.Foot(widget.Flow(theme.Gap, buttons...), notices...), append(objects, l.rare()...)...)
+	return pane.FormLayout(words.T("letters.title"), l.leave, pane.Footer(widget.Flow(theme.Gap, buttons...), notices...), append(objects, l.rare()...)...)
 }
 
 // rare is what is seldom done, below the list.
@@ -234,7 +234,7 @@ func (l *letters) row(p protocol.Invitee, icon icons.Name, trouble string) fyne.
 	if p.State == protocol.EmailQueued && p.Code == trouble {
 		why = ""
 	}
-	data := widget.CardData{Mark: widget.Mark{Icon: icon}, Title: p.Name, Subtitle: joinedBy("\n", joined(p.Mail, p.Phone), why), Compact: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icon}, Title: p.Name, Subtitle: joinedBy("\n", joined(p.Mail, p.Phone), why), Compact: true}
 	open := func() { l.openPerson(p.Person) }
 	if p.Mail == "" {
 		if !l.desk.screen.actions.Meetings().CanCreate {

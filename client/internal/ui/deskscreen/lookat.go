@@ -37,7 +37,7 @@ func (d *desk) lookAt(item meeting.ItemID, p preparing.SubmissionRow) {
 			if err != nil && code == "" {
 				code = "other"
 			}
-			s.life.Report(func() {
+			s.life.Post(func() {
 				if x.page == page { // he has not turned on
 					x.image, x.code = picture, code
 					s.Refresh()
@@ -70,7 +70,7 @@ func (d *desk) lookAt(item meeting.ItemID, p preparing.SubmissionRow) {
 		}
 		foot := widget.Flow(theme.Gap, widget.NewButton(words.T("approving.return"), widget.Outlined, func() { s.back(); d.returnPaper(item, p.ID) }).WithIcon(icons.Undo2),
 			widget.NewButton(words.T("approving.accept"), widget.Filled, func() { s.back(); d.acceptPaper(item, p) }).WithIcon(icons.Check))
-		return pane.Sheet(p.File, s.back, foot, objects...)
+		return pane.FormLayout(p.File, s.back, foot, objects...)
 	})
 	turn(1)
 }

@@ -16,7 +16,7 @@ import (
 type lostDevice struct {
 	screen *Screen
 	person meeting.PersonID
-	part   *pane.Part
+	part   *pane.Component
 
 	devices []protocol.SignedInDevice
 	asked   int // counts answers
@@ -25,7 +25,7 @@ type lostDevice struct {
 }
 
 func (s *Screen) openLostDevice(who meeting.PersonID) {
-	l := &lostDevice{screen: s, person: who, part: pane.NewFilling()}
+	l := &lostDevice{screen: s, person: who, part: pane.NewFillComponent()}
 	l.ask()
 	l.refresh()
 	s.stack.Push(pane.Page{Object: l.part.Object(), Refresh: l.refresh})
@@ -35,7 +35,7 @@ func (s *Screen) openLostDevice(who meeting.PersonID) {
 func (l *lostDevice) ask() {
 	l.under, l.failed = true, ""
 	l.screen.actions.Devices(l.person, func(found []protocol.SignedInDevice, code string) {
-		l.screen.life.Report(func() {
+		l.screen.life.Post(func() {
 			l.under, l.failed = false, code
 			l.asked++
 			if code == "" {
@@ -51,7 +51,7 @@ func (l *lostDevice) refresh() bool {
 	if there {
 		l.part.Show([]any{p.Name, l.asked, l.under, l.failed, words.Current()}, func() fyne.CanvasObject {
 			objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(words.T("lost.help"), widget.StyleSecondary)}
-			return pane.Sheet(words.T("lost.title"), l.screen.back, nil, append(objects, l.rows(p.Name)...)...)
+			return pane.FormLayout(words.T("lost.title"), l.screen.back, nil, append(objects, l.rows(p.Name)...)...)
 		})
 	}
 	return there
@@ -63,7 +63,7 @@ func (l *lostDevice) rows(name string) (out []fyne.CanvasObject) {
 	}
 	switch {
 	case l.failed != "":
-		out = append(out, widget.NewBanner(widget.BannerWrong, words.Refusal(l.failed), words.T("common.retry"), func() { l.ask(); l.refresh() }))
+		out = append(out, widget.NewBanner(widget.BannerError, words.Refusal(l.failed), words.T("common.retry"), func() { l.ask(); l.refresh() }))
 	case l.under:
 		out = append(out, widget.NewText(words.T("common.loading"), widget.StyleSecondary))
 	case len(l.devices) == 0:
@@ -79,7 +79,7 @@ func (l *lostDevice) row(name string, d protocol.SignedInDevice) fyne.CanvasObje
 		title = words.T("lost.unnamed")
 	}
 	since := d.Since.In(workday.Zone)
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.Monitor}, Title: title, Subtitle: words.T("lost.since", words.Clock(since), words.Date(since))}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: title, Subtitle: words.T("lost.since", words.Clock(since), words.Date(since))}
 	switch {
 	case d.Current:
 		data.Subtitle = joinedBy("\n", data.Subtitle, words.T("lost.here"))
@@ -92,7 +92,7 @@ func (l *lostDevice) row(name string, d protocol.SignedInDevice) fyne.CanvasObje
 	}
 	data.Chevron = true
 	return widget.NewCard(data, func() {
-		l.screen.ask(widget.Question{Title: words.T("lost.ask", title), Help: words.T("lost.ask_help", name), Yes: words.T("lost.report"), No: words.T("common.cancel"), Destroys: true},
+		l.screen.ask(widget.Confirmation{Title: words.T("lost.ask", title), Help: words.T("lost.ask_help", name), Yes: words.T("lost.report"), No: words.T("common.cancel"), Destructive: true},
 			func() { l.report(d.ID) })
 	})
 }
@@ -101,7 +101,7 @@ func (l *lostDevice) report(device string) {
 	l.under = true
 	l.refresh()
 	l.screen.actions.ReportDeviceLost(l.person, device, func(code string) {
-		l.screen.life.Report(func() {
+		l.screen.life.Post(func() {
 			if code == "" || code == protocol.CodeNotFound { // it has signed out meanwhile
 				l.ask()
 			} else {

@@ -39,7 +39,7 @@ func (a *asked[T]) ask(s *Screen, of func(done func(found T, code string))) {
 	now := a.count
 	a.under, a.failed = true, ""
 	of(func(found T, code string) {
-		s.life.Report(func() {
+		s.life.Post(func() {
 			if now != a.count {
 				return
 			}
@@ -59,7 +59,7 @@ func (a *asked[T]) state() any { return []any{a.count, a.under, a.failed} }
 func (a *asked[T]) rest(again func()) []fyne.CanvasObject {
 	switch {
 	case a.failed != "":
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerWrong, words.Refusal(a.failed), words.T("common.retry"), again)}
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, words.Refusal(a.failed), words.T("common.retry"), again)}
 	case !a.known:
 		return []fyne.CanvasObject{widget.NewText(words.T("common.loading"), widget.StyleSecondary)}
 	}
@@ -69,7 +69,7 @@ func (a *asked[T]) rest(again func()) []fyne.CanvasObject {
 // machine is for who looks after the server and the devices, perhaps once a month.
 type machine struct {
 	screen  *Screen
-	part    *pane.Part
+	part    *pane.Component
 	health  asked[protocol.HealthReport]
 	told    words.Language // in which the health is told
 	unfold  bool           // what is good is shown too
@@ -80,7 +80,7 @@ type machine struct {
 // NewMachine makes the page of the server and its devices. It must be closed.
 func NewMachine(actions Actions, leads Leads) *Screen {
 	s := newScreen(actions, nil, leads)
-	s.machine = &machine{screen: s, part: pane.NewFilling()}
+	s.machine = &machine{screen: s, part: pane.NewFillComponent()}
 	s.stack = pane.NewStack(s.machine.part.Object())
 	s.machine.ask()
 	s.Refresh()
@@ -112,7 +112,7 @@ func (m *machine) build() fyne.CanvasObject {
 	s := m.screen
 	again := func() { m.ask(); s.Refresh() }
 	objects := slices.Concat(m.rest(again), m.healthParts(), []fyne.CanvasObject{widget.Divider()}, m.devicesCard(), []fyne.CanvasObject{
-		widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.LogIn}, Title: words.T("sign_ins.title"), Subtitle: words.T("machine.sign_ins_help"), Chevron: true},
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LogIn}, Title: words.T("sign_ins.title"), Subtitle: words.T("machine.sign_ins_help"), Chevron: true},
 			func() { s.openSignIns("") }),
 	}, m.logCard())
 	if m.devices.known {
@@ -123,7 +123,7 @@ func (m *machine) build() fyne.CanvasObject {
 		check = widget.NewButton(words.T("machine.checking"), widget.Outlined, func() {}).WithIcon(icons.RefreshCw)
 		check.Disable()
 	}
-	return pane.Sheet(words.T("machine.title"), s.leave, widget.Flow(theme.Gap, check), objects...)
+	return pane.FormLayout(words.T("machine.title"), s.leave, widget.Flow(theme.Gap, check), objects...)
 }
 
 // rest says once why something is not there: three answers fail together where the server is away.
@@ -155,7 +155,7 @@ func (m *machine) devicesCard() []fyne.CanvasObject {
 			wanting++
 		}
 	}
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.Monitor}, Title: words.T("machine.devices"), Chevron: true,
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: words.T("machine.devices"), Chevron: true,
 		Subtitle: words.T("machine.devices_now", words.Number(online), words.Number(signedIn))}
 	if wanting > 0 {
 		data.Chips = append(data.Chips, widget.NewChip(words.T("machine.to_see", words.Number(wanting)), widget.ChipNotice))
@@ -168,9 +168,9 @@ func (m *machine) logCard() []fyne.CanvasObject {
 	if !m.log.known {
 		return nil
 	}
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.FileText}, Title: words.T("machine.log"), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: words.T("machine.log"), Chevron: true}
 	if lines := m.log.found.Lines; len(lines) == 0 {
-		data.Mark = widget.Mark{Done: true}
+		data.Badge = widget.Badge{Done: true}
 		data.Subtitle = words.T("machine.log_none", moment(m.log.found.Since))
 		data.Chevron = false
 		return []fyne.CanvasObject{widget.NewCard(data, nil)}

@@ -77,7 +77,7 @@ func showMachine(t *testing.T, r *room, o theme.Options, size fyne.Size) (*Scree
 
 // The pictures are what a person looked at and found good, as those of TestPictures.
 func TestPicturesOfTheMachine(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	wide, upright, phone := fyne.NewSize(1280, 800), fyne.NewSize(800, 1280), fyne.NewSize(360, 640)
 	light, dark, large := theme.Options{Mode: theme.Light}, theme.Options{Mode: theme.Dark}, theme.Options{Mode: theme.Light, Scale: 2}
 	devices := func(s *Screen) { s.machine.openDevices() }
@@ -104,7 +104,7 @@ func TestPicturesOfTheMachine(t *testing.T) {
 		{"machine-log", upright, words.Vietnamese, light, lookedAfter, func(s *Screen) { s.machine.openLog() }},
 		{"machine-log-phone-en-dark", phone, words.English, dark, lookedAfter, func(s *Screen) { s.machine.openLog() }},
 	} {
-		uitest.Shot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			s, c := showMachine(t, p.room(), o, size)
 			if p.then != nil {
 				p.then(s)
@@ -177,7 +177,7 @@ func TestDevicesAreFound(t *testing.T) {
 			t.Error("a person's devices are not found by his name")
 		}
 		b.field(0).SetText("")
-		found[*widget.Choice](b.c)[0].OnChosen(onlyAll)
+		found[*widget.Choice](b.c)[0].OnSelected(onlyAll)
 		if !b.says("vp-may-03") {
 			t.Error("the others do not come back")
 		}

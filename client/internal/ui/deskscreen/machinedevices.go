@@ -49,8 +49,8 @@ type devicesPage struct {
 	find    *widget.TextField
 	only    *widget.Choice
 	rows    *sortable
-	part    *pane.Part
-	tail    *pane.Part
+	part    *pane.Component
+	tail    *pane.Component
 	most    int // how many are listed: to measure the words of all takes long
 }
 
@@ -66,7 +66,7 @@ const (
 
 func (m *machine) openDevices() {
 	s := m.screen
-	p := &devicesPage{machine: m, most: devicesMore, part: pane.NewFilling(), tail: pane.NewPart(), rows: newSortable(s.life, func() *widget.Scroll { return nil })}
+	p := &devicesPage{machine: m, most: devicesMore, part: pane.NewFillComponent(), tail: pane.NewComponent(), rows: newSortable(s.life, func() *widget.Scroll { return nil })}
 	p.find = widget.NewTextField("", words.T("machine.find"))
 	p.find.OnCancelled = s.back
 	afresh := func() { p.most = devicesMore; p.refresh() }
@@ -102,7 +102,7 @@ func (p *devicesPage) refresh() bool {
 		return widget.Column(8, rest...)
 	})
 	if !p.part.Show(words.Current(), func() fyne.CanvasObject {
-		return pane.Sheet(words.T("machine.devices"), m.screen.back, nil, p.find, p.only, p.rows, p.tail.Object())
+		return pane.FormLayout(words.T("machine.devices"), m.screen.back, nil, p.find, p.only, p.rows, p.tail.Object())
 	}) {
 		p.part.Object().Refresh()
 	}
@@ -113,7 +113,7 @@ func (p *devicesPage) refresh() bool {
 func (p *devicesPage) found(names map[meeting.PersonID]string) []protocol.DeviceState {
 	all := p.machine.devices.found
 	chosen := slices.DeleteFunc(slices.Clone(all.Devices), func(d protocol.DeviceState) bool {
-		return p.only.Chosen() == onlyOnline && !d.Online || p.only.Chosen() == onlyWanting && !wants(all.Program, d)
+		return p.only.Selected() == onlyOnline && !d.Online || p.only.Selected() == onlyWanting && !wants(all.Program, d)
 	})
 	return text.FilterByName(chosen, p.find.Text(), func(d protocol.DeviceState) string { return names[meeting.PersonID(d.Person)] + " " + d.Device.Name })
 }
@@ -136,7 +136,7 @@ func deviceName(d protocol.DeviceState) string {
 
 // deviceCard is a row of the list: whose device it is, and since when it is away.
 func (m *machine) deviceCard(d protocol.DeviceState, person string) widget.CardData {
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.Monitor}, Title: deviceName(d), Subtitle: joinedBy("\n", person, lastHere(d)), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: deviceName(d), Subtitle: joinedBy("\n", person, lastHere(d)), Chevron: true}
 	if d.Online {
 		data.Chips = append(data.Chips, widget.NewChip(words.T("machine.online"), widget.ChipLive))
 	}
@@ -182,9 +182,9 @@ func (m *machine) openDevice(id string) {
 			objects = append(objects, widget.NewBanner(widget.BannerNotice, joinedBy(". ", troubleText(key, d), words.T(toDo[key])), "", nil))
 		}
 		if m.devices.failed != "" {
-			objects = append(objects, widget.NewBanner(widget.BannerWrong, words.Refusal(m.devices.failed), "", nil))
+			objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(m.devices.failed), "", nil))
 		}
-		return pane.Sheet(words.T("machine.device"), s.back, nil, append(objects, m.deviceButtons(d, p.Name)...)...)
+		return pane.FormLayout(words.T("machine.device"), s.back, nil, append(objects, m.deviceButtons(d, p.Name)...)...)
 	})
 }
 
@@ -232,19 +232,19 @@ func (m *machine) deviceButtons(d protocol.DeviceState, name string) []fyne.Canv
 	var out []fyne.CanvasObject
 	if d.Wipe == "" {
 		out = append(out, widget.NewButton(words.T("machine.sign_out"), widget.Outlined, func() {
-			s.ask(widget.Question{Title: words.T("machine.sign_out_ask", title), Help: words.T("machine.sign_out_help", name), Yes: words.T("signin.sign_out"), No: words.T("common.cancel")},
+			s.ask(widget.Confirmation{Title: words.T("machine.sign_out_ask", title), Help: words.T("machine.sign_out_help", name), Yes: words.T("signin.sign_out"), No: words.T("common.cancel")},
 				func() { s.actions.SignOutDevice(person, d.ID, m.done()) })
 		}).WithIcon(icons.LogOut), widget.NewText(words.T("machine.sign_out_help", name), widget.StyleSecondary))
 	}
 	return append(out, widget.NewButton(words.T("machine.lose"), widget.Danger, func() {
-		s.ask(widget.Question{Title: words.T("lost.ask", title), Help: words.T("lost.ask_help", name), Yes: words.T("lost.report"), No: words.T("common.cancel"), Destroys: true},
+		s.ask(widget.Confirmation{Title: words.T("lost.ask", title), Help: words.T("lost.ask_help", name), Yes: words.T("lost.report"), No: words.T("common.cancel"), Destructive: true},
 			func() { s.actions.ReportDeviceLost(person, d.ID, m.done()) })
 	}).WithIcon(icons.Trash2), widget.NewText(words.T("lost.ask_help", name), widget.StyleSecondary))
 }
 
 // done asks how the devices stand once something was done about one; one that has signed out meanwhile is none any more.
 func (m *machine) done() func(code string) {
-	return m.screen.life.Answer(func(code string) {
+	return m.screen.life.Callback(func(code string) {
 		if code == "" || code == protocol.CodeNotFound {
 			m.askDevices()
 		} else {

@@ -26,10 +26,10 @@ func (m *machine) healthParts() []fyne.CanvasObject {
 	case len(warnings) > 0:
 		out = append(out, widget.NewText(words.N("machine.warning", len(warnings)), widget.StyleHeading))
 	default:
-		out = append(out, widget.NewCard(widget.CardData{Mark: widget.Mark{Done: true}, Title: words.T("machine.well"), Subtitle: words.T("machine.checked", moment(m.health.found.Checked))}, nil))
+		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Done: true}, Title: words.T("machine.well"), Subtitle: words.T("machine.checked", moment(m.health.found.Checked))}, nil))
 	}
 	for _, c := range bad {
-		out = append(out, widget.NewBanner(widget.BannerWrong, joinedBy("\n", c.Summary, c.Advice), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerError, joinedBy("\n", c.Summary, c.Advice), "", nil))
 	}
 	for _, c := range warnings {
 		out = append(out, widget.NewBanner(widget.BannerNotice, joinedBy("\n", c.Summary, c.Advice), "", nil))
@@ -45,22 +45,22 @@ func (m *machine) healthParts() []fyne.CanvasObject {
 	if len(unknown) > 0 {
 		told = append(told, words.N("machine.unknown", len(unknown)))
 	}
-	out = append(out, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.ShieldCheck}, Title: joined(told...), Chevron: !m.unfold, Compact: true}, func() {
+	out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.ShieldCheck}, Title: joined(told...), Chevron: !m.unfold, Compact: true}, func() {
 		m.unfold = !m.unfold
 		m.screen.Refresh()
 	}))
 	if m.unfold {
 		for _, c := range unknown {
-			out = append(out, checkCard(c, widget.Mark{Icon: icons.Info}))
+			out = append(out, checkCard(c, widget.Badge{Icon: icons.Info}))
 		}
 		for _, c := range good {
-			out = append(out, checkCard(c, widget.Mark{Done: true}))
+			out = append(out, checkCard(c, widget.Badge{Done: true}))
 		}
 	}
 	return out
 }
 
 // checkCard is a check of which nothing need be done.
-func checkCard(c protocol.HealthCheck, mark widget.Mark) fyne.CanvasObject {
-	return widget.NewCard(widget.CardData{Mark: mark, Title: c.Summary, Subtitle: c.Advice, Compact: true}, nil)
+func checkCard(c protocol.HealthCheck, mark widget.Badge) fyne.CanvasObject {
+	return widget.NewCard(widget.CardData{Badge: mark, Title: c.Summary, Subtitle: c.Advice, Compact: true}, nil)
 }

@@ -18,11 +18,11 @@ import (
 func (m *machine) openLog() {
 	s := m.screen
 	rows := newSortable(s.life, func() *widget.Scroll { return nil })
-	part := pane.NewFilling()
+	part := pane.NewFillComponent()
 	copied := false
 	var only *widget.Choice
 	refresh := func() bool {
-		lines := m.lines(only.Chosen() == 1)
+		lines := m.lines(only.Selected() == 1)
 		cards := make([]sortRow, len(lines))
 		for i, l := range lines {
 			cards[i] = sortRow{branch: branch{id: strconv.Itoa(i)}, card: troubleCard(l)}
@@ -37,12 +37,12 @@ func (m *machine) openLog() {
 			if copied {
 				told = append(told, widget.NewBanner(widget.BannerNotice, words.T("machine.copied"), "", nil))
 			}
-			foot := pane.Foot(widget.Flow(theme.Gap, widget.NewButton(words.T("machine.copy"), widget.Outlined, func() {
+			foot := pane.Footer(widget.Flow(theme.Gap, widget.NewButton(words.T("machine.copy"), widget.Outlined, func() {
 				widget.CopyText(m.logText())
 				copied = true
 				s.Refresh()
 			}).WithIcon(icons.Copy)), told...)
-			return pane.Sheet(words.T("machine.log"), s.back, foot, append(objects, rows)...)
+			return pane.FormLayout(words.T("machine.log"), s.back, foot, append(objects, rows)...)
 		}) {
 			part.Object().Refresh()
 		}
@@ -63,9 +63,9 @@ func (m *machine) lines(errors bool) (out []protocol.LogEntry) {
 }
 
 func troubleCard(l protocol.LogEntry) widget.CardData {
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.Info}, Title: l.Message, Subtitle: joinedBy("\n", moment(l.At), l.Details)}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Info}, Title: l.Message, Subtitle: joinedBy("\n", moment(l.At), l.Details)}
 	if l.Error {
-		data.Mark.Icon = icons.TriangleAlert
+		data.Badge.Icon = icons.TriangleAlert
 		data.Chips = append(data.Chips, widget.NewChip(words.T("machine.error"), widget.ChipNotice))
 	}
 	if l.Count > 1 {

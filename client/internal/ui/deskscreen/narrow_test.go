@@ -12,18 +12,18 @@ import (
 
 // A small phone shows every screen whole, with letters of twice the size too.
 func TestNothingIsWiderThanASmallPhone(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	for _, scale := range []float32{1, 2} {
 		for _, language := range []words.Language{words.Vietnamese, words.English} {
 			for name, p := range pagesOf() {
 				t.Run(name, func(t *testing.T) {
-					words.Use(language)
-					defer words.Use(words.Vietnamese)
+					words.SetLanguage(language)
+					defer words.SetLanguage(words.Vietnamese)
 					s, c := show(t, newRoom(draft()), p.meeting, theme.Options{Mode: theme.Light, Scale: scale}, fyne.NewSize(360, 640))
 					if p.then != nil {
 						p.then(s)
 					}
-					for _, what := range uitest.Cut(c) {
+					for _, what := range uitest.HorizontalOverflows(c) {
 						t.Errorf("at %.0f %%, %s: %s", 100*scale, language, what)
 					}
 				})

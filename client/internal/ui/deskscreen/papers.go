@@ -17,7 +17,7 @@ func (d *desk) newPapers() *sortable {
 		if !d.beside() {
 			return nil // on a page of its own
 		}
-		return d.board.Around(d.item.Object())
+		return d.board.ScrollFor(d.item.Object())
 	})
 	t.onTap = func(id string) { d.openDocument(d.selected, meeting.DocumentID(id)) }
 	t.onMove = func(id string, to landing) { d.moveDocument(d.selected, meeting.DocumentID(id), to) }
@@ -50,7 +50,7 @@ func (d *desk) showPapers() bool {
 	d.shownPapers = now
 	rows := make([]sortRow, len(now.rows))
 	for n, r := range now.rows {
-		rows[n] = sortRow{branch: branch{id: string(r.id)}, card: widget.CardData{Mark: widget.Mark{Icon: icons.FileText}, Title: r.title, Subtitle: r.subtitle, Chevron: true}}
+		rows[n] = sortRow{branch: branch{id: string(r.id)}, card: widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: r.title, Subtitle: r.subtitle, Chevron: true}}
 	}
 	d.papers.set(rows, now.sorts, true)
 	return true

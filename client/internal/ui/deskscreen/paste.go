@@ -21,7 +21,7 @@ func (s *Screen) pastePeople() {
 	entry := fynewidget.NewMultiLineEntry()
 	entry.SetMinRowsVisible(6)
 	entry.Wrapping = fyne.TextWrapOff
-	list, foot := pane.NewPart(), pane.NewPart()
+	list, foot := pane.NewComponent(), pane.NewComponent()
 	page := pane.Page{Focus: entry}
 	refresh := func() bool {
 		rows := readTable(entry.Text, s.actions.People().People)
@@ -47,7 +47,7 @@ func (s *Screen) pastePeople() {
 	entry.OnChanged = func(string) { refresh() }
 	refresh()
 	page.Refresh = refresh
-	page.Object = pane.Sheet(words.T("desk.paste_people"), s.back, foot.Object(), widget.NewText(words.T("desk.paste_help"), widget.StyleSecondary),
+	page.Object = pane.FormLayout(words.T("desk.paste_people"), s.back, foot.Object(), widget.NewText(words.T("desk.paste_help"), widget.StyleSecondary),
 		widget.Column(4, labelText(words.T("desk.paste_label")), entry), list.Object())
 	s.stack.Push(page)
 }
@@ -71,12 +71,12 @@ func reachable(rows []newcomer) (n int) {
 func newcomers(rows []newcomer) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	for _, r := range rows[:min(len(rows), mostShown)] {
-		data := widget.CardData{Mark: widget.Mark{Icon: icons.User}, Title: r.person.Name, Subtitle: joinedBy("\n", joined(r.person.Position, r.person.Unit, words.Number(r.person.Order)), joined(r.contact.Mail, r.contact.Phone)), Compact: true}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: r.person.Name, Subtitle: joinedBy("\n", joined(r.person.Position, r.person.Unit, words.Number(r.person.Order)), joined(r.contact.Mail, r.contact.Phone)), Compact: true}
 		if r.person.ID != "" {
 			data.Chips = append(data.Chips, widget.NewChip(words.T("desk.paste_contact_new"), widget.ChipAccent))
 		}
 		if r.wrong != "" {
-			data.Mark.Icon = icons.TriangleAlert
+			data.Badge.Icon = icons.TriangleAlert
 			data.Chips = append(data.Chips, widget.NewChip(words.T(r.wrong), widget.ChipNotice))
 		}
 		objects = append(objects, widget.NewCard(data, nil))
@@ -109,13 +109,13 @@ func (s *Screen) addAll(rows []newcomer) {
 	for _, r := range rows {
 		x.people = append(x.people, arrival{newcomer: r, pin: suggestPIN(), known: r.person.ID != ""})
 	}
-	part := pane.NewFilling()
+	part := pane.NewFillComponent()
 	refresh := func() bool {
 		part.Show([]any{x.done, x.failed, x.copied}, x.build)
 		return true
 	}
 	refresh()
-	s.stack.Push(pane.Page{Object: part.Object(), Leave: x.leave, Refresh: refresh})
+	s.stack.Push(pane.Page{Object: part.Object(), OnBack: x.leave, Refresh: refresh})
 	x.next()
 }
 
@@ -129,7 +129,7 @@ func (x *intake) next() {
 		s.Refresh()
 		return
 	}
-	told := s.life.Answer(func(code string) {
+	told := s.life.Callback(func(code string) {
 		x.failed = code
 		if code == "" {
 			x.done++
@@ -165,7 +165,7 @@ func (x *intake) build() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	switch {
 	case x.failed != "":
-		objects = append(objects, widget.NewBanner(widget.BannerWrong, words.T("desk.paste_stopped", x.people[x.done].person.Name, words.Refusal(x.failed)), words.T("desk.paste_go_on"), func() {
+		objects = append(objects, widget.NewBanner(widget.BannerError, words.T("desk.paste_stopped", x.people[x.done].person.Name, words.Refusal(x.failed)), words.T("desk.paste_go_on"), func() {
 			x.failed = ""
 			x.next()
 			x.screen.Refresh()
@@ -177,7 +177,7 @@ func (x *intake) build() fyne.CanvasObject {
 	}
 	objects = append(objects, widget.NewText(words.T("desk.pin_once"), widget.StyleSecondary))
 	for _, p := range x.added() {
-		objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.KeyRound}, Title: joined(p.person.Name, grouped(p.pin)), Subtitle: joined(p.person.Position, p.person.Unit), Compact: true}, nil))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: joined(p.person.Name, grouped(p.pin)), Subtitle: joined(p.person.Position, p.person.Unit), Compact: true}, nil))
 	}
 	list := widget.NewButton(words.T("desk.copy_list"), widget.Outlined, func() {
 		fyne.CurrentApp().Clipboard().SetContent(x.text())
@@ -187,7 +187,7 @@ func (x *intake) build() fyne.CanvasObject {
 	list.SetEnabled(len(x.added()) > 0)
 	done := widget.NewButton(words.T("common.done"), widget.Filled, x.leave)
 	done.SetEnabled(!x.busy())
-	return pane.Sheet(words.T("desk.paste_pins"), x.leave, widget.Flow(theme.Gap, list, done), objects...)
+	return pane.FormLayout(words.T("desk.paste_pins"), x.leave, widget.Flow(theme.Gap, list, done), objects...)
 }
 
 // text is the list as a table for a spreadsheet. A blank in the PIN keeps its leading noughts there.
@@ -206,6 +206,6 @@ func (x *intake) leave() {
 	case x.copied || len(x.added()) == 0:
 		x.screen.back()
 	default:
-		x.screen.ask(widget.Question{Title: words.T("desk.paste_leave_ask"), Help: words.T("desk.pin_once"), Yes: words.T("common.yes"), No: words.T("common.no")}, func() { x.screen.back() })
+		x.screen.ask(widget.Confirmation{Title: words.T("desk.paste_leave_ask"), Help: words.T("desk.pin_once"), Yes: words.T("common.yes"), No: words.T("common.no")}, func() { x.screen.back() })
 	}
 }

@@ -113,9 +113,9 @@ func (d *desk) openPeople() {
 			if v.CanEdit {
 				open = func() { d.editParticipant(p) }
 			}
-			objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: partIcon(p)}, Title: p.Name, Subtitle: d.partText(p), Chips: partChips(p), Chevron: v.CanEdit}, open))
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: partIcon(p)}, Title: p.Name, Subtitle: d.partText(p), Chips: partChips(p), Chevron: v.CanEdit}, open))
 		}
-		return pane.Sheet(words.T("desk.people"), s.back, nil, objects...)
+		return pane.FormLayout(words.T("desk.people"), s.back, nil, objects...)
 	})
 }
 
@@ -170,14 +170,14 @@ func (d *desk) addPeople() {
 	p.many = true
 	part := newOptions(false, partWords(), 0)
 	p.top = part.object(words.T("desk.add_as"))
-	failure := pane.NewPart()
+	failure := pane.NewComponent()
 	var page pane.Page
 	var added []meeting.PersonID
 	add := widget.NewButton(words.T("desk.add_person"), widget.Filled, func() {
 		as := part.index()
 		for _, id := range p.picked() {
 			if code := s.actions.SetParticipant(d.id, d.participantAs(id, as)); code != "" {
-				failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerWrong, words.Refusal(code), "", nil) })
+				failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, words.Refusal(code), "", nil) })
 				page.Object.Refresh()
 				return
 			}
@@ -269,7 +269,7 @@ func (d *desk) editParticipant(p preparing.ParticipantRow) {
 	x.form.live = func() string { return x.edit.keep(x.read()) }
 	x.form.watch = x.follow
 	remove := widget.NewButton(words.T("desk.remove_participant"), widget.Danger, func() {
-		s.ask(widget.Question{Title: words.T("desk.remove_participant_ask", p.Name), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destroys: true},
+		s.ask(widget.Confirmation{Title: words.T("desk.remove_participant_ask", p.Name), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destructive: true},
 			func() {
 				x.form.keep()
 				now, _ := d.participant(p.Person)
@@ -356,7 +356,7 @@ func (d *desk) newStandIn(p preparing.ParticipantRow) *standIn {
 }
 
 func (s *standIn) paint() {
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.UserCheck}, Title: words.T("desk.no_stand_in"), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: words.T("desk.no_stand_in"), Chevron: true}
 	if p, ok := s.desk.participant(s.principal); ok {
 		data.Title, data.Subtitle = p.Name, joined(p.Position, p.Unit)
 	}

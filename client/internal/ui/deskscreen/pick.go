@@ -31,12 +31,12 @@ type picker struct {
 
 	chosen map[meeting.PersonID]bool
 	search *widget.TextField
-	list   *pane.Part
+	list   *pane.Component
 	body   fyne.CanvasObject
 }
 
 func newPicker(people []device.PersonRow, chosen []meeting.PersonID) *picker {
-	p := &picker{people: people, chosen: map[meeting.PersonID]bool{}, list: pane.NewPart()}
+	p := &picker{people: people, chosen: map[meeting.PersonID]bool{}, list: pane.NewComponent()}
 	for _, id := range chosen {
 		p.chosen[id] = true
 	}
@@ -64,7 +64,7 @@ func (p *picker) page(title string, leave func(), foot fyne.CanvasObject, empty 
 		objects = slices.Insert(objects, 0, p.top)
 	}
 	p.show(empty)
-	p.body = pane.Sheet(title, leave, widget.Flow(theme.Gap, foot), objects...)
+	p.body = pane.FormLayout(title, leave, widget.Flow(theme.Gap, foot), objects...)
 	page := pane.Page{Object: p.body}
 	if !fyne.CurrentDevice().IsMobile() {
 		page.Focus = p.search.Focusable()
@@ -96,12 +96,12 @@ func (p *picker) show(empty string) {
 
 func (p *picker) data(r device.PersonRow) widget.CardData {
 	on := p.chosen[r.ID]
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.User}, Title: r.Name, Subtitle: joined(r.Position, r.Unit), Selected: on, Chevron: !p.many}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: r.Name, Subtitle: joined(r.Position, r.Unit), Selected: on, Chevron: !p.many}
 	if p.many {
-		data.Mark = widget.Mark{Icon: icons.Plus}
+		data.Badge = widget.Badge{Icon: icons.Plus}
 	}
 	if on {
-		data.Mark = widget.Mark{Done: true}
+		data.Badge = widget.Badge{Done: true}
 	}
 	return data
 }

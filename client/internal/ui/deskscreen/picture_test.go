@@ -20,7 +20,7 @@ import (
 
 // The pictures in testdata are what a person looked at and found good.
 func TestPictures(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	wide, upright, phone := fyne.NewSize(1280, 800), fyne.NewSize(800, 1280), fyne.NewSize(360, 640)
 	light, dark, large := theme.Options{Mode: theme.Light}, theme.Options{Mode: theme.Dark}, theme.Options{Mode: theme.Light, Scale: 2}
 	choose := func(id string) func(*Screen) {
@@ -105,7 +105,7 @@ func TestPictures(t *testing.T) {
 		{"files-many", "m", huge, wide, words.Vietnamese, light, func(s *Screen) {
 			files, no := heap(200)
 			s.desk.sortFiles(files, "i6", no)
-			found[*widget.Choice](fyne.CurrentApp().Driver().CanvasForObject(s.Object()))[0].OnChosen(1)
+			found[*widget.Choice](fyne.CurrentApp().Driver().CanvasForObject(s.Object()))[0].OnSelected(1)
 		}},
 		{"desk-sending", "m", sending, wide, words.Vietnamese, light, nil},
 		{"publish", "m", draft, wide, words.Vietnamese, light, func(s *Screen) { s.desk.openPublish() }},
@@ -117,8 +117,8 @@ func TestPictures(t *testing.T) {
 		{"roster-by-name", "", draft, upright, words.Vietnamese, light, func(s *Screen) {
 			s.openRoster()
 			c := found[*widget.Choice](fyne.CurrentApp().Driver().CanvasForObject(s.Object()))[0]
-			c.Choose(1)
-			c.OnChosen(1)
+			c.SetSelected(1)
+			c.OnSelected(1)
 		}},
 		{"sign-ins", "", draft, wide, words.Vietnamese, light, signInsShown},
 		{"sign-ins-phone-en", "", draft, phone, words.English, dark, signInsShown},
@@ -146,7 +146,7 @@ func TestPictures(t *testing.T) {
 		{"person-form", "", draft, upright, words.Vietnamese, light, func(s *Screen) { s.openPerson("ha"); p, _ := s.rosterPerson("ha"); s.editPerson(p) }},
 		{"pin", "", draft, upright, words.Vietnamese, light, func(s *Screen) { s.showPIN("Lê Thu Hà", "480217") }},
 	} {
-		uitest.Shot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			s, c := show(t, newRoom(p.view()), p.meeting, o, size)
 			if p.then != nil {
 				p.then(s)

@@ -28,7 +28,7 @@ func (s *Screen) choosePINs() {
 	give.SetEnabled(false)
 	give.OnTapped = func() {
 		who := p.picked()
-		s.ask(widget.Question{Title: words.N("pins.ask", len(who)), Help: words.T("pins.ask_help"), Yes: words.T("pins.give"), No: words.T("common.cancel"), Destroys: true},
+		s.ask(widget.Confirmation{Title: words.N("pins.ask", len(who)), Help: words.T("pins.ask_help"), Yes: words.T("pins.give"), No: words.T("common.cancel"), Destructive: true},
 			func() {
 				s.back()
 				s.givePINs(who)
@@ -60,7 +60,7 @@ func (s *Screen) givePINs(who []meeting.PersonID) {
 	saved, failed := false, ""
 	var save func()
 	told := func(p preparing.PINBatch) {
-		s.life.Report(func() {
+		s.life.Post(func() {
 			ready := at.HandoutPDF == nil && p.HandoutPDF != nil && s.leads.Save != nil
 			at = p
 			s.stack.Refresh()
@@ -69,16 +69,16 @@ func (s *Screen) givePINs(who []meeting.PersonID) {
 			}
 		})
 	}
-	part := pane.NewFilling()
+	part := pane.NewFillComponent()
 	leave := func() {
 		if at.Finished && (saved || at.Done == 0) {
 			s.back()
 			return
 		}
-		s.ask(widget.Question{Title: words.T("pins.leave_ask"), Help: words.T("pins.leave_help"), Yes: words.T("desk.leave"), No: words.T("desk.stay"), Destroys: true}, s.back)
+		s.ask(widget.Confirmation{Title: words.T("pins.leave_ask"), Help: words.T("pins.leave_help"), Yes: words.T("desk.leave"), No: words.T("desk.stay"), Destructive: true}, s.back)
 	}
 	save = func() {
-		s.leads.Save(words.T("pins.file"), at.HandoutPDF, s.life.Answer(func(code string) {
+		s.leads.Save(words.T("pins.file"), at.HandoutPDF, s.life.Callback(func(code string) {
 			saved, failed = saved || code == "", code
 			s.stack.Refresh()
 		}))
@@ -86,7 +86,7 @@ func (s *Screen) givePINs(who []meeting.PersonID) {
 	build := func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(words.T("pins.done", at.Done, at.Total), widget.StyleHeading)}
 		if len(at.Failed) > 0 {
-			objects = append(objects, widget.NewBanner(widget.BannerWrong, words.N("pins.failed", len(at.Failed), s.namesOf(at.Failed), words.Refusal(at.Code)), "", nil))
+			objects = append(objects, widget.NewBanner(widget.BannerError, words.N("pins.failed", len(at.Failed), s.namesOf(at.Failed), words.Refusal(at.Code)), "", nil))
 		}
 		var foot fyne.CanvasObject
 		switch {
@@ -94,25 +94,25 @@ func (s *Screen) givePINs(who []meeting.PersonID) {
 			objects = append(objects, widget.NewText(words.T("pins.wait"), widget.StyleSecondary))
 		case at.HandoutPDF != nil && s.leads.Save != nil:
 			objects = append(objects, widget.NewText(words.T("pins.once"), widget.StyleBody))
-			foot = widget.Flow(theme.Gap, widget.NewButton(words.T("pins.save"), widget.Filled, save).WithIcon(icons.Download).WithHeight(widget.Tall))
+			foot = widget.Flow(theme.Gap, widget.NewButton(words.T("pins.save"), widget.Filled, save).WithIcon(icons.Download).WithHeight(widget.HeightLarge))
 		case at.Done > 0:
-			objects = append(objects, widget.NewBanner(widget.BannerWrong, words.Refusal(at.Code), "", nil))
-			foot = widget.Flow(theme.Gap, widget.NewButton(words.T("common.retry"), widget.Filled, func() { s.actions.PrintPINs(at, told) }).WithHeight(widget.Tall))
+			objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(at.Code), "", nil))
+			foot = widget.Flow(theme.Gap, widget.NewButton(words.T("common.retry"), widget.Filled, func() { s.actions.PrintPINs(at, told) }).WithHeight(widget.HeightLarge))
 		}
 		switch {
 		case failed != "":
-			objects = append(objects, widget.NewBanner(widget.BannerWrong, words.Refusal(failed), "", nil))
+			objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(failed), "", nil))
 		case saved:
 			objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("pins.saved"), "", nil))
 		}
-		return pane.Sheet(words.T("pins.title"), leave, foot, objects...)
+		return pane.FormLayout(words.T("pins.title"), leave, foot, objects...)
 	}
 	refresh := func() bool {
 		part.Show([]any{at.Done, len(at.Failed), at.Code, at.Finished, len(at.HandoutPDF), saved, failed, words.Current()}, build)
 		return true
 	}
 	refresh()
-	s.stack.Push(pane.Page{Object: part.Object(), Leave: leave, Refresh: refresh})
+	s.stack.Push(pane.Page{Object: part.Object(), OnBack: leave, Refresh: refresh})
 	s.actions.SetPINs(who, suggestPIN, told)
 }
 

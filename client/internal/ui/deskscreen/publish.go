@@ -31,7 +31,7 @@ func (d *desk) openPublish() {
 			}
 			s.back()
 			d.took(code)
-		}).WithHeight(widget.Tall).Guarded()
+		}).WithHeight(widget.HeightLarge).WithPressGuard()
 		send.SetLabel(words.T("desk.publish"))
 		send.SetEnabled(v.CanPublish)
 		objects := []fyne.CanvasObject{widget.NewText(words.T("desk.publish_ask"), widget.StyleHeading),
@@ -39,11 +39,11 @@ func (d *desk) openPublish() {
 		objects = append(objects, d.checks(v.Checks)...)
 		objects = append(objects, labelText(words.T("desk.who_gets")))
 		for _, i := range v.Items {
-			objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Text: i.Number}, Title: titleOf(i),
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: titleOf(i),
 				Subtitle: joined(words.N("agenda.documents", len(i.Documents)), forWhom(i)), Compact: true}, nil))
 		}
 		objects = append(objects, d.guestsGet()...)
-		return pane.Sheet(words.T("desk.publish"), s.back, widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, s.back).WithHeight(widget.Tall), send), objects...)
+		return pane.FormLayout(words.T("desk.publish"), s.back, widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, s.back).WithHeight(widget.HeightLarge), send), objects...)
 	})
 }
 
@@ -74,11 +74,11 @@ func (d *desk) guestsGet() []fyne.CanvasObject {
 		if !p.Has(meeting.Guest) {
 			continue
 		}
-		data := widget.CardData{Mark: widget.Mark{Icon: icons.User}, Title: p.Name, Subtitle: words.T("desk.guest_sees_none"), Compact: true}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: words.T("desk.guest_sees_none"), Compact: true}
 		if numbers := d.invitedTo(p.Person); len(numbers) > 0 {
 			data.Subtitle = words.T("desk.guest_sees", strings.Join(numbers, ", "))
 		} else {
-			data.Mark.Icon = icons.TriangleAlert
+			data.Badge.Icon = icons.TriangleAlert
 		}
 		cards = append(cards, widget.NewCard(data, nil))
 	}
@@ -112,11 +112,11 @@ func (d *desk) openInvitations() {
 		var objects []fyne.CanvasObject
 		for _, i := range d.view.Items {
 			if i.Readable {
-				objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Text: i.Number}, Title: titleOf(i), Subtitle: forWhom(i), Chevron: true},
+				objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: titleOf(i), Subtitle: forWhom(i), Chevron: true},
 					func() { d.chooseAudience(i.ID) }))
 			}
 		}
-		return pane.Sheet(words.T("desk.choose_invited"), s.back, nil, objects...)
+		return pane.FormLayout(words.T("desk.choose_invited"), s.back, nil, objects...)
 	})
 }
 
@@ -133,7 +133,7 @@ func (d *desk) chooseAudience(id meeting.ItemID) {
 	if i.Restricted {
 		title = words.T("desk.audience")
 	}
-	failure := pane.NewPart()
+	failure := pane.NewComponent()
 	var page pane.Page
 	done := widget.NewButton(words.T("common.done"), widget.Filled, func() {
 		set := func(who []meeting.PersonID) func() string {
@@ -146,7 +146,7 @@ func (d *desk) chooseAudience(id meeting.ItemID) {
 			d.took("")
 			return
 		}
-		failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerWrong, words.Refusal(code), "", nil) })
+		failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, words.Refusal(code), "", nil) })
 		page.Object.Refresh()
 	})
 	p.top = widget.NewText(joined(words.T("agenda.item", i.Number), titleOf(i)), widget.StyleHeading)

@@ -33,7 +33,7 @@ func (r *review) follow() {
 	}
 	r.asked, r.kind = true, kind
 	s.actions.TaskStatistics(session.TaskFilter{Review: true, Kind: kind}, func(all []task.Stats, code string) {
-		s.life.Report(func() {
+		s.life.Post(func() {
 			if code != "" || kind != r.kind {
 				return
 			}
@@ -83,7 +83,7 @@ func (r *review) do() {
 	there := r.listed()
 	r.under = true
 	d.screen.actions.AddTaskReviewItem(d.id, func(item meeting.ItemID, code string) {
-		d.screen.life.Report(func() {
+		d.screen.life.Post(func() {
 			r.under = false
 			if code == "" {
 				r.did(item, there)

@@ -47,7 +47,7 @@ func (r *roomSteps) tell(what, failed string) {
 	r.again++
 	now := r.again
 	time.AfterFunc(toldFor, func() {
-		r.screen.life.Report(func() {
+		r.screen.life.Post(func() {
 			if r.again == now {
 				r.told, r.failed = "", ""
 				r.screen.Refresh()
@@ -94,7 +94,7 @@ func (r *roomSteps) forth() {
 
 func (r *roomSteps) run(do func(done func(string)), then func(code string)) {
 	r.under = true
-	do(r.screen.life.Answer(func(code string) {
+	do(r.screen.life.Callback(func(code string) {
 		r.under = false
 		then(code)
 		r.screen.Refresh()
@@ -115,7 +115,7 @@ func (r *roomSteps) state() any { return []any{len(r.done) > 0, len(r.undone) > 
 // object tells the last step at the foot of a page of the room, nil where there is nothing to tell.
 func (r *roomSteps) object() fyne.CanvasObject {
 	if b := r.banners(); len(b) > 0 {
-		return widget.Inset(16, 8, widget.Narrow(680, widget.Column(8, b...)))
+		return widget.Inset(16, 8, widget.MaxWidth(680, widget.Column(8, b...)))
 	}
 	return nil
 }
@@ -134,7 +134,7 @@ func (r *roomSteps) buttons() (out []fyne.CanvasObject) {
 // banners tell the last step, with the way back, and why one could not be taken.
 func (r *roomSteps) banners() (out []fyne.CanvasObject) {
 	if r.failed != "" {
-		out = append(out, widget.NewBanner(widget.BannerWrong, words.Refusal(r.failed), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerError, words.Refusal(r.failed), "", nil))
 	}
 	if r.told == "" {
 		return out
@@ -150,7 +150,7 @@ func (r *roomSteps) banners() (out []fyne.CanvasObject) {
 
 // roomPage puts a page of the room over the screen: like push, with what was done last at its foot.
 func (s *Screen) roomPage(model func() (any, bool), build func() fyne.CanvasObject) {
-	part := pane.NewFilling()
+	part := pane.NewFillComponent()
 	s.pushRoom(part.Object(), func() bool {
 		m, there := model()
 		if there {
@@ -162,7 +162,7 @@ func (s *Screen) roomPage(model func() (any, bool), build func() fyne.CanvasObje
 
 // pushRoom puts a page over the screen that keeps itself up to date, with what was done last to the room at its foot.
 func (s *Screen) pushRoom(page fyne.CanvasObject, refresh func() bool) {
-	foot := pane.NewPart()
+	foot := pane.NewComponent()
 	whole := widget.Frame(nil, page, foot.Object())
 	all := func() bool {
 		there := refresh()
@@ -198,7 +198,7 @@ func (e *roomEdit[F]) send(mine F, done func(code string)) bool {
 		return false
 	}
 	base := e.base
-	e.set(want, e.screen.life.Answer(func(code string) {
+	e.set(want, e.screen.life.Callback(func(code string) {
 		if code == "" {
 			e.note(now, want, base, mine)
 		}

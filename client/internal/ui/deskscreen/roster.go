@@ -25,19 +25,19 @@ import (
 func (s *Screen) openRoster() {
 	find := widget.NewTextField("", words.T("desk.find_name"))
 	find.OnCancelled = func() { s.back() }
-	list := pane.NewPart()
-	part := pane.NewFilling()
+	list := pane.NewComponent()
+	part := pane.NewFillComponent()
 	order := widget.NewChoice([]string{words.T("desk.by_order"), words.T("desk.by_name")}, 0, nil)
 	refresh := func() bool {
 		v := s.actions.People()
 		link := agenda.Status{Link: v.Status.Link, WhyCode: v.Status.WhyCode}
 		v.Status = agenda.Status{}
-		if order.Chosen() == 1 {
+		if order.Selected() == 1 {
 			v.People = byGivenName(v.People)
 		}
 		built := list.Show([]any{v, find.Text()}, func() fyne.CanvasObject { return s.rosterList(v, find.Text()) })
 		whole := part.Show([]any{v.Room, v.CanEdit, link, s.room.state()}, func() fyne.CanvasObject {
-			return pane.Sheet(words.T("desk.roster"), s.back, pane.Foot(nil, linkBanners(link)...), s.rosterHead(v), find, order, list.Object())
+			return pane.FormLayout(words.T("desk.roster"), s.back, pane.Footer(nil, linkBanners(link)...), s.rosterHead(v), find, order, list.Object())
 		})
 		if built && !whole {
 			part.Object().Refresh()
@@ -45,7 +45,7 @@ func (s *Screen) openRoster() {
 		return true
 	}
 	find.OnChanged = func(string) { refresh() }
-	order.OnChosen = func(int) { refresh() }
+	order.OnSelected = func(int) { refresh() }
 	s.pushRoom(part.Object(), refresh)
 }
 
@@ -66,9 +66,9 @@ func (s *Screen) rosterList(v preparing.PeopleView, what string) fyne.CanvasObje
 	found := search(v.People, what)
 	var objects []fyne.CanvasObject
 	for _, p := range found[:min(len(found), mostShown)] {
-		data := widget.CardData{Mark: widget.Mark{Icon: icons.User}, Title: p.Name, Subtitle: joined(p.Position, p.Unit), Chevron: v.CanEdit}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: joined(p.Position, p.Unit), Chevron: v.CanEdit}
 		if p.Screen {
-			data.Mark.Icon = icons.Monitor
+			data.Badge.Icon = icons.Monitor
 			data.Chips = append(data.Chips, widget.NewChip(words.T("role.projector"), widget.ChipNeutral))
 		}
 		if p.Desk {
@@ -102,17 +102,17 @@ func (s *Screen) rosterPerson(id meeting.PersonID) (device.PersonRow, bool) {
 
 // openPerson shows what can be done about a person of the room.
 func (s *Screen) openPerson(id meeting.PersonID) {
-	failure := pane.NewPart()
+	failure := pane.NewComponent()
 	s.askContacts(func(string) {})
 	s.roomPage(func() (any, bool) { p, ok := s.rosterPerson(id); return []any{p, s.contacts[id]}, ok }, func() fyne.CanvasObject {
 		p, _ := s.rosterPerson(id)
 		told := func(then func()) func(string) {
-			return s.life.Answer(func(code string) {
+			return s.life.Callback(func(code string) {
 				failure.Show(code, func() fyne.CanvasObject {
 					if code == "" {
 						return nil
 					}
-					return widget.NewBanner(widget.BannerWrong, words.Refusal(code), "", nil)
+					return widget.NewBanner(widget.BannerError, words.Refusal(code), "", nil)
 				})
 				if code == "" {
 					then()
@@ -129,7 +129,7 @@ func (s *Screen) openPerson(id meeting.PersonID) {
 		admit := func() {
 			s.actions.Admit(id, func(a protocol.Admission, code string) { told(func() { s.showAdmission(p.Name, a.Code) })(code) })
 		}
-		return pane.Sheet(words.T("desk.roster"), s.back, nil, widget.NewText(p.Name, widget.StyleHeading), widget.NewText(joinedBy("\n", joined(p.Position, p.Unit), joined(s.contacts[id].Mail, s.contacts[id].Phone)), widget.StyleSecondary),
+		return pane.FormLayout(words.T("desk.roster"), s.back, nil, widget.NewText(p.Name, widget.StyleHeading), widget.NewText(joinedBy("\n", joined(p.Position, p.Unit), joined(s.contacts[id].Mail, s.contacts[id].Phone)), widget.StyleSecondary),
 			failure.Object(),
 			widget.NewButton(words.T("common.edit"), widget.Outlined, func() { s.editPerson(p) }).WithIcon(icons.Pencil),
 			widget.NewButton(words.T("desk.new_pin"), widget.Outlined, reset).WithIcon(icons.KeyRound), widget.NewText(words.T("desk.new_pin_help"), widget.StyleSecondary),
@@ -137,7 +137,7 @@ func (s *Screen) openPerson(id meeting.PersonID) {
 			widget.NewButton(words.T("desk.admit"), widget.Outlined, admit).WithIcon(icons.UserCheck), widget.NewText(words.T("desk.admit_help"), widget.StyleSecondary),
 			widget.NewButton(words.T("lost.title"), widget.Outlined, func() { s.openLostDevice(p.ID) }).WithIcon(icons.Lock),
 			widget.NewButton(words.T("desk.remove_person"), widget.Danger, func() {
-				s.ask(widget.Question{Title: words.T("desk.remove_person_ask", p.Name), Help: words.T("desk.remove_person_help"), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destroys: true}, remove)
+				s.ask(widget.Confirmation{Title: words.T("desk.remove_person_ask", p.Name), Help: words.T("desk.remove_person_help"), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destructive: true}, remove)
 			}).WithIcon(icons.Trash2))
 	})
 }
@@ -209,7 +209,7 @@ func (x *personFields) read(id meeting.PersonID) roster.Person {
 // answer is the end of a form whose wish only the server can fulfil: then goes on, a refusal stays on the form.
 func (s *Screen) answer(f *form, then func()) func(code string) {
 	f.busy(true)
-	return s.life.Answer(func(code string) {
+	return s.life.Callback(func(code string) {
 		f.busy(false)
 		switch {
 		case code == "weak_pin" && f.secret != nil:
@@ -276,7 +276,7 @@ func (s *Screen) showAdmission(name, code string) {
 }
 
 func (s *Screen) showSecret(title, heading, digits, help string) {
-	s.stack.Push(pane.Page{Object: pane.Sheet(title, s.back, widget.Flow(theme.Gap, widget.NewButton(words.T("common.done"), widget.Filled, s.back)),
+	s.stack.Push(pane.Page{Object: pane.FormLayout(title, s.back, widget.Flow(theme.Gap, widget.NewButton(words.T("common.done"), widget.Filled, s.back)),
 		widget.NewText(heading, widget.StyleHeading.Centered()), widget.NewText(grouped(digits), widget.StyleFigure.Centered()),
 		widget.NewText(help, widget.StyleSecondary.Centered()))})
 }

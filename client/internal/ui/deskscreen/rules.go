@@ -48,12 +48,12 @@ func (s *Screen) openRules() {
 		for _, r := range v.BuiltIn {
 			objects = append(objects, widget.NewCard(ruleCard(r, false), nil))
 		}
-		return pane.Sheet(words.T("rules.title"), s.back, pane.Foot(nil, linkBanners(v.Status)...), objects...)
+		return pane.FormLayout(words.T("rules.title"), s.back, pane.Footer(nil, linkBanners(v.Status)...), objects...)
 	})
 }
 
 func ruleCard(r preparing.RuleRow, opens bool) widget.CardData {
-	return widget.CardData{Mark: widget.Mark{Icon: icons.FileText}, Title: upperFirst(say(r.Name)), Subtitle: joinedBy("\n", say(r.Source), upperFirst(say(r.Threshold)), examples(r)), Chevron: opens}
+	return widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: upperFirst(say(r.Name)), Subtitle: joinedBy("\n", say(r.Source), upperFirst(say(r.Threshold)), examples(r)), Chevron: opens}
 }
 
 // examples says in numbers what a rule asks for.
@@ -84,15 +84,15 @@ func (s *Screen) rule(id roster.RuleID) (preparing.RuleRow, bool) {
 
 // openRule shows a rule of the committee and what can be done about it.
 func (s *Screen) openRule(id roster.RuleID) {
-	failure := pane.NewPart()
+	failure := pane.NewComponent()
 	s.push(func() (any, bool) { r, ok := s.rule(id); return r, ok }, func() fyne.CanvasObject {
 		r, _ := s.rule(id)
-		told := s.life.Answer(func(code string) {
+		told := s.life.Callback(func(code string) {
 			failure.Show(code, func() fyne.CanvasObject {
 				if code == "" {
 					return nil
 				}
-				return widget.NewBanner(widget.BannerWrong, words.Refusal(code), "", nil)
+				return widget.NewBanner(widget.BannerError, words.Refusal(code), "", nil)
 			})
 			s.stack.Object().Refresh()
 			s.Refresh()
@@ -105,10 +105,10 @@ func (s *Screen) openRule(id roster.RuleID) {
 		lines = append(lines, widget.NewText(words.T("rules.version", r.Rule.Version), widget.StyleSecondary), failure.Object(),
 			widget.NewButton(words.T("common.edit"), widget.Outlined, func() { s.editRule(r.Rule) }).WithIcon(icons.Pencil),
 			widget.NewButton(words.T("rules.remove"), widget.Danger, func() {
-				s.ask(widget.Question{Title: words.T("rules.remove_ask", r.Rule.Name), Help: words.T("rules.remove_help"), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destroys: true},
+				s.ask(widget.Confirmation{Title: words.T("rules.remove_ask", r.Rule.Name), Help: words.T("rules.remove_help"), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destructive: true},
 					func() { s.actions.RemoveRule(id, told) })
 			}).WithIcon(icons.Trash2))
-		return pane.Sheet(words.T("rules.own"), s.back, nil, lines...)
+		return pane.FormLayout(words.T("rules.own"), s.back, nil, lines...)
 	})
 }
 

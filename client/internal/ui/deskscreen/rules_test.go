@@ -100,7 +100,7 @@ func TestARuleNeedsItsPaper(t *testing.T) {
 }
 
 func TestRulePictures(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	light, dark, large := theme.Options{Mode: theme.Light}, theme.Options{Mode: theme.Dark}, theme.Options{Mode: theme.Light, Scale: 2}
 	wide, upright, phone := fyne.NewSize(1280, 800), fyne.NewSize(800, 1280), fyne.NewSize(360, 640)
 	for _, p := range []struct {
@@ -119,8 +119,8 @@ func TestRulePictures(t *testing.T) {
 		{"rule-form-phone-200-en", phone, words.English, large, func(s *Screen) { s.editRule(roster.Rule{Base: roster.OfCast, Need: roster.Share{Num: 3, Den: 5}}) }},
 	} {
 		t.Run(p.name, func(t *testing.T) {
-			words.Use(p.language)
-			defer words.Use(words.Vietnamese)
+			words.SetLanguage(p.language)
+			defer words.SetLanguage(words.Vietnamese)
 			r := newRoom(draft())
 			r.rules = ownRules()
 			s, c := show(t, r, "", p.options, p.size)

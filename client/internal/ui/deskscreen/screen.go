@@ -21,7 +21,7 @@ import (
 // Actions is what the desk asks of the controller. A string returned alone or last is a refusal code, "" when the wish was
 // accepted; a done function gets it later, on any goroutine.
 type Actions interface {
-	pane.Keeper
+	pane.DraftStore
 	Machine
 	Meetings() agenda.MeetingsView
 	MeetingEditor(meeting string) preparing.EditorView
@@ -139,7 +139,7 @@ type Screen struct {
 	actions Actions
 	files   Files
 	leads   Leads
-	life    *pane.Life
+	life    *pane.Lifecycle
 	stack   *pane.Stack
 	home    *home
 	machine *machine
@@ -180,7 +180,7 @@ func New(actions Actions, meeting string, files Files, leads Leads) *Screen {
 }
 
 func newScreen(actions Actions, files Files, leads Leads) *Screen {
-	s := &Screen{actions: actions, files: files, leads: leads, life: pane.NewLife(), now: time.Now}
+	s := &Screen{actions: actions, files: files, leads: leads, life: pane.NewLifecycle(), now: time.Now}
 	s.room.screen = s
 	d := fyne.CurrentDevice()
 	s.drops = !d.IsMobile() && !d.IsBrowser()
@@ -282,13 +282,13 @@ func (s *Screen) openDesk(id string) {
 	d := newDesk(s, id, leave)
 	s.desk = d
 	d.refresh()
-	s.stack.Push(pane.Page{Object: d.object(), Leave: leave, Refresh: func() bool { d.refresh(); return true }})
+	s.stack.Push(pane.Page{Object: d.object(), OnBack: leave, Refresh: func() bool { d.refresh(); return true }})
 }
 
 // ask puts a question over the screen; yes is what to do.
-func (s *Screen) ask(q widget.Question, yes func()) {
+func (s *Screen) ask(q widget.Confirmation, yes func()) {
 	if c := pane.Canvas(s.stack.Object()); c != nil {
-		widget.NewConfirmSheet(q, yes).ShowOn(c)
+		widget.NewConfirmDialog(q, yes).ShowOn(c)
 	}
 }
 

@@ -18,8 +18,8 @@ func signers() []protocol.Signature {
 }
 
 func TestPictureOfSigners(t *testing.T) {
-	uitest.Pictures(t)
-	uitest.Shot(t, "document-signed", words.Vietnamese, theme.Options{Mode: theme.Light}, fyne.NewSize(800, 1280), func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+	uitest.RequireScreenshots(t)
+	uitest.AssertScreenshot(t, "document-signed", words.Vietnamese, theme.Options{Mode: theme.Light}, fyne.NewSize(800, 1280), func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 		r := newRoom(draft())
 		r.signed = signers()
 		s, c := show(t, r, "m", o, size)

@@ -28,9 +28,9 @@ type signIns struct {
 	days   *options
 	only   *options
 	rows   *sortable
-	head   *pane.Part // above the rows: what became of saving them
-	tail   *pane.Part
-	part   *pane.Part
+	head   *pane.Component // above the rows: what became of saving them
+	tail   *pane.Component
+	part   *pane.Component
 
 	lines  []protocol.SignInRecord
 	next   int64
@@ -42,7 +42,7 @@ type signIns struct {
 
 // openSignIns shows the log, at first of the last seven days; of one person, where who is not "".
 func (s *Screen) openSignIns(who meeting.PersonID) {
-	l := &signIns{screen: s, person: who, head: pane.NewPart(), tail: pane.NewPart(), part: pane.NewFilling(), rows: newSortable(s.life, func() *widget.Scroll { return nil })}
+	l := &signIns{screen: s, person: who, head: pane.NewComponent(), tail: pane.NewComponent(), part: pane.NewFillComponent(), rows: newSortable(s.life, func() *widget.Scroll { return nil })}
 	l.days = newOptions(false, []string{words.T("sign_ins.today"), words.T("sign_ins.week"), words.T("sign_ins.month"), words.T("sign_ins.all")}, 1)
 	l.only = newOptions(true, []string{words.T("sign_ins.only_refused")})
 	l.days.onChange, l.only.onChange = l.afresh, l.afresh
@@ -72,7 +72,7 @@ func (l *signIns) ask() {
 	now := l.asked
 	l.under, l.failed = true, ""
 	l.screen.actions.SignIns(l.query(), func(found protocol.SignInLog, code string) {
-		l.screen.life.Report(func() {
+		l.screen.life.Post(func() {
 			if now != l.asked {
 				return
 			}
@@ -102,8 +102,8 @@ func (l *signIns) refresh() bool {
 		if l.screen.leads.Save != nil {
 			foot = widget.Flow(theme.Gap, widget.NewButton(words.T("sign_ins.save"), widget.Outlined, l.save).WithIcon(icons.Download))
 		}
-		return pane.Sheet(words.T("sign_ins.title"), l.screen.back, foot, widget.NewText(words.T("sign_ins.help"), widget.StyleSecondary),
-			widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.User}, Title: of, Chevron: true}, l.choose), l.days.object(words.T("sign_ins.days")), l.only.object(""), l.head.Object(), l.rows, l.tail.Object())
+		return pane.FormLayout(words.T("sign_ins.title"), l.screen.back, foot, widget.NewText(words.T("sign_ins.help"), widget.StyleSecondary),
+			widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: of, Chevron: true}, l.choose), l.days.object(words.T("sign_ins.days")), l.only.object(""), l.head.Object(), l.rows, l.tail.Object())
 	})
 	if !whole {
 		l.part.Object().Refresh()
@@ -135,7 +135,7 @@ func (l *signIns) buildHead() fyne.CanvasObject {
 func (l *signIns) buildTail() fyne.CanvasObject {
 	switch {
 	case l.failed != "":
-		return widget.NewBanner(widget.BannerWrong, words.Refusal(l.failed), words.T("common.retry"), func() { l.ask(); l.refresh() })
+		return widget.NewBanner(widget.BannerError, words.Refusal(l.failed), words.T("common.retry"), func() { l.ask(); l.refresh() })
 	case l.under:
 		return widget.NewText(words.T("common.loading"), widget.StyleSecondary)
 	case len(l.lines) == 0:
@@ -148,7 +148,7 @@ func (l *signIns) buildTail() fyne.CanvasObject {
 
 // signInRow is one line: who, what came of it, when, where.
 func signInRow(r protocol.SignInRecord) widget.CardData {
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.LogIn}, Title: r.Name}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.LogIn}, Title: r.Name}
 	if r.Name == "" {
 		data.Title = words.T("sign_ins.nobody")
 	}
@@ -163,7 +163,7 @@ func signInRow(r protocol.SignInRecord) widget.CardData {
 	}
 	switch r.What {
 	case protocol.SignInRefused:
-		data.Mark.Icon = icons.X
+		data.Badge.Icon = icons.X
 		chip := words.T("sign_ins.did.refused")
 		if r.Times > 1 {
 			chip = words.T("sign_ins.refused_times", words.Number(r.Times))
@@ -172,13 +172,13 @@ func signInRow(r protocol.SignInRecord) widget.CardData {
 		where = joined(words.T("sign_ins.code."+r.Code), where)
 	case protocol.SignedIn:
 	case protocol.SignedOut:
-		data.Mark.Icon = icons.LogOut
+		data.Badge.Icon = icons.LogOut
 		if r.By != "" {
 			where = joined(where, words.T("sign_ins.done_by", r.By))
 		}
 		where = joined(words.T("sign_ins.did."+r.What), where)
 	default:
-		data.Mark.Icon = icons.KeyRound
+		data.Badge.Icon = icons.KeyRound
 		if r.By != "" { // else the device itself
 			where = joined(r.Device.Name, words.T("sign_ins.done_by", r.By))
 		}
@@ -199,13 +199,13 @@ func (l *signIns) save() {
 	q := l.query()
 	q.Before = 0
 	l.screen.actions.SignInsCSV(q, func(data []byte, code string) {
-		l.screen.life.Report(func() {
+		l.screen.life.Post(func() {
 			if code != "" {
 				l.failed = code
 				l.screen.stack.Refresh()
 				return
 			}
-			l.screen.leads.Save(words.T("sign_ins.file"), data, l.screen.life.Answer(func(code string) {
+			l.screen.leads.Save(words.T("sign_ins.file"), data, l.screen.life.Callback(func(code string) {
 				l.saved, l.failed = code == "", code
 				l.screen.stack.Refresh()
 			}))

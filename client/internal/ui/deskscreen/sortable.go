@@ -30,7 +30,7 @@ type sortable struct {
 	// around is what the list lies in on a page of its own, scrolled gives it elsewhere; nil before it is known.
 	around   *widget.Scroll
 	scrolled func() *widget.Scroll
-	life     *pane.Life
+	life     *pane.Lifecycle
 	// sorts says that rows can be moved; levels, that there are two; fixed, that a row keeps its level and parent.
 	sorts, levels, fixed bool
 
@@ -53,7 +53,7 @@ type high struct {
 
 // sortLine is a row that is there.
 type sortLine struct {
-	grip *widget.Grip
+	grip *widget.DragHandle
 	card *widget.Card
 	row  sortRow
 }
@@ -75,7 +75,7 @@ const (
 	edgeZone   = 56 // near the edge of what is in sight a drag scrolls
 )
 
-func newSortable(life *pane.Life, scrolled func() *widget.Scroll) *sortable {
+func newSortable(life *pane.Lifecycle, scrolled func() *widget.Scroll) *sortable {
 	l := &sortable{life: life, scrolled: scrolled, shown: map[string]*sortLine{}, mark: canvas.NewRectangle(color.Transparent)}
 	l.ExtendBaseWidget(l)
 	return l
@@ -217,7 +217,7 @@ func (l *sortable) place(i int, r sortRow) {
 }
 
 func (l *sortable) newLine(r sortRow) *sortLine {
-	line := &sortLine{grip: widget.NewGrip(), card: widget.NewCard(r.card, nil)}
+	line := &sortLine{grip: widget.NewDragHandle(), card: widget.NewCard(r.card, nil)}
 	if l.onTap != nil {
 		line.card.OnTapped = func() { l.onTap(r.id) }
 	}
@@ -233,19 +233,19 @@ func (l *sortable) newLine(r sortRow) *sortLine {
 
 func (l *sortable) reveal(o fyne.CanvasObject) {
 	if s := l.scroll(); s != nil && l.drag == nil {
-		s.Follow(o)
+		s.KeepVisible(o)
 	}
 }
 
 // same tells whether a row looks as it did.
 func same(a, b sortRow) bool {
-	return a.branch == b.branch && a.card.Mark == b.card.Mark && a.card.Selected == b.card.Selected && sameWords(a, b)
+	return a.branch == b.branch && a.card.Badge == b.card.Badge && a.card.Selected == b.card.Selected && sameWords(a, b)
 }
 
 // sameWords tells whether a row takes the room it did.
 func sameWords(a, b sortRow) bool {
 	if a.card.Title != b.card.Title || a.card.Subtitle != b.card.Subtitle || a.card.Compact != b.card.Compact || a.card.Chevron != b.card.Chevron ||
-		(a.card.Mark == widget.Mark{}) != (b.card.Mark == widget.Mark{}) || len(a.card.Chips) != len(b.card.Chips) {
+		(a.card.Badge == widget.Badge{}) != (b.card.Badge == widget.Badge{}) || len(a.card.Chips) != len(b.card.Chips) {
 		return false
 	}
 	for i, c := range a.card.Chips {
@@ -360,7 +360,7 @@ func (l *sortable) pull() float32 {
 // roll scrolls on while the pointer stays near the edge.
 func (l *sortable) roll(d *dragged) {
 	time.AfterFunc(16*time.Millisecond, func() {
-		l.life.Report(func() {
+		l.life.Post(func() {
 			if l.drag != d {
 				return
 			}

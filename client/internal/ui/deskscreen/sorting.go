@@ -50,8 +50,8 @@ type sorting struct {
 	list     *sortable
 	onlyOdd  bool // only what a person should look at is listed
 	changes  int  // counts what was changed by hand
-	head     *pane.Part
-	foot     *pane.Part
+	head     *pane.Component
+	foot     *pane.Component
 	shown    []any
 	page     fyne.CanvasObject
 	button   *widget.Button // sends
@@ -61,7 +61,7 @@ type sorting struct {
 // sortFiles shows what files are for before they are sent. Those that nothing tells of go to the item other, or, if that is "",
 // wait for somebody to choose. refused are the names of those that are no documents.
 func (d *desk) sortFiles(files []preparing.File, other meeting.ItemID, refused []string) {
-	x := &sorting{desk: d, refused: refused, over: max(len(files)-mostFiles, 0), head: pane.NewPart(), foot: pane.NewPart()}
+	x := &sorting{desk: d, refused: refused, over: max(len(files)-mostFiles, 0), head: pane.NewComponent(), foot: pane.NewComponent()}
 	x.place(files[:min(len(files), mostFiles)], other)
 	x.list = newSortable(d.screen.life, func() *widget.Scroll { return nil })
 	x.list.onTap = func(id string) {
@@ -70,7 +70,7 @@ func (d *desk) sortFiles(files []preparing.File, other meeting.ItemID, refused [
 		}
 	}
 	x.refresh()
-	x.page = pane.Sheet(words.T("desk.files_sort"), d.screen.back, x.foot.Object(), x.head.Object(), x.list)
+	x.page = pane.FormLayout(words.T("desk.files_sort"), d.screen.back, x.foot.Object(), x.head.Object(), x.list)
 	d.screen.stack.Push(pane.Page{Object: x.page, Refresh: x.refresh, Focus: x.button})
 }
 
@@ -162,16 +162,16 @@ func (x *sorting) buildHead(doubtful int) fyne.CanvasObject {
 }
 
 func (x *sorting) buildFoot(sent int) fyne.CanvasObject {
-	x.button = widget.NewButton("", widget.Filled, x.send).WithIcon(icons.Upload).Guarded() // the key that opened the page sends nothing
+	x.button = widget.NewButton("", widget.Filled, x.send).WithIcon(icons.Upload).WithPressGuard() // the key that opened the page sends nothing
 	x.button.SetLabel(words.N("desk.files_send", sent))
 	x.button.SetEnabled(sent > 0)
 	return widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, x.desk.screen.back), x.button)
 }
 
 func (x *sorting) card(f placed) widget.CardData {
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.X}, Title: f.file.Name, Subtitle: words.T("desk.file_none"), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.X}, Title: f.file.Name, Subtitle: words.T("desk.file_none"), Chevron: true}
 	if f.guessed {
-		data.Mark.Icon, data.Subtitle = icons.Info, words.T("desk.file_unknown")
+		data.Badge.Icon, data.Subtitle = icons.Info, words.T("desk.file_unknown")
 	}
 	size := ""
 	if f.file.Size >= 0 {
@@ -181,7 +181,7 @@ func (x *sorting) card(f placed) widget.CardData {
 		data.Chips = append(data.Chips, widget.NewChip(words.T(word), kind))
 	}
 	if i, ok := x.find(f.item); ok {
-		data.Mark = widget.Mark{Text: i.Number}
+		data.Badge = widget.Badge{Text: i.Number}
 		data.Subtitle = joinedBy("\n", words.T("desk.item_line", i.Number, begun(titleOf(i))), joined(f.file.Kind, size))
 		if f.guessed {
 			chip("desk.file_unknown", widget.ChipNotice)
@@ -232,17 +232,17 @@ func (x *sorting) choose(n int) {
 	list := newSortable(s.life, func() *widget.Scroll { return nil })
 	list.onTap = func(id string) { take(meeting.ItemID(strings.TrimPrefix(id, "-"))) }
 	show := func() {
-		rows := []sortRow{{branch: branch{id: "-"}, card: widget.CardData{Mark: widget.Mark{Icon: icons.X}, Title: words.T("desk.file_none"), Selected: x.files[n].item == "", Compact: true}}}
+		rows := []sortRow{{branch: branch{id: "-"}, card: widget.CardData{Badge: widget.Badge{Icon: icons.X}, Title: words.T("desk.file_none"), Selected: x.files[n].item == "", Compact: true}}}
 		for _, i := range d.view.Items {
 			if i.Readable {
-				rows = append(rows, sortRow{branch: branch{id: string(i.ID)}, card: widget.CardData{Mark: widget.Mark{Text: i.Number}, Title: titleOf(i), Selected: i.ID == x.files[n].item, Compact: true}})
+				rows = append(rows, sortRow{branch: branch{id: string(i.ID)}, card: widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: titleOf(i), Selected: i.ID == x.files[n].item, Compact: true}})
 			}
 		}
 		list.set(rows, false, false)
 	}
 	shown := itemLines(d.view)
 	show()
-	page := pane.Sheet(words.T("desk.files_to"), s.back, nil, widget.NewText(x.files[n].file.Name, widget.StyleHeading), list)
+	page := pane.FormLayout(words.T("desk.files_to"), s.back, nil, widget.NewText(x.files[n].file.Name, widget.StyleHeading), list)
 	s.stack.Push(pane.Page{Object: page, Refresh: func() bool {
 		if now := itemLines(d.view); !slices.Equal(now, shown) {
 			shown = now

@@ -218,14 +218,14 @@ func TestManyFilesAtOnce(t *testing.T) {
 			if len(list.rows) != 500 || len(list.shown) > 60 {
 				t.Errorf("%v: %d of %d rows are there", size, len(list.shown), len(list.rows))
 			}
-			if cut := uitest.Cut(b.c); len(cut) > 0 {
+			if cut := uitest.HorizontalOverflows(b.c); len(cut) > 0 {
 				t.Errorf("%v: cut off: %q", size, cut[:min(len(cut), 3)])
 			}
 			if !b.says(words.T("desk.unsupported_drop") + ": Ảnh 0.jpg, Ảnh 1.jpg, Ảnh 2.jpg, Ảnh 3.jpg, Ảnh 4.jpg, " + words.T("desk.files_others", "35")) {
 				t.Error("what is not taken is not told")
 			}
 			// 50 are known by nothing, 50 stand there twice, of which one is the same file.
-			found[*widget.Choice](b.c)[0].OnChosen(1)
+			found[*widget.Choice](b.c)[0].OnSelected(1)
 			if len(list.rows) != 100 {
 				t.Errorf("%d files are doubtful", len(list.rows))
 			}
@@ -242,7 +242,7 @@ func TestDoubtfulFilesAreSettled(t *testing.T) {
 	on(t, "m", draft(), func(b bench) {
 		b.s.desk.sortFiles(append(manyFiles[:4:4], preparing.File{Name: "scan.pdf", Size: 5}, preparing.File{Name: "scan.pdf", Size: 6}), "", nil)
 		list := found[*sortable](b.c)[0]
-		found[*widget.Choice](b.c)[0].OnChosen(1)
+		found[*widget.Choice](b.c)[0].OnSelected(1)
 		for _, left := range []int{1, 6} {
 			list.onTap(list.rows[0].id)
 			b.open("Công tác nhân sự")

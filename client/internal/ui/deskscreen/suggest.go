@@ -38,7 +38,7 @@ func (s *suggestion) NaturalWidth() float32 { return s.chip.NaturalWidth() }
 
 // HeightFor implements widget.Wrapping.
 func (s *suggestion) HeightFor(width float32) float32 {
-	return max(theme.Scaled(theme.Target), s.chip.HeightFor(width))
+	return max(theme.Scaled(theme.MinTouchTarget), s.chip.HeightFor(width))
 }
 
 // CreateRenderer implements fyne.Widget.
@@ -62,7 +62,7 @@ func (r suggestionRenderer) Layout(size fyne.Size) {
 
 // suggest has the field offer words from a list while it is being written in. The list is not a limit: anything can be typed.
 func (f *form) suggest(in *input, list []string) {
-	in.offers = pane.NewPart()
+	in.offers = pane.NewComponent()
 	show := func() {
 		var found []string
 		if f.writing == in {
@@ -72,7 +72,7 @@ func (f *form) suggest(in *input, list []string) {
 			var chips []fyne.CanvasObject
 			for _, text := range found {
 				chips = append(chips, newSuggestion(text, func() {
-					in.field.Write(text)
+					in.field.SetTextAndMoveToEnd(text)
 					pane.Focus(in.field, in.field.Focusable())
 				}))
 			}

@@ -38,7 +38,7 @@ func (d *desk) turn(f *form, item meeting.ItemID, doc agenda.DocumentRow, pages 
 	a := d.screen.actions
 	before, _ := a.DocumentOf(d.id, item, doc.ID)
 	f.busy(true)
-	a.RotatePages(d.id, item, doc.ID, pages, degrees, d.screen.life.Answer(func(code string) {
+	a.RotatePages(d.id, item, doc.ID, pages, degrees, d.screen.life.Callback(func(code string) {
 		f.busy(false)
 		if code != "" {
 			f.fail(code)

@@ -49,7 +49,7 @@ func (d *desk) tell(what string) {
 	h.again++
 	now := h.again
 	time.AfterFunc(toldFor, func() {
-		d.screen.life.Report(func() {
+		d.screen.life.Post(func() {
 			if h.again == now {
 				h.told = ""
 				d.screen.Refresh()

@@ -132,7 +132,7 @@ func (u *uploads) left() []preparing.Upload {
 func (u *uploads) many() bool { return len(u.batch) > 3 && len(u.left()) > 0 }
 
 func (u *uploads) cancelAll() {
-	u.screen.ask(widget.Question{Title: words.T("desk.cancel_all_ask"), Yes: words.T("desk.cancel_all"), No: words.T("common.no"), Destroys: true}, func() {
+	u.screen.ask(widget.Confirmation{Title: words.T("desk.cancel_all_ask"), Yes: words.T("desk.cancel_all"), No: words.T("common.no"), Destructive: true}, func() {
 		for _, x := range u.left() {
 			if x.Stage != preparing.UploadFailed {
 				u.cancel(x.ID)

@@ -110,8 +110,8 @@ func TestSuggestedPINs(t *testing.T) {
 }
 
 func TestSpanTextFollowsTheLanguage(t *testing.T) {
-	words.Use(words.English)
-	defer words.Use(words.Vietnamese)
+	words.SetLanguage(words.English)
+	defer words.SetLanguage(words.Vietnamese)
 	if got := spanText(starts, starts.Add(time.Hour)); got != "08:00 - 09:00 · Monday, 23/11/2026" {
 		t.Error(got)
 	}

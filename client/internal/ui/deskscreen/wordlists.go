@@ -64,10 +64,10 @@ func (s *Screen) openLists() {
 		v := s.actions.People()
 		objects := []fyne.CanvasObject{widget.NewText(words.T("lists.help"), widget.StyleSecondary)}
 		for _, list := range roster.ListNames() {
-			objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.List}, Title: listTitle(list), Subtitle: listFacts(wordsOf(v, list)), Chevron: true},
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: listTitle(list), Subtitle: listFacts(wordsOf(v, list)), Chevron: true},
 				func() { s.openList(list) }))
 		}
-		return pane.Sheet(words.T("lists.title"), s.back, nil, objects...)
+		return pane.FormLayout(words.T("lists.title"), s.back, nil, objects...)
 	})
 }
 
@@ -81,7 +81,7 @@ func (s *Screen) openList(list roster.ListName) {
 		entries, own := wordsOf(v, list)
 		cards := make([]sortRow, len(entries))
 		for n, e := range entries {
-			cards[n] = sortRow{branch: branch{id: e}, card: widget.CardData{Mark: widget.Mark{Text: words.Number(n + 1)}, Title: e, Chevron: v.CanEdit, Compact: true}}
+			cards[n] = sortRow{branch: branch{id: e}, card: widget.CardData{Badge: widget.Badge{Text: words.Number(n + 1)}, Title: e, Chevron: v.CanEdit, Compact: true}}
 		}
 		rows.set(cards, v.CanEdit && len(entries) > 1, true)
 		return []any{len(entries), own, v.CanEdit, s.room.state()}, true
@@ -99,13 +99,13 @@ func (s *Screen) openList(list roster.ListName) {
 		if len(entries) == 0 {
 			objects = append(objects, widget.EmptyState(icons.List, words.T("lists.none"), "", nil))
 		}
-		return pane.Sheet(listTitle(list), s.back, nil, append(objects, rows)...)
+		return pane.FormLayout(listTitle(list), s.back, nil, append(objects, rows)...)
 	})
 }
 
 // resetWords asks before the room's own words are given up; they can be put back.
 func (s *Screen) resetWords(list roster.ListName) {
-	s.ask(widget.Question{Title: words.T("lists.back_ask", listTitle(list)), Help: words.T("lists.back_help"), Yes: words.T("lists.back"), No: words.T("common.cancel"), Destroys: true}, func() {
+	s.ask(widget.Confirmation{Title: words.T("lists.back_ask", listTitle(list)), Help: words.T("lists.back_help"), Yes: words.T("lists.back"), No: words.T("common.cancel"), Destructive: true}, func() {
 		before := slices.Clone(s.listed(list))
 		reset := func(done func(string)) { s.actions.ResetList(list, done) }
 		s.doInRoom(&roomStep{what: words.T("lists.did_back", listTitle(list)), redo: reset,
@@ -115,7 +115,7 @@ func (s *Screen) resetWords(list roster.ListName) {
 
 // doInRoom does a step, and notes it once the server has. told gets the refusal code on the main goroutine.
 func (s *Screen) doInRoom(step *roomStep, told func(code string)) {
-	step.redo(s.life.Answer(func(code string) {
+	step.redo(s.life.Callback(func(code string) {
 		if code == "" {
 			s.room.did(step)
 		}
@@ -182,7 +182,7 @@ func (s *Screen) editWord(list roster.ListName, entry string) {
 		entries := slices.Clone(s.listed(list))
 		entries[slices.Index(entries, have)] = want
 		s.actions.SetList(list, entries, func(code string) {
-			s.life.Report(func() {
+			s.life.Post(func() {
 				if code == "" {
 					have = want
 				}

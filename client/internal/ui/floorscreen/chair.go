@@ -45,7 +45,7 @@ type Chair struct {
 	actions Actions
 	id      string
 	stack   *pane.Stack
-	part    *pane.Part
+	part    *pane.Component
 	view    speaking.FloorView
 	asked   speaking.QuestionsView
 	failed  string
@@ -56,7 +56,7 @@ type Chair struct {
 
 // NewChair makes the list of speakers of a meeting.
 func NewChair(actions Actions, id string) *Chair {
-	return &Chair{actions: actions, id: id, part: pane.NewPart(), clock: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)}
+	return &Chair{actions: actions, id: id, part: pane.NewComponent(), clock: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)}
 }
 
 // Attach gives the screen on which pages are shown.
@@ -85,13 +85,13 @@ func still(v speaking.FloorView) speaking.FloorView {
 func clockOf(s speaking.Speaker) (string, widget.ChipKind) {
 	switch {
 	case !s.Limited:
-		return words.Span(s.Elapsed), widget.ChipNeutral
+		return words.Duration(s.Elapsed), widget.ChipNeutral
 	case s.Remaining < 0:
-		return words.T("floor.over", words.Span(-s.Remaining)), widget.ChipNotice
+		return words.T("floor.over", words.Duration(-s.Remaining)), widget.ChipNotice
 	case s.InLastMinute():
-		return words.T("floor.left", words.Span(s.Remaining)), widget.ChipNotice
+		return words.T("floor.left", words.Duration(s.Remaining)), widget.ChipNotice
 	}
-	return words.T("floor.left", words.Span(s.Remaining)), widget.ChipNeutral
+	return words.T("floor.left", words.Duration(s.Remaining)), widget.ChipNeutral
 }
 
 func (c *Chair) took(code string) {
@@ -113,7 +113,7 @@ func (c *Chair) build() fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(words.T("floor.waiting", v.Waiting), widget.StyleStrong.Colored(theme.Secondary))}
 	if c.failed != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerWrong, words.Refusal(c.failed), words.T("common.close"), func() { c.took("") }))
+		objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(c.failed), words.T("common.close"), func() { c.took("") }))
 	}
 	objects = append(objects, c.speaker()...)
 	objects = append(objects, c.queue()...)
@@ -157,7 +157,7 @@ func (c *Chair) queue() []fyne.CanvasObject {
 	}
 	if next := v.Queue[0]; v.CanGiveFloor {
 		out = append(out, widget.NewButton(words.T("floor.invite", next.Name), widget.Outlined, func() { c.took(c.actions.GiveFloor(c.id, next.ID, false)) }).
-			WithHeight(widget.Tall).WithIcon(icons.Hand).Guarded())
+			WithHeight(widget.HeightLarge).WithIcon(icons.Hand).WithPressGuard())
 	}
 	rows := v.Queue
 	if !c.all && len(rows) > few+1 {
@@ -173,7 +173,7 @@ func (c *Chair) queue() []fyne.CanvasObject {
 }
 
 func rowOf(i int, w speaking.QueueEntry) widget.CardData {
-	data := widget.CardData{Mark: widget.Mark{Text: words.Number(i + 1)}, Title: w.Name, Subtitle: lines(w.Position, spoken(w.SpeakingStats)), Chevron: true, Compact: true}
+	data := widget.CardData{Badge: widget.Badge{Text: words.Number(i + 1)}, Title: w.Name, Subtitle: lines(w.Position, spoken(w.SpeakingStats)), Chevron: true, Compact: true}
 	if w.Kind != floor.NewPoint {
 		data.Chips = []*widget.Chip{widget.NewChip(words.T("floor.kind."+string(w.Kind)), widget.ChipAccent)}
 	}

@@ -128,7 +128,7 @@ func show(t *testing.T, r *room, o theme.Options, size fyne.Size) (*Chair, fyne.
 
 // The pictures in testdata are what a person looked at and found good.
 func TestPictures(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	column, tablet := fyne.NewSize(360, 800), fyne.NewSize(1280, 800)
 	light := theme.Options{Mode: theme.Light}
 	for _, p := range []struct {
@@ -149,7 +149,7 @@ func TestPictures(t *testing.T) {
 		{"enter", discussion, tablet, words.Vietnamese, light, (*Chair).enter},
 		{"options", discussion, tablet, words.Vietnamese, light, (*Chair).options},
 	} {
-		uitest.Shot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			r := &room{view: p.view()}
 			if r.view.Speaker.ID == "" && r.view.Waiting == 1 {
 				r.questions = asking()
@@ -187,7 +187,7 @@ func buttons(o fyne.CanvasObject) (out []*widget.Button) {
 // press waits until a guarded button takes presses, and presses it.
 func press(t *testing.T, on fyne.Canvas, label string) {
 	t.Helper()
-	time.Sleep(2 * widget.DeadTime) // of the bubble's own clock
+	time.Sleep(2 * widget.PressGuardDelay) // of the bubble's own clock
 	for _, b := range buttons(on.Content()) {
 		if b.Label() == label {
 			test.Tap(b)

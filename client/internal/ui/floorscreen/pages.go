@@ -40,7 +40,7 @@ func (c *Chair) open(who meeting.PersonID) {
 		objects := []fyne.CanvasObject{widget.NewText(w.Name, widget.StyleHeading), widget.NewText(lines(w.Position, spoken(w.SpeakingStats)), widget.StyleSecondary)}
 		if c.view.CanGiveFloor {
 			objects = append(objects,
-				widget.NewButton(words.T("floor.invite_short"), widget.Filled, func() { c.settle(c.actions.GiveFloor(c.id, who, false)) }).WithHeight(widget.Tall).WithIcon(icons.Hand),
+				widget.NewButton(words.T("floor.invite_short"), widget.Filled, func() { c.settle(c.actions.GiveFloor(c.id, who, false)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand),
 				widget.NewButton(words.T("floor.invite_present"), widget.Outlined, func() { c.settle(c.actions.GiveFloor(c.id, who, true)) }).WithIcon(icons.Presentation))
 			if at > 0 {
 				first := c.view.Queue[0].ID
@@ -48,7 +48,7 @@ func (c *Chair) open(who meeting.PersonID) {
 			}
 		}
 		objects = append(objects, widget.NewButton(words.T("floor.drop"), widget.Outlined, func() { c.settle(c.actions.WithdrawFloorRequest(c.id, who)) }).WithIcon(icons.X))
-		return pane.Sheet(words.T("floor.title"), c.back, nil, objects...)
+		return pane.FormLayout(words.T("floor.title"), c.back, nil, objects...)
 	})
 }
 
@@ -57,10 +57,10 @@ func (c *Chair) enter() {
 	c.push(func() (any, bool) { return c.actions.FloorPeople(c.id), c.view.Item != "" }, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(words.T("floor.enter_help"), widget.StyleSecondary)}
 		for _, p := range c.actions.FloorPeople(c.id) {
-			objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Compact: true},
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Compact: true},
 				func() { c.settle(c.actions.RequestFloor(c.id, p.ID, floor.NewPoint)) }))
 		}
-		return pane.Sheet(words.T("floor.enter"), c.back, nil, objects...)
+		return pane.FormLayout(words.T("floor.enter"), c.back, nil, objects...)
 	})
 }
 
@@ -84,7 +84,7 @@ func (c *Chair) options() {
 		each[0] = words.T("floor.no_limit")
 		list := widget.NewChoice([]string{words.T("floor.list_open"), words.T("floor.list_closed")}, map[bool]int{true: 1}[v.Closed],
 			func(i int) { c.took(c.actions.CloseFloor(c.id, i == 1)) })
-		return pane.Sheet(words.T("floor.title"), c.back, nil,
+		return pane.FormLayout(words.T("floor.title"), c.back, nil,
 			widget.NewText(words.T("floor.each"), widget.StyleStrong),
 			widget.NewChoice(each, slices.Index(limits, v.TimeLimit), func(i int) { c.actions.SetSpeechTimeLimit(c.id, limits[i]); c.took("") }),
 			widget.NewText(words.T("floor.order"), widget.StyleStrong),

@@ -65,11 +65,11 @@ func (c *Chair) openQuestion(id floor.QuestionID) {
 		if q.Answering {
 			settle = widget.Filled
 		} else if q.CanCall {
-			objects = append(objects, widget.NewButton(words.T("question.call", q.To.Name), widget.Filled, func() { c.settle(c.actions.CallQuestion(c.id, id)) }).WithHeight(widget.Tall).WithIcon(icons.Hand))
+			objects = append(objects, widget.NewButton(words.T("question.call", q.To.Name), widget.Filled, func() { c.settle(c.actions.CallQuestion(c.id, id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand))
 		}
 		objects = append(objects,
 			widget.NewButton(words.T("question.settle"), settle, func() { c.settle(c.actions.MarkQuestionAnswered(c.id, id)) }).WithIcon(icons.Check),
 			widget.NewButton(words.T("floor.drop"), widget.Outlined, func() { c.settle(c.actions.WithdrawQuestion(c.id, id)) }).WithIcon(icons.X))
-		return pane.Sheet(words.T("question.title"), c.back, nil, objects...)
+		return pane.FormLayout(words.T("question.title"), c.back, nil, objects...)
 	})
 }

@@ -11,155 +11,153 @@ import (
 	"phonghop/shared/ink"
 )
 
-func inOrder(all []ink.Stroke) []ink.Stroke {
+func sortByID(all []ink.Stroke) []ink.Stroke {
 	slices.SortFunc(all, func(a, b ink.Stroke) int { return cmp.Compare(a.ID, b.ID) })
 	return all
 }
 
-// lassoing draws the line around what is to be caught.
-type lassoing struct {
+// lassoGesture draws the outline around the strokes to select.
+type lassoGesture struct {
 	view *View
 	to   writing.InkTarget
-	way  [][2]float64
+	path [][2]float64
 }
 
-// carrying moves what was caught.
-type carrying struct {
+// moveGesture moves the selected strokes.
+type moveGesture struct {
 	view     *View
 	to       writing.InkTarget
 	from, at ink.Point
 }
 
-// beginLasso begins another catch, or takes hold of what is caught.
-func (v *View) beginLasso(to writing.InkTarget, p ink.Point) deed {
-	if b := v.box.Grow(8); len(v.caught) > 0 && p.X >= b.MinX && p.X <= b.MaxX && p.Y >= b.MinY && p.Y <= b.MaxY {
-		return &carrying{v, to, p, p}
+// beginLasso starts a new selection, or starts moving the existing one if p is inside it.
+func (v *View) beginLasso(to writing.InkTarget, p ink.Point) gesture {
+	if b := v.selectionBox.Grow(8); len(v.selected) > 0 && p.X >= b.MinX && p.X <= b.MaxX && p.Y >= b.MinY && p.Y <= b.MaxY {
+		return &moveGesture{v, to, p, p}
 	}
-	v.Release()
-	return &lassoing{view: v, to: to, way: [][2]float64{{p.X, p.Y}}}
+	v.ClearSelection()
+	return &lassoGesture{view: v, to: to, path: [][2]float64{{p.X, p.Y}}}
 }
 
-func (l *lassoing) move(p ink.Point) {
-	if len(l.way) >= ink.MaxPoints {
+func (l *lassoGesture) move(p ink.Point) {
+	if len(l.path) >= ink.MaxPoints {
 		return
 	}
-	l.way = append(l.way, [2]float64{p.X, p.Y})
-	n := len(l.way)
+	l.path = append(l.path, [2]float64{p.X, p.Y})
+	n := len(l.path)
 	v := l.view
-	v.line(lassoMark, v.spot(l.way[n-2]), v.spot(l.way[n-1]), theme.Color(theme.Accent), 2)
+	v.addLine(lassoIndicator, v.viewPos(l.path[n-2]), v.viewPos(l.path[n-1]), theme.Color(theme.Accent), 2)
 }
 
-func (v *View) spot(p [2]float64) fyne.Position {
-	return v.at.Where(p[0], p[1])
+func (v *View) viewPos(p [2]float64) fyne.Position {
+	return v.placement.ToView(p[0], p[1])
 }
 
-func (l *lassoing) end(p ink.Point) {
+func (l *lassoGesture) end(p ink.Point) {
 	l.move(p)
 	v := l.view
-	v.unmark(lassoMark)
-	all := v.mine(l.to, false)
-	inside := ink.NewIndex(all).Inside(l.way)
-	v.catch(slices.DeleteFunc(all, func(s ink.Stroke) bool { return !slices.Contains(inside, s.ID) }))
+	v.clearIndicator(lassoIndicator)
+	all := v.editableStrokes(l.to, false)
+	inside := ink.NewIndex(all).Inside(l.path)
+	v.selectStrokes(slices.DeleteFunc(all, func(s ink.Stroke) bool { return !slices.Contains(inside, s.ID) }))
 }
 
-func (l *lassoing) void() { l.view.unmark(lassoMark) }
+func (l *lassoGesture) cancel() { l.view.clearIndicator(lassoIndicator) }
 
-func (l *lassoing) placed() {
+func (l *lassoGesture) reposition() {
 	v := l.view
-	v.unmark(lassoMark)
-	for i := 1; i < len(l.way); i++ {
-		v.line(lassoMark, v.spot(l.way[i-1]), v.spot(l.way[i]), theme.Color(theme.Accent), 2)
+	v.clearIndicator(lassoIndicator)
+	for i := 1; i < len(l.path); i++ {
+		v.addLine(lassoIndicator, v.viewPos(l.path[i-1]), v.viewPos(l.path[i]), theme.Color(theme.Accent), 2)
 	}
 }
 
-// catch holds strokes.
-func (v *View) catch(all []ink.Stroke) {
-	v.caught = all
+func (v *View) selectStrokes(all []ink.Stroke) {
+	v.selected = all
 	for i, s := range all {
-		b := boxOf(s)
+		b := boundingBox(s)
 		if i == 0 {
-			v.box = b
+			v.selectionBox = b
 		}
-		v.box = ink.Box{MinX: min(v.box.MinX, b.MinX), MinY: min(v.box.MinY, b.MinY), MaxX: max(v.box.MaxX, b.MaxX), MaxY: max(v.box.MaxY, b.MaxY)}
+		v.selectionBox = ink.Box{MinX: min(v.selectionBox.MinX, b.MinX), MinY: min(v.selectionBox.MinY, b.MinY), MaxX: max(v.selectionBox.MaxX, b.MaxX), MaxY: max(v.selectionBox.MaxY, b.MaxY)}
 	}
-	v.frame()
-	if v.wishes.Caught != nil {
-		v.wishes.Caught()
-	}
-}
-
-// frame shows the box of what is caught.
-func (v *View) frame() {
-	v.unmark(lassoMark)
-	if len(v.caught) > 0 {
-		v.frameAt(0, 0)
+	v.drawSelectionBox()
+	if v.callbacks.OnSelectionChanged != nil {
+		v.callbacks.OnSelectionChanged()
 	}
 }
 
-func (v *View) frameAt(dx, dy float64) {
-	b := v.box.Grow(4)
+func (v *View) drawSelectionBox() {
+	v.clearIndicator(lassoIndicator)
+	if len(v.selected) > 0 {
+		v.drawSelectionBoxAt(0, 0)
+	}
+}
+
+func (v *View) drawSelectionBoxAt(dx, dy float64) {
+	b := v.selectionBox.Grow(4)
 	corners := [][2]float64{{b.MinX + dx, b.MinY + dy}, {b.MaxX + dx, b.MinY + dy}, {b.MaxX + dx, b.MaxY + dy}, {b.MinX + dx, b.MaxY + dy}}
 	for i := range corners {
-		v.line(lassoMark, v.spot(corners[i]), v.spot(corners[(i+1)%4]), theme.Color(theme.Accent), 2)
+		v.addLine(lassoIndicator, v.viewPos(corners[i]), v.viewPos(corners[(i+1)%4]), theme.Color(theme.Accent), 2)
 	}
 }
 
-// Caught is how many strokes the lasso holds.
-func (v *View) Caught() int { return len(v.caught) }
+// SelectedCount returns the number of strokes selected with the lasso.
+func (v *View) SelectedCount() int { return len(v.selected) }
 
-// Release lets go what the lasso holds.
-func (v *View) Release() {
-	v.unmark(tipMark)
-	if len(v.caught) == 0 {
+// ClearSelection deselects all strokes and hides the eraser outline.
+func (v *View) ClearSelection() {
+	v.clearIndicator(eraserIndicator)
+	if len(v.selected) == 0 {
 		return
 	}
-	v.caught = nil
-	v.frame()
-	if v.wishes.Caught != nil {
-		v.wishes.Caught()
+	v.selected = nil
+	v.drawSelectionBox()
+	if v.callbacks.OnSelectionChanged != nil {
+		v.callbacks.OnSelectionChanged()
 	}
 }
 
-// DeleteCaught takes away what the lasso holds.
-func (v *View) DeleteCaught() {
-	all := make([]writing.EraseResult, len(v.caught))
-	for i, s := range v.caught {
+// DeleteSelection erases the selected strokes.
+func (v *View) DeleteSelection() {
+	all := make([]writing.EraseResult, len(v.selected))
+	for i, s := range v.selected {
 		all[i].Stroke = s
 	}
-	if len(all) > 0 && v.wishes.Rub != nil {
-		v.wishes.Rub(v.shown.Target, all)
+	if len(all) > 0 && v.callbacks.OnErase != nil {
+		v.callbacks.OnErase(v.state.Target, all)
 	}
-	v.Release()
+	v.ClearSelection()
 }
 
-func (c *carrying) move(p ink.Point) {
+func (c *moveGesture) move(p ink.Point) {
 	c.at = p
-	c.placed()
+	c.reposition()
 }
 
-func (c *carrying) placed() {
-	c.view.unmark(lassoMark)
-	c.view.frameAt(c.at.X-c.from.X, c.at.Y-c.from.Y)
+func (c *moveGesture) reposition() {
+	c.view.clearIndicator(lassoIndicator)
+	c.view.drawSelectionBoxAt(c.at.X-c.from.X, c.at.Y-c.from.Y)
 }
 
-func (c *carrying) void() { c.view.frame() }
+func (c *moveGesture) cancel() { c.view.drawSelectionBox() }
 
-func (c *carrying) end(p ink.Point) {
+func (c *moveGesture) end(p ink.Point) {
 	v := c.view
 	dx, dy := p.X-c.from.X, p.Y-c.from.Y
 	var all []writing.EraseResult
 	var moved []ink.Stroke
-	for _, s := range v.caught {
+	for _, s := range v.selected {
 		m, err := s.Translate(writing.NewStrokeID(), dx, dy)
-		if err != nil || !m.OnPage(float64(v.at.W), float64(v.at.H)) {
-			v.frame() // it would leave the page: it stays
+		if err != nil || !m.OnPage(float64(v.placement.W), float64(v.placement.H)) {
+			v.drawSelectionBox() // do not move strokes off the page
 			return
 		}
 		all = append(all, writing.EraseResult{Stroke: s, Remainder: []ink.Stroke{m}})
 		moved = append(moved, m)
 	}
-	if v.wishes.Rub != nil {
-		v.wishes.Rub(c.to, all)
+	if v.callbacks.OnErase != nil {
+		v.callbacks.OnErase(c.to, all)
 	}
-	v.catch(moved)
+	v.selectStrokes(moved)
 }

@@ -22,18 +22,19 @@ import (
 // A long meeting: ten people write on one page for two hours, each a stroke of 40 points every eight seconds. That is 9,000
 // strokes, near the bound of a page.
 const (
-	longMinutes   = 120
-	longWriters   = 10
-	longPoints    = 40
-	strokesMinute = 7.5
+	longMinutes      = 120
+	longWriters      = 10
+	longPoints       = 40
+	strokesPerMinute = 7.5
 )
 
-// writeFor has ten people write on the page for some minutes: one of them here, through point, the others elsewhere.
-func (d *desk) writeFor(from, to int, point func(minute int, feed func())) {
+// simulateDrawing simulates ten people drawing for a range of minutes: one locally, through point, and the others
+// remotely.
+func (d *fixture) simulateDrawing(from, to int, point func(minute int, feed func())) {
 	d.model.Target.Shared = true
 	d.Show(d.model)
-	for n := int(float64(from) * strokesMinute); n < int(float64(to)*strokesMinute); n++ {
-		minute := int(float64(n) / strokesMinute)
+	for n := int(float64(from) * strokesPerMinute); n < int(float64(to)*strokesPerMinute); n++ {
+		minute := int(float64(n) / strokesPerMinute)
 		x, y := 40+float64(n*97%400), 60+float64(n*61%700)
 		for i := range longPoints {
 			phase := pointer.Move
@@ -48,14 +49,14 @@ func (d *desk) writeFor(from, to int, point func(minute int, feed func())) {
 		}
 		d.wrote, d.to, d.live = nil, nil, nil
 		for who := 1; who < longWriters; who++ {
-			d.elsewhere(n, who)
+			d.remoteStroke(n, who)
 		}
 		d.at += 8 * time.Second
 	}
 }
 
-// elsewhere is a stroke of somebody else: it is seen growing, then it is there.
-func (d *desk) elsewhere(n, who int) {
+// remoteStroke simulates another participant's stroke, first in progress and then finished.
+func (d *fixture) remoteStroke(n, who int) {
 	s := ink.Stroke{ID: fmt.Sprintf("%d-%d", n, who), Page: 1, Version: 1, Tool: ink.Pen, Colour: who % ink.Colours, Width: 1}
 	var points []ink.Point
 	for i := range longPoints {
@@ -73,48 +74,47 @@ func (d *desk) elsewhere(n, who int) {
 	d.Show(d.model)
 }
 
-// part99 is the value that one in a hundred lies above.
-func part99[T cmp.Ordered](all []T) T {
+func p99[T cmp.Ordered](all []T) T {
 	all = slices.Clone(all)
 	slices.Sort(all)
 	return all[(len(all)-1)*99/100]
 }
 
-// bounded checks that what is kept of the writing does not grow with it, but by the strokes themselves.
-func (d *desk) bounded(when string) {
+// assertBounded checks that nothing but the strokes themselves grows over time.
+func (d *fixture) assertBounded(when string) {
 	d.t.Helper()
-	inView := len(tilesOver(d.View.at.Pixels().Intersect(pagePixels(d.View.at))))
-	if n := len(d.tiles.all); n > tilesKept+inView {
+	inView := len(tilesOver(d.View.placement.VisiblePixels().Intersect(pagePixels(d.View.placement))))
+	if n := len(d.tiles.all); n > maxOffscreenTiles+inView {
 		d.t.Errorf("%s: %d tiles, %d in view", when, n, inView)
 	}
-	if n := len(d.dry.Objects); n > len(d.tiles.all) {
+	if n := len(d.tileLayer.Objects); n > len(d.tiles.all) {
 		d.t.Errorf("%s: %d pictures of %d tiles", when, n, len(d.tiles.all))
 	}
-	if len(d.moist.Objects)+len(d.others)+len(d.tiles.drying) != 0 {
-		d.t.Errorf("%s: %d strokes are wet, %d known, %d drying", when, len(d.moist.Objects), len(d.others), len(d.tiles.drying))
+	if len(d.liveLayer.Objects)+len(d.liveStrokes)+len(d.tiles.pending) != 0 {
+		d.t.Errorf("%s: %d strokes are wet, %d known, %d drying", when, len(d.liveLayer.Objects), len(d.liveStrokes), len(d.tiles.pending))
 	}
 	strokes := d.model.Shared.Count(1)
-	if len(d.tiles.strokes) != strokes || len(d.tiles.baker.boxes) > strokes {
-		d.t.Errorf("%s: %d strokes and %d boxes of %d", when, len(d.tiles.strokes), len(d.tiles.baker.boxes), strokes)
+	if len(d.tiles.strokes) != strokes || len(d.tiles.rasterizer.boxes) > strokes {
+		d.t.Errorf("%s: %d strokes and %d boxes of %d", when, len(d.tiles.strokes), len(d.tiles.rasterizer.boxes), strokes)
 	}
 }
 
-// The pen does as much for a point after two hours as in the first minute, and memory holds the strokes and no more. Work is
-// counted in what is allocated, which is all that could grow with the page and no clock has to measure.
-func TestThePenDoesNotLagAfterTwoHours(t *testing.T) {
-	uitest.Measures(t)
+// A point costs the same after two hours as in the first minute, and memory holds only the strokes. Cost is measured
+// in allocated bytes, which does not depend on a clock.
+func TestCostPerPointIsConstantAfterTwoHours(t *testing.T) {
+	uitest.SkipUnderRace(t)
 	if testing.Short() {
 		t.Skip("two hours of writing take a while")
 	}
-	d := newDesk(t, fyne.NewSize(700, 560))
+	d := newFixture(t, fyne.NewSize(700, 560))
 	var first, last []uint64
 	var before, after runtime.MemStats
 	var orders []int
-	d.writeFor(0, longMinutes, func(minute int, feed func()) {
+	d.simulateDrawing(0, longMinutes, func(minute int, feed func()) {
 		if minute != 0 && minute != longMinutes-1 {
 			if feed(); minute == longMinutes/2 && len(orders) == 0 {
-				d.calm()
-				orders = append(orders, d.tiles.number)
+				d.settle()
+				orders = append(orders, d.tiles.generation)
 			}
 			return
 		}
@@ -127,28 +127,27 @@ func TestThePenDoesNotLagAfterTwoHours(t *testing.T) {
 			last = append(last, after.TotalAlloc-before.TotalAlloc)
 		}
 	})
-	d.calm()
-	d.bounded("after two hours")
-	if n := d.model.Shared.Count(1); n != longMinutes*strokesMinute*longWriters {
+	d.settle()
+	d.assertBounded("after two hours")
+	if n := d.model.Shared.Count(1); n != longMinutes*strokesPerMinute*longWriters {
 		t.Fatalf("%d strokes", n)
 	}
-	a, b := part99(first), part99(last)
-	const slack = 8 << 10 // what else in the program may allocate meanwhile
+	a, b := p99(first), p99(last)
+	const slack = 8 << 10 // allowance for unrelated allocations
 	if b > a*3/2+slack {
 		t.Errorf("one point in a hundred takes more than %d bytes in the first minute and than %d in the last", a, b)
 	}
 	t.Logf("99 of 100 points allocate at most %d bytes in the first minute, %d in the last", a, b)
-	if d.tiles.number != orders[0] {
-		t.Errorf("tiles were drawn anew %d times while strokes came on top", d.tiles.number-orders[0])
+	if d.tiles.generation != orders[0] {
+		t.Errorf("tiles were drawn anew %d times while strokes came on top", d.tiles.generation-orders[0])
 	}
 }
 
-// Of a page that opens with much on it, what is drawn is seen at once: nobody waits for the last tile.
-func TestTilesOfAnOpeningPageAreSeenAsTheyCome(t *testing.T) {
-	d := newDesk(t, fyne.NewSize(700, 560))
+func TestTilesOfNewPageAreShownProgressively(t *testing.T) {
+	d := newFixture(t, fyne.NewSize(700, 560))
 	d.page.SetFit(widget.FitWidth)
-	d.calm()
-	for _, s := range many(t, 300) {
+	d.settle()
+	for _, s := range randomStrokes(t, 300) {
 		d.model.Private = d.model.Private.Apply(ink.StrokeAdded{Stroke: s}, "me", time.Time{})
 	}
 	d.model.Target.Page = 2
@@ -157,31 +156,31 @@ func TestTilesOfAnOpeningPageAreSeenAsTheyCome(t *testing.T) {
 	d.model.Target.Page = 1
 	d.page.SetPage(1)
 	d.Show(d.model)
-	d.until("the first tile", func() bool { return len(d.dry.Objects) > 0 })
-	if !d.tiles.busy || len(d.dry.Objects) != 1 {
-		t.Errorf("%d tiles were seen at once, busy %t", len(d.dry.Objects), d.tiles.busy)
+	d.runUntil("the first tile", func() bool { return len(d.tileLayer.Objects) > 0 })
+	if !d.tiles.busy || len(d.tileLayer.Objects) != 1 {
+		t.Errorf("%d tiles were seen at once, busy %t", len(d.tileLayer.Objects), d.tiles.busy)
 	}
-	d.until("all of them", func() bool { return !d.tiles.busy })
-	if n := len(d.dry.Objects); n < 4 {
+	d.runUntil("all of them", func() bool { return !d.tiles.busy })
+	if n := len(d.tileLayer.Objects); n < 4 {
 		t.Errorf("%d tiles in the end", n)
 	}
 }
 
-// An enlarged page keeps the tiles around the view, not all that were ever seen, and what was forgotten comes back.
+// At high zoom only the tiles near the view are cached, and evicted ones are redrawn when needed.
 func TestTilesAreBoundedOnAnEnlargedPage(t *testing.T) {
-	d := newDesk(t, fyne.NewSize(700, 560))
-	for _, s := range many(t, 300) {
+	d := newFixture(t, fyne.NewSize(700, 560))
+	for _, s := range randomStrokes(t, 300) {
 		d.model.Shared = d.model.Shared.Apply(ink.StrokeAdded{Stroke: s}, "a", time.Time{})
 	}
 	d.Show(d.model)
 	page, area := image.Rect(0, 0, 6000, 8000), image.Rect(0, 0, 1500, 1000)
 	view := func(at image.Point) {
-		for range 2 { // once to draw them, once to find them drawn
-			d.tiles.want(10, page, area.Add(at))
-			d.until("tiles in view", func() bool { return !d.tiles.busy })
+		for range 2 { // once to draw them, once to find them cached
+			d.tiles.request(10, page, area.Add(at))
+			d.runUntil("tiles in view", func() bool { return !d.tiles.busy })
 		}
 		inView := tilesOver(area.Add(at).Intersect(page))
-		if n := len(d.tiles.all); n > tilesKept+len(inView) {
+		if n := len(d.tiles.all); n > maxOffscreenTiles+len(inView) {
 			t.Fatalf("%d tiles at %v", n, at)
 		}
 		shown := 0
@@ -190,8 +189,8 @@ func TestTilesAreBoundedOnAnEnlargedPage(t *testing.T) {
 				shown++
 			}
 		}
-		if len(d.dry.Objects) != shown {
-			t.Errorf("%d pictures of %d tiles at %v", len(d.dry.Objects), shown, at)
+		if len(d.tileLayer.Objects) != shown {
+			t.Errorf("%d pictures of %d tiles at %v", len(d.tileLayer.Objects), shown, at)
 		}
 		for _, p := range inView {
 			if d.tiles.all[p] == nil {

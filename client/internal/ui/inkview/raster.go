@@ -17,53 +17,53 @@ import (
 	"phonghop/shared/ink"
 )
 
-// brush draws strokes on pictures. Pictures have their bounds in the pixels of the whole page, so that a part of it is drawn like
-// the whole. It is not safe for use by several goroutines.
+// brush draws strokes onto images. Image bounds are in whole-page pixels, so a tile matches the same area of a full
+// rendering. It is not safe for concurrent use.
 type brush struct {
 	raster vector.Rasterizer
 	mask   image.Alpha
 	faces  map[int]font.Face // by size in 64ths of a pixel
-	// paper is how the page's colours are shown; on dark paper a highlighter is light.
-	paper widget.Paper
+	// colorMode is the page's colour mode. In night mode a highlighter lightens the page.
+	colorMode widget.ColorMode
 }
 
-// flatness is how far in pixels straight pieces may lie from the curve.
+// flatness is the maximum distance in pixels between a curve and its line segments.
 const flatness = 0.12
 
-// draw draws a stroke onto dst at so many pixels a point. under is the page's own picture, in the same pixels, where it is known:
-// highlighters multiply it; where it is not they are a veil.
-func (b *brush) draw(dst *image.RGBA, scale float64, s ink.Stroke, under *image.RGBA) {
+// draw draws s onto dst at scale pixels per point. background is the page image at the same scale, or nil.
+// Highlighters multiply it; without it they are drawn translucent.
+func (b *brush) draw(dst *image.RGBA, scale float64, s ink.Stroke, background *image.RGBA) {
 	if s.Tool == ink.Note {
-		b.note(dst, scale, s)
+		b.drawNote(dst, scale, s)
 		return
 	}
 	var edges []ink.Polygon
 	for _, p := range s.Paths(flatness / scale) {
 		edges = append(edges, p.Outline(flatness/scale)...)
 	}
-	mask := b.cover(edges, scale, dst.Rect)
+	mask := b.coverageMask(edges, scale, dst.Rect)
 	c := b.colour(s)
 	switch {
 	case mask == nil:
 	case !s.Tool.Multiplied():
-		over(dst, mask, c)
-	case b.paper == widget.PaperNight:
-		multiply(dst, mask, s.RGB(), nil)
+		blendOver(dst, mask, c)
+	case b.colorMode == widget.ColorModeNight:
+		blendMultiply(dst, mask, s.RGB(), nil)
 	default:
-		multiply(dst, mask, c, under)
+		blendMultiply(dst, mask, c, background)
 	}
 }
 
-// colour is the stroke's colour as it looks on the paper.
+// colour returns the stroke's colour in the current colour mode.
 func (b *brush) colour(s ink.Stroke) ink.RGB {
 	c := s.RGB()
-	c.R, c.G, c.B = b.paper.Colour(c.R, c.G, c.B)
+	c.R, c.G, c.B = b.colorMode.MapColor(c.R, c.G, c.B)
 	return c
 }
 
-// cover gives how much of each pixel lies within the edges, for the pixels of within that are touched; nil for none. It is
+// coverageMask returns the coverage of the polygons, clipped to within, or nil if nothing is covered. The mask is
 // valid until the next call.
-func (b *brush) cover(edges []ink.Polygon, scale float64, within image.Rectangle) *image.Alpha {
+func (b *brush) coverageMask(edges []ink.Polygon, scale float64, within image.Rectangle) *image.Alpha {
 	minX, minY, maxX, maxY := math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)
 	for _, e := range edges {
 		for _, p := range e {
@@ -73,7 +73,7 @@ func (b *brush) cover(edges []ink.Polygon, scale float64, within image.Rectangle
 	if minX > maxX {
 		return nil
 	}
-	box := image.Rect(pixel(minX*scale), pixel(minY*scale), pixel(maxX*scale)+1, pixel(maxY*scale)+1).Intersect(within)
+	box := image.Rect(toPixel(minX*scale), toPixel(minY*scale), toPixel(maxX*scale)+1, toPixel(maxY*scale)+1).Intersect(within)
 	if box.Empty() {
 		return nil
 	}
@@ -102,11 +102,11 @@ func (b *brush) cover(edges []ink.Polygon, scale float64, within image.Rectangle
 	return &b.mask
 }
 
-// pixel keeps what is far off the page within what a picture can have.
-func pixel(v float64) int { return int(math.Floor(min(max(v, -1e7), 1e7))) }
+// toPixel rounds v down, clamping far-off coordinates to a range that an image can have.
+func toPixel(v float64) int { return int(math.Floor(min(max(v, -1e7), 1e7))) }
 
-// over lays a colour over what is there.
-func over(dst *image.RGBA, mask *image.Alpha, c ink.RGB) {
+// blendOver composites a colour over dst through mask.
+func blendOver(dst *image.RGBA, mask *image.Alpha, c ink.RGB) {
 	for y := mask.Rect.Min.Y; y < mask.Rect.Max.Y; y++ {
 		row := mask.Pix[(y-mask.Rect.Min.Y)*mask.Stride:]
 		at := dst.PixOffset(mask.Rect.Min.X, y)
@@ -121,11 +121,12 @@ func over(dst *image.RGBA, mask *image.Alpha, c ink.RGB) {
 
 func mix(old uint8, fresh, a uint32) uint8 { return uint8((uint32(old)*(255-a) + fresh*a + 127) / 255) }
 
-// veil is the share of the colour where the page below is not known.
-const veil = 0.45
+// highlighterAlpha is a highlighter's opacity where the page image is unknown.
+const highlighterAlpha = 0.45
 
-// multiply darkens what is there as a highlighter does: first the pixel becomes what one sees, page and all, then it is multiplied.
-func multiply(dst *image.RGBA, mask *image.Alpha, c ink.RGB, under *image.RGBA) {
+// blendMultiply darkens dst like a highlighter: each pixel is first composited over the page and then multiplied by
+// the colour.
+func blendMultiply(dst *image.RGBA, mask *image.Alpha, c ink.RGB, background *image.RGBA) {
 	for y := mask.Rect.Min.Y; y < mask.Rect.Max.Y; y++ {
 		row := mask.Pix[(y-mask.Rect.Min.Y)*mask.Stride:]
 		at := dst.PixOffset(mask.Rect.Min.X, y)
@@ -137,12 +138,12 @@ func multiply(dst *image.RGBA, mask *image.Alpha, c ink.RGB, under *image.RGBA) 
 			p := dst.Pix[at+4*x : at+4*x+4 : at+4*x+4]
 			if p[3] != 255 {
 				place := image.Pt(mask.Rect.Min.X+x, y)
-				if under == nil || !place.In(under.Rect) {
-					a = uint32(float64(a) * veil)
+				if background == nil || !place.In(background.Rect) {
+					a = uint32(float64(a) * highlighterAlpha)
 					p[0], p[1], p[2], p[3] = mix(p[0], uint32(c.R), a), mix(p[1], uint32(c.G), a), mix(p[2], uint32(c.B), a), mix(p[3], 255, a)
 					continue
 				}
-				q := under.Pix[under.PixOffset(place.X, place.Y):]
+				q := background.Pix[background.PixOffset(place.X, place.Y):]
 				rest := 255 - uint32(p[3])
 				for i := range 3 {
 					p[i] = uint8(min(uint32(p[i])+(uint32(q[i])*rest+127)/255, 255))
@@ -158,15 +159,15 @@ func shade(old, c uint8, a uint32) uint8 {
 	return mix(old, (uint32(old)*uint32(c)+127)/255, a)
 }
 
-// sans is the font of notes, the same as in files that are taken home.
-var sans = sync.OnceValues(func() (*opentype.Font, error) { return opentype.Parse(fonts.NotoSansRegular) })
+// noteFont is the font of notes, the same as in exported files.
+var noteFont = sync.OnceValues(func() (*opentype.Font, error) { return opentype.Parse(fonts.NotoSansRegular) })
 
 func (b *brush) face(size float64) font.Face {
 	key := int(size * 64)
 	if f, ok := b.faces[key]; ok {
 		return f
 	}
-	whole, err := sans()
+	whole, err := noteFont()
 	if err != nil {
 		return nil
 	}
@@ -174,16 +175,16 @@ func (b *brush) face(size float64) font.Face {
 	if err != nil {
 		return nil
 	}
-	const most = 16 // zooming makes many sizes
-	if b.faces == nil || len(b.faces) >= most {
+	const limit = 16 // zooming makes many sizes
+	if b.faces == nil || len(b.faces) >= limit {
 		b.faces = map[int]font.Face{}
 	}
 	b.faces[key] = f
 	return f
 }
 
-// note draws the text of a note, line by line.
-func (b *brush) note(dst *image.RGBA, scale float64, s ink.Stroke) {
+// drawNote draws a note's text line by line.
+func (b *brush) drawNote(dst *image.RGBA, scale float64, s ink.Stroke) {
 	points, err := ink.Unpack(s.Ink)
 	size := s.Thickness()
 	face := b.face(size * scale)
@@ -199,13 +200,14 @@ func (b *brush) note(dst *image.RGBA, scale float64, s ink.Stroke) {
 	}
 }
 
-// bounds is the box of a stroke in pixels. That of a note is made a letter larger: it is a guess.
-func bounds(box ink.Box, scale float64) image.Rectangle {
-	return image.Rect(pixel(box.MinX*scale)-1, pixel(box.MinY*scale)-1, pixel(box.MaxX*scale)+2, pixel(box.MaxY*scale)+2)
+// pixelBounds converts a stroke's bounding box to pixels, with a small margin.
+func pixelBounds(box ink.Box, scale float64) image.Rectangle {
+	return image.Rect(toPixel(box.MinX*scale)-1, toPixel(box.MinY*scale)-1, toPixel(box.MaxX*scale)+2, toPixel(box.MaxY*scale)+2)
 }
 
-// boxOf is a box that holds all that is drawn of a stroke, found from a coarse curve.
-func boxOf(s ink.Stroke) ink.Box {
+// boundingBox returns a box that contains the whole drawn stroke, computed from a coarse curve. A note's box is an
+// estimate and is padded.
+func boundingBox(s ink.Stroke) ink.Box {
 	if s.Tool == ink.Note {
 		box := s.Bounds().Grow(s.Thickness())
 		box.MaxX += (box.MaxX - box.MinX) / 2

@@ -33,7 +33,7 @@ func randomID() string {
 
 func pt(x, y float64) ink.Point { return ink.Point{X: x, Y: y} }
 
-// handwriting is a line of letters.
+// handwriting returns a stroke that resembles handwriting.
 func handwriting(t testing.TB, r *rand.Rand, x, y float64) ink.Stroke {
 	t.Helper()
 	var points []ink.Point
@@ -44,8 +44,7 @@ func handwriting(t testing.TB, r *rand.Rand, x, y float64) ink.Stroke {
 	return stroke(t, ink.Pen, r.IntN(ink.Colours), r.IntN(ink.Widths), ink.Simplify(points, ink.SimplifyTolerance)...)
 }
 
-// A part of a page is drawn to the pixel like the same part of the whole.
-func TestPartsAreLikeTheWhole(t *testing.T) {
+func TestTilesMatchFullRendering(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 3))
 	var strokes []ink.Stroke
 	for range 40 {
@@ -56,21 +55,21 @@ func TestPartsAreLikeTheWhole(t *testing.T) {
 	strokes = append(strokes, stroke(t, ink.Highlighter, 0, 1, pt(30, 100), pt(300, 104)), note)
 	const scale = 2.3
 	whole := image.NewRGBA(image.Rect(0, 0, 1100, 1100))
-	under := paper(whole.Rect)
+	background := pageImage(whole.Rect)
 	var tip brush
 	for _, s := range strokes {
-		tip.draw(whole, scale, s, under)
+		tip.draw(whole, scale, s, background)
 	}
 	for _, at := range tilesOver(whole.Rect) {
 		part := image.NewRGBA(tileArea(at).Intersect(whole.Rect))
 		for _, s := range strokes {
-			if bounds(boxOf(s), scale).Overlaps(part.Rect) {
-				tip.draw(part, scale, s, under)
+			if pixelBounds(boundingBox(s), scale).Overlaps(part.Rect) {
+				tip.draw(part, scale, s, background)
 			}
 		}
 		for y := part.Rect.Min.Y; y < part.Rect.Max.Y; y++ {
 			for x := part.Rect.Min.X; x < part.Rect.Max.X; x++ {
-				if a, b := on(under, part, x, y), on(under, whole, x, y); far(a, b) > 3 {
+				if a, b := compositeAt(background, part, x, y), compositeAt(background, whole, x, y); colorDistance(a, b) > 3 {
 					t.Fatalf("pixel %d,%d: %v in the part, %v in the whole", x, y, a, b)
 				}
 			}
@@ -78,28 +77,28 @@ func TestPartsAreLikeTheWhole(t *testing.T) {
 	}
 }
 
-func far(a, b color.RGBA) int {
+func colorDistance(a, b color.RGBA) int {
 	d := func(x, y uint8) int { return max(int(x)-int(y), int(y)-int(x)) }
 	return max(d(a.R, b.R), d(a.G, b.G), d(a.B, b.B), d(a.A, b.A))
 }
 
-// on is a pixel as one sees it, over the page.
-func on(under, img *image.RGBA, x, y int) color.RGBA {
-	a, p := img.RGBAAt(x, y), under.RGBAAt(x, y)
+// compositeAt returns a pixel of img composited over the page.
+func compositeAt(background, img *image.RGBA, x, y int) color.RGBA {
+	a, p := img.RGBAAt(x, y), background.RGBAAt(x, y)
 	rest := 255 - int(a.A)
 	mixed := func(v, below uint8) uint8 { return uint8(int(v) + int(below)*rest/255) }
 	return color.RGBA{mixed(a.R, p.R), mixed(a.G, p.G), mixed(a.B, p.B), 255}
 }
 
-func paper(r image.Rectangle) *image.RGBA {
+func pageImage(r image.Rectangle) *image.RGBA {
 	img := image.NewRGBA(r)
 	draw.Draw(img, r, image.White, image.Point{}, draw.Src)
 	draw.Draw(img, image.Rect(100, 220, 400, 240), image.NewUniform(color.Gray{40}), image.Point{}, draw.Src)
 	return img
 }
 
-// Small letters keep their ink, whatever the zoom: the area that is covered grows with the square of it.
-func TestTheSamePictureAtEveryZoom(t *testing.T) {
+// The area covered by small strokes grows with the square of the zoom.
+func TestInkCoverageScalesWithZoom(t *testing.T) {
 	letter := stroke(t, ink.Pen, 2, 0, pt(100, 100), pt(103, 97), pt(105, 100), pt(103, 103), pt(100, 101))
 	dot := stroke(t, ink.Pen, 2, 1, pt(120, 100))
 	for name, s := range map[string]ink.Stroke{"a letter of 2 mm": letter, "a dot": dot} {
@@ -122,13 +121,13 @@ func TestTheSamePictureAtEveryZoom(t *testing.T) {
 	}
 }
 
-// A highlighter darkens as one does on paper: white becomes its colour, black stays black.
+// White becomes the highlighter's colour and black stays black.
 func TestHighlighterMultiplies(t *testing.T) {
 	s := stroke(t, ink.Highlighter, 0, 2, pt(50, 115), pt(180, 115))
 	img := image.NewRGBA(image.Rect(0, 0, 420, 300))
-	under := paper(img.Rect)
-	new(brush).draw(img, 2, s, under)
-	if got, c := img.RGBAAt(200, 215), s.RGB(); got.A != 255 || far(got, color.RGBA{c.R, c.G, c.B, 255}) > 1 {
+	background := pageImage(img.Rect)
+	new(brush).draw(img, 2, s, background)
+	if got, c := img.RGBAAt(200, 215), s.RGB(); got.A != 255 || colorDistance(got, color.RGBA{c.R, c.G, c.B, 255}) > 1 {
 		t.Errorf("on white: %v", got)
 	}
 	if got := img.RGBAAt(200, 230); got.R > 41 || got.G > 41 || got.B > 41 {
@@ -144,7 +143,7 @@ func TestHighlighterMultiplies(t *testing.T) {
 	}
 }
 
-func TestNonsenseIsNotDrawn(t *testing.T) {
+func TestInvalidStrokesAreNotDrawn(t *testing.T) {
 	img := image.NewRGBA(image.Rect(0, 0, 100, 100))
 	var tip brush
 	far := stroke(t, ink.Line, 1, 1, pt(90_000, 90_000), pt(99_000, 99_000))
@@ -158,15 +157,15 @@ func TestNonsenseIsNotDrawn(t *testing.T) {
 	}
 }
 
-// BenchmarkOpenPage10000 draws a page with 10,000 strokes of handwriting; first-ms is until the first part of it can be seen.
+// BenchmarkOpenPage10000 draws a page with 10,000 strokes; first-ms is the time to the first tile.
 func BenchmarkOpenPage10000(b *testing.B) {
 	var first time.Duration
-	strokes := many(b, 10_000)
+	strokes := randomStrokes(b, 10_000)
 	const scale = 1.6
 	page := image.Rect(0, 0, 952, 1347)
 	for b.Loop() {
 		done, begun, n := make(chan struct{}), time.Now(), 0
-		bk := newBaker(func(got baked) {
+		bk := newRasterizer(func(got tileResult) {
 			if n++; n == 1 {
 				first += time.Since(begun)
 			}
@@ -174,14 +173,14 @@ func BenchmarkOpenPage10000(b *testing.B) {
 				close(done)
 			}
 		})
-		bk.ask(order{number: 1, scale: scale, strokes: strokes, page: page, tiles: tilesOver(page)})
+		bk.submit(rasterJob{generation: 1, scale: scale, strokes: strokes, page: page, tiles: tilesOver(page)})
 		<-done
 		bk.close()
 	}
 	b.ReportMetric(float64(first.Milliseconds())/float64(b.N), "first-ms")
 }
 
-func many(t testing.TB, n int) []ink.Stroke {
+func randomStrokes(t testing.TB, n int) []ink.Stroke {
 	r := rand.New(rand.NewPCG(9, 9))
 	out := make([]ink.Stroke, n)
 	for i := range out {

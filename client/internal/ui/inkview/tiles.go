@@ -12,106 +12,107 @@ import (
 	"phonghop/shared/ink"
 )
 
-// tiles is what is dry on the page: pictures of its parts, for one size. All of it lives on the main goroutine but the baker.
-type tiles struct {
-	baker  *baker
-	tip    brush
-	holder *fyne.Container // of the pictures
-	number int             // of the last order
-	busy   bool            // it is not done yet
-	scale  float64         // pixels a point of those that are shown
-	next   float64         // of those that are being baked
-	fresh  map[image.Point]*tile
-	all    map[image.Point]*tile
-	waits  *time.Timer
+// tileCache holds the finished strokes of a page as image tiles at one scale. Everything except the rasterizer runs on
+// the main goroutine.
+type tileCache struct {
+	rasterizer *rasterizer
+	brush      brush
+	holder     *fyne.Container // holds the tile images
+	generation int             // of the latest job
+	busy       bool            // the latest job is not finished
+	scale      float64         // pixels per point of the visible tiles
+	nextScale  float64         // scale of the tiles being drawn
+	nextTiles  map[image.Point]*tile
+	all        map[image.Point]*tile
+	timer      *time.Timer
 
-	strokes []ink.Stroke
-	under   *image.RGBA
-	drying  []drying
-	changed func()                        // something else is to be seen
-	turned  func(*image.RGBA) *image.RGBA // pictures as they are seen
+	strokes    []ink.Stroke
+	background *image.RGBA
+	pending    []pendingRemoval
+	onChanged  func()                        // called when the visible content changes
+	rotate     func(*image.RGBA) *image.RGBA // rotates images for display
 }
 
-// tile is a part of the page; pixels are nil where nothing lies on it.
+// tile is one square of the page; pixels is nil if it is empty.
 type tile struct {
 	pixels  *image.RGBA
 	picture *canvas.Image
 	stale   bool
 }
 
-// drying is what is shown of a stroke until the tiles have it.
-type drying struct {
-	number int
-	remove func()
+// pendingRemoval removes a live stroke once the tiles of the given generation contain it.
+type pendingRemoval struct {
+	generation int
+	remove     func()
 }
 
-func newTiles(holder *fyne.Container, changed func()) *tiles {
-	t := &tiles{holder: holder, all: map[image.Point]*tile{}, changed: changed, turned: func(img *image.RGBA) *image.RGBA { return img }}
-	t.baker = newBaker(func(b baked) { mainthread.Do(func() { t.take(b) }) })
+func newTileCache(holder *fyne.Container, changed func()) *tileCache {
+	t := &tileCache{holder: holder, all: map[image.Point]*tile{}, onChanged: changed, rotate: func(img *image.RGBA) *image.RGBA { return img }}
+	t.rasterizer = newRasterizer(func(b tileResult) { mainthread.Do(func() { t.onTile(b) }) })
 	return t
 }
 
-func (t *tiles) close() {
-	if t.waits != nil {
-		t.waits.Stop()
+func (t *tileCache) close() {
+	if t.timer != nil {
+		t.timer.Stop()
 	}
-	t.baker.close()
+	t.rasterizer.close()
 	t.clear()
 	t.strokes = nil
 }
 
-// clear forgets all pictures.
-func (t *tiles) clear() {
-	t.all, t.fresh, t.scale, t.next = map[image.Point]*tile{}, nil, 0, 0
+// clear drops all tiles.
+func (t *tileCache) clear() {
+	t.all, t.nextTiles, t.scale, t.nextScale = map[image.Point]*tile{}, nil, 0, 0
 	t.holder.Objects = nil
-	t.number++
+	t.generation++
 	t.busy = false
-	t.dry(t.number)
+	t.flushPending(t.generation)
 }
 
-// dry removes what the tiles have now.
-func (t *tiles) dry(number int) {
-	left := t.drying[:0]
-	for _, d := range t.drying {
-		if d.number <= number {
+// flushPending removes the live strokes that the tiles now contain.
+func (t *tileCache) flushPending(number int) {
+	left := t.pending[:0]
+	for _, d := range t.pending {
+		if d.generation <= number {
 			d.remove()
 		} else {
 			left = append(left, d)
 		}
 	}
-	t.drying = left
+	t.pending = left
 }
 
-// show changes what lies on the page. after is called once it is drawn.
-func (t *tiles) show(strokes []ink.Stroke, after func()) {
+// setStrokes replaces the page's strokes and calls after once they are drawn.
+func (t *tileCache) setStrokes(strokes []ink.Stroke, after func()) {
 	old := t.strokes
 	t.strokes = strokes
-	added, touched := changes(old, strokes)
-	t.change(added, touched, after)
+	added, touched := diffStrokes(old, strokes)
+	t.applyChanges(added, touched, after)
 }
 
-// grow is show with strokes more, on top of those that are there.
-func (t *tiles) grow(added []ink.Stroke, after func()) {
+// appendStrokes is like setStrokes, but adds strokes on top of the existing ones.
+func (t *tileCache) appendStrokes(added []ink.Stroke, after func()) {
 	t.strokes = append(t.strokes, added...)
-	t.change(added, nil, after)
+	t.applyChanges(added, nil, after)
 }
 
-func (t *tiles) change(added, touched []ink.Stroke, after func()) {
+func (t *tileCache) applyChanges(added, touched []ink.Stroke, after func()) {
 	if !t.busy && touched == nil && t.scale > 0 && len(added) <= 64 {
 		for _, s := range added {
-			t.add(s)
+			t.drawOnTop(s)
 		}
 		after()
 		return
 	}
 	for _, s := range append(touched, added...) {
-		t.spoil(s)
+		t.invalidate(s)
 	}
-	t.drying = append(t.drying, drying{t.number + 1, after})
+	t.pending = append(t.pending, pendingRemoval{t.generation + 1, after})
 }
 
-// changes lists the strokes that were put on top, and, where more than that has changed, all others that came or went.
-func changes(old, fresh []ink.Stroke) (added, touched []ink.Stroke) {
+// diffStrokes returns the strokes appended on top or, if anything else changed, all strokes added or removed.
+func diffStrokes(old, fresh []ink.Stroke) (added, touched []ink.Stroke) {
 	same := 0
 	for same < len(old) && same < len(fresh) && old[same].ID == fresh[same].ID {
 		same++
@@ -138,9 +139,9 @@ func changes(old, fresh []ink.Stroke) (added, touched []ink.Stroke) {
 	return nil, touched
 }
 
-// add draws a stroke on top of the tiles that are there.
-func (t *tiles) add(s ink.Stroke) {
-	box := bounds(t.baker.box(s), t.scale)
+// drawOnTop draws a stroke directly onto the existing tiles.
+func (t *tileCache) drawOnTop(s ink.Stroke) {
+	box := pixelBounds(t.rasterizer.strokeBounds(s), t.scale)
 	for _, at := range tilesOver(box) {
 		tl := t.all[at]
 		if tl == nil {
@@ -150,28 +151,27 @@ func (t *tiles) add(s ink.Stroke) {
 		if tl.pixels == nil {
 			tl.pixels = image.NewRGBA(area)
 		}
-		t.tip.draw(tl.pixels, t.scale, s, t.under)
-		t.put(tl)
+		t.brush.draw(tl.pixels, t.scale, s, t.background)
+		t.showTile(tl)
 	}
 }
 
-// spoil says that tiles have to be drawn again where a stroke came or went.
-func (t *tiles) spoil(s ink.Stroke) {
-	box := t.baker.box(s)
+// invalidate marks the tiles under an added or removed stroke for redrawing.
+func (t *tileCache) invalidate(s ink.Stroke) {
+	box := t.rasterizer.strokeBounds(s)
 	for at, tl := range t.all {
-		if bounds(box, t.scale).Overlaps(tileArea(at)) {
+		if pixelBounds(box, t.scale).Overlaps(tileArea(at)) {
 			tl.stale = true
 		}
 	}
-	for at := range t.fresh {
-		if bounds(box, t.next).Overlaps(tileArea(at)) {
-			delete(t.fresh, at)
+	for at := range t.nextTiles {
+		if pixelBounds(box, t.nextScale).Overlaps(tileArea(at)) {
+			delete(t.nextTiles, at)
 		}
 	}
 }
 
-// put shows a tile's pixels.
-func (t *tiles) put(tl *tile) {
+func (t *tileCache) showTile(tl *tile) {
 	if tl.pixels == nil {
 		if tl.picture != nil {
 			tl.picture.Hide()
@@ -179,72 +179,72 @@ func (t *tiles) put(tl *tile) {
 		return
 	}
 	r := tl.pixels.Rect
-	whole := t.turned(&image.RGBA{Pix: tl.pixels.Pix, Stride: tl.pixels.Stride, Rect: r.Sub(r.Min)})
+	whole := t.rotate(&image.RGBA{Pix: tl.pixels.Pix, Stride: tl.pixels.Stride, Rect: r.Sub(r.Min)})
 	if tl.picture == nil {
 		tl.picture = canvas.NewImageFromImage(whole)
-		tl.picture.ScaleMode = quick()
+		tl.picture.ScaleMode = fastScaleMode()
 		t.holder.Objects = append(t.holder.Objects, tl.picture)
 	}
 	tl.picture.Image, tl.picture.Hidden = whole, false
 	tl.picture.Refresh()
 }
 
-// quick lets the graphics processor stretch pictures where its driver can.
-func quick() canvas.ImageScale {
+// fastScaleMode returns a scale mode in which the GPU stretches images, where the driver supports it.
+func fastScaleMode() canvas.ImageScale {
 	if d := fyne.CurrentDevice(); d.IsMobile() || d.IsBrowser() {
 		return canvas.ImageScalePixels
 	}
 	return canvas.ImageScaleFastest
 }
 
-// take receives a tile.
-func (t *tiles) take(b baked) {
-	if b.number != t.number {
+// onTile receives a tile from the rasterizer.
+func (t *tileCache) onTile(b tileResult) {
+	if b.generation != t.generation {
 		return
 	}
 	tl := &tile{pixels: b.img}
-	if t.fresh != nil {
-		t.fresh[b.at] = tl
+	if t.nextTiles != nil {
+		t.nextTiles[b.at] = tl
 	} else {
 		if old := t.all[b.at]; old != nil {
 			tl.picture = old.picture
 		}
 		t.all[b.at] = tl
-		t.put(tl)
+		t.showTile(tl)
 	}
 	if b.last {
 		t.finish()
 	}
-	t.changed()
+	t.onChanged()
 }
 
-func (t *tiles) finish() {
+func (t *tileCache) finish() {
 	t.busy = false
-	if t.fresh != nil {
+	if t.nextTiles != nil {
 		t.holder.Objects = nil
-		t.all, t.fresh, t.scale = t.fresh, nil, t.next
+		t.all, t.nextTiles, t.scale = t.nextTiles, nil, t.nextScale
 		for _, tl := range t.all {
-			t.put(tl)
+			t.showTile(tl)
 		}
 	}
-	t.dry(t.number)
+	t.flushPending(t.generation)
 }
 
-// want has drawn what is missing: at so many pixels a point, the part of the page that is seen.
-func (t *tiles) want(scale float64, page, seen image.Rectangle) {
-	if t.scale == 0 && t.fresh == nil {
-		t.scale, t.next = scale, scale // nothing is shown that could stay until all of it is there: each tile is shown as it comes
-	} else if scale != t.scale && scale != t.next {
-		t.fresh, t.next = map[image.Point]*tile{}, scale
-	} else if scale == t.scale && t.fresh != nil {
-		t.fresh = nil // back to the size before
+// request requests the missing tiles of the visible area at scale pixels per point.
+func (t *tileCache) request(scale float64, page, seen image.Rectangle) {
+	if t.scale == 0 && t.nextTiles == nil {
+		t.scale, t.nextScale = scale, scale // there are no old tiles to keep showing, so show each new one as it arrives
+	} else if scale != t.scale && scale != t.nextScale {
+		t.nextTiles, t.nextScale = map[image.Point]*tile{}, scale
+	} else if scale == t.scale && t.nextTiles != nil {
+		t.nextTiles = nil // back to the previous scale
 	}
 	have := t.all
-	if t.fresh != nil {
-		have = t.fresh
+	if t.nextTiles != nil {
+		have = t.nextTiles
 	}
 	inView := tilesOver(seen.Intersect(page))
-	t.trim(inView)
+	t.evict(inView)
 	var missing []image.Point
 	for _, at := range inView {
 		if tl := have[at]; tl == nil || tl.stale {
@@ -252,28 +252,28 @@ func (t *tiles) want(scale float64, page, seen image.Rectangle) {
 		}
 	}
 	if len(missing) == 0 {
-		if t.fresh != nil {
+		if t.nextTiles != nil {
 			t.finish()
 		}
 		if !t.busy {
-			t.dry(t.number + 1)
+			t.flushPending(t.generation + 1)
 		}
 		return
 	}
-	t.number++
+	t.generation++
 	t.busy = true
-	t.baker.ask(order{number: t.number, scale: scale, strokes: t.strokes, under: t.under, paper: t.tip.paper, page: page, tiles: missing})
+	t.rasterizer.submit(rasterJob{generation: t.generation, scale: scale, strokes: t.strokes, background: t.background, colorMode: t.brush.colorMode, page: page, tiles: missing})
 }
 
-// tilesKept is how many tiles out of view are kept for coming back to them: a megabyte each.
-const tilesKept = 48
+// maxOffscreenTiles is how many tiles outside the view are cached, at 1 MB each.
+const maxOffscreenTiles = 48
 
-// trim forgets the tiles that are farthest from the view, once there are many. A large page much enlarged has hundreds.
-func (t *tiles) trim(inView []image.Point) {
-	if t.fresh != nil || len(inView) == 0 || len(t.all) <= tilesKept+len(inView) {
+// evict drops the tiles farthest from the view beyond maxOffscreenTiles. A large page at high zoom has hundreds.
+func (t *tileCache) evict(inView []image.Point) {
+	if t.nextTiles != nil || len(inView) == 0 || len(t.all) <= maxOffscreenTiles+len(inView) {
 		return
 	}
-	middle := inView[0] // it is the first
+	middle := inView[0] // the central tile is listed first
 	far := func(p image.Point) int {
 		d := p.Sub(middle)
 		return d.X*d.X + d.Y*d.Y
@@ -285,7 +285,7 @@ func (t *tiles) trim(inView []image.Point) {
 		}
 	}
 	slices.SortFunc(out, func(a, b image.Point) int { return far(b) - far(a) })
-	for _, at := range out[:max(len(out)-tilesKept, 0)] {
+	for _, at := range out[:max(len(out)-maxOffscreenTiles, 0)] {
 		if p := t.all[at].picture; p != nil {
 			t.holder.Objects = slices.DeleteFunc(t.holder.Objects, func(o fyne.CanvasObject) bool { return o == fyne.CanvasObject(p) })
 		}
@@ -293,26 +293,26 @@ func (t *tiles) trim(inView []image.Point) {
 	}
 }
 
-// samePicture reports whether two pictures are of the same pixels.
-func samePicture(a, b *image.RGBA) bool {
+// sameImage reports whether two images share the same pixel buffer and bounds.
+func sameImage(a, b *image.RGBA) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
 	return &a.Pix[0] == &b.Pix[0] && a.Rect == b.Rect
 }
 
-// ground takes the page's own picture; highlighters are drawn again on it.
-func (t *tiles) ground(under *image.RGBA) {
-	if samePicture(t.under, under) {
+// setBackground sets the page image and invalidates the tiles with highlighter strokes.
+func (t *tileCache) setBackground(background *image.RGBA) {
+	if sameImage(t.background, background) {
 		return
 	}
-	t.under = under
-	if under == nil {
+	t.background = background
+	if background == nil {
 		return
 	}
 	for _, s := range t.strokes {
 		if s.Tool.Multiplied() {
-			t.spoil(s)
+			t.invalidate(s)
 		}
 	}
 }

@@ -1,7 +1,7 @@
-// Package inkview shows what is written on a page, over the page view, and takes the pen: what a stroke is, what an eraser
-// takes, what a lasso catches. It tells through its wishes what the person did; of networks and layers' rules it knows nothing.
+// Package inkview draws annotations over a widget.PageView and turns pointer input into strokes, erasures and lasso
+// selections. View reports user actions through Callbacks and knows nothing about the network or the rules of layers.
 //
-// All of it lives on the toolkit's main goroutine.
+// Use it only on Fyne's main goroutine.
 package inkview
 
 import (
@@ -21,186 +21,187 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Wishes are what the view asks of its owner. Those that are nil are not asked.
-type Wishes struct {
-	// Write wants a finished stroke kept where it was written.
-	Write func(to writing.InkTarget, s ink.Stroke)
-	// Live tells how a stroke grows; from is how many points came before.
-	Live func(to writing.InkTarget, s ink.Stroke, from int, points []ink.Point)
-	// Rub wants strokes taken away or replaced.
-	Rub func(to writing.InkTarget, all []writing.EraseResult)
-	// Point shows where the laser pointer is, in page points; off takes it away.
-	Point func(x, y float64, off bool)
-	// Note asks for the text of a note at a place.
-	Note func(to writing.InkTarget, x, y float64)
-	// Words are the words of the page for marking them; ok is false while, or where, there are none.
-	Words func() (t protocol.PageText, ok bool)
-	// Caught tells that the lasso holds another choice of strokes.
-	Caught func()
+// Callbacks connects a View to its owner. Any field may be nil.
+type Callbacks struct {
+	// OnStroke asks to save a finished stroke in the target layer.
+	OnStroke func(to writing.InkTarget, s ink.Stroke)
+	// OnLiveStroke reports new points of a stroke in progress; from is the number of earlier points.
+	OnLiveStroke func(to writing.InkTarget, s ink.Stroke, from int, points []ink.Point)
+	// OnErase asks to remove or replace strokes.
+	OnErase func(to writing.InkTarget, all []writing.EraseResult)
+	// OnLaser reports the laser pointer's position in page points; off hides it.
+	OnLaser func(x, y float64, off bool)
+	// OnNote asks for the text of a new note at a page position.
+	OnNote func(to writing.InkTarget, x, y float64)
+	// PageText returns the page's words for text highlighting; ok is false if they are not loaded or there are none.
+	PageText func() (t protocol.PageText, ok bool)
+	// OnSelectionChanged is called when the lasso selection changes.
+	OnSelectionChanged func()
 }
 
-// View is the writing over one PageView.
+// View is the annotation overlay of one widget.PageView.
 type View struct {
-	wishes Wishes
-	paper  *widget.PageView
-	holder *fyne.Container
-	dry    *fyne.Container
-	moist  *fyne.Container // strokes being written
-	marks  [markLayers]*fyne.Container
-	tiles  *tiles
-	at     widget.Placement
-	closed bool
+	callbacks  Callbacks
+	pageView   *widget.PageView
+	holder     *fyne.Container
+	tileLayer  *fyne.Container
+	liveLayer  *fyne.Container // strokes in progress
+	indicators [numIndicators]*fyne.Container
+	tiles      *tileCache
+	placement  widget.Placement
+	closed     bool
 
-	shown  writing.InkView
+	state  writing.InkView
 	layers [2]ink.Layer
 	page   int
-	target writing.InkTarget // of page
-	// gone has strokes that an eraser took and the layers still have; pieces is what it left of them.
-	gone   map[string]bool
-	pieces []ink.Stroke
+	target writing.InkTarget // the target that page belongs to
+	// erased holds strokes that the eraser removed but the layers still contain; fragments is what remains of them.
+	erased    map[string]bool
+	fragments []ink.Stroke
 
-	writer pointer.InkRouter
-	deed   deed
-	by     pointer.Kind
-	others map[string]*wet
-	caught []ink.Stroke
-	box    ink.Box
+	writer       pointer.InkRouter
+	gesture      gesture
+	pointerKind  pointer.Kind
+	liveStrokes  map[string]*liveStroke
+	selected     []ink.Stroke
+	selectionBox ink.Box
 
-	laser   *session.Laser
-	fading  *time.Timer
-	settled *time.Timer
-	now     func() time.Time
+	laser       *session.Laser
+	fadeTimer   *time.Timer
+	redrawTimer *time.Timer
+	now         func() time.Time
 }
 
-// New makes the writing of a page view that has not been drawn yet. Close ends its background work.
-func New(page *widget.PageView, w Wishes) *View {
-	v := &View{wishes: w, paper: page, dry: container.NewWithoutLayout(), moist: container.NewWithoutLayout(),
-		gone: map[string]bool{}, others: map[string]*wet{}, now: time.Now}
-	v.holder = container.NewWithoutLayout(v.dry, v.moist)
-	for i := range v.marks {
-		v.marks[i] = container.NewWithoutLayout()
-		v.holder.Add(v.marks[i])
+// New creates the overlay for a page view that has not been drawn yet. Call Close to stop its background work.
+func New(page *widget.PageView, w Callbacks) *View {
+	v := &View{callbacks: w, pageView: page, tileLayer: container.NewWithoutLayout(), liveLayer: container.NewWithoutLayout(),
+		erased: map[string]bool{}, liveStrokes: map[string]*liveStroke{}, now: time.Now}
+	v.holder = container.NewWithoutLayout(v.tileLayer, v.liveLayer)
+	for i := range v.indicators {
+		v.indicators[i] = container.NewWithoutLayout()
+		v.holder.Add(v.indicators[i])
 	}
-	v.tiles = newTiles(v.dry, v.settle)
+	v.tiles = newTileCache(v.tileLayer, v.onTilesChanged)
 	page.SetOverlay(v)
 	return v
 }
 
-// Close ends the background work; the view shows nothing any more.
+// Close stops the background work and clears the overlay.
 func (v *View) Close() {
 	if v.closed {
 		return
 	}
 	v.closed = true
-	for _, t := range []*time.Timer{v.fading, v.settled} {
+	for _, t := range []*time.Timer{v.fadeTimer, v.redrawTimer} {
 		if t != nil {
 			t.Stop()
 		}
 	}
-	v.deed = nil
+	v.gesture = nil
 	v.tiles.close()
 }
 
-// SetWriting says whether the pen writes, or everything moves the page.
-func (v *View) SetWriting(on bool) {
+// SetDrawing sets whether pointer input draws. If not, all input goes to the page view.
+func (v *View) SetDrawing(on bool) {
 	if v.writer.Enabled == on {
 		return
 	}
 	v.writer.Enabled = on
 	if !on {
-		v.give()
-		v.Release()
+		v.cancelGesture()
+		v.ClearSelection()
 	}
 }
 
-// Writing reports whether the pen writes.
-func (v *View) Writing() bool { return v.writer.Enabled }
+// Drawing reports whether drawing is enabled.
+func (v *View) Drawing() bool { return v.writer.Enabled }
 
-// StartsStroke reports whether a pointer that is set down begins to write.
+// StartsStroke reports whether a pointer-down event would start a stroke.
 func (v *View) StartsStroke(e pointer.Event) bool { return !v.closed && v.writer.StartsStroke(e) }
 
-// Stylus reports whether a stylus was seen, so that fingers do not write.
-func (v *View) Stylus() bool { return v.writer.PenDetected() }
+// StylusSeen reports whether a stylus has been used, after which fingers do not draw.
+func (v *View) StylusSeen() bool { return v.writer.PenDetected() }
 
 // Object implements widget.Overlay.
 func (v *View) Object() fyne.CanvasObject { return v.holder }
 
-// Show takes what is written now.
+// Show updates the overlay with the current annotation state.
 func (v *View) Show(m writing.InkView) {
 	if v.closed {
 		return
 	}
-	tool := v.shown.Pen.Tool
-	v.shown = m
+	tool := v.state.Pen.Tool
+	v.state = m
 	if m.Pen.Tool != tool {
-		v.Release()
+		v.ClearSelection()
 	}
 	v.update()
 }
 
-// update shows what has changed on the page that is in view.
+// update applies state changes to the visible page.
 func (v *View) update() {
-	page := v.at.Page
-	if page == 0 || page != v.shown.Target.Page {
+	page := v.placement.Page
+	if page == 0 || page != v.state.Target.Page {
 		page = 0
 	}
-	target := v.shown.Target
+	target := v.state.Target
 	target.Shared = false
 	if page != v.page || target != v.target {
-		v.cut()
+		v.interruptGesture()
 		v.page, v.target = page, target
-		v.gone, v.pieces = map[string]bool{}, nil
-		v.Release()
+		v.erased, v.fragments = map[string]bool{}, nil
+		v.ClearSelection()
 		v.tiles.clear()
 		v.tiles.strokes = nil
 		v.layers = [2]ink.Layer{}
 	}
-	now := [2]ink.Layer{v.shown.Shared, v.shown.Private}
+	now := [2]ink.Layer{v.state.Shared, v.state.Private}
 	if page != 0 && !(now[0].Same(v.layers[0]) && now[1].Same(v.layers[1])) {
 		was := v.layers
 		v.layers = now
-		if done := v.swap(); !v.grow(was, done) {
+		if done := v.liveStrokeCleanup(); !v.appendNewStrokes(was, done) {
 			v.compose(done)
 		}
 	}
-	v.showLiving()
-	v.showLaser(v.shown.Laser)
-	v.plan()
+	v.showRemoteStrokes()
+	v.showLaser(v.state.Laser)
+	v.scheduleTiles()
 }
 
-// cut ends what is under way because another page comes: a stroke stays with the page it was written on.
-func (v *View) cut() {
-	if w, ok := v.deed.(*growing); ok {
-		v.deed = nil
+// interruptGesture ends the current gesture on a page change. A freehand stroke is saved on the page where it was
+// drawn.
+func (v *View) interruptGesture() {
+	if w, ok := v.gesture.(*freehandGesture); ok {
+		v.gesture = nil
 		w.finish()
 		return
 	}
-	v.give()
+	v.cancelGesture()
 }
 
-// compose has the tiles show the page's strokes: the shared below one's own.
+// compose passes the page's strokes to the tile cache, shared ones below private ones.
 func (v *View) compose(after func()) {
 	if v.page == 0 {
 		after()
 		return
 	}
 	strokes := append(v.layers[0].Page(v.page), v.layers[1].Page(v.page)...)
-	if len(v.gone)+len(v.pieces) > 0 {
+	if len(v.erased)+len(v.fragments) > 0 {
 		kept := strokes[:0]
 		for _, s := range strokes {
-			if !v.gone[s.ID] {
+			if !v.erased[s.ID] {
 				kept = append(kept, s)
 			}
 		}
-		strokes = append(kept, v.pieces...)
+		strokes = append(kept, v.fragments...)
 	}
-	v.tiles.show(strokes, after)
+	v.tiles.setStrokes(strokes, after)
 }
 
-// grow puts what came to the layers on top of what is shown, at a cost that does not grow with the page. It reports whether that
-// is all that has changed; else it does nothing.
-func (v *View) grow(was [2]ink.Layer, after func()) bool {
-	if v.page == 0 || len(v.gone)+len(v.pieces) > 0 {
+// appendNewStrokes draws newly added strokes on top, at a cost independent of the page's stroke count. If anything
+// else changed, it does nothing and returns false.
+func (v *View) appendNewStrokes(was [2]ink.Layer, after func()) bool {
+	if v.page == 0 || len(v.erased)+len(v.fragments) > 0 {
 		return false
 	}
 	var added []ink.Stroke
@@ -211,27 +212,28 @@ func (v *View) grow(was [2]ink.Layer, after func()) bool {
 		}
 		added = append(added, came...)
 	}
-	v.tiles.grow(added, after)
+	v.tiles.appendStrokes(added, after)
 	return true
 }
 
-// swap gives what takes the living strokes away that are in the layers now: it is done once the tiles have them.
-func (v *View) swap() func() {
-	done := map[string]*wet{}
-	for id, w := range v.others {
-		if v.has(id) {
+// liveStrokeCleanup returns a function that removes the live strokes that are now in the layers. Call it once the
+// tiles contain them.
+func (v *View) liveStrokeCleanup() func() {
+	done := map[string]*liveStroke{}
+	for id, w := range v.liveStrokes {
+		if v.hasStroke(id) {
 			done[id] = w
-			delete(v.others, id)
+			delete(v.liveStrokes, id)
 		}
 	}
 	return func() {
 		for _, w := range done {
-			v.remove(w)
+			v.removeLiveStroke(w)
 		}
 	}
 }
 
-func (v *View) has(id string) bool {
+func (v *View) hasStroke(id string) bool {
 	for _, l := range v.layers {
 		if _, ok := l.Stroke(id); ok {
 			return true
@@ -240,47 +242,47 @@ func (v *View) has(id string) bool {
 	return false
 }
 
-func (v *View) remove(w *wet) {
-	for i, o := range v.moist.Objects {
+func (v *View) removeLiveStroke(w *liveStroke) {
+	for i, o := range v.liveLayer.Objects {
 		if o == fyne.CanvasObject(w.holder) {
-			v.moist.Objects = append(v.moist.Objects[:i:i], v.moist.Objects[i+1:]...)
-			v.paper.Repaint()
+			v.liveLayer.Objects = append(v.liveLayer.Objects[:i:i], v.liveLayer.Objects[i+1:]...)
+			v.pageView.Repaint()
 			return
 		}
 	}
 }
 
-// showLiving shows how the strokes of others grow.
-func (v *View) showLiving() {
+// showRemoteStrokes shows other participants' strokes in progress.
+func (v *View) showRemoteStrokes() {
 	there := map[string]bool{}
-	for _, l := range v.shown.LiveStrokes {
+	for _, l := range v.state.LiveStrokes {
 		id := l.Stroke.ID
-		if l.Stroke.Page != v.page || v.has(id) {
+		if l.Stroke.Page != v.page || v.hasStroke(id) {
 			continue
 		}
 		there[id] = true
-		w := v.others[id]
+		w := v.liveStrokes[id]
 		if w == nil {
-			w = newWet(l.Stroke, v.at, v.paper.Repaint)
-			v.others[id] = w
-			v.moist.Objects = append(v.moist.Objects, w.holder)
+			w = newLiveStroke(l.Stroke, v.placement, v.pageView.Repaint)
+			v.liveStrokes[id] = w
+			v.liveLayer.Objects = append(v.liveLayer.Objects, w.holder)
 		}
 		switch {
-		case l.Stroke.Tool.Curved() && len(l.Points) > len(w.points) && samePoints(w.points, l.Points):
+		case l.Stroke.Tool.Curved() && len(l.Points) > len(w.points) && isPrefix(w.points, l.Points):
 			w.add(l.Points[len(w.points):]...)
-		case len(l.Points) != len(w.points) || !samePoints(w.points, l.Points):
+		case len(l.Points) != len(w.points) || !isPrefix(w.points, l.Points):
 			w.set(append([]ink.Point(nil), l.Points...))
 		}
 	}
-	for id, w := range v.others {
+	for id, w := range v.liveStrokes {
 		if !there[id] {
-			delete(v.others, id)
-			v.remove(w)
+			delete(v.liveStrokes, id)
+			v.removeLiveStroke(w)
 		}
 	}
 }
 
-func samePoints(short, long []ink.Point) bool {
+func isPrefix(short, long []ink.Point) bool {
 	if len(short) > len(long) {
 		return false
 	}
@@ -288,93 +290,92 @@ func samePoints(short, long []ink.Point) bool {
 	return n == 0 || short[n-1] == long[n-1] && short[0] == long[0]
 }
 
-// Placed implements widget.Overlay.
-func (v *View) Placed(at widget.Placement) {
+// SetPlacement implements widget.Overlay.
+func (v *View) SetPlacement(at widget.Placement) {
 	if v.closed {
 		return
 	}
-	if at.Paper != v.at.Paper || at.Turn != v.at.Turn {
-		v.tiles.tip.paper, v.tiles.turned = at.Paper, at.Turned
+	if at.ColorMode != v.placement.ColorMode || at.Rotation != v.placement.Rotation {
+		v.tiles.brush.colorMode, v.tiles.rotate = at.ColorMode, at.Rotate
 		v.tiles.clear()
 	}
-	moved := at.Paper != v.at.Paper || at.Turn != v.at.Turn || at.Page != v.at.Page || at.X != v.at.X || at.Y != v.at.Y || at.Zoom != v.at.Zoom || at.Scale != v.at.Scale || at.View != v.at.View ||
-		!samePicture(at.Picture, v.at.Picture)
-	v.at = at
-	v.tiles.ground(at.Picture)
+	moved := at.ColorMode != v.placement.ColorMode || at.Rotation != v.placement.Rotation || at.Page != v.placement.Page || at.X != v.placement.X || at.Y != v.placement.Y || at.Zoom != v.placement.Zoom || at.Scale != v.placement.Scale || at.View != v.placement.View ||
+		!sameImage(at.Image, v.placement.Image)
+	v.placement = at
+	v.tiles.setBackground(at.Image)
 	if moved {
-		v.lay()
-		for _, w := range v.others {
+		v.placeTiles()
+		for _, w := range v.liveStrokes {
 			w.place(at)
 		}
-		if v.deed != nil {
-			v.deed.placed()
+		if v.gesture != nil {
+			v.gesture.reposition()
 		}
 		v.placeLaser()
-		v.frame()
+		v.drawSelectionBox()
 	}
 	v.update()
 }
 
-// lay puts the tiles where the page lies.
-func (v *View) lay() {
+// placeTiles positions the tiles over the page.
+func (v *View) placeTiles() {
 	s := v.tiles.scale
-	if s == 0 || v.at.Page == 0 {
+	if s == 0 || v.placement.Page == 0 {
 		return
 	}
 	for _, tl := range v.tiles.all {
 		if tl.picture == nil || tl.pixels == nil {
 			continue
 		}
-		at, size := v.at.Area(tl.pixels.Rect, s)
+		at, size := v.placement.ViewRect(tl.pixels.Rect, s)
 		tl.picture.Move(at)
 		tl.picture.Resize(size)
 	}
 }
 
-// settle is called after tiles have come.
-func (v *View) settle() {
+func (v *View) onTilesChanged() {
 	if !v.closed {
-		v.lay()
-		v.paper.Repaint()
+		v.placeTiles()
+		v.pageView.Repaint()
 	}
 }
 
-// plan has the tiles drawn that are missing. While the size is changing it waits until that is over.
-func (v *View) plan() {
+// scheduleTiles requests the missing tiles. During a zoom it waits until the scale stops changing.
+func (v *View) scheduleTiles() {
 	if v.page == 0 {
-		v.dry.Objects = nil
+		v.tileLayer.Objects = nil
 		return
 	}
-	scale := float64(v.at.Zoom * v.at.Scale)
-	if v.tiles.scale != 0 && v.tiles.scale != scale && v.tiles.next != scale {
+	scale := float64(v.placement.Zoom * v.placement.Scale)
+	if v.tiles.scale != 0 && v.tiles.scale != scale && v.tiles.nextScale != scale {
 		const pause = 120 * time.Millisecond
-		if v.settled != nil {
-			v.settled.Stop()
+		if v.redrawTimer != nil {
+			v.redrawTimer.Stop()
 		}
-		v.settled = time.AfterFunc(pause, func() { mainthread.Do(v.bake) })
+		v.redrawTimer = time.AfterFunc(pause, func() { mainthread.Do(v.requestTiles) })
 		return
 	}
-	v.bake()
+	v.requestTiles()
 }
 
-func (v *View) bake() {
+func (v *View) requestTiles() {
 	if v.closed || v.page == 0 {
 		return
 	}
-	v.tiles.want(float64(v.at.Zoom*v.at.Scale), pagePixels(v.at), v.at.Pixels())
-	v.lay()
+	v.tiles.request(float64(v.placement.Zoom*v.placement.Scale), pagePixels(v.placement), v.placement.VisiblePixels())
+	v.placeTiles()
 }
 
-// The laser pointer's look and life.
+// Size and fade timing of the laser pointer.
 const (
-	laserRadius = 7
-	laserStays  = 700 * time.Millisecond
-	laserFades  = 600 * time.Millisecond
+	laserRadius       = 7
+	laserHoldDuration = 700 * time.Millisecond
+	laserFadeDuration = 600 * time.Millisecond
 )
 
 var laserRed = color.NRGBA{0xe5, 0x1c, 0x23, 0xff}
 
-// showLaser shows where the presenter points; what is old fades.
+// showLaser shows the presenter's laser pointer, which fades when it is not updated.
 func (v *View) showLaser(l *session.Laser) {
 	if l == nil && v.laser == nil || l != nil && v.laser != nil && *l == *v.laser {
 		return
@@ -384,30 +385,30 @@ func (v *View) showLaser(l *session.Laser) {
 }
 
 func (v *View) placeLaser() {
-	if v.fading != nil {
-		v.fading.Stop()
+	if v.fadeTimer != nil {
+		v.fadeTimer.Stop()
 	}
-	v.unmark(laserMark)
-	if v.laser == nil || v.at.Page == 0 || v.page == 0 {
+	v.clearIndicator(laserIndicator)
+	if v.laser == nil || v.placement.Page == 0 || v.page == 0 {
 		return
 	}
 	old := v.now().Sub(v.laser.UpdatedAt)
-	left := float32(1 - float64(old-laserStays)/float64(laserFades))
+	left := float32(1 - float64(old-laserHoldDuration)/float64(laserFadeDuration))
 	if left <= 0 {
 		return
 	}
 	left = min(left, 1)
-	at := v.at.Where(v.laser.X, v.laser.Y)
+	at := v.placement.ToView(v.laser.X, v.laser.Y)
 	for _, ring := range []struct{ r, a float32 }{{2.6, 0.18}, {1.7, 0.35}, {1, 1}} {
 		c := laserRed
 		c.A = uint8(255 * ring.a * left)
-		v.circle(laserMark, at, theme.Scaled(laserRadius)*ring.r, c, color.Transparent, 0)
+		v.addCircle(laserIndicator, at, theme.Scaled(laserRadius)*ring.r, c, color.Transparent, 0)
 	}
 	next := 60 * time.Millisecond
-	if old < laserStays {
-		next = max(laserStays-old, time.Millisecond)
+	if old < laserHoldDuration {
+		next = max(laserHoldDuration-old, time.Millisecond)
 	}
-	v.fading = time.AfterFunc(next, func() { mainthread.Do(v.fade) })
+	v.fadeTimer = time.AfterFunc(next, func() { mainthread.Do(v.fade) })
 }
 
 func (v *View) fade() {

@@ -32,22 +32,22 @@ import (
 
 var update = flag.Bool("update", false, "write the pictures anew: look at them before they are kept")
 
-// lines is a document of grey lines.
-type lines struct{}
+// linedSource is a document with grey lines in place of text.
+type linedSource struct{}
 
-func (lines) Pages() int                           { return 5 }
-func (lines) PageSize(int) (width, height float32) { return 595, 842 }
+func (linedSource) Pages() int                           { return 5 }
+func (linedSource) PageSize(int) (width, height float32) { return 595, 842 }
 
-func (lines) PageImage(ctx context.Context, _, width int) (*image.RGBA, error) {
-	return printed(width, image.Rect(0, 0, width, width*842/595)), ctx.Err()
+func (linedSource) PageImage(ctx context.Context, _, width int) (*image.RGBA, error) {
+	return renderLinedPage(width, image.Rect(0, 0, width, width*842/595)), ctx.Err()
 }
 
-func (lines) Tile(ctx context.Context, _, width, x, y int) (*image.RGBA, error) {
+func (linedSource) Tile(ctx context.Context, _, width, x, y int) (*image.RGBA, error) {
 	r := image.Rect(x*512, y*512, x*512+512, y*512+512)
-	return printed(width, r.Intersect(image.Rect(0, 0, width, width*842/595))), ctx.Err()
+	return renderLinedPage(width, r.Intersect(image.Rect(0, 0, width, width*842/595))), ctx.Err()
 }
 
-func printed(width int, part image.Rectangle) *image.RGBA {
+func renderLinedPage(width int, part image.Rectangle) *image.RGBA {
 	out := image.NewRGBA(image.Rect(0, 0, part.Dx(), part.Dy()))
 	draw.Draw(out, out.Rect, image.White, image.Point{}, draw.Src)
 	s := float64(width) / 595
@@ -59,8 +59,8 @@ func printed(width int, part image.Rectangle) *image.RGBA {
 	return out
 }
 
-// desk is a page with its writing in a window, kept by a device that takes every wish.
-type desk struct {
+// fixture is an annotated page in a window, with callbacks that accept every change.
+type fixture struct {
 	*View
 	t     testing.TB
 	page  *widget.PageView
@@ -76,15 +76,15 @@ type desk struct {
 	laser []string
 }
 
-func newDesk(t testing.TB, size fyne.Size) *desk {
+func newFixture(t testing.TB, size fyne.Size) *fixture {
 	t.Helper()
 	uitest.App(theme.Options{Mode: theme.Light})
-	d := &desk{t: t, queue: make(chan func(), 4096), page: widget.NewPageView()}
+	d := &fixture{t: t, queue: make(chan func(), 4096), page: widget.NewPageView()}
 	restore := mainthread.Replace(func(f func()) { d.queue <- f })
 	d.model = writing.InkView{Me: "me", Target: writing.InkTarget{Sheet: meeting.LayerID{Item: "i", Document: "d"}, Page: 1, Version: 1},
 		Pen: writing.PenSettings{Tool: writing.ToolPen, Colour: 0, Width: 1, MarkWidth: 1}}
-	d.View = New(d.page, Wishes{
-		Write: func(to writing.InkTarget, s ink.Stroke) {
+	d.View = New(d.page, Callbacks{
+		OnStroke: func(to writing.InkTarget, s ink.Stroke) {
 			s.Page, s.Version = to.Page, to.Version
 			d.wrote, d.to = append(d.wrote, s), append(d.to, to)
 			layer := &d.model.Private
@@ -94,26 +94,26 @@ func newDesk(t testing.TB, size fyne.Size) *desk {
 			*layer = layer.Apply(ink.StrokeAdded{Stroke: s}, "me", time.Time{})
 			d.Show(d.model)
 		},
-		Rub: func(_ writing.InkTarget, all []writing.EraseResult) {
+		OnErase: func(_ writing.InkTarget, all []writing.EraseResult) {
 			for _, r := range all {
 				d.model.Private = d.model.Private.Apply(ink.StrokesReplaced{IDs: []string{r.Stroke.ID}, Strokes: r.Remainder}, "me", time.Time{})
 			}
 			d.Show(d.model)
 		},
-		Live: func(_ writing.InkTarget, s ink.Stroke, from int, points []ink.Point) {
+		OnLiveStroke: func(_ writing.InkTarget, s ink.Stroke, from int, points []ink.Point) {
 			d.live = append(d.live, fmt.Sprintf("%d+%d", from, len(points)))
 		},
-		Note:  func(writing.InkTarget, float64, float64) { d.notes++ },
-		Words: func() (protocol.PageText, bool) { return d.words, len(d.words.Lines) > 0 },
-		Point: func(x, y float64, off bool) { d.laser = append(d.laser, fmt.Sprintf("%.0f %.0f %t", x, y, off)) },
+		OnNote:   func(writing.InkTarget, float64, float64) { d.notes++ },
+		PageText: func() (protocol.PageText, bool) { return d.words, len(d.words.Lines) > 0 },
+		OnLaser:  func(x, y float64, off bool) { d.laser = append(d.laser, fmt.Sprintf("%.0f %.0f %t", x, y, off)) },
 	})
 	d.w = test.NewWindow(d.page)
 	d.w.SetPadded(false)
 	d.w.Resize(size)
-	d.page.SetSource(lines{}, 1)
-	d.SetWriting(true)
+	d.page.SetSource(linedSource{}, 1)
+	d.SetDrawing(true)
 	d.Show(d.model)
-	d.calm()
+	d.settle()
 	t.Cleanup(func() {
 		d.Close()
 		d.page.Close()
@@ -123,8 +123,8 @@ func newDesk(t testing.TB, size fyne.Size) *desk {
 	return d
 }
 
-// calm lets everything happen that is under way.
-func (d *desk) calm() {
+// settle runs queued main-goroutine work until none arrives for a while.
+func (d *fixture) settle() {
 	for {
 		select {
 		case f := <-d.queue:
@@ -135,8 +135,8 @@ func (d *desk) calm() {
 	}
 }
 
-// until does what waits for the main goroutine until something is so.
-func (d *desk) until(what string, so func() bool) {
+// runUntil runs queued main-goroutine work until the condition holds.
+func (d *fixture) runUntil(what string, so func() bool) {
 	d.t.Helper()
 	limit := time.After(20 * time.Second)
 	for !so() {
@@ -149,15 +149,15 @@ func (d *desk) until(what string, so func() bool) {
 	}
 }
 
-func (d *desk) event(kind pointer.Kind, phase pointer.Phase, x, y float64) {
+func (d *fixture) event(kind pointer.Kind, phase pointer.Phase, x, y float64) {
 	d.at += 8 * time.Millisecond
-	at := d.View.at
+	at := d.View.placement
 	p := fyne.NewPos(at.X+float32(x)*at.Zoom, at.Y+float32(y)*at.Zoom)
-	d.View.Point(pointer.Event{ID: 1, Kind: kind, Phase: phase, X: p.X, Y: p.Y, Pressure: pointer.DefaultPressure, At: d.at})
+	d.View.HandlePointer(pointer.Event{ID: 1, Kind: kind, Phase: phase, X: p.X, Y: p.Y, Pressure: pointer.DefaultPressure, At: d.at})
 }
 
-// draw moves the pointer over points of the page.
-func (d *desk) draw(kind pointer.Kind, points ...[2]float64) {
+// draw drags the pointer through the given page points.
+func (d *fixture) draw(kind pointer.Kind, points ...[2]float64) {
 	for i, p := range points {
 		phase := pointer.Move
 		if i == 0 {
@@ -170,7 +170,7 @@ func (d *desk) draw(kind pointer.Kind, points ...[2]float64) {
 	d.at += 500 * time.Millisecond
 }
 
-func (d *desk) use(tool writing.Tool) {
+func (d *fixture) selectTool(tool writing.Tool) {
 	d.model.Pen.Tool = tool
 	d.Show(d.model)
 }
@@ -184,9 +184,9 @@ func wave(x, y, length, height float64) [][2]float64 {
 	return out
 }
 
-func (d *desk) looksLike(t *testing.T, name string) {
+func (d *fixture) assertGolden(t *testing.T, name string) {
 	d.t.Helper()
-	d.calm()
+	d.settle()
 	file := filepath.Join("testdata", name+".png")
 	got := d.w.Canvas().Capture()
 	if *update {
@@ -199,15 +199,15 @@ func (d *desk) looksLike(t *testing.T, name string) {
 		}
 		return
 	}
-	for deadline := time.Now().Add(20 * time.Second); time.Now().Before(deadline); d.calm() {
-		if matches(file, d.w.Canvas().Capture()) {
+	for deadline := time.Now().Add(20 * time.Second); time.Now().Before(deadline); d.settle() {
+		if matchesGolden(file, d.w.Canvas().Capture()) {
 			return
 		}
 	}
 	test.AssertImageMatches(t, name+".png", d.w.Canvas().Capture())
 }
 
-func matches(file string, got image.Image) bool {
+func matchesGolden(file string, got image.Image) bool {
 	data, err := os.ReadFile(file)
 	if err != nil {
 		return false
@@ -230,22 +230,21 @@ func matches(file string, got image.Image) bool {
 	return true
 }
 
-// everything draws with every tool.
-func (d *desk) everything() {
+func (d *fixture) drawWithEveryTool() {
 	d.draw(pointer.KindMouse, wave(90, 120, 160, 18)...)
 	d.draw(pointer.KindMouse, [2]float64{270, 120})
 	d.model.Pen.Colour = 1
-	d.use(writing.ToolArrow)
+	d.selectTool(writing.ToolArrow)
 	d.draw(pointer.KindMouse, [2]float64{300, 160}, [2]float64{420, 130})
-	d.use(writing.ToolRect)
+	d.selectTool(writing.ToolRect)
 	d.draw(pointer.KindMouse, [2]float64{300, 180}, [2]float64{440, 230})
-	d.use(writing.ToolEllipse)
+	d.selectTool(writing.ToolEllipse)
 	d.draw(pointer.KindMouse, [2]float64{100, 180}, [2]float64{220, 230})
-	d.use(writing.ToolLine)
+	d.selectTool(writing.ToolLine)
 	d.draw(pointer.KindMouse, [2]float64{90, 250}, [2]float64{450, 262})
-	d.use(writing.ToolHighlighter)
+	d.selectTool(writing.ToolHighlighter)
 	d.draw(pointer.KindMouse, [2]float64{85, 284}, [2]float64{400, 286})
-	d.use(writing.ToolMark)
+	d.selectTool(writing.ToolMark)
 	d.model.Pen.MarkColour = 3
 	d.Show(d.model)
 	d.words = protocol.PageText{Lines: []protocol.TextLine{
@@ -257,34 +256,34 @@ func (d *desk) everything() {
 	if !ok {
 		d.t.Fatal("no note")
 	}
-	d.wishes.Write(d.model.Target, s)
+	d.callbacks.OnStroke(d.model.Target, s)
 }
 
-func TestPictures(t *testing.T) {
-	uitest.Pictures(t)
-	d := newDesk(t, fyne.NewSize(700, 560))
+func TestGoldenImages(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	d := newFixture(t, fyne.NewSize(700, 560))
 	d.page.SetFit(widget.FitWidth)
-	d.calm()
-	d.everything()
+	d.settle()
+	d.drawWithEveryTool()
 	if len(d.wrote) != 9 {
 		t.Fatalf("%d strokes", len(d.wrote))
 	}
-	d.looksLike(t, "everything")
+	d.assertGolden(t, "everything")
 	d.page.ZoomBy(2.2)
 	d.page.ScrollTo(90)
-	d.looksLike(t, "everything-large")
+	d.assertGolden(t, "everything-large")
 	d.page.SetFit(widget.FitPage)
-	d.looksLike(t, "everything-small")
+	d.assertGolden(t, "everything-small")
 	d.page.SetPage(2)
 	d.model.Target.Page = 2
 	d.Show(d.model)
-	d.looksLike(t, "another-page")
+	d.assertGolden(t, "another-page")
 }
 
-func TestAStrokeBeingWritten(t *testing.T) {
-	d := newDesk(t, fyne.NewSize(700, 560))
+func TestLiveStrokeIsShown(t *testing.T) {
+	d := newFixture(t, fyne.NewSize(700, 560))
 	d.page.SetFit(widget.FitWidth)
-	d.calm()
+	d.settle()
 	for i, p := range wave(90, 150, 300, 30) {
 		phase := pointer.Move
 		if i == 0 {
@@ -301,11 +300,11 @@ func TestAStrokeBeingWritten(t *testing.T) {
 	fixed := d.now()
 	d.now = func() time.Time { return fixed }
 	d.Show(d.model)
-	d.looksLike(t, "wet")
+	d.assertGolden(t, "wet")
 }
 
-func TestATapIsADotAndAMoveKeepsItsEnds(t *testing.T) {
-	d := newDesk(t, fyne.NewSize(700, 560))
+func TestTapDrawsDotAndDragKeepsEndpoints(t *testing.T) {
+	d := newFixture(t, fyne.NewSize(700, 560))
 	d.draw(pointer.KindPen, [2]float64{100, 100})
 	d.draw(pointer.KindPen, [2]float64{50, 300}, [2]float64{400, 310}) // too fast for a point between
 	if len(d.wrote) != 2 {
@@ -319,38 +318,38 @@ func TestATapIsADotAndAMoveKeepsItsEnds(t *testing.T) {
 	if a, b := line[0], line[len(line)-1]; math.Hypot(a.X-50, a.Y-300) > 0.1 || math.Hypot(b.X-400, b.Y-310) > 0.1 {
 		t.Errorf("a fast stroke goes from %v to %v", a, b)
 	}
-	d.until("nothing wet is left", func() bool { return len(d.moist.Objects) == 0 })
+	d.runUntil("nothing wet is left", func() bool { return len(d.liveLayer.Objects) == 0 })
 }
 
 func TestTwoFingersMoveThePageAndDrawNothing(t *testing.T) {
-	d := newDesk(t, fyne.NewSize(700, 560))
+	d := newFixture(t, fyne.NewSize(700, 560))
 	send := func(id int, phase pointer.Phase, x, y float32) []pointer.Event {
 		d.at += 20 * time.Millisecond
-		return d.View.Point(pointer.Event{ID: id, Kind: pointer.KindFinger, Phase: phase, X: x, Y: y, Pressure: pointer.DefaultPressure, At: d.at})
+		return d.View.HandlePointer(pointer.Event{ID: id, Kind: pointer.KindFinger, Phase: phase, X: x, Y: y, Pressure: pointer.DefaultPressure, At: d.at})
 	}
 	send(1, pointer.Down, 100, 100)
 	send(1, pointer.Move, 103, 100)
-	if len(d.moist.Objects) != 1 {
+	if len(d.liveLayer.Objects) != 1 {
 		t.Fatal("one finger does not write")
 	}
 	left := send(2, pointer.Down, 200, 200)
-	if len(left) != 2 || len(d.moist.Objects) != 0 {
-		t.Errorf("two fingers: %d events for the page, %d strokes", len(left), len(d.moist.Objects))
+	if len(left) != 2 || len(d.liveLayer.Objects) != 0 {
+		t.Errorf("two fingers: %d events for the page, %d strokes", len(left), len(d.liveLayer.Objects))
 	}
 	send(2, pointer.Up, 220, 220)
 	send(1, pointer.Up, 103, 100)
 	if len(d.wrote) != 0 {
 		t.Error("something was drawn")
 	}
-	d.SetWriting(false)
+	d.SetDrawing(false)
 	if left := send(3, pointer.Down, 50, 50); len(left) != 1 {
 		t.Error("while reading the page does not get the finger")
 	}
 }
 
-// A page that is turned in the middle of a stroke keeps what was written on it; the next page gets nothing.
-func TestATurnedPageCutsTheStroke(t *testing.T) {
-	d := newDesk(t, fyne.NewSize(700, 560))
+// The stroke is saved on the old page, and the new page gets nothing.
+func TestPageTurnEndsStroke(t *testing.T) {
+	d := newFixture(t, fyne.NewSize(700, 560))
 	d.event(pointer.KindPen, pointer.Down, 100, 100)
 	d.event(pointer.KindPen, pointer.Move, 150, 120)
 	d.model.Target.Page = 2
@@ -365,13 +364,13 @@ func TestATurnedPageCutsTheStroke(t *testing.T) {
 	if last := points[len(points)-1]; math.Hypot(last.X-150, last.Y-120) > 0.1 {
 		t.Errorf("it ends at %v", last)
 	}
-	if len(d.moist.Objects) != 0 {
+	if len(d.liveLayer.Objects) != 0 {
 		t.Error("a stroke of page 1 hangs over page 2")
 	}
 }
 
-func TestEndlessStrokeIsKeptInPieces(t *testing.T) {
-	d := newDesk(t, fyne.NewSize(700, 560))
+func TestLongStrokeIsSplit(t *testing.T) {
+	d := newFixture(t, fyne.NewSize(700, 560))
 	var way [][2]float64
 	for i := range 9000 {
 		way = append(way, [2]float64{300 + 100*math.Cos(float64(i)/40), 400 + 100*math.Sin(float64(i)/37)})
@@ -395,47 +394,47 @@ func TestEndlessStrokeIsKeptInPieces(t *testing.T) {
 	}
 }
 
-func TestEraserRubberAndLasso(t *testing.T) {
-	d := newDesk(t, fyne.NewSize(700, 560))
+func TestErasersAndLasso(t *testing.T) {
+	d := newFixture(t, fyne.NewSize(700, 560))
 	d.draw(pointer.KindMouse, [2]float64{100, 100}, [2]float64{300, 100}, [2]float64{500, 100})
 	d.draw(pointer.KindMouse, [2]float64{100, 200}, [2]float64{300, 200}, [2]float64{500, 200})
-	d.use(writing.ToolPartialEraser)
+	d.selectTool(writing.ToolPartialEraser)
 	d.draw(pointer.KindMouse, [2]float64{300, 150}, [2]float64{300, 230})
 	page := d.model.Private.Page(1)
 	if len(page) != 3 {
 		t.Fatalf("after rubbing a part: %d strokes", len(page))
 	}
-	d.use(writing.ToolEraser)
+	d.selectTool(writing.ToolEraser)
 	d.draw(pointer.KindMouse, [2]float64{200, 60}, [2]float64{200, 130})
 	if n := len(d.model.Private.Page(1)); n != 2 {
 		t.Fatalf("after erasing a stroke: %d strokes", n)
 	}
-	d.use(writing.ToolLasso)
+	d.selectTool(writing.ToolLasso)
 	d.draw(pointer.KindMouse, [2]float64{90, 190}, [2]float64{310, 190}, [2]float64{310, 215}, [2]float64{90, 215})
-	if d.Caught() != 1 {
-		t.Fatalf("the lasso holds %d", d.Caught())
+	if d.SelectedCount() != 1 {
+		t.Fatalf("the lasso holds %d", d.SelectedCount())
 	}
 	d.draw(pointer.KindMouse, [2]float64{200, 200}, [2]float64{200, 300})
-	moved := d.caught[0]
+	moved := d.selected[0]
 	points, _ := ink.Unpack(moved.Ink)
 	if math.Abs(points[0].Y-300) > 0.2 {
 		t.Errorf("moved to %v", points[0])
 	}
-	d.DeleteCaught()
-	if n := len(d.model.Private.Page(1)); n != 1 || d.Caught() != 0 {
-		t.Errorf("after taking it away: %d strokes, %d held", n, d.Caught())
+	d.DeleteSelection()
+	if n := len(d.model.Private.Page(1)); n != 1 || d.SelectedCount() != 0 {
+		t.Errorf("after taking it away: %d strokes, %d held", n, d.SelectedCount())
 	}
-	d.use(writing.ToolNote)
+	d.selectTool(writing.ToolNote)
 	d.draw(pointer.KindMouse, [2]float64{100, 500})
-	d.use(writing.ToolLaser)
+	d.selectTool(writing.ToolLaser)
 	d.draw(pointer.KindMouse, [2]float64{120, 500}, [2]float64{130, 510})
 	if d.notes != 1 || fmt.Sprint(d.laser) != "[120 500 false 130 510 false 130 510 true]" {
 		t.Errorf("notes %d, laser %v", d.notes, d.laser)
 	}
 }
 
-func TestOnlySharedStrokesAreToldLive(t *testing.T) {
-	d := newDesk(t, fyne.NewSize(700, 560))
+func TestOnlySharedStrokesAreSentLive(t *testing.T) {
+	d := newFixture(t, fyne.NewSize(700, 560))
 	d.draw(pointer.KindMouse, [2]float64{100, 100}, [2]float64{120, 100}, [2]float64{140, 100})
 	if len(d.live) != 0 {
 		t.Fatalf("a private stroke was told: %v", d.live)
@@ -449,14 +448,14 @@ func TestOnlySharedStrokesAreToldLive(t *testing.T) {
 }
 
 func TestLaserFades(t *testing.T) {
-	d := newDesk(t, fyne.NewSize(700, 560))
+	d := newFixture(t, fyne.NewSize(700, 560))
 	now := time.Now()
 	d.now = func() time.Time { return now }
 	d.model.Laser = &session.Laser{X: 100, Y: 100, UpdatedAt: now}
 	d.Show(d.model)
-	if len(d.marks[laserMark].Objects) == 0 {
+	if len(d.indicators[laserIndicator].Objects) == 0 {
 		t.Fatal("not seen")
 	}
 	now = now.Add(2 * time.Second)
-	d.until("it has faded", func() bool { return len(d.marks[laserMark].Objects) == 0 })
+	d.runUntil("it has faded", func() bool { return len(d.indicators[laserIndicator].Objects) == 0 })
 }

@@ -1,7 +1,7 @@
-// Package mainthread is the one door through which work from other goroutines reaches the screen.
+// Package mainthread is the single way for other goroutines to run work on the UI goroutine.
 //
-// The toolkit allows widgets to be changed on its main goroutine only. Everything outside it goes through
-// Do, so that a test can put its own door there and run the work when it wants.
+// Fyne allows widgets to be changed only on its main goroutine. All other code goes through Do, so that a test can
+// replace the runner and control when the work runs.
 package mainthread
 
 import (
@@ -12,44 +12,44 @@ import (
 	"fyne.io/fyne/v2"
 )
 
-// Runner runs f on the goroutine that owns the screen, in the order of the calls. It may return before f has run.
+// Runner runs f on the UI goroutine, in call order. It may return before f has run.
 type Runner func(f func())
 
 var (
 	current atomic.Pointer[Runner]
-	owner   atomic.Pointer[string] // nil: nobody has said
+	owner   atomic.Pointer[string] // nil if no goroutine has claimed the UI
 )
 
-// Do hands f to the goroutine that owns the screen and returns without waiting for it.
-// Safe from any goroutine, the main one included. What comes when the toolkit has ended is dropped.
+// Do schedules f on the UI goroutine and returns without waiting. It may be called from any goroutine, including the
+// main one. Work submitted after Fyne has shut down is dropped.
 func Do(f func()) {
 	run := fyne.Do
 	if r := current.Load(); r != nil {
 		run = *r
 	}
 	run(func() {
-		// The toolkit runs what comes after its end at once, wherever it comes from: it would find windows that are gone.
-		if o := owner.Load(); o == nil || *o == goroutine() {
+		// After shutdown Fyne runs f directly on the calling goroutine, where it would find its windows destroyed.
+		if o := owner.Load(); o == nil || *o == goroutineID() {
 			f()
 		}
 	})
 }
 
-// Own says that the screen belongs to the goroutine that calls, until disown is called.
-func Own() (disown func()) {
-	id := goroutine()
+// Claim marks the calling goroutine as the UI goroutine until release is called.
+func Claim() (release func()) {
+	id := goroutineID()
 	owner.Store(&id)
 	return func() { owner.Store(nil) }
 }
 
-// goroutine names the one that calls.
-func goroutine() string {
+// goroutineID returns an identifier of the calling goroutine.
+func goroutineID() string {
 	var b [40]byte // "goroutine 18446744073709551615 ["
 	id, _, _ := bytes.Cut(b[:runtime.Stack(b[:], false)], []byte(" ["))
 	return string(id)
 }
 
-// Replace puts another runner in place and returns the function that takes it away again. Meant for tests.
+// Replace installs r and returns a function that restores the previous runner. It is for tests.
 func Replace(r Runner) (restore func()) {
 	previous := current.Swap(&r)
 	return func() { current.Store(previous) }

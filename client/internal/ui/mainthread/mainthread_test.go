@@ -2,8 +2,8 @@ package mainthread
 
 import "testing"
 
-// The toolkit that has ended runs work on the goroutine that brings it.
-func TestNothingRunsWhereTheScreenIsNot(t *testing.T) {
+// After shutdown, Fyne runs work on the goroutine that submits it.
+func TestDoDropsWorkOffTheUIGoroutine(t *testing.T) {
 	elsewhere := func(f func()) {
 		done := make(chan struct{})
 		go func() { defer close(done); f() }()
@@ -23,7 +23,7 @@ func TestNothingRunsWhereTheScreenIsNot(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			defer Replace(c.run)()
 			if c.owned {
-				defer Own()()
+				defer Claim()()
 			}
 			ran := false
 			Do(func() { ran = true })

@@ -11,60 +11,60 @@ import (
 	"phonghop/client/internal/ui/widget"
 )
 
-// Columns lays scrolled columns side by side with a quiet line between, as many as the width has room for. The main one takes
-// what is left by the others.
+// Columns shows scrollable columns side by side, separated by thin lines. The available width selects the arrangement,
+// and the main column takes the remaining space.
 type Columns struct {
 	fynewidget.BaseWidget
-	// OnPlan is called during the layout when another plan came into use; may be nil.
-	OnPlan func()
-	// OnScrolled is called after a column was scrolled; may be nil.
+	// OnBreakpointChanged is called during layout when another breakpoint becomes active. It may be nil.
+	OnBreakpointChanged func()
+	// OnScrolled is called after a column has scrolled. It may be nil.
 	OnScrolled func()
 
-	plans   []Plan
-	scrolls []*widget.Scroll
-	lines   []*canvas.Line
-	plan    int // index of the plan in use, -1 before the first layout
+	breakpoints []Breakpoint
+	scrolls     []*widget.Scroll
+	separators  []*canvas.Line
+	active      int // index of the active breakpoint, -1 before the first layout
 }
 
-// Plan says how the columns are from a width on.
-type Plan struct {
-	// From is the least width of the whole for this plan, at 100 %.
-	From float32
-	// Columns has each column's parts, from above to below.
+// Breakpoint is the column arrangement used from a minimum width upwards.
+type Breakpoint struct {
+	// MinWidth is the minimum total width, at 100 % scale.
+	MinWidth float32
+	// Columns lists each column's objects from top to bottom.
 	Columns [][]fyne.CanvasObject
-	// Widths has each column's width at 100 %; 0 takes what is left.
+	// Widths lists each column's width at 100 % scale; 0 takes the remaining space.
 	Widths []float32
 }
 
-// NewColumns makes them; plans go from wide to narrow, the last has From 0.
-func NewColumns(plans ...Plan) *Columns {
-	c := &Columns{plans: plans, plan: -1}
+// NewColumns creates a Columns widget. Order the breakpoints from wide to narrow; the last must have MinWidth 0.
+func NewColumns(breakpoints ...Breakpoint) *Columns {
+	c := &Columns{breakpoints: breakpoints, active: -1}
 	c.ExtendBaseWidget(c)
 	return c
 }
 
-func (c *Columns) choose(width float32) int {
-	for i, p := range c.plans {
-		if width >= theme.Scaled(p.From) {
+func (c *Columns) breakpointFor(width float32) int {
+	for i, p := range c.breakpoints {
+		if width >= theme.Scaled(p.MinWidth) {
 			return i
 		}
 	}
-	return len(c.plans) - 1
+	return len(c.breakpoints) - 1
 }
 
 func (c *Columns) arrange(plan int) {
-	c.plan = plan
-	// The old columns let go of the parts before the new ones take them.
+	c.active = plan
+	// Detach the objects from the old columns before adding them to the new ones.
 	for _, s := range c.scrolls {
 		s.SetColumn(widget.Column(0))
 	}
-	c.scrolls, c.lines = nil, nil
-	for i, parts := range c.plans[plan].Columns {
+	c.scrolls, c.separators = nil, nil
+	for i, parts := range c.breakpoints[plan].Columns {
 		s := widget.NewScroll(widget.Inset(16, 16, widget.Column(16, parts...)))
 		s.OnScrolled = func(fyne.Position) { c.scrolled() }
 		c.scrolls = append(c.scrolls, s)
 		if i > 0 {
-			c.lines = append(c.lines, canvas.NewLine(nil))
+			c.separators = append(c.separators, canvas.NewLine(nil))
 		}
 	}
 }
@@ -75,12 +75,12 @@ func (c *Columns) scrolled() {
 	}
 }
 
-// Around is the scroll that a part lies in by the plan in use, nil where it lies in none.
-func (c *Columns) Around(part fyne.CanvasObject) *widget.Scroll {
-	if c.plan < 0 {
+// ScrollFor returns the scroll container that currently holds part, or nil.
+func (c *Columns) ScrollFor(part fyne.CanvasObject) *widget.Scroll {
+	if c.active < 0 {
 		return nil
 	}
-	for i, parts := range c.plans[c.plan].Columns {
+	for i, parts := range c.breakpoints[c.active].Columns {
 		if slices.Contains(parts, part) {
 			return c.scrolls[i]
 		}
@@ -88,17 +88,17 @@ func (c *Columns) Around(part fyne.CanvasObject) *widget.Scroll {
 	return nil
 }
 
-// Narrowest tells whether the last plan is in use: one column for all. Before the first layout it is not.
-func (c *Columns) Narrowest() bool { return c.plan == len(c.plans)-1 }
+// IsNarrowest reports whether the last, single-column breakpoint is active. It is false before the first layout.
+func (c *Columns) IsNarrowest() bool { return c.active == len(c.breakpoints)-1 }
 
-// filled tells whether a column has anything to show; one without takes no room.
-func (c *Columns) filled(column int) bool {
-	return slices.ContainsFunc(c.plans[c.plan].Columns[column], fyne.CanvasObject.Visible)
+// hasContent reports whether a column has a visible object. Empty columns take no space.
+func (c *Columns) hasContent(column int) bool {
+	return slices.ContainsFunc(c.breakpoints[c.active].Columns[column], fyne.CanvasObject.Visible)
 }
 
-// Reveal scrolls a column so that what lies at y in it is in its upper part. With one column for all it does nothing.
+// Reveal scrolls a column so that offset y is near the top. It does nothing in the single-column layout.
 func (c *Columns) Reveal(column int, y float32) {
-	if c.plan < 0 || c.Narrowest() {
+	if c.active < 0 || c.IsNarrowest() {
 		return
 	}
 	s := c.scrolls[column]
@@ -108,7 +108,7 @@ func (c *Columns) Reveal(column int, y float32) {
 	c.scrolled()
 }
 
-// Parts are the columns.
+// Parts returns the columns.
 func (c *Columns) Parts() []fyne.CanvasObject {
 	out := make([]fyne.CanvasObject, len(c.scrolls))
 	for i, s := range c.scrolls {
@@ -126,41 +126,41 @@ func (r *columnsRenderer) Destroy()           {}
 func (r *columnsRenderer) MinSize() fyne.Size { return fyne.NewSize(280, 120) }
 
 func (r *columnsRenderer) Objects() []fyne.CanvasObject {
-	objects := make([]fyne.CanvasObject, 0, len(r.scrolls)+len(r.lines))
+	objects := make([]fyne.CanvasObject, 0, len(r.scrolls)+len(r.separators))
 	for i, s := range r.scrolls {
-		if !r.filled(i) {
+		if !r.hasContent(i) {
 			continue
 		}
 		objects = append(objects, s)
 		if i > 0 {
-			objects = append(objects, r.lines[i-1])
+			objects = append(objects, r.separators[i-1])
 		}
 	}
 	return objects
 }
 
-// Layout waits for a width: the columns would lay out all that is in them at one that nobody sees.
+// Layout does nothing until there is a width, to avoid laying out all content for a size that is never shown.
 func (r *columnsRenderer) Layout(size fyne.Size) {
 	if size.Width <= 0 {
 		return
 	}
-	if plan := r.choose(size.Width); plan != r.plan {
+	if plan := r.breakpointFor(size.Width); plan != r.active {
 		r.arrange(plan)
-		if r.OnPlan != nil {
-			r.OnPlan()
-			size = r.Size() // what it showed may have left less of the screen
+		if r.OnBreakpointChanged != nil {
+			r.OnBreakpointChanged()
+			size = r.Size() // the callback may have changed the available size
 		}
 	}
-	widths := r.plans[r.plan].Widths
+	widths := r.breakpoints[r.active].Widths
 	rest := size.Width
 	for i, w := range widths {
-		if r.filled(i) {
+		if r.hasContent(i) {
 			rest -= theme.Scaled(w)
 		}
 	}
 	x := float32(0)
 	for i, s := range r.scrolls {
-		if !r.filled(i) {
+		if !r.hasContent(i) {
 			continue
 		}
 		w := theme.Scaled(widths[i])
@@ -168,15 +168,15 @@ func (r *columnsRenderer) Layout(size fyne.Size) {
 			w = rest
 		}
 		left, edge := x, x
-		if theme.LeftHand() { // the first column is at the right then
+		if theme.LeftHanded() { // mirror: the first column is on the right
 			left, edge = size.Width-x-w, size.Width-x
 		}
 		s.Move(fyne.NewPos(left, 0))
 		s.Resize(fyne.NewSize(w, size.Height))
 		if i > 0 {
-			l := r.lines[i-1]
+			l := r.separators[i-1]
 			l.Position1, l.Position2 = fyne.NewPos(edge, 0), fyne.NewPos(edge, size.Height)
-			l.StrokeColor, l.StrokeWidth = theme.Color(theme.Line), 1
+			l.StrokeColor, l.StrokeWidth = theme.Color(theme.Separator), 1
 		}
 		x += w
 	}

@@ -8,7 +8,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func TestSignedLine(t *testing.T) {
+func TestSignatureSummary(t *testing.T) {
 	at := time.Date(2026, 11, 20, 9, 30, 0, 0, time.Local)
 	by := func(name, state string, known bool) protocol.Signature {
 		return protocol.Signature{Name: name, State: state, Trusted: known, At: at}
@@ -28,8 +28,8 @@ func TestSignedLine(t *testing.T) {
 		{[]protocol.Signature{{State: unchecked}}, "Có chữ ký số · chưa kiểm tra được", false},
 		{[]protocol.Signature{by("An", "of later", true)}, "Đã ký số: An · 20/11/2026 09:30 · chưa kiểm tra được", false},
 	} {
-		got := SignedLine(c.all)
-		if got != c.want || len(c.all) > 0 && (SignedIcon(c.all) == icons.TriangleAlert) != c.wrong {
+		got := SignatureSummary(c.all)
+		if got != c.want || len(c.all) > 0 && (SignatureIcon(c.all) == icons.TriangleAlert) != c.wrong {
 			t.Errorf("%q, want %q, warned %t", got, c.want, c.wrong)
 		}
 	}

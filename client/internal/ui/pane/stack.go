@@ -9,44 +9,44 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// Page is one that lies over a screen: a list to pick from, a form.
+// Page is a full-screen page on a Stack, such as a picker or a form.
 type Page struct {
 	// Object fills the screen.
 	Object fyne.CanvasObject
-	// Focus gets the keyboard when the page comes; may be nil.
+	// Focus is focused when the page appears. It may be nil.
 	Focus fyne.Focusable
-	// Leave is what a device's own way back does instead of taking the page away; nil for a page that loses nothing.
-	Leave func()
-	// Refresh is called when models have changed; nil for a page that keeps what it shows. It reports whether the page still
-	// has a reason to be there.
+	// $, if set, handles Escape and the system back key instead of closing the page. Use it when closing would lose
+	// data.
+	OnBack func()
+	// Refresh is called when models change and reports whether the page should stay open. It is nil for static pages.
 	Refresh func() bool
-	// Undo and Redo are for the keys while the page is uppermost; nil where it has no steps of its own.
+	// Undo and Redo handle the shortcuts while the page is on top. They are nil if the page has no undo history.
 	Undo, Redo func()
 
-	// was is where the keyboard was when another page came over this one.
-	was    hold
-	hadKey bool
+	// savedFocus is where the focus was when another page covered this one.
+	savedFocus focusState
+	hadFocus   bool
 }
 
-// Stack is a screen with pages over it. Only the uppermost is seen.
+// Stack is a navigation stack of pages over a base screen. Only the top page is visible.
 type Stack struct {
 	box   *fyne.Container
 	base  Page
 	pages []Page
 }
 
-// NewStack makes one with nothing over the screen.
+// NewStack creates a stack that shows base.
 func NewStack(base fyne.CanvasObject) *Stack {
 	return &Stack{box: container.New(fillLayout{}, base), base: Page{Object: base}}
 }
 
-// Object is what to put on the screen.
+// Object returns the stack's canvas object.
 func (s *Stack) Object() fyne.CanvasObject { return s.box }
 
-// Depth counts the pages over the screen.
+// Depth returns the number of pages over the base screen.
 func (s *Stack) Depth() int { return len(s.pages) }
 
-// Top is the uppermost page, or the screen itself.
+// Top returns the top page, or the base screen.
 func (s *Stack) Top() Page { return *s.top() }
 
 func (s *Stack) top() *Page {
@@ -56,18 +56,18 @@ func (s *Stack) top() *Page {
 	return &s.base
 }
 
-// Push puts a page over what is seen.
+// Push shows p on top of the stack.
 func (s *Stack) Push(p Page) {
 	below := s.top()
-	below.was, below.hadKey = held(below.Object)
+	below.savedFocus, below.hadFocus = saveFocus(below.Object)
 	s.pages = append(s.pages, p)
 	s.show()
 }
 
-// PushModel puts a page on top that is built anew when its model changes. model tells also whether the page has still a reason to
-// be there.
+// PushModel pushes a page that is rebuilt when its model changes. model also reports whether the page should stay
+// open.
 func (s *Stack) PushModel(model func() (any, bool), build func() fyne.CanvasObject) {
-	part := NewFilling()
+	part := NewFillComponent()
 	refresh := func() bool {
 		m, there := model()
 		if there {
@@ -80,7 +80,7 @@ func (s *Stack) PushModel(model func() (any, bool), build func() fyne.CanvasObje
 	}
 }
 
-// Back takes the uppermost page away and reports whether there was one.
+// Back removes the top page and reports whether there was one.
 func (s *Stack) Back() bool {
 	if len(s.pages) == 0 {
 		return false
@@ -90,17 +90,17 @@ func (s *Stack) Back() bool {
 	return true
 }
 
-// Escape does what the Escape key and a device's own way back do: leave the uppermost page, as that page has it. It reports
-// whether there was one.
+// Escape handles Escape and the system back key: it calls the top page's OnBack, or removes the page. It reports
+// whether there was a page.
 func (s *Stack) Escape() bool {
-	if n := len(s.pages); n > 0 && s.pages[n-1].Leave != nil {
-		s.pages[n-1].Leave()
+	if n := len(s.pages); n > 0 && s.pages[n-1].OnBack != nil {
+		s.pages[n-1].OnBack()
 		return true
 	}
 	return s.Back()
 }
 
-// Clear takes all pages away.
+// Clear removes all pages.
 func (s *Stack) Clear() {
 	if len(s.pages) > 0 {
 		s.pages = nil
@@ -108,7 +108,7 @@ func (s *Stack) Clear() {
 	}
 }
 
-// Refresh refreshes the pages and takes away those without a reason, with all that came from them.
+// Refresh refreshes the pages. The first one that should close is removed with all pages above it.
 func (s *Stack) Refresh() {
 	for i, p := range s.pages {
 		if p.Refresh != nil && !p.Refresh() {
@@ -119,8 +119,8 @@ func (s *Stack) Refresh() {
 	}
 }
 
-// fillLayout gives the whole place to what is shown, and asks for no more of the window than a small phone has: all that is
-// shown wraps and scrolls.
+// fillLayout gives its objects the whole area. Its minimum size fits a small phone, because all content wraps and
+// scrolls.
 type fillLayout struct{}
 
 func (fillLayout) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(280, 200) }
@@ -132,42 +132,42 @@ func (fillLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	}
 }
 
-// show shows the uppermost page. The keyboard comes to where it was on it, or to where it begins; it does not stay with what is no
-// longer seen.
+// show displays the top page and restores its saved or initial focus. Focus never stays on a hidden page.
 func (s *Stack) show() {
 	c := Canvas(s.box)
-	if _, inside := held(s.box); inside {
+	if _, inside := saveFocus(s.box); inside {
 		c.Unfocus()
 	}
 	top := s.top()
 	s.box.Objects = []fyne.CanvasObject{top.Object}
 	s.box.Refresh()
 	switch {
-	case top.hadKey && !fyne.CurrentDevice().IsMobile(): // no keyboard comes up there by itself
-		top.was.give(s.box)
+	case top.hadFocus && !fyne.CurrentDevice().IsMobile(): // do not open the on-screen keyboard unasked
+		top.savedFocus.restore(s.box)
 	case top.Focus != nil:
 		Focus(s.box, top.Focus)
 	}
-	top.hadKey = false
+	top.hadFocus = false
 }
 
-// followFocus keeps what has the keyboard in sight: Tab leads also to what lies below the edge. The mouse wheel scrolls over a
-// field too. A long list is told in what it lies, so that it shows what is in sight.
-func followFocus(s *widget.Scroll, objects []fyne.CanvasObject) {
-	follow(func() *widget.Scroll { return s }, func(o interface{ InScroll(*widget.Scroll) }) { o.InScroll(s) }, objects)
+// bindToScroll makes s keep the focused control visible and receive wheel events over text fields. It also gives s to
+// virtualised lists, which need it to know their visible rows.
+func bindToScroll(s *widget.Scroll, objects []fyne.CanvasObject) {
+	bindToScrollFunc(func() *widget.Scroll { return s }, func(o interface{ InScroll(*widget.Scroll) }) { o.InScroll(s) }, objects)
 }
 
-// follow does so in what around gives at the time; long lists are left to list.
-func follow(around func() *widget.Scroll, list func(interface{ InScroll(*widget.Scroll) }), objects []fyne.CanvasObject) {
+// bindToScrollFunc is like bindToScroll, but looks up the scroll container on each event and passes virtualised lists
+// to list.
+func bindToScrollFunc(parentScroll func() *widget.Scroll, list func(interface{ InScroll(*widget.Scroll) }), objects []fyne.CanvasObject) {
 	for _, o := range objects {
 		if l, ok := o.(interface{ InScroll(*widget.Scroll) }); ok {
-			list(l) // it keeps its own rows in sight
+			list(l) // the list keeps its own rows visible
 			continue
 		}
 		if f, ok := o.(interface{ OnFocus(func()) }); ok {
 			f.OnFocus(func() {
-				if s := around(); s != nil {
-					s.Follow(o)
+				if s := parentScroll(); s != nil {
+					s.KeepVisible(o)
 				}
 			})
 		}
@@ -175,33 +175,33 @@ func follow(around func() *widget.Scroll, list func(interface{ InScroll(*widget.
 			OnWheel(func(*fyne.ScrollEvent))
 		}); ok {
 			f.OnWheel(func(e *fyne.ScrollEvent) {
-				if s := around(); s != nil {
+				if s := parentScroll(); s != nil {
 					s.Scrolled(e)
 				}
 			})
 		}
 		switch o := o.(type) {
 		case *fyne.Container:
-			follow(around, list, o.Objects)
+			bindToScrollFunc(parentScroll, list, o.Objects)
 		case interface{ Parts() []fyne.CanvasObject }:
-			follow(around, list, o.Parts())
+			bindToScrollFunc(parentScroll, list, o.Parts())
 		}
 	}
 }
 
-// Canvas returns the canvas an object is on, nil while it is on none.
+// Canvas returns the canvas that contains o, or nil.
 func Canvas(o fyne.CanvasObject) fyne.Canvas { return fyne.CurrentApp().Driver().CanvasForObject(o) }
 
-// Focus gives the keyboard to something on the canvas of o.
+// Focus focuses f on the canvas of o.
 func Focus(o fyne.CanvasObject, f fyne.Focusable) {
 	if c := Canvas(o); c != nil {
 		c.Focus(f)
 	}
 }
 
-// Foot puts notices above what stands at a page's lower edge; either may be missing. What comes and goes by itself has its place there:
-// nothing moves that somebody is about to press.
-func Foot(foot fyne.CanvasObject, notices ...fyne.CanvasObject) fyne.CanvasObject {
+// Footer stacks notices above a page's footer; either may be absent. Transient notices belong here, so that they do
+// not move controls the user is about to press.
+func Footer(foot fyne.CanvasObject, notices ...fyne.CanvasObject) fyne.CanvasObject {
 	if len(notices) == 0 {
 		return foot
 	}
@@ -211,13 +211,13 @@ func Foot(foot fyne.CanvasObject, notices ...fyne.CanvasObject) fyne.CanvasObjec
 	return widget.Column(8, notices...)
 }
 
-// Sheet puts a page's objects below each other under a head with the way back; it scrolls, and is no wider than 680. foot stays
-// at the lower edge and may be nil.
-func Sheet(title string, onBack func(), foot fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
-	body := widget.NewScroll(widget.Inset(16, 16, widget.Narrow(680, widget.Column(theme.Gap, objects...))))
-	followFocus(body, objects)
+// FormLayout stacks objects in a scrollable column, at most 680 wide, under a top bar with a back button. foot stays
+// at the bottom and may be nil.
+func FormLayout(title string, onBack func(), foot fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
+	body := widget.NewScroll(widget.Inset(16, 16, widget.MaxWidth(680, widget.Column(theme.Gap, objects...))))
+	bindToScroll(body, objects)
 	if foot != nil {
-		foot = widget.Column(0, widget.Divider(), widget.Inset(16, 12, widget.Narrow(680, foot)))
+		foot = widget.Column(0, widget.Divider(), widget.Inset(16, 12, widget.MaxWidth(680, foot)))
 	}
 	return widget.Frame(widget.NewTopBar(words.T("common.back"), onBack, title), body, foot)
 }

@@ -26,7 +26,7 @@ import (
 // Actions is the device as the screens need it; *controller.Controller is one, see Of. No method waits for network or
 // disk. Those that return a code return a refusal code, "" where the wish was accepted.
 type Actions interface {
-	pane.Keeper
+	pane.DraftStore
 	Stage() device.Stage
 
 	Rooms() device.RoomsView
@@ -157,7 +157,7 @@ type Document interface {
 	Text(ctx context.Context, page int) (protocol.PageText, error)
 }
 
-var _ widget.Finer = (*reading.Document)(nil)
+var _ widget.HighResSource = (*reading.Document)(nil)
 
 // Of makes a controller what the screens need.
 func Of(c *controller.Controller) Actions { return rooms{c} }
@@ -187,9 +187,9 @@ type Preferences struct {
 	Language words.Language
 	Mode     theme.Mode
 	Scale    float32 // theme.MinScale to theme.MaxScale
-	Paper    widget.Paper
+	Paper    widget.ColorMode
 	// Layout is how the pages lie: OnePage, TwoPages or Rolling; with Cover the first of two pages side by side is alone.
-	Layout widget.Layout
+	Layout widget.PageLayout
 	Cover  bool
 	// LeftHand mirrors palettes, side columns and page buttons; Still keeps everything from gliding.
 	LeftHand, Still bool

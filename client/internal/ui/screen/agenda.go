@@ -120,7 +120,7 @@ func (v *agendaPage) draw() fyne.CanvasObject {
 	}
 	return widget.Frame(top, newAdaptive(func(wide bool) fyne.CanvasObject {
 		if wide {
-			return beside(widget.Noted(body(v.scroll, 1200, v.list(24)...), notices(v.notices())), v.sidePart(), sideWidth)
+			return beside(widget.WithNotices(body(v.scroll, 1200, v.list(24)...), notices(v.notices())), v.sidePart(), sideWidth)
 		}
 		list, foot := slices.Concat(v.list(0), v.panels(), v.services()), v.taking()
 		for _, b := range v.consoles() {
@@ -134,7 +134,7 @@ func (v *agendaPage) draw() fyne.CanvasObject {
 			// A foot would leave nothing of the list.
 			return body(v.scroll, 1200, append(append(foot, v.notices()...), list...)...)
 		}
-		return widget.Frame(nil, widget.Noted(body(v.scroll, 1200, list...), notices(v.notices())), inFoot(foot))
+		return widget.Frame(nil, widget.WithNotices(body(v.scroll, 1200, list...), notices(v.notices())), inFoot(foot))
 	}), nil)
 }
 
@@ -146,7 +146,7 @@ func (v *agendaPage) trailing() []fyne.CanvasObject {
 		if v.shell.tiny() {
 			word = ""
 		}
-		out = append(out, widget.NewIconButton(icons.Search, word, v.search).Beside())
+		out = append(out, widget.NewIconButton(icons.Search, word, v.search).WithLabelBeside())
 	}
 	return append(out, v.shell.meButton())
 }
@@ -230,7 +230,7 @@ func (v *agendaPage) list(indent float32) []fyne.CanvasObject {
 		if i.Parent == "" {
 			out = append(out, c.card)
 		} else {
-			out = append(out, widget.Shift(subItem, c.card))
+			out = append(out, widget.Indent(subItem, c.card))
 		}
 		for _, vote := range i.Votes {
 			out = append(out, widget.Inset(indent, 0, voteLine(vote, func() { v.shell.openVote(vote.VoteRef) })))
@@ -272,7 +272,7 @@ func (v *agendaPage) itemCard(i agenda.ItemRow) fyne.CanvasObject {
 		tap = func() { v.open(i) }
 	}
 	return widget.NewCard(widget.CardData{
-		Mark: widget.Mark{Text: i.Number, Done: i.State == meeting.Done, Current: i.Current}, Title: itemTitle(i), Subtitle: itemFacts(i),
+		Badge: widget.Badge{Text: i.Number, Done: i.State == meeting.Done, Current: i.Current}, Title: itemTitle(i), Subtitle: itemFacts(i),
 		Chips: itemChips(i), Selected: i.Current, Chevron: tap != nil}, tap)
 }
 
@@ -338,7 +338,7 @@ func itemChips(i agenda.ItemRow) []*widget.Chip {
 
 // documentCard is a document with how much of it is on the device.
 func documentCard(d agenda.DocumentRow, tap func()) fyne.CanvasObject {
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.FileText}, Title: d.Title, Subtitle: dotted(d.Kind, words.N("agenda.pages", d.Pages), progressText(d)), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: dotted(d.Kind, words.N("agenda.pages", d.Pages), progressText(d)), Chevron: true}
 	data.Chips = progressChips(d, false)
 	if d.PresentedPage > 0 {
 		data.Chips = append(data.Chips, widget.NewChip(words.T("reader.presenter_on", d.PresentedPage), widget.ChipAccent))
@@ -418,7 +418,7 @@ func (v *agendaPage) enter() []fyne.CanvasObject {
 	if v.seen.Presenting.Position.IsZero() || v.seen.RestrictedNow {
 		return nil
 	}
-	b := widget.NewButton(words.T("agenda.enter_presented"), widget.Filled, func() { v.shell.enterPresented(v.id) }).WithHeight(widget.Tall)
+	b := widget.NewButton(words.T("agenda.enter_presented"), widget.Filled, func() { v.shell.enterPresented(v.id) }).WithHeight(widget.HeightLarge)
 	if !v.shell.tiny() {
 		b.SetIcon(icons.BookOpen)
 	}
@@ -432,7 +432,7 @@ func (v *agendaPage) taking() []fyne.CanvasObject {
 		out = append(out, speak)
 	}
 	if v.shell.act.Questions(v.id).CanAsk {
-		out = append(out, widget.NewButton(words.T("question.ask"), widget.Outlined, func() { v.shell.push(newQuestions(v.shell, v.id)) }).WithHeight(widget.Tall).WithIcon(icons.Send))
+		out = append(out, widget.NewButton(words.T("question.ask"), widget.Outlined, func() { v.shell.push(newQuestions(v.shell, v.id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Send))
 	}
 	return out
 }
@@ -466,10 +466,10 @@ func (v *agendaPage) consoles() []*widget.Button {
 		return widget.Outlined
 	}
 	if v.seen.IsChair && c.Chair != nil {
-		out = append(out, widget.NewButton(words.T("chair.title"), kind(meeting.Chair), func() { v.shell.openChair(v.id) }).WithHeight(widget.Tall).WithIcon(icons.LayoutGrid))
+		out = append(out, widget.NewButton(words.T("chair.title"), kind(meeting.Chair), func() { v.shell.openChair(v.id) }).WithHeight(widget.HeightLarge).WithIcon(icons.LayoutGrid))
 	}
 	if v.seen.IsSecretary && c.Desk != nil {
-		out = append(out, widget.NewButton(words.T("desk.title"), kind(meeting.Secretary), func() { v.shell.openDesk(v.id) }).WithHeight(widget.Tall).WithIcon(icons.Pencil))
+		out = append(out, widget.NewButton(words.T("desk.title"), kind(meeting.Secretary), func() { v.shell.openDesk(v.id) }).WithHeight(widget.HeightLarge).WithIcon(icons.Pencil))
 	}
 	return out
 }

@@ -38,7 +38,7 @@ func TestTheItemThatChangedIsDrawnAnew(t *testing.T) {
 		t.Errorf("the item is called %q", got)
 	}
 	said := after[0].Data().Subtitle
-	words.Use(words.English)
+	words.SetLanguage(words.English)
 	for s.run(0) {
 	}
 	if got := cards()[0].Data().Subtitle; got == said {

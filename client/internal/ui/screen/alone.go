@@ -33,7 +33,7 @@ func (s *Shell) alonePanel(a running.ChairAbsence) fyne.CanvasObject {
 				s.alone.later = a
 				s.tellAlone(false)
 			}),
-		))).Colored(theme.Card, theme.Notice)
+		))).Colored(theme.Surface, theme.Notice)
 }
 
 // goOn is the one tap: the person runs the meeting, and sees its console.

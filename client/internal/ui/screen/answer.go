@@ -54,7 +54,7 @@ func (v *agendaPage) answerPanel() fyne.CanvasObject {
 			objects = append(objects, widget.NewText(words.T("answer.reminded"), widget.StyleBody))
 		}
 		objects = append(objects, v.shell.answerButtons(v.id, kind, func() { v.answering = false }))
-		return widget.NewPanel(widget.Column(theme.Gap, objects...)).Colored(theme.Card, theme.Accent)
+		return widget.NewPanel(widget.Column(theme.Gap, objects...)).Colored(theme.Surface, theme.Accent)
 	}
 	word, icon := replyLook(i.Answer.Reply)
 	said := words.T("answer.said", word)
@@ -73,7 +73,7 @@ func (v *agendaPage) answerPanel() fyne.CanvasObject {
 func (s *Shell) answerButtons(id string, coming widget.ButtonKind, said func()) fyne.CanvasObject {
 	button := func(r meeting.RSVPReply, kind widget.ButtonKind, do func()) fyne.CanvasObject {
 		word, icon := replyLook(r)
-		return widget.NewButton(word, kind, do).WithIcon(icon).WithHeight(widget.Tall)
+		return widget.NewButton(word, kind, do).WithIcon(icon).WithHeight(widget.HeightLarge)
 	}
 	form := func(r meeting.RSVPReply) func() {
 		return func() { s.push(newAnswerForm(s, id, r, said)) }
@@ -109,7 +109,7 @@ type answerForm struct {
 	scroll                 *widget.Scroll
 	person, position, text *widget.TextField
 	language               words.Language // of the fields
-	written                *pane.Typed
+	written                *pane.Draft
 }
 
 func newAnswerForm(s *Shell, id string, reply meeting.RSVPReply, said func()) *answerForm {
@@ -155,7 +155,7 @@ func (v *answerForm) fields() {
 		reason = words.T("answer.reason_if_any")
 	}
 	v.text = field(reason)
-	v.written = pane.KeepTyped(v.shell.act, "answer/"+v.id+"/"+string(v.reply), v.person, v.position, v.text)
+	v.written = pane.NewDraft(v.shell.act, "answer/"+v.id+"/"+string(v.reply), v.person, v.position, v.text)
 }
 
 func (v *answerForm) draw() fyne.CanvasObject {
@@ -166,8 +166,8 @@ func (v *answerForm) draw() fyne.CanvasObject {
 		objects = append(objects, v.person, v.position, widget.NewText(words.T("answer.stand_in_help"), widget.StyleSecondary))
 	}
 	objects = append(objects, v.text, v.reasons(),
-		widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, v.shell.pop).WithHeight(widget.Tall),
-			widget.NewButton(words.T("common.send"), widget.Filled, v.send).WithHeight(widget.Tall).WithIcon(icons.Send)))
+		widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, v.shell.pop).WithHeight(widget.HeightLarge),
+			widget.NewButton(words.T("common.send"), widget.Filled, v.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send)))
 	return widget.Frame(top, body(v.scroll, 640, objects...), nil)
 }
 
@@ -191,7 +191,7 @@ func (v *answerForm) send() {
 	default:
 		a := meeting.GiveRSVP{Reply: v.reply, Reason: v.text.Text(), Name: v.person.Text(), Position: v.position.Text()}
 		if v.shell.sayAnswer(v.id, a, v.said) {
-			v.written.Done()
+			v.written.Discard()
 			v.shell.pop()
 		}
 		return

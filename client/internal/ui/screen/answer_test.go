@@ -54,7 +54,7 @@ func TestReasonAndStandIn(t *testing.T) {
 	v = s.top().(*answerForm)
 	v.person.SetText("Nguyễn Thị Ưỡn")
 	v.position.SetText("Phó Chánh Văn phòng")
-	words.Use(words.English) // another language keeps what was typed
+	words.SetLanguage(words.English) // another language keeps what was typed
 	s.Update()
 	s.press(words.T("common.send"))
 	s.wants("answer n stand_in||Nguyễn Thị Ưỡn|Phó Chánh Văn phòng")

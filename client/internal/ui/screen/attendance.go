@@ -27,8 +27,8 @@ func (v *agendaPage) checkInPanel() fyne.CanvasObject {
 				v.shell.refused(code)
 			}
 			v.shell.Update()
-		}).WithIcon(icons.UserCheck).WithHeight(widget.Tall)
-		return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(words.T("attendance.ask"), widget.StyleHeading), widget.Flow(theme.Gap, here))).Colored(theme.Card, theme.Accent)
+		}).WithIcon(icons.UserCheck).WithHeight(widget.HeightLarge)
+		return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(words.T("attendance.ask"), widget.StyleHeading), widget.Flow(theme.Gap, here))).Colored(theme.Surface, theme.Accent)
 	}
 	if in.Presence != attendance.Present || !in.CanCheckIn || in.Since.IsZero() {
 		return nil
@@ -43,7 +43,7 @@ func (v *agendaPage) attendanceCard() fyne.CanvasObject {
 		return nil
 	}
 	a := v.shell.act.Attendance(v.id)
-	return widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.UserCheck}, Title: words.T("attendance.title"), Subtitle: words.Quorum(a.Quorum.Present, a.Quorum.Members, a.Quorum.Needed), Chevron: true},
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: words.T("attendance.title"), Subtitle: words.Quorum(a.Quorum.Present, a.Quorum.Members, a.Quorum.Needed), Chevron: true},
 		func() { v.shell.openAttendance(v.id) })
 }
 
@@ -92,7 +92,7 @@ func (v *rollCall) draw() fyne.CanvasObject {
 	var foot fyne.CanvasObject
 	if a.CanRecord && v.unnoted() > 0 {
 		foot = inFoot([]fyne.CanvasObject{widget.NewButton(words.T("attendance.all"), widget.Filled, func() { v.took(v.shell.act.MarkAllPresent(v.id)) }).
-			WithHeight(widget.Tall).WithIcon(icons.Users)})
+			WithHeight(widget.HeightLarge).WithIcon(icons.Users)})
 	}
 	return widget.Frame(top, body(v.scroll, listWidth, objects...), foot)
 }
@@ -132,7 +132,7 @@ func (v *rollCall) unnoted() (n int) {
 }
 
 func (v *rollCall) row(r attending.Attendee) fyne.CanvasObject {
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.User, Done: r.Presence == attendance.Present}, Title: r.Name, Subtitle: r.Position, Chips: presenceChips(r)}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: r.Presence == attendance.Present}, Title: r.Name, Subtitle: r.Position, Chips: presenceChips(r)}
 	if r.StandInFor != "" {
 		data.Subtitle = dotted(r.Position, words.T("answer.account_for", r.StandInFor))
 	}
@@ -187,7 +187,7 @@ func presenceChips(r attending.Attendee) []*widget.Chip {
 // choose corrects what was noted of somebody.
 func (v *rollCall) choose(r attending.Attendee) {
 	objects := []fyne.CanvasObject{widget.NewText(r.Name, widget.StyleHeading)}
-	var sheet *widget.Sheet
+	var sheet *widget.Dialog
 	for _, p := range presenceWords {
 		kind := widget.Outlined
 		if p.as == r.Presence {
@@ -196,9 +196,9 @@ func (v *rollCall) choose(r attending.Attendee) {
 		objects = append(objects, widget.NewButton(words.T(p.key), kind, func() {
 			sheet.Hide()
 			v.took(v.shell.act.RecordPresence(v.id, r.ID, p.as))
-		}).WithHeight(widget.Tall))
+		}).WithHeight(widget.HeightLarge))
 	}
-	sheet = widget.NewSheet(widget.Column(theme.Gap, objects...), 420)
+	sheet = widget.NewDialog(widget.Column(theme.Gap, objects...), 420)
 	sheet.ShowOn(v.shell.window.Canvas())
 }
 

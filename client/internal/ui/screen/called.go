@@ -34,5 +34,5 @@ func (s *Shell) calledPanel(to attending.GuestCall) fyne.CanvasObject {
 				s.called.later = to
 				s.tellCalled(false)
 			}),
-		))).Colored(theme.Card, theme.Accent)
+		))).Colored(theme.Surface, theme.Accent)
 }

@@ -28,7 +28,7 @@ type CallActions interface {
 // callCard leads to who serves, or to the calls of others; nil where there is neither.
 func (s *Shell) callCard(id string) fyne.CanvasObject {
 	v := s.act.AssistanceRequests(id)
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.Bell}, Title: words.T("call.title"), Subtitle: words.T("call.lead"), Chevron: true, Compact: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Bell}, Title: words.T("call.title"), Subtitle: words.T("call.lead"), Chevron: true, Compact: true}
 	switch {
 	case v.CanHandle && len(v.Waiting) > 0:
 		data.Subtitle = words.N("call.waiting", len(v.Waiting))
@@ -106,7 +106,7 @@ func (v *callPage) draw() fyne.CanvasObject {
 // waiting is somebody who needs something, with what is done about it in one tap.
 func (v *callPage) waiting(c calling.Request) fyne.CanvasObject {
 	mark := func(key string, kind widget.ButtonKind, to desk.ServiceState) fyne.CanvasObject {
-		return widget.NewButton(words.T(key), kind, func() { v.took(v.shell.act.SetRequestState(v.id, c.ID, to)) }).WithHeight(widget.Tall)
+		return widget.NewButton(words.T(key), kind, func() { v.took(v.shell.act.SetRequestState(v.id, c.ID, to)) }).WithHeight(widget.HeightLarge)
 	}
 	seat := ""
 	if c.Seat > 0 {
@@ -125,7 +125,7 @@ func (v *callPage) waiting(c calling.Request) fyne.CanvasObject {
 	if c.Kind == desk.Question && !c.Removed {
 		buttons = append(buttons, widget.NewButton(words.T("call.answer"), widget.Outlined, func() {
 			v.shell.push(&noticeForm{shell: v.shell, id: v.id, to: c.Who, answers: c.ID, scroll: newScroll()})
-		}).WithHeight(widget.Tall))
+		}).WithHeight(widget.HeightLarge))
 	}
 	if c.State == desk.Requested {
 		buttons = append([]fyne.CanvasObject{mark("call.seen", widget.Outlined, desk.Seen)}, buttons...)
@@ -147,7 +147,7 @@ func (v *callPage) own() []fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
 	for _, kind := range desk.ServiceKinds {
 		if kind != desk.Question {
-			buttons = append(buttons, widget.NewButton(callWord(kind), widget.Outlined, func() { v.took(v.shell.act.RequestAssistance(v.id, kind, "")) }).WithHeight(widget.Tall))
+			buttons = append(buttons, widget.NewButton(callWord(kind), widget.Outlined, func() { v.took(v.shell.act.RequestAssistance(v.id, kind, "")) }).WithHeight(widget.HeightLarge))
 		}
 	}
 	v.compose(v.shell, "call/"+v.id, func() *widget.TextField {
@@ -167,7 +167,7 @@ func (v *callPage) ask() {
 		return
 	}
 	v.text.SetText("")
-	v.written.Saved()
+	v.written.MarkSaved()
 	v.shell.Update()
 }
 
@@ -204,7 +204,7 @@ func (v *noticeForm) draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewChoice([]string{words.T("notice.all"), words.T("notice.item")}, at, func(i int) { v.onItem = i == 1 }))
 	}
 	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), body(v.scroll, 640,
-		append(objects, widget.Flow(theme.Gap, widget.NewButton(words.T("common.send"), widget.Filled, v.send).WithHeight(widget.Tall).WithIcon(icons.Send)))...), nil)
+		append(objects, widget.Flow(theme.Gap, widget.NewButton(words.T("common.send"), widget.Filled, v.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send)))...), nil)
 }
 
 func (v *noticeForm) send() {
@@ -219,7 +219,7 @@ func (v *noticeForm) send() {
 	if v.answers != "" {
 		v.shell.act.SetRequestState(v.id, v.answers, desk.Served) // refused only where somebody was quicker
 	}
-	v.written.Done()
+	v.written.Discard()
 	v.shell.pop()
 	v.shell.note.show(words.T(v.shell.act.Meeting(v.id).Status.ConfirmationKey("notice.sent")))
 }
@@ -243,7 +243,7 @@ func (v *noticePeople) model() any {
 func (v *noticePeople) draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	for _, p := range v.seen {
-		objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.User}, Title: p.Name, Subtitle: dotted(p.Position, p.Unit), Compact: true}, func() {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: dotted(p.Position, p.Unit), Compact: true}, func() {
 			v.shell.pop()
 			v.shell.push(&noticeForm{shell: v.shell, id: v.id, to: p, scroll: newScroll()})
 		}))

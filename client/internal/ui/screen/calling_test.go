@@ -105,7 +105,7 @@ func TestANoticeIsPutAway(t *testing.T) {
 }
 
 func TestPicturesOfCalls(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	english := Options{Preferences: Preferences{Language: words.English, Mode: theme.Dark, Scale: 1}, Consoles: bothConsoles}
 	for name, c := range map[string]struct {
 		serve bool

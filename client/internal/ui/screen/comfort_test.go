@@ -40,8 +40,8 @@ func TestLeftHand(t *testing.T) {
 	if c, turn := place(); c >= 0 || turn >= 0 {
 		t.Errorf("left hand: column %v, buttons %v", c, turn)
 	}
-	if !theme.Still() || !kept.LeftHand || !kept.Still {
-		t.Errorf("still %t, kept %+v", theme.Still(), kept)
+	if !theme.ReduceMotion() || !kept.LeftHand || !kept.Still {
+		t.Errorf("still %t, kept %+v", theme.ReduceMotion(), kept)
 	}
 	p.LeftHand = false
 	s.prefer(p)

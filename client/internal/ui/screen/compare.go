@@ -50,8 +50,8 @@ type compareSide struct {
 
 func newCompareSide(s *Shell) *compareSide {
 	c := &compareSide{page: widget.NewPageView()}
-	c.ink = inkview.New(c.page, inkview.Wishes{})
-	c.page.SetPaper(s.chosen.Paper)
+	c.ink = inkview.New(c.page, inkview.Callbacks{})
+	c.page.SetColorMode(s.chosen.Paper)
 	return c
 }
 
@@ -67,8 +67,8 @@ func newCompare(s *Shell, id string, at agenda.Position) *compare {
 	}
 	c.old.page.OnTurn = func(page int) { c.turnTo(c.find(pair{old: page})) }
 	c.now.page.OnTurn = func(page int) { c.turnTo(c.find(pair{now: page})) }
-	c.old.page.OnMoved = func(part widget.PagePart) { c.now.page.ShowPart(part) }
-	c.now.page.OnMoved = func(part widget.PagePart) { c.old.page.ShowPart(part) }
+	c.old.page.OnMoved = func(part widget.PageRect) { c.now.page.ShowRect(part) }
+	c.now.page.OnMoved = func(part widget.PageRect) { c.old.page.ShowRect(part) }
 	return c
 }
 

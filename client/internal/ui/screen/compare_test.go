@@ -68,7 +68,7 @@ func TestVersionsTurnTogether(t *testing.T) {
 	}
 	want("with the first version", 6, 6)
 	c.old.page.ZoomBy(2)
-	c.old.page.OnMoved(c.old.page.VisiblePart())
+	c.old.page.OnMoved(c.old.page.VisibleRect())
 	if a, b := c.old.page.Zoom(), c.now.page.Zoom(); a/b > 1.02 || b/a > 1.02 {
 		t.Errorf("sizes %v and %v", a, b)
 	}
@@ -168,7 +168,7 @@ func TestOneVersionIsNotCompared(t *testing.T) {
 }
 
 func TestComparePictures(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	for _, c := range []struct {
 		name    string
 		options Options

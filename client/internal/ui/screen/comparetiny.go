@@ -38,7 +38,7 @@ func (c *compare) drawTiny() fyne.CanvasObject {
 	back.SetEnabled(c.at > 0)
 	on := widget.NewIconButton(icons.ChevronRight, "", func() { c.turn(1) })
 	on.SetEnabled(c.at < len(c.rows)-1)
-	foot := widget.Inset(4, 4, widget.Equal(200, back, turn, on))
+	foot := widget.Inset(4, 4, widget.EqualWidths(200, back, turn, on))
 	said := widget.NewText(tinyPlace(s, page), widget.StyleSecondary)
 	head := fyne.CanvasObject(said)
 	if several(c.versions) {

@@ -10,7 +10,7 @@ import (
 type composing struct {
 	text     *widget.TextField
 	language words.Language // of the field
-	written  *pane.Typed
+	written  *pane.Draft
 }
 
 // compose has build make the field where there is none in this language. name is that of the text on the device.
@@ -20,7 +20,7 @@ func (c *composing) compose(s *Shell, name string, build func() *widget.TextFiel
 	}
 	c.language, c.text = words.Current(), build()
 	c.text.OnCancelled = s.pop
-	c.written = pane.KeepTyped(s.act, name, c.text)
+	c.written = pane.NewDraft(s.act, name, c.text)
 }
 
 // give hands a text of at most so many letters to do, and reports whether it was taken. Why not stands under the field.

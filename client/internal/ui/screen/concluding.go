@@ -33,9 +33,9 @@ func (s *Shell) conclusionLine(id string, i agenda.ItemRow) fyne.CanvasObject {
 	if is.Number == 0 && !(i.Current && s.act.Conclusion(id, i.ID).CanWrite) {
 		return nil
 	}
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.Pencil}, Title: words.T("conclusion.write"), Compact: true, Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: words.T("conclusion.write"), Compact: true, Chevron: true}
 	if is.Number > 0 {
-		data = widget.CardData{Mark: widget.Mark{Icon: icons.FileText, Done: !is.Approved.IsZero()}, Title: words.T("conclusion.title"), Subtitle: beginning(is.Text), Compact: true, Chevron: true}
+		data = widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: !is.Approved.IsZero()}, Title: words.T("conclusion.title"), Subtitle: beginning(is.Text), Compact: true, Chevron: true}
 	}
 	return widget.NewCard(data, func() { s.openConclusion(id, i.ID) })
 }
@@ -100,7 +100,7 @@ func (v *conclusionPage) draw() fyne.CanvasObject {
 	if is.Number == 0 {
 		objects = append(objects, widget.EmptyState(icons.FileText, words.T("conclusion.none"), "", nil))
 	} else {
-		objects = append(objects, conclusionText(is, widget.StyleBody.Grown(1.15), true))
+		objects = append(objects, conclusionText(is, widget.StyleBody.Scaled(1.15), true))
 	}
 	// On a phone the buttons come behind the text that they are about: below it they would leave it no room.
 	buttons, foot := v.buttons(), fyne.CanvasObject(nil)
@@ -116,7 +116,7 @@ func (v *conclusionPage) draw() fyne.CanvasObject {
 	for _, was := range v.seen.Earlier {
 		objects = append(objects, conclusionText(was, widget.StyleBody.Colored(theme.Secondary), false))
 	}
-	return widget.Frame(top, widget.Noted(body(v.scroll, conclusionWidth, objects...), notices(v.shell.stateBanners(v.seen.Status))), foot)
+	return widget.Frame(top, widget.WithNotices(body(v.scroll, conclusionWidth, objects...), notices(v.shell.stateBanners(v.seen.Status))), foot)
 }
 
 // narrow reports whether this is a phone, or a screen with letters as large as on one.
@@ -163,7 +163,7 @@ func (v *conclusionPage) buttons() fyne.CanvasObject {
 		if len(out) == 0 {
 			kind = widget.Filled
 		}
-		out = append(out, widget.NewButton(words.T(key), kind, do).WithHeight(widget.Tall).WithIcon(icon))
+		out = append(out, widget.NewButton(words.T(key), kind, do).WithHeight(widget.HeightLarge).WithIcon(icon))
 	}
 	number := v.seen.Item.Conclusion.Number
 	if v.seen.CanApprove {

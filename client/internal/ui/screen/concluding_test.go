@@ -123,7 +123,7 @@ func TestDelegatesReadTheConclusion(t *testing.T) {
 }
 
 func TestPicturesOfConclusions(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	dark := Options{Preferences: Preferences{Language: words.Vietnamese, Mode: theme.Dark, Scale: 1}, Consoles: bothConsoles}
 	approved := func(f *fake) {
 		is := &f.concluding.Item.Conclusion
@@ -171,7 +171,7 @@ func TestTheWallShowsTheConclusion(t *testing.T) {
 		change(&f.projector)
 		s := newStand(t, f, Options{Preferences: vi(1).Preferences, Projector: true}, wallSizes[0])
 		var out []string
-		for _, x := range uitest.Seen(s.window.Canvas()) {
+		for _, x := range uitest.VisibleElements(s.window.Canvas()) {
 			out = append(out, x.Text)
 		}
 		return strings.Join(out, " ")

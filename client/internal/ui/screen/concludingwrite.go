@@ -23,8 +23,8 @@ type concludingPage struct {
 	since  int // the number of the text that stood when the writing began
 	seen   concluding.View
 	scroll *widget.Scroll
-	newer  *pane.Part
-	hand   *pane.Part
+	newer  *pane.Component
+	hand   *pane.Component
 }
 
 // linesOfConclusion are in view at once, on a low screen fewer.
@@ -75,11 +75,11 @@ func (v *concludingPage) draw() fyne.CanvasObject {
 		return text
 	})
 	if v.text != before {
-		v.written.Offer(v.seen.Item.Conclusion.Text)
+		v.written.Prefill(v.seen.Item.Conclusion.Text)
 	}
-	v.newer, v.hand = pane.NewPart(), pane.NewPart()
+	v.newer, v.hand = pane.NewComponent(), pane.NewComponent()
 	title := widget.NewText(dotted(words.T("agenda.item", v.seen.Item.Number), itemTitle(v.seen.Item)), widget.StyleStrong.Colored(theme.Secondary))
-	save := widget.NewButton(words.T("conclusion.record"), widget.Filled, v.save).WithHeight(widget.Tall).WithIcon(icons.Check)
+	save := widget.NewButton(words.T("conclusion.record"), widget.Filled, v.save).WithHeight(widget.HeightLarge).WithIcon(icons.Check)
 	objects, foot := []fyne.CanvasObject{title, v.newer.Object(), v.text}, []fyne.CanvasObject{save}
 	if v.shell.tiny() { // a foot would leave nothing of the text
 		objects, foot = []fyne.CanvasObject{v.newer.Object(), v.text, save}, nil
@@ -98,7 +98,7 @@ func (v *concludingPage) atHand(notes []noting.Row) fyne.CanvasObject {
 		}
 	}
 	add := func(icon icons.Name, title, subtitle, sentence string) fyne.CanvasObject {
-		return widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icon}, Title: title, Subtitle: subtitle, Compact: true}, func() { v.insert(sentence) })
+		return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, Subtitle: subtitle, Compact: true}, func() { v.insert(sentence) })
 	}
 	var votes, speakers, written []fyne.CanvasObject
 	for _, vote := range v.seen.Item.Votes {
@@ -138,6 +138,6 @@ func (v *concludingPage) save() {
 		v.scroll.Refresh()
 		return
 	}
-	v.written.Done()
+	v.written.Discard()
 	v.shell.pop()
 }

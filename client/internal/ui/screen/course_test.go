@@ -215,7 +215,7 @@ func TestTheConsoleIsTheNextStepBeforeTheOpening(t *testing.T) {
 
 // A small phone shows every screen whole, with letters of twice the size too.
 func TestNothingIsWiderThanASmallPhone(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	rooms := func() *fake { return &fake{stage: device.StageRooms, rooms: roomsView()} }
 	names := func() *fake { return &fake{stage: device.StageSignIn, signIn: signInView()} }
 	read := func(v reading.ReaderView, p panel) func(*stand) {
@@ -266,7 +266,7 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 				if p.then != nil {
 					p.then(s)
 				}
-				for _, what := range uitest.Cut(s.window.Canvas()) {
+				for _, what := range uitest.HorizontalOverflows(s.window.Canvas()) {
 					t.Errorf("at %.0f %%: %s", 100*scale, what)
 				}
 			})

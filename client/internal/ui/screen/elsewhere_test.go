@@ -29,7 +29,7 @@ func twoRooms() *fake {
 }
 
 func TestMeetingsOfAllRoomsInPictures(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	newStand(t, twoRooms(), vi(1), tablet).looksLike("elsewhere-vi")
 	newStand(t, twoRooms(), vi(1), phone).looksLike("elsewhere-vi-phone")
 }

@@ -69,7 +69,7 @@ func extreme() *fake {
 
 // Whatever people write and however much of it: every screen stays whole on every device.
 func TestExtremesAreSeenWhole(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	onPanel := func(p panel) func(*stand) {
 		return func(s *stand) {
 			r := newReader(s.Shell, "m")
@@ -122,7 +122,7 @@ func TestExtremesAreSeenWhole(t *testing.T) {
 				if p.then != nil {
 					p.then(s)
 				}
-				d.Look(t, s.window.Canvas(), s.Update)
+				d.CheckLayout(t, s.window.Canvas(), s.Update)
 			})
 		}
 	}
@@ -130,7 +130,7 @@ func TestExtremesAreSeenWhole(t *testing.T) {
 
 // A wall cannot be scrolled: what is on it is whole there, or it is left out.
 func TestExtremesOnTheWall(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	for _, size := range []fyne.Size{{Width: 1024, Height: 768}, {Width: 1280, Height: 720}, {Width: 1920, Height: 1080}, {Width: 3840, Height: 2160}, {Width: 720, Height: 1280}} {
 		for name, change := range map[string]func(*running.ProjectorView){
 			"page":    func(*running.ProjectorView) {},
@@ -144,7 +144,7 @@ func TestExtremesOnTheWall(t *testing.T) {
 				change(&f.projector)
 				s := newStand(t, f, Options{Preferences: vi(1).Preferences, Projector: true}, size)
 				s.Update()
-				for _, what := range uitest.Whole(s.window.Canvas()) {
+				for _, what := range uitest.LayoutProblems(s.window.Canvas()) {
 					t.Error(what)
 				}
 			})

@@ -36,7 +36,7 @@ import (
 // fake is a device whose models a test sets, and which notes what was wished.
 type fake struct {
 	resets []protocol.PINReset
-	uitest.Kept
+	uitest.FakeDraftStore
 	unsent     voting.UnsentCounts
 	turned     int
 	taken      func(writing.DownloadProgress)
@@ -330,7 +330,7 @@ func (p *papers) PageImage(ctx context.Context, page, width int) (*image.RGBA, e
 }
 
 func (p *papers) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA, error) {
-	r := image.Rect(x*widget.TileSide, y*widget.TileSide, (x+1)*widget.TileSide, (y+1)*widget.TileSide)
+	r := image.Rect(x*widget.TileSize, y*widget.TileSize, (x+1)*widget.TileSize, (y+1)*widget.TileSize)
 	return p.drawn(page, width, r.Intersect(image.Rect(0, 0, width, width*842/595))), ctx.Err()
 }
 

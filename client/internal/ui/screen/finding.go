@@ -158,7 +158,7 @@ func (f *meetingFinder) results() []fyne.CanvasObject {
 	v := f.seen
 	out := f.notes()
 	for _, m := range v.Meetings {
-		out = append(out, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.Calendar}, Title: m.Meeting.Title,
+		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Meeting.Title,
 			Subtitle: dotted(when(m.Meeting.Starts, m.Meeting.Ends), m.Meeting.Place), Chevron: true}, func() { f.shell.push(newAgenda(f.shell, m.Meeting.ID)) }))
 		var rows []fyne.CanvasObject
 		pages, said := 0, ""
@@ -213,7 +213,7 @@ func (f *meetingFinder) notes() (out []fyne.CanvasObject) {
 	v := f.seen
 	switch {
 	case v.Code != "":
-		out = append(out, widget.NewBanner(widget.BannerWrong, words.Refusal(v.Code), words.T("common.retry"), f.search))
+		out = append(out, widget.NewBanner(widget.BannerError, words.Refusal(v.Code), words.T("common.retry"), f.search))
 	case v.Busy && len(v.Meetings) == 0:
 		out = append(out, widget.NewText(words.T("search.busy"), widget.StyleSecondary))
 	case len(v.Meetings) == 0 && v.Phrase == "":

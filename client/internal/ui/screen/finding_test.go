@@ -72,11 +72,11 @@ func TestFindingAmongManyMeetings(t *testing.T) {
 	if n := len(uses[*widget.Card](s)); n != pastShown+2 { // two are to come
 		t.Errorf("%d cards at first", n)
 	}
-	uses[*widget.Choice](s)[0].OnChosen(2)
+	uses[*widget.Choice](s)[0].OnSelected(2)
 	if home.find.among.Year != 2025 || home.find.most != pastShown {
 		t.Errorf("chosen: %+v", home.find.among)
 	}
-	uses[*widget.Choice](s)[1].OnChosen(2)
+	uses[*widget.Choice](s)[1].OnSelected(2)
 	for _, c := range uses[*widget.Card](s)[2:] {
 		if c.Data().Title != "Họp chuyên đề về giải phóng mặt bằng" {
 			t.Errorf("shows %s", c.Data().Title)
@@ -161,7 +161,7 @@ func TestAPlaceThatWasFoundIsReached(t *testing.T) {
 }
 
 func TestMonths(t *testing.T) {
-	words.Use(words.Vietnamese)
+	words.SetLanguage(words.Vietnamese)
 	if got := []string{monthOf(time.Time{}), monthOf(monday)}; !slices.Equal(got, []string{"Không ghi ngày", "Tháng 11/2026"}) {
 		t.Error(got)
 	}

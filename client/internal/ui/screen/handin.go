@@ -78,13 +78,13 @@ func (s *Shell) handInPanel(x preparing.SubmissionDueRow) fyne.CanvasObject {
 	for _, u := range x.Uploads {
 		objects = append(objects, s.handInUpload(u))
 	}
-	kind, word, edge := widget.Outlined, "handin.more", theme.Edge
+	kind, word, edge := widget.Outlined, "handin.more", theme.Border
 	if x.Awaited && len(x.Uploads) == 0 {
 		kind, word, edge = widget.Filled, "handin.do", theme.Accent
 	}
-	give := widget.NewButton(words.T(word), kind, func() { s.handIn(x.SubmissionRequest) }).WithHeight(widget.Tall).WithIcon(icons.Upload)
+	give := widget.NewButton(words.T(word), kind, func() { s.handIn(x.SubmissionRequest) }).WithHeight(widget.HeightLarge).WithIcon(icons.Upload)
 	objects = append(objects, widget.Flow(theme.Gap, give))
-	return widget.NewPanel(widget.Column(theme.Gap, objects...)).Colored(theme.Card, edge)
+	return widget.NewPanel(widget.Column(theme.Gap, objects...)).Colored(theme.Surface, edge)
 }
 
 // dueText is a day of the calendar, as it is said here.
@@ -105,11 +105,11 @@ func (s *Shell) handedIn(x preparing.SubmissionDueRow, p protocol.Submission) fy
 	case desk.Returned:
 		icon, color, said = icons.Undo2, theme.No, words.T("handin.returned", p.Text)
 	}
-	ways := []fyne.CanvasObject{widget.NewIconButton(icons.BookOpen, words.T("handin.read"), func() { s.push(newOwnPaper(s, x.SubmissionRequest, p)) }).Beside()}
+	ways := []fyne.CanvasObject{widget.NewIconButton(icons.BookOpen, words.T("handin.read"), func() { s.push(newOwnPaper(s, x.SubmissionRequest, p)) }).WithLabelBeside()}
 	if p.State == string(desk.Submitted) {
 		ways = append(ways, widget.NewIconButton(icons.X, words.T("handin.take_back"), func() {
 			s.act.WithdrawSubmission(x.Meeting, x.Item, p.ID, func(code string) { s.answered(code) })
-		}).Beside())
+		}).WithLabelBeside())
 	}
 	what := widget.Column(2, widget.NewText(p.Name, widget.StyleStrong), widget.NewText(said, widget.StyleBody))
 	return widget.Column(2, widget.Row(10, 1, widget.NewIcon(icon, color, 24), what), widget.Flow(8, ways...))

@@ -28,7 +28,7 @@ func newOwnPaper(s *Shell, of protocol.SubmissionRequest, p protocol.Submission)
 
 func newPaper(s *Shell, name string, find func() (Document, string)) *ownPaper {
 	v := &ownPaper{shell: s, paper: name, find: find, scroll: newScroll(), page: widget.NewPageView()}
-	v.page.SetPaper(s.chosen.Paper)
+	v.page.SetColorMode(s.chosen.Paper)
 	v.page.OnTurn = v.turnTo
 	return v
 }

@@ -12,7 +12,7 @@ func (s *Shell) marked(screens fyne.CanvasObject) fyne.CanvasObject {
 	if !s.options.InClear {
 		return screens
 	}
-	s.mark = widget.NewBanner(widget.BannerWrong, words.T("clear.banner_short"), "", nil)
+	s.mark = widget.NewBanner(widget.BannerError, words.T("clear.banner_short"), "", nil)
 	return widget.Frame(s.mark, screens, nil)
 }
 

@@ -24,7 +24,7 @@ func TestInClearIsSaidOnEveryScreen(t *testing.T) {
 	if asked != 1 {
 		t.Errorf("the full screen was asked for %d times", asked)
 	}
-	words.Use(words.English)
+	words.SetLanguage(words.English)
 	if !s.shows("Connection not encrypted") {
 		t.Error("it is not said in English")
 	}

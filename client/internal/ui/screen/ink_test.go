@@ -75,7 +75,7 @@ func TestNotesOfAnEarlierVersion(t *testing.T) {
 }
 
 func TestPicturesOfWriting(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	write := func(s *stand) *reader {
 		r := newReader(s.Shell, "m")
 		s.push(r)
@@ -156,7 +156,7 @@ func TestThePenWritesAndTheSwitchStays(t *testing.T) {
 	}
 	touch := func(phase pointer.Phase, x, y float32, ms int) {
 		at := r.page.ViewPoint(x, y)
-		r.pen.view.Point(pointer.Event{ID: 1, Kind: pointer.KindMouse, Phase: phase, X: at.X, Y: at.Y, At: time.Duration(ms) * time.Millisecond})
+		r.pen.view.HandlePointer(pointer.Event{ID: 1, Kind: pointer.KindMouse, Phase: phase, X: at.X, Y: at.Y, At: time.Duration(ms) * time.Millisecond})
 	}
 	line := func() {
 		touch(pointer.Down, 100, 300, 0)
@@ -177,7 +177,7 @@ func TestThePenWritesAndTheSwitchStays(t *testing.T) {
 	if f.ink.PrivateCount() != 2 || f.ink.SharedCount() != 2 {
 		t.Errorf("%d of one's own, %d of all", f.ink.PrivateCount(), f.ink.SharedCount())
 	}
-	if !r.back() || r.pen.view.Writing() || f.ink.Target.Shared {
+	if !r.back() || r.pen.view.Drawing() || f.ink.Target.Shared {
 		t.Error("the way back does not lead from writing to reading, on one's own layer")
 	}
 	f.ink.MayShare, f.ink.ShareDeniedKey = false, "ink.why_locked"
@@ -239,7 +239,7 @@ func TestANoteHasLines(t *testing.T) {
 
 // Papers of the state have a stroke in their numbers: a file's name has none.
 func TestADocumentIsSavedUnderItsName(t *testing.T) {
-	words.Use(words.Vietnamese)
+	words.SetLanguage(words.Vietnamese)
 	for which, want := range map[session.DownloadVariant]string{
 		session.Original:         "Tờ trình 112-TTr-UBND.pdf",
 		session.WithPrivateNotes: "Tờ trình 112-TTr-UBND (bản sao kèm ghi chú).pdf",

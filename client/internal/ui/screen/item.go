@@ -58,7 +58,7 @@ func (v *item) draw() fyne.CanvasObject {
 	foot := notices(v.shell.stateBanners(v.seen.Status))
 	if !v.there || !v.row.Readable {
 		objects = append(objects, widget.EmptyState(icons.Lock, words.T("agenda.gone"), words.Refusal("not_found"), nil))
-		return widget.Frame(top, widget.Noted(body(v.scroll, listWidth, objects...), foot), nil)
+		return widget.Frame(top, widget.WithNotices(body(v.scroll, listWidth, objects...), foot), nil)
 	}
 	objects = append(objects, widget.NewText(itemTitle(v.row), widget.StyleTitle))
 	if facts := dotted(v.row.Unit, v.row.Reporter, v.row.Reason); facts != "" {
@@ -76,5 +76,5 @@ func (v *item) draw() fyne.CanvasObject {
 	for _, d := range v.row.Documents {
 		objects = append(objects, documentCard(d, func() { v.shell.read(v.meeting, d) }))
 	}
-	return widget.Frame(top, widget.Noted(body(v.scroll, listWidth, objects...), foot), nil)
+	return widget.Frame(top, widget.WithNotices(body(v.scroll, listWidth, objects...), foot), nil)
 }

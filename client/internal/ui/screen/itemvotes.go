@@ -11,7 +11,7 @@ import (
 
 // voteLine is a vote below its item: the result in one sentence, or the opinion that is asked for. A tap leads to it.
 func voteLine(v agenda.ItemVote, tap func()) fyne.CanvasObject {
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.Vote, Done: v.Announced && !v.Verdict.NotAdopted() || v.Answered}, Title: v.Question, Compact: true, Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: v.Announced && !v.Verdict.NotAdopted() || v.Answered}, Title: v.Question, Compact: true, Chevron: true}
 	if r := []rune(data.Title); len(r) > longestQuestion {
 		data.Title = string(r[:longestQuestion-1]) + "…"
 	}

@@ -85,7 +85,7 @@ func TestVotesOnTheAgendaWithoutABallot(t *testing.T) {
 }
 
 func TestVotePictures(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	for _, p := range []struct {
 		name     string
 		language words.Language

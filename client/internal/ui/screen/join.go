@@ -67,7 +67,7 @@ func (j *join) draw() fyne.CanvasObject {
 	case j.seen.Joining != "":
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("join.connecting"), "", nil))
 	case j.seen.Code != "":
-		objects = append(objects, widget.NewBanner(widget.BannerWrong, words.Refusal(j.seen.Code), "", nil))
+		objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(j.seen.Code), "", nil))
 	}
 	objects = append(objects, j.drawRooms()...)
 	objects = append(objects, widget.Inset(0, 8, widget.Divider()), j.addressField(),
@@ -111,7 +111,7 @@ func (j *join) drawRooms() []fyne.CanvasObject {
 }
 
 func (j *join) roomCard(r device.RoomRow, twin bool) fyne.CanvasObject {
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.Monitor}, Title: r.Name, Selected: r.Key == j.seen.Joining, Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: r.Name, Selected: r.Key == j.seen.Joining, Chevron: true}
 	var last, address, place string
 	if r.LastPerson != "" {
 		last = words.T("join.last_person", r.LastPerson)
@@ -154,11 +154,11 @@ func (j *join) enter(text string) {
 // drawRefusal is the page about a room that does not have the key this device knows. Nothing leads past it but forgetting
 // what was known, which says what it means.
 func (j *join) drawRefusal() fyne.CanvasObject {
-	other := widget.NewButton(words.T("join.other_room"), widget.Filled, func() { j.back() }).WithHeight(widget.Tall)
+	other := widget.NewButton(words.T("join.other_room"), widget.Filled, func() { j.back() }).WithHeight(widget.HeightLarge)
 	state := widget.EmptyState(icons.TriangleAlert, words.T("join.key_changed_title"), words.T("join.key_changed_help"), other)
 	objects := []fyne.CanvasObject{state}
 	if key := j.known(); key != "" {
-		objects = append(objects, widget.Narrow(320, widget.NewButton(words.T("join.forget"), widget.Plain, func() { j.askForget(key) })))
+		objects = append(objects, widget.MaxWidth(320, widget.NewButton(words.T("join.forget"), widget.Plain, func() { j.askForget(key) })))
 	}
 	return body(j.scroll, listWidth, objects...)
 }
@@ -177,8 +177,8 @@ func (j *join) known() string {
 }
 
 func (j *join) askForget(key string) {
-	j.shell.confirm(widget.Question{Title: words.T("join.forget_ask"), Help: words.T("join.forget_help"),
-		Yes: words.T("join.forget"), No: words.T("common.cancel"), Destroys: true}, func() {
+	j.shell.confirm(widget.Confirmation{Title: words.T("join.forget_ask"), Help: words.T("join.forget_help"),
+		Yes: words.T("join.forget"), No: words.T("common.cancel"), Destructive: true}, func() {
 		j.shell.act.ForgetRoom(key)
 		j.dismissed = true
 		j.shell.Update()

@@ -123,14 +123,14 @@ func (v *meetings) draw() fyne.CanvasObject {
 	if len(v.seen.Running)+len(v.seen.Coming)+len(v.seen.Past)+len(v.gives) == 0 {
 		objects = append(objects, v.empty())
 	}
-	return widget.Frame(top, widget.Noted(body(v.scroll, listWidth, objects...), notices(v.shell.stateBanners(v.seen.Status))), nil)
+	return widget.Frame(top, widget.WithNotices(body(v.scroll, listWidth, objects...), notices(v.shell.stateBanners(v.seen.Status))), nil)
 }
 
 // found is what was looked for, with the way back to all meetings.
 func (v *meetings) found() fyne.CanvasObject {
 	top := widget.NewTopBar(words.T("meetings.title"), v.find.end, "", v.shell.meButton())
 	objects := append([]fyne.CanvasObject{v.find.draw()}, v.find.choices(v.seen.Past)...)
-	return widget.Frame(top, widget.Noted(body(v.scroll, listWidth, append(objects, v.find.results()...)...), notices(v.shell.stateBanners(v.seen.Status))), nil)
+	return widget.Frame(top, widget.WithNotices(body(v.scroll, listWidth, append(objects, v.find.results()...)...), notices(v.shell.stateBanners(v.seen.Status))), nil)
 }
 
 func (v *meetings) empty() fyne.CanvasObject {
@@ -153,7 +153,7 @@ func (v *meetings) runningPanel(m agenda.MeetingRow) fyne.CanvasObject {
 	if m.Phase == meeting.Paused {
 		kind = widget.ChipNotice
 	}
-	enter := widget.NewButton(words.T("signin.enter"), widget.Filled, func() { v.open(m) }).WithHeight(widget.Tall).WithIcon(icons.LogIn)
+	enter := widget.NewButton(words.T("signin.enter"), widget.Filled, func() { v.open(m) }).WithHeight(widget.HeightLarge).WithIcon(icons.LogIn)
 	chips := []fyne.CanvasObject{widget.NewChip(word, kind)}
 	for _, chip := range slices.Concat(v.openingChips(m), askedChips(m), takenOverChips(m)) {
 		chips = append(chips, chip)
@@ -165,7 +165,7 @@ func (v *meetings) runningPanel(m agenda.MeetingRow) fyne.CanvasObject {
 	if sub := dotted(when(m.Starts, m.Ends), m.Place); sub != "" {
 		objects = append(objects, widget.NewText(sub, widget.StyleSecondary.Colored(theme.Secondary)))
 	}
-	return widget.NewPanel(widget.Column(theme.Gap, append(objects, widget.Flow(theme.Gap, enter))...)).Colored(theme.Card, theme.Accent)
+	return widget.NewPanel(widget.Column(theme.Gap, append(objects, widget.Flow(theme.Gap, enter))...)).Colored(theme.Surface, theme.Accent)
 }
 
 func (v *meetings) section(key string, rows []agenda.MeetingRow) []fyne.CanvasObject {
@@ -217,7 +217,7 @@ func monthOf(starts time.Time) string {
 // cards are meetings one below the other, with the way to answer an invitation where that can still be done.
 func (v *meetings) cards(rows []agenda.MeetingRow, answers bool) (out []fyne.CanvasObject) {
 	for _, m := range rows {
-		data := widget.CardData{Mark: widget.Mark{Icon: icons.Calendar}, Title: m.Title, Subtitle: dotted(when(m.Starts, m.Ends), m.Place), Chevron: true}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title, Subtitle: dotted(when(m.Starts, m.Ends), m.Place), Chevron: true}
 		if m.Phase == meeting.Draft || m.Phase == meeting.Adjourned || m.Missed {
 			data.Chips = append(data.Chips, widget.NewChip(words.T(m.PhaseKey), widget.ChipNotice))
 		}

@@ -63,9 +63,9 @@ func (p *pen) askNote(to writing.InkTarget, x, y float64) {
 // writeNote has a note written, or written on.
 func (p *pen) writeNote(n typedNote) {
 	r := p.reader
-	var sheet *widget.Sheet
+	var sheet *widget.Dialog
 	field := widget.NewTextArea(words.T("ink.note_text"), words.T("ink.note_hint"), noteLines)
-	field.OnWritten(func() {
+	field.OnEdited(func() {
 		n.Text = field.Text()
 		p.keepNote(n)
 	})
@@ -101,16 +101,16 @@ func (p *pen) writeNote(n typedNote) {
 			drop()
 			return
 		}
-		r.shell.confirm(widget.Question{
-			Title: words.T("ink.note_drop_ask"), Yes: words.T("ink.note_drop"), No: words.T("ink.note_go_on"), Destroys: true,
+		r.shell.confirm(widget.Confirmation{
+			Title: words.T("ink.note_drop_ask"), Yes: words.T("ink.note_drop"), No: words.T("ink.note_go_on"), Destructive: true,
 		}, drop)
 	}
 	no := widget.NewButton(words.T("common.cancel"), widget.Outlined, drop)
 	yes := widget.NewButton(words.T("common.save"), widget.Filled, done)
-	sheet = widget.NewSheet(widget.Column(theme.Gap, field, widget.Flow(theme.Gap, no, yes)), 520)
-	sheet.OnBeside = done // whoever goes on with the page has written the note
-	sheet.WithKeyboard(field).ShowOn(r.shell.window.Canvas())
+	sheet = widget.NewDialog(widget.Column(theme.Gap, field, widget.Flow(theme.Gap, no, yes)), 520)
+	sheet.OnTappedOutside = done // whoever goes on with the page has written the note
+	sheet.WithFocus(field).ShowOn(r.shell.window.Canvas())
 	if n.Text != "" {
-		field.Write(n.Text) // behind it one goes on
+		field.SetTextAndMoveToEnd(n.Text) // behind it one goes on
 	}
 }

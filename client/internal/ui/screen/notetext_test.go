@@ -46,7 +46,7 @@ func TestANoteTakesAllThatIsTyped(t *testing.T) {
 	s.types("Nhà")
 	s.window.Canvas().Unfocus() // a press on the paper
 	s.types(" phố?")
-	s.window.Canvas().Overlays().Top().(*widget.Sheet).Tapped(&fyne.PointEvent{})
+	s.window.Canvas().Overlays().Top().(*widget.Dialog).Tapped(&fyne.PointEvent{})
 	page := f.ink.Private.Page(6)
 	if f.ink.PrivateCount() != before+1 || page[len(page)-1].Text != "Nhà phố?" {
 		t.Errorf("%d notes after a touch beside the sheet, the last is %q", f.ink.PrivateCount()-before, page[len(page)-1].Text)
@@ -73,7 +73,7 @@ func TestTheEscapeKeyAsksBeforeItDropsANote(t *testing.T) {
 	escape()
 	answer(words.T("ink.note_go_on"))
 	s.types(" phố")
-	s.window.Canvas().Overlays().Top().(*widget.Sheet).Tapped(&fyne.PointEvent{})
+	s.window.Canvas().Overlays().Top().(*widget.Dialog).Tapped(&fyne.PointEvent{})
 	page := f.ink.Private.Page(6)
 	if f.ink.PrivateCount() != before+1 || page[len(page)-1].Text != "Nhà phố" {
 		t.Errorf("%d notes, the last is %q", f.ink.PrivateCount()-before, page[len(page)-1].Text)

@@ -40,7 +40,7 @@ func (v *agendaPage) services() []fyne.CanvasObject {
 	if !v.seen.IsSecretary || v.seen.Phase == meeting.Draft {
 		return out
 	}
-	return append(out, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.Pencil}, Title: words.T("noting.title"), Subtitle: words.T("noting.lead"), Chevron: true, Compact: true},
+	return append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: words.T("noting.title"), Subtitle: words.T("noting.lead"), Chevron: true, Compact: true},
 		func() { v.shell.openNoting(v.id) }))
 }
 
@@ -63,9 +63,9 @@ type notingPage struct {
 	scroll   *widget.Scroll
 	field    *widget.TextField
 	language words.Language // of the field
-	written  *pane.Typed
-	head     *pane.Part
-	notes    *pane.Part
+	written  *pane.Draft
+	head     *pane.Component
+	notes    *pane.Component
 }
 
 func (v *notingPage) name() string { return words.T("noting.title") }
@@ -96,13 +96,13 @@ func (v *notingPage) draw() fyne.CanvasObject {
 	if v.field == nil || v.language != words.Current() {
 		v.language = words.Current()
 		v.field = widget.NewTextField("", words.T("noting.hint"))
-		v.written = pane.KeepTyped(v.shell.act, "noting/"+v.id, v.field)
+		v.written = pane.NewDraft(v.shell.act, "noting/"+v.id, v.field)
 		v.field.OnChanged = func(text string) { v.shell.act.UpdateNoteDraft(v.id, v.of, text) }
 		v.field.OnSubmitted = func(string) { v.take() }
 		v.field.OnCancelled = v.shell.pop
 		v.shell.act.UpdateNoteDraft(v.id, v.of, v.field.Text())
 	}
-	v.head, v.notes = pane.NewPart(), pane.NewPart()
+	v.head, v.notes = pane.NewComponent(), pane.NewComponent()
 	b := body(v.scroll, notingWidth, v.head.Object(), widget.Row(theme.Gap, 0, v.field,
 		widget.NewButton(words.T("noting.take"), widget.Filled, v.take)), v.notes.Object())
 	v.seen = v.shell.act.NotesTaken(v.id, v.of, v.most)
@@ -149,7 +149,7 @@ func (v *notingPage) take() {
 			break
 		}
 		v.field.SetText("")
-		v.written.Saved()
+		v.written.MarkSaved()
 	}
 	v.shell.Update()
 	v.focus()
@@ -202,11 +202,11 @@ func (v *notingPage) row(r noting.Row) fyne.CanvasObject {
 	if r.Mended {
 		mended = words.T("noting.mended")
 	}
-	mark := widget.Mark{Text: initials(r.Speaker)}
+	mark := widget.Badge{Text: initials(r.Speaker)}
 	if r.Speaker == "" {
-		mark = widget.Mark{Icon: icons.Pencil}
+		mark = widget.Badge{Icon: icons.Pencil}
 	}
-	return widget.NewCard(widget.CardData{Mark: mark, Title: r.Text, Subtitle: dotted(words.Clock(r.At.Local()), r.Speaker, number, by, mended), Compact: true},
+	return widget.NewCard(widget.CardData{Badge: mark, Title: r.Text, Subtitle: dotted(words.Clock(r.At.Local()), r.Speaker, number, by, mended), Compact: true},
 		func() { v.shell.push(&noteMending{shell: v.shell, page: v, row: r, scroll: newScroll()}) })
 }
 
@@ -240,9 +240,9 @@ func (v *notePlaces) draw() fyne.CanvasObject {
 			v.page.focus()
 		})
 	}
-	objects := []fyne.CanvasObject{card("", widget.CardData{Mark: widget.Mark{Icon: icons.List}, Title: words.T("noting.all"), Subtitle: words.T("noting.all_help")})}
+	objects := []fyne.CanvasObject{card("", widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: words.T("noting.all"), Subtitle: words.T("noting.all_help")})}
 	for _, p := range v.places {
-		data := widget.CardData{Mark: widget.Mark{Text: p.Number, Current: p.Running}, Title: p.Title}
+		data := widget.CardData{Badge: widget.Badge{Text: p.Number, Current: p.Running}, Title: p.Title}
 		if p.Notes > 0 {
 			data.Subtitle = words.N("noting.count", p.Notes)
 		}
@@ -273,8 +273,8 @@ func (v *noteMending) draw() fyne.CanvasObject {
 	})
 	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), body(v.scroll, 680,
 		widget.NewText(dotted(words.Clock(v.row.At.Local()), v.row.Speaker), widget.StyleHeading), v.text,
-		widget.Flow(theme.Gap, widget.NewButton(words.T("common.save"), widget.Filled, v.save).WithHeight(widget.Tall),
-			widget.NewButton(words.T("noting.remove"), widget.Outlined, v.remove).WithHeight(widget.Tall).WithIcon(icons.Trash2))), nil)
+		widget.Flow(theme.Gap, widget.NewButton(words.T("common.save"), widget.Filled, v.save).WithHeight(widget.HeightLarge),
+			widget.NewButton(words.T("noting.remove"), widget.Outlined, v.remove).WithHeight(widget.HeightLarge).WithIcon(icons.Trash2))), nil)
 }
 
 func (v *noteMending) save() {
@@ -295,7 +295,7 @@ func (v *noteMending) remove() {
 }
 
 func (v *noteMending) leave() {
-	v.written.Done()
+	v.written.Discard()
 	v.shell.pop()
 	v.page.focus()
 }

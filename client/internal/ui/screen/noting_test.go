@@ -121,7 +121,7 @@ func TestANoteIsCorrectedAndBroughtBack(t *testing.T) {
 }
 
 func TestPicturesOfNoting(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	english := Options{Preferences: Preferences{Language: words.English, Mode: theme.Dark, Scale: 1}, Consoles: bothConsoles}
 	for name, c := range map[string]struct {
 		size  fyne.Size
@@ -140,7 +140,7 @@ func TestPicturesOfNoting(t *testing.T) {
 			s.openNoting("m")
 			if c.write != "" {
 				f.noting.Begun = time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)
-				s.top().(*notingPage).field.Write(c.write)
+				s.top().(*notingPage).field.SetTextAndMoveToEnd(c.write)
 				s.Update()
 			}
 			s.window.Canvas().Unfocus() // the cursor blinks

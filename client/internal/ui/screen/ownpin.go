@@ -61,7 +61,7 @@ func (v *ownPIN) draw() fyne.CanvasObject {
 	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name())
 	objects := []fyne.CanvasObject{widget.NewText(v.me.Name, widget.StyleHeading)}
 	if v.code != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerWrong, words.Refusal(v.code), "", nil))
+		objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(v.code), "", nil))
 	}
 	save := widget.NewButton(words.T("common.save"), widget.Filled, v.change)
 	save.SetEnabled(!v.busy)

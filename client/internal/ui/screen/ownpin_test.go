@@ -36,7 +36,7 @@ func TestChangeOwnPIN(t *testing.T) {
 	if v.code != "wrong_pin" || v.busy || v.pin.Text() != "482913" || s.top() != view(v) {
 		t.Fatalf("after a refusal: %q, busy %t, %q", v.code, v.busy, v.pin.Text())
 	}
-	words.Use(words.English)
+	words.SetLanguage(words.English)
 	s.Update()
 	if v.pin.Text() != "482913" {
 		t.Error("another language loses what was typed")

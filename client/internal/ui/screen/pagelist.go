@@ -115,7 +115,7 @@ func (l *pageList) tabs() []fyne.CanvasObject {
 			l.reader.scroll.Offset = fyne.NewPos(0, 0)
 			l.reader.shell.redraw()
 		})
-		b.SetChosen(t.tab == l.tab)
+		b.SetSelected(t.tab == l.tab)
 		out = append(out, b)
 	}
 	return out
@@ -154,7 +154,7 @@ func (l *pageList) number() fyne.CanvasObject {
 // marker marks the page at hand with one tap, or takes its mark away.
 func (l *pageList) marker() fyne.CanvasObject {
 	b := widget.NewIconButton(icons.Bookmark, "", l.reader.bookmark)
-	b.SetChosen(l.reader.seen.Bookmarked)
+	b.SetSelected(l.reader.seen.Bookmarked)
 	return b
 }
 
@@ -185,7 +185,7 @@ func (l *pageList) outline() []fyne.CanvasObject {
 		data := widget.CardData{Title: e.Title, Compact: true, Selected: i == at}
 		var tap func()
 		if e.Page > 0 {
-			data.Mark, tap = widget.Mark{Text: strconv.Itoa(e.Page)}, func() { l.goTo(e.Page) }
+			data.Badge, tap = widget.Badge{Text: strconv.Itoa(e.Page)}, func() { l.goTo(e.Page) }
 		}
 		out = append(out, indented(float32(min(e.Level, 4)*14), widget.NewCard(data, tap)))
 	}
@@ -203,7 +203,7 @@ func indented(by float32, o fyne.CanvasObject) fyne.CanvasObject {
 	if by == 0 {
 		return o
 	}
-	return widget.Row(0, 1, widget.NewIcon("", theme.Ink, by), o)
+	return widget.Row(0, 1, widget.NewIcon("", theme.Foreground, by), o)
 }
 
 // bookmarks are the pages this person marked in the meeting.
@@ -216,7 +216,7 @@ func (l *pageList) bookmarks() []fyne.CanvasObject {
 	}
 	for _, b := range all {
 		at := b.Position.Place
-		data := widget.CardData{Mark: widget.Mark{Text: strconv.Itoa(at.Page)}, Title: b.Title, Subtitle: markedIn(b), Compact: true,
+		data := widget.CardData{Badge: widget.Badge{Text: strconv.Itoa(at.Page)}, Title: b.Title, Subtitle: markedIn(b), Compact: true,
 			Selected: b.Position == r.seen.Position}
 		out = append(out, widget.NewCard(data, func() {
 			if l.narrow() {
@@ -246,7 +246,7 @@ func (l *pageList) documents() []fyne.CanvasObject {
 	}
 	out := []fyne.CanvasObject{widget.NewText(words.T("reader.documents_of", r.seen.ItemRow.Number), widget.StyleHeading)}
 	for _, d := range docs {
-		data := widget.CardData{Mark: widget.Mark{Icon: icons.FileText}, Title: d.Title, Subtitle: dotted(d.Kind, words.N("agenda.pages", d.Pages)),
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: dotted(d.Kind, words.N("agenda.pages", d.Pages)),
 			Compact: true, Selected: d.ID == r.seen.Document.ID}
 		out = append(out, widget.NewCard(data, func() { l.openDocument(d.ID) }))
 	}

@@ -45,9 +45,9 @@ var penWidths = [ink.Widths]string{"ink.thin", "ink.medium", "ink.thick"}
 
 // switcher turns between reading and writing.
 func (p *pen) switcher() *widget.IconButton {
-	if p.view.Writing() {
+	if p.view.Drawing() {
 		b := widget.NewIconButton(icons.BookOpen, words.T("ink.read"), p.toggle)
-		b.SetChosen(true)
+		b.SetSelected(true)
 		return b
 	}
 	return widget.NewIconButton(icons.Pencil, words.T("ink.write"), p.toggle)
@@ -88,8 +88,8 @@ func (p *pen) hand() []fyne.CanvasObject {
 	out := []fyne.CanvasObject{p.tools()}
 	out = append(out, p.looks()...)
 	out = append(out, p.undo())
-	if p.view.Caught() > 0 {
-		out = append(out, widget.NewButton(words.T("ink.delete_caught"), widget.Outlined, p.view.DeleteCaught).WithIcon(icons.Trash2))
+	if p.view.SelectedCount() > 0 {
+		out = append(out, widget.NewButton(words.T("ink.delete_caught"), widget.Outlined, p.view.DeleteSelection).WithIcon(icons.Trash2))
 	}
 	return out
 }
@@ -105,7 +105,7 @@ func (p *pen) tools() fyne.CanvasObject {
 			h.Tool = t.tool
 			p.take(h)
 		})
-		b.SetChosen(p.seen.Pen.Tool == t.tool)
+		b.SetSelected(p.seen.Pen.Tool == t.tool)
 		all = append(all, b)
 	}
 	return widget.Flow(4, all...)
@@ -124,7 +124,7 @@ func (p *pen) looks() []fyne.CanvasObject {
 	if tool.Multiplied() {
 		names = markColours
 	}
-	dark := theme.Color(theme.Ink)
+	dark := theme.Color(theme.Foreground)
 	if draws {
 		var dots []fyne.CanvasObject
 		for i := range ink.Colours {
@@ -174,7 +174,7 @@ func (p *pen) narrowRow() fyne.CanvasObject {
 		}
 	}
 	now := widget.NewIconButton(tool.icon, words.T(tool.key), func() { p.reader.open(inkPanel) })
-	now.SetChosen(true)
+	now.SetSelected(true)
 	back := widget.NewIconButton(icons.Undo2, "", func() { p.did(p.reader.shell.act.UndoInk(p.reader.id)) })
 	back.SetEnabled(p.seen.CanUndo)
 	row := []fyne.CanvasObject{p.switcher(), now, widget.Column(0), back, p.turn(icons.ChevronLeft, -1, p.reader.seen.CanPrevious), p.turn(icons.ChevronRight, 1, p.reader.seen.CanNext)}
@@ -192,7 +192,7 @@ func (p *pen) turn(icon icons.Name, by int, live bool) fyne.CanvasObject {
 
 // narrow says that one writes where there is little room: only what the hand needs is left.
 func (p *pen) narrow() bool {
-	return p.view.Writing() && p.reader.shell.narrowBar() && p.reader.panel == noPanel
+	return p.view.Drawing() && p.reader.shell.narrowBar() && p.reader.panel == noPanel
 }
 
 // panel is what is not needed at every stroke; where there is no palette it has that too.
@@ -230,7 +230,7 @@ func (p *pen) panel() []fyne.CanvasObject {
 
 func (p *pen) askClear() {
 	r := p.reader
-	r.shell.confirm(widget.Question{Title: words.T("ink.clear_ask"), Help: words.T("ink.clear_help"), Yes: words.T("ink.clear"), No: words.T("common.cancel"), Destroys: true},
+	r.shell.confirm(widget.Confirmation{Title: words.T("ink.clear_ask"), Help: words.T("ink.clear_help"), Yes: words.T("ink.clear"), No: words.T("common.cancel"), Destructive: true},
 		func() {
 			r.panel = noPanel
 			p.did(r.shell.act.ClearInk(r.id))
@@ -250,7 +250,7 @@ func (p *pen) facts() []fyne.CanvasObject {
 	if p.seen.OldVersion > 0 {
 		out = append(out, widget.NewText(words.T("ink.old_version", p.seen.OldVersion), widget.StyleSecondary))
 	}
-	if p.view.Stylus() {
+	if p.view.StylusSeen() {
 		out = append(out, widget.NewText(words.T("ink.stylus"), widget.StyleSecondary))
 		press := widget.NewButton(words.T("ink.pressure_on"), widget.Outlined, func() {
 			h := p.seen.Pen
@@ -290,7 +290,7 @@ func (p *pen) notes() []fyne.CanvasObject {
 		if n.OnOldVersion {
 			sub = dotted(sub, words.T("ink.of_old", at.Version))
 		}
-		data := widget.CardData{Mark: widget.Mark{Text: words.Number(at.Page)}, Title: n.Document, Subtitle: sub, Compact: true, Selected: n.Position == r.seen.Position}
+		data := widget.CardData{Badge: widget.Badge{Text: words.Number(at.Page)}, Title: n.Document, Subtitle: sub, Compact: true, Selected: n.Position == r.seen.Position}
 		out = append(out, widget.NewCard(data, func() {
 			if r.shell.narrowBar() {
 				r.panel = noPanel

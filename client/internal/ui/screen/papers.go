@@ -28,7 +28,7 @@ func (v *agendaPage) papersCard() fyne.CanvasObject {
 	if !held || !v.seen.IsSecretary && !v.seen.IsChair || v.shell.options.Consoles.Save == nil {
 		return nil
 	}
-	return widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.FileText}, Title: words.T("papers.title"), Subtitle: words.T("papers.which"), Chevron: true},
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: words.T("papers.title"), Subtitle: words.T("papers.which"), Chevron: true},
 		func() { v.shell.push(newPaperList(v.shell, v.id)) })
 }
 
@@ -77,7 +77,7 @@ func (v *paperList) draw() fyne.CanvasObject {
 		}
 	}
 	if v.shell.act.Meetings().CanCreate && v.shell.options.Consoles.Pick != nil {
-		objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.FileText}, Title: words.T("papers.own"), Subtitle: words.T("papers.own_what"), Chevron: true},
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: words.T("papers.own"), Subtitle: words.T("papers.own_what"), Chevron: true},
 			func() { v.shell.push(&formList{shell: v.shell, papers: v, scroll: newScroll()}) }))
 	}
 	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), body(v.scroll, listWidth, objects...), nil)

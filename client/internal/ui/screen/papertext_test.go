@@ -65,7 +65,7 @@ func TestAParagraphIsChangedOnTheSpot(t *testing.T) {
 	if field().Text() != "Địa điểm: Phòng khánh tiết." {
 		t.Fatalf("the field has %q", field().Text())
 	}
-	field().Write("Địa điểm: Hội trường.")
+	field().SetTextAndMoveToEnd("Địa điểm: Hội trường.")
 	f.code = "changed" // another secretary was quicker: nothing that was written is lost
 	f.paper.Passages[5].Text, f.paper.Passages[5].ETag = "Địa điểm: Tầng 2.", "m-2"
 	s.press(words.T("common.save"))
@@ -79,7 +79,7 @@ func TestAParagraphIsChangedOnTheSpot(t *testing.T) {
 	s.wants(`minutes of m: place m-place "Địa điểm: Hội trường." false`, `minutes of m: place m-2 "Địa điểm: Hội trường." false`)
 	s.tapPassage("III. NỘI DUNG")
 	s.press(words.T("papers.add"))
-	field().Write("Đoạn thêm.")
+	field().SetTextAndMoveToEnd("Đoạn thêm.")
 	s.press(words.T("common.save"))
 	settle()
 	s.tapPassage("Chủ tọa: Nguyễn Văn Minh, Chủ tịch.")

@@ -33,7 +33,7 @@ func refill(s *widget.Scroll, content fyne.CanvasObject) {
 
 // body is the usual middle of a screen: a scrolled column of limited width.
 func body(s *widget.Scroll, width float32, objects ...fyne.CanvasObject) *widget.Scroll {
-	refill(s, widget.Narrow(width, widget.Inset(16, 20, widget.Column(theme.Gap, objects...))))
+	refill(s, widget.MaxWidth(width, widget.Inset(16, 20, widget.Column(theme.Gap, objects...))))
 	return s
 }
 
@@ -68,7 +68,7 @@ func initials(name string) string {
 
 // meButton says who is signed in and leads to the settings.
 func (s *Shell) meButton() fyne.CanvasObject {
-	return widget.NewIconButton(icons.User, s.act.Meetings().Me.Name, func() { s.push(newSettings(s)) }).Beside()
+	return widget.NewIconButton(icons.User, s.act.Meetings().Me.Name, func() { s.push(newSettings(s)) }).WithLabelBeside()
 }
 
 // languageButton changes to the other language: it is named in that one.
@@ -81,11 +81,11 @@ func (s *Shell) languageButton() fyne.CanvasObject {
 			p.Language = words.English
 		}
 		s.prefer(p)
-	}).Beside()
+	}).WithLabelBeside()
 }
 
 func (s *Shell) settingsButton() fyne.CanvasObject {
-	return widget.NewIconButton(icons.Settings, words.T("common.settings"), func() { s.push(newSettings(s)) }).Beside()
+	return widget.NewIconButton(icons.Settings, words.T("common.settings"), func() { s.push(newSettings(s)) }).WithLabelBeside()
 }
 
 // notices stand at the lower edge of what is scrolled, above the buttons: what comes and goes by itself moves nothing there. nil
@@ -146,16 +146,16 @@ func offlineLine(pending int) fyne.CanvasObject {
 // leads to the words about the key.
 func (s *Shell) endedBanner(why string) fyne.CanvasObject {
 	if session.IsVersionMismatch(why) { // signing in changes nothing, and what waits to be sent is not to be lost by it
-		return widget.NewBanner(widget.BannerWrong, words.Refusal(why), words.T("common.retry"), s.act.Wake)
+		return widget.NewBanner(widget.BannerError, words.Refusal(why), words.T("common.retry"), s.act.Wake)
 	}
 	if why != session.CodeKeyChanged {
-		return widget.NewBanner(widget.BannerWrong, words.Refusal(why), words.T("signin.title"), s.act.SignOut)
+		return widget.NewBanner(widget.BannerError, words.Refusal(why), words.T("signin.title"), s.act.SignOut)
 	}
 	leave := s.leaveRoom()
 	if leave == nil {
-		return widget.NewBanner(widget.BannerWrong, words.Refusal(why), "", nil)
+		return widget.NewBanner(widget.BannerError, words.Refusal(why), "", nil)
 	}
-	return widget.NewBanner(widget.BannerWrong, words.Refusal(why), words.T("join.other_room"), leave)
+	return widget.NewBanner(widget.BannerError, words.Refusal(why), words.T("join.other_room"), leave)
 }
 
 // tinyBelow is the width at 100 % below which a screen has room for a word a line: a phone with type of 200 %.
@@ -222,7 +222,7 @@ func (a *adaptive) CreateRenderer() fyne.WidgetRenderer {
 
 // handed is a row of tools with the page buttons at the side of the hand that turns the pages.
 func handed(turn fyne.CanvasObject, tools ...fyne.CanvasObject) fyne.CanvasObject {
-	if theme.LeftHand() {
+	if theme.LeftHanded() {
 		return widget.Row(4, 1, append([]fyne.CanvasObject{turn, widget.Column(0)}, tools...)...)
 	}
 	return widget.Row(4, len(tools), append(append([]fyne.CanvasObject{}, tools...), widget.Column(0), turn)...)
@@ -240,7 +240,7 @@ func (l *besideLayout) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewS
 func (l *besideLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	w := min(theme.Scaled(l.width), size.Width/2)
 	main, side := float32(0), size.Width-w
-	if theme.LeftHand() {
+	if theme.LeftHanded() {
 		main, side = w, 0
 	}
 	objects[0].Move(fyne.NewPos(main, 0))

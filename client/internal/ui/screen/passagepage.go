@@ -51,7 +51,7 @@ func (v *passagePage) draw() fyne.CanvasObject {
 			return field
 		})
 		if v.text != before {
-			v.written.Offer(v.began)
+			v.written.Prefill(v.began)
 		}
 		objects = append(objects, v.text)
 	}
@@ -75,7 +75,7 @@ func (v *passagePage) draw() fyne.CanvasObject {
 	}
 	var foot fyne.CanvasObject
 	if !fixed {
-		save := widget.NewButton(words.T("common.save"), widget.Filled, v.save).WithHeight(widget.Tall).WithIcon(icons.Check)
+		save := widget.NewButton(words.T("common.save"), widget.Filled, v.save).WithHeight(widget.HeightLarge).WithIcon(icons.Check)
 		save.SetEnabled(!v.busy)
 		foot = inFoot([]fyne.CanvasObject{save})
 	}
@@ -120,7 +120,7 @@ func (v *passagePage) send(c protocol.PassageChange) {
 		v.busy = false
 		switch code {
 		case "":
-			v.written.Done()
+			v.written.Discard()
 			if v.of.shell.top() == view(v) {
 				v.of.shell.pop()
 			}

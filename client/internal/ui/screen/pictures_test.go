@@ -44,7 +44,7 @@ func newStand(t *testing.T, f *fake, o Options, size fyne.Size) *stand {
 	t.Cleanup(func() {
 		s.Close()
 		restore()
-		words.Use(words.Vietnamese)
+		words.SetLanguage(words.Vietnamese)
 	})
 	return s
 }
@@ -68,14 +68,14 @@ func (s *stand) run(wait time.Duration) bool {
 
 // loading reports whether a page on the window is waited for: a picture of that would be of no page.
 func (s *stand) loading() bool {
-	return slices.ContainsFunc(uitest.Seen(s.window.Canvas()), func(t uitest.Thing) bool { return t.Text == words.T("reader.loading") })
+	return slices.ContainsFunc(uitest.VisibleElements(s.window.Canvas()), func(t uitest.Element) bool { return t.Text == words.T("reader.loading") })
 }
 
 // looksLike compares the window with the picture. Pages are painted in the background: it waits until they are.
 // Where no pictures are compared, what is painted is not looked at.
 func (s *stand) looksLike(name string) {
 	s.t.Helper()
-	if !uitest.ComparesPictures {
+	if !uitest.ComparesScreenshots {
 		for s.run(30 * time.Millisecond) {
 		}
 		return
@@ -147,7 +147,7 @@ func en(mode theme.Mode) Options {
 
 // The pictures in testdata are what a person looked at and found good.
 func TestPictures(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	for _, p := range states(t) {
 		t.Run(p.name, func(t *testing.T) {
 			s := newStand(t, p.fake(), p.options, p.size)

@@ -24,11 +24,11 @@ func (s *Shell) showPINResets() {
 		lines = append(lines, words.T("signin.reset_by", r.Name, words.Clock(at), words.Date(at)))
 	}
 	help := strings.Join(append(lines, words.T("signin.reset_help")), "\n")
-	sheet := widget.NewConfirmSheet(widget.Question{Title: words.T("signin.reset_title"), Help: help, Yes: words.T("signin.change_pin"), No: words.T("signin.reset_seen")}, func() {
+	sheet := widget.NewConfirmDialog(widget.Confirmation{Title: words.T("signin.reset_title"), Help: help, Yes: words.T("signin.change_pin"), No: words.T("signin.reset_seen")}, func() {
 		if s.stage == device.StageSignedIn {
 			s.push(newOwnPIN(s))
 		}
 	})
-	sheet.OnBeside = func() {} // a stray tap must not dismiss it
+	sheet.OnTappedOutside = func() {} // a stray tap must not dismiss it
 	sheet.ShowOn(s.window.Canvas())
 }

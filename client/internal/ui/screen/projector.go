@@ -44,7 +44,7 @@ type projector struct {
 
 func newProjector(s *Shell) *projector {
 	p := &projector{shell: s, page: widget.NewPageView()}
-	p.ink = inkview.New(p.page, inkview.Wishes{})
+	p.ink = inkview.New(p.page, inkview.Callbacks{})
 	p.page.SetMargin(4)
 	p.page.SetFit(widget.FitText)
 	return p
@@ -149,7 +149,7 @@ func (p *projector) showInk() {
 		v = p.shell.act.ProjectorInk()
 	}
 	if at := v.Laser; at != nil { // where somebody points is where all look
-		p.page.Reveal(widget.PagePart{X: float32(at.X), Y: float32(at.Y), W: 1, H: 1})
+		p.page.Reveal(widget.PageRect{X: float32(at.X), Y: float32(at.Y), W: 1, H: 1})
 	}
 	p.ink.Show(v)
 }
@@ -270,7 +270,7 @@ func (p *projector) head() fyne.CanvasObject {
 	style := widget.StyleLead
 	switch n := utf8.RuneCountInString(item); {
 	case n > longTitle:
-		style = widget.StyleSecondary.Colored(theme.Ink)
+		style = widget.StyleSecondary.Colored(theme.Foreground)
 	case n > slimTitle:
 		style = widget.StyleStrong
 	}
@@ -291,7 +291,7 @@ func (p *projector) head() fyne.CanvasObject {
 func (p *projector) people() []fyne.CanvasObject {
 	v := p.seen
 	if v.Speaker != "" {
-		return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Hand, theme.Ink, 22), widget.NewText(words.T("projector.speaks", v.Speaker), widget.StyleStrong))}
+		return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Hand, theme.Foreground, 22), widget.NewText(words.T("projector.speaks", v.Speaker), widget.StyleStrong))}
 	}
 	if v.Presenter == "" {
 		return nil
@@ -301,7 +301,7 @@ func (p *projector) people() []fyne.CanvasObject {
 	if v.PresenterIsReporter {
 		who = "presenter.is"
 	}
-	return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Presentation, theme.Ink, 22), widget.NewText(words.T(who, v.Presenter), widget.StyleStrong))}
+	return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Presentation, theme.Foreground, 22), widget.NewText(words.T(who, v.Presenter), widget.StyleStrong))}
 }
 
 // foot says the time, where no page is shown.

@@ -87,7 +87,7 @@ var wallSizes = []fyne.Size{{Width: 1280, Height: 720}, {Width: 3840, Height: 21
 
 // The same wall, whatever it is made of: each state at both sizes is a picture that a person looked at.
 func TestPicturesOfTheWall(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	for _, size := range wallSizes {
 		for _, w := range walls() {
 			name := fmt.Sprintf("wall-%s-%.0f", w.name, size.Height)
@@ -106,7 +106,7 @@ const leastLetters = 1.0 / 27
 
 // People at the far end of the room read every word but those that the page itself has.
 func TestTheWallIsReadFromAfar(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	for _, size := range wallSizes {
 		for _, w := range walls() {
 			for _, l := range []words.Language{words.Vietnamese, words.English} {
@@ -114,12 +114,12 @@ func TestTheWallIsReadFromAfar(t *testing.T) {
 					f := inside()
 					w.change(&f.projector)
 					s := newStand(t, f, Options{Preferences: Preferences{Language: l, Mode: theme.Light, Scale: 1}, Projector: true}, size)
-					for _, x := range uitest.Seen(s.window.Canvas()) {
+					for _, x := range uitest.VisibleElements(s.window.Canvas()) {
 						if x.Kind == "line" && float32(x.H) < leastLetters*size.Height {
 							t.Errorf("%d of %.0f high: %q", x.H, size.Height, x.Text)
 						}
 					}
-					for _, what := range uitest.Whole(s.window.Canvas()) {
+					for _, what := range uitest.LayoutProblems(s.window.Canvas()) {
 						t.Error(what)
 					}
 				})
@@ -143,7 +143,7 @@ func TestTheWallShowsWhatTheChairChose(t *testing.T) {
 		f.projector.Mode = w
 		s.Update()
 		var out []string
-		for _, x := range uitest.Seen(s.window.Canvas()) {
+		for _, x := range uitest.VisibleElements(s.window.Canvas()) {
 			out = append(out, x.Text)
 		}
 		return strings.Join(out, " ")

@@ -22,7 +22,7 @@ const cardSizes = 5
 
 // largest is the style of a card's one thing, by the size that fits.
 func largest(size int) widget.Style {
-	return []widget.Style{widget.StyleFigure, widget.StyleFigure.Grown(0.8), widget.StyleTitle, widget.StyleHeading, widget.StyleLead}[min(size, cardSizes-1)]
+	return []widget.Style{widget.StyleFigure, widget.StyleFigure.Scaled(0.8), widget.StyleTitle, widget.StyleHeading, widget.StyleLead}[min(size, cardSizes-1)]
 }
 
 // framed puts a card between the meeting's title and the clock.
@@ -38,7 +38,7 @@ func (p *projector) framed(title string, build func(size int) fyne.CanvasObject)
 func (p *projector) card(title, what, help string) fyne.CanvasObject {
 	return p.framed(title, func(size int) fyne.CanvasObject {
 		// Not the whole width: one word alone on the second line looks like a mistake.
-		objects := []fyne.CanvasObject{widget.Narrow(760, widget.NewText(what, largest(size).Centered()))}
+		objects := []fyne.CanvasObject{widget.MaxWidth(760, widget.NewText(what, largest(size).Centered()))}
 		if help != "" {
 			objects = append(objects, widget.NewText(help, widget.StyleTitle.Centered().Colored(theme.Secondary)))
 		}
@@ -58,7 +58,7 @@ func (p *projector) recess() fyne.CanvasObject {
 	return p.framed(v.Title, func(size int) fyne.CanvasObject {
 		return widget.Column(4, widget.NewText(words.T("projector.break"), widget.StyleTitle.Centered().Colored(theme.Accent)),
 			widget.NewText(words.T("projector.resumes"), widget.StyleTitle.Centered()),
-			widget.NewText(words.Clock(v.Resumes.Local()), widget.StyleFigure.Grown(4-0.7*float32(size)).Centered()))
+			widget.NewText(words.Clock(v.Resumes.Local()), widget.StyleFigure.Scaled(4-0.7*float32(size)).Centered()))
 	})
 }
 
@@ -101,7 +101,7 @@ func (p *projector) conclusion() fyne.CanvasObject {
 		if !is.Approved.IsZero() {
 			state = widget.NewText(words.T("conclusion.approved"), widget.StyleHeading.Colored(theme.Accent))
 		}
-		styles := []widget.Style{widget.StyleTitle.Grown(1.2), widget.StyleTitle, widget.StyleHeading, widget.StyleLead}
+		styles := []widget.Style{widget.StyleTitle.Scaled(1.2), widget.StyleTitle, widget.StyleHeading, widget.StyleLead}
 		return widget.Column(14, widget.Row(20, 0, widget.NewText(words.T("conclusion.title"), widget.StyleTitle), state), paragraphs(is.Text, styles[min(size, len(styles)-1)]))
 	})
 }

@@ -62,7 +62,7 @@ func (v *questions) draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewText(words.T("question.whom"), widget.StyleHeading))
 	}
 	for _, p := range v.seen.People {
-		objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.User}, Title: p.Name, Subtitle: dotted(p.Position, p.Unit), Chevron: true, Compact: true},
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: dotted(p.Position, p.Unit), Chevron: true, Compact: true},
 			func() { v.shell.push(newQuestionForm(v.shell, v.id, p)) }))
 	}
 	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), body(v.scroll, 680, objects...), nil)
@@ -102,8 +102,8 @@ func (v *questionForm) draw() fyne.CanvasObject {
 	v.compose(v.shell, "question/"+v.id+"/"+string(v.to.ID), func() *widget.TextField { return widget.NewTextArea(words.T("question.text"), "", 5) })
 	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), body(v.scroll, 640,
 		widget.NewText(words.T("question.to", v.to.Name), widget.StyleHeading), widget.NewText(dotted(v.to.Position, v.to.Unit), widget.StyleSecondary), v.text,
-		widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, v.shell.pop).WithHeight(widget.Tall),
-			widget.NewButton(words.T("common.send"), widget.Filled, v.send).WithHeight(widget.Tall).WithIcon(icons.Send))), nil)
+		widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, v.shell.pop).WithHeight(widget.HeightLarge),
+			widget.NewButton(words.T("common.send"), widget.Filled, v.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send))), nil)
 }
 
 func (v *questionForm) send() {
@@ -111,7 +111,7 @@ func (v *questionForm) send() {
 		v.scroll.Refresh() // the words under a field take room
 		return
 	}
-	v.written.Done()
+	v.written.Discard()
 	v.shell.pop()
 	v.shell.note.show(words.T(v.shell.act.Meeting(v.id).Status.ConfirmationKey("question.thanks")))
 }

@@ -39,7 +39,7 @@ func (v *raised) name() string { return words.T("floor.enter") }
 func (v *raised) draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(words.T("floor.waiting", v.seen.Waiting), widget.StyleHeading), widget.NewText(words.T("floor.enter_help"), widget.StyleSecondary)}
 	for _, p := range v.seen.People {
-		objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.Hand}, Title: p.Name, Subtitle: dotted(p.Position, p.Unit), Compact: true}, func() { v.enter(p) }))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Hand}, Title: p.Name, Subtitle: dotted(p.Position, p.Unit), Compact: true}, func() { v.enter(p) }))
 	}
 	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), body(v.scroll, 680, objects...), nil)
 }

@@ -79,7 +79,7 @@ func newReader(s *Shell, id string) *reader {
 	r.text, r.words = newTextView(r), newPageWords(r)
 	r.tabs = newTabStrip(r)
 	r.page.OnTappedAt = r.tappedAt
-	r.page.SetPaper(s.chosen.Paper)
+	r.page.SetColorMode(s.chosen.Paper)
 	r.beginLeaves()
 	r.page.OnTurn = func(page int) { s.refused(s.act.ShowPage(id, page)) }
 	r.page.OnTapped = func() {
@@ -87,7 +87,7 @@ func newReader(s *Shell, id string) *reader {
 		r.bare = !r.bare
 		s.refresh()
 	}
-	r.page.OnMoved = func(widget.PagePart) { r.movedOwn() }
+	r.page.OnMoved = func(widget.PageRect) { r.movedOwn() }
 	return r
 }
 
@@ -225,15 +225,15 @@ func (r *reader) typedRune(k rune) {
 
 // back closes the panel, then brings the bars back, then leaves.
 func (r *reader) back() bool {
-	switch _, _, chosen := r.page.Chosen(); {
+	switch _, _, chosen := r.page.Selection(); {
 	case chosen:
-		r.page.Unchoose()
+		r.page.ClearSelection()
 	case r.panel != noPanel:
 		r.open(noPanel)
 	case r.bare:
 		r.bare = false
 		r.shell.refresh()
-	case r.pen.view.Writing():
+	case r.pen.view.Drawing():
 		r.pen.set(false)
 	case r.text.on:
 		r.text.leave()
@@ -273,7 +273,7 @@ func (r *reader) draw() fyne.CanvasObject {
 	}
 	if r.panel != noPanel {
 		middle = r.besidePanel(middle)
-	} else if r.pen.view.Writing() && !r.shell.narrowBar() {
+	} else if r.pen.view.Drawing() && !r.shell.narrowBar() {
 		middle = beside(middle, r.pen.palette(), paletteWidth)
 	} else if r.bare {
 		middle = container.NewStack(middle, container.New(cornerLayout{}, r.marks()...))

@@ -88,7 +88,7 @@ func (r *reader) chips() []fyne.CanvasObject {
 	if offer := r.partOffer(); offer != nil {
 		out = append(out, offer)
 	}
-	if v.KnowsFollowers && !r.pen.view.Writing() && v.Followers.Following+v.Followers.NotFollowing > 0 {
+	if v.KnowsFollowers && !r.pen.view.Drawing() && v.Followers.Following+v.Followers.NotFollowing > 0 {
 		out = append(out, widget.NewChip(words.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).WithIcon(icons.Users))
 	}
 	if chip := r.pen.chip(); chip != nil {
@@ -163,11 +163,11 @@ func (r *reader) footLine() fyne.CanvasObject {
 	if mine := r.speaking.banner(); mine != nil {
 		return widget.Inset(12, 4, mine)
 	}
-	if n := r.shell.noticeBanner(r.id); n != nil && !r.pen.view.Writing() { // nothing moves under a hand that writes
+	if n := r.shell.noticeBanner(r.id); n != nil && !r.pen.view.Drawing() { // nothing moves under a hand that writes
 		return widget.Inset(12, 4, n)
 	}
 	if bar := r.find.bar(window.Width < theme.Scaled(wideBar)); bar != nil {
-		return widget.Column(0, widget.Divider(), widget.Inset(12, 0, widget.Narrow(760, bar)))
+		return widget.Column(0, widget.Divider(), widget.Inset(12, 0, widget.MaxWidth(760, bar)))
 	}
 	switch {
 	case r.course.ended(r.seen.Phase) && !r.bare && !r.seen.Position.IsZero():
@@ -189,7 +189,7 @@ func (r *reader) backButton() fyne.CanvasObject {
 	if !r.tiny {
 		back.SetIcon(icons.CornerUpLeft)
 	}
-	return widget.Inset(12, 6, widget.Narrow(560, back))
+	return widget.Inset(12, 6, widget.MaxWidth(560, back))
 }
 
 func (r *reader) wayBack() string {
@@ -233,7 +233,7 @@ func (r *reader) openNew() {
 // tools is the row at the lower edge, with as much in it as there is room for.
 func (r *reader) tools() fyne.CanvasObject {
 	if r.tiny { // three targets are all there is room for; the pen is among the tools
-		row := func() fyne.CanvasObject { return handed(r.turner(false, false), r.moreTool().Wordless()) }
+		row := func() fyne.CanvasObject { return handed(r.turner(false, false), r.moreTool().WithoutLabel()) }
 		return newFitting(roomy(row()), tight(row()))
 	}
 	if r.backInRow() {
@@ -258,7 +258,7 @@ func (r *reader) toolRows() []fyne.CanvasObject {
 		return handed(r.turner(false, true), r.pen.switcher(), r.speaking.tool(), r.moreTool())
 	}
 	plain := func(withNumber bool) fyne.CanvasObject {
-		return handed(r.turner(false, withNumber), r.pen.switcher().Wordless(), r.moreTool().Wordless())
+		return handed(r.turner(false, withNumber), r.pen.switcher().WithoutLabel(), r.moreTool().WithoutLabel())
 	}
 	rows := []fyne.CanvasObject{roomy(handed(r.turner(true, true), whole())), roomy(handed(r.turner(false, true), whole()))}
 	if r.speaking.can() {
@@ -291,7 +291,7 @@ func (r *reader) wideTools() []fyne.CanvasObject {
 
 func (r *reader) tool(icon icons.Name, key string, p panel) *widget.IconButton {
 	b := widget.NewIconButton(icon, words.T(key), func() { r.open(p) })
-	b.SetChosen(r.panel == p)
+	b.SetSelected(r.panel == p)
 	return b
 }
 
@@ -303,7 +303,7 @@ func (r *reader) findTool() *widget.IconButton {
 		}
 		r.openSearch()
 	})
-	b.SetChosen(r.panel == searchPanel)
+	b.SetSelected(r.panel == searchPanel)
 	return b
 }
 
@@ -353,7 +353,7 @@ func (r *reader) panelHead() fyne.CanvasObject {
 	if r.tiny {
 		return widget.Inset(12, 6, widget.NewButton(words.T("common.close"), widget.Outlined, func() { r.open(noPanel) }))
 	}
-	shut := widget.NewIconButton(icons.X, words.T("common.close"), func() { r.open(noPanel) }).Beside()
+	shut := widget.NewIconButton(icons.X, words.T("common.close"), func() { r.open(noPanel) }).WithLabelBeside()
 	return widget.Inset(12, 6, widget.Row(8, 0, widget.NewText(words.T(key), widget.StyleHeading), shut))
 }
 

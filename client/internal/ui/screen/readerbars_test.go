@@ -15,14 +15,14 @@ import (
 
 // sees tells whether an icon button with this word is on the screen.
 func (s *stand) sees(word string) bool {
-	return slices.ContainsFunc(uitest.Seen(s.window.Canvas()), func(t uitest.Thing) bool {
+	return slices.ContainsFunc(uitest.VisibleElements(s.window.Canvas()), func(t uitest.Element) bool {
 		return t.Kind == "widget.IconButton" && t.Text == word
 	})
 }
 
 // At every width, size of type and count of pages the row of tools is seen whole, and what it leaves out is in the panel.
 func TestToolsAreSeenWhole(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	const step = 20
 	for _, language := range []words.Language{words.Vietnamese, words.English} {
 		for _, scale := range []float32{1, 1.25, 1.5, 2} {
@@ -40,7 +40,7 @@ func TestToolsAreSeenWhole(t *testing.T) {
 					s.window.Resize(fyne.NewSize(width, 900))
 					s.Update()
 					where := fmt.Sprintf("%v, %.0f %%, page %d/%d, %.0f wide", language, 100*scale, at[0], at[1], width)
-					for _, what := range uitest.Cut(s.window.Canvas()) {
+					for _, what := range uitest.HorizontalOverflows(s.window.Canvas()) {
 						t.Errorf("%s: %s", where, what)
 					}
 					if whole := s.sees(words.T("reader.pages")); !r.tiny && whole == r.shortRow() {

@@ -56,8 +56,8 @@ func (r *reader) wishes() fyne.CanvasObject {
 	if r.seen.PresenterRequests == 0 || r.shell.options.Consoles.Chair == nil {
 		return nil
 	}
-	b := widget.NewIconButton(icons.Hand, words.T("presenter.wishes", r.seen.PresenterRequests), r.toConsole).Beside()
-	b.SetChosen(true)
+	b := widget.NewIconButton(icons.Hand, words.T("presenter.wishes", r.seen.PresenterRequests), r.toConsole).WithLabelBeside()
+	b.SetSelected(true)
 	return b
 }
 

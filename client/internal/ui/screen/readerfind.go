@@ -36,21 +36,21 @@ func (r *reader) openHit(_ int, h reading.SearchHit) {
 
 // mark marks the hits on the pages that are shown.
 func (r *reader) mark() {
-	r.page.SetMarks(r.seen.Page, r.marksOf(r.seen.Page))
-	for _, l := range r.page.Leaves() {
-		l.SetMarks(l.Page(), r.marksOf(l.Page()))
+	r.page.SetHighlights(r.seen.Page, r.marksOf(r.seen.Page))
+	for _, l := range r.page.Subviews() {
+		l.SetHighlights(l.Page(), r.marksOf(l.Page()))
 	}
 }
 
 // marksOf are the hits on a page.
-func (r *reader) marksOf(page int) []widget.PageMark {
+func (r *reader) marksOf(page int) []widget.Highlight {
 	marks := r.wallMark(page)
 	for i, h := range r.find.seen.Hits() {
 		if h.Hash != r.hash || h.Position.Place.Page != page {
 			continue
 		}
 		for _, b := range h.Boxes {
-			marks = append(marks, widget.PageMark{Part: partOf(b), Current: i == r.find.at})
+			marks = append(marks, widget.Highlight{Rect: partOf(b), Current: i == r.find.at})
 		}
 	}
 	return marks
@@ -63,6 +63,6 @@ func (r *reader) reveal(h reading.SearchHit) {
 	}
 }
 
-func partOf(box [4]float64) widget.PagePart {
-	return widget.PagePart{X: float32(box[0]), Y: float32(box[1]), W: float32(box[2] - box[0]), H: float32(box[3] - box[1])}
+func partOf(box [4]float64) widget.PageRect {
+	return widget.PageRect{X: float32(box[0]), Y: float32(box[1]), W: float32(box[2] - box[0]), H: float32(box[3] - box[1])}
 }

@@ -76,16 +76,16 @@ func newPen(r *reader) *pen {
 	p := &pen{reader: r, words: map[pageOf]protocol.PageText{}, reading: map[pageOf]bool{}, scroll: newScroll()}
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	act, id := r.shell.act, r.id
-	p.view = inkview.New(r.page, inkview.Wishes{
-		Write: func(to writing.InkTarget, s ink.Stroke) { p.did(act.AddStroke(id, to, s)) },
-		Rub:   func(to writing.InkTarget, all []writing.EraseResult) { p.did(act.EraseStrokes(id, to, all)) },
-		Live: func(to writing.InkTarget, s ink.Stroke, from int, points []ink.Point) {
+	p.view = inkview.New(r.page, inkview.Callbacks{
+		OnStroke: func(to writing.InkTarget, s ink.Stroke) { p.did(act.AddStroke(id, to, s)) },
+		OnErase:  func(to writing.InkTarget, all []writing.EraseResult) { p.did(act.EraseStrokes(id, to, all)) },
+		OnLiveStroke: func(to writing.InkTarget, s ink.Stroke, from int, points []ink.Point) {
 			act.SendLiveStroke(id, to, s, from, points)
 		},
-		Point:  func(x, y float64, off bool) { act.MoveLaser(id, x, y, off) },
-		Note:   p.askNote,
-		Words:  p.pageWords,
-		Caught: func() { r.shell.refresh() },
+		OnLaser:            func(x, y float64, off bool) { act.MoveLaser(id, x, y, off) },
+		OnNote:             p.askNote,
+		PageText:           p.pageWords,
+		OnSelectionChanged: func() { r.shell.refresh() },
 	})
 	return p
 }
@@ -132,18 +132,18 @@ func (p *pen) model() penLook {
 	for _, w := range v.Authors {
 		people = append(people, words.T("ink.writer", w.Name, w.Strokes))
 	}
-	return penLook{p.view.Writing(), v.Pen, v.Target.Shared, v.MayShare, v.ShareDeniedKey, v.CanUndo, v.CanRedo, v.CanPoint, v.OpenToAll, v.Locked, v.Hidden,
-		v.CanOpenToAll, v.CanLock, v.CanHide, v.CanClear, v.OldVersion, p.view.Caught(), strings.Join(pages, ", "), strings.Join(people, "\n"), p.view.Stylus(), p.left()}
+	return penLook{p.view.Drawing(), v.Pen, v.Target.Shared, v.MayShare, v.ShareDeniedKey, v.CanUndo, v.CanRedo, v.CanPoint, v.OpenToAll, v.Locked, v.Hidden,
+		v.CanOpenToAll, v.CanLock, v.CanHide, v.CanClear, v.OldVersion, p.view.SelectedCount(), strings.Join(pages, ", "), strings.Join(people, "\n"), p.view.StylusSeen(), p.left()}
 }
 
 // toggle turns between reading and writing.
 func (p *pen) toggle() {
-	p.set(!p.view.Writing())
+	p.set(!p.view.Drawing())
 }
 
 func (p *pen) set(on bool) {
 	r := p.reader
-	p.view.SetWriting(on)
+	p.view.SetDrawing(on)
 	r.bare = false
 	if on {
 		r.text.on = false
@@ -230,7 +230,7 @@ func folded(text string, letters int) string {
 
 // over is the page with the edge that says whose layer one writes on.
 func (p *pen) over(page fyne.CanvasObject) fyne.CanvasObject {
-	if !p.view.Writing() || !p.seen.Target.Shared {
+	if !p.view.Drawing() || !p.seen.Target.Shared {
 		return page
 	}
 	edge := canvas.NewRectangle(color.Transparent)
@@ -241,7 +241,7 @@ func (p *pen) over(page fyne.CanvasObject) fyne.CanvasObject {
 // chip says whose layer it is, wherever one writes.
 func (p *pen) chip() fyne.CanvasObject {
 	switch {
-	case !p.view.Writing():
+	case !p.view.Drawing():
 		return nil
 	case p.seen.Target.Shared:
 		return widget.NewChip(words.T("reader.shared_note"), widget.ChipShared)

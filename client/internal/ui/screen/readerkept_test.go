@@ -29,7 +29,7 @@ func TestBarsStayWhileOneLeafs(t *testing.T) {
 		s.Update()
 	}
 	says := func(word string) bool {
-		return slices.ContainsFunc(uitest.Seen(s.window.Canvas()), func(x uitest.Thing) bool { return strings.Contains(x.Text, word) })
+		return slices.ContainsFunc(uitest.VisibleElements(s.window.Canvas()), func(x uitest.Element) bool { return strings.Contains(x.Text, word) })
 	}
 	leaf(6)
 	foot := r.bars.bottom
@@ -56,7 +56,7 @@ func TestBarsStayWhileOneLeafs(t *testing.T) {
 		"another title": func() { f.reader.Document.Title = "Tên khác" },
 		"the network":   func() { f.reader.Status = agenda.Status{} },
 		"a size":        func() { s.redraw() },
-		"a language":    func() { words.Use(words.English); s.redraw() },
+		"a language":    func() { words.SetLanguage(words.English); s.redraw() },
 	}
 	for _, name := range []string{"a longer number", "apart", "presenter's page while apart", "another title", "the network", "a size", "a language"} {
 		top, bottom := r.bars.top, r.bars.bottom
@@ -83,7 +83,7 @@ func TestTheTitleGoesWithTheWidth(t *testing.T) {
 	r := newReader(s.Shell, "m")
 	s.push(r)
 	whole := func() bool {
-		return slices.ContainsFunc(uitest.Seen(s.window.Canvas()), func(x uitest.Thing) bool { return strings.Contains(x.Text, r.title()) })
+		return slices.ContainsFunc(uitest.VisibleElements(s.window.Canvas()), func(x uitest.Element) bool { return strings.Contains(x.Text, r.title()) })
 	}
 	for _, x := range []struct {
 		size  fyne.Size

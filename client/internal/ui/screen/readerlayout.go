@@ -23,11 +23,11 @@ func (r *reader) lay() {
 	if l == widget.TwoPages && r.shell.chosen.Cover {
 		l = widget.TwoPagesCover
 	}
-	if l != widget.Rolling && !r.roomForTwo() {
+	if l != widget.Continuous && !r.roomForTwo() {
 		l = widget.OnePage
 	}
-	r.page.SetLast(r.seen.MaxPage)
-	r.page.SetTurn(r.shell.act.DocumentRotation(r.hash))
+	r.page.SetLastPage(r.seen.MaxPage)
+	r.page.SetRotation(r.shell.act.DocumentRotation(r.hash))
 	r.page.SetLayout(l)
 }
 
@@ -40,8 +40,8 @@ func (r *reader) roomForTwo() bool {
 // beginLeaves has ink and marks shown on the pages beside the one at hand.
 func (r *reader) beginLeaves() {
 	r.others = others{}
-	r.page.OnLeaf = func(l *widget.PageView) { r.others[l] = inkview.New(l, inkview.Wishes{}) }
-	r.page.OnLeaves = func() {
+	r.page.OnNewSubview = func(l *widget.PageView) { r.others[l] = inkview.New(l, inkview.Callbacks{}) }
+	r.page.OnSubviewsChanged = func() {
 		r.mark()
 		r.showOthers()
 	}
@@ -49,7 +49,7 @@ func (r *reader) beginLeaves() {
 
 // showOthers shows what is written on the pages beside the one at hand.
 func (r *reader) showOthers() {
-	for _, l := range r.page.Leaves() {
+	for _, l := range r.page.Subviews() {
 		m := r.pen.seen
 		m.Target.Page, m.LiveStrokes, m.Laser = l.Page(), nil, nil
 		r.others[l].Show(m)
@@ -64,7 +64,7 @@ func (r *reader) closeLeaves() {
 
 // layouts is the choice of how the pages lie.
 func (r *reader) layouts() fyne.CanvasObject {
-	all := []widget.Layout{widget.OnePage, widget.Rolling}
+	all := []widget.PageLayout{widget.OnePage, widget.Continuous}
 	names := []string{words.T("reader.layout_one"), words.T("reader.layout_rolling")}
 	if r.roomForTwo() {
 		all, names = append(all, widget.TwoPages), append(names, words.T("reader.layout_two"))
@@ -104,7 +104,7 @@ func (r *reader) layouts() fyne.CanvasObject {
 
 // pageNumbers tells which pages are at hand, of how many.
 func (r *reader) pageNumbers() string {
-	first, last := r.page.Turned()
+	first, last := r.page.Spread()
 	if first < last && r.doc != nil {
 		return words.T("reader.pages_short", first, last, r.seen.Pages)
 	}
@@ -113,8 +113,8 @@ func (r *reader) pageNumbers() string {
 
 // turn goes to the page before or after; pages side by side are turned together.
 func (r *reader) turn(delta int) {
-	if first, last := r.page.Turned(); r.doc != nil && first < last {
-		r.shell.refused(r.shell.act.ShowPage(r.id, r.page.After(delta)))
+	if first, last := r.page.Spread(); r.doc != nil && first < last {
+		r.shell.refused(r.shell.act.ShowPage(r.id, r.page.PageAfter(delta)))
 		return
 	}
 	r.shell.refused(r.shell.act.TurnPage(r.id, delta))
@@ -137,7 +137,7 @@ func (r *reader) partSeen() bool {
 		return true
 	}
 	_, h := r.doc.PageSize(r.seen.Page)
-	seen := r.page.VisiblePart()
+	seen := r.page.VisibleRect()
 	top := float32(p.Top) * h
 	return top >= seen.Y-0.05*h && top+min(float32(p.Height), 0.2)*h <= seen.Y+seen.H+0.05*h
 }
@@ -172,7 +172,7 @@ func (r *reader) partOffer() fyne.CanvasObject {
 	if !r.offered || r.seen.Viewport == nil || !r.seen.Following {
 		return nil
 	}
-	return widget.NewIconButton(icons.Eye, words.T("reader.presenter_part"), r.goToPart).Beside()
+	return widget.NewIconButton(icons.Eye, words.T("reader.presenter_part"), r.goToPart).WithLabelBeside()
 }
 
 // partButton lets the presenter choose whether the others see which part of the page he looks at.

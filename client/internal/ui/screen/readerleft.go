@@ -26,5 +26,5 @@ func (p *pen) leftBehind() fyne.CanvasObject {
 	return widget.NewIconButton(icons.Pencil, words.T("ink.left_on", at.Place.Version), func() {
 		r.shell.refused(r.shell.act.OpenDocument(r.id, at.Item, at.Place.Document, at.Place.Version, at.Place.Page))
 		r.shell.redraw()
-	}).Beside()
+	}).WithLabelBeside()
 }

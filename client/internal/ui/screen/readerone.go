@@ -20,7 +20,7 @@ func (r *reader) wideHead() bool {
 
 // headOfTabs is the bar above the page while several documents are open: their names are the title.
 func (r *reader) headOfTabs(strip fyne.CanvasObject) fyne.CanvasObject {
-	back := widget.NewIconButton(icons.ChevronLeft, words.T("agenda.title"), r.leave).Beside()
+	back := widget.NewIconButton(icons.ChevronLeft, words.T("agenda.title"), r.leave).WithLabelBeside()
 	row := widget.Row(12, 1, append([]fyne.CanvasObject{back, strip}, r.chips()...)...)
 	return widget.Column(0, widget.Inset(8, 4, row), widget.Divider())
 }

@@ -12,7 +12,7 @@ import (
 
 // saysSigned reports whether who signed stands below the page: on the first, where one looks for it; on no other does it take room.
 func (r *reader) saysSigned() bool {
-	return r.doc != nil && r.seen.Page == 1 && r.panel != signedPanel && !r.pen.view.Writing() && len(r.doc.Signatures()) > 0
+	return r.doc != nil && r.seen.Page == 1 && r.panel != signedPanel && !r.pen.view.Drawing() && len(r.doc.Signatures()) > 0
 }
 
 // signedFoot is the line below the page; nil where there is none, or no room for it.
@@ -29,7 +29,7 @@ func (r *reader) signedLine() fyne.CanvasObject {
 		return nil
 	}
 	all := r.doc.Signatures()
-	return widget.NewButton(pane.SignedLine(all), widget.Plain, func() { r.open(signedPanel) }).WithIcon(pane.SignedIcon(all))
+	return widget.NewButton(pane.SignatureSummary(all), widget.Plain, func() { r.open(signedPanel) }).WithIcon(pane.SignatureIcon(all))
 }
 
 // signedParts tell of the signatures, and lead to the file that has them.
@@ -38,5 +38,5 @@ func (r *reader) signedParts() []fyne.CanvasObject {
 		return nil
 	}
 	original := widget.NewButton(words.T("ink.take_original"), widget.Outlined, func() { r.pen.takeHome(session.Original) }).WithIcon(icons.Download)
-	return append(pane.SignedParts(r.doc.Signatures()), original)
+	return append(pane.SignatureDetails(r.doc.Signatures()), original)
 }

@@ -24,7 +24,7 @@ func signedPaper() *fake {
 }
 
 func TestPicturesOfSigners(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	for _, p := range []struct {
 		name    string
 		options Options

@@ -17,7 +17,7 @@ const maxTabs = 6
 // openTab is a document that is open: where it is read, and how. Its pages are in memory only while it is the one shown.
 type openTab struct {
 	spot  agenda.Position
-	stand widget.Stand
+	stand widget.ViewportState
 	seen  int // when it was looked at last, by count
 }
 
@@ -77,7 +77,7 @@ func (t *openTabs) keep(has func(agenda.Position) bool) {
 }
 
 // left notes how a document was being read.
-func (t *openTabs) left(spot agenda.Position, stand widget.Stand) {
+func (t *openTabs) left(spot agenda.Position, stand widget.ViewportState) {
 	if at := t.find(spot); at >= 0 {
 		t.all[at].stand = stand
 	}
@@ -149,7 +149,7 @@ func (t *tabStrip) look() []tabLook {
 // leave keeps how the page view's document was being read.
 func (t *tabStrip) leave() {
 	if !t.at.IsZero() {
-		t.open.left(t.at, t.reader.page.Stand())
+		t.open.left(t.at, t.reader.page.Viewport())
 	}
 }
 
@@ -157,7 +157,7 @@ func (t *tabStrip) leave() {
 func (t *tabStrip) enter() {
 	t.at = t.reader.seen.Position
 	if i := t.open.find(t.at); i >= 0 {
-		t.reader.page.Resume(t.open.all[i].stand)
+		t.reader.page.RestoreViewport(t.open.all[i].stand)
 	}
 }
 
@@ -211,11 +211,11 @@ func (t *tabStrip) seen(s agenda.Position) int {
 func (t *tabStrip) rows() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, l := range t.shown {
-		mark, subtitle := widget.Mark{Icon: icons.FileText}, ""
+		mark, subtitle := widget.Badge{Icon: icons.FileText}, ""
 		if l.Presented {
-			mark, subtitle = widget.Mark{Icon: icons.Presentation}, words.T("reader.tab_presented")
+			mark, subtitle = widget.Badge{Icon: icons.Presentation}, words.T("reader.tab_presented")
 		}
-		card := widget.NewCard(widget.CardData{Mark: mark, Title: l.Title, Subtitle: subtitle, Compact: true, Selected: l.Current}, func() { t.choose(l) })
+		card := widget.NewCard(widget.CardData{Badge: mark, Title: l.Title, Subtitle: subtitle, Compact: true, Selected: l.Current}, func() { t.choose(l) })
 		out = append(out, widget.Row(0, 0, card, widget.NewIconButton(icons.X, "", func() { t.shut(l) })))
 	}
 	return out
@@ -226,7 +226,7 @@ func (t *tabStrip) strip() fyne.CanvasObject {
 	if len(t.shown) < 2 || t.reader.shell.narrowBar() {
 		return nil
 	}
-	return widget.Equal(420, t.rows()...)
+	return widget.EqualWidths(420, t.rows()...)
 }
 
 // list is the same for narrow screens, among the tools.

@@ -107,12 +107,12 @@ func TestTabsAreBounded(t *testing.T) {
 	if tabs.find(at(99)) >= 0 || len(tabs.all) != maxTabs-1 {
 		t.Errorf("what is gone stays: %+v", tabs.all)
 	}
-	tabs.left(at(0), widget.Stand{})
-	tabs.left(at(77), widget.Stand{})
+	tabs.left(at(0), widget.ViewportState{})
+	tabs.left(at(77), widget.ViewportState{})
 }
 
 func TestTabPictures(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	for _, c := range []struct {
 		name    string
 		options Options

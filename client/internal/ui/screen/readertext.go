@@ -29,19 +29,19 @@ type textView struct {
 	size   int // of textSizes
 	scroll *widget.Scroll
 
-	at      pageOf       // the page that page is of, or that is being read
-	paper   widget.Paper // of its pictures
-	page    *readPage    // nil while it is being read
-	stop    func()       // ends the reading
-	shown   pageOf       // whose text scroll has
+	at      pageOf           // the page that page is of, or that is being read
+	paper   widget.ColorMode // of its pictures
+	page    *readPage        // nil while it is being read
+	stop    func()           // ends the reading
+	shown   pageOf           // whose text scroll has
 	content []fyne.CanvasObject
 }
 
 // readPage is a page set anew.
 type readPage struct {
 	blocks []reflow.Block
-	cuts   []*widget.CutPicture // of the blocks, nil where they have text
-	code   string               // why it could not be read
+	cuts   []*widget.CroppedImage // of the blocks, nil where they have text
+	code   string                 // why it could not be read
 }
 
 // blank reports whether a page has nothing to be set anew.
@@ -96,7 +96,7 @@ func (v *textView) toggle() {
 	r := v.reader
 	v.on = !v.on
 	r.bare = false
-	if v.on && r.pen.view.Writing() {
+	if v.on && r.pen.view.Drawing() {
 		r.pen.set(false)
 	}
 	if r.panel != noPanel {
@@ -143,11 +143,11 @@ func (v *textView) read() {
 }
 
 // readText fetches a page's words and picture and sets them. It returns nil where ctx ended before.
-func readText(ctx context.Context, doc Document, page int, paper widget.Paper) *readPage {
+func readText(ctx context.Context, doc Document, page int, paper widget.ColorMode) *readPage {
 	t, err := doc.Text(ctx, page)
 	var img *image.RGBA
 	if err == nil && reflow.CanReflow(t) {
-		img, err = doc.PageImage(ctx, page, widget.PictureLarge)
+		img, err = doc.PageImage(ctx, page, widget.ImageWidthLarge)
 	}
 	switch {
 	case ctx.Err() != nil:
@@ -161,17 +161,17 @@ func readText(ctx context.Context, doc Document, page int, paper widget.Paper) *
 	return setPage(t, img, w, h, paper)
 }
 
-func setPage(t protocol.PageText, img *image.RGBA, w, h float32, paper widget.Paper) *readPage {
+func setPage(t protocol.PageText, img *image.RGBA, w, h float32, paper widget.ColorMode) *readPage {
 	b := img.Bounds()
 	figures := reflow.FindFigures(reflow.Image{Pix: img.Pix, Stride: img.Stride, W: b.Dx(), H: b.Dy()}, t, float64(w), float64(h))
 	out := &readPage{blocks: reflow.Page(t, float64(w), float64(h), figures)}
-	out.cuts = make([]*widget.CutPicture, len(out.blocks))
+	out.cuts = make([]*widget.CroppedImage, len(out.blocks))
 	if out.blank() {
 		return out // the page is shown instead
 	}
 	for i, k := range out.blocks {
 		if k.Kind == reflow.ImageRegion {
-			out.cuts[i] = widget.NewCutPicture(img, partOf(k.Box), w, h, paper)
+			out.cuts[i] = widget.NewCroppedImage(img, partOf(k.Box), w, h, paper)
 		}
 	}
 	return out
@@ -190,7 +190,7 @@ func (v *textView) draw(page fyne.CanvasObject) fyne.CanvasObject {
 	if v.content == nil {
 		v.content = v.blocks()
 	}
-	column := widget.Narrow(listWidth, widget.Inset(16, 16, widget.Column(theme.Gap, v.content...)))
+	column := widget.MaxWidth(listWidth, widget.Inset(16, 16, widget.Column(theme.Gap, v.content...)))
 	strip := v.strip(words.T("reader.text_notice"), v.sizes()...)
 	if v.reader.tiny { // the text needs the room: what is said of it goes with it
 		column, strip = widget.Column(0, strip, column), nil
@@ -211,7 +211,7 @@ func (v *textView) strip(said string, more ...fyne.CanvasObject) fyne.CanvasObje
 	if v.reader.tiny {
 		line = widget.Row(4, 0, text, widget.NewIconButton(icons.FileText, "", v.leave))
 	} else {
-		page := widget.NewIconButton(icons.FileText, words.T("reader.original_page"), v.leave).Beside()
+		page := widget.NewIconButton(icons.FileText, words.T("reader.original_page"), v.leave).WithLabelBeside()
 		line = widget.Flow(4, append([]fyne.CanvasObject{text, page}, more...)...)
 	}
 	return widget.Column(0, widget.Inset(16, 4, line), widget.Divider())
@@ -221,7 +221,7 @@ func (v *textView) again() fyne.CanvasObject {
 	return widget.NewIconButton(icons.RefreshCw, words.T("common.retry"), func() {
 		v.forget()
 		v.reader.shell.redraw()
-	}).Beside()
+	}).WithLabelBeside()
 }
 
 // sizes make the letters smaller and larger.
@@ -259,19 +259,19 @@ func (v *textView) block(i int, b reflow.Block, by float32) fyne.CanvasObject {
 		if b.Level == 1 {
 			style = widget.StyleHeading
 		}
-		return widget.Inset(0, 4, widget.NewText(b.Text, style.Grown(by)))
+		return widget.Inset(0, 4, widget.NewText(b.Text, style.Scaled(by)))
 	case reflow.ListItem:
-		return indented(float32(b.Level)*16, widget.Hanging(8, marker(b.Marker, by), widget.NewText(b.Text, widget.StyleBody.Grown(by))))
+		return indented(float32(b.Level)*16, widget.HangingIndent(8, marker(b.Marker, by), widget.NewText(b.Text, widget.StyleBody.Scaled(by))))
 	case reflow.Margin:
 		return widget.NewText(b.Text, widget.StyleSecondary)
 	case reflow.ImageRegion:
 		const zoom = 1.2 // a table's letters of 11 points are then as large as small words of the screens
 		if p := v.page.cuts[i]; p != nil {
-			return widget.NewCutOut(p, zoom*max(by/textSizes[usualTextSize], 1), v.scroll, v.leave)
+			return widget.NewCropView(p, zoom*max(by/textSizes[usualTextSize], 1), v.scroll, v.leave)
 		}
 		return nil
 	}
-	return widget.NewText(b.Text, widget.StyleBody.Grown(by))
+	return widget.NewText(b.Text, widget.StyleBody.Scaled(by))
 }
 
 // marker is an item's marker.
@@ -281,7 +281,7 @@ func marker(mark string, by float32) fyne.CanvasObject {
 			mark = "•" // a bullet in a font of symbols, which has its own number for it
 		}
 	}
-	return widget.NewText(mark, widget.StyleStrong.Grown(by))
+	return widget.NewText(mark, widget.StyleStrong.Scaled(by))
 }
 
 // typed takes the keys while the text is shown.
@@ -330,8 +330,8 @@ func (v *textView) button() fyne.CanvasObject {
 
 // switcher is the same in the head of a narrow screen, where it is needed most.
 func (v *textView) switcher() fyne.CanvasObject {
-	if v.on || v.reader.doc == nil || v.reader.panel != noPanel || v.reader.tiny || !v.reader.shell.narrowBar() || v.reader.pen.view.Writing() {
+	if v.on || v.reader.doc == nil || v.reader.panel != noPanel || v.reader.tiny || !v.reader.shell.narrowBar() || v.reader.pen.view.Drawing() {
 		return nil
 	}
-	return widget.NewIconButton(icons.ScanText, words.T("reader.text_short"), v.toggle).Beside()
+	return widget.NewIconButton(icons.ScanText, words.T("reader.text_short"), v.toggle).WithLabelBeside()
 }

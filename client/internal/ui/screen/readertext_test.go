@@ -106,11 +106,11 @@ func (s *stand) readsText(r *reader) {
 }
 
 func TestTextPictures(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	none := submission()
 	none.text.Lines = nil
 	tinted := vi(1)
-	tinted.Preferences.Paper = widget.PaperNight
+	tinted.Preferences.Paper = widget.ColorModeNight
 	for _, c := range []struct {
 		name    string
 		paper   *letterPaper
@@ -182,7 +182,7 @@ func TestTextFollowsThePage(t *testing.T) {
 		t.Error("one writes on the text")
 	}
 	r.text.toggle()
-	if r.pen.view.Writing() {
+	if r.pen.view.Drawing() {
 		t.Error("the pen is still in the hand")
 	}
 	r.openHit(0, found().Hits()[0])

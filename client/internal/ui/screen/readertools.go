@@ -15,7 +15,7 @@ func (r *reader) moreParts() []fyne.CanvasObject {
 		out = append(out, widget.NewText(title, widget.StyleStrong))
 	}
 	if r.tiny {
-		out = append(out, widget.Flow(8, r.pen.switcher().Beside()))
+		out = append(out, widget.Flow(8, r.pen.switcher().WithLabelBeside()))
 	}
 	if speak := r.speaking.button(); speak != nil && r.shortRow() {
 		out = append(out, speak)
@@ -94,10 +94,10 @@ func (r *reader) goForward() { r.shell.refused(r.shell.act.GoForward(r.id)) }
 // papers is the choice of how the page's own colours are shown, on all documents of this device.
 func (r *reader) papers() fyne.CanvasObject {
 	names := []string{words.T("reader.paper_white"), words.T("reader.paper_cream"), words.T("reader.paper_night")}
-	return widget.NewChoice(names, int(r.page.Paper()), func(i int) {
+	return widget.NewChoice(names, int(r.page.ColorMode()), func(i int) {
 		p := r.shell.chosen
-		p.Paper = widget.Paper(i)
-		r.page.SetPaper(p.Paper)
+		p.Paper = widget.ColorMode(i)
+		r.page.SetColorMode(p.Paper)
 		r.shell.prefer(p)
 	})
 }

@@ -31,7 +31,7 @@ func (r *reader) leadsWall() bool {
 // always within what he sees himself.
 func (r *reader) wallPart() (top, height float64) {
 	w, h := r.doc.PageSize(r.seen.Page)
-	part := r.page.VisiblePart()
+	part := r.page.VisibleRect()
 	from, to := float64(min(max(part.Y/h, 0), 1)), float64(min(max((part.Y+part.H)/h, 0), 1))
 	if w >= h || to-from <= onWall {
 		return from, to - from
@@ -59,8 +59,8 @@ func (r *reader) tappedAt(x, y float32) bool {
 }
 
 // wallMark shows the presenter beside the page which part the wall shows; not while he writes there, where a tap is a stroke.
-func (r *reader) wallMark(page int) []widget.PageMark {
-	if !r.leadsWall() || page != r.seen.Page || r.pen.view.Writing() {
+func (r *reader) wallMark(page int) []widget.Highlight {
+	if !r.leadsWall() || page != r.seen.Page || r.pen.view.Drawing() {
 		return nil
 	}
 	_, h := r.doc.PageSize(page)
@@ -68,5 +68,5 @@ func (r *reader) wallMark(page int) []widget.PageMark {
 	if height != onWall {
 		return nil
 	}
-	return []widget.PageMark{{Part: widget.PagePart{X: 6, Y: float32(top) * h, W: 1, H: float32(height) * h}, Edge: true}}
+	return []widget.Highlight{{Rect: widget.PageRect{X: 6, Y: float32(top) * h, W: 1, H: float32(height) * h}, MarginLine: true}}
 }

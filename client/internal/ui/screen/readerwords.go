@@ -32,7 +32,7 @@ type pageWords struct {
 
 func newPageWords(r *reader) *pageWords {
 	w := &pageWords{reader: r, stop: func() {}}
-	r.page.OnChosen, r.page.OnTappedAt = r.shell.refresh, w.tapped
+	r.page.OnSelectionChanged, r.page.OnTappedAt = r.shell.refresh, w.tapped
 	return w
 }
 
@@ -63,7 +63,7 @@ func (w *pageWords) look() wordsLook {
 	if p := r.seen.Page; p != w.to && p != w.from {
 		w.from, w.to = 0, 0
 	}
-	_, _, chosen := r.page.Chosen()
+	_, _, chosen := r.page.Selection()
 	return wordsLook{w.have, chosen, w.link, w.from}
 }
 
@@ -98,7 +98,7 @@ func (w *pageWords) take(t protocol.PageText) {
 	}
 	for i, l := range t.Lines {
 		for _, word := range l.Words {
-			w.words = append(w.words, widget.PageWord{Part: partOf(word.Box), Line: i})
+			w.words = append(w.words, widget.PageWord{Rect: partOf(word.Box), Line: i})
 		}
 	}
 }
@@ -106,14 +106,14 @@ func (w *pageWords) take(t protocol.PageText) {
 // show gives the page its words and links. Where one writes, nothing is chosen.
 func (w *pageWords) show() {
 	r := w.reader
-	var links []widget.PagePart
+	var links []widget.PageRect
 	if w.at.page == r.page.Page() {
 		for _, l := range w.text.Links {
 			links = append(links, partOf(l.Box))
 		}
 	}
 	r.page.SetLinks(r.page.Page(), links)
-	if r.pen.view.Writing() || w.at.page != r.page.Page() {
+	if r.pen.view.Drawing() || w.at.page != r.page.Page() {
 		r.page.SetWords(r.page.Page(), nil)
 		return
 	}
@@ -123,13 +123,13 @@ func (w *pageWords) show() {
 // copy puts the chosen words into the clipboard, where the document's author allows it.
 func (w *pageWords) copy() {
 	r := w.reader
-	first, last, ok := r.page.Chosen()
+	first, last, ok := r.page.Selection()
 	if !ok || r.doc == nil || !r.doc.MayCopy() {
 		return
 	}
 	width, height := r.doc.PageSize(w.at.page)
 	widget.CopyText(reflow.SelectedText(w.text, float64(width), float64(height), first, last))
-	r.page.Unchoose()
+	r.page.ClearSelection()
 	r.shell.note.show(words.T("reader.copied"))
 }
 
@@ -142,10 +142,10 @@ func (w *pageWords) bar() fyne.CanvasObject {
 	if w.from > 0 && w.to == r.seen.Page {
 		return w.wayBack()
 	}
-	if _, _, ok := r.page.Chosen(); !ok || r.text.showing() || r.doc == nil {
+	if _, _, ok := r.page.Selection(); !ok || r.text.showing() || r.doc == nil {
 		return nil
 	}
-	shut := widget.NewIconButton(icons.X, words.T("reader.unchoose"), r.page.Unchoose).Beside()
+	shut := widget.NewIconButton(icons.X, words.T("reader.unchoose"), r.page.ClearSelection).WithLabelBeside()
 	if !r.doc.MayCopy() {
 		return widget.Flow(8, widget.NewText(words.T("reader.no_copy"), widget.StyleBody), shut)
 	}
@@ -171,7 +171,7 @@ func (w *pageWords) linkBar() fyne.CanvasObject {
 		w.reader.shell.redraw()
 	}).WithIcon(icons.Copy)
 	return widget.Column(theme.Gap/2, widget.NewText(shortened(address), widget.StyleBody),
-		widget.Flow(8, copying, widget.NewIconButton(icons.X, words.T("common.close"), shut).Beside()))
+		widget.Flow(8, copying, widget.NewIconButton(icons.X, words.T("common.close"), shut).WithLabelBeside()))
 }
 
 // shortened is an address of which the end is left out where it is very long; it is copied whole.
@@ -242,7 +242,7 @@ func (lowerLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 // tapped goes where a link on the page leads; false where there is none.
 func (w *pageWords) tapped(x, y float32) bool {
 	r := w.reader
-	if w.at.page != r.page.Page() || r.pen.view.Writing() {
+	if w.at.page != r.page.Page() || r.pen.view.Drawing() {
 		return false
 	}
 	const around = 3 // points

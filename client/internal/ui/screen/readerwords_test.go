@@ -28,7 +28,7 @@ func (s *stand) hasWords(r *reader) {
 // mark drags the mouse over the page from the middle of one word to that of another, both by number.
 func (s *stand) mark(r *reader, from, to int) {
 	place := func(n int) fyne.Position {
-		p := r.words.words[n].Part
+		p := r.words.words[n].Rect
 		return r.page.ViewPoint(p.X+p.W/2, p.Y+p.H/2)
 	}
 	a, b := place(from), place(to)
@@ -47,31 +47,31 @@ func (s *stand) mark(r *reader, from, to int) {
 }
 
 func TestCopyFromThePage(t *testing.T) {
-	uitest.Desktop(t)
+	uitest.RequireDesktop(t)
 	s, r := newTextStand(t, submission(), vi(1), tablet)
 	s.hasWords(r)
 	s.mark(r, 9, 12)
-	if first, last, ok := r.page.Chosen(); !ok || first != 9 || last != 12 {
+	if first, last, ok := r.page.Selection(); !ok || first != 9 || last != 12 {
 		t.Fatalf("chosen %d to %d, %t", first, last, ok)
 	}
 	s.window.Canvas().(fyne.Shortcutable).TypedShortcut(&fyne.ShortcutCopy{})
 	if got := fyne.CurrentApp().Clipboard().Content(); got != "Tổng thu ngân sách" && !strings.Contains(got, "thu ngân sách") {
 		t.Errorf("copied %q", got)
 	}
-	if _, _, ok := r.page.Chosen(); ok {
+	if _, _, ok := r.page.Selection(); ok {
 		t.Error("what was copied stays chosen")
 	}
 	s.mark(r, 9, 12)
 	if !r.back() || s.top() != view(r) {
 		t.Error("back does not take the choice back")
 	}
-	if _, _, ok := r.page.Chosen(); ok {
+	if _, _, ok := r.page.Selection(); ok {
 		t.Error("the choice stays")
 	}
 	r.pen.set(true)
 	s.redraw()
 	s.mark(r, 9, 12)
-	if _, _, ok := r.page.Chosen(); ok {
+	if _, _, ok := r.page.Selection(); ok {
 		t.Error("the pen chooses words")
 	}
 }
@@ -138,7 +138,7 @@ func TestShortened(t *testing.T) {
 }
 
 func TestWordPictures(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	locked := submission()
 	locked.locked = true
 	for _, c := range []struct {

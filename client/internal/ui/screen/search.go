@@ -181,7 +181,7 @@ func (f *finder) notes() []fyne.CanvasObject {
 	say := func(text string) { out = append(out, widget.NewText(text, widget.StyleSecondary)) }
 	switch {
 	case v.Code != "":
-		out = append(out, widget.NewBanner(widget.BannerWrong, words.Refusal(v.Code), words.T("common.retry"), func() {
+		out = append(out, widget.NewBanner(widget.BannerError, words.Refusal(v.Code), words.T("common.retry"), func() {
 			f.seen.Phrase = ""
 			f.search()
 		}))
@@ -240,9 +240,9 @@ func (f *finder) bar(narrow bool) fyne.CanvasObject {
 		return words.T(key)
 	}
 	return widget.Row(4, 1,
-		widget.NewIconButton(icons.ArrowUp, word("search.previous"), func() { f.step(-1) }).Beside(), widget.NewText(text, widget.StyleStrong.Centered()),
-		widget.NewIconButton(icons.ArrowDown, word("search.next"), func() { f.step(1) }).Beside(),
-		widget.NewIconButton(icons.X, word("search.end"), f.end).Beside())
+		widget.NewIconButton(icons.ArrowUp, word("search.previous"), func() { f.step(-1) }).WithLabelBeside(), widget.NewText(text, widget.StyleStrong.Centered()),
+		widget.NewIconButton(icons.ArrowDown, word("search.next"), func() { f.step(1) }).WithLabelBeside(),
+		widget.NewIconButton(icons.X, word("search.end"), f.end).WithLabelBeside())
 }
 
 // searchScreen searches all documents of a meeting.

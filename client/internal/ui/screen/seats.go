@@ -44,7 +44,7 @@ func (s *Shell) openSeats(id string) { s.push(&seatMap{shell: s, id: id, scroll:
 
 // seatsCard leads to the map of seats.
 func (s *Shell) seatsCard(id string) fyne.CanvasObject {
-	return widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.LayoutGrid}, Title: words.T("seats.title"), Chevron: true}, func() { s.openSeats(id) })
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: words.T("seats.title"), Chevron: true}, func() { s.openSeats(id) })
 }
 
 func (v *seatMap) model() any {
@@ -99,10 +99,10 @@ func (v *seatMap) draw() fyne.CanvasObject {
 			if s.CanAssignSeats {
 				choose = func() { v.choose(p) }
 			}
-			objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Selected: p.ID == v.chosen.ID}, choose))
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Selected: p.ID == v.chosen.ID}, choose))
 		}
 	}
-	return widget.Frame(top, body(v.scroll, widget.SeatMapWidth, objects...), v.foot())
+	return widget.Frame(top, body(v.scroll, widget.SeatMapMaxWidth, objects...), v.foot())
 }
 
 // shapeWords are the rooms that are offered.
@@ -117,7 +117,7 @@ func (v *seatMap) rooms() []fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(words.T(help), widget.StyleBody)}
 	for _, shape := range seating.Shapes() {
-		data := widget.CardData{Mark: widget.Mark{Icon: icons.LayoutGrid}, Title: words.T(shapeWords[shape]), Subtitle: words.T("seats.most", words.Number(shape.Capacity())), Selected: shape == v.seen.Shape}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: words.T(shapeWords[shape]), Subtitle: words.T("seats.most", words.Number(shape.Capacity())), Selected: shape == v.seen.Shape}
 		objects = append(objects, widget.NewCard(data, func() {
 			v.shapes, v.around = false, 0
 			v.took(v.shell.act.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: shape, ByPrecedence: first}))
@@ -127,41 +127,41 @@ func (v *seatMap) rooms() []fyne.CanvasObject {
 }
 
 // lookOf is what is to be seen of a seat.
-func lookOf(s attending.SeatRow) widget.SeatLook {
+func lookOf(s attending.SeatRow) widget.SeatState {
 	switch {
 	case s.Person.ID == "":
 		return widget.SeatFree
 	case s.IsSpeaking:
-		return widget.SeatSpeaks
+		return widget.SeatSpeaking
 	case s.Presence == attendance.Present:
-		return widget.SeatHere
+		return widget.SeatPresent
 	case s.Presence == "":
 		return widget.SeatExpected
 	}
-	return widget.SeatAway
+	return widget.SeatAbsent
 }
 
 // legend says in words what the signs of the seats are, with their numbers.
 func (v *seatMap) legend() fyne.CanvasObject {
-	count, speaker := map[widget.SeatLook]int{}, ""
+	count, speaker := map[widget.SeatState]int{}, ""
 	for _, s := range v.seen.Seats {
 		look := lookOf(s)
 		count[look]++
-		if look == widget.SeatSpeaks {
+		if look == widget.SeatSpeaking {
 			speaker = s.Person.Name
 		}
 	}
 	var chips []fyne.CanvasObject
 	if speaker != "" {
-		chips = append(chips, widget.NewChip(words.T("seats.speaks", speaker), widget.ChipAccent).WithIcon(widget.SeatSpeaks.Icon()))
+		chips = append(chips, widget.NewChip(words.T("seats.speaks", speaker), widget.ChipAccent).WithIcon(widget.SeatSpeaking.Icon()))
 	}
 	for _, l := range []struct {
-		look widget.SeatLook
+		look widget.SeatState
 		key  string
 		kind widget.ChipKind
 	}{
-		{widget.SeatHere, "attendance.present", widget.ChipLive},
-		{widget.SeatAway, "seats.away", widget.ChipOffline},
+		{widget.SeatPresent, "attendance.present", widget.ChipLive},
+		{widget.SeatAbsent, "seats.away", widget.ChipOffline},
 		{widget.SeatExpected, "attendance.unknown", widget.ChipNeutral},
 		{widget.SeatFree, "seats.free", widget.ChipNeutral},
 	} {
@@ -188,8 +188,8 @@ func (v *seatMap) room() fyne.CanvasObject {
 		if x < 0.5-1e-6 || y < 0.5-1e-6 || x > across-0.5+1e-6 || y > down-0.5+1e-6 {
 			continue
 		}
-		seats = append(seats, widget.Seat{X: float32(x), Y: float32(y), Number: s.Number, Name: s.Person.Name, Look: lookOf(s),
-			Chosen: v.chosen.ID != "" && s.Person.ID == v.chosen.ID})
+		seats = append(seats, widget.Seat{X: float32(x), Y: float32(y), Number: s.Number, Name: s.Person.Name, State: lookOf(s),
+			Selected: v.chosen.ID != "" && s.Person.ID == v.chosen.ID})
 	}
 	return widget.NewSeatMap(float32(across), float32(down), seats, v.tapped)
 }
@@ -199,13 +199,13 @@ func (p *projector) seats() fyne.CanvasObject {
 	v := p.seen.Seats
 	seats := make([]widget.Seat, len(v.Seats))
 	for i, s := range v.Seats {
-		seats[i] = widget.Seat{X: float32(s.At.X), Y: float32(s.At.Y), Number: s.Number, Name: s.Person.Name, Look: lookOf(s)}
+		seats[i] = widget.Seat{X: float32(s.At.X), Y: float32(s.At.Y), Number: s.Number, Name: s.Person.Name, State: lookOf(s)}
 		if s.Guest {
 			seats[i].Name = ""
 		}
 	}
 	top := widget.Inset(40, 12, widget.Flow(24, widget.NewText(words.T("seats.title"), widget.StyleHeading), widget.Flow(16, p.people()...)))
-	return widget.Frame(top, widget.NewSeatMap(float32(v.Width), float32(v.Height), seats, nil).Filling(), p.foot())
+	return widget.Frame(top, widget.NewSeatMap(float32(v.Width), float32(v.Height), seats, nil).FitHeight(), p.foot())
 }
 
 // part is the part of the room that is shown, in seats.
@@ -214,13 +214,13 @@ func (v *seatMap) part() (left, top, across, down float64) {
 	if v.around == 0 {
 		return 0, 0, across, down
 	}
-	wide := min(v.shell.window.Canvas().Size().Width, theme.Scaled(widget.SeatMapWidth)) - theme.Scaled(32)
+	wide := min(v.shell.window.Canvas().Size().Width, theme.Scaled(widget.SeatMapMaxWidth)) - theme.Scaled(32)
 	at := v.seen.Seats[v.around-1].At
 	part := func(middle, all, most float64) (from, size float64) {
 		size = min(all, most)
 		return min(max(middle-size/2, 0), all-size), size
 	}
-	left, across = part(at.X, across, max(2, float64(int(wide/theme.Scaled(widget.SeatWide)))))
+	left, across = part(at.X, across, max(2, float64(int(wide/theme.Scaled(widget.SeatFullNameWidth)))))
 	top, down = part(at.Y, down, 7)
 	return left, top, across, down
 }
@@ -241,7 +241,7 @@ func (v *seatMap) tapped(number int, small bool) {
 	case v.seen.CanAssignSeats:
 		v.choose(seat.Person)
 	default:
-		widget.NewSheet(widget.Column(8, widget.NewText(seat.Person.Name, widget.StyleHeading), widget.NewText(seat.Person.Position, widget.StyleBody)), 420).ShowOn(v.shell.window.Canvas())
+		widget.NewDialog(widget.Column(8, widget.NewText(seat.Person.Name, widget.StyleHeading), widget.NewText(seat.Person.Position, widget.StyleBody)), 420).ShowOn(v.shell.window.Canvas())
 	}
 }
 
@@ -260,7 +260,7 @@ func (v *seatMap) tools() fyne.CanvasObject {
 			v.took(v.shell.act.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: v.seen.Shape, Seats: len(v.seen.Seats) + max(1, len(v.seen.Unseated))}))
 		}),
 		button("seats.by_precedence", icons.Users, func() {
-			v.shell.confirm(widget.Question{Title: words.T("seats.by_precedence_ask"), Yes: words.T("seats.by_precedence"), No: words.T("common.cancel")}, func() {
+			v.shell.confirm(widget.Confirmation{Title: words.T("seats.by_precedence_ask"), Yes: words.T("seats.by_precedence"), No: words.T("common.cancel")}, func() {
 				v.took(v.shell.act.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: v.seen.Shape, ByPrecedence: true}))
 			})
 		}),

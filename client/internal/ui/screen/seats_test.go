@@ -135,7 +135,7 @@ func seatingInTaps(t *testing.T) {
 	s.wants()
 	s.press(words.T("seats.more"))
 	s.press(words.T("seats.by_precedence"))
-	time.Sleep(2 * widget.DeadTime)         // of the bubble's own clock
+	time.Sleep(2 * widget.PressGuardDelay)  // of the bubble's own clock
 	s.press(words.T("seats.by_precedence")) // it asks first
 	s.wants("seats of m u 20 false", "seats of m u 0 true")
 	s.press(words.T("seats.cards"))

@@ -130,8 +130,8 @@ func (v *settings) modes() fyne.CanvasObject {
 }
 
 func (v *settings) askSignOut() {
-	q := widget.Question{Title: words.T("signin.sign_out_ask"), Help: words.T("signin.sign_out_help"),
-		Yes: words.T("signin.sign_out"), No: words.T("common.cancel"), Destroys: true}
+	q := widget.Confirmation{Title: words.T("signin.sign_out_ask"), Help: words.T("signin.sign_out_help"),
+		Yes: words.T("signin.sign_out"), No: words.T("common.cancel"), Destructive: true}
 	if lines := v.shell.unsent(); len(lines) > 0 {
 		q.Title, q.Help = words.T("signin.unsent_ask"), strings.Join(lines, "\n")
 		q.Yes, q.No = words.T("signin.unsent_out"), words.T("signin.unsent_stay")

@@ -99,7 +99,7 @@ type Shell struct {
 func New(act Actions, window fyne.Window, options Options) *Shell {
 	s := &Shell{act: act, window: window, options: options, chosen: options.Preferences, holder: container.New(wholeLayout{}), note: newNote(), alone: newEdge[running.ChairAbsence](), called: newEdge[attending.GuestCall](), updated: make(chan func(), 1)}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
-	words.Use(s.chosen.Language)
+	words.SetLanguage(s.chosen.Language)
 	s.look(0)
 	s.teachToolkit()
 	window.SetPadded(false)
@@ -391,9 +391,9 @@ func (s *Shell) look(scale float32) {
 	if s.ctx.Err() != nil {
 		return // at the end of the program the toolkit has let go of the window
 	}
-	o := theme.Options{Mode: s.chosen.Mode, Scale: s.chosen.Scale, LeftHand: s.chosen.LeftHand, Still: s.chosen.Still, Contrast: s.chosen.Contrast}
+	o := theme.Options{Mode: s.chosen.Mode, Scale: s.chosen.Scale, LeftHanded: s.chosen.LeftHand, ReduceMotion: s.chosen.Still, HighContrast: s.chosen.Contrast}
 	if scale > 0 {
-		o.Scale, o.Wall = scale, true
+		o.Scale, o.Projector = scale, true
 	}
 	if s.applied == o {
 		return
@@ -404,7 +404,7 @@ func (s *Shell) look(scale float32) {
 }
 
 func (s *Shell) teachToolkit() {
-	if err := words.TeachToolkit(); err != nil {
+	if err := words.InstallFyneTranslations(); err != nil {
 		fyne.LogError("the toolkit's own words stay in its language", err)
 	}
 }
@@ -416,7 +416,7 @@ func (s *Shell) prefer(p Preferences) {
 		s.options.Keep(p)
 	}
 	s.look(0)
-	words.Use(p.Language)
+	words.SetLanguage(p.Language)
 	s.redraw()
 }
 
@@ -439,8 +439,8 @@ func (s *Shell) leaveRoom() func() {
 	}
 }
 
-func (s *Shell) confirm(q widget.Question, yes func()) {
-	widget.NewConfirmSheet(q, yes).ShowOn(s.window.Canvas())
+func (s *Shell) confirm(q widget.Confirmation, yes func()) {
+	widget.NewConfirmDialog(q, yes).ShowOn(s.window.Canvas())
 }
 
 // still is what most screens have in common: no keys, no steps back, nothing running.

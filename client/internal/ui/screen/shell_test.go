@@ -313,7 +313,7 @@ func TestFollowersGoWithThePart(t *testing.T) {
 	r.fit(widget.FitWidth)
 	f.reader.Viewport = &session.Viewport{Place: f.reader.Position.Place, Top: 0.4, Height: 0.3}
 	s.Update()
-	if y := r.page.VisiblePart().Y; y < 300 || y > 370 {
+	if y := r.page.VisibleRect().Y; y < 300 || y > 370 {
 		t.Errorf("the page begins at %.0f of 842 points, want about 337", y)
 	}
 }
@@ -452,20 +452,20 @@ func TestThePresentersPartIsOffered(t *testing.T) {
 		s.Update()
 	}
 	part(0.3)
-	if y := r.page.VisiblePart().Y; y < 200 {
+	if y := r.page.VisibleRect().Y; y < 200 {
 		t.Fatalf("does not go with the presenter: %v", y)
 	}
 	r.page.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, 2000)})
-	was := r.page.VisiblePart()
+	was := r.page.VisibleRect()
 	part(0.7)
-	if now := r.page.VisiblePart(); now != was || r.partOffer() == nil {
+	if now := r.page.VisibleRect(); now != was || r.partOffer() == nil {
 		t.Errorf("moved from %v to %v, offered %t", was, now, r.partOffer() != nil)
 	}
 	r.page.ZoomBy(1.5)
 	zoom := r.page.Zoom()
 	r.goToPart()
-	if r.page.Zoom() != zoom || r.page.VisiblePart().Y < 400 || r.partOffer() != nil {
-		t.Errorf("at %v, zoom %v", r.page.VisiblePart(), r.page.Zoom())
+	if r.page.Zoom() != zoom || r.page.VisibleRect().Y < 400 || r.partOffer() != nil {
+		t.Errorf("at %v, zoom %v", r.page.VisibleRect(), r.page.Zoom())
 	}
 	r.own, r.offered = true, true
 	s.fake.reader.Page, s.fake.reader.Position.Place.Page, s.fake.reader.Viewport = 7, 7, nil

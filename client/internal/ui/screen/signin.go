@@ -73,7 +73,7 @@ func (v *signIn) left() string {
 	if d = max(d.Round(time.Second), time.Second); d < time.Minute {
 		return words.N("signin.seconds", int(d/time.Second))
 	}
-	return words.Span(d)
+	return words.Duration(d)
 }
 
 func (v *signIn) name() string { return words.T("signin.title") }
@@ -150,8 +150,8 @@ func (v *signIn) drawCode() fyne.CanvasObject {
 	same := widget.NewButton(words.T("join.fingerprint_same"), widget.Filled, func() {
 		v.shell.act.ConfirmKeyCode()
 		v.shell.Update()
-	}).WithHeight(widget.Tall).WithIcon(icons.ShieldCheck)
-	differs := widget.NewButton(words.T("join.fingerprint_differs"), widget.Outlined, func() { v.back() }).WithHeight(widget.Tall)
+	}).WithHeight(widget.HeightLarge).WithIcon(icons.ShieldCheck)
+	differs := widget.NewButton(words.T("join.fingerprint_differs"), widget.Outlined, func() { v.back() }).WithHeight(widget.HeightLarge)
 	objects := []fyne.CanvasObject{widget.NewText(v.seen.Room, widget.StyleTitle), widget.NewText(words.T("join.secure_first"), widget.StyleBody),
 		widget.NewPanel(widget.NewText(v.seen.KeyCode, widget.StyleTitle.Centered())), same, differs, widget.NewText(words.T("join.secure_why"), widget.StyleSecondary.Colored(theme.Secondary))}
 	return body(v.scroll, 560, objects...)
@@ -177,8 +177,8 @@ func (v *signIn) drawNames() fyne.CanvasObject {
 	head := []fyne.CanvasObject{widget.NewText(words.T("signin.choose_name"), widget.StyleTitle), widget.NewText(v.seen.Room, widget.StyleSecondary.Colored(theme.Secondary))}
 	head = append(head, v.trouble()...)
 	head = append(head, v.search)
-	refill(v.names, widget.Narrow(listWidth, widget.Inset(16, 12, widget.Column(theme.Gap, v.nameCards()...))))
-	return widget.Frame(widget.Narrow(listWidth, widget.Inset(16, 16, widget.Column(theme.Gap, head...))), v.names, nil)
+	refill(v.names, widget.MaxWidth(listWidth, widget.Inset(16, 12, widget.Column(theme.Gap, v.nameCards()...))))
+	return widget.Frame(widget.MaxWidth(listWidth, widget.Inset(16, 16, widget.Column(theme.Gap, head...))), v.names, nil)
 }
 
 // trouble says why the last try failed, where that does not belong to the PIN.
@@ -189,7 +189,7 @@ func (v *signIn) trouble() []fyne.CanvasObject {
 	case v.seen.Code == "admitted":
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, words.Refusal(v.seen.Code), "", nil)}
 	}
-	return []fyne.CanvasObject{widget.NewBanner(widget.BannerWrong, words.Refusal(v.seen.Code), "", nil)}
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, words.Refusal(v.seen.Code), "", nil)}
 }
 
 func (v *signIn) nameCards() []fyne.CanvasObject {
@@ -200,11 +200,11 @@ func (v *signIn) nameCards() []fyne.CanvasObject {
 			hidden++
 			continue
 		}
-		mark := widget.Mark{Text: initials(p.Name)}
+		mark := widget.Badge{Text: initials(p.Name)}
 		if p.Screen {
-			mark = widget.Mark{Icon: icons.Tv}
+			mark = widget.Badge{Icon: icons.Tv}
 		}
-		card := widget.NewCard(widget.CardData{Mark: mark, Title: p.Name, Subtitle: dotted(p.Position, p.Unit), Chevron: true}, func() { v.choose(p.ID) })
+		card := widget.NewCard(widget.CardData{Badge: mark, Title: p.Name, Subtitle: dotted(p.Position, p.Unit), Chevron: true}, func() { v.choose(p.ID) })
 		if p.Screen {
 			screens = append(screens, card)
 		} else {
@@ -241,7 +241,7 @@ func (v *signIn) drawPIN(p device.PersonRow) fyne.CanvasObject {
 		objects = append(objects, widget.NewText(sub, widget.StyleSecondary.Centered().Colored(theme.Secondary)))
 	}
 	objects = append(objects, v.trouble()...)
-	objects = append(objects, widget.Narrow(340, v.pad), v.drawShared())
+	objects = append(objects, widget.MaxWidth(340, v.pad), v.drawShared())
 	return body(v.scroll, formWidth, objects...)
 }
 

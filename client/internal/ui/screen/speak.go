@@ -82,7 +82,7 @@ func (s *speakPart) banner() fyne.CanvasObject {
 // button asks to speak, or tells this person's place; nil where there is nothing to ask.
 func (s *speakPart) button() fyne.CanvasObject {
 	if s.enters() && s.view.QueuePosition == 0 { // he is in that list, too
-		return widget.NewButton(words.T("floor.enter"), widget.Outlined, func() { s.shell.push(newRaised(s.shell, s.id)) }).WithHeight(widget.Tall).WithIcon(icons.Hand)
+		return widget.NewButton(words.T("floor.enter"), widget.Outlined, func() { s.shell.push(newRaised(s.shell, s.id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand)
 	}
 	if !s.can() {
 		return nil
@@ -91,7 +91,7 @@ func (s *speakPart) button() fyne.CanvasObject {
 	if s.view.QueuePosition > 0 {
 		word = words.T("floor.turn", s.view.QueuePosition)
 	}
-	return widget.NewButton(word, widget.Outlined, s.press).WithHeight(widget.Tall).WithIcon(icons.Hand)
+	return widget.NewButton(word, widget.Outlined, s.press).WithHeight(widget.HeightLarge).WithIcon(icons.Hand)
 }
 
 // tool is the same for the row of tools.
@@ -104,7 +104,7 @@ func (s *speakPart) tool() *widget.IconButton {
 		word = words.T("floor.turn_short", s.view.QueuePosition)
 	}
 	b := widget.NewIconButton(icons.Hand, word, s.press)
-	b.SetChosen(s.view.QueuePosition > 0)
+	b.SetSelected(s.view.QueuePosition > 0)
 	return b
 }
 
@@ -127,7 +127,7 @@ func (s *speakPart) ask(kind floor.Kind) {
 
 // open tells the person's place, lets him say what he wants to speak for, and withdraw.
 func (s *speakPart) open() {
-	var sheet *widget.Sheet
+	var sheet *widget.Dialog
 	title := words.T("floor.closed")
 	if s.view.QueuePosition > 0 {
 		title = words.T("floor.turn", s.view.QueuePosition)
@@ -151,6 +151,6 @@ func (s *speakPart) open() {
 		add("floor.withdraw", icons.X, func() { s.shell.refused(s.shell.act.WithdrawFloorRequest(s.id, "")) })
 	}
 	objects = append(objects, widget.NewButton(words.T("common.close"), widget.Plain, func() { sheet.Hide() }))
-	sheet = widget.NewSheet(widget.Column(theme.Gap, objects...), 460)
+	sheet = widget.NewDialog(widget.Column(theme.Gap, objects...), 460)
 	sheet.ShowOn(s.shell.window.Canvas())
 }

@@ -48,7 +48,7 @@ func delegated(v speaking.FloorView) *fake {
 }
 
 func TestPicturesOfSpeaking(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	toMeeting := func(s *stand) { s.pop(); s.push(newAgenda(s.Shell, "m")) }
 	toReader := func(s *stand) { s.push(newReader(s.Shell, "m")) }
 	for _, p := range []state{
@@ -111,7 +111,7 @@ func questioned() *fake {
 }
 
 func TestPicturesOfQuestions(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	whom := func(s *stand) { s.push(newQuestions(s.Shell, "m")) }
 	form := func(s *stand) { s.push(newQuestionForm(s.Shell, "m", people()[0])) }
 	for _, p := range []state{

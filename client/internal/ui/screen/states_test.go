@@ -82,12 +82,12 @@ func states(t *testing.T) []state {
 		}
 		return f
 	}
-	paper := func(p widget.Paper) Options {
+	paper := func(p widget.ColorMode) Options {
 		o := vi(1)
 		o.Preferences.Paper = p
 		return o
 	}
-	layout := func(l widget.Layout) Options {
+	layout := func(l widget.PageLayout) Options {
 		o := vi(1)
 		o.Preferences.Layout = l
 		return o
@@ -217,8 +217,8 @@ func states(t *testing.T) []state {
 		}},
 		{"reader-outline-en", inside, en(theme.Light), tablet, onTab(outlineTab)},
 		{"reader-marks-vi", marked, vi(1), tablet, onTab(marksTab)},
-		{"reader-tools-cream-vi", with(wandered()), paper(widget.PaperCream), tablet, readerPanel(morePanel)},
-		{"reader-night-vi", with(apart()), paper(widget.PaperNight), tablet, toReader},
+		{"reader-tools-cream-vi", with(wandered()), paper(widget.ColorModeSepia), tablet, readerPanel(morePanel)},
+		{"reader-night-vi", with(apart()), paper(widget.ColorModeNight), tablet, toReader},
 		{"help-vi", inside, vi(1), tablet, func(s *stand) { s.openHelp() }},
 		{"help-en-phone", inside, en(theme.Dark), phone, func(s *stand) { s.openHelp() }},
 		{"reader-vi-200", with(apart()), vi(2), tablet, toReader},
@@ -272,7 +272,7 @@ func states(t *testing.T) []state {
 			r.own = true
 			s.refresh()
 		}},
-		{"reader-rolling-vi", with(readingNow()), layout(widget.Rolling), fyne.NewSize(1280, 800), func(s *stand) {
+		{"reader-rolling-vi", with(readingNow()), layout(widget.Continuous), fyne.NewSize(1280, 800), func(s *stand) {
 			r := newReader(s.Shell, "m")
 			s.push(r)
 			for s.run(100 * time.Millisecond) {

@@ -17,7 +17,7 @@ import (
 )
 
 func TestTakingAllHome(t *testing.T) {
-	uitest.Desktop(t)
+	uitest.RequireDesktop(t)
 	f := written(t)
 	s := newStand(t, f, vi(1), tablet)
 	r := newReader(s.Shell, "m")

@@ -39,7 +39,7 @@ func (v *colleagueList) draw() fyne.CanvasObject {
 	top := widget.NewTopBar(words.T("meetings.title"), v.shell.pop, words.T("takeover.title"))
 	objects := []fyne.CanvasObject{widget.NewText(words.T("takeover.help"), widget.StyleSecondary)}
 	for _, m := range v.rows {
-		objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.Calendar}, Title: m.Title,
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title,
 			Subtitle: dotted(when(m.Starts, time.Time{}), words.T(m.PhaseKey), words.T("takeover.kept_by", strings.Join(m.Secretaries, ", "))), Chevron: true},
 			func() { v.ask(m) }))
 	}
@@ -61,7 +61,7 @@ func (v *colleagueList) ask(m preparing.TakeoverCandidate) {
 	if v.asking {
 		return
 	}
-	v.shell.confirm(widget.Question{Title: words.T("takeover.ask", m.Title), Help: words.T("takeover.ask_help"), Yes: words.T("takeover.yes"), No: words.T("common.cancel")}, func() {
+	v.shell.confirm(widget.Confirmation{Title: words.T("takeover.ask", m.Title), Help: words.T("takeover.ask_help"), Yes: words.T("takeover.yes"), No: words.T("common.cancel")}, func() {
 		v.asking = true
 		v.shell.act.TakeOverMeeting(m.ID, func(code string) {
 			mainthread.Do(func() { v.taken(m.ID, code) })

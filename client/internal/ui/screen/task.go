@@ -53,7 +53,7 @@ func (v *taskPage) draw() fyne.CanvasObject {
 	banners := notices(v.shell.stateBanners(v.seen.Status))
 	if !v.seen.There {
 		gone := widget.EmptyState(icons.Lock, words.T("task.gone"), words.T("task.gone_help"), nil)
-		return widget.Frame(top, widget.Noted(body(v.scroll, listWidth, gone), banners), nil)
+		return widget.Frame(top, widget.WithNotices(body(v.scroll, listWidth, gone), banners), nil)
 	}
 	r := v.seen.Row
 	var objects []fyne.CanvasObject
@@ -76,10 +76,10 @@ func (v *taskPage) draw() fyne.CanvasObject {
 	}
 	objects = append(objects, v.parts()...)
 	if w := v.seen.Family.Whole; w.ID != "" {
-		objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.List}, Title: words.T("task.whole"), Subtitle: taskTitle(w.Task), Chevron: true}, func() { v.shell.openTask(w.ID) }))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: words.T("task.whole"), Subtitle: taskTitle(w.Task), Chevron: true}, func() { v.shell.openTask(w.ID) }))
 	}
 	if o := v.seen.Origin; o.Meeting != "" {
-		objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.FileText}, Title: words.T("task.origin"), Subtitle: o.Title, Chevron: true}, func() {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: words.T("task.origin"), Subtitle: o.Title, Chevron: true}, func() {
 			v.shell.openOrigin(o)
 		}))
 	}
@@ -87,7 +87,7 @@ func (v *taskPage) draw() fyne.CanvasObject {
 	for _, p := range v.seen.Past {
 		objects = append(objects, v.past(p))
 	}
-	return widget.Frame(top, widget.Noted(body(v.scroll, listWidth, objects...), banners), foot)
+	return widget.Frame(top, widget.WithNotices(body(v.scroll, listWidth, objects...), banners), foot)
 }
 
 // facts are who has to do with it, and until when.
@@ -193,7 +193,7 @@ func (v *taskPage) past(p assigning.HistoryEntry) fyne.CanvasObject {
 	for _, f := range p.Files {
 		lines = append(lines, v.fileCard(f))
 	}
-	return widget.Hanging(10, widget.NewIcon(look.icon, theme.Secondary, 24), widget.Column(2, lines...))
+	return widget.HangingIndent(10, widget.NewIcon(look.icon, theme.Secondary, 24), widget.Column(2, lines...))
 }
 
 // fileCard is a file of a step: a tap shows its pages.
@@ -202,7 +202,7 @@ func (v *taskPage) fileCard(f task.File) fyne.CanvasObject {
 	if f.Pages > 0 {
 		size = words.N("task.pages", f.Pages)
 	}
-	return widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.FileText}, Title: f.Name, Subtitle: size, Compact: true, Chevron: true}, func() {
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.Name, Subtitle: size, Compact: true, Chevron: true}, func() {
 		v.shell.push(newPaper(v.shell, f.Name, func() (Document, string) { return v.shell.act.TaskDocument(v.id, f.Hash) }))
 	})
 }

@@ -48,14 +48,14 @@ func (v *taskAmend) draw() fyne.CanvasObject {
 		return text
 	})
 	if v.text != before {
-		v.written.Offer(v.task.Description)
+		v.written.Prefill(v.task.Description)
 	}
 	pick := func(then func(device.PersonRow)) { v.shell.pickPerson("task.helpers", then) }
 	helpers := helperButtons(v.helpers, v.task.Assignee.Person, v.called, pick, func(to []meeting.PersonID) {
 		v.helpers = to
 		v.shell.redraw()
 	})
-	save := widget.NewButton(words.T("common.save"), widget.Filled, v.save).WithHeight(widget.Tall).WithIcon(icons.Check)
+	save := widget.NewButton(words.T("common.save"), widget.Filled, v.save).WithHeight(widget.HeightLarge).WithIcon(icons.Check)
 	objects, foot := []fyne.CanvasObject{v.text, widget.NewText(words.T("task.helpers"), widget.StyleStrong), helpers}, taskFoot(widget.Flow(theme.Gap, save))
 	if v.shell.narrow() { // a phone's keyboard leaves no room for a foot
 		objects, foot = append(objects, widget.Flow(theme.Gap, save)), nil
@@ -80,7 +80,7 @@ func (v *taskAmend) save() {
 		v.scroll.Refresh()
 		return
 	}
-	v.written.Done()
+	v.written.Discard()
 	v.shell.pop()
 	v.shell.note.show(words.T(v.shell.act.Meetings().Status.ConfirmationKey("task.sent")))
 }

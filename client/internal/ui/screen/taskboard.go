@@ -22,7 +22,7 @@ func (s *Shell) givenCard(given []assigning.Row) fyne.CanvasObject {
 			late++
 		}
 	}
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.Users}, Title: words.T("task.given"), Subtitle: words.N("task.given_count", open), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: words.T("task.given"), Subtitle: words.N("task.given_count", open), Chevron: true}
 	if late > 0 {
 		data.Chips = append(data.Chips, widget.NewChip(words.N("task.late_count", late), widget.ChipNotice).WithIcon(icons.TriangleAlert))
 	}
@@ -37,7 +37,7 @@ type taskBoard struct {
 	scroll   *widget.Scroll
 	find     *widget.TextField
 	language words.Language // of the field
-	list     *pane.Part
+	list     *pane.Component
 	status   agenda.Status
 	most     int  // tasks that are listed
 	unfolded bool // a phone shows the choices
@@ -63,10 +63,10 @@ func (v *taskBoard) draw() fyne.CanvasObject {
 		v.find.OnChanged = func(typed string) { v.ask(func(a *assigning.Query) { a.Search = typed }) }
 		v.find.OnCancelled = v.shell.pop
 	}
-	v.list = pane.NewPart()
+	v.list = pane.NewComponent()
 	b := body(v.scroll, listWidth, v.find, v.choices(), v.list.Object())
 	v.follow()
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name(), v.shell.boardWays(v.asked.Status == assigning.FilterFinished)...), widget.Noted(b, notices(v.shell.stateBanners(v.status))), nil)
+	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name(), v.shell.boardWays(v.asked.Status == assigning.FilterFinished)...), widget.WithNotices(b, notices(v.shell.stateBanners(v.status))), nil)
 }
 
 // choices say which tasks, and in which order. A phone has them behind a button: the tasks need its room.

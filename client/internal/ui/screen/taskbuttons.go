@@ -25,14 +25,14 @@ func taskButtons(filled bool, ways ...taskWay) fyne.CanvasObject {
 		if filled && i == 0 {
 			kind = widget.Filled
 		}
-		out[i] = widget.NewButton(words.T(w.word), kind, w.do).WithHeight(widget.Tall).WithIcon(w.icon)
+		out[i] = widget.NewButton(words.T(w.word), kind, w.do).WithHeight(widget.HeightLarge).WithIcon(w.icon)
 	}
 	return widget.Flow(theme.Gap, out...)
 }
 
 // taskFoot keeps buttons in sight below a task.
 func taskFoot(buttons fyne.CanvasObject) fyne.CanvasObject {
-	return widget.Column(0, widget.Divider(), widget.Narrow(listWidth, widget.Inset(16, 12, buttons)))
+	return widget.Column(0, widget.Divider(), widget.MaxWidth(listWidth, widget.Inset(16, 12, buttons)))
 }
 
 // asks are what waits for this person's word as the giver, each with the answers to it.
@@ -51,7 +51,7 @@ func (v *taskPage) asks() (out []fyne.CanvasObject) {
 			lines = append(lines, v.fileCard(f))
 		}
 		lines = append(lines, taskButtons(len(out) == 0, ways...))
-		out = append(out, widget.NewPanel(widget.Column(theme.Gap, lines...)).Colored(theme.Card, theme.Accent))
+		out = append(out, widget.NewPanel(widget.Column(theme.Gap, lines...)).Colored(theme.Surface, theme.Accent))
 	}
 	if r.State == task.Submitted {
 		files = r.Result.Files
@@ -143,7 +143,7 @@ func (v *taskPage) ways() (ways, more []taskWay) {
 
 // more offers what is seldom needed.
 func (v *taskPage) more(ways []taskWay) {
-	var sheet *widget.Sheet
+	var sheet *widget.Dialog
 	objects := []fyne.CanvasObject{widget.NewText(words.T("common.more"), widget.StyleHeading)}
 	for _, w := range ways {
 		objects = append(objects, widget.NewButton(words.T(w.word), widget.Outlined, func() {
@@ -152,7 +152,7 @@ func (v *taskPage) more(ways []taskWay) {
 		}).WithIcon(w.icon))
 	}
 	objects = append(objects, widget.NewButton(words.T("common.close"), widget.Plain, func() { sheet.Hide() }))
-	sheet = widget.NewSheet(widget.NewScroll(widget.Inset(4, 4, widget.Column(theme.Gap, objects...))), 460) // the ring around a button needs room
+	sheet = widget.NewDialog(widget.NewScroll(widget.Inset(4, 4, widget.Column(theme.Gap, objects...))), 460) // the ring around a button needs room
 	sheet.ShowOn(v.shell.window.Canvas())
 }
 

@@ -70,7 +70,7 @@ func (v *taskCalendar) model() any {
 
 func (v *taskCalendar) draw() fyne.CanvasObject {
 	b := body(v.scroll, 640, v.objects()...)
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), widget.Noted(b, notices(v.shell.stateBanners(v.status))), nil)
+	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), widget.WithNotices(b, notices(v.shell.stateBanners(v.status))), nil)
 }
 
 func (v *taskCalendar) objects() []fyne.CanvasObject {
@@ -93,11 +93,11 @@ func (v *taskCalendar) objects() []fyne.CanvasObject {
 		return []fyne.CanvasObject{widget.EmptyState(icons.Calendar, words.T("common.loading"), "", nil)}
 	case v.address == "":
 		return []fyne.CanvasObject{widget.NewText(words.T("task.calendar_what"), widget.StyleBody),
-			widget.Flow(theme.Gap, button("task.calendar_make", widget.Filled, icons.Plus, renew).WithHeight(widget.Tall))}
+			widget.Flow(theme.Gap, button("task.calendar_make", widget.Filled, icons.Plus, renew).WithHeight(widget.HeightLarge))}
 	}
 	sure := func(key string, do func()) func() {
 		return func() {
-			v.shell.confirm(widget.Question{Title: words.T(key) + "?", Help: words.T("task.calendar_old"), Yes: words.T(key), No: words.T("common.cancel"), Destroys: true}, do)
+			v.shell.confirm(widget.Confirmation{Title: words.T(key) + "?", Help: words.T("task.calendar_old"), Yes: words.T(key), No: words.T("common.cancel"), Destructive: true}, do)
 		}
 	}
 	return []fyne.CanvasObject{widget.NewText(words.T("task.calendar_how"), widget.StyleBody),
@@ -105,7 +105,7 @@ func (v *taskCalendar) objects() []fyne.CanvasObject {
 		widget.Flow(theme.Gap, button("task.calendar_copy", widget.Filled, icons.Copy, func() {
 			widget.CopyText(v.address)
 			v.shell.note.show(words.T("desk.copied"))
-		}).WithHeight(widget.Tall)),
+		}).WithHeight(widget.HeightLarge)),
 		widget.NewText(words.T("task.calendar_who"), widget.StyleSecondary),
 		widget.Flow(theme.Gap, button("task.calendar_renew", widget.Outlined, icons.RefreshCw, sure("task.calendar_renew", renew)),
 			button("task.calendar_end", widget.Danger, icons.X, sure("task.calendar_end", v.drop)))}

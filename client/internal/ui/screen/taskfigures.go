@@ -24,7 +24,7 @@ type taskFigures struct {
 	shell  *Shell
 	scroll *widget.Scroll
 	status agenda.Status
-	list   *pane.Part
+	list   *pane.Component
 	all    []task.Stats
 	known  bool
 	code   string // why they are not known
@@ -59,7 +59,7 @@ func (v *taskFigures) model() any {
 }
 
 func (v *taskFigures) draw() fyne.CanvasObject {
-	v.list = pane.NewPart()
+	v.list = pane.NewComponent()
 	var objects []fyne.CanvasObject
 	switch {
 	case v.code != "":
@@ -76,7 +76,7 @@ func (v *taskFigures) draw() fyne.CanvasObject {
 		v.follow()
 	}
 	b := body(v.scroll, listWidth, objects...)
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), widget.Noted(b, notices(v.shell.stateBanners(v.status))), nil)
+	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), widget.WithNotices(b, notices(v.shell.stateBanners(v.status))), nil)
 }
 
 // choices are by what to count, and of which year where there are several.
@@ -171,20 +171,20 @@ func countOf(f task.Stats) int { return f.InTime + f.Late + f.Open + f.Overdue }
 // figuresRow is a name with its bar, and below it each figure with its word. The bar's whole width stands for a count.
 func figuresRow(name string, style widget.Style, f task.Stats, width int) fyne.CanvasObject {
 	parts := []struct {
-		widget.Share
+		widget.BarSegment
 		word string
 	}{
-		{widget.Share{Count: f.InTime, Color: theme.Yes}, "task.in_time"},
-		{widget.Share{Count: f.Late, Color: theme.Yes, Soft: theme.YesSoft}, "task.done_late"},
-		{widget.Share{Count: f.Overdue, Color: theme.No}, "task.late"},
-		{widget.Share{Count: f.Open, Color: theme.Accent, Soft: theme.Soft}, "task.going"},
+		{widget.BarSegment{Count: f.InTime, Color: theme.Yes}, "task.in_time"},
+		{widget.BarSegment{Count: f.Late, Color: theme.Yes, Soft: theme.YesSoft}, "task.done_late"},
+		{widget.BarSegment{Count: f.Overdue, Color: theme.No}, "task.late"},
+		{widget.BarSegment{Count: f.Open, Color: theme.Accent, Soft: theme.AccentSoft}, "task.going"},
 	}
-	var shares []widget.Share
+	var shares []widget.BarSegment
 	var figures []fyne.CanvasObject
 	for _, p := range parts {
-		if shares = append(shares, p.Share); p.Count > 0 {
-			figures = append(figures, widget.Row(8, -1, widget.NewShareKey(p.Share), widget.NewText(words.T(p.word)+" "+words.Number(p.Count), widget.StyleBody)))
+		if shares = append(shares, p.BarSegment); p.Count > 0 {
+			figures = append(figures, widget.Row(8, -1, widget.NewLegendKey(p.BarSegment), widget.NewText(words.T(p.word)+" "+words.Number(p.Count), widget.StyleBody)))
 		}
 	}
-	return widget.Column(8, widget.NewText(name, style), widget.NewShares(width, shares...), widget.Flow(18, figures...))
+	return widget.Column(8, widget.NewText(name, style), widget.NewStackedBar(width, shares...), widget.Flow(18, figures...))
 }

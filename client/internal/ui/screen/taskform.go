@@ -97,8 +97,8 @@ type taskForm struct {
 	scroll *widget.Scroll
 	due    string
 	person device.PersonRow
-	with   *pane.Part // the files
-	waited bool       // the step goes by itself
+	with   *pane.Component // the files
+	waited bool            // the step goes by itself
 }
 
 // linesOfStep are in view at once.
@@ -151,12 +151,12 @@ func (f *taskForm) draw() fyne.CanvasObject {
 	objects = append(objects, f.text)
 	f.with = nil
 	if f.step.files != nil && f.shell.options.Consoles.Pick != nil {
-		f.with = pane.NewPart()
+		f.with = pane.NewComponent()
 		f.showFiles()
 		objects = append(objects, f.with.Object())
 	}
-	objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, f.cancel).WithHeight(widget.Tall),
-		widget.NewButton(words.T("common.send"), widget.Filled, f.send).WithHeight(widget.Tall).WithIcon(icons.Send)))
+	objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, f.cancel).WithHeight(widget.HeightLarge),
+		widget.NewButton(words.T("common.send"), widget.Filled, f.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send)))
 	return widget.Frame(widget.NewTopBar(words.T("common.back"), f.shell.pop, f.name()), body(f.scroll, 640, objects...), nil)
 }
 
@@ -179,7 +179,7 @@ func (f *taskForm) files(with assigning.Attachments) fyne.CanvasObject {
 			objects = append(objects, f.shell.uploadRow(u, leave))
 			continue
 		}
-		remove := widget.NewIconButton(icons.X, words.T("common.remove"), func() { leave(); f.shell.Update() }).Beside()
+		remove := widget.NewIconButton(icons.X, words.T("common.remove"), func() { leave(); f.shell.Update() }).WithLabelBeside()
 		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.FileText, theme.Yes, 24), widget.NewText(u.Name, widget.StyleStrong), remove))
 	}
 	if with.Waits {
@@ -227,7 +227,7 @@ func (f *taskForm) send() {
 		f.scroll.Refresh() // the words under a field take room
 		return
 	}
-	f.written.Done()
+	f.written.Discard()
 	f.shell.pop()
 	f.page.done("")
 }
@@ -269,7 +269,7 @@ func (f *taskForm) sendWithFiles() (waits bool, code string) {
 // gone leaves the form of a step that went by itself.
 func (f *taskForm) gone() {
 	if f.shell.ctx.Err() == nil && f.shell.top() == view(f) && f.waited {
-		f.written.Done()
+		f.written.Discard()
 		f.shell.pop()
 		f.page.done("")
 	}

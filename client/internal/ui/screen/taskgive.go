@@ -46,7 +46,7 @@ type taskGive struct {
 	byHand struct{ lead, due bool } // chosen by a person: the sentence changes it no more
 	giving assigning.AssignOptions
 	scroll *widget.Scroll
-	about  *pane.Part
+	about  *pane.Component
 }
 
 func (v *taskGive) name() string {
@@ -98,10 +98,10 @@ func (v *taskGive) draw() fyne.CanvasObject {
 		return text
 	})
 	if v.text != before && v.text.Text() == "" {
-		v.written.Offer(v.from.Description)
+		v.written.Prefill(v.from.Description)
 	}
-	v.about = pane.NewPart()
-	give := widget.NewButton(words.T("task.give_now"), widget.Filled, v.give).WithHeight(widget.Tall).WithIcon(icons.Send)
+	v.about = pane.NewComponent()
+	give := widget.NewButton(words.T("task.give_now"), widget.Filled, v.give).WithHeight(widget.HeightLarge).WithIcon(icons.Send)
 	objects, foot := []fyne.CanvasObject{v.text, v.about.Object()}, fyne.CanvasObject(nil)
 	if whole, there := v.shell.act.Task(v.from.Parent); there {
 		objects = append([]fyne.CanvasObject{widget.NewText(taskTitle(whole.Task), widget.StyleStrong.Colored(theme.Secondary))}, objects...)
@@ -235,7 +235,7 @@ func (v *taskGive) give() {
 		v.scroll.Refresh()
 		return
 	}
-	v.written.Done()
+	v.written.Discard()
 	said := words.T("task.given_to", v.person(v.wish.Assignee).Name)
 	if key := v.shell.act.Meetings().Status.ConfirmationKey(""); key != "" {
 		said = words.T(key)
@@ -284,7 +284,7 @@ func (s *Shell) conclusionTasks(f fromConclusion) (out []fyne.CanvasObject) {
 		if w.Due != "" {
 			due = words.T("task.due", dueText(w.Due))
 		}
-		data := widget.CardData{Mark: widget.Mark{Icon: icons.Plus}, Title: ellipsis(w.Description, longestTask), Subtitle: dotted(lead, due), Chevron: true}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.Plus}, Title: ellipsis(w.Description, longestTask), Subtitle: dotted(lead, due), Chevron: true}
 		out = append(out, widget.NewCard(data, func() { s.giveTask(w) }))
 	}
 	for _, r := range f.Given {

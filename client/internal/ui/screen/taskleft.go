@@ -17,5 +17,5 @@ func (v *taskPage) takeOver(first bool) []fyne.CanvasObject {
 	}
 	way := taskWay{"task.do.take_over", icons.UserCheck, func() { v.done(v.shell.act.TakeOverTask(v.id)) }}
 	return []fyne.CanvasObject{widget.NewPanel(widget.Column(theme.Gap, widget.NewText(words.T("task.giverless", r.Assigner.Name), widget.StyleStrong),
-		taskButtons(first, way))).Colored(theme.Card, theme.Accent)}
+		taskButtons(first, way))).Colored(theme.Surface, theme.Accent)}
 }

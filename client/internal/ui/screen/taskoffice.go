@@ -55,10 +55,10 @@ func (v *taskSave) draw() fyne.CanvasObject {
 	which := widget.NewChoice([]string{words.T("task.going"), words.T("task.with_over")}, at, func(i int) { v.over = i == 1 })
 	var forms []fyne.CanvasObject
 	for _, f := range []struct{ key, form string }{{"papers.excel", "xlsx"}, {"papers.pdf", "pdf"}, {"papers.word", "docx"}} {
-		forms = append(forms, widget.NewButton(words.T(f.key), widget.Outlined, func() { v.save(f.form) }).WithIcon(icons.Download).WithHeight(widget.Tall))
+		forms = append(forms, widget.NewButton(words.T(f.key), widget.Outlined, func() { v.save(f.form) }).WithIcon(icons.Download).WithHeight(widget.HeightLarge))
 	}
 	b := body(v.scroll, listWidth, which, widget.Flow(theme.Gap, forms...), widget.NewText(words.T("task.save_help"), widget.StyleSecondary))
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), widget.Noted(b, notices(v.shell.stateBanners(v.status))), nil)
+	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), widget.WithNotices(b, notices(v.shell.stateBanners(v.status))), nil)
 }
 
 func (v *taskSave) save(form string) {

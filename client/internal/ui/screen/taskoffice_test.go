@@ -187,7 +187,7 @@ func addressOfACalendar(t *testing.T) {
 		t.Error("one tap ends the old address")
 	}
 	sure := func(key string) {
-		time.Sleep(2 * widget.DeadTime) // of the bubble's own clock
+		time.Sleep(2 * widget.PressGuardDelay) // of the bubble's own clock
 		press(key)
 	}
 	if sure("task.calendar_renew"); f.calendar == first || !s.shows(f.calendar) {
@@ -206,7 +206,7 @@ func addressOfACalendar(t *testing.T) {
 }
 
 func TestPicturesOfTheOfficesTasks(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	for name, c := range officeScreens() {
 		t.Run(name, func(t *testing.T) {
 			s := newStand(t, busy(), saves(c.look), c.size)
@@ -218,7 +218,7 @@ func TestPicturesOfTheOfficesTasks(t *testing.T) {
 }
 
 func TestTheOfficesTasksAreSeenWhole(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	for name, c := range officeScreens() {
 		for _, d := range uitest.Devices {
 			t.Run(fmt.Sprint(name, " ", d), func(t *testing.T) {
@@ -227,7 +227,7 @@ func TestTheOfficesTasksAreSeenWhole(t *testing.T) {
 				s := newStand(t, busy(), o, d.Sizes[0])
 				c.then(s)
 				s.settle()
-				d.Look(t, s.window.Canvas(), s.Update)
+				d.CheckLayout(t, s.window.Canvas(), s.Update)
 			})
 		}
 	}

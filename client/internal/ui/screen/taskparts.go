@@ -55,7 +55,7 @@ func (v *taskPage) parts() (out []fyne.CanvasObject) {
 
 // partCard is a part: how far it is is said of each.
 func (s *Shell) partCard(r assigning.Row) fyne.CanvasObject {
-	data := widget.CardData{Mark: taskMark(r), Title: taskTitle(r.Task), Subtitle: dotted(r.Assignee.Name, dueWords(r)), Chips: taskChips(r), Chevron: true}
+	data := widget.CardData{Badge: taskMark(r), Title: taskTitle(r.Task), Subtitle: dotted(r.Assignee.Name, dueWords(r)), Chips: taskChips(r), Chevron: true}
 	if len(data.Chips) == 0 {
 		data.Chips = append(data.Chips, widget.NewChip(words.T("task.going"), widget.ChipNeutral))
 	}

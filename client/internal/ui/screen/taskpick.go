@@ -24,9 +24,9 @@ func (s *Shell) personCard(key string, chosen device.PersonRow, then func(device
 }
 
 func (s *Shell) chosenCard(key string, chosen device.PersonRow, change func()) fyne.CanvasObject {
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.User}, Title: words.T("task.choose_person"), Subtitle: words.T(key), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: words.T("task.choose_person"), Subtitle: words.T(key), Chevron: true}
 	if chosen.ID != "" {
-		data.Title, data.Subtitle, data.Mark = chosen.Name, dotted(words.T(key), chosen.Position, chosen.Unit), widget.Mark{Text: initials(chosen.Name)}
+		data.Title, data.Subtitle, data.Badge = chosen.Name, dotted(words.T(key), chosen.Position, chosen.Unit), widget.Badge{Text: initials(chosen.Name)}
 	}
 	return widget.NewCard(data, change)
 }
@@ -114,7 +114,7 @@ func (v *personPick) fill() {
 	objects := []fyne.CanvasObject{v.find}
 	add := func(all []device.PersonRow) {
 		for _, p := range all {
-			objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Text: initials(p.Name)}, Title: p.Name, Subtitle: dotted(p.Position, p.Unit)}, func() { v.pick(p) }))
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: initials(p.Name)}, Title: p.Name, Subtitle: dotted(p.Position, p.Unit)}, func() { v.pick(p) }))
 		}
 	}
 	found := v.found()
@@ -140,7 +140,7 @@ func (v *personPick) pick(p device.PersonRow) {
 
 // dayCard names a last day, and leads to the calendar.
 func (s *Shell) dayCard(due string, then func(due string)) fyne.CanvasObject {
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.Calendar}, Title: words.T("task.no_due"), Subtitle: words.T("task.due_label"), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: words.T("task.no_due"), Subtitle: words.T("task.due_label"), Chevron: true}
 	if due != "" {
 		data.Title = dueText(due)
 	}
@@ -187,7 +187,7 @@ func (v *dayPick) draw() fyne.CanvasObject {
 	dayAt := func(n int) string { return v.month.AddDate(0, 0, n-1).Format(time.DateOnly) }
 	for i, off := range v.seen.Giving.Off {
 		at := dayAt(i + 1)
-		days[i] = widget.Day{Off: off, Today: at == v.seen.Giving.Today, Chosen: at == v.due, Gone: at < v.seen.Giving.Today}
+		days[i] = widget.Day{Off: off, Today: at == v.seen.Giving.Today, Selected: at == v.due, Disabled: at < v.seen.Giving.Today}
 	}
 	leaf := widget.NewMonth(strings.Fields(words.T("date.week")), (int(v.month.Weekday())+6)%7, days, func(n int) { v.pick(dayAt(n)) })
 	before := widget.NewIconButton(icons.ChevronLeft, words.T("task.month_before"), func() { v.turn(-1) })

@@ -68,9 +68,9 @@ func (v *taskRemind) draw() fyne.CanvasObject {
 	now, _ := s.act.Task(v.page.id)
 	objects := []fyne.CanvasObject{widget.NewText(taskTitle(now.Task), widget.StyleLead)}
 	for _, r := range remindings {
-		data := widget.CardData{Mark: widget.Mark{Icon: r.icon}, Title: words.T(r.word), Subtitle: r.help()}
+		data := widget.CardData{Badge: widget.Badge{Icon: r.icon}, Title: words.T(r.word), Subtitle: r.help()}
 		if r.rules.Equal(now.Rules) {
-			data.Mark, data.Selected = widget.Mark{Done: true}, true
+			data.Badge, data.Selected = widget.Badge{Done: true}, true
 		}
 		objects = append(objects, widget.NewCard(data, func() {
 			code := s.act.SetTaskReminders(v.page.id, r.rules)

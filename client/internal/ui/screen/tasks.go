@@ -89,7 +89,7 @@ func (s *Shell) tasksCard(l tasksLook) []fyne.CanvasObject {
 	if !l.Any && !l.Gives {
 		return nil
 	}
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.List}, Title: words.T("task.mine"), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: words.T("task.mine"), Chevron: true}
 	if l.Late > 0 {
 		data.Chips = append(data.Chips, widget.NewChip(words.N("task.late_count", l.Late), widget.ChipNotice).WithIcon(icons.TriangleAlert))
 	}
@@ -145,7 +145,7 @@ func (v *tasks) draw() fyne.CanvasObject {
 	if len(v.seen.Mine)+len(v.seen.Assigned) > 0 {
 		objects = append(objects, v.shell.calendarButton())
 	}
-	return widget.Frame(top, widget.Noted(body(v.scroll, listWidth, objects...), notices(v.shell.stateBanners(v.status))), nil)
+	return widget.Frame(top, widget.WithNotices(body(v.scroll, listWidth, objects...), notices(v.shell.stateBanners(v.status))), nil)
 }
 
 func (v *tasks) empty() fyne.CanvasObject {
@@ -218,22 +218,22 @@ func (s *Shell) taskCard(r assigning.Row) fyne.CanvasObject {
 	if r.IsApprover && !r.IsAssignee {
 		who = words.T("task.by", r.Assignee.Name)
 	}
-	data := widget.CardData{Mark: taskMark(r), Title: taskTitle(r.Task), Subtitle: dotted(who, dueWords(r)), Chips: taskChips(r), Chevron: true}
+	data := widget.CardData{Badge: taskMark(r), Title: taskTitle(r.Task), Subtitle: dotted(who, dueWords(r)), Chips: taskChips(r), Chevron: true}
 	return widget.NewCard(data, func() { s.openTask(r.ID) })
 }
 
-func taskMark(r assigning.Row) widget.Mark {
+func taskMark(r assigning.Row) widget.Badge {
 	switch {
 	case r.State == task.Confirmed:
-		return widget.Mark{Done: true}
+		return widget.Badge{Done: true}
 	case r.State == task.Withdrawn:
-		return widget.Mark{Icon: icons.X}
+		return widget.Badge{Icon: icons.X}
 	case r.Late:
-		return widget.Mark{Icon: icons.TriangleAlert}
+		return widget.Badge{Icon: icons.TriangleAlert}
 	case r.State == task.Submitted:
-		return widget.Mark{Icon: icons.Send}
+		return widget.Badge{Icon: icons.Send}
 	}
-	return widget.Mark{Icon: icons.Clock}
+	return widget.Badge{Icon: icons.Clock}
 }
 
 // dueWords say a task's last day, "" where there is none or it does not matter any more.

@@ -443,7 +443,7 @@ func pictures(t *testing.T, screens map[string]taskScreen) {
 func TestTasksAreSeenWhole(t *testing.T) { seenWhole(t, taskScreens()) }
 
 func seenWhole(t *testing.T, screens map[string]taskScreen) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	for name, c := range screens {
 		for _, d := range uitest.Devices {
 			t.Run(name+" "+d.String(), func(t *testing.T) {
@@ -451,7 +451,7 @@ func seenWhole(t *testing.T, screens map[string]taskScreen) {
 				o.Preferences.Language, o.Preferences.Scale = d.Language, d.Scale
 				s := newStand(t, c.fake(), o, d.Sizes[0])
 				c.then(s)
-				d.Look(t, s.window.Canvas(), s.Update)
+				d.CheckLayout(t, s.window.Canvas(), s.Update)
 			})
 		}
 	}

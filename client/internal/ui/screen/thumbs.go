@@ -226,7 +226,7 @@ type thumb struct {
 const markSide = 26
 
 func newThumb(g *thumbGrid) *thumb {
-	t := &thumb{grid: g, sheet: canvas.NewRectangle(theme.Color(theme.White)), picture: &canvas.Image{}, number: &canvas.Text{},
+	t := &thumb{grid: g, sheet: canvas.NewRectangle(theme.Color(theme.PageBackground)), picture: &canvas.Image{}, number: &canvas.Text{},
 		ground: canvas.NewCircle(theme.Color(theme.Accent)), pencil: widget.NewIcon(icons.Pencil, theme.OnAccent, markSide*0.6),
 		strip: canvas.NewRectangle(theme.Color(theme.Accent)), ribbon: widget.NewIcon(icons.Bookmark, theme.OnAccent, markSide*0.6)}
 	t.picture.FillMode = canvas.ImageFillContain
@@ -248,11 +248,11 @@ func (t *thumb) set(img *image.RGBA) {
 
 // paint shows the number, whether it is the page at hand, and whether one wrote on it.
 func (t *thumb) paint(current bool) {
-	edge, stroke, ink := theme.Line, float32(1), theme.Secondary
+	edge, stroke, ink := theme.Separator, float32(1), theme.Secondary
 	if current {
-		edge, stroke, ink = theme.Accent, 3, theme.Ink
+		edge, stroke, ink = theme.Accent, 3, theme.Foreground
 	}
-	t.sheet.FillColor, t.sheet.StrokeColor, t.sheet.StrokeWidth = theme.Color(theme.White), theme.Color(edge), stroke
+	t.sheet.FillColor, t.sheet.StrokeColor, t.sheet.StrokeWidth = theme.Color(theme.PageBackground), theme.Color(edge), stroke
 	t.number.Text, t.number.Color, t.number.TextSize = strconv.Itoa(t.page), theme.Color(ink), theme.Size(theme.SubText)
 	t.number.TextStyle.Bold = current
 	_, wrote := slices.BinarySearch(t.grid.written, t.page)
@@ -276,7 +276,7 @@ func (t *thumb) Tapped(*fyne.PointEvent) { t.grid.goTo(t.page) }
 func (t *thumb) Dragged(e *fyne.DragEvent) { t.grid.drag(e.Dragged.DY) }
 
 // DragEnd implements fyne.Draggable: what was thrown glides on.
-func (t *thumb) DragEnd() { widget.Glide(t.grid, t.grid.drag) }
+func (t *thumb) DragEnd() { widget.Fling(t.grid, t.grid.drag) }
 
 // drag moves the grid, and reports whether it went anywhere.
 func (g *thumbGrid) drag(by float32) (moved bool) {

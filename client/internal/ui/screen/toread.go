@@ -39,14 +39,14 @@ func (s *Shell) errandCard(e agenda.ToReadEntry) fyne.CanvasObject {
 	if e.Number != "" {
 		at = words.T("agenda.item", e.Number)
 	}
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.FileText}, Title: e.Document.Title, Subtitle: dotted(at, e.Title, when(e.Starts, time.Time{})), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: e.Document.Title, Subtitle: dotted(at, e.Title, when(e.Starts, time.Time{})), Chevron: true}
 	switch e.Kind {
 	case agenda.UpdateSchedule:
-		data.Mark.Icon, data.Title = icons.Clock, e.Title
+		data.Badge.Icon, data.Title = icons.Clock, e.Title
 		data.Subtitle = dotted(when(e.Starts, time.Time{}), s.placeOf(e.Meeting))
 		data.Chips = append(data.Chips, widget.NewChip(words.T("toread.time"), widget.ChipNotice))
 	case agenda.UpdateItem:
-		data.Mark = widget.Mark{Text: e.Number}
+		data.Badge = widget.Badge{Text: e.Number}
 		if data.Title = e.ItemTitle; e.ItemTitle == "" {
 			data.Title = words.T("state.restricted")
 		}

@@ -30,7 +30,7 @@ func TestANoteOutlivesTheProgram(t *testing.T) {
 	}
 	f.ink.Target.Sheet = there
 	s = again()
-	top, _ := s.window.Canvas().Overlays().Top().(*widget.Sheet)
+	top, _ := s.window.Canvas().Overlays().Top().(*widget.Dialog)
 	if top == nil {
 		t.Fatal("what was written is gone")
 	}

@@ -44,11 +44,11 @@ func (v *unitList) draw() fyne.CanvasObject {
 }
 
 func (v *unitList) row(said, unit string) fyne.CanvasObject {
-	mark := widget.Mark{Icon: icons.Users}
+	mark := widget.Badge{Icon: icons.Users}
 	if v.find.among.Unit == unit {
-		mark = widget.Mark{Done: true}
+		mark = widget.Badge{Done: true}
 	}
-	return widget.NewCard(widget.CardData{Mark: mark, Title: said, Compact: true}, func() {
+	return widget.NewCard(widget.CardData{Badge: mark, Title: said, Compact: true}, func() {
 		in := v.find.among
 		in.Unit = unit
 		v.find.shell.pop()

@@ -75,7 +75,7 @@ func TestSignOutWarnsOfWhatWasNotSent(t *testing.T) {
 }
 
 func TestUnsentPictures(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	for _, p := range []struct {
 		name    string
 		fake    func() *fake

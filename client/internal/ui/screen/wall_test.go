@@ -22,14 +22,14 @@ func TestTheWallFollowsThePresentersPlace(t *testing.T) {
 	if !ok {
 		t.Fatal("no wall")
 	}
-	place := func(page int, top, height float64) widget.PagePart {
+	place := func(page int, top, height float64) widget.PageRect {
 		f.projector.Page, f.projector.Position.Place.Page = page, page
 		f.projector.Viewport = &session.Viewport{Place: meeting.PageRef{Document: f.projector.Position.Place.Document, Page: page}, Top: top, Height: height}
 		s.Update()
-		return p.page.VisiblePart()
+		return p.page.VisibleRect()
 	}
 	_, h := f.doc.PageSize(1)
-	if v := p.page.VisiblePart(); p.page.Fit() != widget.FitText || v.Y > 1 || v.H > 0.6*h {
+	if v := p.page.VisibleRect(); p.page.Fit() != widget.FitText || v.Y > 1 || v.H > 0.6*h {
 		t.Errorf("begins with %+v of %v", v, h)
 	}
 	if v := place(5, 0.5, onWall); v.Y < 0.49*h || v.Y > 0.51*h {
@@ -41,7 +41,7 @@ func TestTheWallFollowsThePresentersPlace(t *testing.T) {
 	place(5, 0, onWall)
 	f.ink.Laser = &session.Laser{X: 300, Y: 700, UpdatedAt: time.Now().Add(time.Hour)}
 	s.Update()
-	if v := p.page.VisiblePart(); v.Y > 700 || v.Y+v.H < 700 {
+	if v := p.page.VisibleRect(); v.Y > 700 || v.Y+v.H < 700 {
 		t.Errorf("the presenter points at 700, seen is %+v", v)
 	}
 }
@@ -60,7 +60,7 @@ func TestATapOfThePresenterMovesTheWall(t *testing.T) {
 		if len(all) != 1 {
 			t.Fatalf("%d marks of the wall", len(all))
 		}
-		return all[0].Part.Y / h
+		return all[0].Rect.Y / h
 	}
 	if at := mark(); at != 0 {
 		t.Errorf("begins at %v", at)

@@ -8,7 +8,7 @@ import (
 
 // Whatever the window, the language and the size of type: everything is to be read and to be pressed.
 func TestEveryStateIsSeenWhole(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	for _, p := range states(t) {
 		if p.options.Projector {
 			continue // a wall has one size
@@ -21,7 +21,7 @@ func TestEveryStateIsSeenWhole(t *testing.T) {
 				if p.then != nil {
 					p.then(s)
 				}
-				d.Look(t, s.window.Canvas(), s.Update)
+				d.CheckLayout(t, s.window.Canvas(), s.Update)
 			})
 		}
 	}

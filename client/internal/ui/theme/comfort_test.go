@@ -6,12 +6,12 @@ import (
 	"fyne.io/fyne/v2/test"
 )
 
-func TestComforts(t *testing.T) {
+func TestAccessibilityOptions(t *testing.T) {
 	app := test.NewTempApp(t)
-	for _, o := range []Options{{}, {LeftHand: true}, {Still: true, Scale: 2}, {LeftHand: true, Still: true}} {
+	for _, o := range []Options{{}, {LeftHanded: true}, {ReduceMotion: true, Scale: 2}, {LeftHanded: true, ReduceMotion: true}} {
 		Apply(app, o)
-		if LeftHand() != o.LeftHand || Still() != o.Still || Scale() != max(o.Scale, 1) {
-			t.Errorf("%+v: left %t, still %t, scale %v", o, LeftHand(), Still(), Scale())
+		if LeftHanded() != o.LeftHanded || ReduceMotion() != o.ReduceMotion || Scale() != max(o.Scale, 1) {
+			t.Errorf("%+v: left %t, still %t, scale %v", o, LeftHanded(), ReduceMotion(), Scale())
 		}
 	}
 }

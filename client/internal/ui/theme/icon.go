@@ -11,9 +11,8 @@ import (
 	"phonghop/assets/icons"
 )
 
-// Icon returns the icon in the named colour of the present theme, for the toolkit's own widgets; the project's draw with Draw.
-// The colour is taken when the toolkit draws it, so that one resource stays right when the theme changes. An unknown
-// icon draws nothing.
+// Icon returns an icon resource in a theme colour, for Fyne's own widgets; this project's widgets use DrawIcon. The
+// colour is resolved at draw time, so the resource stays correct after a theme change. An unknown icon draws nothing.
 func Icon(name icons.Name, c fyne.ThemeColorName) fyne.Resource {
 	return iconResource{name: name, color: c}
 }
@@ -23,13 +22,13 @@ type iconResource struct {
 	color fyne.ThemeColorName
 }
 
-// Name holds the colour and scale too: the toolkit keeps drawn icons under this name.
+// Name includes the colour and scale, because Fyne caches rendered icons by name.
 func (r iconResource) Name() string {
 	return fmt.Sprintf("%s-%s-%g.svg", r.name, hexOf(Color(r.color)), Scale())
 }
 
-// Content holds plain lines only, because the toolkit's reader misreads some arcs, and strokes as wide as they shall be on
-// screen, because it scales the lines but not their width.
+// Content returns SVG with straight lines only, because Fyne misreads some arcs. The stroke width is already scaled,
+// because Fyne scales paths but not their width.
 func (r iconResource) Content() []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %g %g" fill="none" stroke="%s" stroke-width="%g" stroke-linecap="round" stroke-linejoin="round">`,
@@ -50,8 +49,8 @@ func hexOf(c color.Color) string {
 	return fmt.Sprintf("#%02x%02x%02x", n.R, n.G, n.B)
 }
 
-// toolkitIcons are the icons the toolkit itself draws (fields, menus, dialogs), in our hand.
-var toolkitIcons = map[fyne.ThemeIconName]icons.Name{
+// fyneIcons maps the icons that Fyne draws itself (in fields, menus and dialogs) to ours.
+var fyneIcons = map[fyne.ThemeIconName]icons.Name{
 	fynetheme.IconNameCancel:        icons.X,
 	fynetheme.IconNameConfirm:       icons.Check,
 	fynetheme.IconNameDelete:        icons.Trash2,
@@ -85,10 +84,10 @@ var toolkitIcons = map[fyne.ThemeIconName]icons.Name{
 	fynetheme.IconNameViewZoomOut:   icons.ZoomOut,
 }
 
-// Icon implements fyne.Theme; what is not in the list keeps the toolkit's drawing.
+// Icon implements fyne.Theme. Unmapped icons keep Fyne's default.
 func (t *Theme) Icon(name fyne.ThemeIconName) fyne.Resource {
-	if ours, ok := toolkitIcons[name]; ok {
-		return Icon(ours, Ink)
+	if ours, ok := fyneIcons[name]; ok {
+		return Icon(ours, Foreground)
 	}
 	return fynetheme.DefaultTheme().Icon(name)
 }

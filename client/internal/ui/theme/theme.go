@@ -1,5 +1,5 @@
-// Package theme is the look of every screen: calm colours of high contrast in light and dark, type that a
-// reader of sixty sees without glasses, targets that a finger hits, and one scale for all of it.
+// Package theme defines the look of all screens: high-contrast light and dark palettes, fonts large enough for older
+// readers, touch-sized targets, and one scale factor for all of them.
 package theme
 
 import (
@@ -11,79 +11,79 @@ import (
 	"phonghop/assets/fonts"
 )
 
-// Mode says which of the two palettes is used.
+// Mode selects the light or dark palette.
 type Mode int
 
-// The modes.
+// Theme modes.
 const (
-	System Mode = iota // as the device is set
+	System Mode = iota // follow the device setting
 	Light
 	Dark
 )
 
-// The bounds of the scale setting: 1 is 100 %.
+// Limits of the scale setting; 1 is 100 %.
 const (
 	MinScale = 1.0
 	MaxScale = 2.0
 )
 
-// maxWall bounds the scale of a wall: one of 8K has twice the pixels of one of 4K each way.
-const maxWall = 8
+// maxProjectorScale limits the scale of the projector view. An 8K screen needs twice the scale of a 4K one.
+const maxProjectorScale = 8
 
-// Options are what a person can set about the look.
+// Options holds the user's appearance settings.
 type Options struct {
 	Mode Mode
-	// Scale enlarges type, targets and spaces together; values outside MinScale to MaxScale are brought to the nearer bound
-	// and zero means MinScale.
+	// Scale enlarges text, touch targets and spacing together. It is clamped to MinScale..MaxScale, so zero means
+	// MinScale.
 	Scale float32
-	// LeftHand mirrors palettes, side columns and page buttons; Still keeps everything from gliding.
-	LeftHand, Still bool
-	// Contrast has lines as strong as text, and text in black or white.
-	Contrast bool
-	// Wall is the look of a big screen that is read from afar: its scale follows from its height, beyond MaxScale.
-	Wall bool
+	// LeftHanded mirrors palettes, sidebars and page buttons. ReduceMotion disables animations.
+	LeftHanded, ReduceMotion bool
+	// HighContrast makes text black or white, and lines as strong as text.
+	HighContrast bool
+	// Projector is for a large screen read from a distance. Its scale depends on its height and may exceed MaxScale.
+	Projector bool
 }
 
-// Theme is the look with its options; it never changes after New.
+// Theme is an immutable fyne.Theme.
 type Theme struct {
 	options Options
 }
 
 var _ fyne.Theme = (*Theme)(nil)
 
-// New returns the look for these options.
+// New returns the theme for the given options.
 func New(o Options) *Theme {
 	most := float32(MaxScale)
-	if o.Wall {
-		most = maxWall
+	if o.Projector {
+		most = maxProjectorScale
 	}
 	o.Scale = min(max(o.Scale, MinScale), most)
 	return &Theme{options: o}
 }
 
-// Apply makes the look the application's; every widget on screen is redrawn. Main goroutine only.
+// Apply sets the application's theme, which redraws every widget. Call it on the main goroutine.
 func Apply(app fyne.App, o Options) {
 	app.Settings().SetTheme(New(o))
 }
 
-// Options returns what the theme was made with, the scale within its bounds.
+// Options returns the theme's options, with the scale clamped.
 func (t *Theme) Options() Options { return t.options }
 
-// Color implements fyne.Theme. A name it does not know gets the toolkit's colour.
+// Color implements fyne.Theme. Unknown names get Fyne's default colour.
 func (t *Theme) Color(name fyne.ThemeColorName, variant fyne.ThemeVariant) color.Color {
 	p := light
 	if t.options.Mode == Dark || t.options.Mode == System && variant == fynetheme.VariantDark {
 		p = dark
-		if t.options.Contrast {
-			p = darkStrong
+		if t.options.HighContrast {
+			p = darkHighContrast
 		}
-	} else if t.options.Contrast {
-		p = lightStrong
+	} else if t.options.HighContrast {
+		p = lightHighContrast
 	}
 	if c, ok := p[name]; ok {
 		return c
 	}
-	if ours, ok := toolkit[name]; ok {
+	if ours, ok := fyneColors[name]; ok {
 		c := p[ours]
 		if a, ok := translucent[name]; ok {
 			c.A = a
@@ -93,14 +93,14 @@ func (t *Theme) Color(name fyne.ThemeColorName, variant fyne.ThemeVariant) color
 	return fynetheme.DefaultTheme().Color(name, variant)
 }
 
-// One resource each for the whole run: the toolkit keeps parsed fonts by resource.
+// Each font has a single resource, because Fyne caches parsed fonts by resource.
 var (
 	regular = fyne.NewStaticResource("NotoSans-Regular.ttf", fonts.NotoSansRegular)
 	bold    = fyne.NewStaticResource("NotoSans-Bold.ttf", fonts.NotoSansBold)
 )
 
-// Font implements fyne.Theme: Noto Sans for text, upright also where italics are asked for, which no screen uses;
-// the toolkit's own font for symbols. The client for browsers comes without the toolkit's others.
+// Font implements fyne.Theme. Text uses Noto Sans, without italics (no screen uses them); symbols use Fyne's font. The
+// browser build omits Fyne's other fonts.
 func (t *Theme) Font(style fyne.TextStyle) fyne.Resource {
 	switch {
 	case style.Symbol:
@@ -112,24 +112,24 @@ func (t *Theme) Font(style fyne.TextStyle) fyne.Resource {
 	}
 }
 
-// Size implements fyne.Theme: every length grows with the scale, lines and borders do not.
+// Size implements fyne.Theme. Lengths grow with the scale; lines and borders do not.
 func (t *Theme) Size(name fyne.ThemeSizeName) float32 {
-	if name == scaleName {
+	if name == scaleSizeName {
 		return t.options.Scale
 	}
-	if v, ok := t.comfort(name); ok {
+	if v, ok := t.accessibilityFlag(name); ok {
 		return v
 	}
-	if v, ok := fixed[name]; ok {
+	if v, ok := fixedSizes[name]; ok {
 		return v
 	}
-	if v, ok := scaled[name]; ok {
+	if v, ok := scaledSizes[name]; ok {
 		return v * t.options.Scale
 	}
 	return fynetheme.DefaultTheme().Size(name) * t.options.Scale
 }
 
-// Color returns the colour of that name in the application's present theme and variant.
+// Color returns the named colour of the current theme and variant.
 func Color(name fyne.ThemeColorName) color.Color {
 	return fynetheme.Color(name)
 }

@@ -33,7 +33,7 @@ func contrast(a, b color.NRGBA) float64 {
 }
 
 func TestContrast(t *testing.T) {
-	grounds := []fyne.ThemeColorName{Paper, Card, Soft, Quiet, YesSoft, NoSoft, GreySoft, Amber, Peach}
+	grounds := []fyne.ThemeColorName{Background, Surface, AccentSoft, Muted, YesSoft, NoSoft, GreySoft, NoticeSoft, SharedSoft}
 	for mode, p := range map[string]palette{"light": light, "dark": dark} {
 		atLeast := func(text, ground fyne.ThemeColorName, want float64) {
 			t.Helper()
@@ -42,23 +42,23 @@ func TestContrast(t *testing.T) {
 			}
 		}
 		for _, g := range grounds {
-			for _, text := range []fyne.ThemeColorName{Ink, Secondary, Accent, Yes, No, Abstain, Notice, Shared} {
+			for _, text := range []fyne.ThemeColorName{Foreground, Secondary, Accent, Yes, No, Abstain, Notice, Shared} {
 				atLeast(text, g, 7)
 			}
 		}
 		for _, filled := range []fyne.ThemeColorName{Accent, Yes, No, Abstain, Notice, Shared} {
 			atLeast(OnAccent, filled, 7)
 		}
-		atLeast(OnSheet, White, 7)
-		for _, g := range []fyne.ThemeColorName{Paper, Card} {
-			atLeast(Edge, g, 3)
+		atLeast(OnPage, PageBackground, 7)
+		for _, g := range []fyne.ThemeColorName{Background, Surface} {
+			atLeast(Border, g, 3)
 		}
 	}
 }
 
 func TestHighContrast(t *testing.T) {
-	grounds := []fyne.ThemeColorName{Paper, Card, Soft, Quiet, YesSoft, NoSoft, GreySoft, Amber, Peach}
-	for mode, p := range map[string]palette{"light": lightStrong, "dark": darkStrong} {
+	grounds := []fyne.ThemeColorName{Background, Surface, AccentSoft, Muted, YesSoft, NoSoft, GreySoft, NoticeSoft, SharedSoft}
+	for mode, p := range map[string]palette{"light": lightHighContrast, "dark": darkHighContrast} {
 		atLeast := func(text, ground fyne.ThemeColorName, want float64) {
 			t.Helper()
 			if got := contrast(p[text], p[ground]); got < want {
@@ -66,35 +66,35 @@ func TestHighContrast(t *testing.T) {
 			}
 		}
 		for _, g := range grounds {
-			for _, text := range []fyne.ThemeColorName{Ink, Secondary, Accent, Yes, No, Abstain, Notice, Shared} {
+			for _, text := range []fyne.ThemeColorName{Foreground, Secondary, Accent, Yes, No, Abstain, Notice, Shared} {
 				atLeast(text, g, 10)
 			}
 		}
 		for _, filled := range []fyne.ThemeColorName{Accent, Yes, No, Abstain, Notice, Shared} {
 			atLeast(OnAccent, filled, 10)
 		}
-		for _, g := range []fyne.ThemeColorName{Paper, Card} {
-			atLeast(Edge, g, 10)
-			atLeast(Line, g, 4.5)
+		for _, g := range []fyne.ThemeColorName{Background, Surface} {
+			atLeast(Border, g, 10)
+			atLeast(Separator, g, 4.5)
 		}
 	}
-	if got := New(Options{Mode: Dark, Contrast: true}).Color(Paper, fynetheme.VariantLight); got != darkStrong[Paper] {
+	if got := New(Options{Mode: Dark, HighContrast: true}).Color(Background, fynetheme.VariantLight); got != darkHighContrast[Background] {
 		t.Errorf("paper in the dark: %v", got)
 	}
-	if got := New(Options{Contrast: true}).Color(Edge, fynetheme.VariantLight); got != lightStrong[Edge] {
+	if got := New(Options{HighContrast: true}).Color(Border, fynetheme.VariantLight); got != lightHighContrast[Border] {
 		t.Errorf("edge in the light: %v", got)
 	}
 }
 
-// The toolkit's own names must reach our palette in both modes, or a dialog appears in foreign colours.
-func TestEveryToolkitColourIsOurs(t *testing.T) {
-	for from, to := range toolkit {
+// Otherwise Fyne's dialogs would appear in the wrong colours.
+func TestEveryFyneColorMapsToPalette(t *testing.T) {
+	for from, to := range fyneColors {
 		if _, ok := light[to]; !ok {
 			t.Errorf("%s leads to %s, which light does not have", from, to)
 		}
 	}
 	for name := range translucent {
-		if _, ok := toolkit[name]; !ok {
+		if _, ok := fyneColors[name]; !ok {
 			t.Errorf("%s is translucent but no toolkit colour of ours", name)
 		}
 	}
@@ -112,14 +112,14 @@ func TestModeAndScale(t *testing.T) {
 		paper   color.NRGBA
 		target  float32
 	}{
-		{Options{}, fynetheme.VariantLight, light[Paper], 17},
-		{Options{}, fynetheme.VariantDark, dark[Paper], 17},
-		{Options{Mode: Light, Scale: 1.5}, fynetheme.VariantDark, light[Paper], 25.5},
-		{Options{Mode: Dark, Scale: 9}, fynetheme.VariantLight, dark[Paper], 34},
-		{Options{Mode: Dark, Scale: -1}, fynetheme.VariantLight, dark[Paper], 17},
+		{Options{}, fynetheme.VariantLight, light[Background], 17},
+		{Options{}, fynetheme.VariantDark, dark[Background], 17},
+		{Options{Mode: Light, Scale: 1.5}, fynetheme.VariantDark, light[Background], 25.5},
+		{Options{Mode: Dark, Scale: 9}, fynetheme.VariantLight, dark[Background], 34},
+		{Options{Mode: Dark, Scale: -1}, fynetheme.VariantLight, dark[Background], 17},
 	} {
 		th := New(c.o)
-		if got := th.Color(Paper, c.variant); got != c.paper {
+		if got := th.Color(Background, c.variant); got != c.paper {
 			t.Errorf("%+v: paper %v, want %v", c.o, got, c.paper)
 		}
 		if got := th.Size(Body); got != c.target {
@@ -131,11 +131,11 @@ func TestModeAndScale(t *testing.T) {
 func TestScaledFollowsTheApplication(t *testing.T) {
 	app := test.NewTempApp(t)
 	Apply(app, Options{Scale: 1.5})
-	if got := Scaled(Target); got != 72 {
+	if got := Scaled(MinTouchTarget); got != 72 {
 		t.Errorf("target at 150 %%: %v", got)
 	}
 	app.Settings().SetTheme(fynetheme.DefaultTheme())
-	if got := Scaled(Target); got != Target {
+	if got := Scaled(MinTouchTarget); got != MinTouchTarget {
 		t.Errorf("target under a foreign theme: %v", got)
 	}
 }
@@ -152,25 +152,25 @@ func TestIconsAreColouredAndDrawn(t *testing.T) {
 	if before.Name() == name {
 		t.Error("the name stays when the colour changes: the toolkit would show the old drawing")
 	}
-	if got := Draw(icons.Hand, Color(Ink), 0, 10); !got.Bounds().Empty() {
+	if got := DrawIcon(icons.Hand, Color(Foreground), 0, 10); !got.Bounds().Empty() {
 		t.Errorf("an icon without width: %v", got.Bounds())
 	}
 	for _, n := range icons.Names() {
-		if !covered(Draw(n, Color(Ink), 40, 30)) {
+		if !hasOpaquePixel(DrawIcon(n, Color(Foreground), 40, 30)) {
 			t.Errorf("%s: Draw leaves it empty", n)
 		}
-		img := canvas.NewImageFromResource(Icon(n, Ink))
+		img := canvas.NewImageFromResource(Icon(n, Foreground))
 		img.Resize(fyne.NewSize(48, 48))
 		img.Refresh()
-		if img.Image == nil || !inked(img) {
+		if img.Image == nil || !imageHasInk(img) {
 			t.Errorf("%s draws nothing", n)
 		}
 	}
 }
 
-func inked(img *canvas.Image) bool { return covered(img.Image) }
+func imageHasInk(img *canvas.Image) bool { return hasOpaquePixel(img.Image) }
 
-func covered(img image.Image) bool {
+func hasOpaquePixel(img image.Image) bool {
 	b := img.Bounds()
 	for y := b.Min.Y; y < b.Max.Y; y++ {
 		for x := b.Min.X; x < b.Max.X; x++ {

@@ -9,56 +9,57 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// App gives a test the toolkit's app in a look, with no window of another test. The toolkit's own way reads its fonts anew for each test and
-// each look, which takes longer than most tests do; ours are the same in every look. The look stays until it is called again.
+// App returns a Fyne test app with the given theme and no windows from other tests. The app is reused because Fyne
+// reloads its fonts for each new app and theme, which takes longer than most tests. The theme stays until the next
+// call.
 func App(o theme.Options) fyne.App {
-	// The toolkit's app begins with one window, which stays empty.
-	if fyne.CurrentApp() != fyne.App(kept) || len(kept.Driver().AllWindows()) != 1 {
+	// A new Fyne test app has one window, which stays empty.
+	if fyne.CurrentApp() != fyne.App(sharedApp) || len(sharedApp.Driver().AllWindows()) != 1 {
 		made := test.NewApp()
-		kept = &app{App: made, settings: &settings{Settings: made.Settings(), driver: made.Driver()}}
-		fyne.SetCurrentApp(kept)
+		sharedApp = &testApp{App: made, settings: &settings{Settings: made.Settings(), driver: made.Driver()}}
+		fyne.SetCurrentApp(sharedApp)
 	}
-	kept.Clipboard().SetContent("")
-	theme.Apply(kept, o)
-	return kept
+	sharedApp.Clipboard().SetContent("")
+	theme.Apply(sharedApp, o)
+	return sharedApp
 }
 
-var kept *app
+var sharedApp *testApp
 
-type app struct {
+type testApp struct {
 	fyne.App
 	settings *settings
 }
 
-func (a *app) Settings() fyne.Settings { return a.settings }
+func (a *testApp) Settings() fyne.Settings { return a.settings }
 
-// settings tell the toolkit of another look only where it has something to do about it.
+// settings passes a theme change on to Fyne only when it has an effect.
 type settings struct {
 	fyne.Settings
 	driver fyne.Driver
 
-	mu   sync.Mutex
-	look fyne.Theme
+	mu      sync.Mutex
+	current fyne.Theme
 }
 
 func (s *settings) Theme() fyne.Theme {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.look
+	return s.current
 }
 
-// SetTheme has the toolkit draw anew what is shown, and forget its icons where they get other colours.
+// SetTheme notifies Fyne only if a window has content to redraw or its cached icons need other colours.
 func (s *settings) SetTheme(look fyne.Theme) {
 	s.mu.Lock()
-	before := s.look
-	s.look = look
+	before := s.current
+	s.current = look
 	s.mu.Unlock()
-	if s.shows() || !sameColours(before, look) {
+	if s.hasContent() || !sameColours(before, look) {
 		s.Settings.SetTheme(look)
 	}
 }
 
-func (s *settings) shows() bool {
+func (s *settings) hasContent() bool {
 	for _, w := range s.driver.AllWindows() {
 		if w.Content() != nil {
 			return true
@@ -74,5 +75,5 @@ func sameColours(a, b fyne.Theme) bool {
 		return false
 	}
 	x, y := one.Options(), other.Options()
-	return (x.Mode == theme.Dark) == (y.Mode == theme.Dark) && x.Contrast == y.Contrast // a test's device is set to light
+	return (x.Mode == theme.Dark) == (y.Mode == theme.Dark) && x.HighContrast == y.HighContrast // the test device is in light mode
 }

@@ -9,7 +9,7 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// Device is how a person has set a device, and the windows in which a screen is looked at there.
+// Device is a language and scale setting, and the window sizes to check with it.
 type Device struct {
 	Language words.Language
 	Scale    float32
@@ -17,34 +17,34 @@ type Device struct {
 }
 
 var (
-	smallest = fyne.NewSize(320, 568)
-	phone    = fyne.NewSize(360, 640)
-	upright  = fyne.NewSize(800, 1280)
-	tablet   = fyne.NewSize(1280, 800)
-	desk     = fyne.NewSize(5120, 1440)
+	smallPhone     = fyne.NewSize(320, 568)
+	phone          = fyne.NewSize(360, 640)
+	portraitTablet = fyne.NewSize(800, 1280)
+	tablet         = fyne.NewSize(1280, 800)
+	wideDesktop    = fyne.NewSize(5120, 1440)
 )
 
-// Devices are those on which least room is left, and the widest. Where letters are small, one language stands for both.
+// Devices lists the configurations with the least space, and the widest one. At 100 % scale one language is enough.
 var Devices = []Device{
-	{words.Vietnamese, 1, []fyne.Size{smallest, desk}},
-	{words.Vietnamese, 2, []fyne.Size{smallest, phone, upright, tablet}},
-	{words.English, 2, []fyne.Size{phone, upright, tablet}},
+	{words.Vietnamese, 1, []fyne.Size{smallPhone, wideDesktop}},
+	{words.Vietnamese, 2, []fyne.Size{smallPhone, phone, portraitTablet, tablet}},
+	{words.English, 2, []fyne.Size{phone, portraitTablet, tablet}},
 }
 
-// String says what is set, for the name of a test.
+// String returns a subtest name for the device.
 func (d Device) String() string { return fmt.Sprintf("%s %.0f", d.Language, 100*d.Scale) }
 
-// Look gives the window of a canvas each size of the device and reports what is not seen whole there. then has a screen that does
-// not lay itself out anew do so; it may be nil. It must be called where screens are changed.
-func (d Device) Look(t *testing.T, c fyne.Canvas, then func()) {
+// CheckLayout resizes the canvas's window to each of the device's sizes and reports layout problems. relayout, if not
+// nil, updates a screen that does not react to resizing itself. Call it on the UI goroutine.
+func (d Device) CheckLayout(t *testing.T, c fyne.Canvas, relayout func()) {
 	t.Helper()
 	w := windowOf(c)
 	for _, size := range d.Sizes {
 		w.Resize(size)
-		if then != nil {
-			then()
+		if relayout != nil {
+			relayout()
 		}
-		for _, what := range Whole(c) {
+		for _, what := range LayoutProblems(c) {
 			t.Errorf("%.0f x %.0f: %s", size.Width, size.Height, what)
 		}
 	}
@@ -56,5 +56,5 @@ func windowOf(c fyne.Canvas) fyne.Window {
 			return w
 		}
 	}
-	panic("uitest: a canvas without a window")
+	panic("uitest: canvas has no window")
 }

@@ -13,9 +13,8 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// What a person sees is listed, and nothing else: no hidden thing, nothing that
-// a scroll has turned away, and nothing below an overlay.
-func TestSeen(t *testing.T) {
+// Hidden objects, objects scrolled out of view and objects below an overlay are not listed.
+func TestVisibleElements(t *testing.T) {
 	test.NewTempApp(t)
 	hidden := canvas.NewText("hidden", nil)
 	hidden.Hide()
@@ -24,14 +23,14 @@ func TestSeen(t *testing.T) {
 		rows.Add(widget.NewButton(name+"  row", nil))
 	}
 	scroll := container.NewVScroll(rows)
-	below := canvas.NewRectangle(nil) // rows that the scroll hides have places in it
+	below := canvas.NewRectangle(nil) // rows hidden by the scroll have coordinates inside it
 	below.SetMinSize(fyne.NewSize(300, 400))
 	w := test.NewTempWindow(t, container.NewBorder(container.NewVBox(canvas.NewText(" ", nil), hidden), below, nil, nil, scroll))
 	w.Resize(fyne.NewSize(300, 520))
 
-	seen := uitest.Seen(w.Canvas())
+	seen := uitest.VisibleElements(w.Canvas())
 	has := func(kind, text string) bool {
-		return slices.ContainsFunc(seen, func(s uitest.Thing) bool { return s.Kind == kind && s.Text == text })
+		return slices.ContainsFunc(seen, func(s uitest.Element) bool { return s.Kind == kind && s.Text == text })
 	}
 	if !has("widget.Button", "first row") || !has("line", "first row") {
 		t.Errorf("the first row is not seen: %+v", seen)
@@ -48,18 +47,18 @@ func TestSeen(t *testing.T) {
 	}
 	button := rows.Objects[1].(*widget.Button)
 	w.Canvas().Focus(button)
-	for _, s := range uitest.Seen(w.Canvas()) {
-		if s.Kind == "widget.Button" && s.Held != (s.Text == "second row") {
+	for _, s := range uitest.VisibleElements(w.Canvas()) {
+		if s.Kind == "widget.Button" && s.Focused != (s.Text == "second row") {
 			t.Errorf("the keyboard is said to be elsewhere: %+v", s)
 		}
 	}
 	scroll.ScrollToBottom()
-	if seen = uitest.Seen(w.Canvas()); !has("line", "last row") || has("line", "first row") {
+	if seen = uitest.VisibleElements(w.Canvas()); !has("line", "last row") || has("line", "first row") {
 		t.Errorf("after the scroll: %+v", seen)
 	}
 	over := widget.NewModalPopUp(widget.NewLabel("over"), w.Canvas())
 	over.Show()
-	if seen = uitest.Seen(w.Canvas()); !has("line", "over") || has("line", "last row") {
+	if seen = uitest.VisibleElements(w.Canvas()); !has("line", "over") || has("line", "last row") {
 		t.Errorf("below an overlay: %+v", seen)
 	}
 }

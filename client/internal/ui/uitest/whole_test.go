@@ -15,15 +15,14 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// at puts an object at a place of a window without a layout.
+// at sets an object's position and size directly.
 func at(o fyne.CanvasObject, x, y, w, h float32) fyne.CanvasObject {
 	o.Move(fyne.NewPos(x, y))
 	o.Resize(fyne.NewSize(w, h))
 	return o
 }
 
-// What a person could not read or press is found, and what he can is left alone.
-func TestWhole(t *testing.T) {
+func TestLayoutProblems(t *testing.T) {
 	words := func(s string) *canvas.Text { return canvas.NewText(s, color.Black) }
 	button := func() *widget.Button { return widget.NewButton("Gửi", nil) }
 	ground := func() *canvas.Rectangle { return canvas.NewRectangle(color.White) }
@@ -35,7 +34,7 @@ func TestWhole(t *testing.T) {
 	for _, c := range []struct {
 		what    string
 		objects []fyne.CanvasObject
-		want    string // the beginning of what is found; nothing else is
+		want    string // prefix of the only expected problem
 	}{
 		{"all is well", []fyne.CanvasObject{at(words("Chương trình"), 10, 10, 200, 20), at(button(), 10, 60, 100, 48), at(rows(), 0, 150, 300, 200)}, ""},
 		{"words without room", []fyne.CanvasObject{at(words("Chương trình họp"), 10, 10, 30, 20)}, `"Chương trình họp" needs`},
@@ -54,7 +53,7 @@ func TestWhole(t *testing.T) {
 			w := test.NewTempWindow(t, container.NewWithoutLayout(c.objects...))
 			w.SetPadded(false)
 			w.Resize(fyne.NewSize(300, 400))
-			found := uitest.Whole(w.Canvas())
+			found := uitest.LayoutProblems(w.Canvas())
 			if c.want == "" {
 				if len(found) > 0 {
 					t.Errorf("found %q", found)

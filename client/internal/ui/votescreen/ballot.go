@@ -27,7 +27,7 @@ type BallotActions interface {
 	Ballot(at agenda.VoteRef) (voting.BallotView, bool)
 	// CastBallot casts a ballot and returns a refusal code, "" when it was taken.
 	CastBallot(at agenda.VoteRef, b poll.Ballot) string
-	pane.Keeper
+	pane.DraftStore
 	// OpinionForm fetches the form of an opinion in writing; "" is that of this person.
 	OpinionForm(at agenda.VoteRef, who meeting.PersonID, done func(data []byte, code string))
 }
@@ -50,7 +50,7 @@ type Ballot struct {
 	// Save lets the person keep the form of his opinion; nil where that cannot be done.
 	Save Saver
 
-	life  *pane.Life
+	life  *pane.Lifecycle
 	layer *layer
 	view  voting.BallotView
 	on    bool // there is a vote
@@ -82,7 +82,7 @@ type Ballot struct {
 // NewBallot makes one; nothing is shown until Refresh finds a vote.
 func NewBallot(actions BallotActions) *Ballot {
 	b := &Ballot{actions: actions, over: map[agenda.VoteRef]meeting.VoteState{}, aside: map[agenda.VoteRef]int{},
-		drafts: drafts{}, life: pane.NewLife(), named: newNameList(8)}
+		drafts: drafts{}, life: pane.NewLifecycle(), named: newNameList(8)}
 	b.layer = newLayer()
 	return b
 }

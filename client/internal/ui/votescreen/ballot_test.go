@@ -44,7 +44,7 @@ func TestFiveHundredOptionsAndALongQuestion(t *testing.T) {
 	d := &fake{views: []voting.BallotView{v}}
 	b, _ := showBallot(t, d, light, phone)
 	b.toggle(499)
-	if !b.picks[499].Chosen() {
+	if !b.picks[499].Selected() {
 		t.Error("the last option cannot be chosen")
 	}
 }

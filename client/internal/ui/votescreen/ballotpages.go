@@ -158,7 +158,7 @@ func (b *Ballot) failure() []fyne.CanvasObject {
 	if b.failed == "" {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewBanner(widget.BannerWrong, words.Refusal(b.failed), "", nil)}
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, words.Refusal(b.failed), "", nil)}
 }
 
 // oneOf are the answers, one tap each; many of them, or long ones, are lines of a list.
@@ -172,16 +172,16 @@ func (b *Ballot) oneOf() fyne.CanvasObject {
 	for i, c := range v.Choices {
 		button := widget.NewBallotButton(toneOf(c.Side), say(c.Label), func() { b.choose([]int{i}) })
 		if long && v.Method == poll.ChooseOne {
-			button.InRow(c.Position)
+			button.AsRow(c.Position)
 		} else if b.narrowerThan(600) || b.low() {
-			button.Beside()
+			button.WithIconBeside()
 		}
 		buttons[i] = button
 	}
 	if long {
 		return widget.Column(10, buttons...)
 	}
-	return widget.Even(16, 180, buttons...)
+	return widget.EqualOrStacked(16, 180, buttons...)
 }
 
 // someOf lets one check several lines.
@@ -189,14 +189,14 @@ func (b *Ballot) someOf() []fyne.CanvasObject {
 	v := b.view
 	lines := make([]fyne.CanvasObject, len(v.Choices))
 	for i, c := range v.Choices {
-		button := widget.NewBallotButton(widget.TonePlain, say(c.Label), nil).InRow(c.Position)
-		button.SetChosen(hasMark(b.marks, i))
+		button := widget.NewBallotButton(widget.TonePlain, say(c.Label), nil).AsRow(c.Position)
+		button.SetSelected(hasMark(b.marks, i))
 		button.OnTapped = func() { b.toggle(i) }
 		lines[i] = button
 		b.picks = append(b.picks, button)
 	}
 	b.count = widget.NewText("", widget.StyleStrong)
-	b.goOn = widget.NewButton(words.T("vote.go_on"), widget.Filled, func() { b.choose(b.marks) }).WithHeight(widget.Tall)
+	b.goOn = widget.NewButton(words.T("vote.go_on"), widget.Filled, func() { b.choose(b.marks) }).WithHeight(widget.HeightLarge)
 	b.countPicks()
 	return []fyne.CanvasObject{widget.NewText(words.T("vote.pick_up_to", v.MaxMarks), widget.StyleStrong), widget.Column(8, lines...)}
 }
@@ -212,7 +212,7 @@ func (b *Ballot) toggle(i int) {
 		return // one has to be taken back first: the line above says how many
 	}
 	b.marks = next
-	b.picks[i].SetChosen(hasMark(b.marks, i))
+	b.picks[i].SetSelected(hasMark(b.marks, i))
 	b.countPicks()
 }
 
@@ -237,7 +237,7 @@ func (b *Ballot) grades() []fyne.CanvasObject {
 		}
 	}
 	b.count = widget.NewText("", widget.StyleStrong)
-	b.goOn = widget.NewButton(words.T("vote.go_on"), widget.Filled, func() { b.choose(b.marks) }).WithHeight(widget.Tall)
+	b.goOn = widget.NewButton(words.T("vote.go_on"), widget.Filled, func() { b.choose(b.marks) }).WithHeight(widget.HeightLarge)
 	var out []fyne.CanvasObject
 	for i, c := range v.Choices {
 		name := []fyne.CanvasObject{widget.NewText(say(c.Label), widget.StyleLead)}
@@ -247,18 +247,18 @@ func (b *Ballot) grades() []fyne.CanvasObject {
 		row := make([]*widget.BallotButton, len(v.Grades))
 		objects := make([]fyne.CanvasObject, len(v.Grades))
 		for g, grade := range v.Grades {
-			row[g] = widget.NewBallotButton(widget.TonePlain, say(grade.Label), nil).InRow("")
-			row[g].SetChosen(b.marks[i] == g)
+			row[g] = widget.NewBallotButton(widget.TonePlain, say(grade.Label), nil).AsRow("")
+			row[g].SetSelected(b.marks[i] == g)
 			row[g].OnTapped = func() {
 				b.marks[i] = g
 				for other, button := range row {
-					button.SetChosen(other == g)
+					button.SetSelected(other == g)
 				}
 				b.countGrades()
 			}
 			objects[g] = row[g]
 		}
-		out = append(out, widget.Column(8, widget.Column(0, name...), widget.Even(8, 180, objects...)))
+		out = append(out, widget.Column(8, widget.Column(0, name...), widget.EqualOrStacked(8, 180, objects...)))
 	}
 	b.countGrades()
 	return out
@@ -285,7 +285,7 @@ func (b *Ballot) chosen(marks []int) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	line := func(tone widget.Tone, text string) {
 		strong, soft := tone.Colors()
-		row := widget.Row(14, 1, widget.NewIcon(tone.Mark(), strong, 32), widget.NewText(text, widget.StyleHeading.Colored(strong)))
+		row := widget.Row(14, 1, widget.NewIcon(tone.Icon(), strong, 32), widget.NewText(text, widget.StyleHeading.Colored(strong)))
 		out = append(out, widget.NewPanel(row).Colored(soft, strong))
 	}
 	for i, m := range marks {
@@ -323,10 +323,10 @@ func (b *Ballot) confirm() *page {
 	}
 	objects = append(objects, widget.NewText(help, widget.StyleSecondary.Colored(theme.Secondary)))
 	objects = append(objects, b.failure()...)
-	send := widget.NewButton("", widget.Filled, b.cast).WithHeight(widget.Tallest).WithIcon(icons.Send).Guarded()
+	send := widget.NewButton("", widget.Filled, b.cast).WithHeight(widget.HeightExtraLarge).WithIcon(icons.Send).WithPressGuard()
 	send.SetLabel(words.T("vote.send"))
-	again := widget.NewButton(words.T("vote.choose_again"), widget.Outlined, func() { b.Back() }).WithHeight(widget.Tallest)
-	return &page{widget.Column(16, objects...), widget.Even(12, 130, again, send), narrow}
+	again := widget.NewButton(words.T("vote.choose_again"), widget.Outlined, func() { b.Back() }).WithHeight(widget.HeightExtraLarge)
+	return &page{widget.Column(16, objects...), widget.EqualOrStacked(12, 130, again, send), narrow}
 }
 
 func (b *Ballot) wantsRemark() bool {
@@ -364,7 +364,7 @@ func (b *Ballot) state() *page {
 	return b.outcome(icons.Clock, theme.Secondary, words.T("vote.ended"), words.T("vote.ended_none"))
 }
 
-var softOf = map[fyne.ThemeColorName]fyne.ThemeColorName{theme.Yes: theme.YesSoft, theme.No: theme.NoSoft, theme.Accent: theme.Soft, theme.Notice: theme.Amber,
+var softOf = map[fyne.ThemeColorName]fyne.ThemeColorName{theme.Yes: theme.YesSoft, theme.No: theme.NoSoft, theme.Accent: theme.AccentSoft, theme.Notice: theme.NoticeSoft,
 	theme.Secondary: theme.GreySoft}
 
 // outcome is a large sign with a word, a line of help, and the ways on.
@@ -383,12 +383,12 @@ func (b *Ballot) outcome(icon icons.Name, color fyne.ThemeColorName, title, help
 		objects = append(objects, b.turnout)
 	}
 	objects = append(objects, b.ownForm()...)
-	back := widget.NewButton(words.T("vote.to_document"), widget.Filled, b.done).WithHeight(widget.Tall)
+	back := widget.NewButton(words.T("vote.to_document"), widget.Filled, b.done).WithHeight(widget.HeightLarge)
 	buttons := []fyne.CanvasObject{back}
 	if v.MayChange {
-		buttons = []fyne.CanvasObject{widget.NewButton(words.T("vote.change"), widget.Outlined, b.change).WithHeight(widget.Tall), back}
+		buttons = []fyne.CanvasObject{widget.NewButton(words.T("vote.change"), widget.Outlined, b.change).WithHeight(widget.HeightLarge), back}
 	}
-	return &page{widget.Column(14, objects...), widget.Narrow(520, widget.Even(12, 130, buttons...)), narrow}
+	return &page{widget.Column(14, objects...), widget.MaxWidth(520, widget.EqualOrStacked(12, 130, buttons...)), narrow}
 }
 
 // shortly names what was chosen in one line; secret choices are not left on the screen.
@@ -425,11 +425,11 @@ func (b *Ballot) result() *page {
 	case voting.ListFound:
 		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.ShieldCheck, theme.Yes, 24), widget.NewText(words.T("vote.check.found"), widget.StyleSecondary.Colored(theme.Yes))))
 	case voting.ListMissing, voting.ListInvalid:
-		objects = append(objects, widget.NewBanner(widget.BannerWrong, words.T("vote.check."+string(v.Check)), "", nil))
+		objects = append(objects, widget.NewBanner(widget.BannerError, words.T("vote.check."+string(v.Check)), "", nil))
 	case voting.ListUnchecked:
 	}
-	foot := widget.NewButton(words.T("vote.to_document"), widget.Filled, b.done).WithHeight(widget.Tall)
-	return &page{widget.Column(14, objects...), widget.Narrow(520, foot), wide}
+	foot := widget.NewButton(words.T("vote.to_document"), widget.Filled, b.done).WithHeight(widget.HeightLarge)
+	return &page{widget.Column(14, objects...), widget.MaxWidth(520, foot), wide}
 }
 
 // line is what is left at the lower edge while the person reads: the vote that still waits for him, or a result.

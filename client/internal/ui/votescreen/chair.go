@@ -20,7 +20,7 @@ import (
 
 // ChairActions is the device as those need it who run votes. A string is a refusal code, "" when the wish was accepted.
 type ChairActions interface {
-	pane.Keeper
+	pane.DraftStore
 	Votes(meeting string) voting.VotesView
 	// RefreshVoteStatus asks the server who is ready; it is called while that is shown.
 	RefreshVoteStatus(at agenda.VoteRef)
@@ -55,9 +55,9 @@ type Chair struct {
 	actions ChairActions
 	id      string
 	save    Saver // nil where nothing can be saved
-	life    *pane.Life
+	life    *pane.Lifecycle
 	stack   *pane.Stack
-	part    *pane.Part
+	part    *pane.Component
 	view    voting.VotesView
 	failed  string
 	said    string // key of what went well last
@@ -72,7 +72,7 @@ type Chair struct {
 
 // NewChair makes the part of a meeting's votes; save may be nil.
 func NewChair(actions ChairActions, id string, save Saver) *Chair {
-	return &Chair{actions: actions, id: id, save: save, life: pane.NewLife(), part: pane.NewPart(),
+	return &Chair{actions: actions, id: id, save: save, life: pane.NewLifecycle(), part: pane.NewComponent(),
 		named: newNameList(8), electors: newNameList(4), waiting: newNameList(4)}
 }
 
@@ -120,9 +120,9 @@ func (c *Chair) took(code string) {
 	c.stack.Refresh()
 }
 
-func (c *Chair) ask(q widget.Question, yes func()) {
+func (c *Chair) ask(q widget.Confirmation, yes func()) {
 	if on := pane.Canvas(c.stack.Object()); on != nil {
-		widget.NewConfirmSheet(q, yes).ShowOn(on)
+		widget.NewConfirmDialog(q, yes).ShowOn(on)
 	}
 }
 
@@ -143,7 +143,7 @@ func (c *Chair) build(rows []voting.VoteRow) fyne.CanvasObject {
 // answers tell what came of the last wish; they stand where they move no button.
 func (c *Chair) answers() (out []fyne.CanvasObject) {
 	if c.failed != "" {
-		out = append(out, widget.NewBanner(widget.BannerWrong, words.Refusal(c.failed), words.T("common.close"), func() { c.took("") }))
+		out = append(out, widget.NewBanner(widget.BannerError, words.Refusal(c.failed), words.T("common.close"), func() { c.took("") }))
 	}
 	if c.said != "" {
 		out = append(out, widget.Flow(8, widget.NewChip(words.T(c.said), widget.ChipLive).WithIcon(icons.Check)))
@@ -207,7 +207,7 @@ func (c *Chair) row(at agenda.VoteRef) (voting.VoteRow, bool) {
 
 // open puts the page of one vote over the console.
 func (c *Chair) open(at agenda.VoteRef) {
-	part := pane.NewFilling()
+	part := pane.NewFillComponent()
 	refresh := func() bool {
 		c.actions.RefreshVoteStatus(at)
 		r, ok := c.row(at)
@@ -219,7 +219,7 @@ func (c *Chair) open(at agenda.VoteRef) {
 		return ok
 	}
 	c.failed, c.said = "", ""
-	c.big = widget.NewButton("", widget.Filled, nil).WithHeight(widget.Tallest).Guarded()
+	c.big = widget.NewButton("", widget.Filled, nil).WithHeight(widget.HeightExtraLarge).WithPressGuard()
 	c.left = widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)
 	c.named, c.electors, c.waiting = newNameList(8), newNameList(4), newNameList(4)
 	if refresh() {
@@ -247,7 +247,7 @@ func (c *Chair) page(r voting.VoteRow) fyne.CanvasObject {
 		objects = append(objects, c.middle(r)...)
 		objects = append(objects, c.buttons(r))
 	}
-	return pane.Sheet(words.T("vote.title"), func() { c.stack.Back() }, pane.Foot(c.next(r), c.answers()...), objects...)
+	return pane.FormLayout(words.T("vote.title"), func() { c.stack.Back() }, pane.Footer(c.next(r), c.answers()...), objects...)
 }
 
 // middle is what matters in the vote's state: who is ready, who has voted, or the result.
@@ -315,7 +315,7 @@ func (c *Chair) readiness(r voting.VoteRow) []fyne.CanvasObject {
 }
 
 func (c *Chair) elector(e voting.VoterRow) widget.CardData {
-	data := widget.CardData{Mark: widget.Mark{Icon: icons.User, Done: !e.Absent}, Title: e.Name, Subtitle: e.Position, Compact: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: !e.Absent}, Title: e.Name, Subtitle: e.Position, Compact: true}
 	presence := widget.NewChip(words.T("vote.chair.present"), widget.ChipLive)
 	if e.Absent {
 		presence = widget.NewChip(words.T("vote.chair.absent"), widget.ChipNeutral)
@@ -351,7 +351,7 @@ func (c *Chair) running(r voting.VoteRow) []fyne.CanvasObject {
 	rows := make([]listed, len(r.Waiting))
 	for i, e := range r.Waiting {
 		rows[i] = listed{e.Name, func() []fyne.CanvasObject {
-			data := widget.CardData{Mark: widget.Mark{Icon: icons.User}, Title: e.Name, Subtitle: e.Position, Compact: true}
+			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: e.Name, Subtitle: e.Position, Compact: true}
 			if e.ConnectionKnown && !e.Connected {
 				data.Chips = []*widget.Chip{widget.NewChip(words.T("vote.chair.not_here"), widget.ChipOffline)}
 			}
@@ -452,7 +452,7 @@ func (c *Chair) repeat(at agenda.VoteRef, openly bool) {
 // askCancel takes the reason that cancelling needs.
 func (c *Chair) askCancel(r voting.VoteRow) {
 	field := widget.NewTextArea(words.T("vote.chair.cancel_reason"), words.T("chair.reason_hint"), 3)
-	typed := pane.KeepTyped(c.actions, "reason/cancel/"+typedName(r.VoteRef), field)
+	typed := pane.NewDraft(c.actions, "reason/cancel/"+typedName(r.VoteRef), field)
 	leave := func() { c.stack.Back() }
 	submit := func() {
 		reason := strings.TrimSpace(field.Text())
@@ -464,13 +464,13 @@ func (c *Chair) askCancel(r voting.VoteRow) {
 			field.SetError(words.Refusal(code))
 			return
 		}
-		typed.Done()
+		typed.Discard()
 		leave()
 		c.took("")
 	}
 	field.OnSubmitted = func(string) { submit() }
 	field.OnCancelled = leave
-	buttons := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, func() { typed.Done(); leave() }), widget.NewButton(words.T("vote.chair.cancel"), widget.Danger, submit))
-	sheet := pane.Sheet(words.T("vote.chair.cancel"), leave, buttons, widget.NewText(r.Question, widget.StyleLead), field)
+	buttons := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, func() { typed.Discard(); leave() }), widget.NewButton(words.T("vote.chair.cancel"), widget.Danger, submit))
+	sheet := pane.FormLayout(words.T("vote.chair.cancel"), leave, buttons, widget.NewText(r.Question, widget.StyleLead), field)
 	c.stack.Push(pane.Page{Object: sheet, Focus: field.Focusable()})
 }

@@ -7,11 +7,11 @@ import (
 	"phonghop/shared/meeting"
 )
 
-func openQuestion(r voting.VoteRow) widget.Question {
-	return widget.Question{Title: words.T("vote.chair.open_anyway"), Help: words.T("vote.chair.hopeless", say(r.Shortfall)), Yes: words.T("vote.chair.open"), No: words.T("common.cancel")}
+func openQuestion(r voting.VoteRow) widget.Confirmation {
+	return widget.Confirmation{Title: words.T("vote.chair.open_anyway"), Help: words.T("vote.chair.hopeless", say(r.Shortfall)), Yes: words.T("vote.chair.open"), No: words.T("common.cancel")}
 }
 
-func closeQuestion(r voting.VoteRow) widget.Question {
+func closeQuestion(r voting.VoteRow) widget.Confirmation {
 	help, key := "", "vote.chair.close"
 	if r.IsWrittenOpinion {
 		key = "vote.ahead.close"
@@ -19,12 +19,12 @@ func closeQuestion(r voting.VoteRow) widget.Question {
 	if n := len(r.Waiting); n > 0 {
 		help = words.T("vote.chair.close_help", n)
 	}
-	return widget.Question{Title: words.T(key) + "?", Help: help, Yes: words.T(key), No: words.T("common.cancel")}
+	return widget.Confirmation{Title: words.T(key) + "?", Help: help, Yes: words.T(key), No: words.T("common.cancel")}
 }
 
 // Question is what the chair is asked before the vote's next step: who has not voted yet, or what the room will read. ok is false
 // where nothing is to be asked.
-func (c *Chair) Question(id meeting.VoteID) (q widget.Question, ok bool) {
+func (c *Chair) Question(id meeting.VoteID) (q widget.Confirmation, ok bool) {
 	c.view = c.actions.Votes(c.id)
 	for _, r := range c.view.Votes {
 		switch {
@@ -36,8 +36,8 @@ func (c *Chair) Question(id meeting.VoteID) (q widget.Question, ok bool) {
 			return closeQuestion(r), true
 		case r.State == meeting.Tallied && r.Result != nil:
 			yes := words.T("vote.chair.announce")
-			return widget.Question{Title: yes + "?", Help: say(r.Result.Sentence), Yes: yes, No: words.T("common.cancel")}, true
+			return widget.Confirmation{Title: yes + "?", Help: say(r.Result.Sentence), Yes: yes, No: words.T("common.cancel")}, true
 		}
 	}
-	return widget.Question{}, false
+	return widget.Confirmation{}, false
 }

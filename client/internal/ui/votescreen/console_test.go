@@ -26,7 +26,7 @@ import (
 
 // office plays the controller for the consoles.
 type office struct {
-	uitest.Kept
+	uitest.FakeDraftStore
 	view  voting.VotesView
 	form  voting.VoteForm
 	rules preparing.RulesView // of the committee
@@ -187,7 +187,7 @@ func showDesk(t *testing.T, o *office, opt theme.Options, size fyne.Size) (*Desk
 }
 
 func TestConsolePictures(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	at := prepared().VoteRef
 	open := func(c *Chair) { c.open(at) }
 	for _, p := range []struct {
@@ -211,7 +211,7 @@ func TestConsolePictures(t *testing.T) {
 		{"chair-public", []voting.VoteRow{public()}, upright, words.Vietnamese, light, open},
 		{"chair-cancel", []voting.VoteRow{polling()}, tablet, words.Vietnamese, light, func(c *Chair) { c.askCancel(polling()) }},
 	} {
-		uitest.Shot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			c, canvas := showChair(t, &office{view: votes(p.rows...)}, o, size, func(string, []byte, func(string)) {})
 			if p.then != nil {
 				p.then(c)
@@ -235,7 +235,7 @@ func TestConsolePictures(t *testing.T) {
 		{"desk-form-phone-en", phone, words.English, light, func(d *Desk) { d.form("v1", election) }},
 		{"desk-form-200", tablet, words.Vietnamese, large, func(d *Desk) { d.form("v1", election) }},
 	} {
-		uitest.Shot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			d, canvas := showDesk(t, &office{view: votes(prepared(), public())}, o, size)
 			if p.then != nil {
 				p.then(d)
@@ -311,10 +311,10 @@ func TestChairRunsAVote(t *testing.T) {
 		c.open(prepared().VoteRef)
 		step := func(key string, next voting.VoteRow) {
 			t.Helper()
-			time.Sleep(widget.DeadTime)
+			time.Sleep(widget.PressGuardDelay)
 			tap(t, canvas, key)
 			if top := canvas.Overlays().Top(); top != nil {
-				time.Sleep(widget.DeadTime)
+				time.Sleep(widget.PressGuardDelay)
 				tap(t, canvas, key)
 			}
 			o.view = votes(next)
@@ -402,7 +402,7 @@ func TestBallotIsConfirmedAndCounted(t *testing.T) {
 		did(t, d.did)
 		tap(t, canvas, "vote.send")
 		did(t, d.did) // the button is dead for a moment
-		time.Sleep(widget.DeadTime)
+		time.Sleep(widget.PressGuardDelay)
 		tap(t, canvas, "vote.send")
 		did(t, d.did, `cast v1 [1] ""`)
 		become(voted(voting.BallotSending, poll.NamedLive))(b)
@@ -485,7 +485,7 @@ func TestAVoteIsClosedWhileBallotsCome(t *testing.T) {
 		c, canvas := showChair(t, o, light, tablet, nil)
 		c.open(polling().VoteRef)
 		for range 10 {
-			time.Sleep(widget.DeadTime / 4)
+			time.Sleep(widget.PressGuardDelay / 4)
 			o.view = votes(row(func(r *voting.VoteRow) {
 				*r = o.view.Votes[0]
 				r.Remaining -= time.Second

@@ -33,7 +33,7 @@ type DeskActions interface {
 type Desk struct {
 	actions DeskActions
 	chair   *Chair // the pages of a vote are the same
-	part    *pane.Part
+	part    *pane.Component
 	stack   *pane.Stack
 	id      string
 	item    agenda.ItemRow
@@ -43,7 +43,7 @@ type Desk struct {
 
 // NewDesk makes the part; save may be nil.
 func NewDesk(actions DeskActions, save Saver) *Desk {
-	return &Desk{actions: actions, chair: NewChair(actions, "", save), part: pane.NewPart()}
+	return &Desk{actions: actions, chair: NewChair(actions, "", save), part: pane.NewComponent()}
 }
 
 // Attach gives the screen on which pages are shown.
@@ -86,14 +86,14 @@ func (d *Desk) build(rows []voting.VoteRow) fyne.CanvasObject {
 		objects = append(objects, widget.NewText(words.T("vote.desk.none"), widget.StyleSecondary))
 	}
 	for _, r := range rows {
-		objects = append(objects, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.Vote}, Title: r.Question, Subtitle: rowFacts(r), Chips: rowChips(r), Chevron: true},
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: r.Question, Subtitle: rowFacts(r), Chips: rowChips(r), Chevron: true},
 			func() { d.open(r) }))
 		var buttons []fyne.CanvasObject
 		if r.CanEdit {
-			buttons = append(buttons, widget.NewIconButton(icons.Pencil, words.T("common.edit"), func() { d.edit(r.VoteRef) }).Beside())
+			buttons = append(buttons, widget.NewIconButton(icons.Pencil, words.T("common.edit"), func() { d.edit(r.VoteRef) }).WithLabelBeside())
 		}
 		if r.CanRemove {
-			buttons = append(buttons, widget.NewIconButton(icons.Trash2, words.T("common.delete"), func() { d.askRemove(r) }).Beside())
+			buttons = append(buttons, widget.NewIconButton(icons.Trash2, words.T("common.delete"), func() { d.askRemove(r) }).WithLabelBeside())
 		}
 		if len(buttons) > 0 {
 			objects = append(objects, widget.Flow(8, buttons...))
@@ -108,7 +108,7 @@ func (d *Desk) build(rows []voting.VoteRow) fyne.CanvasObject {
 		}).WithIcon(icons.Plus))
 	}
 	if d.failed != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerWrong, words.Refusal(d.failed), words.T("common.close"), func() { d.took("") }))
+		objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(d.failed), words.T("common.close"), func() { d.took("") }))
 	}
 	return widget.Column(10, objects...)
 }
@@ -116,7 +116,7 @@ func (d *Desk) build(rows []voting.VoteRow) fyne.CanvasObject {
 func (d *Desk) open(r voting.VoteRow) { d.chair.open(r.VoteRef) }
 
 func (d *Desk) askRemove(r voting.VoteRow) {
-	d.chair.ask(widget.Question{Title: words.T("vote.desk.remove_ask"), Help: r.Question, Yes: words.T("common.delete"), No: words.T("common.cancel"), Destroys: true},
+	d.chair.ask(widget.Confirmation{Title: words.T("vote.desk.remove_ask"), Help: r.Question, Yes: words.T("common.delete"), No: words.T("common.cancel"), Destructive: true},
 		func() { d.took(d.actions.RemoveVote(r.VoteRef)) })
 }
 

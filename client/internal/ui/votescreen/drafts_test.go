@@ -35,9 +35,9 @@ func happen(b *Ballot, d *fake) {
 	b.Refresh()
 	d.views[0].State, d.views[0].Result = meeting.Announced, approval(12, 3, 2)
 	b.Refresh()
-	words.Use(words.English)
+	words.SetLanguage(words.English)
 	b.Refresh()
-	words.Use(words.Vietnamese)
+	words.SetLanguage(words.Vietnamese)
 	b.Refresh()
 	d.views = d.views[1:]
 	b.Refresh()
@@ -156,7 +156,7 @@ func TestWordsHaveLines(t *testing.T) {
 		t.Errorf("written %q", b.remark.Text())
 	}
 	did(t, d.did)
-	if h := b.remark.Size().Height; h < 3*widget.Low {
+	if h := b.remark.Size().Height; h < 3*widget.HeightNormal {
 		t.Errorf("%v high", h)
 	}
 	b.cast()

@@ -21,7 +21,7 @@ var (
 
 // Whatever a vote asks and whoever is to be elected: a delegate can read it and press it on every device, and so can the chair.
 func TestExtremesAreSeenWhole(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	many := func() (out []poll.Option) {
 		for range 40 {
 			out = append(out, poll.Option{Label: longName}, poll.Option{Label: longWord})
@@ -61,9 +61,9 @@ func TestExtremesAreSeenWhole(t *testing.T) {
 	} {
 		for _, d := range uitest.Devices {
 			t.Run(name+" "+d.String(), func(t *testing.T) {
-				words.Use(d.Language)
-				defer words.Use(words.Vietnamese)
-				d.Look(t, show(t, theme.Options{Mode: theme.Light, Scale: d.Scale}, d.Sizes[0]), nil)
+				words.SetLanguage(d.Language)
+				defer words.SetLanguage(words.Vietnamese)
+				d.CheckLayout(t, show(t, theme.Options{Mode: theme.Light, Scale: d.Scale}, d.Sizes[0]), nil)
 			})
 		}
 	}

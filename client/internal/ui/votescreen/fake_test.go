@@ -19,7 +19,7 @@ type fake struct {
 	views []voting.BallotView
 	did   []string
 	code  string
-	uitest.Kept
+	uitest.FakeDraftStore
 }
 
 func (d *fake) ActiveBallots() []voting.BallotView {

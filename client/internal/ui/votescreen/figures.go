@@ -25,12 +25,12 @@ type figuresForm struct {
 	cast     *widget.TextField // nil where every hand is for one of the options
 	reason   *widget.TextField // nil where nothing is corrected
 	sum      *widget.Text
-	tie      *pane.Part
-	failure  *pane.Part
+	tie      *pane.Component
+	failure  *pane.Component
 	chairman int // mark of the Chairman's own vote as it was told, -1: not told
 	asks     bool
 	page     fyne.CanvasObject
-	typed    *pane.Typed
+	typed    *pane.Draft
 }
 
 // figures opens the form of a vote.
@@ -40,7 +40,7 @@ func (c *Chair) figures(at agenda.VoteRef) {
 		c.took("bad_state")
 		return
 	}
-	f := &figuresForm{chair: c, view: view, tie: pane.NewPart(), failure: pane.NewPart(), chairman: -1, sum: widget.NewText("", widget.StyleStrong)}
+	f := &figuresForm{chair: c, view: view, tie: pane.NewComponent(), failure: pane.NewComponent(), chairman: -1, sum: widget.NewText("", widget.StyleStrong)}
 	if view.Current != nil {
 		f.chairman = view.Current.Chairman
 	}
@@ -57,7 +57,7 @@ func (c *Chair) figures(at agenda.VoteRef) {
 		for i, field := range f.counts {
 			counts[i] = field
 		}
-		objects = append(objects, widget.Even(theme.Gap, 180, counts...))
+		objects = append(objects, widget.EqualOrStacked(theme.Gap, 180, counts...))
 		if f.cast != nil {
 			objects = append(objects, f.cast)
 		} else {
@@ -68,11 +68,11 @@ func (c *Chair) figures(at agenda.VoteRef) {
 	if f.reason != nil {
 		objects = append(objects, f.reason)
 	}
-	buttons := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, func() { f.typed.Done(); f.leave() }), widget.NewButton(words.T(yes), widget.Filled, f.save))
-	f.page = pane.Sheet(words.T(title), f.leave, widget.Column(theme.Gap, f.failure.Object(), buttons), objects...)
-	f.typed = pane.KeepTyped(c.actions, "figures/"+typedName(at), f.all()...)
+	buttons := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, func() { f.typed.Discard(); f.leave() }), widget.NewButton(words.T(yes), widget.Filled, f.save))
+	f.page = pane.FormLayout(words.T(title), f.leave, widget.Column(theme.Gap, f.failure.Object(), buttons), objects...)
+	f.typed = pane.NewDraft(c.actions, "figures/"+typedName(at), f.all()...)
 	f.changed()
-	page := pane.Page{Object: f.page, Leave: f.leave}
+	page := pane.Page{Object: f.page, OnBack: f.leave}
 	if !fyne.CurrentDevice().IsMobile() {
 		page.Focus = f.first().Focusable()
 	}
@@ -263,11 +263,11 @@ func (f *figuresForm) save() {
 		code = f.chair.actions.EnterManualTally(f.view.VoteRef, figures)
 	}
 	if code != "" {
-		f.failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerWrong, words.Refusal(code), "", nil) })
+		f.failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, words.Refusal(code), "", nil) })
 		f.page.Refresh()
 		return
 	}
-	f.typed.Done()
+	f.typed.Discard()
 	f.leave()
 	f.chair.took("")
 }

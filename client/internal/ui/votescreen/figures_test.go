@@ -200,7 +200,7 @@ func TestRefusedFiguresStay(t *testing.T) {
 }
 
 func TestFiguresPictures(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	again := hands()
 	again.Correcting, again.Current = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
 	for _, p := range []struct {
@@ -223,7 +223,7 @@ func TestFiguresPictures(t *testing.T) {
 		{"figures-phone", hands(), phone, words.Vietnamese, light, []string{"12", "3", "2"}, ""},
 		{"figures-phone-200-en", hands(), phone, words.English, large, nil, ""},
 	} {
-		uitest.Shot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			chair, canvas := showChair(t, &office{view: votes(enterable()), figures: p.view}, o, size, nil)
 			chair.figures(enterable().VoteRef)
 			write(canvas, p.texts...)

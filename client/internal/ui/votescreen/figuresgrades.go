@@ -41,7 +41,7 @@ func (f *figuresForm) gradeObjects() (out []fyne.CanvasObject) {
 		for g, field := range f.grades[i].fields {
 			fields[g] = field
 		}
-		out = append(out, widget.Divider(), widget.Column(8, widget.Column(0, head...), widget.Even(theme.Gap, 150, fields...), f.grades[i].sum))
+		out = append(out, widget.Divider(), widget.Column(8, widget.Column(0, head...), widget.EqualOrStacked(theme.Gap, 150, fields...), f.grades[i].sum))
 	}
 	return out
 }

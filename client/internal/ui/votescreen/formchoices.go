@@ -32,7 +32,7 @@ func (v *voteForm) about() []fyne.CanvasObject {
 	if len(v.desk.item.Documents) == 0 {
 		return nil
 	}
-	card := widget.CardData{Mark: widget.Mark{Icon: icons.FileText}, Title: words.T("vote.desk.no_document"), Chevron: true}
+	card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: words.T("vote.desk.no_document"), Chevron: true}
 	d, ok := v.document()
 	if ok {
 		card.Title, card.Subtitle = d.Title, words.N("agenda.pages", d.Pages)
@@ -58,12 +58,12 @@ func (v *voteForm) pickDocument() {
 			v.show()
 		}
 	}
-	cards := []fyne.CanvasObject{widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.X, Done: v.form.Document == ""}, Title: words.T("vote.desk.no_document")}, take(""))}
+	cards := []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.X, Done: v.form.Document == ""}, Title: words.T("vote.desk.no_document")}, take(""))}
 	for _, d := range v.desk.item.Documents {
-		cards = append(cards, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.FileText, Done: d.ID == v.form.Document}, Title: d.Title,
+		cards = append(cards, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: d.ID == v.form.Document}, Title: d.Title,
 			Subtitle: words.N("agenda.pages", d.Pages)}, take(d.ID)))
 	}
-	stack.Push(pane.Page{Object: pane.Sheet(words.T("vote.desk.about"), leave, nil, widget.Column(8, cards...)), Leave: leave})
+	stack.Push(pane.Page{Object: pane.FormLayout(words.T("vote.desk.about"), leave, nil, widget.Column(8, cards...)), OnBack: leave})
 }
 
 // more has the choices beyond the usual: in one line what was chosen, and all of them where they were asked for.
@@ -139,7 +139,7 @@ func (v *voteForm) electors() []fyne.CanvasObject {
 func (v *voteForm) electorCard(p voting.EligibleVoter) fyne.CanvasObject {
 	c := v.form.Choices
 	has := slices.Contains(c.Named, p.ID)
-	return widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.User, Done: has}, Title: p.Name, Subtitle: p.Position, Compact: true, Selected: has}, func() {
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: has}, Title: p.Name, Subtitle: p.Position, Compact: true, Selected: has}, func() {
 		if has {
 			c.Named = slices.DeleteFunc(slices.Clone(c.Named), func(id meeting.PersonID) bool { return id == p.ID })
 		} else {
@@ -230,6 +230,6 @@ func pageOf(text string, pages int) (page int, ok bool) {
 
 // refuse says above the buttons why the form was not taken.
 func (v *voteForm) refuse(text string) {
-	v.failure.Show(text, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerWrong, text, "", nil) })
+	v.failure.Show(text, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, text, "", nil) })
 	v.page.Refresh()
 }

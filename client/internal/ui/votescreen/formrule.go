@@ -27,7 +27,7 @@ func (v *voteForm) rule() []fyne.CanvasObject {
 
 // ruleCard tells a rule: the committee's own with its paper, or the one that the kind of vote brings.
 func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
-	card := widget.CardData{Mark: widget.Mark{Icon: icons.FileText, Done: id == v.form.Rule}}
+	card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: id == v.form.Rule}}
 	if id == "" {
 		card.Title, card.Subtitle = words.T("vote.desk.rule_of_kind"), lines(say(v.form.Template.Threshold()), say(v.form.Template.Source()))
 		return card
@@ -89,5 +89,5 @@ func (v *voteForm) pickRule() {
 	if len(ids) == 1 {
 		objects = append(objects, widget.NewText(words.T("vote.desk.no_rules"), widget.StyleSecondary))
 	}
-	stack.Push(pane.Page{Object: pane.Sheet(words.T("vote.desk.rule"), leave, nil, objects...), Leave: leave})
+	stack.Push(pane.Page{Object: pane.FormLayout(words.T("vote.desk.rule"), leave, nil, objects...), OnBack: leave})
 }

@@ -54,7 +54,7 @@ func TestARuleThatIsGoneStays(t *testing.T) {
 }
 
 func TestRuleOfVotePictures(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	form := voting.VoteForm{Question: question, Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: "r-1"}
 	t.Run("form-rule", func(t *testing.T) {
 		d, canvas := showDesk(t, &office{view: votes(), rules: committeeRules()}, light, upright)
@@ -63,8 +63,8 @@ func TestRuleOfVotePictures(t *testing.T) {
 		test.AssertRendersToImage(t, "form-rule.png", canvas)
 	})
 	t.Run("form-rules-phone-en", func(t *testing.T) {
-		words.Use(words.English)
-		defer words.Use(words.Vietnamese)
+		words.SetLanguage(words.English)
+		defer words.SetLanguage(words.Vietnamese)
 		d, canvas := showDesk(t, &office{view: votes(), rules: committeeRules()}, dark, phone)
 		d.form("", form)
 		tapCard(t, canvas, committeeRules().Custom[0].Rule.Name)

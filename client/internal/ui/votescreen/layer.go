@@ -14,7 +14,7 @@ import (
 
 func scaleNow() float32 { return theme.Scale() }
 
-func timeLeft(d time.Duration) string { return words.T("vote.left", words.Span(d)) }
+func timeLeft(d time.Duration) string { return words.T("vote.left", words.Duration(d)) }
 
 // layer covers a window: a veil with a paper in the middle, or one line at the lower edge with all above it free. While it has
 // nothing to show it is empty, never hidden: the toolkit forgets within a minute where a hidden object belongs, and a window
@@ -115,10 +115,10 @@ func (r *layerRenderer) Layout(size fyne.Size) {
 		y, r.low = size.Height-h, h
 	}
 	r.veil.Resize(size)
-	r.paper.FillColor, r.paper.StrokeColor, r.paper.StrokeWidth = theme.Color(theme.Paper), theme.Color(theme.Line), 1
+	r.paper.FillColor, r.paper.StrokeColor, r.paper.StrokeWidth = theme.Color(theme.Background), theme.Color(theme.Separator), 1
 	r.paper.CornerRadius = theme.Scaled(theme.Radius)
 	if r.small {
-		r.paper.FillColor, r.paper.CornerRadius = theme.Color(theme.Soft), 0
+		r.paper.FillColor, r.paper.CornerRadius = theme.Color(theme.AccentSoft), 0
 	}
 	put(r.paper, x, y, w, h)
 	put(r.scroll, x+pad, y+pad, w-2*pad, h-2*pad-foot)

@@ -25,7 +25,7 @@ type listed struct {
 type nameList struct {
 	rows  []listed
 	find  *widget.TextField
-	part  *pane.Part
+	part  *pane.Component
 	gap   float32
 	from  int
 	built int
@@ -41,7 +41,7 @@ func (p *nameList) object(rows []listed) fyne.CanvasObject {
 	}
 	p.rows = rows
 	if p.find == nil {
-		p.find, p.part = widget.NewTextField("", words.T("desk.find_name")), pane.NewPart()
+		p.find, p.part = widget.NewTextField("", words.T("desk.find_name")), pane.NewComponent()
 		p.find.OnChanged = func(string) { p.from = 0; p.show() }
 	}
 	p.show()

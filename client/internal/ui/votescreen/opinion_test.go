@@ -69,11 +69,11 @@ func TestAnOpinionOutlivesTheProgram(t *testing.T) {
 		_, canvas := showBallot(t, d, light, tablet)
 		tap(t, canvas, "vote.ahead.answer")
 		tap(t, canvas, "vote.option.disagree")
-		time.Sleep(widget.DeadTime)
+		time.Sleep(widget.PressGuardDelay)
 		b, canvas := showBallot(t, d, light, tablet) // before a word was written
 		tap(t, canvas, "vote.ahead.answer")
 		tap(t, canvas, "vote.option.disagree")
-		time.Sleep(widget.DeadTime)
+		time.Sleep(widget.PressGuardDelay)
 		b.remark.SetText("Chưa rõ nguồn vốn, đề ng")
 		b, canvas = showBallot(t, d, light, tablet)
 		tap(t, canvas, "vote.ahead.answer")
@@ -81,7 +81,7 @@ func TestAnOpinionOutlivesTheProgram(t *testing.T) {
 			t.Fatal("what was written is gone")
 		}
 		tap(t, canvas, "vote.option.disagree")
-		time.Sleep(widget.DeadTime)
+		time.Sleep(widget.PressGuardDelay)
 		b.remark.SetText("Chưa rõ nguồn vốn, đề nghị bổ sung")
 		tap(t, canvas, "vote.send")
 		did(t, d.did, `cast o1 [1] "Chưa rõ nguồn vốn, đề nghị bổ sung"`)
@@ -104,7 +104,7 @@ func TestAnOpinionAgainstSaysWhy(t *testing.T) {
 		b, canvas := showBallot(t, d, light, tablet)
 		tap(t, canvas, "vote.ahead.answer")
 		tap(t, canvas, "vote.option.disagree")
-		time.Sleep(widget.DeadTime)
+		time.Sleep(widget.PressGuardDelay)
 		tap(t, canvas, "vote.send")
 		did(t, d.did)
 		if !says(canvas, words.T("vote.ahead.words_needed")) {
@@ -158,14 +158,14 @@ func TestTheSecretarySendsOutAndExtendsByADay(t *testing.T) {
 		if says(canvas, words.T("vote.chair.tap_absent")) {
 			t.Error("it asks who is there")
 		}
-		time.Sleep(widget.DeadTime)
+		time.Sleep(widget.PressGuardDelay)
 		tap(t, canvas, "vote.ahead.send")
 		o.view = votes(sentOut())
 		c.Refresh()
 		c.stack.Refresh()
 		tap(t, canvas, "vote.ahead.extend")
 		tap(t, canvas, "vote.ahead.close")
-		time.Sleep(widget.DeadTime)
+		time.Sleep(widget.PressGuardDelay)
 		tap(t, canvas, "vote.ahead.close")
 		did(t, o.did, "open v1", "extend v1 24h0m0s", "close v1")
 	})
@@ -206,7 +206,7 @@ func TestDeskPreparesAnOpinion(t *testing.T) {
 }
 
 func TestOpinionPictures(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	for _, p := range []struct {
 		name     string
 		size     fyne.Size
@@ -219,7 +219,7 @@ func TestOpinionPictures(t *testing.T) {
 		{"opinion-reason", tablet, words.Vietnamese, light, func(b *Ballot) { b.Open(opinion().VoteRef); b.choose([]int{1}) }},
 		{"opinion-other-en-dark", tablet, words.English, dark, func(b *Ballot) { b.Open(opinion().VoteRef); b.choose([]int{2}) }},
 	} {
-		uitest.Shot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			b, canvas := showBallot(t, &fake{views: []voting.BallotView{opinion()}}, o, size)
 			if p.then != nil {
 				p.then(b)

@@ -22,12 +22,12 @@ type fetcher func(done func(data []byte, code string))
 // paper fetches a file and lets the person put it somewhere.
 func (c *Chair) paper(name string, fetch fetcher) {
 	fetch(func(data []byte, code string) {
-		c.life.Report(func() {
+		c.life.Post(func() {
 			if code != "" {
 				c.took(code)
 				return
 			}
-			c.save(name, data, c.life.Answer(func(code string) {
+			c.save(name, data, c.life.Callback(func(code string) {
 				c.took(code)
 				if code == "" {
 					c.said = "vote.chair.saved"
@@ -96,7 +96,7 @@ func voterLines(v voting.Voter, form func(voting.Voter)) []fyne.CanvasObject {
 		if v.Remark != "" {
 			below += "\n" + v.Remark
 		}
-		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.Download}, Title: v.Name, Subtitle: below, Compact: true}, func() { form(v) })}
+		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Download}, Title: v.Name, Subtitle: below, Compact: true}, func() { form(v) })}
 	}
 	lines := []fyne.CanvasObject{widget.Row(12, 0, widget.NewText(v.Name, widget.StyleBody), widget.NewText(choice, widget.StyleStrong))}
 	if v.Remark != "" {
@@ -125,12 +125,12 @@ func (b *Ballot) ownForm() []fyne.CanvasObject {
 	if b.saved {
 		out = append(out, widget.NewChip(words.T("vote.chair.saved"), widget.ChipLive).WithIcon(icons.Check))
 	}
-	return append(b.failure(), widget.Narrow(520, widget.Flow(10, out...)))
+	return append(b.failure(), widget.MaxWidth(520, widget.Flow(10, out...)))
 }
 
 func (b *Ballot) fetchForm() {
 	at := b.view.VoteRef
-	told := b.life.Answer(func(code string) {
+	told := b.life.Callback(func(code string) {
 		if b.view.VoteRef == at {
 			b.failed, b.saved = code, code == ""
 			b.Refresh()
@@ -141,6 +141,6 @@ func (b *Ballot) fetchForm() {
 			told(code)
 			return
 		}
-		b.life.Report(func() { b.Save("phieu-lay-y-kien-"+simple(b.view.Item.Number)+".pdf", data, told) })
+		b.life.Post(func() { b.Save("phieu-lay-y-kien-"+simple(b.view.Item.Number)+".pdf", data, told) })
 	})
 }

@@ -165,7 +165,7 @@ func offers(canvas fyne.Canvas, key string) bool {
 }
 
 func TestPaperPictures(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	for _, p := range []struct {
 		name     string
 		row      voting.VoteRow
@@ -179,7 +179,7 @@ func TestPaperPictures(t *testing.T) {
 		{"names-thousand", thousand(1000), tablet, words.Vietnamese, light, 480},
 		{"names-thousand-phone-200", thousand(1000), phone, words.Vietnamese, large, 2350},
 	} {
-		uitest.Shot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			c, canvas := showChair(t, &office{view: votes(p.row)}, o, size, (&sink{}).save)
 			c.open(p.row.VoteRef)
 			down(canvas, p.down)

@@ -43,7 +43,7 @@ func showBallot(t *testing.T, d *fake, o theme.Options, size fyne.Size) (*Ballot
 
 // The pictures in testdata are what a person looked at and found good.
 func TestBallotPictures(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	one := func(v voting.BallotView) *fake { return &fake{views: []voting.BallotView{v}} }
 	change := func(f func(*voting.BallotView)) *fake { return one(with(open(), f)) }
 	for _, p := range []struct {
@@ -81,7 +81,7 @@ func TestBallotPictures(t *testing.T) {
 		{"result-secret", one(open()), tablet, words.Vietnamese, light, become(announced(approval(12, 3, 2), voting.ListFound))},
 		{"result-phone-en", one(open()), phone, words.English, light, become(announced(approval(9, 6, 2), voting.ListMissing))},
 	} {
-		uitest.Shot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			d := *p.device
 			b, c := showBallot(t, &d, o, size)
 			if p.then != nil {
@@ -105,7 +105,7 @@ func become(v voting.BallotView) func(*Ballot) {
 }
 
 func TestProjectorPictures(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	hall := fyne.NewSize(1920, 1080)
 	shown := func(f func(*voting.ProjectedVote)) voting.ProjectedVote {
 		v := voting.ProjectedVote{Question: question, Mode: poll.NamedLive, State: meeting.Polling, Choices: law(), Threshold: committee(poll.NamedLive).Requirement(roll(19, 2)),
@@ -135,8 +135,8 @@ func TestProjectorPictures(t *testing.T) {
 		{"hall-small", shown(done(approval(12, 3, 2), poll.Secret)), fyne.NewSize(1024, 640), words.Vietnamese, 1},
 	} {
 		t.Run(p.name, func(t *testing.T) {
-			words.Use(p.language)
-			defer words.Use(words.Vietnamese)
+			words.SetLanguage(p.language)
+			defer words.SetLanguage(words.Vietnamese)
 			uitest.App(theme.Options{Mode: theme.Light, Scale: p.scale})
 			w := test.NewTempWindow(t, OnProjector(p.view, 0))
 			w.SetPadded(false)

@@ -114,7 +114,7 @@ func posed(v voting.ProjectedVote, turn int) []fyne.CanvasObject {
 	for _, c := range part {
 		tone := toneOf(c.Side)
 		strong, _ := tone.Colors()
-		lines = append(lines, widget.Row(10, -1, widget.NewIcon(tone.Mark(), strong, 30), widget.NewText(say(c.Label), widget.StyleHeading.Colored(strong))))
+		lines = append(lines, widget.Row(10, -1, widget.NewIcon(tone.Icon(), strong, 30), widget.NewText(say(c.Label), widget.StyleHeading.Colored(strong))))
 	}
 	out = append(out, PartOf(from, len(part), len(v.Choices))...)
 	return append(out, widget.Flow(28, lines...))
@@ -124,12 +124,12 @@ func posed(v voting.ProjectedVote, turn int) []fyne.CanvasObject {
 func turnout(v voting.ProjectedVote) []fyne.CanvasObject {
 	var figures []fyne.CanvasObject
 	if v.Timed {
-		color := theme.Ink
-		figures = append(figures, figure(words.Span(v.Remaining), words.T("vote.time_left"), color, icons.Clock))
+		color := theme.Foreground
+		figures = append(figures, figure(words.Duration(v.Remaining), words.T("vote.time_left"), color, icons.Clock))
 	}
 	figures = append(figures, figure(strconv.Itoa(v.Turnout)+" / "+strconv.Itoa(v.Voters), words.T("vote.have_voted"), theme.Accent, icons.Vote))
 	bar := widget.NewResultBar(40, widget.Segment{Count: v.Turnout, Tone: widget.TonePlain}, widget.Segment{Count: max(v.Voters-v.Turnout, 0), Empty: true})
-	return []fyne.CanvasObject{widget.Even(24, 300, figures...), bar, widget.NewText(say(v.Threshold), widget.StyleHeading.Colored(theme.Secondary))}
+	return []fyne.CanvasObject{widget.EqualOrStacked(24, 300, figures...), bar, widget.NewText(say(v.Threshold), widget.StyleHeading.Colored(theme.Secondary))}
 }
 
 func figure(number, word string, color fyne.ThemeColorName, icon icons.Name) fyne.CanvasObject {

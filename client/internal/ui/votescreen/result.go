@@ -53,7 +53,7 @@ func approvalBar(r voting.VoteResult, big bool) []fyne.CanvasObject {
 		segments = append(segments, s)
 		entry := []fyne.CanvasObject{widget.NewText(word+" "+strconv.Itoa(s.Count), style.Colored(color))}
 		if !s.Empty {
-			entry = append([]fyne.CanvasObject{widget.NewIcon(s.Tone.Mark(), color, 24)}, entry...)
+			entry = append([]fyne.CanvasObject{widget.NewIcon(s.Tone.Icon(), color, 24)}, entry...)
 		}
 		legend = append(legend, widget.Row(6, -1, entry...))
 	}
@@ -87,7 +87,7 @@ func countLines(r voting.VoteResult, big bool) []fyne.CanvasObject {
 	}
 	var lines []fyne.CanvasObject
 	for _, o := range r.Outcomes {
-		bar := widget.NewBar()
+		bar := widget.NewProgressBar()
 		bar.Set(float32(o.Count)/float32(max(r.Cast, 1)), map[bool]fyne.ThemeColorName{true: theme.Yes, false: theme.Abstain}[o.Won])
 		head := []fyne.CanvasObject{widget.NewText(say(o.Label), name)}
 		stretch := 0
@@ -112,7 +112,7 @@ func gradeLines(r voting.VoteResult, wall bool) []fyne.CanvasObject {
 	var lines, legend []fyne.CanvasObject
 	for g, grade := range r.Grades {
 		strong, _ := toneAt(g).Colors()
-		legend = append(legend, widget.Row(6, -1, widget.NewIcon(toneAt(g).Mark(), strong, 24), widget.NewText(say(grade.Label), widget.StyleStrong.Colored(strong))))
+		legend = append(legend, widget.Row(6, -1, widget.NewIcon(toneAt(g).Icon(), strong, 24), widget.NewText(say(grade.Label), widget.StyleStrong.Colored(strong))))
 	}
 	if wall {
 		lines = append(lines, widget.Flow(24, legend...))
@@ -148,7 +148,7 @@ func verdict(r voting.VoteResult, big bool) fyne.CanvasObject {
 	case poll.Failed:
 		color, fill, icon = theme.No, theme.NoSoft, icons.X
 	case poll.Undecided:
-		color, fill, icon = theme.Notice, theme.Amber, icons.TriangleAlert
+		color, fill, icon = theme.Notice, theme.NoticeSoft, icons.TriangleAlert
 	case poll.NonBinding:
 	}
 	head, sentence, side := widget.StyleHeading, widget.StyleBody, float32(32)

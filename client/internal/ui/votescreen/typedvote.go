@@ -37,7 +37,7 @@ func (d *Desk) restored(vote meeting.VoteID, f voting.VoteForm) (out typedVote) 
 // watch keeps what is written into a field, as it is typed.
 func (v *voteForm) watch(fields ...*widget.TextField) {
 	for _, f := range fields {
-		f.OnWritten(v.keep)
+		f.OnEdited(v.keep)
 	}
 }
 

@@ -17,7 +17,7 @@ func TestAStepThatWaitsIsNotTakenTwice(t *testing.T) {
 			o := &office{view: votes(r)}
 			c, canvas := showChair(t, o, light, tablet, nil)
 			c.open(r.VoteRef)
-			time.Sleep(widget.DeadTime)
+			time.Sleep(widget.PressGuardDelay)
 			tap(t, canvas, "chair.under_way")
 			did(t, o.did)
 			if canvas.Overlays().Top() != nil {

@@ -16,7 +16,7 @@ func (c *Chair) voteFor(r voting.VoteRow, e voting.VoterRow) {
 	leave := func() { c.stack.Back() }
 	objects := []fyne.CanvasObject{widget.NewText(e.Name, widget.StyleHeading), widget.NewText(r.Question, widget.StyleBody)}
 	remark := widget.NewTextArea(words.T("vote.for.remark"), "", 3)
-	typed := pane.KeepTyped(c.actions, "remark/"+typedName(r.VoteRef)+"/"+string(e.ID), remark)
+	typed := pane.NewDraft(c.actions, "remark/"+typedName(r.VoteRef)+"/"+string(e.ID), remark)
 	remarks := false
 	for i, choice := range r.Choices {
 		tone := toneOf(choice.Side)
@@ -28,19 +28,19 @@ func (c *Chair) voteFor(r voting.VoteRow, e voting.VoterRow) {
 			}
 			code := c.actions.CastBallotFor(r.VoteRef, e.ID, b)
 			if code == "" {
-				typed.Done()
+				typed.Discard()
 				leave()
 			}
 			c.took(code)
 		}
 		objects = append(objects, widget.NewButton(say(choice.Label), widget.Outlined, func() {
-			c.ask(widget.Question{Title: words.T("vote.for.ask", e.Name, say(choice.Label)), Help: words.T("vote.for.help"),
+			c.ask(widget.Confirmation{Title: words.T("vote.for.ask", e.Name, say(choice.Label)), Help: words.T("vote.for.help"),
 				Yes: words.T("vote.for.yes"), No: words.T("common.cancel")}, send)
-		}).WithHeight(widget.Tall).WithIcon(tone.Mark()))
+		}).WithHeight(widget.HeightLarge).WithIcon(tone.Icon()))
 	}
 	if remarks {
 		objects = append(objects[:2:2], append([]fyne.CanvasObject{remark}, objects[2:]...)...)
 	}
-	foot := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, func() { typed.Done(); leave() }))
-	c.stack.Push(pane.Page{Object: pane.Sheet(words.T("vote.for.title"), leave, foot, objects...)})
+	foot := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, func() { typed.Discard(); leave() }))
+	c.stack.Push(pane.Page{Object: pane.FormLayout(words.T("vote.for.title"), leave, foot, objects...)})
 }

@@ -33,7 +33,7 @@ func TestTheSecretaryEntersWhatIsSaidAloud(t *testing.T) {
 		if len(o.did) != 0 || !says(canvas, words.T("vote.for.ask", who.Name, say(law()[1].Label))) {
 			t.Fatalf("did %q without a question", o.did)
 		}
-		time.Sleep(widget.DeadTime)
+		time.Sleep(widget.PressGuardDelay)
 		tap(t, canvas, "vote.for.yes")
 		did(t, o.did, "for "+string(who.ID)+" on v1 [1] \"\"")
 		if says(canvas, words.T("vote.for.title")) {
@@ -49,8 +49,8 @@ func TestTheSecretaryEntersWhatIsSaidAloud(t *testing.T) {
 }
 
 func TestPicturesOfEnteringAVote(t *testing.T) {
-	uitest.Measures(t)
-	uitest.Shot(t, "vote-for-phone", words.Vietnamese, light, phone, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+	uitest.SkipUnderRace(t)
+	uitest.AssertScreenshot(t, "vote-for-phone", words.Vietnamese, light, phone, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 		r := aloud()
 		r.Choices = opinion().Choices
 		c, canvas := showChair(t, &office{view: votes(r)}, o, size, nil)

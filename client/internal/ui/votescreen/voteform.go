@@ -32,8 +32,8 @@ type voteForm struct {
 	seats    *widget.TextField
 	number   *widget.TextField // page of the document
 	all      bool              // the choices beyond the usual are in view
-	rest     *pane.Part
-	failure  *pane.Part
+	rest     *pane.Component
+	failure  *pane.Component
 	page     fyne.CanvasObject
 	built    int             // counts how often the rest was built
 	before   json.RawMessage // the vote as it stood
@@ -46,7 +46,7 @@ func (d *Desk) form(vote meeting.VoteID, f voting.VoteForm) {
 	}
 	kept := d.restored(vote, f)
 	f = kept.Form
-	v := &voteForm{desk: d, vote: vote, form: f, before: kept.Before, rest: pane.NewPart(), failure: pane.NewPart()}
+	v := &voteForm{desk: d, vote: vote, form: f, before: kept.Before, rest: pane.NewComponent(), failure: pane.NewComponent()}
 	v.question = widget.NewTextArea(words.T("vote.desk.question"), words.T("vote.desk.question_hint"), 3)
 	v.question.SetText(f.Question)
 	v.question.OnCancelled = v.leave
@@ -70,8 +70,8 @@ func (d *Desk) form(vote meeting.VoteID, f voting.VoteForm) {
 	if vote != "" {
 		title = words.T("vote.desk.edit")
 	}
-	v.page = pane.Sheet(title, v.leave, widget.Column(theme.Gap, v.failure.Object(), buttons), v.question, v.rest.Object())
-	page := pane.Page{Object: v.page, Leave: v.leave}
+	v.page = pane.FormLayout(title, v.leave, widget.Column(theme.Gap, v.failure.Object(), buttons), v.question, v.rest.Object())
+	page := pane.Page{Object: v.page, OnBack: v.leave}
 	if !fyne.CurrentDevice().IsMobile() {
 		page.Focus = v.question.Focusable()
 	}
@@ -145,7 +145,7 @@ func choiceOf(label string, labels []string, chosen int, pick func(i int)) fyne.
 func (v *voteForm) template() fyne.CanvasObject {
 	t := v.form.Template
 	return widget.Column(4, widget.NewText(words.T("vote.desk.template"), widget.StyleStrong),
-		widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.Vote}, Title: words.T("vote.template." + string(t)), Subtitle: say(t.Threshold()), Chevron: true}, v.pickTemplate))
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: words.T("vote.template." + string(t)), Subtitle: say(t.Threshold()), Chevron: true}, v.pickTemplate))
 }
 
 func (v *voteForm) pickTemplate() {
@@ -153,13 +153,13 @@ func (v *voteForm) pickTemplate() {
 	leave := func() { stack.Back() }
 	var cards []fyne.CanvasObject
 	for _, t := range voting.Templates() {
-		cards = append(cards, widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.Vote, Done: t == v.form.Template}, Title: words.T("vote.template." + string(t)), Subtitle: say(t.Threshold())},
+		cards = append(cards, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: t == v.form.Template}, Title: words.T("vote.template." + string(t)), Subtitle: say(t.Threshold())},
 			func() {
 				leave()
 				v.choose(t)
 			}))
 	}
-	stack.Push(pane.Page{Object: pane.Sheet(words.T("vote.desk.template"), leave, nil, widget.Column(8, cards...)), Leave: leave})
+	stack.Push(pane.Page{Object: pane.FormLayout(words.T("vote.desk.template"), leave, nil, widget.Column(8, cards...)), OnBack: leave})
 }
 
 // choose takes another kind of vote, with what it proposes. Who is to vote was chosen for this item and stays.
@@ -203,7 +203,7 @@ func (v *voteForm) times() fyne.CanvasObject {
 		if s%60 == 0 {
 			labels = append(labels, words.T("vote.desk.minutes", s/60))
 		} else {
-			labels = append(labels, words.Span(time.Duration(s)*time.Second))
+			labels = append(labels, words.Duration(time.Duration(s)*time.Second))
 		}
 	}
 	return choiceOf(words.T("vote.desk.limit"), labels, slices.Index(all, v.form.Seconds), func(i int) {

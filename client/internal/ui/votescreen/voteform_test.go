@@ -214,7 +214,7 @@ func tapWords(t *testing.T, c fyne.Canvas, label string) {
 }
 
 func TestVoteFormPictures(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	about := resolution()
 	about.Document, about.Page, about.Seconds = "d1", 4, 180
 	named := voting.Template(meeting.TemplateResolution).DefaultSettings(poll.NamedLive)
@@ -237,7 +237,7 @@ func TestVoteFormPictures(t *testing.T) {
 		{"form-kinds", about, upright, words.Vietnamese, light, func(c fyne.Canvas) { tapCard(t, c, words.T("vote.template.resolution")) }},
 		{"form-documents-phone", about, phone, words.Vietnamese, light, func(c fyne.Canvas) { tapCard(t, c, item().Documents[0].Title) }},
 	} {
-		uitest.Shot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			d, canvas := showDesk(t, &office{view: votes()}, o, size)
 			d.form("v1", p.form)
 			if p.then != nil {

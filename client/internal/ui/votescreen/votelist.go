@@ -28,7 +28,7 @@ func (c *Chair) allButton() fyne.CanvasObject {
 
 // openAll puts the list of all votes of the meeting over the console.
 func (c *Chair) openAll() {
-	part := pane.NewFilling()
+	part := pane.NewFillComponent()
 	refresh := func() bool {
 		rows := make([]voting.VoteRow, len(c.view.Votes))
 		for i, r := range c.view.Votes {
@@ -63,7 +63,7 @@ func (c *Chair) list(rows []voting.VoteRow) fyne.CanvasObject {
 	if len(rows) == 0 {
 		objects = append(objects, widget.NewText(words.T("vote.desk.none"), widget.StyleSecondary))
 	}
-	return pane.Sheet(words.T("vote.chair.all", len(rows)), func() { c.stack.Back() }, pane.Foot(nil, c.answers()...), objects...)
+	return pane.FormLayout(words.T("vote.chair.all", len(rows)), func() { c.stack.Back() }, pane.Footer(nil, c.answers()...), objects...)
 }
 
 // itemHead names the item above its votes, and says that it runs.
@@ -115,7 +115,7 @@ type stepAt struct {
 func (c *Chair) step(at stepAt, icon icons.Name, do func()) *widget.Button {
 	b, ok := c.steps[at]
 	if !ok {
-		b = widget.NewButton("", at.kind, nil).WithIcon(icon).Guarded()
+		b = widget.NewButton("", at.kind, nil).WithIcon(icon).WithPressGuard()
 		c.steps[at] = b
 	}
 	b.OnTapped = do
@@ -145,6 +145,6 @@ func missed(r voting.VoteRow) bool { return r.Result != nil && r.Result.Verdict.
 
 // voteCard is a vote in a list, with how it stands.
 func voteCard(r voting.VoteRow, open func()) *widget.Card {
-	return widget.NewCard(widget.CardData{Mark: widget.Mark{Icon: icons.Vote, Done: r.State == meeting.Announced && !missed(r)}, Title: r.Question,
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: r.State == meeting.Announced && !missed(r)}, Title: r.Question,
 		Subtitle: rowFacts(r), Chips: rowChips(r), Selected: r.State == meeting.Polling || r.State == meeting.Tallied, Chevron: true}, open)
 }

@@ -53,12 +53,12 @@ func TestAllVotesAreOneTapAway(t *testing.T) {
 		}
 		tap(t, canvas, "vote.chair.open")
 		did(t, o.did) // a press that was meant for what stood there before
-		time.Sleep(widget.DeadTime)
+		time.Sleep(widget.PressGuardDelay)
 		tap(t, canvas, "vote.chair.open")
 		tap(t, canvas, "vote.chair.pose")
 		did(t, o.did, "open v1", "pose v2")
 		o.code = "in_use"
-		time.Sleep(widget.DeadTime)
+		time.Sleep(widget.PressGuardDelay)
 		tap(t, canvas, "vote.chair.open")
 		if !says(canvas, words.Refusal("in_use")) && c.failed == "" {
 			t.Error("nothing says why it was not opened")
@@ -93,7 +93,7 @@ func TestTheListIsReachedFromEverywhere(t *testing.T) {
 }
 
 func TestVoteListPictures(t *testing.T) {
-	uitest.Pictures(t)
+	uitest.RequireScreenshots(t)
 	for _, p := range []struct {
 		name     string
 		size     fyne.Size
@@ -105,7 +105,7 @@ func TestVoteListPictures(t *testing.T) {
 		{"list-all-phone", fyne.NewSize(360, 1400), words.Vietnamese, light},
 		{"list-all-phone-200", phone, words.Vietnamese, large},
 	} {
-		uitest.Shot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			c, canvas := showChair(t, &office{view: votes(day()...)}, o, size, nil)
 			c.openAll()
 			return canvas
@@ -122,7 +122,7 @@ func TestTheListIsUsedWhileBallotsCome(t *testing.T) {
 		c, canvas := showChair(t, o, light, tablet, nil)
 		c.openAll()
 		for range 10 {
-			time.Sleep(widget.DeadTime / 4)
+			time.Sleep(widget.PressGuardDelay / 4)
 			running.Turnout++
 			o.view = votes(running, prepared())
 			c.Refresh()

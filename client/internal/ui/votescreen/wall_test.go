@@ -23,7 +23,7 @@ func seenOnWall(t *testing.T, v voting.ProjectedVote, turns int) map[string]bool
 		w := test.NewTempWindow(t, OnProjector(v, turn))
 		w.SetPadded(false)
 		w.Resize(fyne.NewSize(1138, 560))
-		for _, x := range uitest.Seen(w.Canvas()) {
+		for _, x := range uitest.VisibleElements(w.Canvas()) {
 			if x.Kind == "line" && x.H > 12 { // a line at the edge that is cut does not count
 				for _, word := range strings.Fields(x.Text) {
 					seen[word] = true
@@ -36,7 +36,7 @@ func seenOnWall(t *testing.T, v voting.ProjectedVote, turns int) map[string]bool
 
 // Nobody scrolls a wall: whoever was elected, and every word of the question, comes into sight by itself.
 func TestNothingOnTheWallIsCut(t *testing.T) {
-	uitest.Measures(t)
+	uitest.SkipUnderRace(t)
 	var elected, many []voting.Outcome
 	for i := range 15 {
 		elected = append(elected, voting.Outcome{Choice: voting.Choice{Label: poll.Literal(fmt.Sprintf("Người%02d", i))}, Count: 19 - i, Won: true})

@@ -8,23 +8,23 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// Tone is what an answer means, told by colour and by its icon as well.
+// Tone is the meaning of a ballot answer, shown by both colour and icon.
 type Tone int
 
-// The tones.
+// Ballot answer tones.
 const (
 	TonePlain   Tone = iota // one of several choices
 	ToneFor                 // for
 	ToneAgainst             // against
-	ToneNeutral             // neither
+	ToneNeutral             // neither for nor against
 )
 
-// Mark returns the icon that stands for a tone.
-func (t Tone) Mark() icons.Name {
+// Icon returns the icon for the tone.
+func (t Tone) Icon() icons.Name {
 	return [...]icons.Name{icons.Vote, icons.Check, icons.X, icons.Circle}[t]
 }
 
-// Colors returns the strong colour of a tone and its soft ground.
+// Colors returns the tone's foreground colour and its pale background colour.
 func (t Tone) Colors() (strong, soft fyne.ThemeColorName) {
 	switch t {
 	case ToneFor:
@@ -35,69 +35,70 @@ func (t Tone) Colors() (strong, soft fyne.ThemeColorName) {
 		return theme.Abstain, theme.GreySoft
 	case TonePlain:
 	}
-	return theme.Accent, theme.Soft
+	return theme.Accent, theme.AccentSoft
 }
 
-// BallotButton is one answer of a ballot, much larger than any other button: the icon above the word where there is width for
-// it, else beside. It is at least 150 high, 88 with the icon beside.
+// BallotButton is a large button for one ballot answer. The icon is above the label if the button is wide enough,
+// otherwise beside it. The minimum height is 150, or 88 with the icon beside the label.
 type BallotButton struct {
 	pressable
 	// OnTapped is called on a press.
 	OnTapped func()
 
-	tone   Tone
-	icon   icons.Name
-	word   string
-	below  string
-	chosen bool
-	row    bool
-	beside bool
+	tone       Tone
+	icon       icons.Name
+	label      string
+	subtitle   string
+	selected   bool
+	row        bool
+	iconBeside bool
 }
 
-// NewBallotButton makes an answer with the icon of its tone.
+// NewBallotButton creates an answer button with the icon of its tone.
 func NewBallotButton(tone Tone, word string, onTapped func()) *BallotButton {
-	b := &BallotButton{tone: tone, icon: tone.Mark(), word: word, OnTapped: onTapped}
-	b.press = func() { call(b.OnTapped) }
+	b := &BallotButton{tone: tone, icon: tone.Icon(), label: word, OnTapped: onTapped}
+	b.press = func() { callIfSet(b.OnTapped) }
 	b.ExtendBaseWidget(b)
 	return b
 }
 
-// InRow makes it a line of a list, with a smaller second line: at least 72 high, with a circle that is checked when it is chosen.
-func (b *BallotButton) InRow(below string) *BallotButton {
-	b.row, b.below, b.icon = true, below, icons.Circle
+// AsRow styles the button as a list row, at least 72 high, with a smaller second line and a circle that is checked
+// when selected.
+func (b *BallotButton) AsRow(below string) *BallotButton {
+	b.row, b.subtitle, b.icon = true, below, icons.Circle
 	b.Refresh()
 	return b
 }
 
-// Beside puts the icon at the word's side whatever the width: at least 88 high.
-func (b *BallotButton) Beside() *BallotButton {
-	b.beside = true
+// WithIconBeside puts the icon beside the label at any width. The minimum height becomes 88.
+func (b *BallotButton) WithIconBeside() *BallotButton {
+	b.iconBeside = true
 	b.Refresh()
 	return b
 }
 
-// SetChosen says whether it is among the chosen.
-func (b *BallotButton) SetChosen(on bool) {
-	b.chosen = on
+// SetSelected sets whether the answer is selected.
+func (b *BallotButton) SetSelected(on bool) {
+	b.selected = on
 	if b.row {
 		b.icon = map[bool]icons.Name{true: icons.CircleCheck, false: icons.Circle}[on]
 	}
 	b.Refresh()
 }
 
-// Chosen tells whether it is.
-func (b *BallotButton) Chosen() bool { return b.chosen }
+// Selected reports whether the answer is selected.
+func (b *BallotButton) Selected() bool { return b.selected }
 
-// Word returns the answer's word.
-func (b *BallotButton) Word() string { return b.word }
+// Word returns the answer's label.
+func (b *BallotButton) Word() string { return b.label }
 
-const ballotTall = 220 // from this width on the icon is above the word
+const ballotStackedMinWidth = 220 // from this width the icon is above the label
 
-type ballotPlan struct {
-	beside            bool
+type ballotMetrics struct {
+	iconBeside        bool
 	pad, icon         float32
 	textX, textW      float32
-	wordH, belowH     float32
+	labelH, subtitleH float32
 	height, textTotal float32
 }
 
@@ -106,63 +107,63 @@ func (b *BallotButton) styles() (word, below Style) {
 	word = Style{Size: theme.Heading, Bold: true, Color: strong, Align: fyne.TextAlignCenter}
 	if b.row {
 		word.Size = theme.Lead
-		if !b.chosen {
-			word.Color = theme.Ink
+		if !b.selected {
+			word.Color = theme.Foreground
 		}
 	}
 	return word, StyleSecondary.Colored(theme.Secondary)
 }
 
-func (b *BallotButton) plan(width float32, word, below *Text) ballotPlan {
-	p := ballotPlan{beside: b.row || b.beside || width < theme.Scaled(ballotTall), pad: theme.Scaled(16), icon: theme.Scaled(52)}
-	least := float32(150)
+func (b *BallotButton) measure(width float32, word, below *Text) ballotMetrics {
+	p := ballotMetrics{iconBeside: b.row || b.iconBeside || width < theme.Scaled(ballotStackedMinWidth), pad: theme.Scaled(16), icon: theme.Scaled(52)}
+	minimum := float32(150)
 	switch {
 	case b.row:
-		p.icon, least = theme.Scaled(28), 72
-	case p.beside:
-		p.icon, least = theme.Scaled(36), 88
+		p.icon, minimum = theme.Scaled(28), 72
+	case p.iconBeside:
+		p.icon, minimum = theme.Scaled(36), 88
 	}
 	p.textX, p.textW = p.pad, width-2*p.pad
-	if p.beside {
+	if p.iconBeside {
 		p.textX += p.icon + p.pad
 		p.textW -= p.icon + p.pad
 	}
 	p.textW = max(p.textW, 1)
-	p.wordH = word.HeightFor(p.textW)
-	if b.below != "" {
-		p.belowH = below.HeightFor(p.textW)
+	p.labelH = word.HeightFor(p.textW)
+	if b.subtitle != "" {
+		p.subtitleH = below.HeightFor(p.textW)
 	}
-	p.textTotal = p.wordH + p.belowH
+	p.textTotal = p.labelH + p.subtitleH
 	content := p.textTotal
-	if !p.beside {
+	if !p.iconBeside {
 		content += p.icon + theme.Scaled(12)
 	}
-	p.height = max(theme.Scaled(least), content+theme.Scaled(28))
+	p.height = max(theme.Scaled(minimum), content+theme.Scaled(28))
 	return p
 }
 
 func (b *BallotButton) texts() (word, below *Text) {
 	ws, bs := b.styles()
-	return NewText(b.word, ws), NewText(b.below, bs)
+	return NewText(b.label, ws), NewText(b.subtitle, bs)
 }
 
 // HeightFor implements Wrapping.
 func (b *BallotButton) HeightFor(width float32) float32 {
 	word, below := b.texts()
-	return b.plan(width, word, below).height
+	return b.measure(width, word, below).height
 }
 
 // CreateRenderer implements fyne.Widget.
 func (b *BallotButton) CreateRenderer() fyne.WidgetRenderer {
-	ground, ring, icon := newBox(), newBox(), newGlyph()
+	background, ring, icon := newRect(), newRect(), newIconRaster()
 	word, below := b.texts()
 	layout := func(size fyne.Size) {
-		p := b.plan(size.Width, word, below)
-		place(ground, 0, 0, size.Width, size.Height)
+		p := b.measure(size.Width, word, below)
+		place(background, 0, 0, size.Width, size.Height)
 		placeRing(ring, size)
 		align := fyne.TextAlignCenter
 		top := (size.Height - p.textTotal) / 2
-		if p.beside {
+		if p.iconBeside {
 			align = fyne.TextAlignLeading
 			place(icon, p.pad, (size.Height-p.icon)/2, p.icon, p.icon)
 		} else {
@@ -174,15 +175,15 @@ func (b *BallotButton) CreateRenderer() fyne.WidgetRenderer {
 		ws.Align, bs.Align = align, align
 		word.SetStyle(ws)
 		below.SetStyle(bs)
-		place(word, p.textX, top, p.textW, p.wordH)
-		place(below, p.textX, top+p.wordH, p.textW, p.belowH)
+		place(word, p.textX, top, p.textW, p.labelH)
+		place(below, p.textX, top+p.labelH, p.textW, p.subtitleH)
 	}
 	refresh := func() {
 		strong, soft := b.tone.Colors()
 		edge, stroke := strong, float32(2)
 		if b.row {
-			edge, soft = theme.Edge, theme.Card
-			if b.chosen {
+			edge, soft = theme.Border, theme.Surface
+			if b.selected {
 				_, soft = b.tone.Colors()
 				edge, stroke = strong, 3
 			}
@@ -190,68 +191,68 @@ func (b *BallotButton) CreateRenderer() fyne.WidgetRenderer {
 		if b.hovered && b.active() {
 			stroke = 3
 		}
-		paintBox(ground, soft, edge, stroke, theme.Radius)
+		styleRect(background, soft, edge, stroke, theme.Radius)
 		b.paintFocus(ring, theme.Radius+3)
 		icon.set(b.icon, strong)
 	}
-	least := func() fyne.Size {
+	minimum := func() fyne.Size {
 		return fyne.NewSize(theme.Scaled(120), b.HeightFor(max(b.Size().Width, theme.Scaled(120))))
 	}
-	return draw(b, layout, least, refresh, ring, ground, icon.Raster, word, below)
+	return newRenderer(b, layout, minimum, refresh, ring, background, icon.Raster, word, below)
 }
 
-// Even puts objects of equal width beside each other where each can have at least that width (at 100 %), else below each other.
-// Beside each other they are equally high.
-func Even(gap, least float32, objects ...fyne.CanvasObject) *fyne.Container {
-	return container.New(&evenLayout{gap: gap, least: least}, objects...)
+// EqualOrStacked lays out objects side by side with equal width and height if each gets the minimum width (at 100 %
+// scale), and stacks them otherwise.
+func EqualOrStacked(gap, minimum float32, objects ...fyne.CanvasObject) *fyne.Container {
+	return container.New(&equalOrStackedLayout{gap: gap, minWidth: minimum}, objects...)
 }
 
-type evenLayout struct {
-	gap, least float32
-	width      float32
+type equalOrStackedLayout struct {
+	gap, minWidth float32
+	width         float32
 }
 
-func (l *evenLayout) share(n int, width float32) (each float32, beside bool) {
+func (l *equalOrStackedLayout) itemWidth(n int, width float32) (each float32, sideBySide bool) {
 	gap := theme.Scaled(l.gap)
 	each = (width - gap*float32(n-1)) / float32(max(n, 1))
-	if each >= theme.Scaled(l.least) {
+	if each >= theme.Scaled(l.minWidth) {
 		return each, true
 	}
 	return width, false
 }
 
-func (l *evenLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
-	each, beside := l.share(len(objects), width)
+func (l *equalOrStackedLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+	each, sideBySide := l.itemWidth(len(objects), width)
 	total, highest := theme.Scaled(l.gap)*float32(max(len(objects)-1, 0)), float32(0)
 	for _, o := range objects {
 		h := heightFor(o, each)
 		total, highest = total+h, max(highest, h)
 	}
-	if beside {
+	if sideBySide {
 		return highest
 	}
 	return total
 }
 
-func (l *evenLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+func (l *equalOrStackedLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	width := l.width
 	if width == 0 {
-		width = narrowest
+		width = minWrapWidth
 	}
 	return fyne.NewSize(theme.Scaled(120), l.heightFor(objects, width))
 }
 
-func (l *evenLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+func (l *equalOrStackedLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	l.width = size.Width
-	each, beside := l.share(len(objects), size.Width)
+	each, sideBySide := l.itemWidth(len(objects), size.Width)
 	x, y := float32(0), float32(0)
 	for _, o := range objects {
 		h := heightFor(o, each)
-		if beside {
+		if sideBySide {
 			h = l.heightFor(objects, size.Width)
 		}
 		place(o, x, y, each, h)
-		if beside {
+		if sideBySide {
 			x += each + theme.Scaled(l.gap)
 		} else {
 			y += h + theme.Scaled(l.gap)

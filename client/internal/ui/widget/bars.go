@@ -9,9 +9,8 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// TopBar is the line at a screen's head: the way back with its word, the title, and what belongs to the screen at the
-// trailing side. Its line is 64 high; where the title would have less than half of the width, it takes a line of its own
-// below the rest.
+// TopBar is a screen header, 64 high: a labelled back button, the title and trailing controls. If the title would get
+// less than half the width, it moves to its own line below.
 type TopBar struct {
 	fynewidget.BaseWidget
 	back     *IconButton
@@ -19,11 +18,11 @@ type TopBar struct {
 	trailing []fyne.CanvasObject
 }
 
-// NewTopBar makes a bar. onBack nil means there is no way back; backWord names where it leads.
-func NewTopBar(backWord string, onBack func(), title string, trailing ...fyne.CanvasObject) *TopBar {
+// NewTopBar creates a top bar. A nil onBack omits the back button; backLabel names its destination.
+func NewTopBar(backLabel string, onBack func(), title string, trailing ...fyne.CanvasObject) *TopBar {
 	b := &TopBar{title: NewText(title, StyleLead), trailing: trailing}
 	if onBack != nil {
-		b.back = NewIconButton(icons.ChevronLeft, backWord, onBack).Beside()
+		b.back = NewIconButton(icons.ChevronLeft, backLabel, onBack).WithLabelBeside()
 	}
 	b.ExtendBaseWidget(b)
 	return b
@@ -35,62 +34,63 @@ func (b *TopBar) SetTitle(title string) {
 	b.Refresh()
 }
 
-// SetTrailing changes what stands at the trailing side.
+// SetTrailing replaces the trailing controls.
 func (b *TopBar) SetTrailing(objects ...fyne.CanvasObject) {
 	b.trailing = objects
 	b.Refresh()
 }
 
-type topBarPlan struct {
+type topBarMetrics struct {
 	titleX, titleY, titleW, titleH float32
 	trailingX, trailingY           float32
 	trailingW, trailingH           float32
 	backW, backH                   float32
-	line, height                   float32
+	rowH, height                   float32
 }
 
-func (b *TopBar) plan(width float32) topBarPlan {
+func (b *TopBar) measure(width float32) topBarMetrics {
 	pad, gap := theme.Scaled(16), theme.Scaled(theme.Gap)
-	p := topBarPlan{titleX: pad, line: theme.Scaled(64)}
+	p := topBarMetrics{titleX: pad, rowH: theme.Scaled(64)}
 	if b.back != nil {
 		p.backW = min(b.back.NaturalWidth(), width-theme.Scaled(16))
 		p.backH = b.back.HeightFor(p.backW)
-		p.line = max(p.line, p.backH)
+		p.rowH = max(p.rowH, p.backH)
 		p.titleX = theme.Scaled(8) + p.backW + gap
 	}
 	flow := &flowLayout{gap: theme.Gap}
-	p.trailingW = min(naturalFlow(b.trailing, gap), width-2*pad)
+	p.trailingW = min(naturalFlowWidth(b.trailing, gap), width-2*pad)
 	p.trailingH = flow.heightFor(b.trailing, p.trailingW)
 	p.titleW = width - p.titleX - pad
 	if p.trailingW > 0 {
 		p.titleW -= p.trailingW + gap
 	}
 	if p.titleW < min(b.title.NaturalWidth(), width*0.45) {
-		return b.planNarrow(p, width)
+		return b.measureNarrow(p, width)
 	}
 	p.titleH = b.title.HeightFor(p.titleW)
-	p.line = max(p.line, p.titleH+theme.Scaled(16), p.trailingH+theme.Scaled(12))
-	p.titleY, p.trailingX, p.trailingY = (p.line-p.titleH)/2, width-pad-p.trailingW, (p.line-p.trailingH)/2
-	p.height = p.line
+	p.rowH = max(p.rowH, p.titleH+theme.Scaled(16), p.trailingH+theme.Scaled(12))
+	p.titleY, p.trailingX, p.trailingY = (p.rowH-p.titleH)/2, width-pad-p.trailingW, (p.rowH-p.trailingH)/2
+	p.height = p.rowH
 	return p
 }
 
-// planNarrow puts the trailing things beside the way back if they fit, else below it, and the title below both. What is not there takes no line.
-func (b *TopBar) planNarrow(p topBarPlan, width float32) topBarPlan {
+// measureNarrow puts the trailing controls beside the back button if they fit, otherwise below it, and the title below
+// both. Absent parts take no space.
+func (b *TopBar) measureNarrow(p topBarMetrics, width float32) topBarMetrics {
 	pad := theme.Scaled(16)
-	p.height = p.line
+	p.height = p.rowH
 	switch {
 	case b.back == nil && p.trailingW == 0:
 		p.height = theme.Scaled(8)
 	case p.titleX+p.trailingW+pad <= width:
-		p.line = max(p.line, p.trailingH+theme.Scaled(12))
-		p.trailingX, p.trailingY = width-pad-p.trailingW, (p.line-p.trailingH)/2
-		p.height = p.line
+		p.rowH = max(p.rowH, p.trailingH+theme.Scaled(12))
+		p.trailingX, p.trailingY = width-pad-p.trailingW, (p.rowH-p.trailingH)/2
+		p.height = p.rowH
 	case p.trailingW > 0:
 		if b.back == nil {
-			p.line, p.height = theme.Scaled(8), theme.Scaled(8)
+			p.rowH, p.height = theme.Scaled(8), theme.Scaled(8)
 		}
-		p.trailingX, p.trailingY = pad, p.line
+		p.trailingX, p.trailingY = pad, p.rowH
 		p.height += p.trailingH + theme.Scaled(8)
 	}
 	p.titleX, p.titleY, p.titleW = pad, p.height, max(width-2*pad, 1)
@@ -101,16 +101,16 @@ func (b *TopBar) planNarrow(p topBarPlan, width float32) topBarPlan {
 }
 
 // HeightFor implements Wrapping.
-func (b *TopBar) HeightFor(width float32) float32 { return b.plan(width).height }
+func (b *TopBar) HeightFor(width float32) float32 { return b.measure(width).height }
 
 // CreateRenderer implements fyne.Widget.
 func (b *TopBar) CreateRenderer() fyne.WidgetRenderer {
 	line := canvas.NewLine(nil)
-	d := &drawing{size: b.Size}
+	d := &funcRenderer{size: b.Size}
 	d.layout = func(size fyne.Size) {
-		p := b.plan(size.Width)
+		p := b.measure(size.Width)
 		if b.back != nil {
-			place(b.back, theme.Scaled(8), (p.line-p.backH)/2, p.backW, p.backH)
+			place(b.back, theme.Scaled(8), (p.rowH-p.backH)/2, p.backW, p.backH)
 		}
 		place(b.title, p.titleX, p.titleY, p.titleW, p.titleH)
 		flow := &flowLayout{gap: theme.Gap}
@@ -120,7 +120,7 @@ func (b *TopBar) CreateRenderer() fyne.WidgetRenderer {
 		line.Position1, line.Position2 = fyne.NewPos(0, size.Height-0.5), fyne.NewPos(size.Width, size.Height-0.5)
 	}
 	d.refresh = func() {
-		line.StrokeColor, line.StrokeWidth = theme.Color(theme.Line), 1
+		line.StrokeColor, line.StrokeWidth = theme.Color(theme.Separator), 1
 		d.objects = []fyne.CanvasObject{line, b.title}
 		if b.back != nil {
 			d.objects = append(d.objects, b.back)
@@ -128,16 +128,16 @@ func (b *TopBar) CreateRenderer() fyne.WidgetRenderer {
 		d.objects = append(d.objects, b.trailing...)
 	}
 	d.min = func() fyne.Size {
-		w := float32(narrowest)
+		w := float32(minWrapWidth)
 		return fyne.NewSize(w, b.HeightFor(max(w, b.Size().Width)))
 	}
-	return d.ready()
+	return d.init()
 }
 
-// Divider is a quiet line across a column.
+// Divider returns a thin horizontal separator.
 func Divider() fyne.CanvasObject { return fynewidget.NewSeparator() }
 
-// Panel puts things on a card's ground with a quiet border: a figure with its words, a group of fields.
+// Panel draws content, such as a statistic or a group of fields, on a card background with a thin border.
 type Panel struct {
 	fynewidget.BaseWidget
 	content fyne.CanvasObject
@@ -145,14 +145,14 @@ type Panel struct {
 	border  fyne.ThemeColorName
 }
 
-// NewPanel makes a panel around content with 20 of space.
+// NewPanel creates a panel around content with a padding of 20.
 func NewPanel(content fyne.CanvasObject) *Panel {
-	p := &Panel{content: Inset(20, 18, content), fill: theme.Card, border: theme.Line}
+	p := &Panel{content: Inset(20, 18, content), fill: theme.Surface, border: theme.Separator}
 	p.ExtendBaseWidget(p)
 	return p
 }
 
-// Colored gives the panel another ground and border and returns it; an empty border leaves it out.
+// Colored sets the background and border colours and returns the panel. An empty border name omits the border.
 func (p *Panel) Colored(fill, border fyne.ThemeColorName) *Panel {
 	p.fill, p.border = fill, border
 	p.Refresh()
@@ -164,11 +164,11 @@ func (p *Panel) HeightFor(width float32) float32 { return heightFor(p.content, w
 
 // CreateRenderer implements fyne.Widget.
 func (p *Panel) CreateRenderer() fyne.WidgetRenderer {
-	ground := newBox()
+	background := newRect()
 	layout := func(size fyne.Size) {
-		place(ground, 0, 0, size.Width, size.Height)
+		place(background, 0, 0, size.Width, size.Height)
 		place(p.content, 0, 0, size.Width, size.Height)
 	}
-	refresh := func() { paintBox(ground, p.fill, p.border, 1, theme.Radius) }
-	return draw(p, layout, func() fyne.Size { return p.content.MinSize() }, refresh, ground, p.content)
+	refresh := func() { styleRect(background, p.fill, p.border, 1, theme.Radius) }
+	return newRenderer(p, layout, func() fyne.Size { return p.content.MinSize() }, refresh, background, p.content)
 }

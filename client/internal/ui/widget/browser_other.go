@@ -2,5 +2,5 @@
 
 package widget
 
-// ListenToBrowser does nothing outside of browsers.
-func ListenToBrowser() {}
+// ListenToBrowserPointers does nothing outside a browser.
+func ListenToBrowserPointers() {}

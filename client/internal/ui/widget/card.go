@@ -8,46 +8,46 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// Mark is what stands in the circle at a row's head: one of a number ("2", "7a"), a check, an icon, initials.
-type Mark struct {
+// Badge is the content of the circle at the start of a card: a number ("2", "7a"), a check mark, an icon or initials.
+type Badge struct {
 	Text    string     // number or initials
 	Icon    icons.Name // instead of Text
-	Done    bool       // a green check instead of both
+	Done    bool       // shows a green check mark instead of Text and Icon
 	Current bool       // the circle is filled
 }
 
-// CardData is what a row shows.
+// CardData is the content of a Card.
 type CardData struct {
-	Mark     Mark
+	Badge    Badge
 	Title    string
 	Subtitle string
 	Chips    []*Chip
-	Selected bool // heavier border in the accent
-	Chevron  bool // pressing leads somewhere else
-	Compact  bool // no border of its own: rows in a side column
+	Selected bool // thicker border in the accent colour
+	Chevron  bool // pressing the card navigates to another screen
+	Compact  bool // no border, for rows in a sidebar
 }
 
-// Card is a row of a list: an agenda item, a room, a meeting, a document, a person. The title wraps and is never cut; chips stand
-// behind it and go below where the row is narrow. At least 72 high, 60 when compact.
+// Card is a list row, such as an agenda item, room, meeting, document or person. The title wraps and is never
+// truncated; chips follow it, or move below it in a narrow row. The minimum height is 72, or 60 when compact.
 type Card struct {
 	pressable
-	// OnTapped is called on a press; while it is nil the row cannot be pressed.
+	// OnTapped is called on a press. If nil, the card cannot be pressed.
 	OnTapped func()
-	// OnShortcut is asked for a shortcut that is typed while the row has the keyboard and tells whether it took it; may be nil.
+	// OnShortcut receives shortcuts while the card has focus and reports whether it handled them. It may be nil.
 	OnShortcut func(fyne.Shortcut) bool
 
 	data            CardData
 	title, subtitle *Text
-	planned         [2]cardPlanAt // the last ones: a layout asks for the same widths again and again
+	metricsCache    [2]cachedCardMetrics // latest results; layouts ask for the same widths repeatedly
 }
 
-// cardPlanAt is a plan with what it was made for.
-type cardPlanAt struct {
+// cachedCardMetrics holds card metrics with the width and scale they were computed for.
+type cachedCardMetrics struct {
 	width, scale float32
-	plan         cardPlan
+	metrics      cardMetrics
 }
 
-// NewCard makes a row.
+// NewCard creates a card.
 func NewCard(data CardData, onTapped func()) *Card {
 	c := &Card{data: data, OnTapped: onTapped}
 	c.title, c.subtitle = NewText("", StyleLead), NewText("", StyleSecondary)
@@ -57,31 +57,31 @@ func NewCard(data CardData, onTapped func()) *Card {
 		}
 	}
 	c.ExtendBaseWidget(c)
-	c.take()
+	c.applyData()
 	return c
 }
 
-// Set changes what the row shows.
+// Set replaces the card's content.
 func (c *Card) Set(data CardData) {
 	c.data = data
-	c.take()
+	c.applyData()
 	c.Refresh()
 }
 
-// Disabled implements fyne.Disableable: a row that leads nowhere is no stop of the Tab key.
+// Disabled implements fyne.Disableable, so that Tab skips a card that cannot be pressed.
 func (c *Card) Disabled() bool { return c.OnTapped == nil || !c.active() }
 
-// TypedShortcut implements fyne.Shortcutable. What the row does not take is the screen's.
+// TypedShortcut implements fyne.Shortcutable. Unhandled shortcuts are forwarded to the canvas.
 func (c *Card) TypedShortcut(s fyne.Shortcut) {
 	if c.OnShortcut == nil || !c.OnShortcut(s) {
-		passShortcut(&c.pressable, s)
+		forwardShortcut(&c.pressable, s)
 	}
 }
 
-// Data returns what the row shows.
+// Data returns the card's content.
 func (c *Card) Data() CardData { return c.data }
 
-func (c *Card) take() {
+func (c *Card) applyData() {
 	title := StyleLead
 	if c.data.Compact {
 		title = StyleStrong
@@ -89,83 +89,84 @@ func (c *Card) take() {
 	if c.disabled {
 		title = title.Colored(theme.Secondary)
 	}
-	c.planned = [2]cardPlanAt{}
+	c.metricsCache = [2]cachedCardMetrics{}
 	c.title.SetStyle(title)
 	c.title.SetText(c.data.Title)
 	c.subtitle.SetText(c.data.Subtitle)
 }
 
-// HeightFor is the height of a row that shows this, at a width.
+// HeightFor returns the height of a card with this content at the given width.
 func (d CardData) HeightFor(width float32) float32 {
 	c := &Card{data: d, title: &Text{text: d.Title, style: StyleLead}, subtitle: &Text{text: d.Subtitle, style: StyleSecondary}}
 	if d.Compact {
 		c.title.style = StyleStrong
 	}
-	return c.plan(width).height
+	return c.measure(width).height
 }
 
-// cardPlan is where the parts of a row go at a width.
-type cardPlan struct {
+// cardMetrics holds the positions and sizes of a card's parts at one width.
+type cardMetrics struct {
 	pad, circle, textX, textW float32
 	titleH, subtitleH         float32
 	chipsBelow                bool
 	chipsW, chipsH            float32
 	chevron                   float32
-	// band is the height of mark and chevron where they stand above the text, with the gap below; 0 where they stand at its sides.
-	band   float32
-	height float32
+	// headerH is the height of the badge and chevron, plus the gap, when they are above the text; 0 when they are
+	// beside it.
+	headerH float32
+	height  float32
 }
 
-// The widths of the text, in pixels of any size of type, below which chips go below it, and mark and chevron above it: words would
-// break else.
+// Text widths (not scaled) below which chips move under the text, and the badge and chevron above it, so that words do
+// not break.
 const (
-	leastBeside = 120
-	leastText   = 160
+	minTextWidthBesideChips = 120
+	minTextWidth            = 160
 )
 
-func (c *Card) plan(width float32) cardPlan {
+func (c *Card) measure(width float32) cardMetrics {
 	scale := theme.Scale()
-	for _, p := range c.planned {
+	for _, p := range c.metricsCache {
 		if p.scale == scale && p.width == width {
-			return p.plan
+			return p.metrics
 		}
 	}
-	c.planned[1] = c.planned[0]
-	c.planned[0] = cardPlanAt{width, scale, c.arrange(width)}
-	return c.planned[0].plan
+	c.metricsCache[1] = c.metricsCache[0]
+	c.metricsCache[0] = cachedCardMetrics{width, scale, c.computeMetrics(width)}
+	return c.metricsCache[0].metrics
 }
 
-func (c *Card) arrange(width float32) cardPlan {
-	p := cardPlan{pad: theme.Scaled(16)}
+func (c *Card) computeMetrics(width float32) cardMetrics {
+	p := cardMetrics{pad: theme.Scaled(16)}
 	if c.data.Compact {
 		p.pad = theme.Scaled(12)
 	}
 	p.textX = p.pad
-	if c.data.Mark != (Mark{}) {
+	if c.data.Badge != (Badge{}) {
 		p.circle = theme.Scaled(36)
 		p.textX += p.circle + theme.Scaled(14)
 	}
 	if c.data.Chevron {
 		p.chevron = theme.Scaled(theme.IconSize + 8)
 	}
-	room := width - p.textX - p.pad - p.chevron
-	if room < leastText && (p.circle > 0 || p.chevron > 0) {
-		p.textX, p.band = p.pad, max(p.circle, p.chevron)+theme.Scaled(8)
-		room = width - 2*p.pad
+	available := width - p.textX - p.pad - p.chevron
+	if available < minTextWidth && (p.circle > 0 || p.chevron > 0) {
+		p.textX, p.headerH = p.pad, max(p.circle, p.chevron)+theme.Scaled(8)
+		available = width - 2*p.pad
 	}
-	room = max(room, 1) // a card may be squeezed while a screen is laid out
+	available = max(available, 1) // a card may get almost no width during layout
 	chips := theme.Scaled(8)
 	flow := &flowLayout{gap: 8}
 	objects := c.chips()
 	if len(objects) > 0 {
-		p.chipsW = naturalFlow(objects, chips)
-		p.chipsBelow = p.chipsW > room*0.45 || p.band > 0 || room-p.chipsW-theme.Scaled(16) < leastBeside
+		p.chipsW = naturalFlowWidth(objects, chips)
+		p.chipsBelow = p.chipsW > available*0.45 || p.headerH > 0 || available-p.chipsW-theme.Scaled(16) < minTextWidthBesideChips
 		if p.chipsBelow {
-			p.chipsW = room
+			p.chipsW = available
 		}
 		p.chipsH = flow.heightFor(objects, p.chipsW)
 	}
-	p.textW = room
+	p.textW = available
 	if p.chipsW > 0 && !p.chipsBelow {
 		p.textW -= p.chipsW + theme.Scaled(16)
 	}
@@ -175,19 +176,19 @@ func (c *Card) arrange(width float32) cardPlan {
 	if p.chipsBelow {
 		content += p.chipsH + chips
 	}
-	p.height = max(c.least(), p.band+content+theme.Scaled(24), p.chipsHeightBeside()+theme.Scaled(24))
+	p.height = max(c.minHeight(), p.headerH+content+theme.Scaled(24), p.chipsHeightBeside()+theme.Scaled(24))
 	return p
 }
 
-// least is the height of a row of one line.
-func (c *Card) least() float32 {
+// minHeight returns the height of a one-line card.
+func (c *Card) minHeight() float32 {
 	if c.data.Compact {
 		return theme.Scaled(60)
 	}
 	return theme.Scaled(72)
 }
 
-func (p cardPlan) chipsHeightBeside() float32 {
+func (p cardMetrics) chipsHeightBeside() float32 {
 	if p.chipsBelow {
 		return 0
 	}
@@ -203,20 +204,20 @@ func (c *Card) chips() []fyne.CanvasObject {
 }
 
 // HeightFor implements Wrapping.
-func (c *Card) HeightFor(width float32) float32 { return c.plan(width).height }
+func (c *Card) HeightFor(width float32) float32 { return c.measure(width).height }
 
 // CreateRenderer implements fyne.Widget.
 func (c *Card) CreateRenderer() fyne.WidgetRenderer {
-	ground, ring := newBox(), newBox()
-	circle, number, icon, chevron := canvas.NewCircle(nil), &canvas.Text{}, newGlyph(), newGlyph()
-	d := &drawing{size: c.Size}
+	background, ring := newRect(), newRect()
+	circle, number, icon, chevron := canvas.NewCircle(nil), &canvas.Text{}, newIconRaster(), newIconRaster()
+	d := &funcRenderer{size: c.Size}
 	d.layout = func(size fyne.Size) {
-		p := c.plan(size.Width)
-		place(ground, 0, 0, size.Width, size.Height)
+		p := c.measure(size.Width)
+		place(background, 0, 0, size.Width, size.Height)
 		placeRing(ring, size)
 		middle := size.Height / 2
-		if p.band > 0 {
-			middle = theme.Scaled(12) + (p.band-theme.Scaled(8))/2
+		if p.headerH > 0 {
+			middle = theme.Scaled(12) + (p.headerH-theme.Scaled(8))/2
 		}
 		place(circle, p.pad, middle-p.circle/2, p.circle, p.circle)
 		place(number, p.pad, middle-p.circle/2, p.circle, p.circle)
@@ -227,27 +228,27 @@ func (c *Card) CreateRenderer() fyne.WidgetRenderer {
 		place(chevron, size.Width-p.pad-arrow, middle-arrow/2, arrow, arrow)
 	}
 	d.refresh = func() {
-		c.take()
-		c.paint(ground, ring)
-		paintMark(c.data.Mark, circle, number, icon)
+		c.applyData()
+		c.paint(background, ring)
+		paintBadge(c.data.Badge, circle, number, icon)
 		chevron.set(map[bool]icons.Name{true: icons.ChevronRight}[c.data.Chevron], theme.Secondary)
-		d.objects = append([]fyne.CanvasObject{ring, ground, circle, number, icon.Raster, c.title, c.subtitle, chevron.Raster}, c.chips()...)
+		d.objects = append([]fyne.CanvasObject{ring, background, circle, number, icon.Raster, c.title, c.subtitle, chevron.Raster}, c.chips()...)
 	}
 	d.min = func() fyne.Size {
-		if c.Size().Width <= 0 { // what it lies in asks for the height at its width
-			return fyne.NewSize(narrowest, c.least())
+		if c.Size().Width <= 0 { // the parent asks for the height once it knows the width
+			return fyne.NewSize(minWrapWidth, c.minHeight())
 		}
-		return fyne.NewSize(narrowest, c.HeightFor(max(narrowest, c.Size().Width)))
+		return fyne.NewSize(minWrapWidth, c.HeightFor(max(minWrapWidth, c.Size().Width)))
 	}
-	return d.ready()
+	return d.init()
 }
 
-func (c *Card) placeText(p cardPlan, size fyne.Size) {
+func (c *Card) placeText(p cardMetrics, size fyne.Size) {
 	content := p.titleH + p.subtitleH
 	if p.chipsBelow {
 		content += p.chipsH + theme.Scaled(8)
 	}
-	y := (size.Height + p.band - content) / 2
+	y := (size.Height + p.headerH - content) / 2
 	place(c.title, p.textX, y, p.textW, p.titleH)
 	place(c.subtitle, p.textX, y+p.titleH, p.textW, p.subtitleH)
 	x, top := p.textX, y+p.titleH+p.subtitleH+theme.Scaled(8)
@@ -258,29 +259,29 @@ func (c *Card) placeText(p cardPlan, size fyne.Size) {
 	flow.arrange(c.chips(), p.chipsW+1, func(o fyne.CanvasObject, cx, cy, w, h float32) { place(o, x+cx, top+cy, w, h) })
 }
 
-func (c *Card) paint(ground, ring *canvas.Rectangle) {
-	fill, border, stroke := theme.Card, theme.Line, float32(1)
+func (c *Card) paint(background, ring *canvas.Rectangle) {
+	fill, border, stroke := theme.Surface, theme.Separator, float32(1)
 	if c.hovered && c.active() && c.OnTapped != nil {
-		border = theme.Edge
+		border = theme.Border
 	}
 	if c.data.Compact {
 		fill, border = "", ""
 		if c.hovered && c.OnTapped != nil {
-			fill = theme.Quiet
+			fill = theme.Muted
 		}
 	}
 	switch {
 	case c.data.Selected && c.data.Compact:
-		fill = theme.Soft
+		fill = theme.AccentSoft
 	case c.data.Selected:
 		border, stroke = theme.Accent, 2.5
 	}
-	paintBox(ground, fill, border, stroke, theme.Radius)
+	styleRect(background, fill, border, stroke, theme.Radius)
 	c.paintFocus(ring, theme.Radius+3)
 }
 
-func paintMark(m Mark, circle *canvas.Circle, number *canvas.Text, icon glyph) {
-	fill, border, ink := theme.Card, theme.Edge, theme.Ink
+func paintBadge(m Badge, circle *canvas.Circle, number *canvas.Text, icon iconRaster) {
+	fill, border, ink := theme.Surface, theme.Border, theme.Foreground
 	name := m.Icon
 	switch {
 	case m.Done:
@@ -288,14 +289,14 @@ func paintMark(m Mark, circle *canvas.Circle, number *canvas.Text, icon glyph) {
 	case m.Current:
 		fill, border, ink = theme.Accent, "", theme.OnAccent
 	case m.Icon != "":
-		fill, border, ink = theme.Soft, "", theme.Accent
+		fill, border, ink = theme.AccentSoft, "", theme.Accent
 	}
 	circle.FillColor, circle.StrokeColor, circle.StrokeWidth = theme.Color(fill), nil, 0
 	if border != "" {
 		circle.StrokeColor, circle.StrokeWidth = theme.Color(border), 1
 	}
-	circle.Hidden = m == (Mark{})
+	circle.Hidden = m == (Badge{})
 	icon.set(name, ink)
-	paintLine(number, m.Text, Style{Size: theme.SubText, Bold: true, Color: ink, Align: fyne.TextAlignCenter})
+	styleText(number, m.Text, Style{Size: theme.SubText, Bold: true, Color: ink, Align: fyne.TextAlignCenter})
 	number.Hidden = name != "" || m.Text == ""
 }

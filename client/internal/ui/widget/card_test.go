@@ -9,12 +9,11 @@ import (
 	"phonghop/client/internal/ui/widget"
 )
 
-// TestSqueezedCard: the painter panics on a negative size, and a card may be
-// given hardly any width while a screen is laid out.
-func TestSqueezedCard(t *testing.T) {
+// Fyne's painter panics on a negative size, and a card may get almost no width during layout.
+func TestCardSurvivesTinyWidth(t *testing.T) {
 	test.NewTempApp(t)
 	c := widget.NewCard(widget.CardData{
-		Mark: widget.Mark{Text: "1"}, Title: "Báo cáo", Chevron: true,
+		Badge: widget.Badge{Text: "1"}, Title: "Báo cáo", Chevron: true,
 		Chips: []*widget.Chip{widget.NewChip("Đã tải xong", widget.ChipNeutral), widget.NewChip("Đang họp", widget.ChipLive)},
 	}, func() {})
 	w := test.NewTempWindow(t, c)

@@ -9,20 +9,20 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// ChipKind says what state a chip tells of.
+// ChipKind is the state that a chip indicates.
 type ChipKind int
 
-// The kinds. Each has a colour of its own and, where it is a state, a dot or icon as well.
+// Chip kinds. Each has its own colour; those that indicate a state also have a dot or an icon.
 const (
 	ChipNeutral ChipKind = iota
 	ChipLive             // in session: green with a dot
-	ChipAccent           // the current one
-	ChipNotice           // restricted, secret, lacking
+	ChipAccent           // the current item
+	ChipNotice           // restricted, secret or missing
 	ChipOffline          // no connection: grey with a cloud
-	ChipShared           // everybody sees it
+	ChipShared           // visible to everyone
 )
 
-// Chip is a small word on a rounded ground that tells a state; it cannot be pressed. 34 high.
+// Chip is a small rounded status label, 34 high. It cannot be pressed.
 type Chip struct {
 	fynewidget.BaseWidget
 	text string
@@ -30,21 +30,21 @@ type Chip struct {
 	icon icons.Name
 }
 
-// NewChip makes a chip; a live one gets its dot, an offline one its cloud.
+// NewChip creates a chip. ChipLive adds a dot and ChipOffline a cloud icon.
 func NewChip(text string, kind ChipKind) *Chip {
 	c := &Chip{text: text, kind: kind}
 	c.ExtendBaseWidget(c)
 	return c
 }
 
-// WithIcon puts an icon before the word and returns the chip.
+// WithIcon adds a leading icon and returns the chip.
 func (c *Chip) WithIcon(name icons.Name) *Chip {
 	c.icon = name
 	c.Refresh()
 	return c
 }
 
-// Set changes word and kind.
+// Set changes the text and kind.
 func (c *Chip) Set(text string, kind ChipKind) {
 	if c.text != text || c.kind != kind {
 		c.text, c.kind = text, kind
@@ -52,7 +52,7 @@ func (c *Chip) Set(text string, kind ChipKind) {
 	}
 }
 
-// Same tells whether another chip looks the same.
+// Same reports whether both chips look the same.
 func (c *Chip) Same(o *Chip) bool { return c.text == o.text && c.kind == o.kind && c.icon == o.icon }
 
 func (c *Chip) colors() (fill, border, ink fyne.ThemeColorName) {
@@ -60,15 +60,15 @@ func (c *Chip) colors() (fill, border, ink fyne.ThemeColorName) {
 	case ChipLive:
 		return theme.YesSoft, "", theme.Yes
 	case ChipAccent:
-		return theme.Soft, "", theme.Accent
+		return theme.AccentSoft, "", theme.Accent
 	case ChipNotice:
-		return theme.Amber, "", theme.Notice
+		return theme.NoticeSoft, "", theme.Notice
 	case ChipOffline:
 		return theme.GreySoft, "", theme.Abstain
 	case ChipShared:
-		return theme.Peach, "", theme.Shared
+		return theme.SharedSoft, "", theme.Shared
 	default:
-		return theme.Card, theme.Line, theme.Ink
+		return theme.Surface, theme.Separator, theme.Foreground
 	}
 }
 
@@ -77,17 +77,17 @@ func (c *Chip) style() Style {
 	return Style{Size: theme.SubText, Bold: c.kind != ChipNeutral, Color: ink}
 }
 
-func (c *Chip) glyph() icons.Name {
+func (c *Chip) iconName() icons.Name {
 	if c.icon == "" && c.kind == ChipOffline {
 		return icons.CloudOff
 	}
 	return c.icon
 }
 
-// lead is the width taken before the word.
-func (c *Chip) lead() float32 {
+// leadingWidth returns the width of the icon or dot before the text.
+func (c *Chip) leadingWidth() float32 {
 	switch {
-	case c.glyph() != "":
+	case c.iconName() != "":
 		return theme.Scaled(20 + 8)
 	case c.kind == ChipLive:
 		return theme.Scaled(10 + 8)
@@ -96,44 +96,44 @@ func (c *Chip) lead() float32 {
 	}
 }
 
-// NaturalWidth is the width at which the word stands on one line.
+// NaturalWidth returns the width at which the text fits on one line.
 func (c *Chip) NaturalWidth() float32 {
-	return c.style().measure(c.text).Width + 1 + c.lead() + theme.Scaled(28)
+	return c.style().measure(c.text).Width + 1 + c.leadingWidth() + theme.Scaled(28)
 }
 
 // HeightFor implements Wrapping.
 func (c *Chip) HeightFor(width float32) float32 {
-	words := NewText(c.text, c.style()).HeightFor(width - c.lead() - theme.Scaled(28))
+	words := NewText(c.text, c.style()).HeightFor(width - c.leadingWidth() - theme.Scaled(28))
 	return max(theme.Scaled(34), words+theme.Scaled(10))
 }
 
 // CreateRenderer implements fyne.Widget.
 func (c *Chip) CreateRenderer() fyne.WidgetRenderer {
-	ground, icon := newBox(), newGlyph()
+	background, icon := newRect(), newIconRaster()
 	dot := canvas.NewCircle(nil)
 	words := NewText(c.text, c.style())
 	layout := func(size fyne.Size) {
-		place(ground, 0, 0, size.Width, size.Height)
+		place(background, 0, 0, size.Width, size.Height)
 		pad := theme.Scaled(14)
 		side, small := theme.Scaled(20), theme.Scaled(10)
 		place(icon, pad, (size.Height-side)/2, side, side)
 		place(dot, pad, (size.Height-small)/2, small, small)
-		w := size.Width - 2*pad - c.lead()
+		w := size.Width - 2*pad - c.leadingWidth()
 		h := words.HeightFor(w)
-		place(words, pad+c.lead(), (size.Height-h)/2, w, h)
+		place(words, pad+c.leadingWidth(), (size.Height-h)/2, w, h)
 	}
 	refresh := func() {
 		fill, border, ink := c.colors()
-		paintBox(ground, fill, border, 1, 17)
-		icon.set(c.glyph(), ink)
+		styleRect(background, fill, border, 1, 17)
+		icon.set(c.iconName(), ink)
 		dot.FillColor = theme.Color(ink)
-		dot.Hidden = c.kind != ChipLive || c.glyph() != ""
+		dot.Hidden = c.kind != ChipLive || c.iconName() != ""
 		words.SetStyle(c.style())
 		words.SetText(c.text)
 	}
 	minSize := func() fyne.Size {
 		w := c.NaturalWidth()
-		return fyne.NewSize(min(w, narrowest), c.HeightFor(max(c.Size().Width, min(w, narrowest))))
+		return fyne.NewSize(min(w, minWrapWidth), c.HeightFor(max(c.Size().Width, min(w, minWrapWidth))))
 	}
-	return draw(c, layout, minSize, refresh, ground, icon.Raster, dot, words)
+	return newRenderer(c, layout, minSize, refresh, background, icon.Raster, dot, words)
 }

@@ -7,60 +7,60 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// Choice lets one pick one of a few words that stand side by side: a language, a layer, a look. 48 high; where the words have no
-// room beside each other they stand below each other.
+// Choice is a segmented control, 48 high, for selecting one of a few options such as a language, layer or theme. The
+// options are stacked if they do not fit side by side.
 type Choice struct {
 	fynewidget.BaseWidget
-	// OnChosen is called with the index of another word when a person picks it.
-	OnChosen func(index int)
+	// OnSelected is called with the index when the user selects a different option.
+	OnSelected func(index int)
 
-	words  []string
-	chosen int
-	parts  []*choicePart
+	labels   []string
+	selected int
+	segments []*choiceSegment
 }
 
-// NewChoice makes one with the word of that index chosen.
-func NewChoice(words []string, chosen int, onChosen func(index int)) *Choice {
-	c := &Choice{words: words, chosen: chosen, OnChosen: onChosen}
+// NewChoice creates a Choice with the option at the given index selected.
+func NewChoice(words []string, selected int, onSelected func(index int)) *Choice {
+	c := &Choice{labels: words, selected: selected, OnSelected: onSelected}
 	for i, w := range words {
-		c.parts = append(c.parts, newChoicePart(w, i == chosen, func() { c.pick(i) }))
+		c.segments = append(c.segments, newChoiceSegment(w, i == selected, func() { c.pick(i) }))
 	}
 	c.ExtendBaseWidget(c)
 	return c
 }
 
-// Chosen returns the index of the chosen word.
-func (c *Choice) Chosen() int { return c.chosen }
+// Selected returns the index of the selected option.
+func (c *Choice) Selected() int { return c.selected }
 
-// Choose marks another word without calling OnChosen.
-func (c *Choice) Choose(index int) {
-	c.chosen = index
-	for i, p := range c.parts {
-		p.chosen = i == index
+// SetSelected selects an option without calling OnSelected.
+func (c *Choice) SetSelected(index int) {
+	c.selected = index
+	for i, p := range c.segments {
+		p.selected = i == index
 		p.Refresh()
 	}
 }
 
 func (c *Choice) pick(index int) {
-	if index == c.chosen {
+	if index == c.selected {
 		return
 	}
-	c.Choose(index)
-	if c.OnChosen != nil {
-		c.OnChosen(index)
+	c.SetSelected(index)
+	if c.OnSelected != nil {
+		c.OnSelected(index)
 	}
 }
 
-// widths are those of the parts at a width: the same for all where the longest word fits so, else each as its word needs; nil
-// where the words do not fit beside each other.
+// widths returns the segment widths: equal if the longest label allows it, otherwise sized to each label; nil if the
+// labels do not fit side by side.
 func (c *Choice) widths(width float32) []float32 {
-	out := make([]float32, len(c.parts))
+	out := make([]float32, len(c.segments))
 	widest, sum := float32(0), float32(0)
-	for i, p := range c.parts {
+	for i, p := range c.segments {
 		out[i] = p.NaturalWidth()
 		widest, sum = max(widest, out[i]), sum+out[i]
 	}
-	n := float32(max(len(c.parts), 1))
+	n := float32(max(len(c.segments), 1))
 	spare := (width - sum) / n
 	switch {
 	case widest*n <= width+0.5:
@@ -77,22 +77,22 @@ func (c *Choice) widths(width float32) []float32 {
 	return out
 }
 
-// NaturalWidth is the width at which all words stand beside each other in parts of the same width.
+// NaturalWidth returns the width at which all options fit side by side in equal segments.
 func (c *Choice) NaturalWidth() float32 {
 	widest := float32(0)
-	for _, p := range c.parts {
+	for _, p := range c.segments {
 		widest = max(widest, p.NaturalWidth())
 	}
-	return widest * float32(len(c.parts))
+	return widest * float32(len(c.segments))
 }
 
 // HeightFor implements Wrapping.
 func (c *Choice) HeightFor(width float32) float32 {
 	if c.widths(width) != nil {
-		return theme.Scaled(theme.Target)
+		return theme.Scaled(theme.MinTouchTarget)
 	}
 	height := float32(0)
-	for _, p := range c.parts {
+	for _, p := range c.segments {
 		height += p.HeightFor(width)
 	}
 	return height
@@ -100,16 +100,16 @@ func (c *Choice) HeightFor(width float32) float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (c *Choice) CreateRenderer() fyne.WidgetRenderer {
-	ground := newBox()
-	objects := []fyne.CanvasObject{ground}
-	for _, p := range c.parts {
+	background := newRect()
+	objects := []fyne.CanvasObject{background}
+	for _, p := range c.segments {
 		objects = append(objects, p)
 	}
 	layout := func(size fyne.Size) {
-		place(ground, 0, 0, size.Width, size.Height)
+		place(background, 0, 0, size.Width, size.Height)
 		widths := c.widths(size.Width)
 		x, y := float32(0), float32(0)
-		for i, p := range c.parts {
+		for i, p := range c.segments {
 			if widths == nil {
 				h := p.HeightFor(size.Width)
 				place(p, 0, y, size.Width, h)
@@ -120,66 +120,66 @@ func (c *Choice) CreateRenderer() fyne.WidgetRenderer {
 			x += widths[i]
 		}
 	}
-	refresh := func() { paintBox(ground, theme.Card, theme.Edge, 1.5, theme.Radius) }
+	refresh := func() { styleRect(background, theme.Surface, theme.Border, 1.5, theme.Radius) }
 	minSize := func() fyne.Size {
-		w := min(c.NaturalWidth(), narrowest)
+		w := min(c.NaturalWidth(), minWrapWidth)
 		return fyne.NewSize(w, c.HeightFor(max(w, c.Size().Width)))
 	}
-	return draw(c, layout, minSize, refresh, objects...)
+	return newRenderer(c, layout, minSize, refresh, objects...)
 }
 
-type choicePart struct {
+type choiceSegment struct {
 	pressable
-	word   string
-	chosen bool
+	label    string
+	selected bool
 }
 
-func newChoicePart(word string, chosen bool, press func()) *choicePart {
-	p := &choicePart{word: word, chosen: chosen}
+func newChoiceSegment(word string, selected bool, press func()) *choiceSegment {
+	p := &choiceSegment{label: word, selected: selected}
 	p.press = press
 	p.ExtendBaseWidget(p)
 	return p
 }
 
-func (p *choicePart) style() Style {
+func (p *choiceSegment) style() Style {
 	s := Style{Size: theme.SubText, Bold: true, Align: fyne.TextAlignCenter}
-	if p.chosen {
+	if p.selected {
 		return s.Colored(theme.OnAccent)
 	}
 	return s
 }
 
-// NaturalWidth is the width at which the word stands on one line.
-func (p *choicePart) NaturalWidth() float32 {
-	return p.style().measure(p.word).Width + theme.Scaled(36)
+// NaturalWidth returns the width at which the label fits on one line.
+func (p *choiceSegment) NaturalWidth() float32 {
+	return p.style().measure(p.label).Width + theme.Scaled(36)
 }
 
 // HeightFor implements Wrapping.
-func (p *choicePart) HeightFor(width float32) float32 {
-	return max(theme.Scaled(theme.Target), NewText(p.word, p.style()).HeightFor(width)+theme.Scaled(12))
+func (p *choiceSegment) HeightFor(width float32) float32 {
+	return max(theme.Scaled(theme.MinTouchTarget), NewText(p.label, p.style()).HeightFor(width)+theme.Scaled(12))
 }
 
 // CreateRenderer implements fyne.Widget.
-func (p *choicePart) CreateRenderer() fyne.WidgetRenderer {
-	ground, ring, word := newBox(), newBox(), NewText(p.word, p.style())
+func (p *choiceSegment) CreateRenderer() fyne.WidgetRenderer {
+	background, ring, word := newRect(), newRect(), NewText(p.label, p.style())
 	layout := func(size fyne.Size) {
 		const edge = 4
-		place(ground, edge, edge, size.Width-2*edge, size.Height-2*edge)
+		place(background, edge, edge, size.Width-2*edge, size.Height-2*edge)
 		place(ring, 1, 1, size.Width-2, size.Height-2)
 		h := word.HeightFor(size.Width)
 		place(word, 0, (size.Height-h)/2, size.Width, h)
 	}
 	refresh := func() {
 		fill := fyne.ThemeColorName("")
-		if p.chosen {
+		if p.selected {
 			fill = theme.Accent
 		}
-		paintBox(ground, fill, "", 0, theme.RadiusS)
+		styleRect(background, fill, "", 0, theme.RadiusSmall)
 		p.paintFocus(ring, theme.Radius)
 		word.SetStyle(p.style())
 	}
 	minSize := func() fyne.Size {
-		return fyne.NewSize(min(p.NaturalWidth(), narrowest), theme.Scaled(theme.Target))
+		return fyne.NewSize(min(p.NaturalWidth(), minWrapWidth), theme.Scaled(theme.MinTouchTarget))
 	}
-	return draw(p, layout, minSize, refresh, ring, ground, word)
+	return newRenderer(p, layout, minSize, refresh, ring, background, word)
 }

@@ -9,8 +9,7 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// Where the words have no room beside each other, they stand below each other, and none is cut.
-func TestAChoiceFitsItsPlace(t *testing.T) {
+func TestChoiceStacksOptionsThatDoNotFit(t *testing.T) {
 	app := test.NewTempApp(t)
 	for _, scale := range []float32{1, 2} {
 		theme.Apply(app, theme.Options{Mode: theme.Light, Scale: scale})
@@ -19,11 +18,11 @@ func TestAChoiceFitsItsPlace(t *testing.T) {
 		w.SetPadded(false)
 		for _, width := range []float32{320, 700} {
 			c.Resize(fyne.NewSize(width, c.HeightFor(width)))
-			for _, p := range c.parts {
-				need := p.style().measure(p.word).Width
+			for _, p := range c.segments {
+				need := p.style().measure(p.label).Width
 				at := p.Position().Add(p.Size())
 				if p.Size().Width < need || at.X > width+0.5 || at.Y > c.Size().Height+0.5 {
-					t.Errorf("at %.0f %% in %.0f: %q needs %.0f, has %v at %v", 100*scale, width, p.word, need, p.Size(), p.Position())
+					t.Errorf("at %.0f %% in %.0f: %q needs %.0f, has %v at %v", 100*scale, width, p.label, need, p.Size(), p.Position())
 				}
 			}
 		}
@@ -33,8 +32,7 @@ func TestAChoiceFitsItsPlace(t *testing.T) {
 	}
 }
 
-// The mouse wheel over a field is the form's.
-func TestTheWheelOverAFieldIsTheForms(t *testing.T) {
+func TestWheelOverFieldScrollsForm(t *testing.T) {
 	test.NewTempApp(t)
 	f := NewTextField("Tên", "")
 	s := NewScroll(Column(0, f, NewPanel(Column(900, NewText("1", StyleBody), NewText("2", StyleBody)))))

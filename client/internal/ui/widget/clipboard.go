@@ -4,5 +4,5 @@ package widget
 
 import "fyne.io/fyne/v2"
 
-// CopyText puts text into the device's clipboard.
+// CopyText copies text to the clipboard.
 func CopyText(text string) { fyne.CurrentApp().Clipboard().SetContent(text) }

@@ -2,12 +2,12 @@ package widget
 
 import "syscall/js"
 
-// CopyText puts text into the device's clipboard. Browsers without the newer way, and those that refuse it because they do not see
-// the person's tap any more, take the words of a field that is marked.
+// CopyText copies text to the clipboard. If the browser lacks the Clipboard API, or rejects the call because the user
+// gesture has expired, it copies from a hidden text area instead.
 func CopyText(text string) {
 	clipboard := js.Global().Get("navigator").Get("clipboard")
 	if !clipboard.Truthy() {
-		copyByField(text)
+		copyViaTextArea(text)
 		return
 	}
 	var refused, done js.Func
@@ -16,7 +16,7 @@ func CopyText(text string) {
 		done.Release()
 	}
 	refused = js.FuncOf(func(js.Value, []js.Value) any {
-		copyByField(text)
+		copyViaTextArea(text)
 		end()
 		return nil
 	})
@@ -27,7 +27,7 @@ func CopyText(text string) {
 	clipboard.Call("writeText", text).Call("then", done, refused)
 }
 
-func copyByField(text string) {
+func copyViaTextArea(text string) {
 	document := js.Global().Get("document")
 	field := document.Call("createElement", "textarea")
 	field.Set("value", text)

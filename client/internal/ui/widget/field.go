@@ -8,55 +8,56 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// TextField is one line to write in, 56 high, with its name above and, below, help or what is wrong.
+// TextField is a text input, 56 high, with a label above it and help or an error message below it.
 type TextField struct {
 	fynewidget.BaseWidget
-	// OnChanged is called with the text at each change, OnSubmitted at Enter, OnCancelled at the Escape key.
+	// OnChanged is called on every change, OnSubmitted on Enter and OnCancelled on Escape.
 	OnChanged   func(string)
 	OnSubmitted func(string)
 	OnCancelled func()
 
-	written        func() // set by OnWritten
+	onEdited       func() // set by OnEdited
 	label, message *Text
 	hint, help     string
-	wrong          bool
+	invalid        bool
 	entry          *line
-	wheel          *wheel
+	wheelCatcher   *wheelCatcher
 }
 
-// wheel lies over an entry and takes nothing but the mouse wheel, which the toolkit's entry keeps to itself otherwise: a form
+// wheelCatcher covers an entry and intercepts only the mouse wheel, which Fyne's entry would swallow, so that a form
 // scrolls wherever the pointer is.
-type wheel struct {
+type wheelCatcher struct {
 	fynewidget.BaseWidget
 	scroll func(*fyne.ScrollEvent)
 }
 
-func newWheel() *wheel {
-	w := &wheel{}
+func newWheelCatcher() *wheelCatcher {
+	w := &wheelCatcher{}
 	w.ExtendBaseWidget(w)
 	return w
 }
 
 // Scrolled implements fyne.Scrollable.
-func (w *wheel) Scrolled(e *fyne.ScrollEvent) {
+func (w *wheelCatcher) Scrolled(e *fyne.ScrollEvent) {
 	if w.scroll != nil {
 		w.scroll(e)
 	}
 }
 
 // CreateRenderer implements fyne.Widget.
-func (w *wheel) CreateRenderer() fyne.WidgetRenderer {
-	return draw(w, func(fyne.Size) {}, func() fyne.Size { return fyne.Size{} }, func() {})
+func (w *wheelCatcher) CreateRenderer() fyne.WidgetRenderer {
+	return newRenderer(w, func(fyne.Size) {}, func() fyne.Size { return fyne.Size{} }, func() {})
 }
 
-// line is the toolkit's entry that tells of the Escape key too: while it has the focus, nobody else hears of that key.
+// line is a Fyne entry that also reports the Escape key, which nothing else receives while the entry has focus. uitest
+// matches this type by name.
 type line struct {
 	fynewidget.Entry
-	escape func()
-	gained func()
-	caret  int // letters before the cursor, where a browser keeps it
-	// stopKeyboard ends what a browser's keyboard keeps while the entry has it.
-	stopKeyboard func() //nolint:unused // only a browser has one
+	onEscape func()
+	onFocus  func()
+	caret    int // runes before the cursor; used in browsers
+	// stopKeyboard releases the resources that the browser input holds for this entry.
+	stopKeyboard func() //nolint:unused // used only in browsers
 }
 
 func newLine() *line {
@@ -69,7 +70,7 @@ func newLine() *line {
 // FocusGained implements fyne.Focusable.
 func (l *line) FocusGained() {
 	l.Entry.FocusGained()
-	call(l.gained)
+	callIfSet(l.onFocus)
 	openKeyboard(l)
 }
 
@@ -83,9 +84,9 @@ func (l *line) FocusLost() {
 func (l *line) TypedKey(e *fyne.KeyEvent) {
 	switch {
 	case e.Name == fyne.KeyEscape:
-		call(l.escape)
-	case functionKey(e.Name) || e.Name == mobile.KeyBack:
-		passKey(l, e)
+		callIfSet(l.onEscape)
+	case isFunctionKey(e.Name) || e.Name == mobile.KeyBack:
+		forwardKey(l, e)
 	default:
 		l.Entry.TypedKey(e)
 	}
@@ -93,27 +94,28 @@ func (l *line) TypedKey(e *fyne.KeyEvent) {
 
 func (l *line) holds(x any) bool { return l == x }
 
-// functionKey tells F1 to F12, which write nothing.
-func functionKey(name fyne.KeyName) bool {
+// isFunctionKey reports whether name is one of F1 to F12.
+func isFunctionKey(name fyne.KeyName) bool {
 	return len(name) >= 2 && name[0] == 'F' && name[1] >= '1' && name[1] <= '9'
 }
 
-// NewTextField makes a field. hint stands in it while it is empty; label may be empty.
+// NewTextField creates a single-line field. hint is the placeholder; label may be empty.
 func NewTextField(label, hint string) *TextField {
 	return newField(newLine(), label, hint)
 }
 
-// NewTextArea makes a field for several lines, of which so many are in view. Enter begins a line; with the shift key it submits.
+// NewTextArea creates a multi-line field with the given number of visible lines. Enter starts a new line; Shift+Enter
+// submits.
 func NewTextArea(label, hint string, lines int) *TextField {
 	l := newLine()
 	f := newField(l, label, hint)
 	l.MultiLine, l.Wrapping, l.Scroll = true, fyne.TextWrapWord, fyne.ScrollVerticalOnly
 	l.SetMinRowsVisible(lines)
-	f.wheel.Hide() // it scrolls what is written
+	f.wheelCatcher.Hide() // the wheel scrolls the entry's own text
 	return f
 }
 
-// NewPasswordField makes a field whose letters are hidden, with a button that shows them.
+// NewPasswordField creates a masked field with a button that reveals the text.
 func NewPasswordField(label, hint string) *TextField {
 	l := newLine()
 	l.Password = true
@@ -121,12 +123,12 @@ func NewPasswordField(label, hint string) *TextField {
 }
 
 func newField(entry *line, label, hint string) *TextField {
-	f := &TextField{entry: entry, wheel: newWheel(), hint: hint, label: NewText(label, Style{Size: theme.SubText, Bold: true}), message: NewText("", StyleSecondary)}
+	f := &TextField{entry: entry, wheelCatcher: newWheelCatcher(), hint: hint, label: NewText(label, Style{Size: theme.SubText, Bold: true}), message: NewText("", StyleSecondary)}
 	entry.PlaceHolder = hint
 	entry.Scroll = fyne.ScrollHorizontalOnly
 	entry.OnChanged = func(s string) {
 		f.SetError("")
-		call(f.written)
+		callIfSet(f.onEdited)
 		if f.OnChanged != nil {
 			f.OnChanged(s)
 		}
@@ -136,46 +138,46 @@ func newField(entry *line, label, hint string) *TextField {
 			f.OnSubmitted(s)
 		}
 	}
-	entry.escape = func() { call(f.OnCancelled) }
+	entry.onEscape = func() { callIfSet(f.OnCancelled) }
 	f.ExtendBaseWidget(f)
 	return f
 }
 
-// Text returns what is written.
+// Text returns the field's content.
 func (f *TextField) Text() string { return f.entry.Text }
 
-// SetText writes; OnChanged is called when that changes something.
+// SetText replaces the content and calls OnChanged if it changed.
 func (f *TextField) SetText(text string) { f.entry.SetText(text) }
 
-// Label returns the field's name.
+// Label returns the field's label.
 func (f *TextField) Label() string { return f.label.Text() }
 
-// SetLabel changes the field's name.
+// SetLabel changes the field's label.
 func (f *TextField) SetLabel(label string) {
 	f.label.SetText(label)
 	f.Refresh()
 }
 
-// SetHelp sets the words below the field that stand there while nothing is wrong.
+// SetHelp sets the help text shown below the field when there is no error.
 func (f *TextField) SetHelp(text string) {
 	f.help = text
 	f.Refresh()
 }
 
-// SetError says what is wrong with the text: red border and words. Empty takes it back, and so does the next change.
+// SetError shows an error message and a red border. An empty message, or the next edit, clears the error.
 func (f *TextField) SetError(text string) {
 	wrong := text != ""
-	if wrong == f.wrong && !wrong {
+	if wrong == f.invalid && !wrong {
 		return
 	}
-	f.wrong = wrong
+	f.invalid = wrong
 	if wrong {
 		f.message.SetText(text)
 	}
 	f.Refresh()
 }
 
-// SetEnabled says whether it can be written in.
+// SetEnabled enables or disables editing.
 func (f *TextField) SetEnabled(on bool) {
 	if on {
 		f.entry.Enable()
@@ -184,8 +186,8 @@ func (f *TextField) SetEnabled(on bool) {
 	}
 }
 
-// Write puts a text there as if the person had written it: he goes on behind it.
-func (f *TextField) Write(text string) {
+// SetTextAndMoveToEnd replaces the content and moves the cursor to the end.
+func (f *TextField) SetTextAndMoveToEnd(text string) {
 	f.entry.SetText(text)
 	f.entry.caret = len([]rune(text))
 	if f.entry.MultiLine {
@@ -195,7 +197,8 @@ func (f *TextField) Write(text string) {
 	f.entry.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd})
 }
 
-// Insert puts a sentence where the cursor is: on a line of its own, unless the line before it leads up to it.
+// Insert inserts a sentence at the cursor. It starts a new line unless the preceding text ends in a space, colon or
+// comma.
 func (f *TextField) Insert(sentence string) {
 	before := []rune(f.entry.Text)
 	before = before[:min(caretOf(f.entry), len(before))]
@@ -212,26 +215,26 @@ func (f *TextField) Insert(sentence string) {
 	insertInto(f.entry, len(before), sentence)
 }
 
-// OnFocus has callback called whenever the keyboard comes to this field, after those that were given before.
+// OnFocus adds a callback for when the field gains focus. Callbacks run in the order they were added.
 func (f *TextField) OnFocus(callback func()) {
-	before := f.entry.gained
-	f.entry.gained = func() {
-		call(before)
+	before := f.entry.onFocus
+	f.entry.onFocus = func() {
+		callIfSet(before)
 		callback()
 	}
 }
 
-// OnWritten has callback called at each change of the text, before OnChanged.
-func (f *TextField) OnWritten(callback func()) { f.written = callback }
+// OnEdited sets a callback that runs on every change, before OnChanged.
+func (f *TextField) OnEdited(callback func()) { f.onEdited = callback }
 
-// OnWheel has the mouse wheel over the field scroll what the field stands in.
-func (f *TextField) OnWheel(scroll func(*fyne.ScrollEvent)) { f.wheel.scroll = scroll }
+// OnWheel sets the function that receives mouse wheel events over the field, normally the parent's scroll.
+func (f *TextField) OnWheel(scroll func(*fyne.ScrollEvent)) { f.wheelCatcher.scroll = scroll }
 
-// Focusable returns what canvas.Focus takes to put the cursor into the field.
+// Focusable returns the object to pass to canvas.Focus to focus the field.
 func (f *TextField) Focusable() fyne.Focusable { return f.entry }
 
 func (f *TextField) fieldHeight() float32 {
-	return max(theme.Scaled(theme.Field), f.entry.MinSize().Height)
+	return max(theme.Scaled(theme.FieldHeight), f.entry.MinSize().Height)
 }
 
 // HeightFor implements Wrapping.
@@ -241,8 +244,8 @@ func (f *TextField) HeightFor(width float32) float32 {
 		h += f.label.HeightFor(width) + theme.Scaled(4)
 	}
 	message := f.message.Text()
-	if !f.wrong {
-		message = f.below(width)
+	if !f.invalid {
+		message = f.helpText(width)
 	}
 	if message != "" {
 		h += NewText(message, StyleSecondary).HeightFor(width) + theme.Scaled(4)
@@ -250,13 +253,13 @@ func (f *TextField) HeightFor(width float32) float32 {
 	return h
 }
 
-// hintFits tells whether the hint can stand in the empty field without being cut.
+// hintFits reports whether the placeholder fits in the field without truncation.
 func (f *TextField) hintFits(width float32) bool {
 	return StyleBody.measure(f.hint).Width+theme.Scaled(56) <= width
 }
 
-// below is what stands under the field while nothing is wrong: the help, or the hint where the field is too narrow for it.
-func (f *TextField) below(width float32) string {
+// helpText returns the text shown below a valid field: the help, or the placeholder if the field is too narrow for it.
+func (f *TextField) helpText(width float32) string {
 	if f.help == "" && !f.hintFits(width) {
 		return f.hint
 	}
@@ -271,14 +274,14 @@ func (f *TextField) placeHint(width float32) {
 	if f.entry.PlaceHolder != hint {
 		f.entry.SetPlaceHolder(hint)
 	}
-	if !f.wrong {
-		f.message.SetText(f.below(width))
+	if !f.invalid {
+		f.message.SetText(f.helpText(width))
 	}
 }
 
 // CreateRenderer implements fyne.Widget.
 func (f *TextField) CreateRenderer() fyne.WidgetRenderer {
-	border := newBox()
+	border := newRect()
 	layout := func(size fyne.Size) {
 		f.placeHint(size.Width)
 		y := float32(0)
@@ -289,22 +292,22 @@ func (f *TextField) CreateRenderer() fyne.WidgetRenderer {
 		}
 		place(f.entry, 0, y, size.Width, f.fieldHeight())
 		place(border, 0, y, size.Width, f.fieldHeight())
-		place(f.wheel, 0, y, size.Width, f.fieldHeight())
+		place(f.wheelCatcher, 0, y, size.Width, f.fieldHeight())
 		place(f.message, 0, y+f.fieldHeight()+theme.Scaled(4), size.Width, f.message.HeightFor(size.Width))
 	}
 	refresh := func() {
-		paintBox(border, "", theme.No, 2.5, 10)
-		border.Hidden = !f.wrong
-		if f.wrong {
+		styleRect(border, "", theme.No, 2.5, 10)
+		border.Hidden = !f.invalid
+		if f.invalid {
 			f.message.SetStyle(StyleSecondary.Colored(theme.No))
 			return
 		}
 		f.message.SetStyle(StyleSecondary)
-		f.message.SetText(f.below(f.Size().Width))
+		f.message.SetText(f.helpText(f.Size().Width))
 	}
 	minSize := func() fyne.Size {
-		w := float32(narrowest)
+		w := float32(minWrapWidth)
 		return fyne.NewSize(w, f.HeightFor(max(w, f.Size().Width)))
 	}
-	return draw(f, layout, minSize, refresh, f.label, f.entry, border, f.wheel, f.message)
+	return newRenderer(f, layout, minSize, refresh, f.label, f.entry, border, f.wheelCatcher, f.message)
 }

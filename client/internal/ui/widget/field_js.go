@@ -14,164 +14,164 @@ import (
 	"phonghop/client/internal/ui/mainthread"
 )
 
-// In a browser the toolkit's entry loses composed letters, and no keyboard of a tablet opens for it. So an input of the page lies
-// over the entry that has the focus: the person writes there, with the browser's own caret, input methods and menu, and the
-// entry follows.
+// In a browser, Fyne's entry loses composed characters and does not open a tablet's on-screen keyboard. An HTML input
+// therefore covers the focused entry: the user types there, with the browser's own caret, input methods and menu, and
+// the entry mirrors it.
 
-// keyboardID is the input of the page. It must not be the one that the toolkit looks for, which it gives the focus for every
-// button too, so that the keyboard of a tablet would open for them.
-const keyboardID = "keyboard"
+// inputElementID is the ID of the HTML input. It must differ from the one Fyne looks for, because Fyne focuses that
+// for buttons too, which would open the on-screen keyboard.
+const inputElementID = "keyboard"
 
-// linesID is the same for entries of several lines.
-const linesID = "keyboard-lines"
+// textAreaElementID is the ID of the HTML element for multi-line entries.
+const textAreaElementID = "keyboard-lines"
 
-// keyboardEvery is how often the input is laid over its entry anew, in milliseconds: what is around the entry may move.
-const keyboardEvery = 80
+// inputSyncIntervalMs is how often the HTML input is repositioned over its entry, which may move.
+const inputSyncIntervalMs = 80
 
-// keyboard is an input of the page, and whose it is now.
-type keyboard struct {
-	input     js.Value
-	of        *line
-	timer     js.Value
-	composing bool
-	coming    int // changes that the entry does not know yet
-	placed    string
-	asking    bool // the focus is taken away and given back within one touch
-	lost      int  // looks for the entry, one after the other, that did not find it
-	touched   bool // the keyboard was asked for within a touch since it is this entry's
+// htmlInput is an HTML input element and the entry it currently serves.
+type htmlInput struct {
+	element        js.Value
+	entry          *line
+	timer          js.Value
+	composing      bool
+	pendingChanges int // changes not yet applied to the entry
+	appliedStyle   string
+	refocusing     bool // blur and focus are being called within one touch
+	missedLookups  int  // consecutive lookups that did not find the entry
+	touched        bool // the keyboard was already requested within a touch for this entry
 }
 
-// theKeyboards are made with the first field that is written in; there is one of each kind in a page.
-var theKeyboards = map[string]*keyboard{}
+// htmlInputs holds one input per element ID, created on first use.
+var htmlInputs = map[string]*htmlInput{}
 
-// pageKeyboard returns the page's keyboard for an entry, nil where the page has no input for it.
-func pageKeyboard(l *line) *keyboard {
-	id := keyboardID
+// htmlInputFor returns the HTML input for an entry, or nil if the page has none.
+func htmlInputFor(l *line) *htmlInput {
+	id := inputElementID
 	if l.MultiLine {
-		id = linesID
+		id = textAreaElementID
 	}
-	if k := theKeyboards[id]; k != nil {
+	if k := htmlInputs[id]; k != nil {
 		return k
 	}
 	input := js.Global().Get("document").Call("getElementById", id)
 	if !input.Truthy() {
 		return nil
 	}
-	k := &keyboard{input: input}
-	k.on("input", func(js.Value) { k.changed() })
+	k := &htmlInput{element: input}
+	k.on("input", func(js.Value) { k.onInput() })
 	k.on("compositionstart", func(js.Value) { k.composing = true })
 	k.on("compositionend", func(js.Value) {
 		k.composing = false
-		k.changed()
+		k.onInput()
 	})
-	k.on("keydown", k.pressed)
-	k.on("blur", func(js.Value) { k.left() })
+	k.on("keydown", k.onKeyDown)
+	k.on("blur", func(js.Value) { k.onBlur() })
 	for _, name := range []string{"keyup", "keypress", "mousedown", "mouseup", "mousemove", "click", "wheel", "contextmenu", "paste", "copy", "cut"} {
-		k.on(name, func(e js.Value) { e.Call("stopPropagation") }) // the toolkit would take them from the input
+		k.on(name, func(e js.Value) { e.Call("stopPropagation") }) // Fyne would otherwise consume them
 	}
 	js.Global().Get("document").Call("addEventListener", "touchend", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		k.lifted(args[0])
+		k.onTouchEnd(args[0])
 		return nil
 	}), map[string]any{"capture": true, "passive": true})
-	theKeyboards[id] = k
+	htmlInputs[id] = k
 	return k
 }
 
-// lifted asks for the keyboard once more while the finger lifts that has given the entry its focus. The toolkit hears of a
-// finger a frame later, and an iPad opens its keyboard only for what happens within the touch itself.
-func (k *keyboard) lifted(touch js.Value) {
-	if k.of == nil || k.touched || touch.Get("target").Equal(k.input) {
+// onTouchEnd refocuses the input at the end of the touch that focused the entry. Fyne sees the touch a frame later,
+// and an iPad opens its keyboard only for a focus call made within the touch event.
+func (k *htmlInput) onTouchEnd(touch js.Value) {
+	if k.entry == nil || k.touched || touch.Get("target").Equal(k.element) {
 		return
 	}
 	fingers := touch.Get("changedTouches")
-	if fingers.Length() != 1 || !k.under(fingers.Index(0)) {
+	if fingers.Length() != 1 || !k.containsTouch(fingers.Index(0)) {
 		return
 	}
-	k.touched, k.asking = true, true
-	k.input.Call("blur")
-	k.input.Call("focus", map[string]any{"preventScroll": true})
-	k.asking = false
+	k.touched, k.refocusing = true, true
+	k.element.Call("blur")
+	k.element.Call("focus", map[string]any{"preventScroll": true})
+	k.refocusing = false
 }
 
-// under tells whether a finger is over the input.
-func (k *keyboard) under(finger js.Value) bool {
-	at, x, y := k.input.Call("getBoundingClientRect"), finger.Get("clientX").Float(), finger.Get("clientY").Float()
+// containsTouch reports whether a touch is over the input.
+func (k *htmlInput) containsTouch(finger js.Value) bool {
+	at, x, y := k.element.Call("getBoundingClientRect"), finger.Get("clientX").Float(), finger.Get("clientY").Float()
 	return x >= at.Get("left").Float() && x <= at.Get("right").Float() && y >= at.Get("top").Float() && y <= at.Get("bottom").Float()
 }
 
-func (k *keyboard) on(name string, f func(event js.Value)) {
-	k.input.Call("addEventListener", name, js.FuncOf(func(_ js.Value, args []js.Value) any {
+func (k *htmlInput) on(name string, f func(event js.Value)) {
+	k.element.Call("addEventListener", name, js.FuncOf(func(_ js.Value, args []js.Value) any {
 		f(args[0])
 		return nil
 	}))
 }
 
-// openKeyboard lays the input over an entry that has got the focus. It is called on the main goroutine.
+// openKeyboard places the HTML input over an entry that gained focus. It runs on the main goroutine.
 func openKeyboard(l *line) {
-	k := pageKeyboard(l)
+	k := htmlInputFor(l)
 	if k == nil || l.Disabled() {
 		return
 	}
 	k.stop()
-	k.of, k.composing, k.coming, k.lost, k.touched = l, false, 0, 0, false
+	k.entry, k.composing, k.pendingChanges, k.missedLookups, k.touched = l, false, 0, 0, false
 	if !l.MultiLine {
 		kind := "text"
 		if l.Password {
 			kind = "password"
 		}
-		k.input.Set("type", kind)
+		k.element.Set("type", kind)
 	}
-	k.input.Set("value", l.Text)
+	k.element.Set("value", l.Text)
 	k.place()
-	k.input.Call("focus", map[string]any{"preventScroll": true})
-	end := len(utf16.Encode([]rune(l.Text))) // as a page counts
-	k.input.Call("setSelectionRange", end, end)
+	k.element.Call("focus", map[string]any{"preventScroll": true})
+	end := len(utf16.Encode([]rune(l.Text))) // in UTF-16 code units
+	k.element.Call("setSelectionRange", end, end)
 	tick := js.FuncOf(func(js.Value, []js.Value) any {
-		mainthread.Do(func() { k.follow(l) })
+		mainthread.Do(func() { k.sync(l) })
 		return nil
 	})
-	k.timer = js.Global().Call("setInterval", tick, keyboardEvery)
+	k.timer = js.Global().Call("setInterval", tick, inputSyncIntervalMs)
 	l.stopKeyboard = tick.Release
 }
 
-// closeKeyboard takes the input away from an entry that has lost the focus. It is called on the main goroutine.
+// closeKeyboard removes the HTML input from an entry that lost focus. It runs on the main goroutine.
 func closeKeyboard(l *line) {
-	for _, k := range theKeyboards {
-		if k.of == l {
+	for _, k := range htmlInputs {
+		if k.entry == l {
 			k.stop()
-			k.input.Call("blur")
+			k.element.Call("blur")
 		}
 	}
 }
 
-func (k *keyboard) stop() {
-	if k.of == nil {
+func (k *htmlInput) stop() {
+	if k.entry == nil {
 		return
 	}
 	js.Global().Call("clearInterval", k.timer)
-	call(k.of.stopKeyboard)
-	k.of.stopKeyboard = nil
-	k.of, k.placed = nil, ""
-	k.input.Call("removeAttribute", "class")
+	callIfSet(k.entry.stopKeyboard)
+	k.entry.stopKeyboard = nil
+	k.entry, k.appliedStyle = nil, ""
+	k.element.Call("removeAttribute", "class")
 }
 
-// changed brings what was written to the entry.
-func (k *keyboard) changed() {
-	l, text := k.of, k.input.Get("value").String()
+// onInput copies the input's value to the entry.
+func (k *htmlInput) onInput() {
+	l, text := k.entry, k.element.Get("value").String()
 	if l == nil {
 		return
 	}
-	k.coming++
+	k.pendingChanges++
 	mainthread.Do(func() {
-		k.coming--
-		if k.of == l {
-			l.SetText(writable(text))
+		k.pendingChanges--
+		if k.entry == l {
+			l.SetText(normalizeInput(text))
 		}
 	})
 }
 
-// writable is a text as it is kept: in one spelling of each letter, and without the pictures that a tablet's keyboard offers.
-func writable(text string) string {
+// normalizeInput converts text to NFC and removes emoji.
+func normalizeInput(text string) string {
 	return norm.NFC.String(strings.Map(func(r rune) rune {
 		if r >= 0x1F000 || r == 0xFE0F || r == 0x200D || r >= 0x2600 && r <= 0x27BF {
 			return -1
@@ -180,20 +180,20 @@ func writable(text string) string {
 	}, text))
 }
 
-// pressed passes on the keys that mean something to the entry's owner; all others are the input's.
-func (k *keyboard) pressed(e js.Value) {
+// onKeyDown forwards Enter and Escape to the entry and leaves other keys to the HTML input.
+func (k *htmlInput) onKeyDown(e js.Value) {
 	key := e.Get("key").String()
 	if key == "Tab" && !k.composing {
-		return // goes to the next part of the screen, as everywhere
+		return // Tab moves the focus as usual
 	}
 	e.Call("stopPropagation")
-	if k.composing || e.Get("isComposing").Truthy() || k.of == nil {
+	if k.composing || e.Get("isComposing").Truthy() || k.entry == nil {
 		return
 	}
 	name := map[string]fyne.KeyName{"Enter": fyne.KeyReturn, "Escape": fyne.KeyEscape}[key]
-	l := k.of
+	l := k.entry
 	if name == "" || l.MultiLine && name == fyne.KeyReturn && !e.Get("shiftKey").Bool() {
-		return // Enter begins a line
+		return // Enter starts a new line
 	}
 	e.Call("preventDefault")
 	if l.MultiLine && name == fyne.KeyReturn {
@@ -203,66 +203,66 @@ func (k *keyboard) pressed(e js.Value) {
 	mainthread.Do(func() { l.TypedKey(&fyne.KeyEvent{Name: name}) })
 }
 
-// caretOf is how many letters stand before the cursor.
+// caretOf returns the number of runes before the cursor.
 func caretOf(l *line) int {
-	for _, k := range theKeyboards {
-		if k.of == l {
-			k.noteCaret()
+	for _, k := range htmlInputs {
+		if k.entry == l {
+			k.saveCaret()
 		}
 	}
 	return l.caret
 }
 
-func (k *keyboard) noteCaret() {
-	written := utf16.Encode([]rune(k.input.Get("value").String()))
-	k.of.caret = len(utf16.Decode(written[:min(k.input.Get("selectionStart").Int(), len(written))]))
+func (k *htmlInput) saveCaret() {
+	written := utf16.Encode([]rune(k.element.Get("value").String()))
+	k.entry.caret = len(utf16.Decode(written[:min(k.element.Get("selectionStart").Int(), len(written))]))
 }
 
-// insertInto writes behind so many letters.
+// insertInto inserts text after the given number of runes.
 func insertInto(l *line, at int, text string) {
 	all := []rune(l.Text)
 	l.caret = at + len([]rune(text))
 	l.SetText(string(all[:at]) + text + string(all[at:]))
 }
 
-// left gives the entry's focus back where the person has put the keyboard away; not where only another window has come to the
-// front.
-func (k *keyboard) left() {
-	l := k.of
+// onBlur unfocuses the entry when the user dismisses the keyboard, but not when another window comes to the front.
+func (k *htmlInput) onBlur() {
+	l := k.entry
 	if l != nil {
-		k.noteCaret()
+		k.saveCaret()
 	}
-	if l == nil || k.asking || !js.Global().Get("document").Call("hasFocus").Bool() {
+	if l == nil || k.refocusing || !js.Global().Get("document").Call("hasFocus").Bool() {
 		return
 	}
 	mainthread.Do(func() {
-		if c := fyne.CurrentApp().Driver().CanvasForObject(l); c != nil && k.of == l && c.Focused() == fyne.Focusable(l) {
+		if c := fyne.CurrentApp().Driver().CanvasForObject(l); c != nil && k.entry == l && c.Focused() == fyne.Focusable(l) {
 			c.Unfocus()
 		}
 	})
 }
 
-// follow keeps the input where its entry is, and says what the entry says where its owner changed that.
-func (k *keyboard) follow(l *line) {
-	if k.of != l {
+// sync keeps the HTML input over its entry and copies programmatic text changes to it.
+func (k *htmlInput) sync(l *line) {
+	if k.entry != l {
 		return
 	}
 	if fyne.CurrentApp().Driver().AbsolutePositionForObject(l).IsZero() { // it is no longer on the screen
-		k.lost++
-		if k.lost > 1 {
-			k.drop(l)
+		k.missedLookups++
+		if k.missedLookups > 1 {
+			k.detach(l)
 		}
 		return
 	}
-	k.lost = 0
-	if k.coming == 0 && !k.composing && k.input.Get("value").String() != l.Text {
-		k.input.Set("value", l.Text)
+	k.missedLookups = 0
+	if k.pendingChanges == 0 && !k.composing && k.element.Get("value").String() != l.Text {
+		k.element.Set("value", l.Text)
 	}
 	k.place()
 }
 
-// drop takes the keyboard from an entry that went without being told: with a screen that was drawn anew, or what lay over it.
-func (k *keyboard) drop(l *line) {
+// detach releases an entry that disappeared without losing focus, because its screen was rebuilt or its overlay
+// closed.
+func (k *htmlInput) detach(l *line) {
 	if c := fyne.CurrentApp().Driver().CanvasForObject(l); c != nil && c.Focused() == fyne.Focusable(l) {
 		c.Unfocus()
 		return
@@ -270,10 +270,10 @@ func (k *keyboard) drop(l *line) {
 	closeKeyboard(l)
 }
 
-// place lays the input over the entry, within its border and beside its button.
-func (k *keyboard) place() {
+// place positions the HTML input over the entry, inside its border and beside its button.
+func (k *htmlInput) place() {
 	const border = 3
-	l := k.of
+	l := k.entry
 	at := fyne.CurrentApp().Driver().AbsolutePositionForObject(l)
 	size := l.Size()
 	button := float32(0)
@@ -288,20 +288,20 @@ func (k *keyboard) place() {
 	where := fmt.Sprintf("left:%.1fpx;top:%.1fpx;width:%.1fpx;height:%.1fpx;padding:%.1fpx %.1fpx;font-size:%.1fpx;background:%s;color:%s",
 		at.X+border, at.Y+border, max(size.Width-2*border-button, 1), max(size.Height-2*border, 1),
 		max(above, 0), fynetheme.SizeForWidget(fynetheme.SizeNameInnerPadding, l), max(text, 16),
-		css(fynetheme.ColorForWidget(fynetheme.ColorNameInputBackground, l)), css(fynetheme.ColorForWidget(fynetheme.ColorNameForeground, l)))
-	if where == k.placed {
+		cssColor(fynetheme.ColorForWidget(fynetheme.ColorNameInputBackground, l)), cssColor(fynetheme.ColorForWidget(fynetheme.ColorNameForeground, l)))
+	if where == k.appliedStyle {
 		return
 	}
-	k.placed = where
-	style := k.input.Get("style")
+	k.appliedStyle = where
+	style := k.element.Get("style")
 	for rule := range strings.SplitSeq(where, ";") {
 		name, value, _ := strings.Cut(rule, ":")
 		style.Call("setProperty", name, value)
 	}
-	k.input.Set("className", "open")
+	k.element.Set("className", "open")
 }
 
-func css(c color.Color) string {
+func cssColor(c color.Color) string {
 	r, g, b, _ := c.RGBA()
 	return fmt.Sprintf("rgb(%d,%d,%d)", r>>8, g>>8, b>>8)
 }

@@ -4,20 +4,20 @@ package widget
 
 import "fyne.io/fyne/v2"
 
-// openKeyboard and closeKeyboard do nothing where the toolkit itself hears what is written.
+// openKeyboard and closeKeyboard do nothing on native platforms, where Fyne handles text input.
 func openKeyboard(*line)  {}
 func closeKeyboard(*line) {}
 
-// caretOf is how many letters stand before the cursor.
+// caretOf returns the number of runes before the cursor.
 func caretOf(l *line) int { return l.CursorTextOffset() }
 
-// insertInto writes at the cursor, which goes behind it.
+// insertInto inserts text at the cursor and moves the cursor after it.
 func insertInto(l *line, _ int, text string) {
-	l.Entry.TypedShortcut(&fyne.ShortcutPaste{Clipboard: sentence(text)})
+	l.Entry.TypedShortcut(&fyne.ShortcutPaste{Clipboard: fixedClipboard(text)})
 }
 
-// sentence is a clipboard that has always had the same text.
-type sentence string
+// fixedClipboard is a read-only clipboard with constant content.
+type fixedClipboard string
 
-func (s sentence) Content() string { return string(s) }
-func (sentence) SetContent(string) {}
+func (s fixedClipboard) Content() string { return string(s) }
+func (fixedClipboard) SetContent(string) {}

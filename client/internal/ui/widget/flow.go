@@ -7,22 +7,21 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// Wrapping is implemented by objects whose height depends on the width they are given. The layouts of this package ask for
-// it, so that a wrapped title makes its row, its column and the scrolled height grow in one pass.
+// Wrapping is implemented by objects whose height depends on their width. This package's layouts use it, so that a
+// wrapped title enlarges its row, column and scroll area in one pass.
 type Wrapping interface {
 	fyne.CanvasObject
 	// HeightFor returns the height needed at a width, without changing anything.
 	HeightFor(width float32) float32
 }
 
-// natural is implemented by objects that know the width they would like to have.
-type natural interface {
+// naturalWidther is implemented by objects that have a preferred width.
+type naturalWidther interface {
 	NaturalWidth() float32
 }
 
-// narrowest is the least width, in pixels of any size of type, that parts which wrap ask for: no screen may need more than the
-// width of a small phone.
-const narrowest = 200
+// minWrapWidth is the minimum width (not scaled) of wrapping widgets. Every screen must fit on a small phone.
+const minWrapWidth = 200
 
 type wrappingLayout interface {
 	heightFor(objects []fyne.CanvasObject, width float32) float32
@@ -42,13 +41,13 @@ func heightFor(o fyne.CanvasObject, width float32) float32 {
 }
 
 func naturalWidth(o fyne.CanvasObject) float32 {
-	if n, ok := o.(natural); ok {
+	if n, ok := o.(naturalWidther); ok {
 		return n.NaturalWidth()
 	}
 	return o.MinSize().Width
 }
 
-// Column puts objects below each other, each as wide as the column, with gap (at 100 %) between.
+// Column stacks objects vertically at full width, separated by gap (at 100 % scale).
 func Column(gap float32, objects ...fyne.CanvasObject) *fyne.Container {
 	return container.New(&columnLayout{gap: gap}, objects...)
 }
@@ -85,7 +84,7 @@ func (l *columnLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 }
 
 func (l *columnLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
-	if size.Width <= 0 { // it is not on the screen yet
+	if size.Width <= 0 { // not on screen yet
 		return
 	}
 	l.width = size.Width
@@ -100,7 +99,8 @@ func (l *columnLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	}
 }
 
-// Flow puts objects beside each other and begins a new line where the width ends: chips, buttons of a tool row.
+// Flow lays out objects, such as chips or toolbar buttons, from left to right and wraps to a new line when the width
+// runs out.
 func Flow(gap float32, objects ...fyne.CanvasObject) *fyne.Container {
 	return container.New(&flowLayout{gap: gap}, objects...)
 }
@@ -114,29 +114,29 @@ type flowLayout struct {
 func (l *flowLayout) arrange(objects []fyne.CanvasObject, width float32, put func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
 	gap := theme.Scaled(l.gap)
 	x, y := float32(0), float32(0)
-	var line []flowed
+	var line []flowItem
 	for _, o := range objects {
 		if !o.Visible() {
 			continue
 		}
 		w := min(naturalWidth(o), width)
 		if x > 0 && x+w > width+0.5 {
-			y += putLine(line, y, put) + gap
+			y += placeFlowLine(line, y, put) + gap
 			x, line = 0, line[:0]
 		}
-		line = append(line, flowed{o, x, w, heightFor(o, w)})
+		line = append(line, flowItem{o, x, w, heightFor(o, w)})
 		x += w + gap
 	}
-	return y + putLine(line, y, put)
+	return y + placeFlowLine(line, y, put)
 }
 
-type flowed struct {
+type flowItem struct {
 	object  fyne.CanvasObject
 	x, w, h float32
 }
 
-// putLine centres the objects of a line on its middle and returns its height.
-func putLine(line []flowed, y float32, put func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
+// placeFlowLine centres a line's objects vertically and returns the line's height.
+func placeFlowLine(line []flowItem, y float32, put func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
 	height := float32(0)
 	for _, f := range line {
 		height = max(height, f.h)
@@ -160,12 +160,12 @@ func (l *flowLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	}
 	width := l.width
 	if width == 0 {
-		width = naturalFlow(objects, theme.Scaled(l.gap))
+		width = naturalFlowWidth(objects, theme.Scaled(l.gap))
 	}
 	return fyne.NewSize(widest, l.heightFor(objects, width))
 }
 
-func naturalFlow(objects []fyne.CanvasObject, gap float32) float32 {
+func naturalFlowWidth(objects []fyne.CanvasObject, gap float32) float32 {
 	width := float32(0)
 	for _, o := range objects {
 		if o.Visible() {
@@ -180,27 +180,27 @@ func (l *flowLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	l.arrange(objects, size.Width, place)
 }
 
-// Shift keeps space to the left of an object, at 100 %: rows that belong to the one above them.
-func Shift(left float32, o fyne.CanvasObject) *fyne.Container {
-	return container.New(&shiftLayout{left: left}, o)
+// Indent adds a left margin (at 100 % scale), for example for nested rows.
+func Indent(left float32, o fyne.CanvasObject) *fyne.Container {
+	return container.New(&indentLayout{left: left}, o)
 }
 
-type shiftLayout struct{ left float32 }
+type indentLayout struct{ left float32 }
 
-func (l *shiftLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+func (l *indentLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
 	return heightFor(objects[0], width-theme.Scaled(l.left))
 }
 
-func (l *shiftLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+func (l *indentLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	return objects[0].MinSize().AddWidthHeight(theme.Scaled(l.left), 0)
 }
 
-func (l *shiftLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+func (l *indentLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	left := theme.Scaled(l.left)
 	place(objects[0], left, 0, size.Width-left, size.Height)
 }
 
-// Inset keeps space around an object: horizontally x, vertically y, at 100 %.
+// Inset pads an object by x horizontally and y vertically (at 100 % scale).
 func Inset(x, y float32, o fyne.CanvasObject) *fyne.Container {
 	return container.New(&insetLayout{x: x, y: y}, o)
 }
@@ -230,14 +230,14 @@ func (l *insetLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	}
 }
 
-// Narrow keeps an object no wider than limit (at 100 %), centred: forms and lists on wide screens.
-func Narrow(limit float32, o fyne.CanvasObject) *fyne.Container {
-	return container.New(&narrowLayout{limit: limit}, o)
+// MaxWidth centres an object and limits its width (at 100 % scale), for forms and lists on wide screens.
+func MaxWidth(limit float32, o fyne.CanvasObject) *fyne.Container {
+	return container.New(&maxWidthLayout{limit: limit}, o)
 }
 
-type narrowLayout struct{ limit float32 }
+type maxWidthLayout struct{ limit float32 }
 
-func (l *narrowLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+func (l *maxWidthLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
 	height := float32(0)
 	for _, o := range objects {
 		height = max(height, heightFor(o, min(width, theme.Scaled(l.limit))))
@@ -245,7 +245,7 @@ func (l *narrowLayout) heightFor(objects []fyne.CanvasObject, width float32) flo
 	return height
 }
 
-func (l *narrowLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+func (l *maxWidthLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	var m fyne.Size
 	for _, o := range objects {
 		m = m.Max(o.MinSize())
@@ -253,7 +253,7 @@ func (l *narrowLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	return m
 }
 
-func (l *narrowLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+func (l *maxWidthLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	w := min(size.Width, theme.Scaled(l.limit))
 	for _, o := range objects {
 		place(o, (size.Width-w)/2, 0, w, size.Height)

@@ -9,8 +9,8 @@ import (
 	"phonghop/client/internal/pointer"
 )
 
-// tall is a list of so many cards in a window.
-func tall(t *testing.T, cards int) *Scroll {
+// newLongList shows a scrollable list of cards in a window.
+func newLongList(t *testing.T, cards int) *Scroll {
 	t.Helper()
 	var all []fyne.CanvasObject
 	for range cards {
@@ -30,50 +30,50 @@ func (s *Scroll) drag(by float32) bool {
 	return s.Offset.Y != before
 }
 
-func TestAThrownListGlides(t *testing.T) {
-	s := tall(t, 60)
-	glide(s, -60, s.drag)
+func TestFlingScrollsList(t *testing.T) {
+	s := newLongList(t, 60)
+	startFling(s, -60, s.drag)
 	if s.Offset.Y != 0 {
 		t.Errorf("what was put down went on by %v", s.Offset.Y)
 	}
-	glide(s, -1500, s.drag)
+	startFling(s, -1500, s.drag)
 	g, _ := pointer.NewFling(-1500)
 	if want := -g.Distance(g.Duration()); s.Offset.Y < want-1 || s.Offset.Y > want+1 {
 		t.Errorf("it went on by %v, want %v", s.Offset.Y, want)
 	}
-	if gliding.Load() != nil {
+	if activeFling.Load() != nil {
 		t.Error("it glides on for ever")
 	}
-	glide(s, 6000, s.drag)
-	if s.Offset.Y != 0 || gliding.Load() != nil {
+	startFling(s, 6000, s.drag)
+	if s.Offset.Y != 0 || activeFling.Load() != nil {
 		t.Errorf("thrown to its top it is at %v", s.Offset.Y)
 	}
 }
 
-// A finger stops the list it is set down on, and no other; a list that shows something else rests.
-func TestAFingerStopsWhatGlides(t *testing.T) {
-	s := tall(t, 20)
-	begin := func() *glider {
-		g := &glider{list: s, at: fyne.NewPos(10, 20), size: fyne.NewSize(100, 200)}
-		gliding.Store(g)
-		t.Cleanup(func() { gliding.Store(nil) })
+// A touch stops only the list under it; replacing the content also stops it.
+func TestTouchStopsFling(t *testing.T) {
+	s := newLongList(t, 20)
+	begin := func() *flingState {
+		g := &flingState{list: s, at: fyne.NewPos(10, 20), size: fyne.NewSize(100, 200)}
+		activeFling.Store(g)
+		t.Cleanup(func() { activeFling.Store(nil) })
 		return g
 	}
 	g := begin()
-	for _, beside := range []fyne.Position{{X: 5, Y: 100}, {X: 50, Y: 10}, {X: 110, Y: 100}, {X: 50, Y: 220}} {
-		if stopGliding(beside.X, beside.Y) || g.stopped.Load() {
-			t.Errorf("a finger at %v stopped it", beside)
+	for _, sideBySide := range []fyne.Position{{X: 5, Y: 100}, {X: 50, Y: 10}, {X: 110, Y: 100}, {X: 50, Y: 220}} {
+		if stopFlingAt(sideBySide.X, sideBySide.Y) || g.stopped.Load() {
+			t.Errorf("a finger at %v stopped it", sideBySide)
 		}
 	}
-	if !stopGliding(50, 100) || !g.stopped.Load() {
+	if !stopFlingAt(50, 100) || !g.stopped.Load() {
 		t.Error("a finger on it did not stop it")
 	}
-	if stopGliding(50, 100) {
+	if stopFlingAt(50, 100) {
 		t.Error("what rests was stopped again: the next finger would press nothing")
 	}
 	g = begin()
 	s.SetColumn(Column(0))
-	if !g.stopped.Load() || stopGliding(50, 100) {
+	if !g.stopped.Load() || stopFlingAt(50, 100) {
 		t.Error("another content glides on")
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"fyne.io/fyne/v2/container"
 )
 
-// Halves puts two objects beside each other, each with half of the place.
+// Halves lays out two objects side by side, each with half the width.
 func Halves(left, right fyne.CanvasObject) *fyne.Container {
 	return container.New(halvesLayout{}, left, right)
 }
@@ -14,7 +14,7 @@ type halvesLayout struct{}
 
 func (halvesLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	a, b := objects[0].MinSize(), objects[1].MinSize()
-	return fyne.NewSize(narrowest, max(a.Height, b.Height))
+	return fyne.NewSize(minWrapWidth, max(a.Height, b.Height))
 }
 
 func (halvesLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {

@@ -7,8 +7,8 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// Hanging puts a mark beside the first line of what it belongs to: a list's number beside its item. gap is at 100 %.
-func Hanging(gap float32, mark, of fyne.CanvasObject) *fyne.Container {
+// HangingIndent puts a marker, such as a list number, beside the first line of an object. gap is at 100 % scale.
+func HangingIndent(gap float32, mark, of fyne.CanvasObject) *fyne.Container {
 	return container.New(&hangingLayout{gap: gap}, mark, of)
 }
 
@@ -30,7 +30,7 @@ func (l *hangingLayout) heightFor(objects []fyne.CanvasObject, width float32) fl
 
 func (l *hangingLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	a, b := objects[0].MinSize(), objects[1].MinSize()
-	m := fyne.NewSize(min(a.Width+theme.Scaled(l.gap)+b.Width, narrowest), max(a.Height, b.Height))
+	m := fyne.NewSize(min(a.Width+theme.Scaled(l.gap)+b.Width, minWrapWidth), max(a.Height, b.Height))
 	if l.width > 0 {
 		m.Height = l.heightFor(objects, l.width)
 	}

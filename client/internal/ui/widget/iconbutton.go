@@ -7,22 +7,22 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// IconButton is an icon with its word, for bars and tool rows: 64 x 64 with the word below, 48 high with it beside. A
-// chosen one (a tool in the hand, a fold that is open) stands on a soft ground.
+// IconButton is a toolbar button with an icon and a label: 64 x 64 with the label below, or 48 high with the label
+// beside. A selected button (an active tool, an open panel) has a tinted background.
 type IconButton struct {
 	pressable
 	// OnTapped is called on a press.
 	OnTapped func()
 
-	icon   icons.Name
-	word   string
-	beside bool
-	chosen bool
+	icon        icons.Name
+	label       string
+	labelBeside bool
+	selected    bool
 }
 
-// NewIconButton makes one with the word below the icon; without a word it is a plain target of 48.
+// NewIconButton creates a button with the label below the icon. Without a label it is a 48 x 48 square.
 func NewIconButton(icon icons.Name, word string, onTapped func()) *IconButton {
-	b := &IconButton{icon: icon, word: word, OnTapped: onTapped}
+	b := &IconButton{icon: icon, label: word, OnTapped: onTapped}
 	b.press = func() {
 		if b.OnTapped != nil {
 			b.OnTapped()
@@ -32,115 +32,115 @@ func NewIconButton(icon icons.Name, word string, onTapped func()) *IconButton {
 	return b
 }
 
-// Beside puts the word at the icon's side and returns the button.
-func (b *IconButton) Beside() *IconButton {
-	b.beside = true
+// WithLabelBeside puts the label beside the icon and returns the button.
+func (b *IconButton) WithLabelBeside() *IconButton {
+	b.labelBeside = true
 	b.Refresh()
 	return b
 }
 
-// Wordless leaves the word out, where there is no room for it, and returns the button.
-func (b *IconButton) Wordless() *IconButton {
+// WithoutLabel removes the label to save space and returns the button.
+func (b *IconButton) WithoutLabel() *IconButton {
 	b.Set(b.icon, "")
 	return b
 }
 
-// SetChosen says whether it is the chosen one.
-func (b *IconButton) SetChosen(on bool) {
-	if b.chosen != on {
-		b.chosen = on
+// SetSelected sets whether the button is selected.
+func (b *IconButton) SetSelected(on bool) {
+	if b.selected != on {
+		b.selected = on
 		b.Refresh()
 	}
 }
 
-// Chosen tells whether it is the chosen one.
-func (b *IconButton) Chosen() bool { return b.chosen }
+// Selected reports whether the button is selected.
+func (b *IconButton) Selected() bool { return b.selected }
 
-// Set changes icon and word.
+// Set changes the icon and label.
 func (b *IconButton) Set(icon icons.Name, word string) {
-	if b.icon != icon || b.word != word {
-		b.icon, b.word = icon, word
+	if b.icon != icon || b.label != word {
+		b.icon, b.label = icon, word
 		b.Refresh()
 	}
 }
 
-// Word returns the word of the button.
-func (b *IconButton) Word() string { return b.word }
+// Word returns the button's label.
+func (b *IconButton) Word() string { return b.label }
 
 func (b *IconButton) style() Style {
-	s := Style{Size: theme.Small, Bold: b.chosen, Align: fyne.TextAlignCenter}
-	if b.beside {
+	s := Style{Size: theme.Small, Bold: b.selected, Align: fyne.TextAlignCenter}
+	if b.labelBeside {
 		s = Style{Bold: true}
 	}
-	return s.Colored(b.ink())
+	return s.Colored(b.foreground())
 }
 
-func (b *IconButton) ink() fyne.ThemeColorName {
+func (b *IconButton) foreground() fyne.ThemeColorName {
 	switch {
 	case b.disabled:
 		return theme.Secondary
-	case b.chosen:
+	case b.selected:
 		return theme.Accent
 	default:
-		return theme.Ink
+		return theme.Foreground
 	}
 }
 
-func (b *IconButton) ground() fyne.ThemeColorName {
+func (b *IconButton) background() fyne.ThemeColorName {
 	switch {
-	case b.chosen:
-		return theme.Soft
+	case b.selected:
+		return theme.AccentSoft
 	case b.hovered && b.active():
-		return theme.Quiet
+		return theme.Muted
 	default:
 		return ""
 	}
 }
 
 func (b *IconButton) size() fyne.Size {
-	side, icon := theme.Scaled(theme.Target), theme.Scaled(theme.IconSize)
-	if b.word == "" {
+	side, icon := theme.Scaled(theme.MinTouchTarget), theme.Scaled(theme.IconSize)
+	if b.label == "" {
 		return fyne.NewSize(side, side)
 	}
-	word := b.style().measure(b.word)
-	if b.beside {
+	word := b.style().measure(b.label)
+	if b.labelBeside {
 		return fyne.NewSize(icon+word.Width+theme.Scaled(8+24), max(side, word.Height+theme.Scaled(12)))
 	}
 	return fyne.NewSize(max(theme.Scaled(64), word.Width+theme.Scaled(16)), max(theme.Scaled(64), icon+word.Height+theme.Scaled(16)))
 }
 
-// NaturalWidth is the width at which the word stands on one line.
+// NaturalWidth returns the width at which the label fits on one line.
 func (b *IconButton) NaturalWidth() float32 { return b.size().Width }
 
-// wordWidth is what a word beside the icon has at a width of the button.
-func (b *IconButton) wordWidth(width float32) float32 {
-	return min(b.style().measure(b.word).Width+1, max(width-theme.Scaled(theme.IconSize+12+8+4), 1))
+// labelWidth returns the width of a label beside the icon for a button width.
+func (b *IconButton) labelWidth(width float32) float32 {
+	return min(b.style().measure(b.label).Width+1, max(width-theme.Scaled(theme.IconSize+12+8+4), 1))
 }
 
-// HeightFor implements Wrapping: a word beside the icon wraps where there is no room for it.
+// HeightFor implements Wrapping. A label beside the icon wraps if it does not fit.
 func (b *IconButton) HeightFor(width float32) float32 {
 	m := b.size()
-	if !b.beside || b.word == "" || width >= m.Width-0.5 {
+	if !b.labelBeside || b.label == "" || width >= m.Width-0.5 {
 		return m.Height
 	}
-	return max(m.Height, NewText(b.word, b.style()).HeightFor(b.wordWidth(width))+theme.Scaled(12))
+	return max(m.Height, NewText(b.label, b.style()).HeightFor(b.labelWidth(width))+theme.Scaled(12))
 }
 
 // CreateRenderer implements fyne.Widget.
 func (b *IconButton) CreateRenderer() fyne.WidgetRenderer {
-	ground, ring, icon := newBox(), newBox(), newGlyph()
-	word := NewText(b.word, b.style())
+	background, ring, icon := newRect(), newRect(), newIconRaster()
+	word := NewText(b.label, b.style())
 	layout := func(size fyne.Size) {
-		place(ground, 0, 0, size.Width, size.Height)
+		place(background, 0, 0, size.Width, size.Height)
 		placeRing(ring, size)
 		side := theme.Scaled(theme.IconSize)
-		w := b.style().measure(b.word)
+		w := b.style().measure(b.label)
 		switch {
-		case b.word == "":
+		case b.label == "":
 			place(icon, (size.Width-side)/2, (size.Height-side)/2, side, side)
-		case b.beside:
+		case b.labelBeside:
 			place(icon, theme.Scaled(12), (size.Height-side)/2, side, side)
-			wide := b.wordWidth(size.Width)
+			wide := b.labelWidth(size.Width)
 			h := w.Height
 			if wide < w.Width {
 				h = word.HeightFor(wide)
@@ -153,11 +153,11 @@ func (b *IconButton) CreateRenderer() fyne.WidgetRenderer {
 		}
 	}
 	refresh := func() {
-		paintBox(ground, b.ground(), "", 0, theme.RadiusS)
-		b.paintFocus(ring, theme.RadiusS+3)
-		icon.set(b.icon, b.ink())
+		styleRect(background, b.background(), "", 0, theme.RadiusSmall)
+		b.paintFocus(ring, theme.RadiusSmall+3)
+		icon.set(b.icon, b.foreground())
 		word.SetStyle(b.style())
-		word.SetText(b.word)
+		word.SetText(b.label)
 	}
-	return draw(b, layout, b.size, refresh, ring, ground, icon.Raster, word)
+	return newRenderer(b, layout, b.size, refresh, ring, background, icon.Raster, word)
 }

@@ -9,33 +9,34 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// Day is one of a Month's.
+// Day is the state of one day in a Month.
 type Day struct {
-	Off    bool // nobody works: it is set quietly
-	Today  bool
-	Chosen bool
-	Gone   bool // it cannot be chosen
+	Off      bool // non-working day, shown dimmed
+	Today    bool
+	Selected bool
+	Disabled bool // cannot be selected
 }
 
-// Month is a leaf of a calendar, from which one picks a day. A week is a row; where a finger has no room for seven days beside each other
-// there are fewer, and no names of weekdays.
+// Month is a calendar grid for picking a day, one week per row. If seven touch targets do not fit, it uses fewer
+// columns and hides the weekday names.
 type Month struct {
 	fynewidget.BaseWidget
-	before int // days of the first week that are another month's
-	names  []*Text
-	days   []*dayCell
+	firstWeekday int // days of the first week that belong to the previous month
+	weekdayNames []*Text
+	days         []*dayCell
 }
 
-// NewMonth makes a leaf: names are the weekdays', from the first of a week, and before is which of them the first day is, from 0.
+// NewMonth creates a calendar grid. names lists the weekdays in order, and before is the 0-based weekday of the first
+// day.
 func NewMonth(names []string, before int, days []Day, onPicked func(day int)) *Month {
-	m := &Month{before: before}
+	m := &Month{firstWeekday: before}
 	for _, n := range names {
-		m.names = append(m.names, NewText(n, StyleSmall.Centered()))
+		m.weekdayNames = append(m.weekdayNames, NewText(n, StyleSmall.Centered()))
 	}
 	for i, d := range days {
 		c := &dayCell{day: d, number: strconv.Itoa(i + 1)}
 		c.press = func() { onPicked(i + 1) }
-		c.disabled = d.Gone
+		c.disabled = d.Disabled
 		c.ExtendBaseWidget(c)
 		m.days = append(m.days, c)
 	}
@@ -43,34 +44,34 @@ func NewMonth(names []string, before int, days []Day, onPicked func(day int)) *M
 	return m
 }
 
-// leastDay is the least side of a day that a finger hits, at any size of type.
-const leastDay = 41
+// minDayCellSize is the minimum touch target of a day (not scaled).
+const minDayCellSize = 41
 
-// columns are as many days as there is room for beside each other, at most a week.
+// columns returns how many days fit in a row, at most a week.
 func (m *Month) columns(width float32) int {
-	return min(max(int(width/max(leastDay, m.letters())), 1), max(len(m.names), 1))
+	return min(max(int(width/max(minDayCellSize, m.minTextWidth())), 1), max(len(m.weekdayNames), 1))
 }
 
-// letters is the width of two figures.
-func (m *Month) letters() float32 { return StyleStrong.measure("28").Width + 6 }
+// minTextWidth returns the width needed for two digits.
+func (m *Month) minTextWidth() float32 { return StyleStrong.measure("28").Width + 6 }
 
 func (m *Month) rowHeight() float32 {
-	return max(theme.Target, StyleStrong.measure("28").Height+10)
+	return max(theme.MinTouchTarget, StyleStrong.measure("28").Height+10)
 }
 
 // arrange places the parts and returns the height.
 func (m *Month) arrange(width float32, put func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
 	columns, y, first := m.columns(width), float32(0), 0
-	// A leaf is no wider than one sees at a glance.
+	// Limit the width so that the month can be read at a glance.
 	w, h := min(width, theme.Scaled(560))/float32(columns), m.rowHeight()
-	if columns == len(m.names) {
-		first = m.before
-		for _, n := range m.names {
+	if columns == len(m.weekdayNames) {
+		first = m.firstWeekday
+		for _, n := range m.weekdayNames {
 			y = max(y, n.HeightFor(w))
 		}
 	}
-	for i, n := range m.names {
-		n.Hidden = columns != len(m.names)
+	for i, n := range m.weekdayNames {
+		n.Hidden = columns != len(m.weekdayNames)
 		put(n, float32(i)*w, 0, w, y)
 	}
 	for i, d := range m.days {
@@ -87,15 +88,15 @@ func (m *Month) HeightFor(width float32) float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (m *Month) CreateRenderer() fyne.WidgetRenderer {
-	objects := make([]fyne.CanvasObject, 0, len(m.names)+len(m.days))
-	for _, n := range m.names {
+	objects := make([]fyne.CanvasObject, 0, len(m.weekdayNames)+len(m.days))
+	for _, n := range m.weekdayNames {
 		objects = append(objects, n)
 	}
 	for _, d := range m.days {
 		objects = append(objects, d)
 	}
-	minSize := func() fyne.Size { return fyne.NewSize(narrowest, m.HeightFor(max(m.Size().Width, narrowest))) }
-	return draw(m, func(size fyne.Size) { m.arrange(size.Width, place) }, minSize, func() {}, objects...)
+	minSize := func() fyne.Size { return fyne.NewSize(minWrapWidth, m.HeightFor(max(m.Size().Width, minWrapWidth))) }
+	return newRenderer(m, func(size fyne.Size) { m.arrange(size.Width, place) }, minSize, func() {}, objects...)
 }
 
 // dayCell is a day that can be pressed.
@@ -108,9 +109,9 @@ type dayCell struct {
 func (c *dayCell) style() Style {
 	s := StyleStrong.Centered()
 	switch {
-	case c.day.Chosen:
+	case c.day.Selected:
 		return s.Colored(theme.OnAccent)
-	case c.day.Off, c.day.Gone:
+	case c.day.Off, c.day.Disabled:
 		s.Bold = false
 		return s.Colored(theme.Secondary)
 	}
@@ -119,26 +120,26 @@ func (c *dayCell) style() Style {
 
 // CreateRenderer implements fyne.Widget.
 func (c *dayCell) CreateRenderer() fyne.WidgetRenderer {
-	ground, ring, word := newBox(), newBox(), NewText(c.number, c.style())
+	background, ring, word := newRect(), newRect(), NewText(c.number, c.style())
 	layout := func(size fyne.Size) {
-		place(ground, 2, 2, size.Width-4, size.Height-4)
+		place(background, 2, 2, size.Width-4, size.Height-4)
 		place(ring, 0, 0, size.Width, size.Height)
 		h := word.HeightFor(size.Width)
 		place(word, 0, (size.Height-h)/2, size.Width, h)
 	}
 	refresh := func() {
 		switch {
-		case c.day.Chosen:
-			paintBox(ground, theme.Accent, "", 0, theme.RadiusS)
-		case c.day.Gone:
-			paintBox(ground, "", "", 0, theme.RadiusS)
+		case c.day.Selected:
+			styleRect(background, theme.Accent, "", 0, theme.RadiusSmall)
+		case c.day.Disabled:
+			styleRect(background, "", "", 0, theme.RadiusSmall)
 		case c.day.Today:
-			paintBox(ground, theme.Card, theme.Accent, 2, theme.RadiusS)
+			styleRect(background, theme.Surface, theme.Accent, 2, theme.RadiusSmall)
 		default:
-			paintBox(ground, theme.Card, theme.Line, 1, theme.RadiusS)
+			styleRect(background, theme.Surface, theme.Separator, 1, theme.RadiusSmall)
 		}
-		c.paintFocus(ring, theme.RadiusS)
+		c.paintFocus(ring, theme.RadiusSmall)
 		word.SetStyle(c.style())
 	}
-	return draw(c, layout, func() fyne.Size { return fyne.NewSquareSize(leastDay) }, refresh, ground, ring, word)
+	return newRenderer(c, layout, func() fyne.Size { return fyne.NewSquareSize(minDayCellSize) }, refresh, background, ring, word)
 }

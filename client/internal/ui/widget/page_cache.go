@@ -5,27 +5,27 @@ import (
 	"runtime"
 )
 
-type pictureKey struct {
+type imageKey struct {
 	page, width int
-	x, y        int // of a tile
+	x, y        int // tile column and row
 }
 
-// pictureCache keeps pictures of pages up to a bound of memory, those used last. The zero value is ready.
-type pictureCache struct {
-	entries map[pictureKey]*cached
-	bytes   int
-	most    int // bytes, 0 for the usual bound
-	clock   int
+// imageCache is a size-limited LRU cache of page images and tiles. The zero value is ready to use.
+type imageCache struct {
+	entries  map[imageKey]*cacheEntry
+	bytes    int
+	maxBytes int // 0 means the default limit
+	clock    int
 }
 
-type cached struct {
-	img   *image.RGBA
-	tile  *pageTile
-	bytes int
-	used  int
+type cacheEntry struct {
+	img      *image.RGBA
+	tile     *pageTile
+	bytes    int
+	lastUsed int
 }
 
-// cacheBudget in bytes: six large pages and their like, half of that in a browser.
+// cacheBudget returns the default cache limit in bytes: about six large pages, or half that in a browser.
 func cacheBudget() int {
 	if runtime.GOOS == "js" {
 		return 48 << 20
@@ -33,55 +33,55 @@ func cacheBudget() int {
 	return 96 << 20
 }
 
-func (c *pictureCache) has(k pictureKey) bool {
+func (c *imageCache) has(k imageKey) bool {
 	_, ok := c.entries[k]
 	return ok
 }
 
-func (c *pictureCache) get(k pictureKey) (*image.RGBA, bool) {
+func (c *imageCache) get(k imageKey) (*image.RGBA, bool) {
 	e, ok := c.entries[k]
 	if !ok {
 		return nil, false
 	}
 	c.clock++
-	e.used = c.clock
+	e.lastUsed = c.clock
 	return e.img, true
 }
 
-func (c *pictureCache) getTile(k pictureKey) (*pageTile, bool) {
+func (c *imageCache) getTile(k imageKey) (*pageTile, bool) {
 	if _, ok := c.get(k); !ok {
 		return nil, false
 	}
 	return c.entries[k].tile, true
 }
 
-func (c *pictureCache) put(k pictureKey, img *image.RGBA) {
-	c.keep(k, &cached{img: img, bytes: len(img.Pix)})
+func (c *imageCache) put(k imageKey, img *image.RGBA) {
+	c.store(k, &cacheEntry{img: img, bytes: len(img.Pix)})
 }
 
-func (c *pictureCache) putTile(k pictureKey, t *pageTile) {
-	c.keep(k, &cached{tile: t, bytes: t.bytes()})
+func (c *imageCache) putTile(k imageKey, t *pageTile) {
+	c.store(k, &cacheEntry{tile: t, bytes: t.bytes()})
 }
 
-func (c *pictureCache) keep(k pictureKey, fresh *cached) {
+func (c *imageCache) store(k imageKey, fresh *cacheEntry) {
 	if c.entries == nil {
-		c.entries = map[pictureKey]*cached{}
+		c.entries = map[imageKey]*cacheEntry{}
 	}
 	if old, ok := c.entries[k]; ok {
 		c.bytes -= old.bytes
 	}
 	c.clock++
-	fresh.used = c.clock
+	fresh.lastUsed = c.clock
 	c.entries[k] = fresh
 	c.bytes += fresh.bytes
-	most := c.most
-	if most == 0 {
-		most = cacheBudget()
+	limit := c.maxBytes
+	if limit == 0 {
+		limit = cacheBudget()
 	}
-	for c.bytes > most && len(c.entries) > 1 {
+	for c.bytes > limit && len(c.entries) > 1 {
 		oldest := k
 		for key, e := range c.entries {
-			if e.used < c.entries[oldest].used {
+			if e.lastUsed < c.entries[oldest].lastUsed {
 				oldest = key
 			}
 		}

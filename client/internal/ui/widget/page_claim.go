@@ -4,9 +4,10 @@ package widget
 
 import "fyne.io/fyne/v2"
 
-// thrown is how fast the finger went that has just let go of a list: 0 but in browsers. Phones and tablets let lists glide by
-// themselves; a desktop's mouse throws nothing.
-func thrown() (vx, vy float32) { return 0, 0 }
+// releaseVelocity returns the velocity of the finger that just left a list. It is 0 outside browsers: mobile drivers
+// have their own inertial scrolling, and a mouse has none.
+func releaseVelocity() (vx, vy float32) { return 0, 0 }
 
-// claimPointer tells whether the view got the pointer from somewhere else than the toolkit; only browsers have that.
+// claimPointer reports whether the view receives this pointer's events directly instead of through Fyne, which happens
+// only in browsers.
 func claimPointer(*PageView, fyne.Position) bool { return false }

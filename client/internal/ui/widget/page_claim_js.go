@@ -9,31 +9,31 @@ import (
 	"phonghop/client/internal/ui/mainthread"
 )
 
-// browser listens from the first view on, for as long as the page in the browser lives.
-var browser = sync.OnceValue(func() *pointer.Browser { return pointer.ListenToBrowser(stopGliding) })
+// browser starts listening on first use and continues for the lifetime of the web page.
+var browser = sync.OnceValue(func() *pointer.Browser { return pointer.ListenToBrowser(stopFlingAt) })
 
-// ListenToBrowser starts hearing the browser's own pointers; call it once when the client starts, so that fingers press buttons and
-// drag lists from the beginning.
-func ListenToBrowser() { browser() }
+// ListenToBrowserPointers starts listening to browser pointer events. Call it once at startup, so that touches work on
+// buttons and lists from the beginning.
+func ListenToBrowserPointers() { browser() }
 
-// thrown is how fast the finger went that has just let go of a list, in canvas units a second.
-func thrown() (vx, vy float32) { return browser().FlingVelocity() }
+// releaseVelocity returns the velocity of the finger that just left a list, in canvas units per second.
+func releaseVelocity() (vx, vy float32) { return browser().FlingVelocity() }
 
-// claimPointer gives the view the browser's own stream of the pointer that has just gone down on it.
+// claimPointer routes the browser's events for the pointer that just went down directly to the view.
 func claimPointer(v *PageView, at fyne.Position) bool {
 	return browser().Claim(at.X, at.Y, func(e pointer.Event) {
 		mainthread.Do(func() {
-			e = v.inFrame(e)
+			e = v.toViewCoords(e)
 			if e.Phase == pointer.Down {
-				v.input.begin = v.input.begin.Add(v.input.now() - e.At)
+				v.input.startTime = v.input.startTime.Add(v.input.now() - e.At)
 			}
 			v.input.feed([]pointer.Event{e})
 		})
 	})
 }
 
-// inFrame brings an event from the canvas's frame into the view's.
-func (v *PageView) inFrame(e pointer.Event) pointer.Event {
+// toViewCoords converts an event from canvas coordinates to view coordinates.
+func (v *PageView) toViewCoords(e pointer.Event) pointer.Event {
 	at := fyne.CurrentApp().Driver().AbsolutePositionForObject(v)
 	e.X, e.Y = e.X-at.X, e.Y-at.Y
 	return e

@@ -5,22 +5,22 @@ import (
 	"math"
 )
 
-// maxZoom is 600 %: 100 % is a page as large as on paper at 96 canvas units an inch.
+// maxZoom is 600 %, where 100 % is the printed size at 96 canvas units per inch.
 const maxZoom = 6 * 96.0 / 72.0
 
-// pageGeometry knows where a page lies in the view: all of it in canvas units but the page's own size in points. It is a
-// value; changing a copy changes nothing.
+// pageGeometry is the position and zoom of a page in the view. Lengths are canvas units, except page sizes, which are
+// points. It is a value type and safe to copy.
 type pageGeometry struct {
 	viewW, viewH float32
 	pageW, pageH float32
 	margin       float32 // free space around the page
-	// What lies around the page at hand, in its points: of a page beside it, or of the pages before and after it.
+	// Extent of the adjacent pages around the current page, in the current page's points.
 	left, right, above, below float32
-	rolling                   bool // pages lie below each other
-	text                      span // of the page's width, in its points: what is written on; zero while it is not known
+	continuous                bool // pages are stacked vertically
+	text                      span // horizontal extent of the text, in points; zero if unknown
 	fit                       FitMode
-	zoom                      float32 // canvas units a point
-	x, y                      float32 // of the view's corner, from the page's corner
+	zoom                      float32 // canvas units per point
+	x, y                      float32 // offset of the view's corner from the page's corner
 }
 
 func (g pageGeometry) valid() bool { return g.viewW > 0 && g.viewH > 0 && g.pageW > 0 && g.pageH > 0 }
@@ -28,78 +28,77 @@ func (g pageGeometry) valid() bool { return g.viewW > 0 && g.viewH > 0 && g.page
 func (g pageGeometry) width() float32  { return g.pageW * g.zoom }
 func (g pageGeometry) height() float32 { return g.pageH * g.zoom }
 
-func (g pageGeometry) fitted(mode FitMode) float32 {
+func (g pageGeometry) fitZoom(mode FitMode) float32 {
 	w, h := g.left+g.pageW+g.right, g.pageH+g.below
-	if g.rolling {
+	if g.continuous {
 		h = g.pageH
 	}
-	byWidth := (g.viewW - 2*g.edge(g.viewW)) / w
-	whole := min(byWidth, (g.viewH-2*g.edge(g.viewH))/h)
+	byWidth := (g.viewW - 2*g.marginFor(g.viewW)) / w
+	whole := min(byWidth, (g.viewH-2*g.marginFor(g.viewH))/h)
 	if mode == FitText {
-		return max(whole, g.byText())
+		return max(whole, g.textFitZoom())
 	}
 	if mode != FitWidth {
 		return whole
 	}
-	wide := min(byWidth, mostWidth*g.viewH/w)
-	if g.rolling {
+	wide := min(byWidth, maxFitWidthRatio*g.viewH/w)
+	if g.continuous {
 		return wide // the same for pages of every shape
 	}
 	return max(whole, wide)
 }
 
-// mostWidth is how much wider than the view is high a fitted width becomes: on wide screens half of an upright page stays in
-// view, and its letters do not become a poster's.
-const mostWidth = 1.6
+// maxFitWidthRatio caps a width-fitted page at this multiple of the view height, so that on wide screens half of a
+// portrait page stays visible and the text is not huge.
+const maxFitWidthRatio = 1.6
 
-// edge is the free space at each end of a view that is so wide or high: the margin, less in a very small view.
-func (g pageGeometry) edge(view float32) float32 { return min(g.margin, view/8) }
+// marginFor returns the margin for a view dimension, reduced in very small views.
+func (g pageGeometry) marginFor(view float32) float32 { return min(g.margin, view/8) }
 
-func (g pageGeometry) minZoom() float32 { return min(g.fitted(FitPage), maxZoom) / 2 }
+func (g pageGeometry) minZoom() float32 { return min(g.fitZoom(FitPage), maxZoom) / 2 }
 
-// settle brings zoom and place back into their bounds.
-func (g *pageGeometry) settle() {
+// clamp brings the zoom and offset back within their limits.
+func (g *pageGeometry) clamp() {
 	if !g.valid() {
 		return
 	}
 	if g.fit != FitFree || g.zoom <= 0 {
-		g.zoom = g.fitted(g.fit)
+		g.zoom = g.fitZoom(g.fit)
 	} else {
 		g.zoom = min(max(g.zoom, g.minZoom()), maxZoom)
 	}
 	left, above := g.left*g.zoom, g.above*g.zoom
 	if g.fit == FitText {
-		t := g.written()
+		t := g.textSpan()
 		g.x = (t.from+t.to)/2*g.zoom - g.viewW/2
 	}
-	g.x = clampPlace(g.x+left, g.width()+left+g.right*g.zoom, g.viewW, g.edge(g.viewW)) - left
-	g.y = clampPlace(g.y+above, g.height()+above+g.below*g.zoom, g.viewH, g.edge(g.viewH)) - above
+	g.x = clampOffset(g.x+left, g.width()+left+g.right*g.zoom, g.viewW, g.marginFor(g.viewW)) - left
+	g.y = clampOffset(g.y+above, g.height()+above+g.below*g.zoom, g.viewH, g.marginFor(g.viewH)) - above
 }
 
-// clampPlace centres what is smaller than the view and keeps the rest from being pushed out of it.
-func clampPlace(at, page, view, margin float32) float32 {
+// clampOffset centres content that is smaller than the view, and stops larger content from scrolling out of it.
+func clampOffset(at, page, view, margin float32) float32 {
 	if page+2*margin <= view+0.5 {
 		return (page - view) / 2
 	}
 	return min(max(at, -margin), page-view+margin)
 }
 
-// toTop shows the page's upper end.
-func (g *pageGeometry) toTop() {
+func (g *pageGeometry) scrollToTop() {
 	g.y = -g.margin
-	g.settle()
+	g.clamp()
 }
 
-// pan moves what is shown by a distance of the hand and returns how far it went.
+// pan moves the page by a drag distance and returns how far it actually moved.
 func (g *pageGeometry) pan(dx, dy float32) (movedX, movedY float32) {
 	x, y := g.x, g.y
 	g.x, g.y = g.x-dx, g.y-dy
-	g.settle()
+	g.clamp()
 	return x - g.x, y - g.y
 }
 
-// magnify changes the zoom by a factor and keeps the point of the page below (atX, atY) of the view where it is.
-func (g *pageGeometry) magnify(factor, atX, atY float32) {
+// zoomAt multiplies the zoom by factor, keeping the page point under view position (atX, atY) fixed.
+func (g *pageGeometry) zoomAt(factor, atX, atY float32) {
 	if !g.valid() || factor <= 0 {
 		return
 	}
@@ -107,59 +106,59 @@ func (g *pageGeometry) magnify(factor, atX, atY float32) {
 	g.fit = FitFree
 	g.zoom = min(max(g.zoom*factor, g.minZoom()), maxZoom)
 	g.x, g.y = px*g.zoom-atX, py*g.zoom-atY
-	g.settle()
+	g.clamp()
 }
 
-// visible is the part of the page that is in view, within the page's edges.
-func (g pageGeometry) visible() PagePart {
+// visible returns the visible part of the page, clipped to the page bounds.
+func (g pageGeometry) visible() PageRect {
 	if !g.valid() || g.zoom <= 0 {
-		return PagePart{}
+		return PageRect{}
 	}
 	left, top := max(g.x, 0), max(g.y, 0)
 	right, bottom := min(g.x+g.viewW, g.width()), min(g.y+g.viewH, g.height())
-	return PagePart{left / g.zoom, top / g.zoom, max(right-left, 0) / g.zoom, max(bottom-top, 0) / g.zoom}
+	return PageRect{left / g.zoom, top / g.zoom, max(right-left, 0) / g.zoom, max(bottom-top, 0) / g.zoom}
 }
 
-// show puts a part of the page into the view, as wide as there is room.
-func (g *pageGeometry) show(p PagePart) {
+// showRect zooms and scrolls so that p fills the view's width.
+func (g *pageGeometry) showRect(p PageRect) {
 	if !g.valid() || p.W <= 0 {
 		return
 	}
 	g.fit = FitFree
 	g.zoom = min(max(g.viewW/p.W, g.minZoom()), maxZoom)
 	g.x, g.y = p.X*g.zoom, p.Y*g.zoom
-	g.settle()
+	g.clamp()
 }
 
-// wholeWidth is how wide all that lies side by side is.
-func (g pageGeometry) wholeWidth() float32 { return (g.left + g.pageW + g.right) * g.zoom }
+// spreadWidth returns the total width of the pages shown side by side.
+func (g pageGeometry) spreadWidth() float32 { return (g.left + g.pageW + g.right) * g.zoom }
 
-// pagePlan is a piece of work for the painter: a page so many pixels large, and the part of it to paint.
-type pagePlan struct {
-	page   int
-	w, h   int
-	region image.Rectangle // within w x h
-	seen   image.Rectangle // what of it is in view, painted first
+// renderPlan describes a render job: the page's size in pixels and the region to render.
+type renderPlan struct {
+	page    int
+	w, h    int
+	region  image.Rectangle // within w x h
+	visible image.Rectangle // visible part of region, rendered first
 }
 
-// plan says what to paint at so many pixels a canvas unit: what is visible with a quarter of the view around it, or the whole page
-// where that is not much more.
-func (g pageGeometry) plan(page int, scale float32) pagePlan {
+// plan returns what to render at scale pixels per canvas unit: the visible area plus a margin of a quarter of the
+// view, or the whole page if that is not much larger.
+func (g pageGeometry) plan(page int, scale float32) renderPlan {
 	if !g.valid() || g.zoom <= 0 {
-		return pagePlan{}
+		return renderPlan{}
 	}
-	p := pagePlan{page: page, w: max(round(g.width()*scale), 1), h: max(round(g.height()*scale), 1)}
+	p := renderPlan{page: page, w: max(round(g.width()*scale), 1), h: max(round(g.height()*scale), 1)}
 	all := image.Rect(0, 0, p.w, p.h)
 	view := image.Rect(floor(g.x*scale), floor(g.y*scale), ceil((g.x+g.viewW)*scale), ceil((g.y+g.viewH)*scale))
-	p.region, p.seen = view.Inset(-min(view.Dx(), view.Dy())/4).Intersect(all), view.Intersect(all)
+	p.region, p.visible = view.Inset(-min(view.Dx(), view.Dy())/4).Intersect(all), view.Intersect(all)
 	if visible := view.Dx() * view.Dy(); p.w*p.h <= visible*3/2 {
 		p.region = all
 	}
 	return p
 }
 
-// needed is the part of a plan's page that is visible.
-func (g pageGeometry) needed(scale float32) image.Rectangle {
+// visiblePixels returns the visible part of the page in pixels.
+func (g pageGeometry) visiblePixels(scale float32) image.Rectangle {
 	return image.Rect(floor(g.x*scale), floor(g.y*scale), ceil((g.x+g.viewW)*scale), ceil((g.y+g.viewH)*scale)).
 		Intersect(image.Rect(0, 0, round(g.width()*scale), round(g.height()*scale)))
 }

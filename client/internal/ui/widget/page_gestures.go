@@ -10,12 +10,11 @@ import (
 var _ fyne.Focusable = (*PageView)(nil)
 var _ fyne.Scrollable = (*PageView)(nil)
 
-// gestured does what a gesture means.
-func (v *PageView) gestured(g pointer.Gesture) {
+func (v *PageView) handleGesture(g pointer.Gesture) {
 	if v.source == nil {
 		return
 	}
-	if v.choosing(g) {
+	if v.handleSelectionGesture(g) {
 		return
 	}
 	switch g.Kind {
@@ -24,96 +23,96 @@ func (v *PageView) gestured(g pointer.Gesture) {
 		if v.OnTappedAt != nil && v.OnTappedAt(v.PagePoint(fyne.NewPos(g.X, g.Y))) {
 			return
 		}
-		call(v.OnTapped)
+		callIfSet(v.OnTapped)
 	case pointer.DoubleTap:
 		v.doubleTapped(g.X, g.Y)
 	case pointer.Pan:
 		x, y := v.geo.pan(g.DX, g.DY)
-		v.pull(g.DY, y)
+		v.trackOverscroll(g.DY, y)
 		if x != 0 || y != 0 {
-			v.movedByHand()
+			v.onUserMove()
 		}
 	case pointer.PanEnd:
-		v.letGo(g)
+		v.endPan(g)
 	case pointer.Pinch:
-		v.geo.magnify(g.Scale, g.X, g.Y)
+		v.geo.zoomAt(g.Scale, g.X, g.Y)
 		v.geo.pan(g.DX, g.DY)
-		v.movedByHand()
+		v.onUserMove()
 	case pointer.PinchEnd:
-		v.moved(true)
+		v.geometryChanged(true)
 	}
 }
 
-func (v *PageView) movedByHand() {
-	v.moved(false)
-	v.roll()
+func (v *PageView) onUserMove() {
+	v.geometryChanged(false)
+	v.trackScrolledPage()
 	if v.OnMoved != nil {
-		v.OnMoved(v.VisiblePart())
+		v.OnMoved(v.VisibleRect())
 	}
 }
 
-// doubleTapped makes the column of text that was tapped as wide as the view, where there is one, else magnifies the place; it goes
-// back to the whole page from there.
+// doubleTapped zooms to the tapped text column, or into the tapped point if there is none. If already zoomed, it
+// returns to the whole page.
 func (v *PageView) doubleTapped(x, y float32) {
 	if v.geo.fit == FitFree {
 		v.geo.fit = FitPage
-		v.geo.settle()
-	} else if !v.showColumn(x, y) {
-		v.geo.magnify(max(2*v.geo.fitted(FitWidth)/v.geo.zoom, 1.2), x, y)
+		v.geo.clamp()
+	} else if !v.zoomToColumn(x, y) {
+		v.geo.zoomAt(max(2*v.geo.fitZoom(FitWidth)/v.geo.zoom, 1.2), x, y)
 	}
-	v.movedByHand()
-	v.moved(true)
+	v.onUserMove()
+	v.geometryChanged(true)
 }
 
-// pullTurn is how far a hand goes on beyond the page's upper or lower edge until the next page is meant.
-const pullTurn = 48
+// overscrollTurnDistance is how far the user must drag past the top or bottom edge to turn the page.
+const overscrollTurnDistance = 48
 
-// pull notes how far a hand goes beyond the page's edge.
-func (v *PageView) pull(by, moved float32) {
-	if moved != 0 || v.pulled*by < 0 {
-		v.pulled = 0
+// trackOverscroll accumulates the distance dragged past the page's edge.
+func (v *PageView) trackOverscroll(by, moved float32) {
+	if moved != 0 || v.dragOverscroll*by < 0 {
+		v.dragOverscroll = 0
 	}
 	if moved == 0 {
-		v.pulled += by
+		v.dragOverscroll += by
 	}
 }
 
-// letGo turns the page after a swipe where there was nothing to move sideways, or where the hand went on beyond the upper or lower edge;
-// else it lets the page run out.
-func (v *PageView) letGo(g pointer.Gesture) {
-	pulled := v.pulled
-	v.pulled = 0
-	if g.Swipe != pointer.NoSwipe && v.geo.wholeWidth()+2*v.geo.edge(v.geo.viewW) <= v.geo.viewW+1 {
+// endPan turns the page after a swipe on a page that cannot pan horizontally, or after an overscroll. Otherwise it
+// starts inertial scrolling.
+func (v *PageView) endPan(g pointer.Gesture) {
+	pulled := v.dragOverscroll
+	v.dragOverscroll = 0
+	if g.Swipe != pointer.NoSwipe && v.geo.spreadWidth()+2*v.geo.marginFor(v.geo.viewW) <= v.geo.viewW+1 {
 		step := 1
 		if g.Swipe == pointer.Right {
 			step = -1
 		}
-		v.wish(v.after(step))
+		v.requestPage(v.pageAfter(step))
 		return
 	}
-	if far := theme.Scaled(pullTurn); v.layout != Rolling && (pulled < -far || pulled > far) {
+	if far := theme.Scaled(overscrollTurnDistance); v.layout != Continuous && (pulled < -far || pulled > far) {
 		step := 1
 		if pulled > 0 {
 			step = -1
 		}
-		v.wish(v.after(step))
+		v.requestPage(v.pageAfter(step))
 		return
 	}
 	v.input.fling(g.VX, g.VY)
 }
 
-// wish asks the owner for a page, if it exists.
-func (v *PageView) wish(page int) {
+// requestPage calls OnTurn if the page exists and is not the current one.
+func (v *PageView) requestPage(page int) {
 	if v.source == nil || v.OnTurn == nil || page == v.page || page < 1 || page > v.source.Pages() {
 		return
 	}
 	v.OnTurn(page)
 }
 
-// focus has keys lead through the page. On a tablet it would raise the keyboard of the screen over the page; keys that nothing
-// else takes reach the page through its screen there.
+// focus gives the view keyboard focus, except on tablets, where that would open the on-screen keyboard. There the
+// screen forwards unhandled keys to the view.
 func (v *PageView) focus() {
-	if onTablet() {
+	if isMobileDriver() {
 		return
 	}
 	if c := fyne.CurrentApp().Driver().CanvasForObject(v); c != nil && c.Focused() != fyne.Focusable(v) {

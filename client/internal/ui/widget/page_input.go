@@ -12,162 +12,161 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// pageInput brings the toolkit's several worlds of pointers into the one stream, reads gestures from it, and lets time pass
-// for those that become certain by time.
+// pageInput merges Fyne's mouse and touch events into one pointer stream, recognises gestures, and runs the timer for
+// time-based gestures.
 type pageInput struct {
-	view    *PageView
-	begin   time.Time
-	mouse   pointer.Mouse
-	touches pointer.Touches
-	reader  pointer.Recognizer
-	timer   *time.Timer
-	heard   bool // what happened while nothing was heard has had its time
-	gliding *fyne.Animation
-	away    map[pointed]bool // pointers that were set down on another page, and those beside them
+	view           *PageView
+	startTime      time.Time
+	mouse          pointer.Mouse
+	touches        pointer.Touches
+	recognizer     pointer.Recognizer
+	timer          *time.Timer
+	graceUsed      bool // the grace period after a stall has been granted
+	flingAnimation *fyne.Animation
+	onOtherPage    map[pointerKey]bool // pointers that went down on another page, and those that joined them
 }
 
 func (in *pageInput) init(v *PageView) {
-	in.view, in.begin, in.away = v, time.Now(), map[pointed]bool{}
-	in.reader.DetectDoubleTap = true
+	in.view, in.startTime, in.onOtherPage = v, time.Now(), map[pointerKey]bool{}
+	in.recognizer.DetectDoubleTap = true
 }
 
-func (in *pageInput) now() time.Duration { return time.Since(in.begin) }
+func (in *pageInput) now() time.Duration { return time.Since(in.startTime) }
 
 func (in *pageInput) release() {
 	if in.timer != nil {
 		in.timer.Stop()
 	}
-	in.stopGliding()
+	in.stopFling()
 }
 
-// feed takes events whose places are in the view's frame.
+// feed processes events given in view coordinates.
 func (in *pageInput) feed(events []pointer.Event) {
 	for _, e := range events {
 		if e.Phase == pointer.Down {
-			in.stopGliding()
+			in.stopFling()
 		}
-		if in.elsewhere(e) {
+		if in.divertToOtherPage(e) {
 			continue
 		}
 		left := []pointer.Event{e}
 		if in.view.overlay != nil {
-			left = in.view.overlay.Point(e)
+			left = in.view.overlay.HandlePointer(e)
 		}
 		for _, e := range left {
-			if !in.view.gripped(e) {
-				in.done(in.reader.Feed(e))
+			if !in.view.handleSelectionDrag(e) {
+				in.dispatch(in.recognizer.Feed(e))
 			}
 		}
 	}
 }
 
-// beginning is an overlay that can be written on; Begins reports whether a pointer that is set down begins to write.
-type beginning interface{ StartsStroke(e pointer.Event) bool }
+// drawingOverlay is an overlay that accepts drawing. Its method reports whether a pointer-down event starts a stroke.
+type drawingOverlay interface{ StartsStroke(e pointer.Event) bool }
 
-// pointed is a pointer between its Down and its Up.
-type pointed struct {
+// pointerKey identifies a pointer between its Down and Up events.
+type pointerKey struct {
 	kind pointer.Kind
 	id   int
 }
 
-// elsewhere takes the events of a pointer that would write and is set down on another page than the one at hand: that page is wished
-// for first, so that nothing is ever written beside the page. What comes down before it lifts goes with it: the second of two fingers
-// does not write.
-func (in *pageInput) elsewhere(e pointer.Event) bool {
-	by := pointed{e.Kind, e.ID}
-	was := in.away[by]
+// divertToOtherPage consumes the events of a pointer that would start drawing on a page other than the current one,
+// and requests that page instead, so that nothing is drawn outside the page. Pointers that go down before it lifts are
+// consumed too, so a second finger does not draw.
+func (in *pageInput) divertToOtherPage(e pointer.Event) bool {
+	by := pointerKey{e.Kind, e.ID}
+	was := in.onOtherPage[by]
 	switch e.Phase {
 	case pointer.Down:
-		delete(in.away, by) // its end was not told
+		delete(in.onOtherPage, by) // its Up event was missed
 		page := in.otherPage(e)
 		if page > 0 {
-			in.view.rolled = page
-			in.view.wish(page)
+			in.view.scrolledPage = page
+			in.view.requestPage(page)
 		}
-		if page > 0 || len(in.away) > 0 {
-			in.away[by] = true
+		if page > 0 || len(in.onOtherPage) > 0 {
+			in.onOtherPage[by] = true
 		}
-		return in.away[by]
+		return in.onOtherPage[by]
 	case pointer.Up, pointer.Cancel:
-		delete(in.away, by)
+		delete(in.onOtherPage, by)
 	}
 	return was
 }
 
-// otherPage is the page beside the one at hand on which a pointer would begin to write, 0 for none.
+// otherPage returns the adjacent page on which the pointer would start drawing, or 0.
 func (in *pageInput) otherPage(e pointer.Event) int {
-	if w, ok := in.view.overlay.(beginning); !ok || len(in.away) > 0 || !w.StartsStroke(e) {
+	if w, ok := in.view.overlay.(drawingOverlay); !ok || len(in.onOtherPage) > 0 || !w.StartsStroke(e) {
 		return 0
 	}
-	return in.view.leafAt(fyne.NewPos(e.X, e.Y))
+	return in.view.subviewPageAt(fyne.NewPos(e.X, e.Y))
 }
 
-func (in *pageInput) done(gestures []pointer.Gesture) {
+func (in *pageInput) dispatch(gestures []pointer.Gesture) {
 	for _, g := range gestures {
-		in.view.gestured(g)
+		in.view.handleGesture(g)
 	}
 	if in.timer != nil {
 		in.timer.Stop()
 	}
-	in.heard = false
-	if at, ok := in.reader.NextDeadline(); ok {
+	in.graceUsed = false
+	if at, ok := in.recognizer.NextDeadline(); ok {
 		in.timer = time.AfterFunc(max(at-in.now(), 0), func() { mainthread.Do(in.tick) })
 	}
 }
 
-// When tick comes late by stoodStill, nothing was heard for a while: what the hand did meanwhile gets hearOut to be told first.
-// Otherwise the second tap of a double one would find that the first was taken for a single one, or a finger that was lifted for one
-// that is pressed long.
+// If tick is more than stallThreshold late, input events may still be queued, so they get stallGracePeriod to arrive.
+// Otherwise a double tap could be taken for a single tap, or a lifted finger for a long press.
 const (
-	stoodStill = 50 * time.Millisecond
-	hearOut    = 50 * time.Millisecond
+	stallThreshold   = 50 * time.Millisecond
+	stallGracePeriod = 50 * time.Millisecond
 )
 
-// tick runs on the main goroutine when something may have become certain.
+// tick runs on the main goroutine when a time-based gesture may be due.
 func (in *pageInput) tick() {
-	at, ok := in.reader.NextDeadline()
+	at, ok := in.recognizer.NextDeadline()
 	if !ok {
 		return
 	}
-	if !in.heard && in.now()-at > stoodStill {
-		in.heard = true
-		in.timer = time.AfterFunc(hearOut, func() { mainthread.Do(in.tick) })
+	if !in.graceUsed && in.now()-at > stallThreshold {
+		in.graceUsed = true
+		in.timer = time.AfterFunc(stallGracePeriod, func() { mainthread.Do(in.tick) })
 		return
 	}
-	in.done(in.reader.Tick(max(in.now(), at)))
+	in.dispatch(in.recognizer.Tick(max(in.now(), at)))
 }
 
-// fling lets the page run on as the hand threw it: for a fifth of a second, and rolling pages until they come to rest.
+// fling starts inertial scrolling, for about 0.2 s or, in the continuous layout, 0.9 s.
 func (in *pageInput) fling(vx, vy float32) {
-	const least = 150 // canvas units a second
-	if vx*vx+vy*vy < least*least || theme.Still() {
-		in.view.moved(true)
+	const minimum = 150 // canvas units per second
+	if vx*vx+vy*vy < minimum*minimum || theme.ReduceMotion() {
+		in.view.geometryChanged(true)
 		return
 	}
 	seconds := float32(0.19)
-	if in.view.layout == Rolling {
+	if in.view.layout == Continuous {
 		seconds = 0.9
 	}
 	dx, dy := vx*seconds/2, vy*seconds/2
 	gone := float32(0)
-	in.gliding = fyne.NewAnimation(time.Duration(float64(seconds)*float64(time.Second)), func(at float32) {
+	in.flingAnimation = fyne.NewAnimation(time.Duration(float64(seconds)*float64(time.Second)), func(at float32) {
 		step := at - gone
 		gone = at
 		in.view.geo.pan(dx*step, dy*step)
-		in.view.movedByHand()
+		in.view.onUserMove()
 	})
-	in.gliding.Curve = fyne.AnimationEaseOut
-	in.gliding.Start()
+	in.flingAnimation.Curve = fyne.AnimationEaseOut
+	in.flingAnimation.Start()
 }
 
-func (in *pageInput) stopGliding() {
-	if in.gliding != nil {
-		in.gliding.Stop()
-		in.gliding = nil
+func (in *pageInput) stopFling() {
+	if in.flingAnimation != nil {
+		in.flingAnimation.Stop()
+		in.flingAnimation = nil
 	}
 }
 
-// The desktop's mouse. In a browser the same calls come, but the pointers are then claimed from the browser itself.
+// Desktop mouse events. Browsers deliver them too, but there the pointer is claimed from the browser directly.
 
 // MouseDown implements desktop.Mouseable.
 func (v *PageView) MouseDown(e *desktop.MouseEvent) {
@@ -198,7 +197,7 @@ func (v *PageView) MouseOut() {}
 // Dragged implements fyne.Draggable.
 func (v *PageView) Dragged(e *fyne.DragEvent) {
 	in := &v.input
-	if onTablet() {
+	if isMobileDriver() {
 		in.feed(in.touches.Drag(e.Position.X, e.Position.Y, e.Dragged.DX, e.Dragged.DY, in.now()))
 		return
 	}
@@ -208,7 +207,7 @@ func (v *PageView) Dragged(e *fyne.DragEvent) {
 // DragEnd implements fyne.Draggable.
 func (v *PageView) DragEnd() {
 	in := &v.input
-	if onTablet() {
+	if isMobileDriver() {
 		in.feed(in.touches.DragEnd(in.now()))
 		return
 	}
@@ -230,51 +229,51 @@ func (v *PageView) TouchCancel(e *mobile.TouchEvent) {
 	v.input.feed(v.input.touches.Cancel(e.Position.X, e.Position.Y, v.input.now()))
 }
 
-// Scrolled implements fyne.Scrollable: the wheel, with the control key around the cursor.
+// Scrolled implements fyne.Scrollable. With the Control key it zooms around the cursor.
 func (v *PageView) Scrolled(e *fyne.ScrollEvent) {
 	zoom := false
 	if d, ok := fyne.CurrentApp().Driver().(desktop.Driver); ok {
 		zoom = d.CurrentKeyModifiers()&(fyne.KeyModifierControl|fyne.KeyModifierSuper) != 0
 	}
-	v.wheel(pointer.Wheel{X: e.Position.X, Y: e.Position.Y, DX: e.Scrolled.DX, DY: e.Scrolled.DY, Zoom: zoom})
+	v.handleWheel(pointer.Wheel{X: e.Position.X, Y: e.Position.Y, DX: e.Scrolled.DX, DY: e.Scrolled.DY, Zoom: zoom})
 }
 
-// The measures of the wheel, in canvas units.
+// Mouse wheel thresholds; distances are in canvas units.
 const (
-	wheelTurn  = 40 // beyond the page's edge until it turns
-	wheelPause = 250 * time.Millisecond
+	wheelTurnDistance = 40 // overscroll needed to turn the page
+	wheelTurnInterval = 250 * time.Millisecond
 )
 
-// wheel moves the page; beyond its upper or lower edge it turns, once in wheelPause.
-func (v *PageView) wheel(w pointer.Wheel) {
+// handleWheel scrolls the page. Past the top or bottom edge it turns the page, at most once per wheelTurnInterval.
+func (v *PageView) handleWheel(w pointer.Wheel) {
 	if v.source == nil {
 		return
 	}
 	if w.Zoom {
-		v.geo.magnify(1+min(max(w.DY, -60), 60)/250, w.X, w.Y)
-		v.movedByHand()
+		v.geo.zoomAt(1+min(max(w.DY, -60), 60)/250, w.X, w.Y)
+		v.onUserMove()
 		return
 	}
 	x, y := v.geo.pan(w.DX, w.DY)
 	if x != 0 || y != 0 {
-		v.rest = 0
-		v.movedByHand()
+		v.wheelOverscroll = 0
+		v.onUserMove()
 		return
 	}
-	if v.rest*w.DY < 0 {
-		v.rest = 0
+	if v.wheelOverscroll*w.DY < 0 {
+		v.wheelOverscroll = 0
 	}
-	v.rest += w.DY
+	v.wheelOverscroll += w.DY
 	now := time.Now()
-	if v.rest > -wheelTurn && v.rest < wheelTurn || now.Sub(v.seen) < wheelPause {
+	if v.wheelOverscroll > -wheelTurnDistance && v.wheelOverscroll < wheelTurnDistance || now.Sub(v.lastWheelTurn) < wheelTurnInterval {
 		return
 	}
 	step := 1
-	if v.rest > 0 {
+	if v.wheelOverscroll > 0 {
 		step = -1
 	}
-	v.rest, v.seen = 0, now
-	v.wish(v.after(step))
+	v.wheelOverscroll, v.lastWheelTurn = 0, now
+	v.requestPage(v.pageAfter(step))
 }
 
 // FocusGained implements fyne.Focusable.
@@ -283,7 +282,7 @@ func (v *PageView) FocusGained() {}
 // FocusLost implements fyne.Focusable.
 func (v *PageView) FocusLost() {}
 
-// TypedRune implements fyne.Focusable: + and - change the size, 0 shows the whole page.
+// TypedRune implements fyne.Focusable: + and - zoom, and 0 fits the whole page.
 func (v *PageView) TypedRune(r rune) {
 	switch r {
 	case '+', '=':
@@ -295,41 +294,41 @@ func (v *PageView) TypedRune(r rune) {
 	default:
 		return
 	}
-	v.movedByHand()
+	v.onUserMove()
 }
 
-// leaf goes on within the page where more of it follows, else to the next page; backwards likewise.
-func (v *PageView) leaf(step int) {
+// scrollOrTurn scrolls by about one screen, or turns the page if it is already at the edge.
+func (v *PageView) scrollOrTurn(step int) {
 	if _, moved := v.geo.pan(0, -float32(step)*v.geo.viewH*0.85); moved != 0 {
-		v.movedByHand()
+		v.onUserMove()
 		return
 	}
-	v.wish(v.after(step))
+	v.requestPage(v.pageAfter(step))
 }
 
-// TypedKey implements fyne.Focusable: arrows sideways turn, Page keys turn where nothing more of the page follows, arrows up and
-// down move, Home and End go to the first and
-// last page. The owner may call it for keys that reach the canvas while nothing has the focus.
+// TypedKey implements fyne.Focusable. Left and Right turn the page, Page Up and Page Down scroll and then turn, Up and
+// Down scroll, and Home and End go to the first and last page. The owner may forward keys that reach the canvas while
+// nothing has focus.
 func (v *PageView) TypedKey(e *fyne.KeyEvent) {
 	step := v.geo.viewH * 0.2
 	switch e.Name {
 	case fyne.KeyRight:
-		v.wish(v.after(1))
+		v.requestPage(v.pageAfter(1))
 	case fyne.KeyLeft:
-		v.wish(v.after(-1))
+		v.requestPage(v.pageAfter(-1))
 	case fyne.KeyPageDown, fyne.KeySpace:
-		v.leaf(1)
+		v.scrollOrTurn(1)
 	case fyne.KeyPageUp:
-		v.leaf(-1)
+		v.scrollOrTurn(-1)
 	case fyne.KeyHome:
-		v.wish(1)
+		v.requestPage(1)
 	case fyne.KeyEnd:
-		v.wish(v.Pages())
+		v.requestPage(v.Pages())
 	case fyne.KeyDown:
 		v.geo.pan(0, -step)
-		v.movedByHand()
+		v.onUserMove()
 	case fyne.KeyUp:
 		v.geo.pan(0, step)
-		v.movedByHand()
+		v.onUserMove()
 	}
 }

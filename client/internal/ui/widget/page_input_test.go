@@ -9,11 +9,10 @@ import (
 	"phonghop/client/internal/pointer"
 )
 
-// On a device that stood still the second tap is heard late: it makes a double
-// tap all the same. Where nothing comes, the single one counts a moment later.
-func TestADoubleTapOnABusyDevice(t *testing.T) {
+// After a stall, a late second tap still makes a double tap. Without one, the single tap fires shortly afterwards.
+func TestDoubleTapAfterStall(t *testing.T) {
 	for _, second := range []bool{true, false} {
-		d := newDesk(t, newLarge(800, 600), fyne.NewSize(400, 300))
+		d := newViewFixture(t, newStripedSource(800, 600), fyne.NewSize(400, 300))
 		in := &d.input
 		tapped := 0
 		d.OnTapped = func() { tapped++ }
@@ -24,7 +23,7 @@ func TestADoubleTapOnABusyDevice(t *testing.T) {
 		touch(pointer.Down, from)
 		touch(pointer.Up, from+40*time.Millisecond)
 		in.timer.Stop()
-		in.begin = in.begin.Add(-time.Second) // a second passes in which nothing is heard
+		in.startTime = in.startTime.Add(-time.Second) // a one-second stall
 		in.tick()
 		if tapped != 0 {
 			t.Fatal("taken for a single tap before what came meanwhile was heard")
@@ -37,6 +36,6 @@ func TestADoubleTapOnABusyDevice(t *testing.T) {
 			}
 			continue
 		}
-		d.until("the single tap is told", func() bool { return tapped == 1 })
+		d.runUntil("the single tap is told", func() bool { return tapped == 1 })
 	}
 }

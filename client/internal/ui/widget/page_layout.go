@@ -9,65 +9,65 @@ import (
 	"fyne.io/fyne/v2/container"
 )
 
-// Layout says how the pages of a document lie in a view.
-type Layout int
+// PageLayout is the arrangement of pages in a PageView.
+type PageLayout int
 
-// The layouts: one page at a time; two side by side, beginning with the first two or with the first one alone, as a book's cover;
-// all of them below each other, as wide as each other, to be scrolled.
+// Page layouts: a single page; two pages side by side; two pages with the first page alone, like a book cover; and all
+// pages stacked at equal width for scrolling.
 const (
-	OnePage Layout = iota
+	OnePage PageLayout = iota
 	TwoPages
 	TwoPagesCover
-	Rolling
+	Continuous
 )
 
-// two reports whether pages lie side by side.
-func (l Layout) two() bool { return l == TwoPages || l == TwoPagesCover }
+// isTwoPage reports whether pages are shown side by side.
+func (l PageLayout) isTwoPage() bool { return l == TwoPages || l == TwoPagesCover }
 
 const (
-	pairGap    = 0.02 // between two pages, of the page's width
-	mostLeaves = 6    // pages beside the one at hand that are shown at once
-	leafBudget = 24 << 20
+	pageGap           = 0.02 // between two pages, as a fraction of the page width
+	maxSubviews       = 6    // other pages shown at the same time as the current one
+	subviewCacheBytes = 24 << 20
 )
 
-// Leaves are the views of the other pages that are shown beside the one at hand. They take no input.
-func (v *PageView) Leaves() []*PageView {
-	return slices.DeleteFunc(slices.Clone(v.leaves), func(l *PageView) bool { return l.parts.clip.Hidden })
+// Subviews returns the views of the other pages shown next to the current one. They receive no input.
+func (v *PageView) Subviews() []*PageView {
+	return slices.DeleteFunc(slices.Clone(v.subviews), func(l *PageView) bool { return l.parts.clip.Hidden })
 }
 
-// SetLayout changes how pages lie beside each other. The page at hand stays.
-func (v *PageView) SetLayout(l Layout) {
+// SetLayout changes the page layout and keeps the current page.
+func (v *PageView) SetLayout(l PageLayout) {
 	if v.layout == l {
 		return
 	}
 	v.layout = l
-	v.closeLeaves() // another layout has other ones, or none
-	v.geo.rolling = l == Rolling
-	if v.geo.rolling && v.geo.fit == FitPage {
+	v.closeSubviews() // the new layout needs different subviews, or none
+	v.geo.continuous = l == Continuous
+	if v.geo.continuous && v.geo.fit == FitPage {
 		v.geo.fit = FitWidth
 	}
 	if v.source != nil {
-		v.geo = v.geoOf(v.page)
+		v.geo = v.geometryFor(v.page)
 	}
-	v.moved(true)
+	v.geometryChanged(true)
 }
 
-// Layout returns how pages lie beside each other.
-func (v *PageView) Layout() Layout { return v.layout }
+// Layout returns the page layout.
+func (v *PageView) Layout() PageLayout { return v.layout }
 
-// SetLast bounds the pages that are shown beside the one at hand and that can be scrolled to: none after page is, 0 for no bound.
-func (v *PageView) SetLast(page int) {
+// SetLastPage sets the last page that can be shown next to the current one or scrolled to. 0 means no limit.
+func (v *PageView) SetLastPage(page int) {
 	if v.last == page {
 		return
 	}
 	v.last = page
 	if v.source != nil {
-		v.geo = v.spread(v.geo, v.page)
-		v.moved(true)
+		v.geo = v.withPageSize(v.geo, v.page)
+		v.geometryChanged(true)
 	}
 }
 
-// lastPage is the last one that is shown.
+// lastPage returns the last page that may be shown.
 func (v *PageView) lastPage() int {
 	n := v.source.Pages()
 	if v.last > 0 && v.last < n {
@@ -76,7 +76,7 @@ func (v *PageView) lastPage() int {
 	return n
 }
 
-// pair gives the pages that lie side by side with a page; right is 0 where nothing does.
+// pair returns the two-page spread that contains page; right is 0 for a page shown alone.
 func (v *PageView) pair(page int) (left, right int) {
 	left = page
 	switch {
@@ -91,9 +91,9 @@ func (v *PageView) pair(page int) (left, right int) {
 	return left, left + 1
 }
 
-// partner is the page that lies beside a page, 0 for none.
+// partner returns the other page of the spread, or 0.
 func (v *PageView) partner(page int) int {
-	if !v.layout.two() {
+	if !v.layout.isTwoPage() {
 		return 0
 	}
 	left, right := v.pair(page)
@@ -103,9 +103,9 @@ func (v *PageView) partner(page int) int {
 	return left
 }
 
-// after is the page to turn to from the one at hand: pages that lie side by side are turned together.
-func (v *PageView) after(step int) int {
-	if v.source == nil || !v.layout.two() {
+// pageAfter returns the page reached by one step forward or back. A spread counts as one step.
+func (v *PageView) pageAfter(step int) int {
+	if v.source == nil || !v.layout.isTwoPage() {
 		return v.page + step
 	}
 	left, right := v.pair(v.page)
@@ -119,46 +119,46 @@ func (v *PageView) after(step int) int {
 	return max(left, right) + 1
 }
 
-// After is the page that a step leads to from the one at hand: pages that lie side by side are turned together.
-func (v *PageView) After(step int) int { return v.after(step) }
+// PageAfter returns the page reached by one step forward or back. A spread counts as one step.
+func (v *PageView) PageAfter(step int) int { return v.pageAfter(step) }
 
-// Turned gives the first and last of the pages that are turned together.
-func (v *PageView) Turned() (first, last int) {
-	if v.source == nil || !v.layout.two() {
+// Spread returns the first and last page of the current spread.
+func (v *PageView) Spread() (first, last int) {
+	if v.source == nil || !v.layout.isTwoPage() {
 		return v.page, v.page
 	}
 	first, last = v.pair(v.page)
 	return first, max(first, last)
 }
 
-// geoOf is the geometry of a page that is turned to: from its top, at the size at hand.
-func (v *PageView) geoOf(page int) pageGeometry {
-	g := v.spread(v.geo, page)
-	g.toTop()
+// geometryFor returns the geometry after turning to page: scrolled to the top, at the current zoom.
+func (v *PageView) geometryFor(page int) pageGeometry {
+	g := v.withPageSize(v.geo, page)
+	g.scrollToTop()
 	return g
 }
 
-// spread gives a geometry the size of a page and of what lies around it.
-func (v *PageView) spread(g pageGeometry, page int) pageGeometry {
+// withPageSize returns g with the size of page and the extent of its adjacent pages.
+func (v *PageView) withPageSize(g pageGeometry, page int) pageGeometry {
 	g.pageW, g.pageH = v.pageSize(page)
 	g.left, g.right, g.above, g.below = 0, 0, 0, 0
 	g.text = v.spans.of(g.pageW, g.pageH)
 	switch {
-	case v.layout == Rolling:
-		c := v.column()
+	case v.layout == Continuous:
+		c := v.pageOffsets()
 		g.above = g.pageW * float32(c[page-1])
 		g.below = g.pageW * float32(c[max(v.lastPage(), page)]-c[page])
-	case v.layout.two():
+	case v.layout.isTwoPage():
 		other := v.partner(page)
 		if other == 0 {
 			break
 		}
 		w, h := v.pageSize(other)
-		gap := pairGap * g.pageW
+		gap := pageGap * g.pageW
 		if other > page {
 			g.right = gap + w
 		} else {
-			gap = pairGap * w
+			gap = pageGap * w
 			g.left = gap + w
 		}
 		g.below = max(h-g.pageH, 0)
@@ -166,43 +166,44 @@ func (v *PageView) spread(g pageGeometry, page int) pageGeometry {
 	return g
 }
 
-// column has where the pages of a rolling document begin, for pages of width 1: page n lies between n-1 and n.
-func (v *PageView) column() []float64 {
-	if len(v.heights) == v.source.Pages()+1 {
-		return v.heights
+// pageOffsets returns the vertical page offsets in the continuous layout, for a page width of 1. Page n lies between
+// entries n-1 and n.
+func (v *PageView) pageOffsets() []float64 {
+	if len(v.offsets) == v.source.Pages()+1 {
+		return v.offsets
 	}
-	v.heights = make([]float64, v.source.Pages()+1)
-	for n := 1; n < len(v.heights); n++ {
+	v.offsets = make([]float64, v.source.Pages()+1)
+	for n := 1; n < len(v.offsets); n++ {
 		w, h := v.pageSize(n)
-		v.heights[n] = v.heights[n-1] + float64(h/w) + pairGap
+		v.offsets[n] = v.offsets[n-1] + float64(h/w) + pageGap
 	}
-	return v.heights
+	return v.offsets
 }
 
-// pageSize is a page's size in points as it lies in the view.
+// pageSize returns a page's size in points after rotation.
 func (v *PageView) pageSize(page int) (w, h float32) {
 	w, h = v.source.PageSize(page)
-	if v.quarter.sideways() {
+	if v.rotation.swapsAxes() {
 		return h, w
 	}
 	return w, h
 }
 
-// beside is the geometry with another page of those in view at hand, so that nothing moves on the screen; ok is false where the
-// page does not lie beside the one at hand.
-func (v *PageView) beside(page int) (g pageGeometry, ok bool) {
+// adjacentGeometry returns the geometry that makes page current without moving anything on screen. ok is false if page
+// is not laid out together with the current page.
+func (v *PageView) adjacentGeometry(page int) (g pageGeometry, ok bool) {
 	switch {
 	case !v.geo.valid() || v.geo.zoom <= 0:
 		return g, false
-	case v.layout == Rolling:
-		g = v.spread(v.geo, page)
+	case v.layout == Continuous:
+		g = v.withPageSize(v.geo, page)
 		g.zoom = v.geo.width() / g.pageW
-		g.y -= v.geo.width() * float32(v.column()[page-1]-v.column()[v.page-1])
+		g.y -= v.geo.width() * float32(v.pageOffsets()[page-1]-v.pageOffsets()[v.page-1])
 		return g, true
 	case v.partner(v.page) == page && page > 0:
-		g = v.spread(v.geo, page)
+		g = v.withPageSize(v.geo, page)
 		if page > v.page {
-			g.x -= (v.geo.pageW * (1 + pairGap)) * g.zoom
+			g.x -= (v.geo.pageW * (1 + pageGap)) * g.zoom
 		} else {
 			g.x += v.geo.left * g.zoom
 		}
@@ -211,22 +212,23 @@ func (v *PageView) beside(page int) (g pageGeometry, ok bool) {
 	return g, false
 }
 
-// around lists the pages to be shown beside the one at hand: those in view first, then what comes into view next.
-func (v *PageView) around() []int {
+// subviewPages returns the pages to show next to the current one: the visible ones first, then those about to become
+// visible.
+func (v *PageView) subviewPages() []int {
 	if v.source == nil || !v.geo.valid() || v.geo.zoom <= 0 {
 		return nil
 	}
 	if other := v.partner(v.page); other > 0 {
 		return []int{other}
 	}
-	if v.layout != Rolling {
+	if v.layout != Continuous {
 		return nil
 	}
 	var out []int
-	c, last := v.column(), v.lastPage()
+	c, last := v.pageOffsets(), v.lastPage()
 	top := func(n int) float32 { return v.geo.width()*float32(c[n-1]-c[v.page-1]) - v.geo.y }
 	down, up := v.page+1, v.page-1
-	for before := -1; len(out) != before && len(out) < mostLeaves; { // one to each side in turn, so that neither is left white
+	for before := -1; len(out) != before && len(out) < maxSubviews; { // alternate between the sides, so that neither stays blank
 		before = len(out)
 		if down <= last && top(down) < v.geo.viewH {
 			out, down = append(out, down), down+1
@@ -241,19 +243,19 @@ func (v *PageView) around() []int {
 	if up >= 1 {
 		out = append(out, up)
 	}
-	return out[:min(len(out), mostLeaves)]
+	return out[:min(len(out), maxSubviews)]
 }
 
-// placeLeaves shows the other pages where they lie.
-func (v *PageView) placeLeaves() {
-	if v.host != nil || !v.parts.made {
+// placeSubviews assigns and positions the subviews for the other pages.
+func (v *PageView) placeSubviews() {
+	if v.host != nil || !v.parts.built {
 		return
 	}
-	pages := v.around()
+	pages := v.subviewPages()
 	changed := false
 	var free []*PageView
 	at := map[int]*PageView{}
-	for _, l := range v.leaves {
+	for _, l := range v.subviews {
 		if slices.Contains(pages, l.page) && !l.parts.clip.Hidden {
 			at[l.page] = l
 		} else {
@@ -265,110 +267,110 @@ func (v *PageView) placeLeaves() {
 		if l == nil {
 			changed = true
 			if len(free) == 0 {
-				free = append(free, v.newLeaf())
+				free = append(free, v.newSubview())
 			}
 			l, free = free[0], free[1:]
 		}
-		v.placeLeaf(l, page)
+		v.placeSubview(l, page)
 	}
 	for _, l := range free {
 		if !l.parts.clip.Hidden {
 			changed = true
 			l.parts.clip.Hide()
 			l.page = 0
-			l.place()
+			l.placeObjects()
 		}
 	}
-	if changed && v.OnLeaves != nil && !v.telling {
-		v.telling = true
-		v.OnLeaves()
-		v.telling = false
+	if changed && v.OnSubviewsChanged != nil && !v.notifying {
+		v.notifying = true
+		v.OnSubviewsChanged()
+		v.notifying = false
 	}
 }
 
-// newLeaf makes a view for another page. Its parts lie among those of its host: it is no widget of its own, so that every event
-// reaches the host.
-func (v *PageView) newLeaf() *PageView {
+// newSubview creates a view for another page. Its canvas objects are added to the host rather than as a separate
+// widget, so that the host receives all events.
+func (v *PageView) newSubview() *PageView {
 	l := NewPageView()
-	l.host, l.paper, l.quarter, l.source = v, v.paper, v.quarter, v.source
+	l.host, l.colorMode, l.rotation, l.source = v, v.colorMode, v.rotation, v.source
 	l.page = 0
-	if v.OnLeaf != nil {
-		v.OnLeaf(l)
+	if v.OnNewSubview != nil {
+		v.OnNewSubview(l)
 	}
-	l.make()
+	l.buildObjects()
 	l.parts.clip.Hide()
-	v.leaves = append(v.leaves, l)
-	v.parts.leaves.Add(l.parts.clip)
+	v.subviews = append(v.subviews, l)
+	v.parts.subviews.Add(l.parts.clip)
 	return l
 }
 
-func (v *PageView) placeLeaf(l *PageView, page int) {
+func (v *PageView) placeSubview(l *PageView, page int) {
 	fresh := l.page != page || l.parts.clip.Hidden
-	if l.painter == nil {
+	if l.renderer == nil {
 		l.source = v.source
-		l.startPainter()
+		l.startRenderer()
 	}
 	if fresh {
-		l.page, l.failed, l.sharp = page, nil, v.held(page)
-		l.ready, l.small = map[int]painted{}, map[int]*image.RGBA{}
-		if small := v.small[page]; small != nil {
-			l.small[page] = small
+		l.page, l.failed, l.sharp = page, nil, v.cachedRender(page)
+		l.prefetched, l.previews = map[int]renderedPage{}, map[int]*image.RGBA{}
+		if small := v.previews[page]; small != nil {
+			l.previews[page] = small
 		}
 	}
-	l.geo, _ = v.beside(page)
+	l.geo, _ = v.adjacentGeometry(page)
 	place(l.parts.clip, 0, 0, v.geo.viewW, v.geo.viewH)
 	l.parts.clip.Hidden = false
-	l.place()
-	if l.lacks() {
-		l.orderSoon(fresh || l.sharp.page != page)
+	l.placeObjects()
+	if l.needsRender() {
+		l.scheduleRender(fresh || l.sharp.page != page)
 	}
 }
 
-// held is the picture of a page that is at hand already, because it was painted as a neighbour or by another view.
-func (v *PageView) held(page int) painted {
-	if p, ok := v.ready[page]; ok {
+// cachedRender returns an existing rendering of page, from prefetching or from another subview.
+func (v *PageView) cachedRender(page int) renderedPage {
+	if p, ok := v.prefetched[page]; ok {
 		return p
 	}
-	return v.handed[page]
+	return v.handover[page]
 }
 
-// hand keeps what is painted of the pages in view for when they change places.
-func (v *PageView) hand() {
-	v.handed = map[int]painted{}
-	for _, l := range append(v.Leaves(), v) {
+// saveHandover saves the renderings of the visible pages for reuse when the current page changes.
+func (v *PageView) saveHandover() {
+	v.handover = map[int]renderedPage{}
+	for _, l := range append(v.Subviews(), v) {
 		if l.sharp.img != nil && l.sharp.page == l.page {
-			v.handed[l.page] = l.sharp
+			v.handover[l.page] = l.sharp
 		}
-		if s := l.small[l.page]; s != nil {
-			v.small[l.page] = s
+		if s := l.previews[l.page]; s != nil {
+			v.previews[l.page] = s
 		}
 	}
 }
 
-// lacks reports whether something of what is in view, or will be next, is not painted sharp.
-func (v *PageView) lacks() bool {
-	return v.source != nil && !(v.sharp.covers(v.geo.plan(v.page, v.scale()), v.geo.needed(v.scale())) && v.sharp.best)
+// needsRender reports whether part of the visible area is not yet rendered at full quality.
+func (v *PageView) needsRender() bool {
+	return v.source != nil && !(v.sharp.covers(v.geo.plan(v.page, v.scale()), v.geo.visiblePixels(v.scale())) && v.sharp.final)
 }
 
-// orderSoon has painted what is missing: now, or when the hand rests.
-func (v *PageView) orderSoon(now bool) {
+// scheduleRender requests rendering immediately, or once the user pauses.
+func (v *PageView) scheduleRender(now bool) {
 	if now {
-		v.order()
+		v.requestRender()
 		return
 	}
 	const pause = 120 * time.Millisecond
-	if v.settled != nil {
-		v.settled.Stop()
+	if v.renderTimer != nil {
+		v.renderTimer.Stop()
 	}
-	v.settled = time.AfterFunc(pause, v.orderLater)
+	v.renderTimer = time.AfterFunc(pause, v.requestRenderAsync)
 }
 
-// roll has the page at hand be the one that is read, while the pages are scrolled.
-func (v *PageView) roll() {
-	if v.layout != Rolling || v.source == nil || !v.geo.valid() || v.OnTurn == nil {
+// trackScrolledPage requests the page at the reading position while the user scrolls the continuous layout.
+func (v *PageView) trackScrolledPage() {
+	if v.layout != Continuous || v.source == nil || !v.geo.valid() || v.OnTurn == nil {
 		return
 	}
-	c, last := v.column(), v.lastPage()
+	c, last := v.pageOffsets(), v.lastPage()
 	line := float64(v.geo.y+0.4*v.geo.viewH)/float64(v.geo.width()) + c[v.page-1]
 	page := v.page
 	for page < last && c[page] <= line {
@@ -377,21 +379,21 @@ func (v *PageView) roll() {
 	for page > 1 && c[page-1] > line {
 		page--
 	}
-	if page != v.page && page != v.rolled {
-		v.rolled = page
+	if page != v.page && page != v.scrolledPage {
+		v.scrolledPage = page
 		v.OnTurn(page)
 	}
 }
 
-// leafAt is the page beside the one at hand that lies below a place of the view, 0 for none.
-func (v *PageView) leafAt(at fyne.Position) int {
+// subviewPageAt returns the page of the subview at a view position, or 0.
+func (v *PageView) subviewPageAt(at fyne.Position) int {
 	within := func(g pageGeometry) bool {
 		return at.X >= -g.x && at.Y >= -g.y && at.X < -g.x+g.width() && at.Y < -g.y+g.height()
 	}
 	if v.source == nil || within(v.geo) {
 		return 0
 	}
-	for _, l := range v.Leaves() {
+	for _, l := range v.Subviews() {
 		if within(l.geo) {
 			return l.page
 		}
@@ -399,15 +401,15 @@ func (v *PageView) leafAt(at fyne.Position) int {
 	return 0
 }
 
-// closeLeaves ends the background work of the other pages' views and lets their pictures go. They may be shown again.
-func (v *PageView) closeLeaves() {
-	for _, l := range v.leaves {
+// closeSubviews stops the subviews' background work and frees their images. The subviews can be reused.
+func (v *PageView) closeSubviews() {
+	for _, l := range v.subviews {
 		l.release()
-		l.source, l.sharp, l.page, l.ready, l.small = nil, painted{}, 0, nil, nil
+		l.source, l.sharp, l.page, l.prefetched, l.previews = nil, renderedPage{}, 0, nil, nil
 		l.parts.clip.Hide()
-		l.place()
+		l.placeObjects()
 	}
 }
 
-// leavesBelow is where the parts of the other pages' views lie.
-func leavesBelow() *fyne.Container { return container.NewWithoutLayout() }
+// newSubviewLayer creates the container for the subviews' canvas objects.
+func newSubviewLayer() *fyne.Container { return container.NewWithoutLayout() }

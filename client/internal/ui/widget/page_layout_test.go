@@ -16,47 +16,47 @@ import (
 	"phonghop/client/internal/ui/mainthread"
 )
 
-// mixed is a document whose pages have sizes of their own.
-type mixed struct {
-	sheets
+// mixedSizeSource is a Source with pages of different sizes.
+type mixedSizeSource struct {
+	gradientSource
 	sizes [][2]float32
 }
 
-func (m *mixed) PageSize(page int) (w, h float32) {
+func (m *mixedSizeSource) PageSize(page int) (w, h float32) {
 	s := m.sizes[(page-1)%len(m.sizes)]
 	return s[0], s[1]
 }
 
-func (m *mixed) PageImage(context.Context, int, int) (*image.RGBA, error) {
+func (m *mixedSizeSource) PageImage(context.Context, int, int) (*image.RGBA, error) {
 	return image.NewRGBA(image.Rect(0, 0, 8, 8)), nil
 }
 
-func (m *mixed) Tile(context.Context, int, int, int, int) (*image.RGBA, error) {
-	return image.NewRGBA(image.Rect(0, 0, TileSide, TileSide)), nil
+func (m *mixedSizeSource) Tile(context.Context, int, int, int, int) (*image.RGBA, error) {
+	return image.NewRGBA(image.Rect(0, 0, TileSize, TileSize)), nil
 }
 
-// unseen are pages whose pictures do not come.
-type unseen struct{ mixed }
+// blockingMixedSource is a Source whose images never arrive.
+type blockingMixedSource struct{ mixedSizeSource }
 
-func (*unseen) PageImage(ctx context.Context, _, _ int) (*image.RGBA, error) {
+func (*blockingMixedSource) PageImage(ctx context.Context, _, _ int) (*image.RGBA, error) {
 	<-ctx.Done()
 	return nil, ctx.Err()
 }
 
-// spots says where on the screen each page that is shown lies.
-func spots(v *PageView) map[int]string {
+// pagePositions returns the screen rectangle of each page shown.
+func pagePositions(v *PageView) map[int]string {
 	at := func(g pageGeometry) string {
 		return fmt.Sprintf("%.0f %.0f %.0fx%.0f", -g.x, -g.y, g.width(), g.height())
 	}
 	out := map[int]string{v.page: at(v.geo)}
-	for _, l := range v.Leaves() {
+	for _, l := range v.Subviews() {
 		out[l.page] = at(l.geo)
 	}
 	return out
 }
 
-// besideBy tells whether two spots differ by no more than so many pixels: a width that was rounded rounds the place, too.
-func besideBy(a, b string, most float64) bool {
+// positionsWithin reports whether two positions differ by at most limit pixels, to allow for rounding.
+func positionsWithin(a, b string, limit float64) bool {
 	var p, q [4]float64
 	for i, of := range []string{a, b} {
 		to := []*[4]float64{&p, &q}[i]
@@ -65,22 +65,22 @@ func besideBy(a, b string, most float64) bool {
 		}
 	}
 	for i := range p {
-		if math.Abs(p[i]-q[i]) > most {
+		if math.Abs(p[i]-q[i]) > limit {
 			return false
 		}
 	}
 	return true
 }
 
-// Two pages are turned together, with or without the first one alone, at the end of an even and of an odd document.
-func TestPairs(t *testing.T) {
-	d := newDesk(t, &sheets{pages: 6, w: 600, h: 800}, fyne.NewSize(1200, 700))
+// Covers layouts with and without a cover page, and even and odd page counts.
+func TestTwoPageLayoutsTurnBySpread(t *testing.T) {
+	d := newViewFixture(t, &gradientSource{pages: 6, w: 600, h: 800}, fyne.NewSize(1200, 700))
 	turned := 0
 	d.OnTurn = func(page int) { turned = page; d.SetPage(page) }
 	walk := func() (out []string) {
 		d.SetPage(1)
 		for {
-			left, right := d.Turned()
+			left, right := d.Spread()
 			out = append(out, fmt.Sprint(left, right))
 			before := d.Page()
 			turned = 0
@@ -110,38 +110,38 @@ func TestPairs(t *testing.T) {
 	}
 }
 
-// Whoever presents the other page of a pair moves nothing on the followers' screens.
-func TestAPairStaysWhereItIs(t *testing.T) {
-	d := newDesk(t, &mixed{sheets: sheets{pages: 6}, sizes: [][2]float32{{600, 800}, {842, 595}, {300, 900}}}, fyne.NewSize(1200, 700))
+// Presenting the other page of a spread must not move the followers' screens.
+func TestSwitchingPageWithinSpreadMovesNothing(t *testing.T) {
+	d := newViewFixture(t, &mixedSizeSource{gradientSource: gradientSource{pages: 6}, sizes: [][2]float32{{600, 800}, {842, 595}, {300, 900}}}, fyne.NewSize(1200, 700))
 	d.SetLayout(TwoPages)
 	for range 2 {
 		for _, zoom := range []float32{1, 1.7, 2.5} {
 			d.SetFit(FitPage)
 			d.ZoomBy(zoom)
 			d.geo.pan(-90, -120)
-			d.moved(true)
-			before := spots(d.PageView)
+			d.geometryChanged(true)
+			before := pagePositions(d.PageView)
 			if len(before) != 2 {
 				t.Fatalf("shown: %v", before)
 			}
 			other := d.partner(d.page)
 			d.SetPage(other)
-			if after := spots(d.PageView); d.page != other || fmt.Sprint(after) != fmt.Sprint(before) {
+			if after := pagePositions(d.PageView); d.page != other || fmt.Sprint(after) != fmt.Sprint(before) {
 				t.Errorf("from %v to %v", before, after)
 			}
 		}
 		d.SetPage(3)
 	}
-	d.SetLast(3)
-	if got := spots(d.PageView); len(got) != 1 {
+	d.SetLastPage(3)
+	if got := pagePositions(d.PageView); len(got) != 1 {
 		t.Errorf("beyond the last page: %v", got)
 	}
 }
 
-// However a rolling document is scrolled, zoomed and turned, pages lie below each other without overlap, the page at hand is in
-// view, and taking another one at hand moves nothing on the screen.
-func TestRolling(t *testing.T) {
-	restore := mainthread.Replace(func(func()) {}) // where pages lie does not depend on their pictures
+// After any scrolling, zooming and turning, pages are stacked without overlap, the current page is visible, and
+// changing it moves nothing on screen.
+func TestContinuousLayoutInvariants(t *testing.T) {
+	restore := mainthread.Replace(func(func()) {}) // positions do not depend on images
 	defer restore()
 	rapid.Check(t, func(rt *rapid.T) {
 		side := rapid.Float32Range(28, 3000)
@@ -150,12 +150,12 @@ func TestRolling(t *testing.T) {
 			sizes = append(sizes, [2]float32{side.Draw(rt, "w"), side.Draw(rt, "h")})
 		}
 		v := NewPageView()
-		v.make()
+		v.buildObjects()
 		defer v.Close()
 		pages := rapid.IntRange(1, 40).Draw(rt, "pages")
 		v.geo.viewW, v.geo.viewH = 900, 700
-		v.SetLayout(Rolling)
-		v.SetSource(&unseen{mixed{sheets: sheets{pages: pages}, sizes: sizes}}, 1)
+		v.SetLayout(Continuous)
+		v.SetSource(&blockingMixedSource{mixedSizeSource{gradientSource: gradientSource{pages: pages}, sizes: sizes}}, 1)
 		var wish int
 		v.OnTurn = func(page int) { wish = page }
 		for range rapid.IntRange(1, 30).Draw(rt, "n") {
@@ -167,17 +167,17 @@ func TestRolling(t *testing.T) {
 			default:
 				v.geo.pan(0, rapid.Float32Range(-1500, 1500).Draw(rt, "dy"))
 				wish = 0
-				v.movedByHand()
+				v.onUserMove()
 				if wish == 0 {
 					break
 				}
-				before := spots(v)
+				before := pagePositions(v)
 				at, zoom := before[wish], v.geo.width()
 				v.SetPage(wish)
 				if v.page != wish {
 					rt.Fatalf("at %d, wished for %d", v.page, wish)
 				}
-				if after := spots(v); at != "" && !besideBy(at, after[wish], 1) && math.Abs(float64(v.geo.width()-zoom)) < 0.01 {
+				if after := pagePositions(v); at != "" && !positionsWithin(at, after[wish], 1) && math.Abs(float64(v.geo.width()-zoom)) < 0.01 {
 					rt.Fatalf("page %d moved from %s to %s", wish, at, after[wish])
 				}
 			}
@@ -187,9 +187,9 @@ func TestRolling(t *testing.T) {
 }
 
 func checkColumn(t *rapid.T, v *PageView) {
-	all := append(v.Leaves(), v)
+	all := append(v.Subviews(), v)
 	slices.SortFunc(all, func(a, b *PageView) int { return a.page - b.page })
-	if len(all) > mostLeaves+1 {
+	if len(all) > maxSubviews+1 {
 		t.Fatalf("%d pages are shown", len(all))
 	}
 	for i := 1; i < len(all); i++ {
@@ -200,16 +200,15 @@ func checkColumn(t *rapid.T, v *PageView) {
 	}
 }
 
-// Nothing after the last page that one is asked to turn to can be scrolled to.
-func TestRollingEndsAtTheLastPage(t *testing.T) {
-	d := newDesk(t, &sheets{pages: 30, w: 600, h: 800}, fyne.NewSize(600, 400))
+func TestContinuousLayoutStopsAtLastPage(t *testing.T) {
+	d := newViewFixture(t, &gradientSource{pages: 30, w: 600, h: 800}, fyne.NewSize(600, 400))
 	d.OnTurn = func(page int) { d.SetPage(page) }
-	d.SetLayout(Rolling)
-	d.SetLast(3)
+	d.SetLayout(Continuous)
+	d.SetLastPage(3)
 	for range 60 {
 		d.geo.pan(0, -300)
-		d.movedByHand()
-		for _, l := range d.Leaves() {
+		d.onUserMove()
+		for _, l := range d.Subviews() {
 			if l.page > 3 {
 				t.Fatalf("page %d is shown", l.page)
 			}
@@ -218,31 +217,31 @@ func TestRollingEndsAtTheLastPage(t *testing.T) {
 	if d.Page() != 3 {
 		t.Errorf("scrolled to %d", d.Page())
 	}
-	d.SetLast(0)
+	d.SetLastPage(0)
 	for range 200 {
 		d.geo.pan(0, -300)
-		d.movedByHand()
+		d.onUserMove()
 	}
 	if d.Page() != 30 {
 		t.Errorf("scrolled to %d", d.Page())
 	}
 }
 
-// However small rolling pages become, those in view are shown, above the page at hand as well as below it.
-func TestNoRollingPageInViewIsWhite(t *testing.T) {
-	d := newDesk(t, &sheets{pages: 30, w: 960, h: 540}, fyne.NewSize(360, 520))
+// At any zoom, visible pages above and below the current one are shown.
+func TestContinuousLayoutShowsAllVisiblePages(t *testing.T) {
+	d := newViewFixture(t, &gradientSource{pages: 30, w: 960, h: 540}, fyne.NewSize(360, 520))
 	d.OnTurn = func(page int) { d.SetPage(page) }
-	d.SetLayout(Rolling)
+	d.SetLayout(Continuous)
 	d.SetPage(12)
 	d.ZoomBy(0.1)
 	for range 40 {
 		d.geo.pan(0, -29)
-		d.movedByHand()
+		d.onUserMove()
 		shown := []int{d.page}
-		for _, l := range d.Leaves() {
+		for _, l := range d.Subviews() {
 			shown = append(shown, l.page)
 		}
-		c := d.column()
+		c := d.pageOffsets()
 		for n := 1; n <= 30; n++ {
 			top := d.geo.width()*float32(c[n-1]-c[d.page-1]) - d.geo.y
 			if top < 520 && top+d.geo.height() > 0 && !slices.Contains(shown, n) {
@@ -252,37 +251,36 @@ func TestNoRollingPageInViewIsWhite(t *testing.T) {
 	}
 }
 
-// The other pages' pictures and goroutines go with the layout that they were for.
-func TestALayoutLetsItsPagesGo(t *testing.T) {
-	d := newDesk(t, blank{80}, fyne.NewSize(320, 200))
+func TestLayoutChangeReleasesSubviews(t *testing.T) {
+	d := newViewFixture(t, blankSource{80}, fyne.NewSize(320, 200))
 	d.OnTurn = func(page int) { d.SetPage(page) }
-	d.SetLayout(Rolling)
-	d.read(1, 5)
-	if len(d.Leaves()) == 0 {
+	d.SetLayout(Continuous)
+	d.readPages(1, 5)
+	if len(d.Subviews()) == 0 {
 		t.Fatal("no pages roll")
 	}
 	d.SetLayout(OnePage)
-	for _, l := range d.leaves {
-		if l.painter != nil || l.sharp.img != nil || len(l.ready) > 0 || len(l.small) > 0 {
+	for _, l := range d.subviews {
+		if l.renderer != nil || l.sharp.img != nil || len(l.prefetched) > 0 || len(l.previews) > 0 {
 			t.Errorf("the view of page %d keeps what it had", l.page)
 		}
 	}
-	d.SetLayout(Rolling)
+	d.SetLayout(Continuous)
 	d.geo.pan(0, 100)
-	d.moved(true)
-	d.until("the page before is seen again", func() bool {
-		return slices.ContainsFunc(d.Leaves(), func(l *PageView) bool { return l.page == d.page-1 && l.sharp.img != nil })
+	d.geometryChanged(true)
+	d.runUntil("the page before is seen again", func() bool {
+		return slices.ContainsFunc(d.Subviews(), func(l *PageView) bool { return l.page == d.page-1 && l.sharp.img != nil })
 	})
 }
 
-// pad is an overlay that is written on.
-type pad struct {
-	placed
+// fakeDrawingOverlay is an overlay that counts strokes.
+type fakeDrawingOverlay struct {
+	recordingOverlay
 	pointer.InkRouter
 	strokes int
 }
 
-func (p *pad) Point(e pointer.Event) []pointer.Event {
+func (p *fakeDrawingOverlay) HandlePointer(e pointer.Event) []pointer.Event {
 	ink, page := p.Feed(e)
 	for _, i := range ink {
 		if i.Phase == pointer.Down {
@@ -292,9 +290,9 @@ func (p *pad) Point(e pointer.Event) []pointer.Event {
 	return page
 }
 
-// Whoever sets the pen down on the page beside the one at hand has that page turned to, and writes nothing until it is; the hand
-// beside the pen, and fingers once there is a pen, turn nothing.
-func TestWritingBesideThePageAtHand(t *testing.T) {
+// A pen on an adjacent page turns to it and draws nothing until then. A resting palm, or fingers once a pen was seen,
+// do not turn the page.
+func TestDrawingOnAdjacentPageTurnsFirst(t *testing.T) {
 	const here, there = 300, 900
 	at := func(kind pointer.Kind, id int, phase pointer.Phase, x float32, ms int) pointer.Event {
 		return pointer.Event{Kind: kind, ID: id, Phase: phase, X: x, Y: 300, At: time.Duration(ms) * time.Millisecond}
@@ -317,9 +315,9 @@ func TestWritingBesideThePageAtHand(t *testing.T) {
 			at(finger, 2, pointer.Up, there, 30)}, nil, 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			p := &pad{}
+			p := &fakeDrawingOverlay{}
 			p.Enabled = true
-			d := newDesk(t, blank{6}, fyne.NewSize(1200, 700))
+			d := newViewFixture(t, blankSource{6}, fyne.NewSize(1200, 700))
 			d.overlay = p
 			d.SetLayout(TwoPages)
 			var turns []int

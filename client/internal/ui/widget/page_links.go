@@ -6,44 +6,43 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// pageLinks are the places of a page that lead somewhere: each has a line below it.
+// pageLinks holds the link areas of a page and their underlines.
 type pageLinks struct {
-	page  int
-	parts []PagePart
-	lines []*canvas.Rectangle
+	page       int
+	rects      []PageRect
+	underlines []*canvas.Rectangle
 }
 
-// SetLinks says which places of a page lead somewhere, in place of those before. What a tap on one does is the business of
-// OnTappedAt.
-func (v *PageView) SetLinks(page int, parts []PagePart) {
+// SetLinks replaces the link areas of a page. OnTappedAt is responsible for handling taps on them.
+func (v *PageView) SetLinks(page int, parts []PageRect) {
 	l := &v.links
-	if l.page == page && len(l.parts) == 0 && len(parts) == 0 {
+	if l.page == page && len(l.rects) == 0 && len(parts) == 0 {
 		return
 	}
-	l.page, l.parts = page, parts
-	v.place()
+	l.page, l.rects = page, parts
+	v.placeObjects()
 }
 
-// placeLinks draws the lines where the page lies.
+// placeLinks positions the link underlines on the page.
 func (v *PageView) placeLinks(shown bool) {
 	l, layer := &v.links, v.parts.links
-	var parts []PagePart
+	var parts []PageRect
 	if shown && l.page == v.page {
-		parts = l.parts
+		parts = l.rects
 	}
-	for len(l.lines) < len(parts) {
-		line := newBox()
-		l.lines = append(l.lines, line)
+	for len(l.underlines) < len(parts) {
+		line := newRect()
+		l.underlines = append(l.underlines, line)
 		layer.Objects = append(layer.Objects, line)
 	}
-	for i, line := range l.lines {
+	for i, line := range l.underlines {
 		if line.Hidden = i >= len(parts); line.Hidden {
 			continue
 		}
 		p, thick := parts[i], theme.Scaled(1.5)
-		paintBox(line, theme.Accent, "", 0, 0)
+		styleRect(line, theme.Accent, "", 0, 0)
 		high := thick / max(v.geo.zoom, 1e-6)
-		at, size := v.viewPart(PagePart{p.X, p.Y + p.H - high, p.W, high})
+		at, size := v.viewRect(PageRect{p.X, p.Y + p.H - high, p.W, high})
 		line.Move(at)
 		line.Resize(size)
 		canvas.Refresh(line)

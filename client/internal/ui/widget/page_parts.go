@@ -10,29 +10,29 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// make makes what is drawn.
-func (v *PageView) make() {
+// buildObjects creates the view's canvas objects.
+func (v *PageView) buildObjects() {
 	p := &v.parts
-	p.sheet, p.base, p.sharp = newBox(), &canvas.Image{}, &canvas.Image{}
-	p.base.ScaleMode = movingScale()
-	p.waiting = NewText(words.T("reader.loading"), StyleSecondary.Centered().Colored(theme.OnSheet))
+	p.background, p.preview, p.sharp = newRect(), &canvas.Image{}, &canvas.Image{}
+	p.preview.ScaleMode = previewScaleMode()
+	p.loadingText = NewText(words.T("reader.loading"), StyleSecondary.Centered().Colored(theme.OnPage))
 	retry := NewButton(words.T("common.retry"), Outlined, v.Retry).WithIcon(icons.RefreshCw)
 	p.failure = container.NewStack(NewPanel(EmptyState(icons.CloudOff, words.T("reader.failed"), words.T("reader.failed_help"), retry)))
-	p.marks = container.NewWithoutLayout()
-	p.leaves = leavesBelow()
-	p.choice, p.links = container.NewWithoutLayout(), container.NewWithoutLayout()
-	p.holder = container.NewWithoutLayout(p.leaves, p.sheet, p.waiting, p.base, p.sharp, p.links, p.marks, p.choice)
+	p.highlights = container.NewWithoutLayout()
+	p.subviews = newSubviewLayer()
+	p.selection, p.links = container.NewWithoutLayout(), container.NewWithoutLayout()
+	p.holder = container.NewWithoutLayout(p.subviews, p.background, p.loadingText, p.preview, p.sharp, p.links, p.highlights, p.selection)
 	if v.overlay != nil {
 		p.holder.Add(v.overlay.Object())
 	}
 	p.holder.Add(p.failure)
 	p.clip = container.NewClip(p.holder)
-	p.made = true
+	p.built = true
 }
 
-// movingScale lets the graphics processor stretch the picture while it moves. Not every one of the toolkit's drivers knows the
-// smooth way of that.
-func movingScale() canvas.ImageScale {
+// previewScaleMode returns a scale mode in which the GPU stretches the preview. Not all Fyne drivers support the
+// smooth variant.
+func previewScaleMode() canvas.ImageScale {
 	if d := fyne.CurrentDevice(); d.IsMobile() || d.IsBrowser() {
 		return canvas.ImageScalePixels
 	}

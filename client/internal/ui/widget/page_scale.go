@@ -13,32 +13,32 @@ import (
 // weightOne is the sum of the weights of a pixel.
 const weightOne = 1 << 14
 
-// axis says of which pixels of a picture, along one side, each pixel of a part of the page is made, and how much of each.
-type axis struct {
+// axisFilter holds, for one axis, the source pixels and weights of each output pixel.
+type axisFilter struct {
 	taps    int
-	first   []int   // by pixel of the part
-	weights []int32 // taps of them by pixel
+	first   []int   // first source pixel of each output pixel
+	weights []int32 // taps weights per output pixel
 }
 
-// newAxis makes the weights of the pixels from..to of a page that is page pixels long, made of one that is of pixels long. They
-// depend on the pixel's place on the page alone: parts painted one by one fit together.
-func newAxis(page, of, from, to int) axis {
+// newAxisFilter computes the weights for output pixels from..to when a source of length of is scaled to length page.
+// Weights depend only on the position on the page, so separately rendered regions join seamlessly.
+func newAxisFilter(page, of, from, to int) axisFilter {
 	step := float64(of) / float64(page)
-	stretch := max(step, 1) // an enlarged page needs the neighbours only, a reduced one all that a pixel covers
-	reach := kernelReach() * stretch
-	a := axis{taps: min(int(math.Ceil(2*reach))+1, of), first: make([]int, to-from)}
+	stretch := max(step, 1) // upscaling needs only the neighbours; downscaling needs every covered pixel
+	reach := kernelRadius() * stretch
+	a := axisFilter{taps: min(int(math.Ceil(2*reach))+1, of), first: make([]int, to-from)}
 	a.weights = make([]int32, a.taps*(to-from))
 	for i := range a.first {
 		centre := (float64(from+i)+0.5)*step - 0.5
 		a.first[i] = min(max(int(math.Ceil(centre-reach)), 0), of-a.taps)
-		a.weigh(a.weights[i*a.taps:(i+1)*a.taps], float64(a.first[i])-centre, stretch)
+		a.fillWeights(a.weights[i*a.taps:(i+1)*a.taps], float64(a.first[i])-centre, stretch)
 	}
 	return a
 }
 
-// weigh fills the weights of one pixel, at its distance from the first pixel it is made of. They always sum to weightOne: white
-// stays white.
-func (a axis) weigh(w []int32, at, stretch float64) {
+// fillWeights computes the weights of one output pixel whose first source pixel is at offset at. They always sum to
+// weightOne, so white stays white.
+func (a axisFilter) fillWeights(w []int32, at, stretch float64) {
 	sum := 0.0
 	all := make([]float64, 0, 16)
 	for k := range w {
@@ -46,31 +46,31 @@ func (a axis) weigh(w []int32, at, stretch float64) {
 		all = append(all, v)
 		sum += v
 	}
-	left, most := int32(weightOne), 0
+	left, limit := int32(weightOne), 0
 	for k, v := range all {
 		w[k] = int32(math.Round(v / sum * weightOne))
 		left -= w[k]
-		if w[k] > w[most] {
-			most = k
+		if w[k] > w[limit] {
+			limit = k
 		}
 	}
-	w[most] += left
+	w[limit] += left
 }
 
-// kernelReach is how far from a pixel's centre others count: in the browser, with one thread for everything, the next ones.
-func kernelReach() float64 {
+// kernelRadius returns the filter radius in pixels. It is 1 in the browser, which has only one thread.
+func kernelRadius() float64 {
 	if runtime.GOOS == "js" {
 		return 1
 	}
 	return 2
 }
 
-// kernelAt is the weight at a distance: Catmull-Rom, or linear where the next pixels are all.
+// kernelAt returns the filter weight at distance t: Catmull-Rom, or linear if the radius is 1.
 func kernelAt(t float64) float64 {
 	switch {
-	case t >= kernelReach():
+	case t >= kernelRadius():
 		return 0
-	case kernelReach() == 1:
+	case kernelRadius() == 1:
 		return 1 - t
 	case t < 1:
 		return (1.5*t-2.5)*t*t + 1
@@ -78,31 +78,32 @@ func kernelAt(t float64) float64 {
 	return ((-0.5*t+2.5)*t-4)*t + 2
 }
 
-// sheet is a picture of a whole page, of which rows are asked for piece by piece: the pixels from column x on, as many as row is
-// long, each as R, G, B, A from the lowest byte.
-type sheet interface {
+// rowSource is a whole-page image that is read by rows. row fills its slice with the pixels from column x, each packed
+// as R, G, B, A from the lowest byte.
+type rowSource interface {
 	size() (w, h int)
 	row(y, x int, row []uint32)
 }
 
-// paintFrom paints a part of a page, in pixels of the plan, from a sheet into dst, whose corner is at origin of the plan. Each of
-// the goroutines that do it asks after each line whether to go on, in a way of its own; false where one was told not to.
-func paintFrom(src sheet, plan pagePlan, part image.Rectangle, dst *image.RGBA, origin image.Point, goOn func() func() bool) bool {
+// renderRegion scales part (in plan pixels) from src into dst, whose corner is at origin in the plan. Each worker
+// goroutine gets its own check from proceed and calls it after each line. It returns false if any worker was
+// cancelled.
+func renderRegion(src rowSource, plan renderPlan, part image.Rectangle, dst *image.RGBA, origin image.Point, proceed func() func() bool) bool {
 	if part.Empty() {
 		return true
 	}
 	w, h := src.size()
-	across, down := newAxis(plan.w, w, part.Min.X, part.Max.X), newAxis(plan.h, h, part.Min.Y, part.Max.Y)
+	across, down := newAxisFilter(plan.w, w, part.Min.X, part.Max.X), newAxisFilter(plan.h, h, part.Min.Y, part.Max.Y)
 	bands := min(runtime.GOMAXPROCS(0), 4, (part.Dy()+63)/64)
 	var wait sync.WaitGroup
 	var ended atomic.Bool
 	for b := range bands {
 		from, to := part.Dy()*b/bands, part.Dy()*(b+1)/bands
 		wait.Go(func() {
-			p, on := newBandPainter(src, across, down), goOn()
+			p, on := newBandScaler(src, across, down), proceed()
 			for y := from; y < to; y++ {
 				at := dst.PixOffset(part.Min.X-origin.X+dst.Rect.Min.X, part.Min.Y+y-origin.Y+dst.Rect.Min.Y)
-				p.line(y, dst.Pix[at:at+4*part.Dx()])
+				p.renderLine(y, dst.Pix[at:at+4*part.Dx()])
 				if !on() {
 					ended.Store(true)
 					return
@@ -114,46 +115,45 @@ func paintFrom(src sheet, plan pagePlan, part image.Rectangle, dst *image.RGBA, 
 	return !ended.Load()
 }
 
-// bandPainter paints lines one after the other and keeps the rows of the picture that the next line needs, too.
-type bandPainter struct {
-	src          sheet
-	across, down axis
-	left         int // first column of the picture
-	raw, before  []uint32
-	beforeY      int
-	rows         []scaledRow // a ring, by the row's number
-	taken        [][]uint32  // those of a line
+// bandScaler renders consecutive lines and caches the source rows that the next line also needs.
+type bandScaler struct {
+	src           rowSource
+	across, down  axisFilter
+	left          int // first source column
+	raw, previous []uint32
+	previousY     int
+	rows          []scaledRow // ring buffer indexed by row number
+	tapRows       [][]uint32  // rows used by the current line
 }
 
-// scaledRow is a row of the picture scaled to the part's width. Rows that look the same have the same kind.
+// scaledRow is a source row scaled to the output width. Identical rows have the same contentID.
 type scaledRow struct {
-	y, kind int
-	pix     []uint32
+	y, contentID int
+	pix          []uint32
 }
 
-func newBandPainter(src sheet, across, down axis) *bandPainter {
+func newBandScaler(src rowSource, across, down axisFilter) *bandScaler {
 	left, right := across.first[0], slices.Max(across.first)+across.taps
-	p := &bandPainter{src: src, across: across, down: down, left: left, beforeY: -1}
-	p.raw, p.before = make([]uint32, right-left), make([]uint32, right-left)
-	p.rows, p.taken = make([]scaledRow, down.taps+1), make([][]uint32, down.taps)
+	p := &bandScaler{src: src, across: across, down: down, left: left, previousY: -1}
+	p.raw, p.previous = make([]uint32, right-left), make([]uint32, right-left)
+	p.rows, p.tapRows = make([]scaledRow, down.taps+1), make([][]uint32, down.taps)
 	for i := range p.rows {
 		p.rows[i] = scaledRow{y: -1, pix: make([]uint32, len(across.first))}
 	}
 	return p
 }
 
-// line paints a line of the part.
-func (p *bandPainter) line(y int, out []byte) {
+func (p *bandScaler) renderLine(y int, out []byte) {
 	n := p.down.taps
-	rows, first := p.taken, p.down.first[y]
+	rows, first := p.tapRows, p.down.first[y]
 	kind, same := 0, true
 	for k := range n {
-		r := p.scaled(first + k)
+		r := p.scaledRowAt(first + k)
 		rows[k] = r.pix
 		if k == 0 {
-			kind = r.kind
+			kind = r.contentID
 		}
-		same = same && r.kind == kind
+		same = same && r.contentID == kind
 	}
 	if same {
 		for x, c := range rows[0] {
@@ -161,14 +161,15 @@ func (p *bandPainter) line(y int, out []byte) {
 		}
 		return
 	}
-	mix(rows, p.down.weights[y*n:(y+1)*n], out)
+	blendRows(rows, p.down.weights[y*n:(y+1)*n], out)
 }
 
-// mix adds up rows by their weights. It is too slow under the race detector, and has a line of the picture to itself.
+// blendRows computes the weighted sum of rows. The race detector is disabled because it is too slow here; no other
+// goroutine uses this output line.
 //
 //go:norace
 //go:nocheckptr
-func mix(rows [][]uint32, weights []int32, out []byte) {
+func blendRows(rows [][]uint32, weights []int32, out []byte) {
 	for x, c := range rows[0] {
 		flat := true
 		for _, r := range rows[1:] {
@@ -188,39 +189,41 @@ func mix(rows [][]uint32, weights []int32, out []byte) {
 			g += int32(c>>8&0xff) * w
 			b += int32(c>>16&0xff) * w
 		}
-		binary.LittleEndian.PutUint32(out[4*x:], pixelOf(r, g, b))
+		binary.LittleEndian.PutUint32(out[4*x:], packPixel(r, g, b))
 	}
 }
 
-func pixelOf(r, g, b int32) uint32 { return level8(r) | level8(g)<<8 | level8(b)<<16 | 0xff<<24 }
+func packPixel(r, g, b int32) uint32 {
+	return clampToByte(r) | clampToByte(g)<<8 | clampToByte(b)<<16 | 0xff<<24
+}
 
-// level8 rounds a weighted sum to a byte; the sharpening kernel goes a little beyond black and white.
-func level8(v int32) uint32 { return uint32(min(max((v+weightOne/2)>>14, 0), 255)) } //nolint:gosec // 0 to 255
+// clampToByte rounds a weighted sum to a byte, clamping the kernel's overshoot.
+func clampToByte(v int32) uint32 { return uint32(min(max((v+weightOne/2)>>14, 0), 255)) } //nolint:gosec // 0 to 255
 
-// scaled is a row of the picture at the part's width.
-func (p *bandPainter) scaled(y int) scaledRow {
+// scaledRowAt returns source row y scaled to the output width.
+func (p *bandScaler) scaledRowAt(y int) scaledRow {
 	r := &p.rows[y%len(p.rows)]
 	if r.y == y {
 		return *r
 	}
 	p.src.row(y, p.left, p.raw)
-	if before := &p.rows[max(p.beforeY, 0)%len(p.rows)]; p.beforeY >= 0 && before != r && before.y == p.beforeY && slices.Equal(p.raw, p.before) {
+	if before := &p.rows[max(p.previousY, 0)%len(p.rows)]; p.previousY >= 0 && before != r && before.y == p.previousY && slices.Equal(p.raw, p.previous) {
 		copy(r.pix, before.pix)
-		r.kind = before.kind
+		r.contentID = before.contentID
 	} else {
-		p.squeeze(r.pix)
-		r.kind = y + 1
+		p.scaleRow(r.pix)
+		r.contentID = y + 1
 	}
 	r.y = y
-	p.raw, p.before, p.beforeY = p.before, p.raw, y
+	p.raw, p.previous, p.previousY = p.previous, p.raw, y
 	return *r
 }
 
-// squeeze scales the row at hand to the part's width, in memory that is one goroutine's.
+// scaleRow scales the current row to the output width. It uses only this goroutine's memory.
 //
 //go:norace
 //go:nocheckptr
-func (p *bandPainter) squeeze(out []uint32) {
+func (p *bandScaler) scaleRow(out []uint32) {
 	n := p.across.taps
 	for x := range out {
 		from := p.across.first[x] - p.left
@@ -243,16 +246,16 @@ func (p *bandPainter) squeeze(out []uint32) {
 			g += int32(c>>8&0xff) * w
 			b += int32(c>>16&0xff) * w
 		}
-		out[x] = pixelOf(r, g, b)
+		out[x] = packPixel(r, g, b)
 	}
 }
 
-// wholeSheet is a picture of a whole page.
-type wholeSheet struct{ img *image.RGBA }
+// imageRows is a rowSource backed by a whole-page image.
+type imageRows struct{ img *image.RGBA }
 
-func (s wholeSheet) size() (w, h int) { return s.img.Rect.Dx(), s.img.Rect.Dy() }
+func (s imageRows) size() (w, h int) { return s.img.Rect.Dx(), s.img.Rect.Dy() }
 
-func (s wholeSheet) row(y, x int, row []uint32) {
+func (s imageRows) row(y, x int, row []uint32) {
 	pix := s.img.Pix[y*s.img.Stride+4*x:]
 	for i := range row {
 		row[i] = binary.LittleEndian.Uint32(pix[4*i:])

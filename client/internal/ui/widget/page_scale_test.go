@@ -12,8 +12,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// noise is a page of black and white and some colour, which no filter can guess.
-func noise(w, h int) *image.RGBA {
+// noiseImage returns a pseudo-random page in black, white and some colour.
+func noiseImage(w, h int) *image.RGBA {
 	img := image.NewRGBA(image.Rect(0, 0, w, h))
 	seed := uint32(7)
 	for y := range h {
@@ -21,7 +21,7 @@ func noise(w, h int) *image.RGBA {
 			seed = seed*1664525 + 1013904223
 			c := color.RGBA{255, 255, 255, 255}
 			switch {
-			case y%37 < 9: // white rows, as between lines of writing
+			case y%37 < 9: // white rows, as between lines of text
 			case seed>>28 < 4:
 				c = color.RGBA{A: 255}
 			case seed>>28 == 5:
@@ -33,42 +33,41 @@ func noise(w, h int) *image.RGBA {
 	return img
 }
 
-// tilesOf cuts a page.
-func tilesOf(img *image.RGBA) tileSheet {
-	s := tileSheet{w: img.Rect.Dx(), h: img.Rect.Dy(), tiles: map[image.Point]*pageTile{}}
-	for y := 0; y < s.h; y += TileSide {
-		for x := 0; x < s.w; x += TileSide {
-			r := image.Rect(x, y, x+TileSide, y+TileSide).Intersect(img.Rect)
+func splitIntoTiles(img *image.RGBA) tileRows {
+	s := tileRows{w: img.Rect.Dx(), h: img.Rect.Dy(), tiles: map[image.Point]*pageTile{}}
+	for y := 0; y < s.h; y += TileSize {
+		for x := 0; x < s.w; x += TileSize {
+			r := image.Rect(x, y, x+TileSize, y+TileSize).Intersect(img.Rect)
 			cut := image.NewRGBA(image.Rect(0, 0, r.Dx(), r.Dy()))
 			ximage.Draw(cut, cut.Rect, img, r.Min, ximage.Src)
-			s.tiles[image.Pt(x/TileSide, y/TileSide)] = newPageTile(cut)
+			s.tiles[image.Pt(x/TileSize, y/TileSize)] = newPageTile(cut)
 		}
 	}
 	return s
 }
 
-// A page painted part by part from tiles, at whatever size, is to the pixel the page painted at once from one picture; the tiles
-// that a part says it needs are enough for it; and it is what a filter that does not round between makes, as far as anybody sees.
-func TestPaintingInParts(t *testing.T) {
-	page := noise(700, 620)
-	tiles := tilesOf(page)
+// At any size, rendering in parts from tiles equals rendering at once from one image, pixel for pixel. The tiles
+// listed for a part suffice, and the result looks the same as that of a filter without intermediate rounding.
+func TestTiledRenderMatchesWholeRender(t *testing.T) {
+	page := noiseImage(700, 620)
+	tiles := splitIntoTiles(page)
 	rapid.Check(t, func(t *rapid.T) {
-		plan := pagePlan{page: 1, w: rapid.IntRange(330, 900).Draw(t, "w")}
+		plan := renderPlan{page: 1, w: rapid.IntRange(330, 900).Draw(t, "w")}
 		plan.h = max(plan.w*620/700, 1)
 		plan.region = image.Rect(0, 0, plan.w, plan.h)
 		whole := image.NewRGBA(plan.region)
-		paintFrom(wholeSheet{page}, plan, plan.region, whole, image.Point{}, ever)
+		renderRegion(imageRows{page}, plan, plan.region, whole, image.Point{}, neverCancel)
 		x, y := rapid.IntRange(0, plan.w-1).Draw(t, "x"), rapid.IntRange(0, plan.h-1).Draw(t, "y")
 		part := image.Rect(x, y, rapid.IntRange(x+1, plan.w).Draw(t, "right"), rapid.IntRange(y+1, plan.h).Draw(t, "bottom"))
-		need := tileSheet{w: tiles.w, h: tiles.h, tiles: map[image.Point]*pageTile{}}
-		g := need.grid(plan, part)
+		need := tileRows{w: tiles.w, h: tiles.h, tiles: map[image.Point]*pageTile{}}
+		g := need.tilesFor(plan, part)
 		for at, tile := range tiles.tiles {
 			if at.In(g) {
 				need.tiles[at] = tile
 			}
 		}
 		got := image.NewRGBA(image.Rect(0, 0, part.Dx(), part.Dy()))
-		paintFrom(need, plan, part, got, part.Min, ever)
+		renderRegion(need, plan, part, got, part.Min, neverCancel)
 		for y := range part.Dy() {
 			at := whole.PixOffset(part.Min.X, part.Min.Y+y)
 			if !bytes.Equal(got.Pix[y*got.Stride:][:4*part.Dx()], whole.Pix[at:][:4*part.Dx()]) {
@@ -77,16 +76,16 @@ func TestPaintingInParts(t *testing.T) {
 		}
 	})
 	for _, w := range []int{400, 700, 1100} {
-		plan := pagePlan{w: w, h: w * 620 / 700}
+		plan := renderPlan{w: w, h: w * 620 / 700}
 		plan.region = image.Rect(0, 0, plan.w, plan.h)
 		got, want := image.NewRGBA(plan.region), image.NewRGBA(plan.region)
-		paintFrom(tiles, plan, plan.region, got, image.Point{}, ever)
+		renderRegion(tiles, plan, plan.region, got, image.Point{}, neverCancel)
 		ximage.CatmullRom.Scale(want, want.Rect, page, page.Rect, ximage.Src, nil)
 		sum := 0
 		for i := range got.Pix {
 			d := max(int(got.Pix[i])-int(want.Pix[i]), int(want.Pix[i])-int(got.Pix[i]))
 			sum += d
-			if d > 60 { // beyond black and white both cut off, one of them twice
+			if d > 60 { // both clamp the overshoot, one of them twice
 				t.Fatalf("%d wide: %d, want %d, at byte %d", w, got.Pix[i], want.Pix[i], i)
 			}
 		}
@@ -97,7 +96,7 @@ func TestPaintingInParts(t *testing.T) {
 }
 
 func TestTilesTakeLittleMemory(t *testing.T) {
-	white := image.NewRGBA(image.Rect(0, 0, TileSide, TileSide))
+	white := image.NewRGBA(image.Rect(0, 0, TileSize, TileSize))
 	ximage.Draw(white, white.Rect, image.White, image.Point{}, ximage.Src)
 	writing := image.NewRGBA(white.Rect)
 	copy(writing.Pix, white.Pix)
@@ -124,23 +123,21 @@ func TestTilesTakeLittleMemory(t *testing.T) {
 	}
 }
 
-// ever goes on.
-func ever() func() bool { return always }
+func neverCancel() func() bool { return alwaysProceed }
 
-// Painting asks after each line, and ends where it is told to.
-func TestPaintingEndsWhenItIsTold(t *testing.T) {
+func TestRenderRegionStopsWhenCancelled(t *testing.T) {
 	src := image.NewRGBA(image.Rect(0, 0, 40, 400))
-	plan := pagePlan{page: 1, w: 40, h: 400, region: image.Rect(0, 0, 40, 400)}
+	plan := renderPlan{page: 1, w: 40, h: 400, region: image.Rect(0, 0, 40, 400)}
 	var asked atomic.Int32
 	some := func() func() bool { return func() bool { return asked.Add(1) < 10 } }
-	if paintFrom(wholeSheet{src}, plan, plan.region, image.NewRGBA(plan.region), image.Point{}, some) {
+	if renderRegion(imageRows{src}, plan, plan.region, image.NewRGBA(plan.region), image.Point{}, some) {
 		t.Error("it went on to the end")
 	}
 	if n := int(asked.Load()); n > 10+runtime.GOMAXPROCS(0) {
 		t.Errorf("it asked %d times", n)
 	}
 	asked.Store(-1000)
-	if !paintFrom(wholeSheet{src}, plan, plan.region, image.NewRGBA(plan.region), image.Point{}, some) {
+	if !renderRegion(imageRows{src}, plan, plan.region, image.NewRGBA(plan.region), image.Point{}, some) {
 		t.Error("it ended without being told")
 	}
 	if n := asked.Load() + 1000; n != 400 {
@@ -148,10 +145,10 @@ func TestPaintingEndsWhenItIsTold(t *testing.T) {
 	}
 }
 
-// BenchmarkWholePage scales a page as an app does when somebody turns to it, against the library's way in the same run.
+// BenchmarkWholePage compares native scaling on a page turn with x/image/draw.
 func BenchmarkWholePage(b *testing.B) {
-	src := noise(1600, 2263)
-	plan := pagePlan{page: 1, w: 1100, h: 1556, region: image.Rect(0, 0, 1100, 1556)}
+	src := noiseImage(1600, 2263)
+	plan := renderPlan{page: 1, w: 1100, h: 1556, region: image.Rect(0, 0, 1100, 1556)}
 	var library float64
 	b.Run("library", func(b *testing.B) {
 		for b.Loop() {
@@ -161,7 +158,7 @@ func BenchmarkWholePage(b *testing.B) {
 	})
 	b.Run("ours", func(b *testing.B) {
 		for b.Loop() {
-			scaleRegion(src, plan, ever)
+			scaleRegion(src, plan, neverCancel)
 		}
 		b.ReportMetric(float64(b.Elapsed())/float64(b.N)/library, "x-library")
 	})

@@ -10,49 +10,49 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// PageWord is a word of a page for choosing words: where it is, and the number of its line.
+// PageWord is a selectable word: its bounds on the page and its line number.
 type PageWord struct {
-	Part PagePart
+	Rect PageRect
 	Line int
 }
 
-// wordChoice is the choice of words on a page: by a long press of a finger or the mouse, by dragging the mouse from a word on, by
-// a double click, and by its handles. Words are in reading order; those from first to last are chosen.
-type wordChoice struct {
+// textSelection is the word selection on a page. It is made by a long press, a mouse drag from a word or a double
+// click, and adjusted with handles. Words are in reading order; first to last are selected.
+type textSelection struct {
 	page        int
 	words       []PageWord
-	first, last int // -1, -1: nothing is chosen
-	anchor      int // the word where the choice began
-	grip        grip
-	by          int // the pointer that moves a handle or goes on after a long press
+	first, last int // both -1 if nothing is selected
+	anchor      int // the word where the selection started
+	drag        selectionDrag
+	pointerID   int // the pointer that drags a handle or continues after a long press
 
-	hover   hovering
+	hover   mouseDetector
 	boxes   []*canvas.Rectangle
 	handles [2]*canvas.Circle
 }
 
-// grip is what moves the end of the choice.
-type grip int
+// selectionDrag is the kind of drag that is extending the selection.
+type selectionDrag int
 
 const (
-	noGrip   grip = iota
-	handGrip      // a pointer that is down since a long press, or on a handle
-	panGrip       // the mouse since it was dragged from a word
+	dragNone   selectionDrag = iota
+	dragHandle               // a pointer held after a long press, or on a handle
+	dragMouse                // a mouse drag that started on a word
 )
 
-// hovering tells a mouse from a finger that the system passes on as one: a mouse comes to where it presses in small steps, a finger is
-// there at once.
-type hovering struct {
+// mouseDetector distinguishes a real mouse from a touch that the system reports as one: a mouse approaches in small
+// hover steps, while a finger appears at once.
+type mouseDetector struct {
 	steps   int
 	x, y    float32
 	placed  bool
-	clicked bool // by a mouse, without a move since
+	clicked bool // a mouse clicked and has not moved since
 }
 
-const mouseSteps = 3
+const minMouseHoverSteps = 3
 
-// follow takes an event of any pointer.
-func (h *hovering) follow(e pointer.Event) {
+// observe must be called with every pointer event.
+func (h *mouseDetector) observe(e pointer.Event) {
 	switch e.Phase {
 	case pointer.Hover:
 		const nearby = 80
@@ -68,62 +68,67 @@ func (h *hovering) follow(e pointer.Event) {
 		}
 		h.x, h.y, h.placed = e.X, e.Y, true
 	case pointer.Up, pointer.Cancel:
-		h.clicked = h.mouse()
+		h.clicked = h.isMouse()
 		h.steps = 0
 	}
 }
 
-func (h *hovering) mouse() bool { return h.steps >= mouseSteps }
+func (h *mouseDetector) isMouse() bool { return h.steps >= minMouseHoverSteps }
 
-// SetWords gives the words of a page that may be chosen, in reading order, in place of those before; nil is none.
+// SetWords replaces the selectable words of a page, in reading order. nil means none.
 func (v *PageView) SetWords(page int, words []PageWord) {
-	c := &v.choice
+	c := &v.selection
 	if c.page == page && len(c.words) == len(words) && (len(words) == 0 || &c.words[0] == &words[0]) {
 		return
 	}
-	had := c.chosen()
+	had := c.active()
 	c.page, c.words = page, words
 	c.clear()
 	if had {
-		v.choiceChanged()
+		v.selectionChanged()
 	}
-	v.place()
+	v.placeObjects()
 }
 
-// Chosen gives the first and the last of the words that are chosen; ok is false where none are.
-func (v *PageView) Chosen() (first, last int, ok bool) {
-	return v.choice.first, v.choice.last, v.choice.chosen()
+// Selection returns the indexes of the first and last selected word; ok is false if nothing is selected.
+func (v *PageView) Selection() (first, last int, ok bool) {
+	return v.selection.first, v.selection.last, v.selection.active()
 }
 
-// Unchoose takes the choice back.
-func (v *PageView) Unchoose() {
-	if v.choice.chosen() {
-		v.choice.clear()
-		v.choiceChanged()
+// ClearSelection deselects all words.
+func (v *PageView) ClearSelection() {
+	if v.selection.active() {
+		v.selection.clear()
+		v.selectionChanged()
 	}
 }
 
-func (c *wordChoice) chosen() bool { return c.first >= 0 && c.last < len(c.words) && len(c.words) > 0 }
+func (c *textSelection) active() bool {
+	return c.first >= 0 && c.last < len(c.words) && len(c.words) > 0
+}
 
-func (c *wordChoice) clear() { c.first, c.last, c.anchor, c.grip, c.by = -1, -1, -1, noGrip, noPointer }
+func (c *textSelection) clear() {
+	c.first, c.last, c.anchor, c.drag, c.pointerID = -1, -1, -1, dragNone, noPointer
+}
 
-func (v *PageView) choiceChanged() {
-	v.place()
+func (v *PageView) selectionChanged() {
+	v.placeObjects()
 	v.Repaint()
-	call(v.OnChosen)
+	callIfSet(v.OnSelectionChanged)
 }
 
-// choosable reports whether there are words to choose on the page at hand.
-func (v *PageView) choosable() bool { return v.choice.page == v.page && len(v.choice.words) > 0 }
+// canSelect reports whether the current page has selectable words.
+func (v *PageView) canSelect() bool { return v.selection.page == v.page && len(v.selection.words) > 0 }
 
-// wordAt is the word below a place of the view, -1 where there is none within reach units.
+// wordAt returns the word nearest to a view position, or -1 if none is within reach canvas units. A negative reach
+// means no limit.
 func (v *PageView) wordAt(x, y, reach float32) int {
 	px, py := v.PagePoint(fyne.NewPos(x, y))
 	best, at := float32(-1), -1
-	for i, w := range v.choice.words {
-		dx := max(w.Part.X-px, px-w.Part.X-w.Part.W, 0)
-		dy := max(w.Part.Y-py, py-w.Part.Y-w.Part.H, 0)
-		d := dx*dx + 16*dy*dy // the line at hand goes before a nearer word of another
+	for i, w := range v.selection.words {
+		dx := max(w.Rect.X-px, px-w.Rect.X-w.Rect.W, 0)
+		dy := max(w.Rect.Y-py, py-w.Rect.Y-w.Rect.H, 0)
+		d := dx*dx + 16*dy*dy // prefer the same line over a closer word on another line
 		if reach >= 0 && max(dx, dy)*v.geo.zoom > reach {
 			continue
 		}
@@ -134,9 +139,9 @@ func (v *PageView) wordAt(x, y, reach float32) int {
 	return at
 }
 
-// choose takes the words from where the choice began to one.
-func (v *PageView) choose(to int) {
-	c := &v.choice
+// extendSelection selects the words between the anchor and the given word.
+func (v *PageView) extendSelection(to int) {
+	c := &v.selection
 	if to < 0 || c.anchor < 0 {
 		return
 	}
@@ -145,125 +150,126 @@ func (v *PageView) choose(to int) {
 		return
 	}
 	c.first, c.last = first, last
-	v.choiceChanged()
+	v.selectionChanged()
 }
 
-func (v *PageView) begin(at int) {
-	v.choice.anchor, v.choice.first, v.choice.last = at, -1, -1
-	v.choose(at)
+func (v *PageView) startSelection(at int) {
+	v.selection.anchor, v.selection.first, v.selection.last = at, -1, -1
+	v.extendSelection(at)
 }
 
-// wordReach is how far from a word a press still means it, in canvas units.
-const wordReach = 6
+// wordHitSlop is how far from a word a press still hits it, in canvas units.
+const wordHitSlop = 6
 
-// choosing takes a gesture that chooses words; what it gives back false for is for the page.
-func (v *PageView) choosing(g pointer.Gesture) bool {
-	c := &v.choice
-	if c.grip == panGrip {
+// handleSelectionGesture reports whether it consumed the gesture for text selection.
+func (v *PageView) handleSelectionGesture(g pointer.Gesture) bool {
+	c := &v.selection
+	if c.drag == dragMouse {
 		if g.Kind == pointer.Pan {
-			v.choose(v.wordAt(g.X, g.Y, -1))
+			v.extendSelection(v.wordAt(g.X, g.Y, -1))
 			return true
 		}
-		c.grip = noGrip
+		c.drag = dragNone
 		return g.Kind == pointer.PanEnd
 	}
-	if !v.choosable() {
+	if !v.canSelect() {
 		return false
 	}
-	mouse := g.By == pointer.KindMouse && c.hover.mouse()
+	mouse := g.By == pointer.KindMouse && c.hover.isMouse()
 	switch g.Kind {
 	case pointer.Tap:
-		had := c.chosen()
-		v.Unchoose()
+		had := c.active()
+		v.ClearSelection()
 		return had
 	case pointer.LongPress:
-		return v.hold(g)
+		return v.selectOnLongPress(g)
 	case pointer.DoubleTap:
-		at := v.wordAt(g.X, g.Y, wordReach)
+		at := v.wordAt(g.X, g.Y, wordHitSlop)
 		if !mouse && !c.hover.clicked || at < 0 {
 			return false
 		}
-		v.begin(at)
+		v.startSelection(at)
 		v.focus()
 		return true
 	case pointer.PanStart:
-		at := v.wordAt(g.X, g.Y, wordReach)
+		at := v.wordAt(g.X, g.Y, wordHitSlop)
 		if !mouse || at < 0 {
 			return false
 		}
-		v.begin(at)
+		v.startSelection(at)
 		v.focus()
-		c.grip = panGrip
+		c.drag = dragMouse
 		return true
 	}
 	return false
 }
 
-// hold begins a choice below a pointer that rests, and lets it go on with that pointer.
-func (v *PageView) hold(g pointer.Gesture) bool {
+// selectOnLongPress starts a selection under a long press and lets that pointer extend it.
+func (v *PageView) selectOnLongPress(g pointer.Gesture) bool {
 	const fingertip = 16
 	at := v.wordAt(g.X, g.Y, fingertip)
 	if at < 0 {
 		return false
 	}
-	v.begin(at)
-	v.choice.grip, v.choice.by = handGrip, noPointer
+	v.startSelection(at)
+	v.selection.drag, v.selection.pointerID = dragHandle, noPointer
 	return true
 }
 
-// gripped takes the events of a pointer that moves an end of the choice; false leaves them to the gestures.
-func (v *PageView) gripped(e pointer.Event) bool {
-	c := &v.choice
-	c.hover.follow(e)
-	if !v.choosable() {
-		c.grip = noGrip
+// handleSelectionDrag handles a pointer that moves one end of the selection. It returns false if the gesture
+// recogniser should get the event.
+func (v *PageView) handleSelectionDrag(e pointer.Event) bool {
+	c := &v.selection
+	c.hover.observe(e)
+	if !v.canSelect() {
+		c.drag = dragNone
 		return false
 	}
 	switch e.Phase {
 	case pointer.Down:
-		if c.grip != noGrip || !c.chosen() {
+		if c.drag != dragNone || !c.active() {
 			return false
 		}
-		if !v.onHandle(e.X, e.Y) {
+		if !v.grabHandle(e.X, e.Y) {
 			return false
 		}
-		c.grip, c.by = handGrip, e.ID
+		c.drag, c.pointerID = dragHandle, e.ID
 		return true
 	case pointer.Move:
-		if c.grip != handGrip {
+		if c.drag != dragHandle {
 			return false
 		}
-		v.choose(v.wordAt(e.X, e.Y-c.lift(e, v), -1))
-		return c.by == e.ID
+		v.extendSelection(v.wordAt(e.X, e.Y-c.handleOffset(e, v), -1))
+		return c.pointerID == e.ID
 	case pointer.Up, pointer.Cancel:
-		if c.grip != handGrip {
+		if c.drag != dragHandle {
 			return false
 		}
-		mine := c.by == e.ID
-		c.grip, c.by = noGrip, noPointer
+		mine := c.pointerID == e.ID
+		c.drag, c.pointerID = dragNone, noPointer
 		return mine
 	}
 	return false
 }
 
-// noPointer is nobody's: the gestures see the events of the pointer that pressed long to its end.
+// noPointer matches no pointer, so the gesture recogniser sees all remaining events of a long press.
 const noPointer = -1 << 31
 
-// lift is how far above a finger on a handle the word is that it means: the handle hangs below its word.
-func (c *wordChoice) lift(e pointer.Event, v *PageView) float32 {
-	if c.by != e.ID || len(c.words) == 0 {
+// handleOffset returns the vertical distance from a dragged handle up to its word.
+func (c *textSelection) handleOffset(e pointer.Event, v *PageView) float32 {
+	if c.pointerID != e.ID || len(c.words) == 0 {
 		return 0
 	}
-	return theme.Scaled(handleSide)/2 + c.words[c.first].Part.H*v.geo.zoom/2
+	return theme.Scaled(handleSize)/2 + c.words[c.first].Rect.H*v.geo.zoom/2
 }
 
-const handleSide = 20 // of a handle, at 100 %
+const handleSize = 20 // at 100 % scale
 
-// onHandle takes the handle at a place of the view in hand, if there is one.
-func (v *PageView) onHandle(x, y float32) bool {
-	c := &v.choice
+// grabHandle starts dragging the handle at a view position and reports whether there is one.
+func (v *PageView) grabHandle(x, y float32) bool {
+	c := &v.selection
 	reach := theme.Scaled(24)
-	ends := v.handlePlaces()
+	ends := v.handlePositions()
 	for i, end := range ends {
 		if dx, dy := x-end.X, y-end.Y; dx*dx+dy*dy <= reach*reach {
 			c.anchor = c.last
@@ -276,45 +282,46 @@ func (v *PageView) onHandle(x, y float32) bool {
 	return false
 }
 
-// handlePlaces are the middles of the handles in the view: below the begin of the first word, and the end of the last.
-func (v *PageView) handlePlaces() [2]fyne.Position {
-	c := &v.choice
-	a, b := c.words[c.first].Part, c.words[c.last].Part
-	half := theme.Scaled(handleSide) / 2
+// handlePositions returns the handle centres in the view: below the start of the first word and below the end of the
+// last.
+func (v *PageView) handlePositions() [2]fyne.Position {
+	c := &v.selection
+	a, b := c.words[c.first].Rect, c.words[c.last].Rect
+	half := theme.Scaled(handleSize) / 2
 	from, to := v.ViewPoint(a.X, a.Y+a.H), v.ViewPoint(b.X+b.W, b.Y+b.H)
 	return [2]fyne.Position{fyne.NewPos(from.X-half/2, from.Y+half), fyne.NewPos(to.X+half/2, to.Y+half)}
 }
 
-// chosenParts are the chosen words, those of a line as one.
-func (c *wordChoice) chosenParts() (out []PagePart) {
-	if !c.chosen() {
+// selectedRects returns one rectangle per line of the selection.
+func (c *textSelection) selectedRects() (out []PageRect) {
+	if !c.active() {
 		return nil
 	}
 	line := -1
 	for _, w := range c.words[c.first : c.last+1] {
 		if w.Line != line {
-			out, line = append(out, w.Part), w.Line
+			out, line = append(out, w.Rect), w.Line
 			continue
 		}
 		p := &out[len(out)-1]
-		right, bottom := max(p.X+p.W, w.Part.X+w.Part.W), max(p.Y+p.H, w.Part.Y+w.Part.H)
-		p.X, p.Y = min(p.X, w.Part.X), min(p.Y, w.Part.Y)
+		right, bottom := max(p.X+p.W, w.Rect.X+w.Rect.W), max(p.Y+p.H, w.Rect.Y+w.Rect.H)
+		p.X, p.Y = min(p.X, w.Rect.X), min(p.Y, w.Rect.Y)
 		p.W, p.H = right-p.X, bottom-p.Y
 	}
 	return out
 }
 
-var chosenColour = color.NRGBA{R: 0x2B, G: 0x7A, B: 0xD1, A: 0x50}
+var selectionColor = color.NRGBA{R: 0x2B, G: 0x7A, B: 0xD1, A: 0x50}
 
-// placeChoice draws the choice where the page lies.
-func (v *PageView) placeChoice(shown bool) {
-	c, layer := &v.choice, v.parts.choice
-	var parts []PagePart
+// placeSelection positions the selection and its handles on the page.
+func (v *PageView) placeSelection(shown bool) {
+	c, layer := &v.selection, v.parts.selection
+	var parts []PageRect
 	if shown && c.page == v.page {
-		parts = c.chosenParts()
+		parts = c.selectedRects()
 	}
 	for len(c.boxes) < len(parts) {
-		box := canvas.NewRectangle(chosenColour)
+		box := canvas.NewRectangle(selectionColor)
 		c.boxes = append(c.boxes, box)
 		layer.Objects = append([]fyne.CanvasObject{box}, layer.Objects...)
 	}
@@ -322,7 +329,7 @@ func (v *PageView) placeChoice(shown bool) {
 		if box.Hidden = i >= len(parts); box.Hidden {
 			continue
 		}
-		at, size := v.viewPart(parts[i])
+		at, size := v.viewRect(parts[i])
 		box.Move(at)
 		box.Resize(size)
 	}
@@ -335,7 +342,7 @@ func (v *PageView) placeChoice(shown bool) {
 		h.Hidden = len(parts) == 0
 		if !h.Hidden {
 			h.FillColor, h.StrokeColor, h.StrokeWidth = theme.Color(theme.Accent), color.White, 2
-			at, side := v.handlePlaces()[i], theme.Scaled(handleSide)
+			at, side := v.handlePositions()[i], theme.Scaled(handleSize)
 			h.Move(at.SubtractXY(side/2, side/2))
 			h.Resize(fyne.NewSquareSize(side))
 		}

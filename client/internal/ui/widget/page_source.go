@@ -5,49 +5,51 @@ import (
 	"image"
 )
 
-// The widths in pixels at which a Source draws pages: whole pages at PictureSmall and PictureLarge, tiles of TileSide at the
-// other two, and at the doubles of them that a Finer source has.
+// Page widths in pixels at which a Source renders: whole pages at ImageWidthSmall and ImageWidthLarge, and tiles of
+// TileSize at the two tiled widths. A HighResSource also offers doublings of TiledWidthLargest.
 const (
-	PictureSmall = 800
-	PictureLarge = 1600
-	TilesLarge   = 3200
-	TilesLargest = 6400
-	TileSide     = 512
+	ImageWidthSmall   = 800
+	ImageWidthLarge   = 1600
+	TiledWidthLarge   = 3200
+	TiledWidthLargest = 6400
+	TileSize          = 512
 )
 
-// Source gives a PageView the pages of one document. Pages count from 1. All methods may be called from any goroutine; Picture
-// and Tile may wait for network and disk, and return soon after ctx is done. What they return is shared: nobody writes into it.
+// Source provides the pages of one document to a PageView. Page numbers start at 1. Methods may be called from any
+// goroutine. Those that take a context may block on network or disk and return soon after it is done. Returned images
+// are shared and must not be modified.
 type Source interface {
-	// Pages is how many pages there are, at least 1. It does not wait.
+	// Pages returns the page count, at least 1. It does not block.
 	Pages() int
-	// PageSize is a page's size in points, both above 0. It does not wait.
+	// PageSize returns a page's size in points, both above 0. It does not block.
 	PageSize(page int) (width, height float32)
-	// PageImage is the whole page drawn that many pixels wide: PictureSmall or PictureLarge. A very tall page may come
-	// smaller.
+	// PageImage returns the whole page rendered at ImageWidthSmall or ImageWidthLarge. A very tall page may be
+	// returned smaller.
 	PageImage(ctx context.Context, page, width int) (*image.RGBA, error)
-	// Tile is the part in column x and row y, from 0, of a grid of TileSide pixels over the page drawn TilesLarge or
-	// TilesLargest pixels wide, or what Finest says. Tiles at the right and lower edge are smaller. What comes together with an
-	// error stands in for the tile, which cannot be had now: it is shown, and not kept.
+	// Tile returns the tile in column x and row y (from 0) of a TileSize grid over the page rendered at
+	// TiledWidthLarge, TiledWidthLargest or a width that HighResSource allows. Tiles on the right and bottom edges are
+	// smaller. An image returned with an error is a placeholder: it is shown but not cached.
 	Tile(ctx context.Context, page, width, x, y int) (*image.RGBA, error)
 }
 
-// Finer is a Source that has finer tiles for some pages.
-type Finer interface {
-	// MaxTileWidth is the widest page in pixels of which it has tiles: TilesLargest, or a double of it. It does not
-	// wait. It may become less, when a tile was refused: the page is then painted from what there is.
+// HighResSource is a Source that has higher-resolution tiles for some pages.
+type HighResSource interface {
+	// MaxTileWidth returns the largest page width in pixels for which tiles exist: TiledWidthLargest or a doubling of
+	// it. It does not block. The value may drop after a tile was refused; the page is then rendered from coarser
+	// tiles.
 	MaxTileWidth(page int) int
 }
 
-// PagePart is a part of a page in points from its upper left corner. Parts can reach beyond the page's edges.
-type PagePart struct{ X, Y, W, H float32 }
+// PageRect is a rectangle in points from the page's top-left corner. It may extend beyond the page.
+type PageRect struct{ X, Y, W, H float32 }
 
-// FitMode says how large a page is shown.
+// FitMode selects how a page is sized to the view.
 type FitMode int
 
-// The modes. Free is what zooming leaves behind.
+// Fit modes. Manual zooming switches to FitFree.
 const (
 	FitPage  FitMode = iota // the whole page
-	FitWidth                // as wide as there is room, to be scrolled
+	FitWidth                // fill the width and scroll vertically
 	FitFree
-	FitText // as wide as what is written on the page; lying pages whole: for a screen that is read from afar
+	FitText // the text fills the width and landscape pages are shown whole; for screens read from a distance
 )

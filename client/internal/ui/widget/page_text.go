@@ -2,46 +2,48 @@ package widget
 
 import "image"
 
-// span is a part of a page's width, in points.
+// span is a horizontal range of a page, in points.
 type span struct{ from, to float32 }
 
-// Of the text's width: free space at each side, as a part of the page's width, and how much wider than the view is high it becomes,
-// so that a dozen lines stay in view.
+// For FitText: the margin on each side of the text, as a fraction of the page width, and the maximum ratio of text
+// width to view height, which keeps about a dozen lines visible.
 const (
-	besideText = 0.02
-	mostText   = 1.6
+	textSideMargin    = 0.02
+	maxTextWidthRatio = 1.6
 )
 
-// written is the part of the width that is written on, with a little space at its sides; the whole width while that is not known.
-func (g pageGeometry) written() span {
+// textSpan returns the horizontal extent of the text plus a small margin, or the whole width if that is unknown.
+func (g pageGeometry) textSpan() span {
 	if g.text.to <= g.text.from {
 		return span{0, g.pageW}
 	}
-	free := besideText * g.pageW
+	free := textSideMargin * g.pageW
 	return span{max(g.text.from-free, 0), min(g.text.to+free, g.pageW)}
 }
 
-// byText is the zoom at which the text is as wide as the view. A lying page has none: it was made to be seen whole.
-func (g pageGeometry) byText() float32 {
+// textFitZoom returns the zoom at which the text fills the view's width, or 0 for a landscape page, which is meant to
+// be seen whole.
+func (g pageGeometry) textFitZoom() float32 {
 	if g.pageW >= g.pageH {
 		return 0
 	}
-	t := g.written()
-	return min(g.viewW, mostText*g.viewH) / (t.to - t.from)
+	t := g.textSpan()
+	return min(g.viewW, maxTextWidthRatio*g.viewH) / (t.to - t.from)
 }
 
-// textSpans has what is written on of the pages seen so far, by their size: pages of one document keep one size of letters.
+// textSpans maps a page size to the text extent of all such pages seen so far, so that the text size stays constant
+// across pages.
 type textSpans map[[2]float32]span
 
 func (t textSpans) of(w, h float32) span { return t[[2]float32{w, h}] }
 
-// learnText takes the width of a page's text from its small picture.
-func (v *PageView) learnText(page int) {
+// updateTextSpan measures the text extent of a page from its small image.
+func (v *PageView) updateTextSpan(page int) {
 	if v.geo.fit != FitText || v.source == nil || page < 1 || page > v.source.Pages() {
 		return
 	}
 	w, h := v.pageSize(page)
-	found := inked(v.small[page], w)
+	found := findInkSpan(v.previews[page], w)
 	before := v.spans.of(w, h)
 	if found.to <= found.from || found.from >= before.from && found.to <= before.to {
 		return
@@ -54,17 +56,17 @@ func (v *PageView) learnText(page int) {
 	}
 	v.spans[[2]float32{w, h}] = found
 	top := v.geo.y / max(v.geo.zoom, 0.01)
-	v.geo = v.spread(v.geo, v.page)
-	v.geo.zoom = v.geo.fitted(FitText)
+	v.geo = v.withPageSize(v.geo, v.page)
+	v.geo.zoom = v.geo.fitZoom(FitText)
 	v.geo.y = top * v.geo.zoom
-	v.moved(true)
+	v.geometryChanged(true)
 }
 
-// paperWhite is from where on a colour counts as the paper's: what is fainter is no letter, also on a scan.
-const paperWhite = 0xE0
+// blankThreshold is the channel value from which a pixel counts as blank, also on scans.
+const blankThreshold = 0xE0
 
-// inked finds the part of a page's width on which there is anything but paper.
-func inked(img *image.RGBA, width float32) span {
+// findInkSpan returns the horizontal range of the page that is not blank.
+func findInkSpan(img *image.RGBA, width float32) span {
 	if img == nil || img.Rect.Empty() {
 		return span{}
 	}
@@ -76,7 +78,7 @@ func inked(img *image.RGBA, width float32) span {
 			if x >= first && x <= last {
 				continue
 			}
-			if p := row[4*x : 4*x+3]; min(p[0], p[1], p[2]) < paperWhite {
+			if p := row[4*x : 4*x+3]; min(p[0], p[1], p[2]) < blankThreshold {
 				first, last = min(first, x), max(last, x)
 			}
 		}

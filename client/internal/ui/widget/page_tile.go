@@ -5,21 +5,22 @@ import (
 	"image"
 )
 
-// pageTile is a part of a page as it is kept: most are white, or black on white, and take a quarter of a picture's memory or none.
+// pageTile is a compactly stored tile. Most tiles are a single colour or greyscale, and need almost no memory or a
+// quarter of RGBA.
 type pageTile struct {
-	w, h int
-	flat uint32      // R, G, B, A from the lowest byte, of all of it where there is neither of the two below
-	gray []byte      // a byte a pixel
-	img  *image.RGBA // one with colours
+	w, h  int
+	solid uint32      // colour of the whole tile (R, G, B, A from the lowest byte) if gray and img are nil
+	gray  []byte      // one byte per pixel
+	img   *image.RGBA // set for colour tiles
 }
 
-// newPageTile takes over a picture, which nobody writes into.
+// newPageTile may retain img, which must not be modified afterwards.
 func newPageTile(img *image.RGBA) *pageTile {
 	b := img.Bounds()
 	t := &pageTile{w: b.Dx(), h: b.Dy()}
 	gray := make([]byte, 0, t.w*t.h)
 	flat := true
-	t.flat = binary.LittleEndian.Uint32(img.Pix)
+	t.solid = binary.LittleEndian.Uint32(img.Pix)
 	for y := range t.h {
 		line := img.Pix[y*img.Stride : y*img.Stride+4*t.w]
 		for i := 0; i < len(line); i += 4 {
@@ -28,7 +29,7 @@ func newPageTile(img *image.RGBA) *pageTile {
 				t.img = img
 				return t
 			}
-			flat = flat && c == t.flat
+			flat = flat && c == t.solid
 			gray = append(gray, byte(c)) //nolint:gosec // the lowest byte
 		}
 	}
@@ -38,7 +39,7 @@ func newPageTile(img *image.RGBA) *pageTile {
 	return t
 }
 
-// bytes is what it takes of memory.
+// bytes returns the tile's memory use.
 func (t *pageTile) bytes() int {
 	if t.img != nil {
 		return len(t.img.Pix)
@@ -46,7 +47,7 @@ func (t *pageTile) bytes() int {
 	return cap(t.gray) + 64
 }
 
-// row gives pixels of a row, from column x on.
+// row fills row with the pixels of row y from column x.
 func (t *pageTile) row(y, x int, row []uint32) {
 	switch {
 	case t.img != nil:
@@ -60,42 +61,42 @@ func (t *pageTile) row(y, x int, row []uint32) {
 		}
 	default:
 		for i := range row {
-			row[i] = t.flat
+			row[i] = t.solid
 		}
 	}
 }
 
-// tileSheet is a page cut into tiles, of which those are there that are needed. What is missing is white.
-type tileSheet struct {
-	w, h  int
-	paper Paper
-	tiles map[image.Point]*pageTile // by column and row
+// tileRows is a rowSource backed by a sparse set of tiles. Missing tiles are white.
+type tileRows struct {
+	w, h      int
+	colorMode ColorMode
+	tiles     map[image.Point]*pageTile // by column and row
 }
 
-func (s tileSheet) size() (w, h int) { return s.w, s.h }
+func (s tileRows) size() (w, h int) { return s.w, s.h }
 
-func (s tileSheet) row(y, x int, row []uint32) {
-	s.plain(y, x, row)
-	if s.paper == PaperWhite {
+func (s tileRows) row(y, x int, row []uint32) {
+	s.rawRow(y, x, row)
+	if s.colorMode == ColorModeNormal {
 		return
 	}
 	last, shown := uint32(0), uint32(0)
 	for i, c := range row {
 		if c != last || i == 0 {
-			r, g, b := s.paper.colour(byte(c), byte(c>>8), byte(c>>16)) //nolint:gosec // a byte each
+			r, g, b := s.colorMode.mapColor(byte(c), byte(c>>8), byte(c>>16)) //nolint:gosec // a byte each
 			last, shown = c, uint32(r)|uint32(g)<<8|uint32(b)<<16|c&(0xff<<24)
 		}
 		row[i] = shown
 	}
 }
 
-// plain is row on white paper.
-func (s tileSheet) plain(y, x int, row []uint32) {
+// rawRow is like row, without the colour mode.
+func (s tileRows) rawRow(y, x int, row []uint32) {
 	for len(row) > 0 {
-		n := min(TileSide-x%TileSide, len(row))
-		t := s.tiles[image.Pt(x/TileSide, y/TileSide)]
-		if t != nil && y%TileSide < t.h && x%TileSide+n <= t.w {
-			t.row(y%TileSide, x%TileSide, row[:n])
+		n := min(TileSize-x%TileSize, len(row))
+		t := s.tiles[image.Pt(x/TileSize, y/TileSize)]
+		if t != nil && y%TileSize < t.h && x%TileSize+n <= t.w {
+			t.row(y%TileSize, x%TileSize, row[:n])
 		} else {
 			for i := range row[:n] {
 				row[i] = 0xffffffff
@@ -105,19 +106,19 @@ func (s tileSheet) plain(y, x int, row []uint32) {
 	}
 }
 
-// grid lists the tiles of which a part of the plan is made, as columns and rows.
-func (s tileSheet) grid(plan pagePlan, part image.Rectangle) image.Rectangle {
+// tilesFor returns the range of tile columns and rows needed to render part.
+func (s tileRows) tilesFor(plan renderPlan, part image.Rectangle) image.Rectangle {
 	if part.Empty() {
 		return image.Rectangle{}
 	}
-	x, y := newAxis(plan.w, s.w, part.Min.X, part.Max.X), newAxis(plan.h, s.h, part.Min.Y, part.Max.Y)
-	last := func(a axis) int { return (a.first[len(a.first)-1]+a.taps-1)/TileSide + 1 }
-	return image.Rect(x.first[0]/TileSide, y.first[0]/TileSide, last(x), last(y))
+	x, y := newAxisFilter(plan.w, s.w, part.Min.X, part.Max.X), newAxisFilter(plan.h, s.h, part.Min.Y, part.Max.Y)
+	last := func(a axisFilter) int { return (a.first[len(a.first)-1]+a.taps-1)/TileSize + 1 }
+	return image.Rect(x.first[0]/TileSize, y.first[0]/TileSize, last(x), last(y))
 }
 
-// pixels is the part of the plan that a tile covers.
-func (s tileSheet) pixels(plan pagePlan, at image.Point) image.Rectangle {
+// tileBounds returns the plan pixels that a tile covers.
+func (s tileRows) tileBounds(plan renderPlan, at image.Point) image.Rectangle {
 	kx, ky := float64(plan.w)/float64(s.w), float64(plan.h)/float64(s.h)
-	return image.Rect(int(float64(at.X*TileSide)*kx), int(float64(at.Y*TileSide)*ky),
-		int(float64((at.X+1)*TileSide)*kx)+1, int(float64((at.Y+1)*TileSide)*ky)+1)
+	return image.Rect(int(float64(at.X*TileSize)*kx), int(float64(at.Y*TileSize)*ky),
+		int(float64((at.X+1)*TileSize)*kx)+1, int(float64((at.Y+1)*TileSize)*ky)+1)
 }

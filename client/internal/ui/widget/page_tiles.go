@@ -13,88 +13,88 @@ import (
 	ximage "golang.org/x/image/draw"
 )
 
-// Bounds of painting from tiles.
+// Limits for rendering from tiles.
 const (
-	mostTiles   = 96 // of one picture; for more, only what is in view is painted
-	mostFetches = 4  // tiles under way at a time
-	// What has come is shown after firstShown, and then every nextShown, until all of it is there.
-	firstShown = 120 * time.Millisecond
-	nextShown  = 400 * time.Millisecond
+	maxTiles       = 96 // per rendering; above this, only the visible area is rendered
+	maxTileFetches = 4  // concurrent fetches
+	// Partial results are shown after firstProgressDelay and then every progressInterval.
+	firstProgressDelay = 120 * time.Millisecond
+	progressInterval   = 400 * time.Millisecond
 )
 
-// continues tells whether a plan is of the page and size that were painted.
-func (p painted) continues(plan pagePlan) bool {
+// matches reports whether p has the same page and size as plan.
+func (p renderedPage) matches(plan renderPlan) bool {
 	return p.img != nil && p.page == plan.page && p.w == plan.w && p.h == plan.h
 }
 
-// tileWidth is the width of the tiles that serve a plan best: no coarser than the plan where there are such.
-func (p *pagePainter) tileWidth(plan pagePlan) int {
-	width, finest := TilesLarge, TilesLargest
-	if f, ok := p.source.(Finer); ok {
-		finest = max(f.MaxTileWidth(plan.page), TilesLargest)
+// tileWidth returns the smallest tiled width that is sharp enough for plan, or the largest available.
+func (p *pageRenderer) tileWidth(plan renderPlan) int {
+	width, finest := TiledWidthLarge, TiledWidthLargest
+	if f, ok := p.source.(HighResSource); ok {
+		finest = max(f.MaxTileWidth(plan.page), TiledWidthLargest)
 	}
-	for !fits(plan.w, width) && width*2 <= finest {
+	for !isWideEnough(plan.w, width) && width*2 <= finest {
 		width *= 2
 	}
 	return width
 }
 
-// tiled paints a plan from tiles and shows it: at once where they are here, else as they come.
-func (p *pagePainter) tiled(plan pagePlan) error {
+// renderFromTiles renders plan from tiles: at once if they are cached, otherwise progressively.
+func (p *pageRenderer) renderFromTiles(plan renderPlan) error {
 	for {
 		width := p.tileWidth(plan)
 		err := p.newTileJob(plan, width).run()
 		if err == nil || p.tileWidth(plan) >= width || p.superseded() {
 			return err
 		}
-		// The source has learnt that there are coarser ones only.
+		// The source has lowered its maximum width; retry with coarser tiles.
 	}
 }
 
-// tileJob paints one plan.
+// tileJob renders one plan from tiles.
 type tileJob struct {
-	p     *pagePainter
-	plan  pagePlan
-	sheet tileSheet
-	parts []image.Rectangle // of the plan, to be painted
-	dst   *image.RGBA
-	begun bool          // dst has a picture in all of its parts
-	wait  []image.Point // tiles to be fetched, what is in view first
-	stand bool          // some stand in for others
+	p               *pageRenderer
+	plan            renderPlan
+	source          tileRows
+	parts           []image.Rectangle // regions of the plan still to render
+	dst             *image.RGBA
+	dstFilled       bool          // all parts of dst have been filled at least once
+	missing         []image.Point // tiles to fetch, visible ones first
+	hasPlaceholders bool
 }
 
-func (p *pagePainter) newTileJob(plan pagePlan, width int) *tileJob {
+func (p *pageRenderer) newTileJob(plan renderPlan, width int) *tileJob {
 	pw, ph := p.source.PageSize(plan.page)
-	j := &tileJob{p: p, plan: plan, sheet: tileSheet{w: width, h: max(round(float32(width)*ph/pw), 1), paper: p.paper, tiles: map[image.Point]*pageTile{}}}
-	if g := j.sheet.grid(plan, plan.region); g.Dx()*g.Dy() > mostTiles && !plan.seen.Empty() {
-		j.plan.region = plan.seen
+	j := &tileJob{p: p, plan: plan, source: tileRows{w: width, h: max(round(float32(width)*ph/pw), 1), colorMode: p.colorMode, tiles: map[image.Point]*pageTile{}}}
+	if g := j.source.tilesFor(plan, plan.region); g.Dx()*g.Dy() > maxTiles && !plan.visible.Empty() {
+		j.plan.region = plan.visible
 	}
 	j.reuse()
 	for _, part := range j.parts {
-		g := j.sheet.grid(plan, part)
+		g := j.source.tilesFor(plan, part)
 		for y := g.Min.Y; y < g.Max.Y; y++ {
 			for x := g.Min.X; x < g.Max.X; x++ {
-				j.need(image.Pt(x, y))
+				j.requireTile(image.Pt(x, y))
 			}
 		}
 	}
-	middle := plan.seen.Min.Add(plan.seen.Max).Div(2)
+	middle := plan.visible.Min.Add(plan.visible.Max).Div(2)
 	far := func(at image.Point) int {
-		r := j.sheet.pixels(plan, at)
+		r := j.source.tileBounds(plan, at)
 		d := r.Min.Add(r.Max).Div(2).Sub(middle)
 		return d.X*d.X + d.Y*d.Y
 	}
-	slices.SortFunc(j.wait, func(a, b image.Point) int { return cmp.Compare(far(a), far(b)) })
+	slices.SortFunc(j.missing, func(a, b image.Point) int { return cmp.Compare(far(a), far(b)) })
 	return j
 }
 
-// reuse takes over what was painted before and is part of the plan, too.
+// reuse copies the overlap with the previous rendering and lists the remaining regions.
 func (j *tileJob) reuse() {
 	r := j.plan.region
 	j.dst = image.NewRGBA(image.Rect(0, 0, r.Dx(), r.Dy()))
 	last := j.p.last
 	same := image.Rectangle{}
-	if last.continues(j.plan) && last.from == j.sheet.w {
+	if last.matches(j.plan) && last.sourceWidth == j.source.w {
 		same = last.region.Intersect(r)
 	}
 	if same.Empty() {
@@ -112,20 +112,20 @@ func (j *tileJob) reuse() {
 	}
 }
 
-func (j *tileJob) key(at image.Point) pictureKey {
-	return pictureKey{page: j.plan.page, width: j.sheet.w, x: at.X, y: at.Y}
+func (j *tileJob) key(at image.Point) imageKey {
+	return imageKey{page: j.plan.page, width: j.source.w, x: at.X, y: at.Y}
 }
 
-// need takes a tile from memory or puts it among those to be fetched.
-func (j *tileJob) need(at image.Point) {
-	if j.sheet.tiles[at] != nil || slices.Contains(j.wait, at) {
+// requireTile takes a tile from the cache or queues it for fetching.
+func (j *tileJob) requireTile(at image.Point) {
+	if j.source.tiles[at] != nil || slices.Contains(j.missing, at) {
 		return
 	}
 	if t, ok := j.p.images.getTile(j.key(at)); ok {
-		j.sheet.tiles[at] = t
+		j.source.tiles[at] = t
 		return
 	}
-	j.wait = append(j.wait, at)
+	j.missing = append(j.missing, at)
 }
 
 func (j *tileJob) run() error {
@@ -133,168 +133,167 @@ func (j *tileJob) run() error {
 		return err
 	}
 	for _, part := range j.parts {
-		if !paintFrom(j.sheet, j.plan, part, j.dst, j.plan.region.Min, j.goesOn) {
+		if !renderRegion(j.source, j.plan, part, j.dst, j.plan.region.Min, j.continueFunc) {
 			return nil
 		}
 	}
-	out := j.painted(j.dst)
-	out.best = !j.stand
-	j.p.last = painted{}
-	if out.best {
+	out := j.result(j.dst)
+	out.final = !j.hasPlaceholders
+	j.p.last = renderedPage{}
+	if out.final {
 		j.p.last = out
 	}
-	j.p.done(out)
+	j.p.onRendered(out)
 	return nil
 }
 
-func (j *tileJob) painted(img *image.RGBA) painted {
-	out := j.p.coarse(j.plan)
-	out.from, out.img = j.sheet.w, img
+func (j *tileJob) result(img *image.RGBA) renderedPage {
+	out := j.p.preview(j.plan)
+	out.sourceWidth, out.img = j.source.w, img
 	return out
 }
 
-// arrival is a tile that came.
-type arrival struct {
+// tileResult is the result of fetching one tile.
+type tileResult struct {
 	at  image.Point
 	img *image.RGBA
 	err error
 }
 
-// fetch brings the tiles that are missing, some at a time, and shows between what is there. It stops early when something else is
-// wanted.
+// fetch fetches the missing tiles concurrently and shows partial results. It stops early if the request is superseded.
 func (j *tileJob) fetch() error {
-	if len(j.wait) == 0 {
+	if len(j.missing) == 0 {
 		return nil
 	}
 	ctx, cancel := context.WithCancel(j.p.ctx)
 	defer cancel()
-	if !j.p.begin(j.plan.page, cancel) {
+	if !j.p.beginFetch(j.plan.page, cancel) {
 		return context.Canceled
 	}
-	defer j.p.end()
-	todo, came := make(chan image.Point), make(chan arrival, len(j.wait))
+	defer j.p.endFetch()
+	todo, results := make(chan image.Point), make(chan tileResult, len(j.missing))
 	var all sync.WaitGroup
-	for range min(mostFetches, len(j.wait)) {
+	for range min(maxTileFetches, len(j.missing)) {
 		all.Go(func() {
 			for at := range todo {
-				img, err := j.p.source.Tile(ctx, j.plan.page, j.sheet.w, at.X, at.Y)
-				came <- arrival{at, img, err}
+				img, err := j.p.source.Tile(ctx, j.plan.page, j.source.w, at.X, at.Y)
+				results <- tileResult{at, img, err}
 			}
 		})
 	}
-	err := j.gather(todo, came)
+	err := j.gather(todo, results)
 	if err != nil {
 		cancel()
 	}
 	close(todo)
 	all.Wait()
-	close(came)
-	for a := range came { // what was under way when something else was wanted may be of that
-		_ = j.take(a)
+	close(results)
+	for a := range results { // tiles that were in flight may be useful for the next request
+		_ = j.addTile(a)
 	}
 	return err
 }
 
-// gather hands out the tiles to be fetched and takes what comes, until all is there or something else is wanted.
-func (j *tileJob) gather(todo chan<- image.Point, came <-chan arrival) error {
-	show := time.NewTimer(firstShown)
+// gather dispatches fetches and collects results until all have arrived or the request is superseded.
+func (j *tileJob) gather(todo chan<- image.Point, results <-chan tileResult) error {
+	show := time.NewTimer(firstProgressDelay)
 	defer show.Stop()
 	var fresh []image.Point
-	for next, missing := 0, len(j.wait); missing > 0 && !j.p.superseded(); {
+	for next, missing := 0, len(j.missing); missing > 0 && !j.p.superseded(); {
 		var give chan<- image.Point
 		var at image.Point
-		if next < len(j.wait) {
-			give, at = todo, j.wait[next]
+		if next < len(j.missing) {
+			give, at = todo, j.missing[next]
 		}
 		select {
 		case give <- at:
 			next++
-		case a := <-came:
+		case a := <-results:
 			missing--
-			if err := j.take(a); err != nil {
+			if err := j.addTile(a); err != nil {
 				return err
 			}
 			fresh = append(fresh, a.at)
 		case <-show.C:
 			if len(fresh) > 0 && missing > 0 {
-				j.showSome(fresh)
+				j.showProgress(fresh)
 				fresh = nil
 			}
-			show.Reset(nextShown)
+			show.Reset(progressInterval)
 		}
 	}
 	return nil
 }
 
-func (j *tileJob) take(a arrival) error {
+func (j *tileJob) addTile(a tileResult) error {
 	if a.img == nil || a.img.Bounds().Empty() {
 		if a.err == nil {
-			a.err = errNoPicture
+			a.err = errNoImage
 		}
-		return fmt.Errorf("page %d at %d: %w", j.plan.page, j.sheet.w, a.err)
+		return fmt.Errorf("page %d at %d: %w", j.plan.page, j.source.w, a.err)
 	}
 	t := newPageTile(a.img)
-	j.sheet.tiles[a.at] = t
-	j.stand = j.stand || a.err != nil
+	j.source.tiles[a.at] = t
+	j.hasPlaceholders = j.hasPlaceholders || a.err != nil
 	if a.err == nil {
 		j.p.images.putTile(j.key(a.at), t)
 	}
 	return nil
 }
 
-// showSome shows the tiles that are there, and where they are not the picture of the whole page.
-func (j *tileJob) showSome(fresh []image.Point) {
-	base, ok := j.p.images.get(pictureKey{page: j.plan.page, width: PictureLarge})
+// showProgress shows the tiles received so far and fills the gaps from the whole-page image.
+func (j *tileJob) showProgress(fresh []image.Point) {
+	base, ok := j.p.images.get(imageKey{page: j.plan.page, width: ImageWidthLarge})
 	if !ok {
-		base, ok = j.p.images.get(pictureKey{page: j.plan.page, width: PictureSmall})
+		base, ok = j.p.images.get(imageKey{page: j.plan.page, width: ImageWidthSmall})
 	}
 	if !ok {
 		return
 	}
-	if !j.begun {
-		j.begun = true
-		fresh = slices.Collect(maps.Keys(j.sheet.tiles))
-		for _, at := range j.wait {
-			if j.sheet.tiles[at] == nil && !j.paint(wholeSheet{base}, at) {
+	if !j.dstFilled {
+		j.dstFilled = true
+		fresh = slices.Collect(maps.Keys(j.source.tiles))
+		for _, at := range j.missing {
+			if j.source.tiles[at] == nil && !j.renderTile(imageRows{base}, at) {
 				return
 			}
 		}
 	}
 	for _, at := range fresh {
-		if !j.paint(j.sheet, at) {
+		if !j.renderTile(j.source, at) {
 			return
 		}
 	}
 	now := image.NewRGBA(j.dst.Rect)
 	copy(now.Pix, j.dst.Pix)
-	j.p.done(j.painted(now))
+	j.p.onRendered(j.result(now))
 }
 
-// paint paints what a tile covers; false where another page is wanted.
-func (j *tileJob) paint(from sheet, at image.Point) bool {
+// renderTile renders the area of one tile. It returns false if another page has been requested.
+func (j *tileJob) renderTile(from rowSource, at image.Point) bool {
 	for _, part := range j.parts {
-		if !paintFrom(from, j.plan, j.sheet.pixels(j.plan, at).Intersect(part), j.dst, j.plan.region.Min, j.goesOn) {
+		if !renderRegion(from, j.plan, j.source.tileBounds(j.plan, at).Intersect(part), j.dst, j.plan.region.Min, j.continueFunc) {
 			return false
 		}
 	}
 	return true
 }
 
-func (j *tileJob) goesOn() func() bool { return j.p.goesOn(j.plan.page) }
+func (j *tileJob) continueFunc() func() bool { return j.p.continueFunc(j.plan.page) }
 
-// begin notes that a page is being fetched; false where another one is wanted already.
-func (p *pagePainter) begin(page int, cancel context.CancelFunc) bool {
+// beginFetch records that page is being fetched. It returns false if another page has already been requested.
+func (p *pageRenderer) beginFetch(page int, cancel context.CancelFunc) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.order != nil && p.order.now.page != page {
+	if p.pending != nil && p.pending.current.page != page {
 		return false
 	}
-	p.busy, p.cancel = page, cancel
+	p.fetchingPage, p.cancel = page, cancel
 	return true
 }
 
-func (p *pagePainter) end() {
+func (p *pageRenderer) endFetch() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.busy, p.cancel = 0, nil
+	p.fetchingPage, p.cancel = 0, nil
 }

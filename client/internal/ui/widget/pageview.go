@@ -16,154 +16,156 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// PageView shows one page of a document, sharp at every zoom, and takes the gestures, keys and wheel of reading. It never turns by
-// itself: it wishes for a page through OnTurn and the owner answers with SetPage. Pictures are fetched and scaled in
-// the background; meanwhile the small picture, enlarged, or an empty sheet stands in their place. While something moves, the
-// picture that is there is stretched, and the sharp one follows when it rests. The neighbours are kept ready at the
-// size at hand, so that turning to them shows them at once.
+// PageView displays a document page, sharp at any zoom, and handles gestures, keys and the mouse wheel. It never
+// changes page itself: it calls OnTurn, and the owner responds with SetPage. Images are fetched and scaled in the
+// background, while a stretched preview or a blank page is shown. During movement the existing image is stretched, and
+// it is re-rendered when movement stops. Neighbouring pages are prefetched at the current zoom.
 //
-// Close ends its background work; a view that is closed shows nothing and stays so.
+// Close stops the background work; a closed view stays blank.
 type PageView struct {
 	fynewidget.BaseWidget
-	// OnTurn is the wish to see a page, always one that exists and is not the present one.
+	// OnTurn requests a page. The page always exists and differs from the current one.
 	OnTurn func(page int)
-	// OnTapped is a single tap: the moment to show or hide what lies over the page.
+	// OnTapped is called on a single tap, typically to toggle the controls over the page.
 	OnTapped func()
-	// OnTappedAt takes a single tap before OnTapped, with its place on the page in points; true ends it there.
+	// OnTappedAt receives a single tap before OnTapped, in page points. Returning true consumes the tap.
 	OnTappedAt func(x, y float32) bool
-	// OnMoved is called when a person, not the owner, has changed which part of the page is visible.
-	OnMoved func(visible PagePart)
-	// OnChosen is called when other words are chosen, or none any more.
-	OnChosen func()
-	// OnFailed is called when a page could not be fetched and nothing of it can be shown. The view says so itself and
-	// offers to try again.
+	// OnMoved is called when the user, not the owner, has changed the visible area.
+	OnMoved func(visible PageRect)
+	// OnSelectionChanged is called when the text selection changes or is cleared.
+	OnSelectionChanged func()
+	// OnFailed is called when a page cannot be fetched and there is nothing to show. The view itself displays an error
+	// and a retry button.
 	OnFailed func(page int, err error)
 
-	source  Source
-	painter *pagePainter
-	closed  bool
-	page    int
-	geo     pageGeometry
+	source   Source
+	renderer *pageRenderer
+	closed   bool
+	page     int
+	geo      pageGeometry
 
-	sharp  painted             // of the page shown; img nil while there is none
-	ready  map[int]painted     // neighbours, best only
-	small  map[int]*image.RGBA // small whole pages of page and neighbours
-	spans  textSpans
-	failed error
+	sharp      renderedPage         // rendering of the current page; img is nil until it is ready
+	prefetched map[int]renderedPage // neighbouring pages, best quality only
+	previews   map[int]*image.RGBA  // small images of the current page and its neighbours
+	spans      textSpans
+	failed     error
 
-	paper   Paper
-	quarter quarter
-	marked  int // page of the marks
-	marks   []PageMark
-	reveal  *PagePart // to be brought into view as soon as the view has a size
+	colorMode     ColorMode
+	rotation      rotation
+	highlightPage int
+	highlights    []Highlight
+	pendingReveal *PageRect // revealed as soon as the view has a size
 
-	choice  wordChoice
-	links   pageLinks
-	input   pageInput
-	ordered float32     // pixels a canvas unit when it was last ordered
-	settled *time.Timer // until what was zoomed is painted sharp
-	seen    time.Time   // of the last wheel turn of pages
-	rest    float32     // wheel beyond the page's edge so far
-	pulled  float32     // the same of a hand
+	selection       textSelection
+	links           pageLinks
+	input           pageInput
+	requestedScale  float32     // pixels per canvas unit of the last render request
+	renderTimer     *time.Timer // delays re-rendering after a zoom
+	lastWheelTurn   time.Time   // when the wheel last turned the page
+	wheelOverscroll float32     // wheel distance past the page's edge
+	dragOverscroll  float32     // drag distance past the page's edge
 
 	overlay Overlay
-	parts   pageParts
+	parts   pageObjects
 
-	// OnLeaf is called with the view of another page before it is drawn first, OnLeaves when other pages than before are shown.
-	OnLeaf   func(*PageView)
-	OnLeaves func()
-	layout   Layout
-	last     int         // page, 0 for no bound
-	host     *PageView   // of a leaf
-	leaves   []*PageView // views of the other pages
-	handed   map[int]painted
-	heights  []float64
-	rolled   int // page that was scrolled to and wished for
-	telling  bool
+	// OnNewSubview is called with each subview before it is first drawn. OnSubviewsChanged is called when the subviews
+	// show different pages.
+	OnNewSubview      func(*PageView)
+	OnSubviewsChanged func()
+	layout            PageLayout
+	last              int         // last page to show, 0 for no limit
+	host              *PageView   // set in subviews
+	subviews          []*PageView // views of the other pages
+	handover          map[int]renderedPage
+	offsets           []float64
+	scrolledPage      int // page requested by scrolling
+	notifying         bool
 }
 
-// pageParts is what is drawn, from below: the sheet, its words while it is empty, the stretched picture, the sharp one,
-// the marks, and what is said when it failed.
-type pageParts struct {
-	made    bool
-	sheet   *canvas.Rectangle
-	waiting *Text
-	base    *canvas.Image
-	sharp   *canvas.Image
-	marks   *fyne.Container
-	choice  *fyne.Container
-	links   *fyne.Container
-	failure *fyne.Container
-	holder  *fyne.Container
-	clip    *container.Clip
-	leaves  *fyne.Container // the other pages' clips
+// pageObjects holds the view's canvas objects, from bottom to top: page background, loading text, stretched preview,
+// sharp image, highlights and error panel.
+type pageObjects struct {
+	built       bool
+	background  *canvas.Rectangle
+	loadingText *Text
+	preview     *canvas.Image
+	sharp       *canvas.Image
+	highlights  *fyne.Container
+	selection   *fyne.Container
+	links       *fyne.Container
+	failure     *fyne.Container
+	holder      *fyne.Container
+	clip        *container.Clip
+	subviews    *fyne.Container // the subviews' clips
 }
 
-// NewPageView makes a view without a document, fitting whole pages with 12 of space around.
+// NewPageView creates an empty view that fits whole pages with a margin of 12.
 func NewPageView() *PageView {
-	v := &PageView{page: 1, ready: map[int]painted{}, small: map[int]*image.RGBA{}}
+	v := &PageView{page: 1, prefetched: map[int]renderedPage{}, previews: map[int]*image.RGBA{}}
 	v.geo = pageGeometry{margin: theme.Scaled(theme.Gap), fit: FitPage}
-	v.choice.clear()
+	v.selection.clear()
 	v.input.init(v)
 	v.ExtendBaseWidget(v)
 	return v
 }
 
-// SetSource shows a page of another document, nil for none. A page out of range becomes the nearest.
+// SetSource shows a page of another document, or nothing if source is nil. The page number is clamped to the valid
+// range.
 func (v *PageView) SetSource(source Source, page int) {
 	if v.closed {
 		return
 	}
 	v.release()
-	v.source, v.failed, v.sharp, v.reveal = source, nil, painted{}, nil
-	v.heights, v.handed, v.rolled, v.spans = nil, nil, 0, nil
-	v.ready, v.small = map[int]painted{}, map[int]*image.RGBA{}
+	v.source, v.failed, v.sharp, v.pendingReveal = source, nil, renderedPage{}, nil
+	v.offsets, v.handover, v.scrolledPage, v.spans = nil, nil, 0, nil
+	v.prefetched, v.previews = map[int]renderedPage{}, map[int]*image.RGBA{}
 	if source == nil {
 		v.Refresh()
 		return
 	}
-	v.startPainter()
-	v.page = v.inRange(page)
-	v.geo = v.geoOf(v.page)
-	v.order()
+	v.startRenderer()
+	v.page = v.clampPage(page)
+	v.geo = v.geometryFor(v.page)
+	v.requestRender()
 	v.Refresh()
 }
 
-// startPainter makes a painter whose results reach this view on the main goroutine, as long as it is the view's painter.
-func (v *PageView) startPainter() {
-	var p *pagePainter
-	p = newPagePainter(v.source, v.paper, v.quarter,
-		func(done painted) { mainthread.Do(func() { v.take(p, done) }) },
-		func(page int, err error) { mainthread.Do(func() { v.fail(p, page, err) }) })
+// startRenderer starts a renderer. Its results are delivered on the main goroutine and ignored once it has been
+// replaced.
+func (v *PageView) startRenderer() {
+	var p *pageRenderer
+	p = newPageRenderer(v.source, v.colorMode, v.rotation,
+		func(done renderedPage) { mainthread.Do(func() { v.onRendered(p, done) }) },
+		func(page int, err error) { mainthread.Do(func() { v.onRenderFailed(p, page, err) }) })
 	if v.host != nil {
-		p.bound(leafBudget)
+		p.setCacheLimit(subviewCacheBytes)
 	}
-	v.painter = p
+	v.renderer = p
 }
 
 func (v *PageView) release() {
-	if v.painter != nil {
-		v.painter.close()
-		v.painter = nil
+	if v.renderer != nil {
+		v.renderer.close()
+		v.renderer = nil
 	}
-	if v.settled != nil {
-		v.settled.Stop()
+	if v.renderTimer != nil {
+		v.renderTimer.Stop()
 	}
 	v.input.release()
-	v.closeLeaves()
+	v.closeSubviews()
 }
 
-// Close ends the background work and waits for it, no longer than the source takes to notice.
+// Close cancels the background work and waits until the source has returned.
 func (v *PageView) Close() {
 	if v.closed {
 		return
 	}
 	v.release()
-	v.closed, v.source, v.sharp = true, nil, painted{}
+	v.closed, v.source, v.sharp = true, nil, renderedPage{}
 	v.Refresh()
 }
 
-func (v *PageView) inRange(page int) int { return min(max(page, 1), v.source.Pages()) }
+func (v *PageView) clampPage(page int) int { return min(max(page, 1), v.source.Pages()) }
 
 // Page returns the page shown, from 1.
 func (v *PageView) Page() int { return v.page }
@@ -176,116 +178,114 @@ func (v *PageView) Pages() int {
 	return v.source.Pages()
 }
 
-// SetPage shows a page from its top; one out of range becomes the nearest. The fit, or the zoom, stays.
+// SetPage shows a page from its top, keeping the fit or zoom. The page number is clamped to the valid range.
 func (v *PageView) SetPage(page int) {
 	if v.source == nil {
 		return
 	}
-	page = v.inRange(page)
+	page = v.clampPage(page)
 	if page == v.page {
 		return
 	}
-	if v.sharp.best && v.sharp.page == v.page {
-		v.ready[v.page] = v.sharp
+	if v.sharp.final && v.sharp.page == v.page {
+		v.prefetched[v.page] = v.sharp
 	}
-	v.hand()
-	g, stays := v.beside(page)
-	if v.layout == Rolling && page != v.rolled || !stays {
-		g = v.geoOf(page)
+	v.saveHandover()
+	g, stays := v.adjacentGeometry(page)
+	if v.layout == Continuous && page != v.scrolledPage || !stays {
+		g = v.geometryFor(page)
 	}
-	v.page, v.failed, v.rest, v.rolled = page, nil, 0, 0
+	v.page, v.failed, v.wheelOverscroll, v.scrolledPage = page, nil, 0, 0
 	v.geo = g
-	v.geo.settle()
-	v.sharp = v.held(page)
-	v.forget()
-	v.order()
-	v.place()
-	v.handed = nil
+	v.geo.clamp()
+	v.sharp = v.cachedRender(page)
+	v.evictDistantPages()
+	v.requestRender()
+	v.placeObjects()
+	v.handover = nil
 }
 
-// forget drops what is no longer beside the page.
-func (v *PageView) forget() {
-	for n := range v.ready {
+// evictDistantPages drops the images of pages that are not adjacent to the current one.
+func (v *PageView) evictDistantPages() {
+	for n := range v.prefetched {
 		if n < v.page-1 || n > v.page+1 {
-			delete(v.ready, n)
+			delete(v.prefetched, n)
 		}
 	}
-	for n := range v.small {
+	for n := range v.previews {
 		if n < v.page-1 || n > v.page+1 {
-			delete(v.small, n)
+			delete(v.previews, n)
 		}
 	}
 }
 
-// Retry fetches again what failed.
+// Retry fetches the page again after a failure.
 func (v *PageView) Retry() {
 	v.failed = nil
-	v.order()
-	v.place()
+	v.requestRender()
+	v.placeObjects()
 }
 
-// Fit returns how the page is fitted.
+// Fit returns the fit mode.
 func (v *PageView) Fit() FitMode { return v.geo.fit }
 
-// SetFit shows the whole page or fits its width; FitFree keeps the size it has. A width that is fitted anew begins at the
-// top.
+// SetFit sets the fit mode; FitFree keeps the current zoom. Switching to FitWidth or FitText scrolls to the top.
 func (v *PageView) SetFit(mode FitMode) {
 	changed := v.geo.fit != mode
 	v.geo.fit = mode
 	if changed && (mode == FitWidth || mode == FitText) {
 		v.geo.y = -v.geo.margin
 	}
-	v.moved(true)
+	v.geometryChanged(true)
 }
 
-// SetMargin sets the space around the page at 100 %; the room's screen has none.
+// SetMargin sets the margin around the page, at 100 % scale. The projector view uses 0.
 func (v *PageView) SetMargin(margin float32) {
 	v.geo.margin = theme.Scaled(margin)
-	v.moved(true)
+	v.geometryChanged(true)
 }
 
-// moved takes on a changed geometry: the picture that is there moves at once; what is missing is painted now, or when the
-// hand rests.
-func (v *PageView) moved(rested bool) {
-	v.geo.settle()
-	if part := v.reveal; part != nil && v.geo.valid() {
-		v.reveal = nil
+// geometryChanged moves the existing image at once and renders what is missing, immediately or once the user pauses.
+func (v *PageView) geometryChanged(immediate bool) {
+	v.geo.clamp()
+	if part := v.pendingReveal; part != nil && v.geo.valid() {
+		v.pendingReveal = nil
 		v.Reveal(*part)
 		return
 	}
-	v.place()
-	if v.lacks() {
-		v.orderSoon(rested)
+	v.placeObjects()
+	if v.needsRender() {
+		v.scheduleRender(immediate)
 	}
 }
 
-func (v *PageView) orderLater() { mainthread.Do(v.order) }
+func (v *PageView) requestRenderAsync() { mainthread.Do(v.requestRender) }
 
-// order asks for what the view shows and its neighbours.
-func (v *PageView) order() {
-	if v.painter == nil || !v.geo.valid() {
+// requestRender asks the renderer for the current page and its neighbours.
+func (v *PageView) requestRender() {
+	if v.renderer == nil || !v.geo.valid() {
 		return
 	}
 	scale := v.scale()
-	v.ordered = scale
-	o := pageOrder{now: v.geo.plan(v.page, scale)}
-	if o.now.region.Empty() {
+	v.requestedScale = scale
+	o := renderRequest{current: v.geo.plan(v.page, scale)}
+	if o.current.region.Empty() {
 		return
 	}
 	for _, n := range []int{v.page + 1, v.page - 1} {
 		if n < 1 || n > v.source.Pages() || v.host != nil || v.layout != OnePage {
 			continue
 		}
-		g := v.geoOf(n)
+		g := v.geometryFor(n)
 		plan := g.plan(n, scale)
-		if r, ok := v.ready[n]; !ok || !r.covers(plan, g.needed(scale)) {
-			o.next = append(o.next, plan)
+		if r, ok := v.prefetched[n]; !ok || !r.covers(plan, g.visiblePixels(scale)) {
+			o.prefetch = append(o.prefetch, plan)
 		}
 	}
-	v.painter.ask(o)
+	v.renderer.submit(o)
 }
 
-// scale is how many pixels a canvas unit has.
+// scale returns pixels per canvas unit.
 func (v *PageView) scale() float32 {
 	if v.host != nil {
 		return v.host.scale()
@@ -299,114 +299,114 @@ func (v *PageView) scale() float32 {
 	return max(float32(x)/far, 0.1)
 }
 
-// take receives a picture from a painter.
-func (v *PageView) take(from *pagePainter, done painted) {
-	if from != v.painter || v.closed {
+// onRendered receives a result from a renderer.
+func (v *PageView) onRendered(from *pageRenderer, done renderedPage) {
+	if from != v.renderer || v.closed {
 		return
 	}
 	if done.page < v.page-1 || done.page > v.page+1 {
 		return
 	}
-	if done.base != nil {
-		v.small[done.page] = done.base
-		v.learnText(done.page)
+	if done.preview != nil {
+		v.previews[done.page] = done.preview
+		v.updateTextSpan(done.page)
 	}
 	if done.page != v.page {
-		if done.best || done.from == PictureLarge {
-			v.ready[done.page] = done
+		if done.final || done.sourceWidth == ImageWidthLarge {
+			v.prefetched[done.page] = done
 		}
 		return
 	}
 	if done.img == nil {
 		v.failed = nil
-		v.place()
+		v.placeObjects()
 		return
 	}
 	plan := v.geo.plan(v.page, v.scale())
 	if done.w != plan.w || done.h != plan.h {
-		v.place()
+		v.placeObjects()
 		return
 	}
 	v.sharp, v.failed = done, nil
-	v.place()
+	v.placeObjects()
 }
 
-func (v *PageView) fail(from *pagePainter, page int, err error) {
-	if from != v.painter || page != v.page || errors.Is(err, context.Canceled) {
+func (v *PageView) onRenderFailed(from *pageRenderer, page int, err error) {
+	if from != v.renderer || page != v.page || errors.Is(err, context.Canceled) {
 		return
 	}
-	if v.sharp.page != page && v.small[page] == nil {
+	if v.sharp.page != page && v.previews[page] == nil {
 		v.failed = err
-		v.place()
+		v.placeObjects()
 		if v.OnFailed != nil {
 			v.OnFailed(page, err)
 		}
 	}
 }
 
-// MinSize implements fyne.CanvasObject: the page takes what it is given.
+// MinSize implements fyne.CanvasObject. The page adapts to any size.
 func (v *PageView) MinSize() fyne.Size { return fyne.NewSize(120, 120) }
 
 // CreateRenderer implements fyne.Widget.
 func (v *PageView) CreateRenderer() fyne.WidgetRenderer {
-	v.make()
+	v.buildObjects()
 	layout := func(size fyne.Size) {
 		place(v.parts.clip, 0, 0, size.Width, size.Height)
 		if v.geo.viewW == size.Width && v.geo.viewH == size.Height {
-			v.place()
+			v.placeObjects()
 			return
 		}
 		v.geo.viewW, v.geo.viewH = size.Width, size.Height
-		v.moved(true)
+		v.geometryChanged(true)
 	}
-	return draw(v, layout, v.MinSize, v.place, v.parts.clip)
+	return newRenderer(v, layout, v.MinSize, v.placeObjects, v.parts.clip)
 }
 
-// place puts everything where the geometry says.
-func (v *PageView) place() {
+// placeObjects positions all canvas objects according to the geometry.
+func (v *PageView) placeObjects() {
 	p := &v.parts
-	if !p.made {
+	if !p.built {
 		return
 	}
 	scale := v.scale()
-	if v.ordered != 0 && v.ordered != scale {
-		v.order() // the window came to a screen, or went to another one
+	if v.requestedScale != 0 && v.requestedScale != scale {
+		v.requestRender() // the window appeared, or moved to a screen with another scale
 	}
 	shown := v.source != nil && v.geo.valid() && v.page > 0
-	x, y := snap(-v.geo.x, scale), snap(-v.geo.y, scale)
+	x, y := snapToPixel(-v.geo.x, scale), snapToPixel(-v.geo.y, scale)
 	plan := v.geo.plan(v.page, scale)
 	w, h := float32(plan.w)/scale, float32(plan.h)/scale
-	// The sheet is never hidden, only without colours: the window forgets where a hidden object belongs, and by the sheet it is told
-	// of all that has changed.
-	paintBox(p.sheet, "", "", 0, 0)
+	// Make the background transparent instead of hiding it: Fyne forgets the canvas of a hidden object, and repaints
+	// are requested through this one.
+	styleRect(p.background, "", "", 0, 0)
 	if shown && v.failed == nil {
-		paintBox(p.sheet, theme.White, theme.Line, 1, 0)
-		v.colourSheet()
+		styleRect(p.background, theme.PageBackground, theme.Separator, 1, 0)
+		v.colorBackground()
 	}
-	place(p.sheet, x-1, y-1, w+2, h+2)
+	place(p.background, x-1, y-1, w+2, h+2)
 	fits := shown && v.sharp.page == v.page && v.sharp.img != nil && v.sharp.w == plan.w && v.sharp.h == plan.h
 	v.placeSharp(fits, x, y, scale)
-	v.placeBase(shown && !(fits && v.sharp.covers(plan, v.geo.needed(scale))), x, y, w, h)
-	v.placeMarks(shown && v.failed == nil)
-	v.placeChoice(shown && v.failed == nil)
+	v.placePreview(shown && !(fits && v.sharp.covers(plan, v.geo.visiblePixels(scale))), x, y, w, h)
+	v.placeHighlights(shown && v.failed == nil)
+	v.placeSelection(shown && v.failed == nil)
 	v.placeLinks(shown && v.failed == nil)
-	v.placeWords(shown, x, y, w, h)
+	v.placeStatus(shown, x, y, w, h)
 	if v.overlay != nil {
-		v.overlay.Placed(v.placement(shown && v.failed == nil, x, y, scale))
+		v.overlay.SetPlacement(v.placement(shown && v.failed == nil, x, y, scale))
 	}
-	Repaint(p.sheet)
-	v.placeLeaves()
+	Repaint(p.background)
+	v.placeSubviews()
 }
 
-// placeWords says that a page is on its way, or why it does not come.
-func (v *PageView) placeWords(shown bool, x, y, w, h float32) {
+// placeStatus shows the loading text or the error panel.
+func (v *PageView) placeStatus(shown bool, x, y, w, h float32) {
 	p := &v.parts
-	p.waiting.Hidden = !shown || !p.base.Hidden || !p.sharp.Hidden || v.failed != nil
-	if !p.waiting.Hidden {
-		p.waiting.SetText(words.T("reader.loading"))
+	p.loadingText.Hidden = !shown || !p.preview.Hidden || !p.sharp.Hidden || v.failed != nil
+	if !p.loadingText.Hidden {
+		p.loadingText.SetText(words.T("reader.loading"))
 		ww := min(w, v.geo.viewW)
-		wh := p.waiting.HeightFor(ww)
-		place(p.waiting, max(x, 0), max(y, 0)+(min(h, v.geo.viewH)-wh)/2, ww, wh)
+		wh := p.loadingText.HeightFor(ww)
+		place(p.loadingText, max(x, 0), max(y, 0)+(min(h, v.geo.viewH)-wh)/2, ww, wh)
 	}
 	p.failure.Hidden = v.failed == nil || v.source == nil
 	if !p.failure.Hidden {
@@ -416,7 +416,7 @@ func (v *PageView) placeWords(shown bool, x, y, w, h float32) {
 	}
 }
 
-func snap(at, scale float32) float32 { return float32(round(at*scale)) / scale }
+func snapToPixel(at, scale float32) float32 { return float32(round(at*scale)) / scale }
 
 func (v *PageView) placeSharp(fits bool, x, y, scale float32) {
 	img := v.parts.sharp
@@ -437,12 +437,13 @@ func (v *PageView) placeSharp(fits bool, x, y, scale float32) {
 	}
 }
 
-// placeBase stretches over the page what there is of it: the whole of it painted for another size, else the small picture.
-func (v *PageView) placeBase(wanted bool, x, y, w, h float32) {
-	img := v.parts.base
+// placePreview stretches the small image over the page or, if there is none, a whole-page rendering made for another
+// zoom.
+func (v *PageView) placePreview(wanted bool, x, y, w, h float32) {
+	img := v.parts.preview
 	var picture *image.RGBA
 	if wanted {
-		picture = v.small[v.page]
+		picture = v.previews[v.page]
 		if s := v.sharp; picture == nil && s.page == v.page && s.img != nil && s.region == image.Rect(0, 0, s.w, s.h) {
 			picture = s.img
 		}

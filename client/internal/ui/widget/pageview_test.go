@@ -19,26 +19,26 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// sheets is a document of coloured pages: each pixel tells page, and the place on the page, so that a test sees where it is.
-type sheets struct {
+// gradientSource is a Source whose pixel colours encode the page number and position.
+type gradientSource struct {
 	pages  int
 	w, h   float32
 	broken atomic.Bool
 	gate   chan struct{} // when not nil every fetch waits for it or its context
 
-	mu    sync.Mutex
-	asked map[pictureKey]int
+	mu       sync.Mutex
+	requests map[imageKey]int
 }
 
-func (s *sheets) Pages() int                           { return s.pages }
-func (s *sheets) PageSize(int) (width, height float32) { return s.w, s.h }
+func (s *gradientSource) Pages() int                           { return s.pages }
+func (s *gradientSource) PageSize(int) (width, height float32) { return s.w, s.h }
 
-func (s *sheets) wait(ctx context.Context, k pictureKey) error {
+func (s *gradientSource) wait(ctx context.Context, k imageKey) error {
 	s.mu.Lock()
-	if s.asked == nil {
-		s.asked = map[pictureKey]int{}
+	if s.requests == nil {
+		s.requests = map[imageKey]int{}
 	}
-	s.asked[k]++
+	s.requests[k]++
 	s.mu.Unlock()
 	if s.broken.Load() {
 		return errors.New("no network")
@@ -53,24 +53,24 @@ func (s *sheets) wait(ctx context.Context, k pictureKey) error {
 	return nil
 }
 
-func (s *sheets) PageImage(ctx context.Context, page, width int) (*image.RGBA, error) {
-	if err := s.wait(ctx, pictureKey{page: page, width: width}); err != nil {
+func (s *gradientSource) PageImage(ctx context.Context, page, width int) (*image.RGBA, error) {
+	if err := s.wait(ctx, imageKey{page: page, width: width}); err != nil {
 		return nil, err
 	}
-	return s.drawn(page, width, image.Rect(0, 0, width, s.height(width))), nil
+	return s.render(page, width, image.Rect(0, 0, width, s.height(width))), nil
 }
 
-func (s *sheets) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA, error) {
-	if err := s.wait(ctx, pictureKey{page, width, x, y}); err != nil {
+func (s *gradientSource) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA, error) {
+	if err := s.wait(ctx, imageKey{page, width, x, y}); err != nil {
 		return nil, err
 	}
-	r := image.Rect(x*TileSide, y*TileSide, (x+1)*TileSide, (y+1)*TileSide).Intersect(image.Rect(0, 0, width, s.height(width)))
-	return s.drawn(page, width, r), nil
+	r := image.Rect(x*TileSize, y*TileSize, (x+1)*TileSize, (y+1)*TileSize).Intersect(image.Rect(0, 0, width, s.height(width)))
+	return s.render(page, width, r), nil
 }
 
-func (s *sheets) height(width int) int { return round(float32(width) * s.h / s.w) }
+func (s *gradientSource) height(width int) int { return round(float32(width) * s.h / s.w) }
 
-func (s *sheets) drawn(page, width int, r image.Rectangle) *image.RGBA {
+func (s *gradientSource) render(page, width int, r image.Rectangle) *image.RGBA {
 	img := image.NewRGBA(image.Rect(0, 0, r.Dx(), r.Dy()))
 	for y := range r.Dy() {
 		for x := range r.Dx() {
@@ -80,30 +80,30 @@ func (s *sheets) drawn(page, width int, r image.Rectangle) *image.RGBA {
 	return img
 }
 
-// at is the colour at a place of a page, both from 0 to 1.
-func (s *sheets) at(page int, fx, fy float64) color.RGBA {
+// at returns the colour at a position given as fractions of the page size.
+func (s *gradientSource) at(page int, fx, fy float64) color.RGBA {
 	return color.RGBA{R: uint8(fx * 250), G: uint8(fy * 250), B: uint8(page * 40), A: 255}
 }
 
-func (s *sheets) times(k pictureKey) int {
+func (s *gradientSource) requestCount(k imageKey) int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.asked[k]
+	return s.requests[k]
 }
 
-// desk is a view in a window whose main goroutine is the test's own.
-type desk struct {
+// viewFixture is a PageView in a window. The test's goroutine acts as the main goroutine.
+type viewFixture struct {
 	*PageView
 	t     testing.TB
 	queue chan func()
 	w     fyne.Window
 }
 
-func newDesk(t testing.TB, source Source, size fyne.Size) *desk {
+func newViewFixture(t testing.TB, source Source, size fyne.Size) *viewFixture {
 	t.Helper()
 	app := test.NewApp()
 	theme.Apply(app, theme.Options{Mode: theme.Light})
-	d := &desk{t: t, queue: make(chan func(), 1024)}
+	d := &viewFixture{t: t, queue: make(chan func(), 1024)}
 	restore := mainthread.Replace(func(f func()) { d.queue <- f })
 	d.PageView = NewPageView()
 	d.w = test.NewWindow(d.PageView)
@@ -119,8 +119,8 @@ func newDesk(t testing.TB, source Source, size fyne.Size) *desk {
 	return d
 }
 
-// until runs the main goroutine's work until something is so.
-func (d *desk) until(what string, done func() bool) {
+// runUntil runs queued main-goroutine work until done returns true.
+func (d *viewFixture) runUntil(what string, done func() bool) {
 	d.t.Helper()
 	deadline := time.After(20 * time.Second)
 	for !done() {
@@ -133,17 +133,17 @@ func (d *desk) until(what string, done func() bool) {
 	}
 }
 
-func (d *desk) sharpNow() bool {
+func (d *viewFixture) isSharp() bool {
 	s := d.PageView.sharp
-	return s.best && s.covers(d.geo.plan(d.page, d.scale()), d.geo.needed(d.scale())) && !d.parts.sharp.Hidden
+	return s.final && s.covers(d.geo.plan(d.page, d.scale()), d.geo.visiblePixels(d.scale())) && !d.parts.sharp.Hidden
 }
 
-func (d *desk) neighboursReady() bool {
+func (d *viewFixture) neighboursReady() bool {
 	want := 0
 	for _, n := range []int{d.page - 1, d.page + 1} {
 		if n >= 1 && n <= d.Pages() {
 			want++
-			if d.ready[n].img == nil {
+			if d.prefetched[n].img == nil {
 				return false
 			}
 		}
@@ -151,11 +151,11 @@ func (d *desk) neighboursReady() bool {
 	return want > 0
 }
 
-// looks compares what the canvas shows at a place of the view with what the page has there.
-func (d *desk) looks(at fyne.Position) {
+// assertPixel checks that the canvas shows the page's colour at a view position.
+func (d *viewFixture) assertPixel(at fyne.Position) {
 	d.t.Helper()
 	x, y := d.PagePoint(at)
-	s, _ := d.source.(*sheets)
+	s, _ := d.source.(*gradientSource)
 	want := s.at(d.page, float64(x/s.w), float64(y/s.h))
 	r, g, b, _ := d.w.Canvas().Capture().At(int(at.X), int(at.Y)).RGBA()
 	near := func(a uint32, b uint8) bool { d := int(a>>8) - int(b); return d >= -4 && d <= 4 }
@@ -165,29 +165,29 @@ func (d *desk) looks(at fyne.Position) {
 }
 
 func TestPageIsSharpAtEveryZoom(t *testing.T) {
-	s := &sheets{pages: 3, w: 595, h: 842}
-	d := newDesk(t, s, fyne.NewSize(700, 500))
-	d.until("the page is sharp", d.sharpNow)
-	d.looks(fyne.NewPos(350, 250))
-	if s.times(pictureKey{page: 1, width: PictureLarge}) != 0 {
+	s := &gradientSource{pages: 3, w: 595, h: 842}
+	d := newViewFixture(t, s, fyne.NewSize(700, 500))
+	d.runUntil("the page is sharp", d.isSharp)
+	d.assertPixel(fyne.NewPos(350, 250))
+	if s.requestCount(imageKey{page: 1, width: ImageWidthLarge}) != 0 {
 		t.Error("the large picture was fetched for a page that is 340 wide")
 	}
 	d.SetFit(FitWidth)
-	d.until("the width is sharp", d.sharpNow)
-	d.looks(fyne.NewPos(100, 400))
+	d.runUntil("the width is sharp", d.isSharp)
+	d.assertPixel(fyne.NewPos(100, 400))
 	for _, zoom := range []float32{2, 3, 5} {
 		d.ZoomBy(zoom / d.Zoom())
-		d.until("the zoomed page is sharp", d.sharpNow)
+		d.runUntil("the zoomed page is sharp", d.isSharp)
 		if got := d.PageView.sharp.img.Bounds().Size(); got != d.PageView.sharp.region.Size() {
 			t.Errorf("picture of %v for %v", got, d.PageView.sharp.region)
 		}
-		d.looks(fyne.NewPos(350, 250))
-		d.looks(fyne.NewPos(30, 30))
+		d.assertPixel(fyne.NewPos(350, 250))
+		d.assertPixel(fyne.NewPos(30, 30))
 	}
-	if d.PageView.sharp.from != TilesLargest {
-		t.Errorf("at 500 %% painted from %d", d.PageView.sharp.from)
+	if d.PageView.sharp.sourceWidth != TiledWidthLargest {
+		t.Errorf("at 500 %% painted from %d", d.PageView.sharp.sourceWidth)
 	}
-	if part := d.VisiblePart(); part.W > 110 || part.W < 100 {
+	if part := d.VisibleRect(); part.W > 110 || part.W < 100 {
 		t.Errorf("visible %v", part)
 	}
 	d.ZoomBy(100)
@@ -196,48 +196,48 @@ func TestPageIsSharpAtEveryZoom(t *testing.T) {
 	}
 }
 
-func TestSmallPictureComesFirst(t *testing.T) {
-	s := &sheets{pages: 1, w: 595, h: 842, gate: make(chan struct{})}
-	d := newDesk(t, s, fyne.NewSize(1400, 900))
+func TestPreviewIsShownFirst(t *testing.T) {
+	s := &gradientSource{pages: 1, w: 595, h: 842, gate: make(chan struct{})}
+	d := newViewFixture(t, s, fyne.NewSize(1400, 900))
 	d.SetFit(FitWidth)
-	if d.parts.waiting.Hidden || !d.parts.sharp.Hidden {
+	if d.parts.loadingText.Hidden || !d.parts.sharp.Hidden {
 		t.Error("an empty sheet has to say that it is loading")
 	}
 	s.gate <- struct{}{}
-	d.until("something is shown", func() bool { return d.parts.waiting.Hidden && d.PageView.sharp.img != nil })
-	if d.sharpNow() || d.PageView.sharp.from != PictureSmall {
-		t.Errorf("first came %d", d.PageView.sharp.from)
+	d.runUntil("something is shown", func() bool { return d.parts.loadingText.Hidden && d.PageView.sharp.img != nil })
+	if d.isSharp() || d.PageView.sharp.sourceWidth != ImageWidthSmall {
+		t.Errorf("first came %d", d.PageView.sharp.sourceWidth)
 	}
 	s.gate <- struct{}{}
-	d.until("the page is sharp", d.sharpNow)
-	d.looks(fyne.NewPos(700, 450))
+	d.runUntil("the page is sharp", d.isSharp)
+	d.assertPixel(fyne.NewPos(700, 450))
 }
 
 func TestTurnShowsNeighbourAtOnce(t *testing.T) {
-	s := &sheets{pages: 5, w: 595, h: 842}
-	d := newDesk(t, s, fyne.NewSize(900, 700))
-	d.until("the neighbours are ready", func() bool { return d.sharpNow() && d.neighboursReady() })
+	s := &gradientSource{pages: 5, w: 595, h: 842}
+	d := newViewFixture(t, s, fyne.NewSize(900, 700))
+	d.runUntil("the neighbours are ready", func() bool { return d.isSharp() && d.neighboursReady() })
 	d.SetPage(2)
-	if !d.sharpNow() {
+	if !d.isSharp() {
 		t.Fatal("page 2 was ready and is not there")
 	}
-	d.looks(fyne.NewPos(450, 350))
+	d.assertPixel(fyne.NewPos(450, 350))
 	d.SetPage(1)
-	if !d.sharpNow() {
+	if !d.isSharp() {
 		t.Error("the page one came from is not there")
 	}
 	d.SetPage(99)
 	if d.Page() != 5 {
 		t.Errorf("page %d", d.Page())
 	}
-	d.until("the last page is sharp", d.sharpNow)
-	d.looks(fyne.NewPos(450, 350))
+	d.runUntil("the last page is sharp", d.isSharp)
+	d.assertPixel(fyne.NewPos(450, 350))
 }
 
-func TestFailureIsSaidAndMended(t *testing.T) {
-	s := &sheets{pages: 2, w: 595, h: 842}
+func TestFailureIsReportedAndRetried(t *testing.T) {
+	s := &gradientSource{pages: 2, w: 595, h: 842}
 	s.broken.Store(true)
-	d := newDesk(t, s, fyne.NewSize(700, 500))
+	d := newViewFixture(t, s, fyne.NewSize(700, 500))
 	failed := 0
 	d.OnFailed = func(page int, err error) {
 		if page != 1 || err == nil {
@@ -245,25 +245,25 @@ func TestFailureIsSaidAndMended(t *testing.T) {
 		}
 		failed++
 	}
-	d.until("the failure is shown", func() bool { return !d.parts.failure.Hidden })
+	d.runUntil("the failure is shown", func() bool { return !d.parts.failure.Hidden })
 	if failed != 1 {
 		t.Errorf("told %d times", failed)
 	}
-	if sheet := d.parts.sheet; !sheet.Visible() || sheet.FillColor != color.Transparent || sheet.StrokeWidth != 0 {
+	if sheet := d.parts.background; !sheet.Visible() || sheet.FillColor != color.Transparent || sheet.StrokeWidth != 0 {
 		t.Error("the sheet is seen, or hidden so that the window forgets it and is not told when the page comes")
 	}
 	s.broken.Store(false)
 	d.Retry()
-	d.until("the page is sharp", d.sharpNow)
+	d.runUntil("the page is sharp", d.isSharp)
 	if !d.parts.failure.Hidden {
 		t.Error("the failure is still shown")
 	}
 }
 
-func TestCloseEndsTheWork(t *testing.T) {
-	s := &sheets{pages: 2, w: 595, h: 842, gate: make(chan struct{})}
-	d := newDesk(t, s, fyne.NewSize(700, 500))
-	painter := d.painter
+func TestCloseStopsRenderer(t *testing.T) {
+	s := &gradientSource{pages: 2, w: 595, h: 842, gate: make(chan struct{})}
+	d := newViewFixture(t, s, fyne.NewSize(700, 500))
+	painter := d.renderer
 	ended := make(chan struct{})
 	go func() { painter.close(); close(ended) }()
 	select {
@@ -273,38 +273,38 @@ func TestCloseEndsTheWork(t *testing.T) {
 	}
 }
 
-// One movement of the hand goes on to the next page, wherever on the page it ends: where nothing follows below, or above.
-func TestAPullBeyondTheEdgeTurns(t *testing.T) {
-	d := newDesk(t, &sheets{pages: 5, w: 595, h: 842}, fyne.NewSize(700, 500))
-	var wishes []int
-	d.OnTurn = func(page int) { wishes = append(wishes, page); d.SetPage(page) }
+// One drag past the top or bottom edge turns the page, wherever it ends.
+func TestOverscrollTurnsPage(t *testing.T) {
+	d := newViewFixture(t, &gradientSource{pages: 5, w: 595, h: 842}, fyne.NewSize(700, 500))
+	var requested []int
+	d.OnTurn = func(page int) { requested = append(requested, page); d.SetPage(page) }
 	swipe := func(by float32) {
 		for range 10 {
-			d.gestured(pointer.Gesture{Kind: pointer.Pan, DY: by / 10})
+			d.handleGesture(pointer.Gesture{Kind: pointer.Pan, DY: by / 10})
 		}
-		d.gestured(pointer.Gesture{Kind: pointer.PanEnd})
+		d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd})
 	}
 	swipe(-200) // the whole page is in view
 	swipe(200)
 	swipe(-20) // hardly moved
 	d.SetFit(FitWidth)
 	swipe(-100) // more of the page follows
-	if want := []int{2, 1}; !slices.Equal(wishes, want) {
-		t.Fatalf("wishes %v, want %v", wishes, want)
+	if want := []int{2, 1}; !slices.Equal(requested, want) {
+		t.Fatalf("wishes %v, want %v", requested, want)
 	}
 	swipe(-2000)
-	if want := []int{2, 1, 2}; !slices.Equal(wishes, want) {
-		t.Errorf("wishes %v, want %v", wishes, want)
+	if want := []int{2, 1, 2}; !slices.Equal(requested, want) {
+		t.Errorf("wishes %v, want %v", requested, want)
 	}
 }
 
-func TestReadingByHand(t *testing.T) {
-	d := newDesk(t, &sheets{pages: 5, w: 595, h: 842}, fyne.NewSize(700, 500))
-	var wishes []int
+func TestGesturesAndKeysNavigate(t *testing.T) {
+	d := newViewFixture(t, &gradientSource{pages: 5, w: 595, h: 842}, fyne.NewSize(700, 500))
+	var requested []int
 	taps, moves := 0, 0
-	d.OnTurn = func(page int) { wishes = append(wishes, page); d.SetPage(page) }
+	d.OnTurn = func(page int) { requested = append(requested, page); d.SetPage(page) }
 	d.OnTapped = func() { taps++ }
-	d.OnMoved = func(PagePart) { moves++ }
+	d.OnMoved = func(PageRect) { moves++ }
 	key := func(n fyne.KeyName) { d.TypedKey(&fyne.KeyEvent{Name: n}) }
 	key(fyne.KeyLeft) // there is no page before the first
 	key(fyne.KeyRight)
@@ -312,86 +312,85 @@ func TestReadingByHand(t *testing.T) {
 	key(fyne.KeyPageDown)
 	key(fyne.KeyPageUp)
 	key(fyne.KeyHome)
-	d.gestured(pointer.Gesture{Kind: pointer.PanEnd, Swipe: pointer.Left})
-	d.gestured(pointer.Gesture{Kind: pointer.PanEnd, Swipe: pointer.Right})
-	if want := []int{2, 5, 4, 1, 2, 1}; len(wishes) != len(want) {
-		t.Fatalf("wishes %v, want %v", wishes, want)
+	d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, Swipe: pointer.Left})
+	d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, Swipe: pointer.Right})
+	if want := []int{2, 5, 4, 1, 2, 1}; len(requested) != len(want) {
+		t.Fatalf("wishes %v, want %v", requested, want)
 	}
-	d.gestured(pointer.Gesture{Kind: pointer.Tap, X: 350, Y: 250})
+	d.handleGesture(pointer.Gesture{Kind: pointer.Tap, X: 350, Y: 250})
 	if taps != 1 {
 		t.Errorf("%d taps", taps)
 	}
 	d.TypedRune('0')
 	moves = 0
 	x, y := d.PagePoint(fyne.NewPos(400, 200))
-	d.gestured(pointer.Gesture{Kind: pointer.DoubleTap, X: 400, Y: 200})
+	d.handleGesture(pointer.Gesture{Kind: pointer.DoubleTap, X: 400, Y: 200})
 	if nx, ny := d.PagePoint(fyne.NewPos(400, 200)); abs32(nx-x) > 1 || abs32(ny-y) > 1 || d.Fit() != FitFree || moves == 0 {
 		t.Errorf("double tap at %v,%v went to %v,%v, %d moves", x, y, nx, ny, moves)
 	}
-	wishes = nil
-	d.gestured(pointer.Gesture{Kind: pointer.PanEnd, Swipe: pointer.Left, VX: -900})
-	if len(wishes) != 0 {
+	requested = nil
+	d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, Swipe: pointer.Left, VX: -900})
+	if len(requested) != 0 {
 		t.Error("a swipe turned a page that can be moved sideways")
 	}
-	before := d.VisiblePart()
-	d.gestured(pointer.Gesture{Kind: pointer.Pinch, X: 350, Y: 250, Scale: 1.5, DX: 10})
-	if d.VisiblePart().W >= before.W {
-		t.Errorf("pinching out shows %v after %v", d.VisiblePart(), before)
+	before := d.VisibleRect()
+	d.handleGesture(pointer.Gesture{Kind: pointer.Pinch, X: 350, Y: 250, Scale: 1.5, DX: 10})
+	if d.VisibleRect().W >= before.W {
+		t.Errorf("pinching out shows %v after %v", d.VisibleRect(), before)
 	}
 }
 
 func TestWheelMovesThenTurns(t *testing.T) {
-	d := newDesk(t, &sheets{pages: 3, w: 595, h: 842}, fyne.NewSize(700, 500))
-	var wishes []int
-	d.OnTurn = func(page int) { wishes = append(wishes, page); d.SetPage(page) }
+	d := newViewFixture(t, &gradientSource{pages: 3, w: 595, h: 842}, fyne.NewSize(700, 500))
+	var requested []int
+	d.OnTurn = func(page int) { requested = append(requested, page); d.SetPage(page) }
 	d.SetFit(FitWidth)
 	for range 40 {
 		d.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -20)})
-		if len(wishes) > 0 {
+		if len(requested) > 0 {
 			break
 		}
 	}
-	if len(wishes) != 1 || wishes[0] != 2 || d.VisiblePart().Y > 1 {
-		t.Errorf("wishes %v, top %v", wishes, d.VisiblePart().Y)
+	if len(requested) != 1 || requested[0] != 2 || d.VisibleRect().Y > 1 {
+		t.Errorf("wishes %v, top %v", requested, d.VisibleRect().Y)
 	}
 	for range 5 {
 		d.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, 20)})
 	}
-	if len(wishes) != 1 {
+	if len(requested) != 1 {
 		t.Error("turned twice within the pause")
 	}
 	x, _ := d.PagePoint(fyne.NewPos(200, 100))
 	before := d.Zoom()
-	d.wheel(pointer.Wheel{X: 200, Y: 100, DY: 50, Zoom: true})
+	d.handleWheel(pointer.Wheel{X: 200, Y: 100, DY: 50, Zoom: true})
 	if nx, _ := d.PagePoint(fyne.NewPos(200, 100)); abs32(nx-x) > 0.5 || d.Zoom() <= before {
 		t.Errorf("zoom %v after %v, the point below the cursor went from %v to %v", d.Zoom(), before, x, nx)
 	}
 }
 
-func TestPartCanBeSetAndRead(t *testing.T) {
-	d := newDesk(t, &sheets{pages: 1, w: 595, h: 842}, fyne.NewSize(800, 600))
+func TestShowRectRoundTrips(t *testing.T) {
+	d := newViewFixture(t, &gradientSource{pages: 1, w: 595, h: 842}, fyne.NewSize(800, 600))
 	d.SetMargin(0)
-	d.ShowPart(PagePart{X: 100, Y: 300, W: 200, H: 150})
-	if got := d.VisiblePart(); abs32(got.X-100) > 1 || abs32(got.Y-300) > 1 || abs32(got.W-200) > 1 || abs32(got.H-150) > 1 {
+	d.ShowRect(PageRect{X: 100, Y: 300, W: 200, H: 150})
+	if got := d.VisibleRect(); abs32(got.X-100) > 1 || abs32(got.Y-300) > 1 || abs32(got.W-200) > 1 || abs32(got.H-150) > 1 {
 		t.Errorf("visible %v", got)
 	}
 	d.SetFit(FitWidth)
 	d.ScrollTo(200)
-	if got := d.VisiblePart(); abs32(got.Y-200) > 1 || abs32(got.W-595) > 1 {
+	if got := d.VisibleRect(); abs32(got.Y-200) > 1 || abs32(got.W-595) > 1 {
 		t.Errorf("visible %v", got)
 	}
 	d.ScrollTo(5000)
-	if got := d.VisiblePart(); abs32(got.Y+got.H-842) > 1 {
+	if got := d.VisibleRect(); abs32(got.Y+got.H-842) > 1 {
 		t.Errorf("scrolled out of the page: %v", got)
 	}
 }
 
 func abs32(v float32) float32 { return max(v, -v) }
 
-// A window that comes to a finer screen gets its page painted anew for that.
-func TestFinerScreen(t *testing.T) {
-	d := newDesk(t, &sheets{pages: 1, w: 595, h: 842}, fyne.NewSize(700, 500))
-	d.until("the page is sharp", d.sharpNow)
+func TestRerendersOnScaleChange(t *testing.T) {
+	d := newViewFixture(t, &gradientSource{pages: 1, w: 595, h: 842}, fyne.NewSize(700, 500))
+	d.runUntil("the page is sharp", d.isSharp)
 	before := d.PageView.sharp.w
 	canvas, ok := d.w.Canvas().(test.WindowlessCanvas)
 	if !ok {
@@ -399,28 +398,28 @@ func TestFinerScreen(t *testing.T) {
 	}
 	canvas.SetScale(2)
 	d.Refresh()
-	d.until("the page is sharp again", d.sharpNow)
+	d.runUntil("the page is sharp again", d.isSharp)
 	if got := d.PageView.sharp.w; got < 2*before-1 || got > 2*before+1 {
 		t.Errorf("%d pixels wide after %d", got, before)
 	}
 }
 
-// From the wish for the next page to its picture in the canvas, and to a frame painted with it (by the processor, slower than a
-// graphics card), when the page is cached: the figure to reach is 50 ms.
+// Measures the time from requesting a cached next page until its image is on the canvas, and until a frame is painted
+// in software (slower than a GPU). The target is 50 ms.
 func BenchmarkNextPage(b *testing.B) {
 	for name, paint := range map[string]bool{"canvas": false, "frame": true} {
 		b.Run(name, func(b *testing.B) {
-			d := newDesk(b, &sheets{pages: 60, w: 595, h: 842}, fyne.NewSize(1280, 800))
+			d := newViewFixture(b, &gradientSource{pages: 60, w: 595, h: 842}, fyne.NewSize(1280, 800))
 			d.SetFit(FitWidth)
 			for b.Loop() {
 				b.StopTimer()
 				if d.Page() == 60 {
 					d.SetPage(1)
 				}
-				d.until("the neighbours are ready", func() bool { return d.sharpNow() && d.neighboursReady() })
+				d.runUntil("the neighbours are ready", func() bool { return d.isSharp() && d.neighboursReady() })
 				b.StartTimer()
 				d.SetPage(d.Page() + 1)
-				if !d.sharpNow() {
+				if !d.isSharp() {
 					b.Fatal("the next page is not in the canvas")
 				}
 				if paint {

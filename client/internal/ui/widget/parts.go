@@ -2,9 +2,9 @@ package widget
 
 import "fyne.io/fyne/v2"
 
-// What can have the keyboard within a widget of several parts is told by Parts, so that a page can bring it into sight.
+// Composite widgets list their focusable children with Parts, so that a screen can scroll the focused one into view.
 
-// Parts are the way back and what stands at the bar's end.
+// Parts returns the back button and the trailing controls.
 func (b *TopBar) Parts() []fyne.CanvasObject {
 	if b.back == nil {
 		return b.trailing
@@ -12,10 +12,10 @@ func (b *TopBar) Parts() []fyne.CanvasObject {
 	return append([]fyne.CanvasObject{b.back}, b.trailing...)
 }
 
-// Parts is what the panel is around.
+// Parts returns the panel's content.
 func (p *Panel) Parts() []fyne.CanvasObject { return []fyne.CanvasObject{p.content} }
 
-// Parts is the banner's button, if it has one.
+// Parts returns the banner's button, if any.
 func (b *Banner) Parts() []fyne.CanvasObject {
 	if b.action == nil {
 		return nil
@@ -23,13 +23,13 @@ func (b *Banner) Parts() []fyne.CanvasObject {
 	return []fyne.CanvasObject{b.action}
 }
 
-// Parts are the row's buttons, of which one at most is shown.
+// Parts returns the row's buttons; at most one is visible.
 func (r *ProgressRow) Parts() []fyne.CanvasObject { return []fyne.CanvasObject{r.stop, r.retry} }
 
-// Parts are the words that can be chosen.
+// Parts returns the option segments.
 func (c *Choice) Parts() []fyne.CanvasObject {
-	out := make([]fyne.CanvasObject, len(c.parts))
-	for i, p := range c.parts {
+	out := make([]fyne.CanvasObject, len(c.segments))
+	for i, p := range c.segments {
 		out[i] = p
 	}
 	return out

@@ -6,14 +6,15 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// Passage is a paragraph of a text that reads like one on paper and can be pressed to be changed. A bar stands beside one that was.
+// Passage is a paragraph of document text that can be pressed to edit it. An edited paragraph has a bar beside it.
 type Passage struct {
 	pressable
 	text, note *Text
 	changed    bool
 }
 
-// NewPassage makes a paragraph; onTapped nil only reads. With a note below, small, it counts as changed.
+// NewPassage creates a paragraph, read-only if onTapped is nil. A non-empty note is shown below it and marks it as
+// edited.
 func NewPassage(text string, s Style, note string, onTapped func()) *Passage {
 	p := &Passage{text: NewText(text, s), note: NewText(note, StyleSecondary), changed: note != ""}
 	p.press = onTapped
@@ -21,19 +22,19 @@ func NewPassage(text string, s Style, note string, onTapped func()) *Passage {
 	return p
 }
 
-// Text returns the words of the paragraph.
+// Text returns the paragraph's text.
 func (p *Passage) Text() string { return p.text.Text() }
 
-// The room around the words: a finger finds a short line, too.
+// Padding and minimum height, so that even a short line is easy to tap.
 const (
-	passageSide  = 14
-	passageAbove = 6
-	passageLeast = 44
+	passagePadX      = 14
+	passagePadY      = 6
+	passageMinHeight = 44
 )
 
-// heights are those of the words and of the note.
+// heights returns the heights of the text and the note.
 func (p *Passage) heights(width float32) (text, note float32) {
-	width = max(width-2*theme.Scaled(passageSide), 1)
+	width = max(width-2*theme.Scaled(passagePadX), 1)
 	if p.changed {
 		note = p.note.HeightFor(width)
 	}
@@ -43,17 +44,17 @@ func (p *Passage) heights(width float32) (text, note float32) {
 // HeightFor implements Wrapping.
 func (p *Passage) HeightFor(width float32) float32 {
 	text, note := p.heights(width)
-	return max(text+note+2*theme.Scaled(passageAbove), theme.Scaled(passageLeast))
+	return max(text+note+2*theme.Scaled(passagePadY), theme.Scaled(passageMinHeight))
 }
 
 // CreateRenderer implements fyne.Widget.
 func (p *Passage) CreateRenderer() fyne.WidgetRenderer {
-	ground, bar, ring := newBox(), newBox(), newBox()
+	background, bar, ring := newRect(), newRect(), newRect()
 	layout := func(size fyne.Size) {
-		side := theme.Scaled(passageSide)
+		side := theme.Scaled(passagePadX)
 		text, note := p.heights(size.Width)
 		y := (size.Height - text - note) / 2
-		place(ground, 0, 0, size.Width, size.Height)
+		place(background, 0, 0, size.Width, size.Height)
 		place(bar, 0, theme.Scaled(4), theme.Scaled(4), size.Height-2*theme.Scaled(4))
 		placeRing(ring, size)
 		place(p.text, side, y, size.Width-2*side, text)
@@ -62,18 +63,18 @@ func (p *Passage) CreateRenderer() fyne.WidgetRenderer {
 	refresh := func() {
 		fill := fyne.ThemeColorName("")
 		if p.hovered && p.active() {
-			fill = theme.Quiet
+			fill = theme.Muted
 		}
-		paintBox(ground, fill, "", 0, theme.Radius)
-		paintBox(bar, theme.Accent, "", 0, 2)
+		styleRect(background, fill, "", 0, theme.Radius)
+		styleRect(bar, theme.Accent, "", 0, 2)
 		bar.Hidden, p.note.Hidden = !p.changed, !p.changed
 		p.paintFocus(ring, theme.Radius+3)
 	}
-	least := func() fyne.Size {
-		if p.Size().Width <= 0 { // what it lies in asks for the height at its width
-			return fyne.NewSize(narrowest, theme.Scaled(passageLeast))
+	minimum := func() fyne.Size {
+		if p.Size().Width <= 0 { // the parent asks for the height once it knows the width
+			return fyne.NewSize(minWrapWidth, theme.Scaled(passageMinHeight))
 		}
-		return fyne.NewSize(narrowest, p.HeightFor(max(narrowest, p.Size().Width)))
+		return fyne.NewSize(minWrapWidth, p.HeightFor(max(minWrapWidth, p.Size().Width)))
 	}
-	return draw(p, layout, least, refresh, []fyne.CanvasObject{ring, ground, bar, p.text, p.note}...)
+	return newRenderer(p, layout, minimum, refresh, []fyne.CanvasObject{ring, background, bar, p.text, p.note}...)
 }

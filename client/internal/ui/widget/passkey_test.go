@@ -8,8 +8,8 @@ import (
 	"fyne.io/fyne/v2/test"
 )
 
-// Keys that mean nothing to what has the keyboard are the screen's: F1 opens the help wherever the focus is.
-func TestKeysGoOnToTheScreen(t *testing.T) {
+// F1 must open the help whichever widget has focus.
+func TestUnhandledKeysReachCanvas(t *testing.T) {
 	test.NewTempApp(t)
 	button, field, card := NewButton("Lưu", Filled, func() {}), NewTextField("Tên", ""), NewCard(CardData{Title: "Nội dung"}, func() {})
 	w := test.NewWindow(Column(0, button, field, card))

@@ -11,44 +11,44 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// The bounds of a PIN in digits.
+// Minimum and maximum PIN length in digits.
 const (
 	MinPIN = 6
 	MaxPIN = 12
 )
 
-// PINPad takes a PIN: a field of dots over twelve keys of 72. Digits, Backspace and Enter of a keyboard do the same while it has
-// the focus. The key for entering is live from MinPIN digits on.
+// PINPad is a PIN input: a masked field above twelve keys, each 72 high. While focused it also accepts digits,
+// Backspace and Enter from a keyboard. The submit key is enabled from MinPIN digits.
 type PINPad struct {
 	fynewidget.BaseWidget
-	// OnSubmit is called with the digits when they are entered; the pad keeps them until Clear.
+	// OnSubmit is called with the submitted PIN. The pad keeps the digits until Clear.
 	OnSubmit func(pin string)
 
-	digits  string
-	shown   bool
-	busy    bool
-	focused bool
+	digits   string
+	revealed bool
+	busy     bool
+	focused  bool
 
-	field   *Text
-	message *Text
-	show    *IconButton
-	keys    []*Button
-	enter   *Button
+	field        *Text
+	message      *Text
+	revealButton *IconButton
+	keys         []*Button
+	enter        *Button
 }
 
 var _ fyne.Focusable = (*PINPad)(nil)
 
-// NewPINPad makes an empty pad. Give it the focus (canvas.Focus) when its screen appears, for keyboards.
+// NewPINPad creates an empty pad. Focus it with canvas.Focus when its screen appears, so that keyboard input works.
 func NewPINPad(onSubmit func(pin string)) *PINPad {
 	p := &PINPad{OnSubmit: onSubmit}
 	p.field = NewText("", Style{Size: theme.Title, Bold: true, Align: fyne.TextAlignCenter})
 	p.message = NewText("", StyleSecondary.Centered())
-	p.show = NewIconButton(icons.Eye, words.T("pin.show"), p.toggle)
+	p.revealButton = NewIconButton(icons.Eye, words.T("pin.show"), p.toggle)
 	for _, d := range "123456789" {
 		p.keys = append(p.keys, p.key(string(d)))
 	}
-	del := NewButton("", Outlined, p.back).WithIcon(icons.Delete).WithHeight(Tallest)
-	p.enter = NewButton(words.T("pin.enter"), Filled, p.submit).WithHeight(Tallest)
+	del := NewButton("", Outlined, p.backspace).WithIcon(icons.Delete).WithHeight(HeightExtraLarge)
+	p.enter = NewButton(words.T("pin.enter"), Filled, p.submit).WithHeight(HeightExtraLarge)
 	p.keys = append(p.keys, del, p.key("0"), p.enter)
 	p.ExtendBaseWidget(p)
 	p.update()
@@ -56,7 +56,7 @@ func NewPINPad(onSubmit func(pin string)) *PINPad {
 }
 
 func (p *PINPad) key(digit string) *Button {
-	return NewButton(digit, Outlined, func() { p.add(digit) }).WithHeight(Tallest)
+	return NewButton(digit, Outlined, func() { p.add(digit) }).WithHeight(HeightExtraLarge)
 }
 
 func (p *PINPad) add(digit string) {
@@ -66,7 +66,7 @@ func (p *PINPad) add(digit string) {
 	}
 }
 
-func (p *PINPad) back() {
+func (p *PINPad) backspace() {
 	if !p.busy && p.digits != "" {
 		p.digits = p.digits[:len(p.digits)-1]
 		p.update()
@@ -80,17 +80,17 @@ func (p *PINPad) submit() {
 }
 
 func (p *PINPad) toggle() {
-	p.shown = !p.shown
+	p.revealed = !p.revealed
 	p.update()
 }
 
-// Clear takes the digits away: after a wrong PIN, and when the screen is left.
+// Clear erases the digits. Call it after a wrong PIN and when leaving the screen.
 func (p *PINPad) Clear() {
 	p.digits = ""
 	p.update()
 }
 
-// SetMessage puts words below the field: what is wrong (in red), or help. Empty takes them away.
+// SetMessage shows help, or an error in red, below the field. Empty text clears it.
 func (p *PINPad) SetMessage(text string, wrong bool) {
 	s := StyleSecondary.Centered()
 	if wrong {
@@ -101,7 +101,7 @@ func (p *PINPad) SetMessage(text string, wrong bool) {
 	p.Refresh()
 }
 
-// SetBusy stops the keys while the PIN is being checked or has to wait.
+// SetBusy disables the keys while the PIN is being checked or the user must wait.
 func (p *PINPad) SetBusy(busy bool) {
 	p.busy = busy
 	p.update()
@@ -110,11 +110,11 @@ func (p *PINPad) SetBusy(busy bool) {
 func (p *PINPad) update() {
 	dots := strings.Repeat("•", len(p.digits))
 	icon, word := icons.Eye, words.T("pin.show")
-	if p.shown {
+	if p.revealed {
 		dots, icon, word = p.digits, icons.EyeOff, words.T("pin.hide")
 	}
 	p.field.SetText(dots)
-	p.show.Set(icon, word)
+	p.revealButton.Set(icon, word)
 	for _, k := range p.keys {
 		k.SetEnabled(!p.busy)
 	}
@@ -139,7 +139,7 @@ func (p *PINPad) TypedRune(r rune) {
 func (p *PINPad) TypedKey(e *fyne.KeyEvent) {
 	switch e.Name {
 	case fyne.KeyBackspace, fyne.KeyDelete:
-		p.back()
+		p.backspace()
 	case fyne.KeyReturn, fyne.KeyEnter:
 		p.submit()
 	}
@@ -147,58 +147,58 @@ func (p *PINPad) TypedKey(e *fyne.KeyEvent) {
 
 const pinKeyGap = 10
 
-// NaturalWidth is the width the keys are made for.
+// NaturalWidth returns the keypad's preferred width.
 func (p *PINPad) NaturalWidth() float32 { return theme.Scaled(300) }
 
 // HeightFor implements Wrapping.
 func (p *PINPad) HeightFor(width float32) float32 {
-	h := theme.Scaled(72) + p.messageHeight(width) + 4*theme.Scaled(Tallest) + 3*theme.Scaled(pinKeyGap) + theme.Scaled(12)
+	h := theme.Scaled(72) + p.messageHeight(width) + 4*theme.Scaled(HeightExtraLarge) + 3*theme.Scaled(pinKeyGap) + theme.Scaled(12)
 	return h
 }
 
-// messageHeight keeps one line free, so that the keys do not jump when something is said.
+// messageHeight reserves at least one line, so that the keys do not move when a message appears.
 func (p *PINPad) messageHeight(width float32) float32 {
 	return max(p.message.HeightFor(width), p.message.style.measure("Ặg").Height) + theme.Scaled(8)
 }
 
 // CreateRenderer implements fyne.Widget.
 func (p *PINPad) CreateRenderer() fyne.WidgetRenderer {
-	box := newBox()
-	objects := []fyne.CanvasObject{box, p.field, p.show, p.message}
+	box := newRect()
+	objects := []fyne.CanvasObject{box, p.field, p.revealButton, p.message}
 	for _, k := range p.keys {
 		objects = append(objects, k)
 	}
 	layout := func(size fyne.Size) {
-		h, showW := theme.Scaled(64), p.show.MinSize().Width
+		h, showW := theme.Scaled(64), p.revealButton.MinSize().Width
 		place(box, 0, 0, size.Width, h)
 		inner := size.Width - showW - theme.Scaled(8+6)
 		fh := p.field.HeightFor(inner)
 		place(p.field, theme.Scaled(8), (h-fh)/2, inner, fh)
-		place(p.show, size.Width-showW-theme.Scaled(2), (h-p.show.MinSize().Height)/2, showW, p.show.MinSize().Height)
+		place(p.revealButton, size.Width-showW-theme.Scaled(2), (h-p.revealButton.MinSize().Height)/2, showW, p.revealButton.MinSize().Height)
 		mh := p.messageHeight(size.Width)
 		place(p.message, 0, h+theme.Scaled(8), size.Width, mh)
 		p.placeKeys(size.Width, h+theme.Scaled(12)+mh)
 	}
 	refresh := func() {
-		border, stroke := theme.Edge, float32(1.5)
+		border, stroke := theme.Border, float32(1.5)
 		if p.focused {
 			border, stroke = theme.Accent, 2.5
 		}
-		paintBox(box, theme.Card, border, stroke, theme.Radius)
+		styleRect(box, theme.Surface, border, stroke, theme.Radius)
 	}
 	minSize := func() fyne.Size {
 		w := p.NaturalWidth()
 		return fyne.NewSize(w, p.HeightFor(max(w, p.Size().Width)))
 	}
-	return draw(p, layout, minSize, refresh, objects...)
+	return newRenderer(p, layout, minSize, refresh, objects...)
 }
 
 func (p *PINPad) placeKeys(width, top float32) {
 	gap := theme.Scaled(pinKeyGap)
-	w, h := (width-2*gap)/3, theme.Scaled(Tallest)
-	// Where the word for entering has no room, its key has a sign as the others have.
+	w, h := (width-2*gap)/3, theme.Scaled(HeightExtraLarge)
+	// Use an icon for the submit key if its label does not fit.
 	label, icon := words.T("pin.enter"), icons.Name("")
-	if NewButton(label, Filled, nil).WithHeight(Tallest).NaturalWidth() > w {
+	if NewButton(label, Filled, nil).WithHeight(HeightExtraLarge).NaturalWidth() > w {
 		label, icon = "", icons.Check
 	}
 	p.enter.SetLabel(label)

@@ -9,19 +9,19 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// pressable is what can be pressed by finger, mouse, and by Enter or the space bar while it has the focus.
-// A widget embeds it, sets press, and extends the base widget with itself.
+// pressable is the base of widgets that can be pressed by touch, mouse, or Enter or Space while focused. A widget
+// embeds it, sets press and calls ExtendBaseWidget with itself.
 type pressable struct {
 	fynewidget.BaseWidget
-	press    func() // nil: cannot be pressed and takes no focus ring
+	press    func() // if nil, the widget cannot be pressed and has no focus ring
 	disabled bool
 	focused  bool
 	hovered  bool
-	gained   func()
+	onFocus  func()
 }
 
-// OnFocus has f called whenever the keyboard comes to this widget.
-func (p *pressable) OnFocus(f func()) { p.gained = f }
+// OnFocus sets the callback for when the widget gains focus.
+func (p *pressable) OnFocus(f func()) { p.onFocus = f }
 
 var (
 	_ fyne.Tappable      = (*pressable)(nil)
@@ -44,7 +44,7 @@ func (p *pressable) Tapped(*fyne.PointEvent) {
 func (p *pressable) FocusGained() {
 	p.focused = true
 	p.Refresh()
-	call(p.gained)
+	callIfSet(p.onFocus)
 }
 
 // FocusLost implements fyne.Focusable.
@@ -56,20 +56,20 @@ func (p *pressable) FocusLost() {
 // TypedRune implements fyne.Focusable.
 func (p *pressable) TypedRune(rune) {}
 
-// TypedKey implements fyne.Focusable: Enter and space press. Every other key means the screen.
+// TypedKey implements fyne.Focusable. Enter and Space press the widget; other keys are forwarded to the canvas.
 func (p *pressable) TypedKey(e *fyne.KeyEvent) {
 	switch e.Name {
 	case fyne.KeyReturn, fyne.KeyEnter, fyne.KeySpace:
 		p.Tapped(nil)
 	default:
-		passKey(p, e)
+		forwardKey(p, e)
 	}
 }
 
 func (p *pressable) holds(x any) bool { return p == x }
 
-// passKey gives a key that means nothing to what has the keyboard to the canvas it is on: the toolkit itself tells nobody else.
-func passKey(focused any, e *fyne.KeyEvent) {
+// forwardKey sends a key that the focused widget does not handle to its canvas, which Fyne does not do.
+func forwardKey(focused any, e *fyne.KeyEvent) {
 	if c := canvasOf(focused); c != nil {
 		if typed := c.OnTypedKey(); typed != nil {
 			typed(e)
@@ -77,14 +77,14 @@ func passKey(focused any, e *fyne.KeyEvent) {
 	}
 }
 
-// passShortcut does the same with a shortcut.
-func passShortcut(focused any, s fyne.Shortcut) {
+// forwardShortcut is forwardKey for shortcuts.
+func forwardShortcut(focused any, s fyne.Shortcut) {
 	if c, ok := canvasOf(focused).(fyne.Shortcutable); ok {
 		c.TypedShortcut(s)
 	}
 }
 
-// canvasOf finds the canvas on which a part of a widget has the keyboard.
+// canvasOf returns the canvas whose focused widget is or embeds part.
 func canvasOf(part any) fyne.Canvas {
 	for _, w := range fyne.CurrentApp().Driver().AllWindows() {
 		if f, ok := w.Canvas().Focused().(interface{ holds(any) bool }); ok && f.holds(part) {
@@ -117,7 +117,7 @@ func (p *pressable) Cursor() desktop.Cursor {
 	return desktop.DefaultCursor
 }
 
-// SetEnabled says whether it can be pressed now. Disabled is told by a flat ground and grey words, still readable.
+// SetEnabled enables or disables the widget. A disabled widget has a flat background and grey but readable text.
 func (p *pressable) SetEnabled(on bool) {
 	if p.disabled == !on {
 		return
@@ -126,7 +126,7 @@ func (p *pressable) SetEnabled(on bool) {
 	p.Refresh()
 }
 
-// Enabled tells whether it can be pressed.
+// Enabled reports whether the widget is enabled.
 func (p *pressable) Enabled() bool { return !p.disabled }
 
 // Enable implements fyne.Disableable.
@@ -135,20 +135,20 @@ func (p *pressable) Enable() { p.SetEnabled(true) }
 // Disable implements fyne.Disableable.
 func (p *pressable) Disable() { p.SetEnabled(false) }
 
-// Disabled implements fyne.Disableable: the Tab key leads past what cannot be pressed.
+// Disabled implements fyne.Disableable, so that Tab skips widgets that cannot be pressed.
 func (p *pressable) Disabled() bool { return !p.active() }
 
-// paintFocus draws the ring that shows where the keyboard is.
+// paintFocus shows or hides the focus ring.
 func (p *pressable) paintFocus(ring *canvas.Rectangle, radius float32) {
 	if p.focused && p.active() {
-		paintBox(ring, "", theme.Accent, 3, radius)
+		styleRect(ring, "", theme.Accent, 3, radius)
 		ring.Show()
 		return
 	}
 	ring.Hide()
 }
 
-// placeRing puts the ring just outside an object of that size.
+// placeRing positions the focus ring just outside an object of the given size.
 func placeRing(ring *canvas.Rectangle, size fyne.Size) {
 	const out = 3
 	place(ring, -out, -out, size.Width+2*out, size.Height+2*out)

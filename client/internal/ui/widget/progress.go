@@ -9,32 +9,32 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// ProgressState says where a piece of work is.
+// ProgressState is the state of the operation shown in a ProgressRow.
 type ProgressState int
 
-// The states.
+// Progress states.
 const (
 	Running ProgressState = iota
 	Done
 	Failed
 )
 
-// Bar is a plain bar that shows a part of a whole.
-type Bar struct {
+// ProgressBar is a plain bar that shows a fraction.
+type ProgressBar struct {
 	fynewidget.BaseWidget
 	fraction float32
 	color    fyne.ThemeColorName
 }
 
-// NewBar makes a bar, 8 high, in the accent.
-func NewBar() *Bar {
-	b := &Bar{color: theme.Accent}
+// NewProgressBar creates a bar that is 8 high, in the accent colour.
+func NewProgressBar() *ProgressBar {
+	b := &ProgressBar{color: theme.Accent}
 	b.ExtendBaseWidget(b)
 	return b
 }
 
-// Set shows a fraction from 0 to 1 (brought into that range) in one of the theme's colours.
-func (b *Bar) Set(fraction float32, color fyne.ThemeColorName) {
+// Set sets the fraction, clamped to 0..1, and the theme colour.
+func (b *ProgressBar) Set(fraction float32, color fyne.ThemeColorName) {
 	fraction = min(max(fraction, 0), 1)
 	if b.fraction == fraction && b.color == color {
 		return
@@ -44,63 +44,62 @@ func (b *Bar) Set(fraction float32, color fyne.ThemeColorName) {
 }
 
 // CreateRenderer implements fyne.Widget.
-func (b *Bar) CreateRenderer() fyne.WidgetRenderer {
-	ground, part := newBox(), newBox()
+func (b *ProgressBar) CreateRenderer() fyne.WidgetRenderer {
+	background, part := newRect(), newRect()
 	layout := func(size fyne.Size) {
-		place(ground, 0, 0, size.Width, size.Height)
+		place(background, 0, 0, size.Width, size.Height)
 		place(part, 0, 0, size.Width*b.fraction, size.Height)
 	}
 	refresh := func() {
-		paintBox(ground, theme.Line, "", 0, 4)
-		paintBox(part, b.color, "", 0, 4)
+		styleRect(background, theme.Separator, "", 0, 4)
+		styleRect(part, b.color, "", 0, 4)
 		part.Hidden = b.fraction == 0
 	}
 	minSize := func() fyne.Size { return fyne.NewSize(theme.Scaled(40), theme.Scaled(8)) }
-	return draw(b, layout, minSize, refresh, ground, part)
+	return newRenderer(b, layout, minSize, refresh, background, part)
 }
 
-// ProgressRow is a row about a piece of work, a file on its way up for one: what it is, how far it is or what went
-// wrong, and the button that stops it, or tries again after a failure.
+// ProgressRow shows an operation such as an upload: its title, its progress or error, and a cancel or retry button.
 type ProgressRow struct {
 	fynewidget.BaseWidget
-	// OnCancel is called when a running work shall stop, OnRetry when a failed one shall be tried again. While one is nil,
-	// its button is not shown.
+	// OnCancel is called to stop a running operation, and OnRetry to repeat a failed one. A nil callback hides its
+	// button.
 	OnCancel func()
 	OnRetry  func()
 
 	icon          icons.Name
 	title, detail *Text
-	bar           *Bar
+	bar           *ProgressBar
 	state         ProgressState
 	stop, retry   *IconButton
-	drawn         *IconButton // the one that is shown
+	visibleButton *IconButton
 }
 
-// NewProgressRow makes a row at its beginning.
+// NewProgressRow creates a row with zero progress.
 func NewProgressRow(icon icons.Name, title string) *ProgressRow {
-	r := &ProgressRow{icon: icon, title: NewText(title, StyleStrong), detail: NewText("", StyleSecondary), bar: NewBar()}
-	r.stop = NewIconButton(icons.X, words.T("common.cancel"), func() { call(r.OnCancel) })
-	r.retry = NewIconButton(icons.RefreshCw, words.T("common.retry"), func() { call(r.OnRetry) })
+	r := &ProgressRow{icon: icon, title: NewText(title, StyleStrong), detail: NewText("", StyleSecondary), bar: NewProgressBar()}
+	r.stop = NewIconButton(icons.X, words.T("common.cancel"), func() { callIfSet(r.OnCancel) })
+	r.retry = NewIconButton(icons.RefreshCw, words.T("common.retry"), func() { callIfSet(r.OnRetry) })
 	r.ExtendBaseWidget(r)
 	return r
 }
 
-func call(f func()) {
+func callIfSet(f func()) {
 	if f != nil {
 		f()
 	}
 }
 
-// Set shows how far it is (0 to 1), in what state, and in words.
+// Set updates the state, the fraction done (0 to 1) and the detail text.
 func (r *ProgressRow) Set(state ProgressState, fraction float32, detail string) {
 	same := r.state == state && r.bar.fraction == min(max(fraction, 0), 1) && r.detail.text == detail
-	if r.state = state; same && r.button() == r.drawn {
+	if r.state = state; same && r.button() == r.visibleButton {
 		return
 	}
 	color := map[ProgressState]fyne.ThemeColorName{Running: theme.Accent, Done: theme.Yes, Failed: theme.No}[state]
 	r.bar.Set(fraction, color)
 	r.detail.SetText(detail)
-	r.drawn = r.button()
+	r.visibleButton = r.button()
 	r.Refresh()
 }
 
@@ -115,28 +114,28 @@ func (r *ProgressRow) button() *IconButton {
 	}
 }
 
-// progressPlan is where the words of a row go at a width.
-type progressPlan struct {
+// progressMetrics holds the text layout of a ProgressRow at one width.
+type progressMetrics struct {
 	x, w           float32
 	titleH, detail float32
-	band           float32 // height of icon and button where they stand above the words, with the gap below; 0 where they stand at the sides
+	headerH        float32 // height of the icon and button, plus the gap, when they are above the text; 0 when they are beside it
 	height         float32
 }
 
-func (r *ProgressRow) plan(width float32) progressPlan {
-	p := progressPlan{x: theme.Scaled(16 + 28 + 14)}
+func (r *ProgressRow) measure(width float32) progressMetrics {
+	p := progressMetrics{x: theme.Scaled(16 + 28 + 14)}
 	p.w = width - p.x - theme.Scaled(16)
 	high := theme.Scaled(28)
 	if b := r.button(); b != nil {
 		p.w -= b.MinSize().Width
 		high = max(high, b.MinSize().Height)
 	}
-	if p.w < leastText {
-		p.x, p.w, p.band = theme.Scaled(16), width-2*theme.Scaled(16), high+theme.Scaled(8)
+	if p.w < minTextWidth {
+		p.x, p.w, p.headerH = theme.Scaled(16), width-2*theme.Scaled(16), high+theme.Scaled(8)
 	}
 	p.w = max(p.w, 1)
 	p.titleH, p.detail = r.title.HeightFor(p.w), r.detail.HeightFor(p.w)
-	p.height = p.band + p.titleH + p.detail + theme.Scaled(24)
+	p.height = p.headerH + p.titleH + p.detail + theme.Scaled(24)
 	if r.state == Running {
 		p.height += theme.Scaled(8 + 8)
 	}
@@ -145,18 +144,18 @@ func (r *ProgressRow) plan(width float32) progressPlan {
 }
 
 // HeightFor implements Wrapping.
-func (r *ProgressRow) HeightFor(width float32) float32 { return r.plan(width).height }
+func (r *ProgressRow) HeightFor(width float32) float32 { return r.measure(width).height }
 
 // CreateRenderer implements fyne.Widget.
 func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
-	ground, icon := newBox(), newGlyph()
+	background, icon := newRect(), newIconRaster()
 	layout := func(size fyne.Size) {
-		place(ground, 0, 0, size.Width, size.Height)
-		p := r.plan(size.Width)
+		place(background, 0, 0, size.Width, size.Height)
+		p := r.measure(size.Width)
 		side, middle := theme.Scaled(28), size.Height/2
-		y := (size.Height + p.band - p.titleH - p.detail) / 2
-		if p.band > 0 {
-			middle = theme.Scaled(8) + (p.band-theme.Scaled(8))/2
+		y := (size.Height + p.headerH - p.titleH - p.detail) / 2
+		if p.headerH > 0 {
+			middle = theme.Scaled(8) + (p.headerH-theme.Scaled(8))/2
 		}
 		if r.state == Running {
 			y -= theme.Scaled(8)
@@ -171,7 +170,7 @@ func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
 		}
 	}
 	refresh := func() {
-		border, ink, name := theme.Line, theme.Accent, r.icon
+		border, ink, name := theme.Separator, theme.Accent, r.icon
 		detail := StyleSecondary
 		switch r.state {
 		case Done:
@@ -180,15 +179,15 @@ func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
 			border, ink, name = theme.No, theme.No, icons.TriangleAlert
 			detail = detail.Colored(theme.No)
 		}
-		paintBox(ground, theme.Card, border, 1.5, theme.Radius)
+		styleRect(background, theme.Surface, border, 1.5, theme.Radius)
 		icon.set(name, ink)
 		r.detail.SetStyle(detail)
 		r.bar.Hidden = r.state != Running
 		r.stop.Hidden, r.retry.Hidden = r.button() != r.stop, r.button() != r.retry
 	}
 	minSize := func() fyne.Size {
-		w := float32(narrowest)
+		w := float32(minWrapWidth)
 		return fyne.NewSize(w, r.HeightFor(max(w, r.Size().Width)))
 	}
-	return draw(r, layout, minSize, refresh, ground, icon.Raster, r.title, r.detail, r.bar, r.stop, r.retry)
+	return newRenderer(r, layout, minSize, refresh, background, icon.Raster, r.title, r.detail, r.bar, r.stop, r.retry)
 }

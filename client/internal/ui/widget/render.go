@@ -1,9 +1,9 @@
-// Package widget holds the parts that every screen is built of: rows, chips, buttons, fields, sheets and the view
-// of a page. They know how to look and how to be pressed; of meetings, people and sockets they know nothing, and tell
-// what a person did through their On... fields.
+// Package widget provides the building blocks of all screens: cards, chips, buttons, fields, dialogs, layouts and
+// PageView. Widgets know nothing about meetings, users or the network, and report user actions through their On...
+// callbacks.
 //
-// All of it lives on the toolkit's main goroutine unless a comment says otherwise. Lengths are canvas units; what the
-// comments give in numbers is at a scale of 100 %. No text is ever cut: it wraps and its widget grows.
+// Use them only on Fyne's main goroutine unless a comment says otherwise. Lengths are canvas units, and numbers in
+// comments are at 100 % scale. Text is never truncated: it wraps and its widget grows.
 package widget
 
 import (
@@ -18,9 +18,9 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// drawing is a renderer made of functions: what is drawn, how it is laid out, how small it can be, and how it takes on
-// the present state and theme.
-type drawing struct {
+// funcRenderer is a fyne.WidgetRenderer built from a list of objects and functions for layout, minimum size and
+// refresh.
+type funcRenderer struct {
 	objects []fyne.CanvasObject
 	layout  func(size fyne.Size)
 	min     func() fyne.Size
@@ -28,15 +28,15 @@ type drawing struct {
 	size    func() fyne.Size
 }
 
-// draw makes the renderer of w.
-func draw(w fyne.Widget, layout func(fyne.Size), minSize func() fyne.Size, refresh func(), objects ...fyne.CanvasObject) *drawing {
-	d := &drawing{objects: objects, layout: layout, min: minSize, refresh: refresh, size: w.Size}
-	return d.ready()
+// newRenderer creates the renderer for w.
+func newRenderer(w fyne.Widget, layout func(fyne.Size), minSize func() fyne.Size, refresh func(), objects ...fyne.CanvasObject) *funcRenderer {
+	d := &funcRenderer{objects: objects, layout: layout, min: minSize, refresh: refresh, size: w.Size}
+	return d.init()
 }
 
-// ready ends the making of a renderer. The toolkit drops renderers a minute after their widget was last seen, and never tells the next
-// one the size that the widget has kept: it is laid out at once, or it would come back empty.
-func (d *drawing) ready() *drawing {
+// init completes a new renderer. Fyne discards a renderer a minute after its widget was last visible and does not pass
+// the widget's size to the next one, so it must be laid out now or it would appear empty.
+func (d *funcRenderer) init() *funcRenderer {
 	d.refresh()
 	if size := d.size(); size.Width > 0 {
 		d.layout(size)
@@ -44,14 +44,14 @@ func (d *drawing) ready() *drawing {
 	return d
 }
 
-func (d *drawing) Layout(size fyne.Size)        { d.layout(size) }
-func (d *drawing) MinSize() fyne.Size           { return d.min() }
-func (d *drawing) Objects() []fyne.CanvasObject { return d.objects }
-func (d *drawing) Destroy()                     {}
+func (d *funcRenderer) Layout(size fyne.Size)        { d.layout(size) }
+func (d *funcRenderer) MinSize() fyne.Size           { return d.min() }
+func (d *funcRenderer) Objects() []fyne.CanvasObject { return d.objects }
+func (d *funcRenderer) Destroy()                     {}
 
-func (d *drawing) Refresh() {
+func (d *funcRenderer) Refresh() {
 	d.refresh()
-	if size := d.size(); size.Width > 0 { // words would be broken letter by letter for a width that nobody sees
+	if size := d.size(); size.Width > 0 { // at width 0, text would wrap after every character
 		d.layout(size)
 	}
 	for _, o := range d.objects {
@@ -65,47 +65,47 @@ func place(o fyne.CanvasObject, x, y, w, h float32) {
 	o.Resize(fyne.NewSize(w, h))
 }
 
-// glyph is an icon drawn at exactly the pixels it covers, in a colour of the theme.
-type glyph struct {
+// iconRaster is an icon rasterised at its exact pixel size in a theme colour.
+type iconRaster struct {
 	*canvas.Raster
-	look *glyphLook
+	style *iconStyle
 }
 
-type glyphLook struct {
+type iconStyle struct {
 	name  icons.Name
 	color fyne.ThemeColorName
 }
 
-func newGlyph() glyph {
-	look := &glyphLook{}
-	raster := canvas.NewRaster(func(w, h int) image.Image { return theme.Draw(look.name, theme.Color(look.color), w, h) })
-	return glyph{raster, look}
+func newIconRaster() iconRaster {
+	look := &iconStyle{}
+	raster := canvas.NewRaster(func(w, h int) image.Image { return theme.DrawIcon(look.name, theme.Color(look.color), w, h) })
+	return iconRaster{raster, look}
 }
 
-// set chooses the icon and colour; an empty name hides it.
-func (g glyph) set(name icons.Name, c fyne.ThemeColorName) {
-	g.look.name, g.look.color = name, c
+// set changes the icon and colour; an empty name hides it.
+func (g iconRaster) set(name icons.Name, c fyne.ThemeColorName) {
+	g.style.name, g.style.color = name, c
 	g.Hidden = name == ""
 }
 
-// Icon is an icon by itself, for places where no other widget brings it. It is no target for fingers.
+// Icon is a standalone icon. It cannot be pressed.
 type Icon struct {
 	fynewidget.BaseWidget
-	glyph glyph
-	side  float32
+	raster     iconRaster
+	sideLength float32
 }
 
-// NewIcon makes an icon with that side at 100 %; 24 is the usual.
+// NewIcon creates an icon with the given side length at 100 % scale, usually 24.
 func NewIcon(name icons.Name, c fyne.ThemeColorName, side float32) *Icon {
-	i := &Icon{glyph: newGlyph(), side: side}
-	i.glyph.set(name, c)
+	i := &Icon{raster: newIconRaster(), sideLength: side}
+	i.raster.set(name, c)
 	i.ExtendBaseWidget(i)
 	return i
 }
 
 // Set changes icon and colour.
 func (i *Icon) Set(name icons.Name, c fyne.ThemeColorName) {
-	i.glyph.set(name, c)
+	i.raster.set(name, c)
 	i.Refresh()
 }
 
@@ -113,14 +113,14 @@ func (i *Icon) Set(name icons.Name, c fyne.ThemeColorName) {
 func (i *Icon) CreateRenderer() fyne.WidgetRenderer {
 	layout := func(size fyne.Size) {
 		side := min(size.Width, size.Height)
-		place(i.glyph, (size.Width-side)/2, (size.Height-side)/2, side, side)
+		place(i.raster, (size.Width-side)/2, (size.Height-side)/2, side, side)
 	}
-	minSize := func() fyne.Size { return fyne.NewSquareSize(theme.Scaled(i.side)) }
-	return draw(i, layout, minSize, func() {}, i.glyph.Raster)
+	minSize := func() fyne.Size { return fyne.NewSquareSize(theme.Scaled(i.sideLength)) }
+	return newRenderer(i, layout, minSize, func() {}, i.raster.Raster)
 }
 
-// paintBox gives a rectangle its corners and theme colours; an empty name is transparent.
-func paintBox(r *canvas.Rectangle, fill, border fyne.ThemeColorName, stroke, radius float32) {
+// styleRect sets a rectangle's theme colours and corner radius. An empty colour name means transparent.
+func styleRect(r *canvas.Rectangle, fill, border fyne.ThemeColorName, stroke, radius float32) {
 	r.FillColor, r.StrokeColor, r.StrokeWidth = color.Transparent, color.Transparent, 0
 	if fill != "" {
 		r.FillColor = theme.Color(fill)
@@ -131,12 +131,12 @@ func paintBox(r *canvas.Rectangle, fill, border fyne.ThemeColorName, stroke, rad
 	r.CornerRadius = theme.Scaled(radius)
 }
 
-func newBox() *canvas.Rectangle { return canvas.NewRectangle(color.Transparent) }
+func newRect() *canvas.Rectangle { return canvas.NewRectangle(color.Transparent) }
 
-// paintLine sets one line of text; its place is the caller's business.
-func paintLine(t *canvas.Text, text string, s Style) {
+// styleText sets the content and style of one line of text. The caller positions it.
+func styleText(t *canvas.Text, text string, s Style) {
 	t.Text = text
-	t.TextSize = s.points()
+	t.TextSize = s.fontSize()
 	t.TextStyle = fyne.TextStyle{Bold: s.Bold}
 	t.Color = theme.Color(s.color())
 	t.Alignment = s.Align

@@ -13,19 +13,19 @@ import (
 type Segment struct {
 	Count int
 	Tone  Tone
-	// Empty is for who sent no ballot: a quiet ground without an icon.
+	// Empty marks the segment for members who did not vote: a neutral background and no icon.
 	Empty bool
 }
 
-// ResultBar is a broad bar in parts as wide as their counts, each with its icon and figure. A part too narrow for both leaves
-// out the icon; one that is too narrow for its figure stays blank: the figures stand in the legend too.
+// ResultBar is a stacked bar of vote counts, each segment with an icon and a number. A narrow segment omits the icon
+// and then the number, which the legend also shows.
 type ResultBar struct {
 	fynewidget.BaseWidget
 	segments []Segment
 	height   float32
 }
 
-// NewResultBar makes a bar of that height at 100 %.
+// NewResultBar creates a bar with the given height at 100 % scale.
 func NewResultBar(height float32, segments ...Segment) *ResultBar {
 	b := &ResultBar{segments: segments, height: height}
 	b.ExtendBaseWidget(b)
@@ -39,18 +39,18 @@ func (b *ResultBar) CreateRenderer() fyne.WidgetRenderer {
 		total += max(s.Count, 0)
 	}
 	var boxes []*canvas.Rectangle
-	var marks []glyph
+	var marks []iconRaster
 	var figures []*Text
 	var objects []fyne.CanvasObject
-	ground := newBox()
-	objects = append(objects, ground)
+	background := newRect()
+	objects = append(objects, background)
 	for _, s := range b.segments {
-		box, mark, figure := newBox(), newGlyph(), NewText(words.Number(s.Count), Style{})
+		box, mark, figure := newRect(), newIconRaster(), NewText(words.Number(s.Count), Style{})
 		boxes, marks, figures = append(boxes, box), append(marks, mark), append(figures, figure)
 		objects = append(objects, box, mark.Raster, figure)
 	}
 	layout := func(size fyne.Size) {
-		place(ground, 0, 0, size.Width, size.Height)
+		place(background, 0, 0, size.Width, size.Height)
 		x := float32(0)
 		for i, s := range b.segments {
 			w := float32(0)
@@ -62,23 +62,23 @@ func (b *ResultBar) CreateRenderer() fyne.WidgetRenderer {
 		}
 	}
 	refresh := func() {
-		paintBox(ground, theme.Quiet, theme.Line, 1, theme.RadiusS)
+		styleRect(background, theme.Muted, theme.Separator, 1, theme.RadiusSmall)
 		for i, s := range b.segments {
 			strong, _ := s.Tone.Colors()
 			ink := theme.OnAccent
 			if s.Empty {
-				strong, ink = theme.Quiet, theme.Secondary
+				strong, ink = theme.Muted, theme.Secondary
 			}
-			paintBox(boxes[i], strong, "", 0, theme.RadiusS)
-			marks[i].set(s.Tone.Mark(), ink)
-			figures[i].SetStyle(b.figure(ink))
+			styleRect(boxes[i], strong, "", 0, theme.RadiusSmall)
+			marks[i].set(s.Tone.Icon(), ink)
+			figures[i].SetStyle(b.countStyle(ink))
 		}
 	}
-	least := func() fyne.Size { return fyne.NewSize(theme.Scaled(120), theme.Scaled(b.height)) }
-	return draw(b, layout, least, refresh, objects...)
+	minimum := func() fyne.Size { return fyne.NewSize(theme.Scaled(120), theme.Scaled(b.height)) }
+	return newRenderer(b, layout, minimum, refresh, objects...)
 }
 
-func (b *ResultBar) figure(ink fyne.ThemeColorName) Style {
+func (b *ResultBar) countStyle(ink fyne.ThemeColorName) Style {
 	s := Style{Size: theme.Heading, Bold: true, Color: ink}
 	if b.height >= 80 {
 		s.Size = theme.Figure
@@ -86,7 +86,7 @@ func (b *ResultBar) figure(ink fyne.ThemeColorName) Style {
 	return s
 }
 
-func (b *ResultBar) placeSegment(s Segment, x, w, height float32, box *canvas.Rectangle, mark glyph, figure *Text) {
+func (b *ResultBar) placeSegment(s Segment, x, w, height float32, box *canvas.Rectangle, mark iconRaster, figure *Text) {
 	place(box, x, 0, w, height)
 	box.Hidden = s.Count <= 0
 	side, gap := height*0.34, height*0.12

@@ -7,9 +7,9 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// Row puts objects beside each other, centred on one line, each as wide as it likes; the one with index stretch takes the rest
-// of the width (-1: nobody does). Where that leaves it too little to be read, or where the others have no room themselves, they
-// stand below each other. gap is at 100 %.
+// Row lays out objects side by side at their natural widths, centred vertically. The object at index stretch (-1 for
+// none) takes the remaining width. If it would be too narrow to read, or the others do not fit, the row wraps. gap is
+// at 100 % scale.
 func Row(gap float32, stretch int, objects ...fyne.CanvasObject) *fyne.Container {
 	return container.New(&rowLayout{gap: gap, stretch: stretch}, objects...)
 }
@@ -20,13 +20,14 @@ type rowLayout struct {
 	width   float32
 }
 
-// takes is the index of what takes the rest of a width: where nothing was chosen for it and there is no room for all, the widest words.
-func (l *rowLayout) takes(objects []fyne.CanvasObject, width float32) int {
+// stretchIndex returns the index of the object that takes the remaining width. If none was given and the row
+// overflows, that is the widest Text.
+func (l *rowLayout) stretchIndex(objects []fyne.CanvasObject, width float32) int {
 	if l.stretch >= 0 && l.stretch < len(objects) && objects[l.stretch].Visible() {
 		return l.stretch
 	}
 	at, widest := -1, float32(0)
-	if naturalFlow(objects, theme.Scaled(l.gap)) <= width+0.5 {
+	if naturalFlowWidth(objects, theme.Scaled(l.gap)) <= width+0.5 {
 		return at
 	}
 	for i, o := range objects {
@@ -38,7 +39,7 @@ func (l *rowLayout) takes(objects []fyne.CanvasObject, width float32) int {
 }
 
 func (l *rowLayout) widths(objects []fyne.CanvasObject, width float32) []float32 {
-	stretch := l.takes(objects, width)
+	stretch := l.stretchIndex(objects, width)
 	ws := make([]float32, len(objects))
 	rest, visible := width, 0
 	for i, o := range objects {
@@ -57,33 +58,33 @@ func (l *rowLayout) widths(objects []fyne.CanvasObject, width float32) []float32
 	return ws
 }
 
-// broken tells whether the objects have no room beside each other at a width.
-func (l *rowLayout) broken(objects []fyne.CanvasObject, width float32) bool {
-	if naturalFlow(objects, theme.Scaled(l.gap)) <= width+0.5 {
+// mustWrap reports whether the objects do not fit side by side.
+func (l *rowLayout) mustWrap(objects []fyne.CanvasObject, width float32) bool {
+	if naturalFlowWidth(objects, theme.Scaled(l.gap)) <= width+0.5 {
 		return false
 	}
-	stretch := l.takes(objects, width)
+	stretch := l.stretchIndex(objects, width)
 	if stretch < 0 {
 		return true
 	}
-	least := min(naturalWidth(objects[stretch]), leastStretch+leastStretch*theme.Scale())
-	return l.widths(objects, width)[stretch] < min(least, width-1)
+	minimum := min(naturalWidth(objects[stretch]), halfMinStretchWidth+halfMinStretchWidth*theme.Scale())
+	return l.widths(objects, width)[stretch] < min(minimum, width-1)
 }
 
-// leastStretch is half of the width at 100 % below which what takes the rest of a row gets a line of its own.
-const leastStretch = 60
+// halfMinStretchWidth is half the width (at 100 % scale) below which the stretching object gets its own line.
+const halfMinStretchWidth = 60
 
-// fold gives the objects lines: what takes the rest of the width has one of its own, the others flow before and after it.
-func (l *rowLayout) fold(objects []fyne.CanvasObject, width float32, put func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
+// arrangeWrapped puts the stretching object on its own line, and flows the others before and after it.
+func (l *rowLayout) arrangeWrapped(objects []fyne.CanvasObject, width float32, put func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
 	gap, y := theme.Scaled(min(l.gap, 8)), float32(0)
 	below := func(part []fyne.CanvasObject) {
-		if naturalFlow(part, 0) == 0 {
+		if naturalFlowWidth(part, 0) == 0 {
 			return
 		}
 		flow, top := &flowLayout{gap: l.gap}, y
 		y += gap + flow.arrange(part, width, func(o fyne.CanvasObject, x, dy, w, h float32) { put(o, x, top+dy, w, h) })
 	}
-	stretch := l.takes(objects, width)
+	stretch := l.stretchIndex(objects, width)
 	if stretch < 0 {
 		below(objects)
 		return y - gap
@@ -98,8 +99,8 @@ func (l *rowLayout) fold(objects []fyne.CanvasObject, width float32, put func(o 
 }
 
 func (l *rowLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
-	if l.broken(objects, width) {
-		return l.fold(objects, width, func(fyne.CanvasObject, float32, float32, float32, float32) {})
+	if l.mustWrap(objects, width) {
+		return l.arrangeWrapped(objects, width, func(fyne.CanvasObject, float32, float32, float32, float32) {})
 	}
 	height := float32(0)
 	for i, w := range l.widths(objects, width) {
@@ -130,8 +131,8 @@ func (l *rowLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 
 func (l *rowLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	l.width = size.Width
-	if l.broken(objects, size.Width) {
-		l.fold(objects, size.Width, place)
+	if l.mustWrap(objects, size.Width) {
+		l.arrangeWrapped(objects, size.Width, place)
 		return
 	}
 	x := float32(0)

@@ -7,17 +7,17 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// Scroll shows a column that is higher than its place. The column gets the whole width and the height it needs at that width. A
-// finger or mouse drags it on every device; the toolkit alone does that on phones and tablets only.
+// Scroll scrolls content vertically, giving it the full width and the height it needs. It can be dragged by touch or
+// mouse on every device; Fyne alone allows that only on mobile.
 type Scroll struct {
 	container.Scroll
 	column fyne.CanvasObject
-	// followed is kept in sight as long as keyed has the keyboard.
-	followed fyne.CanvasObject
-	keyed    fyne.Focusable
+	// tracked is kept visible while trackedFocus has focus.
+	tracked      fyne.CanvasObject
+	trackedFocus fyne.Focusable
 }
 
-// NewScroll makes a scrolled column; the content is best a Column.
+// NewScroll creates a Scroll. The content is usually a Column.
 func NewScroll(content fyne.CanvasObject) *Scroll {
 	s := &Scroll{column: content}
 	s.Direction = container.ScrollVerticalOnly
@@ -26,19 +26,19 @@ func NewScroll(content fyne.CanvasObject) *Scroll {
 	return s
 }
 
-// SetColumn changes what is scrolled and goes back to its top.
+// SetColumn replaces the content and scrolls to the top.
 func (s *Scroll) SetColumn(content fyne.CanvasObject) {
-	restOf(s)
+	stopFling(s)
 	s.column = content
 	s.Content = container.New(&scrolledLayout{width: s.Size().Width}, content)
 	s.Offset = fyne.NewPos(0, 0)
 	s.Refresh()
 }
 
-// Reveal scrolls as little as it takes to bring an object of the column into sight, with some room around it.
+// Reveal scrolls the minimum distance that makes o visible, with a small margin.
 func (s *Scroll) Reveal(o fyne.CanvasObject) {
-	restOf(s)
-	above, below := s.outside(o)
+	stopFling(s)
+	above, below := s.overflow(o)
 	switch {
 	case above > 0:
 		s.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, above)})
@@ -47,40 +47,41 @@ func (s *Scroll) Reveal(o fyne.CanvasObject) {
 	}
 }
 
-// outside is how far an object of the column, with some room around it, is above what is in sight, and how far below.
-func (s *Scroll) outside(o fyne.CanvasObject) (above, below float32) {
+// overflow returns how far o, with its margin, extends above and below the viewport.
+func (s *Scroll) overflow(o fyne.CanvasObject) (above, below float32) {
 	d := fyne.CurrentApp().Driver()
-	room := theme.Scaled(theme.Gap)
-	above = d.AbsolutePositionForObject(s).Y - d.AbsolutePositionForObject(o).Y + room
-	return above, o.Size().Height + 2*room - above - s.Size().Height
+	available := theme.Scaled(theme.Gap)
+	above = d.AbsolutePositionForObject(s).Y - d.AbsolutePositionForObject(o).Y + available
+	return above, o.Size().Height + 2*available - above - s.Size().Height
 }
 
-// Follow brings an object of the column that has just got the keyboard into sight. It stays there when the place becomes smaller: a
-// tablet's keyboard takes the lower half of the screen a moment after the field was touched.
-func (s *Scroll) Follow(o fyne.CanvasObject) {
-	s.followed, s.keyed = o, nil
+// KeepVisible reveals an object that just gained focus and keeps it visible when the viewport shrinks, as it does when
+// the on-screen keyboard opens shortly after a tap.
+func (s *Scroll) KeepVisible(o fyne.CanvasObject) {
+	s.tracked, s.trackedFocus = o, nil
 	if c := fyne.CurrentApp().Driver().CanvasForObject(s); c != nil {
-		s.keyed = c.Focused()
+		s.trackedFocus = c.Focused()
 	}
 	s.Reveal(o)
 }
 
-// follows tells whether what was followed still has the keyboard and is in sight: what was scrolled away is left where it is.
-func (s *Scroll) follows() bool {
-	if s.keyed == nil {
+// isTracking reports whether the tracked object is still focused and visible. If the user scrolled it away, it is left
+// there.
+func (s *Scroll) isTracking() bool {
+	if s.trackedFocus == nil {
 		return false
 	}
-	if c := fyne.CurrentApp().Driver().CanvasForObject(s); c == nil || c.Focused() != s.keyed {
+	if c := fyne.CurrentApp().Driver().CanvasForObject(s); c == nil || c.Focused() != s.trackedFocus {
 		return false
 	}
-	above, below := s.outside(s.followed)
-	high := s.followed.Size().Height
+	above, below := s.overflow(s.tracked)
+	high := s.tracked.Size().Height
 	return above < high && below < high
 }
 
 // Resize implements fyne.CanvasObject.
 func (s *Scroll) Resize(size fyne.Size) {
-	reveal := size.Height < s.Size().Height && s.follows()
+	reveal := size.Height < s.Size().Height && s.isTracking()
 	if c, ok := s.Content.(*fyne.Container); ok {
 		if l, ok := c.Layout.(*scrolledLayout); ok {
 			l.width = size.Width
@@ -88,7 +89,7 @@ func (s *Scroll) Resize(size fyne.Size) {
 	}
 	s.Scroll.Resize(size)
 	if reveal {
-		s.Reveal(s.followed)
+		s.Reveal(s.tracked)
 	}
 }
 
@@ -101,29 +102,29 @@ func (s *Scroll) Dragged(e *fyne.DragEvent) {
 	s.Scrolled(&fyne.ScrollEvent{Scrolled: e.Dragged})
 }
 
-// DragEnd implements fyne.Draggable: what was thrown glides on.
+// DragEnd implements fyne.Draggable and starts inertial scrolling.
 func (s *Scroll) DragEnd() {
-	Glide(s, func(by float32) bool {
+	Fling(s, func(by float32) bool {
 		before := s.Offset.Y
 		s.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, by)})
 		return s.Offset.Y != before
 	})
 }
 
-// MinSize implements fyne.CanvasObject: a scrolled column can be small.
+// MinSize implements fyne.CanvasObject. A Scroll may be much smaller than its content.
 func (s *Scroll) MinSize() fyne.Size {
-	return fyne.NewSize(min(s.column.MinSize().Width, narrowest), 64)
+	return fyne.NewSize(min(s.column.MinSize().Width, minWrapWidth), 64)
 }
 
-// scrolledLayout says the height its one object needs at the width the scroll has, before that width is given to it.
+// scrolledLayout reports the height that its only object needs at the Scroll's width, before the object is resized.
 type scrolledLayout struct{ width float32 }
 
 func (l *scrolledLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	if l.width <= 0 {
 		return objects[0].MinSize()
 	}
-	// The column is never wider than its place, whatever its parts would like: there is no way to scroll sideways.
-	return fyne.NewSize(min(narrowest, l.width), heightFor(objects[0], l.width))
+	// The content is never wider than the viewport, because there is no horizontal scrolling.
+	return fyne.NewSize(min(minWrapWidth, l.width), heightFor(objects[0], l.width))
 }
 
 func (l *scrolledLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {

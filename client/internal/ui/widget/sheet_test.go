@@ -7,8 +7,8 @@ import (
 	"fyne.io/fyne/v2/test"
 )
 
-// What is scrolled on a low canvas is seen whole where there is room for it.
-func TestASheetIsAsHighAsWhatItScrolls(t *testing.T) {
+// Content that scrolls on a short canvas is fully visible when there is space.
+func TestDialogFitsScrollContent(t *testing.T) {
 	w := test.NewTempWindow(t, nil)
 	column := Column(10, NewButton("Nhắn", Outlined, func() {}), NewButton("Đổi hạn", Outlined, func() {}), NewButton("Thu hồi", Outlined, func() {}))
 	for _, c := range []struct {
@@ -17,7 +17,7 @@ func TestASheetIsAsHighAsWhatItScrolls(t *testing.T) {
 	}{{740, true}, {200, false}} {
 		w.Resize(fyne.NewSize(360, c.height))
 		scroll := NewScroll(column)
-		sheet := NewSheet(scroll, 460)
+		sheet := NewDialog(scroll, 460)
 		sheet.ShowOn(w.Canvas())
 		if whole := scroll.Size().Height >= column.MinSize().Height; whole != c.whole {
 			t.Errorf("on %v: %v of %v", c.height, scroll.Size().Height, column.MinSize().Height)

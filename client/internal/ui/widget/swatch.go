@@ -9,29 +9,29 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// Swatch is a dot of ink to choose a colour or a width by; the chosen one has a ring.
+// Swatch is a dot for selecting a pen colour or width. The selected one has a ring.
 type Swatch struct {
 	pressable
-	paint  color.Color
-	radius float32
-	chosen bool
+	color    color.Color
+	radius   float32
+	selected bool
 }
 
-// NewSwatch makes one whose dot has that radius at 100 %, at most 14.
-func NewSwatch(paint color.Color, radius float32, chosen bool, onTapped func()) *Swatch {
-	s := &Swatch{paint: paint, radius: min(radius, 14), chosen: chosen}
+// NewSwatch creates a swatch with the given dot radius at 100 % scale, at most 14.
+func NewSwatch(paint color.Color, radius float32, selected bool, onTapped func()) *Swatch {
+	s := &Swatch{color: paint, radius: min(radius, 14), selected: selected}
 	s.press = onTapped
 	s.ExtendBaseWidget(s)
 	return s
 }
 
-// swatchSide is the side of a swatch: five of them stand in a palette's row.
-const swatchSide = 44
+// swatchSize lets five swatches fit in one palette row.
+const swatchSize = 44
 
 // CreateRenderer implements fyne.Widget.
 func (s *Swatch) CreateRenderer() fyne.WidgetRenderer {
-	ring, dot := canvas.NewCircle(color.Transparent), canvas.NewCircle(s.paint)
-	focus := newBox()
+	ring, dot := canvas.NewCircle(color.Transparent), canvas.NewCircle(s.color)
+	focus := newRect()
 	layout := func(size fyne.Size) {
 		middle := fyne.NewPos(size.Width/2, size.Height/2)
 		circle := func(c *canvas.Circle, r float32) {
@@ -43,13 +43,13 @@ func (s *Swatch) CreateRenderer() fyne.WidgetRenderer {
 		placeRing(focus, size)
 	}
 	refresh := func() {
-		s.paintFocus(focus, theme.RadiusS)
-		dot.FillColor = s.paint
-		dot.StrokeColor, dot.StrokeWidth = theme.Color(theme.Line), 1
+		s.paintFocus(focus, theme.RadiusSmall)
+		dot.FillColor = s.color
+		dot.StrokeColor, dot.StrokeWidth = theme.Color(theme.Separator), 1
 		ring.StrokeColor, ring.StrokeWidth = color.Transparent, 0
-		if s.chosen {
+		if s.selected {
 			ring.StrokeColor, ring.StrokeWidth = theme.Color(theme.Accent), 3
 		}
 	}
-	return draw(s, layout, func() fyne.Size { return fyne.NewSquareSize(theme.Scaled(swatchSide)) }, refresh, focus, ring, dot)
+	return newRenderer(s, layout, func() fyne.Size { return fyne.NewSquareSize(theme.Scaled(swatchSize)) }, refresh, focus, ring, dot)
 }

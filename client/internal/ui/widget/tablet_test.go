@@ -11,8 +11,8 @@ import (
 	"phonghop/client/internal/pointer"
 )
 
-// A tablet's back key leads back also while a field has the keyboard, and answers a question with No.
-func TestBackKeyOfATablet(t *testing.T) {
+// The back key works while a field has focus, and answers a confirmation with No.
+func TestMobileBackKey(t *testing.T) {
 	test.NewTempApp(t)
 	back := &fyne.KeyEvent{Name: mobile.KeyBack}
 	button, field := NewButton("Lưu", Filled, func() {}), NewTextField("Tên", "")
@@ -29,7 +29,7 @@ func TestBackKeyOfATablet(t *testing.T) {
 	}
 	w.Canvas().Unfocus()
 	dismissed := false
-	sheet := NewConfirmSheet(Question{Title: "Bế mạc?", Yes: "Bế mạc", No: "Hủy"}, func() { t.Error("the back key says Yes") })
+	sheet := NewConfirmDialog(Confirmation{Title: "Bế mạc?", Yes: "Bế mạc", No: "Hủy"}, func() { t.Error("the back key says Yes") })
 	sheet.OnDismissed = func() { dismissed = true }
 	sheet.ShowOn(w.Canvas())
 	w.Canvas().OnTypedKey()(back)
@@ -38,14 +38,14 @@ func TestBackKeyOfATablet(t *testing.T) {
 	}
 }
 
-// What is written in stays in sight when the keyboard of a tablet takes the lower half, and not once another thing has the keyboard.
+// The focused field stays visible when the on-screen keyboard opens, but not after it loses focus.
 func TestFieldStaysAboveTheKeyboard(t *testing.T) {
 	test.NewTempApp(t)
 	space := canvas.NewRectangle(nil)
 	space.SetMinSize(fyne.NewSize(100, 500))
 	field, other := NewTextField("Tên", ""), NewTextField("", "")
 	s := NewScroll(Column(0, space, field))
-	field.OnFocus(func() { s.Follow(field) })
+	field.OnFocus(func() { s.KeepVisible(field) })
 	w := test.NewWindow(Frame(other, s, nil))
 	defer w.Close()
 	w.SetPadded(false)
@@ -71,11 +71,11 @@ func TestFieldStaysAboveTheKeyboard(t *testing.T) {
 	}
 }
 
-// A tap on the page has its keys lead through it, but on a tablet, where the keyboard of the screen would come up over the page.
+// A tap focuses the page, except on tablets, where that would open the on-screen keyboard.
 func TestTapOnThePageRaisesNoKeyboard(t *testing.T) {
-	d := newDesk(t, &sheets{pages: 3, w: 600, h: 800}, fyne.NewSize(800, 800))
-	d.gestured(pointer.Gesture{Kind: pointer.Tap, X: 400, Y: 400})
-	if focused := d.w.Canvas().Focused() != nil; focused == onTablet() {
-		t.Errorf("on a tablet %t, the keyboard %t", onTablet(), focused)
+	d := newViewFixture(t, &gradientSource{pages: 3, w: 600, h: 800}, fyne.NewSize(800, 800))
+	d.handleGesture(pointer.Gesture{Kind: pointer.Tap, X: 400, Y: 400})
+	if focused := d.w.Canvas().Focused() != nil; focused == isMobileDriver() {
+		t.Errorf("on a tablet %t, the keyboard %t", isMobileDriver(), focused)
 	}
 }

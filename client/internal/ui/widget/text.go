@@ -11,16 +11,16 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-// Style says how a text is set. The zero value is running text: Body, Ink, leading edge.
+// Style is a text style. The zero value is body text in the default colour with leading alignment.
 type Style struct {
 	Size  fyne.ThemeSizeName  // one of the theme's type sizes; empty is Body
 	Color fyne.ThemeColorName // one of the theme's text colours; empty is Ink
 	Bold  bool
 	Align fyne.TextAlign
-	Grow  float32 // how much larger than Size, for text that a person sets larger; 0 is not
+	Scale float32 // factor applied to Size for user-enlarged text; 0 means none
 }
 
-// The styles of the screens. A copy with another Color or Align is fine; other sizes are not.
+// Standard text styles. Copies may change Color or Align, but not the size.
 var (
 	StyleTitle     = Style{Size: theme.Title, Bold: true}
 	StyleHeading   = Style{Size: theme.Heading, Bold: true}
@@ -53,42 +53,41 @@ func (s Style) size() fyne.ThemeSizeName {
 
 func (s Style) color() fyne.ThemeColorName {
 	if s.Color == "" {
-		return theme.Ink
+		return theme.Foreground
 	}
 	return s.Color
 }
 
-// Grown returns the style so many times as large.
-func (s Style) Grown(by float32) Style {
-	s.Grow = by
+// Scaled returns the style with its size multiplied by a factor.
+func (s Style) Scaled(by float32) Style {
+	s.Scale = by
 	return s
 }
 
-// points is the size of the letters.
-func (s Style) points() float32 {
-	if s.Grow > 0 {
-		return theme.Size(s.size()) * s.Grow
+func (s Style) fontSize() float32 {
+	if s.Scale > 0 {
+		return theme.Size(s.size()) * s.Scale
 	}
 	return theme.Size(s.size())
 }
 
-// lift raises letters a little, so that their middle, and not that of the font's box, is the middle of the line: beside
-// an icon the box alone looks too low.
-func (s Style) lift() float32 { return s.points() * 0.06 }
+// baselineShift returns how far to raise text so that the glyphs, not the font's box, are centred. Otherwise text
+// looks too low beside an icon.
+func (s Style) baselineShift() float32 { return s.fontSize() * 0.06 }
 
-// Text shows words that wrap at spaces (inside a word only where it alone is wider than the line) and are never cut.
-// It is as wide as it is told to be; its height follows.
+// Text is a label that wraps at spaces and is never truncated. A word is broken only if it is wider than the line. The
+// height follows from the width it is given.
 type Text struct {
 	fynewidget.BaseWidget
 	text  string
 	style Style
 	lines []*canvas.Text
-	// broken keeps the lines of the last widths that were asked for: a layout asks for the same ones again and again.
-	broken [2]broken
+	// wrapCache holds the latest results, because layouts ask for the same widths repeatedly.
+	wrapCache [2]wrapResult
 }
 
-// broken is a text as it was broken into lines once.
-type broken struct {
+// wrapResult is a cached result of wrapping a text.
+type wrapResult struct {
 	text  string
 	style Style
 	size  float32
@@ -96,27 +95,27 @@ type broken struct {
 	lines []string
 }
 
-// wrapped breaks the text into lines no wider than width.
-func (t *Text) wrapped(width float32) []string {
-	now := broken{text: t.text, style: t.style, size: t.style.points(), width: width}
-	for _, b := range t.broken {
+// wrapLines breaks the text into lines no wider than width.
+func (t *Text) wrapLines(width float32) []string {
+	now := wrapResult{text: t.text, style: t.style, size: t.style.fontSize(), width: width}
+	for _, b := range t.wrapCache {
 		if b.lines != nil && b.text == now.text && b.style == now.style && b.size == now.size && b.width == now.width {
 			return b.lines
 		}
 	}
 	now.lines = wrap(t.text, t.style, width)
-	t.broken[0], t.broken[1] = now, t.broken[0]
+	t.wrapCache[0], t.wrapCache[1] = now, t.wrapCache[0]
 	return now.lines
 }
 
-// NewText makes a text; line feeds in it are kept.
+// NewText creates a Text. Line feeds are preserved.
 func NewText(text string, s Style) *Text {
 	t := &Text{text: text, style: s}
 	t.ExtendBaseWidget(t)
 	return t
 }
 
-// SetText changes the words.
+// SetText changes the text.
 func (t *Text) SetText(text string) {
 	if t.text == text {
 		return
@@ -125,10 +124,10 @@ func (t *Text) SetText(text string) {
 	t.Refresh()
 }
 
-// Text returns the words.
+// Text returns the text.
 func (t *Text) Text() string { return t.text }
 
-// SetStyle changes how the words are set.
+// SetStyle changes the style.
 func (t *Text) SetStyle(s Style) {
 	if t.style == s {
 		return
@@ -142,7 +141,7 @@ func (t *Text) HeightFor(width float32) float32 {
 	if t.text == "" {
 		return 0
 	}
-	return float32(len(t.wrapped(width))) * t.style.measure("Ặg").Height
+	return float32(len(t.wrapLines(width))) * t.style.measure("Ặg").Height
 }
 
 // NaturalWidth is the width at which no line has to wrap.
@@ -154,23 +153,23 @@ func (t *Text) NaturalWidth() float32 {
 	return widest
 }
 
-func (t *Text) minWidth() float32 { return min(t.longestWord(), narrowest) }
+func (t *Text) minWidth() float32 { return min(t.longestWordWidth(), minWrapWidth) }
 
-// longestWord is the width below which a word breaks.
-func (t *Text) longestWord() float32 {
+// longestWordWidth returns the width below which a word must be broken.
+func (t *Text) longestWordWidth() float32 {
 	widest := float32(0)
-	set := t.style.set()
+	font := t.style.font()
 	for word := range strings.FieldsSeq(t.text) {
-		widest = max(widest, set.word(word))
+		widest = max(widest, font.wordWidth(word))
 	}
 	return widest
 }
 
 // CreateRenderer implements fyne.Widget.
 func (t *Text) CreateRenderer() fyne.WidgetRenderer {
-	d := &drawing{size: t.Size}
+	d := &funcRenderer{size: t.Size}
 	d.layout = func(size fyne.Size) {
-		wrapped := t.wrapped(size.Width)
+		wrapped := t.wrapLines(size.Width)
 		if t.text == "" {
 			wrapped = nil
 		}
@@ -181,8 +180,8 @@ func (t *Text) CreateRenderer() fyne.WidgetRenderer {
 		d.objects = d.objects[:0]
 		h := t.style.measure("Ặg").Height
 		for i, words := range wrapped {
-			paintLine(t.lines[i], words, t.style)
-			place(t.lines[i], 0, float32(i)*h-t.style.lift(), size.Width, h)
+			styleText(t.lines[i], words, t.style)
+			place(t.lines[i], 0, float32(i)*h-t.style.baselineShift(), size.Width, h)
 			d.objects = append(d.objects, t.lines[i])
 		}
 	}
@@ -194,14 +193,14 @@ func (t *Text) CreateRenderer() fyne.WidgetRenderer {
 		}
 		return fyne.NewSize(t.minWidth(), t.HeightFor(width))
 	}
-	return d.ready()
+	return d.init()
 }
 
 // wrap breaks text into lines no wider than width; a width of 0 or less breaks only at line feeds.
 func wrap(text string, s Style, width float32) []string {
 	var lines []string
 	for paragraph := range strings.SplitSeq(text, "\n") {
-		// A text of several hundred letters is on no line; it is not measured as a whole to find that out.
+		// A paragraph of several hundred characters never fits on one line, so skip measuring it.
 		if width <= 0 || len(paragraph) < 600 && s.fits(paragraph, width+0.5) {
 			lines = append(lines, paragraph)
 			continue
@@ -211,34 +210,34 @@ func wrap(text string, s Style, width float32) []string {
 	return lines
 }
 
-// nearly is by how much a line can differ from what its words measure: only within it the line itself is measured, which is the
-// dear part, for words come again and lines do not.
-const nearly = 4
+// wrapTolerance is how much a line's width can differ from the sum of its word widths. Only lines within this distance
+// of the limit are measured whole, which is expensive because words repeat but lines do not.
+const wrapTolerance = 4
 
-// fits tells whether a text has room on one line.
+// fits reports whether text fits on one line.
 func (s Style) fits(text string, width float32) bool {
-	set := s.set()
-	blank, wide := set.word(" "), float32(0)
+	font := s.font()
+	space, wide := font.wordWidth(" "), float32(0)
 	for word := range strings.FieldsSeq(text) {
-		if wide += set.word(word); wide > width+nearly {
+		if wide += font.wordWidth(word); wide > width+wrapTolerance {
 			return false
 		}
-		wide += blank
+		wide += space
 	}
-	return s.measure(text).Width <= width // blanks beside each other count too
+	return s.measure(text).Width <= width // repeated spaces count too
 }
 
 func wrapParagraph(paragraph string, s Style, width float32) []string {
 	var lines []string
-	set := s.set()
-	line, wide, blank := "", float32(0), set.word(" ")
+	font := s.font()
+	line, wide, space := "", float32(0), font.wordWidth(" ")
 	for word := range strings.FieldsSeq(paragraph) {
-		alone := set.word(word)
+		alone := font.wordWidth(word)
 		candidate, length := word, alone
 		if line != "" {
-			candidate, length = line+" "+word, wide+blank+length
+			candidate, length = line+" "+word, wide+space+length
 		}
-		if math.Abs(float64(length-width)) < nearly {
+		if math.Abs(float64(length-width)) < wrapTolerance {
 			length = s.measure(candidate).Width
 		}
 		if length <= width {
@@ -260,18 +259,18 @@ func wrapParagraph(paragraph string, s Style, width float32) []string {
 	return append(lines, line)
 }
 
-// breakWord cuts a word that is wider than a whole line: a long address, a file name. The text is NFC, so a letter
-// with its accents is one rune.
+// breakWord splits a word that is wider than a line, such as a URL or file name. Text is NFC, so an accented letter is
+// one rune.
 func breakWord(word string, s Style, width float32) []string {
 	var pieces []string
-	set := s.set()
+	font := s.font()
 	for rest := []rune(word); len(rest) > 0; {
 		n, wide := 0, float32(0)
 		for n < len(rest) && wide <= width {
-			wide += set.word(string(rest[n]))
+			wide += font.wordWidth(string(rest[n]))
 			n++
 		}
-		// Letters move together beside each other: what they measure alone tells only about where the line is full.
+		// Because of kerning, the sum of single-character widths is only an estimate.
 		for n < len(rest) && s.measure(string(rest[:n+1])).Width <= width {
 			n++
 		}

@@ -6,8 +6,8 @@ import (
 	"fyne.io/fyne/v2"
 )
 
-// textSizes keeps how large texts are. The toolkit keeps that too, but to ask it takes several times as long, and screens ask for
-// the same few hundred words with each frame.
+// textSizes caches text measurements. Fyne's own cache is several times slower, and screens measure the same few
+// hundred strings on every frame.
 var textSizes = struct {
 	sync.Mutex
 	known map[textKey]fyne.Size
@@ -15,31 +15,31 @@ var textSizes = struct {
 
 type textKey struct {
 	text string
-	set  typeSet
+	font fontSpec
 }
 
-// Bounds of what is kept: how many texts, and how long they are at most, in bytes.
+// Cache limits: the number of texts and the length of each in bytes.
 const (
-	mostTexts   = 20_000
-	longestText = 200
+	maxCachedTexts     = 20_000
+	maxCachedTextBytes = 200
 )
 
-// measure is how large a text is on one line.
+// measure returns the size of text on one line.
 func (s Style) measure(text string) fyne.Size {
-	key := textKey{text, s.set()}
+	key := textKey{text, s.font()}
 	textSizes.Lock()
 	size, ok := textSizes.known[key]
 	textSizes.Unlock()
 	if ok {
 		return size
 	}
-	size = fyne.MeasureText(text, key.set.points, fyne.TextStyle{Bold: s.Bold})
-	if len(text) > longestText {
+	size = fyne.MeasureText(text, key.font.points, fyne.TextStyle{Bold: s.Bold})
+	if len(text) > maxCachedTextBytes {
 		return size
 	}
 	textSizes.Lock()
 	defer textSizes.Unlock()
-	if len(textSizes.known) >= mostTexts {
+	if len(textSizes.known) >= maxCachedTexts {
 		clear(textSizes.known)
 	}
 	textSizes.known[key] = size

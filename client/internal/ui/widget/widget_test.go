@@ -11,7 +11,7 @@ import (
 	"phonghop/client/internal/ui/theme"
 )
 
-func screen(t *testing.T, o fyne.CanvasObject, size fyne.Size) fyne.Window {
+func showInWindow(t *testing.T, o fyne.CanvasObject, size fyne.Size) fyne.Window {
 	t.Helper()
 	app := test.NewTempApp(t)
 	theme.Apply(app, theme.Options{Mode: theme.Light})
@@ -21,15 +21,15 @@ func screen(t *testing.T, o fyne.CanvasObject, size fyne.Size) fyne.Window {
 	return w
 }
 
-func TestGuardedButtonIgnoresThePressMeantForItsOldWords(t *testing.T) {
+func TestGuardedButtonIgnoresPressAfterLabelChange(t *testing.T) {
 	theme.Apply(test.NewTempApp(t), theme.Options{})
 	synctest.Test(t, func(t *testing.T) {
 		pressed := 0
-		b := NewButton("Bắt đầu biểu quyết", Filled, func() { pressed++ }).Guarded()
+		b := NewButton("Bắt đầu biểu quyết", Filled, func() { pressed++ }).WithPressGuard()
 		b.Tapped(nil)
 		b.SetLabel("Kết thúc biểu quyết")
 		b.Tapped(nil)
-		time.Sleep(DeadTime - time.Millisecond)
+		time.Sleep(PressGuardDelay - time.Millisecond)
 		b.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 		if pressed != 1 {
 			t.Errorf("pressed %d times within the dead time", pressed)
@@ -48,7 +48,7 @@ func TestPINPadByKeyboardAndFinger(t *testing.T) {
 	theme.Apply(test.NewTempApp(t), theme.Options{})
 	var entered []string
 	p := NewPINPad(func(pin string) { entered = append(entered, pin) })
-	w := screen(t, p, fyne.NewSize(340, 520))
+	w := showInWindow(t, p, fyne.NewSize(340, 520))
 	w.Canvas().Focus(p)
 	type_ := func(s string) {
 		for _, r := range s {
@@ -76,17 +76,17 @@ func TestPINPadByKeyboardAndFinger(t *testing.T) {
 	}
 }
 
-func TestSheetHoldsEverythingBack(t *testing.T) {
+func TestDialogBlocksInputBehindIt(t *testing.T) {
 	below, yes, gone := 0, 0, 0
-	w := screen(t, NewButton("dưới", Outlined, func() { below++ }), fyne.NewSize(800, 600))
-	s := NewConfirmSheet(Question{Title: "Bế mạc?", Yes: "Bế mạc", No: "Hủy"}, func() { yes++ })
+	w := showInWindow(t, NewButton("dưới", Outlined, func() { below++ }), fyne.NewSize(800, 600))
+	s := NewConfirmDialog(Confirmation{Title: "Bế mạc?", Yes: "Bế mạc", No: "Hủy"}, func() { yes++ })
 	s.OnDismissed = func() { gone++ }
 	s.ShowOn(w.Canvas())
-	test.TapCanvas(w.Canvas(), fyne.NewPos(400, 300)) // on the paper
+	test.TapCanvas(w.Canvas(), fyne.NewPos(400, 300)) // on the panel
 	if !s.Shown() || below != 0 {
 		t.Errorf("shown %v, pressed below %d", s.Shown(), below)
 	}
-	test.TapCanvas(w.Canvas(), fyne.NewPos(10, 10)) // on the veil
+	test.TapCanvas(w.Canvas(), fyne.NewPos(10, 10)) // on the scrim
 	if s.Shown() || gone != 1 || below != 0 || yes != 0 {
 		t.Errorf("shown %v, dismissed %d, below %d, yes %d", s.Shown(), gone, below, yes)
 	}
@@ -97,8 +97,8 @@ func TestSheetHoldsEverythingBack(t *testing.T) {
 	}
 }
 
-// Nothing that can be pressed is smaller than a finger, at any scale.
-func TestTargets(t *testing.T) {
+// Touch targets are large enough for a finger at every scale.
+func TestMinimumTouchTargets(t *testing.T) {
 	app := test.NewTempApp(t)
 	for _, scale := range []float32{1, 1.5, 2} {
 		theme.Apply(app, theme.Options{Scale: scale})
@@ -107,14 +107,14 @@ func TestTargets(t *testing.T) {
 			"card": NewCard(CardData{Title: "A"}, nil), "compact card": NewCard(CardData{Title: "A", Compact: true}, nil),
 			"choice": NewChoice([]string{"A", "B"}, 0, nil), "field": NewTextField("", ""),
 		} {
-			if m := o.MinSize(); m.Height < theme.Target*scale || m.Width < theme.Target*scale {
+			if m := o.MinSize(); m.Height < theme.MinTouchTarget*scale || m.Width < theme.MinTouchTarget*scale {
 				t.Errorf("%s at %g: %v", name, scale, m)
 			}
 		}
 	}
 }
 
-// Text is never cut: every letter of it is in some line, and no line is wider than the place.
+// Wrapping keeps every character, and no line exceeds the width.
 func TestWrapLosesNothing(t *testing.T) {
 	theme.Apply(test.NewTempApp(t), theme.Options{})
 	const text = "Quyết định số 1234567/QĐ-UBND-rất-dài-không-có-chỗ-ngắt-nào-cả ngày 23 tháng 11"
@@ -145,8 +145,8 @@ func TestWrapLosesNothing(t *testing.T) {
 func TestScrolledColumnKnowsItsHeight(t *testing.T) {
 	long := NewText("một hai ba bốn năm sáu bảy tám chín mười mười một mười hai", StyleBody)
 	s := NewScroll(Column(0, long, NewButton("cuối", Filled, nil)))
-	screen(t, s, fyne.NewSize(120, 100))
-	want := long.HeightFor(120) + Low
+	showInWindow(t, s, fyne.NewSize(120, 100))
+	want := long.HeightFor(120) + HeightNormal
 	if got := s.Content.Size().Height; abs32(got-want) > 1 {
 		t.Errorf("scrolled height %v, want %v", got, want)
 	}

@@ -6,8 +6,8 @@ import (
 	"fyne.io/fyne/v2"
 )
 
-// wordWidths keeps how wide words are. The toolkit keeps that too, but to ask it takes several times as long, and a long list asks
-// for thousands of words, mostly the same.
+// wordWidths caches word widths. Fyne's own cache is several times slower, and a long list measures thousands of
+// mostly repeated words.
 var wordWidths = struct {
 	sync.Mutex
 	known map[wordKey]float32
@@ -15,23 +15,22 @@ var wordWidths = struct {
 
 type wordKey struct {
 	word string
-	set  typeSet
+	font fontSpec
 }
 
-// typeSet is the letters that words are set in: their size and weight. To ask the theme for the size once for each word takes as
-// long as to look the word up.
-type typeSet struct {
+// fontSpec is a resolved font size and weight. Asking the theme for the size for each word would cost as much as the
+// cache lookup.
+type fontSpec struct {
 	points float32
 	bold   bool
 }
 
-func (s Style) set() typeSet { return typeSet{s.points(), s.Bold} }
+func (s Style) font() fontSpec { return fontSpec{s.fontSize(), s.Bold} }
 
-// mostWords bounds how many words are kept.
-const mostWords = 20_000
+const maxCachedWords = 20_000
 
-// word is how wide one word is.
-func (t typeSet) word(word string) float32 {
+// wordWidth returns the cached width of one word.
+func (t fontSpec) wordWidth(word string) float32 {
 	key := wordKey{word, t}
 	wordWidths.Lock()
 	width, ok := wordWidths.known[key]
@@ -42,7 +41,7 @@ func (t typeSet) word(word string) float32 {
 	width = fyne.MeasureText(word, t.points, fyne.TextStyle{Bold: t.bold}).Width
 	wordWidths.Lock()
 	defer wordWidths.Unlock()
-	if len(wordWidths.known) >= mostWords {
+	if len(wordWidths.known) >= maxCachedWords {
 		clear(wordWidths.known)
 	}
 	wordWidths.known[key] = width

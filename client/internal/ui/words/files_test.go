@@ -27,15 +27,14 @@ func placeholders(s string) []string {
 	return slices.Compact(found)
 }
 
-// The files are read line by line, and must say the same to whoever reads them as JSON.
-func TestFilesAreReadAsJSONHasThem(t *testing.T) {
+func TestLineParserMatchesJSONDecoder(t *testing.T) {
 	escapes := []byte("{\r\n  \"a\": \"\\\"b\\\": \\\"c\\\"\\n\\u00e0\",\r\n  \"d\": \"\"\r\n}")
 	for _, file := range [][]byte{translations.Vietnamese, translations.English, escapes} {
 		var want map[string]string
 		if err := json.Unmarshal(file, &want); err != nil {
 			t.Fatal(err)
 		}
-		if got := parse(file); !maps.Equal(got, want) {
+		if got := parseTable(file); !maps.Equal(got, want) {
 			t.Errorf("%d texts by lines and %d as JSON, or other ones: each stands on one line, as \"key\": \"text\"", len(got), len(want))
 		}
 	}
@@ -69,7 +68,7 @@ func TestFilesMirrorEachOther(t *testing.T) {
 	}
 }
 
-// Words the room does not use, or uses otherwise now: what stands in their place is in the file.
+// These terms are wrong or outdated; the translation file has their replacements.
 func TestNoForbiddenWords(t *testing.T) {
 	forbidden := []string{
 		"Đưa mọi người về", "Mở biểu quyết", "Phiếu đã được đếm", "Đã được đếm", "Bộ quy tắc", "Mã danh sách phiếu", "Đủ điều kiện họp",
@@ -85,7 +84,7 @@ func TestNoForbiddenWords(t *testing.T) {
 	}
 }
 
-// Every key that the client's sources name in T, N or a "refusal." lookup exists, in the forms the call needs.
+// Every key that client code passes to T, N or a "refusal." lookup exists in the required forms.
 func TestNoKeyIsMissing(t *testing.T) {
 	root := filepath.Join("..", "..", "..")
 	calls := 0
@@ -116,7 +115,7 @@ func checkKeys(t *testing.T, set *token.FileSet, file *ast.File) int {
 		if !ok || len(call.Args) == 0 {
 			return true
 		}
-		function := calledOfWords(file, call.Fun)
+		function := translationFuncName(file, call.Fun)
 		lit, ok := call.Args[0].(*ast.BasicLit)
 		if function == "" || !ok {
 			return true
@@ -140,8 +139,8 @@ func checkKeys(t *testing.T, set *token.FileSet, file *ast.File) int {
 	return calls
 }
 
-// calledOfWords returns "T" or "N" when the call is one of this package's functions, from outside or inside.
-func calledOfWords(file *ast.File, fun ast.Expr) string {
+// translationFuncName returns "T" or "N" if fun refers to that function of this package, and "" otherwise.
+func translationFuncName(file *ast.File, fun ast.Expr) string {
 	switch f := fun.(type) {
 	case *ast.SelectorExpr:
 		if x, ok := f.X.(*ast.Ident); ok && x.Name == "words" && (f.Sel.Name == "T" || f.Sel.Name == "N") {

@@ -10,18 +10,18 @@ import (
 
 var weekdays = [...]string{"date.sunday", "date.monday", "date.tuesday", "date.wednesday", "date.thursday", "date.friday", "date.saturday"}
 
-// Date writes the day in full as official papers do: "Thứ Hai, 23/11/2026", "Monday, 23/11/2026".
-// The time is taken in its own zone: bring it into the room's first.
+// Date formats a date with its weekday, as in official documents: "Thứ Hai, 23/11/2026" or "Monday, 23/11/2026". It
+// uses t's own time zone, so convert t to the room's zone first.
 func Date(t time.Time) string { return T(weekdays[t.Weekday()]) + ", " + ShortDate(t) }
 
-// ShortDate writes day, month and year: "23/11/2026", the same in both languages.
+// ShortDate formats a date as "23/11/2026" in both languages.
 func ShortDate(t time.Time) string { return t.Format("02/01/2006") }
 
-// Clock writes hour and minute: "08:05".
+// Clock formats a time of day as "08:05".
 func Clock(t time.Time) string { return t.Format("15:04") }
 
-// Span writes a running or remaining time as a clock counts it: "2:40", "1:02:40". A negative one is "0:00".
-func Span(d time.Duration) string {
+// Duration formats d as "2:40" or "1:02:40". A negative duration gives "0:00".
+func Duration(d time.Duration) string {
 	s := int(max(d, 0) / time.Second)
 	if s >= 3600 {
 		return fmt.Sprintf("%d:%02d:%02d", s/3600, s/60%60, s%60)
@@ -29,7 +29,7 @@ func Span(d time.Duration) string {
 	return fmt.Sprintf("%d:%02d", s/60, s%60)
 }
 
-// Number writes a whole number in groups of three: "1.234" in Vietnamese, "1,234" in English.
+// Number formats an integer with thousands separators: "1.234" in Vietnamese, "1,234" in English.
 func Number(n int) string {
 	digits := strconv.Itoa(n)
 	sign := ""
@@ -37,18 +37,18 @@ func Number(n int) string {
 		sign, digits = "-", digits[1:]
 	}
 	for i := len(digits) - 3; i > 0; i -= 3 {
-		digits = digits[:i] + group() + digits[i:]
+		digits = digits[:i] + thousandsSeparator() + digits[i:]
 	}
 	return sign + digits
 }
 
-// Decimal writes a number with one digit behind the comma, none when it is whole: "1,2", "41" ("1.2" in English).
+// Decimal formats v with one decimal place, omitted if it is zero: "1,2" or "41" ("1.2" in English).
 func Decimal(v float64) string {
 	s := strconv.FormatFloat(math.Round(v*10)/10, 'f', -1, 64)
-	return strings.Replace(s, ".", point(), 1)
+	return strings.Replace(s, ".", decimalSeparator(), 1)
 }
 
-// Bytes writes the size of a file: "112 KB", "1,2 MB". KB and MB are powers of 1,000, as file managers count.
+// Bytes formats a file size, such as "112 KB" or "1,2 MB". Units are powers of 1,000, as in file managers.
 func Bytes(n int64) string {
 	switch {
 	case n < 1_000:
@@ -62,22 +62,22 @@ func Bytes(n int64) string {
 	}
 }
 
-func group() string {
+func thousandsSeparator() string {
 	if Current() == English {
 		return ","
 	}
 	return "."
 }
 
-func point() string {
+func decimalSeparator() string {
 	if Current() == English {
 		return "."
 	}
 	return ","
 }
 
-// Quorum says how many members are there and whether they are enough; needed 0: no rule asks for any. A meeting without members
-// has no words for it.
+// Quorum describes how many members are present and whether the quorum is met. needed is 0 if no quorum is required.
+// It returns "" if there are no members.
 func Quorum(present, members, needed int) string {
 	there := T("attendance.members", present, members)
 	switch {

@@ -12,39 +12,39 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// dynamic are the beginnings of keys that the sources complete with a code, a kind or a name.
-var dynamic = []string{
+// dynamicPrefixes lists the key prefixes that code completes at run time.
+var dynamicPrefixes = []string{
 	"call.kind.", "call.state.", "floor.kind.", "help.", "letters.kind.", "letters.why.", "lists.", "machine.system.", "papers.kind.", "refusal.", "rules.share.", "rules.tie.", "sign_ins.code.", "sign_ins.did.", "sign_ins.from.", "toolkit.", "toread.", "vote.base.", "vote.check.", "vote.desk.mode_help.",
 	"vote.electors.", "vote.head.", "vote.mark.", "vote.mode.", "vote.option.", "vote.result.", "vote.set.", "vote.share.", "vote.state.",
 	"vote.template.", "vote.unit.", "vote.within.",
 	"certificate.flaw.",
 }
 
-// named finds what looks like a key: words of small letters, joined by points.
-var named = regexp.MustCompile(`"([a-z_]+)(\.[a-z0-9_]+)+"`)
+// keyPattern matches string literals that look like keys: lower-case words joined by dots.
+var keyPattern = regexp.MustCompile(`"([a-z_]+)(\.[a-z0-9_]+)+"`)
 
-// Keys stand in tables, too, for the screens to look up: what has the family of a text has its text.
-func TestNoKeyOfATableIsMissing(t *testing.T) {
+// Keys also appear in lookup tables, so every literal in a known key family must have a translation.
+func TestNoKeyInLookupTablesIsMissing(t *testing.T) {
 	families, known := map[string]bool{}, map[string]bool{}
 	for key := range tables[Vietnamese]() {
 		family, _, _ := strings.Cut(key, ".")
 		families[family] = true
 		for at := len(key); at > 0; at = strings.LastIndexByte(key[:at], '.') {
-			known[key[:at]] = true // the beginning of a key, to which the rest is added
+			known[key[:at]] = true // a prefix that is completed at run time
 		}
 	}
 	kinds := slices.Concat(meeting.CommandKinds(), meeting.EventKinds())
-	for _, found := range named.FindAllStringSubmatch(sources(t, "client"), -1) {
+	for _, found := range keyPattern.FindAllStringSubmatch(readSources(t, "client"), -1) {
 		if key := strings.Trim(found[0], `"`); families[found[1]] && !known[key] && !slices.Contains(kinds, key) {
 			t.Errorf("no text for %s", key)
 		}
 	}
 }
 
-// Every text is one that a screen or a page may show: its key stands in the sources, or the beginning that is completed there does.
+// Every key, or its dynamic prefix, appears in the source code.
 func TestNoKeyIsUnused(t *testing.T) {
-	src := sources(t, "client", "server", "shared", "assets")
-	for _, prefix := range dynamic {
+	src := readSources(t, "client", "server", "shared", "assets")
+	for _, prefix := range dynamicPrefixes {
 		if !strings.Contains(src, `"`+prefix+`"`) {
 			t.Errorf("no source completes %q", prefix)
 		}
@@ -60,7 +60,7 @@ func TestNoKeyIsUnused(t *testing.T) {
 }
 
 func isUsed(src, key string) bool {
-	for _, prefix := range dynamic {
+	for _, prefix := range dynamicPrefixes {
 		if strings.HasPrefix(key, prefix) {
 			return true
 		}
@@ -69,8 +69,8 @@ func isUsed(src, key string) bool {
 	return strings.Contains(src, `"`+key+`"`) || strings.Contains(src, `"`+counted+`"`)
 }
 
-// sources is all that is compiled of these parts of the program.
-func sources(t *testing.T, parts ...string) string {
+// readSources returns the non-test Go source of the given top-level directories.
+func readSources(t *testing.T, parts ...string) string {
 	t.Helper()
 	var all strings.Builder
 	root := filepath.Join("..", "..", "..", "..")

@@ -7,11 +7,11 @@ import (
 	"fyne.io/fyne/v2/lang"
 )
 
-func in(t *testing.T, l Language) {
+func withLanguage(t *testing.T, l Language) {
 	t.Helper()
 	before := Current()
-	Use(l)
-	t.Cleanup(func() { Use(before) })
+	SetLanguage(l)
+	t.Cleanup(func() { SetLanguage(before) })
 }
 
 func TestTextAndValues(t *testing.T) {
@@ -31,10 +31,10 @@ func TestTextAndValues(t *testing.T) {
 		{Vietnamese, func() string { return N("agenda.documents", 1200) }, "1.200 tài liệu"},
 		{Vietnamese, func() string { return Refusal("wrong_pin") }, "Mã PIN chưa đúng."},
 		{Vietnamese, func() string { return Refusal("of_a_newer_server") }, "Chưa thực hiện được. Đề nghị thử lại."},
-		{Vietnamese, func() string { return fill("a {0", []any{1}) }, "a {0"},
-		{Vietnamese, func() string { return fill("{} {-1} {x} {0}", []any{1}) }, "{} {-1} {x} 1"},
+		{Vietnamese, func() string { return substitute("a {0", []any{1}) }, "a {0"},
+		{Vietnamese, func() string { return substitute("{} {-1} {x} {0}", []any{1}) }, "{} {-1} {x} 1"},
 	} {
-		in(t, c.l)
+		withLanguage(t, c.l)
 		if got := c.got(); got != c.want {
 			t.Errorf("%s: %q, want %q", c.l, got, c.want)
 		}
@@ -51,7 +51,7 @@ func TestParse(t *testing.T) {
 
 func TestDatesAndNumbers(t *testing.T) {
 	day := time.Date(2026, 11, 23, 8, 5, 0, 0, time.UTC)
-	in(t, Vietnamese)
+	withLanguage(t, Vietnamese)
 	equal := func(got, want string) {
 		t.Helper()
 		if got != want {
@@ -62,9 +62,9 @@ func TestDatesAndNumbers(t *testing.T) {
 	equal(Date(day.AddDate(0, 0, -1)), "Chủ Nhật, 22/11/2026")
 	equal(ShortDate(day), "23/11/2026")
 	equal(Clock(day), "08:05")
-	equal(Span(160*time.Second), "2:40")
-	equal(Span(3760*time.Second), "1:02:40")
-	equal(Span(-time.Second), "0:00")
+	equal(Duration(160*time.Second), "2:40")
+	equal(Duration(3760*time.Second), "1:02:40")
+	equal(Duration(-time.Second), "0:00")
 	equal(Number(-1234567), "-1.234.567")
 	equal(Number(999), "999")
 	equal(Decimal(41), "41")
@@ -72,32 +72,32 @@ func TestDatesAndNumbers(t *testing.T) {
 	equal(Bytes(112_300), "112 KB")
 	equal(Bytes(1_240_000), "1,2 MB")
 	equal(Bytes(999_960_000), "1 GB")
-	in(t, English)
+	withLanguage(t, English)
 	equal(Date(day), "Monday, 23/11/2026")
 	equal(Bytes(1_240_000), "1.2 MB")
 }
 
 func TestListeners(t *testing.T) {
-	in(t, Vietnamese)
+	withLanguage(t, Vietnamese)
 	var calls []string
 	first := OnChange(func() { calls = append(calls, "first "+string(Current())) })
 	second := OnChange(func() { calls = append(calls, "second") })
 	defer second()
-	Use(English)
-	Use(English)
+	SetLanguage(English)
+	SetLanguage(English)
 	first()
 	first()
-	Use("xx")
+	SetLanguage("xx")
 	want := []string{"first en", "second", "second"}
 	if len(calls) != len(want) || calls[0] != want[0] || calls[1] != want[1] || calls[2] != want[2] {
 		t.Errorf("%q, want %q", calls, want)
 	}
 }
 
-func TestToolkitSpeaksBothLanguages(t *testing.T) {
+func TestFyneStringsAreTranslated(t *testing.T) {
 	for l, want := range map[Language]string{Vietnamese: "Hủy", English: "Cancel"} {
-		in(t, l)
-		if err := TeachToolkit(); err != nil {
+		withLanguage(t, l)
+		if err := InstallFyneTranslations(); err != nil {
 			t.Fatal(err)
 		}
 		if got := lang.L("Cancel"); got != want {

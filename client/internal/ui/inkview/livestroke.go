@@ -1,0 +1,204 @@
+package inkview
+
+import (
+	"image"
+	"image/color"
+	"math"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/client/internal/ui/widget"
+	"phonghop/shared/ink"
+)
+
+// liveStroke is a stroke in progress, local or remote. Pen strokes use canvas lines, which avoids a texture upload for
+// every point. The older part of a long stroke is periodically flattened into an image.
+type liveStroke struct {
+	stroke        ink.Stroke // every field except Ink is set
+	points        []ink.Point
+	holder        *fyne.Container
+	placement     widget.Placement
+	stablePoints  int // points whose lines are final
+	stableObjects int // canvas objects of those points
+	brush         brush
+	// repaint requests a screen update.
+	repaint func()
+}
+
+func newLiveStroke(s ink.Stroke, at widget.Placement, repaint func()) *liveStroke {
+	return &liveStroke{stroke: s, holder: container.NewWithoutLayout(), placement: at, brush: brush{colorMode: at.ColorMode}, repaint: repaint}
+}
+
+// maxLiveObjects is how many canvas objects a live stroke may have before it is flattened into an image.
+const maxLiveObjects = 400
+
+// place redraws the stroke for a new page placement.
+func (w *liveStroke) place(at widget.Placement) {
+	w.placement, w.stablePoints, w.stableObjects = at, 0, 0
+	w.brush.colorMode = at.ColorMode
+	w.holder.Objects = nil
+	if len(w.points) > maxLiveObjects/2 {
+		w.flatten()
+	}
+	w.draw()
+}
+
+// add appends points to the stroke.
+func (w *liveStroke) add(points ...ink.Point) {
+	w.points = append(w.points, points...)
+	if len(w.holder.Objects) > maxLiveObjects {
+		w.place(w.placement)
+		return
+	}
+	w.draw()
+}
+
+// set replaces all points; it is used for shapes.
+func (w *liveStroke) set(points []ink.Point) {
+	w.points = points
+	w.stablePoints, w.stableObjects = 0, 0
+	w.holder.Objects = nil
+	w.draw()
+}
+
+func (w *liveStroke) draw() {
+	if w.placement.Page == 0 || len(w.points) == 0 {
+		return
+	}
+	switch {
+	case w.stroke.Tool.Multiplied():
+		w.stablePoints, w.stableObjects = 0, 0
+		w.holder.Objects = nil
+		w.addImage(w.points)
+	case w.stroke.Tool.Curved():
+		w.drawNewSegments()
+	default:
+		s := w.stroke
+		var err error
+		if s.Ink, err = ink.Pack(w.points, false); err == nil {
+			w.addLines(s.Paths(w.flatnessInPoints()))
+		}
+	}
+	w.repaint()
+}
+
+func (w *liveStroke) flatnessInPoints() float64 {
+	return flatness / float64(w.placement.Zoom*w.placement.Scale)
+}
+
+// drawNewSegments draws the newly added points. The curve between two points is final once the next point is known.
+func (w *liveStroke) drawNewSegments() {
+	w.holder.Objects = w.holder.Objects[:w.stableObjects]
+	n := len(w.points)
+	for ; w.stablePoints+2 < n; w.stablePoints++ {
+		i := w.stablePoints
+		part := ink.Curve(w.points[max(i-1, 0):min(i+3, n)], w.flatnessInPoints())
+		w.addLines([]ink.Path{{Vertices: w.vertices(subPath(part, w.points[i], w.points[i+1]))}})
+	}
+	w.stableObjects = len(w.holder.Objects)
+	w.addLines([]ink.Path{{Vertices: w.vertices(w.points[w.stablePoints:])}})
+}
+
+// subPath returns the part of line from point a to point b.
+func subPath(line []ink.Point, a, b ink.Point) []ink.Point {
+	from, to := -1, -1
+	for i, p := range line {
+		if from < 0 && p.X == a.X && p.Y == a.Y {
+			from = i
+		} else if from >= 0 && p.X == b.X && p.Y == b.Y {
+			to = i
+			break
+		}
+	}
+	if from < 0 || to < 0 {
+		return []ink.Point{a, b}
+	}
+	return line[from : to+1]
+}
+
+func (w *liveStroke) vertices(line []ink.Point) []ink.Vertex {
+	r := w.stroke.Thickness() / 2
+	out := make([]ink.Vertex, len(line))
+	for i, p := range line {
+		out[i] = ink.Vertex{X: p.X, Y: p.Y, R: r}
+		if p.Pressure > 0 {
+			out[i].R = r * (0.4 + 1.2*p.Pressure)
+		}
+	}
+	return out
+}
+
+// addLines adds paths as canvas lines, with round joins where they are wide enough to be visible.
+func (w *liveStroke) addLines(paths []ink.Path) {
+	c := w.brush.colour(w.stroke)
+	paint := color.NRGBA{c.R, c.G, c.B, 255}
+	const seen = 2.2 // pixels
+	for _, p := range paths {
+		v := p.Vertices
+		if p.Closed {
+			v = append(v[:len(v):len(v)], v[0])
+		}
+		for i := range v {
+			r := float32(v[i].R) * w.placement.Zoom
+			if len(v) == 1 || r*2*w.placement.Scale > seen {
+				w.addDot(v[i], r, paint)
+			}
+			if i == 0 {
+				continue
+			}
+			l := canvas.NewLine(paint)
+			l.StrokeWidth = float32(v[i-1].R+v[i].R) * w.placement.Zoom
+			l.Position1, l.Position2 = w.viewPos(v[i-1]), w.viewPos(v[i])
+			w.holder.Objects = append(w.holder.Objects, l)
+		}
+	}
+}
+
+func (w *liveStroke) addDot(v ink.Vertex, r float32, paint color.Color) {
+	d := canvas.NewCircle(paint)
+	at := w.viewPos(v)
+	d.Position1, d.Position2 = at.SubtractXY(r, r), at.AddXY(r, r)
+	w.holder.Objects = append(w.holder.Objects, d)
+}
+
+func (w *liveStroke) viewPos(v ink.Vertex) fyne.Position {
+	return w.placement.ToView(v.X, v.Y)
+}
+
+// flatten draws all points but the last into an image.
+func (w *liveStroke) flatten() {
+	n := len(w.points) - 1
+	w.addImage(w.points[:n])
+	w.stablePoints, w.stableObjects = n-1, len(w.holder.Objects)
+}
+
+// addImage draws the visible part of the points into an image and adds it.
+func (w *liveStroke) addImage(points []ink.Point) {
+	s := w.stroke
+	var err error
+	if s.Ink, err = ink.Pack(points, points[0].Pressure > 0); err != nil {
+		return
+	}
+	scale := float64(w.placement.Zoom * w.placement.Scale)
+	area := pixelBounds(s.Bounds(), scale).Intersect(w.placement.VisiblePixels())
+	if area.Empty() {
+		return
+	}
+	img := image.NewRGBA(area)
+	w.brush.draw(img, scale, s, w.placement.Image)
+	p := canvas.NewImageFromImage(w.placement.Rotate(&image.RGBA{Pix: img.Pix, Stride: img.Stride, Rect: image.Rect(0, 0, area.Dx(), area.Dy())}))
+	p.ScaleMode = fastScaleMode()
+	at, size := w.placement.ViewRect(area, scale)
+	p.Move(at)
+	p.Resize(size)
+	w.holder.Objects = append(w.holder.Objects, p)
+	p.Refresh()
+}
+
+// pagePixels returns the page bounds in pixels.
+func pagePixels(at widget.Placement) image.Rectangle {
+	s := float64(at.Zoom * at.Scale)
+	return image.Rect(0, 0, int(math.Round(float64(at.W)*s)), int(math.Round(float64(at.H)*s)))
+}

@@ -1,0 +1,67 @@
+// Package uitest provides UI test helpers: screenshot comparison, a list of visible elements, and checks that a screen
+// is usable on a small phone. It is for tests only.
+package uitest
+
+import (
+	"fmt"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/ui/widget"
+)
+
+// HorizontalOverflows lists the texts, buttons and fields that cross the left or right edge of c, and reports content
+// whose minimum width exceeds it.
+func HorizontalOverflows(c fyne.Canvas) []string {
+	var out []string
+	root := c.Content()
+	if top := c.Overlays().Top(); top != nil {
+		root = top
+	}
+	width := c.Size().Width
+	if m := root.MinSize().Width; m > width {
+		out = append(out, fmt.Sprintf("the screen asks for %.0f of %.0f", m, width))
+	}
+	var walk func(o fyne.CanvasObject, x float32)
+	walk = func(o fyne.CanvasObject, x float32) {
+		if !o.Visible() {
+			return
+		}
+		x += o.Position().X
+		if w := o.Size().Width; w > 0 && o.Size().Height > 0 && (x < -0.5 || x+w > width+0.5) {
+			if what, ok := describe(o); ok {
+				out = append(out, fmt.Sprintf("%s from %.0f to %.0f of %.0f", what, x, x+w, width))
+			}
+		}
+		switch o := o.(type) {
+		case *widget.PageView: // a page may be panned beyond the edges
+		case *fyne.Container:
+			for _, child := range o.Objects {
+				walk(child, x)
+			}
+		case fyne.Widget:
+			for _, child := range test.WidgetRenderer(o).Objects() {
+				walk(child, x)
+			}
+		}
+	}
+	walk(root, 0)
+	return out
+}
+
+// describe returns a description of o if it is something the user reads or presses.
+func describe(o fyne.CanvasObject) (string, bool) {
+	switch o := o.(type) {
+	case *widget.Text:
+		return fmt.Sprintf("%q", o.Text()), o.Text() != ""
+	case *widget.Button:
+		return fmt.Sprintf("button %q", o.Label()), true
+	case *canvas.Text:
+		return fmt.Sprintf("line %q", o.Text), o.Text != ""
+	case *widget.IconButton, *widget.TextField, *widget.Choice, *widget.Chip, *widget.Card, *widget.Banner, *widget.PINPad:
+		return fmt.Sprintf("%T", o), true
+	}
+	return "", false
+}

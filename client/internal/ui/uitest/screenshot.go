@@ -1,0 +1,35 @@
+package uitest
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/words"
+)
+
+// AssertScreenshot compares a screen with the reviewed golden image of that name in testdata, and then checks its
+// layout on all Devices. show builds the screen on a new canvas. The checks are skipped if screenshots are not
+// compared in this run.
+func AssertScreenshot(t *testing.T, name string, language words.Language, o theme.Options, size fyne.Size, show func(*testing.T, theme.Options, fyne.Size) fyne.Canvas) {
+	t.Run(name, func(t *testing.T) {
+		RequireScreenshots(t)
+		words.SetLanguage(language)
+		defer words.SetLanguage(words.Vietnamese)
+		c := show(t, o, size)
+		c.Unfocus() // hide the blinking cursor
+		test.AssertRendersToImage(t, name+".png", c)
+		AssertSurvivesRendererDrop(t, c)
+	})
+	for _, d := range Devices {
+		t.Run(name+" "+d.String(), func(t *testing.T) {
+			RequireScreenshots(t)
+			words.SetLanguage(d.Language)
+			defer words.SetLanguage(words.Vietnamese)
+			o.Scale = d.Scale
+			d.CheckLayout(t, show(t, o, d.Sizes[0]), nil)
+		})
+	}
+}

@@ -1,0 +1,119 @@
+package uitest
+
+import (
+	"fmt"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/ui/widget"
+)
+
+// Element is a visible line of text, or a widget with all its text. Coordinates are canvas pixels of the part not
+// clipped by scrolling.
+type Element struct {
+	Kind string `json:"kind"` // the widget's type, or "line" for a line of text
+	Text string `json:"text"` // its text, joined by spaces; may be empty for a widget
+	X    int    `json:"x"`
+	Y    int    `json:"y"`
+	W    int    `json:"w"`
+	H    int    `json:"h"`
+	// Focused reports whether the element or a descendant has focus.
+	Focused bool `json:"held,omitempty"`
+}
+
+// VisibleElements returns the visible elements of c in paint order. If there is an overlay, only its elements are
+// listed. Call it on the UI goroutine.
+func VisibleElements(c fyne.Canvas) []Element {
+	s := &elementCollector{scale: c.Scale(), focused: c.Focused()}
+	root := c.Content()
+	if top := c.Overlays().Top(); top != nil {
+		root = top
+	}
+	s.walk(root, fyne.Position{}, rect{to: fyne.NewPos(c.Size().Width, c.Size().Height)})
+	return s.elements
+}
+
+type elementCollector struct {
+	scale      float32
+	focused    fyne.Focusable
+	focusFound bool // the focused object has been visited
+	elements   []Element
+}
+
+// rect is a rectangle on the canvas.
+type rect struct{ from, to fyne.Position }
+
+func (r rect) clipTo(at fyne.Position, size fyne.Size) rect {
+	return rect{
+		from: fyne.NewPos(max(r.from.X, at.X), max(r.from.Y, at.Y)),
+		to:   fyne.NewPos(min(r.to.X, at.X+size.Width), min(r.to.Y, at.Y+size.Height)),
+	}
+}
+
+func (r rect) empty() bool { return r.to.X-r.from.X < 1 || r.to.Y-r.from.Y < 1 }
+
+// walk collects o and its descendants, and returns their text.
+func (s *elementCollector) walk(o fyne.CanvasObject, at fyne.Position, clip rect) string {
+	if o == nil || !o.Visible() {
+		return ""
+	}
+	at = at.Add(o.Position())
+	seen := clip.clipTo(at, o.Size())
+	switch o := o.(type) {
+	case *canvas.Text:
+		if seen.empty() || strings.TrimSpace(o.Text) == "" {
+			return ""
+		}
+		s.add("line", o.Text, seen)
+		return o.Text
+	case *fyne.Container:
+		return s.walkAll(o.Objects, at, clip)
+	case fyne.Widget:
+		switch o.(type) {
+		case *container.Scroll, *widget.Scroll:
+			clip = seen
+		}
+		i := len(s.elements)
+		s.elements = append(s.elements, Element{})
+		before := s.focusFound
+		keyboard, _ := s.focused.(fyne.CanvasObject)
+		s.focusFound = keyboard != nil && fyne.CanvasObject(o) == keyboard
+		words := s.walkAll(test.WidgetRenderer(o).Objects(), at, clip)
+		held := s.focusFound && !seen.empty() // focus on an invisible object does not count
+		s.focusFound = before || held
+		if seen.empty() {
+			s.elements = append(s.elements[:i], s.elements[i+1:]...)
+			return words
+		}
+		s.elements[i] = s.newElement(strings.TrimPrefix(fmt.Sprintf("%T", o), "*"), words, seen)
+		s.elements[i].Focused = held
+		return words
+	}
+	return ""
+}
+
+func (s *elementCollector) walkAll(objects []fyne.CanvasObject, at fyne.Position, clip rect) string {
+	var words []string
+	for _, o := range objects {
+		if w := s.walk(o, at, clip); w != "" {
+			words = append(words, w)
+		}
+	}
+	return strings.Join(words, " ")
+}
+
+func (s *elementCollector) add(kind, text string, seen rect) {
+	s.elements = append(s.elements, s.newElement(kind, text, seen))
+}
+
+func (s *elementCollector) newElement(kind, text string, seen rect) Element {
+	px := func(v float32) int { return int(v * s.scale) }
+	return Element{
+		Kind: kind, Text: strings.Join(strings.Fields(text), " "),
+		X: px(seen.from.X), Y: px(seen.from.Y), W: px(seen.to.X - seen.from.X), H: px(seen.to.Y - seen.from.Y),
+	}
+}
