@@ -80,17 +80,17 @@ func run(settings settings) {
 	window := a.NewWindow("phonghop")
 	window.Resize(settings.size)
 	window.SetMaster()
-	shell := screen.New(screen.Of(device), window, screen.Options{
-		Preferences: settings.preferences(a.Preferences()),
-		Keep:        func(p screen.Preferences) { settings.savePreferences(a.Preferences(), p) },
-		Projector:   settings.Projector,
-		OneRoom:     settings.homeURL() != "",
-		Stays:       routeStore(),
-		Arrival:     settings.arrival,
-		InClear:     strings.HasPrefix(settings.homeURL(), "http://"),
-		FullScreen:  fullScreenToggler(),
-		Tell:        newNotifier(a, func() bool { return !inBackground.Load() }),
-		Consoles:    newConsoles(device),
+	shell := screen.New(screen.NewActions(device), window, screen.Options{
+		Preferences:      settings.preferences(a.Preferences()),
+		SavePreferences:  func(p screen.Preferences) { settings.savePreferences(a.Preferences(), p) },
+		Projector:        settings.Projector,
+		SingleRoom:       settings.homeURL() != "",
+		Routes:           routeStore(),
+		Arrival:          settings.arrival,
+		Unencrypted:      strings.HasPrefix(settings.homeURL(), "http://"),
+		ToggleFullScreen: fullScreenToggler(),
+		SystemNotify:     newNotifier(a, func() bool { return !inBackground.Load() }),
+		Consoles:         newConsoles(device),
 	})
 	defer shell.Close()
 	stop := subscribeShell(device, shell, settings)

@@ -48,15 +48,15 @@ func isResumed() bool {
 // tabRouteStore saves the user's current screen in the tab.
 type tabRouteStore struct{}
 
-func routeStore() screen.Stays { return tabRouteStore{} }
+func routeStore() screen.RouteStore { return tabRouteStore{} }
 
-// Kept implements screen.Stays.
-func (tabRouteStore) Kept() (at screen.Stay, ok bool) {
+// Load implements screen.RouteStore.
+func (tabRouteStore) Load() (at screen.Route, ok bool) {
 	return at, json.Unmarshal([]byte(getTabItem(tabKeyRoute)), &at) == nil
 }
 
-// Keep implements screen.Stays.
-func (tabRouteStore) Keep(at screen.Stay) {
+// Save implements screen.RouteStore.
+func (tabRouteStore) Save(at screen.Route) {
 	if data, err := json.Marshal(at); err == nil {
 		setTabItem(tabKeyRoute, string(data))
 	}

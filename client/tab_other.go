@@ -11,7 +11,7 @@ import (
 func isResumed() bool { return false }
 
 // routeStore returns nil, because a native client always starts at the meeting list.
-func routeStore() screen.Stays { return nil }
+func routeStore() screen.RouteStore { return nil }
 
 // reloadOnVersionMismatch does nothing, because only the web client is delivered by the server.
 func reloadOnVersionMismatch(*controller.Controller) {}

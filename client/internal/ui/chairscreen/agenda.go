@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// agendaRow is what a line of the agenda shows.
+// agendaRow holds the display data of one agenda row.
 type agendaRow struct {
 	ID         meeting.ItemID
 	Number     string
@@ -20,12 +20,12 @@ type agendaRow struct {
 	Current    bool
 	Done       bool
 	Restricted bool
-	Sub        bool // a sub-item
+	Sub        bool // true for a sub-item
 }
 
-func rowOf(i agenda.ItemRow) agendaRow {
-	r := agendaRow{ID: i.ID, Number: i.Number, Title: titleOf(i), Current: i.Current, Done: i.State == meeting.Done, Restricted: i.Restricted, Sub: i.Parent != ""}
-	used, planned := minutes(i.Used), minutes(i.Planned)
+func newAgendaRow(i agenda.ItemRow) agendaRow {
+	r := agendaRow{ID: i.ID, Number: i.Number, Title: itemTitle(i), Current: i.Current, Done: i.State == meeting.Done, Restricted: i.Restricted, Sub: i.Parent != ""}
+	used, planned := wholeMinutes(i.Used), wholeMinutes(i.Planned)
 	switch {
 	case used > 0 && planned > 0:
 		r.Subtitle = words.T("agenda.minutes_used", used, planned)
@@ -35,7 +35,7 @@ func rowOf(i agenda.ItemRow) agendaRow {
 		r.Subtitle = words.T("agenda.minutes", planned)
 	}
 	if i.State != meeting.Waiting {
-		r.Subtitle = joined(words.T(i.StateKey), r.Subtitle)
+		r.Subtitle = joinWithDot(words.T(i.StateKey), r.Subtitle)
 	}
 	if i.Reason != "" {
 		r.Subtitle += "\n" + words.T("chair.reason") + ": " + i.Reason
@@ -43,7 +43,7 @@ func rowOf(i agenda.ItemRow) agendaRow {
 	return r
 }
 
-func joined(a, b string) string {
+func joinWithDot(a, b string) string {
 	if a == "" || b == "" {
 		return a + b
 	}
@@ -53,9 +53,9 @@ func joined(a, b string) string {
 func (s *Screen) agendaModel() any {
 	rows := make([]agendaRow, 0, len(s.view.Items))
 	for _, i := range s.view.Items {
-		rows = append(rows, rowOf(i))
+		rows = append(rows, newAgendaRow(i))
 	}
-	return []any{rows, minutes(s.view.UsedTotal), minutes(s.view.PlannedTotal), s.view.Exists}
+	return []any{rows, wholeMinutes(s.view.UsedTotal), wholeMinutes(s.view.PlannedTotal), s.view.Exists}
 }
 
 func (s *Screen) buildAgenda() fyne.CanvasObject {
@@ -64,16 +64,16 @@ func (s *Screen) buildAgenda() fyne.CanvasObject {
 		return nil
 	}
 	head := words.T("agenda.title")
-	if total := minutes(v.PlannedTotal); total > 0 {
-		head = joined(head, words.T("agenda.minutes_used", minutes(v.UsedTotal), total))
+	if total := wholeMinutes(v.PlannedTotal); total > 0 {
+		head = joinWithDot(head, words.T("agenda.minutes_used", wholeMinutes(v.UsedTotal), total))
 	}
-	s.running = nil
+	s.currentCard = nil
 	objects := []fyne.CanvasObject{widget.NewText(head, widget.StyleStrong.Colored(theme.Secondary))}
 	if len(v.Items) == 0 {
 		objects = append(objects, widget.NewText(words.T("agenda.empty"), widget.StyleSecondary))
 	}
 	for _, i := range v.Items {
-		r := rowOf(i)
+		r := newAgendaRow(i)
 		data := widget.CardData{Badge: widget.Badge{Text: r.Number, Current: r.Current, Done: r.Done}, Title: r.Title, Subtitle: r.Subtitle,
 			Selected: r.Current, Compact: true}
 		if r.Restricted && i.Title != "" {
@@ -84,18 +84,18 @@ func (s *Screen) buildAgenda() fyne.CanvasObject {
 			card = widget.Indent(20, card)
 		}
 		if r.Current {
-			s.running = card
+			s.currentCard = card
 		}
 		objects = append(objects, card)
 	}
 	return widget.Column(6, objects...)
 }
 
-// revealCurrent brings the running item into sight once, when it has begun.
-func (s *Screen) revealCurrent() {
-	if s.revealed == s.view.Current || s.running == nil || s.content.Size().IsZero() {
+// scrollToCurrentItem scrolls the agenda to the running item, once per item.
+func (s *Screen) scrollToCurrentItem() {
+	if s.scrolledTo == s.view.Current || s.currentCard == nil || s.content.Size().IsZero() {
 		return
 	}
-	s.revealed = s.view.Current
-	s.board.Reveal(0, s.running.Position().Y)
+	s.scrolledTo = s.view.Current
+	s.board.Reveal(0, s.currentCard.Position().Y)
 }

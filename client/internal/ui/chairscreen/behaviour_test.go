@@ -17,8 +17,8 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// found lists the objects on a canvas of one type, the uppermost sheet's where there is one.
-func found[T fyne.CanvasObject](c fyne.Canvas) []T {
+// findAll returns the visible objects of type T on the canvas, or in its top dialog if one is open.
+func findAll[T fyne.CanvasObject](c fyne.Canvas) []T {
 	root := c.Content()
 	if top := c.Overlays().Top(); top != nil {
 		root = top
@@ -47,9 +47,9 @@ func found[T fyne.CanvasObject](c fyne.Canvas) []T {
 	return out
 }
 
-func button(t *testing.T, c fyne.Canvas, label string) *widget.Button {
+func findButton(t *testing.T, c fyne.Canvas, label string) *widget.Button {
 	t.Helper()
-	for _, b := range found[*widget.Button](c) {
+	for _, b := range findAll[*widget.Button](c) {
 		if b.Label() == label {
 			return b
 		}
@@ -58,16 +58,16 @@ func button(t *testing.T, c fyne.Canvas, label string) *widget.Button {
 	return nil
 }
 
-// press waits until a guarded button takes presses, and presses it.
+// press waits until a guarded button accepts taps, and taps it.
 func press(t *testing.T, c fyne.Canvas, label string) {
 	t.Helper()
-	time.Sleep(2 * widget.PressGuardDelay) // of the bubble's own clock
-	test.Tap(button(t, c, label))
+	time.Sleep(2 * widget.PressGuardDelay) // synctest's fake clock
+	test.Tap(findButton(t, c, label))
 }
 
 func openCard(t *testing.T, c fyne.Canvas, title string) {
 	t.Helper()
-	for _, card := range found[*widget.Card](c) {
+	for _, card := range findAll[*widget.Card](c) {
 		if card.Data().Title == title {
 			test.Tap(card)
 			return
@@ -76,12 +76,12 @@ func openCard(t *testing.T, c fyne.Canvas, title string) {
 	t.Fatalf("no row %q", title)
 }
 
-// on runs f with a console on a canvas, in a bubble with a clock of its own.
-func on(t *testing.T, view running.ChairView, f func(t *testing.T, r *room, s *Screen, c fyne.Canvas)) {
+// withConsole runs f with a console on a test canvas, inside a synctest bubble.
+func withConsole(t *testing.T, view running.ChairView, f func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas)) {
 	synctest.Test(t, func(t *testing.T) {
 		uitest.App(theme.Options{Mode: theme.Light})
-		r := &room{view: view}
-		s := New(r, "m", Leads{})
+		r := &fakeActions{view: view}
+		s := New(r, "m", Options{})
 		defer s.Close()
 		w := test.NewWindow(s.Object())
 		defer w.Close()
@@ -91,7 +91,7 @@ func on(t *testing.T, view running.ChairView, f func(t *testing.T, r *room, s *S
 	})
 }
 
-func TestEachButtonAsksForWhatItSays(t *testing.T) {
+func TestButtonsSendTheirCommands(t *testing.T) {
 	const third = longTitle
 	for _, c := range []struct {
 		name string
@@ -99,39 +99,39 @@ func TestEachButtonAsksForWhatItSays(t *testing.T) {
 		do   func(t *testing.T, c fyne.Canvas)
 		want string
 	}{
-		{"next", sitting(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.next_item", 3)) }, "do next i3"},
-		{"open", before(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.open_meeting")) }, "do open "},
-		{"open with few", few(), func(t *testing.T, c fyne.Canvas) {
+		{"next", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.next_item", 3)) }, "do next i3"},
+		{"open", publishedView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.open_meeting")) }, "do open "},
+		{"open with few", noQuorumView(), func(t *testing.T, c fyne.Canvas) {
 			press(t, c, words.T("chair.open_meeting"))
 			press(t, c, words.T("attendance.open_anyway"))
 		}, "do open "},
-		{"undo opening", justOpened(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.undo")) }, "undo opening"},
-		{"undo", leftOne(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.undo")) }, "go back"},
-		{"take the chair", deputy(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("alone.preside")) }, "pass chair to tuan"},
-		{"recall", sitting(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("presenter.bring_back")) }, "recall"},
-		{"take", sitting(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("presenter.take")) }, "give minh"},
-		{"wish", sitting(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.invite")) }, "give bao"},
-		{"decline", sitting(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.decline")) }, "decline bao"},
-		{"give", sitting(), func(t *testing.T, c fyne.Canvas) {
+		{"undo opening", justOpenedView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.undo")) }, "undo opening"},
+		{"undo", justLeftItemView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.undo")) }, "go back"},
+		{"take the chair", deputyView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("alone.preside")) }, "pass chair to tuan"},
+		{"recall", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("presenter.bring_back")) }, "recall"},
+		{"take", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("presenter.take")) }, "give minh"},
+		{"wish", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.invite")) }, "give bao"},
+		{"decline", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.decline")) }, "decline bao"},
+		{"give", sittingView(), func(t *testing.T, c fyne.Canvas) {
 			press(t, c, words.T("presenter.give"))
 			openCard(t, c, "Nguyễn Quốc Bảo")
 		}, "give bao"},
-		{"turn", behalf(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("reader.next")) }, "show d1 page 5"},
-		{"turn back", behalf(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("reader.previous")) }, "show d1 page 3"},
-		{"stop acting", behalf(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.stop_acting")) }, "allow lan false"},
-		{"pause", sitting(), func(t *testing.T, c fyne.Canvas) {
+		{"turn", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("reader.next")) }, "show d1 page 5"},
+		{"turn back", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("reader.previous")) }, "show d1 page 3"},
+		{"stop acting", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.stop_acting")) }, "allow lan false"},
+		{"pause", sittingView(), func(t *testing.T, c fyne.Canvas) {
 			press(t, c, words.T("chair.pause"))
 			openCard(t, c, words.T("chair.pause_open"))
 		}, "pause"},
-		{"pause until", sitting(), func(t *testing.T, c fyne.Canvas) {
+		{"pause until", sittingView(), func(t *testing.T, c fyne.Canvas) {
 			press(t, c, words.T("chair.pause"))
-			openCard(t, c, words.T("chair.pause_minutes", 15, words.Clock(breakEnd(sitting().Now, 15).Local())))
-		}, "pause until " + breakEnd(sitting().Now, 15).Format("15:04")},
-		{"prolong", inBreak(), func(t *testing.T, c fyne.Canvas) {
+			openCard(t, c, words.T("chair.pause_minutes", 15, words.Clock(breakEnd(sittingView().Now, 15).Local())))
+		}, "pause until " + breakEnd(sittingView().Now, 15).Format("15:04")},
+		{"prolong", breakView(), func(t *testing.T, c fyne.Canvas) {
 			press(t, c, words.T("chair.prolong_short"))
-			openCard(t, c, words.T("chair.prolong_until", words.Clock(breakEnd(sitting().Now, 15).Local())))
-		}, "pause until " + breakEnd(sitting().Now, 15).Format("15:04")},
-		{"wall", sitting(), func(t *testing.T, c fyne.Canvas) {
+			openCard(t, c, words.T("chair.prolong_until", words.Clock(breakEnd(sittingView().Now, 15).Local())))
+		}, "pause until " + breakEnd(sittingView().Now, 15).Format("15:04")},
+		{"wall", sittingView(), func(t *testing.T, c fyne.Canvas) {
 			press(t, c, words.T("common.more"))
 			press(t, c, words.T("chair.wall_choose"))
 			openCard(t, c, words.T("chair.wall_agenda"))
@@ -141,61 +141,61 @@ func TestEachButtonAsksForWhatItSays(t *testing.T) {
 			press(t, c, words.T("chair.wall_choose"))
 			openCard(t, c, words.T("chair.wall_seats"))
 		}, "wall seats"},
-		{"jump", sitting(), func(t *testing.T, c fyne.Canvas) {
+		{"jump", sittingView(), func(t *testing.T, c fyne.Canvas) {
 			openCard(t, c, third)
 			press(t, c, words.T("chair.start_item", 3))
 		}, "start i3"},
-		{"suspend", sitting(), func(t *testing.T, c fyne.Canvas) {
-			openCard(t, c, sitting().Items[1].Title)
+		{"suspend", sittingView(), func(t *testing.T, c fyne.Canvas) {
+			openCard(t, c, sittingView().Items[1].Title)
 			press(t, c, words.T("chair.suspend_item"))
 		}, "suspend i2"},
-		{"end item", sitting(), func(t *testing.T, c fyne.Canvas) {
-			openCard(t, c, sitting().Items[1].Title)
+		{"end item", sittingView(), func(t *testing.T, c fyne.Canvas) {
+			openCard(t, c, sittingView().Items[1].Title)
 			press(t, c, words.T("chair.end_item", 2))
 		}, "end i2"},
-		{"end sitting", sitting(), func(t *testing.T, c fyne.Canvas) {
+		{"end sitting", sittingView(), func(t *testing.T, c fyne.Canvas) {
 			press(t, c, words.T("common.more"))
 			press(t, c, words.T("chair.end_sitting"))
 			press(t, c, words.T("chair.end_sitting"))
 		}, "end sitting"},
-		{"close", sitting(), func(t *testing.T, c fyne.Canvas) {
+		{"close", sittingView(), func(t *testing.T, c fyne.Canvas) {
 			press(t, c, words.T("common.more"))
 			press(t, c, words.T("chair.close_meeting"))
 			press(t, c, words.T("chair.close_meeting"))
 		}, "close"},
-		{"pass chair", sitting(), func(t *testing.T, c fyne.Canvas) {
+		{"pass chair", sittingView(), func(t *testing.T, c fyne.Canvas) {
 			press(t, c, words.T("common.more"))
 			press(t, c, words.T("chair.hand_over"))
 			openCard(t, c, "Trần Anh Tuấn")
 			press(t, c, words.T("chair.hand_over"))
 		}, "pass chair to tuan"},
-		{"allow", sitting(), func(t *testing.T, c fyne.Canvas) {
+		{"allow", sittingView(), func(t *testing.T, c fyne.Canvas) {
 			press(t, c, words.T("common.more"))
-			found[*widget.Choice](c)[0].OnSelected(1)
+			findAll[*widget.Choice](c)[0].OnSelected(1)
 		}, "allow lan true"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			on(t, c.view, func(t *testing.T, r *room, _ *Screen, canvas fyne.Canvas) {
+			withConsole(t, c.view, func(t *testing.T, r *fakeActions, _ *Screen, canvas fyne.Canvas) {
 				c.do(t, canvas)
-				if !slices.Equal(r.asked, []string{c.want}) {
-					t.Errorf("asked for %q, want %q", r.asked, c.want)
+				if !slices.Equal(r.commands, []string{c.want}) {
+					t.Errorf("asked for %q, want %q", r.commands, c.want)
 				}
 			})
 		})
 	}
 }
 
-// What was typed stays when the wish is refused, and the words say why.
+// A refusal keeps the typed text and shows the error.
 func TestReasonIsKeptWhenRefused(t *testing.T) {
-	on(t, sitting(), func(t *testing.T, r *room, s *Screen, c fyne.Canvas) {
+	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
 		openCard(t, c, longTitle)
 		press(t, c, words.T("chair.withdraw"))
 		press(t, c, words.T("chair.withdraw"))
-		if len(r.asked) != 0 || s.stack.Depth() != 2 {
-			t.Fatalf("withdrew without a reason: %q", r.asked)
+		if len(r.commands) != 0 || s.stack.Depth() != 2 {
+			t.Fatalf("withdrew without a reason: %q", r.commands)
 		}
 		r.code = "bad_state"
-		field := found[*widget.TextField](c)[0]
+		field := findAll[*widget.TextField](c)[0]
 		field.SetText("cơ quan trình xin rút")
 		press(t, c, words.T("chair.withdraw"))
 		if field.Text() != "cơ quan trình xin rút" || s.stack.Depth() != 2 {
@@ -204,70 +204,69 @@ func TestReasonIsKeptWhenRefused(t *testing.T) {
 		r.code = ""
 		field.OnSubmitted(field.Text())
 		want := "withdraw i3: cơ quan trình xin rút"
-		if !slices.Equal(r.asked, []string{want, want}) || s.stack.Depth() != 0 {
-			t.Errorf("asked %q, %d pages left", r.asked, s.stack.Depth())
+		if !slices.Equal(r.commands, []string{want, want}) || s.stack.Depth() != 0 {
+			t.Errorf("asked %q, %d pages left", r.commands, s.stack.Depth())
 		}
 	})
 }
 
-// The big button must not do what its new words say when the press was meant for the old ones.
-func TestBigButtonRestsAfterItsWordsChanged(t *testing.T) {
-	on(t, sitting(), func(t *testing.T, r *room, s *Screen, c fyne.Canvas) {
+// A tap meant for the old label must not trigger the new action.
+func TestPrimaryButtonIgnoresTapAfterLabelChange(t *testing.T) {
+	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
 		press(t, c, words.T("chair.next_item", 3))
 		r.view.Next.Args, r.view.Next.Item = []string{"4"}, "i4"
 		s.Refresh()
-		test.Tap(button(t, c, words.T("chair.next_item", 4)))
-		if len(r.asked) != 1 {
-			t.Errorf("a press right after the change was taken: %q", r.asked)
+		test.Tap(findButton(t, c, words.T("chair.next_item", 4)))
+		if len(r.commands) != 1 {
+			t.Errorf("a press right after the change was taken: %q", r.commands)
 		}
 		press(t, c, words.T("chair.next_item", 4))
-		if len(r.asked) != 2 {
-			t.Errorf("the button stayed dead: %q", r.asked)
+		if len(r.commands) != 2 {
+			t.Errorf("the button stayed dead: %q", r.commands)
 		}
 	})
 }
 
-// Closing asks first; leaving the question does nothing.
-func TestClosingAsks(t *testing.T) {
-	v := sitting()
+func TestCloseMeetingNeedsConfirmation(t *testing.T) {
+	v := sittingView()
 	v.Next = running.Step{Kind: running.StepClose, Key: "chair.close_meeting", Confirm: true, Enabled: true}
-	on(t, v, func(t *testing.T, r *room, _ *Screen, c fyne.Canvas) {
+	withConsole(t, v, func(t *testing.T, r *fakeActions, _ *Screen, c fyne.Canvas) {
 		press(t, c, words.T("chair.close_meeting"))
 		press(t, c, words.T("common.cancel"))
-		if len(r.asked) != 0 {
-			t.Fatalf("asked for %q", r.asked)
+		if len(r.commands) != 0 {
+			t.Fatalf("asked for %q", r.commands)
 		}
 		press(t, c, words.T("chair.close_meeting"))
 		press(t, c, words.T("chair.close_meeting"))
-		if !slices.Equal(r.asked, []string{"do close "}) {
-			t.Errorf("asked for %q", r.asked)
+		if !slices.Equal(r.commands, []string{"do close "}) {
+			t.Errorf("asked for %q", r.commands)
 		}
 	})
 }
 
-func TestRefusalIsTold(t *testing.T) {
-	on(t, sitting(), func(t *testing.T, r *room, s *Screen, c fyne.Canvas) {
+func TestRefusalIsShown(t *testing.T) {
+	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
 		r.code = "conflict"
 		press(t, c, words.T("presenter.bring_back"))
-		if n := len(found[*widget.Banner](c)); n != 1 {
+		if n := len(findAll[*widget.Banner](c)); n != 1 {
 			t.Errorf("%d banners", n)
 		}
 		press(t, c, words.T("common.close"))
-		if n := len(found[*widget.Banner](c)); n != 0 {
+		if n := len(findAll[*widget.Banner](c)); n != 0 {
 			t.Error("the refusal stays after it was closed")
 		}
 	})
 }
 
-// What comes and goes by itself does so while the console is open.
-func TestNoticesComeAndGo(t *testing.T) {
-	on(t, sitting(), func(t *testing.T, r *room, s *Screen, c fyne.Canvas) {
-		for name, now := range map[string]running.ChairView{"opened": justOpened(), "left": leftOne()} {
-			for _, v := range []running.ChairView{now, sitting()} {
+// Transient banners appear and disappear while the console is open.
+func TestBannersFollowView(t *testing.T) {
+	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
+		for name, now := range map[string]running.ChairView{"opened": justOpenedView(), "left": justLeftItemView()} {
+			for _, v := range []running.ChairView{now, sittingView()} {
 				r.view = v
 				s.Refresh()
 				want := map[bool]int{true: 1}[v.CanUndoOpening || v.Undo.ID != ""]
-				if n := len(found[*widget.Banner](c)); n != want {
+				if n := len(findAll[*widget.Banner](c)); n != want {
 					t.Errorf("%s: %d notices, want %d", name, n, want)
 				}
 			}
@@ -275,9 +274,9 @@ func TestNoticesComeAndGo(t *testing.T) {
 	})
 }
 
-// A page over the console goes when what it is about is gone, and by the way back.
-func TestPagesLeave(t *testing.T) {
-	on(t, sitting(), func(t *testing.T, r *room, s *Screen, c fyne.Canvas) {
+// A page closes on Back, or when its item is removed.
+func TestPagesClose(t *testing.T) {
+	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
 		openCard(t, c, longTitle)
 		if !s.Back() || s.Back() {
 			t.Error("the way back is not there, or twice")
@@ -291,27 +290,25 @@ func TestPagesLeave(t *testing.T) {
 	})
 }
 
-// Reading leads to the item; the way back leads out.
-func TestLeads(t *testing.T) {
+func TestNavigationCallbacks(t *testing.T) {
 	uitest.App(theme.Options{})
 	left, read := 0, meeting.ItemID("")
-	s := New(&room{view: sitting()}, "m", Leads{OnLeave: func() { left++ }, OnRead: func(i meeting.ItemID) { read = i }})
+	s := New(&fakeActions{view: sittingView()}, "m", Options{OnLeave: func() { left++ }, OnRead: func(i meeting.ItemID) { read = i }})
 	defer s.Close()
 	w := test.NewTempWindow(t, s.Object())
 	w.Resize(fyne.NewSize(1280, 800))
-	test.Tap(button(t, w.Canvas(), words.T("chair.read")))
-	test.Tap(found[*widget.IconButton](w.Canvas())[0])
+	test.Tap(findButton(t, w.Canvas(), words.T("chair.read")))
+	test.Tap(findAll[*widget.IconButton](w.Canvas())[0])
 	if left != 1 || read != "i2" {
 		t.Errorf("left %d times, read %q", left, read)
 	}
 }
 
-// The times go on with each refresh while nothing else changes.
-func TestTimesGoOn(t *testing.T) {
-	on(t, sitting(), func(t *testing.T, r *room, s *Screen, c fyne.Canvas) {
+func TestRefreshAdvancesTimes(t *testing.T) {
+	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
 		r.view.Items[1].Used += 7 * time.Minute
 		s.Refresh()
-		if !slices.ContainsFunc(found[*widget.Text](c), func(x *widget.Text) bool { return x.Text() == "25" }) {
+		if !slices.ContainsFunc(findAll[*widget.Text](c), func(x *widget.Text) bool { return x.Text() == "25" }) {
 			t.Error("the used time stands still")
 		}
 	})

@@ -11,18 +11,18 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// concluded is what the running item came to.
-func (s *Screen) concluded() agenda.Conclusion {
-	item, _ := s.current()
+// currentConclusion returns the conclusion of the running item.
+func (s *Screen) currentConclusion() agenda.Conclusion {
+	item, _ := s.currentItem()
 	return item.Conclusion
 }
 
-// longestConclusion is how much of a conclusion stands on the console, in runes; its page has all of it.
-const longestConclusion = 420
+// maxConclusionPreviewRunes limits the conclusion text on the console. The conclusion screen shows the full text.
+const maxConclusionPreviewRunes = 420
 
-// buildConclusion has what the secretary wrote of the running item: one tap shows it to the room, one approves it.
+// buildConclusion shows the conclusion of the running item, with buttons to project and approve it.
 func (s *Screen) buildConclusion() fyne.CanvasObject {
-	is := s.concluded()
+	is := s.currentConclusion()
 	if is.Number == 0 {
 		return nil
 	}
@@ -32,22 +32,22 @@ func (s *Screen) buildConclusion() fyne.CanvasObject {
 		state = widget.NewChip(words.T("conclusion.approved"), widget.ChipLive).WithIcon(icons.Check)
 	}
 	text := is.Text
-	if r := []rune(text); len(r) > longestConclusion {
-		text = string(r[:longestConclusion-1]) + "…"
+	if r := []rune(text); len(r) > maxConclusionPreviewRunes {
+		text = string(r[:maxConclusionPreviewRunes-1]) + "…"
 	}
 	var buttons []fyne.CanvasObject
 	if s.view.CanApprove {
-		buttons = append(buttons, widget.NewButton(words.T("conclusion.approve"), widget.Outlined, func() { s.took(s.actions.ApproveConclusion(s.id, item, is.Number)) }).WithIcon(icons.Check))
+		buttons = append(buttons, widget.NewButton(words.T("conclusion.approve"), widget.Outlined, func() { s.handleResult(s.actions.ApproveConclusion(s.id, item, is.Number)) }).WithIcon(icons.Check))
 	}
 	if s.view.CanSetProjectorMode {
 		key, show := "conclusion.show", meeting.ProjectorConclusion
 		if s.view.ProjectorMode == show {
 			key, show = "conclusion.hide", meeting.ProjectorAuto
 		}
-		buttons = append(buttons, widget.NewButton(words.T(key), widget.Outlined, func() { s.took(s.actions.SetProjectorMode(s.id, show)) }).WithIcon(icons.Presentation))
+		buttons = append(buttons, widget.NewButton(words.T(key), widget.Outlined, func() { s.handleResult(s.actions.SetProjectorMode(s.id, show)) }).WithIcon(icons.Presentation))
 	}
-	if s.leads.OnConclusion != nil {
-		buttons = append(buttons, widget.NewButton(words.T("conclusion.read"), widget.Plain, func() { s.leads.OnConclusion(item) }))
+	if s.options.OnConclusion != nil {
+		buttons = append(buttons, widget.NewButton(words.T("conclusion.read"), widget.Plain, func() { s.options.OnConclusion(item) }))
 	}
 	return widget.NewPanel(widget.Column(theme.Gap, widget.Flow(theme.Gap, widget.NewText(words.T("conclusion.title"), widget.StyleStrong.Colored(theme.Secondary)), state),
 		widget.NewText(text, widget.StyleBody), widget.Flow(theme.Gap, buttons...)))

@@ -15,13 +15,14 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// extreme has so many items with titles of 500 letters, some of them one word, and names as long as names may be.
-func extreme(items int) running.ChairView {
-	v := overfull()
+// extremeView returns a sitting with the given number of items, 500-character titles (some a single word) and names of
+// maximum length.
+func extremeView(items int) running.ChairView {
+	v := longAgendaView()
 	titles := []string{strings.TrimSpace(strings.Repeat("Nghị quyết quy định mức chi hỗ trợ chuyển đổi số ", 10)), strings.Repeat("ượng", 125)}
 	name := strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7))
 	for n := len(v.Items); n < items; n++ {
-		v.Items = append(v.Items, item(fmt.Sprintf("i%d", n+1), fmt.Sprint(n+1), "", meeting.Waiting, 0, 999))
+		v.Items = append(v.Items, newItemRow(fmt.Sprintf("i%d", n+1), fmt.Sprint(n+1), "", meeting.Waiting, 0, 999))
 	}
 	for i := range v.Items {
 		if v.Items[i].TitleKey == "" {
@@ -41,8 +42,8 @@ func extreme(items int) running.ChairView {
 	return v
 }
 
-// Whatever people write and however much of it, the console stays whole on every device.
-func TestExtremesAreSeenWhole(t *testing.T) {
+// The console is not clipped on any device, however long the texts are.
+func TestExtremeDataIsNotClipped(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	for _, p := range []struct {
 		name  string
@@ -50,18 +51,18 @@ func TestExtremesAreSeenWhole(t *testing.T) {
 		then  func(*Screen)
 	}{
 		{"sitting", 200, func(*Screen) {}},
-		{"refused", 9, func(s *Screen) { s.took("conflict") }},
+		{"refused", 9, func(s *Screen) { s.handleResult("conflict") }},
 		{"item", 9, func(s *Screen) { s.openItem("i3") }},
-		{"reason", 9, func(s *Screen) { i, _ := s.item("i3"); s.askReason(i, words.T("chair.postpone"), nil) }},
+		{"reason", 9, func(s *Screen) { i, _ := s.findItem("i3"); s.askReason(i, words.T("chair.postpone"), nil) }},
 		{"more", 9, (*Screen).openMore},
 		{"presenter", 9, (*Screen).pickPresenter},
-		{"close", 9, (*Screen).askClose},
+		{"close", 9, (*Screen).confirmClose},
 	} {
 		for _, d := range uitest.Devices {
 			t.Run(p.name+" "+d.String(), func(t *testing.T) {
 				words.SetLanguage(d.Language)
 				defer words.SetLanguage(words.Vietnamese)
-				s, c := show(t, &room{view: extreme(p.items)}, Leads{}, theme.Options{Mode: theme.Light, Scale: d.Scale}, fyne.NewSize(360, 640))
+				s, c := showConsole(t, &fakeActions{view: extremeView(p.items)}, Options{}, theme.Options{Mode: theme.Light, Scale: d.Scale}, fyne.NewSize(360, 640))
 				p.then(s)
 				d.CheckLayout(t, c, s.Refresh)
 			})

@@ -15,100 +15,104 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// room plays the controller: it gives the view it holds, notes what was asked of it, and answers with the code it was told.
-type room struct {
+// fakeActions is a fake controller. It returns a fixed view, records commands and answers with a preset code.
+type fakeActions struct {
 	uitest.FakeDraftStore
-	view  running.ChairView
-	asked []string
-	code  string
-	// upright: of the presented page the wall shows a part.
+	view     running.ChairView
+	commands []string
+	code     string
+	// upright is true if the projector shows only a part of the page.
 	upright bool
 }
 
-var _ Actions = (*room)(nil)
+var _ Actions = (*fakeActions)(nil)
 var _ Actions = (*controller.Controller)(nil)
 
-func (r *room) note(format string, args ...any) string {
-	r.asked = append(r.asked, fmt.Sprintf(format, args...))
+func (r *fakeActions) record(format string, args ...any) string {
+	r.commands = append(r.commands, fmt.Sprintf(format, args...))
 	return r.code
 }
 
-func (r *room) Chair(string) running.ChairView { return r.view }
-func (r *room) PerformStep(_ string, st running.Step) string {
-	return r.note("do %s %s", st.Kind, st.Item)
+func (r *fakeActions) Chair(string) running.ChairView { return r.view }
+func (r *fakeActions) PerformStep(_ string, st running.Step) string {
+	return r.record("do %s %s", st.Kind, st.Item)
 }
-func (r *room) Pause(_ string, until time.Time) string {
+func (r *fakeActions) Pause(_ string, until time.Time) string {
 	if until.IsZero() {
-		return r.note("pause")
+		return r.record("pause")
 	}
-	return r.note("pause until %s", until.Format("15:04"))
+	return r.record("pause until %s", until.Format("15:04"))
 }
-func (r *room) ApproveConclusion(_ string, item meeting.ItemID, number int) string {
-	return r.note("approve %d of %s", number, item)
+func (r *fakeActions) ApproveConclusion(_ string, item meeting.ItemID, number int) string {
+	return r.record("approve %d of %s", number, item)
 }
-func (r *room) SetProjectorMode(_ string, show meeting.ProjectorView) string {
-	return r.note("wall %s", show)
+func (r *fakeActions) SetProjectorMode(_ string, show meeting.ProjectorView) string {
+	return r.record("wall %s", show)
 }
-func (r *room) EndSitting(string) string   { return r.note("end sitting") }
-func (r *room) UndoOpening(string) string  { return r.note("undo opening") }
-func (r *room) CloseMeeting(string) string { return r.note("close") }
-func (r *room) PassChair(_ string, to meeting.PersonID) string {
-	return r.note("pass chair to %s", to)
+func (r *fakeActions) EndSitting(string) string   { return r.record("end sitting") }
+func (r *fakeActions) UndoOpening(string) string  { return r.record("undo opening") }
+func (r *fakeActions) CloseMeeting(string) string { return r.record("close") }
+func (r *fakeActions) PassChair(_ string, to meeting.PersonID) string {
+	return r.record("pass chair to %s", to)
 }
-func (r *room) AllowActing(_ string, who meeting.PersonID, on bool) string {
-	return r.note("allow %s %t", who, on)
+func (r *fakeActions) AllowActing(_ string, who meeting.PersonID, on bool) string {
+	return r.record("allow %s %t", who, on)
 }
-func (r *room) StartItem(_ string, i meeting.ItemID) string   { return r.note("start %s", i) }
-func (r *room) EndItem(_ string, i meeting.ItemID) string     { return r.note("end %s", i) }
-func (r *room) SuspendItem(_ string, i meeting.ItemID) string { return r.note("suspend %s", i) }
-func (r *room) PostponeItem(_ string, i meeting.ItemID, why string) string {
-	return r.note("postpone %s: %s", i, why)
+func (r *fakeActions) StartItem(_ string, i meeting.ItemID) string { return r.record("start %s", i) }
+func (r *fakeActions) EndItem(_ string, i meeting.ItemID) string   { return r.record("end %s", i) }
+func (r *fakeActions) SuspendItem(_ string, i meeting.ItemID) string {
+	return r.record("suspend %s", i)
 }
-func (r *room) ReinstateItem(_ string, i meeting.ItemID) string { return r.note("hold %s", i) }
-func (r *room) ReturnToItem(string) string                      { return r.note("go back") }
-func (r *room) WithdrawItem(_ string, i meeting.ItemID, why string) string {
-	return r.note("withdraw %s: %s", i, why)
+func (r *fakeActions) PostponeItem(_ string, i meeting.ItemID, why string) string {
+	return r.record("postpone %s: %s", i, why)
 }
-func (r *room) PresentPosition(_ string, at agenda.Position) string {
-	return r.note("show %s page %d", at.Place.Document, at.Place.Page)
+func (r *fakeActions) ReinstateItem(_ string, i meeting.ItemID) string { return r.record("hold %s", i) }
+func (r *fakeActions) ReturnToItem(string) string                      { return r.record("go back") }
+func (r *fakeActions) WithdrawItem(_ string, i meeting.ItemID, why string) string {
+	return r.record("withdraw %s: %s", i, why)
 }
-func (r *room) IsPresentedPagePortrait(string) bool                { return r.upright }
-func (r *room) ScrollProjector(_ string, top float64)              { r.note("wall from %.2f", top) }
-func (r *room) GivePresenter(_ string, to meeting.PersonID) string { return r.note("give %s", to) }
-func (r *room) DeclinePresenterRequest(_ string, who meeting.PersonID) string {
-	return r.note("decline %s", who)
+func (r *fakeActions) PresentPosition(_ string, at agenda.Position) string {
+	return r.record("show %s page %d", at.Place.Document, at.Place.Page)
 }
-func (r *room) HoldFollowers(_ string, on bool) string { return r.note("together %t", on) }
-func (r *room) SetGuestPresence(_ string, i meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) string {
-	return r.note("guests %s %s %v", i, as, who)
+func (r *fakeActions) IsPresentedPagePortrait(string) bool   { return r.upright }
+func (r *fakeActions) ScrollProjector(_ string, top float64) { r.record("wall from %.2f", top) }
+func (r *fakeActions) GivePresenter(_ string, to meeting.PersonID) string {
+	return r.record("give %s", to)
 }
-func (r *room) Recall(string) string { return r.note("recall") }
+func (r *fakeActions) DeclinePresenterRequest(_ string, who meeting.PersonID) string {
+	return r.record("decline %s", who)
+}
+func (r *fakeActions) HoldFollowers(_ string, on bool) string { return r.record("together %t", on) }
+func (r *fakeActions) SetGuestPresence(_ string, i meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) string {
+	return r.record("guests %s %s %v", i, as, who)
+}
+func (r *fakeActions) Recall(string) string { return r.record("recall") }
 
 const longTitle = "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030"
 
 var stateKeys = map[meeting.ItemState]string{meeting.Waiting: "agenda.planned", meeting.Running: "agenda.running", meeting.Suspended: "agenda.paused",
 	meeting.Done: "agenda.done", meeting.Postponed: "agenda.postponed", meeting.Withdrawn: "agenda.withdrawn"}
 
-func item(id, number, title string, state meeting.ItemState, used, planned int) agenda.ItemRow {
+func newItemRow(id, number, title string, state meeting.ItemState, used, planned int) agenda.ItemRow {
 	return agenda.ItemRow{ID: meeting.ItemID(id), Number: number, Title: title, State: state, StateKey: stateKeys[state], Current: state == meeting.Running,
 		Used: time.Duration(used) * time.Minute, Planned: time.Duration(planned) * time.Minute, Readable: true,
 		Documents: []agenda.DocumentRow{{ID: "d1", Title: "Tờ trình"}}}
 }
 
-// sitting is a meeting in the middle of its second item.
-func sitting() running.ChairView {
+// sittingView returns a meeting whose second item is running.
+func sittingView() running.ChairView {
 	opened := time.Date(2026, 11, 23, 8, 5, 0, 0, time.Local)
 	v := running.ChairView{Quorum: attending.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 17, Needed: 13}, Source: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
 		MeetingView: agenda.MeetingView{ID: "m", Exists: true, Title: "Phiên họp thường kỳ tháng 11", Phase: meeting.Open,
 			PhaseKey: "meetings.open", OpenedAt: opened, Now: opened.Add(72 * time.Minute), Presiding: "Nguyễn Văn Minh", Current: "i2", IsChair: true,
 			Me: meeting.Participant{Person: "minh", Name: "Nguyễn Văn Minh"}, Status: agenda.Status{Link: session.Live}}}
 	v.Items = []agenda.ItemRow{
-		item("i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", meeting.Done, 42, 40),
-		item("i2", "2", "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027", meeting.Running, 18, 30),
-		item("i3", "3", longTitle, meeting.Waiting, 0, 40),
-		item("i4", "4", "Đề án chuyển đổi số", meeting.Postponed, 0, 25),
-		item("i5", "5", "", meeting.Waiting, 0, 20),
-		item("i6", "6", "Kết luận phiên họp", meeting.Waiting, 0, 10),
+		newItemRow("i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", meeting.Done, 42, 40),
+		newItemRow("i2", "2", "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027", meeting.Running, 18, 30),
+		newItemRow("i3", "3", longTitle, meeting.Waiting, 0, 40),
+		newItemRow("i4", "4", "Đề án chuyển đổi số", meeting.Postponed, 0, 25),
+		newItemRow("i5", "5", "", meeting.Waiting, 0, 20),
+		newItemRow("i6", "6", "Kết luận phiên họp", meeting.Waiting, 0, 10),
 	}
 	v.Items[1].Reporter, v.Items[1].Unit = "Lê Thu Hà", "Sở Tài chính"
 	v.Items[3].Reason = "chờ bổ sung hồ sơ"
@@ -127,18 +131,18 @@ func sitting() running.ChairView {
 	return v
 }
 
-// inBreak is a break that is over in five minutes.
-func inBreak() running.ChairView {
-	v := sitting()
+// breakView returns a meeting in a break that ends in five minutes.
+func breakView() running.ChairView {
+	v := sittingView()
 	v.Phase, v.PhaseKey, v.Resumes = meeting.Paused, "meetings.paused", v.Now.Add(5*time.Minute)
 	v.CanPause, v.CanExtendBreak, v.CanResume, v.CanSetProjectorMode = false, true, true, false
 	v.Next = running.Step{Kind: running.StepResume, Key: "chair.resume", Enabled: true}
 	return v
 }
 
-// before is a meeting that was sent and not opened yet.
-func before() running.ChairView {
-	v := sitting()
+// publishedView returns a meeting that is published but not opened.
+func publishedView() running.ChairView {
+	v := sittingView()
 	v.Phase, v.PhaseKey, v.Current, v.OpenedAt = meeting.Published, "meetings.published", "", time.Time{}
 	v.Starts = time.Date(2026, 11, 23, 8, 0, 0, 0, time.Local)
 	v.Place = "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố"
@@ -151,20 +155,20 @@ func before() running.ChairView {
 	return v
 }
 
-// few is a meeting before its opening, to which too few members have come.
-func few() running.ChairView {
-	v := before()
+// noQuorumView returns a meeting that is not opened and has no quorum.
+func noQuorumView() running.ChairView {
+	v := publishedView()
 	v.Quorum.Present = 11
 	return v
 }
 
-// overfull has forty items with long titles, and its time is over.
-func overfull() running.ChairView {
-	v := sitting()
+// longAgendaView returns a sitting with 40 long-titled items, whose running item is over time.
+func longAgendaView() running.ChairView {
+	v := sittingView()
 	v.Title = longTitle
 	v.Items[1].Used, v.Items[1].Title = 47*time.Minute, longTitle
 	for n := 7; n <= 40; n++ {
-		v.Items = append(v.Items, item(fmt.Sprintf("i%d", n), fmt.Sprint(n), longTitle, meeting.Waiting, 0, 15))
+		v.Items = append(v.Items, newItemRow(fmt.Sprintf("i%d", n), fmt.Sprint(n), longTitle, meeting.Waiting, 0, 15))
 	}
 	for n := range 12 {
 		v.PresenterRequests = append(v.PresenterRequests, running.PresenterRequest{Person: meeting.PersonID(fmt.Sprint("p", n)), Name: "Nguyễn Hoàng Phương Thảo", Position: "Phó Giám đốc Sở Nông nghiệp và Môi trường thành phố"})
@@ -173,41 +177,41 @@ func overfull() running.ChairView {
 	return v
 }
 
-// deputy is what somebody sees who may preside and does not.
-func deputy() running.ChairView {
-	v := sitting()
+// deputyView returns the view of a user who may preside but is not presiding.
+func deputyView() running.ChairView {
+	v := sittingView()
 	v.Me = meeting.Participant{Person: "tuan", Name: "Trần Anh Tuấn", Roles: []meeting.Role{meeting.Chair}}
 	v.CanTakeChair, v.CanPassChair = true, false
 	v.CanPause, v.CanEndSitting, v.CanClose, v.CanRecall, v.CanSetProjectorMode, v.Next.Enabled, v.Presenters = false, false, false, false, false, false, nil
 	return v
 }
 
-// leftOne is the moment after the big button was pressed.
-func leftOne() running.ChairView {
-	v := sitting()
+// justLeftItemView returns the view just after the chair moved to the next item.
+func justLeftItemView() running.ChairView {
+	v := sittingView()
 	v.Undo = running.UndoTarget{ID: "i1", Number: "1"}
 	return v
 }
 
-// justOpened is the moment after the sitting was opened.
-func justOpened() running.ChairView {
-	v := sitting()
+// justOpenedView returns the view just after the sitting was opened.
+func justOpenedView() running.ChairView {
+	v := sittingView()
 	v.CanUndoOpening = true
 	return v
 }
 
-// behalf is what a secretary sees who acts for the chair and turns the pages for him.
-func behalf() running.ChairView {
-	v := sitting()
+// actingSecretaryView returns the view of a secretary who acts and presents for the chair.
+func actingSecretaryView() running.ChairView {
+	v := sittingView()
 	v.OnBehalf, v.IsChair = "Nguyễn Văn Minh", true
 	v.Me = meeting.Participant{Person: "lan", Name: "Đỗ Thị Lan"}
 	v.Presenting.IsMe, v.Presenting.Presenter = true, "Nguyễn Văn Minh"
 	return v
 }
 
-// withSeats is a sitting of which there is a plan of who sits where.
+// withSeats returns a sitting that has a seating plan.
 func withSeats() running.ChairView {
-	v := sitting()
+	v := sittingView()
 	v.HasSeats = true
 	return v
 }

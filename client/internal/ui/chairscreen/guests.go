@@ -16,15 +16,15 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// fewGuests is how many names of a group stand on the console; the others are on the page with each.
-const fewGuests = 8
+// maxGuestNames limits the names shown per guest group. The guest list page shows all of them.
+const maxGuestNames = 8
 
-// guestStep is what comes next for the guests of a group.
+// guestStep describes the next action for a group of guests.
 type guestStep struct {
-	names string // key of the words before their names
-	do    string // key of the button
-	to    attendance.Presence
-	icon  icons.Name
+	namesKey  string // translation key of the text before the names
+	buttonKey string // translation key of the button label
+	to        attendance.Presence
+	icon      icons.Name
 }
 
 var guestSteps = map[attendance.Presence]guestStep{
@@ -33,15 +33,15 @@ var guestSteps = map[attendance.Presence]guestStep{
 	attendance.Present: {"guests.inside", "guests.dismiss", attendance.Left, icons.LogOut},
 }
 
-// groupOf is the group of a guest: who has left is outside again.
-func groupOf(g attending.GuestRow) attendance.Presence {
+// guestGroup returns the group of a guest. A guest who has left counts as outside.
+func guestGroup(g attending.GuestRow) attendance.Presence {
 	if g.As == attendance.Left {
 		return ""
 	}
 	return g.As
 }
 
-// buildGuests has the guests of the running item: who is outside, called or in, each group with one tap for all of it.
+// buildGuests lists the guests of the running item as outside, called or inside, with one button per group.
 func (s *Screen) buildGuests() fyne.CanvasObject {
 	v := s.view.Guests
 	if len(v.Rows) == 0 {
@@ -49,12 +49,12 @@ func (s *Screen) buildGuests() fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(words.T("guests.title", v.Number), widget.StyleStrong.Colored(theme.Secondary))}
 	for _, group := range []attendance.Presence{"", attendance.Called, attendance.Present} {
-		in := slices.DeleteFunc(slices.Clone(v.Rows), func(g attending.GuestRow) bool { return groupOf(g) != group })
+		in := slices.DeleteFunc(slices.Clone(v.Rows), func(g attending.GuestRow) bool { return guestGroup(g) != group })
 		if len(in) == 0 {
 			continue
 		}
 		step := guestSteps[group]
-		objects = append(objects, widget.NewText(words.T(step.names, namesOf(in)), widget.StyleBody))
+		objects = append(objects, widget.NewText(words.T(step.namesKey, guestNames(in)), widget.StyleBody))
 		if v.CanCall {
 			objects = append(objects, s.guestButton(step, in...))
 		}
@@ -65,20 +65,20 @@ func (s *Screen) buildGuests() fyne.CanvasObject {
 	return widget.NewPanel(widget.Column(theme.Gap, objects...))
 }
 
-// guestButton takes all of them one step on.
+// guestButton returns the button that advances the given guests to the next state.
 func (s *Screen) guestButton(step guestStep, in ...attending.GuestRow) fyne.CanvasObject {
 	who := make([]meeting.PersonID, len(in))
 	for i, g := range in {
 		who[i] = g.ID
 	}
 	item := s.view.Guests.Item
-	button := widget.NewButton(words.T(step.do), widget.Outlined, func() { s.took(s.actions.SetGuestPresence(s.id, item, step.to, who...)) }).WithIcon(step.icon)
+	button := widget.NewButton(words.T(step.buttonKey), widget.Outlined, func() { s.handleResult(s.actions.SetGuestPresence(s.id, item, step.to, who...)) }).WithIcon(step.icon)
 	return widget.Flow(theme.Gap, button)
 }
 
-func namesOf(in []attending.GuestRow) string {
+func guestNames(in []attending.GuestRow) string {
 	var names []string
-	for _, g := range in[:min(len(in), fewGuests)] {
+	for _, g := range in[:min(len(in), maxGuestNames)] {
 		names = append(names, g.Name)
 	}
 	out := strings.Join(names, ", ")
@@ -88,14 +88,14 @@ func namesOf(in []attending.GuestRow) string {
 	return out
 }
 
-// openGuests lists each guest; a tap takes him one step on.
+// openGuests opens a page that lists each guest with their own button.
 func (s *Screen) openGuests() {
 	s.push(func() (any, bool) { return s.view.Guests, len(s.view.Guests.Rows) > 0 && s.view.Guests.CanCall }, func() fyne.CanvasObject {
 		v := s.view.Guests
 		var objects []fyne.CanvasObject
 		for _, g := range v.Rows {
-			objects = append(objects, widget.Column(6, widget.NewText(g.Name, widget.StyleStrong), widget.NewText(joined(g.Position, g.Unit), widget.StyleSecondary),
-				s.guestButton(guestSteps[groupOf(g)], g)), widget.Divider())
+			objects = append(objects, widget.Column(6, widget.NewText(g.Name, widget.StyleStrong), widget.NewText(joinWithDot(g.Position, g.Unit), widget.StyleSecondary),
+				s.guestButton(guestSteps[guestGroup(g)], g)), widget.Divider())
 		}
 		return pane.FormLayout(words.T("guests.title", v.Number), s.back, nil, objects...)
 	})

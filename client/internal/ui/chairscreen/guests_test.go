@@ -20,9 +20,9 @@ func guestRow(id, name, position string, as attendance.Presence) attending.Guest
 	return attending.GuestRow{PersonRow: device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}, As: as}
 }
 
-// withGuests is an item with two guests outside, one on the way and one in the room.
+// withGuests returns a sitting with two guests outside, one called and one in the room.
 func withGuests() running.ChairView {
-	v := sitting()
+	v := sittingView()
 	v.Guests = attending.GuestsView{Item: "i2", Number: "2", CanCall: true, Rows: []attending.GuestRow{
 		guestRow("moi", "Vũ Thị Mời", "Chủ tịch Ủy ban nhân dân phường Lam Sơn", ""),
 		guestRow("cho", "Đỗ Văn Chờ", "Phó Giám đốc Công ty Cấp nước", attendance.Left),
@@ -33,12 +33,12 @@ func withGuests() running.ChairView {
 }
 
 func TestGuestsAreCalledInAndDismissedByOneTap(t *testing.T) {
-	on(t, withGuests(), func(t *testing.T, r *room, s *Screen, c fyne.Canvas) {
+	withConsole(t, withGuests(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
 		for _, label := range []string{"Mời vào", "Đã vào", "Mời ra"} {
 			press(t, c, label)
 		}
-		if want := []string{"guests i2 called [moi cho]", "guests i2 present [den]", "guests i2 left [trong]"}; !slices.Equal(r.asked, want) {
-			t.Errorf("asked for %q, want %q", r.asked, want)
+		if want := []string{"guests i2 called [moi cho]", "guests i2 present [den]", "guests i2 left [trong]"}; !slices.Equal(r.commands, want) {
+			t.Errorf("asked for %q, want %q", r.commands, want)
 		}
 		says := func(text string) bool {
 			return slices.ContainsFunc(uitest.VisibleElements(c), func(x uitest.Element) bool { return strings.Contains(x.Text, text) })

@@ -11,16 +11,16 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// A small phone shows every screen whole, with letters of twice the size too.
+// Every page fits a small phone, also at 200 % scale.
 func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	for _, scale := range []float32{1, 2} {
 		for _, language := range []words.Language{words.Vietnamese, words.English} {
-			for name, p := range pagesOf() {
+			for name, p := range narrowPages() {
 				t.Run(name, func(t *testing.T) {
 					words.SetLanguage(language)
 					defer words.SetLanguage(words.Vietnamese)
-					s, c := show(t, &room{view: p.view()}, Leads{}, theme.Options{Mode: theme.Light, Scale: scale}, fyne.NewSize(360, 640))
+					s, c := showConsole(t, &fakeActions{view: p.view()}, Options{}, theme.Options{Mode: theme.Light, Scale: scale}, fyne.NewSize(360, 640))
 					if p.then != nil {
 						p.then(s)
 					}
@@ -38,19 +38,19 @@ type narrowPage struct {
 	then func(*Screen)
 }
 
-func pagesOf() map[string]narrowPage {
+func narrowPages() map[string]narrowPage {
 	hidden := func() running.ChairView {
-		v := sitting()
+		v := sittingView()
 		v.HiddenFromProjector = true
 		return v
 	}
 	return map[string]narrowPage{
-		"sitting": {sitting, nil}, "before": {before, nil}, "overfull": {overfull, nil}, "behalf": {behalf, nil}, "hidden": {hidden, nil},
-		"item":      {sitting, func(s *Screen) { s.openItem("i3") }},
-		"reason":    {sitting, func(s *Screen) { i, _ := s.item("i3"); s.askReason(i, words.T("chair.postpone"), nil) }},
-		"more":      {sitting, (*Screen).openMore},
-		"presenter": {sitting, (*Screen).pickPresenter},
-		"close":     {sitting, (*Screen).askClose},
+		"sitting": {sittingView, nil}, "before": {publishedView, nil}, "overfull": {longAgendaView, nil}, "behalf": {actingSecretaryView, nil}, "hidden": {hidden, nil},
+		"item":      {sittingView, func(s *Screen) { s.openItem("i3") }},
+		"reason":    {sittingView, func(s *Screen) { i, _ := s.findItem("i3"); s.askReason(i, words.T("chair.postpone"), nil) }},
+		"more":      {sittingView, (*Screen).openMore},
+		"presenter": {sittingView, (*Screen).pickPresenter},
+		"close":     {sittingView, (*Screen).confirmClose},
 		"guests":    {withGuests, nil}, "each guest": {withGuests, (*Screen).openGuests},
 	}
 }

@@ -16,8 +16,8 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// current finds the running item.
-func (s *Screen) current() (agenda.ItemRow, bool) {
+// currentItem returns the running item, if there is one.
+func (s *Screen) currentItem() (agenda.ItemRow, bool) {
 	for _, i := range s.view.Items {
 		if i.ID == s.view.Current {
 			return i, s.view.Current != ""
@@ -26,15 +26,15 @@ func (s *Screen) current() (agenda.ItemRow, bool) {
 	return agenda.ItemRow{}, false
 }
 
-func (s *Screen) nowModel() any {
-	item, ok := s.current()
-	return []any{ok, item.Number, item.Title, item.TitleKey, item.Reporter, item.Unit, item.Restricted, item.State, minutes(item.Used), item.Planned,
+func (s *Screen) currentItemModel() any {
+	item, ok := s.currentItem()
+	return []any{ok, item.Number, item.Title, item.TitleKey, item.Reporter, item.Unit, item.Restricted, item.State, wholeMinutes(item.Used), item.Planned,
 		s.view.Phase, s.view.Next.Kind == running.StepClose, s.view.Exists, s.view.UnavailableCode, len(s.view.Items), s.view.Starts, s.view.Place}
 }
 
-// buildNow tells in one glance what runs: which item, what it is about, and how its time stands.
-func (s *Screen) buildNow() fyne.CanvasObject {
-	item, ok := s.current()
+// buildCurrentItem shows the number, title, reporter and elapsed time of the running item.
+func (s *Screen) buildCurrentItem() fyne.CanvasObject {
+	item, ok := s.currentItem()
 	if !ok {
 		return s.buildIdle()
 	}
@@ -42,16 +42,16 @@ func (s *Screen) buildNow() fyne.CanvasObject {
 	if item.Restricted {
 		head = append(head, widget.NewChip(words.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock))
 	}
-	objects := []fyne.CanvasObject{widget.Flow(theme.Gap, head...), widget.NewText(titleOf(item), widget.StyleHeading)}
+	objects := []fyne.CanvasObject{widget.Flow(theme.Gap, head...), widget.NewText(itemTitle(item), widget.StyleHeading)}
 	if by := reportedBy(item); by != "" {
 		objects = append(objects, widget.NewText(by, widget.StyleSecondary))
 	}
-	return widget.NewPanel(widget.Column(8, append(objects, s.timeOf(item)...)...)).Colored(theme.Surface, theme.Accent)
+	return widget.NewPanel(widget.Column(8, append(objects, s.buildItemTime(item)...)...)).Colored(theme.Surface, theme.Accent)
 }
 
-// timeOf shows the used time large, and the planned one beside and as a bar.
-func (s *Screen) timeOf(item agenda.ItemRow) []fyne.CanvasObject {
-	used, planned := minutes(item.Used), minutes(item.Planned)
+// buildItemTime shows the elapsed minutes in large type, with the planned minutes and a progress bar.
+func (s *Screen) buildItemTime(item agenda.ItemRow) []fyne.CanvasObject {
+	used, planned := wholeMinutes(item.Used), wholeMinutes(item.Planned)
 	color := theme.Accent
 	if used > planned {
 		color = theme.Notice
@@ -70,7 +70,7 @@ func (s *Screen) timeOf(item agenda.ItemRow) []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.Flow(10, line...), bar}
 }
 
-// buildIdle says why nothing runs.
+// buildIdle explains why no item is running.
 func (s *Screen) buildIdle() fyne.CanvasObject {
 	v := s.view
 	var title, help string
@@ -100,14 +100,14 @@ func (s *Screen) buildIdle() fyne.CanvasObject {
 	return widget.NewPanel(widget.EmptyState(icon, title, help, nil))
 }
 
-// buildThere tells how many members are there, and leads to their list.
-func (s *Screen) buildThere() fyne.CanvasObject {
+// buildAttendance shows how many members are present and opens the attendance list.
+func (s *Screen) buildAttendance() fyne.CanvasObject {
 	v := s.view
-	if !v.Exists || v.Phase == meeting.Draft || v.Phase == meeting.Closed || s.leads.OnAttendance == nil {
+	if !v.Exists || v.Phase == meeting.Draft || v.Phase == meeting.Closed || s.options.OnAttendance == nil {
 		return nil
 	}
 	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck, Done: v.Quorum.Needed > 0 && v.Quorum.Met()}, Title: words.T("attendance.title"),
-		Subtitle: words.Quorum(v.Quorum.Present, v.Quorum.Members, v.Quorum.Needed), Chevron: true}, s.leads.OnAttendance)
+		Subtitle: words.Quorum(v.Quorum.Present, v.Quorum.Members, v.Quorum.Needed), Chevron: true}, s.options.OnAttendance)
 }
 
 func (s *Screen) whenAndWhere() string {
@@ -123,8 +123,8 @@ func (s *Screen) whenAndWhere() string {
 	return out + v.Place
 }
 
-// titleOf is an item's title, or the words that stand for it where it is not for this person.
-func titleOf(i agenda.ItemRow) string {
+// itemTitle returns the title of an item, or a placeholder if the title is hidden from the user.
+func itemTitle(i agenda.ItemRow) string {
 	if i.Title == "" && i.TitleKey != "" {
 		return words.T(i.TitleKey)
 	}
@@ -138,13 +138,13 @@ func reportedBy(i agenda.ItemRow) string {
 	return i.Reporter + i.Unit
 }
 
-func (s *Screen) showsModel() any {
+func (s *Screen) presentationModel() any {
 	v := s.view
-	return []any{v.Current, v.Phase, v.RestrictedNow, v.Presenting, v.Followers, v.CanRecall, v.FollowersHeld, v.CanHoldFollowers, v.Presenters, v.Me.Person, v.HiddenFromProjector, v.ProjectorMode, v.HasPresented, s.voteOnWall(), s.wallTop(), v.Presenting.IsMe && s.actions.IsPresentedPagePortrait(s.id)}
+	return []any{v.Current, v.Phase, v.RestrictedNow, v.Presenting, v.Followers, v.CanRecall, v.FollowersHeld, v.CanHoldFollowers, v.Presenters, v.Me.Person, v.HiddenFromProjector, v.ProjectorMode, v.HasPresented, s.isVoteOnProjector(), s.projectorOffset(), v.Presenting.IsMe && s.actions.IsPresentedPagePortrait(s.id)}
 }
 
-// buildShows tells what is on everybody's screen, who turns its pages and who reads elsewhere.
-func (s *Screen) buildShows() fyne.CanvasObject {
+// buildPresentation shows what is on the projector, who is presenting and how many people follow.
+func (s *Screen) buildPresentation() fyne.CanvasObject {
 	v := s.view
 	if v.Current == "" {
 		return nil
@@ -159,27 +159,27 @@ func (s *Screen) buildShows() fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{
 		widget.NewText(words.T("chair.screen_shows"), widget.StyleStrong.Colored(theme.Secondary)),
-		widget.NewText(s.shown(), widget.StyleLead)}
-	if seen := s.seenInside(); seen != "" {
+		widget.NewText(s.projectorText(), widget.StyleLead)}
+	if seen := s.audienceText(); seen != "" {
 		objects = append(objects, widget.NewText(seen, widget.StyleBody))
 	}
 	objects = append(objects, widget.Flow(8, widget.NewChip(who, widget.ChipAccent).WithIcon(icons.Presentation),
 		widget.NewChip(words.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).WithIcon(icons.Users)))
-	if turn := s.turnRow(); turn != nil {
+	if turn := s.pageButtons(); turn != nil {
 		objects = append(objects, turn)
 	}
-	return widget.NewPanel(widget.Column(theme.Gap, append(objects, s.showButtons())...))
+	return widget.NewPanel(widget.Column(theme.Gap, append(objects, s.presentationButtons())...))
 }
 
-// shown is what stands on the room's screen; of an item that is not for everybody it has neutral words only.
-func (s *Screen) shown() string {
+// projectorText describes what the projector shows. For a restricted item it is a neutral text.
+func (s *Screen) projectorText() string {
 	p := s.view.Presenting
 	switch {
 	case s.view.RestrictedNow || s.view.HiddenFromProjector:
 		return words.T("state.restricted_now")
-	case chosenForWall(s.view.ProjectorMode) != "":
-		return chosenForWall(s.view.ProjectorMode)
-	case s.voteOnWall():
+	case projectorModeLabel(s.view.ProjectorMode) != "":
+		return projectorModeLabel(s.view.ProjectorMode)
+	case s.isVoteOnProjector():
 		return words.T("vote.chair.votes")
 	case p.Document == "":
 		return words.T("projector.no_page")
@@ -187,8 +187,9 @@ func (s *Screen) shown() string {
 	return words.T("agenda.presenting_what", p.Document, p.Position.Place.Page, p.Pages)
 }
 
-// voteOnWall reports whether the room's screen leaves the page for a vote, from its question to its result.
-func (s *Screen) voteOnWall() bool {
+// isVoteOnProjector reports whether the projector shows a vote instead of the page, which lasts from the question to
+// the result.
+func (s *Screen) isVoteOnProjector() bool {
 	switch s.view.Next.Kind {
 	case running.StepOpenVote, running.StepCloseVote, running.StepCounting, running.StepAnnounce:
 		return s.view.ProjectorMode != meeting.ProjectorPage
@@ -196,8 +197,9 @@ func (s *Screen) voteOnWall() bool {
 	return false
 }
 
-// seenInside is what those who may see the running item have before them while the room's screen hides it; "" otherwise.
-func (s *Screen) seenInside() string {
+// audienceText describes what the audience of a restricted item sees while the projector hides it. Otherwise it
+// returns "".
+func (s *Screen) audienceText() string {
 	p := s.view.Presenting
 	if !s.view.HiddenFromProjector || s.view.RestrictedNow || p.Document == "" {
 		return ""
@@ -205,8 +207,8 @@ func (s *Screen) seenInside() string {
 	return words.T("chair.audience_sees", words.T("agenda.presenting_what", p.Document, p.Position.Place.Page, p.Pages))
 }
 
-// turnRow turns the pages, where this person does.
-func (s *Screen) turnRow() fyne.CanvasObject {
+// pageButtons returns the page buttons if the user is the presenter, otherwise nil.
+func (s *Screen) pageButtons() fyne.CanvasObject {
 	p := s.view.Presenting
 	if !p.IsMe || p.Document == "" {
 		return nil
@@ -215,7 +217,7 @@ func (s *Screen) turnRow() fyne.CanvasObject {
 		return func() {
 			at := p.Position
 			at.Place.Page = to
-			s.took(s.actions.PresentPosition(s.id, at))
+			s.handleResult(s.actions.PresentPosition(s.id, at))
 		}
 	}
 	page := p.Position.Place.Page
@@ -230,57 +232,58 @@ func (s *Screen) turnRow() fyne.CanvasObject {
 	return widget.Flow(10, objects...)
 }
 
-// wallPlace is from where on the big screen shows the presented page: of who turns pages here, nobody sees where he reads.
-type wallPlace struct {
+// projectorScroll is the projector's scroll position on the presented page. A user who presents from the console has
+// no viewport for the projector to follow.
+type projectorScroll struct {
 	at  agenda.Position
 	top float64
 }
 
-// wallTop is that height, of a page that was turned to its top.
-func (s *Screen) wallTop() float64 {
-	if s.wall.at != s.view.Presenting.Position {
+// projectorOffset returns the projector's scroll offset as a fraction of the page height. It is 0 after a page turn.
+func (s *Screen) projectorOffset() float64 {
+	if s.projectorScroll.at != s.view.Presenting.Position {
 		return 0
 	}
-	return s.wall.top
+	return s.projectorScroll.top
 }
 
-// scrollButton takes the big screen on within the page, and from its end back to the top.
+// scrollButton returns the button that scrolls the projector down the page, or from the end back to the top.
 func (s *Screen) scrollButton() fyne.CanvasObject {
 	const end = 1 - reading.ProjectorViewportHeight
-	key, icon, to := "chair.wall_down", icons.ArrowDown, min(s.wallTop()+0.3, end)
-	if s.wallTop() >= end {
+	key, icon, to := "chair.wall_down", icons.ArrowDown, min(s.projectorOffset()+0.3, end)
+	if s.projectorOffset() >= end {
 		key, icon, to = "chair.wall_top", icons.ArrowUp, 0
 	}
 	return widget.NewButton(words.T(key), widget.Outlined, func() {
-		s.wall = wallPlace{s.view.Presenting.Position, to}
+		s.projectorScroll = projectorScroll{s.view.Presenting.Position, to}
 		s.actions.ScrollProjector(s.id, to)
 		s.Refresh()
 	}).WithIcon(icon)
 }
 
-func (s *Screen) showButtons() fyne.CanvasObject {
+func (s *Screen) presentationButtons() fyne.CanvasObject {
 	v := s.view
 	item := v.Current
 	var buttons []fyne.CanvasObject
 	if v.CanRecall {
-		buttons = append(buttons, widget.NewButton(words.T("presenter.bring_back"), widget.Outlined, func() { s.took(s.actions.Recall(s.id)) }).WithIcon(icons.CornerUpLeft))
+		buttons = append(buttons, widget.NewButton(words.T("presenter.bring_back"), widget.Outlined, func() { s.handleResult(s.actions.Recall(s.id)) }).WithIcon(icons.CornerUpLeft))
 	}
 	if v.CanHoldFollowers {
 		key := "presenter.hold"
 		if v.FollowersHeld {
 			key = "presenter.let_go"
 		}
-		buttons = append(buttons, widget.NewButton(words.T(key), widget.Outlined, func() { s.took(s.actions.HoldFollowers(s.id, !v.FollowersHeld)) }).WithIcon(icons.Users))
+		buttons = append(buttons, widget.NewButton(words.T(key), widget.Outlined, func() { s.handleResult(s.actions.HoldFollowers(s.id, !v.FollowersHeld)) }).WithIcon(icons.Users))
 	}
 	if !v.RestrictedNow {
-		buttons = append(buttons, widget.NewButton(words.T("chair.read"), widget.Outlined, func() { s.read(item) }).WithIcon(icons.BookOpen))
+		buttons = append(buttons, widget.NewButton(words.T("chair.read"), widget.Outlined, func() { s.openDocuments(item) }).WithIcon(icons.BookOpen))
 	}
-	if slicesHas(v.Presenters, v.Me.Person) {
+	if containsPerson(v.Presenters, v.Me.Person) {
 		take := words.T("presenter.take")
 		if v.HasPresented {
 			take = words.T("presenter.take_back")
 		}
-		buttons = append(buttons, widget.NewButton(take, widget.Outlined, func() { s.took(s.actions.GivePresenter(s.id, s.view.Me.Person)) }).WithIcon(icons.Presentation))
+		buttons = append(buttons, widget.NewButton(take, widget.Outlined, func() { s.handleResult(s.actions.GivePresenter(s.id, s.view.Me.Person)) }).WithIcon(icons.Presentation))
 	}
 	if len(v.Presenters) > 0 {
 		buttons = append(buttons, widget.NewButton(words.T("presenter.give"), widget.Outlined, s.pickPresenter).WithIcon(icons.Users))
@@ -288,7 +291,7 @@ func (s *Screen) showButtons() fyne.CanvasObject {
 	return widget.Flow(10, buttons...)
 }
 
-func slicesHas(people []device.PersonRow, id meeting.PersonID) bool {
+func containsPerson(people []device.PersonRow, id meeting.PersonID) bool {
 	for _, p := range people {
 		if p.ID == id {
 			return true
@@ -297,8 +300,8 @@ func slicesHas(people []device.PersonRow, id meeting.PersonID) bool {
 	return false
 }
 
-// buildWishes lists who asks to present; giving the role is one tap.
-func (s *Screen) buildWishes() fyne.CanvasObject {
+// buildPresenterRequests lists the requests to present, with buttons to grant or decline each.
+func (s *Screen) buildPresenterRequests() fyne.CanvasObject {
 	v := s.view
 	if !v.Exists || v.Current == "" {
 		return nil
@@ -311,8 +314,8 @@ func (s *Screen) buildWishes() fyne.CanvasObject {
 		if i > 0 {
 			objects = append(objects, widget.Divider())
 		}
-		give := widget.NewButton(words.T("chair.invite"), widget.Outlined, func() { s.took(s.actions.GivePresenter(s.id, w.Person)) })
-		decline := widget.NewButton(words.T("chair.decline"), widget.Plain, func() { s.took(s.actions.DeclinePresenterRequest(s.id, w.Person)) })
+		give := widget.NewButton(words.T("chair.invite"), widget.Outlined, func() { s.handleResult(s.actions.GivePresenter(s.id, w.Person)) })
+		decline := widget.NewButton(words.T("chair.decline"), widget.Plain, func() { s.handleResult(s.actions.DeclinePresenterRequest(s.id, w.Person)) })
 		objects = append(objects, widget.Column(8, widget.Row(theme.Gap, 1, widget.NewIcon(icons.Hand, theme.Accent, 24),
 			widget.Column(0, widget.NewText(w.Name, widget.StyleStrong), widget.NewText(w.Position, widget.StyleSecondary))),
 			widget.Flow(8, give, decline)))

@@ -17,20 +17,20 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// push puts a page over the others, see pane.Stack.PushModel.
+// push opens a page on top of the others. See pane.Stack.PushModel.
 func (s *Screen) push(model func() (any, bool), build func() fyne.CanvasObject) {
 	s.stack.PushModel(model, build)
 }
 
 func (s *Screen) back() { s.stack.Back() }
 
-// settle closes all pages and notes the answer: the console shows what came of it.
-func (s *Screen) settle(code string) {
+// closePagesWithResult closes all pages and shows the result of a command on the console.
+func (s *Screen) closePagesWithResult(code string) {
 	s.stack.Clear()
-	s.took(code)
+	s.handleResult(code)
 }
 
-func (s *Screen) item(id meeting.ItemID) (agenda.ItemRow, bool) {
+func (s *Screen) findItem(id meeting.ItemID) (agenda.ItemRow, bool) {
 	i := slices.IndexFunc(s.view.Items, func(i agenda.ItemRow) bool { return i.ID == id })
 	if i < 0 {
 		return agenda.ItemRow{}, false
@@ -38,14 +38,14 @@ func (s *Screen) item(id meeting.ItemID) (agenda.ItemRow, bool) {
 	return s.view.Items[i], true
 }
 
-// openItem shows what can be done with an item of the agenda.
+// openItem opens the page with the actions for an agenda item.
 func (s *Screen) openItem(id meeting.ItemID) {
 	s.push(func() (any, bool) {
-		i, ok := s.item(id)
-		return []any{rowOf(i), i.State, i.Readable, i.Reporter, i.Unit, s.view.Phase, s.view.Current, len(i.Documents), s.mayRun()}, ok
+		i, ok := s.findItem(id)
+		return []any{newAgendaRow(i), i.State, i.Readable, i.Reporter, i.Unit, s.view.Phase, s.view.Current, len(i.Documents), s.canRunMeeting()}, ok
 	}, func() fyne.CanvasObject {
-		i, _ := s.item(id)
-		r := rowOf(i)
+		i, _ := s.findItem(id)
+		r := newAgendaRow(i)
 		objects := []fyne.CanvasObject{widget.NewText(r.Title, widget.StyleHeading)}
 		if i.Restricted && i.Title != "" {
 			objects = append(objects, widget.Flow(8, widget.NewChip(words.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock)))
@@ -60,13 +60,13 @@ func (s *Screen) openItem(id meeting.ItemID) {
 	})
 }
 
-// mayRun reports whether this person moves the meeting on, now.
-func (s *Screen) mayRun() bool {
+// canRunMeeting reports whether the user may currently run the meeting.
+func (s *Screen) canRunMeeting() bool {
 	v := s.view
 	return v.CanPause || v.CanResume || v.CanEndSitting || v.CanClose
 }
 
-// itemButtons are the ways an item can go on from its state.
+// itemButtons returns the buttons for the actions that the item's state allows.
 func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 	v := s.view
 	var out []fyne.CanvasObject
@@ -74,24 +74,24 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 		out = append(out, widget.NewButton(label, kind, do).WithIcon(icon))
 	}
 	if i.Readable && len(i.Documents) > 0 {
-		add(words.T("chair.read"), widget.Outlined, icons.BookOpen, func() { s.read(i.ID) })
+		add(words.T("chair.read"), widget.Outlined, icons.BookOpen, func() { s.openDocuments(i.ID) })
 	}
-	if !s.mayRun() && v.Phase != meeting.Published {
+	if !s.canRunMeeting() && v.Phase != meeting.Published {
 		return out
 	}
 	inSitting := v.Phase == meeting.Open
 	if inSitting && !i.Current {
-		start := widget.NewButton(words.T("chair.start_item", i.Number), widget.Filled, func() { s.settle(s.actions.StartItem(s.id, i.ID)) }).WithHeight(widget.HeightLarge)
+		start := widget.NewButton(words.T("chair.start_item", i.Number), widget.Filled, func() { s.closePagesWithResult(s.actions.StartItem(s.id, i.ID)) }).WithHeight(widget.HeightLarge)
 		out = slices.Insert(out, 0, fyne.CanvasObject(start))
 	}
 	if inSitting && i.Current {
-		add(words.T("chair.suspend_item"), widget.Outlined, icons.Pause, func() { s.settle(s.actions.SuspendItem(s.id, i.ID)) })
+		add(words.T("chair.suspend_item"), widget.Outlined, icons.Pause, func() { s.closePagesWithResult(s.actions.SuspendItem(s.id, i.ID)) })
 	}
 	if i.State == meeting.Running || i.State == meeting.Suspended {
-		add(words.T("chair.end_item", i.Number), widget.Outlined, icons.Check, func() { s.settle(s.actions.EndItem(s.id, i.ID)) })
+		add(words.T("chair.end_item", i.Number), widget.Outlined, icons.Check, func() { s.closePagesWithResult(s.actions.EndItem(s.id, i.ID)) })
 	}
 	if i.State == meeting.Postponed || i.State == meeting.Withdrawn {
-		add(words.T("chair.hold_after_all"), widget.Outlined, icons.CornerUpLeft, func() { s.settle(s.actions.ReinstateItem(s.id, i.ID)) })
+		add(words.T("chair.hold_after_all"), widget.Outlined, icons.CornerUpLeft, func() { s.closePagesWithResult(s.actions.ReinstateItem(s.id, i.ID)) })
 	}
 	if v.Phase != meeting.Closed && i.State != meeting.Done {
 		if i.State != meeting.Postponed {
@@ -104,7 +104,7 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 	return out
 }
 
-// askReason takes the reason that postponing and withdrawing need. What was typed stays when the wish is refused.
+// askReason asks for the reason required to postpone or withdraw an item. The text is kept if the command is refused.
 func (s *Screen) askReason(i agenda.ItemRow, word string, drop func(string, meeting.ItemID, string) string) {
 	field := widget.NewTextField(words.T("chair.reason"), words.T("chair.reason_hint"))
 	typed := pane.NewDraft(s.actions, "reason/"+s.id+"/"+string(i.ID), field)
@@ -123,29 +123,29 @@ func (s *Screen) askReason(i agenda.ItemRow, word string, drop func(string, meet
 			return
 		}
 		typed.Discard()
-		s.settle("")
+		s.closePagesWithResult("")
 	}
 	field.OnSubmitted = func(string) { submit() }
 	foot := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, func() { typed.Discard(); s.back() }), widget.NewButton(word, widget.Filled, submit))
-	page := pane.FormLayout(word, s.back, foot, widget.NewText(words.T("agenda.item", i.Number)+". "+titleOf(i), widget.StyleHeading),
+	page := pane.FormLayout(word, s.back, foot, widget.NewText(words.T("agenda.item", i.Number)+". "+itemTitle(i), widget.StyleHeading),
 		widget.NewText(words.T("chair.drop_help"), widget.StyleSecondary), field)
 	s.stack.Push(pane.Page{Object: page, Focus: field.Focusable()})
 }
 
-func hasMore(v running.ChairView) bool {
-	return v.Exists && (v.CanPassChair || v.CanEndSitting || v.CanClose || mayAllow(v))
+func hasMoreActions(v running.ChairView) bool {
+	return v.Exists && (v.CanPassChair || v.CanEndSitting || v.CanClose || canDelegate(v))
 }
 
-// mayAllow reports whether the person says which secretaries act for the chair.
-func mayAllow(v running.ChairView) bool {
+// canDelegate reports whether the user may choose which secretaries act for the chair.
+func canDelegate(v running.ChairView) bool {
 	return v.IsChair && v.OnBehalf == "" && len(v.Secretaries) > 0 && v.Phase != meeting.Closed
 }
 
-// openMore shows what is wanted now and then only.
+// openMore opens the page with the rarely used actions.
 func (s *Screen) openMore() {
 	s.push(func() (any, bool) {
 		v := s.view
-		return []any{v.CanPassChair, v.CanSetProjectorMode, v.CanEndSitting, v.CanClose, v.Secretaries, v.Acting, v.OnBehalf, v.Phase, v.Presiding}, hasMore(v)
+		return []any{v.CanPassChair, v.CanSetProjectorMode, v.CanEndSitting, v.CanClose, v.Secretaries, v.Acting, v.OnBehalf, v.Phase, v.Presiding}, hasMoreActions(v)
 	}, func() fyne.CanvasObject {
 		v := s.view
 		var objects []fyne.CanvasObject
@@ -156,16 +156,16 @@ func (s *Screen) openMore() {
 			objects = append(objects, widget.NewButton(words.T("chair.hand_over"), widget.Outlined, s.pickChair).WithIcon(icons.UserCheck))
 		}
 		if v.CanSetProjectorMode {
-			objects = append(objects, widget.NewButton(words.T("chair.wall_choose"), widget.Outlined, s.pickWall).WithIcon(icons.Presentation))
+			objects = append(objects, widget.NewButton(words.T("chair.wall_choose"), widget.Outlined, s.pickProjectorMode).WithIcon(icons.Presentation))
 		}
-		if mayAllow(v) {
-			objects = append(objects, s.secretaries())
+		if canDelegate(v) {
+			objects = append(objects, s.buildDelegation())
 		}
 		if v.CanEndSitting {
-			objects = append(objects, widget.NewButton(words.T("chair.end_sitting"), widget.Outlined, s.askEndSitting).WithIcon(icons.Clock))
+			objects = append(objects, widget.NewButton(words.T("chair.end_sitting"), widget.Outlined, s.confirmEndSitting).WithIcon(icons.Clock))
 		}
 		if v.CanClose {
-			objects = append(objects, widget.NewButton(words.T("chair.close_meeting"), widget.Danger, s.askClose).WithIcon(icons.Square))
+			objects = append(objects, widget.NewButton(words.T("chair.close_meeting"), widget.Danger, s.confirmClose).WithIcon(icons.Square))
 		}
 		if v.CanEndSitting && v.CanClose {
 			objects = append(objects, widget.NewText(words.T("chair.end_or_close"), widget.StyleSecondary))
@@ -174,37 +174,37 @@ func (s *Screen) openMore() {
 	})
 }
 
-// secretaries lists who may act for the chair, each with a switch.
-func (s *Screen) secretaries() fyne.CanvasObject {
+// buildDelegation lists the secretaries, each with a switch that lets them act for the chair.
+func (s *Screen) buildDelegation() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(words.T("chair.secretaries"), widget.StyleStrong),
 		widget.NewText(words.T("chair.secretaries_help"), widget.StyleSecondary)}
 	for _, p := range s.view.Secretaries {
 		on := slices.Contains(s.view.Acting, p.ID)
 		choice := widget.NewChoice([]string{words.T("chair.acting_off"), words.T("chair.acting_on")}, map[bool]int{true: 1}[on], func(i int) {
-			s.took(s.actions.AllowActing(s.id, p.ID, i == 1))
+			s.handleResult(s.actions.AllowActing(s.id, p.ID, i == 1))
 		})
 		objects = append(objects, widget.Divider(), widget.Flow(theme.Gap,
-			widget.NewText(joined(p.Name, p.Position), widget.StyleBody), choice))
+			widget.NewText(joinWithDot(p.Name, p.Position), widget.StyleBody), choice))
 	}
 	return widget.NewPanel(widget.Column(10, objects...))
 }
 
-func (s *Screen) askEndSitting() {
-	s.ask(widget.Confirmation{Title: words.T("chair.end_sitting_ask"), Help: words.T("chair.end_sitting_help"), Yes: words.T("chair.end_sitting"), No: words.T("common.cancel")},
-		func() { s.settle(s.actions.EndSitting(s.id)) })
+func (s *Screen) confirmEndSitting() {
+	s.confirm(widget.Confirmation{Title: words.T("chair.end_sitting_ask"), Help: words.T("chair.end_sitting_help"), Yes: words.T("chair.end_sitting"), No: words.T("common.cancel")},
+		func() { s.closePagesWithResult(s.actions.EndSitting(s.id)) })
 }
 
-func (s *Screen) askClose() {
-	s.ask(closeQuestion(), func() { s.settle(s.actions.CloseMeeting(s.id)) })
+func (s *Screen) confirmClose() {
+	s.confirm(closeQuestion(), func() { s.closePagesWithResult(s.actions.CloseMeeting(s.id)) })
 }
 
 func (s *Screen) pickPresenter() {
 	reporter := meeting.PersonID("")
-	if i, ok := s.current(); ok {
+	if i, ok := s.currentItem(); ok {
 		reporter = i.ReporterID
 	}
 	s.pickPerson(words.T("presenter.give"), reporter, func() []device.PersonRow { return s.view.Presenters },
-		func(id meeting.PersonID) { s.settle(s.actions.GivePresenter(s.id, id)) })
+		func(id meeting.PersonID) { s.closePagesWithResult(s.actions.GivePresenter(s.id, id)) })
 }
 
 func (s *Screen) pickChair() {
@@ -213,17 +213,17 @@ func (s *Screen) pickChair() {
 		if at < 0 {
 			return
 		}
-		s.ask(widget.Confirmation{Title: words.T("chair.hand_over_ask", s.view.Chairs[at].Name), Yes: words.T("chair.hand_over"), No: words.T("common.cancel")},
-			func() { s.settle(s.actions.PassChair(s.id, id)) })
+		s.confirm(widget.Confirmation{Title: words.T("chair.hand_over_ask", s.view.Chairs[at].Name), Yes: words.T("chair.hand_over"), No: words.T("common.cancel")},
+			func() { s.closePagesWithResult(s.actions.PassChair(s.id, id)) })
 	})
 }
 
-// pickPerson lists people, one tap each; reporter is who the agenda names to report, "" for nobody.
+// pickPerson opens a page for choosing a person. reporter is highlighted as the item's reporter; it may be "".
 func (s *Screen) pickPerson(title string, reporter meeting.PersonID, people func() []device.PersonRow, picked func(meeting.PersonID)) {
 	s.push(func() (any, bool) { return people(), len(people()) > 0 }, func() fyne.CanvasObject {
 		var objects []fyne.CanvasObject
 		for _, p := range people() {
-			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: joined(p.Position, p.Unit), Chevron: true}
+			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: joinWithDot(p.Position, p.Unit), Chevron: true}
 			if p.ID == reporter {
 				data.Chips = []*widget.Chip{widget.NewChip(words.T("desk.item_presenter"), widget.ChipAccent)}
 			}

@@ -1,5 +1,5 @@
-// Package chairscreen is the chair's console: what runs now, what comes next, who asks to present, and the agenda. A secretary
-// who acts for the chair sees the same under a line that says for whom he acts.
+// Package chairscreen implements the chair's console: the running item, the next step, requests to present, and the
+// agenda. A secretary who acts for the chair sees the same console, with a banner that names the chair.
 package chairscreen
 
 import (
@@ -20,17 +20,18 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// Actions is what the console asks of the controller. Every string returned is a refusal code, "" when the wish was accepted.
+// Actions is the part of the controller that the console uses. Each returned string is a refusal code; "" means that
+// the command was accepted.
 type Actions interface {
 	pane.DraftStore
 	Chair(meeting string) running.ChairView
 	PerformStep(meeting string, step running.Step) string
-	// Pause begins a break until a time by the server's clock; zero: nobody knows.
+	// Pause starts a break that lasts until the given server time. A zero time means that the end is unknown.
 	Pause(meeting string, until time.Time) string
 	SetProjectorMode(meeting string, show meeting.ProjectorView) string
 	ApproveConclusion(meeting string, item meeting.ItemID, number int) string
 	EndSitting(meeting string) string
-	// UndoOpening takes back that the sitting was opened.
+	// UndoOpening reverts the opening of the sitting.
 	UndoOpening(meeting string) string
 	CloseMeeting(meeting string) string
 	PassChair(meeting string, to meeting.PersonID) string
@@ -40,100 +41,103 @@ type Actions interface {
 	SuspendItem(meeting string, item meeting.ItemID) string
 	PostponeItem(meeting string, item meeting.ItemID, reason string) string
 	ReinstateItem(meeting string, item meeting.ItemID) string
-	// ReturnToItem takes the room back to the item that was left here a moment ago.
+	// ReturnToItem returns the meeting to the item that was just left from this device.
 	ReturnToItem(meeting string) string
 	WithdrawItem(meeting string, item meeting.ItemID, reason string) string
 	PresentPosition(meeting string, at agenda.Position) string
-	// IsPresentedPagePortrait reports whether the big screen shows the presented page part by part, ScrollWall from
-	// where on.
+	// IsPresentedPagePortrait reports whether the projector shows only a part of the presented page. ScrollWall sets
+	// where that part starts.
 	IsPresentedPagePortrait(meeting string) bool
 	ScrollProjector(meeting string, top float64)
 	GivePresenter(meeting string, to meeting.PersonID) string
 	DeclinePresenterRequest(meeting string, who meeting.PersonID) string
 	Recall(meeting string) string
 	HoldFollowers(meeting string, on bool) string
-	// SetGuestPresence is of an item's guests; nobody named means all.
+	// SetGuestPresence records the presence of an item's guests. If who is empty, it applies to all of them.
 	SetGuestPresence(meeting string, item meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) string
 }
 
-// VoteQuestions is what a Section of votes may add: the question before a vote's next step, with its figures.
-type VoteQuestions interface {
+// VoteConfirmer is optionally implemented by the votes Section. It supplies the confirmation, with the current counts,
+// for the next step of a vote.
+type VoteConfirmer interface {
 	Question(vote meeting.VoteID) (q widget.Confirmation, ok bool)
 }
 
-// Leads are the ways out of the console. OnRead is called with the item whose documents shall be read.
-type Leads struct {
+// Options holds the navigation callbacks and the optional sections of the console. OnRead receives the item whose
+// documents should be opened.
+type Options struct {
 	OnLeave func()
 	OnRead  func(item meeting.ItemID)
-	// OnAttendance shows who is there.
+	// OnAttendance opens the attendance list.
 	OnAttendance func()
-	// OnConclusion shows all of an item's conclusion; nil where there is no such screen.
+	// OnConclusion opens the full conclusion of an item. It may be nil.
 	OnConclusion func(item meeting.ItemID)
-	// Votes is the part with the running item's votes; nil means there is none.
+	// Votes is the section for the votes of the running item. It may be nil.
 	Votes Section
-	// Floor is the part with those who speak and wait to; nil means there is none.
+	// Floor is the section for the speaker queue. It may be nil.
 	Floor Section
 }
 
-// Section is a part of the console that keeps itself up to date.
+// Section is a component of the console that manages its own content.
 type Section interface {
-	// Attach gives the screen on which its pages are shown.
+	// Attach sets the stack on which the section opens its pages.
 	Attach(stack *pane.Stack)
 	Object() fyne.CanvasObject
-	// Refresh reports whether anything was built anew.
+	// Refresh updates the section and reports whether anything was rebuilt.
 	Refresh() bool
 	Close()
 }
 
-// Screen is the console of one meeting. All methods are for the main goroutine.
+// Screen is the chair's console for one meeting. All methods must be called on the main goroutine.
 type Screen struct {
-	actions Actions
-	id      string
-	leads   Leads
-	view    running.ChairView
-	failed  string // refusal code of the last wish
-	// revealed is the item the agenda was scrolled to last; from then on scrolling it is the person's own business.
-	revealed meeting.ItemID
-	wall     wallPlace
-	running  fyne.CanvasObject
+	actions     Actions
+	id          string
+	options     Options
+	view        running.ChairView
+	lastRefusal string // refusal code of the last command
+	// scrolledTo is the item to which the agenda was last scrolled automatically. After that, the user controls the
+	// scrolling.
+	scrolledTo      meeting.ItemID
+	projectorScroll projectorScroll
+	currentCard     fyne.CanvasObject
 
-	stack   *pane.Stack
-	board   *pane.Columns
-	top     *pane.Component
-	notices *pane.Component
-	now     *pane.Component
-	there   *pane.Component
-	guests  *pane.Component
-	result  *pane.Component
-	shows   *pane.Component
-	wishes  *pane.Component
-	agenda  *pane.Component
-	foot    *footer
-	content *fyne.Container
+	stack             *pane.Stack
+	board             *pane.Columns
+	top               *pane.Component
+	notices           *pane.Component
+	currentPanel      *pane.Component
+	attendance        *pane.Component
+	guests            *pane.Component
+	conclusion        *pane.Component
+	presentation      *pane.Component
+	presenterRequests *pane.Component
+	agenda            *pane.Component
+	footer            *footer
+	content           *fyne.Container
 }
 
-// New makes the console of a meeting that the controller follows.
-func New(actions Actions, id string, leads Leads) *Screen {
-	s := &Screen{actions: actions, id: id, leads: leads, top: pane.NewComponent(), notices: pane.NewComponent(), now: pane.NewComponent(), there: pane.NewComponent(), guests: pane.NewComponent(), result: pane.NewComponent(),
-		shows: pane.NewComponent(), wishes: pane.NewComponent(), agenda: pane.NewComponent()}
-	now, shows, wishes, agenda := s.now.Object(), s.shows.Object(), s.wishes.Object(), s.agenda.Object()
-	there, guests := s.there.Object(), s.guests.Object()
-	middle := []fyne.CanvasObject{now, s.result.Object(), shows}
+// New creates the console for a meeting to which the controller is subscribed.
+func New(actions Actions, id string, leads Options) *Screen {
+	s := &Screen{actions: actions, id: id, options: leads, top: pane.NewComponent(), notices: pane.NewComponent(), currentPanel: pane.NewComponent(), attendance: pane.NewComponent(), guests: pane.NewComponent(), conclusion: pane.NewComponent(),
+		presentation: pane.NewComponent(), presenterRequests: pane.NewComponent(), agenda: pane.NewComponent()}
+	now, shows, wishes, agenda := s.currentPanel.Object(), s.presentation.Object(), s.presenterRequests.Object(), s.agenda.Object()
+	there, guests := s.attendance.Object(), s.guests.Object()
+	middle := []fyne.CanvasObject{now, s.conclusion.Object(), shows}
 	if leads.Votes != nil {
-		middle = []fyne.CanvasObject{now, leads.Votes.Object(), s.result.Object(), shows}
+		middle = []fyne.CanvasObject{now, leads.Votes.Object(), s.conclusion.Object(), shows}
 	}
 	side := []fyne.CanvasObject{there, wishes}
 	if leads.Floor != nil {
 		side = []fyne.CanvasObject{leads.Floor.Object(), there, wishes}
 	}
-	narrow := append(slices.Insert(slices.Clone(middle), 1, guests), side...) // guests are wanted when the item begins
+	narrow := append(slices.Insert(slices.Clone(middle), 1, guests), side...) // guests are called in when the item starts
 	s.board = pane.NewColumns(
 		pane.Breakpoint{MinWidth: 1120, Columns: [][]fyne.CanvasObject{{agenda}, middle, slices.Insert(side, 0, guests)}, Widths: []float32{320, 0, 360}},
 		pane.Breakpoint{MinWidth: 760, Columns: [][]fyne.CanvasObject{{agenda}, narrow}, Widths: []float32{330, 0}},
 		pane.Breakpoint{Columns: [][]fyne.CanvasObject{append(slices.Clip(narrow), agenda)}, Widths: []float32{0}},
 	)
-	s.foot = newFooter(s)
-	s.content = widget.Frame(s.top.Object(), widget.WithNotices(s.board, s.notices.Object()), s.foot)
+	s.footer = newFooter(s)
+	s.content = widget.Frame(s.top.Object(), widget.WithNotices(s.board, s.notices.Object()), s.footer)
 	s.stack = pane.NewStack(s.content)
 	for _, part := range s.sections() {
 		part.Attach(s.stack)
@@ -142,9 +146,9 @@ func New(actions Actions, id string, leads Leads) *Screen {
 	return s
 }
 
-// sections are the parts of the console that others make.
+// sections returns the optional sections that are set.
 func (s *Screen) sections() (out []Section) {
-	for _, part := range []Section{s.leads.Votes, s.leads.Floor} {
+	for _, part := range []Section{s.options.Votes, s.options.Floor} {
 		if part != nil {
 			out = append(out, part)
 		}
@@ -152,62 +156,62 @@ func (s *Screen) sections() (out []Section) {
 	return out
 }
 
-// Object is what to put on the window.
+// Object returns the content to place in the window.
 func (s *Screen) Object() fyne.CanvasObject { return s.stack.Object() }
 
-// Close ends the console.
+// Close closes the sections of the console.
 func (s *Screen) Close() {
 	for _, part := range s.sections() {
 		part.Close()
 	}
 }
 
-// Back leaves the page that lies over the console and reports whether there was one: for the Escape key and a device's own
-// way back.
+// Back closes the page on top of the console and reports whether there was one. Use it for Escape and the device's
+// back key.
 func (s *Screen) Back() bool { return s.stack.Escape() }
 
-// Refresh shows what the controller knows now. Call it after every change of models, of the language and of the theme, and every
-// few seconds, so that the times go on. It builds only what has changed.
+// Refresh updates the console from the controller and rebuilds only what has changed. Call it after every change of
+// the models, language or theme, and every few seconds to advance the times.
 func (s *Screen) Refresh() {
 	s.view = s.actions.Chair(s.id)
 	v := s.view
 	changed := s.top.Show(s.topModel(), s.buildTop)
-	changed = s.notices.Show([]any{v.Status.Link, s.failed, v.Undo, v.CanUndoOpening}, s.buildNotices) || changed
-	changed = s.now.Show(s.nowModel(), s.buildNow) || changed
-	changed = s.there.Show([]any{v.Exists, v.Phase, v.Quorum}, s.buildThere) || changed
+	changed = s.notices.Show([]any{v.Status.Link, s.lastRefusal, v.Undo, v.CanUndoOpening}, s.buildNotices) || changed
+	changed = s.currentPanel.Show(s.currentItemModel(), s.buildCurrentItem) || changed
+	changed = s.attendance.Show([]any{v.Exists, v.Phase, v.Quorum}, s.buildAttendance) || changed
 	changed = s.guests.Show(v.Guests, s.buildGuests) || changed
-	changed = s.result.Show([]any{s.concluded(), v.Current, v.CanApprove, v.CanSetProjectorMode, v.ProjectorMode}, s.buildConclusion) || changed
-	changed = s.shows.Show(s.showsModel(), s.buildShows) || changed
-	changed = s.wishes.Show([]any{v.PresenterRequests, v.Current, v.Exists}, s.buildWishes) || changed
+	changed = s.conclusion.Show([]any{s.currentConclusion(), v.Current, v.CanApprove, v.CanSetProjectorMode, v.ProjectorMode}, s.buildConclusion) || changed
+	changed = s.presentation.Show(s.presentationModel(), s.buildPresentation) || changed
+	changed = s.presenterRequests.Show([]any{v.PresenterRequests, v.Current, v.Exists}, s.buildPresenterRequests) || changed
 	changed = s.agenda.Show(s.agendaModel(), s.buildAgenda) || changed
 	for _, part := range s.sections() {
 		changed = part.Refresh() || changed
 	}
-	s.foot.update(v)
+	s.footer.update(v)
 	s.stack.Refresh()
 	if changed {
 		s.content.Refresh()
 	}
-	s.revealCurrent()
+	s.scrollToCurrentItem()
 }
 
-// took notes the answer to a wish and shows what became of it.
-func (s *Screen) took(code string) {
-	s.failed = code
+// handleResult stores the refusal code of a command and refreshes the console.
+func (s *Screen) handleResult(code string) {
+	s.lastRefusal = code
 	s.Refresh()
 }
 
-// ask puts a question over the console; yes is what to do.
-func (s *Screen) ask(q widget.Confirmation, yes func()) {
+// confirm shows a confirmation dialog and calls yes if the user agrees.
+func (s *Screen) confirm(q widget.Confirmation, yes func()) {
 	if c := pane.Canvas(s.stack.Object()); c != nil {
 		widget.NewConfirmDialog(q, yes).ShowOn(c)
 	}
 }
 
-// topModel is all that the head shows; times in minutes, so that it is not built anew every second.
+// topModel returns the data of the header. Times are in minutes, so that it is not rebuilt every second.
 func (s *Screen) topModel() any {
 	v := s.view
-	return []any{v.Title, v.Exists, v.UnavailableCode, v.Phase, minutes(sinceOpened(v)), v.OnBehalf, v.IsCovering, v.CoveringSecretary, v.CanTakeChair, v.Presiding}
+	return []any{v.Title, v.Exists, v.UnavailableCode, v.Phase, wholeMinutes(sinceOpened(v)), v.OnBehalf, v.IsCovering, v.CoveringSecretary, v.CanTakeChair, v.Presiding}
 }
 
 func (s *Screen) buildTop() fyne.CanvasObject {
@@ -226,29 +230,29 @@ func (s *Screen) buildTop() fyne.CanvasObject {
 	}
 	if by := v.CoveringSecretary; by.ID != "" {
 		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, words.T("chair.covered_by", by.Name), words.T("chair.stop_cover"),
-			func() { s.took(s.actions.AllowActing(s.id, by.ID, false)) })))
+			func() { s.handleResult(s.actions.AllowActing(s.id, by.ID, false)) })))
 	}
 	if v.CanTakeChair {
 		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, words.T("meetings.chair", v.Presiding), words.T("alone.preside"),
-			func() { s.took(s.actions.PassChair(s.id, s.view.Me.Person)) })))
+			func() { s.handleResult(s.actions.PassChair(s.id, s.view.Me.Person)) })))
 	}
 	return widget.Column(0, objects...)
 }
 
-// buildNotices tells what comes and goes by itself: above the big button, where it moves nothing.
+// buildNotices builds the transient banners. They appear above the primary button, where they move nothing.
 func (s *Screen) buildNotices() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if s.view.Status.Link == session.Offline {
 		objects = append(objects, widget.NewBanner(widget.BannerOffline, words.T("chair.offline"), "", nil))
 	}
-	if s.failed != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(s.failed), words.T("common.close"), func() { s.took("") }))
+	if s.lastRefusal != "" {
+		objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(s.lastRefusal), words.T("common.close"), func() { s.handleResult("") }))
 	}
 	if back := s.view.Undo; back.ID != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("chair.left_item", back.Number), words.T("chair.undo"), func() { s.took(s.actions.ReturnToItem(s.id)) }))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("chair.left_item", back.Number), words.T("chair.undo"), func() { s.handleResult(s.actions.ReturnToItem(s.id)) }))
 	}
 	if s.view.CanUndoOpening {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("chair.opened"), words.T("chair.undo"), func() { s.took(s.actions.UndoOpening(s.id)) }))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("chair.opened"), words.T("chair.undo"), func() { s.handleResult(s.actions.UndoOpening(s.id)) }))
 	}
 	if len(objects) == 0 {
 		return nil
@@ -257,23 +261,23 @@ func (s *Screen) buildNotices() fyne.CanvasObject {
 }
 
 func (s *Screen) leave() {
-	if s.leads.OnLeave != nil {
-		s.leads.OnLeave()
+	if s.options.OnLeave != nil {
+		s.options.OnLeave()
 	}
 }
 
-func (s *Screen) read(item meeting.ItemID) {
-	if s.leads.OnRead != nil {
-		s.leads.OnRead(item)
+func (s *Screen) openDocuments(item meeting.ItemID) {
+	if s.options.OnRead != nil {
+		s.options.OnRead(item)
 	}
 }
 
-func (s *Screen) stopActing() { s.took(s.actions.AllowActing(s.id, s.view.Me.Person, false)) }
+func (s *Screen) stopActing() { s.handleResult(s.actions.AllowActing(s.id, s.view.Me.Person, false)) }
 
 func phaseChip(v running.ChairView) *widget.Chip {
 	switch v.Phase {
 	case meeting.Open:
-		return widget.NewChip(words.T("state.live_for", hours(sinceOpened(v))), widget.ChipLive)
+		return widget.NewChip(words.T("state.live_for", formatHoursMinutes(sinceOpened(v))), widget.ChipLive)
 	case meeting.Paused:
 		word := words.T(v.PhaseKey)
 		if !v.Resumes.IsZero() {
@@ -291,11 +295,11 @@ func sinceOpened(v running.ChairView) time.Duration {
 	return max(v.Now.Sub(v.OpenedAt), 0)
 }
 
-// minutes are the full minutes of a duration.
-func minutes(d time.Duration) int { return int(d / time.Minute) }
+// wholeMinutes returns d in minutes, rounded down.
+func wholeMinutes(d time.Duration) int { return int(d / time.Minute) }
 
-// hours writes a long time as "1:12": hours and minutes.
-func hours(d time.Duration) string {
-	m := minutes(d)
+// formatHoursMinutes formats a duration as hours and minutes, such as "1:12".
+func formatHoursMinutes(d time.Duration) string {
+	m := wholeMinutes(d)
 	return fmt.Sprintf("%d:%02d", m/60, m%60)
 }

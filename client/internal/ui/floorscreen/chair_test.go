@@ -22,62 +22,68 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// room plays the controller: it gives the view it holds, notes what was asked of it, and answers with the code it was told.
-type room struct {
+// fakeActions is a fake controller. It returns fixed views, records commands and answers with a preset code.
+type fakeActions struct {
 	view      speaking.FloorView
 	questions speaking.QuestionsView
-	asked     []string
+	commands  []string
 	code      string
 }
 
 var _ Actions = (*controller.Controller)(nil)
 
-func (r *room) note(format string, args ...any) string {
-	r.asked = append(r.asked, fmt.Sprintf(format, args...))
+func (r *fakeActions) record(format string, args ...any) string {
+	r.commands = append(r.commands, fmt.Sprintf(format, args...))
 	return r.code
 }
 
-func (r *room) Floor(string) speaking.FloorView { return r.view }
-func (r *room) FloorPeople(string) []device.PersonRow {
+func (r *fakeActions) Floor(string) speaking.FloorView { return r.view }
+func (r *fakeActions) FloorPeople(string) []device.PersonRow {
 	return []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}, {ID: "huong", Name: "Vũ Thị Hương", Position: "Giám đốc Sở Nội vụ"}}
 }
-func (r *room) RequestFloor(_ string, who meeting.PersonID, kind floor.Kind) string {
-	return r.note("ask %s %s", who, kind)
+func (r *fakeActions) RequestFloor(_ string, who meeting.PersonID, kind floor.Kind) string {
+	return r.record("ask %s %s", who, kind)
 }
-func (r *room) WithdrawFloorRequest(_ string, who meeting.PersonID) string {
-	return r.note("drop %s", who)
+func (r *fakeActions) WithdrawFloorRequest(_ string, who meeting.PersonID) string {
+	return r.record("drop %s", who)
 }
-func (r *room) GiveFloor(_ string, who meeting.PersonID, present bool) string {
-	return r.note("give %s %t", who, present)
+func (r *fakeActions) GiveFloor(_ string, who meeting.PersonID, present bool) string {
+	return r.record("give %s %t", who, present)
 }
-func (r *room) ExtendFloor(_ string, by time.Duration) string  { return r.note("extend %s", by) }
-func (r *room) EndFloor(_ string, who meeting.PersonID) string { return r.note("end %s", who) }
-func (r *room) MoveInQueue(_ string, who, before meeting.PersonID) string {
-	return r.note("move %s before %s", who, before)
+func (r *fakeActions) ExtendFloor(_ string, by time.Duration) string {
+	return r.record("extend %s", by)
 }
-func (r *room) SortQueue(_ string, by floor.Sorting) string     { return r.note("sort %s", by) }
-func (r *room) CloseFloor(_ string, on bool) string             { return r.note("close %t", on) }
-func (r *room) SetSpeechTimeLimit(_ string, each time.Duration) { r.note("each %s", each) }
+func (r *fakeActions) EndFloor(_ string, who meeting.PersonID) string { return r.record("end %s", who) }
+func (r *fakeActions) MoveInQueue(_ string, who, before meeting.PersonID) string {
+	return r.record("move %s before %s", who, before)
+}
+func (r *fakeActions) SortQueue(_ string, by floor.Sorting) string     { return r.record("sort %s", by) }
+func (r *fakeActions) CloseFloor(_ string, on bool) string             { return r.record("close %t", on) }
+func (r *fakeActions) SetSpeechTimeLimit(_ string, each time.Duration) { r.record("each %s", each) }
 
-func (r *room) Questions(string) speaking.QuestionsView { return r.questions }
-func (r *room) WithdrawQuestion(_ string, q floor.QuestionID) string {
-	return r.note("withdraw %s", q)
+func (r *fakeActions) Questions(string) speaking.QuestionsView { return r.questions }
+func (r *fakeActions) WithdrawQuestion(_ string, q floor.QuestionID) string {
+	return r.record("withdraw %s", q)
 }
-func (r *room) CallQuestion(_ string, q floor.QuestionID) string { return r.note("call %s", q) }
-func (r *room) MarkQuestionAnswered(_ string, q floor.QuestionID) string {
-	return r.note("settle %s", q)
+func (r *fakeActions) CallQuestion(_ string, q floor.QuestionID) string {
+	return r.record("call %s", q)
 }
-func (r *room) SetQuestionsEnabled(_ string, on bool) string { return r.note("questions %t", on) }
+func (r *fakeActions) MarkQuestionAnswered(_ string, q floor.QuestionID) string {
+	return r.record("settle %s", q)
+}
+func (r *fakeActions) SetQuestionsEnabled(_ string, on bool) string {
+	return r.record("questions %t", on)
+}
 
-// asking is an item on which a question waits.
-func asking() speaking.QuestionsView {
+// pendingQuestionView returns a view with one unanswered question.
+func pendingQuestionView() speaking.QuestionsView {
 	return speaking.QuestionsView{Enabled: true, Rows: []speaking.QuestionRow{{ID: "q1", CanCall: true,
 		Asker: device.PersonRow{ID: "anh", Name: "Phạm Thị Ngọc Ánh"}, To: device.PersonRow{ID: "ha", Name: "Lê Thu Hà"},
 		Text: "Đề nghị cho biết vì sao tiến độ giải ngân vốn đầu tư công của thành phố đến nay mới đạt 52% kế hoạch, và giải pháp để hoàn thành trong quý IV?"}}}
 }
 
-// discussion is an item on which somebody speaks and three wait.
-func discussion() speaking.FloorView {
+// discussionView returns a view with one speaker and three people waiting.
+func discussionView() speaking.FloorView {
 	person := func(id, name, position string) device.PersonRow {
 		return device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}
 	}
@@ -90,15 +96,15 @@ func discussion() speaking.FloorView {
 		}}
 }
 
-// discussing is an item on which one person waits to speak and a question waits.
-func discussing() speaking.FloorView {
-	v := discussion()
+// oneWaitingView returns a view with no speaker and one person waiting.
+func oneWaitingView() speaking.FloorView {
+	v := discussionView()
 	v.Speaker, v.Queue, v.Waiting = speaking.Speaker{}, v.Queue[1:2], 1
 	return v
 }
 
-func crowded() speaking.FloorView {
-	v := discussion()
+func longQueueView() speaking.FloorView {
+	v := discussionView()
 	v.Speaker.Remaining, v.Closed = -20*time.Second, true
 	for n := range 20 {
 		w := v.Queue[2]
@@ -109,14 +115,14 @@ func crowded() speaking.FloorView {
 	return v
 }
 
-func quiet() speaking.FloorView {
+func emptyQueueView() speaking.FloorView {
 	return speaking.FloorView{Item: "i2", CanGiveFloor: true, CanAddSpeakers: true}
 }
 
-func show(t *testing.T, r *room, o theme.Options, size fyne.Size) (*Chair, fyne.Canvas) {
+func showSection(t *testing.T, r *fakeActions, o theme.Options, size fyne.Size) (*Section, fyne.Canvas) {
 	t.Helper()
 	uitest.App(o)
-	c := NewChair(r, "m")
+	c := NewSection(r, "m")
 	stack := pane.NewStack(widget.NewScroll(widget.Inset(16, 16, widget.Column(0, c.Object()))))
 	c.Attach(stack)
 	c.Refresh()
@@ -126,8 +132,8 @@ func show(t *testing.T, r *room, o theme.Options, size fyne.Size) (*Chair, fyne.
 	return c, w.Canvas()
 }
 
-// The pictures in testdata are what a person looked at and found good.
-func TestPictures(t *testing.T) {
+// The golden images in testdata have been reviewed by a person.
+func TestScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	column, tablet := fyne.NewSize(360, 800), fyne.NewSize(1280, 800)
 	light := theme.Options{Mode: theme.Light}
@@ -137,24 +143,24 @@ func TestPictures(t *testing.T) {
 		size     fyne.Size
 		language words.Language
 		options  theme.Options
-		then     func(*Chair)
+		then     func(*Section)
 	}{
-		{"speaking", discussion, column, words.Vietnamese, light, nil},
-		{"speaking-en-dark", discussion, column, words.English, theme.Options{Mode: theme.Dark}, nil},
-		{"crowded", crowded, column, words.Vietnamese, light, nil},
-		{"quiet", quiet, column, words.Vietnamese, light, nil},
-		{"asked", discussing, column, words.Vietnamese, light, nil},
-		{"question", discussing, tablet, words.Vietnamese, light, func(c *Chair) { c.openQuestion("q1") }},
-		{"one", discussion, tablet, words.Vietnamese, light, func(c *Chair) { c.open("anh") }},
-		{"enter", discussion, tablet, words.Vietnamese, light, (*Chair).enter},
-		{"options", discussion, tablet, words.Vietnamese, light, (*Chair).options},
+		{"speaking", discussionView, column, words.Vietnamese, light, nil},
+		{"speaking-en-dark", discussionView, column, words.English, theme.Options{Mode: theme.Dark}, nil},
+		{"crowded", longQueueView, column, words.Vietnamese, light, nil},
+		{"quiet", emptyQueueView, column, words.Vietnamese, light, nil},
+		{"asked", oneWaitingView, column, words.Vietnamese, light, nil},
+		{"question", oneWaitingView, tablet, words.Vietnamese, light, func(c *Section) { c.openQuestion("q1") }},
+		{"one", discussionView, tablet, words.Vietnamese, light, func(c *Section) { c.openQueueEntry("anh") }},
+		{"enter", discussionView, tablet, words.Vietnamese, light, (*Section).openAddSpeaker},
+		{"options", discussionView, tablet, words.Vietnamese, light, (*Section).openOptions},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			r := &room{view: p.view()}
+			r := &fakeActions{view: p.view()}
 			if r.view.Speaker.ID == "" && r.view.Waiting == 1 {
-				r.questions = asking()
+				r.questions = pendingQuestionView()
 			}
-			c, canvas := show(t, r, o, size)
+			c, canvas := showSection(t, r, o, size)
 			if p.then != nil {
 				p.then(c)
 			}
@@ -163,8 +169,8 @@ func TestPictures(t *testing.T) {
 	}
 }
 
-// buttons lists the buttons that are seen in an object.
-func buttons(o fyne.CanvasObject) (out []*widget.Button) {
+// visibleButtons returns the visible buttons inside an object.
+func visibleButtons(o fyne.CanvasObject) (out []*widget.Button) {
 	if !o.Visible() {
 		return nil
 	}
@@ -174,21 +180,21 @@ func buttons(o fyne.CanvasObject) (out []*widget.Button) {
 	switch o := o.(type) {
 	case *fyne.Container:
 		for _, child := range o.Objects {
-			out = append(out, buttons(child)...)
+			out = append(out, visibleButtons(child)...)
 		}
 	case fyne.Widget:
 		for _, child := range test.WidgetRenderer(o).Objects() {
-			out = append(out, buttons(child)...)
+			out = append(out, visibleButtons(child)...)
 		}
 	}
 	return out
 }
 
-// press waits until a guarded button takes presses, and presses it.
+// press waits until a guarded button accepts taps, and taps it.
 func press(t *testing.T, on fyne.Canvas, label string) {
 	t.Helper()
-	time.Sleep(2 * widget.PressGuardDelay) // of the bubble's own clock
-	for _, b := range buttons(on.Content()) {
+	time.Sleep(2 * widget.PressGuardDelay) // synctest's fake clock
+	for _, b := range visibleButtons(on.Content()) {
 		if b.Label() == label {
 			test.Tap(b)
 			return
@@ -199,46 +205,46 @@ func press(t *testing.T, on fyne.Canvas, label string) {
 
 func TestOneTapGivesTheFloor(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		r := &room{view: discussion()}
-		_, on := show(t, r, theme.Options{}, fyne.NewSize(1280, 1600))
+		r := &fakeActions{view: discussionView()}
+		_, on := showSection(t, r, theme.Options{}, fyne.NewSize(1280, 1600))
 		press(t, on, words.T("floor.invite", "Nguyễn Quốc Bảo"))
 		press(t, on, words.T("floor.extend", 2))
 		press(t, on, words.T("floor.end"))
-		if want := []string{"give bao false", "extend 2m0s", "end ha"}; !slices.Equal(r.asked, want) {
-			t.Errorf("asked %q, want %q", r.asked, want)
+		if want := []string{"give bao false", "extend 2m0s", "end ha"}; !slices.Equal(r.commands, want) {
+			t.Errorf("asked %q, want %q", r.commands, want)
 		}
 	})
 }
 
-// A press half done is not lost with every second.
-func TestTheClockTicksWithoutBuildingAnew(t *testing.T) {
-	r := &room{view: discussion()}
-	c, _ := show(t, r, theme.Options{}, fyne.NewSize(360, 800))
+// A rebuild every second would cancel a tap in progress.
+func TestClockTickDoesNotRebuild(t *testing.T) {
+	r := &fakeActions{view: discussionView()}
+	c, _ := showSection(t, r, theme.Options{}, fyne.NewSize(360, 800))
 	r.view.Speaker.Elapsed, r.view.Speaker.Remaining = r.view.Speaker.Elapsed+time.Second, r.view.Speaker.Remaining-time.Second
 	if c.Refresh() {
 		t.Error("a second built the list anew")
 	}
-	if text, kind := clockOf(r.view.Speaker); text != words.T("floor.left", "3:19") || kind != widget.ChipNeutral {
+	if text, kind := speakerClock(r.view.Speaker); text != words.T("floor.left", "3:19") || kind != widget.ChipNeutral {
 		t.Errorf("the clock says %q", text)
 	}
 	r.view.Speaker.Remaining = 59 * time.Second
-	if _, kind := clockOf(r.view.Speaker); kind != widget.ChipNotice {
+	if _, kind := speakerClock(r.view.Speaker); kind != widget.ChipNotice {
 		t.Error("the last minute is not told")
 	}
 }
 
 func TestAQuestionIsCalledAndAnswered(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		r := &room{view: discussing(), questions: asking()}
-		c, on := show(t, r, theme.Options{}, fyne.NewSize(1280, 1600))
+		r := &fakeActions{view: oneWaitingView(), questions: pendingQuestionView()}
+		c, on := showSection(t, r, theme.Options{}, fyne.NewSize(1280, 1600))
 		c.openQuestion("q1")
 		press(t, on, words.T("question.call", "Lê Thu Hà"))
 		r.questions.Rows[0].Answering = true
 		c.Refresh()
 		c.openQuestion("q1")
 		press(t, on, words.T("question.settle"))
-		if want := []string{"call q1", "settle q1"}; !slices.Equal(r.asked, want) {
-			t.Errorf("asked %q, want %q", r.asked, want)
+		if want := []string{"call q1", "settle q1"}; !slices.Equal(r.commands, want) {
+			t.Errorf("asked %q, want %q", r.commands, want)
 		}
 	})
 }

@@ -15,14 +15,14 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// push puts a page over the others, see pane.Stack.PushModel.
-func (c *Chair) push(model func() (any, bool), build func() fyne.CanvasObject) {
+// push opens a page on top of the others. See pane.Stack.PushModel.
+func (c *Section) push(model func() (any, bool), build func() fyne.CanvasObject) {
 	c.stack.PushModel(model, build)
 }
 
-func (c *Chair) back() { c.stack.Back() }
+func (c *Section) back() { c.stack.Back() }
 
-func (c *Chair) waits(who meeting.PersonID) (speaking.QueueEntry, int) {
+func (c *Section) findInQueue(who meeting.PersonID) (speaking.QueueEntry, int) {
 	at := slices.IndexFunc(c.view.Queue, func(w speaking.QueueEntry) bool { return w.ID == who })
 	if at < 0 {
 		return speaking.QueueEntry{}, at
@@ -30,68 +30,69 @@ func (c *Chair) waits(who meeting.PersonID) (speaking.QueueEntry, int) {
 	return c.view.Queue[at], at
 }
 
-// open shows what can be done with somebody who waits.
-func (c *Chair) open(who meeting.PersonID) {
+// openQueueEntry opens the page with the actions for a waiting speaker.
+func (c *Section) openQueueEntry(who meeting.PersonID) {
 	c.push(func() (any, bool) {
-		w, at := c.waits(who)
+		w, at := c.findInQueue(who)
 		return []any{w, at, c.view.CanGiveFloor}, at >= 0
 	}, func() fyne.CanvasObject {
-		w, at := c.waits(who)
-		objects := []fyne.CanvasObject{widget.NewText(w.Name, widget.StyleHeading), widget.NewText(lines(w.Position, spoken(w.SpeakingStats)), widget.StyleSecondary)}
+		w, at := c.findInQueue(who)
+		objects := []fyne.CanvasObject{widget.NewText(w.Name, widget.StyleHeading), widget.NewText(joinLines(w.Position, speakingSummary(w.SpeakingStats)), widget.StyleSecondary)}
 		if c.view.CanGiveFloor {
 			objects = append(objects,
-				widget.NewButton(words.T("floor.invite_short"), widget.Filled, func() { c.settle(c.actions.GiveFloor(c.id, who, false)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand),
-				widget.NewButton(words.T("floor.invite_present"), widget.Outlined, func() { c.settle(c.actions.GiveFloor(c.id, who, true)) }).WithIcon(icons.Presentation))
+				widget.NewButton(words.T("floor.invite_short"), widget.Filled, func() { c.closePagesWithResult(c.actions.GiveFloor(c.id, who, false)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand),
+				widget.NewButton(words.T("floor.invite_present"), widget.Outlined, func() { c.closePagesWithResult(c.actions.GiveFloor(c.id, who, true)) }).WithIcon(icons.Presentation))
 			if at > 0 {
 				first := c.view.Queue[0].ID
-				objects = append(objects, widget.NewButton(words.T("floor.first"), widget.Outlined, func() { c.settle(c.actions.MoveInQueue(c.id, who, first)) }).WithIcon(icons.ArrowUp))
+				objects = append(objects, widget.NewButton(words.T("floor.first"), widget.Outlined, func() { c.closePagesWithResult(c.actions.MoveInQueue(c.id, who, first)) }).WithIcon(icons.ArrowUp))
 			}
 		}
-		objects = append(objects, widget.NewButton(words.T("floor.drop"), widget.Outlined, func() { c.settle(c.actions.WithdrawFloorRequest(c.id, who)) }).WithIcon(icons.X))
+		objects = append(objects, widget.NewButton(words.T("floor.drop"), widget.Outlined, func() { c.closePagesWithResult(c.actions.WithdrawFloorRequest(c.id, who)) }).WithIcon(icons.X))
 		return pane.FormLayout(words.T("floor.title"), c.back, nil, objects...)
 	})
 }
 
-// enter lists who else could speak: one tap enters a raised hand.
-func (c *Chair) enter() {
+// openAddSpeaker opens a page for adding a person who raised a hand to the queue.
+func (c *Section) openAddSpeaker() {
 	c.push(func() (any, bool) { return c.actions.FloorPeople(c.id), c.view.Item != "" }, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(words.T("floor.enter_help"), widget.StyleSecondary)}
 		for _, p := range c.actions.FloorPeople(c.id) {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Compact: true},
-				func() { c.settle(c.actions.RequestFloor(c.id, p.ID, floor.NewPoint)) }))
+				func() { c.closePagesWithResult(c.actions.RequestFloor(c.id, p.ID, floor.NewPoint)) }))
 		}
 		return pane.FormLayout(words.T("floor.enter"), c.back, nil, objects...)
 	})
 }
 
-// sortings and limits are what the options offer.
+// The queue orders and speaking time limits offered on the options page.
 var (
-	sortings = []floor.Sorting{floor.ByArrival, floor.ByPrecedence, floor.ByLeastSpoken}
-	limits   = []time.Duration{0, 3 * time.Minute, 5 * time.Minute, 7 * time.Minute, 10 * time.Minute}
+	queueOrders = []floor.Sorting{floor.ByArrival, floor.ByPrecedence, floor.ByLeastSpoken}
+	timeLimits  = []time.Duration{0, 3 * time.Minute, 5 * time.Minute, 7 * time.Minute, 10 * time.Minute}
 )
 
-// options say in which order and how long people speak, and whether more may ask.
-func (c *Chair) options() {
+// openOptions opens the page that sets the time limit, the queue order, and whether requests and questions are
+// accepted.
+func (c *Section) openOptions() {
 	c.push(func() (any, bool) {
-		return []any{c.view.SortOrder, c.view.TimeLimit, c.view.Closed, c.asked.Enabled}, c.view.CanGiveFloor
+		return []any{c.view.SortOrder, c.view.TimeLimit, c.view.Closed, c.questionsView.Enabled}, c.view.CanGiveFloor
 	}, func() fyne.CanvasObject {
 		v := c.view
 		orders := []string{words.T("floor.by_turn"), words.T("floor.by_precedence"), words.T("floor.by_least")}
-		each := make([]string, len(limits))
-		for i, l := range limits {
+		each := make([]string, len(timeLimits))
+		for i, l := range timeLimits {
 			each[i] = words.T("agenda.minutes", int(l/time.Minute))
 		}
 		each[0] = words.T("floor.no_limit")
 		list := widget.NewChoice([]string{words.T("floor.list_open"), words.T("floor.list_closed")}, map[bool]int{true: 1}[v.Closed],
-			func(i int) { c.took(c.actions.CloseFloor(c.id, i == 1)) })
+			func(i int) { c.handleResult(c.actions.CloseFloor(c.id, i == 1)) })
 		return pane.FormLayout(words.T("floor.title"), c.back, nil,
 			widget.NewText(words.T("floor.each"), widget.StyleStrong),
-			widget.NewChoice(each, slices.Index(limits, v.TimeLimit), func(i int) { c.actions.SetSpeechTimeLimit(c.id, limits[i]); c.took("") }),
+			widget.NewChoice(each, slices.Index(timeLimits, v.TimeLimit), func(i int) { c.actions.SetSpeechTimeLimit(c.id, timeLimits[i]); c.handleResult("") }),
 			widget.NewText(words.T("floor.order"), widget.StyleStrong),
-			widget.NewChoice(orders, slices.Index(sortings, v.SortOrder), func(i int) { c.took(c.actions.SortQueue(c.id, sortings[i])) }),
+			widget.NewChoice(orders, slices.Index(queueOrders, v.SortOrder), func(i int) { c.handleResult(c.actions.SortQueue(c.id, queueOrders[i])) }),
 			widget.NewText(words.T("floor.list"), widget.StyleStrong), list,
 			widget.NewText(words.T("question.title"), widget.StyleStrong),
-			widget.NewChoice([]string{words.T("question.off"), words.T("question.on")}, map[bool]int{true: 1}[c.asked.Enabled],
-				func(i int) { c.took(c.actions.SetQuestionsEnabled(c.id, i == 1)) }))
+			widget.NewChoice([]string{words.T("question.off"), words.T("question.on")}, map[bool]int{true: 1}[c.questionsView.Enabled],
+				func(i int) { c.handleResult(c.actions.SetQuestionsEnabled(c.id, i == 1)) }))
 	})
 }

@@ -23,8 +23,8 @@ import (
 	"phonghop/shared/task"
 )
 
-// Actions is the device as the screens need it; *controller.Controller is one, see Of. No method waits for network or
-// disk. Those that return a code return a refusal code, "" where the wish was accepted.
+// Actions is the interface through which the screens use the client. Of adapts a *controller.Controller to it. No
+// method blocks on the network or the disk. A returned code is a refusal code; "" means that the command was accepted.
 type Actions interface {
 	pane.DraftStore
 	Stage() device.Stage
@@ -40,24 +40,25 @@ type Actions interface {
 	SignInAs(person meeting.PersonID, pin string, shared bool)
 	TakePINResets() []protocol.PINReset
 	SignOut()
-	// Wake tries the connection at once.
+	// Wake retries the connection immediately.
 	Wake()
 	DismissRestoreReport()
 	Unsent() voting.UnsentCounts
 	SetPIN(person meeting.PersonID, old, pin string, done func(code string))
 
 	Meetings() agenda.MeetingsView
-	// SwitchRoom leads to a meeting of another room; done is told "" once one is there.
+	// SwitchRoom switches to another room (tenant) to open one of its meetings. done receives "" on success, or a
+	// refusal code.
 	SwitchRoom(to protocol.OtherRoom, meeting string, done func(code string))
 	OpenMeeting(id string)
 	LeaveMeeting(id string)
 	Meeting(id string) agenda.MeetingView
 	ToRead() agenda.ToReadView
-	// SubmissionsDue are the items for which this person prepares the documents.
+	// SubmissionsDue returns the agenda items for which the user must submit documents.
 	SubmissionsDue() []preparing.SubmissionDueRow
 	SubmitDocument(id string, item meeting.ItemID, f preparing.File)
 	WithdrawSubmission(id, item, paper string, done func(code string))
-	// TakeoverCandidates are the meetings that a secretary of the room can take over.
+	// TakeoverCandidates returns the meetings of other secretaries that the user can take over.
 	TakeoverCandidates() []preparing.TakeoverCandidate
 	TakeOverMeeting(id string, done func(code string))
 	CancelUpload(upload string)
@@ -80,10 +81,11 @@ type Actions interface {
 	SaveTemplate(paper, name string, open func() (io.ReadCloser, error), done func(code string))
 	DeleteTemplate(paper string, done func(code string))
 	Projector() running.ProjectorView
-	// ChairAbsence is a meeting that nobody runs and that this person can help on; GoOn does so.
+	// ChairAbsence returns a meeting that nobody is running and that the user can continue with GoOn.
 	ChairAbsence() running.ChairAbsence
 	ContinueWithoutChair(a running.ChairAbsence) (code string)
-	// PendingGuestCall is the item that this person is asked to come in to; ComeIn says that he is in.
+	// PendingGuestCall returns the agenda item for which the user is called into the room. ComeIn confirms that the
+	// user has entered.
 	PendingGuestCall() attending.GuestCall
 	AcceptGuestCall(to attending.GuestCall) (code string)
 
@@ -101,24 +103,26 @@ type Actions interface {
 	HoldFollowers(id string, on bool) (code string)
 	ShareViewport(id string, top, height float64)
 
-	// Search looks for words in a meeting's documents; Found tells what it has found so far.
+	// Search starts a text search in the documents of a meeting. Found returns the results so far.
 	Search(id string, in reading.SearchScope, typed string) (code string)
 	SearchResults(id string) reading.SearchView
-	// FindMeetings looks for words in all meetings, FindMore goes on; MeetingsFound tells what they have found so far.
+	// FindMeetings starts a text search in all meetings. FindMore loads more results, and MeetingsFound returns the
+	// results so far.
 	FindMeetings(in reading.MeetingFilter, typed string) (code string)
 	FindMoreMeetings()
 	MeetingSearchResults() reading.MeetingSearchView
-	// Units are those of the room's people.
+	// Units returns the organizational units of the people in the roster.
 	Units() []string
 
-	// LastPage is where a document was read last on any of one's devices; LeaveReader keeps it. GoBack and GoForward lead through the places read.
+	// LeaveReader saves the reading position, which LastPage returns on any of the user's devices. GoBack and
+	// GoForward move through the reading history.
 	LeaveReader(id string)
-	// DocumentRotation is how far a document is turned for reading here, in quarters clockwise; TurnDocument turns it
-	// a quarter further.
+	// DocumentRotation returns the rotation of a document on this device, in clockwise quarter turns. TurnDocument
+	// adds one quarter turn.
 	DocumentRotation(hash string) int
 	RotateDocument(hash string)
 	LastPage(id string, item meeting.ItemID, doc meeting.DocumentID) int
-	// OpenNewest goes on reading the newest version, where the words of this page are.
+	// OpenNewest opens the newest version of the current document at the page that has the text of the current page.
 	OpenNewest(id string) (code string)
 	GoBack(id string) (code string)
 	GoForward(id string) (code string)
@@ -128,44 +132,47 @@ type Actions interface {
 	InkActions
 	FloorActions
 	QuestionActions
-	NotingActions
-	ConcludingActions
-	CallActions
+	MinutesActions
+	ConclusionActions
+	ServiceCallActions
 	TaskActions
-	TaskOfficeActions
+	TaskReportActions
 
-	// Versions lists what a document has been, oldest first; InkAt is what is written at a place, to be looked at.
+	// Versions returns the versions of a document, oldest first. InkAt returns the annotations at a position, for
+	// display only.
 	Versions(id string, item meeting.ItemID, doc meeting.DocumentID) (title string, all []reading.VersionRow)
 	InkAt(id string, at agenda.Position) writing.InkView
-	// PageMapping has for each page of an older version the newer one's with its words, 0 where none has.
+	// PageMapping maps each page of an older version to the page of the newer version with the same text, or to 0 if
+	// there is none.
 	PageMapping(id string, item meeting.ItemID, doc meeting.DocumentID, old, now int) (pages []int, known bool)
 
-	// Document gives the pages of a version of a document; nil while they are not known or, with a code, not to be had.
+	// Document returns the pages of a document version. The result is nil while loading, or nil with a refusal code on
+	// failure.
 	Document(id string, item meeting.ItemID, hash string) (d Document, code string)
 }
 
-// Document is what a page view reads from, with the document's own table of contents.
+// Document is the source of a page view, extended with the outline, signatures and text of the document.
 type Document interface {
 	widget.Source
 	Hash() string
 	Outline() []protocol.OutlineEntry
-	// MayCopy reports whether its author allows to copy text out of it.
+	// MayCopy reports whether the author of the document allows copying its text.
 	MayCopy() bool
-	// Signatures are its digital ones, the earliest first.
+	// Signatures returns the digital signatures, earliest first.
 	Signatures() []protocol.Signature
-	// Text is a page's words with their places; it may wait for the network.
+	// Text returns the words of a page with their positions. It may block on the network.
 	Text(ctx context.Context, page int) (protocol.PageText, error)
 }
 
 var _ widget.HighResSource = (*reading.Document)(nil)
 
-// Of makes a controller what the screens need.
-func Of(c *controller.Controller) Actions { return rooms{c} }
+// NewActions adapts a controller to the Actions interface.
+func NewActions(c *controller.Controller) Actions { return controllerActions{c} }
 
-type rooms struct{ *controller.Controller }
+type controllerActions struct{ *controller.Controller }
 
-// Document keeps a document that is not there yet a nil interface.
-func (d rooms) Document(id string, item meeting.ItemID, hash string) (Document, string) {
+// Document returns a nil interface, not a typed nil pointer, while the document is not available.
+func (d controllerActions) Document(id string, item meeting.ItemID, hash string) (Document, string) {
 	doc, code := d.Controller.Document(id, item, hash)
 	if doc == nil {
 		return nil, code
@@ -173,8 +180,8 @@ func (d rooms) Document(id string, item meeting.ItemID, hash string) (Document, 
 	return doc, code
 }
 
-// TaskDocument is Document for a file of a task.
-func (d rooms) TaskDocument(id task.ID, hash string) (Document, string) {
+// TaskDocument is like Document, for a file attached to a task.
+func (d controllerActions) TaskDocument(id task.ID, hash string) (Document, string) {
 	doc, code := d.Controller.TaskDocument(id, hash)
 	if doc == nil {
 		return nil, code
@@ -182,17 +189,18 @@ func (d rooms) TaskDocument(id task.ID, hash string) (Document, string) {
 	return doc, code
 }
 
-// Preferences are what a person sets about the screens of this device.
+// Preferences holds the user's display settings on this device.
 type Preferences struct {
 	Language words.Language
 	Mode     theme.Mode
 	Scale    float32 // theme.MinScale to theme.MaxScale
 	Paper    widget.ColorMode
-	// Layout is how the pages lie: OnePage, TwoPages or Rolling; with Cover the first of two pages side by side is alone.
+	// Layout is the page layout: OnePage, TwoPages or Rolling. With Cover, the two-page layout shows the first page
+	// alone.
 	Layout widget.PageLayout
 	Cover  bool
-	// LeftHand mirrors palettes, side columns and page buttons; Still keeps everything from gliding.
+	// LeftHand mirrors palettes, side columns and page buttons. Still disables animations.
 	LeftHand, Still bool
-	// Contrast is the look with strong lines and black or white text.
+	// Contrast enables the high-contrast theme, with strong lines and black or white text.
 	Contrast bool
 }

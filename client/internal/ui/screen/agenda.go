@@ -18,70 +18,72 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// agenda is a participant's start in a meeting.
+// agendaPage is a participant's start screen in a meeting. It lists the agenda items.
 type agendaPage struct {
-	still
+	baseView
 	shell  *Shell
 	id     string
-	seen   agenda.MeetingView
+	data   agenda.MeetingView
 	scroll *widget.Scroll
 	side   *widget.Scroll
-	// answering: what was said about coming is being changed.
-	answering bool
-	speaking  speakPart
-	// cards are the items' as they were drawn last: of two hundred items one changes at a time, and it alone is drawn anew.
+	// editingAnswer is true while the user is changing their reply to the invitation.
+	editingAnswer bool
+	floorControls floorControls
+	// cards caches the last card drawn for each item, so that only changed items are rebuilt. An agenda may have 200
+	// items.
 	cards map[meeting.ItemID]agendaCard
 }
 
-// agendaCard is an item's card, and what it shows.
+// agendaCard is a cached item card and the data it was built from.
 type agendaCard struct {
 	row  agenda.ItemRow
 	card fyne.CanvasObject
 }
 
-func newAgenda(s *Shell, id string) *agendaPage {
-	s.act.OpenMeeting(id)
-	return &agendaPage{shell: s, id: id, scroll: newScroll(), side: newScroll(), speaking: speakPart{shell: s, id: id}}
+func newAgendaPage(s *Shell, id string) *agendaPage {
+	s.actions.OpenMeeting(id)
+	return &agendaPage{shell: s, id: id, scroll: newScroll(), side: newScroll(), floorControls: floorControls{shell: s, id: id}}
 }
 
 func (v *agendaPage) close() {
-	v.shell.act.MarkMeetingSeen(v.id)
-	v.shell.act.LeaveMeeting(v.id)
+	v.shell.actions.MarkMeetingSeen(v.id)
+	v.shell.actions.LeaveMeeting(v.id)
 }
 
-// model leaves out what changes without being seen, or too often: the running clock below a minute, every single page that comes in.
+// model omits data that is invisible or changes too often: the seconds of the clock and per-page download progress.
 func (v *agendaPage) model() any {
-	if v.shell.shown == nil {
-		v.cards = nil // drawn in another language, size or colour
+	if v.shell.shownModel == nil {
+		v.cards = nil // the language, scale or theme may have changed
 	}
-	v.seen = v.shell.act.Meeting(v.id)
-	m := v.seen
+	v.data = v.shell.actions.Meeting(v.id)
+	m := v.data
 	m.Now = m.Now.Truncate(time.Minute)
-	m.Items = make([]agenda.ItemRow, len(v.seen.Items))
-	for i, row := range v.seen.Items {
-		m.Items[i] = coarseItem(row)
+	m.Items = make([]agenda.ItemRow, len(v.data.Items))
+	for i, row := range v.data.Items {
+		m.Items[i] = quantizeItem(row)
 	}
-	return agendaModel{m, v.answering, v.speaking.look(), v.shell.act.Questions(v.id).CanAsk, v.shell.act.AssistanceRequests(v.id), v.shell.act.Announcements(v.id)}
+	return agendaModel{m, v.editingAnswer, v.floorControls.snapshot(), v.shell.actions.Questions(v.id).CanAsk, v.shell.actions.AssistanceRequests(v.id), v.shell.actions.Announcements(v.id)}
 }
 
-// coarseItem is what of an item is seen.
-func coarseItem(i agenda.ItemRow) agenda.ItemRow {
+// quantizeItem rounds the used time and download progress of an item to the precision shown on screen.
+func quantizeItem(i agenda.ItemRow) agenda.ItemRow {
 	i.Used = i.Used.Truncate(time.Minute)
-	i.Documents = coarse(i.Documents)
+	i.Documents = quantizeProgress(i.Documents)
 	return i
 }
 
 type agendaModel struct {
 	Meeting   agenda.MeetingView
 	Answering bool
-	Speaking  speakLook
+	Speaking  floorState
 	Questions bool
 	Calls     calling.View
 	Notices   []calling.Announcement
 }
 
-// coarse brings what is loaded of documents to quarters: drawing a screen for every page would cost more than the page.
-func coarse(docs []agenda.DocumentRow) []agenda.DocumentRow {
+// quantizeProgress rounds download progress to quarters, because redrawing for every page would cost more than loading
+// the page.
+func quantizeProgress(docs []agenda.DocumentRow) []agenda.DocumentRow {
 	out := make([]agenda.DocumentRow, len(docs))
 	copy(out, docs)
 	for i := range out {
@@ -92,86 +94,86 @@ func coarse(docs []agenda.DocumentRow) []agenda.DocumentRow {
 	return out
 }
 
-func (v *agendaPage) name() string { return dotted(v.role(), v.seen.Title) }
+func (v *agendaPage) name() string { return joinWithDots(v.roleLabel(), v.data.Title) }
 
-// role is the person's part in the meeting, by its weightiest function.
-func (v *agendaPage) role() string {
+// roleLabel returns the label of the user's highest role in the meeting.
+func (v *agendaPage) roleLabel() string {
 	switch {
-	case !v.seen.Exists:
+	case !v.data.Exists:
 		return ""
-	case v.seen.Me.Has(meeting.Projector):
+	case v.data.Me.Has(meeting.Projector):
 		return words.T("role.projector")
-	case v.seen.Me.Has(meeting.Chair):
+	case v.data.Me.Has(meeting.Chair):
 		return words.T("role.chair")
-	case v.seen.Me.Has(meeting.Secretary):
+	case v.data.Me.Has(meeting.Secretary):
 		return words.T("role.secretary")
-	case v.seen.Me.Has(meeting.Guest):
+	case v.data.Me.Has(meeting.Guest):
 		return words.T("role.guest")
-	case v.seen.Me.Member:
+	case v.data.Me.Member:
 		return words.T("role.member")
 	}
 	return words.T("role.delegate")
 }
 
 func (v *agendaPage) draw() fyne.CanvasObject {
-	top := widget.NewTopBar(words.T("meetings.title"), v.shell.pop, "", v.trailing()...)
-	if !v.seen.Exists {
-		return widget.Frame(top, body(v.scroll, listWidth, v.missing()...), nil)
+	top := widget.NewTopBar(words.T("meetings.title"), v.shell.pop, "", v.topBarButtons()...)
+	if !v.data.Exists {
+		return widget.Frame(top, scrollBody(v.scroll, listWidth, v.placeholder()...), nil)
 	}
-	return widget.Frame(top, newAdaptive(func(wide bool) fyne.CanvasObject {
+	return widget.Frame(top, newResponsive(func(wide bool) fyne.CanvasObject {
 		if wide {
-			return beside(widget.WithNotices(body(v.scroll, 1200, v.list(24)...), notices(v.notices())), v.sidePart(), sideWidth)
+			return withSidebar(widget.WithNotices(scrollBody(v.scroll, 1200, v.buildList(24)...), bannerStack(v.banners())), v.sidebar(), sideWidth)
 		}
-		list, foot := slices.Concat(v.list(0), v.panels(), v.services()), v.taking()
-		for _, b := range v.consoles() {
+		list, foot := slices.Concat(v.buildList(0), v.presenterPanels(), v.serviceCards()), v.participationButtons()
+		for _, b := range v.consoleButtons() {
 			if b.Kind() == widget.Filled {
 				foot = append(foot, b)
 			} else {
 				list = append(list, b)
 			}
 		}
-		if v.shell.tiny() {
-			// A foot would leave nothing of the list.
-			return body(v.scroll, 1200, append(append(foot, v.notices()...), list...)...)
+		if v.shell.isTinyWidth() {
+			// A footer would leave no space for the list.
+			return scrollBody(v.scroll, 1200, append(append(foot, v.banners()...), list...)...)
 		}
-		return widget.Frame(nil, widget.WithNotices(body(v.scroll, 1200, list...), notices(v.notices())), inFoot(foot))
+		return widget.Frame(nil, widget.WithNotices(scrollBody(v.scroll, 1200, list...), bannerStack(v.banners())), buttonFooter(foot))
 	}), nil)
 }
 
-// trailing is the search over all documents, where there are any, and who is signed in.
-func (v *agendaPage) trailing() []fyne.CanvasObject {
+// topBarButtons returns the search button, if the meeting has documents, and the user button.
+func (v *agendaPage) topBarButtons() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	if v.seen.Status.Documents > 0 {
+	if v.data.Status.Documents > 0 {
 		word := words.T("common.search")
-		if v.shell.tiny() {
+		if v.shell.isTinyWidth() {
 			word = ""
 		}
-		out = append(out, widget.NewIconButton(icons.Search, word, v.search).WithLabelBeside())
+		out = append(out, widget.NewIconButton(icons.Search, word, v.openSearch).WithLabelBeside())
 	}
-	return append(out, v.shell.meButton())
+	return append(out, v.shell.userButton())
 }
 
-func (v *agendaPage) search() {
-	f := newSearch(v.shell, v.id)
+func (v *agendaPage) openSearch() {
+	f := newSearchScreen(v.shell, v.id)
 	v.shell.push(f)
 	f.finder.focus()
 }
 
-// chips say in what state the meeting and its documents are.
-func (v *agendaPage) chips() []fyne.CanvasObject {
+// statusChips returns chips for the meeting phase, download progress and connection state.
+func (v *agendaPage) statusChips() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	st := v.seen.Status
-	if v.seen.Exists {
+	st := v.data.Status
+	if v.data.Exists {
 		kind := widget.ChipNeutral
-		switch v.seen.Phase {
+		switch v.data.Phase {
 		case meeting.Open:
 			kind = widget.ChipLive
 		case meeting.Draft, meeting.Paused, meeting.Adjourned:
 			kind = widget.ChipNotice
 		}
-		word := words.T(v.seen.PhaseKey)
-		if !v.seen.Resumes.IsZero() {
-			word = words.T("meetings.paused_until", words.Clock(v.seen.Resumes.Local()))
+		word := words.T(v.data.PhaseKey)
+		if !v.data.Resumes.IsZero() {
+			word = words.T("meetings.paused_until", words.Clock(v.data.Resumes.Local()))
 		}
 		out = append(out, widget.NewChip(word, kind))
 	}
@@ -181,38 +183,38 @@ func (v *agendaPage) chips() []fyne.CanvasObject {
 	case st.Documents > 0 && st.Link == session.Live:
 		out = append(out, widget.NewChip(words.T("state.loading_of", st.Ready+1, st.Documents), widget.ChipNeutral).WithIcon(icons.Download))
 	}
-	if chip := linkChip(st); chip != nil && st.Link == session.Connecting {
+	if chip := connectionChip(st); chip != nil && st.Link == session.Connecting {
 		out = append(out, chip)
 	}
 	return out
 }
 
-// missing stands where the meeting has not come, or is not to be had.
-func (v *agendaPage) missing() []fyne.CanvasObject {
-	out := v.shell.stateBanners(v.seen.Status)
+// placeholder returns the content shown while the meeting is loading or unavailable.
+func (v *agendaPage) placeholder() []fyne.CanvasObject {
+	out := v.shell.statusBanners(v.data.Status)
 	switch {
-	case v.seen.UnavailableCode != "":
+	case v.data.UnavailableCode != "":
 		leave := widget.NewButton(words.T("meetings.title"), widget.Outlined, v.shell.pop)
-		return append(out, widget.EmptyState(icons.Calendar, words.T("agenda.gone"), words.Refusal(v.seen.UnavailableCode), leave))
-	case v.seen.Status.Link == session.Offline:
+		return append(out, widget.EmptyState(icons.Calendar, words.T("agenda.gone"), words.Refusal(v.data.UnavailableCode), leave))
+	case v.data.Status.Link == session.Offline:
 		return append(out, widget.EmptyState(icons.CloudOff, words.T("state.offline_short"), words.T("meetings.offline_help"), nil))
 	}
 	return append(out, widget.EmptyState(icons.Calendar, words.T("common.loading"), "", nil))
 }
 
-// list is the head and the items; the documents of the running one stand below it, indented.
-func (v *agendaPage) list(indent float32) []fyne.CanvasObject {
-	m := v.seen
-	chair := ""
+// buildList returns the meeting header and the item cards. The documents of the current item are indented below it.
+func (v *agendaPage) buildList(indent float32) []fyne.CanvasObject {
+	m := v.data
+	chairText := ""
 	if m.Presiding != "" {
-		chair = words.T("meetings.chair", m.Presiding)
+		chairText = words.T("meetings.chair", m.Presiding)
 	}
 	out := []fyne.CanvasObject{widget.NewText(m.Title, widget.StyleTitle)}
-	if sub := dotted(when(m.Starts, m.Ends), m.Place, chair); sub != "" {
+	if sub := joinWithDots(formatSchedule(m.Starts, m.Ends), m.Place, chairText); sub != "" {
 		out = append(out, widget.NewText(sub, widget.StyleSecondary.Colored(theme.Secondary)))
 	}
-	out = append(out, widget.Inset(0, 4, widget.Flow(8, v.chips()...)))
-	for _, p := range []fyne.CanvasObject{v.checkInPanel(), v.answerPanel(), v.attendanceCard(), v.papersCard()} {
+	out = append(out, widget.Inset(0, 4, widget.Flow(8, v.statusChips()...)))
+	for _, p := range []fyne.CanvasObject{v.checkInPanel(), v.answerPanel(), v.attendanceCard(), v.reportsCard()} {
 		if p != nil {
 			out = append(out, p)
 		}
@@ -223,24 +225,24 @@ func (v *agendaPage) list(indent float32) []fyne.CanvasObject {
 	cards := make(map[meeting.ItemID]agendaCard, len(m.Items))
 	for _, i := range m.Items {
 		c := v.cards[i.ID]
-		if row := coarseItem(i); c.card == nil || !reflect.DeepEqual(c.row, row) {
+		if row := quantizeItem(i); c.card == nil || !reflect.DeepEqual(c.row, row) {
 			c = agendaCard{row, v.itemCard(i)}
 		}
 		cards[i.ID] = c
 		if i.Parent == "" {
 			out = append(out, c.card)
 		} else {
-			out = append(out, widget.Indent(subItem, c.card))
+			out = append(out, widget.Indent(subItemIndent, c.card))
 		}
 		for _, vote := range i.Votes {
-			out = append(out, widget.Inset(indent, 0, voteLine(vote, func() { v.shell.openVote(vote.VoteRef) })))
+			out = append(out, widget.Inset(indent, 0, voteCard(vote, func() { v.shell.openVote(vote.VoteRef) })))
 		}
-		if line := v.shell.conclusionLine(v.id, i); line != nil {
+		if line := v.shell.conclusionCard(v.id, i); line != nil {
 			out = append(out, widget.Inset(indent, 0, line))
 		}
 		if i.Current && len(i.Documents) > 1 {
 			for _, d := range i.Documents {
-				out = append(out, widget.Inset(indent, 0, documentCard(d, func() { v.read(d) })))
+				out = append(out, widget.Inset(indent, 0, documentCard(d, func() { v.openDocument(d) })))
 			}
 		}
 	}
@@ -248,35 +250,36 @@ func (v *agendaPage) list(indent float32) []fyne.CanvasObject {
 	return out
 }
 
-// notices tell of the connection, and that the room is at something this person does not see.
-func (v *agendaPage) notices() []fyne.CanvasObject {
-	out := v.shell.stateBanners(v.seen.Status)
-	if mine := v.speaking.banner(); mine != nil {
+// banners returns the banners for the connection, the user's speaking turn, announcements, and a running item that the
+// user may not see.
+func (v *agendaPage) banners() []fyne.CanvasObject {
+	out := v.shell.statusBanners(v.data.Status)
+	if mine := v.floorControls.banner(); mine != nil {
 		out = append(out, mine)
 	}
-	if n := v.shell.noticeBanner(v.id); n != nil {
+	if n := v.shell.announcementBanner(v.id); n != nil {
 		out = append(out, n)
 	}
-	if v.seen.RestrictedNow {
+	if v.data.RestrictedNow {
 		out = append(out, widget.NewBanner(widget.BannerNotice, words.T("state.restricted_now"), "", nil))
 	}
 	return out
 }
 
-// subItem is how far a sub-item stands behind its item.
-const subItem = 28
+// subItemIndent is the indentation of a sub-item relative to its parent.
+const subItemIndent = 28
 
 func (v *agendaPage) itemCard(i agenda.ItemRow) fyne.CanvasObject {
 	var tap func()
 	if i.Readable && len(i.Documents) > 0 {
-		tap = func() { v.open(i) }
+		tap = func() { v.openItem(i) }
 	}
 	return widget.NewCard(widget.CardData{
-		Badge: widget.Badge{Text: i.Number, Done: i.State == meeting.Done, Current: i.Current}, Title: itemTitle(i), Subtitle: itemFacts(i),
+		Badge: widget.Badge{Text: i.Number, Done: i.State == meeting.Done, Current: i.Current}, Title: itemTitle(i), Subtitle: itemSubtitle(i),
 		Chips: itemChips(i), Selected: i.Current, Chevron: tap != nil}, tap)
 }
 
-// itemTitle is the item's own title, or the neutral words where it is not for this person.
+// itemTitle returns the title of an item, or a neutral placeholder if the title is hidden from the user.
 func itemTitle(i agenda.ItemRow) string {
 	if i.Title == "" {
 		return words.T(i.TitleKey)
@@ -284,20 +287,20 @@ func itemTitle(i agenda.ItemRow) string {
 	return i.Title
 }
 
-// itemFacts are unit, reporter, time and documents of an item in one line.
-func itemFacts(i agenda.ItemRow) string {
-	var docs, minutes string
+// itemSubtitle returns the unit, reporter, duration and document count of an item on one line.
+func itemSubtitle(i agenda.ItemRow) string {
+	var docs, timeText string
 	if i.Readable && len(i.Documents) > 0 {
 		docs = words.N("agenda.documents", len(i.Documents))
 	}
 	planned, used := int(i.Planned/time.Minute), int(i.Used/time.Minute)
 	switch {
 	case planned > 0 && used > 0:
-		minutes = words.T("agenda.minutes_used", used, planned)
+		timeText = words.T("agenda.minutes_used", used, planned)
 	case planned > 0:
-		minutes = words.T("agenda.minutes", planned)
+		timeText = words.T("agenda.minutes", planned)
 	}
-	return dotted(i.Unit, i.Reporter, minutes, docs, i.Reason)
+	return joinWithDots(i.Unit, i.Reporter, timeText, docs, i.Reason)
 }
 
 func itemChips(i agenda.ItemRow) []*widget.Chip {
@@ -336,9 +339,9 @@ func itemChips(i agenda.ItemRow) []*widget.Chip {
 	return out
 }
 
-// documentCard is a document with how much of it is on the device.
+// documentCard builds the card of a document, including its download progress.
 func documentCard(d agenda.DocumentRow, tap func()) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: dotted(d.Kind, words.N("agenda.pages", d.Pages), progressText(d)), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: joinWithDots(d.Kind, words.N("agenda.pages", d.Pages), progressText(d)), Chevron: true}
 	data.Chips = progressChips(d, false)
 	if d.PresentedPage > 0 {
 		data.Chips = append(data.Chips, widget.NewChip(words.T("reader.presenter_on", d.PresentedPage), widget.ChipAccent))
@@ -356,43 +359,43 @@ func documentCard(d agenda.DocumentRow, tap func()) fyne.CanvasObject {
 	return widget.NewCard(data, tap)
 }
 
-// open reads an item's only document at once, and shows several to choose from.
-func (v *agendaPage) open(i agenda.ItemRow) {
+// openItem opens the only document of an item, or lists its documents if it has several.
+func (v *agendaPage) openItem(i agenda.ItemRow) {
 	if len(i.Documents) == 1 {
-		v.read(i.Documents[0])
+		v.openDocument(i.Documents[0])
 		return
 	}
-	v.shell.push(newItem(v.shell, v.id, i.ID))
+	v.shell.push(newItemPage(v.shell, v.id, i.ID))
 }
 
-func (v *agendaPage) read(d agenda.DocumentRow) { v.shell.read(v.id, d) }
+func (v *agendaPage) openDocument(d agenda.DocumentRow) { v.shell.openDocument(v.id, d) }
 
-// read opens a document where the presenter is in it, else where it was read last.
-func (s *Shell) read(id string, d agenda.DocumentRow) {
+// openDocument opens a document at the presented page if it is being presented, otherwise at the last page read.
+func (s *Shell) openDocument(id string, d agenda.DocumentRow) {
 	if d.PresentedPage > 0 {
-		s.act.BackToPresenter(id)
-	} else if code := s.act.OpenDocument(id, d.Item, d.ID, 0, s.act.LastPage(id, d.Item, d.ID)); code != "" {
-		s.refused(code)
+		s.actions.BackToPresenter(id)
+	} else if code := s.actions.OpenDocument(id, d.Item, d.ID, 0, s.actions.LastPage(id, d.Item, d.ID)); code != "" {
+		s.showResult(code)
 		return
 	}
-	s.push(newReader(s, id))
+	s.push(newReaderPage(s, id))
 	if d.HasUnreadVersion() {
-		s.note.show(words.T("toread.opened_new", d.ReadPage))
+		s.toast.show(words.T("toread.opened_new", d.ReadPage))
 	}
 }
 
-// enterPresented goes to the page the room is on.
-func (s *Shell) enterPresented(id string) {
-	s.act.BackToPresenter(id)
-	s.push(newReader(s, id))
+// openPresentedPage opens the reader at the page being presented.
+func (s *Shell) openPresentedPage(id string) {
+	s.actions.BackToPresenter(id)
+	s.push(newReaderPage(s, id))
 }
 
-// panels tell what runs now.
-func (v *agendaPage) panels() []fyne.CanvasObject {
-	p := v.seen.Presenting
+// presenterPanels returns the panel that shows who is presenting what, if any.
+func (v *agendaPage) presenterPanels() []fyne.CanvasObject {
+	p := v.data.Presenting
 	var objects []fyne.CanvasObject
 	switch {
-	case v.seen.RestrictedNow:
+	case v.data.RestrictedNow:
 		return nil
 	case p.Presenter != "" || p.Document != "":
 		objects = append(objects, widget.NewText(words.T("agenda.presenting_now"), widget.StyleSecondary.Colored(theme.Secondary)))
@@ -402,9 +405,9 @@ func (v *agendaPage) panels() []fyne.CanvasObject {
 		if p.Document != "" {
 			objects = append(objects, widget.NewText(words.T("agenda.presenting_what", p.Document, p.Position.Place.Page, p.Pages), widget.StyleSecondary))
 		}
-	case v.seen.Phase == meeting.Open:
+	case v.data.Phase == meeting.Open:
 		objects = append(objects, widget.NewText(words.T("presenter.nobody"), widget.StyleSecondary.Colored(theme.Secondary)))
-	case v.seen.Phase == meeting.Published:
+	case v.data.Phase == meeting.Published:
 		objects = append(objects, widget.NewText(words.T("projector.waiting"), widget.StyleSecondary.Colored(theme.Secondary)))
 	}
 	if len(objects) == 0 {
@@ -413,78 +416,78 @@ func (v *agendaPage) panels() []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.NewPanel(widget.Column(6, objects...))}
 }
 
-// enter leads to the presented page, if there is one.
-func (v *agendaPage) enter() []fyne.CanvasObject {
-	if v.seen.Presenting.Position.IsZero() || v.seen.RestrictedNow {
+// presentedPageButton returns the button that opens the presented page, if there is one.
+func (v *agendaPage) presentedPageButton() []fyne.CanvasObject {
+	if v.data.Presenting.Position.IsZero() || v.data.RestrictedNow {
 		return nil
 	}
-	b := widget.NewButton(words.T("agenda.enter_presented"), widget.Filled, func() { v.shell.enterPresented(v.id) }).WithHeight(widget.HeightLarge)
-	if !v.shell.tiny() {
+	b := widget.NewButton(words.T("agenda.enter_presented"), widget.Filled, func() { v.shell.openPresentedPage(v.id) }).WithHeight(widget.HeightLarge)
+	if !v.shell.isTinyWidth() {
 		b.SetIcon(icons.BookOpen)
 	}
 	return []fyne.CanvasObject{b}
 }
 
-// taking is how this person takes part in what runs: he reads along, and speaks.
-func (v *agendaPage) taking() []fyne.CanvasObject {
-	out := v.enter()
-	if speak := v.speaking.button(); speak != nil {
+// participationButtons returns the buttons to follow the presenter, request the floor and ask a question.
+func (v *agendaPage) participationButtons() []fyne.CanvasObject {
+	out := v.presentedPageButton()
+	if speak := v.floorControls.button(); speak != nil {
 		out = append(out, speak)
 	}
-	if v.shell.act.Questions(v.id).CanAsk {
-		out = append(out, widget.NewButton(words.T("question.ask"), widget.Outlined, func() { v.shell.push(newQuestions(v.shell, v.id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Send))
+	if v.shell.actions.Questions(v.id).CanAsk {
+		out = append(out, widget.NewButton(words.T("question.ask"), widget.Outlined, func() { v.shell.push(newQuestionsPage(v.shell, v.id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Send))
 	}
 	return out
 }
 
-// mainConsole is the console that is this person's next step: before a sitting is opened there is no presented page to go to, the
-// chair opens it and the secretary prepares it. "" where there is none.
-func (v *agendaPage) mainConsole() meeting.Role {
+// primaryConsole returns the role whose console is the user's next step, or "" if there is none. Before a sitting
+// opens there is no presented page: the secretary prepares the sitting and the chair opens it.
+func (v *agendaPage) primaryConsole() meeting.Role {
 	c := v.shell.options.Consoles
 	switch {
-	case v.seen.Phase != meeting.Draft && v.seen.Phase != meeting.Published && v.seen.Phase != meeting.Adjourned:
+	case v.data.Phase != meeting.Draft && v.data.Phase != meeting.Published && v.data.Phase != meeting.Adjourned:
 		return ""
-	case v.seen.IsSecretary && c.Desk != nil && v.seen.Phase == meeting.Draft:
+	case v.data.IsSecretary && c.Desk != nil && v.data.Phase == meeting.Draft:
 		return meeting.Secretary
-	case v.seen.IsChair && c.Chair != nil:
+	case v.data.IsChair && c.Chair != nil:
 		return meeting.Chair
-	case v.seen.IsSecretary && c.Desk != nil && v.seen.Phase == meeting.Published:
+	case v.data.IsSecretary && c.Desk != nil && v.data.Phase == meeting.Published:
 		return meeting.Secretary
 	}
 	return ""
 }
 
-// consoles lead to the screens of those who run or prepare the meeting.
-func (v *agendaPage) consoles() []*widget.Button {
+// consoleButtons returns the buttons that open the chair's and the secretary's consoles.
+func (v *agendaPage) consoleButtons() []*widget.Button {
 	var out []*widget.Button
 	c := v.shell.options.Consoles
-	main := v.mainConsole()
+	main := v.primaryConsole()
 	kind := func(of meeting.Role) widget.ButtonKind {
 		if of == main {
 			return widget.Filled
 		}
 		return widget.Outlined
 	}
-	if v.seen.IsChair && c.Chair != nil {
-		out = append(out, widget.NewButton(words.T("chair.title"), kind(meeting.Chair), func() { v.shell.openChair(v.id) }).WithHeight(widget.HeightLarge).WithIcon(icons.LayoutGrid))
+	if v.data.IsChair && c.Chair != nil {
+		out = append(out, widget.NewButton(words.T("chair.title"), kind(meeting.Chair), func() { v.shell.openChairConsole(v.id) }).WithHeight(widget.HeightLarge).WithIcon(icons.LayoutGrid))
 	}
-	if v.seen.IsSecretary && c.Desk != nil {
-		out = append(out, widget.NewButton(words.T("desk.title"), kind(meeting.Secretary), func() { v.shell.openDesk(v.id) }).WithHeight(widget.HeightLarge).WithIcon(icons.Pencil))
+	if v.data.IsSecretary && c.Desk != nil {
+		out = append(out, widget.NewButton(words.T("desk.title"), kind(meeting.Secretary), func() { v.shell.openSecretaryConsole(v.id) }).WithHeight(widget.HeightLarge).WithIcon(icons.Pencil))
 	}
 	return out
 }
 
-func (v *agendaPage) sidePart() fyne.CanvasObject {
-	buttons := v.taking()
-	for _, b := range v.consoles() {
+func (v *agendaPage) sidebar() fyne.CanvasObject {
+	buttons := v.participationButtons()
+	for _, b := range v.consoleButtons() {
 		buttons = append(buttons, b)
 	}
-	refill(v.side, widget.Inset(16, 20, widget.Column(theme.Gap, append(v.panels(), v.services()...)...)))
-	return widget.Frame(nil, v.side, inFoot(buttons))
+	setScrollContent(v.side, widget.Inset(16, 20, widget.Column(theme.Gap, append(v.presenterPanels(), v.serviceCards()...)...)))
+	return widget.Frame(nil, v.side, buttonFooter(buttons))
 }
 
-// inFoot puts buttons below each other at the lower edge.
-func inFoot(buttons []fyne.CanvasObject) fyne.CanvasObject {
+// buttonFooter stacks buttons vertically for the bottom edge. It returns nil if there are none.
+func buttonFooter(buttons []fyne.CanvasObject) fyne.CanvasObject {
 	if len(buttons) == 0 {
 		return nil
 	}

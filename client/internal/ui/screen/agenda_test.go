@@ -8,11 +8,11 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// Of an agenda the item that changed is drawn anew and no other; with another language all are.
-func TestTheItemThatChangedIsDrawnAnew(t *testing.T) {
-	f := inside()
-	s := newStand(t, f, vi(1), tablet)
-	v := newAgenda(s.Shell, "m")
+// Only the changed item is rebuilt, but a language change rebuilds all.
+func TestAgendaRebuildsOnlyChangedItem(t *testing.T) {
+	f := signedInFake()
+	s := newHarness(t, f, viOptions(1), tablet)
+	v := newAgendaPage(s.Shell, "m")
 	s.push(v)
 	cards := func() (out []*widget.Card) {
 		for _, i := range f.meeting.Items {
@@ -39,7 +39,7 @@ func TestTheItemThatChangedIsDrawnAnew(t *testing.T) {
 	}
 	said := after[0].Data().Subtitle
 	words.SetLanguage(words.English)
-	for s.run(0) {
+	for s.runPending(0) {
 	}
 	if got := cards()[0].Data().Subtitle; got == said {
 		t.Errorf("in another language it still says %q", got)

@@ -8,26 +8,26 @@ import (
 	"phonghop/client/internal/running"
 )
 
-// The chair's tablet has died: whoever can go on is told on every screen, and does so by one tap.
-func TestAMeetingThatNobodyRuns(t *testing.T) {
-	f := inside()
+// When the chair's device goes offline, users who can continue the meeting are prompted on every screen.
+func TestUnattendedMeetingPrompt(t *testing.T) {
+	f := signedInFake()
 	a := running.ChairAbsence{Meeting: "m", Chair: "Nguyễn Văn Minh", Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
 	f.alone = a
-	o := vi(1)
+	o := viOptions(1)
 	o.Consoles = Consoles{}
-	s := newStand(t, f, o, tablet)
-	s.looksLike("alone-tablet")
-	s.push(newSettings(s.Shell))
-	s.press("Để sau")
+	s := newHarness(t, f, o, tablet)
+	s.assertScreenshot("alone-tablet")
+	s.push(newSettingsPage(s.Shell))
+	s.tap("Để sau")
 	if s.shows("mất kết nối từ") {
 		t.Error("left for later, it stays")
 	}
 	a.Since = a.Since.Add(time.Hour)
 	f.alone = a
 	s.Update()
-	s.press("Điều hành thay")
-	if !slices.Contains(f.did, "go on m") || s.shows("mất kết nối từ") {
-		t.Errorf("after the tap: %q", f.did)
+	s.tap("Điều hành thay")
+	if !slices.Contains(f.commands, "go on m") || s.shows("mất kết nối từ") {
+		t.Errorf("after the tap: %q", f.commands)
 	}
 	a.CanPreside = true
 	f.alone = a

@@ -12,8 +12,8 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// replyLook is the word and the sign of a reply.
-func replyLook(r meeting.RSVPReply) (word string, icon icons.Name) {
+// replyLabel returns the label and icon of a reply to an invitation.
+func replyLabel(r meeting.RSVPReply) (word string, icon icons.Name) {
 	switch r {
 	case meeting.Coming:
 		return words.T("answer.coming"), icons.Check
@@ -25,95 +25,96 @@ func replyLook(r meeting.RSVPReply) (word string, icon icons.Name) {
 	return words.T("answer.none"), icons.Clock
 }
 
-// answerChips say in a list of meetings whether the person comes; nothing while he is asked.
+// answerChips returns the chip that shows the user's reply in the meeting list, or nil if they have not replied.
 func answerChips(i agenda.Invitation) []*widget.Chip {
 	if i.Answer.Reply == "" {
 		return nil
 	}
-	word, icon := replyLook(i.Answer.Reply)
+	word, icon := replyLabel(i.Answer.Reply)
 	if i.Answer.Reply == meeting.StandsIn {
 		word = words.T("answer.standing_in")
 	}
 	return []*widget.Chip{widget.NewChip(word, widget.ChipNeutral).WithIcon(icon)}
 }
 
-// answerPanel asks whether the person comes until he has said it, then says what he said. nil where neither is of use: before
-// the invitation, and once the room sits.
+// answerPanel asks whether the user will attend, or shows the reply already given. It returns nil before the
+// invitation is sent and once the sitting has started.
 func (v *agendaPage) answerPanel() fyne.CanvasObject {
-	i := v.seen.Invitation
-	if v.seen.Phase != meeting.Published && v.seen.Phase != meeting.Adjourned || !i.Asks || v.seen.CheckIn.Presence != "" {
+	i := v.data.Invitation
+	if v.data.Phase != meeting.Published && v.data.Phase != meeting.Adjourned || !i.Asks || v.data.CheckIn.Presence != "" {
 		return nil
 	}
-	if i.NeedsAnswer() || v.answering {
+	if i.NeedsAnswer() || v.editingAnswer {
 		kind := widget.Outlined
-		if v.mainConsole() == "" && !v.seen.CheckIn.IsPending() { // who is in the room says that first
+		if v.primaryConsole() == "" && !v.data.CheckIn.IsPending() { // check-in has priority for a user who is in the room
 			kind = widget.Filled
 		}
 		objects := []fyne.CanvasObject{widget.NewText(words.T("answer.title"), widget.StyleHeading)}
 		if i.Reminded {
 			objects = append(objects, widget.NewText(words.T("answer.reminded"), widget.StyleBody))
 		}
-		objects = append(objects, v.shell.answerButtons(v.id, kind, func() { v.answering = false }))
+		objects = append(objects, v.shell.answerButtons(v.id, kind, func() { v.editingAnswer = false }))
 		return widget.NewPanel(widget.Column(theme.Gap, objects...)).Colored(theme.Surface, theme.Accent)
 	}
-	word, icon := replyLook(i.Answer.Reply)
+	word, icon := replyLabel(i.Answer.Reply)
 	said := words.T("answer.said", word)
 	if i.Answer.Reply == meeting.StandsIn {
-		said = words.T("answer.said_stand_in", dotted(i.Answer.Name, i.Answer.Position))
+		said = words.T("answer.said_stand_in", joinWithDots(i.Answer.Name, i.Answer.Position))
 	}
 	change := widget.NewButton(words.T("answer.change"), widget.Outlined, func() {
-		v.answering = true
+		v.editingAnswer = true
 		v.shell.Update()
 	})
-	return widget.NewPanel(widget.Column(8, widget.Row(10, 1, widget.NewIcon(icon, theme.Accent, 24), widget.NewText(dotted(said, i.Answer.Reason), widget.StyleStrong)),
+	return widget.NewPanel(widget.Column(8, widget.Row(10, 1, widget.NewIcon(icon, theme.Accent, 24), widget.NewText(joinWithDots(said, i.Answer.Reason), widget.StyleStrong)),
 		widget.Flow(theme.Gap, change)))
 }
 
-// answerButtons are the three things to say about coming; said is called when one was said at once.
+// answerButtons returns the three reply buttons: attend, decline and send a stand-in. The callback, if not nil, runs
+// after a reply is accepted.
 func (s *Shell) answerButtons(id string, coming widget.ButtonKind, said func()) fyne.CanvasObject {
 	button := func(r meeting.RSVPReply, kind widget.ButtonKind, do func()) fyne.CanvasObject {
-		word, icon := replyLook(r)
+		word, icon := replyLabel(r)
 		return widget.NewButton(word, kind, do).WithIcon(icon).WithHeight(widget.HeightLarge)
 	}
 	form := func(r meeting.RSVPReply) func() {
 		return func() { s.push(newAnswerForm(s, id, r, said)) }
 	}
 	return widget.Flow(theme.Gap,
-		button(meeting.Coming, coming, func() { s.sayAnswer(id, meeting.GiveRSVP{Reply: meeting.Coming}, said) }),
+		button(meeting.Coming, coming, func() { s.submitAnswer(id, meeting.GiveRSVP{Reply: meeting.Coming}, said) }),
 		button(meeting.Absent, widget.Outlined, form(meeting.Absent)),
 		button(meeting.StandsIn, widget.Outlined, form(meeting.StandsIn)))
 }
 
-// sayAnswer gives an answer and tells that it was taken; it reports whether it was.
-func (s *Shell) sayAnswer(id string, a meeting.GiveRSVP, said func()) bool {
-	code := s.act.AnswerInvitation(id, a)
+// submitAnswer sends a reply to an invitation, shows the outcome, and reports whether it was accepted.
+func (s *Shell) submitAnswer(id string, a meeting.GiveRSVP, said func()) bool {
+	code := s.actions.AnswerInvitation(id, a)
 	if code != "" {
-		s.refused(code)
+		s.showResult(code)
 		return false
 	}
 	if said != nil {
 		said()
 	}
-	s.note.show(words.T(s.act.Meetings().Status.ConfirmationKey("answer.thanks")))
+	s.toast.show(words.T(s.actions.Meetings().Status.ConfirmationKey("answer.thanks")))
 	s.Update()
 	return true
 }
 
-// answerForm is where a person says why he does not come, or who comes in his place.
+// answerForm is the screen for entering a reason for absence or the name of a stand-in.
 type answerForm struct {
-	still
-	shell                  *Shell
-	id                     string
-	reply                  meeting.RSVPReply
-	said                   func()
-	scroll                 *widget.Scroll
-	person, position, text *widget.TextField
-	language               words.Language // of the fields
-	written                *pane.Draft
+	baseView
+	shell                                 *Shell
+	id                                    string
+	reply                                 meeting.RSVPReply
+	onAnswered                            func()
+	scroll                                *widget.Scroll
+	nameField, positionField, reasonField *widget.TextField
+	language                              words.Language // language in which the fields were built
+	draft                                 *pane.Draft
 }
 
 func newAnswerForm(s *Shell, id string, reply meeting.RSVPReply, said func()) *answerForm {
-	return &answerForm{shell: s, id: id, reply: reply, said: said, scroll: newScroll()}
+	return &answerForm{shell: s, id: id, reply: reply, onAnswered: said, scroll: newScroll()}
 }
 
 type answerFormModel struct {
@@ -121,24 +122,23 @@ type answerFormModel struct {
 	Language words.Language
 }
 
-func (v *answerForm) model() any { return answerFormModel{v.title(), words.Current()} }
+func (v *answerForm) model() any { return answerFormModel{v.meetingTitle(), words.Current()} }
 
-// title is the meeting's.
-func (v *answerForm) title() string {
-	if m := v.shell.act.Meeting(v.id); m.Exists {
+func (v *answerForm) meetingTitle() string {
+	if m := v.shell.actions.Meeting(v.id); m.Exists {
 		return m.Title
 	}
 	return ""
 }
 
 func (v *answerForm) name() string {
-	word, _ := replyLook(v.reply)
+	word, _ := replyLabel(v.reply)
 	return word
 }
 
-// fields are made once for a language; what is typed is kept on the device, and stands in the new ones.
-func (v *answerForm) fields() {
-	if v.text != nil && v.language == words.Current() {
+// ensureFields builds the fields once per language. Typed text is saved as a draft and restored into the new fields.
+func (v *answerForm) ensureFields() {
+	if v.reasonField != nil && v.language == words.Current() {
 		return
 	}
 	v.language = words.Current()
@@ -148,53 +148,53 @@ func (v *answerForm) fields() {
 		f.OnCancelled = v.shell.pop
 		return f
 	}
-	v.person = field(words.T("answer.stand_in_name"))
-	v.position = field(words.T("answer.stand_in_position"))
+	v.nameField = field(words.T("answer.stand_in_name"))
+	v.positionField = field(words.T("answer.stand_in_position"))
 	reason := words.T("answer.reason")
 	if v.reply == meeting.StandsIn {
 		reason = words.T("answer.reason_if_any")
 	}
-	v.text = field(reason)
-	v.written = pane.NewDraft(v.shell.act, "answer/"+v.id+"/"+string(v.reply), v.person, v.position, v.text)
+	v.reasonField = field(reason)
+	v.draft = pane.NewDraft(v.shell.actions, "answer/"+v.id+"/"+string(v.reply), v.nameField, v.positionField, v.reasonField)
 }
 
 func (v *answerForm) draw() fyne.CanvasObject {
-	v.fields()
+	v.ensureFields()
 	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name())
-	objects := []fyne.CanvasObject{widget.NewText(v.title(), widget.StyleHeading)}
+	objects := []fyne.CanvasObject{widget.NewText(v.meetingTitle(), widget.StyleHeading)}
 	if v.reply == meeting.StandsIn {
-		objects = append(objects, v.person, v.position, widget.NewText(words.T("answer.stand_in_help"), widget.StyleSecondary))
+		objects = append(objects, v.nameField, v.positionField, widget.NewText(words.T("answer.stand_in_help"), widget.StyleSecondary))
 	}
-	objects = append(objects, v.text, v.reasons(),
+	objects = append(objects, v.reasonField, v.reasonButtons(),
 		widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, v.shell.pop).WithHeight(widget.HeightLarge),
 			widget.NewButton(words.T("common.send"), widget.Filled, v.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send)))
-	return widget.Frame(top, body(v.scroll, 640, objects...), nil)
+	return widget.Frame(top, scrollBody(v.scroll, 640, objects...), nil)
 }
 
-// reasons are the usual ones, each one tap.
-func (v *answerForm) reasons() fyne.CanvasObject {
+// reasonButtons returns buttons that fill in the common reasons.
+func (v *answerForm) reasonButtons() fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, key := range []string{"answer.away", "answer.other_meeting", "answer.ill", "answer.private"} {
-		out = append(out, widget.NewButton(words.T(key), widget.Outlined, func() { v.text.SetText(words.T(key)) }))
+		out = append(out, widget.NewButton(words.T(key), widget.Outlined, func() { v.reasonField.SetText(words.T(key)) }))
 	}
 	return widget.Flow(8, out...)
 }
 
 func (v *answerForm) send() {
-	v.person.SetError("")
-	v.text.SetError("")
+	v.nameField.SetError("")
+	v.reasonField.SetError("")
 	switch {
-	case v.reply == meeting.StandsIn && v.person.Text() == "":
-		v.person.SetError(words.T("desk.needed"))
-	case v.reply == meeting.Absent && v.text.Text() == "":
-		v.text.SetError(words.Refusal(string(meeting.NeedsReason)))
+	case v.reply == meeting.StandsIn && v.nameField.Text() == "":
+		v.nameField.SetError(words.T("desk.needed"))
+	case v.reply == meeting.Absent && v.reasonField.Text() == "":
+		v.reasonField.SetError(words.Refusal(string(meeting.NeedsReason)))
 	default:
-		a := meeting.GiveRSVP{Reply: v.reply, Reason: v.text.Text(), Name: v.person.Text(), Position: v.position.Text()}
-		if v.shell.sayAnswer(v.id, a, v.said) {
-			v.written.Discard()
+		a := meeting.GiveRSVP{Reply: v.reply, Reason: v.reasonField.Text(), Name: v.nameField.Text(), Position: v.positionField.Text()}
+		if v.shell.submitAnswer(v.id, a, v.onAnswered) {
+			v.draft.Discard()
 			v.shell.pop()
 		}
 		return
 	}
-	v.scroll.Refresh() // the words under a field take room
+	v.scroll.Refresh() // the error text under a field changes the layout
 }

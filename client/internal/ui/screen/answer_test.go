@@ -8,73 +8,72 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// asked is a person who is invited to a meeting that was sent.
-func asked(i agenda.Invitation) *fake {
-	f := inside()
+// fakeInvited returns a fake whose user is invited to a published meeting.
+func fakeInvited(i agenda.Invitation) *fakeActions {
+	f := signedInFake()
 	f.meetings.Running, f.meetings.Direct = nil, ""
 	f.meetings.Coming[0].Invitation = i
 	f.meeting.Phase, f.meeting.Invitation = meeting.Published, i
 	return f
 }
 
-// Whoever is invited says in one tap that he comes, from the list and from the agenda.
-func TestComingIsSaidInOneTap(t *testing.T) {
-	s := newStand(t, asked(agenda.Invitation{Asks: true}), vi(1), tablet)
-	s.press(words.T("answer.coming"))
-	s.wants("answer n coming|||")
-	s.push(newAgenda(s.Shell, "m"))
-	s.fake.did = nil
-	s.press(words.T("answer.coming"))
-	s.wants("answer m coming|||")
+func TestAcceptInvitationFromListAndAgenda(t *testing.T) {
+	s := newHarness(t, fakeInvited(agenda.Invitation{Asks: true}), viOptions(1), tablet)
+	s.tap(words.T("answer.coming"))
+	s.expectCommands("answer n coming|||")
+	s.push(newAgendaPage(s.Shell, "m"))
+	s.fake.commands = nil
+	s.tap(words.T("answer.coming"))
+	s.expectCommands("answer m coming|||")
 }
 
-// Not to come needs a reason, a stand-in a name; nothing is sent before, and a refusal keeps what was typed.
-func TestReasonAndStandIn(t *testing.T) {
-	s := newStand(t, asked(agenda.Invitation{Asks: true}), vi(1), phone)
-	s.press(words.T("answer.absent"))
-	s.press(words.T("common.send"))
-	s.wants()
-	s.press(words.T("answer.away"))
+// Nothing is sent without the required field, and a refusal keeps the typed text.
+func TestAnswerFormRequiresReasonOrStandIn(t *testing.T) {
+	s := newHarness(t, fakeInvited(agenda.Invitation{Asks: true}), viOptions(1), phone)
+	s.tap(words.T("answer.absent"))
+	s.tap(words.T("common.send"))
+	s.expectCommands()
+	s.tap(words.T("answer.away"))
 	s.fake.code = "unavailable"
-	s.press(words.T("common.send"))
-	s.wants("answer n absent|Đi công tác||")
-	v, there := s.top().(*answerForm)
-	if !there || v.text.Text() != "Đi công tác" {
+	s.tap(words.T("common.send"))
+	s.expectCommands("answer n absent|Đi công tác||")
+	v, exists := s.top().(*answerForm)
+	if !exists || v.reasonField.Text() != "Đi công tác" {
 		t.Fatalf("a refusal loses what was typed")
 	}
 	s.fake.code = ""
-	s.press(words.T("common.send"))
-	s.wants("answer n absent|Đi công tác||")
-	if _, list := s.top().(*meetings); !list {
+	s.tap(words.T("common.send"))
+	s.expectCommands("answer n absent|Đi công tác||")
+	if _, list := s.top().(*meetingsPage); !list {
 		t.Error("an answer that was taken does not lead back")
 	}
-	s.press(words.T("answer.stand_in"))
-	s.press(words.T("common.send"))
-	s.wants()
+	s.tap(words.T("answer.stand_in"))
+	s.tap(words.T("common.send"))
+	s.expectCommands()
 	v = s.top().(*answerForm)
-	v.person.SetText("Nguyễn Thị Ưỡn")
-	v.position.SetText("Phó Chánh Văn phòng")
-	words.SetLanguage(words.English) // another language keeps what was typed
+	v.nameField.SetText("Nguyễn Thị Ưỡn")
+	v.positionField.SetText("Phó Chánh Văn phòng")
+	words.SetLanguage(words.English) // a language change keeps the typed text
 	s.Update()
-	s.press(words.T("common.send"))
-	s.wants("answer n stand_in||Nguyễn Thị Ưỡn|Phó Chánh Văn phòng")
+	s.tap(words.T("common.send"))
+	s.expectCommands("answer n stand_in||Nguyễn Thị Ưỡn|Phó Chánh Văn phòng")
 }
 
-// What was said stands on the agenda and can be changed; who is not asked, or sits already, sees nothing of it.
+// The agenda shows the reply and lets the user change it, unless no reply is requested or the sitting has started.
 func TestAnswerOnTheAgenda(t *testing.T) {
-	f := asked(agenda.Invitation{Asks: true, Answer: meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}})
-	s := newStand(t, f, vi(1), tablet)
+	f := fakeInvited(agenda.Invitation{Asks: true, Answer: meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}})
+	s := newHarness(t, f, viOptions(1), tablet)
 	if s.shows(words.T("answer.coming")) {
 		t.Error("who has answered is asked again in the list")
 	}
-	s.push(newAgenda(s.Shell, "m"))
+	s.push(newAgendaPage(s.Shell, "m"))
 	if !s.shows(words.T("answer.said", words.T("answer.absent"))) {
 		t.Error("what was said is not to be seen")
 	}
-	s.press(words.T("answer.change"))
-	s.fake.did = nil
-	s.press(words.T("answer.coming"))
-	s.wants("answer m coming|||")
+	s.tap(words.T("answer.change"))
+	s.fake.commands = nil
+	s.tap(words.T("answer.coming"))
+	s.expectCommands("answer m coming|||")
 	f.meeting.Phase = meeting.Open
 	s.Update()
 	if s.shows(words.T("answer.change")) || s.shows(words.T("answer.title")) {

@@ -9,18 +9,19 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// Arrival is what the QR code at a door or on a seat says: which meeting one comes to, and whose seat it is. It leads there and offers
-// the name; signing in, and saying that one is there, remain the person's own.
+// Arrival is the content of a QR code on a door or a seat: the meeting and, for a seat, its occupant. It only
+// preselects them; the user must still sign in and check in.
 type Arrival struct {
 	Meeting string
-	Person  meeting.PersonID // "" at a door
-	// Chosen: it was tapped in another room's list, so that it opens even if it is over.
+	Person  meeting.PersonID // "" for the code on a door
+	// Chosen is true if the meeting was tapped in the list of another room. It then opens even if it has ended.
 	Chosen bool
 }
 
-// direct is the meeting to go to without being asked: the one whose code was scanned, if it is there for this person.
-func (s *Shell) direct() string {
-	v, to := s.act.Meetings(), s.options.Arrival
+// autoOpenMeetingID returns the meeting to open automatically. A meeting whose QR code was scanned has priority, if
+// the user can access it.
+func (s *Shell) autoOpenMeetingID() string {
+	v, to := s.actions.Meetings(), s.options.Arrival
 	among := slices.Concat(v.Running, v.Coming)
 	if to.Chosen {
 		among = append(among, v.Past...)
@@ -31,31 +32,32 @@ func (s *Shell) direct() string {
 	return v.Direct
 }
 
-// goElsewhere leads to a meeting of another room, as if its code had been scanned there.
-func (s *Shell) goElsewhere(m agenda.MeetingRow) {
-	if s.going != "" {
+// openInOtherRoom opens a meeting of another room as if its QR code had been scanned there.
+func (s *Shell) openInOtherRoom(m agenda.MeetingRow) {
+	if s.switchingTo != "" {
 		return
 	}
 	before := s.options.Arrival
-	s.going, s.options.Arrival = m.ID, Arrival{Meeting: m.ID, Chosen: true}
+	s.switchingTo, s.options.Arrival = m.ID, Arrival{Meeting: m.ID, Chosen: true}
 	s.redraw()
-	s.act.SwitchRoom(m.Elsewhere, m.ID, func(code string) {
+	s.actions.SwitchRoom(m.Elsewhere, m.ID, func(code string) {
 		mainthread.Do(func() {
-			s.going = ""
+			s.switchingTo = ""
 			if code != "" {
 				s.options.Arrival = before
 				s.redraw()
-				s.refused(code)
+				s.showResult(code)
 				return
 			}
-			s.stage = "" // what is on the screen was the other room's
+			s.stage = "" // reset the stack: it belongs to the previous room
 			s.Update()
 		})
 	})
 }
 
-// savePaper fetches a paper and lets the person put it somewhere; took is told a refusal's code, "" when it is there.
-func (s *Shell) savePaper(name string, fetch func(done func(data []byte, code string)), took func(code string)) {
+// saveGeneratedFile fetches a generated document and lets the user save it. took receives a refusal code, or "" on
+// success.
+func (s *Shell) saveGeneratedFile(name string, fetch func(done func(data []byte, code string)), took func(code string)) {
 	fetch(func(data []byte, code string) {
 		mainthread.Do(func() {
 			if code != "" {
@@ -65,7 +67,7 @@ func (s *Shell) savePaper(name string, fetch func(done func(data []byte, code st
 			s.options.Consoles.Save(s.window, name, data, func(code string) {
 				mainthread.Do(func() {
 					if took(code); code == "" {
-						s.note.show(words.T("vote.chair.saved"))
+						s.toast.show(words.T("vote.chair.saved"))
 					}
 				})
 			})

@@ -8,44 +8,43 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// The code on a seat offers its person's name, and leads him into its meeting, where one tap says that he is there. Another meeting
-// that runs does not stand in the way.
-func TestTheCodeOnASeatLeadsToItsPerson(t *testing.T) {
-	f := &fake{stage: device.StageSignIn, signIn: signInView()}
+// The QR code on a seat preselects its occupant and opens their meeting, even if another meeting is running.
+func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
+	f := &fakeActions{stage: device.StageSignIn, signIn: sampleSignIn()}
 	f.signIn.Last = "ha"
-	o := vi(1)
+	o := viOptions(1)
 	o.Arrival = Arrival{Meeting: "n", Person: "hoa"}
-	s := newStand(t, f, o, phone)
-	if in, ok := s.top().(*signIn); !ok || in.chosen != "hoa" || !in.shared {
+	s := newHarness(t, f, o, phone)
+	if in, ok := s.top().(*signInPage); !ok || in.chosen != "hoa" || !in.shared {
 		t.Errorf("offered: %+v", s.top())
 	}
-	there := rolled(false)
-	f.stage, f.meetings, f.meeting = device.StageSignedIn, there.meetings, there.meeting
+	exists := fakeWithAttendance(false)
+	f.stage, f.meetings, f.meeting = device.StageSignedIn, exists.meetings, exists.meeting
 	f.meetings.Direct = "m"
 	s.Update()
 	if at, ok := s.top().(*agendaPage); !ok || at.id != "n" {
 		t.Fatalf("led to %+v", s.top())
 	}
-	f.did = nil
-	s.press(words.T("attendance.i_am_here"))
-	s.wants("here n")
-	s.pop() // who goes back to the list stays there
+	f.commands = nil
+	s.tap(words.T("attendance.i_am_here"))
+	s.expectCommands("here n")
+	s.pop() // going back to the list must not reopen the meeting
 	s.Update()
-	if _, ok := s.top().(*meetings); !ok {
+	if _, ok := s.top().(*meetingsPage); !ok {
 		t.Errorf("back to %+v", s.top())
 	}
 }
 
-// A meeting that is not for this person is no reason to lead him nowhere, nor is a name that is not there.
-func TestAnOldCodeLeadsWhereOneGoesAnyway(t *testing.T) {
-	f := &fake{stage: device.StageSignIn, signIn: signInView()}
-	o := vi(1)
+// An unknown meeting or person in the QR code falls back to the normal navigation.
+func TestStaleQRCodeIsIgnored(t *testing.T) {
+	f := &fakeActions{stage: device.StageSignIn, signIn: sampleSignIn()}
+	o := viOptions(1)
 	o.Arrival = Arrival{Meeting: "gone", Person: "gone"}
-	s := newStand(t, f, o, phone)
-	if in, ok := s.top().(*signIn); !ok || in.chosen != "" {
+	s := newHarness(t, f, o, phone)
+	if in, ok := s.top().(*signInPage); !ok || in.chosen != "" {
 		t.Errorf("offered: %+v", s.top())
 	}
-	f.stage, f.meetings, f.meeting = device.StageSignedIn, agenda.MeetingsView{Direct: "m"}, rolled(false).meeting
+	f.stage, f.meetings, f.meeting = device.StageSignedIn, agenda.MeetingsView{Direct: "m"}, fakeWithAttendance(false).meeting
 	s.Update()
 	if at, ok := s.top().(*agendaPage); !ok || at.id != "m" {
 		t.Errorf("led to %+v", s.top())

@@ -14,17 +14,17 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// checkInPanel asks whether the person is there, and then says that it is noted. nil where it is of no use.
+// checkInPanel asks the user to check in, or confirms the check-in. It returns nil if neither applies.
 func (v *agendaPage) checkInPanel() fyne.CanvasObject {
-	in := v.seen.CheckIn
+	in := v.data.CheckIn
 	if in.IsPending() {
 		kind := widget.Filled
-		if len(v.enter()) > 0 || v.mainConsole() != "" {
-			kind = widget.Outlined // one button of a screen is filled
+		if len(v.presentedPageButton()) > 0 || v.primaryConsole() != "" {
+			kind = widget.Outlined // only one button per screen is filled
 		}
 		here := widget.NewButton(words.T("attendance.i_am_here"), kind, func() {
-			if code := v.shell.act.CheckIn(v.id); code != "" {
-				v.shell.refused(code)
+			if code := v.shell.actions.CheckIn(v.id); code != "" {
+				v.shell.showResult(code)
 			}
 			v.shell.Update()
 		}).WithIcon(icons.UserCheck).WithHeight(widget.HeightLarge)
@@ -37,25 +37,27 @@ func (v *agendaPage) checkInPanel() fyne.CanvasObject {
 		widget.NewText(words.T("attendance.noted", words.Clock(in.Since.Local())), widget.StyleBody))
 }
 
-// attendanceCard leads those who run or prepare the meeting to the list of who is there.
+// attendanceCard returns the card that opens the attendance list, or nil unless the user is the chair or a secretary.
 func (v *agendaPage) attendanceCard() fyne.CanvasObject {
-	if !v.seen.IsSecretary && !v.seen.IsChair || v.seen.Phase == meeting.Draft {
+	if !v.data.IsSecretary && !v.data.IsChair || v.data.Phase == meeting.Draft {
 		return nil
 	}
-	a := v.shell.act.Attendance(v.id)
+	a := v.shell.actions.Attendance(v.id)
 	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: words.T("attendance.title"), Subtitle: words.Quorum(a.Quorum.Present, a.Quorum.Members, a.Quorum.Needed), Chevron: true},
 		func() { v.shell.openAttendance(v.id) })
 }
 
-func (s *Shell) openAttendance(id string) { s.push(&rollCall{shell: s, id: id, scroll: newScroll()}) }
+func (s *Shell) openAttendance(id string) {
+	s.push(&rollCallPage{shell: s, id: id, scroll: newScroll()})
+}
 
-// rollCall is the list of who is there. The secretary notes down others with a tap; the chair reads it.
-type rollCall struct {
-	still
+// rollCallPage is the attendance list. A secretary records presence with a tap; for the chair it is read-only.
+type rollCallPage struct {
+	baseView
 	shell  *Shell
 	id     string
 	scroll *widget.Scroll
-	seen   attending.AttendanceView
+	data   attending.AttendanceView
 }
 
 type rollCallModel struct {
@@ -63,20 +65,20 @@ type rollCallModel struct {
 	Language words.Language
 }
 
-func (v *rollCall) model() any {
-	v.seen = v.shell.act.Attendance(v.id)
-	return rollCallModel{v.seen, words.Current()}
+func (v *rollCallPage) model() any {
+	v.data = v.shell.actions.Attendance(v.id)
+	return rollCallModel{v.data, words.Current()}
 }
 
-func (v *rollCall) name() string { return words.T("attendance.title") }
+func (v *rollCallPage) name() string { return words.T("attendance.title") }
 
-func (v *rollCall) draw() fyne.CanvasObject {
+func (v *rollCallPage) draw() fyne.CanvasObject {
 	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name())
-	a := v.seen
+	a := v.data
 	if !a.Exists {
-		return widget.Frame(top, body(v.scroll, listWidth, widget.EmptyState(icons.Calendar, words.T("agenda.gone"), "", nil)), nil)
+		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.Calendar, words.T("agenda.gone"), "", nil)), nil)
 	}
-	objects := append(v.shell.stateBanners(a.Status), v.figures(), v.shell.seatsCard(v.id))
+	objects := append(v.shell.statusBanners(a.Status), v.quorumPanel(), v.shell.seatsCard(v.id))
 	if a.CanRecord {
 		objects = append(objects, widget.NewText(words.T("attendance.tap"), widget.StyleSecondary))
 	}
@@ -85,23 +87,23 @@ func (v *rollCall) draw() fyne.CanvasObject {
 	}
 	if a.HasSitting && v.shell.options.Consoles.Save != nil {
 		get := func(key, form string) fyne.CanvasObject {
-			return widget.NewButton(words.T(key), widget.Outlined, func() { v.keep(form) }).WithIcon(icons.Download)
+			return widget.NewButton(words.T(key), widget.Outlined, func() { v.export(form) }).WithIcon(icons.Download)
 		}
 		objects = append(objects, widget.Inset(0, 10, widget.Flow(theme.Gap, get("attendance.paper", "pdf"), get("attendance.table", "xlsx"))))
 	}
 	var foot fyne.CanvasObject
-	if a.CanRecord && v.unnoted() > 0 {
-		foot = inFoot([]fyne.CanvasObject{widget.NewButton(words.T("attendance.all"), widget.Filled, func() { v.took(v.shell.act.MarkAllPresent(v.id)) }).
+	if a.CanRecord && v.countUnrecorded() > 0 {
+		foot = buttonFooter([]fyne.CanvasObject{widget.NewButton(words.T("attendance.all"), widget.Filled, func() { v.handleResult(v.shell.actions.MarkAllPresent(v.id)) }).
 			WithHeight(widget.HeightLarge).WithIcon(icons.Users)})
 	}
-	return widget.Frame(top, body(v.scroll, listWidth, objects...), foot)
+	return widget.Frame(top, scrollBody(v.scroll, listWidth, objects...), foot)
 }
 
-// figures are for one glance: how many members, how many are needed, by which rule, and who else is there.
-func (v *rollCall) figures() fyne.CanvasObject {
-	q := v.seen.Quorum
+// quorumPanel shows how many members are present, how many are required and by which rule, and who else is present.
+func (v *rollCallPage) quorumPanel() fyne.CanvasObject {
+	q := v.data.Quorum
 	if q.Members == 0 {
-		return widget.NewPanel(widget.NewText(words.T("attendance.present")+": "+strconv.Itoa(v.seen.StandIns+v.seen.Others), widget.StyleTitle))
+		return widget.NewPanel(widget.NewText(words.T("attendance.present")+": "+strconv.Itoa(v.data.StandIns+v.data.Others), widget.StyleTitle))
 	}
 	objects := []fyne.CanvasObject{widget.NewText(words.T("attendance.members", q.Present, q.Members), widget.StyleTitle)}
 	if q.Needed > 0 {
@@ -115,15 +117,15 @@ func (v *rollCall) figures() fyne.CanvasObject {
 		}
 		objects = append(objects, widget.Flow(8, chip), widget.NewText(source, widget.StyleSecondary))
 	}
-	if v.seen.StandIns+v.seen.Others > 0 {
-		objects = append(objects, widget.NewText(words.T("attendance.beside", v.seen.StandIns, v.seen.Others), widget.StyleBody))
+	if v.data.StandIns+v.data.Others > 0 {
+		objects = append(objects, widget.NewText(words.T("attendance.beside", v.data.StandIns, v.data.Others), widget.StyleBody))
 	}
 	return widget.NewPanel(widget.Column(8, objects...))
 }
 
-// unnoted is how many would be noted down as there by the one button.
-func (v *rollCall) unnoted() (n int) {
-	for _, r := range v.seen.Rows {
+// countUnrecorded returns how many people the "all present" button would record as present.
+func (v *rollCallPage) countUnrecorded() (n int) {
+	for _, r := range v.data.Rows {
 		if r.IsExpected() {
 			n++
 		}
@@ -131,28 +133,28 @@ func (v *rollCall) unnoted() (n int) {
 	return n
 }
 
-func (v *rollCall) row(r attending.Attendee) fyne.CanvasObject {
+func (v *rollCallPage) row(r attending.Attendee) fyne.CanvasObject {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: r.Presence == attendance.Present}, Title: r.Name, Subtitle: r.Position, Chips: presenceChips(r)}
 	if r.StandInFor != "" {
-		data.Subtitle = dotted(r.Position, words.T("answer.account_for", r.StandInFor))
+		data.Subtitle = joinWithDots(r.Position, words.T("answer.account_for", r.StandInFor))
 	}
 	if r.Answer.Reason != "" && r.Presence != attendance.Present {
-		data.Subtitle = dotted(data.Subtitle, words.T("answer.because", r.Answer.Reason))
+		data.Subtitle = joinWithDots(data.Subtitle, words.T("answer.because", r.Answer.Reason))
 	}
-	if !v.seen.CanRecord {
+	if !v.data.CanRecord {
 		return widget.NewCard(data, nil)
 	}
 	return widget.NewCard(data, func() {
 		if r.Presence == "" {
-			v.took(v.shell.act.RecordPresence(v.id, r.ID, attendance.Present))
+			v.handleResult(v.shell.actions.RecordPresence(v.id, r.ID, attendance.Present))
 			return
 		}
-		v.choose(r)
+		v.showPresenceDialog(r)
 	})
 }
 
-// presenceWords are the words of each presence, in the order in which they are offered.
-var presenceWords = []struct {
+// presenceOptions lists the presence states with their label keys, in display order.
+var presenceOptions = []struct {
 	as   attendance.Presence
 	key  string
 	kind widget.ChipKind
@@ -164,13 +166,13 @@ var presenceWords = []struct {
 }
 
 func presenceChips(r attending.Attendee) []*widget.Chip {
-	for _, p := range presenceWords {
+	for _, p := range presenceOptions {
 		if p.as != r.Presence {
 			continue
 		}
 		word := words.T(p.key)
 		if r.Presence != attendance.Absent && !r.Since.IsZero() {
-			word = dotted(word, words.Clock(r.Since.Local()))
+			word = joinWithDots(word, words.Clock(r.Since.Local()))
 		}
 		out := []*widget.Chip{widget.NewChip(word, p.kind)}
 		if r.Late {
@@ -184,32 +186,32 @@ func presenceChips(r attending.Attendee) []*widget.Chip {
 	return []*widget.Chip{widget.NewChip(words.T("attendance.unknown"), widget.ChipNeutral)}
 }
 
-// choose corrects what was noted of somebody.
-func (v *rollCall) choose(r attending.Attendee) {
+// showPresenceDialog lets the secretary correct a person's recorded presence.
+func (v *rollCallPage) showPresenceDialog(r attending.Attendee) {
 	objects := []fyne.CanvasObject{widget.NewText(r.Name, widget.StyleHeading)}
 	var sheet *widget.Dialog
-	for _, p := range presenceWords {
+	for _, p := range presenceOptions {
 		kind := widget.Outlined
 		if p.as == r.Presence {
 			kind = widget.Filled
 		}
 		objects = append(objects, widget.NewButton(words.T(p.key), kind, func() {
 			sheet.Hide()
-			v.took(v.shell.act.RecordPresence(v.id, r.ID, p.as))
+			v.handleResult(v.shell.actions.RecordPresence(v.id, r.ID, p.as))
 		}).WithHeight(widget.HeightLarge))
 	}
 	sheet = widget.NewDialog(widget.Column(theme.Gap, objects...), 420)
 	sheet.ShowOn(v.shell.window.Canvas())
 }
 
-// keep fetches the list as a file and lets the person put it somewhere.
-func (v *rollCall) keep(form string) {
-	v.shell.savePaper("diem-danh."+form, func(done func([]byte, string)) { v.shell.act.AttendanceReport(v.id, form, done) }, v.took)
+// export fetches the attendance list as a file and lets the user save it.
+func (v *rollCallPage) export(form string) {
+	v.shell.saveGeneratedFile("diem-danh."+form, func(done func([]byte, string)) { v.shell.actions.AttendanceReport(v.id, form, done) }, v.handleResult)
 }
 
-func (v *rollCall) took(code string) {
+func (v *rollCallPage) handleResult(code string) {
 	if code != "" {
-		v.shell.refused(code)
+		v.shell.showResult(code)
 	}
 	v.shell.Update()
 }

@@ -14,9 +14,9 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// rolled is a room in which some have come.
-func rolled(note bool) *fake {
-	f := inside()
+// fakeWithAttendance returns a fake in which some people have checked in.
+func fakeWithAttendance(note bool) *fakeActions {
+	f := signedInFake()
 	at := func(h, m int) time.Time { return time.Date(2026, 11, 23, h, m, 0, 0, time.Local) }
 	row := func(id, name, position string, as attendance.Presence, since time.Time) attending.Attendee {
 		return attending.Attendee{PersonRow: device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}, Member: true, Presence: as, Since: since}
@@ -38,14 +38,13 @@ func rolled(note bool) *fake {
 	return f
 }
 
-// Whoever comes says so in one tap, and then reads that it is noted.
-func TestBeingThereIsSaidInOneTap(t *testing.T) {
-	f := rolled(false)
-	s := newStand(t, f, vi(1), tablet)
-	s.push(newAgenda(s.Shell, "m"))
-	f.did = nil
-	s.press(words.T("attendance.i_am_here"))
-	s.wants("here m")
+func TestCheckInWithOneTap(t *testing.T) {
+	f := fakeWithAttendance(false)
+	s := newHarness(t, f, viOptions(1), tablet)
+	s.push(newAgendaPage(s.Shell, "m"))
+	f.commands = nil
+	s.tap(words.T("attendance.i_am_here"))
+	s.expectCommands("here m")
 	if s.shows(words.T("attendance.title")) {
 		t.Error("a delegate is led to the attendance list")
 	}
@@ -56,21 +55,21 @@ func TestBeingThereIsSaidInOneTap(t *testing.T) {
 	}
 }
 
-// The secretary notes somebody down with a tap, corrects with two, and all the others with one.
+// The secretary records one person with one tap, corrects with two, and records all the rest with one.
 func TestRollCall(t *testing.T) {
-	f := rolled(true)
-	s := newStand(t, f, vi(1), tablet)
-	s.push(newAgenda(s.Shell, "m"))
-	s.press(words.T("attendance.title"))
-	f.did = nil
-	s.press("Trần Thị An")
-	s.wants("note m an present")
-	s.press("Phạm Thị Chi")
-	s.wants()
-	s.press(words.T("attendance.phone"))
-	s.wants("note m chi phone")
-	s.press(words.T("attendance.all"))
-	s.wants("all present m")
+	f := fakeWithAttendance(true)
+	s := newHarness(t, f, viOptions(1), tablet)
+	s.push(newAgendaPage(s.Shell, "m"))
+	s.tap(words.T("attendance.title"))
+	f.commands = nil
+	s.tap("Trần Thị An")
+	s.expectCommands("note m an present")
+	s.tap("Phạm Thị Chi")
+	s.expectCommands()
+	s.tap(words.T("attendance.phone"))
+	s.expectCommands("note m chi phone")
+	s.tap(words.T("attendance.all"))
+	s.expectCommands("all present m")
 	f.attendance.HasSitting = true
 	var kept string
 	s.options.Consoles.Save = func(_ fyne.Window, name string, data []byte, done func(string)) {
@@ -78,17 +77,17 @@ func TestRollCall(t *testing.T) {
 		done("")
 	}
 	s.Update()
-	s.press(words.T("attendance.table"))
-	for s.run(0) {
+	s.tap(words.T("attendance.table"))
+	for s.runPending(0) {
 	}
-	s.wants("attendance of m as xlsx")
+	s.expectCommands("attendance of m as xlsx")
 	if kept != "diem-danh.xlsx xlsx" {
 		t.Errorf("kept: %q", kept)
 	}
 	f.attendance.CanRecord = false // the meeting was closed meanwhile
 	s.Update()
-	s.press("Trần Thị An")
-	s.wants()
+	s.tap("Trần Thị An")
+	s.expectCommands()
 	if s.shows(words.T("attendance.all")) {
 		t.Error("who cannot note down others is offered to")
 	}

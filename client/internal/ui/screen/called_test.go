@@ -9,17 +9,17 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// A guest who waits outside is asked in on every screen, says by one tap that he is there, and may put it aside.
-func TestAGuestIsCalledIn(t *testing.T) {
-	f := inside()
+// A waiting guest is prompted on every screen, and can confirm or postpone.
+func TestGuestCallPrompt(t *testing.T) {
+	f := signedInFake()
 	to := attending.GuestCall{Meeting: "m", Item: "i3", Number: "3", Address: meeting.SirMadam, Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
 	f.called = to
-	s := newStand(t, f, vi(1), tablet)
-	s.looksLike("called-tablet")
+	s := newHarness(t, f, viOptions(1), tablet)
+	s.assertScreenshot("called-tablet")
 	if !s.shows("Mời ông, bà vào phòng họp: nội dung 3") {
 		t.Error("the meeting says ông, bà")
 	}
-	s.press("Để sau")
+	s.tap("Để sau")
 	if s.shows("vào phòng họp") {
 		t.Error("left for later, it stays")
 	}
@@ -29,11 +29,11 @@ func TestAGuestIsCalledIn(t *testing.T) {
 	if !s.shows("Mời đại biểu vào phòng họp: nội dung 3") {
 		t.Error("a guest is never đồng chí")
 	}
-	s.press("Tôi đã vào")
-	if !slices.Contains(f.did, "come in to i3 of m") || s.shows("vào phòng họp") {
-		t.Errorf("after the tap: %q", f.did)
+	s.tap("Tôi đã vào")
+	if !slices.Contains(f.commands, "come in to i3 of m") || s.shows("vào phòng họp") {
+		t.Errorf("after the tap: %q", f.commands)
 	}
 	f.called = to
-	phoned := newStand(t, f, vi(2), phone)
-	phoned.looksLike("called-phone-200")
+	phoned := newHarness(t, f, viOptions(2), phone)
+	phoned.assertScreenshot("called-phone-200")
 }

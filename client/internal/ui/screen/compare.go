@@ -14,31 +14,31 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// compare shows two versions of a document, turning together: beside each other, or one after the other where the screen is narrow.
-// Pages with the same words stand against each other; until that is known, and where one moves them by hand, those with the same
-// number and a shift.
-type compare struct {
+// comparePage shows two versions of a document with synchronized paging: side by side, or one at a time on a narrow
+// screen. Pages with the same text are paired. Until that mapping is known, or after a manual shift, pages are paired
+// by number plus the shift.
+type comparePage struct {
 	shell *Shell
 	id    string
 	item  meeting.ItemID
 	doc   meeting.DocumentID
 
-	title    string
-	versions []reading.VersionRow
-	status   agenda.Status
-	old, now *compareSide
-	rows     []pair
-	at       int // in rows
-	shift    int
-	byHand   bool // the shift counts
-	showOld  bool // on a narrow screen
-	setting  bool // where there is hardly room for a page: what stands against what is seen in its place
-	scroll   *widget.Scroll
-	// setScroll is what the page is set in, where there is hardly room for one.
-	setScroll *widget.Scroll
+	title        string
+	versions     []reading.VersionRow
+	status       agenda.Status
+	older, newer *compareSide
+	rows         []pagePair
+	rowIndex     int // index into rows
+	shift        int
+	manual       bool // pair pages by shift, not by text
+	showOld      bool // narrow screens: show the older version
+	adjusting    bool // tiny screens: show the alignment controls instead of the page
+	scroll       *widget.Scroll
+	// adjustScroll holds the alignment controls on tiny screens.
+	adjustScroll *widget.Scroll
 }
 
-// compareSide is one of the two versions.
+// compareSide is one of the two compared versions.
 type compareSide struct {
 	page    *widget.PageView
 	ink     *inkview.View
@@ -51,35 +51,35 @@ type compareSide struct {
 func newCompareSide(s *Shell) *compareSide {
 	c := &compareSide{page: widget.NewPageView()}
 	c.ink = inkview.New(c.page, inkview.Callbacks{})
-	c.page.SetColorMode(s.chosen.Paper)
+	c.page.SetColorMode(s.prefs.Paper)
 	return c
 }
 
-// newCompare compares a version with the one before it, from a page of it on.
-func newCompare(s *Shell, id string, at agenda.Position) *compare {
-	c := &compare{shell: s, id: id, item: at.Item, doc: at.Place.Document, rows: []pair{{0, max(at.Place.Page, 1)}}, old: newCompareSide(s), now: newCompareSide(s), scroll: newScroll(), setScroll: newScroll()}
-	_, all := s.act.Versions(id, c.item, c.doc)
+// newComparePage compares the version at the given position with its predecessor, starting at that page.
+func newComparePage(s *Shell, id string, at agenda.Position) *comparePage {
+	c := &comparePage{shell: s, id: id, item: at.Item, doc: at.Place.Document, rows: []pagePair{{0, max(at.Place.Page, 1)}}, older: newCompareSide(s), newer: newCompareSide(s), scroll: newScroll(), adjustScroll: newScroll()}
+	_, all := s.actions.Versions(id, c.item, c.doc)
 	for i, v := range all {
 		if i > 0 && (i == len(all)-1 || v.Number == at.Place.Version) {
-			c.old.version, c.now.version = all[i-1], v
+			c.older.version, c.newer.version = all[i-1], v
 			break
 		}
 	}
-	c.old.page.OnTurn = func(page int) { c.turnTo(c.find(pair{old: page})) }
-	c.now.page.OnTurn = func(page int) { c.turnTo(c.find(pair{now: page})) }
-	c.old.page.OnMoved = func(part widget.PageRect) { c.now.page.ShowRect(part) }
-	c.now.page.OnMoved = func(part widget.PageRect) { c.old.page.ShowRect(part) }
+	c.older.page.OnTurn = func(page int) { c.turnTo(c.rowOf(pagePair{older: page})) }
+	c.newer.page.OnTurn = func(page int) { c.turnTo(c.rowOf(pagePair{newer: page})) }
+	c.older.page.OnMoved = func(part widget.PageRect) { c.newer.page.ShowRect(part) }
+	c.newer.page.OnMoved = func(part widget.PageRect) { c.older.page.ShowRect(part) }
 	return c
 }
 
-// several reports whether there are two versions to compare.
-func several(versions []reading.VersionRow) bool { return len(versions) > 1 }
+// hasMultipleVersions reports whether there are at least two versions to compare.
+func hasMultipleVersions(versions []reading.VersionRow) bool { return len(versions) > 1 }
 
 type compareModel struct {
 	Title    string
 	Versions []reading.VersionRow
 	Link     session.ConnState
-	Pages    pair
+	Pages    pagePair
 	At, Last int
 	Old, Now compareSideModel
 	ShowOld  bool
@@ -92,20 +92,20 @@ type compareSideModel struct {
 	Code   string
 }
 
-func (c *compare) model() any {
-	c.title, c.versions = c.shell.act.Versions(c.id, c.item, c.doc)
-	c.status = c.shell.act.Meeting(c.id).Status
-	for _, s := range []*compareSide{c.old, c.now} {
-		c.fetch(s)
+func (c *comparePage) model() any {
+	c.title, c.versions = c.shell.actions.Versions(c.id, c.item, c.doc)
+	c.status = c.shell.actions.Meeting(c.id).Status
+	for _, s := range []*compareSide{c.older, c.newer} {
+		c.loadDocument(s)
 	}
-	c.lineUp()
-	p := c.pair()
-	c.showInk(c.old, p.old)
-	c.showInk(c.now, p.now)
-	return compareModel{c.title, c.versions, c.status.Link, p, c.at, len(c.rows) - 1, c.old.look(), c.now.look(), c.showOld, c.setting}
+	c.alignPages()
+	p := c.currentPair()
+	c.showInk(c.older, p.older)
+	c.showInk(c.newer, p.newer)
+	return compareModel{c.title, c.versions, c.status.Link, p, c.rowIndex, len(c.rows) - 1, c.older.snapshot(), c.newer.snapshot(), c.showOld, c.adjusting}
 }
 
-func (s *compareSide) look() compareSideModel {
+func (s *compareSide) snapshot() compareSideModel {
 	out := compareSideModel{Number: s.version.Number, Code: s.code}
 	if s.doc != nil {
 		out.Hash = s.doc.Hash()
@@ -113,39 +113,39 @@ func (s *compareSide) look() compareSideModel {
 	return out
 }
 
-// fetch has a side's document at hand. What failed is tried again by the person.
-func (c *compare) fetch(s *compareSide) {
+// loadDocument loads the document of one side. After a failure, only the user can retry.
+func (c *comparePage) loadDocument(s *compareSide) {
 	if s.version.Hash == "" || s.code != "" || s.doc != nil && s.doc.Hash() == s.version.Hash {
 		return
 	}
-	s.doc, s.code = c.shell.act.Document(c.id, c.item, s.version.Hash)
+	s.doc, s.code = c.shell.actions.Document(c.id, c.item, s.version.Hash)
 }
 
-func (c *compare) showInk(s *compareSide, page int) {
-	s.ink.Show(c.shell.act.InkAt(c.id, agenda.Position{Item: c.item, Place: meeting.PageRef{Document: c.doc, Version: s.version.Number, Page: page}}))
+func (c *comparePage) showInk(s *compareSide, page int) {
+	s.ink.Show(c.shell.actions.InkAt(c.id, agenda.Position{Item: c.item, Place: meeting.PageRef{Document: c.doc, Version: s.version.Number, Page: page}}))
 }
 
-func (c *compare) retry() {
-	c.old.code, c.now.code = "", ""
+func (c *comparePage) retry() {
+	c.older.code, c.newer.code = "", ""
 	c.shell.redraw()
 }
 
-func (c *compare) name() string { return words.T("compare.title") }
+func (c *comparePage) name() string { return words.T("compare.title") }
 
-func (c *compare) close() {
-	for _, s := range []*compareSide{c.old, c.now} {
+func (c *comparePage) close() {
+	for _, s := range []*compareSide{c.older, c.newer} {
 		s.ink.Close()
 		s.page.Close()
 	}
 }
 
-func (c *compare) back() bool {
-	was := c.setting
-	c.setting = false
+func (c *comparePage) back() bool {
+	was := c.adjusting
+	c.adjusting = false
 	return was
 }
 
-func (c *compare) typed(e *fyne.KeyEvent) {
+func (c *comparePage) typedKey(e *fyne.KeyEvent) {
 	switch e.Name {
 	case fyne.KeyRight, fyne.KeyPageDown:
 		c.turn(1)
@@ -154,36 +154,36 @@ func (c *compare) typed(e *fyne.KeyEvent) {
 	}
 }
 
-func (c *compare) typedRune(r rune) {
-	c.now.page.TypedRune(r)
+func (c *comparePage) typedRune(r rune) {
+	c.newer.page.TypedRune(r)
 }
 
-func (c *compare) draw() fyne.CanvasObject {
+func (c *comparePage) draw() fyne.CanvasObject {
 	var trailing []fyne.CanvasObject
-	if chip := linkChip(c.status); chip != nil {
+	if chip := connectionChip(c.status); chip != nil {
 		trailing = append(trailing, chip)
 	}
-	if c.shell.tiny() {
+	if c.shell.isTinyWidth() {
 		return c.drawTiny()
 	}
-	top := widget.NewTopBar(words.T("common.back"), c.shell.pop, dotted(words.T("compare.title"), c.title), trailing...)
-	if !several(c.versions) || c.now.version.Hash == "" {
-		return widget.Frame(top, body(c.scroll, listWidth, widget.EmptyState(icons.FileText, words.T("compare.one_version"), "", nil)), nil)
+	top := widget.NewTopBar(words.T("common.back"), c.shell.pop, joinWithDots(words.T("compare.title"), c.title), trailing...)
+	if !hasMultipleVersions(c.versions) || c.newer.version.Hash == "" {
+		return widget.Frame(top, scrollBody(c.scroll, listWidth, widget.EmptyState(icons.FileText, words.T("compare.one_version"), "", nil)), nil)
 	}
-	if code := c.old.code + c.now.code; code != "" {
+	if code := c.older.code + c.newer.code; code != "" {
 		again := widget.NewButton(words.T("common.retry"), widget.Outlined, c.retry).WithIcon(icons.RefreshCw)
-		return widget.Frame(top, body(c.scroll, listWidth, widget.EmptyState(icons.CloudOff, words.T("reader.failed"), words.Refusal(code), again)), nil)
+		return widget.Frame(top, scrollBody(c.scroll, listWidth, widget.EmptyState(icons.CloudOff, words.T("reader.failed"), words.Refusal(code), again)), nil)
 	}
-	p := c.pair()
-	c.show(c.old, p.old)
-	c.show(c.now, p.now)
-	middle := newAdaptive(func(wide bool) fyne.CanvasObject {
+	p := c.currentPair()
+	c.showPage(c.older, p.older)
+	c.showPage(c.newer, p.newer)
+	middle := newResponsive(func(wide bool) fyne.CanvasObject {
 		if wide {
-			return widget.Halves(c.side(c.old, p.old), c.side(c.now, p.now))
+			return widget.Halves(c.buildSide(c.older, p.older), c.buildSide(c.newer, p.newer))
 		}
-		s, page := c.now, p.now
+		s, page := c.newer, p.newer
 		if c.showOld {
-			s, page = c.old, p.old
+			s, page = c.older, p.older
 		}
 		chosen := 1
 		if c.showOld {
@@ -193,13 +193,13 @@ func (c *compare) draw() fyne.CanvasObject {
 			c.showOld = i == 0
 			c.shell.redraw()
 		})
-		return widget.Frame(widget.Inset(12, 4, choice), c.side(s, page), nil)
+		return widget.Frame(widget.Inset(12, 4, choice), c.buildSide(s, page), nil)
 	})
-	return widget.Frame(top, middle, widget.Column(0, widget.Divider(), widget.Inset(12, 4, c.tools())))
+	return widget.Frame(top, middle, widget.Column(0, widget.Divider(), widget.Inset(12, 4, c.toolbar())))
 }
 
-// show brings a side to its page; beyond its ends there is none.
-func (c *compare) show(s *compareSide, page int) {
+// showPage shows a page on one side. It ignores pages that are out of range.
+func (c *comparePage) showPage(s *compareSide, page int) {
 	if s.doc == nil || page < 1 || page > s.doc.Pages() {
 		return
 	}
@@ -211,8 +211,8 @@ func (c *compare) show(s *compareSide, page int) {
 	s.page.SetPage(page)
 }
 
-// side is a version with its name above.
-func (c *compare) side(s *compareSide, page int) fyne.CanvasObject {
+// buildSide builds the view of one version under its caption.
+func (c *comparePage) buildSide(s *compareSide, page int) fyne.CanvasObject {
 	said := words.T("compare.version", s.version.Number, words.ShortDate(s.version.At.Local()), page, s.version.Pages)
 	head := widget.Inset(16, 6, widget.NewText(said, widget.StyleStrong))
 	switch {
@@ -225,48 +225,48 @@ func (c *compare) side(s *compareSide, page int) fyne.CanvasObject {
 	return widget.Frame(head, s.page, nil)
 }
 
-// tools turn both, and move one against the other.
-func (c *compare) tools() fyne.CanvasObject {
+// toolbar returns the buttons that turn both versions and shift one against the other.
+func (c *comparePage) toolbar() fyne.CanvasObject {
 	back := widget.NewIconButton(icons.ChevronLeft, words.T("reader.previous"), func() { c.turn(-1) })
-	back.SetEnabled(c.at > 0)
+	back.SetEnabled(c.rowIndex > 0)
 	on := widget.NewIconButton(icons.ChevronRight, words.T("reader.next"), func() { c.turn(1) })
-	on.SetEnabled(c.at < len(c.rows)-1)
+	on.SetEnabled(c.rowIndex < len(c.rows)-1)
 	out := []fyne.CanvasObject{back, on}
-	for _, w := range c.shifts() {
+	for _, w := range c.shiftTools() {
 		b := widget.NewIconButton(w.icon, words.T(w.key), w.do)
-		b.SetEnabled(w.live)
+		b.SetEnabled(w.enabled)
 		out = append(out, b)
 	}
 	return widget.Flow(theme.Gap, out...)
 }
 
-// shiftTool is a way to change what stands against what.
+// shiftTool is an action that changes which pages or versions are compared.
 type shiftTool struct {
-	icon icons.Name
-	key  string
-	live bool
-	do   func()
+	icon    icons.Name
+	key     string
+	enabled bool
+	do      func()
 }
 
-// shifts move one version against the other, and change the older one for another where there is one.
-func (c *compare) shifts() []shiftTool {
-	old := c.beside().old
+// shiftTools returns the actions that shift the page pairing and, where possible, select another older version.
+func (c *comparePage) shiftTools() []shiftTool {
+	old := c.nearestPair().older
 	out := []shiftTool{
-		{icons.Minus, "compare.shift_back", old > 1, func() { c.move(-1) }},
-		{icons.Plus, "compare.shift_on", old < c.old.version.Pages, func() { c.move(1) }},
+		{icons.Minus, "compare.shift_back", old > 1, func() { c.shiftOlder(-1) }},
+		{icons.Plus, "compare.shift_on", old < c.older.version.Pages, func() { c.shiftOlder(1) }},
 	}
-	i := c.number(c.old.version.Number)
+	i := c.versionIndex(c.older.version.Number)
 	if i > 0 {
-		out = append(out, shiftTool{icons.Undo2, "compare.older", true, func() { c.choose(c.versions[i-1]) }})
+		out = append(out, shiftTool{icons.Undo2, "compare.older", true, func() { c.selectOlderVersion(c.versions[i-1]) }})
 	}
-	if i >= 0 && i+1 < len(c.versions) && c.versions[i+1].Number < c.now.version.Number {
-		out = append(out, shiftTool{icons.Redo2, "compare.newer", true, func() { c.choose(c.versions[i+1]) }})
+	if i >= 0 && i+1 < len(c.versions) && c.versions[i+1].Number < c.newer.version.Number {
+		out = append(out, shiftTool{icons.Redo2, "compare.newer", true, func() { c.selectOlderVersion(c.versions[i+1]) }})
 	}
 	return out
 }
 
-// number is where a version stands in the list, -1 where it does not.
-func (c *compare) number(version int) int {
+// versionIndex returns the index of a version in the list, or -1.
+func (c *comparePage) versionIndex(version int) int {
 	for i, v := range c.versions {
 		if v.Number == version {
 			return i
@@ -275,22 +275,21 @@ func (c *compare) number(version int) int {
 	return -1
 }
 
-// choose compares with another older version.
-func (c *compare) choose(v reading.VersionRow) {
-	c.old.version, c.old.doc, c.old.code, c.shift, c.byHand = v, nil, "", 0, false
+func (c *comparePage) selectOlderVersion(v reading.VersionRow) {
+	c.older.version, c.older.doc, c.older.code, c.shift, c.manual = v, nil, "", 0, false
 	c.shell.redraw()
 }
 
-// compareButton leads from a document to its versions; nil where it has but one.
-func (r *reader) compareButton() fyne.CanvasObject {
-	if r.seen.Position.IsZero() {
+// compareButton returns the button that compares versions of the document, or nil if there is only one version.
+func (r *readerPage) compareButton() fyne.CanvasObject {
+	if r.data.Position.IsZero() {
 		return nil
 	}
-	if _, all := r.shell.act.Versions(r.id, r.seen.Position.Item, r.seen.Position.Place.Document); !several(all) {
+	if _, all := r.shell.actions.Versions(r.id, r.data.Position.Item, r.data.Position.Place.Document); !hasMultipleVersions(all) {
 		return nil
 	}
 	return widget.NewButton(words.T("compare.open"), widget.Outlined, func() {
 		r.panel = noPanel
-		r.shell.push(newCompare(r.shell, r.id, r.seen.Position))
+		r.shell.push(newComparePage(r.shell, r.id, r.data.Position))
 	}).WithIcon(icons.PanelLeft)
 }

@@ -2,132 +2,133 @@ package screen
 
 import "slices"
 
-// pair is what stands beside each other when two versions are compared: a page of each, 0 where one has none to go with it.
-type pair struct{ old, now int }
+// pagePair holds the two page numbers shown side by side in a comparison. 0 means that the version has no matching
+// page.
+type pagePair struct{ older, newer int }
 
-// paired puts beside each other what has the same words. pages has, for each page of the older version, the newer one's, 0 where it
-// is gone. What came in the place of pages that are gone stands beside them. Every page of both is there to be seen.
-func paired(pages []int, now int) []pair {
-	first := make([]int, now+1) // by the newer page
+// pairByContent pairs the pages that have the same text. pages maps each page of the older version to a page of the
+// newer one, or to 0 if it was removed; now is the newer version's page count. Removed pages are paired with their
+// replacements. Every page of both versions appears in the result.
+func pairByContent(pages []int, now int) []pagePair {
+	first := make([]int, now+1) // indexed by newer page
 	for i, to := range slices.Backward(pages) {
 		if to >= 1 && to <= now {
 			first[to] = i + 1
 		}
 	}
-	behind, at := map[int][]pair{}, 0 // what is gone, and what became one page with others, by the older page before it
+	behind, at := map[int][]pagePair{}, 0 // removed and merged pages, keyed by the preceding older page
 	for i, to := range pages {
 		if to >= 1 && to <= now && first[to] == i+1 {
 			at = i + 1
 			continue
 		}
-		behind[at] = append(behind[at], pair{i + 1, min(to, now)})
+		behind[at] = append(behind[at], pagePair{i + 1, min(to, now)})
 	}
 	rows := behind[0]
 	for n := 1; n <= now; n++ {
-		rows = append(rows, pair{first[n], n})
+		rows = append(rows, pagePair{first[n], n})
 		if first[n] > 0 {
 			rows = append(rows, behind[first[n]]...)
 		}
 	}
-	return replaced(rows)
+	return pairReplacements(rows)
 }
 
-// replaced joins older pages that are gone with the new ones that come next.
-func replaced(rows []pair) (out []pair) {
-	free := 0 // from here on rows wait for a newer page
+// pairReplacements pairs removed pages with the added pages that follow them.
+func pairReplacements(rows []pagePair) (out []pagePair) {
+	free := 0 // index of the first row that still lacks a newer page
 	for _, p := range rows {
-		if p.old == 0 && free < len(out) {
-			out[free].now = p.now
+		if p.older == 0 && free < len(out) {
+			out[free].newer = p.newer
 			free++
 			continue
 		}
-		if out = append(out, p); p.now > 0 {
+		if out = append(out, p); p.newer > 0 {
 			free = len(out)
 		}
 	}
 	return out
 }
 
-// shifted puts page n of the newer version beside page n and a shift of the older one.
-func shifted(old, now, shift int) []pair {
-	out := []pair{}
+// pairByOffset pairs page n of the newer version with page n+shift of the older one.
+func pairByOffset(old, now, shift int) []pagePair {
+	out := []pagePair{}
 	for n := min(1, 1-shift); n <= max(now, old-shift); n++ {
-		p := pair{n + shift, n}
-		if p.old > old {
-			p.old = 0
+		p := pagePair{n + shift, n}
+		if p.older > old {
+			p.older = 0
 		}
-		if p.now > now {
-			p.now = 0
+		if p.newer > now {
+			p.newer = 0
 		}
-		out = append(out, pair{max(p.old, 0), max(p.now, 0)})
+		out = append(out, pagePair{max(p.older, 0), max(p.newer, 0)})
 	}
 	return out
 }
 
-// lineUp finds out what stands beside what, and stays with the pages at hand. By hand one has the last word.
-func (c *compare) lineUp() {
-	was := c.pair()
-	rows := shifted(c.old.version.Pages, c.now.version.Pages, c.shift)
-	if !c.byHand {
-		if pages, known := c.shell.act.PageMapping(c.id, c.item, c.doc, c.old.version.Number, c.now.version.Number); known && len(pages) == c.old.version.Pages {
-			rows = paired(pages, c.now.version.Pages)
+// alignPages recomputes the page pairs and stays on the current pages. A manual shift overrides pairing by text.
+func (c *comparePage) alignPages() {
+	was := c.currentPair()
+	rows := pairByOffset(c.older.version.Pages, c.newer.version.Pages, c.shift)
+	if !c.manual {
+		if pages, known := c.shell.actions.PageMapping(c.id, c.item, c.doc, c.older.version.Number, c.newer.version.Number); known && len(pages) == c.older.version.Pages {
+			rows = pairByContent(pages, c.newer.version.Pages)
 		}
 	}
 	if !slices.Equal(rows, c.rows) {
 		c.rows = rows
-		c.at = c.find(was)
+		c.rowIndex = c.rowOf(was)
 	}
 }
 
-// find is where a page of the newer version stands, or where it has none the one of the older.
-func (c *compare) find(p pair) int {
-	at := slices.IndexFunc(c.rows, func(r pair) bool { return r.now == p.now && p.now > 0 })
+// rowOf returns the row that has p's newer page or, failing that, its older page. It defaults to row 0.
+func (c *comparePage) rowOf(p pagePair) int {
+	at := slices.IndexFunc(c.rows, func(r pagePair) bool { return r.newer == p.newer && p.newer > 0 })
 	if at < 0 {
-		at = slices.IndexFunc(c.rows, func(r pair) bool { return r.old == p.old && p.old > 0 })
+		at = slices.IndexFunc(c.rows, func(r pagePair) bool { return r.older == p.older && p.older > 0 })
 	}
 	return max(at, 0)
 }
 
-// pair is what is seen now.
-func (c *compare) pair() pair {
-	if c.at >= len(c.rows) {
-		return pair{}
+func (c *comparePage) currentPair() pagePair {
+	if c.rowIndex >= len(c.rows) {
+		return pagePair{}
 	}
-	return c.rows[c.at]
+	return c.rows[c.rowIndex]
 }
 
-// beside is the pair at hand; where a version has no page in it, the last one before.
-func (c *compare) beside() pair {
-	p := c.pair()
-	for i := c.at; i >= 0 && i < len(c.rows) && (p.old == 0 || p.now == 0); i-- {
-		if p.old == 0 {
-			p.old = c.rows[i].old
+// nearestPair returns the current pair, with a missing page replaced by the closest preceding page of that version.
+func (c *comparePage) nearestPair() pagePair {
+	p := c.currentPair()
+	for i := c.rowIndex; i >= 0 && i < len(c.rows) && (p.older == 0 || p.newer == 0); i-- {
+		if p.older == 0 {
+			p.older = c.rows[i].older
 		}
-		if p.now == 0 {
-			p.now = c.rows[i].now
+		if p.newer == 0 {
+			p.newer = c.rows[i].newer
 		}
 	}
 	return p
 }
 
-// turn goes on by a pair, or back.
-func (c *compare) turn(by int) { c.turnTo(c.at + by) }
+// turn moves forward or backward by the given number of pairs.
+func (c *comparePage) turn(by int) { c.turnTo(c.rowIndex + by) }
 
-func (c *compare) turnTo(at int) {
+func (c *comparePage) turnTo(at int) {
 	at = max(min(at, len(c.rows)-1), 0)
-	if at != c.at {
-		c.at = at
+	if at != c.rowIndex {
+		c.rowIndex = at
 		c.shell.redraw()
 	}
 }
 
-// move changes which page of the older version stands beside the one at hand, and with it all others.
-func (c *compare) move(by int) {
-	p := c.beside()
-	if to := p.old + by; to >= 1 && to <= c.old.version.Pages {
-		c.byHand, c.shift = true, to-p.now
-		c.lineUp()
-		c.at = c.find(pair{to, p.now})
+// shiftOlder shifts all pages of the older version against the newer one and switches to manual pairing.
+func (c *comparePage) shiftOlder(by int) {
+	p := c.nearestPair()
+	if to := p.older + by; to >= 1 && to <= c.older.version.Pages {
+		c.manual, c.shift = true, to-p.newer
+		c.alignPages()
+		c.rowIndex = c.rowOf(pagePair{to, p.newer})
 		c.shell.redraw()
 	}
 }

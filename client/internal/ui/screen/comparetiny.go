@@ -9,69 +9,69 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// drawTiny is the screen where there is hardly room for a page: one version, to be turned and changed for the other. What stands
-// against what is set in its place.
-func (c *compare) drawTiny() fyne.CanvasObject {
-	if c.setting {
-		return c.drawSetting()
+// drawTiny draws the screen for tiny displays: one version at a time, with buttons to turn pages and switch versions.
+// The alignment controls replace the page when opened.
+func (c *comparePage) drawTiny() fyne.CanvasObject {
+	if c.adjusting {
+		return c.drawAdjustControls()
 	}
 	top := widget.NewTopBar(words.T("common.back"), c.shell.pop, "")
-	s, page := c.now, c.pair().now
+	s, page := c.newer, c.currentPair().newer
 	if c.showOld {
-		s, page = c.old, c.pair().old
+		s, page = c.older, c.currentPair().older
 	}
-	c.show(s, page)
+	c.showPage(s, page)
 	var middle fyne.CanvasObject = s.page
 	switch {
-	case !several(c.versions):
-		middle = body(c.scroll, listWidth, widget.NewText(words.T("compare.one_version"), widget.StyleBody))
+	case !hasMultipleVersions(c.versions):
+		middle = scrollBody(c.scroll, listWidth, widget.NewText(words.T("compare.one_version"), widget.StyleBody))
 	case s.code != "":
-		middle = body(c.scroll, listWidth, widget.NewText(words.Refusal(s.code), widget.StyleBody), widget.NewButton(words.T("common.retry"), widget.Outlined, c.retry))
+		middle = scrollBody(c.scroll, listWidth, widget.NewText(words.Refusal(s.code), widget.StyleBody), widget.NewButton(words.T("common.retry"), widget.Outlined, c.retry))
 	case s.doc != nil && (page < 1 || page > s.doc.Pages()):
-		middle = body(c.scroll, listWidth, widget.NewText(words.T("compare.no_page"), widget.StyleBody))
+		middle = scrollBody(c.scroll, listWidth, widget.NewText(words.T("compare.no_page"), widget.StyleBody))
 	}
 	turn := widget.NewIconButton(icons.RefreshCw, "", func() {
 		c.showOld = !c.showOld
 		c.shell.redraw()
 	})
 	back := widget.NewIconButton(icons.ChevronLeft, "", func() { c.turn(-1) })
-	back.SetEnabled(c.at > 0)
+	back.SetEnabled(c.rowIndex > 0)
 	on := widget.NewIconButton(icons.ChevronRight, "", func() { c.turn(1) })
-	on.SetEnabled(c.at < len(c.rows)-1)
+	on.SetEnabled(c.rowIndex < len(c.rows)-1)
 	foot := widget.Inset(4, 4, widget.EqualWidths(200, back, turn, on))
-	said := widget.NewText(tinyPlace(s, page), widget.StyleSecondary)
+	said := widget.NewText(shortVersionLabel(s, page), widget.StyleSecondary)
 	head := fyne.CanvasObject(said)
-	if several(c.versions) {
-		head = widget.Row(8, 0, said, widget.NewIconButton(icons.Ellipsis, "", func() { c.set(true) }))
+	if hasMultipleVersions(c.versions) {
+		head = widget.Row(8, 0, said, widget.NewIconButton(icons.Ellipsis, "", func() { c.setAdjusting(true) }))
 	}
 	return widget.Frame(widget.Column(0, top, widget.Inset(16, 2, head)), middle, widget.Column(0, widget.Divider(), foot))
 }
 
-// tinyPlace names a version and its page, if it has one here.
-func tinyPlace(s *compareSide, page int) string {
+// shortVersionLabel names a version and its page; page 0 is omitted.
+func shortVersionLabel(s *compareSide, page int) string {
 	if page == 0 {
 		return words.T("compare.version_short", s.version.Number, words.ShortDate(s.version.At.Local()))
 	}
 	return words.T("compare.version_tiny", s.version.Number, page, s.version.Pages)
 }
 
-func (c *compare) set(on bool) {
-	c.setting = on
+func (c *comparePage) setAdjusting(on bool) {
+	c.adjusting = on
 	c.shell.redraw()
 }
 
-// drawSetting says which page stands against which, and has the ways to change that.
-func (c *compare) drawSetting() fyne.CanvasObject {
+// drawAdjustControls shows which pages are paired and the buttons that change the pairing.
+func (c *comparePage) drawAdjustControls() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{
-		widget.NewText(tinyPlace(c.now, c.pair().now), widget.StyleStrong),
-		widget.NewText(tinyPlace(c.old, c.pair().old), widget.StyleStrong),
+		widget.NewText(shortVersionLabel(c.newer, c.currentPair().newer), widget.StyleStrong),
+		widget.NewText(shortVersionLabel(c.older, c.currentPair().older), widget.StyleStrong),
 	}
-	for _, w := range c.shifts() {
+	for _, w := range c.shiftTools() {
 		b := widget.NewButton(words.T(w.key), widget.Outlined, w.do).WithIcon(w.icon)
-		b.SetEnabled(w.live)
+		b.SetEnabled(w.enabled)
 		objects = append(objects, b)
 	}
-	refill(c.setScroll, widget.Inset(16, 8, widget.Column(theme.Gap, objects...)))
-	shut := widget.NewButton(words.T("common.close"), widget.Outlined, func() { c.set(false) })
-	return widget.Frame(widget.Inset(12, 6, shut), c.setScroll, nil)
+	setScrollContent(c.adjustScroll, widget.Inset(16, 8, widget.Column(theme.Gap, objects...)))
+	shut := widget.NewButton(words.T("common.close"), widget.Outlined, func() { c.setAdjusting(false) })
+	return widget.Frame(widget.Inset(12, 6, shut), c.adjustScroll, nil)
 }

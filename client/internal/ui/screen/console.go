@@ -13,62 +13,67 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// Console is a screen of its own for those who run or prepare a meeting.
+// Console is a self-contained screen for the people who run or prepare a meeting.
 type Console interface {
-	// Object is what is shown. It is asked for once.
+	// Object returns the content to show. It is called once.
 	Object() fyne.CanvasObject
-	// Refresh is called when models, language or look may have changed.
+	// Refresh is called when the models, the language or the theme may have changed.
 	Refresh()
-	// Back goes one step back within the console; false means it has none.
+	// Back goes one step back within the console and reports whether there was a step.
 	Back() bool
-	// Close ends what the console has running.
+	// Close stops the background work of the console.
 	Close()
 }
 
-// Leads are the ways out of a console.
-type Leads struct {
-	// Leave goes back to where the console was opened.
+// Navigation holds the callbacks with which a console opens other screens.
+type Navigation struct {
+	// Leave returns to the screen that opened the console.
 	Leave func()
-	// Read shows a document of an item of a meeting; without a document the presented one, or all of the item.
+	// Read opens a document of an agenda item. If doc is "", it opens the presented document or the item's document
+	// list.
 	Read func(meeting string, item meeting.ItemID, doc meeting.DocumentID)
-	// Attendance shows who is there in a meeting.
+	// Attendance opens the attendance list of a meeting.
 	Attendance func(meeting string)
-	// Conclusion shows what an item came to.
+	// Conclusion opens the conclusion of an agenda item.
 	Conclusion func(meeting string, item meeting.ItemID)
 }
 
-// Consoles make the consoles of a meeting; a nil function means there is none of that kind.
+// Consoles holds the console constructors and the file dialogs. A nil function means that the feature is not
+// available.
 type Consoles struct {
-	Chair func(meeting string, on fyne.Window, leads Leads) Console
-	// Desk makes the secretary's desk; the meeting is "" where none is chosen yet.
-	Desk func(meeting string, on fyne.Window, leads Leads) Console
-	// Machine makes the page of the server and the devices.
-	Machine func(on fyne.Window, leads Leads) Console
-	// Save puts a paper where the person wants it; done gets a refusal code, "" when it is there.
+	Chair func(meeting string, on fyne.Window, leads Navigation) Console
+	// Desk creates the secretary's console. meeting is "" if none is selected yet.
+	Desk func(meeting string, on fyne.Window, leads Navigation) Console
+	// Machine creates the administration page for the server and the devices.
+	Machine func(on fyne.Window, leads Navigation) Console
+	// Save lets the user save a file. done receives a refusal code, or "" on success.
 	Save func(on fyne.Window, name string, data []byte, done func(code string))
-	// Pick lets the person choose files of the device, with nothing where he chose none; nil where that cannot be done.
+	// Pick lets the user choose local files; the list is empty if none was chosen. It is nil if the platform has no
+	// file picker.
 	Pick func(on fyne.Window, chosen func([]preparing.File))
-	// Ballot makes what lies over all screens while a vote asks for this person; see shows the page that a vote is about.
-	Ballot func(on fyne.Window, see func(voting.BallotView)) Over
+	// Ballot creates the overlay that covers all screens while the user is asked to vote. see opens the page that the
+	// vote refers to.
+	Ballot func(on fyne.Window, see func(voting.BallotView)) BallotOverlay
 }
 
-// Over lies over all screens while it has something to ask.
-type Over interface {
-	// Object is what is shown. It is asked for once, and empty, not hidden, while there is nothing.
+// BallotOverlay covers all screens while a vote needs the user's input.
+type BallotOverlay interface {
+	// Object returns the content to show. It is called once. While there is nothing to show, the object is empty, not
+	// hidden.
 	Object() fyne.CanvasObject
-	// Open shows a vote that the person asks for: an opinion to give, or a result.
+	// Open shows a vote that the user selected: a request for an opinion, or a result.
 	Open(at agenda.VoteRef)
-	// Refresh is called when models, language or look may have changed.
+	// Refresh is called when the models, the language or the theme may have changed.
 	Refresh()
-	// Low is how much of the lower edge it takes while it is but a line there, known once it was laid out.
+	// Low returns the height that the collapsed overlay takes at the bottom edge. It is valid after layout.
 	Low() float32
-	// Asks tells whether it covers the screens and takes the keys.
+	// Asks reports whether the overlay covers the screens and receives key events.
 	Asks() bool
-	// Back goes one step back in it; false means it has none.
+	// Back goes one step back within the overlay and reports whether there was a step.
 	Back() bool
-	// Unsent tells whether something was filled in that was not sent: it would be lost with the person.
+	// Unsent reports whether there is unsent input, which would be lost on sign-out.
 	Unsent() bool
-	// Close forgets what it shows.
+	// Close discards the state of the overlay.
 	Close()
 }
 
@@ -76,124 +81,128 @@ func (s *Shell) ballotLayer() fyne.CanvasObject {
 	if s.options.Projector || s.options.Consoles.Ballot == nil {
 		return container.NewWithoutLayout()
 	}
-	s.ballot = s.options.Consoles.Ballot(s.window, s.seeVote)
+	s.ballot = s.options.Consoles.Ballot(s.window, s.openVotePage)
 	return s.ballot.Object()
 }
 
-// above keeps the screens above the line that a vote has at the lower edge: no button of theirs is ever under it.
-type above struct {
-	shell *Shell
-	box   *fyne.Container
-	low   float32
+// ballotBarLayout keeps the screens above the collapsed ballot bar at the bottom edge, so that the bar never hides a
+// button.
+type ballotBarLayout struct {
+	shell     *Shell
+	box       *fyne.Container
+	barHeight float32
 }
 
-func (a *above) MinSize(objects []fyne.CanvasObject) fyne.Size {
-	return wholeLayout{}.MinSize(objects)
+func (a *ballotBarLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+	return fillLayout{}.MinSize(objects)
 }
 
-// Layout implements fyne.Layout: the line first, it knows its height only then.
-func (a *above) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+// Layout implements fyne.Layout. It lays out the overlay first, because the bar's height is known only then.
+func (a *ballotBarLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	screens, over := objects[0], objects[1]
 	over.Resize(size)
-	a.low = a.now()
-	screens.Resize(fyne.NewSize(size.Width, size.Height-a.low))
+	a.barHeight = a.currentBarHeight()
+	screens.Resize(fyne.NewSize(size.Width, size.Height-a.barHeight))
 }
 
-func (a *above) now() float32 {
+func (a *ballotBarLayout) currentBarHeight() float32 {
 	if a.shell.ballot == nil {
 		return 0
 	}
 	return a.shell.ballot.Low()
 }
 
-// fit gives the screens another height where the line has come, gone or grown.
-func (a *above) fit() {
-	if a.low != a.now() {
+// relayout resizes the screens if the height of the ballot bar has changed.
+func (a *ballotBarLayout) relayout() {
+	if a.barHeight != a.currentBarHeight() {
 		a.Layout(a.box.Objects, a.box.Size())
 		widget.Repaint(a.box)
 	}
 }
 
-func (s *Shell) asks() bool { return s.ballot != nil && s.ballot.Asks() }
+func (s *Shell) isBallotOpen() bool { return s.ballot != nil && s.ballot.Asks() }
 
-// covered tells whether something lies over the screen: no key is for what is below it.
-func (s *Shell) covered() bool { return s.asks() || s.window.Canvas().Overlays().Top() != nil }
+// isCovered reports whether a ballot or dialog covers the screen, which must then receive no keys.
+func (s *Shell) isCovered() bool {
+	return s.isBallotOpen() || s.window.Canvas().Overlays().Top() != nil
+}
 
-// askForBallot brings what lies over the screens up to date.
-func (s *Shell) askForBallot() {
+// refreshBallot updates the ballot overlay.
+func (s *Shell) refreshBallot() {
 	if s.ballot == nil || s.stage != device.StageSignedIn {
 		return
 	}
-	before := s.asks()
+	before := s.isBallotOpen()
 	s.ballot.Refresh()
-	s.under.fit()
-	if s.asks() && !before {
-		s.window.Canvas().Unfocus() // keys are not for what lies below
+	s.ballotLayout.relayout()
+	if s.isBallotOpen() && !before {
+		s.window.Canvas().Unfocus() // the covered screen must not receive keys
 	}
 }
 
-// openVote shows a vote that was tapped, where there is something to show it with.
+// openVote opens a vote in the ballot overlay, if there is an overlay.
 func (s *Shell) openVote(at agenda.VoteRef) {
 	if s.ballot == nil {
 		return
 	}
 	s.ballot.Open(at)
-	s.under.fit()
-	if s.asks() {
+	s.ballotLayout.relayout()
+	if s.isBallotOpen() {
 		s.window.Canvas().Unfocus()
 	}
 }
 
-// seeVote shows the page that a vote is about.
-func (s *Shell) seeVote(v voting.BallotView) {
+// openVotePage opens the document page that a vote refers to.
+func (s *Shell) openVotePage(v voting.BallotView) {
 	at := v.Subject.Place
-	if code := s.act.OpenDocument(v.Meeting, v.Subject.Item, at.Document, at.Version, max(at.Page, 1)); code != "" {
-		s.refused(code)
+	if code := s.actions.OpenDocument(v.Meeting, v.Subject.Item, at.Document, at.Version, max(at.Page, 1)); code != "" {
+		s.showResult(code)
 		return
 	}
-	if r, ok := s.top().(*reader); !ok || r.id != v.Meeting {
-		s.push(newReader(s, v.Meeting))
+	if r, ok := s.top().(*readerPage); !ok || r.id != v.Meeting {
+		s.push(newReaderPage(s, v.Meeting))
 	}
 	s.Update()
 }
 
-func (s *Shell) openChair(id string) {
-	s.push(&consoleView{console: s.options.Consoles.Chair(id, s.window, s.leads()), title: chairTitle})
+func (s *Shell) openChairConsole(id string) {
+	s.push(&consoleView{console: s.options.Consoles.Chair(id, s.window, s.navigation()), title: chairTitleKey})
 }
 
-func (s *Shell) openDesk(id string) {
-	s.push(&consoleView{console: s.options.Consoles.Desk(id, s.window, s.leads()), title: "role.secretary"})
+func (s *Shell) openSecretaryConsole(id string) {
+	s.push(&consoleView{console: s.options.Consoles.Desk(id, s.window, s.navigation()), title: "role.secretary"})
 }
 
-func (s *Shell) openMachine() {
-	s.push(&consoleView{console: s.options.Consoles.Machine(s.window, s.leads()), title: "machine.title"})
+func (s *Shell) openServerConsole() {
+	s.push(&consoleView{console: s.options.Consoles.Machine(s.window, s.navigation()), title: "machine.title"})
 }
 
-func (s *Shell) leads() Leads {
-	return Leads{Leave: s.pop, Read: s.readFor, Attendance: s.openAttendance, Conclusion: s.openConclusion}
+func (s *Shell) navigation() Navigation {
+	return Navigation{Leave: s.pop, Read: s.openFromConsole, Attendance: s.openAttendance, Conclusion: s.openConclusion}
 }
 
-// readFor shows what a console wants to be read: the presented page where the item has no other document to choose.
-func (s *Shell) readFor(id string, item meeting.ItemID, doc meeting.DocumentID) {
-	s.act.OpenMeeting(id)
-	at := s.act.Meeting(id).Presenting.Position
+// openFromConsole implements Leads.Read. Without a document it opens the presented page if the item has no other
+// document, otherwise the item's document list.
+func (s *Shell) openFromConsole(id string, item meeting.ItemID, doc meeting.DocumentID) {
+	s.actions.OpenMeeting(id)
+	at := s.actions.Meeting(id).Presenting.Position
 	switch {
 	case doc != "":
-		if code := s.act.OpenDocument(id, item, doc, 0, 1); code != "" {
-			s.refused(code)
+		if code := s.actions.OpenDocument(id, item, doc, 0, 1); code != "" {
+			s.showResult(code)
 			return
 		}
-		s.push(newReader(s, id))
-	case at.Item == item && !at.IsZero() && s.documents(id, item) < 2:
-		s.enterPresented(id)
+		s.push(newReaderPage(s, id))
+	case at.Item == item && !at.IsZero() && s.documentCount(id, item) < 2:
+		s.openPresentedPage(id)
 	default:
-		s.push(newItem(s, id, item))
+		s.push(newItemPage(s, id, item))
 	}
 }
 
-// documents is how many an item has for this person.
-func (s *Shell) documents(id string, item meeting.ItemID) int {
-	for _, i := range s.act.Meeting(id).Items {
+// documentCount returns how many documents of an item the user can see.
+func (s *Shell) documentCount(id string, item meeting.ItemID) int {
+	for _, i := range s.actions.Meeting(id).Items {
 		if i.ID == item {
 			return len(i.Documents)
 		}
@@ -201,14 +210,14 @@ func (s *Shell) documents(id string, item meeting.ItemID) int {
 	return 0
 }
 
-// chairTitle is the key of what the chair's console is called.
-const chairTitle = "role.chair"
+// chairTitleKey is the translation key of the title of the chair's console.
+const chairTitleKey = "role.chair"
 
-// consoleView puts a console on the stack. The console draws itself anew, so that this model changes never.
+// consoleView adapts a Console to the view stack. The console redraws itself, so the model of this view never changes.
 type consoleView struct {
-	still
+	baseView
 	console Console
-	title   string // key
+	title   string // translation key
 	content fyne.CanvasObject
 }
 

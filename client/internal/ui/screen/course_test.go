@@ -18,8 +18,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// icon presses the icon button whose word this is.
-func (s *stand) icon(word string) bool {
+// tapIcon taps the icon button with the given label and reports whether it exists.
+func (s *harness) tapIcon(word string) bool {
 	for _, b := range laidOut[*widget.IconButton](s) {
 		for _, o := range test.WidgetRenderer(b).Objects() {
 			if text, ok := o.(*widget.Text); ok && text.Text() == word {
@@ -31,8 +31,8 @@ func (s *stand) icon(word string) bool {
 	return false
 }
 
-// laidOut lists the objects of one type on the window.
-func laidOut[T fyne.CanvasObject](s *stand) []T {
+// laidOut returns all objects of type T in the window.
+func laidOut[T fyne.CanvasObject](s *harness) []T {
 	var out []T
 	for _, o := range test.LaidOutObjects(s.window.Canvas().Content()) {
 		if x, ok := o.(T); ok {
@@ -42,41 +42,41 @@ func laidOut[T fyne.CanvasObject](s *stand) []T {
 	return out
 }
 
-// console is one that shows nothing.
-type console struct{ fyne.CanvasObject }
+// fakeConsole is a Console without behaviour.
+type fakeConsole struct{ fyne.CanvasObject }
 
-func (c console) Object() fyne.CanvasObject { return c.CanvasObject }
-func (console) Refresh()                    {}
-func (console) Back() bool                  { return false }
-func (console) Close()                      {}
+func (c fakeConsole) Object() fyne.CanvasObject { return c.CanvasObject }
+func (fakeConsole) Refresh()                    {}
+func (fakeConsole) Back() bool                  { return false }
+func (fakeConsole) Close()                      {}
 
-func TestWishesReachAChairWhoReads(t *testing.T) {
+func TestChairSeesPresenterRequestsInReader(t *testing.T) {
 	opened := ""
-	o := vi(1)
-	o.Consoles.Chair = func(id string, _ fyne.Window, _ Leads) Console {
+	o := viOptions(1)
+	o.Consoles.Chair = func(id string, _ fyne.Window, _ Navigation) Console {
 		opened = id
-		return console{widget.Column(0)}
+		return fakeConsole{widget.Column(0)}
 	}
-	f := inside()
-	s := newStand(t, f, o, tablet)
-	s.push(newReader(s.Shell, "m"))
-	if s.icon(words.T("presenter.wishes", 2)) {
+	f := signedInFake()
+	s := newHarness(t, f, o, tablet)
+	s.push(newReaderPage(s.Shell, "m"))
+	if s.tapIcon(words.T("presenter.wishes", 2)) {
 		t.Fatal("told before anybody asked")
 	}
 	f.reader.PresenterRequests = 2
 	s.Update()
-	if !s.icon(words.T("presenter.wishes", 2)) || opened != "m" {
+	if !s.tapIcon(words.T("presenter.wishes", 2)) || opened != "m" {
 		t.Error("no way to the console with one press")
 	}
 }
 
-func TestWhoAskedSeesThatItWaits(t *testing.T) {
-	f := inside()
-	s := newStand(t, f, vi(1), tablet)
-	r := newReader(s.Shell, "m")
+func TestPendingPresenterRequestIsShown(t *testing.T) {
+	f := signedInFake()
+	s := newHarness(t, f, viOptions(1), tablet)
+	r := newReaderPage(s.Shell, "m")
 	s.push(r)
-	r.open(presentPanel)
-	s.press(words.T("presenter.ask"))
+	r.togglePanel(presentPanel)
+	s.tap(words.T("presenter.ask"))
 	if !s.shows(words.T("presenter.asked")) {
 		t.Error("it is not told that the wish was sent")
 	}
@@ -87,11 +87,11 @@ func TestWhoAskedSeesThatItWaits(t *testing.T) {
 	}
 }
 
-func TestARecallSaysWhereItLeads(t *testing.T) {
-	f := inside()
+func TestRecallToastNamesPage(t *testing.T) {
+	f := signedInFake()
 	f.reader.Recalls = 3
-	s := newStand(t, f, vi(1), tablet)
-	s.push(newReader(s.Shell, "m"))
+	s := newHarness(t, f, viOptions(1), tablet)
+	s.push(newReaderPage(s.Shell, "m"))
 	told := words.T("presenter.recalled", 6)
 	if s.shows(told) {
 		t.Fatal("an old recall is told again")
@@ -101,7 +101,7 @@ func TestARecallSaysWhereItLeads(t *testing.T) {
 	if !s.shows(told) {
 		t.Error("whoever is called back is not told")
 	}
-	s.note.hide()
+	s.toast.hide()
 	f.reader.CanRecall, f.reader.Recalls = true, 5
 	s.Update()
 	if s.shows(told) {
@@ -109,11 +109,11 @@ func TestARecallSaysWhereItLeads(t *testing.T) {
 	}
 }
 
-func TestTheEndOfTheMeetingIsTold(t *testing.T) {
-	f := inside()
+func TestReaderShowsMeetingEnd(t *testing.T) {
+	f := signedInFake()
 	f.reader.Phase = meeting.Open
-	s := newStand(t, f, vi(1), tablet)
-	s.push(newReader(s.Shell, "m"))
+	s := newHarness(t, f, viOptions(1), tablet)
+	s.push(newReaderPage(s.Shell, "m"))
 	f.reader.Phase, f.reader.Presenting = meeting.Closed, agenda.PresentingView{}
 	s.Update()
 	if !s.shows(words.T("projector.closed")) {
@@ -124,59 +124,59 @@ func TestTheEndOfTheMeetingIsTold(t *testing.T) {
 	if !s.shows(words.T("projector.closed")) || s.shows(words.T("projector.no_page")) || s.shows("0/0") {
 		t.Error("not told where the page is gone")
 	}
-	s.press(words.T("agenda.title"))
-	if _, ok := s.top().(*reader); ok {
+	s.tap(words.T("agenda.title"))
+	if _, ok := s.top().(*readerPage); ok {
 		t.Error("no way to the agenda")
 	}
 }
 
-// Where another key answers nobody is led to give his PIN; the way leads to forgetting the old key.
-func TestAnotherKeyLeadsToNoSignIn(t *testing.T) {
-	f := inside()
+// After a server key change the user is not asked for a PIN, but is led to forget the old key.
+func TestChangedKeyOffersNoSignIn(t *testing.T) {
+	f := signedInFake()
 	f.meetings.Status = agenda.Status{Link: session.Ended, WhyCode: session.CodeKeyChanged}
-	s := newStand(t, f, vi(1), tablet)
+	s := newHarness(t, f, viOptions(1), tablet)
 	if s.shows(words.T("signin.title")) {
 		t.Fatal("a sign-in is offered")
 	}
-	s.press(words.T("join.other_room"))
-	s.wants("leave room")
-	f.stage, f.rooms = device.StageRooms, roomsView()
+	s.tap(words.T("join.other_room"))
+	s.expectCommands("leave room")
+	f.stage, f.rooms = device.StageRooms, sampleRooms()
 	f.rooms.Code, f.rooms.MismatchedRoom = session.CodeKeyChanged, "c"
 	s.Update()
-	s.press(words.T("join.forget"))
+	s.tap(words.T("join.forget"))
 	if s.window.Canvas().Overlays().Top() == nil {
 		t.Error("the old key cannot be forgotten")
 	}
 }
 
-// A server of another version says what is to be done; nobody is led to sign out, by which what waits to be sent would be lost.
-func TestAnotherVersionSaysWhatIsToBeDone(t *testing.T) {
+// A version mismatch must not offer sign-out, which would lose pending commands.
+func TestVersionMismatchExplainsFix(t *testing.T) {
 	for _, why := range []string{protocol.CodeVersion, session.CodeClientTooOld, session.CodeServerTooOld} {
-		f := inside()
+		f := signedInFake()
 		f.meetings.Status = agenda.Status{Link: session.Ended, WhyCode: why}
-		s := newStand(t, f, vi(1), tablet)
+		s := newHarness(t, f, viOptions(1), tablet)
 		if !s.shows(words.Refusal(why)) || words.Refusal(why) == words.Refusal("other") || s.shows(words.T("signin.title")) {
 			t.Errorf("%s: says %q", why, words.Refusal(why))
 		}
-		s.press(words.T("common.retry"))
-		s.wants("wake")
+		s.tap(words.T("common.retry"))
+		s.expectCommands("wake")
 	}
 }
 
-func TestARoomWithAnotherKeyIsNotReady(t *testing.T) {
-	f := &fake{stage: device.StageRooms, rooms: roomsView()}
+func TestRoomWithChangedKeyIsNotReady(t *testing.T) {
+	f := &fakeActions{stage: device.StageRooms, rooms: sampleRooms()}
 	f.rooms.Rooms = f.rooms.Rooms[:1]
 	f.rooms.Rooms[0].KeyMismatch = true
-	s := newStand(t, f, vi(1), tablet)
+	s := newHarness(t, f, viOptions(1), tablet)
 	if !s.shows(words.T("join.was_other_key")) || s.shows(words.T("join.answers")) {
 		t.Error("the other key is not told")
 	}
 }
 
-func TestTheWordsForWaitingGoWithIt(t *testing.T) {
-	f := &fake{stage: device.StageSignIn, signIn: signInView()}
+func TestLockoutMessageClearsAfterWait(t *testing.T) {
+	f := &fakeActions{stage: device.StageSignIn, signIn: sampleSignIn()}
 	f.signIn.Last, f.signIn.Code, f.signIn.WaitUntil = "hoa", "slow_down", time.Now().Add(40*time.Second)
-	s := newStand(t, f, vi(1), tablet)
+	s := newHarness(t, f, viOptions(1), tablet)
 	if !s.shows("Nhập sai mã PIN nhiều lần. Chờ ") || s.shows(words.Refusal("slow_down")) {
 		t.Error("it is not told why one has to wait")
 	}
@@ -187,9 +187,8 @@ func TestTheWordsForWaitingGoWithIt(t *testing.T) {
 	}
 }
 
-// Before a sitting is opened the console is the next step: the agenda's big button leads there.
-func TestTheConsoleIsTheNextStepBeforeTheOpening(t *testing.T) {
-	kind := func(s *stand, label string) (widget.ButtonKind, bool) {
+func TestConsoleIsPrimaryButtonBeforeSitting(t *testing.T) {
+	kind := func(s *harness, label string) (widget.ButtonKind, bool) {
 		for _, b := range laidOut[*widget.Button](s) {
 			if b.Label() == label {
 				return b.Kind(), true
@@ -198,10 +197,10 @@ func TestTheConsoleIsTheNextStepBeforeTheOpening(t *testing.T) {
 		return 0, false
 	}
 	for _, size := range []fyne.Size{tablet, phone} {
-		f := inside()
+		f := signedInFake()
 		f.meeting.Phase, f.meeting.PhaseKey, f.meeting.Presenting, f.meeting.Current = meeting.Published, "meetings.published", agenda.PresentingView{}, ""
-		s := newStand(t, f, vi(1), size)
-		s.push(newAgenda(s.Shell, "m"))
+		s := newHarness(t, f, viOptions(1), size)
+		s.push(newAgendaPage(s.Shell, "m"))
 		if k, ok := kind(s, words.T("chair.title")); !ok || k != widget.Filled {
 			t.Errorf("the chair's: %v, there: %t", k, ok)
 		}
@@ -213,56 +212,56 @@ func TestTheConsoleIsTheNextStepBeforeTheOpening(t *testing.T) {
 	}
 }
 
-// A small phone shows every screen whole, with letters of twice the size too.
+// Every screen fits a small phone, also at 200 % scale.
 func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	rooms := func() *fake { return &fake{stage: device.StageRooms, rooms: roomsView()} }
-	names := func() *fake { return &fake{stage: device.StageSignIn, signIn: signInView()} }
-	read := func(v reading.ReaderView, p panel) func(*stand) {
-		return func(s *stand) {
+	rooms := func() *fakeActions { return &fakeActions{stage: device.StageRooms, rooms: sampleRooms()} }
+	names := func() *fakeActions { return &fakeActions{stage: device.StageSignIn, signIn: sampleSignIn()} }
+	read := func(v reading.ReaderView, p panel) func(*harness) {
+		return func(s *harness) {
 			s.fake.reader = v
-			r := newReader(s.Shell, "m")
+			r := newReaderPage(s.Shell, "m")
 			s.push(r)
 			if p != noPanel {
-				r.open(p)
+				r.togglePanel(p)
 			}
 		}
 	}
-	asked := readingNow()
+	asked := followingView()
 	asked.PresenterRequests, asked.CanWithdrawRequest = 2, true
 	ended := reading.ReaderView{Phase: meeting.Closed}
 	for name, p := range map[string]struct {
-		fake func() *fake
-		then func(*stand)
+		fake func() *fakeActions
+		then func(*harness)
 	}{
 		"rooms": {rooms, nil}, "names": {names, nil},
-		"other key": {func() *fake { f := rooms(); f.rooms.Rooms[0].KeyMismatch = true; return f }, nil},
-		"refused": {func() *fake {
+		"other key": {func() *fakeActions { f := rooms(); f.rooms.Rooms[0].KeyMismatch = true; return f }, nil},
+		"refused": {func() *fakeActions {
 			f := rooms()
 			f.rooms.Code, f.rooms.MismatchedRoom = session.CodeKeyChanged, "c"
 			return f
 		}, nil},
-		"code": {func() *fake {
+		"code": {func() *fakeActions {
 			f := names()
 			f.signIn.FirstTime, f.signIn.KeyCode = true, "KH7Q-2M4T-XW9P"
 			return f
 		}, nil},
-		"PIN":      {names, func(s *stand) { s.top().(*signIn).choose("hoa") }},
-		"meetings": {inside, nil},
-		"agenda":   {inside, func(s *stand) { s.push(newAgenda(s.Shell, "m")) }},
-		"item":     {inside, func(s *stand) { s.push(newItem(s.Shell, "m", "i2")) }},
-		"settings": {inside, func(s *stand) { s.push(newSettings(s.Shell)) }},
-		"own PIN":  {inside, func(s *stand) { s.push(newOwnPIN(s.Shell)) }},
-		"search":   {inside, func(s *stand) { s.push(newSearch(s.Shell, "m")) }},
-		"help":     {inside, func(s *stand) { s.openHelp() }},
-		"reader":   {inside, read(readingNow(), noPanel)}, "apart": {inside, read(apart(), noPanel)}, "presenting": {inside, read(presenting(), noPanel)},
-		"asked": {inside, read(asked, noPanel)}, "ended": {inside, read(ended, noPanel)},
-		"pages": {inside, read(apart(), pagesPanel)}, "present": {inside, read(presenting(), presentPanel)}, "more": {inside, read(apart(), morePanel)},
-		"find": {inside, read(apart(), searchPanel)}, "ink": {inside, read(apart(), inkPanel)}, "notes": {inside, read(apart(), notesPanel)},
+		"PIN":      {names, func(s *harness) { s.top().(*signInPage).choose("hoa") }},
+		"meetings": {signedInFake, nil},
+		"agenda":   {signedInFake, func(s *harness) { s.push(newAgendaPage(s.Shell, "m")) }},
+		"item":     {signedInFake, func(s *harness) { s.push(newItemPage(s.Shell, "m", "i2")) }},
+		"settings": {signedInFake, func(s *harness) { s.push(newSettingsPage(s.Shell)) }},
+		"own PIN":  {signedInFake, func(s *harness) { s.push(newChangePINPage(s.Shell)) }},
+		"search":   {signedInFake, func(s *harness) { s.push(newSearchScreen(s.Shell, "m")) }},
+		"help":     {signedInFake, func(s *harness) { s.openHelp() }},
+		"reader":   {signedInFake, read(followingView(), noPanel)}, "apart": {signedInFake, read(readingAloneView(), noPanel)}, "presenting": {signedInFake, read(presenterView(), noPanel)},
+		"asked": {signedInFake, read(asked, noPanel)}, "ended": {signedInFake, read(ended, noPanel)},
+		"pages": {signedInFake, read(readingAloneView(), pagesPanel)}, "present": {signedInFake, read(presenterView(), presentPanel)}, "more": {signedInFake, read(readingAloneView(), morePanel)},
+		"find": {signedInFake, read(readingAloneView(), searchPanel)}, "ink": {signedInFake, read(readingAloneView(), inkPanel)}, "notes": {signedInFake, read(readingAloneView(), notesPanel)},
 	} {
 		for _, scale := range []float32{1, 2} {
 			t.Run(name, func(t *testing.T) {
-				s := newStand(t, p.fake(), vi(scale), phone)
+				s := newHarness(t, p.fake(), viOptions(scale), phone)
 				if p.then != nil {
 					p.then(s)
 				}

@@ -1,9 +1,9 @@
-// Package screen is what a participant sees: choosing a room, signing in, the meetings, the agenda, reading, and
-// the room's big screen; and the Shell that leads from one to the other.
+// Package screen implements the participant's screens (room selection, sign-in, meeting list, agenda, document reader,
+// tasks and projector view) and the Shell that navigates between them.
 //
-// A screen shows a model of package controller and says through Actions what the person means. It reads neither
-// network nor disk: what may take time runs on a goroutine of the Shell's and comes back through mainthread. When a
-// model changes, the screen is drawn anew from it; only what a person is writing, scrolling or reading stays.
+// A screen renders a model from package controller and sends the user's commands through Actions. It never accesses
+// the network or the disk: slow work runs on a background goroutine and returns through package mainthread. When its
+// model changes, a screen is rebuilt; only text input, scroll offsets and the reading position are preserved.
 //
-// All of it lives on the toolkit's main goroutine.
+// Unless documented otherwise, all code runs on Fyne's main goroutine.
 package screen

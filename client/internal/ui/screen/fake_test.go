@@ -33,202 +33,214 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// fake is a device whose models a test sets, and which notes what was wished.
-type fake struct {
+// fakeActions implements Actions. A test sets its models, and it records the commands that it receives.
+type fakeActions struct {
 	resets []protocol.PINReset
 	uitest.FakeDraftStore
-	unsent     voting.UnsentCounts
-	turned     int
-	taken      func(writing.DownloadProgress)
-	folder     writing.Folder
-	pins       []string // asked for: person, old, new
-	pinDone    func(string)
-	went       func(code string) // to be called once another room was reached
-	stage      device.Stage
-	rooms      device.RoomsView
-	signIn     device.SignInView
-	meetings   agenda.MeetingsView
-	meeting    agenda.MeetingView
-	attendance attending.AttendanceView
-	seats      attending.SeatsView
-	projector  running.ProjectorView
-	reader     reading.ReaderView
-	found      reading.SearchView
-	finding    reading.MeetingSearchView
-	marks      []reading.Bookmark
-	last       int
-	doc        *papers
-	docCode    string
-	code       string // answer to wishes
-	ink        writing.InkView
-	notes      []writing.NoteRow
-	versions   []reading.VersionRow
-	carried    []int // see CarriedPages
-	did        []string
-	toRead     agenda.ToReadView
-	gives      []preparing.SubmissionDueRow
-	others     []preparing.TakeoverCandidate
-	forms      []protocol.ReportTemplate
-	paper      protocol.ReportText
-	units      []string
-	alone      running.ChairAbsence
-	called     attending.GuestCall
-	floor      speaking.FloorView
-	questions  speaking.QuestionsView
-	noting     noting.View
-	concluding concluding.View
-	calls      calling.View
-	told       []calling.Announcement
+	unsent         voting.UnsentCounts
+	rotation       int
+	exportProgress func(writing.DownloadProgress)
+	folder         writing.Folder
+	pins           []string // requested PIN changes: person, old PIN, new PIN
+	pinDone        func(string)
+	switchDone     func(code string) // completes a switch to another room
+	stage          device.Stage
+	rooms          device.RoomsView
+	signIn         device.SignInView
+	meetings       agenda.MeetingsView
+	meeting        agenda.MeetingView
+	attendance     attending.AttendanceView
+	seats          attending.SeatsView
+	projector      running.ProjectorView
+	reader         reading.ReaderView
+	found          reading.SearchView
+	finding        reading.MeetingSearchView
+	marks          []reading.Bookmark
+	last           int
+	doc            *fakeDocument
+	docCode        string
+	code           string // refusal code returned by commands
+	ink            writing.InkView
+	notes          []writing.NoteRow
+	versions       []reading.VersionRow
+	carried        []int // see CarriedPages
+	commands       []string
+	toRead         agenda.ToReadView
+	submissions    []preparing.SubmissionDueRow
+	others         []preparing.TakeoverCandidate
+	forms          []protocol.ReportTemplate
+	paper          protocol.ReportText
+	units          []string
+	alone          running.ChairAbsence
+	called         attending.GuestCall
+	floor          speaking.FloorView
+	questions      speaking.QuestionsView
+	noting         noting.View
+	concluding     concluding.View
+	calls          calling.View
+	announcements  []calling.Announcement
 	fakeTasks
 }
 
-func (f *fake) ChairAbsence() running.ChairAbsence { return f.alone }
+func (f *fakeActions) ChairAbsence() running.ChairAbsence { return f.alone }
 
-func (f *fake) ContinueWithoutChair(a running.ChairAbsence) string {
-	f.did = append(f.did, "go on "+a.Meeting)
+func (f *fakeActions) ContinueWithoutChair(a running.ChairAbsence) string {
+	f.commands = append(f.commands, "go on "+a.Meeting)
 	f.alone = running.ChairAbsence{}
 	return f.code
 }
 
-func (f *fake) PendingGuestCall() attending.GuestCall { return f.called }
+func (f *fakeActions) PendingGuestCall() attending.GuestCall { return f.called }
 
-func (f *fake) AcceptGuestCall(to attending.GuestCall) string {
+func (f *fakeActions) AcceptGuestCall(to attending.GuestCall) string {
 	f.called = attending.GuestCall{}
-	return f.wish("come in to %s of %s", to.Item, to.Meeting)
+	return f.recordCommand("come in to %s of %s", to.Item, to.Meeting)
 }
 
-func (f *fake) note(format string, args ...any) { f.did = append(f.did, fmt.Sprintf(format, args...)) }
+func (f *fakeActions) record(format string, args ...any) {
+	f.commands = append(f.commands, fmt.Sprintf(format, args...))
+}
 
-func (f *fake) wish(format string, args ...any) string {
-	f.note(format, args...)
+func (f *fakeActions) recordCommand(format string, args ...any) string {
+	f.record(format, args...)
 	return f.code
 }
 
-func (f *fake) Stage() device.Stage             { return f.stage }
-func (f *fake) Rooms() device.RoomsView         { return f.rooms }
-func (f *fake) ChooseRoom(key string)           { f.note("choose %s", key) }
-func (f *fake) EnterAddress(text string) string { return f.wish("address %s", text) }
-func (f *fake) ForgetRoom(key string)           { f.note("forget %s", key) }
-func (f *fake) LeaveRoom()                      { f.note("leave room") }
-func (f *fake) SignIn() device.SignInView       { return f.signIn }
-func (f *fake) ConfirmKeyCode()                 { f.note("confirm code") }
-func (f *fake) Unsent() voting.UnsentCounts     { return f.unsent }
-func (f *fake) SignOut()                        { f.note("sign out") }
-func (f *fake) Wake()                           { f.note("wake") }
-func (f *fake) DismissRestoreReport()           { f.note("understood") }
-func (f *fake) Meetings() agenda.MeetingsView   { return f.meetings }
-func (f *fake) SetPIN(person meeting.PersonID, old, pin string, done func(string)) {
+func (f *fakeActions) Stage() device.Stage             { return f.stage }
+func (f *fakeActions) Rooms() device.RoomsView         { return f.rooms }
+func (f *fakeActions) ChooseRoom(key string)           { f.record("choose %s", key) }
+func (f *fakeActions) EnterAddress(text string) string { return f.recordCommand("address %s", text) }
+func (f *fakeActions) ForgetRoom(key string)           { f.record("forget %s", key) }
+func (f *fakeActions) LeaveRoom()                      { f.record("leave room") }
+func (f *fakeActions) SignIn() device.SignInView       { return f.signIn }
+func (f *fakeActions) ConfirmKeyCode()                 { f.record("confirm code") }
+func (f *fakeActions) Unsent() voting.UnsentCounts     { return f.unsent }
+func (f *fakeActions) SignOut()                        { f.record("sign out") }
+func (f *fakeActions) Wake()                           { f.record("wake") }
+func (f *fakeActions) DismissRestoreReport()           { f.record("understood") }
+func (f *fakeActions) Meetings() agenda.MeetingsView   { return f.meetings }
+func (f *fakeActions) SetPIN(person meeting.PersonID, old, pin string, done func(string)) {
 	f.pins, f.pinDone = append(f.pins, string(person)+" "+old+" "+pin), done
 }
-func (f *fake) SwitchRoom(to protocol.OtherRoom, id string, done func(string)) {
-	f.note("go to %s in %s", id, to.Name)
-	f.went = done
+func (f *fakeActions) SwitchRoom(to protocol.OtherRoom, id string, done func(string)) {
+	f.record("go to %s in %s", id, to.Name)
+	f.switchDone = done
 }
-func (f *fake) OpenMeeting(id string)                        { f.note("open %s", id) }
-func (f *fake) LeaveMeeting(id string)                       { f.note("leave %s", id) }
-func (f *fake) Meeting(string) agenda.MeetingView            { return f.meeting }
-func (f *fake) ToRead() agenda.ToReadView                    { return f.toRead }
-func (f *fake) SubmissionsDue() []preparing.SubmissionDueRow { return slices.Clone(f.gives) }
-func (f *fake) SubmitDocument(id string, item meeting.ItemID, x preparing.File) {
-	f.note("hand in %s for %s of %s", x.Name, item, id)
+func (f *fakeActions) OpenMeeting(id string)             { f.record("open %s", id) }
+func (f *fakeActions) LeaveMeeting(id string)            { f.record("leave %s", id) }
+func (f *fakeActions) Meeting(string) agenda.MeetingView { return f.meeting }
+func (f *fakeActions) ToRead() agenda.ToReadView         { return f.toRead }
+func (f *fakeActions) SubmissionsDue() []preparing.SubmissionDueRow {
+	return slices.Clone(f.submissions)
 }
-func (f *fake) WithdrawSubmission(id, item, paper string, done func(string)) {
-	done(f.wish("take back %s of %s of %s", paper, item, id))
+func (f *fakeActions) SubmitDocument(id string, item meeting.ItemID, x preparing.File) {
+	f.record("hand in %s for %s of %s", x.Name, item, id)
 }
-func (f *fake) TakeoverCandidates() []preparing.TakeoverCandidate { return slices.Clone(f.others) }
-func (f *fake) TakeOverMeeting(id string, done func(string)) {
-	done(f.wish("take over %s", id))
+func (f *fakeActions) WithdrawSubmission(id, item, paper string, done func(string)) {
+	done(f.recordCommand("take back %s of %s of %s", paper, item, id))
 }
-func (f *fake) CancelUpload(id string)    { f.note("cancel %s", id) }
-func (f *fake) RetryUpload(id string)     { f.note("retry %s", id) }
-func (f *fake) MarkMeetingSeen(id string) { f.note("saw %s", id) }
-func (f *fake) AnswerInvitation(id string, a meeting.GiveRSVP) string {
-	return f.wish("answer %s %s|%s|%s|%s", id, a.Reply, a.Reason, a.Name, a.Position)
+func (f *fakeActions) TakeoverCandidates() []preparing.TakeoverCandidate {
+	return slices.Clone(f.others)
 }
-func (f *fake) AttendanceReport(id, form string, done func([]byte, string)) {
-	done([]byte(form), f.wish("attendance of %s as %s", id, form))
+func (f *fakeActions) TakeOverMeeting(id string, done func(string)) {
+	done(f.recordCommand("take over %s", id))
 }
-func (f *fake) GeneratedDocument(id, paper, form string, item meeting.ItemID, done func([]byte, string)) {
-	done([]byte(form), f.wish("%s of %s%s as %s", paper, id, item, form))
+func (f *fakeActions) CancelUpload(id string)    { f.record("cancel %s", id) }
+func (f *fakeActions) RetryUpload(id string)     { f.record("retry %s", id) }
+func (f *fakeActions) MarkMeetingSeen(id string) { f.record("saw %s", id) }
+func (f *fakeActions) AnswerInvitation(id string, a meeting.GiveRSVP) string {
+	return f.recordCommand("answer %s %s|%s|%s|%s", id, a.Reply, a.Reason, a.Name, a.Position)
 }
-func (f *fake) GeneratedText(_, _ string, _ meeting.ItemID, done func(protocol.ReportText, string)) {
+func (f *fakeActions) AttendanceReport(id, form string, done func([]byte, string)) {
+	done([]byte(form), f.recordCommand("attendance of %s as %s", id, form))
+}
+func (f *fakeActions) GeneratedDocument(id, paper, form string, item meeting.ItemID, done func([]byte, string)) {
+	done([]byte(form), f.recordCommand("%s of %s%s as %s", paper, id, item, form))
+}
+func (f *fakeActions) GeneratedText(_, _ string, _ meeting.ItemID, done func(protocol.ReportText, string)) {
 	done(f.paper, "")
 }
-func (f *fake) EditGeneratedText(id, paper string, _ meeting.ItemID, c protocol.PassageChange, done func(protocol.ReportText, string)) {
-	code := f.wish("%s of %s: %s %s %q %t", paper, id, c.ID, c.ETag, c.Text, c.Undo)
+func (f *fakeActions) EditGeneratedText(id, paper string, _ meeting.ItemID, c protocol.PassageChange, done func(protocol.ReportText, string)) {
+	code := f.recordCommand("%s of %s: %s %s %q %t", paper, id, c.ID, c.ETag, c.Text, c.Undo)
 	done(f.paper, code)
 }
-func (f *fake) Templates(_ string, done func([]protocol.ReportTemplate, string)) { done(f.forms, "") }
-func (f *fake) SaveTemplate(paper, name string, _ func() (io.ReadCloser, error), done func(string)) {
-	done(f.wish("keep %s for %s", name, paper))
+func (f *fakeActions) Templates(_ string, done func([]protocol.ReportTemplate, string)) {
+	done(f.forms, "")
 }
-func (f *fake) DeleteTemplate(paper string, done func(string)) {
-	done(f.wish("drop the form of %s", paper))
+func (f *fakeActions) SaveTemplate(paper, name string, _ func() (io.ReadCloser, error), done func(string)) {
+	done(f.recordCommand("keep %s for %s", name, paper))
 }
-func (f *fake) SeatCards(id string, done func([]byte, string)) {
-	done([]byte("cards"), f.wish("seat cards of %s", id))
+func (f *fakeActions) DeleteTemplate(paper string, done func(string)) {
+	done(f.recordCommand("drop the form of %s", paper))
 }
-func (f *fake) Seats(string) attending.SeatsView { return f.seats }
-func (f *fake) ArrangeSeats(id string, a meeting.ArrangeSeats) string {
-	return f.wish("seats of %s %s %d %t", id, a.Shape, a.Seats, a.ByPrecedence)
+func (f *fakeActions) SeatCards(id string, done func([]byte, string)) {
+	done([]byte("cards"), f.recordCommand("seat cards of %s", id))
 }
-func (f *fake) AssignSeat(id string, g meeting.AssignSeat) string {
-	return f.wish("seat %d of %s to %s for %s", g.Seat, id, g.Person, g.ExpectedOccupant)
+func (f *fakeActions) Seats(string) attending.SeatsView { return f.seats }
+func (f *fakeActions) ArrangeSeats(id string, a meeting.ArrangeSeats) string {
+	return f.recordCommand("seats of %s %s %d %t", id, a.Shape, a.Seats, a.ByPrecedence)
 }
-func (f *fake) Attendance(string) attending.AttendanceView { return f.attendance }
-func (f *fake) CheckIn(id string) string                   { return f.wish("here %s", id) }
-func (f *fake) MarkAllPresent(id string) string            { return f.wish("all present %s", id) }
-func (f *fake) RecordPresence(id string, who meeting.PersonID, as attendance.Presence) string {
-	return f.wish("note %s %s %s", id, who, as)
+func (f *fakeActions) AssignSeat(id string, g meeting.AssignSeat) string {
+	return f.recordCommand("seat %d of %s to %s for %s", g.Seat, id, g.Person, g.ExpectedOccupant)
 }
-func (f *fake) Projector() running.ProjectorView            { return f.projector }
-func (f *fake) Reader(string) reading.ReaderView            { return f.reader }
-func (f *fake) TurnPage(_ string, delta int) string         { return f.wish("turn %+d", delta) }
-func (f *fake) ShowPage(_ string, page int) string          { return f.wish("page %d", page) }
-func (f *fake) BackToPresenter(string)                      { f.note("back to presenter") }
-func (f *fake) PresentThis(string) string                   { return f.wish("present this") }
-func (f *fake) PresentNewest(string) string                 { return f.wish("present newest") }
-func (f *fake) RequestPresenter(string) string              { return f.wish("ask") }
-func (f *fake) WithdrawPresenterRequest(string) string      { return f.wish("drop ask") }
-func (f *fake) TakePresenter(string) string                 { return f.wish("take") }
-func (f *fake) HoldFollowers(_ string, on bool) string      { return f.wish("together %t", on) }
-func (f *fake) Recall(string) string                        { return f.wish("recall") }
-func (f *fake) ShareViewport(_ string, top, height float64) { f.note("part %.2f %.2f", top, height) }
-func (f *fake) TakePINResets() (out []protocol.PINReset) {
+func (f *fakeActions) Attendance(string) attending.AttendanceView { return f.attendance }
+func (f *fakeActions) CheckIn(id string) string                   { return f.recordCommand("here %s", id) }
+func (f *fakeActions) MarkAllPresent(id string) string            { return f.recordCommand("all present %s", id) }
+func (f *fakeActions) RecordPresence(id string, who meeting.PersonID, as attendance.Presence) string {
+	return f.recordCommand("note %s %s %s", id, who, as)
+}
+func (f *fakeActions) Projector() running.ProjectorView       { return f.projector }
+func (f *fakeActions) Reader(string) reading.ReaderView       { return f.reader }
+func (f *fakeActions) TurnPage(_ string, delta int) string    { return f.recordCommand("turn %+d", delta) }
+func (f *fakeActions) ShowPage(_ string, page int) string     { return f.recordCommand("page %d", page) }
+func (f *fakeActions) BackToPresenter(string)                 { f.record("back to presenter") }
+func (f *fakeActions) PresentThis(string) string              { return f.recordCommand("present this") }
+func (f *fakeActions) PresentNewest(string) string            { return f.recordCommand("present newest") }
+func (f *fakeActions) RequestPresenter(string) string         { return f.recordCommand("ask") }
+func (f *fakeActions) WithdrawPresenterRequest(string) string { return f.recordCommand("drop ask") }
+func (f *fakeActions) TakePresenter(string) string            { return f.recordCommand("take") }
+func (f *fakeActions) HoldFollowers(_ string, on bool) string {
+	return f.recordCommand("together %t", on)
+}
+func (f *fakeActions) Recall(string) string { return f.recordCommand("recall") }
+func (f *fakeActions) ShareViewport(_ string, top, height float64) {
+	f.record("part %.2f %.2f", top, height)
+}
+func (f *fakeActions) TakePINResets() (out []protocol.PINReset) {
 	out, f.resets = f.resets, nil
 	return out
 }
-func (f *fake) SignInAs(p meeting.PersonID, pin string, shared bool) {
-	f.note("sign in %s %s %t", p, pin, shared)
+func (f *fakeActions) SignInAs(p meeting.PersonID, pin string, shared bool) {
+	f.record("sign in %s %s %t", p, pin, shared)
 }
 
-func (f *fake) LastPage(string, meeting.ItemID, meeting.DocumentID) int { return max(f.last, 1) }
-func (f *fake) GoBack(string) string                                    { return f.wish("go back") }
-func (f *fake) GoForward(string) string                                 { return f.wish("go forward") }
-func (f *fake) DocumentRotation(string) int                             { return f.turned }
-func (f *fake) RotateDocument(string)                                   { f.turned++ }
-func (f *fake) LeaveReader(string)                                      { f.wish("left") }
-func (f *fake) ToggleBookmark(string) string                            { return f.wish("bookmark") }
-func (f *fake) Bookmarks(string) []reading.Bookmark                     { return f.marks }
+func (f *fakeActions) LastPage(string, meeting.ItemID, meeting.DocumentID) int { return max(f.last, 1) }
+func (f *fakeActions) GoBack(string) string                                    { return f.recordCommand("go back") }
+func (f *fakeActions) GoForward(string) string                                 { return f.recordCommand("go forward") }
+func (f *fakeActions) DocumentRotation(string) int                             { return f.rotation }
+func (f *fakeActions) RotateDocument(string)                                   { f.rotation++ }
+func (f *fakeActions) LeaveReader(string)                                      { f.recordCommand("left") }
+func (f *fakeActions) ToggleBookmark(string) string                            { return f.recordCommand("bookmark") }
+func (f *fakeActions) Bookmarks(string) []reading.Bookmark                     { return f.marks }
 
-func (f *fake) SearchResults(string) reading.SearchView         { return f.found }
-func (f *fake) MeetingSearchResults() reading.MeetingSearchView { return f.finding }
-func (f *fake) Units() []string                                 { return f.units }
-func (f *fake) FindMoreMeetings()                               { f.note("find more") }
-func (f *fake) FindMeetings(in reading.MeetingFilter, typed string) string {
+func (f *fakeActions) SearchResults(string) reading.SearchView         { return f.found }
+func (f *fakeActions) MeetingSearchResults() reading.MeetingSearchView { return f.finding }
+func (f *fakeActions) Units() []string                                 { return f.units }
+func (f *fakeActions) FindMoreMeetings()                               { f.record("find more") }
+func (f *fakeActions) FindMeetings(in reading.MeetingFilter, typed string) string {
 	f.finding.Phrase, f.finding.Filter = typed, in
-	return f.wish("find %q in %d %q", typed, in.Year, in.Kind+in.Unit)
+	return f.recordCommand("find %q in %d %q", typed, in.Year, in.Kind+in.Unit)
 }
 
-func (f *fake) Search(_ string, in reading.SearchScope, typed string) string {
-	return f.wish("search %q in %q", typed, in.Hash)
+func (f *fakeActions) Search(_ string, in reading.SearchScope, typed string) string {
+	return f.recordCommand("search %q in %q", typed, in.Hash)
 }
 
-func (f *fake) OpenDocument(_ string, item meeting.ItemID, doc meeting.DocumentID, version, page int) string {
-	return f.wish("document %s %s %d %d", item, doc, version, page)
+func (f *fakeActions) OpenDocument(_ string, item meeting.ItemID, doc meeting.DocumentID, version, page int) string {
+	return f.recordCommand("document %s %s %d %d", item, doc, version, page)
 }
 
-func (f *fake) Document(_ string, _ meeting.ItemID, hash string) (Document, string) {
+func (f *fakeActions) Document(_ string, _ meeting.ItemID, hash string) (Document, string) {
 	if f.doc == nil {
 		return nil, f.docCode
 	}
@@ -236,59 +248,63 @@ func (f *fake) Document(_ string, _ meeting.ItemID, hash string) (Document, stri
 	return f.doc, ""
 }
 
-// papers is a document of grey lines: each page has as many in its first paragraph as its number says.
-type papers struct {
+// fakeDocument is a document of grey lines. The first paragraph of page n has n lines.
+type fakeDocument struct {
 	hash    string
 	pages   int
 	outline []protocol.OutlineEntry
 	broken  bool
-	locked  bool // nothing may be copied
+	locked  bool // copying is forbidden
 	text    protocol.PageText
 	signed  []protocol.Signature
 	mu      sync.Mutex
 }
 
-func (f *fake) OpenNewest(string) string                      { return f.wish("newest") }
-func (f *fake) Ink(string) writing.InkView                    { return f.ink }
-func (f *fake) InkAt(string, agenda.Position) writing.InkView { return writing.InkView{} }
-func (f *fake) Versions(string, meeting.ItemID, meeting.DocumentID) (string, []reading.VersionRow) {
+func (f *fakeActions) OpenNewest(string) string                      { return f.recordCommand("newest") }
+func (f *fakeActions) Ink(string) writing.InkView                    { return f.ink }
+func (f *fakeActions) InkAt(string, agenda.Position) writing.InkView { return writing.InkView{} }
+func (f *fakeActions) Versions(string, meeting.ItemID, meeting.DocumentID) (string, []reading.VersionRow) {
 	return "Tờ trình về dự toán ngân sách năm 2027", f.versions
 }
-func (f *fake) PageMapping(string, meeting.ItemID, meeting.DocumentID, int, int) ([]int, bool) {
+func (f *fakeActions) PageMapping(string, meeting.ItemID, meeting.DocumentID, int, int) ([]int, bool) {
 	return f.carried, f.carried != nil
 }
-func (f *fake) ProjectorInk() writing.InkView            { return f.ink }
-func (f *fake) SetPenSettings(h writing.PenSettings)     { f.ink.Pen = h }
-func (f *fake) UndoInk(string) string                    { return f.wish("undo") }
-func (f *fake) RedoInk(string) string                    { return f.wish("redo") }
-func (f *fake) SetInkOpenToAll(_ string, on bool) string { return f.wish("common %t", on) }
-func (f *fake) LockInk(_ string, on bool) string         { return f.wish("lock %t", on) }
-func (f *fake) HideInk(_ string, on bool) string         { return f.wish("hide %t", on) }
-func (f *fake) ClearInk(string) string                   { return f.wish("clear") }
-func (f *fake) CopyInk(_ string, shared bool) string     { return f.wish("copy %t", shared) }
-func (f *fake) MyNotes(string) []writing.NoteRow         { return f.notes }
-func (f *fake) MoveLaser(_ string, x, y float64, off bool) {
-	f.note("point %.0f %.0f %t", x, y, off)
+func (f *fakeActions) ProjectorInk() writing.InkView        { return f.ink }
+func (f *fakeActions) SetPenSettings(h writing.PenSettings) { f.ink.Pen = h }
+func (f *fakeActions) UndoInk(string) string                { return f.recordCommand("undo") }
+func (f *fakeActions) RedoInk(string) string                { return f.recordCommand("redo") }
+func (f *fakeActions) SetInkOpenToAll(_ string, on bool) string {
+	return f.recordCommand("common %t", on)
+}
+func (f *fakeActions) LockInk(_ string, on bool) string { return f.recordCommand("lock %t", on) }
+func (f *fakeActions) HideInk(_ string, on bool) string { return f.recordCommand("hide %t", on) }
+func (f *fakeActions) ClearInk(string) string           { return f.recordCommand("clear") }
+func (f *fakeActions) CopyInk(_ string, shared bool) string {
+	return f.recordCommand("copy %t", shared)
+}
+func (f *fakeActions) MyNotes(string) []writing.NoteRow { return f.notes }
+func (f *fakeActions) MoveLaser(_ string, x, y float64, off bool) {
+	f.record("point %.0f %.0f %t", x, y, off)
 }
 
-func (f *fake) Download(_ string, which session.DownloadVariant, to io.WriteCloser, done func(string)) {
+func (f *fakeActions) Download(_ string, which session.DownloadVariant, to io.WriteCloser, done func(string)) {
 	_ = to.Close()
-	done(f.wish("take home %s", which))
+	done(f.recordCommand("take home %s", which))
 }
 
-func (f *fake) DownloadAll(_ string, to writing.Folder, told func(writing.DownloadProgress)) {
-	f.did = append(f.did, "take all home")
-	f.taken, f.folder = told, to
+func (f *fakeActions) DownloadAll(_ string, to writing.Folder, told func(writing.DownloadProgress)) {
+	f.commands = append(f.commands, "take all home")
+	f.exportProgress, f.folder = told, to
 }
 
-func (f *fake) DownloadURL(string, session.DownloadVariant) string { return "" }
+func (f *fakeActions) DownloadURL(string, session.DownloadVariant) string { return "" }
 
-func (f *fake) ShareInk(_ string, on bool) string {
+func (f *fakeActions) ShareInk(_ string, on bool) string {
 	f.ink.Target.Shared = on
-	return f.wish("share %t", on)
+	return f.recordCommand("share %t", on)
 }
 
-func (f *fake) AddStroke(_ string, to writing.InkTarget, s ink.Stroke) string {
+func (f *fakeActions) AddStroke(_ string, to writing.InkTarget, s ink.Stroke) string {
 	s.Page, s.Version = to.Page, to.Version
 	layer := &f.ink.Private
 	if to.Shared {
@@ -297,44 +313,44 @@ func (f *fake) AddStroke(_ string, to writing.InkTarget, s ink.Stroke) string {
 	if f.code == "" {
 		*layer = layer.Apply(ink.StrokeAdded{Stroke: s}, string(f.ink.Me), monday)
 	}
-	return f.wish("write %s", s.Tool)
+	return f.recordCommand("write %s", s.Tool)
 }
 
-func (f *fake) SendLiveStroke(_ string, _ writing.InkTarget, s ink.Stroke, from int, points []ink.Point) {
-	f.note("live %s %d+%d", s.Tool, from, len(points))
+func (f *fakeActions) SendLiveStroke(_ string, _ writing.InkTarget, s ink.Stroke, from int, points []ink.Point) {
+	f.record("live %s %d+%d", s.Tool, from, len(points))
 }
 
-func (f *fake) EraseStrokes(_ string, to writing.InkTarget, all []writing.EraseResult) string {
+func (f *fakeActions) EraseStrokes(_ string, to writing.InkTarget, all []writing.EraseResult) string {
 	for _, r := range all {
 		f.ink.Private = f.ink.Private.Apply(ink.StrokesReplaced{IDs: []string{r.Stroke.ID}, Strokes: r.Remainder}, "", monday)
 	}
-	return f.wish("rub %d on page %d", len(all), to.Page)
+	return f.recordCommand("rub %d on page %d", len(all), to.Page)
 }
 
-func (p *papers) Text(context.Context, int) (protocol.PageText, error) { return p.text, nil }
+func (p *fakeDocument) Text(context.Context, int) (protocol.PageText, error) { return p.text, nil }
 
-func (p *papers) Hash() string                         { return p.hash }
-func (p *papers) Pages() int                           { return p.pages }
-func (p *papers) PageSize(int) (width, height float32) { return 595, 842 }
-func (p *papers) Outline() []protocol.OutlineEntry     { return p.outline }
-func (p *papers) MayCopy() bool                        { return !p.locked }
-func (p *papers) Signatures() []protocol.Signature     { return p.signed }
+func (p *fakeDocument) Hash() string                         { return p.hash }
+func (p *fakeDocument) Pages() int                           { return p.pages }
+func (p *fakeDocument) PageSize(int) (width, height float32) { return 595, 842 }
+func (p *fakeDocument) Outline() []protocol.OutlineEntry     { return p.outline }
+func (p *fakeDocument) MayCopy() bool                        { return !p.locked }
+func (p *fakeDocument) Signatures() []protocol.Signature     { return p.signed }
 
-func (p *papers) PageImage(ctx context.Context, page, width int) (*image.RGBA, error) {
+func (p *fakeDocument) PageImage(ctx context.Context, page, width int) (*image.RGBA, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.broken {
 		return nil, errors.New("no network")
 	}
-	return p.drawn(page, width, image.Rect(0, 0, width, width*842/595)), ctx.Err()
+	return p.render(page, width, image.Rect(0, 0, width, width*842/595)), ctx.Err()
 }
 
-func (p *papers) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA, error) {
+func (p *fakeDocument) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA, error) {
 	r := image.Rect(x*widget.TileSize, y*widget.TileSize, (x+1)*widget.TileSize, (y+1)*widget.TileSize)
-	return p.drawn(page, width, r.Intersect(image.Rect(0, 0, width, width*842/595))), ctx.Err()
+	return p.render(page, width, r.Intersect(image.Rect(0, 0, width, width*842/595))), ctx.Err()
 }
 
-func (p *papers) drawn(page, width int, part image.Rectangle) *image.RGBA {
+func (p *fakeDocument) render(page, width int, part image.Rectangle) *image.RGBA {
 	out := image.NewRGBA(image.Rect(0, 0, part.Dx(), part.Dy()))
 	draw.Draw(out, out.Rect, image.White, image.Point{}, draw.Src)
 	scale := float32(width) / 595
@@ -361,7 +377,7 @@ var monday = time.Date(2026, 11, 23, 8, 30, 0, 0, time.Local)
 
 var hoa = device.PersonRow{ID: "hoa", Name: "Đặng Thị Hòa", Position: "Phó Chủ tịch UBND tỉnh", Unit: "Ủy ban nhân dân tỉnh"}
 
-func people() []device.PersonRow {
+func samplePeople() []device.PersonRow {
 	return []device.PersonRow{
 		{ID: "khoi", Name: "Trần Minh Khôi", Position: "Chủ tịch UBND tỉnh"}, hoa,
 		{ID: "ha", Name: "Lê Thu Hà", Position: "Giám đốc Sở Tài chính", Unit: "Sở Tài chính"},
@@ -370,7 +386,7 @@ func people() []device.PersonRow {
 	}
 }
 
-func roomsView() device.RoomsView {
+func sampleRooms() device.RoomsView {
 	return device.RoomsView{Searching: true, Rooms: []device.RoomRow{
 		{Key: "a", Name: "Phòng họp A - Trụ sở Ủy ban nhân dân", Address: "192.168.1.10:8443", Status: device.RoomReachable, Known: true, LastPerson: "Đặng Thị Hòa", OnNetwork: true},
 		{Key: "b", Name: "Hội trường Thống Nhất", Address: "192.168.1.11:8443", Status: device.RoomChecking, OnNetwork: true},
@@ -378,11 +394,11 @@ func roomsView() device.RoomsView {
 	}}
 }
 
-func signInView() device.SignInView {
-	return device.SignInView{Room: "Phòng họp A - Trụ sở Ủy ban nhân dân", People: people()}
+func sampleSignIn() device.SignInView {
+	return device.SignInView{Room: "Phòng họp A - Trụ sở Ủy ban nhân dân", People: samplePeople()}
 }
 
-func meetingsList() agenda.MeetingsView {
+func sampleMeetings() agenda.MeetingsView {
 	return agenda.MeetingsView{Status: agenda.Status{Link: session.Live}, Me: hoa, Loaded: true, CanCreate: true,
 		Running: []agenda.MeetingRow{{ID: "m", Title: "Phiên họp thường kỳ tháng 11 năm 2026", Place: "Phòng họp A", Phase: meeting.Open, PhaseKey: "meetings.open",
 			Starts: monday.Add(-30 * time.Minute), Ends: monday.Add(3 * time.Hour), Functions: []meeting.Role{meeting.Chair}}},
@@ -393,61 +409,61 @@ func meetingsList() agenda.MeetingsView {
 	}
 }
 
-func docs(item meeting.ItemID) []agenda.DocumentRow {
+func sampleDocuments(item meeting.ItemID) []agenda.DocumentRow {
 	return []agenda.DocumentRow{
 		{Item: item, ID: "d1", Title: "Tờ trình về dự toán ngân sách năm 2027", Kind: "Tờ trình", Hash: "h1", Version: 1, Pages: 27, Progress: session.DownloadProgress{Ready: 27, Pages: 27}, PresentedPage: 6},
 		{Item: item, ID: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", Kind: "Phụ lục", Hash: "h2", Version: 1, Pages: 12, Progress: session.DownloadProgress{Ready: 5, Pages: 12}},
 	}
 }
 
-func presentingNow() agenda.PresentingView {
+func samplePresenting() agenda.PresentingView {
 	return agenda.PresentingView{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 6}},
 		Document: "Tờ trình về dự toán ngân sách năm 2027", Pages: 27, Presenter: "Lê Thu Hà"}
 }
 
-func meetingNow() agenda.MeetingView {
+func sampleMeeting() agenda.MeetingView {
 	readable := func(r agenda.ItemRow) agenda.ItemRow { r.Readable = true; return r }
 	return agenda.MeetingView{Status: agenda.Status{Link: session.Live, Documents: 5, Ready: 3}, ID: "m", Exists: true,
 		Title: "Phiên họp thường kỳ tháng 11 năm 2026", Place: "Phòng họp A", Phase: meeting.Open, PhaseKey: "meetings.open",
 		Starts: monday.Add(-30 * time.Minute), Ends: monday.Add(3 * time.Hour), Presiding: "Trần Minh Khôi", Current: "i2", Now: monday, IsChair: true, IsSecretary: true,
 		Me: meeting.Participant{Person: "hoa", Name: hoa.Name, Roles: []meeting.Role{meeting.Chair}},
 		Items: []agenda.ItemRow{
-			readable(agenda.ItemRow{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Unit: "Sở Tài chính", State: meeting.Done, StateKey: "agenda.done", Planned: 40 * time.Minute, Used: 42 * time.Minute, Documents: docs("i1")[:1]}),
-			readable(agenda.ItemRow{ID: "i2", Number: "2", Title: "Dự toán ngân sách nhà nước năm 2027", Unit: "Sở Tài chính", Reporter: "Lê Thu Hà", State: meeting.Running, StateKey: "agenda.running", Current: true, Planned: 30 * time.Minute, Used: 34 * time.Minute, Overtime: true, Documents: docs("i2")}),
-			readable(agenda.ItemRow{ID: "i3", Number: "2a", Title: "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030", Unit: "Sở Khoa học và Công nghệ", State: meeting.Waiting, StateKey: "agenda.planned", Planned: 20 * time.Minute, Documents: docs("i3")}),
+			readable(agenda.ItemRow{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Unit: "Sở Tài chính", State: meeting.Done, StateKey: "agenda.done", Planned: 40 * time.Minute, Used: 42 * time.Minute, Documents: sampleDocuments("i1")[:1]}),
+			readable(agenda.ItemRow{ID: "i2", Number: "2", Title: "Dự toán ngân sách nhà nước năm 2027", Unit: "Sở Tài chính", Reporter: "Lê Thu Hà", State: meeting.Running, StateKey: "agenda.running", Current: true, Planned: 30 * time.Minute, Used: 34 * time.Minute, Overtime: true, Documents: sampleDocuments("i2")}),
+			readable(agenda.ItemRow{ID: "i3", Number: "2a", Title: "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030", Unit: "Sở Khoa học và Công nghệ", State: meeting.Waiting, StateKey: "agenda.planned", Planned: 20 * time.Minute, Documents: sampleDocuments("i3")}),
 			{ID: "i4", Number: "3", TitleKey: "state.restricted", State: meeting.Waiting, StateKey: "agenda.planned", Restricted: true},
 			readable(agenda.ItemRow{ID: "i5", Number: "4", Title: "Quy hoạch khu đô thị ven sông", Unit: "Sở Xây dựng", State: meeting.Postponed, StateKey: "agenda.postponed", Reason: "chờ ý kiến thẩm định"}),
 		},
-		Presenting: presentingNow()}
+		Presenting: samplePresenting()}
 }
 
-func readingNow() reading.ReaderView {
-	item := meetingNow().Items[1]
-	return reading.ReaderView{Status: agenda.Status{Link: session.Live}, Position: presentingNow().Position, ItemRow: item, Document: item.Documents[0],
-		Hash: "h1", Page: 6, Pages: 27, Following: true, Presenting: presentingNow(), SameDocument: true, CanPrevious: true, CanNext: true, CanRequestPresenter: true}
+func followingView() reading.ReaderView {
+	item := sampleMeeting().Items[1]
+	return reading.ReaderView{Status: agenda.Status{Link: session.Live}, Position: samplePresenting().Position, ItemRow: item, Document: item.Documents[0],
+		Hash: "h1", Page: 6, Pages: 27, Following: true, Presenting: samplePresenting(), SameDocument: true, CanPrevious: true, CanNext: true, CanRequestPresenter: true}
 }
 
-func apart() reading.ReaderView {
-	v := readingNow()
+func readingAloneView() reading.ReaderView {
+	v := followingView()
 	v.Following, v.OffPresentedPage, v.Page, v.Position.Place.Page = false, true, 4, 4
 	return v
 }
 
-func presenting() reading.ReaderView {
-	v := readingNow()
+func presenterView() reading.ReaderView {
+	v := followingView()
 	v.Presenting.IsMe, v.CanTurnForAll, v.CanRequestPresenter, v.CanRecall = true, true, false, true
 	v.KnowsFollowers, v.Followers = true, session.Followers{Following: 15, NotFollowing: 2}
 	return v
 }
 
-func wall() running.ProjectorView {
-	item := meetingNow().Items[1]
+func sampleProjector() running.ProjectorView {
+	item := sampleMeeting().Items[1]
 	return running.ProjectorView{Status: agenda.Status{Link: session.Live}, Room: "Phòng họp A - Trụ sở Ủy ban nhân dân", KeyCode: "KH7Q-2M4T-XW9P", JoinURL: "https://192.168.1.10:8443",
 		JoinLink: "https://192.168.1.10:8443/join?k=KH7Q2M4TXW9P", Meeting: "m", Title: "Phiên họp thường kỳ tháng 11 năm 2026", Phase: meeting.Open, PhaseKey: "meetings.open",
-		Item: item, Position: presentingNow().Position, Document: item.Documents[0], Hash: "h1", Page: 6, Pages: 27, Presenter: "Lê Thu Hà", Now: monday}
+		Item: item, Position: samplePresenting().Position, Document: item.Documents[0], Hash: "h1", Page: 6, Pages: 27, Presenter: "Lê Thu Hà", Now: monday}
 }
 
-func inside() *fake {
-	return &fake{stage: device.StageSignedIn, meetings: meetingsList(), meeting: meetingNow(), attendance: attending.AttendanceView{Quorum: attending.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 17, Needed: 13}}}, reader: readingNow(), projector: wall(), doc: &papers{pages: 27,
+func signedInFake() *fakeActions {
+	return &fakeActions{stage: device.StageSignedIn, meetings: sampleMeetings(), meeting: sampleMeeting(), attendance: attending.AttendanceView{Quorum: attending.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 17, Needed: 13}}}, reader: followingView(), projector: sampleProjector(), doc: &fakeDocument{pages: 27,
 		outline: []protocol.OutlineEntry{{Title: "Tình hình thực hiện năm 2026", Page: 2}, {Title: "Dự toán thu", Page: 9, Level: 1}, {Title: "Kiến nghị", Page: 26}}}}
 }

@@ -17,9 +17,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// years is an office that has held a meeting every fortnight for two years.
-func years() *fake {
-	f := inside()
+// fakeWithManyMeetings returns a fake with a meeting every two weeks for two years.
+func fakeWithManyMeetings() *fakeActions {
+	f := signedInFake()
 	f.meetings.Running, f.meetings.Past = nil, nil
 	f.units = []string{"Sở Tài chính", "Sở Xây dựng", "Văn phòng Ủy ban nhân dân"}
 	for i := range 50 {
@@ -33,9 +33,9 @@ func years() *fake {
 	return f
 }
 
-// investment is what was found there.
-func investment() *fake {
-	f := years()
+// fakeWithSearchResults returns a fake with many meetings and the results of a search.
+func fakeWithSearchResults() *fakeActions {
+	f := fakeWithManyMeetings()
 	line := func(i int) protocol.MeetingSummary {
 		m := f.meetings.Past[i]
 		return protocol.MeetingSummary{ID: m.ID, Title: m.Title, Kind: m.Kind, Place: m.Place, Phase: string(m.Phase), Starts: m.Starts}
@@ -52,8 +52,8 @@ func investment() *fake {
 	return f
 }
 
-// uses gives what of a kind is on the screen.
-func uses[T fyne.CanvasObject](s *stand) (out []T) {
+// widgetsOfType returns all objects of type T on the screen.
+func widgetsOfType[T fyne.CanvasObject](s *harness) (out []T) {
 	for _, o := range test.LaidOutObjects(s.window.Canvas().Content()) {
 		if w, ok := o.(T); ok {
 			out = append(out, w)
@@ -62,107 +62,107 @@ func uses[T fyne.CanvasObject](s *stand) (out []T) {
 	return out
 }
 
-func TestFindingAmongManyMeetings(t *testing.T) {
-	s := newStand(t, inside(), vi(1), tablet)
-	if len(uses[*widget.Choice](s))+len(uses[*widget.TextField](s)) > 0 {
+func TestMeetingSearch(t *testing.T) {
+	s := newHarness(t, signedInFake(), viOptions(1), tablet)
+	if len(widgetsOfType[*widget.Choice](s))+len(widgetsOfType[*widget.TextField](s)) > 0 {
 		t.Error("there is something to look for among four meetings")
 	}
-	s = newStand(t, years(), vi(1), tablet)
-	home := s.top().(*meetings)
-	if n := len(uses[*widget.Card](s)); n != pastShown+2 { // two are to come
+	s = newHarness(t, fakeWithManyMeetings(), viOptions(1), tablet)
+	home := s.top().(*meetingsPage)
+	if n := len(widgetsOfType[*widget.Card](s)); n != pastMeetingsPageSize+2 { // two meetings are upcoming
 		t.Errorf("%d cards at first", n)
 	}
-	uses[*widget.Choice](s)[0].OnSelected(2)
-	if home.find.among.Year != 2025 || home.find.most != pastShown {
-		t.Errorf("chosen: %+v", home.find.among)
+	widgetsOfType[*widget.Choice](s)[0].OnSelected(2)
+	if home.finder.filter.Year != 2025 || home.finder.limit != pastMeetingsPageSize {
+		t.Errorf("chosen: %+v", home.finder.filter)
 	}
-	uses[*widget.Choice](s)[1].OnSelected(2)
-	for _, c := range uses[*widget.Card](s)[2:] {
+	widgetsOfType[*widget.Choice](s)[1].OnSelected(2)
+	for _, c := range widgetsOfType[*widget.Card](s)[2:] {
 		if c.Data().Title != "Họp chuyên đề về giải phóng mặt bằng" {
 			t.Errorf("shows %s", c.Data().Title)
 		}
 	}
 	s.window.Canvas().OnTypedRune()('n')
-	if s.window.Canvas().Focused() != home.find.field.Focusable() || home.find.field.Text() != "n" {
+	if s.window.Canvas().Focused() != home.finder.field.Focusable() || home.finder.field.Text() != "n" {
 		t.Fatal("typing does not search")
 	}
-	home.find.field.SetText("ngân sách")
-	home.find.field.OnSubmitted("ngân sách")
-	if !s.saw(`find "ngân sách" in 2025 "Họp chuyên đề"`) {
-		t.Errorf("did %v", s.fake.did)
+	home.finder.field.SetText("ngân sách")
+	home.finder.field.OnSubmitted("ngân sách")
+	if !s.hasCommand(`find "ngân sách" in 2025 "Họp chuyên đề"`) {
+		t.Errorf("did %v", s.fake.commands)
 	}
-	s.key(fyne.KeyEscape)
-	if !s.saw(`find "" in 0 ""`) || home.find.field.Text() != "" || home.find.among != (reading.MeetingFilter{}) {
-		t.Errorf("the search goes on: %v", s.fake.did)
-	}
-}
-
-// A unit is chosen from a list, and needs no words.
-func TestFindingOfAUnit(t *testing.T) {
-	f := years()
-	s := newStand(t, f, vi(1), tablet)
-	s.press(words.T("finding.any_unit"))
-	s.press("Sở Xây dựng")
-	if !s.saw(`find "" in 0 "Sở Xây dựng"`) || !s.shows(words.T("finding.none")) || s.shows(words.T("meetings.coming")) {
-		t.Fatalf("did %v", f.did)
-	}
-	s.press("Sở Xây dựng")
-	s.press(words.T("finding.any_unit"))
-	if !s.saw(`find "" in 0 ""`) || !s.shows(words.T("meetings.coming")) {
-		t.Errorf("the unit stays: %v", f.did)
+	s.pressKey(fyne.KeyEscape)
+	if !s.hasCommand(`find "" in 0 ""`) || home.finder.field.Text() != "" || home.finder.filter != (reading.MeetingFilter{}) {
+		t.Errorf("the search goes on: %v", s.fake.commands)
 	}
 }
 
-// A tap leads to the page, also where the meeting has still to come to the device.
-func TestAPlaceThatWasFoundIsReached(t *testing.T) {
-	f := investment()
-	s := newStand(t, f, vi(1), tablet)
-	f.code = "not_found" // nothing of it is here yet
-	rows := uses[*widget.Excerpt](s)
+// Filtering by unit needs no search text.
+func TestMeetingSearchByUnit(t *testing.T) {
+	f := fakeWithManyMeetings()
+	s := newHarness(t, f, viOptions(1), tablet)
+	s.tap(words.T("finding.any_unit"))
+	s.tap("Sở Xây dựng")
+	if !s.hasCommand(`find "" in 0 "Sở Xây dựng"`) || !s.shows(words.T("finding.none")) || s.shows(words.T("meetings.coming")) {
+		t.Fatalf("did %v", f.commands)
+	}
+	s.tap("Sở Xây dựng")
+	s.tap(words.T("finding.any_unit"))
+	if !s.hasCommand(`find "" in 0 ""`) || !s.shows(words.T("meetings.coming")) {
+		t.Errorf("the unit stays: %v", f.commands)
+	}
+}
+
+// A tap opens the page even if the meeting has yet to load.
+func TestSearchHitOpensPage(t *testing.T) {
+	f := fakeWithSearchResults()
+	s := newHarness(t, f, viOptions(1), tablet)
+	f.code = "not_found" // the meeting has not loaded yet
+	rows := widgetsOfType[*widget.Excerpt](s)
 	if len(rows) != 4 {
 		t.Fatalf("%d places are shown", len(rows))
 	}
 	rows[1].Tapped(nil)
-	if _, ok := s.top().(*agendaPage); !ok || !s.saw("open o0") || !s.saw(`search "đầu tư" in ""`) {
-		t.Fatalf("shows %T, did %v", s.top(), f.did)
+	if _, ok := s.top().(*agendaPage); !ok || !s.hasCommand("open o0") || !s.hasCommand(`search "đầu tư" in ""`) {
+		t.Fatalf("shows %T, did %v", s.top(), f.commands)
 	}
 	f.code = ""
 	s.Update()
-	if _, ok := s.top().(*reader); !ok || !s.saw("document i2 d1 1 6") || s.goal != nil {
-		t.Fatalf("shows %T, did %v", s.top(), f.did)
+	if _, ok := s.top().(*readerPage); !ok || !s.hasCommand("document i2 d1 1 6") || s.pendingTarget != nil {
+		t.Fatalf("shows %T, did %v", s.top(), f.commands)
 	}
 	s.pop()
 	s.pop()
-	uses[*widget.Excerpt](s)[0].Tapped(nil)
-	if v, ok := s.top().(*item); !ok || v.id != "i2" {
+	widgetsOfType[*widget.Excerpt](s)[0].Tapped(nil)
+	if v, ok := s.top().(*itemPage); !ok || v.id != "i2" {
 		t.Fatalf("the conclusion leads to %T", s.top())
 	}
 	s.pop()
 	s.pop()
-	// Who goes elsewhere is let go.
+	// Navigating elsewhere cancels the pending hit.
 	f.code = "not_found"
-	uses[*widget.Excerpt](s)[1].Tapped(nil)
+	widgetsOfType[*widget.Excerpt](s)[1].Tapped(nil)
 	s.pop()
 	f.code = ""
 	s.Update()
-	if _, ok := s.top().(*meetings); !ok || s.goal != nil {
+	if _, ok := s.top().(*meetingsPage); !ok || s.pendingTarget != nil {
 		t.Errorf("is led to %T", s.top())
 	}
-	s.press(words.N("finding.pages", 14))
+	s.tap(words.N("finding.pages", 14))
 	if v, ok := s.top().(*searchScreen); !ok || v.finder.id != "o0" {
 		t.Errorf("all places: %T", s.top())
 	}
 	s.pop()
 	s.pop()
-	s.press(words.T("finding.more"))
-	if !s.saw("find more") {
-		t.Errorf("did %v", f.did)
+	s.tap(words.T("finding.more"))
+	if !s.hasCommand("find more") {
+		t.Errorf("did %v", f.commands)
 	}
 }
 
-func TestMonths(t *testing.T) {
+func TestMonthLabel(t *testing.T) {
 	words.SetLanguage(words.Vietnamese)
-	if got := []string{monthOf(time.Time{}), monthOf(monday)}; !slices.Equal(got, []string{"Không ghi ngày", "Tháng 11/2026"}) {
+	if got := []string{monthLabel(time.Time{}), monthLabel(monday)}; !slices.Equal(got, []string{"Không ghi ngày", "Tháng 11/2026"}) {
 		t.Error(got)
 	}
 }

@@ -11,11 +11,11 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// A big screen is there again after every start, without a PIN; people's names leave a device that they do not call their own.
-func TestABigScreenStaysSignedIn(t *testing.T) {
-	f := &fake{stage: device.StageSignIn, signIn: signInView()}
-	s := newStand(t, f, vi(1), tablet)
-	in := s.top().(*signIn)
+// A projector account stays signed in across restarts. For people the device is shared by default.
+func TestProjectorAccountStaysSignedIn(t *testing.T) {
+	f := &fakeActions{stage: device.StageSignIn, signIn: sampleSignIn()}
+	s := newHarness(t, f, viOptions(1), tablet)
+	in := s.top().(*signInPage)
 	for _, p := range []struct {
 		who    meeting.PersonID
 		shared bool
@@ -26,11 +26,11 @@ func TestABigScreenStaysSignedIn(t *testing.T) {
 	}
 }
 
-// Who prepares meetings is told how to begin, and is not left to wait for himself.
-func TestTheFirstMeeting(t *testing.T) {
-	f := inside()
+// A user who can create meetings is told how to start, not to wait for an invitation.
+func TestEmptyListExplainsHowToCreateMeeting(t *testing.T) {
+	f := signedInFake()
 	f.meetings = agenda.MeetingsView{Status: agenda.Status{Link: session.Live}, Me: hoa, Loaded: true, CanCreate: true}
-	s := newStand(t, f, vi(1), tablet)
+	s := newHarness(t, f, viOptions(1), tablet)
 	if !s.shows(words.T("meetings.none_prepare")) || s.shows(words.T("meetings.none_help")) {
 		t.Error("the secretary waits for the secretary")
 	}
@@ -41,24 +41,24 @@ func TestTheFirstMeeting(t *testing.T) {
 	}
 }
 
-// Of several documents the console offers the choice; a single one that is presented it opens at once.
+// The console lists the documents if there are several, and opens a single presented one directly.
 func TestTheConsoleLeadsToEveryDocument(t *testing.T) {
-	f := inside()
-	s := newStand(t, f, vi(1), tablet)
+	f := signedInFake()
+	s := newHarness(t, f, viOptions(1), tablet)
 	at := f.meeting.Presenting.Position.Item
 	i := slices.IndexFunc(f.meeting.Items, func(r agenda.ItemRow) bool { return r.ID == at })
 	if i < 0 || len(f.meeting.Items[i].Documents) < 2 {
 		t.Fatal("the sample has no item with several documents that is presented")
 	}
-	s.readFor("m", at, "")
-	if _, ok := s.top().(*item); !ok {
+	s.openFromConsole("m", at, "")
+	if _, ok := s.top().(*itemPage); !ok {
 		t.Errorf("led to %T", s.top())
 	}
 	s.pop()
 	f.meeting.Items = slices.Clone(f.meeting.Items)
 	f.meeting.Items[i].Documents = f.meeting.Items[i].Documents[:1]
-	s.readFor("m", at, "")
-	if _, ok := s.top().(*reader); !ok {
+	s.openFromConsole("m", at, "")
+	if _, ok := s.top().(*readerPage); !ok {
 		t.Errorf("led to %T", s.top())
 	}
 }

@@ -13,12 +13,13 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// preparer is somebody who is late with one document, and has handed in another one; the meeting is a draft that he does not see.
-func preparer() *fake {
-	f := inside()
+// fakeWithSubmissions returns a fake whose user has one overdue and one submitted document, for a draft meeting that
+// they cannot see.
+func fakeWithSubmissions() *fakeActions {
+	f := signedInFake()
 	f.meetings.Running, f.meetings.Coming, f.meetings.CanCreate = nil, f.meetings.Coming[:1], false
 	starts := monday.AddDate(0, 0, 28)
-	f.gives = []preparing.SubmissionDueRow{
+	f.submissions = []preparing.SubmissionDueRow{
 		{Late: true, SubmissionRequest: protocol.SubmissionRequest{Meeting: "x", Item: "i4", Title: "Đề án chuyển đổi số giai đoạn 2027 - 2030", MeetingTitle: "Phiên họp thường kỳ tháng 12", Starts: starts,
 			Due: "2026-12-16", Awaited: true, Reminded: monday, Submissions: []protocol.Submission{{ID: "h1", Name: "Đề án.docx", Pages: 31, At: monday, State: "returned", Text: "Thiếu phụ lục 2"}}}},
 		{SubmissionRequest: protocol.SubmissionRequest{Meeting: "x", Item: "i5", Title: "Kế hoạch đầu tư công năm 2027", MeetingTitle: "Phiên họp thường kỳ tháng 12", Starts: starts,
@@ -27,52 +28,52 @@ func preparer() *fake {
 	return f
 }
 
-// unit is somebody who has nothing else to do here, with a file on its way.
-func unit() *fake {
-	f := preparer()
+// fakeWithUpload returns a fake whose user has no meetings and one upload in progress.
+func fakeWithUpload() *fakeActions {
+	f := fakeWithSubmissions()
 	f.meetings = agenda.MeetingsView{Status: f.meetings.Status, Me: f.meetings.Me, Loaded: true}
-	f.gives[0].Late, f.gives[0].Reminded, f.gives[0].Submissions = false, time.Time{}, nil
-	f.gives[0].Uploads = []preparing.Upload{{ID: "u", Item: "i4", Name: "Đề án.docx", Sent: 2_000_000, Bytes: 4_000_000, Stage: preparing.UploadSending}}
-	f.gives = f.gives[:1]
+	f.submissions[0].Late, f.submissions[0].Reminded, f.submissions[0].Submissions = false, time.Time{}, nil
+	f.submissions[0].Uploads = []preparing.Upload{{ID: "u", Item: "i4", Name: "Đề án.docx", Sent: 2_000_000, Bytes: 4_000_000, Stage: preparing.UploadSending}}
+	f.submissions = f.submissions[:1]
 	return f
 }
 
-// handedInPages is preparer with the pages of what he handed in.
-func handedInPages() *fake {
-	f := preparer()
-	f.doc = &papers{pages: 31}
+// fakeWithSubmittedPages is like preparer, with pages for the submitted document.
+func fakeWithSubmittedPages() *fakeActions {
+	f := fakeWithSubmissions()
+	f.doc = &fakeDocument{pages: 31}
 	return f
 }
 
-func TestOneTapHandsIn(t *testing.T) {
-	o := vi(1)
+func TestSubmitFilesWithOneTap(t *testing.T) {
+	o := viOptions(1)
 	o.Consoles.Pick = func(_ fyne.Window, chosen func([]preparing.File)) {
 		chosen([]preparing.File{{Name: "Đề án.docx"}, {Name: "Phụ lục.pdf"}})
 	}
-	s := newStand(t, preparer(), o, phone)
-	s.press(words.T("handin.do"))
-	if !s.icon(words.T("handin.take_back")) {
+	s := newHarness(t, fakeWithSubmissions(), o, phone)
+	s.tap(words.T("handin.do"))
+	if !s.tapIcon(words.T("handin.take_back")) {
 		t.Error("what waits cannot be taken back")
 	}
 	for _, want := range []string{"hand in Đề án.docx for i4 of x", "hand in Phụ lục.pdf for i4 of x", "take back h2 of i5 of x"} {
-		if !slices.Contains(s.fake.did, want) {
-			t.Errorf("%q is missing in %q", want, s.fake.did)
+		if !slices.Contains(s.fake.commands, want) {
+			t.Errorf("%q is missing in %q", want, s.fake.commands)
 		}
 	}
 }
 
-// Who handed a file in reads it before it is approved, page by page, on a phone too.
-func TestWhatWasHandedInIsRead(t *testing.T) {
-	f := preparer()
-	f.doc = &papers{pages: 3}
-	s := newStand(t, f, vi(1), phone)
-	if !s.icon(words.T("handin.read")) {
+// The submitter can page through a file before it is approved, also on a phone.
+func TestSubmittedFileCanBeRead(t *testing.T) {
+	f := fakeWithSubmissions()
+	f.doc = &fakeDocument{pages: 3}
+	s := newHarness(t, f, viOptions(1), phone)
+	if !s.tapIcon(words.T("handin.read")) {
 		t.Fatal("there is no way to one's own file")
 	}
-	v := s.top().(*ownPaper)
-	s.icon(words.T("reader.next"))
-	if v.paper != "Đề án.docx" || v.page.Page() != 2 || !s.shows(words.T("approving.page", 2, 3)) {
-		t.Errorf("%s, page %d", v.paper, v.page.Page())
+	v := s.top().(*fileViewer)
+	s.tapIcon(words.T("reader.next"))
+	if v.fileName != "Đề án.docx" || v.page.Page() != 2 || !s.shows(words.T("approving.page", 2, 3)) {
+		t.Errorf("%s, page %d", v.fileName, v.page.Page())
 	}
 	v.turnTo(4)
 	if v.page.Page() != 2 {
@@ -80,7 +81,7 @@ func TestWhatWasHandedInIsRead(t *testing.T) {
 	}
 	s.pop()
 	f.doc, f.docCode = nil, "not_found"
-	s.icon(words.T("handin.read"))
+	s.tapIcon(words.T("handin.read"))
 	if !s.shows(words.Refusal("not_found")) {
 		t.Error("it is not told why the file is not there")
 	}

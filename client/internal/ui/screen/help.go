@@ -14,26 +14,26 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// help says in few words what a person of each role can do, and lists the keys.
-type help struct {
-	still
+// helpPage summarizes what each role can do and lists the keyboard shortcuts.
+type helpPage struct {
+	baseView
 	shell  *Shell
 	scroll *widget.Scroll
 }
 
-// openHelp shows the help over any screen but the room's.
+// openHelp opens the help on top of any screen except the projector view.
 func (s *Shell) openHelp() {
 	if len(s.stack) == 0 {
 		return
 	}
 	switch s.top().(type) {
-	case *help, *projector:
+	case *helpPage, *projectorPage:
 		return
 	}
-	s.push(&help{shell: s, scroll: newScroll()})
+	s.push(&helpPage{shell: s, scroll: newScroll()})
 }
 
-// helpLines are the keys of the words for each role.
+// helpLines maps each role to the translation keys of its help text.
 var helpLines = map[string][]string{
 	"role.delegate":  {"help.delegate_follow", "help.delegate_apart", "help.delegate_search", "help.delegate_offline", "help.delegate_answer", "help.delegate_new", "help.delegate_comfort"},
 	"role.presenter": {"help.presenter_ask", "help.presenter_turn", "help.presenter_present"},
@@ -42,8 +42,8 @@ var helpLines = map[string][]string{
 	"role.projector": {"help.projector_start", "help.projector_alone"},
 }
 
-// helpKeys are what the keyboard does, each with the words for it.
-var helpKeys = [][2]string{
+// helpShortcuts lists the keyboard shortcuts with the translation keys of their descriptions.
+var helpShortcuts = [][2]string{
 	{"← →", "help.key_turn"}, {"PgUp PgDn", "help.key_leaf"}, {"↑ ↓", "help.key_move"}, {"Home End", "help.key_ends"},
 	{"+ − 0", "help.key_zoom"}, {"W", "help.key_fit"}, {"Ctrl+F /", "help.key_search"}, {"F3", "help.key_hit"},
 	{"Alt+← Alt+→", "help.key_back"}, {"B", "help.key_bookmark"}, {"T", "help.key_text"}, {"G", "help.key_pages"}, {"Esc", "help.key_escape"}, {"F1 ?", "help.key_help"},
@@ -54,15 +54,15 @@ type helpModel struct {
 	Language words.Language
 }
 
-func (v *help) model() any { return helpModel{v.roles(), words.Current()} }
+func (v *helpPage) model() any { return helpModel{v.roles(), words.Current()} }
 
-// roles are those the person has in any meeting, everybody's first.
-func (v *help) roles() []string {
+// roles returns the user's roles across all meetings, starting with the roles that everybody has.
+func (v *helpPage) roles() []string {
 	out := []string{"role.delegate", "role.presenter"}
 	if v.shell.stage != device.StageSignedIn {
 		return out[:1]
 	}
-	m := v.shell.act.Meetings()
+	m := v.shell.actions.Meetings()
 	has := func(f meeting.Role) bool {
 		return slices.ContainsFunc(slices.Concat(m.Running, m.Coming, m.Past), func(r agenda.MeetingRow) bool { return slices.Contains(r.Functions, f) })
 	}
@@ -75,20 +75,20 @@ func (v *help) roles() []string {
 	return out
 }
 
-func (v *help) name() string { return words.T("help.inside") }
+func (v *helpPage) name() string { return words.T("help.inside") }
 
-func (v *help) draw() fyne.CanvasObject {
+func (v *helpPage) draw() fyne.CanvasObject {
 	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, words.T("help.inside"))
-	return widget.Frame(top, newAdaptive(func(wide bool) fyne.CanvasObject {
+	return widget.Frame(top, newResponsive(func(wide bool) fyne.CanvasObject {
 		if wide {
-			keys := widget.NewScroll(widget.Inset(16, 20, widget.Column(theme.Gap, v.keys()...)))
-			return beside(body(v.scroll, listWidth, v.parts()...), keys, 440)
+			keys := widget.NewScroll(widget.Inset(16, 20, widget.Column(theme.Gap, v.shortcutSection()...)))
+			return withSidebar(scrollBody(v.scroll, listWidth, v.roleSections()...), keys, 440)
 		}
-		return body(v.scroll, listWidth, append(v.parts(), v.keys()...)...)
+		return scrollBody(v.scroll, listWidth, append(v.roleSections(), v.shortcutSection()...)...)
 	}), nil)
 }
 
-func (v *help) parts() []fyne.CanvasObject {
+func (v *helpPage) roleSections() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, role := range v.roles() {
 		out = append(out, widget.Inset(0, 4, widget.NewText(words.T(role), widget.StyleHeading)))
@@ -99,9 +99,9 @@ func (v *help) parts() []fyne.CanvasObject {
 	return out
 }
 
-func (v *help) keys() []fyne.CanvasObject {
+func (v *helpPage) shortcutSection() []fyne.CanvasObject {
 	out := []fyne.CanvasObject{widget.NewText(words.T("help.keys"), widget.StyleHeading)}
-	for _, k := range helpKeys {
+	for _, k := range helpShortcuts {
 		out = append(out, widget.Row(12, 1, widget.NewChip(k[0], widget.ChipNeutral), widget.NewText(words.T(k[1]), widget.StyleSecondary)))
 	}
 	return out

@@ -6,21 +6,20 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// A connection that anybody can read is marked on every screen, in the language of now; the browser's full screen is
-// asked for in the settings.
-func TestInClearIsSaidOnEveryScreen(t *testing.T) {
-	o, asked := vi(1), 0
-	o.InClear, o.FullScreen = true, func() { asked++ }
-	s := newStand(t, inside(), o, phone)
+// The warning follows the current language. The settings offer the browser's full-screen mode.
+func TestUnencryptedWarningOnEveryScreen(t *testing.T) {
+	o, asked := viOptions(1), 0
+	o.Unencrypted, o.ToggleFullScreen = true, func() { asked++ }
+	s := newHarness(t, signedInFake(), o, phone)
 	if !s.shows("Kết nối không mã hóa") {
 		t.Error("the first screen does not say it")
 	}
-	s.push(newSettings(s.Shell))
+	s.push(newSettingsPage(s.Shell))
 	if !s.shows("Kết nối không mã hóa") {
 		t.Error("the settings do not say it")
 	}
-	s.looksLike("settings-in-clear-phone")
-	s.press("Bật hoặc tắt toàn màn hình")
+	s.assertScreenshot("settings-in-clear-phone")
+	s.tap("Bật hoặc tắt toàn màn hình")
 	if asked != 1 {
 		t.Errorf("the full screen was asked for %d times", asked)
 	}
@@ -28,7 +27,7 @@ func TestInClearIsSaidOnEveryScreen(t *testing.T) {
 	if !s.shows("Connection not encrypted") {
 		t.Error("it is not said in English")
 	}
-	if plain := newStand(t, inside(), vi(1), phone); plain.shows("Kết nối không mã hóa") {
+	if plain := newHarness(t, signedInFake(), viOptions(1), phone); plain.shows("Kết nối không mã hóa") {
 		t.Error("an encrypted connection is marked too")
 	}
 }

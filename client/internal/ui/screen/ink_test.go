@@ -20,7 +20,7 @@ import (
 	"phonghop/shared/meeting"
 )
 
-func curve(t *testing.T, id string, colour int, points ...ink.Point) ink.Stroke {
+func newStroke(t *testing.T, id string, colour int, points ...ink.Point) ink.Stroke {
 	t.Helper()
 	packed, err := ink.Pack(points, false)
 	if err != nil {
@@ -29,10 +29,10 @@ func curve(t *testing.T, id string, colour int, points ...ink.Point) ink.Stroke 
 	return ink.Stroke{ID: id, Page: 6, Version: 1, Tool: ink.Pen, Colour: colour, Width: 1, Ink: packed}
 }
 
-// written is a presenter's page with notes of his own and of all.
-func written(t *testing.T) *fake {
-	f := inside()
-	f.reader = presenting()
+// fakeWithAnnotations returns a fake whose user presents a page with private and shared annotations.
+func fakeWithAnnotations(t *testing.T) *fakeActions {
+	f := signedInFake()
+	f.reader = presenterView()
 	f.ink = writing.InkView{Me: "hoa", Target: writing.InkTarget{Sheet: meeting.LayerID{Item: "i2", Document: "d1"}, Page: 6, Version: 1},
 		Pen: writing.PenSettings{Tool: writing.ToolPen, Colour: 1, Width: 1, MarkWidth: 1}, MayShare: true, CanPoint: true, CanUndo: true,
 		CanOpenToAll: true, CanLock: true, CanHide: true, CanClear: true, AnnotatedPages: []int{6}, Authors: []writing.Author{{Name: "Lê Thu Hà", Strokes: 1}}}
@@ -41,8 +41,8 @@ func written(t *testing.T) *fake {
 		a := float64(i) / 6
 		loop = append(loop, ink.Point{X: 300 + 60*math.Cos(a), Y: 250 + 24*math.Sin(a), Millis: 8 * i})
 	}
-	f.ink.Private = f.ink.Private.Apply(ink.StrokeAdded{Stroke: curve(t, "mine", 1, loop...)}, "", monday)
-	mark := curve(t, "ours", 0, ink.Point{X: 85, Y: 167}, ink.Point{X: 400, Y: 170})
+	f.ink.Private = f.ink.Private.Apply(ink.StrokeAdded{Stroke: newStroke(t, "mine", 1, loop...)}, "", monday)
+	mark := newStroke(t, "ours", 0, ink.Point{X: 85, Y: 167}, ink.Point{X: 400, Y: 170})
 	mark.Tool = ink.Highlighter
 	f.ink.Shared = f.ink.Shared.Apply(ink.StrokeAdded{Stroke: mark}, "ha", monday)
 	f.notes = []writing.NoteRow{
@@ -52,34 +52,34 @@ func written(t *testing.T) *fake {
 	return f
 }
 
-// left is a page where notes of the version before have no place.
-func left(f *fake) *fake {
+// withOrphanedNotes adds annotations of the previous version that could not be moved to the current one.
+func withOrphanedNotes(f *fakeActions) *fakeActions {
 	f.ink.Unanchored = []writing.UnanchoredPage{{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 5}}, Strokes: 2}}
 	return f
 }
 
-// What has no place on the version that is read is one tap away, and so is the way back from there.
+// Annotations left on an earlier version are one tap away, and so is the way back.
 func TestNotesOfAnEarlierVersion(t *testing.T) {
-	s := newStand(t, left(written(t)), leftHand(), fyne.NewSize(1280, 800))
-	r := newReader(s.Shell, "m")
+	s := newHarness(t, withOrphanedNotes(fakeWithAnnotations(t)), leftHandOptions(), fyne.NewSize(1280, 800))
+	r := newReaderPage(s.Shell, "m")
 	s.push(r)
-	if !s.icon(words.T("ink.left_on", 1)) || !s.saw("document i2 d1 1 5") {
-		t.Errorf("done: %q", s.fake.did)
+	if !s.tapIcon(words.T("ink.left_on", 1)) || !s.hasCommand("document i2 d1 1 5") {
+		t.Errorf("done: %q", s.fake.commands)
 	}
 	s.fake.reader.HasNewerVersion, s.fake.reader.CanTurnForAll = true, false
 	s.redraw()
-	s.press(words.T("reader.open_new"))
-	if !s.saw("newest") {
-		t.Errorf("done: %q", s.fake.did)
+	s.tap(words.T("reader.open_new"))
+	if !s.hasCommand("newest") {
+		t.Errorf("done: %q", s.fake.commands)
 	}
 }
 
-func TestPicturesOfWriting(t *testing.T) {
+func TestAnnotationScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	write := func(s *stand) *reader {
-		r := newReader(s.Shell, "m")
+	write := func(s *harness) *readerPage {
+		r := newReaderPage(s.Shell, "m")
 		s.push(r)
-		r.pen.set(true)
+		r.annotator.setEnabled(true)
 		return r
 	}
 	vi := func(scale float32) Options {
@@ -89,74 +89,74 @@ func TestPicturesOfWriting(t *testing.T) {
 		return Options{Preferences: Preferences{Language: words.English, Mode: m, Scale: 1}}
 	}
 	tablet, phone := fyne.NewSize(1280, 800), fyne.NewSize(360, 740)
-	pages := func(s *stand) {
-		r := newReader(s.Shell, "m")
+	pages := func(s *harness) {
+		r := newReaderPage(s.Shell, "m")
 		s.push(r)
-		r.open(pagesPanel)
+		r.togglePanel(pagesPanel)
 	}
-	shared := func(f *fake) *fake {
+	shared := func(f *fakeActions) *fakeActions {
 		f.ink.Target.Shared = true
 		return f
 	}
 	for _, p := range []struct {
 		name    string
-		fake    func() *fake
+		fake    func() *fakeActions
 		options Options
 		size    fyne.Size
-		then    func(*stand)
+		then    func(*harness)
 	}{
-		{"pen-left-hand-vi", func() *fake { return written(t) }, leftHand(), tablet, func(s *stand) { write(s) }},
-		{"pen-vi", func() *fake { return written(t) }, vi(1), tablet, func(s *stand) { write(s) }},
-		{"pen-shared-vi", func() *fake { return shared(written(t)) }, vi(1), tablet, func(s *stand) { write(s) }},
-		{"pen-shared-en-dark", func() *fake { return shared(written(t)) }, en(theme.Dark), tablet, func(s *stand) { write(s) }},
-		{"pen-vi-200", func() *fake { return shared(written(t)) }, vi(2), tablet, func(s *stand) { write(s) }},
-		{"pen-vi-phone", func() *fake { return shared(written(t)) }, vi(1), phone, func(s *stand) { write(s) }},
-		{"pen-tools-en-phone", func() *fake { return written(t) }, en(theme.Light), phone, func(s *stand) { write(s).open(inkPanel) }},
-		{"pen-more-vi", func() *fake { return written(t) }, vi(1), tablet, func(s *stand) { write(s).open(inkPanel) }},
-		{"notes-vi", func() *fake { return written(t) }, vi(1), tablet, func(s *stand) {
-			r := newReader(s.Shell, "m")
+		{"pen-left-hand-vi", func() *fakeActions { return fakeWithAnnotations(t) }, leftHandOptions(), tablet, func(s *harness) { write(s) }},
+		{"pen-vi", func() *fakeActions { return fakeWithAnnotations(t) }, vi(1), tablet, func(s *harness) { write(s) }},
+		{"pen-shared-vi", func() *fakeActions { return shared(fakeWithAnnotations(t)) }, vi(1), tablet, func(s *harness) { write(s) }},
+		{"pen-shared-en-dark", func() *fakeActions { return shared(fakeWithAnnotations(t)) }, en(theme.Dark), tablet, func(s *harness) { write(s) }},
+		{"pen-vi-200", func() *fakeActions { return shared(fakeWithAnnotations(t)) }, vi(2), tablet, func(s *harness) { write(s) }},
+		{"pen-vi-phone", func() *fakeActions { return shared(fakeWithAnnotations(t)) }, vi(1), phone, func(s *harness) { write(s) }},
+		{"pen-tools-en-phone", func() *fakeActions { return fakeWithAnnotations(t) }, en(theme.Light), phone, func(s *harness) { write(s).togglePanel(inkPanel) }},
+		{"pen-more-vi", func() *fakeActions { return fakeWithAnnotations(t) }, vi(1), tablet, func(s *harness) { write(s).togglePanel(inkPanel) }},
+		{"notes-vi", func() *fakeActions { return fakeWithAnnotations(t) }, vi(1), tablet, func(s *harness) {
+			r := newReaderPage(s.Shell, "m")
 			s.push(r)
-			r.open(notesPanel)
+			r.togglePanel(notesPanel)
 		}},
-		{"notes-left-vi", func() *fake { return left(written(t)) }, vi(1), tablet, func(s *stand) { s.push(newReader(s.Shell, "m")) }},
-		{"notes-left-vi-phone", func() *fake { return left(written(t)) }, vi(1), phone, func(s *stand) { s.push(newReader(s.Shell, "m")) }},
-		{"notes-pages-vi", func() *fake {
-			f := written(t)
+		{"notes-left-vi", func() *fakeActions { return withOrphanedNotes(fakeWithAnnotations(t)) }, vi(1), tablet, func(s *harness) { s.push(newReaderPage(s.Shell, "m")) }},
+		{"notes-left-vi-phone", func() *fakeActions { return withOrphanedNotes(fakeWithAnnotations(t)) }, vi(1), phone, func(s *harness) { s.push(newReaderPage(s.Shell, "m")) }},
+		{"notes-pages-vi", func() *fakeActions {
+			f := fakeWithAnnotations(t)
 			f.ink.AnnotatedPages, f.reader.BookmarkedPages = []int{2, 3, 6}, []int{3, 5}
 			return f
 		}, vi(1), tablet, pages},
-		{"notes-pages-en-dark", func() *fake { return written(t) }, en(theme.Dark), phone, pages},
-		{"pen-text-vi", func() *fake { return written(t) }, vi(1), tablet, func(s *stand) {
+		{"notes-pages-en-dark", func() *fakeActions { return fakeWithAnnotations(t) }, en(theme.Dark), phone, pages},
+		{"pen-text-vi", func() *fakeActions { return fakeWithAnnotations(t) }, vi(1), tablet, func(s *harness) {
 			r := write(s)
-			r.pen.askNote(s.fake.ink.Target, 100, 300)
+			r.annotator.startNote(s.fake.ink.Target, 100, 300)
 		}},
-		{"projector-ink-vi", func() *fake {
-			f := written(t)
+		{"projector-ink-vi", func() *fakeActions {
+			f := fakeWithAnnotations(t)
 			f.ink.Private = ink.Layer{}
 			f.ink.Laser = &session.Laser{X: 300, Y: 200, UpdatedAt: time.Now().Add(time.Hour)}
 			return f
 		}, Options{Preferences: vi(1).Preferences, Projector: true}, fyne.NewSize(1280, 720), nil},
 	} {
 		t.Run(p.name, func(t *testing.T) {
-			s := newStand(t, p.fake(), p.options, p.size)
+			s := newHarness(t, p.fake(), p.options, p.size)
 			if p.then != nil {
 				p.then(s)
 			}
-			s.looksLike(p.name)
+			s.assertScreenshot(p.name)
 		})
 	}
 }
 
-func TestThePenWritesAndTheSwitchStays(t *testing.T) {
-	f := written(t)
-	s := newStand(t, f, Options{}, fyne.NewSize(1280, 800))
-	r := newReader(s.Shell, "m")
+func TestPenDrawsAndLayerSelectorStays(t *testing.T) {
+	f := fakeWithAnnotations(t)
+	s := newHarness(t, f, Options{}, fyne.NewSize(1280, 800))
+	r := newReaderPage(s.Shell, "m")
 	s.push(r)
-	for s.run(200 * time.Millisecond) {
+	for s.runPending(200 * time.Millisecond) {
 	}
 	touch := func(phase pointer.Phase, x, y float32, ms int) {
 		at := r.page.ViewPoint(x, y)
-		r.pen.view.HandlePointer(pointer.Event{ID: 1, Kind: pointer.KindMouse, Phase: phase, X: at.X, Y: at.Y, At: time.Duration(ms) * time.Millisecond})
+		r.annotator.view.HandlePointer(pointer.Event{ID: 1, Kind: pointer.KindMouse, Phase: phase, X: at.X, Y: at.Y, At: time.Duration(ms) * time.Millisecond})
 	}
 	line := func() {
 		touch(pointer.Down, 100, 300, 0)
@@ -172,44 +172,43 @@ func TestThePenWritesAndTheSwitchStays(t *testing.T) {
 	if f.ink.PrivateCount() != 2 {
 		t.Fatalf("%d strokes of one's own", f.ink.PrivateCount())
 	}
-	r.pen.share(true)
+	r.annotator.setShared(true)
 	line()
 	if f.ink.PrivateCount() != 2 || f.ink.SharedCount() != 2 {
 		t.Errorf("%d of one's own, %d of all", f.ink.PrivateCount(), f.ink.SharedCount())
 	}
-	if !r.back() || r.pen.view.Drawing() || f.ink.Target.Shared {
+	if !r.back() || r.annotator.view.Drawing() || f.ink.Target.Shared {
 		t.Error("the way back does not lead from writing to reading, on one's own layer")
 	}
 	f.ink.MayShare, f.ink.ShareDeniedKey = false, "ink.why_locked"
 	s.Update()
-	r.pen.share(true)
+	r.annotator.setShared(true)
 	if f.ink.Target.Shared {
 		t.Error("shared although the chair has locked it")
 	}
 }
 
-func TestNotesAreFolded(t *testing.T) {
+func TestWrapText(t *testing.T) {
 	for text, want := range map[string]string{
 		"Đề nghị thẩm  định lại":               "Đề nghị thẩm\nđịnh lại",
 		"1. Số liệu\n\n2. Thời hạn hoàn thành": "1. Số liệu\n\n2. Thời hạn\nhoàn thành",
 		"a\r\n b\n": "a\nb",
 		"":          "",
 	} {
-		if got := folded(text, 12); got != want {
+		if got := wrapText(text, 12); got != want {
 			t.Errorf("%q: %q", text, got)
 		}
 	}
 }
 
-// A note is written in lines: the Enter key begins one, and does not end the note.
-func TestANoteHasLines(t *testing.T) {
-	f := written(t)
-	s := newStand(t, f, vi(1), tablet)
-	r := newReader(s.Shell, "m")
+func TestEnterAddsLineToNote(t *testing.T) {
+	f := fakeWithAnnotations(t)
+	s := newHarness(t, f, viOptions(1), tablet)
+	r := newReaderPage(s.Shell, "m")
 	s.push(r)
-	r.pen.set(true)
+	r.annotator.setEnabled(true)
 	before := f.ink.PrivateCount()
-	r.pen.askNote(f.ink.Target, 100, 300)
+	r.annotator.startNote(f.ink.Target, 100, 300)
 	field := s.window.Canvas().Focused()
 	if field == nil {
 		t.Fatal("nothing to write in")
@@ -237,14 +236,14 @@ func TestANoteHasLines(t *testing.T) {
 	}
 }
 
-// Papers of the state have a stroke in their numbers: a file's name has none.
-func TestADocumentIsSavedUnderItsName(t *testing.T) {
+// Official document numbers contain a slash, which a file name must not.
+func TestExportFileName(t *testing.T) {
 	words.SetLanguage(words.Vietnamese)
 	for which, want := range map[session.DownloadVariant]string{
 		session.Original:         "Tờ trình 112-TTr-UBND.pdf",
 		session.WithPrivateNotes: "Tờ trình 112-TTr-UBND (bản sao kèm ghi chú).pdf",
 	} {
-		if got := takeHomeName("Tờ trình 112/TTr-UBND", which); got != want {
+		if got := exportFileName("Tờ trình 112/TTr-UBND", which); got != want {
 			t.Errorf("%q, want %q", got, want)
 		}
 	}

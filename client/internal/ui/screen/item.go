@@ -11,20 +11,20 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// item shows one agenda item with its documents.
-type item struct {
-	still
+// itemPage shows one agenda item with its documents.
+type itemPage struct {
+	baseView
 	shell   *Shell
 	meeting string
 	id      meeting.ItemID
-	seen    agenda.MeetingView
+	data    agenda.MeetingView
 	row     agenda.ItemRow
-	there   bool
+	exists  bool
 	scroll  *widget.Scroll
 }
 
-func newItem(s *Shell, id string, i meeting.ItemID) *item {
-	return &item{shell: s, meeting: id, id: i, scroll: newScroll()}
+func newItemPage(s *Shell, id string, i meeting.ItemID) *itemPage {
+	return &itemPage{shell: s, meeting: id, id: i, scroll: newScroll()}
 }
 
 type itemModel struct {
@@ -33,48 +33,48 @@ type itemModel struct {
 	There  bool
 }
 
-func (v *item) model() any {
-	v.seen = v.shell.act.Meeting(v.meeting)
-	v.row, v.there = agenda.ItemRow{}, false
-	for _, i := range v.seen.Items {
+func (v *itemPage) model() any {
+	v.data = v.shell.actions.Meeting(v.meeting)
+	v.row, v.exists = agenda.ItemRow{}, false
+	for _, i := range v.data.Items {
 		if i.ID == v.id {
-			v.row, v.there = i, true
+			v.row, v.exists = i, true
 		}
 	}
 	row := v.row
-	row.Used, row.Documents = 0, coarse(row.Documents)
-	return itemModel{v.seen.Status, row, v.there}
+	row.Used, row.Documents = 0, quantizeProgress(row.Documents)
+	return itemModel{v.data.Status, row, v.exists}
 }
 
-func (v *item) name() string { return words.T("agenda.item", v.row.Number) }
+func (v *itemPage) name() string { return words.T("agenda.item", v.row.Number) }
 
-func (v *item) draw() fyne.CanvasObject {
+func (v *itemPage) draw() fyne.CanvasObject {
 	var trailing []fyne.CanvasObject
-	if chip := linkChip(v.seen.Status); chip != nil {
+	if chip := connectionChip(v.data.Status); chip != nil {
 		trailing = append(trailing, chip)
 	}
 	top := widget.NewTopBar(words.T("agenda.title"), v.shell.pop, words.T("agenda.item", v.row.Number), trailing...)
 	var objects []fyne.CanvasObject
-	foot := notices(v.shell.stateBanners(v.seen.Status))
-	if !v.there || !v.row.Readable {
+	foot := bannerStack(v.shell.statusBanners(v.data.Status))
+	if !v.exists || !v.row.Readable {
 		objects = append(objects, widget.EmptyState(icons.Lock, words.T("agenda.gone"), words.Refusal("not_found"), nil))
-		return widget.Frame(top, widget.WithNotices(body(v.scroll, listWidth, objects...), foot), nil)
+		return widget.Frame(top, widget.WithNotices(scrollBody(v.scroll, listWidth, objects...), foot), nil)
 	}
 	objects = append(objects, widget.NewText(itemTitle(v.row), widget.StyleTitle))
-	if facts := dotted(v.row.Unit, v.row.Reporter, v.row.Reason); facts != "" {
+	if facts := joinWithDots(v.row.Unit, v.row.Reporter, v.row.Reason); facts != "" {
 		objects = append(objects, widget.NewText(facts, widget.StyleSecondary.Colored(theme.Secondary)))
 	}
 	for _, vote := range v.row.Votes {
-		objects = append(objects, voteLine(vote, func() { v.shell.openVote(vote.VoteRef) }))
+		objects = append(objects, voteCard(vote, func() { v.shell.openVote(vote.VoteRef) }))
 	}
-	if line := v.shell.conclusionLine(v.meeting, v.row); line != nil {
+	if line := v.shell.conclusionCard(v.meeting, v.row); line != nil {
 		objects = append(objects, line)
 	}
 	if len(v.row.Documents) == 0 {
 		objects = append(objects, widget.EmptyState(icons.FileText, words.T("agenda.no_documents"), "", nil))
 	}
 	for _, d := range v.row.Documents {
-		objects = append(objects, documentCard(d, func() { v.shell.read(v.meeting, d) }))
+		objects = append(objects, documentCard(d, func() { v.shell.openDocument(v.meeting, d) }))
 	}
-	return widget.Frame(top, widget.WithNotices(body(v.scroll, listWidth, objects...), foot), nil)
+	return widget.Frame(top, widget.WithNotices(scrollBody(v.scroll, listWidth, objects...), foot), nil)
 }

@@ -9,11 +9,11 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// voteLine is a vote below its item: the result in one sentence, or the opinion that is asked for. A tap leads to it.
-func voteLine(v agenda.ItemVote, tap func()) fyne.CanvasObject {
+// voteCard builds the card for a vote below its item. It shows the result, or that an opinion is requested.
+func voteCard(v agenda.ItemVote, tap func()) fyne.CanvasObject {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: v.Announced && !v.Verdict.NotAdopted() || v.Answered}, Title: v.Question, Compact: true, Chevron: true}
-	if r := []rune(data.Title); len(r) > longestQuestion {
-		data.Title = string(r[:longestQuestion-1]) + "…"
+	if r := []rune(data.Title); len(r) > maxPreviewRunes {
+		data.Title = string(r[:maxPreviewRunes-1]) + "…"
 	}
 	switch {
 	case v.Announced:
@@ -30,11 +30,12 @@ func voteLine(v agenda.ItemVote, tap func()) fyne.CanvasObject {
 	return widget.NewCard(data, tap)
 }
 
-// longestQuestion is how much of a question stands on the agenda, in runes; the vote itself shows all of it.
-const longestQuestion = 160
+// maxPreviewRunes limits the length of a vote question or conclusion on the agenda. The detail screen shows the full
+// text.
+const maxPreviewRunes = 160
 
-// askedChips tell of opinions that a person has still to give in a meeting.
-func askedChips(m agenda.MeetingRow) []*widget.Chip {
+// pendingOpinionChips returns a chip if the user still has to give an opinion in the meeting.
+func pendingOpinionChips(m agenda.MeetingRow) []*widget.Chip {
 	if m.Asked == 0 {
 		return nil
 	}

@@ -17,26 +17,26 @@ import (
 	"phonghop/shared/poll"
 )
 
-// overlay plays the ballot that lies over the screens.
-type overlay struct {
+// fakeBallotOverlay is a ballot overlay that records the votes opened.
+type fakeBallotOverlay struct {
 	opened []string
 	unsent bool
 }
 
-func (*overlay) Object() fyne.CanvasObject                        { return widget.Column(0) }
-func (o *overlay) Open(at agenda.VoteRef)                         { o.opened = append(o.opened, string(at.Vote)) }
-func (*overlay) Refresh()                                         {}
-func (*overlay) Low() float32                                     { return 0 }
-func (*overlay) Asks() bool                                       { return false }
-func (*overlay) Back() bool                                       { return false }
-func (o *overlay) Unsent() bool                                   { return o.unsent }
-func (*overlay) Close()                                           {}
-func (o *overlay) make(fyne.Window, func(voting.BallotView)) Over { return o }
+func (*fakeBallotOverlay) Object() fyne.CanvasObject                                 { return widget.Column(0) }
+func (o *fakeBallotOverlay) Open(at agenda.VoteRef)                                  { o.opened = append(o.opened, string(at.Vote)) }
+func (*fakeBallotOverlay) Refresh()                                                  {}
+func (*fakeBallotOverlay) Low() float32                                              { return 0 }
+func (*fakeBallotOverlay) Asks() bool                                                { return false }
+func (*fakeBallotOverlay) Back() bool                                                { return false }
+func (o *fakeBallotOverlay) Unsent() bool                                            { return o.unsent }
+func (*fakeBallotOverlay) Close()                                                    {}
+func (o *fakeBallotOverlay) make(fyne.Window, func(voting.BallotView)) BallotOverlay { return o }
 
-// withVotes is a device with a result and two opinions on the agenda.
-func withVotes() *fake {
-	f := inside()
-	f.meeting = meetingNow()
+// fakeWithVotes returns a fake with one vote result and two opinion requests on the agenda.
+func fakeWithVotes() *fakeActions {
+	f := signedInFake()
+	f.meeting = sampleMeeting()
 	at := func(vote string) agenda.VoteRef {
 		return agenda.VoteRef{Meeting: "m", Item: "i1", Vote: meeting.VoteID(vote)}
 	}
@@ -53,8 +53,8 @@ func withVotes() *fake {
 	return f
 }
 
-// tapCards presses all cards with a title that begins so.
-func tapCards(s *stand, title string) (n int) {
+// tapCards taps all cards whose title has the given prefix and returns their number.
+func tapCards(s *harness, title string) (n int) {
 	for _, c := range laidOut[*widget.Card](s) {
 		if strings.HasPrefix(c.Data().Title, title) && c.OnTapped != nil {
 			c.OnTapped()
@@ -65,9 +65,9 @@ func tapCards(s *stand, title string) (n int) {
 }
 
 func TestVotesOnTheAgendaAreOpened(t *testing.T) {
-	over := &overlay{}
-	s := newStand(t, withVotes(), Options{Preferences: Preferences{Language: words.Vietnamese, Mode: theme.Light, Scale: 1}, Consoles: Consoles{Ballot: over.make}}, tablet)
-	s.push(newAgenda(s.Shell, "m"))
+	over := &fakeBallotOverlay{}
+	s := newHarness(t, fakeWithVotes(), Options{Preferences: Preferences{Language: words.Vietnamese, Mode: theme.Light, Scale: 1}, Consoles: Consoles{Ballot: over.make}}, tablet)
+	s.push(newAgendaPage(s.Shell, "m"))
 	for _, title := range []string{"Thông qua báo cáo", "Cho ý kiến dự thảo Nghị quyết", "Cho ý kiến dự thảo Quyết định"} {
 		if n := tapCards(s, title); n != 1 {
 			t.Errorf("%q: %d lines", title, n)
@@ -79,12 +79,12 @@ func TestVotesOnTheAgendaAreOpened(t *testing.T) {
 }
 
 func TestVotesOnTheAgendaWithoutABallot(t *testing.T) {
-	s := newStand(t, withVotes(), Options{Preferences: Preferences{Language: words.Vietnamese, Mode: theme.Light, Scale: 1}}, tablet)
-	s.push(newAgenda(s.Shell, "m"))
-	tapCards(s, "Thông qua báo cáo") // nothing is there to show it with, and nothing breaks
+	s := newHarness(t, fakeWithVotes(), Options{Preferences: Preferences{Language: words.Vietnamese, Mode: theme.Light, Scale: 1}}, tablet)
+	s.push(newAgendaPage(s.Shell, "m"))
+	tapCards(s, "Thông qua báo cáo") // must not panic without a ballot overlay
 }
 
-func TestVotePictures(t *testing.T) {
+func TestVoteScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	for _, p := range []struct {
 		name     string
@@ -96,16 +96,16 @@ func TestVotePictures(t *testing.T) {
 		{"agenda-votes-phone-en", words.English, theme.Dark, phone},
 	} {
 		t.Run(p.name, func(t *testing.T) {
-			s := newStand(t, withVotes(), Options{Preferences: Preferences{Language: p.language, Mode: p.mode, Scale: 1}}, p.size)
-			s.push(newAgenda(s.Shell, "m"))
-			s.looksLike(p.name)
+			s := newHarness(t, fakeWithVotes(), Options{Preferences: Preferences{Language: p.language, Mode: p.mode, Scale: 1}}, p.size)
+			s.push(newAgendaPage(s.Shell, "m"))
+			s.assertScreenshot(p.name)
 		})
 	}
 	t.Run("meetings-asked-vi", func(t *testing.T) {
-		f := inside()
-		f.meetings = meetingsList()
+		f := signedInFake()
+		f.meetings = sampleMeetings()
 		f.meetings.Running[0].Asked, f.meetings.Coming[0].Asked = 1, 2
-		s := newStand(t, f, Options{Preferences: Preferences{Language: words.Vietnamese, Mode: theme.Light, Scale: 1}}, tablet)
-		s.looksLike("meetings-asked-vi")
+		s := newHarness(t, f, Options{Preferences: Preferences{Language: words.Vietnamese, Mode: theme.Light, Scale: 1}}, tablet)
+		s.assertScreenshot("meetings-asked-vi")
 	})
 }

@@ -11,21 +11,21 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// join is where a room is chosen.
-type join struct {
-	still
-	shell   *Shell
-	seen    device.RoomsView
-	asked   string // the room chosen last
-	scroll  *widget.Scroll
-	address *widget.TextField
-	words   words.Language
-	// dismissed: the page about a changed key was left.
+// joinPage is the screen for choosing a room (server).
+type joinPage struct {
+	baseView
+	shell      *Shell
+	data       device.RoomsView
+	lastChosen string // key or address of the room chosen last
+	scroll     *widget.Scroll
+	address    *widget.TextField
+	language   words.Language
+	// dismissed is true once the user has left the key-changed warning.
 	dismissed bool
 }
 
-func newJoin(s *Shell) *join {
-	j := &join{shell: s, scroll: newScroll()}
+func newJoinPage(s *Shell) *joinPage {
+	j := &joinPage{shell: s, scroll: newScroll()}
 	return j
 }
 
@@ -35,19 +35,19 @@ type joinModel struct {
 	Left  bool
 }
 
-func (j *join) model() any {
-	j.seen = j.shell.act.Rooms()
-	if j.seen.Code == "" {
+func (j *joinPage) model() any {
+	j.data = j.shell.actions.Rooms()
+	if j.data.Code == "" {
 		j.dismissed = false
 	}
-	return joinModel{j.seen, j.asked, j.dismissed}
+	return joinModel{j.data, j.lastChosen, j.dismissed}
 }
 
-func (j *join) name() string { return words.T("join.title") }
+func (j *joinPage) name() string { return words.T("join.title") }
 
-// back leaves the page about a changed key.
-func (j *join) back() bool {
-	if j.refusedKey() {
+// back dismisses the key-changed warning.
+func (j *joinPage) back() bool {
+	if j.showsKeyWarning() {
 		j.dismissed = true
 		j.shell.redraw()
 		return true
@@ -55,63 +55,65 @@ func (j *join) back() bool {
 	return false
 }
 
-func (j *join) refusedKey() bool { return j.seen.Code == session.CodeKeyChanged && !j.dismissed }
+func (j *joinPage) showsKeyWarning() bool {
+	return j.data.Code == session.CodeKeyChanged && !j.dismissed
+}
 
-func (j *join) draw() fyne.CanvasObject {
+func (j *joinPage) draw() fyne.CanvasObject {
 	top := widget.NewTopBar("", nil, words.T("app.title"), j.shell.languageButton(), j.shell.settingsButton())
-	if j.refusedKey() {
-		return widget.Frame(top, j.drawRefusal(), nil)
+	if j.showsKeyWarning() {
+		return widget.Frame(top, j.drawKeyWarning(), nil)
 	}
 	objects := []fyne.CanvasObject{widget.NewText(words.T("join.title"), widget.StyleTitle)}
 	switch {
-	case j.seen.Joining != "":
+	case j.data.Joining != "":
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("join.connecting"), "", nil))
-	case j.seen.Code != "":
-		objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(j.seen.Code), "", nil))
+	case j.data.Code != "":
+		objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(j.data.Code), "", nil))
 	}
 	objects = append(objects, j.drawRooms()...)
 	objects = append(objects, widget.Inset(0, 8, widget.Divider()), j.addressField(),
-		widget.Flow(theme.Gap, widget.NewButton(words.T("join.enter"), widget.Outlined, func() { j.enter(j.address.Text()) }).WithIcon(icons.LogIn)))
-	return widget.Frame(top, body(j.scroll, listWidth, objects...), nil)
+		widget.Flow(theme.Gap, widget.NewButton(words.T("join.enter"), widget.Outlined, func() { j.submitAddress(j.address.Text()) }).WithIcon(icons.LogIn)))
+	return widget.Frame(top, scrollBody(j.scroll, listWidth, objects...), nil)
 }
 
-// addressField is kept while a person may be writing in it.
-func (j *join) addressField() fyne.CanvasObject {
-	if j.address == nil || j.words != words.Current() {
+// addressField reuses the field across redraws, because the user may be typing in it.
+func (j *joinPage) addressField() fyne.CanvasObject {
+	if j.address == nil || j.language != words.Current() {
 		written := ""
 		if j.address != nil {
 			written = j.address.Text()
 		}
-		j.words = words.Current()
+		j.language = words.Current()
 		j.address = widget.NewTextField(words.T("join.address"), words.T("join.address_hint"))
 		j.address.SetText(written)
-		j.address.OnSubmitted = j.enter
+		j.address.OnSubmitted = j.submitAddress
 		j.address.OnWheel(j.scroll.Scrolled)
 		j.address.OnCancelled = j.shell.window.Canvas().Unfocus
 	}
 	return j.address
 }
 
-func (j *join) drawRooms() []fyne.CanvasObject {
-	if len(j.seen.Rooms) == 0 {
-		if j.seen.Searching {
+func (j *joinPage) drawRooms() []fyne.CanvasObject {
+	if len(j.data.Rooms) == 0 {
+		if j.data.Searching {
 			return []fyne.CanvasObject{widget.EmptyState(icons.Wifi, words.T("join.searching"), words.T("join.none_help"), nil)}
 		}
 		return []fyne.CanvasObject{widget.EmptyState(icons.WifiOff, words.T("join.none"), words.T("join.none_help"), nil)}
 	}
 	out := []fyne.CanvasObject{widget.NewText(words.T("join.found"), widget.StyleSecondary.Colored(theme.Secondary))}
 	names := map[string]int{}
-	for _, r := range j.seen.Rooms {
+	for _, r := range j.data.Rooms {
 		names[r.Name]++
 	}
-	for _, r := range j.seen.Rooms {
+	for _, r := range j.data.Rooms {
 		out = append(out, j.roomCard(r, names[r.Name] > 1))
 	}
 	return out
 }
 
-func (j *join) roomCard(r device.RoomRow, twin bool) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: r.Name, Selected: r.Key == j.seen.Joining, Chevron: true}
+func (j *joinPage) roomCard(r device.RoomRow, twin bool) fyne.CanvasObject {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: r.Name, Selected: r.Key == j.data.Joining, Chevron: true}
 	var last, address, place string
 	if r.LastPerson != "" {
 		last = words.T("join.last_person", r.LastPerson)
@@ -122,9 +124,9 @@ func (j *join) roomCard(r device.RoomRow, twin bool) fyne.CanvasObject {
 	if twin && r.Address != r.Name {
 		address = r.Address
 	}
-	data.Subtitle = dotted(last, place, address)
+	data.Subtitle = joinWithDots(last, place, address)
 	switch {
-	case r.Key == j.seen.Joining:
+	case r.Key == j.data.Joining:
 		data.Chips = []*widget.Chip{widget.NewChip(words.T("state.connecting"), widget.ChipAccent)}
 	case r.KeyMismatch:
 		data.Chips = []*widget.Chip{widget.NewChip(words.T("join.was_other_key"), widget.ChipNotice).WithIcon(icons.TriangleAlert)}
@@ -134,52 +136,52 @@ func (j *join) roomCard(r device.RoomRow, twin bool) fyne.CanvasObject {
 		data.Chips = []*widget.Chip{widget.NewChip(words.T("join.silent"), widget.ChipOffline)}
 	}
 	return widget.NewCard(data, func() {
-		j.asked, j.dismissed = r.Key, false
-		j.shell.act.ChooseRoom(r.Key)
+		j.lastChosen, j.dismissed = r.Key, false
+		j.shell.actions.ChooseRoom(r.Key)
 		j.shell.Update()
 	})
 }
 
-func (j *join) enter(text string) {
+func (j *joinPage) submitAddress(text string) {
 	j.dismissed = false
-	if code := j.shell.act.EnterAddress(text); code != "" {
+	if code := j.shell.actions.EnterAddress(text); code != "" {
 		j.address.SetError(words.T("join.address_bad"))
-		j.shell.redraw() // the words below the field take room
+		j.shell.redraw() // the error text under the field changes the layout
 		return
 	}
-	j.asked = text
+	j.lastChosen = text
 	j.shell.Update()
 }
 
-// drawRefusal is the page about a room that does not have the key this device knows. Nothing leads past it but forgetting
-// what was known, which says what it means.
-func (j *join) drawRefusal() fyne.CanvasObject {
+// drawKeyWarning warns that the room's key differs from the pinned key. The only way to proceed is to forget the room,
+// after a confirmation that explains the risk.
+func (j *joinPage) drawKeyWarning() fyne.CanvasObject {
 	other := widget.NewButton(words.T("join.other_room"), widget.Filled, func() { j.back() }).WithHeight(widget.HeightLarge)
 	state := widget.EmptyState(icons.TriangleAlert, words.T("join.key_changed_title"), words.T("join.key_changed_help"), other)
 	objects := []fyne.CanvasObject{state}
-	if key := j.known(); key != "" {
-		objects = append(objects, widget.MaxWidth(320, widget.NewButton(words.T("join.forget"), widget.Plain, func() { j.askForget(key) })))
+	if key := j.refusedRoomKey(); key != "" {
+		objects = append(objects, widget.MaxWidth(320, widget.NewButton(words.T("join.forget"), widget.Plain, func() { j.confirmForget(key) })))
 	}
-	return body(j.scroll, listWidth, objects...)
+	return scrollBody(j.scroll, listWidth, objects...)
 }
 
-// known is the key of the refused room in the list, "" if it is not there.
-func (j *join) known() string {
-	if j.seen.MismatchedRoom != "" {
-		return j.seen.MismatchedRoom
+// refusedRoomKey returns the list key of the refused room, or "" if it is not listed.
+func (j *joinPage) refusedRoomKey() string {
+	if j.data.MismatchedRoom != "" {
+		return j.data.MismatchedRoom
 	}
-	for _, r := range j.seen.Rooms {
-		if r.Known && (r.Key == j.asked || r.Address == j.asked) {
+	for _, r := range j.data.Rooms {
+		if r.Known && (r.Key == j.lastChosen || r.Address == j.lastChosen) {
 			return r.Key
 		}
 	}
 	return ""
 }
 
-func (j *join) askForget(key string) {
+func (j *joinPage) confirmForget(key string) {
 	j.shell.confirm(widget.Confirmation{Title: words.T("join.forget_ask"), Help: words.T("join.forget_help"),
 		Yes: words.T("join.forget"), No: words.T("common.cancel"), Destructive: true}, func() {
-		j.shell.act.ForgetRoom(key)
+		j.shell.actions.ForgetRoom(key)
 		j.dismissed = true
 		j.shell.Update()
 		j.shell.redraw()

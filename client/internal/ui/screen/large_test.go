@@ -14,12 +14,13 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// noticed is how long the screen may stand still before a person notices it.
-const noticed = 50 * time.Millisecond
+// noticeableDelay is how long the UI may block before a user notices.
+const noticeableDelay = 50 * time.Millisecond
 
-// huge is a meeting of 200 items with titles of 500 letters and 1,000 documents, and 300 meetings of this person.
-func huge() *fake {
-	f := inside()
+// fakeWithHugeData returns a fake with 300 meetings, and an agenda of 200 items with 500-character titles and 1,000
+// documents.
+func fakeWithHugeData() *fakeActions {
+	f := signedInFake()
 	f.meeting.Items = nil
 	for i := range 200 {
 		id := meeting.ItemID(fmt.Sprint("i", i))
@@ -37,16 +38,16 @@ func huge() *fake {
 	return f
 }
 
-// BenchmarkHuge measures how long the screens of a delegate stand still with more than any real room has: in frames of 60 Hz, and
-// by the limit of 50 ms, drawing not counted.
+// BenchmarkHuge measures how long a delegate's screens block with unrealistically large data, in 60 Hz frames and
+// against the 50 ms limit. Painting is not included.
 func BenchmarkHuge(b *testing.B) {
 	app := test.NewApp()
 	b.Cleanup(app.Quit)
 	b.Cleanup(mainthread.Replace(func(f func()) { f() }))
 	w := test.NewWindow(nil)
 	w.Resize(tablet)
-	f := huge()
-	s := New(f, w, vi(1))
+	f := fakeWithHugeData()
+	s := New(f, w, viOptions(1))
 	b.Cleanup(s.Close)
 	measure := func(name string, step func(n int)) {
 		b.Run(name, func(b *testing.B) {
@@ -59,12 +60,12 @@ func BenchmarkHuge(b *testing.B) {
 			slices.Sort(all)
 			middle := float64(all[len(all)/2])
 			b.ReportMetric(middle/(float64(time.Second)/60), "frames")
-			b.ReportMetric(middle/float64(noticed), "of-limit")
+			b.ReportMetric(middle/float64(noticeableDelay), "of-limit")
 		})
 	}
-	measure("my meetings", func(int) { s.push(newMeetings(s)); s.pop() })
-	measure("agenda", func(int) { s.push(newAgenda(s, "m")); s.pop() })
-	s.push(newAgenda(s, "m"))
+	measure("my meetings", func(int) { s.push(newMeetingsPage(s)); s.pop() })
+	measure("agenda", func(int) { s.push(newAgendaPage(s, "m")); s.pop() })
+	s.push(newAgendaPage(s, "m"))
 	measure("another's title", func(n int) {
 		f.meeting.Items = slices.Clone(f.meeting.Items)
 		f.meeting.Items[3].Title = fmt.Sprint("Tờ trình ", n)

@@ -14,63 +14,63 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// noteLines is how many lines of a note are in view while it is written.
-const noteLines = 4
+// noteFieldLines is the height of the text note field in lines.
+const noteFieldLines = 4
 
-// typedNote is a note that is being written, as the device keeps it.
-type typedNote struct {
+// noteDraft is an unfinished text note as stored on the device.
+type noteDraft struct {
 	To   writing.InkTarget
 	X, Y float64
 	Text string
 }
 
-// noteName is what the device keeps a note under: there is one at a time in a meeting.
-func (p *pen) noteName() string { return "note/" + p.reader.id }
+// noteDraftKey returns the storage key of the note draft. There is one draft per meeting.
+func (p *annotator) noteDraftKey() string { return "note/" + p.reader.id }
 
-// keepNote brings a note to the device as it is typed.
-func (p *pen) keepNote(n typedNote) {
+// saveNoteDraft stores the note as a draft, or clears the draft if the note is blank.
+func (p *annotator) saveNoteDraft(n noteDraft) {
 	text := ""
 	if strings.TrimSpace(n.Text) != "" {
-		data, _ := json.Marshal(n) // numbers and strings always can be
+		data, _ := json.Marshal(n) // cannot fail for numbers and strings
 		text = string(data)
 	}
-	p.reader.shell.act.SaveDraft(p.noteName(), text)
+	p.reader.shell.actions.SaveDraft(p.noteDraftKey(), text)
 }
 
-// takeUpNote goes on with a note that was being written when the program ended, once its document is on the screen.
-func (p *pen) takeUpNote() {
+// restoreNoteDraft reopens a note draft left by the previous run, once its document is shown.
+func (p *annotator) restoreNoteDraft() {
 	r := p.reader
-	if r.doc == nil || r.hash == p.again || p.seen.Target.Sheet == (meeting.LayerID{}) {
+	if r.doc == nil || r.hash == p.draftCheckedHash || p.data.Target.Sheet == (meeting.LayerID{}) {
 		return
 	}
-	p.again = r.hash
-	var n typedNote
-	if json.Unmarshal([]byte(r.shell.act.LoadDraft(p.noteName())), &n) != nil || n.To.Sheet != p.seen.Target.Sheet || n.To.Version != p.seen.Target.Version {
+	p.draftCheckedHash = r.hash
+	var n noteDraft
+	if json.Unmarshal([]byte(r.shell.actions.LoadDraft(p.noteDraftKey())), &n) != nil || n.To.Sheet != p.data.Target.Sheet || n.To.Version != p.data.Target.Version {
 		return
 	}
-	mainthread.Do(func() { // not while the screen is being drawn
+	mainthread.Do(func() { // defer until the current draw has finished
 		if r.shell.top() == view(r) && r.shell.window.Canvas().Overlays().Top() == nil {
-			p.writeNote(n)
+			p.editNote(n)
 		}
 	})
 }
 
-// askNote asks for the text of a note.
-func (p *pen) askNote(to writing.InkTarget, x, y float64) {
-	p.writeNote(typedNote{To: to, X: x, Y: y})
+// startNote opens the editor for a new text note at the given position.
+func (p *annotator) startNote(to writing.InkTarget, x, y float64) {
+	p.editNote(noteDraft{To: to, X: x, Y: y})
 }
 
-// writeNote has a note written, or written on.
-func (p *pen) writeNote(n typedNote) {
+// editNote opens the dialog for writing or continuing a text note.
+func (p *annotator) editNote(n noteDraft) {
 	r := p.reader
 	var sheet *widget.Dialog
-	field := widget.NewTextArea(words.T("ink.note_text"), words.T("ink.note_hint"), noteLines)
+	field := widget.NewTextArea(words.T("ink.note_text"), words.T("ink.note_hint"), noteFieldLines)
 	field.OnEdited(func() {
 		n.Text = field.Text()
-		p.keepNote(n)
+		p.saveNoteDraft(n)
 	})
 	drop := func() {
-		p.keepNote(typedNote{})
+		p.saveNoteDraft(noteDraft{})
 		sheet.Hide()
 	}
 	done := func() {
@@ -83,17 +83,17 @@ func (p *pen) writeNote(n typedNote) {
 		if r.doc != nil {
 			w, _ = r.doc.PageSize(n.To.Page)
 		}
-		s, ok := inkview.NewNote(p.seen.Pen, n.To, n.X, n.Y, folded(text, lettersFor(p.seen.Pen, float64(w)-n.X)))
+		s, ok := inkview.NewNote(p.data.Pen, n.To, n.X, n.Y, wrapText(text, noteRunesPerLine(p.data.Pen, float64(w)-n.X)))
 		if !ok {
 			field.SetError(words.T("ink.note_long"))
 			return
 		}
-		if code := r.shell.act.AddStroke(r.id, n.To, s); code != "" {
+		if code := r.shell.actions.AddStroke(r.id, n.To, s); code != "" {
 			field.SetError(words.Refusal(code))
 			return
 		}
 		drop()
-		p.did("")
+		p.handleResult("")
 	}
 	field.OnSubmitted = func(string) { done() }
 	field.OnCancelled = func() {
@@ -108,9 +108,9 @@ func (p *pen) writeNote(n typedNote) {
 	no := widget.NewButton(words.T("common.cancel"), widget.Outlined, drop)
 	yes := widget.NewButton(words.T("common.save"), widget.Filled, done)
 	sheet = widget.NewDialog(widget.Column(theme.Gap, field, widget.Flow(theme.Gap, no, yes)), 520)
-	sheet.OnTappedOutside = done // whoever goes on with the page has written the note
+	sheet.OnTappedOutside = done // a tap outside the dialog saves the note
 	sheet.WithFocus(field).ShowOn(r.shell.window.Canvas())
 	if n.Text != "" {
-		field.SetTextAndMoveToEnd(n.Text) // behind it one goes on
+		field.SetTextAndMoveToEnd(n.Text) // leaves the cursor at the end
 	}
 }

@@ -10,20 +10,20 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// noteAsked is a page on which the text of a note is asked for.
-func noteAsked(t *testing.T) (s *stand, f *fake) {
+// openNoteDialog returns a harness with the text note dialog open.
+func openNoteDialog(t *testing.T) (s *harness, f *fakeActions) {
 	t.Helper()
-	f = written(t)
-	s = newStand(t, f, vi(1), tablet)
-	r := newReader(s.Shell, "m")
+	f = fakeWithAnnotations(t)
+	s = newHarness(t, f, viOptions(1), tablet)
+	r := newReaderPage(s.Shell, "m")
 	s.push(r)
-	r.pen.set(true)
-	r.pen.askNote(f.ink.Target, 100, 300)
+	r.annotator.setEnabled(true)
+	r.annotator.startNote(f.ink.Target, 100, 300)
 	return s, f
 }
 
-// types sends letters as the toolkit does: to what has the keyboard, else to the canvas.
-func (s *stand) types(text string) {
+// typeText sends runes as Fyne does: to the focused widget, or else to the canvas.
+func (s *harness) typeText(text string) {
 	for _, r := range text {
 		if field := s.window.Canvas().Focused(); field != nil {
 			field.TypedRune(r)
@@ -33,19 +33,19 @@ func (s *stand) types(text string) {
 	}
 }
 
-// A click takes the keyboard from everything that is not under it, also the one by which the note was placed.
-func TestANoteTakesAllThatIsTyped(t *testing.T) {
-	s, f := noteAsked(t)
+// Any click removes the focus from other widgets, including the click that placed the note.
+func TestNoteDialogKeepsFocus(t *testing.T) {
+	s, f := openNoteDialog(t)
 	before := f.ink.PrivateCount()
 	s.window.Canvas().Unfocus()
-	for s.run(0) {
+	for s.runPending(0) {
 	}
 	if s.window.Canvas().Focused() == nil {
 		t.Error("the field has lost the keyboard to the click that placed the note")
 	}
-	s.types("Nhà")
-	s.window.Canvas().Unfocus() // a press on the paper
-	s.types(" phố?")
+	s.typeText("Nhà")
+	s.window.Canvas().Unfocus() // a tap on the dialog
+	s.typeText(" phố?")
 	s.window.Canvas().Overlays().Top().(*widget.Dialog).Tapped(&fyne.PointEvent{})
 	page := f.ink.Private.Page(6)
 	if f.ink.PrivateCount() != before+1 || page[len(page)-1].Text != "Nhà phố?" {
@@ -56,8 +56,8 @@ func TestANoteTakesAllThatIsTyped(t *testing.T) {
 	}
 }
 
-func TestTheEscapeKeyAsksBeforeItDropsANote(t *testing.T) {
-	s, f := noteAsked(t)
+func TestEscapeConfirmsBeforeDiscardingNote(t *testing.T) {
+	s, f := openNoteDialog(t)
 	before := f.ink.PrivateCount()
 	escape := func() { s.window.Canvas().Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape}) }
 	answer := func(label string) {
@@ -69,10 +69,10 @@ func TestTheEscapeKeyAsksBeforeItDropsANote(t *testing.T) {
 		}
 		t.Fatalf("nothing is called %q", label)
 	}
-	s.types("Nhà")
+	s.typeText("Nhà")
 	escape()
 	answer(words.T("ink.note_go_on"))
-	s.types(" phố")
+	s.typeText(" phố")
 	s.window.Canvas().Overlays().Top().(*widget.Dialog).Tapped(&fyne.PointEvent{})
 	page := f.ink.Private.Page(6)
 	if f.ink.PrivateCount() != before+1 || page[len(page)-1].Text != "Nhà phố" {

@@ -14,39 +14,43 @@ import (
 	"phonghop/shared/meeting"
 )
 
-func (f *fake) NotesTaken(_ string, of meeting.ItemID, most int) noting.View {
+func (f *fakeActions) NotesTaken(_ string, of meeting.ItemID, limit int) noting.View {
 	out := f.noting
 	out.Total = len(out.Rows)
-	out.Rows = slices.Clone(out.Rows[:min(most, len(out.Rows))])
+	out.Rows = slices.Clone(out.Rows[:min(limit, len(out.Rows))])
 	if of != "" {
 		out.On = f.NoteTargets("")[0]
 	}
 	return out
 }
 
-func (f *fake) NoteTargets(string) []noting.NoteTarget {
+func (f *fakeActions) NoteTargets(string) []noting.NoteTarget {
 	return []noting.NoteTarget{{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Notes: 2}, {ID: "i2", Number: "2", Title: "Kế hoạch đầu tư công năm 2027", Running: true, Notes: 14}}
 }
 
-func (f *fake) UpdateNoteDraft(_ string, of meeting.ItemID, text string) {
-	f.note("writing %q %s", of, text)
+func (f *fakeActions) UpdateNoteDraft(_ string, of meeting.ItemID, text string) {
+	f.record("writing %q %s", of, text)
 }
 
-func (f *fake) TakeNote(_ string, of meeting.ItemID, text string) string {
+func (f *fakeActions) TakeNote(_ string, of meeting.ItemID, text string) string {
 	if f.code == "" {
 		f.noting.Rows = slices.Insert(f.noting.Rows, 0, noting.Row{ID: "new", Item: "i2", Number: "2", Text: text, At: time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)})
 	}
-	return f.wish("take %q %s", of, text)
+	return f.recordCommand("take %q %s", of, text)
 }
-func (f *fake) EditNote(_ string, r noting.Row, text string) string {
-	return f.wish("mend %s %s", r.ID, text)
+func (f *fakeActions) EditNote(_ string, r noting.Row, text string) string {
+	return f.recordCommand("mend %s %s", r.ID, text)
 }
-func (f *fake) RemoveNote(_ string, r noting.Row) string  { return f.wish("remove %s", r.ID) }
-func (f *fake) RestoreNote(_ string, r noting.Row) string { return f.wish("restore %s", r.ID) }
+func (f *fakeActions) RemoveNote(_ string, r noting.Row) string {
+	return f.recordCommand("remove %s", r.ID)
+}
+func (f *fakeActions) RestoreNote(_ string, r noting.Row) string {
+	return f.recordCommand("restore %s", r.ID)
+}
 
-// minuted is a secretary in the middle of an item.
-func minuted() *fake {
-	f := inside()
+// fakeTakingMinutes returns a fake whose user is a secretary taking notes on a running item.
+func fakeTakingMinutes() *fakeActions {
+	f := signedInFake()
 	f.meeting.Phase, f.meeting.IsSecretary, f.meeting.IsChair = meeting.Open, true, false
 	at := func(m int) time.Time { return time.Date(2026, 11, 23, 9, m, 0, 0, time.Local) }
 	f.noting = noting.View{CanTake: true, On: f.NoteTargets("")[1], Speaker: "Trần Thị An", Rows: []noting.Row{
@@ -58,26 +62,26 @@ func minuted() *fake {
 	return f
 }
 
-// A line and Enter, a line and Enter: what is under way stays whatever happens meanwhile.
-func TestASecretaryWritesLineByLine(t *testing.T) {
-	f := minuted()
-	s := newStand(t, f, vi(1), tablet)
-	s.push(newAgenda(s.Shell, "m"))
-	s.press(words.T("noting.title"))
-	page := s.top().(*notingPage)
+// The line being typed survives all updates of the screen.
+func TestMinutesAreWrittenLineByLine(t *testing.T) {
+	f := fakeTakingMinutes()
+	s := newHarness(t, f, viOptions(1), tablet)
+	s.push(newAgendaPage(s.Shell, "m"))
+	s.tap(words.T("noting.title"))
+	page := s.top().(*minutesPage)
 	if s.window.Canvas().Focused() != page.field.Focusable() {
 		t.Fatal("one cannot write at once")
 	}
-	f.did = nil
+	f.commands = nil
 	for _, r := range "Đồng ý" {
 		s.window.Canvas().Focused().TypedRune(r)
-		f.noting.Speaker += "." // somebody else speaks: the head changes
+		f.noting.Speaker += "." // a new speaker changes the header
 		s.Update()
 	}
 	if s.window.Canvas().Focused() != page.field.Focusable() || page.field.Text() != "Đồng ý" {
 		t.Errorf("under way: %q", page.field.Text())
 	}
-	f.did = nil
+	f.commands = nil
 	f.code = "storage_full"
 	page.field.OnSubmitted("")
 	if page.field.Text() != "Đồng ý" {
@@ -85,66 +89,66 @@ func TestASecretaryWritesLineByLine(t *testing.T) {
 	}
 	f.code = ""
 	page.field.OnSubmitted("")
-	if !slices.Contains(f.did, `take "" Đồng ý`) || page.field.Text() != "" || !s.shows("Đồng ý") {
-		t.Errorf("%v, in the field %q", f.did, page.field.Text())
+	if !slices.Contains(f.commands, `take "" Đồng ý`) || page.field.Text() != "" || !s.shows("Đồng ý") {
+		t.Errorf("%v, in the field %q", f.commands, page.field.Text())
 	}
-	f.calls = called(true).calls // somebody needs something meanwhile
+	f.calls = fakeWithCalls(true).calls // somebody needs something meanwhile
 	s.Update()
 	if !s.shows(words.N("call.waiting", 2)) {
 		t.Error("who writes does not see who calls")
 	}
-	s.press(words.T("noting.all"))
-	s.press("Báo cáo tình hình kinh tế - xã hội tháng 11")
+	s.tap(words.T("noting.all"))
+	s.tap("Báo cáo tình hình kinh tế - xã hội tháng 11")
 	page.field.SetText("Bổ sung")
 	page.field.OnSubmitted("")
-	if !slices.Contains(f.did, `take "i1" Bổ sung`) {
-		t.Errorf("on the chosen item: %v", f.did)
+	if !slices.Contains(f.commands, `take "i1" Bổ sung`) {
+		t.Errorf("on the chosen item: %v", f.commands)
 	}
 }
 
-func TestANoteIsCorrectedAndBroughtBack(t *testing.T) {
-	f := minuted()
-	s := newStand(t, f, vi(1), tablet)
-	s.openNoting("m")
-	f.did = nil
-	s.press("Thống nhất tổng mức đầu tư")
-	mending := s.top().(*noteMending)
+func TestEditAndRestoreNote(t *testing.T) {
+	f := fakeTakingMinutes()
+	s := newHarness(t, f, viOptions(1), tablet)
+	s.openMinutes("m")
+	f.commands = nil
+	s.tap("Thống nhất tổng mức đầu tư")
+	mending := s.top().(*noteEditor)
 	mending.text.SetText("Thống nhất tổng mức đầu tư 1.250 tỷ đồng")
-	s.press(words.T("common.save"))
-	s.press("Phát tài liệu bổ sung tại phòng họp")
-	s.press(words.T("noting.remove"))
-	s.press(words.T("noting.restore"))
-	did := slices.DeleteFunc(f.did, func(d string) bool { return len(d) > 7 && d[:7] == "writing" })
+	s.tap(words.T("common.save"))
+	s.tap("Phát tài liệu bổ sung tại phòng họp")
+	s.tap(words.T("noting.remove"))
+	s.tap(words.T("noting.restore"))
+	did := slices.DeleteFunc(f.commands, func(d string) bool { return len(d) > 7 && d[:7] == "writing" })
 	if want := []string{"mend c Thống nhất tổng mức đầu tư 1.250 tỷ đồng", "remove a", "restore a"}; !slices.Equal(did, want) {
 		t.Errorf("%q", did)
 	}
 }
 
-func TestPicturesOfNoting(t *testing.T) {
+func TestMinutesScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	english := Options{Preferences: Preferences{Language: words.English, Mode: theme.Dark, Scale: 1}, Consoles: bothConsoles}
+	english := Options{Preferences: Preferences{Language: words.English, Mode: theme.Dark, Scale: 1}, Consoles: stubConsoles}
 	for name, c := range map[string]struct {
 		size  fyne.Size
 		look  Options
 		write string
 	}{
-		"noting":         {tablet, vi(1), ""},
-		"noting-writing": {fyne.NewSize(800, 1280), vi(1), "Đồng ý chủ trương, giao Sở Tài chính"},
+		"noting":         {tablet, viOptions(1), ""},
+		"noting-writing": {fyne.NewSize(800, 1280), viOptions(1), "Đồng ý chủ trương, giao Sở Tài chính"},
 		"noting-dark":    {tablet, english, ""},
-		"noting-phone":   {phone, vi(1), ""},
-		"noting-200":     {phone, vi(2), ""},
+		"noting-phone":   {phone, viOptions(1), ""},
+		"noting-200":     {phone, viOptions(2), ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := minuted()
-			s := newStand(t, f, c.look, c.size)
-			s.openNoting("m")
+			f := fakeTakingMinutes()
+			s := newHarness(t, f, c.look, c.size)
+			s.openMinutes("m")
 			if c.write != "" {
 				f.noting.Begun = time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)
-				s.top().(*notingPage).field.SetTextAndMoveToEnd(c.write)
+				s.top().(*minutesPage).field.SetTextAndMoveToEnd(c.write)
 				s.Update()
 			}
-			s.window.Canvas().Unfocus() // the cursor blinks
-			s.looksLike(name)
+			s.window.Canvas().Unfocus() // a blinking cursor would change the screenshot
+			s.assertScreenshot(name)
 		})
 	}
 }

@@ -14,32 +14,32 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// outlineStep is how many entries of a table of contents are listed at first, and how many more each time.
-const outlineStep = 200
+// outlinePageSize is how many outline entries are listed at first and added by each "more".
+const outlinePageSize = 200
 
-// pageTab is one of the ways to a page.
+// pageTab identifies a tab of the page navigation panel.
 type pageTab int
 
 const (
 	thumbsTab pageTab = iota
 	outlineTab
-	marksTab
+	bookmarksTab
 	documentsTab
 )
 
-// pageList leads to a page: by its number and small picture, by the document's own table of contents, by bookmarks; and to the
+// pageList is the reader's navigation panel. It offers a page number field, thumbnails, the outline, bookmarks and the
 // item's other documents.
 type pageList struct {
-	reader *reader
-	shown  Document // what the page view reads from
-	tab    pageTab
-	most   int // entries of the table of contents listed
-	grid   *thumbGrid
+	reader       *readerPage
+	shown        Document // current source of the page view
+	tab          pageTab
+	outlineLimit int // number of outline entries listed
+	grid         *thumbGrid
 }
 
-func newPageList(r *reader) *pageList { return &pageList{reader: r, most: outlineStep} }
+func newPageList(r *readerPage) *pageList { return &pageList{reader: r, outlineLimit: outlinePageSize} }
 
-// close ends the fetching of small pictures.
+// close stops loading thumbnails.
 func (l *pageList) close() {
 	if l.grid != nil {
 		l.grid.close()
@@ -47,40 +47,40 @@ func (l *pageList) close() {
 	}
 }
 
-// draw is the panel below its head.
+// draw builds the body of the panel.
 func (l *pageList) draw() fyne.CanvasObject {
 	if l.reader.doc == nil {
 		l.close()
-		return l.scrolled(l.documents())
+		return l.inScroll(l.documents())
 	}
-	if l.tab == documentsTab && len(l.reader.seen.ItemRow.Documents) < 2 || l.tab == outlineTab && len(l.reader.doc.Outline()) == 0 {
+	if l.tab == documentsTab && len(l.reader.data.ItemRow.Documents) < 2 || l.tab == outlineTab && len(l.reader.doc.Outline()) == 0 {
 		l.tab = thumbsTab
 	}
-	top := []fyne.CanvasObject{widget.Flow(4, l.tabs()...)}
+	top := []fyne.CanvasObject{widget.Flow(4, l.tabButtons()...)}
 	switch l.tab {
 	case thumbsTab:
-		top = append(top, widget.Row(8, 0, l.number(), l.marker()))
+		top = append(top, widget.Row(8, 0, l.pageNumberField(), l.bookmarkToggle()))
 	case outlineTab:
 		top = append(top, l.reader.bookmarkButton())
 	}
-	// Where there is hardly room for the ways themselves, all of it scrolls, and there are no small pictures.
+	// On tiny screens the whole panel scrolls and has no thumbnails.
 	if l.reader.tiny {
 		l.close()
-		return l.scrolled(append(top, l.listed()...))
+		return l.inScroll(append(top, l.tabContent()...))
 	}
 	head := widget.Inset(16, 8, widget.Column(theme.Gap, top...))
 	if l.tab == thumbsTab {
 		return widget.Frame(head, widget.Inset(16, 0, l.thumbs()), nil)
 	}
-	return widget.Frame(head, l.scrolled(l.listed()), nil)
+	return widget.Frame(head, l.inScroll(l.tabContent()), nil)
 }
 
-// listed is what the way chosen lists below its head.
-func (l *pageList) listed() []fyne.CanvasObject {
+// tabContent returns the list of the selected tab.
+func (l *pageList) tabContent() []fyne.CanvasObject {
 	switch l.tab {
 	case outlineTab:
 		return l.outline()
-	case marksTab:
+	case bookmarksTab:
 		return l.bookmarks()
 	case documentsTab:
 		return l.documents()
@@ -88,13 +88,13 @@ func (l *pageList) listed() []fyne.CanvasObject {
 	return nil
 }
 
-func (l *pageList) scrolled(objects []fyne.CanvasObject) fyne.CanvasObject {
-	refill(l.reader.scroll, widget.Inset(16, 8, widget.Column(theme.Gap, objects...)))
+func (l *pageList) inScroll(objects []fyne.CanvasObject) fyne.CanvasObject {
+	setScrollContent(l.reader.scroll, widget.Inset(16, 8, widget.Column(theme.Gap, objects...)))
 	return l.reader.scroll
 }
 
-// tabs are the ways there are.
-func (l *pageList) tabs() []fyne.CanvasObject {
+// tabButtons returns the buttons of the available tabs.
+func (l *pageList) tabButtons() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, t := range []struct {
 		tab  pageTab
@@ -104,8 +104,8 @@ func (l *pageList) tabs() []fyne.CanvasObject {
 	}{
 		{thumbsTab, icons.LayoutGrid, "reader.tab_pages", true},
 		{outlineTab, icons.List, "reader.tab_outline", len(l.reader.doc.Outline()) > 0},
-		{marksTab, icons.Bookmark, "reader.bookmarks", true},
-		{documentsTab, icons.FileText, "reader.tab_documents", len(l.reader.seen.ItemRow.Documents) > 1},
+		{bookmarksTab, icons.Bookmark, "reader.bookmarks", true},
+		{documentsTab, icons.FileText, "reader.tab_documents", len(l.reader.data.ItemRow.Documents) > 1},
 	} {
 		if !t.live {
 			continue
@@ -121,25 +121,25 @@ func (l *pageList) tabs() []fyne.CanvasObject {
 	return out
 }
 
-// narrow says that the panel stands in the page's place.
-func (l *pageList) narrow() bool {
-	return l.reader.shell.window.Canvas().Size().Width < theme.Scaled(wideFrom)
+// coversPage reports whether the window is so narrow that the panel replaces the page.
+func (l *pageList) coversPage() bool {
+	return l.reader.shell.window.Canvas().Size().Width < theme.Scaled(minWideWidth)
 }
 
 func (l *pageList) goTo(page int) {
 	r := l.reader
-	if l.narrow() {
+	if l.coversPage() {
 		r.panel = noPanel
 		l.close()
 	}
-	r.shell.refused(r.shell.act.ShowPage(r.id, page))
+	r.shell.showResult(r.shell.actions.ShowPage(r.id, page))
 	r.shell.redraw()
 }
 
-func (l *pageList) number() fyne.CanvasObject {
-	pages := l.reader.seen.Pages
+func (l *pageList) pageNumberField() fyne.CanvasObject {
+	pages := l.reader.data.Pages
 	f := widget.NewTextField("", words.T("reader.go_to_hint", words.Number(pages)))
-	f.OnCancelled = func() { l.reader.open(pagesPanel) }
+	f.OnCancelled = func() { l.reader.togglePanel(pagesPanel) }
 	f.OnSubmitted = func(text string) {
 		n, err := strconv.Atoi(strings.TrimSpace(text))
 		if err != nil || n < 1 || n > pages {
@@ -151,37 +151,37 @@ func (l *pageList) number() fyne.CanvasObject {
 	return f
 }
 
-// marker marks the page at hand with one tap, or takes its mark away.
-func (l *pageList) marker() fyne.CanvasObject {
-	b := widget.NewIconButton(icons.Bookmark, "", l.reader.bookmark)
-	b.SetSelected(l.reader.seen.Bookmarked)
+// bookmarkToggle returns the icon button that toggles the bookmark of the current page.
+func (l *pageList) bookmarkToggle() fyne.CanvasObject {
+	b := widget.NewIconButton(icons.Bookmark, "", l.reader.toggleBookmark)
+	b.SetSelected(l.reader.data.Bookmarked)
 	return b
 }
 
-// thumbs are the small pictures, which stay where they were scrolled to unless the page at hand is another one.
+// thumbs returns the thumbnail grid. It keeps its scroll position unless the current page has changed.
 func (l *pageList) thumbs() fyne.CanvasObject {
 	r := l.reader
 	if l.grid == nil || l.grid.doc != r.doc {
 		l.close()
-		l.grid = newThumbGrid(r.doc, r.seen.Page, l.goTo)
-		l.grid.mark(r.pen.seen.AnnotatedPages, r.seen.BookmarkedPages)
+		l.grid = newThumbGrid(r.doc, r.data.Page, l.goTo)
+		l.grid.setBadges(r.annotator.data.AnnotatedPages, r.data.BookmarkedPages)
 		return l.grid.GridWrap
 	}
-	l.grid.mark(r.pen.seen.AnnotatedPages, r.seen.BookmarkedPages)
-	l.grid.show(r.seen.Page, l.grid.current != r.seen.Page)
+	l.grid.setBadges(r.annotator.data.AnnotatedPages, r.data.BookmarkedPages)
+	l.grid.setCurrent(r.data.Page, l.grid.current != r.data.Page)
 	return l.grid.GridWrap
 }
 
 func (l *pageList) outline() []fyne.CanvasObject {
 	entries := l.reader.doc.Outline()
 	var out []fyne.CanvasObject
-	at := -1 // the part that the page at hand belongs to
+	at := -1 // the entry that contains the current page
 	for i, e := range entries {
-		if e.Page > 0 && e.Page <= l.reader.seen.Page {
+		if e.Page > 0 && e.Page <= l.reader.data.Page {
 			at = i
 		}
 	}
-	for i, e := range entries[:min(len(entries), l.most)] {
+	for i, e := range entries[:min(len(entries), l.outlineLimit)] {
 		data := widget.CardData{Title: e.Title, Compact: true, Selected: i == at}
 		var tap func()
 		if e.Page > 0 {
@@ -189,16 +189,16 @@ func (l *pageList) outline() []fyne.CanvasObject {
 		}
 		out = append(out, indented(float32(min(e.Level, 4)*14), widget.NewCard(data, tap)))
 	}
-	if left := len(entries) - l.most; left > 0 {
+	if left := len(entries) - l.outlineLimit; left > 0 {
 		out = append(out, widget.NewButton(words.T("search.more", left), widget.Outlined, func() {
-			l.most += outlineStep
+			l.outlineLimit += outlinePageSize
 			l.reader.shell.redraw()
 		}))
 	}
 	return out
 }
 
-// indented moves an object to the right.
+// indented indents an object by the given width.
 func indented(by float32, o fyne.CanvasObject) fyne.CanvasObject {
 	if by == 0 {
 		return o
@@ -206,48 +206,48 @@ func indented(by float32, o fyne.CanvasObject) fyne.CanvasObject {
 	return widget.Row(0, 1, widget.NewIcon("", theme.Foreground, by), o)
 }
 
-// bookmarks are the pages this person marked in the meeting.
+// bookmarks lists the user's bookmarks in the meeting.
 func (l *pageList) bookmarks() []fyne.CanvasObject {
 	r := l.reader
 	out := []fyne.CanvasObject{r.bookmarkButton()}
-	all := r.shell.act.Bookmarks(r.id)
+	all := r.shell.actions.Bookmarks(r.id)
 	if len(all) == 0 {
 		return append(out, widget.NewText(words.T("reader.no_bookmarks"), widget.StyleSecondary))
 	}
 	for _, b := range all {
 		at := b.Position.Place
-		data := widget.CardData{Badge: widget.Badge{Text: strconv.Itoa(at.Page)}, Title: b.Title, Subtitle: markedIn(b), Compact: true,
-			Selected: b.Position == r.seen.Position}
+		data := widget.CardData{Badge: widget.Badge{Text: strconv.Itoa(at.Page)}, Title: b.Title, Subtitle: bookmarkSubtitle(b), Compact: true,
+			Selected: b.Position == r.data.Position}
 		out = append(out, widget.NewCard(data, func() {
-			if l.narrow() {
+			if l.coversPage() {
 				r.panel = noPanel
 			}
-			r.shell.refused(r.shell.act.OpenDocument(r.id, b.Position.Item, at.Document, at.Version, at.Page))
+			r.shell.showResult(r.shell.actions.OpenDocument(r.id, b.Position.Item, at.Document, at.Version, at.Page))
 			r.shell.redraw()
 		}))
 	}
 	return out
 }
 
-// markedIn tells of which item a marked page is, and of which version if not of the newest.
-func markedIn(b reading.Bookmark) string {
+// bookmarkSubtitle names the item of a bookmark, and its version if that is not the newest.
+func bookmarkSubtitle(b reading.Bookmark) string {
 	if b.OnOldVersion {
-		return dotted(words.T("agenda.item", b.Number), words.T("reader.marked_old", b.Position.Place.Version))
+		return joinWithDots(words.T("agenda.item", b.Number), words.T("reader.marked_old", b.Position.Place.Version))
 	}
 	return words.T("agenda.item", b.Number)
 }
 
-// documents are the item's other documents.
+// documents lists the documents of the item, if it has several.
 func (l *pageList) documents() []fyne.CanvasObject {
 	r := l.reader
-	docs := r.seen.ItemRow.Documents
+	docs := r.data.ItemRow.Documents
 	if len(docs) < 2 {
 		return nil
 	}
-	out := []fyne.CanvasObject{widget.NewText(words.T("reader.documents_of", r.seen.ItemRow.Number), widget.StyleHeading)}
+	out := []fyne.CanvasObject{widget.NewText(words.T("reader.documents_of", r.data.ItemRow.Number), widget.StyleHeading)}
 	for _, d := range docs {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: dotted(d.Kind, words.N("agenda.pages", d.Pages)),
-			Compact: true, Selected: d.ID == r.seen.Document.ID}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: joinWithDots(d.Kind, words.N("agenda.pages", d.Pages)),
+			Compact: true, Selected: d.ID == r.data.Document.ID}
 		out = append(out, widget.NewCard(data, func() { l.openDocument(d.ID) }))
 	}
 	return out
@@ -255,19 +255,19 @@ func (l *pageList) documents() []fyne.CanvasObject {
 
 func (l *pageList) openDocument(id meeting.DocumentID) {
 	r := l.reader
-	if id == r.seen.Document.ID {
+	if id == r.data.Document.ID {
 		return
 	}
-	for _, d := range r.seen.ItemRow.Documents {
+	for _, d := range r.data.ItemRow.Documents {
 		if d.ID != id {
 			continue
 		}
 		r.panel = noPanel
 		if d.PresentedPage > 0 {
-			r.shell.act.BackToPresenter(r.id)
+			r.shell.actions.BackToPresenter(r.id)
 			r.shell.Update()
 			return
 		}
-		r.shell.refused(r.shell.act.OpenDocument(r.id, d.Item, d.ID, 0, r.shell.act.LastPage(r.id, d.Item, d.ID)))
+		r.shell.showResult(r.shell.actions.OpenDocument(r.id, d.Item, d.ID, 0, r.shell.actions.LastPage(r.id, d.Item, d.ID)))
 	}
 }

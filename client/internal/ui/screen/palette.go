@@ -14,10 +14,10 @@ import (
 	"phonghop/shared/ink"
 )
 
-// paletteWidth is the width of the palette at the page's side, at 100 %.
+// paletteWidth is the width of the side palette at 100 % scale.
 const paletteWidth = 250
 
-// penTool is how a tool looks in the palette.
+// penTool describes a tool button in the palette.
 type penTool struct {
 	tool writing.Tool
 	icon icons.Name
@@ -40,11 +40,11 @@ var penTools = []penTool{
 }
 
 var penColours = [ink.Colours]string{"ink.blue", "ink.red", "ink.black", "ink.green", "ink.violet"}
-var markColours = [ink.Colours]string{"ink.yellow", "ink.pink", "ink.grey", "ink.light_green", "ink.orange"}
+var highlighterColours = [ink.Colours]string{"ink.yellow", "ink.pink", "ink.grey", "ink.light_green", "ink.orange"}
 var penWidths = [ink.Widths]string{"ink.thin", "ink.medium", "ink.thick"}
 
-// switcher turns between reading and writing.
-func (p *pen) switcher() *widget.IconButton {
+// modeButton returns the button that toggles between reading and annotating.
+func (p *annotator) modeButton() *widget.IconButton {
 	if p.view.Drawing() {
 		b := widget.NewIconButton(icons.BookOpen, words.T("ink.read"), p.toggle)
 		b.SetSelected(true)
@@ -53,67 +53,67 @@ func (p *pen) switcher() *widget.IconButton {
 	return widget.NewIconButton(icons.Pencil, words.T("ink.write"), p.toggle)
 }
 
-// layers is the switch of whose layer one writes on, always in sight.
-func (p *pen) layers() fyne.CanvasObject {
+// layerSelector returns the always-visible choice between the private and the shared layer.
+func (p *annotator) layerSelector() fyne.CanvasObject {
 	chosen := 0
-	if p.seen.Target.Shared {
+	if p.data.Target.Shared {
 		chosen = 1
 	}
-	return widget.NewChoice([]string{words.T("reader.private_layer"), words.T("reader.shared_layer")}, chosen, func(i int) { p.share(i == 1) })
+	return widget.NewChoice([]string{words.T("reader.private_layer"), words.T("reader.shared_layer")}, chosen, func(i int) { p.setShared(i == 1) })
 }
 
-// layerWords say what the layer means, or why there is only one's own.
-func (p *pen) layerWords() fyne.CanvasObject {
+// layerHint explains the selected layer, or why the shared layer is unavailable.
+func (p *annotator) layerHint() fyne.CanvasObject {
 	switch {
-	case p.seen.Target.Shared:
+	case p.data.Target.Shared:
 		return widget.NewText(words.T("reader.shared_note"), widget.StyleSecondary.Colored(theme.Shared))
-	case p.seen.ShareDeniedKey != "" && p.seen.ShareDeniedKey != "ink.why_not_running" && p.seen.ShareDeniedKey != "ink.why_not_presenter":
-		return widget.NewText(words.T(p.seen.ShareDeniedKey), widget.StyleSecondary)
+	case p.data.ShareDeniedKey != "" && p.data.ShareDeniedKey != "ink.why_not_running" && p.data.ShareDeniedKey != "ink.why_not_presenter":
+		return widget.NewText(words.T(p.data.ShareDeniedKey), widget.StyleSecondary)
 	}
 	return widget.NewText(words.T("ink.private_note"), widget.StyleSecondary)
 }
 
-// palette is everything the hand needs, at the page's side.
-func (p *pen) palette() fyne.CanvasObject {
-	objects := []fyne.CanvasObject{p.layers()}
-	if p.seen.Locked || p.seen.Hidden {
-		objects = append(objects, p.layerWords())
+// palette builds the annotation palette shown beside the page.
+func (p *annotator) palette() fyne.CanvasObject {
+	objects := []fyne.CanvasObject{p.layerSelector()}
+	if p.data.Locked || p.data.Hidden {
+		objects = append(objects, p.layerHint())
 	}
-	refill(p.scroll, widget.Inset(10, 8, widget.Column(6, append(objects, p.hand()...)...)))
+	setScrollContent(p.scroll, widget.Inset(10, 8, widget.Column(6, append(objects, p.toolControls()...)...)))
 	return p.scroll
 }
 
-// hand is tools, colours, widths and undo.
-func (p *pen) hand() []fyne.CanvasObject {
-	out := []fyne.CanvasObject{p.tools()}
-	out = append(out, p.looks()...)
-	out = append(out, p.undo())
+// toolControls returns the controls for tool, colour, width and undo.
+func (p *annotator) toolControls() []fyne.CanvasObject {
+	out := []fyne.CanvasObject{p.toolButtons()}
+	out = append(out, p.styleControls()...)
+	out = append(out, p.undoButtons())
 	if p.view.SelectedCount() > 0 {
 		out = append(out, widget.NewButton(words.T("ink.delete_caught"), widget.Outlined, p.view.DeleteSelection).WithIcon(icons.Trash2))
 	}
 	return out
 }
 
-func (p *pen) tools() fyne.CanvasObject {
+func (p *annotator) toolButtons() fyne.CanvasObject {
 	var all []fyne.CanvasObject
 	for _, t := range penTools {
-		if t.tool == writing.ToolLaser && !p.seen.CanPoint {
+		if t.tool == writing.ToolLaser && !p.data.CanPoint {
 			continue
 		}
 		b := widget.NewIconButton(t.icon, words.T(t.key), func() {
-			h := p.seen.Pen
+			h := p.data.Pen
 			h.Tool = t.tool
-			p.take(h)
+			p.applySettings(h)
 		})
-		b.SetSelected(p.seen.Pen.Tool == t.tool)
+		b.SetSelected(p.data.Pen.Tool == t.tool)
 		all = append(all, b)
 	}
 	return widget.Flow(4, all...)
 }
 
-// looks are the colours and widths of the tool in the hand; an eraser has sizes only.
-func (p *pen) looks() []fyne.CanvasObject {
-	h := p.seen.Pen
+// styleControls returns the colour and width choices of the selected tool. An eraser has only widths.
+func (p *annotator) styleControls() []fyne.CanvasObject {
+	h := p.data.Pen
 	tool, draws := h.Tool.InkTool()
 	colour, width := h.Style()
 	if h.Tool == writing.ToolLasso || h.Tool == writing.ToolLaser {
@@ -122,25 +122,25 @@ func (p *pen) looks() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	names := penColours
 	if tool.Multiplied() {
-		names = markColours
+		names = highlighterColours
 	}
 	dark := theme.Color(theme.Foreground)
 	if draws {
 		var dots []fyne.CanvasObject
 		for i := range ink.Colours {
 			c := ink.Stroke{Tool: tool, Colour: i}.RGB()
-			dots = append(dots, widget.NewSwatch(color.NRGBA{c.R, c.G, c.B, 255}, 14, i == colour, func() { p.take(h.WithColour(i)) }))
+			dots = append(dots, widget.NewSwatch(color.NRGBA{c.R, c.G, c.B, 255}, 14, i == colour, func() { p.applySettings(h.WithColour(i)) }))
 		}
 		out = append(out, widget.Flow(2, dots...))
 	}
 	said := words.T(penWidths[width])
 	if draws {
-		said = dotted(words.T(names[colour]), said)
+		said = joinWithDots(words.T(names[colour]), said)
 	}
 	if tool != ink.TextHighlight {
 		var dots []fyne.CanvasObject
 		for i, r := range []float32{3, 6, 10} {
-			dots = append(dots, widget.NewSwatch(dark, r, i == width, func() { p.take(h.WithWidth(i)) }))
+			dots = append(dots, widget.NewSwatch(dark, r, i == width, func() { p.applySettings(h.WithWidth(i)) }))
 		}
 		out = append(out, widget.Row(8, 1, widget.Row(2, -1, dots...), widget.NewText(said, widget.StyleSecondary)))
 	} else {
@@ -149,71 +149,73 @@ func (p *pen) looks() []fyne.CanvasObject {
 	return out
 }
 
-func (p *pen) undo() fyne.CanvasObject {
-	act, id := p.reader.shell.act, p.reader.id
-	back := widget.NewIconButton(icons.Undo2, words.T("ink.undo"), func() { p.did(act.UndoInk(id)) })
-	if p.seen.Target.Shared {
+func (p *annotator) undoButtons() fyne.CanvasObject {
+	act, id := p.reader.shell.actions, p.reader.id
+	back := widget.NewIconButton(icons.Undo2, words.T("ink.undo"), func() { p.handleResult(act.UndoInk(id)) })
+	if p.data.Target.Shared {
 		back.Set(icons.Undo2, words.T("ink.withdraw"))
 	}
-	back.SetEnabled(p.seen.CanUndo)
-	again := widget.NewIconButton(icons.Redo2, words.T("ink.redo"), func() { p.did(act.RedoInk(id)) })
-	again.SetEnabled(p.seen.CanRedo)
+	back.SetEnabled(p.data.CanUndo)
+	again := widget.NewIconButton(icons.Redo2, words.T("ink.redo"), func() { p.handleResult(act.RedoInk(id)) })
+	again.SetEnabled(p.data.CanRedo)
 	if p.reader.panel == inkPanel {
 		return widget.Row(8, -1, back, again)
 	}
-	more := widget.NewIconButton(icons.Ellipsis, words.T("common.more"), func() { p.reader.open(inkPanel) })
+	more := widget.NewIconButton(icons.Ellipsis, words.T("common.more"), func() { p.reader.togglePanel(inkPanel) })
 	return widget.Row(4, -1, back, again, more)
 }
 
-// narrowRow is what stays at hand where there is no room for the palette.
-func (p *pen) narrowRow() fyne.CanvasObject {
+// compactToolbar builds the toolbar that replaces the palette on narrow screens.
+func (p *annotator) compactToolbar() fyne.CanvasObject {
 	tool := penTools[0]
 	for _, t := range penTools {
-		if t.tool == p.seen.Pen.Tool {
+		if t.tool == p.data.Pen.Tool {
 			tool = t
 		}
 	}
-	now := widget.NewIconButton(tool.icon, words.T(tool.key), func() { p.reader.open(inkPanel) })
+	now := widget.NewIconButton(tool.icon, words.T(tool.key), func() { p.reader.togglePanel(inkPanel) })
 	now.SetSelected(true)
-	back := widget.NewIconButton(icons.Undo2, "", func() { p.did(p.reader.shell.act.UndoInk(p.reader.id)) })
-	back.SetEnabled(p.seen.CanUndo)
-	row := []fyne.CanvasObject{p.switcher(), now, widget.Column(0), back, p.turn(icons.ChevronLeft, -1, p.reader.seen.CanPrevious), p.turn(icons.ChevronRight, 1, p.reader.seen.CanNext)}
+	back := widget.NewIconButton(icons.Undo2, "", func() { p.handleResult(p.reader.shell.actions.UndoInk(p.reader.id)) })
+	back.SetEnabled(p.data.CanUndo)
+	row := []fyne.CanvasObject{p.modeButton(), now, widget.Column(0), back, p.pageButton(icons.ChevronLeft, -1, p.reader.data.CanPrevious), p.pageButton(icons.ChevronRight, 1, p.reader.data.CanNext)}
 	if p.reader.tiny {
 		row = row[:3]
 	}
-	return widget.Inset(12, 4, widget.Column(6, p.layers(), widget.Row(4, 2, row...)))
+	return widget.Inset(12, 4, widget.Column(6, p.layerSelector(), widget.Row(4, 2, row...)))
 }
 
-func (p *pen) turn(icon icons.Name, by int, live bool) fyne.CanvasObject {
+func (p *annotator) pageButton(icon icons.Name, by int, enabled bool) fyne.CanvasObject {
 	b := widget.NewIconButton(icon, "", func() { p.reader.turn(by) })
-	b.SetEnabled(live)
+	b.SetEnabled(enabled)
 	return b
 }
 
-// narrow says that one writes where there is little room: only what the hand needs is left.
-func (p *pen) narrow() bool {
-	return p.view.Drawing() && p.reader.shell.narrowBar() && p.reader.panel == noPanel
+// usesCompactToolbar reports whether the user is annotating on a narrow screen, where only essential controls are
+// shown.
+func (p *annotator) usesCompactToolbar() bool {
+	return p.view.Drawing() && p.reader.shell.isNarrowReader() && p.reader.panel == noPanel
 }
 
-// panel is what is not needed at every stroke; where there is no palette it has that too.
-func (p *pen) panel() []fyne.CanvasObject {
+// panelContent returns the less frequently used annotation actions. On narrow screens it includes the palette
+// controls.
+func (p *annotator) panelContent() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	if p.reader.shell.narrowBar() {
-		out = append(out, p.layerWords())
-		out = append(out, p.hand()...)
+	if p.reader.shell.isNarrowReader() {
+		out = append(out, p.layerHint())
+		out = append(out, p.toolControls()...)
 		out = append(out, widget.Divider())
 	}
-	act, id, v := p.reader.shell.act, p.reader.id, p.seen
-	add := func(live bool, key string, icon icons.Name, do func() string) {
-		if live {
+	act, id, v := p.reader.shell.actions, p.reader.id, p.data
+	add := func(enabled bool, key string, icon icons.Name, do func() string) {
+		if enabled {
 			out = append(out, widget.NewButton(words.T(key), widget.Outlined, func() {
 				p.reader.panel = noPanel
-				p.did(do())
+				p.handleResult(do())
 				p.reader.shell.redraw()
 			}).WithIcon(icon))
 		}
 	}
-	out = append(out, widget.NewButton(words.T("ink.my_notes"), widget.Outlined, func() { p.reader.open(notesPanel) }).WithIcon(icons.List))
+	out = append(out, widget.NewButton(words.T("ink.my_notes"), widget.Outlined, func() { p.reader.togglePanel(notesPanel) }).WithIcon(icons.List))
 	add(v.MayShare && v.PrivateCount() > 0, "ink.copy_to_shared", icons.Copy, func() string { return act.CopyInk(id, true) })
 	add(v.SharedCount() > 0, "ink.copy_to_private", icons.Copy, func() string { return act.CopyInk(id, false) })
 	add(v.CanOpenToAll && !v.OpenToAll, "ink.open_common", icons.Users, func() string { return act.SetInkOpenToAll(id, true) })
@@ -223,41 +225,41 @@ func (p *pen) panel() []fyne.CanvasObject {
 	add(v.CanHide && !v.Hidden, "ink.hide", icons.EyeOff, func() string { return act.HideInk(id, true) })
 	add(v.CanHide && v.Hidden, "ink.show", icons.Eye, func() string { return act.HideInk(id, false) })
 	if v.CanClear {
-		out = append(out, widget.NewButton(words.T("ink.clear"), widget.Outlined, p.askClear).WithIcon(icons.Trash2))
+		out = append(out, widget.NewButton(words.T("ink.clear"), widget.Outlined, p.confirmClear).WithIcon(icons.Trash2))
 	}
-	return append(out, p.facts()...)
+	return append(out, p.infoRows()...)
 }
 
-func (p *pen) askClear() {
+func (p *annotator) confirmClear() {
 	r := p.reader
 	r.shell.confirm(widget.Confirmation{Title: words.T("ink.clear_ask"), Help: words.T("ink.clear_help"), Yes: words.T("ink.clear"), No: words.T("common.cancel"), Destructive: true},
 		func() {
 			r.panel = noPanel
-			p.did(r.shell.act.ClearInk(r.id))
+			p.handleResult(r.shell.actions.ClearInk(r.id))
 			r.shell.redraw()
 		})
 }
 
-// facts are who wrote, on which version, and how a stylus is taken.
-func (p *pen) facts() []fyne.CanvasObject {
+// infoRows lists the authors of the annotations, the version they were made on, and the stylus settings.
+func (p *annotator) infoRows() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	if len(p.seen.Authors) > 0 {
+	if len(p.data.Authors) > 0 {
 		out = append(out, widget.NewText(words.T("ink.writers"), widget.StyleStrong))
-		for _, w := range p.seen.Authors {
+		for _, w := range p.data.Authors {
 			out = append(out, widget.NewText(words.T("ink.writer", w.Name, w.Strokes), widget.StyleBody))
 		}
 	}
-	if p.seen.OldVersion > 0 {
-		out = append(out, widget.NewText(words.T("ink.old_version", p.seen.OldVersion), widget.StyleSecondary))
+	if p.data.OldVersion > 0 {
+		out = append(out, widget.NewText(words.T("ink.old_version", p.data.OldVersion), widget.StyleSecondary))
 	}
 	if p.view.StylusSeen() {
 		out = append(out, widget.NewText(words.T("ink.stylus"), widget.StyleSecondary))
 		press := widget.NewButton(words.T("ink.pressure_on"), widget.Outlined, func() {
-			h := p.seen.Pen
+			h := p.data.Pen
 			h.Pressure = !h.Pressure
-			p.take(h)
+			p.applySettings(h)
 		})
-		if p.seen.Pen.Pressure {
+		if p.data.Pen.Pressure {
 			press.SetLabel(words.T("ink.pressure_off"))
 		}
 		out = append(out, press)
@@ -265,37 +267,37 @@ func (p *pen) facts() []fyne.CanvasObject {
 	return out
 }
 
-// notes lists the pages of the meeting with notes of one's own.
-func (p *pen) notes() []fyne.CanvasObject {
+// annotatedPages lists the pages of the meeting that have the user's annotations, with the export buttons.
+func (p *annotator) annotatedPages() []fyne.CanvasObject {
 	r := p.reader
-	rows := r.shell.act.MyNotes(r.id)
+	rows := r.shell.actions.MyNotes(r.id)
 	out := []fyne.CanvasObject{}
 	if r.doc != nil {
-		out = append(out, widget.NewButton(words.T("ink.take_mine"), widget.Outlined, func() { p.takeHome(session.WithPrivateNotes) }).WithIcon(icons.Download),
-			widget.NewButton(words.T("ink.take_shared"), widget.Outlined, func() { p.takeHome(session.WithSharedNotes) }).WithIcon(icons.Download),
-			widget.NewButton(words.T("ink.take_original"), widget.Outlined, func() { p.takeHome(session.Original) }).WithIcon(icons.Download))
+		out = append(out, widget.NewButton(words.T("ink.take_mine"), widget.Outlined, func() { p.exportPDF(session.WithPrivateNotes) }).WithIcon(icons.Download),
+			widget.NewButton(words.T("ink.take_shared"), widget.Outlined, func() { p.exportPDF(session.WithSharedNotes) }).WithIcon(icons.Download),
+			widget.NewButton(words.T("ink.take_original"), widget.Outlined, func() { p.exportPDF(session.Original) }).WithIcon(icons.Download))
 	}
 	if len(rows) == 0 {
 		return append(out, widget.NewText(words.T("ink.no_notes"), widget.StyleSecondary))
 	}
-	if b := p.takeAllButton(); b != nil {
+	if b := p.exportAllButton(); b != nil {
 		out = append(out, b)
 	}
 	for _, n := range rows {
 		at := n.Position.Place
-		sub := dotted(words.T("agenda.item", n.Number), words.N("ink.strokes", n.Strokes))
+		sub := joinWithDots(words.T("agenda.item", n.Number), words.N("ink.strokes", n.Strokes))
 		if n.Text != "" {
-			sub = dotted(sub, n.Text)
+			sub = joinWithDots(sub, n.Text)
 		}
 		if n.OnOldVersion {
-			sub = dotted(sub, words.T("ink.of_old", at.Version))
+			sub = joinWithDots(sub, words.T("ink.of_old", at.Version))
 		}
-		data := widget.CardData{Badge: widget.Badge{Text: words.Number(at.Page)}, Title: n.Document, Subtitle: sub, Compact: true, Selected: n.Position == r.seen.Position}
+		data := widget.CardData{Badge: widget.Badge{Text: words.Number(at.Page)}, Title: n.Document, Subtitle: sub, Compact: true, Selected: n.Position == r.data.Position}
 		out = append(out, widget.NewCard(data, func() {
-			if r.shell.narrowBar() {
+			if r.shell.isNarrowReader() {
 				r.panel = noPanel
 			}
-			r.shell.refused(r.shell.act.OpenDocument(r.id, n.Position.Item, at.Document, at.Version, at.Page))
+			r.shell.showResult(r.shell.actions.OpenDocument(r.id, n.Position.Item, at.Document, at.Version, at.Page))
 			r.shell.redraw()
 		}))
 	}

@@ -12,9 +12,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// over is a meeting that has ended, as its secretary has it.
-func over() *fake {
-	f := inside()
+// fakeClosedMeeting returns a fake whose user is the secretary of a closed meeting.
+func fakeClosedMeeting() *fakeActions {
+	f := signedInFake()
 	f.meeting.Phase, f.meeting.IsSecretary = meeting.Closed, true
 	f.meeting.Items = slices.Clone(f.meeting.Items)
 	f.meeting.Items[1].Restricted, f.meeting.Items[1].Readable = true, true
@@ -23,52 +23,52 @@ func over() *fake {
 	return f
 }
 
-func toPapers(s *stand) {
+func openReports(s *harness) {
 	s.options.Consoles.Save = func(fyne.Window, string, []byte, func(string)) {}
 	s.options.Consoles.Pick = func(fyne.Window, func([]preparing.File)) {}
-	s.push(newPaperList(s.Shell, "m"))
-	for s.run(0) {
+	s.push(newReportsPage(s.Shell, "m"))
+	for s.runPending(0) {
 	}
 }
 
-// toForms is where the office's own forms are kept.
-func toForms(s *stand) {
-	toPapers(s)
-	s.press(words.T("papers.own"))
+// openTemplates navigates to the custom templates screen.
+func openTemplates(s *harness) {
+	openReports(s)
+	s.tap(words.T("papers.own"))
 }
 
-// The secretary has each paper in two taps from the agenda, to print or to work on.
-func TestPapersOfAMeeting(t *testing.T) {
-	f := over()
-	s := newStand(t, f, vi(1), tablet)
+// The secretary can download each document with two taps from the agenda.
+func TestExportGeneratedDocuments(t *testing.T) {
+	f := fakeClosedMeeting()
+	s := newHarness(t, f, viOptions(1), tablet)
 	var kept []string
 	s.options.Consoles.Save = func(_ fyne.Window, name string, data []byte, done func(string)) {
 		kept = append(kept, name+" "+string(data))
 		done("")
 	}
-	s.push(newAgenda(s.Shell, "m"))
-	s.press(words.T("papers.title"))
+	s.push(newAgendaPage(s.Shell, "m"))
+	s.tap(words.T("papers.title"))
 	for _, paper := range protocol.ReportKinds() {
 		if !s.shows(words.T("papers.kind." + paper)) {
 			t.Errorf("no %s", paper)
 		}
 	}
-	f.did = nil
-	s.press(words.T("papers.word"))
-	for s.run(0) {
+	f.commands = nil
+	s.tap(words.T("papers.word"))
+	for s.runPending(0) {
 	}
-	s.wants("minutes of m as docx")
+	s.expectCommands("minutes of m as docx")
 	if len(kept) != 1 || kept[0] != "bien-ban.docx docx" {
 		t.Errorf("kept: %q", kept)
 	}
 	if i := f.meeting.Items[1]; !s.shows(words.T("papers.apart", i.Number, i.Title)) {
 		t.Error("a restricted item has no minutes of its own")
 	}
-	f.did = nil
-	s.press(words.T("papers.word_own"))
-	for s.run(0) {
+	f.commands = nil
+	s.tap(words.T("papers.word_own"))
+	for s.runPending(0) {
 	}
-	s.wants("minutes of m as own")
+	s.expectCommands("minutes of m as own")
 	s.pop()
 	f.meeting.IsSecretary, f.meeting.IsChair = false, false
 	s.Update()
@@ -77,20 +77,20 @@ func TestPapersOfAMeeting(t *testing.T) {
 	}
 }
 
-// The room's secretary keeps a form once, puts another in its place and takes it away.
-func TestFormsOfTheOffice(t *testing.T) {
-	f := over()
-	s := newStand(t, f, vi(1), tablet)
-	toForms(s)
+// A secretary can upload, replace and delete a template.
+func TestManageCustomTemplates(t *testing.T) {
+	f := fakeClosedMeeting()
+	s := newHarness(t, f, viOptions(1), tablet)
+	openTemplates(s)
 	s.options.Consoles.Pick = func(_ fyne.Window, chosen func([]preparing.File)) { chosen([]preparing.File{{Name: "Mẫu.docx"}}) }
-	f.did = nil
-	s.press(words.T("papers.own_replace"))
-	s.press(words.T("papers.own_choose"))
+	f.commands = nil
+	s.tap(words.T("papers.own_replace"))
+	s.tap(words.T("papers.own_choose"))
 	f.forms = nil
-	s.press(words.T("papers.own_drop"))
-	for s.run(0) {
+	s.tap(words.T("papers.own_drop"))
+	for s.runPending(0) {
 	}
-	s.wants("keep Mẫu.docx for minutes", "keep Mẫu.docx for notice", "drop the form of minutes")
+	s.expectCommands("keep Mẫu.docx for minutes", "keep Mẫu.docx for notice", "drop the form of minutes")
 	if s.shows(words.T("papers.own_drop")) {
 		t.Error("what was taken away is there")
 	}

@@ -9,9 +9,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// minutes are the words of a short paper, two of them changed by hand.
-func minutes() *fake {
-	f := over()
+// fakeWithMinutesText returns a fake with short minutes in which two passages were edited by hand.
+func fakeWithMinutesText() *fakeActions {
+	f := fakeClosedMeeting()
 	all := []protocol.Passage{
 		{ID: "issuer", Style: "issuer", Text: "ỦY BAN NHÂN DÂN\nTHÀNH PHỐ HẢI LAM"}, {ID: "number", Style: "number", Text: "……/BB-UBND"}, {ID: "when", Style: "when", Text: "Hải Lam, ngày 24 tháng 11 năm 2026"},
 		{ID: "kind", Style: "title", Text: "BIÊN BẢN"}, {ID: "about", Style: "title", Text: "Phiên họp thường kỳ tháng 11 năm 2026"},
@@ -28,15 +28,15 @@ func minutes() *fake {
 	return f
 }
 
-func toText(s *stand) {
-	toPapers(s)
-	s.press(words.T("papers.open"))
-	for s.run(0) {
+func openReportPreview(s *harness) {
+	openReports(s)
+	s.tap(words.T("papers.open"))
+	for s.runPending(0) {
 	}
 }
 
-// tapPassage presses the paragraph with these words.
-func (s *stand) tapPassage(text string) {
+// tapPassage taps the paragraph with the given text.
+func (s *harness) tapPassage(text string) {
 	s.t.Helper()
 	all := laidOut[*widget.Passage](s)
 	at := slices.IndexFunc(all, func(p *widget.Passage) bool { return p.Text() == text })
@@ -46,19 +46,18 @@ func (s *stand) tapPassage(text string) {
 	all[at].Tapped(nil)
 }
 
-func toPassage(s *stand) {
-	toText(s)
+func openPassageEditor(s *harness) {
+	openReportPreview(s)
 	s.tapPassage("Địa điểm: Phòng khánh tiết.")
 }
 
-// The paper is read and changed where it is read.
-func TestAParagraphIsChangedOnTheSpot(t *testing.T) {
-	f := minutes()
-	s := newStand(t, f, vi(1), tablet)
-	toPassage(s)
-	f.did = nil
+func TestEditPassageInPlace(t *testing.T) {
+	f := fakeWithMinutesText()
+	s := newHarness(t, f, viOptions(1), tablet)
+	openPassageEditor(s)
+	f.commands = nil
 	settle := func() {
-		for s.run(0) {
+		for s.runPending(0) {
 		}
 	}
 	field := func() *widget.TextField { return laidOut[*widget.TextField](s)[0] }
@@ -66,48 +65,47 @@ func TestAParagraphIsChangedOnTheSpot(t *testing.T) {
 		t.Fatalf("the field has %q", field().Text())
 	}
 	field().SetTextAndMoveToEnd("Địa điểm: Hội trường.")
-	f.code = "changed" // another secretary was quicker: nothing that was written is lost
+	f.code = "changed" // a concurrent edit must not lose the typed text
 	f.paper.Passages[5].Text, f.paper.Passages[5].ETag = "Địa điểm: Tầng 2.", "m-2"
-	s.press(words.T("common.save"))
+	s.tap(words.T("common.save"))
 	settle()
 	if field().Text() != "Địa điểm: Hội trường." || !s.shows("Địa điểm: Tầng 2.") {
 		t.Error("what he wrote, or what the other one wrote, is not there")
 	}
 	f.code = ""
-	s.press(words.T("common.save"))
+	s.tap(words.T("common.save"))
 	settle()
-	s.wants(`minutes of m: place m-place "Địa điểm: Hội trường." false`, `minutes of m: place m-2 "Địa điểm: Hội trường." false`)
+	s.expectCommands(`minutes of m: place m-place "Địa điểm: Hội trường." false`, `minutes of m: place m-2 "Địa điểm: Hội trường." false`)
 	s.tapPassage("III. NỘI DUNG")
-	s.press(words.T("papers.add"))
+	s.tap(words.T("papers.add"))
 	field().SetTextAndMoveToEnd("Đoạn thêm.")
-	s.press(words.T("common.save"))
+	s.tap(words.T("common.save"))
 	settle()
 	s.tapPassage("Chủ tọa: Nguyễn Văn Minh, Chủ tịch.")
-	s.press(words.T("papers.leave_out"))
+	s.tap(words.T("papers.leave_out"))
 	settle()
 	s.tapPassage("- Đỗ Khắc Tường, Chủ tịch (08 giờ 50) phát biểu.")
-	s.press(words.T("papers.undo"))
+	s.tap(words.T("papers.undo"))
 	settle()
-	s.press(words.T("papers.forget"))
+	s.tap(words.T("papers.forget"))
 	settle()
-	s.wants(`minutes of m: h+  "Đoạn thêm." false`, `minutes of m: chair m-chair "" false`, `minutes of m: dropped m-dropped "" true`, `minutes of m: lost  "" true`)
+	s.expectCommands(`minutes of m: h+  "Đoạn thêm." false`, `minutes of m: chair m-chair "" false`, `minutes of m: dropped m-dropped "" true`, `minutes of m: lost  "" true`)
 }
 
-// Who may only read the paper is offered nothing else, and a long one is there in parts.
-func TestALongPaperIsRead(t *testing.T) {
-	f := minutes()
+func TestLongReadOnlyReportIsPaginated(t *testing.T) {
+	f := fakeWithMinutesText()
 	f.paper.MayChange = false
 	for range 200 {
 		f.paper.Passages = append(f.paper.Passages, protocol.Passage{ID: "x", Style: "text", Text: "Một đoạn"})
 	}
 	f.paper.Passages = append(f.paper.Passages, protocol.Passage{ID: "end", Style: "text", Text: "Hết./."})
-	s := newStand(t, f, vi(1), tablet)
-	toText(s)
+	s := newHarness(t, f, viOptions(1), tablet)
+	openReportPreview(s)
 	s.tapPassage("BIÊN BẢN")
 	if s.shows(words.T("papers.passage")) || s.shows("Hết./.") {
 		t.Error("it can be changed, or all of it is there at once")
 	}
-	s.press(words.T("list.next"))
+	s.tap(words.T("list.next"))
 	if !s.shows("Hết./.") {
 		t.Error("the end is not there")
 	}

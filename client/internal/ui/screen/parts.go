@@ -15,32 +15,32 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// Widths of columns at 100 %.
+// Column widths at 100 % scale.
 const (
-	formWidth = 420
-	listWidth = 760
-	sideWidth = 360
-	wideFrom  = 960 // from here on a side column stands beside the list
+	formWidth    = 420
+	listWidth    = 760
+	sideWidth    = 360
+	minWideWidth = 960 // from this width, a sidebar is shown beside the list
 )
 
-// refill changes a scrolled column and stays where it was scrolled to.
-func refill(s *widget.Scroll, content fyne.CanvasObject) {
+// setScrollContent replaces the content of a scroll container and keeps its offset.
+func setScrollContent(s *widget.Scroll, content fyne.CanvasObject) {
 	at := s.Offset
 	s.SetColumn(content)
 	s.Offset = at
 	s.Refresh()
 }
 
-// body is the usual middle of a screen: a scrolled column of limited width.
-func body(s *widget.Scroll, width float32, objects ...fyne.CanvasObject) *widget.Scroll {
-	refill(s, widget.MaxWidth(width, widget.Inset(16, 20, widget.Column(theme.Gap, objects...))))
+// scrollBody fills s with a padded column of limited width, the standard body of a screen, and returns s.
+func scrollBody(s *widget.Scroll, width float32, objects ...fyne.CanvasObject) *widget.Scroll {
+	setScrollContent(s, widget.MaxWidth(width, widget.Inset(16, 20, widget.Column(theme.Gap, objects...))))
 	return s
 }
 
 func newScroll() *widget.Scroll { return widget.NewScroll(widget.Column(0)) }
 
-// dotted joins what is there by middle dots.
-func dotted(parts ...string) string {
+// joinWithDots joins the non-empty parts with " · ".
+func joinWithDots(parts ...string) string {
 	full := parts[:0:0]
 	for _, p := range parts {
 		if p != "" {
@@ -50,7 +50,7 @@ func dotted(parts ...string) string {
 	return strings.Join(full, " · ")
 }
 
-// initials are the first letters of the two last words of a name: how colleagues are told apart here.
+// initials returns the first letters of the last two words of a name, which distinguish Vietnamese names best.
 func initials(name string) string {
 	parts := strings.Fields(name)
 	if len(parts) > 2 {
@@ -66,43 +66,44 @@ func initials(name string) string {
 	return strings.ToUpper(out)
 }
 
-// meButton says who is signed in and leads to the settings.
-func (s *Shell) meButton() fyne.CanvasObject {
-	return widget.NewIconButton(icons.User, s.act.Meetings().Me.Name, func() { s.push(newSettings(s)) }).WithLabelBeside()
+// userButton returns the button that shows the user's name and opens the settings.
+func (s *Shell) userButton() fyne.CanvasObject {
+	return widget.NewIconButton(icons.User, s.actions.Meetings().Me.Name, func() { s.push(newSettingsPage(s)) }).WithLabelBeside()
 }
 
-// languageButton changes to the other language: it is named in that one.
+// languageButton returns the button that switches to the other language and is labelled in that language.
 func (s *Shell) languageButton() fyne.CanvasObject {
 	return widget.NewIconButton(icons.Languages, words.T("language.switch"), func() {
-		p := s.chosen
+		p := s.prefs
 		if words.Current() == words.English {
 			p.Language = words.Vietnamese
 		} else {
 			p.Language = words.English
 		}
-		s.prefer(p)
+		s.setPreferences(p)
 	}).WithLabelBeside()
 }
 
 func (s *Shell) settingsButton() fyne.CanvasObject {
-	return widget.NewIconButton(icons.Settings, words.T("common.settings"), func() { s.push(newSettings(s)) }).WithLabelBeside()
+	return widget.NewIconButton(icons.Settings, words.T("common.settings"), func() { s.push(newSettingsPage(s)) }).WithLabelBeside()
 }
 
-// notices stand at the lower edge of what is scrolled, above the buttons: what comes and goes by itself moves nothing there. nil
-// where there are none.
-func notices(banners []fyne.CanvasObject) fyne.CanvasObject {
+// bannerStack stacks banners for the bottom edge of the scroll area, where they can appear without moving any button.
+// It returns nil if there are none.
+func bannerStack(banners []fyne.CanvasObject) fyne.CanvasObject {
 	if len(banners) == 0 {
 		return nil
 	}
 	return widget.Inset(16, 8, widget.Column(8, banners...))
 }
 
-// stateBanners tell what is out of the ordinary with the connection; nothing where all is well.
-func (s *Shell) stateBanners(st agenda.Status) []fyne.CanvasObject {
+// statusBanners returns banners for connection problems, a server restore and storage failures. The result is empty if
+// all is well.
+func (s *Shell) statusBanners(st agenda.Status) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	switch st.Link {
 	case session.Offline:
-		if s.window.Canvas().Size().Width < theme.Scaled(phoneBelow) {
+		if s.window.Canvas().Size().Width < theme.Scaled(phoneWidthThreshold) {
 			out = append(out, offlineLine(st.Pending))
 			break
 		}
@@ -125,7 +126,7 @@ func (s *Shell) stateBanners(st agenda.Status) []fyne.CanvasObject {
 		if st.More > 0 {
 			text = append(text, words.N("restored.more", st.More))
 		}
-		out = append(out, widget.NewBanner(widget.BannerNotice, strings.Join(text, " "), words.T("restored.understood"), s.act.DismissRestoreReport))
+		out = append(out, widget.NewBanner(widget.BannerNotice, strings.Join(text, " "), words.T("restored.understood"), s.actions.DismissRestoreReport))
 	}
 	if st.Unkept {
 		out = append(out, widget.NewBanner(widget.BannerNotice, words.T("state.unkept"), "", nil))
@@ -133,7 +134,7 @@ func (s *Shell) stateBanners(st agenda.Status) []fyne.CanvasObject {
 	return out
 }
 
-// offlineLine says in one quiet line that the network is away: a phone's screen is for what one reads.
+// offlineLine returns a one-line offline indicator, which saves space on a phone.
 func offlineLine(pending int) fyne.CanvasObject {
 	text := words.T("state.offline_line")
 	if pending > 0 {
@@ -142,29 +143,31 @@ func offlineLine(pending int) fyne.CanvasObject {
 	return widget.Row(8, 1, widget.NewIcon(icons.CloudOff, theme.Secondary, 20), widget.NewText(text, widget.StyleSecondary))
 }
 
-// endedBanner says why the server is not spoken to any more. Where another key answers nobody is led to give his PIN: the way
-// leads to the words about the key.
+// endedBanner explains why the session has ended. After a server key change it does not offer sign-in, so that the
+// user never sends a PIN to an untrusted server; it leads to the room list instead.
 func (s *Shell) endedBanner(why string) fyne.CanvasObject {
-	if session.IsVersionMismatch(why) { // signing in changes nothing, and what waits to be sent is not to be lost by it
-		return widget.NewBanner(widget.BannerError, words.Refusal(why), words.T("common.retry"), s.act.Wake)
+	if session.IsVersionMismatch(why) { // signing in again would not help, and could lose pending commands
+		return widget.NewBanner(widget.BannerError, words.Refusal(why), words.T("common.retry"), s.actions.Wake)
 	}
 	if why != session.CodeKeyChanged {
-		return widget.NewBanner(widget.BannerError, words.Refusal(why), words.T("signin.title"), s.act.SignOut)
+		return widget.NewBanner(widget.BannerError, words.Refusal(why), words.T("signin.title"), s.actions.SignOut)
 	}
-	leave := s.leaveRoom()
+	leave := s.leaveRoomAction()
 	if leave == nil {
 		return widget.NewBanner(widget.BannerError, words.Refusal(why), "", nil)
 	}
 	return widget.NewBanner(widget.BannerError, words.Refusal(why), words.T("join.other_room"), leave)
 }
 
-// tinyBelow is the width at 100 % below which a screen has room for a word a line: a phone with type of 200 %.
-const tinyBelow = 240
+// tinyWidthThreshold is the width at 100 % scale below which a line fits only about one word, as on a phone at 200 %.
+const tinyWidthThreshold = 240
 
-func (s *Shell) tiny() bool { return s.window.Canvas().Size().Width < theme.Scaled(tinyBelow) }
+func (s *Shell) isTinyWidth() bool {
+	return s.window.Canvas().Size().Width < theme.Scaled(tinyWidthThreshold)
+}
 
-// linkChip is the connection in one word, nil while it is as it should be.
-func linkChip(st agenda.Status) fyne.CanvasObject {
+// connectionChip returns a chip with the connection state, or nil while connected.
+func connectionChip(st agenda.Status) fyne.CanvasObject {
 	switch st.Link {
 	case session.Offline, session.Ended:
 		return widget.NewChip(words.T("state.offline_short"), widget.ChipOffline)
@@ -174,36 +177,36 @@ func linkChip(st agenda.Status) fyne.CanvasObject {
 	return nil
 }
 
-// wholeLayout gives everybody the whole place, and asks for no more of the window than a small phone has: all that is shown wraps
-// and scrolls.
-type wholeLayout struct{}
+// fillLayout gives every object the full size. Its minimum size fits a small phone, because all content wraps and
+// scrolls.
+type fillLayout struct{}
 
-func (wholeLayout) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(280, 200) }
+func (fillLayout) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(280, 200) }
 
-func (wholeLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+func (fillLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	for _, o := range objects {
 		o.Move(fyne.NewPos(0, 0))
 		o.Resize(size)
 	}
 }
 
-// adaptive builds its content for wide or narrow places, and anew when it goes from one to the other.
-type adaptive struct {
+// responsive is a widget that rebuilds its content when its width crosses the wide/narrow breakpoint.
+type responsive struct {
 	fynewidget.BaseWidget
 	build  func(wide bool) fyne.CanvasObject
 	holder *fyne.Container
 	wide   bool
 }
 
-func newAdaptive(build func(wide bool) fyne.CanvasObject) *adaptive {
-	a := &adaptive{build: build, holder: container.NewStack()}
+func newResponsive(build func(wide bool) fyne.CanvasObject) *responsive {
+	a := &responsive{build: build, holder: container.NewStack()}
 	a.ExtendBaseWidget(a)
 	return a
 }
 
 // Resize implements fyne.CanvasObject.
-func (a *adaptive) Resize(size fyne.Size) {
-	wide := size.Width >= theme.Scaled(wideFrom)
+func (a *responsive) Resize(size fyne.Size) {
+	wide := size.Width >= theme.Scaled(minWideWidth)
 	if len(a.holder.Objects) == 0 || wide != a.wide {
 		a.wide = wide
 		a.holder.Objects = []fyne.CanvasObject{a.build(wide)}
@@ -212,32 +215,32 @@ func (a *adaptive) Resize(size fyne.Size) {
 	a.BaseWidget.Resize(size)
 }
 
-// MinSize implements fyne.CanvasObject: it takes what it is given.
-func (a *adaptive) MinSize() fyne.Size { return fyne.NewSize(280, 120) }
+// MinSize implements fyne.CanvasObject. The minimum is fixed; the widget fills the space it is given.
+func (a *responsive) MinSize() fyne.Size { return fyne.NewSize(280, 120) }
 
 // CreateRenderer implements fyne.Widget.
-func (a *adaptive) CreateRenderer() fyne.WidgetRenderer {
+func (a *responsive) CreateRenderer() fyne.WidgetRenderer {
 	return fynewidget.NewSimpleRenderer(a.holder)
 }
 
-// handed is a row of tools with the page buttons at the side of the hand that turns the pages.
-func handed(turn fyne.CanvasObject, tools ...fyne.CanvasObject) fyne.CanvasObject {
+// handedRow builds a toolbar row with the page buttons on the side of the user's dominant hand.
+func handedRow(turn fyne.CanvasObject, tools ...fyne.CanvasObject) fyne.CanvasObject {
 	if theme.LeftHanded() {
 		return widget.Row(4, 1, append([]fyne.CanvasObject{turn, widget.Column(0)}, tools...)...)
 	}
 	return widget.Row(4, len(tools), append(append([]fyne.CanvasObject{}, tools...), widget.Column(0), turn)...)
 }
 
-// beside puts a column of fixed width at the trailing side, or at the leading one for whoever writes with the left hand.
-func beside(main, side fyne.CanvasObject, width float32) fyne.CanvasObject {
-	return container.New(&besideLayout{width}, main, side)
+// withSidebar places a fixed-width sidebar to the right of main, or to the left in left-handed mode.
+func withSidebar(main, side fyne.CanvasObject, width float32) fyne.CanvasObject {
+	return container.New(&sidebarLayout{width}, main, side)
 }
 
-type besideLayout struct{ width float32 }
+type sidebarLayout struct{ width float32 }
 
-func (l *besideLayout) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(280, 120) }
+func (l *sidebarLayout) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(280, 120) }
 
-func (l *besideLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+func (l *sidebarLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	w := min(theme.Scaled(l.width), size.Width/2)
 	main, side := float32(0), size.Width-w
 	if theme.LeftHanded() {
@@ -249,15 +252,15 @@ func (l *besideLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	objects[1].Resize(fyne.NewSize(w, size.Height))
 }
 
-// newFitting shows the first of its objects that the width has room for, else the last. Their order is from wide to narrow. They
-// are measured once: what makes them wider or narrower makes new ones.
-func newFitting(objects ...fyne.CanvasObject) fyne.CanvasObject {
-	return container.New(&fittingLayout{}, objects...)
+// newFirstFit returns a container that shows the first object that fits its width, or else the last. Pass the objects
+// from widest to narrowest. They are measured once, so rebuild the container if their sizes change.
+func newFirstFit(objects ...fyne.CanvasObject) fyne.CanvasObject {
+	return container.New(&firstFitLayout{}, objects...)
 }
 
-type fittingLayout struct{ sizes []fyne.Size }
+type firstFitLayout struct{ sizes []fyne.Size }
 
-func (l *fittingLayout) measure(objects []fyne.CanvasObject) []fyne.Size {
+func (l *firstFitLayout) measure(objects []fyne.CanvasObject) []fyne.Size {
 	if len(l.sizes) != len(objects) {
 		l.sizes = l.sizes[:0]
 		for _, o := range objects {
@@ -267,7 +270,7 @@ func (l *fittingLayout) measure(objects []fyne.CanvasObject) []fyne.Size {
 	return l.sizes
 }
 
-func (l *fittingLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+func (l *firstFitLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	var m fyne.Size
 	for _, least := range l.measure(objects) {
 		m = fyne.NewSize(least.Width, max(m.Height, least.Height))
@@ -275,7 +278,7 @@ func (l *fittingLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	return m
 }
 
-func (l *fittingLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+func (l *firstFitLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	show := firstFitting(l.measure(objects), size.Width)
 	for i, o := range objects {
 		if i != show {
@@ -286,10 +289,10 @@ func (l *fittingLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	objects[show].Resize(size)
 }
 
-// measured are the least sizes of objects.
-func measured(objects []fyne.CanvasObject) []fyne.Size { return (&fittingLayout{}).measure(objects) }
+// minSizes returns the minimum size of each object.
+func minSizes(objects []fyne.CanvasObject) []fyne.Size { return (&firstFitLayout{}).measure(objects) }
 
-// firstFitting is the index of the first size that the width has room for, else of the last.
+// firstFitting returns the index of the first size that fits width, or the last index if none does.
 func firstFitting(sizes []fyne.Size, width float32) int {
 	for i, least := range sizes {
 		if least.Width <= width {
@@ -299,14 +302,13 @@ func firstFitting(sizes []fyne.Size, width float32) int {
 	return len(sizes) - 1
 }
 
-// ellipsis is a text of so many letters at most, with an ellipsis where it was longer: for what cannot be scrolled. It ends after
-// a whole word where it has any.
-func ellipsis(text string, most int) string {
+// truncate shortens text to at most limit runes, ending with an ellipsis. It cuts at a word boundary where possible.
+func truncate(text string, limit int) string {
 	letters := []rune(text)
-	if len(letters) <= most {
+	if len(letters) <= limit {
 		return text
 	}
-	cut := string(letters[:most-1])
+	cut := string(letters[:limit-1])
 	if i := strings.LastIndexByte(cut, ' '); i > len(cut)/2 {
 		cut = cut[:i]
 	}

@@ -14,8 +14,8 @@ func (s *Shell) showPINResets() {
 	if s.stage != device.StageSignedIn {
 		return
 	}
-	resets := s.act.TakePINResets()
-	if len(resets) == 0 || s.options.Projector || s.act.Meetings().Me.Screen { // nobody could dismiss it there
+	resets := s.actions.TakePINResets()
+	if len(resets) == 0 || s.options.Projector || s.actions.Meetings().Me.Screen { // nobody could dismiss it there
 		return
 	}
 	var lines []string
@@ -26,7 +26,7 @@ func (s *Shell) showPINResets() {
 	help := strings.Join(append(lines, words.T("signin.reset_help")), "\n")
 	sheet := widget.NewConfirmDialog(widget.Confirmation{Title: words.T("signin.reset_title"), Help: help, Yes: words.T("signin.change_pin"), No: words.T("signin.reset_seen")}, func() {
 		if s.stage == device.StageSignedIn {
-			s.push(newOwnPIN(s))
+			s.push(newChangePINPage(s))
 		}
 	})
 	sheet.OnTappedOutside = func() {} // a stray tap must not dismiss it

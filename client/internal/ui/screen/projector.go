@@ -20,30 +20,32 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// projectorHeight is the window's smaller side at which the room's screen has its plain sizes; higher ones enlarge all. So a line of
-// running text is a thirtieth of the wall's height, which people read from eight metres.
-const projectorHeight = 560
+// projectorBaseSize is the length of the window's shorter side at which the projector view has 100 % scale; larger
+// windows scale up. A line of body text is then 1/30 of the screen height, readable from eight metres.
+const projectorBaseSize = 560
 
-// projector is the room's big screen. It has no controls: it shows what the room may see.
-type projector struct {
-	shell *Shell
-	seen  running.ProjectorView
-	page  *widget.PageView
-	ink   *inkview.View
-	doc   Document
-	shown Document
-	hash  string
-	tried time.Time
-	link  string
-	qr    image.Image
-	part  session.Viewport
-	// told is the announced vote that was shown last, and the place that was presented then: another page ends it.
-	told agenda.VoteRef
-	at   agenda.Position
+// projectorPage is the view for the room's shared screen. It has no controls and shows only what the whole room may
+// see.
+type projectorPage struct {
+	shell       *Shell
+	data        running.ProjectorView
+	page        *widget.PageView
+	ink         *inkview.View
+	doc         Document
+	shown       Document
+	hash        string
+	lastFailure time.Time
+	link        string
+	qr          image.Image
+	viewport    session.Viewport
+	// resultVote is the vote whose result was shown last. The next field is the position presented at that time;
+	// presenting another page hides the result.
+	resultVote agenda.VoteRef
+	resultSpot agenda.Position
 }
 
-func newProjector(s *Shell) *projector {
-	p := &projector{shell: s, page: widget.NewPageView()}
+func newProjectorPage(s *Shell) *projectorPage {
+	p := &projectorPage{shell: s, page: widget.NewPageView()}
 	p.ink = inkview.New(p.page, inkview.Callbacks{})
 	p.page.SetMargin(4)
 	p.page.SetFit(widget.FitText)
@@ -57,38 +59,38 @@ type projectorModel struct {
 	Turn  int
 }
 
-// turnEvery is how long a part of what does not fit on the wall stays there.
-const turnEvery = 8 * time.Second
+// slideInterval is how long each part is shown when the content does not fit on the projector.
+const slideInterval = 8 * time.Second
 
-// turn counts up while the wall has something that may come in parts.
-func (p *projector) turn() int {
-	if p.seen.Now.IsZero() || p.seen.Vote == nil && p.about() && p.seen.Page > 0 {
+// slideIndex returns a counter that advances every turnEvery, or 0 while a document page is shown.
+func (p *projectorPage) slideIndex() int {
+	if p.data.Now.IsZero() || p.data.Vote == nil && p.showsCurrentItem() && p.data.Page > 0 {
 		return 0
 	}
-	return int(p.seen.Now.Unix() / int64(turnEvery/time.Second))
+	return int(p.data.Now.Unix() / int64(slideInterval/time.Second))
 }
 
-// about reports whether the wall is about the running item: its vote or page.
-func (p *projector) about() bool {
-	v := p.seen
-	return v.Phase == meeting.Open && !v.RestrictedNow && v.Item.ID != "" && v.Mode != meeting.ProjectorAgenda && v.Mode != meeting.ProjectorTitle && !p.concludes() && len(v.Seats.Seats) == 0
+// showsCurrentItem reports whether the projector shows the vote or the page of the running item.
+func (p *projectorPage) showsCurrentItem() bool {
+	v := p.data
+	return v.Phase == meeting.Open && !v.RestrictedNow && v.Item.ID != "" && v.Mode != meeting.ProjectorAgenda && v.Mode != meeting.ProjectorTitle && !p.showsConclusion() && len(v.Seats.Seats) == 0
 }
 
-// concludes reports whether the room reads the running item's conclusion.
-func (p *projector) concludes() bool {
-	return p.seen.Mode == meeting.ProjectorConclusion && p.seen.Item.Conclusion.Number > 0
+// showsConclusion reports whether the projector shows the conclusion of the running item.
+func (p *projectorPage) showsConclusion() bool {
+	return p.data.Mode == meeting.ProjectorConclusion && p.data.Item.Conclusion.Number > 0
 }
 
-func (p *projector) model() any {
-	p.seen = p.shell.act.Projector()
-	p.endOfResult()
+func (p *projectorPage) model() any {
+	p.data = p.shell.actions.Projector()
+	p.hideStaleResult()
 	size := p.shell.window.Canvas().Size()
-	scale := max(min(size.Height, size.Width)/projectorHeight, theme.MinScale)
-	p.shell.look(scale)
-	p.fetch()
-	p.followPart()
+	scale := max(min(size.Height, size.Width)/projectorBaseSize, theme.MinScale)
+	p.shell.applyTheme(scale)
+	p.loadDocument()
+	p.followViewport()
 	p.showInk()
-	m := p.seen
+	m := p.data
 	m.Now = m.Now.Truncate(time.Minute)
 	m.Viewport = nil
 	if v := m.Vote; v != nil {
@@ -97,206 +99,207 @@ func (p *projector) model() any {
 		m.Vote = &shown
 	}
 	m.Item.Used, m.Item.Overtime, m.Item.Documents = 0, false, nil
-	m.Items = coarseItems(m.Items)
+	m.Items = stripItemDetails(m.Items)
 	m.Document.Progress = session.DownloadProgress{}
 	m.Status = agenda.Status{Link: m.Status.Link}
-	return projectorModel{m, p.hash, scale, p.turn()}
+	return projectorModel{m, p.hash, scale, p.slideIndex()}
 }
 
-// fetch has the presented document at hand; one that failed is tried again after some seconds. Until the new one is there the
-// old page stays.
-func (p *projector) fetch() {
+// loadDocument loads the presented document and retries a few seconds after a failure. The old page stays until the
+// new one is ready.
+func (p *projectorPage) loadDocument() {
 	const again = 3 * time.Second
-	want := p.seen.Hash
+	want := p.data.Hash
 	if want == "" {
 		p.doc, p.hash = nil, ""
 		return
 	}
-	if want == p.hash || p.seen.Now.Sub(p.tried) < again && p.seen.Now.After(p.tried) {
+	if want == p.hash || p.data.Now.Sub(p.lastFailure) < again && p.data.Now.After(p.lastFailure) {
 		return
 	}
-	doc, code := p.shell.act.Document(p.seen.Meeting, p.seen.Position.Item, want)
+	doc, code := p.shell.actions.Document(p.data.Meeting, p.data.Position.Item, want)
 	if doc != nil {
 		p.doc, p.hash = doc, want
 	} else if code != "" {
-		p.tried = p.seen.Now
+		p.lastFailure = p.data.Now
 	}
 }
 
-// followPart shows the page by the width of its text, from where the presenter reads; the whole page where he wishes for that.
-func (p *projector) followPart() {
+// followViewport fits the page to its text width and scrolls to the presenter's position, or fits the whole page if
+// the presenter shows all of it.
+func (p *projectorPage) followViewport() {
 	part := session.Viewport{}
-	if p.seen.Viewport != nil {
-		part = *p.seen.Viewport
+	if p.data.Viewport != nil {
+		part = *p.data.Viewport
 	}
-	if part == p.part || p.doc == nil {
+	if part == p.viewport || p.doc == nil {
 		return
 	}
-	p.part = part
+	p.viewport = part
 	if part.Height > 0.97 {
 		p.page.SetFit(widget.FitPage)
 		return
 	}
-	_, h := p.doc.PageSize(p.seen.Page)
+	_, h := p.doc.PageSize(p.data.Page)
 	p.page.SetFit(widget.FitText)
 	p.page.ScrollTo(float32(part.Top) * h)
 }
 
-// showInk shows the shared layer of the page on the wall, and the presenter's pointer.
-func (p *projector) showInk() {
+// showInk shows the shared annotation layer of the page and the presenter's laser pointer.
+func (p *projectorPage) showInk() {
 	v := writing.InkView{}
-	if p.doc != nil && p.hash == p.seen.Hash {
-		v = p.shell.act.ProjectorInk()
+	if p.doc != nil && p.hash == p.data.Hash {
+		v = p.shell.actions.ProjectorInk()
 	}
-	if at := v.Laser; at != nil { // where somebody points is where all look
+	if at := v.Laser; at != nil { // keep the pointer in view
 		p.page.Reveal(widget.PageRect{X: float32(at.X), Y: float32(at.Y), W: 1, H: 1})
 	}
 	p.ink.Show(v)
 }
 
-func (p *projector) name() string { return words.T("role.projector") }
+func (p *projectorPage) name() string { return words.T("role.projector") }
 
-func (p *projector) close() {
+func (p *projectorPage) close() {
 	p.ink.Close()
 	p.page.Close()
-	p.shell.look(0)
+	p.shell.applyTheme(0)
 }
 
-func (p *projector) typedRune(rune) {}
+func (p *projectorPage) typedRune(rune) {}
 
-// typed fills the screen or leaves it.
-func (p *projector) typed(e *fyne.KeyEvent) {
+// typedKey toggles full-screen mode on F11 or F.
+func (p *projectorPage) typedKey(e *fyne.KeyEvent) {
 	if e.Name == fyne.KeyF11 || e.Name == fyne.KeyF {
 		p.shell.window.SetFullScreen(!p.shell.window.FullScreen())
 	}
 }
 
-// back leaves the full screen; there is nowhere else to go.
-func (p *projector) back() bool {
+// back leaves full-screen mode. There is no screen to go back to.
+func (p *projectorPage) back() bool {
 	p.shell.window.SetFullScreen(false)
 	return true
 }
 
-func (p *projector) draw() fyne.CanvasObject {
-	v := p.seen
-	if !p.about() || p.doc == nil || v.Page == 0 {
+func (p *projectorPage) draw() fyne.CanvasObject {
+	v := p.data
+	if !p.showsCurrentItem() || p.doc == nil || v.Page == 0 {
 		p.shown = nil
 		p.page.SetSource(nil, 1)
 	}
 	switch {
 	case v.Meeting == "" || v.AwaitingSitting || v.Phase == meeting.Published || v.Phase == meeting.Draft:
-		return p.welcome()
+		return p.welcomeCard()
 	case v.Phase == meeting.Paused:
-		return p.recess()
+		return p.recessCard()
 	case v.Phase == meeting.Closed:
-		return p.card(v.Title, words.T("projector.closed"), words.T("projector.thanks"))
+		return p.messageCard(v.Title, words.T("projector.closed"), words.T("projector.thanks"))
 	case v.Phase == meeting.Adjourned:
-		return p.card(v.Title, words.T("chair.adjourned"), words.T("projector.thanks"))
+		return p.messageCard(v.Title, words.T("chair.adjourned"), words.T("projector.thanks"))
 	case v.RestrictedNow:
-		return p.card(v.Title, words.T("state.restricted_now"), "")
+		return p.messageCard(v.Title, words.T("state.restricted_now"), "")
 	case v.Mode == meeting.ProjectorTitle:
-		return p.card("", v.Title, "")
+		return p.messageCard("", v.Title, "")
 	case len(v.Seats.Seats) > 0:
-		return p.seats()
-	case p.concludes():
-		return p.conclusion()
-	case !p.about():
-		return p.agenda()
+		return p.seatingPlan()
+	case p.showsConclusion():
+		return p.conclusionCard()
+	case !p.showsCurrentItem():
+		return p.agendaCard()
 	case v.Vote != nil && v.Mode != meeting.ProjectorPage:
 		top := widget.Inset(28, 10, widget.NewText(v.Title, widget.StyleSecondary.Colored(theme.Secondary)))
-		return widget.Frame(top, votescreen.OnProjector(*v.Vote, p.turn()), p.foot())
+		return widget.Frame(top, votescreen.OnProjector(*v.Vote, p.slideIndex()), p.footer())
 	case v.Page == 0:
-		return p.card(v.Title, numbered(v.Item), v.Item.Unit)
+		return p.messageCard(v.Title, numberedTitle(v.Item), v.Item.Unit)
 	case p.doc == nil:
-		return p.card(v.Title, numbered(v.Item), words.T("reader.loading"))
+		return p.messageCard(v.Title, numberedTitle(v.Item), words.T("reader.loading"))
 	}
 	p.showPage()
-	return widget.Frame(p.head(), p.page, nil)
+	return widget.Frame(p.header(), p.page, nil)
 }
 
-// endOfResult lets an announced result go as soon as another page is presented.
-func (p *projector) endOfResult() {
-	v := p.seen.Vote
+// hideStaleResult hides an announced vote result once another page is presented.
+func (p *projectorPage) hideStaleResult() {
+	v := p.data.Vote
 	if v == nil || v.Result == nil {
 		return
 	}
-	if v.VoteRef != p.told {
-		p.told, p.at = v.VoteRef, p.seen.Position
+	if v.VoteRef != p.resultVote {
+		p.resultVote, p.resultSpot = v.VoteRef, p.data.Position
 	}
-	if p.at != p.seen.Position {
-		p.seen.Vote = nil
+	if p.resultSpot != p.data.Position {
+		p.data.Vote = nil
 	}
 }
 
-func (p *projector) showPage() {
+func (p *projectorPage) showPage() {
 	if p.shown != p.doc {
 		p.shown = p.doc
-		p.page.SetSource(p.doc, p.seen.Page)
-	} else if p.page.Page() != p.seen.Page {
-		p.page.SetPage(p.seen.Page)
+		p.page.SetSource(p.doc, p.data.Page)
+	} else if p.page.Page() != p.data.Page {
+		p.page.SetPage(p.data.Page)
 	} else {
 		return
 	}
-	p.part = session.Viewport{} // another page begins at its top: the presenter's place on it is gone to anew
-	p.followPart()
+	p.viewport = session.Viewport{} // a new page starts at the top, so apply the presenter's position again
+	p.followViewport()
 }
 
-// numbered is an item's number and title.
-func numbered(i agenda.ItemRow) string { return i.Number + ". " + itemTitle(i) }
+// numberedTitle returns the number and title of an item.
+func numberedTitle(i agenda.ItemRow) string { return i.Number + ". " + itemTitle(i) }
 
-// slimTitle is how long the meeting's and the item's title may be together, in letters, to stand in one line over the page.
-const slimTitle = 60
+// maxOneLineTitleRunes is the combined length of the meeting and item titles that fits on one line above the page.
+const maxOneLineTitleRunes = 60
 
-// longTitle is how many letters a title may have to be written large: nothing is cut on a wall, and a longer one leaves the room to
-// what it is about.
-const longTitle = 160
+// maxLargeTitleRunes is the longest title shown in large type. The projector never truncates, so longer titles use a
+// smaller font.
+const maxLargeTitleRunes = 160
 
-// titleOnWall is how a meeting's title is written beside something larger.
-func titleOnWall(title string) widget.Style {
-	if utf8.RuneCountInString(title) > longTitle {
+// projectorTitleStyle returns the style of a meeting title shown next to larger content.
+func projectorTitleStyle(title string) widget.Style {
+	if utf8.RuneCountInString(title) > maxLargeTitleRunes {
 		return widget.StyleBody
 	}
 	return widget.StyleHeading
 }
 
-// head is one slim line: what is talked about, who presents, which page, and the time. All else is the page's.
-func (p *projector) head() fyne.CanvasObject {
-	v := p.seen
-	item := numbered(v.Item)
+// header builds the single line above the page: item, presenter, page number and time.
+func (p *projectorPage) header() fyne.CanvasObject {
+	v := p.data
+	item := numberedTitle(v.Item)
 	titles := []fyne.CanvasObject{}
-	if utf8.RuneCountInString(v.Title)+utf8.RuneCountInString(item) <= slimTitle {
+	if utf8.RuneCountInString(v.Title)+utf8.RuneCountInString(item) <= maxOneLineTitleRunes {
 		titles = append(titles, widget.NewText(v.Title+"  ·", widget.StyleSecondary.Colored(theme.Secondary)))
 	}
 	style := widget.StyleLead
 	switch n := utf8.RuneCountInString(item); {
-	case n > longTitle:
+	case n > maxLargeTitleRunes:
 		style = widget.StyleSecondary.Colored(theme.Foreground)
-	case n > slimTitle:
+	case n > maxOneLineTitleRunes:
 		style = widget.StyleStrong
 	}
 	objects := append(titles, widget.NewText(item, style))
 	stretch := len(objects) - 1
-	if utf8.RuneCountInString(item) <= slimTitle || v.PresenterIsReporter || v.Speaker != "" { // a long title needs the room of who only turns pages
-		objects = append(objects, p.people()...)
+	if utf8.RuneCountInString(item) <= maxOneLineTitleRunes || v.PresenterIsReporter || v.Speaker != "" { // a long title displaces the name of someone who only turns pages
+		objects = append(objects, p.speakerLabel()...)
 	}
 	objects = append(objects, widget.NewText(words.T("projector.page", v.Page, v.Pages), widget.StyleStrong.Colored(theme.Secondary)))
-	// Without a connection the last page stays, with a small mark.
-	if mark := linkChip(v.Status); mark != nil {
+	// While offline, the last page stays visible with a small indicator.
+	if mark := connectionChip(v.Status); mark != nil {
 		objects = append(objects, mark)
 	}
 	return widget.Inset(24, 4, widget.Row(16, stretch, append(objects, p.clock())...))
 }
 
-// people are those whom the room listens to: who has the floor, else who presents.
-func (p *projector) people() []fyne.CanvasObject {
-	v := p.seen
+// speakerLabel names the person who has the floor, or else the presenter.
+func (p *projectorPage) speakerLabel() []fyne.CanvasObject {
+	v := p.data
 	if v.Speaker != "" {
 		return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Hand, theme.Foreground, 22), widget.NewText(words.T("projector.speaks", v.Speaker), widget.StyleStrong))}
 	}
 	if v.Presenter == "" {
 		return nil
 	}
-	// Whoever turns the pages need not be the one who speaks: only the agenda names that one.
+	// The person who turns the pages is not always the reporter; only the agenda names the reporter.
 	who := "projector.turns"
 	if v.PresenterIsReporter {
 		who = "presenter.is"
@@ -304,18 +307,18 @@ func (p *projector) people() []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Presentation, theme.Foreground, 22), widget.NewText(words.T(who, v.Presenter), widget.StyleStrong))}
 }
 
-// foot says the time, where no page is shown.
-func (p *projector) foot() fyne.CanvasObject {
+// footer shows the time and the connection state on screens without a page.
+func (p *projectorPage) footer() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.Column(0)}
-	if mark := linkChip(p.seen.Status); mark != nil {
+	if mark := connectionChip(p.data.Status); mark != nil {
 		objects = append(objects, mark)
 	}
 	return widget.Inset(28, 8, widget.Row(20, 0, append(objects, p.clock())...))
 }
 
-func (p *projector) clock() fyne.CanvasObject {
-	if p.seen.Now.IsZero() {
+func (p *projectorPage) clock() fyne.CanvasObject {
+	if p.data.Now.IsZero() {
 		return widget.Column(0)
 	}
-	return widget.NewText(words.Clock(p.seen.Now.Local()), widget.StyleLead)
+	return widget.NewText(words.Clock(p.data.Now.Local()), widget.StyleLead)
 }

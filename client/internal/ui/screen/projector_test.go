@@ -18,8 +18,8 @@ import (
 	"phonghop/shared/poll"
 )
 
-// walls are the states of the room's big screen in the order of a meeting.
-func walls() []struct {
+// projectorStates returns the states of the projector view in the order of a meeting.
+func projectorStates() []struct {
 	name   string
 	change func(*running.ProjectorView)
 } {
@@ -49,7 +49,7 @@ func walls() []struct {
 			v.Phase, v.AwaitingSitting, v.Starts, v.Place, v.Expected, v.Guests = meeting.Published, true, monday.Add(30*time.Minute), "Phòng họp A", comes, 12
 		}},
 		{"agenda", func(v *running.ProjectorView) {
-			v.Item, v.Page, v.Items = agenda.ItemRow{}, 0, meetingNow().Items[1:]
+			v.Item, v.Page, v.Items = agenda.ItemRow{}, 0, sampleMeeting().Items[1:]
 			v.Items[0].Current = false
 		}},
 		{"page", func(*running.ProjectorView) {}},
@@ -58,13 +58,13 @@ func walls() []struct {
 		{"result", func(v *running.ProjectorView) {
 			shown := vote(v)
 			shown.State = meeting.Announced
-			roll, votes := poll.Roll{}, poll.Votes{Named: map[poll.PersonID]poll.Ballot{}}
+			roll, voteCards := poll.Roll{}, poll.Votes{Named: map[poll.PersonID]poll.Ballot{}}
 			for i := range 19 {
 				id := poll.PersonID(fmt.Sprintf("p%02d", i))
 				roll.Members, roll.Voters = append(roll.Members, id), append(roll.Voters, id)
-				votes.Named[id] = poll.Ballot{Marks: []int{i / 16}}
+				voteCards.Named[id] = poll.Ballot{Marks: []int{i / 16}}
 			}
-			t := poll.Tally(p, roll, votes)
+			t := poll.Tally(p, roll, voteCards)
 			shown.Result = &voting.VoteResult{Verdict: t.Verdict, Headline: t.Headline(p), Sentence: t.Sentence(p), Source: t.Rule.Phrase(),
 				Members: t.Members, Present: t.Present, Voters: t.Voters, Cast: t.Cast}
 			for i, o := range t.Options {
@@ -72,7 +72,7 @@ func walls() []struct {
 			}
 		}},
 		{"conclusion", func(v *running.ProjectorView) {
-			v.Mode, v.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Number: 1, Text: concludedText}
+			v.Mode, v.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Number: 1, Text: sampleConclusion}
 		}},
 		{"restricted", func(v *running.ProjectorView) {
 			v.RestrictedNow, v.Item, v.Page, v.Document, v.Presenter = true, agenda.ItemRow{}, 0, agenda.DocumentRow{}, ""
@@ -83,39 +83,40 @@ func walls() []struct {
 	}
 }
 
-var wallSizes = []fyne.Size{{Width: 1280, Height: 720}, {Width: 3840, Height: 2160}}
+var projectorSizes = []fyne.Size{{Width: 1280, Height: 720}, {Width: 3840, Height: 2160}}
 
-// The same wall, whatever it is made of: each state at both sizes is a picture that a person looked at.
-func TestPicturesOfTheWall(t *testing.T) {
+// Each state is compared with a golden image at both resolutions.
+func TestProjectorScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	for _, size := range wallSizes {
-		for _, w := range walls() {
+	for _, size := range projectorSizes {
+		for _, w := range projectorStates() {
 			name := fmt.Sprintf("wall-%s-%.0f", w.name, size.Height)
 			t.Run(name, func(t *testing.T) {
-				f := inside()
+				f := signedInFake()
 				w.change(&f.projector)
-				s := newStand(t, f, Options{Preferences: vi(1).Preferences, Projector: true}, size)
-				s.looksLike(name)
+				s := newHarness(t, f, Options{Preferences: viOptions(1).Preferences, Projector: true}, size)
+				s.assertScreenshot(name)
 			})
 		}
 	}
 }
 
-// leastLetters is how high a line of words is on a wall that is read from eight metres: a twenty-seventh of its height, which is a letter and a little air.
-const leastLetters = 1.0 / 27
+// minLineHeightFraction is the minimum line height, as a fraction of the screen height, that is readable from eight
+// metres.
+const minLineHeightFraction = 1.0 / 27
 
-// People at the far end of the room read every word but those that the page itself has.
-func TestTheWallIsReadFromAfar(t *testing.T) {
+// All text except that of the document page must be readable from the back of the room.
+func TestProjectorTextIsLargeEnough(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	for _, size := range wallSizes {
-		for _, w := range walls() {
+	for _, size := range projectorSizes {
+		for _, w := range projectorStates() {
 			for _, l := range []words.Language{words.Vietnamese, words.English} {
 				t.Run(fmt.Sprintf("%s %.0f %s", w.name, size.Height, l), func(t *testing.T) {
-					f := inside()
+					f := signedInFake()
 					w.change(&f.projector)
-					s := newStand(t, f, Options{Preferences: Preferences{Language: l, Mode: theme.Light, Scale: 1}, Projector: true}, size)
+					s := newHarness(t, f, Options{Preferences: Preferences{Language: l, Mode: theme.Light, Scale: 1}, Projector: true}, size)
 					for _, x := range uitest.VisibleElements(s.window.Canvas()) {
-						if x.Kind == "line" && float32(x.H) < leastLetters*size.Height {
+						if x.Kind == "line" && float32(x.H) < minLineHeightFraction*size.Height {
 							t.Errorf("%d of %.0f high: %q", x.H, size.Height, x.Text)
 						}
 					}
@@ -128,16 +129,16 @@ func TestTheWallIsReadFromAfar(t *testing.T) {
 	}
 }
 
-// What the chair chooses goes before what the wall would find by itself; a restricted item goes before both.
-func TestTheWallShowsWhatTheChairChose(t *testing.T) {
-	f := inside()
-	for _, w := range walls() {
+// The chair's selection overrides the automatic content; a restricted item overrides both.
+func TestProjectorShowsChairSelection(t *testing.T) {
+	f := signedInFake()
+	for _, w := range projectorStates() {
 		if w.name == "vote" {
 			w.change(&f.projector)
 		}
 	}
-	f.projector.Items = meetingNow().Items[1:]
-	s := newStand(t, f, Options{Preferences: vi(1).Preferences, Projector: true}, hall)
+	f.projector.Items = sampleMeeting().Items[1:]
+	s := newHarness(t, f, Options{Preferences: viOptions(1).Preferences, Projector: true}, projectorSize)
 	question := f.projector.Vote.Question[:20]
 	see := func(w meeting.ProjectorView) string {
 		f.projector.Mode = w
@@ -168,12 +169,11 @@ func TestTheWallShowsWhatTheChairChose(t *testing.T) {
 	}
 }
 
-// A delegate's agenda says when the break ends, as the wall does.
 func TestTheAgendaSaysWhenTheBreakEnds(t *testing.T) {
-	f := inside()
+	f := signedInFake()
 	f.meeting.Phase, f.meeting.PhaseKey = meeting.Paused, "meetings.paused"
-	s := newStand(t, f, vi(1), tablet)
-	s.push(newAgenda(s.Shell, "m"))
+	s := newHarness(t, f, viOptions(1), tablet)
+	s.push(newAgendaPage(s.Shell, "m"))
 	if !s.shows(words.T("meetings.paused")) {
 		t.Error("a break without a time is not told")
 	}

@@ -15,30 +15,31 @@ import (
 	"phonghop/shared/discovery"
 )
 
-// What the wall shows while it has no page: who comes, what comes, when it goes on. Each is set as large as it fits.
+// This file builds the projector screens that have no document page: welcome, agenda, recess and conclusion. Each uses
+// the largest text size that fits.
 
-// cardSizes counts the sizes of a card: 0 is the largest.
+// cardSizes is the number of text sizes to try for a card. Size 0 is the largest.
 const cardSizes = 5
 
-// largest is the style of a card's one thing, by the size that fits.
-func largest(size int) widget.Style {
+// headlineStyle returns the style of a card's main text for a size index.
+func headlineStyle(size int) widget.Style {
 	return []widget.Style{widget.StyleFigure, widget.StyleFigure.Scaled(0.8), widget.StyleTitle, widget.StyleHeading, widget.StyleLead}[min(size, cardSizes-1)]
 }
 
-// framed puts a card between the meeting's title and the clock.
-func (p *projector) framed(title string, build func(size int) fyne.CanvasObject) fyne.CanvasObject {
+// cardFrame places a card between the meeting title and the clock.
+func (p *projectorPage) cardFrame(title string, build func(size int) fyne.CanvasObject) fyne.CanvasObject {
 	var top fyne.CanvasObject
 	if title != "" {
-		top = widget.Inset(40, 16, widget.NewText(title, titleOnWall(title).Colored(theme.Secondary)))
+		top = widget.Inset(40, 16, widget.NewText(title, projectorTitleStyle(title).Colored(theme.Secondary)))
 	}
-	return widget.Frame(top, votescreen.OnWall(p.turn(), cardSizes, func(size int) fyne.CanvasObject { return widget.Inset(40, 12, build(size)) }), p.foot())
+	return widget.Frame(top, votescreen.OnWall(p.slideIndex(), cardSizes, func(size int) fyne.CanvasObject { return widget.Inset(40, 12, build(size)) }), p.footer())
 }
 
-// card says one thing in the middle.
-func (p *projector) card(title, what, help string) fyne.CanvasObject {
-	return p.framed(title, func(size int) fyne.CanvasObject {
-		// Not the whole width: one word alone on the second line looks like a mistake.
-		objects := []fyne.CanvasObject{widget.MaxWidth(760, widget.NewText(what, largest(size).Centered()))}
+// messageCard shows a single centered message.
+func (p *projectorPage) messageCard(title, what, help string) fyne.CanvasObject {
+	return p.cardFrame(title, func(size int) fyne.CanvasObject {
+		// Limit the width, so that a single word is not left alone on the second line.
+		objects := []fyne.CanvasObject{widget.MaxWidth(760, widget.NewText(what, headlineStyle(size).Centered()))}
 		if help != "" {
 			objects = append(objects, widget.NewText(help, widget.StyleTitle.Centered().Colored(theme.Secondary)))
 		}
@@ -46,43 +47,43 @@ func (p *projector) card(title, what, help string) fyne.CanvasObject {
 	})
 }
 
-// recess is a break: when it ends is the largest thing on any wall.
-func (p *projector) recess() fyne.CanvasObject {
-	v := p.seen
+// recessCard shows a break, with the resume time in the largest type.
+func (p *projectorPage) recessCard() fyne.CanvasObject {
+	v := p.data
 	switch {
 	case v.Resumes.IsZero():
-		return p.card(v.Title, words.T("projector.paused"), "")
+		return p.messageCard(v.Title, words.T("projector.paused"), "")
 	case !v.Now.Before(v.Resumes):
-		return p.card(v.Title, words.T("projector.come_in"), "")
+		return p.messageCard(v.Title, words.T("projector.come_in"), "")
 	}
-	return p.framed(v.Title, func(size int) fyne.CanvasObject {
+	return p.cardFrame(v.Title, func(size int) fyne.CanvasObject {
 		return widget.Column(4, widget.NewText(words.T("projector.break"), widget.StyleTitle.Centered().Colored(theme.Accent)),
 			widget.NewText(words.T("projector.resumes"), widget.StyleTitle.Centered()),
 			widget.NewText(words.Clock(v.Resumes.Local()), widget.StyleFigure.Scaled(4-0.7*float32(size)).Centered()))
 	})
 }
 
-// agenda is what is still to come, the running or next item large.
-func (p *projector) agenda() fyne.CanvasObject {
-	v := p.seen
+// agendaCard shows the remaining agenda, with the running or next item in large type.
+func (p *projectorPage) agendaCard() fyne.CanvasObject {
+	v := p.data
 	if len(v.Items) == 0 {
-		return p.card("", v.Title, "")
+		return p.messageCard("", v.Title, "")
 	}
-	return p.framed(v.Title, func(size int) fyne.CanvasObject {
+	return p.cardFrame(v.Title, func(size int) fyne.CanvasObject {
 		first, rest := v.Items[0], v.Items[1:]
 		key := "projector.next_item"
 		if first.Current {
 			key = "agenda.running"
 		}
-		objects := []fyne.CanvasObject{widget.NewText(words.T(key), widget.StyleTitle.Colored(theme.Accent)), widget.NewText(numbered(first), largest(size))}
+		objects := []fyne.CanvasObject{widget.NewText(words.T(key), widget.StyleTitle.Colored(theme.Accent)), widget.NewText(numberedTitle(first), headlineStyle(size))}
 		if first.Unit != "" {
 			objects = append(objects, widget.NewText(first.Unit, widget.StyleHeading.Colored(theme.Secondary)))
 		}
-		if most := cardSizes - 1 - size; len(rest) > 0 && most > 0 {
-			shown := rest[:min(most, len(rest))]
+		if limit := cardSizes - 1 - size; len(rest) > 0 && limit > 0 {
+			shown := rest[:min(limit, len(rest))]
 			objects = append(objects, widget.Divider(), widget.NewText(words.T("projector.then"), widget.StyleHeading.Colored(theme.Secondary)))
 			for _, i := range shown {
-				objects = append(objects, widget.NewText(numbered(i), widget.StyleHeading))
+				objects = append(objects, widget.NewText(numberedTitle(i), widget.StyleHeading))
 			}
 			if more := len(rest) - len(shown); more > 0 {
 				objects = append(objects, widget.NewText(words.T("projector.more_items", more), widget.StyleHeading.Colored(theme.Secondary)))
@@ -92,11 +93,11 @@ func (p *projector) agenda() fyne.CanvasObject {
 	})
 }
 
-// conclusion is what the item came to, for the room to read before it is approved.
-func (p *projector) conclusion() fyne.CanvasObject {
-	v := p.seen
+// conclusionCard shows the conclusion of the item, so that the room can read it before approval.
+func (p *projectorPage) conclusionCard() fyne.CanvasObject {
+	v := p.data
 	is := v.Item.Conclusion
-	return p.framed(numbered(v.Item), func(size int) fyne.CanvasObject {
+	return p.cardFrame(numberedTitle(v.Item), func(size int) fyne.CanvasObject {
 		state := widget.NewText(words.T("conclusion.open"), widget.StyleHeading.Colored(theme.Notice))
 		if !is.Approved.IsZero() {
 			state = widget.NewText(words.T("conclusion.approved"), widget.StyleHeading.Colored(theme.Accent))
@@ -106,22 +107,22 @@ func (p *projector) conclusion() fyne.CanvasObject {
 	})
 }
 
-// mostExpected is how many names stand on the wall at once.
-const mostExpected = 9
+// maxAttendeeNames is how many expected attendees the projector shows at once.
+const maxAttendeeNames = 9
 
-// welcome is what stands there before the meeting: which room this is, what is on, who comes, and how to come in.
-func (p *projector) welcome() fyne.CanvasObject {
-	v := p.seen
-	return p.framed("", func(size int) fyne.CanvasObject {
-		door := p.door()
+// welcomeCard shows the room, the meeting, the expected attendees and how to join, before the meeting starts.
+func (p *projectorPage) welcomeCard() fyne.CanvasObject {
+	v := p.data
+	return p.cardFrame("", func(size int) fyne.CanvasObject {
+		door := p.joinInfo()
 		if v.Title == "" {
-			return widget.Column(20, append([]fyne.CanvasObject{widget.NewText(v.Room, largest(size).Centered())}, door...)...)
+			return widget.Column(20, append([]fyne.CanvasObject{widget.NewText(v.Room, headlineStyle(size).Centered())}, door...)...)
 		}
-		objects := []fyne.CanvasObject{widget.NewText(v.Room, widget.StyleHeading.Colored(theme.Secondary)), widget.NewText(v.Title, largest(size+1))}
-		if when := p.begins(); when != "" {
+		objects := []fyne.CanvasObject{widget.NewText(v.Room, widget.StyleHeading.Colored(theme.Secondary)), widget.NewText(v.Title, headlineStyle(size+1))}
+		if when := p.startLabel(); when != "" {
 			objects = append(objects, widget.NewText(when, widget.StyleTitle.Colored(theme.Accent)))
 		}
-		objects = append(objects, expected(v, max(mostExpected-size, 3), p.turn())...)
+		objects = append(objects, expectedAttendees(v, max(maxAttendeeNames-size, 3), p.slideIndex())...)
 		if len(door) == 0 {
 			return widget.Column(12, objects...)
 		}
@@ -129,20 +130,20 @@ func (p *projector) welcome() fyne.CanvasObject {
 	})
 }
 
-// begins is when and where.
-func (p *projector) begins() string {
-	if p.seen.Starts.IsZero() {
-		return p.seen.Place
+// startLabel returns the start time and venue.
+func (p *projectorPage) startLabel() string {
+	if p.data.Starts.IsZero() {
+		return p.data.Place
 	}
-	return dotted(words.Clock(p.seen.Starts.Local()), p.seen.Place)
+	return joinWithDots(words.Clock(p.data.Starts.Local()), p.data.Place)
 }
 
-// expected names who comes; many come part by part.
-func expected(v running.ProjectorView, most, turn int) []fyne.CanvasObject {
+// expectedAttendees lists the expected attendees. A long list is shown in rotating parts.
+func expectedAttendees(v running.ProjectorView, limit, turn int) []fyne.CanvasObject {
 	if len(v.Expected) == 0 && v.Guests == 0 {
 		return nil
 	}
-	part, from := votescreen.Share(v.Expected, most, turn)
+	part, from := votescreen.Share(v.Expected, limit, turn)
 	out := []fyne.CanvasObject{widget.Divider(), widget.NewText(words.T("projector.expected"), widget.StyleHeading.Colored(theme.Secondary))}
 	var names []fyne.CanvasObject
 	for _, e := range part {
@@ -150,7 +151,7 @@ func expected(v running.ProjectorView, most, turn int) []fyne.CanvasObject {
 		if e.For != "" {
 			name = words.T("projector.stands_in", e.Name, e.For)
 		}
-		names = append(names, widget.NewText(dotted(name, e.Position), widget.StyleLead))
+		names = append(names, widget.NewText(joinWithDots(name, e.Position), widget.StyleLead))
 	}
 	if v.Guests > 0 {
 		names = append(names, widget.NewText(words.T("projector.guests", v.Guests), widget.StyleLead.Colored(theme.Secondary)))
@@ -158,10 +159,10 @@ func expected(v running.ProjectorView, most, turn int) []fyne.CanvasObject {
 	return append(out, widget.Column(3, append(names, votescreen.PartOf(from, len(part), len(v.Expected))...)...))
 }
 
-// door is how to come in: the QR code, the address, and the code to compare.
-func (p *projector) door() (out []fyne.CanvasObject) {
-	v := p.seen
-	if code := p.code(); code != nil {
+// joinInfo returns the QR code, the server address and the key fingerprint to compare.
+func (p *projectorPage) joinInfo() (out []fyne.CanvasObject) {
+	v := p.data
+	if code := p.qrCode(); code != nil {
 		out = append(out, code, widget.NewText(words.T("projector.join_help"), widget.StyleLead.Centered()))
 	}
 	if v.JoinURL != "" {
@@ -173,11 +174,11 @@ func (p *projector) door() (out []fyne.CanvasObject) {
 	return out
 }
 
-// qrSide is the side of the QR code at 100 %.
+// qrSide is the side length of the QR code at 100 % scale.
 const qrSide = 280
 
-func (p *projector) code() fyne.CanvasObject {
-	link := p.seen.JoinLink
+func (p *projectorPage) qrCode() fyne.CanvasObject {
+	link := p.data.JoinLink
 	if link == "" {
 		return nil
 	}
@@ -195,8 +196,8 @@ func (p *projector) code() fyne.CanvasObject {
 	return picture
 }
 
-// coarseItems is what of the agenda is seen on the wall.
-func coarseItems(all []agenda.ItemRow) []agenda.ItemRow {
+// stripItemDetails returns a copy of the items without the fields that the projector does not show.
+func stripItemDetails(all []agenda.ItemRow) []agenda.ItemRow {
 	out := slices.Clone(all)
 	for i := range out {
 		out[i].Used, out[i].Overtime, out[i].Documents, out[i].Votes = 0, false, nil, nil

@@ -16,7 +16,7 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// panel is what lies beside the page, or over it where there is no room beside.
+// panel identifies the side panel of the reader. On narrow screens the panel replaces the page.
 type panel int
 
 const (
@@ -27,71 +27,71 @@ const (
 	searchPanel
 	inkPanel
 	notesPanel
-	signedPanel
+	signaturesPanel
 )
 
-// lowBelow is the height at 100 % below which the bars leave out what can be left out.
-const lowBelow = 480
+// lowHeightThreshold is the height at 100 % scale below which the bars omit optional content.
+const lowHeightThreshold = 480
 
-// reader is where a page is read: the page first, the bars out of the way after a tap.
-type reader struct {
-	shell *Shell
-	id    string
-	seen  reading.ReaderView
-	page  *widget.PageView
-	pen   *pen
-	text  *textView
-	words *pageWords
-	tabs  *tabStrip
+// readerPage is the document reader. A tap on the page hides or shows the toolbars.
+type readerPage struct {
+	shell     *Shell
+	id        string
+	data      reading.ReaderView
+	page      *widget.PageView
+	annotator *annotator
+	reflow    *reflowView
+	textLayer *textLayer
+	tabs      *tabStrip
 
-	doc     Document
-	hash    string // of doc
-	failed  string // why there is no doc, with failedHash
-	failure string // hash of the document that failed
-	part    session.Viewport
-	told    agenda.Position // the presented place of which the others know the part that is looked at here
-	course  course
+	doc         Document
+	hash        string // hash of doc
+	failureCode string // refusal code if the document failed to load
+	failedHash  string // hash of the document that failed to load
+	viewport    session.Viewport
+	sharedSpot  agenda.Position // the presented position for which the viewport was last sent
+	tracker     meetingTracker
 
-	bare   bool // the bars are hidden
-	low    bool // little height: the bars are kept small
-	tiny   bool // very little width, as on a phone with type of 200 %
-	panel  panel
-	pages  *pageList
-	find   *finder
-	fitted bool // how the page fits was decided
-	others others
-	// Of the part of the page that the presenter looks at: this person moved the page himself, it is offered, the presenter keeps
-	// his own to himself.
-	own, offered, alone bool
-	reads               float64 // where on the page the presenter reads: the wall begins there
-	toldWall            bool    // how the wall is moved
-	scroll              *widget.Scroll
-	speaking            speakPart
-	drawn               readerModel // the last model: what the bars are drawn for
-	bars                bars
+	barsHidden  bool
+	low         bool // the window is short, so the bars are compact
+	tiny        bool // the window is very narrow, as on a phone at 200 % scale
+	panel       panel
+	pages       *pageList
+	finder      *documentSearch
+	fitChosen   bool // the initial fit mode has been chosen
+	adjacentInk adjacentInkViews
+	// State of following the presenter's viewport: whether the user has scrolled the page, whether a jump to that
+	// viewport is offered, and whether the user, as presenter, keeps their viewport private.
+	movedByUser, viewportOffered, viewportPrivate bool
+	readingOffset                                 float64 // presenter's position as a fraction of the page height; the projector starts there
+	projectorHintShown                            bool    // the hint on moving the projector view has been shown
+	scroll                                        *widget.Scroll
+	floorControls                                 floorControls
+	lastModel                                     readerModel // the model from which the bars are built
+	bars                                          barCache
 }
 
-func newReader(s *Shell, id string) *reader {
-	r := &reader{shell: s, id: id, page: widget.NewPageView(), scroll: newScroll(), speaking: speakPart{shell: s, id: id}}
+func newReaderPage(s *Shell, id string) *readerPage {
+	r := &readerPage{shell: s, id: id, page: widget.NewPageView(), scroll: newScroll(), floorControls: floorControls{shell: s, id: id}}
 	r.pages = newPageList(r)
-	r.find = newFinder(s, id, func() string { return r.seen.Hash }, r.openHit)
-	r.pen = newPen(r)
-	r.text, r.words = newTextView(r), newPageWords(r)
+	r.finder = newDocumentSearch(s, id, func() string { return r.data.Hash }, r.openHit)
+	r.annotator = newAnnotator(r)
+	r.reflow, r.textLayer = newReflowView(r), newTextLayer(r)
 	r.tabs = newTabStrip(r)
 	r.page.OnTappedAt = r.tappedAt
-	r.page.SetColorMode(s.chosen.Paper)
-	r.beginLeaves()
-	r.page.OnTurn = func(page int) { s.refused(s.act.ShowPage(id, page)) }
+	r.page.SetColorMode(s.prefs.Paper)
+	r.initAdjacentPages()
+	r.page.OnTurn = func(page int) { s.showResult(s.actions.ShowPage(id, page)) }
 	r.page.OnTapped = func() {
 		s.window.Canvas().Unfocus()
-		r.bare = !r.bare
+		r.barsHidden = !r.barsHidden
 		s.refresh()
 	}
-	r.page.OnMoved = func(widget.PageRect) { r.movedOwn() }
+	r.page.OnMoved = func(widget.PageRect) { r.onUserMoved() }
 	return r
 }
 
-// readerModel is what of the view can be seen.
+// readerModel is the visible state of the reader.
 type readerModel struct {
 	View      reading.ReaderView
 	Documents int
@@ -103,115 +103,115 @@ type readerModel struct {
 	Offered   bool
 	Marks     []reading.Bookmark
 	Low, Tiny bool
-	Narrow    bool // of the window: see narrowBar
+	Narrow    bool // see narrowBar
 	Phone     bool
 	Covered   bool
 	Found     reading.SearchView
 	Hit, Most int
-	Pen       penLook
-	Text      textLook
-	Words     wordsLook
-	Tabs      []tabLook
-	Speaking  speakLook
+	Pen       annotatorState
+	Text      reflowState
+	Words     textLayerState
+	Tabs      []tabState
+	Speaking  floorState
 	Notices   []calling.Announcement
-	Short     bool // while the tools are listed: some have no room in the row
-	Signed    bool // who signed stands below the page
+	Short     bool // the tools panel is open and some tools do not fit in the toolbar
+	Signed    bool // the signature line is shown below the page
 }
 
-func (r *reader) model() any {
-	if r.shell.shown == nil {
-		r.bars = bars{} // drawn in another language, size or colour
+func (r *readerPage) model() any {
+	if r.shell.shownModel == nil {
+		r.bars = barCache{} // the language, scale or theme may have changed
 	}
-	r.seen = r.shell.act.Reader(r.id)
-	r.low, r.tiny = r.shell.window.Canvas().Size().Height < theme.Scaled(lowBelow), r.shell.tiny()
-	r.course.hear(r)
-	r.fetch()
-	m := r.seen
+	r.data = r.shell.actions.Reader(r.id)
+	r.low, r.tiny = r.shell.window.Canvas().Size().Height < theme.Scaled(lowHeightThreshold), r.shell.isTinyWidth()
+	r.tracker.observe(r)
+	r.loadDocument()
+	m := r.data
 	m.Status = agenda.Status{Link: m.Status.Link, Pending: m.Status.Pending}
 	m.ItemRow.Used, m.ItemRow.Overtime = 0, false
 	m.Viewport = nil
 	if r.panel != pagesPanel {
 		m.ItemRow.Documents = nil
 	}
-	m.ItemRow.Documents = coarse(m.ItemRow.Documents)
+	m.ItemRow.Documents = quantizeProgress(m.ItemRow.Documents)
 	m.Document.Progress = session.DownloadProgress{}
-	r.followPart()
-	r.drawn = readerModel{m, len(r.seen.ItemRow.Documents), r.failed, r.hash, r.bare, r.panel, r.page.Fit(), r.offered, r.bookmarks(), r.low, r.tiny, r.shell.narrowBar(), r.phone(), r.covered(), r.find.look(), r.find.at, r.find.most, r.pen.model(), r.text.look(), r.words.look(), r.tabs.look(), r.speaking.look(), r.shell.act.Announcements(r.id), false, r.saysSigned()}
-	r.drawn.Short = r.panel == morePanel && r.shortRow()
-	return r.drawn
+	r.followViewport()
+	r.lastModel = readerModel{m, len(r.data.ItemRow.Documents), r.failureCode, r.hash, r.barsHidden, r.panel, r.page.Fit(), r.viewportOffered, r.bookmarks(), r.low, r.tiny, r.shell.isNarrowReader(), r.isPhoneWidth(), r.panelCoversPage(), r.finder.snapshot(), r.finder.current, r.finder.limit, r.annotator.model(), r.reflow.snapshot(), r.textLayer.snapshot(), r.tabs.snapshot(), r.floorControls.snapshot(), r.shell.actions.Announcements(r.id), false, r.showsSignatureLine()}
+	r.lastModel.Short = r.panel == morePanel && r.hasToolOverflow()
+	return r.lastModel
 }
 
-// fetch has the document at hand whose page is to be shown.
-func (r *reader) fetch() {
-	want := r.seen.Hash
+// loadDocument loads the document of the page to show.
+func (r *readerPage) loadDocument() {
+	want := r.data.Hash
 	switch {
 	case want == "":
-		r.doc, r.hash, r.failed, r.failure = nil, "", "", ""
+		r.doc, r.hash, r.failureCode, r.failedHash = nil, "", "", ""
 		return
-	case want == r.hash, want == r.failure && r.failed != "":
+	case want == r.hash, want == r.failedHash && r.failureCode != "":
 		return
 	}
-	r.doc, r.failed = nil, ""
-	doc, code := r.shell.act.Document(r.id, r.seen.Position.Item, want)
+	r.doc, r.failureCode = nil, ""
+	doc, code := r.shell.actions.Document(r.id, r.data.Position.Item, want)
 	switch {
 	case doc != nil:
-		r.doc, r.hash, r.failure = doc, want, ""
+		r.doc, r.hash, r.failedHash = doc, want, ""
 	case code != "":
-		r.hash, r.failed, r.failure = "", code, want
+		r.hash, r.failureCode, r.failedHash = "", code, want
 	default:
 		r.hash = ""
 	}
 }
 
-func (r *reader) retry() {
-	r.failed, r.failure = "", ""
+func (r *readerPage) retry() {
+	r.failureCode, r.failedHash = "", ""
 	r.shell.redraw()
 }
 
-func (r *reader) name() string { return r.seen.Document.Title }
+func (r *readerPage) name() string { return r.data.Document.Title }
 
-func (r *reader) close() {
-	r.shell.act.LeaveReader(r.id)
+func (r *readerPage) close() {
+	r.shell.actions.LeaveReader(r.id)
 	r.pages.close()
-	r.find.close()
-	r.tabs.leave()
-	r.text.close()
-	r.words.close()
-	r.pen.close()
-	r.closeLeaves()
+	r.finder.close()
+	r.tabs.saveViewState()
+	r.reflow.close()
+	r.textLayer.close()
+	r.annotator.close()
+	r.closeAdjacentPages()
 	r.page.Close()
 }
 
-func (r *reader) typed(e *fyne.KeyEvent) {
+func (r *readerPage) typedKey(e *fyne.KeyEvent) {
 	if e.Name == fyne.KeyF3 {
-		r.find.step(1)
+		r.finder.step(1)
 		return
 	}
-	if !r.text.typed(e) {
+	if !r.reflow.typedKey(e) {
 		r.page.TypedKey(e)
 	}
 }
 
-// bookmarks are those of the meeting, while they are listed.
-func (r *reader) bookmarks() []reading.Bookmark {
+// bookmarks returns the bookmarks of the meeting while the pages panel is open, otherwise nil.
+func (r *readerPage) bookmarks() []reading.Bookmark {
 	if r.panel != pagesPanel {
 		return nil
 	}
-	return r.shell.act.Bookmarks(r.id)
+	return r.shell.actions.Bookmarks(r.id)
 }
 
-func (r *reader) typedRune(k rune) {
+func (r *readerPage) typedRune(k rune) {
 	switch unicode.ToLower(k) {
 	case '/':
 		r.openSearch()
 	case 'p':
-		r.pen.toggle()
+		r.annotator.toggle()
 	case 't':
-		r.text.toggle()
+		r.reflow.toggle()
 	case 'b':
-		r.bookmark()
+		r.toggleBookmark()
 	case 'g':
-		r.open(pagesPanel)
+		r.togglePanel(pagesPanel)
 	case 'w':
 		if r.page.Fit() == widget.FitWidth {
 			r.fit(widget.FitPage)
@@ -223,32 +223,33 @@ func (r *reader) typedRune(k rune) {
 	}
 }
 
-// back closes the panel, then brings the bars back, then leaves.
-func (r *reader) back() bool {
+// back undoes one of these, in order: text selection, open panel, hidden bars, annotation mode, reflow mode. It
+// returns false if none applies.
+func (r *readerPage) back() bool {
 	switch _, _, chosen := r.page.Selection(); {
 	case chosen:
 		r.page.ClearSelection()
 	case r.panel != noPanel:
-		r.open(noPanel)
-	case r.bare:
-		r.bare = false
+		r.togglePanel(noPanel)
+	case r.barsHidden:
+		r.barsHidden = false
 		r.shell.refresh()
-	case r.pen.view.Drawing():
-		r.pen.set(false)
-	case r.text.on:
-		r.text.leave()
+	case r.annotator.view.Drawing():
+		r.annotator.setEnabled(false)
+	case r.reflow.on:
+		r.reflow.leave()
 	default:
 		return false
 	}
 	return true
 }
 
-// open shows a panel, or closes it where it is open.
-func (r *reader) open(p panel) {
+// togglePanel opens panel p, or closes it if it is already open.
+func (r *readerPage) togglePanel(p panel) {
 	if r.panel == p {
 		p = noPanel
 	}
-	r.shell.window.Canvas().Unfocus() // a field that goes takes no more keys
+	r.shell.window.Canvas().Unfocus() // a removed field must not keep the focus
 	r.panel = p
 	r.scroll.Offset = fyne.NewPos(0, 0)
 	if p != pagesPanel {
@@ -257,101 +258,102 @@ func (r *reader) open(p panel) {
 	r.shell.redraw()
 }
 
-func (r *reader) draw() fyne.CanvasObject {
+func (r *readerPage) draw() fyne.CanvasObject {
 	r.showPage()
-	middle := r.words.over(r.pen.over(r.page))
+	middle := r.textLayer.withActionBar(r.annotator.withLayerBorder(r.page))
 	switch {
-	case r.seen.Position.IsZero():
-		middle = r.nothing()
-	case r.failed != "":
+	case r.data.Position.IsZero():
+		middle = r.emptyState()
+	case r.failureCode != "":
 		again := widget.NewButton(words.T("common.retry"), widget.Outlined, r.retry).WithIcon(icons.RefreshCw)
-		middle = body(r.scroll, listWidth, widget.EmptyState(icons.CloudOff, words.T("reader.failed"), words.Refusal(r.failed), again))
+		middle = scrollBody(r.scroll, listWidth, widget.EmptyState(icons.CloudOff, words.T("reader.failed"), words.Refusal(r.failureCode), again))
 	case r.doc == nil:
-		middle = body(r.scroll, listWidth, widget.EmptyState(icons.FileText, words.T("reader.loading"), "", nil))
-	case r.text.on:
-		middle = r.text.draw(middle)
+		middle = scrollBody(r.scroll, listWidth, widget.EmptyState(icons.FileText, words.T("reader.loading"), "", nil))
+	case r.reflow.on:
+		middle = r.reflow.draw(middle)
 	}
 	if r.panel != noPanel {
-		middle = r.besidePanel(middle)
-	} else if r.pen.view.Drawing() && !r.shell.narrowBar() {
-		middle = beside(middle, r.pen.palette(), paletteWidth)
-	} else if r.bare {
-		middle = container.NewStack(middle, container.New(cornerLayout{}, r.marks()...))
+		middle = r.withPanel(middle)
+	} else if r.annotator.view.Drawing() && !r.shell.isNarrowReader() {
+		middle = withSidebar(middle, r.annotator.palette(), paletteWidth)
+	} else if r.barsHidden {
+		middle = container.NewStack(middle, container.New(cornerLayout{}, r.cornerIndicators()...))
 	}
 	top, bottom := r.drawBars()
 	return widget.Frame(top, middle, bottom)
 }
 
-// showPage brings the page view to what is to be seen.
-func (r *reader) showPage() {
+// showPage updates the page view to the current document and page.
+func (r *readerPage) showPage() {
 	if r.doc == nil {
 		r.page.SetSource(nil, 1)
 		r.pages.shown = nil
 		return
 	}
-	r.lay()
+	r.applyLayout()
 	switch {
 	case r.pages.shown != r.doc:
-		r.tabs.leave()
+		r.tabs.saveViewState()
 		r.pages.shown = r.doc
 		r.chooseFit()
-		r.page.SetSource(r.doc, r.seen.Page)
-		r.tabs.enter()
-		if hits := r.find.seen.Hits(); r.find.at >= 0 && r.find.at < len(hits) {
-			r.reveal(hits[r.find.at])
+		r.page.SetSource(r.doc, r.data.Page)
+		r.tabs.restoreViewState()
+		if hits := r.finder.data.Hits(); r.finder.current >= 0 && r.finder.current < len(hits) {
+			r.scrollToHit(hits[r.finder.current])
 		}
-	case r.page.Page() != r.seen.Page:
-		r.page.SetPage(r.seen.Page)
-		r.own, r.offered, r.reads = false, false, 0
+	case r.page.Page() != r.data.Page:
+		r.page.SetPage(r.data.Page)
+		r.movedByUser, r.viewportOffered, r.readingOffset = false, false, 0
 	}
-	r.tellNewPart()
-	r.mark()
-	r.words.show()
+	r.sendViewportIfMoved()
+	r.updateHighlights()
+	r.textLayer.show()
 }
 
-// chooseFit shows an upright page on a wide window by its width, with its upper part in view: whole, its letters are too small.
-func (r *reader) chooseFit() {
-	if r.fitted {
+// chooseFit fits a portrait page to the width of a landscape window, because the whole page would be too small to
+// read. It runs once per reader.
+func (r *readerPage) chooseFit() {
+	if r.fitChosen {
 		return
 	}
-	r.fitted = true
-	w, h := r.doc.PageSize(r.seen.Page)
+	r.fitChosen = true
+	w, h := r.doc.PageSize(r.data.Page)
 	if window := r.shell.window.Canvas().Size(); window.Width > window.Height && h > w {
 		r.page.SetFit(widget.FitWidth)
 	}
 }
 
-func (r *reader) nothing() fyne.CanvasObject {
-	if ended := endedWords(r.seen.Phase); ended != "" {
+func (r *readerPage) emptyState() fyne.CanvasObject {
+	if ended := endedLabel(r.data.Phase); ended != "" {
 		agenda := widget.NewButton(words.T("agenda.title"), widget.Filled, r.leave).WithIcon(icons.List)
-		return body(r.scroll, listWidth, widget.EmptyState(icons.CircleCheck, ended, "", agenda))
+		return scrollBody(r.scroll, listWidth, widget.EmptyState(icons.CircleCheck, ended, "", agenda))
 	}
 	title, help := words.T("reader.no_document"), ""
-	if r.seen.Presenting.Position.IsZero() {
+	if r.data.Presenting.Position.IsZero() {
 		title = words.T("projector.no_page")
 	}
-	return body(r.scroll, listWidth, widget.EmptyState(icons.BookOpen, title, help, nil))
+	return scrollBody(r.scroll, listWidth, widget.EmptyState(icons.BookOpen, title, help, nil))
 }
 
-// marks are what has to be seen although the bars are hidden.
-func (r *reader) marks() []fyne.CanvasObject {
+// cornerIndicators returns the indicators that stay visible while the bars are hidden.
+func (r *readerPage) cornerIndicators() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	if chip := linkChip(r.seen.Status); chip != nil {
+	if chip := connectionChip(r.data.Status); chip != nil {
 		out = append(out, chip)
 	}
-	if r.seen.CanTurnForAll {
+	if r.data.CanTurnForAll {
 		out = append(out, r.presentingChip())
 	}
-	if r.course.ended(r.seen.Phase) {
-		out = append(out, widget.NewChip(endedWords(r.seen.Phase), widget.ChipNeutral))
+	if r.tracker.ended(r.data.Phase) {
+		out = append(out, widget.NewChip(endedLabel(r.data.Phase), widget.ChipNeutral))
 	}
-	if wishes := r.wishes(); wishes != nil {
+	if wishes := r.presenterRequestsButton(); wishes != nil {
 		out = append(out, wishes)
 	}
 	return out
 }
 
-// cornerLayout puts things into the upper trailing corner, one below the other.
+// cornerLayout stacks objects in the top right corner.
 type cornerLayout struct{}
 
 func (cornerLayout) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.Size{} }
@@ -370,14 +372,14 @@ func (cornerLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	}
 }
 
-// tellNewPart tells the part of a place that has come to be presented from here: another page, another version, or the role was taken.
-func (r *reader) tellNewPart() {
+// sendViewportIfMoved sends the viewport when the user starts presenting or presents another page or version.
+func (r *readerPage) sendViewportIfMoved() {
 	at := agenda.Position{}
-	if r.seen.CanTurnForAll {
-		at = r.seen.Position
+	if r.data.CanTurnForAll {
+		at = r.data.Position
 	}
-	if r.told != at {
-		r.told = at
-		r.tellPart()
+	if r.sharedSpot != at {
+		r.sharedSpot = at
+		r.sendViewport()
 	}
 }

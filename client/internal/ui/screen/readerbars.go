@@ -11,71 +11,72 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// wideBar is the width from which on the reader has room for more than the page: open documents in a row, the palette beside.
-const wideBar = 760
+// minWideReaderWidth is the width from which the reader also shows document tabs and the side palette.
+const minWideReaderWidth = 760
 
-func scaledBar() float32 { return theme.Scaled(wideBar) }
+func scaledWideReaderWidth() float32 { return theme.Scaled(minWideReaderWidth) }
 
-// wayBackHeight is between the usual and the tall button: it takes room from the page.
-const wayBackHeight = 56
+// backButtonHeight is between the normal and the tall button height, because the button takes space from the page.
+const backButtonHeight = 56
 
-// phoneBelow is the width at 100 % below which the title has one line, of so many letters: the page needs the room. The tools have
-// the whole of it.
+// Below phoneBelow (a width at 100 % scale) the title is cut to one line of phoneTitle runes to leave space for the
+// page. The tools panel shows the full title.
 const (
-	phoneBelow = 480
-	phoneTitle = 34
+	phoneWidthThreshold = 480
+	maxPhoneTitleRunes  = 34
 )
 
-func (r *reader) phone() bool {
-	return r.shell.window.Canvas().Size().Width < theme.Scaled(phoneBelow)
+func (r *readerPage) isPhoneWidth() bool {
+	return r.shell.window.Canvas().Size().Width < theme.Scaled(phoneWidthThreshold)
 }
 
-// title names item and document.
-func (r *reader) title() string {
-	title := r.seen.Document.Title
-	if n := r.seen.ItemRow.Number; n != "" && title != "" {
-		return dotted(words.T("agenda.item", n), title)
+// title returns the item number and the document title.
+func (r *readerPage) title() string {
+	title := r.data.Document.Title
+	if n := r.data.ItemRow.Number; n != "" && title != "" {
+		return joinWithDots(words.T("agenda.item", n), title)
 	}
 	return title
 }
 
-func (r *reader) topBar() fyne.CanvasObject {
+func (r *readerPage) topBar() fyne.CanvasObject {
 	title := r.title()
-	if r.pen.narrow() {
-		return widget.NewTopBar(words.T("agenda.title"), r.leave, "", r.pen.chip())
+	if r.annotator.usesCompactToolbar() {
+		return widget.NewTopBar(words.T("agenda.title"), r.leave, "", r.annotator.layerChip())
 	}
 	if r.low && r.tiny {
 		return widget.NewTopBar(words.T("agenda.title"), r.leave, "")
 	}
 	switch {
-	case r.phone():
-		title = ellipsis(title, phoneTitle)
-	case r.covered():
-		title = ellipsis(title, barTitle)
+	case r.isPhoneWidth():
+		title = truncate(title, maxPhoneTitleRunes)
+	case r.panelCoversPage():
+		title = truncate(title, maxBarTitleRunes)
 	}
-	return widget.NewTopBar(words.T("agenda.title"), r.leave, title, r.chips()...)
+	return widget.NewTopBar(words.T("agenda.title"), r.leave, title, r.statusChips()...)
 }
 
-// covered tells whether a panel lies in the page's place, and needs the room.
-func (r *reader) covered() bool {
-	return r.panel != noPanel && r.shell.window.Canvas().Size().Width < theme.Scaled(wideFrom)
+// panelCoversPage reports whether an open panel replaces the page.
+func (r *readerPage) panelCoversPage() bool {
+	return r.panel != noPanel && r.shell.window.Canvas().Size().Width < theme.Scaled(minWideWidth)
 }
 
-// lowPanel is the height at 100 % below which a panel in the page's place has the way back's room too.
-const lowPanel = 600
+// lowPanelThreshold is the height at 100 % scale below which a panel that replaces the page also hides the
+// back-to-presenter button.
+const lowPanelThreshold = 600
 
-// barTitle is how many letters of a title there are in a bar over a panel, and in the way back.
-const barTitle = 80
+// maxBarTitleRunes limits the title in the bar above a panel and on the back-to-presenter button.
+const maxBarTitleRunes = 80
 
-func (r *reader) leave() {
+func (r *readerPage) leave() {
 	r.panel = noPanel
 	r.shell.pop()
 }
 
-// chips say how the page on the screen stands to what is presented.
-func (r *reader) chips() []fyne.CanvasObject {
+// statusChips returns the top bar indicators, such as whether the user is presenting, following or reading alone.
+func (r *readerPage) statusChips() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	v := r.seen
+	v := r.data
 	switch {
 	case v.CanTurnForAll:
 		out = append(out, r.presentingChip().WithIcon(icons.Presentation))
@@ -85,65 +86,65 @@ func (r *reader) chips() []fyne.CanvasObject {
 	default:
 		out = append(out, widget.NewChip(words.T("state.reading_alone"), widget.ChipNeutral).WithIcon(icons.BookOpen))
 	}
-	if offer := r.partOffer(); offer != nil {
+	if offer := r.presenterViewportButton(); offer != nil {
 		out = append(out, offer)
 	}
-	if v.KnowsFollowers && !r.pen.view.Drawing() && v.Followers.Following+v.Followers.NotFollowing > 0 {
+	if v.KnowsFollowers && !r.annotator.view.Drawing() && v.Followers.Following+v.Followers.NotFollowing > 0 {
 		out = append(out, widget.NewChip(words.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).WithIcon(icons.Users))
 	}
-	if chip := r.pen.chip(); chip != nil {
+	if chip := r.annotator.layerChip(); chip != nil {
 		out = append(out, chip)
 	}
-	if b := r.text.switcher(); b != nil {
+	if b := r.reflow.topBarButton(); b != nil {
 		out = append(out, b)
 	}
-	if r.covered() {
+	if r.panelCoversPage() {
 		return out
 	}
 	if v.CanWithdrawRequest {
 		out = append(out, widget.NewChip(words.T("presenter.ask_waits"), widget.ChipAccent).WithIcon(icons.Hand))
 	}
-	if chip := linkChip(v.Status); chip != nil {
+	if chip := connectionChip(v.Status); chip != nil {
 		out = append(out, chip)
 	}
-	if left := r.pen.leftBehind(); left != nil {
+	if left := r.annotator.orphanedNotesButton(); left != nil {
 		out = append(out, left)
 	}
-	if wishes := r.wishes(); wishes != nil {
+	if wishes := r.presenterRequestsButton(); wishes != nil {
 		out = append(out, wishes)
 	}
 	return out
 }
 
-// presentingChip says that this person turns the pages for all, or that the page has not reached them.
-func (r *reader) presentingChip() *widget.Chip {
-	if r.seen.Presenting.Unsent {
+// presentingChip shows that the user is presenting, or that the page turn has not been sent yet.
+func (r *readerPage) presentingChip() *widget.Chip {
+	if r.data.Presenting.Unsent {
 		return widget.NewChip(words.T("presenter.unsent_short"), widget.ChipOffline)
 	}
 	return widget.NewChip(words.T("state.presenting"), widget.ChipShared)
 }
 
-// replaced says that the document has a newer version. Whoever presents decides when all see it.
-func (r *reader) replaced() fyne.CanvasObject {
-	if r.seen.CanTurnForAll {
-		return widget.NewBanner(widget.BannerNotice, words.T("presenter.replaced"), words.T("presenter.present_new"), func() { r.shell.refused(r.shell.act.PresentNewest(r.id)) })
+// newVersionBanner announces a newer version of the document. The presenter decides when everybody switches to it.
+func (r *readerPage) newVersionBanner() fyne.CanvasObject {
+	if r.data.CanTurnForAll {
+		return widget.NewBanner(widget.BannerNotice, words.T("presenter.replaced"), words.T("presenter.present_new"), func() { r.shell.showResult(r.shell.actions.PresentNewest(r.id)) })
 	}
-	return widget.NewBanner(widget.BannerNotice, words.T("reader.replaced"), words.T("reader.open_new"), r.openNew)
+	return widget.NewBanner(widget.BannerNotice, words.T("reader.replaced"), words.T("reader.open_new"), r.openNewestVersion)
 }
 
-// foot is the way back to the presenter, which stays when the bars go, and the tools. Above the tools there is one line at most, the one
-// that matters most: the page is what one reads.
-func (r *reader) foot() fyne.CanvasObject {
+// footer builds the toolbar and at most one line above it, to leave space for the page. That line stays visible when
+// the bars are hidden.
+func (r *readerPage) footer() fyne.CanvasObject {
 	var rows []fyne.CanvasObject
-	if line := r.footLine(); line != nil {
+	if line := r.footerLine(); line != nil {
 		rows = append(rows, line)
 	}
 	switch {
-	case r.bare:
-	case r.pen.narrow():
-		rows = append(rows, widget.Divider(), r.pen.narrowRow())
+	case r.barsHidden:
+	case r.annotator.usesCompactToolbar():
+		rows = append(rows, widget.Divider(), r.annotator.compactToolbar())
 	default:
-		rows = append(rows, widget.Divider(), r.tools())
+		rows = append(rows, widget.Divider(), r.toolbar())
 	}
 	if len(rows) == 0 {
 		return nil
@@ -151,69 +152,69 @@ func (r *reader) foot() fyne.CanvasObject {
 	return widget.Column(0, rows...)
 }
 
-// footLine is the search that is under way, else what leads on from here: out of a meeting that has ended, back to the presenter, to a
-// newer version, that all look at one page together, or on the first page who signed. nil where there is nothing of that.
-func (r *reader) footLine() fyne.CanvasObject {
+// footerLine returns the most important line for the footer, or nil. The order is: speaking turn, announcement, search
+// hits, meeting ended, back to presenter, newer version, everybody locked to one page, signatures.
+func (r *readerPage) footerLine() fyne.CanvasObject {
 	window := r.shell.window.Canvas().Size()
-	over := r.covered() // what is said about the page is not said over a panel
-	low := r.tiny || window.Height < theme.Scaled(lowPanel)
+	over := r.panelCoversPage() // messages about the page are hidden while a panel covers it
+	low := r.tiny || window.Height < theme.Scaled(lowPanelThreshold)
 	notice := func(key, action string, do func()) fyne.CanvasObject {
 		return widget.Inset(12, 4, widget.NewBanner(widget.BannerNotice, key, action, do))
 	}
-	if mine := r.speaking.banner(); mine != nil {
+	if mine := r.floorControls.banner(); mine != nil {
 		return widget.Inset(12, 4, mine)
 	}
-	if n := r.shell.noticeBanner(r.id); n != nil && !r.pen.view.Drawing() { // nothing moves under a hand that writes
+	if n := r.shell.announcementBanner(r.id); n != nil && !r.annotator.view.Drawing() { // the layout must not shift while the user annotates
 		return widget.Inset(12, 4, n)
 	}
-	if bar := r.find.bar(window.Width < theme.Scaled(wideBar)); bar != nil {
+	if bar := r.finder.navigationBar(window.Width < theme.Scaled(minWideReaderWidth)); bar != nil {
 		return widget.Column(0, widget.Divider(), widget.Inset(12, 0, widget.MaxWidth(760, bar)))
 	}
 	switch {
-	case r.course.ended(r.seen.Phase) && !r.bare && !r.seen.Position.IsZero():
-		return notice(endedWords(r.seen.Phase), words.T("agenda.title"), r.leave)
-	case r.backInRow():
-	case r.seen.OffPresentedPage && !(over && low):
+	case r.tracker.ended(r.data.Phase) && !r.barsHidden && !r.data.Position.IsZero():
+		return notice(endedLabel(r.data.Phase), words.T("agenda.title"), r.leave)
+	case r.backFitsInToolbar():
+	case r.data.OffPresentedPage && !(over && low):
 		return r.backButton()
 	case over:
-	case r.seen.HasNewerVersion && !r.bare:
-		return widget.Inset(12, 4, r.replaced())
-	case r.seen.FollowersHeld && r.seen.MaxPage > 0 && r.saysTogether():
+	case r.data.HasNewerVersion && !r.barsHidden:
+		return widget.Inset(12, 4, r.newVersionBanner())
+	case r.data.FollowersHeld && r.data.MaxPage > 0 && r.canShowLockBanner():
 		return notice(words.T("presenter.together"), "", nil)
 	}
-	return r.signedFoot(low || over)
+	return r.signatureFooter(low || over)
 }
 
-func (r *reader) backButton() fyne.CanvasObject {
-	back := widget.NewButton(r.wayBack(), widget.Filled, r.backToPresenter).WithHeight(wayBackHeight)
+func (r *readerPage) backButton() fyne.CanvasObject {
+	back := widget.NewButton(r.backButtonLabel(), widget.Filled, r.backToPresenter).WithHeight(backButtonHeight)
 	if !r.tiny {
 		back.SetIcon(icons.CornerUpLeft)
 	}
 	return widget.Inset(12, 6, widget.MaxWidth(560, back))
 }
 
-func (r *reader) wayBack() string {
-	at := r.seen.Presenting
+func (r *readerPage) backButtonLabel() string {
+	at := r.data.Presenting
 	if r.tiny {
 		return words.T("reader.back_short", at.Position.Place.Page)
 	}
-	if r.seen.SameDocument {
+	if r.data.SameDocument {
 		return words.T("reader.back_to_presenter", at.Position.Place.Page)
 	}
 	return words.T("reader.back_to_document", presentedTitle(at), at.Position.Place.Page)
 }
 
-// presentedTitle names the presented document, and its version where there is a newer one.
+// presentedTitle returns the title of the presented document, marked as old if a newer version exists.
 func presentedTitle(at agenda.PresentingView) string {
-	title := ellipsis(at.Document, barTitle)
+	title := truncate(at.Document, maxBarTitleRunes)
 	if at.Outdated {
 		return words.T("presenter.old_version", title)
 	}
 	return title
 }
 
-// othersSee tells whoever turns the pages what the others have before them.
-func othersSee(v reading.ReaderView) string {
+// presenterStatusText tells the presenter what the audience currently sees.
+func presenterStatusText(v reading.ReaderView) string {
 	at := v.Presenting
 	switch {
 	case at.Position.IsZero():
@@ -226,79 +227,81 @@ func othersSee(v reading.ReaderView) string {
 	return words.T("presenter.you_apart", presentedTitle(at), at.Position.Place.Page)
 }
 
-func (r *reader) openNew() {
-	r.shell.refused(r.shell.act.OpenNewest(r.id))
+func (r *readerPage) openNewestVersion() {
+	r.shell.showResult(r.shell.actions.OpenNewest(r.id))
 }
 
-// tools is the row at the lower edge, with as much in it as there is room for.
-func (r *reader) tools() fyne.CanvasObject {
-	if r.tiny { // three targets are all there is room for; the pen is among the tools
-		row := func() fyne.CanvasObject { return handed(r.turner(false, false), r.moreTool().WithoutLabel()) }
-		return newFitting(roomy(row()), tight(row()))
+// toolbar builds the bottom toolbar with as many tools as fit.
+func (r *readerPage) toolbar() fyne.CanvasObject {
+	if r.tiny { // only three buttons fit; the pen is in the tools panel
+		row := func() fyne.CanvasObject { return handedRow(r.buildPager(false, false), r.moreTool().WithoutLabel()) }
+		return newFirstFit(withWideMargins(row()), withNarrowMargins(row()))
 	}
-	if r.backInRow() {
-		return newFitting(r.rowsWithBack()...)
+	if r.backFitsInToolbar() {
+		return newFirstFit(r.toolbarVariantsWithBack()...)
 	}
-	return newFitting(r.toolRows()...)
+	return newFirstFit(r.toolbarVariants()...)
 }
 
-// roomy and tight leave much and little free at both ends of the row of tools.
-func roomy(row fyne.CanvasObject) fyne.CanvasObject { return widget.Inset(12, 4, row) }
-func tight(row fyne.CanvasObject) fyne.CanvasObject { return widget.Inset(2, 4, row) }
+// withWideMargins pads a toolbar row with the normal side margins.
+func withWideMargins(row fyne.CanvasObject) fyne.CanvasObject   { return widget.Inset(12, 4, row) }
+func withNarrowMargins(row fyne.CanvasObject) fyne.CanvasObject { return widget.Inset(2, 4, row) }
 
-// wholeRows is how many of toolRows have all tools.
-const wholeRows = 2
+// fullToolbarVariants is how many of the leading toolRows contain all tools.
+const fullToolbarVariants = 2
 
-// toolRows are the tools in rows of less and less width: first the words at the arrows go, then the tools that are in the panel
-// as well, then the words below icons, then the page number.
-func (r *reader) toolRows() []fyne.CanvasObject {
+// toolbarVariants returns the toolbar variants from widest to narrowest. They drop, in order: the arrow labels, the
+// tools that are also in the panel, the icon labels, the page number.
+func (r *readerPage) toolbarVariants() []fyne.CanvasObject {
 	whole := func() fyne.CanvasObject { return widget.Row(8, -1, append(r.wideTools(), r.moreTool())...) }
-	few := func() fyne.CanvasObject { return handed(r.turner(false, true), r.pen.switcher(), r.moreTool()) }
+	few := func() fyne.CanvasObject {
+		return handedRow(r.buildPager(false, true), r.annotator.modeButton(), r.moreTool())
+	}
 	speak := func() fyne.CanvasObject {
-		return handed(r.turner(false, true), r.pen.switcher(), r.speaking.tool(), r.moreTool())
+		return handedRow(r.buildPager(false, true), r.annotator.modeButton(), r.floorControls.toolbarButton(), r.moreTool())
 	}
 	plain := func(withNumber bool) fyne.CanvasObject {
-		return handed(r.turner(false, withNumber), r.pen.switcher().WithoutLabel(), r.moreTool().WithoutLabel())
+		return handedRow(r.buildPager(false, withNumber), r.annotator.modeButton().WithoutLabel(), r.moreTool().WithoutLabel())
 	}
-	rows := []fyne.CanvasObject{roomy(handed(r.turner(true, true), whole())), roomy(handed(r.turner(false, true), whole()))}
-	if r.speaking.can() {
-		rows = append(rows, roomy(speak()), tight(speak()))
+	rows := []fyne.CanvasObject{withWideMargins(handedRow(r.buildPager(true, true), whole())), withWideMargins(handedRow(r.buildPager(false, true), whole()))}
+	if r.floorControls.hasButton() {
+		rows = append(rows, withWideMargins(speak()), withNarrowMargins(speak()))
 	}
 	return append(rows,
-		roomy(few()),
-		tight(few()),
-		roomy(plain(true)),
-		roomy(plain(false)),
+		withWideMargins(few()),
+		withNarrowMargins(few()),
+		withWideMargins(plain(true)),
+		withWideMargins(plain(false)),
 	)
 }
 
-// shortRow says that some tools have no room in the row and must be in the panel.
-func (r *reader) shortRow() bool {
-	return firstFitting(measured(r.toolRows()), r.shell.window.Canvas().Size().Width) >= wholeRows
+// hasToolOverflow reports whether some tools do not fit in the toolbar and must go in the panel.
+func (r *readerPage) hasToolOverflow() bool {
+	return firstFitting(minSizes(r.toolbarVariants()), r.shell.window.Canvas().Size().Width) >= fullToolbarVariants
 }
 
-func (r *reader) moreTool() *widget.IconButton {
+func (r *readerPage) moreTool() *widget.IconButton {
 	return r.tool(icons.Ellipsis, "reader.tools", morePanel)
 }
 
-func (r *reader) wideTools() []fyne.CanvasObject {
-	out := []fyne.CanvasObject{r.pen.switcher(), r.tool(icons.LayoutGrid, "reader.pages", pagesPanel), r.findTool(), r.fitTool(), r.tool(icons.Presentation, "reader.presenting", presentPanel)}
-	if speak := r.speaking.tool(); speak != nil {
+func (r *readerPage) wideTools() []fyne.CanvasObject {
+	out := []fyne.CanvasObject{r.annotator.modeButton(), r.tool(icons.LayoutGrid, "reader.pages", pagesPanel), r.findTool(), r.fitTool(), r.tool(icons.Presentation, "reader.presenting", presentPanel)}
+	if speak := r.floorControls.toolbarButton(); speak != nil {
 		out = append(out, speak)
 	}
 	return out
 }
 
-func (r *reader) tool(icon icons.Name, key string, p panel) *widget.IconButton {
-	b := widget.NewIconButton(icon, words.T(key), func() { r.open(p) })
+func (r *readerPage) tool(icon icons.Name, key string, p panel) *widget.IconButton {
+	b := widget.NewIconButton(icon, words.T(key), func() { r.togglePanel(p) })
 	b.SetSelected(r.panel == p)
 	return b
 }
 
-func (r *reader) findTool() *widget.IconButton {
+func (r *readerPage) findTool() *widget.IconButton {
 	b := widget.NewIconButton(icons.Search, words.T("reader.find"), func() {
 		if r.panel == searchPanel {
-			r.open(noPanel)
+			r.togglePanel(noPanel)
 			return
 		}
 		r.openSearch()
@@ -307,85 +310,85 @@ func (r *reader) findTool() *widget.IconButton {
 	return b
 }
 
-func (r *reader) fitTool() *widget.IconButton {
+func (r *readerPage) fitTool() *widget.IconButton {
 	if r.page.Fit() == widget.FitWidth {
 		return widget.NewIconButton(icons.Minimize, words.T("reader.fit_page"), func() { r.fit(widget.FitPage) })
 	}
 	return widget.NewIconButton(icons.MoveHorizontal, words.T("reader.fit_width"), func() { r.fit(widget.FitWidth) })
 }
 
-func (r *reader) fit(mode widget.FitMode) {
+func (r *readerPage) fit(mode widget.FitMode) {
 	r.page.SetFit(mode)
-	r.tellPart()
+	r.sendViewport()
 	r.shell.redraw()
 }
 
-// turner goes to the page before and after, with words at the arrows and the page number between them, or without.
-func (r *reader) turner(withWords, withNumber bool) fyne.CanvasObject {
+// buildPager builds the previous and next buttons, optionally with labels and the page number between them.
+func (r *readerPage) buildPager(withWords, withNumber bool) fyne.CanvasObject {
 	previous, next := "", ""
 	if withWords {
 		previous, next = words.T("reader.previous"), words.T("reader.next")
 	}
-	t := turner{back: widget.NewIconButton(icons.ChevronLeft, previous, func() { r.turn(-1) }), on: widget.NewIconButton(icons.ChevronRight, next, func() { r.turn(1) })}
-	row := []fyne.CanvasObject{t.back, t.on}
-	if withNumber && r.seen.Pages > 0 {
-		t.number = widget.NewButton("", widget.Outlined, func() { r.open(pagesPanel) })
-		row = []fyne.CanvasObject{t.back, t.number, t.on}
+	t := pager{previous: widget.NewIconButton(icons.ChevronLeft, previous, func() { r.turn(-1) }), next: widget.NewIconButton(icons.ChevronRight, next, func() { r.turn(1) })}
+	row := []fyne.CanvasObject{t.previous, t.next}
+	if withNumber && r.data.Pages > 0 {
+		t.number = widget.NewButton("", widget.Outlined, func() { r.togglePanel(pagesPanel) })
+		row = []fyne.CanvasObject{t.previous, t.number, t.next}
 	}
-	t.show(r)
-	r.bars.turners = append(r.bars.turners, t)
+	t.update(r)
+	r.bars.pagers = append(r.bars.pagers, t)
 	return widget.Row(4, -1, row...)
 }
 
-// besidePanel puts the open panel at the page's side, or in its place where the window is narrow.
-func (r *reader) besidePanel(page fyne.CanvasObject) fyne.CanvasObject {
-	side := widget.Frame(r.panelHead(), r.panelBody(), nil)
-	return newAdaptive(func(wide bool) fyne.CanvasObject {
+// withPanel shows the open panel beside the page, or instead of it in a narrow window.
+func (r *readerPage) withPanel(page fyne.CanvasObject) fyne.CanvasObject {
+	side := widget.Frame(r.panelHeader(), r.panelBody(), nil)
+	return newResponsive(func(wide bool) fyne.CanvasObject {
 		if wide {
-			return beside(page, side, sideWidth)
+			return withSidebar(page, side, sideWidth)
 		}
 		return side
 	})
 }
 
-func (r *reader) panelHead() fyne.CanvasObject {
-	key := map[panel]string{pagesPanel: "reader.pages", presentPanel: "reader.presenting", morePanel: "reader.tools", searchPanel: "reader.search", inkPanel: "ink.write", notesPanel: "ink.my_notes", signedPanel: "signed.title"}[r.panel]
+func (r *readerPage) panelHeader() fyne.CanvasObject {
+	key := map[panel]string{pagesPanel: "reader.pages", presentPanel: "reader.presenting", morePanel: "reader.tools", searchPanel: "reader.search", inkPanel: "ink.write", notesPanel: "ink.my_notes", signaturesPanel: "signed.title"}[r.panel]
 	if r.tiny {
-		return widget.Inset(12, 6, widget.NewButton(words.T("common.close"), widget.Outlined, func() { r.open(noPanel) }))
+		return widget.Inset(12, 6, widget.NewButton(words.T("common.close"), widget.Outlined, func() { r.togglePanel(noPanel) }))
 	}
-	shut := widget.NewIconButton(icons.X, words.T("common.close"), func() { r.open(noPanel) }).WithLabelBeside()
+	shut := widget.NewIconButton(icons.X, words.T("common.close"), func() { r.togglePanel(noPanel) }).WithLabelBeside()
 	return widget.Inset(12, 6, widget.Row(8, 0, widget.NewText(words.T(key), widget.StyleHeading), shut))
 }
 
-func (r *reader) panelBody() fyne.CanvasObject {
+func (r *readerPage) panelBody() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	switch r.panel {
 	case pagesPanel:
 		return r.pages.draw()
 	case searchPanel:
-		objects = r.find.draw()
+		objects = r.finder.draw()
 	case inkPanel:
-		objects = r.pen.panel()
+		objects = r.annotator.panelContent()
 	case notesPanel:
-		objects = r.pen.notes()
+		objects = r.annotator.annotatedPages()
 	case presentPanel:
-		objects = r.presentParts()
+		objects = r.presenterPanelContent()
 	case morePanel:
-		objects = r.moreParts()
-	case signedPanel:
-		objects = r.signedParts()
+		objects = r.toolsPanelContent()
+	case signaturesPanel:
+		objects = r.signaturePanelContent()
 	}
-	refill(r.scroll, widget.Inset(16, 8, widget.Column(theme.Gap, objects...)))
+	setScrollContent(r.scroll, widget.Inset(16, 8, widget.Column(theme.Gap, objects...)))
 	return r.scroll
 }
 
-// presentParts say who presents, and what this person can do about it.
-func (r *reader) presentParts() []fyne.CanvasObject {
-	v, act, id := r.seen, r.shell.act, r.id
+// presenterPanelContent shows who is presenting and the presenter actions available to the user.
+func (r *readerPage) presenterPanelContent() []fyne.CanvasObject {
+	v, act, id := r.data, r.shell.actions, r.id
 	var out []fyne.CanvasObject
 	switch {
 	case v.Presenting.IsMe:
-		out = append(out, widget.NewBanner(widget.BannerNotice, othersSee(v), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerNotice, presenterStatusText(v), "", nil))
 	case v.Presenting.Presenter != "":
 		out = append(out, widget.NewText(words.T("presenter.is", v.Presenting.Presenter), widget.StyleStrong))
 	default:
@@ -395,7 +398,7 @@ func (r *reader) presentParts() []fyne.CanvasObject {
 		out = append(out, widget.NewText(words.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.StyleSecondary))
 	}
 	if v.CanTurnForAll {
-		out = append(out, widget.NewText(words.T("presenter.wall_help"), widget.StyleSecondary), r.partButton())
+		out = append(out, widget.NewText(words.T("presenter.wall_help"), widget.StyleSecondary), r.shareViewportButton())
 	}
 	take := "presenter.take"
 	if v.HasPresented {
@@ -419,9 +422,9 @@ func (r *reader) presentParts() []fyne.CanvasObject {
 			out = append(out, widget.NewButton(words.T(w.key), widget.Outlined, func() {
 				r.panel = noPanel
 				code := w.do(id)
-				r.shell.refused(code)
+				r.shell.showResult(code)
 				if code == "" && w.key == "presenter.ask" {
-					r.shell.note.show(words.T(v.Status.ConfirmationKey("presenter.asked")))
+					r.shell.toast.show(words.T(v.Status.ConfirmationKey("presenter.asked")))
 				}
 				r.shell.redraw()
 			}).WithIcon(w.icon))

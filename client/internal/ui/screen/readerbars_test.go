@@ -13,27 +13,27 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// sees tells whether an icon button with this word is on the screen.
-func (s *stand) sees(word string) bool {
+// hasIconButton reports whether an icon button with the given label is visible.
+func (s *harness) hasIconButton(word string) bool {
 	return slices.ContainsFunc(uitest.VisibleElements(s.window.Canvas()), func(t uitest.Element) bool {
 		return t.Kind == "widget.IconButton" && t.Text == word
 	})
 }
 
-// At every width, size of type and count of pages the row of tools is seen whole, and what it leaves out is in the panel.
-func TestToolsAreSeenWhole(t *testing.T) {
+// The toolbar fits at every width, scale and page count, and omitted tools are in the panel.
+func TestToolbarIsNotClipped(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	const step = 20
 	for _, language := range []words.Language{words.Vietnamese, words.English} {
 		for _, scale := range []float32{1, 1.25, 1.5, 2} {
-			o := en(theme.Light)
+			o := enOptions(theme.Light)
 			o.Preferences.Language, o.Preferences.Scale = language, scale
-			f := inside()
-			f.reader.Hash = "" // the page itself is of no matter
-			s := newStand(t, f, o, tablet)
-			r := newReader(s.Shell, "m")
+			f := signedInFake()
+			f.reader.Hash = "" // the page content is irrelevant
+			s := newHarness(t, f, o, tablet)
+			r := newReaderPage(s.Shell, "m")
 			s.push(r)
-			r.fit(widget.FitPage) // its tool has the longest words
+			r.fit(widget.FitPage) // this mode has the longest button label
 			for _, at := range [][2]int{{1, 9}, {11, 77}, {100, 1000}} {
 				f.reader.Page, f.reader.Position.Place.Page, f.reader.Pages = at[0], at[0], at[1]
 				for width := float32(320); width <= 1400; width += step {
@@ -43,8 +43,8 @@ func TestToolsAreSeenWhole(t *testing.T) {
 					for _, what := range uitest.HorizontalOverflows(s.window.Canvas()) {
 						t.Errorf("%s: %s", where, what)
 					}
-					if whole := s.sees(words.T("reader.pages")); !r.tiny && whole == r.shortRow() {
-						t.Errorf("%s: all tools in the row %t, in the panel %t", where, whole, r.shortRow())
+					if whole := s.hasIconButton(words.T("reader.pages")); !r.tiny && whole == r.hasToolOverflow() {
+						t.Errorf("%s: all tools in the row %t, in the panel %t", where, whole, r.hasToolOverflow())
 					}
 				}
 			}
@@ -52,12 +52,11 @@ func TestToolsAreSeenWhole(t *testing.T) {
 	}
 }
 
-// The words at the arrows go first; the tools stay in the row as long as there is room.
-func TestArrowsLoseTheirWordsFirst(t *testing.T) {
-	f := inside()
+func TestToolbarDropsArrowLabelsFirst(t *testing.T) {
+	f := signedInFake()
 	f.reader.Page, f.reader.Position.Place.Page, f.reader.Pages = 11, 11, 77
-	s := newStand(t, f, vi(1), tablet)
-	r := newReader(s.Shell, "m")
+	s := newHarness(t, f, viOptions(1), tablet)
+	r := newReaderPage(s.Shell, "m")
 	s.push(r)
 	r.fit(widget.FitPage)
 	for _, x := range []struct {
@@ -66,7 +65,7 @@ func TestArrowsLoseTheirWordsFirst(t *testing.T) {
 	}{{1280, true, true}, {800, false, true}, {360, false, false}} {
 		s.window.Resize(fyne.NewSize(x.width, 1280))
 		s.Update()
-		if arrows, tools := s.sees(words.T("reader.next")), s.sees(words.T("reader.pages")); arrows != x.arrows || tools != x.tools {
+		if arrows, tools := s.hasIconButton(words.T("reader.next")), s.hasIconButton(words.T("reader.pages")); arrows != x.arrows || tools != x.tools {
 			t.Errorf("%.0f wide: words at the arrows %t, all tools %t", x.width, arrows, tools)
 		}
 	}

@@ -25,7 +25,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// InkActions is writing on pages, as the screens need it; *controller.Controller has it.
+// InkActions covers page annotations. *controller.Controller implements it.
 type InkActions interface {
 	Ink(id string) writing.InkView
 	ProjectorInk() writing.InkView
@@ -48,58 +48,58 @@ type InkActions interface {
 	DownloadAll(id string, to writing.Folder, told func(writing.DownloadProgress))
 }
 
-// pen is the reader's writing: the ink over its page, the palette, and what is asked before a note is there.
-type pen struct {
-	reader *reader
-	view   *inkview.View
-	seen   writing.InkView
-	again  string // the document of which a note that was being written has been looked for
+// annotator handles annotation in the reader: the ink layer over the page, the palette and the text note dialog.
+type annotator struct {
+	reader           *readerPage
+	view             *inkview.View
+	data             writing.InkView
+	draftCheckedHash string // hash of the document last checked for a note draft
 
-	words   map[pageOf]protocol.PageText
-	reading map[pageOf]bool
-	scroll  *widget.Scroll
-	taking  *writing.DownloadProgress // the documents being taken home, nil while none are
-	cancel  context.CancelFunc
-	ctx     context.Context
+	textCache   map[pageKey]protocol.PageText
+	textLoading map[pageKey]bool
+	scroll      *widget.Scroll
+	export      *writing.DownloadProgress // progress of the running export, or nil
+	cancel      context.CancelFunc
+	ctx         context.Context
 }
 
-// pageOf is a page of a document by its content.
-type pageOf struct {
+// pageKey identifies a page by document hash and page number.
+type pageKey struct {
 	hash string
 	page int
 }
 
-// wordsKept is how many pages' words are held for marking them.
-const wordsKept = 20
+// maxCachedPageTexts limits the page texts cached for text highlighting.
+const maxCachedPageTexts = 20
 
-func newPen(r *reader) *pen {
-	p := &pen{reader: r, words: map[pageOf]protocol.PageText{}, reading: map[pageOf]bool{}, scroll: newScroll()}
+func newAnnotator(r *readerPage) *annotator {
+	p := &annotator{reader: r, textCache: map[pageKey]protocol.PageText{}, textLoading: map[pageKey]bool{}, scroll: newScroll()}
 	p.ctx, p.cancel = context.WithCancel(context.Background())
-	act, id := r.shell.act, r.id
+	act, id := r.shell.actions, r.id
 	p.view = inkview.New(r.page, inkview.Callbacks{
-		OnStroke: func(to writing.InkTarget, s ink.Stroke) { p.did(act.AddStroke(id, to, s)) },
-		OnErase:  func(to writing.InkTarget, all []writing.EraseResult) { p.did(act.EraseStrokes(id, to, all)) },
+		OnStroke: func(to writing.InkTarget, s ink.Stroke) { p.handleResult(act.AddStroke(id, to, s)) },
+		OnErase:  func(to writing.InkTarget, all []writing.EraseResult) { p.handleResult(act.EraseStrokes(id, to, all)) },
 		OnLiveStroke: func(to writing.InkTarget, s ink.Stroke, from int, points []ink.Point) {
 			act.SendLiveStroke(id, to, s, from, points)
 		},
 		OnLaser:            func(x, y float64, off bool) { act.MoveLaser(id, x, y, off) },
-		OnNote:             p.askNote,
-		PageText:           p.pageWords,
+		OnNote:             p.startNote,
+		PageText:           p.pageText,
 		OnSelectionChanged: func() { r.shell.refresh() },
 	})
 	return p
 }
 
-func (p *pen) close() {
+func (p *annotator) close() {
 	p.cancel()
 	p.view.Close()
 }
 
-// did shows what came of a wish at once, and tells where it was refused.
-func (p *pen) did(code string) { p.reader.shell.refused(code) }
+// handleResult updates the screen after a command and shows a refusal, if any.
+func (p *annotator) handleResult(code string) { p.reader.shell.showResult(code) }
 
-// look is what of writing can be seen besides the ink itself.
-type penLook struct {
+// annotatorState is the visible annotation state, apart from the strokes themselves.
+type annotatorState struct {
 	On                                    bool
 	Hand                                  writing.PenSettings
 	Shared, MayShare                      bool
@@ -111,20 +111,20 @@ type penLook struct {
 	Written                               string
 	Writers                               string
 	Stylus                                bool
-	Left                                  agenda.Position // of strokes that have no place on this version
+	Left                                  agenda.Position // where the strokes are that could not be moved to this version
 }
 
-// model takes what is written now and shows it.
-func (p *pen) model() penLook {
+// model loads and shows the current annotations, and returns the visible state.
+func (p *annotator) model() annotatorState {
 	r := p.reader
-	p.seen = writing.InkView{}
-	if r.doc != nil && r.hash == r.seen.Hash {
-		p.seen = r.shell.act.Ink(r.id)
+	p.data = writing.InkView{}
+	if r.doc != nil && r.hash == r.data.Hash {
+		p.data = r.shell.actions.Ink(r.id)
 	}
-	p.view.Show(p.seen)
-	p.takeUpNote()
-	r.showOthers()
-	v := p.seen
+	p.view.Show(p.data)
+	p.restoreNoteDraft()
+	r.showAdjacentInk()
+	v := p.data
 	var pages, people []string
 	for _, n := range v.AnnotatedPages {
 		pages = append(pages, words.Number(n))
@@ -132,85 +132,85 @@ func (p *pen) model() penLook {
 	for _, w := range v.Authors {
 		people = append(people, words.T("ink.writer", w.Name, w.Strokes))
 	}
-	return penLook{p.view.Drawing(), v.Pen, v.Target.Shared, v.MayShare, v.ShareDeniedKey, v.CanUndo, v.CanRedo, v.CanPoint, v.OpenToAll, v.Locked, v.Hidden,
-		v.CanOpenToAll, v.CanLock, v.CanHide, v.CanClear, v.OldVersion, p.view.SelectedCount(), strings.Join(pages, ", "), strings.Join(people, "\n"), p.view.StylusSeen(), p.left()}
+	return annotatorState{p.view.Drawing(), v.Pen, v.Target.Shared, v.MayShare, v.ShareDeniedKey, v.CanUndo, v.CanRedo, v.CanPoint, v.OpenToAll, v.Locked, v.Hidden,
+		v.CanOpenToAll, v.CanLock, v.CanHide, v.CanClear, v.OldVersion, p.view.SelectedCount(), strings.Join(pages, ", "), strings.Join(people, "\n"), p.view.StylusSeen(), p.orphanedSpot()}
 }
 
-// toggle turns between reading and writing.
-func (p *pen) toggle() {
-	p.set(!p.view.Drawing())
+// toggle switches between reading and annotating.
+func (p *annotator) toggle() {
+	p.setEnabled(!p.view.Drawing())
 }
 
-func (p *pen) set(on bool) {
+func (p *annotator) setEnabled(on bool) {
 	r := p.reader
 	p.view.SetDrawing(on)
-	r.bare = false
+	r.barsHidden = false
 	if on {
-		r.text.on = false
+		r.reflow.on = false
 		r.panel = noPanel
 		r.shell.window.Canvas().Unfocus()
-	} else if p.seen.Target.Shared {
-		r.shell.act.ShareInk(r.id, false)
+	} else if p.data.Target.Shared {
+		r.shell.actions.ShareInk(r.id, false)
 	}
 	r.shell.redraw()
 }
 
-// share chooses the layer.
-func (p *pen) share(on bool) {
+// setShared selects the shared or the private layer.
+func (p *annotator) setShared(on bool) {
 	r := p.reader
-	if on && !p.seen.MayShare {
-		r.shell.note.show(words.T(p.seen.ShareDeniedKey))
+	if on && !p.data.MayShare {
+		r.shell.toast.show(words.T(p.data.ShareDeniedKey))
 		r.shell.redraw()
 		return
 	}
-	p.did(r.shell.act.ShareInk(r.id, on))
+	p.handleResult(r.shell.actions.ShareInk(r.id, on))
 	r.shell.redraw()
 }
 
-func (p *pen) take(h writing.PenSettings) {
-	p.reader.shell.act.SetPenSettings(h)
-	if p.reader.panel == inkPanel && p.reader.shell.narrowBar() {
+func (p *annotator) applySettings(h writing.PenSettings) {
+	p.reader.shell.actions.SetPenSettings(h)
+	if p.reader.panel == inkPanel && p.reader.shell.isNarrowReader() {
 		p.reader.panel = noPanel
 	}
 	p.reader.shell.redraw()
 }
 
-// pageWords are the words of the page at hand, fetched when they are first asked for.
-func (p *pen) pageWords() (protocol.PageText, bool) {
+// pageText returns the text of the current page. On a cache miss it starts a background fetch and returns false.
+func (p *annotator) pageText() (protocol.PageText, bool) {
 	r := p.reader
-	key := pageOf{r.hash, r.seen.Page}
-	if t, ok := p.words[key]; ok {
+	key := pageKey{r.hash, r.data.Page}
+	if t, ok := p.textCache[key]; ok {
 		return t, len(t.Lines) > 0
 	}
 	doc := r.doc
-	if doc == nil || p.reading[key] {
+	if doc == nil || p.textLoading[key] {
 		return protocol.PageText{}, false
 	}
-	p.reading[key] = true
+	p.textLoading[key] = true
 	go func() {
 		t, err := doc.Text(p.ctx, key.page)
 		mainthread.Do(func() {
-			delete(p.reading, key)
+			delete(p.textLoading, key)
 			if err != nil {
 				return
 			}
-			if len(p.words) >= wordsKept {
-				clear(p.words)
+			if len(p.textCache) >= maxCachedPageTexts {
+				clear(p.textCache)
 			}
-			p.words[key] = t
+			p.textCache[key] = t
 		})
 	}()
 	return protocol.PageText{}, false
 }
 
-// lettersFor is how many letters of a note stand in so many points.
-func lettersFor(h writing.PenSettings, points float64) int {
+// noteRunesPerLine estimates how many runes of a text note fit in a width given in points.
+func noteRunesPerLine(h writing.PenSettings, points float64) int {
 	size := ink.Stroke{Tool: ink.Note, Width: h.Width}.Thickness()
 	return max(int(points/(size*0.58)), 8)
 }
 
-// folded breaks the lines of a text into such of so many letters, between words.
-func folded(text string, letters int) string {
+// wrapText wraps text at word boundaries to lines of the given number of runes.
+func wrapText(text string, letters int) string {
 	var lines []string
 	for written := range strings.Lines(text) {
 		line := ""
@@ -228,9 +228,9 @@ func folded(text string, letters int) string {
 	return strings.Join(lines, "\n")
 }
 
-// over is the page with the edge that says whose layer one writes on.
-func (p *pen) over(page fyne.CanvasObject) fyne.CanvasObject {
-	if !p.view.Drawing() || !p.seen.Target.Shared {
+// withLayerBorder draws a border around the page while the user annotates the shared layer.
+func (p *annotator) withLayerBorder(page fyne.CanvasObject) fyne.CanvasObject {
+	if !p.view.Drawing() || !p.data.Target.Shared {
 		return page
 	}
 	edge := canvas.NewRectangle(color.Transparent)
@@ -238,49 +238,50 @@ func (p *pen) over(page fyne.CanvasObject) fyne.CanvasObject {
 	return container.NewStack(page, edge)
 }
 
-// chip says whose layer it is, wherever one writes.
-func (p *pen) chip() fyne.CanvasObject {
+// layerChip names the active layer, or returns nil if the user is not annotating.
+func (p *annotator) layerChip() fyne.CanvasObject {
 	switch {
 	case !p.view.Drawing():
 		return nil
-	case p.seen.Target.Shared:
+	case p.data.Target.Shared:
 		return widget.NewChip(words.T("reader.shared_note"), widget.ChipShared)
 	}
 	return widget.NewChip(words.T("ink.private_note"), widget.ChipNeutral)
 }
 
-// takeHome saves the document at hand as a PDF. A copy is named as one: a signature is the original's.
-func (p *pen) takeHome(which session.DownloadVariant) {
+// exportPDF saves the current document as a PDF. An annotated copy is named as a copy, because signatures apply only
+// to the original.
+func (p *annotator) exportPDF(which session.DownloadVariant) {
 	r := p.reader
 	if fyne.CurrentDevice().IsBrowser() {
-		if u, err := url.Parse(r.shell.act.DownloadURL(r.id, which)); err == nil {
-			_ = fyne.CurrentApp().OpenURL(u) // the browser says what it does with it
+		if u, err := url.Parse(r.shell.actions.DownloadURL(r.id, which)); err == nil {
+			_ = fyne.CurrentApp().OpenURL(u) // the browser reports the outcome
 		}
 		return
 	}
 	save := dialog.NewFileSave(func(to fyne.URIWriteCloser, err error) {
 		if err != nil {
-			r.shell.refused(device.ErrorCode(err))
+			r.shell.showResult(device.ErrorCode(err))
 			return
 		}
 		if to == nil {
-			return // thought better of it
+			return // cancelled
 		}
-		r.shell.act.Download(r.id, which, to, func(code string) {
+		r.shell.actions.Download(r.id, which, to, func(code string) {
 			mainthread.Do(func() {
 				if code != "" {
-					r.shell.refused(code)
+					r.shell.showResult(code)
 					return
 				}
-				r.shell.note.show(words.T("ink.taken_home"))
+				r.shell.toast.show(words.T("ink.taken_home"))
 			})
 		})
 	}, r.shell.window)
-	save.SetFileName(takeHomeName(r.seen.Document.Title, which))
+	save.SetFileName(exportFileName(r.data.Document.Title, which))
 	save.Show()
 }
 
-func takeHomeName(title string, which session.DownloadVariant) string {
+func exportFileName(title string, which session.DownloadVariant) string {
 	name := writing.SanitizeFileName(title)
 	if which != session.Original {
 		name = words.T("ink.copy_name", name)

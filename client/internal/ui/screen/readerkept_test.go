@@ -12,13 +12,13 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// Who leafs keeps the bars, with the number of the page that is there; whatever else they say makes new ones.
-func TestBarsStayWhileOneLeafs(t *testing.T) {
-	f := inside()
-	f.reader = readingNow()
-	f.reader.Hash, f.reader.Pages = "", 27 // the page itself is of no matter
-	s := newStand(t, f, vi(1), tablet)
-	r := newReader(s.Shell, "m")
+// A page turn updates only the page number; any other change rebuilds the bars.
+func TestBarsAreReusedOnPageTurn(t *testing.T) {
+	f := signedInFake()
+	f.reader = followingView()
+	f.reader.Hash, f.reader.Pages = "", 27 // the page content is irrelevant
+	s := newHarness(t, f, viOptions(1), tablet)
+	r := newReaderPage(s.Shell, "m")
 	s.push(r)
 	leaf := func(page int) {
 		f.reader.Page, f.reader.Position.Place.Page = page, page
@@ -41,9 +41,9 @@ func TestBarsStayWhileOneLeafs(t *testing.T) {
 		if want := words.T("reader.page_short", page, 27); !says(want) {
 			t.Errorf("page %d: the tools do not say %q", page, want)
 		}
-		for _, w := range r.bars.turners {
-			if w.back.Enabled() != (page > 1) {
-				t.Errorf("page %d: the arrow back is alive: %t", page, w.back.Enabled())
+		for _, w := range r.bars.pagers {
+			if w.previous.Enabled() != (page > 1) {
+				t.Errorf("page %d: the arrow back is alive: %t", page, w.previous.Enabled())
 			}
 		}
 	}
@@ -74,13 +74,13 @@ func TestBarsStayWhileOneLeafs(t *testing.T) {
 	}
 }
 
-// A phone that is turned has the title that its width has room for.
-func TestTheTitleGoesWithTheWidth(t *testing.T) {
-	f := inside()
-	f.reader = readingNow()
+// Rotating a phone changes how much of the title is shown.
+func TestTitleAdaptsToWidth(t *testing.T) {
+	f := signedInFake()
+	f.reader = followingView()
 	f.reader.Hash = ""
-	s := newStand(t, f, vi(1), fyne.NewSize(360, 740))
-	r := newReader(s.Shell, "m")
+	s := newHarness(t, f, viOptions(1), fyne.NewSize(360, 740))
+	r := newReaderPage(s.Shell, "m")
 	s.push(r)
 	whole := func() bool {
 		return slices.ContainsFunc(uitest.VisibleElements(s.window.Canvas()), func(x uitest.Element) bool { return strings.Contains(x.Text, r.title()) })

@@ -11,200 +11,202 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// twoFrom is the width at 100 % from which on two pages side by side are large enough to be read.
-const twoFrom = 900
+// minTwoPageWidth is the width at 100 % scale from which two pages side by side are readable.
+const minTwoPageWidth = 900
 
-// others is what is written on the pages beside the one at hand: it is seen there, and written only on the page at hand.
-type others map[*widget.PageView]*inkview.View
+// adjacentInkViews holds the read-only annotation layers of the pages next to the current one.
+type adjacentInkViews map[*widget.PageView]*inkview.View
 
-// lay has the pages lie as this person chose, where the window has room for it.
-func (r *reader) lay() {
-	l := r.shell.chosen.Layout
-	if l == widget.TwoPages && r.shell.chosen.Cover {
+// applyLayout applies the user's page layout, falling back to one page if the window is too small.
+func (r *readerPage) applyLayout() {
+	l := r.shell.prefs.Layout
+	if l == widget.TwoPages && r.shell.prefs.Cover {
 		l = widget.TwoPagesCover
 	}
-	if l != widget.Continuous && !r.roomForTwo() {
+	if l != widget.Continuous && !r.fitsTwoPages() {
 		l = widget.OnePage
 	}
-	r.page.SetLastPage(r.seen.MaxPage)
-	r.page.SetRotation(r.shell.act.DocumentRotation(r.hash))
+	r.page.SetLastPage(r.data.MaxPage)
+	r.page.SetRotation(r.shell.actions.DocumentRotation(r.hash))
 	r.page.SetLayout(l)
 }
 
-// roomForTwo reports whether two pages side by side are large enough to be read.
-func (r *reader) roomForTwo() bool {
+// fitsTwoPages reports whether the window is large enough for two readable pages side by side.
+func (r *readerPage) fitsTwoPages() bool {
 	size := r.shell.window.Canvas().Size()
-	return size.Width >= theme.Scaled(twoFrom) && size.Width > size.Height
+	return size.Width >= theme.Scaled(minTwoPageWidth) && size.Width > size.Height
 }
 
-// beginLeaves has ink and marks shown on the pages beside the one at hand.
-func (r *reader) beginLeaves() {
-	r.others = others{}
-	r.page.OnNewSubview = func(l *widget.PageView) { r.others[l] = inkview.New(l, inkview.Callbacks{}) }
+// initAdjacentPages sets up annotations and highlights for the pages next to the current one.
+func (r *readerPage) initAdjacentPages() {
+	r.adjacentInk = adjacentInkViews{}
+	r.page.OnNewSubview = func(l *widget.PageView) { r.adjacentInk[l] = inkview.New(l, inkview.Callbacks{}) }
 	r.page.OnSubviewsChanged = func() {
-		r.mark()
-		r.showOthers()
+		r.updateHighlights()
+		r.showAdjacentInk()
 	}
 }
 
-// showOthers shows what is written on the pages beside the one at hand.
-func (r *reader) showOthers() {
+// showAdjacentInk shows the annotations of the pages next to the current one.
+func (r *readerPage) showAdjacentInk() {
 	for _, l := range r.page.Subviews() {
-		m := r.pen.seen
+		m := r.annotator.data
 		m.Target.Page, m.LiveStrokes, m.Laser = l.Page(), nil, nil
-		r.others[l].Show(m)
+		r.adjacentInk[l].Show(m)
 	}
 }
 
-func (r *reader) closeLeaves() {
-	for _, v := range r.others {
+func (r *readerPage) closeAdjacentPages() {
+	for _, v := range r.adjacentInk {
 		v.Close()
 	}
 }
 
-// layouts is the choice of how the pages lie.
-func (r *reader) layouts() fyne.CanvasObject {
+// layoutSelector builds the page layout choice.
+func (r *readerPage) layoutSelector() fyne.CanvasObject {
 	all := []widget.PageLayout{widget.OnePage, widget.Continuous}
 	names := []string{words.T("reader.layout_one"), words.T("reader.layout_rolling")}
-	if r.roomForTwo() {
+	if r.fitsTwoPages() {
 		all, names = append(all, widget.TwoPages), append(names, words.T("reader.layout_two"))
 	}
 	at := 0
 	for i, l := range all {
-		if l == r.shell.chosen.Layout {
+		if l == r.shell.prefs.Layout {
 			at = i
 		}
 	}
 	choice := widget.NewChoice(names, at, func(i int) {
-		p := r.shell.chosen
+		p := r.shell.prefs
 		p.Layout = all[i]
-		r.shell.prefer(p)
-		r.lay()
+		r.shell.setPreferences(p)
+		r.applyLayout()
 		if p.Layout == widget.TwoPages {
 			r.page.SetFit(widget.FitPage)
 		}
 		r.shell.redraw()
 	})
 	parts := []fyne.CanvasObject{labelled("reader.layout", choice)}
-	if r.shell.chosen.Layout == widget.TwoPages && r.roomForTwo() {
+	if r.shell.prefs.Layout == widget.TwoPages && r.fitsTwoPages() {
 		key, icon := "reader.cover_alone", icons.BookOpen
-		if r.shell.chosen.Cover {
+		if r.shell.prefs.Cover {
 			key = "reader.cover_paired"
 		}
 		parts = append(parts, widget.NewButton(words.T(key), widget.Outlined, func() {
-			p := r.shell.chosen
+			p := r.shell.prefs
 			p.Cover = !p.Cover
-			r.shell.prefer(p)
-			r.lay()
+			r.shell.setPreferences(p)
+			r.applyLayout()
 			r.shell.redraw()
 		}).WithIcon(icon))
 	}
 	return widget.Column(theme.Gap, parts...)
 }
 
-// pageNumbers tells which pages are at hand, of how many.
-func (r *reader) pageNumbers() string {
+// pageNumberLabel returns the current page or page range, with the page count.
+func (r *readerPage) pageNumberLabel() string {
 	first, last := r.page.Spread()
 	if first < last && r.doc != nil {
-		return words.T("reader.pages_short", first, last, r.seen.Pages)
+		return words.T("reader.pages_short", first, last, r.data.Pages)
 	}
-	return words.T("reader.page_short", r.seen.Page, r.seen.Pages)
+	return words.T("reader.page_short", r.data.Page, r.data.Pages)
 }
 
-// turn goes to the page before or after; pages side by side are turned together.
-func (r *reader) turn(delta int) {
+// turn moves by delta pages. Pages shown side by side turn together.
+func (r *readerPage) turn(delta int) {
 	if first, last := r.page.Spread(); r.doc != nil && first < last {
-		r.shell.refused(r.shell.act.ShowPage(r.id, r.page.PageAfter(delta)))
+		r.shell.showResult(r.shell.actions.ShowPage(r.id, r.page.PageAfter(delta)))
 		return
 	}
-	r.shell.refused(r.shell.act.TurnPage(r.id, delta))
+	r.shell.showResult(r.shell.actions.TurnPage(r.id, delta))
 }
 
-// turnButton turns the document by a quarter, for this device alone.
-func (r *reader) turnButton() fyne.CanvasObject {
+// rotateButton returns the button that rotates the document by 90 degrees on this device only.
+func (r *readerPage) rotateButton() fyne.CanvasObject {
 	b := widget.NewButton(words.T("reader.rotate"), widget.Outlined, func() {
-		r.shell.act.RotateDocument(r.hash)
+		r.shell.actions.RotateDocument(r.hash)
 		r.shell.redraw()
 	}).WithIcon(icons.RotateCw)
 	b.SetEnabled(r.doc != nil)
 	return b
 }
 
-// partSeen reports whether enough of the part that the presenter looks at is in view.
-func (r *reader) partSeen() bool {
-	p := r.seen.Viewport
+// isPresenterViewportVisible reports whether enough of the presenter's viewport is in view.
+func (r *readerPage) isPresenterViewportVisible() bool {
+	p := r.data.Viewport
 	if p == nil || r.doc == nil {
 		return true
 	}
-	_, h := r.doc.PageSize(r.seen.Page)
+	_, h := r.doc.PageSize(r.data.Page)
 	seen := r.page.VisibleRect()
 	top := float32(p.Top) * h
 	return top >= seen.Y-0.05*h && top+min(float32(p.Height), 0.2)*h <= seen.Y+seen.H+0.05*h
 }
 
-// movedOwn hears that this person moved the page: from then on the presenter's part of it is offered, and not gone to.
-func (r *reader) movedOwn() {
-	r.tellPart()
-	if r.seen.Presenting.IsMe || !r.seen.Following {
+// onUserMoved handles a manual scroll or zoom. From then on the reader offers the presenter's viewport instead of
+// following it.
+func (r *readerPage) onUserMoved() {
+	r.sendViewport()
+	if r.data.Presenting.IsMe || !r.data.Following {
 		return
 	}
-	was := r.offered
-	r.own, r.offered = true, !r.partSeen()
-	if was != r.offered {
+	was := r.viewportOffered
+	r.movedByUser, r.viewportOffered = true, !r.isPresenterViewportVisible()
+	if was != r.viewportOffered {
 		r.shell.refresh()
 	}
 }
 
-// goToPart shows the part that the presenter looks at, at the size at hand, and goes on with it.
-func (r *reader) goToPart() {
-	r.own, r.offered = false, false
-	r.part = session.Viewport{}
-	if p := r.seen.Viewport; p != nil && r.doc != nil {
-		_, h := r.doc.PageSize(r.seen.Page)
+// jumpToPresenterViewport scrolls to the presenter's viewport at the current zoom and resumes following it.
+func (r *readerPage) jumpToPresenterViewport() {
+	r.movedByUser, r.viewportOffered = false, false
+	r.viewport = session.Viewport{}
+	if p := r.data.Viewport; p != nil && r.doc != nil {
+		_, h := r.doc.PageSize(r.data.Page)
 		r.page.ScrollTo(float32(p.Top) * h)
-		r.part = *p
+		r.viewport = *p
 	}
 	r.shell.refresh()
 }
 
-// partOffer leads to the part that the presenter looks at; nil where it is in view, or gone to by itself.
-func (r *reader) partOffer() fyne.CanvasObject {
-	if !r.offered || r.seen.Viewport == nil || !r.seen.Following {
+// presenterViewportButton returns the button that jumps to the presenter's viewport, or nil if it is visible or
+// followed automatically.
+func (r *readerPage) presenterViewportButton() fyne.CanvasObject {
+	if !r.viewportOffered || r.data.Viewport == nil || !r.data.Following {
 		return nil
 	}
-	return widget.NewIconButton(icons.Eye, words.T("reader.presenter_part"), r.goToPart).WithLabelBeside()
+	return widget.NewIconButton(icons.Eye, words.T("reader.presenter_part"), r.jumpToPresenterViewport).WithLabelBeside()
 }
 
-// partButton lets the presenter choose whether the others see which part of the page he looks at.
-func (r *reader) partButton() fyne.CanvasObject {
+// shareViewportButton returns the button with which the presenter shares or hides their viewport.
+func (r *readerPage) shareViewportButton() fyne.CanvasObject {
 	key := "presenter.hide_part"
-	if r.alone {
+	if r.viewportPrivate {
 		key = "presenter.show_part"
 	}
 	return widget.NewButton(words.T(key), widget.Outlined, func() {
-		if !r.alone {
-			r.shell.act.ShareViewport(r.id, 0, 1) // the whole page
+		if !r.viewportPrivate {
+			r.shell.actions.ShareViewport(r.id, 0, 1) // the whole page
 		}
-		r.alone = !r.alone
-		r.tellPart()
+		r.viewportPrivate = !r.viewportPrivate
+		r.sendViewport()
 		r.shell.redraw()
 	}).WithIcon(icons.Eye)
 }
 
-// followPart goes where the presenter is on the page, for those who read the page's width and did not move it themselves; to the
-// others it is offered.
-func (r *reader) followPart() {
-	p := r.seen.Viewport
-	if p == nil || *p == r.part || r.doc == nil || r.seen.Presenting.IsMe {
+// followViewport scrolls to the presenter's viewport in fit-width mode. If the user has moved or zoomed the page, it
+// offers the jump instead.
+func (r *readerPage) followViewport() {
+	p := r.data.Viewport
+	if p == nil || *p == r.viewport || r.doc == nil || r.data.Presenting.IsMe {
 		return
 	}
-	r.part = *p
-	if r.own || r.page.Fit() == widget.FitFree {
-		r.offered = !r.partSeen()
+	r.viewport = *p
+	if r.movedByUser || r.page.Fit() == widget.FitFree {
+		r.viewportOffered = !r.isPresenterViewportVisible()
 		return
 	}
 	if r.page.Fit() == widget.FitWidth {
-		_, h := r.doc.PageSize(r.seen.Page)
+		_, h := r.doc.PageSize(r.data.Page)
 		r.page.ScrollTo(float32(p.Top) * h)
 	}
 }

@@ -12,8 +12,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func signedPaper() *fake {
-	f := inside()
+func fakeWithSignedDocument() *fakeActions {
+	f := signedInFake()
 	f.reader.Page, f.reader.Position.Place.Page, f.reader.CanPrevious = 1, 1, false
 	at := time.Date(2026, 11, 20, 9, 30, 0, 0, time.Local)
 	f.doc.signed = []protocol.Signature{
@@ -23,7 +23,7 @@ func signedPaper() *fake {
 	return f
 }
 
-func TestPicturesOfSigners(t *testing.T) {
+func TestSignatureScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	for _, p := range []struct {
 		name    string
@@ -31,31 +31,30 @@ func TestPicturesOfSigners(t *testing.T) {
 		size    fyne.Size
 		open    bool
 	}{
-		{"signed-vi", vi(1), tablet, false},
-		{"signed-phone-vi-200", vi(2), phone, true},
-		{"signed-told-en", en(theme.Dark), tablet, true},
+		{"signed-vi", viOptions(1), tablet, false},
+		{"signed-phone-vi-200", viOptions(2), phone, true},
+		{"signed-told-en", enOptions(theme.Dark), tablet, true},
 	} {
 		t.Run(p.name, func(t *testing.T) {
-			f := signedPaper()
+			f := fakeWithSignedDocument()
 			if p.open {
 				f.doc.signed[0].State, f.doc.signed[0].Trusted, f.doc.signed[0].Expired = protocol.SignatureChanged, false, true
 			}
-			s := newStand(t, f, p.options, p.size)
-			r := newReader(s.Shell, "m")
+			s := newHarness(t, f, p.options, p.size)
+			r := newReaderPage(s.Shell, "m")
 			s.push(r)
 			if p.open {
-				r.open(signedPanel)
+				r.togglePanel(signaturesPanel)
 			}
-			s.looksLike(p.name)
+			s.assertScreenshot(p.name)
 		})
 	}
 }
 
-// Who signed is told where one looks for it, and takes no room from the other pages.
-func TestWhoSignedIsToldOnTheFirstPage(t *testing.T) {
-	f := signedPaper()
-	s := newStand(t, f, vi(1), tablet)
-	r := newReader(s.Shell, "m")
+func TestSignersShownOnFirstPageOnly(t *testing.T) {
+	f := fakeWithSignedDocument()
+	s := newHarness(t, f, viOptions(1), tablet)
+	r := newReaderPage(s.Shell, "m")
 	s.push(r)
 	const line = "Đã ký số: Nguyễn Văn Minh, Ủy ban nhân dân tỉnh · 20/11/2026 09:55 · còn nguyên vẹn"
 	if !s.shows(line) {
@@ -66,12 +65,12 @@ func TestWhoSignedIsToldOnTheFirstPage(t *testing.T) {
 	if s.shows(line) {
 		t.Error("it is on the second page, too")
 	}
-	r.open(morePanel)
+	r.togglePanel(morePanel)
 	if !s.shows(line) {
 		t.Error("it is not among the tools")
 	}
-	s.press(line)
-	if r.panel != signedPanel || !s.shows(words.T("signed.offline")) || !s.shows(words.T("ink.take_original")) {
+	s.tap(line)
+	if r.panel != signaturesPanel || !s.shows(words.T("signed.offline")) || !s.shows(words.T("ink.take_original")) {
 		t.Error("a press does not tell more")
 	}
 }

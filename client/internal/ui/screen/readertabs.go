@@ -10,42 +10,42 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// maxTabs is how many documents of a meeting are open at once: what stands beside each other with its whole title. The one that was
-// not looked at for longest goes when another one is opened.
+// maxTabs is how many documents of a meeting can be open at once, so that their full titles fit side by side. Opening
+// another closes the least recently used.
 const maxTabs = 6
 
-// openTab is a document that is open: where it is read, and how. Its pages are in memory only while it is the one shown.
+// openTab is an open document with its reading position and zoom. Its pages are in memory only while it is shown.
 type openTab struct {
-	spot  agenda.Position
-	stand widget.ViewportState
-	seen  int // when it was looked at last, by count
+	spot      agenda.Position
+	viewState widget.ViewportState
+	lastUsed  int // value of the visit counter at the last visit
 }
 
-func (t openTab) is(spot agenda.Position) bool {
+func (t openTab) isFor(spot agenda.Position) bool {
 	return t.spot.Item == spot.Item && t.spot.Place.Document == spot.Place.Document
 }
 
-// openTabs are the documents of one meeting that are open, in the order of their opening. They stay when one leaves the reader.
+// openTabs holds the open documents of one meeting in opening order. It outlives the reader screen.
 type openTabs struct {
 	all   []openTab
 	count int
 }
 
-// visit notes where one reads.
+// visit records the reading position, adding a tab and evicting the least recently used one if needed.
 func (t *openTabs) visit(spot agenda.Position) {
 	if spot.IsZero() {
 		return
 	}
 	t.count++
 	if at := t.find(spot); at >= 0 {
-		t.all[at].spot, t.all[at].seen = spot, t.count
+		t.all[at].spot, t.all[at].lastUsed = spot, t.count
 		return
 	}
-	t.all = append(t.all, openTab{spot: spot, seen: t.count})
+	t.all = append(t.all, openTab{spot: spot, lastUsed: t.count})
 	if len(t.all) > maxTabs {
 		oldest := 0
 		for i, o := range t.all {
-			if o.seen < t.all[oldest].seen {
+			if o.lastUsed < t.all[oldest].lastUsed {
 				oldest = i
 			}
 		}
@@ -53,10 +53,10 @@ func (t *openTabs) visit(spot agenda.Position) {
 	}
 }
 
-// find gives the number of a document's tab, -1 where it is not open.
+// find returns the index of a document's tab, or -1 if it is not open.
 func (t *openTabs) find(spot agenda.Position) int {
 	for i, o := range t.all {
-		if o.is(spot) {
+		if o.isFor(spot) {
 			return i
 		}
 	}
@@ -65,8 +65,8 @@ func (t *openTabs) find(spot agenda.Position) int {
 
 func (t *openTabs) remove(at int) { t.all = append(t.all[:at:at], t.all[at+1:]...) }
 
-// keep drops the documents that are not to be read any more.
-func (t *openTabs) keep(has func(agenda.Position) bool) {
+// retain closes the tabs for which has returns false.
+func (t *openTabs) retain(has func(agenda.Position) bool) {
 	out := t.all[:0:0]
 	for _, o := range t.all {
 		if has(o.spot) {
@@ -76,14 +76,14 @@ func (t *openTabs) keep(has func(agenda.Position) bool) {
 	t.all = out
 }
 
-// left notes how a document was being read.
-func (t *openTabs) left(spot agenda.Position, stand widget.ViewportState) {
+// saveViewState stores the zoom and scroll state of a document's tab.
+func (t *openTabs) saveViewState(spot agenda.Position, stand widget.ViewportState) {
 	if at := t.find(spot); at >= 0 {
-		t.all[at].stand = stand
+		t.all[at].viewState = stand
 	}
 }
 
-// tabsOf gives the documents that this person has open in a meeting.
+// tabsOf returns the user's open documents in a meeting.
 func (s *Shell) tabsOf(id string) *openTabs {
 	if s.tabs == nil {
 		s.tabs = map[string]*openTabs{}
@@ -96,37 +96,37 @@ func (s *Shell) tabsOf(id string) *openTabs {
 	return t
 }
 
-// tabLook is what of a tab can be seen.
-type tabLook struct {
+// tabState is the visible state of a tab.
+type tabState struct {
 	Spot      agenda.Position
 	Title     string
 	Current   bool
 	Presented bool
 }
 
-// tabStrip shows the open documents of a reader.
+// tabStrip shows the open documents of a reader as tabs.
 type tabStrip struct {
-	reader *reader
-	open   *openTabs
-	at     agenda.Position // of the document that the page view has
-	gone   agenda.Position // of the document that was closed, until another one is at hand
-	shown  []tabLook
+	reader  *readerPage
+	open    *openTabs
+	current agenda.Position // position of the document in the page view
+	closed  agenda.Position // position of the closed document, until another one is shown
+	shown   []tabState
 }
 
-func newTabStrip(r *reader) *tabStrip { return &tabStrip{reader: r, open: r.shell.tabsOf(r.id)} }
+func newTabStrip(r *readerPage) *tabStrip { return &tabStrip{reader: r, open: r.shell.tabsOf(r.id)} }
 
-// look notes where one reads and lists what is open; nothing while it is but one document.
-func (t *tabStrip) look() []tabLook {
+// snapshot records the reading position and returns the open tabs, or nil if there are fewer than two.
+func (t *tabStrip) snapshot() []tabState {
 	r := t.reader
-	if was := (openTab{spot: t.gone}); t.gone.IsZero() || !was.is(r.seen.Position) {
-		t.gone = agenda.Position{}
-		t.open.visit(r.seen.Position)
+	if was := (openTab{spot: t.closed}); t.closed.IsZero() || !was.isFor(r.data.Position) {
+		t.closed = agenda.Position{}
+		t.open.visit(r.data.Position)
 	}
 	if t.shown = nil; len(t.open.all) < 2 {
 		return nil
 	}
 	titles := map[agenda.Position]string{}
-	for _, item := range r.shell.act.Meeting(r.id).Items {
+	for _, item := range r.shell.actions.Meeting(r.id).Items {
 		for _, d := range item.Documents {
 			titles[agenda.Position{Item: item.ID, Place: meeting.PageRef{Document: d.ID}}] = d.Title
 		}
@@ -135,10 +135,10 @@ func (t *tabStrip) look() []tabLook {
 		title, ok := titles[agenda.Position{Item: s.Item, Place: meeting.PageRef{Document: s.Place.Document}}]
 		return title, ok
 	}
-	t.open.keep(func(s agenda.Position) bool { _, ok := name(s); return ok })
+	t.open.retain(func(s agenda.Position) bool { _, ok := name(s); return ok })
 	for _, o := range t.open.all {
 		title, _ := name(o.spot)
-		t.shown = append(t.shown, tabLook{o.spot, title, o.is(r.seen.Position), o.is(r.seen.Presenting.Position)})
+		t.shown = append(t.shown, tabState{o.spot, title, o.isFor(r.data.Position), o.isFor(r.data.Presenting.Position)})
 	}
 	if len(t.shown) < 2 {
 		t.shown = nil
@@ -146,68 +146,69 @@ func (t *tabStrip) look() []tabLook {
 	return t.shown
 }
 
-// leave keeps how the page view's document was being read.
-func (t *tabStrip) leave() {
-	if !t.at.IsZero() {
-		t.open.left(t.at, t.reader.page.Viewport())
+// saveViewState stores the zoom and scroll state of the current document.
+func (t *tabStrip) saveViewState() {
+	if !t.current.IsZero() {
+		t.open.saveViewState(t.current, t.reader.page.Viewport())
 	}
 }
 
-// enter shows the document that has come as it was being read before.
-func (t *tabStrip) enter() {
-	t.at = t.reader.seen.Position
-	if i := t.open.find(t.at); i >= 0 {
-		t.reader.page.RestoreViewport(t.open.all[i].stand)
+// restoreViewState restores the saved zoom and scroll state of the newly shown document.
+func (t *tabStrip) restoreViewState() {
+	t.current = t.reader.data.Position
+	if i := t.open.find(t.current); i >= 0 {
+		t.reader.page.RestoreViewport(t.open.all[i].viewState)
 	}
 }
 
-// choose goes to an open document, at the page where it was left. The presented one follows the presenter again.
-func (t *tabStrip) choose(l tabLook) {
+// selectTab switches to an open document at its last page. Selecting the presented document resumes following the
+// presenter.
+func (t *tabStrip) selectTab(l tabState) {
 	r := t.reader
 	r.panel = noPanel
 	switch at := l.Spot.Place; {
 	case l.Current:
 	case l.Presented:
-		r.shell.act.BackToPresenter(r.id)
+		r.shell.actions.BackToPresenter(r.id)
 	default:
-		if code := r.shell.act.OpenDocument(r.id, l.Spot.Item, at.Document, at.Version, at.Page); code != "" {
-			r.shell.refused(code)
+		if code := r.shell.actions.OpenDocument(r.id, l.Spot.Item, at.Document, at.Version, at.Page); code != "" {
+			r.shell.showResult(code)
 		}
 	}
 	r.shell.redraw()
 }
 
-// shut closes a document. Where it is the one at hand, the one that was looked at before it comes.
-func (t *tabStrip) shut(l tabLook) {
+// closeTab closes a tab. If it is the current one, the most recently used tab is shown.
+func (t *tabStrip) closeTab(l tabState) {
 	r := t.reader
 	if at := t.open.find(l.Spot); at >= 0 {
 		t.open.remove(at)
 	}
 	if l.Current {
-		var next *tabLook
+		var next *tabState
 		for i := range t.shown {
 			o := &t.shown[i]
-			if !o.Current && (next == nil || t.seen(o.Spot) > t.seen(next.Spot)) {
+			if !o.Current && (next == nil || t.lastUsed(o.Spot) > t.lastUsed(next.Spot)) {
 				next = o
 			}
 		}
 		if next != nil {
-			t.at, t.gone = agenda.Position{}, l.Spot
-			t.choose(*next)
+			t.current, t.closed = agenda.Position{}, l.Spot
+			t.selectTab(*next)
 			return
 		}
 	}
 	r.shell.redraw()
 }
 
-func (t *tabStrip) seen(s agenda.Position) int {
+func (t *tabStrip) lastUsed(s agenda.Position) int {
 	if i := t.open.find(s); i >= 0 {
-		return t.open.all[i].seen
+		return t.open.all[i].lastUsed
 	}
 	return 0
 }
 
-// rows are the open documents one by one, each to be chosen or closed.
+// rows returns one row per open document, with a close button.
 func (t *tabStrip) rows() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, l := range t.shown {
@@ -215,23 +216,23 @@ func (t *tabStrip) rows() []fyne.CanvasObject {
 		if l.Presented {
 			mark, subtitle = widget.Badge{Icon: icons.Presentation}, words.T("reader.tab_presented")
 		}
-		card := widget.NewCard(widget.CardData{Badge: mark, Title: l.Title, Subtitle: subtitle, Compact: true, Selected: l.Current}, func() { t.choose(l) })
-		out = append(out, widget.Row(0, 0, card, widget.NewIconButton(icons.X, "", func() { t.shut(l) })))
+		card := widget.NewCard(widget.CardData{Badge: mark, Title: l.Title, Subtitle: subtitle, Compact: true, Selected: l.Current}, func() { t.selectTab(l) })
+		out = append(out, widget.Row(0, 0, card, widget.NewIconButton(icons.X, "", func() { t.closeTab(l) })))
 	}
 	return out
 }
 
-// strip has the open documents beside each other, where there is room; nil where there are not several.
+// strip lays out the tabs horizontally. It returns nil on narrow screens or with fewer than two tabs.
 func (t *tabStrip) strip() fyne.CanvasObject {
-	if len(t.shown) < 2 || t.reader.shell.narrowBar() {
+	if len(t.shown) < 2 || t.reader.shell.isNarrowReader() {
 		return nil
 	}
 	return widget.EqualWidths(420, t.rows()...)
 }
 
-// list is the same for narrow screens, among the tools.
+// list returns the tabs as a list for the tools panel of narrow screens.
 func (t *tabStrip) list() []fyne.CanvasObject {
-	if len(t.shown) < 2 || !t.reader.shell.narrowBar() {
+	if len(t.shown) < 2 || !t.reader.shell.isNarrowReader() {
 		return nil
 	}
 	return append([]fyne.CanvasObject{widget.NewText(words.T("reader.open_documents"), widget.StyleStrong)}, t.rows()...)

@@ -19,15 +19,17 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// letterPaper is a document of one text on all its pages, drawn as a bar for each word, with a table.
-type letterPaper struct {
-	papers
+// fakeTextDocument is a document with the same text and table on every page. Each word is drawn as a bar.
+type fakeTextDocument struct {
+	fakeDocument
 	err error
 }
 
-func (p *letterPaper) Text(context.Context, int) (protocol.PageText, error) { return p.text, p.err }
+func (p *fakeTextDocument) Text(context.Context, int) (protocol.PageText, error) {
+	return p.text, p.err
+}
 
-func (p *letterPaper) PageImage(ctx context.Context, _, width int) (*image.RGBA, error) {
+func (p *fakeTextDocument) PageImage(ctx context.Context, _, width int) (*image.RGBA, error) {
 	scale := float64(width) / 595
 	out := image.NewRGBA(image.Rect(0, 0, width, int(842*scale)))
 	draw.Draw(out, out.Rect, image.White, image.Point{}, draw.Src)
@@ -57,10 +59,10 @@ func lineAt(x, y float64, text string) (out protocol.TextLine) {
 	return out
 }
 
-func submission() *letterPaper {
+func sampleTextDocument() *fakeTextDocument {
 	heading := lineAt(120, 110, "I. TÌNH HÌNH THỰC HIỆN NĂM 2026")
 	heading.Bold = true
-	return &letterPaper{papers: papers{hash: "h1", pages: 27, text: protocol.PageText{Page: 6, Lines: []protocol.TextLine{
+	return &fakeTextDocument{fakeDocument: fakeDocument{hash: "h1", pages: 27, text: protocol.PageText{Page: 6, Lines: []protocol.TextLine{
 		lineAt(295, 30, "6"), heading,
 		lineAt(120, 140, "Tổng thu ngân sách nhà nước trên địa bàn ước đạt 12.450 tỷ đồng, bằng"),
 		lineAt(85, 160, "104,2% dự toán, tăng 8,1% so với cùng kỳ; thu nội địa 9.870 tỷ đồng, tăng"),
@@ -73,140 +75,142 @@ func submission() *letterPaper {
 	}}}}
 }
 
-// lent is a device that reads one document.
-type lent struct {
-	*fake
-	paper *letterPaper
+// singleDocumentFake is a fake that always returns the same document.
+type singleDocumentFake struct {
+	*fakeActions
+	paper *fakeTextDocument
 }
 
-func (l *lent) Document(_ string, _ meeting.ItemID, hash string) (Document, string) {
+func (l *singleDocumentFake) Document(_ string, _ meeting.ItemID, hash string) (Document, string) {
 	l.paper.hash = hash
 	return l.paper, ""
 }
 
-func newTextStand(t *testing.T, paper *letterPaper, o Options, size fyne.Size) (*stand, *reader) {
+func newReflowHarness(t *testing.T, paper *fakeTextDocument, o Options, size fyne.Size) (*harness, *readerPage) {
 	t.Helper()
-	s := newStand(t, inside(), o, size)
-	s.act = &lent{s.fake, paper}
-	r := newReader(s.Shell, "m")
+	s := newHarness(t, signedInFake(), o, size)
+	s.actions = &singleDocumentFake{s.fake, paper}
+	r := newReaderPage(s.Shell, "m")
 	s.push(r)
 	return s, r
 }
 
-func (s *stand) readsText(r *reader) {
+func (s *harness) enableReflow(r *readerPage) {
 	s.t.Helper()
-	r.text.toggle()
+	r.reflow.toggle()
 	for range 200 {
-		if r.text.page != nil {
+		if r.reflow.page != nil {
 			return
 		}
-		s.run(100 * time.Millisecond)
+		s.runPending(100 * time.Millisecond)
 	}
 	s.t.Fatal("the text does not come")
 }
 
-func TestTextPictures(t *testing.T) {
+func TestReflowScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	none := submission()
+	none := sampleTextDocument()
 	none.text.Lines = nil
-	tinted := vi(1)
+	tinted := viOptions(1)
 	tinted.Preferences.Paper = widget.ColorModeNight
 	for _, c := range []struct {
 		name    string
-		paper   *letterPaper
+		paper   *fakeTextDocument
 		options Options
 		size    fyne.Size
-		then    func(*reader)
+		then    func(*readerPage)
 	}{
-		{"text-vi-phone", submission(), vi(1), phone, nil},
-		{"text-table-vi-phone", submission(), vi(1), phone, func(r *reader) { r.text.scroll.Scrolled(down(420)) }},
-		{"text-en-dark-phone", submission(), en(theme.Dark), phone, nil},
-		{"text-vi-phone-200", submission(), vi(2), phone, nil},
-		{"text-night-vi", submission(), tinted, tablet, func(r *reader) { r.text.grow(2) }},
-		{"text-none-vi-phone", none, vi(1), phone, nil},
+		{"text-vi-phone", sampleTextDocument(), viOptions(1), phone, nil},
+		{"text-table-vi-phone", sampleTextDocument(), viOptions(1), phone, func(r *readerPage) { r.reflow.scroll.Scrolled(scrollDown(420)) }},
+		{"text-en-dark-phone", sampleTextDocument(), enOptions(theme.Dark), phone, nil},
+		{"text-vi-phone-200", sampleTextDocument(), viOptions(2), phone, nil},
+		{"text-night-vi", sampleTextDocument(), tinted, tablet, func(r *readerPage) { r.reflow.changeSize(2) }},
+		{"text-none-vi-phone", none, viOptions(1), phone, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			s, r := newTextStand(t, c.paper, c.options, c.size)
-			s.readsText(r)
+			s, r := newReflowHarness(t, c.paper, c.options, c.size)
+			s.enableReflow(r)
 			s.Update()
 			if c.then != nil {
 				c.then(r)
 			}
-			s.looksLike(c.name)
+			s.assertScreenshot(c.name)
 		})
 	}
 }
 
-func down(by float32) *fyne.ScrollEvent { return &fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -by)} }
+func scrollDown(by float32) *fyne.ScrollEvent {
+	return &fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -by)}
+}
 
-// The text follows the page at hand, keys move and turn it, and the pen, a hit and the way back lead to the page.
-func TestTextFollowsThePage(t *testing.T) {
-	s, r := newTextStand(t, submission(), vi(1), phone)
+// Keys scroll and turn the reflowed text. The pen, a search hit and going back return to the page.
+func TestReflowFollowsPage(t *testing.T) {
+	s, r := newReflowHarness(t, sampleTextDocument(), viOptions(1), phone)
 	s.window.Canvas().OnTypedRune()('t')
-	if !r.text.on {
+	if !r.reflow.on {
 		t.Fatal("the key does not open the text")
 	}
-	r.text.toggle()
-	s.readsText(r)
-	if !r.text.showing() || len(r.text.content) == 0 {
+	r.reflow.toggle()
+	s.enableReflow(r)
+	if !r.reflow.isShowing() || len(r.reflow.content) == 0 {
 		t.Fatal("no text is shown")
 	}
-	r.text.scroll.Scrolled(down(100))
+	r.reflow.scroll.Scrolled(scrollDown(100))
 	s.fake.reader.Page, s.fake.reader.Position.Place.Page = 7, 7
 	s.Update()
-	for i := 0; i < 100 && (r.text.page == nil || r.text.at.page != 7); i++ {
-		s.run(50 * time.Millisecond)
+	for i := 0; i < 100 && (r.reflow.page == nil || r.reflow.at.page != 7); i++ {
+		s.runPending(50 * time.Millisecond)
 	}
-	if r.text.at.page != 7 || r.text.scroll.Offset.Y != 0 {
-		t.Errorf("shows page %d from %v", r.text.at.page, r.text.scroll.Offset)
+	if r.reflow.at.page != 7 || r.reflow.scroll.Offset.Y != 0 {
+		t.Errorf("shows page %d from %v", r.reflow.at.page, r.reflow.scroll.Offset)
 	}
 	for _, k := range []fyne.KeyName{fyne.KeyRight, fyne.KeyLeft} {
-		r.typed(&fyne.KeyEvent{Name: k})
+		r.typedKey(&fyne.KeyEvent{Name: k})
 	}
-	if !s.saw("turn +1") || !s.saw("turn -1") {
-		t.Errorf("did %v", s.fake.did)
+	if !s.hasCommand("turn +1") || !s.hasCommand("turn -1") {
+		t.Errorf("did %v", s.fake.commands)
 	}
-	s.fake.did = nil
+	s.fake.commands = nil
 	for range 40 {
-		r.typed(&fyne.KeyEvent{Name: fyne.KeyPageDown})
+		r.typedKey(&fyne.KeyEvent{Name: fyne.KeyPageDown})
 	}
-	if !s.saw("turn +1") {
+	if !s.hasCommand("turn +1") {
 		t.Error("at the end of the text it does not turn")
 	}
-	if !r.back() || r.text.on {
+	if !r.back() || r.reflow.on {
 		t.Error("back does not lead to the page")
 	}
-	r.text.toggle()
-	r.pen.set(true)
-	if r.text.on {
+	r.reflow.toggle()
+	r.annotator.setEnabled(true)
+	if r.reflow.on {
 		t.Error("one writes on the text")
 	}
-	r.text.toggle()
-	if r.pen.view.Drawing() {
+	r.reflow.toggle()
+	if r.annotator.view.Drawing() {
 		t.Error("the pen is still in the hand")
 	}
-	r.openHit(0, found().Hits()[0])
-	if r.text.on {
+	r.openHit(0, sampleSearchResults().Hits()[0])
+	if r.reflow.on {
 		t.Error("a hit is looked for in the text")
 	}
 }
 
-// What cannot be fetched says so, shows the page and is tried again.
-func TestTextThatFails(t *testing.T) {
-	paper := submission()
+// A failed load shows a message and the page, and can be retried.
+func TestReflowLoadFailure(t *testing.T) {
+	paper := sampleTextDocument()
 	paper.err = &session.Error{Code: session.CodeNetwork}
-	s, r := newTextStand(t, paper, vi(1), phone)
-	s.readsText(r)
-	if r.text.page.code == "" || r.text.showing() {
-		t.Fatalf("%+v", r.text.page)
+	s, r := newReflowHarness(t, paper, viOptions(1), phone)
+	s.enableReflow(r)
+	if r.reflow.page.code == "" || r.reflow.isShowing() {
+		t.Fatalf("%+v", r.reflow.page)
 	}
 	paper.err = nil
-	r.text.forget()
+	r.reflow.reset()
 	s.redraw()
-	for i := 0; i < 100 && r.text.page == nil; i++ {
-		s.run(50 * time.Millisecond)
+	for i := 0; i < 100 && r.reflow.page == nil; i++ {
+		s.runPending(50 * time.Millisecond)
 	}
-	if r.text.page == nil || r.text.page.code != "" {
+	if r.reflow.page == nil || r.reflow.page.code != "" {
 		t.Error("it is not tried again")
 	}
 	r.close()

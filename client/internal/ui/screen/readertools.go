@@ -8,48 +8,48 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// moreParts are the tools that are needed less often, and in a narrow row all of them.
-func (r *reader) moreParts() []fyne.CanvasObject {
+// toolsPanelContent returns the less frequently used tools, plus those that do not fit in the toolbar.
+func (r *readerPage) toolsPanelContent() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	if title := r.title(); r.phone() && title != "" {
+	if title := r.title(); r.isPhoneWidth() && title != "" {
 		out = append(out, widget.NewText(title, widget.StyleStrong))
 	}
 	if r.tiny {
-		out = append(out, widget.Flow(8, r.pen.switcher().WithLabelBeside()))
+		out = append(out, widget.Flow(8, r.annotator.modeButton().WithLabelBeside()))
 	}
-	if speak := r.speaking.button(); speak != nil && r.shortRow() {
+	if speak := r.floorControls.button(); speak != nil && r.hasToolOverflow() {
 		out = append(out, speak)
 	}
-	if line := r.signedLine(); line != nil {
+	if line := r.signatureButton(); line != nil {
 		out = append(out, line)
 	}
 	out = append(out, r.tabs.list()...)
-	out = append(out, r.text.button())
+	out = append(out, r.reflow.toggleButton())
 	if b := r.compareButton(); b != nil {
 		out = append(out, b)
 	}
-	short := r.shortRow()
+	short := r.hasToolOverflow()
 	if short {
 		out = append(out,
-			widget.NewButton(words.T("reader.pages"), widget.Outlined, func() { r.open(pagesPanel) }).WithIcon(icons.LayoutGrid),
+			widget.NewButton(words.T("reader.pages"), widget.Outlined, func() { r.togglePanel(pagesPanel) }).WithIcon(icons.LayoutGrid),
 			widget.NewButton(words.T("reader.search"), widget.Outlined, r.openSearch).WithIcon(icons.Search),
 			r.fitButton())
 	}
-	if r.shell.act.AssistanceRequests(r.id).CanRequest {
+	if r.shell.actions.AssistanceRequests(r.id).CanRequest {
 		out = append(out, widget.NewButton(words.T("call.title"), widget.Outlined, func() { r.shell.push(&callPage{shell: r.shell, id: r.id, scroll: newScroll()}) }).WithIcon(icons.Bell))
 	}
-	out = append(out, r.bookmarkButton(), widget.NewButton(words.T("ink.my_notes"), widget.Outlined, func() { r.open(notesPanel) }).WithIcon(icons.List))
-	out = append(out, r.retraceButtons()...)
-	out = append(out, r.layouts(), r.turnButton(), labelled("reader.paper", r.papers()),
+	out = append(out, r.bookmarkButton(), widget.NewButton(words.T("ink.my_notes"), widget.Outlined, func() { r.togglePanel(notesPanel) }).WithIcon(icons.List))
+	out = append(out, r.historyButtons()...)
+	out = append(out, r.layoutSelector(), r.rotateButton(), labelled("reader.paper", r.colourModeSelector()),
 		widget.NewButton(words.T("help.inside"), widget.Outlined, r.shell.openHelp).WithIcon(icons.Info))
 	if short {
 		out = append(out, widget.Inset(0, 8, widget.Divider()))
-		out = append(out, r.presentParts()...)
+		out = append(out, r.presenterPanelContent()...)
 	}
 	return out
 }
 
-func (r *reader) fitButton() fyne.CanvasObject {
+func (r *readerPage) fitButton() fyne.CanvasObject {
 	fit, key, mode := icons.MoveHorizontal, "reader.fit_width", widget.FitWidth
 	if r.page.Fit() == widget.FitWidth {
 		fit, key, mode = icons.Minimize, "reader.fit_page", widget.FitPage
@@ -60,49 +60,49 @@ func (r *reader) fitButton() fyne.CanvasObject {
 	}).WithIcon(fit)
 }
 
-// bookmarkButton marks the page at hand, or takes its mark away.
-func (r *reader) bookmarkButton() fyne.CanvasObject {
+// bookmarkButton returns the button that toggles the bookmark of the current page.
+func (r *readerPage) bookmarkButton() fyne.CanvasObject {
 	key := "reader.mark_page"
-	if r.seen.Bookmarked {
+	if r.data.Bookmarked {
 		key = "reader.unmark_page"
 	}
-	b := widget.NewButton(words.T(key, r.seen.Page), widget.Outlined, r.bookmark).WithIcon(icons.Bookmark)
-	b.SetEnabled(!r.seen.Position.IsZero())
+	b := widget.NewButton(words.T(key, r.data.Page), widget.Outlined, r.toggleBookmark).WithIcon(icons.Bookmark)
+	b.SetEnabled(!r.data.Position.IsZero())
 	return b
 }
 
-func (r *reader) bookmark() {
-	r.shell.refused(r.shell.act.ToggleBookmark(r.id))
+func (r *readerPage) toggleBookmark() {
+	r.shell.showResult(r.shell.actions.ToggleBookmark(r.id))
 	r.shell.redraw()
 }
 
-// retraceButtons lead to the places read before and back again.
-func (r *reader) retraceButtons() []fyne.CanvasObject {
-	if !r.seen.CanGoBack && !r.seen.CanGoForward {
+// historyButtons returns the back and forward buttons of the reading history.
+func (r *readerPage) historyButtons() []fyne.CanvasObject {
+	if !r.data.CanGoBack && !r.data.CanGoForward {
 		return nil
 	}
 	back := widget.NewButton(words.T("reader.go_back"), widget.Outlined, r.goBack).WithIcon(icons.Undo2)
-	back.SetEnabled(r.seen.CanGoBack)
+	back.SetEnabled(r.data.CanGoBack)
 	on := widget.NewButton(words.T("reader.go_forward"), widget.Outlined, r.goForward).WithIcon(icons.Redo2)
-	on.SetEnabled(r.seen.CanGoForward)
+	on.SetEnabled(r.data.CanGoForward)
 	return []fyne.CanvasObject{widget.Flow(8, back, on)}
 }
 
-func (r *reader) goBack()    { r.shell.refused(r.shell.act.GoBack(r.id)) }
-func (r *reader) goForward() { r.shell.refused(r.shell.act.GoForward(r.id)) }
+func (r *readerPage) goBack()    { r.shell.showResult(r.shell.actions.GoBack(r.id)) }
+func (r *readerPage) goForward() { r.shell.showResult(r.shell.actions.GoForward(r.id)) }
 
-// papers is the choice of how the page's own colours are shown, on all documents of this device.
-func (r *reader) papers() fyne.CanvasObject {
+// colourModeSelector builds the choice of page colour mode, which applies to all documents on this device.
+func (r *readerPage) colourModeSelector() fyne.CanvasObject {
 	names := []string{words.T("reader.paper_white"), words.T("reader.paper_cream"), words.T("reader.paper_night")}
 	return widget.NewChoice(names, int(r.page.ColorMode()), func(i int) {
-		p := r.shell.chosen
+		p := r.shell.prefs
 		p.Paper = widget.ColorMode(i)
 		r.page.SetColorMode(p.Paper)
-		r.shell.prefer(p)
+		r.shell.setPreferences(p)
 	})
 }
 
-// narrowBar says that the window is too narrow for more than the page and its bars.
-func (s *Shell) narrowBar() bool {
-	return s.window.Canvas().Size().Width < scaledBar()
+// isNarrowReader reports whether the window has space only for the page and its bars.
+func (s *Shell) isNarrowReader() bool {
+	return s.window.Canvas().Size().Width < scaledWideReaderWidth()
 }

@@ -15,39 +15,39 @@ import (
 )
 
 const (
-	// typingPause is how long nothing is typed until what was typed is looked for.
-	typingPause = 450 * time.Millisecond
-	// hitsShown is how many hits are listed at first, and how many more each time.
-	hitsShown = 40
-	// mostScans is how many documents without text are named.
-	mostScans = 6
+	// searchDebounce is how long typing must pause before the search runs.
+	searchDebounce = 450 * time.Millisecond
+	// hitsPageSize is how many hits are listed at first and added by each "more".
+	hitsPageSize = 40
+	// maxScansListed limits how many scanned documents without text are named.
+	maxScansListed = 6
 )
 
-// finder looks for words in a meeting's documents and lists what was found. The reader has it beside the page, the agenda as a
-// screen of its own; both show the same search.
-type finder struct {
+// documentSearch searches the documents of a meeting and lists the hits. The reader shows it as a panel and the agenda
+// as a screen; both share the same search.
+type documentSearch struct {
 	shell *Shell
 	id    string
-	// hash is the content at hand, "" where there is none: then all documents are searched.
+	// hash returns the hash of the current document. If it returns "", all documents are searched.
 	hash func() string
-	// open shows a hit, by its index among all.
+	// open shows a hit; index is its position among all hits.
 	open func(index int, hit reading.SearchHit)
 
-	field *widget.TextField
-	all   bool // in all documents
-	most  int  // hits listed
-	timer *time.Timer
-	seen  reading.SearchView
-	at    int // index of the hit at hand, -1: none
+	field        *widget.TextField
+	allDocuments bool
+	limit        int // number of hits listed
+	timer        *time.Timer
+	data         reading.SearchView
+	current      int // index of the current hit, or -1
 }
 
-func newFinder(s *Shell, id string, hash func() string, open func(int, reading.SearchHit)) *finder {
-	f := &finder{shell: s, id: id, hash: hash, open: open, most: hitsShown, at: -1}
+func newDocumentSearch(s *Shell, id string, hash func() string, open func(int, reading.SearchHit)) *documentSearch {
+	f := &documentSearch{shell: s, id: id, hash: hash, open: open, limit: hitsPageSize, current: -1}
 	f.field = widget.NewTextField("", words.T("search.hint"))
-	f.look()
-	f.all = f.seen.Scope.Hash == ""
-	f.field.SetText(f.seen.Phrase)
-	f.field.OnChanged = func(string) { f.later() }
+	f.snapshot()
+	f.allDocuments = f.data.Scope.Hash == ""
+	f.field.SetText(f.data.Phrase)
+	f.field.OnChanged = func(string) { f.debounceSearch() }
 	f.field.OnSubmitted = func(string) { f.search() }
 	f.field.OnCancelled = func() {
 		s.window.Canvas().Unfocus()
@@ -56,133 +56,133 @@ func newFinder(s *Shell, id string, hash func() string, open func(int, reading.S
 	return f
 }
 
-// look takes over what was found so far.
-func (f *finder) look() reading.SearchView {
-	f.seen = f.shell.act.SearchResults(f.id)
-	if f.at >= f.seen.Total {
-		f.at = -1
+// snapshot loads and returns the results so far.
+func (f *documentSearch) snapshot() reading.SearchView {
+	f.data = f.shell.actions.SearchResults(f.id)
+	if f.current >= f.data.Total {
+		f.current = -1
 	}
-	return f.seen
+	return f.data
 }
 
-func (f *finder) close() {
+func (f *documentSearch) close() {
 	if f.timer != nil {
 		f.timer.Stop()
 	}
 }
 
-// later searches when the typing rests.
-func (f *finder) later() {
+// debounceSearch runs the search once typing has paused.
+func (f *documentSearch) debounceSearch() {
 	f.close()
-	f.timer = time.AfterFunc(typingPause, func() { mainthread.Do(f.search) })
+	f.timer = time.AfterFunc(searchDebounce, func() { mainthread.Do(f.search) })
 }
 
-func (f *finder) scope() reading.SearchScope {
-	if f.all {
+func (f *documentSearch) scope() reading.SearchScope {
+	if f.allDocuments {
 		return reading.SearchScope{}
 	}
 	return reading.SearchScope{Hash: f.hash()}
 }
 
-// search looks for what is typed, unless that was done.
-func (f *finder) search() {
+// search runs the search unless the query and scope are unchanged and the last search succeeded.
+func (f *documentSearch) search() {
 	f.close()
 	in := f.scope()
-	if f.field.Text() == f.seen.Phrase && in == f.seen.Scope && f.seen.Code == "" {
+	if f.field.Text() == f.data.Phrase && in == f.data.Scope && f.data.Code == "" {
 		return
 	}
-	f.most, f.at = hitsShown, -1
-	if f.shell.act.Search(f.id, in, f.field.Text()) != "" {
+	f.limit, f.current = hitsPageSize, -1
+	if f.shell.actions.Search(f.id, in, f.field.Text()) != "" {
 		f.field.SetError(words.T("search.invalid"))
 	}
 	f.shell.Update()
 }
 
-// end forgets the search.
-func (f *finder) end() {
+// reset clears the search.
+func (f *documentSearch) reset() {
 	f.field.SetText("")
 	f.close()
-	f.at = -1
-	f.shell.act.Search(f.id, reading.SearchScope{}, "")
+	f.current = -1
+	f.shell.actions.Search(f.id, reading.SearchScope{}, "")
 	f.shell.Update()
 }
 
-func (f *finder) focus() { f.shell.window.Canvas().Focus(f.field.Focusable()) }
+func (f *documentSearch) focus() { f.shell.window.Canvas().Focus(f.field.Focusable()) }
 
-// step goes to another hit, from the last on to the first.
-func (f *finder) step(by int) {
-	hits := f.seen.Hits()
+// step moves to the next or previous hit, wrapping around.
+func (f *documentSearch) step(by int) {
+	hits := f.data.Hits()
 	if len(hits) == 0 {
 		return
 	}
 	n := len(hits)
-	if f.at < 0 && by < 0 {
-		f.at = 0
+	if f.current < 0 && by < 0 {
+		f.current = 0
 	}
-	f.take(((f.at+by)%n+n)%n, hits)
+	f.selectHit(((f.current+by)%n+n)%n, hits)
 }
 
-func (f *finder) take(index int, hits []reading.SearchHit) {
-	f.at = index
-	f.shell.window.Canvas().Unfocus() // keys are the page's now
+func (f *documentSearch) selectHit(index int, hits []reading.SearchHit) {
+	f.current = index
+	f.shell.window.Canvas().Unfocus() // keys now go to the page
 	f.open(index, hits[index])
 }
 
-// draw is the field and what was found.
-func (f *finder) draw() []fyne.CanvasObject {
+// draw returns the search field, the scope choice and the results.
+func (f *documentSearch) draw() []fyne.CanvasObject {
 	out := []fyne.CanvasObject{f.field}
 	if f.hash() != "" {
-		at := map[bool]int{false: 0, true: 1}[f.all]
+		at := map[bool]int{false: 0, true: 1}[f.allDocuments]
 		out = append(out, widget.NewChoice([]string{words.T("search.here"), words.T("search.all")}, at, func(i int) {
-			f.all = i == 1
+			f.allDocuments = i == 1
 			f.search()
 		}))
 	}
 	return append(out, f.results()...)
 }
 
-func (f *finder) results() []fyne.CanvasObject {
-	v := f.seen
+func (f *documentSearch) results() []fyne.CanvasObject {
+	v := f.data
 	if v.Phrase == "" {
 		return []fyne.CanvasObject{widget.NewText(words.T("search.help"), widget.StyleSecondary)}
 	}
-	out := f.notes()
+	out := f.statusMessages()
 	hits, index := v.Hits(), 0
 	for _, g := range v.Groups {
-		if index >= f.most {
+		if index >= f.limit {
 			break
 		}
-		out = append(out, widget.Inset(0, 4, widget.Column(2, widget.NewText(dotted(words.T("agenda.item", g.Number), g.Title), widget.StyleStrong),
+		out = append(out, widget.Inset(0, 4, widget.Column(2, widget.NewText(joinWithDots(words.T("agenda.item", g.Number), g.Title), widget.StyleStrong),
 			widget.NewText(words.N("search.hits", len(g.Hits)), widget.StyleSecondary))))
 		var rows []fyne.CanvasObject
 		for _, h := range g.Hits {
-			if index >= f.most {
+			if index >= f.limit {
 				break
 			}
 			n := index
 			index++
-			rows = append(rows, widget.NewExcerpt(strconv.Itoa(h.Position.Place.Page), h.Before, h.Match, h.After, n == f.at, func() { f.take(n, hits) }))
+			rows = append(rows, widget.NewExcerpt(strconv.Itoa(h.Position.Place.Page), h.Before, h.Match, h.After, n == f.current, func() { f.selectHit(n, hits) }))
 		}
 		out = append(out, widget.Column(0, rows...))
 	}
 	if index < v.Total {
 		out = append(out, widget.NewButton(words.T("search.more", v.Total-index), widget.Outlined, func() {
-			f.most += hitsShown
+			f.limit += hitsPageSize
 			f.shell.redraw()
 		}))
 	}
 	return out
 }
 
-// notes say how the search goes, and what it could not look at.
-func (f *finder) notes() []fyne.CanvasObject {
-	v := f.seen
+// statusMessages returns the search status and lists what could not be searched.
+func (f *documentSearch) statusMessages() []fyne.CanvasObject {
+	v := f.data
 	var out []fyne.CanvasObject
 	say := func(text string) { out = append(out, widget.NewText(text, widget.StyleSecondary)) }
 	switch {
 	case v.Code != "":
 		out = append(out, widget.NewBanner(widget.BannerError, words.Refusal(v.Code), words.T("common.retry"), func() {
-			f.seen.Phrase = ""
+			f.data.Phrase = ""
 			f.search()
 		}))
 	case v.Busy && v.Total == 0:
@@ -208,7 +208,7 @@ func (f *finder) notes() []fyne.CanvasObject {
 		say(words.N("search.unread", v.UnindexedPages))
 	}
 	for i, s := range v.Unsearchable {
-		if i == mostScans {
+		if i == maxScansListed {
 			say(words.N("search.more_scans", len(v.Unsearchable)-i))
 			break
 		}
@@ -221,17 +221,17 @@ func (f *finder) notes() []fyne.CanvasObject {
 	return out
 }
 
-// bar leads from hit to hit while a page is read; nil while there are none.
-func (f *finder) bar(narrow bool) fyne.CanvasObject {
-	if f.seen.Total == 0 {
+// navigationBar returns the bar for stepping through hits in the reader, or nil if there are none.
+func (f *documentSearch) navigationBar(narrow bool) fyne.CanvasObject {
+	if f.data.Total == 0 {
 		return nil
 	}
-	text := words.T("search.at", f.at+1, f.seen.Total)
-	if f.at < 0 {
-		text = words.N("search.hits", f.seen.Total)
+	text := words.T("search.at", f.current+1, f.data.Total)
+	if f.current < 0 {
+		text = words.N("search.hits", f.data.Total)
 	}
 	if !narrow {
-		text = "“" + f.seen.Phrase + "” · " + text
+		text = "“" + f.data.Phrase + "” · " + text
 	}
 	word := func(key string) string {
 		if narrow {
@@ -242,29 +242,29 @@ func (f *finder) bar(narrow bool) fyne.CanvasObject {
 	return widget.Row(4, 1,
 		widget.NewIconButton(icons.ArrowUp, word("search.previous"), func() { f.step(-1) }).WithLabelBeside(), widget.NewText(text, widget.StyleStrong.Centered()),
 		widget.NewIconButton(icons.ArrowDown, word("search.next"), func() { f.step(1) }).WithLabelBeside(),
-		widget.NewIconButton(icons.X, word("search.end"), f.end).WithLabelBeside())
+		widget.NewIconButton(icons.X, word("search.end"), f.reset).WithLabelBeside())
 }
 
 // searchScreen searches all documents of a meeting.
 type searchScreen struct {
-	still
-	finder *finder
+	baseView
+	finder *documentSearch
 	scroll *widget.Scroll
 }
 
-func newSearch(s *Shell, id string) *searchScreen {
+func newSearchScreen(s *Shell, id string) *searchScreen {
 	v := &searchScreen{scroll: newScroll()}
-	v.finder = newFinder(s, id, func() string { return "" }, func(index int, h reading.SearchHit) {
+	v.finder = newDocumentSearch(s, id, func() string { return "" }, func(index int, h reading.SearchHit) {
 		at := h.Position.Place
-		if code := s.act.OpenDocument(id, h.Position.Item, at.Document, at.Version, at.Page); code != "" {
-			s.refused(code)
+		if code := s.actions.OpenDocument(id, h.Position.Item, at.Document, at.Version, at.Page); code != "" {
+			s.showResult(code)
 			return
 		}
-		r := newReader(s, id)
-		r.find.at = index
+		r := newReaderPage(s, id)
+		r.finder.current = index
 		s.push(r)
 	})
-	v.finder.all = true
+	v.finder.allDocuments = true
 	return v
 }
 
@@ -275,7 +275,7 @@ type searchModel struct {
 }
 
 func (v *searchScreen) model() any {
-	return searchModel{v.finder.look(), v.finder.at, v.finder.most}
+	return searchModel{v.finder.snapshot(), v.finder.current, v.finder.limit}
 }
 
 func (v *searchScreen) name() string { return words.T("search.title") }
@@ -288,5 +288,5 @@ func (v *searchScreen) typedRune(r rune) {
 
 func (v *searchScreen) draw() fyne.CanvasObject {
 	top := widget.NewTopBar(words.T("agenda.title"), v.finder.shell.pop, words.T("search.title"))
-	return widget.Frame(top, body(v.scroll, listWidth, v.finder.draw()...), nil)
+	return widget.Frame(top, scrollBody(v.scroll, listWidth, v.finder.draw()...), nil)
 }

@@ -13,8 +13,9 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// found is a search in two documents, of which a third is a scan. The first hits are on the page that is read.
-func found() reading.SearchView {
+// sampleSearchResults returns hits in two documents and reports a third as a scan. The first hits are on the current
+// page.
+func sampleSearchResults() reading.SearchView {
 	hit := func(doc meeting.DocumentID, hash string, page int, before, match, after string, y float64) reading.SearchHit {
 		return reading.SearchHit{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: doc, Version: 1, Page: page}}, Hash: hash,
 			Before: before, Match: match, After: after, Boxes: [][4]float64{{230, y, 300, y + 14}}}
@@ -32,89 +33,89 @@ func found() reading.SearchView {
 	}
 }
 
-func foundOffline() reading.SearchView {
-	v := found()
+func offlineSearchResults() reading.SearchView {
+	v := sampleSearchResults()
 	v.Phrase, v.Exact, v.Offline, v.UncachedPages = "dau tu", false, true, 31
 	return v
 }
 
-func (s *stand) saw(what string) bool { return slices.Contains(s.fake.did, what) }
+func (s *harness) hasCommand(what string) bool { return slices.Contains(s.fake.commands, what) }
 
 func TestSearchInTheReader(t *testing.T) {
-	s := newStand(t, inside(), vi(1), tablet)
-	r := newReader(s.Shell, "m")
+	s := newHarness(t, signedInFake(), viOptions(1), tablet)
+	r := newReaderPage(s.Shell, "m")
 	s.push(r)
 	s.window.Canvas().OnTypedRune()('/')
-	if r.panel != searchPanel || s.window.Canvas().Focused() != r.find.field.Focusable() {
+	if r.panel != searchPanel || s.window.Canvas().Focused() != r.finder.field.Focusable() {
 		t.Fatal("the key does not open the search")
 	}
-	r.find.all = false
-	r.find.field.SetText("đầu tư")
-	r.find.field.OnSubmitted("đầu tư")
-	if !s.saw(`search "đầu tư" in "h1"`) {
-		t.Fatalf("did %v", s.fake.did)
+	r.finder.allDocuments = false
+	r.finder.field.SetText("đầu tư")
+	r.finder.field.OnSubmitted("đầu tư")
+	if !s.hasCommand(`search "đầu tư" in "h1"`) {
+		t.Fatalf("did %v", s.fake.commands)
 	}
-	s.fake.found = found()
+	s.fake.found = sampleSearchResults()
 	s.fake.found.Scope.Hash = "h1"
 	s.Update()
-	r.find.step(1)
+	r.finder.step(1)
 	if s.window.Canvas().Focused() != nil {
 		t.Error("keys still go to the search after a hit was opened")
 	}
-	if r.find.at != 0 || s.saw("page 6") {
-		t.Errorf("the first hit is on the page at hand: %d, %v", r.find.at, s.fake.did)
+	if r.finder.current != 0 || s.hasCommand("page 6") {
+		t.Errorf("the first hit is on the page at hand: %d, %v", r.finder.current, s.fake.commands)
 	}
-	r.find.step(1)
-	r.typed(&fyne.KeyEvent{Name: fyne.KeyF3})
-	if r.find.at != 2 || !s.saw("page 11") {
-		t.Errorf("hit %d, did %v", r.find.at, s.fake.did)
+	r.finder.step(1)
+	r.typedKey(&fyne.KeyEvent{Name: fyne.KeyF3})
+	if r.finder.current != 2 || !s.hasCommand("page 11") {
+		t.Errorf("hit %d, did %v", r.finder.current, s.fake.commands)
 	}
-	r.find.step(1)
-	if !s.saw("document i2 d2 1 3") {
-		t.Errorf("the hit in another document: %v", s.fake.did)
+	r.finder.step(1)
+	if !s.hasCommand("document i2 d2 1 3") {
+		t.Errorf("the hit in another document: %v", s.fake.commands)
 	}
-	r.find.step(1)
-	if r.find.at != 0 {
-		t.Errorf("after the last hit comes %d", r.find.at)
+	r.finder.step(1)
+	if r.finder.current != 0 {
+		t.Errorf("after the last hit comes %d", r.finder.current)
 	}
-	r.find.step(-1)
-	if r.find.at != 3 {
-		t.Errorf("before the first hit comes %d", r.find.at)
+	r.finder.step(-1)
+	if r.finder.current != 3 {
+		t.Errorf("before the first hit comes %d", r.finder.current)
 	}
-	r.find.end()
-	if !s.saw(`search "" in ""`) || r.find.field.Text() != "" {
-		t.Errorf("the search goes on: %v", s.fake.did)
+	r.finder.reset()
+	if !s.hasCommand(`search "" in ""`) || r.finder.field.Text() != "" {
+		t.Errorf("the search goes on: %v", s.fake.commands)
 	}
 }
 
-// Escape leaves the search, and what is typed then is not searched for.
+// Text typed after Escape must not start a search.
 func TestEscapeLeavesTheSearch(t *testing.T) {
-	s := newStand(t, inside(), vi(1), tablet)
-	r := newReader(s.Shell, "m")
+	s := newHarness(t, signedInFake(), viOptions(1), tablet)
+	r := newReaderPage(s.Shell, "m")
 	s.push(r)
 	r.openSearch()
-	r.find.field.Focusable().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
+	r.finder.field.Focusable().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
 	if r.panel != noPanel || s.window.Canvas().Focused() != nil || s.top() != view(r) {
 		t.Errorf("panel %d, focus %v", r.panel, s.window.Canvas().Focused())
 	}
 	r.openSearch()
-	r.open(morePanel)
+	r.togglePanel(morePanel)
 	if s.window.Canvas().Focused() != nil {
 		t.Error("a field that is gone still takes the keys")
 	}
 }
 
 func TestSearchOfTheMeeting(t *testing.T) {
-	f := inside()
-	f.found = found()
-	s := newStand(t, f, vi(1), phone)
-	s.push(newAgenda(s.Shell, "m"))
-	s.find()
+	f := signedInFake()
+	f.found = sampleSearchResults()
+	s := newHarness(t, f, viOptions(1), phone)
+	s.push(newAgendaPage(s.Shell, "m"))
+	s.openSearch()
 	v, ok := s.top().(*searchScreen)
 	if !ok {
 		t.Fatalf("shows %T", s.top())
 	}
-	if v.finder.field.Text() != "đầu tư" || !v.finder.all {
+	if v.finder.field.Text() != "đầu tư" || !v.finder.allDocuments {
 		t.Errorf("the search under way is forgotten: %q", v.finder.field.Text())
 	}
 	var rows []*widget.Excerpt
@@ -133,9 +134,9 @@ func TestSearchOfTheMeeting(t *testing.T) {
 		t.Fatalf("%d rows", len(rows))
 	}
 	rows[2].Tapped(nil)
-	r, ok := s.top().(*reader)
-	if !ok || !s.saw("document i2 d1 1 11") || r.find.at != 2 {
-		t.Errorf("shows %T, did %v", s.top(), s.fake.did)
+	r, ok := s.top().(*readerPage)
+	if !ok || !s.hasCommand("document i2 d1 1 11") || r.finder.current != 2 {
+		t.Errorf("shows %T, did %v", s.top(), s.fake.commands)
 	}
 	f.code = "not_found"
 	s.pop()
@@ -145,11 +146,11 @@ func TestSearchOfTheMeeting(t *testing.T) {
 	}
 }
 
-func TestSearchSaysWhatIsWrong(t *testing.T) {
-	f := inside()
+func TestSearchShowsErrors(t *testing.T) {
+	f := signedInFake()
 	f.code = "invalid"
-	s := newStand(t, f, vi(1), tablet)
-	v := newSearch(s.Shell, "m")
+	s := newHarness(t, f, viOptions(1), tablet)
+	v := newSearchScreen(s.Shell, "m")
 	s.push(v)
 	v.finder.field.SetText("…")
 	v.finder.search()
@@ -160,7 +161,7 @@ func TestSearchSaysWhatIsWrong(t *testing.T) {
 		t.Error("a failed search says nothing")
 	}
 	v.finder.search()
-	if !s.saw(`search "…" in ""`) {
-		t.Errorf("did %v", f.did)
+	if !s.hasCommand(`search "…" in ""`) {
+		t.Errorf("did %v", f.commands)
 	}
 }

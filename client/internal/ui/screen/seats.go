@@ -16,22 +16,22 @@ import (
 	"phonghop/shared/seating"
 )
 
-// seatMap is the room seen from above. The secretary seats everybody with one tap, and one with two: the person, then the seat. The
-// chair reads it.
-type seatMap struct {
-	still
+// seatingPage shows the seating plan. A secretary seats everybody with one tap, or one person by tapping the person
+// and then the seat. For the chair it is read-only.
+type seatingPage struct {
+	baseView
 	shell  *Shell
 	id     string
 	scroll *widget.Scroll
-	seen   attending.SeatsView
-	// chosen is who is about to get another seat; around is the seat whose part of a large room is shown, 0 for all of it; shapes
-	// offers other rooms.
-	chosen device.PersonRow
-	around int
-	shapes bool
+	data   attending.SeatsView
+	// chosen is the person being reseated. The next fields are the seat on which the plan is zoomed (0 for the whole
+	// room) and whether the layout choices are shown.
+	chosen         device.PersonRow
+	zoomSeat       int
+	choosingLayout bool
 }
 
-type seatMapModel struct {
+type seatingModel struct {
 	Seen     attending.SeatsView
 	Chosen   meeting.PersonID
 	Around   int
@@ -40,32 +40,32 @@ type seatMapModel struct {
 	Language words.Language
 }
 
-func (s *Shell) openSeats(id string) { s.push(&seatMap{shell: s, id: id, scroll: newScroll()}) }
+func (s *Shell) openSeats(id string) { s.push(&seatingPage{shell: s, id: id, scroll: newScroll()}) }
 
-// seatsCard leads to the map of seats.
+// seatsCard returns the card that opens the seating plan.
 func (s *Shell) seatsCard(id string) fyne.CanvasObject {
 	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: words.T("seats.title"), Chevron: true}, func() { s.openSeats(id) })
 }
 
-func (v *seatMap) model() any {
-	v.seen = v.shell.act.Seats(v.id)
-	if v.around > len(v.seen.Seats) {
-		v.around = 0
+func (v *seatingPage) model() any {
+	v.data = v.shell.actions.Seats(v.id)
+	if v.zoomSeat > len(v.data.Seats) {
+		v.zoomSeat = 0
 	}
-	return seatMapModel{v.seen, v.chosen.ID, v.around, v.shapes, v.shell.window.Canvas().Size().Width, words.Current()}
+	return seatingModel{v.data, v.chosen.ID, v.zoomSeat, v.choosingLayout, v.shell.window.Canvas().Size().Width, words.Current()}
 }
 
-func (v *seatMap) name() string { return words.T("seats.title") }
+func (v *seatingPage) name() string { return words.T("seats.title") }
 
-// back leaves what is chosen, then the part of the room, then the map.
-func (v *seatMap) back() bool {
+// back clears the selection, closes the layout choices or zooms out, in that order. It returns false if none applies.
+func (v *seatingPage) back() bool {
 	switch {
 	case v.chosen.ID != "":
 		v.chosen = device.PersonRow{}
-	case v.shapes:
-		v.shapes = false
-	case v.around > 0:
-		v.around = 0
+	case v.choosingLayout:
+		v.choosingLayout = false
+	case v.zoomSeat > 0:
+		v.zoomSeat = 0
 	default:
 		return false
 	}
@@ -73,22 +73,22 @@ func (v *seatMap) back() bool {
 	return true
 }
 
-func (v *seatMap) draw() fyne.CanvasObject {
+func (v *seatingPage) draw() fyne.CanvasObject {
 	top := widget.NewTopBar(words.T("common.back"), func() {
 		if !v.back() {
 			v.shell.pop()
 		}
 	}, v.name())
-	s := v.seen
+	s := v.data
 	switch {
 	case !s.Exists:
-		return widget.Frame(top, body(v.scroll, listWidth, widget.EmptyState(icons.Calendar, words.T("agenda.gone"), "", nil)), nil)
+		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.Calendar, words.T("agenda.gone"), "", nil)), nil)
 	case s.Shape == seating.None && !s.CanAssignSeats:
-		return widget.Frame(top, body(v.scroll, listWidth, widget.EmptyState(icons.LayoutGrid, words.T("seats.none"), "", nil)), nil)
-	case s.Shape == seating.None || v.shapes:
-		return widget.Frame(top, body(v.scroll, listWidth, v.rooms()...), nil)
+		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.LayoutGrid, words.T("seats.none"), "", nil)), nil)
+	case s.Shape == seating.None || v.choosingLayout:
+		return widget.Frame(top, scrollBody(v.scroll, listWidth, v.layoutChoices()...), nil)
 	}
-	objects := append(v.shell.stateBanners(s.Status), v.legend(), v.room())
+	objects := append(v.shell.statusBanners(s.Status), v.legend(), v.buildPlan())
 	if s.CanAssignSeats && v.chosen.ID == "" {
 		objects = append(objects, v.tools())
 	}
@@ -102,32 +102,33 @@ func (v *seatMap) draw() fyne.CanvasObject {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Selected: p.ID == v.chosen.ID}, choose))
 		}
 	}
-	return widget.Frame(top, body(v.scroll, widget.SeatMapMaxWidth, objects...), v.foot())
+	return widget.Frame(top, scrollBody(v.scroll, widget.SeatMapMaxWidth, objects...), v.footer())
 }
 
-// shapeWords are the rooms that are offered.
-var shapeWords = map[seating.Shape]string{seating.U: "seats.u", seating.Round: "seats.round", seating.Rows: "seats.rows", seating.Hall: "seats.hall"}
+// layoutLabelKeys maps each seating layout to its translation key.
+var layoutLabelKeys = map[seating.Shape]string{seating.U: "seats.u", seating.Round: "seats.round", seating.Rows: "seats.rows", seating.Hall: "seats.hall"}
 
-// rooms offers the usual rooms: one tap seats everybody in the first one, and keeps everybody's number in another.
-func (v *seatMap) rooms() []fyne.CanvasObject {
-	first := v.seen.Shape == seating.None
+// layoutChoices offers the standard seating layouts. The first choice seats everybody by precedence; later choices
+// keep the seat numbers.
+func (v *seatingPage) layoutChoices() []fyne.CanvasObject {
+	first := v.data.Shape == seating.None
 	help := "seats.choose_again"
 	if first {
 		help = "seats.choose"
 	}
 	objects := []fyne.CanvasObject{widget.NewText(words.T(help), widget.StyleBody)}
 	for _, shape := range seating.Shapes() {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: words.T(shapeWords[shape]), Subtitle: words.T("seats.most", words.Number(shape.Capacity())), Selected: shape == v.seen.Shape}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: words.T(layoutLabelKeys[shape]), Subtitle: words.T("seats.most", words.Number(shape.Capacity())), Selected: shape == v.data.Shape}
 		objects = append(objects, widget.NewCard(data, func() {
-			v.shapes, v.around = false, 0
-			v.took(v.shell.act.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: shape, ByPrecedence: first}))
+			v.choosingLayout, v.zoomSeat = false, 0
+			v.handleResult(v.shell.actions.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: shape, ByPrecedence: first}))
 		}))
 	}
-	return append(objects, widget.Flow(theme.Gap, v.cards()...)) // a door has its code without a plan, too
+	return append(objects, widget.Flow(theme.Gap, v.qrCardsButton()...)) // the door has a QR code even without a seating plan
 }
 
-// lookOf is what is to be seen of a seat.
-func lookOf(s attending.SeatRow) widget.SeatState {
+// seatStyle returns how a seat is drawn, based on its occupant's state.
+func seatStyle(s attending.SeatRow) widget.SeatState {
 	switch {
 	case s.Person.ID == "":
 		return widget.SeatFree
@@ -141,11 +142,11 @@ func lookOf(s attending.SeatRow) widget.SeatState {
 	return widget.SeatAbsent
 }
 
-// legend says in words what the signs of the seats are, with their numbers.
-func (v *seatMap) legend() fyne.CanvasObject {
+// legend explains the seat symbols and counts the seats in each state.
+func (v *seatingPage) legend() fyne.CanvasObject {
 	count, speaker := map[widget.SeatState]int{}, ""
-	for _, s := range v.seen.Seats {
-		look := lookOf(s)
+	for _, s := range v.data.Seats {
+		look := seatStyle(s)
 		count[look]++
 		if look == widget.SeatSpeaking {
 			speaker = s.Person.Name
@@ -173,51 +174,52 @@ func (v *seatMap) legend() fyne.CanvasObject {
 			chips = append(chips, chip)
 		}
 	}
-	if n := len(v.seen.Unseated); n > 0 {
+	if n := len(v.data.Unseated); n > 0 {
 		chips = append(chips, widget.NewChip(words.N("seats.without", n), widget.ChipNotice))
 	}
 	return widget.Flow(8, chips...)
 }
 
-// room is the map: all of it, or the part around one seat.
-func (v *seatMap) room() fyne.CanvasObject {
-	left, top, across, down := v.part()
+// buildPlan draws the whole seating plan, or the region around the zoomed seat.
+func (v *seatingPage) buildPlan() fyne.CanvasObject {
+	left, top, across, down := v.visibleRegion()
 	var seats []widget.Seat
-	for _, s := range v.seen.Seats {
+	for _, s := range v.data.Seats {
 		x, y := s.At.X-left, s.At.Y-top
 		if x < 0.5-1e-6 || y < 0.5-1e-6 || x > across-0.5+1e-6 || y > down-0.5+1e-6 {
 			continue
 		}
-		seats = append(seats, widget.Seat{X: float32(x), Y: float32(y), Number: s.Number, Name: s.Person.Name, State: lookOf(s),
+		seats = append(seats, widget.Seat{X: float32(x), Y: float32(y), Number: s.Number, Name: s.Person.Name, State: seatStyle(s),
 			Selected: v.chosen.ID != "" && s.Person.ID == v.chosen.ID})
 	}
 	return widget.NewSeatMap(float32(across), float32(down), seats, v.tapped)
 }
 
-// seats is the room on its big screen. Guests are not named there: what they are invited to may be restricted.
-func (p *projector) seats() fyne.CanvasObject {
-	v := p.seen.Seats
+// seatingPlan draws the seating plan for the projector. Guests are not named, because their agenda item may be
+// restricted.
+func (p *projectorPage) seatingPlan() fyne.CanvasObject {
+	v := p.data.Seats
 	seats := make([]widget.Seat, len(v.Seats))
 	for i, s := range v.Seats {
-		seats[i] = widget.Seat{X: float32(s.At.X), Y: float32(s.At.Y), Number: s.Number, Name: s.Person.Name, State: lookOf(s)}
+		seats[i] = widget.Seat{X: float32(s.At.X), Y: float32(s.At.Y), Number: s.Number, Name: s.Person.Name, State: seatStyle(s)}
 		if s.Guest {
 			seats[i].Name = ""
 		}
 	}
-	top := widget.Inset(40, 12, widget.Flow(24, widget.NewText(words.T("seats.title"), widget.StyleHeading), widget.Flow(16, p.people()...)))
-	return widget.Frame(top, widget.NewSeatMap(float32(v.Width), float32(v.Height), seats, nil).FitHeight(), p.foot())
+	top := widget.Inset(40, 12, widget.Flow(24, widget.NewText(words.T("seats.title"), widget.StyleHeading), widget.Flow(16, p.speakerLabel()...)))
+	return widget.Frame(top, widget.NewSeatMap(float32(v.Width), float32(v.Height), seats, nil).FitHeight(), p.footer())
 }
 
-// part is the part of the room that is shown, in seats.
-func (v *seatMap) part() (left, top, across, down float64) {
-	across, down = v.seen.Width, v.seen.Height
-	if v.around == 0 {
+// visibleRegion returns the visible region of the plan, in seat units.
+func (v *seatingPage) visibleRegion() (left, top, across, down float64) {
+	across, down = v.data.Width, v.data.Height
+	if v.zoomSeat == 0 {
 		return 0, 0, across, down
 	}
 	wide := min(v.shell.window.Canvas().Size().Width, theme.Scaled(widget.SeatMapMaxWidth)) - theme.Scaled(32)
-	at := v.seen.Seats[v.around-1].At
-	part := func(middle, all, most float64) (from, size float64) {
-		size = min(all, most)
+	at := v.data.Seats[v.zoomSeat-1].At
+	part := func(middle, all, limit float64) (from, size float64) {
+		size = min(all, limit)
 		return min(max(middle-size/2, 0), all-size), size
 	}
 	left, across = part(at.X, across, max(2, float64(int(wide/theme.Scaled(widget.SeatFullNameWidth)))))
@@ -225,66 +227,67 @@ func (v *seatMap) part() (left, top, across, down float64) {
 	return left, top, across, down
 }
 
-func (v *seatMap) tapped(number int, small bool) {
-	seat := v.seen.Seats[number-1]
+func (v *seatingPage) tapped(number int, small bool) {
+	seat := v.data.Seats[number-1]
 	switch {
 	case small:
-		v.around = number
+		v.zoomSeat = number
 		v.shell.Update()
 	case v.chosen.ID != "" && seat.Person.ID == v.chosen.ID:
 		v.choose(device.PersonRow{})
 	case v.chosen.ID != "":
 		who := v.chosen.ID
 		v.chosen = device.PersonRow{}
-		v.took(v.shell.act.AssignSeat(v.id, meeting.AssignSeat{Person: who, Seat: number, ExpectedOccupant: seat.Person.ID}))
+		v.handleResult(v.shell.actions.AssignSeat(v.id, meeting.AssignSeat{Person: who, Seat: number, ExpectedOccupant: seat.Person.ID}))
 	case seat.Person.ID == "":
-	case v.seen.CanAssignSeats:
+	case v.data.CanAssignSeats:
 		v.choose(seat.Person)
 	default:
 		widget.NewDialog(widget.Column(8, widget.NewText(seat.Person.Name, widget.StyleHeading), widget.NewText(seat.Person.Position, widget.StyleBody)), 420).ShowOn(v.shell.window.Canvas())
 	}
 }
 
-func (v *seatMap) choose(p device.PersonRow) {
+func (v *seatingPage) choose(p device.PersonRow) {
 	v.chosen = p
 	v.shell.Update()
 }
 
-// tools change the whole room. Seating everybody anew asks first: it undoes what was done by hand.
-func (v *seatMap) tools() fyne.CanvasObject {
+// tools returns the buttons that change the whole plan. Reseating everybody asks for confirmation, because it discards
+// manual changes.
+func (v *seatingPage) tools() fyne.CanvasObject {
 	button := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
 		return widget.NewButton(words.T(key), widget.Outlined, do).WithIcon(icon)
 	}
-	return widget.Flow(theme.Gap, append(v.cards(),
+	return widget.Flow(theme.Gap, append(v.qrCardsButton(),
 		button("seats.more", icons.Plus, func() {
-			v.took(v.shell.act.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: v.seen.Shape, Seats: len(v.seen.Seats) + max(1, len(v.seen.Unseated))}))
+			v.handleResult(v.shell.actions.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: v.data.Shape, Seats: len(v.data.Seats) + max(1, len(v.data.Unseated))}))
 		}),
 		button("seats.by_precedence", icons.Users, func() {
 			v.shell.confirm(widget.Confirmation{Title: words.T("seats.by_precedence_ask"), Yes: words.T("seats.by_precedence"), No: words.T("common.cancel")}, func() {
-				v.took(v.shell.act.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: v.seen.Shape, ByPrecedence: true}))
+				v.handleResult(v.shell.actions.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: v.data.Shape, ByPrecedence: true}))
 			})
 		}),
-		button("seats.other", icons.LayoutGrid, func() { v.shapes = true; v.shell.Update() }))...)
+		button("seats.other", icons.LayoutGrid, func() { v.choosingLayout = true; v.shell.Update() }))...)
 }
 
-// cards has the button that prints the codes by which people say that they are there, where there is a way to keep a paper.
-func (v *seatMap) cards() []fyne.CanvasObject {
+// qrCardsButton returns the button that exports the check-in QR codes, if files can be saved.
+func (v *seatingPage) qrCardsButton() []fyne.CanvasObject {
 	if v.shell.options.Consoles.Save == nil {
 		return nil
 	}
 	return []fyne.CanvasObject{widget.NewButton(words.T("seats.cards"), widget.Outlined, func() {
-		v.shell.savePaper("ma-qr-bao-co-mat.pdf", func(done func([]byte, string)) { v.shell.act.SeatCards(v.id, done) }, v.took)
+		v.shell.saveGeneratedFile("ma-qr-bao-co-mat.pdf", func(done func([]byte, string)) { v.shell.actions.SeatCards(v.id, done) }, v.handleResult)
 	}).WithIcon(icons.QRCode)}
 }
 
-// foot says for whom a seat is chosen, and leads back to the whole room. nil where there is nothing to say.
-func (v *seatMap) foot() fyne.CanvasObject {
+// footer shows who is being reseated and the zoom-out button. It returns nil if neither applies.
+func (v *seatingPage) footer() fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
 	add := func(key string, icon icons.Name, do func()) {
 		buttons = append(buttons, widget.NewButton(words.T(key), widget.Outlined, do).WithIcon(icon))
 	}
-	if v.around > 0 {
-		add("seats.whole", icons.ZoomOut, func() { v.around = 0; v.shell.Update() })
+	if v.zoomSeat > 0 {
+		add("seats.whole", icons.ZoomOut, func() { v.zoomSeat = 0; v.shell.Update() })
 	}
 	who := v.chosen.ID
 	if who == "" {
@@ -293,19 +296,19 @@ func (v *seatMap) foot() fyne.CanvasObject {
 		}
 		return widget.Inset(16, 12, widget.Flow(theme.Gap, buttons...))
 	}
-	if slices.ContainsFunc(v.seen.Seats, func(s attending.SeatRow) bool { return s.Person.ID == who }) {
+	if slices.ContainsFunc(v.data.Seats, func(s attending.SeatRow) bool { return s.Person.ID == who }) {
 		add("seats.take_away", icons.X, func() {
 			v.chosen = device.PersonRow{}
-			v.took(v.shell.act.AssignSeat(v.id, meeting.AssignSeat{Person: who}))
+			v.handleResult(v.shell.actions.AssignSeat(v.id, meeting.AssignSeat{Person: who}))
 		})
 	}
 	add("common.cancel", icons.CornerUpLeft, func() { v.choose(device.PersonRow{}) })
 	return widget.Inset(16, 12, widget.Column(10, widget.NewText(words.T("seats.where", v.chosen.Name), widget.StyleHeading), widget.Flow(theme.Gap, buttons...)))
 }
 
-func (v *seatMap) took(code string) {
+func (v *seatingPage) handleResult(code string) {
 	if code != "" {
-		v.shell.refused(code)
+		v.shell.showResult(code)
 	}
 	v.shell.Update()
 }

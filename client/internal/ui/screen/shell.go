@@ -21,133 +21,134 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// view is one screen on the stack.
+// view is one screen on the Shell's stack.
 type view interface {
-	// model is what the screen shows at this moment. While it stays the same, by value, nothing is drawn.
+	// model returns the data that the screen shows. The screen is redrawn only when this value changes (by
+	// reflect.DeepEqual).
 	model() any
-	// draw makes the screen from what model last gave.
+	// draw builds the screen from the data that model last loaded.
 	draw() fyne.CanvasObject
-	// typed and typedRune get keys that nothing else took, but for those that lead back.
-	typed(e *fyne.KeyEvent)
+	// typedKey and typedRune receive the keys that nothing else handled, except the back keys.
+	typedKey(e *fyne.KeyEvent)
 	typedRune(r rune)
-	// back goes one step back within the screen; false means it has none.
+	// back goes one step back within the screen and reports whether there was a step.
 	back() bool
-	// name is the screen's part of the window's title.
+	// name returns the screen's part of the window title.
 	name() string
-	// close ends what the screen has running.
+	// close stops the background work of the screen.
 	close()
 }
 
-// Options are what a Shell is told at the start.
+// Options configures a Shell.
 type Options struct {
 	Preferences Preferences
-	// Keep stores changed preferences; nil means they end with the program.
-	Keep func(Preferences)
-	// Projector makes the window the room's big screen.
+	// SavePreferences stores changed preferences. If nil, they are lost on exit.
+	SavePreferences func(Preferences)
+	// Projector makes the window show the projector view.
 	Projector bool
-	// OneRoom says that there is no other room to go to, as in a browser.
-	OneRoom bool
-	// Stays keeps where the person is; nil where every start begins at the list.
-	Stays Stays
-	// Arrival is what a QR code said that led here.
+	// SingleRoom disables room selection, as in a browser.
+	SingleRoom bool
+	// Routes persists the user's location. If nil, every start begins at the meeting list.
+	Routes RouteStore
+	// Arrival is the content of the QR code that opened the app, if any.
 	Arrival Arrival
-	// InClear says that whoever listens on the network can read all that comes and goes.
-	InClear bool
-	// FullScreen turns the whole screen on or off, as a browser does when it is asked; nil where there is nothing to ask.
-	FullScreen func()
-	// Tell has the system tell what came while the person looks elsewhere; nil where there is no way.
-	Tell     func(title, text string)
-	Consoles Consoles
+	// Unencrypted is true if the connection uses plain HTTP. Every screen then shows a warning.
+	Unencrypted bool
+	// ToggleFullScreen toggles the browser's full-screen mode. It is nil where that is not supported.
+	ToggleFullScreen func()
+	// SystemNotify shows a system notification. It is nil where that is not supported.
+	SystemNotify func(title, text string)
+	Consoles     Consoles
 }
 
-// Shell owns a window: it shows the screen that fits the device's stage and leads from one to the next and back.
+// Shell owns a window. It shows the screen for the current sign-in stage and manages the navigation stack.
 type Shell struct {
-	act     Actions
+	actions Actions
 	window  fyne.Window
 	options Options
-	chosen  Preferences
+	prefs   Preferences
 
-	tabs    map[string]*openTabs // by meeting
-	stage   device.Stage
-	stack   []view
-	shown   any
-	going   string // the meeting of another room that is being gone to
-	visited string // the meeting this device went to by itself
-	// comeback is where the last start left off, until it is reached again; stayed what was kept last.
-	comeback *Stay
-	recalled bool
-	coming   bool // the agenda on the way there was reached
-	stayed   Stay
-	goal     *goal // what a search leads to; nil: nothing is waited for
-	holder   *fyne.Container
-	note     *note
-	alone    *edge[running.ChairAbsence]
-	called   *edge[attending.GuestCall]
-	mark     *widget.Banner // what stands above every screen; nil: nothing
-	ballot   Over           // nil on the room's big screen
-	under    *above         // the screens, and the ballot over them
+	tabs        map[string]*openTabs // keyed by meeting ID
+	stage       device.Stage
+	stack       []view
+	shownModel  any
+	switchingTo string // ID of the meeting being opened in another room
+	autoOpened  string // ID of the meeting that was opened automatically
+	// pendingRoute is the route saved by the previous run, until it has been restored.
+	pendingRoute     *Route
+	routeLoaded      bool
+	restoredAgenda   bool // restoreRoute has already opened the agenda
+	savedRoute       Route
+	pendingTarget    *searchTarget // search hit waiting for its data, or nil
+	content          *fyne.Container
+	toast            *toast
+	unattendedPrompt *prompt[running.ChairAbsence]
+	guestCallPrompt  *prompt[attending.GuestCall]
+	insecureBanner   *widget.Banner   // nil if the connection is encrypted
+	ballot           BallotOverlay    // nil in projector mode
+	ballotLayout     *ballotBarLayout // lays out the screens and the ballot overlay
 
-	ctx      context.Context
-	cancel   context.CancelFunc
-	changed  atomic.Bool
-	updated  chan func() // to be called once the screens are up to date
-	language func()      // stops listening
-	applied  theme.Options
+	ctx                 context.Context
+	cancel              context.CancelFunc
+	changed             atomic.Bool
+	afterUpdate         chan func() // callback to run after the next Update
+	unsubscribeLanguage func()
+	appliedTheme        theme.Options
 }
 
-// New makes the Shell of a window and shows the first screen in it. Close ends it.
+// New creates the Shell for a window and shows the first screen. Call Close to release it.
 func New(act Actions, window fyne.Window, options Options) *Shell {
-	s := &Shell{act: act, window: window, options: options, chosen: options.Preferences, holder: container.New(wholeLayout{}), note: newNote(), alone: newEdge[running.ChairAbsence](), called: newEdge[attending.GuestCall](), updated: make(chan func(), 1)}
+	s := &Shell{actions: act, window: window, options: options, prefs: options.Preferences, content: container.New(fillLayout{}), toast: newToast(), unattendedPrompt: newPrompt[running.ChairAbsence](), guestCallPrompt: newPrompt[attending.GuestCall](), afterUpdate: make(chan func(), 1)}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
-	words.SetLanguage(s.chosen.Language)
-	s.look(0)
-	s.teachToolkit()
+	words.SetLanguage(s.prefs.Language)
+	s.applyTheme(0)
+	s.translateFyne()
 	window.SetPadded(false)
-	s.under = &above{shell: s}
-	s.under.box = container.New(s.under, s.holder, s.ballotLayer())
-	window.SetContent(s.marked(container.New(wholeLayout{}, s.under.box, s.alone.layer, s.called.layer, s.note.layer)))
-	s.language = words.OnChange(func() {
-		s.teachToolkit()
-		s.remark()
-		s.tellAlone(true)
-		s.tellCalled(true)
+	s.ballotLayout = &ballotBarLayout{shell: s}
+	s.ballotLayout.box = container.New(s.ballotLayout, s.content, s.ballotLayer())
+	window.SetContent(s.withInsecureBanner(container.New(fillLayout{}, s.ballotLayout.box, s.unattendedPrompt.layer, s.guestCallPrompt.layer, s.toast.layer)))
+	s.unsubscribeLanguage = words.OnChange(func() {
+		s.translateFyne()
+		s.translateInsecureBanner()
+		s.updateUnattendedPrompt(true)
+		s.updateGuestCallPrompt(true)
 		s.redraw()
 	})
-	s.listenToKeys()
+	s.bindKeys()
 	s.Update()
 	return s
 }
 
-// Close ends all screens. The window stays.
+// Close closes all screens. It does not close the window.
 func (s *Shell) Close() {
 	s.cancel()
-	s.language()
-	s.note.close()
+	s.unsubscribeLanguage()
+	s.toast.close()
 	s.clear()
 }
 
-// Changed is to be called when models may have changed, from any goroutine.
+// Changed schedules an Update because the models may have changed. It is safe to call from any goroutine.
 func (s *Shell) Changed() {
 	if s.changed.CompareAndSwap(false, true) {
 		mainthread.Do(s.Update)
 	}
 }
 
-// AfterUpdate has f called when the screens have been brought up to date the next time. Of several that wait one is called. Safe from any
-// goroutine.
+// AfterUpdate arranges for f to be called after the next Update. If a callback is already waiting, f is dropped. It is
+// safe to call from any goroutine.
 func (s *Shell) AfterUpdate(f func()) {
 	select {
-	case s.updated <- f:
+	case s.afterUpdate <- f:
 	default:
 	}
 }
 
-// Notify tells the person in one line what came otherwise than wished. Safe from any goroutine.
+// Notify shows the message for a refusal code as a toast. It is safe to call from any goroutine.
 func (s *Shell) Notify(code string) {
-	mainthread.Do(func() { s.refused(code) })
+	mainthread.Do(func() { s.showResult(code) })
 }
 
-// Tick keeps what shows the time up to date until the Shell is closed. Call it on a goroutine of its own.
+// Tick triggers an update every second until the Shell is closed, to keep clocks current. Run it in its own goroutine.
 func (s *Shell) Tick() {
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
@@ -161,73 +162,73 @@ func (s *Shell) Tick() {
 	}
 }
 
-// Update shows what has changed. Main goroutine only.
+// Update redraws whatever has changed. It must be called on the main goroutine.
 func (s *Shell) Update() {
 	s.changed.Store(false)
 	if s.ctx.Err() != nil {
 		return
 	}
-	if stage := s.act.Stage(); stage != s.stage || len(s.stack) == 0 {
+	if stage := s.actions.Stage(); stage != s.stage || len(s.stack) == 0 {
 		s.stage = stage
-		s.begin()
+		s.resetStack()
 	}
-	s.comeBack()
-	s.goDirect()
-	s.arrive()
+	s.restoreRoute()
+	s.autoOpenMeeting()
+	s.openPendingTarget()
 	s.refresh()
 	s.showPINResets()
-	s.askForBallot()
-	s.tellAlone(false)
-	s.tellCalled(false)
-	s.tellTasks()
-	s.noteStay()
+	s.refreshBallot()
+	s.updateUnattendedPrompt(false)
+	s.updateGuestCallPrompt(false)
+	s.notifyTaskUpdates()
+	s.saveRoute()
 	select {
-	case f := <-s.updated:
+	case f := <-s.afterUpdate:
 		f()
 	default:
 	}
 }
 
-// begin puts the first screen of a stage on an empty stack.
-func (s *Shell) begin() {
+// resetStack replaces the stack with the first screen of the current stage.
+func (s *Shell) resetStack() {
 	s.clear()
-	s.visited, s.shown = "", nil
+	s.autoOpened, s.shownModel = "", nil
 	if s.stage != device.StageSignedIn {
-		s.tabs = nil // another person has other documents
+		s.tabs = nil // the next user has other documents
 	}
 	if s.ballot != nil {
 		s.ballot.Close()
-		s.under.fit()
+		s.ballotLayout.relayout()
 	}
 	switch s.stage {
 	case device.StageSignIn:
-		s.stack = []view{newSignIn(s)}
+		s.stack = []view{newSignInPage(s)}
 	case device.StageSignedIn:
 		s.stack = []view{s.home()}
 	default:
-		s.stack = []view{newJoin(s)}
+		s.stack = []view{newJoinPage(s)}
 	}
 	s.window.Canvas().Unfocus()
 }
 
 func (s *Shell) home() view {
-	if s.options.Projector || s.act.Meetings().Me.Screen {
-		return newProjector(s)
+	if s.options.Projector || s.actions.Meetings().Me.Screen {
+		return newProjectorPage(s)
 	}
-	return newMeetings(s)
+	return newMeetingsPage(s)
 }
 
-// goDirect leads into the meeting at hand, once: whoever then goes back to the list stays there.
-func (s *Shell) goDirect() {
+// autoOpenMeeting opens the current meeting automatically, but only once, so that the user can return to the list.
+func (s *Shell) autoOpenMeeting() {
 	if s.stage != device.StageSignedIn || len(s.stack) != 1 {
 		return
 	}
-	if _, list := s.stack[0].(*meetings); !list {
+	if _, list := s.stack[0].(*meetingsPage); !list {
 		return
 	}
-	if id := s.direct(); id != "" && id != s.visited {
-		s.visited = id
-		s.push(newAgenda(s, id))
+	if id := s.autoOpenMeetingID(); id != "" && id != s.autoOpened {
+		s.autoOpened = id
+		s.push(newAgendaPage(s, id))
 	}
 }
 
@@ -235,23 +236,23 @@ func (s *Shell) top() view { return s.stack[len(s.stack)-1] }
 
 func (s *Shell) push(v view) {
 	s.stack = append(s.stack, v)
-	s.turned()
+	s.onTopChanged()
 }
 
-// pop leaves the top screen; the lowest stays.
+// pop closes the top screen, unless it is the only one.
 func (s *Shell) pop() {
 	if len(s.stack) < 2 {
 		return
 	}
 	gone := s.top()
 	s.stack = s.stack[:len(s.stack)-1]
-	s.turned()
+	s.onTopChanged()
 	gone.close()
 }
 
-// turned shows another screen than before.
-func (s *Shell) turned() {
-	s.shown = nil
+// onTopChanged clears the focus and draws the new top screen.
+func (s *Shell) onTopChanged() {
+	s.shownModel = nil
 	s.window.Canvas().Unfocus()
 	s.refresh()
 }
@@ -269,32 +270,32 @@ func (s *Shell) refresh() {
 		return
 	}
 	m := s.top().model()
-	if s.shown != nil && reflect.DeepEqual(m, s.shown) {
+	if s.shownModel != nil && reflect.DeepEqual(m, s.shownModel) {
 		return
 	}
-	s.shown = m
-	s.holder.Objects = []fyne.CanvasObject{s.top().draw()}
-	s.holder.Refresh()
+	s.shownModel = m
+	s.content.Objects = []fyne.CanvasObject{s.top().draw()}
+	s.content.Refresh()
 	s.window.SetTitle(s.title())
 }
 
-// redraw draws the top screen in any case.
+// redraw draws the top screen even if its model is unchanged.
 func (s *Shell) redraw() {
-	s.shown = nil
+	s.shownModel = nil
 	s.refresh()
 }
 
-// title names room, part and person, so that a window is found among others.
+// title returns the window title, which names the screen, the user and the room.
 func (s *Shell) title() string {
 	parts := []string{}
 	if len(s.stack) > 0 {
 		parts = append(parts, s.top().name())
 	}
 	if s.stage == device.StageSignedIn {
-		parts = append(parts, s.act.Meetings().Me.Name)
+		parts = append(parts, s.actions.Meetings().Me.Name)
 	}
 	if s.stage != device.StageRooms {
-		parts = append(parts, s.act.Projector().Room)
+		parts = append(parts, s.actions.Projector().Room)
 	}
 	parts = append(parts, words.T("app.title"))
 	full := parts[:0]
@@ -306,8 +307,9 @@ func (s *Shell) title() string {
 	return strings.Join(full, " - ")
 }
 
-// listenToKeys leads Escape, the device's back key and Alt with the left arrow back, other keys to the screen.
-func (s *Shell) listenToKeys() {
+// bindKeys installs the keyboard handlers. Escape, the device's back key and Alt+Left go back; other keys go to the
+// top screen.
+func (s *Shell) bindKeys() {
 	c := s.window.Canvas()
 	c.SetOnTypedKey(func(e *fyne.KeyEvent) {
 		if c.Overlays().Top() != nil {
@@ -317,44 +319,44 @@ func (s *Shell) listenToKeys() {
 		case fyne.KeyEscape, mobile.KeyBack:
 			s.goBack()
 		case fyne.KeyF1:
-			if !s.asks() {
+			if !s.isBallotOpen() {
 				s.openHelp()
 			}
 		default:
-			if len(s.stack) > 0 && !s.asks() {
-				s.top().typed(e)
+			if len(s.stack) > 0 && !s.isBallotOpen() {
+				s.top().typedKey(e)
 			}
 		}
 	})
 	c.SetOnTypedRune(func(r rune) {
 		switch {
-		case s.covered():
+		case s.isCovered():
 		case r == '?':
 			s.openHelp()
 		case len(s.stack) > 0:
 			s.top().typedRune(r)
 		}
 	})
-	s.listenToUndo(c)
+	s.bindUndoKeys(c)
 	c.AddShortcut(&fyne.ShortcutCopy{}, func(fyne.Shortcut) {
-		if len(s.stack) > 0 && !s.covered() {
-			if r, ok := s.top().(*reader); ok {
-				r.words.copy()
+		if len(s.stack) > 0 && !s.isCovered() {
+			if r, ok := s.top().(*readerPage); ok {
+				r.textLayer.copy()
 			}
 		}
 	})
-	c.AddShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyF, Modifier: fyne.KeyModifierShortcutDefault}, func(fyne.Shortcut) { s.find() })
-	c.AddShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyLeft, Modifier: fyne.KeyModifierAlt}, func(fyne.Shortcut) { s.retrace((*reader).goBack, s.goBack) })
-	c.AddShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyRight, Modifier: fyne.KeyModifierAlt}, func(fyne.Shortcut) { s.retrace((*reader).goForward, func() {}) })
+	c.AddShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyF, Modifier: fyne.KeyModifierShortcutDefault}, func(fyne.Shortcut) { s.openSearch() })
+	c.AddShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyLeft, Modifier: fyne.KeyModifierAlt}, func(fyne.Shortcut) { s.navigateHistory((*readerPage).goBack, s.goBack) })
+	c.AddShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyRight, Modifier: fyne.KeyModifierAlt}, func(fyne.Shortcut) { s.navigateHistory((*readerPage).goForward, func() {}) })
 }
 
-// retrace leads through the places read where a document with such places is on the screen; else it does the other thing.
-func (s *Shell) retrace(where func(*reader), other func()) {
+// navigateHistory calls where if the top screen is a reader with a reading history, and other otherwise.
+func (s *Shell) navigateHistory(where func(*readerPage), other func()) {
 	if s.window.Canvas().Overlays().Top() != nil {
 		return
 	}
-	if len(s.stack) > 0 && !s.asks() {
-		if r, ok := s.top().(*reader); ok && (r.seen.CanGoBack || r.seen.CanGoForward) {
+	if len(s.stack) > 0 && !s.isBallotOpen() {
+		if r, ok := s.top().(*readerPage); ok && (r.data.CanGoBack || r.data.CanGoForward) {
 			where(r)
 			return
 		}
@@ -362,17 +364,17 @@ func (s *Shell) retrace(where func(*reader), other func()) {
 	other()
 }
 
-// find opens the search of a screen that has one.
-func (s *Shell) find() {
-	if len(s.stack) == 0 || s.covered() {
+// openSearch opens the search of the top screen, if it has one.
+func (s *Shell) openSearch() {
+	if len(s.stack) == 0 || s.isCovered() {
 		return
 	}
 	switch v := s.top().(type) {
-	case *reader:
+	case *readerPage:
 		v.openSearch()
 	case *agendaPage:
-		v.search()
-	case *meetings:
+		v.openSearch()
+	case *meetingsPage:
 		v.typedRune(0)
 	}
 }
@@ -386,55 +388,55 @@ func (s *Shell) goBack() {
 	}
 }
 
-// look takes on the look chosen; a scale above 0 stands in for the chosen one.
-func (s *Shell) look(scale float32) {
+// applyTheme applies the preferred theme. A positive scale overrides the preferred one and selects projector mode.
+func (s *Shell) applyTheme(scale float32) {
 	if s.ctx.Err() != nil {
-		return // at the end of the program the toolkit has let go of the window
+		return // Fyne has already released the window at shutdown
 	}
-	o := theme.Options{Mode: s.chosen.Mode, Scale: s.chosen.Scale, LeftHanded: s.chosen.LeftHand, ReduceMotion: s.chosen.Still, HighContrast: s.chosen.Contrast}
+	o := theme.Options{Mode: s.prefs.Mode, Scale: s.prefs.Scale, LeftHanded: s.prefs.LeftHand, ReduceMotion: s.prefs.Still, HighContrast: s.prefs.Contrast}
 	if scale > 0 {
 		o.Scale, o.Projector = scale, true
 	}
-	if s.applied == o {
+	if s.appliedTheme == o {
 		return
 	}
-	s.applied = o
+	s.appliedTheme = o
 	theme.Apply(fyne.CurrentApp(), o)
-	s.shown = nil
+	s.shownModel = nil
 }
 
-func (s *Shell) teachToolkit() {
+func (s *Shell) translateFyne() {
 	if err := words.InstallFyneTranslations(); err != nil {
 		fyne.LogError("the toolkit's own words stay in its language", err)
 	}
 }
 
-// prefer keeps and shows changed preferences.
-func (s *Shell) prefer(p Preferences) {
-	s.chosen = p
-	if s.options.Keep != nil {
-		s.options.Keep(p)
+// setPreferences saves and applies changed preferences.
+func (s *Shell) setPreferences(p Preferences) {
+	s.prefs = p
+	if s.options.SavePreferences != nil {
+		s.options.SavePreferences(p)
 	}
-	s.look(0)
+	s.applyTheme(0)
 	words.SetLanguage(p.Language)
 	s.redraw()
 }
 
-// refused tells what a refusal code means; "" is none.
-func (s *Shell) refused(code string) {
+// showResult shows a toast for a refusal code, unless it is "", and updates the screen.
+func (s *Shell) showResult(code string) {
 	if code != "" {
-		s.note.show(words.Refusal(code))
+		s.toast.show(words.Refusal(code))
 	}
 	s.Update()
 }
 
-// leaveRoom gives what the way back to the rooms does, nil where there is only this one.
-func (s *Shell) leaveRoom() func() {
-	if s.options.OneRoom {
+// leaveRoomAction returns the action that goes back to the room list, or nil in single-room mode.
+func (s *Shell) leaveRoomAction() func() {
+	if s.options.SingleRoom {
 		return nil
 	}
 	return func() {
-		s.act.LeaveRoom()
+		s.actions.LeaveRoom()
 		s.Update()
 	}
 }
@@ -443,10 +445,10 @@ func (s *Shell) confirm(q widget.Confirmation, yes func()) {
 	widget.NewConfirmDialog(q, yes).ShowOn(s.window.Canvas())
 }
 
-// still is what most screens have in common: no keys, no steps back, nothing running.
-type still struct{}
+// baseView provides no-op key, back and close methods for views to embed.
+type baseView struct{}
 
-func (still) typed(*fyne.KeyEvent) {}
-func (still) typedRune(rune)       {}
-func (still) back() bool           { return false }
-func (still) close()               {}
+func (baseView) typedKey(*fyne.KeyEvent) {}
+func (baseView) typedRune(rune)          {}
+func (baseView) back() bool              { return false }
+func (baseView) close()                  {}

@@ -17,8 +17,8 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// press presses the button or row that bears these words.
-func (s *stand) press(label string) {
+// tap taps the button or card with the given label.
+func (s *harness) tap(label string) {
 	s.t.Helper()
 	on := s.window.Canvas().Content()
 	if over := s.window.Canvas().Overlays().Top(); over != nil {
@@ -41,8 +41,8 @@ func (s *stand) press(label string) {
 	s.t.Fatalf("nothing on the screen is called %q", label)
 }
 
-// shows tells whether the words stand on the screen.
-func (s *stand) shows(text string) bool {
+// shows reports whether the text is on the screen.
+func (s *harness) shows(text string) bool {
 	for _, o := range test.LaidOutObjects(s.window.Canvas().Content()) {
 		switch w := o.(type) {
 		case *widget.Text:
@@ -58,36 +58,38 @@ func (s *stand) shows(text string) bool {
 	return false
 }
 
-func (s *stand) key(name fyne.KeyName) { s.window.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: name}) }
+func (s *harness) pressKey(name fyne.KeyName) {
+	s.window.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: name})
+}
 
-func (s *stand) wants(did ...string) {
+func (s *harness) expectCommands(did ...string) {
 	s.t.Helper()
-	if !slices.Equal(s.fake.did, did) {
-		s.t.Errorf("done: %q, want %q", s.fake.did, did)
+	if !slices.Equal(s.fake.commands, did) {
+		s.t.Errorf("done: %q, want %q", s.fake.commands, did)
 	}
-	s.fake.did = nil
+	s.fake.commands = nil
 }
 
 func TestStagesLeadToTheirScreens(t *testing.T) {
-	f := &fake{stage: device.StageRooms, rooms: roomsView(), signIn: signInView()}
-	s := newStand(t, f, vi(1), tablet)
-	s.press("Hội trường Thống Nhất")
-	s.wants("choose b")
+	f := &fakeActions{stage: device.StageRooms, rooms: sampleRooms(), signIn: sampleSignIn()}
+	s := newHarness(t, f, viOptions(1), tablet)
+	s.tap("Hội trường Thống Nhất")
+	s.expectCommands("choose b")
 	f.stage = device.StageSignIn
 	s.Update()
 	if !s.shows(words.T("signin.choose_name")) {
 		t.Error("no names to choose from after a room was entered")
 	}
 	f.stage = device.StageSignedIn
-	f.meetings, f.meeting = meetingsList(), meetingNow()
+	f.meetings, f.meeting = sampleMeetings(), sampleMeeting()
 	f.meetings.Direct = "m"
 	s.Update()
-	s.wants("open m")
+	s.expectCommands("open m")
 	if !s.shows("Dự toán ngân sách nhà nước năm 2027") {
 		t.Error("the running meeting was not opened by itself")
 	}
-	s.key(fyne.KeyEscape)
-	s.wants("saw m", "leave m")
+	s.pressKey(fyne.KeyEscape)
+	s.expectCommands("saw m", "leave m")
 	s.Update()
 	if len(s.stack) != 1 {
 		t.Error("whoever left the meeting was led into it again")
@@ -100,8 +102,8 @@ func TestStagesLeadToTheirScreens(t *testing.T) {
 }
 
 func TestWindowTitleNamesRoomPartAndPerson(t *testing.T) {
-	s := newStand(t, inside(), vi(1), tablet)
-	s.push(newAgenda(s.Shell, "m"))
+	s := newHarness(t, signedInFake(), viOptions(1), tablet)
+	s.push(newAgendaPage(s.Shell, "m"))
 	for _, part := range []string{words.T("role.chair"), hoa.Name, "Phòng họp A"} {
 		if !strings.Contains(s.window.Title(), part) {
 			t.Errorf("title %q lacks %q", s.window.Title(), part)
@@ -109,19 +111,19 @@ func TestWindowTitleNamesRoomPartAndPerson(t *testing.T) {
 	}
 }
 
-func TestAddressByHand(t *testing.T) {
-	f := &fake{stage: device.StageRooms, code: "address"}
-	s := newStand(t, f, vi(1), tablet)
-	j := s.top().(*join)
+func TestManualAddressEntry(t *testing.T) {
+	f := &fakeActions{stage: device.StageRooms, code: "address"}
+	s := newHarness(t, f, viOptions(1), tablet)
+	j := s.top().(*joinPage)
 	j.address.SetText("khong phai")
-	s.press(words.T("join.enter"))
+	s.tap(words.T("join.enter"))
 	if !s.shows(words.T("join.address_bad")) {
 		t.Error("a wrong address was not said to be wrong")
 	}
 	f.code = ""
 	j.address.SetText("192.168.1.10")
-	s.press(words.T("join.enter"))
-	s.wants("address khong phai", "address 192.168.1.10")
+	s.tap(words.T("join.enter"))
+	s.expectCommands("address khong phai", "address 192.168.1.10")
 	f.rooms.Searching = true
 	s.Update()
 	if j.address.Text() != "192.168.1.10" {
@@ -129,44 +131,44 @@ func TestAddressByHand(t *testing.T) {
 	}
 }
 
-func TestChangedKeyIsRefusedPlainly(t *testing.T) {
-	f := &fake{stage: device.StageRooms, rooms: roomsView()}
-	s := newStand(t, f, vi(1), tablet)
-	s.press("Phòng họp A - Trụ sở Ủy ban nhân dân")
+func TestChangedKeyShowsWarning(t *testing.T) {
+	f := &fakeActions{stage: device.StageRooms, rooms: sampleRooms()}
+	s := newHarness(t, f, viOptions(1), tablet)
+	s.tap("Phòng họp A - Trụ sở Ủy ban nhân dân")
 	f.rooms.Code = session.CodeKeyChanged
 	s.Update()
 	if !s.shows(words.T("join.key_changed_title")) || s.shows("Hội trường Thống Nhất") {
 		t.Fatal("a changed key does not have a page of its own")
 	}
-	s.press(words.T("join.forget"))
-	s.wants("choose a")
+	s.tap(words.T("join.forget"))
+	s.expectCommands("choose a")
 	if s.window.Canvas().Overlays().Top() == nil {
 		t.Fatal("forgetting a key does not ask first")
 	}
-	s.key(fyne.KeyEscape)
-	s.press(words.T("join.other_room"))
+	s.pressKey(fyne.KeyEscape)
+	s.tap(words.T("join.other_room"))
 	if !s.shows(words.T("join.title")) {
 		t.Error("no way back to the rooms")
 	}
 }
 
-func TestFirstTimeComparesTheCode(t *testing.T) {
-	f := &fake{stage: device.StageSignIn, signIn: signInView()}
+func TestFirstSignInVerifiesFingerprint(t *testing.T) {
+	f := &fakeActions{stage: device.StageSignIn, signIn: sampleSignIn()}
 	f.signIn.FirstTime, f.signIn.KeyCode = true, "KH7Q-2M4T-XW9P"
-	s := newStand(t, f, vi(1), tablet)
+	s := newHarness(t, f, viOptions(1), tablet)
 	if !s.shows("KH7Q-2M4T-XW9P") || s.shows(words.T("signin.choose_name")) {
 		t.Fatal("names are shown before the code was compared")
 	}
-	s.press(words.T("join.fingerprint_differs"))
-	s.wants("leave room")
-	s.press(words.T("join.fingerprint_same"))
-	s.wants("confirm code")
+	s.tap(words.T("join.fingerprint_differs"))
+	s.expectCommands("leave room")
+	s.tap(words.T("join.fingerprint_same"))
+	s.expectCommands("confirm code")
 }
 
-func TestNamesAreFoundByWhatIsKnown(t *testing.T) {
-	f := &fake{stage: device.StageSignIn, signIn: signInView()}
-	s := newStand(t, f, vi(1), tablet)
-	v := s.top().(*signIn)
+func TestSignInNameSearch(t *testing.T) {
+	f := &fakeActions{stage: device.StageSignIn, signIn: sampleSignIn()}
+	s := newHarness(t, f, viOptions(1), tablet)
+	v := s.top().(*signInPage)
 	for _, c := range []struct {
 		typed string
 		found bool
@@ -182,17 +184,17 @@ func TestNamesAreFoundByWhatIsKnown(t *testing.T) {
 }
 
 func TestPINByKeyboard(t *testing.T) {
-	f := &fake{stage: device.StageSignIn, signIn: signInView()}
-	s := newStand(t, f, vi(1), tablet)
-	s.press("Đặng Thị Hòa")
+	f := &fakeActions{stage: device.StageSignIn, signIn: sampleSignIn()}
+	s := newHarness(t, f, viOptions(1), tablet)
+	s.tap("Đặng Thị Hòa")
 	typePIN := func() {
 		for _, r := range "204060" {
 			s.window.Canvas().OnTypedRune()(r)
 		}
-		s.key(fyne.KeyReturn)
+		s.pressKey(fyne.KeyReturn)
 	}
 	typePIN()
-	s.wants("sign in hoa 204060 true")
+	s.expectCommands("sign in hoa 204060 true")
 	f.signIn.Code = "wrong_pin"
 	f.signIn.WaitUntil = time.Now().Add(30 * time.Second)
 	s.Update()
@@ -200,50 +202,50 @@ func TestPINByKeyboard(t *testing.T) {
 		t.Error("a wrong PIN is not told")
 	}
 	typePIN()
-	s.wants()
+	s.expectCommands()
 	f.signIn.WaitUntil = time.Time{}
 	s.Update()
 	typePIN()
-	s.wants("sign in hoa 204060 true")
-	s.key(fyne.KeyEscape)
+	s.expectCommands("sign in hoa 204060 true")
+	s.pressKey(fyne.KeyEscape)
 	if !s.shows(words.T("signin.choose_name")) {
 		t.Error("Escape does not lead back to the names")
 	}
-	s.key(fyne.KeyEscape)
-	s.wants("leave room")
+	s.pressKey(fyne.KeyEscape)
+	s.expectCommands("leave room")
 }
 
-func TestManyNamesStayFewRows(t *testing.T) {
-	f := &fake{stage: device.StageSignIn}
+func TestSignInListIsBounded(t *testing.T) {
+	f := &fakeActions{stage: device.StageSignIn}
 	for i := range 5000 {
 		f.signIn.People = append(f.signIn.People, device.PersonRow{ID: meeting.PersonID(rune('a' + i%26)), Name: "Nguyễn Văn An"})
 	}
-	s := newStand(t, f, vi(1), tablet)
-	if !s.shows(words.N("signin.more_names", 5000-mostNames)) {
+	s := newHarness(t, f, viOptions(1), tablet)
+	if !s.shows(words.N("signin.more_names", 5000-maxNamesListed)) {
 		t.Error("it is not said that there are more names")
 	}
 }
 
-func TestReaderWishes(t *testing.T) {
-	f := inside()
-	f.reader = apart()
+func TestReaderCommands(t *testing.T) {
+	f := signedInFake()
+	f.reader = readingAloneView()
 	f.reader.CanTakePresenter, f.reader.CanRecall, f.reader.CanPresentThis, f.reader.HasNewerVersion = true, true, true, true
-	s := newStand(t, f, vi(1), tablet)
-	r := newReader(s.Shell, "m")
+	s := newHarness(t, f, viOptions(1), tablet)
+	r := newReaderPage(s.Shell, "m")
 	s.push(r)
-	s.press(words.T("reader.back_to_presenter", 6))
-	s.fake.reader.OffPresentedPage = false // one line at a time: the way back comes first
+	s.tap(words.T("reader.back_to_presenter", 6))
+	s.fake.reader.OffPresentedPage = false // only one line is shown, and the back button has priority
 	s.redraw()
-	s.press(words.T("reader.open_new"))
-	s.wants("back to presenter", "newest")
-	s.key(fyne.KeyRight)
-	s.key(fyne.KeyHome)
+	s.tap(words.T("reader.open_new"))
+	s.expectCommands("back to presenter", "newest")
+	s.pressKey(fyne.KeyRight)
+	s.pressKey(fyne.KeyHome)
 	r.turn(-1)
-	s.wants("page 5", "page 1", "turn -1")
+	s.expectCommands("page 5", "page 1", "turn -1")
 	for key, did := range map[string]string{"presenter.present_page": "present this", "presenter.take": "take", "presenter.bring_back": "recall", "presenter.ask": "ask"} {
-		r.open(presentPanel)
-		s.press(words.T(key))
-		s.wants(did)
+		r.togglePanel(presentPanel)
+		s.tap(words.T(key))
+		s.expectCommands(did)
 	}
 	f.code = "not_allowed"
 	r.turn(1)
@@ -252,63 +254,63 @@ func TestReaderWishes(t *testing.T) {
 	}
 }
 
-func TestBarsLeaveAndComeBack(t *testing.T) {
-	f := inside()
-	f.reader = apart()
-	s := newStand(t, f, vi(1), tablet)
-	r := newReader(s.Shell, "m")
+func TestTapTogglesBars(t *testing.T) {
+	f := signedInFake()
+	f.reader = readingAloneView()
+	s := newHarness(t, f, viOptions(1), tablet)
+	r := newReaderPage(s.Shell, "m")
 	s.push(r)
 	r.page.OnTapped()
 	if s.shows(words.T("reader.page_short", 4, 27)) || !s.shows(words.T("reader.back_to_presenter", 6)) {
 		t.Error("a tap shall leave the page and the way back to the presenter")
 	}
-	s.key(fyne.KeyEscape)
+	s.pressKey(fyne.KeyEscape)
 	if !s.shows(words.T("reader.page_short", 4, 27)) {
 		t.Error("Escape does not bring the bars back")
 	}
-	s.key(fyne.KeyEscape)
+	s.pressKey(fyne.KeyEscape)
 	if len(s.stack) != 1 {
 		t.Error("Escape does not leave the reader")
 	}
 }
 
-func TestDocumentThatCannotBeHad(t *testing.T) {
-	f := inside()
+func TestUnavailableDocument(t *testing.T) {
+	f := signedInFake()
 	f.doc, f.docCode = nil, "network"
-	s := newStand(t, f, vi(1), tablet)
-	s.push(newReader(s.Shell, "m"))
+	s := newHarness(t, f, viOptions(1), tablet)
+	s.push(newReaderPage(s.Shell, "m"))
 	if !s.shows(words.Refusal("network")) {
 		t.Fatal("it is not said why there is no page")
 	}
-	f.doc = &papers{pages: 27}
+	f.doc = &fakeDocument{pages: 27}
 	s.Update()
-	s.press(words.T("common.retry"))
+	s.tap(words.T("common.retry"))
 	if s.shows(words.Refusal("network")) {
 		t.Error("trying again does not show the page")
 	}
 }
 
-func TestPresenterTellsThePart(t *testing.T) {
-	f := inside()
-	f.reader = presenting()
-	s := newStand(t, f, vi(1), tablet)
-	r := newReader(s.Shell, "m")
+func TestPresenterSendsViewport(t *testing.T) {
+	f := signedInFake()
+	f.reader = presenterView()
+	s := newHarness(t, f, viOptions(1), tablet)
+	r := newReaderPage(s.Shell, "m")
 	s.push(r)
 	r.fit(widget.FitWidth)
-	if len(f.did) == 0 || !strings.HasPrefix(f.did[len(f.did)-1], "part 0.00 0.") {
-		t.Errorf("told: %q", f.did)
+	if len(f.commands) == 0 || !strings.HasPrefix(f.commands[len(f.commands)-1], "part 0.00 0.") {
+		t.Errorf("told: %q", f.commands)
 	}
-	f.did = nil
-	f.reader = readingNow()
+	f.commands = nil
+	f.reader = followingView()
 	s.Update()
 	r.fit(widget.FitPage)
-	s.wants()
+	s.expectCommands()
 }
 
-func TestFollowersGoWithThePart(t *testing.T) {
-	f := inside()
-	s := newStand(t, f, vi(1), tablet)
-	r := newReader(s.Shell, "m")
+func TestFollowersScrollWithPresenter(t *testing.T) {
+	f := signedInFake()
+	s := newHarness(t, f, viOptions(1), tablet)
+	r := newReaderPage(s.Shell, "m")
 	s.push(r)
 	r.fit(widget.FitWidth)
 	f.reader.Viewport = &session.Viewport{Place: f.reader.Position.Place, Top: 0.4, Height: 0.3}
@@ -318,9 +320,9 @@ func TestFollowersGoWithThePart(t *testing.T) {
 	}
 }
 
-func TestProjectorKeepsSecrets(t *testing.T) {
-	f := inside()
-	s := newStand(t, f, Options{Preferences: vi(1).Preferences, Projector: true}, hall)
+func TestProjectorHidesRestrictedItem(t *testing.T) {
+	f := signedInFake()
+	s := newHarness(t, f, Options{Preferences: viOptions(1).Preferences, Projector: true}, projectorSize)
 	if !s.shows("2. Dự toán ngân sách nhà nước năm 2027") {
 		t.Fatal("the running item is not named")
 	}
@@ -329,55 +331,55 @@ func TestProjectorKeepsSecrets(t *testing.T) {
 	if s.shows("Dự toán") || s.shows("Lê Thu Hà") || !s.shows(words.T("state.restricted_now")) {
 		t.Error("a restricted item shall be told by neutral words only")
 	}
-	s.key(fyne.KeyEscape)
+	s.pressKey(fyne.KeyEscape)
 	if len(s.stack) != 1 {
 		t.Error("the room's screen can be left")
 	}
 }
 
-func TestProjectorAccountGetsTheBigScreen(t *testing.T) {
-	f := inside()
+func TestProjectorAccountOpensProjectorView(t *testing.T) {
+	f := signedInFake()
 	f.meetings.Me = device.PersonRow{ID: "big", Name: "Màn hình chung", Screen: true}
-	s := newStand(t, f, vi(1), hall)
-	if _, ok := s.top().(*projector); !ok {
+	s := newHarness(t, f, viOptions(1), projectorSize)
+	if _, ok := s.top().(*projectorPage); !ok {
 		t.Errorf("the room's screen sees %T", s.top())
 	}
 }
 
-func TestPreferencesAreShownAndKept(t *testing.T) {
+func TestPreferencesAreAppliedAndSaved(t *testing.T) {
 	var kept []Preferences
-	o := vi(1)
-	o.Keep = func(p Preferences) { kept = append(kept, p) }
-	s := newStand(t, inside(), o, tablet)
-	s.push(newSettings(s.Shell))
-	s.prefer(Preferences{Language: words.English, Mode: theme.Dark, Scale: 1.5})
+	o := viOptions(1)
+	o.SavePreferences = func(p Preferences) { kept = append(kept, p) }
+	s := newHarness(t, signedInFake(), o, tablet)
+	s.push(newSettingsPage(s.Shell))
+	s.setPreferences(Preferences{Language: words.English, Mode: theme.Dark, Scale: 1.5})
 	if !s.shows("Text size") || theme.Scale() != 1.5 || len(kept) != 1 || kept[0].Language != words.English {
 		t.Errorf("scale %v, kept %v", theme.Scale(), kept)
 	}
 }
 
 func TestUnchangedModelsDrawNothing(t *testing.T) {
-	f := inside()
-	s := newStand(t, f, vi(1), tablet)
-	s.push(newAgenda(s.Shell, "m"))
-	before := s.holder.Objects[0]
+	f := signedInFake()
+	s := newHarness(t, f, viOptions(1), tablet)
+	s.push(newAgendaPage(s.Shell, "m"))
+	before := s.content.Objects[0]
 	f.meeting.Now = f.meeting.Now.Add(time.Second)
 	f.meeting.Items[1].Used += time.Second
 	s.Update()
-	if s.holder.Objects[0] != before {
+	if s.content.Objects[0] != before {
 		t.Error("a second that changes nothing on the screen drew it anew")
 	}
 	f.meeting.Items[1].Used += time.Minute
 	s.Update()
-	if s.holder.Objects[0] == before {
+	if s.content.Objects[0] == before {
 		t.Error("a minute more does not show")
 	}
 }
 
-func TestScrolledPlaceStays(t *testing.T) {
-	f := inside()
-	s := newStand(t, f, vi(2), tablet)
-	a := newAgenda(s.Shell, "m")
+func TestRedrawKeepsScrollOffset(t *testing.T) {
+	f := signedInFake()
+	s := newHarness(t, f, viOptions(2), tablet)
+	a := newAgendaPage(s.Shell, "m")
 	s.push(a)
 	a.scroll.Offset = fyne.NewPos(0, 200)
 	a.scroll.Refresh()
@@ -388,20 +390,20 @@ func TestScrolledPlaceStays(t *testing.T) {
 	}
 }
 
-func TestSinglePagesThatComeInDrawNothing(t *testing.T) {
-	f := inside()
-	s := newStand(t, f, vi(1), tablet)
-	s.push(newAgenda(s.Shell, "m"))
+func TestPerPageProgressDoesNotRedraw(t *testing.T) {
+	f := signedInFake()
+	s := newHarness(t, f, viOptions(1), tablet)
+	s.push(newAgendaPage(s.Shell, "m"))
 	drawn := 0
-	before := s.holder.Objects[0]
+	before := s.content.Objects[0]
 	for page := range 101 {
-		d := docs("i3")
+		d := sampleDocuments("i3")
 		d[1].Progress = session.DownloadProgress{Ready: page, Pages: 100}
 		f.meeting.Items[2].Documents = d
 		s.Update()
-		if s.holder.Objects[0] != before {
+		if s.content.Objects[0] != before {
 			drawn++
-			before = s.holder.Objects[0]
+			before = s.content.Objects[0]
 		}
 	}
 	if drawn < 1 || drawn > 5 {
@@ -410,7 +412,7 @@ func TestSinglePagesThatComeInDrawNothing(t *testing.T) {
 }
 
 func TestTickEndsWithTheShell(t *testing.T) {
-	s := newStand(t, inside(), vi(1), tablet)
+	s := newHarness(t, signedInFake(), viOptions(1), tablet)
 	ended := make(chan struct{})
 	go func() {
 		s.Tick()
@@ -420,32 +422,32 @@ func TestTickEndsWithTheShell(t *testing.T) {
 	<-ended
 }
 
-func TestChangesFromAnywhereAreDrawnOnce(t *testing.T) {
-	f := inside()
-	s := newStand(t, f, vi(1), tablet)
+func TestChangedCallsAreCoalesced(t *testing.T) {
+	f := signedInFake()
+	s := newHarness(t, f, viOptions(1), tablet)
 	for range 100 {
 		s.Changed()
 	}
 	n := 0
-	for s.run(0) {
+	for s.runPending(0) {
 		n++
 	}
 	if n != 1 {
 		t.Errorf("100 changes at once updated the screens %d times", n)
 	}
 	s.Changed()
-	if !s.run(0) {
+	if !s.runPending(0) {
 		t.Error("a later change is not shown")
 	}
 }
 
-// Who moved the page himself stays where he is when the presenter moves on it; the presenter's part is offered, and one tap leads
-// there. Another page begins anew.
-func TestThePresentersPartIsOffered(t *testing.T) {
-	s := newStand(t, inside(), Options{}, fyne.NewSize(1280, 800))
-	r := newReader(s.Shell, "m")
+// After a manual scroll the reader stops following the presenter's viewport and offers a button instead. A page turn
+// resumes following.
+func TestPresenterViewportIsOfferedAfterManualScroll(t *testing.T) {
+	s := newHarness(t, signedInFake(), Options{}, fyne.NewSize(1280, 800))
+	r := newReaderPage(s.Shell, "m")
 	s.push(r)
-	for s.run(100 * time.Millisecond) {
+	for s.runPending(100 * time.Millisecond) {
 	}
 	part := func(top float64) {
 		s.fake.reader.Viewport = &session.Viewport{Place: s.fake.reader.Position.Place, Top: top, Height: 0.2}
@@ -458,19 +460,19 @@ func TestThePresentersPartIsOffered(t *testing.T) {
 	r.page.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, 2000)})
 	was := r.page.VisibleRect()
 	part(0.7)
-	if now := r.page.VisibleRect(); now != was || r.partOffer() == nil {
-		t.Errorf("moved from %v to %v, offered %t", was, now, r.partOffer() != nil)
+	if now := r.page.VisibleRect(); now != was || r.presenterViewportButton() == nil {
+		t.Errorf("moved from %v to %v, offered %t", was, now, r.presenterViewportButton() != nil)
 	}
 	r.page.ZoomBy(1.5)
 	zoom := r.page.Zoom()
-	r.goToPart()
-	if r.page.Zoom() != zoom || r.page.VisibleRect().Y < 400 || r.partOffer() != nil {
+	r.jumpToPresenterViewport()
+	if r.page.Zoom() != zoom || r.page.VisibleRect().Y < 400 || r.presenterViewportButton() != nil {
 		t.Errorf("at %v, zoom %v", r.page.VisibleRect(), r.page.Zoom())
 	}
-	r.own, r.offered = true, true
+	r.movedByUser, r.viewportOffered = true, true
 	s.fake.reader.Page, s.fake.reader.Position.Place.Page, s.fake.reader.Viewport = 7, 7, nil
 	s.Update()
-	if r.own || r.offered {
+	if r.movedByUser || r.viewportOffered {
 		t.Error("another page does not begin anew")
 	}
 }

@@ -16,13 +16,13 @@ import (
 	"phonghop/client/internal/writing"
 )
 
-func TestTakingAllHome(t *testing.T) {
+func TestExportAll(t *testing.T) {
 	uitest.RequireDesktop(t)
-	f := written(t)
-	s := newStand(t, f, vi(1), tablet)
-	r := newReader(s.Shell, "m")
+	f := fakeWithAnnotations(t)
+	s := newHarness(t, f, viOptions(1), tablet)
+	r := newReaderPage(s.Shell, "m")
 	s.push(r)
-	r.open(notesPanel)
+	r.togglePanel(notesPanel)
 	if !s.shows(words.T("ink.take_all")) {
 		t.Errorf("does not say %q", words.T("ink.take_all"))
 	}
@@ -31,19 +31,19 @@ func TestTakingAllHome(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.pen.takeAll(directory{list})
-	r.pen.takeAll(directory{list})
-	if n := strings.Count(strings.Join(f.did, "\n"), "take all home"); n != 1 {
+	r.annotator.exportAll(exportFolder{list})
+	r.annotator.exportAll(exportFolder{list})
+	if n := strings.Count(strings.Join(f.commands, "\n"), "take all home"); n != 1 {
 		t.Fatalf("begun %d times", n)
 	}
-	f.taken(writing.DownloadProgress{Total: 3, Done: 1})
-	for s.run(0) {
+	f.exportProgress(writing.DownloadProgress{Total: 3, Done: 1})
+	for s.runPending(0) {
 	}
 	if !s.shows(words.T("ink.taking_all", 2, 3)) {
 		t.Errorf("does not say %q", words.T("ink.taking_all", 2, 3))
 	}
-	f.taken(writing.DownloadProgress{Total: 3, Done: 3, Failed: []string{"Phụ lục 1"}, Code: "network", Finished: true})
-	for s.run(0) {
+	f.exportProgress(writing.DownloadProgress{Total: 3, Done: 3, Failed: []string{"Phụ lục 1"}, Code: "network", Finished: true})
+	for s.runPending(0) {
 	}
 	if !s.shows(words.T("ink.take_all")) {
 		t.Errorf("does not say %q", words.T("ink.take_all"))
@@ -51,14 +51,14 @@ func TestTakingAllHome(t *testing.T) {
 	if !s.shows(words.T("ink.taken_some", 2, 3, "Phụ lục 1", words.Refusal("network"))) {
 		t.Errorf("does not say %q", words.T("ink.taken_some", 2, 3, "Phụ lục 1", words.Refusal("network")))
 	}
-	if r.pen.taking != nil {
+	if r.annotator.export != nil {
 		t.Error("it never ends")
 	}
-	s.run(time.Millisecond)
+	s.runPending(time.Millisecond)
 }
 
-func TestNothingIsWrittenOver(t *testing.T) {
-	newStand(t, inside(), vi(1), fyne.NewSize(360, 640))
+func TestExportNeverOverwrites(t *testing.T) {
+	newHarness(t, signedInFake(), viOptions(1), fyne.NewSize(360, 640))
 	dir := t.TempDir()
 	list, err := storage.ListerForURI(storage.NewFileURI(dir))
 	if err != nil {
@@ -66,7 +66,7 @@ func TestNothingIsWrittenOver(t *testing.T) {
 	}
 	write := func(text string, keep bool) {
 		t.Helper()
-		file, err := directory{list}.Create("2 Tờ trình.pdf")
+		file, err := exportFolder{list}.Create("2 Tờ trình.pdf")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -92,15 +92,15 @@ func TestNothingIsWrittenOver(t *testing.T) {
 	}
 }
 
-func TestWordsOfWhatWasTaken(t *testing.T) {
-	newStand(t, inside(), vi(1), fyne.NewSize(360, 640))
-	if got := takenWords(writing.DownloadProgress{Total: 2, Done: 2, Finished: true}); got != words.T("ink.taken_all", 2) {
+func TestExportSummary(t *testing.T) {
+	newHarness(t, signedInFake(), viOptions(1), fyne.NewSize(360, 640))
+	if got := exportSummary(writing.DownloadProgress{Total: 2, Done: 2, Finished: true}); got != words.T("ink.taken_all", 2) {
 		t.Error(got)
 	}
-	if got := takenWords(writing.DownloadProgress{Code: "not_found", Finished: true}); got != words.Refusal("not_found") {
+	if got := exportSummary(writing.DownloadProgress{Code: "not_found", Finished: true}); got != words.Refusal("not_found") {
 		t.Error(got)
 	}
-	many := takenWords(writing.DownloadProgress{Total: 9, Done: 9, Failed: []string{"a", "b", "c", "d", "e"}, Code: "network"})
+	many := exportSummary(writing.DownloadProgress{Total: 9, Done: 9, Failed: []string{"a", "b", "c", "d", "e"}, Code: "network"})
 	if !strings.Contains(many, "a; b; c; …") || strings.Contains(many, "d;") {
 		t.Error(many)
 	}

@@ -14,42 +14,42 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// colleagueList are the meetings that other secretaries keep: one whose secretary is away is taken over with a tap and a yes.
-type colleagueList struct {
-	still
-	shell  *Shell
-	rows   []preparing.TakeoverCandidate
-	asking bool // the server is asked
-	scroll *widget.Scroll
+// takeoverPage lists the meetings of other secretaries, so that the user can take over one whose secretary is absent.
+type takeoverPage struct {
+	baseView
+	shell   *Shell
+	rows    []preparing.TakeoverCandidate
+	pending bool // a request is in flight
+	scroll  *widget.Scroll
 }
 
-type colleagueModel struct {
+type takeoverModel struct {
 	Rows   []preparing.TakeoverCandidate
 	Asking bool
 }
 
-func (v *colleagueList) model() any {
-	v.rows = v.shell.act.TakeoverCandidates()
-	return colleagueModel{v.rows, v.asking}
+func (v *takeoverPage) model() any {
+	v.rows = v.shell.actions.TakeoverCandidates()
+	return takeoverModel{v.rows, v.pending}
 }
 
-func (v *colleagueList) name() string { return words.T("takeover.title") }
+func (v *takeoverPage) name() string { return words.T("takeover.title") }
 
-func (v *colleagueList) draw() fyne.CanvasObject {
+func (v *takeoverPage) draw() fyne.CanvasObject {
 	top := widget.NewTopBar(words.T("meetings.title"), v.shell.pop, words.T("takeover.title"))
 	objects := []fyne.CanvasObject{widget.NewText(words.T("takeover.help"), widget.StyleSecondary)}
 	for _, m := range v.rows {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title,
-			Subtitle: dotted(when(m.Starts, time.Time{}), words.T(m.PhaseKey), words.T("takeover.kept_by", strings.Join(m.Secretaries, ", "))), Chevron: true},
-			func() { v.ask(m) }))
+			Subtitle: joinWithDots(formatSchedule(m.Starts, time.Time{}), words.T(m.PhaseKey), words.T("takeover.kept_by", strings.Join(m.Secretaries, ", "))), Chevron: true},
+			func() { v.confirmTakeover(m) }))
 	}
 	if len(v.rows) == 0 {
 		objects = append(objects, widget.EmptyState(icons.Check, words.T("takeover.none"), "", nil))
 	}
-	return widget.Frame(top, body(v.scroll, listWidth, objects...), nil)
+	return widget.Frame(top, scrollBody(v.scroll, listWidth, objects...), nil)
 }
 
-// takenOverChips tell a meeting's secretary who has taken it over.
+// takenOverChips returns a chip that tells a secretary who took over their meeting.
 func takenOverChips(m agenda.MeetingRow) []*widget.Chip {
 	if m.TakenOver.Name == "" {
 		return nil
@@ -57,25 +57,25 @@ func takenOverChips(m agenda.MeetingRow) []*widget.Chip {
 	return []*widget.Chip{widget.NewChip(words.T("takeover.told", m.TakenOver.Name, words.ShortDate(m.TakenOver.At.Local())), widget.ChipNotice)}
 }
 
-func (v *colleagueList) ask(m preparing.TakeoverCandidate) {
-	if v.asking {
+func (v *takeoverPage) confirmTakeover(m preparing.TakeoverCandidate) {
+	if v.pending {
 		return
 	}
 	v.shell.confirm(widget.Confirmation{Title: words.T("takeover.ask", m.Title), Help: words.T("takeover.ask_help"), Yes: words.T("takeover.yes"), No: words.T("common.cancel")}, func() {
-		v.asking = true
-		v.shell.act.TakeOverMeeting(m.ID, func(code string) {
-			mainthread.Do(func() { v.taken(m.ID, code) })
+		v.pending = true
+		v.shell.actions.TakeOverMeeting(m.ID, func(code string) {
+			mainthread.Do(func() { v.handleResult(m.ID, code) })
 		})
 	})
 }
 
-// taken leads to the desk of the meeting.
-func (v *colleagueList) taken(id, code string) {
-	v.asking = false
+// handleResult opens the secretary's console after a successful takeover, or shows the refusal.
+func (v *takeoverPage) handleResult(id, code string) {
+	v.pending = false
 	if code != "" || v.shell.top() != view(v) {
-		v.shell.refused(code)
+		v.shell.showResult(code)
 		return
 	}
 	v.shell.pop()
-	v.shell.openDesk(id)
+	v.shell.openSecretaryConsole(id)
 }

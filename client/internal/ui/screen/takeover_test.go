@@ -11,9 +11,9 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// colleagues keep two meetings.
-func colleagues() *fake {
-	f := inside()
+// fakeWithColleagueMeetings returns a fake with two meetings of other secretaries.
+func fakeWithColleagueMeetings() *fakeActions {
+	f := signedInFake()
 	f.others = []preparing.TakeoverCandidate{
 		{ID: "x", Title: "Họp chuyên đề về phòng chống thiên tai", PhaseKey: "meetings.draft", Starts: monday.AddDate(0, 0, 2), Secretaries: []string{"Vũ Thu Hà"}},
 		{ID: "y", Title: "Giao ban tuần", PhaseKey: "meetings.published", Starts: monday.AddDate(0, 0, 7), Secretaries: []string{"Vũ Thu Hà", "Trần Văn Bình"}},
@@ -21,33 +21,32 @@ func colleagues() *fake {
 	return f
 }
 
-// Who kept a meeting that a colleague has taken over is told so in the list.
-func TestATakeoverIsTold(t *testing.T) {
-	f := inside()
+func TestTakeoverIsShownToFormerSecretary(t *testing.T) {
+	f := signedInFake()
 	f.meetings.Coming[0].TakenOver = agenda.Takeover{Name: "Vũ Thu Hà", At: monday}
-	if s := newStand(t, f, vi(1), tablet); !s.shows(words.T("takeover.told", "Vũ Thu Hà", words.ShortDate(monday))) {
+	if s := newHarness(t, f, viOptions(1), tablet); !s.shows(words.T("takeover.told", "Vũ Thu Hà", words.ShortDate(monday))) {
 		t.Error("nobody is told")
 	}
 }
 
 func TestAMeetingIsTakenOver(t *testing.T) {
-	f, o, desk := colleagues(), vi(1), ""
-	o.Consoles.Desk = func(id string, _ fyne.Window, _ Leads) Console {
+	f, o, desk := fakeWithColleagueMeetings(), viOptions(1), ""
+	o.Consoles.Desk = func(id string, _ fyne.Window, _ Navigation) Console {
 		desk = id
-		return console{widget.NewText(id, widget.StyleBody)}
+		return fakeConsole{widget.NewText(id, widget.StyleBody)}
 	}
-	s := newStand(t, f, o, tablet)
-	s.press(words.T("takeover.title"))
-	s.press("Giao ban tuần")
-	f.did = nil
-	s.answer(words.T("takeover.yes"))
-	s.wants("take over y")
-	for s.run(0) {
+	s := newHarness(t, f, o, tablet)
+	s.tap(words.T("takeover.title"))
+	s.tap("Giao ban tuần")
+	f.commands = nil
+	s.tapDialogButton(words.T("takeover.yes"))
+	s.expectCommands("take over y")
+	for s.runPending(0) {
 	}
 	if _, ok := s.top().(*consoleView); !ok || desk != "y" {
 		t.Errorf("taking over leads to %T of %q", s.top(), desk)
 	}
-	s = newStand(t, inside(), vi(1), tablet)
+	s = newHarness(t, signedInFake(), viOptions(1), tablet)
 	if s.shows(words.T("takeover.title")) {
 		t.Error("there is nothing to take over")
 	}

@@ -12,12 +12,12 @@ import (
 	"phonghop/shared/task"
 )
 
-// taskPage is one task: what is to be done, by whom and until when, what waits for a word, and what has happened.
+// taskPage shows one task: its description, people, due date, pending decisions and history.
 type taskPage struct {
-	still
+	baseView
 	shell  *Shell
 	id     task.ID
-	seen   taskModel
+	data   taskModel
 	scroll *widget.Scroll
 }
 
@@ -38,24 +38,24 @@ func (s *Shell) openTask(id task.ID) {
 func (v *taskPage) name() string { return words.T("task.title") }
 
 func (v *taskPage) model() any {
-	act := v.shell.act
-	row, there := act.Task(v.id)
+	act := v.shell.actions
+	row, exists := act.Task(v.id)
 	if row.New && v.shell.top() == view(v) {
 		act.MarkTaskSeen(v.id)
 	}
 	row.New = false
-	v.seen = taskModel{row, there, act.TaskHistory(v.id), v.family(row), act.TaskOrigin(v.id), act.Meetings().Status, words.Current()}
-	return v.seen
+	v.data = taskModel{row, exists, act.TaskHistory(v.id), v.family(row), act.TaskOrigin(v.id), act.Meetings().Status, words.Current()}
+	return v.data
 }
 
 func (v *taskPage) draw() fyne.CanvasObject {
 	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name())
-	banners := notices(v.shell.stateBanners(v.seen.Status))
-	if !v.seen.There {
+	banners := bannerStack(v.shell.statusBanners(v.data.Status))
+	if !v.data.There {
 		gone := widget.EmptyState(icons.Lock, words.T("task.gone"), words.T("task.gone_help"), nil)
-		return widget.Frame(top, widget.WithNotices(body(v.scroll, listWidth, gone), banners), nil)
+		return widget.Frame(top, widget.WithNotices(scrollBody(v.scroll, listWidth, gone), banners), nil)
 	}
-	r := v.seen.Row
+	r := v.data.Row
 	var objects []fyne.CanvasObject
 	if chips := taskChips(r); len(chips) > 0 {
 		all := make([]fyne.CanvasObject, len(chips))
@@ -64,35 +64,35 @@ func (v *taskPage) draw() fyne.CanvasObject {
 		}
 		objects = append(objects, widget.Flow(8, all...))
 	}
-	asks := v.asks()
-	asks = append(asks, v.takeOver(len(asks) == 0)...)
+	asks := v.pendingDecisions()
+	asks = append(asks, v.takeoverPanel(len(asks) == 0)...)
 	objects = append(objects, paragraphs(r.Description, widget.StyleLead))
-	objects = append(append(objects, asks...), v.facts())
+	objects = append(append(objects, asks...), v.detailsPanel())
 	buttons, foot := v.buttons(len(asks) == 0), fyne.CanvasObject(nil)
-	if buttons != nil && v.shell.narrow() { // below they would leave the words no room
+	if buttons != nil && v.shell.isPhoneWidth() { // a fixed footer would leave too little space for the text
 		objects = append(objects, buttons)
 	} else if buttons != nil {
-		foot = taskFoot(buttons)
+		foot = taskFooter(buttons)
 	}
-	objects = append(objects, v.parts()...)
-	if w := v.seen.Family.Whole; w.ID != "" {
+	objects = append(objects, v.subtaskSection()...)
+	if w := v.data.Family.Whole; w.ID != "" {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: words.T("task.whole"), Subtitle: taskTitle(w.Task), Chevron: true}, func() { v.shell.openTask(w.ID) }))
 	}
-	if o := v.seen.Origin; o.Meeting != "" {
+	if o := v.data.Origin; o.Meeting != "" {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: words.T("task.origin"), Subtitle: o.Title, Chevron: true}, func() {
 			v.shell.openOrigin(o)
 		}))
 	}
 	objects = append(objects, widget.Inset(0, 8, widget.NewText(words.T("task.history"), widget.StyleHeading)))
-	for _, p := range v.seen.Past {
-		objects = append(objects, v.past(p))
+	for _, p := range v.data.Past {
+		objects = append(objects, v.historyRow(p))
 	}
-	return widget.Frame(top, widget.WithNotices(body(v.scroll, listWidth, objects...), banners), foot)
+	return widget.Frame(top, widget.WithNotices(scrollBody(v.scroll, listWidth, objects...), banners), foot)
 }
 
-// facts are who has to do with it, and until when.
-func (v *taskPage) facts() fyne.CanvasObject {
-	r := v.seen.Row
+// detailsPanel shows the due date and the people involved.
+func (v *taskPage) detailsPanel() fyne.CanvasObject {
+	r := v.data.Row
 	var lines []fyne.CanvasObject
 	add := func(key, said string) {
 		if said != "" {
@@ -100,7 +100,7 @@ func (v *taskPage) facts() fyne.CanvasObject {
 		}
 	}
 	if r.Due != "" {
-		add("task.due_label", dueText(r.Due))
+		add("task.due_label", formatDueDate(r.Due))
 	} else if !r.IsFinished() {
 		add("task.due_label", words.T("task.no_due"))
 	}
@@ -114,34 +114,34 @@ func (v *taskPage) facts() fyne.CanvasObject {
 	}
 	add("task.helpers", helpers)
 	add("task.giver", partyText(r.Assigner))
-	add("task.paper", v.seen.Origin.Document)
+	add("task.paper", v.data.Origin.Document)
 	if r.IsApprover && r.Rules != nil && !r.IsFinished() {
-		add("task.remind", remindingOf(r.Rules))
+		add("task.remind", reminderPresetLabel(r.Rules))
 	}
 	return widget.NewPanel(widget.Column(theme.Gap, lines...))
 }
 
-// partyText is somebody with his function. Who has left the room is still named.
+// partyText formats a person's name, position and unit. People who have left the roster are still named.
 func partyText(p task.Party) string {
 	left := ""
 	if !p.RemovedAt.IsZero() {
 		left = words.T("task.left")
 	}
-	return dotted(p.Name, p.Position, p.Unit, left)
+	return joinWithDots(p.Name, p.Position, p.Unit, left)
 }
 
-// openOrigin leads to the conclusion, or the meeting, from which a task came.
+// openOrigin opens the conclusion or the meeting from which a task originated.
 func (s *Shell) openOrigin(o assigning.Origin) {
-	s.push(newAgenda(s, o.Meeting))
-	for _, i := range s.act.Meeting(o.Meeting).Items {
+	s.push(newAgendaPage(s, o.Meeting))
+	for _, i := range s.actions.Meeting(o.Meeting).Items {
 		if i.ID == o.Item && i.Readable && i.Conclusion.Number > 0 {
 			s.openConclusion(o.Meeting, o.Item)
 		}
 	}
 }
 
-// pastLook is the sign and the word of a step.
-var pastLook = map[string]struct {
+// historyStyles maps each kind of task event to its icon and translation key.
+var historyStyles = map[string]struct {
 	icon icons.Name
 	word string
 }{
@@ -166,22 +166,22 @@ var pastLook = map[string]struct {
 	task.PersonRemoved{}.Kind():      {icons.LogOut, "task.did.person_left"},
 }
 
-// past is one step: who, what, when, and his words.
-func (v *taskPage) past(p assigning.HistoryEntry) fyne.CanvasObject {
-	look, known := pastLook[p.Kind]
-	if !known { // of a newer server
+// historyRow shows one history entry: who did what and when, with their comment and files.
+func (v *taskPage) historyRow(p assigning.HistoryEntry) fyne.CanvasObject {
+	look, known := historyStyles[p.Kind]
+	if !known { // an event kind from a newer server
 		look.icon, look.word = icons.Info, "task.did.other"
 	}
 	who := p.By
 	if p.For != "" {
 		who = words.T("task.for", p.By, p.For)
 	}
-	lines := []fyne.CanvasObject{widget.NewText(dotted(words.T(look.word), who), widget.StyleStrong), widget.NewText(moment(p.At), widget.StyleSecondary)}
+	lines := []fyne.CanvasObject{widget.NewText(joinWithDots(words.T(look.word), who), widget.StyleStrong), widget.NewText(formatDateTime(p.At), widget.StyleSecondary)}
 	about := p.To.Name
 	if p.Kind == (task.ExtensionRequested{}).Kind() || p.Kind == (task.DueSet{}).Kind() {
 		about = words.T("task.no_due")
 		if p.Due != "" {
-			about = words.T("task.due", dueText(p.Due))
+			about = words.T("task.due", formatDueDate(p.Due))
 		}
 	}
 	if about != "" {
@@ -196,13 +196,13 @@ func (v *taskPage) past(p assigning.HistoryEntry) fyne.CanvasObject {
 	return widget.HangingIndent(10, widget.NewIcon(look.icon, theme.Secondary, 24), widget.Column(2, lines...))
 }
 
-// fileCard is a file of a step: a tap shows its pages.
+// fileCard returns the card of an attached file; a tap opens it.
 func (v *taskPage) fileCard(f task.File) fyne.CanvasObject {
 	size := ""
 	if f.Pages > 0 {
 		size = words.N("task.pages", f.Pages)
 	}
 	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.Name, Subtitle: size, Compact: true, Chevron: true}, func() {
-		v.shell.push(newPaper(v.shell, f.Name, func() (Document, string) { return v.shell.act.TaskDocument(v.id, f.Hash) }))
+		v.shell.push(newFileViewer(v.shell, f.Name, func() (Document, string) { return v.shell.actions.TaskDocument(v.id, f.Hash) }))
 	})
 }

@@ -12,12 +12,12 @@ import (
 	"phonghop/shared/workday"
 )
 
-func (f *fake) AmendTask(id task.ID, what string, helpers []meeting.PersonID) string {
-	return f.wish("amend %s: %s, %s", id, what, helpers)
+func (f *fakeActions) AmendTask(id task.ID, what string, helpers []meeting.PersonID) string {
+	return f.recordCommand("amend %s: %s, %s", id, what, helpers)
 }
 
-func (f *fake) SetTaskReminders(id task.ID, rules *task.ReminderRules) string {
-	code := f.wish("remind of %s", id)
+func (f *fakeActions) SetTaskReminders(id task.ID, rules *task.ReminderRules) string {
+	code := f.recordCommand("remind of %s", id)
 	for i := range f.board.Assigned {
 		if f.board.Assigned[i].ID == id && code == "" {
 			f.board.Assigned[i].Rules = rules
@@ -26,96 +26,95 @@ func (f *fake) SetTaskReminders(id task.ID, rules *task.ReminderRules) string {
 	return code
 }
 
-// helped has a task of hers with which somebody helps.
-func helped() *fake {
-	f := busy()
+// fakeWithHelper returns a fake in which a task assigned by the user has a helper.
+func fakeWithHelper() *fakeActions {
+	f := fakeWithTasks()
 	f.board.Assigned[2].Helpers = []task.Party{{Person: "nam", Name: "Nguyễn Hoài Nam"}}
 	return f
 }
 
-func givenScreens() map[string]taskScreen {
+func taskEditScreens() map[string]taskScreen {
 	upright := fyne.NewSize(800, 1280)
-	amend := func(s *stand) {
+	amend := func(s *harness) {
 		s.openTask("theirs")
 		s.top().(*taskPage).amend()
 	}
-	remind := func(s *stand) {
+	remind := func(s *harness) {
 		s.openTask("theirs")
-		s.top().(*taskPage).remind()
+		s.top().(*taskPage).openReminders()
 	}
-	more := func(s *stand) {
+	more := func(s *harness) {
 		s.openTask("theirs")
-		s.press(words.T("common.more"))
+		s.tap(words.T("common.more"))
 	}
 	return map[string]taskScreen{
-		"task-amend":        {upright, vi(1), helped, amend},
-		"task-amend-phone":  {phone, vi(1), helped, amend},
-		"task-remind":       {upright, vi(1), helped, remind},
-		"task-remind-phone": {phone, vi(1), helped, remind},
-		"task-more-phone":   {phone, vi(1), helped, more},
+		"task-amend":        {upright, viOptions(1), fakeWithHelper, amend},
+		"task-amend-phone":  {phone, viOptions(1), fakeWithHelper, amend},
+		"task-remind":       {upright, viOptions(1), fakeWithHelper, remind},
+		"task-remind-phone": {phone, viOptions(1), fakeWithHelper, remind},
+		"task-more-phone":   {phone, viOptions(1), fakeWithHelper, more},
 	}
 }
 
-func TestPicturesOfChanges(t *testing.T) { pictures(t, givenScreens()) }
+func TestTaskEditScreenshots(t *testing.T) { assertScreenshots(t, taskEditScreens()) }
 
-func TestChangesAreSeenWhole(t *testing.T) { seenWhole(t, givenScreens()) }
+func TestTaskEditScreensAreNotClipped(t *testing.T) { assertNotClipped(t, taskEditScreens()) }
 
-// The giver says anew what is to be done, and who helps.
-func TestAGivenTaskIsChanged(t *testing.T) {
-	f := helped()
-	s := newStand(t, f, vi(1), tablet)
+// The assigner edits the description and the helpers.
+func TestEditAssignedTask(t *testing.T) {
+	f := fakeWithHelper()
+	s := newHarness(t, f, viOptions(1), tablet)
 	s.openTask("theirs")
-	f.did = nil
-	s.press(words.T("common.more"))
-	s.press(words.T("task.do.amend"))
-	v := s.top().(*taskAmend)
+	f.commands = nil
+	s.tap(words.T("common.more"))
+	s.tap(words.T("task.do.amend"))
+	v := s.top().(*taskEditor)
 	if v.text.Text() != "Lập danh mục dự án trọng điểm" {
 		t.Errorf("it begins with %q", v.text.Text())
 	}
 	v.text.SetText("Lập danh mục dự án")
-	s.press("Nguyễn Hoài Nam")
-	s.press(words.T("task.add_helper"))
-	s.press("Lê Thu Hà") // she leads it
-	s.press(words.T("task.add_helper"))
-	s.press("Trần Minh Khôi")
+	s.tap("Nguyễn Hoài Nam")
+	s.tap(words.T("task.add_helper"))
+	s.tap("Lê Thu Hà") // the assignee cannot be a helper
+	s.tap(words.T("task.add_helper"))
+	s.tap("Trần Minh Khôi")
 	f.code = "bad_state"
-	s.press(words.T("common.save"))
+	s.tap(words.T("common.save"))
 	if s.top() != view(v) || !s.shows(words.Refusal("bad_state")) {
 		t.Error("what was refused is gone")
 	}
-	f.code, f.did = "", nil
-	s.press(words.T("common.save"))
-	s.wants("amend theirs: Lập danh mục dự án, [khoi]")
+	f.code, f.commands = "", nil
+	s.tap(words.T("common.save"))
+	s.expectCommands("amend theirs: Lập danh mục dự án, [khoi]")
 	if _, back := s.top().(*taskPage); !back || len(f.Texts) != 0 {
 		t.Error("one is still asked for what was changed")
 	}
 }
 
-// One tap says when people are reminded; the task tells it where it is not as usual.
+// One tap selects a schedule. The task shows it unless it is the default.
 func TestRemindersAreChosen(t *testing.T) {
-	s := newStand(t, helped(), vi(1), tablet)
+	s := newHarness(t, fakeWithHelper(), viOptions(1), tablet)
 	s.openTask("theirs")
-	for _, r := range append(remindings[1:], remindings[0]) {
-		s.press(words.T("common.more"))
-		s.press(words.T("task.remind"))
-		s.press(words.T(r.word))
+	for _, r := range append(reminderPresets[1:], reminderPresets[0]) {
+		s.tap(words.T("common.more"))
+		s.tap(words.T("task.remind"))
+		s.tap(words.T(r.labelKey))
 		if now, _ := s.fake.Task("theirs"); !now.Rules.Equal(r.rules) {
-			t.Errorf("%s: %+v", r.word, now.Rules)
+			t.Errorf("%s: %+v", r.labelKey, now.Rules)
 		}
-		if on := s.shows(words.T(r.word)); on != (r.rules != nil) {
-			t.Errorf("%s is told in the task: %t", r.word, on)
+		if on := s.shows(words.T(r.labelKey)); on != (r.rules != nil) {
+			t.Errorf("%s is told in the task: %t", r.labelKey, on)
 		}
 	}
 }
 
-// What stands under each choice is what happens by it.
-func TestWhatIsSaidOfReminders(t *testing.T) {
+func TestReminderPresetsMatchDescriptions(t *testing.T) {
 	due := time.Date(2026, 10, 16, 8, 0, 0, 0, workday.Zone) // a Friday
 	x := task.Task{ID: "t", Due: due.Format(time.DateOnly), State: task.Accepted, AssignedAt: due.AddDate(0, -1, 0), Assigner: me, Assignee: ha}
 	mornings := task.NewSchedule(workday.Calendar{}, 7*time.Hour, due)
-	for _, r := range remindings {
+	for _, r := range reminderPresets {
 		x.Rules = r.rules
-		told := "" // on each day from two weeks before to five days after
+		told := "" // each day from two weeks before to five days after the due date
 		for day := -14; day <= 5; day++ {
 			now := due.AddDate(0, 0, day)
 			said := "."
@@ -127,13 +126,13 @@ func TestWhatIsSaidOfReminders(t *testing.T) {
 			told += said
 		}
 		want := map[string]string{
-			"task.remind.usual": ".......x....x.x..x..", // five and two days before, and when it is late
+			"task.remind.usual": ".......x....x.x..x..", // five and two days before, and when overdue
 			"task.remind.often": "x......x...xxxx..xxx",
 			"task.remind.last":  "..............x..x..",
 			"task.remind.never": "....................",
-		}[r.word]
+		}[r.labelKey]
 		if told != want {
-			t.Errorf("%s: %s", r.word, told)
+			t.Errorf("%s: %s", r.labelKey, told)
 		}
 	}
 }

@@ -10,39 +10,39 @@ import (
 	"phonghop/shared/task"
 )
 
-// taskWay is one thing to do with a task.
-type taskWay struct {
-	word string // key
-	icon icons.Name
-	do   func()
+// taskAction is an action that the user can take on a task.
+type taskAction struct {
+	labelKey string
+	icon     icons.Name
+	do       func()
 }
 
-// taskButtons has the ways side by side, the first one filled where it is the next step of the screen.
-func taskButtons(filled bool, ways ...taskWay) fyne.CanvasObject {
-	out := make([]fyne.CanvasObject, len(ways))
-	for i, w := range ways {
+// taskButtons lays out the actions as buttons. If filled is true, the first is the primary button.
+func taskButtons(filled bool, actions ...taskAction) fyne.CanvasObject {
+	out := make([]fyne.CanvasObject, len(actions))
+	for i, w := range actions {
 		kind := widget.Outlined
 		if filled && i == 0 {
 			kind = widget.Filled
 		}
-		out[i] = widget.NewButton(words.T(w.word), kind, w.do).WithHeight(widget.HeightLarge).WithIcon(w.icon)
+		out[i] = widget.NewButton(words.T(w.labelKey), kind, w.do).WithHeight(widget.HeightLarge).WithIcon(w.icon)
 	}
 	return widget.Flow(theme.Gap, out...)
 }
 
-// taskFoot keeps buttons in sight below a task.
-func taskFoot(buttons fyne.CanvasObject) fyne.CanvasObject {
+// taskFooter keeps buttons visible below the scrolling content.
+func taskFooter(buttons fyne.CanvasObject) fyne.CanvasObject {
 	return widget.Column(0, widget.Divider(), widget.MaxWidth(listWidth, widget.Inset(16, 12, buttons)))
 }
 
-// asks are what waits for this person's word as the giver, each with the answers to it.
-func (v *taskPage) asks() (out []fyne.CanvasObject) {
-	r, act := v.seen.Row, v.shell.act
+// pendingDecisions returns a panel, with its response buttons, for each matter that awaits the assigner's decision.
+func (v *taskPage) pendingDecisions() (out []fyne.CanvasObject) {
+	r, act := v.data.Row, v.shell.actions
 	if !r.IsApprover || r.IsFinished() {
 		return nil
 	}
 	var files []task.File
-	panel := func(title, text string, ways ...taskWay) {
+	panel := func(title, text string, actions ...taskAction) {
 		lines := []fyne.CanvasObject{widget.NewText(title, widget.StyleStrong)}
 		if text != "" {
 			lines = append(lines, paragraphs(text, widget.StyleBody))
@@ -50,44 +50,44 @@ func (v *taskPage) asks() (out []fyne.CanvasObject) {
 		for _, f := range files {
 			lines = append(lines, v.fileCard(f))
 		}
-		lines = append(lines, taskButtons(len(out) == 0, ways...))
+		lines = append(lines, taskButtons(len(out) == 0, actions...))
 		out = append(out, widget.NewPanel(widget.Column(theme.Gap, lines...)).Colored(theme.Surface, theme.Accent))
 	}
 	if r.State == task.Submitted {
 		files = r.Result.Files
-		panel(words.T("task.judge", v.called(r.Result.By)), r.Result.Text,
-			taskWay{"task.confirm", icons.Check, func() { v.done(act.ConfirmTask(r)) }},
-			taskWay{"task.return", icons.Undo2, v.form(returnStep)})
+		panel(words.T("task.judge", v.authorName(r.Result.By)), r.Result.Text,
+			taskAction{"task.confirm", icons.Check, func() { v.handleResult(act.ConfirmTask(r)) }},
+			taskAction{"task.return", icons.Undo2, v.formOpener(returnStep)})
 		files = nil
 	}
-	no := func(w taskWish) taskWay {
-		return taskWay{"task.decline", icons.X, func() {
-			v.write(taskStep{word: "task.decline", optional: true, send: func(f *taskForm) string { return act.DeclineTaskRequest(v.id, w.ID, f.said()) }})
+	no := func(w taskRequest) taskAction {
+		return taskAction{"task.decline", icons.X, func() {
+			v.openForm(taskStep{labelKey: "task.decline", optional: true, send: func(f *taskForm) string { return act.DeclineTaskRequest(v.id, w.ID, f.comment()) }})
 		}}
 	}
-	for _, w := range wishesOf(r) {
-		switch who := v.called(w.By); w.kind {
+	for _, w := range pendingRequests(r) {
+		switch who := v.authorName(w.By); w.kind {
 		case task.Asked{}.Kind():
-			panel(words.T(w.said, who), w.Text, taskWay{"task.answer", icons.Pencil, v.form(answerStep)})
+			panel(words.T(w.messageKey, who), w.Text, taskAction{"task.answer", icons.Pencil, v.formOpener(answerStep)})
 		case task.ExtensionRequested{}.Kind():
 			until := words.T("task.no_due")
 			if w.Due != "" {
-				until = dueText(w.Due)
+				until = formatDueDate(w.Due)
 			}
-			panel(words.T(w.said, who, until), w.Text, taskWay{"task.grant", icons.Check, func() { v.done(act.SetTaskDue(v.id, w.Due, "")) }}, no(w))
+			panel(words.T(w.messageKey, who, until), w.Text, taskAction{"task.grant", icons.Check, func() { v.handleResult(act.SetTaskDue(v.id, w.Due, "")) }}, no(w))
 		case task.ReassignRequested{}.Kind():
-			panel(words.T(w.said, who, dotted(w.To.Name, w.To.Position)), w.Text, taskWay{"task.grant", icons.Check, func() { v.done(act.ReassignTask(v.id, w.To.Person, "")) }}, no(w))
+			panel(words.T(w.messageKey, who, joinWithDots(w.To.Name, w.To.Position)), w.Text, taskAction{"task.grant", icons.Check, func() { v.handleResult(act.ReassignTask(v.id, w.To.Person, "")) }}, no(w))
 		}
 	}
 	if !r.Assignee.RemovedAt.IsZero() && !r.IsAssignee {
-		panel(words.T("task.leaderless", r.Assignee.Name), "", taskWay{"task.do.change_lead", icons.Users, v.form(passStep)})
+		panel(words.T("task.leaderless", r.Assignee.Name), "", taskAction{"task.do.change_lead", icons.Users, v.formOpener(reassignStep)})
 	}
 	return out
 }
 
-// called is the name of somebody who made a step.
-func (v *taskPage) called(who task.PersonID) string {
-	for _, p := range v.seen.Past {
+// authorName returns the name of a person who appears in the task history.
+func (v *taskPage) authorName(who task.PersonID) string {
+	for _, p := range v.data.Past {
 		if p.Step.By == who {
 			return p.By
 		}
@@ -95,71 +95,71 @@ func (v *taskPage) called(who task.PersonID) string {
 	return ""
 }
 
-// buttons are this person's own next steps; nil where there are none.
+// buttons returns the buttons for the user's next steps, or nil if there are none.
 func (v *taskPage) buttons(first bool) fyne.CanvasObject {
-	ways, more := v.ways()
+	actions, more := v.availableActions()
 	if len(more) > 0 {
-		ways = append(ways, taskWay{"common.more", icons.Ellipsis, func() { v.more(more) }})
+		actions = append(actions, taskAction{"common.more", icons.Ellipsis, func() { v.showMoreActions(more) }})
 	}
-	if len(ways) == 0 {
+	if len(actions) == 0 {
 		return nil
 	}
-	return taskButtons(first, ways...)
+	return taskButtons(first, actions...)
 }
 
-// ways are the few things that fit the task's state, and those that are seldom needed.
-func (v *taskPage) ways() (ways, more []taskWay) {
-	r, act := v.seen.Row, v.shell.act
-	report := taskWay{"task.do.report", icons.FileText, v.form(reportStep)}
-	ask := taskWay{"task.do.ask", icons.Info, v.form(askStep)}
-	wish := []taskWay{{"task.do.more_time", icons.Clock, v.form(timeStep)}, {"task.do.pass", icons.Users, v.form(passStep)}}
-	judge := []taskWay{{"task.do.amend", icons.Pencil, v.amend}, {"task.do.set_due", icons.Clock, v.form(timeStep)}, {"task.do.change_lead", icons.Users, v.form(passStep)},
-		{"task.remind", icons.Bell, v.remind}, {"task.do.withdraw", icons.X, v.form(withdrawStep)}}
-	confirm := taskWay{"task.confirm", icons.Check, func() { v.done(act.ConfirmTask(r)) }}
+// availableActions returns the main actions for the task's state, and the rarely used ones for the "more" menu.
+func (v *taskPage) availableActions() (actions, more []taskAction) {
+	r, act := v.data.Row, v.shell.actions
+	report := taskAction{"task.do.report", icons.FileText, v.formOpener(reportStep)}
+	ask := taskAction{"task.do.ask", icons.Info, v.formOpener(askStep)}
+	wish := []taskAction{{"task.do.more_time", icons.Clock, v.formOpener(dueDateStep)}, {"task.do.pass", icons.Users, v.formOpener(reassignStep)}}
+	judge := []taskAction{{"task.do.amend", icons.Pencil, v.amend}, {"task.do.set_due", icons.Clock, v.formOpener(dueDateStep)}, {"task.do.change_lead", icons.Users, v.formOpener(reassignStep)},
+		{"task.remind", icons.Bell, v.openReminders}, {"task.do.withdraw", icons.X, v.formOpener(withdrawStep)}}
+	confirm := taskAction{"task.confirm", icons.Check, func() { v.handleResult(act.ConfirmTask(r)) }}
 	if r.CanDivide {
-		part := taskWay{"task.do.part", icons.Users, v.givePart}
-		wish, judge = append([]taskWay{part}, wish...), append([]taskWay{part}, judge...)
+		part := taskAction{"task.do.part", icons.Users, v.assignSubtask}
+		wish, judge = append([]taskAction{part}, wish...), append([]taskAction{part}, judge...)
 	}
 	switch {
 	case r.State == task.Confirmed && r.IsApprover:
-		return nil, []taskWay{{"task.return", icons.Undo2, v.form(returnStep)}}
+		return nil, []taskAction{{"task.return", icons.Undo2, v.formOpener(returnStep)}}
 	case r.IsFinished():
 		return nil, nil
-	case r.IsAssignee && r.IsApprover: // nobody else has a word in it
-		return []taskWay{confirm, report}, judge
+	case r.IsAssignee && r.IsApprover: // the user is both assigner and assignee
+		return []taskAction{confirm, report}, judge
 	case r.IsAssignee && r.State == task.Open:
-		return []taskWay{{"task.do.accept", icons.Check, func() { v.done(act.AcceptTask(v.id)) }}, ask}, wish
+		return []taskAction{{"task.do.accept", icons.Check, func() { v.handleResult(act.AcceptTask(v.id)) }}, ask}, wish
 	case r.IsAssignee && r.State == task.Submitted:
-		return []taskWay{report}, nil
+		return []taskAction{report}, nil
 	case r.IsAssignee:
-		return []taskWay{{"task.do.hand_in", icons.Check, v.form(handInStep)}, report}, append(wish, ask)
+		return []taskAction{{"task.do.hand_in", icons.Check, v.formOpener(submitStep)}, report}, append(wish, ask)
 	case r.IsApprover && r.State == task.Submitted:
 		return nil, judge
 	case r.IsApprover:
-		return []taskWay{{"task.do.tell", icons.Pencil, v.form(answerStep)}}, append([]taskWay{confirm}, judge...)
+		return []taskAction{{"task.do.tell", icons.Pencil, v.formOpener(answerStep)}}, append([]taskAction{confirm}, judge...)
 	}
-	return []taskWay{report, ask}, nil
+	return []taskAction{report, ask}, nil
 }
 
-// more offers what is seldom needed.
-func (v *taskPage) more(ways []taskWay) {
+// showMoreActions shows the rarely used actions in a dialog.
+func (v *taskPage) showMoreActions(actions []taskAction) {
 	var sheet *widget.Dialog
 	objects := []fyne.CanvasObject{widget.NewText(words.T("common.more"), widget.StyleHeading)}
-	for _, w := range ways {
-		objects = append(objects, widget.NewButton(words.T(w.word), widget.Outlined, func() {
+	for _, w := range actions {
+		objects = append(objects, widget.NewButton(words.T(w.labelKey), widget.Outlined, func() {
 			sheet.Hide()
 			w.do()
 		}).WithIcon(w.icon))
 	}
 	objects = append(objects, widget.NewButton(words.T("common.close"), widget.Plain, func() { sheet.Hide() }))
-	sheet = widget.NewDialog(widget.NewScroll(widget.Inset(4, 4, widget.Column(theme.Gap, objects...))), 460) // the ring around a button needs room
+	sheet = widget.NewDialog(widget.NewScroll(widget.Inset(4, 4, widget.Column(theme.Gap, objects...))), 460) // leave space for the focus ring
 	sheet.ShowOn(v.shell.window.Canvas())
 }
 
-// done tells that a step was taken, or why not.
-func (v *taskPage) done(code string) {
-	v.shell.refused(code)
+// handleResult shows a confirmation or the refusal.
+func (v *taskPage) handleResult(code string) {
+	v.shell.showResult(code)
 	if code == "" {
-		v.shell.note.show(words.T(v.seen.Status.ConfirmationKey("task.sent")))
+		v.shell.toast.show(words.T(v.data.Status.ConfirmationKey("task.sent")))
 	}
 }

@@ -11,52 +11,52 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// taskCalendar is the address at which a calendar program finds the last days of one's tasks.
+// taskCalendar is the screen that manages the URL of the calendar feed with the user's task due dates.
 type taskCalendar struct {
-	still
+	baseView
 	shell   *Shell
 	scroll  *widget.Scroll
 	status  agenda.Status
-	address string // "" for none
-	known   bool
-	under   bool // the server is asked
+	address string // "" if there is no feed
+	loaded  bool
+	pending bool // a request is in flight
 	code    string
 }
 
-// calendarButton leads there from one's own tasks.
+// calendarButton returns the button that opens the calendar feed screen.
 func (s *Shell) calendarButton() fyne.CanvasObject {
 	return widget.Flow(theme.Gap, widget.NewButton(words.T("task.calendar"), widget.Outlined, func() { s.push(newTaskCalendar(s)) }).WithIcon(icons.Calendar))
 }
 
 func newTaskCalendar(s *Shell) *taskCalendar {
 	v := &taskCalendar{shell: s, scroll: newScroll()}
-	v.ask(false)
+	v.fetchAddress(false)
 	return v
 }
 
-// ask gets the address; with renew it is a new one.
-func (v *taskCalendar) ask(renew bool) {
-	v.under, v.code = true, ""
-	v.shell.act.TaskCalendar(renew, func(address, code string) {
-		mainthread.Do(func() { v.took(address, code) })
+// fetchAddress fetches the feed URL. If renew is true, the server creates a new one.
+func (v *taskCalendar) fetchAddress(renew bool) {
+	v.pending, v.code = true, ""
+	v.shell.actions.TaskCalendar(renew, func(address, code string) {
+		mainthread.Do(func() { v.handleResult(address, code) })
 	})
 }
 
-func (v *taskCalendar) drop() {
-	v.under, v.code = true, ""
-	v.shell.act.RevokeTaskCalendar(func(code string) {
-		mainthread.Do(func() { v.took("", code) })
+func (v *taskCalendar) revoke() {
+	v.pending, v.code = true, ""
+	v.shell.actions.RevokeTaskCalendar(func(code string) {
+		mainthread.Do(func() { v.handleResult("", code) })
 	})
 	v.shell.Update()
 }
 
-// took keeps what was there where something was refused.
-func (v *taskCalendar) took(address, code string) {
-	v.under, v.code = false, code
+// handleResult stores the new URL. After a refusal it keeps the old one.
+func (v *taskCalendar) handleResult(address, code string) {
+	v.pending, v.code = false, code
 	if code == "" {
-		v.address, v.known = address, true
-	} else if v.known {
-		v.shell.note.show(words.Refusal(code))
+		v.address, v.loaded = address, true
+	} else if v.loaded {
+		v.shell.toast.show(words.Refusal(code))
 	}
 	v.shell.Update()
 }
@@ -64,32 +64,32 @@ func (v *taskCalendar) took(address, code string) {
 func (v *taskCalendar) name() string { return words.T("task.calendar") }
 
 func (v *taskCalendar) model() any {
-	v.status = v.shell.act.Meetings().Status
-	return []any{v.status, v.address, v.known, v.under, v.code, words.Current()}
+	v.status = v.shell.actions.Meetings().Status
+	return []any{v.status, v.address, v.loaded, v.pending, v.code, words.Current()}
 }
 
 func (v *taskCalendar) draw() fyne.CanvasObject {
-	b := body(v.scroll, 640, v.objects()...)
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), widget.WithNotices(b, notices(v.shell.stateBanners(v.status))), nil)
+	b := scrollBody(v.scroll, 640, v.objects()...)
+	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), widget.WithNotices(b, bannerStack(v.shell.statusBanners(v.status))), nil)
 }
 
 func (v *taskCalendar) objects() []fyne.CanvasObject {
 	button := func(key string, kind widget.ButtonKind, icon icons.Name, do func()) *widget.Button {
 		b := widget.NewButton(words.T(key), kind, do).WithIcon(icon)
-		b.SetEnabled(!v.under)
+		b.SetEnabled(!v.pending)
 		return b
 	}
 	renew := func() {
-		v.ask(true)
+		v.fetchAddress(true)
 		v.shell.Update()
 	}
 	switch {
-	case !v.known && v.code != "":
+	case !v.loaded && v.code != "":
 		return []fyne.CanvasObject{widget.EmptyState(icons.CloudOff, words.Refusal(v.code), "", button("common.retry", widget.Outlined, icons.RefreshCw, func() {
-			v.ask(false)
+			v.fetchAddress(false)
 			v.shell.Update()
 		}))}
-	case !v.known:
+	case !v.loaded:
 		return []fyne.CanvasObject{widget.EmptyState(icons.Calendar, words.T("common.loading"), "", nil)}
 	case v.address == "":
 		return []fyne.CanvasObject{widget.NewText(words.T("task.calendar_what"), widget.StyleBody),
@@ -104,9 +104,9 @@ func (v *taskCalendar) objects() []fyne.CanvasObject {
 		widget.NewPanel(widget.NewText(v.address, widget.StyleBody)),
 		widget.Flow(theme.Gap, button("task.calendar_copy", widget.Filled, icons.Copy, func() {
 			widget.CopyText(v.address)
-			v.shell.note.show(words.T("desk.copied"))
+			v.shell.toast.show(words.T("desk.copied"))
 		}).WithHeight(widget.HeightLarge)),
 		widget.NewText(words.T("task.calendar_who"), widget.StyleSecondary),
 		widget.Flow(theme.Gap, button("task.calendar_renew", widget.Outlined, icons.RefreshCw, sure("task.calendar_renew", renew)),
-			button("task.calendar_end", widget.Danger, icons.X, sure("task.calendar_end", v.drop)))}
+			button("task.calendar_end", widget.Danger, icons.X, sure("task.calendar_end", v.revoke)))}
 }

@@ -17,156 +17,158 @@ import (
 	"phonghop/shared/task"
 )
 
-// taskStep is a step of a task that needs words, a day or a person.
+// taskStep describes a task action that needs a form for a comment, a date or a person.
 type taskStep struct {
-	word     string // key of what it is called
-	optional bool   // it needs no words
-	days     bool   // it names a last day
-	people   bool   // it names somebody
-	send     func(f *taskForm) (code string)
-	// files sends the step with files, where it may have some.
-	files func(text string, files []task.File) (code string)
+	labelKey    string
+	optional    bool // the comment may be empty
+	needsDate   bool
+	needsPerson bool
+	send        func(f *taskForm) (code string)
+	// sendWithFiles is used instead of send for steps that accept attachments.
+	sendWithFiles func(text string, files []task.File) (code string)
 }
 
-// stepOf makes the step as this person takes it: the giver needs no reason.
-type stepOf func(v *taskPage) taskStep
+// stepBuilder builds a step for the current user. The assigner, for example, need not give a reason.
+type stepBuilder func(v *taskPage) taskStep
 
 func reportStep(v *taskPage) taskStep {
-	return taskStep{word: "task.do.report", files: func(text string, files []task.File) string { return v.shell.act.ReportOnTask(v.id, text, files...) }}
+	return taskStep{labelKey: "task.do.report", sendWithFiles: func(text string, files []task.File) string { return v.shell.actions.ReportOnTask(v.id, text, files...) }}
 }
 
-func handInStep(v *taskPage) taskStep {
-	return taskStep{word: "task.do.hand_in", optional: true, files: func(text string, files []task.File) string { return v.shell.act.SubmitTaskResult(v.id, text, files...) }}
+func submitStep(v *taskPage) taskStep {
+	return taskStep{labelKey: "task.do.hand_in", optional: true, sendWithFiles: func(text string, files []task.File) string {
+		return v.shell.actions.SubmitTaskResult(v.id, text, files...)
+	}}
 }
 
 func askStep(v *taskPage) taskStep {
-	return taskStep{word: "task.do.ask", send: func(f *taskForm) string { return v.shell.act.AskOnTask(v.id, f.said()) }}
+	return taskStep{labelKey: "task.do.ask", send: func(f *taskForm) string { return v.shell.actions.AskOnTask(v.id, f.comment()) }}
 }
 
 func answerStep(v *taskPage) taskStep {
 	word := "task.do.tell"
-	if !v.seen.Row.Question.IsZero() {
+	if !v.data.Row.Question.IsZero() {
 		word = "task.answer"
 	}
-	return taskStep{word: word, send: func(f *taskForm) string { return v.shell.act.AnswerOnTask(v.id, f.said()) }}
+	return taskStep{labelKey: word, send: func(f *taskForm) string { return v.shell.actions.AnswerOnTask(v.id, f.comment()) }}
 }
 
 func returnStep(v *taskPage) taskStep {
-	row := v.seen.Row // as it was read
-	return taskStep{word: "task.return", send: func(f *taskForm) string { return v.shell.act.ReturnTask(row, f.said()) }}
+	row := v.data.Row // the state that the user saw
+	return taskStep{labelKey: "task.return", send: func(f *taskForm) string { return v.shell.actions.ReturnTask(row, f.comment()) }}
 }
 
 func withdrawStep(v *taskPage) taskStep {
-	return taskStep{word: "task.do.withdraw", send: func(f *taskForm) string { return v.shell.act.WithdrawTask(v.id, f.said()) }}
+	return taskStep{labelKey: "task.do.withdraw", send: func(f *taskForm) string { return v.shell.actions.WithdrawTask(v.id, f.comment()) }}
 }
 
-func timeStep(v *taskPage) taskStep {
-	s := taskStep{word: "task.do.more_time", days: true, send: func(f *taskForm) string { return v.shell.act.SetTaskDue(v.id, f.due, f.said()) }}
-	if v.seen.Row.IsApprover {
-		s.word, s.optional = "task.do.set_due", true
+func dueDateStep(v *taskPage) taskStep {
+	s := taskStep{labelKey: "task.do.more_time", needsDate: true, send: func(f *taskForm) string { return v.shell.actions.SetTaskDue(v.id, f.due, f.comment()) }}
+	if v.data.Row.IsApprover {
+		s.labelKey, s.optional = "task.do.set_due", true
 	}
 	return s
 }
 
-func passStep(v *taskPage) taskStep {
-	s := taskStep{word: "task.do.pass", people: true, send: func(f *taskForm) string { return v.shell.act.ReassignTask(v.id, f.person.ID, f.said()) }}
-	if v.seen.Row.IsApprover {
-		s.word, s.optional = "task.do.change_lead", true
+func reassignStep(v *taskPage) taskStep {
+	s := taskStep{labelKey: "task.do.pass", needsPerson: true, send: func(f *taskForm) string { return v.shell.actions.ReassignTask(v.id, f.person.ID, f.comment()) }}
+	if v.data.Row.IsApprover {
+		s.labelKey, s.optional = "task.do.change_lead", true
 	}
 	return s
 }
 
-// form gives what a button does that opens a step.
-func (v *taskPage) form(of stepOf) func() { return func() { v.write(of(v)) } }
+// formOpener returns a button handler that opens the form of a step.
+func (v *taskPage) formOpener(of stepBuilder) func() { return func() { v.openForm(of(v)) } }
 
-func (v *taskPage) write(s taskStep) {
-	f := &taskForm{shell: v.shell, page: v, step: s, scroll: newScroll(), due: v.seen.Row.Due}
+func (v *taskPage) openForm(s taskStep) {
+	f := &taskForm{shell: v.shell, page: v, step: s, scroll: newScroll(), due: v.data.Row.Due}
 	v.shell.push(f)
-	if !s.days && !s.people && !fyne.CurrentDevice().IsMobile() {
+	if !s.needsDate && !s.needsPerson && !fyne.CurrentDevice().IsMobile() {
 		v.shell.window.Canvas().Focus(f.text.Focusable())
 	}
 }
 
-// taskForm is where the words of a step are written.
+// taskForm is the screen for filling in and sending a task step.
 type taskForm struct {
-	still
-	composing
-	shell  *Shell
-	page   *taskPage
-	step   taskStep
-	scroll *widget.Scroll
-	due    string
-	person device.PersonRow
-	with   *pane.Component // the files
-	waited bool            // the step goes by itself
+	baseView
+	draftField
+	shell             *Shell
+	page              *taskPage
+	step              taskStep
+	scroll            *widget.Scroll
+	due               string
+	person            device.PersonRow
+	attachments       *pane.Component
+	waitingForUploads bool // the step is sent automatically when its uploads finish
 }
 
-// linesOfStep are in view at once.
-const linesOfStep = 4
+// stepFieldLines is the height of a task text field in lines.
+const stepFieldLines = 4
 
-func (f *taskForm) name() string { return words.T(f.step.word) }
+func (f *taskForm) name() string { return words.T(f.step.labelKey) }
 
-// model has nothing that changes while one writes: files on their way are drawn by themselves.
+// model omits everything that changes during typing; the upload list updates itself.
 func (f *taskForm) model() any {
-	if f.with != nil && f.language == words.Current() {
+	if f.attachments != nil && f.language == words.Current() {
 		f.showFiles()
 	}
 	return []any{words.Current(), theme.Scale(), f.person, f.due}
 }
 
-// keptAs is what the step is kept under on the device, with its files.
-func (f *taskForm) keptAs() string { return keptStep(f.page.id, f.step.word) }
+// draftKey returns the storage key of the step's draft and attachments.
+func (f *taskForm) draftKey() string { return stepDraftKey(f.page.id, f.step.labelKey) }
 
-func keptStep(id task.ID, word string) string { return "task/" + string(id) + "/" + word }
+func stepDraftKey(id task.ID, word string) string { return "task/" + string(id) + "/" + word }
 
-func (f *taskForm) said() string { return strings.TrimSpace(f.text.Text()) }
+func (f *taskForm) comment() string { return strings.TrimSpace(f.text.Text()) }
 
 func (f *taskForm) draw() fyne.CanvasObject {
-	f.compose(f.shell, f.keptAs(), func() *widget.TextField {
+	f.ensureField(f.shell, f.draftKey(), func() *widget.TextField {
 		label := words.T("task.words")
 		if f.step.optional {
 			label = words.T("task.words_if_any")
 		}
-		text := widget.NewTextArea(label, "", linesOfStep)
+		text := widget.NewTextArea(label, "", stepFieldLines)
 		text.OnSubmitted = func(string) { f.send() }
 		return text
 	})
-	f.text.OnChanged = func(string) { f.changed() } // from now on: what was kept is there already
-	objects := []fyne.CanvasObject{widget.NewText(taskTitle(f.page.seen.Row.Task), widget.StyleStrong.Colored(theme.Secondary))}
-	if q := f.page.seen.Row.Question; f.step.word == "task.answer" && !q.IsZero() {
+	f.text.OnChanged = func(string) { f.onTextChanged() } // set afterwards, so that restoring the draft does not trigger it
+	objects := []fyne.CanvasObject{widget.NewText(taskTitle(f.page.data.Row.Task), widget.StyleStrong.Colored(theme.Secondary))}
+	if q := f.page.data.Row.Question; f.step.labelKey == "task.answer" && !q.IsZero() {
 		objects = append(objects, paragraphs(q.Text, widget.StyleLead))
 	}
-	if f.step.people {
+	if f.step.needsPerson {
 		objects = append(objects, f.shell.personCard("task.lead", f.person, func(p device.PersonRow) {
 			f.person = p
 			f.shell.redraw()
 		}))
 	}
-	if f.step.days {
-		objects = append(objects, f.shell.dayCard(f.due, func(due string) {
+	if f.step.needsDate {
+		objects = append(objects, f.shell.dueDateCard(f.due, func(due string) {
 			f.due = due
 			f.shell.redraw()
 		}))
 	}
 	objects = append(objects, f.text)
-	f.with = nil
-	if f.step.files != nil && f.shell.options.Consoles.Pick != nil {
-		f.with = pane.NewComponent()
+	f.attachments = nil
+	if f.step.sendWithFiles != nil && f.shell.options.Consoles.Pick != nil {
+		f.attachments = pane.NewComponent()
 		f.showFiles()
-		objects = append(objects, f.with.Object())
+		objects = append(objects, f.attachments.Object())
 	}
 	objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, f.cancel).WithHeight(widget.HeightLarge),
 		widget.NewButton(words.T("common.send"), widget.Filled, f.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send)))
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), f.shell.pop, f.name()), body(f.scroll, 640, objects...), nil)
+	return widget.Frame(widget.NewTopBar(words.T("common.back"), f.shell.pop, f.name()), scrollBody(f.scroll, 640, objects...), nil)
 }
 
-// showFiles draws what goes with the step, and the way to add more.
+// showFiles refreshes the list of attachments and the button that adds more.
 func (f *taskForm) showFiles() {
-	with := f.shell.act.StepAttachments(f.keptAs())
+	with := f.shell.actions.StepAttachments(f.draftKey())
 	for i := range with.Files {
-		inSteps(&with.Files[i])
+		quantizeUpload(&with.Files[i])
 	}
-	if f.with.Show(with, func() fyne.CanvasObject { return f.files(with) }) {
+	if f.attachments.Show(with, func() fyne.CanvasObject { return f.files(with) }) {
 		f.scroll.Refresh()
 	}
 }
@@ -174,7 +176,7 @@ func (f *taskForm) showFiles() {
 func (f *taskForm) files(with assigning.Attachments) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	for _, u := range with.Files {
-		leave := func() { f.shell.act.DetachFromStep(f.keptAs(), u.ID) }
+		leave := func() { f.shell.actions.DetachFromStep(f.draftKey(), u.ID) }
 		if u.Stage != preparing.UploadDone {
 			objects = append(objects, f.shell.uploadRow(u, leave))
 			continue
@@ -189,7 +191,7 @@ func (f *taskForm) files(with assigning.Attachments) fyne.CanvasObject {
 		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(words.T("task.add_file"), widget.Outlined, func() {
 			f.shell.options.Consoles.Pick(f.shell.window, func(files []preparing.File) {
 				for _, file := range files {
-					f.shell.act.AttachToStep(f.keptAs(), file)
+					f.shell.actions.AttachToStep(f.draftKey(), file)
 				}
 				f.shell.Update()
 			})
@@ -200,77 +202,77 @@ func (f *taskForm) files(with assigning.Attachments) fyne.CanvasObject {
 
 func (f *taskForm) send() {
 	var why string
-	with := f.shell.act.StepAttachments(f.keptAs())
+	with := f.shell.actions.StepAttachments(f.draftKey())
 	switch {
-	case f.step.people && f.person.ID == "":
-		f.shell.note.show(words.T("task.choose_person"))
+	case f.step.needsPerson && f.person.ID == "":
+		f.shell.toast.show(words.T("task.choose_person"))
 		return
-	case f.step.days && f.due == f.page.seen.Row.Due:
-		f.shell.note.show(words.T("task.choose_day"))
+	case f.step.needsDate && f.due == f.page.data.Row.Due:
+		f.shell.toast.show(words.T("task.choose_day"))
 		return
-	case f.said() == "" && !f.step.optional && len(with.Files) == 0:
+	case f.comment() == "" && !f.step.optional && len(with.Files) == 0:
 		why = words.T("desk.needed")
-	case len([]rune(f.said())) > task.MaxText:
+	case len([]rune(f.comment())) > task.MaxText:
 		why = words.Refusal("too_long")
-	case f.step.files != nil:
+	case f.step.sendWithFiles != nil:
 		waits, code := f.sendWithFiles()
-		if f.waited = waits; waits {
+		if f.waitingForUploads = waits; waits {
 			f.shell.Update()
 			return
 		}
-		why = refusalOf(code)
+		why = refusalText(code)
 	default:
-		why = refusalOf(f.step.send(f))
+		why = refusalText(f.step.send(f))
 	}
 	if why != "" {
 		f.text.SetError(why)
-		f.scroll.Refresh() // the words under a field take room
+		f.scroll.Refresh() // the error text under the field changes the layout
 		return
 	}
-	f.written.Discard()
+	f.draft.Discard()
 	f.shell.pop()
-	f.page.done("")
+	f.page.handleResult("")
 }
 
-// changed has a step that waits for its files wait for the person again, who writes something else now.
-func (f *taskForm) changed() {
-	if f.with != nil && f.shell.act.StepAttachments(f.keptAs()).Waits {
-		f.shell.act.CancelSendStep(f.keptAs())
+// onTextChanged cancels the automatic send of a step that waits for uploads, because the user is editing it again.
+func (f *taskForm) onTextChanged() {
+	if f.attachments != nil && f.shell.actions.StepAttachments(f.draftKey()).Waits {
+		f.shell.actions.CancelSendStep(f.draftKey())
 		f.showFiles()
 	}
 }
 
-// cancel leaves the step unsent; what was written is there the next time.
+// cancel closes the form without sending. The draft is kept.
 func (f *taskForm) cancel() {
-	f.shell.act.CancelSendStep(f.keptAs())
+	f.shell.actions.CancelSendStep(f.draftKey())
 	f.shell.pop()
 }
 
-func refusalOf(code string) string {
+func refusalText(code string) string {
 	if code == "" {
 		return ""
 	}
 	return words.Refusal(code)
 }
 
-// sendWithFiles sends the step once its files are there. The words stay on the device until then.
+// sendWithFiles sends the step once its uploads have finished. The draft stays on the device until then.
 func (f *taskForm) sendWithFiles() (waits bool, code string) {
-	act, text, name := f.shell.act, f.said(), f.keptAs()
+	act, text, name := f.shell.actions, f.comment(), f.draftKey()
 	return act.SendStep(name, func(files []task.File) string {
-		code := f.step.files(text, files)
+		code := f.step.sendWithFiles(text, files)
 		if code == "" {
 			act.SaveDraft(name, "")
-			mainthread.Do(f.gone)
+			mainthread.Do(f.onAutoSent)
 		}
 		return code
 	})
 }
 
-// gone leaves the form of a step that went by itself.
-func (f *taskForm) gone() {
-	if f.shell.ctx.Err() == nil && f.shell.top() == view(f) && f.waited {
-		f.written.Discard()
+// onAutoSent closes the form after the step has been sent automatically.
+func (f *taskForm) onAutoSent() {
+	if f.shell.ctx.Err() == nil && f.shell.top() == view(f) && f.waitingForUploads {
+		f.draft.Discard()
 		f.shell.pop()
-		f.page.done("")
+		f.page.handleResult("")
 	}
 }

@@ -10,11 +10,11 @@ import (
 	"phonghop/shared/task"
 )
 
-func (f *fake) TakeOverTask(id task.ID) string { return f.wish("take over %s", id) }
+func (f *fakeActions) TakeOverTask(id task.ID) string { return f.recordCommand("take over %s", id) }
 
-// leftBehind has a task that she wrote down for a chairman who has left.
-func leftBehind() *fake {
-	f := busy()
+// fakeWithOrphanedTask returns a fake with a task that the user entered for a chair who has since left.
+func fakeWithOrphanedTask() *fakeActions {
+	f := fakeWithTasks()
 	gone := khoi
 	gone.RemovedAt = monday
 	f.board.Assigned = append([]assigning.Row{{CanTakeOver: true, NeedsAction: true, IsApprover: true, Days: 9, Task: task.Task{ID: "left", Description: "Rà soát quy hoạch sử dụng đất của các xã sau sắp xếp", Due: "2026-12-04",
@@ -23,29 +23,29 @@ func leftBehind() *fake {
 	return f
 }
 
-func leftScreens() map[string]taskScreen {
+func orphanedTaskScreens() map[string]taskScreen {
 	return map[string]taskScreen{
-		"task-left":       {fyne.NewSize(800, 1280), vi(1), leftBehind, open("left")},
-		"task-left-phone": {phone, vi(1), leftBehind, open("left")},
+		"task-left":       {fyne.NewSize(800, 1280), viOptions(1), fakeWithOrphanedTask, taskOpener("left")},
+		"task-left-phone": {phone, viOptions(1), fakeWithOrphanedTask, taskOpener("left")},
 	}
 }
 
-func TestPicturesOfWhatWasLeft(t *testing.T) { pictures(t, leftScreens()) }
+func TestOrphanedTaskScreenshots(t *testing.T) { assertScreenshots(t, orphanedTaskScreens()) }
 
-func TestWhatWasLeftIsSeenWhole(t *testing.T) { seenWhole(t, leftScreens()) }
+func TestOrphanedTaskScreensAreNotClipped(t *testing.T) { assertNotClipped(t, orphanedTaskScreens()) }
 
-// A secretary of the office finds a task whose giver has left among what asks for her, and takes it over with a tap.
+// A task whose assigner has left appears among a secretary's pending tasks, and one tap takes it over.
 func TestATaskIsTakenOver(t *testing.T) {
-	f := leftBehind()
-	s := newStand(t, f, vi(1), tablet)
-	openList(s)
-	f.did = nil
+	f := fakeWithOrphanedTask()
+	s := newHarness(t, f, viOptions(1), tablet)
+	openTaskList(s)
+	f.commands = nil
 	if !s.shows(words.T("task.no_giver")) {
 		t.Error("the list does not say what it waits for")
 	}
-	s.press(taskTitle(f.board.Assigned[0].Task))
-	s.press(words.T("task.do.take_over"))
-	s.wants("take over left")
+	s.tap(taskTitle(f.board.Assigned[0].Task))
+	s.tap(words.T("task.do.take_over"))
+	s.expectCommands("take over left")
 	f.board.Assigned[0].CanTakeOver = false
 	s.Update()
 	if s.shows(words.T("task.do.take_over")) {

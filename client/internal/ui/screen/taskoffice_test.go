@@ -17,13 +17,13 @@ import (
 	"phonghop/shared/task"
 )
 
-func (f *fake) TaskReport(form string, look session.TaskFilter, done func([]byte, string)) {
-	f.note("tasks as %s, over: %t", form, look.IncludeFinished)
+func (f *fakeActions) TaskReport(form string, look session.TaskFilter, done func([]byte, string)) {
+	f.record("tasks as %s, over: %t", form, look.IncludeFinished)
 	done([]byte(form), f.code)
 }
 
-// someFigures are those of two years.
-var someFigures = []task.Stats{
+// sampleTaskStats covers two years.
+var sampleTaskStats = []task.Stats{
 	{Unit: "", Month: "2026-11", Open: 1},
 	{Unit: "Sở Nông nghiệp và Môi trường", Month: "2025-12", InTime: 9, Late: 1},
 	{Unit: "Sở Nông nghiệp và Môi trường", Month: "2026-10", InTime: 12, Late: 3, Open: 4},
@@ -32,15 +32,15 @@ var someFigures = []task.Stats{
 	{Unit: "Sở Xây dựng", Month: "2026-11", InTime: 2, Late: 4, Open: 3, Overdue: 5},
 }
 
-func (f *fake) TaskStatistics(_ session.TaskFilter, done func([]task.Stats, string)) {
+func (f *fakeActions) TaskStatistics(_ session.TaskFilter, done func([]task.Stats, string)) {
 	if f.code != "" {
 		done(nil, f.code)
 		return
 	}
-	done(someFigures, "")
+	done(sampleTaskStats, "")
 }
 
-func (f *fake) TaskCalendar(renew bool, done func(address, code string)) {
+func (f *fakeActions) TaskCalendar(renew bool, done func(address, code string)) {
 	if renew && f.code == "" {
 		f.renewed++
 		f.calendar = fmt.Sprintf("https://192.168.1.10:8443/v1/calendars/0193a5c2-7d1e-7c3a-9b54-3f1f6a2f0c11/%d7QXN2K4MZP5RTVW6YABCDEFGH", f.renewed)
@@ -48,133 +48,133 @@ func (f *fake) TaskCalendar(renew bool, done func(address, code string)) {
 	done(f.calendar, f.code)
 }
 
-func (f *fake) RevokeTaskCalendar(done func(string)) {
+func (f *fakeActions) RevokeTaskCalendar(done func(string)) {
 	if f.code == "" {
 		f.calendar = ""
 	}
 	done(f.code)
 }
 
-// officeScreens are those of which there is a picture.
-func officeScreens() map[string]struct {
+// taskReportScreens returns the cases that have a golden image.
+func taskReportScreens() map[string]struct {
 	size fyne.Size
 	look Options
-	then func(*stand)
+	then func(*harness)
 } {
-	dark := en(theme.Dark)
-	board := func(s *stand) { s.push(&taskBoard{shell: s.Shell, scroll: newScroll()}) }
-	save := func(s *stand) { s.push(&taskSave{shell: s.Shell, scroll: newScroll()}) }
-	figures := func(s *stand) { s.push(newTaskFigures(s.Shell)) }
-	calendar := func(s *stand) { s.push(newTaskCalendar(s.Shell)) }
-	withAddress := func(s *stand) {
+	dark := enOptions(theme.Dark)
+	board := func(s *harness) { s.push(&taskBoard{shell: s.Shell, scroll: newScroll()}) }
+	save := func(s *harness) { s.push(&taskExportPage{shell: s.Shell, scroll: newScroll()}) }
+	figures := func(s *harness) { s.push(newTaskStatsPage(s.Shell)) }
+	calendar := func(s *harness) { s.push(newTaskCalendar(s.Shell)) }
+	withAddress := func(s *harness) {
 		s.fake.TaskCalendar(true, func(string, string) {})
 		calendar(s)
 	}
 	return map[string]struct {
 		size fyne.Size
 		look Options
-		then func(*stand)
+		then func(*harness)
 	}{
-		"tasks-office-phone":   {phone, vi(1), board},
-		"tasks-save":           {tablet, vi(1), save},
+		"tasks-office-phone":   {phone, viOptions(1), board},
+		"tasks-save":           {tablet, viOptions(1), save},
 		"tasks-save-phone":     {phone, dark, save},
-		"tasks-calendar-none":  {phone, vi(1), calendar},
-		"tasks-calendar":       {tablet, vi(1), withAddress},
+		"tasks-calendar-none":  {phone, viOptions(1), calendar},
+		"tasks-calendar":       {tablet, viOptions(1), withAddress},
 		"tasks-calendar-phone": {phone, dark, withAddress},
-		"tasks-figures":        {fyne.NewSize(800, 1280), vi(1), figures},
+		"tasks-figures":        {fyne.NewSize(800, 1280), viOptions(1), figures},
 		"tasks-figures-phone":  {phone, dark, figures},
-		"tasks-figures-200":    {tablet, vi(2), figures},
-		"tasks-figures-months": {fyne.NewSize(800, 1280), en(theme.Dark), func(s *stand) {
+		"tasks-figures-200":    {tablet, viOptions(2), figures},
+		"tasks-figures-months": {fyne.NewSize(800, 1280), enOptions(theme.Dark), func(s *harness) {
 			figures(s)
-			s.settle()
-			v := s.top().(*taskFigures)
-			v.months, v.year = true, "2026"
+			s.drain()
+			v := s.top().(*taskStatsPage)
+			v.byMonth, v.year = true, "2026"
 			s.redraw()
 		}},
 	}
 }
 
-func saves(o Options) Options {
+func withSaveDialog(o Options) Options {
 	o.Consoles.Save = func(fyne.Window, string, []byte, func(string)) {}
 	return o
 }
 
-// settle has the answers of the server shown.
-func (s *stand) settle() {
-	for s.run(0) {
+// drain runs all queued main-goroutine work, so that server responses are shown.
+func (s *harness) drain() {
+	for s.runPending(0) {
 	}
 }
 
-// The list of tasks is two taps away, in each form; a refusal is told.
-func TestTheListOfTasksIsSaved(t *testing.T) {
-	f, o := busy(), vi(1)
+// Each format takes two taps, and a refusal is shown.
+func TestExportTaskList(t *testing.T) {
+	f, o := fakeWithTasks(), viOptions(1)
 	var kept []string
 	o.Consoles.Save = func(_ fyne.Window, name string, data []byte, done func(string)) {
 		kept = append(kept, name+" "+string(data))
 		done("")
 	}
-	s := newStand(t, f, o, tablet)
+	s := newHarness(t, f, o, tablet)
 	s.push(&taskBoard{shell: s.Shell, scroll: newScroll()})
-	if !s.icon(words.T("common.save")) {
+	if !s.tapIcon(words.T("common.save")) {
 		t.Fatal("the board cannot be saved")
 	}
-	f.did = nil
-	s.press(words.T("papers.excel"))
-	s.settle()
-	s.press(words.T("papers.word"))
-	s.settle()
-	s.wants("tasks as xlsx, over: false", "tasks as docx, over: false")
+	f.commands = nil
+	s.tap(words.T("papers.excel"))
+	s.drain()
+	s.tap(words.T("papers.word"))
+	s.drain()
+	s.expectCommands("tasks as xlsx, over: false", "tasks as docx, over: false")
 	if want := []string{"danh-sach-viec.xlsx xlsx", "danh-sach-viec.docx docx"}; !slices.Equal(kept, want) || !s.shows(words.T("vote.chair.saved")) {
 		t.Errorf("kept %q", kept)
 	}
-	s.top().(*taskSave).over = true
+	s.top().(*taskExportPage).includeClosed = true
 	f.code = "network"
-	s.press(words.T("papers.pdf"))
-	s.settle()
-	s.wants("tasks as pdf, over: true")
+	s.tap(words.T("papers.pdf"))
+	s.drain()
+	s.expectCommands("tasks as pdf, over: true")
 	if len(kept) != 2 || !s.shows(words.Refusal("network")) {
 		t.Errorf("kept %q, and nothing says why not more", kept)
 	}
 }
 
-// The figures can be read by unit and by month, of one year or all; what the network kept back can be asked for again.
-func TestTasksAreCounted(t *testing.T) {
-	f := busy()
+// Statistics can be grouped by unit or month and filtered by year. A network failure can be retried.
+func TestTaskStatistics(t *testing.T) {
+	f := fakeWithTasks()
 	f.code = "network"
-	s := newStand(t, f, vi(1), tablet)
+	s := newHarness(t, f, viOptions(1), tablet)
 	s.push(&taskBoard{shell: s.Shell, scroll: newScroll()})
-	s.icon(words.T("task.figures"))
-	s.settle()
+	s.tapIcon(words.T("task.figures"))
+	s.drain()
 	if !s.shows(words.Refusal("network")) {
 		t.Fatal("nothing says why there are no figures")
 	}
 	f.code = ""
-	s.press(words.T("common.retry"))
-	s.settle()
-	v := s.top().(*taskFigures)
+	s.tap(words.T("common.retry"))
+	s.drain()
+	v := s.top().(*taskStatsPage)
 	for _, want := range []string{words.N("task.given_count", 82), words.T("task.in_time") + " 48", words.T("task.late") + " 7", "Sở Xây dựng", words.T("task.no_unit")} {
 		if !s.shows(want) {
 			t.Errorf("no %q", want)
 		}
 	}
-	v.months, v.year = true, "2025"
-	v.follow()
+	v.byMonth, v.year = true, "2025"
+	v.refreshChart()
 	if !s.shows(monthText("2025-12")) || s.shows(monthText("2026-10")) || !s.shows(words.N("task.given_count", 10)) {
 		t.Error("the months are not those of the year")
 	}
 }
 
-// One's calendar has an address from the first tap on; another one, or none, is asked for twice.
-func TestTheAddressOfACalendar(t *testing.T) { synctest.Test(t, addressOfACalendar) }
+// One tap creates the feed URL. Renewing or revoking it needs confirmation.
+func TestCalendarFeedURL(t *testing.T) { synctest.Test(t, testCalendarFeedURL) }
 
-func addressOfACalendar(t *testing.T) {
-	f := busy()
-	s := newStand(t, f, vi(1), tablet)
-	s.push(newTasks(s.Shell))
+func testCalendarFeedURL(t *testing.T) {
+	f := fakeWithTasks()
+	s := newHarness(t, f, viOptions(1), tablet)
+	s.push(newTasksPage(s.Shell))
 	press := func(keys ...string) {
 		for _, key := range keys {
-			s.press(words.T(key))
-			s.settle()
+			s.tap(words.T(key))
+			s.drain()
 		}
 	}
 	press("task.calendar", "task.calendar_make", "task.calendar_copy")
@@ -187,7 +187,7 @@ func addressOfACalendar(t *testing.T) {
 		t.Error("one tap ends the old address")
 	}
 	sure := func(key string) {
-		time.Sleep(2 * widget.PressGuardDelay) // of the bubble's own clock
+		time.Sleep(2 * widget.PressGuardDelay) // synctest's fake clock
 		press(key)
 	}
 	if sure("task.calendar_renew"); f.calendar == first || !s.shows(f.calendar) {
@@ -205,28 +205,28 @@ func addressOfACalendar(t *testing.T) {
 	}
 }
 
-func TestPicturesOfTheOfficesTasks(t *testing.T) {
+func TestTaskReportScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	for name, c := range officeScreens() {
+	for name, c := range taskReportScreens() {
 		t.Run(name, func(t *testing.T) {
-			s := newStand(t, busy(), saves(c.look), c.size)
+			s := newHarness(t, fakeWithTasks(), withSaveDialog(c.look), c.size)
 			c.then(s)
-			s.settle()
-			s.looksLike(name)
+			s.drain()
+			s.assertScreenshot(name)
 		})
 	}
 }
 
-func TestTheOfficesTasksAreSeenWhole(t *testing.T) {
+func TestTaskReportScreensAreNotClipped(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	for name, c := range officeScreens() {
+	for name, c := range taskReportScreens() {
 		for _, d := range uitest.Devices {
 			t.Run(fmt.Sprint(name, " ", d), func(t *testing.T) {
-				o := saves(c.look)
+				o := withSaveDialog(c.look)
 				o.Preferences.Language, o.Preferences.Scale = d.Language, d.Scale
-				s := newStand(t, busy(), o, d.Sizes[0])
+				s := newHarness(t, fakeWithTasks(), o, d.Sizes[0])
 				c.then(s)
-				s.settle()
+				s.drain()
 				d.CheckLayout(t, s.window.Canvas(), s.Update)
 			})
 		}

@@ -12,24 +12,24 @@ import (
 	"phonghop/shared/task"
 )
 
-func (f *fake) Subtasks(id task.ID) []assigning.Row {
+func (f *fakeActions) Subtasks(id task.ID) []assigning.Row {
 	return slices.DeleteFunc(slices.Concat(f.board.Mine, f.board.Assigned), func(r assigning.Row) bool { return r.Parent != id })
 }
 
-// SubtaskAssignOptions leaves out the chairman, who gave it, and herself.
-func (f *fake) SubtaskAssignOptions(task.ID) assigning.AssignOptions {
+// SubtaskAssignOptions excludes the assigner and the user.
+func (f *fakeActions) SubtaskAssignOptions(task.ID) assigning.AssignOptions {
 	no := func(p device.PersonRow) bool { return p.ID == "khoi" || p.ID == hoa.ID || p.Screen }
-	return assigning.AssignOptions{CanAssign: true, InOwnName: true, People: slices.DeleteFunc(people(), no), Recent: people()[2:3]}
+	return assigning.AssignOptions{CanAssign: true, InOwnName: true, People: slices.DeleteFunc(samplePeople(), no), Recent: samplePeople()[2:3]}
 }
 
-func (f *fake) NewSubtask(whole task.ID) assigning.Draft {
+func (f *fakeActions) NewSubtask(whole task.ID) assigning.Draft {
 	r, _ := f.Task(whole)
 	return assigning.Draft{Parent: whole, Due: r.Due}
 }
 
-// divided has a task that she leads, and what she gave of it to others.
-func divided() *fake {
-	f := busy()
+// fakeWithSubtasks returns a fake in which the user has split one of their tasks into subtasks.
+func fakeWithSubtasks() *fakeActions {
+	f := fakeWithTasks()
 	going := &f.board.Mine[3]
 	going.CanDivide = true
 	part := func(id, what, due string, lead task.Party, state task.State) assigning.Row {
@@ -46,71 +46,72 @@ func divided() *fake {
 	return f
 }
 
-func dividedScreens() map[string]taskScreen {
+func subtaskScreens() map[string]taskScreen {
 	upright := fyne.NewSize(800, 1280)
-	give := func(s *stand) {
+	give := func(s *harness) {
 		s.openTask("going")
-		s.top().(*taskPage).givePart()
+		s.top().(*taskPage).assignSubtask()
 		s.window.Canvas().Unfocus()
 	}
 	return map[string]taskScreen{
-		"task-parts": {upright, vi(1), divided, open("going")},
-		"task-parts-phone": {phone, vi(1), divided, func(s *stand) {
+		"task-parts": {upright, viOptions(1), fakeWithSubtasks, taskOpener("going")},
+		"task-parts-phone": {phone, viOptions(1), fakeWithSubtasks, func(s *harness) {
 			s.openTask("going")
 			scroll := s.top().(*taskPage).scroll
 			scroll.Offset = fyne.NewPos(0, 580)
 			scroll.Refresh()
 		}},
-		"task-give-part":       {upright, vi(1), divided, give},
-		"task-give-part-phone": {phone, vi(1), divided, give},
+		"task-give-part":       {upright, viOptions(1), fakeWithSubtasks, give},
+		"task-give-part-phone": {phone, viOptions(1), fakeWithSubtasks, give},
 	}
 }
 
-func TestPicturesOfParts(t *testing.T) { pictures(t, dividedScreens()) }
+func TestSubtaskScreenshots(t *testing.T) { assertScreenshots(t, subtaskScreens()) }
 
-func TestPartsAreSeenWhole(t *testing.T) { seenWhole(t, dividedScreens()) }
+func TestSubtaskScreensAreNotClipped(t *testing.T) { assertNotClipped(t, subtaskScreens()) }
 
-// Who leads a task gives a part of it to somebody, whether he gives tasks otherwise or not, and finds it in the task.
-func TestATaskIsDivided(t *testing.T) {
-	f := divided()
-	s := newStand(t, f, vi(1), tablet)
+// An assignee can create a subtask even without the general right to assign tasks.
+func TestAssignSubtask(t *testing.T) {
+	f := fakeWithSubtasks()
+	s := newHarness(t, f, viOptions(1), tablet)
 	s.openTask("going")
 	if !s.shows(words.T("task.parts_done", "1", "4")) {
 		t.Error("it is not said how far the parts are")
 	}
-	s.press(words.T("common.more"))
-	s.press(words.T("task.do.part"))
-	s.types("Sở Tài chính lập dự toán")
-	s.press(words.T("task.give_now"))
-	if want := (assigning.Draft{Description: "Sở Tài chính lập dự toán", Assignee: "ha", Due: "2026-12-31", Parent: "going"}); len(f.given) != 1 || !slices.EqualFunc(f.given, []assigning.Draft{want}, sameWish) {
+	s.tap(words.T("common.more"))
+	s.tap(words.T("task.do.part"))
+	s.typeText("Sở Tài chính lập dự toán")
+	s.tap(words.T("task.give_now"))
+	if want := (assigning.Draft{Description: "Sở Tài chính lập dự toán", Assignee: "ha", Due: "2026-12-31", Parent: "going"}); len(f.given) != 1 || !slices.EqualFunc(f.given, []assigning.Draft{want}, sameTaskDraft) {
 		t.Fatalf("%+v", f.given)
 	}
 	if _, back := s.top().(*taskPage); !back {
 		t.Error("after it was given one is elsewhere")
 	}
-	s.press("Lập dự toán kinh phí chuyển đổi số")
-	s.press(words.T("task.whole"))
+	s.tap("Lập dự toán kinh phí chuyển đổi số")
+	s.tap(words.T("task.whole"))
 	if at := s.top().(*taskPage); at.id != "going" {
 		t.Errorf("a part leads to %s", at.id)
 	}
 }
 
-// A part goes back to nobody who gave the task, whatever the sentence says; its own day comes before that of the whole.
-func TestAPartIsNotGivenBack(t *testing.T) {
-	f := divided()
-	s := newStand(t, f, vi(1), tablet)
+// A subtask is never assigned to the parent's assigner, whatever the text says. A date in its text overrides the
+// parent's.
+func TestSubtaskCannotGoToAssigner(t *testing.T) {
+	f := fakeWithSubtasks()
+	s := newHarness(t, f, viOptions(1), tablet)
 	s.openTask("going")
-	s.top().(*taskPage).givePart()
-	v := s.top().(*taskGive)
-	if v.takes("khoi") || v.takes(hoa.ID) || !v.takes("nam") {
-		t.Errorf("to choose from are %+v", v.giving.People)
+	s.top().(*taskPage).assignSubtask()
+	v := s.top().(*assignForm)
+	if v.canAssignTo("khoi") || v.canAssignTo(hoa.ID) || !v.canAssignTo("nam") {
+		t.Errorf("to choose from are %+v", v.candidates.People)
 	}
-	s.types("Góp ý trước ngày 15/12")
-	if v.wish.Due != "2026-12-15" {
-		t.Errorf("until %s", v.wish.Due)
+	s.typeText("Góp ý trước ngày 15/12")
+	if v.taskDraft.Due != "2026-12-15" {
+		t.Errorf("until %s", v.taskDraft.Due)
 	}
 }
 
-func sameWish(a, b assigning.Draft) bool {
+func sameTaskDraft(a, b assigning.Draft) bool {
 	return a.Description == b.Description && a.Assignee == b.Assignee && a.Due == b.Due && a.Assigner == b.Assigner && a.Parent == b.Parent
 }

@@ -18,27 +18,27 @@ import (
 	"phonghop/shared/workday"
 )
 
-// personCard names who was chosen, and leads to the people.
+// personCard shows the selected person and opens the person picker.
 func (s *Shell) personCard(key string, chosen device.PersonRow, then func(device.PersonRow)) fyne.CanvasObject {
-	return s.chosenCard(key, chosen, func() { s.pickPerson(key, then) })
+	return s.selectedPersonCard(key, chosen, func() { s.pickPerson(key, then) })
 }
 
-func (s *Shell) chosenCard(key string, chosen device.PersonRow, change func()) fyne.CanvasObject {
+func (s *Shell) selectedPersonCard(key string, chosen device.PersonRow, change func()) fyne.CanvasObject {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: words.T("task.choose_person"), Subtitle: words.T(key), Chevron: true}
 	if chosen.ID != "" {
-		data.Title, data.Subtitle, data.Badge = chosen.Name, dotted(words.T(key), chosen.Position, chosen.Unit), widget.Badge{Text: initials(chosen.Name)}
+		data.Title, data.Subtitle, data.Badge = chosen.Name, joinWithDots(words.T(key), chosen.Position, chosen.Unit), widget.Badge{Text: initials(chosen.Name)}
 	}
 	return widget.NewCard(data, change)
 }
 
 func (s *Shell) pickPerson(key string, then func(device.PersonRow)) {
 	s.pickFrom(key, func() (all, usual []device.PersonRow) {
-		g := s.act.TaskAssignOptions()
+		g := s.actions.TaskAssignOptions()
 		return g.People, g.Recent
 	}, then)
 }
 
-// helperButtons are those who help: a tap takes one away again. Who leads is none of them.
+// helperButtons returns a remove button for each helper and a button to add one. The assignee cannot be a helper.
 func helperButtons(all []meeting.PersonID, lead meeting.PersonID, called func(meeting.PersonID) string, pick func(then func(device.PersonRow)), set func(to []meeting.PersonID)) fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for i, id := range all {
@@ -55,119 +55,119 @@ func helperButtons(all []meeting.PersonID, lead meeting.PersonID, called func(me
 }
 
 func (s *Shell) pickFrom(key string, people func() (all, usual []device.PersonRow), then func(device.PersonRow)) {
-	v := &personPick{shell: s, key: key, people: people, then: then, scroll: newScroll()}
+	v := &personPicker{shell: s, key: key, people: people, onPicked: then, scroll: newScroll()}
 	s.push(v)
-	if !fyne.CurrentDevice().IsMobile() { // no keyboard comes up by itself
-		s.window.Canvas().Focus(v.find.Focusable())
+	if !fyne.CurrentDevice().IsMobile() { // do not open the on-screen keyboard automatically
+		s.window.Canvas().Focus(v.searchField.Focusable())
 	}
 }
 
-// personPick is where one of the room's people is chosen: those that one gave tasks to last come first.
-type personPick struct {
-	still
-	shell    *Shell
-	key      string
-	people   func() (all, usual []device.PersonRow)
-	then     func(device.PersonRow)
-	scroll   *widget.Scroll
-	find     *widget.TextField
-	language words.Language // of the field
-	seen     personPickModel
+// personPicker is the screen for choosing a person. Recent assignees are listed first.
+type personPicker struct {
+	baseView
+	shell       *Shell
+	key         string
+	people      func() (all, usual []device.PersonRow)
+	onPicked    func(device.PersonRow)
+	scroll      *widget.Scroll
+	searchField *widget.TextField
+	language    words.Language // language in which the field was built
+	data        personPickerModel
 }
 
-type personPickModel struct {
+type personPickerModel struct {
 	People, Usual []device.PersonRow
 	Language      words.Language
 }
 
-// mostPeople are listed at a time; what one types finds the others.
-const mostPeople = 60
+// maxPeopleListed limits the people in the picker. The others are found by searching.
+const maxPeopleListed = 60
 
-func (v *personPick) name() string { return words.T(v.key) }
+func (v *personPicker) name() string { return words.T(v.key) }
 
-func (v *personPick) model() any {
+func (v *personPicker) model() any {
 	all, usual := v.people()
-	v.seen = personPickModel{all, usual, words.Current()}
-	return v.seen
+	v.data = personPickerModel{all, usual, words.Current()}
+	return v.data
 }
 
-func (v *personPick) draw() fyne.CanvasObject {
-	if v.find == nil || v.language != words.Current() {
-		v.language, v.find = words.Current(), widget.NewTextField("", words.T("desk.find_name"))
-		v.find.OnChanged = func(string) { v.fill() }
-		v.find.OnCancelled = v.shell.pop
-		v.find.OnSubmitted = func(string) {
-			if found := v.found(); len(found) > 0 {
+func (v *personPicker) draw() fyne.CanvasObject {
+	if v.searchField == nil || v.language != words.Current() {
+		v.language, v.searchField = words.Current(), widget.NewTextField("", words.T("desk.find_name"))
+		v.searchField.OnChanged = func(string) { v.refreshList() }
+		v.searchField.OnCancelled = v.shell.pop
+		v.searchField.OnSubmitted = func(string) {
+			if found := v.matches(); len(found) > 0 {
 				v.pick(found[0])
 			}
 		}
 	}
-	v.fill()
+	v.refreshList()
 	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), v.scroll, nil)
 }
 
-func (v *personPick) found() []device.PersonRow {
-	return text.FilterByName(v.seen.People, v.find.Text(), func(p device.PersonRow) string { return p.Name + " " + p.Position + " " + p.Unit })
+func (v *personPicker) matches() []device.PersonRow {
+	return text.FilterByName(v.data.People, v.searchField.Text(), func(p device.PersonRow) string { return p.Name + " " + p.Position + " " + p.Unit })
 }
 
-func (v *personPick) fill() {
-	objects := []fyne.CanvasObject{v.find}
+func (v *personPicker) refreshList() {
+	objects := []fyne.CanvasObject{v.searchField}
 	add := func(all []device.PersonRow) {
 		for _, p := range all {
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: initials(p.Name)}, Title: p.Name, Subtitle: dotted(p.Position, p.Unit)}, func() { v.pick(p) }))
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: initials(p.Name)}, Title: p.Name, Subtitle: joinWithDots(p.Position, p.Unit)}, func() { v.pick(p) }))
 		}
 	}
-	found := v.found()
-	if v.find.Text() == "" && len(v.seen.Usual) > 0 {
+	found := v.matches()
+	if v.searchField.Text() == "" && len(v.data.Usual) > 0 {
 		objects = append(objects, widget.NewText(words.T("task.usual"), widget.StyleHeading))
-		add(v.seen.Usual)
+		add(v.data.Usual)
 		objects = append(objects, widget.Inset(0, 6, widget.NewText(words.T("task.everybody"), widget.StyleHeading)))
 	}
-	add(found[:min(len(found), mostPeople)])
+	add(found[:min(len(found), maxPeopleListed)])
 	switch {
 	case len(found) == 0:
 		objects = append(objects, widget.NewText(words.T("signin.no_name"), widget.StyleSecondary))
-	case len(found) > mostPeople:
-		objects = append(objects, widget.NewText(words.T("desk.more_people", words.Number(len(found)-mostPeople)), widget.StyleSecondary))
+	case len(found) > maxPeopleListed:
+		objects = append(objects, widget.NewText(words.T("desk.more_people", words.Number(len(found)-maxPeopleListed)), widget.StyleSecondary))
 	}
-	body(v.scroll, listWidth, objects...)
+	scrollBody(v.scroll, listWidth, objects...)
 }
 
-func (v *personPick) pick(p device.PersonRow) {
+func (v *personPicker) pick(p device.PersonRow) {
 	v.shell.pop()
-	v.then(p)
+	v.onPicked(p)
 }
 
-// dayCard names a last day, and leads to the calendar.
-func (s *Shell) dayCard(due string, then func(due string)) fyne.CanvasObject {
+// dueDateCard shows the due date and opens the date picker.
+func (s *Shell) dueDateCard(due string, then func(due string)) fyne.CanvasObject {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: words.T("task.no_due"), Subtitle: words.T("task.due_label"), Chevron: true}
 	if due != "" {
-		data.Title = dueText(due)
+		data.Title = formatDueDate(due)
 	}
-	return widget.NewCard(data, func() { s.push(newDayPick(s, due, then)) })
+	return widget.NewCard(data, func() { s.push(newDatePicker(s, due, then)) })
 }
 
-// dayPick is a calendar from which a last day is taken.
-type dayPick struct {
-	still
-	shell  *Shell
-	due    string
-	then   func(string)
-	month  time.Time // the first day of the leaf
-	scroll *widget.Scroll
-	seen   dayPickModel
+// datePicker is the calendar screen for choosing a due date.
+type datePicker struct {
+	baseView
+	shell    *Shell
+	due      string
+	onPicked func(string)
+	month    time.Time // first day of the month shown
+	scroll   *widget.Scroll
+	data     datePickerModel
 }
 
-type dayPickModel struct {
+type datePickerModel struct {
 	Giving   assigning.MonthCalendar
 	Month    time.Time
 	Language words.Language
 }
 
-func newDayPick(s *Shell, due string, then func(string)) *dayPick {
-	v := &dayPick{shell: s, due: due, then: then, scroll: newScroll()}
+func newDatePicker(s *Shell, due string, then func(string)) *datePicker {
+	v := &datePicker{shell: s, due: due, onPicked: then, scroll: newScroll()}
 	from := due
-	if today := s.act.TaskMonthCalendar(time.Time{}).Today; from < today {
+	if today := s.actions.TaskMonthCalendar(time.Time{}).Today; from < today {
 		from = today
 	}
 	day, _ := time.ParseInLocation(time.DateOnly, from, workday.Zone)
@@ -175,35 +175,35 @@ func newDayPick(s *Shell, due string, then func(string)) *dayPick {
 	return v
 }
 
-func (v *dayPick) name() string { return words.T("task.due_label") }
+func (v *datePicker) name() string { return words.T("task.due_label") }
 
-func (v *dayPick) model() any {
-	v.seen = dayPickModel{v.shell.act.TaskMonthCalendar(v.month), v.month, words.Current()}
-	return v.seen
+func (v *datePicker) model() any {
+	v.data = datePickerModel{v.shell.actions.TaskMonthCalendar(v.month), v.month, words.Current()}
+	return v.data
 }
 
-func (v *dayPick) draw() fyne.CanvasObject {
-	days := make([]widget.Day, len(v.seen.Giving.Off))
+func (v *datePicker) draw() fyne.CanvasObject {
+	days := make([]widget.Day, len(v.data.Giving.Off))
 	dayAt := func(n int) string { return v.month.AddDate(0, 0, n-1).Format(time.DateOnly) }
-	for i, off := range v.seen.Giving.Off {
+	for i, off := range v.data.Giving.Off {
 		at := dayAt(i + 1)
-		days[i] = widget.Day{Off: off, Today: at == v.seen.Giving.Today, Selected: at == v.due, Disabled: at < v.seen.Giving.Today}
+		days[i] = widget.Day{Off: off, Today: at == v.data.Giving.Today, Selected: at == v.due, Disabled: at < v.data.Giving.Today}
 	}
 	leaf := widget.NewMonth(strings.Fields(words.T("date.week")), (int(v.month.Weekday())+6)%7, days, func(n int) { v.pick(dayAt(n)) })
-	before := widget.NewIconButton(icons.ChevronLeft, words.T("task.month_before"), func() { v.turn(-1) })
-	before.SetEnabled(v.month.Format(time.DateOnly) > v.seen.Giving.Today)
-	after := widget.NewIconButton(icons.ChevronRight, words.T("task.month_after"), func() { v.turn(1) })
+	before := widget.NewIconButton(icons.ChevronLeft, words.T("task.month_before"), func() { v.changeMonth(-1) })
+	before.SetEnabled(v.month.Format(time.DateOnly) > v.data.Giving.Today)
+	after := widget.NewIconButton(icons.ChevronRight, words.T("task.month_after"), func() { v.changeMonth(1) })
 	head := widget.Row(theme.Gap, 1, before, widget.NewText(words.T("finding.month", v.month.Format("01/2006")), widget.StyleHeading.Centered()), after)
 	none := widget.NewButton(words.T("task.no_due"), widget.Outlined, func() { v.pick("") })
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), body(v.scroll, 560, head, leaf, widget.Flow(theme.Gap, none)), nil)
+	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), scrollBody(v.scroll, 560, head, leaf, widget.Flow(theme.Gap, none)), nil)
 }
 
-func (v *dayPick) turn(months int) {
+func (v *datePicker) changeMonth(months int) {
 	v.month = v.month.AddDate(0, months, 0)
 	v.shell.redraw()
 }
 
-func (v *dayPick) pick(due string) {
+func (v *datePicker) pick(due string) {
 	v.shell.pop()
-	v.then(due)
+	v.onPicked(due)
 }

@@ -9,23 +9,23 @@ import (
 	"phonghop/shared/task"
 )
 
-// reminding is one way to remind people of a task.
-type reminding struct {
-	word  string // key
-	icon  icons.Name
-	rules *task.ReminderRules
+// reminderPreset is a predefined reminder schedule for a task.
+type reminderPreset struct {
+	labelKey string
+	icon     icons.Name
+	rules    *task.ReminderRules
 }
 
-// remindings are those to choose from: the room's own first.
-var remindings = []reminding{
+// reminderPresets lists the selectable schedules. The first is the room's default.
+var reminderPresets = []reminderPreset{
 	{"task.remind.usual", icons.Bell, nil},
 	{"task.remind.often", icons.Bell, &task.ReminderRules{Before: []int{10, 5, 3, 2, 1, 0}, Late: 1, Escalate: 1, Wait: 1, Again: 1}},
 	{"task.remind.last", icons.Bell, &task.ReminderRules{Before: []int{0}, Late: 1, Escalate: task.DefaultReminderRules.Escalate, Wait: task.DefaultReminderRules.Wait}},
 	{"task.remind.never", icons.X, &task.ReminderRules{}},
 }
 
-// help says when that is.
-func (r reminding) help() string {
+// description describes when the reminders are sent.
+func (r reminderPreset) description() string {
 	switch before := task.DefaultReminderRules.Before; {
 	case r.rules == nil:
 		return words.T("task.remind.usual_help", words.Number(before[0]), words.Number(before[1]))
@@ -37,49 +37,49 @@ func (r reminding) help() string {
 	return ""
 }
 
-// remindingOf is how people are reminded by these rules, "" where they are like none of those to choose from.
-func remindingOf(rules *task.ReminderRules) string {
-	for _, r := range remindings {
+// reminderPresetLabel returns the label of the preset that equals rules, or "" if none does.
+func reminderPresetLabel(rules *task.ReminderRules) string {
+	for _, r := range reminderPresets {
 		if r.rules.Equal(rules) {
-			return words.T(r.word)
+			return words.T(r.labelKey)
 		}
 	}
 	return ""
 }
 
-// taskRemind is where the giver says when people are reminded: a tap says it.
-type taskRemind struct {
-	still
+// reminderPage is the screen on which the assigner chooses the reminder schedule.
+type reminderPage struct {
+	baseView
 	page   *taskPage
 	scroll *widget.Scroll
 }
 
-func (v *taskPage) remind() { v.shell.push(&taskRemind{page: v, scroll: newScroll()}) }
+func (v *taskPage) openReminders() { v.shell.push(&reminderPage{page: v, scroll: newScroll()}) }
 
-func (v *taskRemind) name() string { return words.T("task.remind") }
+func (v *reminderPage) name() string { return words.T("task.remind") }
 
-func (v *taskRemind) model() any {
-	r, _ := v.page.shell.act.Task(v.page.id)
+func (v *reminderPage) model() any {
+	r, _ := v.page.shell.actions.Task(v.page.id)
 	return []any{r.Rules, words.Current()}
 }
 
-func (v *taskRemind) draw() fyne.CanvasObject {
+func (v *reminderPage) draw() fyne.CanvasObject {
 	s := v.page.shell
-	now, _ := s.act.Task(v.page.id)
+	now, _ := s.actions.Task(v.page.id)
 	objects := []fyne.CanvasObject{widget.NewText(taskTitle(now.Task), widget.StyleLead)}
-	for _, r := range remindings {
-		data := widget.CardData{Badge: widget.Badge{Icon: r.icon}, Title: words.T(r.word), Subtitle: r.help()}
+	for _, r := range reminderPresets {
+		data := widget.CardData{Badge: widget.Badge{Icon: r.icon}, Title: words.T(r.labelKey), Subtitle: r.description()}
 		if r.rules.Equal(now.Rules) {
 			data.Badge, data.Selected = widget.Badge{Done: true}, true
 		}
 		objects = append(objects, widget.NewCard(data, func() {
-			code := s.act.SetTaskReminders(v.page.id, r.rules)
+			code := s.actions.SetTaskReminders(v.page.id, r.rules)
 			if code == "" {
 				s.pop()
 			}
-			v.page.done(code)
+			v.page.handleResult(code)
 		}))
 	}
 	objects = append(objects, widget.NewText(words.T("task.remind.when"), widget.StyleSecondary))
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), s.pop, v.name()), body(v.scroll, listWidth, objects...), nil)
+	return widget.Frame(widget.NewTopBar(words.T("common.back"), s.pop, v.name()), scrollBody(v.scroll, listWidth, objects...), nil)
 }

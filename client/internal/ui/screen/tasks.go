@@ -19,33 +19,33 @@ import (
 	"phonghop/shared/task"
 )
 
-// TaskActions is what people give each other to do, as the screens need it; *controller.Controller has it.
+// TaskActions covers assigning and tracking tasks. *controller.Controller implements it.
 type TaskActions interface {
 	Tasks() assigning.Board
 	Task(id task.ID) (r assigning.Row, ok bool)
 	MarkTaskSeen(id task.ID)
-	// TakeTaskAlerts is what is to be told now of tasks; it is told once.
+	// TakeTaskAlerts returns the pending task notifications. Each is returned only once.
 	TakeTaskAlerts() assigning.Alerts
 	AssignedTasks(in assigning.Query) []assigning.Group
 	CanAssignTasks() bool
 	TaskAssignOptions() assigning.AssignOptions
 	AssignTask(w assigning.Draft) (id task.ID, code string)
-	// ParseTaskSentence reads out of a sentence who is to do it, and until when, among those who may know what it
-	// comes from.
+	// ParseTaskSentence parses the assignee, helpers and due date from a sentence. It considers only people who may
+	// see the source of the task.
 	ParseTaskSentence(sentence string, of task.Source) (lead meeting.PersonID, helpers []meeting.PersonID, due string)
-	// SuggestConclusionTasks are what an item's conclusion gives to whom, and was not given yet.
+	// SuggestConclusionTasks returns the tasks that an item's conclusion suggests and that are not assigned yet.
 	SuggestConclusionTasks(id string, item meeting.ItemID) []assigning.Draft
 	NewConclusionTask(id string, item meeting.ItemID) assigning.Draft
 	TaskMonthCalendar(month time.Time) assigning.MonthCalendar
 	TaskHistory(id task.ID) []assigning.HistoryEntry
 	Subtasks(id task.ID) []assigning.Row
-	// SubtaskAssignOptions is what a part of a task is given with; PartOf is how it begins.
+	// SubtaskAssignOptions returns the possible assignees of a subtask. PartOf returns the initial draft of a subtask.
 	SubtaskAssignOptions(whole task.ID) assigning.AssignOptions
 	NewSubtask(whole task.ID) assigning.Draft
 	TaskOrigin(id task.ID) assigning.Origin
 
-	// AttachToStep sends a file with a step that is being written; SendStep takes the step away, or has it wait for its files;
-	// HoldStep has it wait for the person again.
+	// AttachToStep uploads a file for a step that is being written. SendStep sends the step, or queues it until its
+	// uploads finish; HoldStep cancels that queued send.
 	AttachToStep(step string, f preparing.File)
 	DetachFromStep(step, upload string)
 	StepAttachments(step string) assigning.Attachments
@@ -66,26 +66,27 @@ type TaskActions interface {
 	WithdrawTask(id task.ID, text string) (code string)
 	TakeOverTask(id task.ID) (code string)
 	AmendTask(id task.ID, what string, helpers []meeting.PersonID) (code string)
-	// SetTaskReminders says when people are reminded; nil: as the room does.
+	// SetTaskReminders sets the reminder schedule of a task. nil selects the room's default.
 	SetTaskReminders(id task.ID, rules *task.ReminderRules) (code string)
 }
 
-// soonDays are so many working days before its last one that a task is due soon.
-const soonDays = 5
+// dueSoonDays is how many working days before its due date a task counts as due soon.
+const dueSoonDays = 5
 
-// tasksLook is what of a person's tasks stands above his meetings.
-type tasksLook struct {
+// taskSummary holds the task counts shown above the meeting list.
+type taskSummary struct {
 	Any, Gives         bool
 	Waiting, Late, New int
 }
 
-func (s *Shell) tasksLook() tasksLook {
-	b := s.act.Tasks()
-	return tasksLook{len(b.Mine)+len(b.Assigned) > 0, s.act.CanAssignTasks(), b.Waiting, b.Late, b.New}
+func (s *Shell) taskSummary() taskSummary {
+	b := s.actions.Tasks()
+	return taskSummary{len(b.Mine)+len(b.Assigned) > 0, s.actions.CanAssignTasks(), b.Waiting, b.Late, b.New}
 }
 
-// tasksCard leads to a person's tasks, and says in a word whether one asks for him. Who has none, and gives none, has no use for it.
-func (s *Shell) tasksCard(l tasksLook) []fyne.CanvasObject {
+// tasksCard returns the card that opens the user's tasks and shows what needs attention. It returns nil if the user
+// has no tasks and cannot assign any.
+func (s *Shell) tasksCard(l taskSummary) []fyne.CanvasObject {
 	if !l.Any && !l.Gives {
 		return nil
 	}
@@ -99,25 +100,25 @@ func (s *Shell) tasksCard(l tasksLook) []fyne.CanvasObject {
 	if l.New > 0 && l.Waiting == 0 {
 		data.Chips = append(data.Chips, widget.NewChip(words.N("task.new_count", l.New), widget.ChipAccent))
 	}
-	out := []fyne.CanvasObject{widget.NewCard(data, func() { s.push(newTasks(s)) })}
+	out := []fyne.CanvasObject{widget.NewCard(data, func() { s.push(newTasksPage(s)) })}
 	if l.Gives {
-		out = append(out, s.giveButton())
+		out = append(out, s.newTaskButton())
 	}
 	return out
 }
 
-// tasks are what a person has to do, as he is to look at it: first what waits for his word, then what is late.
-type tasks struct {
-	still
-	shell  *Shell
-	seen   assigning.Board
-	status agenda.Status
-	gives  bool
-	over   bool // what is over is listed, too
-	scroll *widget.Scroll
+// tasksPage lists the user's tasks: first those that await the user's response, then the overdue ones.
+type tasksPage struct {
+	baseView
+	shell      *Shell
+	data       assigning.Board
+	status     agenda.Status
+	canAssign  bool
+	showClosed bool
+	scroll     *widget.Scroll
 }
 
-func newTasks(s *Shell) *tasks { return &tasks{shell: s, scroll: newScroll()} }
+func newTasksPage(s *Shell) *tasksPage { return &tasksPage{shell: s, scroll: newScroll()} }
 
 type tasksModel struct {
 	Board    assigning.Board
@@ -126,31 +127,31 @@ type tasksModel struct {
 	Language words.Language
 }
 
-func (v *tasks) model() any {
-	v.seen, v.status, v.gives = v.shell.act.Tasks(), v.shell.act.Meetings().Status, v.shell.act.CanAssignTasks()
-	return tasksModel{v.seen, v.status, v.gives, words.Current()}
+func (v *tasksPage) model() any {
+	v.data, v.status, v.canAssign = v.shell.actions.Tasks(), v.shell.actions.Meetings().Status, v.shell.actions.CanAssignTasks()
+	return tasksModel{v.data, v.status, v.canAssign, words.Current()}
 }
 
-func (v *tasks) name() string { return words.T("task.mine") }
+func (v *tasksPage) name() string { return words.T("task.mine") }
 
-func (v *tasks) draw() fyne.CanvasObject {
+func (v *tasksPage) draw() fyne.CanvasObject {
 	top := widget.NewTopBar(words.T("meetings.title"), v.shell.pop, v.name())
 	objects := v.groups()
 	if len(objects) == 0 {
-		objects = append(objects, v.empty())
+		objects = append(objects, v.emptyState())
 	}
-	if v.gives {
-		objects = append(objects, v.shell.giveButton())
+	if v.canAssign {
+		objects = append(objects, v.shell.newTaskButton())
 	}
-	if len(v.seen.Mine)+len(v.seen.Assigned) > 0 {
+	if len(v.data.Mine)+len(v.data.Assigned) > 0 {
 		objects = append(objects, v.shell.calendarButton())
 	}
-	return widget.Frame(top, widget.WithNotices(body(v.scroll, listWidth, objects...), notices(v.shell.stateBanners(v.status))), nil)
+	return widget.Frame(top, widget.WithNotices(scrollBody(v.scroll, listWidth, objects...), bannerStack(v.shell.statusBanners(v.status))), nil)
 }
 
-func (v *tasks) empty() fyne.CanvasObject {
+func (v *tasksPage) emptyState() fyne.CanvasObject {
 	switch {
-	case v.seen.Loaded:
+	case v.data.Loaded:
 		return widget.EmptyState(icons.Check, words.T("task.none"), words.T("task.none_help"), nil)
 	case v.status.Link == session.Offline:
 		return widget.EmptyState(icons.CloudOff, words.T("state.offline_short"), words.T("task.offline_help"), nil)
@@ -158,19 +159,19 @@ func (v *tasks) empty() fyne.CanvasObject {
 	return widget.EmptyState(icons.List, words.T("common.loading"), "", nil)
 }
 
-// groups sort the tasks by what they ask of him.
-func (v *tasks) groups() []fyne.CanvasObject {
+// groups groups the tasks by urgency.
+func (v *tasksPage) groups() []fyne.CanvasObject {
 	var waiting, late, soon, going, over []assigning.Row
-	for _, r := range slices.Concat(v.seen.Mine, v.seen.Assigned) {
+	for _, r := range slices.Concat(v.data.Mine, v.data.Assigned) {
 		switch {
 		case r.NeedsAction:
 			waiting = append(waiting, r)
-		case r.IsApprover && !r.IsAssignee: // the others that he gave have a place of their own
+		case r.IsApprover && !r.IsAssignee: // other tasks assigned by the user are on the task board
 		case r.IsFinished():
 			over = append(over, r)
 		case r.Late:
 			late = append(late, r)
-		case r.Due != "" && r.Days <= soonDays && r.State != task.Submitted:
+		case r.Due != "" && r.Days <= dueSoonDays && r.State != task.Submitted:
 			soon = append(soon, r)
 		default:
 			going = append(going, r)
@@ -189,40 +190,40 @@ func (v *tasks) groups() []fyne.CanvasObject {
 	group("task.late", late)
 	group("task.soon", soon)
 	group("task.going", going)
-	if len(v.seen.Assigned) > 0 {
-		out = append(out, v.shell.givenCard(v.seen.Assigned))
+	if len(v.data.Assigned) > 0 {
+		out = append(out, v.shell.assignedTasksCard(v.data.Assigned))
 	}
-	if v.over {
+	if v.showClosed {
 		group("task.over", over)
 	} else if len(over) > 0 {
 		out = append(out, widget.Flow(theme.Gap, widget.NewButton(words.N("task.show_over", len(over)), widget.Outlined, func() {
-			v.over = true
+			v.showClosed = true
 			v.shell.redraw()
 		}).WithIcon(icons.Check)))
 	}
 	return out
 }
 
-// longestTask is how much of a task's words stand in a list, in letters.
-const longestTask = 140
+// maxTaskTitleRunes limits the length of a task description in lists.
+const maxTaskTitleRunes = 140
 
-// taskTitle is the beginning of what is to be done.
+// taskTitle returns the first line of the task description, truncated.
 func taskTitle(t task.Task) string {
 	first, _, _ := strings.Cut(t.Description, "\n")
-	return ellipsis(first, longestTask)
+	return truncate(first, maxTaskTitleRunes)
 }
 
-// taskCard is a task in a list: what, who, by when, and what it waits for.
+// taskCard builds the list card of a task: title, person, due date and status.
 func (s *Shell) taskCard(r assigning.Row) fyne.CanvasObject {
 	who := words.T("task.from", r.Assigner.Name)
 	if r.IsApprover && !r.IsAssignee {
 		who = words.T("task.by", r.Assignee.Name)
 	}
-	data := widget.CardData{Badge: taskMark(r), Title: taskTitle(r.Task), Subtitle: dotted(who, dueWords(r)), Chips: taskChips(r), Chevron: true}
+	data := widget.CardData{Badge: taskIcon(r), Title: taskTitle(r.Task), Subtitle: joinWithDots(who, dueLabel(r)), Chips: taskChips(r), Chevron: true}
 	return widget.NewCard(data, func() { s.openTask(r.ID) })
 }
 
-func taskMark(r assigning.Row) widget.Badge {
+func taskIcon(r assigning.Row) widget.Badge {
 	switch {
 	case r.State == task.Confirmed:
 		return widget.Badge{Done: true}
@@ -236,22 +237,22 @@ func taskMark(r assigning.Row) widget.Badge {
 	return widget.Badge{Icon: icons.Clock}
 }
 
-// dueWords say a task's last day, "" where there is none or it does not matter any more.
-func dueWords(r assigning.Row) string {
+// dueLabel formats the due date, or returns "" if the task has none or is closed.
+func dueLabel(r assigning.Row) string {
 	if r.Due == "" || r.IsFinished() {
 		return ""
 	}
-	return words.T("task.due", dueText(r.Due))
+	return words.T("task.due", formatDueDate(r.Due))
 }
 
-// taskChips say how a task stands, the most urgent first.
+// taskChips returns the status chips of a task, most urgent first.
 func taskChips(r assigning.Row) []*widget.Chip {
 	var out []*widget.Chip
 	add := func(text string, kind widget.ChipKind, icon icons.Name) {
 		out = append(out, widget.NewChip(text, kind).WithIcon(icon))
 	}
-	for _, w := range wishesOf(r) {
-		add(words.T(w.short), widget.ChipAccent, w.icon)
+	for _, w := range pendingRequests(r) {
+		add(words.T(w.chipKey), widget.ChipAccent, w.icon)
 	}
 	if r.CanTakeOver {
 		add(words.T("task.no_giver"), widget.ChipAccent, icons.Users)
@@ -274,7 +275,7 @@ func taskChips(r assigning.Row) []*widget.Chip {
 	case r.Due == "" || r.IsFinished() || r.State == task.Submitted:
 	case r.Days == 0:
 		add(words.T("task.today"), widget.ChipNotice, icons.Clock)
-	case r.Days <= soonDays:
+	case r.Days <= dueSoonDays:
 		add(words.N("task.days_left", r.Days), widget.ChipNeutral, icons.Clock)
 	}
 	if r.New && !r.NeedsAction {
@@ -286,16 +287,16 @@ func taskChips(r assigning.Row) []*widget.Chip {
 	return out
 }
 
-// taskWish is something that waits for the giver's word.
-type taskWish struct {
+// taskRequest is a question or request that awaits the assigner's decision.
+type taskRequest struct {
 	task.Request
-	kind        string // of the step
-	short, said string // keys: for a chip, and for the sentence
-	icon        icons.Name
+	kind                string // event kind
+	chipKey, messageKey string // translation keys
+	icon                icons.Name
 }
 
-func wishesOf(r assigning.Row) (out []taskWish) {
-	for _, w := range []taskWish{
+func pendingRequests(r assigning.Row) (out []taskRequest) {
+	for _, w := range []taskRequest{
 		{r.Question, task.Asked{}.Kind(), "task.has_question", "task.asked", icons.Info},
 		{r.Extension, task.ExtensionRequested{}.Kind(), "task.wants_time", "task.time_asked", icons.Clock},
 		{r.Reassignment, task.ReassignRequested{}.Kind(), "task.wants_pass", "task.pass_asked", icons.Users},

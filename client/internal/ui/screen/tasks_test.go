@@ -20,42 +20,44 @@ import (
 	"phonghop/shared/task"
 )
 
-// fakeTasks are the tasks that a test sets.
+// fakeTasks holds the task data of a fake.
 type fakeTasks struct {
-	board   assigning.Board
-	mayGive bool
-	wishes  []assigning.Draft // of the conclusion
-	given   []assigning.Draft
-	past    []assigning.HistoryEntry
-	with    assigning.Attachments
-	word    assigning.Alerts
-	asked   assigning.Query
-	leaves  func([]task.File) string // the step that waits for its files
-	from    assigning.Origin
-	// calendar is where one's last days are, renewed how often it was another address.
+	board        assigning.Board
+	mayGive      bool
+	suggested    []assigning.Draft // parsed from the conclusion
+	given        []assigning.Draft
+	past         []assigning.HistoryEntry
+	attachments  assigning.Attachments
+	notification assigning.Alerts
+	query        assigning.Query
+	queuedSend   func([]task.File) string // the step that waits for its uploads
+	origin       assigning.Origin
+	// calendar is the feed URL; renewed counts how often it was replaced.
 	calendar string
 	renewed  int
 }
 
-func (f *fake) Tasks() assigning.Board { return f.board }
-func (f *fake) TakeTaskAlerts() assigning.Alerts {
-	w := f.word
-	f.word = assigning.Alerts{}
+func (f *fakeActions) Tasks() assigning.Board { return f.board }
+func (f *fakeActions) TakeTaskAlerts() assigning.Alerts {
+	w := f.notification
+	f.notification = assigning.Alerts{}
 	return w
 }
-func (f *fake) AssignedTasks(in assigning.Query) []assigning.Group {
-	f.asked = in
+func (f *fakeActions) AssignedTasks(in assigning.Query) []assigning.Group {
+	f.query = in
 	if in.GroupBy == assigning.ByUnit {
 		return []assigning.Group{{Name: "Sở Tài chính", Rows: f.board.Assigned, Late: 1}}
 	}
 	return []assigning.Group{{Rows: f.board.Assigned}}
 }
-func (f *fake) CanAssignTasks() bool                         { return f.mayGive }
-func (f *fake) TaskHistory(task.ID) []assigning.HistoryEntry { return f.past }
-func (f *fake) TaskOrigin(task.ID) assigning.Origin          { return f.from }
-func (f *fake) AcceptTask(id task.ID) string                 { return f.wish("accept %s", id) }
-func (f *fake) AskOnTask(id task.ID, text string) string     { return f.wish("ask on %s: %s", id, text) }
-func (f *fake) Task(id task.ID) (assigning.Row, bool) {
+func (f *fakeActions) CanAssignTasks() bool                         { return f.mayGive }
+func (f *fakeActions) TaskHistory(task.ID) []assigning.HistoryEntry { return f.past }
+func (f *fakeActions) TaskOrigin(task.ID) assigning.Origin          { return f.origin }
+func (f *fakeActions) AcceptTask(id task.ID) string                 { return f.recordCommand("accept %s", id) }
+func (f *fakeActions) AskOnTask(id task.ID, text string) string {
+	return f.recordCommand("ask on %s: %s", id, text)
+}
+func (f *fakeActions) Task(id task.ID) (assigning.Row, bool) {
 	all := slices.Concat(f.board.Mine, f.board.Assigned)
 	at := slices.IndexFunc(all, func(r assigning.Row) bool { return r.ID == id })
 	if at < 0 {
@@ -63,29 +65,29 @@ func (f *fake) Task(id task.ID) (assigning.Row, bool) {
 	}
 	return all[at], true
 }
-func (f *fake) MarkTaskSeen(id task.ID) {
-	f.note("saw task %s", id)
+func (f *fakeActions) MarkTaskSeen(id task.ID) {
+	f.record("saw task %s", id)
 	for i := range f.board.Mine {
 		f.board.Mine[i].New = f.board.Mine[i].New && f.board.Mine[i].ID != id
 	}
 }
-func (f *fake) TaskAssignOptions() assigning.AssignOptions {
-	return assigning.AssignOptions{CanAssign: f.mayGive, InOwnName: f.mayGive, People: people(), Recent: people()[2:3]}
+func (f *fakeActions) TaskAssignOptions() assigning.AssignOptions {
+	return assigning.AssignOptions{CanAssign: f.mayGive, InOwnName: f.mayGive, People: samplePeople(), Recent: samplePeople()[2:3]}
 }
-func (f *fake) TaskMonthCalendar(month time.Time) assigning.MonthCalendar {
+func (f *fakeActions) TaskMonthCalendar(month time.Time) assigning.MonthCalendar {
 	d := assigning.MonthCalendar{Today: monday.Format(time.DateOnly)}
 	for day := month; !month.IsZero() && day.Month() == month.Month(); day = day.AddDate(0, 0, 1) {
 		d.Off = append(d.Off, day.Weekday() == time.Saturday || day.Weekday() == time.Sunday)
 	}
 	return d
 }
-func (f *fake) AssignTask(w assigning.Draft) (task.ID, string) {
+func (f *fakeActions) AssignTask(w assigning.Draft) (task.ID, string) {
 	f.given = append(f.given, w)
 	return "t", f.code
 }
 
-// ParseTaskSentence knows one name and one day.
-func (f *fake) ParseTaskSentence(sentence string, _ task.Source) (lead meeting.PersonID, helpers []meeting.PersonID, due string) {
+// ParseTaskSentence recognizes one name and one date.
+func (f *fakeActions) ParseTaskSentence(sentence string, _ task.Source) (lead meeting.PersonID, helpers []meeting.PersonID, due string) {
 	if strings.Contains(sentence, "Sở Tài chính") {
 		lead = "ha"
 	}
@@ -94,56 +96,58 @@ func (f *fake) ParseTaskSentence(sentence string, _ task.Source) (lead meeting.P
 	}
 	return lead, nil, due
 }
-func (f *fake) SuggestConclusionTasks(string, meeting.ItemID) []assigning.Draft { return f.wishes }
-func (f *fake) NewConclusionTask(id string, item meeting.ItemID) assigning.Draft {
+func (f *fakeActions) SuggestConclusionTasks(string, meeting.ItemID) []assigning.Draft {
+	return f.suggested
+}
+func (f *fakeActions) NewConclusionTask(id string, item meeting.ItemID) assigning.Draft {
 	return assigning.Draft{Assigner: "khoi", Source: task.Source{Meeting: id, Item: item, Conclusion: 2}}
 }
-func (f *fake) AttachToStep(_ string, x preparing.File) {
-	f.with.Files = append(f.with.Files, preparing.Upload{ID: x.Name, Name: x.Name, Bytes: 4_000_000, Sent: 2_000_000, Stage: preparing.UploadSending})
+func (f *fakeActions) AttachToStep(_ string, x preparing.File) {
+	f.attachments.Files = append(f.attachments.Files, preparing.Upload{ID: x.Name, Name: x.Name, Bytes: 4_000_000, Sent: 2_000_000, Stage: preparing.UploadSending})
 }
-func (f *fake) DetachFromStep(_, upload string) {
-	f.with.Files = slices.DeleteFunc(f.with.Files, func(u preparing.Upload) bool { return u.ID == upload })
+func (f *fakeActions) DetachFromStep(_, upload string) {
+	f.attachments.Files = slices.DeleteFunc(f.attachments.Files, func(u preparing.Upload) bool { return u.ID == upload })
 }
-func (f *fake) StepAttachments(string) assigning.Attachments {
-	return assigning.Attachments{Files: slices.Clone(f.with.Files), Waits: f.with.Waits}
+func (f *fakeActions) StepAttachments(string) assigning.Attachments {
+	return assigning.Attachments{Files: slices.Clone(f.attachments.Files), Waits: f.attachments.Waits}
 }
-func (f *fake) CancelSendStep(string) { f.with.Waits, f.leaves = false, nil }
-func (f *fake) SendStep(_ string, send func([]task.File) string) (bool, string) {
-	if slices.ContainsFunc(f.with.Files, func(u preparing.Upload) bool { return u.Stage != preparing.UploadDone }) {
-		f.with.Waits, f.leaves = true, send
+func (f *fakeActions) CancelSendStep(string) { f.attachments.Waits, f.queuedSend = false, nil }
+func (f *fakeActions) SendStep(_ string, send func([]task.File) string) (bool, string) {
+	if slices.ContainsFunc(f.attachments.Files, func(u preparing.Upload) bool { return u.Stage != preparing.UploadDone }) {
+		f.attachments.Waits, f.queuedSend = true, send
 		return true, ""
 	}
-	return false, send(make([]task.File, len(f.with.Files)))
+	return false, send(make([]task.File, len(f.attachments.Files)))
 }
-func (f *fake) TaskDocument(_ task.ID, hash string) (Document, string) {
+func (f *fakeActions) TaskDocument(_ task.ID, hash string) (Document, string) {
 	return f.Document("", "", hash)
 }
-func (f *fake) ReportOnTask(id task.ID, text string, files ...task.File) string {
-	return f.wish("report on %s: %s, %d files", id, text, len(files))
+func (f *fakeActions) ReportOnTask(id task.ID, text string, files ...task.File) string {
+	return f.recordCommand("report on %s: %s, %d files", id, text, len(files))
 }
-func (f *fake) AnswerOnTask(id task.ID, text string) string {
-	return f.wish("answer on %s: %s", id, text)
+func (f *fakeActions) AnswerOnTask(id task.ID, text string) string {
+	return f.recordCommand("answer on %s: %s", id, text)
 }
-func (f *fake) SetTaskDue(id task.ID, due, text string) string {
-	return f.wish("due of %s: %s, %s", id, due, text)
+func (f *fakeActions) SetTaskDue(id task.ID, due, text string) string {
+	return f.recordCommand("due of %s: %s, %s", id, due, text)
 }
-func (f *fake) ReassignTask(id task.ID, to meeting.PersonID, text string) string {
-	return f.wish("pass %s on to %s: %s", id, to, text)
+func (f *fakeActions) ReassignTask(id task.ID, to meeting.PersonID, text string) string {
+	return f.recordCommand("pass %s on to %s: %s", id, to, text)
 }
-func (f *fake) DeclineTaskRequest(id task.ID, wish task.StepID, text string) string {
-	return f.wish("decline %s of %s: %s", wish, id, text)
+func (f *fakeActions) DeclineTaskRequest(id task.ID, wish task.StepID, text string) string {
+	return f.recordCommand("decline %s of %s: %s", wish, id, text)
 }
-func (f *fake) SubmitTaskResult(id task.ID, text string, files ...task.File) string {
-	return f.wish("hand in %s: %s, %d files", id, text, len(files))
+func (f *fakeActions) SubmitTaskResult(id task.ID, text string, files ...task.File) string {
+	return f.recordCommand("hand in %s: %s, %d files", id, text, len(files))
 }
-func (f *fake) ConfirmTask(r assigning.Row) string {
-	return f.wish("confirm %s of %s", r.Result.ID, r.ID)
+func (f *fakeActions) ConfirmTask(r assigning.Row) string {
+	return f.recordCommand("confirm %s of %s", r.Result.ID, r.ID)
 }
-func (f *fake) ReturnTask(r assigning.Row, text string) string {
-	return f.wish("return %s of %s: %s", r.Result.ID, r.ID, text)
+func (f *fakeActions) ReturnTask(r assigning.Row, text string) string {
+	return f.recordCommand("return %s of %s: %s", r.Result.ID, r.ID, text)
 }
-func (f *fake) WithdrawTask(id task.ID, text string) string {
-	return f.wish("withdraw %s: %s", id, text)
+func (f *fakeActions) WithdrawTask(id task.ID, text string) string {
+	return f.recordCommand("withdraw %s: %s", id, text)
 }
 
 var (
@@ -152,9 +156,9 @@ var (
 	me   = task.Party{Person: hoa.ID, Name: hoa.Name, Position: hoa.Position}
 )
 
-// busy has what a deputy chair has to do on a Monday: tasks of the chairman's, and those that she gave.
-func busy() *fake {
-	f := inside()
+// fakeWithTasks returns a fake of a deputy chair who has tasks from the chair and has assigned others.
+func fakeWithTasks() *fakeActions {
+	f := signedInFake()
 	mine := func(id, what, due string, state task.State, days int, late bool) assigning.Row {
 		return assigning.Row{IsAssignee: true, Late: late, Days: days, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: khoi, Assignee: me, State: state, AssignedAt: monday.AddDate(0, 0, -20), UpdatedAt: monday}}
 	}
@@ -182,129 +186,129 @@ func busy() *fake {
 		{Step: task.Step{Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: monday.Add(-time.Hour), Text: "Đã tiếp thu đủ ý kiến của các thành viên."}, By: ha.Name},
 		{Step: task.Step{Kind: task.TaskAccepted{}.Kind(), By: hoa.ID, At: monday.AddDate(0, 0, -2)}, By: hoa.Name},
 		{Step: task.Step{Kind: task.Assigned{}.Kind(), By: "lan", For: "khoi", At: monday.AddDate(0, 0, -3), To: me}, By: "Đỗ Thị Lan", For: khoi.Name}}
-	f.from = assigning.Origin{Title: "Phiên họp thường kỳ tháng 11 năm 2026", Meeting: "m", Item: "i2"}
+	f.origin = assigning.Origin{Title: "Phiên họp thường kỳ tháng 11 năm 2026", Meeting: "m", Item: "i2"}
 	return f
 }
 
-func openList(s *stand) { s.push(newTasks(s.Shell)) }
+func openTaskList(s *harness) { s.push(newTasksPage(s.Shell)) }
 
-func open(id task.ID) func(*stand) { return func(s *stand) { s.openTask(id) } }
+func taskOpener(id task.ID) func(*harness) { return func(s *harness) { s.openTask(id) } }
 
-func writeOn(id task.ID, of stepOf) func(*stand) {
-	return func(s *stand) {
+func stepFormOpener(id task.ID, of stepBuilder) func(*harness) {
+	return func(s *harness) {
 		s.openTask(id)
-		s.top().(*taskPage).write(of(s.top().(*taskPage)))
-		s.window.Canvas().Unfocus() // the cursor blinks
+		s.top().(*taskPage).openForm(of(s.top().(*taskPage)))
+		s.window.Canvas().Unfocus() // a blinking cursor would change the screenshot
 	}
 }
 
 type taskScreen struct {
-	size fyne.Size
-	look Options
-	fake func() *fake
-	then func(*stand)
+	size    fyne.Size
+	options Options
+	fake    func() *fakeActions
+	setup   func(*harness)
 }
 
-// taskScreens are those of which there is a picture.
+// taskScreens returns the cases that have a golden image.
 func taskScreens() map[string]taskScreen {
-	dark := Options{Preferences: Preferences{Language: words.Vietnamese, Mode: theme.Dark, Scale: 1}, Consoles: bothConsoles}
+	dark := Options{Preferences: Preferences{Language: words.Vietnamese, Mode: theme.Dark, Scale: 1}, Consoles: stubConsoles}
 	upright := fyne.NewSize(800, 1280)
-	nobody := func() *fake {
-		f := inside()
+	nobody := func() *fakeActions {
+		f := signedInFake()
 		f.board, f.mayGive = assigning.Board{Loaded: true}, true
 		return f
 	}
-	gives := func() *fake {
-		f := busy()
+	gives := func() *fakeActions {
+		f := fakeWithTasks()
 		f.mayGive = true
 		return f
 	}
-	away := func() *fake {
-		f := busy()
+	away := func() *fakeActions {
+		f := fakeWithTasks()
 		f.meetings.Status.Link, f.meetings.Status.Pending = session.Offline, 1
 		f.board.Mine[0].State, f.board.Mine[0].NeedsAction, f.board.Mine[0].Unsent = task.Accepted, false, true
 		return f
 	}
 	return map[string]taskScreen{
-		"tasks-home-phone":     {phone, vi(1), gives, func(*stand) {}},
-		"tasks":                {upright, vi(1), busy, openList},
-		"tasks-phone":          {phone, vi(1), busy, openList},
-		"tasks-dark":           {tablet, dark, busy, openList},
-		"tasks-200":            {phone, vi(2), busy, openList},
-		"tasks-none":           {tablet, en(theme.Light), nobody, openList},
-		"task-new":             {phone, vi(1), busy, open("new")},
-		"task-going-away":      {tablet, vi(1), away, open("new")},
-		"task-judge":           {upright, vi(1), busy, open("judge")},
-		"task-more-time-phone": {phone, vi(1), busy, open("asks")},
-		"task-200":             {phone, vi(2), busy, open("late")},
-		"task-give":            {upright, vi(1), gives, func(s *stand) { s.giveTask(assigning.Draft{}); s.window.Canvas().Unfocus() }},
-		"task-give-phone": {phone, vi(1), gives, func(s *stand) {
-			s.giveTask(assigning.Draft{Description: "Sở Tài chính báo cáo phương án trước ngày 15/12"})
+		"tasks-home-phone":     {phone, viOptions(1), gives, func(*harness) {}},
+		"tasks":                {upright, viOptions(1), fakeWithTasks, openTaskList},
+		"tasks-phone":          {phone, viOptions(1), fakeWithTasks, openTaskList},
+		"tasks-dark":           {tablet, dark, fakeWithTasks, openTaskList},
+		"tasks-200":            {phone, viOptions(2), fakeWithTasks, openTaskList},
+		"tasks-none":           {tablet, enOptions(theme.Light), nobody, openTaskList},
+		"task-new":             {phone, viOptions(1), fakeWithTasks, taskOpener("new")},
+		"task-going-away":      {tablet, viOptions(1), away, taskOpener("new")},
+		"task-judge":           {upright, viOptions(1), fakeWithTasks, taskOpener("judge")},
+		"task-more-time-phone": {phone, viOptions(1), fakeWithTasks, taskOpener("asks")},
+		"task-200":             {phone, viOptions(2), fakeWithTasks, taskOpener("late")},
+		"task-give":            {upright, viOptions(1), gives, func(s *harness) { s.openAssignForm(assigning.Draft{}); s.window.Canvas().Unfocus() }},
+		"task-give-phone": {phone, viOptions(1), gives, func(s *harness) {
+			s.openAssignForm(assigning.Draft{Description: "Sở Tài chính báo cáo phương án trước ngày 15/12"})
 		}},
-		"task-conclusion": {upright, vi(1), func() *fake {
-			f := concluded(concludedText)
-			f.mayGive, f.wishes = true, []assigning.Draft{{Description: "Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026.", Assignee: "ha", Due: "2026-12-10", Assigner: "khoi"}}
+		"task-conclusion": {upright, viOptions(1), func() *fakeActions {
+			f := fakeWithConclusion(sampleConclusion)
+			f.mayGive, f.suggested = true, []assigning.Draft{{Description: "Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026.", Assignee: "ha", Due: "2026-12-10", Assigner: "khoi"}}
 			return f
-		}, func(s *stand) { s.openConclusion("m", "i2") }},
-		"task-write-phone": {phone, vi(1), busy, writeOn("late", timeStep)},
-		"task-files": {phone, vi(1), func() *fake {
-			f := busy()
-			f.with = assigning.Attachments{Waits: true, Files: []preparing.Upload{{ID: "a", Name: "Báo cáo tiến độ khu đô thị.docx", Stage: preparing.UploadDone},
+		}, func(s *harness) { s.openConclusion("m", "i2") }},
+		"task-write-phone": {phone, viOptions(1), fakeWithTasks, stepFormOpener("late", dueDateStep)},
+		"task-files": {phone, viOptions(1), func() *fakeActions {
+			f := fakeWithTasks()
+			f.attachments = assigning.Attachments{Waits: true, Files: []preparing.Upload{{ID: "a", Name: "Báo cáo tiến độ khu đô thị.docx", Stage: preparing.UploadDone},
 				{ID: "b", Name: "Ảnh hiện trường.jpg", Sent: 2_000_000, Bytes: 4_000_000, Stage: preparing.UploadSending}}}
 			return f
-		}, writeOn("late", reportStep)},
-		"tasks-given": {upright, vi(1), busy, func(s *stand) {
-			s.push(&taskBoard{shell: s.Shell, scroll: newScroll(), asked: assigning.Query{GroupBy: assigning.ByUnit}})
+		}, stepFormOpener("late", reportStep)},
+		"tasks-given": {upright, viOptions(1), fakeWithTasks, func(s *harness) {
+			s.push(&taskBoard{shell: s.Shell, scroll: newScroll(), query: assigning.Query{GroupBy: assigning.ByUnit}})
 		}},
-		"tasks-given-phone": {phone, vi(1), busy, func(s *stand) { s.push(&taskBoard{shell: s.Shell, scroll: newScroll()}) }},
-		"task-day":          {phone, vi(1), busy, func(s *stand) { s.push(newDayPick(s.Shell, "2026-11-27", func(string) {})) }},
-		"task-person":       {tablet, vi(1), busy, func(s *stand) { s.pickPerson("task.lead", func(device.PersonRow) {}); s.window.Canvas().Unfocus() }},
+		"tasks-given-phone": {phone, viOptions(1), fakeWithTasks, func(s *harness) { s.push(&taskBoard{shell: s.Shell, scroll: newScroll()}) }},
+		"task-day":          {phone, viOptions(1), fakeWithTasks, func(s *harness) { s.push(newDatePicker(s.Shell, "2026-11-27", func(string) {})) }},
+		"task-person":       {tablet, viOptions(1), fakeWithTasks, func(s *harness) { s.pickPerson("task.lead", func(device.PersonRow) {}); s.window.Canvas().Unfocus() }},
 	}
 }
 
-// A leader gives a task with two taps and a sentence: who and when are read out of it.
-func TestTwoTapsAndASentence(t *testing.T) {
-	f := busy()
+// Assigning a task takes two taps and one sentence.
+func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
+	f := fakeWithTasks()
 	f.mayGive = true
-	s := newStand(t, f, vi(1), phone)
-	s.press(words.T("task.give"))
-	s.types("Sở Tài chính báo cáo phương án trước ngày 15/12")
-	s.press(words.T("task.give_now"))
+	s := newHarness(t, f, viOptions(1), phone)
+	s.tap(words.T("task.give"))
+	s.typeText("Sở Tài chính báo cáo phương án trước ngày 15/12")
+	s.tap(words.T("task.give_now"))
 	if len(f.given) != 1 || f.given[0].Assignee != "ha" || f.given[0].Due != "2026-12-15" || f.given[0].Description != "Sở Tài chính báo cáo phương án trước ngày 15/12" {
 		t.Fatalf("%+v", f.given)
 	}
 	if len(s.stack) != 1 || len(f.Texts) != 0 {
 		t.Error("after it was given one is elsewhere, or it is still kept")
 	}
-	s.press(words.T("task.give"))
-	s.types("Chuẩn bị hội nghị")
-	s.press(words.T("task.give_now"))
+	s.tap(words.T("task.give"))
+	s.typeText("Chuẩn bị hội nghị")
+	s.tap(words.T("task.give_now"))
 	if len(f.given) != 1 {
 		t.Error("a task was given to nobody")
 	}
-	s.press(people()[2].Name)
-	s.types(", Sở Tài chính phối hợp") // what a person has chosen stays
+	s.tap(samplePeople()[2].Name)
+	s.typeText(", Sở Tài chính phối hợp") // a manual choice is kept
 	f.code = "not_allowed"
-	s.press(words.T("task.give_now"))
+	s.tap(words.T("task.give_now"))
 	if len(f.Texts) == 0 || len(s.stack) != 2 {
 		t.Error("what was refused is gone")
 	}
-	s = newStand(t, f, vi(1), phone) // the program was killed
-	s.press(words.T("task.give"))
-	if got := s.top().(*taskGive).text.Text(); !strings.HasPrefix(got, "Chuẩn bị hội nghị") {
+	s = newHarness(t, f, viOptions(1), phone) // simulate a restart
+	s.tap(words.T("task.give"))
+	if got := s.top().(*assignForm).text.Text(); !strings.HasPrefix(got, "Chuẩn bị hội nghị") {
 		t.Errorf("after a new start %q", got)
 	}
 }
 
-// What a conclusion gives to whom is filled in; one tap more gives it, in the chair's name.
+// A task suggested by a conclusion is prefilled, and one more tap assigns it on behalf of the chair.
 func TestAConclusionBecomesATask(t *testing.T) {
-	f := concluded(concludedText)
-	f.mayGive, f.wishes = true, []assigning.Draft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ.", Assignee: "ha", Due: "2026-12-10", Assigner: "khoi"}}
-	s := newStand(t, f, vi(1), tablet)
+	f := fakeWithConclusion(sampleConclusion)
+	f.mayGive, f.suggested = true, []assigning.Draft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ.", Assignee: "ha", Due: "2026-12-10", Assigner: "khoi"}}
+	s := newHarness(t, f, viOptions(1), tablet)
 	s.openConclusion("m", "i2")
-	s.press(f.wishes[0].Description)
-	s.press(words.T("task.give_now"))
-	if len(f.given) != 1 || !reflect.DeepEqual(f.given[0], f.wishes[0]) {
+	s.tap(f.suggested[0].Description)
+	s.tap(words.T("task.give_now"))
+	if len(f.given) != 1 || !reflect.DeepEqual(f.given[0], f.suggested[0]) {
 		t.Errorf("%+v", f.given)
 	}
 	f.mayGive = false
@@ -314,53 +318,53 @@ func TestAConclusionBecomesATask(t *testing.T) {
 	}
 }
 
-// writes writes in the step that is open: on tablets a field waits for a finger.
-func (s *stand) writes(text string) {
+// typeComment focuses the field of the open step form, which tablets do not do automatically, and types text.
+func (s *harness) typeComment(text string) {
 	s.window.Canvas().Focus(s.top().(*taskForm).text.Focusable())
-	s.types(text)
+	s.typeText(text)
 }
 
-// The whole way of a task, as who leads it and who gave it go it.
-func TestTheStepsOfATask(t *testing.T) {
-	f := busy()
-	s := newStand(t, f, vi(1), tablet)
-	f.did = nil
-	s.press(words.T("task.mine"))
-	s.press(taskTitle(f.board.Mine[0].Task))
-	s.press(words.T("task.do.accept"))
-	s.wants("saw task new", "accept new")
-	s.press(words.T("task.do.ask"))
-	s.press(words.T("common.send"))
-	s.wants() // a question has words
-	s.writes("Có gồm trụ sở cấp xã không?")
-	s.press(words.T("common.send"))
-	s.wants("ask on new: Có gồm trụ sở cấp xã không?")
+// Covers every step of a task, as the assignee and as the assigner.
+func TestTaskLifecycle(t *testing.T) {
+	f := fakeWithTasks()
+	s := newHarness(t, f, viOptions(1), tablet)
+	f.commands = nil
+	s.tap(words.T("task.mine"))
+	s.tap(taskTitle(f.board.Mine[0].Task))
+	s.tap(words.T("task.do.accept"))
+	s.expectCommands("saw task new", "accept new")
+	s.tap(words.T("task.do.ask"))
+	s.tap(words.T("common.send"))
+	s.expectCommands() // a question needs text
+	s.typeComment("Có gồm trụ sở cấp xã không?")
+	s.tap(words.T("common.send"))
+	s.expectCommands("ask on new: Có gồm trụ sở cấp xã không?")
 	s.pop()
 	s.openTask("late")
-	s.press(words.T("common.more"))
-	s.press(words.T("task.do.more_time"))
-	s.writes("Chờ số liệu")
-	s.press(words.T("common.send"))
-	s.wants() // the same day is no other one
+	s.tap(words.T("common.more"))
+	s.tap(words.T("task.do.more_time"))
+	s.typeComment("Chờ số liệu")
+	s.tap(words.T("common.send"))
+	s.expectCommands() // the due date must change
 	s.top().(*taskForm).due = "2026-12-01"
-	s.press(words.T("common.send"))
-	s.wants("due of late: 2026-12-01, Chờ số liệu")
-	s.press(words.T("task.do.hand_in"))
-	s.press(words.T("common.send"))
-	s.wants("hand in late: , 0 files")
+	s.tap(words.T("common.send"))
+	s.expectCommands("due of late: 2026-12-01, Chờ số liệu")
+	s.tap(words.T("task.do.hand_in"))
+	s.tap(words.T("common.send"))
+	s.expectCommands("hand in late: , 0 files")
 	s.pop()
 	s.openTask("judge")
-	s.press(words.T("task.return"))
-	s.writes("Thiếu phụ lục")
-	s.press(words.T("common.send"))
-	s.press(words.T("task.confirm"))
-	s.wants("return h1 of judge: Thiếu phụ lục", "confirm h1 of judge")
+	s.tap(words.T("task.return"))
+	s.typeComment("Thiếu phụ lục")
+	s.tap(words.T("common.send"))
+	s.tap(words.T("task.confirm"))
+	s.expectCommands("return h1 of judge: Thiếu phụ lục", "confirm h1 of judge")
 	s.openTask("asks")
-	s.press(words.T("task.grant"))
-	s.wants("due of asks: 2026-12-04, ")
-	s.press(words.T("task.decline"))
-	s.press(words.T("common.send"))
-	s.wants("decline w1 of asks: ")
+	s.tap(words.T("task.grant"))
+	s.expectCommands("due of asks: 2026-12-04, ")
+	s.tap(words.T("task.decline"))
+	s.tap(words.T("common.send"))
+	s.expectCommands("decline w1 of asks: ")
 	f.board.Assigned = nil
 	s.Update()
 	if !s.shows(words.T("task.gone")) {
@@ -368,89 +372,89 @@ func TestTheStepsOfATask(t *testing.T) {
 	}
 }
 
-// A step goes by itself when its files are there; its words are on the device until then.
+// A step is sent automatically when its uploads finish. Its draft stays on the device until then.
 func TestAStepWaitsForItsFiles(t *testing.T) {
-	f := busy()
-	o := vi(1)
+	f := fakeWithTasks()
+	o := viOptions(1)
 	o.Consoles.Pick = func(_ fyne.Window, chosen func([]preparing.File)) { chosen([]preparing.File{{Name: "Báo cáo.docx"}}) }
-	s := newStand(t, f, o, tablet)
+	s := newHarness(t, f, o, tablet)
 	s.openTask("late")
-	s.press(words.T("task.do.report"))
-	s.writes("Đã làm việc")
-	s.press(words.T("task.add_file"))
-	s.press(words.T("common.send"))
-	if !s.shows(words.T("task.waits_for_files")) || len(f.Texts) == 0 || len(f.did) > 0 {
-		t.Fatalf("done: %q, kept: %q", f.did, f.Texts)
+	s.tap(words.T("task.do.report"))
+	s.typeComment("Đã làm việc")
+	s.tap(words.T("task.add_file"))
+	s.tap(words.T("common.send"))
+	if !s.shows(words.T("task.waits_for_files")) || len(f.Texts) == 0 || len(f.commands) > 0 {
+		t.Fatalf("done: %q, kept: %q", f.commands, f.Texts)
 	}
-	s.writes(" mới") // who goes on writing is not sent without his last words
-	if f.leaves != nil || s.shows(words.T("task.waits_for_files")) {
+	s.typeComment(" mới") // typing again cancels the automatic send
+	if f.queuedSend != nil || s.shows(words.T("task.waits_for_files")) {
 		t.Error("it still goes by itself, with the words of before")
 	}
-	s.press(words.T("common.send"))
-	f.with.Files[0].Stage = preparing.UploadDone
-	f.leaves(make([]task.File, 1))
-	for s.run(0) {
+	s.tap(words.T("common.send"))
+	f.attachments.Files[0].Stage = preparing.UploadDone
+	f.queuedSend(make([]task.File, 1))
+	for s.runPending(0) {
 	}
-	s.wants("report on late: Đã làm việc mới, 1 files")
+	s.expectCommands("report on late: Đã làm việc mới, 1 files")
 	if _, on := s.top().(*taskPage); !on || len(f.Texts) != 0 {
 		t.Error("one is still asked for what was sent")
 	}
 }
 
-// What comes is told in one line, here and by the system, once; while a vote asks it waits.
-func TestWhatComesIsTold(t *testing.T) {
-	f, o, told := busy(), vi(1), []string(nil)
-	o.Tell = func(_, text string) { told = append(told, text) }
-	s := newStand(t, f, o, tablet)
-	f.word.New = f.board.Mine[:1]
+// An update produces one toast and one system notification, delayed while a ballot is open.
+func TestTaskUpdatesAreNotifiedOnce(t *testing.T) {
+	f, o, told := fakeWithTasks(), viOptions(1), []string(nil)
+	o.SystemNotify = func(_, text string) { told = append(told, text) }
+	s := newHarness(t, f, o, tablet)
+	f.notification.New = f.board.Mine[:1]
 	s.Update()
 	s.Update()
 	if want := words.T("task.arrived", taskTitle(f.board.Mine[0].Task)); len(told) != 1 || told[0] != want || !s.shows(want) {
 		t.Errorf("told %q", told)
 	}
-	f.word.Due = make([]assigning.Reminder, 3)
+	f.notification.Due = make([]assigning.Reminder, 3)
 	s.Update()
 	if len(told) != 2 || told[1] != words.N("task.morning", 3) {
 		t.Errorf("in the morning %q", told)
 	}
 }
 
-// Who gave many tasks finds one by its words, its state, its unit.
-func TestGivenTasksAreFound(t *testing.T) {
-	s := newStand(t, busy(), vi(1), tablet)
-	s.push(newTasks(s.Shell))
-	s.press(words.T("task.given"))
+// Assigned tasks can be found by text, status and unit.
+func TestTaskBoardFilters(t *testing.T) {
+	s := newHarness(t, fakeWithTasks(), viOptions(1), tablet)
+	s.push(newTasksPage(s.Shell))
+	s.tap(words.T("task.given"))
 	v := s.top().(*taskBoard)
-	v.find.SetText("ngân sách")
-	v.ask(func(a *assigning.Query) { a.GroupBy, a.Status = assigning.ByUnit, assigning.FilterLate })
-	if want := (assigning.Query{Status: assigning.FilterLate, GroupBy: assigning.ByUnit, Search: "ngân sách"}); s.fake.asked != want || !s.shows("Sở Tài chính") {
-		t.Errorf("asked for %+v", s.fake.asked)
+	v.searchField.SetText("ngân sách")
+	v.updateQuery(func(a *assigning.Query) { a.GroupBy, a.Status = assigning.ByUnit, assigning.FilterLate })
+	if want := (assigning.Query{Status: assigning.FilterLate, GroupBy: assigning.ByUnit, Search: "ngân sách"}); s.fake.query != want || !s.shows("Sở Tài chính") {
+		t.Errorf("asked for %+v", s.fake.query)
 	}
 }
 
-func TestPicturesOfTasks(t *testing.T) { pictures(t, taskScreens()) }
+func TestTaskScreenshots(t *testing.T) { assertScreenshots(t, taskScreens()) }
 
-func pictures(t *testing.T, screens map[string]taskScreen) {
+func assertScreenshots(t *testing.T, screens map[string]taskScreen) {
 	for name, c := range screens {
 		t.Run(name, func(t *testing.T) {
-			s := newStand(t, c.fake(), c.look, c.size)
-			c.then(s)
-			s.looksLike(name)
+			s := newHarness(t, c.fake(), c.options, c.size)
+			c.setup(s)
+			s.assertScreenshot(name)
 		})
 	}
 }
 
-func TestTasksAreSeenWhole(t *testing.T) { seenWhole(t, taskScreens()) }
+func TestTaskScreensAreNotClipped(t *testing.T) { assertNotClipped(t, taskScreens()) }
 
-func seenWhole(t *testing.T, screens map[string]taskScreen) {
+func assertNotClipped(t *testing.T, screens map[string]taskScreen) {
 	uitest.RequireScreenshots(t)
 	for name, c := range screens {
 		for _, d := range uitest.Devices {
 			t.Run(name+" "+d.String(), func(t *testing.T) {
-				o := c.look
+				o := c.options
 				o.Preferences.Language, o.Preferences.Scale = d.Language, d.Scale
-				s := newStand(t, c.fake(), o, d.Sizes[0])
-				c.then(s)
+				s := newHarness(t, c.fake(), o, d.Sizes[0])
+				c.setup(s)
 				d.CheckLayout(t, s.window.Canvas(), s.Update)
 			})
 		}

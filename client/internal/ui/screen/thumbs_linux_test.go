@@ -13,11 +13,11 @@ import (
 	"phonghop/client/internal/ui/mainthread"
 )
 
-// frame is what the screen gives between two pictures at 60 Hz.
-const frame = time.Second / 60
+// frameDuration is the time budget of one frame at 60 Hz.
+const frameDuration = time.Second / 60
 
-// cpuOfThread is the time that this thread has computed for so far. The caller stays on its thread.
-func cpuOfThread(t testing.TB) time.Duration {
+// threadCPUTime returns the CPU time used by the current thread. The caller must be locked to its OS thread.
+func threadCPUTime(t testing.TB) time.Duration {
 	var ts unix.Timespec
 	if err := unix.ClockGettime(unix.CLOCK_THREAD_CPUTIME_ID, &ts); err != nil {
 		t.Fatal(err)
@@ -25,8 +25,8 @@ func cpuOfThread(t testing.TB) time.Duration {
 	return time.Duration(ts.Nano())
 }
 
-// BenchmarkThumbsScroll scrolls through the small pictures of all pages, faster than a hand does: the CPU time of a step on the main
-// goroutine as a share of a frame, how many steps take longer than one, and how many pictures are kept of those that are allowed.
+// BenchmarkThumbsScroll scrolls through all thumbnails faster than a user can. It reports the main goroutine's CPU
+// time per step as a share of a frame, the steps that exceed a frame, and the cache usage.
 func BenchmarkThumbsScroll(b *testing.B) {
 	for _, pages := range []int{1000, 5000} {
 		b.Run(fmt.Sprint(pages), func(b *testing.B) {
@@ -38,19 +38,19 @@ func BenchmarkThumbsScroll(b *testing.B) {
 			b.Cleanup(mainthread.Replace(func(f func()) { queue <- f }))
 			w := test.NewWindow(nil)
 			w.Resize(tablet)
-			f := inside()
+			f := signedInFake()
 			f.doc.pages, f.reader.Pages = pages, pages
-			s := New(f, w, vi(1))
+			s := New(f, w, viOptions(1))
 			b.Cleanup(s.Close)
-			r := newReader(s, "m")
+			r := newReaderPage(s, "m")
 			s.push(r)
-			r.open(pagesPanel)
+			r.togglePanel(pagesPanel)
 			g := r.pages.grid
 			var all []time.Duration
 			kept := 0
 			for b.Loop() {
 				for offset := float32(0); offset < 40*float32(pages) && len(all) < 4000; offset += 60 {
-					began := cpuOfThread(b)
+					began := threadCPUTime(b)
 					g.ScrollToOffset(offset)
 					for done := false; !done; {
 						select {
@@ -60,21 +60,21 @@ func BenchmarkThumbsScroll(b *testing.B) {
 							done = true
 						}
 					}
-					all = append(all, cpuOfThread(b)-began)
-					kept = max(kept, len(g.kept))
+					all = append(all, threadCPUTime(b)-began)
+					kept = max(kept, len(g.cache))
 				}
 			}
 			slices.Sort(all)
 			late := 0
 			for _, d := range all {
-				if d > frame {
+				if d > frameDuration {
 					late++
 				}
 			}
-			b.ReportMetric(100*float64(all[len(all)/2])/float64(frame), "p50-%-of-frame")
-			b.ReportMetric(100*float64(all[(len(all)-1)*99/100])/float64(frame), "p99-%-of-frame")
+			b.ReportMetric(100*float64(all[len(all)/2])/float64(frameDuration), "p50-%-of-frame")
+			b.ReportMetric(100*float64(all[(len(all)-1)*99/100])/float64(frameDuration), "p99-%-of-frame")
 			b.ReportMetric(100*float64(late)/float64(len(all)), "%-dropped")
-			b.ReportMetric(float64(kept)/thumbsKept, "kept/bound")
+			b.ReportMetric(float64(kept)/maxCachedThumbs, "kept/bound")
 		})
 	}
 }

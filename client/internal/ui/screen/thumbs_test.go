@@ -14,17 +14,17 @@ import (
 	"phonghop/shared/meeting"
 )
 
-func longReader(t *testing.T, pages int) (*stand, *reader) {
-	f := inside()
+func longReader(t *testing.T, pages int) (*harness, *readerPage) {
+	f := signedInFake()
 	f.doc.pages, f.reader.Pages, f.reader.Page, f.reader.Position.Place.Page = pages, pages, 500, 500
-	s := newStand(t, f, vi(1), tablet)
-	r := newReader(s.Shell, "m")
+	s := newHarness(t, f, viOptions(1), tablet)
+	r := newReaderPage(s.Shell, "m")
 	s.push(r)
-	r.open(pagesPanel)
+	r.togglePanel(pagesPanel)
 	return s, r
 }
 
-// However long the document is, only what is in view is there, and memory is bounded while one scrolls through all of it.
+// Only visible cells exist, and memory stays bounded while scrolling through a long document.
 func TestThumbsOfAThousandPages(t *testing.T) {
 	s, r := longReader(t, 1000)
 	g := r.pages.grid
@@ -34,26 +34,26 @@ func TestThumbsOfAThousandPages(t *testing.T) {
 	if g.bound[500] == nil {
 		g.ScrollTo(499)
 	}
-	most := 0
+	limit := 0
 	for offset := float32(0); offset < 60_000; offset += 400 {
 		g.ScrollToOffset(offset)
-		most = max(most, len(g.bound))
-		for s.run(0) {
+		limit = max(limit, len(g.bound))
+		for s.runPending(0) {
 		}
-		if len(g.kept) > thumbsKept || len(g.recent) > thumbsKept {
-			t.Fatalf("%d pictures are kept", len(g.kept))
+		if len(g.cache) > maxCachedThumbs || len(g.recent) > maxCachedThumbs {
+			t.Fatalf("%d pictures are kept", len(g.cache))
 		}
 	}
-	if most > placesMost+1 {
-		t.Errorf("%d places for what is in view", most)
+	if limit > maxBoundCells+1 {
+		t.Errorf("%d places for what is in view", limit)
 	}
 	g.mu.Lock()
-	waiting := len(g.wanted)
+	waiting := len(g.queue)
 	g.mu.Unlock()
-	if waiting > thumbsWanted {
+	if waiting > maxQueuedThumbs {
 		t.Errorf("%d pictures are waited for", waiting)
 	}
-	// At rest, what is in view comes. Places that are not in view keep the page they had.
+	// Once scrolling stops, the visible thumbnails load. Cells out of view keep their old page.
 	clear(g.bound)
 	g.Refresh()
 	if len(g.bound) < 6 {
@@ -62,7 +62,7 @@ func TestThumbsOfAThousandPages(t *testing.T) {
 	for deadline := time.Now().Add(20 * time.Second); ; {
 		missing := 0
 		for page, place := range g.bound {
-			if place.page == page && g.kept[page] == nil {
+			if place.page == page && g.cache[page] == nil {
 				missing++
 			}
 		}
@@ -72,9 +72,9 @@ func TestThumbsOfAThousandPages(t *testing.T) {
 		if time.Now().After(deadline) {
 			t.Fatalf("%d pictures in view never came", missing)
 		}
-		s.run(30 * time.Millisecond)
+		s.runPending(30 * time.Millisecond)
 	}
-	r.open(noPanel)
+	r.togglePanel(noPanel)
 	if r.pages.grid != nil {
 		t.Error("the small pictures stay when their panel is closed")
 	}
@@ -95,8 +95,8 @@ func TestThumbsLeadToPages(t *testing.T) {
 	}
 	place = g.bound[45]
 	place.Tapped(nil)
-	if !s.saw("page 45") {
-		t.Errorf("did %v", s.fake.did)
+	if !s.hasCommand("page 45") {
+		t.Errorf("did %v", s.fake.commands)
 	}
 	s.fake.reader.Page = 900
 	s.Update()
@@ -105,8 +105,8 @@ func TestThumbsLeadToPages(t *testing.T) {
 	}
 }
 
-// Pages that one wrote on have a mark, and only those, also after a change and in places that are used again.
-func TestThumbsShowWhereOneWrote(t *testing.T) {
+// Only annotated pages have the badge, also after a change and in reused cells.
+func TestThumbsMarkAnnotatedPages(t *testing.T) {
 	s, r := longReader(t, 1000)
 	g := r.pages.grid
 	g.ScrollTo(499)
@@ -120,7 +120,7 @@ func TestThumbsShowWhereOneWrote(t *testing.T) {
 				continue
 			}
 			want := slices.Contains(written, page)
-			if place.pencil.Hidden == want || place.ground.Hidden == want {
+			if place.pencil.Hidden == want || place.pencilBackground.Hidden == want {
 				t.Errorf("with notes on %v: page %d has a mark: %t", written, page, !place.pencil.Hidden)
 			}
 			if want {
@@ -139,12 +139,12 @@ func TestThumbsShowWhereOneWrote(t *testing.T) {
 	check()
 }
 
-// BenchmarkThumbs scrolls through 1,000 small pictures by a third of a row at a time.
+// BenchmarkThumbs scrolls through 1,000 thumbnails, a third of a row at a time.
 func BenchmarkThumbs(b *testing.B) {
 	app := test.NewApp()
 	b.Cleanup(app.Quit)
 	b.Cleanup(mainthread.Replace(func(func()) {}))
-	doc := &papers{pages: 1000}
+	doc := &fakeDocument{pages: 1000}
 	g := newThumbGrid(doc, 1, func(int) {})
 	b.Cleanup(g.close)
 	w := test.NewWindow(g.GridWrap)
@@ -159,39 +159,39 @@ func BenchmarkThumbs(b *testing.B) {
 	b.ReportMetric(float64(len(g.bound)), "places")
 }
 
-func TestPlacesInTheReader(t *testing.T) {
-	f := inside()
+func TestReaderBookmarksAndHistory(t *testing.T) {
+	f := signedInFake()
 	f.reader.CanGoBack, f.reader.CanGoForward = true, true
 	f.marks = []reading.Bookmark{{Position: agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d7", Version: 2, Page: 9}}, Number: "1", Title: "Báo cáo"}}
-	s := newStand(t, f, vi(1), tablet)
-	s.push(newAgenda(s.Shell, "m"))
+	s := newHarness(t, f, viOptions(1), tablet)
+	s.push(newAgendaPage(s.Shell, "m"))
 	f.last = 12
-	s.read("m", agenda.DocumentRow{Item: "i2", ID: "d2"})
-	if !s.saw("document i2 d2 0 12") {
-		t.Errorf("not opened where it was read last: %v", f.did)
+	s.openDocument("m", agenda.DocumentRow{Item: "i2", ID: "d2"})
+	if !s.hasCommand("document i2 d2 0 12") {
+		t.Errorf("not opened where it was read last: %v", f.commands)
 	}
-	r, ok := s.top().(*reader)
+	r, ok := s.top().(*readerPage)
 	if !ok {
 		t.Fatalf("shows %T", s.top())
 	}
-	s.retrace((*reader).goBack, s.goBack)
-	s.retrace((*reader).goForward, nil)
+	s.navigateHistory((*readerPage).goBack, s.goBack)
+	s.navigateHistory((*readerPage).goForward, nil)
 	r.typedRune('B')
 	for _, did := range []string{"go back", "go forward", "bookmark"} {
-		if !s.saw(did) {
-			t.Errorf("not %q: %v", did, f.did)
+		if !s.hasCommand(did) {
+			t.Errorf("not %q: %v", did, f.commands)
 		}
 	}
 	r.typedRune('g')
-	r.pages.tab = marksTab
+	r.pages.tab = bookmarksTab
 	s.redraw()
-	s.press("Báo cáo")
-	if !s.saw("document i1 d7 2 9") {
-		t.Errorf("the bookmark leads nowhere: %v", f.did)
+	s.tap("Báo cáo")
+	if !s.hasCommand("document i1 d7 2 9") {
+		t.Errorf("the bookmark leads nowhere: %v", f.commands)
 	}
 	f.reader.CanGoBack, f.reader.CanGoForward = false, false
 	s.Update()
-	s.retrace((*reader).goBack, s.goBack)
+	s.navigateHistory((*readerPage).goBack, s.goBack)
 	if r.panel != noPanel {
 		t.Error("without places to go back to, the key does not lead back")
 	}
@@ -203,10 +203,10 @@ func TestPlacesInTheReader(t *testing.T) {
 }
 
 func TestHelp(t *testing.T) {
-	f := inside()
-	s := newStand(t, f, vi(1), tablet)
+	f := signedInFake()
+	s := newHarness(t, f, viOptions(1), tablet)
 	s.window.Canvas().OnTypedRune()('?')
-	h, ok := s.top().(*help)
+	h, ok := s.top().(*helpPage)
 	if !ok {
 		t.Fatalf("shows %T", s.top())
 	}
@@ -215,12 +215,12 @@ func TestHelp(t *testing.T) {
 	}
 	s.window.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyF1})
 	s.pop()
-	if _, twice := s.top().(*help); twice {
+	if _, twice := s.top().(*helpPage); twice {
 		t.Error("the help lies over itself")
 	}
 	f.meetings.Me.Desk = false
 	f.meetings.Running, f.meetings.Coming = nil, nil
-	if got := (&help{shell: s.Shell}).roles(); len(got) != 2 {
+	if got := (&helpPage{shell: s.Shell}).roles(); len(got) != 2 {
 		t.Errorf("a delegate's roles: %v", got)
 	}
 }

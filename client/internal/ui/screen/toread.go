@@ -12,45 +12,46 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// mostErrands is how many lines of each kind stand above the meetings; one more tap shows all.
-const mostErrands = 3
+// maxToReadPreview is how many entries of each reading list the home screen shows. A button opens the full list.
+const maxToReadPreview = 3
 
-// errandRows are the first of a list of things to read, with a way to all of them; nothing where there are none.
-func (s *Shell) errandRows(key string, all func(agenda.ToReadView) []agenda.ToReadEntry, seen agenda.ToReadView) []fyne.CanvasObject {
+// toReadSection returns the first entries of a reading list and a button for the full list, or nil if the list is
+// empty.
+func (s *Shell) toReadSection(key string, all func(agenda.ToReadView) []agenda.ToReadEntry, seen agenda.ToReadView) []fyne.CanvasObject {
 	rows := all(seen)
 	if len(rows) == 0 {
 		return nil
 	}
 	out := []fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(words.T(key), widget.StyleHeading))}
-	for _, e := range rows[:min(len(rows), mostErrands)] {
-		out = append(out, s.errandCard(e))
+	for _, e := range rows[:min(len(rows), maxToReadPreview)] {
+		out = append(out, s.toReadCard(e))
 	}
-	if len(rows) > mostErrands {
+	if len(rows) > maxToReadPreview {
 		out = append(out, widget.Flow(theme.Gap, widget.NewButton(words.N("toread.all", len(rows)), widget.Outlined, func() {
-			s.push(&errands{shell: s, scroll: newScroll(), key: key, all: all})
+			s.push(&toReadPage{shell: s, scroll: newScroll(), key: key, all: all})
 		})))
 	}
 	return out
 }
 
-// errandCard is one thing to read: a tap leads to it.
-func (s *Shell) errandCard(e agenda.ToReadEntry) fyne.CanvasObject {
+// toReadCard builds the card of a reading list entry; a tap opens it.
+func (s *Shell) toReadCard(e agenda.ToReadEntry) fyne.CanvasObject {
 	at := ""
 	if e.Number != "" {
 		at = words.T("agenda.item", e.Number)
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: e.Document.Title, Subtitle: dotted(at, e.Title, when(e.Starts, time.Time{})), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: e.Document.Title, Subtitle: joinWithDots(at, e.Title, formatSchedule(e.Starts, time.Time{})), Chevron: true}
 	switch e.Kind {
 	case agenda.UpdateSchedule:
 		data.Badge.Icon, data.Title = icons.Clock, e.Title
-		data.Subtitle = dotted(when(e.Starts, time.Time{}), s.placeOf(e.Meeting))
+		data.Subtitle = joinWithDots(formatSchedule(e.Starts, time.Time{}), s.venueOf(e.Meeting))
 		data.Chips = append(data.Chips, widget.NewChip(words.T("toread.time"), widget.ChipNotice))
 	case agenda.UpdateItem:
 		data.Badge = widget.Badge{Text: e.Number}
 		if data.Title = e.ItemTitle; e.ItemTitle == "" {
 			data.Title = words.T("state.restricted")
 		}
-		data.Subtitle = dotted(e.Title, when(e.Starts, time.Time{}))
+		data.Subtitle = joinWithDots(e.Title, formatSchedule(e.Starts, time.Time{}))
 		data.Chips = append(data.Chips, widget.NewChip(words.T("toread.item"), widget.ChipNotice))
 	case agenda.UpdateDocument:
 		data.Chips = append(data.Chips, widget.NewChip(words.T("toread.document"), widget.ChipNotice))
@@ -61,33 +62,34 @@ func (s *Shell) errandCard(e agenda.ToReadEntry) fyne.CanvasObject {
 	if e.Kind == "" || e.Kind == agenda.UpdateVersion {
 		data.Chips = append(data.Chips, progressChips(e.Document, true)...)
 	}
-	return widget.NewCard(data, func() { s.follow(e) })
+	return widget.NewCard(data, func() { s.openToReadEntry(e) })
 }
 
-// placeOf is where a meeting is held.
-func (s *Shell) placeOf(id string) string {
-	if m := s.act.Meeting(id); m.Exists {
+// venueOf returns the venue of a meeting, or "" if the meeting is unknown.
+func (s *Shell) venueOf(id string) string {
+	if m := s.actions.Meeting(id); m.Exists {
 		return m.Place
 	}
 	return ""
 }
 
-// follow goes where an errand leads, with the agenda behind it.
-func (s *Shell) follow(e agenda.ToReadEntry) {
-	s.push(newAgenda(s, e.Meeting))
+// openToReadEntry opens the agenda and then the entry's document or item on top of it.
+func (s *Shell) openToReadEntry(e agenda.ToReadEntry) {
+	s.push(newAgendaPage(s, e.Meeting))
 	switch {
 	case e.Document.ID != "":
-		s.read(e.Meeting, e.Document)
+		s.openDocument(e.Meeting, e.Document)
 	case e.Item != "":
-		for _, i := range s.act.Meeting(e.Meeting).Items {
+		for _, i := range s.actions.Meeting(e.Meeting).Items {
 			if i.ID == e.Item && i.Readable {
-				s.push(newItem(s, e.Meeting, e.Item))
+				s.push(newItemPage(s, e.Meeting, e.Item))
 			}
 		}
 	}
 }
 
-// progressChips tell how far a document was read: a newer version, or, where that is asked for, that it was never opened.
+// progressChips returns a chip if the document has a newer version than the one read or, with untouched set, if it was
+// never opened.
 func progressChips(d agenda.DocumentRow, untouched bool) []*widget.Chip {
 	switch {
 	case d.HasUnreadVersion():
@@ -98,7 +100,7 @@ func progressChips(d agenda.DocumentRow, untouched bool) []*widget.Chip {
 	return nil
 }
 
-// progressText says how far a document was read, "" where it was not.
+// progressText describes how far a document was read, or returns "" if it is unread.
 func progressText(d agenda.DocumentRow) string {
 	switch {
 	case d.HasUnreadVersion():
@@ -109,9 +111,9 @@ func progressText(d agenda.DocumentRow) string {
 	return ""
 }
 
-// errands is the whole list of what is new, or to be read first.
-type errands struct {
-	still
+// toReadPage shows a full reading list: the news, or the documents to read first.
+type toReadPage struct {
+	baseView
 	shell  *Shell
 	scroll *widget.Scroll
 	key    string
@@ -119,36 +121,36 @@ type errands struct {
 	rows   []agenda.ToReadEntry
 }
 
-type errandsModel struct {
+type toReadModel struct {
 	Rows     []agenda.ToReadEntry
 	Language words.Language
 }
 
-func (v *errands) model() any {
-	v.rows = coarseErrands(v.all(v.shell.act.ToRead()))
-	return errandsModel{v.rows, words.Current()}
+func (v *toReadPage) model() any {
+	v.rows = quantizeToRead(v.all(v.shell.actions.ToRead()))
+	return toReadModel{v.rows, words.Current()}
 }
 
-// coarseErrands leave out what of loading changes with every page.
-func coarseErrands(all []agenda.ToReadEntry) []agenda.ToReadEntry {
+// quantizeToRead rounds the download progress of the entries, so that each loaded page does not cause a redraw.
+func quantizeToRead(all []agenda.ToReadEntry) []agenda.ToReadEntry {
 	out := make([]agenda.ToReadEntry, len(all))
 	copy(out, all)
 	for i := range out {
-		out[i].Document = coarse([]agenda.DocumentRow{out[i].Document})[0]
+		out[i].Document = quantizeProgress([]agenda.DocumentRow{out[i].Document})[0]
 	}
 	return out
 }
 
-func (v *errands) name() string { return words.T(v.key) }
+func (v *toReadPage) name() string { return words.T(v.key) }
 
-func (v *errands) draw() fyne.CanvasObject {
+func (v *toReadPage) draw() fyne.CanvasObject {
 	top := widget.NewTopBar(words.T("meetings.title"), v.shell.pop, words.T(v.key))
 	var objects []fyne.CanvasObject
 	for _, e := range v.rows {
-		objects = append(objects, v.shell.errandCard(e))
+		objects = append(objects, v.shell.toReadCard(e))
 	}
 	if len(v.rows) == 0 {
 		objects = append(objects, widget.EmptyState(icons.Check, words.T("toread.none"), "", nil))
 	}
-	return widget.Frame(top, body(v.scroll, listWidth, objects...), nil)
+	return widget.Frame(top, scrollBody(v.scroll, listWidth, objects...), nil)
 }

@@ -8,10 +8,10 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// errandsNow is what is new and to be read of two meetings.
-func errandsNow() agenda.ToReadView {
+// sampleToRead returns the news and reading lists of two meetings.
+func sampleToRead() agenda.ToReadView {
 	title, next := "Phiên họp thường kỳ tháng 11 năm 2026", "Phiên họp chuyên đề về chuyển đổi số"
-	two := docs("i2")
+	two := sampleDocuments("i2")
 	renewed := two[0]
 	renewed.Version, renewed.ReadVersion, renewed.ReadPage, renewed.PresentedPage = 2, 1, 14, 0
 	fresh := two[1]
@@ -33,30 +33,30 @@ func errandsNow() agenda.ToReadView {
 	}
 }
 
-// Every line of what is new leads, in one tap, to what it is about, with the agenda behind it; leaving the agenda says it was seen.
-func TestErrandsLeadToWhatTheyAreAbout(t *testing.T) {
-	f := inside()
-	f.toRead = errandsNow()
+// One tap opens the target of an entry on top of the agenda. Leaving the agenda marks the news as seen.
+func TestToReadEntriesOpenTheirTargets(t *testing.T) {
+	f := signedInFake()
+	f.toRead = sampleToRead()
 	f.toRead.Priority = nil
 	f.meetings.Running, f.meetings.Direct = nil, ""
-	s := newStand(t, f, vi(1), tablet)
-	s.press(f.toRead.Updates[0].Document.Title)
-	if _, ok := s.top().(*reader); !ok {
+	s := newHarness(t, f, viOptions(1), tablet)
+	s.tap(f.toRead.Updates[0].Document.Title)
+	if _, ok := s.top().(*readerPage); !ok {
 		t.Fatalf("a document leads to %T", s.top())
 	}
-	s.wants("open m", "document i2 d1 0 1")
-	if !s.shows(words.T("toread.opened_new", 14)) && len(s.note.layer.Objects) == 0 {
+	s.expectCommands("open m", "document i2 d1 0 1")
+	if !s.shows(words.T("toread.opened_new", 14)) && len(s.toast.layer.Objects) == 0 {
 		t.Error("a new version is opened without a word")
 	}
 	s.pop()
 	if _, ok := s.top().(*agendaPage); !ok {
 		t.Fatalf("behind it is %T", s.top())
 	}
-	s.fake.did = nil
+	s.fake.commands = nil
 	s.pop()
-	s.wants("saw m", "leave m")
-	s.press(words.N("toread.all", 4))
-	s.press("Phiên họp chuyên đề về chuyển đổi số") // the changed time
+	s.expectCommands("saw m", "leave m")
+	s.tap(words.N("toread.all", 4))
+	s.tap("Phiên họp chuyên đề về chuyển đổi số") // the changed time
 	if v, ok := s.top().(*agendaPage); !ok || v.id != "n" {
 		t.Fatalf("a changed time leads to %T", s.top())
 	}

@@ -5,15 +5,15 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 )
 
-// undoer is a console in which steps are taken back and done again.
+// undoer is implemented by consoles that support undo and redo.
 type undoer interface {
 	Undo()
 	Redo()
 }
 
-// listenToUndo leads Ctrl+Z, Ctrl+Y and Ctrl+Shift+Z to a console that takes steps back. A field that is being written in has these
-// keys for itself.
-func (s *Shell) listenToUndo(c fyne.Canvas) {
+// bindUndoKeys routes Ctrl+Z, Ctrl+Y and Ctrl+Shift+Z to a console that supports undo. A focused text field handles
+// these keys itself.
+func (s *Shell) bindUndoKeys(c fyne.Canvas) {
 	undo := func(fyne.Shortcut) { s.withUndoer(undoer.Undo) }
 	redo := func(fyne.Shortcut) { s.withUndoer(undoer.Redo) }
 	c.AddShortcut(&fyne.ShortcutUndo{}, undo)
@@ -22,7 +22,7 @@ func (s *Shell) listenToUndo(c fyne.Canvas) {
 }
 
 func (s *Shell) withUndoer(do func(undoer)) {
-	if len(s.stack) == 0 || s.covered() {
+	if len(s.stack) == 0 || s.isCovered() {
 		return
 	}
 	if v, ok := s.top().(*consoleView); ok {

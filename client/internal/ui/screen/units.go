@@ -9,49 +9,49 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// unitButton says of which unit's items the meetings are to be, and leads to the units.
-func (f *meetingFinder) unitButton() fyne.CanvasObject {
-	said := f.among.Unit
+// unitButton returns the button that shows the unit filter and opens the unit picker.
+func (f *meetingSearch) unitButton() fyne.CanvasObject {
+	said := f.filter.Unit
 	if said == "" {
 		said = words.T("finding.any_unit")
 	}
 	return widget.Flow(theme.Gap, widget.NewButton(said, widget.Outlined, func() {
-		f.shell.push(&unitList{find: f, scroll: newScroll()})
+		f.shell.push(&unitPicker{finder: f, scroll: newScroll()})
 	}).WithIcon(icons.ChevronDown))
 }
 
-// unitList are the units of the room's people; one tap chooses.
-type unitList struct {
-	still
-	find   *meetingFinder
+// unitPicker is the screen for choosing the organizational unit by which meetings are filtered.
+type unitPicker struct {
+	baseView
+	finder *meetingSearch
 	units  []string
 	scroll *widget.Scroll
 }
 
-func (v *unitList) model() any {
-	v.units = v.find.shell.act.Units()
+func (v *unitPicker) model() any {
+	v.units = v.finder.shell.actions.Units()
 	return v.units
 }
 
-func (v *unitList) name() string { return words.T("finding.unit") }
+func (v *unitPicker) name() string { return words.T("finding.unit") }
 
-func (v *unitList) draw() fyne.CanvasObject {
+func (v *unitPicker) draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{v.row(words.T("finding.any_unit"), "")}
 	for _, unit := range v.units {
 		objects = append(objects, v.row(unit, unit))
 	}
-	return widget.Frame(widget.NewTopBar(words.T("meetings.title"), v.find.shell.pop, words.T("finding.unit")), body(v.scroll, listWidth, objects...), nil)
+	return widget.Frame(widget.NewTopBar(words.T("meetings.title"), v.finder.shell.pop, words.T("finding.unit")), scrollBody(v.scroll, listWidth, objects...), nil)
 }
 
-func (v *unitList) row(said, unit string) fyne.CanvasObject {
+func (v *unitPicker) row(said, unit string) fyne.CanvasObject {
 	mark := widget.Badge{Icon: icons.Users}
-	if v.find.among.Unit == unit {
+	if v.finder.filter.Unit == unit {
 		mark = widget.Badge{Done: true}
 	}
 	return widget.NewCard(widget.CardData{Badge: mark, Title: said, Compact: true}, func() {
-		in := v.find.among
+		in := v.finder.filter
 		in.Unit = unit
-		v.find.shell.pop()
-		v.find.choose(in)
+		v.finder.shell.pop()
+		v.finder.setFilter(in)
 	})
 }

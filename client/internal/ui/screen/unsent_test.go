@@ -14,8 +14,8 @@ import (
 	"phonghop/client/internal/voting"
 )
 
-// asks tells whether the question that lies over the screen has these words.
-func (s *stand) asks(text string) bool {
+// dialogShows reports whether the open dialog contains the text.
+func (s *harness) dialogShows(text string) bool {
 	for _, o := range test.LaidOutObjects(s.window.Canvas().Overlays().Top()) {
 		if w, ok := o.(*widget.Text); ok && strings.Contains(w.Text(), text) {
 			return true
@@ -24,8 +24,8 @@ func (s *stand) asks(text string) bool {
 	return false
 }
 
-// answer presses a button of the question that lies over the screen.
-func (s *stand) answer(label string) {
+// tapDialogButton taps the button with the given label in the open dialog.
+func (s *harness) tapDialogButton(label string) {
 	s.t.Helper()
 	for _, o := range test.LaidOutObjects(s.window.Canvas().Overlays().Top()) {
 		if w, ok := o.(*widget.Button); ok && w.Label() == label {
@@ -36,8 +36,7 @@ func (s *stand) answer(label string) {
 	s.t.Fatalf("the question has no answer %q", label)
 }
 
-// Who signs out while something was not sent is told what, and what becomes of it, before anything happens.
-func TestSignOutWarnsOfWhatWasNotSent(t *testing.T) {
+func TestSignOutWarnsOfUnsentData(t *testing.T) {
 	for name, c := range map[string]struct {
 		unsent voting.UnsentCounts
 		draft  bool
@@ -50,48 +49,48 @@ func TestSignOutWarnsOfWhatWasNotSent(t *testing.T) {
 		"a ballot half filled in": {voting.UnsentCounts{}, true, []string{words.T("signin.unsent_draft")}, "signin.unsent_out"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := inside()
+			f := signedInFake()
 			f.unsent = c.unsent
-			over := &overlay{unsent: c.draft}
-			o := vi(1)
+			over := &fakeBallotOverlay{unsent: c.draft}
+			o := viOptions(1)
 			o.Consoles.Ballot = over.make
-			s := newStand(t, f, o, tablet)
-			s.push(newSettings(s.Shell))
-			s.press(words.T("signin.sign_out"))
+			s := newHarness(t, f, o, tablet)
+			s.push(newSettingsPage(s.Shell))
+			s.tap(words.T("signin.sign_out"))
 			for _, text := range c.says {
-				if !s.asks(text) {
+				if !s.dialogShows(text) {
 					t.Errorf("%q is not said", text)
 				}
 			}
-			if s.saw("sign out") {
+			if s.hasCommand("sign out") {
 				t.Fatal("signed out before the answer")
 			}
-			s.answer(words.T(c.ask))
-			if !s.saw("sign out") {
+			s.tapDialogButton(words.T(c.ask))
+			if !s.hasCommand("sign out") {
 				t.Error("it does not sign out at all")
 			}
 		})
 	}
 }
 
-func TestUnsentPictures(t *testing.T) {
+func TestUnsentWarningScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	for _, p := range []struct {
 		name    string
-		fake    func() *fake
+		fake    func() *fakeActions
 		options Options
 		size    fyne.Size
 	}{
-		{"settings-unsent-vi", inside, vi(1), tablet},
-		{"settings-unsent-en-200-phone", inside, Options{Preferences: Preferences{Language: words.English, Mode: theme.Dark, Scale: 2}}, phone},
+		{"settings-unsent-vi", signedInFake, viOptions(1), tablet},
+		{"settings-unsent-en-200-phone", signedInFake, Options{Preferences: Preferences{Language: words.English, Mode: theme.Dark, Scale: 2}}, phone},
 	} {
 		t.Run(p.name, func(t *testing.T) {
 			f := p.fake()
 			f.unsent = voting.UnsentCounts{Ballots: 1, Commands: 3}
-			s := newStand(t, f, p.options, p.size)
-			s.push(newSettings(s.Shell))
-			s.press(words.T("signin.sign_out"))
-			s.looksLike(p.name)
+			s := newHarness(t, f, p.options, p.size)
+			s.push(newSettingsPage(s.Shell))
+			s.tap(words.T("signin.sign_out"))
+			s.assertScreenshot(p.name)
 		})
 	}
 }

@@ -1,0 +1,95 @@
+package chairscreen
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/pane"
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+	"phonghop/shared/meeting"
+)
+
+// projectorChoices lists the projector modes with their translation keys and icons.
+var projectorChoices = []struct {
+	show meeting.ProjectorView
+	key  string
+	icon icons.Name
+}{
+	{meeting.ProjectorAuto, "chair.wall_by_itself", icons.Presentation},
+	{meeting.ProjectorAgenda, "chair.wall_agenda", icons.List},
+	{meeting.ProjectorPage, "chair.wall_page", icons.BookOpen},
+	{meeting.ProjectorConclusion, "chair.wall_conclusion", icons.FileText},
+	{meeting.ProjectorSeats, "chair.wall_seats", icons.LayoutGrid},
+	{meeting.ProjectorTitle, "chair.wall_title", icons.EyeOff},
+}
+
+// projectorModeLabel returns the label of the chair's projector mode, or "" for the automatic and the page mode.
+func projectorModeLabel(w meeting.ProjectorView) string {
+	for _, c := range projectorChoices {
+		if c.show == w && w != meeting.ProjectorAuto && w != meeting.ProjectorPage {
+			return words.T(c.key)
+		}
+	}
+	return ""
+}
+
+// pickProjectorMode opens a page for choosing what the projector shows.
+func (s *Screen) pickProjectorMode() {
+	s.push(func() (any, bool) {
+		return []any{s.view.ProjectorMode, s.view.HasSeats, s.currentConclusion().Number > 0}, s.view.CanSetProjectorMode
+	}, func() fyne.CanvasObject {
+		var objects []fyne.CanvasObject
+		for _, c := range projectorChoices {
+			if c.show == meeting.ProjectorSeats && !s.view.HasSeats || c.show == meeting.ProjectorConclusion && s.currentConclusion().Number == 0 {
+				continue
+			}
+			data := widget.CardData{Badge: widget.Badge{Icon: c.icon}, Title: words.T(c.key)}
+			if c.show == s.view.ProjectorMode {
+				data.Badge.Icon = icons.Check
+			}
+			objects = append(objects, widget.NewCard(data, func() { s.closePagesWithResult(s.actions.SetProjectorMode(s.id, c.show)) }))
+		}
+		return pane.FormLayout(words.T("chair.wall_choose"), s.back, nil, append(objects, widget.NewText(words.T("chair.wall_choose_help"), widget.StyleSecondary))...)
+	})
+}
+
+// breakMinutes lists the break lengths offered.
+var breakMinutes = []int{10, 15, 30, 60}
+
+// pickBreak opens a page for choosing the length of a break. During a break it changes the end time.
+func (s *Screen) pickBreak() {
+	prolong := s.view.CanExtendBreak
+	title := words.T("chair.pause_ask")
+	if prolong {
+		title = words.T("chair.prolong")
+	}
+	s.push(func() (any, bool) {
+		return s.view.Now.Truncate(time.Minute), s.view.CanExtendBreak == prolong && (prolong || s.view.CanPause)
+	}, func() fyne.CanvasObject {
+		objects := []fyne.CanvasObject{widget.NewText(words.T("chair.pause_help"), widget.StyleSecondary)}
+		offer := func(icon icons.Name, title string, until time.Time) {
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title}, func() { s.closePagesWithResult(s.actions.Pause(s.id, until)) }))
+		}
+		for _, n := range breakMinutes {
+			until := breakEnd(s.view.Now, n)
+			length := words.T("chair.pause_minutes", n, words.Clock(until.Local()))
+			if prolong {
+				length = words.T("chair.prolong_until", words.Clock(until.Local()))
+			}
+			offer(icons.Clock, length, until)
+		}
+		if !prolong {
+			offer(icons.Pause, words.T("chair.pause_open"), time.Time{})
+		}
+		return pane.FormLayout(title, s.back, nil, objects...)
+	})
+}
+
+// breakEnd returns now plus the given minutes, rounded to the nearest five minutes.
+func breakEnd(now time.Time, lengthMinutes int) time.Time {
+	const round = 5 * time.Minute
+	return now.Add(time.Duration(lengthMinutes)*time.Minute + round/2).Truncate(round)
+}

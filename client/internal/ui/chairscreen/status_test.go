@@ -1,0 +1,99 @@
+package chairscreen
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+)
+
+func containsText(c fyne.Canvas, text string) bool {
+	return slices.ContainsFunc(findAll[*widget.Text](c), func(x *widget.Text) bool { return strings.Contains(x.Text(), text) })
+}
+
+// For a restricted item, the panel shows both the projector's neutral text and what the audience sees.
+func TestPanelExplainsHiddenProjectorContent(t *testing.T) {
+	v := sittingView()
+	v.Items[1].Restricted, v.HiddenFromProjector = true, true
+	withConsole(t, v, func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
+		what := words.T("agenda.presenting_what", "Tờ trình 12/TTr-STC", 4, 27)
+		if !containsText(c, words.T("state.restricted_now")) || !containsText(c, words.T("chair.audience_sees", what)) {
+			t.Error("the panel does not tell what the screen shows, or what those inside see")
+		}
+		if slices.ContainsFunc(findAll[*widget.Text](c), func(x *widget.Text) bool { return x.Text() == what }) {
+			t.Error("the page is told to be on the screen")
+		}
+	})
+}
+
+// While a step awaits the server, the button says so and does not send it again.
+func TestPendingStepIsNotRepeated(t *testing.T) {
+	v := sittingView()
+	v.Next.Pending, v.Next.Enabled = true, false
+	withConsole(t, v, func(t *testing.T, r *fakeActions, _ *Screen, c fyne.Canvas) {
+		press(t, c, words.T("chair.under_way"))
+		if len(r.commands) > 0 {
+			t.Errorf("taken again: %q", r.commands)
+		}
+	})
+}
+
+func TestFormerPresenterTakesRoleBack(t *testing.T) {
+	v := sittingView()
+	v.HasPresented = true
+	withConsole(t, v, func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
+		press(t, c, words.T("presenter.take_back"))
+		if !slices.Equal(r.commands, []string{"give minh"}) {
+			t.Errorf("asked for %q", r.commands)
+		}
+	})
+}
+
+func TestTheReporterIsMarkedAmongThePresenters(t *testing.T) {
+	v := sittingView()
+	v.Items[1].ReporterID = "bao"
+	withConsole(t, v, func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
+		press(t, c, words.T("presenter.give"))
+		for _, card := range findAll[*widget.Card](c) {
+			if marked := len(card.Data().Chips) == 1; marked != (card.Data().Title == "Nguyễn Quốc Bảo") {
+				t.Errorf("%s: marked %t", card.Data().Title, marked)
+			}
+		}
+	})
+}
+
+func TestEndSittingAndCloseAreExplained(t *testing.T) {
+	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
+		press(t, c, words.T("common.more"))
+		if !containsText(c, words.T("chair.end_or_close")) {
+			t.Error("the difference is not told")
+		}
+	})
+}
+
+// A user who presents from the console can scroll the projector to the end of the page.
+func TestConsoleScrollsProjector(t *testing.T) {
+	v := sittingView()
+	v.Presenting.IsMe = true
+	withConsole(t, v, func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
+		r.upright = true
+		s.Refresh()
+		for _, key := range []string{"chair.wall_down", "chair.wall_down", "chair.wall_down", "chair.wall_top"} {
+			press(t, c, words.T(key))
+		}
+		if want := []string{"wall from 0.30", "wall from 0.60", "wall from 0.65", "wall from 0.00"}; !slices.Equal(r.commands, want) {
+			t.Errorf("%q, want %q", r.commands, want)
+		}
+		r.upright = false // slides fit without scrolling
+		s.Refresh()
+		for _, b := range findAll[*widget.Button](c) {
+			if b.Label() == words.T("chair.wall_down") {
+				t.Error("a button that does nothing")
+			}
+		}
+	})
+}

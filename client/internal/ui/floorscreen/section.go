@@ -1,0 +1,197 @@
+// Package floorscreen implements the chair's speaker queue: the current speaker, the people waiting, and the written
+// questions. A console embeds it as a section.
+package floorscreen
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/device"
+	"phonghop/client/internal/speaking"
+	"phonghop/client/internal/ui/pane"
+	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+	"phonghop/shared/floor"
+	"phonghop/shared/meeting"
+)
+
+// Actions is the part of the controller that the speaker queue uses. Each returned string is a refusal code; "" means
+// that the command was accepted.
+type Actions interface {
+	Floor(meeting string) speaking.FloorView
+	FloorPeople(meeting string) []device.PersonRow
+	RequestFloor(meeting string, who meeting.PersonID, kind floor.Kind) string
+	WithdrawFloorRequest(meeting string, who meeting.PersonID) string
+	GiveFloor(meeting string, who meeting.PersonID, present bool) string
+	ExtendFloor(meeting string, by time.Duration) string
+	EndFloor(meeting string, who meeting.PersonID) string
+	MoveInQueue(meeting string, who, before meeting.PersonID) string
+	SortQueue(meeting string, by floor.Sorting) string
+	CloseFloor(meeting string, on bool) string
+	SetSpeechTimeLimit(meeting string, each time.Duration)
+	QuestionActions
+}
+
+// speechExtension is the extra time that one tap gives the speaker.
+const speechExtension = 2 * time.Minute
+
+// collapsedQueueLength is how many waiting speakers are listed until the list is expanded.
+const collapsedQueueLength = 5
+
+// Section is the speaker queue section of the chair's console. All methods must be called on the main goroutine.
+type Section struct {
+	actions       Actions
+	id            string
+	stack         *pane.Stack
+	part          *pane.Component
+	view          speaking.FloorView
+	questionsView speaking.QuestionsView
+	lastRefusal   string
+	expanded      bool // list the whole queue
+	// clock is updated in place, because rebuilding the section every second would cancel a tap in progress.
+	clock *widget.Chip
+}
+
+// NewSection creates the speaker queue section for a meeting.
+func NewSection(actions Actions, id string) *Section {
+	return &Section{actions: actions, id: id, part: pane.NewComponent(), clock: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)}
+}
+
+// Attach sets the stack on which the section opens its pages.
+func (c *Section) Attach(stack *pane.Stack) { c.stack = stack }
+
+// Object returns the content to place in the console.
+func (c *Section) Object() fyne.CanvasObject { return c.part.Object() }
+
+// Close does nothing; the section holds no resources.
+func (c *Section) Close() {}
+
+// Refresh updates the section from the controller and reports whether anything was rebuilt.
+func (c *Section) Refresh() bool {
+	c.view, c.questionsView = c.actions.Floor(c.id), c.actions.Questions(c.id)
+	c.clock.Set(speakerClock(c.view.Speaker))
+	return c.part.Show([]any{withoutTimes(c.view), c.questionsView, c.lastRefusal, c.expanded}, c.build)
+}
+
+// withoutTimes returns v without the speaker's elapsed and remaining time.
+func withoutTimes(v speaking.FloorView) speaking.FloorView {
+	v.Speaker.Elapsed, v.Speaker.Remaining = 0, 0
+	return v
+}
+
+// speakerClock returns the text and style of the speaker's clock.
+func speakerClock(s speaking.Speaker) (string, widget.ChipKind) {
+	switch {
+	case !s.Limited:
+		return words.Duration(s.Elapsed), widget.ChipNeutral
+	case s.Remaining < 0:
+		return words.T("floor.over", words.Duration(-s.Remaining)), widget.ChipNotice
+	case s.InLastMinute():
+		return words.T("floor.left", words.Duration(s.Remaining)), widget.ChipNotice
+	}
+	return words.T("floor.left", words.Duration(s.Remaining)), widget.ChipNeutral
+}
+
+func (c *Section) handleResult(code string) {
+	c.lastRefusal = code
+	c.Refresh()
+	c.stack.Refresh()
+}
+
+// closePagesWithResult closes all pages and shows the result of a command in the section.
+func (c *Section) closePagesWithResult(code string) {
+	c.stack.Clear()
+	c.handleResult(code)
+}
+
+func (c *Section) build() fyne.CanvasObject {
+	v := c.view
+	if v.Item == "" || !v.CanAddSpeakers {
+		return nil
+	}
+	objects := []fyne.CanvasObject{widget.NewText(words.T("floor.waiting", v.Waiting), widget.StyleStrong.Colored(theme.Secondary))}
+	if c.lastRefusal != "" {
+		objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(c.lastRefusal), words.T("common.close"), func() { c.handleResult("") }))
+	}
+	objects = append(objects, c.buildSpeaker()...)
+	objects = append(objects, c.buildQueue()...)
+	enter := widget.NewButton(words.T("floor.enter"), widget.Outlined, c.openAddSpeaker).WithIcon(icons.Plus)
+	more := widget.NewButton(words.T("floor.options"), widget.Plain, c.openOptions).WithIcon(icons.Ellipsis)
+	if !v.CanGiveFloor {
+		more.Hide()
+	}
+	objects = append(append(objects, widget.Flow(8, enter, more)), c.buildQuestions()...)
+	return widget.NewPanel(widget.Column(theme.Gap, objects...))
+}
+
+// buildSpeaker shows the current speaker and their time.
+func (c *Section) buildSpeaker() []fyne.CanvasObject {
+	s := c.view.Speaker
+	if s.ID == "" {
+		return nil
+	}
+	out := []fyne.CanvasObject{
+		widget.Row(8, 0, widget.NewText(words.T("floor.speaks"), widget.StyleStrong.Colored(theme.Accent)), c.clock),
+		widget.Column(0, widget.NewText(s.Name, widget.StyleHeading), widget.NewText(s.Position, widget.StyleSecondary))}
+	if c.view.CanGiveFloor {
+		buttons := []fyne.CanvasObject{widget.NewButton(words.T("floor.end"), widget.Outlined, func() { c.handleResult(c.actions.EndFloor(c.id, s.ID)) })}
+		if s.Limited {
+			buttons = append(buttons, widget.NewButton(words.T("floor.extend", int(speechExtension/time.Minute)), widget.Outlined, func() { c.handleResult(c.actions.ExtendFloor(c.id, speechExtension)) }))
+		}
+		out = append(out, widget.Flow(8, buttons...))
+	}
+	return append(out, widget.Divider())
+}
+
+// buildQueue shows a button that gives the floor to the next speaker, followed by the queue.
+func (c *Section) buildQueue() []fyne.CanvasObject {
+	v := c.view
+	var out []fyne.CanvasObject
+	if v.Closed {
+		out = append(out, widget.Flow(8, widget.NewChip(words.T("floor.closed"), widget.ChipNotice)))
+	}
+	if len(v.Queue) == 0 {
+		return append(out, widget.NewText(words.T("floor.none"), widget.StyleSecondary))
+	}
+	if next := v.Queue[0]; v.CanGiveFloor {
+		out = append(out, widget.NewButton(words.T("floor.invite", next.Name), widget.Outlined, func() { c.handleResult(c.actions.GiveFloor(c.id, next.ID, false)) }).
+			WithHeight(widget.HeightLarge).WithIcon(icons.Hand).WithPressGuard())
+	}
+	rows := v.Queue
+	if !c.expanded && len(rows) > collapsedQueueLength+1 {
+		rows = rows[:collapsedQueueLength]
+	}
+	for i, w := range rows {
+		out = append(out, widget.NewCard(queueCardData(i, w), func() { c.openQueueEntry(w.ID) }))
+	}
+	if n := len(v.Queue) - len(rows); n > 0 {
+		out = append(out, widget.NewButton(words.T("floor.others", n), widget.Plain, func() { c.expanded = true; c.Refresh() }))
+	}
+	return out
+}
+
+func queueCardData(i int, w speaking.QueueEntry) widget.CardData {
+	data := widget.CardData{Badge: widget.Badge{Text: words.Number(i + 1)}, Title: w.Name, Subtitle: joinLines(w.Position, speakingSummary(w.SpeakingStats)), Chevron: true, Compact: true}
+	if w.Kind != floor.NewPoint {
+		data.Chips = []*widget.Chip{widget.NewChip(words.T("floor.kind."+string(w.Kind)), widget.ChipAccent)}
+	}
+	return data
+}
+
+func joinLines(a, b string) string {
+	if a == "" {
+		return b
+	}
+	return a + "\n" + b
+}
+
+// speakingSummary describes how often and how long a person has spoken today.
+func speakingSummary(s floor.SpeakingStats) string {
+	if s.Times == 0 {
+		return words.T("floor.not_spoken")
+	}
+	return words.N("floor.spoken", s.Times, max(int(s.Total.Round(time.Minute)/time.Minute), 1))
+}

@@ -1,0 +1,144 @@
+package screen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/concluding"
+	"phonghop/client/internal/noting"
+	"phonghop/client/internal/ui/pane"
+	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+	"phonghop/shared/meeting"
+)
+
+// conclusionEditor is the screen for writing a conclusion during the discussion. Vote results, speakers and notes are
+// listed below the field, and a tap inserts them. That list is redrawn separately, so the field keeps its cursor.
+type conclusionEditor struct {
+	baseView
+	draftField
+	shell          *Shell
+	page           *conclusionPage
+	baseRevision   int // revision number when editing began
+	data           concluding.View
+	scroll         *widget.Scroll
+	conflictBanner *pane.Component
+	snippets       *pane.Component
+}
+
+// conclusionFieldLines is the height of the conclusion field in lines. Tiny screens use fewer.
+const conclusionFieldLines = 9
+
+// maxSnippetNotes is how many of the newest notes are offered for insertion. The latest remarks matter most for a
+// conclusion.
+const maxSnippetNotes = 12
+
+func (v *conclusionEditor) name() string { return words.T("conclusion.write") }
+
+// model omits everything that changes during typing; those parts update themselves.
+func (v *conclusionEditor) model() any {
+	v.data = v.shell.actions.Conclusion(v.page.id, v.page.item)
+	if v.snippets != nil && v.language == words.Current() {
+		v.refreshParts()
+	}
+	return []any{words.Current(), theme.Scale(), v.data.CanWrite}
+}
+
+func (v *conclusionEditor) refreshParts() {
+	is := v.data.Item.Conclusion
+	changed := v.conflictBanner.Show([]any{is, v.baseRevision}, func() fyne.CanvasObject {
+		if is.Number <= v.baseRevision {
+			return nil
+		}
+		return widget.NewBanner(widget.BannerNotice, words.T("conclusion.newer", is.By, words.Clock(is.At.Local())), "", nil)
+	})
+	notes := v.shell.actions.NotesTaken(v.page.id, v.page.item, maxSnippetNotes).Rows
+	if v.snippets.Show([]any{v.data.Item.Votes, v.data.Speakers, notes}, func() fyne.CanvasObject { return v.buildSnippets(notes) }) || changed {
+		v.scroll.Refresh()
+	}
+}
+
+func (v *conclusionEditor) draw() fyne.CanvasObject {
+	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name())
+	if !v.data.CanWrite {
+		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.Lock, words.Refusal(string(meeting.NotAllowed)), "", nil)), nil)
+	}
+	before := v.text
+	v.ensureField(v.shell, conclusionDraftKey(v.page.id, v.page.item), func() *widget.TextField {
+		lines := conclusionFieldLines
+		if v.shell.isTinyWidth() {
+			lines = 4
+		}
+		text := widget.NewTextArea("", "", lines)
+		text.SetHelp(words.T("conclusion.help"))
+		text.OnSubmitted = func(string) { v.save() }
+		return text
+	})
+	if v.text != before {
+		v.draft.Prefill(v.data.Item.Conclusion.Text)
+	}
+	v.conflictBanner, v.snippets = pane.NewComponent(), pane.NewComponent()
+	title := widget.NewText(joinWithDots(words.T("agenda.item", v.data.Item.Number), itemTitle(v.data.Item)), widget.StyleStrong.Colored(theme.Secondary))
+	save := widget.NewButton(words.T("conclusion.record"), widget.Filled, v.save).WithHeight(widget.HeightLarge).WithIcon(icons.Check)
+	objects, foot := []fyne.CanvasObject{title, v.conflictBanner.Object(), v.text}, []fyne.CanvasObject{save}
+	if v.shell.isTinyWidth() { // a footer would leave no space for the text
+		objects, foot = []fyne.CanvasObject{v.conflictBanner.Object(), v.text, save}, nil
+	}
+	b := scrollBody(v.scroll, conclusionWidth, append(objects, v.snippets.Object())...)
+	v.refreshParts()
+	return widget.Frame(top, b, buttonFooter(foot))
+}
+
+// buildSnippets lists the vote results, the speakers and the secretary's notes of the item for insertion.
+func (v *conclusionEditor) buildSnippets(notes []noting.Row) fyne.CanvasObject {
+	var objects []fyne.CanvasObject
+	group := func(key string, all []fyne.CanvasObject) {
+		if len(all) > 0 {
+			objects = append(objects, widget.Inset(0, 6, widget.NewText(words.T(key), widget.StyleStrong)), widget.Column(4, all...))
+		}
+	}
+	add := func(icon icons.Name, title, subtitle, sentence string) fyne.CanvasObject {
+		return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, Subtitle: subtitle, Compact: true}, func() { v.insert(sentence) })
+	}
+	var voteCards, speakerButtons, written []fyne.CanvasObject
+	for _, vote := range v.data.Item.Votes {
+		if vote.Announced {
+			result := vote.Sentence.Render(words.T)
+			voteCards = append(voteCards, add(icons.Vote, result, previewText(vote.Question), words.T("conclusion.vote", vote.Question, result)))
+		}
+	}
+	for _, p := range v.data.Speakers {
+		name := p.Name
+		if p.Position != "" {
+			name += ", " + p.Position
+		}
+		speakerButtons = append(speakerButtons, widget.NewButton(p.Name, widget.Outlined, func() { v.insert(name) }))
+	}
+	for _, n := range notes {
+		written = append(written, add(icons.Pencil, n.Text, joinWithDots(words.Clock(n.At.Local()), n.Speaker), n.Text))
+	}
+	group("conclusion.from_votes", voteCards)
+	if len(speakerButtons) > 0 {
+		group("conclusion.from_speakers", []fyne.CanvasObject{widget.Flow(theme.Gap, speakerButtons...)})
+	}
+	group("conclusion.from_notes", written)
+	if len(objects) == 0 {
+		return nil
+	}
+	return widget.Column(6, objects...)
+}
+
+func (v *conclusionEditor) insert(sentence string) {
+	v.text.Insert(sentence)
+	v.shell.window.Canvas().Focus(v.text.Focusable())
+}
+
+func (v *conclusionEditor) save() {
+	if !v.submitText(meeting.MaxConclusion, func(text string) string { return v.shell.actions.RecordConclusion(v.page.id, v.page.item, text) }) {
+		v.scroll.Refresh()
+		return
+	}
+	v.draft.Discard()
+	v.shell.pop()
+}

@@ -1,0 +1,85 @@
+package screen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+	"phonghop/shared/meeting"
+	"phonghop/shared/protocol"
+)
+
+// fileViewer shows a submitted file or a task attachment as its readers will see it.
+type fileViewer struct {
+	shell    *Shell
+	fileName string
+	load     func() (d Document, code string)
+	scroll   *widget.Scroll
+	page     *widget.PageView
+	doc      Document
+	code     string
+}
+
+func newSubmissionViewer(s *Shell, of protocol.SubmissionRequest, p protocol.Submission) *fileViewer {
+	return newFileViewer(s, p.Name, func() (Document, string) { return s.actions.Document(of.Meeting, meeting.ItemID(of.Item), p.Hash) })
+}
+
+func newFileViewer(s *Shell, name string, find func() (Document, string)) *fileViewer {
+	v := &fileViewer{shell: s, fileName: name, load: find, scroll: newScroll(), page: widget.NewPageView()}
+	v.page.SetColorMode(s.prefs.Paper)
+	v.page.OnTurn = v.turnTo
+	return v
+}
+
+func (v *fileViewer) model() any {
+	if v.doc == nil && v.code == "" {
+		if v.doc, v.code = v.load(); v.doc != nil {
+			v.page.SetSource(v.doc, 1)
+		}
+	}
+	return []any{v.doc != nil, v.code, v.page.Page(), words.Current()}
+}
+
+func (v *fileViewer) name() string { return v.fileName }
+
+func (v *fileViewer) draw() fyne.CanvasObject {
+	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name())
+	switch {
+	case v.code != "":
+		again := widget.NewButton(words.T("common.retry"), widget.Outlined, func() { v.code = ""; v.shell.redraw() }).WithIcon(icons.RefreshCw)
+		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.CloudOff, words.T("reader.failed"), words.Refusal(v.code), again)), nil)
+	case v.doc == nil:
+		return widget.Frame(top, widget.EmptyState(icons.FileText, words.T("reader.loading"), "", nil), nil)
+	case v.doc.Pages() < 2:
+		return widget.Frame(top, v.page, nil)
+	}
+	page, pages := v.page.Page(), v.doc.Pages()
+	back := widget.NewIconButton(icons.ChevronLeft, words.T("reader.previous"), func() { v.turnTo(page - 1) })
+	back.SetEnabled(page > 1)
+	on := widget.NewIconButton(icons.ChevronRight, words.T("reader.next"), func() { v.turnTo(page + 1) })
+	on.SetEnabled(page < pages)
+	foot := widget.Row(theme.Gap, 1, back, widget.NewText(words.T("approving.page", page, pages), widget.StyleStrong.Centered()), on)
+	return widget.Frame(top, v.page, widget.Column(0, widget.Divider(), widget.Inset(12, 4, foot)))
+}
+
+func (v *fileViewer) turnTo(page int) {
+	if v.doc != nil && page >= 1 && page <= v.doc.Pages() {
+		v.page.SetPage(page)
+		v.shell.redraw()
+	}
+}
+
+func (v *fileViewer) typedKey(e *fyne.KeyEvent) {
+	switch e.Name {
+	case fyne.KeyRight, fyne.KeyPageDown:
+		v.turnTo(v.page.Page() + 1)
+	case fyne.KeyLeft, fyne.KeyPageUp:
+		v.turnTo(v.page.Page() - 1)
+	}
+}
+
+func (v *fileViewer) typedRune(r rune) { v.page.TypedRune(r) }
+func (v *fileViewer) back() bool       { return false }
+func (v *fileViewer) close()           { v.page.Close() }

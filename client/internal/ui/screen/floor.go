@@ -1,0 +1,160 @@
+package screen
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/device"
+	"phonghop/client/internal/speaking"
+	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+	"phonghop/shared/floor"
+	"phonghop/shared/meeting"
+)
+
+// FloorActions covers requests to speak. *controller.Controller implements it.
+type FloorActions interface {
+	Floor(id string) speaking.FloorView
+	// FloorPeople returns the people for whom a secretary can enter a request to speak.
+	FloorPeople(id string) []device.PersonRow
+	RequestFloor(id string, who meeting.PersonID, kind floor.Kind) (code string)
+	WithdrawFloorRequest(id string, who meeting.PersonID) (code string)
+	EndFloor(id string, who meeting.PersonID) (code string)
+}
+
+// floorControls provides the user's controls for the floor: the request button, the queue position, and a banner while
+// the user is speaking.
+type floorControls struct {
+	shell *Shell
+	id    string
+	view  speaking.FloorView
+}
+
+// floorState is the visible state of the floor controls. Remaining time is in minutes, so that the speaker is not
+// rushed.
+type floorState struct {
+	Can, Last bool
+	Enters    bool
+	Turn      int
+	Kind      floor.Kind
+	Mine      string
+}
+
+func (s *floorControls) snapshot() floorState {
+	s.view = s.shell.actions.Floor(s.id)
+	return floorState{Can: s.hasButton(), Enters: s.entersRaisedHands(), Last: s.view.Speaker.InLastMinute(), Turn: s.view.QueuePosition, Kind: s.view.Kind, Mine: s.turnText()}
+}
+
+// hasButton reports whether the user is in the queue or may request the floor.
+func (s *floorControls) hasButton() bool {
+	return s.view.CanAsk || s.view.CanRaisePointOfOrder || s.view.CanWithdraw
+}
+
+// entersRaisedHands reports whether the user enters requests for others and has no console for that.
+func (s *floorControls) entersRaisedHands() bool {
+	return s.view.CanAddSpeakers && !s.view.CanGiveFloor
+}
+
+// turnText returns the message that the user has the floor, with the remaining time, or "" if they do not.
+func (s *floorControls) turnText() string {
+	at := s.view.Speaker
+	switch {
+	case !s.view.IsSpeaking:
+		return ""
+	case !at.Limited:
+		return words.T("floor.yours")
+	case at.Remaining <= 0:
+		return words.T("floor.time_over")
+	case at.InLastMinute():
+		return words.T("floor.last_minute")
+	}
+	return words.T("floor.yours_left", int((at.Remaining+time.Minute-1)/time.Minute))
+}
+
+// banner returns the banner, with a button to finish, while the user has the floor; otherwise nil.
+func (s *floorControls) banner() fyne.CanvasObject {
+	mine := s.turnText()
+	if mine == "" {
+		return nil
+	}
+	return widget.NewBanner(widget.BannerNotice, mine, words.T("floor.done"), func() { s.shell.showResult(s.shell.actions.EndFloor(s.id, "")) })
+}
+
+// button returns the button that requests the floor or shows the queue position, or nil if no request is possible.
+func (s *floorControls) button() fyne.CanvasObject {
+	if s.entersRaisedHands() && s.view.QueuePosition == 0 { // that list includes the user
+		return widget.NewButton(words.T("floor.enter"), widget.Outlined, func() { s.shell.push(newRaisedHandsPage(s.shell, s.id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand)
+	}
+	if !s.hasButton() {
+		return nil
+	}
+	word := words.T("floor.ask")
+	if s.view.QueuePosition > 0 {
+		word = words.T("floor.turn", s.view.QueuePosition)
+	}
+	return widget.NewButton(word, widget.Outlined, s.onTapped).WithHeight(widget.HeightLarge).WithIcon(icons.Hand)
+}
+
+// toolbarButton is the toolbar variant of button.
+func (s *floorControls) toolbarButton() *widget.IconButton {
+	if !s.hasButton() {
+		return nil
+	}
+	word := words.T("floor.ask_short")
+	if s.view.QueuePosition > 0 {
+		word = words.T("floor.turn_short", s.view.QueuePosition)
+	}
+	b := widget.NewIconButton(icons.Hand, word, s.onTapped)
+	b.SetSelected(s.view.QueuePosition > 0)
+	return b
+}
+
+// onTapped requests the floor, or shows the options if the user cannot make a plain request.
+func (s *floorControls) onTapped() {
+	if s.view.CanAsk {
+		s.request(floor.NewPoint)
+		return
+	}
+	s.showOptions()
+}
+
+func (s *floorControls) request(kind floor.Kind) {
+	code := s.shell.actions.RequestFloor(s.id, "", kind)
+	s.shell.showResult(code)
+	if code == "" {
+		s.shell.toast.show(words.T(s.shell.actions.Meeting(s.id).Status.ConfirmationKey("floor.asked")))
+	}
+}
+
+// showOptions shows the queue position and lets the user change the kind of request or withdraw it.
+func (s *floorControls) showOptions() {
+	var sheet *widget.Dialog
+	title := words.T("floor.closed")
+	if s.view.QueuePosition > 0 {
+		title = words.T("floor.turn", s.view.QueuePosition)
+	}
+	objects := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading)}
+	if s.view.QueuePosition > 0 {
+		objects = append(objects, widget.NewText(words.T("floor.change"), widget.StyleSecondary))
+	}
+	add := func(key string, icon icons.Name, do func()) {
+		objects = append(objects, widget.NewButton(words.T(key), widget.Outlined, func() {
+			sheet.Hide()
+			do()
+		}).WithIcon(icon))
+	}
+	for _, kind := range []floor.Kind{floor.NewPoint, floor.Reply, floor.PointOfOrder} {
+		if kind != s.view.Kind && (kind == floor.PointOfOrder || !s.view.Closed) {
+			add("floor.kind."+string(kind), icons.Hand, func() { s.request(kind) })
+		}
+	}
+	if s.view.CanWithdraw {
+		add("floor.withdraw", icons.X, func() { s.shell.showResult(s.shell.actions.WithdrawFloorRequest(s.id, "")) })
+	}
+	objects = append(objects, widget.NewButton(words.T("common.close"), widget.Plain, func() { sheet.Hide() }))
+	sheet = widget.NewDialog(widget.Column(theme.Gap, objects...), 460)
+	sheet.ShowOn(s.shell.window.Canvas())
+}

@@ -1,0 +1,302 @@
+package screen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/noting"
+	"phonghop/client/internal/ui/pane"
+	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+	"phonghop/shared/desk"
+	"phonghop/shared/meeting"
+)
+
+// MinutesActions covers the secretary's notes for the minutes. *controller.Controller implements it.
+type MinutesActions interface {
+	// NotesTaken returns the newest notes. Here and in the other methods, of is the selected item; "" means the
+	// running item for writing and all notes for reading.
+	NotesTaken(id string, of meeting.ItemID, limit int) noting.View
+	NoteTargets(id string) []noting.NoteTarget
+	UpdateNoteDraft(id string, of meeting.ItemID, text string)
+	TakeNote(id string, of meeting.ItemID, text string) (code string)
+	EditNote(id string, r noting.Row, text string) (code string)
+	RemoveNote(id string, r noting.Row) (code string)
+	RestoreNote(id string, r noting.Row) (code string)
+}
+
+// notesPageSize is how many notes are listed at first and added by each "more".
+const notesPageSize = 60
+
+// minutesWidth is the column width of the minutes screen, enough for a long line.
+const minutesWidth = 960
+
+// serviceCards returns the cards beside the agenda for service calls and, for a secretary, the minutes.
+func (v *agendaPage) serviceCards() []fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	if card := v.shell.callCard(v.id); card != nil {
+		out = append(out, card)
+	}
+	if !v.data.IsSecretary || v.data.Phase == meeting.Draft {
+		return out
+	}
+	return append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: words.T("noting.title"), Subtitle: words.T("noting.lead"), Chevron: true, Compact: true},
+		func() { v.shell.openMinutes(v.id) }))
+}
+
+func (s *Shell) openMinutes(id string) {
+	v := &minutesPage{shell: s, id: id, scroll: newScroll(), limit: notesPageSize}
+	s.push(v)
+	v.focus()
+}
+
+// minutesPage is the screen on which a secretary takes notes during the discussion, one line per Enter. The notes
+// below the field, newest first, are redrawn separately, so the field keeps its text.
+type minutesPage struct {
+	baseView
+	shell        *Shell
+	id           string
+	selectedItem meeting.ItemID // "" means the running item, and lists all notes
+	limit        int
+	removed      *noting.Row // the last deleted note, for undo
+	data         noting.View
+	scroll       *widget.Scroll
+	field        *widget.TextField
+	language     words.Language // language in which the field was built
+	draft        *pane.Draft
+	head         *pane.Component
+	notes        *pane.Component
+}
+
+func (v *minutesPage) name() string { return words.T("noting.title") }
+
+// model omits everything that changes during typing; those parts update themselves.
+func (v *minutesPage) model() any {
+	v.data = v.shell.actions.NotesTaken(v.id, v.selectedItem, v.limit)
+	if v.head != nil && v.language == words.Current() {
+		v.refreshParts()
+	}
+	return []any{words.Current(), theme.Scale(), v.data.CanTake}
+}
+
+func (v *minutesPage) refreshParts() {
+	on := v.data
+	on.Rows, on.Total, on.On.Notes = nil, 0, 0
+	changed := v.head.Show(on, v.buildHeader)
+	if v.notes.Show([]any{v.data.On.ID, v.data.Rows, v.data.Total, v.removed, v.shell.actions.AssistanceRequests(v.id).Waiting}, v.buildList) || changed {
+		v.scroll.Refresh()
+	}
+}
+
+func (v *minutesPage) draw() fyne.CanvasObject {
+	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name())
+	if !v.data.CanTake {
+		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.Pencil, words.T("noting.not_yours"), "", nil)), nil)
+	}
+	if v.field == nil || v.language != words.Current() {
+		v.language = words.Current()
+		v.field = widget.NewTextField("", words.T("noting.hint"))
+		v.draft = pane.NewDraft(v.shell.actions, "noting/"+v.id, v.field)
+		v.field.OnChanged = func(text string) { v.shell.actions.UpdateNoteDraft(v.id, v.selectedItem, text) }
+		v.field.OnSubmitted = func(string) { v.addNote() }
+		v.field.OnCancelled = v.shell.pop
+		v.shell.actions.UpdateNoteDraft(v.id, v.selectedItem, v.field.Text())
+	}
+	v.head, v.notes = pane.NewComponent(), pane.NewComponent()
+	b := scrollBody(v.scroll, minutesWidth, v.head.Object(), widget.Row(theme.Gap, 0, v.field,
+		widget.NewButton(words.T("noting.take"), widget.Filled, v.addNote)), v.notes.Object())
+	v.data = v.shell.actions.NotesTaken(v.id, v.selectedItem, v.limit)
+	v.refreshParts()
+	return widget.Frame(top, b, nil)
+}
+
+func (v *minutesPage) focus() {
+	if v.field != nil {
+		v.shell.window.Canvas().Focus(v.field.Focusable())
+	}
+}
+
+// buildHeader shows the item and the speaker that the next note will refer to.
+func (v *minutesPage) buildHeader() fyne.CanvasObject {
+	speaker := words.T("noting.nobody")
+	if v.data.Speaker != "" {
+		speaker = words.T("noting.speaks", v.data.Speaker)
+	}
+	if !v.data.Begun.IsZero() {
+		speaker = joinWithDots(words.Clock(v.data.Begun.Local()), v.data.Speaker)
+	}
+	objects := []fyne.CanvasObject{widget.NewText(noteItemLabel(v.data.On), widget.StyleHeading), widget.NewText(speaker, widget.StyleBody)}
+	return widget.Column(6, append(objects, v.shell.statusBanners(v.data.Status)...)...)
+}
+
+// noteItemLabel returns the number and title of an item, or the "no item" label.
+func noteItemLabel(p noting.NoteTarget) string {
+	if p.ID == "" {
+		return words.T("noting.no_item")
+	}
+	return joinWithDots(words.T("agenda.item", p.Number), p.Title)
+}
+
+func (v *minutesPage) addNote() {
+	text := v.field.Text()
+	switch {
+	case text == "":
+	case len([]rune(text)) > desk.MaxNoteText:
+		v.field.SetError(words.Refusal("too_long"))
+	default:
+		if code := v.shell.actions.TakeNote(v.id, v.selectedItem, text); code != "" {
+			v.field.SetError(words.Refusal(code))
+			break
+		}
+		v.field.SetText("")
+		v.draft.MarkSaved()
+	}
+	v.shell.Update()
+	v.focus()
+}
+
+// buildList builds the list of notes and the button that filters it by item.
+func (v *minutesPage) buildList() fyne.CanvasObject {
+	which := words.T("noting.all")
+	if v.selectedItem != "" {
+		which = words.T("noting.only", v.data.On.Number)
+	}
+	actions := []fyne.CanvasObject{widget.NewButton(which, widget.Outlined, v.openItemPicker).WithIcon(icons.List)}
+	if on := v.data.On; on.ID != "" {
+		actions = append(actions, widget.NewButton(words.T("conclusion.of", on.Number), widget.Outlined, func() { v.shell.openConclusion(v.id, on.ID) }).WithIcon(icons.FileText))
+	}
+	objects := []fyne.CanvasObject{widget.Inset(0, 6, widget.Flow(theme.Gap, actions...))}
+	if len(v.shell.actions.AssistanceRequests(v.id).Waiting) > 0 { // the secretary must see pending service calls while typing
+		objects = append(objects, v.shell.callCard(v.id))
+	}
+	if r := v.removed; r != nil {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("noting.removed", words.Clock(r.At.Local())), words.T("noting.restore"), func() {
+			v.shell.showResult(v.shell.actions.RestoreNote(v.id, *r))
+			v.removed = nil
+			v.shell.Update()
+		}))
+	}
+	if v.data.Total == 0 {
+		objects = append(objects, widget.NewText(words.T("noting.none"), widget.StyleSecondary))
+	}
+	for _, r := range v.data.Rows {
+		objects = append(objects, v.row(r))
+	}
+	if more := v.data.Total - len(v.data.Rows); more > 0 {
+		objects = append(objects, widget.NewButton(words.T("noting.more", more), widget.Outlined, func() {
+			v.limit += notesPageSize
+			v.shell.Update()
+		}))
+	}
+	return widget.Column(4, objects...)
+}
+
+func (v *minutesPage) row(r noting.Row) fyne.CanvasObject {
+	number, by, mended := "", "", ""
+	if r.Number != "" && v.selectedItem == "" {
+		number = words.T("agenda.item", r.Number)
+	}
+	if r.By != "" {
+		by = words.T("noting.by", r.By)
+	}
+	if r.Mended {
+		mended = words.T("noting.mended")
+	}
+	mark := widget.Badge{Text: initials(r.Speaker)}
+	if r.Speaker == "" {
+		mark = widget.Badge{Icon: icons.Pencil}
+	}
+	return widget.NewCard(widget.CardData{Badge: mark, Title: r.Text, Subtitle: joinWithDots(words.Clock(r.At.Local()), r.Speaker, number, by, mended), Compact: true},
+		func() { v.shell.push(&noteEditor{shell: v.shell, page: v, row: r, scroll: newScroll()}) })
+}
+
+// openItemPicker lets the user choose the item whose notes are shown and written.
+func (v *minutesPage) openItemPicker() {
+	v.shell.push(&noteItemPicker{shell: v.shell, page: v, scroll: newScroll()})
+}
+
+// noteItemPicker is the screen for choosing the agenda item to take notes on.
+type noteItemPicker struct {
+	baseView
+	shell  *Shell
+	page   *minutesPage
+	items  []noting.NoteTarget
+	scroll *widget.Scroll
+}
+
+func (v *noteItemPicker) name() string { return words.T("noting.which") }
+
+func (v *noteItemPicker) model() any {
+	v.items = v.shell.actions.NoteTargets(v.page.id)
+	return []any{v.items, words.Current()}
+}
+
+func (v *noteItemPicker) draw() fyne.CanvasObject {
+	card := func(of meeting.ItemID, data widget.CardData) fyne.CanvasObject {
+		data.Compact, data.Selected = true, v.page.selectedItem == of
+		return widget.NewCard(data, func() {
+			v.page.selectedItem, v.page.limit = of, notesPageSize
+			v.shell.pop()
+			v.page.focus()
+		})
+	}
+	objects := []fyne.CanvasObject{card("", widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: words.T("noting.all"), Subtitle: words.T("noting.all_help")})}
+	for _, p := range v.items {
+		data := widget.CardData{Badge: widget.Badge{Text: p.Number, Current: p.Running}, Title: p.Title}
+		if p.Notes > 0 {
+			data.Subtitle = words.N("noting.count", p.Notes)
+		}
+		objects = append(objects, card(p.ID, data))
+	}
+	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), scrollBody(v.scroll, 680, objects...), nil)
+}
+
+// noteEditor is the screen for editing or deleting a note.
+type noteEditor struct {
+	baseView
+	draftField
+	shell  *Shell
+	page   *minutesPage
+	row    noting.Row
+	scroll *widget.Scroll
+}
+
+func (v *noteEditor) name() string { return words.T("noting.mend") }
+func (v *noteEditor) model() any   { return words.Current() }
+
+func (v *noteEditor) draw() fyne.CanvasObject {
+	v.ensureField(v.shell, "noting/"+v.page.id+"/"+string(v.row.ID), func() *widget.TextField {
+		text := widget.NewTextArea(words.T("noting.mend"), "", 5)
+		text.SetText(v.row.Text)
+		text.OnSubmitted = func(string) { v.save() }
+		return text
+	})
+	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), scrollBody(v.scroll, 680,
+		widget.NewText(joinWithDots(words.Clock(v.row.At.Local()), v.row.Speaker), widget.StyleHeading), v.text,
+		widget.Flow(theme.Gap, widget.NewButton(words.T("common.save"), widget.Filled, v.save).WithHeight(widget.HeightLarge),
+			widget.NewButton(words.T("noting.remove"), widget.Outlined, v.remove).WithHeight(widget.HeightLarge).WithIcon(icons.Trash2))), nil)
+}
+
+func (v *noteEditor) save() {
+	if !v.submitText(desk.MaxNoteText, func(text string) string { return v.shell.actions.EditNote(v.page.id, v.row, text) }) {
+		v.scroll.Refresh()
+		return
+	}
+	v.leave()
+}
+
+func (v *noteEditor) remove() {
+	if code := v.shell.actions.RemoveNote(v.page.id, v.row); code != "" {
+		v.shell.showResult(code)
+		return
+	}
+	v.page.removed = &v.row
+	v.leave()
+}
+
+func (v *noteEditor) leave() {
+	v.draft.Discard()
+	v.shell.pop()
+	v.page.focus()
+}

@@ -1,0 +1,140 @@
+package screen
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+	"phonghop/shared/protocol"
+)
+
+// passageEditor is the screen for editing one paragraph of a generated document.
+type passageEditor struct {
+	baseView
+	draftField
+	preview      *reportPreview
+	passage      protocol.Passage // the latest state that the user has seen
+	originalText string           // text when the editor opened
+	scroll       *widget.Scroll
+	busy         bool
+}
+
+func newPassageEditor(of *reportPreview, p protocol.Passage) *passageEditor {
+	return &passageEditor{preview: of, passage: p, originalText: p.Text, scroll: newScroll()}
+}
+
+func (v *passageEditor) name() string { return words.T("papers.passage") }
+
+func (v *passageEditor) model() any { return []any{v.passage, v.busy, words.Current(), theme.Scale()} }
+
+func (v *passageEditor) draw() fyne.CanvasObject {
+	s, before := v.preview.shell, v.text
+	var objects []fyne.CanvasObject
+	if v.passage.Text != v.originalText { // someone else has edited it meanwhile
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("papers.quicker", v.passage.By), "", nil), widget.NewPanel(widget.NewText(v.passage.Text, widget.StyleBody)))
+	}
+	fixed := v.passage.Style == "table"
+	if fixed {
+		objects = append(objects, widget.NewText(words.T("papers.table"), widget.StyleBody))
+	} else {
+		v.ensureField(s, "paper/"+v.preview.list.id+"/"+v.preview.kind+"/"+string(v.preview.item)+"/"+v.passage.ID, func() *widget.TextField {
+			lines := conclusionFieldLines
+			if s.isTinyWidth() {
+				lines = 4
+			}
+			field := widget.NewTextArea("", "", lines)
+			field.OnSubmitted = func(string) { v.save() }
+			return field
+		})
+		if v.text != before {
+			v.draft.Prefill(v.originalText)
+		}
+		objects = append(objects, v.text)
+	}
+	if !v.passage.At.IsZero() && v.passage.Source != "" {
+		said := words.T("papers.source")
+		if v.passage.SourceChanged {
+			said = words.T("papers.source_news")
+		}
+		back := widget.NewButton(words.T("papers.undo"), widget.Outlined, func() { v.send(protocol.PassageChange{Undo: true}) }).WithIcon(icons.Undo2)
+		objects = append(objects, widget.NewPanel(widget.Column(theme.Gap, widget.NewText(said, widget.StyleStrong), widget.NewText(v.passage.Source, widget.StyleBody), widget.Flow(theme.Gap, back))))
+	}
+	var actions []fyne.CanvasObject
+	if v.passage.CanAppend {
+		actions = append(actions, widget.NewButton(words.T("papers.add"), widget.Outlined, v.addAfter).WithIcon(icons.Plus))
+	}
+	if v.passage.Text != "" {
+		actions = append(actions, widget.NewButton(words.T("papers.leave_out"), widget.Outlined, func() { v.send(protocol.PassageChange{}) }).WithIcon(icons.Trash2))
+	}
+	if len(actions) > 0 {
+		objects = append(objects, widget.Flow(theme.Gap, actions...))
+	}
+	var foot fyne.CanvasObject
+	if !fixed {
+		save := widget.NewButton(words.T("common.save"), widget.Filled, v.save).WithHeight(widget.HeightLarge).WithIcon(icons.Check)
+		save.SetEnabled(!v.busy)
+		foot = buttonFooter([]fyne.CanvasObject{save})
+	}
+	return widget.Frame(widget.NewTopBar(words.T("common.back"), s.pop, v.name()), scrollBody(v.scroll, conclusionWidth, objects...), foot)
+}
+
+// addAfter opens an editor for text after this passage, continuing any text already added there.
+func (v *passageEditor) addAfter() {
+	next := protocol.Passage{ID: protocol.AppendedPassageID(v.passage.ID), Style: "text"}
+	if p, exists := v.findPassage(next.ID); exists {
+		next = p
+	}
+	v.preview.shell.pop()
+	v.preview.shell.push(newPassageEditor(v.preview, next))
+}
+
+// findPassage returns the current state of the passage with the given ID.
+func (v *passageEditor) findPassage(id string) (protocol.Passage, bool) {
+	all := v.preview.text.Passages
+	at := slices.IndexFunc(all, func(p protocol.Passage) bool { return p.ID == id })
+	if at < 0 {
+		return protocol.Passage{}, false
+	}
+	return all[at], true
+}
+
+func (v *passageEditor) save() {
+	v.submitText(protocol.MaxPassage, func(text string) string {
+		v.send(protocol.PassageChange{Text: text})
+		return ""
+	})
+}
+
+// send sends an edit of this passage. The draft stays on the device and on screen until the server accepts it.
+func (v *passageEditor) send(c protocol.PassageChange) {
+	if v.busy {
+		return
+	}
+	v.busy = true
+	c.ID, c.ETag = v.passage.ID, v.passage.ETag
+	v.preview.change(c, func(code string) {
+		v.busy = false
+		switch code {
+		case "":
+			v.draft.Discard()
+			if v.preview.shell.top() == view(v) {
+				v.preview.shell.pop()
+			}
+			return
+		case "changed":
+			v.preview.reload(func() {
+				if p, exists := v.findPassage(v.passage.ID); exists {
+					v.passage = p
+				}
+				v.preview.shell.showResult(code)
+			})
+			return
+		}
+		v.preview.shell.showResult(code)
+	})
+	v.preview.shell.Update()
+}

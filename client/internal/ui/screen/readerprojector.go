@@ -1,0 +1,74 @@
+package screen
+
+import (
+	"phonghop/client/internal/reading"
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+)
+
+const projectedFraction = reading.ProjectorViewportHeight
+
+// sendViewport sends the presenter's viewport to the followers and the projector.
+func (r *readerPage) sendViewport() {
+	if !r.controlsProjector() {
+		return
+	}
+	top, height := r.projectorViewport()
+	r.shell.actions.ShareViewport(r.id, top, height)
+	r.updateHighlights()
+	if height == projectedFraction && !r.projectorHintShown && !r.tiny { // on tiny screens only the panel shows the hint
+		r.projectorHintShown = true
+		r.shell.toast.show(words.T("presenter.wall_help"))
+	}
+}
+
+// controlsProjector reports whether the user's viewport is shared with the room.
+func (r *readerPage) controlsProjector() bool {
+	return r.data.CanTurnForAll && r.doc != nil && !r.reflow.isShowing() && !r.viewportPrivate
+}
+
+// projectorViewport returns the region to project, as fractions of the page height. On a portrait page it starts at
+// the presenter's reading position and stays within the presenter's own view.
+func (r *readerPage) projectorViewport() (top, height float64) {
+	w, h := r.doc.PageSize(r.data.Page)
+	part := r.page.VisibleRect()
+	from, to := float64(min(max(part.Y/h, 0), 1)), float64(min(max((part.Y+part.H)/h, 0), 1))
+	if w >= h || to-from <= projectedFraction {
+		return from, to - from
+	}
+	return min(max(r.readingOffset, from), to-projectedFraction), projectedFraction
+}
+
+// tappedAt handles taps on links, and moves the projected region when the presenter taps outside it. It returns false
+// for other taps.
+func (r *readerPage) tappedAt(x, y float32) bool {
+	if r.textLayer.tapped(x, y) {
+		return true
+	}
+	if !r.controlsProjector() {
+		return false
+	}
+	_, h := r.doc.PageSize(r.data.Page)
+	top, height := r.projectorViewport()
+	at := float64(y / h)
+	if height != projectedFraction || at >= top && at <= top+height {
+		return false
+	}
+	r.readingOffset = min(max(at-projectedFraction/4, 0), 1-projectedFraction)
+	r.sendViewport()
+	return true
+}
+
+// projectorMarker returns the margin marker that shows the presenter the projected region. It is hidden in annotation
+// mode, where a tap draws.
+func (r *readerPage) projectorMarker(page int) []widget.Highlight {
+	if !r.controlsProjector() || page != r.data.Page || r.annotator.view.Drawing() {
+		return nil
+	}
+	_, h := r.doc.PageSize(page)
+	top, height := r.projectorViewport()
+	if height != projectedFraction {
+		return nil
+	}
+	return []widget.Highlight{{Rect: widget.PageRect{X: 6, Y: float32(top) * h, W: 1, H: float32(height) * h}, MarginLine: true}}
+}

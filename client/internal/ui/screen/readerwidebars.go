@@ -1,0 +1,54 @@
+package screen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+)
+
+// In a wide window the reader has only one bar above the page and one below. Document tabs and the back-to-presenter
+// button move into these bars.
+
+// minInlineTabsWidth is the width at 100 % scale from which the document tabs fit in the top bar.
+const minInlineTabsWidth = 1000
+
+func (r *readerPage) hasInlineTabs() bool {
+	return !r.panelCoversPage() && !r.annotator.usesCompactToolbar() && r.shell.window.Canvas().Size().Width >= theme.Scaled(minInlineTabsWidth)
+}
+
+// topBarWithTabs builds the top bar with the document tabs in place of the title.
+func (r *readerPage) topBarWithTabs(strip fyne.CanvasObject) fyne.CanvasObject {
+	back := widget.NewIconButton(icons.ChevronLeft, words.T("agenda.title"), r.leave).WithLabelBeside()
+	row := widget.Row(12, 1, append([]fyne.CanvasObject{back, strip}, r.statusChips()...)...)
+	return widget.Column(0, widget.Inset(8, 4, row), widget.Divider())
+}
+
+// toolbarVariantsWithBack returns the toolbar variants that include the back-to-presenter button.
+func (r *readerPage) toolbarVariantsWithBack() []fyne.CanvasObject {
+	row := func(withWords bool) fyne.CanvasObject {
+		label := words.T("reader.back_to_other")
+		if r.data.SameDocument {
+			label = words.T("reader.back_to_presenter", r.data.Presenting.Position.Place.Page)
+		}
+		back := widget.NewButton(label, widget.Filled, r.backToPresenter).WithIcon(icons.CornerUpLeft)
+		return withWideMargins(handedRow(widget.Row(16, -1, back, r.buildPager(withWords, true)), widget.Row(8, -1, append(r.wideTools(), r.moreTool())...)))
+	}
+	return []fyne.CanvasObject{row(true), row(false)}
+}
+
+// backFitsInToolbar reports whether the back-to-presenter button is needed and fits in the toolbar.
+func (r *readerPage) backFitsInToolbar() bool {
+	if !r.data.OffPresentedPage || r.barsHidden || r.tiny || r.shell.isNarrowReader() {
+		return false
+	}
+	rows := minSizes(r.toolbarVariantsWithBack())
+	return rows[len(rows)-1].Width <= r.shell.window.Canvas().Size().Width
+}
+
+func (r *readerPage) backToPresenter() {
+	r.shell.actions.BackToPresenter(r.id)
+	r.shell.Update()
+}
