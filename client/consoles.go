@@ -18,29 +18,29 @@ import (
 func newConsoles(device *controller.Controller) screen.Consoles {
 	return screen.Consoles{
 		Save: func(on fyne.Window, name string, data []byte, done func(string)) {
-			votescreen.SaveOn(on)(name, data, done)
+			votescreen.NewSaver(on)(name, data, done)
 		},
 		Pick: func(on fyne.Window, chosen func([]preparing.File)) { deskscreen.Dialogs{Window: on}.Pick(chosen) },
 		Ballot: func(on fyne.Window, see func(voting.BallotView)) screen.BallotOverlay {
 			b := votescreen.NewBallot(device)
-			b.OnSee, b.Save = see, votescreen.SaveOn(on)
+			b.OnViewDocument, b.Save = see, votescreen.NewSaver(on)
 			return b
 		},
 		Chair: func(id string, on fyne.Window, leads screen.Navigation) screen.Console {
 			return chairscreen.New(device, id, chairscreen.Options{OnLeave: leads.Leave, OnRead: func(item meeting.ItemID) { leads.Read(id, item, "") },
 				OnAttendance: func() { leads.Attendance(id) },
 				OnConclusion: func(item meeting.ItemID) { leads.Conclusion(id, item) },
-				Votes:        votescreen.NewChair(device, id, votescreen.SaveOn(on)), Floor: floorscreen.NewSection(device, id)})
+				Votes:        votescreen.NewChair(device, id, votescreen.NewSaver(on)), Floor: floorscreen.NewSection(device, id)})
 		},
 		Desk: func(id string, on fyne.Window, leads screen.Navigation) screen.Console {
-			desk := deskscreen.New(device, id, deskscreen.Dialogs{Window: on}, deskscreen.Leads{OnLeave: leads.Leave, OnRead: leads.Read,
-				Votes: votescreen.NewDesk(device, votescreen.SaveOn(on)), Save: votescreen.PrintOn(on)})
+			desk := deskscreen.New(device, id, deskscreen.Dialogs{Window: on}, deskscreen.Callbacks{OnLeave: leads.Leave, OnRead: leads.Read,
+				Votes: votescreen.NewDesk(device, votescreen.NewSaver(on)), Save: votescreen.NewPrintSaver(on)})
 			takes := &dropTarget{Screen: desk}
 			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { takes.drop(files) })
 			return takes
 		},
 		Machine: func(on fyne.Window, leads screen.Navigation) screen.Console {
-			return deskscreen.NewMachine(device, deskscreen.Leads{OnLeave: leads.Leave, Save: votescreen.PrintOn(on)})
+			return deskscreen.NewStatusScreen(device, deskscreen.Callbacks{OnLeave: leads.Leave, Save: votescreen.NewPrintSaver(on)})
 		},
 	}
 }

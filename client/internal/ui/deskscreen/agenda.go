@@ -14,8 +14,8 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// deskRow is what a line of the agenda shows.
-type deskRow struct {
+// agendaRow holds the data shown in one row of the agenda.
+type agendaRow struct {
 	ID         meeting.ItemID
 	Parent     meeting.ItemID
 	Number     string
@@ -29,7 +29,7 @@ type deskRow struct {
 	StateKey   string
 }
 
-func rowsOf(v preparing.EditorView) []deskRow {
+func agendaRows(v preparing.EditorView) []agendaRow {
 	uploads, failed := map[meeting.ItemID]int{}, map[meeting.ItemID]int{}
 	for _, u := range v.Uploads {
 		switch u.Stage {
@@ -40,15 +40,15 @@ func rowsOf(v preparing.EditorView) []deskRow {
 			uploads[u.Item]++
 		}
 	}
-	rows := make([]deskRow, 0, len(v.Items))
+	rows := make([]agendaRow, 0, len(v.Items))
 	for _, i := range v.Items {
-		r := deskRow{ID: i.ID, Parent: i.Parent, Number: i.Number, Title: titleOf(i), Documents: len(i.Documents), Restricted: i.Restricted, Readable: i.Readable,
+		r := agendaRow{ID: i.ID, Parent: i.Parent, Number: i.Number, Title: itemTitle(i), Documents: len(i.Documents), Restricted: i.Restricted, Readable: i.Readable,
 			Uploads: uploads[i.ID], Failed: failed[i.ID]}
 		minutes := ""
 		if m := preparing.ItemFormOf(i).Minutes; m > 0 {
 			minutes = words.T("agenda.minutes", m)
 		}
-		r.Subtitle = joined(i.Reporter, i.Unit, minutes)
+		r.Subtitle = joinWithDot(i.Reporter, i.Unit, minutes)
 		if i.State != meeting.Waiting {
 			r.StateKey = i.StateKey
 		}
@@ -57,14 +57,14 @@ func rowsOf(v preparing.EditorView) []deskRow {
 	return rows
 }
 
-func titleOf(i agenda.ItemRow) string {
+func itemTitle(i agenda.ItemRow) string {
 	if i.Title == "" && i.TitleKey != "" {
 		return words.T(i.TitleKey)
 	}
 	return i.Title
 }
 
-// buildAgenda is the agenda's head; the items keep themselves up to date.
+// buildAgenda builds the agenda section. The item rows are refreshed separately.
 func (d *desk) buildAgenda() fyne.CanvasObject {
 	v := d.view
 	if !v.Exists {
@@ -81,87 +81,87 @@ func (d *desk) buildAgenda() fyne.CanvasObject {
 	return widget.Column(10, append(append(objects, d.urgentCards()...), d.tree)...)
 }
 
-func (d *desk) newTree() *sortable {
-	t := newSortable(d.screen.life, func() *widget.Scroll { return d.board.ScrollFor(d.agenda.Object()) })
-	t.levels = true
-	t.onTap = func(id string) { d.choose(meeting.ItemID(id)) }
-	t.onMove = func(id string, to landing) { d.moveTo(meeting.ItemID(id), to) }
+func (d *desk) newTree() *sortableList {
+	t := newSortableList(d.screen.lifecycle, func() *widget.Scroll { return d.columns.ScrollFor(d.agenda.Object()) })
+	t.nested = true
+	t.onTap = func(id string) { d.selectItem(meeting.ItemID(id)) }
+	t.onMove = func(id string, to dropTarget) { d.moveItem(meeting.ItemID(id), to) }
 	return t
 }
 
-// treeModel is all that the agenda's rows show.
+// treeModel holds everything that the agenda rows depend on.
 type treeModel struct {
-	rows     []deskRow
-	selected meeting.ItemID
-	sorts    bool
-	fixed    bool
-	beside   bool
-	shown    shownAs
+	rows       []agendaRow
+	selected   meeting.ItemID
+	sortable   bool
+	keepParent bool
+	wide       bool
+	display    displaySettings
 }
 
-// shownAs is how words and type are at the moment.
-type shownAs struct {
+// displaySettings is the current language and text scale.
+type displaySettings struct {
 	language words.Language
 	scale    float32
 }
 
-func asShown() shownAs { return shownAs{words.Current(), theme.Scale()} }
+func currentDisplaySettings() displaySettings { return displaySettings{words.Current(), theme.Scale()} }
 
-// showTree brings the agenda's rows up to date and reports whether they have changed.
-func (d *desk) showTree() bool {
-	now := treeModel{rowsOf(d.view), d.selected, d.view.CanEdit && len(d.view.Items) > 1, d.view.Phase != meeting.Draft, d.beside(), asShown()}
+// refreshTree updates the agenda rows and reports whether they changed.
+func (d *desk) refreshTree() bool {
+	now := treeModel{agendaRows(d.view), d.selected, d.view.CanEdit && len(d.view.Items) > 1, d.view.Phase != meeting.Draft, d.isWide(), currentDisplaySettings()}
 	if reflect.DeepEqual(now, d.shownTree) {
 		return false
 	}
 	d.shownTree = now
-	rows := make([]sortRow, len(now.rows))
+	rows := make([]listRow, len(now.rows))
 	for n, r := range now.rows {
-		rows[n] = sortRow{branch: branch{id: string(r.ID)}, card: widget.CardData{Badge: widget.Badge{Text: r.Number}, Title: r.Title, Subtitle: r.Subtitle,
-			Selected: r.ID == d.selected && now.beside, Chips: r.chips(), Chevron: !now.beside}}
+		rows[n] = listRow{treeNode: treeNode{id: string(r.ID)}, card: widget.CardData{Badge: widget.Badge{Text: r.Number}, Title: r.Title, Subtitle: r.Subtitle,
+			Selected: r.ID == d.selected && now.wide, Chips: r.chips(), Chevron: !now.wide}}
 		if r.Parent != "" {
 			rows[n].level = 1
 		}
 	}
-	d.tree.set(rows, now.sorts, now.fixed)
+	d.tree.setRows(rows, now.sortable, now.keepParent)
 	return true
 }
 
-// moveTo puts an item where it shall lie.
-func (d *desk) moveTo(id meeting.ItemID, to landing) {
-	i, ok := d.find(id)
+// moveItem moves an item to the given position and records an undo step.
+func (d *desk) moveItem(id meeting.ItemID, to dropTarget) {
+	i, ok := d.findItem(id)
 	if !ok || !d.view.CanEdit {
 		return
 	}
-	from := order(d.tree.branches(), string(id))
-	move := func(l landing) func() string {
+	from := currentPosition(d.tree.nodes(), string(id))
+	move := func(l dropTarget) func() string {
 		return func() string {
 			return d.screen.actions.MoveItem(d.id, id, meeting.ItemID(l.parent), meeting.ItemID(l.before))
 		}
 	}
 	code := move(to)()
 	if code == "" {
-		d.did(step{what: words.T("desk.did_move", i.Number), undo: move(from), redo: move(to)})
+		d.recordStep(undoStep{description: words.T("desk.did_move", i.Number), undo: move(from), redo: move(to)})
 	}
-	d.took(code)
+	d.showResult(code)
 }
 
-// nudge moves an item by a button.
-func (d *desk) nudge(id meeting.ItemID, n nudge) {
-	if to, ok := nudged(d.tree.branches(), string(id), n, d.tree.fixed); ok {
-		d.moveTo(id, to)
+// stepItem moves an item one step in the given direction.
+func (d *desk) stepItem(id meeting.ItemID, n moveDirection) {
+	if to, ok := stepTarget(d.tree.nodes(), string(id), n, d.tree.keepParent); ok {
+		d.moveItem(id, to)
 	}
 }
 
-// canNudge tells whether a nudge moves an item.
-func (d *desk) canNudge(id meeting.ItemID, n nudge) bool {
-	_, ok := nudged(d.tree.branches(), string(id), n, d.tree.fixed)
+// canStepItem reports whether the item can move in the given direction.
+func (d *desk) canStepItem(id meeting.ItemID, n moveDirection) bool {
+	_, ok := stepTarget(d.tree.nodes(), string(id), n, d.tree.keepParent)
 	return ok
 }
 
-// removeItem takes an item off the draft, with its sub-items.
+// removeItem removes an item and its sub-items from the draft.
 func (d *desk) removeItem(i agenda.ItemRow) {
 	a := d.screen.actions
-	place := order(d.tree.branches(), string(i.ID))
+	place := currentPosition(d.tree.nodes(), string(i.ID))
 	var children []meeting.ItemID
 	for _, x := range d.view.Items {
 		if x.Parent == i.ID {
@@ -171,7 +171,7 @@ func (d *desk) removeItem(i agenda.ItemRow) {
 	remove := func() string { return a.RemoveItem(d.id, i.ID) }
 	code := remove()
 	if code == "" {
-		d.did(step{what: words.T("desk.did_remove", i.Number), redo: remove, undo: func() string {
+		d.recordStep(undoStep{description: words.T("desk.did_remove", i.Number), redo: remove, undo: func() string {
 			if code := a.RestoreItem(d.id, i.ID, meeting.ItemID(place.parent), meeting.ItemID(place.before)); code != "" {
 				return code
 			}
@@ -183,10 +183,10 @@ func (d *desk) removeItem(i agenda.ItemRow) {
 			return ""
 		}})
 	}
-	d.took(code)
+	d.showResult(code)
 }
 
-func (r deskRow) chips() []*widget.Chip {
+func (r agendaRow) chips() []*widget.Chip {
 	var chips []*widget.Chip
 	add := func(text string, kind widget.ChipKind, icon icons.Name) {
 		chips = append(chips, widget.NewChip(text, kind).WithIcon(icon))

@@ -15,112 +15,114 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// Browser looks into the folders of a device that has no file dialog of its own that could take several files.
-type Browser interface {
-	// Places are where a search for files begins: the person's own folders, sticks and drives. The first one is opened.
-	Places() []Place
-	// List gives what is in a folder. It may take its time, and is called on any goroutine.
+// FileBrowser lists folders on devices that have no native dialog for selecting several files.
+type FileBrowser interface {
+	// Roots returns the starting folders: the user's own folders, USB sticks and drives. The first one is opened by
+	// default.
+	Roots() []Folder
+	// List returns the contents of a folder. It may block and may be called on any goroutine.
 	List(folder string) (Listing, error)
 }
 
-// Place is a folder.
-type Place struct{ Name, Path string }
+// Folder is a directory with its display name.
+type Folder struct{ Name, Path string }
 
-// Listing is what is in a folder: its folders, and the files of which there can be pages, each by name. Parent is "" where there is none
-// above. Cut says that there is more than was listed.
+// Listing holds the subfolders and supported files of a folder, each sorted by name. Parent is "" for a root folder.
+// Truncated is set if the folder has more entries than are listed.
 type Listing struct {
 	Path, Parent string
-	Folders      []Place
-	Files        []Found
-	Cut          bool
+	Folders      []Folder
+	Files        []FileEntry
+	Truncated    bool
 }
 
-// Found is such a file.
-type Found struct {
-	File preparing.File
-	At   time.Time // of its last change
+// FileEntry is a supported file in a Listing.
+type FileEntry struct {
+	File     preparing.File
+	Modified time.Time // time of the last change
 }
 
-// browsing is the page on which files are chosen.
-type browsing struct {
-	screen *Screen
-	from   Browser
-	many   bool
-	whole  bool // all files of a folder are chosen when it is opened
-	chosen func([]preparing.File)
+// browsePage is the built-in file chooser.
+type browsePage struct {
+	screen    *Screen
+	source    FileBrowser
+	multiple  bool
+	selectAll bool // select all files when a folder is opened
+	onChosen  func([]preparing.File)
 
-	at     Listing
-	busy   bool
-	failed bool
-	picked map[int]bool // by their place in at.Files
-	opened int          // counts the folders that were opened
-	list   *sortable
-	add    *widget.Button
+	listing   Listing
+	busy      bool
+	failed    bool
+	selected  map[int]bool // by index in listing.Files
+	openSeq   int          // incremented for each folder opened
+	list      *sortableList
+	addButton *widget.Button
 }
 
-// pick lets a person choose PDF files; chosen is called with those, or with none, unless the page is left.
-func (s *Screen) pick(many bool, chosen func([]preparing.File)) {
+// pickFiles lets the user choose files. chosen is called with the selection, which may be empty, unless the user
+// leaves the page.
+func (s *Screen) pickFiles(many bool, chosen func([]preparing.File)) {
 	if b := s.files.Browser(); b != nil {
-		s.browse(&browsing{from: b, many: many, chosen: chosen})
+		s.browse(&browsePage{source: b, multiple: many, onChosen: chosen})
 		return
 	}
 	s.files.Pick(chosen)
 }
 
-// pickFolder does the same with all of a folder.
+// pickFolder is like pickFiles, but selects all files of a folder.
 func (s *Screen) pickFolder(chosen func([]preparing.File)) {
 	if b := s.files.Browser(); b != nil {
-		s.browse(&browsing{from: b, many: true, whole: true, chosen: chosen})
+		s.browse(&browsePage{source: b, multiple: true, selectAll: true, onChosen: chosen})
 		return
 	}
 	s.files.PickFolder(chosen)
 }
 
-func (s *Screen) browse(x *browsing) {
+func (s *Screen) browse(x *browsePage) {
 	x.screen = s
-	x.list = newSortable(s.life, func() *widget.Scroll { return nil })
-	x.list.onTap = x.tap
-	x.add = widget.NewButton(words.T("desk.add_documents"), widget.Filled, x.take).WithIcon(icons.Check)
-	folder := s.folder
-	if places := x.from.Places(); folder == "" && len(places) > 0 {
+	x.list = newSortableList(s.lifecycle, func() *widget.Scroll { return nil })
+	x.list.onTap = x.onTap
+	x.addButton = widget.NewButton(words.T("desk.add_documents"), widget.Filled, x.confirm).WithIcon(icons.Check)
+	folder := s.lastFolder
+	if places := x.source.Roots(); folder == "" && len(places) > 0 {
 		folder = places[0].Path
 	}
 	x.busy = true
-	s.push(func() (any, bool) { return []any{x.opened, x.busy, x.failed, asShown()}, true }, x.build)
+	s.push(func() (any, bool) { return []any{x.openSeq, x.busy, x.failed, currentDisplaySettings()}, true }, x.build)
 	x.open(folder)
 }
 
-// open lists a folder; until that is done the old one is not to be pressed.
-func (x *browsing) open(folder string) {
+// open lists a folder in the background. Taps on the old listing are ignored until it is done.
+func (x *browsePage) open(folder string) {
 	x.busy, x.failed = true, false
-	x.opened++
-	now := x.opened
+	x.openSeq++
+	now := x.openSeq
 	go func() {
-		l, err := x.from.List(folder)
-		x.screen.life.Post(func() {
-			if x.opened != now {
-				return // another one was opened meanwhile
+		l, err := x.source.List(folder)
+		x.screen.lifecycle.Post(func() {
+			if x.openSeq != now {
+				return // another folder was opened meanwhile
 			}
 			x.busy, x.failed = false, err != nil
 			if err == nil {
-				x.at, x.picked = l, map[int]bool{}
-				x.screen.folder = l.Path
+				x.listing, x.selected = l, map[int]bool{}
+				x.screen.lastFolder = l.Path
 				for n := range l.Files {
-					x.picked[n] = x.whole
+					x.selected[n] = x.selectAll
 				}
 			}
-			x.show()
+			x.refresh()
 			x.screen.stack.Refresh()
-			if x.whole && x.add.Enabled() { // all is chosen: what is left is to say so
-				pane.Focus(x.screen.stack.Object(), x.add)
+			if x.selectAll && x.addButton.Enabled() { // everything is selected, so the user only has to confirm
+				pane.Focus(x.screen.stack.Object(), x.addButton)
 			}
 		})
 	}()
 }
 
-func (x *browsing) build() fyne.CanvasObject {
+func (x *browsePage) build() fyne.CanvasObject {
 	var places []fyne.CanvasObject
-	for _, p := range x.from.Places() {
+	for _, p := range x.source.Roots() {
 		places = append(places, widget.NewButton(p.Name, widget.Outlined, func() { x.open(p.Path) }).WithIcon(icons.FolderOpen))
 	}
 	objects := []fyne.CanvasObject{widget.Flow(8, places...)}
@@ -131,88 +133,88 @@ func (x *browsing) build() fyne.CanvasObject {
 		objects = append(objects, widget.NewBanner(widget.BannerError, words.T("files.failed"), "", nil))
 		fallthrough
 	default:
-		objects = append(objects, widget.NewText(x.at.Path, widget.StyleStrong), x.list)
-		if len(x.at.Files) == 0 {
+		objects = append(objects, widget.NewText(x.listing.Path, widget.StyleStrong), x.list)
+		if len(x.listing.Files) == 0 {
 			objects = append(objects, widget.NewText(words.T("files.none"), widget.StyleSecondary))
 		}
-		if x.at.Cut {
+		if x.listing.Truncated {
 			objects = append(objects, widget.NewText(words.T("files.more"), widget.StyleSecondary))
 		}
 	}
 	s := x.screen
 	buttons := []fyne.CanvasObject{widget.NewButton(words.T("common.cancel"), widget.Outlined, s.back)}
-	if x.many {
-		buttons = append(buttons, widget.NewButton(words.T("files.all"), widget.Outlined, x.all), x.add)
+	if x.multiple {
+		buttons = append(buttons, widget.NewButton(words.T("files.all"), widget.Outlined, x.toggleAll), x.addButton)
 	}
 	return pane.FormLayout(words.T("files.choose"), s.back, widget.Flow(theme.Gap, buttons...), objects...)
 }
 
-// show brings the rows and the button up to date.
-func (x *browsing) show() {
-	var rows []sortRow
+// refresh updates the rows and the add button.
+func (x *browsePage) refresh() {
+	var rows []listRow
 	row := func(id string, card widget.CardData) {
 		card.Compact = true
-		rows = append(rows, sortRow{branch: branch{id: id}, card: card})
+		rows = append(rows, listRow{treeNode: treeNode{id: id}, card: card})
 	}
-	if x.at.Parent != "" {
+	if x.listing.Parent != "" {
 		row("up", widget.CardData{Badge: widget.Badge{Icon: icons.ArrowUp}, Title: words.T("files.up"), Chevron: true})
 	}
-	for n, p := range x.at.Folders {
+	for n, p := range x.listing.Folders {
 		row("d"+strconv.Itoa(n), widget.CardData{Badge: widget.Badge{Icon: icons.FolderOpen}, Title: p.Name, Chevron: true})
 	}
-	for n, f := range x.at.Files {
-		card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.File.Name, Subtitle: joined(words.Bytes(f.File.Size), words.ShortDate(f.At)), Selected: x.picked[n]}
-		if x.picked[n] {
+	for n, f := range x.listing.Files {
+		card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.File.Name, Subtitle: joinWithDot(words.Bytes(f.File.Size), words.ShortDate(f.Modified)), Selected: x.selected[n]}
+		if x.selected[n] {
 			card.Badge = widget.Badge{Done: true}
 		}
 		row("f"+strconv.Itoa(n), card)
 	}
-	x.list.set(rows, false, false)
-	count := len(x.taken())
-	x.add.SetLabel(words.N("desk.files_send", count))
-	x.add.SetEnabled(count > 0)
+	x.list.setRows(rows, false, false)
+	count := len(x.selectedFiles())
+	x.addButton.SetLabel(words.N("desk.files_send", count))
+	x.addButton.SetEnabled(count > 0)
 }
 
-func (x *browsing) tap(id string) {
+func (x *browsePage) onTap(id string) {
 	n, err := strconv.Atoi(id[1:])
 	switch {
 	case x.busy:
 	case id == "up":
-		x.open(x.at.Parent)
+		x.open(x.listing.Parent)
 	case err != nil:
-	case id[0] == 'd' && n < len(x.at.Folders):
-		x.open(x.at.Folders[n].Path)
-	case id[0] == 'f' && n < len(x.at.Files):
-		x.picked[n] = !x.picked[n]
-		if !x.many {
-			x.take()
+	case id[0] == 'd' && n < len(x.listing.Folders):
+		x.open(x.listing.Folders[n].Path)
+	case id[0] == 'f' && n < len(x.listing.Files):
+		x.selected[n] = !x.selected[n]
+		if !x.multiple {
+			x.confirm()
 			return
 		}
-		x.show()
+		x.refresh()
 	}
 }
 
-// all chooses all files of the folder, or, where they are, none.
-func (x *browsing) all() {
-	on := len(x.taken()) < len(x.at.Files)
-	for n := range x.at.Files {
-		x.picked[n] = on
+// toggleAll selects all files of the folder, or none if all are already selected.
+func (x *browsePage) toggleAll() {
+	on := len(x.selectedFiles()) < len(x.listing.Files)
+	for n := range x.listing.Files {
+		x.selected[n] = on
 	}
-	x.show()
+	x.refresh()
 }
 
-func (x *browsing) taken() []preparing.File {
+func (x *browsePage) selectedFiles() []preparing.File {
 	var out []preparing.File
-	for n, f := range x.at.Files {
-		if x.picked[n] {
+	for n, f := range x.listing.Files {
+		if x.selected[n] {
 			out = append(out, f.File)
 		}
 	}
-	return slices.Clip(out[:min(len(out), mostFiles)])
+	return slices.Clip(out[:min(len(out), maxFiles)])
 }
 
-func (x *browsing) take() {
-	files := x.taken()
+func (x *browsePage) confirm() {
+	files := x.selectedFiles()
 	x.screen.back()
-	x.chosen(files)
+	x.onChosen(files)
 }

@@ -11,23 +11,23 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// cupboard is a device with a few folders.
-type cupboard struct{}
+// fakeBrowser is a FileBrowser with a few folders.
+type fakeBrowser struct{}
 
-func (cupboard) Places() []Place {
-	return []Place{{words.T("files.downloads"), "/tai"}, {words.T("files.documents"), "/tai/lieu"}, {"USB", "/usb"}}
+func (fakeBrowser) Roots() []Folder {
+	return []Folder{{words.T("files.downloads"), "/tai"}, {words.T("files.documents"), "/tai/lieu"}, {"USB", "/usb"}}
 }
 
-func (cupboard) List(folder string) (Listing, error) {
+func (fakeBrowser) List(folder string) (Listing, error) {
 	l := Listing{Path: folder}
 	switch folder {
 	case "/tai":
-		l.Folders = []Place{{"Kỳ họp tháng 11", "/tai/lieu"}}
-		l.Files = []Found{{preparing.File{Name: "Giấy mời.pdf", Size: 120_000}, starts}}
+		l.Folders = []Folder{{"Kỳ họp tháng 11", "/tai/lieu"}}
+		l.Files = []FileEntry{{preparing.File{Name: "Giấy mời.pdf", Size: 120_000}, meetingStart}}
 	case "/tai/lieu":
 		l.Parent = "/tai"
 		for n := range 4 {
-			l.Files = append(l.Files, Found{preparing.File{Name: fmt.Sprintf("%d. Tờ trình về dự toán ngân sách năm 2027.pdf", n+1), Size: 4_200_000}, starts.Add(time.Duration(n) * time.Hour)})
+			l.Files = append(l.Files, FileEntry{preparing.File{Name: fmt.Sprintf("%d. Tờ trình về dự toán ngân sách năm 2027.pdf", n+1), Size: 4_200_000}, meetingStart.Add(time.Duration(n) * time.Hour)})
 		}
 	default:
 		return l, os.ErrPermission
@@ -35,49 +35,49 @@ func (cupboard) List(folder string) (Listing, error) {
 	return l, nil
 }
 
-// drawer is a shelf whose files are looked for by the desk itself.
-type drawer struct{ shelf }
+// fakeFilesWithBrowser is a fakeFiles that uses the built-in file chooser.
+type fakeFilesWithBrowser struct{ fakeFiles }
 
-func (drawer) Browser() Browser { return cupboard{} }
+func (fakeFilesWithBrowser) Browser() FileBrowser { return fakeBrowser{} }
 
 func TestBrowse(t *testing.T) {
-	on(t, "m", draft(), func(b bench) {
-		b.s.files = drawer{}
-		b.open("Đề án chuyển đổi số")
+	withDesk(t, "m", draftView(), func(b harness) {
+		b.s.files = fakeFilesWithBrowser{}
+		b.tapCard("Đề án chuyển đổi số")
 		b.press(words.T("desk.add_documents"))
 		synctest.Wait()
-		b.open("Kỳ họp tháng 11")
+		b.tapCard("Kỳ họp tháng 11")
 		synctest.Wait()
-		b.open("1. Tờ trình về dự toán ngân sách năm 2027.pdf")
-		b.open("3. Tờ trình về dự toán ngân sách năm 2027.pdf")
-		b.open("3. Tờ trình về dự toán ngân sách năm 2027.pdf") // not, after all
-		b.open("4. Tờ trình về dự toán ngân sách năm 2027.pdf")
+		b.tapCard("1. Tờ trình về dự toán ngân sách năm 2027.pdf")
+		b.tapCard("3. Tờ trình về dự toán ngân sách năm 2027.pdf")
+		b.tapCard("3. Tờ trình về dự toán ngân sách năm 2027.pdf") // deselect it again
+		b.tapCard("4. Tờ trình về dự toán ngân sách năm 2027.pdf")
 		b.press(words.N("desk.files_send", 2))
-		b.want("attach 1. Tờ trình về dự toán ngân sách năm 2027.pdf to i4", "attach 4. Tờ trình về dự toán ngân sách năm 2027.pdf to i4")
-		// It goes on where it was; a folder that cannot be read says so, and the way on stays.
+		b.wantCalls("attach 1. Tờ trình về dự toán ngân sách năm 2027.pdf to i4", "attach 4. Tờ trình về dự toán ngân sách năm 2027.pdf to i4")
+		// The chooser reopens in the last folder. An unreadable folder shows an error, and navigation still works.
 		b.press(words.T("desk.add_documents"))
 		synctest.Wait()
 		b.press("USB")
 		synctest.Wait()
-		if !b.says(words.T("files.failed")) {
+		if !b.showsText(words.T("files.failed")) {
 			t.Error("a folder that cannot be read is not told")
 		}
-		b.open(words.T("files.up"))
+		b.tapCard(words.T("files.up"))
 		synctest.Wait()
-		if !b.says("Giấy mời.pdf") {
+		if !b.showsText("Giấy mời.pdf") {
 			t.Error("the way up leads nowhere")
 		}
 	})
 }
 
 func TestADocumentIsReplacedByOneFile(t *testing.T) {
-	on(t, "m", draft(), func(b bench) {
-		b.s.files = drawer{}
+	withDesk(t, "m", draftView(), func(b harness) {
+		b.s.files = fakeFilesWithBrowser{}
 		b.s.desk.openDocument("i2", "b")
 		b.press(words.T("desk.replace"))
 		synctest.Wait()
-		b.open("Giấy mời.pdf")
-		b.want("replace b of i2 by Giấy mời.pdf")
+		b.tapCard("Giấy mời.pdf")
+		b.wantCalls("replace b of i2 by Giấy mời.pdf")
 		if b.s.stack.Depth() != 0 {
 			t.Errorf("%d pages are left", b.s.stack.Depth())
 		}

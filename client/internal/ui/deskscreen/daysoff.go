@@ -18,10 +18,10 @@ import (
 	"phonghop/shared/workday"
 )
 
-// maxDaysText is how many letters the days of a notice may take.
-const maxDaysText = 1000
+// maxDaysTextLen is the maximum length of a list of days, in characters.
+const maxDaysTextLen = 1000
 
-// yearCards show how each year's working days are counted, and lead to its notice.
+// yearCards returns one card per year with its days off. A card opens the holiday decree of that year.
 func (s *Screen) yearCards(v preparing.RulesView) []fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(words.T("days_off.title"), widget.StyleStrong.Colored(theme.Secondary))}
 	for _, y := range v.Years {
@@ -36,21 +36,21 @@ func (s *Screen) yearCards(v preparing.RulesView) []fyne.CanvasObject {
 		if v.CanEdit {
 			open = func() { s.editDaysOff(y) }
 		}
-		lines := joinedBy("\n", source, words.T("days_off.off_are", daysText(y.Off)))
+		lines := joinNonEmpty("\n", source, words.T("days_off.off_are", formatDays(y.Off)))
 		if len(y.Worked) > 0 {
-			lines = joinedBy("\n", lines, words.T("days_off.worked_are", daysText(y.Worked)))
+			lines = joinNonEmpty("\n", lines, words.T("days_off.worked_are", formatDays(y.Worked)))
 		}
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: mark}, Title: words.T("days_off.year", strconv.Itoa(y.Year)), Subtitle: lines, Chevron: v.CanEdit}, open))
 	}
 	return objects
 }
 
-// editDaysOff enters the notice of a year, beginning with the days that are counted now.
+// editDaysOff opens the form for a year's holiday decree, prefilled with the days currently in effect.
 func (s *Screen) editDaysOff(y preparing.YearRow) {
 	f := newForm(s, "days-off", strconv.Itoa(y.Year))
-	source := f.line(words.T("days_off.source"), words.T("days_off.source_hint"), y.Source, true, roster.MaxRuleSource)
-	off := f.line(words.T("days_off.off"), words.T("days_off.hint"), daysText(y.Off), true, maxDaysText)
-	worked := f.line(words.T("days_off.worked"), words.T("days_off.worked_hint"), daysText(y.Worked), false, maxDaysText)
+	source := f.addInput(words.T("days_off.source"), words.T("days_off.source_hint"), y.Source, true, roster.MaxRuleSource)
+	off := f.addInput(words.T("days_off.off"), words.T("days_off.hint"), formatDays(y.Off), true, maxDaysTextLen)
+	worked := f.addInput(words.T("days_off.worked"), words.T("days_off.worked_hint"), formatDays(y.Worked), false, maxDaysTextLen)
 	counted := widget.NewText("", widget.StyleStrong.Colored(theme.Accent))
 	read := func() workday.Schedule {
 		n := workday.Schedule{Source: source.value()}
@@ -59,41 +59,42 @@ func (s *Screen) editDaysOff(y preparing.YearRow) {
 		return n
 	}
 	tell := func(string) {
-		counted.SetText(words.T("days_off.counted", strconv.Itoa(y.Year), workingDays(y.Year, read())))
+		counted.SetText(words.T("days_off.counted", strconv.Itoa(y.Year), countWorkingDays(y.Year, read())))
 		if f.refresh != nil {
 			f.refresh()
 		}
 	}
 	for _, in := range []*input{off, worked} {
 		in.field.OnChanged = tell
-		in.check = func(text string) string {
+		in.validate = func(text string) string {
 			if days, ok := parseDays(text, y.Year); !ok || len(days) > roster.MaxDaysOff {
 				return words.T("days_off.bad", strconv.Itoa(y.Year))
 			}
 			return ""
 		}
-		in.tidy = func(text string) string {
+		in.normalize = func(text string) string {
 			days, _ := parseDays(text, y.Year)
-			return daysText(days)
+			return formatDays(days)
 		}
 	}
 	tell("")
 	f.save = func() string {
-		s.actions.SetDaysOff(y.Year, read(), s.answer(f, nil))
+		s.actions.SetDaysOff(y.Year, read(), s.formCallback(f, nil))
 		return ""
 	}
 	objects := []fyne.CanvasObject{widget.NewText(words.T("days_off.help"), widget.StyleSecondary), source.field, off.field, worked.field, widget.NewPanel(counted)}
 	if y.Entered {
 		objects = append(objects, widget.NewButton(words.T("days_off.remove"), widget.Danger, func() {
-			s.ask(widget.Confirmation{Title: words.T("days_off.remove_ask", strconv.Itoa(y.Year)), Help: words.T("days_off.remove_help"), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destructive: true},
-				func() { s.actions.RemoveDaysOff(y.Year, s.answer(f, nil)) })
+			s.confirm(widget.Confirmation{Title: words.T("days_off.remove_ask", strconv.Itoa(y.Year)), Help: words.T("days_off.remove_help"), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destructive: true},
+				func() { s.actions.RemoveDaysOff(y.Year, s.formCallback(f, nil)) })
 		}).WithIcon(icons.Trash2))
 	}
 	f.open(words.T("days_off.year", strconv.Itoa(y.Year)), words.T("common.save"), objects...)
 }
 
-// workingDays counts those of a year, so that a person sees at once whether the notice was understood.
-func workingDays(year int, n workday.Schedule) (all int) {
+// countWorkingDays returns the number of working days in a year, so that the user can check that the decree was parsed
+// correctly.
+func countWorkingDays(year int, n workday.Schedule) (all int) {
 	c := workday.Calendar{year: n}
 	for t := time.Date(year, time.January, 1, 12, 0, 0, 0, workday.Zone); t.Year() == year; t = t.AddDate(0, 0, 1) {
 		if c.Is(t) {
@@ -103,8 +104,8 @@ func workingDays(year int, n workday.Schedule) (all int) {
 	return all
 }
 
-// daysText writes days of one year with those that follow each other as one span: 01/01, 04/02 - 10/02.
-func daysText(days []string) string {
+// formatDays formats days of one year and joins consecutive days into ranges: 01/01, 04/02 - 10/02.
+func formatDays(days []string) string {
 	var spans []string
 	for i := 0; i < len(days); {
 		first, err := time.Parse(time.DateOnly, days[i])
@@ -124,26 +125,26 @@ func daysText(days []string) string {
 	return strings.Join(spans, ", ")
 }
 
-// daySpan is a day, or the first and the last of several, with or without the year.
-var daySpan = sync.OnceValue(func() *regexp.Regexp {
+// dayRangePattern matches a day or a range of days, with or without the year.
+var dayRangePattern = sync.OnceValue(func() *regexp.Regexp {
 	const one = `(\d{1,2})[/.](\d{1,2})(?:[/.](\d{4}))?`
 	return regexp.MustCompile(`^` + one + `(?:\s*(?:-|–|đến)\s*` + one + `)?$`)
 })
 
-// parseDays reads the days of a notice as daysText writes them.
+// parseDays parses a list of days in the format of formatDays.
 func parseDays(s string, year int) (days []string, ok bool) {
 	for _, part := range strings.FieldsFunc(s, func(r rune) bool { return r == ',' || r == ';' }) {
 		if part = strings.TrimSpace(part); part == "" {
 			continue
 		}
-		m := daySpan().FindStringSubmatch(part)
+		m := dayRangePattern().FindStringSubmatch(part)
 		if m == nil {
 			return nil, false
 		}
-		first, ok := dayIn(year, m[1:4])
+		first, ok := parseDayInYear(year, m[1:4])
 		last := first
 		if ok && m[4] != "" {
-			last, ok = dayIn(year, m[4:7])
+			last, ok = parseDayInYear(year, m[4:7])
 		}
 		if !ok || last.Before(first) {
 			return nil, false
@@ -155,13 +156,14 @@ func parseDays(s string, year int) (days []string, ok bool) {
 	return days, true
 }
 
-// dayIn is a day of a year from its day, month and year in figures, the last of which may be missing.
-func dayIn(year int, figures []string) (time.Time, bool) {
+// parseDayInYear converts numeric day, month and optional year strings to a date. It reports false if that is not a
+// day of the given year.
+func parseDayInYear(year int, figures []string) (time.Time, bool) {
 	d, _ := strconv.Atoi(figures[0])
 	m, _ := strconv.Atoi(figures[1])
 	if figures[2] != "" && figures[2] != strconv.Itoa(year) {
 		return time.Time{}, false
 	}
-	_, ok := dayOf(year, time.Month(m), d)
+	_, ok := validDay(year, time.Month(m), d)
 	return time.Date(year, time.Month(m), d, 0, 0, 0, 0, time.UTC), ok
 }

@@ -12,14 +12,14 @@ import (
 	"fyne.io/fyne/v2"
 )
 
-func TestDaysOffAreReadAsTheyAreWritten(t *testing.T) {
+func TestDaysOffFormatRoundTrip(t *testing.T) {
 	for year := 2026; year < 2036; year++ {
 		days := workday.Calendar(nil).ScheduleFor(year).Off
-		if got, ok := parseDays(daysText(days), year); !ok || !slices.Equal(got, days) {
-			t.Errorf("%s came back as %v", daysText(days), got)
+		if got, ok := parseDays(formatDays(days), year); !ok || !slices.Equal(got, days) {
+			t.Errorf("%s came back as %v", formatDays(days), got)
 		}
 	}
-	if got, ok := parseDays("1/1; 4.2–6.2, 30/04/2028 đến 1/5", 2028); !ok || daysText(got) != "01/01, 04/02 - 06/02, 30/04 - 01/05" {
+	if got, ok := parseDays("1/1; 4.2–6.2, 30/04/2028 đến 1/5", 2028); !ok || formatDays(got) != "01/01, 04/02 - 06/02, 30/04 - 01/05" {
 		t.Errorf("%v %t", got, ok)
 	}
 	for _, bad := range []string{"30/02", "1/1/2027", "6/2 - 4/2", "Tết", "1/1 2/1"} {
@@ -29,34 +29,34 @@ func TestDaysOffAreReadAsTheyAreWritten(t *testing.T) {
 	}
 }
 
-func TestTheDeskEntersTheNoticeOfDaysOff(t *testing.T) {
-	r := newRoom(draft())
+func TestEnterHolidayDecree(t *testing.T) {
+	r := newFakeActions(draftView())
 	r.rules = ownRules()
-	s, c := show(t, r, "", theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
+	s, c := showScreen(t, r, "", theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
 	s.openRules()
 	s.editDaysOff(r.rules.Years[2])
-	fields := found[*widget.TextField](c)
+	fields := findAll[*widget.TextField](c)
 	fields = fields[len(fields)-3:]
 	save := func() {
-		for _, b := range found[*widget.Button](c) {
+		for _, b := range findAll[*widget.Button](c) {
 			if b.Label() == words.T("common.save") {
 				b.Tapped(nil)
 			}
 		}
 	}
-	before := len(r.asked)
+	before := len(r.calls)
 	save() // without its source
 	fields[0].SetText("Thông báo số 3/TB-BNV")
 	fields[1].SetText("Tết")
 	save()
-	if len(r.asked) != before {
-		t.Fatalf("asked %q", r.asked[before:])
+	if len(r.calls) != before {
+		t.Fatalf("asked %q", r.calls[before:])
 	}
 	fields[1].SetText("1/1, 12/2 - 14/2")
 	fields[2].SetText("24/2")
 	save()
 	want := "days off 2029 Thông báo số 3/TB-BNV [2029-01-01 2029-02-12 2029-02-13 2029-02-14] [2029-02-24]"
-	if n := len(r.asked); n == 0 || r.asked[n-1] != want {
-		t.Errorf("asked %q", r.asked)
+	if n := len(r.calls); n == 0 || r.calls[n-1] != want {
+		t.Errorf("asked %q", r.calls)
 	}
 }

@@ -16,109 +16,109 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// desk is one meeting being prepared: what it is and what still lacks, its agenda, and the item chosen from it.
+// desk is the editor of one meeting in preparation: its overview and checklist, its agenda and the selected item.
 type desk struct {
-	screen *Screen
-	id     string
-	leave  func()
-	view   preparing.EditorView
-	failed string // refusal code of the last wish that has no form of its own
-	notice string // what a drop of files left to say
+	screen      *Screen
+	id          string
+	leave       func()
+	view        preparing.EditorView
+	refusalCode string // of the last command that has no form of its own
+	notice      string // message about the last file drop
 
-	history  history
-	selected meeting.ItemID
-	uploads  *uploads
-	letters  *letters
-	review   *review
-	adds     *widget.Button // of the chosen item: takes in files
+	history        undoHistory
+	selected       meeting.ItemID
+	uploads        *uploadTracker
+	emails         *invitationEmails
+	review         *taskReview
+	addFilesButton *widget.Button // adds files to the selected item
 
-	top      *pane.Component
-	foot     *pane.Component
-	overview *pane.Component
-	agenda   *pane.Component
-	item     *pane.Component
-	tree     *sortable // the agenda's items
-	papers   *sortable // the chosen item's documents
-	// shownTree and shownPapers are what the rows of the two show.
-	shownTree   treeModel
-	shownPapers papersModel
-	board       *pane.Columns
-	content     *fyne.Container
+	topBar       *pane.Component
+	footer       *pane.Component
+	overview     *pane.Component
+	agenda       *pane.Component
+	item         *pane.Component
+	tree         *sortableList // agenda items
+	documentList *sortableList // documents of the selected item
+	// shownTree and shownDocuments are the models that the two lists currently display.
+	shownTree      treeModel
+	shownDocuments documentListModel
+	columns        *pane.Columns
+	content        *fyne.Container
 }
 
 func newDesk(s *Screen, id string, leave func()) *desk {
-	d := &desk{screen: s, id: id, leave: leave, top: pane.NewComponent(), foot: pane.NewComponent(), overview: pane.NewComponent(), agenda: pane.NewComponent(), item: pane.NewComponent()}
-	d.uploads = newUploads(s)
-	d.letters, d.review = &letters{desk: d}, &review{desk: d}
-	d.tree, d.papers = d.newTree(), d.newPapers()
+	d := &desk{screen: s, id: id, leave: leave, topBar: pane.NewComponent(), footer: pane.NewComponent(), overview: pane.NewComponent(), agenda: pane.NewComponent(), item: pane.NewComponent()}
+	d.uploads = newUploadTracker(s)
+	d.emails, d.review = &invitationEmails{desk: d}, &taskReview{desk: d}
+	d.tree, d.documentList = d.newTree(), d.newDocumentList()
 	overview, agenda, item := d.overview.Object(), d.agenda.Object(), d.item.Object()
-	d.board = pane.NewColumns(
+	d.columns = pane.NewColumns(
 		pane.Breakpoint{MinWidth: 1180, Columns: [][]fyne.CanvasObject{{overview}, {agenda}, {item}}, Widths: []float32{320, 0, 420}},
 		pane.Breakpoint{MinWidth: 780, Columns: [][]fyne.CanvasObject{{overview, agenda}, {item}}, Widths: []float32{0, 400}},
 		pane.Breakpoint{Columns: [][]fyne.CanvasObject{{overview, agenda}}, Widths: []float32{0}},
 	)
 	for _, part := range []*pane.Component{d.overview, d.agenda, d.item} {
-		part.ParentScroll = func() *widget.Scroll { return d.board.ScrollFor(part.Object()) }
+		part.ParentScroll = func() *widget.Scroll { return d.columns.ScrollFor(part.Object()) }
 	}
-	d.board.OnBreakpointChanged = d.refresh
-	d.board.OnScrolled = func() {
-		d.tree.seen()
-		d.papers.seen()
+	d.columns.OnBreakpointChanged = d.refresh
+	d.columns.OnScrolled = func() {
+		d.tree.updateVisibleRows()
+		d.documentList.updateVisibleRows()
 	}
-	d.content = widget.Frame(d.top.Object(), widget.WithNotices(d.board, d.foot.Object()), nil)
+	d.content = widget.Frame(d.topBar.Object(), widget.WithNotices(d.columns, d.footer.Object()), nil)
 	return d
 }
 
 func (d *desk) object() fyne.CanvasObject { return d.content }
 
-// reload takes over what the controller knows now, without showing it.
+// reload fetches the controller's current view without redrawing.
 func (d *desk) reload() { d.view = d.screen.actions.MeetingEditor(d.id) }
 
-// refresh shows what the controller knows now.
+// refresh reloads the view and rebuilds the parts that changed.
 func (d *desk) refresh() {
 	d.reload()
 	v := d.view
-	if _, ok := d.find(d.selected); !ok {
+	if _, ok := d.findItem(d.selected); !ok {
 		d.selected = ""
 		if len(v.Items) > 0 {
 			d.selected = v.Items[0].ID
 		}
 	}
 	d.uploads.update(v.Uploads)
-	d.letters.follow()
-	d.review.follow()
-	changed := d.top.Show([]any{v.Exists, v.UnavailableCode, v.Title, v.PhaseKey, v.CanPublish, v.CanEdit, v.Checks, d.history.canUndo(), d.history.canRedo(), d.beside()}, d.buildTop)
-	changed = d.foot.Show([]any{v.Status.Link, v.Status.WhyCode, d.failed, d.notice, d.uploads.many(), d.history.told, d.history.canUndo(), d.history.canRedo(), v.CanEdit}, d.buildFoot) || changed
-	changed = d.overview.Show([]any{v.Exists, v.Form, v.Checks, v.Phase, v.Members, v.Delegates, v.Guests, v.CanEdit, v.Documents, v.Minutes, len(v.Items), v.UnavailableCode, v.Due, v.Overdue, v.DueUncertain, v.Answers, v.Discarded, d.letters.model()}, d.buildOverview) || changed
-	changed = d.agenda.Show([]any{v.Exists, len(v.Items) == 0, v.CanEdit, urgentPapers(v), d.review.model()}, d.buildAgenda) || changed
-	changed = d.showTree() || changed
-	changed = d.showPapers() || changed
-	changed = d.item.Show(d.itemModel(), d.buildBeside) || changed
-	changed = d.showVotes() || changed
+	d.emails.reloadIfChanged()
+	d.review.fetchIfNeeded()
+	changed := d.topBar.Show([]any{v.Exists, v.UnavailableCode, v.Title, v.PhaseKey, v.CanPublish, v.CanEdit, v.Checks, d.history.canUndo(), d.history.canRedo(), d.isWide()}, d.buildTopBar)
+	changed = d.footer.Show([]any{v.Status.Link, v.Status.WhyCode, d.refusalCode, d.notice, d.uploads.showsTotal(), d.history.notice, d.history.canUndo(), d.history.canRedo(), v.CanEdit}, d.buildFooter) || changed
+	changed = d.overview.Show([]any{v.Exists, v.Form, v.Checks, v.Phase, v.Members, v.Delegates, v.Guests, v.CanEdit, v.Documents, v.Minutes, len(v.Items), v.UnavailableCode, v.Due, v.Overdue, v.DueUncertain, v.Answers, v.Discarded, d.emails.model()}, d.buildOverview) || changed
+	changed = d.agenda.Show([]any{v.Exists, len(v.Items) == 0, v.CanEdit, urgentSubmissions(v), d.review.model()}, d.buildAgenda) || changed
+	changed = d.refreshTree() || changed
+	changed = d.refreshDocuments() || changed
+	changed = d.item.Show(d.itemModel(), d.buildSidePanel) || changed
+	changed = d.refreshVotes() || changed
 	if changed {
 		d.content.Refresh()
 	}
 }
 
-// showVotes brings the chosen item's votes up to date.
-func (d *desk) showVotes() bool {
-	votes := d.screen.leads.Votes
-	if votes == nil {
+// refreshVotes updates the votes of the selected item and reports whether they were rebuilt.
+func (d *desk) refreshVotes() bool {
+	votesPanel := d.screen.callbacks.Votes
+	if votesPanel == nil {
 		return false
 	}
-	item, _ := d.find(d.selected)
-	return votes.Refresh(d.id, item)
+	item, _ := d.findItem(d.selected)
+	return votesPanel.Refresh(d.id, item)
 }
 
-// votes is the part of the votes, to be put below the item.
-func (d *desk) votes() []fyne.CanvasObject {
-	if d.screen.leads.Votes == nil {
+// voteObjects returns the votes panel, if any, for display below the item.
+func (d *desk) voteObjects() []fyne.CanvasObject {
+	if d.screen.callbacks.Votes == nil {
 		return nil
 	}
-	return []fyne.CanvasObject{d.screen.leads.Votes.Object()}
+	return []fyne.CanvasObject{d.screen.callbacks.Votes.Object()}
 }
 
-func (d *desk) find(id meeting.ItemID) (agenda.ItemRow, bool) {
+func (d *desk) findItem(id meeting.ItemID) (agenda.ItemRow, bool) {
 	i := slices.IndexFunc(d.view.Items, func(i agenda.ItemRow) bool { return i.ID == id })
 	if i < 0 {
 		return agenda.ItemRow{}, false
@@ -126,13 +126,13 @@ func (d *desk) find(id meeting.ItemID) (agenda.ItemRow, bool) {
 	return d.view.Items[i], true
 }
 
-// took notes the answer to a wish and shows what became of it.
-func (d *desk) took(code string) {
-	d.failed = code
+// showResult stores the refusal code of a command ("" for success) and refreshes the screen.
+func (d *desk) showResult(code string) {
+	d.refusalCode = code
 	d.screen.Refresh()
 }
 
-func (d *desk) buildTop() fyne.CanvasObject {
+func (d *desk) buildTopBar() fyne.CanvasObject {
 	v := d.view
 	var trailing []fyne.CanvasObject
 	if v.Exists {
@@ -141,7 +141,7 @@ func (d *desk) buildTop() fyne.CanvasObject {
 			kind = widget.ChipNotice
 		}
 		add := func(icon icons.Name, word string, on bool, do func()) {
-			if v.CanEdit && (d.beside() || on) { // on a phone it takes room only when it is of use
+			if v.CanEdit && (d.isWide() || on) { // on a phone, disabled buttons are omitted to save space
 				b := widget.NewIconButton(icon, word, do)
 				b.SetEnabled(on)
 				trailing = append(trailing, b)
@@ -157,20 +157,21 @@ func (d *desk) buildTop() fyne.CanvasObject {
 	return widget.NewTopBar(words.T("common.back"), d.leave, v.Title, trailing...)
 }
 
-// buildFoot tells what came and what was done last: at the lower edge, where it moves nothing that is about to be pressed.
-func (d *desk) buildFoot() fyne.CanvasObject {
-	objects := linkBanners(d.view.Status)
+// buildFooter builds the status banners and the undo notice. They are at the bottom so that they do not shift a
+// control that is about to be pressed.
+func (d *desk) buildFooter() fyne.CanvasObject {
+	objects := connectionBanners(d.view.Status)
 	add := func(b fyne.CanvasObject) { objects = append(objects, b) }
-	if d.failed != "" {
-		add(widget.NewBanner(widget.BannerError, words.Refusal(d.failed), words.T("common.close"), func() { d.took("") }))
+	if d.refusalCode != "" {
+		add(widget.NewBanner(widget.BannerError, words.Refusal(d.refusalCode), words.T("common.close"), func() { d.showResult("") }))
 	}
 	if d.notice != "" {
-		add(widget.NewBanner(widget.BannerNotice, d.notice, words.T("common.close"), func() { d.say("") }))
+		add(widget.NewBanner(widget.BannerNotice, d.notice, words.T("common.close"), func() { d.setNotice("") }))
 	}
-	if d.uploads.many() {
-		add(d.uploads.all)
+	if d.uploads.showsTotal() {
+		add(d.uploads.totalRow)
 	}
-	if b := d.lastStep(); b != nil {
+	if b := d.undoBanner(); b != nil {
 		add(b)
 	}
 	if len(objects) == 0 {
@@ -179,8 +180,8 @@ func (d *desk) buildFoot() fyne.CanvasObject {
 	return widget.Inset(16, 8, widget.Column(8, objects...))
 }
 
-// linkBanners tell what is out of the ordinary with the connection; nothing where all is well.
-func linkBanners(st agenda.Status) []fyne.CanvasObject {
+// connectionBanners returns the banners for an abnormal connection state, or nil if the connection is live.
+func connectionBanners(st agenda.Status) []fyne.CanvasObject {
 	switch st.Link {
 	case session.Offline:
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerOffline, words.T("desk.offline"), "", nil)}
@@ -192,13 +193,13 @@ func linkBanners(st agenda.Status) []fyne.CanvasObject {
 	return nil
 }
 
-// say tells something that is no refusal; "" takes it back.
-func (d *desk) say(what string) {
+// setNotice shows a message that is not a refusal; "" clears it.
+func (d *desk) setNotice(what string) {
 	d.notice = what
 	d.screen.Refresh()
 }
 
-// buildOverview shows what the meeting is, who takes part, and what still lacks.
+// buildOverview builds the meeting's details, its participants and the checklist of what is missing.
 func (d *desk) buildOverview() fyne.CanvasObject {
 	v := d.view
 	switch {
@@ -207,11 +208,11 @@ func (d *desk) buildOverview() fyne.CanvasObject {
 	case !v.Exists:
 		return widget.EmptyState(icons.Clock, words.T("common.loading"), "", nil)
 	}
-	when := spanText(v.Form.Starts, v.Form.Ends)
+	when := formatTimeRange(v.Form.Starts, v.Form.Ends)
 	if when == "" {
 		when = words.T("desk.no_time")
 	}
-	facts := []fyne.CanvasObject{widget.NewText(joined(v.Form.Kind, words.T("desk.summary", len(v.Items), v.Minutes, v.Documents)), widget.StyleSecondary),
+	facts := []fyne.CanvasObject{widget.NewText(joinWithDot(v.Form.Kind, words.T("desk.summary", len(v.Items), v.Minutes, v.Documents)), widget.StyleSecondary),
 		iconLine(icons.Clock, when)}
 	if v.Form.Place != "" {
 		facts = append(facts, iconLine(icons.MapPin, v.Form.Place))
@@ -221,22 +222,22 @@ func (d *desk) buildOverview() fyne.CanvasObject {
 	}
 	var objects []fyne.CanvasObject
 	if !v.Discarded.At.IsZero() {
-		objects = append(objects, d.discarded())
+		objects = append(objects, d.discardedPanel())
 	}
 	objects = append(objects, widget.NewPanel(widget.Column(10, facts...)),
-		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: words.T("desk.people"), Subtitle: d.whoText(), Chevron: true}, d.openPeople))
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: words.T("desk.people"), Subtitle: d.participantSummary(), Chevron: true}, d.openPeople))
 	if v.Phase != meeting.Draft && v.Answers.Total() > 0 {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: words.T("answer.list"), Subtitle: answersText(v.Answers), Chevron: true}, d.openAnswers))
 	}
 	if v.CanEdit && v.Phase != meeting.Draft {
-		objects = append(objects, d.letters.card()...)
+		objects = append(objects, d.emails.card()...)
 	}
 	draft := v.Phase == meeting.Draft && v.Discarded.At.IsZero()
 	if draft && !v.Due.IsZero() {
 		objects = append(objects, dueLine(v))
 	}
 	if draft {
-		objects = append(objects, d.checks(v.Checks)...)
+		objects = append(objects, d.checkCards(v.Checks)...)
 	}
 	row := func(title string, icon icons.Name, open func()) {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, Chevron: true, Compact: true}, open))
@@ -245,12 +246,12 @@ func (d *desk) buildOverview() fyne.CanvasObject {
 		row(words.T("desk.invitation"), icons.Send, d.openInvitation)
 	}
 	if d.screen.actions.Meetings().CanCreate {
-		row(words.T("desk.copy_this"), icons.Copy, d.copyThis)
+		row(words.T("desk.copy_this"), icons.Copy, d.copyMeeting)
 	}
 	return widget.Column(theme.Gap, objects...)
 }
 
-// dueLine tells by when documents are due, and where the days off announced for that year are not known.
+// dueLine shows the deadline for documents, with a warning if the days off of that year are unknown.
 func dueLine(v preparing.EditorView) fyne.CanvasObject {
 	text := words.T("desk.due", words.ShortDate(v.Due), v.DueDays)
 	if v.Overdue {
@@ -262,7 +263,7 @@ func dueLine(v preparing.EditorView) fyne.CanvasObject {
 	return iconLine(icons.Clock, text)
 }
 
-func (d *desk) whoText() string {
+func (d *desk) participantSummary() string {
 	v := d.view
 	return words.T("desk.who", v.Members, v.Delegates, v.Guests)
 }
@@ -271,8 +272,8 @@ func iconLine(icon icons.Name, text string) fyne.CanvasObject {
 	return widget.Row(10, 1, widget.NewIcon(icon, theme.Secondary, 22), widget.NewText(text, widget.StyleBody))
 }
 
-// checks lists what lacks before the meeting can be sent; pressing one leads to where it is mended.
-func (d *desk) checks(list []preparing.PublishCheck) []fyne.CanvasObject {
+// checkCards lists what is missing before the meeting can be published. A card opens the place to fix it.
+func (d *desk) checkCards(list []preparing.PublishCheck) []fyne.CanvasObject {
 	if len(list) == 0 {
 		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Done: true}, Title: words.T("desk.complete"), Compact: true}, nil)}
 	}
@@ -282,7 +283,7 @@ func (d *desk) checks(list []preparing.PublishCheck) []fyne.CanvasObject {
 		if c.Blocks {
 			sub = words.T("desk.check_blocks")
 		}
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.TriangleAlert}, Title: checkText(c), Subtitle: sub, Chevron: true, Compact: true}, func() { d.mend(c) }))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.TriangleAlert}, Title: checkText(c), Subtitle: sub, Chevron: true, Compact: true}, func() { d.openFix(c) }))
 	}
 	return objects
 }
@@ -294,31 +295,32 @@ func checkText(c preparing.PublishCheck) string {
 	return words.T(c.Key)
 }
 
-// beside tells whether the chosen item is shown beside the agenda.
-func (d *desk) beside() bool { return !d.board.IsNarrowest() }
+// isWide reports whether the layout is wide enough to show the selected item beside the agenda.
+func (d *desk) isWide() bool { return !d.columns.IsNarrowest() }
 
-// buildBeside is the chosen item's part beside the agenda; an item on a page of its own is not built twice.
-func (d *desk) buildBeside() fyne.CanvasObject {
-	if !d.beside() {
+// buildSidePanel builds the selected item beside the agenda. It returns nil on narrow screens, where the item has its
+// own page.
+func (d *desk) buildSidePanel() fyne.CanvasObject {
+	if !d.isWide() {
 		return nil
 	}
 	return d.buildItem()
 }
 
-// choose shows an item: beside the agenda, or on a page of its own where the screen is narrow.
-func (d *desk) choose(id meeting.ItemID) {
+// selectItem shows an item beside the agenda, or on its own page if the screen is narrow.
+func (d *desk) selectItem(id meeting.ItemID) {
 	d.selected = id
-	if d.beside() {
+	if d.isWide() {
 		d.screen.Refresh()
 		return
 	}
-	d.showPapers()
+	d.refreshDocuments()
 	d.screen.push(func() (any, bool) {
-		_, ok := d.find(id)
-		d.showPapers()
+		_, ok := d.findItem(id)
+		d.refreshDocuments()
 		return d.itemModel(), ok && d.selected == id
 	}, func() fyne.CanvasObject {
-		i, _ := d.find(id)
+		i, _ := d.findItem(id)
 		return pane.FormLayout(words.T("agenda.item", i.Number), d.screen.back, nil, d.buildItem())
 	})
 }

@@ -15,39 +15,39 @@ import (
 	"phonghop/shared/roster"
 )
 
-// leastLooked is how many letters of a name are enough to look for it.
-const leastLooked = 2
+// minSearchLen is the number of characters of a name that starts a search.
+const minSearchLen = 2
 
-// directory offers people of the installation's other rooms while the name of a new person is being written. Who is tapped is
-// added as his own room knows him, and signs in with the PIN that he has.
-type directory struct {
-	screen *Screen
-	fields *personFields
-	found  []protocol.DirectoryPerson
-	looked string // for what
-	under  bool   // the answer is still to come
+// directorySearch suggests people from the installation's other rooms while a new person's name is typed. A tapped
+// person is added with the details from their own room and keeps their PIN.
+type directorySearch struct {
+	screen    *Screen
+	fields    *personFields
+	found     []protocol.DirectoryPerson
+	lastQuery string
+	pending   bool // a request is in flight
 }
 
-func (s *Screen) offerPeople(x *personFields) {
-	d := &directory{screen: s, fields: x}
-	x.name.offers, x.name.show = pane.NewComponent(), d.look
+func (s *Screen) suggestDirectoryPeople(x *personFields) {
+	d := &directorySearch{screen: s, fields: x}
+	x.name.suggestions, x.name.updateSuggestions = pane.NewComponent(), d.update
 	x.name.field.OnChanged = func(string) {
-		d.look()
-		x.form.changed()
+		d.update()
+		x.form.scheduleAutosave()
 	}
 }
 
-// look asks for what is written now, one question at a time.
-func (d *directory) look() {
-	s, typed := d.screen, strings.TrimSpace(d.fields.name.field.Text())
-	writing := d.fields.form.writing == d.fields.name && len([]rune(typed)) >= leastLooked
-	if writing && !s.alone && !d.under && typed != d.looked {
-		d.under, d.looked = true, typed
-		s.actions.FindPeople(typed, func(found []protocol.DirectoryPerson, code string) {
-			s.life.Post(func() {
-				d.under, d.found = false, found
-				s.alone = code == protocol.CodeNotFound
-				d.look()
+// update searches for the current text, one request at a time, and shows the results.
+func (d *directorySearch) update() {
+	s, typedText := d.screen, strings.TrimSpace(d.fields.name.field.Text())
+	writing := d.fields.form.focused == d.fields.name && len([]rune(typedText)) >= minSearchLen
+	if writing && !s.singleRoom && !d.pending && typedText != d.lastQuery {
+		d.pending, d.lastQuery = true, typedText
+		s.actions.FindPeople(typedText, func(found []protocol.DirectoryPerson, code string) {
+			s.lifecycle.Post(func() {
+				d.pending, d.found = false, found
+				s.singleRoom = code == protocol.CodeNotFound
+				d.update()
 			})
 		})
 	}
@@ -57,28 +57,28 @@ func (d *directory) look() {
 		offered = slices.DeleteFunc(slices.Clone(d.found), func(p protocol.DirectoryPerson) bool {
 			return slices.ContainsFunc(people, func(here device.PersonRow) bool { return here.ID == p.Person.ID })
 		})
-		offered = offered[:min(len(offered), mostSuggested)]
+		offered = offered[:min(len(offered), maxSuggestions)]
 	}
-	if d.fields.name.offers.Show(offered, func() fyne.CanvasObject { return d.cards(offered) }) && d.fields.form.refresh != nil {
+	if d.fields.name.suggestions.Show(offered, func() fyne.CanvasObject { return d.cards(offered) }) && d.fields.form.refresh != nil {
 		d.fields.form.refresh()
 	}
 }
 
-func (d *directory) cards(people []protocol.DirectoryPerson) fyne.CanvasObject {
+func (d *directorySearch) cards(people []protocol.DirectoryPerson) fyne.CanvasObject {
 	if len(people) == 0 {
 		return nil
 	}
 	objects := []fyne.CanvasObject{widget.NewText(words.T("desk.other_rooms"), widget.StyleSecondary)}
 	for _, p := range people {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Person.Name, Subtitle: joined(p.Person.Position, p.Room)}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Person.Name, Subtitle: joinWithDot(p.Person.Position, p.Room)}
 		objects = append(objects, widget.NewCard(data, func() { d.add(p.Person) }))
 	}
 	return widget.Column(8, objects...)
 }
 
-// add takes somebody over, with what the form says of his place and rights in this room.
-func (d *directory) add(p roster.Person) {
+// add adds a person from another room, with the order and rights entered in the form.
+func (d *directorySearch) add(p roster.Person) {
 	here := d.fields.read(p.ID)
 	p.Order, p.Admin = here.Order, here.Admin
-	d.screen.actions.AddPerson(p, "", roster.Contact{}, d.screen.answer(d.fields.form, nil))
+	d.screen.actions.AddPerson(p, "", roster.Contact{}, d.screen.formCallback(d.fields.form, nil))
 }

@@ -18,27 +18,27 @@ import (
 	"phonghop/shared/text"
 )
 
-// mostListed bounds how much of a folder is listed.
-const mostListed = 5000
+// maxListEntries limits the number of entries listed for a folder.
+const maxListEntries = 5000
 
-// Browser implements Files: on desktops, folders are looked into by the desk itself.
-func (Dialogs) Browser() Browser {
+// Browser implements Files. Desktops use the built-in file chooser; on mobile devices it returns nil.
+func (Dialogs) Browser() FileBrowser {
 	if fyne.CurrentDevice().IsMobile() {
 		return nil
 	}
-	home, _ := os.UserHomeDir() // without one, the search begins at the drives
-	return disk{home}
+	home, _ := os.UserHomeDir() // without a home directory, browsing starts at the drives
+	return diskBrowser{home}
 }
 
-// disk is the device's own folders.
-type disk struct{ home string }
+// diskBrowser is a FileBrowser for the local file system.
+type diskBrowser struct{ home string }
 
-// Places implements Browser.
-func (d disk) Places() []Place {
-	var out []Place
+// Roots implements FileBrowser.
+func (d diskBrowser) Roots() []Folder {
+	var out []Folder
 	add := func(name, path string) {
 		if info, err := os.Stat(path); path != "" && err == nil && info.IsDir() {
-			out = append(out, Place{name, path})
+			out = append(out, Folder{name, path})
 		}
 	}
 	if d.home != "" {
@@ -60,7 +60,7 @@ func (d disk) Places() []Place {
 	return out
 }
 
-// drives are where sticks and other drives are found.
+// drives returns the likely mount points of USB sticks and other drives.
 func drives(user string) []string {
 	var out []string
 	if runtime.GOOS == "windows" {
@@ -70,7 +70,7 @@ func drives(user string) []string {
 		return out
 	}
 	for _, folder := range []string{filepath.Join("/media", user), filepath.Join("/run/media", user), "/Volumes", "/mnt"} {
-		entries, _ := os.ReadDir(folder) // one that is not there has nothing
+		entries, _ := os.ReadDir(folder) // a missing folder has no entries
 		for _, e := range entries {
 			out = append(out, filepath.Join(folder, e.Name()))
 		}
@@ -78,8 +78,8 @@ func drives(user string) []string {
 	return out
 }
 
-// List implements Browser.
-func (d disk) List(folder string) (Listing, error) {
+// List implements FileBrowser.
+func (d diskBrowser) List(folder string) (Listing, error) {
 	l := Listing{Path: folder}
 	if parent := filepath.Dir(folder); parent != folder {
 		l.Parent = parent
@@ -89,21 +89,21 @@ func (d disk) List(folder string) (Listing, error) {
 		return l, err
 	}
 	for _, e := range entries {
-		if len(l.Folders)+len(l.Files) >= mostListed {
-			l.Cut = true
+		if len(l.Folders)+len(l.Files) >= maxListEntries {
+			l.Truncated = true
 			break
 		}
 		path := filepath.Join(folder, e.Name())
-		info, err := os.Stat(path) // what a link leads to
+		info, err := os.Stat(path) // follows symbolic links
 		switch {
 		case err != nil || strings.HasPrefix(e.Name(), "."):
 		case info.IsDir():
-			l.Folders = append(l.Folders, Place{e.Name(), path})
-		case info.Mode().IsRegular() && readable(e.Name()):
-			l.Files = append(l.Files, Found{preparing.File{Name: e.Name(), Size: info.Size(), Open: func() (io.ReadCloser, error) { return os.Open(path) }}, info.ModTime()})
+			l.Folders = append(l.Folders, Folder{e.Name(), path})
+		case info.Mode().IsRegular() && isSupportedFile(e.Name()):
+			l.Files = append(l.Files, FileEntry{preparing.File{Name: e.Name(), Size: info.Size(), Open: func() (io.ReadCloser, error) { return os.Open(path) }}, info.ModTime()})
 		}
 	}
-	slices.SortStableFunc(l.Folders, func(a, b Place) int { return cmp.Compare(text.Fold(a.Name), text.Fold(b.Name)) })
-	slices.SortStableFunc(l.Files, func(a, b Found) int { return cmp.Compare(text.Fold(a.File.Name), text.Fold(b.File.Name)) })
+	slices.SortStableFunc(l.Folders, func(a, b Folder) int { return cmp.Compare(text.Fold(a.Name), text.Fold(b.Name)) })
+	slices.SortStableFunc(l.Files, func(a, b FileEntry) int { return cmp.Compare(text.Fold(a.File.Name), text.Fold(b.File.Name)) })
 	return l, nil
 }

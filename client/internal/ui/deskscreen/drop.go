@@ -10,34 +10,35 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// drop takes files that were dropped on the window. One alone goes to the item that is shown beside the agenda; of several it is
-// shown first which item each is for. What has no pages is not taken, and named.
-func (d *desk) drop(uris []fyne.URI) {
+// handleDrop handles files dropped on the window. A single file goes to the item shown beside the agenda; several
+// files open the assignment page. Unsupported files are rejected and listed.
+func (d *desk) handleDrop(uris []fyne.URI) {
 	if !d.view.CanAttach {
 		return
 	}
-	var refused []string
+	var rejected []string
 	var files []preparing.File
 	for _, u := range uris {
-		if readable(u.Name()) {
-			files = append(files, fileOf(u))
+		if isSupportedFile(u.Name()) {
+			files = append(files, fileFromURI(u))
 		} else {
-			refused = append(refused, u.Name())
+			rejected = append(rejected, u.Name())
 		}
 	}
 	other := meeting.ItemID("")
-	if chosen, ok := d.find(d.selected); ok && chosen.Readable && d.beside() {
+	if chosen, ok := d.findItem(d.selected); ok && chosen.Readable && d.isWide() {
 		other = chosen.ID
 	}
-	d.take(files, refused, other)
+	d.acceptFiles(files, rejected, other)
 }
 
-// take sends what was given to the desk; where several files came, also in an archive, it is shown first which item each is for.
-func (d *desk) take(files []preparing.File, refused []string, other meeting.ItemID) {
-	d.screen.unpack(files, refused, func(files []preparing.File, refused []string, wrong string) {
-		d.notice = wrong
-		if len(refused) > 0 {
-			d.notice = strings.TrimPrefix(wrong+"\n"+unsupported(refused), "\n")
+// acceptFiles unpacks archives and uploads the files. For several files it first opens the page that assigns them to
+// items.
+func (d *desk) acceptFiles(files []preparing.File, rejected []string, other meeting.ItemID) {
+	d.screen.unpackArchives(files, rejected, func(files []preparing.File, rejected []string, problem string) {
+		d.notice = problem
+		if len(rejected) > 0 {
+			d.notice = strings.TrimPrefix(problem+"\n"+unsupportedFilesText(rejected), "\n")
 		}
 		d.screen.Refresh()
 		switch {
@@ -45,13 +46,13 @@ func (d *desk) take(files []preparing.File, refused []string, other meeting.Item
 		case (len(files) == 1 || !d.view.CanEdit) && other != "":
 			d.attach(other, files)
 		default:
-			d.sortFiles(files, other, refused)
+			d.openAssignPage(files, other, rejected)
 		}
 	})
 }
 
-// unsupported tells which files are not taken; of many only the first are named.
-func unsupported(names []string) string {
+// unsupportedFilesText returns a message that names the first few rejected files.
+func unsupportedFilesText(names []string) string {
 	const named = 5
 	out := words.T("desk.unsupported_drop") + ": " + strings.Join(names[:min(len(names), named)], ", ")
 	if len(names) > named {

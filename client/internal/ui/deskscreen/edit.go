@@ -8,79 +8,79 @@ import (
 	"phonghop/shared/roster"
 )
 
-// edit is a form's change of fields that save themselves; all of it is taken back as one step. Taken back are only the fields that
-// still are as this person left them: what somebody else has changed since stays.
-type edit[F any] struct {
+// editSession tracks the changes made in an autosaving form; they are undone as one step. Undo reverts only the fields
+// that still hold this user's values, so later changes by others are preserved.
+type editSession[F any] struct {
 	desk *desk
-	// now is what is there, false where it is gone; set asks for what differs.
-	now func() (F, bool)
-	set func(now, want F) string
-	// merged takes over into now what differs between from and to, careful only where now still is as in from; same tells whether
-	// two are the same.
-	merged func(now, from, to F, careful bool) F
-	same   func(a, b F) bool
-	// what tells the step in words.
-	what func() string
+	// current returns the stored value, or false if it was removed. set sends the differences.
+	current func() (F, bool)
+	set     func(now, want F) string
+	// merge applies the differences between from and to onto now; with ifUnchanged, only to fields in which now still
+	// equals from. equal compares two values.
+	merge func(now, from, to F, ifUnchanged bool) F
+	equal func(a, b F) bool
+	// describe returns the description of the undo step.
+	describe func() string
 
-	base    F // what the fields were filled with, or saved, last
-	changed *change[F]
-	step    *step
+	base   F // the value last loaded into the fields or saved
+	change *change[F]
+	step   *undoStep
 }
 
-// change is what a step made of what.
+// change holds the values before and after an undo step.
 type change[F any] struct{ before, after F }
 
-// keep saves what was changed. What somebody else has changed meanwhile in other fields stays as he has it.
-func (e *edit[F]) keep(mine F) string {
+// save saves the user's changes and returns the refusal code. Other users' changes to other fields are preserved.
+func (e *editSession[F]) save(edited F) string {
 	e.desk.reload()
-	now, ok := e.now()
+	now, ok := e.current()
 	if !ok {
 		return string(meeting.NotFound)
 	}
-	want := e.merged(now, e.base, mine, false)
-	if !e.same(now, want) {
+	want := e.merge(now, e.base, edited, false)
+	if !e.equal(now, want) {
 		if code := e.set(now, want); code != "" {
 			return code
 		}
-		if e.desk.history.last(e.step) {
-			e.changed.further(now, e.base, mine, e.merged)
+		if e.desk.history.isLast(e.step) {
+			e.change.extend(now, e.base, edited, e.merge)
 		} else {
-			e.begin(now, want)
+			e.beginStep(now, want)
 		}
 	}
-	e.base = mine
+	e.base = edited
 	return ""
 }
 
-// begin makes a step of its own: what was changed before it is taken back by itself.
-func (e *edit[F]) begin(now, want F) {
+// beginStep starts a new undo step, separate from earlier changes.
+func (e *editSession[F]) beginStep(now, want F) {
 	c := &change[F]{now, want}
-	e.changed = c
-	e.step = e.desk.did(step{what: e.what(), undo: func() string { return e.apply(c.after, c.before) }, redo: func() string { return e.apply(c.before, c.after) }})
+	e.change = c
+	e.step = e.desk.recordStep(undoStep{description: e.describe(), undo: func() string { return e.apply(c.after, c.before) }, redo: func() string { return e.apply(c.before, c.after) }})
 }
 
-func (e *edit[F]) apply(from, to F) string {
+func (e *editSession[F]) apply(from, to F) string {
 	e.desk.reload()
-	now, ok := e.now()
+	now, ok := e.current()
 	if !ok {
 		return string(meeting.NotFound)
 	}
-	want := e.merged(now, from, to, true)
-	if e.same(now, want) {
+	want := e.merge(now, from, to, true)
+	if e.equal(now, want) {
 		return ""
 	}
 	return e.set(now, want)
 }
 
-// further adds to a change. A field that it had not changed begins as it is now; one that somebody else has changed since counts as
-// this person left it, so that it stays when the change is taken back.
-func (c *change[F]) further(now, base, mine F, merged func(now, from, to F, careful bool) F) {
-	c.before, c.after = merged(now, c.after, c.before, false), merged(merged(now, c.before, c.after, false), base, mine, false)
+// extend adds another edit to the change. A field that was not part of the change starts from its current value. A
+// field that someone else has changed since is recorded with this user's value, so that undo leaves it alone.
+func (c *change[F]) extend(now, base, edited F, merged func(now, from, to F, ifUnchanged bool) F) {
+	c.before, c.after = merged(now, c.after, c.before, false), merged(merged(now, c.before, c.after, false), base, edited, false)
 }
 
-// merge takes one field over.
-func merge[T comparable](now *T, from, to T, careful bool) {
-	if from != to && (!careful || *now == from) {
+// mergeField sets *now to to if from and to differ. With ifUnchanged it does so only if *now still equals from.
+func mergeField[T comparable](now *T, from, to T, ifUnchanged bool) {
+	if from != to && (!ifUnchanged || *now == from) {
 		*now = to
 	}
 }
@@ -90,15 +90,15 @@ func sameItem(a, b preparing.ItemForm) bool {
 		a.Restricted == b.Restricted && a.Wider == b.Wider && slices.Equal(a.Audience, b.Audience)
 }
 
-func mergedItem(now, from, to preparing.ItemForm, careful bool) preparing.ItemForm {
-	merge(&now.Title, from.Title, to.Title, careful)
-	merge(&now.Unit, from.Unit, to.Unit, careful)
-	merge(&now.Reporter, from.Reporter, to.Reporter, careful)
-	merge(&now.Kind, from.Kind, to.Kind, careful)
-	merge(&now.Minutes, from.Minutes, to.Minutes, careful)
-	merge(&now.Restricted, from.Restricted, to.Restricted, careful)
-	merge(&now.Wider, from.Wider, to.Wider, careful)
-	if !slices.Equal(from.Audience, to.Audience) && (!careful || slices.Equal(now.Audience, from.Audience)) {
+func mergeItem(now, from, to preparing.ItemForm, ifUnchanged bool) preparing.ItemForm {
+	mergeField(&now.Title, from.Title, to.Title, ifUnchanged)
+	mergeField(&now.Unit, from.Unit, to.Unit, ifUnchanged)
+	mergeField(&now.Reporter, from.Reporter, to.Reporter, ifUnchanged)
+	mergeField(&now.Kind, from.Kind, to.Kind, ifUnchanged)
+	mergeField(&now.Minutes, from.Minutes, to.Minutes, ifUnchanged)
+	mergeField(&now.Restricted, from.Restricted, to.Restricted, ifUnchanged)
+	mergeField(&now.Wider, from.Wider, to.Wider, ifUnchanged)
+	if !slices.Equal(from.Audience, to.Audience) && (!ifUnchanged || slices.Equal(now.Audience, from.Audience)) {
 		now.Audience = to.Audience
 	}
 	return now
@@ -108,14 +108,14 @@ func sameMeeting(a, b preparing.MeetingForm) bool {
 	return a.Title == b.Title && a.Kind == b.Kind && a.Place == b.Place && a.Address == b.Address && a.Starts.Equal(b.Starts) && a.Ends.Equal(b.Ends)
 }
 
-func mergedMeeting(now, from, to preparing.MeetingForm, careful bool) preparing.MeetingForm {
-	merge(&now.Title, from.Title, to.Title, careful)
-	merge(&now.Kind, from.Kind, to.Kind, careful)
-	merge(&now.Place, from.Place, to.Place, careful)
-	merge(&now.Address, from.Address, to.Address, careful)
-	// The times belong together.
+func mergeMeeting(now, from, to preparing.MeetingForm, ifUnchanged bool) preparing.MeetingForm {
+	mergeField(&now.Title, from.Title, to.Title, ifUnchanged)
+	mergeField(&now.Kind, from.Kind, to.Kind, ifUnchanged)
+	mergeField(&now.Place, from.Place, to.Place, ifUnchanged)
+	mergeField(&now.Address, from.Address, to.Address, ifUnchanged)
+	// Start and end are merged as one value.
 	times := !from.Starts.Equal(to.Starts) || !from.Ends.Equal(to.Ends)
-	if times && (!careful || now.Starts.Equal(from.Starts) && now.Ends.Equal(from.Ends)) {
+	if times && (!ifUnchanged || now.Starts.Equal(from.Starts) && now.Ends.Equal(from.Ends)) {
 		now.Starts, now.Ends = to.Starts, to.Ends
 	}
 	return now
@@ -123,18 +123,19 @@ func mergedMeeting(now, from, to preparing.MeetingForm, careful bool) preparing.
 
 func sameParticipant(a, b meeting.Participant) bool {
 	return a.Member == b.Member && a.Chairman == b.Chairman && a.StandInFor == b.StandInFor &&
-		!slices.ContainsFunc(functions, func(f meeting.Role) bool { return a.Has(f) != b.Has(f) })
+		!slices.ContainsFunc(assignableRoles, func(f meeting.Role) bool { return a.Has(f) != b.Has(f) })
 }
 
-// mergedParticipant takes each function for itself: two secretaries may give one person two of them at once.
-func mergedParticipant(now, from, to meeting.Participant, careful bool) meeting.Participant {
-	merge(&now.Member, from.Member, to.Member, careful)
-	merge(&now.Chairman, from.Chairman, to.Chairman, careful)
-	merge(&now.StandInFor, from.StandInFor, to.StandInFor, careful)
+// mergeParticipant merges each role separately, because two secretaries may give one person different roles at the
+// same time.
+func mergeParticipant(now, from, to meeting.Participant, ifUnchanged bool) meeting.Participant {
+	mergeField(&now.Member, from.Member, to.Member, ifUnchanged)
+	mergeField(&now.Chairman, from.Chairman, to.Chairman, ifUnchanged)
+	mergeField(&now.StandInFor, from.StandInFor, to.StandInFor, ifUnchanged)
 	now.Roles = slices.Clone(now.Roles)
-	for _, f := range functions {
+	for _, f := range assignableRoles {
 		on := now.Has(f)
-		if merge(&on, from.Has(f), to.Has(f), careful); on == now.Has(f) {
+		if mergeField(&on, from.Has(f), to.Has(f), ifUnchanged); on == now.Has(f) {
 			continue
 		}
 		if on {
@@ -146,23 +147,23 @@ func mergedParticipant(now, from, to meeting.Participant, careful bool) meeting.
 	return now
 }
 
-// documentName is what a document is called.
+// documentName is the title and kind of a document.
 type documentName struct{ title, kind string }
 
-func sameName(a, b documentName) bool { return a == b }
+func sameDocumentName(a, b documentName) bool { return a == b }
 
-func mergedName(now, from, to documentName, careful bool) documentName {
-	merge(&now.title, from.title, to.title, careful)
-	merge(&now.kind, from.kind, to.kind, careful)
+func mergeDocumentName(now, from, to documentName, ifUnchanged bool) documentName {
+	mergeField(&now.title, from.title, to.title, ifUnchanged)
+	mergeField(&now.kind, from.kind, to.kind, ifUnchanged)
 	return now
 }
 
-func mergedPerson(now, from, to roster.Person, careful bool) roster.Person {
-	merge(&now.Name, from.Name, to.Name, careful)
-	merge(&now.Position, from.Position, to.Position, careful)
-	merge(&now.Unit, from.Unit, to.Unit, careful)
-	merge(&now.Order, from.Order, to.Order, careful)
-	merge(&now.Kind, from.Kind, to.Kind, careful)
-	merge(&now.Admin, from.Admin, to.Admin, careful)
+func mergePerson(now, from, to roster.Person, ifUnchanged bool) roster.Person {
+	mergeField(&now.Name, from.Name, to.Name, ifUnchanged)
+	mergeField(&now.Position, from.Position, to.Position, ifUnchanged)
+	mergeField(&now.Unit, from.Unit, to.Unit, ifUnchanged)
+	mergeField(&now.Order, from.Order, to.Order, ifUnchanged)
+	mergeField(&now.Kind, from.Kind, to.Kind, ifUnchanged)
+	mergeField(&now.Admin, from.Admin, to.Admin, ifUnchanged)
 	return now
 }

@@ -13,13 +13,12 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// Whatever people write and however much of it, the desk stays whole on every device.
-func TestExtremesAreSeenWhole(t *testing.T) {
+func TestExtremeContentIsNotClipped(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	word, name := strings.Repeat("ượng", 125), strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7))
-	extreme := func() *room {
-		v := huge()
-		v.Answers = answered().Answers
+	extreme := func() *fakeActions {
+		v := hugeView()
+		v.Answers = repliedView().Answers
 		v.Title, v.Items[1].Title, v.Form.Place = word, word, word
 		for i := range v.People {
 			v.People[i].Name, v.People[i].Position, v.People[i].Unit = name, word, longTitle
@@ -30,7 +29,7 @@ func TestExtremesAreSeenWhole(t *testing.T) {
 		for i := range v.Uploads {
 			v.Uploads[i].Name, v.Uploads[i].Item = word+".pdf", "i1"
 		}
-		r := newRoom(v)
+		r := newFakeActions(v)
 		r.people.Room = word
 		for i := range r.people.People {
 			r.people.People[i].Name, r.people.People[i].Position, r.people.People[i].Unit = name, word, longTitle
@@ -50,7 +49,7 @@ func TestExtremesAreSeenWhole(t *testing.T) {
 		{"roster", "", (*Screen).openRoster},
 		{"person", "", func(s *Screen) { s.openPerson("ha") }},
 		{"PIN", "", func(s *Screen) { s.showPIN(name, "480217") }},
-		{"desk", "m", func(s *Screen) { s.desk.choose("i1") }},
+		{"desk", "m", func(s *Screen) { s.desk.selectItem("i1") }},
 		{"document", "m", func(s *Screen) { s.desk.openDocument("i2", meeting.DocumentID("d2-7")) }},
 		{"form", "m", func(s *Screen) { s.desk.editItem(s.desk.view.Items[1]) }},
 		{"people", "m", func(s *Screen) { s.desk.openPeople() }},
@@ -63,7 +62,7 @@ func TestExtremesAreSeenWhole(t *testing.T) {
 			t.Run(p.name+" "+d.String(), func(t *testing.T) {
 				words.SetLanguage(d.Language)
 				defer words.SetLanguage(words.Vietnamese)
-				s, c := show(t, extreme(), p.meeting, theme.Options{Mode: theme.Light, Scale: d.Scale}, fyne.NewSize(360, 640))
+				s, c := showScreen(t, extreme(), p.meeting, theme.Options{Mode: theme.Light, Scale: d.Scale}, fyne.NewSize(360, 640))
 				p.then(s)
 				d.CheckLayout(t, c, nil)
 			})

@@ -14,16 +14,16 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// mostFiles bounds how many files are taken at once.
-const mostFiles = 1000
+// maxFiles limits the number of files accepted at once.
+const maxFiles = 1000
 
-// Dialogs chooses files with the toolkit's dialogs over a window. In a browser the browser's own dialog is used.
+// Dialogs implements Files with Fyne dialogs on Window. In a web browser it uses the browser's file dialog.
 type Dialogs struct{ Window fyne.Window }
 
 var _ Files = Dialogs{}
 
-// Folders implements Files.
-func (Dialogs) Folders() bool {
+// CanPickFolder implements Files.
+func (Dialogs) CanPickFolder() bool {
 	d := fyne.CurrentDevice()
 	return !d.IsMobile() && !d.IsBrowser()
 }
@@ -42,8 +42,8 @@ func (d Dialogs) PickFolder(chosen func([]preparing.File)) {
 		}
 		var files []preparing.File
 		for _, u := range uris {
-			if readable(u.Name()) && len(files) < mostFiles {
-				files = append(files, fileOf(u))
+			if isSupportedFile(u.Name()) && len(files) < maxFiles {
+				files = append(files, fileFromURI(u))
 			}
 		}
 		chosen(files)
@@ -52,21 +52,21 @@ func (d Dialogs) PickFolder(chosen func([]preparing.File)) {
 	open.Show()
 }
 
-// readable reports whether a name is that of a file of which the server can show pages, or of an archive of such files.
-func readable(name string) bool {
+// isSupportedFile reports whether name is a PDF, a file that the server can convert to PDF, or a ZIP archive.
+func isSupportedFile(name string) bool {
 	return preparing.IsZip(name) || strings.EqualFold(filepath.Ext(name), ".pdf") || preparing.IsConvertible(name)
 }
 
-// unpack puts in the place of archives what is in them, and calls then with that and the names of what is not taken, unless the
-// screen is left meanwhile. wrong says which archive cannot be opened, and why.
-func (s *Screen) unpack(files []preparing.File, refused []string, then func(files []preparing.File, refused []string, wrong string)) {
+// unpackArchives replaces archives by their contents and calls then with the files and the rejected names, unless the
+// screen was closed meanwhile. The last argument of then names an archive that cannot be opened and the reason.
+func (s *Screen) unpackArchives(files []preparing.File, rejected []string, then func(files []preparing.File, rejected []string, problem string)) {
 	if !slices.ContainsFunc(files, func(f preparing.File) bool { return preparing.IsZip(f.Name) }) {
-		then(files, refused, "")
+		then(files, rejected, "")
 		return
 	}
 	go func() {
 		var out []preparing.File
-		wrong := ""
+		problem := ""
 		for _, f := range files {
 			if !preparing.IsZip(f.Name) {
 				out = append(out, f)
@@ -74,21 +74,21 @@ func (s *Screen) unpack(files []preparing.File, refused []string, then func(file
 			}
 			inside, code := preparing.ListZip(f)
 			if code != "" {
-				wrong = f.Name + ": " + words.Refusal(code)
+				problem = f.Name + ": " + words.Refusal(code)
 			}
 			for _, one := range inside {
-				if readable(one.Name) && !preparing.IsZip(one.Name) {
+				if isSupportedFile(one.Name) && !preparing.IsZip(one.Name) {
 					out = append(out, one)
 				} else {
-					refused = append(refused, one.Name)
+					rejected = append(rejected, one.Name)
 				}
 			}
 		}
-		s.life.Post(func() { then(out, refused, wrong) })
+		s.lifecycle.Post(func() { then(out, rejected, problem) })
 	}()
 }
 
-// fileOf makes a file of what an address names. Its size is not known before it is read.
-func fileOf(u fyne.URI) preparing.File {
-	return preparing.File{Name: u.Name(), Size: sizeOf(u), Open: func() (io.ReadCloser, error) { return storage.Reader(u) }}
+// fileFromURI returns the file that a URI refers to. Its size is -1 if unknown.
+func fileFromURI(u fyne.URI) preparing.File {
+	return preparing.File{Name: u.Name(), Size: fileSize(u), Open: func() (io.ReadCloser, error) { return storage.Reader(u) }}
 }

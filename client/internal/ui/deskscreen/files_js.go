@@ -15,15 +15,15 @@ import (
 	"phonghop/client/internal/ui/mainthread"
 )
 
-// blobPart is how many bytes of a file are read into memory at a time.
-const blobPart = 1 << 20
+// blobChunkSize is the number of bytes of a file read into memory at a time.
+const blobChunkSize = 1 << 20
 
 // Pick implements Files with the browser's own dialog, which takes several files at once.
 func (d Dialogs) Pick(chosen func([]preparing.File)) {
 	input := js.Global().Get("document").Call("createElement", "input")
 	input.Set("type", "file")
 	input.Set("multiple", true)
-	input.Set("accept", strings.Join(accepted(), ","))
+	input.Set("accept", strings.Join(acceptedFileTypes(), ","))
 	var change, cancel js.Func
 	end := func(files []preparing.File) {
 		change.Release()
@@ -33,7 +33,7 @@ func (d Dialogs) Pick(chosen func([]preparing.File)) {
 	change = js.FuncOf(func(js.Value, []js.Value) any {
 		list := input.Get("files")
 		var files []preparing.File
-		for i := range min(list.Length(), mostFiles) {
+		for i := range min(list.Length(), maxFiles) {
 			files = append(files, blobFile(list.Index(i)))
 		}
 		end(files)
@@ -48,8 +48,9 @@ func (d Dialogs) Pick(chosen func([]preparing.File)) {
 	input.Call("click")
 }
 
-// accepted are the endings of files to choose from. An iPhone or iPad that is not asked for HEIC makes a JPG of such a photo itself.
-func accepted() []string {
+// acceptedFileTypes returns the file types for the dialog's accept attribute. HEIC is omitted on iPhone and iPad,
+// which then convert such photos to JPEG themselves.
+func acceptedFileTypes() []string {
 	all := append([]string{"application/pdf", ".pdf", ".zip"}, preparing.ConvertibleExtensions...)
 	navigator := js.Global().Get("navigator")
 	if touch := navigator.Get("maxTouchPoints"); strings.HasPrefix(navigator.Get("vendor").String(), "Apple") && touch.Truthy() {
@@ -63,54 +64,54 @@ func blobFile(blob js.Value) preparing.File {
 	return preparing.File{Name: blob.Get("name").String(), Size: size, Open: func() (io.ReadCloser, error) { return &blobReader{blob: blob, size: size}, nil }}
 }
 
-// blobReader reads a file of the browser part by part, so that a large one is never in memory as a whole.
+// blobReader reads a JavaScript Blob in chunks, so that a large file is never entirely in memory.
 type blobReader struct {
 	blob   js.Value
-	at     int64
+	offset int64
 	size   int64
-	part   []byte
+	chunk  []byte
 	closed bool
 }
 
-var errBlob = errors.New("the browser could not read the file")
+var errBlobRead = errors.New("the browser could not read the file")
 
-// ReadAt implements io.ReaderAt, for archives. It waits as Read does.
+// ReadAt implements io.ReaderAt, which archives need. It blocks like Read.
 func (r *blobReader) ReadAt(p []byte, at int64) (n int, err error) {
 	for n < len(p) {
-		if from := at + int64(n) - r.at + int64(len(r.part)); from < 0 || from >= int64(len(r.part)) {
-			if r.at = at + int64(n); r.at >= r.size {
-				r.part = nil
+		if from := at + int64(n) - r.offset + int64(len(r.chunk)); from < 0 || from >= int64(len(r.chunk)) {
+			if r.offset = at + int64(n); r.offset >= r.size {
+				r.chunk = nil
 				return n, io.EOF
 			}
-			if err := r.next(); err != nil {
+			if err := r.readChunk(); err != nil {
 				return n, err
 			}
 		}
-		n += copy(p[n:], r.part[at+int64(n)-r.at+int64(len(r.part)):])
+		n += copy(p[n:], r.chunk[at+int64(n)-r.offset+int64(len(r.chunk)):])
 	}
 	return n, nil
 }
 
-// Read implements io.Reader. It waits for the browser: not to be called on its event goroutine.
+// Read implements io.Reader. It blocks on the browser, so it must not be called on the event goroutine.
 func (r *blobReader) Read(p []byte) (int, error) {
 	if r.closed {
 		return 0, io.ErrClosedPipe
 	}
-	if len(r.part) == 0 {
-		if r.at >= r.size {
+	if len(r.chunk) == 0 {
+		if r.offset >= r.size {
 			return 0, io.EOF
 		}
-		if err := r.next(); err != nil {
+		if err := r.readChunk(); err != nil {
 			return 0, err
 		}
 	}
-	n := copy(p, r.part)
-	r.part = r.part[n:]
+	n := copy(p, r.chunk)
+	r.chunk = r.chunk[n:]
 	return n, nil
 }
 
-func (r *blobReader) next() error {
-	to := min(r.at+blobPart, r.size)
+func (r *blobReader) readChunk() error {
+	to := min(r.offset+blobChunkSize, r.size)
 	got := make(chan []byte, 1)
 	done := js.FuncOf(func(_ js.Value, args []js.Value) any {
 		array := js.Global().Get("Uint8Array").New(args[0])
@@ -125,23 +126,23 @@ func (r *blobReader) next() error {
 		return nil
 	})
 	defer failed.Release()
-	r.blob.Call("slice", r.at, to).Call("arrayBuffer").Call("then", done, failed)
+	r.blob.Call("slice", r.offset, to).Call("arrayBuffer").Call("then", done, failed)
 	b := <-got
 	if len(b) == 0 {
-		return errBlob
+		return errBlobRead
 	}
-	r.part, r.at = b, r.at+int64(len(b))
+	r.chunk, r.offset = b, r.offset+int64(len(b))
 	return nil
 }
 
 // Close implements io.Closer.
 func (r *blobReader) Close() error {
-	r.closed, r.part = true, nil
+	r.closed, r.chunk = true, nil
 	return nil
 }
 
 // Browser implements Files: the browser has a dialog of its own.
-func (Dialogs) Browser() Browser { return nil }
+func (Dialogs) Browser() FileBrowser { return nil }
 
-// sizeOf is not known for what is not a file of the browser.
-func sizeOf(fyne.URI) int64 { return -1 }
+// fileSize returns -1, because the size of a URI is unknown in the browser.
+func fileSize(fyne.URI) int64 { return -1 }

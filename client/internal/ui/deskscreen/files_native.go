@@ -11,7 +11,7 @@ import (
 	"phonghop/client/internal/preparing"
 )
 
-// Pick implements Files: one at a time, for the toolkit's dialog takes no more.
+// Pick implements Files. Fyne's dialog can select only one file.
 func (d Dialogs) Pick(chosen func([]preparing.File)) {
 	open := dialog.NewFileOpen(func(r fyne.URIReadCloser, err error) {
 		if err != nil || r == nil {
@@ -19,22 +19,22 @@ func (d Dialogs) Pick(chosen func([]preparing.File)) {
 			return
 		}
 		uri := r.URI()
-		_ = r.Close() // it is opened anew for every try
-		chosen([]preparing.File{fileOf(uri)})
+		_ = r.Close() // the file is reopened for each upload attempt
+		chosen([]preparing.File{fileFromURI(uri)})
 	}, d.Window)
-	open.SetFilter(filter{})
+	open.SetFilter(supportedFileFilter{})
 	open.Resize(d.Window.Canvas().Size())
 	open.Show()
 }
 
-// filter shows the files that can be taken.
-type filter struct{}
+// supportedFileFilter limits the file dialog to supported files.
+type supportedFileFilter struct{}
 
 // Matches implements storage.FileFilter.
-func (filter) Matches(u fyne.URI) bool { return readable(u.Name()) }
+func (supportedFileFilter) Matches(u fyne.URI) bool { return isSupportedFile(u.Name()) }
 
-// sizeOf is the size of a file of the device in bytes, -1 for what is not one.
-func sizeOf(u fyne.URI) int64 {
+// fileSize returns the size of a local file in bytes, or -1 if u is not a local file.
+func fileSize(u fyne.URI) int64 {
 	if u.Scheme() != "file" {
 		return -1
 	}

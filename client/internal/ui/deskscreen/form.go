@@ -16,131 +16,133 @@ import (
 	"phonghop/shared/text"
 )
 
-// form is a page of fields that a person fills in: it keeps what was typed until it is saved or left on purpose.
+// form is a page of input fields. It preserves the input until it is saved or deliberately discarded.
 type form struct {
 	screen  *Screen
 	inputs  []*input
 	failure *pane.Component
-	// rest gives what is chosen without a keyboard, so that a change of it counts as one; may be nil.
-	rest func() any
-	// save is called when every field is right; it returns the refusal code of what it asked for.
-	save   func() string
-	before []any
-	button *widget.Button
-	// secret is the field of a PIN, nil where there is none.
-	secret *input
-	// writing is the field that has, or had last, the keyboard.
-	writing *input
-	// watch is called when models have changed; left when the form is gone from the screen; both may be nil.
-	watch, left func()
-	// refresh lays the page out anew when the refusal comes or goes.
+	// extraState returns the values of the non-text controls, for change detection. It may be nil.
+	extraState func() any
+	// save is called when all fields are valid and returns the refusal code of its command.
+	save         func() string
+	initialState []any
+	submitButton *widget.Button
+	// pinInput is the PIN field, or nil.
+	pinInput *input
+	// focused is the field that has, or last had, the focus.
+	focused *input
+	// onModelChange is called after the models change, and onClosed after the form is closed. Both may be nil.
+	onModelChange, onClosed func()
+	// refresh lays out the page again, for example when an error appears or disappears.
 	refresh func()
-	// live is set where every field saves itself: it saves what was changed and can be saved, and returns the refusal code.
-	live func() string
-	// send is live where only the server can save: it reports whether there was something to save, and then gives the refusal code to
-	// done, on the main goroutine.
-	send func(done func(code string)) bool
-	// under: the answer to send is still to come. late: something was changed since, and is sent after it. then is what waits for all
-	// to be saved.
-	under, late bool
-	then        func(saved bool)
-	// fits tells whether fields that are right by themselves fit together, and says under one what is wrong; may be nil.
-	fits func() bool
-	// pauses counts the changes, so that only the last one's pause saves.
-	pauses int
-	gone   bool
-	// about names what the form is about: what is written in it stays on the device under that name. typed keeps it.
-	about string
-	typed *pane.Draft
-	// area is a field of several lines besides the inputs; may be nil.
-	area *widget.TextField
+	// autosave is set on autosaving forms. It saves the valid changes and returns the refusal code.
+	autosave func() string
+	// autosaveAsync replaces autosave if the server must confirm. It reports whether there was anything to save; if
+	// so, it later calls done with the refusal code on the main goroutine.
+	autosaveAsync func(done func(code string)) bool
+	// pending is set while an autosaveAsync request is in flight; dirty, if there are newer changes to send after it.
+	// onSaved is called when saving has finished.
+	pending, dirty bool
+	onSaved        func(saved bool)
+	// crossCheck reports whether the individually valid fields are consistent, and shows an error under a field if
+	// not. It may be nil.
+	crossCheck func() bool
+	// changeSeq counts changes, so that only the timer of the latest change saves.
+	changeSeq int
+	closed    bool
+	// draftKey is the key under which draft stores unsaved input on the device.
+	draftKey string
+	draft    *pane.Draft
+	// textArea is an optional multi-line field in addition to inputs.
+	textArea *widget.TextField
 }
 
-// savePause is how long a person pauses before what was written is saved.
-const savePause = 800 * time.Millisecond
+// autosaveDelay is how long typing must pause before a form autosaves.
+const autosaveDelay = 800 * time.Millisecond
 
-// input is one line of a form with what it must hold.
+// input is a single-line form field with its validation rules.
 type input struct {
-	field       *widget.TextField
-	least, most int // in letters
-	// check says what is wrong with a text that is neither missing nor too long, "" if nothing; may be nil.
-	check func(string) string
-	// tidy writes out what was understood of a text that is right, when the person goes on to another field; may be nil.
-	tidy func(string) string
-	// offers are the suggestions below the field, show brings them up to date; nil where there are none.
-	offers *pane.Component
-	show   func()
+	field          *widget.TextField
+	minLen, maxLen int // in characters
+	// validate returns an error message for a non-empty text within the length limit, or "" if it is valid. It may be
+	// nil.
+	validate func(string) string
+	// normalize reformats a valid text when the focus moves to another field. It may be nil.
+	normalize func(string) string
+	// suggestions are shown below the field and refreshed by updateSuggestions. Both are nil if the field has none.
+	suggestions       *pane.Component
+	updateSuggestions func()
 }
 
-// newForm makes one about something that no other form has a name for.
+// newForm creates a form. The about arguments form its draft key, which must be unique.
 func newForm(s *Screen, about ...string) *form {
-	return &form{screen: s, failure: pane.NewComponent(), about: "form/" + strings.Join(about, "/")}
+	return &form{screen: s, failure: pane.NewComponent(), draftKey: "form/" + strings.Join(about, "/")}
 }
 
-// keepTyped keeps on the device what is written, but for a PIN.
-func (f *form) keepTyped() {
+// trackDraft stores unsaved input on the device, except for a PIN.
+func (f *form) trackDraft() {
 	var fields []*widget.TextField
 	for _, in := range f.inputs {
-		if in != f.secret {
+		if in != f.pinInput {
 			fields = append(fields, in.field)
 		}
 	}
-	if f.area != nil {
-		fields = append(fields, f.area)
+	if f.textArea != nil {
+		fields = append(fields, f.textArea)
 	}
 	if len(fields) > 0 {
-		f.typed = pane.NewDraft(f.screen.actions, f.about, fields...)
+		f.draft = pane.NewDraft(f.screen.actions, f.draftKey, fields...)
 	}
 }
 
-// line adds a field of at most most letters; a needed one must not be empty.
-func (f *form) line(label, hint, value string, needed bool, most int) *input {
-	in := &input{field: widget.NewTextField(label, hint), most: most}
-	if needed {
-		in.least = 1
+// addInput adds a field of at most limit characters. A required field must not be empty.
+func (f *form) addInput(label, hint, value string, required bool, limit int) *input {
+	in := &input{field: widget.NewTextField(label, hint), maxLen: limit}
+	if required {
+		in.minLen = 1
 	}
 	in.field.SetText(value)
 	in.field.OnSubmitted = func(string) { f.submit() }
 	in.field.OnCancelled = f.leave
-	in.field.OnChanged = func(string) { f.changed() }
-	in.field.OnFocus(func() { f.wrote(in) })
+	in.field.OnChanged = func(string) { f.scheduleAutosave() }
+	in.field.OnFocus(func() { f.onFocus(in) })
 	f.inputs = append(f.inputs, in)
 	return in
 }
 
-// kept is the text where it can be saved, and otherwise what stood there before.
-func (in *input) kept(before string) string {
-	if in.problem() != "" {
+// valueOr returns the field's value if it is valid, and before otherwise.
+func (in *input) valueOr(before string) string {
+	if in.errorText() != "" {
 		return before
 	}
 	return in.value()
 }
 
-// follow shows what somebody else has written into the field meanwhile, unless this person has changed it: then his words stay.
-func (in *input) follow(base, now string) {
+// applyRemote shows another user's change to the field, unless this user has edited it.
+func (in *input) applyRemote(base, now string) {
 	if now != base && in.value() == base {
 		in.field.SetText(now)
 	}
 }
 
-// value is the text without blanks around it.
+// value returns the text without surrounding white space.
 func (in *input) value() string {
-	out, _ := text.CleanLine(in.field.Text(), 0, in.most)
+	out, _ := text.CleanLine(in.field.Text(), 0, in.maxLen)
 	return out
 }
 
-// problem says what is wrong with the text, "" if nothing.
-func (in *input) problem() string {
-	out, ok := text.CleanLine(in.field.Text(), 0, in.most)
+// errorText returns the validation message for the text, or "" if it is valid.
+func (in *input) errorText() string {
+	out, ok := text.CleanLine(in.field.Text(), 0, in.maxLen)
 	switch {
-	case !ok && len([]rune(in.field.Text())) > in.most:
+	case !ok && len([]rune(in.field.Text())) > in.maxLen:
 		return words.Refusal("too_long")
 	case !ok:
 		return words.Refusal("invalid")
-	case len(out) < in.least:
+	case len(out) < in.minLen:
 		return words.T("desk.needed")
-	case in.check != nil && out != "":
-		return in.check(out)
+	case in.validate != nil && out != "":
+		return in.validate(out)
 	}
 	return ""
 }
@@ -150,162 +152,163 @@ func (f *form) state() []any {
 	for _, in := range f.inputs {
 		out = append(out, in.field.Text())
 	}
-	if f.rest != nil {
-		out = append(out, f.rest())
+	if f.extraState != nil {
+		out = append(out, f.extraState())
 	}
 	return out
 }
 
-// valid checks every field, tells under each what is wrong, and leads to the first.
-func (f *form) valid() bool {
+// validate checks all fields, shows the errors, focuses the first invalid field and reports whether all are valid.
+func (f *form) validate() bool {
 	var first *input
 	for _, in := range f.inputs {
-		what := in.problem()
+		what := in.errorText()
 		in.field.SetError(what)
 		if what != "" && first == nil {
 			first = in
 		}
 	}
-	f.refresh() // the words under the fields take room
+	f.refresh() // error messages change the layout
 	if first != nil {
 		pane.Focus(first.field, first.field.Focusable())
 	}
 	return first == nil
 }
 
-// wrong says under a field what is wrong with it and leads there.
-func (f *form) wrong(in *input, what string) {
+// showFieldError shows an error under a field and focuses it.
+func (f *form) showFieldError(in *input, what string) {
 	in.field.SetError(what)
 	f.refresh()
 	pane.Focus(in.field, in.field.Focusable())
 }
 
-// savesItself tells whether every field is saved as it is written.
-func (f *form) savesItself() bool { return f.live != nil || f.send != nil }
+// autosaves reports whether the form saves its fields automatically.
+func (f *form) autosaves() bool { return f.autosave != nil || f.autosaveAsync != nil }
 
-// changed has a live form save what was changed, once the person pauses.
-func (f *form) changed() {
-	if !f.savesItself() {
+// scheduleAutosave saves an autosaving form once typing has paused.
+func (f *form) scheduleAutosave() {
+	if !f.autosaves() {
 		return
 	}
-	f.pauses++
-	now := f.pauses
-	time.AfterFunc(savePause, func() {
-		f.screen.life.Post(func() {
-			if f.pauses == now && !f.gone {
-				f.keep()
+	f.changeSeq++
+	now := f.changeSeq
+	time.AfterFunc(autosaveDelay, func() {
+		f.screen.lifecycle.Post(func() {
+			if f.changeSeq == now && !f.closed {
+				f.flush()
 			}
 		})
 	})
 }
 
-// keep saves what a live form has now, and tells a refusal.
-func (f *form) keep() bool {
-	if f.send != nil {
+// flush saves an autosaving form now and shows any refusal. It returns false only if a synchronous save was refused.
+func (f *form) flush() bool {
+	if f.autosaveAsync != nil {
 		f.sendNow()
 		return true
 	}
-	if f.live == nil {
+	if f.autosave == nil {
 		return true
 	}
-	f.pauses++
-	code := f.live()
-	f.fail(code)
-	f.saved(code)
+	f.changeSeq++
+	code := f.autosave()
+	f.showRefusal(code)
+	f.clearDraftIfSaved(code)
 	return code == ""
 }
 
-// saved forgets on the device what a live form has saved; what can not be saved yet stays there.
-func (f *form) saved(code string) {
-	if code == "" && !slices.ContainsFunc(f.inputs, func(in *input) bool { return in.problem() != "" }) {
-		f.typed.MarkSaved()
+// clearDraftIfSaved deletes the local draft after a successful autosave, unless a field is invalid and so was not
+// saved.
+func (f *form) clearDraftIfSaved(code string) {
+	if code == "" && !slices.ContainsFunc(f.inputs, func(in *input) bool { return in.errorText() != "" }) {
+		f.draft.MarkSaved()
 	}
 }
 
-// sendNow has the server save what was changed; one request at a time.
+// sendNow sends the changes to the server, one request at a time.
 func (f *form) sendNow() {
-	f.pauses++
-	if f.under {
-		f.late = true
+	f.changeSeq++
+	if f.pending {
+		f.dirty = true
 		return
 	}
-	f.under, f.late = true, false
-	if !f.send(f.answered) {
-		f.under = false
-		f.settle(true)
+	f.pending, f.dirty = true, false
+	if !f.autosaveAsync(f.handleResponse) {
+		f.pending = false
+		f.finishSave(true)
 	}
 }
 
-// answered takes the server's answer.
-func (f *form) answered(code string) {
-	f.under = false
-	if f.gone {
+// handleResponse handles the server's response to an autosave.
+func (f *form) handleResponse(code string) {
+	f.pending = false
+	if f.closed {
 		return
 	}
-	f.fail(code)
-	if code == "" && f.late {
+	f.showRefusal(code)
+	if code == "" && f.dirty {
 		f.sendNow()
 		return
 	}
-	f.saved(code)
-	f.settle(code == "")
+	f.clearDraftIfSaved(code)
+	f.finishSave(code == "")
 	f.screen.Refresh()
 }
 
-// settle goes on with what waited for all to be saved.
-func (f *form) settle(saved bool) {
-	then := f.then
-	f.then = nil
-	f.button.SetEnabled(true)
+// finishSave enables the submit button and runs the onSaved callback.
+func (f *form) finishSave(saved bool) {
+	then := f.onSaved
+	f.onSaved = nil
+	f.submitButton.SetEnabled(true)
 	if then != nil {
 		then(saved)
 	}
 }
 
-// whenSaved calls then once the server has saved what was changed, or has not.
+// whenSaved sends the changes and calls then with the outcome.
 func (f *form) whenSaved(then func(saved bool)) {
-	f.then = then
-	f.button.SetEnabled(false)
+	f.onSaved = then
+	f.submitButton.SetEnabled(false)
 	f.sendNow()
 }
 
-// right tells whether every field can be saved.
-func (f *form) right() bool {
-	return !slices.ContainsFunc(f.inputs, func(in *input) bool { return in.problem() != "" }) && (f.fits == nil || f.fits())
+// isValid reports whether all fields can be saved.
+func (f *form) isValid() bool {
+	return !slices.ContainsFunc(f.inputs, func(in *input) bool { return in.errorText() != "" }) && (f.crossCheck == nil || f.crossCheck())
 }
 
-// done leaves a live form when all of it is saved.
-func (f *form) done() {
-	if !f.valid() || f.fits != nil && !f.fits() {
+// saveAndClose closes an autosaving form once everything is saved.
+func (f *form) saveAndClose() {
+	if !f.validate() || f.crossCheck != nil && !f.crossCheck() {
 		return
 	}
-	if f.send != nil {
+	if f.autosaveAsync != nil {
 		f.whenSaved(func(saved bool) {
 			if saved {
-				f.away()
+				f.close()
 			}
 		})
 		return
 	}
-	if f.keep() {
-		f.away()
+	if f.flush() {
+		f.close()
 	}
 }
 
 func (f *form) submit() {
-	if f.savesItself() {
-		f.done()
+	if f.autosaves() {
+		f.saveAndClose()
 		return
 	}
-	if !f.button.Enabled() || !f.valid() {
+	if !f.submitButton.Enabled() || !f.validate() {
 		return
 	}
-	f.fail("")
-	f.fail(f.save())
+	f.showRefusal("")
+	f.showRefusal(f.save())
 }
 
-// fail shows a refusal above the buttons; "" takes it back.
-func (f *form) fail(code string) {
+// showRefusal shows a refusal above the buttons; "" clears it.
+func (f *form) showRefusal(code string) {
 	built := f.failure.Show(code, func() fyne.CanvasObject {
 		if code == "" {
 			return nil
@@ -317,124 +320,125 @@ func (f *form) fail(code string) {
 	}
 }
 
-// busy says that the answer is still to come: nothing is sent twice.
-func (f *form) busy(on bool) { f.button.SetEnabled(!on) }
+// setBusy disables the submit button while a request is in flight, to prevent a double submit.
+func (f *form) setBusy(on bool) { f.submitButton.SetEnabled(!on) }
 
-// leave goes back, and asks first if that would lose something.
+// leave closes the form, asking first if input would be lost.
 func (f *form) leave() {
 	switch {
-	case f.send != nil:
-		f.whenSaved(func(saved bool) { f.leaveOr(saved) })
-	case f.live != nil:
-		f.leaveOr(f.keep())
+	case f.autosaveAsync != nil:
+		f.whenSaved(func(saved bool) { f.closeOrConfirm(saved) })
+	case f.autosave != nil:
+		f.closeOrConfirm(f.flush())
 	default:
-		f.leaveOr(false)
+		f.closeOrConfirm(false)
 	}
 }
 
-// leaveOr goes back where nothing is lost by it, and asks else.
-func (f *form) leaveOr(saved bool) {
-	if saved && f.right() || reflect.DeepEqual(f.before, f.state()) {
-		f.away()
+// closeOrConfirm closes the form if nothing would be lost, and asks for confirmation otherwise.
+func (f *form) closeOrConfirm(saved bool) {
+	if saved && f.isValid() || reflect.DeepEqual(f.initialState, f.state()) {
+		f.close()
 		return
 	}
-	f.screen.ask(widget.Confirmation{Title: words.T("desk.leave_ask"), Help: words.T("desk.leave_help"), Yes: words.T("desk.leave"), No: words.T("desk.stay"), Destructive: true},
-		f.away)
+	f.screen.confirm(widget.Confirmation{Title: words.T("desk.leave_ask"), Help: words.T("desk.leave_help"), Yes: words.T("desk.leave"), No: words.T("desk.stay"), Destructive: true},
+		f.close)
 }
 
-// away takes the form off the screen.
-func (f *form) away() {
-	f.gone = true
-	f.typed.Discard()
-	if f.screen.writing == f {
-		f.screen.writing = nil
+// close removes the form from the screen and deletes its draft.
+func (f *form) close() {
+	f.closed = true
+	f.draft.Discard()
+	if f.screen.autosaveForm == f {
+		f.screen.autosaveForm = nil
 	}
 	f.screen.back()
-	if f.savesItself() {
+	if f.autosaves() {
 		f.screen.Refresh()
 	}
-	if f.left != nil {
-		f.left()
+	if f.onClosed != nil {
+		f.onClosed()
 	}
 }
 
-// open puts the form over the screen with the cursor in its first field.
-func (f *form) open(title, saveWord string, objects ...fyne.CanvasObject) {
-	f.before = f.state()
-	f.button = widget.NewButton(saveWord, widget.Filled, f.submit)
-	f.fail("")
-	buttons := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, f.leave), f.button)
-	if f.savesItself() {
-		buttons = widget.Flow(theme.Gap, f.button, widget.NewText(words.T("desk.saves_itself"), widget.StyleSecondary))
+// open shows the form and, except on mobile devices, focuses its first field.
+func (f *form) open(title, saveLabel string, objects ...fyne.CanvasObject) {
+	f.initialState = f.state()
+	f.submitButton = widget.NewButton(saveLabel, widget.Filled, f.submit)
+	f.showRefusal("")
+	buttons := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, f.leave), f.submitButton)
+	if f.autosaves() {
+		buttons = widget.Flow(theme.Gap, f.submitButton, widget.NewText(words.T("desk.saves_itself"), widget.StyleSecondary))
 	}
 	page := pane.Page{OnBack: f.leave}
 	page.Object = pane.FormLayout(title, f.leave, widget.Column(theme.Gap, f.failure.Object(), buttons), objects...)
 	f.refresh = page.Object.Refresh
-	if f.watch != nil {
-		page.Refresh = func() bool { f.watch(); return true }
+	if f.onModelChange != nil {
+		page.Refresh = func() bool { f.onModelChange(); return true }
 	}
 	if len(f.inputs) > 0 && !fyne.CurrentDevice().IsMobile() {
 		page.Focus = f.inputs[0].field.Focusable()
 	}
 	f.screen.stack.Push(page)
-	if f.savesItself() {
-		f.screen.writing = f
+	if f.autosaves() {
+		f.screen.autosaveForm = f
 	}
-	f.keepTyped()
+	f.trackDraft()
 }
 
-// options are a few words of which one, or any number, is chosen. Each is a target of 48 with a sign besides its colour.
-type options struct {
-	buttons []*widget.IconButton
-	labels  []string
-	chosen  []bool
-	many    bool
-	// onChange is called after a person changed the choice; may be nil.
+// optionGroup is a group of radio buttons or check boxes. Each has a 48-unit touch target and shows its state by an
+// icon as well as by colour.
+type optionGroup struct {
+	buttons  []*widget.IconButton
+	labels   []string
+	chosen   []bool
+	multiple bool
+	// onChange is called after the user changes the selection. It may be nil.
 	onChange func()
 }
 
-func newOptions(many bool, labels []string, chosen ...int) *options {
-	o := &options{labels: labels, chosen: make([]bool, len(labels)), many: many}
+func newOptionGroup(many bool, labels []string, chosen ...int) *optionGroup {
+	o := &optionGroup{labels: labels, chosen: make([]bool, len(labels)), multiple: many}
 	for i, label := range labels {
-		o.buttons = append(o.buttons, widget.NewIconButton(icons.Circle, label, func() { o.pick(i) }).WithLabelBeside())
+		o.buttons = append(o.buttons, widget.NewIconButton(icons.Circle, label, func() { o.onTap(i) }).WithLabelBeside())
 	}
 	for _, i := range chosen {
 		if i >= 0 && i < len(labels) {
 			o.chosen[i] = true
 		}
 	}
-	o.paint()
+	o.redraw()
 	return o
 }
 
-func (o *options) pick(i int) {
-	if o.many {
+func (o *optionGroup) onTap(i int) {
+	if o.multiple {
 		o.chosen[i] = !o.chosen[i]
 	} else {
 		clear(o.chosen)
 		o.chosen[i] = true
 	}
-	o.paint()
+	o.redraw()
 	if o.onChange != nil {
 		o.onChange()
 	}
 }
 
-// choose chooses a word, or, of those of which any number can be, takes it back. Nobody is told.
-func (o *options) choose(i int, on bool) {
+// set selects or deselects option i without calling onChange.
+func (o *optionGroup) set(i int, on bool) {
 	if o.chosen[i] == on {
 		return
 	}
-	if !o.many {
+	if !o.multiple {
 		clear(o.chosen)
 	}
 	o.chosen[i] = on
-	o.paint()
+	o.redraw()
 }
 
-func (o *options) paint() {
+func (o *optionGroup) redraw() {
 	off, on := icons.Circle, icons.CircleCheck
-	if o.many {
+	if o.multiple {
 		off, on = icons.Square, icons.Check
 	}
 	for i, b := range o.buttons {
@@ -443,8 +447,8 @@ func (o *options) paint() {
 	}
 }
 
-// index is the chosen one, -1 for none.
-func (o *options) index() int {
+// index returns the index of the first selected option, or -1.
+func (o *optionGroup) index() int {
 	for i, on := range o.chosen {
 		if on {
 			return i
@@ -453,8 +457,8 @@ func (o *options) index() int {
 	return -1
 }
 
-// object shows the words under a label.
-func (o *options) object(label string) fyne.CanvasObject {
+// object returns the options under a label.
+func (o *optionGroup) object(label string) fyne.CanvasObject {
 	objects := make([]fyne.CanvasObject, len(o.buttons))
 	for i, b := range o.buttons {
 		objects[i] = b

@@ -12,11 +12,11 @@ import (
 	desks "phonghop/shared/desk"
 )
 
-// handed is a draft for which one person is late, and another one has handed in a document.
-func handed() preparing.EditorView {
-	v := draft()
+// submissionsView returns a draft with one overdue request and one submission.
+func submissionsView() preparing.EditorView {
+	v := draftView()
 	v.Uploads = nil
-	at := starts.AddDate(0, 0, -4)
+	at := meetingStart.AddDate(0, 0, -4)
 	v.Submissions = []preparing.ItemSubmissionsRow{
 		{Item: "i4", Number: "4", Title: "Đề án chuyển đổi số", From: "tuan", Name: "Trần Anh Tuấn", Due: "2026-11-18", Awaited: true, Late: true, Reminded: at},
 		{Item: "i2", Number: "2", Title: v.Items[1].Title, From: "ha", Name: "Lê Thu Hà", Due: "2026-11-18", Waiting: []preparing.SubmissionRow{
@@ -25,8 +25,8 @@ func handed() preparing.EditorView {
 	return v
 }
 
-// lookedAt shows a page with some lines on it.
-func lookedAt(s *Screen) {
+// showSubmissionPreview previews a page with a few lines on it.
+func showSubmissionPreview(s *Screen) {
 	page := image.NewGray(image.Rect(0, 0, 840, 1188))
 	for y := range 1188 {
 		for x := range 840 {
@@ -39,28 +39,28 @@ func lookedAt(s *Screen) {
 	}
 	var b bytes.Buffer
 	_ = png.Encode(&b, page)
-	s.actions.(*room).page = b.Bytes()
-	s.desk.lookAt("i2", s.desk.papersOf("i2").Waiting[0])
+	s.actions.(*fakeActions).page = b.Bytes()
+	s.desk.previewSubmission("i2", s.desk.submissionsOf("i2").Waiting[0])
 }
 
-func TestOneTapOnWhatWasHandedIn(t *testing.T) {
-	on(t, "m", handed(), func(b bench) {
+func TestSubmissionActions(t *testing.T) {
+	withDesk(t, "m", submissionsView(), func(b harness) {
 		b.press(words.T("approving.remind"))
-		b.open("2. " + b.r.view.Items[1].Title) // above the agenda
+		b.tapCard("2. " + b.r.view.Items[1].Title) // above the agenda
 		b.press(words.T("approving.accept"))
-		lookedAt(b.s)
-		b.option(words.T("reader.next"))
+		showSubmissionPreview(b.s)
+		b.tapIconButton(words.T("reader.next"))
 		b.press(words.T("approving.return"))
 		b.field(0).SetText("Thiếu phụ lục 2")
 		b.press(words.T("approving.return"))
-		b.press(words.T("approving.ask")) // he who was asked, and the same day
+		b.press(words.T("approving.ask")) // defaults to the same person and date
 		b.press(words.T("common.done"))
-		b.s.desk.choose("i5") // nobody presents it: a person is to be chosen
+		b.s.desk.selectItem("i5") // the item has no presenter, so a person must be chosen
 		b.press(words.T("approving.ask"))
-		b.open(words.T("desk.nobody_chosen"))
-		b.open("Trần Anh Tuấn")
+		b.tapCard(words.T("desk.nobody_chosen"))
+		b.tapCard("Trần Anh Tuấn")
 		b.press(words.T("common.done"))
-		b.want("remind papers of i4", "accept h1 of i2: Tờ trình 12.TTr-STC|Tờ trình", "page 1 of h of i2", "page 2 of h of i2", "return h1 of i2: Thiếu phụ lục 2",
+		b.wantCalls("remind papers of i4", "accept h1 of i2: Tờ trình 12.TTr-STC|Tờ trình", "page 1 of h of i2", "page 2 of h of i2", "return h1 of i2: Thiếu phụ lục 2",
 			"papers of i2 from ha until 2026-11-18", "papers of i5 from tuan until 2026-11-18")
 	})
 }

@@ -12,9 +12,9 @@ import (
 )
 
 func TestInvitation(t *testing.T) {
-	v := draft()
+	v := draftView()
 	v.Items[5].State = meeting.Withdrawn
-	text := invitation(v, preparing.PeopleView{Room: "Phòng họp A"})
+	text := invitationText(v, preparing.PeopleView{Room: "Phòng họp A"})
 	for _, want := range []string{
 		"CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM\nĐộc lập - Tự do - Hạnh phúc\n", "GIẤY MỜI\nPhiên họp thường kỳ tháng 11\n",
 		"Ủy ban nhân dân thành phố trân trọng kính mời:\n- Nguyễn Văn Minh, Chủ tịch, Ủy ban nhân dân thành phố;\n",
@@ -31,33 +31,33 @@ func TestInvitation(t *testing.T) {
 			t.Errorf("says %q", never)
 		}
 	}
-	empty := bare()
-	if text := invitation(empty, preparing.PeopleView{Room: "x"}); strings.Contains(text, "Thời gian") || strings.Contains(text, "Chương trình:") {
+	empty := emptyView()
+	if text := invitationText(empty, preparing.PeopleView{Room: "x"}); strings.Contains(text, "Thời gian") || strings.Contains(text, "Chương trình:") {
 		t.Errorf("of a meeting just created:\n%s", text)
 	}
 }
 
 func TestInvitationIsCopiedAndSaved(t *testing.T) {
-	on(t, "m", draft(), func(b bench) {
+	withDesk(t, "m", draftView(), func(b harness) {
 		var saved string
-		b.s.leads.Save = func(name string, data []byte, done func(string)) {
+		b.s.callbacks.Save = func(name string, data []byte, done func(string)) {
 			saved = name + " " + string(data)
 			done("")
 		}
-		b.open(words.T("desk.invitation"))
+		b.tapCard(words.T("desk.invitation"))
 		b.press(words.T("desk.invitation_copy"))
-		if got := fyne.CurrentApp().Clipboard().Content(); got != invitation(b.r.view, b.r.people) || !b.says(words.T("desk.copied")) {
+		if got := fyne.CurrentApp().Clipboard().Content(); got != invitationText(b.r.view, b.r.people) || !b.showsText(words.T("desk.copied")) {
 			t.Errorf("copied: %q", got)
 		}
 		b.press(words.T("papers.word"))
-		if saved != "giay-moi.docx invitation of m" || !b.says(words.T("vote.chair.saved")) {
+		if saved != "giay-moi.docx invitation of m" || !b.showsText(words.T("vote.chair.saved")) {
 			t.Errorf("saved: %q", saved)
 		}
 		b.press(words.T("desk.invitation_ics"))
 		if saved != "giay-moi.ics entry of m" {
 			t.Errorf("saved: %q", saved)
 		}
-		b.press(words.T("letters.phones")) // a room without a mail server has it here
+		b.press(words.T("letters.phones")) // shown here if the room has no mail server
 		if saved != "danh-ba.xlsx phones of m" {
 			t.Errorf("saved: %q", saved)
 		}

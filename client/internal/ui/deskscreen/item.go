@@ -17,32 +17,33 @@ import (
 
 var itemKinds = []meeting.ItemKind{meeting.ItemReport, meeting.ItemDiscussion, meeting.ItemDecision, meeting.ItemVote, meeting.ItemOther}
 
-func kindWords() []string {
+func itemKindLabels() []string {
 	return []string{words.T("desk.kind_report"), words.T("desk.kind_discuss"), words.T("desk.kind_decide"), words.T("desk.kind_vote"), words.T("desk.kind_other")}
 }
 
-func kindWord(k meeting.ItemKind) string {
+func itemKindLabel(k meeting.ItemKind) string {
 	if i := slices.Index(itemKinds, k); i >= 0 {
-		return kindWords()[i]
+		return itemKindLabels()[i]
 	}
 	return ""
 }
 
-// itemModel is all that the chosen item's part shows; the uploads' progress is not in it, their rows keep themselves up to date.
+// itemModel returns everything that the selected item's panel depends on. It excludes upload progress, which is
+// updated in place.
 func (d *desk) itemModel() any {
-	i, ok := d.find(d.selected)
+	i, ok := d.findItem(d.selected)
 	documents := len(i.Documents)
-	i.Used, i.Overtime, i.Documents = 0, false, nil // the documents' rows keep themselves up to date
+	i.Used, i.Overtime, i.Documents = 0, false, nil // the document rows are refreshed separately
 	var moves [4]bool
 	for n := range moves {
-		moves[n] = d.canNudge(i.ID, nudge(n))
+		moves[n] = d.canStepItem(i.ID, moveDirection(n))
 	}
-	return []any{ok, i, documents, moves, d.uploads.of(d.selected), d.papersOf(d.selected), d.view.CanEdit, d.view.Phase, d.beside(), len(d.view.People)}
+	return []any{ok, i, documents, moves, d.uploads.model(d.selected), d.submissionsOf(d.selected), d.view.CanEdit, d.view.Phase, d.isWide(), len(d.view.People)}
 }
 
-// buildItem shows the chosen item with its documents and the files on their way to it.
+// buildItem builds the panel of the selected item with its documents and uploads.
 func (d *desk) buildItem() fyne.CanvasObject {
-	i, ok := d.find(d.selected)
+	i, ok := d.findItem(d.selected)
 	if !ok {
 		if !d.view.Exists {
 			return nil
@@ -53,9 +54,9 @@ func (d *desk) buildItem() fyne.CanvasObject {
 	if m := preparing.ItemFormOf(i).Minutes; m > 0 {
 		minutes = words.T("agenda.minutes", m)
 	}
-	objects := []fyne.CanvasObject{widget.NewText(joined(words.T("agenda.item", i.Number), kindWord(i.Kind), minutes), widget.StyleStrong.Colored(theme.Accent)),
-		widget.NewText(titleOf(i), widget.StyleHeading)}
-	if by := joined(i.Reporter, i.Unit); by != "" {
+	objects := []fyne.CanvasObject{widget.NewText(joinWithDot(words.T("agenda.item", i.Number), itemKindLabel(i.Kind), minutes), widget.StyleStrong.Colored(theme.Accent)),
+		widget.NewText(itemTitle(i), widget.StyleHeading)}
+	if by := joinWithDot(i.Reporter, i.Unit); by != "" {
 		objects = append(objects, iconLine(icons.User, by))
 	}
 	if i.Restricted {
@@ -68,26 +69,26 @@ func (d *desk) buildItem() fyne.CanvasObject {
 	if d.view.CanEdit {
 		objects = append(objects, d.itemButtons(i))
 	}
-	for _, p := range d.papersOf(i.ID).Waiting { // above all else of the item: somebody waits for a word
-		objects = append(objects, d.waitingPaper(i.ID, p))
+	for _, p := range d.submissionsOf(i.ID).Waiting { // submissions come first, because someone is waiting for a decision
+		objects = append(objects, d.submissionPanel(i.ID, p))
 	}
-	objects = append(objects, widget.Divider(), widget.NewText(joined(words.T("desk.documents"), words.Number(len(i.Documents))), widget.StyleLead))
+	objects = append(objects, widget.Divider(), widget.NewText(joinWithDot(words.T("desk.documents"), words.Number(len(i.Documents))), widget.StyleLead))
 	if len(i.Documents) > 0 {
-		objects = append(objects, d.papers)
+		objects = append(objects, d.documentList)
 	}
-	objects = append(objects, d.askedFor(i.ID)...)
+	objects = append(objects, d.assigneeLines(i.ID)...)
 	rows := d.uploads.rows(i.ID)
 	objects = append(objects, rows...)
 	if len(i.Documents) == 0 && len(rows) == 0 {
 		objects = append(objects, widget.NewText(words.T("agenda.no_documents"), widget.StyleSecondary))
 	}
 	if d.view.CanAttach {
-		objects = append(objects, d.attachPart(i))
+		objects = append(objects, d.buildAttachControls(i))
 	}
-	return widget.Column(10, append(objects, d.votes()...)...)
+	return widget.Column(10, append(objects, d.voteObjects()...)...)
 }
 
-// itemButtons change the item itself.
+// itemButtons returns the buttons that edit, move or delete an item.
 func (d *desk) itemButtons(i agenda.ItemRow) fyne.CanvasObject {
 	if !d.view.CanEdit {
 		return widget.Column(0)
@@ -97,23 +98,23 @@ func (d *desk) itemButtons(i agenda.ItemRow) fyne.CanvasObject {
 	if i.Readable {
 		buttons = append(buttons, widget.NewIconButton(icons.Pencil, words.T("common.edit"), func() { d.editItem(i) }))
 	}
-	move := func(icon icons.Name, word string, n nudge) {
-		b := widget.NewIconButton(icon, words.T(word), func() { d.nudge(i.ID, n) })
-		b.SetEnabled(d.canNudge(i.ID, n))
+	move := func(icon icons.Name, word string, n moveDirection) {
+		b := widget.NewIconButton(icon, words.T(word), func() { d.stepItem(i.ID, n) })
+		b.SetEnabled(d.canStepItem(i.ID, n))
 		buttons = append(buttons, b)
 	}
-	move(icons.ArrowUp, "desk.up", up)
-	move(icons.ArrowDown, "desk.down", down)
+	move(icons.ArrowUp, "desk.up", moveUp)
+	move(icons.ArrowDown, "desk.down", moveDown)
 	switch {
-	case d.view.Phase != meeting.Draft: // numbers are fixed
+	case d.view.Phase != meeting.Draft: // item numbers are final
 	case i.Parent == "":
-		move(icons.ListIndent, "desk.inwards", inwards)
+		move(icons.ListIndent, "desk.inwards", moveIndent)
 	default:
-		move(icons.ListOutdent, "desk.outwards", outwards)
+		move(icons.ListOutdent, "desk.outwards", moveOutdent)
 	}
 	if d.view.Phase == meeting.Draft && i.Readable {
 		buttons = append(buttons, widget.NewIconButton(icons.Trash2, words.T("common.delete"), func() {
-			s.ask(widget.Confirmation{Title: words.T("desk.delete_item_ask", i.Number), Help: titleOf(i), Yes: words.T("desk.delete_item"), No: words.T("common.cancel"), Destructive: true},
+			s.confirm(widget.Confirmation{Title: words.T("desk.delete_item_ask", i.Number), Help: itemTitle(i), Yes: words.T("desk.delete_item"), No: words.T("common.cancel"), Destructive: true},
 				func() { d.removeItem(i) })
 		}))
 	}
@@ -123,48 +124,48 @@ func (d *desk) itemButtons(i agenda.ItemRow) fyne.CanvasObject {
 	return widget.Flow(0, buttons...)
 }
 
-// attachPart is where files come in.
-func (d *desk) attachPart(i agenda.ItemRow) fyne.CanvasObject {
+// buildAttachControls builds the controls that add files to an item.
+func (d *desk) buildAttachControls(i agenda.ItemRow) fyne.CanvasObject {
 	s, item := d.screen, i.ID
 	attach := func(files []preparing.File) {
 		if slices.ContainsFunc(files, func(f preparing.File) bool { return preparing.IsZip(f.Name) }) {
-			d.take(files, nil, item)
+			d.acceptFiles(files, nil, item)
 			return
 		}
 		d.attach(item, files)
 	}
-	d.adds = widget.NewButton(words.T("desk.add_documents"), widget.Outlined, func() { s.pick(true, attach) }).WithIcon(icons.Upload)
-	buttons := []fyne.CanvasObject{d.adds}
-	if s.files.Folders() && d.view.CanEdit {
+	d.addFilesButton = widget.NewButton(words.T("desk.add_documents"), widget.Outlined, func() { s.pickFiles(true, attach) }).WithIcon(icons.Upload)
+	buttons := []fyne.CanvasObject{d.addFilesButton}
+	if s.files.CanPickFolder() && d.view.CanEdit {
 		buttons = append(buttons, widget.NewButton(words.T("desk.add_folder"), widget.Outlined, func() {
 			s.pickFolder(func(files []preparing.File) {
-				s.unpack(files, nil, func(files []preparing.File, refused []string, wrong string) {
-					if d.notice = wrong; len(files) > 0 {
-						d.sortFiles(files, item, refused)
+				s.unpackArchives(files, nil, func(files []preparing.File, rejected []string, problem string) {
+					if d.notice = problem; len(files) > 0 {
+						d.openAssignPage(files, item, rejected)
 					}
 				})
 			})
 		}).WithIcon(icons.FolderOpen))
 	}
 	if d.view.CanEdit {
-		buttons = append(buttons, widget.NewButton(words.T("approving.ask"), widget.Outlined, func() { d.askPapers(i) }).WithIcon(icons.UserCheck))
+		buttons = append(buttons, widget.NewButton(words.T("approving.ask"), widget.Outlined, func() { d.openDocumentRequestForm(i) }).WithIcon(icons.UserCheck))
 	}
 	objects := []fyne.CanvasObject{widget.Flow(8, buttons...)}
 	if !d.view.CanEdit {
 		objects = append(objects, widget.NewText(words.T("desk.add_afterwards"), widget.StyleSecondary))
 	}
-	if s.drops {
+	if s.canDrop {
 		objects = append(objects, widget.NewPanel(widget.NewText(words.T("desk.drop_here"), widget.StyleSecondary.Centered())).Colored(theme.Background, theme.Border))
 	}
 	return widget.Column(10, objects...)
 }
 
 func (d *desk) attach(item meeting.ItemID, files []preparing.File) {
-	all := make([]placed, len(files))
-	find := newFinder(nil, d.screen.listed(roster.ListDocuments))
+	all := make([]fileAssignment, len(files))
+	find := newFileMatcher(nil, d.screen.listEntries(roster.ListDocuments))
 	for n, f := range files {
-		f.Title, f.Kind = titled(f.Name), find.kind(f.Name)
-		all[n] = placed{file: f, item: item}
+		f.Title, f.Kind = titleFromFileName(f.Name), find.guessKind(f.Name)
+		all[n] = fileAssignment{file: f, item: item}
 	}
-	d.sendFiles(all)
+	d.uploadFiles(all)
 }

@@ -16,53 +16,53 @@ import (
 	"phonghop/shared/roster"
 )
 
-// itemFields are the fields of an agenda item's form.
+// itemFields holds the fields of the agenda item form.
 type itemFields struct {
 	desk                 *desk
 	form                 *form
 	title, unit, minutes *input
-	kind                 *options
-	restricted           *options
+	kind                 *optionGroup
+	restricted           *optionGroup
 	reporter             meeting.PersonID
 	reporterCard         *widget.Card
 	audience             []meeting.PersonID
 	audienceCard         *widget.Card
-	// parent is the restricted item above, nil where there is none; wider lets more people see this one.
+	// parent is the restricted parent item, or nil. wider allows this item a wider audience than its parent.
 	parent *agenda.ItemRow
-	wider  *options
-	// edit has what the fields were filled with, or saved, last.
-	edit edit[preparing.ItemForm]
+	wider  *optionGroup
+	// edit holds the values last loaded into the fields or saved.
+	edit editSession[preparing.ItemForm]
 }
 
-// newItemFields makes them; about is the item, "" for a new one.
+// newItemFields creates the fields for the item with ID about, or for a new item if about is "".
 func newItemFields(d *desk, about meeting.ItemID, i preparing.ItemForm) *itemFields {
 	f := newForm(d.screen, "item", d.id, string(about), string(i.Parent))
 	minutes := minutesText(i.Minutes)
 	x := &itemFields{desk: d, form: f, reporter: i.Reporter, audience: slices.Clone(i.Audience),
-		title:   f.line(words.T("desk.item_title"), words.T("desk.item_title_hint"), i.Title, true, meeting.MaxTitle),
-		unit:    f.line(words.T("desk.item_unit"), words.T("desk.item_unit_hint"), i.Unit, false, roster.MaxUnit),
-		minutes: f.line(words.T("desk.item_minutes"), words.T("desk.item_minutes_hint"), minutes, false, 10),
+		title:   f.addInput(words.T("desk.item_title"), words.T("desk.item_title_hint"), i.Title, true, meeting.MaxTitle),
+		unit:    f.addInput(words.T("desk.item_unit"), words.T("desk.item_unit_hint"), i.Unit, false, roster.MaxUnit),
+		minutes: f.addInput(words.T("desk.item_minutes"), words.T("desk.item_minutes_hint"), minutes, false, 10),
 	}
 	x.edit.base = i
-	if p, ok := d.find(i.Parent); ok && p.Restricted {
+	if p, ok := d.findItem(i.Parent); ok && p.Restricted {
 		x.parent = &p
 	}
-	x.minutes.check = checkMinutes
-	f.suggest(x.unit, used(d.screen.actions.People().People, unitOf, slices.Concat(d.screen.listed(roster.ListUnits), d.screen.listed(roster.ListIssuers))))
-	x.kind = newOptions(false, kindWords(), max(slices.Index(itemKinds, i.Kind), 0))
+	x.minutes.validate = validateMinutes
+	f.suggest(x.unit, rankByUsage(d.screen.actions.People().People, unitOf, slices.Concat(d.screen.listEntries(roster.ListUnits), d.screen.listEntries(roster.ListIssuers))))
+	x.kind = newOptionGroup(false, itemKindLabels(), max(slices.Index(itemKinds, i.Kind), 0))
 	restricted := []int{}
 	if i.Restricted {
 		restricted = append(restricted, 0)
 	}
-	x.restricted = newOptions(true, []string{words.T("desk.restrict")}, restricted...)
-	x.wider = newOptions(true, []string{words.T("desk.wider")}, map[bool]int{true: 0, false: -1}[i.Wider])
-	x.restricted.onChange = x.chose
-	x.wider.onChange = x.chose
-	x.kind.onChange = f.changed
+	x.restricted = newOptionGroup(true, []string{words.T("desk.restrict")}, restricted...)
+	x.wider = newOptionGroup(true, []string{words.T("desk.wider")}, map[bool]int{true: 0, false: -1}[i.Wider])
+	x.restricted.onChange = x.onSelectionChanged
+	x.wider.onChange = x.onSelectionChanged
+	x.kind.onChange = f.scheduleAutosave
 	x.reporterCard = widget.NewCard(widget.CardData{}, x.pickReporter)
 	x.audienceCard = widget.NewCard(widget.CardData{}, x.pickAudience)
-	x.paint()
-	f.rest = func() any {
+	x.updateCards()
+	f.extraState = func() any {
 		return []any{x.kind.index(), x.restricted.index(), x.wider.index(), x.reporter, slices.Clone(x.audience)}
 	}
 	return x
@@ -75,25 +75,25 @@ func minutesText(minutes int) string {
 	return strconv.Itoa(minutes)
 }
 
-// chose takes over what was chosen without the keyboard.
-func (x *itemFields) chose() {
-	x.paint()
-	x.form.changed()
+// onSelectionChanged handles a change made with a non-text control.
+func (x *itemFields) onSelectionChanged() {
+	x.updateCards()
+	x.form.scheduleAutosave()
 }
 
-func checkMinutes(s string) string {
+func validateMinutes(s string) string {
 	if n, err := strconv.Atoi(s); err != nil || n < 0 || n > meeting.MaxMinutes {
 		return words.T("desk.minutes_bad", meeting.MaxMinutes)
 	}
 	return ""
 }
 
-// paint shows who was chosen.
-func (x *itemFields) paint() {
+// updateCards shows the selected presenter and audience.
+func (x *itemFields) updateCards() {
 	name := words.T("desk.no_reporter")
 	sub := ""
 	if p, ok := x.desk.participant(x.reporter); ok {
-		name, sub = p.Name, joined(p.Position, p.Unit)
+		name, sub = p.Name, joinWithDot(p.Position, p.Unit)
 	}
 	x.reporterCard.Set(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: name, Subtitle: sub, Chevron: true})
 	who, help := words.T("desk.audience"), words.N("desk.audience_count", len(x.audience))
@@ -112,7 +112,7 @@ func (d *desk) participant(id meeting.PersonID) (preparing.ParticipantRow, bool)
 }
 
 func (x *itemFields) objects() []fyne.CanvasObject {
-	// Who sees the item stands before what is merely told about it: it has to be in sight without scrolling.
+	// The audience comes before the less important fields, so that it is visible without scrolling.
 	who := []fyne.CanvasObject{x.restricted.object(words.T("desk.who_sees")), x.audienceCard,
 		widget.NewText(words.T("desk.guests_help")+" "+words.T("desk.restrict_help"), widget.StyleSecondary)}
 	if x.parent != nil {
@@ -128,36 +128,37 @@ func (x *itemFields) read() preparing.ItemForm {
 		Restricted: x.restricted.index() >= 0, Audience: x.audience, Wider: x.wider.index() >= 0, Parent: x.edit.base.Parent}
 }
 
-// keep saves what was changed and can be saved.
-func (x *itemFields) keep() string {
-	mine, base := x.read(), x.edit.base
-	mine.Title, mine.Unit = x.title.kept(base.Title), x.unit.kept(base.Unit)
-	if x.minutes.problem() != "" {
-		mine.Minutes = base.Minutes
+// save saves the valid changes.
+func (x *itemFields) save() string {
+	edited, base := x.read(), x.edit.base
+	edited.Title, edited.Unit = x.title.valueOr(base.Title), x.unit.valueOr(base.Unit)
+	if x.minutes.errorText() != "" {
+		edited.Minutes = base.Minutes
 	}
-	return x.edit.keep(mine)
+	return x.edit.save(edited)
 }
 
-// follow shows what somebody else has changed in the fields that this person has not.
-func (x *itemFields) follow() {
-	now, ok := x.edit.now()
+// applyRemote shows other users' changes in the fields that this user has not edited.
+func (x *itemFields) applyRemote() {
+	now, ok := x.edit.current()
 	if !ok {
 		return
 	}
-	mine, base := x.read(), x.edit.base
-	x.title.follow(base.Title, now.Title)
-	x.unit.follow(base.Unit, now.Unit)
-	x.minutes.follow(minutesText(base.Minutes), minutesText(now.Minutes))
-	shown := mergedItem(mine, base, now, true)
+	edited, base := x.read(), x.edit.base
+	x.title.applyRemote(base.Title, now.Title)
+	x.unit.applyRemote(base.Unit, now.Unit)
+	x.minutes.applyRemote(minutesText(base.Minutes), minutesText(now.Minutes))
+	shown := mergeItem(edited, base, now, true)
 	x.reporter, x.audience = shown.Reporter, slices.Clone(shown.Audience)
-	x.kind.choose(max(slices.Index(itemKinds, shown.Kind), 0), true)
-	x.restricted.choose(0, shown.Restricted)
-	x.wider.choose(0, shown.Wider)
-	x.edit.base = now // what is written stays a change against what is there now
-	x.paint()
+	x.kind.set(max(slices.Index(itemKinds, shown.Kind), 0), true)
+	x.restricted.set(0, shown.Restricted)
+	x.wider.set(0, shown.Wider)
+	x.edit.base = now // the user's edits now count as changes to the current value
+	x.updateCards()
 }
 
-// candidates are the meeting's people that can report or be in an audience; only guests where only guests are asked for.
+// candidates returns the participants who can present an item or be in its audience. If guests is set, it returns only
+// guests.
 func (d *desk) candidates(guests bool) []device.PersonRow {
 	var out []device.PersonRow
 	for _, p := range d.view.People {
@@ -171,10 +172,10 @@ func (d *desk) candidates(guests bool) []device.PersonRow {
 
 func (x *itemFields) pickReporter() {
 	s := x.desk.screen
-	p := newPicker(x.desk.candidates(false), []meeting.PersonID{x.reporter})
+	p := newPersonPicker(x.desk.candidates(false), []meeting.PersonID{x.reporter})
 	p.onPick = func(id meeting.PersonID) {
 		x.reporter = id
-		x.chose()
+		x.onSelectionChanged()
 		s.back()
 	}
 	none := widget.NewButton(words.T("desk.nobody_chosen"), widget.Outlined, func() { p.onPick("") })
@@ -184,15 +185,15 @@ func (x *itemFields) pickReporter() {
 func (x *itemFields) pickAudience() {
 	s := x.desk.screen
 	restricted := x.restricted.index() >= 0
-	p := newPicker(x.desk.candidates(!restricted), x.audience)
-	p.many = true
+	p := newPersonPicker(x.desk.candidates(!restricted), x.audience)
+	p.multiple = true
 	title := words.T("desk.invited")
 	if restricted {
 		title = words.T("desk.audience")
 	}
 	done := widget.NewButton(words.T("common.done"), widget.Filled, func() {
-		x.audience = p.picked()
-		x.chose()
+		x.audience = p.selectedIDs()
+		x.onSelectionChanged()
 		s.back()
 	})
 	s.stack.Push(p.page(title, s.back, done, words.T("desk.nobody_yet")))
@@ -202,7 +203,7 @@ func (d *desk) addItem() {
 	d.openNewItem(preparing.ItemForm{Kind: meeting.ItemDiscussion}, words.T("desk.add_item"))
 }
 
-// addSubItem adds a sub-item; it begins with those who see its parent.
+// addSubItem opens the form for a new sub-item, prefilled with the audience of its parent.
 func (d *desk) addSubItem(parent agenda.ItemRow) {
 	d.openNewItem(preparing.ItemForm{Kind: parent.Kind, Parent: parent.ID, Unit: parent.Unit, Reporter: parent.ReporterID, Restricted: parent.Restricted,
 		Audience: parent.Audience}, words.T("desk.add_sub_item_to", parent.Number))
@@ -217,26 +218,26 @@ func (d *desk) openNewItem(f preparing.ItemForm, title string) {
 			return code
 		}
 		d.selected = id
-		s := step{what: words.T("desk.did_add", x.title.value())}
+		s := undoStep{description: words.T("desk.did_add", x.title.value())}
 		if d.view.Phase == meeting.Draft {
 			s.undo = func() string { return a.RemoveItem(d.id, id) }
 			s.redo = func() string { return a.RestoreItem(d.id, id, f.Parent, "") }
 		}
-		d.did(s)
-		x.form.away()
-		d.took("")
+		d.recordStep(s)
+		x.form.close()
+		d.showResult("")
 		return ""
 	}
 	x.form.open(title, words.T("common.add"), x.objects()...)
 }
 
-// editItem opens the fields of an item, each of which saves itself.
+// editItem opens the autosaving form of an item.
 func (d *desk) editItem(i agenda.ItemRow) {
 	x := newItemFields(d, i.ID, preparing.ItemFormOf(i))
-	x.edit = edit[preparing.ItemForm]{desk: d, base: preparing.ItemFormOf(i), merged: mergedItem, same: sameItem,
-		now:  func() (preparing.ItemForm, bool) { now, ok := d.find(i.ID); return preparing.ItemFormOf(now), ok },
-		set:  func(now, want preparing.ItemForm) string { return d.setItem(i.ID, now, want) },
-		what: func() string { now, _ := d.find(i.ID); return words.T("desk.did_item", now.Number) }}
-	x.form.live, x.form.watch = x.keep, x.follow
-	x.form.open(joined(words.T("common.edit"), words.T("agenda.item", i.Number)), words.T("common.done"), x.objects()...)
+	x.edit = editSession[preparing.ItemForm]{desk: d, base: preparing.ItemFormOf(i), merge: mergeItem, equal: sameItem,
+		current:  func() (preparing.ItemForm, bool) { now, ok := d.findItem(i.ID); return preparing.ItemFormOf(now), ok },
+		set:      func(now, want preparing.ItemForm) string { return d.setItem(i.ID, now, want) },
+		describe: func() string { now, _ := d.findItem(i.ID); return words.T("desk.did_item", now.Number) }}
+	x.form.autosave, x.form.onModelChange = x.save, x.applyRemote
+	x.form.open(joinWithDot(words.T("common.edit"), words.T("agenda.item", i.Number)), words.T("common.done"), x.objects()...)
 }

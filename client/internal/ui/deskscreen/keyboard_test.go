@@ -12,10 +12,10 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// at gives the keyboard to the row with that title.
-func (b bench) at(title string) {
+// focusCard focuses the card with the given title.
+func (b harness) focusCard(title string) {
 	b.t.Helper()
-	for _, x := range found[*widget.Card](b.c) {
+	for _, x := range findAll[*widget.Card](b.c) {
 		if x.Data().Title == title {
 			b.c.Focus(x)
 			return
@@ -24,8 +24,8 @@ func (b bench) at(title string) {
 	b.t.Fatalf("no row %q", title)
 }
 
-// enter presses what has the keyboard.
-func (b bench) enter() {
+// pressEnter sends the Enter key to the focused widget.
+func (b harness) pressEnter() {
 	b.t.Helper()
 	f := b.c.Focused()
 	if f == nil {
@@ -34,102 +34,99 @@ func (b bench) enter() {
 	f.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 }
 
-// has tells which row has the keyboard, "" for none.
-func (b bench) has() string {
+// focusedTitle returns the title of the focused card, or "".
+func (b harness) focusedTitle() string {
 	if c, ok := b.c.Focused().(*widget.Card); ok {
 		return c.Data().Title
 	}
 	return ""
 }
 
-// Who leaves a page is where he was on the one below, also where that was built anew meanwhile.
-func TestTheKeyboardComesBack(t *testing.T) {
+// The focus is restored even if the page below was rebuilt meanwhile.
+func TestFocusIsRestoredAfterClosingPage(t *testing.T) {
 	uitest.RequireDesktop(t)
-	on(t, "m", draft(), func(b bench) {
-		b.at(words.T("desk.people"))
-		b.enter()
+	withDesk(t, "m", draftView(), func(b harness) {
+		b.focusCard(words.T("desk.people"))
+		b.pressEnter()
 		if b.c.Focused() != nil {
 			t.Errorf("what is no longer seen has the keyboard: %T", b.c.Focused())
 		}
-		b.at("Trần Anh Tuấn")
-		b.enter()
-		b.option(words.T("role.secretary")) // the list below is another one now
+		b.focusCard("Trần Anh Tuấn")
+		b.pressEnter()
+		b.tapIconButton(words.T("role.secretary")) // the list below has been rebuilt
 		b.press(words.T("common.done"))
-		b.want("participant tuan [secretary] true ")
-		if b.has() != "Trần Anh Tuấn" {
-			t.Errorf("the keyboard is at %q, %T", b.has(), b.c.Focused())
+		b.wantCalls("participant tuan [secretary] true ")
+		if b.focusedTitle() != "Trần Anh Tuấn" {
+			t.Errorf("the keyboard is at %q, %T", b.focusedTitle(), b.c.Focused())
 		}
 		b.s.Back()
-		if b.has() != words.T("desk.people") {
-			t.Errorf("on the desk the keyboard is at %q", b.has())
+		if b.focusedTitle() != words.T("desk.people") {
+			t.Errorf("on the desk the keyboard is at %q", b.focusedTitle())
 		}
 	})
 }
 
-// What somebody else changes takes the keyboard from nobody.
-func TestTheKeyboardStaysWhenOthersChange(t *testing.T) {
+func TestFocusSurvivesRemoteChanges(t *testing.T) {
 	uitest.RequireDesktop(t)
-	on(t, "m", draft(), func(b bench) {
+	withDesk(t, "m", draftView(), func(b harness) {
 		b.s.desk.openPeople()
-		b.at("Lê Thu Hà")
+		b.focusCard("Lê Thu Hà")
 		b.r.view.People = append(b.r.view.People[:0:0], b.r.view.People[1:]...)
 		b.s.Refresh()
-		if b.has() != "Lê Thu Hà" {
-			t.Errorf("the keyboard is at %q", b.has())
+		if b.focusedTitle() != "Lê Thu Hà" {
+			t.Errorf("the keyboard is at %q", b.focusedTitle())
 		}
 		b.r.view.People = append(b.r.view.People[:1:1], b.r.view.People[2:]...)
 		b.s.Refresh()
-		if b.has() != "Đỗ Thị Lan" { // who is where she was
-			t.Errorf("the keyboard is at %q", b.has())
+		if b.focusedTitle() != "Đỗ Thị Lan" { // the row that took her position
+			t.Errorf("the keyboard is at %q", b.focusedTitle())
 		}
 	})
 }
 
-// Files are given to their items one after the other by the keyboard alone.
-func TestFilesAreSortedByKeys(t *testing.T) {
+func TestAssignFilesByKeyboard(t *testing.T) {
 	uitest.RequireDesktop(t)
-	on(t, "m", draft(), func(b bench) {
-		b.s.desk.sortFiles(append(manyFiles[:5:5], preparing.File{Name: "scan0002.pdf", Size: -1}), "", nil)
-		b.at("scan0001.pdf")
-		b.enter()
-		b.at("Công tác nhân sự")
-		b.enter()
-		if b.has() != "scan0001.pdf" {
-			t.Errorf("the keyboard is at %q", b.has())
+	withDesk(t, "m", draftView(), func(b harness) {
+		b.s.desk.openAssignPage(append(manyFiles[:5:5], preparing.File{Name: "scan0002.pdf", Size: -1}), "", nil)
+		b.focusCard("scan0001.pdf")
+		b.pressEnter()
+		b.focusCard("Công tác nhân sự")
+		b.pressEnter()
+		if b.focusedTitle() != "scan0001.pdf" {
+			t.Errorf("the keyboard is at %q", b.focusedTitle())
 		}
 		b.press(words.N("desk.files_send", 5))
-		if n := len(b.r.asked); n != 5 {
+		if n := len(b.r.calls); n != 5 {
 			t.Errorf("%d files were sent", n)
 		}
 	})
 }
 
-// An item that was deleted leaves the keyboard to the one in its place.
-func TestTheKeyboardAfterDeleting(t *testing.T) {
+func TestFocusMovesToNextItemAfterDelete(t *testing.T) {
 	uitest.RequireDesktop(t)
-	on(t, "m", draft(), func(b bench) {
-		b.s.desk.choose("i4")
-		for _, x := range found[*widget.IconButton](b.c) {
+	withDesk(t, "m", draftView(), func(b harness) {
+		b.s.desk.selectItem("i4")
+		for _, x := range findAll[*widget.IconButton](b.c) {
 			if x.Word() == words.T("common.delete") {
 				b.c.Focus(x)
 			}
 		}
-		b.enter()
+		b.pressEnter()
 		b.press(words.T("desk.delete_item"))
 		b.r.view.Items = append(b.r.view.Items[:3:3], b.r.view.Items[4:]...)
 		b.s.Refresh()
 		if x, ok := b.c.Focused().(*widget.IconButton); !ok || x.Word() != words.T("common.delete") {
 			t.Errorf("the keyboard is at %T", b.c.Focused())
 		}
-		b.want("remove i4")
+		b.wantCalls("remove i4")
 	})
 }
 
-// The Tab key leads on the desk to nothing that is out of sight, and past what cannot be pressed.
-func TestTheKeyboardIsInSight(t *testing.T) {
+// Tab never focuses an invisible widget and skips disabled ones.
+func TestTabFocusIsAlwaysVisible(t *testing.T) {
 	uitest.RequireDesktop(t)
-	sized(t, "m", draft(), fyne.NewSize(1280, 480), func(b bench) {
-		b.s.desk.choose("i2")
+	withSizedDesk(t, "m", draftView(), fyne.NewSize(1280, 480), func(b harness) {
+		b.s.desk.selectItem("i2")
 		d := fyne.CurrentApp().Driver()
 		for range 60 {
 			test.FocusNext(b.c)

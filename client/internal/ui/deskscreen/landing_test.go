@@ -9,11 +9,11 @@ import (
 	"pgregory.net/rapid"
 )
 
-// forest reads "1 1a 1b 2 3 3a": a letter behind the number is level 1.
-func forest(s string) []branch {
-	var out []branch
+// parseNodes parses a list such as "1 1a 1b 2 3 3a". A letter suffix means level 1.
+func parseNodes(s string) []treeNode {
+	var out []treeNode
 	for _, id := range strings.Fields(s) {
-		b := branch{id: id}
+		b := treeNode{id: id}
 		if last := id[len(id)-1]; last >= 'a' {
 			b.level = 1
 		}
@@ -22,10 +22,10 @@ func forest(s string) []branch {
 	return out
 }
 
-func (l landing) String() string { return fmt.Sprintf("in %q before %q", l.parent, l.before) }
+func (l dropTarget) String() string { return fmt.Sprintf("in %q before %q", l.parent, l.before) }
 
-func TestLand(t *testing.T) {
-	rows := forest("1 1a 1b 2 3 3a 4")
+func TestFindDropTarget(t *testing.T) {
+	rows := parseNodes("1 1a 1b 2 3 3a 4")
 	for _, c := range []struct {
 		id        string
 		at, level int
@@ -33,12 +33,12 @@ func TestLand(t *testing.T) {
 		want      string
 	}{
 		{"2", 0, 0, false, `in "" before "1"`},
-		{"2", 0, 1, false, `in "" before "1"`},   // nothing to belong to above the first
-		{"2", 2, 0, false, `in "1" before "1b"`}, // within a family everything belongs to it
+		{"2", 0, 1, false, `in "" before "1"`},   // no parent above the first row
+		{"2", 2, 0, false, `in "1" before "1b"`}, // a row dropped among children becomes a child
 		{"2", 3, 1, false, `in "1" before ""`},
 		{"2", 6, 0, false, `in "" before ""`},
 		{"2", 6, 1, false, `in "4" before ""`},
-		{"1", 2, 1, false, `in "" before "4"`}, // with what belongs to it, behind the family it was let go in
+		{"1", 2, 1, false, `in "" before "4"`}, // moves with its children, after the subtree it was dropped in
 		{"1a", 3, 0, false, `in "" before "3"`},
 		{"1a", 2, 1, false, `in "1" before ""`},
 		{"1a", 6, 1, true, `in "1" before ""`},
@@ -46,30 +46,30 @@ func TestLand(t *testing.T) {
 		{"2", 2, 1, true, `in "" before "3"`},
 		{"4", 99, 0, false, `in "" before ""`},
 	} {
-		if got, ok := land(rows, c.id, c.at, c.level, c.fixed); !ok || got.String() != c.want {
+		if got, ok := findDropTarget(rows, c.id, c.at, c.level, c.fixed); !ok || got.String() != c.want {
 			t.Errorf("%s at %d, level %d, fixed %t: %s, want %s", c.id, c.at, c.level, c.fixed, got, c.want)
 		}
 	}
-	if _, ok := land(rows, "none", 0, 0, false); ok {
+	if _, ok := findDropTarget(rows, "none", 0, 0, false); ok {
 		t.Error("what is not there lands")
 	}
 }
 
-func TestNudged(t *testing.T) {
-	rows := forest("1 1a 1b 2 3 3a 4")
+func TestStepTarget(t *testing.T) {
+	rows := parseNodes("1 1a 1b 2 3 3a 4")
 	for _, c := range []struct {
 		id    string
-		n     nudge
+		n     moveDirection
 		fixed bool
-		want  string // "" stays
+		want  string // "" if the row cannot move
 	}{
-		{"1", up, false, ""}, {"2", up, false, `in "" before "1"`}, {"1", down, false, `in "" before "3"`}, {"3", down, true, `in "" before ""`}, {"4", down, false, ""},
-		{"1a", up, false, ""}, {"1b", up, true, `in "1" before "1a"`}, {"1a", down, false, `in "1" before ""`},
-		{"1", inwards, false, ""}, {"2", inwards, false, `in "1" before ""`}, {"3", inwards, false, ""}, {"4", inwards, false, `in "3" before ""`}, {"2", inwards, true, ""},
-		{"1a", inwards, false, ""}, {"1a", outwards, false, `in "" before "2"`}, {"3a", outwards, true, ""}, {"2", outwards, false, ""},
+		{"1", moveUp, false, ""}, {"2", moveUp, false, `in "" before "1"`}, {"1", moveDown, false, `in "" before "3"`}, {"3", moveDown, true, `in "" before ""`}, {"4", moveDown, false, ""},
+		{"1a", moveUp, false, ""}, {"1b", moveUp, true, `in "1" before "1a"`}, {"1a", moveDown, false, `in "1" before ""`},
+		{"1", moveIndent, false, ""}, {"2", moveIndent, false, `in "1" before ""`}, {"3", moveIndent, false, ""}, {"4", moveIndent, false, `in "3" before ""`}, {"2", moveIndent, true, ""},
+		{"1a", moveIndent, false, ""}, {"1a", moveOutdent, false, `in "" before "2"`}, {"3a", moveOutdent, true, ""}, {"2", moveOutdent, false, ""},
 	} {
 		got := ""
-		if l, ok := nudged(rows, c.id, c.n, c.fixed); ok {
+		if l, ok := stepTarget(rows, c.id, c.n, c.fixed); ok {
 			got = l.String()
 		}
 		if got != c.want {
@@ -78,54 +78,54 @@ func TestNudged(t *testing.T) {
 	}
 }
 
-func TestOrder(t *testing.T) {
-	rows := forest("1 1a 1b 2 3 3a 4")
+func TestCurrentPosition(t *testing.T) {
+	rows := parseNodes("1 1a 1b 2 3 3a 4")
 	for id, want := range map[string]string{"1": `in "" before "2"`, "1a": `in "1" before "1b"`, "1b": `in "1" before ""`, "3": `in "" before "4"`, "4": `in "" before ""`, "3a": `in "3" before ""`} {
-		if got := order(rows, id).String(); got != want {
+		if got := currentPosition(rows, id).String(); got != want {
 			t.Errorf("%s lies %s, want %s", id, got, want)
 		}
 	}
 }
 
-// settled puts a row where it landed, as the meeting does.
-func settled(rows []branch, id string, l landing) []branch {
-	block, rest := split(rows, id)
+// applyDrop moves a row to the drop target, as the meeting would.
+func applyDrop(rows []treeNode, id string, l dropTarget) []treeNode {
+	block, rest := splitSubtree(rows, id)
 	at := len(rest)
 	if l.parent != "" {
-		at = slices.IndexFunc(rest, func(b branch) bool { return b.id == l.parent }) + 1
+		at = slices.IndexFunc(rest, func(b treeNode) bool { return b.id == l.parent }) + 1
 		for at < len(rest) && rest[at].level == 1 && rest[at].id != l.before {
 			at++
 		}
 	} else if l.before != "" {
-		at = slices.IndexFunc(rest, func(b branch) bool { return b.id == l.before })
+		at = slices.IndexFunc(rest, func(b treeNode) bool { return b.id == l.before })
 	}
 	block = slices.Clone(block)
 	block[0].level = l.level
 	return slices.Insert(slices.Clone(rest), at, block...)
 }
 
-// Wherever a row is let go, nothing is lost, no family is torn, and it can be put back to where it was.
-func TestLandedRowsStayATree(t *testing.T) {
+// No drop loses a row or separates children from their parent, and every drop can be reversed.
+func TestDropPreservesTree(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		var rows []branch
+		var rows []treeNode
 		for i := range rapid.IntRange(1, 9).Draw(rt, "rows") {
 			level := 0
 			if i > 0 {
 				level = rapid.IntRange(0, 1).Draw(rt, "level")
 			}
-			rows = append(rows, branch{fmt.Sprint(i), level})
+			rows = append(rows, treeNode{fmt.Sprint(i), level})
 		}
 		id := rapid.SampledFrom(rows).Draw(rt, "row").id
-		was := order(rows, id)
-		l, ok := land(rows, id, rapid.IntRange(-1, 10).Draw(rt, "at"), rapid.IntRange(0, 1).Draw(rt, "wished"), rapid.Bool().Draw(rt, "fixed"))
+		was := currentPosition(rows, id)
+		l, ok := findDropTarget(rows, id, rapid.IntRange(-1, 10).Draw(rt, "at"), rapid.IntRange(0, 1).Draw(rt, "wished"), rapid.Bool().Draw(rt, "fixed"))
 		if !ok {
 			rt.Fatal("no place")
 		}
-		after := settled(rows, id, l)
-		if got := order(after, id); got.parent != l.parent || got.before != l.before {
+		after := applyDrop(rows, id, l)
+		if got := currentPosition(after, id); got.parent != l.parent || got.before != l.before {
 			rt.Fatalf("%v: %s landed %s and lies %s", rows, id, l, got)
 		}
-		if back := settled(after, id, was); !slices.Equal(back, rows) {
+		if back := applyDrop(after, id, was); !slices.Equal(back, rows) {
 			rt.Fatalf("%v: put back it is %v", rows, back)
 		}
 	})

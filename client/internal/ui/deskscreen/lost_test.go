@@ -8,38 +8,39 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// A device is reported lost after a question that says what is lost with it; the one in hand and one that was reported cannot be.
+// Reporting needs a confirmation that explains the consequences. The current device and devices already reported
+// cannot be reported.
 func TestLostDeviceIsReported(t *testing.T) {
-	on(t, "", draft(), func(b bench) {
-		devicesShown(b.s)
+	withDesk(t, "", draftView(), func(b harness) {
+		showDevices(b.s)
 		for _, title := range []string{"vp-may-03", "Máy tính bảng 3"} {
-			b.open(title)
-			if b.says(words.T("lost.ask", title)) {
+			b.tapCard(title)
+			if b.showsText(words.T("lost.ask", title)) {
 				t.Errorf("%s can be reported", title)
 			}
 		}
-		b.open("Máy tính bảng 12")
-		if !b.says(words.T("lost.ask_help", "Lê Thu Hà")) {
+		b.tapCard("Máy tính bảng 12")
+		if !b.showsText(words.T("lost.ask_help", "Lê Thu Hà")) {
 			t.Error("it is not said what is lost with the device")
 		}
 		b.press(words.T("lost.report"))
 		b.r.devices[1].Wipe = protocol.WipeAll
-		b.r.done[0]("")
-		b.want("devices of ha", "lost ha c", "devices of ha")
-		b.open("Máy tính bảng 12")
-		if b.says(words.T("lost.ask", "Máy tính bảng 12")) {
+		b.r.pending[0]("")
+		b.wantCalls("devices of ha", "lost ha c", "devices of ha")
+		b.tapCard("Máy tính bảng 12")
+		if b.showsText(words.T("lost.ask", "Máy tính bảng 12")) {
 			t.Error("it can be reported again")
 		}
 	})
 }
 
 func TestAdmissionCodeIsShown(t *testing.T) {
-	on(t, "", draft(), func(b bench) {
+	withDesk(t, "", draftView(), func(b harness) {
 		b.s.openPerson("ha")
 		b.press(words.T("desk.admit"))
-		b.r.done[len(b.r.done)-1]("")
+		b.r.pending[len(b.r.pending)-1]("")
 		synctest.Wait()
-		if !b.says(grouped("480263917")) {
+		if !b.showsText(formatPIN("480263917")) {
 			t.Error("the code is not shown")
 		}
 	})

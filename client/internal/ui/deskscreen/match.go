@@ -16,35 +16,36 @@ import (
 	"phonghop/shared/text"
 )
 
-// What a file's name tells, written as text.Fold gives it.
+// Patterns for file names. They apply to the output of text.Fold.
 var (
-	// leading is the item's number a name begins with: "3. bao cao", "03_bao cao", "7a - to trinh", "muc 3 -", "noi dung 3:", "3.1 to trinh".
-	leading = sync.OnceValue(func() *regexp.Regexp {
+	// itemNumberPattern matches an item number at the start of a name: "3. bao cao", "03_bao cao", "7a - to trinh",
+	// "muc 3 -", "noi dung 3:", "3.1 to trinh".
+	itemNumberPattern = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`^(?:(?:muc|noi dung|nd|stt)[\s._-]*)?0*(\d{1,3}[a-z]?(?:\.\d{1,2}[a-z]?)?)(?:[\s._)\-:]+|$)`)
 	})
-	// numbered is a number that is the document's own: "12-ttr-stc", "45 bc ubnd".
-	numbered = sync.OnceValue(func() *regexp.Regexp {
+	// documentNumberPattern matches a document's own reference number: "12-ttr-stc", "45 bc ubnd".
+	documentNumberPattern = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`^\d{1,4}[\s_.\-]*(ttr|bc|tb|kh|qd|nq|cv|gm|bb|ubnd|hdnd)(?:[\s_.\-]|$)`)
 	})
-	// initials are what kinds of document are shortened to.
-	initials = map[string]string{"ttr": "Tờ trình", "bc": "Báo cáo", "nq": "Nghị quyết", "dtnq": "Dự thảo Nghị quyết", "qd": "Quyết định", "kh": "Kế hoạch", "pl": "Phụ lục",
+	// kindAbbreviations maps abbreviations to document kinds.
+	kindAbbreviations = map[string]string{"ttr": "Tờ trình", "bc": "Báo cáo", "nq": "Nghị quyết", "dtnq": "Dự thảo Nghị quyết", "qd": "Quyết định", "kh": "Kế hoạch", "pl": "Phụ lục",
 		"cv": "Công văn", "tb": "Thông báo", "bb": "Biên bản", "gm": "Giấy mời"}
-	gaps = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`[\s_]+`) })
+	separatorPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`[\s_]+`) })
 )
 
-// plainName is a file's name without its ending, with single blanks.
-func plainName(name string) string {
-	return strings.TrimSpace(gaps().ReplaceAllString(norm.NFC.String(strings.TrimSuffix(name, filepath.Ext(name))), " "))
+// baseName returns a file name without its extension, with underscores and runs of white space replaced by one space.
+func baseName(name string) string {
+	return strings.TrimSpace(separatorPattern().ReplaceAllString(norm.NFC.String(strings.TrimSuffix(name, filepath.Ext(name))), " "))
 }
 
-// numberIn is the item's number that a name begins with, "" for none; rest is what follows it.
-func numberIn(name string) (number, rest string) {
-	all := plainName(name)
+// splitItemNumber splits a file name into the leading item number ("" if none) and the rest.
+func splitItemNumber(name string) (number, rest string) {
+	all := baseName(name)
 	p := text.Fold(all)
-	if numbered().MatchString(p) {
+	if documentNumberPattern().MatchString(p) {
 		return "", all
 	}
-	m := leading().FindStringSubmatch(p)
+	m := itemNumberPattern().FindStringSubmatch(p)
 	if m == nil {
 		return "", all
 	}
@@ -52,47 +53,49 @@ func numberIn(name string) (number, rest string) {
 	return m[1], strings.TrimLeft(rest, " .-–:)")
 }
 
-// finder finds the items that files are for. It takes the titles apart once: many files are compared with many long titles.
-type finder struct {
+// fileMatcher matches files to agenda items. It indexes the titles once, because many files are compared with many
+// long titles.
+type fileMatcher struct {
 	items []agenda.ItemRow
-	// sizes has how many pairs of syllables each title has, pairs in which titles, and how often, each stands.
-	sizes []int
-	pairs map[string][]titlePair
-	kinds []knownKind
+	// bigramCounts is the number of syllable bigrams in each title. bigrams is the inverted index: the titles that
+	// contain each bigram, and how often.
+	bigramCounts []int
+	bigrams      map[string][]bigramPosting
+	kinds        []documentKind
 }
 
-type titlePair struct{ item, count int }
+type bigramPosting struct{ item, count int }
 
-// knownKind is a kind of document as the room calls it, and as a file's name would have it.
-type knownKind struct{ name, plain string }
+// documentKind is a document kind as the room names it and as it would appear in a folded file name.
+type documentKind struct{ name, folded string }
 
-func newFinder(items []agenda.ItemRow, kinds []string) *finder {
-	f := &finder{items: items, sizes: make([]int, len(items)), pairs: map[string][]titlePair{}}
+func newFileMatcher(items []agenda.ItemRow, kinds []string) *fileMatcher {
+	f := &fileMatcher{items: items, bigramCounts: make([]int, len(items)), bigrams: map[string][]bigramPosting{}}
 	for n, i := range items {
 		if !i.Readable {
 			continue
 		}
-		own, size := pairsOf(i.Title)
-		f.sizes[n] = size
+		own, size := countBigrams(i.Title)
+		f.bigramCounts[n] = size
 		for p, count := range own {
-			f.pairs[p] = append(f.pairs[p], titlePair{n, count})
+			f.bigrams[p] = append(f.bigrams[p], bigramPosting{n, count})
 		}
 	}
 	for _, k := range kinds {
-		if p := strings.Join(syllables(k), " "); utf8.RuneCountInString(k) <= meeting.MaxKind { // it could not be kept else
-			f.kinds = append(f.kinds, knownKind{k, " " + p + " "})
+		if p := strings.Join(syllables(k), " "); utf8.RuneCountInString(k) <= meeting.MaxKind { // a longer kind could not be saved
+			f.kinds = append(f.kinds, documentKind{k, " " + p + " "})
 		}
 	}
 	return f
 }
 
-// item finds the item a file is for: by the number its name begins with, or else by the words it shares with an item's title.
-// "" where neither tells.
-func (f *finder) item(name string) meeting.ItemID {
-	number, rest := numberIn(name)
+// itemForName returns the item that a file name refers to, by its leading number or else by similarity to a title. It
+// returns "" if neither matches.
+func (f *fileMatcher) itemForName(name string) meeting.ItemID {
+	number, rest := splitItemNumber(name)
 	if number != "" {
 		at := slices.IndexFunc(f.items, func(i agenda.ItemRow) bool { return i.Number == number })
-		if whole, _, sub := strings.Cut(number, "."); at < 0 && sub { // a number of the document's own behind the item's
+		if whole, _, sub := strings.Cut(number, "."); at < 0 && sub { // the part after the dot may be the document's number within the item
 			at = slices.IndexFunc(f.items, func(i agenda.ItemRow) bool { return i.Number == whole })
 		}
 		switch {
@@ -102,36 +105,36 @@ func (f *finder) item(name string) meeting.ItemID {
 			return ""
 		}
 	}
-	return f.alike(rest)
+	return f.mostSimilarItem(rest)
 }
 
-// place finds the item of a file. In an archive, the number of a folder counts before that of a file in it, the names of folders
-// after its own.
-func (f *finder) place(file preparing.File) meeting.ItemID {
+// itemForFile returns the item for a file. In an archive, the number of a folder takes precedence over the file name,
+// and the file name over the names of folders.
+func (f *fileMatcher) itemForFile(file preparing.File) meeting.ItemID {
 	folders := strings.Split(file.Folder, "/")
 	slices.Reverse(folders)
 	for _, folder := range folders {
-		if number, _ := numberIn(folder + "."); number != "" {
-			if item := f.item(folder + "."); item != "" {
+		if number, _ := splitItemNumber(folder + "."); number != "" {
+			if item := f.itemForName(folder + "."); item != "" {
 				return item
 			}
 		}
 	}
-	item := f.item(file.Name)
+	item := f.itemForName(file.Name)
 	for i := 0; item == "" && i < len(folders); i++ {
-		item = f.item(folders[i] + ".")
+		item = f.itemForName(folders[i] + ".")
 	}
 	return item
 }
 
-// alike finds the item whose title a name is like, and clearly more so than any other. Alike are two texts, from 0 to 1, by how
-// much they have in common, without accents: in pairs of syllables, for a Vietnamese word is often two of them. Half of it is how
-// much they share of both, half how much of the shorter one.
-func (f *finder) alike(name string) meeting.ItemID {
-	own, size := pairsOf(name)
+// mostSimilarItem returns the item whose title is clearly the most similar to name, or "". Similarity (0 to 1) is the
+// mean of the Dice and overlap coefficients over unaccented syllable bigrams. Bigrams are used because Vietnamese
+// words often have two syllables.
+func (f *fileMatcher) mostSimilarItem(name string) meeting.ItemID {
+	own, size := countBigrams(name)
 	common := map[int]int{}
 	for p, count := range own {
-		for _, t := range f.pairs[p] {
+		for _, t := range f.bigrams[p] {
 			common[t.item] += min(count, t.count)
 		}
 	}
@@ -141,8 +144,8 @@ func (f *finder) alike(name string) meeting.ItemID {
 		if common[n] == 0 {
 			continue
 		}
-		shared, x, y := float64(common[n]), float64(size), float64(f.sizes[n])
-		switch like := shared/(x+y) + shared/(2*max(min(x, y), 2)); { // one pair alone says little
+		shared, x, y := float64(common[n]), float64(size), float64(f.bigramCounts[n])
+		switch like := shared/(x+y) + shared/(2*max(min(x, y), 2)); { // a single bigram is weak evidence
 		case like > best:
 			best, second, found = like, best, i.ID
 		case like > second:
@@ -155,8 +158,8 @@ func (f *finder) alike(name string) meeting.ItemID {
 	return found
 }
 
-// pairsOf counts the pairs of syllables in a text.
-func pairsOf(s string) (pairs map[string]int, size int) {
+// countBigrams returns the frequency of each syllable bigram in s, and their total.
+func countBigrams(s string) (pairs map[string]int, size int) {
 	all := syllables(s)
 	pairs = make(map[string]int, len(all))
 	for i := range max(len(all)-1, 0) {
@@ -169,15 +172,14 @@ func syllables(s string) []string {
 	return strings.FieldsFunc(text.Fold(s), func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') })
 }
 
-// kind guesses which of the room's kinds a document is from its file's name, "" where that tells nothing. The kind named first
-// counts.
-func (f *finder) kind(name string) string {
-	_, rest := numberIn(name)
+// guessKind guesses the document kind from a file name, or returns "". The kind that appears first in the name wins.
+func (f *fileMatcher) guessKind(name string) string {
+	_, rest := splitItemNumber(name)
 	words := syllables(rest)
 	all := " " + strings.Join(words, " ") + " "
 	kind, at := "", len(all)
 	for _, k := range f.kinds {
-		i := strings.Index(all, k.plain)
+		i := strings.Index(all, k.folded)
 		if i >= 0 && (i < at || i == at && len(k.name) > len(kind)) {
 			kind, at = k.name, i
 		}
@@ -186,18 +188,18 @@ func (f *finder) kind(name string) string {
 		return kind
 	}
 	for _, w := range words {
-		if k := initials[w]; k != "" {
+		if k := kindAbbreviations[w]; k != "" {
 			return k
 		}
 	}
 	return ""
 }
 
-// titled is a document's title from its file's name: without the item's number and the ending.
-func titled(name string) string {
-	_, rest := numberIn(name)
+// titleFromFileName returns a file name without the item number and extension, for use as a document title.
+func titleFromFileName(name string) string {
+	_, rest := splitItemNumber(name)
 	if rest == "" {
-		rest = plainName(name)
+		rest = baseName(name)
 	}
 	return string([]rune(rest)[:min(len([]rune(rest)), meeting.MaxTitle)])
 }

@@ -15,62 +15,62 @@ import (
 	"phonghop/shared/roster"
 )
 
-var addresses = []meeting.FormOfAddress{meeting.Comrade, meeting.SirMadam, meeting.Deputy}
+var addressForms = []meeting.FormOfAddress{meeting.Comrade, meeting.SirMadam, meeting.Deputy}
 
-func addressWords() []string {
+func addressFormLabels() []string {
 	return []string{words.T("desk.address_comrade"), words.T("desk.address_sir_madam"), words.T("desk.address_deputy")}
 }
 
-// meetingFields are the fields of a meeting's form.
+// meetingFields holds the fields of the meeting form.
 type meetingFields struct {
 	form               *form
 	title, kind, place *input
 	day, from          *input
 	lastDay, to        *input
-	address            *options
+	address            *optionGroup
 }
 
-// newMeetingFields makes them; about is the meeting, or what the new one is made from.
+// newMeetingFields creates the fields. about identifies the draft: the meeting, or the source of a new one.
 func newMeetingFields(s *Screen, about string, m preparing.MeetingForm) *meetingFields {
 	f := newForm(s, "meeting", about)
 	x := &meetingFields{form: f,
-		title: f.line(words.T("desk.meeting_title"), words.T("desk.meeting_title_hint"), m.Title, true, meeting.MaxTitle),
-		kind:  f.line(words.T("desk.kind"), words.T("desk.kind_hint"), m.Kind, false, meeting.MaxKind),
-		place: f.line(words.T("desk.place"), words.T("desk.place_hint"), m.Place, false, meeting.MaxPlace),
-		day:   f.line(words.T("desk.date"), words.T("desk.date_hint"), dayText(m.Starts), false, 20),
-		from:  f.line(words.T("desk.from"), words.T("desk.time_hint"), clockText(m.Starts), false, 20),
-		to:    f.line(words.T("desk.to"), words.T("desk.time_hint"), clockText(m.Ends), false, 20),
+		title: f.addInput(words.T("desk.meeting_title"), words.T("desk.meeting_title_hint"), m.Title, true, meeting.MaxTitle),
+		kind:  f.addInput(words.T("desk.kind"), words.T("desk.kind_hint"), m.Kind, false, meeting.MaxKind),
+		place: f.addInput(words.T("desk.place"), words.T("desk.place_hint"), m.Place, false, meeting.MaxPlace),
+		day:   f.addInput(words.T("desk.date"), words.T("desk.date_hint"), formatDay(m.Starts), false, 20),
+		from:  f.addInput(words.T("desk.from"), words.T("desk.time_hint"), formatClock(m.Starts), false, 20),
+		to:    f.addInput(words.T("desk.to"), words.T("desk.time_hint"), formatClock(m.Ends), false, 20),
 	}
-	x.lastDay = f.line(words.T("desk.last_day"), words.T("desk.last_day_hint"), lastDayText(m), false, 20)
-	f.suggest(x.kind, s.listed(roster.ListMeetings))
-	f.suggest(x.place, s.listed(roster.ListPlaces))
-	s.asDay(x.day)
-	s.asDay(x.lastDay)
-	x.from.check, x.to.check = checkClock, checkClock
-	x.address = newOptions(false, addressWords(), max(slices.Index(addresses, m.Address), 0))
-	f.rest = func() any { return x.address.index() }
+	x.lastDay = f.addInput(words.T("desk.last_day"), words.T("desk.last_day_hint"), lastDayText(m), false, 20)
+	f.suggest(x.kind, s.listEntries(roster.ListMeetings))
+	f.suggest(x.place, s.listEntries(roster.ListPlaces))
+	s.makeDateInput(x.day)
+	s.makeDateInput(x.lastDay)
+	x.from.validate, x.to.validate = validateClock, validateClock
+	x.address = newOptionGroup(false, addressFormLabels(), max(slices.Index(addressForms, m.Address), 0))
+	f.extraState = func() any { return x.address.index() }
 	return x
 }
 
 func (x *meetingFields) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{x.title.field, x.kind.object(), x.place.object(), newPair(x.day.field, x.from.field), newPair(x.lastDay.field, x.to.field), x.address.object(words.T("desk.address"))}
+	return []fyne.CanvasObject{x.title.field, x.kind.object(), x.place.object(), newFieldPair(x.day.field, x.from.field), newFieldPair(x.lastDay.field, x.to.field), x.address.object(words.T("desk.address"))}
 }
 
-// read takes the form's values; false when the times do not fit together, which is then said under the field.
+// read returns the form's values. If the times are inconsistent, it shows an error under the field and returns false.
 func (x *meetingFields) read() (preparing.MeetingForm, bool) {
-	m := preparing.MeetingForm{Title: x.title.value(), Kind: x.kind.value(), Place: x.place.value(), Address: addresses[max(x.address.index(), 0)]}
-	from, to, field, what := span(x.form.screen.now(), x.day.value(), x.from.value(), x.lastDay.value(), x.to.value())
+	m := preparing.MeetingForm{Title: x.title.value(), Kind: x.kind.value(), Place: x.place.value(), Address: addressForms[max(x.address.index(), 0)]}
+	from, to, field, what := parseTimeRange(x.form.screen.now(), x.day.value(), x.from.value(), x.lastDay.value(), x.to.value())
 	if what != "" {
-		x.form.wrong(map[string]*input{"day": x.day, "from": x.from, "to": x.to}[field], what)
+		x.form.showFieldError(map[string]*input{"day": x.day, "from": x.from, "to": x.to}[field], what)
 		return m, false
 	}
 	m.Starts, m.Ends = from, to
 	return m, true
 }
 
-// span puts the four texts, each right by itself or empty, together. The last day is the first one where none was given. field and
-// what name what does not fit.
-func span(now time.Time, firstDay, fromClock, lastDay, toClock string) (from, to time.Time, field, what string) {
+// parseTimeRange combines four texts, each valid or empty, into a start and an end. lastDay defaults to firstDay. On
+// error, field names the wrong field and what is the message.
+func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string) (from, to time.Time, field, what string) {
 	first, dated := parseDay(firstDay, now)
 	start, timed := parseClock(fromClock)
 	end, ends := parseClock(toClock)
@@ -99,8 +99,8 @@ func span(now time.Time, firstDay, fromClock, lastDay, toClock string) (from, to
 	return from, to, "", ""
 }
 
-// newMeeting opens the form of a new meeting; when it is kept, its desk opens.
-func (s *Screen) newMeeting() {
+// openNewMeetingForm opens the form for a new meeting. Saving opens its desk.
+func (s *Screen) openNewMeetingForm() {
 	x := newMeetingFields(s, "new", preparing.MeetingForm{})
 	x.form.save = func() string {
 		m, ok := x.read()
@@ -109,7 +109,7 @@ func (s *Screen) newMeeting() {
 		}
 		id, code := s.actions.CreateMeeting(m)
 		if code == "" {
-			x.form.away()
+			x.form.close()
 			s.openDesk(id)
 		}
 		return code
@@ -117,69 +117,69 @@ func (s *Screen) newMeeting() {
 	x.form.open(words.T("desk.new_meeting"), words.T("desk.create"), x.objects()...)
 }
 
-// editMeeting opens a meeting's details, each of which saves itself.
+// editMeeting opens the autosaving form with the meeting's details.
 func (d *desk) editMeeting() {
 	x := newMeetingFields(d.screen, d.id, d.view.Form)
-	e := &edit[preparing.MeetingForm]{desk: d, base: d.view.Form, merged: mergedMeeting, same: sameMeeting,
-		now:  func() (preparing.MeetingForm, bool) { return d.view.Form, d.view.Exists },
-		set:  func(_, want preparing.MeetingForm) string { return d.screen.actions.SetMeeting(d.id, want) },
-		what: func() string { return words.T("desk.did_details") }}
-	x.form.live = func() string { return e.keep(x.kept(e.base)) }
-	x.address.onChange = x.form.changed
-	x.form.fits = func() bool {
+	e := &editSession[preparing.MeetingForm]{desk: d, base: d.view.Form, merge: mergeMeeting, equal: sameMeeting,
+		current:  func() (preparing.MeetingForm, bool) { return d.view.Form, d.view.Exists },
+		set:      func(_, want preparing.MeetingForm) string { return d.screen.actions.SetMeeting(d.id, want) },
+		describe: func() string { return words.T("desk.did_details") }}
+	x.form.autosave = func() string { return e.save(x.validValues(e.base)) }
+	x.address.onChange = x.form.scheduleAutosave
+	x.form.crossCheck = func() bool {
 		_, ok := x.read()
 		return ok
 	}
-	x.form.watch = func() {
-		x.follow(e.base, d.view.Form)
+	x.form.onModelChange = func() {
+		x.applyRemote(e.base, d.view.Form)
 		e.base = d.view.Form
 	}
 	objects := x.objects()
 	if d.view.CanDiscard {
 		objects = append(objects, widget.Inset(0, 16, widget.Flow(theme.Gap, widget.NewButton(words.T("discard.title"), widget.Danger, func() {
-			if x.form.keep() {
-				x.form.away()
-				d.discard()
+			if x.form.flush() {
+				x.form.close()
+				d.openDiscardForm()
 			}
 		}).WithIcon(icons.Trash2))))
 	}
 	x.form.open(words.T("desk.details"), words.T("common.done"), objects...)
 }
 
-// kept takes the values that can be saved; in place of the others it has what was there before. Times that do not fit together are
-// told when the form is left.
-func (x *meetingFields) kept(base preparing.MeetingForm) preparing.MeetingForm {
-	m := preparing.MeetingForm{Title: x.title.kept(base.Title), Kind: x.kind.kept(base.Kind), Place: x.place.kept(base.Place), Address: addresses[max(x.address.index(), 0)],
+// validValues returns the values of the valid fields, and the values from base for the others. Inconsistent times are
+// reported only when the form is closed.
+func (x *meetingFields) validValues(base preparing.MeetingForm) preparing.MeetingForm {
+	m := preparing.MeetingForm{Title: x.title.valueOr(base.Title), Kind: x.kind.valueOr(base.Kind), Place: x.place.valueOr(base.Place), Address: addressForms[max(x.address.index(), 0)],
 		Starts: base.Starts, Ends: base.Ends}
 	for _, in := range []*input{x.day, x.from, x.lastDay, x.to} {
-		if in.problem() != "" {
+		if in.errorText() != "" {
 			return m
 		}
 	}
-	if from, to, _, what := span(x.form.screen.now(), x.day.value(), x.from.value(), x.lastDay.value(), x.to.value()); what == "" {
+	if from, to, _, what := parseTimeRange(x.form.screen.now(), x.day.value(), x.from.value(), x.lastDay.value(), x.to.value()); what == "" {
 		m.Starts, m.Ends = from, to
 	}
 	return m
 }
 
-// follow shows what somebody else has changed in the fields that this person has not.
-func (x *meetingFields) follow(base, now preparing.MeetingForm) {
-	x.title.follow(base.Title, now.Title)
-	x.kind.follow(base.Kind, now.Kind)
-	x.place.follow(base.Place, now.Place)
-	x.day.follow(dayText(base.Starts), dayText(now.Starts))
-	x.from.follow(clockText(base.Starts), clockText(now.Starts))
-	x.lastDay.follow(lastDayText(base), lastDayText(now))
-	x.to.follow(clockText(base.Ends), clockText(now.Ends))
-	if addresses[max(x.address.index(), 0)] == base.Address {
-		x.address.choose(max(slices.Index(addresses, now.Address), 0), true)
+// applyRemote shows other users' changes in the fields that this user has not edited.
+func (x *meetingFields) applyRemote(base, now preparing.MeetingForm) {
+	x.title.applyRemote(base.Title, now.Title)
+	x.kind.applyRemote(base.Kind, now.Kind)
+	x.place.applyRemote(base.Place, now.Place)
+	x.day.applyRemote(formatDay(base.Starts), formatDay(now.Starts))
+	x.from.applyRemote(formatClock(base.Starts), formatClock(now.Starts))
+	x.lastDay.applyRemote(lastDayText(base), lastDayText(now))
+	x.to.applyRemote(formatClock(base.Ends), formatClock(now.Ends))
+	if addressForms[max(x.address.index(), 0)] == base.Address {
+		x.address.set(max(slices.Index(addressForms, now.Address), 0), true)
 	}
 }
 
-// lastDayText is the day of the end, where it is another one.
+// lastDayText returns the end date, or "" if the meeting ends on the day it starts.
 func lastDayText(m preparing.MeetingForm) string {
-	if m.Ends.IsZero() || dayText(m.Ends) == dayText(m.Starts) {
+	if m.Ends.IsZero() || formatDay(m.Ends) == formatDay(m.Starts) {
 		return ""
 	}
-	return dayText(m.Ends)
+	return formatDay(m.Ends)
 }

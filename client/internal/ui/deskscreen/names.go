@@ -10,14 +10,15 @@ import (
 	"phonghop/client/internal/device"
 )
 
-// alphabet is the Vietnamese one with the letters of foreign names at their places; tones are in the order of dictionaries.
+// alphabet is the Vietnamese alphabet plus the letters of foreign names. tones lists the tone marks in dictionary
+// order.
 const (
 	alphabet = "aăâbcdđeêfghijklmnoôơpqrstuưvwxyz"
 	tones    = "\u0300\u0309\u0303\u0301\u0323" // huyền, hỏi, ngã, sắc, nặng
 )
 
-// weigh makes of a text what compares as Vietnamese lists are ordered: letters first, and where they are the same, tones.
-func weigh(s string) (letters, marks string) {
+// collationKey returns the keys that sort s in Vietnamese order: first by letters, then by tone marks.
+func collationKey(s string) (letters, marks string) {
 	var l, m strings.Builder
 	for _, r := range norm.NFD.String(strings.ToLower(s)) {
 		if i := strings.IndexRune(tones, r); i >= 0 {
@@ -39,9 +40,9 @@ func weigh(s string) (letters, marks string) {
 	return l.String(), m.String()
 }
 
-// byGivenName orders people as Vietnamese lists do: by the given name, which stands last, then by the family name and the middle
-// ones. Screens come last.
-func byGivenName(people []device.PersonRow) []device.PersonRow {
+// sortByGivenName returns people in Vietnamese order: by given name (the last word), then by family and middle names.
+// Projector accounts come last.
+func sortByGivenName(people []device.PersonRow) []device.PersonRow {
 	out := slices.Clone(people)
 	parts := make(map[string][4]string, len(out))
 	for _, p := range out {
@@ -54,8 +55,8 @@ func byGivenName(people []device.PersonRow) []device.PersonRow {
 			given, rest = words[n-1], strings.Join(words[:n-1], " ")
 		}
 		var key [4]string
-		key[0], key[1] = weigh(given)
-		key[2], key[3] = weigh(rest)
+		key[0], key[1] = collationKey(given)
+		key[2], key[3] = collationKey(rest)
 		parts[p.Name] = key
 	}
 	slices.SortStableFunc(out, func(a, b device.PersonRow) int {

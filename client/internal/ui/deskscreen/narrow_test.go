@@ -10,16 +10,16 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// A small phone shows every screen whole, with letters of twice the size too.
+// Every page fits a small phone, also at double text size.
 func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	for _, scale := range []float32{1, 2} {
 		for _, language := range []words.Language{words.Vietnamese, words.English} {
-			for name, p := range pagesOf() {
+			for name, p := range narrowPages() {
 				t.Run(name, func(t *testing.T) {
 					words.SetLanguage(language)
 					defer words.SetLanguage(words.Vietnamese)
-					s, c := show(t, newRoom(draft()), p.meeting, theme.Options{Mode: theme.Light, Scale: scale}, fyne.NewSize(360, 640))
+					s, c := showScreen(t, newFakeActions(draftView()), p.meeting, theme.Options{Mode: theme.Light, Scale: scale}, fyne.NewSize(360, 640))
 					if p.then != nil {
 						p.then(s)
 					}
@@ -37,17 +37,17 @@ type narrowPage struct {
 	then    func(*Screen)
 }
 
-func pagesOf() map[string]narrowPage {
+func narrowPages() map[string]narrowPage {
 	return map[string]narrowPage{
-		"home": {"", nil}, "desk": {"m", nil}, "new meeting": {"", (*Screen).newMeeting}, "roster": {"", (*Screen).openRoster}, "rules": {"", (*Screen).openRules}, "rule form": {"", func(s *Screen) { s.editRule(usualRule()) }}, "add to roster": {"", (*Screen).addToRoster},
-		"item":        {"m", func(s *Screen) { s.desk.choose("i1"); s.desk.choose("i2") }},
+		"home": {"", nil}, "desk": {"m", nil}, "new meeting": {"", (*Screen).openNewMeetingForm}, "roster": {"", (*Screen).openRoster}, "rules": {"", (*Screen).openRules}, "rule form": {"", func(s *Screen) { s.editRule(defaultRule()) }}, "add to roster": {"", (*Screen).addToRoster},
+		"item":        {"m", func(s *Screen) { s.desk.selectItem("i1"); s.desk.selectItem("i2") }},
 		"add item":    {"m", func(s *Screen) { s.desk.addItem() }},
 		"people":      {"m", func(s *Screen) { s.desk.openPeople() }},
 		"add people":  {"m", func(s *Screen) { s.desk.addPeople() }},
 		"participant": {"m", func(s *Screen) { s.desk.editParticipant(s.desk.view.People[0]) }},
 		"publish":     {"m", func(s *Screen) { s.desk.openPublish() }},
 		"audience":    {"m", func(s *Screen) { s.desk.chooseAudience("i5") }},
-		"invitations": {"m", func(s *Screen) { s.desk.openInvitations() }},
+		"invitations": {"m", func(s *Screen) { s.desk.openGuestInvitations() }},
 		"document":    {"m", func(s *Screen) { s.desk.openDocument("i2", "b") }},
 		"PIN":         {"", func(s *Screen) { s.showPIN("Lê Thu Hà", "480217") }},
 	}

@@ -16,25 +16,25 @@ import (
 	"phonghop/shared/roster"
 )
 
-// pastePeople opens the page where a table of people is pasted; who would be added shows at once.
-func (s *Screen) pastePeople() {
+// openPastePeople opens the page for pasting a table of people, with a live preview.
+func (s *Screen) openPastePeople() {
 	entry := fynewidget.NewMultiLineEntry()
 	entry.SetMinRowsVisible(6)
 	entry.Wrapping = fyne.TextWrapOff
-	list, foot := pane.NewComponent(), pane.NewComponent()
+	list, footer := pane.NewComponent(), pane.NewComponent()
 	page := pane.Page{Focus: entry}
 	refresh := func() bool {
-		rows := readTable(entry.Text, s.actions.People().People)
-		built := list.Show(rows, func() fyne.CanvasObject { return newcomers(rows) })
-		built = foot.Show(rows, func() fyne.CanvasObject {
-			fit := addable(rows)
-			word := words.N("desk.paste_add", len(fit)-reachable(fit))
-			if n := reachable(fit); n > 0 && n == len(fit) {
+		rows := parseTable(entry.Text, s.actions.People().People)
+		built := list.Show(rows, func() fyne.CanvasObject { return buildImportPreview(rows) })
+		built = footer.Show(rows, func() fyne.CanvasObject {
+			fit := validRows(rows)
+			word := words.N("desk.paste_add", len(fit)-countContactUpdates(fit))
+			if n := countContactUpdates(fit); n > 0 && n == len(fit) {
 				word = words.N("desk.paste_reach", n)
 			}
 			add := widget.NewButton(word, widget.Filled, func() {
 				s.back()
-				s.addAll(fit)
+				s.importPeople(fit)
 			}).WithIcon(icons.Plus)
 			add.SetEnabled(len(fit) > 0)
 			return widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, s.back), add)
@@ -47,18 +47,18 @@ func (s *Screen) pastePeople() {
 	entry.OnChanged = func(string) { refresh() }
 	refresh()
 	page.Refresh = refresh
-	page.Object = pane.FormLayout(words.T("desk.paste_people"), s.back, foot.Object(), widget.NewText(words.T("desk.paste_help"), widget.StyleSecondary),
+	page.Object = pane.FormLayout(words.T("desk.paste_people"), s.back, footer.Object(), widget.NewText(words.T("desk.paste_help"), widget.StyleSecondary),
 		widget.Column(4, labelText(words.T("desk.paste_label")), entry), list.Object())
 	s.stack.Push(page)
 }
 
-// addable are those of a table that can be added.
-func addable(rows []newcomer) []newcomer {
-	return slices.DeleteFunc(slices.Clone(rows), func(r newcomer) bool { return r.wrong != "" })
+// validRows returns the rows that can be imported.
+func validRows(rows []importRow) []importRow {
+	return slices.DeleteFunc(slices.Clone(rows), func(r importRow) bool { return r.errorKey != "" })
 }
 
-// reachable counts those who are on the room's list and are to get an address.
-func reachable(rows []newcomer) (n int) {
+// countContactUpdates counts the rows of people who are already on the roster and only get contact details.
+func countContactUpdates(rows []importRow) (n int) {
 	for _, r := range rows {
 		if r.person.ID != "" {
 			n++
@@ -67,117 +67,118 @@ func reachable(rows []newcomer) (n int) {
 	return n
 }
 
-// newcomers shows what was read from a table.
-func newcomers(rows []newcomer) fyne.CanvasObject {
+// buildImportPreview shows the rows parsed from a pasted table.
+func buildImportPreview(rows []importRow) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
-	for _, r := range rows[:min(len(rows), mostShown)] {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: r.person.Name, Subtitle: joinedBy("\n", joined(r.person.Position, r.person.Unit, words.Number(r.person.Order)), joined(r.contact.Mail, r.contact.Phone)), Compact: true}
+	for _, r := range rows[:min(len(rows), maxListRows)] {
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: r.person.Name, Subtitle: joinNonEmpty("\n", joinWithDot(r.person.Position, r.person.Unit, words.Number(r.person.Order)), joinWithDot(r.contact.Mail, r.contact.Phone)), Compact: true}
 		if r.person.ID != "" {
 			data.Chips = append(data.Chips, widget.NewChip(words.T("desk.paste_contact_new"), widget.ChipAccent))
 		}
-		if r.wrong != "" {
+		if r.errorKey != "" {
 			data.Badge.Icon = icons.TriangleAlert
-			data.Chips = append(data.Chips, widget.NewChip(words.T(r.wrong), widget.ChipNotice))
+			data.Chips = append(data.Chips, widget.NewChip(words.T(r.errorKey), widget.ChipNotice))
 		}
 		objects = append(objects, widget.NewCard(data, nil))
 	}
-	if len(rows) > mostShown {
-		objects = append(objects, widget.NewText(words.T("desk.paste_more", words.Number(len(rows)-mostShown)), widget.StyleSecondary))
+	if len(rows) > maxListRows {
+		objects = append(objects, widget.NewText(words.T("desk.paste_more", words.Number(len(rows)-maxListRows)), widget.StyleSecondary))
 	}
 	return widget.Column(8, objects...)
 }
 
-// arrival is a person being added, with the PIN that is handed to him; who is on the list already gets none.
-type arrival struct {
-	newcomer
-	pin   string
-	known bool
+// importEntry is a person being imported, with a generated PIN. The PIN is not used for people already on the roster.
+type importEntry struct {
+	importRow
+	pin      string
+	existing bool
 }
 
-// intake adds people one after the other, and keeps their PINs until they have been handed over: nobody can read them later.
-type intake struct {
-	screen *Screen
-	people []arrival
-	done   int
-	failed string // refusal code of the one after those that are done
-	copied bool
+// rosterImport adds people one at a time and shows their PINs until they are handed out, because PINs cannot be read
+// later.
+type rosterImport struct {
+	screen      *Screen
+	people      []importEntry
+	done        int
+	refusalCode string // for people[done]
+	copied      bool
 }
 
-// addAll adds people with PINs of their own, and shows these.
-func (s *Screen) addAll(rows []newcomer) {
-	x := &intake{screen: s}
+// importPeople adds people with generated PINs and shows the PINs.
+func (s *Screen) importPeople(rows []importRow) {
+	x := &rosterImport{screen: s}
 	for _, r := range rows {
-		x.people = append(x.people, arrival{newcomer: r, pin: suggestPIN(), known: r.person.ID != ""})
+		x.people = append(x.people, importEntry{importRow: r, pin: generatePIN(), existing: r.person.ID != ""})
 	}
 	part := pane.NewFillComponent()
 	refresh := func() bool {
-		part.Show([]any{x.done, x.failed, x.copied}, x.build)
+		part.Show([]any{x.done, x.refusalCode, x.copied}, x.build)
 		return true
 	}
 	refresh()
 	s.stack.Push(pane.Page{Object: part.Object(), OnBack: x.leave, Refresh: refresh})
-	x.next()
+	x.importNext()
 }
 
-func (x *intake) next() {
+func (x *rosterImport) importNext() {
 	s := x.screen
 	if x.done == len(x.people) {
-		if len(x.added()) == 0 { // no PIN is to be handed over
+		if len(x.added()) == 0 { // there are no PINs to hand out
 			s.back()
-			s.room.tell(words.N("desk.paste_reached", len(x.people)), "")
+			s.roomHistory.setNotice(words.N("desk.paste_reached", len(x.people)), "")
 		}
 		s.Refresh()
 		return
 	}
-	told := s.life.Callback(func(code string) {
-		x.failed = code
+	told := s.lifecycle.Callback(func(code string) {
+		x.refusalCode = code
 		if code == "" {
 			x.done++
-			x.next()
+			x.importNext()
 		}
 		s.Refresh()
 	})
 	p := &x.people[x.done]
 	switch {
-	case !p.known: // by the same id when it is asked for again: the answer may have been lost
+	case !p.existing: // a retry reuses the ID, because the response may have been lost
 		p.person.ID = s.actions.AddPerson(p.person, p.pin, p.contact, told)
 	case s.contacts == nil:
-		s.askContacts(func(code string) {
-			if x.failed = code; code == "" {
-				x.next()
+		s.fetchContacts(func(code string) {
+			if x.refusalCode = code; code == "" {
+				x.importNext()
 			}
 		})
-	default: // what the table does not say stays
+	default: // keep the details that the table leaves empty
 		had := s.contacts[p.person.ID]
 		s.setContact(p.person.ID, roster.Contact{Mail: cmp.Or(p.contact.Mail, had.Mail), Phone: cmp.Or(p.contact.Phone, had.Phone)}, told)
 	}
 }
 
-// added are those who are new in the room.
-func (x *intake) added() []arrival {
-	return slices.DeleteFunc(slices.Clone(x.people[:x.done]), func(p arrival) bool { return p.known })
+// added returns the new people added so far.
+func (x *rosterImport) added() []importEntry {
+	return slices.DeleteFunc(slices.Clone(x.people[:x.done]), func(p importEntry) bool { return p.existing })
 }
 
-// busy tells whether an answer is still to come.
-func (x *intake) busy() bool { return x.failed == "" && x.done < len(x.people) }
+// isBusy reports whether the import is still running.
+func (x *rosterImport) isBusy() bool { return x.refusalCode == "" && x.done < len(x.people) }
 
-func (x *intake) build() fyne.CanvasObject {
+func (x *rosterImport) build() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	switch {
-	case x.failed != "":
-		objects = append(objects, widget.NewBanner(widget.BannerError, words.T("desk.paste_stopped", x.people[x.done].person.Name, words.Refusal(x.failed)), words.T("desk.paste_go_on"), func() {
-			x.failed = ""
-			x.next()
+	case x.refusalCode != "":
+		objects = append(objects, widget.NewBanner(widget.BannerError, words.T("desk.paste_stopped", x.people[x.done].person.Name, words.Refusal(x.refusalCode)), words.T("desk.paste_go_on"), func() {
+			x.refusalCode = ""
+			x.importNext()
 			x.screen.Refresh()
 		}))
-	case x.busy():
+	case x.isBusy():
 		objects = append(objects, widget.NewText(words.T("desk.paste_adding", x.done, len(x.people)), widget.StyleSecondary))
 	case x.copied:
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("desk.copied"), "", nil))
 	}
 	objects = append(objects, widget.NewText(words.T("desk.pin_once"), widget.StyleSecondary))
 	for _, p := range x.added() {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: joined(p.person.Name, grouped(p.pin)), Subtitle: joined(p.person.Position, p.person.Unit), Compact: true}, nil))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: joinWithDot(p.person.Name, formatPIN(p.pin)), Subtitle: joinWithDot(p.person.Position, p.person.Unit), Compact: true}, nil))
 	}
 	list := widget.NewButton(words.T("desk.copy_list"), widget.Outlined, func() {
 		fyne.CurrentApp().Clipboard().SetContent(x.text())
@@ -186,26 +187,26 @@ func (x *intake) build() fyne.CanvasObject {
 	}).WithIcon(icons.Copy)
 	list.SetEnabled(len(x.added()) > 0)
 	done := widget.NewButton(words.T("common.done"), widget.Filled, x.leave)
-	done.SetEnabled(!x.busy())
+	done.SetEnabled(!x.isBusy())
 	return pane.FormLayout(words.T("desk.paste_pins"), x.leave, widget.Flow(theme.Gap, list, done), objects...)
 }
 
-// text is the list as a table for a spreadsheet. A blank in the PIN keeps its leading noughts there.
-func (x *intake) text() string {
+// text returns the list as tab-separated text. The space in each PIN stops spreadsheets from dropping leading zeros.
+func (x *rosterImport) text() string {
 	var b strings.Builder
 	for _, p := range x.added() {
-		b.WriteString(strings.Join([]string{p.person.Name, p.person.Position, p.person.Unit, grouped(p.pin)}, "\t") + "\n")
+		b.WriteString(strings.Join([]string{p.person.Name, p.person.Position, p.person.Unit, formatPIN(p.pin)}, "\t") + "\n")
 	}
 	return b.String()
 }
 
-// leave goes back; it asks first while PINs are on the screen that nobody has copied.
-func (x *intake) leave() {
+// leave closes the page, asking first if it shows PINs that were not copied.
+func (x *rosterImport) leave() {
 	switch {
-	case x.busy():
+	case x.isBusy():
 	case x.copied || len(x.added()) == 0:
 		x.screen.back()
 	default:
-		x.screen.ask(widget.Confirmation{Title: words.T("desk.paste_leave_ask"), Help: words.T("desk.pin_once"), Yes: words.T("common.yes"), No: words.T("common.no")}, func() { x.screen.back() })
+		x.screen.confirm(widget.Confirmation{Title: words.T("desk.paste_leave_ask"), Help: words.T("desk.pin_once"), Yes: words.T("common.yes"), No: words.T("common.no")}, func() { x.screen.back() })
 	}
 }

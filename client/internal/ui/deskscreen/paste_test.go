@@ -17,16 +17,17 @@ import (
 	"phonghop/shared/roster"
 )
 
-const table = "STT\tHọ và tên\tChức vụ\tĐơn vị\n1\tVũ Thị Mai\tTrưởng phòng\tSở Y tế\n2\tLê Thu Hà\tGiám đốc\tSở Tài chính\n\n3\tĐặng  Văn Ước\t\"Chuyên viên\nchính\"\t\n"
+const sampleTable = "STT\tHọ và tên\tChức vụ\tĐơn vị\n1\tVũ Thị Mai\tTrưởng phòng\tSở Y tế\n2\tLê Thu Hà\tGiám đốc\tSở Tài chính\n\n3\tĐặng  Văn Ước\t\"Chuyên viên\nchính\"\t\n"
 
-// withAddresses has somebody new, somebody on the list whose address is new, one who is there already, and a wrong address.
-const withAddresses = "Họ và tên\tChức vụ\tĐơn vị\tThư điện tử\tĐiện thoại\nVũ Thị Mai\tTrưởng phòng\tSở Y tế\tmai.vu@hailam.gov.vn\t912 345 678\n" +
+// tableWithContacts has a new person, a known person with a new address, a known person without one, and an invalid
+// address.
+const tableWithContacts = "Họ và tên\tChức vụ\tĐơn vị\tThư điện tử\tĐiện thoại\nVũ Thị Mai\tTrưởng phòng\tSở Y tế\tmai.vu@hailam.gov.vn\t912 345 678\n" +
 	"Lê Thu Hà\tGiám đốc\tSở Tài chính\tha.le@hailam.gov.vn\t\nĐỗ Văn Hưng\tGiám đốc\tSở Xây dựng\nĐặng Văn Ước\tChuyên viên\t\tuoc@\n"
 
-func fillTable(s *Screen) { pasteEntry(s).SetText(table) }
+func fillTable(s *Screen) { pasteEntry(s).SetText(sampleTable) }
 
 func pasteEntry(s *Screen) *fynewidget.Entry {
-	for _, e := range found[*fynewidget.Entry](fyne.CurrentApp().Driver().CanvasForObject(s.Object())) {
+	for _, e := range findAll[*fynewidget.Entry](fyne.CurrentApp().Driver().CanvasForObject(s.Object())) {
 		if e.MultiLine {
 			return e
 		}
@@ -34,18 +35,18 @@ func pasteEntry(s *Screen) *fynewidget.Entry {
 	return nil
 }
 
-func TestReadTable(t *testing.T) {
-	show := func(rows []newcomer) string {
+func TestParseTable(t *testing.T) {
+	show := func(rows []importRow) string {
 		var out []string
 		for _, r := range rows {
-			out = append(out, fmt.Sprintf("%s|%s|%s|%d|%s", r.person.Name, r.person.Position, r.person.Unit, r.person.Order, strings.TrimPrefix(r.wrong, "desk.paste_")))
+			out = append(out, fmt.Sprintf("%s|%s|%s|%d|%s", r.person.Name, r.person.Position, r.person.Unit, r.person.Order, strings.TrimPrefix(r.errorKey, "desk.paste_")))
 		}
 		return strings.Join(out, "; ")
 	}
 	known := []device.PersonRow{{Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Order: 20}, {Name: "Màn hình", Screen: true, Order: 900}}
 	for pasted, want := range map[string]string{
-		"":    "",
-		table: "Vũ Thị Mai|Trưởng phòng|Sở Y tế|1|; Lê Thu Hà|Giám đốc|Sở Tài chính|2|known; Đặng Văn Ước|Chuyên viên chính||3|",
+		"":          "",
+		sampleTable: "Vũ Thị Mai|Trưởng phòng|Sở Y tế|1|; Lê Thu Hà|Giám đốc|Sở Tài chính|2|known; Đặng Văn Ước|Chuyên viên chính||3|",
 		"Vũ Mai\tTrưởng phòng\tSở Y tế\t7\r\nAn\r\n": "Vũ Mai|Trưởng phòng|Sở Y tế|7|; An|||40|",
 		"3\tVũ Mai\tTrưởng phòng":                    "Vũ Mai|Trưởng phòng||3|",
 		"Đơn vị\tTên\nSở Y tế\tMai":                  "Mai||Sở Y tế|30|",
@@ -54,7 +55,7 @@ func TestReadTable(t *testing.T) {
 		"An\t\t\t-5\nBa\t\t\t9999999\nCa\t\t\tmười":  "An|||30|; Ba|||40|; Ca|||50|",
 		"\t\t\t\n \t":                                "",
 	} {
-		if got := show(readTable(pasted, known)); got != want {
+		if got := show(parseTable(pasted, known)); got != want {
 			t.Errorf("%q:\n%s, want\n%s", pasted, got, want)
 		}
 	}
@@ -63,45 +64,45 @@ func TestReadTable(t *testing.T) {
 		"1\tAn\tx\ty\tan@hailam.vn\t0912.345.678":                      {Mail: "an@hailam.vn", Phone: "0912345678"},
 		"An\tx\ty\t5\tghi chú":                                         {},
 	} {
-		if rows := readTable(pasted, known); len(rows) != 1 || rows[0].contact != want || rows[0].wrong != "" {
+		if rows := parseTable(pasted, known); len(rows) != 1 || rows[0].contact != want || rows[0].errorKey != "" {
 			t.Errorf("%q: %+v", pasted, rows)
 		}
 	}
-	if rows := readTable("Tên\tEmail\nAn\tan@", known); rows[0].wrong != "desk.paste_contact" {
+	if rows := parseTable("Tên\tEmail\nAn\tan@", known); rows[0].errorKey != "desk.paste_contact" {
 		t.Errorf("a wrong address is %+v", rows)
 	}
-	if rows := readTable(strings.Repeat("An\n", 1000), nil); len(rows) != mostPasted {
+	if rows := parseTable(strings.Repeat("An\n", 1000), nil); len(rows) != maxPastedRows {
 		t.Errorf("%d people", len(rows))
 	}
-	if rows := readTable(strings.Repeat("x", roster.MaxName+1), nil); len(rows) != 1 || rows[0].wrong != "desk.paste_too_long" {
+	if rows := parseTable(strings.Repeat("x", roster.MaxName+1), nil); len(rows) != 1 || rows[0].errorKey != "desk.paste_too_long" {
 		t.Errorf("a name that is too long: %+v", rows)
 	}
 }
 
-// Whatever is pasted, who is found can be added.
+// Every row parsed without an error must be a valid person.
 func FuzzReadTable(f *testing.F) {
-	f.Add(table)
+	f.Add(sampleTable)
 	f.Add("\"a\t\"\"\nb\x00\t\xff")
 	f.Fuzz(func(t *testing.T, pasted string) {
-		for _, r := range readTable(pasted, nil) {
+		for _, r := range parseTable(pasted, nil) {
 			p := r.person
 			if p.Name == "" || p.Order < 1 || p.Order > roster.MaxOrder {
 				t.Errorf("%+v", p)
 			}
-			if r.wrong == "" && (!utf8.ValidString(p.Name+p.Position+p.Unit) || utf8.RuneCountInString(p.Name) > roster.MaxName) {
+			if r.errorKey == "" && (!utf8.ValidString(p.Name+p.Position+p.Unit) || utf8.RuneCountInString(p.Name) > roster.MaxName) {
 				t.Errorf("%+v", p)
 			}
 		}
 	})
 }
 
-func TestByGivenName(t *testing.T) {
+func TestSortByGivenName(t *testing.T) {
 	var people []device.PersonRow
 	for _, n := range []string{"Trần Văn Đức", "Nguyễn Thị Ánh", "Lê An", "Phạm Văn Dũng", "Bùi Ân", "Nguyễn Văn Anh", "Nguyễn Thị Hoà", "Đỗ Thị Hòa", "Đinh Hóa", "", "Y"} {
 		people = append(people, device.PersonRow{Name: n})
 	}
 	var got []string
-	for _, p := range byGivenName(people) {
+	for _, p := range sortByGivenName(people) {
 		got = append(got, p.Name)
 	}
 	want := []string{"", "Lê An", "Nguyễn Văn Anh", "Nguyễn Thị Ánh", "Bùi Ân", "Phạm Văn Dũng", "Trần Văn Đức"}
@@ -113,28 +114,28 @@ func TestByGivenName(t *testing.T) {
 	}
 }
 
-// A pasted table is added person by person; a refusal stops it and can be gone past; the PINs are shown this once, for all who
-// were added, and can be copied.
+// People are added one at a time. A refusal pauses the import, which can be resumed. The PINs are shown once and can
+// be copied.
 func TestPastePeople(t *testing.T) {
-	on(t, "", draft(), func(b bench) {
+	withDesk(t, "", draftView(), func(b harness) {
 		b.press(words.T("desk.roster"))
 		b.press(words.T("desk.paste_people"))
 		fillTable(b.s)
-		if !b.says(words.T("desk.paste_known")) {
+		if !b.showsText(words.T("desk.paste_known")) {
 			t.Error("who is on the list already is not told")
 		}
 		b.press(words.N("desk.paste_add", 2))
-		b.want("add person Vũ Thị Mai|Trưởng phòng|Sở Y tế|1|false|person PIN 6 digits")
-		b.s.Back() // not while an answer is to come
-		b.r.done[0]("")
-		b.r.done[1]("network")
-		if !b.says(words.Refusal("network")) {
+		b.wantCalls("add person Vũ Thị Mai|Trưởng phòng|Sở Y tế|1|false|person PIN 6 digits")
+		b.s.Back() // ignored while a request is pending
+		b.r.pending[0]("")
+		b.r.pending[1]("network")
+		if !b.showsText(words.Refusal("network")) {
 			t.Fatal("the refusal is not told")
 		}
 		b.press(words.T("desk.paste_go_on"))
-		b.r.done[2]("")
-		if len(b.r.asked) != 3 || b.r.asked[1] != b.r.asked[2] {
-			t.Errorf("asked for %q", b.r.asked)
+		b.r.pending[2]("")
+		if len(b.r.calls) != 3 || b.r.calls[1] != b.r.calls[2] {
+			t.Errorf("asked for %q", b.r.calls)
 		}
 		b.press(words.T("common.done"))
 		b.press(words.T("common.no")) // the PINs were not copied yet
@@ -151,40 +152,40 @@ func TestPastePeople(t *testing.T) {
 	})
 }
 
-// Whoever is on the list already gets the address that the table has, and keeps what it does not say.
+// People already on the roster get the table's contact details and keep those that it omits.
 func TestAPastedTableHasAddresses(t *testing.T) {
-	on(t, "", draft(), func(b bench) {
+	withDesk(t, "", draftView(), func(b harness) {
 		b.r.contacts = map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha@cu.vn", Phone: "0912345678"}}
 		b.press(words.T("desk.roster"))
 		b.press(words.T("desk.paste_people"))
 		pasteEntry(b.s).SetText("Họ và tên\tChức vụ\tĐơn vị\tEmail\nLê Thu Hà\tGiám đốc\tSở Tài chính\tha@hailam.vn\n")
 		b.press(words.N("desk.paste_reach", 1))
-		b.want("contact ha ha@hailam.vn|0912345678")
-		b.r.done[0]("")
-		if b.s.stack.Depth() != 1 || !b.says(words.N("desk.paste_reached", 1)) {
+		b.wantCalls("contact ha ha@hailam.vn|0912345678")
+		b.r.pending[0]("")
+		if b.s.stack.Depth() != 1 || !b.showsText(words.N("desk.paste_reached", 1)) {
 			t.Errorf("%d pages, and it is not said what was done", b.s.stack.Depth())
 		}
 	})
 }
 
-// A delegate without his PIN stands at the door: one press.
+// Resetting a forgotten PIN takes one tap.
 func TestResetPIN(t *testing.T) {
-	on(t, "", draft(), func(b bench) {
+	withDesk(t, "", draftView(), func(b harness) {
 		b.press(words.T("desk.roster"))
-		b.open("Lê Thu Hà")
+		b.tapCard("Lê Thu Hà")
 		b.press(words.T("desk.new_pin"))
 		var pin string
-		if _, err := fmt.Sscanf(b.r.asked[0], `pin ha "" %s`, &pin); err != nil || len(pin) != widget.MinPIN {
-			t.Fatalf("asked for %q", b.r.asked)
+		if _, err := fmt.Sscanf(b.r.calls[0], `pin ha "" %s`, &pin); err != nil || len(pin) != widget.MinPIN {
+			t.Fatalf("asked for %q", b.r.calls)
 		}
-		b.r.done[0]("")
-		if !b.says(grouped(pin)) {
+		b.r.pending[0]("")
+		if !b.showsText(formatPIN(pin)) {
 			t.Error("the PIN is not shown")
 		}
 		b.press(words.T("common.done"))
 		b.press(words.T("desk.new_pin"))
-		b.r.done[1]("forbidden")
-		if !b.says(words.Refusal("forbidden")) {
+		b.r.pending[1]("forbidden")
+		if !b.showsText(words.Refusal("forbidden")) {
 			t.Error("the refusal is not told")
 		}
 	})

@@ -18,19 +18,19 @@ import (
 	"phonghop/shared/text"
 )
 
-// functions are those a person can be given here, in the order of functionWords.
-var functions = []meeting.Role{meeting.Chair, meeting.Secretary, meeting.Guest, meeting.Projector}
+// assignableRoles lists the roles that can be given here, in the order of roleLabels.
+var assignableRoles = []meeting.Role{meeting.Chair, meeting.Secretary, meeting.Guest, meeting.Projector}
 
-func functionWords() []string {
+func roleLabels() []string {
 	return []string{words.T("role.chair"), words.T("role.secretary"), words.T("role.guest"), words.T("role.projector")}
 }
 
-// partWords name what a person can be when he is added: one word for the usual cases.
-func partWords() []string {
+// rolePresetLabels returns the labels of the common role combinations offered when people are added.
+func rolePresetLabels() []string {
 	return []string{words.T("role.member"), words.T("role.delegate"), words.T("role.guest"), words.T("role.chair"), words.T("role.secretary"), words.T("role.projector")}
 }
 
-// participantAs makes a participant of one of partWords.
+// participantAs returns a participant with the preset at index part of rolePresetLabels.
 func participantAs(id meeting.PersonID, part int) meeting.Participant {
 	p := meeting.Participant{Person: id}
 	switch part {
@@ -48,7 +48,8 @@ func participantAs(id meeting.PersonID, part int) meeting.Participant {
 	return p
 }
 
-// participantAs is a person in one of partWords. The Chairman is known by his position, as long as the meeting has none.
+// participantAs returns a participant with the given preset. If the meeting has no Chairman yet, a member whose
+// position says so becomes the Chairman.
 func (d *desk) participantAs(id meeting.PersonID, part int) meeting.Participant {
 	p := participantAs(id, part)
 	position := ""
@@ -57,11 +58,11 @@ func (d *desk) participantAs(id meeting.PersonID, part int) meeting.Participant 
 	}
 	d.reload()
 	_, there := d.chairman()
-	p.Chairman = !there && p.Member && headsCommittee(position)
+	p.Chairman = !there && p.Member && isChairmanPosition(position)
 	return p
 }
 
-// chairman finds the Chairman of the committee among those who take part.
+// chairman returns the participant who is the Chairman of the committee.
 func (d *desk) chairman() (preparing.ParticipantRow, bool) {
 	at := slices.IndexFunc(d.view.People, func(p preparing.ParticipantRow) bool { return p.Chairman })
 	if at < 0 {
@@ -70,9 +71,9 @@ func (d *desk) chairman() (preparing.ParticipantRow, bool) {
 	return d.view.People[at], true
 }
 
-// headsCommittee tells from a position whether it is the Chairman of a People's Committee: "Phó Bí thư Tỉnh ủy, Chủ tịch UBND tỉnh" is, a
-// deputy or the chairman of another body is not.
-func headsCommittee(position string) bool {
+// isChairmanPosition reports whether a position is that of the Chairman of a People's Committee, such as "Phó Bí thư
+// Tỉnh ủy, Chủ tịch UBND tỉnh". Deputies and chairmen of other bodies do not match.
+func isChairmanPosition(position string) bool {
 	position = strings.ReplaceAll(text.Fold(position), "uy ban nhan dan", "ubnd")
 	for _, part := range strings.FieldsFunc(position, func(r rune) bool { return r == ',' || r == ';' }) {
 		part = strings.Join(strings.Fields(part), " ")
@@ -83,8 +84,9 @@ func headsCommittee(position string) bool {
 	return false
 }
 
-// setPart gives somebody his part. The committee has one Chairman: who becomes it takes that over.
-func (d *desk) setPart(want meeting.Participant) string {
+// saveParticipant saves a participant. The committee has only one Chairman, so a new Chairman replaces the previous
+// one.
+func (d *desk) saveParticipant(want meeting.Participant) string {
 	if old, ok := d.chairman(); ok && want.Chairman && old.Person != want.Person {
 		old.Chairman = false
 		if code := d.screen.actions.SetParticipant(d.id, old.Participant); code != "" {
@@ -94,14 +96,14 @@ func (d *desk) setPart(want meeting.Participant) string {
 	return d.screen.actions.SetParticipant(d.id, want)
 }
 
-// openPeople lists who takes part in the meeting.
+// openPeople lists the participants of the meeting.
 func (d *desk) openPeople() {
 	s := d.screen
 	s.push(func() (any, bool) {
 		return []any{d.view.People, d.view.CanEdit, len(d.view.NonParticipants)}, d.view.Exists
 	}, func() fyne.CanvasObject {
 		v := d.view
-		objects := []fyne.CanvasObject{widget.NewText(d.whoText(), widget.StyleSecondary)}
+		objects := []fyne.CanvasObject{widget.NewText(d.participantSummary(), widget.StyleSecondary)}
 		if v.CanEdit {
 			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(words.T("desk.add_person"), widget.Filled, d.addPeople).WithIcon(icons.Plus)))
 		}
@@ -113,41 +115,41 @@ func (d *desk) openPeople() {
 			if v.CanEdit {
 				open = func() { d.editParticipant(p) }
 			}
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: partIcon(p)}, Title: p.Name, Subtitle: d.partText(p), Chips: partChips(p), Chevron: v.CanEdit}, open))
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: participantIcon(p)}, Title: p.Name, Subtitle: d.participantDetails(p), Chips: roleChips(p), Chevron: v.CanEdit}, open))
 		}
 		return pane.FormLayout(words.T("desk.people"), s.back, nil, objects...)
 	})
 }
 
-func partIcon(p preparing.ParticipantRow) icons.Name {
+func participantIcon(p preparing.ParticipantRow) icons.Name {
 	if p.Has(meeting.Projector) {
 		return icons.Monitor
 	}
 	return icons.User
 }
 
-func (d *desk) partText(p preparing.ParticipantRow) string {
-	out := joined(p.Position, p.Unit)
+func (d *desk) participantDetails(p preparing.ParticipantRow) string {
+	out := joinWithDot(p.Position, p.Unit)
 	if p.StandInFor != "" {
 		if principal, ok := d.participant(p.StandInFor); ok {
-			out = joinedBy("\n", out, words.T("role.stand_in_for", p.Name, principal.Name))
+			out = joinNonEmpty("\n", out, words.T("role.stand_in_for", p.Name, principal.Name))
 		}
 	}
 	if !p.InRoster {
-		out = joinedBy("\n", out, words.T("desk.not_in_roster"))
+		out = joinNonEmpty("\n", out, words.T("desk.not_in_roster"))
 	}
 	return out
 }
 
-func partChips(p preparing.ParticipantRow) []*widget.Chip {
+func roleChips(p preparing.ParticipantRow) []*widget.Chip {
 	var chips []*widget.Chip
-	for i, f := range functions {
+	for i, f := range assignableRoles {
 		if p.Has(f) {
 			kind := widget.ChipNeutral
 			if f == meeting.Chair || f == meeting.Secretary {
 				kind = widget.ChipAccent
 			}
-			chips = append(chips, widget.NewChip(functionWords()[i], kind))
+			chips = append(chips, widget.NewChip(roleLabels()[i], kind))
 		}
 	}
 	switch {
@@ -163,19 +165,19 @@ func partChips(p preparing.ParticipantRow) []*widget.Chip {
 	return chips
 }
 
-// addPeople takes people of the room into the meeting, several at once, all in the same part.
+// addPeople lets the user add several people from the roster to the meeting, all with the same role.
 func (d *desk) addPeople() {
 	s := d.screen
-	p := newPicker(d.view.NonParticipants, nil)
-	p.many = true
-	part := newOptions(false, partWords(), 0)
-	p.top = part.object(words.T("desk.add_as"))
+	p := newPersonPicker(d.view.NonParticipants, nil)
+	p.multiple = true
+	part := newOptionGroup(false, rolePresetLabels(), 0)
+	p.header = part.object(words.T("desk.add_as"))
 	failure := pane.NewComponent()
 	var page pane.Page
 	var added []meeting.PersonID
 	add := widget.NewButton(words.T("desk.add_person"), widget.Filled, func() {
 		as := part.index()
-		for _, id := range p.picked() {
+		for _, id := range p.selectedIDs() {
 			if code := s.actions.SetParticipant(d.id, d.participantAs(id, as)); code != "" {
 				failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, words.Refusal(code), "", nil) })
 				page.Object.Refresh()
@@ -185,7 +187,7 @@ func (d *desk) addPeople() {
 			added = append(added, id)
 		}
 		if len(added) > 0 {
-			d.did(step{what: words.N("desk.did_people", len(added)), undo: func() string { return d.removeAll(added) }, redo: func() string {
+			d.recordStep(undoStep{description: words.N("desk.did_people", len(added)), undo: func() string { return d.removeParticipants(added) }, redo: func() string {
 				for _, id := range added {
 					if code := s.actions.SetParticipant(d.id, d.participantAs(id, as)); code != "" {
 						return code
@@ -195,7 +197,7 @@ func (d *desk) addPeople() {
 			}})
 		}
 		s.back()
-		d.took("")
+		d.showResult("")
 	})
 	add.SetEnabled(false)
 	p.onChange = func(n int) {
@@ -209,8 +211,8 @@ func (d *desk) addPeople() {
 	s.stack.Push(page)
 }
 
-// removeAll takes people off the meeting again.
-func (d *desk) removeAll(people []meeting.PersonID) string {
+// removeParticipants removes people from the meeting and stops at the first refusal.
+func (d *desk) removeParticipants(people []meeting.PersonID) string {
 	for _, id := range people {
 		if code := d.screen.actions.RemoveParticipant(d.id, id); code != "" {
 			return code
@@ -219,7 +221,7 @@ func (d *desk) removeAll(people []meeting.PersonID) string {
 	return ""
 }
 
-// removeParticipant takes somebody off the meeting. Put back, he sees what he saw.
+// removeParticipant removes a person from the meeting. Undo also restores them to the audiences of items.
 func (d *desk) removeParticipant(p preparing.ParticipantRow) string {
 	a := d.screen.actions
 	var named []agenda.ItemRow
@@ -231,10 +233,10 @@ func (d *desk) removeParticipant(p preparing.ParticipantRow) string {
 	remove := func() string { return a.RemoveParticipant(d.id, p.Person) }
 	code := remove()
 	if code == "" {
-		d.did(step{what: words.T("desk.did_person_remove", p.Name), redo: remove, undo: func() string {
+		d.recordStep(undoStep{description: words.T("desk.did_person_remove", p.Name), redo: remove, undo: func() string {
 			code := a.SetParticipant(d.id, p.Participant)
 			for _, was := range named {
-				if i, ok := d.find(was.ID); ok && code == "" && !slices.Contains(i.Audience, p.Person) {
+				if i, ok := d.findItem(was.ID); ok && code == "" && !slices.Contains(i.Audience, p.Person) {
 					code = a.SetAudience(d.id, i.ID, i.Restricted, append(slices.Clone(i.Audience), p.Person), i.WiderThanParent)
 				}
 			}
@@ -244,103 +246,104 @@ func (d *desk) removeParticipant(p preparing.ParticipantRow) string {
 	return code
 }
 
-// partFields are the fields of what a person does in the meeting.
-type partFields struct {
+// participantFields holds the fields for a participant's roles.
+type participantFields struct {
 	form    *form
-	fns     *options
-	member  *options
-	standIn *standIn
-	edit    edit[meeting.Participant]
+	roles   *optionGroup
+	member  *optionGroup
+	standIn *standInField
+	edit    editSession[meeting.Participant]
 }
 
-// editParticipant opens what a person does in the meeting, which saves itself, and the way to take him off it.
+// editParticipant opens the autosaving form for a participant's roles, with a button to remove them.
 func (d *desk) editParticipant(p preparing.ParticipantRow) {
 	s := d.screen
-	x := &partFields{form: newForm(s, "part", d.id, string(p.Person)), fns: newOptions(true, functionWords()), member: newOptions(true, []string{words.T("desk.is_member"), words.T("desk.is_chairman")}), standIn: d.newStandIn(p)}
-	x.edit = edit[meeting.Participant]{desk: d, base: p.Participant, merged: mergedParticipant, same: sameParticipant,
-		now:  func() (meeting.Participant, bool) { now, ok := d.participant(p.Person); return now.Participant, ok },
-		set:  func(_, want meeting.Participant) string { return d.setPart(want) },
-		what: func() string { return words.T("desk.did_person", p.Name) }}
-	x.show(p.Participant)
-	x.fns.onChange, x.member.onChange, x.standIn.onChange = x.form.changed, x.form.changed, x.form.changed
-	x.form.rest = func() any {
-		return []any{slices.Clone(x.fns.chosen), slices.Clone(x.member.chosen), x.standIn.principal}
+	x := &participantFields{form: newForm(s, "part", d.id, string(p.Person)), roles: newOptionGroup(true, roleLabels()), member: newOptionGroup(true, []string{words.T("desk.is_member"), words.T("desk.is_chairman")}), standIn: d.newStandInField(p)}
+	x.edit = editSession[meeting.Participant]{desk: d, base: p.Participant, merge: mergeParticipant, equal: sameParticipant,
+		current:  func() (meeting.Participant, bool) { now, ok := d.participant(p.Person); return now.Participant, ok },
+		set:      func(_, want meeting.Participant) string { return d.saveParticipant(want) },
+		describe: func() string { return words.T("desk.did_person", p.Name) }}
+	x.fill(p.Participant)
+	x.roles.onChange, x.member.onChange, x.standIn.onChange = x.form.scheduleAutosave, x.form.scheduleAutosave, x.form.scheduleAutosave
+	x.form.extraState = func() any {
+		return []any{slices.Clone(x.roles.chosen), slices.Clone(x.member.chosen), x.standIn.principal}
 	}
-	x.form.live = func() string { return x.edit.keep(x.read()) }
-	x.form.watch = x.follow
+	x.form.autosave = func() string { return x.edit.save(x.read()) }
+	x.form.onModelChange = x.applyRemote
 	remove := widget.NewButton(words.T("desk.remove_participant"), widget.Danger, func() {
-		s.ask(widget.Confirmation{Title: words.T("desk.remove_participant_ask", p.Name), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destructive: true},
+		s.confirm(widget.Confirmation{Title: words.T("desk.remove_participant_ask", p.Name), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destructive: true},
 			func() {
-				x.form.keep()
+				x.form.flush()
 				now, _ := d.participant(p.Person)
 				if code := d.removeParticipant(now); code != "" {
-					x.form.fail(code)
+					x.form.showRefusal(code)
 					return
 				}
-				x.form.away()
+				x.form.close()
 			})
 	}).WithIcon(icons.Trash2)
-	objects := append([]fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(joined(p.Position, p.Unit), widget.StyleSecondary)}, d.renamed(x.form, p)...)
+	objects := append([]fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(joinWithDot(p.Position, p.Unit), widget.StyleSecondary)}, d.nameUpdatePanel(x.form, p)...)
 	x.form.open(words.T("desk.person_role"), words.T("common.done"), append(objects,
-		x.fns.object(words.T("desk.functions")), x.member.object(words.T("desk.roll")), widget.Column(4, labelText(words.T("desk.stand_in")), x.standIn.card), widget.NewText(words.T("desk.functions_help"), widget.StyleSecondary), widget.Flow(theme.Gap, remove))...)
+		x.roles.object(words.T("desk.functions")), x.member.object(words.T("desk.roll")), widget.Column(4, labelText(words.T("desk.stand_in")), x.standIn.card), widget.NewText(words.T("desk.functions_help"), widget.StyleSecondary), widget.Flow(theme.Gap, remove))...)
 }
 
-// renamed offers name and position as the room has them now: a meeting keeps those that it was given until somebody wishes for others.
-func (d *desk) renamed(f *form, p preparing.ParticipantRow) []fyne.CanvasObject {
+// nameUpdatePanel offers to copy a person's current name and position from the roster. A meeting keeps its own copy
+// until the user asks for the update.
+func (d *desk) nameUpdatePanel(f *form, p preparing.ParticipantRow) []fyne.CanvasObject {
 	now, ok := d.screen.rosterPerson(p.Person)
 	if !ok || now.Name == p.Name && now.Position == p.Position && now.Unit == p.Unit {
 		return nil
 	}
 	take := widget.NewButton(words.T("desk.take_name"), widget.Outlined, func() {
-		f.keep()
+		f.flush()
 		part, _ := d.participant(p.Person)
 		want := part.Participant
 		want.Name, want.Position, want.Unit, want.Order = now.Name, now.Position, now.Unit, now.Order
-		code := d.setPart(want)
-		f.fail(code)
+		code := d.saveParticipant(want)
+		f.showRefusal(code)
 		if code == "" {
-			f.away()
-			d.took("")
+			f.close()
+			d.showResult("")
 		}
 	}).WithIcon(icons.RefreshCw)
-	return []fyne.CanvasObject{widget.NewPanel(widget.Column(8, widget.NewText(words.T("desk.name_now", joined(now.Name, joined(now.Position, now.Unit))), widget.StyleBody), widget.Flow(theme.Gap, take)))}
+	return []fyne.CanvasObject{widget.NewPanel(widget.Column(8, widget.NewText(words.T("desk.name_now", joinWithDot(now.Name, joinWithDot(now.Position, now.Unit))), widget.StyleBody), widget.Flow(theme.Gap, take)))}
 }
 
-// show fills the fields.
-func (x *partFields) show(p meeting.Participant) {
-	for i, fn := range functions {
-		x.fns.choose(i, p.Has(fn))
+// fill sets the fields from p.
+func (x *participantFields) fill(p meeting.Participant) {
+	for i, fn := range assignableRoles {
+		x.roles.set(i, p.Has(fn))
 	}
-	x.member.choose(0, p.Member)
-	x.member.choose(1, p.Chairman)
+	x.member.set(0, p.Member)
+	x.member.set(1, p.Chairman)
 	x.standIn.principal = p.StandInFor
-	x.standIn.paint()
+	x.standIn.updateCard()
 }
 
-// read takes the fields over into what the person was.
-func (x *partFields) read() meeting.Participant {
+// read returns the participant with the values of the fields applied.
+func (x *participantFields) read() meeting.Participant {
 	chosen := meeting.Participant{Member: x.member.chosen[0] || x.member.chosen[1], Chairman: x.member.chosen[1], StandInFor: x.standIn.principal}
-	for i, fn := range functions {
-		if x.fns.chosen[i] {
+	for i, fn := range assignableRoles {
+		if x.roles.chosen[i] {
 			chosen.Roles = append(chosen.Roles, fn)
 		}
 	}
 	if chosen.Member {
-		chosen.StandInFor = "" // a member is there for himself
+		chosen.StandInFor = "" // a member cannot be a stand-in
 	}
-	return mergedParticipant(x.edit.base, x.edit.base, chosen, false)
+	return mergeParticipant(x.edit.base, x.edit.base, chosen, false)
 }
 
-// follow shows what somebody else has changed meanwhile.
-func (x *partFields) follow() {
-	if now, ok := x.edit.now(); ok {
-		x.show(mergedParticipant(x.read(), x.edit.base, now, true))
+// applyRemote shows changes made by other users.
+func (x *participantFields) applyRemote() {
+	if now, ok := x.edit.current(); ok {
+		x.fill(mergeParticipant(x.read(), x.edit.base, now, true))
 		x.edit.base = now
 	}
 }
 
-// standIn is the choice of the absent member a person stands in for.
-type standIn struct {
+// standInField selects the absent member for whom a person stands in.
+type standInField struct {
 	desk      *desk
 	person    meeting.PersonID
 	principal meeting.PersonID
@@ -348,23 +351,23 @@ type standIn struct {
 	onChange  func()
 }
 
-func (d *desk) newStandIn(p preparing.ParticipantRow) *standIn {
-	s := &standIn{desk: d, person: p.Person, principal: p.StandInFor}
+func (d *desk) newStandInField(p preparing.ParticipantRow) *standInField {
+	s := &standInField{desk: d, person: p.Person, principal: p.StandInFor}
 	s.card = widget.NewCard(widget.CardData{}, s.pick)
-	s.paint()
+	s.updateCard()
 	return s
 }
 
-func (s *standIn) paint() {
+func (s *standInField) updateCard() {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: words.T("desk.no_stand_in"), Chevron: true}
 	if p, ok := s.desk.participant(s.principal); ok {
-		data.Title, data.Subtitle = p.Name, joined(p.Position, p.Unit)
+		data.Title, data.Subtitle = p.Name, joinWithDot(p.Position, p.Unit)
 	}
 	s.card.Set(data)
 }
 
-// pick lists for whom somebody can stand in: those of whom an answer to the invitation is expected.
-func (s *standIn) pick() {
+// pick lists the possible principals: the people who are expected to reply to the invitation.
+func (s *standInField) pick() {
 	screen := s.desk.screen
 	var members []device.PersonRow
 	for _, p := range s.desk.view.People {
@@ -372,10 +375,10 @@ func (s *standIn) pick() {
 			members = append(members, device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit})
 		}
 	}
-	list := newPicker(members, []meeting.PersonID{s.principal})
+	list := newPersonPicker(members, []meeting.PersonID{s.principal})
 	list.onPick = func(id meeting.PersonID) {
 		s.principal = id
-		s.paint()
+		s.updateCard()
 		screen.back()
 		s.onChange()
 	}

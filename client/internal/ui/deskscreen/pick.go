@@ -15,19 +15,19 @@ import (
 	"phonghop/shared/text"
 )
 
-// mostShown bounds how many people a list shows at a time; the search finds the others.
-const mostShown = 150
+// maxListRows limits the rows that a list shows at a time. Other people are found by searching.
+const maxListRows = 150
 
-// picker is a list of people to choose one or several from, with a search.
-type picker struct {
-	people []device.PersonRow
-	many   bool
-	// onPick is called when one is chosen where only one can be.
+// personPicker is a searchable list for selecting one or several people.
+type personPicker struct {
+	people   []device.PersonRow
+	multiple bool
+	// onPick is called with the tapped person in single-selection mode.
 	onPick func(meeting.PersonID)
-	// onChange is called after the choice of several has changed; may be nil.
+	// onChange is called after a multiple selection changes. It may be nil.
 	onChange func(count int)
-	// top stands above the search; may be nil.
-	top fyne.CanvasObject
+	// header is shown above the search field. It may be nil.
+	header fyne.CanvasObject
 
 	chosen map[meeting.PersonID]bool
 	search *widget.TextField
@@ -35,16 +35,16 @@ type picker struct {
 	body   fyne.CanvasObject
 }
 
-func newPicker(people []device.PersonRow, chosen []meeting.PersonID) *picker {
-	p := &picker{people: people, chosen: map[meeting.PersonID]bool{}, list: pane.NewComponent()}
+func newPersonPicker(people []device.PersonRow, chosen []meeting.PersonID) *personPicker {
+	p := &personPicker{people: people, chosen: map[meeting.PersonID]bool{}, list: pane.NewComponent()}
 	for _, id := range chosen {
 		p.chosen[id] = true
 	}
 	return p
 }
 
-// picked lists the chosen people in the order of the list.
-func (p *picker) picked() []meeting.PersonID {
+// selectedIDs returns the selected people in list order.
+func (p *personPicker) selectedIDs() []meeting.PersonID {
 	var out []meeting.PersonID
 	for _, r := range p.people {
 		if p.chosen[r.ID] {
@@ -54,17 +54,17 @@ func (p *picker) picked() []meeting.PersonID {
 	return out
 }
 
-// page puts the list over the screen; foot is its button, empty what it says where there is nobody.
-func (p *picker) page(title string, leave func(), foot fyne.CanvasObject, empty string) pane.Page {
+// page returns the picker as a page, with footer as its button. The text empty is shown if there are no people.
+func (p *personPicker) page(title string, leave func(), footer fyne.CanvasObject, empty string) pane.Page {
 	p.search = widget.NewTextField("", words.T("desk.find_name"))
-	p.search.OnChanged = func(string) { p.show(empty) }
+	p.search.OnChanged = func(string) { p.refreshList(empty) }
 	p.search.OnCancelled = leave
 	objects := []fyne.CanvasObject{p.search, p.list.Object()}
-	if p.top != nil {
-		objects = slices.Insert(objects, 0, p.top)
+	if p.header != nil {
+		objects = slices.Insert(objects, 0, p.header)
 	}
-	p.show(empty)
-	p.body = pane.FormLayout(title, leave, widget.Flow(theme.Gap, foot), objects...)
+	p.refreshList(empty)
+	p.body = pane.FormLayout(title, leave, widget.Flow(theme.Gap, footer), objects...)
 	page := pane.Page{Object: p.body}
 	if !fyne.CurrentDevice().IsMobile() {
 		page.Focus = p.search.Focusable()
@@ -72,11 +72,11 @@ func (p *picker) page(title string, leave func(), foot fyne.CanvasObject, empty 
 	return page
 }
 
-func (p *picker) show(empty string) {
+func (p *personPicker) refreshList(empty string) {
 	built := p.list.Show(p.search.Text(), func() fyne.CanvasObject {
-		found := search(p.people, p.search.Text())
+		found := searchPeople(p.people, p.search.Text())
 		var objects []fyne.CanvasObject
-		for _, r := range found[:min(len(found), mostShown)] {
+		for _, r := range found[:min(len(found), maxListRows)] {
 			objects = append(objects, p.card(r))
 		}
 		switch {
@@ -84,8 +84,8 @@ func (p *picker) show(empty string) {
 			objects = append(objects, widget.EmptyState(icons.Users, empty, "", nil))
 		case len(found) == 0:
 			objects = append(objects, widget.NewText(words.T("signin.no_name"), widget.StyleSecondary))
-		case len(found) > mostShown:
-			objects = append(objects, widget.NewText(words.T("desk.more_people", words.Number(len(found)-mostShown)), widget.StyleSecondary))
+		case len(found) > maxListRows:
+			objects = append(objects, widget.NewText(words.T("desk.more_people", words.Number(len(found)-maxListRows)), widget.StyleSecondary))
 		}
 		return widget.Column(8, objects...)
 	})
@@ -94,10 +94,10 @@ func (p *picker) show(empty string) {
 	}
 }
 
-func (p *picker) data(r device.PersonRow) widget.CardData {
+func (p *personPicker) cardData(r device.PersonRow) widget.CardData {
 	on := p.chosen[r.ID]
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: r.Name, Subtitle: joined(r.Position, r.Unit), Selected: on, Chevron: !p.many}
-	if p.many {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: r.Name, Subtitle: joinWithDot(r.Position, r.Unit), Selected: on, Chevron: !p.multiple}
+	if p.multiple {
 		data.Badge = widget.Badge{Icon: icons.Plus}
 	}
 	if on {
@@ -106,23 +106,23 @@ func (p *picker) data(r device.PersonRow) widget.CardData {
 	return data
 }
 
-func (p *picker) card(r device.PersonRow) *widget.Card {
-	card := widget.NewCard(p.data(r), nil)
+func (p *personPicker) card(r device.PersonRow) *widget.Card {
+	card := widget.NewCard(p.cardData(r), nil)
 	card.OnTapped = func() {
-		if !p.many {
+		if !p.multiple {
 			p.onPick(r.ID)
 			return
 		}
 		p.chosen[r.ID] = !p.chosen[r.ID]
-		card.Set(p.data(r))
+		card.Set(p.cardData(r))
 		if p.onChange != nil {
-			p.onChange(len(p.picked()))
+			p.onChange(len(p.selectedIDs()))
 		}
 	}
 	return card
 }
 
-// search finds people by the beginnings of the words of name, position and unit.
-func search(people []device.PersonRow, what string) []device.PersonRow {
+// searchPeople returns the people whose name, position or unit matches the query by word prefixes.
+func searchPeople(people []device.PersonRow, what string) []device.PersonRow {
 	return text.FilterByName(people, what, func(p device.PersonRow) string { return p.Name + " " + p.Position + " " + p.Unit })
 }

@@ -13,25 +13,25 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// choosePINs lets people be chosen who are to get new PINs, handed out on paper.
-func (s *Screen) choosePINs() {
+// openPINReset lets the user select the people who get new PINs on printed handouts.
+func (s *Screen) openPINReset() {
 	me := s.actions.Meetings().Me.ID
 	var people []device.PersonRow
 	for _, p := range s.actions.People().People {
-		if p.ID != me { // one's own is changed in the settings
+		if p.ID != me { // users change their own PIN in the settings
 			people = append(people, p)
 		}
 	}
-	p := newPicker(people, nil)
-	p.many = true
+	p := newPersonPicker(people, nil)
+	p.multiple = true
 	give := widget.NewButton(words.T("pins.choose"), widget.Filled, nil)
 	give.SetEnabled(false)
 	give.OnTapped = func() {
-		who := p.picked()
-		s.ask(widget.Confirmation{Title: words.N("pins.ask", len(who)), Help: words.T("pins.ask_help"), Yes: words.T("pins.give"), No: words.T("common.cancel"), Destructive: true},
+		who := p.selectedIDs()
+		s.confirm(widget.Confirmation{Title: words.N("pins.ask", len(who)), Help: words.T("pins.ask_help"), Yes: words.T("pins.give"), No: words.T("common.cancel"), Destructive: true},
 			func() {
 				s.back()
-				s.givePINs(who)
+				s.resetPINs(who)
 			})
 	}
 	p.onChange = func(n int) {
@@ -42,30 +42,30 @@ func (s *Screen) choosePINs() {
 		give.SetEnabled(n > 0)
 	}
 	all := widget.NewButton(words.T("pins.all"), widget.Outlined, func() {
-		on := len(p.picked()) < len(people)
+		on := len(p.selectedIDs()) < len(people)
 		for _, r := range people {
 			p.chosen[r.ID] = on
 		}
-		p.list.Show(nil, func() fyne.CanvasObject { return nil }) // the same search shows other marks
-		p.show(words.T("desk.roster_empty"))
-		p.onChange(len(p.picked()))
+		p.list.Show(nil, func() fyne.CanvasObject { return nil }) // force a rebuild: the query is the same but the selection changed
+		p.refreshList(words.T("desk.roster_empty"))
+		p.onChange(len(p.selectedIDs()))
 	})
-	p.top = widget.Column(8, widget.NewText(words.T("pins.help"), widget.StyleSecondary), widget.Flow(theme.Gap, all))
+	p.header = widget.Column(8, widget.NewText(words.T("pins.help"), widget.StyleSecondary), widget.Flow(theme.Gap, all))
 	s.stack.Push(p.page(words.T("pins.title"), s.back, give, words.T("desk.roster_empty")))
 }
 
-// givePINs shows how far it has come, and keeps the paper until it was saved.
-func (s *Screen) givePINs(who []meeting.PersonID) {
+// resetPINs sets new PINs and shows the progress. It warns if the user leaves before saving the handouts.
+func (s *Screen) resetPINs(who []meeting.PersonID) {
 	at := preparing.PINBatch{Total: len(who)}
 	saved, failed := false, ""
 	var save func()
 	told := func(p preparing.PINBatch) {
-		s.life.Post(func() {
-			ready := at.HandoutPDF == nil && p.HandoutPDF != nil && s.leads.Save != nil
+		s.lifecycle.Post(func() {
+			ready := at.HandoutPDF == nil && p.HandoutPDF != nil && s.callbacks.Save != nil
 			at = p
 			s.stack.Refresh()
 			if ready {
-				save() // the slips are what was asked for: where to keep them is all that is left to say
+				save() // the user asked for the handouts, so open the save dialog at once
 			}
 		})
 	}
@@ -75,10 +75,10 @@ func (s *Screen) givePINs(who []meeting.PersonID) {
 			s.back()
 			return
 		}
-		s.ask(widget.Confirmation{Title: words.T("pins.leave_ask"), Help: words.T("pins.leave_help"), Yes: words.T("desk.leave"), No: words.T("desk.stay"), Destructive: true}, s.back)
+		s.confirm(widget.Confirmation{Title: words.T("pins.leave_ask"), Help: words.T("pins.leave_help"), Yes: words.T("desk.leave"), No: words.T("desk.stay"), Destructive: true}, s.back)
 	}
 	save = func() {
-		s.leads.Save(words.T("pins.file"), at.HandoutPDF, s.life.Callback(func(code string) {
+		s.callbacks.Save(words.T("pins.file"), at.HandoutPDF, s.lifecycle.Callback(func(code string) {
 			saved, failed = saved || code == "", code
 			s.stack.Refresh()
 		}))
@@ -86,18 +86,18 @@ func (s *Screen) givePINs(who []meeting.PersonID) {
 	build := func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(words.T("pins.done", at.Done, at.Total), widget.StyleHeading)}
 		if len(at.Failed) > 0 {
-			objects = append(objects, widget.NewBanner(widget.BannerError, words.N("pins.failed", len(at.Failed), s.namesOf(at.Failed), words.Refusal(at.Code)), "", nil))
+			objects = append(objects, widget.NewBanner(widget.BannerError, words.N("pins.failed", len(at.Failed), s.joinNames(at.Failed), words.Refusal(at.Code)), "", nil))
 		}
-		var foot fyne.CanvasObject
+		var footer fyne.CanvasObject
 		switch {
 		case !at.Finished:
 			objects = append(objects, widget.NewText(words.T("pins.wait"), widget.StyleSecondary))
-		case at.HandoutPDF != nil && s.leads.Save != nil:
+		case at.HandoutPDF != nil && s.callbacks.Save != nil:
 			objects = append(objects, widget.NewText(words.T("pins.once"), widget.StyleBody))
-			foot = widget.Flow(theme.Gap, widget.NewButton(words.T("pins.save"), widget.Filled, save).WithIcon(icons.Download).WithHeight(widget.HeightLarge))
+			footer = widget.Flow(theme.Gap, widget.NewButton(words.T("pins.save"), widget.Filled, save).WithIcon(icons.Download).WithHeight(widget.HeightLarge))
 		case at.Done > 0:
 			objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(at.Code), "", nil))
-			foot = widget.Flow(theme.Gap, widget.NewButton(words.T("common.retry"), widget.Filled, func() { s.actions.PrintPINs(at, told) }).WithHeight(widget.HeightLarge))
+			footer = widget.Flow(theme.Gap, widget.NewButton(words.T("common.retry"), widget.Filled, func() { s.actions.PrintPINs(at, told) }).WithHeight(widget.HeightLarge))
 		}
 		switch {
 		case failed != "":
@@ -105,7 +105,7 @@ func (s *Screen) givePINs(who []meeting.PersonID) {
 		case saved:
 			objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("pins.saved"), "", nil))
 		}
-		return pane.FormLayout(words.T("pins.title"), leave, foot, objects...)
+		return pane.FormLayout(words.T("pins.title"), leave, footer, objects...)
 	}
 	refresh := func() bool {
 		part.Show([]any{at.Done, len(at.Failed), at.Code, at.Finished, len(at.HandoutPDF), saved, failed, words.Current()}, build)
@@ -113,15 +113,15 @@ func (s *Screen) givePINs(who []meeting.PersonID) {
 	}
 	refresh()
 	s.stack.Push(pane.Page{Object: part.Object(), OnBack: leave, Refresh: refresh})
-	s.actions.SetPINs(who, suggestPIN, told)
+	s.actions.SetPINs(who, generatePIN, told)
 }
 
-// namesOf lists people by their names.
-func (s *Screen) namesOf(who []meeting.PersonID) string {
+// joinNames returns the names of the given people, separated by commas.
+func (s *Screen) joinNames(who []meeting.PersonID) string {
 	out := ""
 	for _, id := range who {
 		if p, ok := s.rosterPerson(id); ok {
-			out = joinedBy(", ", out, p.Name)
+			out = joinNonEmpty(", ", out, p.Name)
 		}
 	}
 	return out

@@ -16,38 +16,38 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// openPublish shows who will get what, and sends it.
+// openPublish previews who will receive what, with a button to publish the meeting.
 func (d *desk) openPublish() {
 	s := d.screen
 	s.push(func() (any, bool) {
 		v := d.view
-		return []any{rowsOf(v), audiences(v), v.People, v.Checks, v.CanPublish, v.Documents}, v.Phase == meeting.Draft && v.CanEdit
+		return []any{agendaRows(v), audiences(v), v.People, v.Checks, v.CanPublish, v.Documents}, v.Phase == meeting.Draft && v.CanEdit
 	}, func() fyne.CanvasObject {
 		v := d.view
 		send := widget.NewButton("", widget.Filled, func() {
 			code := s.actions.Publish(d.id)
 			if code == "" {
-				d.did(step{what: words.T(d.view.Status.ConfirmationKey("desk.did_publish"))})
+				d.recordStep(undoStep{description: words.T(d.view.Status.ConfirmationKey("desk.did_publish"))})
 			}
 			s.back()
-			d.took(code)
+			d.showResult(code)
 		}).WithHeight(widget.HeightLarge).WithPressGuard()
 		send.SetLabel(words.T("desk.publish"))
 		send.SetEnabled(v.CanPublish)
 		objects := []fyne.CanvasObject{widget.NewText(words.T("desk.publish_ask"), widget.StyleHeading),
-			widget.NewText(words.T("desk.publish_to", d.whoText()), widget.StyleBody)}
-		objects = append(objects, d.checks(v.Checks)...)
+			widget.NewText(words.T("desk.publish_to", d.participantSummary()), widget.StyleBody)}
+		objects = append(objects, d.checkCards(v.Checks)...)
 		objects = append(objects, labelText(words.T("desk.who_gets")))
 		for _, i := range v.Items {
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: titleOf(i),
-				Subtitle: joined(words.N("agenda.documents", len(i.Documents)), forWhom(i)), Compact: true}, nil))
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: itemTitle(i),
+				Subtitle: joinWithDot(words.N("agenda.documents", len(i.Documents)), audienceText(i)), Compact: true}, nil))
 		}
-		objects = append(objects, d.guestsGet()...)
+		objects = append(objects, d.guestAccessCards()...)
 		return pane.FormLayout(words.T("desk.publish"), s.back, widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, s.back).WithHeight(widget.HeightLarge), send), objects...)
 	})
 }
 
-// audiences are what of the items decides who gets them.
+// audiences returns the audience of each item.
 func audiences(v preparing.EditorView) [][]meeting.PersonID {
 	out := make([][]meeting.PersonID, len(v.Items))
 	for n, i := range v.Items {
@@ -56,26 +56,27 @@ func audiences(v preparing.EditorView) [][]meeting.PersonID {
 	return out
 }
 
-// forWhom says who gets an item. Guests are never among "all": they get what they are invited to.
-func forWhom(i agenda.ItemRow) string {
+// audienceText describes who receives an item. "All" never includes guests, who receive only the items they are
+// invited to.
+func audienceText(i agenda.ItemRow) string {
 	switch {
 	case i.Restricted:
 		return words.T("desk.only_for", len(i.Audience))
 	case len(i.Audience) > 0:
-		return joined(words.T("desk.for_all"), words.N("desk.invited_count", len(i.Audience)))
+		return joinWithDot(words.T("desk.for_all"), words.N("desk.invited_count", len(i.Audience)))
 	}
 	return words.T("desk.for_all")
 }
 
-// guestsGet lists every guest with the items he is invited to.
-func (d *desk) guestsGet() []fyne.CanvasObject {
+// guestAccessCards lists every guest with the items they are invited to.
+func (d *desk) guestAccessCards() []fyne.CanvasObject {
 	var cards []fyne.CanvasObject
 	for _, p := range d.view.People {
 		if !p.Has(meeting.Guest) {
 			continue
 		}
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: words.T("desk.guest_sees_none"), Compact: true}
-		if numbers := d.invitedTo(p.Person); len(numbers) > 0 {
+		if numbers := d.invitedItemNumbers(p.Person); len(numbers) > 0 {
 			data.Subtitle = words.T("desk.guest_sees", strings.Join(numbers, ", "))
 		} else {
 			data.Badge.Icon = icons.TriangleAlert
@@ -88,8 +89,8 @@ func (d *desk) guestsGet() []fyne.CanvasObject {
 	return append([]fyne.CanvasObject{labelText(words.T("desk.guests_get")), widget.NewText(words.T("desk.guests_help"), widget.StyleSecondary)}, cards...)
 }
 
-// invitedTo gives the numbers of the items a guest is invited to.
-func (d *desk) invitedTo(who meeting.PersonID) []string {
+// invitedItemNumbers returns the numbers of the items that a guest is invited to.
+func (d *desk) invitedItemNumbers(who meeting.PersonID) []string {
 	var out []string
 	for _, i := range d.view.Items {
 		if slices.Contains(i.Audience, who) {
@@ -99,20 +100,20 @@ func (d *desk) invitedTo(who meeting.PersonID) []string {
 	return out
 }
 
-// openInvitations lists the items, to invite guests to one of them.
-func (d *desk) openInvitations() {
+// openGuestInvitations lists the items so that guests can be invited to one of them.
+func (d *desk) openGuestInvitations() {
 	if len(d.view.Items) == 1 {
 		d.chooseAudience(d.view.Items[0].ID)
 		return
 	}
 	s := d.screen
 	s.push(func() (any, bool) {
-		return []any{rowsOf(d.view), audiences(d.view)}, d.view.CanEdit && len(d.view.Items) > 0
+		return []any{agendaRows(d.view), audiences(d.view)}, d.view.CanEdit && len(d.view.Items) > 0
 	}, func() fyne.CanvasObject {
 		var objects []fyne.CanvasObject
 		for _, i := range d.view.Items {
 			if i.Readable {
-				objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: titleOf(i), Subtitle: forWhom(i), Chevron: true},
+				objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: itemTitle(i), Subtitle: audienceText(i), Chevron: true},
 					func() { d.chooseAudience(i.ID) }))
 			}
 		}
@@ -120,15 +121,16 @@ func (d *desk) openInvitations() {
 	})
 }
 
-// chooseAudience lets the people of an item be chosen: the guests who are invited to it, or all who see it where it is restricted.
+// chooseAudience lets the user select an item's audience: the invited guests or, for a restricted item, everyone who
+// may see it.
 func (d *desk) chooseAudience(id meeting.ItemID) {
-	i, ok := d.find(id)
+	i, ok := d.findItem(id)
 	if !ok || !i.Readable {
 		return
 	}
 	s := d.screen
-	p := newPicker(d.candidates(!i.Restricted), i.Audience)
-	p.many = true
+	p := newPersonPicker(d.candidates(!i.Restricted), i.Audience)
+	p.multiple = true
 	title := words.T("desk.invited")
 	if i.Restricted {
 		title = words.T("desk.audience")
@@ -139,17 +141,17 @@ func (d *desk) chooseAudience(id meeting.ItemID) {
 		set := func(who []meeting.PersonID) func() string {
 			return func() string { return s.actions.SetAudience(d.id, id, i.Restricted, who, i.WiderThanParent) }
 		}
-		code := set(p.picked())()
+		code := set(p.selectedIDs())()
 		if code == "" {
-			d.did(step{what: words.T("desk.did_audience", i.Number), undo: set(i.Audience), redo: set(p.picked())})
+			d.recordStep(undoStep{description: words.T("desk.did_audience", i.Number), undo: set(i.Audience), redo: set(p.selectedIDs())})
 			s.back()
-			d.took("")
+			d.showResult("")
 			return
 		}
 		failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, words.Refusal(code), "", nil) })
 		page.Object.Refresh()
 	})
-	p.top = widget.NewText(joined(words.T("agenda.item", i.Number), titleOf(i)), widget.StyleHeading)
+	p.header = widget.NewText(joinWithDot(words.T("agenda.item", i.Number), itemTitle(i)), widget.StyleHeading)
 	page = p.page(title, s.back, widget.Column(8, failure.Object(), done), words.T("desk.nobody_yet"))
 	s.stack.Push(page)
 }

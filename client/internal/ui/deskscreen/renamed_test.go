@@ -7,9 +7,8 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// A name that was corrected in the room comes into a meeting that has the old one with one tap.
-func TestACorrectedNameComesIntoTheMeeting(t *testing.T) {
-	on(t, "m", draft(), func(b bench) {
+func TestUpdateParticipantNameFromRoster(t *testing.T) {
+	withDesk(t, "m", draftView(), func(b harness) {
 		part := b.r.view.People[0]
 		for i := range b.r.people.People {
 			if p := &b.r.people.People[i]; p.ID == part.Person {
@@ -17,7 +16,7 @@ func TestACorrectedNameComesIntoTheMeeting(t *testing.T) {
 			}
 		}
 		b.s.desk.editParticipant(part)
-		if b.says(words.T("desk.take_name")) {
+		if b.showsText(words.T("desk.take_name")) {
 			t.Error("the same name is offered")
 		}
 		b.s.Back()

@@ -14,95 +14,96 @@ import (
 	"phonghop/shared/task"
 )
 
-// review puts on the agenda what came of earlier conclusions. A room without open tasks shows nothing of it.
-type review struct {
-	desk  *desk
-	asked bool   // since there is a connection
-	kind  string // of the meeting, for which it was asked: each goes through its own kind's
-	open  int    // tasks that are not done
-	under bool   // the list is being fetched
+// taskReview adds an agenda item that reviews the tasks from earlier conclusions. It is hidden if the room has no open
+// tasks.
+type taskReview struct {
+	desk      *desk
+	fetched   bool   // during the current connection
+	kind      string // meeting kind of the last request; a meeting reviews the tasks of its own kind
+	openTasks int
+	pending   bool // the list is being fetched
 }
 
-// follow asks how many tasks are open, once for each connection and kind of meeting.
-func (r *review) follow() {
+// fetchIfNeeded fetches the number of open tasks, once per connection and meeting kind.
+func (r *taskReview) fetchIfNeeded() {
 	s, v := r.desk.screen, r.desk.view
 	live, kind := v.Status.Link == session.Live, v.Form.Kind
-	if asks := live && (!r.asked || r.kind != kind) && r.offered(); !asks {
-		r.asked = r.asked && live
+	if asks := live && (!r.fetched || r.kind != kind) && r.isAvailable(); !asks {
+		r.fetched = r.fetched && live
 		return
 	}
-	r.asked, r.kind = true, kind
+	r.fetched, r.kind = true, kind
 	s.actions.TaskStatistics(session.TaskFilter{Review: true, Kind: kind}, func(all []task.Stats, code string) {
-		s.life.Post(func() {
+		s.lifecycle.Post(func() {
 			if code != "" || kind != r.kind {
 				return
 			}
-			r.open = 0
+			r.openTasks = 0
 			for _, f := range all {
-				r.open += f.Open + f.Overdue
+				r.openTasks += f.Open + f.Overdue
 			}
 			s.Refresh()
 		})
 	})
 }
 
-func (r *review) offered() bool {
+func (r *taskReview) isAvailable() bool {
 	v := r.desk.view
 	return v.Exists && v.CanEdit && v.Phase != meeting.Closed
 }
 
-// listed tells whether the agenda has the item.
-func (r *review) listed() bool {
+// isOnAgenda reports whether the agenda has the review item.
+func (r *taskReview) isOnAgenda() bool {
 	return slices.ContainsFunc(r.desk.view.Items, func(i agenda.ItemRow) bool { return i.Title == task.ReviewTitle })
 }
 
-func (r *review) model() any {
-	return []any{r.offered(), r.open, r.under, r.listed(), r.desk.view.Status.Link == session.Live}
+func (r *taskReview) model() any {
+	return []any{r.isAvailable(), r.openTasks, r.pending, r.isOnAgenda(), r.desk.view.Status.Link == session.Live}
 }
 
-// button adds the item with its list, and later brings the list up to date.
-func (r *review) button() []fyne.CanvasObject {
-	there := r.listed()
-	if !r.offered() || r.open == 0 && !there {
+// button returns the button that adds the review item or updates its task list.
+func (r *taskReview) button() []fyne.CanvasObject {
+	there := r.isOnAgenda()
+	if !r.isAvailable() || r.openTasks == 0 && !there {
 		return nil
 	}
-	label, icon := words.N("desk.review", r.open), icons.Plus
+	label, icon := words.N("desk.review", r.openTasks), icons.Plus
 	if there {
 		label, icon = words.T("desk.review_again"), icons.RefreshCw
 	}
-	b := widget.NewButton(label, widget.Outlined, r.do).WithIcon(icon)
-	b.SetEnabled(!r.under && r.desk.view.Status.Link == session.Live)
+	b := widget.NewButton(label, widget.Outlined, r.addToAgenda).WithIcon(icon)
+	b.SetEnabled(!r.pending && r.desk.view.Status.Link == session.Live)
 	return []fyne.CanvasObject{widget.Flow(8, b)}
 }
 
-func (r *review) do() {
+func (r *taskReview) addToAgenda() {
 	d := r.desk
-	if r.under {
+	if r.pending {
 		return
 	}
-	there := r.listed()
-	r.under = true
+	there := r.isOnAgenda()
+	r.pending = true
 	d.screen.actions.AddTaskReviewItem(d.id, func(item meeting.ItemID, code string) {
-		d.screen.life.Post(func() {
-			r.under = false
+		d.screen.lifecycle.Post(func() {
+			r.pending = false
 			if code == "" {
-				r.did(item, there)
+				r.recordStep(item, there)
 			}
-			d.took(code)
+			d.showResult(code)
 		})
 	})
 	d.screen.Refresh()
 }
 
-// did tells what was done. An item that is new can be taken back, as every other.
-func (r *review) did(item meeting.ItemID, there bool) {
+// recordStep shows what was done. Adding a new item can be undone like any other item.
+func (r *taskReview) recordStep(item meeting.ItemID, there bool) {
 	d := r.desk
 	if there {
-		d.tell(words.T("desk.did_replace", task.ReviewTitle))
+		d.showUndoNotice(words.T("desk.did_replace", task.ReviewTitle))
 		return
 	}
 	d.selected = item
-	s := step{what: words.T("desk.did_add", task.ReviewTitle)}
+	s := undoStep{description: words.T("desk.did_add", task.ReviewTitle)}
 	if d.view.Phase == meeting.Draft {
 		before := meeting.ItemID("")
 		if len(d.view.Items) > 0 {
@@ -111,5 +112,5 @@ func (r *review) did(item meeting.ItemID, there bool) {
 		s.undo = func() string { return d.screen.actions.RemoveItem(d.id, item) }
 		s.redo = func() string { return d.screen.actions.RestoreItem(d.id, item, "", before) }
 	}
-	d.did(s)
+	d.recordStep(s)
 }

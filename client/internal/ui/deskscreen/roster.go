@@ -33,11 +33,11 @@ func (s *Screen) openRoster() {
 		link := agenda.Status{Link: v.Status.Link, WhyCode: v.Status.WhyCode}
 		v.Status = agenda.Status{}
 		if order.Selected() == 1 {
-			v.People = byGivenName(v.People)
+			v.People = sortByGivenName(v.People)
 		}
-		built := list.Show([]any{v, find.Text()}, func() fyne.CanvasObject { return s.rosterList(v, find.Text()) })
-		whole := part.Show([]any{v.Room, v.CanEdit, link, s.room.state()}, func() fyne.CanvasObject {
-			return pane.FormLayout(words.T("desk.roster"), s.back, pane.Footer(nil, linkBanners(link)...), s.rosterHead(v), find, order, list.Object())
+		built := list.Show([]any{v, find.Text()}, func() fyne.CanvasObject { return s.buildRosterList(v, find.Text()) })
+		whole := part.Show([]any{v.Room, v.CanEdit, link, s.roomHistory.state()}, func() fyne.CanvasObject {
+			return pane.FormLayout(words.T("desk.roster"), s.back, pane.Footer(nil, connectionBanners(link)...), s.buildRosterHeader(v), find, order, list.Object())
 		})
 		if built && !whole {
 			part.Object().Refresh()
@@ -46,27 +46,27 @@ func (s *Screen) openRoster() {
 	}
 	find.OnChanged = func(string) { refresh() }
 	order.OnSelected = func(int) { refresh() }
-	s.pushRoom(part.Object(), refresh)
+	s.pushRoomPage(part.Object(), refresh)
 }
 
-func (s *Screen) rosterHead(v preparing.PeopleView) fyne.CanvasObject {
+func (s *Screen) buildRosterHeader(v preparing.PeopleView) fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(v.Room, widget.StyleHeading)}
 	if v.CanEdit {
 		buttons := []fyne.CanvasObject{widget.NewButton(words.T("desk.add_person"), widget.Filled, s.addToRoster).WithIcon(icons.Plus),
-			widget.NewButton(words.T("desk.paste_people"), widget.Outlined, s.pastePeople).WithIcon(icons.Copy),
-			widget.NewButton(words.T("pins.title"), widget.Outlined, s.choosePINs).WithIcon(icons.KeyRound),
-			widget.NewButton(words.T("desk.name_room"), widget.Outlined, s.nameRoom).WithIcon(icons.Pencil),
+			widget.NewButton(words.T("desk.paste_people"), widget.Outlined, s.openPastePeople).WithIcon(icons.Copy),
+			widget.NewButton(words.T("pins.title"), widget.Outlined, s.openPINReset).WithIcon(icons.KeyRound),
+			widget.NewButton(words.T("desk.name_room"), widget.Outlined, s.editRoomName).WithIcon(icons.Pencil),
 			widget.NewButton(words.T("sign_ins.title"), widget.Outlined, func() { s.openSignIns("") }).WithIcon(icons.LogIn)}
-		objects = append(objects, widget.Flow(theme.Gap, append(buttons, s.room.buttons()...)...))
+		objects = append(objects, widget.Flow(theme.Gap, append(buttons, s.roomHistory.buttons()...)...))
 	}
 	return widget.Column(theme.Gap, objects...)
 }
 
-func (s *Screen) rosterList(v preparing.PeopleView, what string) fyne.CanvasObject {
-	found := search(v.People, what)
+func (s *Screen) buildRosterList(v preparing.PeopleView, what string) fyne.CanvasObject {
+	found := searchPeople(v.People, what)
 	var objects []fyne.CanvasObject
-	for _, p := range found[:min(len(found), mostShown)] {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: joined(p.Position, p.Unit), Chevron: v.CanEdit}
+	for _, p := range found[:min(len(found), maxListRows)] {
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: joinWithDot(p.Position, p.Unit), Chevron: v.CanEdit}
 		if p.Screen {
 			data.Badge.Icon = icons.Monitor
 			data.Chips = append(data.Chips, widget.NewChip(words.T("role.projector"), widget.ChipNeutral))
@@ -85,8 +85,8 @@ func (s *Screen) rosterList(v preparing.PeopleView, what string) fyne.CanvasObje
 		objects = append(objects, widget.EmptyState(icons.Users, words.T("desk.roster_empty"), "", nil))
 	case len(found) == 0:
 		objects = append(objects, widget.NewText(words.T("signin.no_name"), widget.StyleSecondary))
-	case len(found) > mostShown:
-		objects = append(objects, widget.NewText(words.T("desk.more_people", words.Number(len(found)-mostShown)), widget.StyleSecondary))
+	case len(found) > maxListRows:
+		objects = append(objects, widget.NewText(words.T("desk.more_people", words.Number(len(found)-maxListRows)), widget.StyleSecondary))
 	}
 	return widget.Column(8, objects...)
 }
@@ -100,14 +100,14 @@ func (s *Screen) rosterPerson(id meeting.PersonID) (device.PersonRow, bool) {
 	return people[at], true
 }
 
-// openPerson shows what can be done about a person of the room.
+// openPerson shows the details and actions of a person on the roster.
 func (s *Screen) openPerson(id meeting.PersonID) {
 	failure := pane.NewComponent()
-	s.askContacts(func(string) {})
-	s.roomPage(func() (any, bool) { p, ok := s.rosterPerson(id); return []any{p, s.contacts[id]}, ok }, func() fyne.CanvasObject {
+	s.fetchContacts(func(string) {})
+	s.pushRoomModel(func() (any, bool) { p, ok := s.rosterPerson(id); return []any{p, s.contacts[id]}, ok }, func() fyne.CanvasObject {
 		p, _ := s.rosterPerson(id)
 		told := func(then func()) func(string) {
-			return s.life.Callback(func(code string) {
+			return s.lifecycle.Callback(func(code string) {
 				failure.Show(code, func() fyne.CanvasObject {
 					if code == "" {
 						return nil
@@ -123,103 +123,105 @@ func (s *Screen) openPerson(id meeting.PersonID) {
 		}
 		remove := func() { s.actions.RemovePerson(id, told(func() {})) }
 		reset := func() {
-			pin := suggestPIN()
+			pin := generatePIN()
 			s.actions.SetPIN(id, "", pin, told(func() { s.showPIN(p.Name, pin) }))
 		}
 		admit := func() {
 			s.actions.Admit(id, func(a protocol.Admission, code string) { told(func() { s.showAdmission(p.Name, a.Code) })(code) })
 		}
-		return pane.FormLayout(words.T("desk.roster"), s.back, nil, widget.NewText(p.Name, widget.StyleHeading), widget.NewText(joinedBy("\n", joined(p.Position, p.Unit), joined(s.contacts[id].Mail, s.contacts[id].Phone)), widget.StyleSecondary),
+		return pane.FormLayout(words.T("desk.roster"), s.back, nil, widget.NewText(p.Name, widget.StyleHeading), widget.NewText(joinNonEmpty("\n", joinWithDot(p.Position, p.Unit), joinWithDot(s.contacts[id].Mail, s.contacts[id].Phone)), widget.StyleSecondary),
 			failure.Object(),
 			widget.NewButton(words.T("common.edit"), widget.Outlined, func() { s.editPerson(p) }).WithIcon(icons.Pencil),
 			widget.NewButton(words.T("desk.new_pin"), widget.Outlined, reset).WithIcon(icons.KeyRound), widget.NewText(words.T("desk.new_pin_help"), widget.StyleSecondary),
-			widget.NewButton(words.T("desk.choose_pin"), widget.Outlined, func() { s.newPIN(p) }).WithIcon(icons.Pencil),
+			widget.NewButton(words.T("desk.choose_pin"), widget.Outlined, func() { s.openPINForm(p) }).WithIcon(icons.Pencil),
 			widget.NewButton(words.T("desk.admit"), widget.Outlined, admit).WithIcon(icons.UserCheck), widget.NewText(words.T("desk.admit_help"), widget.StyleSecondary),
 			widget.NewButton(words.T("lost.title"), widget.Outlined, func() { s.openLostDevice(p.ID) }).WithIcon(icons.Lock),
 			widget.NewButton(words.T("desk.remove_person"), widget.Danger, func() {
-				s.ask(widget.Confirmation{Title: words.T("desk.remove_person_ask", p.Name), Help: words.T("desk.remove_person_help"), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destructive: true}, remove)
+				s.confirm(widget.Confirmation{Title: words.T("desk.remove_person_ask", p.Name), Help: words.T("desk.remove_person_help"), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destructive: true}, remove)
 			}).WithIcon(icons.Trash2))
 	})
 }
 
-// personFields are the fields of a person of the room.
+// personFields holds the form fields of a person on the roster.
 type personFields struct {
-	form                 *form
-	name, position, unit *input
-	order                *input
-	kind, desk           *options
-	mail, phone          *input
-	reach, rights        *fyne.Container
+	form                          *form
+	name, position, unit          *input
+	order                         *input
+	kind, adminRight              *optionGroup
+	mail, phone                   *input
+	contactSection, rightsSection *fyne.Container
 }
 
 func newPersonFields(s *Screen, p device.PersonRow) *personFields {
 	f := newForm(s, "person", string(p.ID))
 	x := &personFields{form: f,
-		name:     f.line(words.T("desk.person_name"), "", p.Name, true, roster.MaxName),
-		position: f.line(words.T("desk.person_position"), words.T("desk.person_position_hint"), p.Position, false, roster.MaxPosition),
-		unit:     f.line(words.T("desk.person_unit"), words.T("desk.item_unit_hint"), p.Unit, false, roster.MaxUnit),
-		order:    f.line(words.T("desk.person_order"), words.T("desk.person_order_hint"), orderText(p.Order), false, 8),
+		name:     f.addInput(words.T("desk.person_name"), "", p.Name, true, roster.MaxName),
+		position: f.addInput(words.T("desk.person_position"), words.T("desk.person_position_hint"), p.Position, false, roster.MaxPosition),
+		unit:     f.addInput(words.T("desk.person_unit"), words.T("desk.item_unit_hint"), p.Unit, false, roster.MaxUnit),
+		order:    f.addInput(words.T("desk.person_order"), words.T("desk.person_order_hint"), orderText(p.Order), false, 8),
 	}
-	x.order.check = func(text string) string {
+	x.order.validate = func(text string) string {
 		if n, err := strconv.Atoi(text); err != nil || n < 0 || n > roster.MaxOrder {
 			return words.T("desk.order_bad")
 		}
 		return ""
 	}
 	people := s.actions.People().People
-	f.suggest(x.position, used(people, positionOf, s.listed(roster.ListPositions)))
-	f.suggest(x.unit, used(people, unitOf, s.listed(roster.ListUnits)))
-	x.kind = newOptions(false, []string{words.T("desk.kind_person"), words.T("role.projector")}, map[bool]int{true: 1}[p.Screen])
-	x.desk = newOptions(true, []string{words.T("desk.room_secretary")}, map[bool]int{true: 0, false: -1}[p.Desk])
-	x.rights = widget.Column(theme.Gap, x.desk.object(words.T("desk.rights")), widget.NewText(words.T("desk.room_secretary_help"), widget.StyleSecondary))
-	x.mail, x.phone = f.contact(s.contacts[p.ID])
-	x.reach = widget.Column(theme.Gap, x.mail.field, x.phone.field)
-	x.fit(p.ID == "" || s.contacts != nil)
+	f.suggest(x.position, rankByUsage(people, positionOf, s.listEntries(roster.ListPositions)))
+	f.suggest(x.unit, rankByUsage(people, unitOf, s.listEntries(roster.ListUnits)))
+	x.kind = newOptionGroup(false, []string{words.T("desk.kind_person"), words.T("role.projector")}, map[bool]int{true: 1}[p.Screen])
+	x.adminRight = newOptionGroup(true, []string{words.T("desk.room_secretary")}, map[bool]int{true: 0, false: -1}[p.Desk])
+	x.rightsSection = widget.Column(theme.Gap, x.adminRight.object(words.T("desk.rights")), widget.NewText(words.T("desk.room_secretary_help"), widget.StyleSecondary))
+	x.mail, x.phone = f.addContactInputs(s.contacts[p.ID])
+	x.contactSection = widget.Column(theme.Gap, x.mail.field, x.phone.field)
+	x.updateVisibility(p.ID == "" || s.contacts != nil)
 	x.kind.onChange = func() {
-		x.fit(p.ID == "" || s.contacts != nil)
+		x.updateVisibility(p.ID == "" || s.contacts != nil)
 		f.refresh()
-		f.changed()
+		f.scheduleAutosave()
 	}
-	x.desk.onChange = f.changed
-	f.rest = func() any { return []any{x.kind.index(), x.desk.index()} }
+	x.adminRight.onChange = f.scheduleAutosave
+	f.extraState = func() any { return []any{x.kind.index(), x.adminRight.index()} }
 	return x
 }
 
-// fit shows the fields that a person of this kind has, and how he is reached once that is known: a screen has no rights and no mail.
-func (x *personFields) fit(known bool) (changed bool) {
+// updateVisibility hides the rights and contact fields for a projector account, and the contact fields while they are
+// not loaded. It reports whether anything changed.
+func (x *personFields) updateVisibility(known bool) (changed bool) {
 	screen := x.kind.index() == 1
-	changed = x.rights.Hidden != screen || x.reach.Hidden != (screen || !known)
-	x.rights.Hidden, x.reach.Hidden = screen, screen || !known
+	changed = x.rightsSection.Hidden != screen || x.contactSection.Hidden != (screen || !known)
+	x.rightsSection.Hidden, x.contactSection.Hidden = screen, screen || !known
 	return changed
 }
 
 func (x *personFields) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{x.name.object(), x.position.object(), x.unit.object(), x.order.field, x.reach, x.kind.object(words.T("desk.account")), x.rights}
+	return []fyne.CanvasObject{x.name.object(), x.position.object(), x.unit.object(), x.order.field, x.contactSection, x.kind.object(words.T("desk.account")), x.rightsSection}
 }
 
 func (x *personFields) read(id meeting.PersonID) roster.Person {
 	order, _ := strconv.Atoi(x.order.value())
-	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: x.name.value(), Position: x.position.value(), Unit: x.unit.value(), Order: order, Admin: x.desk.index() >= 0}
+	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: x.name.value(), Position: x.position.value(), Unit: x.unit.value(), Order: order, Admin: x.adminRight.index() >= 0}
 	if x.kind.index() == 1 {
 		p.Kind, p.Admin = roster.KindProjector, false
 	}
 	return p
 }
 
-// answer is the end of a form whose wish only the server can fulfil: then goes on, a refusal stays on the form.
-func (s *Screen) answer(f *form, then func()) func(code string) {
-	f.busy(true)
-	return s.life.Callback(func(code string) {
-		f.busy(false)
+// formCallback marks a form busy and returns the callback for its request. On success the callback closes the form and
+// calls then; a refusal is shown on the form.
+func (s *Screen) formCallback(f *form, then func()) func(code string) {
+	f.setBusy(true)
+	return s.lifecycle.Callback(func(code string) {
+		f.setBusy(false)
 		switch {
-		case code == "weak_pin" && f.secret != nil:
-			f.wrong(f.secret, words.Refusal(code)) // a banner would cover the field it is about
+		case code == "weak_pin" && f.pinInput != nil:
+			f.showFieldError(f.pinInput, words.Refusal(code)) // a banner would cover the field
 			return
 		case code != "":
-			f.fail(code)
+			f.showRefusal(code)
 			return
 		}
-		f.away()
+		f.close()
 		if then != nil {
 			then()
 		}
@@ -234,7 +236,7 @@ func orderText(order int) string {
 	return strconv.Itoa(order)
 }
 
-// personOf is a person of the list as the room keeps him.
+// personOf converts a list row to a roster.Person.
 func personOf(p device.PersonRow) roster.Person {
 	out := roster.Person{ID: p.ID, Kind: roster.KindPerson, Name: p.Name, Position: p.Position, Unit: p.Unit, Order: p.Order, Admin: p.Desk}
 	if p.Screen {
@@ -245,28 +247,28 @@ func personOf(p device.PersonRow) roster.Person {
 
 func (s *Screen) addToRoster() {
 	x := newPersonFields(s, device.PersonRow{})
-	s.offerPeople(x)
-	pin := x.form.pin(suggestPIN())
+	s.suggestDirectoryPeople(x)
+	pin := x.form.addPINInput(generatePIN())
 	x.form.save = func() string {
 		p, code := x.read(""), pin.value()
-		s.actions.AddPerson(p, code, x.contact(), s.answer(x.form, func() { s.showPIN(p.Name, code) }))
+		s.actions.AddPerson(p, code, x.contact(), s.formCallback(x.form, func() { s.showPIN(p.Name, code) }))
 		return ""
 	}
 	x.form.open(words.T("desk.add_person"), words.T("common.add"), append(x.objects(), pin.field)...)
 }
 
-func (s *Screen) newPIN(p device.PersonRow) {
+func (s *Screen) openPINForm(p device.PersonRow) {
 	f := newForm(s, "pin", string(p.ID))
-	pin := f.pin(suggestPIN())
+	pin := f.addPINInput(generatePIN())
 	f.save = func() string {
 		code := pin.value()
-		s.actions.SetPIN(p.ID, "", code, s.answer(f, func() { s.showPIN(p.Name, code) }))
+		s.actions.SetPIN(p.ID, "", code, s.formCallback(f, func() { s.showPIN(p.Name, code) }))
 		return ""
 	}
 	f.open(words.T("desk.new_pin"), words.T("common.save"), widget.NewText(p.Name, widget.StyleHeading), pin.field, widget.NewText(words.T("desk.new_pin_help"), widget.StyleSecondary))
 }
 
-// showPIN shows a PIN large, to be handed to its person; it is shown this once.
+// showPIN shows a PIN once, in large digits, so that it can be given to its owner.
 func (s *Screen) showPIN(name, pin string) {
 	s.showSecret(words.T("signin.pin"), words.T("signin.pin_of", name), pin, words.T("desk.pin_once"))
 }
@@ -277,12 +279,12 @@ func (s *Screen) showAdmission(name, code string) {
 
 func (s *Screen) showSecret(title, heading, digits, help string) {
 	s.stack.Push(pane.Page{Object: pane.FormLayout(title, s.back, widget.Flow(theme.Gap, widget.NewButton(words.T("common.done"), widget.Filled, s.back)),
-		widget.NewText(heading, widget.StyleHeading.Centered()), widget.NewText(grouped(digits), widget.StyleFigure.Centered()),
+		widget.NewText(heading, widget.StyleHeading.Centered()), widget.NewText(formatPIN(digits), widget.StyleFigure.Centered()),
 		widget.NewText(help, widget.StyleSecondary.Centered()))})
 }
 
-// grouped writes a PIN in groups of three, as one reads it out.
-func grouped(pin string) string {
+// formatPIN splits a PIN into groups of three digits for reading aloud.
+func formatPIN(pin string) string {
 	out := ""
 	for i, r := range pin {
 		if i > 0 && i%3 == 0 {
@@ -293,28 +295,31 @@ func grouped(pin string) string {
 	return out
 }
 
-// nameRoom opens the name of the room; it saves itself.
-func (s *Screen) nameRoom() {
+// editRoomName opens the autosaving form for the room's name.
+func (s *Screen) editRoomName() {
 	f := newForm(s, "room")
 	now := func() (string, bool) { return s.actions.People().Room, true }
 	name, _ := now()
-	line := f.line(words.T("desk.room_name"), "", name, true, roster.MaxName)
-	e := &roomEdit[string]{screen: s, base: name, now: now, set: s.actions.SetRoomName, what: func() string { return words.T("desk.did_room_name", line.value()) },
-		merged: func(now, from, to string, careful bool) string { merge(&now, from, to, careful); return now }}
-	f.send = func(done func(string)) bool { return e.send(line.kept(e.base), done) }
-	f.watch = func() {
-		now, _ := e.now()
-		line.follow(e.base, now)
+	line := f.addInput(words.T("desk.room_name"), "", name, true, roster.MaxName)
+	e := &roomEditSession[string]{screen: s, base: name, current: now, set: s.actions.SetRoomName, describe: func() string { return words.T("desk.did_room_name", line.value()) },
+		merge: func(now, from, to string, ifUnchanged bool) string {
+			mergeField(&now, from, to, ifUnchanged)
+			return now
+		}}
+	f.autosaveAsync = func(done func(string)) bool { return e.send(line.valueOr(e.base), done) }
+	f.onModelChange = func() {
+		now, _ := e.current()
+		line.applyRemote(e.base, now)
 		e.base = now
 	}
 	f.open(words.T("desk.name_room"), words.T("common.done"), line.field)
 }
 
-// pin adds a field for a PIN, which is shown: it has to be told to somebody.
-func (f *form) pin(value string) *input {
-	in := f.line(words.T("signin.pin"), words.T("signin.pin_hint"), value, true, widget.MaxPIN)
-	f.secret = in
-	in.check = func(text string) string {
+// addPINInput adds a PIN field. It is not masked, because the PIN must be passed on to its owner.
+func (f *form) addPINInput(value string) *input {
+	in := f.addInput(words.T("signin.pin"), words.T("signin.pin_hint"), value, true, widget.MaxPIN)
+	f.pinInput = in
+	in.validate = func(text string) string {
 		if len(text) < widget.MinPIN || slices.ContainsFunc([]rune(text), func(r rune) bool { return r < '0' || r > '9' }) {
 			return words.T("signin.pin_hint")
 		}
@@ -323,8 +328,9 @@ func (f *form) pin(value string) *input {
 	return in
 }
 
-// suggestPIN makes a PIN of MinPIN digits that has at least four different ones. Without randomness there is no suggestion.
-func suggestPIN() string {
+// generatePIN returns a random PIN of MinPIN digits, at least four of them distinct. It returns "" if no randomness is
+// available.
+func generatePIN() string {
 	for range 100 {
 		n, err := rand.Int(rand.Reader, big.NewInt(1_000_000))
 		if err != nil {

@@ -16,9 +16,9 @@ import (
 	"fyne.io/fyne/v2/test"
 )
 
-// ownRules are one rule of the committee and those that the program brings.
+// ownRules returns one committee rule and the built-in rules.
 func ownRules() preparing.RulesView {
-	r := usualRule()
+	r := defaultRule()
 	r.ID, r.Version, r.Name, r.Source, r.Date, r.StandIns = "r-1", 2, "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam", "Quyết định số 12/2026/QĐ-UBND", "2026-09-05", true
 	off := workday.Calendar{2028: {Source: "Thông báo số 12/TB-BNV", Off: []string{"2028-01-25", "2028-01-26", "2028-01-27", "2028-04-04"}, Worked: []string{"2028-02-05"}}}
 	v := preparing.RulesView{CanEdit: true, Custom: []preparing.RuleRow{preparing.RuleRowOf(r)}, Years: []preparing.YearRow{
@@ -31,10 +31,10 @@ func ownRules() preparing.RulesView {
 	return v
 }
 
-func TestARuleIsWorkedOutWhileItIsEntered(t *testing.T) {
-	r := newRoom(draft())
-	s, c := show(t, r, "", theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
-	x := newRuleFields(s, usualRule())
+func TestRuleExampleUpdatesWhileEditing(t *testing.T) {
+	r := newFakeActions(draftView())
+	s, c := showScreen(t, r, "", theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
+	x := newRuleFields(s, defaultRule())
 	told := func(want string) {
 		t.Helper()
 		if got := x.example.Text(); got != want {
@@ -42,64 +42,64 @@ func TestARuleIsWorkedOutWhileItIsEntered(t *testing.T) {
 		}
 	}
 	told("Ví dụ: 19 thành viên: cần ít nhất 10; 20 thành viên: cần ít nhất 11; 19 thành viên: phiên họp cần ít nhất 13 người có mặt")
-	x.need.choice.pick(1)
-	x.base.pick(1)
-	x.quorum.choice.pick(0)
+	x.need.choice.onTap(1)
+	x.base.onTap(1)
+	x.quorum.choice.onTap(0)
 	told("Ví dụ: 19 thành viên có mặt: cần ít nhất 13; 20 thành viên có mặt: cần ít nhất 14")
-	x.need.choice.pick(3)
+	x.need.choice.onTap(3)
 	x.need.num.field.SetText("5")
 	x.need.den.field.SetText("4")
 	told(words.T("rules.share_bad"))
 	x.need.den.field.SetText("7")
-	x.need.more.pick(1)
+	x.need.strictness.onTap(1)
 	told("Ví dụ: 19 thành viên có mặt: cần ít nhất 14; 20 thành viên có mặt: cần ít nhất 15")
 	_ = c
 }
 
-func TestTheDeskEntersAndChangesRules(t *testing.T) {
-	r := newRoom(draft())
+func TestAddAndEditRule(t *testing.T) {
+	r := newFakeActions(draftView())
 	r.rules = ownRules()
-	s, _ := show(t, r, "", theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
+	s, _ := showScreen(t, r, "", theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
 	s.openRules()
-	s.editRule(usualRule())
+	s.editRule(defaultRule())
 	x := newRuleFields(s, r.rules.Custom[0].Rule)
-	got, wrong, _ := x.read(r.rules.Custom[0].Rule)
-	if wrong != nil || got != r.rules.Custom[0].Rule {
+	got, problem, _ := x.read(r.rules.Custom[0].Rule)
+	if problem != nil || got != r.rules.Custom[0].Rule {
 		t.Errorf("unchanged it reads as %+v", got)
 	}
 	x.name.field.SetText("Quy chế mới")
 	x.date.field.SetText("1/10/2026")
-	x.tie.pick(1)
-	x.stands.pick(0)
+	x.tie.onTap(1)
+	x.standIns.onTap(0)
 	x.form.save = func() string {
 		next, _, _ := x.read(r.rules.Custom[0].Rule)
-		s.actions.SetRule(next, s.answer(x.form, nil))
+		s.actions.SetRule(next, s.formCallback(x.form, nil))
 		return ""
 	}
 	x.form.open("", "save", x.objects()...)
 	x.form.submit()
 	want := `rule "r-1" 2 Quy chế mới|Quyết định số 12/2026/QĐ-UBND|2026-10-01|members {1 2 true} {2 3 false} "lost" false`
-	if n := len(r.asked); n == 0 || r.asked[n-1] != want {
-		t.Errorf("asked %q", r.asked)
+	if n := len(r.calls); n == 0 || r.calls[n-1] != want {
+		t.Errorf("asked %q", r.calls)
 	}
 }
 
-func TestARuleNeedsItsPaper(t *testing.T) {
-	r := newRoom(draft())
-	s, c := show(t, r, "", theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
-	before := len(r.asked)
-	s.editRule(usualRule())
-	for _, b := range found[*widget.Button](c) {
+func TestRuleRequiresSource(t *testing.T) {
+	r := newFakeActions(draftView())
+	s, c := showScreen(t, r, "", theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
+	before := len(r.calls)
+	s.editRule(defaultRule())
+	for _, b := range findAll[*widget.Button](c) {
 		if b.Label() == words.T("common.save") {
 			b.Tapped(nil)
 		}
 	}
-	if len(r.asked) != before {
+	if len(r.calls) != before {
 		t.Error("a rule without a name was sent")
 	}
 }
 
-func TestRulePictures(t *testing.T) {
+func TestRuleScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	light, dark, large := theme.Options{Mode: theme.Light}, theme.Options{Mode: theme.Dark}, theme.Options{Mode: theme.Light, Scale: 2}
 	wide, upright, phone := fyne.NewSize(1280, 800), fyne.NewSize(800, 1280), fyne.NewSize(360, 640)
@@ -121,9 +121,9 @@ func TestRulePictures(t *testing.T) {
 		t.Run(p.name, func(t *testing.T) {
 			words.SetLanguage(p.language)
 			defer words.SetLanguage(words.Vietnamese)
-			r := newRoom(draft())
+			r := newFakeActions(draftView())
 			r.rules = ownRules()
-			s, c := show(t, r, "", p.options, p.size)
+			s, c := showScreen(t, r, "", p.options, p.size)
 			p.then(s)
 			c.Unfocus()
 			test.AssertRendersToImage(t, p.name+".png", c)

@@ -18,11 +18,11 @@ import (
 	"phonghop/shared/workday"
 )
 
-// Actions is what the desk asks of the controller. A string returned alone or last is a refusal code, "" when the wish was
-// accepted; a done function gets it later, on any goroutine.
+// Actions is the part of the controller that the screen uses. A sole or last string result is a refusal code, "" if
+// the command was accepted. The done callbacks receive the code later, on any goroutine.
 type Actions interface {
 	pane.DraftStore
-	Machine
+	StatusActions
 	Meetings() agenda.MeetingsView
 	MeetingEditor(meeting string) preparing.EditorView
 	OpenMeeting(meeting string)
@@ -50,8 +50,8 @@ type Actions interface {
 	SendInvitations(meeting string, which protocol.SendInvitations, done func(found protocol.Invitations, code string))
 	PhoneList(meeting string, done func(data []byte, code string))
 	CalendarEntry(meeting string, done func(data []byte, code string))
-	// TaskStatistics count tasks; ReviewTasks puts the open ones on the agenda, with a list that it renews the next
-	// time.
+	// TaskStatistics returns task statistics. The next method puts the open tasks on the agenda, or updates their list
+	// if it is already there.
 	TaskStatistics(look session.TaskFilter, done func(all []task.Stats, code string))
 	AddTaskReviewItem(meeting string, done func(item meeting.ItemID, code string))
 	Contacts(done func(found map[meeting.PersonID]roster.Contact, code string))
@@ -79,8 +79,8 @@ type Actions interface {
 
 	People() preparing.PeopleView
 	AddPerson(p roster.Person, pin string, to roster.Contact, done func(code string)) meeting.PersonID
-	// FindPeople looks among the people of all rooms; protocol.CodeNotFound: there is only this one.
-	FindPeople(typed string, done func(found []protocol.DirectoryPerson, code string))
+	// FindPeople searches the people of all rooms. The code protocol.CodeNotFound means that there are no other rooms.
+	FindPeople(typedText string, done func(found []protocol.DirectoryPerson, code string))
 	SetPerson(p roster.Person, done func(code string))
 	RemovePerson(id meeting.PersonID, done func(code string))
 	SetPIN(id meeting.PersonID, old, pin string, done func(code string))
@@ -101,134 +101,138 @@ type Actions interface {
 	RemoveDaysOff(year int, done func(code string))
 }
 
-// Files lets a person choose files of the device. chosen is called on the main goroutine, with nothing when the person chose none.
+// Files lets the user choose files on the device. chosen is called on the main goroutine, with no files if the user
+// cancels.
 type Files interface {
-	// Pick chooses PDF files: one, or several where the device's own dialog can do that.
+	// Pick selects one file, or several if the device's dialog supports that.
 	Pick(chosen func([]preparing.File))
-	// PickFolder chooses all PDF files of a folder.
+	// PickFolder selects all supported files of a folder.
 	PickFolder(chosen func([]preparing.File))
-	// Folders tells whether PickFolder can be used here.
-	Folders() bool
-	// Browser looks into the device's folders; nil where Pick shows a dialog of the device.
-	Browser() Browser
+	// CanPickFolder reports whether PickFolder is available.
+	CanPickFolder() bool
+	// Browser returns the source for the built-in file chooser, or nil if Pick should be used instead.
+	Browser() FileBrowser
 }
 
-// Leads are the ways out of the desk. OnRead is called with what shall be read.
-type Leads struct {
+// Callbacks connects the screen to the rest of the app. OnLeave is called when the user leaves, and OnRead to open a
+// document in the reader.
+type Callbacks struct {
 	OnLeave func()
 	OnRead  func(meeting string, item meeting.ItemID, doc meeting.DocumentID)
-	// Save lets the person keep a file on the device; done gets a refusal code, on any goroutine, unless he gave it up. nil where
-	// that cannot be done.
+	// Save lets the user save a file on the device. done receives the refusal code on any goroutine, unless the user
+	// cancels. It is nil if saving is not supported.
 	Save func(name string, data []byte, done func(code string))
-	// Votes is the part with an item's votes; nil means there is none.
-	Votes Votes
+	// Votes shows the votes of an item. It may be nil.
+	Votes VotesPanel
 }
 
-// Votes is a part of the desk that shows the votes of one item.
-type Votes interface {
-	// Attach gives the screen on which its pages are shown.
+// VotesPanel is the component of the desk that shows the votes of one item.
+type VotesPanel interface {
+	// Attach sets the stack on which the panel opens its pages.
 	Attach(stack *pane.Stack)
 	Object() fyne.CanvasObject
-	// Refresh shows the votes of an item and reports whether anything was built anew.
+	// Refresh shows the votes of an item and reports whether anything was rebuilt.
 	Refresh(meeting string, item agenda.ItemRow) bool
 	Close()
 }
 
-// Screen is the desk. All methods are for the main goroutine.
+// Screen is the secretary's screen. All methods must be called on the main goroutine.
 type Screen struct {
-	actions Actions
-	files   Files
-	leads   Leads
-	life    *pane.Lifecycle
-	stack   *pane.Stack
-	home    *home
-	machine *machine
-	// desk is the meeting that is open: the one the screen was made for, which is base, or the one opened over it or the list.
-	desk, base *desk
-	// writing is the form whose fields save themselves, nil while none is open.
-	writing *form
-	// room has the steps that were done to the room itself.
-	room roomSteps
-	// contacts is how the room's people are reached outside it; nil until the server has told.
+	actions   Actions
+	files     Files
+	callbacks Callbacks
+	lifecycle *pane.Lifecycle
+	stack     *pane.Stack
+	home      *homePage
+	status    *statusPage
+	// desk is the open meeting. It is either rootDesk, the meeting passed to New, or a meeting opened on top of
+	// rootDesk or the list.
+	desk, rootDesk *desk
+	// autosaveForm is the open autosaving form, or nil.
+	autosaveForm *form
+	// roomHistory is the undo history of changes to the room.
+	roomHistory roomHistory
+	// contacts holds the contact details of the roster. It is nil until they are loaded.
 	contacts map[meeting.PersonID]roster.Contact
-	// alone: there are no other rooms whose people could be offered.
-	alone bool
-	// folder is where files were looked for last.
-	folder string
-	// drops says whether files can be dropped on the window of this device.
-	drops bool
-	// now is the device's clock.
+	// singleRoom is set if there are no other rooms from which to suggest people.
+	singleRoom bool
+	// lastFolder is the folder last opened in the file chooser.
+	lastFolder string
+	// canDrop is set if files can be dropped on the window.
+	canDrop bool
+	// now returns the device's current time.
 	now func() time.Time
 }
 
-// New makes the desk of one meeting, or, with "", of all that this person prepares. It must be closed.
-func New(actions Actions, meeting string, files Files, leads Leads) *Screen {
-	s := newScreen(actions, files, leads)
+// New creates the screen for one meeting or, if meeting is "", for the list of meetings that the user prepares. The
+// caller must call Close.
+func New(actions Actions, meeting string, files Files, callbacks Callbacks) *Screen {
+	s := newScreen(actions, files, callbacks)
 	if meeting == "" {
-		s.home = newHome(s)
+		s.home = newHomePage(s)
 		s.stack = pane.NewStack(s.home.object())
 	} else {
-		s.base = newDesk(s, meeting, s.leave)
-		s.desk = s.base
+		s.rootDesk = newDesk(s, meeting, s.leave)
+		s.desk = s.rootDesk
 		s.stack = pane.NewStack(s.desk.object())
 	}
-	if leads.Votes != nil {
-		leads.Votes.Attach(s.stack)
+	if callbacks.Votes != nil {
+		callbacks.Votes.Attach(s.stack)
 	}
 	s.Refresh()
 	return s
 }
 
-func newScreen(actions Actions, files Files, leads Leads) *Screen {
-	s := &Screen{actions: actions, files: files, leads: leads, life: pane.NewLifecycle(), now: time.Now}
-	s.room.screen = s
+func newScreen(actions Actions, files Files, callbacks Callbacks) *Screen {
+	s := &Screen{actions: actions, files: files, callbacks: callbacks, lifecycle: pane.NewLifecycle(), now: time.Now}
+	s.roomHistory.screen = s
 	d := fyne.CurrentDevice()
-	s.drops = !d.IsMobile() && !d.IsBrowser()
+	s.canDrop = !d.IsMobile() && !d.IsBrowser()
 	return s
 }
 
-// Object is what to put on the window.
+// Object returns the root object to put in the window.
 func (s *Screen) Object() fyne.CanvasObject { return s.stack.Object() }
 
-// Close ends the desk: what was written is saved as far as it can be, answers that come later are dropped. Uploads go on.
+// Close saves the valid input of an open autosaving form and discards later responses. Uploads continue.
 func (s *Screen) Close() {
-	if s.writing != nil {
-		s.writing.keep()
+	if s.autosaveForm != nil {
+		s.autosaveForm.flush()
 	}
-	s.life.End()
-	if s.leads.Votes != nil {
-		s.leads.Votes.Close()
+	s.lifecycle.End()
+	if s.callbacks.Votes != nil {
+		s.callbacks.Votes.Close()
 	}
 }
 
-// Back leaves the uppermost page and reports whether there was one: for the Escape key and a device's own way back. A form in
-// which something was typed asks first.
+// Back closes the top page and reports whether there was one. It handles the Escape key and the device's back button.
+// A form with unsaved input asks first.
 func (s *Screen) Back() bool { return s.stack.Escape() }
 
-// Refresh shows what the controller knows now. Call it after every change of models, of the language and of the theme. It builds
-// only what has changed, and never a form that is being filled in.
+// Refresh shows the controller's current state. Call it after every change of models, language or theme. It rebuilds
+// only what changed, and never a form that is being filled in.
 func (s *Screen) Refresh() {
 	if s.home != nil {
 		s.home.refresh()
 	}
-	if s.base != nil {
-		s.base.refresh()
+	if s.rootDesk != nil {
+		s.rootDesk.refresh()
 	}
-	if s.machine != nil {
-		s.machine.refresh()
+	if s.status != nil {
+		s.status.refresh()
 	}
 	s.stack.Refresh()
 }
 
-// DropFiles takes files that were dropped on the window: one becomes a document of the item that is shown; of several it is shown
-// first which item each belongs to.
+// DropFiles handles files dropped on the window. A single file becomes a document of the visible item; several files
+// open the page that assigns them to items.
 func (s *Screen) DropFiles(uris []fyne.URI) {
 	if s.desk != nil {
-		s.desk.drop(uris)
+		s.desk.handleDrop(uris)
 	}
 }
 
-// Undo takes the last step of the desk, or of the room on its pages, back; Redo does it again: for the keys.
+// Undo reverts the last change to the meeting or, on a room page, to the room. It is meant for the keyboard shortcut.
 func (s *Screen) Undo() {
 	if undo := s.stack.Top().Undo; undo != nil {
 		undo()
@@ -239,7 +243,7 @@ func (s *Screen) Undo() {
 	}
 }
 
-// Redo does again what Undo took back.
+// Redo repeats the change that Undo reverted.
 func (s *Screen) Redo() {
 	if redo := s.stack.Top().Redo; redo != nil {
 		redo()
@@ -250,27 +254,28 @@ func (s *Screen) Redo() {
 	}
 }
 
-// deskDepth is how many pages lie below the desk and make it up: the desk itself over the list, and an item on a narrow screen.
+// deskDepth returns the stack depth up to which the pages belong to the desk: one page if the desk was opened on top
+// of another view, and one for the item on a narrow screen.
 func (s *Screen) deskDepth() int {
 	n := 0
-	if s.desk != s.base {
+	if s.desk != s.rootDesk {
 		n++
 	}
-	if !s.desk.beside() {
+	if !s.desk.isWide() {
 		n++
 	}
 	return n
 }
 
 func (s *Screen) leave() {
-	if s.leads.OnLeave != nil {
-		s.leads.OnLeave()
+	if s.callbacks.OnLeave != nil {
+		s.callbacks.OnLeave()
 	}
 }
 
 func (s *Screen) back() { s.stack.Back() }
 
-// openDesk puts the desk of a meeting over the list.
+// openDesk opens the desk of a meeting on top of the current page.
 func (s *Screen) openDesk(id string) {
 	s.actions.OpenMeeting(id)
 	before := s.desk
@@ -285,14 +290,14 @@ func (s *Screen) openDesk(id string) {
 	s.stack.Push(pane.Page{Object: d.object(), OnBack: leave, Refresh: func() bool { d.refresh(); return true }})
 }
 
-// ask puts a question over the screen; yes is what to do.
-func (s *Screen) ask(q widget.Confirmation, yes func()) {
+// confirm shows a confirmation dialog and calls yes if the user agrees.
+func (s *Screen) confirm(q widget.Confirmation, yes func()) {
 	if c := pane.Canvas(s.stack.Object()); c != nil {
 		widget.NewConfirmDialog(q, yes).ShowOn(c)
 	}
 }
 
-// push puts a page over the others, see pane.Stack.PushModel.
+// push opens a page; see pane.Stack.PushModel.
 func (s *Screen) push(model func() (any, bool), build func() fyne.CanvasObject) {
 	s.stack.PushModel(model, build)
 }

@@ -16,12 +16,12 @@ import (
 
 func itemID(s string) meeting.ItemID { return meeting.ItemID(s) }
 
-// show puts a desk on a canvas.
-func show(t *testing.T, r *room, id string, o theme.Options, size fyne.Size) (*Screen, fyne.Canvas) {
+// showScreen puts a Screen on a test canvas.
+func showScreen(t *testing.T, r *fakeActions, id string, o theme.Options, size fyne.Size) (*Screen, fyne.Canvas) {
 	t.Helper()
 	uitest.App(o)
-	s := New(r, id, shelf{[]preparing.File{{Name: "Báo cáo.pdf", Size: 1000}, {Name: "Phụ lục.pdf", Size: 2000}}}, Leads{})
-	s.now = func() time.Time { return starts.AddDate(0, 0, 1) }
+	s := New(r, id, fakeFiles{[]preparing.File{{Name: "Báo cáo.pdf", Size: 1000}, {Name: "Phụ lục.pdf", Size: 2000}}}, Callbacks{})
+	s.now = func() time.Time { return meetingStart.AddDate(0, 0, 1) }
 	t.Cleanup(s.Close)
 	w := test.NewTempWindow(t, s.Object())
 	w.SetPadded(false)
@@ -29,17 +29,17 @@ func show(t *testing.T, r *room, id string, o theme.Options, size fyne.Size) (*S
 	return s, w.Canvas()
 }
 
-// wrongMeeting fills the meeting's form that is open with what cannot be right, and tries to keep it.
-func wrongMeeting(s *Screen) {
+// submitInvalidMeeting fills the open meeting form with invalid values and submits it.
+func submitInvalidMeeting(s *Screen) {
 	c := fyne.CurrentApp().Driver().CanvasForObject(s.Object())
-	fields := found[*widget.TextField](c)
+	fields := findAll[*widget.TextField](c)
 	fields[3].SetText("31/02/2026")
 	fields[4].SetText("8 giờ")
 	fields[0].OnSubmitted("")
 }
 
-// found lists the objects of one type that are on a canvas, those of the uppermost sheet where there is one.
-func found[T fyne.CanvasObject](c fyne.Canvas) []T {
+// findAll returns the visible objects of type T on a canvas, or in its top overlay if there is one.
+func findAll[T fyne.CanvasObject](c fyne.Canvas) []T {
 	root := c.Content()
 	if top := c.Overlays().Top(); top != nil {
 		root = top
@@ -68,16 +68,16 @@ func found[T fyne.CanvasObject](c fyne.Canvas) []T {
 	return out
 }
 
-func labels(c fyne.Canvas) []string {
+func buttonLabels(c fyne.Canvas) []string {
 	var out []string
-	for _, b := range found[*widget.Button](c) {
+	for _, b := range findAll[*widget.Button](c) {
 		out = append(out, b.Label())
 	}
 	return out
 }
 
-// texts lists the words an object shows.
-func texts(w fyne.Widget) []string {
+// widgetTexts returns the texts that a widget displays.
+func widgetTexts(w fyne.Widget) []string {
 	var out []string
 	for _, o := range test.WidgetRenderer(w).Objects() {
 		if text, ok := o.(*widget.Text); ok {

@@ -17,34 +17,34 @@ func signers() []protocol.Signature {
 		At: time.Date(2026, 11, 20, 9, 30, 0, 0, time.Local)}}
 }
 
-func TestPictureOfSigners(t *testing.T) {
+func TestSignaturesScreenshot(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	uitest.AssertScreenshot(t, "document-signed", words.Vietnamese, theme.Options{Mode: theme.Light}, fyne.NewSize(800, 1280), func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-		r := newRoom(draft())
-		r.signed = signers()
-		s, c := show(t, r, "m", o, size)
+		r := newFakeActions(draftView())
+		r.signatures = signers()
+		s, c := showScreen(t, r, "m", o, size)
 		s.desk.openDocument("i2", "b")
 		return c
 	})
 }
 
-func TestWhoSignedADocument(t *testing.T) {
-	on(t, "m", draft(), func(b bench) {
-		b.r.signed = signers()
+func TestDocumentShowsSignatures(t *testing.T) {
+	withDesk(t, "m", draftView(), func(b harness) {
+		b.r.signatures = signers()
 		b.s.desk.openDocument("i2", "b")
 		b.press("Chữ ký số mang tên Nguyễn Văn Minh · 20/11/2026 09:30 · còn nguyên vẹn")
-		if !b.says(words.T("signed.says_whole")) || !b.says(words.T("signed.offline")) {
+		if !b.showsText(words.T("signed.says_whole")) || !b.showsText(words.T("signed.offline")) {
 			t.Error("a press does not tell more")
 		}
 		b.s.back()
 		b.s.back()
-		b.r.signed, b.r.signedCode, b.r.askedSigned = nil, "network", 0
+		b.r.signatures, b.r.signaturesCode, b.r.signatureCalls = nil, "network", 0
 		b.s.desk.openDocument("i2", "b")
 		for range 3 {
 			b.s.Refresh()
 		}
-		if b.r.askedSigned != 1 {
-			t.Errorf("what cannot be had is asked for %d times", b.r.askedSigned)
+		if b.r.signatureCalls != 1 {
+			t.Errorf("what cannot be had is asked for %d times", b.r.signatureCalls)
 		}
 	})
 }

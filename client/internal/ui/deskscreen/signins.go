@@ -18,92 +18,92 @@ import (
 	"phonghop/shared/workday"
 )
 
-// signInDays are the spans that are offered, in days up to today; 0 is all.
+// signInDays lists the selectable periods, in days up to today; 0 means all.
 var signInDays = []int{1, 7, 30, 0}
 
-// signIns shows who signed in, when and on which device, and who was refused.
-type signIns struct {
-	screen *Screen
-	person meeting.PersonID
-	days   *options
-	only   *options
-	rows   *sortable
-	head   *pane.Component // above the rows: what became of saving them
-	tail   *pane.Component
-	part   *pane.Component
+// signInLogPage shows the audit log of successful and refused sign-ins, with times and devices.
+type signInLogPage struct {
+	screen      *Screen
+	person      meeting.PersonID
+	days        *optionGroup
+	refusedOnly *optionGroup
+	rows        *sortableList
+	header      *pane.Component // shows the result of the export
+	footer      *pane.Component
+	part        *pane.Component
 
-	lines  []protocol.SignInRecord
-	next   int64
-	asked  int // counts questions, so that a late answer does not overtake a newer one
-	under  bool
-	failed string
-	saved  bool
+	records     []protocol.SignInRecord
+	cursor      int64
+	requestSeq  int // used to ignore stale responses
+	pending     bool
+	refusalCode string
+	saved       bool
 }
 
-// openSignIns shows the log, at first of the last seven days; of one person, where who is not "".
+// openSignIns shows the sign-in log, initially for the last seven days. If who is not "", it shows only that person.
 func (s *Screen) openSignIns(who meeting.PersonID) {
-	l := &signIns{screen: s, person: who, head: pane.NewComponent(), tail: pane.NewComponent(), part: pane.NewFillComponent(), rows: newSortable(s.life, func() *widget.Scroll { return nil })}
-	l.days = newOptions(false, []string{words.T("sign_ins.today"), words.T("sign_ins.week"), words.T("sign_ins.month"), words.T("sign_ins.all")}, 1)
-	l.only = newOptions(true, []string{words.T("sign_ins.only_refused")})
-	l.days.onChange, l.only.onChange = l.afresh, l.afresh
-	l.ask()
+	l := &signInLogPage{screen: s, person: who, header: pane.NewComponent(), footer: pane.NewComponent(), part: pane.NewFillComponent(), rows: newSortableList(s.lifecycle, func() *widget.Scroll { return nil })}
+	l.days = newOptionGroup(false, []string{words.T("sign_ins.today"), words.T("sign_ins.week"), words.T("sign_ins.month"), words.T("sign_ins.all")}, 1)
+	l.refusedOnly = newOptionGroup(true, []string{words.T("sign_ins.only_refused")})
+	l.days.onChange, l.refusedOnly.onChange = l.reload, l.reload
+	l.fetchNext()
 	l.refresh()
 	s.stack.Push(pane.Page{Object: l.part.Object(), Refresh: l.refresh})
 }
 
-func (l *signIns) query() preparing.SignInQuery {
-	q := preparing.SignInQuery{Person: string(l.person), Refused: l.only.chosen[0], Before: l.next}
+func (l *signInLogPage) query() preparing.SignInQuery {
+	q := preparing.SignInQuery{Person: string(l.person), Refused: l.refusedOnly.chosen[0], Before: l.cursor}
 	if days := signInDays[l.days.index()]; days > 0 {
 		q.From = l.screen.now().In(workday.Zone).AddDate(0, 0, 1-days).Format(time.DateOnly)
 	}
 	return q
 }
 
-// afresh asks anew, from the newest line on.
-func (l *signIns) afresh() {
-	l.lines, l.next, l.saved = nil, 0, false
-	l.ask()
+// reload fetches the log again, starting from the newest record.
+func (l *signInLogPage) reload() {
+	l.records, l.cursor, l.saved = nil, 0, false
+	l.fetchNext()
 	l.refresh()
 }
 
-// ask fetches the next part.
-func (l *signIns) ask() {
-	l.asked++
-	now := l.asked
-	l.under, l.failed = true, ""
+// fetchNext loads the next page of records.
+func (l *signInLogPage) fetchNext() {
+	l.requestSeq++
+	now := l.requestSeq
+	l.pending, l.refusalCode = true, ""
 	l.screen.actions.SignIns(l.query(), func(found protocol.SignInLog, code string) {
-		l.screen.life.Post(func() {
-			if now != l.asked {
+		l.screen.lifecycle.Post(func() {
+			if now != l.requestSeq {
 				return
 			}
-			l.under, l.failed = false, code
+			l.pending, l.refusalCode = false, code
 			if code == "" {
-				l.lines, l.next = append(slices.Clip(l.lines), found.SignIns...), found.Next
+				l.records, l.cursor = append(slices.Clip(l.records), found.SignIns...), found.Next
 			}
 			l.screen.stack.Refresh()
 		})
 	})
 }
 
-func (l *signIns) refresh() bool {
-	cards := make([]sortRow, len(l.lines))
-	for i, r := range l.lines {
-		cards[i] = sortRow{branch: branch{id: strconv.FormatInt(r.ID, 10)}, card: signInRow(r)}
+func (l *signInLogPage) refresh() bool {
+	cards := make([]listRow, len(l.records))
+	for i, r := range l.records {
+		cards[i] = listRow{treeNode: treeNode{id: strconv.FormatInt(r.ID, 10)}, card: signInRow(r)}
 	}
-	l.rows.set(cards, false, true)
-	l.head.Show(l.saved, l.buildHead)
-	l.tail.Show([]any{len(l.lines), l.asked, l.under, l.failed}, l.buildTail)
+	l.rows.setRows(cards, false, true)
+	l.header.Show(l.saved, l.buildHeader)
+	l.footer.Show([]any{len(l.records), l.requestSeq, l.pending, l.refusalCode}, l.buildFooter)
 	whole := l.part.Show([]any{l.person, words.Current()}, func() fyne.CanvasObject {
 		of := words.T("sign_ins.everybody")
 		if p, ok := l.screen.rosterPerson(l.person); ok {
 			of = p.Name
 		}
-		var foot fyne.CanvasObject
-		if l.screen.leads.Save != nil {
-			foot = widget.Flow(theme.Gap, widget.NewButton(words.T("sign_ins.save"), widget.Outlined, l.save).WithIcon(icons.Download))
+		var footer fyne.CanvasObject
+		if l.screen.callbacks.Save != nil {
+			footer = widget.Flow(theme.Gap, widget.NewButton(words.T("sign_ins.save"), widget.Outlined, l.export).WithIcon(icons.Download))
 		}
-		return pane.FormLayout(words.T("sign_ins.title"), l.screen.back, foot, widget.NewText(words.T("sign_ins.help"), widget.StyleSecondary),
-			widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: of, Chevron: true}, l.choose), l.days.object(words.T("sign_ins.days")), l.only.object(""), l.head.Object(), l.rows, l.tail.Object())
+		return pane.FormLayout(words.T("sign_ins.title"), l.screen.back, footer, widget.NewText(words.T("sign_ins.help"), widget.StyleSecondary),
+			widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: of, Chevron: true}, l.pickPerson), l.days.object(words.T("sign_ins.days")), l.refusedOnly.object(""), l.header.Object(), l.rows, l.footer.Object())
 	})
 	if !whole {
 		l.part.Object().Refresh()
@@ -111,42 +111,42 @@ func (l *signIns) refresh() bool {
 	return true
 }
 
-// choose lets the person be chosen whose sign-ins are shown.
-func (l *signIns) choose() {
+// pickPerson lets the user select whose sign-ins are shown.
+func (l *signInLogPage) pickPerson() {
 	s := l.screen
-	p := newPicker(s.actions.People().People, []meeting.PersonID{l.person})
+	p := newPersonPicker(s.actions.People().People, []meeting.PersonID{l.person})
 	p.onPick = func(id meeting.PersonID) {
 		l.person = id
 		s.back()
-		l.afresh()
+		l.reload()
 	}
 	all := widget.NewButton(words.T("sign_ins.everybody"), widget.Outlined, func() { p.onPick("") })
 	s.stack.Push(p.page(words.T("sign_ins.whose"), s.back, all, words.T("desk.roster_empty")))
 }
 
-func (l *signIns) buildHead() fyne.CanvasObject {
+func (l *signInLogPage) buildHeader() fyne.CanvasObject {
 	if !l.saved {
 		return nil
 	}
 	return widget.NewBanner(widget.BannerNotice, words.T("vote.chair.saved"), "", nil)
 }
 
-// buildTail is what stands below the lines: how to get more, or why there are none.
-func (l *signIns) buildTail() fyne.CanvasObject {
+// buildFooter builds the "more" button or a loading, error or empty message.
+func (l *signInLogPage) buildFooter() fyne.CanvasObject {
 	switch {
-	case l.failed != "":
-		return widget.NewBanner(widget.BannerError, words.Refusal(l.failed), words.T("common.retry"), func() { l.ask(); l.refresh() })
-	case l.under:
+	case l.refusalCode != "":
+		return widget.NewBanner(widget.BannerError, words.Refusal(l.refusalCode), words.T("common.retry"), func() { l.fetchNext(); l.refresh() })
+	case l.pending:
 		return widget.NewText(words.T("common.loading"), widget.StyleSecondary)
-	case len(l.lines) == 0:
+	case len(l.records) == 0:
 		return widget.NewText(words.T("sign_ins.none"), widget.StyleSecondary)
-	case l.next > 0:
-		return widget.NewButton(words.T("sign_ins.more"), widget.Outlined, func() { l.ask(); l.refresh() })
+	case l.cursor > 0:
+		return widget.NewButton(words.T("sign_ins.more"), widget.Outlined, func() { l.fetchNext(); l.refresh() })
 	}
 	return nil
 }
 
-// signInRow is one line: who, what came of it, when, where.
+// signInRow returns the card of one record: person, outcome, time and device.
 func signInRow(r protocol.SignInRecord) widget.CardData {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.LogIn}, Title: r.Name}
 	if r.Name == "" {
@@ -156,10 +156,10 @@ func signInRow(r protocol.SignInRecord) widget.CardData {
 	when := at.Format("15:04:05") + ", " + words.Date(at)
 	where := r.Device.Name
 	if r.From != "" {
-		where = joined(where, words.T("sign_ins.from."+r.From))
+		where = joinWithDot(where, words.T("sign_ins.from."+r.From))
 	}
 	if r.Unencrypted {
-		where = joined(where, words.T("sign_ins.clear"))
+		where = joinWithDot(where, words.T("sign_ins.clear"))
 	}
 	switch r.What {
 	case protocol.SignInRefused:
@@ -169,20 +169,20 @@ func signInRow(r protocol.SignInRecord) widget.CardData {
 			chip = words.T("sign_ins.refused_times", words.Number(r.Times))
 		}
 		data.Chips = append(data.Chips, widget.NewChip(chip, widget.ChipNotice))
-		where = joined(words.T("sign_ins.code."+r.Code), where)
+		where = joinWithDot(words.T("sign_ins.code."+r.Code), where)
 	case protocol.SignedIn:
 	case protocol.SignedOut:
 		data.Badge.Icon = icons.LogOut
 		if r.By != "" {
-			where = joined(where, words.T("sign_ins.done_by", r.By))
+			where = joinWithDot(where, words.T("sign_ins.done_by", r.By))
 		}
-		where = joined(words.T("sign_ins.did."+r.What), where)
+		where = joinWithDot(words.T("sign_ins.did."+r.What), where)
 	default:
 		data.Badge.Icon = icons.KeyRound
-		if r.By != "" { // else the device itself
-			where = joined(r.Device.Name, words.T("sign_ins.done_by", r.By))
+		if r.By != "" { // otherwise the device itself did it
+			where = joinWithDot(r.Device.Name, words.T("sign_ins.done_by", r.By))
 		}
-		where = joined(words.T("sign_ins.did."+r.What), where)
+		where = joinWithDot(words.T("sign_ins.did."+r.What), where)
 	}
 	if r.Times > 1 && r.What != protocol.SignInRefused {
 		data.Chips = append(data.Chips, widget.NewChip(words.T("sign_ins.repeated", words.Number(r.Times)), widget.ChipNotice))
@@ -190,23 +190,23 @@ func signInRow(r protocol.SignInRecord) widget.CardData {
 	if r.What == protocol.GuessingSeen && r.Name == "" {
 		data.Title, where = words.T("sign_ins.did.guessing"), ""
 	}
-	data.Subtitle = joinedBy("\n", when, where)
+	data.Subtitle = joinNonEmpty("\n", when, where)
 	return data
 }
 
-// save puts the log, as it is asked for here, on the device as a table.
-func (l *signIns) save() {
+// export saves the log, with the current filters, as a table on the device.
+func (l *signInLogPage) export() {
 	q := l.query()
 	q.Before = 0
 	l.screen.actions.SignInsCSV(q, func(data []byte, code string) {
-		l.screen.life.Post(func() {
+		l.screen.lifecycle.Post(func() {
 			if code != "" {
-				l.failed = code
+				l.refusalCode = code
 				l.screen.stack.Refresh()
 				return
 			}
-			l.screen.leads.Save(words.T("sign_ins.file"), data, l.screen.life.Callback(func(code string) {
-				l.saved, l.failed = code == "", code
+			l.screen.callbacks.Save(words.T("sign_ins.file"), data, l.screen.lifecycle.Callback(func(code string) {
+				l.saved, l.refusalCode = code == "", code
 				l.screen.stack.Refresh()
 			}))
 		})

@@ -14,96 +14,99 @@ import (
 	"phonghop/client/internal/ui/widget"
 )
 
-// sortRow is a row of a sortable list.
-type sortRow struct {
-	branch
+// listRow is a row of a sortableList.
+type listRow struct {
+	treeNode
 	card widget.CardData
 }
 
-// sortable is a list of rows that a person puts in order: by dragging their grips, or with Alt and the arrow keys. Rows have one or
-// two levels. However long it is, only the rows in sight, and as many around them, are there.
-type sortable struct {
+// sortableList is a list of one or two levels that the user can reorder by dragging a grip or with Alt and the arrow
+// keys. It is virtualised: only rows in or near the viewport have widgets.
+type sortableList struct {
 	fynewidget.BaseWidget
-	// onTap is called with the row that was pressed, nil where rows lead nowhere; onMove with where a row shall lie.
+	// onTap is called with the ID of a tapped row and may be nil. onMove is called with the new position of a row.
 	onTap  func(id string)
-	onMove func(id string, to landing)
-	// around is what the list lies in on a page of its own, scrolled gives it elsewhere; nil before it is known.
-	around   *widget.Scroll
-	scrolled func() *widget.Scroll
-	life     *pane.Lifecycle
-	// sorts says that rows can be moved; levels, that there are two; fixed, that a row keeps its level and parent.
-	sorts, levels, fixed bool
+	onMove func(id string, to dropTarget)
+	// pageScroll is the enclosing scroll container when the list is on its own page; findScroll returns it elsewhere.
+	// It is nil until known.
+	pageScroll *widget.Scroll
+	findScroll func() *widget.Scroll
+	lifecycle  *pane.Lifecycle
+	// reorderable allows moving rows, nested allows two levels, and keepParent stops rows from changing level or
+	// parent.
+	reorderable, nested, keepParent bool
 
-	rows  []sortRow
-	highs map[string]high // of the rows, as far as they were measured
-	tops  []float32       // of each row, and the end of the last
-	width float32         // for which tops were counted
-	scale float32
-	shown map[string]*sortLine
-	mark  *canvas.Rectangle // without a colour, not hidden, while nothing is under way: the window forgets where a hidden one belongs
-	drag  *dragged
+	rows          []listRow
+	heights       map[string]rowHeight // cache of measured rows
+	offsets       []float32            // top of each row, then the bottom of the last
+	width         float32              // width for which offsets were computed
+	scale         float32
+	rendered      map[string]*rowWidgets
+	dropIndicator *canvas.Rectangle // transparent rather than hidden when idle, because Fyne loses track of a hidden object's canvas
+	drag          *dragState
 }
 
-// high is how high a row is at a width. To measure long words is the dear part of a list.
-type high struct {
-	row          sortRow
+// rowHeight caches the height of a row at one width and scale. Measuring long texts is the most expensive part of a
+// list.
+type rowHeight struct {
+	row          listRow
 	width, scale float32
 	height       float32
 }
 
-// sortLine is a row that is there.
-type sortLine struct {
+// rowWidgets holds the widgets of a rendered row.
+type rowWidgets struct {
 	grip *widget.DragHandle
 	card *widget.Card
-	row  sortRow
+	row  listRow
 }
 
-// dragged is a row under way.
-type dragged struct {
-	id      string
-	from    fyne.Position // of the pointer when it began, on the canvas
-	pointer fyne.Position
-	to      landing
-	ok      bool
-	rolls   bool // the list scrolls under the pointer
+// dragState describes the drag in progress.
+type dragState struct {
+	id            string
+	start         fyne.Position // initial pointer position on the canvas
+	pointer       fyne.Position
+	target        dropTarget
+	ok            bool
+	autoScrolling bool
 }
 
 const (
-	sortGap    = 10 // between rows, at 100 %
-	levelShift = 32 // of a row of level 1, at 100 %
-	gripWidth  = 40
-	edgeZone   = 56 // near the edge of what is in sight a drag scrolls
+	rowGap           = 10 // at 100 % scale
+	levelIndent      = 32 // at 100 % scale
+	gripWidth        = 40
+	autoScrollMargin = 56 // a drag this close to the viewport's edge scrolls the list
 )
 
-func newSortable(life *pane.Lifecycle, scrolled func() *widget.Scroll) *sortable {
-	l := &sortable{life: life, scrolled: scrolled, shown: map[string]*sortLine{}, mark: canvas.NewRectangle(color.Transparent)}
+func newSortableList(lifecycle *pane.Lifecycle, scrolled func() *widget.Scroll) *sortableList {
+	l := &sortableList{lifecycle: lifecycle, findScroll: scrolled, rendered: map[string]*rowWidgets{}, dropIndicator: canvas.NewRectangle(color.Transparent)}
 	l.ExtendBaseWidget(l)
 	return l
 }
 
-// InScroll implements what a page asks of its parts: it tells in what they lie.
-func (l *sortable) InScroll(s *widget.Scroll) {
-	l.around = s
-	s.OnScrolled = func(fyne.Position) { l.seen() }
+// InScroll is called by the page to pass in the enclosing scroll container.
+func (l *sortableList) InScroll(s *widget.Scroll) {
+	l.pageScroll = s
+	s.OnScrolled = func(fyne.Position) { l.updateVisibleRows() }
 }
 
-func (l *sortable) scroll() *widget.Scroll {
-	if s := l.scrolled(); s != nil {
+func (l *sortableList) scroll() *widget.Scroll {
+	if s := l.findScroll(); s != nil {
 		return s
 	}
-	return l.around
+	return l.pageScroll
 }
 
-// set shows other rows. Rows that stay keep the keyboard and a press half done.
-func (l *sortable) set(rows []sortRow, sorts, fixed bool) {
-	l.rows, l.sorts, l.fixed, l.tops = rows, sorts, fixed, nil
-	if l.drag != nil && !l.has(l.drag.id) {
-		l.giveUp()
+// setRows replaces the rows. Rows that remain keep their focus and any press in progress.
+func (l *sortableList) setRows(rows []listRow, sorts, fixed bool) {
+	l.rows, l.reorderable, l.keepParent, l.offsets = rows, sorts, fixed, nil
+	if l.drag != nil && !l.hasRow(l.drag.id) {
+		l.cancelDrag()
 	}
 	l.Refresh()
 }
 
-func (l *sortable) has(id string) bool {
+func (l *sortableList) hasRow(id string) bool {
 	for _, r := range l.rows {
 		if r.id == id {
 			return true
@@ -112,138 +115,138 @@ func (l *sortable) has(id string) bool {
 	return false
 }
 
-func (l *sortable) branches() []branch {
-	out := make([]branch, len(l.rows))
+func (l *sortableList) nodes() []treeNode {
+	out := make([]treeNode, len(l.rows))
 	for i, r := range l.rows {
-		out[i] = r.branch
+		out[i] = r.treeNode
 	}
 	return out
 }
 
-// left is where a row's card begins.
-func (l *sortable) left(r sortRow) float32 {
-	x := theme.Scaled(levelShift) * float32(r.level)
-	if l.sorts {
+// cardX returns the x offset of a row's card.
+func (l *sortableList) cardX(r listRow) float32 {
+	x := theme.Scaled(levelIndent) * float32(r.level)
+	if l.reorderable {
 		x += theme.Scaled(gripWidth)
 	}
 	return x
 }
 
-// count finds where each row lies at a width.
-func (l *sortable) count(width float32) {
-	if l.tops != nil && l.width == width && l.scale == theme.Scale() {
+// measure computes the row offsets for a width.
+func (l *sortableList) measure(width float32) {
+	if l.offsets != nil && l.width == width && l.scale == theme.Scale() {
 		return
 	}
 	l.width, l.scale = width, theme.Scale()
-	l.tops = make([]float32, 0, len(l.rows)+1)
+	l.offsets = make([]float32, 0, len(l.rows)+1)
 	y := float32(0)
-	old := l.highs
-	l.highs = make(map[string]high, len(l.rows))
+	old := l.heights
+	l.heights = make(map[string]rowHeight, len(l.rows))
 	for _, r := range l.rows {
-		l.tops = append(l.tops, y)
-		h, wide := old[r.id], max(width-l.left(r), 1)
-		if h.width != wide || h.scale != l.scale || !sameWords(h.row, r) {
-			h = high{r, wide, l.scale, r.card.HeightFor(wide)}
+		l.offsets = append(l.offsets, y)
+		h, wide := old[r.id], max(width-l.cardX(r), 1)
+		if h.width != wide || h.scale != l.scale || !sameLayout(h.row, r) {
+			h = rowHeight{r, wide, l.scale, r.card.HeightFor(wide)}
 		}
-		l.highs[r.id] = h
-		y += h.height + theme.Scaled(sortGap)
+		l.heights[r.id] = h
+		y += h.height + theme.Scaled(rowGap)
 	}
-	l.tops = append(l.tops, max(y-theme.Scaled(sortGap), 0))
+	l.offsets = append(l.offsets, max(y-theme.Scaled(rowGap), 0))
 }
 
 // HeightFor implements widget.Wrapping.
-func (l *sortable) HeightFor(width float32) float32 {
-	l.count(width)
-	return l.tops[len(l.rows)]
+func (l *sortableList) HeightFor(width float32) float32 {
+	l.measure(width)
+	return l.offsets[len(l.rows)]
 }
 
-// sight is the part of the list that can be seen.
-func (l *sortable) sight() (from, to float32) {
+// visibleRange returns the visible vertical range, in list coordinates.
+func (l *sortableList) visibleRange() (from, to float32) {
 	s := l.scroll()
 	if s == nil || s.Size().Height <= 0 {
 		return 0, 1200
 	}
-	// By its offset, not by where it lies now: a scroll tells that it has moved before its content moves.
+	// Use the offset rather than the current position: a scroll container notifies before its content moves.
 	d := fyne.CurrentApp().Driver()
 	from = s.Offset.Y - (d.AbsolutePositionForObject(l).Y - d.AbsolutePositionForObject(s.Content).Y)
 	return from, from + s.Size().Height
 }
 
-// seen brings the rows that are there up to date with what can be seen: for a list under a scroll that was moved.
-func (l *sortable) seen() {
-	if l.tops == nil || l.width <= 0 {
+// updateVisibleRows creates and releases row widgets to match the viewport. Call it after scrolling.
+func (l *sortableList) updateVisibleRows() {
+	if l.offsets == nil || l.width <= 0 {
 		return
 	}
-	from, to := l.sight()
+	from, to := l.visibleRange()
 	room := (to - from) / 2
 	keep := map[string]bool{}
 	for i, r := range l.rows {
-		held := l.drag != nil && l.drag.id == r.id // its grip is what tells of the drag
-		if !held && (l.tops[i+1] < from-room || l.tops[i] > to+room) {
+		held := l.drag != nil && l.drag.id == r.id // keep the dragged row, because its grip delivers the drag events
+		if !held && (l.offsets[i+1] < from-room || l.offsets[i] > to+room) {
 			continue
 		}
 		keep[r.id] = true
-		l.place(i, r)
+		l.layoutRow(i, r)
 	}
-	for id, line := range l.shown {
-		if !keep[id] && !l.focused(line) {
-			delete(l.shown, id)
+	for id, line := range l.rendered {
+		if !keep[id] && !l.hasFocus(line) {
+			delete(l.rendered, id)
 		}
 	}
 }
 
-// focused tells whether a row has the keyboard: it is not taken away from under the fingers.
-func (l *sortable) focused(line *sortLine) bool {
+// hasFocus reports whether a row has the keyboard focus. Such a row is not released.
+func (l *sortableList) hasFocus(line *rowWidgets) bool {
 	c := pane.Canvas(l)
-	return c != nil && l.has(line.row.id) && (c.Focused() == fyne.Focusable(line.card) || c.Focused() == fyne.Focusable(line.grip))
+	return c != nil && l.hasRow(line.row.id) && (c.Focused() == fyne.Focusable(line.card) || c.Focused() == fyne.Focusable(line.grip))
 }
 
-func (l *sortable) place(i int, r sortRow) {
-	line, ok := l.shown[r.id]
+func (l *sortableList) layoutRow(i int, r listRow) {
+	line, ok := l.rendered[r.id]
 	if !ok {
-		line = l.newLine(r)
-		l.shown[r.id] = line
-	} else if !same(line.row, r) {
+		line = l.newRowWidgets(r)
+		l.rendered[r.id] = line
+	} else if !sameAppearance(line.row, r) {
 		line.card.Set(r.card)
 	}
 	line.row = r
-	x := l.left(r)
-	h := l.highs[r.id].height
-	line.card.Move(fyne.NewPos(x, l.tops[i]))
+	x := l.cardX(r)
+	h := l.heights[r.id].height
+	line.card.Move(fyne.NewPos(x, l.offsets[i]))
 	line.card.Resize(fyne.NewSize(l.width-x, h))
-	line.grip.Hidden = !l.sorts
-	line.grip.Move(fyne.NewPos(x-theme.Scaled(gripWidth), l.tops[i]))
+	line.grip.Hidden = !l.reorderable
+	line.grip.Move(fyne.NewPos(x-theme.Scaled(gripWidth), l.offsets[i]))
 	line.grip.Resize(fyne.NewSize(theme.Scaled(gripWidth), h))
 }
 
-func (l *sortable) newLine(r sortRow) *sortLine {
-	line := &sortLine{grip: widget.NewDragHandle(), card: widget.NewCard(r.card, nil)}
+func (l *sortableList) newRowWidgets(r listRow) *rowWidgets {
+	line := &rowWidgets{grip: widget.NewDragHandle(), card: widget.NewCard(r.card, nil)}
 	if l.onTap != nil {
 		line.card.OnTapped = func() { l.onTap(r.id) }
 	}
-	keys := func(s fyne.Shortcut) bool { return l.typed(r.id, s) }
+	keys := func(s fyne.Shortcut) bool { return l.handleShortcut(r.id, s) }
 	line.card.OnShortcut, line.grip.OnShortcut = keys, keys
 	line.card.OnFocus(func() { l.reveal(line.card) })
 	line.grip.OnFocus(func() { l.reveal(line.grip) })
 	line.grip.OnDrag = func(at fyne.Position) { l.dragTo(r.id, at) }
 	line.grip.OnDrop = l.drop
-	line.grip.OnCancel = l.giveUp
+	line.grip.OnCancel = l.cancelDrag
 	return line
 }
 
-func (l *sortable) reveal(o fyne.CanvasObject) {
+func (l *sortableList) reveal(o fyne.CanvasObject) {
 	if s := l.scroll(); s != nil && l.drag == nil {
 		s.KeepVisible(o)
 	}
 }
 
-// same tells whether a row looks as it did.
-func same(a, b sortRow) bool {
-	return a.branch == b.branch && a.card.Badge == b.card.Badge && a.card.Selected == b.card.Selected && sameWords(a, b)
+// sameAppearance reports whether two rows look the same.
+func sameAppearance(a, b listRow) bool {
+	return a.treeNode == b.treeNode && a.card.Badge == b.card.Badge && a.card.Selected == b.card.Selected && sameLayout(a, b)
 }
 
-// sameWords tells whether a row takes the room it did.
-func sameWords(a, b sortRow) bool {
+// sameLayout reports whether two rows need the same space.
+func sameLayout(a, b listRow) bool {
 	if a.card.Title != b.card.Title || a.card.Subtitle != b.card.Subtitle || a.card.Compact != b.card.Compact || a.card.Chevron != b.card.Chevron ||
 		(a.card.Badge == widget.Badge{}) != (b.card.Badge == widget.Badge{}) || len(a.card.Chips) != len(b.card.Chips) {
 		return false
@@ -256,39 +259,39 @@ func sameWords(a, b sortRow) bool {
 	return true
 }
 
-// typed moves a row with Alt and the arrow keys.
-func (l *sortable) typed(id string, s fyne.Shortcut) bool {
+// handleShortcut moves a row on Alt and an arrow key, and reports whether it handled the shortcut.
+func (l *sortableList) handleShortcut(id string, s fyne.Shortcut) bool {
 	key, ok := s.(*desktop.CustomShortcut)
-	if !ok || key.Modifier != fyne.KeyModifierAlt || !l.sorts {
+	if !ok || key.Modifier != fyne.KeyModifierAlt || !l.reorderable {
 		return false
 	}
-	n, ok := map[fyne.KeyName]nudge{fyne.KeyUp: up, fyne.KeyDown: down, fyne.KeyRight: inwards, fyne.KeyLeft: outwards}[key.KeyName]
-	if !ok || !l.levels && (n == inwards || n == outwards) {
+	n, ok := map[fyne.KeyName]moveDirection{fyne.KeyUp: moveUp, fyne.KeyDown: moveDown, fyne.KeyRight: moveIndent, fyne.KeyLeft: moveOutdent}[key.KeyName]
+	if !ok || !l.nested && (n == moveIndent || n == moveOutdent) {
 		return false
 	}
-	if to, ok := nudged(l.branches(), id, n, l.fixed); ok {
+	if to, ok := stepTarget(l.nodes(), id, n, l.keepParent); ok {
 		l.onMove(id, to)
 	}
 	return true
 }
 
-// dragTo follows the pointer: where the row would land, and whether the list has to scroll.
-func (l *sortable) dragTo(id string, at fyne.Position) {
+// dragTo handles a pointer move: it updates the drop target and starts auto-scrolling if needed.
+func (l *sortableList) dragTo(id string, at fyne.Position) {
 	if l.drag == nil {
-		l.drag = &dragged{id: id, from: at}
+		l.drag = &dragState{id: id, start: at}
 	}
 	l.drag.pointer = at
-	l.aim()
-	if step := l.pull(); step != 0 && !l.drag.rolls {
-		l.drag.rolls = true
-		l.roll(l.drag)
+	l.updateDropTarget()
+	if step := l.autoScrollStep(); step != 0 && !l.drag.autoScrolling {
+		l.drag.autoScrolling = true
+		l.autoScroll(l.drag)
 	}
 }
 
-// aim finds where the row under way would land, and shows it by a line.
-func (l *sortable) aim() {
-	rows := l.branches()
-	block, rest := split(rows, l.drag.id)
+// updateDropTarget computes where the dragged row would be dropped and marks that position.
+func (l *sortableList) updateDropTarget() {
+	rows := l.nodes()
+	block, rest := splitSubtree(rows, l.drag.id)
 	y := l.drag.pointer.Y - fyne.CurrentApp().Driver().AbsolutePositionForObject(l).Y
 	at, index := 0, 0
 	moving := map[string]bool{}
@@ -299,54 +302,54 @@ func (l *sortable) aim() {
 		if moving[r.id] {
 			continue
 		}
-		if y > (l.tops[i]+l.tops[i+1])/2 {
+		if y > (l.offsets[i]+l.offsets[i+1])/2 {
 			at = index + 1
 		}
 		index++
 	}
 	level := block[0].level
-	if l.levels {
-		switch across := l.drag.pointer.X - l.drag.from.X; {
-		case across > theme.Scaled(levelShift):
+	if l.nested {
+		switch across := l.drag.pointer.X - l.drag.start.X; {
+		case across > theme.Scaled(levelIndent):
 			level = 1
-		case across < -theme.Scaled(levelShift):
+		case across < -theme.Scaled(levelIndent):
 			level = 0
 		}
 	}
-	l.drag.to, l.drag.ok = land(rows, l.drag.id, at, level, l.fixed)
-	l.paintMark(rest)
+	l.drag.target, l.drag.ok = findDropTarget(rows, l.drag.id, at, level, l.keepParent)
+	l.drawDropIndicator(rest)
 }
 
-// paintMark draws the line where the row would land.
-func (l *sortable) paintMark(rest []branch) {
-	to := l.drag.to
-	y := l.tops[len(l.rows)]
-	if to.at < len(rest) {
+// drawDropIndicator draws a line at the drop target.
+func (l *sortableList) drawDropIndicator(rest []treeNode) {
+	to := l.drag.target
+	y := l.offsets[len(l.rows)]
+	if to.index < len(rest) {
 		for i, r := range l.rows {
-			if r.id == rest[to.at].id {
-				y = l.tops[i]
+			if r.id == rest[to.index].id {
+				y = l.offsets[i]
 			}
 		}
 	}
-	x := theme.Scaled(gripWidth) + theme.Scaled(levelShift)*float32(to.level)
+	x := theme.Scaled(gripWidth) + theme.Scaled(levelIndent)*float32(to.level)
 	thick := theme.Scaled(4)
-	l.mark.FillColor, l.mark.CornerRadius = color.Transparent, thick/2
+	l.dropIndicator.FillColor, l.dropIndicator.CornerRadius = color.Transparent, thick/2
 	if l.drag.ok {
-		l.mark.FillColor = theme.Color(theme.Accent)
+		l.dropIndicator.FillColor = theme.Color(theme.Accent)
 	}
-	l.mark.Move(fyne.NewPos(x, max(y-theme.Scaled(sortGap)/2-thick/2, 0)))
-	l.mark.Resize(fyne.NewSize(max(l.width-x, 1), thick))
-	l.mark.Refresh()
+	l.dropIndicator.Move(fyne.NewPos(x, max(y-theme.Scaled(rowGap)/2-thick/2, 0)))
+	l.dropIndicator.Resize(fyne.NewSize(max(l.width-x, 1), thick))
+	l.dropIndicator.Refresh()
 }
 
-// pull is how far the list has to scroll at a time while the pointer is near its edge; negative is upwards.
-func (l *sortable) pull() float32 {
+// autoScrollStep returns the distance to scroll per tick while the pointer is near an edge; negative is up.
+func (l *sortableList) autoScrollStep() float32 {
 	s := l.scroll()
 	if s == nil {
 		return 0
 	}
 	top := fyne.CurrentApp().Driver().AbsolutePositionForObject(s).Y
-	zone := theme.Scaled(edgeZone)
+	zone := theme.Scaled(autoScrollMargin)
 	y := l.drag.pointer.Y - top
 	switch {
 	case y < zone:
@@ -357,88 +360,90 @@ func (l *sortable) pull() float32 {
 	return 0
 }
 
-// roll scrolls on while the pointer stays near the edge.
-func (l *sortable) roll(d *dragged) {
+// autoScroll keeps scrolling while the pointer stays near an edge.
+func (l *sortableList) autoScroll(d *dragState) {
 	time.AfterFunc(16*time.Millisecond, func() {
-		l.life.Post(func() {
+		l.lifecycle.Post(func() {
 			if l.drag != d {
 				return
 			}
-			s, step := l.scroll(), l.pull()
+			s, step := l.scroll(), l.autoScrollStep()
 			if s == nil || step == 0 {
-				d.rolls = false
+				d.autoScrolling = false
 				return
 			}
 			before := s.Offset.Y
 			s.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -step)})
-			if s.Offset.Y == before { // the end
-				d.rolls = false
+			if s.Offset.Y == before { // reached the end
+				d.autoScrolling = false
 				return
 			}
-			l.aim()
-			l.roll(d)
+			l.updateDropTarget()
+			l.autoScroll(d)
 		})
 	})
 }
 
-// drop puts the row where the line is.
-func (l *sortable) drop() {
+// drop moves the dragged row to the drop target.
+func (l *sortableList) drop() {
 	d := l.drag
-	l.giveUp()
+	l.cancelDrag()
 	if d != nil && d.ok {
-		if now := order(l.branches(), d.id); now.parent != d.to.parent || now.before != d.to.before {
-			l.onMove(d.id, d.to)
+		if now := currentPosition(l.nodes(), d.id); now.parent != d.target.parent || now.before != d.target.before {
+			l.onMove(d.id, d.target)
 		}
 	}
 }
 
-// giveUp ends a drag; the row stays where it was.
-func (l *sortable) giveUp() {
+// cancelDrag ends a drag without moving the row.
+func (l *sortableList) cancelDrag() {
 	l.drag = nil
-	l.mark.FillColor = color.Transparent
-	l.mark.Refresh()
+	l.dropIndicator.FillColor = color.Transparent
+	l.dropIndicator.Refresh()
 }
 
-// Move implements fyne.CanvasObject: elsewhere, other rows are in sight.
-func (l *sortable) Move(p fyne.Position) {
+// Move implements fyne.CanvasObject. Moving the list changes which rows are visible.
+func (l *sortableList) Move(p fyne.Position) {
 	l.BaseWidget.Move(p)
-	l.seen()
+	l.updateVisibleRows()
 }
 
 // CreateRenderer implements fyne.Widget.
-func (l *sortable) CreateRenderer() fyne.WidgetRenderer { return &sortableRenderer{l} }
+func (l *sortableList) CreateRenderer() fyne.WidgetRenderer { return &sortableListRenderer{l} }
 
-type sortableRenderer struct{ l *sortable }
+type sortableListRenderer struct{ l *sortableList }
 
-func (r *sortableRenderer) Destroy() {}
+func (r *sortableListRenderer) Destroy() {}
 
-func (r *sortableRenderer) MinSize() fyne.Size {
+func (r *sortableListRenderer) MinSize() fyne.Size {
 	w := r.l.Size().Width
 	if w <= 0 {
-		return fyne.NewSize(200, 0) // what it lies in asks for the height at its width
+		return fyne.NewSize(200, 0) // the parent asks for the height once the width is known
 	}
 	return fyne.NewSize(200, r.l.HeightFor(w))
 }
 
-// Parts lists the rows that are there in their order, so that Tab leads from one to the next.
-func (l *sortable) Parts() []fyne.CanvasObject {
+// Parts returns the rendered rows in list order, which is the Tab order.
+func (l *sortableList) Parts() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, row := range l.rows {
-		if line, ok := l.shown[row.id]; ok {
+		if line, ok := l.rendered[row.id]; ok {
 			out = append(out, line.grip, line.card)
 		}
 	}
 	return out
 }
 
-func (r *sortableRenderer) Objects() []fyne.CanvasObject { return append(r.l.Parts(), r.l.mark) }
-
-func (r *sortableRenderer) Layout(size fyne.Size) {
-	r.l.count(size.Width)
-	r.l.seen()
+func (r *sortableListRenderer) Objects() []fyne.CanvasObject {
+	return append(r.l.Parts(), r.l.dropIndicator)
 }
 
-func (r *sortableRenderer) Refresh() {
+func (r *sortableListRenderer) Layout(size fyne.Size) {
+	r.l.measure(size.Width)
+	r.l.updateVisibleRows()
+}
+
+func (r *sortableListRenderer) Refresh() {
 	if w := r.l.Size().Width; w > 0 {
 		r.Layout(r.l.Size())
 	}

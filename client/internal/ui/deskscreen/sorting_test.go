@@ -22,9 +22,9 @@ var manyFiles = []preparing.File{
 	{Name: "De an chuyen doi so.pdf", Size: 900_000}, {Name: "02_Phụ lục 1 Thu ngân sách.pdf", Size: 640_000}, {Name: "scan0001.pdf", Size: -1},
 }
 
-// What file names of real meetings look like, against the agenda of draft.
-func TestMatched(t *testing.T) {
-	items := draft().Items
+// Realistic file names are matched against the agenda of draftView.
+func TestMatchFileNamesToItems(t *testing.T) {
+	items := draftView().Items
 	for name, want := range map[string]meeting.ItemID{
 		"3. Báo cáo quy hoạch.pdf":                   "i3",
 		"03_bao cao.PDF":                             "i3",
@@ -46,12 +46,12 @@ func TestMatched(t *testing.T) {
 		".pdf":                                       "",
 		"":                                           "",
 	} {
-		if got := newFinder(items, nil).item(name); got != want {
+		if got := newFileMatcher(items, nil).itemForName(name); got != want {
 			t.Errorf("%q is for %q, want %q", name, got, want)
 		}
 	}
 	items[2].Readable = false
-	if got := newFinder(items, nil).item("3. Báo cáo.pdf"); got != "" {
+	if got := newFileMatcher(items, nil).itemForName("3. Báo cáo.pdf"); got != "" {
 		t.Errorf("a file was placed in an item that is not for this person: %q", got)
 	}
 }
@@ -67,21 +67,21 @@ func TestKindAndTitle(t *testing.T) {
 		"Nội dung 4.pdf":                        {"", "Nội dung 4"},
 		"Danh sách.pdf":                         {"", "Danh sách"},
 	} {
-		if kind, title := newFinder(nil, lists.Documents()).kind(name), titled(name); kind != want[0] || title != want[1] {
+		if kind, title := newFileMatcher(nil, lists.Documents()).guessKind(name), titleFromFileName(name); kind != want[0] || title != want[1] {
 			t.Errorf("%q: kind %q, title %q, want %q", name, kind, title, want)
 		}
 	}
 }
 
-// Whatever a file is called, it is placed in an item that is there or in none, and its title can be kept.
+// Any file name maps to an existing item or to none, and gives a valid title.
 func FuzzFileNames(f *testing.F) {
 	for _, file := range manyFiles {
 		f.Add(file.Name)
 	}
 	f.Add(norm.NFD.String("Mục 12a) Đề án.pdf"))
-	items := draft().Items
+	items := draftView().Items
 	f.Fuzz(func(t *testing.T, name string) {
-		if id := newFinder(items, nil).item(name); id != "" && !func() bool {
+		if id := newFileMatcher(items, nil).itemForName(name); id != "" && !func() bool {
 			for _, i := range items {
 				if i.ID == id {
 					return true
@@ -91,43 +91,42 @@ func FuzzFileNames(f *testing.F) {
 		}() {
 			t.Errorf("%q is for %q", name, id)
 		}
-		if title := titled(name); utf8.RuneCountInString(title) > meeting.MaxTitle {
+		if title := titleFromFileName(name); utf8.RuneCountInString(title) > meeting.MaxTitle {
 			t.Errorf("a title of %d letters", utf8.RuneCountInString(title))
 		}
-		newFinder(nil, lists.Documents()).kind(name)
+		newFileMatcher(nil, lists.Documents()).guessKind(name)
 	})
 }
 
-// Several files are shown with what they are for; each can be given to another item or left out; what came from a file of the
-// same name becomes its new version.
-func TestSortFiles(t *testing.T) {
-	view := draft()
+// Each file can be reassigned or skipped. A file with the name of an existing document becomes its new version.
+func TestAssignFiles(t *testing.T) {
+	view := draftView()
 	view.Items[2].Documents[0].Name = "Mục 3 - Tờ trình quy hoạch.pdf"
-	on(t, "m", view, func(b bench) {
-		b.s.desk.sortFiles(manyFiles, "i6", nil)
-		b.want()
-		b.open("scan0001.pdf")
-		b.open("Công tác nhân sự")
-		b.open("De an chuyen doi so.pdf")
-		b.open(words.T("desk.file_none"))
+	withDesk(t, "m", view, func(b harness) {
+		b.s.desk.openAssignPage(manyFiles, "i6", nil)
+		b.wantCalls()
+		b.tapCard("scan0001.pdf")
+		b.tapCard("Công tác nhân sự")
+		b.tapCard("De an chuyen doi so.pdf")
+		b.tapCard(words.T("desk.file_none"))
 		b.press(words.N("desk.files_send", 4))
-		b.want("attach 1. Báo cáo KTXH tháng 11.pdf to i1", "attach 02_Phụ lục 1 Thu ngân sách.pdf to i2",
+		b.wantCalls("attach 1. Báo cáo KTXH tháng 11.pdf to i1", "attach 02_Phụ lục 1 Thu ngân sách.pdf to i2",
 			"replace d of i3 by Mục 3 - Tờ trình quy hoạch.pdf", "attach scan0001.pdf to i5")
 		if b.s.stack.Depth() != 0 {
 			t.Error("the sheet is still there")
 		}
 	})
-	on(t, "m", view, func(b bench) { // given up: nothing is sent
-		b.s.desk.sortFiles(manyFiles, "i6", nil)
+	withDesk(t, "m", view, func(b harness) { // cancelled, so nothing is uploaded
+		b.s.desk.openAssignPage(manyFiles, "i6", nil)
 		b.press(words.T("common.cancel"))
-		b.want()
+		b.wantCalls()
 	})
 }
 
-// One row counts all files from when there were none until there are none again.
-func TestAllFilesTogether(t *testing.T) {
-	v := bare()
-	on(t, "m", v, func(b bench) {
+// One row counts all files of a batch, until no uploads remain.
+func TestCombinedUploadProgress(t *testing.T) {
+	v := emptyView()
+	withDesk(t, "m", v, func(b harness) {
 		show := func(uploads ...preparing.Upload) {
 			b.r.view.Uploads = uploads
 			b.s.Refresh()
@@ -137,57 +136,57 @@ func TestAllFilesTogether(t *testing.T) {
 		}
 		wait, fail := preparing.UploadWaiting, preparing.UploadFailed
 		show(up(1, wait, ""), up(2, wait, ""))
-		if b.says(words.T("desk.all_files", 0, 2)) {
+		if b.showsText(words.T("desk.all_files", 0, 2)) {
 			t.Error("two files need no row of their own")
 		}
 		show(up(1, wait, ""), up(2, wait, ""), up(3, wait, ""), up(4, wait, ""))
 		show(up(2, wait, ""), up(3, fail, "network"), up(4, wait, ""))
-		if !b.says(words.T("desk.all_files", 1, 4)) {
+		if !b.showsText(words.T("desk.all_files", 1, 4)) {
 			t.Error("one of four is not told")
 		}
-		b.s.desk.uploads.all.OnCancel()
+		b.s.desk.uploads.totalRow.OnCancel()
 		b.press(words.T("desk.cancel_all"))
-		b.want("cancel 2", "cancel 4")
+		b.wantCalls("cancel 2", "cancel 4")
 		show(up(3, fail, "network"))
-		if b.says(words.T("desk.all_files_failed", 1, 2, 1)) {
+		if b.showsText(words.T("desk.all_files_failed", 1, 2, 1)) {
 			t.Error("what is left of two needs no row of its own")
 		}
 		show()
 		show(up(5, fail, "network"), up(6, fail, "pdf_encrypted"), up(7, fail, "network"), up(8, fail, "network"))
-		if !b.says(words.T("desk.all_files_failed", 0, 4, 4)) {
+		if !b.showsText(words.T("desk.all_files_failed", 0, 4, 4)) {
 			t.Error("failed ones are not told")
 		}
-		b.r.asked = nil
-		b.s.desk.uploads.all.OnRetry()
-		b.want("retry 5", "retry 7", "retry 8") // what is wrong with a file itself stays wrong
+		b.r.calls = nil
+		b.s.desk.uploads.totalRow.OnRetry()
+		b.wantCalls("retry 5", "retry 7", "retry 8") // errors in the file itself are not retried
 	})
 }
 
-// A file that came, but lacks letters, says so until somebody has read it; it is not counted as one that is on its way.
-func TestAFileThatLacksLetters(t *testing.T) {
-	on(t, "m", draft(), func(b bench) {
-		b.open("Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027")
+// The warning stays until it is dismissed, and the upload does not count as active.
+func TestMissingGlyphsWarning(t *testing.T) {
+	withDesk(t, "m", draftView(), func(b harness) {
+		b.tapCard("Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027")
 		b.r.view.Uploads = []preparing.Upload{{ID: "1", Item: "i2", Name: "x.pdf", Bytes: 100, Sent: 100, Stage: preparing.UploadDone, LacksLetters: true}}
 		b.s.Refresh()
-		if !b.says(words.T("desk.lacks_letters")) {
+		if !b.showsText(words.T("desk.lacks_letters")) {
 			t.Error("nobody is told")
 		}
-		if b.s.desk.uploads.many() || len(b.s.desk.uploads.batch) != 0 {
+		if b.s.desk.uploads.showsTotal() || len(b.s.desk.uploads.batch) != 0 {
 			t.Error("it counts as on its way")
 		}
 		b.r.view.Uploads[0].LacksLetters, b.r.view.Uploads[0].Pages, b.r.view.Uploads[0].Replaced = false, 12, []string{"Tahoma", ".VnAristote"}
 		b.s.Refresh()
-		if !b.says(words.T("desk.fonts_replaced", "12", "Tahoma, .VnAristote")) {
+		if !b.showsText(words.T("desk.fonts_replaced", "12", "Tahoma, .VnAristote")) {
 			t.Error("nobody is told of the fonts")
 		}
 		b.press(words.T("common.close"))
-		b.want("cancel 1")
+		b.wantCalls("cancel 1")
 	})
 }
 
-// heap is 500 files as a secretary has them in a folder: for items by their number and by their name, some twice, some of which
-// nothing tells, with names without a blank; and some that are no documents.
-func heap(items int) (files []preparing.File, refused []string) {
+// bulkFiles returns 500 realistic files: some match items by number or name, some are duplicates, some match nothing
+// and some have no spaces. It also returns some unsupported names.
+func bulkFiles(items int) (files []preparing.File, rejected []string) {
 	for n := range 500 {
 		name := fmt.Sprintf("%d. Tờ trình số %d.pdf", n%items+1, n)
 		switch n % 10 {
@@ -201,88 +200,88 @@ func heap(items int) (files []preparing.File, refused []string) {
 		files = append(files, preparing.File{Name: name, Size: int64(1000 + n%10)})
 	}
 	for n := range 40 {
-		refused = append(refused, fmt.Sprintf("Ảnh %d.jpg", n))
+		rejected = append(rejected, fmt.Sprintf("Ảnh %d.jpg", n))
 	}
-	return files, refused
+	return files, rejected
 }
 
-// However many files are dropped, only the rows in sight are there; what is doubtful can be looked at alone, what is there twice
-// is not sent twice by itself, and what is no document is named.
+// Only visible rows are rendered, uncertain files can be filtered, duplicates are skipped by default, and unsupported
+// files are named.
 func TestManyFilesAtOnce(t *testing.T) {
 	for _, size := range []fyne.Size{fyne.NewSize(1280, 800), fyne.NewSize(320, 640)} {
-		sized(t, "m", huge(), size, func(b bench) {
-			files, refused := heap(200)
+		withSizedDesk(t, "m", hugeView(), size, func(b harness) {
+			files, rejected := bulkFiles(200)
 			files[17] = files[16] // the same name and size: the same file
-			b.s.desk.sortFiles(files, "", refused)
-			list := found[*sortable](b.c)[0]
-			if len(list.rows) != 500 || len(list.shown) > 60 {
-				t.Errorf("%v: %d of %d rows are there", size, len(list.shown), len(list.rows))
+			b.s.desk.openAssignPage(files, "", rejected)
+			list := findAll[*sortableList](b.c)[0]
+			if len(list.rows) != 500 || len(list.rendered) > 60 {
+				t.Errorf("%v: %d of %d rows are there", size, len(list.rendered), len(list.rows))
 			}
 			if cut := uitest.HorizontalOverflows(b.c); len(cut) > 0 {
 				t.Errorf("%v: cut off: %q", size, cut[:min(len(cut), 3)])
 			}
-			if !b.says(words.T("desk.unsupported_drop") + ": Ảnh 0.jpg, Ảnh 1.jpg, Ảnh 2.jpg, Ảnh 3.jpg, Ảnh 4.jpg, " + words.T("desk.files_others", "35")) {
+			if !b.showsText(words.T("desk.unsupported_drop") + ": Ảnh 0.jpg, Ảnh 1.jpg, Ảnh 2.jpg, Ảnh 3.jpg, Ảnh 4.jpg, " + words.T("desk.files_others", "35")) {
 				t.Error("what is not taken is not told")
 			}
-			// 50 are known by nothing, 50 stand there twice, of which one is the same file.
-			found[*widget.Choice](b.c)[0].OnSelected(1)
+			// 50 files are unmatched and 50 have duplicate names; one of those is an identical file.
+			findAll[*widget.Choice](b.c)[0].OnSelected(1)
 			if len(list.rows) != 100 {
 				t.Errorf("%d files are doubtful", len(list.rows))
 			}
 			b.press(words.N("desk.files_send", 449))
-			if n := len(b.r.asked); n != 449 {
+			if n := len(b.r.calls); n != 449 {
 				t.Errorf("%d files were sent", n)
 			}
 		})
 	}
 }
 
-// What a person has said of a doubtful file is no doubt any more; without doubts all files are listed again.
-func TestDoubtfulFilesAreSettled(t *testing.T) {
-	on(t, "m", draft(), func(b bench) {
-		b.s.desk.sortFiles(append(manyFiles[:4:4], preparing.File{Name: "scan.pdf", Size: 5}, preparing.File{Name: "scan.pdf", Size: 6}), "", nil)
-		list := found[*sortable](b.c)[0]
-		found[*widget.Choice](b.c)[0].OnSelected(1)
+// Once no file is uncertain, all files are listed again.
+func TestManualAssignmentClearsUncertainty(t *testing.T) {
+	withDesk(t, "m", draftView(), func(b harness) {
+		b.s.desk.openAssignPage(append(manyFiles[:4:4], preparing.File{Name: "scan.pdf", Size: 5}, preparing.File{Name: "scan.pdf", Size: 6}), "", nil)
+		list := findAll[*sortableList](b.c)[0]
+		findAll[*widget.Choice](b.c)[0].OnSelected(1)
 		for _, left := range []int{1, 6} {
 			list.onTap(list.rows[0].id)
-			b.open("Công tác nhân sự")
+			b.tapCard("Công tác nhân sự")
 			if len(list.rows) != left {
 				t.Errorf("%d rows, want %d", len(list.rows), left)
 			}
 		}
 		b.press(words.N("desk.files_send", 6))
-		if got := b.r.asked[len(b.r.asked)-2:]; got[0] != "attach scan.pdf to i5" || got[1] != got[0] {
+		if got := b.r.calls[len(b.r.calls)-2:]; got[0] != "attach scan.pdf to i5" || got[1] != got[0] {
 			t.Errorf("sent: %q", got)
 		}
 	})
 }
 
-// More files than can be taken at once are said to be left out.
+// The page reports the files beyond the limit.
 func TestTooManyFiles(t *testing.T) {
-	on(t, "m", draft(), func(b bench) {
-		b.s.desk.sortFiles(make([]preparing.File, mostFiles+3), "", nil)
-		if !b.says(words.T("desk.files_over", words.Number(mostFiles), "3")) {
+	withDesk(t, "m", draftView(), func(b harness) {
+		b.s.desk.openAssignPage(make([]preparing.File, maxFiles+3), "", nil)
+		if !b.showsText(words.T("desk.files_over", words.Number(maxFiles), "3")) {
 			t.Error("it is not told")
 		}
 	})
 }
 
-// Of many files on their way to an item the first are shown, those that failed before all.
+// Only the first uploads of an item are listed, failed ones first.
 func TestManyUploads(t *testing.T) {
-	v := draft()
+	v := draftView()
 	v.Uploads = nil
 	for n := range 500 {
 		v.Uploads = append(v.Uploads, preparing.Upload{ID: fmt.Sprint(n), Item: "i1", Name: fmt.Sprint(n, ".pdf"), Bytes: 100})
 	}
 	v.Uploads[400].Stage, v.Uploads[400].Code = preparing.UploadFailed, "network"
-	on(t, "m", v, func(b bench) {
-		if n := len(found[*widget.ProgressRow](b.c)); n != mostUploads+1 {
+	withDesk(t, "m", v, func(b harness) {
+		if n := len(findAll[*widget.ProgressRow](b.c)); n != maxUploadRows+1 {
 			t.Errorf("%d rows are there", n)
 		}
-		if _, ok := b.s.desk.uploads.row["400"]; !ok {
+		if _, ok := b.s.desk.uploads.rowsByID["400"]; !ok {
 			t.Error("the one that failed is not shown")
 		}
-		if !b.says(words.T("desk.more_files", "480")) {
+		if !b.showsText(words.T("desk.more_files", "480")) {
 			t.Error("it is not told how many more there are")
 		}
 	})

@@ -14,26 +14,27 @@ import (
 	"phonghop/shared/text"
 )
 
-// mostSuggested bounds how many suggestions stand below a field.
-const mostSuggested = 4
+// maxSuggestions limits the suggestions shown below a field.
+const maxSuggestions = 4
 
-// suggestion is a word that can be taken with a tap. It is no stop of the Tab key: who types goes on to the next field.
+// suggestion is a chip that fills in a field when tapped. It is not a Tab stop, so Tab goes straight to the next
+// field.
 type suggestion struct {
 	fynewidget.BaseWidget
-	chip *widget.Chip
-	take func()
+	chip  *widget.Chip
+	onTap func()
 }
 
 func newSuggestion(text string, take func()) *suggestion {
-	s := &suggestion{chip: widget.NewChip(text, widget.ChipNeutral), take: take}
+	s := &suggestion{chip: widget.NewChip(text, widget.ChipNeutral), onTap: take}
 	s.ExtendBaseWidget(s)
 	return s
 }
 
 // Tapped implements fyne.Tappable.
-func (s *suggestion) Tapped(*fyne.PointEvent) { s.take() }
+func (s *suggestion) Tapped(*fyne.PointEvent) { s.onTap() }
 
-// NaturalWidth is the width at which the word stands on one line.
+// NaturalWidth returns the width needed to show the text on one line.
 func (s *suggestion) NaturalWidth() float32 { return s.chip.NaturalWidth() }
 
 // HeightFor implements widget.Wrapping.
@@ -60,15 +61,15 @@ func (r suggestionRenderer) Layout(size fyne.Size) {
 	r.chip.Resize(fyne.NewSize(size.Width, h))
 }
 
-// suggest has the field offer words from a list while it is being written in. The list is not a limit: anything can be typed.
+// suggest makes a field offer entries of list while it has the focus. Any other text can still be typed.
 func (f *form) suggest(in *input, list []string) {
-	in.offers = pane.NewComponent()
+	in.suggestions = pane.NewComponent()
 	show := func() {
 		var found []string
-		if f.writing == in {
-			found = fitting(list, in.field.Text())
+		if f.focused == in {
+			found = matchSuggestions(list, in.field.Text())
 		}
-		built := in.offers.Show(found, func() fyne.CanvasObject {
+		built := in.suggestions.Show(found, func() fyne.CanvasObject {
 			var chips []fyne.CanvasObject
 			for _, text := range found {
 				chips = append(chips, newSuggestion(text, func() {
@@ -85,59 +86,61 @@ func (f *form) suggest(in *input, list []string) {
 			f.refresh()
 		}
 	}
-	in.show = show
+	in.updateSuggestions = show
 	in.field.OnChanged = func(string) {
 		show()
-		f.changed()
+		f.scheduleAutosave()
 	}
 }
 
-// wrote notes which field has the keyboard: only that one offers words.
-func (f *form) wrote(in *input) {
-	before := f.writing
-	f.writing = in
+// onFocus records the focused field, which is the only one that shows suggestions. On a focus change it normalises the
+// previous field and autosaves.
+func (f *form) onFocus(in *input) {
+	before := f.focused
+	f.focused = in
 	if before != in {
-		if before != nil && before.tidy != nil && before.value() != "" && before.problem() == "" {
-			before.field.SetText(before.tidy(before.value()))
+		if before != nil && before.normalize != nil && before.value() != "" && before.errorText() == "" {
+			before.field.SetText(before.normalize(before.value()))
 		}
-		f.keep()
+		f.flush()
 	}
 	for _, x := range []*input{before, in} {
-		if x != nil && x.show != nil {
-			x.show()
+		if x != nil && x.updateSuggestions != nil {
+			x.updateSuggestions()
 		}
 	}
 }
 
-// object is the field, with what it offers below it.
+// object returns the field with its suggestions below it.
 func (in *input) object() fyne.CanvasObject {
-	if in.offers == nil {
+	if in.suggestions == nil {
 		return in.field
 	}
-	return widget.Column(0, in.field, in.offers.Object())
+	return widget.Column(0, in.field, in.suggestions.Object())
 }
 
-// fitting finds the first few of a list in which words begin as the typed ones do; those that begin with all that is typed come
-// first. What is typed already is not offered.
-func fitting(list []string, typed string) []string {
-	typed = strings.TrimSpace(typed)
-	if slices.Contains(list, typed) {
+// matchSuggestions returns the first few entries that match the typed text by word prefixes. Entries that start with
+// the whole text come first. It returns nil if the text equals an entry.
+func matchSuggestions(list []string, typedText string) []string {
+	typedText = strings.TrimSpace(typedText)
+	if slices.Contains(list, typedText) {
 		return nil
 	}
 	var begins, holds []string
-	for _, s := range text.FilterByName(list, typed, func(s string) string { return s }) {
-		if strings.HasPrefix(text.Fold(s), text.Fold(typed)) {
+	for _, s := range text.FilterByName(list, typedText, func(s string) string { return s }) {
+		if strings.HasPrefix(text.Fold(s), text.Fold(typedText)) {
 			begins = append(begins, s)
 		} else {
 			holds = append(holds, s)
 		}
 	}
 	all := append(begins, holds...)
-	return all[:min(len(all), mostSuggested)]
+	return all[:min(len(all), maxSuggestions)]
 }
 
-// used puts what the room's people have in a field before what is usual, the most frequent first.
-func used(people []device.PersonRow, of func(device.PersonRow) string, usual []string) []string {
+// rankByUsage returns the values that people on the roster have in a field, most frequent first, followed by the
+// unused entries of usual.
+func rankByUsage(people []device.PersonRow, of func(device.PersonRow) string, usual []string) []string {
 	count := map[string]int{}
 	var out []string
 	for _, p := range people {

@@ -11,25 +11,25 @@ import (
 	"phonghop/shared/text"
 )
 
-// mostPasted bounds how many people are taken from one table, and mostTable how many bytes of it are looked at.
+// Limits for a pasted table: the number of people imported and the number of bytes parsed.
 const (
-	mostPasted = 500
-	mostTable  = 1 << 20
+	maxPastedRows  = 500
+	maxPastedBytes = 1 << 20
 )
 
-// newcomer is a line of a pasted table.
-type newcomer struct {
-	person  roster.Person // with an ID where he is on the room's list already: then only the contact is new
+// importRow is a parsed row of a pasted table.
+type importRow struct {
+	person  roster.Person // has an ID if already on the roster; then only the contact details are imported
 	contact roster.Contact
-	// wrong is the key of why it cannot be added, "" where it can.
-	wrong string
+	// errorKey is the i18n key of the reason why the row cannot be imported, or "".
+	errorKey string
 }
 
-// columns says in which column of a table something stands, -1 for none.
-type columns struct{ name, position, unit, order, mail, phone int }
+// columnIndexes holds the column of each field in a table, or -1 if it is absent.
+type columnIndexes struct{ name, position, unit, order, mail, phone int }
 
-// headings are the words of the first line that name the columns, as text.Fold gives them.
-var headings = map[string]func(*columns) *int{
+// columnByHeading maps header texts, folded by text.Fold, to their columns.
+var columnByHeading = map[string]func(*columnIndexes) *int{
 	"ho va ten": nameColumn, "ho ten": nameColumn, "ten": nameColumn, "name": nameColumn, "full name": nameColumn,
 	"chuc vu": positionColumn, "chuc danh": positionColumn, "position": positionColumn,
 	"don vi": unitColumn, "co quan": unitColumn, "co quan, don vi": unitColumn, "don vi cong tac": unitColumn, "phong ban": unitColumn, "unit": unitColumn,
@@ -38,28 +38,28 @@ var headings = map[string]func(*columns) *int{
 	"dien thoai": phoneColumn, "so dien thoai": phoneColumn, "di dong": phoneColumn, "sdt": phoneColumn, "phone": phoneColumn, "telephone": phoneColumn,
 }
 
-func nameColumn(c *columns) *int     { return &c.name }
-func positionColumn(c *columns) *int { return &c.position }
-func unitColumn(c *columns) *int     { return &c.unit }
-func orderColumn(c *columns) *int    { return &c.order }
-func mailColumn(c *columns) *int     { return &c.mail }
-func phoneColumn(c *columns) *int    { return &c.phone }
+func nameColumn(c *columnIndexes) *int     { return &c.name }
+func positionColumn(c *columnIndexes) *int { return &c.position }
+func unitColumn(c *columnIndexes) *int     { return &c.unit }
+func orderColumn(c *columnIndexes) *int    { return &c.order }
+func mailColumn(c *columnIndexes) *int     { return &c.mail }
+func phoneColumn(c *columnIndexes) *int    { return &c.phone }
 
-// readTable reads people from what was copied in a spreadsheet: cells with tabs between them. The first line may name the columns;
-// without that they are name, position, unit, order, mail, telephone, or, when the first is a number, order, name, position, unit,
-// mail, telephone. Who has no order comes after those who are there, in the order of the table.
-func readTable(pasted string, known []device.PersonRow) []newcomer {
-	rows := cells(pasted)
+// parseTable parses people from tab-separated text copied from a spreadsheet. The first line may be a header. Without
+// one, the columns are name, position, unit, order, e-mail and phone; if the first cell is a number, order comes first
+// instead. People without an order are placed after the known ones, in table order.
+func parseTable(pasted string, known []device.PersonRow) []importRow {
+	rows := splitCells(pasted)
 	if len(rows) == 0 {
 		return nil
 	}
-	at, named := heading(rows[0])
+	at, named := parseHeader(rows[0])
 	if named {
 		rows = rows[1:]
 	} else {
-		at = columns{0, 1, 2, 3, 4, 5}
-		if _, err := strconv.Atoi(cell(rows[0], 0)); err == nil {
-			at = columns{1, 2, 3, 0, 4, 5}
+		at = columnIndexes{0, 1, 2, 3, 4, 5}
+		if _, err := strconv.Atoi(cellAt(rows[0], 0)); err == nil {
+			at = columnIndexes{1, 2, 3, 0, 4, 5}
 		}
 	}
 	last := 0
@@ -68,17 +68,17 @@ func readTable(pasted string, known []device.PersonRow) []newcomer {
 			last = max(last, p.Order)
 		}
 	}
-	var out []newcomer
+	var out []importRow
 	for _, row := range rows {
-		if len(out) == mostPasted {
+		if len(out) == maxPastedRows {
 			break
 		}
-		if x, ok := readRow(row, at, named); ok {
+		if x, ok := parseRow(row, at, named); ok {
 			if x.person.Order == 0 {
 				x.person.Order = min(last+10*(len(out)+1), roster.MaxOrder)
 			}
-			if x.wrong == "" {
-				x.know(known, out)
+			if x.errorKey == "" {
+				x.matchExisting(known, out)
 			}
 			out = append(out, x)
 		}
@@ -86,15 +86,15 @@ func readTable(pasted string, known []device.PersonRow) []newcomer {
 	return out
 }
 
-// cells splits a table. What is no table at all comes out as single cells.
-func cells(pasted string) [][]string {
-	if len(pasted) > mostTable {
-		pasted = pasted[:mostTable]
+// splitCells splits tab-separated text into cells. Text without tabs gives one cell per line.
+func splitCells(pasted string) [][]string {
+	if len(pasted) > maxPastedBytes {
+		pasted = pasted[:maxPastedBytes]
 	}
 	r := csv.NewReader(strings.NewReader(strings.ToValidUTF8(pasted, "")))
 	r.Comma, r.LazyQuotes, r.FieldsPerRecord = '\t', true, -1
 	rows, err := r.ReadAll()
-	if err != nil || strings.Count(pasted, `"`)%2 == 1 { // a quote that never ends: every line for itself
+	if err != nil || strings.Count(pasted, `"`)%2 == 1 { // unbalanced quote: split each line separately
 		rows = nil
 		for line := range strings.Lines(strings.ToValidUTF8(pasted, "")) {
 			rows = append(rows, strings.Split(strings.TrimRight(line, "\r\n"), "\t"))
@@ -103,60 +103,61 @@ func cells(pasted string) [][]string {
 	return rows
 }
 
-func cell(row []string, n int) string {
+func cellAt(row []string, n int) string {
 	if n < 0 || n >= len(row) {
 		return ""
 	}
 	return strings.Join(strings.Fields(row[n]), " ")
 }
 
-func heading(row []string) (columns, bool) {
-	at := columns{-1, -1, -1, -1, -1, -1}
+func parseHeader(row []string) (columnIndexes, bool) {
+	at := columnIndexes{-1, -1, -1, -1, -1, -1}
 	for n := range row {
-		if of := headings[strings.Trim(text.Fold(cell(row, n)), ".:")]; of != nil && *of(&at) < 0 {
+		if of := columnByHeading[strings.Trim(text.Fold(cellAt(row, n)), ".:")]; of != nil && *of(&at) < 0 {
 			*of(&at) = n
 		}
 	}
 	return at, at.name >= 0
 }
 
-// readRow makes a person of a line; false where it has no name. In columns without a heading, what is no address is something else.
-func readRow(row []string, at columns, named bool) (newcomer, bool) {
-	x := newcomer{person: roster.Person{Kind: roster.KindPerson}}
-	fits := true
-	take := func(n, most int) string {
-		line, ok := text.CleanLine(cell(row, n), 0, most)
-		fits = fits && ok
+// parseRow parses one row and returns false if it has no name. In a table without a header, invalid contact details
+// are ignored, because the column may hold something else.
+func parseRow(row []string, at columnIndexes, named bool) (importRow, bool) {
+	x := importRow{person: roster.Person{Kind: roster.KindPerson}}
+	valid := true
+	take := func(n, limit int) string {
+		line, ok := text.CleanLine(cellAt(row, n), 0, limit)
+		valid = valid && ok
 		if !ok {
-			return string([]rune(cell(row, n))[:min(40, len([]rune(cell(row, n))))])
+			return string([]rune(cellAt(row, n))[:min(40, len([]rune(cellAt(row, n))))])
 		}
 		return line
 	}
 	x.person.Name, x.person.Position, x.person.Unit = take(at.name, roster.MaxName), take(at.position, roster.MaxPosition), take(at.unit, roster.MaxUnit)
-	if n, err := strconv.Atoi(cell(row, at.order)); err == nil && n > 0 && n <= roster.MaxOrder {
+	if n, err := strconv.Atoi(cellAt(row, at.order)); err == nil && n > 0 && n <= roster.MaxOrder {
 		x.person.Order = n
 	}
 	var err error
-	if x.contact, err = (roster.Contact{Mail: cell(row, at.mail), Phone: cell(row, at.phone)}).Normalize(); err != nil && named {
-		x.wrong = "desk.paste_contact"
+	if x.contact, err = (roster.Contact{Mail: cellAt(row, at.mail), Phone: cellAt(row, at.phone)}).Normalize(); err != nil && named {
+		x.errorKey = "desk.paste_contact"
 	}
-	if !fits {
-		x.wrong = "desk.paste_too_long"
+	if !valid {
+		x.errorKey = "desk.paste_too_long"
 	}
 	return x, x.person.Name != ""
 }
 
-// know finds out whether somebody of the same name, position and unit is on the list, or came before in the table: he is not added
-// again. What the table says of how he is reached is taken over.
-func (x *newcomer) know(known []device.PersonRow, before []newcomer) {
+// matchExisting checks whether a person with the same name, position and unit is on the roster or earlier in the
+// table. Such a person is not added again, but a person on the roster gets the row's contact details.
+func (x *importRow) matchExisting(known []device.PersonRow, before []importRow) {
 	key := func(parts ...string) string { return text.Fold(strings.Join(parts, "\t")) }
 	me := key(x.person.Name, x.person.Position, x.person.Unit)
 	n := slices.IndexFunc(known, func(q device.PersonRow) bool { return key(q.Name, q.Position, q.Unit) == me })
-	twice := slices.ContainsFunc(before, func(q newcomer) bool { return key(q.person.Name, q.person.Position, q.person.Unit) == me })
+	twice := slices.ContainsFunc(before, func(q importRow) bool { return key(q.person.Name, q.person.Position, q.person.Unit) == me })
 	switch {
 	case n >= 0 && !twice && x.contact != roster.Contact{}:
 		x.person.ID, x.person.Order = known[n].ID, known[n].Order
 	case n >= 0 || twice:
-		x.wrong = "desk.paste_known"
+		x.errorKey = "desk.paste_known"
 	}
 }

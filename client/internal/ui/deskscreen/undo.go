@@ -11,59 +11,59 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// step is something done on the desk that can be taken back, and done again. Both give the refusal code.
-type step struct {
-	// what tells it in words: "Đã xóa nội dung 3".
-	what       string
-	undo, redo func() string // undo is nil for what cannot be taken back; nothing before it can be either
+// undoStep is a change to a meeting that can be undone and redone. Both functions return the refusal code.
+type undoStep struct {
+	// description is shown to the user, for example "Đã xóa nội dung 3".
+	description string
+	undo, redo  func() string // undo is nil for an irreversible step, which also blocks undoing earlier steps
 }
 
-// mostSteps bounds how many steps can be taken back.
-const mostSteps = 200
+// maxUndoSteps limits the length of the undo history.
+const maxUndoSteps = 200
 
-// toldFor is how long the last step is told, with the way to take it back.
-const toldFor = 10 * time.Second
+// noticeDuration is how long the notice about the last step and its undo button stay visible.
+const noticeDuration = 10 * time.Second
 
-// history has the steps of one desk, the last one last.
-type history struct {
-	done, undone []*step
-	// told is what the foot of the desk tells; again counts what was told, so that an old clock does not end a newer telling.
-	told  string
-	again int
+// undoHistory holds the steps of one desk, oldest first.
+type undoHistory struct {
+	done, undone []*undoStep
+	// notice is the text in the desk's footer. noticeSeq stops an old timer from clearing a newer notice.
+	notice    string
+	noticeSeq int
 }
 
-// did notes a step, and tells it.
-func (d *desk) did(s step) *step {
+// recordStep adds a step to the history and shows its description.
+func (d *desk) recordStep(s undoStep) *undoStep {
 	h := &d.history
 	h.done = append(h.done, &s)
-	h.done = h.done[max(0, len(h.done)-mostSteps):]
+	h.done = h.done[max(0, len(h.done)-maxUndoSteps):]
 	h.undone = nil
-	d.tell(s.what)
+	d.showUndoNotice(s.description)
 	return &s
 }
 
-// tell has the foot of the desk tell something for a while.
-func (d *desk) tell(what string) {
+// showUndoNotice shows a message in the desk's footer for noticeDuration.
+func (d *desk) showUndoNotice(what string) {
 	h := &d.history
-	h.told = what
-	h.again++
-	now := h.again
-	time.AfterFunc(toldFor, func() {
-		d.screen.life.Post(func() {
-			if h.again == now {
-				h.told = ""
+	h.notice = what
+	h.noticeSeq++
+	now := h.noticeSeq
+	time.AfterFunc(noticeDuration, func() {
+		d.screen.lifecycle.Post(func() {
+			if h.noticeSeq == now {
+				h.notice = ""
 				d.screen.Refresh()
 			}
 		})
 	})
 }
 
-// canUndo tells whether there is a step to take back, or one that will say that it cannot be.
-func (h *history) canUndo() bool { return len(h.done) > 0 }
+// canUndo reports whether the history has a step, even an irreversible one.
+func (h *undoHistory) canUndo() bool { return len(h.done) > 0 }
 
-func (h *history) canRedo() bool { return len(h.undone) > 0 }
+func (h *undoHistory) canRedo() bool { return len(h.undone) > 0 }
 
-// undoLast takes the last step back. What cannot be taken back says so; a step that was refused is none any more.
+// undoLast reverts the last step, or shows a notice if it is irreversible. A step whose undo is refused is dropped.
 func (d *desk) undoLast() {
 	h := &d.history
 	n := len(h.done)
@@ -72,7 +72,7 @@ func (d *desk) undoLast() {
 	}
 	s := h.done[n-1]
 	if s.undo == nil {
-		d.tell(words.T("desk.undo_not", s.what))
+		d.showUndoNotice(words.T("desk.undo_not", s.description))
 		d.screen.Refresh()
 		return
 	}
@@ -80,14 +80,14 @@ func (d *desk) undoLast() {
 	code := s.undo()
 	if code == "" {
 		h.undone = append(h.undone, s)
-		d.tell(words.T("desk.undone", s.what))
+		d.showUndoNotice(words.T("desk.undone", s.description))
 	} else {
-		d.tell(words.T("desk.undo_not", s.what))
+		d.showUndoNotice(words.T("desk.undo_not", s.description))
 	}
-	d.took(code)
+	d.showResult(code)
 }
 
-// redoLast does again what was taken back last.
+// redoLast repeats the last undone step.
 func (d *desk) redoLast() {
 	h := &d.history
 	n := len(h.undone)
@@ -99,29 +99,29 @@ func (d *desk) redoLast() {
 	code := s.redo()
 	if code == "" {
 		h.done = append(h.done, s)
-		d.tell(s.what)
+		d.showUndoNotice(s.description)
 	}
-	d.took(code)
+	d.showResult(code)
 }
 
-// lastStep tells the last step, with the way back; nil where there is nothing to tell.
-func (d *desk) lastStep() fyne.CanvasObject {
+// undoBanner returns the notice about the last step with its undo or redo action, or nil.
+func (d *desk) undoBanner() fyne.CanvasObject {
 	h := &d.history
-	if h.told == "" || !d.view.CanEdit {
+	if h.notice == "" || !d.view.CanEdit {
 		return nil
 	}
 	action, do := "", func() {}
-	if n := len(h.done); n > 0 && h.told == h.done[n-1].what && h.done[n-1].undo != nil {
+	if n := len(h.done); n > 0 && h.notice == h.done[n-1].description && h.done[n-1].undo != nil {
 		action, do = words.T("common.undo"), d.undoLast
-	} else if n := len(h.undone); n > 0 && h.told == words.T("desk.undone", h.undone[n-1].what) {
+	} else if n := len(h.undone); n > 0 && h.notice == words.T("desk.undone", h.undone[n-1].description) {
 		action, do = words.T("common.redo"), d.redoLast
 	}
-	return widget.NewBanner(widget.BannerNotice, h.told, action, do)
+	return widget.NewBanner(widget.BannerNotice, h.notice, action, do)
 }
 
-// both puts two wishes together; the second is not tried where the first is refused.
-func both(wishes ...func() string) string {
-	for _, w := range wishes {
+// runUntilRefused runs commands in order and returns the first refusal code, skipping the rest.
+func runUntilRefused(commands ...func() string) string {
+	for _, w := range commands {
 		if code := w(); code != "" {
 			return code
 		}
@@ -129,19 +129,19 @@ func both(wishes ...func() string) string {
 	return ""
 }
 
-// last tells whether a step is the one that would be taken back next.
-func (h *history) last(s *step) bool {
+// isLast reports whether s is the next step to undo.
+func (h *undoHistory) isLast(s *undoStep) bool {
 	return s != nil && len(h.done) > 0 && h.done[len(h.done)-1] == s
 }
 
-// setItem asks for the fields of an item that differ.
+// setItem sends commands for the parts of an item that differ between now and want.
 func (d *desk) setItem(id meeting.ItemID, now, want preparing.ItemForm) string {
 	a := d.screen.actions
 	brief, audience := now, now
 	brief.Title, brief.Unit, brief.Reporter, brief.Kind, brief.Minutes = want.Title, want.Unit, want.Reporter, want.Kind, want.Minutes
 	audience.Restricted, audience.Audience, audience.Wider = want.Restricted, want.Audience, want.Wider
 	same := sameItem(now, audience)
-	return both(func() string {
+	return runUntilRefused(func() string {
 		if sameItem(now, brief) {
 			return ""
 		}

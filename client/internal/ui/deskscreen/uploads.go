@@ -14,46 +14,47 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// uploads keeps a row for every file on its way that is shown, so that a row grows under the eyes without being built anew, and a
-// press on its button is not lost.
-type uploads struct {
-	screen *Screen
-	list   []preparing.Upload
-	row    map[string]*widget.ProgressRow
-	// batch holds the sizes in bytes, as far as known, of the files that were on the list since it was empty; all shows them together.
-	batch map[string]int64
-	all   *widget.ProgressRow
+// uploadTracker keeps a progress row for each visible upload. Rows are updated in place rather than rebuilt, so that a
+// press on a row's button is not lost.
+type uploadTracker struct {
+	screen   *Screen
+	list     []preparing.Upload
+	rowsByID map[string]*widget.ProgressRow
+	// batch holds the known sizes, in bytes, of all files queued since the list was last empty. totalRow shows their
+	// combined progress.
+	batch    map[string]int64
+	totalRow *widget.ProgressRow
 }
 
-func newUploads(s *Screen) *uploads {
-	return &uploads{screen: s, row: map[string]*widget.ProgressRow{}, batch: map[string]int64{}, all: widget.NewProgressRow(icons.Upload, words.T("desk.all_title"))}
+func newUploadTracker(s *Screen) *uploadTracker {
+	return &uploadTracker{screen: s, rowsByID: map[string]*widget.ProgressRow{}, batch: map[string]int64{}, totalRow: widget.NewProgressRow(icons.Upload, words.T("desk.all_title"))}
 }
 
-// shownUpload is what decides whether the rows of an item have to be put together anew.
-type shownUpload struct {
-	ID   string
-	Over bool
-	Code string
+// uploadModel holds the fields of an upload that require the item's rows to be rebuilt.
+type uploadModel struct {
+	ID       string
+	Finished bool
+	Code     string
 }
 
-// update takes over where the uploads are. Finished ones are no rows any more, as their documents are in the list, unless there is
-// something to say about them.
-func (u *uploads) update(list []preparing.Upload) {
+// update applies the current upload states. Completed uploads appear as documents instead, so they are dropped unless
+// they have a warning.
+func (u *uploadTracker) update(list []preparing.Upload) {
 	u.list = slices.DeleteFunc(slices.Clone(list), func(x preparing.Upload) bool { return x.Stage == preparing.UploadDone && !x.HasWarnings() })
 	under := make(map[string]bool, len(u.list))
 	for _, x := range u.list {
 		under[x.ID] = true
 	}
-	maps.DeleteFunc(u.row, func(id string, _ *widget.ProgressRow) bool { return !under[id] })
+	maps.DeleteFunc(u.rowsByID, func(id string, _ *widget.ProgressRow) bool { return !under[id] })
 	for _, x := range u.list {
-		if row, ok := u.row[x.ID]; ok {
-			u.show(row, x)
+		if row, ok := u.rowsByID[x.ID]; ok {
+			u.updateRow(row, x)
 		}
 	}
-	u.sum()
+	u.updateTotal()
 }
 
-func (u *uploads) show(row *widget.ProgressRow, x preparing.Upload) {
+func (u *uploadTracker) updateRow(row *widget.ProgressRow, x preparing.Upload) {
 	actions := u.screen.actions
 	row.OnCancel = func() { u.cancel(x.ID) }
 	row.OnRetry = nil
@@ -63,7 +64,7 @@ func (u *uploads) show(row *widget.ProgressRow, x preparing.Upload) {
 	}
 	switch x.Stage {
 	case preparing.UploadFailed:
-		if mayHelp(x.Code) {
+		if isRetryable(x.Code) {
 			row.OnRetry = func() { actions.RetryUpload(x.ID); u.screen.Refresh() }
 		}
 		row.Set(widget.Failed, part, words.Refusal(x.Code))
@@ -82,16 +83,16 @@ func (u *uploads) show(row *widget.ProgressRow, x preparing.Upload) {
 	}
 }
 
-// cancel takes a file off the list.
-func (u *uploads) cancel(id string) {
+// cancel cancels an upload and removes it from the list.
+func (u *uploadTracker) cancel(id string) {
 	delete(u.batch, id)
 	u.screen.actions.CancelUpload(id)
 	u.screen.Refresh()
 }
 
-// sum brings the row of all files up to date. It counts from when the list was empty until it is empty again.
-func (u *uploads) sum() {
-	left := u.left()
+// updateTotal updates the combined progress row. A batch ends when no uploads remain.
+func (u *uploadTracker) updateTotal() {
+	left := u.remaining()
 	if len(left) == 0 {
 		clear(u.batch)
 		return
@@ -110,30 +111,30 @@ func (u *uploads) sum() {
 		whole += size
 	}
 	part := float32(whole-missing) / float32(whole)
-	u.all.OnCancel, u.all.OnRetry = nil, nil
+	u.totalRow.OnCancel, u.totalRow.OnRetry = nil, nil
 	done := len(u.batch) - len(left)
 	if failed < len(left) {
-		u.all.OnCancel = u.cancelAll
-		u.all.Set(widget.Running, part, words.T("desk.all_files", done, len(u.batch)))
+		u.totalRow.OnCancel = u.cancelAll
+		u.totalRow.Set(widget.Running, part, words.T("desk.all_files", done, len(u.batch)))
 		return
 	}
-	if slices.ContainsFunc(left, func(x preparing.Upload) bool { return mayHelp(x.Code) }) {
-		u.all.OnRetry = u.retryAll
+	if slices.ContainsFunc(left, func(x preparing.Upload) bool { return isRetryable(x.Code) }) {
+		u.totalRow.OnRetry = u.retryAll
 	}
-	u.all.Set(widget.Failed, part, words.T("desk.all_files_failed", done, len(u.batch), failed))
+	u.totalRow.Set(widget.Failed, part, words.T("desk.all_files_failed", done, len(u.batch), failed))
 }
 
-// left are the files that did not go through yet.
-func (u *uploads) left() []preparing.Upload {
+// remaining returns the uploads that have not succeeded yet.
+func (u *uploadTracker) remaining() []preparing.Upload {
 	return slices.DeleteFunc(slices.Clone(u.list), func(x preparing.Upload) bool { return x.Stage == preparing.UploadDone })
 }
 
-// many tells whether the files are so many that one row for all of them helps.
-func (u *uploads) many() bool { return len(u.batch) > 3 && len(u.left()) > 0 }
+// showsTotal reports whether the batch is large enough to show the combined progress row.
+func (u *uploadTracker) showsTotal() bool { return len(u.batch) > 3 && len(u.remaining()) > 0 }
 
-func (u *uploads) cancelAll() {
-	u.screen.ask(widget.Confirmation{Title: words.T("desk.cancel_all_ask"), Yes: words.T("desk.cancel_all"), No: words.T("common.no"), Destructive: true}, func() {
-		for _, x := range u.left() {
+func (u *uploadTracker) cancelAll() {
+	u.screen.confirm(widget.Confirmation{Title: words.T("desk.cancel_all_ask"), Yes: words.T("desk.cancel_all"), No: words.T("common.no"), Destructive: true}, func() {
+		for _, x := range u.remaining() {
 			if x.Stage != preparing.UploadFailed {
 				u.cancel(x.ID)
 			}
@@ -141,37 +142,37 @@ func (u *uploads) cancelAll() {
 	})
 }
 
-func (u *uploads) retryAll() {
+func (u *uploadTracker) retryAll() {
 	for _, x := range u.list {
-		if x.Stage == preparing.UploadFailed && mayHelp(x.Code) {
+		if x.Stage == preparing.UploadFailed && isRetryable(x.Code) {
 			u.screen.actions.RetryUpload(x.ID)
 		}
 	}
 	u.screen.Refresh()
 }
 
-// mayHelp tells whether the same file can go through another time. What is wrong with the file itself stays wrong.
-func mayHelp(code string) bool { return !strings.HasPrefix(code, "pdf_") || code == "pdf_timeout" }
+// isRetryable reports whether a failed upload may succeed on retry. Errors in the file itself are permanent.
+func isRetryable(code string) bool { return !strings.HasPrefix(code, "pdf_") || code == "pdf_timeout" }
 
-// mostUploads bounds how many files on their way to an item are shown one by one; those that failed come first.
-const mostUploads = 20
+// maxUploadRows limits the uploads listed individually for an item. Failed ones are listed first.
+const maxUploadRows = 20
 
-// shownOf are the uploads of an item that are shown, and how many more there are.
-func (u *uploads) shownOf(item meeting.ItemID) (out []preparing.Upload, more int) {
+// visibleUploads returns the uploads to list for an item and the number of omitted ones.
+func (u *uploadTracker) visibleUploads(item meeting.ItemID) (out []preparing.Upload, more int) {
 	for _, x := range u.list {
 		if x.Item == item {
 			out = append(out, x)
 		}
 	}
-	if len(out) <= mostUploads {
+	if len(out) <= maxUploadRows {
 		return out, 0
 	}
-	slices.SortStableFunc(out, func(a, b preparing.Upload) int { return urgency(a) - urgency(b) })
-	return out[:mostUploads], len(out) - mostUploads
+	slices.SortStableFunc(out, func(a, b preparing.Upload) int { return displayRank(a) - displayRank(b) })
+	return out[:maxUploadRows], len(out) - maxUploadRows
 }
 
-// urgency is 0 for what a person should see first: a file with which something is wrong, then one that is on its way.
-func urgency(x preparing.Upload) int {
+// displayRank orders uploads for display: 0 for errors and warnings, 1 for active and 2 for queued uploads.
+func displayRank(x preparing.Upload) int {
 	switch x.Stage {
 	case preparing.UploadFailed, preparing.UploadDone:
 		return 0
@@ -181,40 +182,40 @@ func urgency(x preparing.Upload) int {
 	return 2
 }
 
-// of gives the uploads of an item as far as the layout depends on them.
-func (u *uploads) of(item meeting.ItemID) []shownUpload {
-	var out []shownUpload
-	list, more := u.shownOf(item)
+// model returns the state of an item's uploads that affects the layout.
+func (u *uploadTracker) model(item meeting.ItemID) []uploadModel {
+	var out []uploadModel
+	list, more := u.visibleUploads(item)
 	for _, x := range list {
-		out = append(out, shownUpload{x.ID, over(x), x.Code})
+		out = append(out, uploadModel{x.ID, isFinished(x), x.Code})
 	}
 	if more > 0 {
-		out = append(out, shownUpload{ID: words.Number(more)})
+		out = append(out, uploadModel{ID: words.Number(more)})
 	}
 	return out
 }
 
-// over says that nothing moves any more, and the row stays until somebody has read it.
-func over(x preparing.Upload) bool {
+// isFinished reports whether an upload has failed or completed. Its row stays until it is dismissed.
+func isFinished(x preparing.Upload) bool {
 	return x.Stage == preparing.UploadFailed || x.Stage == preparing.UploadDone
 }
 
-// rows gives an item's rows; one that is over has the way to take it off the list below it.
-func (u *uploads) rows(item meeting.ItemID) []fyne.CanvasObject {
+// rows returns the progress rows of an item, with a dismiss button below each finished one.
+func (u *uploadTracker) rows(item meeting.ItemID) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	list, more := u.shownOf(item)
+	list, more := u.visibleUploads(item)
 	for _, x := range list {
-		row, ok := u.row[x.ID]
+		row, ok := u.rowsByID[x.ID]
 		if !ok {
 			row = widget.NewProgressRow(icons.FileText, x.Name)
-			u.row[x.ID] = row
-			u.show(row, x)
+			u.rowsByID[x.ID] = row
+			u.updateRow(row, x)
 		}
 		out = append(out, row)
-		if over(x) {
+		if isFinished(x) {
 			label := words.T("desk.dismiss_file")
 			if x.Stage == preparing.UploadDone {
-				label = words.T("common.close") // the file itself stays
+				label = words.T("common.close") // the document itself is kept
 			}
 			out = append(out, widget.Flow(8, widget.NewButton(label, widget.Outlined, func() {
 				u.cancel(x.ID)

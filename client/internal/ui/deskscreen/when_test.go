@@ -9,17 +9,17 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// now is a day on which this year's and next year's dates are near.
-var now = time.Date(2026, time.December, 18, 9, 0, 0, 0, time.Local)
+// testNow is close to dates of both this year and the next.
+var testNow = time.Date(2026, time.December, 18, 9, 0, 0, 0, time.Local)
 
 func TestParseDay(t *testing.T) {
-	for text, want := range map[string]day{
+	for text, want := range map[string]calendarDay{
 		"23/11/2026": {2026, time.November, 23}, "3.1.2027": {2027, time.January, 3}, "03 - 02 - 2028": {2028, time.February, 3}, "29/2/2028": {2028, time.February, 29},
 		"29/2/2027": {}, "31/04/2026": {}, "23/11": {2026, time.November, 23}, "23/11/26": {2026, time.November, 23}, "18/12": {2026, time.December, 18}, "5.1": {2027, time.January, 5},
 		"Hôm  nay": {2026, time.December, 18}, "ngày mai": {2026, time.December, 19}, "hom qua": {2026, time.December, 17}, "31/4": {}, "nay mai": {},
 		"0/1/2026": {}, "1/13/2026": {}, "": {}, "23/11/2026 08:00": {}, "1/1/1999": {},
 	} {
-		if got, ok := parseDay(text, now); got != want || ok != (want != day{}) {
+		if got, ok := parseDay(text, testNow); got != want || ok != (want != calendarDay{}) {
 			t.Errorf("%q: %v, %t", text, got, ok)
 		}
 	}
@@ -35,7 +35,7 @@ func TestParseClock(t *testing.T) {
 	}
 }
 
-func TestSpan(t *testing.T) {
+func TestParseTimeRange(t *testing.T) {
 	for _, c := range []struct{ day, from, last, to, field, want string }{
 		{"", "", "", "", "", ""},
 		{"23/11/2026", "8:00", "", "", "", "08:00 · Thứ Hai, 23/11/2026"},
@@ -48,23 +48,23 @@ func TestSpan(t *testing.T) {
 		{"23/11/2026", "8:00", "", "8:00", "to", ""},
 		{"23/11/2026", "8:00", "22/11/2026", "9:00", "to", ""},
 	} {
-		from, to, field, what := span(now, c.day, c.from, c.last, c.to)
+		from, to, field, what := parseTimeRange(testNow, c.day, c.from, c.last, c.to)
 		if field != c.field || (what == "") != (field == "") {
 			t.Errorf("%+v: %q, %q", c, field, what)
 		}
-		if got := spanText(from, to); field == "" && got != c.want {
+		if got := formatTimeRange(from, to); field == "" && got != c.want {
 			t.Errorf("%+v: %q", c, got)
 		}
 	}
 }
 
-// Whatever is typed as a date or time, reading it does not panic, and what is read is written back the same.
+// Parsing never panics, and parsed values survive formatting and parsing again.
 func FuzzWhen(f *testing.F) {
 	f.Add("23/11/2026", "8h30")
 	f.Add("9999999999/1/2026", "99:99")
 	f.Fuzz(func(t *testing.T, d, c string) {
-		if x, ok := parseDay(d, now); ok {
-			if again, ok := parseDay(dayText(x.at(720)), now); !ok || again != x {
+		if x, ok := parseDay(d, testNow); ok {
+			if again, ok := parseDay(formatDay(x.at(720)), testNow); !ok || again != x {
 				t.Errorf("%q became %v", d, again)
 			}
 		}
@@ -77,7 +77,7 @@ func FuzzWhen(f *testing.F) {
 func TestSearchWithoutAccents(t *testing.T) {
 	people := []device.PersonRow{{Name: "Đỗ Văn Hưng", Unit: "Sở Xây dựng"}, {Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc"}}
 	for what, want := range map[string]int{"": 2, "do van hung": 1, "HƯNG": 1, "anh giam doc": 1, "xay": 1, "khong co": 0, "  ": 2} {
-		if got := len(search(people, what)); got != want {
+		if got := len(searchPeople(people, what)); got != want {
 			t.Errorf("%q: %d", what, got)
 		}
 	}
@@ -86,7 +86,7 @@ func TestSearchWithoutAccents(t *testing.T) {
 func TestLeadingNumbers(t *testing.T) {
 	for name, want := range map[string]string{"3. bao cao.pdf": "3", "03_x.pdf": "3", "7a - y.pdf": "7a", "12.pdf": "12", "ttr-12.pdf": "", "2026 kế hoạch.pdf": "", "3bao.pdf": ""} {
 		got := ""
-		if m := leading().FindStringSubmatch(name); m != nil {
+		if m := itemNumberPattern().FindStringSubmatch(name); m != nil {
 			got = m[1]
 		}
 		if got != want {
@@ -98,7 +98,7 @@ func TestLeadingNumbers(t *testing.T) {
 func TestSuggestedPINs(t *testing.T) {
 	seen := map[string]bool{}
 	for range 200 {
-		p := suggestPIN()
+		p := generatePIN()
 		if len(p) != 6 || strings.Trim(p, "0123456789") != "" {
 			t.Fatalf("%q", p)
 		}
@@ -109,10 +109,10 @@ func TestSuggestedPINs(t *testing.T) {
 	}
 }
 
-func TestSpanTextFollowsTheLanguage(t *testing.T) {
+func TestFormatTimeRangeIsLocalised(t *testing.T) {
 	words.SetLanguage(words.English)
 	defer words.SetLanguage(words.Vietnamese)
-	if got := spanText(starts, starts.Add(time.Hour)); got != "08:00 - 09:00 · Monday, 23/11/2026" {
+	if got := formatTimeRange(meetingStart, meetingStart.Add(time.Hour)); got != "08:00 - 09:00 · Monday, 23/11/2026" {
 		t.Error(got)
 	}
 }

@@ -11,34 +11,34 @@ import (
 	"phonghop/shared/roster"
 )
 
-// A list is added to, renamed, put in another order, shortened, and given up for the usual words; each is taken back by itself.
-func TestListsAreKept(t *testing.T) {
-	on(t, "", draft(), func(b bench) {
+// Entries are added, renamed, reordered and removed, and the list is reset. Each step is undone separately.
+func TestEditSuggestionList(t *testing.T) {
+	withDesk(t, "", draftView(), func(b harness) {
 		b.r.people.Lists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng A", "Phòng B", "Hội trường"}}
 		steps := 0
 		took := func() {
 			t.Helper()
-			if steps >= len(b.r.done) {
-				t.Fatalf("nothing was asked after %q", b.r.asked)
+			if steps >= len(b.r.pending) {
+				t.Fatalf("nothing was asked after %q", b.r.calls)
 			}
-			b.r.done[steps]("")
+			b.r.pending[steps]("")
 			steps++
 		}
 		b.press(words.T("lists.title"))
-		b.open(words.T("lists.places"))
+		b.tapCard(words.T("lists.places"))
 		b.press(words.T("lists.add"))
 		b.field(0).SetText("Phòng C\n\nPhòng họp Đảng ủy; Nhà văn hóa;Phòng A")
 		b.press(words.T("common.add"))
 		took()
-		b.open("Hội trường")
+		b.tapCard("Hội trường")
 		b.field(0).SetText("Hội trường Thống Nhất")
 		b.press(words.T("common.done"))
 		took()
-		b.open("Phòng B")
+		b.tapCard("Phòng B")
 		b.press(words.T("lists.up"))
 		took()
 		b.press(words.T("common.done"))
-		b.open("Hội trường Thống Nhất")
+		b.tapCard("Hội trường Thống Nhất")
 		b.press(words.T("lists.first"))
 		took()
 		b.press(words.T("common.remove"))
@@ -51,110 +51,110 @@ func TestListsAreKept(t *testing.T) {
 			"list places Phòng B|Phòng A|Hội trường Thống Nhất|Phòng C|Phòng họp Đảng ủy|Nhà văn hóa",
 			"list places Hội trường Thống Nhất|Phòng B|Phòng A|Phòng C|Phòng họp Đảng ủy|Nhà văn hóa",
 			"list places Phòng B|Phòng A|Phòng C|Phòng họp Đảng ủy|Nhà văn hóa", "reset places"}
-		b.want(there...)
-		b.r.asked = nil
+		b.wantCalls(there...)
+		b.r.calls = nil
 		for range there {
 			b.s.Undo()
-			b.s.Undo() // the answer is still to come: it waits
+			b.s.Undo() // ignored while a request is pending
 			took()
 		}
 		b.s.Undo()
-		b.want(there[4], there[3], there[2], there[1], there[0], "list places Phòng A|Phòng B|Hội trường")
-		b.r.asked = nil
-		b.option(words.T("common.redo"))
+		b.wantCalls(there[4], there[3], there[2], there[1], there[0], "list places Phòng A|Phòng B|Hội trường")
+		b.r.calls = nil
+		b.tapIconButton(words.T("common.redo"))
 		took()
-		b.want(there[0])
+		b.wantCalls(there[0])
 	})
 }
 
-// An entry is put in its place with Alt and the arrow keys too.
+// Alt and the arrow keys move an entry.
 func TestAnEntryIsMovedByKeys(t *testing.T) {
-	on(t, "", draft(), func(b bench) {
+	withDesk(t, "", draftView(), func(b harness) {
 		b.r.people.Lists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng A", "Phòng B", "Hội trường"}}
 		b.s.openList(roster.ListPlaces)
-		list := found[*sortable](b.c)[0]
-		list.shown["Phòng A"].card.TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyDown, Modifier: fyne.KeyModifierAlt})
-		b.want("list places Phòng B|Phòng A|Hội trường")
-		b.r.done[0]("forbidden")
-		if !b.says(words.Refusal("forbidden")) {
+		list := findAll[*sortableList](b.c)[0]
+		list.rendered["Phòng A"].card.TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyDown, Modifier: fyne.KeyModifierAlt})
+		b.wantCalls("list places Phòng B|Phòng A|Hội trường")
+		b.r.pending[0]("forbidden")
+		if !b.showsText(words.Refusal("forbidden")) {
 			t.Error("a refusal is not told")
 		}
 	})
 }
 
-// What somebody else does to the list while an entry is written stays; one that is there already is not written twice.
-func TestTwoAtOneList(t *testing.T) {
-	on(t, "", draft(), func(b bench) {
+// Another user's changes to the list are preserved, and duplicate entries are rejected.
+func TestConcurrentListEdits(t *testing.T) {
+	withDesk(t, "", draftView(), func(b harness) {
 		b.r.people.Lists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng A", "Phòng B"}}
 		b.s.openList(roster.ListPlaces)
-		b.open("Phòng B")
+		b.tapCard("Phòng B")
 		b.field(0).SetText("Phòng A")
-		rest(2 * savePause)
-		b.want()
+		advanceTime(2 * autosaveDelay)
+		b.wantCalls()
 		b.r.people.Lists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng 0", "Phòng A", "Phòng B"}}
 		b.s.Refresh()
 		b.field(0).SetText("Phòng BB")
-		rest(2 * savePause)
-		b.want("list places Phòng 0|Phòng A|Phòng BB")
-		b.field(0).SetText("Phòng BBB") // before the answer
-		rest(2 * savePause)
-		b.r.done[0]("")
-		b.want("list places Phòng 0|Phòng A|Phòng BB", "list places Phòng 0|Phòng A|Phòng BBB")
-		b.r.done[1]("")
+		advanceTime(2 * autosaveDelay)
+		b.wantCalls("list places Phòng 0|Phòng A|Phòng BB")
+		b.field(0).SetText("Phòng BBB") // before the response
+		advanceTime(2 * autosaveDelay)
+		b.r.pending[0]("")
+		b.wantCalls("list places Phòng 0|Phòng A|Phòng BB", "list places Phòng 0|Phòng A|Phòng BBB")
+		b.r.pending[1]("")
 		b.s.Back()
 		b.s.Undo()
-		b.r.done[2]("")
-		b.want("list places Phòng 0|Phòng A|Phòng BB", "list places Phòng 0|Phòng A|Phòng BBB", "list places Phòng 0|Phòng A|Phòng B")
+		b.r.pending[2]("")
+		b.wantCalls("list places Phòng 0|Phòng A|Phòng BB", "list places Phòng 0|Phòng A|Phòng BBB", "list places Phòng 0|Phòng A|Phòng B")
 	})
 }
 
-// A refusal stays on the form, with what was typed.
+// After a refusal the form stays open with its input.
 func TestListRefused(t *testing.T) {
-	on(t, "", draft(), func(b bench) {
+	withDesk(t, "", draftView(), func(b harness) {
 		b.s.openList(roster.ListUnits)
 		b.press(words.T("lists.add"))
 		b.field(0).SetText("Sở Công Thương")
 		b.press(words.T("common.add"))
-		b.r.done[0]("too_many")
-		if b.field(0).Text() != "Sở Công Thương" || !b.says(words.Refusal("too_many")) {
+		b.r.pending[0]("too_many")
+		if b.field(0).Text() != "Sở Công Thương" || !b.showsText(words.Refusal("too_many")) {
 			t.Error("a refused word is lost, or nothing is said")
 		}
 	})
 }
 
-// What the room has in its lists is offered where somebody types, and nothing else; an empty list offers nothing.
-func TestFieldsOfferTheRoomsWords(t *testing.T) {
-	on(t, "", draft(), func(b bench) {
-		if !slices.Equal(b.s.listed(roster.ListMeetings), defaultWords(roster.ListMeetings)) {
+// Fields suggest only the room's entries. An empty list gives no suggestions.
+func TestFieldsSuggestRoomLists(t *testing.T) {
+	withDesk(t, "", draftView(), func(b harness) {
+		if !slices.Equal(b.s.listEntries(roster.ListMeetings), defaultEntries(roster.ListMeetings)) {
 			t.Error("a room without lists offers other words than the usual ones")
 		}
 		b.r.people.Lists = map[roster.ListName][]string{roster.ListMeetings: {"Họp giao ban Đảng ủy"}, roster.ListPlaces: {}}
-		b.s.newMeeting()
+		b.s.openNewMeetingForm()
 		b.field(1).Focusable().FocusGained()
 		b.field(1).SetText("họp")
-		if !b.says("Họp giao ban Đảng ủy") || b.says("Họp Ban Chỉ đạo") {
+		if !b.showsText("Họp giao ban Đảng ủy") || b.showsText("Họp Ban Chỉ đạo") {
 			t.Error("the kinds of meeting are not the room's")
 		}
 		b.field(2).Focusable().FocusGained()
 		b.field(2).SetText("phòng")
-		if b.says("Phòng họp số 1") {
+		if b.showsText("Phòng họp số 1") {
 			t.Error("an empty list offers words")
 		}
 	})
 }
 
-// An invitation is issued by the body of whoever presides, else by the first of the room's own, else by the room.
-func TestWhoInvites(t *testing.T) {
-	v, people := draft(), everybody()
-	if got := issuer(v, people); got != "Ủy ban nhân dân thành phố" {
+// The issuer is the chair's unit, or else the room's first own issuer, or else the room.
+func TestInvitationIssuer(t *testing.T) {
+	v, people := draftView(), rosterView()
+	if got := invitationIssuer(v, people); got != "Ủy ban nhân dân thành phố" {
 		t.Errorf("with a chair: %q", got)
 	}
 	v.People = nil
-	if got := issuer(v, people); got != people.Room {
+	if got := invitationIssuer(v, people); got != people.Room {
 		t.Errorf("without any: %q", got)
 	}
 	people.Lists = map[roster.ListName][]string{roster.ListIssuers: {"Văn phòng Ủy ban nhân dân", "x"}}
-	if got := issuer(v, people); got != "Văn phòng Ủy ban nhân dân" {
+	if got := invitationIssuer(v, people); got != "Văn phòng Ủy ban nhân dân" {
 		t.Errorf("by the list: %q", got)
 	}
 }

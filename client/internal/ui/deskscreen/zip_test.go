@@ -13,10 +13,10 @@ import (
 	"phonghop/client/internal/ui/words"
 )
 
-// An archive that is dropped is opened, and each file in it goes to its item, in the order of the agenda.
+// A dropped archive is unpacked, and its files are uploaded to their items in agenda order.
 func TestAnArchiveIsOpened(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "Tài liệu.zip")
-	out, err := os.Create(path) //nolint:gosec // of this test
+	out, err := os.Create(path) //nolint:gosec // the test's own temporary file
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -32,13 +32,13 @@ func TestAnArchiveIsOpened(t *testing.T) {
 	if err := out.Close(); err != nil {
 		t.Fatal(err)
 	}
-	on(t, "m", draft(), func(b bench) {
+	withDesk(t, "m", draftView(), func(b harness) {
 		b.s.DropFiles([]fyne.URI{storage.NewFileURI(path)})
 		synctest.Wait()
-		if !b.says(words.T("desk.unsupported_drop") + ": ghi âm.mp3") {
+		if !b.showsText(words.T("desk.unsupported_drop") + ": ghi âm.mp3") {
 			t.Error("what is not taken is not named")
 		}
 		b.press(words.N("desk.files_send", 2))
-		b.want("attach Phụ lục.xlsx to i2", "attach 3. Bao cao.pdf to i3")
+		b.wantCalls("attach Phụ lục.xlsx to i2", "attach 3. Bao cao.pdf to i3")
 	})
 }

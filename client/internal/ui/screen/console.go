@@ -65,14 +65,14 @@ type BallotOverlay interface {
 	Open(at agenda.VoteRef)
 	// Refresh is called when the models, the language or the theme may have changed.
 	Refresh()
-	// Low returns the height that the collapsed overlay takes at the bottom edge. It is valid after layout.
-	Low() float32
-	// Asks reports whether the overlay covers the screens and receives key events.
-	Asks() bool
+	// BannerHeight returns the height that the collapsed overlay takes at the bottom edge. It is valid after layout.
+	BannerHeight() float32
+	// IsModal reports whether the overlay covers the screens and receives key events.
+	IsModal() bool
 	// Back goes one step back within the overlay and reports whether there was a step.
 	Back() bool
-	// Unsent reports whether there is unsent input, which would be lost on sign-out.
-	Unsent() bool
+	// HasUnsentInput reports whether there is unsent input, which would be lost on sign-out.
+	HasUnsentInput() bool
 	// Close discards the state of the overlay.
 	Close()
 }
@@ -109,7 +109,7 @@ func (a *ballotBarLayout) currentBarHeight() float32 {
 	if a.shell.ballot == nil {
 		return 0
 	}
-	return a.shell.ballot.Low()
+	return a.shell.ballot.BannerHeight()
 }
 
 // relayout resizes the screens if the height of the ballot bar has changed.
@@ -120,7 +120,7 @@ func (a *ballotBarLayout) relayout() {
 	}
 }
 
-func (s *Shell) isBallotOpen() bool { return s.ballot != nil && s.ballot.Asks() }
+func (s *Shell) isBallotOpen() bool { return s.ballot != nil && s.ballot.IsModal() }
 
 // isCovered reports whether a ballot or dialog covers the screen, which must then receive no keys.
 func (s *Shell) isCovered() bool {

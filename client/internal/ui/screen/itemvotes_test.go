@@ -26,10 +26,10 @@ type fakeBallotOverlay struct {
 func (*fakeBallotOverlay) Object() fyne.CanvasObject                                 { return widget.Column(0) }
 func (o *fakeBallotOverlay) Open(at agenda.VoteRef)                                  { o.opened = append(o.opened, string(at.Vote)) }
 func (*fakeBallotOverlay) Refresh()                                                  {}
-func (*fakeBallotOverlay) Low() float32                                              { return 0 }
-func (*fakeBallotOverlay) Asks() bool                                                { return false }
+func (*fakeBallotOverlay) BannerHeight() float32                                     { return 0 }
+func (*fakeBallotOverlay) IsModal() bool                                             { return false }
 func (*fakeBallotOverlay) Back() bool                                                { return false }
-func (o *fakeBallotOverlay) Unsent() bool                                            { return o.unsent }
+func (o *fakeBallotOverlay) HasUnsentInput() bool                                    { return o.unsent }
 func (*fakeBallotOverlay) Close()                                                    {}
 func (o *fakeBallotOverlay) make(fyne.Window, func(voting.BallotView)) BallotOverlay { return o }
 

@@ -207,7 +207,7 @@ func (p *projectorPage) draw() fyne.CanvasObject {
 		return p.agendaCard()
 	case v.Vote != nil && v.Mode != meeting.ProjectorPage:
 		top := widget.Inset(28, 10, widget.NewText(v.Title, widget.StyleSecondary.Colored(theme.Secondary)))
-		return widget.Frame(top, votescreen.OnProjector(*v.Vote, p.slideIndex()), p.footer())
+		return widget.Frame(top, votescreen.ProjectorView(*v.Vote, p.slideIndex()), p.footer())
 	case v.Page == 0:
 		return p.messageCard(v.Title, numberedTitle(v.Item), v.Item.Unit)
 	case p.doc == nil:

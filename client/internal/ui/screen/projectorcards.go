@@ -32,7 +32,7 @@ func (p *projectorPage) cardFrame(title string, build func(size int) fyne.Canvas
 	if title != "" {
 		top = widget.Inset(40, 16, widget.NewText(title, projectorTitleStyle(title).Colored(theme.Secondary)))
 	}
-	return widget.Frame(top, votescreen.OnWall(p.slideIndex(), cardSizes, func(size int) fyne.CanvasObject { return widget.Inset(40, 12, build(size)) }), p.footer())
+	return widget.Frame(top, votescreen.FitToProjector(p.slideIndex(), cardSizes, func(size int) fyne.CanvasObject { return widget.Inset(40, 12, build(size)) }), p.footer())
 }
 
 // messageCard shows a single centered message.
@@ -143,7 +143,7 @@ func expectedAttendees(v running.ProjectorView, limit, turn int) []fyne.CanvasOb
 	if len(v.Expected) == 0 && v.Guests == 0 {
 		return nil
 	}
-	part, from := votescreen.Share(v.Expected, limit, turn)
+	part, from := votescreen.Paginate(v.Expected, limit, turn)
 	out := []fyne.CanvasObject{widget.Divider(), widget.NewText(words.T("projector.expected"), widget.StyleHeading.Colored(theme.Secondary))}
 	var names []fyne.CanvasObject
 	for _, e := range part {
@@ -156,7 +156,7 @@ func expectedAttendees(v running.ProjectorView, limit, turn int) []fyne.CanvasOb
 	if v.Guests > 0 {
 		names = append(names, widget.NewText(words.T("projector.guests", v.Guests), widget.StyleLead.Colored(theme.Secondary)))
 	}
-	return append(out, widget.Column(3, append(names, votescreen.PartOf(from, len(part), len(v.Expected))...)...))
+	return append(out, widget.Column(3, append(names, votescreen.PageIndicator(from, len(part), len(v.Expected))...)...))
 }
 
 // joinInfo returns the QR code, the server address and the key fingerprint to compare.

@@ -155,7 +155,7 @@ func (s *Shell) unsentWarnings() (lines []string) {
 	if len(lines) > 0 {
 		lines = append(lines, words.T("signin.unsent_help"))
 	}
-	if s.ballot != nil && s.ballot.Unsent() {
+	if s.ballot != nil && s.ballot.HasUnsentInput() {
 		lines = append(lines, words.T("signin.unsent_draft"))
 	}
 	return lines

@@ -1,5 +1,5 @@
-// Package votescreen shows votes: the delegate's ballot over whatever is being read, the list for those who run and prepare
-// votes, and the question and result on the room's big screen.
+// Package votescreen is the voting UI. Ballot is the delegate's overlay, Chair and Desk are the panels for running and
+// preparing votes, and ProjectorView shows the question and the result on the projector.
 package votescreen
 
 import (
@@ -19,190 +19,191 @@ import (
 	"phonghop/shared/poll"
 )
 
-// BallotActions is the device as a ballot needs it.
+// BallotActions is the part of the controller that Ballot uses.
 type BallotActions interface {
-	// ActiveBallots lists the votes that ask for this person now.
+	// ActiveBallots returns the votes that currently need this user's attention.
 	ActiveBallots() []voting.BallotView
-	// Ballot is one of them, or one that was.
+	// Ballot returns the view of one current or earlier vote.
 	Ballot(at agenda.VoteRef) (voting.BallotView, bool)
-	// CastBallot casts a ballot and returns a refusal code, "" when it was taken.
+	// CastBallot casts a ballot and returns a refusal code, or "" if it was accepted.
 	CastBallot(at agenda.VoteRef, b poll.Ballot) string
 	pane.DraftStore
-	// OpinionForm fetches the form of an opinion in writing; "" is that of this person.
+	// OpinionForm downloads the form of a written opinion. An empty who means the current user.
 	OpinionForm(at agenda.VoteRef, who meeting.PersonID, done func(data []byte, code string))
 }
 
-// step is what the person is doing with a ballot.
-type step int
+// ballotStep is the user's progress in casting a ballot.
+type ballotStep int
 
 const (
-	choosing step = iota
-	confirming
-	sent // and looking at what became of it
+	stepChoosing ballotStep = iota
+	stepConfirming
+	stepSent // sent; its delivery status is shown
 )
 
-// Ballot lies over all screens while a vote asks for this person. It keeps what is being filled in whatever else happens: other
-// votes wait, and what is below keeps its place. All methods are for the main goroutine.
+// Ballot is the overlay shown above all screens while the user is asked to vote. It preserves the user's input: other
+// votes wait, and the screen below keeps its position. All methods must be called on the main goroutine.
 type Ballot struct {
 	actions BallotActions
-	// OnSee is called when the document that the vote is about shall be read; the ballot has made itself small by then.
-	OnSee func(at voting.BallotView)
-	// Save lets the person keep the form of his opinion; nil where that cannot be done.
+	// OnViewDocument is called to open the document that the vote is about, after the ballot has been minimised.
+	OnViewDocument func(at voting.BallotView)
+	// Save lets the user save the form of their written opinion. It is nil if saving is not supported.
 	Save Saver
 
-	life  *pane.Lifecycle
-	layer *layer
-	view  voting.BallotView
-	on    bool // there is a vote
-	small bool // only a line at the lower edge
-	step  step
-	marks []int
-	// remark keeps its words while the page is built anew.
-	remark *widget.TextField
-	failed string // refusal code of the last try
-	// over has the votes this person is done with, in the state they had.
-	over map[agenda.VoteRef]meeting.VoteState
-	news news
-	// aside has the opinions in writing that were put off, with the reminders there had been.
-	aside    map[agenda.VoteRef]int
-	drafts   drafts
-	written  string // what the device keeps of the opinion that is shown
-	reminded int
-	named    *nameList // of the result that is shown
-	saved    bool      // the form of the own opinion
+	lifecycle *pane.Lifecycle
+	overlay   *overlay
+	view      voting.BallotView
+	active    bool // a vote is shown
+	minimized bool // shown only as a banner at the bottom
+	step      ballotStep
+	marks     []int
+	// remark is reused across rebuilds, so that it keeps its text.
+	remark      *widget.TextField
+	refusalCode string // of the last attempt
+	// dismissed holds the votes that the user has closed, with their state at that time.
+	dismissed map[agenda.VoteRef]meeting.VoteState
+	updates   voteUpdates
+	// snoozed holds the postponed written opinions, with their reminder count at that time.
+	snoozed     map[agenda.VoteRef]int
+	drafts      drafts
+	storedDraft string // draft of the shown opinion as stored on the device
+	reminded    int
+	voterList   *nameList // voters in the shown result
+	formSaved   bool      // the user's opinion form was saved
 
-	shown   any
-	left    *widget.Chip
-	turnout *widget.Text
-	picks   []*widget.BallotButton
-	goOn    *widget.Button
-	count   *widget.Text
+	shownModel     any
+	timeLeftChip   *widget.Chip
+	turnout        *widget.Text
+	choiceButtons  []*widget.BallotButton
+	continueButton *widget.Button
+	countLabel     *widget.Text
 }
 
-// NewBallot makes one; nothing is shown until Refresh finds a vote.
+// NewBallot creates the overlay. It stays empty until Refresh finds a vote.
 func NewBallot(actions BallotActions) *Ballot {
-	b := &Ballot{actions: actions, over: map[agenda.VoteRef]meeting.VoteState{}, aside: map[agenda.VoteRef]int{},
-		drafts: drafts{}, life: pane.NewLifecycle(), named: newNameList(8)}
-	b.layer = newLayer()
+	b := &Ballot{actions: actions, dismissed: map[agenda.VoteRef]meeting.VoteState{}, snoozed: map[agenda.VoteRef]int{},
+		drafts: drafts{}, lifecycle: pane.NewLifecycle(), voterList: newNameList(8)}
+	b.overlay = newOverlay()
 	return b
 }
 
-// Object is what to put over all screens, once.
-func (b *Ballot) Object() fyne.CanvasObject { return b.layer }
+// Object returns the overlay. Add it once, above all screens.
+func (b *Ballot) Object() fyne.CanvasObject { return b.overlay }
 
-// Asks reports whether a ballot lies over the screens and takes the keys.
-func (b *Ballot) Asks() bool { return b.on && !b.small }
+// IsModal reports whether a ballot covers the screens and receives the keyboard input.
+func (b *Ballot) IsModal() bool { return b.active && !b.minimized }
 
-// Low is how much of the lower edge the line of a vote takes: the screens end above it.
-func (b *Ballot) Low() float32 { return b.layer.low }
+// BannerHeight returns the height of the minimised banner at the bottom. The screens must end above it.
+func (b *Ballot) BannerHeight() float32 { return b.overlay.bannerHeight }
 
-// Back does what the Escape key does: back to choosing, then small. It reports whether there was something to go back from.
+// Back handles the Escape key: it returns from confirming to choosing, or else minimises or dismisses the ballot. It
+// reports whether the key was handled.
 func (b *Ballot) Back() bool {
 	switch {
-	case !b.Asks():
+	case !b.IsModal():
 		return false
-	case b.step == confirming:
-		b.step, b.failed = choosing, ""
+	case b.step == stepConfirming:
+		b.step, b.refusalCode = stepChoosing, ""
 		b.Refresh()
-	case b.asksStill():
+	case b.canStillVote():
 		b.minimize()
 	default:
-		b.done()
+		b.dismiss()
 	}
 	return true
 }
 
-// Close forgets what is shown, as when the person leaves the room.
+// Close hides the ballot and clears its state, for example when the user leaves the room.
 func (b *Ballot) Close() {
-	b.on = false
-	b.over, b.news = map[agenda.VoteRef]meeting.VoteState{}, news{}
-	b.aside, b.drafts = map[agenda.VoteRef]int{}, drafts{}
-	b.layer.show(nil, false)
+	b.active = false
+	b.dismissed, b.updates = map[agenda.VoteRef]meeting.VoteState{}, voteUpdates{}
+	b.snoozed, b.drafts = map[agenda.VoteRef]int{}, drafts{}
+	b.overlay.show(nil, false)
 }
 
-// asksStill reports whether the person can still vote in what is shown.
-func (b *Ballot) asksStill() bool { return b.view.MayVote }
+// canStillVote reports whether the user can still vote in the shown vote.
+func (b *Ballot) canStillVote() bool { return b.view.MayVote }
 
 func (b *Ballot) minimize() {
-	b.small = true
+	b.minimized = true
 	b.Refresh()
 }
 
-// done leaves the vote as it is now; it comes back when something new is to be said.
-func (b *Ballot) done() {
-	b.over[b.view.VoteRef] = b.view.State
-	b.news.seen(b.view.VoteRef)
+// dismiss closes the shown vote. It reappears when its state changes.
+func (b *Ballot) dismiss() {
+	b.dismissed[b.view.VoteRef] = b.view.State
+	b.updates.markSeen(b.view.VoteRef)
 	delete(b.drafts, b.view.VoteRef)
-	b.on, b.step, b.marks, b.remark, b.failed, b.small, b.saved = false, choosing, nil, nil, "", false, false
+	b.active, b.step, b.marks, b.remark, b.refusalCode, b.minimized, b.formSaved = false, stepChoosing, nil, nil, "", false, false
 	b.Refresh()
 }
 
-// Refresh shows what the controller knows now. What has not changed is not built anew.
+// Refresh shows the controller's current state. It rebuilds the page only if something changed.
 func (b *Ballot) Refresh() {
-	if b.on {
+	if b.active {
 		v, ok := b.actions.Ballot(b.view.VoteRef)
-		if b.on = ok; ok {
-			b.take(v)
+		if b.active = ok; ok {
+			b.setView(v)
 		}
 	}
-	b.news.hear(b.actions)
-	if b.on && b.yields() {
-		b.setAside()
-		b.news.seen(b.view.VoteRef)
-		b.on, b.small = false, false
+	b.updates.update(b.actions)
+	if b.active && b.shouldYield() {
+		b.stashDraft()
+		b.updates.markSeen(b.view.VoteRef)
+		b.active, b.minimized = false, false
 	}
-	if !b.on {
-		b.find()
+	if !b.active {
+		b.showNextVote()
 	}
-	if !b.on {
-		b.shown = nil
-		b.layer.show(nil, false)
+	if !b.active {
+		b.shownModel = nil
+		b.overlay.show(nil, false)
 		return
 	}
-	if m := b.model(); !reflect.DeepEqual(m, b.shown) {
-		b.shown = m
-		b.left, b.turnout, b.picks, b.goOn, b.count = nil, nil, nil, nil, nil
-		b.layer.show(b.build(), b.small)
+	if m := b.model(); !reflect.DeepEqual(m, b.shownModel) {
+		b.shownModel = m
+		b.timeLeftChip, b.turnout, b.choiceButtons, b.continueButton, b.countLabel = nil, nil, nil, nil, nil
+		b.overlay.show(b.build(), b.minimized)
 	}
-	b.tick()
-	b.keep()
+	b.updateCounters()
+	b.storeDraft()
 }
 
-// find takes up the first vote that asks for this person, or has news for him.
-func (b *Ballot) find() {
-	for _, v := range b.inOrder() {
-		if state, over := b.over[v.VoteRef]; over && state == v.State && !v.MayVote {
+// showNextVote shows the first vote that needs the user's ballot or has an update for them.
+func (b *Ballot) showNextVote() {
+	for _, v := range b.ballotsByPriority() {
+		if state, over := b.dismissed[v.VoteRef]; over && state == v.State && !v.MayVote {
 			continue
 		}
-		if b.laidAside(v) {
+		if b.isSnoozed(v) {
 			continue
 		}
-		b.on, b.small, b.reminded = true, v.IsWrittenOpinion, v.Reminded
-		b.takeUp(v)
-		b.take(v)
+		b.active, b.minimized, b.reminded = true, v.IsWrittenOpinion, v.Reminded
+		b.resumeDraft(v)
+		b.setView(v)
 		return
 	}
-	if v, ok := b.actions.Ballot(b.news.of); ok && b.news.any() {
-		b.on, b.step, b.small, b.written = true, sent, true, "" // the result waits in a line: it interrupts nobody
-		b.take(v)
+	if v, ok := b.actions.Ballot(b.updates.pending); ok && b.updates.hasPending() {
+		b.active, b.step, b.minimized, b.storedDraft = true, stepSent, true, "" // show the result as a banner, so that it does not interrupt
+		b.setView(v)
 	}
 }
 
-// take takes over the vote's newest view.
-func (b *Ballot) take(v voting.BallotView) {
+// setView applies the latest view of the vote.
+func (b *Ballot) setView(v voting.BallotView) {
 	before := b.view
 	b.view = v
-	b.news.takePart(v)
-	if v.Ballot != voting.BallotNone && b.step != sent && before.Ballot != v.Ballot {
-		b.step = sent
+	b.updates.track(v)
+	if v.Ballot != voting.BallotNone && b.step != stepSent && before.Ballot != v.Ballot {
+		b.step = stepSent
 	}
 	if v.Reminded > b.reminded && v.MayVote {
-		b.reminded, b.small = v.Reminded, b.small && v.IsWrittenOpinion
+		b.reminded, b.minimized = v.Reminded, b.minimized && v.IsWrittenOpinion
 	}
 	b.reminded = v.Reminded
 }
 
-// model is all that the page shows but the time and the turnout, which keep themselves up to date.
+// model returns everything that the page depends on, except the time and turnout, which are updated in place.
 func (b *Ballot) model() any {
 	v := b.view
 	v.Remaining, v.Turnout, v.Voters = 0, 0, 0
@@ -210,32 +211,32 @@ func (b *Ballot) model() any {
 	if v.Status.Link != session.Offline {
 		v.Status.Link = session.Live
 	}
-	return []any{v, b.step, b.small, b.failed, b.saved, b.stillOpen(), words.Current(), scaleNow(), b.narrowerThan(420), b.narrowerThan(600), b.narrowerThan(760), b.low()}
+	return []any{v, b.step, b.minimized, b.refusalCode, b.formSaved, b.isOpen(), words.Current(), currentScale(), b.isNarrowerThan(420), b.isNarrowerThan(600), b.isNarrowerThan(760), b.isShort()}
 }
 
-// tick brings time and turnout up to date.
-func (b *Ballot) tick() {
-	if b.left != nil {
-		b.left.Set(timeLeft(b.view.Remaining), widget.ChipNeutral)
+// updateCounters updates the remaining time and the turnout.
+func (b *Ballot) updateCounters() {
+	if b.timeLeftChip != nil {
+		b.timeLeftChip.Set(timeLeftText(b.view.Remaining), widget.ChipNeutral)
 	}
 	if b.turnout != nil {
 		b.turnout.SetText(words.T("vote.turnout", b.view.Turnout, b.view.Voters))
 	}
 }
 
-// choose takes an answer and asks to confirm it.
+// choose records the selection and asks the user to confirm it.
 func (b *Ballot) choose(marks []int) {
-	b.marks, b.step, b.failed = marks, confirming, ""
+	b.marks, b.step, b.refusalCode = marks, stepConfirming, ""
 	b.Refresh()
 }
 
-// cast sends what was confirmed.
+// cast validates the remark and sends the confirmed ballot.
 func (b *Ballot) cast() {
 	ballot := poll.Ballot{Marks: b.marks}
 	if ballot.Marks == nil {
 		ballot.Marks = []int{}
 	}
-	if b.remark != nil && b.wantsRemark() {
+	if b.remark != nil && b.acceptsRemark() {
 		ballot.Remark = strings.TrimSpace(b.remark.Text())
 	}
 	wrong := ""
@@ -247,28 +248,28 @@ func (b *Ballot) cast() {
 	}
 	if wrong != "" {
 		b.remark.SetError(wrong)
-		b.layer.Refresh()
+		b.overlay.Refresh()
 		return
 	}
-	b.failed = b.actions.CastBallot(b.view.VoteRef, ballot)
-	if b.failed == "" {
-		b.step = sent
+	b.refusalCode = b.actions.CastBallot(b.view.VoteRef, ballot)
+	if b.refusalCode == "" {
+		b.step = stepSent
 		delete(b.drafts, b.view.VoteRef)
-		b.keep()
+		b.storeDraft()
 	}
 	b.Refresh()
 }
 
-// change begins anew, where that is allowed.
-func (b *Ballot) change() {
-	b.step, b.marks, b.remark = choosing, nil, nil
+// changeBallot returns to the choice, for votes that allow changing a ballot.
+func (b *Ballot) changeBallot() {
+	b.step, b.marks, b.remark = stepChoosing, nil, nil
 	b.Refresh()
 }
 
-// see makes the ballot small and leads to the page it is about.
-func (b *Ballot) see() {
+// viewDocument minimises the ballot and opens the page that the vote is about.
+func (b *Ballot) viewDocument() {
 	b.minimize()
-	if b.OnSee != nil {
-		b.OnSee(b.view)
+	if b.OnViewDocument != nil {
+		b.OnViewDocument(b.view)
 	}
 }

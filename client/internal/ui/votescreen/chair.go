@@ -18,11 +18,12 @@ import (
 	"phonghop/shared/poll"
 )
 
-// ChairActions is the device as those need it who run votes. A string is a refusal code, "" when the wish was accepted.
+// ChairActions is the part of the controller needed to run votes. A string result is a refusal code, "" if the command
+// was accepted.
 type ChairActions interface {
 	pane.DraftStore
 	Votes(meeting string) voting.VotesView
-	// RefreshVoteStatus asks the server who is ready; it is called while that is shown.
+	// RefreshVoteStatus asks the server which voters are ready. It is called repeatedly while that is shown.
 	RefreshVoteStatus(at agenda.VoteRef)
 	MarkAbsent(at agenda.VoteRef, who meeting.PersonID, absent bool)
 	PoseVote(at agenda.VoteRef) string
@@ -31,69 +32,69 @@ type ChairActions interface {
 	ExtendVote(at agenda.VoteRef, by time.Duration) string
 	CloseVote(at agenda.VoteRef) string
 	CancelVote(at agenda.VoteRef, reason string) string
-	// RepeatVote prepares the vote once more, and tells which vote that is.
-	RepeatVote(at agenda.VoteRef, openly bool) (again agenda.VoteRef, code string)
+	// RepeatVote prepares a copy of the vote and returns the new vote.
+	RepeatVote(at agenda.VoteRef, asOpenVote bool) (again agenda.VoteRef, code string)
 	AnnounceVote(at agenda.VoteRef) string
-	// ManualTally is the form for what people counted; ok is false where there is none for this person.
+	// ManualTally returns the manual tally form. ok is false if this user has none.
 	ManualTally(at agenda.VoteRef) (f voting.ManualTallyView, ok bool)
 	EnterManualTally(at agenda.VoteRef, f poll.ManualTally) string
 	CorrectManualTally(at agenda.VoteRef, f poll.ManualTally, reason string) string
-	// CastBallotFor enters the ballot of somebody who says it aloud.
+	// CastBallotFor enters a ballot on behalf of someone who votes orally.
 	CastBallotFor(at agenda.VoteRef, who meeting.PersonID, b poll.Ballot) string
 	VoteReport(at agenda.VoteRef, form string, done func(data []byte, code string))
-	// The papers of opinions in writing: the table, the forms of all, and of one person.
+	// These download the documents of written opinions: the summary table, all forms and one person's form.
 	OpinionSummary(at agenda.VoteRef, done func(data []byte, code string))
 	OpinionForms(at agenda.VoteRef, done func(data []byte, code string))
 	OpinionForm(at agenda.VoteRef, who meeting.PersonID, done func(data []byte, code string))
 }
 
-// extendBy is how much one tap extends a vote.
-const extendBy = 2 * time.Minute
+// voteExtension is the time that one tap adds to a vote.
+const voteExtension = 2 * time.Minute
 
-// Chair shows the running item's votes to whoever runs them. All methods are for the main goroutine.
+// Chair is the panel for running the votes of the current item. All methods must be called on the main goroutine.
 type Chair struct {
-	actions ChairActions
-	id      string
-	save    Saver // nil where nothing can be saved
-	life    *pane.Lifecycle
-	stack   *pane.Stack
-	part    *pane.Component
-	view    voting.VotesView
-	failed  string
-	said    string // key of what went well last
-	// The lists of the vote's page that is open: of its ballots, of who may vote, and of whom it waits for.
-	named, electors, waiting *nameList
-	// big is that page's button of the next step, and left its time; both stay while the page is built anew around them.
-	big  *widget.Button
-	left *widget.Chip
-	// steps are the buttons of the list of all votes, which stay likewise.
-	steps map[stepAt]*widget.Button
+	actions     ChairActions
+	meetingID   string
+	save        Saver // nil if saving is not supported
+	lifecycle   *pane.Lifecycle
+	stack       *pane.Stack
+	part        *pane.Component
+	view        voting.VotesView
+	refusalCode string
+	noticeKey   string // i18n key of the last success message
+	// The lists on the open vote page: ballots cast, eligible voters, and voters who have not voted yet.
+	voterList, electorList, waitingList *nameList
+	// nextButton and timeLeftChip are reused when the vote page is rebuilt.
+	nextButton   *widget.Button
+	timeLeftChip *widget.Chip
+	// listButtons holds the buttons of the list of all votes, which are also reused.
+	listButtons map[listButtonKey]*widget.Button
 }
 
-// NewChair makes the part of a meeting's votes; save may be nil.
+// NewChair creates the panel for the meeting with the given ID. save may be nil.
 func NewChair(actions ChairActions, id string, save Saver) *Chair {
-	return &Chair{actions: actions, id: id, save: save, life: pane.NewLifecycle(), part: pane.NewComponent(),
-		named: newNameList(8), electors: newNameList(4), waiting: newNameList(4)}
+	return &Chair{actions: actions, meetingID: id, save: save, lifecycle: pane.NewLifecycle(), part: pane.NewComponent(),
+		voterList: newNameList(8), electorList: newNameList(4), waitingList: newNameList(4)}
 }
 
-// Attach gives the screen on which pages are shown.
+// Attach sets the stack on which the panel opens its pages.
 func (c *Chair) Attach(stack *pane.Stack) { c.stack = stack }
 
-// Object is what to put among the console's parts.
+// Object returns the panel, for use in the chair's console.
 func (c *Chair) Object() fyne.CanvasObject { return c.part.Object() }
 
-// Close ends it: answers that come later are dropped.
-func (c *Chair) Close() { c.life.End() }
+// Close releases the panel. Later responses are discarded.
+func (c *Chair) Close() { c.lifecycle.End() }
 
-// rows are the votes of the running item.
-func (c *Chair) rows() []voting.VoteRow {
+// currentVotes returns the votes of the current item.
+func (c *Chair) currentVotes() []voting.VoteRow {
 	return slices.DeleteFunc(slices.Clone(c.view.Votes), func(r voting.VoteRow) bool { return r.Item != c.view.Current })
 }
 
-// Refresh shows what the controller knows now and reports whether anything was built anew.
+// Refresh shows the controller's current state and reports whether anything was rebuilt.
 func (c *Chair) Refresh() bool {
-	c.view = c.actions.Votes(c.id)
-	rows := c.rows()
+	c.view = c.actions.Votes(c.meetingID)
+	rows := c.currentVotes()
 	for _, r := range rows {
 		if r.State == meeting.Posed || r.State == meeting.Polling || r.State == meeting.PollClosed || r.State == meeting.Tallied && r.Result == nil {
 			c.actions.RefreshVoteStatus(r.VoteRef)
@@ -101,26 +102,26 @@ func (c *Chair) Refresh() bool {
 	}
 	still := make([]voting.VoteRow, len(rows))
 	for i, r := range rows {
-		still[i] = shownLeft(r)
+		still[i] = truncateTimeLeft(r)
 	}
-	return c.part.Show([]any{still, len(c.view.Votes), c.failed}, func() fyne.CanvasObject { return c.build(rows) })
+	return c.part.Show([]any{still, len(c.view.Votes), c.refusalCode}, func() fyne.CanvasObject { return c.build(rows) })
 }
 
-// shownLeft keeps of the time that is left what a row of a list shows of it.
-func shownLeft(r voting.VoteRow) voting.VoteRow {
+// truncateTimeLeft reduces the remaining time to the precision that a list row shows.
+func truncateTimeLeft(r voting.VoteRow) voting.VoteRow {
 	if r.Remaining = r.Remaining.Truncate(time.Second); r.IsWrittenOpinion {
-		r.Remaining = 0 // it tells the deadline
+		r.Remaining = 0 // the row shows the deadline instead
 	}
 	return r
 }
 
-func (c *Chair) took(code string) {
-	c.failed, c.said = code, ""
+func (c *Chair) showResult(code string) {
+	c.refusalCode, c.noticeKey = code, ""
 	c.Refresh()
 	c.stack.Refresh()
 }
 
-func (c *Chair) ask(q widget.Confirmation, yes func()) {
+func (c *Chair) confirm(q widget.Confirmation, yes func()) {
 	if on := pane.Canvas(c.stack.Object()); on != nil {
 		widget.NewConfirmDialog(q, yes).ShowOn(on)
 	}
@@ -132,45 +133,45 @@ func (c *Chair) build(rows []voting.VoteRow) fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(words.T("vote.chair.votes"), widget.StyleStrong.Colored(theme.Secondary))}
 	for _, r := range rows {
-		objects = append(objects, voteCard(r, func() { c.open(r.VoteRef) }))
+		objects = append(objects, voteCard(r, func() { c.openVotePage(r.VoteRef) }))
 	}
 	if len(rows) < len(c.view.Votes) || len(rows) > 1 {
-		objects = append(objects, c.allButton())
+		objects = append(objects, c.allVotesButton())
 	}
-	return widget.Column(theme.Gap, append(objects, c.answers()...)...)
+	return widget.Column(theme.Gap, append(objects, c.statusBanners()...)...)
 }
 
-// answers tell what came of the last wish; they stand where they move no button.
-func (c *Chair) answers() (out []fyne.CanvasObject) {
-	if c.failed != "" {
-		out = append(out, widget.NewBanner(widget.BannerError, words.Refusal(c.failed), words.T("common.close"), func() { c.took("") }))
+// statusBanners returns the result of the last command. It is placed where it does not shift any button.
+func (c *Chair) statusBanners() (out []fyne.CanvasObject) {
+	if c.refusalCode != "" {
+		out = append(out, widget.NewBanner(widget.BannerError, words.Refusal(c.refusalCode), words.T("common.close"), func() { c.showResult("") }))
 	}
-	if c.said != "" {
-		out = append(out, widget.Flow(8, widget.NewChip(words.T(c.said), widget.ChipLive).WithIcon(icons.Check)))
+	if c.noticeKey != "" {
+		out = append(out, widget.Flow(8, widget.NewChip(words.T(c.noticeKey), widget.ChipLive).WithIcon(icons.Check)))
 	}
 	return out
 }
 
-// rowFacts is how a vote stands in one line.
-func rowFacts(r voting.VoteRow) string {
+// voteSummary returns the status of a vote in one line.
+func voteSummary(r voting.VoteRow) string {
 	parts := []string{words.T("vote.mode." + string(r.Mode))}
 	switch {
 	case r.State == meeting.Prepared || r.State == meeting.Posed:
-		if n, known := ready(r); known && !r.IsWrittenOpinion {
+		if n, known := countReady(r); known && !r.IsWrittenOpinion {
 			parts = append(parts, words.T("vote.chair.ready", n, len(r.Electors)))
 		}
 	case r.State == meeting.Polling:
 		parts = append(parts, words.T("vote.turnout", r.Turnout, r.Voters))
 		switch {
 		case r.IsWrittenOpinion && !r.Until.IsZero():
-			parts = append(parts, words.T("vote.ahead.until", moment(r.Until)))
+			parts = append(parts, words.T("vote.ahead.until", formatDeadline(r.Until)))
 		case r.Timed:
-			parts = append(parts, timeLeft(r.Remaining))
+			parts = append(parts, timeLeftText(r.Remaining))
 		}
 	case r.State == meeting.Cancelled:
 		parts = append(parts, r.Reason)
 	case r.Result != nil:
-		parts = append(parts, say(r.Result.Sentence))
+		parts = append(parts, phraseText(r.Result.Sentence))
 	}
 	return strings.Join(parts, " · ")
 }
@@ -186,8 +187,8 @@ func rowChips(r voting.VoteRow) []*widget.Chip {
 	return []*widget.Chip{widget.NewChip(words.T("vote.state."+string(r.State)), kind)}
 }
 
-// ready counts the voters with a device; known says whether that is known.
-func ready(r voting.VoteRow) (n int, known bool) {
+// countReady counts the voters with a connected device. known reports whether that information is available.
+func countReady(r voting.VoteRow) (n int, known bool) {
 	for _, e := range r.Electors {
 		known = known || e.ConnectionKnown
 		if e.Connected {
@@ -197,7 +198,7 @@ func ready(r voting.VoteRow) (n int, known bool) {
 	return n, known
 }
 
-func (c *Chair) row(at agenda.VoteRef) (voting.VoteRow, bool) {
+func (c *Chair) findVote(at agenda.VoteRef) (voting.VoteRow, bool) {
 	i := slices.IndexFunc(c.view.Votes, func(r voting.VoteRow) bool { return r.VoteRef == at })
 	if i < 0 {
 		return voting.VoteRow{}, false
@@ -205,58 +206,58 @@ func (c *Chair) row(at agenda.VoteRef) (voting.VoteRow, bool) {
 	return c.view.Votes[i], true
 }
 
-// open puts the page of one vote over the console.
-func (c *Chair) open(at agenda.VoteRef) {
+// openVotePage opens the page of one vote on top of the console.
+func (c *Chair) openVotePage(at agenda.VoteRef) {
 	part := pane.NewFillComponent()
 	refresh := func() bool {
 		c.actions.RefreshVoteStatus(at)
-		r, ok := c.row(at)
+		r, ok := c.findVote(at)
 		if ok {
-			c.left.Set(timeLeft(r.Remaining), widget.ChipNeutral)
-			r.Remaining = 0 // the time passes without the page being built anew: a press half done would be lost with each second
-			part.Show([]any{r, c.failed, c.said}, func() fyne.CanvasObject { return c.page(r) })
+			c.timeLeftChip.Set(timeLeftText(r.Remaining), widget.ChipNeutral)
+			r.Remaining = 0 // do not rebuild every second, which would cancel a press in progress
+			part.Show([]any{r, c.refusalCode, c.noticeKey}, func() fyne.CanvasObject { return c.buildVotePage(r) })
 		}
 		return ok
 	}
-	c.failed, c.said = "", ""
-	c.big = widget.NewButton("", widget.Filled, nil).WithHeight(widget.HeightExtraLarge).WithPressGuard()
-	c.left = widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)
-	c.named, c.electors, c.waiting = newNameList(8), newNameList(4), newNameList(4)
+	c.refusalCode, c.noticeKey = "", ""
+	c.nextButton = widget.NewButton("", widget.Filled, nil).WithHeight(widget.HeightExtraLarge).WithPressGuard()
+	c.timeLeftChip = widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)
+	c.voterList, c.electorList, c.waitingList = newNameList(8), newNameList(4), newNameList(4)
 	if refresh() {
 		c.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
 	}
 }
 
-func (c *Chair) page(r voting.VoteRow) fyne.CanvasObject {
+func (c *Chair) buildVotePage(r voting.VoteRow) fyne.CanvasObject {
 	chips := []fyne.CanvasObject{rowChips(r)[0], modeChip(r.Mode)}
 	if r.Timed && !r.IsWrittenOpinion {
-		chips = append(chips, c.left)
+		chips = append(chips, c.timeLeftChip)
 	}
 	if r.Corrections > 0 {
 		chips = append(chips, widget.NewChip(upperFirst(words.T("vote.corrected")), widget.ChipNotice))
 	}
-	objects := []fyne.CanvasObject{widget.Flow(8, chips...), widget.NewText(r.Question, widget.StyleHeading), widget.NewText(say(r.Threshold), widget.StyleSecondary)}
-	objects = append(objects, until(r.IsWrittenOpinion, r.Until)...)
+	objects := []fyne.CanvasObject{widget.Flow(8, chips...), widget.NewText(r.Question, widget.StyleHeading), widget.NewText(phraseText(r.Threshold), widget.StyleSecondary)}
+	objects = append(objects, deadlineLine(r.IsWrittenOpinion, r.Until)...)
 	if r.DeadlineUncertain {
 		objects = append(objects, widget.NewText(words.T("vote.ahead.deadline_lunar"), widget.StyleSecondary))
 	}
 	if r.State == meeting.Polling || r.State == meeting.Prepared || r.State == meeting.Posed {
-		objects = append(objects, c.buttons(r)) // above a list that may be long
-		objects = append(objects, c.middle(r)...)
+		objects = append(objects, c.secondaryButtons(r)) // above the list, which may be long
+		objects = append(objects, c.buildStateSection(r)...)
 	} else {
-		objects = append(objects, c.middle(r)...)
-		objects = append(objects, c.buttons(r))
+		objects = append(objects, c.buildStateSection(r)...)
+		objects = append(objects, c.secondaryButtons(r))
 	}
-	return pane.FormLayout(words.T("vote.title"), func() { c.stack.Back() }, pane.Footer(c.next(r), c.answers()...), objects...)
+	return pane.FormLayout(words.T("vote.title"), func() { c.stack.Back() }, pane.Footer(c.nextStepButton(r), c.statusBanners()...), objects...)
 }
 
-// middle is what matters in the vote's state: who is ready, who has voted, or the result.
-func (c *Chair) middle(r voting.VoteRow) []fyne.CanvasObject {
+// buildStateSection shows what matters in the vote's state: readiness, turnout or the result.
+func (c *Chair) buildStateSection(r voting.VoteRow) []fyne.CanvasObject {
 	switch r.State {
 	case meeting.Prepared, meeting.Posed:
-		return c.readiness(r)
+		return c.buildReadiness(r)
 	case meeting.Polling:
-		return c.running(r)
+		return c.buildTurnout(r)
 	case meeting.PollClosed:
 		out := []fyne.CanvasObject{widget.NewText(words.T("vote.chair.counting"), widget.StyleLead)}
 		if n := r.Turnout - r.InBox; r.Mode == poll.Secret && n > 0 {
@@ -278,43 +279,43 @@ func (c *Chair) middle(r voting.VoteRow) []fyne.CanvasObject {
 		out = append(out, widget.NewBanner(widget.BannerNotice, words.T("vote.chair.only_you"), "", nil))
 	}
 	out = append(out, resultObjects(*r.Result, false, false)...)
-	return append(out, named(c.named, *r.Result, c.formOf(r))...)
+	return append(out, namedBallots(c.voterList, *r.Result, c.formDownloader(r))...)
 }
 
-// readiness lists the voters with their devices; a tap says that somebody is absent after all, or present.
-func (c *Chair) readiness(r voting.VoteRow) []fyne.CanvasObject {
+// buildReadiness lists the voters and their devices. A tap toggles a voter between present and absent.
+func (c *Chair) buildReadiness(r voting.VoteRow) []fyne.CanvasObject {
 	if r.IsWrittenOpinion {
-		return addressees(c.electors, r)
+		return addressees(c.electorList, r)
 	}
-	n, known := ready(r)
+	n, known := countReady(r)
 	title := words.T("vote.chair.ready_title")
 	if known {
 		title = words.T("vote.chair.ready", n, len(r.Electors))
 	}
 	out := []fyne.CanvasObject{widget.NewText(title, widget.StyleLead)}
 	if !r.Shortfall.Empty() {
-		out = append([]fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, words.T("vote.chair.hopeless", say(r.Shortfall)), "", nil)}, out...)
+		out = append([]fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, words.T("vote.chair.hopeless", phraseText(r.Shortfall)), "", nil)}, out...)
 	}
 	if r.CanOpen || r.CanPose {
 		out = append(out, widget.NewText(words.T("vote.chair.tap_absent"), widget.StyleSecondary))
 	}
-	rows := make([]listed, len(r.Electors))
+	rows := make([]nameRow, len(r.Electors))
 	for i, e := range r.Electors {
-		rows[i] = listed{e.Name, func() []fyne.CanvasObject {
-			return []fyne.CanvasObject{widget.NewCard(c.elector(e), func() {
+		rows[i] = nameRow{e.Name, func() []fyne.CanvasObject {
+			return []fyne.CanvasObject{widget.NewCard(c.electorCardData(e), func() {
 				c.actions.MarkAbsent(r.VoteRef, e.ID, !e.Absent)
-				c.took("")
+				c.showResult("")
 			})}
 		}}
 	}
-	out = append(out, c.electors.object(rows))
+	out = append(out, c.electorList.object(rows))
 	if len(r.StandIns) > 0 {
-		out = append(out, standIns(r.StandIns))
+		out = append(out, standInsText(r.StandIns))
 	}
 	return out
 }
 
-func (c *Chair) elector(e voting.VoterRow) widget.CardData {
+func (c *Chair) electorCardData(e voting.VoterRow) widget.CardData {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: !e.Absent}, Title: e.Name, Subtitle: e.Position, Compact: true}
 	presence := widget.NewChip(words.T("vote.chair.present"), widget.ChipLive)
 	if e.Absent {
@@ -331,8 +332,8 @@ func (c *Chair) elector(e voting.VoterRow) widget.CardData {
 	return data
 }
 
-// running shows how many have voted and who has not; never what.
-func (c *Chair) running(r voting.VoteRow) []fyne.CanvasObject {
+// buildTurnout shows how many have voted and who has not, but never their choices.
+func (c *Chair) buildTurnout(r voting.VoteRow) []fyne.CanvasObject {
 	bar := widget.NewResultBar(44, widget.Segment{Count: r.Turnout, Tone: widget.TonePlain}, widget.Segment{Count: max(r.Voters-r.Turnout, 0), Empty: true})
 	out := []fyne.CanvasObject{widget.NewText(words.T("vote.turnout", r.Turnout, r.Voters), widget.StyleTitle), bar}
 	if r.Mode == poll.Secret {
@@ -348,111 +349,111 @@ func (c *Chair) running(r voting.VoteRow) []fyne.CanvasObject {
 	if r.CanVoteFor {
 		out = append(out, widget.NewText(words.T("vote.for.tap"), widget.StyleSecondary))
 	}
-	rows := make([]listed, len(r.Waiting))
+	rows := make([]nameRow, len(r.Waiting))
 	for i, e := range r.Waiting {
-		rows[i] = listed{e.Name, func() []fyne.CanvasObject {
+		rows[i] = nameRow{e.Name, func() []fyne.CanvasObject {
 			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: e.Name, Subtitle: e.Position, Compact: true}
 			if e.ConnectionKnown && !e.Connected {
 				data.Chips = []*widget.Chip{widget.NewChip(words.T("vote.chair.not_here"), widget.ChipOffline)}
 			}
 			if r.CanVoteFor {
 				data.Chevron = true
-				return []fyne.CanvasObject{widget.NewCard(data, func() { c.voteFor(r, e) })}
+				return []fyne.CanvasObject{widget.NewCard(data, func() { c.openVoteOnBehalf(r, e) })}
 			}
 			return []fyne.CanvasObject{widget.NewCard(data, nil)}
 		}}
 	}
-	return append(out, c.waiting.object(rows))
+	return append(out, c.waitingList.object(rows))
 }
 
 func (c *Chair) extend(r voting.VoteRow) {
-	by := extendBy
+	by := voteExtension
 	if r.IsWrittenOpinion {
-		by = extendOpinionBy
+		by = opinionExtension
 	}
-	c.took(c.actions.ExtendVote(r.VoteRef, by))
+	c.showResult(c.actions.ExtendVote(r.VoteRef, by))
 }
 
-// next is the one step that comes next with a vote, as a large button; nil where there is none. It is the same button all the time:
-// one made anew with every ballot that comes would ignore presses for a moment each time, and so for as long as people vote.
-func (c *Chair) next(r voting.VoteRow) fyne.CanvasObject {
+// nextStepButton returns the large button for the vote's next step, or nil. The button is reused: a new guarded button
+// ignores presses for a moment, so recreating it for every incoming ballot would block it while people vote.
+func (c *Chair) nextStepButton(r voting.VoteRow) fyne.CanvasObject {
 	step := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
-		c.big.OnTapped = do
-		c.big.SetIcon(icon)
-		if r.Pending { // what comes of it is the server's to say
+		c.nextButton.OnTapped = do
+		c.nextButton.SetIcon(icon)
+		if r.Pending { // waiting for the server's response
 			key = "chair.under_way"
 		}
-		c.big.SetLabel(words.T(key))
-		c.big.SetEnabled(!r.Pending)
-		return c.big
+		c.nextButton.SetLabel(words.T(key))
+		c.nextButton.SetEnabled(!r.Pending)
+		return c.nextButton
 	}
 	switch {
 	case r.CanPose:
-		return step("vote.chair.pose", icons.Presentation, func() { c.took(c.actions.PoseVote(r.VoteRef)) })
+		return step("vote.chair.pose", icons.Presentation, func() { c.showResult(c.actions.PoseVote(r.VoteRef)) })
 	case r.CanOpen && r.IsWrittenOpinion:
-		return step("vote.ahead.send", icons.Send, func() { c.took(c.actions.OpenVote(r.VoteRef)) })
+		return step("vote.ahead.send", icons.Send, func() { c.showResult(c.actions.OpenVote(r.VoteRef)) })
 	case r.CanOpen:
-		return step("vote.chair.open", icons.Play, func() { c.askOpen(r) })
+		return step("vote.chair.open", icons.Play, func() { c.confirmOpen(r) })
 	case r.CanClose && !r.IsWrittenOpinion:
-		return step("vote.chair.close", icons.Check, func() { c.askClose(r) })
+		return step("vote.chair.close", icons.Check, func() { c.confirmClose(r) })
 	case r.CanAnnounce && r.Result != nil:
-		return step("vote.chair.announce", icons.Tv, func() { c.took(c.actions.AnnounceVote(r.VoteRef)) })
+		return step("vote.chair.announce", icons.Tv, func() { c.showResult(c.actions.AnnounceVote(r.VoteRef)) })
 	}
 	return nil
 }
 
-// askOpen begins to take ballots; where they could not decide anything, the chair is asked first.
-func (c *Chair) askOpen(r voting.VoteRow) {
-	open := func() { c.took(c.actions.OpenVote(r.VoteRef)) }
+// confirmOpen opens the vote. It asks the chair first if the vote could not reach a decision.
+func (c *Chair) confirmOpen(r voting.VoteRow) {
+	open := func() { c.showResult(c.actions.OpenVote(r.VoteRef)) }
 	if r.Shortfall.Empty() {
 		open()
 		return
 	}
-	c.ask(openQuestion(r), open)
+	c.confirm(openQuestion(r), open)
 }
 
-func (c *Chair) askClose(r voting.VoteRow) {
-	c.ask(closeQuestion(r), func() { c.took(c.actions.CloseVote(r.VoteRef)) })
+func (c *Chair) confirmClose(r voting.VoteRow) {
+	c.confirm(closeQuestion(r), func() { c.showResult(c.actions.CloseVote(r.VoteRef)) })
 }
 
-// buttons are the other things that can be done with a vote.
-func (c *Chair) buttons(r voting.VoteRow) fyne.CanvasObject {
+// secondaryButtons returns the buttons for the other actions on a vote.
+func (c *Chair) secondaryButtons(r voting.VoteRow) fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	add := func(can bool, key string, kind widget.ButtonKind, icon icons.Name, do func()) {
 		if can {
 			out = append(out, widget.NewButton(words.T(key), kind, do).WithIcon(icon))
 		}
 	}
-	add(r.CanRemind, "vote.chair.remind", widget.Outlined, icons.Bell, func() { c.took(c.actions.RemindVoters(r.VoteRef)) })
-	add(r.CanClose && r.IsWrittenOpinion, "vote.ahead.close", widget.Outlined, icons.Check, func() { c.askClose(r) })
+	add(r.CanRemind, "vote.chair.remind", widget.Outlined, icons.Bell, func() { c.showResult(c.actions.RemindVoters(r.VoteRef)) })
+	add(r.CanClose && r.IsWrittenOpinion, "vote.ahead.close", widget.Outlined, icons.Check, func() { c.confirmClose(r) })
 	add(r.CanExtend && r.IsWrittenOpinion, "vote.ahead.extend", widget.Outlined, icons.Clock, func() { c.extend(r) })
 	add(r.CanExtend && !r.IsWrittenOpinion, "vote.chair.extend", widget.Outlined, icons.Clock, func() { c.extend(r) })
-	add(r.CanEnter, "vote.figures.enter", widget.Outlined, icons.Pencil, func() { c.figures(r.VoteRef) })
-	add(r.CanCorrect, "vote.figures.correct", widget.Outlined, icons.Pencil, func() { c.figures(r.VoteRef) })
+	add(r.CanEnter, "vote.figures.enter", widget.Outlined, icons.Pencil, func() { c.openTallyForm(r.VoteRef) })
+	add(r.CanCorrect, "vote.figures.correct", widget.Outlined, icons.Pencil, func() { c.openTallyForm(r.VoteRef) })
 	add(r.CanRepeat, "vote.chair.repeat", widget.Outlined, icons.RefreshCw, func() { c.repeat(r.VoteRef, false) })
 	add(r.CanRepeat && r.Result != nil && r.Result.Repeatable, "vote.chair.repeat_openly", widget.Outlined, icons.Users, func() { c.repeat(r.VoteRef, true) })
-	c.papers(r, add)
-	add(r.CanCancel, "vote.chair.cancel", widget.Danger, icons.X, func() { c.askCancel(r) })
+	c.addDownloadButtons(r, add)
+	add(r.CanCancel, "vote.chair.cancel", widget.Danger, icons.X, func() { c.openCancelForm(r) })
 	return widget.Flow(10, out...)
 }
 
-// repeat prepares a vote once more and shows it in the place of the old one.
-func (c *Chair) repeat(at agenda.VoteRef, openly bool) {
-	again, code := c.actions.RepeatVote(at, openly)
+// repeat prepares the vote again and replaces the old vote's page with the new one.
+func (c *Chair) repeat(at agenda.VoteRef, asOpenVote bool) {
+	again, code := c.actions.RepeatVote(at, asOpenVote)
 	if code != "" {
-		c.took(code)
+		c.showResult(code)
 		return
 	}
-	c.view = c.actions.Votes(c.id)
+	c.view = c.actions.Votes(c.meetingID)
 	c.stack.Back()
-	c.open(again)
+	c.openVotePage(again)
 	c.Refresh()
 }
 
-// askCancel takes the reason that cancelling needs.
-func (c *Chair) askCancel(r voting.VoteRow) {
+// openCancelForm asks for the required reason and cancels the vote.
+func (c *Chair) openCancelForm(r voting.VoteRow) {
 	field := widget.NewTextArea(words.T("vote.chair.cancel_reason"), words.T("chair.reason_hint"), 3)
-	typed := pane.NewDraft(c.actions, "reason/cancel/"+typedName(r.VoteRef), field)
+	typed := pane.NewDraft(c.actions, "reason/cancel/"+draftKey(r.VoteRef), field)
 	leave := func() { c.stack.Back() }
 	submit := func() {
 		reason := strings.TrimSpace(field.Text())
@@ -466,7 +467,7 @@ func (c *Chair) askCancel(r voting.VoteRow) {
 		}
 		typed.Discard()
 		leave()
-		c.took("")
+		c.showResult("")
 	}
 	field.OnSubmitted = func(string) { submit() }
 	field.OnCancelled = leave

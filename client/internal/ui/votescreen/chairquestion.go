@@ -8,7 +8,7 @@ import (
 )
 
 func openQuestion(r voting.VoteRow) widget.Confirmation {
-	return widget.Confirmation{Title: words.T("vote.chair.open_anyway"), Help: words.T("vote.chair.hopeless", say(r.Shortfall)), Yes: words.T("vote.chair.open"), No: words.T("common.cancel")}
+	return widget.Confirmation{Title: words.T("vote.chair.open_anyway"), Help: words.T("vote.chair.hopeless", phraseText(r.Shortfall)), Yes: words.T("vote.chair.open"), No: words.T("common.cancel")}
 }
 
 func closeQuestion(r voting.VoteRow) widget.Confirmation {
@@ -22,10 +22,10 @@ func closeQuestion(r voting.VoteRow) widget.Confirmation {
 	return widget.Confirmation{Title: words.T(key) + "?", Help: help, Yes: words.T(key), No: words.T("common.cancel")}
 }
 
-// Question is what the chair is asked before the vote's next step: who has not voted yet, or what the room will read. ok is false
-// where nothing is to be asked.
+// Question returns the confirmation to show before a vote's next step, such as how many have not voted or the result
+// to be announced. ok is false if none is needed.
 func (c *Chair) Question(id meeting.VoteID) (q widget.Confirmation, ok bool) {
-	c.view = c.actions.Votes(c.id)
+	c.view = c.actions.Votes(c.meetingID)
 	for _, r := range c.view.Votes {
 		switch {
 		case r.Vote != id:
@@ -36,7 +36,7 @@ func (c *Chair) Question(id meeting.VoteID) (q widget.Confirmation, ok bool) {
 			return closeQuestion(r), true
 		case r.State == meeting.Tallied && r.Result != nil:
 			yes := words.T("vote.chair.announce")
-			return widget.Confirmation{Title: yes + "?", Help: say(r.Result.Sentence), Yes: yes, No: words.T("common.cancel")}, true
+			return widget.Confirmation{Title: yes + "?", Help: phraseText(r.Result.Sentence), Yes: yes, No: words.T("common.cancel")}, true
 		}
 	}
 	return widget.Confirmation{}, false

@@ -17,64 +17,64 @@ import (
 	"phonghop/shared/roster"
 )
 
-// DeskActions is the device as the secretary's desk needs it for votes.
+// DeskActions is the part of the controller that Desk uses.
 type DeskActions interface {
 	ChairActions
 	PrepareVote(meeting string, item meeting.ItemID, vote meeting.VoteID, f voting.VoteForm) string
 	VoteForm(at agenda.VoteRef) (voting.VoteForm, bool)
 	RemoveVote(at agenda.VoteRef) string
-	// Rules are those by which the committee decides.
+	// Rules returns the committee's voting rules.
 	Rules() preparing.RulesView
-	// EligibleVoters lists who can be let vote on an item.
+	// EligibleVoters lists the people who can be given a vote on an item.
 	EligibleVoters(meeting string, item meeting.ItemID) voting.EligibleVoters
 }
 
-// Desk is the part of an item's votes on the secretary's desk. All methods are for the main goroutine.
+// Desk is the panel with an item's votes on the secretary's desk. All methods must be called on the main goroutine.
 type Desk struct {
-	actions DeskActions
-	chair   *Chair // the pages of a vote are the same
-	part    *pane.Component
-	stack   *pane.Stack
-	id      string
-	item    agenda.ItemRow
-	view    voting.VotesView
-	failed  string
+	actions     DeskActions
+	chair       *Chair // provides the vote pages
+	part        *pane.Component
+	stack       *pane.Stack
+	meetingID   string
+	item        agenda.ItemRow
+	view        voting.VotesView
+	refusalCode string
 }
 
-// NewDesk makes the part; save may be nil.
+// NewDesk creates the panel. save may be nil.
 func NewDesk(actions DeskActions, save Saver) *Desk {
 	return &Desk{actions: actions, chair: NewChair(actions, "", save), part: pane.NewComponent()}
 }
 
-// Attach gives the screen on which pages are shown.
+// Attach sets the stack on which the panel opens its pages.
 func (d *Desk) Attach(stack *pane.Stack) {
 	d.stack = stack
 	d.chair.Attach(stack)
 }
 
-// Object is what to put below the item.
+// Object returns the panel, for display below the item.
 func (d *Desk) Object() fyne.CanvasObject { return d.part.Object() }
 
-// Close ends it.
+// Close releases the panel. Later responses are discarded.
 func (d *Desk) Close() { d.chair.Close() }
 
-// Refresh shows the votes of an item and reports whether anything was built anew.
+// Refresh shows the votes of an item and reports whether anything was rebuilt.
 func (d *Desk) Refresh(id string, item agenda.ItemRow) bool {
-	d.id, d.item = id, item
-	d.chair.id = id
+	d.meetingID, d.item = id, item
+	d.chair.meetingID = id
 	d.view = d.actions.Votes(id)
 	d.chair.view = d.view
 	rows := slices.DeleteFunc(slices.Clone(d.view.Votes), func(r voting.VoteRow) bool { return r.Item != item.ID })
 	model := make([]any, 0, 5*len(rows)+5)
 	for _, r := range rows {
-		model = append(model, rowFacts(r), r.Question, r.State, r.CanEdit, r.CanRemove)
+		model = append(model, voteSummary(r), r.Question, r.State, r.CanEdit, r.CanRemove)
 	}
-	return d.part.Show(append(model, len(d.view.Votes), item.ID, item.Readable, d.view.CanPrepare, d.failed), func() fyne.CanvasObject { return d.build(rows) })
+	return d.part.Show(append(model, len(d.view.Votes), item.ID, item.Readable, d.view.CanPrepare, d.refusalCode), func() fyne.CanvasObject { return d.build(rows) })
 }
 
-func (d *Desk) took(code string) {
-	d.failed = code
-	d.Refresh(d.id, d.item)
+func (d *Desk) showResult(code string) {
+	d.refusalCode = code
+	d.Refresh(d.meetingID, d.item)
 }
 
 func (d *Desk) build(rows []voting.VoteRow) fyne.CanvasObject {
@@ -86,48 +86,48 @@ func (d *Desk) build(rows []voting.VoteRow) fyne.CanvasObject {
 		objects = append(objects, widget.NewText(words.T("vote.desk.none"), widget.StyleSecondary))
 	}
 	for _, r := range rows {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: r.Question, Subtitle: rowFacts(r), Chips: rowChips(r), Chevron: true},
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: r.Question, Subtitle: voteSummary(r), Chips: rowChips(r), Chevron: true},
 			func() { d.open(r) }))
 		var buttons []fyne.CanvasObject
 		if r.CanEdit {
 			buttons = append(buttons, widget.NewIconButton(icons.Pencil, words.T("common.edit"), func() { d.edit(r.VoteRef) }).WithLabelBeside())
 		}
 		if r.CanRemove {
-			buttons = append(buttons, widget.NewIconButton(icons.Trash2, words.T("common.delete"), func() { d.askRemove(r) }).WithLabelBeside())
+			buttons = append(buttons, widget.NewIconButton(icons.Trash2, words.T("common.delete"), func() { d.confirmRemove(r) }).WithLabelBeside())
 		}
 		if len(buttons) > 0 {
 			objects = append(objects, widget.Flow(8, buttons...))
 		}
 	}
 	if len(rows) < len(d.view.Votes) {
-		objects = append(objects, d.chair.allButton())
+		objects = append(objects, d.chair.allVotesButton())
 	}
 	if d.view.CanPrepare {
 		objects = append(objects, widget.NewButton(words.T("vote.desk.add"), widget.Outlined, func() {
-			d.form("", voting.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: d.committeesRule()})
+			d.openForm("", voting.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: d.defaultRule()})
 		}).WithIcon(icons.Plus))
 	}
-	if d.failed != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(d.failed), words.T("common.close"), func() { d.took("") }))
+	if d.refusalCode != "" {
+		objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(d.refusalCode), words.T("common.close"), func() { d.showResult("") }))
 	}
 	return widget.Column(10, objects...)
 }
 
-func (d *Desk) open(r voting.VoteRow) { d.chair.open(r.VoteRef) }
+func (d *Desk) open(r voting.VoteRow) { d.chair.openVotePage(r.VoteRef) }
 
-func (d *Desk) askRemove(r voting.VoteRow) {
-	d.chair.ask(widget.Confirmation{Title: words.T("vote.desk.remove_ask"), Help: r.Question, Yes: words.T("common.delete"), No: words.T("common.cancel"), Destructive: true},
-		func() { d.took(d.actions.RemoveVote(r.VoteRef)) })
+func (d *Desk) confirmRemove(r voting.VoteRow) {
+	d.chair.confirm(widget.Confirmation{Title: words.T("vote.desk.remove_ask"), Help: r.Question, Yes: words.T("common.delete"), No: words.T("common.cancel"), Destructive: true},
+		func() { d.showResult(d.actions.RemoveVote(r.VoteRef)) })
 }
 
 func (d *Desk) edit(at agenda.VoteRef) {
 	if f, ok := d.actions.VoteForm(at); ok {
-		d.form(at.Vote, f)
+		d.openForm(at.Vote, f)
 	}
 }
 
-// committeesRule is the rule that new votes begin with: the committee's own, where it has entered one and no more.
-func (d *Desk) committeesRule() roster.RuleID {
+// defaultRule returns the rule for new votes: the committee's own if it has exactly one, and "" otherwise.
+func (d *Desk) defaultRule() roster.RuleID {
 	if own := d.actions.Rules().Custom; len(own) == 1 {
 		return own[0].Rule.ID
 	}

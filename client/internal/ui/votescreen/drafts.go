@@ -9,61 +9,61 @@ import (
 	"phonghop/shared/poll"
 )
 
-// draft is a ballot that is being filled in while something else is shown.
+// draft is a partly filled ballot that is not currently shown.
 type draft struct {
-	step   step
+	step   ballotStep
 	marks  []int
 	remark *widget.TextField
 }
 
-// drafts are the ballots that make room for another vote, or for what the person wants to read first.
+// drafts holds the ballots that were put aside for another vote or for reading.
 type drafts map[agenda.VoteRef]draft
 
-// setAside keeps what was filled in of the vote that is shown, for when it is shown again.
-func (b *Ballot) setAside() {
-	if b.step != sent && filled(b.marks) {
+// stashDraft keeps the input of the shown vote in memory until it is shown again.
+func (b *Ballot) stashDraft() {
+	if b.step != stepSent && hasSelection(b.marks) {
 		b.drafts[b.view.VoteRef] = draft{b.step, b.marks, b.remark}
 	}
 }
 
-// takeUp goes on with what was filled in of a vote, or begins.
-func (b *Ballot) takeUp(v voting.BallotView) {
+// resumeDraft restores the input of a vote, or starts with an empty ballot.
+func (b *Ballot) resumeDraft(v voting.BallotView) {
 	d, here := b.drafts[v.VoteRef]
-	b.step, b.marks, b.remark, b.written = d.step, d.marks, d.remark, ""
-	if !here && keepable(v) {
-		b.restore(v)
+	b.step, b.marks, b.remark, b.storedDraft = d.step, d.marks, d.remark, ""
+	if !here && isStorable(v) {
+		b.restoreDraft(v)
 	}
 }
 
-// written is what the device keeps of an opinion that is being written: it is open for days, and tabs are dropped and tablets
-// run out of power in that time. Secret ballots leave no trace.
-type written struct {
+// storedOpinion is the draft of a written opinion as stored on the device. Such a vote is open for days, during which
+// a tab may close or a battery run out. Secret ballots are never stored.
+type storedOpinion struct {
 	Marks  []int  `json:"marks"`
 	Remark string `json:"remark,omitempty"`
 }
 
-func keepable(v voting.BallotView) bool { return v.IsWrittenOpinion && v.Mode != poll.Secret }
+func isStorable(v voting.BallotView) bool { return v.IsWrittenOpinion && v.Mode != poll.Secret }
 
-// typedName is what the device keeps an opinion under.
-func typedName(at agenda.VoteRef) string {
+// draftKey returns the key under which an opinion's draft is stored.
+func draftKey(at agenda.VoteRef) string {
 	return "opinion/" + at.Meeting + "/" + string(at.Item) + "/" + string(at.Vote)
 }
 
-// writeIn makes the field for words; each letter is kept.
-func (b *Ballot) writeIn(text string) {
+// createRemarkField creates the remark field, which stores the draft on every change.
+func (b *Ballot) createRemarkField(text string) {
 	b.remark = widget.NewTextArea(b.remarkLabel(), "", remarkLines)
 	b.remark.SetText(text)
-	b.remark.OnChanged = func(string) { b.keep() }
+	b.remark.OnChanged = func(string) { b.storeDraft() }
 }
 
-// keep brings to the device what was filled in; what was sent, or can not be sent any more, is forgotten.
-func (b *Ballot) keep() {
-	if !b.on || !keepable(b.view) {
+// storeDraft saves the input on the device. It deletes the draft once the ballot was sent or can no longer be sent.
+func (b *Ballot) storeDraft() {
+	if !b.active || !isStorable(b.view) {
 		return
 	}
 	text := ""
-	if b.step != sent && b.view.MayVote && filled(b.marks) {
-		o := written{Marks: b.marks}
+	if b.step != stepSent && b.view.MayVote && hasSelection(b.marks) {
+		o := storedOpinion{Marks: b.marks}
 		if b.remark != nil {
 			o.Remark = b.remark.Text()
 		}
@@ -71,35 +71,37 @@ func (b *Ballot) keep() {
 			text = string(data)
 		}
 	}
-	if text != b.written {
-		b.written = text
-		b.actions.SaveDraft(typedName(b.view.VoteRef), text)
+	if text != b.storedDraft {
+		b.storedDraft = text
+		b.actions.SaveDraft(draftKey(b.view.VoteRef), text)
 	}
 }
 
-// restore goes on with what was filled in before the program started anew.
-func (b *Ballot) restore(v voting.BallotView) {
-	var o written
-	b.written = b.actions.LoadDraft(typedName(v.VoteRef))
-	if b.written == "" || json.Unmarshal([]byte(b.written), &o) != nil || !v.MayVote {
+// restoreDraft loads the draft stored before the app restarted.
+func (b *Ballot) restoreDraft(v voting.BallotView) {
+	var o storedOpinion
+	b.storedDraft = b.actions.LoadDraft(draftKey(v.VoteRef))
+	if b.storedDraft == "" || json.Unmarshal([]byte(b.storedDraft), &o) != nil || !v.MayVote {
 		return
 	}
 	for _, m := range o.Marks {
 		if m >= max(len(v.Choices), len(v.Grades)) {
-			return // it was another question
+			return // the draft belongs to a different question
 		}
 	}
 	b.view, b.marks = v, o.Marks
 	if o.Remark != "" {
-		b.writeIn(o.Remark)
+		b.createRemarkField(o.Remark)
 	}
 }
 
-// Unsent reports whether something was filled in that has not been sent: it would be lost with the screen.
-func (b *Ballot) Unsent() bool { return len(b.drafts) > 0 || b.on && b.step != sent && filled(b.marks) }
+// HasUnsentInput reports whether there is unsent input that would be lost if the screen closed.
+func (b *Ballot) HasUnsentInput() bool {
+	return len(b.drafts) > 0 || b.active && b.step != stepSent && hasSelection(b.marks)
+}
 
-// filled reports whether marks say anything.
-func filled(marks []int) bool {
+// hasSelection reports whether marks has at least one selection.
+func hasSelection(marks []int) bool {
 	for _, m := range marks {
 		if m >= 0 {
 			return true

@@ -19,8 +19,8 @@ var (
 	longName     = strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7))
 )
 
-// Whatever a vote asks and whoever is to be elected: a delegate can read it and press it on every device, and so can the chair.
-func TestExtremesAreSeenWhole(t *testing.T) {
+// Extreme questions and options stay readable and tappable on every device, for delegates and the chair.
+func TestExtremeContentIsNotClipped(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	many := func() (out []poll.Option) {
 		for range 40 {
@@ -28,16 +28,16 @@ func TestExtremesAreSeenWhole(t *testing.T) {
 		}
 		return out
 	}
-	elect := with(election(), func(v *voting.BallotView) { v.Question, v.Choices = longWord, choices(many()) })
-	grade := with(confidence(), func(v *voting.BallotView) { v.Question, v.Choices = longQuestion, choices(many()) })
-	asked := with(open(), func(v *voting.BallotView) { v.Question, v.Mode, v.Remarks = longQuestion, poll.Secret, true })
-	over := row(func(r *voting.VoteRow) { *r = public(); r.Question = longWord })
+	elect := modified(electionBallot(), func(v *voting.BallotView) { v.Question, v.Choices = longWord, choicesOf(many()) })
+	grade := modified(confidenceBallot(), func(v *voting.BallotView) { v.Question, v.Choices = longQuestion, choicesOf(many()) })
+	asked := modified(openBallot(), func(v *voting.BallotView) { v.Question, v.Mode, v.Remarks = longQuestion, poll.Secret, true })
+	over := voteRow(func(r *voting.VoteRow) { *r = announcedRow(); r.Question = longWord })
 	for i := range over.Result.Voted {
 		over.Result.Voted[i].Name, over.Result.Voted[i].Remark = longName, longWord
 	}
 	ballot := func(v voting.BallotView, then func(*Ballot)) func(*testing.T, theme.Options, fyne.Size) fyne.Canvas {
 		return func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			b, c := showBallot(t, &fake{views: []voting.BallotView{v}}, o, size)
+			b, c := showBallot(t, &fakeBallotActions{views: []voting.BallotView{v}}, o, size)
 			then(b)
 			return c
 		}
@@ -48,14 +48,14 @@ func TestExtremesAreSeenWhole(t *testing.T) {
 		"line":      ballot(asked, (*Ballot).minimize),
 		"election":  ballot(elect, func(b *Ballot) { b.toggle(1) }),
 		"grades":    ballot(grade, func(*Ballot) {}),
-		"result":    ballot(open(), become(with(announced(approval(12, 3, 2), voting.ListMissing), func(v *voting.BallotView) { v.Question = longWord }))),
+		"result":    ballot(openBallot(), switchToView(modified(announcedBallot(approvalResult(12, 3, 2), voting.ListMissing), func(v *voting.BallotView) { v.Question = longWord }))),
 		"of the chair": func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			c, canvas := showChair(t, &office{view: votes(over)}, o, size, nil)
-			c.open(over.VoteRef)
+			c, canvas := showChair(t, &fakeDeskActions{view: votesView(over)}, o, size, nil)
+			c.openVotePage(over.VoteRef)
 			return canvas
 		},
 		"list of the chair": func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			_, canvas := showChair(t, &office{view: votes(over, tallied(), polling())}, o, size, nil)
+			_, canvas := showChair(t, &fakeDeskActions{view: votesView(over, talliedRow(), pollingRow())}, o, size, nil)
 			return canvas
 		},
 	} {

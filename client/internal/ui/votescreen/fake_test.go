@@ -14,21 +14,21 @@ import (
 	"phonghop/shared/poll"
 )
 
-// device plays the controller: it gives the views it holds and notes what was wished.
-type fake struct {
+// fakeBallotActions is a fake controller for Ballot. It returns fixed views and records calls.
+type fakeBallotActions struct {
 	views []voting.BallotView
-	did   []string
+	calls []string
 	code  string
 	uitest.FakeDraftStore
 }
 
-func (d *fake) ActiveBallots() []voting.BallotView {
+func (d *fakeBallotActions) ActiveBallots() []voting.BallotView {
 	return slices.DeleteFunc(slices.Clone(d.views), func(v voting.BallotView) bool {
 		return !v.MayVote && v.Ballot != voting.BallotWaiting && v.Ballot != voting.BallotSending
 	})
 }
 
-func (d *fake) Ballot(at agenda.VoteRef) (voting.BallotView, bool) {
+func (d *fakeBallotActions) Ballot(at agenda.VoteRef) (voting.BallotView, bool) {
 	i := slices.IndexFunc(d.views, func(v voting.BallotView) bool { return v.VoteRef == at })
 	if i < 0 {
 		return voting.BallotView{}, false
@@ -36,21 +36,21 @@ func (d *fake) Ballot(at agenda.VoteRef) (voting.BallotView, bool) {
 	return d.views[i], true
 }
 
-func (d *fake) CastBallot(at agenda.VoteRef, b poll.Ballot) string {
-	d.did = append(d.did, fmt.Sprintf("cast %s %v %q", at.Vote, b.Marks, b.Remark))
+func (d *fakeBallotActions) CastBallot(at agenda.VoteRef, b poll.Ballot) string {
+	d.calls = append(d.calls, fmt.Sprintf("cast %s %v %q", at.Vote, b.Marks, b.Remark))
 	return d.code
 }
 
-func (d *fake) OpinionForm(at agenda.VoteRef, who meeting.PersonID, done func([]byte, string)) {
-	d.did = append(d.did, fmt.Sprintf("form %s %q", at.Vote, who))
+func (d *fakeBallotActions) OpinionForm(at agenda.VoteRef, who meeting.PersonID, done func([]byte, string)) {
+	d.calls = append(d.calls, fmt.Sprintf("form %s %q", at.Vote, who))
 	done([]byte("form"), d.code)
 }
 
-var counted = time.Date(2026, 11, 25, 9, 41, 0, 0, time.Local)
+var countedAt = time.Date(2026, 11, 25, 9, 41, 0, 0, time.Local)
 
 const question = "Thông qua nội dung trình Hội đồng nhân dân thành phố về dự toán ngân sách địa phương và phương án phân bổ ngân sách cấp thành phố năm 2027"
 
-func law() []voting.Choice {
+func statutoryChoices() []voting.Choice {
 	var out []voting.Choice
 	for _, o := range poll.Answers(poll.AnswersLaw, false) {
 		out = append(out, voting.Choice{Label: o.Phrase(), Side: o.Side})
@@ -58,8 +58,8 @@ func law() []voting.Choice {
 	return out
 }
 
-// roll is one of that many members, named p0 and so on.
-func roll(members, absent int) poll.Roll {
+// testRoll returns a roll with members p00, p01 and so on, of whom the last ones are absent.
+func testRoll(members, absent int) poll.Roll {
 	r := poll.Roll{}
 	for i := range members {
 		id := poll.PersonID(fmt.Sprintf("p%02d", i))
@@ -71,37 +71,37 @@ func roll(members, absent int) poll.Roll {
 	return r
 }
 
-func committee(mode poll.Mode) poll.Poll {
+func committeePoll(mode poll.Mode) poll.Poll {
 	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	return poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
 }
 
-// open is a vote that has just been opened.
-func open() voting.BallotView {
+// openBallot returns a vote that has just been opened.
+func openBallot() voting.BallotView {
 	return voting.BallotView{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, Status: agenda.Status{Link: session.Live}, Question: question,
-		Subject: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamedLive, Choices: law(),
-		Threshold: committee(poll.NamedLive).Requirement(roll(19, 2)), State: meeting.Polling, Timed: true, Remaining: 85 * time.Second, Turnout: 3, Voters: 19, MayVote: true, AllowsChanges: true}
+		Subject: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamedLive, Choices: statutoryChoices(),
+		Threshold: committeePoll(poll.NamedLive).Requirement(testRoll(19, 2)), State: meeting.Polling, Timed: true, Remaining: 85 * time.Second, Turnout: 3, Voters: 19, MayVote: true, AllowsChanges: true}
 }
 
-func with(v voting.BallotView, change func(*voting.BallotView)) voting.BallotView {
+func modified(v voting.BallotView, change func(*voting.BallotView)) voting.BallotView {
 	change(&v)
 	return v
 }
 
-func voted(state voting.BallotState, mode poll.Mode) voting.BallotView {
-	return with(open(), func(v *voting.BallotView) {
+func votedBallot(state voting.BallotState, mode poll.Mode) voting.BallotView {
+	return modified(openBallot(), func(v *voting.BallotView) {
 		v.Mode, v.Ballot, v.MayVote, v.Turnout = mode, state, false, 14
 		v.MayChange = mode != poll.Secret
 		v.Mine = &poll.Ballot{Marks: []int{0}}
 		if state == voting.BallotCounted {
-			v.At = counted
+			v.At = countedAt
 		}
 	})
 }
 
-// result is a real count put into words.
-func result(p poll.Poll, r poll.Roll, votes poll.Votes) *voting.VoteResult {
-	t := poll.Tally(p, r, votes)
+// tallyResult runs a real tally and converts it to a view.
+func tallyResult(p poll.Poll, r poll.Roll, voteData poll.Votes) *voting.VoteResult {
+	t := poll.Tally(p, r, voteData)
 	out := &voting.VoteResult{Verdict: t.Verdict, Reason: t.Reason, Headline: t.Headline(p), Sentence: t.Sentence(p), Source: t.Rule.Phrase(),
 		Members: t.Members, Present: t.Present, Voters: t.Voters, Cast: t.Cast, NotVoted: t.Silent, Absent: t.Absent, Repeatable: t.Reason == poll.TiedSecret}
 	for i, o := range p.Options {
@@ -114,8 +114,8 @@ func result(p poll.Poll, r poll.Roll, votes poll.Votes) *voting.VoteResult {
 	return out
 }
 
-// ballots makes that many secret ballots of each option.
-func ballots(counts ...int) (out []poll.Ballot) {
+// secretBallots returns counts[i] ballots for each option i.
+func secretBallots(counts ...int) (out []poll.Ballot) {
 	for i, n := range counts {
 		for range n {
 			out = append(out, poll.Ballot{Marks: []int{i}})
@@ -124,40 +124,40 @@ func ballots(counts ...int) (out []poll.Ballot) {
 	return out
 }
 
-func approval(yes, no, abstain int) *voting.VoteResult {
-	all := ballots(yes, no, abstain)
-	r := result(committee(poll.Secret), roll(19, 2), poll.Votes{Secret: all, Taken: len(all)})
+func approvalResult(yes, no, abstain int) *voting.VoteResult {
+	all := secretBallots(yes, no, abstain)
+	r := tallyResult(committeePoll(poll.Secret), testRoll(19, 2), poll.Votes{Secret: all, Taken: len(all)})
 	r.Digest = strings.Repeat("7f3a90c2", 8)
 	return r
 }
 
 var names = []string{"Nguyễn Thị Minh Phương", "Trần Quốc Bảo", "Lê Hoàng Anh Tuấn", "Phạm Thị Ngọc Ánh", "Đỗ Văn Hưng"}
 
-func persons() (out []poll.Option) {
+func candidateOptions() (out []poll.Option) {
 	for _, n := range names {
 		out = append(out, poll.Option{Label: n})
 	}
 	return out
 }
 
-func choices(options []poll.Option) (out []voting.Choice) {
+func choicesOf(options []poll.Option) (out []voting.Choice) {
 	for _, o := range options {
 		out = append(out, voting.Choice{Label: o.Phrase(), Position: "Phó Giám đốc Sở Tài chính"})
 	}
 	return out
 }
 
-func election() voting.BallotView {
-	return with(open(), func(v *voting.BallotView) {
-		v.Method, v.Mode, v.MaxMarks, v.Choices = poll.ChooseMany, poll.Secret, 3, choices(persons())
+func electionBallot() voting.BallotView {
+	return modified(openBallot(), func(v *voting.BallotView) {
+		v.Method, v.Mode, v.MaxMarks, v.Choices = poll.ChooseMany, poll.Secret, 3, choicesOf(candidateOptions())
 		v.Question = "Bầu 3 đại biểu dự Hội nghị toàn quốc"
 		v.Threshold = poll.Poll{Method: poll.ChooseMany, Rule: poll.Rule{Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}, Plurality: true}}.Requirement(poll.Roll{})
 	})
 }
 
-func confidence() voting.BallotView {
-	return with(open(), func(v *voting.BallotView) {
-		v.Method, v.Mode, v.Choices = poll.Grade, poll.Secret, choices(persons())[:3]
+func confidenceBallot() voting.BallotView {
+	return modified(openBallot(), func(v *voting.BallotView) {
+		v.Method, v.Mode, v.Choices = poll.Grade, poll.Secret, choicesOf(candidateOptions())[:3]
 		v.Grades = nil
 		for _, g := range poll.ConfidenceGrades() {
 			v.Grades = append(v.Grades, voting.Choice{Label: g.Phrase()})
@@ -167,18 +167,18 @@ func confidence() voting.BallotView {
 	})
 }
 
-func graded() *voting.VoteResult {
+func gradedResult() *voting.VoteResult {
 	rule, _ := poll.BuiltinRule(poll.SetConfidence)
-	p := poll.Poll{Method: poll.Grade, Mode: poll.Secret, Options: persons()[:3], Grades: poll.ConfidenceGrades(), Rule: rule}
+	p := poll.Poll{Method: poll.Grade, Mode: poll.Secret, Options: candidateOptions()[:3], Grades: poll.ConfidenceGrades(), Rule: rule}
 	var all []poll.Ballot
 	for i := range 17 {
 		all = append(all, poll.Ballot{Marks: []int{i % 3 / 2, 1 + i%2, min(2, i/3)}})
 	}
-	return result(p, roll(19, 2), poll.Votes{Secret: all, Taken: len(all)})
+	return tallyResult(p, testRoll(19, 2), poll.Votes{Secret: all, Taken: len(all)})
 }
 
-func elected() *voting.VoteResult {
-	p := poll.Poll{Method: poll.ChooseMany, Mode: poll.Secret, Options: persons(), MaxChoices: 3,
+func electionResult() *voting.VoteResult {
+	p := poll.Poll{Method: poll.ChooseMany, Mode: poll.Secret, Options: candidateOptions(), MaxChoices: 3,
 		Rule: poll.Rule{Set: "own", Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}, Plurality: true, Seats: 3}}
 	var all []poll.Ballot
 	for i := range 17 {
@@ -188,5 +188,5 @@ func elected() *voting.VoteResult {
 		}
 		all = append(all, poll.Ballot{Marks: marks})
 	}
-	return result(p, roll(19, 2), poll.Votes{Secret: all, Taken: len(all)})
+	return tallyResult(p, testRoll(19, 2), poll.Votes{Secret: all, Taken: len(all)})
 }

@@ -17,7 +17,7 @@ import (
 	"phonghop/shared/poll"
 )
 
-// document is the one that the vote is about; ok is false where there is none, or it was taken away.
+// document returns the document that the vote is about. ok is false if there is none or it was removed.
 func (v *voteForm) document() (d agenda.DocumentRow, ok bool) {
 	all := v.desk.item.Documents
 	i := slices.IndexFunc(all, func(d agenda.DocumentRow) bool { return d.ID == v.form.Document })
@@ -27,8 +27,9 @@ func (v *voteForm) document() (d agenda.DocumentRow, ok bool) {
 	return all[i], true
 }
 
-// about shows the document that the vote is about and leads to the others; an item without documents asks nothing.
-func (v *voteForm) about() []fyne.CanvasObject {
+// documentSection shows the selected document and opens the document picker. It returns nil if the item has no
+// documents.
+func (v *voteForm) documentSection() []fyne.CanvasObject {
 	if len(v.desk.item.Documents) == 0 {
 		return nil
 	}
@@ -39,8 +40,8 @@ func (v *voteForm) about() []fyne.CanvasObject {
 	}
 	out := []fyne.CanvasObject{widget.Column(4, widget.NewText(words.T("vote.desk.about"), widget.StyleStrong), widget.NewCard(card, v.pickDocument))}
 	if ok {
-		v.number.SetHelp(words.T("vote.desk.page_help", d.Pages))
-		out = append(out, v.number)
+		v.pageNumber.SetHelp(words.T("vote.desk.page_help", d.Pages))
+		out = append(out, v.pageNumber)
 	}
 	return out
 }
@@ -53,9 +54,9 @@ func (v *voteForm) pickDocument() {
 			leave()
 			if id != v.form.Document {
 				v.form.Document = id
-				v.number.SetText("")
+				v.pageNumber.SetText("")
 			}
-			v.show()
+			v.rebuild()
 		}
 	}
 	cards := []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.X, Done: v.form.Document == ""}, Title: words.T("vote.desk.no_document")}, take(""))}
@@ -66,26 +67,26 @@ func (v *voteForm) pickDocument() {
 	stack.Push(pane.Page{Object: pane.FormLayout(words.T("vote.desk.about"), leave, nil, widget.Column(8, cards...)), OnBack: leave})
 }
 
-// more has the choices beyond the usual: in one line what was chosen, and all of them where they were asked for.
-func (v *voteForm) more() []fyne.CanvasObject {
-	if !v.all {
-		open := widget.NewButton(words.T("vote.desk.more"), widget.Outlined, func() { v.all = true; v.show() }).WithIcon(icons.ChevronDown)
+// advancedSection shows the advanced settings: a one-line summary, or all controls once expanded.
+func (v *voteForm) advancedSection() []fyne.CanvasObject {
+	if !v.expanded {
+		open := widget.NewButton(words.T("vote.desk.more"), widget.Outlined, func() { v.expanded = true; v.rebuild() }).WithIcon(icons.ChevronDown)
 		return []fyne.CanvasObject{widget.NewText(v.summary(), widget.StyleSecondary), widget.Flow(8, open)}
 	}
 	out := []fyne.CanvasObject{widget.Divider()}
 	if v.form.Choices.Answers != "" {
-		out = append(out, v.answers())
+		out = append(out, v.answerSetChoice())
 	}
-	out = append(out, v.electors()...)
+	out = append(out, v.electorSection()...)
 	return append(out, v.switches())
 }
 
-// summary says who votes, and how, in one line.
+// summary describes the voters and the enabled settings in one line.
 func (v *voteForm) summary() string {
 	c := v.form.Choices
 	parts := []string{words.T("vote.electors."+string(c.Electors)) + " (" + strconv.Itoa(v.electable().Count(*c)) + ")"}
 	for _, s := range v.allSwitches() {
-		if *s.on && s.fits {
+		if *s.on && s.applies {
 			parts = append(parts, words.T(s.key))
 		}
 	}
@@ -93,37 +94,37 @@ func (v *voteForm) summary() string {
 }
 
 func (v *voteForm) electable() voting.EligibleVoters {
-	return v.desk.actions.EligibleVoters(v.desk.id, v.desk.item.ID)
+	return v.desk.actions.EligibleVoters(v.desk.meetingID, v.desk.item.ID)
 }
 
-// answers are the sets of answers in use, each told by its words.
-func (v *voteForm) answers() fyne.CanvasObject {
+// answerSetChoice offers the standard answer sets, labelled with their answers.
+func (v *voteForm) answerSetChoice() fyne.CanvasObject {
 	sets := voting.AnswerSets()
 	labels := make([]string, len(sets))
 	for i, set := range sets {
 		var parts []string
 		for _, o := range poll.Answers(set, false) {
-			parts = append(parts, say(o.Phrase()))
+			parts = append(parts, phraseText(o.Phrase()))
 		}
 		labels[i] = strings.Join(parts, " / ")
 	}
-	return choiceOf(words.T("vote.desk.answers"), labels, slices.Index(sets, v.form.Choices.Answers), func(i int) {
+	return radioGroup(words.T("vote.desk.answers"), labels, slices.Index(sets, v.form.Choices.Answers), func(i int) {
 		v.form.Choices.Answers = sets[i]
-		v.show()
+		v.rebuild()
 	})
 }
 
-// electors chooses who may vote, and shows who has no vote although he attends for somebody.
-func (v *voteForm) electors() []fyne.CanvasObject {
+// electorSection selects who may vote, and shows whether stand-ins have a vote.
+func (v *voteForm) electorSection() []fyne.CanvasObject {
 	c, people := v.form.Choices, v.electable()
 	kinds := []meeting.Electors{meeting.Members, meeting.Everybody, meeting.Named}
 	labels := make([]string, len(kinds))
 	for i, k := range kinds {
 		labels[i] = words.T("vote.electors." + string(k))
 	}
-	out := []fyne.CanvasObject{choiceOf(words.T("vote.desk.electors"), labels, slices.Index(kinds, c.Electors), func(i int) {
+	out := []fyne.CanvasObject{radioGroup(words.T("vote.desk.electors"), labels, slices.Index(kinds, c.Electors), func(i int) {
 		c.Electors = kinds[i]
-		v.show()
+		v.rebuild()
 	})}
 	if c.Electors == meeting.Named {
 		cards := make([]fyne.CanvasObject, len(people.People))
@@ -132,10 +133,10 @@ func (v *voteForm) electors() []fyne.CanvasObject {
 		}
 		out = append(out, widget.Column(4, cards...))
 	}
-	return append(out, widget.NewText(words.T("vote.desk.electors_count", people.Count(*c)), widget.StyleSecondary), v.standIns(people.StandIns))
+	return append(out, widget.NewText(words.T("vote.desk.electors_count", people.Count(*c)), widget.StyleSecondary), v.standInsNote(people.StandIns))
 }
 
-// electorCard is one person who can be let vote; a tap takes him in or out.
+// electorCard returns the card of a possible voter. A tap adds or removes them.
 func (v *voteForm) electorCard(p voting.EligibleVoter) fyne.CanvasObject {
 	c := v.form.Choices
 	has := slices.Contains(c.Named, p.ID)
@@ -145,12 +146,12 @@ func (v *voteForm) electorCard(p voting.EligibleVoter) fyne.CanvasObject {
 		} else {
 			c.Named = append(slices.Clone(c.Named), p.ID)
 		}
-		v.show()
+		v.rebuild()
 	})
 }
 
-// standIns says who attends for somebody and has no vote.
-func standIns(all []voting.StandIn) fyne.CanvasObject {
+// standInsText lists the stand-ins who have no vote.
+func standInsText(all []voting.StandIn) fyne.CanvasObject {
 	if len(all) == 0 {
 		return widget.NewText(words.T("vote.no_stand_ins"), widget.StyleSecondary)
 	}
@@ -161,11 +162,11 @@ func standIns(all []voting.StandIn) fyne.CanvasObject {
 	return widget.NewText(words.T("vote.stand_ins", strings.Join(names, "; ")), widget.StyleSecondary)
 }
 
-// formSwitch is a choice that is on or off; fits tells whether this kind of vote has it.
+// formSwitch is an on/off setting. applies is set if this kind of vote supports it.
 type formSwitch struct {
-	key  string
-	on   *bool
-	fits bool
+	key     string
+	on      *bool
+	applies bool
 }
 
 func (v *voteForm) allSwitches() []formSwitch {
@@ -182,7 +183,7 @@ func (v *voteForm) allSwitches() []formSwitch {
 func (v *voteForm) switches() fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
 	for _, s := range v.allSwitches() {
-		if !s.fits {
+		if !s.applies {
 			continue
 		}
 		icon := icons.Square
@@ -191,36 +192,37 @@ func (v *voteForm) switches() fyne.CanvasObject {
 		}
 		buttons = append(buttons, widget.NewButton(words.T(s.key), widget.Outlined, func() {
 			*s.on = !*s.on
-			v.show()
+			v.rebuild()
 		}).WithIcon(icon))
 	}
 	return widget.Column(4, widget.NewText(words.T("vote.desk.switches"), widget.StyleStrong), widget.Flow(8, buttons...))
 }
 
-// readMore takes the page and the voters out of the form and reports whether they fit; else it says what does not.
-func (v *voteForm) readMore(f *voting.VoteForm) bool {
+// readAdvanced validates the page number and the voters and copies the page into f. On error it shows a message and
+// returns false.
+func (v *voteForm) readAdvanced(f *voting.VoteForm) bool {
 	d, ok := v.document()
 	if !ok {
 		f.Document, f.Page = "", 0
-	} else if page, fits := pageOf(v.number.Text(), d.Pages); fits {
+	} else if page, fits := parsePageNumber(v.pageNumber.Text(), d.Pages); fits {
 		f.Page = page
 	} else {
-		v.number.SetError(words.T("vote.desk.page_range", d.Pages))
-		pane.Focus(v.number, v.number.Focusable())
+		v.pageNumber.SetError(words.T("vote.desk.page_range", d.Pages))
+		pane.Focus(v.pageNumber, v.pageNumber.Focusable())
 		v.page.Refresh()
 		return false
 	}
 	if c := f.Choices; c.Electors == meeting.Named && v.electable().Count(*c) == 0 {
-		v.all = true
-		v.show()
-		v.refuse(words.T("vote.desk.need_elector"))
+		v.expanded = true
+		v.rebuild()
+		v.showError(words.T("vote.desk.need_elector"))
 		return false
 	}
 	return true
 }
 
-// pageOf reads a page's number; nothing means the document as a whole.
-func pageOf(text string, pages int) (page int, ok bool) {
+// parsePageNumber parses a page number. An empty text returns 0, which means the whole document.
+func parsePageNumber(text string, pages int) (page int, ok bool) {
 	if text = strings.TrimSpace(text); text == "" {
 		return 0, true
 	}
@@ -228,8 +230,8 @@ func pageOf(text string, pages int) (page int, ok bool) {
 	return page, err == nil && page >= 1 && page <= pages
 }
 
-// refuse says above the buttons why the form was not taken.
-func (v *voteForm) refuse(text string) {
+// showError shows an error above the buttons.
+func (v *voteForm) showError(text string) {
 	v.failure.Show(text, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, text, "", nil) })
 	v.page.Refresh()
 }

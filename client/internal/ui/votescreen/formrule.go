@@ -15,8 +15,8 @@ import (
 	"phonghop/shared/roster"
 )
 
-// rule shows by which rule the vote is decided and leads to the others; a vote that decides nothing by a rule asks nothing.
-func (v *voteForm) rule() []fyne.CanvasObject {
+// ruleSection shows the vote's decision rule and opens the rule picker. It returns nil for votes that decide nothing.
+func (v *voteForm) ruleSection() []fyne.CanvasObject {
 	if !v.form.Template.AllowsCustomRule() {
 		return nil
 	}
@@ -25,11 +25,12 @@ func (v *voteForm) rule() []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.Column(4, widget.NewText(words.T("vote.desk.rule"), widget.StyleStrong), widget.NewCard(card, v.pickRule))}
 }
 
-// ruleCard tells a rule: the committee's own with its paper, or the one that the kind of vote brings.
+// ruleCard describes a rule: one of the committee's own with its source or, for "", the default of the vote's
+// template.
 func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
 	card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: id == v.form.Rule}}
 	if id == "" {
-		card.Title, card.Subtitle = words.T("vote.desk.rule_of_kind"), lines(say(v.form.Template.Threshold()), say(v.form.Template.Source()))
+		card.Title, card.Subtitle = words.T("vote.desk.rule_of_kind"), joinLines(phraseText(v.form.Template.Threshold()), phraseText(v.form.Template.Source()))
 		return card
 	}
 	own := v.desk.actions.Rules().Custom
@@ -37,33 +38,33 @@ func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
 		r := own[i]
 		parts := make([]string, len(r.Examples))
 		for i, e := range r.Examples {
-			parts[i] = say(e)
+			parts[i] = phraseText(e)
 		}
-		card.Title, card.Subtitle = r.Rule.Name, lines(say(r.Source), upperFirst(say(r.Threshold)), upperFirst(strings.Join(parts, "; ")))
+		card.Title, card.Subtitle = r.Rule.Name, joinLines(phraseText(r.Source), upperFirst(phraseText(r.Threshold)), upperFirst(strings.Join(parts, "; ")))
 		return card
 	}
-	// The room has it no more, and the vote keeps its copy.
+	// The rule was removed from the room, but the vote has its own copy.
 	f := v.form.Frozen
-	card.Title, card.Subtitle = f.Source, lines(upperFirst(say(f.Need.Phrase(f.Base))), words.T("vote.desk.rule_gone"))
+	card.Title, card.Subtitle = f.Source, joinLines(upperFirst(phraseText(f.Need.Phrase(f.Base))), words.T("vote.desk.rule_gone"))
 	return card
 }
 
-// standIns says what becomes of those who stand in for somebody: they vote only where the rule says so.
-func (v *voteForm) standIns(all []voting.StandIn) fyne.CanvasObject {
-	votes := v.form.Frozen.StandIns && v.form.Rule == roster.RuleID(v.form.Frozen.Set)
+// standInsNote explains whether stand-ins vote, which depends on the rule.
+func (v *voteForm) standInsNote(all []voting.StandIn) fyne.CanvasObject {
+	voteData := v.form.Frozen.StandIns && v.form.Rule == roster.RuleID(v.form.Frozen.Set)
 	for _, r := range v.desk.actions.Rules().Custom {
 		if r.Rule.ID == v.form.Rule {
-			votes = r.Rule.StandIns
+			voteData = r.Rule.StandIns
 		}
 	}
-	if votes && v.form.Rule != "" && v.form.Template.AllowsCustomRule() {
+	if voteData && v.form.Rule != "" && v.form.Template.AllowsCustomRule() {
 		return widget.NewText(words.T("rules.stand_ins"), widget.StyleSecondary)
 	}
-	return standIns(all)
+	return standInsText(all)
 }
 
-// lines puts texts below each other, without the empty ones.
-func lines(texts ...string) string {
+// joinLines joins the non-empty texts with newlines.
+func joinLines(texts ...string) string {
 	return strings.Join(slices.DeleteFunc(texts, func(s string) bool { return s == "" }), "\n")
 }
 
@@ -82,7 +83,7 @@ func (v *voteForm) pickRule() {
 		cards = append(cards, widget.NewCard(v.ruleCard(id), func() {
 			leave()
 			v.form.Rule = id
-			v.show()
+			v.rebuild()
 		}))
 	}
 	objects := []fyne.CanvasObject{widget.Column(8, cards...)}

@@ -20,11 +20,11 @@ func committeeRules() preparing.RulesView {
 		Source: "Quyết định số 12/2026/QĐ-UBND", Date: "2026-09-05", Base: roster.OfMembers, Need: roster.Share{Num: 1, Den: 2, More: true}, Quorum: roster.Share{Num: 2, Den: 3}})}}
 }
 
-func TestTheRuleOfAVoteIsChosen(t *testing.T) {
-	o := &office{view: votes(), rules: committeeRules()}
+func TestSelectVoteRule(t *testing.T) {
+	o := &fakeDeskActions{view: votesView(), rules: committeeRules()}
 	d, canvas := showDesk(t, o, light, tablet)
-	d.form("", voting.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive})
-	found[*widget.TextField](canvas)[0].SetText("Thông qua?")
+	d.openForm("", voting.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	findAll[*widget.TextField](canvas)[0].SetText("Thông qua?")
 	tapCard(t, canvas, words.T("vote.desk.rule_of_kind"))
 	tapCard(t, canvas, committeeRules().Custom[0].Rule.Name)
 	tap(t, canvas, "common.save")
@@ -34,39 +34,39 @@ func TestTheRuleOfAVoteIsChosen(t *testing.T) {
 }
 
 func TestAVoteWithoutDecisionAsksForNoRule(t *testing.T) {
-	d, canvas := showDesk(t, &office{view: votes(), rules: committeeRules()}, light, tablet)
-	d.form("", voting.VoteForm{Template: meeting.TemplateStraw, Mode: poll.NamedAfterResult})
-	if says(canvas, words.T("vote.desk.rule")) {
+	d, canvas := showDesk(t, &fakeDeskActions{view: votesView(), rules: committeeRules()}, light, tablet)
+	d.openForm("", voting.VoteForm{Template: meeting.TemplateStraw, Mode: poll.NamedAfterResult})
+	if showsText(canvas, words.T("vote.desk.rule")) {
 		t.Error("it asks")
 	}
 }
 
-func TestARuleThatIsGoneStays(t *testing.T) {
+func TestVoteKeepsRemovedRule(t *testing.T) {
 	frozen := poll.RuleFromRoster(committeeRules().Custom[0].Rule)
-	d, canvas := showDesk(t, &office{view: votes()}, light, tablet)
-	d.form("v1", voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: "r-1", Frozen: frozen})
+	d, canvas := showDesk(t, &fakeDeskActions{view: votesView()}, light, tablet)
+	d.openForm("v1", voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: "r-1", Frozen: frozen})
 	tapCard(t, canvas, frozen.Source)
 	tapCard(t, canvas, frozen.Source)
 	tap(t, canvas, "common.save")
-	if o := d.actions.(*office); len(o.forms) != 1 || o.forms[0].Rule != "r-1" {
+	if o := d.actions.(*fakeDeskActions); len(o.forms) != 1 || o.forms[0].Rule != "r-1" {
 		t.Errorf("saved %+v", o.forms)
 	}
 }
 
-func TestRuleOfVotePictures(t *testing.T) {
+func TestVoteRuleScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	form := voting.VoteForm{Question: question, Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: "r-1"}
 	t.Run("form-rule", func(t *testing.T) {
-		d, canvas := showDesk(t, &office{view: votes(), rules: committeeRules()}, light, upright)
-		d.form("", form)
+		d, canvas := showDesk(t, &fakeDeskActions{view: votesView(), rules: committeeRules()}, light, portrait)
+		d.openForm("", form)
 		canvas.Unfocus()
 		test.AssertRendersToImage(t, "form-rule.png", canvas)
 	})
 	t.Run("form-rules-phone-en", func(t *testing.T) {
 		words.SetLanguage(words.English)
 		defer words.SetLanguage(words.Vietnamese)
-		d, canvas := showDesk(t, &office{view: votes(), rules: committeeRules()}, dark, phone)
-		d.form("", form)
+		d, canvas := showDesk(t, &fakeDeskActions{view: votesView(), rules: committeeRules()}, dark, phone)
+		d.openForm("", form)
 		tapCard(t, canvas, committeeRules().Custom[0].Rule.Name)
 		test.AssertRendersToImage(t, "form-rules-phone-en.png", canvas)
 	})

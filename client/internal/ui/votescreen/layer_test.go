@@ -8,10 +8,9 @@ import (
 	"phonghop/client/internal/voting"
 )
 
-// A window forgets where a hidden object belongs, so that the ballot is
-// never hidden, only empty; what is empty stays as it is.
-func TestTheEmptyLayerIsNotHidden(t *testing.T) {
-	d := &fake{}
+// Fyne forgets the canvas of a hidden object, so the overlay is emptied instead. An empty overlay is not repainted.
+func TestEmptyOverlayIsNotHidden(t *testing.T) {
+	d := &fakeBallotActions{}
 	b := NewBallot(d)
 	empty := func(when string) {
 		t.Helper()
@@ -19,15 +18,15 @@ func TestTheEmptyLayerIsNotHidden(t *testing.T) {
 		if !b.Object().Visible() {
 			t.Errorf("%s, the window forgets the layer", when)
 		}
-		if n := len(test.WidgetRenderer(b.layer).Objects()); n != 0 {
+		if n := len(test.WidgetRenderer(b.overlay).Objects()); n != 0 {
 			t.Errorf("%s, %d things are in the way", when, n)
 		}
 	}
 	test.NewTempApp(t)
 	empty("before the first vote")
-	d.views = []voting.BallotView{open()}
+	d.views = []voting.BallotView{openBallot()}
 	b.Refresh()
-	if !b.Asks() || len(test.WidgetRenderer(b.layer).Objects()) == 0 {
+	if !b.IsModal() || len(test.WidgetRenderer(b.overlay).Objects()) == 0 {
 		t.Error("the vote does not show")
 	}
 	d.views = nil

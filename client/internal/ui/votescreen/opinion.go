@@ -17,19 +17,20 @@ import (
 	"phonghop/shared/workday"
 )
 
-// deadlineDays are the deadlines of an opinion in writing that are offered, in working days from now; each is the end of that day.
+// deadlineDays lists the deadlines offered for a written opinion, in working days from now. Each ends with that
+// working day.
 var deadlineDays = []int{1, 2, 3, 5, 7, 10}
 
-// endOfWork is the hour at which a deadline ends.
-const endOfWork = 17
+// workdayEndHour is the hour at which a deadline expires.
+const workdayEndHour = 17
 
-// extendOpinionBy is how much one tap extends an opinion in writing.
-const extendOpinionBy = 24 * time.Hour
+// opinionExtension is the time that one tap adds to the deadline of a written opinion.
+const opinionExtension = 24 * time.Hour
 
-// deadlines are those that are offered now. One that was set before stays among them.
-func deadlines(off workday.Calendar, now, set time.Time) []time.Time {
+// deadlineOptions returns the deadlines to offer, including the one already set.
+func deadlineOptions(off workday.Calendar, now, set time.Time) []time.Time {
 	now = now.In(workday.Zone)
-	end := time.Date(now.Year(), now.Month(), now.Day(), endOfWork, 0, 0, 0, workday.Zone)
+	end := time.Date(now.Year(), now.Month(), now.Day(), workdayEndHour, 0, 0, 0, workday.Zone)
 	var out []time.Time
 	for _, n := range deadlineDays {
 		out = append(out, off.Add(end, n))
@@ -40,26 +41,26 @@ func deadlines(off workday.Calendar, now, set time.Time) []time.Time {
 	return out
 }
 
-// moment is a deadline in words, in Vietnam's time, by which it was counted.
-func moment(t time.Time) string {
+// formatDeadline formats a deadline in Vietnam's time zone, in which it was computed.
+func formatDeadline(t time.Time) string {
 	t = t.In(workday.Zone)
 	return words.Clock(t) + ", " + words.Date(t)
 }
 
-// deadline lets the secretary choose when the opinions are due.
-func (v *voteForm) deadline() fyne.CanvasObject {
+// deadlineSection lets the secretary choose when the opinions are due.
+func (v *voteForm) deadlineSection() fyne.CanvasObject {
 	off := v.desk.view.DaysOff
-	all := deadlines(off, v.desk.view.Now, v.form.Until)
+	all := deadlineOptions(off, v.desk.view.Now, v.form.Until)
 	if v.form.Until.IsZero() {
 		v.form.Until = all[2]
 	}
 	labels := make([]string, len(all))
 	for i, t := range all {
-		labels[i] = moment(t)
+		labels[i] = formatDeadline(t)
 	}
-	choice := choiceOf(words.T("vote.ahead.deadline"), labels, slices.IndexFunc(all, v.form.Until.Equal), func(i int) {
+	choice := radioGroup(words.T("vote.ahead.deadline"), labels, slices.IndexFunc(all, v.form.Until.Equal), func(i int) {
 		v.form.Until = all[i]
-		v.show()
+		v.rebuild()
 	})
 	help := "vote.ahead.deadline_help"
 	if !off.HasSchedule(all[len(all)-1]) {
@@ -68,63 +69,65 @@ func (v *voteForm) deadline() fyne.CanvasObject {
 	return widget.Column(4, choice, widget.NewText(words.T(help), widget.StyleSecondary))
 }
 
-// addressees lists who is asked for an opinion; nobody has to be there for it.
+// addressees lists the people who are asked for a written opinion. They need not be present.
 func addressees(list *nameList, r voting.VoteRow) []fyne.CanvasObject {
-	rows := make([]listed, len(r.Electors))
+	rows := make([]nameRow, len(r.Electors))
 	for i, e := range r.Electors {
-		rows[i] = listed{e.Name, func() []fyne.CanvasObject {
+		rows[i] = nameRow{e.Name, func() []fyne.CanvasObject {
 			return []fyne.CanvasObject{widget.NewCard(widget.CardData{Title: e.Name, Subtitle: e.Position, Compact: true}, nil)}
 		}}
 	}
 	return []fyne.CanvasObject{widget.NewText(words.T("vote.ahead.to", len(r.Electors)), widget.StyleLead), list.object(rows)}
 }
 
-// until says when a vote of days ends, nil where nothing is to be said.
-func until(ahead bool, end time.Time) []fyne.CanvasObject {
+// deadlineLine shows the deadline of a written opinion. It returns nil for other votes or without a deadline.
+func deadlineLine(ahead bool, end time.Time) []fyne.CanvasObject {
 	if !ahead || end.IsZero() {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewText(words.T("vote.ahead.until", moment(end)), widget.StyleStrong.Colored(theme.Accent))}
+	return []fyne.CanvasObject{widget.NewText(words.T("vote.ahead.until", formatDeadline(end)), widget.StyleStrong.Colored(theme.Accent))}
 }
 
-// Open shows a vote that the person asks for: an opinion to give or to change, or a result.
+// Open shows a vote at the user's request: a written opinion to give or change, or a result.
 func (b *Ballot) Open(at agenda.VoteRef) {
 	v, ok := b.actions.Ballot(at)
-	if !ok || b.Asks() && b.asksStill() && b.view.VoteRef != at {
-		return // what is being filled in stays
+	if !ok || b.IsModal() && b.canStillVote() && b.view.VoteRef != at {
+		return // do not replace a ballot that is being filled in
 	}
-	if b.on {
-		b.setAside()
+	if b.active {
+		b.stashDraft()
 	}
-	b.on, b.small, b.failed = true, false, ""
-	b.takeUp(v)
-	b.saved, b.named = false, newNameList(8)
+	b.active, b.minimized, b.refusalCode = true, false, ""
+	b.resumeDraft(v)
+	b.formSaved, b.voterList = false, newNameList(8)
 	if !v.MayVote {
-		b.step = sent
+		b.step = stepSent
 	}
 	b.reminded = v.Reminded
-	b.take(v)
+	b.setView(v)
 	b.Refresh()
 }
 
-// laidAside reports whether the person has put an opinion off since he was last reminded: it interrupts nobody, and is found on the agenda.
-func (b *Ballot) laidAside(v voting.BallotView) bool {
-	seen, ok := b.aside[v.VoteRef]
+// isSnoozed reports whether the user postponed a written opinion after its last reminder. It is then reachable only
+// from the agenda.
+func (b *Ballot) isSnoozed(v voting.BallotView) bool {
+	seen, ok := b.snoozed[v.VoteRef]
 	return v.IsWrittenOpinion && ok && v.Reminded <= seen
 }
 
-// layAside puts an opinion off until the next reminder.
-func (b *Ballot) layAside() {
-	b.aside[b.view.VoteRef] = b.view.Reminded
-	b.setAside()
-	kept, ok := b.drafts[b.view.VoteRef]
-	b.done()
+// snooze postpones a written opinion until the next reminder.
+func (b *Ballot) snooze() {
+	b.snoozed[b.view.VoteRef] = b.view.Reminded
+	b.stashDraft()
+	stored, ok := b.drafts[b.view.VoteRef]
+	b.dismiss()
 	if ok {
-		b.drafts[b.view.VoteRef] = kept
+		b.drafts[b.view.VoteRef] = stored
 	}
 }
 
-// lacksReason reports whether the answer needs words that are not there: an opinion against says why, another one says what.
+// lacksReason reports whether a required remark is missing: the reason for disagreeing, or the text of another
+// opinion.
 func (b *Ballot) lacksReason() bool {
 	v := b.view
 	if !v.IsWrittenOpinion || b.remark == nil || len(b.marks) != 1 || b.marks[0] >= len(v.Choices) || !v.Choices[b.marks[0]].Remark {
@@ -133,7 +136,7 @@ func (b *Ballot) lacksReason() bool {
 	return strings.TrimSpace(b.remark.Text()) == ""
 }
 
-// remarkLabel names the field for words.
+// remarkLabel returns the label of the remark field.
 func (b *Ballot) remarkLabel() string {
 	v := b.view
 	if !v.IsWrittenOpinion || len(b.marks) != 1 || b.marks[0] >= len(v.Choices) {
@@ -145,8 +148,8 @@ func (b *Ballot) remarkLabel() string {
 	return words.T("vote.remark_of")
 }
 
-// inOrder lists the votes that ask for this person; those that the room waits for come before opinions in writing.
-func (b *Ballot) inOrder() []voting.BallotView {
+// ballotsByPriority returns the votes that need the user's attention, with live votes before written opinions.
+func (b *Ballot) ballotsByPriority() []voting.BallotView {
 	all := slices.Clone(b.actions.ActiveBallots())
 	slices.SortStableFunc(all, func(x, y voting.BallotView) int {
 		switch {
@@ -160,13 +163,14 @@ func (b *Ballot) inOrder() []voting.BallotView {
 	return all
 }
 
-// yields reports whether what is shown makes room for a vote that the room waits for: the line of an opinion, or a result.
-func (b *Ballot) yields() bool {
+// shouldYield reports whether a result or a minimised written opinion should give way to a live vote or a newer
+// result.
+func (b *Ballot) shouldYield() bool {
 	over := b.view.State == meeting.Announced || b.view.State == meeting.Cancelled
-	if over && b.small && b.news.any() && b.news.of != b.view.VoteRef {
-		return true // something newer is to be told
+	if over && b.minimized && b.updates.hasPending() && b.updates.pending != b.view.VoteRef {
+		return true // there is a newer result
 	}
-	if !over && !(b.view.IsWrittenOpinion && b.small) {
+	if !over && !(b.view.IsWrittenOpinion && b.minimized) {
 		return false
 	}
 	return slices.ContainsFunc(b.actions.ActiveBallots(), func(v voting.BallotView) bool { return v.MayVote && !v.IsWrittenOpinion && v.VoteRef != b.view.VoteRef })

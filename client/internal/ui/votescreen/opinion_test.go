@@ -22,9 +22,9 @@ import (
 
 var due = time.Date(2026, 11, 30, 17, 0, 0, 0, workday.Zone)
 
-// opinion is an opinion in writing that is asked for.
-func opinion() voting.BallotView {
-	return with(open(), func(v *voting.BallotView) {
+// opinionBallot returns a request for a written opinion.
+func opinionBallot() voting.BallotView {
+	return modified(openBallot(), func(v *voting.BallotView) {
 		v.Vote, v.IsWrittenOpinion, v.Until, v.Timed, v.Remaining, v.Mode = "o1", true, due, true, 72*time.Hour, poll.NamedAfterResult
 		v.Question, v.Choices = "Cho ý kiến dự thảo Quyết định ban hành Quy chế làm việc", nil
 		for _, o := range poll.Answers(poll.AnswersOpinion, true) {
@@ -33,44 +33,44 @@ func opinion() voting.BallotView {
 	})
 }
 
-func sentOut() voting.VoteRow {
-	r := polling()
+func sentOpinionRow() voting.VoteRow {
+	r := pollingRow()
 	r.IsWrittenOpinion, r.Until, r.Mode, r.CanCancel = true, due, poll.NamedAfterResult, true
 	return r
 }
 
-func TestAnOpinionInterruptsNobody(t *testing.T) {
-	d := &fake{views: []voting.BallotView{opinion()}}
+func TestOpinionStartsMinimized(t *testing.T) {
+	d := &fakeBallotActions{views: []voting.BallotView{opinionBallot()}}
 	b, canvas := showBallot(t, d, light, tablet)
-	if b.Asks() || !says(canvas, words.T("vote.ahead.asked")) {
+	if b.IsModal() || !showsText(canvas, words.T("vote.ahead.asked")) {
 		t.Error("it is in the way, or not told at all")
 	}
 	tap(t, canvas, "vote.ahead.later")
 	b.Refresh()
-	if b.on {
+	if b.active {
 		t.Error("it comes back by itself")
 	}
 	d.views[0].Reminded = 1
 	b.Refresh()
-	if !b.on || b.Asks() {
+	if !b.active || b.IsModal() {
 		t.Error("the reminder is not told in a line")
 	}
-	d.views = append(d.views, open())
+	d.views = append(d.views, openBallot())
 	b.Refresh()
-	if !b.Asks() || b.view.Vote != "v1" {
+	if !b.IsModal() || b.view.Vote != "v1" {
 		t.Error("it hides the vote that the room waits for")
 	}
 }
 
-// The tab is dropped, or the battery is empty, while an opinion is being written: it is there again, until it is sent.
-func TestAnOpinionOutlivesTheProgram(t *testing.T) {
+// The draft is restored after a restart until the opinion is sent.
+func TestOpinionDraftSurvivesRestart(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		d := &fake{views: []voting.BallotView{opinion()}}
+		d := &fakeBallotActions{views: []voting.BallotView{opinionBallot()}}
 		_, canvas := showBallot(t, d, light, tablet)
 		tap(t, canvas, "vote.ahead.answer")
 		tap(t, canvas, "vote.option.disagree")
 		time.Sleep(widget.PressGuardDelay)
-		b, canvas := showBallot(t, d, light, tablet) // before a word was written
+		b, canvas := showBallot(t, d, light, tablet) // before any remark was typed
 		tap(t, canvas, "vote.ahead.answer")
 		tap(t, canvas, "vote.option.disagree")
 		time.Sleep(widget.PressGuardDelay)
@@ -84,11 +84,11 @@ func TestAnOpinionOutlivesTheProgram(t *testing.T) {
 		time.Sleep(widget.PressGuardDelay)
 		b.remark.SetText("Chưa rõ nguồn vốn, đề nghị bổ sung")
 		tap(t, canvas, "vote.send")
-		did(t, d.did, `cast o1 [1] "Chưa rõ nguồn vốn, đề nghị bổ sung"`)
+		wantCalls(t, d.calls, `cast o1 [1] "Chưa rõ nguồn vốn, đề nghị bổ sung"`)
 		if len(d.Texts) != 0 {
 			t.Errorf("it was sent, and the device keeps %v", d.Texts)
 		}
-		secret := with(opinion(), func(v *voting.BallotView) { v.Mode, v.Vote = poll.Secret, "o2" })
+		secret := modified(opinionBallot(), func(v *voting.BallotView) { v.Mode, v.Vote = poll.Secret, "o2" })
 		d.views = []voting.BallotView{secret}
 		b, _ = showBallot(t, d, light, tablet)
 		b.choose([]int{1})
@@ -98,49 +98,49 @@ func TestAnOpinionOutlivesTheProgram(t *testing.T) {
 	})
 }
 
-func TestAnOpinionAgainstSaysWhy(t *testing.T) {
+func TestDisagreeingRequiresReason(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		d := &fake{views: []voting.BallotView{opinion()}}
+		d := &fakeBallotActions{views: []voting.BallotView{opinionBallot()}}
 		b, canvas := showBallot(t, d, light, tablet)
 		tap(t, canvas, "vote.ahead.answer")
 		tap(t, canvas, "vote.option.disagree")
 		time.Sleep(widget.PressGuardDelay)
 		tap(t, canvas, "vote.send")
-		did(t, d.did)
-		if !says(canvas, words.T("vote.ahead.words_needed")) {
+		wantCalls(t, d.calls)
+		if !showsText(canvas, words.T("vote.ahead.words_needed")) {
 			t.Error("nothing says what lacks")
 		}
 		b.remark.SetText(" Chưa rõ nguồn vốn ")
 		tap(t, canvas, "vote.send")
-		did(t, d.did, `cast o1 [1] "Chưa rõ nguồn vốn"`)
+		wantCalls(t, d.calls, `cast o1 [1] "Chưa rõ nguồn vốn"`)
 	})
 }
 
-func TestAgreeingNeedsNoWords(t *testing.T) {
-	d := &fake{views: []voting.BallotView{opinion()}}
+func TestAgreeingNeedsNoRemark(t *testing.T) {
+	d := &fakeBallotActions{views: []voting.BallotView{opinionBallot()}}
 	b, _ := showBallot(t, d, light, tablet)
-	b.Open(opinion().VoteRef)
+	b.Open(opinionBallot().VoteRef)
 	b.choose([]int{0})
 	b.cast()
-	did(t, d.did, `cast o1 [0] ""`)
+	wantCalls(t, d.calls, `cast o1 [0] ""`)
 }
 
-func TestAResultIsOpenedAndMakesRoom(t *testing.T) {
-	past := announced(approval(12, 3, 2), voting.ListUnchecked)
-	past.Vote, past.Result.Voted = "past", []voting.Voter{{Name: names[0], Choice: []poll.Phrase{law()[0].Label}}}
-	d := &fake{views: []voting.BallotView{past}}
+func TestOpenedResultYieldsToLiveVote(t *testing.T) {
+	past := announcedBallot(approvalResult(12, 3, 2), voting.ListUnchecked)
+	past.Vote, past.Result.Voted = "past", []voting.Voter{{Name: names[0], Choice: []poll.Phrase{statutoryChoices()[0].Label}}}
+	d := &fakeBallotActions{views: []voting.BallotView{past}}
 	b, canvas := showBallot(t, d, light, tablet)
 	b.Open(agenda.VoteRef{Vote: "none"})
-	if b.on {
+	if b.active {
 		t.Error("a vote that is not there was opened")
 	}
 	b.Open(past.VoteRef)
-	if !b.Asks() || !says(canvas, names[0]) {
+	if !b.IsModal() || !showsText(canvas, names[0]) {
 		t.Error("the figures are not shown")
 	}
-	d.views = append(d.views, open())
+	d.views = append(d.views, openBallot())
 	b.Refresh()
-	if b.view.Vote != "v1" || !b.Asks() {
+	if b.view.Vote != "v1" || !b.IsModal() {
 		t.Error("the result hides a vote that was opened")
 	}
 	b.Open(past.VoteRef)
@@ -149,63 +149,63 @@ func TestAResultIsOpenedAndMakesRoom(t *testing.T) {
 	}
 }
 
-func TestTheSecretarySendsOutAndExtendsByADay(t *testing.T) {
+func TestSendOpinionRequestAndExtendByADay(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		before := row(func(r *voting.VoteRow) { r.IsWrittenOpinion, r.Until, r.CanOpen = true, due, true })
-		o := &office{view: votes(before)}
+		before := voteRow(func(r *voting.VoteRow) { r.IsWrittenOpinion, r.Until, r.CanOpen = true, due, true })
+		o := &fakeDeskActions{view: votesView(before)}
 		c, canvas := showChair(t, o, light, tablet, nil)
-		c.open(before.VoteRef)
-		if says(canvas, words.T("vote.chair.tap_absent")) {
+		c.openVotePage(before.VoteRef)
+		if showsText(canvas, words.T("vote.chair.tap_absent")) {
 			t.Error("it asks who is there")
 		}
 		time.Sleep(widget.PressGuardDelay)
 		tap(t, canvas, "vote.ahead.send")
-		o.view = votes(sentOut())
+		o.view = votesView(sentOpinionRow())
 		c.Refresh()
 		c.stack.Refresh()
 		tap(t, canvas, "vote.ahead.extend")
 		tap(t, canvas, "vote.ahead.close")
 		time.Sleep(widget.PressGuardDelay)
 		tap(t, canvas, "vote.ahead.close")
-		did(t, o.did, "open v1", "extend v1 24h0m0s", "close v1")
+		wantCalls(t, o.calls, "open v1", "extend v1 24h0m0s", "close v1")
 	})
 }
 
 func TestDeadlinesAreEndsOfWorkingDays(t *testing.T) {
 	now := time.Date(2026, 12, 30, 22, 15, 0, 0, workday.Zone)
-	all := deadlines(nil, now, time.Time{})
+	all := deadlineOptions(nil, now, time.Time{})
 	if want := time.Date(2026, 12, 31, 17, 0, 0, 0, workday.Zone); len(all) != len(deadlineDays) || !all[0].Equal(want) {
 		t.Errorf("offered %v", all)
 	}
 	if want := time.Date(2027, 1, 4, 17, 0, 0, 0, workday.Zone); !all[1].Equal(want) {
 		t.Errorf("after a holiday and a weekend: %s", all[1])
 	}
-	if with := deadlines(nil, now, due); len(with) != len(all)+1 || !with[0].Equal(due) {
+	if with := deadlineOptions(nil, now, due); len(with) != len(all)+1 || !with[0].Equal(due) {
 		t.Errorf("the one that was set is gone: %v", with)
 	}
-	if with := deadlines(nil, now, all[3]); !slices.Equal(with, all) {
+	if with := deadlineOptions(nil, now, all[3]); !slices.Equal(with, all) {
 		t.Errorf("one is offered twice: %v", with)
 	}
 }
 
 func TestDeskPreparesAnOpinion(t *testing.T) {
-	o := &office{view: votes()}
+	o := &fakeDeskActions{view: votesView()}
 	o.view.Now = time.Date(2026, 11, 25, 9, 0, 0, 0, workday.Zone)
 	_, canvas := showDesk(t, o, light, tablet)
 	tap(t, canvas, "vote.desk.add")
-	found[*widget.TextField](canvas)[0].SetText("Cho ý kiến")
+	findAll[*widget.TextField](canvas)[0].SetText("Cho ý kiến")
 	pick(t, canvas, "vote.template.resolution", "vote.template.opinion")
-	if says(canvas, words.T("vote.desk.mode")) || says(canvas, words.T("vote.desk.limit")) {
+	if showsText(canvas, words.T("vote.desk.mode")) || showsText(canvas, words.T("vote.desk.limit")) {
 		t.Error("it asks for what an opinion does not have")
 	}
 	tap(t, canvas, "common.save")
-	did(t, o.did, `prepare i2  opinion after "Cho ý kiến" [] 0 0`)
+	wantCalls(t, o.calls, `prepare i2  opinion after "Cho ý kiến" [] 0 0`)
 	if !o.until.Equal(due) {
 		t.Errorf("due %s", o.until)
 	}
 }
 
-func TestOpinionPictures(t *testing.T) {
+func TestOpinionScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	for _, p := range []struct {
 		name     string
@@ -215,12 +215,12 @@ func TestOpinionPictures(t *testing.T) {
 		then     func(*Ballot)
 	}{
 		{"opinion-line", tablet, words.Vietnamese, light, nil},
-		{"opinion-phone", phone, words.Vietnamese, light, func(b *Ballot) { b.Open(opinion().VoteRef) }},
-		{"opinion-reason", tablet, words.Vietnamese, light, func(b *Ballot) { b.Open(opinion().VoteRef); b.choose([]int{1}) }},
-		{"opinion-other-en-dark", tablet, words.English, dark, func(b *Ballot) { b.Open(opinion().VoteRef); b.choose([]int{2}) }},
+		{"opinion-phone", phone, words.Vietnamese, light, func(b *Ballot) { b.Open(opinionBallot().VoteRef) }},
+		{"opinion-reason", tablet, words.Vietnamese, light, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.choose([]int{1}) }},
+		{"opinion-other-en-dark", tablet, words.English, dark, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.choose([]int{2}) }},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			b, canvas := showBallot(t, &fake{views: []voting.BallotView{opinion()}}, o, size)
+			b, canvas := showBallot(t, &fakeBallotActions{views: []voting.BallotView{opinionBallot()}}, o, size)
 			if p.then != nil {
 				p.then(b)
 			}
@@ -228,15 +228,15 @@ func TestOpinionPictures(t *testing.T) {
 		})
 	}
 	t.Run("opinion-sent-out", func(t *testing.T) {
-		c, canvas := showChair(t, &office{view: votes(sentOut())}, light, tablet, nil)
-		c.open(sentOut().VoteRef)
+		c, canvas := showChair(t, &fakeDeskActions{view: votesView(sentOpinionRow())}, light, tablet, nil)
+		c.openVotePage(sentOpinionRow().VoteRef)
 		test.AssertRendersToImage(t, "opinion-sent-out.png", canvas)
 	})
 	t.Run("opinion-form", func(t *testing.T) {
-		o := &office{view: votes()}
+		o := &fakeDeskActions{view: votesView()}
 		o.view.Now = time.Date(2026, 11, 25, 9, 0, 0, 0, workday.Zone)
 		d, canvas := showDesk(t, o, light, tablet)
-		d.form("", voting.VoteForm{Question: opinion().Question, Template: meeting.TemplateOpinion, Mode: poll.NamedAfterResult})
+		d.openForm("", voting.VoteForm{Question: opinionBallot().Question, Template: meeting.TemplateOpinion, Mode: poll.NamedAfterResult})
 		canvas.Unfocus()
 		test.AssertRendersToImage(t, "opinion-form.png", canvas)
 	})

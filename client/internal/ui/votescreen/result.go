@@ -16,8 +16,8 @@ import (
 	"phonghop/shared/poll"
 )
 
-// sided reports whether the answers of a result are for and against.
-func sided(r voting.VoteResult) bool {
+// hasSides reports whether a result's options are for and against.
+func hasSides(r voting.VoteResult) bool {
 	for _, o := range r.Outcomes {
 		if o.Side != "" {
 			return true
@@ -26,22 +26,22 @@ func sided(r voting.VoteResult) bool {
 	return false
 }
 
-// resultObjects are a result: the figures as a bar or as lines, and the verdict with its rule. big is for the room's screen, as is
-// what saves height on a wall that nobody scrolls.
-func resultObjects(r voting.VoteResult, big, wall bool) []fyne.CanvasObject {
+// resultObjects shows a result: the counts as a bar or as lines, and the verdict with its rule. big selects large
+// text, and onProjector a layout that saves height.
+func resultObjects(r voting.VoteResult, big, onProjector bool) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	switch {
-	case sided(r):
+	case hasSides(r):
 		out = append(out, approvalBar(r, big)...)
 	case len(r.Grades) > 0:
-		out = append(out, gradeLines(r, wall)...)
+		out = append(out, gradeLines(r, onProjector)...)
 	default:
 		out = append(out, countLines(r, big)...)
 	}
-	return append(out, verdict(r, big))
+	return append(out, verdictPanel(r, big))
 }
 
-// approvalBar shows for, against and neither as parts of all who could vote, and each with its word below.
+// approvalBar shows for, against and neutral votes as shares of all eligible voters, with a legend.
 func approvalBar(r voting.VoteResult, big bool) []fyne.CanvasObject {
 	var segments []widget.Segment
 	var legend []fyne.CanvasObject
@@ -60,7 +60,7 @@ func approvalBar(r voting.VoteResult, big bool) []fyne.CanvasObject {
 	for _, o := range r.Outcomes {
 		tone := toneOf(o.Side)
 		strong, _ := tone.Colors()
-		add(widget.Segment{Count: o.Count, Tone: tone}, say(o.Label), strong)
+		add(widget.Segment{Count: o.Count, Tone: tone}, phraseText(o.Label), strong)
 	}
 	if r.NotVoted > 0 {
 		silent := words.T("vote.silent")
@@ -79,7 +79,7 @@ func approvalBar(r voting.VoteResult, big bool) []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.NewResultBar(height, segments...), widget.Flow(24, legend...)}
 }
 
-// countLines shows what each option got, as a bar of the ballots cast.
+// countLines shows each option's count as a share of the ballots cast.
 func countLines(r voting.VoteResult, big bool) []fyne.CanvasObject {
 	name, figure := widget.StyleStrong, widget.StyleLead
 	if big {
@@ -89,7 +89,7 @@ func countLines(r voting.VoteResult, big bool) []fyne.CanvasObject {
 	for _, o := range r.Outcomes {
 		bar := widget.NewProgressBar()
 		bar.Set(float32(o.Count)/float32(max(r.Cast, 1)), map[bool]fyne.ThemeColorName{true: theme.Yes, false: theme.Abstain}[o.Won])
-		head := []fyne.CanvasObject{widget.NewText(say(o.Label), name)}
+		head := []fyne.CanvasObject{widget.NewText(phraseText(o.Label), name)}
 		stretch := 0
 		if o.Won {
 			head, stretch = append([]fyne.CanvasObject{widget.NewIcon(icons.CircleCheck, theme.Yes, 26)}, head...), 1
@@ -100,8 +100,9 @@ func countLines(r voting.VoteResult, big bool) []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.Column(12, lines...)}
 }
 
-// gradeLines shows each person's grades as a bar, with what follows from them. On a wall the grades' words stand once above all.
-func gradeLines(r voting.VoteResult, wall bool) []fyne.CanvasObject {
+// gradeLines shows each person's grades as a bar, with their consequence. On the projector, one legend at the top
+// replaces the per-person labels.
+func gradeLines(r voting.VoteResult, onProjector bool) []fyne.CanvasObject {
 	tones := []widget.Tone{widget.ToneFor, widget.ToneNeutral, widget.ToneAgainst}
 	toneAt := func(g int) widget.Tone {
 		if len(r.Grades) == len(tones) {
@@ -112,9 +113,9 @@ func gradeLines(r voting.VoteResult, wall bool) []fyne.CanvasObject {
 	var lines, legend []fyne.CanvasObject
 	for g, grade := range r.Grades {
 		strong, _ := toneAt(g).Colors()
-		legend = append(legend, widget.Row(6, -1, widget.NewIcon(toneAt(g).Icon(), strong, 24), widget.NewText(say(grade.Label), widget.StyleStrong.Colored(strong))))
+		legend = append(legend, widget.Row(6, -1, widget.NewIcon(toneAt(g).Icon(), strong, 24), widget.NewText(phraseText(grade.Label), widget.StyleStrong.Colored(strong))))
 	}
-	if wall {
+	if onProjector {
 		lines = append(lines, widget.Flow(24, legend...))
 	}
 	for _, o := range r.Outcomes {
@@ -123,15 +124,15 @@ func gradeLines(r voting.VoteResult, wall bool) []fyne.CanvasObject {
 		for g, n := range o.Grades {
 			segments = append(segments, widget.Segment{Count: n, Tone: toneAt(g)})
 			if g < len(r.Grades) {
-				parts = append(parts, say(r.Grades[g].Label)+" "+strconv.Itoa(n))
+				parts = append(parts, phraseText(r.Grades[g].Label)+" "+strconv.Itoa(n))
 			}
 		}
-		head := []fyne.CanvasObject{widget.NewText(say(o.Label), widget.StyleStrong)}
+		head := []fyne.CanvasObject{widget.NewText(phraseText(o.Label), widget.StyleStrong)}
 		if o.Mark != "" {
 			head = append(head, widget.NewChip(words.T("vote.mark."+o.Mark), widget.ChipNotice))
 		}
 		objects := []fyne.CanvasObject{widget.Flow(12, head...), widget.NewResultBar(44, segments...)}
-		if !wall {
+		if !onProjector {
 			objects = append(objects, widget.NewText(strings.Join(parts, " · "), widget.StyleSecondary))
 		}
 		lines = append(lines, widget.Column(4, objects...))
@@ -139,8 +140,8 @@ func gradeLines(r voting.VoteResult, wall bool) []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.Column(12, lines...)}
 }
 
-// verdict says in one sentence what the numbers mean, and by which rule.
-func verdict(r voting.VoteResult, big bool) fyne.CanvasObject {
+// verdictPanel states the outcome in one sentence, with the rule that applied.
+func verdictPanel(r voting.VoteResult, big bool) fyne.CanvasObject {
 	color, fill, icon := theme.Secondary, theme.GreySoft, icons.Info
 	switch r.Verdict {
 	case poll.Passed:
@@ -156,9 +157,9 @@ func verdict(r voting.VoteResult, big bool) fyne.CanvasObject {
 		head, sentence, side = widget.StyleFigure, widget.StyleHeading, 48
 	}
 	objects := []fyne.CanvasObject{
-		widget.Row(12, 1, widget.NewIcon(icon, color, side), widget.NewText(strings.ToUpper(say(r.Headline)), head.Colored(color))),
-		widget.NewText(say(r.Sentence), sentence),
-		widget.NewText(upperFirst(say(r.Source)), widget.StyleSecondary),
+		widget.Row(12, 1, widget.NewIcon(icon, color, side), widget.NewText(strings.ToUpper(phraseText(r.Headline)), head.Colored(color))),
+		widget.NewText(phraseText(r.Sentence), sentence),
+		widget.NewText(upperFirst(phraseText(r.Source)), widget.StyleSecondary),
 	}
 	return widget.NewPanel(widget.Column(6, objects...)).Colored(fill, color)
 }
@@ -170,42 +171,44 @@ func upperFirst(s string) string {
 	return s
 }
 
-// sideSign is the side of a sign at 100 %.
-const sideSign = 104
+// statusIconSize is the diameter of a status icon at 100 % scale.
+const statusIconSize = 104
 
-// newSign draws a large icon on a soft circle, in the middle of its width.
-func newSign(icon icons.Name, color, soft fyne.ThemeColorName) fyne.CanvasObject {
-	s := &signWidget{icon: widget.NewIcon(icon, color, 56), ground: canvas.NewCircle(theme.Color(soft)), soft: soft}
+// newStatusIcon returns a large, centred icon on a tinted circle.
+func newStatusIcon(icon icons.Name, color, soft fyne.ThemeColorName) fyne.CanvasObject {
+	s := &statusIconWidget{icon: widget.NewIcon(icon, color, 56), background: canvas.NewCircle(theme.Color(soft)), backgroundColor: soft}
 	s.ExtendBaseWidget(s)
 	return s
 }
 
-type signWidget struct {
+type statusIconWidget struct {
 	fynewidget.BaseWidget
-	icon   *widget.Icon
-	ground *canvas.Circle
-	soft   fyne.ThemeColorName
+	icon            *widget.Icon
+	background      *canvas.Circle
+	backgroundColor fyne.ThemeColorName
 }
 
 // CreateRenderer implements fyne.Widget.
-func (s *signWidget) CreateRenderer() fyne.WidgetRenderer { return &signRenderer{s} }
+func (s *statusIconWidget) CreateRenderer() fyne.WidgetRenderer { return &statusIconRenderer{s} }
 
-type signRenderer struct{ *signWidget }
+type statusIconRenderer struct{ *statusIconWidget }
 
-func (r *signRenderer) Destroy() {}
-func (r *signRenderer) Objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{r.ground, r.icon}
+func (r *statusIconRenderer) Destroy() {}
+func (r *statusIconRenderer) Objects() []fyne.CanvasObject {
+	return []fyne.CanvasObject{r.background, r.icon}
 }
-func (r *signRenderer) MinSize() fyne.Size { return fyne.NewSquareSize(theme.Scaled(sideSign)) }
-
-func (r *signRenderer) Layout(size fyne.Size) {
-	side, icon := theme.Scaled(sideSign), theme.Scaled(56)
-	put(r.ground, (size.Width-side)/2, (size.Height-side)/2, side, side)
-	put(r.icon, (size.Width-icon)/2, (size.Height-icon)/2, icon, icon)
+func (r *statusIconRenderer) MinSize() fyne.Size {
+	return fyne.NewSquareSize(theme.Scaled(statusIconSize))
 }
 
-func (r *signRenderer) Refresh() {
-	r.ground.FillColor = theme.Color(r.soft)
-	r.ground.Refresh()
+func (r *statusIconRenderer) Layout(size fyne.Size) {
+	side, icon := theme.Scaled(statusIconSize), theme.Scaled(56)
+	setBounds(r.background, (size.Width-side)/2, (size.Height-side)/2, side, side)
+	setBounds(r.icon, (size.Width-icon)/2, (size.Height-icon)/2, icon, icon)
+}
+
+func (r *statusIconRenderer) Refresh() {
+	r.background.FillColor = theme.Color(r.backgroundColor)
+	r.background.Refresh()
 	r.icon.Refresh()
 }

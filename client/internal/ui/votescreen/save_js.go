@@ -6,8 +6,8 @@ import (
 	"fyne.io/fyne/v2"
 )
 
-// SaveOn has the browser download the file.
-func SaveOn(fyne.Window) Saver {
+// NewSaver returns a Saver that makes the browser download the file.
+func NewSaver(fyne.Window) Saver {
 	return func(name string, data []byte, done func(code string)) {
 		array := js.Global().Get("Uint8Array").New(len(data))
 		js.CopyBytesToJS(array, data)
@@ -22,5 +22,5 @@ func SaveOn(fyne.Window) Saver {
 	}
 }
 
-// PrintOn is SaveOn: the browser shows what it has downloaded, and opens it with one tap.
-func PrintOn(on fyne.Window) Saver { return SaveOn(on) }
+// NewPrintSaver is the same as NewSaver, because the browser offers to open a download itself.
+func NewPrintSaver(on fyne.Window) Saver { return NewSaver(on) }

@@ -12,13 +12,14 @@ import (
 	"phonghop/client/internal/device"
 )
 
-// SaveOn lets the person choose where a file goes, in the toolkit's dialog.
-func SaveOn(on fyne.Window) Saver { return saver(on, func(fyne.URI) {}) }
+// NewSaver returns a Saver that asks for the location in Fyne's file dialog.
+func NewSaver(on fyne.Window) Saver { return newDialogSaver(on, func(fyne.URI) {}) }
 
-// PrintOn does so for papers that are to be printed: on a desktop the device's own viewer has them open at once.
-func PrintOn(on fyne.Window) Saver { return saver(on, view) }
+// NewPrintSaver is like NewSaver, for documents to be printed: on a desktop it also opens the saved file in the system
+// viewer.
+func NewPrintSaver(on fyne.Window) Saver { return newDialogSaver(on, openInViewer) }
 
-func saver(on fyne.Window, then func(fyne.URI)) Saver {
+func newDialogSaver(on fyne.Window, then func(fyne.URI)) Saver {
 	return func(name string, data []byte, done func(code string)) {
 		save := dialog.NewFileSave(func(w fyne.URIWriteCloser, err error) {
 			if err != nil {
@@ -26,9 +27,9 @@ func saver(on fyne.Window, then func(fyne.URI)) Saver {
 				return
 			}
 			if w == nil {
-				return // given up
+				return // cancelled
 			}
-			done(keepIn(w, data, then))
+			done(writeAndClose(w, data, then))
 		}, on)
 		save.SetFileName(name)
 		save.Resize(on.Canvas().Size())
@@ -36,8 +37,8 @@ func saver(on fyne.Window, then func(fyne.URI)) Saver {
 	}
 }
 
-// keepIn writes a file; then is called once all of it is there.
-func keepIn(w fyne.URIWriteCloser, data []byte, then func(fyne.URI)) (code string) {
+// writeAndClose writes a file and calls then if that succeeded.
+func writeAndClose(w fyne.URIWriteCloser, data []byte, then func(fyne.URI)) (code string) {
 	_, err := w.Write(data)
 	if closed := w.Close(); err == nil {
 		err = closed
@@ -48,14 +49,14 @@ func keepIn(w fyne.URIWriteCloser, data []byte, then func(fyne.URI)) (code strin
 	return device.ErrorCode(err)
 }
 
-// view opens a file in the device's own viewer. Where there is none it stays where it was saved.
-func view(file fyne.URI) {
+// openInViewer opens a file in the system viewer. Errors are ignored, because the file is already saved.
+func openInViewer(file fyne.URI) {
 	if fyne.CurrentDevice().IsMobile() {
 		return
 	}
 	path := file.Path()
 	if !strings.HasPrefix(path, "/") {
-		path = "/" + path // of a drive
+		path = "/" + path // starts with a Windows drive letter
 	}
 	_ = fyne.CurrentApp().OpenURL(&url.URL{Scheme: file.Scheme(), Path: path})
 }

@@ -11,8 +11,7 @@ import (
 	"fyne.io/fyne/v2/storage"
 )
 
-// A paper is opened for printing when all of it is on the disk, and not where it could not be kept.
-func TestAPaperIsOpenedOnceItIsSaved(t *testing.T) {
+func TestFileOpensOnlyAfterSuccessfulSave(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "Phiếu PIN.pdf")
 	open := func() fyne.URIWriteCloser {
 		w, err := storage.Writer(storage.NewFileURI(path))
@@ -29,7 +28,7 @@ func TestAPaperIsOpenedOnceItIsSaved(t *testing.T) {
 		}
 		seen = string(data)
 	}
-	if code := keepIn(open(), []byte("%PDF"), then); code != "" || seen != "%PDF" {
+	if code := writeAndClose(open(), []byte("%PDF"), then); code != "" || seen != "%PDF" {
 		t.Errorf("%q, opened with %q", code, seen)
 	}
 	seen = ""
@@ -37,7 +36,7 @@ func TestAPaperIsOpenedOnceItIsSaved(t *testing.T) {
 	if err := w.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if code := keepIn(w, []byte("%PDF"), then); code == "" || seen != "" {
+	if code := writeAndClose(w, []byte("%PDF"), then); code == "" || seen != "" {
 		t.Errorf("what was not written: %q, opened with %q", code, seen)
 	}
 }

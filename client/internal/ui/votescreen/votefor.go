@@ -11,12 +11,13 @@ import (
 	"phonghop/shared/poll"
 )
 
-// voteFor takes what somebody says aloud, or hands in on paper. It is asked once more: nobody else sees whether it was understood.
-func (c *Chair) voteFor(r voting.VoteRow, e voting.VoterRow) {
+// openVoteOnBehalf enters a vote given orally or on paper. It asks for confirmation, because nobody else can check the
+// entry.
+func (c *Chair) openVoteOnBehalf(r voting.VoteRow, e voting.VoterRow) {
 	leave := func() { c.stack.Back() }
 	objects := []fyne.CanvasObject{widget.NewText(e.Name, widget.StyleHeading), widget.NewText(r.Question, widget.StyleBody)}
 	remark := widget.NewTextArea(words.T("vote.for.remark"), "", 3)
-	typed := pane.NewDraft(c.actions, "remark/"+typedName(r.VoteRef)+"/"+string(e.ID), remark)
+	typed := pane.NewDraft(c.actions, "remark/"+draftKey(r.VoteRef)+"/"+string(e.ID), remark)
 	remarks := false
 	for i, choice := range r.Choices {
 		tone := toneOf(choice.Side)
@@ -31,16 +32,16 @@ func (c *Chair) voteFor(r voting.VoteRow, e voting.VoterRow) {
 				typed.Discard()
 				leave()
 			}
-			c.took(code)
+			c.showResult(code)
 		}
-		objects = append(objects, widget.NewButton(say(choice.Label), widget.Outlined, func() {
-			c.ask(widget.Confirmation{Title: words.T("vote.for.ask", e.Name, say(choice.Label)), Help: words.T("vote.for.help"),
+		objects = append(objects, widget.NewButton(phraseText(choice.Label), widget.Outlined, func() {
+			c.confirm(widget.Confirmation{Title: words.T("vote.for.ask", e.Name, phraseText(choice.Label)), Help: words.T("vote.for.help"),
 				Yes: words.T("vote.for.yes"), No: words.T("common.cancel")}, send)
 		}).WithHeight(widget.HeightLarge).WithIcon(tone.Icon()))
 	}
 	if remarks {
 		objects = append(objects[:2:2], append([]fyne.CanvasObject{remark}, objects[2:]...)...)
 	}
-	foot := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, func() { typed.Discard(); leave() }))
-	c.stack.Push(pane.Page{Object: pane.FormLayout(words.T("vote.for.title"), leave, foot, objects...)})
+	footer := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, func() { typed.Discard(); leave() }))
+	c.stack.Push(pane.Page{Object: pane.FormLayout(words.T("vote.for.title"), leave, footer, objects...)})
 }

@@ -19,58 +19,58 @@ import (
 	"phonghop/shared/poll"
 )
 
-// limits are the time limits that are offered, in seconds.
-var limits = []int{0, 60, 180, 300, 600}
+// timeLimits lists the time limits offered, in seconds.
+var timeLimits = []int{0, 60, 180, 300, 600}
 
-// voteForm is a vote being filled in.
+// voteForm is the form that creates or edits a vote.
 type voteForm struct {
-	desk     *Desk
-	vote     meeting.VoteID
-	form     voting.VoteForm
-	question *widget.TextField
-	options  []*widget.TextField
-	seats    *widget.TextField
-	number   *widget.TextField // page of the document
-	all      bool              // the choices beyond the usual are in view
-	rest     *pane.Component
-	failure  *pane.Component
-	page     fyne.CanvasObject
-	built    int             // counts how often the rest was built
-	before   json.RawMessage // the vote as it stood
+	desk       *Desk
+	vote       meeting.VoteID
+	form       voting.VoteForm
+	question   *widget.TextField
+	options    []*widget.TextField
+	seats      *widget.TextField
+	pageNumber *widget.TextField // page of the document
+	expanded   bool              // the advanced settings are shown
+	body       *pane.Component
+	failure    *pane.Component
+	page       fyne.CanvasObject
+	buildSeq   int             // incremented to force a rebuild of body
+	before     json.RawMessage // the vote before editing
 }
 
-func (d *Desk) form(vote meeting.VoteID, f voting.VoteForm) {
+func (d *Desk) openForm(vote meeting.VoteID, f voting.VoteForm) {
 	if f.Choices == nil {
 		choices := f.Template.DefaultSettings(f.Mode)
 		f.Choices = &choices
 	}
-	kept := d.restored(vote, f)
-	f = kept.Form
-	v := &voteForm{desk: d, vote: vote, form: f, before: kept.Before, rest: pane.NewComponent(), failure: pane.NewComponent()}
+	stored := d.loadDraft(vote, f)
+	f = stored.Form
+	v := &voteForm{desk: d, vote: vote, form: f, before: stored.Before, body: pane.NewComponent(), failure: pane.NewComponent()}
 	v.question = widget.NewTextArea(words.T("vote.desk.question"), words.T("vote.desk.question_hint"), 3)
 	v.question.SetText(f.Question)
 	v.question.OnCancelled = v.leave
 	v.seats = widget.NewTextField(words.T("vote.desk.seats"), "")
 	v.seats.SetText(strconv.Itoa(max(1, f.Seats)))
-	v.number = widget.NewTextField(words.T("vote.desk.page"), "")
+	v.pageNumber = widget.NewTextField(words.T("vote.desk.page"), "")
 	if f.Page > 0 {
-		v.number.SetText(strconv.Itoa(f.Page))
+		v.pageNumber.SetText(strconv.Itoa(f.Page))
 	}
-	if kept.Seats != "" || kept.Page != "" {
-		v.seats.SetText(kept.Seats)
-		v.number.SetText(kept.Page)
+	if stored.Seats != "" || stored.Page != "" {
+		v.seats.SetText(stored.Seats)
+		v.pageNumber.SetText(stored.Page)
 	}
 	for _, o := range f.Options {
 		v.addOption(o)
 	}
-	v.watch(v.question, v.seats, v.number)
-	v.show()
-	buttons := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, func() { v.forget(); v.leave() }), widget.NewButton(words.T("common.save"), widget.Filled, v.save))
+	v.trackFields(v.question, v.seats, v.pageNumber)
+	v.rebuild()
+	buttons := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, func() { v.deleteDraft(); v.leave() }), widget.NewButton(words.T("common.save"), widget.Filled, v.save))
 	title := words.T("vote.desk.add")
 	if vote != "" {
 		title = words.T("vote.desk.edit")
 	}
-	v.page = pane.FormLayout(title, v.leave, widget.Column(theme.Gap, v.failure.Object(), buttons), v.question, v.rest.Object())
+	v.page = pane.FormLayout(title, v.leave, widget.Column(theme.Gap, v.failure.Object(), buttons), v.question, v.body.Object())
 	page := pane.Page{Object: v.page, OnBack: v.leave}
 	if !fyne.CurrentDevice().IsMobile() {
 		page.Focus = v.question.Focusable()
@@ -83,7 +83,7 @@ func (v *voteForm) leave() { v.desk.stack.Back() }
 func (v *voteForm) addOption(text string) {
 	f := widget.NewTextField(v.optionLabel(len(v.options)), "")
 	f.SetText(text)
-	v.watch(f)
+	v.trackFields(f)
 	v.options = append(v.options, f)
 }
 
@@ -94,41 +94,41 @@ func (v *voteForm) optionLabel(i int) string {
 	return words.T("vote.desk.option", i+1)
 }
 
-// show builds what follows the question, as the template wants it.
-func (v *voteForm) show() {
-	v.built++
+// rebuild builds the fields below the question for the selected template.
+func (v *voteForm) rebuild() {
+	v.buildSeq++
 	for v.form.Template.NeedsOptions() && len(v.options) < 2 {
 		v.addOption("")
 	}
-	v.rest.Show(v.built, func() fyne.CanvasObject {
-		objects := append([]fyne.CanvasObject{v.template()}, v.rule()...)
+	v.body.Show(v.buildSeq, func() fyne.CanvasObject {
+		objects := append([]fyne.CanvasObject{v.templateSection()}, v.ruleSection()...)
 		if v.form.Template.NeedsOptions() {
 			objects = append(objects, widget.NewText(words.T("vote.desk.options"), widget.StyleStrong))
 			for _, o := range v.options {
 				objects = append(objects, o)
 			}
-			objects = append(objects, widget.Flow(8, widget.NewButton(words.T("vote.desk.more_options"), widget.Outlined, func() { v.addOption(""); v.show() }).WithIcon(icons.Plus)))
+			objects = append(objects, widget.Flow(8, widget.NewButton(words.T("vote.desk.more_options"), widget.Outlined, func() { v.addOption(""); v.rebuild() }).WithIcon(icons.Plus)))
 		}
 		if v.form.Template.IsElection() {
 			objects = append(objects, v.seats)
 		}
 		if v.form.Template.IsWrittenOpinion() {
-			objects = append(objects, v.deadline())
+			objects = append(objects, v.deadlineSection())
 		} else {
-			objects = append(objects, v.modes(), v.times())
+			objects = append(objects, v.modeSection(), v.timeLimitSection())
 		}
-		objects = append(objects, v.about()...)
-		objects = append(objects, v.more()...)
+		objects = append(objects, v.documentSection()...)
+		objects = append(objects, v.advancedSection()...)
 		return widget.Column(theme.Gap, objects...)
 	})
 	if v.page != nil {
 		v.page.Refresh()
 	}
-	v.keep()
+	v.storeDraft()
 }
 
-// choices are a few words of which one is chosen.
-func choiceOf(label string, labels []string, chosen int, pick func(i int)) fyne.CanvasObject {
+// radioGroup returns a labelled group of options of which one is selected.
+func radioGroup(label string, labels []string, chosen int, pick func(i int)) fyne.CanvasObject {
 	objects := make([]fyne.CanvasObject, len(labels))
 	for i, l := range labels {
 		icon := icons.Circle
@@ -141,11 +141,11 @@ func choiceOf(label string, labels []string, chosen int, pick func(i int)) fyne.
 	return widget.Column(4, widget.NewText(label, widget.StyleStrong), widget.Flow(8, objects...))
 }
 
-// template shows the kind of vote and leads to the others.
-func (v *voteForm) template() fyne.CanvasObject {
+// templateSection shows the vote's template and opens the template picker.
+func (v *voteForm) templateSection() fyne.CanvasObject {
 	t := v.form.Template
 	return widget.Column(4, widget.NewText(words.T("vote.desk.template"), widget.StyleStrong),
-		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: words.T("vote.template." + string(t)), Subtitle: say(t.Threshold()), Chevron: true}, v.pickTemplate))
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: words.T("vote.template." + string(t)), Subtitle: phraseText(t.Threshold()), Chevron: true}, v.pickTemplate))
 }
 
 func (v *voteForm) pickTemplate() {
@@ -153,17 +153,17 @@ func (v *voteForm) pickTemplate() {
 	leave := func() { stack.Back() }
 	var cards []fyne.CanvasObject
 	for _, t := range voting.Templates() {
-		cards = append(cards, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: t == v.form.Template}, Title: words.T("vote.template." + string(t)), Subtitle: say(t.Threshold())},
+		cards = append(cards, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: t == v.form.Template}, Title: words.T("vote.template." + string(t)), Subtitle: phraseText(t.Threshold())},
 			func() {
 				leave()
-				v.choose(t)
+				v.setTemplate(t)
 			}))
 	}
 	stack.Push(pane.Page{Object: pane.FormLayout(words.T("vote.desk.template"), leave, nil, widget.Column(8, cards...)), OnBack: leave})
 }
 
-// choose takes another kind of vote, with what it proposes. Who is to vote was chosen for this item and stays.
-func (v *voteForm) choose(t voting.Template) {
+// setTemplate switches to another template and applies its defaults. Voters selected by name are kept.
+func (v *voteForm) setTemplate(t voting.Template) {
 	if t == v.form.Template {
 		return
 	}
@@ -175,26 +175,26 @@ func (v *voteForm) choose(t voting.Template) {
 	for i, o := range v.options {
 		o.SetLabel(v.optionLabel(i))
 	}
-	v.show()
+	v.rebuild()
 }
 
-func (v *voteForm) modes() fyne.CanvasObject {
+func (v *voteForm) modeSection() fyne.CanvasObject {
 	all := []poll.Mode{poll.NamedLive, poll.NamedAfterResult, poll.Secret}
 	labels := make([]string, len(all))
 	for i, m := range all {
 		labels[i] = words.T("vote.mode." + string(m))
 	}
-	choice := choiceOf(words.T("vote.desk.mode"), labels, slices.Index(all, v.form.Mode), func(i int) {
+	choice := radioGroup(words.T("vote.desk.mode"), labels, slices.Index(all, v.form.Mode), func(i int) {
 		choices := v.form.Choices.ForMode(all[i], v.form.Mode)
 		v.form.Mode, v.form.Choices = all[i], &choices
-		v.show()
+		v.rebuild()
 	})
 	return widget.Column(4, choice, widget.NewText(words.T("vote.desk.mode_help."+string(v.form.Mode)), widget.StyleSecondary))
 }
 
-// times offers the usual limits; one that was set otherwise stays among them.
-func (v *voteForm) times() fyne.CanvasObject {
-	all := limits
+// timeLimitSection offers the standard time limits, plus the current one if it differs.
+func (v *voteForm) timeLimitSection() fyne.CanvasObject {
+	all := timeLimits
 	if !slices.Contains(all, v.form.Seconds) {
 		all = append(slices.Clone(all), v.form.Seconds)
 	}
@@ -206,13 +206,13 @@ func (v *voteForm) times() fyne.CanvasObject {
 			labels = append(labels, words.Duration(time.Duration(s)*time.Second))
 		}
 	}
-	return choiceOf(words.T("vote.desk.limit"), labels, slices.Index(all, v.form.Seconds), func(i int) {
+	return radioGroup(words.T("vote.desk.limit"), labels, slices.Index(all, v.form.Seconds), func(i int) {
 		v.form.Seconds = all[i]
-		v.show()
+		v.rebuild()
 	})
 }
 
-// save checks what was filled in and prepares the vote.
+// save validates the form and prepares the vote.
 func (v *voteForm) save() {
 	f := v.form
 	f.Question = strings.TrimSpace(v.question.Text())
@@ -229,7 +229,7 @@ func (v *voteForm) save() {
 				f.Options = append(f.Options, text)
 			}
 		}
-		if what := lacking(f); what != "" {
+		if what := missingOptionsText(f); what != "" {
 			v.options[0].SetError(what)
 			v.page.Refresh()
 			return
@@ -244,21 +244,21 @@ func (v *voteForm) save() {
 		}
 		f.Seats = n
 	}
-	if !v.readMore(&f) {
+	if !v.readAdvanced(&f) {
 		return
 	}
-	code := v.desk.actions.PrepareVote(v.desk.id, v.desk.item.ID, v.vote, f)
+	code := v.desk.actions.PrepareVote(v.desk.meetingID, v.desk.item.ID, v.vote, f)
 	if code != "" {
-		v.refuse(words.Refusal(code))
+		v.showError(words.Refusal(code))
 		return
 	}
-	v.forget()
+	v.deleteDraft()
 	v.leave()
-	v.desk.took("")
+	v.desk.showResult("")
 }
 
-// lacking says which choices are still to come, "" where there are enough.
-func lacking(f voting.VoteForm) string {
+// missingOptionsText returns an error message if the vote has too few options, and "" otherwise.
+func missingOptionsText(f voting.VoteForm) string {
 	switch {
 	case len(f.Options) == 0:
 		return words.T("vote.desk.need_option")

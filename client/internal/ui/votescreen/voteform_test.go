@@ -17,15 +17,15 @@ import (
 	"phonghop/shared/poll"
 )
 
-// item is the agenda item whose votes are prepared.
-func item() agenda.ItemRow {
+// testItem returns the agenda item whose votes are prepared.
+func testItem() agenda.ItemRow {
 	return agenda.ItemRow{ID: "i2", Number: "2", Readable: true, Documents: []agenda.DocumentRow{
 		{Item: "i2", ID: "d1", Title: "Tờ trình về dự toán ngân sách địa phương năm 2027", Version: 2, Pages: 12},
 		{Item: "i2", ID: "d2", Title: "Dự thảo Nghị quyết", Version: 1, Pages: 4}}}
 }
 
-// people are those who can be let vote, one who cannot, and a guest.
-func people() (e voting.EligibleVoters) {
+// electablePeople returns the possible voters, including a guest, and one stand-in without a vote.
+func electablePeople() (e voting.EligibleVoters) {
 	for i, n := range names {
 		e.People = append(e.People, voting.EligibleVoter{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: n, Position: "Giám đốc Sở", Member: i != 4, Guest: i == 4})
 	}
@@ -33,7 +33,7 @@ func people() (e voting.EligibleVoters) {
 	return e
 }
 
-// pick opens the list behind a card and chooses another card of it.
+// pick taps a card to open its picker and then taps a card in the picker.
 func pick(t *testing.T, c fyne.Canvas, from, to string) {
 	t.Helper()
 	tapCard(t, c, words.T(from))
@@ -42,7 +42,7 @@ func pick(t *testing.T, c fyne.Canvas, from, to string) {
 
 func tapCard(t *testing.T, c fyne.Canvas, title string) {
 	t.Helper()
-	for _, card := range found[*widget.Card](c) {
+	for _, card := range findAll[*widget.Card](c) {
 		if card.Data().Title == title && card.OnTapped != nil {
 			card.OnTapped()
 			return
@@ -51,18 +51,18 @@ func tapCard(t *testing.T, c fyne.Canvas, title string) {
 	t.Fatalf("no card %q", title)
 }
 
-// saved fills the form in with do, and returns what was sent.
-func saved(t *testing.T, f voting.VoteForm, do func(c fyne.Canvas)) (sent []voting.VoteForm, o *office, c fyne.Canvas) {
+// submitForm fills in the form with do, saves it and returns what was sent.
+func submitForm(t *testing.T, f voting.VoteForm, do func(c fyne.Canvas)) (sent []voting.VoteForm, o *fakeDeskActions, c fyne.Canvas) {
 	t.Helper()
-	o = &office{view: votes()}
+	o = &fakeDeskActions{view: votesView()}
 	d, canvas := showDesk(t, o, light, tablet)
-	d.form("v1", f)
+	d.openForm("v1", f)
 	do(canvas)
 	tap(t, canvas, "common.save")
 	return o.forms, o, canvas
 }
 
-func resolution() voting.VoteForm {
+func resolutionForm() voting.VoteForm {
 	return voting.VoteForm{Question: question, Template: meeting.TemplateResolution, Mode: poll.NamedLive}
 }
 
@@ -74,18 +74,18 @@ func TestTheFormHasEveryChoice(t *testing.T) {
 		do   func(c fyne.Canvas)
 		want func(f *voting.VoteForm)
 	}{
-		{"as proposed", resolution(), func(fyne.Canvas) {}, func(*voting.VoteForm) {}},
-		{"about a page", resolution(), func(c fyne.Canvas) {
+		{"as proposed", resolutionForm(), func(fyne.Canvas) {}, func(*voting.VoteForm) {}},
+		{"about a page", resolutionForm(), func(c fyne.Canvas) {
 			pick(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết")
 			fieldOf(t, c, "vote.desk.page").SetText(" 3 ")
 		}, func(f *voting.VoteForm) { f.Document, f.Page = "d2", 3 }},
-		{"about a document", resolution(), func(c fyne.Canvas) { pick(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết") },
+		{"about a document", resolutionForm(), func(c fyne.Canvas) { pick(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết") },
 			func(f *voting.VoteForm) { f.Document = "d2" }},
-		{"other answers", resolution(), func(c fyne.Canvas) {
+		{"other answers", resolutionForm(), func(c fyne.Canvas) {
 			tap(t, c, "vote.desk.more")
-			tapWords(t, c, "Đồng ý / Không đồng ý / Phiếu trắng")
+			tapLabel(t, c, "Đồng ý / Không đồng ý / Phiếu trắng")
 		}, func(f *voting.VoteForm) { f.Choices.Answers = poll.AnswersCouncil }},
-		{"named people", resolution(), func(c fyne.Canvas) {
+		{"named people", resolutionForm(), func(c fyne.Canvas) {
 			tap(t, c, "vote.desk.more")
 			tap(t, c, "vote.electors.named")
 			tapCard(t, c, names[0])
@@ -95,7 +95,7 @@ func TestTheFormHasEveryChoice(t *testing.T) {
 		}, func(f *voting.VoteForm) {
 			f.Choices.Electors, f.Choices.Named = meeting.Named, []meeting.PersonID{"p3", "p4"}
 		}},
-		{"switches", resolution(), func(c fyne.Canvas) {
+		{"switches", resolutionForm(), func(c fyne.Canvas) {
 			tap(t, c, "vote.desk.more")
 			for _, key := range []string{"vote.desk.changes", "vote.desk.remarks", "vote.desk.late", "vote.desk.auto_close"} {
 				tap(t, c, key)
@@ -103,16 +103,16 @@ func TestTheFormHasEveryChoice(t *testing.T) {
 		}, func(f *voting.VoteForm) {
 			f.Choices.Changes, f.Choices.Remarks, f.Choices.Late, f.Choices.AutoClose = false, true, false, true
 		}},
-		{"time, without waiting", resolution(), func(c fyne.Canvas) {
+		{"time, without waiting", resolutionForm(), func(c fyne.Canvas) {
 			tap(t, c, "vote.desk.more")
-			tapWords(t, c, words.T("vote.desk.minutes", 3))
+			tapLabel(t, c, words.T("vote.desk.minutes", 3))
 			tap(t, c, "vote.desk.hold")
 		}, func(f *voting.VoteForm) { f.Seconds, f.Choices.Hold = 180, false }},
-		{"in secret", resolution(), func(c fyne.Canvas) { tap(t, c, "vote.mode.secret") },
+		{"in secret", resolutionForm(), func(c fyne.Canvas) { tap(t, c, "vote.mode.secret") },
 			func(f *voting.VoteForm) { f.Mode, f.Choices.Changes = poll.Secret, false }},
-		{"in secret and back", resolution(), func(c fyne.Canvas) { tap(t, c, "vote.mode.secret"); tap(t, c, "vote.mode.after") },
+		{"in secret and back", resolutionForm(), func(c fyne.Canvas) { tap(t, c, "vote.mode.secret"); tap(t, c, "vote.mode.after") },
 			func(f *voting.VoteForm) { f.Mode = poll.NamedAfterResult }},
-		{"another kind keeps the people", resolution(), func(c fyne.Canvas) {
+		{"another kind keeps the people", resolutionForm(), func(c fyne.Canvas) {
 			tap(t, c, "vote.desk.more")
 			tap(t, c, "vote.electors.named")
 			tapCard(t, c, names[1])
@@ -127,7 +127,7 @@ func TestTheFormHasEveryChoice(t *testing.T) {
 			choices := usual
 			want.Choices = &choices
 			c.want(&want)
-			sent, _, _ := saved(t, c.form, c.do)
+			sent, _, _ := submitForm(t, c.form, c.do)
 			if len(sent) != 1 || !reflect.DeepEqual(sent[0], want) {
 				t.Errorf("sent %+v, want %+v with %+v", sent, want, want.Choices)
 			}
@@ -135,7 +135,7 @@ func TestTheFormHasEveryChoice(t *testing.T) {
 	}
 }
 
-func TestTheFormSaysWhatIsWrong(t *testing.T) {
+func TestVoteFormValidation(t *testing.T) {
 	for _, c := range []struct {
 		name, says string
 		do         func(c fyne.Canvas)
@@ -154,38 +154,37 @@ func TestTheFormSaysWhatIsWrong(t *testing.T) {
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			sent, _, canvas := saved(t, resolution(), c.do)
-			if len(sent) != 0 || !says(canvas, c.says) {
+			sent, _, canvas := submitForm(t, resolutionForm(), c.do)
+			if len(sent) != 0 || !showsText(canvas, c.says) {
 				t.Errorf("sent %+v, and %q is not said", sent, c.says)
 			}
 		})
 	}
 }
 
-// A secret vote offers nothing that would tell who wrote what.
+// A secret vote offers no setting that could reveal who voted how.
 func TestSecretFormHasNoOpenChoices(t *testing.T) {
-	_, _, canvas := saved(t, resolution(), func(c fyne.Canvas) {
+	_, _, canvas := submitForm(t, resolutionForm(), func(c fyne.Canvas) {
 		tap(t, c, "vote.mode.secret")
 		tap(t, c, "vote.desk.more")
 		for _, key := range []string{"vote.desk.changes", "vote.desk.remarks", "vote.desk.hold"} {
-			for _, b := range found[*widget.Button](c) {
+			for _, b := range findAll[*widget.Button](c) {
 				if b.Label() == words.T(key) {
 					t.Errorf("it offers %q", b.Label())
 				}
 			}
 		}
-		if !says(c, "Hoàng Thị Lan Chi (dự thay Vũ Đức Thành)") {
+		if !showsText(c, "Hoàng Thị Lan Chi (dự thay Vũ Đức Thành)") {
 			t.Error("who has no vote is not told")
 		}
 	})
 	_ = canvas
 }
 
-// A document that was taken away meanwhile is not asked for any more.
-func TestFormOfAVoteWhoseDocumentIsGone(t *testing.T) {
-	f := resolution()
+func TestVoteFormDropsRemovedDocument(t *testing.T) {
+	f := resolutionForm()
 	f.Document, f.Page = "gone", 3
-	sent, _, _ := saved(t, f, func(fyne.Canvas) {})
+	sent, _, _ := submitForm(t, f, func(fyne.Canvas) {})
 	if len(sent) != 1 || sent[0].Document != "" || sent[0].Page != 0 {
 		t.Errorf("sent %+v", sent)
 	}
@@ -193,7 +192,7 @@ func TestFormOfAVoteWhoseDocumentIsGone(t *testing.T) {
 
 func fieldOf(t *testing.T, c fyne.Canvas, key string) *widget.TextField {
 	t.Helper()
-	for _, f := range found[*widget.TextField](c) {
+	for _, f := range findAll[*widget.TextField](c) {
 		if f.Label() == words.T(key) {
 			return f
 		}
@@ -202,9 +201,9 @@ func fieldOf(t *testing.T, c fyne.Canvas, key string) *widget.TextField {
 	return nil
 }
 
-func tapWords(t *testing.T, c fyne.Canvas, label string) {
+func tapLabel(t *testing.T, c fyne.Canvas, label string) {
 	t.Helper()
-	for _, b := range found[*widget.Button](c) {
+	for _, b := range findAll[*widget.Button](c) {
 		if b.Label() == label {
 			b.Tapped(nil)
 			return
@@ -213,9 +212,9 @@ func tapWords(t *testing.T, c fyne.Canvas, label string) {
 	t.Fatalf("no button %q", label)
 }
 
-func TestVoteFormPictures(t *testing.T) {
+func TestVoteFormScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	about := resolution()
+	about := resolutionForm()
 	about.Document, about.Page, about.Seconds = "d1", 4, 180
 	named := voting.Template(meeting.TemplateResolution).DefaultSettings(poll.NamedLive)
 	named.Electors, named.Named = meeting.Named, []meeting.PersonID{"p0", "p2"}
@@ -231,15 +230,15 @@ func TestVoteFormPictures(t *testing.T) {
 	}{
 		{"form-about", about, tablet, words.Vietnamese, light, nil},
 		{"form-about-phone-en", about, phone, words.English, dark, nil},
-		{"form-more", chosen, upright, words.Vietnamese, light, func(c fyne.Canvas) { tap(t, c, "vote.desk.more") }},
+		{"form-more", chosen, portrait, words.Vietnamese, light, func(c fyne.Canvas) { tap(t, c, "vote.desk.more") }},
 		{"form-more-phone", chosen, fyne.NewSize(360, 2400), words.Vietnamese, light, func(c fyne.Canvas) { tap(t, c, "vote.desk.more") }},
 		{"form-more-200-dark", chosen, fyne.NewSize(1280, 2600), words.Vietnamese, theme.Options{Mode: theme.Dark, Scale: 2}, func(c fyne.Canvas) { tap(t, c, "vote.desk.more") }},
-		{"form-kinds", about, upright, words.Vietnamese, light, func(c fyne.Canvas) { tapCard(t, c, words.T("vote.template.resolution")) }},
-		{"form-documents-phone", about, phone, words.Vietnamese, light, func(c fyne.Canvas) { tapCard(t, c, item().Documents[0].Title) }},
+		{"form-kinds", about, portrait, words.Vietnamese, light, func(c fyne.Canvas) { tapCard(t, c, words.T("vote.template.resolution")) }},
+		{"form-documents-phone", about, phone, words.Vietnamese, light, func(c fyne.Canvas) { tapCard(t, c, testItem().Documents[0].Title) }},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			d, canvas := showDesk(t, &office{view: votes()}, o, size)
-			d.form("v1", p.form)
+			d, canvas := showDesk(t, &fakeDeskActions{view: votesView()}, o, size)
+			d.openForm("v1", p.form)
 			if p.then != nil {
 				p.then(canvas)
 			}

@@ -15,59 +15,59 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// mostNames is how many people without a device are told by name in a list; the vote's own page has them all.
-const mostNames = 6
+// maxListedNames limits how many voters without a device are named in the list. The vote's own page shows all.
+const maxListedNames = 6
 
-// allButton leads to the votes of the whole meeting; nil where there are none.
-func (c *Chair) allButton() fyne.CanvasObject {
+// allVotesButton returns the button that opens all votes of the meeting, or nil if there are none.
+func (c *Chair) allVotesButton() fyne.CanvasObject {
 	if len(c.view.Votes) == 0 {
 		return nil
 	}
-	return widget.Flow(8, widget.NewButton(words.T("vote.chair.all", len(c.view.Votes)), widget.Outlined, c.openAll).WithIcon(icons.List))
+	return widget.Flow(8, widget.NewButton(words.T("vote.chair.all", len(c.view.Votes)), widget.Outlined, c.openAllVotes).WithIcon(icons.List))
 }
 
-// openAll puts the list of all votes of the meeting over the console.
-func (c *Chair) openAll() {
+// openAllVotes opens the list of all votes of the meeting on top of the console.
+func (c *Chair) openAllVotes() {
 	part := pane.NewFillComponent()
 	refresh := func() bool {
 		rows := make([]voting.VoteRow, len(c.view.Votes))
 		for i, r := range c.view.Votes {
-			if startable(r) || r.State == meeting.Polling {
+			if canStart(r) || r.State == meeting.Polling {
 				c.actions.RefreshVoteStatus(r.VoteRef)
 			}
-			rows[i] = shownLeft(r)
+			rows[i] = truncateTimeLeft(r)
 		}
-		part.Show([]any{rows, c.failed}, func() fyne.CanvasObject { return c.list(rows) })
+		part.Show([]any{rows, c.refusalCode}, func() fyne.CanvasObject { return c.buildVoteList(rows) })
 		return true
 	}
-	c.failed, c.said = "", ""
-	c.steps = map[stepAt]*widget.Button{}
+	c.refusalCode, c.noticeKey = "", ""
+	c.listButtons = map[listButtonKey]*widget.Button{}
 	refresh()
 	c.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
 }
 
-// startable reports whether this person can put a vote to the room now.
-func startable(r voting.VoteRow) bool { return (r.CanPose || r.CanOpen) && !r.IsWrittenOpinion }
+// canStart reports whether this user can pose or open a live vote now.
+func canStart(r voting.VoteRow) bool { return (r.CanPose || r.CanOpen) && !r.IsWrittenOpinion }
 
-// list shows the votes in the agenda's order, under their items.
-func (c *Chair) list(rows []voting.VoteRow) fyne.CanvasObject {
+// buildVoteList shows the votes in agenda order, grouped by item.
+func (c *Chair) buildVoteList(rows []voting.VoteRow) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	item := meeting.ItemID("")
 	for _, r := range rows {
 		if r.Item != item {
 			item = r.Item
-			objects = append(objects, itemHead(r, r.Item == c.view.Current))
+			objects = append(objects, itemHeader(r, r.Item == c.view.Current))
 		}
-		objects = append(objects, c.listed(r))
+		objects = append(objects, c.voteListEntry(r))
 	}
 	if len(rows) == 0 {
 		objects = append(objects, widget.NewText(words.T("vote.desk.none"), widget.StyleSecondary))
 	}
-	return pane.FormLayout(words.T("vote.chair.all", len(rows)), func() { c.stack.Back() }, pane.Footer(nil, c.answers()...), objects...)
+	return pane.FormLayout(words.T("vote.chair.all", len(rows)), func() { c.stack.Back() }, pane.Footer(nil, c.statusBanners()...), objects...)
 }
 
-// itemHead names the item above its votes, and says that it runs.
-func itemHead(r voting.VoteRow, runs bool) fyne.CanvasObject {
+// itemHeader returns the heading of an item's votes and marks the current item.
+func itemHeader(r voting.VoteRow, runs bool) fyne.CanvasObject {
 	head := []fyne.CanvasObject{widget.NewText(words.T("agenda.item", r.ItemNumber), widget.StyleStrong.Colored(theme.Accent))}
 	if runs {
 		head = append(head, widget.NewChip(words.T("agenda.running"), widget.ChipLive))
@@ -75,56 +75,58 @@ func itemHead(r voting.VoteRow, runs bool) fyne.CanvasObject {
 	return widget.Inset(0, 6, widget.Column(2, widget.Flow(8, head...), widget.NewText(r.ItemTitle, widget.StyleSecondary)))
 }
 
-// listed is a vote of the list; one that can be put to the room says who has no device yet, and is opened with one tap.
-func (c *Chair) listed(r voting.VoteRow) fyne.CanvasObject {
-	card := voteCard(r, func() { c.open(r.VoteRef) })
-	if !startable(r) {
+// voteListEntry builds one entry of the list. A vote that can be started also names the voters without a device and
+// has buttons to start it.
+func (c *Chair) voteListEntry(r voting.VoteRow) fyne.CanvasObject {
+	card := voteCard(r, func() { c.openVotePage(r.VoteRef) })
+	if !canStart(r) {
 		return card
 	}
 	objects := []fyne.CanvasObject{card}
-	if away := notReady(r); away != "" {
+	if away := disconnectedVotersText(r); away != "" {
 		objects = append(objects, widget.NewText(away, widget.StyleSecondary.Colored(theme.Notice)))
 	}
 	var buttons []fyne.CanvasObject
 	add := func(key string, kind widget.ButtonKind, icon icons.Name, do func()) {
-		b := c.step(stepAt{r.VoteRef, key, kind}, icon, do)
+		b := c.listButton(listButtonKey{r.VoteRef, key, kind}, icon, do)
 		b.SetEnabled(!r.Pending)
 		buttons = append(buttons, b)
 	}
 	if r.CanPose {
-		add("vote.chair.pose", widget.Outlined, icons.Presentation, func() { c.took(c.actions.PoseVote(r.VoteRef)) })
+		add("vote.chair.pose", widget.Outlined, icons.Presentation, func() { c.showResult(c.actions.PoseVote(r.VoteRef)) })
 	}
 	if r.CanOpen {
 		kind := widget.Outlined
 		if r.State == meeting.Posed {
-			kind = widget.Filled // the question is before the room: this comes next
+			kind = widget.Filled // the question is already posed, so this is the next step
 		}
-		add("vote.chair.open", kind, icons.Play, func() { c.took(c.actions.OpenVote(r.VoteRef)) })
+		add("vote.chair.open", kind, icons.Play, func() { c.showResult(c.actions.OpenVote(r.VoteRef)) })
 	}
 	return widget.Column(8, append(objects, widget.Flow(8, buttons...))...)
 }
 
-// stepAt is a button of the list: what it does with which vote, and how much it stands out.
-type stepAt struct {
+// listButtonKey identifies a button of the list by its vote, action and style.
+type listButtonKey struct {
 	vote agenda.VoteRef
 	key  string
 	kind widget.ButtonKind
 }
 
-// step is a guarded button of the list, the same one whenever the list is built anew.
-func (c *Chair) step(at stepAt, icon icons.Name, do func()) *widget.Button {
-	b, ok := c.steps[at]
+// listButton returns a guarded button that is reused whenever the list is rebuilt.
+func (c *Chair) listButton(at listButtonKey, icon icons.Name, do func()) *widget.Button {
+	b, ok := c.listButtons[at]
 	if !ok {
 		b = widget.NewButton("", at.kind, nil).WithIcon(icon).WithPressGuard()
-		c.steps[at] = b
+		c.listButtons[at] = b
 	}
 	b.OnTapped = do
 	b.SetLabel(words.T(at.key))
 	return b
 }
 
-// notReady names the voters who have no device connected, "" where that is not known or nobody is missing.
-func notReady(r voting.VoteRow) string {
+// disconnectedVotersText names the voters without a connected device. It returns "" if there are none or that is
+// unknown.
+func disconnectedVotersText(r voting.VoteRow) string {
 	var names []string
 	for _, e := range r.Electors {
 		if e.ConnectionKnown && !e.Connected {
@@ -134,17 +136,17 @@ func notReady(r voting.VoteRow) string {
 	switch n := len(names); {
 	case n == 0:
 		return ""
-	case n > mostNames:
-		return words.T("vote.chair.away_more", strings.Join(names[:mostNames], ", "), n-mostNames)
+	case n > maxListedNames:
+		return words.T("vote.chair.away_more", strings.Join(names[:maxListedNames], ", "), n-maxListedNames)
 	}
 	return words.T("vote.chair.away", strings.Join(names, ", "))
 }
 
-// missed reports whether the result is known and is no yes.
-func missed(r voting.VoteRow) bool { return r.Result != nil && r.Result.Verdict.NotAdopted() }
+// didNotPass reports whether the result is known and is not an approval.
+func didNotPass(r voting.VoteRow) bool { return r.Result != nil && r.Result.Verdict.NotAdopted() }
 
-// voteCard is a vote in a list, with how it stands.
+// voteCard returns the list card of a vote with its status.
 func voteCard(r voting.VoteRow, open func()) *widget.Card {
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: r.State == meeting.Announced && !missed(r)}, Title: r.Question,
-		Subtitle: rowFacts(r), Chips: rowChips(r), Selected: r.State == meeting.Polling || r.State == meeting.Tallied, Chevron: true}, open)
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: r.State == meeting.Announced && !didNotPass(r)}, Title: r.Question,
+		Subtitle: voteSummary(r), Chips: rowChips(r), Selected: r.State == meeting.Polling || r.State == meeting.Tallied, Chevron: true}, open)
 }

@@ -16,51 +16,51 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// ofItem puts a vote into another item.
-func ofItem(r voting.VoteRow, item meeting.ItemID, number, title string, vote meeting.VoteID) voting.VoteRow {
+// inItem returns r as a vote of another item.
+func inItem(r voting.VoteRow, item meeting.ItemID, number, title string, vote meeting.VoteID) voting.VoteRow {
 	r.Item, r.ItemNumber, r.ItemTitle, r.Vote = item, number, title, vote
 	return r
 }
 
-// day are the votes of a whole meeting, of which the second item runs.
-func day() []voting.VoteRow {
+// meetingVotes returns the votes of a whole meeting whose second item is current.
+func meetingVotes() []voting.VoteRow {
 	const budget, people = "Dự toán ngân sách địa phương năm 2027", "Công tác cán bộ"
-	posed := row(func(r *voting.VoteRow) {
+	posed := voteRow(func(r *voting.VoteRow) {
 		r.State, r.CanOpen, r.Question = meeting.Posed, true, "Thông qua Quy chế làm việc của Ủy ban nhân dân"
 	})
-	other := prepared()
+	other := preparedRow()
 	other.CanOpen, other.Question = true, "Thông qua kế hoạch năm 2027"
-	later := row(func(r *voting.VoteRow) { r.Question, r.CanEdit = "Giới thiệu nhân sự bổ nhiệm", true })
-	return []voting.VoteRow{ofItem(public(), "i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "v0"), ofItem(posed, "i2", "2", budget, "v1"), ofItem(other, "i2", "2", budget, "v2"),
-		ofItem(later, "i7", "7a", people, "v3")}
+	later := voteRow(func(r *voting.VoteRow) { r.Question, r.CanEdit = "Giới thiệu nhân sự bổ nhiệm", true })
+	return []voting.VoteRow{inItem(announcedRow(), "i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "v0"), inItem(posed, "i2", "2", budget, "v1"), inItem(other, "i2", "2", budget, "v2"),
+		inItem(later, "i7", "7a", people, "v3")}
 }
 
 func TestAllVotesAreOneTapAway(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		o := &office{view: votes(day()...)}
+		o := &fakeDeskActions{view: votesView(meetingVotes()...)}
 		c, canvas := showChair(t, o, light, tablet, nil)
-		if says(canvas, "Giới thiệu nhân sự bổ nhiệm") {
+		if showsText(canvas, "Giới thiệu nhân sự bổ nhiệm") {
 			t.Error("another item's vote stands among those of the running one")
 		}
-		c.openAll()
-		for _, r := range day() {
-			if !slices.ContainsFunc(found[*widget.Card](canvas), func(x *widget.Card) bool { return x.Data().Title == r.Question }) || !says(canvas, r.ItemTitle) {
+		c.openAllVotes()
+		for _, r := range meetingVotes() {
+			if !slices.ContainsFunc(findAll[*widget.Card](canvas), func(x *widget.Card) bool { return x.Data().Title == r.Question }) || !showsText(canvas, r.ItemTitle) {
 				t.Errorf("%s is not in the list", r.Question)
 			}
 		}
-		if !says(canvas, words.T("vote.chair.away", names[0]+", "+names[1])) {
+		if !showsText(canvas, words.T("vote.chair.away", names[0]+", "+names[1])) {
 			t.Error("who is not ready is not told")
 		}
 		tap(t, canvas, "vote.chair.open")
-		did(t, o.did) // a press that was meant for what stood there before
+		wantCalls(t, o.calls) // a press meant for the previous page is ignored
 		time.Sleep(widget.PressGuardDelay)
 		tap(t, canvas, "vote.chair.open")
 		tap(t, canvas, "vote.chair.pose")
-		did(t, o.did, "open v1", "pose v2")
+		wantCalls(t, o.calls, "open v1", "pose v2")
 		o.code = "in_use"
 		time.Sleep(widget.PressGuardDelay)
 		tap(t, canvas, "vote.chair.open")
-		if !says(canvas, words.Refusal("in_use")) && c.failed == "" {
+		if !showsText(canvas, words.Refusal("in_use")) && c.refusalCode == "" {
 			t.Error("nothing says why it was not opened")
 		}
 		tapCard(t, canvas, "Giới thiệu nhân sự bổ nhiệm")
@@ -71,28 +71,28 @@ func TestAllVotesAreOneTapAway(t *testing.T) {
 	})
 }
 
-// The list is there between two items, too, and on the secretary's desk.
+// The list is also available between items and on the secretary's desk.
 func TestTheListIsReachedFromEverywhere(t *testing.T) {
-	o := &office{view: votes(day()...)}
+	o := &fakeDeskActions{view: votesView(meetingVotes()...)}
 	o.view.Current = ""
 	c, canvas := showChair(t, o, light, tablet, nil)
-	tapWords(t, canvas, words.T("vote.chair.all", 4))
+	tapLabel(t, canvas, words.T("vote.chair.all", 4))
 	if c.stack.Depth() != 1 {
 		t.Error("the chair does not reach it")
 	}
 	d, canvas := showDesk(t, o, light, tablet)
-	tapWords(t, canvas, words.T("vote.chair.all", 4))
+	tapLabel(t, canvas, words.T("vote.chair.all", 4))
 	if d.stack.Depth() != 1 {
 		t.Error("the secretary does not reach it")
 	}
-	o.view = votes()
+	o.view = votesView()
 	_, canvas = showChair(t, o, light, tablet, nil)
-	if len(found[*widget.Button](canvas)) != 0 {
+	if len(findAll[*widget.Button](canvas)) != 0 {
 		t.Error("a list of nothing is offered")
 	}
 }
 
-func TestVoteListPictures(t *testing.T) {
+func TestVoteListScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	for _, p := range []struct {
 		name     string
@@ -101,53 +101,53 @@ func TestVoteListPictures(t *testing.T) {
 		options  theme.Options
 	}{
 		{"list-all", tablet, words.Vietnamese, light},
-		{"list-all-upright-en-dark", upright, words.English, dark},
+		{"list-all-upright-en-dark", portrait, words.English, dark},
 		{"list-all-phone", fyne.NewSize(360, 1400), words.Vietnamese, light},
 		{"list-all-phone-200", phone, words.Vietnamese, large},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			c, canvas := showChair(t, &office{view: votes(day()...)}, o, size, nil)
-			c.openAll()
+			c, canvas := showChair(t, &fakeDeskActions{view: votesView(meetingVotes()...)}, o, size, nil)
+			c.openAllVotes()
 			return canvas
 		})
 	}
 }
 
-// While another vote's ballots come, the list's buttons are not new ones that ignore presses.
-func TestTheListIsUsedWhileBallotsCome(t *testing.T) {
+// The list's buttons are reused, because new guarded ones would ignore presses.
+func TestListButtonsWorkWhileBallotsArrive(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		running := polling()
+		running := pollingRow()
 		running.Vote = "v0"
-		o := &office{view: votes(running, prepared())}
+		o := &fakeDeskActions{view: votesView(running, preparedRow())}
 		c, canvas := showChair(t, o, light, tablet, nil)
-		c.openAll()
+		c.openAllVotes()
 		for range 10 {
 			time.Sleep(widget.PressGuardDelay / 4)
 			running.Turnout++
-			o.view = votes(running, prepared())
+			o.view = votesView(running, preparedRow())
 			c.Refresh()
 			c.stack.Refresh()
 		}
 		tap(t, canvas, "vote.chair.pose")
-		did(t, o.did, "pose v1")
+		wantCalls(t, o.calls, "pose v1")
 	})
 }
 
-// Repeating shows the vote that came of it, so that nobody taps again to see something happen.
+// The new vote is shown, so that nobody taps again for lack of feedback.
 func TestRepeatingLeadsToTheNewVote(t *testing.T) {
-	o := &office{view: votes(public())}
+	o := &fakeDeskActions{view: votesView(announcedRow())}
 	c, canvas := showChair(t, o, light, tablet, nil)
-	c.open(public().VoteRef)
+	c.openVotePage(announcedRow().VoteRef)
 	tap(t, canvas, "vote.chair.repeat")
-	did(t, o.did, "repeat v1 false")
-	if c.stack.Depth() != 1 || !says(canvas, words.T("vote.chair.pose")) || says(canvas, words.T("vote.chair.repeat")) {
+	wantCalls(t, o.calls, "repeat v1 false")
+	if c.stack.Depth() != 1 || !showsText(canvas, words.T("vote.chair.pose")) || showsText(canvas, words.T("vote.chair.repeat")) {
 		t.Error("the new vote is not before the chair")
 	}
 	o.code = "bad_state"
-	o.view = votes(public())
-	c.open(public().VoteRef)
+	o.view = votesView(announcedRow())
+	c.openVotePage(announcedRow().VoteRef)
 	tap(t, canvas, "vote.chair.repeat")
-	if !says(canvas, words.Refusal("bad_state")) {
+	if !showsText(canvas, words.Refusal("bad_state")) {
 		t.Error("a refusal is not told")
 	}
 }

@@ -1,0 +1,113 @@
+package deskscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/pane"
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+	"phonghop/shared/meeting"
+	"phonghop/shared/protocol"
+	"phonghop/shared/workday"
+)
+
+// lostDevicePage lets the secretary report one of a person's devices as lost.
+type lostDevicePage struct {
+	screen *Screen
+	person meeting.PersonID
+	part   *pane.Component
+
+	devices       []protocol.SignedInDevice
+	responseCount int
+	pending       bool
+	refusalCode   string
+}
+
+func (s *Screen) openLostDevice(who meeting.PersonID) {
+	l := &lostDevicePage{screen: s, person: who, part: pane.NewFillComponent()}
+	l.fetch()
+	l.refresh()
+	s.stack.Push(pane.Page{Object: l.part.Object(), Refresh: l.refresh})
+}
+
+// fetch loads the devices on which the person is signed in.
+func (l *lostDevicePage) fetch() {
+	l.pending, l.refusalCode = true, ""
+	l.screen.actions.Devices(l.person, func(found []protocol.SignedInDevice, code string) {
+		l.screen.lifecycle.Post(func() {
+			l.pending, l.refusalCode = false, code
+			l.responseCount++
+			if code == "" {
+				l.devices = found
+			}
+			l.screen.stack.Refresh()
+		})
+	})
+}
+
+func (l *lostDevicePage) refresh() bool {
+	p, there := l.screen.rosterPerson(l.person)
+	if there {
+		l.part.Show([]any{p.Name, l.responseCount, l.pending, l.refusalCode, words.Current()}, func() fyne.CanvasObject {
+			objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(words.T("lost.help"), widget.StyleSecondary)}
+			return pane.FormLayout(words.T("lost.title"), l.screen.back, nil, append(objects, l.rows(p.Name)...)...)
+		})
+	}
+	return there
+}
+
+func (l *lostDevicePage) rows(name string) (out []fyne.CanvasObject) {
+	for _, d := range l.devices {
+		out = append(out, l.row(name, d))
+	}
+	switch {
+	case l.refusalCode != "":
+		out = append(out, widget.NewBanner(widget.BannerError, words.Refusal(l.refusalCode), words.T("common.retry"), func() { l.fetch(); l.refresh() }))
+	case l.pending:
+		out = append(out, widget.NewText(words.T("common.loading"), widget.StyleSecondary))
+	case len(l.devices) == 0:
+		out = append(out, widget.NewText(words.T("lost.none"), widget.StyleSecondary))
+	}
+	return out
+}
+
+// row builds the card of one device. The current device and devices already reported cannot be tapped.
+func (l *lostDevicePage) row(name string, d protocol.SignedInDevice) fyne.CanvasObject {
+	title := d.Device.Name
+	if title == "" {
+		title = words.T("lost.unnamed")
+	}
+	since := d.Since.In(workday.Zone)
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: title, Subtitle: words.T("lost.since", words.Clock(since), words.Date(since))}
+	switch {
+	case d.Current:
+		data.Subtitle = joinNonEmpty("\n", data.Subtitle, words.T("lost.here"))
+		return widget.NewCard(data, nil)
+	case d.Wipe == protocol.WipeAll:
+		data.Subtitle = joinNonEmpty("\n", data.Subtitle, words.T("lost.reported"))
+		return widget.NewCard(data, nil)
+	case d.Wipe != "":
+		data.Subtitle = joinNonEmpty("\n", data.Subtitle, words.T("lost.signed_out"))
+	}
+	data.Chevron = true
+	return widget.NewCard(data, func() {
+		l.screen.confirm(widget.Confirmation{Title: words.T("lost.ask", title), Help: words.T("lost.ask_help", name), Yes: words.T("lost.report"), No: words.T("common.cancel"), Destructive: true},
+			func() { l.reportLost(d.ID) })
+	})
+}
+
+func (l *lostDevicePage) reportLost(device string) {
+	l.pending = true
+	l.refresh()
+	l.screen.actions.ReportDeviceLost(l.person, device, func(code string) {
+		l.screen.lifecycle.Post(func() {
+			if code == "" || code == protocol.CodeNotFound { // not found: the device has signed out meanwhile
+				l.fetch()
+			} else {
+				l.pending, l.refusalCode = false, code
+			}
+			l.screen.stack.Refresh()
+		})
+	})
+}

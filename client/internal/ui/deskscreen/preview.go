@@ -1,0 +1,98 @@
+package deskscreen
+
+import (
+	"bytes"
+	"image"
+	_ "image/jpeg" // pages come as both
+	_ "image/png"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/preparing"
+	"phonghop/client/internal/ui/pane"
+	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+	"phonghop/shared/meeting"
+)
+
+// previewState is the state of the page-by-page preview of a submission.
+type previewState struct {
+	page int // 1-based
+	code string
+	// image is nil while the page is loading.
+	image image.Image
+}
+
+// previewSubmission shows a submission, with buttons to accept or return it.
+func (d *desk) previewSubmission(item meeting.ItemID, p preparing.SubmissionRow) {
+	s, x := d.screen, &previewState{}
+	turn := func(page int) {
+		*x = previewState{page: page}
+		s.actions.SubmissionPageImage(d.id, item, p.Hash, page, func(data []byte, code string) {
+			picture, _, err := image.Decode(bytes.NewReader(data))
+			if err != nil && code == "" {
+				code = "other"
+			}
+			s.lifecycle.Post(func() {
+				if x.page == page { // the user is still on this page
+					x.image, x.code = picture, code
+					s.Refresh()
+				}
+			})
+		})
+		s.Refresh()
+	}
+	s.push(func() (any, bool) {
+		waits := false
+		for _, now := range d.submissionsOf(item).Waiting {
+			waits = waits || now.ID == p.ID
+		}
+		return []any{x.page, x.code, x.image != nil, currentDisplaySettings()}, waits // another secretary may have handled it already
+	}, func() fyne.CanvasObject {
+		to := func(icon icons.Name, word string, page int) fyne.CanvasObject {
+			b := widget.NewIconButton(icon, words.T(word), func() { turn(page) })
+			b.SetEnabled(page >= 1 && page <= p.Pages)
+			return b
+		}
+		objects := []fyne.CanvasObject{widget.Row(theme.Gap, 1, to(icons.ChevronLeft, "reader.previous", x.page-1),
+			widget.NewText(words.T("approving.page", x.page, p.Pages), widget.StyleStrong.Centered()), to(icons.ChevronRight, "reader.next", x.page+1))}
+		switch {
+		case x.code != "":
+			objects = append(objects, widget.NewText(words.Refusal(x.code), widget.StyleBody))
+		case x.image == nil:
+			objects = append(objects, widget.NewText(words.T("common.loading"), widget.StyleSecondary))
+		default:
+			objects = append(objects, newPageImage(x.image))
+		}
+		footer := widget.Flow(theme.Gap, widget.NewButton(words.T("approving.return"), widget.Outlined, func() { s.back(); d.openReturnForm(item, p.ID) }).WithIcon(icons.Undo2),
+			widget.NewButton(words.T("approving.accept"), widget.Filled, func() { s.back(); d.acceptSubmission(item, p) }).WithIcon(icons.Check))
+		return pane.FormLayout(p.File, s.back, footer, objects...)
+	})
+	turn(1)
+}
+
+// pageImage shows a page image scaled to the available width.
+type pageImage struct {
+	fynewidget.BaseWidget
+	image *canvas.Image
+	ratio float32 // height / width
+}
+
+func newPageImage(img image.Image) *pageImage {
+	p := &pageImage{image: canvas.NewImageFromImage(img), ratio: float32(img.Bounds().Dy()) / float32(max(img.Bounds().Dx(), 1))}
+	p.image.FillMode = canvas.ImageFillContain
+	p.ExtendBaseWidget(p)
+	return p
+}
+
+// CreateRenderer implements fyne.Widget.
+func (p *pageImage) CreateRenderer() fyne.WidgetRenderer {
+	return fynewidget.NewSimpleRenderer(p.image)
+}
+
+// HeightFor implements widget.Wrapping.
+func (p *pageImage) HeightFor(width float32) float32 { return width * p.ratio }

@@ -1,0 +1,234 @@
+package deskscreen
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/pane"
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+)
+
+// roomUndoStep is an undoable change to the room's roster, lists or name. The server must confirm it, so undo and redo
+// pass the refusal code to done, on any goroutine.
+type roomUndoStep struct {
+	description string
+	undo, redo  func(done func(code string))
+}
+
+// roomHistory is the undo history of room changes since the screen was opened, oldest first.
+type roomHistory struct {
+	screen       *Screen
+	done, undone []*roomUndoStep
+	pending      bool   // an undo or redo is in flight; further ones are ignored
+	notice       string // shown in the footer of room pages
+	refusalCode  string // of the last failed action
+	noticeSeq    int    // stops an old timer from clearing a newer notice
+}
+
+// record adds a step to the history and shows its description.
+func (r *roomHistory) record(s *roomUndoStep) *roomUndoStep {
+	r.done = append(r.done, s)
+	r.done = r.done[max(0, len(r.done)-maxUndoSteps):]
+	r.undone = nil
+	r.setNotice(s.description, "")
+	return s
+}
+
+// isLast reports whether s is the next step to undo.
+func (r *roomHistory) isLast(s *roomUndoStep) bool {
+	return s != nil && len(r.done) > 0 && r.done[len(r.done)-1] == s
+}
+
+func (r *roomHistory) setNotice(what, failed string) {
+	r.notice, r.refusalCode = what, failed
+	r.noticeSeq++
+	now := r.noticeSeq
+	time.AfterFunc(noticeDuration, func() {
+		r.screen.lifecycle.Post(func() {
+			if r.noticeSeq == now {
+				r.notice, r.refusalCode = "", ""
+				r.screen.Refresh()
+			}
+		})
+	})
+}
+
+// undo reverts the last step.
+func (r *roomHistory) undo() {
+	n := len(r.done)
+	if n == 0 || r.pending {
+		return
+	}
+	s := r.done[n-1]
+	r.run(s.undo, func(code string) {
+		if code != "" {
+			r.setNotice(words.T("desk.undo_not", s.description), code)
+			return
+		}
+		r.done = r.done[:n-1]
+		r.undone = append(r.undone, s)
+		r.setNotice(words.T("desk.undone", s.description), "")
+	})
+}
+
+// redo repeats the last undone step.
+func (r *roomHistory) redo() {
+	n := len(r.undone)
+	if n == 0 || r.pending {
+		return
+	}
+	s := r.undone[n-1]
+	r.run(s.redo, func(code string) {
+		if code != "" {
+			r.setNotice("", code)
+			return
+		}
+		r.undone = r.undone[:n-1]
+		r.done = append(r.done, s)
+		r.setNotice(s.description, "")
+	})
+}
+
+func (r *roomHistory) run(do func(done func(string)), then func(code string)) {
+	r.pending = true
+	do(r.screen.lifecycle.Callback(func(code string) {
+		r.pending = false
+		then(code)
+		r.screen.Refresh()
+	}))
+}
+
+// showRefusal shows a refusal, unless code is "".
+func (r *roomHistory) showRefusal(code string) {
+	if code != "" {
+		r.setNotice("", code)
+	}
+}
+
+// model returns the data that buildFooter depends on; state does the same for buttons.
+func (r *roomHistory) model() any { return []any{r.notice, r.refusalCode, r.state()} }
+func (r *roomHistory) state() any { return []any{len(r.done) > 0, len(r.undone) > 0} }
+
+// buildFooter builds the footer of a room page, or returns nil if there is nothing to show.
+func (r *roomHistory) buildFooter() fyne.CanvasObject {
+	if b := r.banners(); len(b) > 0 {
+		return widget.Inset(16, 8, widget.MaxWidth(680, widget.Column(8, b...)))
+	}
+	return nil
+}
+
+// buttons returns the undo and redo buttons that currently apply.
+func (r *roomHistory) buttons() (out []fyne.CanvasObject) {
+	if len(r.done) > 0 {
+		out = append(out, widget.NewIconButton(icons.Undo2, words.T("common.undo"), r.undo))
+	}
+	if len(r.undone) > 0 {
+		out = append(out, widget.NewIconButton(icons.Redo2, words.T("common.redo"), r.redo))
+	}
+	return out
+}
+
+// banners returns the last refusal and the last step's notice with its undo or redo action.
+func (r *roomHistory) banners() (out []fyne.CanvasObject) {
+	if r.refusalCode != "" {
+		out = append(out, widget.NewBanner(widget.BannerError, words.Refusal(r.refusalCode), "", nil))
+	}
+	if r.notice == "" {
+		return out
+	}
+	action, do := "", func() {}
+	if n := len(r.done); n > 0 && r.notice == r.done[n-1].description {
+		action, do = words.T("common.undo"), r.undo
+	} else if n := len(r.undone); n > 0 && r.notice == words.T("desk.undone", r.undone[n-1].description) {
+		action, do = words.T("common.redo"), r.redo
+	}
+	return append(out, widget.NewBanner(widget.BannerNotice, r.notice, action, do))
+}
+
+// pushRoomModel is like push, but adds the footer of the room's undo history.
+func (s *Screen) pushRoomModel(model func() (any, bool), build func() fyne.CanvasObject) {
+	part := pane.NewFillComponent()
+	s.pushRoomPage(part.Object(), func() bool {
+		m, there := model()
+		if there {
+			part.Show(m, build)
+		}
+		return there
+	})
+}
+
+// pushRoomPage shows a page that refreshes itself, with the footer of the room's undo history.
+func (s *Screen) pushRoomPage(page fyne.CanvasObject, refresh func() bool) {
+	footer := pane.NewComponent()
+	whole := widget.Frame(nil, page, footer.Object())
+	all := func() bool {
+		there := refresh()
+		if footer.Show(s.roomHistory.model(), s.roomHistory.buildFooter) {
+			whole.Refresh()
+		}
+		return there
+	}
+	if all() {
+		s.stack.Push(pane.Page{Object: whole, Refresh: all, Undo: s.roomHistory.undo, Redo: s.roomHistory.redo})
+	}
+}
+
+// roomEditSession tracks the changes made to the room in an autosaving form. It is the asynchronous counterpart of
+// editSession.
+type roomEditSession[F comparable] struct {
+	screen   *Screen
+	current  func() (F, bool)
+	set      func(want F, done func(code string))
+	merge    func(now, from, to F, ifUnchanged bool) F
+	describe func() string
+
+	base   F
+	change *change[F]
+	step   *roomUndoStep
+}
+
+// send sends the changes and reports whether there were any. done is called on the main goroutine.
+func (e *roomEditSession[F]) send(edited F, done func(code string)) bool {
+	now, ok := e.current()
+	want := e.merge(now, e.base, edited, false)
+	if !ok || want == now {
+		e.base = edited
+		return false
+	}
+	base := e.base
+	e.set(want, e.screen.lifecycle.Callback(func(code string) {
+		if code == "" {
+			e.recordStep(now, want, base, edited)
+		}
+		done(code)
+	}))
+	return true
+}
+
+// recordStep adds a saved change to this form's undo step, or starts a new step.
+func (e *roomEditSession[F]) recordStep(now, want, base, edited F) {
+	e.base = edited
+	if e.screen.roomHistory.isLast(e.step) {
+		e.change.extend(now, base, edited, e.merge)
+		return
+	}
+	c := &change[F]{now, want}
+	e.change = c
+	e.step = e.screen.roomHistory.record(&roomUndoStep{description: e.describe(), undo: func(done func(string)) { e.apply(c.after, c.before, done) }, redo: func(done func(string)) { e.apply(c.before, c.after, done) }})
+}
+
+func (e *roomEditSession[F]) apply(from, to F, done func(code string)) {
+	now, ok := e.current()
+	want := e.merge(now, from, to, true)
+	switch {
+	case !ok:
+		done("not_found")
+	case want == now:
+		done("")
+	default:
+		e.set(want, done)
+	}
+}

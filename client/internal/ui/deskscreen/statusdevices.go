@@ -1,0 +1,259 @@
+package deskscreen
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/pane"
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+	"phonghop/shared/meeting"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// Device problems. The values are i18n keys.
+const (
+	problemMissingDocuments = "machine.behind"
+	problemStorageFull      = "machine.full"
+	problemVersionMismatch  = "machine.other_version"
+)
+
+// problemAdvice maps each device problem to the i18n key of its remedy.
+var problemAdvice = map[string]string{problemMissingDocuments: "machine.behind_do", problemStorageFull: "machine.full_do", problemVersionMismatch: "machine.other_version_do"}
+
+// deviceProblems returns the problems of a device: documents missing while it is online, full storage, or an app
+// version that differs from the server's. A browser always runs the server's version.
+func deviceProblems(server string, d protocol.DeviceState) (out []string) {
+	if d.Wipe != "" {
+		return nil
+	}
+	if d.Full {
+		out = append(out, problemStorageFull)
+	} else if d.Online && d.Ready < d.Documents {
+		out = append(out, problemMissingDocuments)
+	}
+	if !d.Browser && d.Program != "" && versionOf(d.Program) != versionOf(server) {
+		out = append(out, problemVersionMismatch)
+	}
+	return out
+}
+
+func hasProblems(server string, d protocol.DeviceState) bool {
+	return len(deviceProblems(server, d)) > 0
+}
+
+// devicesPage lists the devices of the room.
+type devicesPage struct {
+	status      *statusPage
+	searchField *widget.TextField
+	filter      *widget.Choice
+	rows        *sortableList
+	part        *pane.Component
+	footer      *pane.Component
+	limit       int // maximum rows listed, because measuring all texts is slow
+}
+
+// devicesPageSize is the number of devices listed initially and added by each "more".
+const devicesPageSize = 200
+
+// Filters of the device list.
+const (
+	filterAll = iota
+	filterOnline
+	filterProblems
+)
+
+func (m *statusPage) openDevices() {
+	s := m.screen
+	p := &devicesPage{status: m, limit: devicesPageSize, part: pane.NewFillComponent(), footer: pane.NewComponent(), rows: newSortableList(s.lifecycle, func() *widget.Scroll { return nil })}
+	p.searchField = widget.NewTextField("", words.T("machine.find"))
+	p.searchField.OnCancelled = s.back
+	reload := func() { p.limit = devicesPageSize; p.refresh() }
+	p.searchField.OnChanged = func(string) { reload() }
+	p.filter = widget.NewChoice([]string{words.T("machine.all"), words.T("machine.online"), words.T("machine.wanting")}, filterAll, func(int) { reload() })
+	p.rows.onTap = m.openDevice
+	p.refresh()
+	s.stack.Push(pane.Page{Object: p.part.Object(), Refresh: p.refresh})
+}
+
+func (p *devicesPage) refresh() bool {
+	m := p.status
+	names := m.screen.namesByID()
+	found := p.filteredDevices(names)
+	rows := make([]listRow, min(len(found), p.limit))
+	for i, d := range found[:len(rows)] {
+		rows[i] = listRow{treeNode: treeNode{id: d.ID}, card: m.deviceCard(d, names[meeting.PersonID(d.Person)])}
+	}
+	p.rows.setRows(rows, false, true)
+	p.footer.Show([]any{len(found), len(rows), m.devices.state()}, func() fyne.CanvasObject {
+		rest := m.devices.placeholder(func() { m.fetchDevices(); m.screen.Refresh() })
+		if len(rest) == 0 && len(found) == 0 {
+			rest = append(rest, widget.NewText(words.T("machine.none"), widget.StyleSecondary))
+		}
+		if len(rows) < len(found) {
+			rest = append(rest, widget.NewButton(words.T("sign_ins.more"), widget.Outlined, func() { p.limit += devicesPageSize; p.refresh() }))
+		} else if more := m.devices.value.More; more > 0 {
+			rest = append(rest, widget.NewText(words.T("machine.more", words.Number(more)), widget.StyleSecondary))
+		}
+		if len(rest) == 0 {
+			return nil
+		}
+		return widget.Column(8, rest...)
+	})
+	if !p.part.Show(words.Current(), func() fyne.CanvasObject {
+		return pane.FormLayout(words.T("machine.devices"), m.screen.back, nil, p.searchField, p.filter, p.rows, p.footer.Object())
+	}) {
+		p.part.Object().Refresh()
+	}
+	return true
+}
+
+// filteredDevices returns the devices that match the filter and whose own or user's name matches the search text.
+func (p *devicesPage) filteredDevices(names map[meeting.PersonID]string) []protocol.DeviceState {
+	all := p.status.devices.value
+	chosen := slices.DeleteFunc(slices.Clone(all.Devices), func(d protocol.DeviceState) bool {
+		return p.filter.Selected() == filterOnline && !d.Online || p.filter.Selected() == filterProblems && !hasProblems(all.Program, d)
+	})
+	return text.FilterByName(chosen, p.searchField.Text(), func(d protocol.DeviceState) string { return names[meeting.PersonID(d.Person)] + " " + d.Device.Name })
+}
+
+// namesByID returns the names of the people on the roster.
+func (s *Screen) namesByID() map[meeting.PersonID]string {
+	out := map[meeting.PersonID]string{}
+	for _, p := range s.actions.People().People {
+		out[p.ID] = p.Name
+	}
+	return out
+}
+
+func deviceName(d protocol.DeviceState) string {
+	if d.Device.Name == "" {
+		return words.T("lost.unnamed")
+	}
+	return d.Device.Name
+}
+
+// deviceCard returns the list row of a device: its user and when it was last seen.
+func (m *statusPage) deviceCard(d protocol.DeviceState, person string) widget.CardData {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: deviceName(d), Subtitle: joinNonEmpty("\n", person, lastSeenText(d)), Chevron: true}
+	if d.Online {
+		data.Chips = append(data.Chips, widget.NewChip(words.T("machine.online"), widget.ChipLive))
+	}
+	for _, key := range deviceProblems(m.devices.value.Program, d) {
+		data.Chips = append(data.Chips, widget.NewChip(problemText(key, d), widget.ChipNotice))
+	}
+	return data
+}
+
+func problemText(key string, d protocol.DeviceState) string {
+	if key == problemMissingDocuments {
+		return words.N(key, d.Documents-d.Ready)
+	}
+	return words.T(key)
+}
+
+// lastSeenText describes when an offline device was last seen. It returns "" for a connected device.
+func lastSeenText(d protocol.DeviceState) string {
+	switch {
+	case d.Wipe == protocol.WipeAll:
+		return words.T("lost.reported")
+	case d.Wipe != "":
+		return words.T("lost.signed_out")
+	case d.Online:
+		return ""
+	case d.Seen.IsZero():
+		return words.T("machine.since", formatDateTime(d.Since))
+	}
+	return words.T("machine.seen", formatDateTime(d.Seen))
+}
+
+// openDevice shows the details and actions of one device.
+func (m *statusPage) openDevice(id string) {
+	s := m.screen
+	s.push(func() (any, bool) {
+		d, ok := m.device(id)
+		return []any{d, m.devices.state()}, ok
+	}, func() fyne.CanvasObject {
+		d, _ := m.device(id)
+		p, _ := s.rosterPerson(meeting.PersonID(d.Person))
+		objects := []fyne.CanvasObject{widget.NewText(deviceName(d), widget.StyleHeading), widget.NewText(p.Name, widget.StyleStrong), widget.NewText(m.deviceDetails(d), widget.StyleSecondary)}
+		for _, key := range deviceProblems(m.devices.value.Program, d) {
+			objects = append(objects, widget.NewBanner(widget.BannerNotice, joinNonEmpty(". ", problemText(key, d), words.T(problemAdvice[key])), "", nil))
+		}
+		if m.devices.refusalCode != "" {
+			objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(m.devices.refusalCode), "", nil))
+		}
+		return pane.FormLayout(words.T("machine.device"), s.back, nil, append(objects, m.deviceButtons(d, p.Name)...)...)
+	})
+}
+
+func (m *statusPage) device(id string) (protocol.DeviceState, bool) {
+	all := m.devices.value.Devices
+	at := slices.IndexFunc(all, func(d protocol.DeviceState) bool { return d.ID == id })
+	if at < 0 {
+		return protocol.DeviceState{}, false
+	}
+	return all[at], true
+}
+
+// deviceDetails returns the details of a device as multi-line text.
+func (m *statusPage) deviceDetails(d protocol.DeviceState) string {
+	here := lastSeenText(d)
+	if d.Online {
+		here = words.T("machine.online")
+	}
+	system, program := "", ""
+	if key := "machine.system." + d.System; d.System != "" && words.Has(key) {
+		system = words.T(key)
+	}
+	if d.Browser {
+		program = words.T("machine.browser")
+	} else if d.Program != "" {
+		program = words.T("machine.app", versionOf(d.Program))
+	}
+	documents := ""
+	if d.Documents > 0 {
+		documents = words.T("machine.documents", words.Number(d.Ready), words.Number(d.Documents))
+	}
+	return joinNonEmpty("\n", here, joinWithDot(system, program), documents, words.T("machine.since", formatDateTime(d.Since)))
+}
+
+// deviceButtons returns the sign-out and report-lost buttons with their explanations. Neither is offered for the
+// current device.
+func (m *statusPage) deviceButtons(d protocol.DeviceState, name string) []fyne.CanvasObject {
+	if d.Current {
+		return []fyne.CanvasObject{widget.NewText(words.T("lost.here"), widget.StyleSecondary)}
+	}
+	if d.Wipe == protocol.WipeAll {
+		return nil
+	}
+	s, title := m.screen, deviceName(d)
+	person := meeting.PersonID(d.Person)
+	var out []fyne.CanvasObject
+	if d.Wipe == "" {
+		out = append(out, widget.NewButton(words.T("machine.sign_out"), widget.Outlined, func() {
+			s.confirm(widget.Confirmation{Title: words.T("machine.sign_out_ask", title), Help: words.T("machine.sign_out_help", name), Yes: words.T("signin.sign_out"), No: words.T("common.cancel")},
+				func() { s.actions.SignOutDevice(person, d.ID, m.afterDeviceAction()) })
+		}).WithIcon(icons.LogOut), widget.NewText(words.T("machine.sign_out_help", name), widget.StyleSecondary))
+	}
+	return append(out, widget.NewButton(words.T("machine.lose"), widget.Danger, func() {
+		s.confirm(widget.Confirmation{Title: words.T("lost.ask", title), Help: words.T("lost.ask_help", name), Yes: words.T("lost.report"), No: words.T("common.cancel"), Destructive: true},
+			func() { s.actions.ReportDeviceLost(person, d.ID, m.afterDeviceAction()) })
+	}).WithIcon(icons.Trash2), widget.NewText(words.T("lost.ask_help", name), widget.StyleSecondary))
+}
+
+// afterDeviceAction returns a callback that reloads the devices after an action. "Not found" counts as success: the
+// device has signed out meanwhile.
+func (m *statusPage) afterDeviceAction() func(code string) {
+	return m.screen.lifecycle.Callback(func(code string) {
+		if code == "" || code == protocol.CodeNotFound {
+			m.fetchDevices()
+		} else {
+			m.devices.refusalCode = code
+		}
+		m.screen.Refresh()
+	})
+}

@@ -1,0 +1,89 @@
+package deskscreen
+
+import (
+	"strconv"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/pane"
+	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+	"phonghop/shared/protocol"
+)
+
+// openLog shows the server's warnings and errors as they were logged, for technical readers.
+func (m *statusPage) openLog() {
+	s := m.screen
+	rows := newSortableList(s.lifecycle, func() *widget.Scroll { return nil })
+	part := pane.NewFillComponent()
+	copied := false
+	var only *widget.Choice
+	refresh := func() bool {
+		lines := m.logLines(only.Selected() == 1)
+		cards := make([]listRow, len(lines))
+		for i, l := range lines {
+			cards[i] = listRow{treeNode: treeNode{id: strconv.Itoa(i)}, card: logEntryCard(l)}
+		}
+		rows.setRows(cards, false, true)
+		if !part.Show([]any{m.log.state(), len(lines), copied}, func() fyne.CanvasObject {
+			objects := []fyne.CanvasObject{widget.NewText(words.T("machine.log_help", formatDateTime(m.log.value.Since)), widget.StyleSecondary), only}
+			if len(lines) == 0 {
+				objects = append(objects, widget.NewText(words.T("machine.log_no_errors"), widget.StyleSecondary))
+			}
+			var told []fyne.CanvasObject
+			if copied {
+				told = append(told, widget.NewBanner(widget.BannerNotice, words.T("machine.copied"), "", nil))
+			}
+			footer := pane.Footer(widget.Flow(theme.Gap, widget.NewButton(words.T("machine.copy"), widget.Outlined, func() {
+				widget.CopyText(m.logText())
+				copied = true
+				s.Refresh()
+			}).WithIcon(icons.Copy)), told...)
+			return pane.FormLayout(words.T("machine.log"), s.back, footer, append(objects, rows)...)
+		}) {
+			part.Object().Refresh()
+		}
+		return true
+	}
+	only = widget.NewChoice([]string{words.T("machine.log_all"), words.T("machine.log_errors")}, 0, func(int) { refresh() })
+	refresh()
+	s.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
+}
+
+func (m *statusPage) logLines(errors bool) (out []protocol.LogEntry) {
+	for _, l := range m.log.value.Lines {
+		if l.Error || !errors {
+			out = append(out, l)
+		}
+	}
+	return out
+}
+
+func logEntryCard(l protocol.LogEntry) widget.CardData {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Info}, Title: l.Message, Subtitle: joinNonEmpty("\n", formatDateTime(l.At), l.Details)}
+	if l.Error {
+		data.Badge.Icon = icons.TriangleAlert
+		data.Chips = append(data.Chips, widget.NewChip(words.T("machine.error"), widget.ChipNotice))
+	}
+	if l.Count > 1 {
+		data.Chips = append(data.Chips, widget.NewChip(words.T("machine.times", words.Number(l.Count)), widget.ChipNeutral))
+	}
+	return data
+}
+
+// logText returns the log as plain text, to be sent to support.
+func (m *statusPage) logText() string {
+	var b strings.Builder
+	b.WriteString(m.devices.value.Program + "\n")
+	for _, l := range m.log.value.Lines {
+		kind := "warning"
+		if l.Error {
+			kind = "error"
+		}
+		b.WriteString(joinNonEmpty("  ", l.At.UTC().Format("2006-01-02 15:04:05Z"), kind, strconv.Itoa(l.Count)+"x", l.Message, l.Details) + "\n")
+	}
+	return b.String()
+}

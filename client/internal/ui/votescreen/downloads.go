@@ -1,0 +1,148 @@
+package votescreen
+
+import (
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/voting"
+	"phonghop/shared/meeting"
+)
+
+// Saver saves a file where the user chooses. done receives a refusal code, or "" on success. It may not be called if
+// the user cancels.
+type Saver func(name string, data []byte, done func(code string))
+
+// fetchFunc downloads a file from the server and calls done once, on any goroutine.
+type fetchFunc func(done func(data []byte, code string))
+
+// download fetches a file and lets the user save it.
+func (c *Chair) download(name string, fetch fetchFunc) {
+	fetch(func(data []byte, code string) {
+		c.lifecycle.Post(func() {
+			if code != "" {
+				c.showResult(code)
+				return
+			}
+			c.save(name, data, c.lifecycle.Callback(func(code string) {
+				c.showResult(code)
+				if code == "" {
+					c.noticeKey = "vote.chair.saved"
+				}
+				c.stack.Refresh()
+			}))
+		})
+	})
+}
+
+// addDownloadButtons adds the buttons that download the documents of a result.
+func (c *Chair) addDownloadButtons(r voting.VoteRow, add func(can bool, key string, kind widget.ButtonKind, icon icons.Name, do func())) {
+	saves := r.Result != nil && c.save != nil
+	get := func(name string, fetch fetchFunc) func() { return func() { c.download(name, fetch) } }
+	protocolOf := func(form string) fetchFunc {
+		return func(done func([]byte, string)) { c.actions.VoteReport(r.VoteRef, form, done) }
+	}
+	add(saves && r.IsWrittenOpinion, "vote.ahead.summary", widget.Outlined, icons.Download, get("tong-hop-y-kien-"+sanitizeFileName(r.ItemNumber)+".pdf",
+		func(done func([]byte, string)) { c.actions.OpinionSummary(r.VoteRef, done) }))
+	add(saves && r.IsWrittenOpinion && r.IsRunByUser && len(r.Result.Voted) > 0, "vote.ahead.forms", widget.Outlined, icons.Download, get("phieu-lay-y-kien-"+sanitizeFileName(r.ItemNumber)+".pdf",
+		func(done func([]byte, string)) { c.actions.OpinionForms(r.VoteRef, done) }))
+	add(saves && !r.IsWrittenOpinion, "vote.chair.paper", widget.Outlined, icons.Download, get(fileName(r, "pdf"), protocolOf("pdf")))
+	add(saves && !r.IsWrittenOpinion, "vote.chair.word", widget.Outlined, icons.Download, get(fileName(r, "docx"), protocolOf("docx")))
+	add(saves, "vote.chair.table", widget.Outlined, icons.Download, get(fileName(r, "csv"), protocolOf("csv")))
+}
+
+// sanitizeFileName keeps only digits and lower-case ASCII letters, which every file system accepts.
+func sanitizeFileName(text string) string {
+	return strings.Map(func(x rune) rune {
+		if x >= '0' && x <= '9' || x >= 'a' && x <= 'z' {
+			return x
+		}
+		return -1
+	}, text)
+}
+
+func fileName(r voting.VoteRow, form string) string {
+	return "bieu-quyet-" + sanitizeFileName(r.ItemNumber) + "." + form
+}
+
+// namedBallots lists the ballots of an open vote by name. If form is not nil, a tap calls it to download that person's
+// opinion form.
+func namedBallots(list *nameList, r voting.VoteResult, form func(voting.Voter)) []fyne.CanvasObject {
+	if len(r.Voted) == 0 {
+		return nil
+	}
+	rows := make([]nameRow, len(r.Voted))
+	for i, v := range r.Voted {
+		rows[i] = nameRow{v.Name, func() []fyne.CanvasObject { return voterLines(v, form) }}
+	}
+	head := []fyne.CanvasObject{widget.Divider(), widget.NewText(words.T("vote.names"), widget.StyleStrong.Colored(theme.Secondary))}
+	if form != nil {
+		head = append(head, widget.NewText(words.T("vote.ahead.tap_form"), widget.StyleSecondary))
+	}
+	return append(head, list.object(rows))
+}
+
+// voterLines shows one person's ballot, as a line or as a card that downloads their form.
+func voterLines(v voting.Voter, form func(voting.Voter)) []fyne.CanvasObject {
+	parts := make([]string, len(v.Choice))
+	for i, p := range v.Choice {
+		parts[i] = phraseText(p)
+	}
+	choice := strings.Join(parts, "; ")
+	if form != nil {
+		below := choice
+		if v.Remark != "" {
+			below += "\n" + v.Remark
+		}
+		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Download}, Title: v.Name, Subtitle: below, Compact: true}, func() { form(v) })}
+	}
+	lines := []fyne.CanvasObject{widget.Row(12, 0, widget.NewText(v.Name, widget.StyleBody), widget.NewText(choice, widget.StyleStrong))}
+	if v.Remark != "" {
+		lines = append(lines, widget.Inset(16, 0, widget.NewText(v.Remark, widget.StyleSecondary)))
+	}
+	return lines
+}
+
+// formDownloader returns a function that downloads one person's opinion form, or nil if this user may not do that.
+func (c *Chair) formDownloader(r voting.VoteRow) func(voting.Voter) {
+	if !r.IsWrittenOpinion || !r.IsRunByUser || c.save == nil {
+		return nil
+	}
+	return func(v voting.Voter) {
+		c.download("phieu-lay-y-kien-"+sanitizeFileName(r.ItemNumber)+"-"+sanitizeFileName(string(v.ID))+".pdf", func(done func([]byte, string)) { c.actions.OpinionForm(r.VoteRef, v.ID, done) })
+	}
+}
+
+// ownFormButton returns the button that downloads the user's own submitted opinion form.
+func (b *Ballot) ownFormButton() []fyne.CanvasObject {
+	v := b.view
+	if !v.IsWrittenOpinion || b.Save == nil || v.Ballot != voting.BallotCounted || v.State == meeting.Cancelled {
+		return nil
+	}
+	out := []fyne.CanvasObject{widget.NewButton(words.T("vote.ahead.form"), widget.Outlined, b.fetchForm).WithIcon(icons.Download)}
+	if b.formSaved {
+		out = append(out, widget.NewChip(words.T("vote.chair.saved"), widget.ChipLive).WithIcon(icons.Check))
+	}
+	return append(b.refusalBanner(), widget.MaxWidth(520, widget.Flow(10, out...)))
+}
+
+func (b *Ballot) fetchForm() {
+	at := b.view.VoteRef
+	onDone := b.lifecycle.Callback(func(code string) {
+		if b.view.VoteRef == at {
+			b.refusalCode, b.formSaved = code, code == ""
+			b.Refresh()
+		}
+	})
+	b.actions.OpinionForm(at, "", func(data []byte, code string) {
+		if code != "" {
+			onDone(code)
+			return
+		}
+		b.lifecycle.Post(func() { b.Save("phieu-lay-y-kien-"+sanitizeFileName(b.view.Item.Number)+".pdf", data, onDone) })
+	})
+}

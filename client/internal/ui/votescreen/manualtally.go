@@ -1,0 +1,273 @@
+package votescreen
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/agenda"
+	"phonghop/client/internal/ui/pane"
+	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/voting"
+	"phonghop/shared/poll"
+)
+
+// tallyForm is the form for a manual count of hands or paper ballots. It checks the counts against the attendance
+// before sending them.
+type tallyForm struct {
+	chair        *Chair
+	view         voting.ManualTallyView
+	counts       []*widget.TextField
+	grades       []gradeRow        // replaces counts for the method Grade
+	cast         *widget.TextField // nil if every hand counts for one of the options
+	reason       *widget.TextField // nil unless this is a correction
+	sum          *widget.Text
+	tieBreak     *pane.Component
+	failure      *pane.Component
+	chairman     int // option that the Chairman voted for, or -1 if not given
+	asksChairman bool
+	page         fyne.CanvasObject
+	draft        *pane.Draft
+}
+
+// openTallyForm opens the manual tally form of a vote.
+func (c *Chair) openTallyForm(at agenda.VoteRef) {
+	view, ok := c.actions.ManualTally(at)
+	if !ok {
+		c.showResult("bad_state")
+		return
+	}
+	f := &tallyForm{chair: c, view: view, tieBreak: pane.NewComponent(), failure: pane.NewComponent(), chairman: -1, sum: widget.NewText("", widget.StyleStrong)}
+	if view.Current != nil {
+		f.chairman = view.Current.Chairman
+	}
+	f.createFields()
+	title, yes := "vote.figures.enter", "common.save"
+	if view.Correcting {
+		title, yes = "vote.figures.correct", "vote.figures.correct"
+	}
+	objects := []fyne.CanvasObject{widget.NewText(view.Question, widget.StyleLead), widget.NewText(words.T("vote.figures.there", view.Present), widget.StyleSecondary)}
+	if view.Method == poll.Grade {
+		objects = append(append(objects, f.cast), f.gradeObjects()...)
+	} else {
+		counts := make([]fyne.CanvasObject, len(f.counts))
+		for i, field := range f.counts {
+			counts[i] = field
+		}
+		objects = append(objects, widget.EqualOrStacked(theme.Gap, 180, counts...))
+		if f.cast != nil {
+			objects = append(objects, f.cast)
+		} else {
+			objects = append(objects, f.sum)
+		}
+	}
+	objects = append(objects, f.tieBreak.Object())
+	if f.reason != nil {
+		objects = append(objects, f.reason)
+	}
+	buttons := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, func() { f.draft.Discard(); f.leave() }), widget.NewButton(words.T(yes), widget.Filled, f.save))
+	f.page = pane.FormLayout(words.T(title), f.leave, widget.Column(theme.Gap, f.failure.Object(), buttons), objects...)
+	f.draft = pane.NewDraft(c.actions, "figures/"+draftKey(at), f.allFields()...)
+	f.onChanged()
+	page := pane.Page{Object: f.page, OnBack: f.leave}
+	if !fyne.CurrentDevice().IsMobile() {
+		page.Focus = f.firstField().Focusable()
+	}
+	c.stack.Push(page)
+}
+
+func (f *tallyForm) allFields() (out []*widget.TextField) {
+	out = append(out, f.counts...)
+	for _, row := range f.grades {
+		out = append(out, row.fields...)
+	}
+	for _, field := range []*widget.TextField{f.cast, f.reason} {
+		if field != nil {
+			out = append(out, field)
+		}
+	}
+	return out
+}
+
+// firstField returns the field that gets the initial focus.
+func (f *tallyForm) firstField() *widget.TextField {
+	if f.view.Method == poll.Grade {
+		return f.cast
+	}
+	return f.counts[0]
+}
+
+// newCountField creates a count field, prefilled if there is an earlier tally.
+func (f *tallyForm) newCountField(label string, number int) *widget.TextField {
+	field := widget.NewTextField(label, "0")
+	if f.view.Current != nil {
+		field.SetText(strconv.Itoa(number))
+	}
+	field.OnChanged = func(string) { f.onChanged() }
+	field.OnSubmitted = func(string) { f.save() }
+	field.OnCancelled = f.leave
+	return field
+}
+
+// createFields creates the fields with the current counts. Every raised hand counts for an answer, but paper ballots
+// may be blank or spoilt, so their total is also requested.
+func (f *tallyForm) createFields() {
+	before := poll.ManualTally{Counts: make([]int, len(f.view.Choices))}
+	if b := f.view.Current; b != nil && (f.view.Method == poll.Grade || len(b.Counts) == len(f.view.Choices)) {
+		before = *b
+	}
+	if f.view.Method == poll.Grade {
+		f.createGradeFields(before)
+	} else {
+		for i, choice := range f.view.Choices {
+			f.counts = append(f.counts, f.newCountField(phraseText(choice.Label), before.Counts[i]))
+		}
+	}
+	if f.view.Method != poll.Approve || f.view.Mode == poll.Secret {
+		f.cast = f.newCountField(words.T("vote.paper.cast"), before.Cast)
+		f.cast.SetHelp(words.T("vote.figures.cast_help"))
+	}
+	if f.view.Correcting {
+		f.reason = widget.NewTextArea(words.T("vote.figures.reason"), words.T("vote.figures.reason_hint"), 2)
+		f.reason.OnSubmitted = func(string) { f.save() }
+		f.reason.OnCancelled = f.leave
+	}
+}
+
+func (f *tallyForm) leave() { f.chair.stack.Back() }
+
+// parseCount returns the number in a field. ok is false unless it is a non-negative integer.
+func parseCount(field *widget.TextField) (n int, ok bool) {
+	text := strings.TrimSpace(field.Text())
+	n, err := strconv.Atoi(text)
+	return n, err == nil && n >= 0 && !strings.HasPrefix(text, "+")
+}
+
+// onChanged updates the sum, and asks for the Chairman's vote if it breaks a tie.
+func (f *tallyForm) onChanged() {
+	if f.cast != nil {
+		f.updateGradeSums()
+	}
+	sum, sides := 0, map[poll.Side]int{}
+	for i, field := range f.counts {
+		if n, ok := parseCount(field); ok && n <= poll.MaxMembers {
+			sum += n
+			sides[f.view.Choices[i].Side] += n
+		}
+	}
+	f.sum.SetText(words.T("vote.figures.sum", sum, f.view.Present))
+	asks := f.view.AsksChairman && sides[poll.For] == sides[poll.Against] && sides[poll.For] > 0
+	f.asksChairman = asks
+	f.tieBreak.Show([]any{asks, f.chairman}, func() fyne.CanvasObject {
+		if !asks {
+			return nil
+		}
+		return f.chairmanChoice()
+	})
+	if f.page != nil {
+		f.page.Refresh()
+	}
+}
+
+// chairmanChoice asks how the Chairman voted.
+func (f *tallyForm) chairmanChoice() fyne.CanvasObject {
+	labels := make([]string, 0, len(f.view.Choices)+1)
+	for _, choice := range f.view.Choices {
+		labels = append(labels, phraseText(choice.Label))
+	}
+	labels = append(labels, words.T("vote.figures.chairman_unknown"))
+	chosen := f.chairman
+	if chosen < 0 {
+		chosen = len(labels) - 1
+	}
+	return radioGroup(words.T("vote.figures.chairman"), labels, chosen, func(i int) {
+		f.chairman = i
+		if i == len(f.view.Choices) {
+			f.chairman = -1
+		}
+		f.onChanged()
+	})
+}
+
+// read returns the counts, or the first invalid field with its error message set.
+func (f *tallyForm) read() (out poll.ManualTally, wrong *widget.TextField) {
+	out = poll.ManualTally{Counts: []int{}, Chairman: -1}
+	if f.asksChairman { // the choice is remembered, but sent only if it breaks a tie
+		out.Chairman = f.chairman
+	}
+	refuse := func(field *widget.TextField, key string, values ...any) (poll.ManualTally, *widget.TextField) {
+		field.SetError(words.T(key, values...))
+		return out, field
+	}
+	sum, there := 0, f.view.Present
+	if f.cast != nil {
+		n, ok := parseCount(f.cast)
+		if !ok || n > there {
+			return refuse(f.cast, "vote.figures.range", there)
+		}
+		out.Cast = n
+	}
+	if f.view.Method == poll.Grade {
+		return f.readGrades(out)
+	}
+	for _, field := range f.counts {
+		n, ok := parseCount(field)
+		if !ok || n > there {
+			return refuse(field, "vote.figures.range", there)
+		}
+		out.Counts = append(out.Counts, n)
+		sum += n
+	}
+	if f.cast == nil {
+		if sum > there {
+			return refuse(f.counts[len(f.counts)-1], "vote.figures.more_than_there", sum, there)
+		}
+		out.Cast = sum
+	} else {
+		if at := slices.IndexFunc(out.Counts, func(count int) bool { return count > out.Cast }); at >= 0 {
+			return refuse(f.counts[at], "vote.figures.more_than_cast", out.Cast)
+		}
+		if sum > f.view.MaxMarks*out.Cast {
+			return refuse(f.cast, "vote.figures.too_many_marks", sum, f.view.MaxMarks*out.Cast)
+		}
+	}
+	if out.Chairman >= 0 && out.Counts[out.Chairman] == 0 {
+		return refuse(f.counts[out.Chairman], "vote.figures.chairman_lacks")
+	}
+	return out, nil
+}
+
+// save validates and sends the counts.
+func (f *tallyForm) save() {
+	figures, wrong := f.read()
+	reason := ""
+	if wrong == nil && f.reason != nil {
+		if reason = strings.TrimSpace(f.reason.Text()); reason == "" {
+			f.reason.SetError(words.T("chair.reason_needed"))
+			wrong = f.reason
+		}
+	}
+	if wrong != nil {
+		pane.Focus(wrong, wrong.Focusable())
+		f.page.Refresh()
+		return
+	}
+	var code string
+	if f.view.Correcting {
+		code = f.chair.actions.CorrectManualTally(f.view.VoteRef, figures, reason)
+	} else {
+		code = f.chair.actions.EnterManualTally(f.view.VoteRef, figures)
+	}
+	if code != "" {
+		f.failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, words.Refusal(code), "", nil) })
+		f.page.Refresh()
+		return
+	}
+	f.draft.Discard()
+	f.leave()
+	f.chair.showResult("")
+}

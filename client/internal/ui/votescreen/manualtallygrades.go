@@ -1,0 +1,86 @@
+package votescreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+	"phonghop/shared/poll"
+)
+
+// gradeRow holds the count of each grade for one person or proposal, and their sum.
+type gradeRow struct {
+	fields []*widget.TextField
+	sum    *widget.Text
+}
+
+// createGradeFields creates the fields of a graded vote.
+func (f *tallyForm) createGradeFields(before poll.ManualTally) {
+	for i := range f.view.Choices {
+		row := gradeRow{sum: widget.NewText("", widget.StyleSecondary)}
+		for g, grade := range f.view.Grades {
+			n := 0
+			if i < len(before.Grades) && g < len(before.Grades[i]) {
+				n = before.Grades[i][g]
+			}
+			row.fields = append(row.fields, f.newCountField(phraseText(grade.Label), n))
+		}
+		f.grades = append(f.grades, row)
+	}
+}
+
+// gradeObjects lays out each person's fields under their name.
+func (f *tallyForm) gradeObjects() (out []fyne.CanvasObject) {
+	for i, choice := range f.view.Choices {
+		head := []fyne.CanvasObject{widget.NewText(phraseText(choice.Label), widget.StyleLead)}
+		if choice.Position != "" {
+			head = append(head, widget.NewText(choice.Position, widget.StyleSecondary))
+		}
+		fields := make([]fyne.CanvasObject, len(f.grades[i].fields))
+		for g, field := range f.grades[i].fields {
+			fields[g] = field
+		}
+		out = append(out, widget.Divider(), widget.Column(8, widget.Column(0, head...), widget.EqualOrStacked(theme.Gap, 150, fields...), f.grades[i].sum))
+	}
+	return out
+}
+
+// updateGradeSums updates the sum of each person's grades.
+func (f *tallyForm) updateGradeSums() {
+	cast, ok := parseCount(f.cast)
+	if !ok || cast > poll.MaxMembers {
+		cast = 0
+	}
+	for _, row := range f.grades {
+		sum := 0
+		for _, field := range row.fields {
+			if n, ok := parseCount(field); ok && n <= poll.MaxMembers {
+				sum += n
+			}
+		}
+		row.sum.SetText(words.T("vote.figures.grade_sum", sum, cast))
+	}
+}
+
+// readGrades reads the grade counts. A person's total must not exceed the number of ballots.
+func (f *tallyForm) readGrades(out poll.ManualTally) (poll.ManualTally, *widget.TextField) {
+	for _, row := range f.grades {
+		counts, sum := make([]int, len(row.fields)), 0
+		for g, field := range row.fields {
+			n, ok := parseCount(field)
+			if !ok || n > out.Cast {
+				field.SetError(words.T("vote.figures.range", out.Cast))
+				return out, field
+			}
+			counts[g], sum = n, sum+n
+		}
+		if sum > out.Cast {
+			last := row.fields[len(row.fields)-1]
+			last.SetError(words.T("vote.figures.too_many_marks", sum, out.Cast))
+			return out, last
+		}
+		out.Grades = append(out.Grades, counts)
+	}
+	return out, nil
+}

@@ -1,0 +1,179 @@
+package votescreen
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/words"
+)
+
+func currentScale() float32 { return theme.Scale() }
+
+func timeLeftText(d time.Duration) string { return words.T("vote.left", words.Duration(d)) }
+
+// overlay covers a window with a scrim and a centred panel, or shows only a banner at the bottom. When idle it is
+// empty but never hidden: Fyne forgets a hidden object's canvas within a minute, and an idle window would then not
+// repaint when a vote starts.
+type overlay struct {
+	fynewidget.BaseWidget
+	scrim        *scrim
+	background   *canvas.Rectangle
+	scroll       *widget.Scroll
+	content      fyne.CanvasObject
+	footer       *fyne.Container // stays visible below the scrolled content
+	width        float32
+	minimized    bool
+	bannerHeight float32 // height of the minimised banner
+}
+
+func newOverlay() *overlay {
+	l := &overlay{scrim: newScrim(), background: canvas.NewRectangle(nil), scroll: widget.NewScroll(widget.Column(0)), footer: widget.Column(0)}
+	l.ExtendBaseWidget(l)
+	return l
+}
+
+// overlayPage is the content of an overlay and its maximum width. The footer may be nil; it stays visible if there is
+// room for the rest.
+type overlayPage struct {
+	content fyne.CanvasObject
+	footer  fyne.CanvasObject
+	width   float32
+}
+
+// focusRingMargin is the padding that keeps the focus ring and thick borders from being clipped.
+const focusRingMargin = 5
+
+// show displays a page; nil empties the overlay.
+func (l *overlay) show(p *overlayPage, small bool) {
+	if p == nil {
+		if l.content == nil {
+			return // avoid a needless repaint
+		}
+		l.content, l.bannerHeight = nil, 0
+		l.scroll.SetColumn(widget.Column(0))
+		l.Refresh()
+		return
+	}
+	l.footer.Objects = nil
+	if p.footer != nil {
+		l.footer.Objects = []fyne.CanvasObject{p.footer}
+	}
+	l.content, l.width, l.minimized = widget.Inset(focusRingMargin, focusRingMargin, p.content), p.width, small
+	l.scroll.SetColumn(l.content)
+	l.Refresh()
+}
+
+// CreateRenderer implements fyne.Widget.
+func (l *overlay) CreateRenderer() fyne.WidgetRenderer { return &overlayRenderer{l} }
+
+type overlayRenderer struct{ *overlay }
+
+func (r *overlayRenderer) Destroy()           {}
+func (r *overlayRenderer) MinSize() fyne.Size { return fyne.NewSize(0, 0) }
+
+func (r *overlayRenderer) Objects() []fyne.CanvasObject {
+	if r.content == nil {
+		return nil
+	}
+	if r.minimized {
+		return []fyne.CanvasObject{r.background, r.scroll, r.footer}
+	}
+	return []fyne.CanvasObject{r.scrim, r.background, r.scroll, r.footer}
+}
+
+func (r *overlayRenderer) Layout(size fyne.Size) {
+	r.bannerHeight = 0
+	if r.content == nil {
+		return
+	}
+	edge, pad := theme.Scaled(24), theme.Scaled(28)
+	if size.Width < theme.Scaled(560) {
+		edge, pad = theme.Scaled(8), theme.Scaled(16)
+	}
+	if r.minimized {
+		edge, pad = 0, theme.Scaled(12)
+	}
+	w := size.Width - 2*edge
+	if !r.minimized {
+		w = min(w, theme.Scaled(r.width))
+	}
+	// The first pass gives the contents their width, and the second their height.
+	r.content.Resize(fyne.NewSize(w-2*pad, size.Height))
+	r.footer.Resize(fyne.NewSize(w-2*pad, size.Height))
+	footer := r.footer.MinSize().Height
+	if footer > 0 {
+		footer += theme.Scaled(12)
+	}
+	h := min(r.content.MinSize().Height+footer+2*pad, size.Height-2*edge)
+	x, y := (size.Width-w)/2, (size.Height-h)/2
+	if r.minimized {
+		h = min(h, size.Height/2)
+		y, r.bannerHeight = size.Height-h, h
+	}
+	r.scrim.Resize(size)
+	r.background.FillColor, r.background.StrokeColor, r.background.StrokeWidth = theme.Color(theme.Background), theme.Color(theme.Separator), 1
+	r.background.CornerRadius = theme.Scaled(theme.Radius)
+	if r.minimized {
+		r.background.FillColor, r.background.CornerRadius = theme.Color(theme.AccentSoft), 0
+	}
+	setBounds(r.background, x, y, w, h)
+	setBounds(r.scroll, x+pad, y+pad, w-2*pad, h-2*pad-footer)
+	setBounds(r.footer, x+pad, y+h-pad-footer+theme.Scaled(12), w-2*pad, max(footer-theme.Scaled(12), 0))
+}
+
+func (r *overlayRenderer) Refresh() {
+	r.Layout(r.Size())
+	for _, o := range r.Objects() {
+		o.Refresh()
+	}
+	widget.Repaint(r.overlay) // the canvas does not know the new objects yet
+}
+
+func setBounds(o fyne.CanvasObject, x, y, w, h float32) {
+	o.Move(fyne.NewPos(x, y))
+	o.Resize(fyne.NewSize(w, h))
+}
+
+// scrim absorbs all pointer input, so that nothing below can be pressed by accident.
+type scrim struct {
+	fynewidget.BaseWidget
+	background *canvas.Rectangle
+}
+
+func newScrim() *scrim {
+	v := &scrim{background: canvas.NewRectangle(theme.Color(theme.Scrim))}
+	v.ExtendBaseWidget(v)
+	return v
+}
+
+// Tapped implements fyne.Tappable. A tap outside the panel does nothing.
+func (*scrim) Tapped(*fyne.PointEvent) {}
+
+// Scrolled implements fyne.Scrollable.
+func (*scrim) Scrolled(*fyne.ScrollEvent) {}
+
+// Dragged implements fyne.Draggable.
+func (*scrim) Dragged(*fyne.DragEvent) {}
+
+// DragEnd implements fyne.Draggable.
+func (*scrim) DragEnd() {}
+
+// CreateRenderer implements fyne.Widget.
+func (v *scrim) CreateRenderer() fyne.WidgetRenderer {
+	return &scrimRenderer{v.background, fynewidget.NewSimpleRenderer(v.background)}
+}
+
+type scrimRenderer struct {
+	background *canvas.Rectangle
+	fyne.WidgetRenderer
+}
+
+func (r *scrimRenderer) Refresh() {
+	r.background.FillColor = theme.Color(theme.Scrim)
+	r.WidgetRenderer.Refresh()
+}

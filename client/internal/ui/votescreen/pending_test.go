@@ -1,0 +1,28 @@
+package votescreen
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/voting"
+)
+
+// Until the server responds, the button shows that it is waiting and is disabled.
+func TestPendingStepIgnoresSecondPress(t *testing.T) {
+	for name, r := range map[string]voting.VoteRow{"open": voteRow(func(r *voting.VoteRow) { r.CanOpen = true }), "close": pollingRow(), "announce": talliedRow()} {
+		synctest.Test(t, func(t *testing.T) {
+			r.Pending = true
+			o := &fakeDeskActions{view: votesView(r)}
+			c, canvas := showChair(t, o, light, tablet, nil)
+			c.openVotePage(r.VoteRef)
+			time.Sleep(widget.PressGuardDelay)
+			tap(t, canvas, "chair.under_way")
+			wantCalls(t, o.calls)
+			if canvas.Overlays().Top() != nil {
+				t.Errorf("%s: it asks", name)
+			}
+		})
+	}
+}

@@ -1,0 +1,60 @@
+package votescreen
+
+import (
+	"encoding/json"
+
+	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/voting"
+	"phonghop/shared/meeting"
+)
+
+// voteDraft is the draft of a vote form as stored on the device.
+type voteDraft struct {
+	// Before is the vote as it was when editing began, so that a stale draft never overwrites another user's change.
+	Before json.RawMessage
+	Form   voting.VoteForm
+	// Seats and Page hold the raw text of their fields.
+	Seats, Page string
+}
+
+func (d *Desk) draftKey(vote meeting.VoteID) string {
+	return "vote/" + d.meetingID + "/" + string(d.item.ID) + "/" + string(vote)
+}
+
+// loadDraft returns the stored draft of a vote, or a new draft from f if there is none or it is stale.
+func (d *Desk) loadDraft(vote meeting.VoteID, f voting.VoteForm) (out voteDraft) {
+	before, _ := json.Marshal(f)
+	var stored voteDraft
+	if json.Unmarshal([]byte(d.actions.LoadDraft(d.draftKey(vote))), &stored) == nil && (vote == "" || string(stored.Before) == string(before)) {
+		if stored.Form.Choices != nil {
+			stored.Before = before
+			return stored
+		}
+	}
+	return voteDraft{Before: before, Form: f}
+}
+
+// trackFields stores the draft whenever the user types in one of the fields.
+func (v *voteForm) trackFields(fields ...*widget.TextField) {
+	for _, f := range fields {
+		f.OnEdited(v.storeDraft)
+	}
+}
+
+// storeDraft saves the form's input on the device.
+func (v *voteForm) storeDraft() {
+	if v.page == nil {
+		return // the form is still being built
+	}
+	now := voteDraft{Before: v.before, Form: v.form, Seats: v.seats.Text(), Page: v.pageNumber.Text()}
+	now.Form.Question, now.Form.Options = v.question.Text(), nil
+	for _, o := range v.options {
+		now.Form.Options = append(now.Form.Options, o.Text())
+	}
+	if data, err := json.Marshal(now); err == nil {
+		v.desk.actions.SaveDraft(v.desk.draftKey(v.vote), string(data))
+	}
+}
+
+// deleteDraft removes the draft after the form is saved or cancelled.
+func (v *voteForm) deleteDraft() { v.desk.actions.SaveDraft(v.desk.draftKey(v.vote), "") }
